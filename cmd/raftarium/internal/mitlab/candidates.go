@@ -10,20 +10,21 @@ import (
 	"raftarium/netsim/cluster/recording/tape"
 )
 
-// missingField is a field that the probe has not found by its name.
+// missingField is a field that the probe couldn't find by name.
 type missingField struct {
 	candidates []job.Mapping
-	// run is the run that has suffered most from the lack, with the fields that it could not read.
-	run    spec
+	// run is the run with the most unreadable fields, and unread lists them.
+	run    runSpec
 	unread []string
 }
 
-// canConfirmFields reports whether a run is fit for a trial of fields: it has applied entries, and is worth repeating.
+// canConfirmFields reports whether o is suitable for trying out candidate fields: it applied entries and is worth
+// repeating.
 func canConfirmFields(o *outcome) bool {
-	return o.repeatable() && slices.Contains(o.Judged, judge.StateMachineSafety)
+	return o.worthRepeating() && slices.Contains(o.Judged, judge.StateMachineSafety)
 }
 
-// soleCandidates returns the fields that are the only ones to fit a meaning that a run has missed.
+// soleCandidates returns a mapping for each missing field that has exactly one candidate.
 func soleCandidates(o *outcome) (list []job.Mapping) {
 	for _, w := range o.Warnings {
 		if w.Rule == job.NotJudged && w.Text != judge.OffsetReason && len(w.Lines) == 1 {
@@ -34,7 +35,7 @@ func soleCandidates(o *outcome) (list []job.Mapping) {
 	return list
 }
 
-// noteMissingField records the candidates in a warning about omitted checks, if it has any.
+// noteMissingField records any candidate fields listed in w, a warning about skipped checks.
 func (s *search) noteMissingField(o *outcome, w tape.Finding) {
 	field, known := s.missing[w.Text]
 	if !known {
@@ -44,27 +45,27 @@ func (s *search) noteMissingField(o *outcome, w tape.Finding) {
 		}
 	}
 	if canConfirmFields(o) && len(o.Unread) > len(field.unread) {
-		field.run = o.spec
+		field.run = o.runSpec
 		field.unread = o.Unread
 	}
 	s.missing[w.Text] = field
 }
 
-// adviseFields ends the reason for each missing field with the flag that names it.
+// adviseFields appends a --field suggestion to each of the report's reasons that concerns a missing field.
 func (s *search) adviseFields(ctx context.Context) error {
 	for i, reason := range s.report.Reasons {
 		field := s.missing[reason]
 		if len(field.candidates) == 0 {
 			continue
 		}
-		if s.Total > 0 { // advice must not use up the time of a submission
-			field.unread = nil // so there is no trial run
+		if s.Total > 0 { // don't spend a submission's time budget on advice
+			field.unread = nil // skips the trial runs
 		}
 		confirmed, err := s.confirmedCandidates(ctx, field)
 		if err != nil {
 			return err
 		}
-		if reason == judge.OffsetReason { // the field may be the right one, so only a trial justifies advice
+		if reason == judge.OffsetReason { // the current field may be right, so only suggest a confirmed alternative
 			if len(confirmed) > 0 {
 				s.report.Reasons[i] += fmt.Sprintf("\n  A trial run agrees with another field. Try --field %s", confirmed[0])
 			}

@@ -22,7 +22,7 @@ func TestTheTestsOfAServiceRun(t *testing.T) {
 	}
 	t.Setenv("BUG", "duplicates")
 	_, o := searched(t, r)
-	if status(o.rule()) != 8 || !strings.Contains(fmt.Sprint(o.Failure.Finding.Lines), "the total is") {
+	if exitStatus(o.rule()) != 8 || !strings.Contains(fmt.Sprint(o.Failure.Finding.Lines), "the total is") {
 		t.Errorf("%+v", o.Failure.Finding)
 	}
 	_, notes := expectPlayback(t, r, o)
@@ -140,7 +140,7 @@ func TestFailuresAreAlikeByRuleAndLine(t *testing.T) {
 		{vote, finding(judge.OneVote, "§5.2", "b.go:2"), true},
 		{vote, finding(judge.OneVote, "§5.2", "a.go:1 from c.go:3"), false},
 	} {
-		if got := alike(c.a, c.b); got != c.want {
+		if got := sameFailure(c.a, c.b); got != c.want {
 			t.Errorf("case %d: alike is %v", i, got)
 		}
 	}

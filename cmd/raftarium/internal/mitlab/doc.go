@@ -1,115 +1,113 @@
-// Package mitlab runs a student's unmodified Raft for the MIT 6.5840 labs in virtual time. It implements
-// `raftarium lab`, which also tests the services that the labs build on that Raft.
+// Package mitlab runs a student's unmodified Raft for the MIT 6.5840 labs in virtual time. It implements `raftarium
+// lab`, which also tests the services that the labs build on that Raft.
 //
-// This package has our tests, the search over seeds, and the reports. The packages below it do the rest:
+// This package contains our tests, the search over seeds, and the reports. Its subpackages do the rest:
 //
-//	build   compiles the student's code with the probe into a test program
-//	probe   runs inside that program, and records its events in a file, the tape
-//	turn    lets the goroutines of that program run in an order that the seed fixes
-//	job     has the types that raftarium and the program exchange
+//	build   compiles the student's code and the probe into a test program
+//	probe   runs inside that program and records its events in a file, the tape
+//	turn    schedules that program's goroutines in an order fixed by the seed
+//	job     defines the types that raftarium and the program exchange
 //	judge   checks a tape
 //
-// Here, a search makes runs with a runner, and gets an outcome for each. An examiner reduces and repeats a failed
-// one, and describes it as the Failure of a Report.
+// Start reading at [Run]. A search uses a runner to execute each test with each seed, and gets an outcome per run. An
+// examiner reduces and replays a failed run, and turns it into a [Failure] in the [Report].
 //
-// # The way of one RPC
+// "Our tests" are lists of steps defined here. "Course tests" are the Go tests that come with the labs, and the
+// "tester" is their framework. A "clerk" is the labs' key-value client, and the "single server" is their key-value
+// server without Raft. "The checkers" means package judge.
 //
-// Suppose that the student's code calls rf.peers[1].Call("Raft.RequestVote", &args, &reply).
+// # Following one RPC
 //
-//  1. Package build compiles the code once, with an overlay, so that the student's files stay unchanged.
-//     The overlay has the source of the probe in the place of the course's package labrpc. So this Call is
-//     the probe's ClientEnd.Call. The overlay also inserts hooks, for example around Make, from which the
-//     probe knows the server of each goroutine.
-//  2. For each test and seed, runner.runOnce writes a job.Job to a file, and starts the program as a new process.
-//  3. In that process, Call copies the arguments through gob. It recognizes a RequestVote and its term by
-//     the names of the method and the fields, and then blocks.
-//  4. When all goroutines are blocked, the probe's scheduler reads the sender's Raft struct. It writes a
-//     Change event to the tape if that state is new, and then a Send event. From the seed, it decides whether
-//     the request is lost, and when it arrives.
-//  5. At that virtual time, the scheduler writes a Deliver event, and starts the receiver's handler. The
-//     reply returns in the same way: a Change with the receiver's new votedFor, a Send, and a Deliver.
-//     Then Call returns.
-//  6. When the process has ended, runner.runOnce decodes the tape, and passes the events of each Raft group
-//     to judge.Check.
-//  7. The judge first tests the probe's guesses: does votedFor name the candidate that has got the vote? Then
-//     it checks the events in order. At the Send of the reply, it checks that the server has not voted for
-//     another candidate in this term.
-//  8. If it has, the search reduces the run to fewer steps and servers. The report shows both votes with their
-//     source lines, and the tape becomes a recording for the visualizer.
+// Suppose the student's code calls rf.peers[1].Call("Raft.RequestVote", &args, &reply).
 //
-// The RPC of a clerk takes the same way, but the probe does not interpret it as a message of Raft. It records the
-// RPC as a try of the clerk's operation, for judge.Verdict.CheckService.
+//  1. Package build compiles the code once, using an overlay so that the student's files stay unchanged. The overlay
+//     replaces the course's labrpc with the probe, so this Call is the probe's ClientEnd.Call. It also inserts hooks,
+//     for example around Make, that tell the probe which server each goroutine belongs to.
+//  2. For each test and seed, runner.runOnce writes a job.Job to a file and starts the program as a new process.
+//  3. In that process, Call copies the arguments through gob. It recognizes a RequestVote and its term from the method
+//     and field names, and then blocks.
+//  4. Once all goroutines are blocked, the probe's scheduler reads the sender's Raft struct. It writes a Change event
+//     to the tape if the state has changed, and then a Send event. The seed determines whether the request is lost and
+//     when it arrives.
+//  5. At that virtual time, the scheduler writes a Deliver event and starts the receiver's handler. The reply travels
+//     back the same way: a Change with the receiver's new votedFor, a Send, and a Deliver. Then Call returns.
+//  6. After the process exits, runner.runOnce decodes the tape and passes each Raft group's events to judge.Check.
+//  7. Check first validates the probe's guesses: does votedFor name the candidate that got the vote? Then it goes
+//     through the events in order. At the reply's Send, it checks that the server hasn't voted for another candidate in
+//     this term.
+//  8. If it has, the search reduces the run to fewer steps and servers. The report shows both votes with their source
+//     lines, and the tape becomes a recording for the visualizer.
+//
+// A clerk's RPC takes the same path, but the probe doesn't interpret it as a Raft message. It records the RPC as an
+// attempt at the clerk's operation, for judge.Verdict.CheckService.
 //
 // # Modes
 //
-// The fields of job.Job select the mode of a run. The first choice is the code under test. The second is the
-// tester: with Course, a test function of the course drives the run, and otherwise the probe performs the Steps of one
-// of our tests.
+// The fields of job.Job select the code under test and what drives it. If Course is set, a course test drives the run.
+// Otherwise the probe performs the Steps of one of our tests.
 //
-//	code under test              fields of the job       our tests         tests of the course
+//	code under test              job fields              our tests         course tests
 //	Raft alone                   none                    suite.go          yes
 //	key-value service on Raft    Service                 servicesuite.go   yes
 //	sharded service              Service, Sharded        none              yes
 //	server without Raft          Service, Single         singlesuite.go    yes
 //	lock on that server          Service, Single, Lock   singlesuite.go    yes
 //
-// No other combination of these four fields occurs. The course's tests of any other package, such as rsm, run as
-// Raft alone: the probe then checks each Raft, and does not observe clerks.
+// No other combination of these four fields occurs. Course tests in any other package, such as rsm, run as Raft alone:
+// the probe checks each Raft but doesn't observe clerks. Lock matters only in our tests, where it makes the background
+// load use the lock.
 //
-// The probe reads Lock only in our tests, where it makes the background load use the lock.
+// These options can be combined with any row:
 //
-// These further choices combine with each row:
+//   - Snapshots makes the service take snapshots. It affects only those of our tests that use Raft.
+//   - --race builds the program with the race detector. The probe then neither reads the Raft struct nor delays
+//     goroutines, so checks that need the struct's fields are skipped.
+//   - --field tells the probe what a field means, and --warn downgrades a rule's findings to warnings.
 //
-//   - Snapshots lets the service make snapshots. It affects only our tests with a Raft.
-//   - The flag --race builds the program with the race detector. The probe then does not read the Raft struct
-//     or delay goroutines, so the judge makes only the checks that need no field of that struct.
-//   - The flag --field tells the probe the meaning of a field, and --warn tells the judge to go past a rule.
-//   - The edition of the labs is no field of the job. The build and the probe recognize it from the code.
+// The job doesn't specify the edition of the labs. The build and the probe detect it from the code.
 //
-// # A new edition of the labs
+// # Supporting a new edition of the labs
 //
-// These places know names, signatures or limits of the course. Where the last column says "silent", a renaming
-// in the course causes no error, and a check, a diagnosis or a slowdown is simply missing.
+// The following files depend on the course's names, signatures or limits. "Silent" means that a rename in the course
+// causes no error: a check, diagnosis or slowdown just stops happening.
 //
-//	what the course defines                       where we know it                      if it changes
-//	folders, and the files of the tester          build/tree.go, job/stack.go           error, or wrong lines
+//	what the course defines                       files that depend on it               if it changes
+//	folders and tester files                      build/tree.go, job/stack.go           error, or wrong lines
 //	methods that get hooks                        build/rafthooks.go, wrappers.go       often silent
-//	the interface of labrpc                       probe/network.go, clientend.go,       compile error
+//	labrpc's API                                  probe/network.go, clientend.go,       compile error
 //	                                              rpcserver.go
-//	a process for each server (2026)              build/tester*, build/builder.go,      unknown tester
+//	one process per server (2026)                 build/tester*, build/builder.go,      unknown tester
 //	                                              probe/rpcserver.go
 //	the Raft's methods, the tester's snapshots    probe/node.go                         often silent
-//	the fields of ApplyMsg                        probe/applymsg.go                     no progress, or silent
+//	ApplyMsg's fields                             probe/applymsg.go                     no progress, or silent
 //	the Persister's methods and its snapshot      probe/testcluster.go, snapshot.go,    often silent
 //	                                              expect.go, state.go
-//	parameters of StartKVServer and MakeClerk     probe/student.go, workload.go         not judged
-//	the results of a Clerk, the values of Err     probe/clerk.go, judge/message.go      wrong verdict
-//	the folder of the lock                        probe/kvlock.go                       silent
+//	StartKVServer and MakeClerk parameters        probe/student.go, workload.go         not judged
+//	Clerk results and Err values                  probe/clerk.go, judge/message.go      wrong verdict
+//	the lock's folder                             probe/kvlock.go                       silent
 //	gids, and the RPCs that move shards           probe/groups.go, call.go              silent
 //	the names of the churn and speed tests        probe/pace.go                         silent
-//	limits of the saved state                     probe/expect.go, workload.go          silent
+//	size limits on saved state                    probe/expect.go, workload.go          silent
 //
-// # Not checked, and not shown
+// # Limitations
 //
-//   - If a Raft saves its snapshot in an encoding of its own, the first apply after a restart is not
-//     checked.
-//   - If one entry holds several operations, or the Clerk sends from a goroutine of its own, a report can
-//     lack the tries and the cause.
-//   - With the versioned Put, a snapshot that loses the table of duplicates is not noticed. That is usually
-//     harmless.
-//   - The operations of the tests in rsm are not judged, nor those on a test's second network. In that
-//     folder, the lab's own tests of 4A run until the Clerk sends RPCs, and our service tests from then on.
-//   - A deadlock is missed if no call waits for it, or if it begins in the last second before a crash.
-//   - For the single server, the lab's own tests of memory are skipped. For the sharded service, only the
-//     lab's own test checks that clerks make progress.
-//   - Nothing warns of a run that depends on addresses, or on the order in which gob or reflect go through
-//     a map.
-//   - A recording has only the RPCs of the paper and the first 100 clerks, and not the values and sessions
-//     of the service.
-//   - The service tests of 2026 were tried only with an adapted service of 2025. On Windows, a printed
-//     command with a $ in a path works only in PowerShell.
+//   - If a Raft saves its snapshot in its own encoding, the first apply after a restart isn't checked.
+//   - If an entry holds several operations, or the Clerk sends from a separate goroutine, a report may lack the
+//     attempts and the cause.
+//   - With the versioned Put, a snapshot that loses the duplicate table goes unnoticed. That is usually harmless.
+//   - Operations aren't checked in the rsm tests or on a test's second network. In the rsm folder, we run the course's
+//     4A tests until the Clerk sends RPCs, and our service tests from then on.
+//   - A deadlock is missed if it blocks no call, or if it begins in the last second before a crash.
+//   - The course's memory tests for the single server are skipped. For the sharded service, only the course test checks
+//     that clerks make progress.
+//   - There's no warning if a run depends on addresses, or on the order in which gob or reflect iterate over a map.
+//   - A recording contains only the paper's RPCs and the first 100 clerks, and omits the service's values and sessions.
+//   - The 2026 service tests have only been tried with an adapted 2025 service.
+//   - On Windows, a printed command with a $ in a path works only in PowerShell.
 //
-// The service tests restore and faults, and a run with --for, set maxraftstate to 1000, and the others set
-// it to -1. A handler may wait until another entry takes its index, so while an operation is overdue, our
-// tests let a sixth clerk write to another key. In a service, time.Now().UnixNano() differs with each call.
+// # Service test settings
+//
+// maxraftstate is 1000 in the restore and faults tests and with --for, and -1 otherwise. A handler may wait until
+// another entry takes its index, so while an operation is overdue, our tests have a sixth clerk write to another key.
+// In a service, time.Now().UnixNano() returns a different value on each call.
 package mitlab

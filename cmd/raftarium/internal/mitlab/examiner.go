@@ -10,10 +10,10 @@ import (
 	"raftarium/netsim/cluster/recording/tape"
 )
 
-// replays is the number of times that a failed run is repeated, to show whether it fails reliably.
+// replays is how often a failed run is repeated to see whether it fails reliably.
 const replays = 3
 
-// examiner turns a failed run into the Failure of a report. For this it makes further runs, and writes files.
+// examiner turns a failed run into a Failure, which involves extra runs and writing files.
 type examiner struct {
 	runner   *runner
 	commands commandPrinter
@@ -25,10 +25,10 @@ func newExaminer(r *runner) examiner {
 	return examiner{runner: r, commands: r.commands(), layers: r.layers(), folder: r.folder()}
 }
 
-// examine returns the report on a failed run. If that is a whole run of one of our tests, it reduces the run first.
+// examine returns the Failure for a failed run. A complete, repeatable run of one of our tests is reduced first.
 func (e examiner) examine(ctx context.Context, found *outcome) (*Failure, error) {
-	alreadyReduced := found.keep != nil
-	if !found.repeatable() || found.course || alreadyReduced {
+	alreadyReduced := found.keptSteps != nil
+	if !found.worthRepeating() || found.course || alreadyReduced {
 		return e.describe(ctx, found)
 	}
 	reduced, err := e.reduce(ctx, found)
@@ -40,7 +40,7 @@ func (e examiner) examine(ctx context.Context, found *outcome) (*Failure, error)
 		return f, err
 	}
 
-	// The command in f.Warn repeats the whole run. So it matters whether that one can continue, not the reduced one.
+	// f.Warn repeats the original run, so what matters is whether that run can continue.
 	f.endsRun = found.endsAt(found.rule())
 	f.Reduced = fmt.Sprintf("from %s to %s", found.size(), reduced.size())
 	if f.Seed != found.config.Seed {
@@ -49,10 +49,10 @@ func (e examiner) examine(ctx context.Context, found *outcome) (*Failure, error)
 	return f, nil
 }
 
-// reduce returns a run that fails like found, with fewer servers and steps. If there is none, it returns found itself.
-// In any case, it sets found.keep to all steps, so that the replay command lists them.
+// reduce returns a run with fewer servers or steps that fails like found, or found itself if there is none. Either way,
+// it sets found.keptSteps to all the steps, so that the replay command lists them.
 func (e examiner) reduce(ctx context.Context, found *outcome) (*outcome, error) {
-	found.keep = allStepNumbers(found.spec)
+	found.keptSteps = allStepNumbers(found.runSpec)
 	rd := reduction{runner: e.runner, best: found, deadline: found.Failure.At}
 	if err := rd.removeServers(ctx); err != nil {
 		return nil, err
@@ -61,14 +61,14 @@ func (e examiner) reduce(ctx context.Context, found *outcome) (*outcome, error) 
 	return rd.best, err
 }
 
-// describe returns the report on a failed run as it is. It repeats the run, and saves its output and its recording.
+// describe returns the Failure for o without reducing it. It replays the run and saves its output and recording.
 func (e examiner) describe(ctx context.Context, o *outcome) (f *Failure, err error) {
 	f = e.newFailure(o)
-	if o.repeatable() {
+	if o.worthRepeating() {
 		f.Replays = replays
 	}
 	for range f.Replays {
-		again, err := e.runner.run(ctx, o.spec)
+		again, err := e.runner.run(ctx, o.runSpec)
 		if err != nil {
 			return nil, err
 		}
@@ -80,24 +80,24 @@ func (e examiner) describe(ctx context.Context, o *outcome) (f *Failure, err err
 	if err := e.folder.saveTranscript(o, f); err != nil {
 		return nil, err
 	}
-	f.Recording, err = e.folder.save(o)
+	f.Recording, err = e.folder.saveRecording(o)
 	if f.Recording != "" {
 		f.Open = fmt.Sprintf("%s %s --at violation", e.commands.Program, cli.Quote(f.Recording))
 	}
 	return f, err
 }
 
-// newFailure returns those parts of the report that need no further run and no file.
+// newFailure fills in the parts of a Failure that need no extra runs or files.
 func (e examiner) newFailure(o *outcome) *Failure {
 	f := &Failure{
 		Test: o.test, Seed: o.config.Seed, At: o.Failure.At,
-		Layer: e.layers.failedLayer(o), Cause: o.Cause, onlyRaft: e.layers.runsOnlyRaft(o.spec),
-		Replay: e.commands.replayCommand(o.spec, o.rule(), e.commands.Warn), Warn: e.commands.warnCommand(o.rule()), endsRun: o.endsAt(o.rule()),
+		Layer: e.layers.failedLayer(o), Cause: o.Cause, onlyRaft: e.layers.runsOnlyRaft(o.runSpec),
+		Replay: e.commands.replayCommand(o.runSpec, o.rule(), e.commands.Warn), Warn: e.commands.warnCommand(o.rule()), endsRun: o.endsAt(o.rule()),
 	}
 	if o.course {
 		f.CourseTest, f.courseText = o.courseResult()
 	}
-	if o.rule() == job.CourseTest { // the test's message does not show whether it has missed a deadline
+	if o.rule() == job.CourseTest { // the test's message doesn't say whether it missed a deadline
 		f.AddedLatency = o.addedLatency
 	}
 
@@ -108,10 +108,10 @@ func (e examiner) newFailure(o *outcome) *Failure {
 	f.index = shown.Index
 	f.namesServer = shown.UsesNames()
 
-	// A student may pass the report on, so its texts must not have the paths or the account of their computer.
+	// Students may share the report, so remove local paths and account names.
 	clean := e.folder.clean
 	f.Finding = *clean.finding(shown.Format())
-	f.facts = factsOf(&shown, clean)
+	f.facts = leadingFacts(&shown, clean)
 	f.outdatedStates = clean.finding(&tape.Finding{Lines: job.Texts(o.Failure.OutdatedStates)}).Lines
 	return f
 }

@@ -118,16 +118,16 @@ func TestUnusualCodeIsJudgedByItsBehaviour(t *testing.T) {
 	for _, style := range []string{"stale-after-restart", "stale-after-install", "commit-is-next", "pre-vote", "pre-vote-in-own-term", "term-unsaved"} {
 		t.Setenv("STYLE", style)
 		for seed := range uint64(12) {
-			s := spec{test: snapshotTest, config: r.Config, keep: []int{1}}
-			s.config.Servers = leastServers
+			s := runSpec{test: snapshotTest, config: r.Config, keptSteps: []int{1}}
+			s.config.Servers = minServers
 			s.config.Seed = seed
 			for step := 2; step <= 32; step++ { // up to the first commit after all servers have restarted
 				if random.IntN(3) > 0 {
-					s.keep = append(s.keep, step)
+					s.keptSteps = append(s.keptSteps, step)
 				}
 			}
 			if o := must(r.run(t.Context(), s)); o.Failure != nil {
-				t.Errorf("style %q, seed %d, steps %v: got %v, want no failure", style, seed, s.keep, o.Failure.Finding.Format())
+				t.Errorf("style %q, seed %d, steps %v: got %v, want no failure", style, seed, s.keptSteps, o.Failure.Finding.Format())
 			}
 		}
 	}

@@ -48,7 +48,7 @@ func TestTheWordsOfAFindingDecideNothing(t *testing.T) {
 			for i := range f.Lines {
 				f.Lines[i].Text = misleading.Draw(t, "line")
 			}
-			o := &outcome{spec: spec{service: true}, Verdict: judge.Verdict{Failure: &judge.Failure{Server: tape.None, Finding: f}}}
+			o := &outcome{runSpec: runSpec{service: true}, Verdict: judge.Verdict{Failure: &judge.Failure{Server: tape.None, Finding: f}}}
 			layer, kept := r.layers().failedLayer(o), len(r.layers().withoutIdleRaft(f.Lines))
 			if layer != c.layer || kept != c.kept || f.UsesNames() {
 				t.Fatalf("%s: layer %q, %d lines, legend %v", c.name, layer, kept, f.UsesNames())
@@ -70,8 +70,8 @@ func TestTheStackAndTheMessageOfAPanicDecideItsLayer(t *testing.T) {
 		{lock, "index out of range", "kvsrv/lock/lock.go", judge.LockLayer},
 		{lock, "index out of range", "kvsrv/client.go", judge.ServiceLayer},
 	} {
-		f := c.r.tapeReader().death("panic: "+c.message+"\n\ngoroutine 7 [running]:\nlab.f()\n\t/lab/"+c.file+":12 +0x1\n", "exit status 2")
-		o := &outcome{spec: spec{service: true}, Verdict: judge.Verdict{Failure: &judge.Failure{Server: tape.None, Finding: f}}}
+		f := c.r.tapeReader().explainDeath("panic: "+c.message+"\n\ngoroutine 7 [running]:\nlab.f()\n\t/lab/"+c.file+":12 +0x1\n", "exit status 2")
+		o := &outcome{runSpec: runSpec{service: true}, Verdict: judge.Verdict{Failure: &judge.Failure{Server: tape.None, Finding: f}}}
 		if layer := c.r.layers().failedLayer(o); layer != c.layer {
 			t.Errorf("%q in %s: layer %q, want %q", c.message, c.file, layer, c.layer)
 		}

@@ -10,8 +10,8 @@ import (
 	"raftarium/netsim/cluster/recording/tape"
 )
 
-// A run can have several Raft groups, as a sharded service does. They share one tape, on which a remark announces each
-// change of the group. The judge and the visualizer need a tape for each group, with its own numbers of messages:
+// A run can have several Raft groups, as in a sharded service. They share one tape, where a remark announces each
+// switch between groups. The checkers and the visualizer need one tape per group, with its own message numbers:
 //
 //	position   whole tape         group 0      group 1
 //	0          Send (message 0)   Send (0)
@@ -19,16 +19,16 @@ import (
 //	2          Send (message 1)                Send (0)
 //	3          Deliver 1                       Deliver 0
 //
-// Here, the origins of group 1 are [2 3].
+// Here, group 1's origins are [2 3].
 
 // group is the part of a tape that concerns one Raft group.
 type group struct {
 	name   string // the tester's name for its server 0, or ""
 	events []tape.Event
-	// origins has the position of each event on the whole tape, in ascending order. It is nil if events is the
-	// whole tape, and then the two fields below are unused.
+	// origins holds each event's position on the whole tape, in ascending order. If events is the whole tape, origins
+	// is nil and the two fields below are unused.
 	origins  []int
-	booted   bool // events has a Boot
+	booted   bool // events contains a Boot
 	messages int  // the number of Sends in events
 }
 
@@ -42,7 +42,7 @@ func (g *group) add(e tape.Event, origin int) {
 	g.booted = g.booted || e.Kind == tape.Boot
 }
 
-// countOnWholeTape returns the length of the shortest prefix of the whole tape that has n events of the group.
+// countOnWholeTape returns the length of the shortest prefix of the whole tape that contains n of g's events.
 func (g *group) countOnWholeTape(n int) int {
 	if g.origins == nil || n == 0 {
 		return n
@@ -50,8 +50,8 @@ func (g *group) countOnWholeTape(n int) int {
 	return g.origins[n-1] + 1
 }
 
-// localize changes a failed verdict on the whole tape so that it refers to the group's copies of the events. A line
-// about an event of another group keeps its text, but loses its event.
+// localize converts a failed verdict on the whole tape to refer to g's copies of the events. A line about another
+// group's event keeps its text but loses its event.
 func (g *group) localize(v *judge.Verdict, whole []tape.Event) {
 	copies := map[*tape.Event]*tape.Event{}
 	for i, origin := range g.origins {
@@ -64,7 +64,7 @@ func (g *group) localize(v *judge.Verdict, whole []tape.Event) {
 	v.EventsUntilFailure, _ = slices.BinarySearch(g.origins, v.EventsUntilFailure)
 }
 
-// splitGroups returns at least one group. It renumbers Message.Request in place, so that also changes in whole.
+// splitGroups splits a tape into one or more groups. It renumbers Message.Request in place, which also modifies whole.
 func splitGroups(whole []tape.Event, sharded bool) []*group {
 	if !sharded && !slices.ContainsFunc(whole, isGroupRemark) {
 		return []*group{{events: whole}}
@@ -72,28 +72,28 @@ func splitGroups(whole []tape.Event, sharded bool) []*group {
 
 	current := new(group)
 	groups := []*group{current}
-	var numberInGroup []int // by the number of a message on the whole tape
+	var numberInGroup []int // indexed by message number on the whole tape
 	for position, e := range whole {
-		ofClerk := e.Op != nil
+		isClerkEvent := e.Op != nil
 		switch {
-		case isGroupRemark(e): // N is the number of the group
+		case isGroupRemark(e): // N is the group number
 			for len(groups) <= e.N {
 				groups = append(groups, new(group))
 			}
 			current = groups[e.N]
 			current.name = cmp.Or(current.name, strings.TrimPrefix(e.Text, job.GroupRemark))
 
-		case ofClerk && !sharded: // clerks are then observed only in the first group
+		case isClerkEvent && !sharded: // without shards, only the first group's clerks are observed
 			groups[0].add(e, position)
 
-		case e.Server == tape.None: // it concerns all groups so far
+		case e.Server == tape.None: // applies to every group seen so far
 			for _, g := range groups {
-				if !ofClerk || g.booted { // a recording has no clients before its servers
+				if !isClerkEvent || g.booted { // in a recording, clients can't appear before servers
 					g.add(e, position)
 				}
 			}
 
-		case e.Kind == tape.Deliver: // N is the number of the message
+		case e.Kind == tape.Deliver: // N is the message number
 			e.N = numberInGroup[e.N]
 			current.add(e, position)
 

@@ -10,7 +10,7 @@ import (
 	"raftarium/netsim/cluster/script"
 )
 
-// inference has the meanings of fields that were inferred from behaviour.
+// inference caches the field mappings inferred from trial runs.
 type inference struct {
 	sync.Mutex
 	done   bool
@@ -23,13 +23,13 @@ func (i *inference) result() (fields []job.Mapping, done bool) {
 	return i.fields, i.done
 }
 
-// run makes a run. If it is the first with unreadable replies, or with a missing field for which only one of the
-// student's fits, run infers their meaning and repeats it.
-func (r *runner) run(ctx context.Context, s spec) (*outcome, error) {
+// run executes s. The first time a run has unreadable replies, or a missing field with a single candidate, it infers
+// the mappings and repeats the run with them.
+func (r *runner) run(ctx context.Context, s runSpec) (*outcome, error) {
 	var done bool
 	s.inferred, done = r.inference.result()
 	o, err := r.runWithinMemory(ctx, s)
-	if err != nil || done || !o.repeatable() || !needsInference(o) {
+	if err != nil || done || !o.worthRepeating() || !needsInference(o) {
 		return o, err
 	}
 	if s.inferred, err = r.infer(ctx); err != nil || s.inferred == nil {
@@ -38,21 +38,22 @@ func (r *runner) run(ctx context.Context, s spec) (*outcome, error) {
 	return r.runWithinMemory(ctx, s)
 }
 
-// needsInference reports whether infer may make more of a run readable.
+// needsInference reports whether infer might make more of o readable.
 func needsInference(o *outcome) bool {
 	return len(soleCandidates(o)) > 0 || slices.ContainsFunc(o.events, judge.UnreadReply)
 }
 
-// infer always uses the same runs, so that a replay command reads the fields as its search did.
+// infer computes the mappings once. It always uses the same trial runs, so that a replay reads the fields just as the
+// original search did.
 func (r *runner) infer(ctx context.Context) ([]job.Mapping, error) {
 	i := &r.inference
 	i.Lock()
 	defer i.Unlock()
-	if i.done || r.Race { // with the race detector, no states are read
+	if i.done || r.Race { // the probe reads no state under the race detector
 		return i.fields, nil
 	}
 
-	// The fields come first, because the meaning of a reply shows only in a readable log.
+	// Infer the state fields first, because interpreting a reply requires a readable log.
 	fields, err := r.inferFields(ctx)
 	if err != nil {
 		return nil, err
@@ -66,15 +67,15 @@ func (r *runner) infer(ctx context.Context) ([]job.Mapping, error) {
 	return i.fields, nil
 }
 
-// inferFields returns each field that is the only one to fit a missing meaning, and that a trial run confirms.
+// inferFields returns the sole candidates for missing fields that a trial run confirms.
 func (r *runner) inferFields(ctx context.Context) (fields []job.Mapping, err error) {
 	tests := []string{"backup"}
 	if r.Tree.Snapshots() { // only a snapshot shows that lastIncludedIndex is missing
 		tests = append(tests, snapshotTest)
 	}
 	for len(tests) > 0 {
-		o, err := r.runWithinMemory(ctx, spec{test: tests[0], config: script.DefaultConfig(), inferred: fields})
-		if err != nil || !o.repeatable() {
+		o, err := r.runWithinMemory(ctx, runSpec{test: tests[0], config: script.DefaultConfig(), inferred: fields})
+		if err != nil || !o.worthRepeating() {
 			return fields, err
 		}
 		if !canConfirmFields(o) {
@@ -83,7 +84,7 @@ func (r *runner) inferFields(ctx context.Context) (fields []job.Mapping, err err
 		}
 
 		untried := slices.DeleteFunc(soleCandidates(o), func(m job.Mapping) bool { return slices.Contains(fields, m) })
-		confirmed, err := r.confirmedCandidates(ctx, missingField{candidates: untried, run: o.spec, unread: o.Unread})
+		confirmed, err := r.confirmedCandidates(ctx, missingField{candidates: untried, run: o.runSpec, unread: o.Unread})
 		if err != nil {
 			return nil, err
 		}
@@ -91,15 +92,15 @@ func (r *runner) inferFields(ctx context.Context) (fields []job.Mapping, err err
 			tests = tests[1:]
 			continue
 		}
-		// One field can be the only candidate for two meanings, so take one, and look at the same test again.
+		// One field can be the sole candidate for two meanings, so accept one mapping and rerun the test.
 		fields = append(fields, confirmed[0])
 	}
 	return fields, nil
 }
 
-// confirmedCandidates repeats a run with each candidate. It returns those with which the messages confirm
-// the log, the missing field, and more fields than before. A name alone is no evidence: votedFor.Term looks
-// as much like a vote as votedFor.CandidateId.
+// confirmedCandidates repeats the run with each candidate, and keeps those for which the messages confirm the log, the
+// missing field, and more fields than before. A name alone proves nothing: votedFor.Term looks as much like a vote as
+// votedFor.CandidateId.
 func (r *runner) confirmedCandidates(ctx context.Context, field missingField) (confirmed []job.Mapping, err error) {
 	if len(field.unread) == 0 {
 		return nil, nil
@@ -119,16 +120,16 @@ func (r *runner) confirmedCandidates(ctx context.Context, field missingField) (c
 	return confirmed, nil
 }
 
-// inferResults returns the fields of replies that mean voteGranted or success. fields has the other inferred meanings.
+// inferResults finds the reply fields that mean voteGranted or success, given the fields inferred so far.
 func (r *runner) inferResults(ctx context.Context, fields []job.Mapping) ([]job.Mapping, error) {
 	replies := judge.Replies{}
 	for _, test := range []string{"election", "backup", "partitions"} {
-		o, err := r.runWithinMemory(ctx, spec{test: test, config: script.DefaultConfig(), inferred: fields})
+		o, err := r.runWithinMemory(ctx, runSpec{test: test, config: script.DefaultConfig(), inferred: fields})
 		if err != nil {
 			return nil, err
 		}
 		replies.Add(o.events)
-		if !o.repeatable() {
+		if !o.worthRepeating() {
 			break
 		}
 	}

@@ -10,25 +10,25 @@ import (
 	"raftarium/netsim/cluster/recording/tape"
 )
 
-// noLayer omits the row "layer" from a report, whereas judge.UnknownLayer says there that lab cannot tell.
+// noLayer omits the report's "layer" row, whereas judge.UnknownLayer prints that lab can't tell.
 const noLayer = ""
 
-// layerFinder decides which layer a report blames for a failure. A layer is a part of the student's code: the Raft, the
-// service, or the lock. In doubt, it blames none.
+// layerFinder decides which layer of the student's code to blame for a failure: the Raft, the service or the lock. When
+// in doubt, it blames none.
 type layerFinder struct {
 	target        target
-	raft          string // the package of the Raft
+	raft          string // the Raft package
 	coursePackage string // see Options.CoursePackage
 }
 
-// failedLayer returns the layer in which a run has failed. o.Layer is the diagnosis of the judge, or "".
+// failedLayer returns the layer to blame for o. o.Layer is the checkers' diagnosis, or "".
 func (l layerFinder) failedLayer(o *outcome) string {
 	switch {
 	case resultOf(o) == NotJudged:
 		return noLayer
 	case l.target.withoutRaft():
 		return cmp.Or(o.Layer, serverOrLock(l.target, o.test, o.Failure.Finding))
-	case l.runsOnlyRaft(o.spec):
+	case l.runsOnlyRaft(o.runSpec):
 		return judge.RaftLayer
 	case o.Layer == judge.ServiceLayer && o.Warned: // that diagnosis assumes a correct Raft, but --warn has hidden a finding
 		return judge.UnknownLayer
@@ -38,13 +38,14 @@ func (l layerFinder) failedLayer(o *outcome) string {
 	return l.raftOrService(o.Failure, o.events[:o.EventsUntilFailure])
 }
 
-// runsOnlyRaft reports whether a run has no code of the student above the Raft.
-func (l layerFinder) runsOnlyRaft(s spec) bool {
+// runsOnlyRaft reports whether s runs no student code above Raft.
+func (l layerFinder) runsOnlyRaft(s runSpec) bool {
 	return !s.service && (!s.course || l.coursePackage == l.raft)
 }
 
-// serverOrLock selects the layer for a run without Raft. It blames the lock only if the first source line of the
-// finding is in its package, as for a panic in kvsrv/lock/lock.go. A lock that hangs there may just wait for the server.
+// serverOrLock picks the layer for a run without Raft. It blames the lock only if the finding's first source line is in
+// the lock's package, as for a panic in kvsrv/lock/lock.go. Hangs don't count, because the lock may just be waiting for
+// the server.
 func serverOrLock(t target, test string, f *job.Finding) string {
 	if f.Rule == job.CourseTest && t.runsLock(test) { // either layer can make that test fail
 		return noLayer
@@ -59,14 +60,14 @@ func serverOrLock(t target, test string, f *job.Finding) string {
 	return judge.ServiceLayer
 }
 
-// raftOrService selects the layer for a service on Raft: by the broken rule, or else by the source lines. events
-// end at the failure.
+// raftOrService picks the layer for a service on Raft, going by the broken rule or, failing that, the source lines.
+// events must end at the failure.
 func (l layerFinder) raftOrService(failure *judge.Failure, events []tape.Event) string {
 	f := failure.Finding
 	if f.Rule == job.CourseTest {
 		return judge.UnknownLayer
 	}
-	if f.Section != "" { // a rule of the Raft paper
+	if f.Section != "" { // a rule from the Raft paper
 		return judge.RaftLayer
 	}
 
@@ -75,16 +76,16 @@ func (l layerFinder) raftOrService(failure *judge.Failure, events []tape.Event) 
 		return judge.UnknownLayer
 	}
 	stoppedItself := f.Rule == job.Panic || f.Rule == job.Exit
-	if stoppedItself && mayHaveGotBadInput(layers[0], failure, events) {
+	if stoppedItself && mayHaveBadInput(layers[0], failure, events) {
 		return judge.UnknownLayer
 	}
 	return layers[0]
 }
 
-// layersOfLines returns the layers of the source lines in a stack or a deadlock, each once.
+// layersOfLines returns the distinct layers that a stack's or deadlock's source lines belong to.
 //
-// In a deadlock, only held locks and the service's blocked sends count. For example, if the service never releases
-// its lock, Raft blocks in its send on applyCh. That is only a consequence, so the result has just the service.
+// In a deadlock, only held locks and the service's blocked sends count. For example, if the service never releases its
+// lock, Raft blocks sending on applyCh. That is only a consequence, so just the service is returned.
 func (l layerFinder) layersOfLines(f *job.Finding) (layers []string) {
 	for _, line := range decisiveLines(f) {
 		blocksOthers := line.Kind == job.HeldLock || (line.Sending && !l.onlyInRaft(line))
@@ -102,15 +103,15 @@ func (l layerFinder) layersOfLines(f *job.Finding) (layers []string) {
 	return layers
 }
 
-// mayHaveGotBadInput reports whether the other layer may have made a layer panic or exit. The process can end before
-// the probe has recorded that input, so the possibility suffices.
-func mayHaveGotBadInput(layer string, f *judge.Failure, events []tape.Event) bool {
-	if layer == judge.ServiceLayer { // a server reads applyCh, and a restarted one also its snapshot
+// mayHaveBadInput reports whether input from the other layer could have made layer panic or exit. The process can die
+// before the probe records that input, so the possibility is enough.
+func mayHaveBadInput(layer string, f *judge.Failure, events []tape.Event) bool {
+	if layer == judge.ServiceLayer { // a server reads applyCh and, after a restart, its snapshot
 		isCrash := func(e tape.Event) bool { return e.Kind == tape.Crash }
 		inServer := f.Server != tape.None
 		return inServer || slices.ContainsFunc(events, isCrash)
 	}
-	// Raft encodes the commands of the service, and trusts the index of its snapshots.
+	// Raft encodes the service's commands and trusts its snapshot indexes.
 	return f.Finding.AboutEncoding || slices.ContainsFunc(events, showsSnapshot)
 }
 
@@ -124,7 +125,7 @@ func (l layerFinder) onlyInRaft(line job.Line) bool {
 	return !slices.ContainsFunc(line.Positions(), func(p job.Position) bool { return path.Dir(p.File) != l.raft })
 }
 
-// withoutIdleRaft removes the goroutines that wait in Raft from the failure of a service.
+// withoutIdleRaft drops the goroutines that are just waiting inside Raft from a service failure's evidence.
 func (l layerFinder) withoutIdleRaft(lines []job.Line) []job.Line {
 	return slices.DeleteFunc(slices.Clone(lines), func(line job.Line) bool {
 		return line.Kind == job.Goroutines && !line.Sending && l.onlyInRaft(line)

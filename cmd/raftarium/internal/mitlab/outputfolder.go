@@ -14,7 +14,7 @@ import (
 	"raftarium/netsim/cluster/recording/tape"
 )
 
-// outputFolder names and writes the files about a run. record.go selects the events of a recording.
+// outputFolder names and writes a run's files. See record.go for a recording's contents.
 type outputFolder struct {
 	dir         string
 	warn        []string // see Options.Warn
@@ -22,9 +22,9 @@ type outputFolder struct {
 	clean       scrubber
 }
 
-// save writes the recording of a run up to its failure, and returns the name of the file. If no server has started,
-// the visualizer would have nothing to show, so save writes nothing and returns "".
-func (out outputFolder) save(o *outcome) (string, error) {
+// saveRecording writes a recording of o up to its failure and returns the file name. If no server started, the
+// visualizer would have nothing to show, so it writes nothing and returns "".
+func (out outputFolder) saveRecording(o *outcome) (string, error) {
 	isBoot := func(e tape.Event) bool { return e.Kind == tape.Boot }
 	if !slices.ContainsFunc(untilFailure(o), isBoot) {
 		return "", nil
@@ -33,23 +33,23 @@ func (out outputFolder) save(o *outcome) (string, error) {
 	if err := os.MkdirAll(out.dir, 0o777); err != nil {
 		return "", fmt.Errorf("cannot write the recording: %w", err)
 	}
-	name := out.fileName(o.spec, ".rec.txt")
+	name := out.fileName(o.runSpec, ".rec.txt")
 	if err := os.WriteFile(name, recording.Encode(record(o, out.withoutRaft, out.clean)), 0o666); err != nil {
 		return "", fmt.Errorf("cannot write the recording: %w", err)
 	}
 	return name, nil
 }
 
-// saveTranscript writes the transcript of a run beside its recording, and adds it to the failure.
+// saveTranscript writes o's transcript next to its recording and adds it to f.
 func (out outputFolder) saveTranscript(o *outcome, f *Failure) (err error) {
 	write := func(ending string, data []byte) string {
-		name := out.fileName(o.spec, ending)
+		name := out.fileName(o.runSpec, ending)
 		err = cmp.Or(err, os.MkdirAll(out.dir, 0o777), os.WriteFile(name, data, 0o666))
 		return name
 	}
-	if found := o.Failure.Finding; o.course && !found.FromTest { // that finding has the messages
+	if found := o.Failure.Finding; o.course && !found.FromTest { // a FromTest finding already contains the messages
 		others := slices.Clone(o.transcript.messages)
-		// A violation can precede the end of a test that hangs, panics or exits.
+		// The test may have hung, panicked or exited after the violation.
 		if end := o.reported; end != nil && end != found && end.Rule == job.CourseTest && !end.FromTest {
 			others = append(others, end.Text)
 		}
@@ -72,18 +72,18 @@ func (out outputFolder) saveTranscript(o *outcome, f *Failure) (err error) {
 	return nil
 }
 
-// fileName returns the name for a file about a run, such as backup-2-warn-commit-rule.rec.txt. It includes the
-// findings of --warn. Otherwise a run with --warn would overwrite the files of the failure that it goes past.
-func (out outputFolder) fileName(s spec, ending string) string {
+// fileName returns the path for one of a run's files, such as backup-2-warn-commit-rule.rec.txt. It includes the --warn
+// rules so that rerunning with --warn doesn't overwrite the original failure's files.
+func (out outputFolder) fileName(s runSpec, suffix string) string {
 	name := fmt.Sprintf("%s-%d", s.test, s.config.Seed)
 	if len(out.warn) > 0 {
 		name += "-warn-" + warnLabel(out.warn)
 	}
-	return filepath.Join(out.dir, name+ending)
+	return filepath.Join(out.dir, name+suffix)
 }
 
-// warnLabel returns the part of a file's name that stands for the rules of --warn, in whichever order they are.
-// A long list becomes a checksum, because file systems limit the length of a name.
+// warnLabel encodes the --warn rules for a file name, independent of their order. A long list becomes a checksum,
+// because file systems limit name length.
 func warnLabel(rules []string) string {
 	const longest = 60
 	names := warnNames(rules)

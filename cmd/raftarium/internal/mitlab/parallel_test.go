@@ -28,7 +28,7 @@ func TestResultsComeInOrderAndNoCallOutlastsTheLoop(t *testing.T) {
 			}
 
 			var got []int
-			for number, result := range inOrder(t.Context(), len(delays), jobs, work) {
+			for number, result := range parallelInOrder(t.Context(), len(delays), jobs, work) {
 				got = append(got, result)
 				if number+1 == wanted {
 					break

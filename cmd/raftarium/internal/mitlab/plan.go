@@ -8,23 +8,23 @@ import (
 	"raftarium/netsim/cluster/script"
 )
 
-// plan collects the steps of one of our tests, which the probe performs later. Each method appends steps, and returns
-// the plan for the next call.
+// plan builds the steps of one of our tests, for the probe to perform later. Its methods append steps and can be
+// chained.
 //
-// A printed replay command names a seed and the numbers of some steps. So add new steps and random draws only at the
-// end of a test. The number of steps must not depend on the size of the cluster, which a reduction changes.
+// A printed replay command refers to a seed and step numbers, so add new steps and random draws only at the end of a
+// test. The number of steps must not depend on the cluster size, which reduction changes.
 type plan struct {
 	servers int
 	random  *rand.Rand
 	steps   []job.Step
 }
 
-// steps returns the steps of one of our tests.
-func steps(test string, cfg script.Config) []job.Step {
+// testSteps returns the steps of the named test.
+func testSteps(test string, cfg script.Config) []job.Step {
 	p := &plan{servers: cfg.Servers, random: rand.New(rand.NewPCG(cfg.Seed, 0))}
 	for _, t := range allTests() {
 		if t.Name == test {
-			t.write(p)
+			t.addSteps(p)
 			return p.steps
 		}
 	}
@@ -34,8 +34,8 @@ func steps(test string, cfg script.Config) []job.Step {
 
 const ms = time.Millisecond
 
-// A set of servers has a bit for each position. Position 0 is the last known leader when the step begins, and the
-// other servers follow it in a ring. If S4 leads five servers, the positions 0 to 4 are S4, S5, S1, S2 and S3.
+// A server set is a bitmask of positions. Position 0 is the last known leader when the step begins, and the other
+// servers follow it, wrapping around. If S4 leads five servers, positions 0 to 4 are S4, S5, S1, S2 and S3.
 const (
 	nobody   = 0
 	leader   = 1 << 0
@@ -43,7 +43,7 @@ const (
 	everyone = 1<<script.MaxServers - 1
 )
 
-// span returns the set of count servers from a position on. The probe ignores positions beyond the cluster.
+// span returns the set of count positions starting at first. The probe ignores positions beyond the cluster.
 func span(first, count int) int { return (1<<count - 1) << first }
 
 func allBut(servers int) int { return everyone &^ servers }
@@ -55,38 +55,38 @@ func (p *plan) minorityWithLeader() int  { return span(0, p.minoritySize()) }
 func (p *plan) minorityOfFollowers() int { return span(1, p.minoritySize()) }
 func (p *plan) randomServers() int       { return p.random.IntN(everyone) }
 
-// between draws a number from least to most, both included.
-func (p *plan) between(least, most int) int { return least + p.random.IntN(most-least+1) }
+// between returns a random number in [lo, hi].
+func (p *plan) between(lo, hi int) int { return lo + p.random.IntN(hi-lo+1) }
 
 func (p *plan) add(steps ...job.Step) *plan {
 	p.steps = append(p.steps, steps...)
 	return p
 }
 
-// do, set and on append a step without an argument, with a number, or with a set of servers.
+// do, set and on append a step that takes no argument, a number and a server set, respectively.
 func (p *plan) do(op job.Op) *plan         { return p.add(job.Step{Op: op}) }
 func (p *plan) set(op job.Op, n int) *plan { return p.add(job.Step{Op: op, N: n}) }
 func (p *plan) on(op job.Op, servers int) *plan {
 	return p.add(job.Step{Op: op, Servers: servers, FromLeader: true})
 }
 
-// wait lets a random time pass, in whole milliseconds.
-func (p *plan) wait(least, most time.Duration) *plan {
-	millis := p.between(int(least/ms), int(most/ms))
+// wait pauses for a random whole number of milliseconds in [lo, hi].
+func (p *plan) wait(lo, hi time.Duration) *plan {
+	millis := p.between(int(lo/ms), int(hi/ms))
 	return p.add(job.Step{Op: job.Wait, Then: time.Duration(millis) * ms})
 }
 
-// These steps wait for a connected majority, and fail the test if it does not elect a leader or apply a new command.
+// The expect steps fail the test unless a connected majority elects a leader or applies a new command.
 
 func (p *plan) expectLeader() *plan { return p.do(job.Elect) }
 func (p *plan) expectCommit() *plan { return p.do(job.Agree) }
 
-// These steps wait in the same way, but the test goes on if they time out.
+// The await steps wait in the same way, but the test continues if they time out.
 
 func (p *plan) awaitLeader() *plan { return p.add(job.Step{Op: job.Elect, Optional: true}) }
 func (p *plan) awaitCommit() *plan { return p.add(job.Step{Op: job.Agree, Optional: true}) }
 
-// These steps take no time. cutOff separates some servers from the others until heal.
+// These steps take no time. cutOff partitions the given servers from the rest until heal.
 
 func (p *plan) submit(commands int) *plan { return p.set(job.Submit, commands) }
 func (p *plan) cutOff(servers int) *plan  { return p.on(job.Split, servers) }
@@ -95,7 +95,7 @@ func (p *plan) crash(servers int) *plan   { return p.on(job.Crash, servers) }
 func (p *plan) restart(servers int) *plan { return p.on(job.Restart, servers) }
 func (p *plan) rebootAll() *plan          { return p.crash(everyone).restart(everyone) }
 
-// off ends one of the following settings, which otherwise last until the end of the test.
+// off disables any of the following settings, which otherwise last until the test ends.
 const off = 0
 
 func (p *plan) loadEvery(d time.Duration) *plan { return p.set(job.Load, int(d/ms)) }
@@ -104,8 +104,8 @@ func (p *plan) lossPercent(n int) *plan         { return p.set(job.Loss, n*1_000
 func (p *plan) lateReplyPercent(n int) *plan    { return p.set(job.Late, n) }
 func (p *plan) stallPercent(n int) *plan        { return p.set(job.Stall, n) }
 
-// holdReplies keeps back the replies that are sent to the leader within a time from now, until release. It also
-// marks that leader, and reelect lets the marked server win another term.
+// holdReplies intercepts the replies sent to the leader during the next d, and holds them until release. It also marks
+// the leader, so that reelect can let it win another term.
 func (p *plan) holdReplies(d time.Duration) *plan { return p.set(job.Hold, int(d/ms)) }
 func (p *plan) markLeader() *plan                 { return p.holdReplies(0) }
 func (p *plan) reelect() *plan                    { return p.do(job.Reelect) }
@@ -119,7 +119,7 @@ func (p *plan) endFaults() *plan {
 	return p.lossPercent(off).delayUpTo(off).lateReplyPercent(off).heal().restart(everyone)
 }
 
-// reorderRequests delays the requests of about one heartbeat, so that they arrive after many later ones.
+// reorderRequests delays about one heartbeat's worth of requests, so that many later ones overtake them.
 func (p *plan) reorderRequests() *plan {
 	const delay = 1200 * ms
 	p.loadEvery(50*ms).delayUpTo(delay).wait(100*ms, 160*ms)
@@ -136,7 +136,7 @@ func (p *plan) stallWhileCuttingOff(sets ...int) {
 	p.stallPercent(off).loadEvery(off).wait(untilStallsEnd, untilStallsEnd).expectCommit()
 }
 
-// enqueue gives a clerk operations, which it performs in order while the test goes on.
+// enqueue queues operations for a clerk, which performs them in order while the test continues.
 func (p *plan) enqueue(clerk int, ops ...job.Op) *plan {
 	for _, op := range ops {
 		p.set(op, clerk)
@@ -149,14 +149,14 @@ func (p *plan) complete(clerk int, ops ...job.Op) *plan {
 	return p.enqueue(clerk, ops...).set(job.Await, clerk)
 }
 
-// awaitEntry waits until a leader has appended an entry for a request of a clerk.
+// awaitEntry waits until a leader has appended an entry for the clerk's request.
 func (p *plan) awaitEntry(clerk int) *plan { return p.set(job.Started, clerk) }
 
-// begin lets c1 start an operation, and waits for its entry.
+// begin has c1 start an operation, and waits for its entry.
 func (p *plan) begin(op job.Op) *plan { return p.enqueue(c1, op).awaitEntry(c1) }
 
-// reach connects a clerk to these servers only. cutOff and heal do not affect clerks.
-func (p *plan) reach(clerk, servers int) *plan {
+// connectClerk connects a clerk to the given servers only. cutOff and heal don't affect clerks.
+func (p *plan) connectClerk(clerk, servers int) *plan {
 	return p.add(job.Step{Op: job.Reach, N: clerk, Servers: servers, FromLeader: true})
 }
 
@@ -164,20 +164,22 @@ func (p *plan) awaitFailedRPC() *plan   { return p.wait(105*ms, 120*ms) }
 func (p *plan) awaitReplication() *plan { return p.wait(150*ms, 200*ms) }
 func (p *plan) awaitHeartbeats() *plan  { return p.wait(300*ms, 400*ms) }
 
-// loseReply gets an operation of c1 into the log, and then disconnects c1, which keeps retrying.
-func (p *plan) loseReply(op job.Op) *plan { return p.begin(op).reach(c1, nobody).awaitFailedRPC() }
+// loseReply gets c1's operation into the log and then disconnects c1, which keeps retrying.
+func (p *plan) loseReply(op job.Op) *plan {
+	return p.begin(op).connectClerk(c1, nobody).awaitFailedRPC()
+}
 
-// reconnect lets the retry of c1 arrive, and then reads the key, which shows a write that took effect twice.
-func (p *plan) reconnect() *plan { return p.reach(c1, everyone).complete(c1, job.Get) }
+// reconnect lets c1's retry through, and then reads the key to expose a write that took effect twice.
+func (p *plan) reconnect() *plan { return p.connectClerk(c1, everyone).complete(c1, job.Get) }
 
-// settle ends the load and the loss, waits for all clerks, and reads the key.
+// settle turns off the load, loss and delay, waits for all clerks, and reads the key.
 func (p *plan) settle() *plan {
 	return p.loadEvery(off).lossPercent(off).delayUpTo(off).do(job.Agree)
 }
 
-// crowd lets all clerks start some operations at once, and then random ones: first without lost
-// messages, and then with them.
-func (p *plan) crowd(ops ...job.Op) {
+// runAllClerks has all clerks run ops concurrently, followed by random operations. It does so first on a reliable
+// network and then on a lossy one.
+func (p *plan) runAllClerks(ops ...job.Op) {
 	round := func(percent int, delay time.Duration) {
 		p.lossPercent(percent).delayUpTo(delay)
 		for clerk := range job.Clerks {
@@ -189,5 +191,5 @@ func (p *plan) crowd(ops ...job.Op) {
 	round(10, 20*ms)
 }
 
-// interrupt lets c1 start an operation, and cuts it off with the loss of a request or a reply.
+// interrupt has c1 start op, and disconnects it once loss has dropped its request or reply.
 func (p *plan) interrupt(loss, op job.Op) *plan { return p.set(loss, c1).begin(op).awaitFailedRPC() }

@@ -20,26 +20,26 @@ import (
 
 var errInterrupted = errors.New("interrupted: there is no verdict")
 
-// process describes one execution of the test program, after its end.
+// process describes a finished execution of the test program.
 type process struct {
-	tape     []byte // incomplete or empty if the process has died; output then has the reason
-	output   string // the end of its standard output and standard error
+	tape     []byte // truncated or empty if the process died; output then says why
+	output   string // the tail of stdout and stderr
 	exit     string // such as "exit status 2"
 	cpu      time.Duration
-	timedOut bool // it has reached the limit by the clock
+	timedOut bool // it hit the wall-clock limit
 }
 
 // processEnv makes a run repeatable, and lets a panic or a data race end it with a stack that names the server.
 var processEnv = []string{
 	"GOMAXPROCS=1", "GODEBUG=asynctimerchan=0,randseednop=0,tracebacklabels=1", "GOTRACEBACK=single",
 	"GORACE=halt_on_error=1 atexit_sleep_ms=0",
-	"VIS_ENABLE=", "VIS_FILE=", // settings of the course's own visualization
+	"VIS_ENABLE=", "VIS_FILE=", // settings for the course's own visualizer
 }
 
-// interruptedExits has the ends of a process by Ctrl+C, on Unix and on Windows.
+// interruptedExits lists the exit states that Ctrl+C causes on Unix and Windows.
 var interruptedExits = []string{"signal: interrupt", "exit status 0xc000013a"}
 
-// runProcess lets a test program perform a job in the empty folder dir. A failed test or a crash is no error.
+// runProcess runs j in the empty folder dir. A failed test or a crash isn't an error.
 func runProcess(ctx context.Context, program *build.Program, j job.Job, dir string) (*process, error) {
 	var input bytes.Buffer
 	if err := gob.NewEncoder(&input).Encode(j); err != nil {
@@ -49,10 +49,11 @@ func runProcess(ctx context.Context, program *build.Program, j job.Job, dir stri
 		return nil, err
 	}
 
-	// The program enforces j.Time itself, and can then name the running line. This longer limit is the last resort.
+	// The program enforces j.Time itself, so that it can report which line was running. This longer limit is a
+	// backstop.
 	limited, cancel := context.WithTimeout(ctx, cpu.ClockLimit(j.Time))
 	defer cancel()
-	var output tail
+	var output tailBuffer
 	cmd := exec.CommandContext(limited, program.Path, "-test.run=^"+build.EntryPoint+"$", "-test.v")
 	cmd.Dir = dir
 	cmd.Env = slices.Concat(os.Environ(), processEnv, []string{"TMPDIR=" + dir, "TMP=" + dir})
@@ -60,7 +61,7 @@ func runProcess(ctx context.Context, program *build.Program, j job.Job, dir stri
 	cmd.WaitDelay = time.Second
 
 	err := cmd.Run()
-	state := cmd.ProcessState // nil if it has not started
+	state := cmd.ProcessState // nil if it never started
 	if state == nil || ctx.Err() != nil {
 		return nil, cmp.Or(context.Cause(ctx), err)
 	}
@@ -73,13 +74,13 @@ func runProcess(ctx context.Context, program *build.Program, j job.Job, dir stri
 	return p, nil
 }
 
-// events decodes the tape. end is the event that ends the test: Finished, or Found with a failure. It is nil if
-// the process has died before that.
+// events decodes the tape. end is the event that ended the test, either Finished or a Found failure. It's nil if the
+// process died first.
 //
-// After end, the program only waits for leaked goroutines. A clerk that gives up there is no failure, so only the
-// warnings of that part are kept.
+// After end, the program only waits for leaked goroutines. A clerk giving up at that point isn't a failure, so only
+// warnings are kept from there on.
 func (p *process) events() (events []tape.Event, end *tape.Event) {
-	events, _ = tape.Decode(p.tape) // an incomplete tape still gives its first events
+	events, _ = tape.Decode(p.tape) // a truncated tape still yields its first events
 	last := slices.IndexFunc(events, func(e tape.Event) bool {
 		return e.Kind == tape.Finished || (e.Kind == tape.Found && !e.Finding.Warning)
 	})
@@ -90,10 +91,10 @@ func (p *process) events() (events []tape.Event, end *tape.Event) {
 	return append(events[:last+1], warnings...), &events[last]
 }
 
-// tail keeps the end of an output.
-type tail []byte
+// tailBuffer is a writer that keeps only the most recent output.
+type tailBuffer []byte
 
-func (t *tail) Write(b []byte) (int, error) {
+func (t *tailBuffer) Write(b []byte) (int, error) {
 	const kept = 1 << 20
 	if *t = append(*t, b...); len(*t) > 2*kept {
 		*t = slices.Delete(*t, 0, len(*t)-kept)

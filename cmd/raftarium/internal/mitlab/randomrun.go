@@ -14,12 +14,12 @@ import (
 // randomTest is the run that --for, --loss and --faults describe.
 const randomTest = "random"
 
-// mostRandomCommands limits the load of that run, because a solution encodes its whole log for each command.
-const mostRandomCommands = 600
+// maxRandomCommands limits the random test's load, because a solution encodes its whole log for each command.
+const maxRandomCommands = 600
 
 // randomRun appends a steady load, and the faults that `raftarium run` would draw for the same settings.
 func (p *plan) randomRun(cfg script.Config) {
-	p.loadEvery(max(cfg.For, time.Minute) / mostRandomCommands)
+	p.loadEvery(max(cfg.For, time.Minute) / maxRandomCommands)
 	p.set(job.Loss, int(cfg.Loss))
 
 	var now time.Duration
@@ -42,7 +42,7 @@ func (p *plan) randomRun(cfg script.Config) {
 	p.expectCommit()
 }
 
-// addFault appends the steps for an action of cluster.Schedule.
+// addFault appends the steps for an action from cluster.Schedule.
 func (p *plan) addFault(a script.Action) {
 	switch a := a.(type) {
 	case script.Crash:
@@ -62,31 +62,32 @@ func (p *plan) addFault(a script.Action) {
 		}
 		p.onTarget(job.Split, side)
 	case script.Bridge:
-		// Two halves reach only the bridge. If that is S2 of five servers, they are S1 and S3, and S4 and S5.
+		// The two halves are connected only through the bridge. With five servers and S2 as the bridge, they are {S1,
+		// S3} and {S4, S5}.
 		others := slices.DeleteFunc(script.FirstServers(p.servers), func(id raft.ID) bool { return id == a.Server })
-		left, right := setOf(others[:p.servers/2]...), setOf(others[p.servers/2:]...)
+		left, right := serverMask(others[:p.servers/2]...), serverMask(others[p.servers/2:]...)
 		p.add(cutStep(left, right), cutStep(right, left))
 	case script.Cut:
-		p.add(cutStep(setOf(a.From.Server), setOf(a.To.Server)))
+		p.add(cutStep(serverMask(a.From.Server), serverMask(a.To.Server)))
 	case script.Heal:
 		p.heal()
-	case script.Loss: // the schedule only ends the loss
+	case script.Loss: // the schedule only ever turns loss off
 		p.lossPercent(off)
 	}
 }
 
-// onTarget appends a step for some servers. If the target is the leader, it becomes bit 0 of a set that counts from there.
+// onTarget appends a step that applies op to t. If t is the leader, the server set is relative to the leader.
 func (p *plan) onTarget(op job.Op, t script.Target) {
 	const leaderID = 1
 	ids := t.Resolve(script.FirstServers(p.servers), leaderID)
-	p.add(job.Step{Op: op, Servers: setOf(ids...), FromLeader: t.Leader})
+	p.add(job.Step{Op: op, Servers: serverMask(ids...), FromLeader: t.Leader})
 }
 
 // cutStep cuts the links from one set of servers to another, in that direction.
 func cutStep(from, to int) job.Step { return job.Step{Op: job.Cut, Servers: from, N: to} }
 
-// setOf returns a set of servers in which S1 is bit 0.
-func setOf(ids ...raft.ID) (set int) {
+// serverMask returns a bitmask of ids, with S1 as bit 0.
+func serverMask(ids ...raft.ID) (set int) {
 	for _, id := range ids {
 		set |= 1 << (id - 1)
 	}

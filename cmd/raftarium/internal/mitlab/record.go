@@ -10,15 +10,15 @@ import (
 	"raftarium/netsim/cluster/recording/tape"
 )
 
-// This file turns the tape of a run into a recording, which the visualizer plays. A student may send it to a tutor, so
-// it must be small, and must not reveal the paths or the account of the student's computer. It has three parts:
+// This file turns a run's tape into a recording for the visualizer. A student may send it to a tutor, so it must be
+// small and must not reveal local paths or account names. It has three parts:
 //
-//  1. The header names the test and the seed, and says which properties were checked.
-//  2. The run has the events up to the failure, without the probe's notes for the judge. Each fact of the failure
-//     follows the event that it is about.
-//  3. The failure, if there is one, ends the recording.
+//  1. A header with the test, the seed and the properties that were checked.
+//  2. The events up to the failure, minus the probe's remarks for the checkers. Each fact in the evidence follows the
+//     event that it describes.
+//  3. The failure, if any.
 
-// record returns the events of the recording for a run that has some.
+// record returns the recording for o, which must have at least one event.
 func record(o *outcome, withoutRaft bool, clean scrubber) []tape.Event {
 	run := untilFailure(o)
 	firstPrint := startOfOutput(run)
@@ -45,7 +45,6 @@ func note(kind tape.Kind, text string) tape.Event {
 	return tape.Event{Kind: kind, Server: tape.None, Text: text}
 }
 
-// header returns the first part of a recording.
 func header(o *outcome, withoutRaft bool) []tape.Event {
 	events := []tape.Event{note(tape.Remark, o.test)}
 	if withoutRaft {
@@ -65,19 +64,19 @@ func header(o *outcome, withoutRaft bool) []tape.Event {
 	return events
 }
 
-// untilFailure returns the events up to the failure, or all events of a run that has passed. A test ends by
-// disconnecting and crashing all servers. The result omits that, because the visualizer would show it as faults.
+// untilFailure returns the events up to the failure, or all of them if the run passed. It omits the shutdown, in which
+// a test disconnects and crashes all servers, because the visualizer would show that as faults.
 func untilFailure(o *outcome) []tape.Event {
-	endsBeforeShutdown := o.reported != nil && (!o.course || hasStatesOfPanic(o.events))
+	endsBeforeShutdown := o.reported != nil && (!o.course || recordedPanicStates(o.events))
 	if endsBeforeShutdown {
 		return o.events[:o.EventsUntilFailure]
 	}
 
-	// The probe waits for a microsecond between this shutdown and the end of the tape, so the last two
-	// microseconds contain the shutdown.
+	// The probe waits a microsecond between the shutdown and the end of the tape, so the shutdown falls within the last
+	// two.
 	shutdown := o.virtual - 2*time.Microsecond
 
-	// The result ends before the earliest crash or cut in that time.
+	// Stop before the first crash or link change in that window.
 	end := o.EventsUntilFailure
 	for i := end - 1; i >= 0 && o.events[i].At >= shutdown; i-- {
 		if kind := o.events[i].Kind; kind == tape.Crash || kind == tape.Links {
@@ -87,27 +86,27 @@ func untilFailure(o *outcome) []tape.Event {
 	return o.events[:end]
 }
 
-// outputPerMinute limits the student's output in a recording, in bytes for each minute of the run.
+// outputPerMinute limits the student's output in a recording, in bytes per simulated minute.
 const outputPerMinute = 400 << 10
 
-// startOfOutput returns the position in a run from which a recording keeps the student's prints. It keeps the last
-// ones, because they are nearest to the failure.
+// startOfOutput returns the position from which the student's prints fit in the recording. We keep the latest prints,
+// which are closest to the failure.
 func startOfOutput(run []tape.Event) int {
 	minutes := int(run[len(run)-1].At / time.Minute)
-	room := outputPerMinute * max(minutes, 1)
+	bytesLeft := outputPerMinute * max(minutes, 1)
 	for i, e := range slices.Backward(run) {
 		if e.Kind == tape.Print {
-			room -= len(e.Text)
+			bytesLeft -= len(e.Text)
 		}
-		if room <= 0 {
+		if bytesLeft <= 0 {
 			return i
 		}
 	}
 	return 0
 }
 
-// factsByEvent returns the facts of a failure as events of the kind Evidence. The key is the address of the event on
-// the tape that a fact is about. f may be nil.
+// factsByEvent converts f's facts to Evidence events, keyed by the address of the tape event that they describe. f may
+// be nil.
 func factsByEvent(f *judge.Failure) map[*tape.Event][]tape.Event {
 	if f == nil {
 		return nil
@@ -121,7 +120,7 @@ func factsByEvent(f *judge.Failure) map[*tape.Event][]tape.Event {
 	return facts
 }
 
-// recordRun returns the second part of a recording. It leaves out the prints before the position firstPrint.
+// recordRun returns the body of a recording, omitting prints before position firstPrint.
 func recordRun(run []tape.Event, firstPrint int, facts map[*tape.Event][]tape.Event, clean scrubber) (events []tape.Event) {
 	operations := newOperationScrubber(clean)
 	for i, e := range run {
@@ -131,7 +130,7 @@ func recordRun(run []tape.Event, firstPrint int, facts map[*tape.Event][]tape.Ev
 			events = append(events, e)
 		case e.Op != nil:
 			events = append(events, operations.event(e))
-		case isOfCluster(e.Kind):
+		case isClusterEvent(e.Kind):
 			events = append(events, e)
 		}
 		events = append(events, facts[&run[i]]...)
@@ -145,14 +144,14 @@ func recordRun(run []tape.Event, firstPrint int, facts map[*tape.Event][]tape.Ev
 	return events
 }
 
-// isOfCluster reports whether a kind of event shows the servers or their network: a fault, a message, a state, or
-// a message on applyCh. Package tape declares these kinds first.
-func isOfCluster(kind tape.Kind) bool { return kind < tape.Print }
+// isClusterEvent reports whether kind describes the servers or their network: a fault, message, state change or applyCh
+// message. Package tape declares these kinds first.
+func isClusterEvent(kind tape.Kind) bool { return kind < tape.Print }
 
-// dropKnownLatencies removes the latency of each message that arrives. The time of its arrival says the same, and
-// random numbers do not compress. The events get copies of the messages, so the tape stays unchanged.
+// dropKnownLatencies clears the latency of each delivered message, because the arrival time implies it and random
+// numbers don't compress. It copies the messages, leaving the tape unchanged.
 func dropKnownLatencies(events []tape.Event) {
-	var sent []*tape.Message // by the number of the message
+	var sent []*tape.Message // indexed by message number
 	for i := range events {
 		switch e := &events[i]; e.Kind {
 		case tape.Send:
@@ -164,9 +163,9 @@ func dropKnownLatencies(events []tape.Event) {
 	}
 }
 
-// contradictions returns an event for each operation that contradicts a service's wrong result, so that the
-// visualizer can mark it. It returns none for another failure. The visualizer shows the history of one key, so
-// operations on other keys are left out.
+// contradictions returns an event for each operation that contradicts a service's wrong result, for the visualizer to
+// highlight. It returns nil for other failures. The visualizer shows one key's history, so operations on other keys are
+// omitted.
 func contradictions(o *outcome, run []tape.Event) (events []tape.Event) {
 	if o.rule() != judge.Linearizability && o.rule() != judge.ExactlyOnce {
 		return nil
@@ -181,7 +180,7 @@ func contradictions(o *outcome, run []tape.Event) (events []tape.Event) {
 	return events
 }
 
-// keyOf returns the key of the operation to which a result belongs, or "". Only its Call has the key.
+// keyOf returns the key of result's operation, or "". Only the Call event carries the key.
 func keyOf(run []tape.Event, result *tape.Operation) string {
 	if result == nil {
 		return ""
@@ -202,7 +201,7 @@ const clientProgress = "client progress"
 func property(f *job.Finding, withoutRaft bool) string {
 	aboutClient := f.Section == job.ClientSection || withoutRaft
 	switch {
-	case status(f.Rule) == statusNotJudged:
+	case exitStatus(f.Rule) == statusNotJudged:
 		return ""
 	case f.Rule == job.Progress && aboutClient:
 		return clientProgress
@@ -213,12 +212,12 @@ func property(f *job.Finding, withoutRaft bool) string {
 // maxRecordedLine limits a line of output in a recording, in bytes.
 const maxRecordedLine = 300
 
-// shortenPrints prepares the prints among some events for a recording.
-func shortenPrints(events []tape.Event) {
+// truncatePrints trims the Print events in place for a recording.
+func truncatePrints(events []tape.Event) {
 	for i := range events {
 		if e := &events[i]; e.Kind == tape.Print {
 			e.Text = e.Text[:min(len(e.Text), maxRecordedLine)]
-			e.N = 0 // a recording does not have the author
+			e.N = 0 // recordings don't say who printed a line
 		}
 	}
 }

@@ -7,40 +7,40 @@ import (
 )
 
 const (
-	leastServers = 3
-	// smallClusterSeeds is the number of seeds that a reduction tries with leastServers.
+	minServers = 3
+	// smallClusterSeeds is the number of seeds that a reduction tries with minServers.
 	smallClusterSeeds = 6
-	// A reduction stops after so many attempts, or so much processor time.
-	reduceRuns = 80
-	reduceTime = 5 * time.Second
+	// A reduction's budget, in attempts and CPU time.
+	maxReduceRuns = 80
+	maxReduceTime = 5 * time.Second
 )
 
 // reduction looks for a smaller run of one of our tests that breaks the same rule with the same cause.
 type reduction struct {
 	runner *runner
-	best   *outcome // the smallest such run so far; its keep lists all its steps
-	// deadline is the virtual time by which a smaller run must fail. It starts at the original failure, never rises,
-	// and is at most a second after the failure of best.
+	best   *outcome // the smallest such run so far; its keptSteps is never nil
+	// deadline is the virtual time by which a smaller run must fail. It starts at the original failure, never
+	// increases, and is at most a second after best's failure.
 	deadline time.Duration
 
 	attempts int
-	spent    time.Duration // the processor time of the attempts
+	spent    time.Duration // CPU time used by the attempts
 }
 
-func allStepNumbers(s spec) (numbers []int) {
-	for i := range steps(s.test, s.config) {
+func allStepNumbers(s runSpec) (numbers []int) {
+	for i := range testSteps(s.test, s.config) {
 		numbers = append(numbers, i+1)
 	}
 	return numbers
 }
 
-// removeServers tries the whole test with leastServers. The same seed then gives another run anyway, so it also tries
-// the following seeds.
+// removeServers tries the whole test with minServers. Resizing the cluster changes the run anyway, so it also tries the
+// next few seeds.
 func (rd *reduction) removeServers(ctx context.Context) error {
-	smaller := rd.best.spec
-	smaller.config.Servers = leastServers
-	for i := 0; i < smallClusterSeeds && rd.best.config.Servers > leastServers; i++ {
-		smaller.keep = allStepNumbers(smaller)
+	smaller := rd.best.runSpec
+	smaller.config.Servers = minServers
+	for i := 0; i < smallClusterSeeds && rd.best.config.Servers > minServers; i++ {
+		smaller.keptSteps = allStepNumbers(smaller)
 		if err := rd.try(ctx, smaller); err != nil {
 			return err
 		}
@@ -49,17 +49,17 @@ func (rd *reduction) removeServers(ctx context.Context) error {
 	return nil
 }
 
-// removeSteps tries to leave out blocks of steps, and halves their size in each pass. A pass goes from the end to the
-// start, so a removal does not move the blocks that are still to try. If a failure needs the steps 2 and 3 of 8:
+// removeSteps tries deleting blocks of steps, halving the block size on each pass. Passes go backwards so that a
+// deletion doesn't shift the untried blocks. If a failure needs steps 2 and 3 of 8:
 //
 //	size 4: removes 5-8, keeps 1-4
 //	size 2: keeps 3-4, keeps 1-2
 //	size 1: removes 4, keeps 3, keeps 2, removes 1
 func (rd *reduction) removeSteps(ctx context.Context) error {
-	for size := len(rd.best.keep) / 2; size > 0; size = min(size, len(rd.best.keep)) / 2 {
-		for end := len(rd.best.keep); end > 0; end -= size {
-			smaller := rd.best.spec
-			smaller.keep = slices.Concat(smaller.keep[:max(end-size, 0)], smaller.keep[end:])
+	for size := len(rd.best.keptSteps) / 2; size > 0; size = min(size, len(rd.best.keptSteps)) / 2 {
+		for end := len(rd.best.keptSteps); end > 0; end -= size {
+			smaller := rd.best.runSpec
+			smaller.keptSteps = slices.Concat(smaller.keptSteps[:max(end-size, 0)], smaller.keptSteps[end:])
 			if err := rd.try(ctx, smaller); err != nil {
 				return err
 			}
@@ -68,10 +68,11 @@ func (rd *reduction) removeSteps(ctx context.Context) error {
 	return nil
 }
 
-// try makes a run, which becomes the best one if it fails alike and in time. Once the budget is used up, try does nothing.
-func (rd *reduction) try(ctx context.Context, s spec) error {
+// try runs s, which becomes the new best if it fails the same way by the deadline. Once the budget is spent, try does
+// nothing.
+func (rd *reduction) try(ctx context.Context, s runSpec) error {
 	rd.attempts++
-	if rd.attempts > reduceRuns || rd.spent > reduceTime || len(s.keep) == 0 {
+	if rd.attempts > maxReduceRuns || rd.spent > maxReduceTime || len(s.keptSteps) == 0 {
 		return nil
 	}
 	o, err := rd.runner.run(ctx, s)
@@ -80,8 +81,8 @@ func (rd *reduction) try(ctx context.Context, s spec) error {
 	}
 	rd.spent += o.cpu
 
-	failsAlike := o.rule() == rd.best.rule() && o.Cause == rd.best.Cause
-	if failsAlike && o.Failure.At <= rd.deadline {
+	failsSameWay := o.rule() == rd.best.rule() && o.Cause == rd.best.Cause
+	if failsSameWay && o.Failure.At <= rd.deadline {
 		rd.best = o
 		rd.deadline = min(rd.deadline, o.Failure.At+time.Second)
 	}

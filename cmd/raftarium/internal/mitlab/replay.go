@@ -13,15 +13,15 @@ import (
 	"raftarium/cmd/raftarium/internal/mitlab/judge"
 )
 
-// commandPrinter writes the commands that a report suggests. Each keeps the user's settings.
+// commandPrinter formats the commands that a report suggests, preserving the user's settings.
 type commandPrinter struct {
 	*Options
 	withoutRaft bool // the lab has only one server
 }
 
-// replayCommand returns the command that repeats a run. rule is that of its failure, or "", and warn
-// has the rules for --warn.
-func (c commandPrinter) replayCommand(s spec, rule string, warn []string) string {
+// replayCommand returns the command that repeats s. rule is the rule that the run broke, or "", and warn lists the
+// rules for --warn.
+func (c commandPrinter) replayCommand(s runSpec, rule string, warn []string) string {
 	var words []string
 	flag := func(name, value string) { words = append(words, "--"+name, cli.Quote(value)) }
 	switch {
@@ -42,10 +42,10 @@ func (c commandPrinter) replayCommand(s spec, rule string, warn []string) string
 		flag("servers", s.config.Value("servers"))
 	}
 	flag("seed", s.config.Value("seed"))
-	if s.keep != nil {
-		flag("steps", formatSteps(s.keep))
+	if s.keptSteps != nil {
+		flag("steps", formatSteps(s.keptSteps))
 	}
-	if rule != "" && status(rule) != statusNotJudged {
+	if rule != "" && exitStatus(rule) != statusNotJudged {
 		flag("seeds", strconv.Itoa(replaySeeds))
 	}
 	limit := c.Time
@@ -55,8 +55,7 @@ func (c commandPrinter) replayCommand(s spec, rule string, warn []string) string
 	return c.command(words, limit, warn)
 }
 
-// warnCommand returns the user's command with one more rule for --warn, or "" if --warn does not
-// accept the rule.
+// warnCommand returns the user's command with rule added to --warn, or "" if --warn doesn't accept it.
 func (c commandPrinter) warnCommand(rule string) string {
 	if !slices.Contains(judge.Tolerable(), rule) {
 		return ""
@@ -69,7 +68,7 @@ func (c commandPrinter) moreSeedsCommand() string {
 	const factor = 5
 	words := slices.Clone(c.TestFlags)
 	first := c.Config.Seed
-	if len(c.Seeds) > maxSeeds/factor { // the flag has no room for more, so other seeds follow
+	if len(c.Seeds) > maxSeeds/factor { // --seeds would exceed its limit, so move on to fresh seeds
 		first += uint64(len(c.Seeds))
 	}
 	if first != 1 {
@@ -79,8 +78,7 @@ func (c commandPrinter) moreSeedsCommand() string {
 	return c.command(append(words, "--seeds", strconv.Itoa(seeds)), c.Time, c.Warn)
 }
 
-// courseCommand returns the command that runs the course's own tests. It returns "" if the runs were such tests, or
-// if the tree has none.
+// courseCommand returns the command that runs the course tests, or "" if we just ran them or there are none.
 func (c commandPrinter) courseCommand() string {
 	const everyTest = "Test"
 	if c.CoursePackage != "" {
@@ -92,7 +90,7 @@ func (c commandPrinter) courseCommand() string {
 	return c.command([]string{"--run", everyTest}, c.Time, c.Warn)
 }
 
-// command returns a command with the flags that select some runs, and with the user's settings.
+// command builds a command line from the selection flags and the user's settings.
 func (c commandPrinter) command(selection []string, limit time.Duration, warn []string) string {
 	words := []string{c.Program, "lab"}
 	if c.Dir != "" {
@@ -118,7 +116,7 @@ func (c commandPrinter) command(selection []string, limit time.Duration, warn []
 	return strings.Join(words, " ")
 }
 
-// warnNames returns the names of some rules for --warn. They have no spaces, and so need no quotes.
+// warnNames converts rules to their --warn names, which use hyphens so that they need no quoting.
 func warnNames(rules []string) (names []string) {
 	for _, rule := range rules {
 		names = append(names, strings.ReplaceAll(rule, " ", "-"))
@@ -126,7 +124,7 @@ func warnNames(rules []string) (names []string) {
 	return names
 }
 
-// parseWarn returns the rules for the values of --warn. It also accepts a name as a report spells it.
+// parseWarn converts --warn values to rules. It also accepts the spelling used in reports.
 func parseWarn(names []string) (rules []string, err error) {
 	tolerable := judge.Tolerable()
 	known := warnNames(tolerable)
@@ -140,11 +138,11 @@ func parseWarn(names []string) (rules []string, err error) {
 	return rules, nil
 }
 
-// replaySeeds is the number of seeds in a replay command. Any edit can change the timing of the
-// one run, and the bug must not then look fixed.
+// replaySeeds is the number of seeds in a replay command. Any edit can change a run's timing, so with a single seed the
+// bug could wrongly look fixed.
 const replaySeeds = 20
 
-// formatSteps writes increasing numbers like 1-3,7.
+// formatSteps formats ascending numbers as ranges, like 1-3,7.
 func formatSteps(list []int) string {
 	var parts []string
 	for i := 0; i < len(list); i++ {
@@ -160,16 +158,16 @@ func formatSteps(list []int) string {
 	return strings.Join(parts, ",")
 }
 
-func parseSteps(text string, most int) (list []int, err error) {
+func parseSteps(text string, stepCount int) (list []int, err error) {
 	for part := range strings.SplitSeq(text, ",") {
 		first, last, isRange := strings.Cut(part, "-")
 		if !isRange {
 			last = first
 		}
-		from, _ := strconv.Atoi(first) // 0 is invalid too
+		from, _ := strconv.Atoi(first) // an error yields a value that's rejected below
 		to, _ := strconv.Atoi(last)
-		if from < 1 || to < from || to > most {
-			return nil, fmt.Errorf("--steps: found %q, but this test has the steps 1 to %d: write them like 1-3,7", part, most)
+		if from < 1 || to < from || to > stepCount {
+			return nil, fmt.Errorf("--steps: found %q, but this test has the steps 1 to %d: write them like 1-3,7", part, stepCount)
 		}
 		for ; from <= to; from++ {
 			list = append(list, from)

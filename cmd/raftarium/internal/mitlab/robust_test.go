@@ -195,7 +195,7 @@ func TestRunAnnouncesTheTestsOfAnotherPackage(t *testing.T) {
 }
 
 func TestOnlyTheEndOfALongOutputIsKept(t *testing.T) {
-	var out tail
+	var out tailBuffer
 	for range 500 {
 		out.Write(make([]byte, 32<<10))
 	}
@@ -230,7 +230,7 @@ func TestPrintedCommandsUseTheNameOfAProgramInPATH(t *testing.T) {
 	dir := writeFiles(t, t.TempDir(), "raftarium", "", "my copy/raftarium", "")
 	t.Setenv("PATH", dir)
 	for path, want := range map[string]string{dir + "/raftarium": "raftarium", dir + "/my copy/raftarium": "'" + dir + "/my copy/raftarium'"} {
-		if got := program(path); got != want {
+		if got := invocation(path); got != want {
 			t.Errorf("got %s, want %s", got, want)
 		}
 	}

@@ -19,54 +19,52 @@ import (
 //go:embed probe/*.go job/*.go turn/*.go
 var probeSource embed.FS
 
-// spec identifies a run.
-type spec struct {
-	test     string
-	course   bool // test is a test function of the course, and not one of ours
-	service  bool // the test runs the key-value service
-	sharded  bool // that service is the sharded one
-	config   script.Config
-	keep     []int         // the numbers of the steps to perform, from 1; nil for all
-	inferred []job.Mapping // meanings of fields, in addition to those of --field
+// runSpec identifies a run.
+type runSpec struct {
+	test      string
+	course    bool // test is a course test rather than one of ours
+	service   bool // the test runs the key-value service
+	sharded   bool // that service is the sharded one
+	config    script.Config
+	keptSteps []int         // 1-based numbers of the steps to perform; nil for all
+	inferred  []job.Mapping // used in addition to the --field mappings
 }
 
-// plannedSteps returns the steps that the run performs. A test of the course has none.
-func (s spec) plannedSteps() (kept []job.Step) {
+// plannedSteps returns the steps that the run performs. A course test has none.
+func (s runSpec) plannedSteps() (kept []job.Step) {
 	if s.course {
 		return nil
 	}
-	for i, step := range steps(s.test, s.config) {
-		if s.keep == nil || slices.Contains(s.keep, i+1) {
+	for i, step := range testSteps(s.test, s.config) {
+		if s.keptSteps == nil || slices.Contains(s.keptSteps, i+1) {
 			kept = append(kept, step)
 		}
 	}
 	return kept
 }
 
-// runner makes runs of one test program. Each run is a process that writes its observations to a file, the tape,
-// which the runner then passes to package judge. Several goroutines may make runs at once.
+// runner executes runs of one test program. Each run is a process that writes a tape, which the runner passes to
+// package judge. It is safe for concurrent use.
 type runner struct {
 	// These fields do not change after the first run.
 	Options
 	target          target
 	program         *build.Program
-	temp            string // each run gets a folder in this one
+	temp            string // parent of each run's folder
 	changedHandlers bool   // see job.Job
 
-	alone     sync.RWMutex // each run holds it for reading, and one that needs all memory for writing
-	inference inference
-	used      atomic.Int64 // the processor time of all runs, in nanoseconds
+	memoryLock sync.RWMutex // read-locked by ordinary runs; write-locked by a run that needs all the memory
+	inference  inference
+	cpuUsed    atomic.Int64 // total for all runs, in nanoseconds
 }
 
-// setTarget selects the tested code. Without Raft, there is only one server.
+// setTarget selects the code under test. Without Raft, there is only one server.
 func (r *runner) setTarget(t target) {
 	r.target = t
 	if t.withoutRaft() {
 		r.Config.Servers = 1
 	}
 }
-
-// The next four methods return helpers, each with the settings that it needs.
 
 func (r *runner) tapeReader() tapeReader {
 	return tapeReader{
@@ -90,22 +88,21 @@ func (r *runner) folder() outputFolder {
 	return outputFolder{dir: r.Out, warn: r.Warn, withoutRaft: r.target.withoutRaft(), clean: scrubberFor(r.Tree)}
 }
 
-// runWithinMemory makes a run with its share of the memory. If that is too little, it repeats the
-// run alone.
-func (r *runner) runWithinMemory(ctx context.Context, s spec) (*outcome, error) {
-	r.alone.RLock()
+// runWithinMemory runs s with its share of the memory. If that isn't enough, it reruns s alone with all of it.
+func (r *runner) runWithinMemory(ctx context.Context, s runSpec) (*outcome, error) {
+	r.memoryLock.RLock()
 	o, err := r.runOnce(ctx, s, r.Memory/uint64(r.Jobs))
-	r.alone.RUnlock()
+	r.memoryLock.RUnlock()
 	if err != nil || o.rule() != job.MemoryLimit || r.Jobs == 1 {
 		return o, err
 	}
-	r.alone.Lock()
-	defer r.alone.Unlock()
+	r.memoryLock.Lock()
+	defer r.memoryLock.Unlock()
 	return r.runOnce(ctx, s, r.Memory)
 }
 
-// job returns the input of the test program.
-func (r *runner) job(s spec, memory uint64) job.Job {
+// job returns the test program's input for s.
+func (r *runner) job(s runSpec, memory uint64) job.Job {
 	serviceSnapshots := s.service && slices.Contains([]string{restoreTest, faultsTest, randomTest}, s.test)
 	return job.Job{
 		Test: s.test, Course: s.course, Seed: s.config.Seed, Servers: s.config.Servers, Steps: s.plannedSteps(),
@@ -116,11 +113,11 @@ func (r *runner) job(s spec, memory uint64) job.Job {
 	}
 }
 
-// jobTree returns the form of a tree that the probe knows.
+// jobTree converts t to the probe's representation.
 func jobTree(t *build.Tree) job.Tree { return job.Tree{Root: filepath.ToSlash(t.Root)} }
 
-// runOnce makes a run with a limit of memory in bytes, and judges it.
-func (r *runner) runOnce(ctx context.Context, s spec, memory uint64) (*outcome, error) {
+// runOnce runs s with the given memory limit, in bytes, and checks its tape.
+func (r *runner) runOnce(ctx context.Context, s runSpec, memory uint64) (*outcome, error) {
 	dir, err := os.MkdirTemp(r.temp, "run")
 	if err != nil {
 		return nil, err
@@ -131,7 +128,7 @@ func (r *runner) runOnce(ctx context.Context, s spec, memory uint64) (*outcome, 
 	if err != nil {
 		return nil, err
 	}
-	used := time.Duration(r.used.Add(int64(p.cpu)))
+	used := time.Duration(r.cpuUsed.Add(int64(p.cpu)))
 	if r.Total > 0 && used > r.Total {
 		return nil, fmt.Errorf("the tests take more than %v of processor time: see --time", r.Total)
 	}
@@ -145,7 +142,7 @@ func (r *runner) runOnce(ctx context.Context, s spec, memory uint64) (*outcome, 
 	verdict, shown := judgeRun(s, whole, groups, r.Warn)
 	verdict.Warnings = append(verdict.Warnings, testerWarnings(p.output, whole.events)...)
 	o := &outcome{
-		spec: s, Verdict: verdict, events: shown.events, groups: len(groups),
+		runSpec: s, Verdict: verdict, events: shown.events, groups: len(groups),
 		reported: whole.reported, virtual: whole.length, cpu: p.cpu,
 		addedLatency: addedLatency(whole.events), stepsBegun: stepsBegun(whole.events),
 	}
@@ -153,6 +150,6 @@ func (r *runner) runOnce(ctx context.Context, s spec, memory uint64) (*outcome, 
 		o.transcript, err = readTranscript(dir, p.output, whole.events)
 		o.transcript.prints = reader.readPrints(o, p.output, whole.events, shown.countOnWholeTape(o.EventsUntilFailure))
 	}
-	shortenPrints(o.events)
+	truncatePrints(o.events)
 	return o, err
 }

@@ -12,23 +12,23 @@ import (
 	"raftarium/netsim/cluster/script"
 )
 
-// scrubber removes private details from the texts of a recording, because students share these files. With
-// the tree /home/ann/lab, "/home/ann/lab/raft/raft.go" becomes "raft/raft.go", "/home/ann/notes.txt" becomes
-// "<path>", and "ann" becomes "<user>". It also removes the codes that colour a terminal.
+// scrubber removes private details from recordings, which students share. For a tree at /home/ann/lab,
+// "/home/ann/lab/raft/raft.go" becomes "raft/raft.go", "/home/ann/notes.txt" becomes "<path>", and "ann" becomes
+// "<user>". It also strips ANSI colour codes.
 type scrubber struct {
 	colors   *regexp.Regexp
-	root     *regexp.Regexp // the folder of the student's tree, with the separator after it
-	path     *regexp.Regexp // any other absolute path; its first group is the character before that path
+	root     *regexp.Regexp // the tree's root, with a trailing separator
+	path     *regexp.Regexp // any other absolute path; group 1 is the preceding character
 	accounts []*regexp.Regexp
 }
 
-// scrubberFor returns the scrubber for a tree, and for the account of the user.
+// scrubberFor returns a scrubber for t and the current user.
 func scrubberFor(t *build.Tree) scrubber {
-	home, _ := os.UserHomeDir() // without one, there is none to remove
+	home, _ := os.UserHomeDir() // no home folder means nothing to remove
 	return newScrubber(t.Root, home, filepath.Base(home), os.Getenv("USER"), os.Getenv("USERNAME"))
 }
 
-// newScrubber returns a scrubber that ignores the case of names, as Windows and macOS do.
+// newScrubber returns a scrubber that is case-insensitive, like Windows and macOS.
 func newScrubber(root, home string, accounts ...string) scrubber {
 	s := scrubber{
 		colors: regexp.MustCompile(`\x1b\[[0-9;]*[a-zA-Z]`),
@@ -46,38 +46,38 @@ func newScrubber(root, home string, accounts ...string) scrubber {
 	return s
 }
 
-// separator is the pattern between two folders of a path. It may repeat, because %q doubles a backslash.
+// separator matches a path separator. It may repeat, because %q doubles backslashes.
 const separator = `[\\/]+`
 
-// literal returns the pattern that matches only a text.
+// literal returns a pattern that matches text literally.
 func literal(text string) string { return regexp.QuoteMeta(strings.ToValidUTF8(text, "\uFFFD")) }
 
-// folderPatterns returns the pattern for each folder of a path. The first is empty if the path begins with a separator.
+// folderPatterns returns a pattern for each component of path. The first is empty if path starts with a separator.
 func folderPatterns(path string) []string {
 	withSlashes := strings.ReplaceAll(path, `\`, "/")
 	return regexp.MustCompile(`/+`).Split(literal(withSlashes), -1)
 }
 
-// exactPath returns the pattern for one path, with either kind of separator.
+// exactPath returns a pattern that matches path with either kind of separator.
 func exactPath(path string) string {
 	return `(?i:` + strings.Join(folderPatterns(path), separator) + `)`
 }
 
-// absolutePath returns the pattern for an absolute path in a text. A space, a quote or a bracket ends a path,
-// unless it is in the name of a folder of root or home, as in C:\Users\Ann Lee\notes.txt.
+// absolutePath returns a pattern that finds absolute paths in text. A space, quote or bracket ends a path, unless it's
+// within a component of root or home, as in C:\Users\Ann Lee\notes.txt.
 func absolutePath(root, home string) string {
 	knownFolders := folderPatterns(strings.Trim(root+"/"+home, `\/`))
 	knownFolder := separator + `(?i:` + strings.Join(knownFolders, "|") + `)`
 
-	const before = `(^|[\s"'\x60=:;,<>|@(\[{])` // so that "and/or" is no path
+	const before = `(^|[\s"'\x60=:;,<>|@(\[{])` // so that "and/or" isn't a path
 	beginnings := []string{
 		`(?:[A-Za-z]:)?` + knownFolder,
 		`[A-Za-z]:[\\/]`, // a drive
-		`\\\\`,           // a share of Windows
+		`\\\\`,           // a Windows share
 		`/+[\pL_.]`,
 	}
 	start := before + `(?:` + strings.Join(beginnings, "|") + `)`
-	if len(home) > 1 { // the home folder counts wherever it stands
+	if len(home) > 1 { // match the home folder whatever precedes it
 		start += "|" + exactPath(home)
 	}
 
@@ -94,7 +94,7 @@ func (s scrubber) withoutPaths(text string) string {
 }
 
 func (s scrubber) text(text string) string {
-	// A zero byte marks a name, because an account may be called "user". Visible leaves no others.
+	// Use NUL as a placeholder, because an account may be called "user". script.Visible leaves no other NULs.
 	text = s.withoutPaths(text)
 	for _, account := range s.accounts {
 		for account.MatchString(text) { // two matches can share a separator
@@ -104,7 +104,7 @@ func (s scrubber) text(text string) string {
 	return strings.ReplaceAll(text, "\x00", "<user>")
 }
 
-// finding leaves the account name in the evidence alone: it may also be the name of a package.
+// finding returns a scrubbed copy of f. The evidence keeps the account name, which may also be a package name.
 func (s scrubber) finding(f *tape.Finding) *tape.Finding {
 	c := *f
 	c.Text, c.Lines = s.text(f.Text), nil
@@ -116,54 +116,54 @@ func (s scrubber) finding(f *tape.Finding) *tape.Finding {
 	return &c
 }
 
-// valuesKept limits the bytes of whole values in a recording. A test of Append makes ever longer values, and each Get
-// returns one of them.
-const valuesKept = 8 << 20
+// valueBudget limits the total bytes of untruncated values in a recording. Appends make a value ever longer, and each
+// Get returns all of it.
+const valueBudget = 8 << 20
 
-// operationScrubber prepares the events of clients for a recording, in their order.
+// operationScrubber prepares client events for a recording. It must see them in order.
 type operationScrubber struct {
 	clean          scrubber
-	results        map[string]string // the cache of scrub, because most tries repeat their texts
-	room           int               // the bytes that are left of valuesKept
-	hasChangedData bool              // a key or a value differs from that in the run
+	cache          map[string]string // scrub's results, since most attempts repeat the same text
+	bytesLeft      int               // what remains of valueBudget
+	hasChangedData bool              // a key or value was altered
 }
 
 func newOperationScrubber(clean scrubber) *operationScrubber {
-	return &operationScrubber{clean: clean, results: map[string]string{}, room: valuesKept}
+	return &operationScrubber{clean: clean, cache: map[string]string{}, bytesLeft: valueBudget}
 }
 
-// event returns the recording's copy of an event that has an operation.
+// event returns a scrubbed copy of e, which must have an operation.
 func (s *operationScrubber) event(e tape.Event) tape.Event {
 	op := *e.Op
 	op.Key = s.scrub(op.Key)
-	op.Value = s.scrub(s.shorten(op.Value))
+	op.Value = s.scrub(s.truncate(op.Value))
 	if op != *e.Op {
 		s.hasChangedData = true
 	}
 	e.Op = &op
 
-	if e.Kind != tape.Propose { // the visualizer finds the entry of a Propose by this text
+	if e.Kind != tape.Propose { // the visualizer uses a Propose's text to find its entry
 		e.Text = s.scrub(strings.ReplaceAll(e.Text, job.FieldSeparator, ", "))
 	}
 	return e
 }
 
-// shorten returns a whole value as long as there is room. After that it returns only the end, which has the last
-// appended parts.
-func (s *operationScrubber) shorten(value string) string {
+// truncate returns value intact while the budget lasts. After that it keeps only the tail, which holds the latest
+// Appends.
+func (s *operationScrubber) truncate(value string) string {
 	const endLength = 64
-	s.room -= len(value)
-	if s.room >= 0 || len(value) <= endLength {
+	s.bytesLeft -= len(value)
+	if s.bytesLeft >= 0 || len(value) <= endLength {
 		return value
 	}
 	return "…" + value[len(value)-endLength:]
 }
 
 func (s *operationScrubber) scrub(text string) string {
-	result, known := s.results[text]
+	result, known := s.cache[text]
 	if !known {
 		result = s.clean.text(text)
-		s.results[text] = result
+		s.cache[text] = result
 	}
 	return result
 }

@@ -27,7 +27,7 @@ func TestALimitEndsOnlyItsTest(t *testing.T) {
 	} {
 		s := newSearch(&runner{Options: Options{Tree: must(build.Find(smallLab)), Tests: Names()[:3], Config: script.DefaultConfig()}})
 		for i, rule := range c.rules {
-			o := &outcome{spec: s.spec(i, 1)}
+			o := &outcome{runSpec: s.spec(i, 1)}
 			if rule != "" {
 				o.Failure = &judge.Failure{Server: tape.None, Finding: &job.Finding{Rule: rule}}
 			}

@@ -9,18 +9,18 @@ import (
 	"raftarium/cmd/raftarium/internal/mitlab/judge"
 )
 
-// A test of the course is a program, and has no steps to remove: without one of its faults, its own
-// assertions would fail. So its failure is sought again, in our tests and with other seeds.
+// A course test is a program, so it has no steps to remove, and dropping one of its faults would break its own
+// assertions. Instead, we look for the same failure in our tests and with other seeds.
 
-// shortEnough is the length of a run that needs no reduction.
+// shortEnough is the length at which a failing run needs no shortening.
 const shortEnough = 2 * time.Second
 
-// shorter returns a clearly shorter run that fails like a run of a course test, or nil.
-func (e examiner) shorter(ctx context.Context, found *outcome) (*Failure, error) {
-	if !found.repeatable() || found.Failure.At <= shortEnough {
+// findShorter looks for a much shorter run that fails like the course test run found. It returns nil if there is none.
+func (e examiner) findShorter(ctx context.Context, found *outcome) (*Failure, error) {
+	if !found.worthRepeating() || found.Failure.At <= shortEnough {
 		return nil, nil
 	}
-	var ours, theirs []spec
+	var ours, theirs []runSpec
 	names := Names()
 	switch {
 	case e.runner.target.runsLock(found.test):
@@ -33,16 +33,16 @@ func (e examiner) shorter(ctx context.Context, found *outcome) (*Failure, error)
 		names = NamesOf(ServiceSuite())
 	}
 	for i := range uint64(replaySeeds) {
-		s := found.spec
+		s := found.runSpec
 		s.config.Seed += i + 1
 		theirs = append(theirs, s)
 		for _, name := range names {
 			if i < DefaultSeeds && found.rule() != job.CourseTest && !e.runner.target.skips(e.runner.Tree, name) {
-				ours = append(ours, spec{test: name, service: isServiceTest(name) || isSingleTest(name), config: s.config})
+				ours = append(ours, runSpec{test: name, service: isServiceTest(name) || isSingleTest(name), config: s.config})
 			}
 		}
 	}
-	for _, candidates := range [][]spec{ours, theirs} {
+	for _, candidates := range [][]runSpec{ours, theirs} {
 		o, err := e.earliest(ctx, found, candidates)
 		if o != nil && !o.course {
 			o, err = e.reduce(ctx, o)
@@ -50,18 +50,19 @@ func (e examiner) shorter(ctx context.Context, found *outcome) (*Failure, error)
 		if err != nil {
 			return nil, err
 		}
-		if o != nil && o.Cause == found.Cause && alike(found.Failure.Finding, o.Failure.Finding) && o.Failure.At < found.Failure.At*3/4 {
+		if o != nil && o.Cause == found.Cause && sameFailure(found.Failure.Finding, o.Failure.Finding) && o.Failure.At < found.Failure.At*3/4 {
 			return e.describe(ctx, o)
 		}
 	}
 	return nil, nil
 }
 
-// earliest returns the candidate that is the first in virtual time to fail like found, or nil.
-func (e examiner) earliest(ctx context.Context, found *outcome, candidates []spec) (best *outcome, err error) {
+// earliest runs candidates within a CPU budget, and returns the one that fails like found soonest in virtual time, or
+// nil.
+func (e examiner) earliest(ctx context.Context, found *outcome, candidates []runSpec) (best *outcome, err error) {
 	var spent time.Duration
 	for _, s := range candidates {
-		if spent > reduceTime/2 || best != nil && best.Failure.At <= shortEnough {
+		if spent > maxReduceTime/2 || best != nil && best.Failure.At <= shortEnough {
 			break
 		}
 		o, err := e.runner.run(ctx, s)
@@ -69,16 +70,16 @@ func (e examiner) earliest(ctx context.Context, found *outcome, candidates []spe
 			return nil, err
 		}
 		spent += o.cpu
-		if o.Failure != nil && o.Cause == found.Cause && alike(found.Failure.Finding, o.Failure.Finding) && (best == nil || o.Failure.At < best.Failure.At) {
+		if o.Failure != nil && o.Cause == found.Cause && sameFailure(found.Failure.Finding, o.Failure.Finding) && (best == nil || o.Failure.At < best.Failure.At) {
 			best = o
 		}
 	}
 	return best, nil
 }
 
-// alike reports whether b has the rule of a, and names its decisive source line. That is the first
-// line of a stack, and the last fact about a rule of the paper.
-func alike(a, b *job.Finding) bool {
+// sameFailure reports whether b breaks the same rule as a and mentions a's decisive source line. That is the top of a
+// stack or, for a rule from the paper, the last fact.
+func sameFailure(a, b *job.Finding) bool {
 	evidence := decisiveLines(a)
 	if a.Section != "" {
 		evidence = slices.Clone(evidence)
@@ -91,8 +92,8 @@ func alike(a, b *job.Finding) bool {
 	return a.Rule == b.Rule && slices.Contains(positions(decisiveLines(b)), decisive[0])
 }
 
-// decisiveLines returns the lines of a finding that locate its fault. For a panic, that is only the stack, because the
-// last events before it need not concern it.
+// decisiveLines returns the lines of f that locate the bug. For a panic that is just the stack, because the preceding
+// events may be unrelated.
 func decisiveLines(f *job.Finding) []job.Line {
 	if f.Rule != job.Panic {
 		return f.Lines
@@ -100,7 +101,7 @@ func decisiveLines(f *job.Finding) []job.Line {
 	return slices.DeleteFunc(slices.Clone(f.Lines), func(l job.Line) bool { return l.Kind == job.Fact })
 }
 
-// positions returns the source positions in some lines of evidence, in their order.
+// positions returns the source positions in lines, in order.
 func positions(lines []job.Line) (list []job.Position) {
 	for _, line := range lines {
 		list = append(list, line.Positions()...)

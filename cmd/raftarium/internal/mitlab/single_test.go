@@ -83,16 +83,16 @@ func TestBugsOfTheSingleServerGetTheirCause(t *testing.T) {
 func TestAnyStepsOfTheLockTestsAccuseNoCorrectLock(t *testing.T) {
 	r := smallSingle(t, lockPackage, "")
 	for seed := range uint64(10) {
-		s := spec{test: "lock-retry", service: true, config: r.Config}
+		s := runSpec{test: "lock-retry", service: true, config: r.Config}
 		s.config.Seed = seed
 		random := rand.New(rand.NewPCG(seed, 1))
-		for i := range steps(s.test, s.config) {
+		for i := range testSteps(s.test, s.config) {
 			if random.IntN(3) > 0 {
-				s.keep = append(s.keep, i+1)
+				s.keptSteps = append(s.keptSteps, i+1)
 			}
 		}
 		if o := must(r.run(t.Context(), s)); o.Failure != nil {
-			t.Errorf("steps %s: %+v", formatSteps(s.keep), o.Failure.Finding)
+			t.Errorf("steps %s: %+v", formatSteps(s.keptSteps), o.Failure.Finding)
 		}
 	}
 }

@@ -15,7 +15,7 @@ func singleSuite() []Test {
 	}
 }
 
-// lockSuite returns our tests of the lock on that server.
+// lockSuite returns our tests for the lock built on the single server.
 func lockSuite() []Test {
 	return []Test{
 		{"lock-basic", "lets a second client wait for the holder", "", lockBasic},
@@ -46,7 +46,7 @@ func singleRetry(p *plan) {
 }
 
 func singleConcurrent(p *plan) {
-	p.crowd(job.Append, job.Get, job.Append)
+	p.runAllClerks(job.Append, job.Get, job.Append)
 	p.stallPercent(40).loadEvery(20*ms).wait(3000*ms, 4000*ms).stallPercent(off).settle()
 }
 
@@ -58,17 +58,17 @@ func lockBasic(p *plan) {
 func lockRetry(p *plan) {
 	// The first round interrupts the Put that creates the key, and the second a later one.
 	for range 2 {
-		p.interrupt(job.LoseReply, job.Acquire).reach(c1, everyone).complete(c1, job.Unlock)
+		p.interrupt(job.LoseReply, job.Acquire).connectClerk(c1, everyone).complete(c1, job.Unlock)
 	}
 	// c1 gets ErrMaybe, but c2 has taken the lock.
-	p.interrupt(job.LoseRequest, job.Acquire).complete(c2, job.Acquire).reach(c1, everyone).wait(1000*ms, 1200*ms)
+	p.interrupt(job.LoseRequest, job.Acquire).complete(c2, job.Acquire).connectClerk(c1, everyone).wait(1000*ms, 1200*ms)
 	p.complete(c2, job.Unlock).complete(c1, job.Unlock)
-	// c1 gets ErrMaybe for its release when c2 holds the lock, and must leave it to c2.
-	p.complete(c1, job.Acquire).interrupt(job.LoseReply, job.Unlock).complete(c2, job.Acquire).reach(c1, everyone).wait(1000*ms, 1200*ms)
+	// c1's release gets ErrMaybe while c2 holds the lock. c1 must not free c2's lock.
+	p.complete(c1, job.Acquire).interrupt(job.LoseReply, job.Unlock).complete(c2, job.Acquire).connectClerk(c1, everyone).wait(1000*ms, 1200*ms)
 	p.enqueue(c3, job.Acquire).wait(1000*ms, 1200*ms).complete(c2, job.Unlock).complete(c3, job.Unlock).complete(c1)
 	for _, loss := range []job.Op{job.LoseReply, job.LoseRequest} {
-		p.complete(c1, job.Acquire).interrupt(loss, job.Unlock).reach(c1, everyone).complete(c1).complete(c2, job.Acquire, job.Unlock)
+		p.complete(c1, job.Acquire).interrupt(loss, job.Unlock).connectClerk(c1, everyone).complete(c1).complete(c2, job.Acquire, job.Unlock)
 	}
 }
 
-func lockConcurrent(p *plan) { p.crowd(job.Acquire, job.Unlock) }
+func lockConcurrent(p *plan) { p.runAllClerks(job.Acquire, job.Unlock) }

@@ -92,7 +92,7 @@ func expectBlame(t *testing.T, bug string, f *job.Finding) {
 // expectPlayback plays the recording of a run, and compares its end with the tape.
 func expectPlayback(t *testing.T, r *runner, o *outcome) (size int, notes []cluster.Note) {
 	t.Helper()
-	text := must(os.ReadFile(must(r.folder().save(o))))
+	text := must(os.ReadFile(must(r.folder().saveRecording(o))))
 	rec := must(recording.Read(string(text), "test"))
 	s := must(cluster.Open(rec.Code, rec.Scenario, cluster.Options{Narrate: true}))
 	for !s.AdvanceTo(rec.End.At) {
@@ -154,7 +154,7 @@ func TestUnluckyRunsAccuseNoCorrectRaft(t *testing.T) {
 		{"figure8", 9, 29},    // only one server of a bare majority can win
 		{"election", 4, 4114}, // an old leader has just been reconnected
 	} {
-		s := spec{test: c.test, config: r.Config}
+		s := runSpec{test: c.test, config: r.Config}
 		s.config.Servers, s.config.Seed = c.servers, c.seed
 		if o := must(r.run(t.Context(), s)); o.Failure != nil || len(o.Warnings) > 0 {
 			t.Errorf("%+v: failure %q, warnings %v", c, o.rule(), o.Warnings)
@@ -271,7 +271,7 @@ func TestLimitsStopARunAndNameItsLine(t *testing.T) {
 	for bug, rule := range map[string]string{"endless": job.EndlessLoop, "memory": job.MemoryLimit} {
 		r := small(t, bug, 1, "election")
 		r.Jobs = 1
-		r.Memory = leastMemory
+		r.Memory = minMemory
 		if bug == "endless" {
 			r.Time = 6 * time.Second
 		}

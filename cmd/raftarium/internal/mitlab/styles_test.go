@@ -77,7 +77,7 @@ func TestTheSeedControlsAllOrders(t *testing.T) {
 func TestAPanicNamesItsServerInEachFormat(t *testing.T) {
 	for _, head := range []string{`[running labels:{"server": "%s"}]:`, `[running, synctest bubble 1] {server: %s}:`} {
 		output := "panic: two\n\tlines\n\ngoroutine 7 " + fmt.Sprintf(head, job.Label(11)) + "\nmain.f()\n"
-		message, _ := crash(output)
+		message, _ := parseCrash(output)
 		var o wholeTape
 		o.addFailure(&job.Finding{Rule: job.Panic, Text: message}, output)
 		if e := o.events[0]; e.Server != 11 || o.reported.Text != "S12 panics: two lines" || !o.reported.NamesServer {

@@ -13,29 +13,29 @@ import (
 	"raftarium/netsim/cluster/recording/tape"
 )
 
-// tapeReader reads what the process of a run has left: its tape and its output.
+// tapeReader interprets a finished process's tape and output.
 type tapeReader struct {
 	tree          *build.Tree
 	coursePackage string        // see Options.CoursePackage
 	withoutRaft   bool          // the lab has only one server
 	timeLimit     time.Duration // see Options.Time
-	hasWarnFlag   bool          // the user has named a rule with --warn
+	hasWarnFlag   bool          // the user passed --warn
 }
 
-// wholeTape has the observations of a process, for all its Raft groups.
+// wholeTape holds a process's events for all its Raft groups.
 type wholeTape struct {
 	events   []tape.Event
 	length   time.Duration // in virtual time
-	reported *job.Finding  // nil if the test has passed; otherwise events has a Found for it
+	reported *job.Finding  // nil if the test passed; otherwise events contains a matching Found
 }
 
-// addFailure ends the tape with a failure. A panic belongs to the server of its goroutine.
+// addFailure appends f to the tape. A panic is attributed to the server that owns the goroutine.
 func (w *wholeTape) addFailure(f *job.Finding, output string) {
-	// The event only gives the time and the server. Its Finding is empty, because the judge gets f as an argument.
+	// The event supplies only the time and server. Its Finding is empty because judge.Check gets f as an argument.
 	e := tape.Event{Kind: tape.Found, At: w.length, Server: tape.None, Finding: new(tape.Finding)}
 	w.reported = f
 
-	_, stack := crash(output)
+	_, stack := parseCrash(output)
 	if globalID, ok := job.Labeled(stack); ok && f.Rule == job.Panic {
 		group, server := globalID/tape.MaxServers, globalID%tape.MaxServers
 		e.Server = server
@@ -48,8 +48,8 @@ func (w *wholeTape) addFailure(f *job.Finding, output string) {
 	w.events = append(w.events, e)
 }
 
-// readTape gives one form to the three ways in which a process can fail: it dies, the probe ends it, or a test of
-// the course fails.
+// readTape decodes p's tape and normalizes the three ways it can fail: the process dies, the probe stops it, or a
+// course test fails.
 func (r tapeReader) readTape(p *process) (w wholeTape, err error) {
 	events, end := p.events()
 	w.events = events
@@ -61,29 +61,29 @@ func (r tapeReader) readTape(p *process) (w wholeTape, err error) {
 
 	switch {
 	case end == nil:
-		w.addFailure(r.failureOfProcess(events, p), p.output)
+		w.addFailure(r.processFailure(events, p), p.output)
 	case end.Kind == tape.Found:
-		w.reported, err = r.failureOfProbe(end, p)
-	case end.N != 0: // the test has finished, but failed
-		w.addFailure(r.failureOfCourseTest(events, p), p.output)
+		w.reported, err = r.probeFailure(end, p)
+	case end.N != 0: // the test finished but failed
+		w.addFailure(r.courseTestFailure(events, p), p.output)
 	}
 	return w, err
 }
 
-// failureOfProcess explains a process that has died before the end of its test.
-func (r tapeReader) failureOfProcess(events []tape.Event, p *process) *job.Finding {
+// processFailure explains a process that died before its test finished.
+func (r tapeReader) processFailure(events []tape.Event, p *process) *job.Finding {
 	if p.timedOut {
 		const text = "The run has got too little processor time within %v by the clock. The machine may be overloaded or paused."
 		return &job.Finding{Rule: job.TimeLimit, Text: fmt.Sprintf(text, cpu.ClockLimit(r.timeLimit))}
 	}
-	f := r.death(p.output, p.exit)
-	f.InUnrecordedStep = !hasStatesOfPanic(events)
+	f := r.explainDeath(p.output, p.exit)
+	f.InUnrecordedStep = !recordedPanicStates(events)
 	return f
 }
 
-// failureOfProbe decodes the failure with which the probe has ended a run. The probe reports an endless loop whenever
-// virtual time stands still, but a real loop would have used the processor.
-func (r tapeReader) failureOfProbe(found *tape.Event, p *process) (*job.Finding, error) {
+// probeFailure decodes the failure that made the probe stop the run. The probe reports an endless loop whenever virtual
+// time stands still, so this also checks that the process really used CPU time.
+func (r tapeReader) probeFailure(found *tape.Event, p *process) (*job.Finding, error) {
 	f, err := job.DecodeFinding(found)
 	nearlyIdle := p.cpu < r.timeLimit/30 // less than a second, with the default limit
 	if err == nil && f.Rule == job.EndlessLoop && nearlyIdle {
@@ -92,8 +92,8 @@ func (r tapeReader) failureOfProbe(found *tape.Event, p *process) (*job.Finding,
 	return f, err
 }
 
-// failureOfCourseTest quotes a failed test of the course. A report shows it only if the judge finds no earlier failure.
-func (r tapeReader) failureOfCourseTest(events []tape.Event, p *process) *job.Finding {
+// courseTestFailure quotes a failed course test's messages. It's reported only if the checkers find no earlier failure.
+func (r tapeReader) courseTestFailure(events []tape.Event, p *process) *job.Finding {
 	text := "The test fails. Our checks have found no violation."
 	if r.hasWarnFlag {
 		text = "The test fails. Our checks have found no violation that --warn does not name."
@@ -101,8 +101,8 @@ func (r tapeReader) failureOfCourseTest(events []tape.Event, p *process) *job.Fi
 	return &job.Finding{Rule: job.CourseTest, Text: text, FromTest: true, Lines: job.ReadLines(testerMessages(p.output, events))}
 }
 
-// death explains why a process has ended before its run.
-func (r tapeReader) death(output, status string) *job.Finding {
+// explainDeath works out from a process's output why it died mid-run.
+func (r tapeReader) explainDeath(output, status string) *job.Finding {
 	if _, report, ok := strings.Cut(output, "WARNING: DATA RACE\n"); ok {
 		f := &job.Finding{Rule: job.Unsupported, Text: "The race detector reports a race outside your code."}
 		accesses := strings.Split(report, "\n\n")
@@ -118,7 +118,7 @@ func (r tapeReader) death(output, status string) *job.Finding {
 		}
 		return f
 	}
-	message, stack := crash(output)
+	message, stack := parseCrash(output)
 	if message == "" {
 		return &job.Finding{Rule: job.Unsupported, Text: "The test program has ended early (" + status + ").", Lines: job.ReadLines(lastLines(output, 3))}
 	}
@@ -145,12 +145,12 @@ func (r tapeReader) death(output, status string) *job.Finding {
 
 // testerPanic explains a panic whose stack has none of the student's code.
 func (r tapeReader) testerPanic(message string, stack []job.Frame) *job.Finding {
-	const mostLines = 4
+	const maxLines = 4
 	var lines, courseLines []job.Line // courseLines omits the probe
 	inProbe := false                  // the innermost line is in the probe
 	for _, frame := range stack {
 		name, ok := strings.CutPrefix(frame.File, jobTree(r.tree).Root+"/")
-		if frame.Function == "panic" { // the calls so far are deferred ones, which run during the panic
+		if frame.Function == "panic" { // the frames so far were deferred calls run by the panic
 			lines = nil
 			courseLines = nil
 			inProbe = false
@@ -168,12 +168,12 @@ func (r tapeReader) testerPanic(message string, stack []job.Frame) *job.Finding 
 	}
 	usesNil := strings.Contains(message, "nil pointer dereference")
 	if !usesNil || inProbe || len(courseLines) == 0 || r.coursePackage == "" {
-		f := &job.Finding{Rule: job.Unsupported, Text: "The tester panics outside your code: ", Lines: lines[:min(len(lines), mostLines)]}
+		f := &job.Finding{Rule: job.Unsupported, Text: "The tester panics outside your code: ", Lines: lines[:min(len(lines), maxLines)]}
 		f.AddMessage(message)
 		return f
 	}
 	f := &job.Finding{Rule: job.CourseTest, Text: "The test panics at a nil pointer, outside your code."}
-	for _, line := range courseLines[:min(len(courseLines), mostLines)] {
+	for _, line := range courseLines[:min(len(courseLines), maxLines)] {
 		f.Lines = append(f.Lines, job.Line{Text: "in the test", Site: line.Site})
 	}
 	sites := r.tree.ReturnOnlyNil(r.coursePackage)
@@ -186,13 +186,13 @@ func (r tapeReader) testerPanic(message string, stack []job.Frame) *job.Finding 
 	return f
 }
 
-// hasStatesOfPanic reports whether the probe has recorded the states of the servers at a panic.
-func hasStatesOfPanic(events []tape.Event) bool {
+// recordedPanicStates reports whether the probe recorded the servers' states during a panic.
+func recordedPanicStates(events []tape.Event) bool {
 	return slices.ContainsFunc(events, func(e tape.Event) bool { return e.Kind == tape.Remark && e.Text == job.PanicRemark })
 }
 
-// crash returns the message of a panic or a fatal error, or "", and the stack of its goroutine.
-func crash(output string) (message, stack string) {
+// parseCrash extracts the message and goroutine stack of a panic or fatal error. Both are "" if there was none.
+func parseCrash(output string) (message, stack string) {
 	m := regexp.MustCompile(`(?m)^(?:panic|fatal error): `).FindStringIndex(output)
 	if m == nil {
 		return "", ""

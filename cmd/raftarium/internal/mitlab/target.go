@@ -8,7 +8,7 @@ import (
 	"raftarium/cmd/raftarium/internal/mitlab/build"
 )
 
-// target is the part of the student's code that one command tests. In the labs of 2025, for example:
+// target is the part of the student's code that one command tests. In the 2025 labs, for example:
 //
 //	command                      kind           pkg           service.Package
 //	lab raft1                    raftAlone      raft1         kvraft1
@@ -16,10 +16,10 @@ import (
 //	lab kvraft1                  kvService      kvraft1       kvraft1
 //	lab kvsrv1/lock              lockOnServer   kvsrv1/lock   kvsrv1
 type target struct {
-	// kind selects the code that the random test and the course's tests run. Our named tests each select their own.
+	// kind determines what the random test and the course tests run. Our named tests choose for themselves.
 	kind    targetKind
 	pkg     string        // the package whose test program is built
-	service build.Service // even if no test runs it; its Package is "" if the student has none
+	service build.Service // set even if untested; Package is "" if the student has none
 }
 
 type targetKind int
@@ -27,7 +27,7 @@ type targetKind int
 const (
 	raftAlone      targetKind = iota
 	kvService                 // the key-value service on one Raft group
-	shardedService            // on several Raft groups
+	shardedService            // the service on several Raft groups
 	singleServer              // the key-value server without Raft
 	lockOnServer              // the lock on that server
 )
@@ -40,7 +40,7 @@ func (t target) runsService(test string) bool {
 		return true
 	}
 	isRaftTest := slices.Contains(Names(), test)
-	return t.kind != raftAlone && !isRaftTest // the random test and those of the course follow the target
+	return t.kind != raftAlone && !isRaftTest // the random test and course tests follow the target
 }
 
 // runsLock reports whether a test uses the lock on the single server.
@@ -56,11 +56,11 @@ func (t target) skips(tree *build.Tree, test string) bool {
 	case restoreTest:
 		return !t.service.Snapshots
 	}
-	return t.withoutRaft() && strings.HasPrefix(test, memoryTests)
+	return t.withoutRaft() && strings.HasPrefix(test, memoryTestPrefix)
 }
 
-// findTarget returns the code that the selected tests need. The course's tests, and ours without Raft, belong to one
-// package. Our other tests can share a program, because that of the service contains the Raft.
+// findTarget returns the code that the selected tests need. Course tests and our single-server tests are tied to one
+// package. Our other tests can share a program, because the service's program includes the Raft.
 func (o *Options) findTarget() target {
 	if o.CoursePackage != "" {
 		return packageTarget(o.Tree, o.CoursePackage)
@@ -79,7 +79,7 @@ func (o *Options) findTarget() target {
 	return t
 }
 
-// packageTarget classifies a package of the student.
+// packageTarget classifies one of the student's packages.
 func packageTarget(tree *build.Tree, pkg string) target {
 	switch server, lock := tree.Single(); {
 	case pkg == server:
@@ -94,10 +94,10 @@ func packageTarget(tree *build.Tree, pkg string) target {
 	return target{raftAlone, pkg, tree.Service()}
 }
 
-// packageWithoutRaft returns the package of the single server or of its lock if our selected tests need it, or "".
+// packageWithoutRaft returns the single-server or lock package if our selected tests need it, or "".
 func (o *Options) packageWithoutRaft() string {
 	tests := o.Tests
-	if slices.Contains(tests, randomTest) { // it runs the code of the named folder
+	if slices.Contains(tests, randomTest) { // it runs whatever is in the user's folder
 		tests = o.defaultTests()
 	}
 	switch server, lock := o.Tree.Single(); {
@@ -109,15 +109,15 @@ func (o *Options) packageWithoutRaft() string {
 	return ""
 }
 
-// inServiceFolder reports whether the user has named the folder of the service. A folder within it, such as
-// kvraft1/rsm, counts once the student has written the clerk.
+// inServiceFolder reports whether the user chose the service's folder. A subfolder, such as kvraft1/rsm, counts once
+// the student has written the clerk.
 func (o *Options) inServiceFolder() bool {
 	service := o.Tree.Service()
 	inSubfolder := path.Dir(o.Tree.Given) == service.Package && service.Written
 	return o.Tree.Given != o.Tree.Raft && (o.Tree.Given == service.Package || inSubfolder)
 }
 
-// defaultTests returns our tests for the folder that the user has named.
+// defaultTests returns our tests for the user's folder.
 func (o *Options) defaultTests() []string {
 	switch server, lock := o.Tree.Single(); {
 	case o.Tree.Given == lock:
@@ -130,15 +130,15 @@ func (o *Options) defaultTests() []string {
 	return Names()
 }
 
-// memoryTests begins the names of the course's tests that measure the memory of the single server.
-const memoryTests = "TestMem"
+// memoryTestPrefix identifies the course tests that measure the single server's memory use.
+const memoryTestPrefix = "TestMem"
 
-// SkipReason explains the result Skipped of a test.
+// SkipReason explains why the named test was skipped.
 func SkipReason(test string) string {
 	switch {
 	case test == restoreTest:
 		return "the service has no code for snapshots"
-	case strings.HasPrefix(test, memoryTests):
+	case strings.HasPrefix(test, memoryTestPrefix):
 		return "it would also measure the memory of our checks: use go test"
 	}
 	return "the method Snapshot is empty, or the Raft lacks the course's interface for snapshots: " +

@@ -10,11 +10,11 @@ import (
 	"raftarium/netsim/cluster/recording/tape"
 )
 
-// This file combines the verdicts on the Raft groups of a run into one. A report shows the failure and the events of
-// one group, but lists the checks and the warnings of all.
+// This file merges the verdicts on a run's Raft groups. A report shows one group's failure and events, but lists every
+// group's checks and warnings.
 
-// judgeRun returns the verdict on a run, and the group to whose events it refers. tolerated has the rules of --warn.
-func judgeRun(s spec, whole wholeTape, groups []*group, tolerated []string) (judge.Verdict, *group) {
+// judgeRun returns the verdict on a run and the group whose events it refers to. tolerated lists the --warn rules.
+func judgeRun(s runSpec, whole wholeTape, groups []*group, tolerated []string) (judge.Verdict, *group) {
 	v, shown := judgeEachGroup(s, groups, whole.reported, tolerated)
 	if s.sharded {
 		v, shown = judgeShards(whole.events, groups, v, shown)
@@ -22,7 +22,7 @@ func judgeRun(s spec, whole wholeTape, groups []*group, tolerated []string) (jud
 
 	if f := v.Failure; f != nil {
 		allClerksObserved := s.service && (s.sharded || len(groups) == 1)
-		if allClerksObserved && unfinished(f.Finding) {
+		if allClerksObserved && wasCutShort(f.Finding) {
 			f.Finding.Lines = append(judge.Overdue(whole.events, f.At), f.Finding.Lines...)
 		}
 		if len(groups) > 1 {
@@ -32,13 +32,13 @@ func judgeRun(s spec, whole wholeTape, groups []*group, tolerated []string) (jud
 	return v, groups[shown]
 }
 
-// judgeEachGroup judges each group by its own events. It returns the verdict and the number of the group that fails
-// first. In a tie, it prefers the one with the most events.
-func judgeEachGroup(s spec, groups []*group, reported *job.Finding, tolerated []string) (v judge.Verdict, shown int) {
-	ourTestOfRaft := !s.course && !s.service
+// judgeEachGroup checks each group separately, and returns the verdict and index of the first to fail. Ties go to the
+// group with the most events.
+func judgeEachGroup(s runSpec, groups []*group, reported *job.Finding, tolerated []string) (v judge.Verdict, shown int) {
+	isOurRaftTest := !s.course && !s.service
 	verdicts := make([]judge.Verdict, len(groups))
 	for i, g := range groups {
-		verdicts[i] = judge.Check(g.events, ourTestOfRaft, reported, tolerated...)
+		verdicts[i] = judge.Check(g.events, isOurRaftTest, reported, tolerated...)
 		if s.service && !s.sharded {
 			verdicts[i].CheckService(g.events)
 		}
@@ -49,10 +49,10 @@ func judgeEachGroup(s spec, groups []*group, reported *job.Finding, tolerated []
 			shown = i
 		}
 	}
-	return withChecksOf(verdicts[shown], verdicts...), shown
+	return withMergedChecks(verdicts[shown], verdicts...), shown
 }
 
-// failsBefore orders failures by time, with nil last. At one instant, that of a server precedes that of the test.
+// failsBefore orders failures by time, with nil last. On a tie, a server's failure precedes the test's.
 func failsBefore(a, b *judge.Failure) bool {
 	if a == nil || b == nil {
 		return a != nil
@@ -63,9 +63,8 @@ func failsBefore(a, b *judge.Failure) bool {
 	return a.Server != tape.None && b.Server == tape.None
 }
 
-// withChecksOf returns a verdict with the failure of v, and with the checks, unread fields and warnings of all parts.
-// v must be one of the parts.
-func withChecksOf(v judge.Verdict, parts ...judge.Verdict) judge.Verdict {
+// withMergedChecks returns v with the combined checks, unread fields and warnings of parts, which must include v.
+func withMergedChecks(v judge.Verdict, parts ...judge.Verdict) judge.Verdict {
 	v.Judged = nil
 	v.Unread = nil
 	v.UnreadLog = ""
@@ -80,29 +79,30 @@ func withChecksOf(v judge.Verdict, parts ...judge.Verdict) judge.Verdict {
 	return v
 }
 
-// judgeShards adds the verdict on the clerks of a sharded service to the results of judgeEachGroup. It judges them on
-// the whole tape, because a key moves between groups. It stops at the failure of Raft, so its own takes precedence.
+// judgeShards adds the verdict on a sharded service's clerks to judgeEachGroup's results. It uses the whole tape,
+// because keys move between groups. It stops at any Raft failure, so a failure that it finds takes precedence.
 //
-// ofRaft and the result count the events of one group. If a group has the events 2 and 3 of the whole tape, from 0,
-// its EventsUntilFailure of 1 is 3 there. countOnWholeTape converts in this direction, and localize converts back.
-func judgeShards(whole []tape.Event, groups []*group, ofRaft judge.Verdict, shown int) (judge.Verdict, int) {
-	ofClerks := judge.Verdict{EventsUntilFailure: len(whole), Tolerance: ofRaft.Tolerance}
-	if ofRaft.Failure != nil {
-		ofClerks.EventsUntilFailure = groups[shown].countOnWholeTape(ofRaft.EventsUntilFailure)
+// raftVerdict and the result count events within one group. If a group holds events 2 and 3 of the whole tape
+// (0-based), an EventsUntilFailure of 1 corresponds to 3 on the whole tape. countOnWholeTape converts in that
+// direction, and localize converts back.
+func judgeShards(whole []tape.Event, groups []*group, raftVerdict judge.Verdict, shown int) (judge.Verdict, int) {
+	clerkVerdict := judge.Verdict{EventsUntilFailure: len(whole), Tolerance: raftVerdict.Tolerance}
+	if raftVerdict.Failure != nil {
+		clerkVerdict.EventsUntilFailure = groups[shown].countOnWholeTape(raftVerdict.EventsUntilFailure)
 	}
-	ofClerks.CheckService(whole)
+	clerkVerdict.CheckService(whole)
 	// With shards, only the course's own test checks progress.
-	ofClerks.Judged = slices.DeleteFunc(ofClerks.Judged, func(p string) bool { return p == job.Progress })
+	clerkVerdict.Judged = slices.DeleteFunc(clerkVerdict.Judged, func(p string) bool { return p == job.Progress })
 
-	if ofClerks.Failure == nil {
-		return withChecksOf(ofRaft, ofRaft, ofClerks), shown
+	if clerkVerdict.Failure == nil {
+		return withMergedChecks(raftVerdict, raftVerdict, clerkVerdict), shown
 	}
-	groups[ofClerks.Group].localize(&ofClerks, whole)
-	return withChecksOf(ofClerks, ofRaft, ofClerks), ofClerks.Group
+	groups[clerkVerdict.Group].localize(&clerkVerdict, whole)
+	return withMergedChecks(clerkVerdict, raftVerdict, clerkVerdict), clerkVerdict.Group
 }
 
 // groupLine returns a line of evidence like `in Raft group 2 of 3, whose S1 the tester calls "server-1-0"`.
-func groupLine(s spec, f *judge.Failure, groups []*group, shown int) job.Line {
+func groupLine(s runSpec, f *judge.Failure, groups []*group, shown int) job.Line {
 	where := "the recording shows "
 	if f.Server != tape.None {
 		where = "in "
@@ -119,8 +119,8 @@ func groupLine(s spec, f *judge.Failure, groups []*group, shown int) job.Line {
 	return job.Line{Text: where + line, NamesServer: name != ""}
 }
 
-// unfinished reports whether a limit of virtual time, processor time or events has ended a run.
-func unfinished(f *job.Finding) bool {
+// wasCutShort reports whether the run hit a limit on virtual time, CPU time or events.
+func wasCutShort(f *job.Finding) bool {
 	outOfVirtualTime := f.Rule == job.CourseTest && !f.FromTest
 	return outOfVirtualTime || f.Rule == job.TimeLimit || f.Rule == job.EventLimit
 }

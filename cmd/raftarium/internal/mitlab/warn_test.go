@@ -19,7 +19,7 @@ func expectOnlyAWarning(t *testing.T, r *runner, failed *outcome) {
 	defer func() { r.Warn = nil }()
 	want := failed.Failure.Finding
 	for _, r.Warn = range [][]string{{want.Rule}, judge.Tolerable()} {
-		o := must(r.run(t.Context(), failed.spec))
+		o := must(r.run(t.Context(), failed.runSpec))
 		warned := slices.ContainsFunc(o.Warnings, func(w tape.Finding) bool { return w.Rule == want.Rule && w.Text != "" })
 		if !warned || !o.Warned || slices.Contains(r.Warn, o.rule()) {
 			t.Errorf("with --warn for %q: failure %q, warnings %v; want a warning of %q", r.Warn, o.rule(), o.Warnings, want.Rule)
@@ -94,7 +94,7 @@ func TestAReportSaysWhetherTheTestOfTheCourseFailed(t *testing.T) {
 
 func TestEachSetOfWarningsHasItsOwnFiles(t *testing.T) {
 	name := func(warn ...string) string {
-		return outputFolder{warn: warn}.fileName(spec{test: "backup", config: script.Config{Seed: 2}}, ".rec.txt")
+		return outputFolder{warn: warn}.fileName(runSpec{test: "backup", config: script.Config{Seed: 2}}, ".rec.txt")
 	}
 	if got, want := name(judge.CommitRule), "backup-2-warn-commit-rule.rec.txt"; got != want {
 		t.Errorf("got %s, want %s", got, want)

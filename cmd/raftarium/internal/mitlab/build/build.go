@@ -12,14 +12,14 @@ import (
 	"slices"
 )
 
-// EntryPoint is the test function that makes a run.
+// EntryPoint names the generated test function that performs a run.
 const EntryPoint = "TestRaftariumLab"
 
 // Options configures a build.
 type Options struct {
 	Package string // the package whose tests the program contains
 	Race    bool
-	Probe   fs.FS  // has the folders probe, job and turn
+	Probe   fs.FS  // contains the probe, job and turn folders
 	Temp    string // an existing folder for the overlay and the program
 }
 
@@ -46,7 +46,7 @@ func (t *Tree) Build(ctx context.Context, o Options) (*Program, error) {
 		return nil, err
 	}
 	b.addTurns(files)
-	overlay, backing, err := writeOverlay(o.Temp, files)
+	overlay, originalPaths, err := writeOverlay(o.Temp, files)
 	if err != nil {
 		return nil, err
 	}
@@ -63,14 +63,14 @@ func (t *Tree) Build(ctx context.Context, o Options) (*Program, error) {
 			return nil, context.Cause(ctx)
 		}
 		compilesUnchanged := func() bool { return b.compilesUnchanged(ctx, tools) }
-		failed := failedBuild{tree: t, output: cmp.Or(string(out), err.Error()), backing: backing}
+		failed := failedBuild{tree: t, output: cmp.Or(string(out), err.Error()), originalPaths: originalPaths}
 		return nil, failed.explain(compilesUnchanged)
 	}
 	return p, nil
 }
 
-// FillCache compiles the standard packages of a lab, so that the next Build takes no longer than
-// later ones. It compiles none of the student's code.
+// FillCache warms the build cache with the standard packages that a lab needs, so that the first Build is no slower
+// than later ones. It compiles no student code.
 func (t *Tree) FillCache(ctx context.Context, temp string) error {
 	tools, err := findToolchain(ctx, t.Root)
 	if err != nil {
@@ -86,18 +86,18 @@ func (t *Tree) FillCache(ctx context.Context, temp string) error {
 // atLeastGo121 matches a go.mod for Go 1.21 or later.
 var atLeastGo121 = regexp.MustCompile(`(?m)^go\s+1\.(2[1-9]|[3-9]\d)`)
 
-// writeOverlay writes the new texts of files into dir. It returns the file for the flag -overlay, and the original path
-// for each name like "overlay3.go", because the compiler's messages can have these names.
-func writeOverlay(dir string, files map[string]string) (name string, backing map[string]string, err error) {
+// writeOverlay writes the replacement files into dir and returns the file to pass to -overlay. originalPaths maps names
+// like "overlay3.go", which can appear in compiler messages, to the files that they replace.
+func writeOverlay(dir string, files map[string]string) (name string, originalPaths map[string]string, err error) {
 	replace := map[string]string{}
-	backing = map[string]string{}
+	originalPaths = map[string]string{}
 	for original, text := range files {
 		if text == removedFile {
 			replace[original] = ""
 			continue
 		}
-		name := fmt.Sprintf("overlay%d.go", len(backing))
-		backing[name] = original
+		name := fmt.Sprintf("overlay%d.go", len(originalPaths))
+		originalPaths[name] = original
 		replace[original] = filepath.Join(dir, name)
 		if err := os.WriteFile(replace[original], []byte(text), 0o600); err != nil {
 			return "", nil, err
@@ -106,5 +106,5 @@ func writeOverlay(dir string, files map[string]string) (name string, backing map
 
 	text, err := json.Marshal(map[string]any{"Replace": replace})
 	name = filepath.Join(dir, "overlay.json")
-	return name, backing, cmp.Or(err, os.WriteFile(name, text, 0o600))
+	return name, originalPaths, cmp.Or(err, os.WriteFile(name, text, 0o600))
 }

@@ -20,16 +20,17 @@ import (
 	"raftarium/web/gotool"
 )
 
-// An overlay maps absolute paths in the student's tree to the texts that the compiler gets instead. Ours has the
-// student's files with hooks, the probe in the place of the course's labrpc, and a test function that starts the probe.
+// An overlay maps absolute paths in the student's tree to replacement contents. Ours holds the student's files with
+// hooks added, the probe in place of the course's labrpc, and a test function that starts the probe.
 //
-// Of the course's packages, labrpc simulates the network, and tester1 starts the servers. The tester of 2026 makes a
-// process (a daemon) for each server, and reaches it through tester1/sockrpc. We replace both, to keep one process.
+// In the course's code, labrpc simulates the network and tester1 starts the servers. The 2026 tester runs each server
+// as a separate process (a daemon) and talks to it through tester1/sockrpc. We replace the daemons and sockrpc to keep
+// everything in one process.
 
-// removedFile is the text that hides a file from the compiler.
+// removedFile is the overlay value that hides a file from the compiler.
 const removedFile = ""
 
-// builder makes the overlay and the flags for one build. It only reads the tree.
+// builder produces the overlay and flags for one build. It only reads the tree.
 type builder struct {
 	tree    *Tree
 	options Options
@@ -39,7 +40,7 @@ type builder struct {
 func (b builder) moduleOverlay() map[string]string {
 	files := map[string]string{}
 	if b.tree.modFile == "" {
-		files[filepath.Join(b.tree.Root, "go.mod")] = "module " + b.tree.prefix + "\n\ngo 1.21\n"
+		files[filepath.Join(b.tree.Root, "go.mod")] = "module " + b.tree.importPrefix + "\n\ngo 1.21\n"
 	}
 	return files
 }
@@ -47,13 +48,13 @@ func (b builder) moduleOverlay() map[string]string {
 // overlay returns the overlay for the test program.
 func (b builder) overlay() (map[string]string, error) {
 	files := b.moduleOverlay()
-	observed := observedCode{service: b.tree.observed(b.options.Package), rsm: slices.ContainsFunc(b.tree.closure(b.options.Package), isRSM)}
-	for _, pkg := range b.tree.closure(b.options.Package) {
-		if err := b.tree.syntax(pkg); err != nil {
+	observed := observedCode{service: b.tree.observedService(b.options.Package), rsm: slices.ContainsFunc(b.tree.importClosure(b.options.Package), isRSM)}
+	for _, pkg := range b.tree.importClosure(b.options.Package) {
+		if err := b.tree.syntaxError(pkg); err != nil {
 			return nil, err
 		}
 		for _, f := range b.tree.files(pkg) {
-			if isLeftOut(pkg, f, b.options.Package) {
+			if isExcluded(pkg, f, b.options.Package) {
 				files[f.path] = removedFile
 			} else if f.err == nil {
 				files[f.path] = b.rewrite(pkg, observed, f)
@@ -65,19 +66,19 @@ func (b builder) overlay() (map[string]string, error) {
 	return files, b.addProbe(files, b.options.Probe)
 }
 
-// rewrite returns the text of a file with its hooks.
+// rewrite returns f's source with hooks inserted.
 func (b builder) rewrite(pkg string, observed observedCode, f *file) string {
 	r := newRewriter(b.tree, pkg, f)
-	r.addImport(hook, "labrpc")      // the probe takes the place of this package of the course
-	r.declare("var _ %s.Loop", hook) // keeps the import in use
-	r.completeImports()
+	r.addImport(probeAlias, "labrpc")      // the probe stands in for labrpc
+	r.declare("var _ %s.Loop", probeAlias) // keeps the import in use
+	r.qualifyImports()
 	commonHooks{r}.seedRandomSources()
 
 	if !slices.Contains(computeOnly, pkg) {
 		ast.Inspect(f.ast, commonHooks{r}.visit)
 	}
-	// The course's files in the Raft's package are left out, or the Persister's raftstate would pass for the role.
-	if r.own() && pkg == b.tree.Raft {
+	// Skip the course's files in the Raft package, or the Persister's raftstate would be mistaken for the role.
+	if r.isStudentFile() && pkg == b.tree.Raft {
 		ast.Inspect(f.ast, raftHooks{r}.visit)
 	}
 
@@ -85,14 +86,14 @@ func (b builder) rewrite(pkg string, observed observedCode, f *file) string {
 	return r.text()
 }
 
-// isLeftOut reports whether the test program of the package tested omits a file of pkg.
-func isLeftOut(pkg string, f *file, tested string) bool {
+// isExcluded reports whether f, a file in pkg, is omitted from the tested package's program.
+func isExcluded(pkg string, f *file, tested string) bool {
 	replaced := pkg == "labrpc" || pkg == "tester1/sockrpc" || isDaemonFile(pkg, f)
 	otherTest := f.isTest() && (pkg != tested || strings.HasSuffix(f.ast.Name.Name, "_test"))
 	return replaced || otherTest
 }
 
-// addedFile returns the path for one of our files in a package of the tree.
+// addedFile returns the path for a file that we add to pkg.
 func (b builder) addedFile(pkg, name string) string {
 	return filepath.Join(b.tree.Root, pkg, job.Prefix+name)
 }
@@ -100,14 +101,14 @@ func (b builder) addedFile(pkg, name string) string {
 // addProbe copies the probe and the packages that it imports into an overlay, because the student's module cannot
 // import raftarium. In the module 6.5840, for example, raftarium/internal/cpu becomes 6.5840/labrpc/cpu.
 func (b builder) addProbe(files map[string]string, probe fs.FS) error {
-	labrpc := b.tree.prefix + "/labrpc"
+	labrpc := b.tree.importPrefix + "/labrpc"
 	relocate := strings.NewReplacer(
 		"\npackage probe", "\npackage labrpc",
 		gotool.Module()+"/cmd/raftarium/internal/mitlab/", labrpc+"/", // job and turn
 		gotool.Module()+"/netsim/cluster/recording/tape", labrpc+"/tape",
 		gotool.Module()+"/internal/cpu", labrpc+"/cpu",
-		"LABRPC", labrpc, // this placeholder and the next are in the files for the tester of 2026
-		"SOCKRPC", b.tree.prefix+"/tester1/sockrpc",
+		"LABRPC", labrpc, // this placeholder and the next appear in our 2026 tester files
+		"SOCKRPC", b.tree.importPrefix+"/tester1/sockrpc",
 	)
 
 	for _, part := range []struct {
@@ -127,12 +128,12 @@ func (b builder) addProbe(files map[string]string, probe fs.FS) error {
 				return err
 			}
 			if !strings.HasSuffix(name, "_test.go") {
-				files[b.addedFile(part.pkg, path.Base(name))] = relocate.Replace(withLanguage(string(text)))
+				files[b.addedFile(part.pkg, path.Base(name))] = relocate.Replace(withGoVersion(string(text)))
 			}
 		}
 	}
 
-	if b.tree.processes() {
+	if b.tree.usesProcesses() {
 		files[b.addedFile("tester1", "daemon.go")] = relocate.Replace(b.daemonSource())
 		files[b.addedFile("tester1/sockrpc", "sockrpc.go")] = relocate.Replace(socketSource)
 	}
@@ -142,7 +143,7 @@ func (b builder) addProbe(files map[string]string, probe fs.FS) error {
 // daemonSource returns the file that replaces the tester's processes.
 func (b builder) daemonSource() string {
 	source := daemonTemplate
-	if d := b.tree.function("tester1", makesTesterClient); d != nil {
+	if d := b.tree.findFunc("tester1", makesTesterClient); d != nil {
 		source = strings.ReplaceAll(source, "newTesterClnt", d.Name.Name)
 	}
 
@@ -155,40 +156,40 @@ func (b builder) daemonSource() string {
 	return strings.ReplaceAll(source, "CONNECTIONS", strings.Join(addresses, ", "))
 }
 
-// withLanguage lets a file use Go 1.26, whatever the student's go.mod says.
-func withLanguage(text string) string {
+// withGoVersion adds a build constraint that enables Go 1.26, whatever the student's go.mod says.
+func withGoVersion(text string) string {
 	if rest, ok := strings.CutPrefix(text, "//go:build "); ok {
 		return "//go:build go1.26 && " + rest
 	}
 	return "//go:build go1.26\n\n" + text
 }
 
-// entryPoint returns a test file that gives the course's tests of a package to the probe:
+// entryPoint generates a test file that hands pkg's course tests to the probe:
 //
 //	func TestRaftariumLab(t *testing.T) {
 //		probe.Main(t, map[string]func(*testing.T){"TestBasic": TestBasic})
 //	}
 //
-// For the tester of 2026, it also registers the function that starts a server.
+// For the 2026 tester, it also registers the function that starts a server.
 func (b builder) entryPoint(pkg string) string {
 	var text strings.Builder
 	line := func(format string, args ...any) { fmt.Fprintf(&text, format+"\n", args...) }
 	line("package %s", strings.TrimSuffix(b.tree.files(pkg)[0].ast.Name.Name, "_test"))
 	line(`import "testing"`)
-	line("import %s %q", hook, b.tree.prefix+"/labrpc")
-	if server := b.tree.function(pkg, startsProgram); server != nil && b.tree.processes() {
-		line("import %stester %q", job.Prefix, b.tree.prefix+"/tester1")
+	line("import %s %q", probeAlias, b.tree.importPrefix+"/labrpc")
+	if server := b.tree.findFunc(pkg, startsProgram); server != nil && b.tree.usesProcesses() {
+		line("import %stester %q", job.Prefix, b.tree.importPrefix+"/tester1")
 		line("func init() { %stester.RaftariumServer = %s }", job.Prefix, server.Name.Name)
 	}
 	line("func %s(t *testing.T) {", EntryPoint)
-	line("%s.Main(t, map[string]func(*testing.T){", hook)
+	line("%s.Main(t, map[string]func(*testing.T){", probeAlias)
 	for _, name := range b.tree.tests(pkg) {
 		line("%q: %s,", name, name)
 	}
 	return text.String() + "})\n}\n"
 }
 
-// startsProgram reports whether a function starts the services of a process, since 2026. It has the type
+// startsProgram reports whether d starts a server process's services in the 2026 labs. Such a function has the type
 //
 //	func(*tester.TesterClnt, []*labrpc.ClientEnd, tester.Tgid, int, *tester.Persister) []any
 func startsProgram(d *ast.FuncDecl) bool {
@@ -196,15 +197,15 @@ func startsProgram(d *ast.FuncDecl) bool {
 		strings.HasSuffix(types.ExprString(d.Type.Params.List[0].Type), ".TesterClnt")
 }
 
-// addTurns rewrites the files of an overlay, those of the probe too, to use package turn.
+// addTurns rewrites the overlay's files, including the probe's, to use package turn.
 func (b builder) addTurns(overlay map[string]string) {
-	c := newChecker(b.tree)
+	c := newTypeChecker(b.tree)
 	for _, name := range slices.Sorted(maps.Keys(overlay)) {
 		rel, _ := filepath.Rel(b.tree.Root, name) // both are absolute
 		f := &file{path: filepath.ToSlash(rel), text: overlay[name]}
-		f.ast, f.err = parser.ParseFile(b.tree.set, f.path, f.text, 0)
+		f.ast, f.err = parser.ParseFile(b.tree.fset, f.path, f.text, 0)
 		if f.err == nil {
-			pkg := path.Join(b.tree.prefix, path.Dir(f.path))
+			pkg := path.Join(b.tree.importPrefix, path.Dir(f.path))
 			c.files[pkg] = append(c.files[pkg], f)
 		}
 	}
@@ -225,23 +226,23 @@ func (b builder) compilerFlags() []string {
 		flags = []string{"-race"}
 	}
 
-	// The hooks need generics. Go 1.21 has them, and is the last version with the old loop variables.
+	// The hooks need generics. Go 1.21 has them, and is the last version with the old loop variable semantics.
 	mod, _ := os.ReadFile(b.tree.modFile) // a tree without a go.mod counts as old
 	if !atLeastGo121.Match(mod) {
-		flags = append(flags, "-gcflags="+b.tree.prefix+"/...=-lang=go1.21")
+		flags = append(flags, "-gcflags="+b.tree.importPrefix+"/...=-lang=go1.21")
 	}
 	return flags
 }
 
-// compilesUnchanged reports whether the tests of a package compile without our replacements and
-// hooks. Only the imports change, because a tree from GOPATH has no module.
+// compilesUnchanged reports whether the package's tests compile without our replacements and hooks. Only the imports
+// are rewritten, because a GOPATH tree has no module.
 func (b builder) compilesUnchanged(ctx context.Context, tools toolchain) bool {
 	files := b.moduleOverlay()
-	for _, pkg := range b.tree.closure(b.options.Package) {
+	for _, pkg := range b.tree.importClosure(b.options.Package) {
 		for _, f := range b.tree.files(pkg) {
 			if f.err == nil {
 				r := newRewriter(b.tree, pkg, f)
-				r.completeImports()
+				r.qualifyImports()
 				files[f.path] = r.text()
 			}
 		}

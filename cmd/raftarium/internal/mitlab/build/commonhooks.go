@@ -10,11 +10,11 @@ import (
 	"raftarium/cmd/raftarium/internal/mitlab/job"
 )
 
-// A hook is a call of package probe that we insert into a file of the student or of the course. commonHooks, raftHooks
-// and functionHooks do so through a rewriter. All added names begin with job.Prefix, which the examples leave out.
+// A hook is a call into package probe that we insert into the student's or the course's code. commonHooks, raftHooks
+// and functionHooks insert them through a rewriter. All added names start with job.Prefix, which the examples omit.
 
-// hook is the name under which rewritten files import the probe.
-const hook = job.Prefix + "probe"
+// probeAlias is the name under which rewritten files import the probe.
+const probeAlias = job.Prefix + "probe"
 
 // The types and functions that the probe replaces, under the same names.
 var (
@@ -26,11 +26,12 @@ var (
 )
 
 var (
-	// randomSources has the statement that seeds a package. Its arguments are the package's name and a seeded reader.
+	// randomSources maps an import path to the statement that seeds it. The format arguments are the package name and a
+	// seeded reader.
 	randomSources = map[string]string{"crypto/rand": "%s.Reader = %s", "github.com/google/uuid": "%s.SetRand(%s)"}
-	// computeOnly has the course's packages that never block or print. Hooks would only slow them down.
+	// computeOnly lists the course's packages that never block or print. Hooks would only slow them down.
 	computeOnly = []string{"labgob", "porcupine", "linearizability"}
-	// printers and loggers take an io.Writer first.
+	// printers and loggers take an io.Writer as their first argument.
 	printers = []string{"fmt.Fprint", "fmt.Fprintf", "fmt.Fprintln"}
 	loggers  = []string{"log.New", "log.SetOutput", "log/slog.NewTextHandler", "log/slog.NewJSONHandler"}
 )
@@ -38,11 +39,11 @@ var (
 // commonHooks inserts the hooks that all packages get.
 type commonHooks struct{ *rewriter }
 
-// seedRandomSources lets the imported packages for random numbers draw from the probe.
+// seedRandomSources makes the imported random number packages read from the probe.
 func (r commonHooks) seedRandomSources() {
 	for name, full := range r.imports {
 		if statement, ok := randomSources[full]; ok && name != "_" && name != "." {
-			r.atInit(statement, name, hook+".Random")
+			r.atInit(statement, name, probeAlias+".Random")
 		}
 	}
 }
@@ -51,24 +52,24 @@ func (r commonHooks) seedRandomSources() {
 func (r commonHooks) visit(n ast.Node) bool {
 	switch n := n.(type) {
 	case *ast.SelectorExpr: // sync.Mutex becomes probe.Mutex
-		if name := r.qualified(n); slices.Contains(replacedTypes, name) {
-			r.redirectType(n, hook)
+		if name := r.qualifiedName(n); slices.Contains(replacedTypes, name) {
+			r.redirectType(n, probeAlias)
 		} else if slices.Contains(replacedFuncs, name) {
-			r.redirectFunc(n, hook)
+			r.redirectFunc(n, probeAlias)
 		}
 	case *ast.CallExpr:
-		name := r.qualified(n.Fun)
+		name := r.qualifiedName(n.Fun)
 		if strings.Contains(name, "porcupine.Check") || strings.Contains(name, "linearizability.Check") {
-			r.passThrough(hook+".RealTime", n.Fun) // their timeouts need the real clock
+			r.wrapInCall(probeAlias+".RealTime", n.Fun) // their timeouts need the real clock
 		}
 		if r.inService() {
 			r.distinguishTimestamp(n)
 		}
-		r.followOutput(n)
+		r.captureOutput(n)
 	case *ast.ForStmt:
 		r.countIterations(n)
 	case *ast.FuncDecl:
-		if n.Recv == nil && n.Name.Name == "TestMain" { // it would run in real time, so it gets another name
+		if n.Recv == nil && n.Name.Name == "TestMain" { // rename it, or it would run in real time
 			r.insert(n.Name.Pos(), job.Prefix)
 		}
 	}
@@ -81,13 +82,13 @@ func (r commonHooks) visit(n ast.Node) bool {
 func (r commonHooks) countIterations(n *ast.ForStmt) {
 	hasClauses := n.Init != nil || n.Post != nil || strings.Contains(r.between(n.For, n.Body.Lbrace), ";")
 	if !hasClauses {
-		r.insert(n.For+token.Pos(len("for")), fmt.Sprintf(" %sloop := (%s.Loop{});", job.Prefix, hook))
+		r.insert(n.For+token.Pos(len("for")), fmt.Sprintf(" %sloop := (%s.Loop{});", job.Prefix, probeAlias))
 		r.insert(n.Body.Lbrace, "; "+job.Prefix+"loop.Turn() ")
 	}
 }
 
-// distinguishTimestamp gives each call like time.Now().UTC().UnixNano() another result. Services use such numbers as
-// IDs, but virtual time stands still while they compute. visit replaces the package, so the call becomes
+// distinguishTimestamp makes calls like time.Now().UTC().UnixNano() return unique values. Services use them as IDs, but
+// virtual time stands still during computation. visit replaces the package name, so the call becomes
 // probe.DistinctNow().UTC().UnixNano().
 func (r commonHooks) distinguishTimestamp(c *ast.CallExpr) {
 	method := calledSelector(c)
@@ -95,13 +96,13 @@ func (r commonHooks) distinguishTimestamp(c *ast.CallExpr) {
 		return
 	}
 	for ; method != nil; method = calledSelector(method.X) {
-		if r.qualified(method) == "time.Now" {
+		if r.qualifiedName(method) == "time.Now" {
 			r.insert(method.Sel.Pos(), "Distinct")
 		}
 	}
 }
 
-// calledSelector returns x.f for an expression x.f(...), and otherwise nil.
+// calledSelector returns x.f if e is x.f(...), or nil.
 func calledSelector(e ast.Expr) (selector *ast.SelectorExpr) {
 	if call, ok := e.(*ast.CallExpr); ok {
 		selector, _ = call.Fun.(*ast.SelectorExpr)
@@ -109,23 +110,22 @@ func calledSelector(e ast.Expr) (selector *ast.SelectorExpr) {
 	return selector
 }
 
-// followOutput gives the probe the prints of a call that writes to the terminal, and shows it any
-// other destination of a logger.
+// captureOutput redirects terminal output to the probe, and tells the probe when a logger writes anywhere else.
 //
 //	fmt.Fprint(os.Stderr, x)   becomes   fmt.Fprint(probe.Output, x)
 //	log.SetOutput(file)        becomes   log.SetOutput(probe.LogTo(file))
-func (r commonHooks) followOutput(c *ast.CallExpr) {
-	name := r.qualified(c.Fun)
+func (r commonHooks) captureOutput(c *ast.CallExpr) {
+	name := r.qualifiedName(c.Fun)
 	isLogger := slices.Contains(loggers, name)
 	prints := isLogger || slices.Contains(printers, name)
 	if len(c.Args) == 0 || !prints {
 		return
 	}
 	destination := c.Args[0]
-	if to := r.qualified(destination); to == "os.Stdout" || to == "os.Stderr" {
-		r.replace(destination, hook+".Output")
-		r.declare("var _ = %s", r.source(destination)) // keeps the import of os in use
+	if to := r.qualifiedName(destination); to == "os.Stdout" || to == "os.Stderr" {
+		r.replace(destination, probeAlias+".Output")
+		r.declare("var _ = %s", r.source(destination)) // keeps the os import in use
 	} else if isLogger {
-		r.passThrough(hook+".LogTo", destination)
+		r.wrapInCall(probeAlias+".LogTo", destination)
 	}
 }

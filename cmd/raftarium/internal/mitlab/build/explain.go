@@ -12,16 +12,16 @@ import (
 	"raftarium/cmd/raftarium/internal/mitlab/job"
 )
 
-// CompileError has the compiler's messages, with file names relative to the root of the tree.
+// CompileError holds the compiler's messages, with file names relative to the tree's root.
 type CompileError struct {
 	Messages string
-	// Ours means that the replacements of raftarium cause the error, and not the student's code.
+	// Ours means that raftarium's replacements caused the error, not the student's code.
 	Ours bool
 
-	unknownTester bool // these replacements do not fit the course's own files
+	unknownTester bool // our replacements don't fit the course's own files
 }
 
-// Error returns the messages below a heading, without the control characters of quoted code.
+// Error returns the messages under a heading, replacing any control characters in quoted code.
 func (e *CompileError) Error() string {
 	heading := "the code does not compile:\n"
 	if e.unknownTester {
@@ -32,20 +32,20 @@ func (e *CompileError) Error() string {
 	return heading + regexp.MustCompile(`[^\P{Cc}\n\t]`).ReplaceAllString(e.Messages, "\uFFFD")
 }
 
-// failedBuild is a run of the go command that has made no program.
+// failedBuild holds the output of a failed go command.
 type failedBuild struct {
-	tree    *Tree
-	output  string
-	backing map[string]string // from writeOverlay
+	tree          *Tree
+	output        string
+	originalPaths map[string]string // from writeOverlay
 }
 
-// explain turns the output into an error. compilesUnchanged makes a second build without our changes, so explain
-// calls it only if the output does not show who is at fault.
+// explain turns the output into an error. compilesUnchanged costs a second build, so it's called only if the output
+// doesn't show who is at fault.
 func (b failedBuild) explain(compilesUnchanged func() bool) error {
 	text, files := b.readMessages()
 	out := b.output
 
-	// The go command has not got as far as the compiler.
+	// Failures before the compiler ran.
 	switch {
 	case strings.Contains(out, "requires cgo") || strings.Contains(out, "C compiler"):
 		return errors.New("--race needs a C compiler on this system: install gcc, or leave out --race")
@@ -59,7 +59,7 @@ func (b failedBuild) explain(compilesUnchanged func() bool) error {
 		return fmt.Errorf("the go command fails:\n%s", text)
 	}
 
-	// The compiler has refused our files, our changes to the student's files, or these files themselves.
+	// The compiler rejected our files, our edits, or the student's own code.
 	switch {
 	case all(files, isAddedToTester):
 		return unknownTester(text)
@@ -77,33 +77,33 @@ func (b failedBuild) explain(compilesUnchanged func() bool) error {
 // sourcePosition matches a position in a message. Its groups are the text before it, the file, and the line.
 var sourcePosition = regexp.MustCompile(`(^\s*| at )(.+?\.go):(\d+)(?::\d+)?`)
 
-// goCommandLine matches the lines with which the go command surrounds the messages.
+// goCommandLine matches the go command's own lines around the compiler's messages.
 var goCommandLine = regexp.MustCompile(`^(#|FAIL|go: downloading)`)
 
-const mostMessageLines = 20
+const maxMessageLines = 20
 
-// readMessages returns the first messages of a build in the student's terms, and the files that any message names.
-// It omits the columns, which the hooks have shifted:
+// readMessages returns the first compiler messages, with the student's names restored, and the files that any message
+// names. It omits the columns, which the hooks have shifted:
 //
 //	/tmp/overlay3.go:36:71: r.vtoes undefined   becomes   raft/election.go:36: r.vtoes undefined
 func (b failedBuild) readMessages() (text string, files []string) {
-	hideOurNames := strings.NewReplacer(hook+".", "", turn+".", "", job.Prefix+"Make", "Make")
+	hideOurNames := strings.NewReplacer(probeAlias+".", "", turnAlias+".", "", job.Prefix+"Make", "Make")
 	var lines []string
 	for line := range strings.Lines(b.output) {
 		for _, match := range sourcePosition.FindAllStringSubmatch(line, -1) {
-			original := cmp.Or(b.backing[filepath.Base(match[2])], match[2])
+			original := cmp.Or(b.originalPaths[filepath.Base(match[2])], match[2])
 			name := filepath.ToSlash(strings.TrimPrefix(original, b.tree.Root+string(filepath.Separator)))
 			line = strings.Replace(line, match[0], match[1]+name+":"+match[3], 1)
 			files = append(files, name)
 		}
-		if !goCommandLine.MatchString(line) && len(lines) < mostMessageLines {
+		if !goCommandLine.MatchString(line) && len(lines) < maxMessageLines {
 			lines = append(lines, hideOurNames.Replace(line))
 		}
 	}
 	return strings.TrimSpace(strings.Join(lines, "")), files
 }
 
-// downloadAdvice returns the commands that add the modules which the output of a build misses.
+// downloadAdvice suggests commands that fetch the missing modules.
 func (b failedBuild) downloadAdvice() string {
 	var missing []string
 	for _, m := range regexp.MustCompile(`no required module provides package ([\w./~+-]+)`).FindAllStringSubmatch(b.output, -1) {
@@ -112,13 +112,13 @@ func (b failedBuild) downloadAdvice() string {
 	slices.Sort(missing)
 	commands := "`go get " + strings.Join(slices.Compact(missing), " ") + "`"
 	if b.tree.modFile == "" {
-		commands = "`go mod init " + b.tree.prefix + "` and " + commands
+		commands = "`go mod init " + b.tree.importPrefix + "` and " + commands
 	}
 	return fmt.Sprintf("raftarium downloads nothing: run %s in %s once", commands, b.tree.Root)
 }
 
-// Our replacements of labrpc, the timers and the locks can break code that go test accepts. The rest of
-// this file recognizes such code, so that a report does not blame the student for it.
+// Our replacements for labrpc, the timers and the locks can break code that go test accepts. The rest of this file
+// recognizes such code, so that a report does not blame the student for it.
 
 var (
 	namesTimer = regexp.MustCompile(`turn"?\.(Timer|Ticker)\b`)
@@ -132,7 +132,7 @@ func replacementAdvice(out string) string {
 		return "For virtual time, raftarium replaces time.Timer and time.Ticker with types of its own, which a library does not accept. Test a copy of your code without these lines."
 	case namesLock.MatchString(out):
 		return "For virtual time, raftarium replaces the types of package sync with its own, which a library does not accept. Test a copy of your code without these lines."
-	case strings.Contains(out, "labrpc.") || strings.Contains(out, hook+"."):
+	case strings.Contains(out, "labrpc.") || strings.Contains(out, probeAlias+"."):
 		return "raftarium replaces labrpc, so your additions to it are missing. Move them to another package, and restore the course's labrpc."
 	}
 	return "raftarium replaces labrpc, the timers and the locks. If you changed labrpc, config.go or another file of the course, restore it."

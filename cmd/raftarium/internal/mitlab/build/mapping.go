@@ -7,25 +7,25 @@ import (
 	"slices"
 )
 
-// This file checks a value of --field against the student's source, before the build. The probe cannot notice
-// a misspelled name or value: with success=Err:Ok in place of Err:OK, it would take each reply for a refusal.
+// This file validates a --field value against the student's source before the build. The probe can't detect a
+// misspelled name or value: given success=Err:Ok instead of Err:OK, it would treat every reply as a rejection.
 
-// raftSource has the declarations and the expressions of the Raft's package, with their types.
+// raftSource holds type information for the Raft package.
 type raftSource struct {
-	scope *types.Scope // the names at the level of the package
+	scope *types.Scope // package scope
 	info  *types.Info
 }
 
-// newRaftSource runs the type checker on the Raft's package, without its tests.
+// newRaftSource type-checks the Raft package, excluding its tests.
 func newRaftSource(t *Tree) raftSource {
-	c := newChecker(t)
+	c := newTypeChecker(t)
 	c.files[t.Raft] = slices.DeleteFunc(slices.Clone(t.files(t.Raft)), (*file).isTest)
-	c.info.Defs = map[*ast.Ident]types.Object{} // the type checker fills only the maps that exist
+	c.info.Defs = map[*ast.Ident]types.Object{} // go/types fills only non-nil maps
 	return raftSource{scope: c.check(t.Raft).Scope(), info: &c.info}
 }
 
-// fieldsAt returns the fields to which a path like Previous.Index leads, from any struct. There can be several,
-// because the replies of two RPCs may both have a field Err.
+// fieldsAt returns the fields in any struct that match a path like Previous.Index. There can be several: two reply
+// types may both have an Err field.
 func (s raftSource) fieldsAt(path []string) (fields []*types.Var) {
 	for _, declared := range s.info.Defs {
 		first, isVariable := declared.(*types.Var)
@@ -39,7 +39,7 @@ func (s raftSource) fieldsAt(path []string) (fields []*types.Var) {
 	return fields
 }
 
-// nestedField follows the names of nested fields from a field. It returns the last one, or nil if one is missing.
+// nestedField descends from field through names, and returns the innermost field, or nil if any is missing.
 func nestedField(field *types.Var, names []string) *types.Var {
 	for _, name := range names {
 		member, _, _ := types.LookupFieldOrMethod(field.Type(), true, field.Pkg(), name)
@@ -52,18 +52,18 @@ func nestedField(field *types.Var, names []string) *types.Var {
 	return field
 }
 
-// resolveValue returns the value that the student means with a text, as the probe prints it. The text is the name of
-// a constant, or the value itself. found is false unless one of the fields can have that value.
+// resolveValue converts text, a constant's name or a literal value, to the form that the probe prints. found reports
+// whether any of the fields can hold that value.
 func (s raftSource) resolveValue(text string, fields []*types.Var) (value string, found bool) {
 	if named, ok := s.scope.Lookup(text).(*types.Const); ok && fitsAny(named.Val(), fields) {
-		return printed(named.Val()), true
+		return formatConstant(named.Val()), true
 	}
-	isMeant := func(v constant.Value) bool { return printed(v) == text && fitsAny(v, fields) }
+	isMeant := func(v constant.Value) bool { return formatConstant(v) == text && fitsAny(v, fields) }
 	return text, slices.ContainsFunc(s.possibleValues(), isMeant)
 }
 
-// possibleValues returns the values that the code may store in a reply: those of its constants and literals. It adds
-// those that need not occur in the source, which are the zero values, and true as the result of a comparison.
+// possibleValues returns the values that the code might store in a reply: its constants and literals, plus zero values
+// and true, which needn't appear in the source.
 func (s raftSource) possibleValues() []constant.Value {
 	values := []constant.Value{constant.MakeBool(true), constant.MakeBool(false), constant.MakeString(""), constant.MakeInt64(0)}
 	for _, declared := range s.info.Defs {
@@ -79,7 +79,7 @@ func (s raftSource) possibleValues() []constant.Value {
 	return values
 }
 
-// fitsAny reports whether one of some fields has a type for a value. A result is a string, a bool or an integer.
+// fitsAny reports whether v suits the type of any of the fields. Results are strings, bools or integers.
 func fitsAny(v constant.Value, fields []*types.Var) bool {
 	needed := types.IsInteger
 	switch v.Kind() {
@@ -94,8 +94,8 @@ func fitsAny(v constant.Value, fields []*types.Var) bool {
 	})
 }
 
-// printed returns a value as the probe prints it, which is without quotes.
-func printed(v constant.Value) string {
+// formatConstant formats v as the probe would, without quotes.
+func formatConstant(v constant.Value) string {
 	if v.Kind() == constant.String {
 		return constant.StringVal(v)
 	}

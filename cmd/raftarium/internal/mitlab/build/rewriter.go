@@ -15,15 +15,15 @@ import (
 	"raftarium/cmd/raftarium/internal/mitlab/job"
 )
 
-// rewriter collects changes to one Go file. It edits the text and adds no line before the end, so that all line numbers
-// stay those of the student. All positions refer to the original text, and replaced parts must not overlap.
+// rewriter collects textual edits to one Go file. It adds lines only at the end, so the student's line numbers are
+// preserved. All positions refer to the original text, and replaced ranges must not overlap.
 type rewriter struct {
 	tree         *Tree
 	pkg          string
 	file         *file
 	imports      map[string]string // paths by local name
 	edits        []edit
-	declarations map[string]bool // to add at the end
+	declarations map[string]bool // appended to the file
 }
 
 // edit replaces the bytes [from, to) of a file. An insertion has from == to.
@@ -45,8 +45,8 @@ func newRewriter(t *Tree, pkg string, f *file) *rewriter {
 	return r
 }
 
-func (r *rewriter) offset(p token.Pos) int { return r.tree.set.File(p).Offset(p) }
-func (r *rewriter) line(p token.Pos) int   { return r.tree.set.Position(p).Line }
+func (r *rewriter) offset(p token.Pos) int { return r.tree.fset.File(p).Offset(p) }
+func (r *rewriter) line(p token.Pos) int   { return r.tree.fset.Position(p).Line }
 
 // between and source return parts of the original text.
 func (r *rewriter) between(from, to token.Pos) string {
@@ -62,19 +62,19 @@ func (r *rewriter) replace(n ast.Node, text string) {
 	r.edits = append(r.edits, edit{r.offset(n.Pos()), r.offset(n.End()), text})
 }
 
-// overwrite replaces a part of the text, and keeps its line breaks.
+// overwrite replaces a range of text, preserving its line breaks.
 func (r *rewriter) overwrite(from, to token.Pos, text string) {
 	breaks := strings.Repeat("\n", strings.Count(r.between(from, to), "\n"))
 	r.edits = append(r.edits, edit{r.offset(from), r.offset(to), text + breaks})
 }
 
-// passThrough turns an expression e into function(e).
-func (r *rewriter) passThrough(function string, e ast.Expr) {
+// wrapInCall turns e into function(e).
+func (r *rewriter) wrapInCall(function string, e ast.Expr) {
 	r.insert(e.Pos(), function+"(")
 	r.insert(e.End(), ")")
 }
 
-// declare adds a declaration to the end of the file, unless it has already added the same one.
+// declare appends a declaration to the file, ignoring duplicates.
 func (r *rewriter) declare(format string, args ...any) {
 	r.declarations[fmt.Sprintf(format, args...)] = true
 }
@@ -84,9 +84,9 @@ func (r *rewriter) atInit(format string, args ...any) {
 	r.declare("func init() { %s }", fmt.Sprintf(format, args...))
 }
 
-// addImport imports a package of the tree under a name.
+// addImport imports the tree's package pkg as name.
 func (r *rewriter) addImport(name, pkg string) {
-	r.insert(r.file.ast.Name.End(), fmt.Sprintf("; import %s %q", name, r.tree.prefix+"/"+pkg))
+	r.insert(r.file.ast.Name.End(), fmt.Sprintf("; import %s %q", name, r.tree.importPrefix+"/"+pkg))
 }
 
 // redirectType turns a type like sync.Mutex into pkg.Mutex, and keeps the old import in use.
@@ -101,23 +101,25 @@ func (r *rewriter) redirectFunc(n *ast.SelectorExpr, pkg string) {
 	r.declare("var _ = %s", r.source(n))
 }
 
-// completeImports gives the packages of the tree their paths in the module.
-func (r *rewriter) completeImports() {
+// qualifyImports rewrites imports of the tree's packages to their full module paths.
+func (r *rewriter) qualifyImports() {
 	for _, spec := range r.file.ast.Imports {
-		if local := r.tree.local(r.pkg, spec); local != "" {
-			r.replace(spec.Path, strconv.Quote(path.Join(r.tree.prefix, local)))
+		if local := r.tree.resolveImport(r.pkg, spec); local != "" {
+			r.replace(spec.Path, strconv.Quote(path.Join(r.tree.importPrefix, local)))
 		}
 	}
 }
 
-// own reports whether the file is the student's, and not the course's.
-func (r *rewriter) own() bool { return !job.OfCourse(path.Join(r.pkg, filepath.Base(r.file.path))) }
+// isStudentFile reports whether the file is the student's rather than the course's.
+func (r *rewriter) isStudentFile() bool {
+	return !job.OfCourse(path.Join(r.pkg, filepath.Base(r.file.path)))
+}
 
 // inService reports whether the file is the student's, and outside their Raft.
-func (r *rewriter) inService() bool { return r.own() && r.pkg != r.tree.Raft }
+func (r *rewriter) inService() bool { return r.isStudentFile() && r.pkg != r.tree.Raft }
 
-// text returns the file with all changes. Insertions at one position keep the order of their calls, and precede
-// a replacement that begins there.
+// text returns the edited file. Insertions at the same position stay in call order, ahead of any replacement that
+// starts there.
 func (r *rewriter) text() string {
 	slices.SortStableFunc(r.edits, func(a, b edit) int { return cmp.Or(a.from-b.from, a.to-b.to) })
 	var b strings.Builder
@@ -128,13 +130,13 @@ func (r *rewriter) text() string {
 	}
 	b.WriteString(r.file.text[copied:])
 
-	// The directive keeps a stack from showing the added functions as the student's lines.
+	// The line directive keeps stack traces from attributing the added functions to the student.
 	fmt.Fprintf(&b, "\n//line %shooks.go:1\n%s\n", job.Prefix, strings.Join(slices.Sorted(maps.Keys(r.declarations)), "\n"))
 	return b.String()
 }
 
-// qualified returns a name like "time.Now" if an expression is a member of an imported package.
-func (r *rewriter) qualified(e ast.Expr) string {
+// qualifiedName returns a name like "time.Now" if e refers to an imported package's member, or "".
+func (r *rewriter) qualifiedName(e ast.Expr) string {
 	if s, ok := e.(*ast.SelectorExpr); ok {
 		if x, ok := s.X.(*ast.Ident); ok && x.Obj == nil && r.imports[x.Name] != "" {
 			return r.imports[x.Name] + "." + s.Sel.Name
@@ -143,16 +145,16 @@ func (r *rewriter) qualified(e ast.Expr) string {
 	return ""
 }
 
-// isPath reports whether an expression is like a.b.c, so that it can be evaluated twice.
-func isPath(e ast.Expr) bool {
+// isSelectorChain reports whether e has the form a.b.c, which is safe to evaluate twice.
+func isSelectorChain(e ast.Expr) bool {
 	if s, ok := e.(*ast.SelectorExpr); ok {
-		return isPath(s.X)
+		return isSelectorChain(s.X)
 	}
 	_, ok := e.(*ast.Ident)
 	return ok
 }
 
-// functions returns the functions and methods of a file that have a body.
+// functions returns f's functions and methods that have a body.
 func (f *file) functions() (list []*ast.FuncDecl) {
 	for _, d := range f.ast.Decls {
 		if d, ok := d.(*ast.FuncDecl); ok && d.Body != nil {

@@ -14,48 +14,48 @@ import (
 // This file recognizes the labs above Raft in a student's tree. Folders can have any name, so it looks for the
 // constructors of the course's skeletons.
 
-// constructor describes a function with one result, whose number of parameters depends on the year of the course.
+// constructor describes a single-result function whose parameter count varies by course year.
 type constructor struct {
 	name            string
 	parameterCounts []int
 }
 
 var (
-	// StartKVServer(servers, me, persister, maxraftstate) has also had a gid since 2025.
+	// StartKVServer(servers, me, persister, maxraftstate) gained a gid in 2025.
 	startReplicated = constructor{"StartKVServer", []int{4, 5}}
-	// The single server has no parameters in 2024, and later those that the tester gives to every server.
+	// The single server takes no parameters in 2024. Later, it takes those that the tester passes to every server.
 	startSingle = constructor{"StartKVServer", []int{0, 4, 5}}
-	// MakeClerk(servers) has been MakeClerk(client, servers) since 2025.
+	// MakeClerk(servers) became MakeClerk(client, servers) in 2025.
 	makeClerk        = constructor{"MakeClerk", []int{1, 2}}
 	makeShardedClerk = constructor{"MakeClerk", []int{2}}
 	// MakeLock(clerk, name)
 	makeLock = constructor{job.MakeLock, []int{2}}
 )
 
-// fits reports whether a function has the name of the constructor, and one of its numbers of parameters.
+// fits reports whether d has c's name and an accepted parameter count.
 func (c constructor) fits(d *ast.FuncDecl) bool {
 	return d.Name.Name == c.name && slices.Contains(c.parameterCounts, d.Type.Params.NumFields())
 }
 
 func (t *Tree) declares(pkg string, c constructor) bool {
 	matches := func(d *ast.FuncDecl) bool { return c.fits(d) && d.Recv == nil && d.Type.Results.NumFields() == 1 }
-	return t.function(pkg, matches) != nil
+	return t.findFunc(pkg, matches) != nil
 }
 
-// uses reports whether the test program of a package contains another package.
-func (t *Tree) uses(pkg, other string) bool { return slices.Contains(t.closure(pkg), other) }
+// uses reports whether pkg's test program includes other.
+func (t *Tree) uses(pkg, other string) bool { return slices.Contains(t.importClosure(pkg), other) }
 
 // Service describes a student's key-value service.
 type Service struct {
 	Package string
-	// Written reports that the clerk sends RPCs. That of the course's skeleton does not.
+	// Written means that the clerk sends RPCs, which the skeleton's clerk doesn't.
 	Written bool
-	// Snapshots reports that the service has code for snapshots.
+	// Snapshots means that the service contains snapshot code.
 	Snapshots bool
 }
 
-// Service returns the key-value service on the Raft, preferably that of the given folder.
-// Its Package is "" if the tree has none.
+// Service returns the Raft-based key-value service, preferring the one in t.Given. Its Package is "" if the tree has
+// none.
 func (t *Tree) Service() (s Service) {
 	candidates := append([]string{t.Given, path.Dir(t.Given), "kvraft1", "kvraft"}, folders(t.Root)...)
 	i := slices.IndexFunc(candidates, t.IsService)
@@ -71,10 +71,10 @@ func (t *Tree) Service() (s Service) {
 	return s
 }
 
-// callsAboveRaft returns the functions that the student's code of a service calls, in lower case, such as
+// callsAboveRaft returns the functions that the student's service code calls, in lower case, such as
 // "ck.servers[i].call" or "kv.persister.raftstatesize".
 func (t *Tree) callsAboveRaft(service string) (names []string) {
-	for _, pkg := range t.closure(service) {
+	for _, pkg := range t.importClosure(service) {
 		for _, f := range t.files(pkg) {
 			if pkg == t.Raft || job.OfCourse(path.Join(pkg, filepath.Base(f.path))) {
 				continue
@@ -89,14 +89,14 @@ func (t *Tree) callsAboveRaft(service string) (names []string) {
 	return names
 }
 
-// IsService reports whether a package has the course's interface of a key-value service on the Raft.
+// IsService reports whether pkg implements the course's Raft-based key-value service.
 func (t *Tree) IsService(pkg string) bool {
 	hasInterface := t.declares(pkg, startReplicated) && t.declares(pkg, makeClerk)
 	return hasInterface && t.uses(pkg, t.Raft) && !t.isSingle(pkg)
 }
 
-// Single returns the packages of the key-value server without Raft and of its lock, preferably
-// those of the given folder. A missing one is "".
+// Single returns the packages for the key-value server without Raft and its lock, preferring t.Given. Either is "" if
+// missing.
 func (t *Tree) Single() (server, lock string) {
 	candidates := []string{t.Given, path.Dir(t.Given), "kvsrv1", "kvsrv"}
 	if i := slices.IndexFunc(candidates, t.isSingle); i >= 0 {
@@ -108,9 +108,9 @@ func (t *Tree) Single() (server, lock string) {
 	return server, lock
 }
 
-// isSingle reports whether a package has the course's interface of a key-value server without Raft.
+// isSingle reports whether pkg implements the course's key-value server without Raft.
 func (t *Tree) isSingle(pkg string) bool {
-	clerk := t.function(pkg, makeClerk.fits)
+	clerk := t.findFunc(pkg, makeClerk.fits)
 	if clerk == nil || !t.declares(pkg, startSingle) {
 		return false
 	}
@@ -118,32 +118,32 @@ func (t *Tree) isSingle(pkg string) bool {
 	// The clerk's last parameter is one server here, and a slice of servers in a replicated service.
 	parameters := fieldTypes(clerk.Type.Params)
 	servers := parameters[len(parameters)-1]
-	// The first handout of 2025 imports the Raft for its Persister. Its clerk still gets the name of only one server.
+	// The first 2025 handout imports the Raft for its Persister, but its clerk still takes a single server name.
 	if t.uses(pkg, t.Raft) {
 		return servers == "string"
 	}
 	return !strings.HasPrefix(servers, "[]")
 }
 
-// isLock reports whether a package has the course's lock, with tests that use the single server.
+// isLock reports whether pkg implements the course's lock, with tests that use the single server.
 func (t *Tree) isLock(pkg string) bool {
 	return t.declares(pkg, makeLock) && t.isSingle(path.Dir(pkg)) && t.uses(pkg, path.Dir(pkg))
 }
 
-// IsSharded reports whether a package has the Clerk and the tests of the course's sharded service.
+// IsSharded reports whether pkg holds the Clerk and tests for the course's sharded service.
 func (t *Tree) IsSharded(pkg string) bool {
 	return strings.HasPrefix(path.Base(pkg), "shardkv") && t.declares(pkg, makeShardedClerk) && t.uses(pkg, t.Raft)
 }
 
-// ReturnOnlyNil returns the sites of the student's functions in the test program of a package whose
-// result is a pointer, and whose only statement returns nil. The course's skeletons have such functions.
+// NilStubs locates the student's functions in pkg's test program that do nothing but return a nil pointer. The course's
+// skeletons contain such stubs.
 func (t *Tree) ReturnOnlyNil(pkg string) (sites []job.Call) {
-	for _, pkg := range t.closure(pkg) {
+	for _, pkg := range t.importClosure(pkg) {
 		for _, f := range t.files(pkg) {
 			name := path.Join(pkg, filepath.Base(f.path))
 			for _, d := range f.functions() {
 				if returnsOnlyNil(d) && !job.OfCourse(name) {
-					sites = append(sites, job.Call{File: name, Line: t.set.Position(d.Pos()).Line, Function: d.Name.Name})
+					sites = append(sites, job.Call{File: name, Line: t.fset.Position(d.Pos()).Line, Function: d.Name.Name})
 				}
 			}
 		}
@@ -160,8 +160,8 @@ func returnsOnlyNil(d *ast.FuncDecl) bool {
 	return pointer && returns && len(r.Results) == 1 && types.ExprString(r.Results[0]) == "nil"
 }
 
-// observed returns the package whose clerks the test program of a package observes, or "".
-func (t *Tree) observed(pkg string) string {
+// observedService returns the package whose clerks are observed in pkg's test program, or "".
+func (t *Tree) observedService(pkg string) string {
 	switch {
 	case t.IsService(pkg), t.isSingle(pkg), t.IsSharded(pkg):
 		return pkg

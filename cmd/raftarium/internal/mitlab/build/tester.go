@@ -1,7 +1,7 @@
 package build
 
 import (
-	_ "embed" // for the files of the tester
+	_ "embed" // for the tester files
 	"go/ast"
 	"go/token"
 	"go/types"
@@ -13,9 +13,9 @@ import (
 	"raftarium/cmd/raftarium/internal/mitlab/job"
 )
 
-// Since 2026, the tester starts a process for each server, and the files in the folder tester replace these processes.
-// The course changes its tester during a term. So our files use only those of its types and methods that are
-// exported, and this file finds the other declarations by their types.
+// Since 2026, the tester starts a process for each server. The files in our tester folder replace those processes. The
+// course changes its tester mid-semester, so our files rely only on its exported types and methods, and this file finds
+// the other declarations by type.
 
 var (
 	//go:embed tester/daemon.go.txt
@@ -27,7 +27,7 @@ var (
 // connectionType is the type of a connection from a server's process to the tester.
 const connectionType = "*sockrpc.RPCClnt"
 
-// isDaemonFile reports whether daemonSource replaces a file of a package.
+// isDaemonFile reports whether daemonSource replaces f.
 func isDaemonFile(pkg string, f *file) bool {
 	return pkg == "tester1" && strings.HasPrefix(filepath.Base(f.path), "daemon")
 }
@@ -41,7 +41,7 @@ func makesTesterClient(d *ast.FuncDecl) bool {
 	return takesConnection && slices.Equal(fieldTypes(d.Type.Results), []string{"*TesterClnt"})
 }
 
-// connectionAddresses returns an expression like &rpcc for each package variable in a file that has a connection.
+// connectionAddresses returns an expression like &rpcc for each package-level connectionType variable in f.
 func connectionAddresses(f *ast.File) (addresses []string) {
 	for _, d := range f.Decls {
 		d, ok := d.(*ast.GenDecl)
@@ -63,7 +63,7 @@ func connectionAddresses(f *ast.File) (addresses []string) {
 	return addresses
 }
 
-// isInTester reports whether a file, relative to the root, is in the tester of 2025 or later.
+// isInTester reports whether file, relative to the root, belongs to the 2025 or later tester.
 func isInTester(file string) bool { return strings.HasPrefix(file, "tester1/") }
 
 // isAddedToTester reports whether a file, relative to the root, is one that we add to that tester.
@@ -71,12 +71,11 @@ func isAddedToTester(file string) bool {
 	return isInTester(file) && strings.HasPrefix(path.Base(file), job.Prefix)
 }
 
-// all reports whether each of some files meets a condition.
 func all(files []string, meets func(string) bool) bool {
 	return !slices.ContainsFunc(files, func(file string) bool { return !meets(file) })
 }
 
-// unknownTester returns the error for a tester that our files do not fit. messages are those of the compiler.
+// unknownTester wraps compiler messages in the error for a tester that our files don't fit.
 func unknownTester(messages string) *CompileError {
 	const advice = "These errors are not in your solution. If tester1 and labrpc are as the course has handed them out, " +
 		"use go test for now, and report this message and the date of your handout as a bug of raftarium."

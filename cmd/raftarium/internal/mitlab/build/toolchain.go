@@ -17,8 +17,8 @@ import (
 )
 
 const (
-	leastGo = "go1.26"
-	needsGo = "virtual time needs Go 1.26 or later (https://go.dev/dl)"
+	minGoVersion = "go1.26"
+	needsGo      = "virtual time needs Go 1.26 or later (https://go.dev/dl)"
 )
 
 // toolchain describes the Go installation for a build. `go env` sets the fields.
@@ -26,9 +26,9 @@ type toolchain struct {
 	GOROOT, GOMODCACHE, GOVERSION, GOOS, GOARCH, GOEXE string
 }
 
-// findToolchain returns the toolchain of the go command in a folder. If that is too old, it looks
-// in the module cache: an old go command has downloaded a new one to install raftarium, but does not
-// use it for the course's go.mod.
+// findToolchain returns the toolchain that the go command uses in dir. If that is too old, it searches the module
+// cache: an old go command downloads a newer toolchain to install raftarium, but doesn't use it for the course's
+// go.mod.
 func findToolchain(ctx context.Context, dir string) (c toolchain, err error) {
 	cmd, err := c.command(ctx, dir, "env", "-json", "GOROOT", "GOMODCACHE", "GOVERSION", "GOOS", "GOARCH", "GOEXE")
 	if err != nil {
@@ -40,14 +40,14 @@ func findToolchain(ctx context.Context, dir string) (c toolchain, err error) {
 	if err = cmp.Or(err, json.Unmarshal(out, &c)); err != nil {
 		return c, fmt.Errorf("%s, but `go env` fails: %w\n%s", needsGo, err, strings.TrimSpace(messages.String()))
 	}
-	if v := c.release(); version.Compare(v, leastGo) < 0 && !c.selectDownloaded() {
+	if v := c.release(); version.Compare(v, minGoVersion) < 0 && !c.selectDownloaded() {
 		return c, fmt.Errorf("%s, but the go command is %s; your go.mod can stay as it is", needsGo, cmp.Or(v, "older"))
 	}
 	return c, nil
 }
 
-// standardPackages are the packages of the standard library that import nearly all others which the
-// probe and the course's testers need.
+// standardPackages, with their imports, cover nearly all of the standard library that the probe and the course's
+// testers need.
 var standardPackages = []string{
 	"testing/internal/testdeps", "testing/synctest", "runtime/metrics", "crypto/rand", "math/rand",
 	"encoding/gob", "encoding/json", "embed", "log", "net", "os/exec",
@@ -66,7 +66,7 @@ func (c *toolchain) selectDownloaded() bool {
 	entries, _ := os.ReadDir(dir) // the cache may not exist
 	for _, e := range entries {
 		v, native := strings.CutSuffix(strings.TrimPrefix(e.Name(), "toolchain@v0.0.1-"), "."+c.GOOS+"-"+c.GOARCH)
-		if _, err := exec.LookPath(filepath.Join(dir, e.Name(), "bin", "go")); err == nil && native && version.Compare(v, leastGo) >= 0 {
+		if _, err := exec.LookPath(filepath.Join(dir, e.Name(), "bin", "go")); err == nil && native && version.Compare(v, minGoVersion) >= 0 {
 			c.GOROOT, c.GOVERSION = filepath.Join(dir, e.Name()), v
 			return true
 		}

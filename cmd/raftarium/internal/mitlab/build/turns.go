@@ -15,8 +15,8 @@ import (
 	"raftarium/cmd/raftarium/internal/mitlab/job"
 )
 
-// The Go runtime chooses the next goroutine, the case of a select and the order of a map. Package turn makes these
-// choices by the seed, so that a run repeats. This file rewrites code to call that package:
+// Goroutine scheduling, select and map iteration are nondeterministic. Package turn derives these choices from the
+// seed, so that runs are repeatable. This file rewrites code to call that package:
 //
 //	time.Sleep(d)    turn.Sleep(d)
 //	v := <-ch        v := turn.Receive(ch)
@@ -26,9 +26,9 @@ import (
 //
 // selectStmt and rangeStmt have their own examples. All examples leave out job.Prefix.
 
-// The names of package turn and of two variables in rewritten files.
+// The identifiers that rewritten files use for package turn and two helper variables.
 const (
-	turn      = job.Prefix + "turn"
+	turnAlias = job.Prefix + "turn"
 	selection = job.Prefix + "select"
 	loopNext  = job.Prefix + "next"
 )
@@ -40,23 +40,24 @@ var (
 		"time.Sleep", "time.After", "time.AfterFunc", "time.NewTimer", "time.NewTicker", "time.Tick",
 		"sync.NewCond", "runtime.Gosched", "reflect.Select",
 	}
-	// turnGenerics has any valid type arguments for each function, so that a declaration can mention it.
+	// turnGenerics maps each generic function to arbitrary valid type arguments, so that a declaration can reference
+	// it.
 	turnGenerics = map[string]string{"maps.All": "[map[int]int]", "maps.Keys": "[map[int]int]", "maps.Values": "[map[int]int]", "math/rand/v2.N": "[int]"}
 )
 
-// withoutTurns has the packages and files that only compute, run outside the bubble, or give the turns.
+// withoutTurns lists the packages and files that only compute, run outside the bubble, or implement the scheduling.
 var withoutTurns = []string{
 	"labgob", "porcupine", "linearizability", "models", "models1", "labrpc/cpu", "labrpc/job", "labrpc/tape", "labrpc/turn",
 	"labrpc/" + job.Prefix + "watchdog.go", "labrpc/" + job.Prefix + "schedule.go",
 }
 
-// turnRewriter replaces the operations of one file that block or have a random order. It collects edits of the
-// text, whose positions all refer to the original. No edit may change the number of a line.
+// turnRewriter replaces one file's blocking and randomly ordered operations. Edit positions refer to the original text,
+// and edits must preserve line numbers.
 type turnRewriter struct {
 	*rewriter
 	info     *types.Info
 	uses     map[ast.Node]channelUse // read-only
-	closings []edit                  // the second halves from enclose, outer nodes first
+	closings []edit                  // the closing halves from enclose, outer nodes first
 }
 
 // channelUse is the context of a send or a receive.
@@ -68,23 +69,23 @@ const (
 	selectCase            // with any number of results
 )
 
-// The beginnings of the calls that replace a receive and a send. The channel follows as the last argument.
+// Prefixes of the calls that replace receives and sends. The channel follows as the last argument.
 var (
 	receiveCalls = map[channelUse]string{
-		plainUse:   turn + ".Receive(",
-		twoResults: turn + ".ReceiveOK(",
-		selectCase: "<-" + turn + ".ReceiveCase(" + selection + ", ",
+		plainUse:   turnAlias + ".Receive(",
+		twoResults: turnAlias + ".ReceiveOK(",
+		selectCase: "<-" + turnAlias + ".ReceiveCase(" + selection + ", ",
 	}
-	sendCalls = map[channelUse]string{plainUse: turn + ".Send(", selectCase: "<-" + turn + ".SendCase(" + selection + ", "}
+	sendCalls = map[channelUse]string{plainUse: turnAlias + ".Send(", selectCase: "<-" + turnAlias + ".SendCase(" + selection + ", "}
 )
 
-// channelUses returns the context of each channel operation in a file. Those with plainUse have no entry.
+// channelUses classifies the channel operations in f. Plain uses have no entry.
 func channelUses(f *ast.File) map[ast.Node]channelUse {
 	uses := map[ast.Node]channelUse{}
 	noteAssignment := func(variables int, values []ast.Expr) {
 		if variables == 2 && len(values) == 1 {
 			value := ast.Unparen(values[0])
-			uses[value] = cmp.Or(uses[value], twoResults) // a selectCase stays one
+			uses[value] = cmp.Or(uses[value], twoResults) // selectCase takes precedence
 		}
 	}
 	for n := range ast.Preorder(f) {
@@ -100,7 +101,7 @@ func channelUses(f *ast.File) map[ast.Node]channelUse {
 	return uses
 }
 
-// operationOf returns the receive or the send of a case, or nil for the default.
+// operationOf returns a select case's receive or send, or nil for the default.
 func operationOf(clause *ast.CommClause) ast.Node {
 	switch s := clause.Comm.(type) {
 	case *ast.ExprStmt:
@@ -111,15 +112,15 @@ func operationOf(clause *ast.CommClause) ast.Node {
 	return clause.Comm
 }
 
-// rewrite returns the new text of a file whose package is checked.
-func (c *checker) rewrite(f *file) string {
+// rewrite returns f's source, converted to use package turn. Its package must already be type-checked.
+func (c *typeChecker) rewrite(f *file) string {
 	r := turnRewriter{rewriter: newRewriter(c.tree, path.Dir(f.path), f), info: &c.info, uses: channelUses(f.ast)}
-	r.addImport(turn, "labrpc/turn")
-	r.declare("var _ %s.Timer", turn) // keeps the import in use
+	r.addImport(turnAlias, "labrpc/turn")
+	r.declare("var _ %s.Timer", turnAlias) // keeps the import in use
 	for _, pkg := range r.imports {
 		host, _, _ := strings.Cut(pkg, "/")
-		ofOtherModule := strings.Contains(host, ".") && c.files[pkg] == nil
-		if ofOtherModule && randomSources[pkg] == "" && !job.OfCourse(f.path) {
+		isThirdParty := strings.Contains(host, ".") && c.files[pkg] == nil
+		if isThirdParty && randomSources[pkg] == "" && !job.OfCourse(f.path) {
 			r.warnUnrepeatable("the package " + pkg)
 		}
 	}
@@ -133,17 +134,17 @@ func (c *checker) rewrite(f *file) string {
 	return r.text()
 }
 
-// enclose puts two texts around a part of the file, whose nodes are still rewritten. after closes the brackets that
-// before opens.
+// enclose wraps a range in before and after, which closes the brackets that before opens. Nodes inside the range are
+// still rewritten.
 func (r *turnRewriter) enclose(from, to token.Pos, before, after string) {
 	r.insert(from, before)
 	r.closings = append(r.closings, edit{r.offset(to), r.offset(to), after})
 }
 
-// warnUnrepeatable lets each run warn that the seed does not control something.
-func (r *turnRewriter) warnUnrepeatable(subject string) { r.atInit("%s.Doubt(%q)", turn, subject) }
+// warnUnrepeatable makes every run warn that the seed doesn't control subject.
+func (r *turnRewriter) warnUnrepeatable(subject string) { r.atInit("%s.Doubt(%q)", turnAlias, subject) }
 
-func (r *turnRewriter) place(n ast.Node) string {
+func (r *turnRewriter) position(n ast.Node) string {
 	return r.file.path + ":" + strconv.Itoa(r.line(n.Pos()))
 }
 
@@ -151,7 +152,7 @@ func (r *turnRewriter) place(n ast.Node) string {
 func (r *turnRewriter) rewriteNode(n ast.Node) {
 	switch n := n.(type) {
 	case *ast.SelectorExpr:
-		r.member(n)
+		r.replaceStdlibName(n)
 	case *ast.UnaryExpr:
 		if n.Op == token.ARROW {
 			r.enclose(n.Pos(), n.End(), " "+receiveCalls[r.uses[n]], ")") // turn.Receive(<-ch)
@@ -161,10 +162,10 @@ func (r *turnRewriter) rewriteNode(n ast.Node) {
 		r.enclose(n.Pos(), n.End(), sendCalls[r.uses[n]], ")") // turn.Send(ch <- v)
 		r.overwrite(n.Arrow, n.Value.Pos(), ")(")              // turn.Send(ch )(v)
 	case *ast.GoStmt:
-		if r.isValue(n.Call.Fun) {
-			r.enclose(n.Call.Pos(), n.Call.Lparen, " "+turn+"."+r.goWrapper(n.Call.Fun)+"(", ")")
+		if r.isFuncValue(n.Call.Fun) {
+			r.enclose(n.Call.Pos(), n.Call.Lparen, " "+turnAlias+"."+r.goWrapper(n.Call.Fun)+"(", ")")
 		} else {
-			r.warnUnrepeatable("the start of the goroutine at " + r.place(n))
+			r.warnUnrepeatable("the start of the goroutine at " + r.position(n))
 		}
 	case *ast.SelectStmt:
 		r.selectStmt(n)
@@ -173,26 +174,26 @@ func (r *turnRewriter) rewriteNode(n ast.Node) {
 	}
 }
 
-// member replaces a member of the standard library, if package turn has its own.
-func (r *turnRewriter) member(n *ast.SelectorExpr) {
-	switch name := r.qualified(n); {
+// replaceStdlibName redirects a standard library name to package turn, if it has a replacement.
+func (r *turnRewriter) replaceStdlibName(n *ast.SelectorExpr) {
+	switch name := r.qualifiedName(n); {
 	case slices.Contains(turnTypes, name):
-		r.redirectType(n, turn)
+		r.redirectType(n, turnAlias)
 	case slices.Contains(turnFuncs, name):
-		r.redirectFunc(n, turn)
+		r.redirectFunc(n, turnAlias)
 	case turnGenerics[name] != "":
-		r.replace(n.X, turn)
+		r.replace(n.X, turnAlias)
 		r.declare("var _ = %s%s", r.source(n), turnGenerics[name]) // keeps the import in use
-	case strings.HasPrefix(name, "math/rand/v2.") && drawing.MatchString(n.Sel.Name):
-		r.redirectFunc(n, turn+".Rand")
+	case strings.HasPrefix(name, "math/rand/v2.") && globalRandFunc.MatchString(n.Sel.Name):
+		r.redirectFunc(n, turnAlias+".Rand")
 	}
 }
 
-// drawing matches the functions of math/rand/v2 that use its global source.
-var drawing = regexp.MustCompile(`^(Int|Uint|Perm|Shuffle)|Float`)
+// globalRandFunc matches the math/rand/v2 functions that use the global source.
+var globalRandFunc = regexp.MustCompile(`^(Int|Uint|Perm|Shuffle)|Float`)
 
-// goWrapper returns the function of package turn that lets a goroutine with f wait for its turn. Go accepts any
-// function. Go1 to Go3 avoid slow reflection, but only take one with so many parameters and no result.
+// goWrapper picks the turn function that wraps f in a go statement. Go accepts any function. Go1 to Go3 avoid slow
+// reflection, but require exactly that many parameters and no results.
 func (r *turnRewriter) goWrapper(f ast.Expr) string {
 	s, known := r.typeOf(f).(*types.Signature)
 	isPlain := known && !s.Variadic() && s.Results().Len() == 0
@@ -202,8 +203,8 @@ func (r *turnRewriter) goWrapper(f ast.Expr) string {
 	return "Go"
 }
 
-// isValue reports false for a built-in or generic function, which cannot be an argument.
-func (r *turnRewriter) isValue(f ast.Expr) bool {
+// isFuncValue reports whether f can be passed as an argument, unlike a built-in or generic function.
+func (r *turnRewriter) isFuncValue(f ast.Expr) bool {
 	if s, ok := f.(*ast.SelectorExpr); ok {
 		f = s.Sel
 	}
@@ -227,40 +228,42 @@ func (r *turnRewriter) isValue(f ast.Expr) bool {
 //
 // Go evaluates the operands in order. Each case registers its operation in s, and gets a proxy channel. Choose then
 // performs one operation, and makes only that proxy ready, so its own case never runs. A switch, unlike a block, can
-// take over the label of the select. With the endless loop, the statement can still be the last of a function.
+// take over the select's label. The infinite loop keeps a terminating statement terminating.
 func (r *turnRewriter) selectStmt(n *ast.SelectStmt) {
 	if len(n.Body.List) == 0 {
 		return
 	}
-	before := fmt.Sprintf("switch %s := (&%s.Selection{}); { default: ", selection, turn)
+	before := fmt.Sprintf("switch %s := (&%s.Selection{}); { default: ", selection, turnAlias)
 
-	// A goroutine blocks in Choose. The directives give that call the line of the keyword, and then restore the line.
+	// Goroutines block in Choose, so the directives attribute that call to the select keyword's line, and then restore
+	// the numbering.
 	const lastCase = "; case /*line :%d:1*/ <-%s.Choose(%v): for {} /*line :%d:1*/ }"
 	hasDefault := slices.ContainsFunc(n.Body.List, func(s ast.Stmt) bool { return s.(*ast.CommClause).Comm == nil })
 	after := fmt.Sprintf(lastCase, r.line(n.Pos()), selection, hasDefault, r.line(n.Body.Rbrace))
 	r.enclose(n.Pos(), n.Body.Rbrace, before, after)
 }
 
-// rangeStmt rewrites a loop over a channel or a map. If the type is unknown, turn.RangeUnknown examines the value in the run.
+// rangeStmt rewrites a loop over a channel or a map. If the type is unknown, turn.RangeUnknown examines the value at
+// run time.
 func (r *turnRewriter) rangeStmt(n *ast.RangeStmt) {
 	switch t := r.typeOf(n.X).(type) {
 	case *types.Chan:
 		r.loopWith("RangeChan", n, n.Key)
 	case *types.Map:
 		_, pointerKeys := t.Key().(*types.Pointer)
-		testersClerks := pointerKeys && job.OfCourse(r.file.path) // it only removes them, so their order has no effect
+		testersClerks := pointerKeys && job.OfCourse(r.file.path) // the tester only removes them, so order doesn't matter
 		if !testersClerks {
 			r.loopWith("RangeMap", n, n.Key, n.Value)
 		}
 	default:
 		if t == types.Typ[types.Invalid] || types.IsInterface(t) {
-			r.enclose(n.X.Pos(), n.X.End(), fmt.Sprintf(" %s.RangeUnknown(%q, ", turn, r.place(n)), ")")
+			r.enclose(n.X.Pos(), n.X.End(), fmt.Sprintf(" %s.RangeUnknown(%q, ", turnAlias, r.position(n)), ")")
 		}
 	}
 }
 
-// loopWith turns a range loop into one with three clauses, whose variables are shared between iterations in the same
-// versions of Go as before. The function of package turn returns next, and a zero value for each variable.
+// loopWith turns a range loop into a three-clause loop, which preserves the loop variable semantics of whichever Go
+// version applies. The named turn function returns next and a zero value for each variable.
 //
 //	for k := range m {      for next, k, _ := turn.RangeMap(m); next(&k, nil); {
 //	for s.v = range ch {    for next, _ := turn.RangeChan(ch); next(&s.v); {
@@ -275,15 +278,15 @@ func (r *turnRewriter) loopWith(function string, n *ast.RangeStmt, variables ...
 		case n.Tok == token.DEFINE:
 			declared += ", " + r.source(v)
 			pointers += "&" + r.source(v) + ","
-		case isPath(v) && !types.IsInterface(r.typeOf(v)):
+		case isSelectorChain(v) && !types.IsInterface(r.typeOf(v)):
 			declared += ", _"
 			pointers += "&" + r.source(v) + ","
-		default: // it has no address, or perhaps another type
-			r.warnUnrepeatable("the order of the loop at " + r.place(n))
+		default: // v may be unaddressable or have a different type
+			r.warnUnrepeatable("the order of the loop at " + r.position(n))
 			return
 		}
 	}
-	before := fmt.Sprintf("for %s := %s.%s(", declared, turn, function)
+	before := fmt.Sprintf("for %s := %s.%s(", declared, turnAlias, function)
 	r.enclose(n.For, n.X.End(), before, fmt.Sprintf("); %s(%s);", loopNext, pointers))
 	r.overwrite(n.For, n.X.Pos(), "") // removes "for k := range"
 }

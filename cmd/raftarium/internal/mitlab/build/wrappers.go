@@ -14,25 +14,24 @@ import (
 // observedCode describes the layers above Raft in a test program.
 type observedCode struct {
 	service string // the package of the service under test, or ""
-	rsm     bool   // the program has the package rsm
+	rsm     bool   // the program includes package rsm
 }
 
-// functionHooks wraps those functions of the course's interfaces whose arguments and results the probe needs.
+// functionHooks wraps the course API functions whose arguments and results the probe needs.
 type functionHooks struct {
 	*rewriter
 	observed observedCode
 }
 
-// addAll tells the probe of the functions that start a server, and lets it observe the calls of Raft and
-// of the service.
+// addAll inserts the hooks that let the probe observe server startup and calls into Raft and the service.
 func (r functionHooks) addAll() {
-	programStart := r.tree.function(r.pkg, startsProgram)
+	programStart := r.tree.findFunc(r.pkg, startsProgram)
 	for _, d := range r.file.functions() {
-		if d == programStart { // the tester of 2026 calls the program in kvraft1 "kvraft"
-			r.atInit("%s.Programs[%q] = %s", hook, strings.TrimSuffix(path.Base(r.pkg), "1"), d.Name.Name)
+		if d == programStart { // the 2026 tester's name for the program in kvraft1 is "kvraft"
+			r.atInit("%s.Programs[%q] = %s", probeAlias, strings.TrimSuffix(path.Base(r.pkg), "1"), d.Name.Name)
 		}
 		if r.inService() && callsMake(d) {
-			r.insert(d.Body.Lbrace+1, "defer "+hook+".StartService()();")
+			r.insert(d.Body.Lbrace+1, "defer "+probeAlias+".StartService()();")
 		}
 		if d.Recv.NumFields() == 1 {
 			r.observeMethod(d)
@@ -43,7 +42,7 @@ func (r functionHooks) addAll() {
 	}
 }
 
-// callsMake reports whether a function has a call like raft.Make(peers, me, persister, applyCh).
+// callsMake reports whether d contains a call like raft.Make(peers, me, persister, applyCh).
 func callsMake(d *ast.FuncDecl) bool {
 	for n := range ast.Preorder(d.Body) {
 		if c, ok := n.(*ast.CallExpr); ok && len(c.Args) == 4 && strings.HasSuffix(types.ExprString(c.Fun), ".Make") {
@@ -53,7 +52,7 @@ func callsMake(d *ast.FuncDecl) bool {
 	return false
 }
 
-// observeMethod wraps a method whose calls the probe follows even without a service.
+// observeMethod wraps d if it's a method that the probe can observe even without a service.
 func (r functionHooks) observeMethod(d *ast.FuncDecl) {
 	name := d.Name.Name
 	owner := types.ExprString(d.Recv.List[0].Type)
@@ -62,7 +61,7 @@ func (r functionHooks) observeMethod(d *ast.FuncDecl) {
 
 	savesSnapshot := (name == "Save" || name == "SaveStateAndSnapshot") && slices.Equal(parameters, []string{"[]byte", "[]byte"})
 	isStart := r.pkg == r.tree.Raft && owner == "*Raft" && name == "Start" && len(parameters) == 1 && results == 3
-	isSubmit := isRSM(r.pkg) && r.own() && name == "Submit" && len(parameters) == 1 && results == 2
+	isSubmit := isRSM(r.pkg) && r.isStudentFile() && name == "Submit" && len(parameters) == 1 && results == 2
 	switch {
 	case r.pkg == "tester1" && name == "MakeGroup":
 		r.wrap(d, "MakeGroup")
@@ -75,11 +74,11 @@ func (r functionHooks) observeMethod(d *ast.FuncDecl) {
 	}
 }
 
-// isRSM reports whether a package is the replicated state machine of the labs since 2025.
+// isRSM reports whether pkg is the replicated state machine package, introduced in 2025.
 func isRSM(pkg string) bool { return path.Base(pkg) == "rsm" }
 
-// signature identifies a function of the course. A student's function with the same name but another number of
-// parameters is left alone.
+// signature identifies a course function. A student's function with the same name but a different parameter count is
+// left alone.
 type signature struct {
 	name       string // like "MakeLock" or "*Clerk.Get"
 	parameters int
@@ -101,8 +100,8 @@ var (
 	}
 )
 
-// observeService wraps a function whose calls the checks of a service need, or registers one that the probe calls
-// itself. service is the package of the tested service.
+// observeService wraps d if the service checks need its calls, or registers it if the probe calls it directly. service
+// is the package under test.
 func (r functionHooks) observeService(d *ast.FuncDecl, service string) {
 	s := signatureOf(d)
 	inLock := r.pkg == service+"/lock"
@@ -110,23 +109,23 @@ func (r functionHooks) observeService(d *ast.FuncDecl, service string) {
 	case r.pkg == r.tree.Raft && s == signature{"*Raft.Snapshot", 2}:
 		r.wrap(d, "Snapshot")
 	case r.pkg == "tester1" && s == signature{"makeClntTo", 2}:
-		r.atInit("%s.MakeClient = func(n *%[1]s.Network) interface{} { return makeClntTo(n, nil) }", hook)
+		r.atInit("%s.MakeClient = func(n *%[1]s.Network) interface{} { return makeClntTo(n, nil) }", probeAlias)
 	case inLock && s == signature{"MakeLock", 2}:
 		r.wrap(d, "LockMakeLock")
-		r.atInit("%s.RegisterLock(MakeLock)", hook)
+		r.atInit("%s.RegisterLock(MakeLock)", probeAlias)
 	case inLock && slices.Contains(lockMethods, s):
 		r.wrap(d, "Lock"+d.Name.Name)
 	case path.Base(r.pkg) == "shardcfg" && s == signature{"Key2Shard", 1} && d.Type.Results.NumFields() == 1:
-		r.atInit("%s.RegisterShards(Key2Shard)", hook)
+		r.atInit("%s.RegisterShards(Key2Shard)", probeAlias)
 	case r.pkg == service && s.name == "MakeClerk" && !r.tree.IsSharded(service):
-		r.atInit("%s.RegisterService(StartKVServer, MakeClerk, %q)", hook, service)
+		r.atInit("%s.RegisterService(StartKVServer, MakeClerk, %q)", probeAlias, service)
 	case r.pkg == service && slices.Contains(clerkMethods, s):
 		r.wrap(d, "Clerk"+d.Name.Name)
 	}
 }
 
-// wrap puts job.Prefix before the name of a function or a method, and adds a wrapper with the old name. observer is the
-// function of the probe that the wrapper calls. For `func (ck *Clerk) Get(key string) string`, it adds, in one line:
+// wrap renames d with job.Prefix and adds a wrapper under the old name. observer is the probe function that the wrapper
+// calls. For `func (ck *Clerk) Get(key string) string`, it adds, in one line:
 //
 //	func (x *Clerk) Get(a0 string) (r0 string) {
 //		done := probe.ClerkGet(x, a0)
@@ -151,10 +150,10 @@ func (r functionHooks) wrap(d *ast.FuncDecl, observer string) {
 	}
 
 	head := fmt.Sprintf("func %s %s(%s) (%s)", receiver, d.Name.Name, typedArgs, typedResults)
-	r.declare("%s { done := %s.%s(%s); %s; done(%s); return }", head, hook, observer, args, call, results)
+	r.declare("%s { done := %s.%s(%s); %s; done(%s); return }", head, probeAlias, observer, args, call, results)
 }
 
-// numberFields gives new names to parameters or results, which may have none. For (key, value string) and the prefix
+// numberFields generates names for parameters or results, which may be unnamed. For (key, value string) and the prefix
 // "a", it returns "a0,a1" and "a0 string,a1 string,".
 func (r functionHooks) numberFields(fields *ast.FieldList, prefix string) (names, withTypes string) {
 	if fields == nil {

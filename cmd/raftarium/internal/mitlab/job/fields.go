@@ -6,11 +6,10 @@ import (
 	"sync"
 )
 
-// Field is the meaning of a struct field.
+// Field identifies what a student's struct field means.
 type Field int
 
-// The fields of a server, of an entry and of a message. A server has one source location for the
-// assignments to each field before Tracked.
+// The server, entry and message fields. For each field before Tracked, the probe keeps one assignment site per server.
 const (
 	Term Field = iota
 	Vote
@@ -35,11 +34,10 @@ const (
 	Tracked = Base
 )
 
-// IsTracked reports whether the probe notes the source locations of assignments to the field. For Next, it notes one
-// for each peer.
+// IsTracked reports whether the probe records where f is assigned. Next is tracked per peer.
 func (f Field) IsTracked() bool { return f < Tracked || f == Next }
 
-// patterns has the usual names of each field, in lower case and without underscores.
+// patterns matches each field's conventional names, lower-cased and without underscores.
 var patterns = sync.OnceValue(func() (list [Fields]*regexp.Regexp) {
 	const index, last = `(index|idx)`, `(candidate|leader)?(prev?|previous|last)(included?|snapshot)?(log)?(entry)?`
 	for f, p := range [Fields]string{
@@ -67,7 +65,7 @@ var patterns = sync.OnceValue(func() (list [Fields]*regexp.Regexp) {
 	return list
 })
 
-// Matches reports whether a name is usual for the field.
+// Matches reports whether name is a conventional name for f.
 func (f Field) Matches(name string) bool {
 	return patterns()[f].MatchString(strings.ToLower(strings.ReplaceAll(name, "_", "")))
 }

@@ -13,56 +13,56 @@ import (
 	"raftarium/netsim/cluster/recording/tape"
 )
 
-// Finding describes the failure of a run. It has a field for each fact that decides a layer, a
-// cause or a legend. Reports and recordings have only its texts: see Format.
+// Finding describes why a run failed. Every fact needed to choose a layer, cause or legend has its own field. Reports
+// and recordings keep only the text: see Format.
 type Finding struct {
 	Rule    string
-	Section string // of the Raft paper
+	Section string // in the Raft paper
 	Text    string
 	Lines   []Line
 
-	// Index is the entry that is wrong in the log of the failure's server, or 0.
+	// Index is the bad entry in the failing server's log, or 0.
 	Index int
-	// Stuck is the operation of a clerk that has not returned, or nil.
+	// Stuck is the clerk operation that never returned, or nil.
 	Stuck *tape.Operation
-	// NamesServer reports that the finding uses the Name of a server, even if none of its lines does.
+	// NamesServer means that the finding mentions a server's Name, even if none of its lines does.
 	NamesServer bool
-	// AboutEncoding reports that the message of a panic or of log.Fatal mentions gob.
+	// AboutEncoding means that the panic or log.Fatal message mentions gob.
 	AboutEncoding bool
-	// FromTest reports that a test of the course has ended and failed. Lines has its messages.
+	// FromTest means that a course test finished and failed. Lines holds its messages.
 	FromTest bool
-	// AfterPass reports that the probe has found the failure after a test of the course had passed.
+	// AfterPass means that the probe found the failure after the course test had passed.
 	AfterPass bool
-	// InUnrecordedStep reports that the process has ended in the middle of a step, whose changes are not on the tape.
+	// InUnrecordedStep means that the process died mid-step, so that step's changes aren't on the tape.
 	InUnrecordedStep bool
 }
 
-// AddMessage appends a message of Go, the tester or the student to the text, and reads its facts.
+// AddMessage appends a message from Go, the tester or the student to Text, updating NamesServer and AboutEncoding.
 func (f *Finding) AddMessage(message string) {
 	f.Text += message
 	f.NamesServer = f.NamesServer || serverName.MatchString(message)
 	f.AboutEncoding = f.AboutEncoding || strings.Contains(message, "gob")
 }
 
-// UsesNames reports whether the text or a line has the Name of a server.
+// UsesNames reports whether the text or any line mentions a server's Name.
 func (f *Finding) UsesNames() bool {
 	return f.NamesServer || slices.ContainsFunc(f.Lines, func(l Line) bool { return l.NamesServer })
 }
 
-// Format returns the texts of the finding.
+// Format returns the finding's text-only form.
 func (f *Finding) Format() *tape.Finding {
 	return &tape.Finding{Rule: f.Rule, Section: f.Section, Text: f.Text, Lines: Texts(f.Lines)}
 }
 
-// Encode returns the event with which the probe reports a failure. A tape.Finding has no room for
-// the fields, so the text of the event carries them. Such events are not in recordings.
+// Encode returns the event that the probe uses to report f. A tape.Finding lacks most of the fields, so they're
+// gob-encoded in the event's text. Recordings omit such events.
 func (f *Finding) Encode(server int) (tape.Event, error) {
 	var b strings.Builder
 	err := gob.NewEncoder(&b).Encode(f)
 	return tape.Event{Kind: tape.Found, Server: server, Text: b.String(), Finding: new(tape.Finding)}, err
 }
 
-// DecodeFinding returns the finding in an event from Encode.
+// DecodeFinding reverses [Finding.Encode].
 func DecodeFinding(e *tape.Event) (*Finding, error) {
 	f := new(Finding)
 	if err := gob.NewDecoder(strings.NewReader(e.Text)).Decode(f); err != nil {
@@ -71,17 +71,17 @@ func DecodeFinding(e *tape.Event) (*Finding, error) {
 	return f, nil
 }
 
-// LineKind is the type of a line of evidence.
+// LineKind classifies a line of evidence.
 type LineKind int
 
-// The kinds of lines.
+// The line kinds.
 const (
 	Statement  LineKind = iota // any other line
-	Fact                       // an observation at the time At
-	Caller                     // Site has called the function of the previous line
-	HeldLock                   // a lock has had waiters and one holder for a long time
+	Fact                       // something observed at time At
+	Caller                     // Site called the previous line's function
+	HeldLock                   // a lock has long been held while others wait
 	Goroutines                 // Count goroutines are at Site
-	OpenCall                   // a call of a Raft has not returned for a long time
+	OpenCall                   // a call into Raft is long overdue
 )
 
 // Line is a line of evidence in a finding.
@@ -90,12 +90,12 @@ type Line struct {
 	Text  string // without At, Count and Site
 	At    time.Duration
 	Count int
-	Site  Site // empty if it is unknown
+	Site  Site // empty if unknown
 
 	Mentions    []Call      // the source positions in Text
-	NamesServer bool        // Text has the Name of a server
-	Sending     bool        // the goroutines are blocked in a send on a channel
-	Event       *tape.Event // the event at which a recording shows a fact, or nil
+	NamesServer bool        // Text mentions a server's Name
+	Sending     bool        // the goroutines are blocked on a channel send
+	Event       *tape.Event // where a recording shows the fact, or nil
 }
 
 var (
@@ -103,12 +103,12 @@ var (
 	serverName     = regexp.MustCompile(`\bS\d`)
 )
 
-// ReadLines returns the evidence for lines that Go, the tester or the student has printed.
+// ReadLines converts output from Go, the tester or the student into evidence.
 func ReadLines(output []string) (lines []Line) {
 	for _, text := range output {
 		l := Line{Text: text, NamesServer: serverName.MatchString(text)}
 		for _, m := range sourcePosition.FindAllStringSubmatch(text, -1) {
-			number, _ := strconv.Atoi(m[2]) // it consists of digits
+			number, _ := strconv.Atoi(m[2]) // the regexp matched digits
 			l.Mentions = append(l.Mentions, Call{File: m[1], Line: number})
 		}
 		lines = append(lines, l)
@@ -116,16 +116,16 @@ func ReadLines(output []string) (lines []Line) {
 	return lines
 }
 
-// Position is a source line that a line of evidence names.
+// Position is a source line that the evidence refers to.
 type Position struct {
 	File string
 	Line int
-	// Mentioned reports that it is in the text, and not in the site. The call of a clerk that
-	// begins a story is no evidence of the same failure as a goroutine that waits in this call.
+	// Mentioned means that it comes from the text rather than the site. An explanation that mentions a clerk's call
+	// needn't be the same failure as a goroutine blocked in that call.
 	Mentioned bool
 }
 
-// Positions returns the source lines that a line names, in the order of its text.
+// Positions returns the source lines that l refers to, in printed order.
 func (l Line) Positions() (list []Position) {
 	for i, c := range slices.Concat(l.Mentions, l.Site) {
 		if c.Line > 0 {
@@ -135,7 +135,7 @@ func (l Line) Positions() (list []Position) {
 	return list
 }
 
-// Untimed returns the text of a line without the time of a fact.
+// Untimed formats l without a timestamp.
 func (l Line) Untimed() string {
 	text := cmp.Or(l.Text, l.Site.String())
 	if l.Text != "" && len(l.Site) > 0 {
@@ -150,7 +150,7 @@ func (l Line) Untimed() string {
 	return text
 }
 
-// String returns the line as a report shows it.
+// String formats l for a report.
 func (l Line) String() string {
 	if l.Kind == Fact {
 		return Time(l.At) + " " + l.Untimed()
@@ -158,7 +158,7 @@ func (l Line) String() string {
 	return l.Untimed()
 }
 
-// Texts returns the text of each line.
+// Texts formats each line.
 func Texts(lines []Line) (texts []string) {
 	for _, l := range lines {
 		texts = append(texts, l.String())

@@ -7,13 +7,13 @@ import (
 	"strings"
 )
 
-// The meanings of the result of a reply.
+// The meanings of a reply's result field.
 const (
 	VoteGranted = "voteGranted"
 	Success     = "success"
 )
 
-// meanings has the names that --field accepts. They are those of Figures 2 and 13, where these have one.
+// meanings holds the names that --field accepts. Where possible, they come from Figures 2 and 13.
 var meanings = map[string]Field{
 	"currentTerm": Term, "votedFor": Vote, "role": Role, "log": Log, "commitIndex": Commit, "lastApplied": Applied,
 	"lastIncludedIndex": Base, "nextIndex": Next, "matchIndex": Match, "entryTerm": EntryTerm, "command": Command,
@@ -21,14 +21,14 @@ var meanings = map[string]Field{
 	VoteGranted: OK, Success: OK,
 }
 
-// Mapping gives a meaning to a field with an unusual name.
+// Mapping assigns a meaning to an unconventionally named field.
 type Mapping struct {
 	Meaning string
-	Name    string // a nested field has a name like Previous.Index
-	Value   string // of a result: the value that means yes
+	Name    string // dotted if nested, like Previous.Index
+	Value   string // for a result field, the value that means yes
 }
 
-// ParseMapping reads the form MEANING=NAME[:VALUE].
+// ParseMapping parses MEANING=NAME[:VALUE].
 func ParseMapping(text string) (Mapping, error) {
 	meaning, rest, _ := strings.Cut(text, "=")
 	name, value, hasValue := strings.Cut(rest, ":")
@@ -44,13 +44,13 @@ func ParseMapping(text string) (Mapping, error) {
 	return Mapping{meaning, name, value}, nil
 }
 
-// Field returns the field of the meaning.
+// Field returns the Field for m.Meaning.
 func (m Mapping) Field() Field { return meanings[m.Meaning] }
 
-// Path returns the names of the fields that lead to the mapped one, and its own.
+// Path splits m.Name into its components.
 func (m Mapping) Path() []string { return strings.Split(m.Name, ".") }
 
-// String returns the form of ParseMapping.
+// String formats m in ParseMapping's syntax.
 func (m Mapping) String() string {
 	if m.Field() != OK || m.Value == "true" {
 		return m.Meaning + "=" + m.Name

@@ -7,47 +7,47 @@ import (
 	"raftarium/netsim/cluster/recording/tape"
 )
 
-// Clerks is the number of clerks that the steps of a service test can name.
+// Clerks is the number of clerks available to a service test's steps.
 const Clerks = 5
 
-// Keys of the service tests.
+// Keys that the service tests use.
 const (
 	Key      = "k"
 	OtherKey = "other" // for operations that only make the log grow
 )
 
-// ClientSection is the section of the paper for findings about the operations of clerks.
+// ClientSection is the paper section cited by findings about clerk operations.
 const ClientSection = "§8"
 
 // LockName is the name of the lock in our tests.
 const LockName = "lock"
 
-// The steps of a Lock. The first three begin a call of the function with this name.
+// The steps in a LockRemark. The first three mark the start of the named function.
 const (
 	MakeLock      = "MakeLock"
 	AcquireLock   = "Acquire"
 	ReleaseLock   = "Release"
-	LockOperation = "operation" // the next Call is a part of this call
+	LockOperation = "operation" // the next Call belongs to this lock call
 	LockReturns   = "returns"
 	LockHangs     = "hangs"
 )
 
-// FirstServer is the format of the tester's name for server 0 of the group with a gid.
+// FirstServer formats the tester's name for a group's server 0, given the gid.
 const FirstServer = "server-%d-0"
 
-// GID returns the gid in such a name, and reports whether it has one.
+// GID extracts the gid from a name in FirstServer format.
 func GID(server string) (gid int, ok bool) {
 	_, err := fmt.Sscanf(server, FirstServer, &gid)
 	return gid, err == nil
 }
 
-// AfterStart is the text of a stall that lets the apply of an entry overtake its handler.
+// AfterStart labels a stall that holds a handler until its entry is applied.
 const AfterStart = "wait for its entry"
 
-// FieldSeparator separates the fields in the text of a request or a reply.
+// FieldSeparator separates the fields of a formatted request or reply.
 const FieldSeparator = ", "
 
-// Quote quotes a key or a value. Of a long one it keeps the end, where Appends differ.
+// Quote quotes a key or value. A long string keeps only its tail, where Appends differ.
 func Quote(s string) string {
 	const longest = 40
 	if len(s) > longest {
@@ -56,7 +56,7 @@ func Quote(s string) string {
 	return strconv.Quote(s)
 }
 
-// Describe returns a text like `C1's Append("k", "x")` for the data of a Call.
+// Describe formats a Call's operation, like `C1's Append("k", "x")`.
 func Describe(o *tape.Operation) string {
 	method, args := "Put", Quote(o.Key)+", "+Quote(o.Value)
 	switch o.Method {

@@ -6,14 +6,14 @@ import (
 	"strings"
 )
 
-// Call is a position in the source files.
+// Call is a source position.
 type Call struct {
 	File     string // relative to the root
-	Line     int    // 0 if it is unknown
-	Function string // "" if it is unknown
+	Line     int    // 0 if unknown
+	Function string // "" if unknown
 }
 
-// Position returns a text like "raft/log.go:12".
+// Position formats c like "raft/log.go:12".
 func (c Call) Position() string {
 	if c.Line == 0 {
 		return c.File
@@ -21,7 +21,7 @@ func (c Call) Position() string {
 	return c.File + ":" + strconv.Itoa(c.Line)
 }
 
-// String returns a text like "raft/log.go:12 (store)".
+// String formats c like "raft/log.go:12 (store)".
 func (c Call) String() string {
 	if c.Function == "" {
 		return c.Position()
@@ -29,11 +29,10 @@ func (c Call) String() string {
 	return c.Position() + " (" + c.Function + ")"
 }
 
-// Site has some calls of a stack, the innermost first.
+// Site is a partial call stack, innermost call first.
 type Site []Call
 
-// String returns a text like "raft/log.go:12 (store) from raft/raft.go:80 (Start)". It is also the
-// format of a site on a tape.
+// String formats s like "raft/log.go:12 (store) from raft/raft.go:80 (Start)". Tapes store sites in this format.
 func (s Site) String() string {
 	var calls []string
 	for _, c := range s {
@@ -42,8 +41,8 @@ func (s Site) String() string {
 	return strings.Join(calls, " from ")
 }
 
-// DecodeSite returns the site of an event. The format of recordings has it only as a text. Another
-// text, such as tape.Copy, becomes a call without a line.
+// DecodeSite parses an event's site, which recordings store only as text. Any other string, such as tape.Copy, becomes
+// a call without a line.
 func DecodeSite(text string) (s Site) {
 	for text != "" {
 		var call string
@@ -54,7 +53,7 @@ func DecodeSite(text string) (s Site) {
 			c.Function = strings.TrimSuffix(call[i+len(" ("):], ")")
 		}
 		if i := strings.LastIndex(c.File, ".go:"); i >= 0 {
-			c.Line, _ = strconv.Atoi(c.File[i+len(".go:"):]) // String wrote it
+			c.Line, _ = strconv.Atoi(c.File[i+len(".go:"):]) // written by String
 			c.File = c.File[:i+len(".go")]
 		}
 		s = append(s, c)
@@ -62,7 +61,7 @@ func DecodeSite(text string) (s Site) {
 	return s
 }
 
-// Contains reports whether the calls of part follow each other in s.
+// Contains reports whether part occurs contiguously in s.
 func (s Site) Contains(part Site) bool {
 	for i := 0; i+len(part) <= len(s); i++ {
 		if slices.Equal(s[i:i+len(part)], part) {

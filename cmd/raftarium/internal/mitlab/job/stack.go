@@ -9,15 +9,15 @@ import (
 	"strings"
 )
 
-// Prefix begins the names that the build adds to the student's packages.
+// Prefix starts the names that the build adds to the student's packages.
 const Prefix = "raftarium_"
 
 // Tree describes the student's source files.
 type Tree struct {
-	Root string // the folder that contains labrpc, with slashes
+	Root string // labrpc's parent folder, with forward slashes
 }
 
-// Frame is a call in a stack.
+// Frame is a stack frame.
 type Frame struct {
 	Function, File string
 	Line           int
@@ -32,7 +32,7 @@ func OfCourse(file string) bool {
 		file == "raft1/server.go" || file == "kvraft1/rsm/server.go" || strings.HasSuffix(name, "_test.go") || strings.HasPrefix(name, Prefix)
 }
 
-// Site returns the innermost calls in the student's own files, at most depth of them.
+// Site returns up to depth of the innermost calls in the student's own files.
 func (t Tree) Site(stack []Frame, depth int) (calls Site) {
 	for _, f := range stack {
 		n := len(t.Root) + 1
@@ -54,7 +54,7 @@ func (t Tree) Site(stack []Frame, depth int) (calls Site) {
 	return calls
 }
 
-// Stack reads the calls of one goroutine from a dump of the runtime or of the race detector.
+// Stack parses one goroutine's frames from a runtime or race detector dump.
 func Stack(dump string) (stack []Frame) {
 	for _, m := range regexp.MustCompile(`(?m)^ *(\S+)\([^()]*\)\r?\n\s+(.+\.go):(\d+)`).FindAllStringSubmatch(dump, 100) {
 		line, _ := strconv.Atoi(m[3])
@@ -65,18 +65,18 @@ func Stack(dump string) (stack []Frame) {
 
 var createdBy = regexp.MustCompile(`(?m)^created by (\S+).*\n\s+(.+\.go):(\d+)`)
 
-// Creator reads the go statement that has started a goroutine from its dump. It returns that one frame, or none.
+// Creator returns the frame of the go statement that started the dumped goroutine, or nil.
 func Creator(dump string) []Frame {
 	m := createdBy.FindStringSubmatch(dump)
 	if m == nil {
 		return nil
 	}
-	line, _ := strconv.Atoi(m[3]) // it consists of digits
+	line, _ := strconv.Atoi(m[3]) // the regexp matched digits
 	return []Frame{{m[1], m[2], line}}
 }
 
-// Label returns the profiler label for the goroutines of a server. The runtime prints it in the
-// first line of a stack, with quotes and brackets that differ between versions of Go.
+// Label returns the profiler label for a server's goroutines. The runtime prints it in a stack trace's first line, with
+// quotes and brackets that vary between Go versions.
 func Label(server int) string { return Prefix + "server_" + strconv.Itoa(server) }
 
 // Labeled returns the server whose Label is in the first line of a stack.

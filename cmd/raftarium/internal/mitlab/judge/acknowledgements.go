@@ -8,18 +8,18 @@ import (
 )
 
 // acknowledgements checks that a follower keeps an entry that it has acknowledged, until a later leader replaces it
-// (§5.3). The arrays have a reply of each follower, or nil, and outlast its restarts.
+// (§5.3). The arrays hold one reply per follower, or nil, and survive restarts.
 type acknowledgements struct {
 	cluster *cluster
 
-	highest [tape.MaxServers]*tape.Event // its acknowledgement of the highest entry that it still has
-	// despiteMismatch is its last success for a request whose prevLogTerm did not match its log. That alone
-	// proves nothing, because a reply can have further fields. It only explains a later violation.
+	highest [tape.MaxServers]*tape.Event // acknowledges the highest entry that the follower still has
+	// despiteMismatch is the follower's last success reply to a request whose prevLogTerm didn't match its log. That
+	// alone proves nothing, because a reply can have other fields, but it can explain a later violation.
 	despiteMismatch [tape.MaxServers]*tape.Event
 }
 
-// onAppendSuccess handles a reply with success to an AppendEntries. The reply counts as an acknowledgement only if the
-// follower's log has the last entry of the request.
+// onAppendSuccess handles a successful AppendEntries reply. It counts as an acknowledgement only if the follower's log
+// contains the request's last entry.
 func (a *acknowledgements) onAppendSuccess(e *tape.Event) (acknowledges bool) {
 	log := &a.cluster.servers[e.Server].log
 	request := a.cluster.requestOf(e)
@@ -39,8 +39,8 @@ func (a *acknowledgements) onAppendSuccess(e *tape.Event) (acknowledges bool) {
 	return true
 }
 
-// onChange forgets the highest acknowledgement of a server whose log no longer has that entry. before is the previous
-// state, or nil.
+// onChange discards a server's highest acknowledgement if the entry has left its log, and checks that the removal was
+// legal. before is the previous state, or nil.
 func (a *acknowledgements) onChange(e *tape.Event, before *tape.State) *job.Finding {
 	ack := a.highest[e.Server]
 	if ack == nil || hasLastEntry(&a.cluster.servers[e.Server].log, a.cluster.requestOf(ack)) {
@@ -50,9 +50,9 @@ func (a *acknowledgements) onChange(e *tape.Event, before *tape.State) *job.Find
 	return a.checkRemoval(e, before, ack)
 }
 
-// checkRemoval checks a Change after which a log lacks the entry of an acknowledgement. That is wrong if the
-// server is still in the term of that request, and no later leader has reached it. The usual bug is a follower that
-// truncates its log for an old or duplicate request.
+// checkRemoval checks a Change that removed an acknowledged entry. That is a violation if the server is still in the
+// request's term and hasn't heard from a later leader. The usual bug is a follower that truncates its log on a stale or
+// duplicate request.
 func (a *acknowledgements) checkRemoval(e *tape.Event, before *tape.State, ack *tape.Event) *job.Finding {
 	s := &a.cluster.servers[e.Server]
 	request := a.cluster.requestOf(ack)

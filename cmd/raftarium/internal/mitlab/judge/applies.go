@@ -8,27 +8,27 @@ import (
 	"raftarium/netsim/cluster/recording/tape"
 )
 
-// applies checks state machine safety (§5.4.3): no two servers apply different commands at one index. Each server also
-// applies its entries in order, without a gap (§5.3). Both rules need only the messages on applyCh, and no field of the
-// Raft. The checks must get an Apply before onApply does.
+// applies checks state machine safety (§5.4.3): no two servers apply different commands at the same index. Each server
+// must also apply its entries in order, without gaps (§5.3). Both rules need only the applyCh messages, not the Raft's
+// fields. Pass each Apply to the checks before onApply.
 type applies struct {
 	cluster *cluster
 	acks    *acknowledgements
-	// inOrder reports that the tape has the messages in the order in which the service got them. Only our tests of Raft
-	// alone can check the order, because only there does the probe see the messages arrive.
+	// inOrder means that the tape lists the messages in the order the service received them. That holds only in our
+	// Raft-only tests, where the probe sees them arrive.
 	inOrder bool
 
-	first    map[int]*tape.Event // by index, the first Apply
+	first    map[int]*tape.Event // the first Apply of each index
 	channels [tape.MaxServers]applyChannel
 }
 
-// applyChannel describes the applyCh of a server since its last start.
+// applyChannel tracks a server's applyCh since it last started.
 type applyChannel struct {
-	appliedUpTo       int           // the index up to which its service has entries
-	commands          int           // the number of commands
-	restored          bool          // its service has got a snapshot
-	senders           []*tape.Event // the remarks with the go statements of goroutines that compete for it
-	lastAppliedAtBoot int           // the server's field lastApplied after Make, or 0
+	appliedUpTo       int           // the highest index that the service has
+	commands          int           // number of commands applied
+	restored          bool          // the service has received a snapshot
+	senders           []*tape.Event // remarks naming the go statements of competing senders
+	lastAppliedAtBoot int           // lastApplied right after Make, or 0
 }
 
 func (a *applies) onBoot(e *tape.Event) { a.channels[e.Server] = applyChannel{} }
@@ -71,7 +71,7 @@ func (a *applies) differentCommandsViolation(first, second *tape.Event) *job.Fin
 		prevLogIndex := a.cluster.requestOf(reply).Index
 		evidence = append(evidence, serverFact(reply, reply.Site, "replies with success, but its entry %d does not match prevLogTerm", prevLogIndex))
 	}
-	if hasCommit(s.presentState()) {
+	if hasCommit(s.upToDateState()) {
 		evidence = append(evidence, serverFact(second, s.state.CommitSite, "has commitIndex %d", s.state.Commit))
 	}
 	evidence = append(evidence, applyFact(second))
@@ -81,8 +81,8 @@ func (a *applies) differentCommandsViolation(first, second *tape.Event) *job.Fin
 	return violationAt(second.N, StateMachineSafety, "§5.4.3", text, evidence...)
 }
 
-// checkNoGap checks that a command skips no index that the service needs. If several goroutines were about to send on
-// applyCh, the evidence names their go statements.
+// checkNoGap checks that e doesn't skip an index. If several goroutines were about to send on applyCh, the evidence
+// cites their go statements.
 func (a *applies) checkNoGap(e *tape.Event) *job.Finding {
 	ch := &a.channels[e.Server]
 	if !a.inOrder || e.N <= ch.appliedUpTo+1 {
@@ -100,8 +100,8 @@ func (a *applies) checkNoGap(e *tape.Event) *job.Finding {
 	return violation(ApplyOrder, "§5.3", text, evidence...)
 }
 
-// checkNoRepeat warns of a repeated index. It is only a warning, because a service can ignore it, as the testers up to
-// 2021 do.
+// checkNoRepeat warns about a repeated index. This isn't a failure, because a service can ignore repeats, as testers
+// did up to 2021.
 func (a *applies) checkNoRepeat(e *tape.Event) *tape.Finding {
 	if !a.inOrder || e.N > a.channels[e.Server].appliedUpTo {
 		return nil

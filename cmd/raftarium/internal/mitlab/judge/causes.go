@@ -8,7 +8,7 @@ const (
 	UnknownLayer = "Raft or service"
 )
 
-// The causes of a service's failure. Each names an observation, and not a mistake in the code.
+// The causes of a service failure. Each describes what was observed, not the bug in the code.
 const (
 	ChangedRetry   = "the tries have different arguments"
 	BothEntries    = "two entries of one operation both took effect"
@@ -30,7 +30,7 @@ const (
 	DroppedMessage = "Raft skips a message that its select did not send on applyCh"
 )
 
-// The causes that only the single server has.
+// Causes specific to the single server.
 const (
 	BothTries  = "two tries of one operation both took effect"
 	NoArrival  = "success, but no try has reached the server"
@@ -38,16 +38,16 @@ const (
 	LaterValue = "a retry returns a later value than the first try"
 )
 
-// singleServerCauses rewords the causes that speak of entries, because the single server has no log.
+// singleServerCauses rewords the causes that mention entries, because the single server has no log.
 var singleServerCauses = map[string]string{BothEntries: BothTries, NoEntry: NoArrival, NoEffect: LostWrite}
 
-// The causes that only a sharded service has.
+// Causes specific to a sharded service.
 const (
 	AcrossGroups = "two entries of one operation both took effect, in different groups"
 	LostInMove   = "a group lacks a write that another group has acknowledged"
 )
 
-// The causes of a lock's failure.
+// The causes of a lock failure.
 const (
 	NotAcquired = "Acquire returned, but none of its Puts took effect"
 	NotReleased = "Release returned, but none of its Puts took effect"

@@ -8,24 +8,24 @@ import (
 	"raftarium/netsim/cluster/recording/tape"
 )
 
-// cluster is one Raft group as the tape has shown it so far: its servers and their messages. It knows no rule. The judge
-// passes it each event first, so the other parts see it with the effect of the present event.
+// cluster tracks one Raft group's servers and messages as the tape is read. It checks no rules. It gets each event
+// first, so the other components see it with the current event already applied.
 type cluster struct {
 	size    int
 	servers [tape.MaxServers]server
-	sent    []*tape.Event // the Send events, by the number of their message
-	// highestReceived has the highest index in the requests that a server has got in a term.
+	sent    []*tape.Event // Send events, indexed by message number
+	// highestReceived holds the highest index in any request that a server received for a term.
 	highestReceived map[serverTerm]int
 
 	single             bool // the server has no Raft
-	sawUnreadableReply bool // a reply to a known RPC has had no readable result so far
+	sawUnreadableReply bool // a reply to a known RPC had no readable result
 
-	// These two describe the whole tape, including its later events.
-	sawUnknownRPC  bool // it has an RPC between servers that the probe does not understand
-	sawRequestVote bool // it has a request that is surely a RequestVote
+	// These two cover the whole tape, including events not yet checked.
+	sawUnknownRPC  bool // the probe didn't understand some RPC between servers
+	sawRequestVote bool // some request is definitely a RequestVote
 }
 
-// newCluster returns the cluster before the first event of a tape.
+// newCluster returns the initial state for a tape.
 func newCluster(events []tape.Event) *cluster {
 	c := &cluster{highestReceived: map[serverTerm]int{}}
 	for i := range events {
@@ -37,7 +37,7 @@ func newCluster(events []tape.Event) *cluster {
 	return c
 }
 
-// onBoot handles the start or the restart of a server.
+// onBoot handles a server starting or restarting.
 func (c *cluster) onBoot(e *tape.Event) {
 	c.size = e.N
 	s := &c.servers[e.Server]
@@ -84,7 +84,7 @@ func (c *cluster) onDeliver(e *tape.Event) {
 		return
 	}
 
-	// An unknown RPC counts as a leader's request, because it may be one.
+	// Treat an unknown RPC as a leader's request, since it might be one.
 	key := serverTerm{m.To, m.Term}
 	c.highestReceived[key] = max(c.highestReceived[key], lastIndex(m))
 	receiver := &c.servers[m.To]
@@ -92,8 +92,8 @@ func (c *cluster) onDeliver(e *tape.Event) {
 	receiver.unobservedRequest = true
 }
 
-// onChange gives a server its new state, and returns its previous state and log. before is nil for the first state
-// after a start. If the new state keeps entries of an unreadable log, onChange erases its log too.
+// onChange updates a server's state and returns its previous state and log. before is nil for the first state after a
+// start. If the new log builds on an unreadable one, it's erased too.
 func (c *cluster) onChange(e *tape.Event) (before *tape.State, logBefore tape.Log) {
 	s := &c.servers[e.Server]
 	before, logBefore = s.state, s.log
@@ -109,7 +109,7 @@ func (c *cluster) onChange(e *tape.Event) (before *tape.State, logBefore tape.Lo
 	return before, logBefore
 }
 
-// requestOf returns the request that the message of a Send is, or that it answers.
+// requestOf returns send's message if it's a request, or else the request that it replies to.
 func (c *cluster) requestOf(send *tape.Event) *tape.Message {
 	if isRequest(send.Message) {
 		return send.Message
@@ -117,19 +117,18 @@ func (c *cluster) requestOf(send *tape.Event) *tape.Message {
 	return c.sent[send.Message.Request].Message
 }
 
-// currentState returns the state of a server at the moment at which it sends a message, or nil if that is unknown.
-// The probe cannot read a state while its mutex is locked, so the last state on the tape may be outdated.
-func (c *cluster) currentState(send *tape.Event) *tape.State {
+// stateAtSend returns the sender's state when it sent a message, or nil if unknown. The probe can't read a locked
+// state, so the last one on the tape may be stale.
+func (c *cluster) stateAtSend(send *tape.Event) *tape.State {
 	if !send.Message.Fresh {
 		return nil
 	}
 	return c.servers[send.Server].state
 }
 
-// isMajority reports whether a set has more than half of the servers.
 func (c *cluster) isMajority(set serverSet) bool { return 2*set.count() > c.size }
 
-// receiversOf returns the servers that have got a request of a term which reaches up to an index, or further.
+// receiversOf returns the servers that have received a request from term that extends at least to index.
 func (c *cluster) receiversOf(index, term int) (receivers serverSet) {
 	for server := range min(c.size, tape.MaxServers) {
 		if c.highestReceived[serverTerm{server, term}] >= index {
@@ -139,8 +138,8 @@ func (c *cluster) receiversOf(index, term int) (receivers serverSet) {
 	return receivers
 }
 
-// outdatedStates returns a line for each server whose state is outdated, with the age of that state and the line that
-// has locked it.
+// outdatedStates returns a line for each server whose state is stale, saying since when and which Lock call is
+// responsible.
 func (c *cluster) outdatedStates() (lines []job.Line) {
 	for id := range c.servers {
 		if remark := c.servers[id].outdated; remark != nil {
@@ -155,38 +154,38 @@ func (c *cluster) voteFact(vote *tape.Event) job.Line {
 	return serverFact(vote, vote.Site, "votes for %s in term %d", job.Name(vote.Message.To), c.requestOf(vote).Term)
 }
 
-// server is one server of a cluster. It outlasts restarts. An event is nil until it has happened.
+// server tracks one member of a cluster, across restarts. Its event fields are nil until the event happens.
 //
-// The probe records no state while a goroutine holds its lock, so the last state of a server can be old. There are
-// three ways to read it, from the most tolerant to the strictest:
+// The probe doesn't record a state while its lock is held, so a server's last state can be stale. There are three ways
+// to read it, from most lenient to strictest:
 //
-//   - The field state is the last one on the tape, however old.
-//   - presentState is nil if the probe has said in a remark that this state is outdated.
-//   - cluster.currentState is nil unless the probe has read it at the instant of a Send.
+//   - The state field is the last one on the tape, however old.
+//   - upToDateState is nil if a remark has flagged that state as outdated.
+//   - cluster.stateAtSend is nil unless the probe read the state at the time of the Send.
 type server struct {
 	state      *tape.State // nil until the first state after a start
 	log        tape.Log
-	roleChange *tape.Event // the Change to its present role
+	roleChange *tape.Event // the Change that gave it its current role
 	down       bool
 
-	outdated *tape.Event // the remark since which state is no longer the present one, or nil
-	// locked is the remark that state was read behind a held lock, or nil. The probe does that only when it ends the
-	// run itself. Such a state may be half updated, so a report shows it, but no check reads it.
+	outdated *tape.Event // the remark that flagged state as stale, or nil
+	// locked is the remark saying that state was read under a held lock, or nil. The probe does that only when it's
+	// ending the run. Such a state may be half updated, so reports show it but checks ignore it.
 	locked *tape.Event
 
-	// Its last start.
+	// Its most recent start.
 	boot             *tape.Event
-	stateBeforeCrash *tape.State // nil at its first start
+	stateBeforeCrash *tape.State // nil on its first start
 	logBeforeCrash   tape.Log
 
-	// The messages that have reached it.
+	// Messages that it has received.
 	lastDelivery      *tape.Event
-	highestLeaderTerm int  // the highest term of a leader's request
-	unobservedRequest bool // a leader's request has arrived, and the tape may lack its effect on the state
+	highestLeaderTerm int  // the highest term in any leader's request
+	unobservedRequest bool // a leader's request arrived, and its effect may not be on the tape yet
 }
 
-// presentState returns the state of the server, or nil if it is unknown or outdated.
-func (s *server) presentState() *tape.State {
+// upToDateState returns the server's state, or nil if it's unknown or stale.
+func (s *server) upToDateState() *tape.State {
 	if s.outdated != nil {
 		return nil
 	}
@@ -211,7 +210,7 @@ func (s *server) readableFields() []string {
 	return parts
 }
 
-// lockNote returns the remark for the description of a state that was read behind a held lock, or "".
+// lockNote returns a caveat to append if the state was read under a held lock, or "".
 func (s *server) lockNote() string {
 	if s.locked == nil {
 		return ""
@@ -223,7 +222,7 @@ func (s *server) lockNote() string {
 	return "; perhaps half updated, because " + holder + " holds the lock"
 }
 
-// restartFact describes the last start of a server that has crashed before.
+// restartFact describes the server's latest restart after a crash.
 func (s *server) restartFact() job.Line {
 	return serverFact(s.boot, "", "restarts from its Persister after a crash")
 }

@@ -9,86 +9,84 @@ import (
 	"raftarium/netsim/cluster/recording/tape"
 )
 
-// The probe finds the fields of a Raft by their names. But a name does not reveal the student's conventions: an
-// index may count from 0, from 1, or from the snapshot. The messages are more reliable, because they must agree
-// between servers. So before any check, this file compares each message with the state of its sender. For example,
-// the leaderCommit of a request should equal the field that the probe takes for commitIndex. A doubtful field is
-// erased from all states, and the checks that need it are skipped.
+// The probe finds a Raft's fields by name, but a name doesn't reveal the student's conventions: an index may count from
+// 0, from 1, or from the snapshot. Messages are more reliable, because the servers must agree on them. Before any check
+// runs, this file therefore compares each message with its sender's state. For example, a request's leaderCommit should
+// equal the field that the probe believes is commitIndex. A doubtful field is erased from all states, and the checks
+// that need it are skipped.
 //
-// The indexes have the most conventions, so they need positive evidence. For the other fields, the lack of a
-// contradiction suffices:
+// Conventions vary most for indexes, so those need positive evidence. Other fields are trusted unless contradicted:
 //
-//	field         compared with                         erased
-//	commitIndex   leaderCommit                          unless some messages agree and none differs
-//	log           the last entry of an AppendEntries    unless some messages agree and none differs
-//	currentTerm   the term of a request                 if any message differs
-//	votedFor      the receiver of a granted vote        if any differs, or if no vote ever shows in it
-//	role          the sending of an AppendEntries       if most messages differ
-//	nextIndex     prevLogIndex                          if most messages differ
-//	matchIndex    nothing; it only serves as evidence   together with nextIndex
+//	field         compared with                       erased
+//	commitIndex   leaderCommit                        unless some messages agree and none differs
+//	log           an AppendEntries' last entry        unless some messages agree and none differs
+//	currentTerm   a request's term                    if any message differs
+//	votedFor      a granted vote's recipient          if any differs, or if it never records a vote
+//	role          sending an AppendEntries            if most messages differ
+//	nextIndex     prevLogIndex                        if most messages differ
+//	matchIndex    nothing; it's only for evidence     together with nextIndex
 //
-// A field can agree with these messages and still be misread. So commitIsAhead and offset.go also compare commitIndex and
-// the log with applyCh, and currentTerm is erased if a restarted server replies with a term that the field has lost.
+// A field can agree with the messages and still be misread, so commitIsAhead and offset.go also compare commitIndex and
+// the log with applyCh. currentTerm is also erased if a restarted server replies with a term that the field has lost.
 
 // agreement counts how often the probe's reading of a field agrees with the messages.
 type agreement struct{ agree, differ int }
 
-func (e *agreement) add(agrees bool) {
+func (a *agreement) add(agrees bool) {
 	if agrees {
-		e.agree++
+		a.agree++
 	} else {
-		e.differ++
+		a.differ++
 	}
 }
 
-// addGrowing compares a field that only grows with its value in a message. A higher field proves nothing, because it
-// may have grown since the message was made.
-func (e *agreement) addGrowing(field, sent int) {
+// addMonotonic compares a field that never decreases with the value in a message. A higher field proves nothing,
+// because it may have grown since the message was built.
+func (a *agreement) addMonotonic(field, sent int) {
 	if field <= sent {
-		e.add(field == sent)
+		a.add(field == sent)
 	}
 }
 
 // confirmed reports whether some messages agree with the reading, and none differs.
-func (e agreement) confirmed() bool { return e.agree > 0 && !e.contradicted() }
+func (a agreement) confirmed() bool { return a.agree > 0 && !a.contradicted() }
 
 // contradicted reports whether any message differs from the reading.
-func (e agreement) contradicted() bool { return e.differ > 0 }
+func (a agreement) contradicted() bool { return a.differ > 0 }
 
-// mostlyContradicted is the test for a field that may rightly change between the making and the sending of a message.
-func (e agreement) mostlyContradicted() bool { return e.differ > e.agree }
+// mostlyContradicted is the test for a field that may legitimately change between building a message and sending it.
+func (a agreement) mostlyContradicted() bool { return a.differ > a.agree }
 
-// fieldAgreement has these counts for each field of the Raft, from all servers of a run.
+// fieldAgreement holds the counts for each Raft field, summed over all servers.
 type fieldAgreement struct {
 	term              agreement
 	vote              agreement
 	role              agreement
-	commit            agreement // for commitIndex as it is
-	relativeCommit    agreement // for a commitIndex that counts from the end of the snapshot
+	commit            agreement // commitIndex taken at face value
+	relativeCommit    agreement // commitIndex taken as relative to the snapshot
 	next              agreement
 	logBeforeSnapshot agreement
 	logAfterSnapshot  agreement // separate, because the probe may misread only the offset
 
 	// unrecordedVotes is the number of granted votes after which votedFor was empty.
 	unrecordedVotes int
-	// ownVoteRecorded means that a candidate has had itself in votedFor when it asked for a vote.
+	// ownVoteRecorded means that some candidate had itself in votedFor when it requested a vote.
 	ownVoteRecorded bool
-	// logConflict describes the first request that contradicts the log of its sender, or is "".
+	// logConflict describes the first request that contradicts its sender's log, or is "".
 	logConflict string
-	// offsetUnread means that a state has had a log whose first index is unknown. The probe notices a snapshot only
-	// once it is saved. So it may also have misread a log that was trimmed just before that, and must not blame the
-	// student for the resulting conflict.
+	// offsetUnread means that some log's first index was unknown. The probe notices a snapshot only once it's saved, so
+	// it may also have misread a log that was compacted just before. The student mustn't be blamed for the resulting
+	// conflict.
 	offsetUnread bool
 }
 
-// compareWithMessages compares all messages of a tape with the states of their senders. misplaced is the result of
-// doubtOffsets.
+// compareWithMessages compares every message with its sender's state. misplaced comes from findDoubtfulOffsets.
 func compareWithMessages(events []tape.Event, misplaced map[*tape.State]bool) *fieldAgreement {
 	f := new(fieldAgreement)
 	var states [tape.MaxServers]*tape.State
 	var logs [tape.MaxServers]tape.Log
 	var sent []*tape.Message
-	var lostTerms [tape.MaxServers]int // the term before the last crash, until the field changes after the restart
+	var lostTerms [tape.MaxServers]int // the pre-crash term, until the field first changes after the restart
 	for i := range events {
 		switch e := &events[i]; e.Kind {
 		case tape.Boot:
@@ -133,18 +131,18 @@ func (f *fieldAgreement) addVote(vote *tape.Message, s *tape.State) {
 	}
 }
 
-// voteTrusted reports whether votedFor can be trusted. Another convention, such as counting from 1, shows as a
-// different number. If the field is empty after a vote, it is either unused or the Raft has a bug. It counts as a
-// bug, which the checks must see, if the field has recorded other votes, even if only those of candidates for themselves.
+// voteTrusted reports whether votedFor can be trusted. A different convention, such as 1-based IDs, shows up as a
+// mismatch. If the field is empty after a vote, either it's unused or the Raft has a bug. We assume a bug, which the
+// checks need to see, if the field has recorded any other vote, even a candidate's vote for itself.
 func (f *fieldAgreement) voteTrusted() bool {
 	neverUsed := f.unrecordedVotes > 0 && f.vote.agree == 0 && !f.ownVoteRecorded
 	return !f.vote.contradicted() && !neverUsed
 }
 
-// addRequest compares a request with the state and the log of its sender.
+// addRequest compares a request with its sender's state and log.
 func (f *fieldAgreement) addRequest(send *tape.Event, s *tape.State, log *tape.Log) {
 	m := send.Message
-	f.term.addGrowing(s.Term, m.Term)
+	f.term.addMonotonic(s.Term, m.Term)
 	if m.RPC == tape.RequestVote && s.Term == m.Term && s.Vote == send.Server {
 		f.ownVoteRecorded = true
 	}
@@ -154,11 +152,11 @@ func (f *fieldAgreement) addRequest(send *tape.Event, s *tape.State, log *tape.L
 
 	f.role.add(s.Role == tape.Leader)
 	if hasLeaderCommit(m) {
-		f.commit.addGrowing(s.Commit, m.Commit)
-		f.relativeCommit.addGrowing(s.Commit+max(s.Base, 0), m.Commit)
+		f.commit.addMonotonic(s.Commit, m.Commit)
+		f.relativeCommit.addMonotonic(s.Commit+max(s.Base, 0), m.Commit)
 	}
 	if m.To < len(s.Next) {
-		// A leader raises nextIndex when the reply arrives, or already when it sends the entries.
+		// A leader may advance nextIndex when the reply arrives, or optimistically when it sends.
 		next := s.Next[m.To]
 		f.next.add(next == m.Index+1 || next == lastIndex(m)+1)
 	}
@@ -167,11 +165,11 @@ func (f *fieldAgreement) addRequest(send *tape.Event, s *tape.State, log *tape.L
 	}
 }
 
-// addEntries checks that the last entry of a request is in the sender's log, at the index that the request implies.
+// addEntries checks that a request's last entry is in the sender's log, at the index that the request implies.
 func (f *fieldAgreement) addEntries(send *tape.Event, s *tape.State, log *tape.Log) {
 	m := send.Message
 	if hasIndex(m) && lastIndex(m) <= s.Base {
-		return // the entry has meanwhile moved into the snapshot
+		return // the entry has since been compacted
 	}
 	entry, inLog := log.At(lastIndex(m))
 	agrees := hasIndex(m) && inLog && isEntryTerm(entry.Term) && entry == lastEntry(m)
@@ -185,15 +183,15 @@ func (f *fieldAgreement) addEntries(send *tape.Event, s *tape.State, log *tape.L
 	}
 }
 
-// describeConflict tells the student how a request with entries contradicts the log of its sender. It returns "" if
-// the request has no readable prevLogIndex, because the probe has already warned of that.
+// describeConflict tells the student how a request's entries contradict its sender's log. It returns "" if prevLogIndex
+// is unreadable, which the probe has already warned about.
 func describeConflict(send *tape.Event, log *tape.Log) string {
 	m := send.Message
 	if m.Index == tape.Unknown {
 		return ""
 	}
-	// The indexes at which the log has the request's entries. If it lacks the last entry, Index returns -1, and
-	// first is then at most log.Base, which the switch tests.
+	// Locate the request's entries in the log. If the last one is missing, Index returns -1, so first is at most
+	// log.Base, which the switch tests for.
 	last := log.Base + 1 + slices.Index(log.Entries, lastEntry(m))
 	first := last - m.Count() + 1
 
@@ -220,14 +218,14 @@ func describeConflict(send *tape.Event, log *tape.Log) string {
 const commitAheadReason = "checks that need commitIndex, because yours runs ahead of all logs, and applyCh never reaches it.\n" +
 	"  lab needs the index of the last committed entry, as in Figure 2."
 
-// commitIsAhead reports whether commitIndex seems to lie past the last committed entry, such as at the next one. The
-// messages do not show that, because leaderCommit is a copy of the field. Both of these must hold:
+// commitIsAhead reports whether the student's commitIndex seems to point past the last committed entry, for example at
+// the next one. Messages can't reveal that, because leaderCommit is just a copy of the field. Both of these must hold:
 //
-//   - The field has named an entry that no server has had so far. A late applyCh cannot explain that.
-//   - No server has ever applied the highest entry that the field has named. A Raft that really commits too much does.
+//   - The field pointed at an entry that no server had yet. A lagging applyCh can't explain that.
+//   - No server ever applied the highest entry that the field pointed at. A Raft that really overcommits would have.
 func commitIsAhead(events []tape.Event) (ahead bool) {
 	var highestEntry, highestCommit int
-	var outdated serverSet // the tape lacks the present commitIndex of these servers
+	var outdated serverSet // servers whose recorded commitIndex is stale
 	for i := range events {
 		switch e := &events[i]; {
 		case e.Kind == tape.Change:
@@ -250,12 +248,12 @@ func commitIsAhead(events []tape.Event) (ahead bool) {
 type erasure struct {
 	unread      []string       // the names of the fields that are Unknown in any state
 	logConflict string         // see Verdict.UnreadLog
-	warnings    []tape.Finding // on the checks that are left out
+	warnings    []tape.Finding // about skipped checks
 }
 
-// eraseDoubtfulFields sets each doubtful field of the tape's states to Unknown, by the table above.
+// eraseDoubtfulFields sets the doubtful fields in the tape's states to Unknown, following the table above.
 func eraseDoubtfulFields(events []tape.Event) erasure {
-	misplaced, warnings := doubtOffsets(events)
+	misplaced, warnings := findDoubtfulOffsets(events)
 	f := compareWithMessages(events, misplaced)
 	if commitIsAhead(events) {
 		f.commit.add(false)
@@ -264,7 +262,7 @@ func eraseDoubtfulFields(events []tape.Event) erasure {
 	}
 
 	var states []*tape.State
-	judgeable := 0 // the number of states that were not read behind a held lock
+	judgeable := 0 // number of states not read under a held lock
 	for i := range events {
 		if s := events[i].State; s != nil {
 			if misplaced[s] {
@@ -288,7 +286,7 @@ func eraseDoubtfulFields(events []tape.Event) erasure {
 	return result
 }
 
-// stateFields has the fields that Verdict.Unread can name.
+// stateFields lists the fields that can appear in Verdict.Unread.
 var stateFields = []struct {
 	name  string
 	value func(*tape.State) int
@@ -300,7 +298,7 @@ var stateFields = []struct {
 	{"log", func(s *tape.State) int { return s.Base }},
 }
 
-// adjustState erases the doubtful fields of one state. A vote and a role mean nothing without their term.
+// adjustState erases s's doubtful fields. The vote and role are meaningless without a term.
 func (f *fieldAgreement) adjustState(s *tape.State) {
 	if !hasTerm(s) || f.term.contradicted() {
 		s.Term = tape.Unknown
@@ -320,17 +318,17 @@ func (f *fieldAgreement) adjustState(s *tape.State) {
 	}
 }
 
-// adjustCommit keeps the commitIndex of a state, converts it if it counts from the snapshot, or erases it.
+// adjustCommit keeps s's commitIndex, converts it if it's relative to the snapshot, or erases it.
 func (f *fieldAgreement) adjustCommit(s *tape.State) {
 	stillZero := s.Commit == 0 && !f.commit.contradicted()
 	switch {
 	case !hasCommit(s):
 		s.Commit = tape.Unknown
 	case f.commit.confirmed() || stillZero:
-		// It is right as it is.
+		// Keep it as is.
 	case f.relativeCommit.confirmed() && hasLog(s):
 		s.Commit += s.Base
-		if s.Base > 0 { // nextIndex and matchIndex may count from the snapshot too
+		if s.Base > 0 { // nextIndex and matchIndex may be relative too
 			eraseProgress(s)
 		}
 	default:
@@ -338,7 +336,7 @@ func (f *fieldAgreement) adjustCommit(s *tape.State) {
 	}
 }
 
-// logConfirmed reports whether the log of a state can be trusted. An empty log needs no evidence.
+// logConfirmed reports whether s's log can be trusted. An empty log needs no evidence.
 func (f *fieldAgreement) logConfirmed(s *tape.State) bool {
 	if !hasLog(s) {
 		return false
@@ -350,7 +348,7 @@ func (f *fieldAgreement) logConfirmed(s *tape.State) bool {
 	return empty || f.logBeforeSnapshot.confirmed()
 }
 
-// eraseLog marks the log of a state as unreadable.
+// eraseLog marks s's log as unreadable.
 func eraseLog(s *tape.State) {
 	s.Base = tape.Unknown
 	s.Keep = 0

@@ -9,29 +9,29 @@ import (
 	"raftarium/netsim/cluster/recording/tape"
 )
 
-// delays finds the stall or the late message that has led to a failure. A broken rule of Raft is often the result of a
-// delay that the student's code does not expect.
+// delays finds the stall or late message that led to a failure. A Raft violation often comes from a delay that the
+// student's code didn't expect.
 type delays struct {
 	cluster *cluster
 
-	openStalls     []stall // the stalls that have not ended
+	openStalls     []stall // stalls in progress
 	lastEndedStall [tape.MaxServers]stall
-	answered       [tape.MaxServers][]int // the numbers of the requests to which a server has replied, in that order
+	answered       [tape.MaxServers][]int // numbers of the requests that each server replied to, in reply order
 }
 
-// stall is a delay that our test has imposed on one goroutine of a server.
+// stall is a delay that our test imposed on one of a server's goroutines.
 type stall struct {
 	start *tape.Event
 	end   *tape.Event // nil while it lasts
-	state *tape.State // of its server at the start, or nil
-	// delivery is that of the message whose handling it has probably delayed, or nil.
+	state *tape.State // the server's state when it began, or nil
+	// delivery is the Deliver event that the goroutine was probably handling, or nil.
 	delivery *tape.Event
 }
 
-// onStall handles the start of a stall, whose N is 0, or its end, whose N is its length in µs.
+// onStall handles a stall's start (N is 0) or end (N is its length in µs).
 func (d *delays) onStall(e *tape.Event) {
 	if e.N == 0 {
-		state := d.cluster.servers[e.Server].presentState()
+		state := d.cluster.servers[e.Server].upToDateState()
 		d.openStalls = append(d.openStalls, stall{start: e, state: state, delivery: d.deliveryHandledAt(e)})
 		return
 	}
@@ -40,7 +40,7 @@ func (d *delays) onStall(e *tape.Event) {
 	i := slices.IndexFunc(d.openStalls, func(open stall) bool {
 		return open.start.Server == e.Server && open.start.Site == e.Site && open.start.At == began
 	})
-	if i < 0 { // its server has crashed in between
+	if i < 0 { // its server has crashed since
 		return
 	}
 	d.lastEndedStall[e.Server] = d.openStalls[i]
@@ -48,7 +48,7 @@ func (d *delays) onStall(e *tape.Event) {
 	d.openStalls = slices.Delete(d.openStalls, i, i+1)
 }
 
-// onCrash forgets the stalls of a server that has crashed.
+// onCrash forgets a crashed server's stalls.
 func (d *delays) onCrash(e *tape.Event) {
 	d.openStalls = slices.DeleteFunc(d.openStalls, func(open stall) bool { return open.start.Server == e.Server })
 }
@@ -57,8 +57,8 @@ func (d *delays) onReply(e *tape.Event) {
 	d.answered[e.Server] = append(d.answered[e.Server], e.Message.Request)
 }
 
-// deliveryHandledAt returns the Deliver of the message on which the server of the present event works, or nil. That
-// message has just arrived, or a stall of its goroutine has just ended.
+// deliveryHandledAt returns the Deliver event that the server is handling at the current event e, or nil. Either the
+// message just arrived, or its goroutine just resumed from a stall.
 func (d *delays) deliveryHandledAt(e *tape.Event) *tape.Event {
 	if last := d.lastEndedStall[e.Server]; last.end != nil && last.end.At == e.At {
 		return last.delivery
@@ -69,13 +69,13 @@ func (d *delays) deliveryHandledAt(e *tape.Event) *tape.Event {
 	return nil
 }
 
-// causes describes the delays that have led to the violation of a rule at an event.
+// causes describes the delays that may have led to rule being broken at the failure event.
 func (d *delays) causes(failure *tape.Event, rule string) (causes []job.Line) {
 	if failure.Server == tape.None {
 		return nil
 	}
 
-	// This apply has overtaken another goroutine on the way to applyCh.
+	// This apply overtook a goroutine that was stalled before sending on applyCh.
 	if failure.Kind == tape.Apply {
 		for _, open := range d.openStalls {
 			if open.start.Server == failure.Server && open.start.Text == job.ApplySend {
@@ -83,11 +83,11 @@ func (d *delays) causes(failure *tape.Event, rule string) (causes []job.Line) {
 			}
 		}
 	}
-	// A goroutine has just continued after a stall, perhaps with outdated values.
+	// A goroutine just resumed from a stall, perhaps with stale values.
 	if last := d.lastEndedStall[failure.Server]; last.end != nil && last.end.At == failure.At {
 		causes = append(causes, stallFact(last))
 	}
-	// The server works on a message, which may be outdated.
+	// The server is handling a message, which may be stale.
 	if delivery := d.deliveryHandledAt(failure); delivery != nil {
 		cause := d.overtakenCause(delivery, failure.At, rule)
 		if cause == nil && len(causes) == 0 {
@@ -112,27 +112,28 @@ func stallFact(s stall) job.Line {
 	return serverFact(s.start, s.start.Site, "%shas a goroutine that the test delays%s before a %s", state, until, s.start.Text)
 }
 
-// overtakenCause describes the delivery of a leader's request, if its receiver has first answered a request of the same
-// leader and term that reaches further. It returns nil for any other delivery. now and rule are those of the failure.
+// overtakenCause describes a leader's request that was handled out of order: the receiver had already replied to one
+// from the same leader and term with a higher last index. It returns nil for any other delivery. now and rule describe
+// the failure.
 //
-// Such a request was overtaken if the leader has sent it earlier, however short its delay. But the leader's own
-// goroutines can also send two requests in another order than they were made. The tape cannot tell that from a leader
-// that goes back on purpose, so this order is named only if the follower has removed acknowledged entries.
+// If this request was sent first, it was overtaken, however short its delay. But the leader's own goroutines can also
+// send two requests in a different order than they built them. On the tape that looks just like a leader backing up on
+// purpose, so we mention it only if the follower removed acknowledged entries.
 func (d *delays) overtakenCause(delivery *tape.Event, now time.Duration, rule string) *job.Line {
 	send := d.cluster.sent[delivery.N]
 	request := send.Message
-	_, ofLeader := leaderRPCs[request.RPC]
-	if !ofLeader || !isRequest(request) || !hasIndex(request) || send.Site == tape.Copy {
+	_, isLeaderRPC := leaderRPCs[request.RPC]
+	if !isLeaderRPC || !isRequest(request) || !hasIndex(request) || send.Site == tape.Copy {
 		return nil
 	}
-	if state := d.cluster.servers[delivery.Server].presentState(); state != nil && request.Term < state.Term {
-		return nil // the term says more than the order
+	if state := d.cluster.servers[delivery.Server].upToDateState(); state != nil && request.Term < state.Term {
+		return nil // the stale term is the better explanation
 	}
 
 	var order string
-	sentLater, sentEarlier := d.furtherRequests(delivery)
+	sentLater, sentEarlier := d.overtakingRequests(delivery)
 	switch {
-	case sentLater != nil && delivery.At < now: // at the delivery, the later request may not even have left
+	case sentLater != nil && delivery.At < now: // the later request may not even have been sent by the time of delivery
 		order = fmt.Sprintf(". Before its handler finishes, it is overtaken by a later request up to index %d", lastIndex(sentLater))
 	case sentLater != nil:
 		order = fmt.Sprintf(". A later request up to index %d has overtaken it", lastIndex(sentLater))
@@ -150,17 +151,18 @@ func (d *delays) overtakenCause(delivery *tape.Event, now time.Duration, rule st
 	return fact
 }
 
-// furtherRequests returns two requests that a server has answered before the one of a delivery, and that have the same
-// sender and term, but a higher last index. Each is the last of its kind, or nil.
-func (d *delays) furtherRequests(delivery *tape.Event) (sentLater, sentEarlier *tape.Message) {
+// overtakingRequests looks for requests that the receiver replied to before this one, with the same sender and term but
+// a higher last index. It returns the last one sent after this request and the last one sent before it. Either may be
+// nil.
+func (d *delays) overtakingRequests(delivery *tape.Event) (sentLater, sentEarlier *tape.Message) {
 	send := d.cluster.sent[delivery.N]
 	for _, number := range d.answered[delivery.Server] {
 		if number == delivery.N {
 			break
 		}
 		other := d.cluster.sent[number]
-		_, ofLeader := leaderRPCs[other.Message.RPC]
-		sameLeader := ofLeader && other.Server == send.Server && other.Message.Term == send.Message.Term
+		_, isLeaderRPC := leaderRPCs[other.Message.RPC]
+		sameLeader := isLeaderRPC && other.Server == send.Server && other.Message.Term == send.Message.Term
 		if !sameLeader || lastIndex(other.Message) <= lastIndex(send.Message) || other.Site == tape.Copy {
 			continue
 		}
@@ -173,25 +175,25 @@ func (d *delays) furtherRequests(delivery *tape.Event) (sentLater, sentEarlier *
 	return sentLater, sentEarlier
 }
 
-// lateAfter is the delay from which a message or a reply counts as late. It is the usual interval between heartbeats.
-const lateAfter = 100 * time.Millisecond
+// lateThreshold is the delay at which a request or reply counts as late. It is the usual heartbeat interval.
+const lateThreshold = 100 * time.Millisecond
 
 // lateMessageCause describes the delivery of a leader's request from an earlier term, or of a late request or reply.
 // It returns nil for any other delivery.
 func (d *delays) lateMessageCause(delivery *tape.Event) *job.Line {
 	send := d.cluster.sent[delivery.N]
 	request := d.cluster.requestOf(send)
-	kind, ofLeader := leaderRPCs[request.RPC]
-	if !ofLeader {
+	kind, isLeaderRPC := leaderRPCs[request.RPC]
+	if !isLeaderRPC {
 		return nil
 	}
 
-	state := d.cluster.servers[delivery.Server].presentState()
+	state := d.cluster.servers[delivery.Server].upToDateState()
 	if isRequest(send.Message) && state != nil && request.Term < state.Term {
 		return new(serverFact(delivery, "", "is in term %d, and gets an %s of the earlier term %d from %s", state.Term, kind, request.Term, nameOf(send)))
 	}
 
-	if !hasIndex(request) || delivery.At-send.At < lateAfter {
+	if !hasIndex(request) || delivery.At-send.At < lateThreshold {
 		return nil
 	}
 	if !isRequest(send.Message) {

@@ -10,12 +10,12 @@ import (
 type diagnosis struct {
 	explanation
 	rule  string
-	text  string // the headline of the failure
+	text  string // the failure's headline
 	wrong *operation
 }
 
-// newDiagnosis returns a diagnosis without evidence, which blames the service for a violation of Linearizability.
-// cause is "" if it is unknown.
+// newDiagnosis returns a diagnosis that blames the service for violating Linearizability, with no evidence yet. cause
+// is "" if unknown.
 func newDiagnosis(s *symptom, cause, text string) *diagnosis {
 	return &diagnosis{
 		explanation: explanation{history: s.history, cause: cause, layer: ServiceLayer},
@@ -25,14 +25,14 @@ func newDiagnosis(s *symptom, cause, text string) *diagnosis {
 	}
 }
 
-// knownMistakes has a function for each known mistake. It returns a diagnosis if its mistake explains the symptom, and
-// otherwise nil. Several may fit, so those with the most specific evidence come first.
+// knownMistakes lists one function per known mistake. Each returns a diagnosis if its mistake explains the symptom, or
+// nil. Several may fit, so those with the most specific evidence come first.
 //
-// A suspicious event is no cause by itself, because correct services also have duplicate entries, and reads without
-// Start. So most functions also test that their mistake accounts for the result. Such a function replays the log with
-// this mistake (replay.go), or asks whether the history would be linearizable without a certain result
-// (symptom.linearizableIf). Two rely on the circumstances of the wrong operation alone: explainOldResult, and
-// explainFalseSuccess if that operation has no entry of its own.
+// A suspicious event isn't enough, because correct services also have duplicate entries and reads that skip Start. Most
+// of the functions therefore also verify that their mistake accounts for the result, either by replaying the log with
+// the mistake (replay.go) or by asking whether the history would be linearizable without a certain result
+// (symptom.linearizableIf). Two rely only on circumstantial evidence: explainOldResult, and explainFalseSuccess when
+// the wrong operation has no entry of its own.
 var knownMistakes = []func(*symptom) *diagnosis{
 	explainInvalidError,     // puts.go
 	explainOldResult,        // handlers.go
@@ -51,7 +51,7 @@ var knownMistakes = []func(*symptom) *diagnosis{
 	explainIgnoredVersion,   // puts.go
 }
 
-// diagnose explains the wrong result at the position end of the tape. The history must end there.
+// diagnose explains the wrong result at tape position end. h must end there.
 func diagnose(h *history, end int) *diagnosis {
 	d := firstDiagnosis(newSymptom(h, end))
 	if h.single {
@@ -63,7 +63,8 @@ func diagnose(h *history, end int) *diagnosis {
 	return d
 }
 
-// firstDiagnosis returns that of the first known mistake which explains a symptom, or else one without a cause.
+// firstDiagnosis returns the diagnosis from the first known mistake that explains s, falling back to one without a
+// cause.
 func firstDiagnosis(s *symptom) *diagnosis {
 	for _, explain := range knownMistakes {
 		if d := explain(s); d != nil {
@@ -73,11 +74,11 @@ func firstDiagnosis(s *symptom) *diagnosis {
 	return describeCircumstances(s)
 }
 
-// describeCircumstances is the diagnosis of a result without a known cause. It has the writes before that result, the
-// writes that the log repeats since then, and the snapshots that its server has restored since then.
+// describeCircumstances is the fallback when the cause is unknown. It lists the writes just before the wrong result
+// and, from there on, any duplicate entries and any snapshots that its server restored.
 func describeCircumstances(s *symptom) *diagnosis {
 	d := newDiagnosis(s, "", "No order of the operations explains this result: "+s.wrongResultText())
-	var oldest *try // the further evidence begins at the oldest entry of the preceding writes
+	var oldest *try // the preceding writes' oldest entry, where the remaining evidence starts
 	for _, op := range s.precedingWrites() {
 		d.addOperation(op)
 		if tries := op.committedTries(); len(tries) > 0 {
@@ -111,9 +112,9 @@ func describeCircumstances(s *symptom) *diagnosis {
 	return d
 }
 
-// diagnoseLater looks for the cause of a write's wrong result in the next wrong result on its key. For example, a wrong
-// ErrVersion only says that the key has some other version, but the Get that usually follows reveals which one.
-// It returns nil if it finds no cause.
+// diagnoseLater tries to explain a write's wrong result using the next wrong result on its key. For example, a wrong
+// ErrVersion says only that the key has some other version, but the Get that usually follows reveals which. It returns
+// nil if it finds no cause.
 func diagnoseLater(events []tape.Event, h *history, first *operation) *diagnosis {
 	next, _ := firstWrong(h.ignoreResultsFrom(first))
 	if next == nil || next == first {

@@ -42,14 +42,14 @@ type drop struct {
 // wasSentLater reports whether the service got the command after all, though out of order.
 func (d drop) wasSentLater() bool { return d.server.ownApplies[d.message.N] != nil }
 
-// holds reports whether the dropped message is the entry of one of an operation's tries.
+// holds reports whether the dropped message is the entry for one of op's attempts.
 func (d drop) holds(op *operation) bool {
 	return slices.ContainsFunc(op.tries, func(t *try) bool { return t.start != nil && t.start.Text == d.message.Text })
 }
 
-// likeliestDrop returns the drop that best explains a failure of some operations on a server, which may be nil. It
-// prefers that server's drops, and then the entries of those operations. Other servers count too, because their
-// snapshots can spread the damage.
+// likeliestDrop returns the drop that best explains why ops failed on server, which may be nil. It prefers that
+// server's drops, and then those operations' entries. Other servers count too, because their snapshots can spread the
+// corruption.
 func likeliestDrop(drops []drop, server *incarnation, ops []*operation) (best drop, found bool) {
 	drops = slices.DeleteFunc(slices.Clone(drops), drop.wasSentLater)
 	if len(drops) == 0 {

@@ -10,22 +10,22 @@ import (
 	"raftarium/netsim/cluster/recording/tape"
 )
 
-// A fact is a line of evidence about one event. A report shows it with the event's time and with a place in the
-// student's code, as in "1.204s S2 votes for S1 in term 3: raft/raft.go:88 (RequestVote)".
+// A fact is a line of evidence about one event. A report shows it with the event's time and a source location, as in
+// "1.204s S2 votes for S1 in term 3: raft/raft.go:88 (RequestVote)".
 
-// The words of a fact for the roles, and for the RPCs that only a leader sends.
+// Display names for the roles, and for the RPCs that only a leader sends.
 var (
 	roleNames  = [...]string{tape.Follower: "follower", tape.Candidate: "candidate", tape.Leader: "leader"}
 	leaderRPCs = map[tape.RPC]string{tape.AppendEntries: "AppendEntries", tape.InstallSnapshot: "InstallSnapshot"}
 )
 
-// serverFact returns a fact whose text begins with the name of the event's server. site is from the tape, or "".
+// serverFact is like newFact, but starts the text with the name of e's server.
 func serverFact(e *tape.Event, site, format string, args ...any) job.Line {
 	return newFact(e, site, "%s %s", nameOf(e), fmt.Sprintf(format, args...))
 }
 
-// newFact returns a fact about an event. site is from the tape, or "". A report must know whether a line names a
-// server or a source position, so pass these as args of the types serverName and sourcePosition.
+// newFact returns a fact about e. site is in the tape's format, or "". Reports need to know when a line mentions a
+// server or a source position, so pass those as serverName and sourcePosition arguments.
 func newFact(e *tape.Event, site, format string, args ...any) job.Line {
 	line := job.Line{Kind: job.Fact, At: e.At, Event: e, Site: job.DecodeSite(site), Text: fmt.Sprintf(format, args...)}
 	for _, arg := range args {
@@ -39,7 +39,7 @@ func newFact(e *tape.Event, site, format string, args ...any) job.Line {
 	return line
 }
 
-// insertFact inserts a fact into some evidence, before the facts of the same or a later time.
+// insertFact inserts fact into evidence in time order, ahead of any facts with the same time.
 func insertFact(evidence []job.Line, fact job.Line) []job.Line {
 	i := slices.IndexFunc(evidence, func(l job.Line) bool { return l.Kind == job.Fact && l.At >= fact.At })
 	if i < 0 {
@@ -48,7 +48,7 @@ func insertFact(evidence []job.Line, fact job.Line) []job.Line {
 	return slices.Insert(evidence, i, fact)
 }
 
-// The facts that several parts need.
+// Facts shared by several checks.
 
 func leaderFact(request *tape.Event) job.Line {
 	return serverFact(request, request.Site, "sends a request as leader of term %d", request.Message.Term)
@@ -63,13 +63,13 @@ func applyFact(apply *tape.Event) job.Line {
 	return serverFact(apply, apply.Site, "applies index %d", apply.N)
 }
 
-// describeRequest returns a text like "an AppendEntries of term 2 up to index 7".
+// describeRequest formats m like "an AppendEntries of term 2 up to index 7".
 func describeRequest(m *tape.Message) string {
-	kind, ofLeader := leaderRPCs[m.RPC]
+	kind, isLeaderRPC := leaderRPCs[m.RPC]
 	switch {
 	case m.RPC == tape.RequestVote:
 		return fmt.Sprintf("a RequestVote of term %d", m.Term)
-	case !ofLeader:
+	case !isLeaderRPC:
 		return "a request"
 	case !hasIndex(m):
 		return fmt.Sprintf("an %s of term %d", kind, m.Term)
@@ -83,16 +83,15 @@ func siteOfRemark(remark *tape.Event) job.Site {
 	return job.DecodeSite(site)
 }
 
-// serverName is the name of a server in reports and in the visualizer, such as "S1".
+// serverName is a server's display name, such as "S1".
 type serverName string
 
-// nameOf returns the name of an event's server.
 func nameOf(e *tape.Event) serverName { return serverName(job.Name(e.Server)) }
 
-// sourcePosition is a file and a line within the text of a fact.
+// sourcePosition is a file and line mentioned in a fact's text.
 type sourcePosition job.Call
 
-// sourcePositionOf returns the innermost call in the site of an event.
+// sourcePositionOf returns the innermost call in e's site.
 func sourcePositionOf(e *tape.Event) sourcePosition {
 	site := job.DecodeSite(e.Site)
 	if len(site) == 0 {

@@ -7,55 +7,54 @@ import (
 	"raftarium/netsim/cluster/recording/tape"
 )
 
-// violation returns the finding for a broken rule. section is the place of the rule in the paper.
+// violation returns the finding for a broken rule. section is where the paper states the rule.
 func violation(rule, section, text string, evidence ...job.Line) *job.Finding {
 	return violationAt(0, rule, section, text, evidence...)
 }
 
-// violationAt is like violation, and also marks the entry at an index in the log of the server at fault.
+// violationAt is like violation, but also marks the entry at index in the faulty server's log.
 func violationAt(index int, rule, section, text string, evidence ...job.Line) *job.Finding {
 	return &job.Finding{Rule: rule, Section: section, Text: text, Lines: evidence, Index: index}
 }
 
-// newWarning returns the finding for a habit that is risky, but has broken no rule in this run.
+// newWarning returns a finding for risky behaviour that broke no rule in this run.
 func newWarning(rule, text string, evidence ...job.Line) *tape.Finding {
 	return &tape.Finding{Rule: rule, Text: text, Lines: job.Texts(evidence), Warning: true}
 }
 
-// notJudged returns the warning on checks that the judge leaves out. reason continues the words "not judged:", and
-// mappings has values of --field that may help.
+// notJudged returns a warning about skipped checks. reason is worded to follow "not judged:", and mappings lists
+// --field values that may help.
 func notJudged(reason string, mappings ...string) tape.Finding {
 	return tape.Finding{Rule: job.NotJudged, Text: reason, Lines: mappings, Warning: true}
 }
 
-// hasWarning reports whether one of some warnings has a rule.
 func hasWarning(warnings []tape.Finding, rule string) bool {
 	return slices.ContainsFunc(warnings, func(w tape.Finding) bool { return w.Rule == rule })
 }
 
-// findings chooses the findings of Check that the student sees: the first violation that is not tolerated, and the
-// first warning of each rule.
+// findings selects which of Check's findings the student sees: the first violation that isn't tolerated, and the first
+// warning for each rule.
 type findings struct {
-	verdict  *Verdict     // gets the tolerated findings, and the cause of a reported failure
-	failure  *job.Finding // the first violation at the present event, or nil
-	endsRun  bool         // failure is the probe's, so the run has ended even if its rule is tolerated
+	verdict  *Verdict     // receives tolerated findings and a reported failure's cause
+	failure  *job.Finding // the first violation at the current event, or nil
+	endsRun  bool         // failure came from the probe, so the run ended even if it's tolerated
 	warnings []tape.Finding
 }
 
-// fail takes the results of checks at the present event, in order. It ignores nil.
+// fail records check results for the current event, in order, ignoring nils.
 func (f *findings) fail(violations ...*job.Finding) {
 	for _, next := range violations {
 		if next == nil {
 			continue
 		}
-		f.dropTolerated() // a tolerated finding must not hide another one at the same event
+		f.downgradeIfTolerated() // a tolerated finding must not hide another one at the same event
 		if f.failure == nil {
 			f.failure = next
 		}
 	}
 }
 
-// adoptReported takes over the failure that the probe has found. serviceCause is a value for Verdict.Cause, or "".
+// adoptReported adopts the failure that the probe found. serviceCause is a value for Verdict.Cause, or "".
 func (f *findings) adoptReported(reported *job.Finding, serviceCause string) {
 	f.failure = reported
 	f.endsRun = true
@@ -65,8 +64,8 @@ func (f *findings) adoptReported(reported *job.Finding, serviceCause string) {
 	}
 }
 
-// dropTolerated turns the failure into a warning, if it has a tolerated rule.
-func (f *findings) dropTolerated() {
+// downgradeIfTolerated turns the failure into a warning if its rule is tolerated.
+func (f *findings) downgradeIfTolerated() {
 	if f.failure == nil {
 		return
 	}
@@ -80,15 +79,15 @@ func (f *findings) dropTolerated() {
 	}
 }
 
-// warn takes a warning, unless it is nil or its rule already has one.
+// warn records a warning, unless it's nil or its rule already has one.
 func (f *findings) warn(warning *tape.Finding) {
 	if warning != nil && !hasWarning(f.warnings, warning.Rule) {
 		f.warnings = append(f.warnings, *warning)
 	}
 }
 
-// finalWarnings returns the warnings for the verdict. A failure drops them, because its evidence already has those that
-// concern it. No evidence mentions a falling commitIndex, so that warning stays.
+// finalWarnings returns the warnings for the verdict. After a failure they're dropped, because its evidence already
+// covers the relevant ones. The exception is a falling commitIndex, which no evidence mentions.
 func (f *findings) finalWarnings() []tape.Finding {
 	return filter(f.warnings, func(w tape.Finding) bool { return f.failure == nil || w.Rule == FallingCommit })
 }

@@ -4,20 +4,19 @@ import (
 	"raftarium/netsim/cluster/recording/tape"
 )
 
-// A sharded service has a log in each Raft group. When a shard moves, the later writes to its keys are in another log
-// than the earlier ones. This file makes the entries of all logs comparable.
+// A sharded service has one log per Raft group. When a shard moves, later writes to its keys land in a different log.
+// This file makes entries comparable across logs.
 
-// groupLog has the entries that the servers of one Raft group have applied. A service without shards has one groupLog.
+// groupLog holds the entries applied by one Raft group's servers. An unsharded service has just one.
 type groupLog struct {
-	firstInGroup map[int]*tape.Event // by index, the first Apply on any server
-	// positions has the positions of those events on the tape. Unlike indexes, they also order the entries of different
-	// groups. It is nil without shards.
+	firstInGroup map[int]*tape.Event // the first Apply of each index on any server
+	// positions holds those events' tape positions. Unlike indexes, they are comparable across groups. It is nil
+	// without shards.
 	positions map[int]int
 }
 
-// order returns a number by which the entries of all groups can be compared: the index itself, or with shards the
-// position of its first Apply. An index that no service has seen, such as a no-op, has the number of the index
-// before it.
+// order returns a sort key that is comparable across groups: the index itself or, with shards, the position of its
+// first Apply. An index that no service saw, such as a no-op, shares the previous index's key.
 func (g *groupLog) order(index int) int {
 	if g.positions == nil {
 		return index

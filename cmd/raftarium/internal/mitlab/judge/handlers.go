@@ -7,11 +7,11 @@ import (
 	"raftarium/netsim/cluster/recording/tape"
 )
 
-// A handler must wait until its own entry is applied, and reply with the result of that entry. This file has the
-// knownMistakes of a service that replies with something else.
+// A handler must wait until its own entry is applied, and reply with that entry's result. This file holds the
+// knownMistakes for a service that replies with something else.
 
-// explainFalseSuccess finds an operation that has returned although its entry was not applied. That is either an
-// earlier write, which the wrong result lacks, or the wrong operation itself.
+// explainFalseSuccess detects an operation that returned without its entry being applied. It's either an earlier write
+// that is missing from the wrong result, or the wrong operation itself.
 func explainFalseSuccess(s *symptom) *diagnosis {
 	causeOf := func(op *operation) string { return falseSuccessCause(s.history, op) }
 	op := s.findConflictingWrite(func(op *operation) bool { return causeOf(op) != "" })
@@ -22,7 +22,7 @@ func explainFalseSuccess(s *symptom) *diagnosis {
 	case causeOf(s.wrong) != "":
 		op = s.wrong
 		d = newDiagnosis(s, causeOf(op), "An operation has a result that is not from its own entry: "+s.wrongResultText())
-		d.addWriteInShort(s.lastWrite())
+		d.addWriteSummary(s.lastWrite())
 	default:
 		return nil
 	}
@@ -36,20 +36,20 @@ func explainFalseSuccess(s *symptom) *diagnosis {
 	return d
 }
 
-// falseSuccessCause returns the reason why the log does not support the result of an operation: NoEntry, EarlyReply or
-// OtherCommand. It returns "" if the log supports it, or may do so.
+// falseSuccessCause returns why the log doesn't back up op's result: NoEntry, EarlyReply or OtherCommand. It returns ""
+// if the log does, or might.
 func falseSuccessCause(h *history, op *operation) string {
 	claimsResult := op.result != nil && !op.returned(tape.Maybe)
-	committedWrite := op.writes() && op.hasEntry()
+	committedWrite := op.isWrite() && op.hasEntry()
 	if !claimsResult || len(op.tries) == 0 || committedWrite {
 		return ""
 	}
 
-	// If the clerk has sent another try after a reply, it has not taken its result from that reply.
+	// If the clerk retried after a reply, its result didn't come from that reply.
 	t := op.answeredTry
 	resultFromStartedTry := t != nil && t.start != nil && op.lastTry().request.At <= t.reply.At
 	if !resultFromStartedTry {
-		if op.writes() && op.returned(tape.OK) && !slices.ContainsFunc(op.tries, h.mayHaveEntry) {
+		if op.isWrite() && op.returned(tape.OK) && !slices.ContainsFunc(op.tries, h.mayHaveEntry) {
 			return NoEntry
 		}
 		return ""
@@ -67,21 +67,21 @@ func falseSuccessCause(h *history, op *operation) string {
 	return ""
 }
 
-// explainLocalRead finds a Get that a server has answered from its own state, without an entry, although it lacked
-// a committed write. A deposed leader does this (§8).
+// explainLocalRead detects a Get that a server answered from local state, without a log entry, while missing a
+// committed write. A deposed leader can do this (§8).
 func explainLocalRead(s *symptom) *diagnosis {
 	t := s.wrong.answeredTry
-	getWithoutEntry := !s.wrong.writes() && t != nil && t.start == nil && !s.wrong.hasEntry()
+	getWithoutEntry := !s.wrong.isWrite() && t != nil && t.start == nil && !s.wrong.hasEntry()
 	if !getWithoutEntry {
 		return nil
 	}
-	// A stale value was correct at an earlier time.
+	// To count as stale, the value must have been correct at some earlier time.
 	callAtStart := func(a *access) { a.callPos = 0 }
 	if !s.linearizableIf(callAtStart, s.wrong) {
 		return nil
 	}
 
-	applied := 0 // the server's last index before the reply
+	applied := 0 // the last index that the server applied before replying
 	for index, apply := range t.incarnation.ownApplies {
 		if apply.At < t.reply.At {
 			applied = max(applied, index)
@@ -97,7 +97,7 @@ func explainLocalRead(s *symptom) *diagnosis {
 	}
 
 	d := newDiagnosis(s, LocalRead, "A read is stale: "+s.wrongResultText())
-	d.addWriteInShort(s.lastWrite())
+	d.addWriteSummary(s.lastWrite())
 	d.addOperation(s.wrong)
 	if applied > 0 {
 		d.add(t.arrival, "", "the last entry that %s has applied is %d", s.history.nameOf(t.reply), applied)
@@ -105,9 +105,8 @@ func explainLocalRead(s *symptom) *diagnosis {
 	return d
 }
 
-// explainOldResult finds a server that identifies its entries by a counter, which begins again after a restart.
-// When the server applies its old entries again, one of them has the number that a new handler waits for. That
-// handler gets the old result.
+// explainOldResult detects a server that identifies its entries with a counter that resets on restart. When it
+// reapplies its old entries, one has the number that a new handler is waiting for, so that handler gets the old result.
 func explainOldResult(s *symptom) *diagnosis {
 	t := s.wrong.answeredTry
 	if t == nil || t.start == nil {

@@ -7,33 +7,32 @@ import (
 	"raftarium/netsim/cluster/recording/tape"
 )
 
-// history has the operations of the clerks with their tries, and the entries that the servers have applied. readHistory
-// builds it from a tape, and decodes the probe's remarks, so that the checks of a service need not read events.
-// Only ignoreResultsFrom and readLockHistory change it afterwards, each in one field of its operations.
+// history holds the clerks' operations and attempts, and the entries that the servers applied. readHistory builds it
+// from a tape and decodes the probe's remarks, so that the service checks needn't scan events. After that, only
+// ignoreResultsFrom and readLockHistory modify it, each setting one field of its operations.
 type history struct {
-	operations   []*operation   // in the order of their calls
-	incarnations []*incarnation // in the order of their starts
+	operations   []*operation   // in call order
+	incarnations []*incarnation // in start order
 
-	untraced           []*tape.Event      // the Propose events that belong to no known try, such as those of batches
+	untraced           []*tape.Event      // Propose events with no known attempt, such as batches
 	misplacedSnapshots []restoredSnapshot // see isMisplaced
-	drops              []drop             // in the order of the tape
+	drops              []drop             // in tape order
 	lastApply          *tape.Event        // the last Apply of an index that no server had applied before
 
-	// single reports a server without Raft. The history then pretends that each handler has appended and applied an
-	// entry at the moment of its reply. So the same diagnoses work with and without Raft.
+	// single means that the server has no Raft. The history then pretends that each handler appends and applies an
+	// entry as it replies, so that the same diagnoses work with and without Raft.
 	single    bool
 	lockSteps []lockStep
 
 	// These fields are only for a sharded service.
 	sharded    bool
-	groups     map[*tape.Event]int // the number of the Raft group of a server's event
-	gids       map[int]int         // the tester's gid for each such number
-	shardMoves []*tape.Event       // the remarks on the calls that move shards; N is the shard
+	groups     map[*tape.Event]int // the Raft group number of each server event
+	gids       map[int]int         // the tester's gid for each group number
+	shardMoves []*tape.Event       // remarks about calls that move shards; N is the shard
 }
 
-// firstWrongOnAnyKey returns the operation that first returns a wrong result, on any key, or nil. decided is false
-// if the search for some key has reached its limit. Operations on different keys are independent, so it checks each
-// key by itself.
+// firstWrongOnAnyKey returns the first operation to return a wrong result, or nil. Keys are independent, so each is
+// checked separately. decided is false if the search for any key ran out of budget.
 func (h *history) firstWrongOnAnyKey() (first *operation, decided bool) {
 	consider := func(op *operation) {
 		if op != nil && (first == nil || op.returnPos < first.returnPos) {
@@ -44,7 +43,7 @@ func (h *history) firstWrongOnAnyKey() (first *operation, decided bool) {
 	byKey := map[string][]*operation{}
 	for _, op := range h.operations {
 		byKey[op.call.Op.Key] = append(byKey[op.call.Op.Key], op)
-		breaksInterface := op.returnsInvalidError() || op.findsMissingKey() || h.isNeedlessMaybe(op)
+		breaksInterface := op.returnsInvalidError() || op.returnsOKForMissingKey() || h.isNeedlessMaybe(op)
 		if breaksInterface {
 			consider(op)
 		}
@@ -62,9 +61,9 @@ func (h *history) firstWrongOnAnyKey() (first *operation, decided bool) {
 	return first, decided
 }
 
-// isNeedlessMaybe reports whether a Put returns ErrMaybe although its only try has got ErrVersion. Such a Put has
-// surely had no effect, and the lab requires ErrVersion. With shards the tape can lack tries, so the judge cannot
-// tell.
+// isNeedlessMaybe reports whether a Put returned ErrMaybe although its only attempt got ErrVersion. Such a Put
+// definitely had no effect, so the lab requires ErrVersion. With shards we can't tell, because the tape may be missing
+// attempts.
 func (h *history) isNeedlessMaybe(op *operation) bool {
 	if h.sharded || !op.returned(tape.Maybe) {
 		return false
@@ -72,29 +71,29 @@ func (h *history) isNeedlessMaybe(op *operation) bool {
 	return len(op.tries) == 1 && op.answeredTry != nil && op.answeredTry.replyErrors.errVersion
 }
 
-// ignoreResultsFrom lets the search ignore some results of writes on the key of first, from the result of first on: the
-// errors of Puts, and the old values that Appends return. It returns all operations on this key.
+// ignoreResultsFrom makes the search ignore Put errors and Append's old values on first's key, from first's result
+// onwards. It returns all operations on that key.
 func (h *history) ignoreResultsFrom(first *operation) []*operation {
 	operations := h.operationsOn(first.call.Op.Key)
 	for _, op := range operations {
 		saysMoreThanOK := !op.returned(tape.OK) || op.returnsOldValue
-		op.resultIgnored = op.writes() && op.returnPos >= first.returnPos && saysMoreThanOK
+		op.resultIgnored = op.isWrite() && op.returnPos >= first.returnPos && saysMoreThanOK
 	}
 	return operations
 }
 
-// operationReturningAt returns the operation whose result is at a position of the tape.
+// operationReturningAt returns the operation whose result is at tape position pos.
 func (h *history) operationReturningAt(pos int) *operation {
 	i := slices.IndexFunc(h.operations, func(op *operation) bool { return op.returnPos == pos })
 	return h.operations[i]
 }
 
-// operationsOn returns the operations on a key, in the order of their calls.
+// operationsOn returns the operations on key, in call order.
 func (h *history) operationsOn(key string) []*operation {
 	return filter(h.operations, func(op *operation) bool { return op.call.Op.Key == key })
 }
 
-// mayHaveEntry reports whether the server of a try has appended an untraced entry while the try's handler ran.
+// mayHaveEntry reports whether t's server appended an untraced entry while t's handler was running.
 func (h *history) mayHaveEntry(t *try) bool {
 	if t.arrival == nil {
 		return false
@@ -106,9 +105,9 @@ func (h *history) mayHaveEntry(t *try) bool {
 	})
 }
 
-// sameIdentifiers looks for a try of another operation than op that has the identifiers of t, and has not arrived
-// later than t. It returns the last such operation with that try, or nil for both.
-func (h *history) sameIdentifiers(op *operation, t *try) (*operation, *try) {
+// findSameIdentifiers returns the last operation other than op with an attempt that has t's identifiers and arrived no
+// later than t, along with that attempt. Both are nil if there is none.
+func (h *history) findSameIdentifiers(op *operation, t *try) (*operation, *try) {
 	identifiers := t.arguments().identifiers
 	if identifiers == "" || t.arrival == nil {
 		return nil, nil
@@ -127,14 +126,14 @@ func (h *history) sameIdentifiers(op *operation, t *try) (*operation, *try) {
 	return nil, nil
 }
 
-// sawErrVersion reports whether any server has refused a Put for its version.
+// sawErrVersion reports whether any server replied with ErrVersion.
 func (h *history) sawErrVersion() bool {
 	return slices.ContainsFunc(h.operations, func(op *operation) bool {
 		return slices.ContainsFunc(op.tries, func(t *try) bool { return t.replyErrors.errVersion })
 	})
 }
 
-// describeEntry names the operation that has committed an index in the log of a server's group, if that is known.
+// describeEntry names the operation committed at index in inc's group, if known.
 func (h *history) describeEntry(inc *incarnation, index int) string {
 	for _, op := range slices.Backward(h.operations) {
 		if slices.ContainsFunc(op.committedTries(), func(t *try) bool { return t.indexIn(inc) == index }) {
@@ -152,7 +151,7 @@ func (h *history) nameOf(e *tape.Event) serverName {
 	return nameOf(e)
 }
 
-// groupName names the group of an event by the tester's gid, or else by the order in which the groups have started.
+// groupName names e's group by the tester's gid, falling back to start order.
 func (h *history) groupName(e *tape.Event) string {
 	gid, known := h.gids[h.groups[e]]
 	if !known {
@@ -161,8 +160,7 @@ func (h *history) groupName(e *tape.Event) string {
 	return fmt.Sprint("group ", gid)
 }
 
-// mayHaveMovedBetween reports whether the shard of an operation may have moved between the entries of two committed
-// tries.
+// mayHaveMovedBetween reports whether op's shard may have moved between two committed attempts.
 func (h *history) mayHaveMovedBetween(op *operation, first, second *try) bool {
 	if !first.inGroupOf(second.incarnation) {
 		return true
@@ -172,7 +170,7 @@ func (h *history) mayHaveMovedBetween(op *operation, first, second *try) bool {
 	})
 }
 
-// crashOfGroup returns the crash of a group's last server, or nil if one of its servers still runs.
+// crashOfGroup returns the Crash of a group's last server, or nil if any is still running.
 func (h *history) crashOfGroup(group int) (last *tape.Event) {
 	for _, inc := range h.incarnations {
 		if h.groups[inc.boot] != group {
@@ -188,7 +186,7 @@ func (h *history) crashOfGroup(group int) (last *tape.Event) {
 	return last
 }
 
-// filter returns a new slice with the elements that meet a condition.
+// filter returns a new slice of the elements that satisfy keep.
 func filter[T any](list []T, keep func(T) bool) (kept []T) {
 	for _, element := range list {
 		if keep(element) {

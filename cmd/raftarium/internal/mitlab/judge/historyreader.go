@@ -11,24 +11,24 @@ import (
 type historyReader struct {
 	*history
 	byID       map[operationID]*operation
-	raftGroups map[int]*raftGroup   // by the number of the Raft group
-	group      int                  // the group of the next events
-	nextShard  int                  // the shard of the next Call, or None
+	raftGroups map[int]*raftGroup   // keyed by group number
+	group      int                  // the group that upcoming events belong to
+	nextShard  int                  // the next Call's shard, or None
 	unsent     map[*tape.Event]bool // see unsentMessages
 }
 
-// operationID identifies an operation in the events of its tries.
+// operationID links an attempt's events to their operation.
 type operationID struct{ client, seq int }
 
 func idOf(e *tape.Event) operationID { return operationID{e.Op.Client, e.Op.Seq} }
 
-// raftGroup is one Raft group during readHistory.
+// raftGroup is readHistory's state for one Raft group.
 type raftGroup struct {
-	servers [tape.MaxServers]*incarnation // the latest incarnation of each
+	servers [tape.MaxServers]*incarnation // each server's latest incarnation
 	log     *groupLog                     // nil until its first Boot
 }
 
-// readHistory returns the history of a tape, or of its beginning.
+// readHistory builds the history of a tape, or of a prefix of one.
 func readHistory(events []tape.Event) *history {
 	r := &historyReader{
 		history:    &history{groups: map[*tape.Event]int{}, gids: map[int]int{}},
@@ -43,12 +43,12 @@ func readHistory(events []tape.Event) *history {
 	return r.history
 }
 
-// server returns the latest incarnation of a server in the present group, or nil.
+// server returns the latest incarnation of server id in the current group, or nil.
 func (r *historyReader) server(id int) *incarnation { return r.raftGroups[r.group].servers[id] }
 
-// read adds the event at a position of the tape.
+// read adds e, the event at tape position pos.
 func (r *historyReader) read(e *tape.Event, pos int) {
-	internalToRaft := e.Kind == tape.Send || e.Kind == tape.Deliver || e.Kind == tape.Change // many, and never shown
+	internalToRaft := e.Kind == tape.Send || e.Kind == tape.Deliver || e.Kind == tape.Change // numerous, and never shown
 	if r.sharded && e.Server != tape.None && !internalToRaft {
 		r.groups[e] = r.group
 	}
@@ -90,7 +90,7 @@ func (r *historyReader) read(e *tape.Event, pos int) {
 	}
 }
 
-// readRemark decodes a remark of the probe. Package job describes each kind.
+// readRemark decodes one of the probe's remarks, which package job documents.
 func (r *historyReader) readRemark(e *tape.Event, pos int) {
 	switch {
 	case e.Text == job.SingleRemark:
@@ -149,7 +149,7 @@ func (r *historyReader) readSend(e *tape.Event) {
 	}
 }
 
-// readStall notes the beginning (N is 0) or the end of the delay of a handler after Start.
+// readStall notes when a handler's stall after Start begins (N is 0) or ends.
 func (r *historyReader) readStall(e *tape.Event) {
 	if e.Text != job.AfterStart {
 		return
@@ -162,15 +162,15 @@ func (r *historyReader) readStall(e *tape.Event) {
 	}
 }
 
-// addTryEvent adds an event of a try to its operation. inc is the server of the event. op is nil for an entry that the
-// probe could not trace to a try.
+// addTryEvent adds an attempt's event, which happened on server inc, to op. op is nil for an entry that the probe
+// couldn't trace to an attempt.
 func (r *historyReader) addTryEvent(op *operation, e *tape.Event, inc *incarnation) {
 	if op == nil {
 		r.untraced = append(r.untraced, e)
 		return
 	}
 	if e.Kind == tape.Request {
-		firstTryCarriesWrite := op.writes() && len(op.tries) > 0 && carries(op.tries[0].request, op.call.Op)
+		firstTryCarriesWrite := op.isWrite() && len(op.tries) > 0 && carries(op.tries[0].request, op.call.Op)
 		op.tries = append(op.tries, &try{request: e, auxiliary: firstTryCarriesWrite && !carries(e, op.call.Op)})
 	}
 
@@ -182,7 +182,7 @@ func (r *historyReader) addTryEvent(op *operation, e *tape.Event, inc *incarnati
 		t.incarnation = inc
 		t.nthArrival = inc.arrivals
 	case tape.Propose:
-		if t.start != nil { // the handler calls Start again, and a try keeps only its last entry
+		if t.start != nil { // the handler called Start again, and an attempt keeps only its last entry
 			r.untraced = append(r.untraced, t.start)
 		}
 		inc.starts++
@@ -192,7 +192,7 @@ func (r *historyReader) addTryEvent(op *operation, e *tape.Event, inc *incarnati
 	case tape.Reply:
 		t.reply = e
 		t.replyErrors = readReplyErrors(e)
-		if r.single { // see the comment of this field
+		if r.single { // see history.single
 			index := inc.lastIndex + 1
 			t.start = &tape.Event{Kind: tape.Propose, At: e.At, Text: t.request.Text, Op: &tape.Operation{Index: index}}
 			r.addApply(inc, &tape.Event{Kind: tape.Apply, At: e.At, Text: t.request.Text, N: index})
@@ -206,11 +206,11 @@ func (r *historyReader) addTryEvent(op *operation, e *tape.Event, inc *incarnati
 	}
 }
 
-// addApply adds a command on the applyCh of a server.
+// addApply adds a command from a server's applyCh.
 //
-// The probe does not see each snapshot that a service restores. A service reads the one in the Persister by itself, and
-// up to 2020 each solution has its own way to pass on one from the leader. So a gap in the indexes counts as a restored
-// snapshot if the server can have one.
+// The probe doesn't see every snapshot that a service restores. A service reads the persisted snapshot directly, and up
+// to 2020 each solution had its own way of passing on the leader's. A gap in the indexes therefore counts as a restored
+// snapshot if the server could have had one.
 func (r *historyReader) addApply(inc *incarnation, e *tape.Event) {
 	if inc.firstInGroup[e.N] == nil {
 		inc.firstInGroup[e.N] = e
@@ -219,7 +219,7 @@ func (r *historyReader) addApply(inc *incarnation, e *tape.Event) {
 
 	r.drops = append(r.drops, inc.dropsBefore(e.N)...)
 
-	// Raft may keep its no-op entries from the service. So a gap counts only if another server has applied that index.
+	// Raft may hide its no-ops from the service, so a gap counts only if another server applied that index.
 	gap := e.N > inc.lastIndex+1 && inc.firstInGroup[inc.lastIndex+1] != nil
 	switch {
 	case gap && inc.mayHaveInstalled:
@@ -234,8 +234,7 @@ func (r *historyReader) addApply(inc *incarnation, e *tape.Event) {
 	inc.advanceTo(e.N)
 }
 
-// addRestore adds a snapshot up to an index, from which the service of a server continues. e is the event that
-// shows it.
+// addRestore records that inc's service restored a snapshot up to index. e is the event that revealed it.
 func (r *historyReader) addRestore(inc *incarnation, e *tape.Event, index int) {
 	if index < inc.lastIndex {
 		inc.noteOutOfOrder(e)

@@ -9,54 +9,53 @@ import (
 	"raftarium/netsim/cluster/recording/tape"
 )
 
-// Some replies have no field that the probe recognizes as voteGranted or success, but one like Status or Err. The probe
-// then records all fields that could be the result. This file finds the right one from the behaviour of the servers: it
-// tells from a server's state whether the server has accepted a request, and looks for the field that says the same.
-// Package mitlab then repeats the run as if the student had named that field with --field.
+// Some replies use a field like Status or Err that the probe doesn't recognize as voteGranted or success, so it records
+// every candidate field. This file picks the right one from the servers' behaviour: it works out from a server's state
+// whether a request was accepted, and looks for the field that agrees. Package mitlab then repeats the run as if the
+// student had named that field with --field.
 
-// decision is a server's answer to a request, as its state shows it.
+// decision is how a server responded to a request, judging by its state.
 type decision int
 
 const (
-	unclear  decision = iota // as for a heartbeat or a repeated request, which change nothing
-	accepted                 // the server has stored the vote or the entries
+	unclear  decision = iota // for example, heartbeats and duplicates change nothing
+	accepted                 // the server stored the vote or the entries
 	refused
 )
 
 // sample is a reply whose result the probe could not read.
 type sample struct {
 	decision decision
-	values   map[string]string // by the name of the field
+	values   map[string]string // keyed by field name
 }
 
-// Replies collects such replies from several runs. The key is the meaning of the result: job.VoteGranted or
-// job.Success.
+// Replies collects unreadable replies from several runs, keyed by job.VoteGranted or job.Success.
 type Replies map[string][]sample
 
-// UnreadReply reports whether an event is the remark with a field of such a reply.
+// UnreadReply reports whether e is a remark that carries a field of an unreadable reply.
 func UnreadReply(e tape.Event) bool {
 	return e.Kind == tape.Remark && strings.HasPrefix(e.Text, job.ReplyRemark)
 }
 
-// fullState is the state of a server with its whole log. State is nil if it is unknown.
+// fullState is a server's state with its complete log. State is nil if unknown.
 type fullState struct {
 	*tape.State
 	log tape.Log
 }
 
-// replier follows one server while it handles requests.
+// replier tracks one server as it handles requests.
 type replier struct {
 	state         fullState
-	beforeRequest fullState  // the state at lastRequest
-	lastRequest   tape.Event // the last Deliver of a request
-	unanswered    int        // number of requests without a reply
+	beforeRequest fullState  // the state when lastRequest arrived
+	lastRequest   tape.Event // the latest request's Deliver event
+	unanswered    int        // number of requests awaiting a reply
 }
 
-// Add collects the replies of a run. Check must have judged the events, so that their states have no doubtful fields.
+// Add collects a run's unreadable replies. The events must have been through Check, which erases doubtful fields.
 func (r Replies) Add(events []tape.Event) {
 	var servers [tape.MaxServers]replier
 	var sent []*tape.Message
-	// The remarks with the fields of a reply precede its Send.
+	// A reply's field remarks precede its Send.
 	var meaning string
 	values := map[string]string{}
 
@@ -87,19 +86,17 @@ func (r Replies) Add(events []tape.Event) {
 	}
 }
 
-// receive notes the delivery of a request.
 func (s *replier) receive(delivery tape.Event) {
 	s.lastRequest = delivery
 	s.beforeRequest = s.state
 	s.unanswered++
-	if s.unanswered > 1 { // the effects of two requests can mix
+	if s.unanswered > 1 { // the effects of overlapping requests can't be told apart
 		s.beforeRequest = fullState{}
 	}
 }
 
-// decisionIn returns the decision that a reply of the server stands for. It is unclear unless the reply directly
-// follows its request, because only then is that request the reason for any change of the state. sent has all
-// messages so far.
+// decisionIn returns the decision behind a reply. It is unclear unless the reply immediately follows its request,
+// because otherwise something else may have changed the state. sent holds all messages so far.
 func (s *replier) decisionIn(reply tape.Event, sent []*tape.Message) decision {
 	m := reply.Message
 	immediate := s.lastRequest.N == m.Request && s.lastRequest.At == reply.At
@@ -109,7 +106,7 @@ func (s *replier) decisionIn(reply tape.Event, sent []*tape.Message) decision {
 	return decisionOn(sent[m.Request], m.To, s.beforeRequest, s.state)
 }
 
-// decisionOn applies the receiver's rules of Figure 2 to a request and to the states before and after it.
+// decisionOn applies Figure 2's receiver rules to a request and the states before and after it.
 func decisionOn(request *tape.Message, sender int, before, after fullState) decision {
 	switch {
 	case before.State == nil || after.State == nil || after.Term < request.Term:
@@ -124,7 +121,7 @@ func decisionOn(request *tape.Message, sender int, before, after fullState) deci
 	return decisionOnEntries(request, before, after)
 }
 
-// decisionOnVote is decisionOn for a RequestVote whose receiver is now in the term of the request.
+// decisionOnVote is decisionOn for a RequestVote whose receiver is now in the request's term.
 func decisionOnVote(candidate int, before, after fullState) decision {
 	if after.Vote == tape.Unknown {
 		return unclear
@@ -139,7 +136,7 @@ func decisionOnVote(candidate int, before, after fullState) decision {
 	return unclear
 }
 
-// decisionOnEntries is decisionOn for an AppendEntries whose receiver is now in the term of the request.
+// decisionOnEntries is decisionOn for an AppendEntries whose receiver is now in the request's term.
 func decisionOnEntries(request *tape.Message, before, after fullState) decision {
 	switch {
 	case !hasLog(before.State) || !hasLog(after.State) || !hasIndex(request):
@@ -152,7 +149,7 @@ func decisionOnEntries(request *tape.Message, before, after fullState) decision 
 	return unclear
 }
 
-// Infer returns a mapping for each meaning for which exactly one field has a value that surely means yes.
+// Infer returns a mapping for each result where exactly one field has a value that reliably means yes.
 func (r Replies) Infer() (list []job.Mapping) {
 	for _, meaning := range slices.Sorted(maps.Keys(r)) {
 		samples := r[meaning]
@@ -169,8 +166,8 @@ func (r Replies) Infer() (list []job.Mapping) {
 	return list
 }
 
-// yesValue returns the value that a field has in all acceptances and in no refusal, and reports whether there is one.
-// Each other value of the field must occur in a refusal, because it could otherwise be a second way to say yes.
+// yesValue returns the value, if any, that the named field has in every acceptance and in no refusal. Each of the
+// field's other values must occur in a refusal, or it could be a second way of saying yes.
 func yesValue(samples []sample, name string) (yes string, ok bool) {
 	seen := map[decision]map[string]bool{unclear: {}, accepted: {}, refused: {}}
 	for _, s := range samples {

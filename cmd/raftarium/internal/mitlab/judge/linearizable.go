@@ -12,13 +12,13 @@ import (
 	"raftarium/netsim/cluster/recording/tape"
 )
 
-// The operations on a key are linearizable if they have an order in which a single server would give the same
-// results, and in which each operation comes after all those that returned before its call. This file looks for
-// such an order in three ways, from cheap to costly: it tries the order of the log, derives the order from versions
-// (versions.go), or lets Porcupine search.
+// The operations on a key are linearizable if they can be ordered so that a single server would give the same results,
+// with each operation after all those that returned before it was called. This file looks for such an order in three
+// ways, cheapest first: it tries the log order, derives the order from versions (versions.go), or lets Porcupine
+// search.
 
-// never is the returnPos of an undecided write, which may take effect at any time after its call, or not at all. It
-// is higher than any position, index or order, so it also serves as an open end for these.
+// never is the returnPos of an undecided write, which may take effect at any time after its call, or not at all. It is
+// higher than any position, index or order, so it also serves as infinity for those.
 const never = math.MaxInt32
 
 // access is an operation as the search sees it. A diagnosis edits copies of it, to test whether a result is to blame.
@@ -26,19 +26,17 @@ type access struct {
 	op                 *operation
 	call, result       tape.Operation // result is zero for an undecided write
 	callPos, returnPos int
-	returnsOldValue    bool // it is an Append whose result must be the value before it
-	// laterGetValue is the result of a Get that surely follows this Append, or nil. The value of the key after the
-	// Append must be a prefix of that result. Without this early test, the search would try all orders of
-	// concurrent Appends.
+	returnsOldValue    bool // an Append that must return the previous value
+	// laterGetValue is the result of a Get that definitely follows this Append, or nil. The key's value after the
+	// Append must be a prefix of it. Without this pruning, the search would try every order of concurrent Appends.
 	laterGetValue *string
 }
 
-// undecided reports whether the access is a write without a result that tells whether it has taken effect.
+// undecided reports whether a is a write that may or may not have taken effect.
 func (a *access) undecided() bool { return a.returnPos == never }
 
-// accesses returns the operations on a key as they were known at the position end of the tape. A write is undecided
-// if it had not returned by then, or has returned ErrMaybe. A Get that had not returned is left out, because it has
-// no effect.
+// accesses returns one key's operations as of tape position end. A write is undecided if it hadn't returned by then, or
+// returned ErrMaybe. A pending Get is omitted, because it has no effect.
 func accesses(operations []*operation, end int) (list []access) {
 	for _, op := range operations {
 		if op.callPos > end {
@@ -53,22 +51,21 @@ func accesses(operations []*operation, end int) (list []access) {
 			a.returnPos = op.returnPos
 			a.returnsOldValue = op.returnsOldValue && !op.resultIgnored
 		}
-		if op.writes() || !a.undecided() {
+		if op.isWrite() || !a.undecided() {
 			list = append(list, a)
 		}
 	}
 	return list
 }
 
-// register is the state of a key. The zero value is a key that does not exist. Only a Put with a version raises
-// version.
+// register is a key's state. The zero value means that the key doesn't exist. Only versioned Puts increment version.
 type register struct {
 	value   string
 	version int
 }
 
-// perform returns the state after an access, and reports whether the access is possible in the state r. It treats a
-// Put with a version as one that succeeds, whatever its result.
+// perform returns the state after a, and whether a is possible in state r. It assumes that a versioned Put succeeded,
+// whatever its result.
 func (r register) perform(a *access) (register, bool) {
 	switch a.call.Method {
 	case tape.Get:
@@ -87,9 +84,8 @@ func (r register) perform(a *access) (register, bool) {
 	return r, a.laterGetValue == nil || strings.HasPrefix(*a.laterGetValue, r.value)
 }
 
-// logOrderFits reports whether the order of the committed entries linearizes the operations on a key. It does so
-// for most correct services, which saves the search. False proves nothing, and is also the answer for a key with
-// versions.
+// logOrderFits reports whether the committed log order linearizes one key's operations. It does for most correct
+// services, which saves a search. False proves nothing, and is always the result for a versioned key.
 func logOrderFits(operations []*operation) bool {
 	list := accesses(operations, never)
 	byOrder := map[int]*access{}
@@ -102,8 +98,8 @@ func logOrderFits(operations []*operation) bool {
 		}
 	}
 
-	// Each access is placed at the first of its entries at which it is possible. For example, a Get may have the result
-	// of its second entry.
+	// Place each access at the first of its entries where it's possible. A Get, for example, may return its second
+	// entry's result.
 	placed := map[*access]bool{}
 	var state register
 	latestCall := 0 // among the placed accesses
@@ -127,11 +123,12 @@ func logOrderFits(operations []*operation) bool {
 	return true
 }
 
-// searchBudget limits a search in steps and not in time, so that all machines get the same verdict.
+// searchBudget limits a search by steps rather than time, so that every computer reaches the same verdict.
 const searchBudget = 300_000
 
-// search looks for an order of the accesses that explains all results. It returns Unknown if it exceeds its budget.
-func search(list []access) porcupine.CheckResult {
+// checkLinearizable looks for an order of the accesses that explains all results. It returns Unknown if it runs out of
+// budget.
+func checkLinearizable(list []access) porcupine.CheckResult {
 	writesWithoutVersion := func(a access) bool { return a.call.Method == tape.Put || a.call.Method == tape.Append }
 	if slices.ContainsFunc(list, writesWithoutVersion) {
 		return searchWithPorcupine(slices.Clone(list))
@@ -142,7 +139,7 @@ func search(list []access) porcupine.CheckResult {
 	return porcupine.Illegal
 }
 
-// searchWithPorcupine implements search for a key without versions. It changes the accesses.
+// searchWithPorcupine implements checkLinearizable for an unversioned key. It modifies list.
 func searchWithPorcupine(list []access) porcupine.CheckResult {
 	findLaterGets(list)
 	var history []porcupine.Operation
@@ -151,7 +148,7 @@ func searchWithPorcupine(list []access) porcupine.CheckResult {
 		history = append(history, porcupine.Operation{Input: a, Call: int64(a.callPos), Return: int64(a.returnPos)})
 	}
 
-	// Porcupine has no limit in steps. So the model refuses all steps once the budget is spent, which ends the search.
+	// Porcupine has no step limit, so the model ends the search by rejecting every step once the budget is spent.
 	budget := searchBudget + 100*len(list)
 	model := porcupine.Model{
 		Init: func() any { return register{} },
@@ -174,8 +171,8 @@ func searchWithPorcupine(list []access) porcupine.CheckResult {
 	return porcupine.Unknown
 }
 
-// findLaterGets sets the laterGetValue of each Append from the first Get that begins after the Append has returned,
-// unless a Put can come between the two.
+// findLaterGets sets each Append's laterGetValue from the first Get that starts after it returns, unless a Put could
+// come between them.
 func findLaterGets(list []access) {
 	gets := filter(list, func(a access) bool { return a.call.Method == tape.Get })
 	puts := filter(list, func(a access) bool { return a.call.Method == tape.Put })
@@ -195,17 +192,19 @@ func findLaterGets(list []access) {
 	}
 }
 
-// firstWrong takes the operations on one key, and returns the one whose result first makes them not linearizable,
-// or nil. decided is false if a search has exceeded its budget.
+// firstWrong returns the operation whose result first makes one key's history non-linearizable, or nil. decided is
+// false if a search ran out of budget.
 func firstWrong(operations []*operation) (wrong *operation, decided bool) {
-	if search(accesses(operations, never)) == porcupine.Ok {
+	if checkLinearizable(accesses(operations, never)) == porcupine.Ok {
 		return nil, true
 	}
 
-	// Further results cannot repair a history, so a binary search finds its shortest wrong beginning.
+	// Later results can't repair a history, so binary search for the shortest bad prefix.
 	returned := filter(operations, func(op *operation) bool { return op.result != nil })
 	slices.SortFunc(returned, func(a, b *operation) int { return a.returnPos - b.returnPos })
-	searchUpTo := func(i int) porcupine.CheckResult { return search(accesses(operations, returned[i].returnPos)) }
+	searchUpTo := func(i int) porcupine.CheckResult {
+		return checkLinearizable(accesses(operations, returned[i].returnPos))
+	}
 	i := sort.Search(len(returned), func(i int) bool { return searchUpTo(i) != porcupine.Ok })
 	if i == len(returned) || searchUpTo(i) != porcupine.Illegal {
 		return nil, false

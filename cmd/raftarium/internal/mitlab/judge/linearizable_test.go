@@ -69,8 +69,8 @@ func TestTheSearchAgreesWithTryingAllOrders(t *testing.T) {
 			a.result.Status = tape.WrongVersion
 		}
 		want := anyOrder(tape.Operation{}, list)
-		if verdicts[want]++; (search(list) == porcupine.Ok) != want {
-			t.Fatalf("seed %d: the search finds %s in %+v", seed, search(list), list)
+		if verdicts[want]++; (checkLinearizable(list) == porcupine.Ok) != want {
+			t.Fatalf("seed %d: the search finds %s in %+v", seed, checkLinearizable(list), list)
 		}
 	}
 	if min(verdicts[true], verdicts[false]) < 200 {
@@ -84,16 +84,16 @@ func TestManyConcurrentAppendsAreDecided(t *testing.T) {
 	for _, a := range list {
 		get.result, _ = execute(get.result, a.call)
 	}
-	if got := search(append(list, get)); got != porcupine.Ok {
+	if got := checkLinearizable(append(list, get)); got != porcupine.Ok {
 		t.Errorf("the correct value: %s", got)
 	}
 	get.result.Value += "x"
-	if got := search(append(list, get)); got != porcupine.Illegal {
+	if got := checkLinearizable(append(list, get)); got != porcupine.Illegal {
 		t.Errorf("a wrong value: %s", got)
 	}
 	// A Put that can take effect at any time lets all orders of the Appends seem possible.
 	put := access{op: new(operation), call: tape.Operation{Method: tape.Put}, returnPos: never}
-	if got := search(append(list, get, put)); got != porcupine.Unknown {
+	if got := checkLinearizable(append(list, get, put)); got != porcupine.Unknown {
 		t.Errorf("beyond the limit: %s", got)
 	}
 }

@@ -9,16 +9,15 @@ import (
 	"raftarium/netsim/cluster/recording/tape"
 )
 
-// Each client makes its own Lock object with MakeLock, and then calls its methods Acquire and Release. All Locks
-// with the same name stand for one lock. The probe records these calls as remarks. This file has the decoded remarks,
-// and the calls that readLockHistory makes of them.
+// Each client creates its own Lock object with MakeLock, and then calls Acquire and Release on it. All Locks with the
+// same name represent one lock. The probe records these calls as remarks. This file defines the decoded remarks, and
+// the calls that readLockHistory assembles from them.
 
-// lockStepKind is the kind of a remark about a Lock.
 type lockStepKind int
 
 const (
 	callBegins   lockStepKind = iota // MakeLock, Acquire or Release is called
-	callOperates                     // that call makes the next operation on the tape
+	callOperates                     // that call issues the next operation on the tape
 	callReturns
 	callHangs // the probe ends the run, because the call does not return
 )
@@ -27,18 +26,18 @@ const (
 type lockStep struct {
 	kind   lockStepKind
 	event  *tape.Event
-	pos    int // of the event on the tape
-	lockID int // the number of the Lock object
+	pos    int // the event's tape position
+	lockID int // identifies the Lock object
 
 	method string // for callBegins: job.MakeLock, job.AcquireLock or job.ReleaseLock
-	name   string // for callBegins: the name of the lock
+	name   string // for callBegins: the lock's name
 
-	operation int    // for callOperates: the index of the operation in history.operations
-	site      string // for callOperates: the line of the Lock that calls the Clerk
+	operation int    // for callOperates: an index into history.operations
+	site      string // for callOperates: where the Lock calls the Clerk
 }
 
-// decodeLockStep decodes a job.LockRemark at a position of the tape. operationsBefore is the number of Call events
-// before it.
+// decodeLockStep decodes the job.LockRemark at tape position pos. operationsBefore is the number of Call events before
+// it.
 func decodeLockStep(e *tape.Event, pos, operationsBefore int) lockStep {
 	step := lockStep{event: e, pos: pos, lockID: e.N}
 	word, rest, _ := strings.Cut(strings.TrimPrefix(e.Text, job.LockRemark), " ")
@@ -73,17 +72,17 @@ func (o *lockObject) String() string {
 	return fmt.Sprint("C", o.client+1)
 }
 
-// lockCall is a call of MakeLock, Acquire or Release.
+// lockCall is a call to MakeLock, Acquire or Release.
 type lockCall struct {
 	object     *lockObject
 	method     string
-	name       string // of the lock
+	name       string // the lock's name
 	begin      *tape.Event
 	end        *tape.Event // nil until it returns
 	operations []*operation
 }
 
-// newLockCall returns the call that begins with a step. previous is the last call of the same Lock, or nil.
+// newLockCall returns the call that step begins. previous is the last call on the same Lock, or nil.
 func newLockCall(step lockStep, previous *lockCall) *lockCall {
 	object := &lockObject{id: step.lockID, client: tape.None}
 	if previous != nil {
@@ -92,43 +91,43 @@ func newLockCall(step lockStep, previous *lockCall) *lockCall {
 	return &lockCall{object: object, method: step.method, name: step.name, begin: step.event}
 }
 
-// String returns a text like `C2's Acquire("lock")`.
+// String formats c like `C2's Acquire("lock")`.
 func (c *lockCall) String() string {
 	return fmt.Sprintf("%v's %s(%s)", c.object, c.method, job.Quote(c.name))
 }
 
-// addOperation adds an operation that the call makes at a site.
+// addOperation adds an operation that c issued from site.
 func (c *lockCall) addOperation(op *operation, site string) {
 	op.lockSite = site
 	c.operations = append(c.operations, op)
 	c.object.client = op.call.Op.Client
 }
 
-// lastOf returns the call's last operation that is among some operations, or nil.
+// lastOf returns c's last operation that is in operations, or nil.
 func (c *lockCall) lastOf(operations []*operation) *operation {
 	return c.lastOperation(func(op *operation) bool { return slices.Contains(operations, op) })
 }
 
-// lastOperation returns the call's last operation that meets a condition, or nil.
-func (c *lockCall) lastOperation(meets func(*operation) bool) *operation {
+// lastOperation returns c's last operation that satisfies match, or nil.
+func (c *lockCall) lastOperation(match func(*operation) bool) *operation {
 	for _, op := range slices.Backward(c.operations) {
-		if meets(op) {
+		if match(op) {
 			return op
 		}
 	}
 	return nil
 }
 
-// addTo adds the beginning and the end of the call to an explanation. A call that polls can have hundreds of operations,
-// so it adds only two: the last effective Put, or else the last Put, and the last operation that has returned.
+// addTo adds c's start and end to e. A polling call can have hundreds of operations, so it includes only two: the last
+// effective Put (failing that, the last Put) and the last operation that returned.
 func (c *lockCall) addTo(e *explanation, effective []*operation) {
 	e.add(c.begin, "", "%v begins", c)
 
 	put := c.lastOf(effective)
 	if put == nil {
-		put = c.lastOperation((*operation).writes)
+		put = c.lastOperation((*operation).isWrite)
 	}
-	if put != nil && len(put.tries) > 1 { // a retry is the usual reason for a lock's mistake
+	if put != nil && len(put.tries) > 1 { // lock bugs usually involve a retry
 		e.addOperation(put)
 	} else if put != nil {
 		e.addResult(put)

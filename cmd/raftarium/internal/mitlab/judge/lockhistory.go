@@ -6,27 +6,25 @@ import (
 	"raftarium/cmd/raftarium/internal/mitlab/job"
 )
 
-// Mutual exclusion: at most one client holds a lock. A client holds it from the return of its Acquire to the call
-// of its Release. The check needs only these calls. The Puts that they make on the key-value server then explain a
-// violation, or a call that hangs.
+// This file checks mutual exclusion: at most one client holds a lock, from when its Acquire returns until it calls
+// Release. The check needs only those calls. The Puts that they issue are used to explain a violation or a hung call.
 
-// MutualExclusion is the property of the lock.
+// MutualExclusion is the property that the lock must satisfy.
 const MutualExclusion = "mutual exclusion"
 
-// lockHistory has the calls of the student's Locks, up to the first violation of mutual exclusion.
+// lockHistory holds the calls to the student's Locks, up to the first violation of mutual exclusion.
 type lockHistory struct {
 	history *history
-	calls   []*lockCall // in the order of their beginnings
-	hanging *lockCall   // the call for which the probe has ended the run, or nil
+	calls   []*lockCall // in start order
+	hanging *lockCall   // the hung call that made the probe end the run, or nil
 
-	// At a violation, the Acquire secondHolder returns while the client of the Acquire holder still has the lock.
+	// After a violation, holder is the Acquire that still held the lock when the secondHolder Acquire returned.
 	// Otherwise both are nil.
 	holder, secondHolder *lockCall
 	eventsUntilViolation int // the number of events up to and including that return
 }
 
-// readLockHistory returns the calls in the lock steps of a history. It stops at the first violation of mutual
-// exclusion.
+// readLockHistory assembles h's lock steps into calls, stopping at the first violation of mutual exclusion.
 func readLockHistory(h *history) *lockHistory {
 	locks := &lockHistory{history: h}
 	latest := map[int]*lockCall{} // by lockID
@@ -60,26 +58,25 @@ func readLockHistory(h *history) *lockHistory {
 	return locks
 }
 
-// callOf returns the call that has made an operation.
+// callOf returns the call that issued op.
 func (locks *lockHistory) callOf(op *operation) *lockCall {
 	i := slices.IndexFunc(locks.calls, func(c *lockCall) bool { return slices.Contains(c.operations, op) })
 	return locks.calls[i]
 }
 
-// putsThatTookEffect returns the Puts of the calls on a lock that have taken effect, in that order. The results do
-// not tell this, because a Put may return ErrMaybe. So it replays the tries that the server has handled, and
-// follows the version of each key.
+// putsThatTookEffect returns the named lock's effective Puts, in order. Their results aren't enough, because a Put may
+// return ErrMaybe, so it replays the attempts that the server handled and tracks each key's version.
 func (locks *lockHistory) putsThatTookEffect(name string) (puts []*operation) {
 	type handledTry struct {
 		put   *operation
-		index int // the server has handled the tries in this order
+		index int // the order in which the server handled it
 	}
 	var handled []handledTry
 	for _, call := range locks.calls {
 		if call.name != name {
 			continue
 		}
-		for _, put := range filter(call.operations, (*operation).writes) {
+		for _, put := range filter(call.operations, (*operation).isWrite) {
 			for _, t := range put.committedTries() {
 				handled = append(handled, handledTry{put, t.index()})
 			}
@@ -97,8 +94,8 @@ func (locks *lockHistory) putsThatTookEffect(name string) (puts []*operation) {
 	return puts
 }
 
-// explainSecondHolder explains an Acquire that returns while another client holds the lock. Either one of the two
-// Acquires has returned without writing the lock's key, or somebody has overwritten the value of the first holder.
+// explainSecondHolder explains an Acquire that returned while another client held the lock. Either one of the two
+// Acquires returned without writing the lock's key, or someone overwrote the first holder's value.
 func (locks *lockHistory) explainSecondHolder() *explanation {
 	e := &explanation{history: locks.history, layer: LockLayer}
 	effective := locks.putsThatTookEffect(locks.secondHolder.name)
@@ -117,8 +114,7 @@ func (locks *lockHistory) explainSecondHolder() *explanation {
 	return e
 }
 
-// putAfter returns the effective Put that follows the last effective Put of a call. It returns nil if either does
-// not exist.
+// putAfter returns the next effective Put after call's last one, or nil if either doesn't exist.
 func (locks *lockHistory) putAfter(call *lockCall, effective []*operation) *operation {
 	var next *operation
 	for _, put := range slices.Backward(effective) {
@@ -130,9 +126,8 @@ func (locks *lockHistory) putAfter(call *lockCall, effective []*operation) *oper
 	return nil
 }
 
-// explainHang explains a call that does not return although no client holds the lock. It looks at the call that has
-// last changed the lock's key. Either that call has not noticed its own success, or it is an Acquire whose Release
-// has changed nothing.
+// explainHang explains a call that hangs although the lock is free. It looks at the call that last changed the lock's
+// key: either that call didn't notice its own success, or it's an Acquire whose Release had no effect.
 func (locks *lockHistory) explainHang() *explanation {
 	e := &explanation{history: locks.history, layer: LockLayer}
 	effective := locks.putsThatTookEffect(locks.hanging.name)
@@ -152,8 +147,8 @@ func (locks *lockHistory) explainHang() *explanation {
 	return e
 }
 
-// releaseOf returns the first Release of the same Lock that follows an Acquire and has returned. It returns nil if
-// there is none, or if the call is no Acquire.
+// releaseOf returns the first completed Release of the same Lock after acquire. It returns nil if there is none, or if
+// acquire isn't an Acquire.
 func (locks *lockHistory) releaseOf(acquire *lockCall) *lockCall {
 	if acquire.method != job.AcquireLock {
 		return nil
@@ -166,7 +161,7 @@ func (locks *lockHistory) releaseOf(acquire *lockCall) *lockCall {
 	return nil
 }
 
-// lockHolders has the Acquire by which a client holds each lock, by the name of the lock.
+// lockHolders maps each held lock's name to the Acquire that holds it.
 type lockHolders map[string]*lockCall
 
 // onBegin frees a lock when its holder calls Release.
@@ -184,8 +179,8 @@ func (holders lockHolders) onReturn(call *lockCall) {
 	}
 }
 
-// conflictWith checks mutual exclusion for a call that returns. If it is an Acquire and another client holds the
-// lock, it returns the Acquire of that client. Otherwise it returns nil.
+// conflictWith checks mutual exclusion when call returns. If call is an Acquire and another client holds the lock, it
+// returns that client's Acquire, and otherwise nil.
 func (holders lockHolders) conflictWith(call *lockCall) *lockCall {
 	holder := holders[call.name]
 	if call.method == job.AcquireLock && holder != nil && holder.object != call.object {

@@ -8,14 +8,14 @@ import (
 	"raftarium/netsim/cluster/recording/tape"
 )
 
-// This file has the knownMistakes of a service whose state lacks a committed write.
+// This file holds the knownMistakes for a service whose state is missing a committed write.
 
-// explainMissingEffect finds a committed write without which the wrong result would be correct. The service has
-// taken that write for a duplicate, or has lost it in a snapshot.
+// explainMissingEffect looks for a committed write whose absence would explain the wrong result. The service either
+// mistook it for a duplicate or lost it in a snapshot.
 func explainMissingEffect(s *symptom) *diagnosis {
-	// Of a write's results, only ErrNoKey surely shows the state. Any other may be the saved result of an earlier
-	// request.
-	showsState := !s.wrong.writes() || s.wrong.returned(tape.NoKey)
+	// ErrNoKey is the only write result that reliably reflects the state. Any other could be an earlier request's
+	// cached result.
+	showsState := !s.wrong.isWrite() || s.wrong.returned(tape.NoKey)
 	if !s.wrong.resultIsFromState() || !showsState {
 		return nil
 	}
@@ -42,9 +42,8 @@ func explainMissingEffect(s *symptom) *diagnosis {
 	return d
 }
 
-// findSkippedWrite returns a write whose entry the server of the wrong result has applied, and without which this
-// result fits. Unlike findConflictingWrite, it also finds a write whose effect another server has shown. It returns
-// nil if there is none.
+// findSkippedWrite returns a write that the replying server applied but whose absence would explain the result, or nil.
+// Unlike findConflictingWrite, it also finds a write whose effect was seen on another server.
 func findSkippedWrite(s *symptom) *operation {
 	list := s.executionsBefore(s.wrong)
 	if s.wrong.resultFits(stateAfter(list)) {
@@ -64,8 +63,8 @@ func findSkippedWrite(s *symptom) *operation {
 	return nil
 }
 
-// explainLostState finds a restored snapshot whose damage gives the wrong result. Unlike explainMissingEffect, it
-// also covers a lost version, and the loss of several writes that earlier Gets have seen.
+// explainLostState looks for a restored snapshot that, if faulty, would explain the wrong result. Unlike
+// explainMissingEffect, it also covers a lost version, and several lost writes that earlier Gets saw.
 func explainLostState(s *symptom) *diagnosis {
 	list := s.executionsBefore(s.wrong)
 	if !s.wrong.resultIsFromState() || s.wrong.resultFits(stateAfter(list)) {
@@ -77,17 +76,17 @@ func explainLostState(s *symptom) *diagnosis {
 		split := sort.Search(len(list), func(i int) bool { return list[i].order > server.order(snapshot.index) })
 		inSnapshot, afterSnapshot := list[:split], list[split:]
 		lost, found := lastEffective(inSnapshot)
-		if !found || !s.wrong.fitsAfterAny(damagedStates(inSnapshot), afterSnapshot) {
+		if !found || !s.wrong.fitsAfterAny(corruptedStates(inSnapshot), afterSnapshot) {
 			continue
 		}
 
 		d := newDiagnosis(s, LostState, missingWriteText(s, lost.op))
 		d.addOperation(lost.op)
 		d.addSnapshot(server, snapshot, lost.try.indexIn(server))
-		// A lost version can also undo a Put after the snapshot, which then no longer fits.
+		// A lost version can also undo a Put after the snapshot, whose version no longer matches.
 		otherSuccess := func(e execution) bool { return e.op != lost.op && e.op.returned(tape.OK) }
 		if slices.ContainsFunc(afterSnapshot, otherSuccess) {
-			d.addWriteInShort(s.lastWrite())
+			d.addWriteSummary(s.lastWrite())
 		}
 		d.addOperation(s.wrong)
 		return d
@@ -95,7 +94,7 @@ func explainLostState(s *symptom) *diagnosis {
 	return nil
 }
 
-// missingWriteText returns the headline for a wrong result that lacks the effect of a write.
+// missingWriteText returns the headline for a result that doesn't reflect write.
 func missingWriteText(s *symptom, write *operation) string {
 	status := "is committed"
 	if s.history.single {

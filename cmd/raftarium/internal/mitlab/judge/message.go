@@ -9,15 +9,15 @@ import (
 	"raftarium/netsim/cluster/recording/tape"
 )
 
-// The student defines the types of a clerk's requests and replies, so a tape has their fields only as a text like
-// `Key: "k", Seq: 3`. Only this file looks inside such texts.
+// Students define their own request and reply types, so the tape stores the fields only as text, like `Key: "k", Seq:
+// 3`. All parsing of that text is in this file.
 
-// replyErrors tells which values of the course's type Err occur in a reply.
+// replyErrors records which of the course's Err values appear in a reply.
 type replyErrors struct {
 	ok, errVersion, errNoKey, errWrongGroup bool
 }
 
-// readReplyErrors reads a Reply event.
+// readReplyErrors parses a Reply event.
 func readReplyErrors(reply *tape.Event) replyErrors {
 	has := func(err string) bool { return strings.Contains(reply.Text, job.Quote(err)) }
 	return replyErrors{
@@ -28,36 +28,36 @@ func readReplyErrors(reply *tape.Event) replyErrors {
 	}
 }
 
-// arguments describes the fields of a request.
+// arguments holds a request's parsed fields.
 type arguments struct {
-	fields      []string // each with its name and its value
-	identifiers string   // the fields by which a server can recognize a retry, such as `Clerk: 7, Seq: 3`
-	version     string   // the value of the field Version, or ""
+	fields      []string // each formatted as "Name: value"
+	identifiers string   // the fields that let a server recognize a retry, such as `Clerk: 7, Seq: 3`
+	version     string   // the Version field's value, or ""
 }
 
 var (
-	// field matches one field in the text of a request: a name, and then a quoted string or anything up to a comma.
-	field = regexp.MustCompile(`\w+: (…?"([^"\\]|\\.)*"|[^,]*)`)
-	// operand matches a field that says what an operation does, by its name or its value. All others are identifiers.
-	operand = regexp.MustCompile(`(?i)^(\w*(key|val|value|version|op|operation|type|kind|method|write|append): |\w+: "(get|put|append)"$)`)
-	// versionField matches the version in the text of a request.
-	versionField = regexp.MustCompile(`\bVersion: (\d+)`)
+	// fieldPattern matches one field: a name, followed by a quoted string or anything up to a comma.
+	fieldPattern = regexp.MustCompile(`\w+: (…?"([^"\\]|\\.)*"|[^,]*)`)
+	// operandPattern matches a field whose name or value shows that it describes the operation. All others count as
+	// identifiers.
+	operandPattern = regexp.MustCompile(`(?i)^(\w*(key|val|value|version|op|operation|type|kind|method|write|append): |\w+: "(get|put|append)"$)`)
+	versionPattern = regexp.MustCompile(`\bVersion: (\d+)`)
 )
 
-// parseArguments reads the text of a Request event.
+// parseArguments parses a Request event's text.
 func parseArguments(text string) *arguments {
-	identifiers := slices.DeleteFunc(field.FindAllString(text, -1), operand.MatchString)
+	identifiers := slices.DeleteFunc(fieldPattern.FindAllString(text, -1), operandPattern.MatchString)
 	parsed := &arguments{
 		fields:      strings.Split(text, job.FieldSeparator),
 		identifiers: strings.Join(identifiers, job.FieldSeparator),
 	}
-	if match := versionField.FindStringSubmatch(text); match != nil {
+	if match := versionPattern.FindStringSubmatch(text); match != nil {
 		parsed.version = match[1]
 	}
 	return parsed
 }
 
-// carries reports whether a request has the key and the value of a call.
+// carries reports whether request contains call's key and value.
 func carries(request *tape.Event, call *tape.Operation) bool {
 	return strings.Contains(request.Text, job.Quote(call.Key)) && strings.Contains(request.Text, job.Quote(call.Value))
 }

@@ -8,23 +8,23 @@ import (
 	"raftarium/netsim/cluster/recording/tape"
 )
 
-// The probe numbers the entries of a log from the field that it takes for lastIncludedIndex. That field can be a stale
-// copy, which a restart or an InstallSnapshot does not update. With a snapshot up to 40 and a copy of 0, the entries
-// 41 and 42 then look like 1 and 2, and the server seems to have lost entries. Only a leader's requests would show
-// that directly, so this file compares the logs of all servers with the indexes in the requests and on applyCh.
+// The probe numbers a log's entries from the field that it believes is lastIncludedIndex. That field can be a stale
+// copy that isn't updated on a restart or an InstallSnapshot. With a snapshot up to 40 and a copy of 0, entries 41 and
+// 42 look like 1 and 2, and the server appears to have lost entries. Only a leader's requests would reveal that
+// directly, so this file compares every server's log with the indexes seen in requests and on applyCh.
 //
-// A Raft that has really lost its offset goes on to send or apply these commands at the indexes 1 and 2. The run then
+// A Raft that has really lost its offset goes on to send or apply these commands at indexes 1 and 2. The run then
 // confirms the probe's reading, and the checks see the loss.
 
-// OffsetReason is the text of the warning job.NotJudged for such a log.
+// OffsetReason is the job.NotJudged warning for a log whose offset is doubtful.
 const OffsetReason = "some checks of your log, because the indexes that lab derives from your lastIncludedIndex disagree with your messages or applyCh."
 
-// doubtOffsets returns the states whose logs may have the wrong indexes. If there are any, it also returns a warning.
-func doubtOffsets(events []tape.Event) (doubtful map[*tape.State]bool, warnings []tape.Finding) {
+// findDoubtfulOffsets returns the states whose logs may be misnumbered, plus a warning if there are any.
+func findDoubtfulOffsets(events []tape.Event) (doubtful map[*tape.State]bool, warnings []tape.Finding) {
 	remark := slices.IndexFunc(events, func(e tape.Event) bool {
 		return e.Kind == tape.Remark && strings.HasPrefix(e.Text, job.OffsetRemark)
 	})
-	if remark < 0 { // there is no snapshot, or each entry has its own index
+	if remark < 0 { // there is no snapshot, or entries store their own indexes
 		return nil, nil
 	}
 	doubtful = misplacedLogs(events)
@@ -58,7 +58,7 @@ func misplacedLogs(events []tape.Event) map[*tape.State]bool {
 	return doubtful
 }
 
-// commandIndexes has the indexes at which any server has sent or applied each command.
+// commandIndexes maps each command to the indexes at which it was proposed, sent or applied.
 type commandIndexes map[string][]int
 
 func indexesOfCommands(events []tape.Event) commandIndexes {
@@ -73,7 +73,7 @@ func indexesOfCommands(events []tape.Event) commandIndexes {
 		switch e := &events[i]; {
 		case e.Kind == tape.Apply:
 			add(e.Text, e.N)
-		case e.Kind == tape.Propose: // a clerk's retry gets another index, at which it may never be sent
+		case e.Kind == tape.Propose: // a clerk's retry gets a new index, and that entry may never be sent
 			add(e.Text, e.Op.Index)
 		case carriesEntries(e.Message) && hasIndex(e.Message):
 			add(e.Message.Last, lastIndex(e.Message))
@@ -82,16 +82,16 @@ func indexesOfCommands(events []tape.Event) commandIndexes {
 	return indexes
 }
 
-// logReading is the log of one server as the probe reads it. It outlasts restarts.
+// logReading is the probe's view of one server's log, across restarts.
 type logReading struct {
 	log      tape.Log
 	doubtful bool
-	// snapshotEnd is the last index of the snapshot with which the server has last crashed, or which it has last received.
+	// snapshotEnd is the last index of the snapshot that the server most recently received or crashed with.
 	snapshotEnd int
 }
 
-// follow moves on to the server's next state. One command at a known index confirms the offset. A log
-// without known commands is doubtful if it has shrunk and does not begin after the snapshot, and stays so with this offset.
+// follow advances to the server's next state. One command at a known index confirms the offset. A log with no known
+// commands becomes doubtful if it shrinks and starts before snapshotEnd, and stays doubtful until its offset changes.
 func (r *logReading) follow(s *tape.State, indexes commandIndexes) {
 	before := r.log
 	r.log.Follow(s)

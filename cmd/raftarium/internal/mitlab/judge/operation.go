@@ -8,56 +8,56 @@ import (
 	"raftarium/netsim/cluster/recording/tape"
 )
 
-// operation is one call of a Clerk's Get, Put or Append.
+// operation is one call to a Clerk's Get, Put or Append.
 type operation struct {
 	call   *tape.Event
 	result *tape.Event // nil until it returns
-	// The positions of these two events on the tape. Unlike times, they also order the events of one instant.
+	// The tape positions of call and result. Unlike times, they also order simultaneous events.
 	callPos, returnPos int
 
-	tries       []*try // in the order of their requests
-	answeredTry *try   // the last try whose reply has reached the clerk before the result, or nil
+	tries       []*try // its attempts, in the order sent
+	answeredTry *try   // the last attempt whose reply reached the clerk before it returned, or nil
 
-	shard           int    // of its key, or None
-	returnsOldValue bool   // it is an Append of the single server, which returns the value before it
-	resultIgnored   bool   // the search for an order ignores its result; see ignoreResultsFrom
-	lockSite        string // the line of the student's Lock that has called it; only readLockHistory sets it
+	shard           int    // its key's shard, or None
+	returnsOldValue bool   // a single-server Append, which returns the previous value
+	resultIgnored   bool   // the search ignores its result; see ignoreResultsFrom
+	lockSite        string // where the student's Lock called it; set only by readLockHistory
 }
 
-// String returns a text like `C1's Put("k", "x")`.
+// String formats op like `C1's Put("k", "x")`.
 func (op *operation) String() string { return job.Describe(op.call.Op) }
 
-// writes reports whether the operation is a Put or an Append.
-func (op *operation) writes() bool { return op.call.Op.Method != tape.Get }
+// isWrite reports whether op is a Put or an Append.
+func (op *operation) isWrite() bool { return op.call.Op.Method != tape.Get }
 
-// is reports whether the operation has the client and the sequence number of other, which may be nil.
+// is reports whether op has the same client and sequence number as other, which may be nil.
 func (op *operation) is(other *tape.Operation) bool {
 	return other != nil && other.Client == op.call.Op.Client && other.Seq == op.call.Op.Seq
 }
 
-// returned reports whether the operation has returned with a status. In a lab without the type Err, each result is OK.
+// returned reports whether op has returned with status s. In a lab without Err, every result is OK.
 func (op *operation) returned(s tape.Status) bool {
 	return op.result != nil && op.result.Op.Status == s
 }
 
-// returnsValue reports whether a successful result of the operation contains a value.
-func (op *operation) returnsValue() bool { return !op.writes() || op.returnsOldValue }
+// returnsValue reports whether op returns a value on success.
+func (op *operation) returnsValue() bool { return !op.isWrite() || op.returnsOldValue }
 
-// hasVersionedResult reports whether an operation that has returned is from a lab with versions and the type Err.
+// hasVersionedResult reports whether op, which must have returned, is from a lab with versions and Err.
 func (op *operation) hasVersionedResult() bool { return op.result.Text != "" }
 
-// lastTry returns the last try of an operation that has one.
+// lastTry returns op's last attempt. There must be at least one.
 func (op *operation) lastTry() *try { return op.tries[len(op.tries)-1] }
 
-// gotOK reports whether a server has replied OK to a try of the operation, even if the reply was lost.
+// gotOK reports whether a server replied OK to any attempt, even if the reply was lost.
 func (op *operation) gotOK() bool {
 	return slices.ContainsFunc(op.tries, func(t *try) bool { return !t.auxiliary && t.replyErrors.ok })
 }
 
-// committedTries returns the tries whose entries are committed, one for each entry, in the order of the log.
-// A correct service can have several, but lets only the first take effect.
+// committedTries returns one attempt per committed entry, in log order. A correct service can have several, but only
+// the first takes effect.
 func (op *operation) committedTries() (tries []*try) {
-	// If two tries have got the same index, the later entry has replaced the earlier one. So the later try comes first.
+	// If two attempts got the same index, the later one replaced the earlier, so list it first.
 	for _, t := range slices.Backward(op.tries) {
 		if t.isCommitted() && !t.auxiliary {
 			tries = append(tries, t)
@@ -70,8 +70,7 @@ func (op *operation) committedTries() (tries []*try) {
 // hasEntry reports whether the operation has a committed entry.
 func (op *operation) hasEntry() bool { return len(op.committedTries()) > 0 }
 
-// acceptedTries is committedTries without the entries that a group has refused with ErrWrongGroup. If the groups
-// have refused all entries, it returns them all.
+// acceptedTries is committedTries minus those refused with ErrWrongGroup. If all were refused, it returns them all.
 func (op *operation) acceptedTries() []*try {
 	committed := op.committedTries()
 	if accepted := slices.DeleteFunc(slices.Clone(committed), (*try).wrongGroup); len(accepted) > 0 {
@@ -80,8 +79,8 @@ func (op *operation) acceptedTries() []*try {
 	return committed
 }
 
-// importantTries returns the tries that a report shows, in no order: the committed ones, the one with the result,
-// and the last. It leaves out some committed ones where an operation can have dozens.
+// importantTries returns the attempts worth reporting, in no particular order: the committed ones, the one that
+// produced the result, and the last. It trims the committed ones in cases where there can be dozens.
 func (op *operation) importantTries() []*try {
 	tries := op.committedTries()
 	hangs := op.result == nil
@@ -102,24 +101,23 @@ func (op *operation) importantTries() []*try {
 	return tries
 }
 
-// returnsInvalidError reports whether an operation returns an error that the lab does not allow for it.
+// returnsInvalidError reports whether op returned an error that the lab doesn't allow for its method.
 func (op *operation) returnsInvalidError() bool {
-	errorOfPut := op.returned(tape.WrongVersion) || op.returned(tape.Maybe)
-	return op.returned(tape.Uninterpreted) || (errorOfPut && !op.writes())
+	isPutError := op.returned(tape.WrongVersion) || op.returned(tape.Maybe)
+	return op.returned(tape.Uninterpreted) || (isPutError && !op.isWrite())
 }
 
-// findsMissingKey reports whether a Get returns OK with the state of a key that does not exist: no value and version 0.
+// returnsOKForMissingKey reports whether a Get returned OK with no value and version 0, which describes a missing key.
 // A lab with versions requires ErrNoKey instead.
-func (op *operation) findsMissingKey() bool {
-	if op.writes() || !op.returned(tape.OK) || !op.hasVersionedResult() {
+func (op *operation) returnsOKForMissingKey() bool {
+	if op.isWrite() || !op.returned(tape.OK) || !op.hasVersionedResult() {
 		return false
 	}
 	return op.result.Op.Version == 0 && op.result.Op.Value == ""
 }
 
-// resultIsFromState reports whether the result of an operation shows the state of a server. An empty value may also
-// come from a refusal or a timeout that the clerk has taken for a success, so it counts only if the reply directly
-// follows the apply.
+// resultIsFromState reports whether op's result reflects a server's state. An empty value could also be a refusal or
+// timeout that the clerk mistook for success, so it counts only if the reply came right after the apply.
 func (op *operation) resultIsFromState() bool {
 	t := op.answeredTry
 	if t == nil || t.incarnation == nil {
@@ -128,8 +126,8 @@ func (op *operation) resultIsFromState() bool {
 	return op.result.Op.Value != "" || t.repliedPromptly()
 }
 
-// resultFits reports whether an operation would have its result if it found the key in a state. It is always false for
-// ErrVersion, which nearly every state would explain, so that it is no evidence for any of them.
+// resultFits reports whether op's result is consistent with finding the key in the given state. It's always false for
+// ErrVersion, which nearly any state would explain, and which therefore isn't evidence for any.
 func (op *operation) resultFits(state register) bool {
 	call, result := op.call.Op, op.result.Op
 	if call.Method != tape.PutIf {
@@ -144,14 +142,12 @@ func (op *operation) resultFits(state register) bool {
 	return false
 }
 
-// fitsAfterAny reports whether the result of an operation fits if a server begins in one of some states, and then
-// correctly executes some entries.
+// fitsAfterAny reports whether op's result fits after correctly replaying list from any of the given states.
 func (op *operation) fitsAfterAny(states []register, list []execution) bool {
 	return slices.ContainsFunc(states, func(state register) bool { return op.resultFits(state.replay(list)) })
 }
 
-// resultText returns the value that an operation has returned, or else its Err. It is "" for a write in a lab
-// without Err.
+// resultText formats op's returned value, or else its Err. It is "" for a write in a lab without Err.
 func (op *operation) resultText() string {
 	if op.returnsValue() && op.returned(tape.OK) {
 		return valueText(job.Quote(op.result.Op.Value), op.result.Op.Version, op.hasVersionedResult())

@@ -7,17 +7,18 @@ import (
 	"raftarium/netsim/cluster/recording/tape"
 )
 
-// A RequestVote can have more fields than in Figure 2. Such a field may be an ID for debugging, or it may mark a
-// pre-vote (dissertation 9.6), which a server can grant to several candidates. Its name and its type do not tell, so
-// this file decides from the behaviour of the servers, before any check:
+// A RequestVote can have more fields than Figure 2 lists. An extra field may be a debugging ID, or it may mark a
+// pre-vote (dissertation 9.6), which a server can grant to several candidates. Its name and type don't say which, so
+// before any check runs, this file decides from the servers' behaviour:
 //
-//   - If all senders have started an election for the term of their request, the run has no pre-votes.
-//   - Otherwise, only a request that changes the votedFor of its receiver is surely a real one.
+//   - If every sender had started an election for its request's term, the run has no pre-votes.
+//   - Otherwise, a request is known to be real only if it changes the receiver's votedFor.
 
 const preVoteReason = "some checks of votes, because your RequestVote has more fields than in Figure 2, and may be a pre-vote. " +
 	"A vote then counts only if lab sees it in votedFor."
 
-// hidePreVotes gives the kind tape.Other to each possible pre-vote and its reply. It reports whether the run may have any.
+// hidePreVotes reclassifies possible pre-votes and their replies as tape.Other. It reports whether the run may have
+// any.
 func hidePreVotes(events []tape.Event) bool {
 	isExtraRemark := func(e tape.Event) bool { return e.Kind == tape.Remark && e.Text == job.ExtraRemark }
 	if !slices.ContainsFunc(events, isExtraRemark) {
@@ -39,18 +40,19 @@ func hidePreVotes(events []tape.Event) bool {
 	return true
 }
 
-// ballots follows the vote requests of a tape.
+// ballots tracks a tape's vote requests.
 type ballots struct {
 	states          [tape.MaxServers]*tape.State // nil until the first state after a start
-	sent            []*tape.Event                // by the number of the message
-	stateAtDelivery map[int]*tape.State          // of the receiver, by the same number
+	sent            []*tape.Event                // indexed by message number
+	stateAtDelivery map[int]*tape.State          // the receiver's state, by message number
 
-	// elections has an entry for each server that has raised its term as a candidate, with the voters whose votes
-	// have reached it.
+	// elections has an entry for each time a server raised its term as a candidate, holding the voters whose votes
+	// reached it.
 	elections map[serverTerm]serverSet
-	// outsideElection means that a server has asked for a vote without such an entry, or for one that it already had.
+	// outsideElection means that a server requested a vote without starting an election, or requested one that it
+	// already had.
 	outsideElection bool
-	// recorded has the requests and the replies of the votes that have changed votedFor.
+	// recorded holds the requests and replies for votes that changed votedFor.
 	recorded map[*tape.Message]bool
 }
 

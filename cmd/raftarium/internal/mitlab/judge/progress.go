@@ -9,41 +9,40 @@ import (
 	"raftarium/netsim/cluster/recording/tape"
 )
 
-// progress describes a cluster that is stuck. The probe decides that it has made no progress, and lists its locks and
-// goroutines. This type adds the facts that the tape has: the last messages, the last states, and the requests that
-// keep failing.
+// progress describes a stuck cluster. The probe detects the lack of progress and lists the locks and goroutines. This
+// type adds what the tape shows: the last messages, the last states, and any requests that keep failing.
 type progress struct {
 	cluster *cluster
 	applies *applies
 
-	// nextIndexSites has for each leader and peer the line that has last assigned to that nextIndex, or "".
+	// nextIndexSites[leader][peer] is the line that last assigned that nextIndex, or "".
 	nextIndexSites [tape.MaxServers][tape.MaxServers]string
 
-	// By follower.
-	refusedVotes [tape.MaxServers]voteStreak // since it has last granted a vote, or has had a leader
-	refusals     [tape.MaxServers]streak     // its refusals of AppendEntries with the same prevLogIndex
-	snapshots    [tape.MaxServers]streak     // the InstallSnapshots to it with the same term and index
+	// These are indexed by follower.
+	refusedVotes [tape.MaxServers]voteStreak // since it last granted a vote or had a leader
+	refusals     [tape.MaxServers]streak     // AppendEntries rejections with the same prevLogIndex
+	snapshots    [tape.MaxServers]streak     // InstallSnapshots received with the same term and index
 }
 
-// streak counts similar messages in a row between a leader and one follower.
+// streak counts consecutive similar messages between a leader and one follower.
 type streak struct {
 	count         int
-	last          *tape.Event // the Send of the last one, or nil if count is 0
-	nextIndexSite string      // the leader's nextIndexSites for the follower, at the last one
+	last          *tape.Event // the last message's Send, or nil if count is 0
+	nextIndexSite string      // the nextIndexSites entry as of the last message
 }
 
 // voteStreak counts the votes that a server has refused in a row.
 type voteStreak struct {
 	count int
 	last  *tape.Event // the last refusal, or nil if count is 0
-	state *tape.State // of the server at that refusal, or nil
+	state *tape.State // the server's state at that refusal, or nil
 }
 
-// manyRefusals is the number of refusals in a row that suggests a bug: a leader that does not lower nextIndex, or a
+// manyRefusals is the number of refusals in a row that suggests a bug: a leader that doesn't lower nextIndex, or a
 // voter that does not clear votedFor in a new term.
 const manyRefusals = 4
 
-// manySnapshots is the number of equal snapshots in a row that suggests a leader that does not raise nextIndex.
+// manySnapshots is how many identical snapshots in a row suggest that the leader isn't advancing nextIndex.
 const manySnapshots = 4
 
 func (p *progress) onBoot(e *tape.Event) { p.nextIndexSites[e.Server] = [tape.MaxServers]string{} }
@@ -54,8 +53,8 @@ func (p *progress) onRemark(e *tape.Event) {
 	}
 }
 
-// onRequestArrives handles the Send of a request that arrives. It counts those with the same snapshot and term, until the
-// follower accepts entries or has a new leader. Heartbeats can go on beside them.
+// onRequestArrives is called with a request's Send event when it arrives. It counts InstallSnapshots with the same
+// index and term, until the follower accepts entries or gets a new leader. Heartbeats don't break the streak.
 func (p *progress) onRequestArrives(send *tape.Event) {
 	m := send.Message
 	s := &p.snapshots[m.To]
@@ -70,7 +69,7 @@ func (p *progress) onRequestArrives(send *tape.Event) {
 	}
 }
 
-// onAppendReply counts a follower's refusals of AppendEntries that follow each other and have the same prevLogIndex.
+// onAppendReply counts a follower's consecutive AppendEntries rejections with the same prevLogIndex.
 func (p *progress) onAppendReply(reply *tape.Event) {
 	follower, leader := reply.Server, reply.Message.To
 	request := p.cluster.requestOf(reply)
@@ -91,32 +90,31 @@ func (p *progress) onAppendReply(reply *tape.Event) {
 	*s = streak{count: s.count + 1, last: reply, nextIndexSite: p.nextIndexSites[leader][follower]}
 }
 
-// ignoresNextIndex reports whether a reply answers a heartbeat whose prevLogIndex does not follow from nextIndex. Some
-// leaders send these with the end of their own log, so a follower that is behind rightly refuses them all. If nextIndex
-// is unknown, snapshots that go on beside the heartbeats show this, because the leader chooses them by nextIndex.
+// ignoresNextIndex reports whether reply is for a heartbeat whose prevLogIndex wasn't derived from nextIndex. Some
+// leaders use the end of their own log, so a lagging follower is right to reject every heartbeat. If nextIndex is
+// unknown, repeated snapshots alongside the heartbeats give this away, because those do depend on nextIndex.
 func (p *progress) ignoresNextIndex(reply *tape.Event) bool {
 	request := p.cluster.requestOf(reply)
 	if request.Count() > 0 || !hasIndex(request) {
 		return false
 	}
-	leader := p.cluster.servers[reply.Message.To].presentState()
+	leader := p.cluster.servers[reply.Message.To].upToDateState()
 	if inTerm(leader, request.Term) && reply.Server < len(leader.Next) {
 		return leader.Next[reply.Server] != request.Index+1
 	}
 	return p.snapshots[reply.Server].count >= manySnapshots
 }
 
-// onRefusedVote counts a reply that refuses a vote.
 func (p *progress) onRefusedVote(reply *tape.Event) {
 	s := &p.refusedVotes[reply.Server]
-	*s = voteStreak{count: s.count + 1, last: reply, state: p.cluster.currentState(reply)}
+	*s = voteStreak{count: s.count + 1, last: reply, state: p.cluster.stateAtSend(reply)}
 }
 
-// forgetRefusedVotes handles a server that grants a vote, leads, or answers a leader.
+// forgetRefusedVotes resets the streak when a server grants a vote, leads, or replies to a leader.
 func (p *progress) forgetRefusedVotes(server int) { p.refusedVotes[server] = voteStreak{} }
 
-// withClusterState adds the state of the cluster to the probe's evidence. A held lock or a blocked call is the likely
-// cause, and stays first. Without one, the states come first, because they say more than a list of goroutines.
+// withClusterState adds the cluster's state to the probe's evidence. A held lock or a blocked call is the likely cause,
+// and stays first. Without one, the states come first, because they say more than a list of goroutines.
 func (p *progress) withClusterState(evidence []job.Line) []job.Line {
 	showsBlockage := func(l job.Line) bool { return l.Kind == job.HeldLock || l.Kind == job.OpenCall }
 	if slices.ContainsFunc(evidence, showsBlockage) {
@@ -125,8 +123,8 @@ func (p *progress) withClusterState(evidence []job.Line) []job.Line {
 	return append(p.clusterState(), evidence...)
 }
 
-// clusterState describes the last exchange of messages, each server that refuses every vote, and each running server
-// with the requests that do not advance it.
+// clusterState describes the last message exchange, any server that keeps refusing votes, and each running server's
+// state and repeatedly failing requests.
 func (p *progress) clusterState() []job.Line {
 	lines := p.lastExchange()
 	for id := range p.cluster.servers {
@@ -153,8 +151,8 @@ func (p *progress) clusterState() []job.Line {
 	return lines
 }
 
-// lastExchange describes the last request whose reply the network has not dropped. Later requests may come from a
-// server that is cut off, and say nothing about the majority.
+// lastExchange describes the last request whose reply the network didn't drop. Later requests may come from a server
+// that is cut off, and say nothing about the majority.
 func (p *progress) lastExchange() []job.Line {
 	if len(p.cluster.sent) == 0 {
 		return []job.Line{{Text: "no server has sent an RPC"}}
@@ -174,8 +172,8 @@ func (p *progress) lastExchange() []job.Line {
 	return []job.Line{{Text: "no request has got a reply"}}
 }
 
-// refusedVotesFact describes a server that refuses every vote. It shows votedFor as the student's own number, because
-// no granted vote may have confirmed that this number is the index of a server.
+// refusedVotesFact describes a server that keeps refusing votes. It shows votedFor's raw value, because without a
+// granted vote nothing confirms that it's a server index.
 func (p *progress) refusedVotesFact(s voteStreak) job.Line {
 	refusal, state := s.last, s.state
 	vote := ""
@@ -190,7 +188,7 @@ func (p *progress) refusedVotesFact(s voteStreak) job.Line {
 		s.count, job.Name(refusal.Message.To), p.cluster.requestOf(refusal).Term, vote)
 }
 
-// refusalLines describes a follower that keeps refusing AppendEntries, and names the line that has set its nextIndex.
+// refusalLines describes a follower that keeps rejecting AppendEntries, and cites the line that set its nextIndex.
 func (p *progress) refusalLines(s streak) []job.Line {
 	refusal := s.last
 	fact := serverFact(refusal, refusal.Site, "has refused %d AppendEntries in a row with prevLogIndex %d",
@@ -198,7 +196,7 @@ func (p *progress) refusalLines(s streak) []job.Line {
 	return append([]job.Line{fact}, nextIndexWrite(refusal.Message.To, refusal.Server, s.nextIndexSite)...)
 }
 
-// snapshotLines describes a follower that keeps getting one snapshot, and names the line that has set its nextIndex.
+// snapshotLines describes a follower that keeps receiving the same snapshot, and cites the line that set its nextIndex.
 func snapshotLines(s streak) []job.Line {
 	send := s.last
 	follower := send.Message.To
@@ -207,7 +205,7 @@ func snapshotLines(s streak) []job.Line {
 	return append([]job.Line{fact}, nextIndexWrite(send.Server, follower, s.nextIndexSite)...)
 }
 
-// nextIndexWrite returns the line that names a leader's last write to a nextIndex, or none if its site is "".
+// nextIndexWrite cites the leader's last write to the follower's nextIndex, or returns nil if site is "".
 func nextIndexWrite(leader, follower int, site string) []job.Line {
 	if site == "" {
 		return nil

@@ -10,13 +10,13 @@ import (
 	"raftarium/netsim/cluster/recording/tape"
 )
 
-// This file has the knownMistakes for the labs since 2025. In these labs, a Put names the version that the key must
-// have, and its Clerk returns one of these values:
+// This file holds the knownMistakes for the labs from 2025 on, where a Put specifies the version that the key must
+// have. The Clerk returns one of:
 //
-//	OK           the Put has taken effect
-//	ErrVersion   it has not, because the key has another version
-//	ErrNoKey     it has not, because the key does not exist
-//	ErrMaybe     a retry has got ErrVersion, so an earlier try may have taken effect
+//	OK           the Put took effect
+//	ErrVersion   it didn't, because the key has a different version
+//	ErrNoKey     it didn't, because the key doesn't exist
+//	ErrMaybe     a retry got ErrVersion, so an earlier attempt may have taken effect
 
 // explainInvalidError finds a result that the lab's interface forbids, even if it is linearizable.
 func explainInvalidError(s *symptom) *diagnosis {
@@ -24,14 +24,14 @@ func explainInvalidError(s *symptom) *diagnosis {
 	var cause, text string
 	switch {
 	// If the history is not linearizable, the key should exist, and the real mistake is a lost write.
-	case op.findsMissingKey() && search(s.accesses) == porcupine.Ok:
+	case op.returnsOKForMissingKey() && checkLinearizable(s.accesses) == porcupine.Ok:
 		text = fmt.Sprintf("%v returned OK, but the key does not exist. The lab requires ErrNoKey.", op)
 	case s.history.isNeedlessMaybe(op):
 		cause = NeedlessMaybe
 		text = fmt.Sprintf("%v returned ErrMaybe, but its only try got ErrVersion. The lab requires ErrVersion.", op)
 	case op.returnsInvalidError():
 		allowed := "OK or ErrNoKey"
-		if op.writes() {
+		if op.isWrite() {
 			allowed = "OK, ErrNoKey, ErrVersion or ErrMaybe"
 		}
 		text = fmt.Sprintf("%v returned the error %q, but the lab allows only %s.", op, op.result.Text, allowed)
@@ -44,8 +44,8 @@ func explainInvalidError(s *symptom) *diagnosis {
 	return d
 }
 
-// explainDefiniteError finds a Put that returns ErrVersion although an earlier try has taken effect. It should
-// return ErrMaybe.
+// explainDefiniteError detects a Put that returned ErrVersion although an earlier attempt took effect. It should have
+// returned ErrMaybe.
 func explainDefiniteError(s *symptom) *diagnosis {
 	op := s.findConflictingWrite(func(op *operation) bool {
 		return op.returned(tape.WrongVersion) && earlierTryTookEffect(op, s.recentWrites)
@@ -59,8 +59,8 @@ func explainDefiniteError(s *symptom) *diagnosis {
 	return d
 }
 
-// earlierTryTookEffect reports whether the first entry of a Put is from another try than the answered one, and
-// precedes the entries of all other recent Puts with the same version.
+// earlierTryTookEffect reports whether op's first entry came from an attempt other than answeredTry, and precedes every
+// other recent Put with the same version.
 func earlierTryTookEffect(op *operation, recentWrites []*operation) bool {
 	tries := op.acceptedTries()
 	if len(tries) == 0 || tries[0] == op.answeredTry {
@@ -73,20 +73,19 @@ func earlierTryTookEffect(op *operation, recentWrites []*operation) bool {
 	return !slices.ContainsFunc(recentWrites, comesFirst)
 }
 
-// logBeforeFirstEntry returns the executions before the first entry of a write.
+// logBeforeFirstEntry returns the prefix of log before write's first entry.
 func logBeforeFirstEntry(log []execution, write *operation) []execution {
 	first := slices.IndexFunc(log, func(e execution) bool { return e.op == write })
 	return log[:first]
 }
 
-// versionAt returns the version that the key has before the first entry of a write.
+// versionAt returns the key's version just before write's first entry.
 func versionAt(log []execution, write *operation) int {
 	return stateAfter(logBeforeFirstEntry(log, write)).version
 }
 
-// findPutWithWrongVersion returns a Put whose OK is to blame for the wrong result, because the key has another
-// version at its first entry. It returns nil if there is none. The next three diagnoses tell why such a Put has
-// returned OK.
+// findPutWithWrongVersion returns a Put whose OK explains the wrong result, because the key had a different version at
+// its first entry, or nil. The next three diagnoses work out why such a Put returned OK.
 func findPutWithWrongVersion(s *symptom) *operation {
 	return s.findConflictingWrite(func(op *operation) bool {
 		successfulPut := op.call.Op.Method == tape.PutIf && op.returned(tape.OK)
@@ -94,7 +93,7 @@ func findPutWithWrongVersion(s *symptom) *operation {
 	})
 }
 
-// explainChangedVersion finds a Put that succeeds only because the Clerk has retried it with another version.
+// explainChangedVersion detects a Put that succeeded only because the Clerk retried it with a different version.
 func explainChangedVersion(s *symptom) *diagnosis {
 	op := findPutWithWrongVersion(s)
 	if op == nil || op.answeredTry == nil || op.answeredTry.refused() {
@@ -112,7 +111,7 @@ func explainChangedVersion(s *symptom) *diagnosis {
 	return d
 }
 
-// explainClerkSuccess finds a Put for which the Clerk returns OK, although the servers have rightly refused it.
+// explainClerkSuccess detects a Clerk that returned OK for a Put that the servers correctly refused.
 func explainClerkSuccess(s *symptom) *diagnosis {
 	op := findPutWithWrongVersion(s)
 	if op == nil || op.answeredTry == nil || !op.answeredTry.refused() || op.gotOK() {
@@ -124,7 +123,7 @@ func explainClerkSuccess(s *symptom) *diagnosis {
 	return d
 }
 
-// explainIgnoredVersion finds a Put that a server has accepted, although the key has another version at its entry.
+// explainIgnoredVersion detects a server that accepted a Put with the wrong version.
 func explainIgnoredVersion(s *symptom) *diagnosis {
 	op := findPutWithWrongVersion(s)
 	if op == nil {
@@ -132,7 +131,7 @@ func explainIgnoredVersion(s *symptom) *diagnosis {
 	}
 	d := newDiagnosis(s, "", fmt.Sprintf("%v returned OK, but the key had version %d.", op, versionAt(s.log, op)))
 	predecessor := addPutAndPredecessor(&d.explanation, s.log, op)
-	// After the move of a shard, the server may have rightly compared with a version that the move has damaged.
+	// If the shard moved, the server may have compared correctly against a version that the move corrupted.
 	moved := predecessor != nil && s.history.mayHaveMovedBetween(op, predecessor, op.acceptedTries()[0])
 	if !moved {
 		d.cause = IgnoredVersion
@@ -140,8 +139,8 @@ func explainIgnoredVersion(s *symptom) *diagnosis {
 	return d
 }
 
-// addPutAndPredecessor adds a Put, and the write that has made the version which the key has at its entry. It
-// returns the committed try of that write, or nil.
+// addPutAndPredecessor adds put and the write that produced the version it ran into. It returns that write's committed
+// attempt, or nil.
 func addPutAndPredecessor(e *explanation, log []execution, put *operation) *try {
 	predecessor, found := lastEffective(logBeforeFirstEntry(log, put))
 	if found {

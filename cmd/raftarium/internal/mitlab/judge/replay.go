@@ -6,14 +6,14 @@ import (
 	"raftarium/netsim/cluster/recording/tape"
 )
 
-// A diagnosis replays the writes to a key in the order of the log, with one assumed mistake, such as a retry that takes
-// effect again. That mistake is the cause if the wrong result fits the state after this replay.
+// A diagnosis replays a key's writes in log order while simulating one mistake, such as a retry taking effect again. If
+// the resulting state matches the wrong result, that mistake is the cause.
 
 // execution is one committed entry of a write. A write that was retried can have several.
 type execution struct {
 	access
-	try   *try // nil for a write that has returned without an entry
-	order int  // its place in the log; see groupLog.order. It is never if there is no entry
+	try   *try // nil if the write returned without an entry
+	order int  // see groupLog.order; the constant never if there is no entry
 	retry bool // the write has an earlier entry, so a correct service skips this one
 }
 
@@ -22,14 +22,14 @@ func (e *execution) succeeded() bool {
 	return e.op.returned(tape.OK) || (e.try != nil && e.try.replyErrors.ok)
 }
 
-// executions returns the entries of the writes among accesses, in the order of the log. At the end come the writes that
-// have returned before the wrong operation, but have no entry.
+// executions returns the write entries among accesses, in log order. Writes that returned before wrong was called but
+// have no entry go at the end.
 func executions(accesses []access, wrong *operation) (list []execution) {
 	for _, a := range accesses {
-		if !a.op.writes() {
+		if !a.op.isWrite() {
 			continue
 		}
-		a.returnsOldValue = false // in a replay, an Append takes effect whatever it has returned
+		a.returnsOldValue = false // in a replay, an Append takes effect regardless of its result
 		tries := a.op.acceptedTries()
 		if len(tries) == 0 && a.returnPos < wrong.callPos {
 			list = append(list, execution{access: a, order: never})
@@ -42,10 +42,10 @@ func executions(accesses []access, wrong *operation) (list []execution) {
 	return list
 }
 
-// stateAfter returns the state of a new key after a correct service has executed some entries.
+// stateAfter returns a new key's state after a correct service executes list.
 func stateAfter(list []execution) register { return register{}.replay(list) }
 
-// replay is like stateAfter, but begins in the state r.
+// replay is like stateAfter, but starts from r.
 func (r register) replay(list []execution) register {
 	for _, e := range list {
 		if next, possible := r.perform(&e.access); possible && !e.retry {
@@ -55,14 +55,13 @@ func (r register) replay(list []execution) register {
 	return r
 }
 
-// statesWithRepeats returns the states after some entries if the retries that repeats selects take effect again.
-// There are two states, because a Put with a version can be repeated in two ways: it raises the present version, or
-// it sets the same version as the first time.
+// statesWithRepeats returns the possible states after list if the retries selected by repeats take effect again. There
+// are two, because a repeated versioned Put may either increment the current version or set the same version as before.
 func statesWithRepeats(list []execution, repeats func(execution) bool) []register {
 	return []register{replayWithRepeats(list, repeats, true), replayWithRepeats(list, repeats, false)}
 }
 
-// replayWithRepeats returns one of the states of statesWithRepeats.
+// replayWithRepeats computes one of statesWithRepeats' results.
 func replayWithRepeats(list []execution, repeats func(execution) bool, raisesVersion bool) (state register) {
 	tookEffect := map[*operation]bool{}
 	for _, e := range list {
@@ -81,8 +80,8 @@ func replayWithRepeats(list []execution, repeats func(execution) bool, raisesVer
 	return state
 }
 
-// earlierStates returns the states that lack the last writes of a list: the state before each of its last
-// maxRecentWrites entries, and the empty state.
+// earlierStates returns the states that result from losing a suffix of list: the state before each of its last
+// maxRecentWrites entries, plus the empty state.
 func earlierStates(list []execution) []register {
 	var states []register
 	var state register
@@ -94,9 +93,9 @@ func earlierStates(list []execution) []register {
 	return append(recent, register{})
 }
 
-// damagedStates returns the states that a faulty snapshot can have instead of the state after some entries: an earlier
-// state, the right version without its value, or the right value with a lower version.
-func damagedStates(list []execution) []register {
+// corruptedStates returns what a faulty snapshot might hold instead of the state after list: an earlier state, the
+// right version without its value, or the right value with a lower version.
+func corruptedStates(list []execution) []register {
 	right := stateAfter(list)
 	states := append(earlierStates(list), register{version: right.version})
 	for version := range max(right.version, 1) {
@@ -105,7 +104,7 @@ func damagedStates(list []execution) []register {
 	return states
 }
 
-// lastEffective returns the last of some entries that changes the state, and reports whether there is one.
+// lastEffective returns the last entry in list that changes the state, if any.
 func lastEffective(list []execution) (last execution, found bool) {
 	var state register
 	for i, e := range list {

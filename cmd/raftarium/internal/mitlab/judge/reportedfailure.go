@@ -9,8 +9,8 @@ import (
 	"raftarium/netsim/cluster/recording/tape"
 )
 
-// reportedFailure is a failure that the probe has found by itself, such as a deadlock, a panic or a lack of progress.
-// It gets the evidence that only the tape has, and its moment.
+// reportedFailure handles a failure that the probe detected itself, such as a deadlock, a panic or a lack of progress.
+// It works out the failure's position and adds the evidence that only the tape can provide.
 type reportedFailure struct {
 	cluster   *cluster
 	elections *elections
@@ -19,14 +19,14 @@ type reportedFailure struct {
 
 	finding *job.Finding // the failure that ends the tape, or nil
 
-	panicked        *tape.Event // the remark of a panic, or nil
-	replaced        *tape.Event // the last remark of a Submit that has returned OK for a replaced entry, or nil
-	twoLeaders      moment      // at which GetState has reported two leaders of a term
-	twoLeadersFacts []job.Line  // how they have become leaders
+	panicked        *tape.Event     // the PanicRemark, or nil
+	replaced        *tape.Event     // the last ReplacedRemark, or nil
+	twoLeaders      failurePosition // where GetState reported two leaders in one term
+	twoLeadersFacts []job.Line      // how they became leaders
 }
 
-// moment is the place of a failure on the tape. A report shows the servers as they are then.
-type moment struct {
+// failurePosition locates a failure on the tape. The report shows the servers as of that point.
+type failurePosition struct {
 	at       time.Duration
 	events   int        // the number of events up to and including it
 	outdated []job.Line // see Failure.OutdatedStates
@@ -39,19 +39,20 @@ func (r *reportedFailure) onRemark(e *tape.Event, eventCount int) {
 		r.replaced = e
 	case e.Text == job.PanicRemark:
 		r.panicked = e
-	case e.Text == job.LeaderRemark: // on one of two servers that GetState has reported as leaders of the term e.N
-		r.twoLeaders = moment{at: e.At, events: eventCount, outdated: r.cluster.outdatedStates()}
+	case e.Text == job.LeaderRemark: // one of two servers that GetState reported as leader of term e.N
+		r.twoLeaders = failurePosition{at: e.At, events: eventCount, outdated: r.cluster.outdatedStates()}
 		for _, fact := range r.elections.claimFacts(e.Server, e.N) {
 			r.twoLeadersFacts = insertFact(r.twoLeadersFacts, fact)
 		}
 	}
 }
 
-// moment returns the moment of the failure. That is found, the moment of its Found event, with two exceptions:
+// position returns where the failure happened. That is normally found, the position of its Found event, with two
+// exceptions:
 //
-//   - After GetState has reported two leaders of a term, the probe lets the run go on for a second.
-//   - After an endless loop or a fatal error of the runtime, the probe cannot record the last step at all.
-func (r *reportedFailure) moment(found moment) moment {
+//   - After GetState reports two leaders in one term, the probe lets the run continue for a second.
+//   - After an endless loop or a fatal runtime error, the probe can't record the last step at all.
+func (r *reportedFailure) position(found failurePosition) failurePosition {
 	if r.finding.Rule == ElectionSafety {
 		return r.twoLeaders
 	}
@@ -85,9 +86,9 @@ func (r *reportedFailure) addEvidence(e *tape.Event) (serviceCause string) {
 	return ""
 }
 
-// explainByReplacedEntry explains a failed test of the course, or a panic, by a Submit of rsm that has returned OK for
-// a replaced entry. A panic must follow at once, as it does if the result has the wrong type. It returns the cause,
-// or "".
+// explainByReplacedEntry attributes a failed course test or a panic to an rsm Submit that returned OK for a replaced
+// entry. A panic counts only if it follows immediately, as it does when the result has the wrong type. It returns the
+// cause, or "".
 func (r *reportedFailure) explainByReplacedEntry(failure *tape.Event) (cause string) {
 	remark := r.replaced
 	if remark == nil || (r.finding.Rule == job.Panic && remark.At != failure.At) {
@@ -102,8 +103,7 @@ func (r *reportedFailure) explainByReplacedEntry(failure *tape.Event) (cause str
 	return OtherCommand
 }
 
-// panicFacts describes the last events of the server that has panicked, and its state at the panic. A panic
-// interrupts a step, and the probe records the states then.
+// panicFacts describes the panicking server's last events and its state, which the probe recorded mid-step.
 func (r *reportedFailure) panicFacts(failure *tape.Event) (facts []job.Line) {
 	remark := r.panicked
 	if remark == nil || remark.Server == tape.None || r.cluster.single {
@@ -132,7 +132,7 @@ func (r *reportedFailure) panicFacts(failure *tape.Event) (facts []job.Line) {
 	return facts
 }
 
-// deliveryFact describes the arrival of a message.
+// deliveryFact describes a message's arrival.
 func (r *reportedFailure) deliveryFact(delivery *tape.Event) job.Line {
 	send := r.cluster.sent[delivery.N]
 	request := describeRequest(r.cluster.requestOf(send))

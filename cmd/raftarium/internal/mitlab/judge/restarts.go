@@ -11,25 +11,25 @@ import (
 // restarts checks persistence (Figure 2): a server saves currentTerm, votedFor and its log before it replies to an RPC.
 // For votedFor, see votes.onRestart.
 //
-// The judge cannot read the Persister. It compares the first state after a restart with the replies that the server
-// has sent before its crash. A server may lose a value that nobody has relied on. The judge accuses it only of losing
-// a value that the probe has read from the same field before the crash, so that a misread field accuses nobody.
+// We can't read the Persister, so we compare the first state after a restart with the replies that the server sent
+// before crashing. A server may lose a value that nobody relied on. To keep a misread field from causing false alarms,
+// we report only the loss of a value that the probe read from the same field before the crash.
 type restarts struct {
 	cluster *cluster
 	acks    *acknowledgements
 	commits *commits
 	applies *applies
 
-	count       int       // the number of restarts that it has checked
-	lostEntries *job.Line // the fact of the last restart that has shortened a log, or nil
-	// lastAcceptance has each server's last reply that has granted a vote or acknowledged entries, or nil.
+	count       int       // number of restarts checked
+	lostEntries *job.Line // describes the last restart that shortened a log, or nil
+	// lastAcceptance holds each server's last reply that granted a vote or acknowledged entries, or nil.
 	lastAcceptance [tape.MaxServers]*tape.Event
 }
 
 // onAcceptance handles a reply that grants a vote or acknowledges entries.
 func (r *restarts) onAcceptance(reply *tape.Event) { r.lastAcceptance[reply.Server] = reply }
 
-// onRestart handles the first Change of a server after a restart. It returns the result of each check, which may be nil.
+// onRestart handles a server's first Change after a restart. It returns each check's result, which may be nil.
 func (r *restarts) onRestart(e *tape.Event) []*job.Finding {
 	r.count++
 	results := []*job.Finding{r.checkTermSaved(e)}
@@ -44,7 +44,7 @@ func (r *restarts) onRestart(e *tape.Event) []*job.Finding {
 	return append(results, r.checkAcknowledgedEntrySaved(e))
 }
 
-// checkTermSaved checks that a server restarts at least in the term in which it has last accepted a request.
+// checkTermSaved checks that a server doesn't restart in an earlier term than the last request it accepted.
 func (r *restarts) checkTermSaved(e *tape.Event) *job.Finding {
 	s := &r.cluster.servers[e.Server]
 	reply := r.lastAcceptance[e.Server]
@@ -60,9 +60,8 @@ func (r *restarts) checkTermSaved(e *tape.Event) *job.Finding {
 	return nil
 }
 
-// checkCommittedEntrySaved checks a server that restarts with a shorter log. A leader sends no reply for its own
-// entries. But if it has needed its own copy for the majority of a commit, and has applied the entry, it must have
-// saved that copy.
+// checkCommittedEntrySaved checks a server that restarts with a shorter log. A leader doesn't acknowledge its own
+// entries, but if it counted its own copy towards a majority and then applied the entry, it must have saved that copy.
 func (r *restarts) checkCommittedEntrySaved(e *tape.Event) *job.Finding {
 	s := &r.cluster.servers[e.Server]
 	commit := r.commits.appliedWithOwnReplica[e.Server]
@@ -78,8 +77,8 @@ func (r *restarts) checkCommittedEntrySaved(e *tape.Event) *job.Finding {
 	return nil
 }
 
-// checkAcknowledgedEntrySaved checks that a server restarts with the highest entry that it has acknowledged. It accuses
-// nobody if a request has arrived just before the crash, because a later leader may have replaced the entry unobserved.
+// checkAcknowledgedEntrySaved checks that a server restarts with the highest entry that it acknowledged. It's skipped
+// if a request arrived just before the crash, because a later leader may have replaced the entry unobserved.
 func (r *restarts) checkAcknowledgedEntrySaved(e *tape.Event) *job.Finding {
 	s := &r.cluster.servers[e.Server]
 	ack := r.acks.highest[e.Server]
@@ -103,10 +102,10 @@ func (r *restarts) acceptanceFact(reply *tape.Event) job.Line {
 	return r.acks.fact(reply)
 }
 
-// rulesAfterRestart has the rules that a server can break by restarting with too little state.
+// rulesAfterRestart lists the rules that a server can break by restarting with too little state.
 var rulesAfterRestart = []string{LogMatching, LeaderCompleteness, StateMachineSafety, ApplyOrder}
 
-// cause describes a restart that may have led to the violation of a rule at an event, or returns nil.
+// cause describes a restart that may have led to rule being broken at the failure event, or returns nil.
 func (r *restarts) cause(failure *tape.Event, rule string) *job.Line {
 	if failure.Server == tape.None || !slices.Contains(rulesAfterRestart, rule) {
 		return nil
@@ -116,7 +115,7 @@ func (r *restarts) cause(failure *tape.Event, rule string) *job.Line {
 	snapshotEnd := s.logBeforeCrash.Base
 	gapAfterRestart := rule == ApplyOrder && s.stateBeforeCrash != nil && ch.commands == 1
 
-	// The server has saved lastApplied, and continues after it although its snapshot ends earlier.
+	// The server persisted lastApplied and resumes from there, although its snapshot ends earlier.
 	continuesAfterLastApplied := ch.lastAppliedAtBoot == failure.N-1
 	beyondSnapshot := isReadable(&s.logBeforeCrash) && ch.lastAppliedAtBoot > snapshotEnd
 	if gapAfterRestart && continuesAfterLastApplied && beyondSnapshot {
@@ -124,13 +123,13 @@ func (r *restarts) cause(failure *tape.Event, rule string) *job.Line {
 			"a crash erases the service's state, so it needs these entries again", ch.lastAppliedAtBoot))
 	}
 
-	// The server has lost its snapshot. That shows as a gap, or the probe finds a snapshot without data.
+	// The server lost its snapshot, which shows up as a gap or as the probe finding an empty snapshot.
 	snapshotMissing := r.applies.inOrder && snapshotEnd > 0 && !ch.restored
 	if snapshotMissing && (rule == ApplyOrder || failure.Kind == tape.Found) {
 		return new(serverFact(s.boot, "", "restarts, and its service gets no snapshot, although its log was compacted up to index %d", snapshotEnd))
 	}
 
-	// No log has lost entries, so the server has probably saved lastApplied in a field that the probe does not know.
+	// No log lost entries, so the server probably persisted lastApplied under a name that the probe doesn't know.
 	if gapAfterRestart && r.lostEntries == nil {
 		return new(serverFact(s.boot, "", "restarts, and its service loses all entries that are not in a snapshot. lastApplied is volatile (Figure 2)"))
 	}

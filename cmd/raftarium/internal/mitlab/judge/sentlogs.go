@@ -7,15 +7,15 @@ import (
 	"raftarium/netsim/cluster/recording/tape"
 )
 
-// sentLogs has the entries that leaders have sent. If the probe cannot read the student's log or commitIndex, the
-// requests of each leader still show parts of its log, and its applyCh shows which of these entries it has committed.
-// sentLogs checks leader append-only, leader completeness, log matching and the majority of a commit on this partial
-// knowledge.
+// sentLogs reconstructs leaders' logs from the entries that they send. Even if the probe can't read the student's log
+// or commitIndex, a leader's requests reveal parts of its log, and its applyCh shows which of those entries it
+// committed. From this partial view, sentLogs checks leader append-only, leader completeness, log matching, and that
+// commits have a majority.
 type sentLogs struct {
 	cluster *cluster
 
-	byLeader       map[indexTerm]*sentEntry // by index and the term of the leader: the entry as last sent
-	first          map[indexTerm]*sentEntry // by index and the term of the entry: the entry as first sent
+	byLeader       map[indexTerm]*sentEntry // the entry as last sent, by index and leader's term
+	first          map[indexTerm]*sentEntry // the entry as first sent, by index and entry's term
 	committed      map[int]leaderApply      // by index
 	lastLeaderTerm [tape.MaxServers]int     // the last term in which each server has sent entries
 }
@@ -23,20 +23,20 @@ type sentLogs struct {
 // sentEntry is an entry in a request.
 type sentEntry struct {
 	term         int
-	previousTerm int    // of the entry before it, or 0 if that is not known
-	command      string // "" unless it is the last entry of the request, because the tape has only that command
+	previousTerm int    // the preceding entry's term, or 0 if unknown
+	command      string // "" except for a request's last entry, the only command on the tape
 	request      *tape.Event
 }
 
-// leaderApply is an entry that a leader has applied during its own term. That shows that the leader has committed it.
+// leaderApply is an entry that a leader applied during its own term, which shows that it committed the entry.
 type leaderApply struct {
-	term       int // of the entry
+	term       int // the entry's own term
 	leaderTerm int
 	event      *tape.Event
 }
 
 // newSentLogs returns an empty sentLogs for a tape, or nil if the probe may have misread its requests. It trusts the
-// requests if they all are plausible, and if their commands are applied at the indexes that the requests imply.
+// requests if they are all plausible, and if their commands are applied at the indexes that the requests imply.
 func newSentLogs(c *cluster, events []tape.Event) *sentLogs {
 	type commandAt struct {
 		command string
@@ -78,10 +78,10 @@ func newSentLogs(c *cluster, events []tape.Event) *sentLogs {
 	}
 }
 
-// isPlausible reports whether a request has a readable prevLogIndex, and entries whose terms are real and never fall.
+// isPlausible reports whether m has a readable prevLogIndex, and valid, non-decreasing entry terms.
 func isPlausible(m *tape.Message) bool {
 	previous := 0
-	for i := 0; i < len(m.Terms); i += 2 { // pairs of a term and a count
+	for i := 0; i < len(m.Terms); i += 2 { // (term, count) pairs
 		term := m.Terms[i]
 		if !isEntryTerm(term) || term < previous {
 			return false
@@ -91,7 +91,7 @@ func isPlausible(m *tape.Message) bool {
 	return hasIndex(m)
 }
 
-// entryTerms returns the term of each entry of a request.
+// entryTerms expands m.Terms to one term per entry.
 func entryTerms(m *tape.Message) (terms []int) {
 	for i := 0; i < len(m.Terms); i += 2 {
 		term, count := m.Terms[i], m.Terms[i+1]
@@ -102,11 +102,11 @@ func entryTerms(m *tape.Message) (terms []int) {
 	return terms
 }
 
-// onRequest checks and notes each entry of a leader's request.
+// onRequest checks and records each entry in a leader's request.
 func (l *sentLogs) onRequest(e *tape.Event) (violations []*job.Finding) {
 	m := e.Message
-	// A server that has left the term may have taken the entries from the log of a later leader.
-	if !carriesEntries(m) || !inTerm(l.cluster.currentState(e), m.Term) {
+	// A server that has left the term may be sending entries that it got from a later leader.
+	if !carriesEntries(m) || !inTerm(l.cluster.stateAtSend(e), m.Term) {
 		return nil
 	}
 	l.lastLeaderTerm[e.Server] = m.Term
@@ -116,7 +116,7 @@ func (l *sentLogs) onRequest(e *tape.Event) (violations []*job.Finding) {
 		index := m.Index + 1 + i
 		old := l.byLeader[indexTerm{index, m.Term}]
 		if old != nil && old.term == term && index < last {
-			continue // the request tells nothing new about this entry
+			continue // nothing new about this entry
 		}
 
 		entry := &sentEntry{term: term, request: e}
@@ -137,8 +137,8 @@ func (l *sentLogs) onRequest(e *tape.Event) (violations []*job.Finding) {
 	return violations
 }
 
-// checkSentEntry compares an entry with the earlier ones at its index: the one that the same leader has sent, the one
-// that is committed, and the first one with the same term.
+// checkSentEntry compares entry with three earlier entries at index: the one that the same leader sent, the committed
+// one, and the first one with the same term.
 func (l *sentLogs) checkSentEntry(index int, entry *sentEntry) *job.Finding {
 	leader := nameOf(entry.request)
 	leaderTerm := entry.request.Message.Term
@@ -168,8 +168,8 @@ func (l *sentLogs) checkSentEntry(index int, entry *sentEntry) *job.Finding {
 	return nil
 }
 
-// onApply notes an entry as committed if a leader applies it that has sent it itself. It ignores all other
-// applies, because the judge does not know the log of a follower.
+// onApply marks an entry as committed when the leader that sent it applies it. Other applies are ignored, because we
+// don't know the followers' logs.
 func (l *sentLogs) onApply(e *tape.Event) *job.Finding {
 	if l.cluster.sawUnknownRPC { // an unknown RPC may have carried entries
 		return nil
@@ -187,8 +187,8 @@ func (l *sentLogs) onApply(e *tape.Event) *job.Finding {
 	return l.checkLeaderApply(e, entry, term)
 }
 
-// checkLeaderApply checks that an entry which the leader of a term applies has reached a majority. It skips an entry of
-// an earlier term, because the other servers may have that entry from an earlier leader.
+// checkLeaderApply checks that an entry applied by term's leader has reached a majority. It skips entries from earlier
+// terms, which the other servers may have received from an earlier leader.
 func (l *sentLogs) checkLeaderApply(e *tape.Event, entry *sentEntry, term int) *job.Finding {
 	holders := l.cluster.receiversOf(e.N, term).with(e.Server)
 	if entry.term != term || l.cluster.isMajority(holders) {
@@ -203,7 +203,7 @@ func (l *sentLogs) checkLeaderApply(e *tape.Event, entry *sentEntry, term int) *
 	return violation(CommitRule, "§5.3", text, evidence...)
 }
 
-// stillLeads reports whether the leader of a term is still in that term, and has got no request of a later leader.
+// stillLeads reports whether server is still in term and hasn't heard from a later leader.
 func (l *sentLogs) stillLeads(server, term int) bool {
 	s := &l.cluster.servers[server]
 	return inTerm(s.state, term) && s.highestLeaderTerm <= term

@@ -9,20 +9,20 @@ import (
 	"raftarium/netsim/cluster/recording/tape"
 )
 
-// This file has the steps of CheckService, which write into the Verdict. The types that they call only return results.
+// This file holds the steps of CheckService, which write to the Verdict. The code that they call only returns results.
 
-// The properties of a service. A result that violates ExactlyOnce also violates Linearizability. The judge names the
-// former if it finds the operation that has taken effect twice.
+// The service properties. A result that violates ExactlyOnce also violates Linearizability. We report ExactlyOnce if we
+// can identify the operation that took effect twice.
 const (
 	Linearizability = string(check.Linearizability)
 	ExactlyOnce     = string(check.ExactlyOnce)
 )
 
-// CheckService adds the verdict on the clerks' operations to that of Check. It reads the events only up to an existing
-// failure, and replaces that failure if a result is wrong before it.
+// CheckService extends Check's verdict to the clerks' operations. It reads events only up to any existing failure, and
+// replaces that failure if it finds an earlier wrong result.
 //
-// Only the calls and results of operations decide whether a service is wrong, except in isNeedlessMaybe. The probe
-// can trace an entry to the wrong try, so entries only explain a failure.
+// Only the operations' calls and results determine whether a service is wrong, except in isNeedlessMaybe. The probe can
+// attribute an entry to the wrong attempt, so entries are used only to explain a failure.
 func (v *Verdict) CheckService(events []tape.Event) {
 	h := readHistory(events[:v.EventsUntilFailure])
 	wrong, decided := h.firstWrongOnAnyKey()
@@ -38,10 +38,10 @@ func (v *Verdict) CheckService(events []tape.Event) {
 	}
 }
 
-// noteJudged adds the properties of a service to Judged, or warns that the search has given up. Its arguments are the
-// results of firstWrongOnAnyKey.
+// noteJudged adds the service properties to Judged, or warns that the search gave up. It takes firstWrongOnAnyKey's
+// results.
 func (v *Verdict) noteJudged(wrong *operation, decided bool) {
-	v.Judged = slices.Compact(append(v.Judged, job.Progress)) // if Check has added it, it is the last one
+	v.Judged = slices.Compact(append(v.Judged, job.Progress)) // if Check already added it, it's the last element
 	if decided {
 		v.Judged = append(v.Judged, Linearizability, ExactlyOnce)
 	} else if wrong == nil {
@@ -53,13 +53,13 @@ func (v *Verdict) noteJudged(wrong *operation, decided bool) {
 	}
 }
 
-// failAtResult makes a wrong result the failure, and reports whether it has done so. If the rule is tolerated,
-// there is only a warning. Later results are not judged even then, because the state of the service is unknown.
+// failAtResult makes the wrong result the verdict's failure and returns true. If the rule is tolerated, it adds a
+// warning and returns false. Later results go unchecked either way, because the service's state is unknown.
 func (v *Verdict) failAtResult(events []tape.Event, h *history, wrong *operation) bool {
 	d := diagnose(readHistory(events[:wrong.returnPos+1]), wrong.returnPos)
 	// An Append that returns a later value may also have taken effect twice, which only the next result shows.
 	causeIsUncertain := d.rule == Linearizability && (d.cause == "" || d.cause == LaterValue)
-	if causeIsUncertain && wrong.writes() {
+	if causeIsUncertain && wrong.isWrite() {
 		if later := diagnoseLater(events, h, wrong); later != nil {
 			d = later
 		}
@@ -80,10 +80,10 @@ func (v *Verdict) failAtResult(events []tape.Event, h *history, wrong *operation
 	return true
 }
 
-// examineWaits explains a failure that names a hanging operation. In a run without a failure, it warns of a handler
-// that has waited in vain.
+// examineWaits explains a failure that involves a hung operation. In a run without a failure, it warns about a handler
+// that missed its entry.
 func (v *Verdict) examineWaits(h *history) {
-	if h.sharded { // a clerk may rightly wait for a group that is down, or for a shard that moves
+	if h.sharded { // a clerk may legitimately wait for a stopped group or a moving shard
 		return
 	}
 	if v.Failure == nil {
@@ -109,15 +109,15 @@ func (v *Verdict) checkLocks(events []tape.Event, h *history) {
 	if locks.secondHolder != nil {
 		v.failMutualExclusion(events[:locks.eventsUntilViolation])
 	} else if locks.hanging != nil && v.Failure != nil {
-		// The probe's text begins with the call, but does not know its client.
+		// The probe's text starts with the call, but the probe doesn't know which client made it.
 		v.Failure.Finding.Text = fmt.Sprintf("%v's %s", locks.hanging.object, v.Failure.Finding.Text)
 		v.addExplanation(locks.explainHang())
 	}
 }
 
-// failMutualExclusion makes the violation at the end of events the failure, unless its rule is tolerated.
+// failMutualExclusion fails the run with the violation that events end in, unless its rule is tolerated.
 func (v *Verdict) failMutualExclusion(events []tape.Event) {
-	locks := readLockHistory(readHistory(events)) // read again, so that the explanation has no later events
+	locks := readLockHistory(readHistory(events)) // reread, so that the explanation includes no later events
 	e := locks.explainSecondHolder()
 	f := &job.Finding{
 		Rule:  MutualExclusion,

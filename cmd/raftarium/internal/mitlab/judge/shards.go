@@ -6,8 +6,8 @@ import (
 	"raftarium/netsim/cluster/recording/tape"
 )
 
-// A sharded service has one history of operations, but a log in each Raft group. This file has the knownMistakes that
-// only such a service can make.
+// A sharded service has one history of operations, but a log in each Raft group. This file holds the knownMistakes
+// specific to such a service.
 
 // explainHiddenWrongGroup finds a write for which the Clerk returns OK, although its last reply was ErrWrongGroup.
 func explainHiddenWrongGroup(s *symptom) *diagnosis {
@@ -24,11 +24,10 @@ func explainHiddenWrongGroup(s *symptom) *diagnosis {
 	return d
 }
 
-// explainLostInMove finds a shard that has arrived at its new group without the last writes of its old group.
+// explainLostInMove detects a shard that reached its new group without the old group's latest writes.
 //
-// The witness is the operation whose result shows the loss. Usually that is the wrong operation. But if both groups
-// accept a Put with the same version, the Put of the new group can return first, and the rightful Put then looks
-// wrong.
+// The witness is the operation whose result reveals the loss. That is usually the wrong operation. But if both groups
+// accept a Put with the same version, the new group's Put can return first, making the legitimate Put look wrong.
 func explainLostInMove(s *symptom) *diagnosis {
 	if !s.history.sharded {
 		return nil
@@ -57,19 +56,19 @@ func explainLostInMove(s *symptom) *diagnosis {
 	return nil
 }
 
-// canShowLossInMove reports whether a missing write in the result of an operation would point to a move. It does
-// not if the server has restored a snapshot, which can lose a write too. And a Put proves nothing if the servers
-// may ignore all versions.
+// canShowLossInMove reports whether a write missing from witness's result would implicate a move. It wouldn't if the
+// server has restored a snapshot, which can also lose writes. Nor does a Put prove anything if the servers might be
+// ignoring versions altogether.
 func canShowLossInMove(h *history, witness *operation) bool {
 	if !witness.resultIsFromState() || len(witness.answeredTry.incarnation.restores) > 0 {
 		return false
 	}
-	return !witness.writes() || h.sawErrVersion()
+	return !witness.isWrite() || h.sawErrVersion()
 }
 
-// findWriteLostInMove tests whether the result of witness fits only if its group has begun with an outdated copy of
-// the shard. list has the entries before that result. It returns the last successful write of the previous group,
-// which that copy lacks.
+// findWriteLostInMove tests whether witness's result fits only if its group started from a stale copy of the shard.
+// list holds the entries before that result. It returns the previous group's last successful write, which the copy is
+// missing.
 func findWriteLostInMove(witness *operation, list []execution) (lost execution, found bool) {
 	server := witness.answeredTry.incarnation
 	split := len(list)
@@ -85,12 +84,12 @@ func findWriteLostInMove(witness *operation, list []execution) (lost execution, 
 	return lost, !witness.resultFits(stateAfter(list)) && witness.fitsAfterAny(earlierStates(beforeMove), afterMove)
 }
 
-// mayBeTakenForDuplicate reports whether the lost write, or a writing witness, has the identifiers of another
-// operation. A server may then have skipped it as a duplicate, and the move is not to blame.
+// mayBeTakenForDuplicate reports whether the lost write, or witness if it's a write, shares its identifiers with
+// another operation. If so, a server may have skipped it as a duplicate, and the move isn't to blame.
 func mayBeTakenForDuplicate(h *history, lost execution, witness *operation) bool {
-	if other, _ := h.sameIdentifiers(lost.op, lost.try); other != nil {
+	if other, _ := h.findSameIdentifiers(lost.op, lost.try); other != nil {
 		return true
 	}
-	other, _ := h.sameIdentifiers(witness, witness.answeredTry)
-	return other != nil && witness.writes()
+	other, _ := h.findSameIdentifiers(witness, witness.answeredTry)
+	return other != nil && witness.isWrite()
 }

@@ -14,15 +14,15 @@ type storedEntries struct {
 	first   map[indexTerm]*storedEntry
 }
 
-// storedEntry describes an entry as the first server had it.
+// storedEntry describes an entry as it first appeared in any log.
 type storedEntry struct {
 	command      string
-	previousTerm int         // of the entry before it, or 0 if that is not known
-	change       *tape.Event // in which that server has stored it
+	previousTerm int         // the preceding entry's term, or 0 if unknown
+	change       *tape.Event // the Change that stored it
 	holders      serverSet   // all servers that have ever had an entry with this index and term
 }
 
-// onChange handles the entries that a Change has put into a log.
+// onChange checks the entries that e added to a log.
 func (l *storedEntries) onChange(e *tape.Event) (violations []*job.Finding) {
 	last := l.cluster.servers[e.Server].log.Last()
 	for index := last - len(e.State.Entries) + 1; index <= last; index++ {
@@ -33,7 +33,7 @@ func (l *storedEntries) onChange(e *tape.Event) (violations []*job.Finding) {
 	return violations
 }
 
-// onStoredEntry handles the entry that a Change has put at an index of a log.
+// onStoredEntry checks the entry that e stored at index.
 func (l *storedEntries) onStoredEntry(e *tape.Event, index int) *job.Finding {
 	log := &l.cluster.servers[e.Server].log
 	entry, _ := log.At(index)
@@ -52,7 +52,7 @@ func (l *storedEntries) onStoredEntry(e *tape.Event, index int) *job.Finding {
 	return checkLogMatching(key, first, stored)
 }
 
-// holders returns the servers that have ever had an entry.
+// holders returns the servers that have ever stored entry.
 func (l *storedEntries) holders(entry indexTerm) serverSet {
 	if stored := l.first[entry]; stored != nil {
 		return stored.holders
@@ -85,7 +85,7 @@ func logMatchingViolation(key indexTerm, first, second *storedEntry, difference 
 		serverFact(b, b.State.LogSite, "stores entry %d", key.index))
 }
 
-// checkAppendOnly checks that a Change of a leader keeps all its entries, in the log or in the snapshot (§5.3).
+// checkAppendOnly checks that a leader's Change keeps all its entries, in either the log or the snapshot (§5.3).
 func checkAppendOnly(e *tape.Event, logBefore *tape.Log) *job.Finding {
 	lastKept := e.State.Base + e.State.Keep
 	if lastKept < logBefore.Last() {

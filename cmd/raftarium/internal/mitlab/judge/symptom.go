@@ -11,25 +11,25 @@ import (
 	"raftarium/netsim/cluster/recording/tape"
 )
 
-// symptom is the first wrong result of a history, with the operations and entries of its key. The functions of
-// knownMistakes ask it questions, and nothing changes it.
+// symptom is a history's first wrong result, with its key's operations and entries. The knownMistakes query it but
+// never modify it.
 type symptom struct {
 	history      *history // ends at the wrong result
 	wrong        *operation
-	accesses     []access     // to its key
-	recentWrites []*operation // the last writes to its key, the newest first; wrong may be one of them
-	log          []execution  // of all writes to its key
+	accesses     []access     // all accesses to the key
+	recentWrites []*operation // the key's latest writes, newest first; may include wrong
+	log          []execution  // the entries of all writes to the key
 }
 
-// maxRecentWrites limits the number of writes that a diagnosis suspects, because each of them can cost a search.
+// maxRecentWrites limits how many writes a diagnosis considers, because each can cost a search.
 const maxRecentWrites = 60
 
-// newSymptom returns the symptom of the wrong result at the position end of the tape.
+// newSymptom returns the symptom for the wrong result at tape position end.
 func newSymptom(h *history, end int) *symptom {
 	s := &symptom{history: h, wrong: h.operationReturningAt(end)}
 	s.accesses = accesses(h.operationsOn(s.wrong.call.Op.Key), end)
 	for _, a := range slices.Backward(s.accesses) {
-		if a.op.writes() && len(s.recentWrites) < maxRecentWrites {
+		if a.op.isWrite() && len(s.recentWrites) < maxRecentWrites {
 			s.recentWrites = append(s.recentWrites, a.op)
 		}
 	}
@@ -37,8 +37,8 @@ func newSymptom(h *history, end int) *symptom {
 	return s
 }
 
-// executionsBefore returns the executions that the result of an operation should reflect: those before the entry of its
-// answered try, and those without an entry. If that try has no committed entry, it returns all.
+// executionsBefore returns the executions that op's result should reflect: those before answeredTry's entry, plus those
+// without an entry. If that attempt has no committed entry, it returns them all.
 func (s *symptom) executionsBefore(op *operation) []execution {
 	t := op.answeredTry
 	if t == nil || !t.isCommitted() {
@@ -47,7 +47,7 @@ func (s *symptom) executionsBefore(op *operation) []execution {
 	return filter(s.log, func(e execution) bool { return e.order < t.order() || e.order == never })
 }
 
-// lastWrite returns the last write that has returned OK before the wrong operation, or nil.
+// lastWrite returns the last write that returned OK before s.wrong was called, or nil.
 func (s *symptom) lastWrite() *operation {
 	for _, op := range s.recentWrites {
 		if op.returned(tape.OK) && op.returnPos < s.wrong.callPos {
@@ -57,8 +57,8 @@ func (s *symptom) lastWrite() *operation {
 	return nil
 }
 
-// precedingWrites returns the last write that has returned OK before the wrong operation, and the last write after
-// it that has returned ErrMaybe. The newer one comes first, and either may be missing.
+// precedingWrites returns the last write that returned OK before s.wrong was called, and the last one after it that
+// returned ErrMaybe. The newer comes first, and either may be missing.
 func (s *symptom) precedingWrites() (writes []*operation) {
 	for _, op := range s.recentWrites {
 		switch {
@@ -73,7 +73,7 @@ func (s *symptom) precedingWrites() (writes []*operation) {
 	return writes
 }
 
-// linearizableIf reports whether the history of the key would be linearizable after an edit of some operations.
+// linearizableIf reports whether the key's history would be linearizable after applying edit to the given operations.
 func (s *symptom) linearizableIf(edit func(*access), operations ...*operation) bool {
 	edited := slices.Clone(s.accesses)
 	for i := range edited {
@@ -81,20 +81,19 @@ func (s *symptom) linearizableIf(edit func(*access), operations ...*operation) b
 			edit(&edited[i])
 		}
 	}
-	return len(operations) > 0 && search(edited) == porcupine.Ok
+	return len(operations) > 0 && checkLinearizable(edited) == porcupine.Ok
 }
 
-// makeUndecided is an edit that drops the result of a write. The write may then take effect at any time after its
-// call, or never.
+// makeUndecided is an edit that discards a write's result. The write may then take effect at any time after its call,
+// or never.
 func makeUndecided(a *access) {
 	a.result = tape.Operation{}
 	a.returnPos = never
 }
 
-// findConflictingWrite returns a recent write that is suspicious, and whose result is to blame: without this
-// result, the history would be linearizable. It drops the results of the suspicious writes one after the other, the
-// newest first, and returns the write at which the history becomes linearizable. It returns nil if that never
-// happens.
+// findConflictingWrite returns a suspicious recent write whose result makes the history non-linearizable. It discards
+// the suspects' results cumulatively, newest first, and returns the one at which the history becomes linearizable, or
+// nil if it never does.
 func (s *symptom) findConflictingWrite(suspicious func(*operation) bool) *operation {
 	suspects := filter(s.recentWrites, suspicious)
 	// A lost Append is obvious without a search, and many of them would exhaust its budget.
@@ -109,8 +108,8 @@ func (s *symptom) findConflictingWrite(suspicious func(*operation) bool) *operat
 	return nil
 }
 
-// isLostAppend reports whether op is an Append that has returned before the wrong operation, and whose value the
-// wrong result lacks, although no Put can have replaced it.
+// isLostAppend reports whether op is an Append that returned before s.wrong was called, yet is missing from the result
+// although no Put could have overwritten it.
 func (s *symptom) isLostAppend(op *operation) bool {
 	returnedBefore := op.result != nil && op.returnPos < s.wrong.callPos
 	if op.call.Op.Method != tape.Append || !returnedBefore || s.resultHasValueOf(op) {
@@ -120,7 +119,7 @@ func (s *symptom) isLostAppend(op *operation) bool {
 	return !slices.ContainsFunc(s.accesses, mayReplace)
 }
 
-// resultHasValueOf reports whether the value in the wrong result contains the value of a write.
+// resultHasValueOf reports whether the wrong result contains write's value.
 func (s *symptom) resultHasValueOf(write *operation) bool {
 	return strings.Contains(s.wrong.result.Op.Value, write.call.Op.Value)
 }
@@ -142,9 +141,8 @@ func (s *symptom) wrongResultText() string {
 	return fmt.Sprintf("%v returned %s, not %s.", s.wrong, gotText, wantText)
 }
 
-// correctState returns a value and a version that the wrong operation could rightly have returned, from the order
-// of the log. It prefers the state without the last Puts whose success nobody has confirmed, because the student
-// does not expect these.
+// correctState uses the log order to find a value and version that s.wrong could legally have returned. It prefers to
+// leave out trailing Puts that were never confirmed, because the student won't expect them.
 func (s *symptom) correctState() (state register, found bool) {
 	if !s.wrong.returnsValue() {
 		return register{}, false
@@ -169,7 +167,7 @@ func (s *symptom) correctState() (state register, found bool) {
 	return register{}, false
 }
 
-// excerpt quotes the part of a value around the place where it begins to differ from another value.
+// excerpt quotes the part of value around its first difference from other.
 func excerpt(value, other string) string {
 	const context = 24 // bytes on each side
 	same := 0

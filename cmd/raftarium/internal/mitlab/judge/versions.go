@@ -2,13 +2,13 @@ package judge
 
 import "raftarium/netsim/cluster/recording/tape"
 
-// Since 2025, a Put names the version that the key must have, and raises it by 1. A key that does not exist has
-// version 0. The versions fix the order of the successful Puts, so linearizability needs no search. Only the
-// moments at which the Puts take effect are open. Moments are positions on the tape.
+// From 2025 on, a Put specifies the version that the key must have, and increments it. A missing key has version 0. The
+// versions fix the order of the successful Puts, so checking linearizability needs no search. All that's left is to
+// choose when each Put takes effect, expressed as a tape position.
 
-// versionsFit reports whether the accesses to a key with versions are linearizable. It lets each version begin as
-// early as possible, and postpones a version whenever a result requires that. If a version then begins only after
-// the return of an operation that has seen it, there is no order.
+// versionsFit reports whether the accesses to a versioned key are linearizable. It starts each version as early as
+// possible, and postpones it whenever a result demands. If a version ends up starting after an operation that saw it
+// has returned, no valid order exists.
 func versionsFit(list []access) bool {
 	puts, consistent := effectivePuts(list)
 	if !consistent {
@@ -19,7 +19,7 @@ func versionsFit(list []access) bool {
 	for {
 		s.changed = false
 		for i := range list {
-			if !s.makeRoomFor(&list[i]) {
+			if !s.accommodate(&list[i]) {
 				return false
 			}
 		}
@@ -29,9 +29,9 @@ func versionsFit(list []access) bool {
 	}
 }
 
-// versionSchedule has the earliest moment at which each version of a key can begin.
+// versionSchedule holds the earliest position at which each of a key's versions can begin.
 type versionSchedule struct {
-	begins  []int // the key has version v from begins[v] to begins[v+1]; the last element is never
+	begins  []int // version v lasts from begins[v] to begins[v+1]; the last element is the constant never
 	changed bool  // postpone has moved a version
 }
 
@@ -46,7 +46,7 @@ func newVersionSchedule(puts []*access) *versionSchedule {
 	return &versionSchedule{begins: begins}
 }
 
-// postpone lets a version and all later ones begin no earlier than a moment.
+// postpone makes version and all later ones begin no earlier than until.
 func (s *versionSchedule) postpone(version, until int) {
 	for v := version; s.begins[v] < until; v++ {
 		s.begins[v] = until
@@ -54,17 +54,17 @@ func (s *versionSchedule) postpone(version, until int) {
 	}
 }
 
-// makeRoomFor postpones versions so that the result of an access is right at some moment between its call and its
-// return. It reports false if that would need an earlier version instead.
-func (s *versionSchedule) makeRoomFor(a *access) bool {
+// accommodate postpones versions so that a's result is correct at some point between its call and its return. It
+// returns false if a version would have to begin earlier instead.
+func (s *versionSchedule) accommodate(a *access) bool {
 	switch {
 	case a.result.Status == tape.NoKey:
 		// The key does not yet exist at the call.
 		s.postpone(1, a.callPos)
 
 	case a.result.Status == tape.WrongVersion:
-		// The Put names version v, and was refused. So it acts either after v has ended, or before v begins. If v
-		// ends only after the Put's return, just the second way is left, and v cannot begin before the Put's call.
+		// The Put specified version v and was refused, so it ran either before v began or after v ended. If v outlasts
+		// the Put, only the first is possible, and v can't begin before the Put's call.
 		v := a.call.Version
 		everExists := v >= 0 && v < len(s.begins)-1
 		if everExists && s.begins[v+1] > a.returnPos {
@@ -72,7 +72,7 @@ func (s *versionSchedule) makeRoomFor(a *access) bool {
 		}
 
 	case !a.undecided():
-		// A Get has seen this version, or a Put has made it. So it begins before the return, and ends after the call.
+		// A Get saw this version or a Put created it, so it begins before the return and ends after the call.
 		v := a.state().version
 		if s.begins[v] > a.returnPos {
 			return false
@@ -82,7 +82,7 @@ func (s *versionSchedule) makeRoomFor(a *access) bool {
 	return true
 }
 
-// state returns the state of the key after a Get, or after a Put with a version that succeeds.
+// state returns the key's state after a Get or a successful versioned Put.
 func (a *access) state() register {
 	if a.call.Method == tape.Get {
 		return register{value: a.result.Value, version: a.result.Version}
@@ -90,16 +90,15 @@ func (a *access) state() register {
 	return register{value: a.call.Value, version: a.call.Version + 1}
 }
 
-// effectivePuts returns the Puts that take effect: puts[v] turns version v into v+1. That is the Put that has
-// returned OK, or else the earliest undecided Put with the right value. consistent is false if the results conflict
-// in every order.
+// effectivePuts returns the Puts that take effect: puts[v] turns version v into v+1. That is the Put that returned OK,
+// or else the earliest undecided Put with the right value. consistent is false if the results conflict in every order.
 func effectivePuts(list []access) (puts []*access, consistent bool) {
 	values, consistent := observedValues(list)
 	if !consistent {
 		return nil, false
 	}
 
-	chosen := map[int]*access{} // by the version that the Put names
+	chosen := map[int]*access{} // keyed by the version that the Put specifies
 	for i := range list {
 		a := &list[i]
 		maySucceed := a.call.Method == tape.PutIf && (a.undecided() || a.result.Status == tape.OK)
@@ -112,7 +111,7 @@ func effectivePuts(list []access) (puts []*access, consistent bool) {
 		switch {
 		case rival == nil:
 			chosen[a.call.Version] = a
-		case !rival.undecided() && !a.undecided(): // two Puts have succeeded with one version
+		case !rival.undecided() && !a.undecided(): // two Puts succeeded with the same version
 			return nil, false
 		case rival.undecided() && (!a.undecided() || a.callPos < rival.callPos):
 			chosen[a.call.Version] = a
@@ -130,8 +129,8 @@ func effectivePuts(list []access) (puts []*access, consistent bool) {
 	return puts, true
 }
 
-// observedValues returns the value of each version that a Get has returned or a successful Put has written.
-// consistent is false if a version has two values, or if a result is impossible by itself.
+// observedValues maps each version to the value that a Get returned or a successful Put wrote for it. consistent is
+// false if a version has two values, or if a result is inherently impossible.
 func observedValues(list []access) (values map[int]string, consistent bool) {
 	values = map[int]string{0: ""}
 	for _, a := range list {

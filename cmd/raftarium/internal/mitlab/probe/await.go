@@ -7,7 +7,7 @@ import (
 	"raftarium/cmd/raftarium/internal/mitlab/job"
 )
 
-// This file has the workload's waits for the operations of clerks.
+// This file implements the steps in which the workload waits for clerk operations.
 
 const (
 	// optionalWait limits the wait for an event that a correct service need not produce.
@@ -16,13 +16,12 @@ const (
 	clerkPoll = 5 * time.Millisecond
 )
 
-// awaitStart waits until a request of a client reaches Start on a leader, or the client is idle, but at most for
-// optionalWait. It returns at the instant of that Start, so that the test's next job.Step can act before the entry
-// commits.
+// awaitStart waits up to optionalWait for the client's request to reach Start on a leader, or for the client to go
+// idle. It returns at the exact time of that Start, so that the next job.Step can act before the entry commits.
 func (w *workload) awaitStart(client int) {
 	started := make(chan struct{})
 	setOnStart(func(t *try) {
-		if t == nil || t.op.call.Client == client { // an entry without a known try may be this client's too
+		if t == nil || t.op.call.Client == client { // an unattributed entry might be this client's
 			clerks.onStart = nil
 			close(started)
 		}
@@ -39,15 +38,15 @@ func (w *workload) awaitStart(client int) {
 	}
 }
 
-// setOnStart sets the function that learns of each new entry. It is called with mu held.
+// setOnStart installs f as the callback for new entries. f runs with mu held.
 func setOnStart(f func(*try)) {
 	mu.Lock()
 	defer mu.Unlock()
 	clerks.onStart = f
 }
 
-// await waits until a client is idle. c may be nil. If an operation hangs although it must finish, await ends the
-// run. If it hangs and need not finish, await returns.
+// await waits until c, which may be nil, is idle. If an operation hangs, await fails the run if the operation is
+// required to finish, and otherwise gives up.
 func (w *workload) await(c *testClient) {
 	if thisJob.Single {
 		w.awaitSingle(c)
@@ -67,8 +66,8 @@ func (w *workload) await(c *testClient) {
 			return
 		}
 
-		// A correct handler may wait until another entry takes its index, and an entry of an earlier term commits
-		// only with a new one (§5.4.2). So the operation counts as stuck only if it hangs while the log grows.
+		// A correct handler may wait until another entry takes its index, and an entry of an earlier term commits only
+		// with a new one (§5.4.2). The operation therefore counts as stuck only if it hangs while the log grows.
 		w.expect.expectProgress(leaderOnly)
 		deadline := now() + stuckAfter
 		for !c.awaitFewerThan(unfinished, backupTime) {
@@ -81,8 +80,8 @@ func (w *workload) await(c *testClient) {
 	}
 }
 
-// reachesOnlyMajority reports whether a client reaches all servers of a connected majority, and no other running
-// server. Only then must its operations finish, because the lab lets a clerk wait at a leader that is cut off.
+// reachesOnlyMajority reports whether the running servers that c can reach are exactly a connected majority. Otherwise
+// its operations needn't finish, because the lab allows a clerk to wait at a partitioned leader.
 func (w *workload) reachesOnlyMajority(c *testClient) bool {
 	majority := w.cluster.connectedMajority()
 	if majority == nil {
@@ -100,8 +99,7 @@ func (w *workload) reachesOnlyMajority(c *testClient) bool {
 	return true
 }
 
-// awaitFewerThan waits until the client has fewer unfinished tasks than count, but at most for limit. It reports
-// whether that has happened.
+// awaitFewerThan waits up to limit for c's unfinished tasks to drop below count, and reports whether they did.
 func (c *testClient) awaitFewerThan(count int32, limit time.Duration) bool {
 	deadline := now() + limit
 	for now() < deadline && c.unfinished.Load() == count {
@@ -110,9 +108,9 @@ func (c *testClient) awaitFewerThan(count int32, limit time.Duration) bool {
 	return c.unfinished.Load() < count
 }
 
-// growLog lets the extra client write, unless it is still busy with its last write. That client reaches only the
-// leader, so that it cannot get stuck at another server. The write begins only when the driver next blocks, and so
-// after this fault is set.
+// growLog has the extra client write, unless its last write is still pending. That client is connected only to the
+// leader, so it can't get stuck at another server. The write starts when the driver next blocks, by which time the
+// restriction is in place.
 func (w *workload) growLog() {
 	c := w.client(extraClient)
 	w.cluster.pollLeaders(w.cluster.connectedMajority())
@@ -124,8 +122,7 @@ func (w *workload) growLog() {
 	c.unreachable = ^(1 << w.cluster.leader)
 }
 
-// awaitLoss waits until the planned loss of a client has happened, or the client is idle, but at most for
-// optionalWait. Then it cancels the plan.
+// awaitLoss waits up to optionalWait for c's planned loss to happen, or for c to go idle. Then it cancels the loss.
 func (w *workload) awaitLoss(c *testClient) {
 	stillPlanned := func() bool {
 		mu.Lock()
@@ -142,10 +139,10 @@ func (w *workload) awaitLoss(c *testClient) {
 	c.plannedLoss = noPlannedLoss
 }
 
-// awaitSingle waits until a client is idle. If the client has a good reason not to finish, it waits only for
-// optionalWait. Otherwise it needs no limit, because checkSingleForHangs ends a run that hangs.
+// awaitSingle is await for the single server. If c has a good reason not to finish, it gives up after optionalWait.
+// Otherwise it needs no timeout, because checkSingleForHangs ends a hung run.
 func (w *workload) awaitSingle(c *testClient) {
-	// A client cannot finish if it is cut off. In a test of the lock, any other client can be in its way too.
+	// A disconnected client can't finish. In a lock test, any other client can block it too.
 	isObstacle := func(other *testClient) bool {
 		mu.Lock()
 		defer mu.Unlock()

@@ -28,28 +28,28 @@ type call struct {
 	*ClientEnd
 	method string
 	args   reflect.Value      // a pointer to the receiver's copy
-	result chan reflect.Value // gets the reply, or the zero Value if the call fails
+	result chan reflect.Value // receives the reply, or the zero Value if the call fails
 	// handled means that the handler has returned, or that watchServer has stopped waiting for it.
 	handled bool
 
-	// These fields are for an RPC between the servers of a Raft group.
+	// These fields are for RPCs within a Raft group.
 	request       tape.Message
-	messageNumber int               // of the request on the tape, or None
+	messageNumber int               // the request's number on the tape, or None
 	handlerCall   *openCall         // nil until the handler starts
 	timing        *requestTiming    // nil until the request is on the tape
-	snapshot      *snapshotTransfer // of an InstallSnapshot, or nil
+	snapshot      *snapshotTransfer // set only for an InstallSnapshot
 
-	// These fields are for the RPC of a client.
-	try         *try // nil if the probe does not follow this request
-	ofOperation bool // the sender works for an operation of a clerk
+	// These fields are for client RPCs.
+	try         *try // nil if the probe isn't tracking this request
+	ofOperation bool // the RPC is part of a clerk operation
 }
 
-// failAfter lets the sender's Call return false after baseLatency plus d. The caller holds mu.
+// failAfter makes the sender's Call return false after baseLatency plus d. The caller holds mu.
 func (c *call) failAfter(d time.Duration) {
 	afterDelay(baseLatency+d, func() { c.finish(reflect.Value{}) })
 }
 
-// finish lets the sender's Call return with a reply, or with the zero Value for a failure. The caller holds mu.
+// finish unblocks the sender's Call. A zero reply Value means failure. The caller holds mu.
 func (c *call) finish(reply reflect.Value) {
 	if c.timing != nil {
 		c.timing.returned = now()
@@ -61,8 +61,8 @@ func (c *call) finish(reply reflect.Value) {
 // drawLoss decides at random whether the network loses the request or the reply. The caller holds mu.
 func (c *call) drawLoss() bool { return c.draw(1e6) < c.net.lossPerMillion }
 
-// send decides the fate of the request, and records it. at and duplicate are as in roundTrip.
-// The caller holds mu.
+// send drops the request or schedules its delivery, and records it. See roundTrip for at and duplicate. The caller
+// holds mu.
 func (c *call) send(at site, duplicate bool) {
 	extraLatency := c.upTo(baseLatency+c.net.maxDelay) + c.addedLatency()
 	switch {
@@ -86,8 +86,8 @@ func (c *call) send(at site, duplicate bool) {
 	}
 }
 
-// addedLatency returns all latency by which the probe slows a request down. In a test of the course, it
-// records each new maximum, because the delay may make that test miss a deadline. The caller holds mu.
+// addedLatency returns the total delay that the probe adds to throttle this request. In a course test it records each
+// new maximum, because the delay could make the test miss a deadline. The caller holds mu.
 func (c *call) addedLatency() time.Duration {
 	fromRaft := c.sender != nil
 	added := paceLatency(fromRaft, c.ofOperation, c.net.requests) + c.try.backoff()
@@ -98,7 +98,7 @@ func (c *call) addedLatency() time.Duration {
 	return added
 }
 
-// noteRequest notes the facts about a request between two servers that can later explain a failure. The caller holds mu.
+// noteRequest records details of a Raft request that may later help explain a failure. The caller holds mu.
 func (c *call) noteRequest(at site) {
 	c.noteTiming(at)
 	if c.mayBePreVote() {
@@ -113,15 +113,15 @@ func (c *call) noteRequest(at site) {
 	}
 }
 
-// mayBePreVote reports whether a RequestVote has more than the four fields of Figure 2, and none with a usual name for
-// the mark of a pre-vote. judge/prevotes.go then decides from the behaviour of the servers. The caller holds mu.
+// mayBePreVote reports whether this is a RequestVote with more than Figure 2's four fields, none of them named like a
+// pre-vote flag. judge/prevotes.go then decides from the servers' behaviour. The caller holds mu.
 func (c *call) mayBePreVote() bool {
 	t := pointee(c.args.Type())
 	return c.request.RPC == tape.RequestVote && countFields(t) > 4 && !layoutOf(t).has(job.PreVote)
 }
 
-// snapshotTransfer describes the InstallSnapshot that leaves now. It takes the longest slice of bytes in the arguments
-// for the snapshot, and returns nil if there is none. The caller holds mu.
+// snapshotTransfer describes an outgoing InstallSnapshot. It assumes that the longest byte slice in the arguments is
+// the snapshot, and returns nil if there is none. The caller holds mu.
 func (c *call) snapshotTransfer(at site) *snapshotTransfer {
 	args := deref(c.args)
 	if !followsSnapshots() || args.Kind() != reflect.Struct {
@@ -140,8 +140,8 @@ func (c *call) snapshotTransfer(at site) *snapshotTransfer {
 	return &snapshotTransfer{sender: c.sender.id, index: c.request.Index, data: bytes.Clone(data), at: at, save: saves[c.sender.id]}
 }
 
-// postponeIfPaused reports whether the receiver of a message is paused. If so, it lets the scheduler call
-// retry a little later. receiver may be nil. The caller holds mu.
+// postponeIfPaused reports whether receiver, which may be nil, is paused. If so, it schedules retry for a little later.
+// The caller holds mu.
 func postponeIfPaused(receiver *incarnation, retry func()) bool {
 	if receiver == nil || receiver.paused.Load() == nil {
 		return false
@@ -150,14 +150,14 @@ func postponeIfPaused(receiver *incarnation, retry func()) bool {
 	return true
 }
 
-// deliver starts the handler of a request that arrives, if its server is still reachable. The caller holds mu.
+// deliver starts the request's handler if the server is still reachable. The caller holds mu.
 func (c *call) deliver() {
 	server := c.reachableServer()
 	if server == nil {
 		c.failAfter(c.upTo(shortTimeout))
 		return
 	}
-	receiver := incarnationAt(c.address()) // nil for a server that the probe has not seen start
+	receiver := incarnationAt(c.address()) // nil if the probe didn't see this server start
 	if postponeIfPaused(receiver, c.deliver) {
 		return
 	}
@@ -167,23 +167,23 @@ func (c *call) deliver() {
 	c.recordHandler(receiver)
 	recordDelivery(receiver, c.messageNumber)
 	if receiver != nil {
-		receiver.writeSites[job.OK] = site{} // the reply must not get the line of an earlier handler
+		receiver.writeSites[job.OK] = site{} // don't attribute the reply to an earlier handler's line
 		if c.snapshot != nil {
 			receiver.lastInstall = c.snapshot
 		}
-		// The handler of a client's request may rightly wait for a commit, so it is no sign of a deadlock.
+		// A client request's handler may legitimately wait for a commit, so don't track it for deadlocks.
 		if c.sender != nil {
 			c.handlerCall = receiver.openCalls.begin("the handler of " + c.method)
 		}
 	}
 
 	go c.handle(server, receiver)
-	// This is afterStep without its wakeScheduler, because the scheduler itself is the caller.
+	// Like afterStep, but there's no need to wake the scheduler, which is the caller.
 	scheduler.due = append(scheduler.due, func() { c.watchServer(server) })
 }
 
-// recordHandler records the handler of a request that brings its receiver a newer term, because that handler may fail
-// to adopt it. receiver may be nil. The caller holds mu.
+// recordHandler records the handler's site if the request carries a newer term, in case the handler fails to adopt it.
+// receiver may be nil. The caller holds mu.
 func (c *call) recordHandler(receiver *incarnation) {
 	if !receiver.isRecorded() || c.messageNumber == tape.None {
 		return
@@ -193,11 +193,11 @@ func (c *call) recordHandler(receiver *incarnation) {
 	}
 }
 
-// shardMoveRPC matches the names of the RPCs that move a shard since 2025. Its first group is the method.
+// shardMoveRPC matches the RPCs that move a shard in the labs from 2025 on. Group 1 is the method.
 var shardMoveRPC = regexp.MustCompile(`\.((Freeze|Install|Delete)(Shard)?)$`)
 
-// recordMove records the reply of a server if the call moves a shard. waited means that virtual time has
-// passed in the handler. The caller holds mu.
+// recordMove records the reply if the call moves a shard. waited means that virtual time passed in the handler. The
+// caller holds mu.
 func (c *call) recordMove(from *incarnation, reply reflect.Value, waited bool) {
 	if !thisJob.Sharded || c.sender != nil || !from.isRecorded() {
 		return
@@ -236,7 +236,7 @@ func (c *call) watchServer(server *Server) {
 	afterDelay(shortTimeout, func() { c.watchServer(server) })
 }
 
-// handle calls the student's handler in a new goroutine, which belongs to the receiver. receiver may be nil.
+// handle calls the student's handler. It runs on a new goroutine, which it assigns to receiver. receiver may be nil.
 func (c *call) handle(server *Server, receiver *incarnation) {
 	receiver.adoptGoroutine()
 	if receiver != nil && c.try != nil {
@@ -250,7 +250,7 @@ func (c *call) handle(server *Server, receiver *incarnation) {
 	defer mu.Unlock()
 	alreadyFailed := c.handled
 	c.handled = true
-	var resultSite site // the line that has set voteGranted or success
+	var resultSite site // the line that set voteGranted or success
 	if receiver != nil {
 		resultSite = receiver.writeSites[job.OK]
 		receiver.openCalls.end(c.handlerCall)
@@ -266,7 +266,7 @@ func (c *call) handle(server *Server, receiver *incarnation) {
 		latency := lostReply
 		switch {
 		case alreadyFailed:
-			// The sender no longer waits, but the tape still gets the reply.
+			// The sender has stopped waiting, but the reply is still recorded.
 		case !c.replyCanReturn(server, receiver) || c.drawLoss():
 			c.failAfter(0)
 		default:
@@ -280,8 +280,8 @@ func (c *call) handle(server *Server, receiver *incarnation) {
 // lostReply is the latency of a reply that never arrives, as in tape.Message.
 const lostReply time.Duration = 0
 
-// replyCanReturn reports whether the server that has handled the request still runs, and has a link back to
-// the sender. The caller holds mu.
+// replyCanReturn reports whether the server that handled the request is still up and has a link back to the sender. The
+// caller holds mu.
 func (c *call) replyCanReturn(server *Server, receiver *incarnation) bool {
 	if c.reachableServer() != server {
 		return false
@@ -289,14 +289,14 @@ func (c *call) replyCanReturn(server *Server, receiver *incarnation) bool {
 	if receiver == nil {
 		return true
 	}
-	// In the course's labrpc, a reply returns through the end of its request. Our tests also cut single
-	// directions, so there it needs the opposite end too.
+	// In the course's labrpc, a reply returns through the request's end. Our tests can cut one direction only, so they
+	// require the opposite end too.
 	returnLinkCut := !thisJob.Course && c.sender != nil && !receiver.peers[c.sender.id].enabled
 	return !returnLinkCut && !receiver.crashed.Load()
 }
 
-// drawReplyLatency returns the time in flight of a reply. A late one takes up to 2.2 s longer, as in the
-// course's labrpc. The caller holds mu.
+// drawReplyLatency picks a random latency for a reply. A late reply takes up to 2.2 s longer, as in the course's
+// labrpc. The caller holds mu.
 func (c *call) drawReplyLatency() time.Duration {
 	latency := baseLatency + c.upTo(baseLatency)
 	if c.draw(100) < c.net.latePercent {
@@ -323,9 +323,8 @@ func (c *call) sendReply(from *incarnation, reply reflect.Value, latency time.Du
 	}
 }
 
-// deliverReply gives a reply to the sender of the request. It tries again later if the sender is paused, or
-// if the reply is held back and the hold still lasts. number is that of the reply on the tape, or None.
-// The caller holds mu.
+// deliverReply hands the reply to the request's sender. It retries later if the sender is paused or the reply is still
+// being held back. number is the reply's number on the tape, or None. The caller holds mu.
 func (c *call) deliverReply(reply reflect.Value, number int, heldBack bool) {
 	retry := func() { c.deliverReply(reply, number, heldBack) }
 	if heldBack && c.net.replyHold.isActiveFor(c.sender) {

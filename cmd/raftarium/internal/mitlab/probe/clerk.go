@@ -9,18 +9,18 @@ import (
 	"raftarium/netsim/cluster/recording/tape"
 )
 
-// A clerk is the student's client of the key-value service. This file records the call and the result of each
-// of its operations: Get, Put or Append. try.go follows the RPCs in between.
+// A clerk is the student's key-value client. This file records the call and result of each Get, Put and Append. try.go
+// tracks the RPCs in between.
 
-// clerkTable has the clerks of the run, and their unfinished work.
+// clerkTable holds the run's clerks and their unfinished work.
 type clerkTable struct {
-	byObject map[any]*clerk // by the student's *Clerk
-	pending  []*operation   // the operations that have not returned, the oldest first
-	handling []*try         // the tries whose handlers are running
+	byObject map[any]*clerk // keyed by the student's *Clerk
+	pending  []*operation   // operations that haven't returned, oldest first
+	handling []*try         // attempts whose handlers are running
 
 	// The driver sets these two fields.
 	delayHandlers bool       // see delayUntilApplied
-	onStart       func(*try) // if set, it is called with mu held for each new entry; the try may be nil
+	onStart       func(*try) // if set, called with mu held for each new entry; the argument may be nil
 }
 
 // clerks is guarded by mu.
@@ -29,38 +29,38 @@ var clerks = clerkTable{byObject: map[any]*clerk{}}
 // clerk is the probe's record of one Clerk. It is guarded by mu.
 type clerk struct {
 	id   int
-	seq  int        // number of its operations so far
-	last *operation // its latest one, or nil
+	seq  int        // number of operations so far
+	last *operation // latest operation, or nil
 
 	// Only our own tests set these faults.
-	unreachable int    // the bit set of the servers that it cannot reach
+	unreachable int    // bitmask of servers that it can't reach
 	plannedLoss job.Op // job.LoseRequest, job.LoseReply or noPlannedLoss; see triggerPlannedLoss
 }
 
-// operation is one call of a Clerk's method. It is guarded by mu.
+// operation is one call to a Clerk method. It is guarded by mu.
 type operation struct {
 	call     tape.Operation
 	clerk    *clerk
-	lockCall *lockCall // the call of a Lock that has made it, or nil
+	lockCall *lockCall // the Lock call that issued it, or nil
 	began    time.Duration
 	returned bool
 
-	tries             int           // number of its RPCs so far
-	lastUnreachable   time.Duration // the last time at which it sent a try to an unreachable server
+	tries             int           // number of RPCs so far
+	lastUnreachable   time.Duration // when it last sent an RPC to an unreachable server
 	delayedAfterStart bool          // delayUntilApplied has delayed one of its handlers
 }
 
-// oneServiceRuns reports whether the test's first service is still its only one. A test can start a second
-// service with an empty store. The results of that one would contradict the earlier ones, so the probe stops
-// recording operations then. The caller holds mu.
+// oneServiceRuns reports whether the test's first service is running and is the only one so far. A test can start a
+// second service with an empty store, whose results would contradict the earlier ones, so the probe stops recording
+// operations at that point. The caller holds mu.
 func oneServiceRuns() bool { return len(servers.networks) == 1 && !servers.networks[0].closed }
 
-// ClerkGet is the hook before Get. object is the *Clerk. The results of Get go to the returned function.
+// ClerkGet is the hook before Get. object is the *Clerk. The returned callback takes Get's results.
 func ClerkGet(object any, key string) func(...any) {
 	return beginOperation(object, tape.Operation{Method: tape.Get, Key: key})
 }
 
-// ClerkPut is the hook before Put, like ClerkGet. Since 2025, a Put has a version.
+// ClerkPut is like ClerkGet, for Put. From 2025 on, Put takes a version.
 func ClerkPut(object any, key, value string, version ...any) func(...any) {
 	call := tape.Operation{Method: tape.Put, Key: key, Value: value}
 	if len(version) > 0 {
@@ -70,13 +70,13 @@ func ClerkPut(object any, key, value string, version ...any) func(...any) {
 	return beginOperation(object, call)
 }
 
-// ClerkAppend is the hook before Append, like ClerkGet.
+// ClerkAppend is like ClerkGet, for Append.
 func ClerkAppend(object any, key, value string) func(...any) {
 	return beginOperation(object, tape.Operation{Method: tape.Append, Key: key, Value: value})
 }
 
-// ClerkPutAppend is the hook before PutAppend, like ClerkGet. Usually Put or Append calls that method, and the
-// operation has already begun. But a student's own test can call it directly.
+// ClerkPutAppend is like ClerkGet, for PutAppend. That method is usually called by Put or Append, with the operation
+// already under way, but a student's own test can call it directly.
 func ClerkPutAppend(object, key, value, method any) func(...any) {
 	text := func(v any) string { return reflect.ValueOf(v).String() }
 	switch text(method) {
@@ -88,15 +88,15 @@ func ClerkPutAppend(object, key, value, method any) func(...any) {
 	return ignoreResults
 }
 
-// beginOperation records the call of an operation, and assigns the calling goroutine to it. The returned
-// function records the results.
+// beginOperation records the start of an operation and assigns the calling goroutine to it. The returned callback
+// records the results.
 func beginOperation(object any, call tape.Operation) func(results ...any) {
 	shard := shardOf(call.Key)
 
 	mu.Lock()
 	defer mu.Unlock()
 	owner := currentOwner()
-	// A server may use a clerk of its own, and one method of a Clerk may call another.
+	// A server may have its own clerk, and one Clerk method may call another.
 	partOfOtherWork := owner.incarnation != nil || owner.currentOperation() != nil
 	if partOfOtherWork || !oneServiceRuns() {
 		return ignoreResults
@@ -123,7 +123,7 @@ func beginOperation(object any, call tape.Operation) func(results ...any) {
 	}
 }
 
-// clerkOf returns the record of the student's *Clerk, and adds one if the Clerk is new. The caller holds mu.
+// clerkOf returns the record for the student's *Clerk, creating it if necessary. The caller holds mu.
 func clerkOf(object any) *clerk {
 	c := clerks.byObject[object]
 	if c == nil {
@@ -133,7 +133,7 @@ func clerkOf(object any) *clerk {
 	return c
 }
 
-// end records that the operation has returned some results.
+// end records that op returned the given results.
 func (op *operation) end(results []any) {
 	mu.Lock()
 	defer mu.Unlock()
@@ -144,10 +144,10 @@ func (op *operation) end(results []any) {
 	}
 }
 
-// statuses has the meanings of the course's type Err. Any other text gives tape.Uninterpreted, the zero value.
+// statuses maps the course's Err values to statuses. Any other string yields the zero value, tape.Uninterpreted.
 var statuses = map[string]tape.Status{"OK": tape.OK, "ErrNoKey": tape.NoKey, "ErrVersion": tape.WrongVersion, "ErrMaybe": tape.Maybe}
 
-// returnEvent interprets the results of an operation. They depend on the edition of the lab:
+// returnEvent interprets op's results, which depend on the lab's edition:
 //
 //	         up to 2024                                since 2025
 //	Get      value                                     value, version, Err
@@ -172,10 +172,10 @@ func (op *operation) returnEvent(results []any) tape.Event {
 	return e
 }
 
-// currentOperation returns the unfinished operation that a goroutine works for, or nil. The caller holds mu.
+// currentOperation returns the pending operation that o's goroutines are working on, or nil. The caller holds mu.
 func (o *goroutineOwner) currentOperation() *operation {
 	op := o.operation
-	if op == nil && o.clerk != nil { // MakeClerk has started the goroutine, which serves all operations
+	if op == nil && o.clerk != nil { // a goroutine started by MakeClerk serves all operations
 		op = o.clerk.last
 	}
 	if op == nil || op.returned {

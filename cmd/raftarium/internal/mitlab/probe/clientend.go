@@ -9,28 +9,27 @@ import (
 	"raftarium/netsim/cluster/recording/tape"
 )
 
-// ClientEnd is the connection of a client or a Raft to one server. It is guarded by mu.
+// ClientEnd is a connection from a client or a Raft to one server. It is guarded by mu.
 type ClientEnd struct {
 	net        *Network
 	serverName any
 	enabled    bool
-	rng        // decides the losses and latencies of its calls
+	rng        // decides its calls' losses and latencies
 
-	sender     *incarnation // the Raft that has got it from Make, or nil for a client
-	clerk      *clerk       // the clerk that uses it, if that is known
-	receiverID int          // the ID of its server within the Raft group, if sender or clerk is set
+	sender     *incarnation // the Raft whose Make received it, or nil for a client
+	clerk      *clerk       // the clerk that uses it, if known
+	receiverID int          // its server's ID within the group; valid if sender or clerk is set
 
-	lastRequest *requestTiming // of that Raft, or nil
+	lastRequest *requestTiming // sender's latest request on this end, or nil
 }
 
-// Call sends a request and waits for its reply. It returns false if none arrives. stacks.go has the name
-// of this method.
+// Call sends a request and waits for the reply, returning false if none arrives. stacks.go matches this method by name.
 func (e *ClientEnd) Call(method string, args, reply any) bool {
 	return e.roundTrip(method, args, reply, caller(0), false)
 }
 
-// roundTrip implements Call. at is the place of the call in the student's code. duplicate marks a copy of an
-// earlier request, which the network makes and which has no such place.
+// roundTrip implements Call. at is the student's call site. duplicate marks a copy of an earlier request that the
+// network injects, which has no call site.
 func (e *ClientEnd) roundTrip(method string, args, reply any, at site, duplicate bool) bool {
 	currentServer().blockIfPausedOrCrashed(true)
 	copied, size := clone(reflect.ValueOf(args))
@@ -60,28 +59,28 @@ func (e *ClientEnd) roundTrip(method string, args, reply any, at site, duplicate
 	return true
 }
 
-// warnOfReuse warns of a reply variable that already has values, as the course's labgob does. gob omits
-// zero values, so these would not overwrite the old ones.
+// warnOfReuse warns if a reply variable already holds values, as the course's labgob does. gob omits zero values, so
+// the old ones could survive.
 func warnOfReuse(reply reflect.Value, at site) {
 	if !reply.IsValid() || reply.IsZero() {
 		return
 	}
 	mu.Lock()
 	defer mu.Unlock()
-	// The texts are equal for harmless differences, such as an empty slice instead of nil.
+	// Comparing as text ignores harmless differences, such as an empty slice instead of nil.
 	if fieldsText(reply) != fieldsText(reflect.Zero(reply.Type())) {
 		warn("reused reply", "The reply variable of an RPC already has values. A field keeps its old value if the handler sends false, 0 or \"\".", at.String())
 	}
 }
 
-// Forward exists so that the tester compiles. In the course, it passes an RPC from a server's process to
-// the network. Here the servers use their ends directly, so a call of Forward ends the run.
+// Forward exists so that the tester compiles. In the course, it passes an RPC from a server's process to the network.
+// Here the servers use their ends directly, so calling Forward ends the run.
 func (e *ClientEnd) Forward(method string, _ []byte) ([]byte, bool) {
 	Refuse("The tester forwards " + method + " from another process.")
 	return nil, false
 }
 
-// address returns the address that the end leads to. The caller holds mu.
+// address returns the address that e connects to. The caller holds mu.
 func (e *ClientEnd) address() address { return address{e.net, e.serverName} }
 
 // reachableServer returns the server that a request would reach now, or nil. The caller holds mu.
@@ -94,9 +93,9 @@ func (e *ClientEnd) reachableServer() *Server {
 	return e.net.servers[e.serverName]
 }
 
-// beginTry records a client's request as a try of the calling goroutine's operation. It returns nil if there is no
-// such operation, or if the receiver is unknown. In any case with a known receiver, it also notes the clerk and the
-// receiver in the end, for reachableServer. The caller holds mu.
+// beginTry records a client request as an attempt at the calling goroutine's operation. It returns nil if there is no
+// operation or the receiver is unknown. Whenever the receiver is known, it also sets e.clerk and e.receiverID for
+// reachableServer. The caller holds mu.
 func (e *ClientEnd) beginTry(args reflect.Value, at site) *try {
 	op := currentOwner().currentOperation()
 	server := e.unshardedReceiver()
@@ -106,7 +105,7 @@ func (e *ClientEnd) beginTry(args reflect.Value, at site) *try {
 	if server == tape.None {
 		return nil
 	}
-	// The faults of a clerk also affect its requests outside operations, such as those of MakeClerk.
+	// A clerk's faults also apply to requests outside operations, such as MakeClerk's.
 	e.clerk = currentOwner().clerk
 	_, e.receiverID = splitGlobalID(server)
 	if op == nil {
@@ -126,8 +125,8 @@ func (e *ClientEnd) beginTry(args reflect.Value, at site) *try {
 	return t
 }
 
-// unshardedReceiver returns the ID of the server that a client's end leads to, or None if that server
-// is not in the first Raft group. The caller holds mu.
+// unshardedReceiver returns the ID of the server that e connects to, or None if it isn't in the first Raft group. The
+// caller holds mu.
 func (e *ClientEnd) unshardedReceiver() int {
 	if len(servers.incarnations) == 0 || !servers.incarnations[0].fitsOnTape {
 		return tape.None
@@ -136,9 +135,9 @@ func (e *ClientEnd) unshardedReceiver() int {
 	return slices.IndexFunc(peers, func(peer *ClientEnd) bool { return peer.address() == e.address() })
 }
 
-// shardedReceiver returns the global ID of the server that an end leads to, or None if no server has ever run
-// there. It also returns None if the request lacks the key of op, because such a request of a clerk asks for the
-// configuration, and is no try of the operation. The caller holds mu.
+// shardedReceiver returns the global ID of the server that e connects to, or None if no server has ever run there. It
+// also returns None if the request doesn't contain op's key, since that means a configuration query rather than an
+// attempt. The caller holds mu.
 func (e *ClientEnd) shardedReceiver(op *operation, args reflect.Value) int {
 	if op == nil || !strings.Contains(fieldsText(args), job.Quote(op.call.Key)) {
 		return tape.None

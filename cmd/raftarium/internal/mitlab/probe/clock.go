@@ -7,8 +7,7 @@ import (
 
 // This file adapts the student's code to virtual time, which stands still while any goroutine runs.
 
-// Now replaces time.Now. Packages are initialized outside the bubble, so until the run starts, Now
-// returns the time of that start.
+// Now replaces time.Now. Packages are initialized outside the bubble, so it returns epoch until the run starts.
 func Now() time.Time {
 	if !scheduler.started.Load() {
 		return epoch
@@ -19,8 +18,8 @@ func Now() time.Time {
 // lastStamp is the last result of DistinctNow, in ns.
 var lastStamp atomic.Int64
 
-// DistinctNow replaces time.Now where a service reads its nanoseconds, and never returns the same time twice.
-// Services often use the nanoseconds as an ID, because a real clock moves between two readings.
+// DistinctNow replaces time.Now where a service reads its nanoseconds, and never returns the same time twice. Services
+// often use the nanoseconds as an ID, relying on a real clock to advance between readings.
 func DistinctNow() time.Time {
 	t := Now()
 	lastStamp.Store(max(lastStamp.Load()+1, t.UnixNano()))
@@ -48,26 +47,25 @@ func AfterFunc(d time.Duration, f func()) *time.Timer {
 // GOMAXPROCS replaces runtime.GOMAXPROCS. Goroutines take turns, so more threads would only cost time.
 func GOMAXPROCS(int) int { return 1 }
 
-// The number of iterations that a Loop may make at one instant begins at mostIterations. It shrinks by an
-// eighth with each forced sleep, down to fewestIterations.
+// A Loop may initially run mostIterations times without the clock advancing. Each forced sleep cuts that allowance by
+// an eighth, down to fewestIterations.
 const (
 	mostIterations   = 4096
 	fewestIterations = 2
 )
 
-// Loop watches one execution of a for statement that has at most a condition. A loop that polls without
-// sleeping works in real time, but would stop virtual time. So Loop forces it to sleep after many iterations
-// at one instant, and then after fewer and fewer, which saves processor time.
+// Loop monitors one execution of a for statement that has at most a condition. A loop that polls without sleeping works
+// in real time, but would freeze virtual time. Loop forces it to sleep after many iterations without the clock
+// advancing, and then ever sooner, to save CPU time.
 type Loop struct {
-	iterations int           // at the instant at
+	iterations int           // since the clock last advanced
 	allowed    int           // iterations before the next forced sleep; 0 in a new Loop
 	at         time.Duration // the virtual time of the last iteration
 }
 
-// Turn is the hook after each iteration, and has nothing to do with package turn. stacks.go has the name of this
-// method.
+// Turn is the hook after each iteration, and is unrelated to package turn. stacks.go matches this method by name.
 func (l *Loop) Turn() {
-	if t := now(); t != l.at || l.allowed == 0 { // the loop is new, or has let time pass by itself
+	if t := now(); t != l.at || l.allowed == 0 { // the loop is new, or let time pass on its own
 		*l = Loop{at: t, allowed: mostIterations}
 	}
 	l.iterations++
@@ -83,7 +81,7 @@ func (l *Loop) Turn() {
 	*l = Loop{at: now(), allowed: max(l.allowed*7/8, fewestIterations)}
 }
 
-// warnOfBusyLoop warns of the loop at a site. The site is "" if the loop is not in the student's files.
+// warnOfBusyLoop warns about the loop at the given site, which is "" outside the student's files.
 func warnOfBusyLoop(at string) {
 	if at == "" {
 		return

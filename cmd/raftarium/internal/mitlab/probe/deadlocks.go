@@ -8,22 +8,22 @@ import (
 	"raftarium/cmd/raftarium/internal/mitlab/job"
 )
 
-// A test can pass although a server has deadlocked. For example, a test of elections calls only GetState, which
-// still answers if it takes no lock. So the probe notes each server that looks blocked at its crash or at the end of the
-// test, and then waits until its oldest call returns or counts as a hang.
+// A test can pass even though a server has deadlocked. For example, an election test calls only GetState, which keeps
+// working if it takes no lock. The probe therefore notes each server that looks blocked when it crashes or the test
+// ends, and waits until its oldest call returns or counts as hung.
 //
-// One such call proves no deadlock of the server: a handler may wait on a channel that a leader never reads, and its
-// reply is then only lost. So the server must also keep one mutex for all this time, or answer none of its RPCs.
+// One hung call doesn't prove a deadlock: a handler may wait on a channel that a leader never reads, which merely loses
+// the reply. The server must also hold a mutex the whole time, or reply to no RPCs at all.
 
 // blockedServer is a server that may have deadlocked.
 type blockedServer struct {
 	*incarnation
-	call    *openCall     // its oldest one
+	call    *openCall     // its oldest open call
 	since   time.Duration // when the probe noticed it
-	finding job.Finding   // with the evidence of that time
+	finding job.Finding   // with the evidence collected at that time
 }
 
-// checkForDeadlocks ends the run if a server has deadlocked at any time of a test that has otherwise passed.
+// checkForDeadlocks fails an otherwise passing run if a server deadlocked at any point.
 func checkForDeadlocks() {
 	mu.Lock()
 	defer mu.Unlock()
@@ -46,25 +46,25 @@ func checkForDeadlocks() {
 	}
 }
 
-// isStillBlocked reports whether nothing has yet disproved the deadlock. The caller holds mu.
+// isStillBlocked reports whether a deadlock is still possible. The caller holds mu.
 func (b blockedServer) isStillBlocked() bool {
 	return slices.Contains(b.openCalls, b.call) && (b.keepsMutex() || b.answersNoRPC())
 }
 
-// hasDeadlocked decides about a server that is still blocked when its call counts as a hang. The caller holds mu.
+// hasDeadlocked gives the verdict on a server that is still blocked after stuckAfter. The caller holds mu.
 func (b blockedServer) hasDeadlocked() bool {
 	if !b.crashed.Load() {
 		return b.keepsMutex() || b.requestsPileUp()
 	}
-	// With the race detector, the probe itself can stop the holder of a mutex after the crash.
+	// Under the race detector, the probe itself can stop a mutex holder after the crash.
 	return !raceDetectorOn && !slices.ContainsFunc(b.oldHolders(), b.mayBeStranded)
 }
 
 // keepsMutex reports whether the server has oldHolders. The caller holds mu.
 func (b blockedServer) keepsMutex() bool { return len(b.oldHolders()) > 0 }
 
-// oldHolders returns the calls of Lock on the server whose mutexes have waiters, and have been held since well before
-// the probe noticed the server. The caller holds mu.
+// oldHolders returns the Lock sites of the server's mutexes that have waiters and have been held since well before
+// b.since. The caller holds mu.
 func (b blockedServer) oldHolders() (sites []site) {
 	mutexes.Lock()
 	contended := mutexes.contended
@@ -83,9 +83,9 @@ func (b blockedServer) oldHolders() (sites []site) {
 	return sites
 }
 
-// mayBeStranded reports whether the goroutine that has locked a mutex at a site may wait for something else than a
-// mutex. After a crash, such a wait proves nothing, because Kill may have ended the goroutine that it waits for.
-// The caller holds mu.
+// mayBeStranded reports whether the goroutine that locked at the holder site may be waiting for something other than a
+// mutex. After a crash that proves nothing, because Kill may have ended the goroutine that it's waiting for. The caller
+// holds mu.
 func (b blockedServer) mayBeStranded(holder site) bool {
 	isHolderFunction := func(c job.Call) bool {
 		return slices.ContainsFunc(holder.studentCalls(), func(h job.Call) bool { return h.File == c.File && h.Function == c.Function })
@@ -103,12 +103,12 @@ func (b blockedServer) mayBeStranded(holder site) bool {
 	return false
 }
 
-// answersNoRPC reports whether the server runs, and none of its handlers has returned since its oldest call began.
-// The caller holds mu.
+// answersNoRPC reports whether the server is up but no handler has returned since its oldest call began. The caller
+// holds mu.
 func (b blockedServer) answersNoRPC() bool { return !b.crashed.Load() && b.lastReply <= b.call.since }
 
-// requestsPileUp reports whether further calls have got stuck long after the oldest one. A leader that works gets no
-// requests, and so answers none either. The caller holds mu.
+// requestsPileUp reports whether more calls got stuck long after the oldest. This rules out a healthy leader, which
+// sends no replies simply because it gets no requests. The caller holds mu.
 func (b blockedServer) requestsPileUp() bool {
 	return slices.ContainsFunc(b.openCalls, func(c *openCall) bool {
 		return c.since > b.call.since+stuckAfter/2 && now()-c.since >= longCall

@@ -1,16 +1,15 @@
-// Package probe runs inside a student's test program, in the place of the course's package labrpc.
-// It observes the student's code and writes each observation to a file, the tape, which package
-// judge checks after the run. The comment of package mitlab follows one RPC along this way, and
-// explains the modes of a run. raftarium itself does not link this package: package build copies
-// its source into the test program.
+// Package probe runs inside a student's test program, in place of the course's labrpc package. It observes the
+// student's code and writes what it sees to a file, the tape, which package judge checks after the run. See package
+// mitlab for a walkthrough of one RPC and for the run modes, and then start reading at [Main]. raftarium itself doesn't
+// link this package: package build copies its source into the test program.
 //
 // The exported names have three kinds of callers:
 //
-//   - The course's tester uses the interface of labrpc: network.go, clientend.go and rpcserver.go.
-//   - The student's code uses replacements for parts of the standard library: mutex.go, clock.go,
-//     output.go, exit.go and Random.
-//   - Package build inserts calls, the hooks, into the code of the student and of the tester. Many hooks run
-//     before a function and return a second function, which runs after it.
+//   - The course's tester uses the labrpc API: network.go, clientend.go and rpcserver.go.
+//   - The student's code uses replacements for parts of the standard library: mutex.go, clock.go, output.go, exit.go
+//     and Random.
+//   - Package build inserts calls, known as hooks, into the student's and the tester's code. Many hooks run before a
+//     function and return a callback to run after it.
 //
 // The hooks are:
 //
@@ -21,66 +20,70 @@
 //	in the tester       MakeGroup, Save, RealTime
 //	anywhere            Loop.Turn, LogTo
 //
-// A run is either a test of the course, or one of our own tests. The driver (driver.go) performs
-// ours from a list of job.Step values.
+// A run executes either a course test or one of our own tests, which the driver (driver.go) performs from a list of
+// job.Step values.
+//
+// # Terms
+//
+//   - An incarnation is one life of a server, from Make to its crash.
+//   - An end is a ClientEnd, labrpc's connection to one server.
+//   - A clerk is the student's key-value client. Each RPC that it sends for an operation is an attempt (type try).
+//   - A site is a source location, with its nearest callers.
 //
 // # Virtual time and steps
 //
-// The run takes place in a bubble of testing/synctest, whose clock advances only when all goroutines
-// are blocked. A step is all that the goroutines do from one event, such as the delivery of a message,
-// until they are all blocked again. After each step, the scheduler (schedule.go) reads the states of
-// the servers, and then starts the next step. A job.Step is something else: an instruction for
-// the driver, which can last for many of these steps.
+// The run takes place in a testing/synctest bubble, whose clock advances only when all goroutines are blocked. A step
+// is everything the goroutines do between one event, such as a message delivery, and the point where they're all
+// blocked again. After each step, the scheduler (schedule.go) reads the servers' states and starts the next one. Don't
+// confuse this with a job.Step, an instruction for the driver that can span many scheduler steps.
 //
-// Within the bubble, only one goroutine runs at a time, and it runs until it blocks. Package turn ensures this.
-// So the probe's locks do not order these goroutines. They exist for the watchdog, which runs beside the bubble,
-// and for the race detector, which does not know about turns and would report the probe itself.
+// Package turn ensures that only one goroutine in the bubble runs at a time, and that it runs until it blocks, so the
+// probe doesn't need locks to order them. Its locks exist for the watchdog, which runs outside the bubble, and for the
+// race detector, which knows nothing about turns and would otherwise flag the probe itself.
 //
 // # State and locks
 //
-// A process makes only one run, so that goroutines that never end cannot affect the next run.
-// The state is therefore in package variables, each with one subject:
+// Each process performs only one run, so that leaked goroutines can't affect the next. State therefore lives in package
+// variables, one per subject:
 //
 //	variable    subject                                         lock
 //	thisJob     the test, the seed and the limits               none: read-only
 //	student     the student's constructors and constants        none: read-only after init
-//	scheduler   timers, and work for the end of the step        mu
+//	scheduler   timers and end-of-step callbacks                mu
 //	recorder    the tape                                        mu
 //	servers     networks, Raft groups and incarnations          mu
-//	clerks      clerks, their operations and their tries        mu
-//	kvLocks     the Locks of the lock lab, and their calls      mu
+//	clerks      clerks, their operations and their attempts     mu
+//	kvLocks     the lock lab's Locks and their calls            mu
 //	structs     guesses about the student's struct types        mu
-//	snapshots   the snapshots that the service has made         mu
+//	snapshots   the snapshots that the service has taken        mu
 //	saves       the snapshots in the Persisters                 mu
-//	submissions the calls of Submit in rsm                      mu
-//	heartbeats  the intervals between the requests of leaders   mu
+//	submissions calls to rsm's Submit                           mu
+//	heartbeats  the intervals between leaders' requests         mu
 //	commands    the commands that the driver has submitted      mu
-//	stalls      the random delays of goroutines                 mu
-//	pacing      the slowdown of fast clients                    mu
+//	stalls      random goroutine delays                         mu
+//	pacing      throttling for fast clients                     mu
 //	mutexes     data for reports on the student's mutexes       its own
-//	watchdog    the limits of real time and memory              mu
+//	watchdog    real-time and memory limits                     mu
 //
-// Atomic fields, channels and sync.Maps need no lock. That includes the caches streams and knownSites, and
-// lastStamp. Only init functions write Programs, Processes and MakeClient. mu also guards the objects that the
-// variables of the table lead to, such as each Network, ClientEnd, Server, incarnation and clerk. If only one
-// goroutine writes a field, that goroutine may read it without mu.
+// Atomic fields, channels and sync.Maps need no lock. That covers lastStamp and the streams and knownSites caches. Only
+// init functions write Programs, Processes and MakeClient. mu also guards the objects reachable from the variables
+// above, such as each Network, ClientEnd, Server, incarnation and clerk. If only one goroutine writes a field, that
+// goroutine may read it without mu.
 //
-// The comment of each function that needs mu ends with "The caller holds mu." Assume that any other function
-// takes mu itself, and read it before you call it with mu held. No goroutine blocks or runs the student's code
-// while it holds mu. The order of the locks is mu, then RWMutex.mu, then that of mutexes. The mutex of a
-// gobStream is never held together with mu.
+// If a function requires mu, its comment ends with "The caller holds mu." Assume that any other function takes mu
+// itself, and read it before calling it with mu held. No goroutine blocks or runs student code while holding mu. The
+// lock order is mu, RWMutex.mu, mutexes. A gobStream's mutex is never held together with mu.
 //
-// The functions whose names begin with fail end the process, except for call.failAfter. They never return, so
-// their callers do not unlock mu.
+// Functions whose names begin with fail exit the process, except for call.failAfter. They never return, so their
+// callers don't unlock mu.
 //
 // # Rules for changes
 //
-// The race detector treats each lock or atomic value that two goroutines share as an order between them. So each
-// use of mu can hide a race in the student's code. A hook may take mu where the course's own code synchronizes
-// too, as in an RPC. A hook on a path without such synchronization, such as an assignment, must do nothing if
-// raceDetectorOn. Add no further lock.
+// The race detector treats any lock or atomic shared by two goroutines as a happens-before edge, so every use of mu can
+// hide a race in the student's code. A hook may take mu where the course's own code also synchronizes, as in an RPC. A
+// hook on an unsynchronized path, such as an assignment, must do nothing if raceDetectorOn. Don't add more locks.
 //
-// Package build rewrites the probe like the student's code, so that package turn orders its goroutines,
-// channel operations, timers and loops over maps by the seed. If you add or move one of these, or a
-// random draw, the same seed gives another run than before.
+// Package build rewrites the probe just like the student's code, so the seed also orders the probe's goroutines,
+// channel operations, timers and map loops. Adding or moving one of these, or a random draw, changes the run that a
+// seed produces.
 package probe

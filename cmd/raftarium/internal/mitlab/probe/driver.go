@@ -9,47 +9,45 @@ import (
 	"raftarium/netsim/cluster/recording/tape"
 )
 
-// The driver is the tester of our own tests. It starts the servers, and performs the steps of the job one after
-// the other. job.Op describes each kind of step. These steps of a test are not those of the scheduler: one of them
-// can take seconds. The driver passes each one to one of its parts:
+// The driver runs our own tests. It starts the servers and performs the job's steps in order; job.Op describes each
+// kind. Unlike a scheduler step, a test step can take seconds. The driver delegates to three parts:
 //
 //	testCluster    the servers and their network: commands, crashes, pauses and partitions (testcluster.go)
-//	expectations   the requirements on a Raft (expect.go)
-//	workload       the operations of clerks (workload.go), and the waits for them (await.go)
+//	expectations   what we require of a Raft (expect.go)
+//	workload       issuing clerk operations (workload.go) and waiting for them (await.go)
 //
-// Our tests have only one Raft group. So the ID of a server is also its global ID, and the driver and the stalls
-// use one for the other. A test of ours with several groups would have to tell them apart.
+// Our tests have only one Raft group, so a server's ID equals its global ID, and the driver and the stalls use them
+// interchangeably. A test with several groups would have to distinguish them.
 
 const (
-	// pollEvery is the interval at which the driver checks a condition that it waits for.
+	// pollEvery is the driver's polling interval.
 	pollEvery = 50 * time.Millisecond
-	// firstCommand is the first command that the driver gives to Start. Each further one is higher by 1.
+	// firstCommand is the first command that the driver passes to Start. Later commands count up from it.
 	firstCommand = 101
 )
 
-// commandTable has the commands that the driver has given to Start.
+// commandTable tracks the commands that the driver has passed to Start.
 type commandTable struct {
-	last int // the latest one; only the driver writes it, so it may read it without mu
-	// highestSent is the highest one that a request may have contained. It is too high rather than too low.
+	last int // the latest command; only the driver writes it, and may read it without mu
+	// highestSent is an upper bound on the commands that requests have carried.
 	highestSent int
-	unapplied   map[int]startResult // those that a leader has accepted, and no server has applied yet
+	unapplied   map[int]startResult // commands accepted by a leader but not yet applied anywhere
 }
 
-// startResult says at which index a leader has accepted a command.
+// startResult records which leader accepted a command, and at what index.
 type startResult struct{ server, index int }
 
 // commands is guarded by mu.
 var commands = commandTable{last: firstCommand - 1, unapplied: map[int]startResult{}}
 
-// noteRequest updates highestSent for a request between two servers. args has its arguments, and m their meaning.
-// The caller holds mu.
+// noteRequest updates highestSent for a Raft request. m is the decoded form of args. The caller holds mu.
 func (c *commandTable) noteRequest(m *tape.Message, args reflect.Value) {
 	hasReadableEntries := m.RPC == tape.AppendEntries && layoutOf(pointee(args.Type())).has(job.Log)
 	if m.RPC == tape.RequestVote || (hasReadableEntries && m.Count() == 0) {
 		return
 	}
 
-	// The commands in a log increase, so the last entry has the highest one.
+	// Commands increase along the log, so the last entry's is the highest.
 	command, err := strconv.Atoi(m.Last)
 	isOurs := err == nil && firstCommand <= command && command <= c.last
 	if !isOurs { // a snapshot, a no-op, or a request that the probe cannot read
@@ -65,8 +63,8 @@ type driver struct {
 	expect   *expectations
 	workload *workload
 
-	loadInterval time.Duration // the time between two commands of the background load, or 0 without load
-	nextLoad     time.Duration // the time of its next command
+	loadInterval time.Duration // time between background commands, or 0 for no load
+	nextLoad     time.Duration // when the next background command is due
 }
 
 // drive performs one of our tests.
@@ -84,7 +82,7 @@ func drive() {
 	for _, step := range thisJob.Steps {
 		recordStepBegin()
 		d.perform(step)
-		d.wait(step.Then + 7*time.Microsecond) // the odd length keeps the next step off the instants of timers
+		d.wait(step.Then + 7*time.Microsecond) // the odd offset keeps the next step from coinciding with timers
 	}
 
 	stalls.percent.Store(0) // a reduced test may lack the step that ends the stalls
@@ -94,7 +92,7 @@ func drive() {
 	}
 }
 
-// recordStepBegin records the start of a step, so that a report can say how far a run has come.
+// recordStepBegin records the start of a step, so that a report can say how far a run got.
 func recordStepBegin() {
 	mu.Lock()
 	defer mu.Unlock()
@@ -111,10 +109,9 @@ func newDriver() *driver {
 	}
 }
 
-// perform performs one step of the test.
 func (d *driver) perform(step job.Step) {
 	chosen := d.cluster.serversOf(step)
-	onlyForService := step.Op >= job.Get // a new job.Op for Raft alone must therefore come before job.Get
+	onlyForService := step.Op >= job.Get // any new Raft-only job.Op must be declared before job.Get
 	if onlyForService || (step.Op == job.Agree && thisJob.Service) {
 		d.workload.performForService(step, chosen)
 		return
@@ -158,7 +155,7 @@ func (d *driver) perform(step job.Step) {
 	}
 }
 
-// wait lets virtual time pass, and meanwhile submits the commands or operations of the background load.
+// wait lets virtual time pass while submitting the background load.
 func (d *driver) wait(length time.Duration) {
 	end := now() + length
 	for d.loadInterval > 0 && d.nextLoad < end {

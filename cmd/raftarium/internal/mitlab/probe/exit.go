@@ -7,7 +7,7 @@ import (
 	"raftarium/cmd/raftarium/internal/mitlab/job"
 )
 
-// This file replaces the functions that end the process, so that the tape has the reason and its line.
+// This file replaces the functions that exit the process, so that the tape records why and where.
 
 // Exit replaces os.Exit.
 func Exit(status int) { reportExit(fmt.Sprintf("os.Exit(%d)", status)) }
@@ -21,8 +21,8 @@ func Fatalf(format string, a ...any) { reportExit("log.Fatal: " + fmt.Sprintf(fo
 // Fatalln replaces log.Fatalln.
 func Fatalln(a ...any) { reportExit("log.Fatal: " + fmt.Sprintln(a...)) }
 
-// reportExit ends the run with a failure. The course's tester also calls log.Fatal, to fail a test. So the
-// place of the call decides whether the student's code is blamed.
+// reportExit fails the run. The course's tester also uses log.Fatal to fail a test, so the call site determines whether
+// the student's code is blamed.
 func reportExit(message string) {
 	currentServer().blockIfPausedOrCrashed(true) // a crashed server can no longer end the run
 

@@ -11,14 +11,14 @@ import (
 )
 
 const (
-	// progressBound is the time that a connected majority has for an election or a commit.
+	// progressBound is how long a connected majority may take to elect a leader or commit.
 	progressBound = 10 * time.Second
-	// backupTime extends that bound for each command of the run. To repair a follower's log, a leader may lower
-	// nextIndex by only one entry for each refusal (§5.3), and many retry only with the next heartbeat.
+	// backupTime extends that bound for each command submitted so far. When repairing a follower's log, a leader may
+	// back up nextIndex by just one entry per rejection (§5.3), and many wait for the next heartbeat to retry.
 	backupTime = 250 * time.Millisecond
-	// electionTime limits the extension of the bound for elections, per server of the majority. See awaitProgress.
+	// electionTime, per server in the majority, caps how far elections can extend the bound. See awaitProgress.
 	electionTime = 20 * time.Second
-	// lateReplyTime is longer than the delay of a late reply.
+	// lateReplyTime exceeds the longest delay of a late reply.
 	lateReplyTime = 2500 * time.Millisecond
 )
 
@@ -30,29 +30,29 @@ const (
 	leaderAndCommit                     // each of its servers has also applied a new command
 )
 
-// progressWait is the state of one call of expectProgress.
+// progressWait is the state of one expectProgress call.
 type progressWait struct {
 	group      []*node
 	began      time.Duration
 	deadline   time.Duration
 	oldCommand int           // the last command before the wait
-	accepted   int           // the number of times that Start has accepted a command during the wait
-	lastLeader time.Duration // the last time at which the group had a leader, or 0
+	accepted   int           // number of commands that Start accepted during the wait
+	lastLeader time.Duration // when the group last had a leader, or 0
 }
 
-// lags reports whether a server has applied no new command.
+// lags reports whether n has yet to apply a new command.
 func (w *progressWait) lags(n *node) bool {
 	mu.Lock()
 	defer mu.Unlock()
 	return n.newestCommand <= w.oldCommand
 }
 
-// expectations has the driver's requirements on a Raft: progress, a stable leader and a small log. The limits of time
-// are generous, because a slow Raft is not a wrong one. Safety is left to the judge.
+// expectations checks what the driver requires of a Raft: progress, a stable leader and a small log. The timeouts are
+// generous, because a slow Raft can still be correct. Safety is left to package judge.
 type expectations struct{ cluster *testCluster }
 
-// expectProgress waits until the connected majority reaches a goal, and ends the run if that takes too long.
-// Without such a majority, it requires nothing.
+// expectProgress waits for the connected majority to reach goal, and fails the run if that takes too long. It does
+// nothing if there is no such majority.
 func (x *expectations) expectProgress(goal progressGoal) {
 	group := x.cluster.connectedMajority()
 	if group == nil {
@@ -73,12 +73,12 @@ func (x *expectations) performProgress(step job.Step, goal progressGoal) {
 	}
 }
 
-// awaitProgress polls the group until it reaches the goal or the deadline passes, and reports whether it has reached
-// the goal. For a commit, it submits a new command every two seconds, because a deposed leader may lose one.
+// awaitProgress polls the group and reports whether it reached goal by the deadline. When waiting for a commit, it
+// submits a new command every two seconds, because a deposed leader may lose one.
 //
-// If the group lacks some servers, perhaps only one member can win an election. Many Rafts restart that member's
-// timer at each new term of the others, so it may have to wait long for its turn. Therefore each new term without
-// a leader extends the deadline, up to a limit.
+// If some servers are outside the group, there may be only one member that can win an election. Many Rafts reset that
+// member's timer whenever another server starts a term, so it can wait a long time for its chance. Each new leaderless
+// term therefore extends the deadline, up to a limit.
 func (x *expectations) awaitProgress(w *progressWait, goal progressGoal) bool {
 	bound := progressBound
 	if goal == leaderAndCommit {
@@ -116,7 +116,7 @@ func (w *progressWait) fail() {
 	f := job.Finding{Rule: job.Progress, Section: "§5.2", NamesServer: true}
 	problem := "they have no leader"
 	suspect := w.group[0]
-	// A leader that was seen only in the first second may be one of an earlier term.
+	// A leader seen only during the first second may be left over from an earlier term.
 	if w.lastLeader > w.began+time.Second {
 		lagging := selectNodes(w.group, w.lags)
 		if len(lagging) > 0 {
@@ -139,8 +139,8 @@ func (w *progressWait) fail() {
 	failAfterStep(f)
 }
 
-// expectStableLeader watches a cluster without any fault for a length of time, and warns if it has more than one
-// election. The course only warns of this too.
+// expectStableLeader watches a fault-free cluster for the given time, and warns if it holds more than one election. The
+// course treats this as just a warning too.
 func (x *expectations) expectStableLeader(length time.Duration) {
 	group := x.cluster.connectedMajority()
 	if len(group) < len(x.cluster.nodes) {
@@ -161,12 +161,12 @@ func (x *expectations) expectStableLeader(length time.Duration) {
 		fmt.Sprintf("the term rises from %d to %d between %s and %s", termBefore, x.cluster.highestTerm, job.Time(now()-length), job.Time(now())))
 }
 
-// largestState is the limit of the saved state in the course's snapshot tests, in bytes. Their commands are larger
+// largestState is the size limit for saved state in the course's snapshot tests, in bytes. Their commands are larger
 // than ours, so a Raft that passes there also passes here.
 const largestState = 2000
 
-// expectSmallLogs ends the run if a server keeps its log in spite of snapshots. It checks only the servers that have
-// applied the last command, because only their services have surely made snapshots of nearly all entries.
+// expectSmallLogs fails the run if a server keeps its log despite snapshots. It checks only servers that have applied
+// the last command, because their services are known to have snapshotted nearly all entries.
 func (x *expectations) expectSmallLogs() {
 	for id, n := range x.cluster.nodes {
 		persister, readable := x.cluster.persisters[id].Interface().(interface{ ReadRaftState() []byte })
@@ -190,7 +190,7 @@ func (x *expectations) expectSmallLogs() {
 	}
 }
 
-// selectNodes returns those of some nodes that meet a condition.
+// selectNodes returns the nodes that satisfy meets.
 func selectNodes(nodes []*node, meets func(*node) bool) (selected []*node) {
 	for _, n := range nodes {
 		if meets(n) {
@@ -200,7 +200,7 @@ func selectNodes(nodes []*node, meets func(*node) bool) (selected []*node) {
 	return selected
 }
 
-// serverNames returns a text like "S1, S3".
+// serverNames formats nodes like "S1, S3".
 func serverNames(nodes []*node) string {
 	var names []string
 	for _, n := range nodes {

@@ -8,18 +8,18 @@ import (
 	"raftarium/netsim/cluster/recording/tape"
 )
 
-// Each student declares their own structs for the Raft, its entries and its messages. This file guesses which
-// field has which meaning, from the names and types. job/fields.go has the usual names.
+// Students declare their own structs for the Raft, its entries and its messages. This file guesses what each field
+// means from its name and type. The conventional names are in job/fields.go.
 
-// structGuesses has the probe's knowledge of the student's types.
+// structGuesses holds what the probe has learned about the student's types.
 type structGuesses struct {
-	layouts      map[reflect.Type]*layout // the cache of layoutOf
-	roleNames    map[string]int           // the cache of readRole
-	reported     map[missingField]bool    // the missing fields of which require has warned
-	offsetRemark string                   // the cache of recordOtherOffsets
-	// dummyEntries is the length of the first log that the probe has read, or Unknown before that. It is 1 if the
-	// student begins the log with a dummy entry, and 0 if it begins empty. A higher number means a log with unused
-	// slots, which the probe cannot read.
+	layouts      map[reflect.Type]*layout // cache for layoutOf
+	roleNames    map[string]int           // cache for readRole
+	reported     map[missingField]bool    // missing fields that require has already warned about
+	offsetRemark string                   // cache for recordOtherOffsets
+	// dummyEntries is the length of the first log that the probe read, or Unknown until then. It is 1 if the student's
+	// log starts with a dummy entry, and 0 if it starts empty. Anything higher means preallocated slots, which make the
+	// log unreadable.
 	dummyEntries int
 }
 
@@ -31,30 +31,30 @@ var structs = structGuesses{
 	dummyEntries: tape.Unknown,
 }
 
-// layout tells for each job.Field where a struct type has it. A path is a list of field indexes, which leads
-// through nested structs. It is nil if no field matches, or if several do.
+// layout maps each job.Field to its path in a struct type: a sequence of field indexes through nested structs. The path
+// is nil if no field matches, or if several do.
 type layout [job.Fields][]int
 
-// maxNesting is the number of levels of nested structs in which the probe looks for a field.
+// maxNesting is how many levels of structs the probe searches for a field.
 const maxNesting = 3
 
-// layoutOf returns the layout of a type. The caller holds mu.
+// layoutOf returns t's layout, caching the result. The caller holds mu.
 func layoutOf(t reflect.Type) *layout {
 	if l := structs.layouts[t]; l != nil {
 		return l
 	}
 	l := new(layout)
-	structs.layouts[t] = l // before the search, which may come back to a recursive type
+	structs.layouts[t] = l // store it first, in case t is recursive
 	for f := range job.Fields {
 		l[f] = locate(t, f)
 	}
 	return l
 }
 
-// locate returns the path to the field with a meaning, or nil. The student's --field takes precedence over
-// the usual names. The caller holds mu.
+// locate returns the path to f within t, or nil. --field takes precedence over the conventional names. The caller holds
+// mu.
 func locate(t reflect.Type, f job.Field) []int {
-	if f != job.OK { // the mapping of a result also has a value, so readResult applies it
+	if f != job.OK { // a result's mapping includes a value, so readResult handles it
 		if path := findField(t, byMapping(f)); path != nil {
 			return path
 		}
@@ -62,15 +62,15 @@ func locate(t reflect.Type, f job.Field) []int {
 	if path := findField(t, byName(f, f.Matches)); path != nil {
 		return path
 	}
-	if f == job.Log && t.Name() == "Raft" { // its only slice of entries is the log, under any name
+	if f == job.Log && t.Name() == "Raft" { // a Raft's only slice of entries is its log, whatever the name
 		anyName := func(string) bool { return true }
 		return findField(t, byName(f, anyName))
 	}
 	return nil
 }
 
-// matcher tests one field of a struct. If that is the wanted field or contains it, it returns the path from the
-// struct to the wanted field. Otherwise it returns nil.
+// matcher tests one struct field. If it is or contains the wanted field, the matcher returns the path there from the
+// struct, and otherwise nil.
 type matcher func(reflect.StructField) []int
 
 // byName matches a field whose name is accepted, and whose type fits f. The caller holds mu.
@@ -83,7 +83,7 @@ func byName(f job.Field, accepts func(name string) bool) matcher {
 	}
 }
 
-// byMapping matches a field to which --field gives the meaning f, if its type fits. The caller holds mu.
+// byMapping matches a field that --field maps to f, if its type fits. The caller holds mu.
 func byMapping(f job.Field) matcher {
 	return func(field reflect.StructField) []int {
 		for _, m := range thisJob.Fields {
@@ -99,8 +99,8 @@ func byMapping(f job.Field) matcher {
 	}
 }
 
-// nestedField follows the names of nested fields from t. It returns the path to the last one and its type without
-// pointers. If a name does not exist, it returns nil for both.
+// nestedField descends from t through the named fields, and returns the last one's path and dereferenced type. Both are
+// nil if a name doesn't exist.
 func nestedField(t reflect.Type, names []string) (path []int, last reflect.Type) {
 	t = pointee(t)
 	for _, name := range names {
@@ -117,9 +117,9 @@ func nestedField(t reflect.Type, names []string) (path []int, last reflect.Type)
 	return path, t
 }
 
-// findField returns the path to the least nested field that matches. It returns nil if there is none, or if
-// several match at that depth. It looks into structs without a type name only if it finds no field elsewhere,
-// because these often have copies or counters, as in `stats struct{ term int }`. The caller holds mu.
+// findField returns the path to the shallowest matching field, or nil if there is none or several match at that depth.
+// It searches anonymous struct types only as a last resort, because they often hold copies or counters, as in `stats
+// struct{ term int }`. The caller holds mu.
 func findField(t reflect.Type, match matcher) []int {
 	if t.Kind() != reflect.Struct {
 		return nil
@@ -141,8 +141,8 @@ func findField(t reflect.Type, match matcher) []int {
 	return nil
 }
 
-// findAtDepth returns the paths to the matching fields at one depth. Depth 0 has the fields of t itself. enters
-// selects the nested types in which to look. The caller holds mu.
+// findAtDepth returns the paths to the matching fields at the given depth, where 0 means t's own fields. enters selects
+// which nested types to search. The caller holds mu.
 func findAtDepth(t reflect.Type, match matcher, enters func(reflect.Type) bool, depth int) (paths [][]int) {
 	for field := range t.Fields() {
 		if depth == 0 {
@@ -160,17 +160,17 @@ func findAtDepth(t reflect.Type, match matcher, enters func(reflect.Type) bool, 
 	return paths
 }
 
-// courseTypes are structs of the course that can share the package of the Raft. Their fields aren't the student's.
+// courseTypes lists the course's structs that may live in the Raft package. Their fields aren't the student's.
 var courseTypes = []string{"Persister", "ApplyMsg"}
 
-// isOwnStruct reports whether inner is another struct that the student has declared: one of the same package as outer,
-// or one without a type name, which has no package. The probe looks only into these.
+// isOwnStruct reports whether inner is another of the student's structs: either anonymous or from the same package as
+// outer. The probe searches only these.
 func isOwnStruct(inner, outer reflect.Type) bool {
 	isOwn := inner.Name() == "" || inner.PkgPath() == outer.PkgPath()
 	return inner.Kind() == reflect.Struct && isOwn && inner != outer && !slices.Contains(courseTypes, inner.Name())
 }
 
-// typeFits reports whether the probe can read a field of a type as f. The caller holds mu.
+// typeFits reports whether a field of type t can be read as f. The caller holds mu.
 func typeFits(f job.Field, t reflect.Type) bool {
 	switch f {
 	case job.Log:
@@ -178,7 +178,7 @@ func typeFits(f job.Field, t reflect.Type) bool {
 			return false
 		}
 		entry := pointee(t.Elem())
-		isPeer := entry == reflect.TypeFor[ClientEnd]() // the probe's own fields in it must not pass for a term
+		isPeer := entry == reflect.TypeFor[ClientEnd]() // don't mistake one of the probe's own fields for a term
 		return !isPeer && layoutOf(entry).has(job.EntryTerm)
 	case job.Next, job.Match:
 		return t.Kind() == reflect.Slice && isInteger(t.Elem())
@@ -192,10 +192,9 @@ func typeFits(f job.Field, t reflect.Type) bool {
 	return isInteger(t)
 }
 
-// has reports whether the struct has a field with the meaning f.
 func (l *layout) has(f job.Field) bool { return l[f] != nil }
 
-// get returns a field of a struct with this layout, or the zero Value if it has none.
+// get returns field f of v, or the zero Value if there is none.
 func (l *layout) get(v reflect.Value, f job.Field) reflect.Value {
 	if !l.has(f) {
 		return reflect.Value{}
@@ -203,7 +202,7 @@ func (l *layout) get(v reflect.Value, f job.Field) reflect.Value {
 	return fieldAt(v, l[f])
 }
 
-// readInt returns an integer field of a struct with this layout, or Unknown if it has none.
+// readInt returns integer field f of v, or Unknown if there is none.
 func (l *layout) readInt(v reflect.Value, f job.Field) int { return readInt(l.get(v, f)) }
 
 // entry reads a log entry with this layout.
@@ -215,7 +214,7 @@ func (l *layout) entry(v reflect.Value) tape.Entry {
 	return e
 }
 
-// fieldAt returns the field at a path, or the zero Value if a pointer on the way is nil.
+// fieldAt returns the field at path, or the zero Value if it meets a nil pointer.
 func fieldAt(v reflect.Value, path []int) reflect.Value {
 	for _, i := range path {
 		v = deref(v)

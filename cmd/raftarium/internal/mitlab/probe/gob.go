@@ -12,32 +12,32 @@ import (
 	"raftarium/cmd/raftarium/internal/mitlab/job"
 )
 
-// Like the course's labrpc, the probe passes each request and reply through gob. So the sender and the
-// receiver share no memory, and unexported fields do not arrive.
+// Like the course's labrpc, the probe passes each request and reply through gob, so the sender and receiver share no
+// memory and unexported fields are dropped.
 
-// gobStream copies values of one type. All messages of that type share it, because a new stream for each
-// message would spend most of a run on compiling decoders. Its own mutex guards it.
+// gobStream copies values of one type. All messages of that type share it, because with a stream per message, most of a
+// run would be spent compiling decoders. It is guarded by its own mutex.
 type gobStream struct {
 	sync.Mutex
 	buffer  bytes.Buffer
 	encoder *gob.Encoder // nil before the first message
 	decoder *gob.Decoder
-	// headerSize is the size of the type's description. The course sends it with each message, and some
-	// of its tests count the bytes.
+	// headerSize is the size of gob's type description. The course sends it with each message, and some of its tests
+	// count the bytes.
 	headerSize int
 }
 
 // streams maps a reflect.Type to its *gobStream.
 var streams sync.Map
 
-// clone returns a pointer to the value that a receiver decodes from v, and the size of the message in bytes.
+// clone returns a pointer to a gob-decoded copy of v, and the message size in bytes.
 func clone(v reflect.Value) (copied reflect.Value, size int) {
 	copied = reflect.New(pointee(v.Type()))
 	return copied, transfer(v, copied)
 }
 
-// transfer encodes from, and decodes it into the pointer to. It returns the size of the message in bytes.
-// It ends the run if gob cannot carry the value.
+// transfer encodes from and decodes it into the pointer to. It returns the message size in bytes, and fails the run if
+// gob rejects the value.
 func transfer(from, to reflect.Value) (size int) {
 	t := pointee(from.Type())
 	stream, exists := streams.Load(t)
@@ -57,7 +57,7 @@ func transfer(from, to reflect.Value) (size int) {
 	return size
 }
 
-// transfer passes one value through the stream, and returns the size of the message in bytes.
+// transfer passes one value through the stream and returns the message size in bytes.
 func (s *gobStream) transfer(from, to reflect.Value) (size int, err error) {
 	s.Lock()
 	defer s.Unlock()
@@ -71,8 +71,8 @@ func (s *gobStream) transfer(from, to reflect.Value) (size int, err error) {
 	return size, s.decoder.DecodeValue(to)
 }
 
-// open prepares the stream for values of a type. An encoded zero value consists almost only of the type's
-// description, so its size serves as that of the header.
+// open prepares the stream for type t. An encoded zero value is almost entirely type description, so its size
+// approximates the header's.
 func (s *gobStream) open(t reflect.Type) {
 	if err := gob.NewEncoder(&s.buffer).EncodeValue(reflect.New(t)); err == nil {
 		s.headerSize = s.buffer.Len()
@@ -82,8 +82,7 @@ func (s *gobStream) open(t reflect.Type) {
 	s.decoder = gob.NewDecoder(&s.buffer)
 }
 
-// warnOfLowerCase warns of each unexported field in the type of a message, and in the structs within it.
-// depth is the level of nesting, from 0.
+// warnOfLowerCase warns about unexported fields in message type t and its nested structs. depth starts at 0.
 func warnOfLowerCase(t reflect.Type, depth int) {
 	const deepest = 3
 	t = pointee(t)

@@ -9,28 +9,26 @@ import (
 	"raftarium/netsim/cluster/recording/tape"
 )
 
-// A run can have several Raft groups: those of a sharded service, or the clusters that a test starts one
-// after the other. Each group numbers its servers from 0. So within the probe, a server also has a global
-// ID: the number of its group times tape.MaxServers, plus its ID.
+// A run can have several Raft groups, either in a sharded service or because a test starts one cluster after another.
+// Each group numbers its servers from 0, so the probe also gives each server a global ID: group*tape.MaxServers + ID.
 //
-// The tape has only the IDs. A GroupRemark selects the group of all following events.
+// The tape uses only the per-group IDs. A GroupRemark selects the group for the events that follow.
 
-// raftGroup identifies a Raft group. Its position in servers.groups is its number.
+// raftGroup identifies a Raft group. Its number is its index in servers.groups.
 type raftGroup struct {
-	first address // of its server 0
+	first address // server 0's address
 	size  int
-	// replaced reports that the tester has made a new group with the same addresses, and with empty
-	// Persisters. Servers that start later belong to the new group.
+	// replaced means that the tester has created a new group with the same addresses and empty Persisters. Servers that
+	// start later belong to the new group.
 	replaced bool
 }
 
-// splitGlobalID returns the number of a server's group, and its ID within that group.
 func splitGlobalID(globalID int) (group, id int) {
 	return globalID / tape.MaxServers, globalID % tape.MaxServers
 }
 
-// joinGroup returns the global ID of a starting server. If its group is new, it adds the group, and
-// makes room for it in servers.running. The caller holds mu.
+// joinGroup returns a starting server's global ID. If the group is new, it registers it and grows servers.running. The
+// caller holds mu.
 func joinGroup(peers []*ClientEnd, id int) (globalID int) {
 	if len(servers.groups) == 0 && thisJob.Sharded {
 		recorder.group = tape.None // so that the first group also gets a remark with its name
@@ -53,8 +51,8 @@ func groupRemark(group int) tape.Event {
 	return tape.Event{Kind: tape.Remark, Server: tape.None, N: group, Text: text}
 }
 
-// MakeGroup is the hook before the tester's method MakeGroup. It marks an earlier group with the same gid
-// as replaced. The parameters differ between the years, so it finds the gid by its type.
+// MakeGroup is the hook before the tester's MakeGroup. It marks any earlier group with the same gid as replaced. The
+// parameters vary by year, so it finds the gid by type.
 func MakeGroup(args ...any) func(...any) {
 	mu.Lock()
 	defer mu.Unlock()

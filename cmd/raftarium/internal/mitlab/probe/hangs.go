@@ -13,15 +13,15 @@ import (
 // the watchdog ends the run.
 
 const (
-	// stuckAfter is the time after which an unfinished call counts as a hang. It is longer than six
-	// failed RPCs in a row, which take up to 7 s each in the course's tests.
+	// stuckAfter is how long a call may take before it counts as hung. It allows for six failed RPCs in a row, which
+	// take up to 7 s each in the course tests.
 	stuckAfter = 45 * time.Second
-	// courseLimit is the limit of a course test in virtual time, as go test has it in real time.
+	// courseLimit is go test's default timeout, which we apply to course tests in virtual time.
 	courseLimit = 10 * time.Minute
 )
 
-// checkForHangs runs once in each virtual second. It mainly watches the tests of the course, because
-// the driver limits its own waits. The caller holds mu.
+// checkForHangs runs once per virtual second. It's mainly for course tests, because the driver has its own timeouts.
+// The caller holds mu.
 func checkForHangs() {
 	afterDelay(time.Second, checkForHangs)
 	if recorder.finished {
@@ -51,8 +51,8 @@ func checkForHangs() {
 	}
 }
 
-// callOrReportDeadlock lets the driver call the student's code through f, and ends the run if f does not
-// return. name is the name of the student's function, for the report.
+// callOrReportDeadlock runs f, a driver call into the student's code, and fails the run if it hangs. name identifies
+// the student's function in the report.
 func callOrReportDeadlock(server int, name string, f func()) {
 	limit := time.AfterFunc(stuckAfter, func() {
 		mu.Lock()
@@ -62,12 +62,11 @@ func callOrReportDeadlock(server int, name string, f func()) {
 	limit.Stop()
 }
 
-// failWithDeadlock ends the run because a call on a server has not returned. Only such a call proves
-// a deadlock. A lock that is held for long does not, because it may only serialize the retries to one
-// peer. The caller holds mu.
+// failWithDeadlock ends the run because a call on the server hasn't returned. A long-held lock alone wouldn't prove a
+// deadlock, since it may just be serializing the retries to one peer. The caller holds mu.
 func failWithDeadlock(server int, call string) { failNow(server, deadlockFinding(server, call)) }
 
-// deadlockFinding describes a server on which a call does not return. The caller holds mu.
+// deadlockFinding describes a server with a hung call. The caller holds mu.
 func deadlockFinding(server int, call string) job.Finding {
 	var longCalls []job.Line
 	if inc := runningServer(server); inc != nil {
@@ -82,8 +81,8 @@ func deadlockFinding(server int, call string) job.Finding {
 	}
 }
 
-// checkClerksForHangs ends a course test if an operation has not returned for long, although no fault
-// has been in its way during that time. The caller holds mu.
+// checkClerksForHangs fails a course test if an operation has been pending for stuckAfter with no fault to explain it.
+// The caller holds mu.
 func checkClerksForHangs() {
 	if thisJob.Sharded || !oneServiceRuns() { // with shards, an operation may also wait for a shard to move
 		return
@@ -103,8 +102,7 @@ func checkClerksForHangs() {
 	}
 }
 
-// checkSingleForHangs ends a run of the single server if an operation or a call of a Lock hangs.
-// The caller holds mu.
+// checkSingleForHangs fails a single-server run if an operation or a Lock call hangs. The caller holds mu.
 func checkSingleForHangs() {
 	serverIsSlow := false
 	for _, op := range clerks.pending {
@@ -115,14 +113,13 @@ func checkSingleForHangs() {
 			serverIsSlow = true
 		}
 	}
-	if !serverIsSlow { // a Lock that waits for the server is not at fault
+	if !serverIsSlow { // a Lock that's waiting for the server isn't at fault
 		checkLockCallsForHangs()
 	}
 }
 
-// failWithStuckOperation ends the run because an operation does not return. op is nil if MakeClerk
-// does not return. The failure is a deadlock if goroutines have long waited for a mutex, and otherwise
-// a lack of progress. The caller holds mu.
+// failWithStuckOperation ends the run because op has hung, or MakeClerk if op is nil. It reports a deadlock if
+// goroutines are waiting for a long-held mutex, and a lack of progress otherwise. The caller holds mu.
 func failWithStuckOperation(op *operation) {
 	f := job.Finding{Rule: job.Progress, Section: job.ClientSection}
 	call := "MakeClerk"

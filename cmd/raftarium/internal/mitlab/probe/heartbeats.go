@@ -8,21 +8,22 @@ import (
 	"raftarium/netsim/cluster/recording/tape"
 )
 
-// Some leaders send a peer nothing while one RPC to it is open. That is safe, but a single late reply then stops the
-// heartbeats, and the peer starts an election. Our tests demand no progress on a bad network, so they pass such a leader,
-// whereas the course's TestFigure8Unreliable fails without a cause. This file warns of it.
+// Some leaders send nothing to a peer while an RPC to it is outstanding. That is safe, but a single late reply then
+// stops the heartbeats, and the peer starts an election. Our tests don't require progress on a bad network, so such a
+// leader passes them, yet fails the course's TestFigure8Unreliable with no visible cause. This file warns about it.
 //
-// It compares each two requests that follow each other on one link and in one term. If the first has returned at once,
-// their distance shows the interval of the heartbeats. If the first has been open for many intervals, and the second
-// follows within one interval after its return, the leader has waited for it.
+// It compares consecutive requests on the same link in the same term. If the first returned promptly, the gap between
+// them gives the heartbeat interval. If the first was outstanding for many intervals, and the second follows within one
+// interval of its return, the leader was waiting for it.
 
 const (
-	// promptReturn is the longest time after which an RPC counts as having returned at once.
+	// promptReturn is the longest round trip that counts as prompt.
 	promptReturn = 5 * time.Millisecond
-	// shortestSilence is the least time of an open RPC that counts. It must also exceed silentHeartbeats intervals.
+	// To count as a silence, an RPC must be outstanding for at least shortestSilence and at least silentHeartbeats
+	// intervals.
 	shortestSilence  = 500 * time.Millisecond
 	silentHeartbeats = 3
-	// silencesForWarning rules out a leader that happens to wait for something else while an RPC is open.
+	// silencesForWarning rules out coincidences, where a leader was waiting for something else.
 	silencesForWarning = 3
 )
 
@@ -32,17 +33,17 @@ type requestTiming struct {
 	ofLeader bool // it is an AppendEntries or an InstallSnapshot
 	term     int
 	sent     time.Duration
-	returned time.Duration // 0 while the RPC is open
-	answered bool          // it has returned with a reply
+	returned time.Duration // 0 while the RPC is outstanding
+	answered bool          // it returned with a reply
 }
 
-// heartbeats describes the leaders of the whole run. It is guarded by mu.
+// heartbeats holds statistics across all of the run's leaders. It is guarded by mu.
 var heartbeats struct {
-	interval time.Duration // the longest one so far, or 0
-	silences int           // how often a leader has waited for an open RPC
+	interval time.Duration // the longest seen so far, or 0
+	silences int           // how often a leader waited for an outstanding RPC
 }
 
-// noteTiming compares a request that leaves now with the previous one on its link. The caller holds mu.
+// noteTiming compares an outgoing request with the previous one on its link. The caller holds mu.
 func (c *call) noteTiming(at site) {
 	ofLeader := c.request.RPC == tape.AppendEntries || c.request.RPC == tape.InstallSnapshot
 	c.timing = &requestTiming{at: at, ofLeader: ofLeader, term: c.request.Term, sent: now()}
@@ -73,7 +74,7 @@ func (c *call) noteTiming(at site) {
 	}
 }
 
-// warnOfSilence warns that the sender of c has waited for an earlier request. The caller holds mu.
+// warnOfSilence warns that c's sender waited for the earlier request. The caller holds mu.
 func (c *call) warnOfSilence(earlier *requestTiming) {
 	const text = "A leader sends a peer nothing while one RPC to it is open. A late or lost reply then stops the heartbeats, " +
 		"and the peer starts an election (§5.2). The lab's TestFigure8Unreliable often fails for this."

@@ -8,15 +8,15 @@ import (
 	"raftarium/netsim/cluster/recording/tape"
 )
 
-// This file has the hooks within the package of the student's Raft. build/rafthooks.go inserts them. Those for
-// assignments are in writes.go.
+// This file implements the hooks that build/rafthooks.go inserts into the student's Raft package. The assignment hooks
+// are in writes.go.
 
-// ignoreResults is the result of a hook that has nothing to do after the student's function.
+// ignoreResults is the callback for a hook that has nothing to do afterwards.
 func ignoreResults(...any) {}
 
-// Enter is the hook at the start of GetState, Start, Snapshot and CondInstallSnapshot. The tester or the
-// service calls these methods, so Enter assigns the goroutine to the Raft's server until leave. It also notes
-// the call, for the report of a deadlock.
+// Enter is the hook at the start of GetState, Start, Snapshot and CondInstallSnapshot. The tester or the service calls
+// these methods, so Enter assigns the goroutine to the Raft's server until leave is called. It also tracks the call for
+// deadlock reports.
 func Enter(raft any, method string) (leave func()) {
 	found, known := servers.byRaft.Load(raft)
 	if !known {

@@ -12,53 +12,53 @@ import (
 	"raftarium/netsim/cluster/recording/tape"
 )
 
-// killGracePeriod is the time that the goroutines of a server have to notice Kill and to end.
+// killGracePeriod is how long a server's goroutines get to notice Kill and exit.
 const killGracePeriod = 10 * time.Second
 
-// incarnation is a server from one call of Make to its crash. A restart makes a new incarnation, and
-// the goroutines of the old one may still exist then.
+// incarnation is one life of a server, from Make to its crash. A restart creates a new incarnation, possibly while the
+// old one's goroutines still exist.
 type incarnation struct {
 	// These fields do not change after Boot.
-	owner      goroutineOwner // of its goroutines
-	id         int            // the parameter me of Make
-	globalID   int            // its number among the servers of all Raft groups; see groups.go
-	label      string         // marks its goroutines in a stack dump; each incarnation has its own
+	owner      goroutineOwner // shared by its goroutines
+	id         int            // Make's me parameter
+	globalID   int            // unique across Raft groups; see groups.go
+	label      string         // identifies this incarnation's goroutines in a stack dump
 	address    address
 	fitsOnTape bool // its group has at most tape.MaxServers servers
 	peers      []*ClientEnd
-	applyCh    unsafe.Pointer // only to recognize the channel
+	applyCh    unsafe.Pointer // used only for identity comparisons
 
 	// The student's goroutines use these fields without mu.
 	crashed        atomic.Bool
-	stopsAt        time.Duration                 // from then on, its goroutines are stopped; written before crashed
-	noKnownLocks   bool                          // the probe knows no mutex of its Raft; written before crashed
+	stopsAt        time.Duration                 // when the probe starts blocking its goroutines; written before crashed
+	noKnownLocks   bool                          // the probe found no mutex in its Raft; written before crashed
 	paused         atomic.Pointer[chan struct{}] // nil unless it is paused; resume closes the channel
 	locksHeld      atomic.Int32                  // number of mutexes that its goroutines hold; 0 if raceDetectorOn
-	firstLock      site                          // of the oldest of these mutexes; only the goroutine with the turn uses it
+	firstLock      site                          // where locksHeld last rose from 0; used only by the running goroutine
 	mayHaveChanged atomic.Bool                   // the scheduler must read its state again
 
 	// mu guards all remaining fields.
 	reader        stateReader
-	stateIsFresh  bool              // the tape has its current state
-	isOutdated    bool              // the tape says that its state has changed behind a held lock
-	writeSites    [job.Tracked]site // the last assignment to each field; job.OK is the result of a reply
-	firstLogWrite site              // since the last read of the log: often one line truncates, and another appends
-	writesInMake  []write           // they wait for the result of Make, which shows whether they are to the Raft
-	applySites    applySites        // only in our tests of Raft alone
-	lastSentIndex int               // the last index that it has sent to the student's service on applyCh
+	stateIsFresh  bool              // the state on the tape is current
+	isOutdated    bool              // an OutdatedRemark is in effect
+	writeSites    [job.Tracked]site // the last assignment to each field; job.OK is a reply's result
+	firstLogWrite site              // first since the last read; often one line truncates and another appends
+	writesInMake  []write           // held until Make returns, when we can tell if they target the Raft
+	applySites    applySites        // used only in our Raft-only tests
+	lastSentIndex int               // the last index sent to the student's service on applyCh
 
 	nextIndexWrites  nextIndexWrites
-	highestOnApplyCh int               // the highest index that it has offered on applyCh, or that its service has restored
-	lastInstall      *snapshotTransfer // the last InstallSnapshot that has reached it, or nil
+	highestOnApplyCh int               // the highest index offered on applyCh or restored by its service
+	lastInstall      *snapshotTransfer // the last InstallSnapshot it received, or nil
 	delayedUntil     time.Duration     // the end of its last stall or pause
 
 	lastReply    time.Duration // when one of its RPC handlers last returned
-	serviceCalls int           // number of running calls of GetState, Start, Snapshot and CondInstallSnapshot
+	serviceCalls int           // GetState, Start, Snapshot and CondInstallSnapshot calls in progress
 	lastProgress time.Duration // when such a call last returned, or began while no other was running
 	openCalls    openCalls     // those calls and the running RPC handlers
 }
 
-// newIncarnation returns a server for the arguments of Make. The caller holds mu.
+// newIncarnation creates a server from Make's arguments. The caller holds mu.
 func newIncarnation(peers []*ClientEnd, me int, applyCh any) *incarnation {
 	inc := &incarnation{
 		id:      me,
@@ -72,8 +72,8 @@ func newIncarnation(peers []*ClientEnd, me int, applyCh any) *incarnation {
 	return inc
 }
 
-// addToServers makes inc the sender of its ends. If it fits on the tape, it also gets its global ID and
-// its label, and counts as running. The caller holds mu.
+// addToServers registers inc and makes it the sender of its ends. If it fits on the tape, it also gets a global ID and
+// a label, and is marked as running. The caller holds mu.
 func (inc *incarnation) addToServers() {
 	servers.incarnations = append(servers.incarnations, inc)
 	for id, end := range inc.peers {
@@ -92,8 +92,8 @@ func (inc *incarnation) addToServers() {
 	servers.linksChanged = true
 }
 
-// recordBoot records the start of a server. snapshot is the service's snapshot in its Persister, or
-// empty. The caller holds mu.
+// recordBoot records that the server is starting. snapshot is the service's persisted snapshot, if any. The caller
+// holds mu.
 func (inc *incarnation) recordBoot(snapshot []byte) {
 	if !inc.fitsOnTape {
 		warn(job.NotJudged, fmt.Sprintf("a Raft group with more than %d servers", tape.MaxServers))
@@ -106,7 +106,7 @@ func (inc *incarnation) recordBoot(snapshot []byte) {
 	flush() // Make may panic
 }
 
-// adoptGoroutine assigns the calling goroutine to a server, or to no owner if inc is nil.
+// adoptGoroutine assigns the calling goroutine to inc, or to no owner if inc is nil.
 func (inc *incarnation) adoptGoroutine() (restore func()) {
 	if inc == nil {
 		return noOwner.adoptGoroutine()
@@ -114,22 +114,24 @@ func (inc *incarnation) adoptGoroutine() (restore func()) {
 	return inc.owner.adoptGoroutine()
 }
 
-// isRecorded reports whether the actions of inc belong on the tape. inc may be nil.
+// isRecorded reports whether inc's actions belong on the tape. inc may be nil.
 func (inc *incarnation) isRecorded() bool {
 	return inc != nil && inc.fitsOnTape && !inc.crashed.Load()
 }
 
 // blockIfPausedOrCrashed blocks the calling goroutine while its server is paused, and forever once the server has
-// crashed and stopsAt has passed. If the tester calls Kill, that is killGracePeriod after the crash. Go cannot stop
-// a goroutine from outside, so the probe calls this method whenever the student's code locks a mutex, sleeps or
-// sends an RPC. inc may be nil. stacks.go has the name of this method.
+// crashed and stopsAt has passed. If the tester calls Kill, that is killGracePeriod after the crash. Go can't stop a
+// goroutine from outside, so the probe calls this whenever the student's code locks a mutex, sleeps or sends an RPC.
+// inc may be nil. stacks.go matches this method by name.
 //
-// No goroutine is blocked while the server holds a mutex, because other servers may share that mutex. With the race
-// detector, the probe neither counts nor knows the mutexes, so this exception and the next do not apply.
+// There are two exceptions. First, nothing is blocked while the server holds a mutex, because other servers may share
+// it.
 //
-// usesRaft means that the goroutine is about to use the Raft's mutex or its network. Other goroutines survive
-// a crash, because they may serve all servers, like a logger that the first Make has started. If the Raft has
-// no known mutex, the probe cannot tell the two kinds apart, and stops both.
+// Second, a crash stops a goroutine only if usesRaft is set, meaning that it's about to use the Raft's mutex or
+// network. Other goroutines may be serving all servers, like a logger started by the first Make. If the Raft has no
+// known mutex, the probe can't tell the two kinds apart and stops both.
+//
+// Neither exception applies under the race detector, where the probe doesn't track the server's mutexes.
 func (inc *incarnation) blockIfPausedOrCrashed(usesRaft bool) {
 	if inc == nil || inc.locksHeld.Load() > 0 {
 		return
@@ -159,9 +161,8 @@ func (inc *incarnation) resume() bool {
 	return true
 }
 
-// unreachablePeers returns the bit set of the peers to which the links of inc are cut. A tester also
-// disables the ends to a crashed server. That is no partition, so such a peer keeps its previous bit.
-// The caller holds mu.
+// unreachablePeers returns a bitmask of the peers that inc is cut off from. Testers also disable the ends to a crashed
+// server, but that isn't a partition, so such a peer keeps its previous bit. The caller holds mu.
 func (inc *incarnation) unreachablePeers() int {
 	firstOfGroup := inc.globalID - inc.id
 	set := servers.unreachable[inc.globalID]
@@ -188,10 +189,9 @@ func (inc *incarnation) noteIfBlocked() {
 	}
 }
 
-// noteApplySend notes a message that the server is about to send on applyCh. In our tests of Raft alone, the driver
-// receives the message, and records it in the order of arrival (node.go). In all other tests the probe cannot see
-// the arrival, so it records a command here. It records a snapshot only for a service, because only the diagnosis
-// of a service needs it.
+// noteApplySend handles a message that the server is about to send on applyCh. In our Raft-only tests, the minimal
+// service records messages as they arrive (node.go). In other tests the probe can't see them arrive, so it records
+// commands here. Snapshots are recorded only in service tests, whose diagnosis needs them.
 func (inc *incarnation) noteApplySend(m applyMsg, at site) {
 	mu.Lock()
 	defer mu.Unlock()
@@ -215,8 +215,8 @@ func (inc *incarnation) noteApplySend(m applyMsg, at site) {
 	}
 }
 
-// recordSenders records the go statements of the goroutines that compete for applyCh, if the calling one is about
-// to send a command too early. A sender with a mutex overtakes nobody. The caller holds mu.
+// recordSenders records the go statements of the goroutines competing for applyCh, if the caller is about to skip an
+// index. A sender that holds a mutex can't overtake another. The caller holds mu.
 func (inc *incarnation) recordSenders(m applyMsg) {
 	skipsIndex := m.isCommand && m.index > inc.highestOnApplyCh+1
 	inc.highestOnApplyCh = max(inc.highestOnApplyCh, m.index)
@@ -229,9 +229,8 @@ func (inc *incarnation) recordSenders(m applyMsg) {
 	}
 }
 
-// noteReplacedSubmissions marks the server's submissions whose index a message on applyCh gives to another submission.
-// If no Start has returned this index for the applied command, Raft may be at fault, and it marks none.
-// The caller holds mu.
+// noteReplacedSubmissions marks inc's submissions as replaced if m applies a different submission at their index. If no
+// Start returned this index for the applied command, Raft may be at fault, so nothing is marked. The caller holds mu.
 func (inc *incarnation) noteReplacedSubmissions(m applyMsg) {
 	rivals := submissions[positionIn(inc.globalID, m.index)]
 	if !m.isCommand || len(rivals) < 2 {
@@ -248,8 +247,8 @@ func (inc *incarnation) noteReplacedSubmissions(m applyMsg) {
 	}
 }
 
-// recordOnApplyCh records the event for a message on applyCh at the end of the step, so that it follows
-// the state with the new commitIndex. The caller holds mu.
+// recordOnApplyCh records an applyCh event at the end of the step, so that it follows the state with the new
+// commitIndex. The caller holds mu.
 func (inc *incarnation) recordOnApplyCh(e tape.Event, sentAt site) {
 	e.Server = inc.globalID
 	e.Site = sentAt.String()

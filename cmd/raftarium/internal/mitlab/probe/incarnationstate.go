@@ -8,14 +8,14 @@ import (
 	"raftarium/netsim/cluster/recording/tape"
 )
 
-// This file has the methods of incarnation that put the state of its Raft on the tape, with the lines that have made it.
+// This file records a Raft's state on the tape, along with the source lines that produced it.
 //
-// A state behind a held lock may be half updated, so the scheduler does not record it. If a goroutine sleeps with the
-// lock, the last state on the tape can therefore be seconds old. recordOutdated keeps a report from showing that state
-// as the present one. The probe reads a Raft only while no goroutine runs, and never with the race detector.
+// While a lock is held, the state may be half updated, so the scheduler doesn't record it. If a goroutine sleeps with
+// the lock, the last recorded state can be seconds old, and recordOutdated keeps reports from presenting it as current.
+// The probe reads a Raft only while no goroutine is running, and never under the race detector.
 
-// attachRaft connects a server with the result of its Make. From now on, the scheduler reads its state.
-// The caller holds mu.
+// attachRaft associates inc with the Raft that Make returned, so that the scheduler can read its state. The caller
+// holds mu.
 func (inc *incarnation) attachRaft(raft, persister any) {
 	_, hasKill := raft.(interface{ Kill() })
 	servers.killable = hasKill && !Processes
@@ -34,8 +34,8 @@ func (inc *incarnation) attachRaft(raft, persister any) {
 	wakeScheduler()
 }
 
-// inspectRaft finds the mutexes of a new Raft, and warns of the fields that it lacks. It also records a
-// lastApplied that Make has restored, which is a common mistake. The caller holds mu.
+// inspectRaft finds a new Raft's mutexes and warns about missing fields. It also records lastApplied if Make restored
+// it, which is a common mistake. The caller holds mu.
 func (inc *incarnation) inspectRaft() {
 	raft := inc.reader.raft
 	raftType := pointee(raft.Type())
@@ -49,7 +49,7 @@ func (inc *incarnation) inspectRaft() {
 	}
 }
 
-// beforeWrite notes an assignment, and lets the scheduler read the state after this step.
+// beforeWrite notes an assignment and asks the scheduler to reread the state after this step.
 func (inc *incarnation) beforeWrite(w write) {
 	mu.Lock()
 	defer mu.Unlock()
@@ -59,7 +59,7 @@ func (inc *incarnation) beforeWrite(w write) {
 	}
 
 	switch {
-	case w.meaning == job.OK: // the result of a reply is no part of the state
+	case w.meaning == job.OK: // a reply's result isn't part of the state
 		inc.writeSites[job.OK] = w.at
 	case inc.reader.raft.IsValid():
 		inc.noteWrite(w)
@@ -70,13 +70,13 @@ func (inc *incarnation) beforeWrite(w write) {
 	wakeScheduler()
 }
 
-// noteWrite notes the line of an assignment, if it changes the server's own state. The caller holds mu.
+// noteWrite remembers w's site if it changes the server's own state. The caller holds mu.
 func (inc *incarnation) noteWrite(w write) {
 	r := &inc.reader
 	if !w.changes(r.raft) {
 		return
 	}
-	// Many handlers assign the new term again when they grant a vote. That line has not raised it.
+	// Many handlers assign the new term again when granting a vote. Keep the line that actually raised it.
 	if w.meaning == job.Term && r.hasNewTerm() {
 		return
 	}
@@ -97,8 +97,8 @@ func (inc *incarnation) stateIsLocked() bool {
 	return slices.ContainsFunc(inc.reader.locks, (*RWMutex).hasWriter)
 }
 
-// recordState records the state of the server if it can be read and has changed. Only the scheduler
-// calls it, while all other goroutines are blocked. The caller holds mu.
+// recordState records the server's state if it can be read and has changed. Only the scheduler calls it, while all
+// other goroutines are blocked. The caller holds mu.
 func (inc *incarnation) recordState() {
 	makeReturned := inc.reader.raft.IsValid()
 	inc.stateIsFresh = !raceDetectorOn && makeReturned && !inc.stateIsLocked()
@@ -112,17 +112,17 @@ func (inc *incarnation) recordState() {
 	}
 }
 
-// recordTermSite records the line that has changed the term since the last read of the state, if there is one.
-// The state itself must follow. The caller holds mu.
+// recordTermSite records the line, if any, that changed the term since the last read. The state must be recorded next.
+// The caller holds mu.
 func (inc *incarnation) recordTermSite() {
 	at := inc.writeSites[job.Term]
-	inc.writeSites[job.Term] = site{} // a later change without a hook, such as an atomic one, must not get this line
+	inc.writeSites[job.Term] = site{} // don't blame this line for a later unhooked change, such as an atomic store
 	if at != (site{}) && inc.reader.hasNewTerm() {
 		emit(tape.Event{Kind: tape.Remark, Server: inc.globalID, Text: job.TermRemark + at.String()})
 	}
 }
 
-// recordChange records a new state with the lines that have made it. The caller holds mu.
+// recordChange records a new state with the lines that produced it. The caller holds mu.
 func (inc *incarnation) recordChange(state tape.State) {
 	state.VoteSite = inc.writeSites[job.Vote].String()
 	state.RoleSite = inc.writeSites[job.Role].String()
@@ -134,12 +134,14 @@ func (inc *incarnation) recordChange(state tape.State) {
 	emit(tape.Event{Kind: tape.Change, Server: inc.globalID, State: &state})
 }
 
-// hasVotedFor reports whether the last recorded state of a server has a vote. inc may be nil. The caller holds mu.
+// hasVotedFor reports whether the last recorded state shows a vote for candidate in term. inc may be nil. The caller
+// holds mu.
 func (inc *incarnation) hasVotedFor(candidate, term int) bool {
 	return inc != nil && inc.reader.last != nil && inc.reader.last.Vote == candidate && inc.reader.last.Term == term
 }
 
-// recordOutdated records when the last state on the tape becomes outdated, and when that ends. The caller holds mu.
+// recordOutdated emits a remark when the recorded state goes stale, and another when it's current again. The caller
+// holds mu.
 func (inc *incarnation) recordOutdated() {
 	switch {
 	case raceDetectorOn:
@@ -152,10 +154,10 @@ func (inc *incarnation) recordOutdated() {
 	}
 }
 
-// recordLockedStates records the present state of each server that has changed it behind a held lock. A failure must
-// follow and end the tape, because the judge only displays such a state. The caller holds mu.
+// recordLockedStates records each state that has changed under a lock that's still held. Such states are only for
+// display, so a failure must follow and end the tape. The caller holds mu.
 func recordLockedStates() {
-	if watchdog.endsRun { // beside the watchdog, a goroutine may be running
+	if watchdog.endsRun { // another goroutine may be running alongside the watchdog
 		return
 	}
 	for _, inc := range servers.running {
@@ -177,7 +179,7 @@ func (inc *incarnation) recordUnfinishedState() {
 	}
 }
 
-// lockSite returns the call of Lock that keeps the state of the server locked. The caller holds mu.
+// lockSite returns the Lock call that is holding the server's state. The caller holds mu.
 func (inc *incarnation) lockSite() site {
 	for _, m := range inc.reader.locks {
 		if m.hasWriter() {

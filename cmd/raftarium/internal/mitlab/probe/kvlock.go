@@ -11,15 +11,14 @@ import (
 	"raftarium/netsim/cluster/recording/tape"
 )
 
-// Since 2025, students build a distributed lock from the Gets and Puts of a clerk of the single server. Its type
-// is called Lock, and has nothing to do with the mutexes in mutex.go. This file records the calls of each Lock
-// as remarks, which judge/lockhistory.go reads.
+// From 2025 on, students build a distributed lock out of Gets and Puts on the single server. Its type is called Lock,
+// and is unrelated to the mutexes in mutex.go. This file records each Lock's calls as remarks for judge/lockhistory.go.
 
-// kvLockTable has the Locks of the run.
+// kvLockTable holds the run's Locks.
 type kvLockTable struct {
 	all      []*kvLock       // by ID
-	byObject map[any]*kvLock // by the student's *Lock
-	calls    []*lockCall     // those that have not returned, the oldest first
+	byObject map[any]*kvLock // keyed by the student's *Lock
+	calls    []*lockCall     // calls in progress, oldest first
 }
 
 // kvLocks is guarded by mu.
@@ -30,19 +29,19 @@ var kvLocks = kvLockTable{byObject: map[any]*kvLock{}}
 type kvLock struct {
 	id         int
 	name       string
-	held       bool          // from the return of Acquire to the call of Release
+	held       bool          // true from when Acquire returns until Release is called
 	lastChange time.Duration // when held was last set
 }
 
-// lockCall is a call of MakeLock, Acquire or Release. It is guarded by mu.
+// lockCall is a call to MakeLock, Acquire or Release. It is guarded by mu.
 type lockCall struct {
 	*kvLock
 	method     string
 	began      time.Duration
-	operations int // number of Gets and Puts that it has made
+	operations int // number of Gets and Puts so far
 }
 
-// LockMakeLock is the hook before MakeLock. The new *Lock goes to the returned function.
+// LockMakeLock is the hook before MakeLock. The returned callback takes the new *Lock.
 func LockMakeLock(_ any, name string) func(...any) {
 	mu.Lock()
 	k := &kvLock{id: len(kvLocks.all), name: name}
@@ -61,10 +60,10 @@ func LockMakeLock(_ any, name string) func(...any) {
 // LockAcquire is the hook before Acquire. object is the *Lock. The returned function runs after Acquire.
 func LockAcquire(object any) func(...any) { return lockOf(object).beginCall(job.AcquireLock) }
 
-// LockRelease is the hook before Release, like LockAcquire.
+// LockRelease is like LockAcquire, for Release.
 func LockRelease(object any) func(...any) { return lockOf(object).beginCall(job.ReleaseLock) }
 
-// lockOf returns the record of the student's *Lock, or nil if MakeLock has not returned it.
+// lockOf returns the record for the student's *Lock, or nil if it didn't come from MakeLock.
 func lockOf(object any) *kvLock {
 	mu.Lock()
 	defer mu.Unlock()
@@ -78,13 +77,13 @@ func (k *kvLock) acquired() bool {
 	return k.held
 }
 
-// record records a step of the Lock: the name of a method that begins, job.LockReturns or job.LockHangs.
-// The caller holds mu.
+// record emits a LockRemark. step is the name of a starting method, job.LockReturns or job.LockHangs. The caller holds
+// mu.
 func (k *kvLock) record(step string) {
 	emit(tape.Event{Kind: tape.Remark, Server: tape.None, N: k.id, Text: job.LockRemark + step + " " + k.name})
 }
 
-// beginCall records the call of a method, and assigns the calling goroutine to it. The returned function records
+// beginCall records the start of a method call and assigns the calling goroutine to it. The returned callback records
 // its return. k may be nil.
 func (k *kvLock) beginCall(method string) func(...any) {
 	mu.Lock()
@@ -123,8 +122,8 @@ func (c *lockCall) end() {
 	}
 }
 
-// addOperation records that the operation which is about to begin is a part of the call. It does nothing if c is
-// nil or has returned. The caller holds mu.
+// addOperation records that op, which is about to start, belongs to c. It does nothing if c is nil or has returned. The
+// caller holds mu.
 func (c *lockCall) addOperation(op *operation) {
 	if !slices.Contains(kvLocks.calls, c) {
 		return
@@ -134,8 +133,8 @@ func (c *lockCall) addOperation(op *operation) {
 	emit(tape.Event{Kind: tape.Remark, Server: tape.None, N: c.id, Text: job.LockRemark + job.LockOperation + " " + lockSite()})
 }
 
-// lockSite returns the line in the student's package lock that is calling the Clerk, or "". It looks deeper than
-// a site, because the tester wraps the Clerk.
+// lockSite returns the line in the student's lock package that is calling the Clerk, or "". It needs more frames than a
+// site holds, because the tester wraps the Clerk.
 func lockSite() string {
 	var addresses [16]uintptr
 	n := runtime.Callers(2, addresses[:])
@@ -144,8 +143,8 @@ func lockSite() string {
 	return thisJob.Tree.Site(inLock, 1).String()
 }
 
-// backoff returns an additional latency that grows with the number of the call's operations, because many Locks
-// poll without a pause. c may be nil. The caller holds mu.
+// backoff returns extra latency that grows with c's operation count, because many Locks poll without sleeping. c may be
+// nil. The caller holds mu.
 func (c *lockCall) backoff() time.Duration {
 	if c == nil {
 		return 0
@@ -153,8 +152,8 @@ func (c *lockCall) backoff() time.Duration {
 	return time.Duration(min(c.operations/4, 100)) * time.Millisecond
 }
 
-// checkLockCallsForHangs ends the run if a call has not returned for long, although there has been no fault and
-// no holder of the lock during that time. The caller holds mu.
+// checkLockCallsForHangs fails the run if a call has been pending for stuckAfter while there were no faults and the
+// lock was free. The caller holds mu.
 func checkLockCallsForHangs() {
 	for _, c := range kvLocks.calls {
 		undisturbedSince := max(c.began, servers.lastFault)
@@ -170,8 +169,7 @@ func checkLockCallsForHangs() {
 	}
 }
 
-// recentlyHeld reports whether a client holds the lock with a name, or has done so within stuckAfter.
-// The caller holds mu.
+// recentlyHeld reports whether any client has held the named lock within the last stuckAfter. The caller holds mu.
 func recentlyHeld(name string) bool {
 	return slices.ContainsFunc(kvLocks.all, func(k *kvLock) bool {
 		return k.name == name && (k.held || now()-k.lastChange <= stuckAfter)

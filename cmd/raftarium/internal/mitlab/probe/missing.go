@@ -11,19 +11,19 @@ import (
 	"raftarium/cmd/raftarium/internal/mitlab/job"
 )
 
-// If the probe does not find a field that the judge needs, it warns the student. The warning lists the fields of
-// the struct that could be meant, so that the student can name the right one with --field.
+// If the probe can't find a field that the checkers need, it warns the student and lists the likely candidates, so that
+// they can pick the right one with --field.
 
-// neededField describes a field that the judge reads.
+// neededField describes a field that the checkers read.
 type neededField struct {
 	meaning       string // its name for --field
 	field         job.Field
-	readableTypes string // for the student: the types that the probe can read
-	// hints are regular expressions for usual parts of its name. A name that matches more of them is a better guess.
+	readableTypes string // tells the student which types the probe can read
+	// hints are regexps for common parts of its name. The more a name matches, the better the guess.
 	hints []string
 }
 
-// The texts for readableTypes.
+// Common values for readableTypes.
 const (
 	anInteger = "an integer"
 	aLog      = "a slice of structs that each have a term"
@@ -43,13 +43,13 @@ var (
 	needLeaderCommit = neededField{"leaderCommit", job.MessageCommit, anInteger, []string{"commit|cmt"}}
 )
 
-// missingField is a meaning for which a struct type has no field.
+// missingField identifies a needed field that a struct type lacks.
 type missingField struct {
 	in      reflect.Type
 	meaning string
 }
 
-// require reports whether a struct type has a needed field. If not, it warns once. The caller holds mu.
+// require reports whether t has the needed field, and warns once if it doesn't. The caller holds mu.
 func require(t reflect.Type, need neededField) bool {
 	if layoutOf(t).has(need.field) {
 		return true
@@ -63,8 +63,8 @@ func require(t reflect.Type, need neededField) bool {
 	return false
 }
 
-// requireState warns of the fields that a Raft lacks. It omits lastIncludedIndex, which is needed only after a
-// snapshot. The caller holds mu.
+// requireState warns about missing Raft fields, except lastIncludedIndex, which is needed only after a snapshot. The
+// caller holds mu.
 func requireState(raft reflect.Type) {
 	for _, need := range []neededField{needTerm, needVote, needRole, needCommit, needLog} {
 		require(raft, need)
@@ -74,8 +74,8 @@ func requireState(raft reflect.Type) {
 // mostCandidates limits the number of fields that a warning lists.
 const mostCandidates = 5
 
-// advice returns the warning for a struct type that lacks the field. Its text continues the words "not judged:".
-// mappings has a value of --field for each field that the text proposes. The caller holds mu.
+// advice returns the warning for when t lacks the field, worded to follow "not judged:". mappings holds a --field value
+// for each suggested field. The caller holds mu.
 func (need neededField) advice(t reflect.Type) (text string, mappings []string) {
 	unused := unusedFields(t, need.field)
 	text = fmt.Sprintf("checks that need %s, because ", need.meaning)
@@ -99,7 +99,7 @@ func (need neededField) advice(t reflect.Type) (text string, mappings []string) 
 			continue
 		}
 		if entry := entryType(f.typ); need.field == job.Log && entry != nil {
-			return needEntryTerm.advice(entry) // the log is fine, but the term of its entries was not found
+			return needEntryTerm.advice(entry) // the log is fine, but its entries' term field wasn't found
 		}
 		return text + fmt.Sprintf("%s.%s has the type %s.\n  lab can read only %s, so --field does not help.", t.Name(), f.path, f.typ, need.readableTypes), nil
 	}
@@ -107,7 +107,7 @@ func (need neededField) advice(t reflect.Type) (text string, mappings []string) 
 	return text + fmt.Sprintf("%s has no field that could fit.\n  lab can read only %s, so --field does not help.", t.Name(), need.readableTypes), nil
 }
 
-// entryType returns the element of a slice of structs, or nil for another type.
+// entryType returns the element type if t is a slice of structs, or nil.
 func entryType(t reflect.Type) reflect.Type {
 	if t.Kind() != reflect.Slice || pointee(t.Elem()).Kind() != reflect.Struct {
 		return nil
@@ -115,7 +115,7 @@ func entryType(t reflect.Type) reflect.Type {
 	return pointee(t.Elem())
 }
 
-// candidates returns the paths of those fields whose type fits, with the best guess first. The caller holds mu.
+// candidates returns the paths of the fields whose type fits, best guess first. The caller holds mu.
 func (need neededField) candidates(fields []namedField) (paths []string) {
 	fields = slices.DeleteFunc(slices.Clone(fields), func(f namedField) bool { return !need.accepts(f.typ) })
 	slices.SortStableFunc(fields, func(a, b namedField) int { return cmp.Compare(need.score(b), need.score(a)) })
@@ -125,15 +125,15 @@ func (need neededField) candidates(fields []namedField) (paths []string) {
 	return paths
 }
 
-// accepts reports whether a field of a type could be the needed one. The caller holds mu.
+// accepts reports whether the needed field could have type t. The caller holds mu.
 func (need neededField) accepts(t reflect.Type) bool {
 	if need.field == job.Role && t.Kind() != reflect.String && len(student.roles) == 0 {
-		return false // without constants, a number names no role
+		return false // a numeric role is meaningless without constants
 	}
 	return typeFits(need.field, t) && t.PkgPath() != "time" // a time.Duration is an integer too
 }
 
-// score returns the number of hints that the path of a field matches.
+// score counts the hints that f's path matches.
 func (need neededField) score(f namedField) (score int) {
 	for _, hint := range need.hints {
 		if regexp.MustCompile("(?i)" + hint).MatchString(f.path) {
@@ -143,10 +143,10 @@ func (need neededField) score(f namedField) (score int) {
 	return score
 }
 
-// namedField is a field of a struct, or of a struct within it.
+// namedField is a struct field, possibly nested.
 type namedField struct {
-	path string       // as --field takes it: Previous.Index
-	typ  reflect.Type // without pointers
+	path string       // in --field syntax, like Previous.Index
+	typ  reflect.Type // dereferenced
 }
 
 // name returns the last part of the path.
@@ -155,9 +155,9 @@ func (f namedField) name() string { return f.path[strings.LastIndexByte(f.path, 
 // skeletonFields are the integers that the course's skeleton gives every Raft. They are never a needed field.
 var skeletonFields = []string{"me", "dead"}
 
-// fieldsOfSameKind returns the paths of those meanings that belong to the same kind of struct as f: a Raft, an
-// entry or a message. A layout does not know the kind of its struct, so it also has guesses for the other kinds.
-// This method relies on the order of the constants of job.Field.
+// fieldsOfSameKind returns the paths for the fields that belong to the same kind of struct as f: Raft, entry or
+// message. A layout doesn't know which kind it describes, so it holds guesses for all three. This relies on the order
+// of the job.Field constants.
 func (l *layout) fieldsOfSameKind(f job.Field) [][]int {
 	switch {
 	case f < job.EntryTerm:
@@ -168,12 +168,12 @@ func (l *layout) fieldsOfSameKind(f job.Field) [][]int {
 	return l[job.MessageTerm:]
 }
 
-// unusedFields returns the fields of a struct type that have no meaning yet, including those of the student's
-// structs within it. wanted is the field that the struct lacks. The caller holds mu.
+// unusedFields returns the fields of t, and of the student's structs nested in it, that haven't been assigned a
+// meaning. wanted is the missing field. The caller holds mu.
 func unusedFields(t reflect.Type, wanted job.Field) (list []namedField) {
 	usedPaths := layoutOf(t).fieldsOfSameKind(wanted)
 
-	// addFields adds the fields of outer, which is at outerPath within t. prefix is that path as names.
+	// addFields adds the fields of outer, which is at outerPath within t. prefix is the same path in dotted form.
 	var addFields func(outer reflect.Type, prefix string, outerPath []int)
 	addFields = func(outer reflect.Type, prefix string, outerPath []int) {
 		for field := range outer.Fields() {

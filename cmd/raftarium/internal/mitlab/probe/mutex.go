@@ -6,13 +6,13 @@ import (
 	"time"
 )
 
-// A goroutine that waits for a real mutex does not count as blocked in a bubble of testing/synctest, so it
-// would stop virtual time. The mutexes in this file wait on channels instead. They also know their holders
-// and waiters, which mutexreport.go describes.
+// testing/synctest doesn't consider a goroutine blocked while it waits for a real mutex, so such a wait would freeze
+// virtual time. The mutexes in this file wait on channels instead. They also track their holders and waiters for
+// mutexreport.go.
 
-// RWMutex replaces sync.RWMutex. It serves its waiters in the order of their arrival.
+// RWMutex replaces sync.RWMutex. It serves waiters in FIFO order.
 type RWMutex struct {
-	mu        sync.Mutex    // guards the next three fields; no goroutine blocks while it holds it
+	mu        sync.Mutex    // guards the next three fields; never held while blocking
 	holders   []lockRequest // one writer, or any number of readers
 	queue     []lockRequest // the waiters
 	contended bool          // it has had a waiter, and is in mutexes.contended
@@ -20,20 +20,21 @@ type RWMutex struct {
 	guardsState bool // it is a field of a Raft; stateLocks sets this once, after Make
 }
 
-// lockRequest is a call of Lock or RLock that waits for a mutex or holds it.
+// lockRequest is a Lock or RLock call that is waiting for or holding a mutex.
 type lockRequest struct {
 	write       bool
-	incarnation *incarnation  // the server of its goroutine, or nil
-	site        site          // of the call
-	since       time.Duration // when it got the mutex
-	granted     chan struct{} // of a waiter; closed when it gets the mutex
+	incarnation *incarnation  // the calling goroutine's server, or nil
+	site        site          // the call site
+	since       time.Duration // when it acquired the mutex
+	granted     chan struct{} // only for waiters; closed on acquisition
 }
 
 // hasWriter reports whether a goroutine holds the write lock. The caller holds m.mu, or is the scheduler
 // between two steps.
 func (m *RWMutex) hasWriter() bool { return len(m.holders) > 0 && m.holders[0].write }
 
-// available reports whether the present holders allow a further writer or reader. The caller holds m.mu.
+// available reports whether the current holders leave m free for a writer or, if write is false, a reader. The caller
+// holds m.mu.
 func (m *RWMutex) available(write bool) bool {
 	if write {
 		return len(m.holders) == 0
@@ -41,7 +42,7 @@ func (m *RWMutex) available(write bool) bool {
 	return !m.hasWriter()
 }
 
-// grant makes a request a holder. The caller holds m.mu.
+// grant gives r the mutex. The caller holds m.mu.
 func (m *RWMutex) grant(r lockRequest) {
 	r.since = now()
 	m.holders = append(m.holders, r)
@@ -52,8 +53,8 @@ func (m *RWMutex) grant(r lockRequest) {
 	}
 }
 
-// acquire takes the write lock or a read lock, and reports whether it has got it. Without wait, it returns
-// false instead of blocking. at is the place of the call. stacks.go has the name of this method.
+// acquire takes the write lock or a read lock, and reports whether it succeeded. If wait is false, it fails instead of
+// blocking. at is the call site. stacks.go matches this method by name.
 func (m *RWMutex) acquire(write, wait bool, at site) bool {
 	r := lockRequest{write: write, incarnation: currentServer(), site: at}
 	if m.guardsState || thisJob.Service {
@@ -82,7 +83,7 @@ func (m *RWMutex) acquire(write, wait bool, at site) bool {
 
 // release gives up the write lock or a read lock, and passes the mutex on to the next waiters.
 func (m *RWMutex) release(write bool) {
-	defer delayUntilApplied() // runs last, when this may have been the last mutex of a handler
+	defer delayUntilApplied() // runs last, since a handler may just have released its last mutex
 	m.mu.Lock()
 	defer m.mu.Unlock()
 	if len(m.holders) == 0 || m.holders[0].write != write {
@@ -103,8 +104,8 @@ func (m *RWMutex) release(write bool) {
 	}
 }
 
-// removeHolder removes and returns the holder that is unlocking the mutex. RUnlock does not say which reader
-// that is, so it takes the newest one of the calling server, or else the oldest of all. The caller holds m.mu.
+// removeHolder removes and returns the holder that is unlocking the mutex. RUnlock does not say which reader that is,
+// so it picks the calling server's newest, or else the oldest overall. The caller holds m.mu.
 func (m *RWMutex) removeHolder() lockRequest {
 	i := len(m.holders) - 1
 	for i > 0 && m.holders[i].incarnation != currentServer() {
@@ -115,28 +116,27 @@ func (m *RWMutex) removeHolder() lockRequest {
 	return holder
 }
 
-// Lock is as in package sync.
+// Lock replaces [sync.RWMutex.Lock].
 func (m *RWMutex) Lock() { m.acquire(true, true, caller(0)) }
 
-// TryLock is as in package sync.
+// TryLock replaces [sync.RWMutex.TryLock].
 func (m *RWMutex) TryLock() bool { return m.acquire(true, false, caller(0)) }
 
-// Unlock is as in package sync.
+// Unlock replaces [sync.RWMutex.Unlock].
 func (m *RWMutex) Unlock() { m.release(true) }
 
-// RLock is as in package sync.
+// RLock replaces [sync.RWMutex.RLock].
 func (m *RWMutex) RLock() { m.acquire(false, true, caller(0)) }
 
-// TryRLock is as in package sync.
+// TryRLock replaces [sync.RWMutex.TryRLock].
 func (m *RWMutex) TryRLock() bool { return m.acquire(false, false, caller(0)) }
 
-// RUnlock is as in package sync.
+// RUnlock replaces [sync.RWMutex.RUnlock].
 func (m *RWMutex) RUnlock() { m.release(false) }
 
-// RLocker is as in package sync.
+// RLocker replaces [sync.RWMutex.RLocker].
 func (m *RWMutex) RLocker() sync.Locker { return readLocker{m} }
 
-// readLocker is the result of RLocker.
 type readLocker struct{ m *RWMutex }
 
 func (r readLocker) Lock()   { r.m.acquire(false, true, caller(0)) }
@@ -145,22 +145,22 @@ func (r readLocker) Unlock() { r.m.release(false) }
 // Mutex replaces sync.Mutex. It must have only this field, because stateLocks treats a *Mutex as a *RWMutex.
 type Mutex struct{ rw RWMutex }
 
-// Lock is as in package sync.
+// Lock replaces [sync.Mutex.Lock].
 func (m *Mutex) Lock() { m.rw.acquire(true, true, caller(0)) }
 
-// TryLock is as in package sync.
+// TryLock replaces [sync.Mutex.TryLock].
 func (m *Mutex) TryLock() bool { return m.rw.acquire(true, false, caller(0)) }
 
-// Unlock is as in package sync.
+// Unlock replaces [sync.Mutex.Unlock].
 func (m *Mutex) Unlock() { m.rw.release(true) }
 
 // Once replaces sync.Once, in which later callers wait for a real mutex.
 type Once struct {
 	mu   sync.Mutex    // guards done
-	done chan struct{} // made by the first call of Do, and closed when its function has returned
+	done chan struct{} // created by the first Do, and closed when its function returns
 }
 
-// Do is as in package sync.
+// Do replaces [sync.Once.Do].
 func (o *Once) Do(f func()) {
 	o.mu.Lock()
 	if done := o.done; done != nil {
@@ -175,5 +175,5 @@ func (o *Once) Do(f func()) {
 	f()
 }
 
-// wait blocks until the first call of Do has returned. stacks.go has the name of this method.
+// wait blocks until the first Do has returned. stacks.go matches this method by name.
 func (*Once) wait(done chan struct{}) { <-done }

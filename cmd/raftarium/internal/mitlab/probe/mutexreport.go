@@ -10,27 +10,27 @@ import (
 	"raftarium/cmd/raftarium/internal/mitlab/job"
 )
 
-// This file describes the student's mutexes, for the report of a hang and for a warning. Computing takes
-// no virtual time. So a goroutine that holds a mutex for any time at all has waited while holding it.
+// This file describes the student's mutexes for hang reports and warnings. Computation takes no virtual time, so a
+// goroutine that holds a mutex for any time at all must have blocked while holding it.
 
-// shortestLongHold is the shortest time of holding a mutex that causes a warning.
+// shortestLongHold is how long a mutex must be held to trigger a warning.
 const shortestLongHold = 5 * time.Millisecond
 
-// mutexes has the data for these reports. Its own mutex guards it, because taking mu at each Unlock would
-// hide races. A goroutine takes no other lock while it holds this one.
+// mutexes holds the data for these reports. It has its own mutex, because taking mu on every Unlock would hide races.
+// No other lock is taken while this one is held.
 var mutexes struct {
 	sync.Mutex
-	contended []*RWMutex          // all that have ever had a waiter
-	longHolds map[string]longHold // by the site of the Lock call
+	contended []*RWMutex          // every mutex that has ever had a waiter
+	longHolds map[string]longHold // keyed by Lock call site
 }
 
-// longHold is the longest time for which one line has held a mutex, with the waiters at its end.
+// longHold records the longest time that one Lock site held a mutex, and who was waiting when it was released.
 type longHold struct {
 	duration time.Duration
 	waiters  []job.Line
 }
 
-// noteContention lists a mutex that has a waiter, once. The caller holds m.mu.
+// noteContention adds m to mutexes.contended, unless it's already there. The caller holds m.mu.
 func (m *RWMutex) noteContention() {
 	if m.contended {
 		return
@@ -67,7 +67,7 @@ func (r lockRequest) ofRunningServer() bool {
 	return r.incarnation != nil && !r.incarnation.crashed.Load()
 }
 
-// waiters lists the places at which goroutines wait for the mutex. The caller holds m.mu.
+// waiters lists where goroutines are waiting for m. The caller holds m.mu.
 func (m *RWMutex) waiters() []job.Line {
 	var lines []job.Line
 	for _, r := range m.queue {
@@ -76,7 +76,7 @@ func (m *RWMutex) waiters() []job.Line {
 	return mergeEqualLines(lines)
 }
 
-// heldBy reports whether the server with a global ID holds the mutex.
+// heldBy reports whether the server with the given global ID holds m.
 func (m *RWMutex) heldBy(server int) bool {
 	m.mu.Lock()
 	defer m.mu.Unlock()
@@ -85,9 +85,9 @@ func (m *RWMutex) heldBy(server int) bool {
 	})
 }
 
-// heldLocks describes the mutexes for which a running server waits, and which one goroutine has held for
-// at least minDuration. All servers run the same code, so it describes only one mutex for each line that
-// locks. It prefers the mutex of server, which is a global ID or None.
+// heldLocks describes the mutexes that a running server is waiting for and that one goroutine has held for at least
+// minDuration. All servers run the same code, so it lists only one mutex per Lock site, preferring one held by server,
+// which is a global ID or None.
 func heldLocks(minDuration time.Duration, server int) (lines []job.Line) {
 	mutexes.Lock()
 	contended := mutexes.contended
@@ -109,8 +109,8 @@ func heldLocks(minDuration time.Duration, server int) (lines []job.Line) {
 	return lines
 }
 
-// describeHolders returns the lines of heldLocks for one mutex. It skips the holders whose sites are
-// in described, and adds the sites of the others.
+// describeHolders returns the heldLocks lines for m. It skips holders whose sites are already in described, and adds
+// the sites that it reports.
 func (m *RWMutex) describeHolders(minDuration time.Duration, described map[site]bool) (lines []job.Line) {
 	m.mu.Lock()
 	defer m.mu.Unlock()
@@ -139,11 +139,11 @@ func (m *RWMutex) describeHolders(minDuration time.Duration, described map[site]
 	return lines
 }
 
-// warnOfLongHolds warns at the end of the run of all lines that have held a mutex for long. The caller holds mu.
+// warnOfLongHolds warns, at the end of the run, about every line that held a mutex too long. The caller holds mu.
 func warnOfLongHolds() {
 	delaysHandlers := slices.ContainsFunc(thisJob.Steps, func(s job.Step) bool { return s.Op == job.Overtake })
 	if delaysHandlers {
-		return // a holder may have waited for a handler that the test itself has delayed
+		return // a holder may have waited for a handler that the test itself delayed
 	}
 
 	mutexes.Lock()

@@ -5,10 +5,10 @@ import (
 	"time"
 )
 
-// This file has the network of labrpc, with the names and methods that the course's testers use. If a new
-// edition of the labs adds a method to labrpc, it belongs here.
+// This file reimplements labrpc's Network, with the API that the course's testers use. If a new edition of the labs
+// adds a method to labrpc, it belongs here.
 
-// Delays of an unreliable network in ms, under the names that the course's tests use.
+// Unreliable-network delays in ms, under the names that the course tests use.
 const (
 	SHORTDELAY = 27
 	LONGDELAY  = 7000
@@ -16,33 +16,33 @@ const (
 )
 
 const (
-	// baseLatency is the shortest time in flight. On a reliable network, a message takes up to twice as long.
+	// baseLatency is the minimum one-way latency. On a reliable network, a message takes up to twice as long.
 	baseLatency = 300 * time.Microsecond
-	// shortTimeout is the longest wait of a call to an unreachable server, without LongDelays.
+	// shortTimeout is the most that a call to an unreachable server takes to fail, unless LongDelays is on.
 	shortTimeout = 100 * time.Millisecond
 )
 
 // Network connects ends to servers. It is guarded by mu.
 type Network struct {
-	ends    map[any]*ClientEnd // by the tester's name
-	servers map[any]*Server    // by the tester's name
+	ends    map[any]*ClientEnd // keyed by the tester's names
+	servers map[any]*Server    // keyed by the tester's names
 	closed  bool               // the tester has called Cleanup
 
 	// In our tests, only the driver writes these settings, so it may read them without mu.
-	lossPerMillion int           // share of the requests and replies that are lost
-	latePercent    int           // share of the replies that arrive late
-	maxDelay       time.Duration // greatest additional latency of a request
-	timeout        time.Duration // longest wait of a call that reaches no server
+	lossPerMillion int           // loss rate for requests and replies
+	latePercent    int           // chance that a reply arrives late
+	maxDelay       time.Duration // maximum extra latency for a request
+	timeout        time.Duration // maximum time for an undeliverable call to fail
 	replyHold      replyHold
 
 	requests int    // number of requests so far
 	bytes    int64  // size of all requests and replies so far
-	endsMade uint64 // gives each end another seed
-	// onAcceptedRequest, if it is set, is called with mu held for each reply that has voteGranted or success.
+	endsMade uint64 // gives each end a different seed
+	// onAcceptedRequest, if set, is called with mu held for each reply whose voteGranted or success is true.
 	onAcceptedRequest func(c *call, replyType reflect.Type)
 }
 
-// address is the place of a server. It stays the same when the server restarts.
+// address identifies a server on a network, and survives restarts.
 type address struct {
 	net  *Network
 	name any // the tester's name for the server
@@ -57,7 +57,7 @@ func MakeNetwork() *Network {
 	return n
 }
 
-// Cleanup crashes all servers, and lets all further calls fail.
+// Cleanup crashes all servers and makes all later calls fail.
 func (n *Network) Cleanup() {
 	mu.Lock()
 	defer mu.Unlock()
@@ -81,14 +81,14 @@ func (n *Network) Reliable(yes bool) {
 	}
 }
 
-// IsReliable returns the setting of Reliable.
+// IsReliable reports whether the network is lossless.
 func (n *Network) IsReliable() bool {
 	mu.Lock()
 	defer mu.Unlock()
 	return n.lossPerMillion == 0
 }
 
-// LongReordering lets two thirds of the replies arrive late.
+// LongReordering sets whether two thirds of replies arrive late.
 func (n *Network) LongReordering(yes bool) {
 	mu.Lock()
 	defer mu.Unlock()
@@ -98,7 +98,7 @@ func (n *Network) LongReordering(yes bool) {
 	}
 }
 
-// LongDelays lets a call to an unreachable server take seconds to fail.
+// LongDelays sets whether a call to an unreachable server can take seconds to fail.
 func (n *Network) LongDelays(yes bool) {
 	mu.Lock()
 	defer mu.Unlock()
@@ -108,14 +108,14 @@ func (n *Network) LongDelays(yes bool) {
 	}
 }
 
-// IsLongDelays returns the setting of LongDelays.
+// IsLongDelays reports whether LongDelays is on.
 func (n *Network) IsLongDelays() bool {
 	mu.Lock()
 	defer mu.Unlock()
 	return n.timeout > shortTimeout
 }
 
-// MakeEnd returns a disabled end without a server.
+// MakeEnd returns a new end, initially disabled and unconnected.
 func (n *Network) MakeEnd(name any) *ClientEnd {
 	mu.Lock()
 	defer mu.Unlock()
@@ -125,7 +125,7 @@ func (n *Network) MakeEnd(name any) *ClientEnd {
 	return end
 }
 
-// LookupEnd returns the end with a name.
+// LookupEnd returns the named end, or nil.
 func (n *Network) LookupEnd(name any) *ClientEnd {
 	mu.Lock()
 	defer mu.Unlock()
@@ -140,7 +140,7 @@ func (n *Network) DeleteEnd(name any) {
 	delete(n.ends, name)
 }
 
-// Connect sets the server of an end.
+// Connect points an end at a server.
 func (n *Network) Connect(end, server any) {
 	mu.Lock()
 	defer mu.Unlock()
@@ -149,7 +149,7 @@ func (n *Network) Connect(end, server any) {
 	}
 }
 
-// Enable restores or cuts the link of an end.
+// Enable restores or cuts an end's link.
 func (n *Network) Enable(end any, yes bool) {
 	mu.Lock()
 	defer mu.Unlock()

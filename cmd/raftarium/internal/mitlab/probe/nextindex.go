@@ -7,22 +7,22 @@ import (
 	"raftarium/netsim/cluster/recording/tape"
 )
 
-// If a follower keeps refusing AppendEntries, or keeps getting one snapshot, the mistake is usually in the line that sets
-// its nextIndex. That line may assign the same value again and again, so the states do not show it. This file follows
-// the assignments themselves.
+// If a follower keeps rejecting AppendEntries, or keeps receiving the same snapshot, the bug is usually in the line
+// that sets its nextIndex. That line may assign the same value over and over, which wouldn't show up as a state change,
+// so this file tracks the assignments themselves.
 
-// nextIndexWrite is the last assignment to the nextIndex of one peer.
+// nextIndexWrite is the last assignment to one peer's nextIndex.
 type nextIndexWrite struct {
-	at       site // zero if it is unknown
-	isNew    bool // the leader has sent no request to the peer since then
-	value    int  // of nextIndex at the last request
-	recorded site // the site that the tape has
+	at       site // zero if unknown
+	isNew    bool // no request has gone to the peer since
+	value    int  // nextIndex as of the last request
+	recorded site // the site last written to the tape
 }
 
-// nextIndexWrites has the last assignment for each peer of one server.
+// nextIndexWrites holds a server's last assignment for each peer.
 type nextIndexWrites []nextIndexWrite
 
-// note notes an assignment to nextIndex, or to one of its elements. The caller holds mu.
+// note tracks an assignment to nextIndex or one of its elements. The caller holds mu.
 func (writes nextIndexWrites) note(w write, raft reflect.Value) {
 	if !raft.IsValid() || !w.changes(raft) {
 		return
@@ -37,15 +37,14 @@ func (writes nextIndexWrites) note(w write, raft reflect.Value) {
 		if !w.isPart || id == peer {
 			last.at = w.at
 			last.isNew = true
-		} else if peer == tape.Unknown { // it may be this element
+		} else if peer == tape.Unknown { // it might have been this element
 			last.at = site{}
 		}
 	}
 }
 
-// recordSite records the last assignment to a peer's nextIndex, if the tape has another one. An AppendEntries
-// or an InstallSnapshot to that peer must follow. leader is the global ID of the server that r reads.
-// The caller holds mu.
+// recordSite records where peer's nextIndex was last assigned, unless the tape already says so. An AppendEntries or
+// InstallSnapshot to that peer must follow. leader is the global ID of r's server. The caller holds mu.
 func (writes nextIndexWrites) recordSite(r *stateReader, leader, peer int) {
 	if raceDetectorOn || !r.raft.IsValid() {
 		return
@@ -57,7 +56,7 @@ func (writes nextIndexWrites) recordSite(r *stateReader, leader, peer int) {
 
 	last := &writes[peer]
 	value := readInt(nextIndex.Index(peer))
-	if value != last.value && !last.isNew { // a change without a hook, such as one through a pointer
+	if value != last.value && !last.isNew { // changed without a hook, perhaps through a pointer
 		last.at = site{}
 	}
 	last.value = value

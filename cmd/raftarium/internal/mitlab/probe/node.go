@@ -10,44 +10,44 @@ import (
 	"raftarium/netsim/cluster/recording/tape"
 )
 
-// In our tests of Raft alone, the driver gives each Raft a minimal service, which this file implements. That
-// service reads applyCh, remembers the newest command, and makes snapshots. The commands are increasing integers.
+// This file implements the minimal service that the driver attaches to each Raft in our Raft-only tests. It reads
+// applyCh, remembers the newest command, and takes snapshots. Commands are increasing integers.
 
-// labRaft has the methods that a Raft has in all editions of the lab.
+// labRaft is the Raft API common to all editions of the lab.
 type labRaft interface {
 	GetState() (term int, isLeader bool)
 	Start(command any) (index, term int, isLeader bool)
 }
 
-// snapshotter is a Raft since 2021.
+// snapshotter is implemented by Rafts from 2021 on.
 type snapshotter interface {
 	Snapshot(index int, snapshot []byte)
 }
 
-// conditionalInstaller is a Raft of the editions in which the service must ask before it installs a snapshot.
+// conditionalInstaller is implemented in editions where the service must ask Raft before installing a snapshot.
 type conditionalInstaller interface {
 	CondInstallSnapshot(term, index int, snapshot []byte) bool
 }
 
-// node is a running server of our tests: a Raft with the minimal service, or with the student's service.
+// node is a running server in our tests: a Raft plus either the minimal service or the student's.
 type node struct {
 	*incarnation
 	raft       labRaft
 	rpcObjects []any // the objects whose methods handle its RPCs
 
-	// The state of the minimal service. It is guarded by mu.
-	applied       int // the index up to which it has all entries
-	newestCommand int // the highest of the driver's commands among these entries
-	// unreadableSnapshot means that the Persister has a snapshot in an encoding of the student's own, so that the
-	// service does not know the index at which it restarts.
+	// The minimal service's state, guarded by mu.
+	applied       int // every entry up to this index is applied
+	newestCommand int // the highest driver command among those entries
+	// unreadableSnapshot means that the persisted snapshot uses the student's own encoding, so the service doesn't know
+	// which index it restarts from.
 	unreadableSnapshot bool
 }
 
 // snapshotEvery is the number of entries between two snapshots.
 const snapshotEvery = 10
 
-// encodeSnapshot returns a snapshot of the minimal service. It uses the layout of the course's tester, because some
-// solutions look inside.
+// encodeSnapshot encodes the minimal service's state. It uses the course tester's format, because some solutions look
+// inside.
 func encodeSnapshot(index, newestCommand int) []byte {
 	var b bytes.Buffer
 	e := gob.NewEncoder(&b)
@@ -71,7 +71,7 @@ func decodeSnapshot(b []byte) (index, newestCommand int, ok bool) {
 func startNode(id int, peers []*ClientEnd, persister reflect.Value) *node {
 	var snapshot []byte
 	if thisJob.Snapshots {
-		if _, readable := persister.Interface().(snapshotReader); !readable { // the service could not restart
+		if _, readable := persister.Interface().(snapshotReader); !readable { // the service would be unable to restart
 			Refuse("The Persister has no method ReadSnapshot() []byte. Restore the course's persister.go.")
 		}
 		snapshot = savedSnapshot(persister.Interface())
@@ -90,19 +90,19 @@ func startNode(id int, peers []*ClientEnd, persister reflect.Value) *node {
 	if n.raft == nil {
 		Refuse("The result of Make needs the methods GetState() (int, bool) and Start(any) (int, int, bool).")
 	}
-	n.incarnation = peers[id].sender // Boot has set it in this goroutine, so it needs no lock
+	n.incarnation = peers[id].sender // Boot set it on this goroutine, so no lock is needed
 	n.rpcObjects = []any{n.raft}
 	close(made)
 	return n
 }
 
-// serve is the goroutine of the minimal service. made is closed when Make has returned and n is complete.
-// snapshot is the one in the Persister, or empty.
+// serve is the minimal service's main loop. made is closed once Make has returned and n is initialized. snapshot is the
+// persisted snapshot, if any.
 func (n *node) serve(applyCh reflect.Value, made chan struct{}, snapshot []byte) {
 	fromRaft := reflect.SelectCase{Dir: reflect.SelectRecv, Chan: applyCh}
 	fromMade := reflect.SelectCase{Dir: reflect.SelectRecv, Chan: reflect.ValueOf(made)}
 
-	// The testers up to 2020 read applyCh during Make, so a solution may already send on it there.
+	// Testers up to 2020 read applyCh during Make, so a solution may send on it that early.
 	var early []applyMsg
 	for {
 		_, v, open := reflect.Select([]reflect.SelectCase{fromRaft, fromMade})
@@ -120,7 +120,7 @@ func (n *node) serve(applyCh reflect.Value, made chan struct{}, snapshot []byte)
 		n.apply(m)
 	}
 	for {
-		_, v, open := reflect.Select([]reflect.SelectCase{fromRaft}) // unlike Recv, it takes turns
+		_, v, open := reflect.Select([]reflect.SelectCase{fromRaft}) // unlike Recv, Select is rewritten to take turns
 		if !open {
 			return
 		}
@@ -149,7 +149,7 @@ func (n *node) apply(m applyMsg) {
 	}
 }
 
-// restore sets the service to the state of a snapshot. sentAt is empty for the one in the Persister.
+// restore resets the service to a snapshot's state. sentAt is zero if the snapshot came from the Persister.
 func (n *node) restore(index, newestCommand int, sentAt site) {
 	mu.Lock()
 	defer mu.Unlock()
@@ -159,9 +159,9 @@ func (n *node) restore(index, newestCommand int, sentAt site) {
 	n.recordOnApplyCh(tape.Event{Kind: tape.Restore, N: index}, sentAt)
 }
 
-// install handles a snapshot from applyCh. It ends the run if the data does not belong to the index of the message.
+// install handles a snapshot from applyCh. It fails the run if the data doesn't match the message's index.
 func (n *node) install(m applyMsg) {
-	if m.index <= 0 && len(m.snapshot) == 0 { // some Rafts announce at their start that they have no snapshot
+	if m.index <= 0 && len(m.snapshot) == 0 { // some Rafts send an empty snapshot on startup
 		return
 	}
 	if r, ok := n.raft.(conditionalInstaller); ok {
@@ -172,7 +172,7 @@ func (n *node) install(m applyMsg) {
 			return
 		}
 	}
-	if n.crashed.Load() { // during CondInstallSnapshot
+	if n.crashed.Load() { // it crashed during CondInstallSnapshot
 		return
 	}
 	index, newestCommand, ok := decodeSnapshot(m.snapshot)
@@ -197,8 +197,8 @@ func (n *node) install(m applyMsg) {
 	})
 }
 
-// execute handles a command from applyCh. It ends the run if Start has promised another index for that command.
-// All other mistakes, such as a gap, are left to the judge.
+// execute handles a command from applyCh. It fails the run if Start promised a different index for that command. Other
+// mistakes, such as gaps, are left to package judge.
 func (n *node) execute(m applyMsg) {
 	var command int
 	_, err := fmt.Sscan(m.command, &command)
@@ -207,7 +207,7 @@ func (n *node) execute(m applyMsg) {
 	n.skipUnreadableSnapshot(m.index)
 	n.recordOnApplyCh(tape.Event{Kind: tape.Apply, N: m.index, Text: m.command}, m.sentAt)
 	inOrder := m.index == n.applied+1
-	fromDriver := err == nil && command <= commands.last // any other command is a no-op of the Raft itself
+	fromDriver := err == nil && command <= commands.last // anything else is the Raft's own no-op
 	if inOrder {
 		n.applied++
 	}
@@ -215,7 +215,7 @@ func (n *node) execute(m applyMsg) {
 		n.newestCommand = max(n.newestCommand, command)
 	}
 	newestCommand := n.newestCommand
-	// Only the first server that applies a command needs this check. The judge compares the others with that one.
+	// Only the first server to apply a command needs this check. Package judge compares the others against it.
 	start, firstApply := commands.unapplied[command]
 	delete(commands.unapplied, command)
 	mu.Unlock()
@@ -239,8 +239,8 @@ func (n *node) execute(m applyMsg) {
 	}
 }
 
-// skipUnreadableSnapshot assumes that a snapshot which the service could not read ends directly before the first
-// command after the restart. index is that of the command. The caller holds mu.
+// skipUnreadableSnapshot assumes that an unreadable snapshot ends just before index, the first one applied after the
+// restart. The caller holds mu.
 func (n *node) skipUnreadableSnapshot(index int) {
 	if n.unreadableSnapshot && index > 1 {
 		warn(job.NotJudged, "the apply order at a restart, because the Persister has the snapshot in an encoding of your own, "+
@@ -251,7 +251,7 @@ func (n *node) skipUnreadableSnapshot(index int) {
 	n.unreadableSnapshot = false
 }
 
-// fail ends the run with a failure of this server.
+// fail ends the run and blames this server.
 func (n *node) fail(f job.Finding) {
 	n.adoptGoroutine() // failAfterStep blames the server of the calling goroutine
 	failAfterStep(f)

@@ -10,39 +10,39 @@ import (
 	"raftarium/netsim/cluster/recording/tape"
 )
 
-// This file keeps track of the calls into a Raft that have not returned. They are evidence in the report
-// of a deadlock, of a lack of progress, or of a failed course test.
+// This file tracks calls into a Raft that haven't returned. They serve as evidence when reporting a deadlock, a lack of
+// progress or a failed course test.
 
-// longCall is the time after which a report lists a call that has not returned.
+// longCall is how long a call must be open before reports list it.
 const longCall = time.Second
 
-// openCall is a call of a Raft that has not returned: a method for the service, or an RPC handler.
+// openCall is a call into a Raft that hasn't returned: either a service-facing method or an RPC handler.
 type openCall struct {
-	name  string // as a report shows it
+	name  string // as shown in reports
 	since time.Duration
 }
 
-// openCalls has the open calls of one server, the oldest first.
+// openCalls lists one server's open calls, oldest first.
 type openCalls []*openCall
 
-// begin notes the start of a call. The caller holds mu.
+// begin adds a call. The caller holds mu.
 func (calls *openCalls) begin(name string) *openCall {
 	call := &openCall{name: name, since: now()}
 	*calls = append(*calls, call)
 	return call
 }
 
-// end notes the return of a call, which may be nil. The caller holds mu.
+// end removes call, which may be nil. The caller holds mu.
 func (calls *openCalls) end(call *openCall) {
 	if i := slices.Index(*calls, call); i >= 0 {
 		*calls = slices.Delete(*calls, i, i+1)
 	}
 }
 
-// long lists the calls that have not returned for long, with one line for each name. The caller holds mu.
+// long lists the calls that have been open for at least longCall, one line per name. The caller holds mu.
 func (calls openCalls) long(server int) (lines []job.Line) {
 	count := map[string]int{}
-	var oldest []*openCall // of each name
+	var oldest []*openCall // one per name
 	for _, call := range calls {
 		if now()-call.since < longCall {
 			break
@@ -63,16 +63,15 @@ func (calls openCalls) long(server int) (lines []job.Line) {
 	return lines
 }
 
-// blockedCalls lists the long calls of each server that is neither down nor paused, and the places of that
-// server's goroutines. suspect is a server whose goroutines are listed even without such a call, or nil.
-// The caller holds mu.
+// blockedCalls lists the long calls on each server that is neither down nor paused, and where that server's goroutines
+// are blocked. If suspect isn't nil, its goroutines are listed even without a long call. The caller holds mu.
 func blockedCalls(suspect *incarnation) (lines []job.Line) {
 	var active []*incarnation
 	for _, inc := range servers.running {
 		if inc == nil || inc.paused.Load() != nil {
 			continue
 		}
-		if inc == suspect { // it comes first, because a report shows only the first lines
+		if inc == suspect { // put it first, because reports truncate the evidence
 			active = slices.Insert(active, 0, inc)
 		} else {
 			active = append(active, inc)
@@ -95,8 +94,8 @@ func blockedCalls(suspect *incarnation) (lines []job.Line) {
 	return lines
 }
 
-// noteBlockedCalls saves the description of the calls that are blocked now, once in each second of a course
-// test. A test that fails stops its servers before it ends, so the calls cannot be listed then. The caller holds mu.
+// noteBlockedCalls saves a description of the currently blocked calls. It runs every second during a course test,
+// because a failing test shuts down its servers before it returns, and by then it's too late. The caller holds mu.
 func noteBlockedCalls() {
 	lines := blockedCalls(nil)
 	if len(lines) > 0 {

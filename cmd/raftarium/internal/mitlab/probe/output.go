@@ -11,22 +11,22 @@ import (
 	"raftarium/netsim/cluster/recording/tape"
 )
 
-// Output replaces the standard output, and that of package log. It puts each line on the tape, so that
-// a report can show it with its time and its server.
+// Output replaces standard output and the log package's output. It records each line on the tape, so that reports can
+// show its time and server.
 var Output io.Writer = output{}
 
 type output struct{}
 
-// Limits of the recorded output, in bytes.
+// Limits on recorded output, in bytes.
 const (
-	maxOutput = 16 << 20 // of a run
-	maxWrite  = 1 << 20  // of one print
+	maxOutput = 16 << 20 // per run
+	maxWrite  = 1 << 20  // per print
 	maxLine   = 64 << 10
-	// minLineCost is the least that a line counts towards maxOutput, which thus also limits the number of lines.
+	// minLineCost is the minimum charged against maxOutput per line, which also bounds the number of lines.
 	minLineCost = 64
 )
 
-// Write records the lines of b that are not empty. It drops the output of a crashed server, and never fails.
+// Write records the non-empty lines in b. It discards a crashed server's output, and never fails.
 func (output) Write(b []byte) (int, error) {
 	inc := currentServer()
 	mu.Lock()
@@ -58,19 +58,18 @@ func (output) Write(b []byte) (int, error) {
 	return len(b), nil
 }
 
-// truncate returns the beginning of s, with at most size bytes.
 func truncate(s string, size int) string { return s[:min(len(s), size)] }
 
-// calledByStudent reports whether the stack has a call in the student's files. It looks deeper than a site,
-// because the calls of a logger lie in between.
+// calledByStudent reports whether the stack includes one of the student's files. It needs more frames than a site
+// holds, because a logger's frames may come first.
 func calledByStudent() bool {
 	var addresses [16]uintptr
 	n := runtime.Callers(2, addresses[:])
 	return len(thisJob.Tree.Site(frames(addresses[:n]), 1)) > 0
 }
 
-// LogTo is the hook around the destination that the student's code gives to a logger, and returns it unchanged.
-// It records the first destination that is not the terminal, so that a report can say why it lacks those prints.
+// LogTo is the hook around a logger's destination, which it returns unchanged. It records the first time the student
+// logs somewhere other than the terminal, so that the report can explain the missing prints.
 func LogTo(w io.Writer) io.Writer {
 	calls := caller(0).studentCalls()
 	toTerminal := w == Output || w == os.Stdout || w == os.Stderr

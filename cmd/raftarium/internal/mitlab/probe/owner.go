@@ -2,10 +2,9 @@ package probe
 
 import "unsafe"
 
-// The probe must know which server or clerk a goroutine works for, although the student's code passes
-// no context. It uses the goroutine's profiler label for this: a pointer that the runtime stores for
-// each goroutine, and that a new goroutine inherits from the one that starts it. For example, the probe
-// sets the label before Make, and so the ticker that Make starts belongs to the new server.
+// The probe needs to know which server or clerk a goroutine works for, but the student's code passes no context. We use
+// the profiler label, a per-goroutine pointer that new goroutines inherit from their parent. For example, the probe
+// sets the label before Make, so the ticker that Make starts belongs to the new server.
 
 // The runtime keeps these two functions available for outside use.
 
@@ -18,19 +17,19 @@ func profilerLabel() unsafe.Pointer
 // goroutineOwner is the value of a goroutine's profiler label. It is immutable, and its fields are
 // nil where they do not apply.
 type goroutineOwner struct {
-	// labels must be the first field, because the runtime reads a profiler label as such a list of
-	// keys and values. It prints them in the first line of the goroutine's stack.
+	// labels must be the first field, because the runtime interprets a profiler label as a list of key-value pairs. It
+	// prints them in the first line of the goroutine's stack trace.
 	labels [][2]string
 
 	incarnation *incarnation // the goroutine belongs to this server
-	try         *try         // it runs the server's handler for this request of a clerk
+	try         *try         // it's handling this clerk request
 	clerk       *clerk       // it belongs to this clerk
-	operation   *operation   // it performs this operation of the clerk
-	lockCall    *lockCall    // it performs this call of a Lock
-	submission  *submission  // it performs this call of Submit
+	operation   *operation   // it's performing this clerk operation
+	lockCall    *lockCall    // it's inside this Lock call
+	submission  *submission  // it's inside this Submit call
 }
 
-// noOwner stands for the goroutines of the tester and of the probe.
+// noOwner represents the tester's and the probe's goroutines.
 var noOwner goroutineOwner
 
 // currentOwner returns the owner of the calling goroutine. It never returns nil.

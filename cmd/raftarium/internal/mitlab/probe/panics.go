@@ -8,15 +8,15 @@ import (
 	"raftarium/netsim/cluster/recording/tape"
 )
 
-// recordPanic completes the tape before a panic ends the process. The scheduler has not yet recorded the step of the
-// panic, so the tape would otherwise show a new leader as a candidate, for example.
+// recordPanic completes the tape before a panic ends the process. The scheduler has not yet recorded the panicking
+// step, so the tape would otherwise show a new leader as a candidate, for example.
 func recordPanic() {
 	if !mu.TryLock() { // the probe itself has panicked, or the watchdog is ending the run
 		return
 	}
 	defer mu.Unlock()
 
-	// A test of the course stops all servers in a deferred call, and their states are then gone.
+	// A course test stops all servers in a deferred call, which discards their states.
 	serverRuns := slices.ContainsFunc(servers.running, (*incarnation).isRecorded)
 	if !serverRuns {
 		return

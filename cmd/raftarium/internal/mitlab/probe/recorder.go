@@ -9,18 +9,18 @@ import (
 	"raftarium/netsim/cluster/recording/tape"
 )
 
-// recorderState is the state of the tape.
+// recorderState holds the state for writing the tape.
 type recorderState struct {
 	encoder  tape.Encoder
 	unsaved  []byte // encoded events that flush has not yet written
 	events   int    // number of events so far
 	messages int    // number of Send events so far
-	group    int    // the Raft group that the last GroupRemark has selected; see groups.go
+	group    int    // the group selected by the last GroupRemark; see groups.go
 	finished bool   // the test has returned, and only findings may follow
 
-	warned       map[string]bool // the warnings so far, by their complete text
+	warned       map[string]bool // warnings already recorded, keyed by their full text
 	printedBytes int             // size of the recorded output
-	redirected   bool            // the tape says that the student's code sends its log elsewhere
+	redirected   bool            // a RedirectRemark has been recorded
 	// blockedCalls describes the calls that were blocked in the last second of a course test.
 	blockedCalls []job.Line
 }
@@ -28,8 +28,8 @@ type recorderState struct {
 // recorder is guarded by mu.
 var recorder = recorderState{warned: map[string]bool{}}
 
-// emit adds an event to the tape, at the current time. e.Server is a global ID or None. If the server
-// belongs to another Raft group than the previous one, a remark precedes the event. The caller holds mu.
+// emit adds an event to the tape at the current time. e.Server is a global ID or None. If the server isn't in the
+// currently selected Raft group, emit writes a GroupRemark first. The caller holds mu.
 func emit(e tape.Event) {
 	if recorder.finished && e.Kind != tape.Found {
 		return
@@ -48,8 +48,7 @@ func emit(e tape.Event) {
 	appendEvent(e)
 }
 
-// appendEvent gives an event the current time and encodes it. It ends a run that has too many events.
-// The caller holds mu.
+// appendEvent timestamps and encodes e. It ends the run if there are too many events. The caller holds mu.
 func appendEvent(e tape.Event) {
 	if watchdog.endsRun { // the watchdog is outside the bubble, where now would read the real clock
 		e.At = time.Duration(scheduler.lastStep.Load())
@@ -59,13 +58,13 @@ func appendEvent(e tape.Event) {
 	recorder.unsaved = recorder.encoder.Append(recorder.unsaved, &e)
 	recorder.events++
 
-	if recorder.events == tape.MaxEvents/2 { // leaves room for the events that a recording adds
+	if recorder.events == tape.MaxEvents/2 { // leave space for the events that a recording adds
 		failNow(tape.None, job.Finding{Rule: job.EventLimit, Text: fmt.Sprintf("The run has more than %d events.", recorder.events)})
 	}
 }
 
-// flush writes the unsaved events to the file. A panic of the student's code ends the process at once,
-// so the probe flushes before it lets such code run. The caller holds mu.
+// flush writes the buffered events to the file. A panic in the student's code kills the process immediately, so the
+// probe flushes before letting that code run. The caller holds mu.
 func flush() {
 	if len(recorder.unsaved) == 0 {
 		return
@@ -77,7 +76,7 @@ func flush() {
 	recorder.unsaved = recorder.unsaved[:0]
 }
 
-// warn records a warning, unless the tape already has the same one. The caller holds mu.
+// warn records a warning, ignoring duplicates. The caller holds mu.
 func warn(rule, text string, lines ...string) {
 	key := fmt.Sprint(rule, text, lines)
 	if recorder.warned[key] {
@@ -88,8 +87,8 @@ func warn(rule, text string, lines ...string) {
 	emit(tape.Event{Kind: tape.Found, Server: tape.None, Finding: finding})
 }
 
-// recordSend records a request or a reply to the server with the ID to. source is the place in the
-// student's code that has sent it. It returns the number of the message. The caller holds mu.
+// recordSend records a request or reply and returns its message number. to is the receiver's ID, and source is the
+// student's sending site. The caller holds mu.
 func recordSend(from *incarnation, to int, m *tape.Message, source string) (number int) {
 	m.To = to
 	m.Fresh = from.stateIsFresh
@@ -98,8 +97,8 @@ func recordSend(from *incarnation, to int, m *tape.Message, source string) (numb
 	return recorder.messages - 1
 }
 
-// recordDelivery records the arrival of a message. It does nothing if the number is None, which means
-// that the tape lacks the message. The caller holds mu.
+// recordDelivery records a message's arrival. It does nothing if number is None, meaning that the message isn't on the
+// tape. The caller holds mu.
 func recordDelivery(to *incarnation, number int) {
 	if !to.isRecorded() || number == tape.None {
 		return

@@ -10,14 +10,14 @@ import (
 	"raftarium/netsim/cluster/recording/tape"
 )
 
-// This file interprets the replies between the servers of a Raft group. The result of a reply is its voteGranted or
-// its success. Some students express it differently, for example by a field Err with the value "OK".
+// This file interprets Raft replies. A reply's result is its voteGranted or success field. Some students express it
+// differently, for example as an Err field with the value "OK".
 
-// resultMeanings has the name of the result of each RPC that has one, as --field takes it.
+// resultMeanings maps each RPC that has a result to that result's --field name.
 var resultMeanings = map[tape.RPC]string{tape.RequestVote: job.VoteGranted, tape.AppendEntries: job.Success}
 
-// readReply returns the message for a reply of the server with a global ID. rpc and request are the kind and the
-// number of the request. If the result cannot be read, the message has the kind tape.Other. The caller holds mu.
+// readReply decodes a reply from the server with the given global ID. rpc and request are the request's kind and
+// number. If the result is unreadable, the message's kind is tape.Other. The caller holds mu.
 func readReply(server int, rpc tape.RPC, request int, reply reflect.Value) tape.Message {
 	term := layoutOf(pointee(reply.Type())).readInt(reply, job.MessageTerm)
 	meaning := resultMeanings[rpc]
@@ -34,8 +34,8 @@ func readReply(server int, rpc tape.RPC, request int, reply reflect.Value) tape.
 // identifyingField matches the names of fields that identify a term, an entry or a server.
 var identifyingField = regexp.MustCompile(`(?i)(term|index|idx|len|length|id|server|peer|from)$`)
 
-// recordUnreadableReply warns of a reply whose result cannot be read. It records each field that could be the result,
-// so that judge/infer.go can find the right one from the behaviour of the server. The caller holds mu.
+// recordUnreadableReply warns that a reply's result can't be read. It records each candidate field, so that
+// judge/infer.go can identify the right one from the server's behaviour. The caller holds mu.
 func recordUnreadableReply(server int, meaning string, reply reflect.Value) {
 	var candidates []string
 	for _, f := range scalars(reply) {
@@ -55,8 +55,8 @@ func recordUnreadableReply(server int, meaning string, reply reflect.Value) {
 	warn(job.NotJudged, text)
 }
 
-// readResult returns the result of a reply, and reports whether it is readable. The student's --field takes
-// precedence over a boolean with a usual name. Several mappings can name several values for yes. The caller holds mu.
+// readResult returns a reply's result and whether it was readable. --field takes precedence over a conventionally named
+// boolean, and may be repeated to give several values that mean yes. The caller holds mu.
 func readResult(meaning string, reply reflect.Value) (yes, readable bool) {
 	for _, m := range thisJob.Fields {
 		if m.Meaning != meaning {
@@ -78,8 +78,8 @@ func readResult(meaning string, reply reflect.Value) (yes, readable bool) {
 	return result.Bool(), true
 }
 
-// valuesAt returns the value of the field at a path of names, as a text. The list is empty if the reply has no such
-// field, and has several values if embedded structs repeat the name.
+// valuesAt formats the field at the given path. It returns no values if the reply has no such field, and several if
+// embedded structs repeat the name.
 func valuesAt(reply reflect.Value, names []string) (values []string) {
 	last := len(names) - 1
 	path, t := nestedField(reply.Type(), names[:last])
@@ -98,8 +98,8 @@ func valuesAt(reply reflect.Value, names []string) (values []string) {
 	return values
 }
 
-// scalars returns the name and the value of each exported boolean, integer and string in a struct, and in the
-// structs that it embeds.
+// scalars returns the name and value of each exported boolean, integer and string field in message, including embedded
+// structs.
 func scalars(message reflect.Value) (list []job.Mapping) {
 	message = deref(message)
 	if message.Kind() != reflect.Struct {

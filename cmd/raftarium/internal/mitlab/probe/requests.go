@@ -8,11 +8,10 @@ import (
 	"raftarium/netsim/cluster/recording/tape"
 )
 
-// This file interprets the requests between the servers of a Raft group. A wrong guess could make the judge accuse
-// a correct Raft, so each doubtful request gets the kind tape.Other, which the judge does not check.
+// This file interprets Raft requests. A wrong guess could get a correct Raft blamed, so any doubtful request is
+// classified as tape.Other, which isn't checked.
 
-// readRequest returns the message for the arguments of an RPC. method is a name like "Raft.RequestVote".
-// The caller holds mu.
+// readRequest decodes an RPC's arguments. method is a name like "Raft.RequestVote". The caller holds mu.
 func readRequest(method string, args reflect.Value) tape.Message {
 	t := pointee(args.Type())
 	l := layoutOf(t)
@@ -29,7 +28,7 @@ func readRequest(method string, args reflect.Value) tape.Message {
 	named := func(part string) bool { return strings.Contains(name, part) }
 	preVoteFlag := l.get(args, job.PreVote)
 	isPreVote := named("pre") || (preVoteFlag.IsValid() && preVoteFlag.Bool())
-	// Some Rafts answer with an RPC of their own.
+	// Some Rafts send their replies as separate RPCs.
 	isAnswer := named("reply") || named("resp") || named("result") || strings.HasSuffix(name, "ack")
 	if isPreVote || isAnswer {
 		return m
@@ -45,7 +44,7 @@ func readRequest(method string, args reflect.Value) tape.Message {
 	case named("snap") && m.Index >= 0:
 		m.RPC = tape.InstallSnapshot
 	case l.has(job.OK):
-		// A request with a result is also an answer.
+		// A request with a result field is really a reply too.
 	case named("vote"):
 		m.RPC = tape.RequestVote
 	case named("append") || named("heartbeat"):
@@ -59,7 +58,7 @@ func readRequest(method string, args reflect.Value) tape.Message {
 	return m
 }
 
-// countFields returns the number of fields of a struct, in which a nested struct counts with its own fields.
+// countFields counts t's fields, flattening one level of nested structs.
 func countFields(t reflect.Type) (count int) {
 	for field := range t.Fields() {
 		if inner := pointee(field.Type); inner.Kind() == reflect.Struct {
@@ -71,14 +70,14 @@ func countFields(t reflect.Type) (count int) {
 	return count
 }
 
-// readEntries stores the terms of a request's entries in m, and the command of the last entry. entries may be the
-// zero Value. The caller holds mu.
+// readEntries stores the entries' terms and the last entry's command in m. entries may be the zero Value. The caller
+// holds mu.
 func readEntries(m *tape.Message, entries reflect.Value) {
 	if !entries.IsValid() || entries.Len() == 0 {
 		return
 	}
 	l := layoutOf(pointee(entries.Type().Elem()))
-	// m.Terms has pairs of a term and a count: entries of the terms 4, 4, 4, 7 become 4, 3, 7, 1.
+	// m.Terms is run-length encoded as (term, count) pairs: terms 4, 4, 4, 7 become 4, 3, 7, 1.
 	for i := range entries.Len() {
 		term := l.readInt(entries.Index(i), job.EntryTerm)
 		if n := len(m.Terms); n == 0 || m.Terms[n-2] != term {

@@ -7,24 +7,24 @@ import (
 	"raftarium/cmd/raftarium/internal/mitlab/job"
 )
 
-// This file has the receiving side of labrpc, which finds and calls the handler of an RPC.
+// This file implements the receiving side of labrpc, which looks up and calls RPC handlers.
 
 // Service is an object with RPC handlers, such as a Raft.
 type Service struct{ object reflect.Value }
 
-// MakeService returns the service of an object.
+// MakeService wraps object as a Service.
 func MakeService(object any) *Service { return &Service{reflect.ValueOf(object)} }
 
-// Server has the handlers at one address. It is guarded by mu.
+// Server holds the handlers at one address. It is guarded by mu.
 type Server struct {
-	handlers map[string]reflect.Value // by a name like "Raft.RequestVote"
+	handlers map[string]reflect.Value // keyed by a name like "Raft.RequestVote"
 	requests int                      // number of received requests
 }
 
 // MakeServer returns a server without services.
 func MakeServer() *Server { return &Server{handlers: map[string]reflect.Value{}} }
 
-// AddService adds the handlers of a service.
+// AddService registers the service's handlers.
 func (s *Server) AddService(service *Service) {
 	mu.Lock()
 	defer mu.Unlock()
@@ -41,8 +41,8 @@ func (s *Server) AddService(service *Service) {
 	}
 }
 
-// isHandler applies the course's rule for handlers to the type of a method: it takes a receiver, the
-// arguments and a pointer to the reply, and has no result.
+// isHandler applies the course's rule to a method type: a handler takes a receiver, the arguments and a pointer to the
+// reply, and returns nothing.
 func isHandler(method reflect.Type) bool {
 	return method.NumIn() == 3 && method.NumOut() == 0 && method.In(2).Kind() == reflect.Pointer
 }
@@ -84,22 +84,22 @@ func missingHandler(method string) string {
 	return fmt.Sprintf("The RPC %q has no handler. %s", method, rule)
 }
 
-// The tester of 2026 starts a process for each server and calls it through sockets. The files in
-// build/tester replace these processes and sockets, and use the declarations below.
+// The 2026 tester runs each server as a process and calls it over sockets. The files in build/tester replace those
+// processes and sockets, using the declarations below.
 
-// Programs has the function that starts the services of each server program. The key is the name of its
-// package without a final 1, such as "kvraft" for kvraft1. Only init functions write the map.
+// Programs maps each server program to the function that starts its services. The key is the package name without its
+// trailing 1, such as "kvraft" for kvraft1. Only init functions write the map.
 var Programs = map[string]any{}
 
-// SetDispatch lets s use the handlers of another server.
+// SetDispatch makes s share another server's handlers.
 func (s *Server) SetDispatch(to *Server) {
 	mu.Lock()
 	defer mu.Unlock()
 	s.handlers = to.handlers
 }
 
-// Direct replaces a call through a socket. It calls a handler without the network, so the tape does not
-// show the call. It returns false as soon as the channel closed is closed, as for a killed process.
+// Direct replaces a socket call. It bypasses the network, so the call doesn't appear on the tape. It returns false as
+// soon as the given channel is closed, as if the process had been killed.
 func (s *Server) Direct(method string, args, reply any, closed <-chan struct{}) bool {
 	select {
 	case <-closed:

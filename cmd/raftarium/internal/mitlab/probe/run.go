@@ -14,7 +14,7 @@ import (
 	"raftarium/netsim/cluster/recording/tape"
 )
 
-// This file has the start and the end of a run.
+// This file handles a run's startup and shutdown.
 
 // mu is the probe's main lock. The package comment lists the state that it guards.
 var mu sync.Mutex
@@ -30,8 +30,8 @@ var epoch = time.Date(2001, 1, 1, 0, 0, 0, 0, time.UTC).Add(time.Duration(splitM
 // now returns the virtual time since the start of the run.
 func now() time.Duration { return Now().Sub(epoch) }
 
-// openJob reads the job from the working directory, and creates the tape there. In a unit test of
-// this package there is no job, and it returns an empty one without a tape.
+// openJob reads the job from the working directory and creates the tape there. In this package's unit tests there is no
+// job file, so it returns an empty job and a nil tape.
 func openJob() (j job.Job, out *os.File) {
 	in, err := os.Open(job.File)
 	if err != nil {
@@ -61,7 +61,7 @@ func init() {
 	go workInRealTime()
 }
 
-// finish ends the process after the test has returned. failed is the result of the test.
+// finish exits the process once the test has returned.
 func finish(failed bool) {
 	time.Sleep(time.Microsecond) // lets the scheduler record the last step
 	if thisJob.Course && !failed {
@@ -78,8 +78,8 @@ func finish(failed bool) {
 	flush()
 	recorder.finished = true
 
-	// Nearly every service leaves a goroutine at its applyCh, which is harmless. So our service tests skip this
-	// check. A test of the course always has it.
+	// Nearly every service leaves a goroutine blocked on applyCh, which is harmless, so our service tests skip the leak
+	// check. Course tests don't.
 	ourServiceTest := thisJob.Service && !thisJob.Course
 	if !failed && servers.killable && !ourServiceTest {
 		mu.Unlock()
@@ -90,8 +90,7 @@ func finish(failed bool) {
 	quit()
 }
 
-// warnOfLeaks warns of goroutines in the student's code that remain although the test has killed all
-// servers. The caller holds mu.
+// warnOfLeaks warns about student goroutines that survive after the test has killed all servers. The caller holds mu.
 func warnOfLeaks() {
 	leaked := listGoroutines(blockedGoroutines, tape.None)
 	serverRuns := slices.ContainsFunc(servers.incarnations, func(inc *incarnation) bool { return !inc.crashed.Load() })
@@ -108,15 +107,15 @@ func failNow(server int, f job.Finding) {
 		fmt.Fprintln(os.Stderr, err)
 		os.Exit(1)
 	}
-	if f.Rule != job.EventLimit { // the tape has no room for more
+	if f.Rule != job.EventLimit { // after an EventLimit, the tape is full
 		recordLockedStates()
 	}
 	emit(e)
 	quit()
 }
 
-// failAfterStep is like failNow, but first lets the scheduler record the current step, so that the tape has
-// the states that have led to the failure. It blames the server of the calling goroutine, and never returns.
+// failAfterStep is like failNow, but first lets the scheduler record the current step, so that the tape shows the
+// states leading to the failure. It blames the calling goroutine's server, and never returns.
 func failAfterStep(f job.Finding) {
 	server := tape.None
 	if inc := currentServer(); inc.isRecorded() {
@@ -132,11 +131,11 @@ func failAfterStep(f job.Finding) {
 	select {}
 }
 
-// Refuse ends a run that cannot be judged, with a reason for the student. It never returns.
+// Refuse ends the run as not judged, giving the student a reason. It never returns.
 func Refuse(reason string) { failAfterStep(job.Finding{Rule: job.Unsupported, Text: reason}) }
 
-// quit completes the tape and ends the process. The status is 0 even after a failure, because the
-// tape has the result. The caller holds mu.
+// quit completes the tape and ends the process. The status is 0 even after a failure, because the tape carries the
+// result. The caller holds mu.
 func quit() {
 	warnOfLongHolds()
 	flush()

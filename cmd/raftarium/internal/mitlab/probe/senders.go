@@ -7,12 +7,12 @@ import (
 	"raftarium/cmd/raftarium/internal/mitlab/job"
 )
 
-// Goroutines that send on applyCh can overtake each other. The mistake is then not the send, but the go statement that
-// has started them. This file finds that statement when a command skips an index.
+// Goroutines that send on applyCh can overtake each other. The bug is then in the go statement that started them rather
+// than in the send. This file finds that statement when a command skips an index.
 
 // competingSenders returns the go statements of the server's other goroutines that are about to send on applyCh, or
-// that come from the same statement as the calling goroutine. label is that of the server's incarnation.
-// The caller holds mu.
+// that come from the same statement as the calling goroutine. label identifies the server's incarnation. The caller
+// holds mu.
 func competingSenders(label string) (statements []string) {
 	stacks := allStacks()
 	own := goStatement(stacks[0])
@@ -31,5 +31,5 @@ func competingSenders(label string) (statements []string) {
 	return slices.Compact(statements)
 }
 
-// goStatement returns the site that has started the goroutine with a stack, or "" if it is not in the student's files.
+// goStatement returns the site that started the dumped goroutine, or "" if it's outside the student's files.
 func goStatement(stack string) string { return thisJob.Tree.Site(job.Creator(stack), 1).String() }

@@ -8,41 +8,41 @@ import (
 	"raftarium/netsim/cluster/recording/tape"
 )
 
-// This file follows the starts and crashes of the servers, and the links between them.
+// This file tracks server starts and crashes, and the links between servers.
 
-// serverTable has the servers of the run.
+// serverTable holds the run's servers.
 type serverTable struct {
 	networks     []*Network
 	groups       []raftGroup
-	incarnations []*incarnation  // all that have ever started, the oldest first
+	incarnations []*incarnation  // every server ever started, oldest first
 	running      []*incarnation  // by global ID; nil while a server is down
 	byRaft       sync.Map        // maps the result of Make to its *incarnation
-	blocked      []blockedServer // those that may have deadlocked
-	handlerSites map[string]site // the declaration of each RPC handler, by the name of the RPC
-	panicked     *incarnation    // the last one whose method has returned a panic to the tester or the service, or nil
+	blocked      []blockedServer // servers that may have deadlocked
+	handlerSites map[string]site // where each handler is declared, by RPC name
+	panicked     *incarnation    // the last server to panic in a call from the tester or service, or nil
 
-	killable         bool // the tester stops a server by calling its method Kill
-	booting          int  // number of calls of Boot that have not yet added their server
-	startingServices int  // number of calls of StartService that have not ended
+	killable         bool // the tester stops servers by calling Kill
+	booting          int  // Boot calls that haven't added their server yet
+	startingServices int  // StartService calls in progress
 
 	linksChanged bool          // recordLinks has work to do
-	unreachable  map[int]int   // by global ID, the bit set of the peers that a server cannot reach, as on the tape
-	lastFault    time.Duration // the last time at which links or servers changed
+	unreachable  map[int]int   // recorded bitmask of unreachable peers, by global ID
+	lastFault    time.Duration // when the links or servers last changed
 }
 
 // servers is guarded by mu, except for byRaft.
 var servers = serverTable{handlerSites: map[string]site{}, unreachable: map[int]int{}}
 
-// Processes reports that the tester kills a server as a process, with all its goroutines. The file
-// build/tester/daemon.go.txt sets it during initialization.
+// Processes means that the tester kills a server's whole process, with all its goroutines. build/tester/daemon.go.txt
+// sets it during initialization.
 var Processes bool
 
-// clockSeedGap separates the starts of two servers or clerks. Many take a random seed or their ID
-// from the clock, and would get equal ones at the same instant.
+// clockSeedGap staggers the starts of servers and clerks. Many derive a random seed or an ID from the clock, and would
+// collide if they started simultaneously.
 const clockSeedGap = 1013 * time.Microsecond
 
-// Boot is the hook before the student's Make, and has the same parameters. It begins a new incarnation,
-// to which the goroutines that Make starts belong. The result of Make goes to the returned function.
+// Boot is the hook before the student's Make, and takes the same parameters. It starts a new incarnation, which owns
+// the goroutines that Make starts. The returned callback takes Make's result.
 func Boot(peers []*ClientEnd, me int, persister, applyCh any) (made func(raft any)) {
 	if !onNetwork(peers, me) {
 		return func(any) {}
@@ -79,17 +79,17 @@ func Boot(peers []*ClientEnd, me int, persister, applyCh any) (made func(raft an
 	}
 }
 
-// onNetwork reports whether the arguments of Make come from a tester with a network. A student's own
-// unit test may call Make without one.
+// onNetwork reports whether Make's arguments come from a tester with a network. A student's own unit test may call Make
+// without one.
 func onNetwork(peers []*ClientEnd, me int) bool {
 	hasOwnEnd := me >= 0 && me < len(peers) && peers[me] != nil
 	return hasOwnEnd && peers[0] != nil && peers[0].net != nil
 }
 
-// StartService is the hook at the start of a service's function that calls Make, such as StartKVServer.
-// From that call of Make until end, new goroutines belong to the same server as the Raft.
+// StartService is the hook at the start of a service function that calls Make, such as StartKVServer. From that Make
+// until end is called, new goroutines belong to the Raft's server.
 func StartService() (end func()) {
-	restoreOwner := currentServer().adoptGoroutine() // undoes what Boot will do, at the end
+	restoreOwner := currentServer().adoptGoroutine() // lets end undo Boot's change of owner
 	mu.Lock()
 	defer mu.Unlock()
 	servers.startingServices++
@@ -102,8 +102,8 @@ func StartService() (end func()) {
 	}
 }
 
-// runningServer returns the server with a global ID, or nil if it is down or has never started.
-// The caller holds mu.
+// runningServer returns the server with the given global ID, or nil if it is down or has never started. The caller
+// holds mu.
 func runningServer(globalID int) *incarnation {
 	if globalID >= len(servers.running) {
 		return nil
@@ -111,7 +111,7 @@ func runningServer(globalID int) *incarnation {
 	return servers.running[globalID]
 }
 
-// incarnationAt returns the running server at an address, or nil. The caller holds mu.
+// incarnationAt returns the server running at a, or nil. The caller holds mu.
 func incarnationAt(a address) *incarnation {
 	for _, inc := range slices.Backward(servers.incarnations) {
 		if inc.address == a && !inc.crashed.Load() {
@@ -121,7 +121,7 @@ func incarnationAt(a address) *incarnation {
 	return nil
 }
 
-// crashAt crashes the server at an address, if one runs there. The caller holds mu.
+// crashAt crashes the server running at a, if any. The caller holds mu.
 func crashAt(a address) {
 	inc := incarnationAt(a)
 	if inc == nil {
@@ -149,8 +149,8 @@ func crashAt(a address) {
 	inc.resume()
 }
 
-// recordLinks records the links that have changed. It waits while a server boots, because the tester
-// is then still connecting it. The caller holds mu.
+// recordLinks records any changed links. It holds off while a server is booting, because the tester is still connecting
+// it. The caller holds mu.
 func recordLinks() {
 	if !servers.linksChanged || servers.booting > 0 {
 		return
@@ -170,8 +170,8 @@ func recordLinks() {
 	}
 }
 
-// connectedTo counts the running servers that have links to and from a server, including that server.
-// It works only with one Raft group. The caller holds mu.
+// connectedTo counts the running servers with two-way links to server, including itself. It assumes a single Raft
+// group. The caller holds mu.
 func connectedTo(server int) (count int) {
 	for other, inc := range servers.running {
 		cut := inSet(servers.unreachable[server], other) || inSet(servers.unreachable[other], server)
@@ -182,5 +182,5 @@ func connectedTo(server int) (count int) {
 	return count
 }
 
-// inSet reports whether a bit set of servers has the server with an ID.
+// inSet reports whether a server bitmask contains id.
 func inSet(set, id int) bool { return (set>>id)&1 == 1 }

@@ -9,31 +9,30 @@ import (
 	"raftarium/cmd/raftarium/internal/mitlab/job"
 )
 
-// site is a place in the program: the innermost three return addresses of a stack. The probe takes one at each
-// Lock and each RPC, so it looks up the files and lines only when it needs them. The zero site has no calls.
+// site is a call site, stored as the three innermost return addresses. The probe captures one on every Lock and RPC, so
+// files and lines are resolved lazily. The zero site has no calls.
 type site [3]uintptr
 
-// reportedCalls is the number of calls that a report shows of a stack, as in "log.go:12 from raft.go:80".
+// reportedCalls is how many stack frames a report shows, as in "log.go:12 from raft.go:80".
 const reportedCalls = 2
 
-// caller returns the site from which the calling function was called. With a skip of 1, it returns the
-// site from which that caller was called, and so on.
+// caller returns the site that the calling function was called from. Each skip goes one frame further up.
 func caller(skip int) (s site) {
 	const ownFrames = 3 // runtime.Callers, caller, and the calling function
 	runtime.Callers(ownFrames+skip, s[:])
 	return s
 }
 
-// knownSite has the calls of a site in the student's files, and their text.
+// knownSite is a resolved site: its calls in the student's files, and their formatted form.
 type knownSite struct {
 	calls job.Site
 	text  string
 }
 
-// knownSites is the cache of resolve. It maps a site to its *knownSite.
+// knownSites caches resolve's results. It maps a site to its *knownSite.
 var knownSites sync.Map
 
-// resolve looks up the files and lines of a site.
+// resolve looks up s's files and lines.
 func (s site) resolve() *knownSite {
 	if known, ok := knownSites.Load(s); ok {
 		return known.(*knownSite)
@@ -44,19 +43,19 @@ func (s site) resolve() *knownSite {
 	return known
 }
 
-// studentCalls returns those calls of a site that are in the student's files, the innermost first.
+// studentCalls returns the calls in the student's files, innermost first.
 func (s site) studentCalls() job.Site { return s.resolve().calls }
 
-// String returns the text of these calls, or "" if there are none.
+// String formats s.studentCalls, and returns "" if there are none.
 func (s site) String() string { return s.resolve().text }
 
-// inService reports whether a site is in the package of the service, or in one below it.
+// inService reports whether s is in the service package or a subpackage.
 func (s site) inService() bool {
 	calls := s.studentCalls()
 	return len(calls) > 0 && strings.HasPrefix(calls[0].File, student.servicePackage+"/")
 }
 
-// frames returns the functions, files and lines for the result of runtime.Callers.
+// frames symbolizes the addresses from runtime.Callers.
 func frames(addresses []uintptr) (stack []job.Frame) {
 	list := runtime.CallersFrames(addresses)
 	for {

@@ -9,11 +9,11 @@ import (
 	"raftarium/netsim/cluster/recording/tape"
 )
 
-// This file lists the student's goroutines for a report. Go offers their stacks only as a text dump, in which
-// each goroutine begins with a header like `goroutine 7 [chan send labels:{...}]:`.
+// This file lists the student's goroutines for a report. Go exposes their stacks only as a text dump, in which each
+// goroutine begins with a header like `goroutine 7 [chan send labels:{...}]:`.
 
-// Parts of a dump that show what a goroutine does. All but the first name functions of the probe or of package turn,
-// so they must change if such a function is renamed.
+// Substrings of a dump that show what a goroutine is doing. All but the first name functions in the probe or package
+// turn, so update them if you rename one.
 const (
 	markRunning = "[runn" // running or runnable
 	markMutex   = "RWMutex).acquire("
@@ -31,8 +31,8 @@ const (
 // sending is the activity of a goroutine that is blocked in a send.
 const sending = "sending on a channel"
 
-// activities has the words of a report for each mark in a goroutine's stack. The first match counts. The probe
-// and package turn wait on channels of their own, so their functions come before the states of the runtime.
+// activities maps stack markers to descriptions for the report. The first match wins. The probe and package turn wait
+// on their own channels, so their functions must precede the runtime's wait states.
 var activities = []struct{ mark, text string }{
 	{markRunning, "running"},
 	{markStopped, "still looping"},
@@ -50,17 +50,17 @@ var activities = []struct{ mark, text string }{
 	{"[sync.WaitGroup", "in WaitGroup.Wait"},
 }
 
-// goroutineKind selects the goroutines of a list.
+// goroutineKind selects which goroutines to list.
 type goroutineKind int
 
 const (
 	runningGoroutines goroutineKind = iota
-	blockedGoroutines               // without those that wait for a mutex, which heldLocks lists
+	blockedGoroutines               // excluding mutex waiters, which heldLocks lists
 )
 
-// listGoroutines returns a line for each place in the student's code at which there are goroutines of a kind.
-// server is a global ID or None. For a server, the list omits the goroutines of other servers and of its own
-// earlier incarnations, but it has those without a server. The caller holds mu.
+// listGoroutines returns a line for each place in the student's code that has goroutines of the given kind. server is a
+// global ID or None. Given a server, it omits goroutines of other servers and of earlier incarnations, but keeps
+// unowned ones. The caller holds mu.
 func listGoroutines(kind goroutineKind, server int) []job.Line {
 	return listGoroutinesWith(kind, func(header string) bool {
 		owner, hasOwner := job.Labeled(header)
@@ -71,8 +71,8 @@ func listGoroutines(kind goroutineKind, server int) []job.Line {
 	})
 }
 
-// ofEarlierIncarnation reports whether a goroutine of a server is left from before the server's last restart.
-// The caller holds mu.
+// ofEarlierIncarnation reports whether a goroutine is left over from before its server's last restart. The caller holds
+// mu.
 func ofEarlierIncarnation(header string, server int) bool {
 	inc := runningServer(server)
 	return inc != nil && !strings.Contains(header, inc.label)
@@ -104,7 +104,7 @@ func allStacks() []string {
 	return strings.Split(string(dump), "\n\n")
 }
 
-// includes reports whether the goroutine with a header and a stack is of this kind.
+// includes reports whether the dumped goroutine is of this kind.
 func (kind goroutineKind) includes(header, stack string) bool {
 	running := strings.Contains(header, markRunning)
 	if kind == runningGoroutines {
@@ -113,7 +113,7 @@ func (kind goroutineKind) includes(header, stack string) bool {
 	return !running && !strings.Contains(stack, markMutex)
 }
 
-// activityOf says what the goroutine with a stack is doing.
+// activityOf describes what the dumped goroutine is doing.
 func activityOf(stack string) string {
 	for _, a := range activities {
 		if strings.Contains(stack, a.mark) {
@@ -123,7 +123,7 @@ func activityOf(stack string) string {
 	return "blocked"
 }
 
-// mergeEqualLines takes one line for each goroutine. It sorts them, and merges equal ones into a line with a count.
+// mergeEqualLines sorts per-goroutine lines and collapses duplicates into one line with a count.
 func mergeEqualLines(each []job.Line) (merged []job.Line) {
 	slices.SortFunc(each, func(a, b job.Line) int { return strings.Compare(a.String(), b.String()) })
 	for i, line := range each {

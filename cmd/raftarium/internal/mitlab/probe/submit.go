@@ -8,33 +8,32 @@ import (
 	"raftarium/netsim/cluster/recording/tape"
 )
 
-// Since 2025, Submit of the package rsm gives a command to Start, and waits for its result. A Submit that waits only for
-// the index gets the result of another command if a later leader replaces the entry (§5.3). This file notices that.
-// It decides nothing, because the caller may still check the result. The judge uses it to explain a failure.
+// From 2025 on, rsm's Submit passes a command to Start and waits for the result. A Submit that waits only for the index
+// gets another command's result if a later leader replaces the entry (§5.3). This file detects that. It isn't a failure
+// in itself, because the caller may still check the result, but the checkers use it to explain one.
 
-// submission is a call of Submit. It is guarded by mu.
+// submission is a call to Submit. It is guarded by mu.
 type submission struct {
 	// These fields describe its last entry. leader is nil until Start has accepted one.
 	leader    *incarnation
 	index     int
 	command   string // see commandIdentity
 	startSite site
-	replaced  bool // leader has applied the command of another submission at this index
+	replaced  bool // leader applied another submission's command at this index
 }
 
-// logPosition is an index in the log of a Raft group.
+// logPosition is an index in a Raft group's log.
 type logPosition struct{ group, index int }
 
-// submissions has the calls of Submit to which Start has given each position. It is guarded by mu.
+// submissions lists the Submit calls that Start assigned to each position. It is guarded by mu.
 var submissions = map[logPosition][]*submission{}
 
-// positionIn returns the position of an index in a server's log.
 func positionIn(globalID, index int) logPosition {
 	group, _ := splitGlobalID(globalID)
 	return logPosition{group, index}
 }
 
-// Submit is the hook before the method Submit of rsm. Its results go to the returned function.
+// Submit is the hook before rsm's Submit. The returned callback takes its results.
 func Submit(_, _ any) func(err, result any) {
 	if raceDetectorOn {
 		return func(_, _ any) {}
@@ -50,12 +49,12 @@ func Submit(_, _ any) func(err, result any) {
 		defer mu.Unlock()
 		if s.replaced && s.leader.isRecorded() && fmt.Sprint(err) == "OK" {
 			emit(tape.Event{Kind: tape.Remark, Server: s.leader.globalID, N: s.index, Text: job.ReplacedRemark + s.startSite.String()})
-			flush() // the caller may panic at a result of the wrong type
+			flush() // a result of the wrong type may make the caller panic
 		}
 	}
 }
 
-// noteStart notes that a leader has accepted a command at an index. s is nil outside Submit.
+// noteStart notes that leader accepted command at index. s is nil outside Submit.
 func (s *submission) noteStart(leader *incarnation, command reflect.Value, index int, at site) {
 	if s == nil {
 		return
@@ -67,8 +66,8 @@ func (s *submission) noteStart(leader *incarnation, command reflect.Value, index
 	submissions[position] = append(submissions[position], s)
 }
 
-// commandIdentity returns the text of a command with the types of the requests in it. The requests of the course's
-// tests are empty structs, which differ only in their types.
+// commandIdentity formats command together with the types of the requests inside it, because the course tests' requests
+// are empty structs that differ only in type.
 func commandIdentity(command reflect.Value) string {
 	identity := commandText(command)
 	if command = deref(command); command.Kind() != reflect.Struct {

@@ -8,16 +8,16 @@ import (
 	"raftarium/cmd/raftarium/internal/mitlab/job"
 )
 
-// testClient is a client of our service tests. It has one of the student's Clerks, and a queue of tasks, such as
-// operations, which it performs one after the other while the driver goes on.
+// testClient is a client in our service tests. It wraps one of the student's Clerks, and works through a queue of
+// tasks, such as operations, while the driver continues.
 type testClient struct {
 	*clerk
-	queueDone  chan struct{} // closed after the last task of its queue; only the driver uses this field
-	unfinished atomic.Int32  // number of tasks in its queue, including the running one
+	queueDone  chan struct{} // closed when the last queued task finishes; only the driver uses this field
+	unfinished atomic.Int32  // queued tasks, including the running one
 
 	// Its tasks write these fields.
 	studentClerk reflect.Value // the result of MakeClerk
-	lock         reflect.Value // the result of MakeLock; made on first use
+	lock         reflect.Value // the result of MakeLock; created on first use
 	holdsLock    bool          // written with mu held, because the driver reads it
 }
 
@@ -53,8 +53,8 @@ func (c *testClient) makeClerk(args []any) {
 	clerks.byObject[object] = c.clerk
 }
 
-// call calls a method of the student's Clerk, and returns its results. It ends the run if no hook has recorded the
-// operation, because the judge would then pass the service without any evidence.
+// call invokes a method on the student's Clerk and returns its results. It ends the run if no hook recorded the
+// operation, because the service would otherwise pass without being checked.
 func (c *testClient) call(method string, args ...any) []reflect.Value {
 	recorded := func() int {
 		mu.Lock()
@@ -69,7 +69,7 @@ func (c *testClient) call(method string, args ...any) []reflect.Value {
 	return results
 }
 
-// holdTime is the least time for which a client keeps the lock.
+// holdTime is the minimum time that a client holds the lock.
 const holdTime = 10 * time.Millisecond
 
 // useLock adds a task that acquires or releases the student's Lock, unless the client has already done so.

@@ -10,20 +10,20 @@ import (
 	"raftarium/netsim/cluster/recording/tape"
 )
 
-// testCluster has the servers of one of our tests, and their network. It gives them commands, and causes and repairs
-// faults. Its slices have an element for each server.
+// testCluster holds the servers and network for one of our tests. It submits commands, and injects and repairs faults.
+// Its slices are indexed by server ID.
 type testCluster struct {
 	net         *Network
 	nodes       []*node // nil while a server is down
 	persisters  []reflect.Value
-	unreachable []int // the bit set of the peers that a server cannot reach
+	unreachable []int // bitmask of the peers that a server can't reach
 
 	// pollLeaders sets these fields.
 	leader      int // the ID of the last known leader
-	highestTerm int // among the servers of the last poll
+	highestTerm int // the highest term seen in the last poll
 }
 
-// newTestCluster returns a cluster with a reliable network, on which all servers are down.
+// newTestCluster returns a cluster with a reliable network and all servers down.
 func newTestCluster() *testCluster {
 	tc := &testCluster{
 		net:         MakeNetwork(),
@@ -37,7 +37,7 @@ func newTestCluster() *testCluster {
 	return tc
 }
 
-// serversOf returns the servers that a step names, as a bit set of their IDs. Bits beyond the last server mean nothing.
+// serversOf resolves a step's servers to a bitmask of IDs. Bits beyond the last server are meaningless.
 func (tc *testCluster) serversOf(step job.Step) int {
 	if !step.FromLeader {
 		return step.Servers
@@ -50,9 +50,8 @@ func (tc *testCluster) serversOf(step job.Step) int {
 	return (set << tc.leader) | (set >> (size - tc.leader))
 }
 
-// pollLeaders calls GetState on some servers, and returns those that claim to lead, in any term. It skips servers
-// that are down or paused. It ends the run if a leader has the same term as the newest leader that this poll has
-// found before it.
+// pollLeaders calls GetState on the given servers, skipping any that are down or paused, and returns those that claim
+// to lead in any term. It fails the run if a leader's term equals the highest leader term seen earlier in this poll.
 func (tc *testCluster) pollLeaders(among []*node) (leaders []*node) {
 	leaderTerm := tape.None // the term of tc.leader, once this poll has found a leader
 	tc.highestTerm = 0
@@ -87,7 +86,8 @@ func failWithTwoLeaders(first, second, term int) {
 	})
 	mu.Unlock()
 
-	// Their heartbeats give the judge better evidence. If none come, the judge dates the failure back to the remarks.
+	// Wait for their heartbeats, which make better evidence. If none come, the checkers backdate the failure to the
+	// remarks.
 	time.Sleep(time.Second)
 	failAfterStep(job.Finding{
 		Rule:        "election safety",
@@ -97,7 +97,7 @@ func failWithTwoLeaders(first, second, term int) {
 	})
 }
 
-// submit gives a new command to each leader among some servers, and reports whether one has accepted it.
+// submit sends a new command to each leader among the given servers, and reports whether any accepted.
 func (tc *testCluster) submit(among []*node) (accepted bool) {
 	for _, n := range tc.pollLeaders(among) {
 		mu.Lock()
@@ -136,8 +136,8 @@ func (tc *testCluster) connectedMajority() []*node {
 	return nil
 }
 
-// isUndisturbed reports whether the servers of a group get their replies, have all links among themselves, and have
-// no link to or from any other active server.
+// isUndisturbed reports whether group is fully connected, has no replies held back, and has no link to or from any
+// other active server.
 func (tc *testCluster) isUndisturbed(group, active []*node) bool {
 	for _, member := range group {
 		if tc.net.replyHold.isActiveFor(member.incarnation) {
@@ -167,8 +167,8 @@ func (tc *testCluster) configureNetwork(step job.Step) {
 	}
 }
 
-// performOnServer performs the part of a step that concerns one server. chosen is the bit set of the servers that
-// the step names. Changed links take effect at the next updateLinks.
+// performOnServer applies a step to server id. chosen is the bitmask of the step's servers. Link changes take effect at
+// the next updateLinks.
 func (tc *testCluster) performOnServer(step job.Step, id, chosen int) {
 	if step.Op == job.Heal {
 		tc.unreachable[id] = 0
@@ -242,8 +242,7 @@ func (tc *testCluster) restart(id int) {
 	tc.net.AddServer(job.Name(id), server)
 }
 
-// startSingle starts the server for our tests. The lab has no use for the parameters of StartKVServer, so they
-// get empty values.
+// startSingle starts the single server. That lab doesn't use StartKVServer's parameters, so we pass empty values.
 func (tc *testCluster) startSingle() {
 	var args []reflect.Value
 	for t := range student.startServer.Type().Ins() {
@@ -274,7 +273,7 @@ func (tc *testCluster) crash(id int) {
 	tc.nodes[id] = nil
 	tc.persisters[id] = copyPersister(tc.persisters[id])
 
-	if thisJob.Service && Processes { // that tester ends the process, and does not call Kill
+	if thisJob.Service && Processes { // the 2026 tester kills the process instead of calling Kill
 		return
 	}
 	for _, object := range n.rpcObjects {
@@ -295,9 +294,9 @@ func copyPersister(persister reflect.Value) reflect.Value {
 	return persister
 }
 
-// crashAfter crashes and restarts the next server that grants a vote or acknowledges entries, as rpc selects.
-// It does so directly after the reply, so that the server loses whatever it has not saved before replying.
-// It returns without a crash if no such reply is sent within 3 s. The callback may then still run once, without effect.
+// crashAfter crashes and restarts the next server that grants a vote or acknowledges entries, depending on rpc. The
+// crash comes right after the reply, so the server loses anything it didn't save before replying. If no such reply is
+// sent within 3 s, crashAfter gives up, though its callback may still fire once, harmlessly.
 func (tc *testCluster) crashAfter(rpc tape.RPC) {
 	replier := make(chan int, 1)
 	var repeatRequest func()
@@ -325,7 +324,7 @@ func (tc *testCluster) crashAfter(rpc tape.RPC) {
 	case id := <-replier:
 		tc.crash(id)
 		tc.restart(id)
-		if rpc == tape.RequestVote { // a duplicate of the request shows whether the server would vote anew
+		if rpc == tape.RequestVote { // a duplicate request shows whether the server remembers its vote
 			Println("the network delivers a duplicate of the vote request to", job.Name(id))
 			go repeatRequest()
 			time.Sleep(4 * baseLatency) // the longest round trip
@@ -334,7 +333,7 @@ func (tc *testCluster) crashAfter(rpc tape.RPC) {
 	}
 }
 
-// holdReplies keeps back the replies that are sent to the present leader within the next window of time.
+// holdReplies holds back the replies sent to the current leader during the given window.
 func (tc *testCluster) holdReplies(window time.Duration) {
 	tc.pollLeaders(tc.nodes)
 	leader := tc.nodes[tc.leader]
@@ -346,14 +345,13 @@ func (tc *testCluster) holdReplies(window time.Duration) {
 	tc.net.replyHold = replyHold{leader: leader.incarnation, sentBefore: now() + window, releaseAt: now() + longestReplyHold}
 }
 
-// releaseReplies ends the hold.
 func (tc *testCluster) releaseReplies() {
 	mu.Lock()
 	defer mu.Unlock()
 	tc.net.replyHold = replyHold{}
 }
 
-// reelect favors the server of the hold until it is a leader again, but at most for reelectionTime.
+// reelect drops everyone else's requests until the hold's server leads again, or reelectionTime passes.
 func (tc *testCluster) reelect() {
 	hold := &tc.net.replyHold
 	if !hold.leader.isRecorded() { // there is no hold, or its server has crashed

@@ -10,23 +10,23 @@ import (
 	"raftarium/netsim/cluster/recording/tape"
 )
 
-// try is one RPC that a clerk sends for an operation. The probe records its request, its arrival, the entry that
-// its handler appends with Start, and its reply. The judge uses these events to explain a wrong result.
+// try is one attempt at an operation: a single RPC from a clerk. The probe records its request, its arrival, the entry
+// that its handler appends with Start, and its reply. The checkers use these events to explain a wrong result.
 //
-// Other RPCs have a nil *try, on which the methods record nothing. A try is guarded by mu.
+// Other RPCs have a nil *try, whose methods record nothing. A try is guarded by mu.
 type try struct {
 	op      *operation
-	number  int          // within the operation, from 1
-	server  int          // the global ID of its receiver
-	handler *incarnation // that receiver while the handler runs, and otherwise nil
+	number  int          // 1-based, within the operation
+	server  int          // the receiver's global ID
+	handler *incarnation // the receiver while the handler is running, otherwise nil
 
 	// Propose sets these fields.
-	index           int  // of its last entry, or 0
-	startSite       site // of the call of Start
+	index           int  // its latest entry's index, or 0
+	startSite       site // where Start was called
 	delayAfterStart bool // delayUntilApplied should delay its handler
 }
 
-// tapeID returns the numbers that identify the try in an event. The caller holds mu.
+// tapeID returns the numbers that identify t in an event. The caller holds mu.
 func (t *try) tapeID() *tape.Operation {
 	if t == nil {
 		return &tape.Operation{Client: tape.None}
@@ -34,16 +34,16 @@ func (t *try) tapeID() *tape.Operation {
 	return &tape.Operation{Client: t.op.call.Client, Seq: t.op.call.Seq, Try: t.number}
 }
 
-// record records an event of the try, with a text and a site that may be "". The caller holds mu.
+// record emits an event for t. text and at may be "". The caller holds mu.
 func (t *try) record(kind tape.Kind, text, at string) {
 	if t != nil {
 		emit(tape.Event{Kind: kind, Server: t.server, Op: t.tapeID(), Text: text, Site: at})
 	}
 }
 
-// backoff returns an additional latency that grows with the number of the try. Many clerks retry without a pause,
-// and would fill the tape while there is no leader. A test of the course keeps its timing, unless the operation
-// has already taken very long. The caller holds mu.
+// backoff returns extra latency that grows with the attempt number. Many clerks retry without sleeping, and would fill
+// the tape while there is no leader. A course test keeps its timing until the operation has taken progressBound. The
+// caller holds mu.
 func (t *try) backoff() time.Duration {
 	if t == nil {
 		return 0
@@ -56,7 +56,7 @@ func (t *try) backoff() time.Duration {
 	return latency
 }
 
-// recordArrival records that the handler of the try starts. The caller holds mu.
+// recordArrival records that t's handler is starting. The caller holds mu.
 func (t *try) recordArrival(receiver *incarnation, method string) {
 	if t == nil || !receiver.isRecorded() {
 		return
@@ -64,13 +64,13 @@ func (t *try) recordArrival(receiver *incarnation, method string) {
 	t.handler = receiver
 	clerks.handling = append(clerks.handling, t)
 	if thisJob.Sharded {
-		t.server = receiver.globalID // a new group may have got the address in the meantime
+		t.server = receiver.globalID // a new group may have taken over the address since
 	}
 	t.record(tape.RequestArrives, "", servers.handlerSites[method].String())
 	t.op.triggerPlannedLoss(job.LoseReply)
 }
 
-// recordReply records that the handler of the try has returned. The caller holds mu.
+// recordReply records that t's handler has returned. The caller holds mu.
 func (t *try) recordReply(reply reflect.Value) {
 	if t == nil {
 		return
@@ -79,12 +79,11 @@ func (t *try) recordReply(reply reflect.Value) {
 		t.record(tape.Reply, fieldsText(reply), "")
 	}
 	t.handler = nil
-	// This removes t, and also the tries whose servers have crashed.
+	// Remove t, along with any attempts whose servers have crashed.
 	clerks.handling = slices.DeleteFunc(clerks.handling, func(other *try) bool { return !other.handler.isRecorded() })
 }
 
-// waitingTry returns the last try of an operation if its handler still runs, and otherwise nil. op may be nil.
-// The caller holds mu.
+// waitingTry returns op's latest attempt if its handler is still running, or nil. op may be nil. The caller holds mu.
 func (op *operation) waitingTry() *try {
 	for _, t := range clerks.handling {
 		if t.op == op && t.number == op.tries && t.handler.isRecorded() {
@@ -94,8 +93,8 @@ func (op *operation) waitingTry() *try {
 	return nil
 }
 
-// Propose is the hook before the Raft's Start. The results of Start go to the returned function, which records
-// the new entry of a leader, together with the try that it belongs to.
+// Propose is the hook before the Raft's Start. The returned callback takes Start's results, and records a leader's new
+// entry with the attempt that it belongs to.
 func Propose(raft, command any) func(index, term int, isLeader bool) {
 	return func(index, term int, isLeader bool) {
 		found, _ := servers.byRaft.Load(raft)
@@ -103,7 +102,7 @@ func Propose(raft, command any) func(index, term int, isLeader bool) {
 		if !isLeader || !leader.isRecorded() {
 			return
 		}
-		at := caller(1) // skips the wrapper that package build has put around Start
+		at := caller(1) // skip package build's wrapper around Start
 		currentOwner().submission.noteStart(leader, reflect.ValueOf(command), index, at)
 
 		if !thisJob.Service {
@@ -117,7 +116,7 @@ func Propose(raft, command any) func(index, term int, isLeader bool) {
 	}
 }
 
-// recordProposal records the entry that a leader has appended for a call of Start at a site.
+// recordProposal records the entry that leader appended for the Start call at the given site.
 func recordProposal(leader *incarnation, command reflect.Value, index, term int, at site) {
 	mu.Lock()
 	defer mu.Unlock()
@@ -137,9 +136,9 @@ func recordProposal(leader *incarnation, command reflect.Value, index, term int,
 	}
 }
 
-// proposingTry returns the try for which the calling goroutine appends a command, or nil if that is unclear.
-// Usually the handler itself calls Start. If a worker goroutine does so for the handlers, the command must have
-// the key and the value of exactly one waiting try. The caller holds mu.
+// proposingTry returns the attempt that command is being appended for, or nil if that's unclear. Usually the handler
+// calls Start itself. If a worker goroutine does, the command must contain the key and value of exactly one waiting
+// attempt. The caller holds mu.
 func proposingTry(leader *incarnation, command reflect.Value) (found *try) {
 	if t := currentOwner().try; t != nil && t.handler == leader {
 		return t
@@ -160,10 +159,10 @@ func proposingTry(leader *incarnation, command reflect.Value) (found *try) {
 	return found
 }
 
-// delayUntilApplied provokes a common bug: a handler calls Start, and only afterwards prepares to wait for its
-// entry, which may be applied in between. After the step job.Overtake, this function delays such a handler until
-// its entry is applied. It acts as soon as the server holds no mutex, so the probe calls it after Start and after
-// each Unlock. It delays each operation only once, so that a service can recover by a retry. stacks.go has its name.
+// delayUntilApplied provokes a common bug: a handler calls Start before preparing to wait for its entry, which may be
+// applied in between. After a job.Overtake step, it stalls the handler until the entry is applied. It acts as soon as
+// the server holds no mutex, so it's called after Start and after each Unlock. Each operation is delayed only once, so
+// that the service can recover by retrying. stacks.go matches this function by name.
 func delayUntilApplied() {
 	t := currentOwner().try
 	server := currentServer()
@@ -188,7 +187,7 @@ func delayUntilApplied() {
 	recordStall()
 	applied := false
 	for !applied && now()-began < longestStall {
-		// One more sleep follows the send on applyCh, so that the service has time to take the entry.
+		// Sleep once more after the send on applyCh, to give the service time to process the entry.
 		applied = server.lastSentIndex >= t.index
 		mu.Unlock()
 		time.Sleep(10 * time.Millisecond)

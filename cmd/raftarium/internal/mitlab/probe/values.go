@@ -12,10 +12,10 @@ import (
 	"raftarium/netsim/cluster/recording/tape"
 )
 
-// This file turns values of the student's types into numbers and texts for the tape. It never passes such a value
-// to package fmt, which would call the student's String methods.
+// This file converts the student's values to numbers and strings for the tape. It never passes them to package fmt,
+// which would call the student's String methods.
 
-// pointee returns a type without its pointers: T for *T or **T.
+// pointee strips pointers from t, so *T and **T become T.
 func pointee(t reflect.Type) reflect.Type {
 	for t.Kind() == reflect.Pointer {
 		t = t.Elem()
@@ -31,8 +31,8 @@ func deref(v reflect.Value) reflect.Value {
 	return v
 }
 
-// readInt returns the value of an integer, which may be atomic. All negative values become tape.None, because
-// students use them for "no vote" and "no entry". It returns tape.Unknown for another type or the zero Value.
+// readInt reads a plain or atomic integer. All negative values become tape.None, because students use them for "no
+// vote" and "no entry". It returns tape.Unknown for other types and the zero Value.
 func readInt(v reflect.Value) int {
 	switch {
 	case v.CanInt():
@@ -45,16 +45,15 @@ func readInt(v reflect.Value) int {
 	return tape.Unknown
 }
 
-// isInteger reports whether readInt can read values of a type.
+// isInteger reports whether readInt supports t.
 func isInteger(t reflect.Type) bool { return readInt(reflect.Zero(t)) == 0 }
 
-// isBytes reports whether a value is a slice of bytes.
 func isBytes(v reflect.Value) bool {
 	return v.Kind() == reflect.Slice && v.Type().Elem().Kind() == reflect.Uint8
 }
 
-// commandText returns a short text for a command. The judge compares commands by this text, so it is the same
-// before and after an RPC. A long text is cut, and ends in a hash of the whole.
+// commandText formats a command briefly. The checkers compare commands by this string, so it must be the same before
+// and after an RPC. A long string is truncated and ends in a hash of the whole.
 func commandText(v reflect.Value) string {
 	const longest = 32
 	v = deref(v)
@@ -72,10 +71,10 @@ func commandText(v reflect.Value) string {
 	return fmt.Sprintf("%s…%08x", beginning, hash.Sum32())
 }
 
-// valueText returns the numbers and strings within a value, separated by commas. The text is "" for everything
-// that gob omits: zero values, unexported fields, channels and functions. depth is the level of nesting, from 0.
+// valueText joins the numbers and strings within v with commas. Anything that gob omits yields "": zero values,
+// unexported fields, channels and functions. depth starts at 0.
 func valueText(v reflect.Value, depth int) string {
-	const deepest = 12 // ends a cycle of pointers
+	const deepest = 12 // guards against pointer cycles
 	v = deref(v)
 	if !v.IsValid() || depth > deepest {
 		return ""
@@ -125,13 +124,13 @@ func scalarText(v reflect.Value) string {
 	return v.Kind().String()
 }
 
-// fieldsText returns the exported fields of a request or a reply with their names, like `Key: "k", Seq: 3`.
-// judge/message.go reads this format.
+// fieldsText formats a request's or reply's exported fields, like `Key: "k", Seq: 3`. judge/message.go parses this
+// format.
 func fieldsText(v reflect.Value) string {
 	return strings.Join(appendFields(nil, "value", v, 0), job.FieldSeparator)
 }
 
-// appendFields appends the text of a field with a name to list. For a struct, it appends the fields within it.
+// appendFields appends "name: value" to list, flattening structs into their fields.
 func appendFields(list []string, name string, v reflect.Value, depth int) []string {
 	const deepest = 3
 	v = deref(v)

@@ -13,8 +13,8 @@ import (
 	"raftarium/netsim/cluster/recording/tape"
 )
 
-// This file has the two goroutines that run outside the bubble, in real time. Package build leaves it
-// unchanged, because they take no turns. It finds the file by its name: see withoutTurns there.
+// This file holds the two goroutines that run outside the bubble, in real time. They don't take turns, so package build
+// leaves it unchanged. The exemption goes by file name: see build's withoutTurns.
 
 // watchdogState is the state that these goroutines share with the bubble.
 type watchdogState struct {
@@ -30,17 +30,17 @@ type watchdogState struct {
 
 var watchdog = watchdogState{work: make(chan func()), workDone: make(chan struct{})}
 
-// runWatchdog ends a run that exceeds its memory or its time, or in which virtual time stands still.
-// Its stopwatch ignores the load of the machine.
+// runWatchdog ends the run if it exceeds its memory or time limit, or if virtual time stops advancing. Its stopwatch
+// discounts machine load.
 func runWatchdog() {
-	debug.SetMaxStack(16 << 20) // an endless recursion fails long before the memory runs out
+	debug.SetMaxStack(16 << 20) // make infinite recursion fail long before memory runs out
 	debug.SetGCPercent(400)
 	debug.SetMemoryLimit(int64(thisJob.Memory / 2))
 
 	longestStandstill := max(thisJob.Time/3, time.Second)
 	stopwatch := cpu.NewStopwatch()
 	var virtualTime int64         // as last seen
-	var lastAdvance time.Duration // the reading of the stopwatch when virtualTime last changed
+	var lastAdvance time.Duration // stopwatch reading when virtualTime last changed
 	for range time.Tick(50 * time.Millisecond) {
 		used := stopwatch.Read()
 		if t := scheduler.lastStep.Load(); t != virtualTime || watchdog.working.Load() {
@@ -59,8 +59,8 @@ func runWatchdog() {
 	}
 }
 
-// failFromWatchdog ends the run with a failure that names the running lines of the student's code. If virtual
-// time stands still although no such line runs, there is no endless loop, and the run cannot be judged.
+// failFromWatchdog fails the run, listing the student's lines that are executing. If virtual time is stuck but no
+// student code is running, it isn't an endless loop, so the run is not judged.
 func failFromWatchdog(rule, text string) {
 	mu.Lock()
 	watchdog.endsRun = true
@@ -73,7 +73,7 @@ func failFromWatchdog(rule, text string) {
 	failNow(tape.None, job.Finding{Rule: rule, Text: text, Lines: lines, InUnrecordedStep: true})
 }
 
-// memoryInUse returns the size of the heap's objects and of all stacks, in bytes.
+// memoryInUse returns the bytes used by heap objects and stacks.
 func memoryInUse() uint64 {
 	return readMetric("/memory/classes/heap/objects:bytes") + readMetric("/memory/classes/heap/stacks:bytes")
 }
@@ -84,8 +84,8 @@ func readMetric(name string) uint64 {
 	return samples[0].Value.Uint64()
 }
 
-// RealTime returns a function that calls f outside the bubble. The course's check of linearizability needs
-// this: its search may end only by its timeout, which would never come while the search stops virtual time.
+// RealTime wraps f to run outside the bubble. The course's linearizability check needs this: its search may only end by
+// timing out, which can't happen while the search itself freezes virtual time.
 func RealTime[F any](f F) F {
 	v := reflect.ValueOf(f)
 	return reflect.MakeFunc(v.Type(), func(args []reflect.Value) (results []reflect.Value) {

@@ -10,12 +10,12 @@ import (
 	"raftarium/netsim/cluster/recording/tape"
 )
 
-// This file has the driver's steps for a service: it starts the student's servers, and gives operations to clients.
+// This file implements the driver's service steps: starting the student's servers and giving operations to clients.
 
 // snapshotThreshold is the maxraftstate of the course's snapshot tests, in bytes.
 const snapshotThreshold = 1000
 
-// extraClient is the ID of the client that growLog uses. No step can name it.
+// extraClient is the ID of the client that growLog uses. Steps can't refer to it.
 const extraClient = job.Clerks
 
 // workload is the driver's state for the clients of a service test.
@@ -24,13 +24,13 @@ type workload struct {
 	expect  *expectations
 
 	clients       [job.Clerks + 1]*testClient // by ID; nil until first use
-	valuesWritten int                         // gives each write its own value
-	random        rng                         // chooses the operations of the background load
-	// versions has the highest known version of each key. The goroutines of the clients use it, so it is guarded by mu.
+	valuesWritten int                         // makes each written value unique
+	random        rng                         // chooses the background operations
+	// versions maps each key to its highest known version. Client goroutines use it, so it is guarded by mu.
 	versions map[string]int
 }
 
-// startService calls the student's StartKVServer, which starts a server of the service with its Raft.
+// startService calls the student's StartKVServer to start one key-value server and its Raft.
 func startService(id int, peers []*ClientEnd, persister reflect.Value) *node {
 	maxRaftState := -1 // no snapshots
 	if thisJob.Snapshots {
@@ -48,7 +48,7 @@ func startService(id int, peers []*ClientEnd, persister reflect.Value) *node {
 		result = callWith("StartKVServer", student.startServer, args...)[0]
 	})
 
-	// If the service has called Make, Boot has set sender and reader in this goroutine. So they need no lock.
+	// If the service called Make, Boot set sender and reader on this goroutine, so no lock is needed.
 	n := &node{incarnation: peers[id].sender}
 	if n.incarnation != nil {
 		n.raft, _ = n.reader.raft.Interface().(labRaft)
@@ -60,8 +60,7 @@ func startService(id int, peers []*ClientEnd, persister reflect.Value) *node {
 	return n
 }
 
-// objectsOf returns the objects with RPC handlers in the result of StartKVServer. That is one server, or since 2025
-// a slice of objects.
+// objectsOf returns the RPC receivers in StartKVServer's result, which is a single server or, from 2025 on, a slice.
 func objectsOf(result reflect.Value) (objects []any) {
 	if result.Kind() != reflect.Slice {
 		return []any{result.Interface()}
@@ -72,8 +71,8 @@ func objectsOf(result reflect.Value) (objects []any) {
 	return objects
 }
 
-// performForService performs a step that only service tests have, or job.Agree in such a test. In most of these
-// steps, N is the ID of a client. chosen is the bit set of the servers that the step names.
+// performForService performs a service-only step, or job.Agree in a service test. For most steps, N is a client ID.
+// chosen is the bitmask of the step's servers.
 func (w *workload) performForService(step job.Step, chosen int) {
 	switch step.Op {
 	case job.Agree:
@@ -96,7 +95,7 @@ func (w *workload) performForService(step job.Step, chosen int) {
 		mu.Lock()
 		c.plannedLoss = step.Op
 		mu.Unlock()
-	case job.Acquire, job.Unlock: // job.Unlock calls Release; the step job.Release concerns held replies
+	case job.Acquire, job.Unlock: // job.Unlock calls Release, whereas job.Release is about held replies
 		w.client(step.N).useLock(step.Op == job.Acquire)
 	case job.Reach:
 		c := w.client(step.N)
@@ -114,7 +113,7 @@ func (w *workload) performForService(step job.Step, chosen int) {
 	}
 }
 
-// client returns the client with an ID. On first use, it connects the client and lets it make its Clerk.
+// client returns the client with the given ID, connecting it and creating its Clerk on first use.
 func (w *workload) client(id int) *testClient {
 	if w.clients[id] != nil {
 		return w.clients[id]
@@ -130,7 +129,7 @@ func (w *workload) client(id int) *testClient {
 // connectClerk gives a client an end to each server, and returns the arguments for the student's MakeClerk.
 func (w *workload) connectClerk(id int) (args []any) {
 	var ends []*ClientEnd
-	var names []string // of the servers
+	var names []string // server names
 	for server := range w.cluster.nodes {
 		end := fmt.Sprint("clerk ", id, " to ", server)
 		ends = append(ends, w.cluster.net.MakeEnd(end))
@@ -145,7 +144,7 @@ func (w *workload) connectClerk(id int) (args []any) {
 		}
 		return []any{ends}
 	}
-	// Since 2025, a Clerk gets the names of the servers, and a client of the tester that makes its ends.
+	// From 2025 on, a Clerk gets server names, plus a tester client that creates its ends.
 	if MakeClient == nil {
 		Refuse("The tester has no function makeClntTo. Restore the course's tester1/clnts.go.")
 	}
@@ -155,8 +154,8 @@ func (w *workload) connectClerk(id int) (args []any) {
 	return []any{MakeClient(w.cluster.net), names}
 }
 
-// enqueueOperation gives a client an operation: job.Get, job.Put, job.Append, job.Fill or job.Stale. The values are
-// "[1]", "[2]" and so on. No value is a part of another one, so the judge can find each Append in a result.
+// enqueueOperation queues a job.Get, job.Put, job.Append, job.Fill or job.Stale for c. The values are "[1]", "[2]" and
+// so on. None is a substring of another, so the checkers can find each Append in a result.
 func (w *workload) enqueueOperation(c *testClient, op job.Op) {
 	key := job.Key
 	value := ""
@@ -183,7 +182,7 @@ func (w *workload) enqueueOperation(c *testClient, op job.Op) {
 	})
 }
 
-// raiseVersion notes that a key has reached a version, and returns the highest known version of that key.
+// raiseVersion notes that key has reached version, and returns its highest known version.
 func (w *workload) raiseVersion(key string, version int) int {
 	mu.Lock()
 	defer mu.Unlock()
@@ -191,15 +190,15 @@ func (w *workload) raiseVersion(key string, version int) int {
 	return w.versions[key]
 }
 
-// get lets a client read a key, and notes the version if the service has versions.
+// get has c read key, and notes the version if the service has versions.
 func (w *workload) get(c *testClient, key string) {
 	if results := c.call("Get", key); len(results) == 3 { // the value, the version and Err
 		w.raiseVersion(key, readInt(results[1]))
 	}
 }
 
-// putVersion lets a client write with the highest known version of the key, or on purpose with a wrong one.
-// Unless the Put returns OK, the client then reads the key to learn its version.
+// putVersion has c write key with its highest known version, or deliberately with a wrong one. Unless the Put returns
+// OK, c then reads the key to learn its version.
 func (w *workload) putVersion(c *testClient, key, value string, wrongVersion bool) {
 	version := w.raiseVersion(key, 0)
 	if wrongVersion && version > 0 {
@@ -216,11 +215,11 @@ func (w *workload) putVersion(c *testClient, key, value string, wrongVersion boo
 	}
 }
 
-// randomOperations has the operations of the background load, each as often as its share.
+// randomOperations is the background load's operation mix, weighted by repetition.
 var randomOperations = []job.Op{job.Append, job.Append, job.Append, job.Append, job.Get, job.Get, job.Get, job.Put}
 
-// enqueueRandomOperation gives a random operation to a random idle client, if there is one. In a test of the lock,
-// the client acquires and releases the lock instead.
+// enqueueRandomOperation gives a random operation to a random idle client, if there is one. In a lock test, the client
+// acquires and releases the lock instead.
 func (w *workload) enqueueRandomOperation() {
 	first := w.random.draw(job.Clerks)
 	for i := range job.Clerks {

@@ -2,7 +2,7 @@ package turn
 
 import "reflect"
 
-// Send returns a function that sends on ch. The second call converts the value as a statement would.
+// Send returns a function that sends on ch. Currying converts the value as a send statement would.
 func Send[T any](ch chan<- T) func(T) {
 	return func(v T) {
 		select {
@@ -20,7 +20,7 @@ func Receive[T any](ch <-chan T) T {
 	return v
 }
 
-// ReceiveOK replaces <-ch with two results.
+// ReceiveOK replaces the comma-ok form of <-ch.
 func ReceiveOK[T any](ch <-chan T) (v T, ok bool) {
 	resumeTicker(ch)
 	select {
@@ -32,8 +32,8 @@ func ReceiveOK[T any](ch <-chan T) (v T, ok bool) {
 	return v, ok
 }
 
-// RangeChan begins a loop over a channel. It returns the loop's condition, which assigns to a
-// variable unless that is nil, and a zero value to declare this variable.
+// RangeChan starts a loop over ch. It returns the loop condition, which stores each value through its argument unless
+// that is nil, and a zero value for declaring the loop variable.
 func RangeChan[T any](ch <-chan T) (next func(*T) bool, zero T) {
 	return func(to *T) bool {
 		v, ok := ReceiveOK(ch)
@@ -51,7 +51,7 @@ type Selection struct {
 	ready []func(v reflect.Value, ok bool)
 }
 
-// ReceiveCase adds a case, and returns its proxy.
+// ReceiveCase adds a receive case and returns its proxy.
 func ReceiveCase[T any](s *Selection, ch <-chan T) <-chan T {
 	proxy := make(chan T, 1)
 	s.cases = append(s.cases, reflect.SelectCase{Dir: reflect.SelectRecv, Chan: reflect.ValueOf(ch)})
@@ -64,7 +64,7 @@ func ReceiveCase[T any](s *Selection, ch <-chan T) <-chan T {
 	return proxy
 }
 
-// SendCase returns a function that adds a case with a value, and returns its proxy.
+// SendCase is the send counterpart of ReceiveCase, curried like Send.
 func SendCase[T any](s *Selection, ch chan<- T) func(T) <-chan struct{} {
 	return func(v T) <-chan struct{} {
 		proxy := make(chan struct{})
@@ -78,7 +78,7 @@ func SendCase[T any](s *Selection, ch chan<- T) func(T) <-chan struct{} {
 // Only an init function may set it.
 var OnUnsent = func(ch, value reflect.Value) {}
 
-// Choose is the operand of an additional last case. It returns nil, so that this case never runs.
+// Choose performs the select. It's the operand of an extra last case, and returns nil so that case never runs.
 func (s *Selection) Choose(hasDefault bool) <-chan struct{} {
 	if hasDefault {
 		s.cases = append(s.cases, reflect.SelectCase{Dir: reflect.SelectDefault})

@@ -8,7 +8,7 @@ import (
 	"slices"
 )
 
-// RangeMap begins a loop over a map, like RangeChan. The loop skips entries that it adds or deletes.
+// RangeMap is like RangeChan, for maps. Entries added or deleted during the loop are skipped.
 func RangeMap[M ~map[K]V, K comparable, V any](m M) (next func(*K, *V) bool, zeroKey K, zeroValue V) {
 	keys := arrange(slices.AppendSeq(make([]K, 0, len(m)), maps.Keys(m)))
 	return func(key *K, value *V) bool {
@@ -30,7 +30,7 @@ func RangeMap[M ~map[K]V, K comparable, V any](m M) (next func(*K, *V) bool, zer
 	}, zeroKey, zeroValue
 }
 
-// RangeUnknown wraps the operand of a loop whose type the build could not determine.
+// RangeUnknown wraps a range operand whose type the build couldn't determine.
 func RangeUnknown[T any](place string, v T) T {
 	if k := reflect.TypeFor[T]().Kind(); k == reflect.Map || k == reflect.Chan {
 		Doubt("the order of the loop at " + place)
@@ -56,8 +56,8 @@ func Values[M ~map[K]V, K comparable, V any](m M) iter.Seq[V] {
 	return func(yield func(V) bool) { All(m)(func(_ K, v V) bool { return yield(v) }) }
 }
 
-// arrange puts keys into an order that depends only on the seed. A sorted order would hide the bug
-// of a state machine that depends on the order of a map.
+// arrange orders keys in a way that depends only on the seed. Leaving them sorted would hide bugs where a state machine
+// depends on map order.
 func arrange[K any](keys []K) []K {
 	switch list := any(keys).(type) {
 	case []int:
@@ -73,7 +73,7 @@ func arrange[K any](keys []K) []K {
 	return keys
 }
 
-// compare orders two keys of one type.
+// compare orders two keys of the same type.
 func compare(a, b reflect.Value) (order int) {
 	switch kind := a.Kind(); {
 	case a.Equal(b):

@@ -2,19 +2,19 @@ package turn
 
 import "runtime"
 
-// OnPanic is called by a goroutine of the bubble whose panic is about to end the process. That goroutine still has the
-// turn. Set it before Start.
+// OnPanic is called by a bubble goroutine whose panic is about to end the process, while it still has the turn. Set it
+// before Start.
 var OnPanic = func() {}
 
-// watchForPanic is the outermost deferred call of each goroutine, so no other one can recover from a panic that it sees.
+// watchForPanic is each goroutine's outermost deferred call, so any panic it sees is fatal.
 func watchForPanic() {
 	if Panicking() && inBubble() {
 		OnPanic()
 	}
 }
 
-// Panicking reports whether a panic has started the deferred function that calls it. Unlike recover, it leaves the
-// panic and its message unchanged.
+// Panicking reports whether the calling deferred function was invoked by a panic. Unlike recover, it leaves the panic
+// untouched.
 func Panicking() bool {
 	const ownFrames = 3 // runtime.Callers, Panicking, and the deferred function
 	var address [1]uintptr

@@ -4,6 +4,6 @@ package turn
 
 import "runtime"
 
-// Between hide and show, the race detector ignores the synchronization of the calling goroutine.
+// Between hide and show, the race detector ignores the calling goroutine's synchronization.
 func hide() { runtime.RaceDisable() }
 func show() { runtime.RaceEnable() }

@@ -2,7 +2,7 @@ package turn
 
 import "math/rand/v2"
 
-// Rand replaces the global source of math/rand/v2, which has no seed.
+// Rand replaces math/rand/v2's global source, which can't be seeded.
 var Rand = rand.New(source{})
 
 // source is SplitMix64.
@@ -17,12 +17,12 @@ func (source) Uint64() uint64 {
 	return x ^ x>>31
 }
 
-// N replaces the function of math/rand/v2.
+// N replaces [rand.N].
 func N[T ~int | ~int8 | ~int16 | ~int32 | ~int64 | ~uint | ~uint8 | ~uint16 | ~uint32 | ~uint64 | ~uintptr](n T) T {
 	return T(Rand.Uint64N(uint64(max(n, 0))))
 }
 
-// shuffle draws nothing outside the bubble, where real time would decide the order of the draws.
+// shuffle does nothing outside the bubble, where real time would decide the order of the draws.
 func shuffle[T any](list []T) {
 	if len(list) > 1 && inBubble() {
 		Rand.Shuffle(len(list), func(i, k int) { list[i], list[k] = list[k], list[i] })

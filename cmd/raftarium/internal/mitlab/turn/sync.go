@@ -5,13 +5,13 @@ import "sync"
 // WaitGroup replaces sync.WaitGroup.
 type WaitGroup struct{ sync.WaitGroup }
 
-// Wait is as in package sync.
+// Wait replaces [sync.WaitGroup.Wait].
 func (g *WaitGroup) Wait() {
 	defer newTicket().await()
 	g.WaitGroup.Wait()
 }
 
-// Go is as in package sync.
+// Go replaces [sync.WaitGroup.Go].
 func (g *WaitGroup) Go(f func()) { g.WaitGroup.Go(Go(f)) }
 
 // Cond replaces sync.Cond, whose Wait would lock L before its turn.
@@ -24,7 +24,7 @@ type Cond struct {
 // NewCond replaces sync.NewCond.
 func NewCond(l sync.Locker) *Cond { return &Cond{L: l} }
 
-// Wait is as in package sync.
+// Wait replaces [sync.Cond.Wait].
 func (c *Cond) Wait() {
 	signal := make(chan struct{})
 	c.mu.Lock()
@@ -35,7 +35,7 @@ func (c *Cond) Wait() {
 	c.L.Lock()
 }
 
-// Signal is as in package sync.
+// Signal replaces [sync.Cond.Signal].
 func (c *Cond) Signal() {
 	c.mu.Lock()
 	defer c.mu.Unlock()
@@ -45,7 +45,7 @@ func (c *Cond) Signal() {
 	}
 }
 
-// Broadcast is as in package sync.
+// Broadcast replaces [sync.Cond.Broadcast].
 func (c *Cond) Broadcast() {
 	c.mu.Lock()
 	defer c.mu.Unlock()
@@ -58,7 +58,7 @@ func (c *Cond) Broadcast() {
 // Map replaces sync.Map.
 type Map struct{ sync.Map }
 
-// Range is as in package sync.
+// Range replaces [sync.Map.Range].
 func (m *Map) Range(f func(key, value any) bool) {
 	var keys []any
 	for key := range m.Map.Range {

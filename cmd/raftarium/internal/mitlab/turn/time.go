@@ -25,19 +25,19 @@ type Ticker struct {
 	alarm *alarm
 }
 
-// alarm calls f, or else sends on ch.
+// alarm implements Timer and Ticker. On expiry, it calls f or sends on ch.
 type alarm struct {
 	f  func()
 	ch chan time.Time
 
 	mu      sync.Mutex
 	pending *time.Timer
-	version int // a timer that has expired can be stopped while it waits for its turn
+	version int // bumped by Stop, to cancel an expired timer that's awaiting its turn
 	period  time.Duration
 }
 
-// dormant has a function for the channel of each ticker whose last tick is unread. Such a ticker
-// rests until the next receive, because programs leave thousands of them running.
+// dormant maps a suspended ticker's channel to a function that resumes it. A ticker with an unread tick is suspended
+// until the next receive, because programs leave thousands running.
 var dormant sync.Map
 
 func resumeTicker(ch any) {
@@ -90,7 +90,7 @@ func (a *alarm) resume(version int, lastTick time.Time) {
 	}
 }
 
-// Stop is as in package time since Go 1.23: it also takes back a time that is not yet received.
+// Stop replaces [time.Timer.Stop]. As in Go 1.23 and later, it discards an unreceived value.
 func (a *alarm) Stop() (active bool) {
 	a.mu.Lock()
 	defer a.mu.Unlock()
@@ -106,7 +106,7 @@ func (a *alarm) Stop() (active bool) {
 	}
 }
 
-// Reset is as in package time.
+// Reset replaces [time.Timer.Reset].
 func (a *alarm) Reset(d time.Duration) bool { return a.set(d, 0) }
 
 func (a *alarm) set(d, period time.Duration) (active bool) {
@@ -155,7 +155,7 @@ func Tick(d time.Duration) <-chan time.Time {
 	return NewTicker(d).C
 }
 
-// Reset is as in package time.
+// Reset replaces [time.Ticker.Reset].
 func (t *Ticker) Reset(d time.Duration) {
 	if d <= 0 {
 		panic("non-positive interval for a Ticker")
@@ -163,7 +163,7 @@ func (t *Ticker) Reset(d time.Duration) {
 	t.alarm.set(d, d)
 }
 
-// Stop is as in package time.
+// Stop replaces [time.Ticker.Stop].
 func (t *Ticker) Stop() {
 	if t.alarm != nil {
 		t.alarm.Stop()

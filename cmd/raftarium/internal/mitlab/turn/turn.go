@@ -1,13 +1,11 @@
-// Package turn makes a program in a bubble of testing/synctest repeatable. The Go runtime preempts
-// goroutines by real time, and chooses at random among the cases of a select, among the timers of
-// one instant, and in the order of maps. Package build replaces these operations with the ones
-// here, which take each choice from a seed. Every resulting order is one that the language allows.
+// Package turn makes a program in a testing/synctest bubble deterministic. The Go runtime preempts goroutines in real
+// time, and randomizes select cases, simultaneous timers and map iteration. Package build replaces these operations
+// with the ones here, which derive each choice from a seed. Every resulting order is one that the language allows.
 //
-// Goroutines take turns. A goroutine draws a ticket before it blocks. When the runtime wakes it, it
-// waits until Run calls this ticket. Only one goroutine has the turn, so the tickets, and with
-// them the order, are the same in each run.
+// Goroutines take turns. Each draws a ticket before it blocks, and on waking waits until [Run] calls that ticket. Only
+// one goroutine runs at a time, so the tickets, and hence the order, are the same in every run.
 //
-// Outside the bubble, the operations work without turns. raftarium itself does not link this package.
+// Outside the bubble, the operations work without turns. raftarium itself doesn't link this package.
 package turn
 
 import (
@@ -22,14 +20,14 @@ import (
 // ticket orders the goroutines that wake during one turn. It is 0 outside the bubble.
 type ticket uint64
 
-// waiter is a goroutine that can run. It sends on resume, and Run receives.
+// waiter is a runnable goroutine. It blocks sending on resume until Run receives.
 type waiter struct {
 	ticket ticket
 	resume chan struct{}
 }
 
-// A turn must not count as synchronization, or it would hide all data races. So goroutines share
-// only channels and atomic values here, and use them between hide and show.
+// A turn must not count as synchronization, or it would mask all data races. Goroutines therefore share only channels
+// and atomics here, and use them between hide and show.
 var (
 	arrivals        chan waiter
 	tickets, random atomic.Uint64
@@ -39,13 +37,13 @@ var (
 // Only the caller of Run and Idle uses these lists.
 var woken, queue []waiter
 
-// Start begins the turns. Its caller has the first, and starts a goroutine that calls Run and Idle.
+// Start initializes the scheduler. The caller has the first turn, and must start a goroutine that calls Run and Idle.
 func Start(seed uint64) {
 	arrivals, woken, queue = make(chan waiter, 256), nil, nil
 	random.Store(seed)
 }
 
-// inBubble relies on the clock of a bubble, which has no monotonic reading for Round to remove.
+// inBubble detects a bubble by its clock, which has no monotonic reading for Round to strip.
 func inBubble() bool {
 	t := time.Now()
 	return t == t.Round(0)
@@ -72,7 +70,7 @@ func (t ticket) await() {
 	show()
 }
 
-// Run gives turns until all other goroutines are blocked.
+// Run hands out turns until all other goroutines are blocked.
 func Run() {
 	hide()
 	defer show()
@@ -82,12 +80,12 @@ func Run() {
 			woken = append(woken, <-arrivals)
 		}
 		slices.SortFunc(woken, func(a, b waiter) int { return cmp.Compare(a.ticket, b.ticket) })
-		if first { // timers of one instant have no order
+		if first { // simultaneous timers may fire in any order
 			shuffle(woken)
 		}
 		var next waiter
 		switch last := len(woken) - 1; {
-		case last >= 0: // as in the runtime, the newest goroutine overtakes the queue
+		case last >= 0: // as in the runtime, the newest goroutine jumps the queue
 			next, queue, woken = woken[last], append(queue, woken[:last]...), woken[:0]
 		case len(queue) > 0:
 			next, queue = queue[0], queue[1:]
@@ -98,7 +96,7 @@ func Run() {
 	}
 }
 
-// Idle lets virtual time pass until a goroutine wakes or one of the channels has a value.
+// Idle lets virtual time pass until a goroutine wakes or either channel is ready.
 func Idle(alarm <-chan time.Time, kick <-chan struct{}) {
 	hide()
 	defer show()
@@ -110,7 +108,7 @@ func Idle(alarm <-chan time.Time, kick <-chan struct{}) {
 	}
 }
 
-// Go wraps the function of a go statement, so that the new goroutine waits for its turn.
+// Go wraps a go statement's function so that the new goroutine waits for its turn.
 func Go[F any](f F) F {
 	t := newTicket()
 	if plain, ok := any(f).(func()); ok {
@@ -131,7 +129,7 @@ func Go[F any](f F) F {
 	}).Interface().(F)
 }
 
-// Go1 is Go for one parameter. Reflection makes each later look at the goroutine's stack slow.
+// Go1 is Go for one parameter. It avoids reflection, which slows down later stack walks.
 func Go1[A any](f func(A)) func(A) {
 	t := newTicket()
 	return func(a A) {
@@ -164,10 +162,10 @@ func Go3[A, B, C any](f func(A, B, C)) func(A, B, C) {
 // Gosched replaces runtime.Gosched. All other goroutines run before the shortest sleep ends.
 func Gosched() { Sleep(time.Nanosecond) }
 
-// Doubt notes a reason why the run may not repeat. The first one stays.
+// Doubt records why the run may not be repeatable. The first reason wins.
 func Doubt(reason string) { doubt.CompareAndSwap(nil, reason) }
 
-// Doubted returns the reason of Doubt, or "".
+// Doubted returns the reason passed to Doubt, or "".
 func Doubted() string {
 	reason, _ := doubt.Load().(string)
 	return reason

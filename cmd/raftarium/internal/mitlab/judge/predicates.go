@@ -8,10 +8,10 @@ import (
 	"raftarium/netsim/cluster/recording/tape"
 )
 
-// This file gives names to the tests on a tape's states, logs and messages that many checks need.
+// This file holds the predicates on states, logs and messages that many checks share.
 
-// A number on a tape is negative if the probe could not read the student's field, or if eraseDoubtfulFields has erased
-// it. The next four functions report whether a field of a state is readable. The state may be nil.
+// The next four functions report whether a field of s, which may be nil, is readable. A field is negative if the probe
+// couldn't read it or eraseDoubtfulFields erased it.
 
 func hasTerm(s *tape.State) bool   { return s != nil && s.Term >= 0 }
 func hasRole(s *tape.State) bool   { return s != nil && s.Role >= 0 }
@@ -21,50 +21,50 @@ func hasLog(s *tape.State) bool    { return s != nil && s.Base >= 0 }
 // hasVoted reports whether votedFor is readable and names a server. If it is readable and empty, it is tape.None.
 func hasVoted(s *tape.State) bool { return s.Vote >= 0 }
 
-// inTerm reports whether a state, which may be nil, shows that its server is in a term.
+// inTerm reports whether s, which may be nil, is in the given term.
 func inTerm(s *tape.State, term int) bool { return s != nil && s.Term == term }
 
-// isReadable reports whether the last state of a log has had a readable log.
+// isReadable reports whether log was readable in the last state applied to it.
 func isReadable(log *tape.Log) bool { return log.Base >= 0 }
 
-// isEntryTerm reports whether a number can be the term of a real entry. An unreadable term is negative, and a dummy
-// entry, an unused slot and a missing entry all have the term 0.
+// isEntryTerm reports whether term is valid for a real entry. An unreadable term is negative, while dummy entries,
+// unused slots and missing entries have term 0.
 func isEntryTerm(term int) bool { return term > 0 }
 
-// termsDiffer reports whether the terms of two entries are both known, and are different.
+// termsDiffer reports whether two entry terms are both known and differ.
 func termsDiffer(a, b int) bool { return isEntryTerm(a) && isEntryTerm(b) && a != b }
 
-// commandsDiffer reports whether the commands of two entries are both known, and are different.
+// commandsDiffer reports whether two commands are both known and differ.
 func commandsDiffer(a, b string) bool { return a != "" && b != "" && a != b }
 
-// isRequest reports whether a message is a request, and not a reply.
+// isRequest reports whether m is a request rather than a reply.
 func isRequest(m *tape.Message) bool { return m.Request == tape.None }
 
-// isDropped reports whether the network has lost a message at once.
+// isDropped reports whether the network dropped m as it was sent.
 func isDropped(m *tape.Message) bool { return m.Latency <= 0 }
 
-// hasIndex reports whether the prevLogIndex, lastLogIndex or lastIncludedIndex of a request is readable.
+// hasIndex reports whether m's prevLogIndex, lastLogIndex or lastIncludedIndex is readable.
 func hasIndex(m *tape.Message) bool { return m.Index >= 0 }
 
-// hasLeaderCommit reports whether the leaderCommit of a request is readable.
+// hasLeaderCommit reports whether m's leaderCommit is readable.
 func hasLeaderCommit(m *tape.Message) bool { return m.Commit >= 0 }
 
-// lastIndex returns the index up to which a leader's request reaches: that of its last entry, or else its
-// prevLogIndex or lastIncludedIndex.
+// lastIndex returns the highest index that a leader's request covers: its last entry's, or else its prevLogIndex or
+// lastIncludedIndex.
 func lastIndex(m *tape.Message) int { return m.Index + m.Count() }
 
-// lastEntry returns the last entry of a request that has entries.
+// lastEntry returns m's last entry. m must have entries.
 func lastEntry(m *tape.Message) tape.Entry {
-	return tape.Entry{Term: m.Terms[len(m.Terms)-2], Command: m.Last} // Terms has pairs of a term and a count
+	return tape.Entry{Term: m.Terms[len(m.Terms)-2], Command: m.Last} // Terms holds (term, count) pairs
 }
 
-// prevEntryConflicts reports whether a log has an entry at a request's prevLogIndex with another term than prevLogTerm.
+// prevEntryConflicts reports whether log has an entry at m's prevLogIndex whose term differs from prevLogTerm.
 func prevEntryConflicts(log *tape.Log, m *tape.Message) bool {
 	entry, exists := log.At(m.Index)
 	return exists && isEntryTerm(m.IndexTerm) && entry.Term != m.IndexTerm
 }
 
-// hasLastEntry reports whether a log or its snapshot has the last entry of a request that has entries.
+// hasLastEntry reports whether log or its snapshot contains m's last entry. m must have entries.
 func hasLastEntry(log *tape.Log, m *tape.Message) bool {
 	if lastIndex(m) <= log.Base {
 		return true
@@ -73,7 +73,7 @@ func hasLastEntry(log *tape.Log, m *tape.Message) bool {
 	return exists && entry.Term == lastEntry(m).Term
 }
 
-// serverSet is a set of servers, with bit 0 for the server 0.
+// serverSet is a bitmask of servers, with server 0 as bit 0.
 type serverSet uint32
 
 func (s serverSet) has(server int) bool          { return (s>>server)&1 == 1 }
@@ -81,7 +81,7 @@ func (s serverSet) with(server int) serverSet    { return s | (1 << server) }
 func (s serverSet) without(server int) serverSet { return s &^ (1 << server) }
 func (s serverSet) count() int                   { return bits.OnesCount32(uint32(s)) }
 
-// String returns a text like "S1, S3".
+// String formats s like "S1, S3".
 func (s serverSet) String() string {
 	var names []string
 	for server := range tape.MaxServers {
@@ -95,7 +95,7 @@ func (s serverSet) String() string {
 // serverTerm identifies a server in a term.
 type serverTerm struct{ server, term int }
 
-// indexTerm is an index with a term, which together identify an entry.
+// indexTerm identifies an entry.
 type indexTerm struct{ index, term int }
 
 // carriesEntries reports whether a message is an AppendEntries request with entries. m may be nil.
@@ -103,7 +103,7 @@ func carriesEntries(m *tape.Message) bool {
 	return m != nil && m.RPC == tape.AppendEntries && isRequest(m) && m.Count() > 0
 }
 
-// isLockedRemark reports whether an event announces a state that was read behind a held lock.
+// isLockedRemark reports whether e announces a state that was read under a held lock.
 func isLockedRemark(e *tape.Event) bool {
 	return e.Kind == tape.Remark && strings.HasPrefix(e.Text, job.LockedRemark)
 }
