@@ -7,19 +7,19 @@ import (
 	"raftarium/raft"
 )
 
-// maxWholeLog is the length of the longest log for which the cells narrow so that all its entries show.
+// maxWholeLog is the longest log that the cells will narrow to show in full.
 const maxWholeLog = 16
 
-// extent is the range of indexes that need a column: those after folded, up to last.
+// extent is the range of indexes that need a column, from folded+1 through last.
 type extent struct {
-	// last is the last index of any log. It also covers overwritten entries, a snapshot that a server is receiving, the
-	// other future of a pair, and the cell that a failed test names.
+	// last is the highest index in any log. It also covers overwritten entries, incoming snapshots, the other future in
+	// a pair, and the cell named by a failed test.
 	last raft.Index
-	// lastShared is the index up to which the futures of a pair are equal, or 0. Those entries show as one cell.
+	// lastShared is the index up to which a pair's futures agree, or 0. Those entries collapse into one cell.
 	lastShared raft.Index
-	// folded is the number of entries at the start of the logs that need no column: those that a pair shares, or else
-	// those that all servers have in their snapshots. The last of these entries keep their columns, so that there is room
-	// for the block that stands for them all.
+	// folded is the number of leading entries that need no column, because a pair shares them or, failing that, every
+	// server has them in its snapshot. The last one or two such entries keep their columns, to hold the block that
+	// represents them all.
 	folded raft.Index
 }
 
@@ -30,14 +30,14 @@ func measureExtent(v *cluster.View, in *In, o *overwrites) extent {
 	e.lastShared = min(in.Pair.Shared, max(e.last, 1)-1) // the last entry keeps its own cell
 	for i := range v.Servers {
 		s := &v.Servers[i]
-		e.last = max(e.last, o.lastPlace(s), s.Raft.Incoming.Index)
+		e.last = max(e.last, o.lastOccupied(s), s.Raft.Incoming.Index)
 	}
 	if e.lastShared > 0 {
 		e.folded = e.lastShared - 1
 		return e
 	}
 
-	inSnapshots := cmp.Or(failed, e.last) // the cell that a failed test names must keep its column
+	inSnapshots := cmp.Or(failed, e.last) // the cell named by a failed test must keep its column
 	for i := range v.Servers {
 		inSnapshots = min(inSnapshots, v.Servers[i].Raft.FirstIndex()-1)
 	}

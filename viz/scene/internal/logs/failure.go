@@ -7,11 +7,11 @@ import (
 	"raftarium/viz/ui"
 )
 
-// When a test of a student's Raft fails, its message may name one entry of one server. The logs mark that cell with
-// a red frame, and with the same carets (^^^) as the report in the terminal.
+// When a test of a student's Raft fails, its message may name one entry of one server. The logs mark that cell with a
+// red frame, and with the same carets (^^^) as the terminal report.
 
-// drawFailedCell draws the frame and the carets of the failed cell. Call it after drawing all rows, because the
-// carets may overlap the next row.
+// drawFailedCell marks the cell named by a failed test. Call it after drawing the rows, because the carets may overlap
+// the next row.
 func drawFailedCell(cv *canvas.Canvas, g *geometry, rows *visibleRows, cell thing.Thing) {
 	y, rowIsVisible := rows.find(cell.Server) // without a failed cell, this is raft.None, which has no row
 	r := g.cellsRect(cell.Index, cell.Index, y)

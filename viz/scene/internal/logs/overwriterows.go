@@ -7,26 +7,26 @@ import (
 	"raftarium/viz/scene/internal/thing"
 )
 
-// overwriteRows is the layout of the rows below the logs.
+// overwriteRows is the layout of the rows of overwritten entries below the logs.
 type overwriteRows struct {
-	// groups has the position in overwrites.list for each row. The oldest is at the top, so a new row moves no other.
+	// groups maps each row to an index in overwrites.list. The oldest is on top, so new rows don't move existing ones.
 	groups [maxGroups]uint8
 	count  int
 	framed int     // the result of framedRows
-	top    float32 // the upper edge of the first row
+	top    float32 // top of the first row
 	pitch  float32 // the distance from one row to the next
-	height float32 // the room that the rows take from the legend now; it grows smoothly
+	height float32 // animated height currently taken from the legend
 }
 
-// dividerRoom is the height that the line above the rows adds, at scale 1.
-const dividerRoom = 4
+// dividerHeight is the unscaled space for the line above these rows.
+const dividerHeight = 4
 
-// placeOverwriteRows gives the rows that have room to the most important groups in view.
+// placeOverwriteRows assigns the available rows to the most important visible groups.
 func placeOverwriteRows(geo *geometry, o *overwrites, in *In) overwriteRows {
-	divider := geo.style.Pt(dividerRoom)
+	divider := geo.style.Pt(dividerHeight)
 	rows := overwriteRows{top: geo.cells.Y + geo.cells.H + divider, pitch: geo.rowPitch - geo.progressHeight}
 	for k := range o.groups() {
-		if from, to := geo.ownColumns(o.list[k].from(), o.list[k].to()); from <= to && rows.count < geo.maxOverwriteRows {
+		if from, to := geo.visibleRange(o.list[k].from(), o.list[k].to()); from <= to && rows.count < geo.maxOverwriteRows {
 			rows.groups[rows.count] = uint8(k)
 			rows.count++
 		}
@@ -36,20 +36,21 @@ func placeOverwriteRows(geo *geometry, o *overwrites, in *In) overwriteRows {
 		return cmp.Or(cmp.Compare(g.event, h.event), cmp.Compare(g.servers, h.servers), cmp.Compare(g.from(), h.from()))
 	})
 
-	used := min(in.Motion.usedRows(rows.count), geo.overwriteRoom)
-	if in.Series != nil { // its legend keeps its place
-		used = geo.overwriteRoom
+	used := min(in.Motion.usedRows(rows.count), geo.overwriteSpace)
+	if in.Series != nil { // keep the legend from moving
+		used = geo.overwriteSpace
 	}
 	rows.height = used*rows.pitch + min(used, 1)*divider
 	rows.framed = rows.framedRows(o, &in.Subject)
 	return rows
 }
 
-// y returns the upper edge of a row.
+// y returns the top of a row.
 func (r *overwriteRows) y(row int) float32 { return r.top + r.pitch*float32(row) }
 
-// framedRows returns the number of rows through which the frame of the subject's column runs. It includes an overwrite
-// that begins in this column, because the caption is then about that. A badge must hang below all rows.
+// framedRows returns how many of these rows the subject's frame extends over. It covers an overwrite that starts in the
+// subject's column, because that's what the caption is about. With a badge it covers every row, since the badge must
+// hang below them.
 func (r *overwriteRows) framedRows(o *overwrites, subject *thing.Subject) int {
 	if subject.Voters != 0 {
 		return r.count
@@ -62,5 +63,5 @@ func (r *overwriteRows) framedRows(o *overwrites, subject *thing.Subject) int {
 	return 0
 }
 
-// hasRow reports whether the group at a position of overwrites.list has a row.
+// hasRow reports whether overwrites.list[k] was given a row.
 func (r *overwriteRows) hasRow(k int) bool { return slices.Contains(r.groups[:r.count], uint8(k)) }

@@ -13,35 +13,35 @@ import (
 )
 
 // When a follower's log conflicts with the leader's, the follower deletes entries (section 5.3). The table keeps
-// showing them for a while, so that the user sees what was lost. This file decides which of them show.
-// overwriterows.go gives them their rows, and overwritepainter.go draws them.
+// showing them for a while, so that the user can see what was lost. This file decides which to show, overwriterows.go
+// assigns their rows, and overwritepainter.go draws them.
 //
-// For example, S4 and S5 have lost entry 7, and S2 has lost entries 7 and 8. That makes two groups, one of S4 and S5
-// and one of S2, and each gets a row below the logs.
+// For example, if S4 and S5 lost entry 7, and S2 lost entries 7 and 8, there are two groups: one for S4 and S5, and one
+// for S2. Each gets a row below the logs.
 
-// group is a range of entries, with the servers that have lost exactly these.
-type group struct {
+// overwriteGroup is a range of entries, along with the servers that lost exactly that range.
+type overwriteGroup struct {
 	entries []raft.Entry   // never empty, with consecutive indexes
-	servers uint32         // the bit 1<<ID for each server
-	event   netsim.EventID // of the latest of these overwrites; 0 if each server has had a later one elsewhere
+	servers uint32         // bitmask of 1<<ID
+	event   netsim.EventID // the latest of these overwrites; 0 if every server has had another since
 	rank    groupRank
 }
 
-// groupRank decides which groups get a row if not all can.
+// groupRank is a group's priority when there aren't enough rows.
 type groupRank uint8
 
 const (
 	rankOther   groupRank = iota
 	rankCaption           // the caption is about one of its entries
-	rankCard              // the open card is
+	rankCard              // the open card is about one of its entries
 )
 
-func (g *group) from() raft.Index    { return g.entries[0].Index }
-func (g *group) to() raft.Index      { return g.entries[len(g.entries)-1].Index }
-func (g *group) has(id raft.ID) bool { return g.servers&(1<<id) != 0 }
+func (g *overwriteGroup) from() raft.Index    { return g.entries[0].Index }
+func (g *overwriteGroup) to() raft.Index      { return g.entries[len(g.entries)-1].Index }
+func (g *overwriteGroup) has(id raft.ID) bool { return g.servers&(1<<id) != 0 }
 
-// entry returns the entry at an index, or nil.
-func (g *group) entry(i raft.Index) *raft.Entry {
+// entry returns the entry at index i, or nil.
+func (g *overwriteGroup) entry(i raft.Index) *raft.Entry {
 	if i < g.from() || i > g.to() {
 		return nil
 	}
@@ -49,12 +49,12 @@ func (g *group) entry(i raft.Index) *raft.Entry {
 }
 
 // hasEntries reports whether the group consists of exactly these entries.
-func (g *group) hasEntries(entries []raft.Entry) bool {
+func (g *overwriteGroup) hasEntries(entries []raft.Entry) bool {
 	return slices.EqualFunc(g.entries, entries, func(a, b raft.Entry) bool { return a.Index == b.Index && a.Term == b.Term })
 }
 
-// isReplacedByNoOp reports whether the group has one entry, in whose place each of its servers now has a no-op.
-func (g *group) isReplacedByNoOp(v *cluster.View) bool {
+// isReplacedByNoOp reports whether g is a single entry that all its servers have replaced with a no-op.
+func (g *overwriteGroup) isReplacedByNoOp(v *cluster.View) bool {
 	for i := range v.Servers {
 		s := &v.Servers[i]
 		if e := s.Raft.Entry(g.from()); g.has(s.ID) && (e == nil || e.Kind != raft.EntryNoOp) {
@@ -64,9 +64,9 @@ func (g *group) isReplacedByNoOp(v *cluster.View) bool {
 	return len(g.entries) == 1
 }
 
-// committedCopy returns the execution of the group's only command, if a later leader has appended that command again
-// and it is committed. Otherwise it returns nil, and also after a violation, when a committed entry may be gone.
-func (g *group) committedCopy(v *cluster.View, entries *facts.Entries) *cluster.Execution {
+// committedCopy returns the execution of g's only command, if a later leader appended that command again and committed
+// it, or nil otherwise. It also returns nil after a safety violation, when even a committed entry may be gone.
+func (g *overwriteGroup) committedCopy(v *cluster.View, entries *facts.Entries) *cluster.Execution {
 	var op facts.OpID
 	var term raft.Term
 	for i := range g.entries {
@@ -91,7 +91,7 @@ func (g *group) committedCopy(v *cluster.View, entries *facts.Entries) *cluster.
 
 // hasSubject reports whether the caption is about one of the entries. A subject without a term means an overwrite
 // that begins at its index.
-func (g *group) hasSubject(subject *thing.Subject) bool {
+func (g *overwriteGroup) hasSubject(subject *thing.Subject) bool {
 	if subject.Term == 0 {
 		return subject.Index == g.from()
 	}
@@ -99,48 +99,47 @@ func (g *group) hasSubject(subject *thing.Subject) bool {
 	return e != nil && subject.Term == e.Term
 }
 
-// hasCells reports whether a lesson points at some of the entries.
-func (g *group) hasCells(c focus.Cells) bool {
+// hasCells reports whether c refers to any of g's entries.
+func (g *overwriteGroup) hasCells(c focus.Cells) bool {
 	return c.Overwritten && g.has(c.Server) && c.From <= g.to() && c.To >= g.from()
 }
 
-// maxGroups is more than any table has rows. The list has a fixed size, so that a picture allocates nothing.
+// maxGroups exceeds the row count of any table. The list has a fixed size so that drawing doesn't allocate.
 const maxGroups = 2 * raft.MaxServers
 
-// overwrites has the groups that a picture shows, the most important first. Each has its red corners, even if it gets no
-// row.
+// overwrites lists the groups to show, most important first. Every group gets its red corners, even if it gets no row.
 type overwrites struct {
-	list   [maxGroups]group
+	list   [maxGroups]overwriteGroup
 	count  int
-	latest group // its entries are nil if no server has lost any
+	latest overwriteGroup // its entries are nil if no server has lost any
 }
 
-func (o *overwrites) groups() []group { return o.list[:o.count] }
+func (o *overwrites) groups() []overwriteGroup { return o.list[:o.count] }
 
-// find collects the groups of a view.
+// find collects the groups to show for v.
 func (o *overwrites) find(v *cluster.View, in *In) {
 	for i := range v.Servers {
 		entries, event := facts.LatestOverwrite(v, &v.Servers[i])
 		if len(entries) > 0 && event >= o.latest.event {
-			o.latest = group{entries: entries, event: event}
+			o.latest = overwriteGroup{entries: entries, event: event}
 		}
 	}
 	for i := range v.Servers {
 		s := &v.Servers[i]
 		for entries, event := range facts.Overwrites(v, s) {
-			g := group{entries: entries, servers: 1 << s.ID, event: event}
+			g := overwriteGroup{entries: entries, servers: 1 << s.ID, event: event}
 			g.rank = rankOf(&g, in)
-			if o.stays(&g, s, in) {
+			if o.stillShown(&g, s, in) {
 				o.add(g)
 			}
 		}
 	}
-	slices.SortStableFunc(o.groups(), func(a, b group) int {
+	slices.SortStableFunc(o.groups(), func(a, b overwriteGroup) int {
 		return cmp.Or(cmp.Compare(b.rank, a.rank), cmp.Compare(b.event, a.event))
 	})
 }
 
-func rankOf(g *group, in *In) groupRank {
+func rankOf(g *overwriteGroup, in *In) groupRank {
 	switch opened := in.openedOverwrite(); {
 	case g.has(opened.Server) && g.entry(opened.Index) != nil:
 		return rankCard
@@ -150,9 +149,10 @@ func rankOf(g *group, in *In) groupRank {
 	return rankOther
 }
 
-// stays reports whether the entries that a server has lost still show. The subject's always do, and so do the latest,
-// unless a task has begun since. Others leave at a lesson's next stop, or when the log has grown far beyond them.
-func (o *overwrites) stays(g *group, s *cluster.ServerView, in *In) bool {
+// stillShown reports whether to keep showing the entries that s lost. The subject's entries always stay, as do the most
+// recent, unless a task has started since. Others disappear at a lesson's next stop, or once the log has grown well
+// past them.
+func (o *overwrites) stillShown(g *overwriteGroup, s *cluster.ServerView, in *In) bool {
 	const maxGrowth = 8 // in entries
 
 	// If the event is unknown, the server's latest overwrite is the best estimate.
@@ -166,8 +166,8 @@ func (o *overwrites) stays(g *group, s *cluster.ServerView, in *In) bool {
 	return !precedesStop && s.Raft.Last() < g.to()+maxGrowth
 }
 
-// add adds a group, or joins it with one that has the same entries.
-func (o *overwrites) add(g group) {
+// add adds g, or merges it into an existing group with the same entries.
+func (o *overwrites) add(g overwriteGroup) {
 	for i := range o.groups() {
 		if same := &o.list[i]; same.hasEntries(g.entries) {
 			same.servers |= g.servers
@@ -182,7 +182,7 @@ func (o *overwrites) add(g group) {
 	}
 }
 
-// at returns the overwritten entry that shows for a server's place at an index, or nil.
+// at returns the overwritten entry shown for a server at index i, or nil.
 func (o *overwrites) at(id raft.ID, i raft.Index) *raft.Entry {
 	for k := range o.groups() {
 		if g := &o.list[k]; g.has(id) && g.entry(i) != nil {
@@ -192,8 +192,8 @@ func (o *overwrites) at(id raft.ID, i raft.Index) *raft.Entry {
 	return nil
 }
 
-// lastPlace returns the last index at which a server has an entry or a red corner.
-func (o *overwrites) lastPlace(s *cluster.ServerView) raft.Index {
+// lastOccupied returns the last index at which s has an entry or a red corner.
+func (o *overwrites) lastOccupied(s *cluster.ServerView) raft.Index {
 	last := s.Raft.Last()
 	for k := range o.groups() {
 		if g := &o.list[k]; g.has(s.ID) {
@@ -203,10 +203,9 @@ func (o *overwrites) lastPlace(s *cluster.ServerView) raft.Index {
 	return last
 }
 
-// keptInView returns the first index of the overwrite that the table must scroll to. That is the latest one, if it
-// follows the event In.OverwritesSince. It returns 0 if there is none, and where the table has something else to show:
-// an exam question, the cell that a failed test names, or, while clients start operations by themselves, the ends of
-// the logs.
+// keptInView returns the first index of the latest overwrite if the table should scroll to it, or 0. The overwrite must
+// not precede In.OverwritesSince, and the table must have nothing more important to show: an exam question, a failed
+// test's cell or, under load, the end of the logs.
 func (o *overwrites) keptInView(v *cluster.View, in *In) raft.Index {
 	isRecent := in.OverwritesSince > 0 && o.latest.event >= in.OverwritesSince
 	if !isRecent || in.Answer != nil || in.Subject.Failed || facts.UnderLoad(v) {
@@ -215,8 +214,8 @@ func (o *overwrites) keptInView(v *cluster.View, in *In) raft.Index {
 	return o.latest.from()
 }
 
-// rowsWanted returns the number of rows for which the table should keep room below the logs. spareRows is the number
-// that it can afford to leave empty.
+// rowsWanted returns how many rows to set aside below the logs. spareRows is how many the table can afford to leave
+// empty.
 func (o *overwrites) rowsWanted(in *In, spareRows int) int {
 	reserved := 0
 	switch {
@@ -239,7 +238,7 @@ func (o *overwrites) rowsWanted(in *In, spareRows int) int {
 	return max(needed, reserved)
 }
 
-// CountOverwrites returns the number of rows that the overwritten entries of a view need.
+// CountOverwrites returns the number of rows needed for v's overwritten entries.
 func CountOverwrites(v *cluster.View, in In) int {
 	var o overwrites
 	o.find(v, &in)

@@ -17,20 +17,20 @@ const (
 	noVoteWord   = "no vote"
 )
 
-// reason is the text of a row about a refusal.
+// reason is what a row says about a refusal.
 type reason struct {
-	title       string // such as "Refused"; it is "" if the row has no reason
-	full, brief string // the wording; brief replaces full if that has no room
-	refuses     bool   // the row is that of the server that refuses, and not one with context
-	word        string // replaces the other texts of a refusal on a phone
+	title       string // such as "Refused", or "" if there's nothing to say
+	full, brief string // brief is the fallback if full doesn't fit
+	refuses     bool   // this server refused; otherwise the row only gives context
+	word        string // the one-word form for phones
 }
 
-// reasonChooser words the reasons. In a lesson, a row says why its server has refused a RequestVote or an AppendEntries:
-// "No vote for S3", or "Refused: It has no entry 4". Other rows may add the context, such as the numbers that the leader
-// sent. Each of these texts is a reason.
+// reasonChooser composes the reasons. In a lesson, a row says why its server refused a RequestVote or AppendEntries:
+// "No vote for S3", or "Refused: It has no entry 4". Other rows may add context, such as the numbers that the leader
+// sent.
 //
-// The facts come from ServerView.Refusal, the last request that the server has refused because of its log. Its From is
-// the sender, or raft.None if there is no refusal. Its PrevIndex is 0 for a RequestVote.
+// The data comes from ServerView.Refusal, the last request that the server refused because of its log. Refusal.From is
+// the sender, or raft.None if there was no refusal, and Refusal.PrevIndex is 0 for a RequestVote.
 type reasonChooser struct {
 	texts  *viewtext.Builder
 	view   *cluster.View
@@ -42,7 +42,7 @@ func newReasonChooser(cv *canvas.Canvas, v *cluster.View, in *In) reasonChooser 
 	return reasonChooser{texts: &cv.Texts, view: v, in: in, narrow: cv.Narrow}
 }
 
-// hasAny reports whether the column of reasons has anything to show: a refusal, or in an animation any reason.
+// hasAny reports whether the column is needed. That takes a refusal or, in an animation, any reason at all.
 func (rc *reasonChooser) hasAny() bool {
 	for i := range rc.view.Servers {
 		r := rc.reasonOf(&rc.view.Servers[i])
@@ -68,7 +68,7 @@ func (rc *reasonChooser) reasonOf(s *cluster.ServerView) reason {
 	return rc.refusedEntries(&s.Refusal)
 }
 
-// refusedVote explains why a server has refused its vote.
+// refusedVote explains why s refused its vote.
 func (rc *reasonChooser) refusedVote(s *cluster.ServerView) reason {
 	r, t := &s.Refusal, rc.texts
 	// The candidate has won anyway, and the caption is now about an entry, whose column has a frame.
@@ -91,8 +91,8 @@ func (rc *reasonChooser) refusedVote(s *cluster.ServerView) reason {
 	return why
 }
 
-// refusedEntries explains why a server has refused an AppendEntries: it lacks the entry at prevLogIndex, or has one
-// of another term there (section 5.3).
+// refusedEntries explains a refused AppendEntries: the entry at prevLogIndex is missing or has a different term
+// (section 5.3).
 func (rc *reasonChooser) refusedEntries(r *cluster.Refusal) reason {
 	t := rc.texts
 	why := reason{title: refusedTitle, refuses: true, word: refusesWord}
@@ -110,8 +110,8 @@ func (rc *reasonChooser) refusedEntries(r *cluster.Refusal) reason {
 	return why
 }
 
-// voteContext gives the context of a refused vote in an animation. If s supports a candidate that another server has
-// refused, it says whether s has voted for that candidate, is that candidate, or has become the leader.
+// voteContext gives context for a refused vote in an animation. If s supports a candidate that another server refused,
+// it says whether s voted for that candidate, is that candidate, or has become leader.
 func (rc *reasonChooser) voteContext(s *cluster.ServerView) reason {
 	refusesItsCandidate := func(other cluster.ServerView) bool {
 		r := &other.Refusal
@@ -144,8 +144,8 @@ func (rc *reasonChooser) withVoterName(voter raft.ID, reason string) string {
 	return rc.texts.Begin().Server(voter).Str("'s ").Str(rest).End()
 }
 
-// requestContext gives the context of a refused AppendEntries: the prevLogIndex and prevLogTerm that a leader has sent.
-// It returns the zero reason unless exactly one follower refuses that leader.
+// requestContext gives context for a refused AppendEntries: the prevLogIndex and prevLogTerm that the leader sent. It
+// returns the zero reason unless exactly one follower refused.
 func (rc *reasonChooser) requestContext(leader *cluster.ServerView) reason {
 	var refuser *cluster.ServerView
 	for i := range rc.view.Servers {

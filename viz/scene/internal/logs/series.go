@@ -10,32 +10,29 @@ import (
 	"raftarium/viz/scene/internal/canvas"
 )
 
-// A series is the sequence of pictures of an animated figure. If each picture chose its own layout, the rows and cells
-// would jump while it plays. So the caller first adds all pictures to a Series, which records the most room that any
-// of them needs. Each picture is then drawn with that room.
-
-// Series has the room that all pictures of an animation need, so that rows, columns, cells and the legend keep their
-// places while it plays. Add each picture with [Series.Add], and then draw them with In.Series. The zero Series
-// has no pictures.
+// Series keeps an animated figure's layout steady. If each image chose its own layout, the rows, cells and legend would
+// jump around during playback, so a Series records the most space that any image needs.
+//
+// Pass every image to [Series.Add] first, then draw them with In.Series set. The zero value is an empty series.
 type Series struct {
-	servers       []raft.ID  // all servers of any picture, in order; each has a row
+	servers       []raft.ID  // every server in any image, sorted; each gets a row
 	last          raft.Index // the last index of the longest log
-	foldedEntries raft.Index // the number of entries at the start that need no column in any picture
+	foldedEntries raft.Index // leading entries that need no column in any image
 	key           string     // the key whose value the logs show
-	widestLabel   float32    // the width of the widest label of a cell
-	votersWidth   float32    // the width of the column of voters, or 0
-	hasReasons    bool       // some picture explains a refusal
-	hasBadge      bool       // some picture has a badge such as "on 3 of 5" below a column
-	overwriteRows int        // the most rows of overwritten entries
-	marks         marks      // the marks of all pictures, for the legend
+	widestLabel   float32    // width of the widest cell label
+	votersWidth   float32    // width of the voters column, or 0
+	hasReasons    bool       // some image explains a refusal
+	hasBadge      bool       // some image has a badge such as "on 3 of 5" below a column
+	overwriteRows int        // the maximum in any image
+	marks         marks      // the union over all images, for the legend
 }
 
-// Add adds the room that a picture needs. To find that out, it draws the picture on cv, as if it stood alone.
+// Add records the space that one image needs. To measure it, Add draws the image on cv as if it stood alone.
 func (s *Series) Add(cv *canvas.Canvas, v *cluster.View, area draw.Rect, in In) {
 	in.Series = nil
 	l, listed := drawTable(cv, v, &in, area)
 
-	if len(s.servers) == 0 { // the first picture starts the minimum
+	if len(s.servers) == 0 { // the first image initializes the minimum
 		s.foldedEntries = l.extent.folded
 	}
 	s.foldedEntries = min(s.foldedEntries, l.extent.folded)
@@ -46,12 +43,12 @@ func (s *Series) Add(cv *canvas.Canvas, v *cluster.View, area draw.Rect, in In) 
 	s.overwriteRows = max(s.overwriteRows, l.overwrites.count)
 	s.key = cmp.Or(l.key, s.key)
 	if l.columns.hasVoters() {
-		room := newColumnRoom(&l.geo.rowGeometry, l.geo.right-l.geo.cells.X)
-		s.votersWidth = max(s.votersWidth, votersColumn{}.width(l.columns.source, room))
+		metrics := newColumnMetrics(&l.geo.rowGeometry, l.geo.right-l.geo.cells.X)
+		s.votersWidth = max(s.votersWidth, votersColumn{}.width(l.columns.source, metrics))
 	}
 
-	// In a series, a row that only gives the context of a refusal, such as "Voted for S3", also needs the column of
-	// reasons. The chooser counts such rows only if in.Series is set.
+	// In a series, rows that only give context, such as "Voted for S3", also need the reason column. The chooser only
+	// counts them if in.Series is set.
 	in.Series = s
 	reasons := newReasonChooser(cv, v, &in)
 	s.hasReasons = s.hasReasons || reasons.hasAny()
@@ -64,8 +61,8 @@ func (s *Series) Add(cv *canvas.Canvas, v *cluster.View, area draw.Rect, in In) 
 	}
 }
 
-// steadyExtent replaces the extent of one picture with that of all pictures, unless the logs are so long that they must
-// scroll. s may be nil, here and in badgeRoom.
+// steadyExtent widens one image's extent to cover the whole series, unless the logs are long enough to scroll. s may be
+// nil, here and in badgeSpace.
 func (s *Series) steadyExtent(e extent) extent {
 	if s != nil && s.last-s.foldedEntries <= maxWholeLog {
 		e.last = s.last
@@ -74,8 +71,8 @@ func (s *Series) steadyExtent(e extent) extent {
 	return e
 }
 
-// badgeRoom returns the height that a series keeps free for the badge, between the rows and the legend.
-func (s *Series) badgeRoom(style *canvas.Style) float32 {
+// badgeSpace returns the height reserved for the badge, between the rows and the legend.
+func (s *Series) badgeSpace(style *canvas.Style) float32 {
 	const height = 24
 	if s != nil && s.hasBadge {
 		return style.Pt(height)

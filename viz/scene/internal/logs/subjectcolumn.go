@@ -11,24 +11,24 @@ import (
 	"raftarium/viz/ui"
 )
 
-// subjectColumn is the frame around the column of the subject, and the badge below it that counts the subject's copies.
-// It lies behind the heading and the rows. Notes, labels and the legend keep clear of it.
+// subjectColumn is the frame around the subject's column, plus the badge below it that counts the subject's copies.
+// It's drawn behind the heading and rows. Notes, labels and the legend keep clear of it.
 type subjectColumn struct {
 	index  raft.Index // 0 if no column has a frame
 	frame  draw.Rect
-	stroke float32   // the width of the frame's line
+	stroke float32   // the frame's line width
 	count  string    // "on 3 of 5", or "" if there is no badge
 	badge  draw.Rect // empty if count is ""
 }
 
-// placeSubjectColumn lays out the frame and the badge. below has the rows of overwritten entries.
+// placeSubjectColumn lays out the frame and the badge. below holds the rows of overwritten entries.
 func placeSubjectColumn(cv *canvas.Canvas, v *cluster.View, in *In, g *geometry, below *overwriteRows) subjectColumn {
 	const minBadgeHeight = 15
 	subject := &in.Subject
 	i := subject.Index
 	c := subjectColumn{index: i, stroke: min(cv.Pt(2), max(g.cellGap/2, 1.5))}
 	rowGap := g.rowPitch - g.cellHeight - g.progressHeight
-	cellsEnd := g.cells.Y + g.cells.H - rowGap // with the marks below the last row
+	cellsEnd := g.cells.Y + g.cells.H - rowGap // includes the marks below the last row
 	if below.framed > 0 {
 		cellsEnd = below.y(below.framed) - rowGap
 	}
@@ -38,7 +38,7 @@ func placeSubjectColumn(cv *canvas.Canvas, v *cluster.View, in *In, g *geometry,
 	c.frame = draw.Rect{X: g.cellX(i) - g.cellGap/2, Y: g.area.Y + c.stroke/2, W: g.cellX(i+1) - g.cellX(i)}
 	c.frame.H = min(cellsEnd+min(rowGap, cv.Pt(9))+c.stroke/2, bottom-c.stroke/2) - c.frame.Y
 
-	// Voters is 0 if the caption counts no copies. The name of a violation in the legend needs the badge's room.
+	// Voters is 0 if the caption doesn't count copies. A violation named in the legend takes over the badge's space.
 	top := cellsEnd + min(cv.Pt(7), max(rowGap, cv.Pt(4))/2)
 	hasCount := subject.Voters != 0 && !otherEntryIsCommitted(v, subject)
 	hasRoom := bottom-top >= cv.Pt(minBadgeHeight) && len(namedViolations(v, in)) == 0
@@ -58,22 +58,22 @@ func placeSubjectColumn(cv *canvas.Canvas, v *cluster.View, in *In, g *geometry,
 	return c
 }
 
-// otherEntryIsCommitted reports whether the cluster has committed another entry at the index of the subject. A count
-// of the subject's copies would then seem to describe the committed cells.
+// otherEntryIsCommitted reports whether a different entry was committed at the subject's index. If so, a count of the
+// subject's copies would seem to describe the committed cells.
 func otherEntryIsCommitted(v *cluster.View, subject *thing.Subject) bool {
 	e := facts.EntryAt(v, subject.Server, subject.Index)
 	committed := facts.CommittedTerm(v, subject.Index)
 	return e != nil && committed != 0 && e.Term != committed
 }
 
-// moveBadgeOffLegend moves the badge aside if the first item of the legend, which shares its line, would have room on
-// neither side of it. The badge stays below its column.
+// moveBadgeOffLegend nudges the badge sideways if the legend's first item, which shares its line, wouldn't fit on
+// either side of it. The badge stays below its column.
 func (c *subjectColumn) moveBadgeOffLegend(cv *canvas.Canvas, g *geometry) {
 	itemWidth := cv.Width(notKnownCommitted, draw.Sans, canvas.Small) + cv.Pt(legendIndent+legendSpacing) + 1
-	toRight := g.left + itemWidth - c.badge.X             // the move that makes room at the badge's left
-	toLeft := c.badge.X + c.badge.W + itemWidth - g.right // the move that makes room at the badge's right
+	toRight := g.left + itemWidth - c.badge.X             // shift needed to fit the item on the badge's left
+	toLeft := c.badge.X + c.badge.W + itemWidth - g.right // shift needed to fit the item on the badge's right
 	distance := min(toRight, toLeft)
-	// One side has room already, or the badge would no longer be below the middle of its column.
+	// The item already fits, or the badge would no longer be below the middle of its column.
 	if distance <= 0 || distance >= c.badge.W/2 {
 		return
 	}

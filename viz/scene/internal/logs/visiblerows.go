@@ -9,11 +9,11 @@ import (
 	"raftarium/viz/scene/internal/canvas"
 )
 
-// visibleRows has the servers that are in view, from the top. It has a fixed size, so that a picture allocates nothing.
+// visibleRows lists the servers in view, from top to bottom. It has a fixed size so that drawing doesn't allocate.
 type visibleRows struct {
 	list  [raft.MaxServers]visibleRow
 	count int
-	above int // the number of rows that are scrolled out of view at the top
+	above int // number of rows scrolled off the top
 }
 
 type visibleRow struct {
@@ -21,11 +21,11 @@ type visibleRow struct {
 	y      float32
 }
 
-// chooseRows returns the visible rows. If not all rows have room, the table scrolls, but it keeps two servers in view.
-// It scrolls to the server kept, whose cell must stay visible, unless that is raft.None. And a leader that is scrolled
-// out of view replaces the first or the last row, whichever is nearer to its place.
+// chooseRows returns the visible rows. If they don't all fit, the table scrolls, but two servers stay in view. It
+// scrolls to show kept, unless that's raft.None, and a leader that would be out of view replaces the first or last row,
+// whichever is nearer.
 func chooseRows(v *cluster.View, in *In, g *geometry, kept raft.ID) (rows visibleRows) {
-	if in.Series != nil { // each server has its own row in all pictures, which stays empty while it is absent
+	if in.Series != nil { // each server keeps its row throughout, left empty while it's absent
 		for i, id := range in.Series.servers[:g.rows] {
 			if s := v.Server(id); s != nil {
 				rows.add(s, g.cells.Y+g.rowPitch*float32(i))
@@ -36,7 +36,7 @@ func chooseRows(v *cluster.View, in *In, g *geometry, kept raft.ID) (rows visibl
 
 	servers := v.Servers
 	leader := v.Leader()
-	// top and keptRow are positions in servers. keptRow is -1 if no cell must stay visible. The table need not scroll
+	// top and keptRow are indexes into servers. keptRow is -1 if no cell must stay visible. The table need not scroll
 	// to a leader, because the loop below shows it anyway.
 	top := min(max(in.Scroll.FirstRow, 0), len(servers)-g.rows)
 	keptRow := slices.IndexFunc(servers, func(s cluster.ServerView) bool { return s.ID == kept })
@@ -48,7 +48,7 @@ func chooseRows(v *cluster.View, in *In, g *geometry, kept raft.ID) (rows visibl
 	rows.above = top
 	for i := range g.rows {
 		s := &servers[top+i]
-		// The leader replaces neither the only row nor keptRow.
+		// The leader never replaces keptRow or the only row.
 		if leader != nil && g.rows > 1 && top+i != keptRow {
 			leaderAbove := i == 0 && leader.ID < s.ID
 			leaderBelow := i == g.rows-1 && leader.ID > s.ID
@@ -68,7 +68,7 @@ func (r *visibleRows) add(s *cluster.ServerView, y float32) {
 
 func (r *visibleRows) all() []visibleRow { return r.list[:r.count] }
 
-// find returns the upper edge of a server's row, or 0 and false if the row is out of view.
+// find returns the top of a server's row, or 0 and false if the row is out of view.
 func (r *visibleRows) find(id raft.ID) (y float32, visible bool) {
 	for _, row := range r.all() {
 		if row.server.ID == id {
@@ -78,7 +78,7 @@ func (r *visibleRows) find(id raft.ID) (y float32, visible bool) {
 	return 0, false
 }
 
-// drawScrollThumb shows which part of a number of servers is in view.
+// drawScrollThumb draws the vertical scrollbar. servers is the total number of rows.
 func (r *visibleRows) drawScrollThumb(cv *canvas.Canvas, g *geometry, servers int) {
 	track := draw.Rect{X: g.area.X, Y: g.cells.Y, W: g.area.W, H: g.cells.H}
 	cv.DrawScrollThumb(track, g.rowPitch*float32(r.above), g.rowPitch*float32(servers))

@@ -7,17 +7,18 @@ import (
 	"raftarium/netsim/cluster"
 )
 
-// episode lasts from an action to its last effect before the next action. A scenario's commentary starts none.
+// An episode runs from an action to its last effect before the next action. Scenario commentary doesn't start one.
 type episode struct {
 	from, to    netsim.Time
-	isOperation bool // the action gives operations to clients
+	isOperation bool // the action starts client operations
 }
 
-// episodes has the last episodes of a run, in order of time.
+// episodes lists a run's most recent episodes in chronological order.
 type episodes []episode
 
-// add starts an episode for an action, or extends the last one to an effect. An operation ends with its commit or its
-// recognized retry. Other notes would stretch it, because retries and elections go on for as long as a partition lasts.
+// add starts an episode if n is an action, or extends the last episode if n is an effect. An operation's episode is
+// only extended by commits and recognized duplicates. Other notes would drag it out, because retries and elections
+// continue for as long as a partition lasts.
 func (list *episodes) add(n *cluster.Note) {
 	switch {
 	case n.Kind == cluster.NoteOther || n.Says == cluster.SaysCommentary:
@@ -33,7 +34,7 @@ func (list *episodes) add(n *cluster.Note) {
 	}
 }
 
-// until returns a copy that ends at a time, without an action at exactly that time.
+// until returns a copy truncated at the given time, excluding any action at exactly that time.
 func (list *episodes) until(at netsim.Time) episodes {
 	c := cloneUntil(*list, at-1, func(e *episode) netsim.Time { return e.from })
 	if n := len(c); n > 0 {
@@ -42,7 +43,7 @@ func (list *episodes) until(at netsim.Time) episodes {
 	return c
 }
 
-// last returns the episode of the last action up to now.
+// last returns the latest episode that started at or before now.
 func (list *episodes) last(now netsim.Time) (episode, bool) {
 	for _, e := range slices.Backward(*list) {
 		if e.from <= now {

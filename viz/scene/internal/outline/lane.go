@@ -6,16 +6,14 @@ import (
 	"raftarium/raft"
 )
 
-// A lane is the history of one server as a list of spans. A new span begins when the server's role or term
-// changes, or when it loses or regains the connection to a majority.
-
-// Lane is the history of one server.
+// Lane is one server's history as a list of spans. A new span starts when the server's role or term changes, or when it
+// loses or regains contact with a majority.
 type Lane struct {
 	Spans []Span
-	wonAt netsim.Time // time of its last won election; Timeline.Add sets it
+	wonAt netsim.Time // when it last won an election; set by Timeline.Add
 }
 
-// Span is the time during which the state of a server did not change. It ends where the next begins.
+// Span is a period during which a server's state didn't change. It ends where the next span begins.
 type Span struct {
 	From netsim.Time
 	Term raft.Term
@@ -23,23 +21,23 @@ type Span struct {
 	Cut  bool // a link is cut, and the server is outside the group that can elect and commit
 }
 
-// Role is the state of a server in a span.
+// Role is a server's state during a span.
 type Role uint8
 
-// The roles. Those of a running server must come before Paused, because Runs compares with it.
+// The roles. Runs relies on the running roles coming before Paused.
 const (
 	Follower Role = iota
 	Candidate
 	Leader
 	Paused
 	Down
-	Away // it is no member, and does not run
+	Away // not a member, and not running
 )
 
-// Runs reports whether a server with this role takes steps.
+// Runs reports whether a server with this role is running.
 func (r Role) Runs() bool { return r < Paused }
 
-// RoleOf returns the role of a server. A Glance is the small part of its state that is cheap to read after every event.
+// RoleOf returns a server's role from its Glance, the small part of its state that is cheap to read after every event.
 func RoleOf(g *cluster.Glance) Role {
 	switch {
 	case g.Away:
@@ -62,7 +60,7 @@ func roleOfServer(s *cluster.ServerView) Role {
 	return RoleOf(&cluster.Glance{Away: away, Up: s.Up, Paused: s.Paused, Role: s.Raft.Role})
 }
 
-// End returns the end of the i-th span. The last one ends with the run, at the time end.
+// End returns when span i ends. For the last span it returns end, the end of the run.
 func (l *Lane) End(i int, end netsim.Time) netsim.Time {
 	if i+1 < len(l.Spans) {
 		return l.Spans[i+1].From
@@ -70,7 +68,7 @@ func (l *Lane) End(i int, end netsim.Time) netsim.Time {
 	return end
 }
 
-// last returns the present span. A server without history is no member.
+// last returns the current span. A server with no history is Away.
 func (l *Lane) last() Span {
 	if len(l.Spans) == 0 {
 		return Span{Role: Away}
@@ -78,8 +76,7 @@ func (l *Lane) last() Span {
 	return l.Spans[len(l.Spans)-1]
 }
 
-// add starts a new span if the state of the server changed. Of two states at the same instant, only the later one
-// remains.
+// add starts a new span if the server's state has changed. If the last span started at the same time, s replaces it.
 func (l *Lane) add(s Span) {
 	old := l.last()
 	unchanged := old.Term == s.Term && old.Role == s.Role && old.Cut == s.Cut

@@ -9,20 +9,20 @@ import (
 	"raftarium/netsim/cluster"
 )
 
-// A long range of a run has too many events to replay for a picture. So the Timeline keeps samples of the run's
-// counters, from which the space-time view estimates the number of events, and draws bar charts of the messages.
+// A long stretch of a run has too many events to replay just to draw it. Instead, the Timeline samples the run's
+// counters, which the space-time view uses to estimate event counts and draw message histograms.
 
-// traffic has the samples of a run, in order of time.
+// traffic holds a run's samples in chronological order.
 type traffic struct {
-	samples []Sample // read-only up to their length: copies of a Timeline share them
-	clients int      // the highest ID of a client
+	samples []Sample // shared between Timeline copies, so never modify existing elements
+	clients int      // the highest client ID
 }
 
-// Sample has the totals from the start of the run up to an instant.
+// Sample holds a run's cumulative counters at one time.
 type Sample struct {
 	At                     netsim.Time
 	Events, Messages, Lost uint64
-	Done                   []uint32 // completed operations, by the ID of the client minus 1
+	Done                   []uint32 // completed operations, indexed by client ID minus 1
 }
 
 // Samples are at least sampleTime or sampleEvents apart. A run has at most maxSamples.
@@ -32,7 +32,7 @@ const (
 	maxSamples   = 4096
 )
 
-// observe adds a sample of a view, unless the last sample is close to it both in time and in events.
+// observe samples v, unless it's close to the last sample in both time and event count.
 func (t *traffic) observe(v *cluster.View) {
 	t.clients = max(t.clients, v.Active)
 	var last Sample
@@ -62,12 +62,12 @@ func (t *traffic) observe(v *cluster.View) {
 	}
 }
 
-// count returns the number of samples up to a time.
+// count returns the number of samples up to the given time.
 func (t *traffic) count(at netsim.Time) int {
 	return sort.Search(len(t.samples), func(i int) bool { return t.samples[i].At > at })
 }
 
-// until returns a copy that ends at a time.
+// until returns a copy truncated at the given time.
 func (t *traffic) until(at netsim.Time) traffic {
 	c := traffic{samples: slices.Clip(t.samples[:t.count(at)])}
 	if n := len(c.samples); n > 0 {
@@ -76,10 +76,10 @@ func (t *traffic) until(at netsim.Time) traffic {
 	return c
 }
 
-// SamplesUntil returns the samples up to a time.
+// SamplesUntil returns the samples up to the given time.
 func SamplesUntil(t *Timeline, at netsim.Time) []Sample {
 	return t.traffic.samples[:t.traffic.count(at)]
 }
 
-// Clients returns the highest ID of a client.
+// Clients returns the highest client ID.
 func Clients(t *Timeline) int { return t.traffic.clients }

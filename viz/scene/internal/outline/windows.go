@@ -12,53 +12,55 @@ import (
 	"raftarium/viz/scene/internal/plot"
 )
 
-// This file chooses the range of time, the window, that the space-time view shows by itself. A good window has
-// enough events to be interesting, and few enough that the user can tell single messages apart.
+// This file chooses the space-time view's default time window. A good window has enough events to be interesting, but
+// few enough that the user can tell messages apart.
 
-// Replayable reports whether a window has so few events that the space-time view can replay them, and show single ones.
-// A replay holds at most chart.MostEvents. The limit here is a third lower, and EventsIn is only an estimate.
+// Replayable reports whether w has few enough events for the space-time view to replay and show them individually. A
+// replay holds at most chart.MostEvents; the limit here is a third lower, and EventsIn is only an estimate.
 func (t *Timeline) Replayable(w plot.Window) bool { return EventsIn(t, w) <= chart.MostEvents*2/3 }
 
-// Legible returns a window around the present of a view in which single messages can be told apart.
-// width is that of the view, in points at scale 1.
+// Legible returns a window around v.Now in which individual messages can be told apart. width is the plot's unscaled
+// width.
 func (t *Timeline) Legible(v *cluster.View, width float32) plot.Window {
 	return t.legibleAround(v, v.Now, width)
 }
 
-// Opening returns the first window of the space-time view. It shows the last action, with as much of its effects as
-// stays legible. A run without an action, or under load, gets the window of Legible. But if its cluster is idle, and
-// its last election or commit lies before that window or in its first quarter, Opening returns a window around that
-// event. Otherwise the user would see only heartbeats.
+// Opening returns the space-time view's initial window, which shows the last action and as many of its effects as stay
+// legible.
+//
+// Without an action, or under load, it falls back to Legible. If the cluster is idle, though, and its last election or
+// commit falls before that window or in its first quarter, Opening shows that event instead. Otherwise the user would
+// see only heartbeats.
 func (t *Timeline) Opening(v *cluster.View, width float32) plot.Window {
-	present := t.Legible(v, width)
+	current := t.Legible(v, width)
 	if e, ok := t.episodes.last(v.Now); ok && !facts.UnderLoad(v) {
-		// A reply follows the last effect. The effects may also be yet to come, and an Append that is redirected once
-		// takes six messages in a row.
-		message := netsim.Time(v.Network.Latency.Max)
-		length := max(e.to-e.from+message, 6*message)
-		return plot.Around(e.from, e.from+min(length, present.Length()))
+		// Allow for a reply after the last effect. The effects may also be yet to come, so allow for at least the six
+		// consecutive messages of an Append that is redirected once.
+		latency := netsim.Time(v.Network.Latency.Max)
+		length := max(e.to-e.from+latency, 6*latency)
+		return plot.Around(e.from, e.from+min(length, current.Length()))
 	}
 
 	last := t.LastChange(v.Now)
 	for i := range v.Clients {
 		if v.Clients[i].Busy { // an operation in progress is more interesting than an earlier event
-			return present
+			return current
 		}
 	}
-	if last == 0 || last >= present.From+present.Length()/4 {
-		return present
+	if last == 0 || last >= current.From+current.Length()/4 {
+		return current
 	}
-	const widest = 400 // more width magnifies the event, and adds no heartbeats
-	return t.legibleAround(v, last, min(width, widest))
+	const maxWidth = 400 // extra width magnifies the event rather than adding heartbeats
+	return t.legibleAround(v, last, min(width, maxWidth))
 }
 
-// legibleAround widens a window until it has some events, and then narrows it until they have room.
+// legibleAround widens a window until it contains some events, then narrows it until they fit.
 func (t *Timeline) legibleAround(v *cluster.View, at netsim.Time, width float32) plot.Window {
 	const (
-		pointsPerLatency = 26                           // the width of the slowest message in the first window that is tried
-		pointsPerEvent   = 3                            // the least width for each event
+		pointsPerLatency = 26                           // initial width of the slowest message
+		pointsPerEvent   = 3                            // minimum width per event
 		fewEvents        = 24                           // a window with fewer events is widened
-		shortestStart    = 50 * plot.ShortestWindow     // the least length of the first window
+		shortestStart    = 50 * plot.ShortestWindow     // minimum initial length
 		shortest         = 20 * plot.ShortestWindow     // narrowing stops here
 		longestIdle      = netsim.Time(time.Second / 2) // widening stops here
 	)
@@ -67,7 +69,7 @@ func (t *Timeline) legibleAround(v *cluster.View, at netsim.Time, width float32)
 		length *= 2
 	}
 
-	// Narrow by a quarter in each round. Three fifths of the window lie before at.
+	// Shrink by a quarter each time, keeping three fifths of the window before at.
 	for {
 		w := plot.Window{From: at - length*3/5, To: at + length*2/5}.Within(t.lastViewAt)
 		length = length * 3 / 4
@@ -77,9 +79,9 @@ func (t *Timeline) legibleAround(v *cluster.View, at netsim.Time, width float32)
 	}
 }
 
-// ChainWindow returns a window for the explanation of a violation, whose lines end with the violation. The window
-// reaches back to the last causes, to the earlier event that the violation contradicts, and to the events that a
-// disabled rule would have changed (Departed), as far as it stays Replayable.
+// ChainWindow returns a window for a violation's explanation, whose last line is the violation itself. As far as it
+// stays Replayable, the window reaches back to the last few causes, the earlier event that the violation contradicts,
+// and events that a disabled rule would have changed (Departed).
 func (t *Timeline) ChainWindow(lines []story.Line) plot.Window {
 	const lastCauses = 8
 	end := lines[len(lines)-1].At

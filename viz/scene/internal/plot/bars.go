@@ -7,12 +7,12 @@ import (
 	"raftarium/viz/scene/internal/canvas"
 )
 
-// Tracks assigns intervals of time to rows, called tracks, so that the intervals in one track do not overlap. Each
-// element is the end of the last interval in one track.
+// Tracks packs time intervals into rows, called tracks, so that intervals in the same track don't overlap. Each element
+// is the end time of a track's last interval.
 type Tracks []netsim.Time
 
-// Add returns the index of the track for an interval. Of the tracks that are free at from, it takes the one whose
-// last interval ended latest. If none is free, it adds a track.
+// Add assigns an interval to a track and returns the track's index. It picks the track that became free most recently,
+// or adds one if none is free at from.
 func (t *Tracks) Add(from, to netsim.Time) int {
 	best := -1
 	for i, end := range *t {
@@ -31,22 +31,22 @@ func (t *Tracks) Add(from, to netsim.Time) int {
 	return best
 }
 
-// Bar is the bar of an operation.
+// Bar describes how to draw one operation.
 type Bar struct {
 	draw.Rect
-	About  story.Subject // the explanation that a press on the bar opens
+	About  story.Subject // the explanation to open on click
 	Label  string
 	Dashed bool // the operation has no result
 
-	Fill, Line, Ink draw.Color // of the inside, the outline and the label
+	Fill, Line, Ink draw.Color // background, outline and label colours
 }
 
-// MinLabelledBar is the least width of a bar with a label, at scale 1. DrawBar accepts 2 less, because it has
-// narrowed the bar for a gap.
+// MinLabelledBar is the minimum unscaled width of a labelled bar. DrawBar accepts 2 less, to allow for the gap that it
+// trims off.
 const MinLabelledBar = 40
 
-// DrawBar draws the bar of an operation, with its label if that has room. It also adds the bar to p, so that the user
-// can select it. Its small sizes and paddings are not scaled.
+// DrawBar draws b, with its label if that fits, and adds it to p as a target. Its small sizes and paddings aren't
+// scaled.
 func (pl *Plotter) DrawBar(p *Plot, b *Bar) {
 	const minOutlinedWidth, minOutlinedHeight = 9, 6
 	r := b.Rect
@@ -60,12 +60,12 @@ func (pl *Plotter) DrawBar(p *Plot, b *Bar) {
 		pl.List.Box(r, 4, b.Fill, b.Line, 1.25)
 	}
 
-	// The user can select the bar anywhere along its middle line.
+	// The user can select the bar anywhere along its centre line.
 	y := b.Center().Y
 	inset := min(r.W, r.H) / 2
 	p.AddLine(b.About, draw.Point{X: r.X + inset, Y: y}, draw.Point{X: r.X + r.W - inset, Y: y}, r.H/2-2)
 
-	// The label begins in the visible part of the bar. It reserves its place against other labels.
+	// Start the label in the visible part of the bar, and reserve its space so that other labels avoid it.
 	r.W = r.Intersect(p.Area).W
 	r.X = max(r.X, p.Area.X)
 	if r.H < pl.Pt(canvas.Small) || r.W < pl.Pt(MinLabelledBar-2) {

@@ -7,20 +7,20 @@ import (
 	"raftarium/viz/ui"
 )
 
-// This file draws the texts of a plot: the heading above it, short labels within it, and the tooltip. Labels never
-// overlap. Each one reserves its rectangle on the canvas, and a later label that needs the same place is left out.
+// This file draws a plot's heading, labels and tooltip. Labels never overlap: each reserves its bounds on the canvas,
+// and a later label that would collide is dropped.
 //
-// Lengths that pass through Pt grow with the user's text size. All other numbers are fixed margins and radii, in
-// points, or font sizes. Theme.Down, the grey of a crashed server, also serves as the outline of a tooltip.
+// Lengths that go through Pt grow with the user's text size. Other numbers are font sizes, or fixed margins and radii
+// in points. Theme.Down, the grey used for crashed servers, doubles as the tooltip's outline.
 
-// DrawHeading writes a title in the colour c at the top of an area, with a bar of that colour at its left. The
-// detail follows if the area is high enough. It removes the heading's room from the area. id is that of its node.
+// DrawHeading draws title at the top of area in colour c, with a matching bar on its left, followed by detail if the
+// area is tall enough. It then shrinks area to exclude the heading. id is the heading's node ID.
 func (pl *Plotter) DrawHeading(area *draw.Rect, id, title, detail string, c draw.Color) {
 	const (
-		detailShare = 0.22 // of the height of the area
+		detailShare = 0.22 // fraction of the area's height
 		detailLine  = 17
 	)
-	inner := draw.Rect{X: area.X + 26, Y: area.Y + 6, W: area.W - 40} // the texts begin to the right of the bar
+	inner := draw.Rect{X: area.X + 26, Y: area.Y + 6, W: area.W - 40} // to the right of the bar
 	inner.Y += pl.DrawWrapped(inner, title, draw.SansBold, 14, 2, c)
 	if lines := int(area.H * detailShare / pl.Pt(detailLine)); lines > 1 {
 		inner.Y += pl.DrawWrapped(inner, detail, draw.Sans, canvas.Body, lines, pl.Theme.Text)
@@ -34,8 +34,8 @@ func (pl *Plotter) DrawHeading(area *draw.Rect, id, title, detail string, c draw
 	area.H -= h
 }
 
-// DrawLabel writes a text with its middle at a point, and moves it sideways into the plot if necessary. It writes
-// nothing if the place is reserved or outside the plot, and reports whether it wrote the text.
+// DrawLabel draws s centred on the given point, shifting it sideways into the plot if necessary. It returns false, and
+// draws nothing, if that space is reserved or outside the plot.
 func (pl *Plotter) DrawLabel(p *Plot, at draw.Point, s string, font draw.Font, c draw.Color) bool {
 	r := pl.TextRect(at, pl.Width(s, font, canvas.Small)+6, canvas.Small, draw.Center)
 	r.X = max(min(r.X, p.Area.X+p.Area.W-r.W), p.Area.X)
@@ -48,11 +48,10 @@ func (pl *Plotter) DrawLabel(p *Plot, at draw.Point, s string, font draw.Font, c
 	return true
 }
 
-// tipPadding is the distance between the text of a tip and its edge, at scale 1.
+// tipPadding is a tooltip's unscaled padding.
 const tipPadding = 8
 
-// DrawTip draws the tooltip of the element at a point: a box below the point and to its right, with a title and a
-// detail.
+// DrawTip draws a tooltip below and to the right of the given point.
 func (pl *Plotter) DrawTip(p *Plot, at draw.Point, title, detail string) {
 	const maxWidth, maxLines = 270, 4
 	if pl.Narrow {
@@ -63,14 +62,13 @@ func (pl *Plotter) DrawTip(p *Plot, at draw.Point, title, detail string) {
 	pad := pl.Pt(tipPadding)
 	textWidth := max(pl.Width(title, draw.SansBold, canvas.Small), pl.Width(detail, draw.Sans, canvas.Small)) + 2
 	inner := draw.Rect{W: min(textWidth, pl.Pt(maxWidth), p.Area.W-2*pad-2)}
-	// With MeasureOnly in place of a colour, DrawWrapped draws nothing, and only returns the height.
 	titleHeight := pl.DrawWrapped(inner, title, draw.SansBold, canvas.Small, maxLines, canvas.MeasureOnly)
 	detailHeight := pl.DrawWrapped(inner, detail, draw.Sans, canvas.Small, maxLines, canvas.MeasureOnly)
 
 	box := draw.Rect{W: inner.W + 2*pad, H: titleHeight + detailHeight + 2*pad}
 
 	mid := draw.Point{X: at.X + box.W/2 + pad, Y: at.Y + box.H/2 + 2*pad}
-	if mid.Y+box.H/2 > p.Area.Y+p.Area.H { // it goes above the point instead
+	if mid.Y+box.H/2 > p.Area.Y+p.Area.H { // flip it above the point
 		mid.Y = 2*at.Y - mid.Y
 	}
 	box = plane.CentredWithin(box, mid, p.Area.Inset(1))
@@ -82,12 +80,12 @@ func (pl *Plotter) DrawTip(p *Plot, at draw.Point, title, detail string) {
 	pl.DrawWrapped(inner, detail, draw.Sans, canvas.Small, maxLines, th.Dim)
 }
 
-// drawPhoneTip draws the tooltip on a phone. It covers the time axis instead of the lanes, and has only the title. The
-// axis is outside p.Area, so the method changes the clip, and afterwards sets it to p.Area.
+// drawPhoneTip draws a title-only tooltip over the time axis, rather than over the lanes. The axis is outside p.Area,
+// so it changes the clip, and leaves it set to p.Area.
 func (pl *Plotter) drawPhoneTip(p *Plot, title string) {
 	const maxLines = 2
 	pad := pl.Pt(tipPadding)
-	names := pl.Pt(38) // the box also covers most of the column with the names of the lanes
+	names := pl.Pt(38) // also cover most of the lane name column
 	box := draw.Rect{X: p.Area.X - names, Y: p.Area.Y - pl.Pt(axisHeight), W: p.Area.W + names + 10}
 	inner := draw.Rect{X: box.X + pad, Y: box.Y + pad/2, W: box.W - 2*pad}
 	box.H = pl.DrawWrapped(inner, title, draw.SansBold, canvas.Small, maxLines, canvas.MeasureOnly) + pad

@@ -1,5 +1,8 @@
-// Package plot has the parts that the views of a whole run share: a window of time, its axis, labels, tips and
-// the bars of operations.
+// Package plot provides the parts that the whole-run views share: the time window and its axis, labels, tooltips and
+// operation bars.
+//
+// A view draws with a [Plotter], filling in a [Plot] as it goes. The caller then uses the Plot to handle input, by
+// looking up the time ([Plot.TimeAt]) or element ([Plot.Pick]) under the pointer.
 package plot
 
 import (
@@ -11,48 +14,45 @@ import (
 	"raftarium/viz/internal/plane"
 )
 
-// A Plot connects the drawing of a view with the user's input. The view fills it while it draws. Afterwards the
-// caller asks it for the time at a position (TimeAt), and for the element under the pointer (Pick).
-
-// HallType is the scale of text (canvas.Style.Type) for a projector in a lecture hall. At this scale, all text in
-// the views of a whole run has at least 20 points.
+// HallType is the text scale (canvas.Style.Type) for a lecture hall projector. It makes all text in the whole-run views
+// at least 20 points.
 const HallType = 1.7
 
-// Plot describes the layout of a view of a whole run. Reuse it for the next frame.
+// Plot holds the layout of a whole-run view. Reuse it between frames.
 type Plot struct {
 	Window
-	Area draw.Rect // the window reaches from its left edge to its right edge
-	// Hidden is the height of the contents that have no room, in points. So it is the largest scroll position.
+	Area draw.Rect // the window spans its full width
+	// Hidden is the height in points by which the content overflows, and so the maximum scroll offset.
 	Hidden float32
-	// Coarse reports that the window is too long to show each message. The view sets it and Hidden after Plotter.Begin,
+	// Coarse means that the window is too long to show individual messages. Set it and Hidden after Plotter.Begin,
 	// which resets both.
 	Coarse  bool
 	Targets []Target
 }
 
-// Target is an element of a plot that the user can select, which opens its explanation. A target with an ID is
-// selected through its node in the tree. One without an ID is a line that Pick finds.
+// Target is a plot element that opens an explanation when selected. A target with an ID is selected through its tree
+// node. One without an ID is a line segment, found by Pick.
 type Target struct {
-	// About names the explanation.
+	// About identifies the explanation to open.
 	About story.Subject
-	// ID is that of its node, if it has one.
+	// ID is the target's node ID, if any.
 	ID string
-	// Side is 0 or 1 in the view of two futures, and says to which future the element belongs.
+	// Side says which future, 0 or 1, the element belongs to in the Two futures view.
 	Side int
 
-	a, b   draw.Point // the element is a line between these
-	radius float32    // half of its width; a negative radius makes Pick prefer other elements nearby
+	a, b   draw.Point // the segment's endpoints
+	radius float32    // half the line width; if negative, Pick prefers other elements nearby
 }
 
-// X returns the position of a time. It may be far outside the area.
+// X converts a time to an x coordinate, which may be far outside the area.
 func (p *Plot) X(at netsim.Time) float32 {
 	return p.Area.X + p.Area.W*float32(float64(at-p.From)/float64(max(p.Length(), 1)))
 }
 
-// Overhang is the distance by which shapes may reach beyond the area, so that its edge cuts them off.
+// Overhang is how far shapes may extend past the area, so that their ends are clipped off.
 const Overhang = 8
 
-// Edge is like X, but returns a position at most Overhang outside the area. Use it for the ends of long shapes.
+// Edge is like X, but clamps the result to within Overhang of the area. Use it for the ends of long shapes.
 func (p *Plot) Edge(at netsim.Time) float32 {
 	return plane.Clamp(p.X(at), p.Area.X-Overhang, p.Area.X+p.Area.W+Overhang)
 }
@@ -62,10 +62,9 @@ func (p *Plot) TimeAt(x float32) netsim.Time {
 	return p.From + netsim.Time(float64((x-p.Area.X)/max(p.Area.W, 1))*float64(p.Length()))
 }
 
-// Pick returns the About of the element nearest to a point, if that is closer than reach. Otherwise it returns the
-// zero Subject.
+// Pick returns the subject of the element nearest to the given point, or the zero Subject if none is within reach.
 func (p *Plot) Pick(at draw.Point, reach float32) (about story.Subject) {
-	const maxReach = 48 // Pick skips an element that is further to the left or right, whatever reach is
+	const maxReach = 48 // horizontal limit, regardless of reach
 	for i := range p.Targets {
 		t := &p.Targets[i]
 		farAway := at.X < t.a.X-maxReach || at.X > t.b.X+maxReach
@@ -80,17 +79,17 @@ func (p *Plot) Pick(at draw.Point, reach float32) (about story.Subject) {
 	return about
 }
 
-// distance returns the distance from a point to the edge of the element.
+// distance returns the distance from p to the target's edge.
 func (t *Target) distance(p draw.Point) float32 {
 	dx := t.b.X - t.a.X
 	dy := t.b.Y - t.a.Y
-	// along is the share of the way from a to b at which the line is nearest to p.
+	// Project p onto the segment, as a fraction of the way from a to b.
 	along := plane.Clamp(((p.X-t.a.X)*dx+(p.Y-t.a.Y)*dy)/max(dx*dx+dy*dy, 1e-6), 0, 1)
 	return float32(math.Hypot(float64(t.a.X+along*dx-p.X), float64(t.a.Y+along*dy-p.Y))) - t.radius
 }
 
-// AddLine adds an element that Pick can find: a line from a to b, whose half width is radius. a must not be to the
-// right of b. For a round element, pass its centre as both a and b.
+// AddLine adds a target for Pick: a segment from a to b, with half-width radius. a must not be to the right of b. For a
+// round element, pass its centre as both a and b.
 func (p *Plot) AddLine(about story.Subject, a, b draw.Point, radius float32) {
 	p.Targets = append(p.Targets, Target{About: about, a: a, b: b, radius: radius})
 }

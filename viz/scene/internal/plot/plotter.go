@@ -12,28 +12,25 @@ import (
 	"raftarium/viz/ui"
 )
 
-// The space-time view and the histories view have the same frame: a time axis at the top, a column of names at the
-// left, a scroll bar at the right, and the playhead as a vertical line. This file draws that frame. A lane is the
-// row of one server or client. Sizes "at scale 1" pass through Pt, which applies the user's text size.
-//
-// The playhead is the instant of the run that the user is looking at. A view calls Begin first, because the other
-// methods read the Plot that it fills.
+// This file draws what the space-time and histories views have in common: a time axis at the top, lane names on the
+// left, a scrollbar on the right, and a vertical line for the playhead. A lane is the row for one server or client.
 
-// Plotter draws the axes, headings and labels of the views of a whole run.
+// Plotter draws the axes, headings and labels of the whole-run views. Call Begin before any other method that takes a
+// Plot.
 type Plotter struct {
 	*canvas.Canvas
 	Now netsim.Time // the playhead
 }
 
-// axisHeight is the room of the time axis, at scale 1.
+// axisHeight is the time axis's unscaled height.
 const axisHeight = 24
 
-// Begin resets p for a window, and draws the time axis. It leaves a column of namesWidth points at the left for
-// the names of the lanes. It also frees all places that earlier labels have reserved.
+// Begin resets p for window w and draws the time axis, leaving namesWidth points on the left for lane names. It also
+// releases the space reserved by earlier labels.
 func (pl *Plotter) Begin(p *Plot, area draw.Rect, w Window, namesWidth float32) {
-	const scrollbarRoom = 14
+	const scrollbarWidth = 14
 	top := pl.Pt(axisHeight)
-	width := max(area.W-namesWidth-scrollbarRoom, 1)
+	width := max(area.W-namesWidth-scrollbarWidth, 1)
 	*p = Plot{
 		Window:  w,
 		Area:    draw.Rect{X: area.X + namesWidth, Y: area.Y + top, W: width, H: max(area.H-top, 1)},
@@ -46,8 +43,8 @@ func (pl *Plotter) Begin(p *Plot, area draw.Rect, w Window, namesWidth float32) 
 	pl.drawTicks(p, area, y, flag)
 }
 
-// drawTimeFlag writes the time of the playhead in a small box, the flag, on the axis at y. It returns the flag's
-// rectangle, which is empty if the playhead is outside the window.
+// drawTimeFlag draws the playhead's time in a small box on the axis at y. It returns the box, which is empty if the
+// playhead is outside the window.
 func (pl *Plotter) drawTimeFlag(p *Plot, area draw.Rect, y float32) draw.Rect {
 	if !p.Contains(pl.Now) {
 		return draw.Rect{}
@@ -60,9 +57,9 @@ func (pl *Plotter) drawTimeFlag(p *Plot, area draw.Rect, y float32) draw.Rect {
 	return flag
 }
 
-// drawTicks draws a line for each round time, with a label at y unless the flag is there.
+// drawTicks draws grid lines at round times, labelled at y unless the flag is in the way.
 func (pl *Plotter) drawTicks(p *Plot, area draw.Rect, y float32, flag draw.Rect) {
-	const minDistance = 76 // between two ticks, at scale 1
+	const minDistance = 76 // unscaled distance between ticks
 	step, digits := tickStep(float64(p.Length()) * float64(pl.Pt(minDistance)/p.Area.W))
 	firstTick := (p.From + step - 1) / step * step // p.From, rounded up
 	for at := firstTick; at <= p.To; at += step {
@@ -77,14 +74,14 @@ func (pl *Plotter) drawTicks(p *Plot, area draw.Rect, y float32, flag draw.Rect)
 	}
 }
 
-// tickStep returns the distance between ticks: the first of 0.1 ms, 0.2 ms, 0.5 ms, 1 ms and so on that is at
-// least least nanoseconds long. digits is the number of decimals that a label in seconds needs.
-func tickStep(least float64) (step netsim.Time, digits int) {
+// tickStep returns the tick interval: the smallest of 0.1 ms, 0.2 ms, 0.5 ms, 1 ms and so on that is at least minStep
+// nanoseconds. digits is the number of decimals needed to label it in seconds.
+func tickStep(minStep float64) (step netsim.Time, digits int) {
 	const shortest, longest = 1e5, 1e17 // in nanoseconds
-	digits = 4                          // of the shortest
+	digits = 4                          // for the shortest step
 	for step = shortest; step < longest; step *= 10 {
 		for _, k := range [...]netsim.Time{1, 2, 5} {
-			if float64(k*step) >= least {
+			if float64(k*step) >= minStep {
 				return k * step, digits
 			}
 		}
@@ -93,7 +90,7 @@ func tickStep(least float64) (step netsim.Time, digits int) {
 	return step, 0
 }
 
-// DrawVeilOverFuture makes the part of the plot after the playhead faint.
+// DrawVeilOverFuture fades the part of the plot after the playhead.
 func (pl *Plotter) DrawVeilOverFuture(p *Plot) {
 	a := p.Area
 	if x := p.Edge(pl.Now); x < a.X+a.W {
@@ -110,8 +107,8 @@ func (pl *Plotter) DrawPlayhead(p *Plot) {
 	}
 }
 
-// DrawLaneName writes the name of the server or client t, and its state below the name if there is room. The
-// column of names begins at left. y is the middle of the lane.
+// DrawLaneName draws the name of server or client t, with its state underneath if that fits. left is the start of the
+// name column, and y is the lane's centre.
 func (pl *Plotter) DrawLaneName(p *Plot, left, y, laneHeight float32, t thing.Thing, name, state string) {
 	const minHeightForState = 33
 	th := pl.Theme
@@ -138,17 +135,17 @@ func (pl *Plotter) DrawLaneName(p *Plot, left, y, laneHeight float32, t thing.Th
 	})
 }
 
-// DrawScrollbar draws a scroll bar to the right of p.Area if not all lanes have room. The caller must have set
-// p.Hidden, the height that has no room. top is the scroll position.
+// DrawScrollbar draws a scrollbar to the right of p.Area if the content overflows. The caller must have set p.Hidden.
+// top is the scroll offset.
 func (pl *Plotter) DrawScrollbar(p *Plot, top float32) {
 	if a := p.Area; p.Hidden > 0 {
-		share := a.H / (a.H + p.Hidden) // of the contents that is visible
+		share := a.H / (a.H + p.Hidden) // visible fraction of the content
 		pl.List.Rect(draw.Rect{X: a.X + a.W + 5, Y: a.Y + top*share, W: 4, H: a.H * share}, 2, pl.Theme.Down)
 	}
 }
 
-// AddListed adds a node for the element at a point, so that screen readers and the keyboard reach it. about names
-// the explanation that the node opens.
+// AddListed adds a tree node for the element at the given point, so that screen readers and the keyboard can reach it.
+// about identifies the explanation it opens.
 func (pl *Plotter) AddListed(p *Plot, about story.Subject, id, label, value string, at draw.Point) {
 	p.Targets = append(p.Targets, Target{About: about, ID: id})
 	r := plane.SquareWithin(at, pl.MinHitSize(), p.Area)

@@ -6,7 +6,7 @@ import (
 	"raftarium/netsim"
 )
 
-// Window is the range of time that a view shows.
+// Window is a view's visible time range.
 type Window struct{ From, To netsim.Time }
 
 // ShortestWindow limits the zoom.
@@ -15,16 +15,17 @@ const ShortestWindow = netsim.Time(time.Millisecond)
 // Length returns the length of the window.
 func (w Window) Length() netsim.Time { return w.To - w.From }
 
-// Contains reports whether a time is in the window.
+// Contains reports whether the given time is in w, including its ends.
 func (w Window) Contains(at netsim.Time) bool { return w.From <= at && at <= w.To }
 
-// Moved returns the window later by a share of its length.
-func (w Window) Moved(share float64) Window {
-	d := netsim.Time(share * float64(w.Length()))
+// Moved returns w shifted later by the given fraction of its length.
+func (w Window) Moved(fraction float64) Window {
+	d := netsim.Time(fraction * float64(w.Length()))
 	return Window{w.From + d, w.To + d}
 }
 
-// Scaled returns the window longer by a factor. The time at keeps its place.
+// Scaled returns w with its length multiplied by factor, within the zoom limits. The given time keeps its position on
+// screen.
 func (w Window) Scaled(factor float64, at netsim.Time) Window {
 	const maxFactor = 16
 	minFactor := float64(ShortestWindow) / float64(max(w.Length(), 1))
@@ -32,9 +33,8 @@ func (w Window) Scaled(factor float64, at netsim.Time) Window {
 	return Window{at - netsim.Time(float64(at-w.From)*factor), at + netsim.Time(float64(w.To-at)*factor)}
 }
 
-// Within moves and resizes the window, so that it shows a part of a run that ends at the time end. The result
-// begins at 0 or later, and is at most a little longer than the run, or 1 s for a shorter run. At most a quarter
-// of it lies after the end, unless it begins at 0.
+// Within clamps w to a run that finishes at end. The result starts at 0 or later, and is at most slightly longer than
+// the run, or 1 s for a shorter run. No more than a quarter of it lies past end, unless it starts at 0.
 func (w Window) Within(end netsim.Time) Window {
 	longest := max(end+end/32, netsim.Time(time.Second))
 	length := min(max(w.Length(), ShortestWindow), longest)

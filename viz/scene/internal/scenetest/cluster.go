@@ -1,4 +1,7 @@
-// Package scenetest builds views of clusters by hand, and reads drawings, for the tests of the views.
+// Package scenetest provides fixtures and assertions for testing the views.
+//
+// [Cluster] builds a cluster.View by hand, and views.go has ready-made examples. [Take] lays out a whole window, and
+// [CheckTexts] and [CheckMarks] inspect what was drawn.
 package scenetest
 
 import (
@@ -19,20 +22,20 @@ import (
 // Ms is one millisecond of virtual time.
 const Ms = netsim.Time(time.Millisecond)
 
-// Cluster builds views by hand, in the same form as World.View.
+// Cluster builds a view by hand, in the form that World.View returns.
 type Cluster struct {
-	View cluster.View
-	next netsim.EventID // the ID of the last message that was added
+	View   cluster.View
+	lastID netsim.EventID // the ID of the last message added
 }
 
 // New returns a cluster of followers in term 1, with empty logs and idle clients.
 func New(servers, clients int, now netsim.Time) *Cluster {
-	f := &Cluster{next: 800}
+	f := &Cluster{lastID: 800}
 	f.View = cluster.View{Now: now, Seed: 42, RaftName: "raftarium", Verdict: check.Verdict{Safety: true, ExactlyOnce: true, Linearizable: check.Yes, Progress: check.Yes}}
 	for i := 1; i <= servers; i++ {
 		s := cluster.ServerView{ID: raft.ID(i), Up: true, Quorum: true, InQuorum: true}
 		s.Raft = raft.Status{ID: raft.ID(i), Term: 1, Quorum: raft.Quorum(servers)}
-		// Each server's timer has another remainder, so that the arcs differ.
+		// Vary the time left, so that the timer arcs differ.
 		s.Election = cluster.TimerView{Running: true, Total: 220 * time.Millisecond, Left: time.Duration(60+i*37%140) * time.Millisecond}
 		f.View.Servers = append(f.View.Servers, s)
 	}
@@ -42,13 +45,13 @@ func New(servers, clients int, now netsim.Time) *Cluster {
 	return f
 }
 
-// Server returns the server with an ID.
+// Server returns the server with the given ID.
 func (f *Cluster) Server(id int) *cluster.ServerView { return &f.View.Servers[id-1] }
 
-// Client returns the client with an ID.
+// Client returns the client with the given ID.
 func (f *Cluster) Client(id int) *cluster.ClientView { return &f.View.Clients[id-1] }
 
-// Lead makes a server the leader of a term. followers know about it.
+// Lead makes server id the leader of term, with the given followers.
 func (f *Cluster) Lead(id int, term raft.Term, followers ...int) {
 	s := f.Server(id)
 	s.Raft.Role = raft.Leader
@@ -75,13 +78,13 @@ func (f *Cluster) Lead(id int, term raft.Term, followers ...int) {
 	}
 }
 
-// Command encodes an operation of a client.
+// Command encodes a client operation.
 func Command(c kv.ClientID, seq uint64, op kv.Op) []byte {
 	cmd := kv.Command{Client: c, Seq: seq, Op: op}
 	return cmd.AppendTo(nil)
 }
 
-// Entry makes an entry from a short form: "no-op", "x+=1", "y=7" or "get x".
+// Entry parses an entry from shorthand: "no-op", "x+=1", "y=7" or "get x".
 func Entry(i raft.Index, term raft.Term, short string) raft.Entry {
 	e := raft.Entry{Index: i, Term: term}
 	op := kv.Op{Kind: kv.Get}
@@ -99,7 +102,7 @@ func Entry(i raft.Index, term raft.Term, short string) raft.Entry {
 	return e
 }
 
-// Log makes entries from "term:op term:op ...". An operation has _ in place of a space.
+// Log parses entries from "term:op term:op ...". Write _ for a space within an operation.
 func Log(spec string) []raft.Entry {
 	var out []raft.Entry
 	for i, f := range strings.Fields(spec) {
@@ -111,7 +114,7 @@ func Log(spec string) []raft.Entry {
 	return out
 }
 
-// Log gives a server entries on its disk, and applies those up to commit.
+// Log stores entries on a server's disk, and applies them up to commit.
 func (f *Cluster) Log(id int, entries []raft.Entry, commit int) {
 	s := f.Server(id)
 	s.Raft.Log = entries
@@ -153,30 +156,30 @@ func (f *Cluster) Cut(since netsim.Time, a, b []int) {
 	}
 }
 
-// Endpoint returns the server or the client with a name, such as "s1".
+// Endpoint parses a server or client name, such as "s1".
 func Endpoint(name string) script.Endpoint { return thing.Parse("link/" + name + "/s1").From }
 
-// Send adds a message in flight. done is the finished part of its way, in percent.
+// Send adds a message in flight that is done percent of the way there.
 func (f *Cluster) Send(from, to string, done int, payload any) *cluster.MessageView {
-	f.next += 3
+	f.lastID += 3
 	f.View.InFlight = append(f.View.InFlight, cluster.MessageView{
-		ID: f.next, From: Endpoint(from), To: Endpoint(to),
+		ID: f.lastID, From: Endpoint(from), To: Endpoint(to),
 		Sent: f.View.Now - netsim.Time(done)*Ms/10, Due: f.View.Now + netsim.Time(100-done)*Ms/10, Payload: payload,
 	})
 	return &f.View.InFlight[len(f.View.InFlight)-1]
 }
 
-// Lose adds a message that was lost age milliseconds ago, after done percent of its way.
+// Lose adds a message that was lost age milliseconds ago, done percent of the way there.
 func (f *Cluster) Lose(from, to string, done, age int, why string, payload any) {
-	f.next += 3
+	f.lastID += 3
 	at := f.View.Now - netsim.Time(age)*Ms
 	f.View.Lost = append(f.View.Lost, cluster.MessageView{
-		ID: f.next, From: Endpoint(from), To: Endpoint(to), Sent: at - netsim.Time(done)*Ms/10, Due: at + netsim.Time(100-done)*Ms/10,
+		ID: f.lastID, From: Endpoint(from), To: Endpoint(to), Sent: at - netsim.Time(done)*Ms/10, Due: at + netsim.Time(100-done)*Ms/10,
 		Lost: true, LostAt: at, Why: why, Payload: payload,
 	})
 }
 
-// Busy lets a client wait for a server's reply.
+// Busy makes client c wait for a reply from server.
 func (f *Cluster) Busy(c int, op kv.Op, seq uint64, try uint32, server int) {
 	v := f.Client(c)
 	v.Busy = true
@@ -190,10 +193,10 @@ func (f *Cluster) Busy(c int, op kv.Op, seq uint64, try uint32, server int) {
 // AppendOp returns an Append.
 func AppendOp(key, value string) kv.Op { return kv.Op{Kind: kv.Append, Key: key, Value: value} }
 
-// Agreed is a list of the committed entries, which a test can use as View.Ledger.
+// Agreed is a list of committed entries, for use as View.Ledger.
 type Agreed []raft.Entry
 
-// CommittedTerm returns the term of an entry, or 0.
+// CommittedTerm returns the term of entry i, or 0.
 func (a Agreed) CommittedTerm(i raft.Index) raft.Term {
 	if i < 1 || int(i) > len(a) {
 		return 0

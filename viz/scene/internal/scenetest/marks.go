@@ -9,13 +9,12 @@ import (
 	"raftarium/viz/ui"
 )
 
-// This file checks that no line of a drawing strikes through a text. A draw list does not say what a shape means,
-// so markOf recognizes three kinds by their style: the dashed red line of a cut link, the red cross of a lost
-// message, and the upright frame around a column of the logs. A cover is an opaque shape that is drawn later at
-// the same point.
+// This file checks that no line runs through text. A draw list doesn't say what its shapes mean, so markOf recognizes
+// three kinds by style: a cut link's dashed red line, a lost message's red cross, and the tall frame around a log
+// column. A cover is an opaque shape drawn later at the same point.
 
-// CheckMarks reports the texts of a drawing in the dark theme that a cut, a cross or the subject's frame strikes
-// through. It also reports crosses that lie under a tag or a card.
+// CheckMarks fails the test if a cut, a cross or the subject's frame runs through any text, or if a cross lies under a
+// tag or card. The drawing must use the dark theme.
 func CheckMarks(t *testing.T, name string, l *draw.List) {
 	t.Helper()
 	texts := TextsOf(l)
@@ -42,7 +41,7 @@ func CheckMarks(t *testing.T, name string, l *draw.List) {
 // onBadge reports whether a cover is the badge at the end of a frame.
 func onBadge(cover *draw.Cmd) bool { return cover != nil && cover.Fill == ui.Dark.Accent }
 
-// markOf returns the kind of a mark and its line, which is empty for any other command.
+// markOf classifies c and returns its polyline, which is empty if c isn't a mark.
 func markOf(l *draw.List, c *draw.Cmd) (kind string, line []draw.Point) {
 	const alpha = 0xff
 	red := c.Op == draw.OpLine && c.Stroke|alpha == ui.Dark.Danger
@@ -58,7 +57,7 @@ func markOf(l *draw.List, c *draw.Cmd) (kind string, line []draw.Point) {
 	return "", nil
 }
 
-// pointsOn returns points of a line that are at most one point apart.
+// pointsOn samples line at intervals of at most one point.
 func pointsOn(line []draw.Point) (points []draw.Point) {
 	for i := 1; i < len(line); i++ {
 		for d := float32(0); d < plane.Distance(line[i-1], line[i]); d++ {
@@ -68,7 +67,7 @@ func pointsOn(line []draw.Point) (points []draw.Point) {
 	return points
 }
 
-// coverOf returns the first opaque box or disc at a point, or nil.
+// coverOf returns the first opaque box or disc containing p, or nil.
 func coverOf(cmds []draw.Cmd, p draw.Point) *draw.Cmd {
 	for i := range cmds {
 		c := &cmds[i]

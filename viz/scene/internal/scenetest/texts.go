@@ -12,14 +12,14 @@ import (
 	"raftarium/viz/text"
 )
 
-// Placed is a text of a list with its rectangle and the current clip rectangle.
+// Placed is a drawn string, with its bounds and the clip rectangle in effect.
 type Placed struct {
 	Text string
 	Rect draw.Rect
 	Clip draw.Rect
 }
 
-// TextsOf returns the texts of a drawing.
+// TextsOf returns the strings drawn in l.
 func TextsOf(l *draw.List) []Placed {
 	var out []Placed
 	clip := draw.Rect{}
@@ -43,7 +43,7 @@ func TextsOf(l *draw.List) []Placed {
 	return out
 }
 
-// Written returns the texts of a frame.
+// Written returns the strings drawn in fr.
 func Written(fr *scene.Frame) (all []string) {
 	for _, p := range TextsOf(fr.List) {
 		all = append(all, p.Text)
@@ -51,17 +51,17 @@ func Written(fr *scene.Frame) (all []string) {
 	return all
 }
 
-// Wrote reports whether a frame contains a text.
+// Wrote reports whether fr drew exactly this text.
 func Wrote(fr *scene.Frame, text string) bool {
 	return slices.ContainsFunc(fr.List.Cmds, func(c draw.Cmd) bool { return c.Text == text })
 }
 
-// Count returns how often a frame contains a text.
+// Count returns how many times fr drew exactly this text.
 func Count(fr *scene.Frame, text string) int {
 	return len(slices.DeleteFunc(Written(fr), func(s string) bool { return s != text }))
 }
 
-// SaidIn returns all texts of a drawing in one string, with a line for each.
+// SaidIn returns the strings drawn in l, joined by newlines.
 func SaidIn(l *draw.List) string {
 	var words []string
 	for _, p := range TextsOf(l) {
@@ -70,7 +70,7 @@ func SaidIn(l *draw.List) string {
 	return strings.Join(words, "\n")
 }
 
-// CheckTexts reports texts that are too small, leave the area or overlap.
+// CheckTexts fails the test if any text is too small, lies outside area or overlaps other text.
 func CheckTexts(t *testing.T, name string, fr *scene.Frame, area draw.Rect) {
 	t.Helper()
 	for _, c := range fr.List.Cmds {

@@ -12,14 +12,16 @@ import (
 	"raftarium/viz/scene"
 )
 
-// This file has hand-made states of a cluster, which the tests of the views draw. They need not be states that
-// Raft can reach. The helpers of cluster.go take their arguments in this order:
+// This file holds hand-built cluster states for tests to draw. They needn't be states that Raft can reach. The helpers
+// in cluster.go take these arguments:
 //
-// Log(server, entries, commit index), Lead(server, term, followers...), Busy(client, operation, sequence number,
-// try, server), Send(from, to, percent of the way, message), and Lose(from, to, percent of the way, age in ms,
-// reason, message).
+//	Log(server, entries, commit index)
+//	Lead(server, term, followers...)
+//	Busy(client, operation, sequence number, attempt, server)
+//	Send(from, to, percent travelled, message)
+//	Lose(from, to, percent travelled, age in ms, reason, message)
 
-// history is the middle part of the log in PartitionView, in the form that Log reads.
+// history is the middle of PartitionView's log, in Log's format.
 const history = "4:x+=1 4:x+=2 5:y=7 6:no-op 6:x+=3 6:x+=4 7:no-op 7:x+=5 7:x+=6 "
 
 // PartitionView returns a partitioned cluster of five: a minority with the candidate S4 and the crashed S5, and a
@@ -158,7 +160,7 @@ func ViolationView() *Cluster {
 	return f
 }
 
-// BusyView returns the view for measurements: nine servers, full logs and 300 messages in flight.
+// BusyView returns a view for benchmarks: nine servers, full logs and 300 messages in flight.
 func BusyView() *Cluster {
 	f := ConcurrentView()
 	for i := 0; len(f.View.InFlight) < 300; i++ {
@@ -181,7 +183,7 @@ func BusyView() *Cluster {
 	return f
 }
 
-// EmptyView returns the view of a run at its start.
+// EmptyView returns a run that has just started.
 func EmptyView(servers, clients int) *Cluster {
 	f := New(servers, clients, 40*Ms)
 	for i := range f.View.Servers {
@@ -191,7 +193,7 @@ func EmptyView(servers, clients int) *Cluster {
 	return f
 }
 
-// JointView returns a cluster of nine in joint consensus: S1 and S2 leave, S7 and S8 are new voters, S9 is a
+// JointView returns a cluster of nine in joint consensus: S1 and S2 are leaving, S7 and S8 are new voters, S9 is a
 // learner, and S3 is not a member.
 func JointView() *Cluster {
 	f := New(9, 2, 2000*Ms)
@@ -212,8 +214,8 @@ func JointView() *Cluster {
 	return f
 }
 
-// FoldedView returns a run after a partition. Three servers have compacted eight entries. S4 lacks
-// these entries and receives a snapshot, of which two fifths have arrived.
+// FoldedView returns a run after a partition. Three servers have compacted eight entries. S4 lacks these entries and is
+// receiving a snapshot, of which two fifths have arrived.
 func FoldedView() *Cluster {
 	f := PartitionView()
 	snap := raft.SnapshotStatus{Index: 8, Term: 4, Size: 320}
@@ -247,7 +249,7 @@ func FoldedView() *Cluster {
 	return f
 }
 
-// Split returns a cluster of n servers with a partition into sides that is 100 ms old.
+// Split returns a cluster of n servers that was partitioned into sides 100 ms ago.
 func Split(n int, sides ...[]int) *Cluster {
 	f := New(n, 3, 1000*Ms)
 	for i, side := range sides {
@@ -261,8 +263,8 @@ func Split(n int, sides ...[]int) *Cluster {
 	return f
 }
 
-// Divided returns a cluster with sides of the given sizes. Client i is on side i modulo the number of
-// sides, except for the last shared ones.
+// Divided returns a cluster partitioned into sides of the given sizes. Client i is on side i%len(sizes), except that
+// the last few clients (as many as shared) reach every side.
 func Divided(clients, shared int, sizes ...int) *Cluster {
 	var sides [][]int
 	n := 0
@@ -309,7 +311,7 @@ func Notes() []cluster.Note {
 	}
 }
 
-// FeedOf returns a line of the event log for each note.
+// FeedOf returns an event log line for each note.
 func FeedOf(notes []cluster.Note) []scene.FeedLine {
 	lines := make([]scene.FeedLine, len(notes))
 	for i := range notes {

@@ -10,10 +10,11 @@ import (
 	"raftarium/viz/ui"
 )
 
-// This file lays out all views together, roughly as the real window does, so that a test can check them side by
-// side without the application. The sizes are samples, and need not match those of the application.
+// This file lays out the views together, roughly as the real window does, so that tests can check them without the
+// application. The sizes are only examples, and needn't match the application's.
 
-// The areas of the cluster: in a large window, on a laptop, with Details, on a phone, and in a lesson on a phone.
+// Typical cluster view areas: in a large window, on a laptop, with Details open, on a phone, and in a lesson on a
+// phone.
 var (
 	StageArea = draw.Rect{X: 236, Y: 48, W: 888, H: 572}
 	Laptop    = draw.Rect{X: 20, Y: 110, W: 670, H: 480}
@@ -27,25 +28,24 @@ func (f *Cluster) Frame(o scene.Options) *scene.Frame {
 	return &scene.Frame{View: &f.View, List: new(draw.List), Tree: new(ui.Tree), Options: o, Scratch: new(scene.Scratch)}
 }
 
-// Staged returns a frame in which the cluster is drawn at the size of a laptop.
+// Staged returns a frame with the cluster view drawn at laptop size.
 func (f *Cluster) Staged(o scene.Options) *scene.Frame {
 	fr := f.Frame(o)
 	fr.Stage(Laptop)
 	return fr
 }
 
-// Arrange places the servers and clients of v on a stage.
+// Arrange lays out v's servers and clients in area.
 func Arrange(v *cluster.View, area draw.Rect, o scene.Options) *scene.Geometry {
 	return (&scene.Frame{View: v, List: new(draw.List), Tree: new(ui.Tree), Options: o}).Stage(area)
 }
 
-// Options returns the options of free play with a selection.
+// Options returns free-play options with sel selected.
 func Options(t *ui.Theme, sel scene.Thing) scene.Options {
 	return scene.Options{Theme: t, Selected: sel, Labels: true, Live: true}
 }
 
-// Shot is a whole window with the layout of the interface. It contains the views,
-// without buttons.
+// Shot is a whole window, laid out like the real interface but without buttons.
 type Shot struct {
 	W, H    float32
 	List    draw.List
@@ -55,7 +55,7 @@ type Shot struct {
 	Outline scene.Timeline
 }
 
-// Take lays out a window of a size.
+// Take lays out a window of the given size.
 func Take(v *cluster.View, w, h float32, o scene.Options, s *scene.Scratch) *Shot {
 	p := &Shot{W: w, H: h, Areas: map[string]draw.Rect{}}
 	for _, n := range Notes() {
@@ -87,17 +87,17 @@ func (p *Shot) Paint() {
 		return r
 	}
 
-	k := cmp.Or(o.Type, 1) // the scale of the text
+	scale := cmp.Or(o.Type, 1)
 	p.List.Rect(draw.Rect{W: p.W, H: p.H}, 0, th.Background)
 	pill := float32(150)
-	f.Pill(area("pill", draw.Rect{X: p.W - pill - 16, Y: 9, W: pill, H: 30 * k}))
+	f.Pill(area("pill", draw.Rect{X: p.W - pill - 16, Y: 9, W: pill, H: 30 * scale}))
 	banner := float32(0)
 	if len(f.View.Without) > 0 {
 		banner += 38
 	}
 
-	stage := draw.Rect{X: 236, Y: 92, W: p.W - 236 - 316, H: p.H - 92 - 282*k}
-	logs := draw.Rect{Y: p.H - 282*k, W: p.W, H: 216 * k}
+	stage := draw.Rect{X: 236, Y: 92, W: p.W - 236 - 316, H: p.H - 92 - 282*scale}
+	logs := draw.Rect{Y: p.H - 282*scale, W: p.W, H: 216 * scale}
 	side := draw.Rect{X: p.W - 316, Y: 48, W: 316, H: logs.Y - 48}
 	if o.Narrow {
 		stage = draw.Rect{Y: 100, W: p.W, H: 379}
@@ -105,7 +105,7 @@ func (p *Shot) Paint() {
 		side = draw.Rect{}
 	}
 
-	strip := draw.Rect{Y: logs.Y + logs.H, W: p.W, H: 66 * k}
+	strip := draw.Rect{Y: logs.Y + logs.H, W: p.W, H: 66 * scale}
 	if o.Narrow {
 		strip.H = 58
 	}
@@ -129,7 +129,7 @@ func (p *Shot) Paint() {
 	f.Timeline(area("timeline", strip), &p.Outline, 0)
 }
 
-// Standard has the scenes that most tests use, each with a selection.
+// Standard lists the scenes that most tests use, each with a selection.
 var Standard = []struct {
 	Name     string
 	View     func() *Cluster
@@ -147,7 +147,7 @@ var Standard = []struct {
 	{"crowd", func() *Cluster { return EmptyView(25, 100) }, scene.Thing{}},
 }
 
-// Windows has the sizes of the standard windows.
+// Windows lists the standard window sizes.
 var Windows = []struct {
 	Name string
 	W, H float32

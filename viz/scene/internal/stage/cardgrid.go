@@ -5,54 +5,51 @@ import (
 	"raftarium/viz/scene/internal/canvas"
 )
 
-// Each client has a card, and the cards of one island, or of the shared clients,
-// form a grid. With more clients, the cards get
-// smaller in a few steps, from two lines of text down to a name. If even the smallest cards have no room, the last
-// place of the grid shows the number of the remaining clients, such as "+12".
-
-// cardGrid is a grid of cards of clients.
+// cardGrid lays out the cards for one island's clients, or for the shared clients. As clients are added, the cards
+// shrink in steps, from two lines of text down to just a name. If even the smallest cards don't fit, the last cell
+// shows an overflow count, such as "+12".
 type cardGrid struct {
 	rect         draw.Rect
-	size         draw.Point // the width and the height of a card
+	size         draw.Point // card width and height
 	step         draw.Point // the distance from one card to the next
 	clients      int        // the number of clients
 	shown        int        // the number of clients that have a card
 	columns      int
-	aboveServers bool    // the grid is above the servers, and not beside them
-	score        float32 // cardSize.score of its cards, or overflowScore
+	aboveServers bool    // above the servers rather than beside them
+	score        float32 // the chosen cardSize.score, or overflowScore
 	buttonRoom   float32 // the free height below each card
 }
 
-// cardSize is a range of sizes of cards, at scale 1.
+// cardSize is a range of unscaled card sizes.
 type cardSize struct {
-	least, most draw.Point // X is the width, and Y the height
-	gap         float32
-	score       float32 // up to 1 for the largest cards; the layout of the islands prefers high scores
+	minSize, maxSize draw.Point // width and height
+	gap              float32
+	score            float32 // 1 for the largest cards; island layout prefers high scores
 }
 
-// cardSizes are the sizes of cards, from two lines of text down to a name.
+// cardSizes runs from largest (two lines of text) to smallest (just a name).
 var cardSizes = [...]cardSize{
-	{least: draw.Point{X: 104, Y: 40}, most: draw.Point{X: 128, Y: 50}, gap: 6, score: 1},
-	{least: draw.Point{X: 112, Y: 24}, most: draw.Point{X: 128, Y: 34}, gap: 4, score: 0.92},
-	{least: draw.Point{X: 56, Y: 22}, most: draw.Point{X: 72, Y: 42}, gap: 4, score: 0.86},
-	{least: draw.Point{X: 34, Y: 19}, most: draw.Point{X: 38, Y: 24}, gap: 3, score: 0.72},
+	{minSize: draw.Point{X: 104, Y: 40}, maxSize: draw.Point{X: 128, Y: 50}, gap: 6, score: 1},
+	{minSize: draw.Point{X: 112, Y: 24}, maxSize: draw.Point{X: 128, Y: 34}, gap: 4, score: 0.92},
+	{minSize: draw.Point{X: 56, Y: 22}, maxSize: draw.Point{X: 72, Y: 42}, gap: 4, score: 0.86},
+	{minSize: draw.Point{X: 34, Y: 19}, maxSize: draw.Point{X: 38, Y: 24}, gap: 3, score: 0.72},
 }
 
 // overflowScore is the score of a grid in which some clients have no card.
 const overflowScore = 0.5
 
-// cardDirection is the direction in which a grid of cards extends first.
+// cardDirection says which way a grid grows first.
 type cardDirection uint8
 
 const (
-	asFewColumns cardDirection = iota // the grid has as few columns as possible
-	asFewRows                         // the grid has as few rows as possible
+	asFewColumns cardDirection = iota // grow downwards
+	asFewRows                         // grow sideways
 )
 
 // newCardGrid arranges n cards of the largest possible size in box.
 func newCardGrid(style canvas.Style, n int, box draw.Rect, direction cardDirection) cardGrid {
-	// A card takes at most maxWidthShare of the width of box. The space between two cards of a column may grow to
-	// maxRowGaps usual gaps.
+	// A card takes at most maxWidthShare of box's width. The vertical gap between cards may stretch to maxRowGaps times
+	// its normal size.
 	const maxWidthShare, maxRowGaps = 0.74, 3
 	if n == 0 {
 		return cardGrid{}
@@ -63,7 +60,7 @@ func newCardGrid(style canvas.Style, n int, box draw.Rect, direction cardDirecti
 	grid := cardGrid{clients: n, shown: n, aboveServers: horizontal, score: size.score}
 	switch {
 	case columns*rows < n:
-		grid.shown = columns*rows - 1 // the last place has the number of the remaining clients
+		grid.shown = columns*rows - 1 // the last cell shows the overflow count
 		grid.score = overflowScore
 	case horizontal: // take as few rows as possible, and fill them evenly
 		rows = (n + columns - 1) / columns
@@ -75,10 +72,10 @@ func newCardGrid(style canvas.Style, n int, box draw.Rect, direction cardDirecti
 	grid.columns = columns
 
 	gap := style.Pt(size.gap)
-	grid.size.X = max(min(style.Pt(size.most.X), (box.W+gap)/float32(columns)-gap, box.W*maxWidthShare), style.Pt(size.least.X))
-	grid.size.Y = max(min(style.Pt(size.most.Y), (box.H+gap)/float32(rows)-gap), style.Pt(size.least.Y))
+	grid.size.X = max(min(style.Pt(size.maxSize.X), (box.W+gap)/float32(columns)-gap, box.W*maxWidthShare), style.Pt(size.minSize.X))
+	grid.size.Y = max(min(style.Pt(size.maxSize.Y), (box.H+gap)/float32(rows)-gap), style.Pt(size.minSize.Y))
 	grid.step = draw.Point{X: grid.size.X + gap, Y: grid.size.Y + gap}
-	if !horizontal && rows > 1 { // a column spreads over its box
+	if !horizontal && rows > 1 { // spread a column over the box's height
 		grid.step.Y = max(min((box.H-grid.size.Y)/float32(rows-1), grid.size.Y+maxRowGaps*gap), grid.step.Y)
 	}
 
@@ -91,14 +88,14 @@ func newCardGrid(style canvas.Style, n int, box draw.Rect, direction cardDirecti
 	return grid
 }
 
-// largestCardSize returns the first of cardSizes at which n cards fit into box, or else the last. It also returns the
-// numbers of columns and rows that have room, at least one each.
+// largestCardSize returns the largest size at which n cards fit in box, falling back to the smallest. It also returns
+// how many columns and rows fit, at least one of each.
 func largestCardSize(style canvas.Style, n int, box draw.Rect) (size *cardSize, columns, rows int) {
 	for i := range cardSizes {
 		size = &cardSizes[i]
 		gap := style.Pt(size.gap)
-		columns = int((box.W + gap) / (style.Pt(size.least.X) + gap))
-		rows = int((box.H + gap) / (style.Pt(size.least.Y) + gap))
+		columns = int((box.W + gap) / (style.Pt(size.minSize.X) + gap))
+		rows = int((box.H + gap) / (style.Pt(size.minSize.Y) + gap))
 		if columns*rows >= n {
 			break
 		}
@@ -106,8 +103,8 @@ func largestCardSize(style canvas.Style, n int, box draw.Rect) (size *cardSize, 
 	return size, max(columns, 1), max(rows, 1)
 }
 
-// card returns the rectangle of the i-th client. If the client has no card of its own, overflows is true, and r is
-// the place that shows the number of such clients.
+// card returns the bounds of client i's card. If the client has no card of its own, overflows is true and r is the
+// overflow count's cell.
 func (grid *cardGrid) card(i int) (r draw.Rect, overflows bool) {
 	place := min(i, grid.shown)
 	r = draw.Rect{
@@ -119,8 +116,8 @@ func (grid *cardGrid) card(i int) (r draw.Rect, overflows bool) {
 	return r, i >= grid.shown
 }
 
-// spread centres the column of clients vertically, with room for buttons below each card. It does nothing
-// unless the cards form a single column, and box is high enough.
+// spread centres the cards vertically, leaving space for buttons below each. It does nothing unless the cards form a
+// single column and box is tall enough.
 func (grid *cardGrid) spread(style canvas.Style, box draw.Rect, buttonRoom float32) {
 	step := grid.size.Y + buttonRoom + style.Pt(12)
 	if grid.aboveServers || grid.columns != 1 || step*float32(grid.clients) > box.H {

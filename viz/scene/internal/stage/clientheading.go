@@ -7,20 +7,20 @@ import (
 	"raftarium/viz/scene/internal/canvas"
 )
 
-// The shared clients stand in a column at the left, below the heading "Clients". A second line of the heading states a
-// fact about all of them, so that their cards need not repeat it.
+// The column of shared clients has the heading "Clients". Its second line states something true of all of them, so that
+// their cards needn't repeat it.
 
-// The heading begins clientHeadingHeight above the cards, within the room that the arranger keeps for it. Both lengths
-// are at scale 1.
+// The heading starts clientHeadingHeight above the cards, within the space that the arranger reserves. Both lengths are
+// unscaled.
 const (
 	clientHeadingHeight = 50
-	clientHeadingRoom   = clientHeadingHeight + 4
+	clientHeadingSpace  = clientHeadingHeight + 4
 )
 
-// drawClientHeading draws the heading of that column, with the note "reach all sides" or "append to x" if one is true.
+// drawClientHeading draws the shared clients' heading, adding "reach all sides" or "append to x" if either applies.
 func drawClientHeading(cv *canvas.Canvas, v *cluster.View, g *Geometry) {
 	cards := &g.sharedCards
-	if cards.clients == 0 || cards.aboveServers { // a row of cards has no room for the heading
+	if cards.clients == 0 || cards.aboveServers { // a row of cards has no space for a heading
 		return
 	}
 
@@ -37,8 +37,8 @@ func drawClientHeading(cv *canvas.Canvas, v *cluster.View, g *Geometry) {
 	drawFittingText(cv, row, draw.Sans, canvas.Body, cv.Theme.Dim, note)
 }
 
-// commonAppendKey returns the key to which the operations of all clients append a letter, or "". It is also ""
-// while clients start operations by themselves.
+// commonAppendKey returns the key that every client's operation appends a letter to. It returns "" if there's no such
+// key, or if a workload is generating the operations.
 func commonAppendKey(v *cluster.View) (key string) {
 	if facts.UnderLoad(v) {
 		return ""

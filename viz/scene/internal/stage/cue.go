@@ -9,46 +9,43 @@ import (
 	"raftarium/viz/ui"
 )
 
-// A cue is the button with which a learner performs the next action of a lesson, such as crashing a server. It
-// stands on the stage, next to the server or client that the action concerns, and points at it with a small tip. A
-// cue that concerns no such thing stands in the middle of the servers, and has no tip.
-
-// Cue is the highlighted button with which a learner performs the next action of a lesson.
+// Cue is the highlighted button that performs a lesson's next action, such as crashing a server.
 type Cue struct {
 	ID, Label string // there is no button if ID is ""
-	// Beside is the server or the client at which the button points. Otherwise it stands amid the servers.
+	// Beside is the server or client that the button sits next to and points at with a small tip. Without one, the
+	// button goes in the middle of the servers and has no tip.
 	Beside thing.Thing
-	// Focused adds the ring of the keyboard's focus.
+	// Focused draws the keyboard focus ring.
 	Focused bool
 }
 
-// The measures of a cue, in multiples of its font size.
+// Cue metrics, as multiples of its font size.
 const (
 	cueHeight  = 2.6
 	cuePadding = 1.1
 	cueTip     = 0.5 // the gap that the tip bridges
 )
 
-// placedCue is a cue with its place. The zero value draws nothing.
+// placedCue is a positioned cue. The zero value draws nothing.
 type placedCue struct {
 	cue     *Cue
 	rect    draw.Rect
-	size    float32    // the font size, at scale 1
+	size    float32    // unscaled font size
 	towards draw.Point // the direction of its tip, or zero
-	target  draw.Point // the middle of the thing at which it points
+	target  draw.Point // the centre of what it points at
 }
 
-// The directions in which a cue tries its places, from a thing and from the middle of the servers.
+// The directions that placeCue tries, from a thing or from the middle of the servers.
 var (
 	besideThing = []draw.Point{{Y: 1}, {X: 1}, {X: -1}, {Y: -1}}
 	amidServers = []draw.Point{{}, {Y: 1}, {Y: -1}, {X: 1}, {X: -1}}
 )
 
-// placeCue finds the place of the cue, and reserves it. It takes the first place that covers nothing, or else the one
-// that covers the least. It avoids the servers, and the rectangles that are reserved so far. So call it after the cards
-// and texts have reserved theirs, and before the messages do, because the button must stand still.
+// placeCue positions the cue and reserves its space. It picks the first position that covers no servers or reserved
+// rectangles or, failing that, the one that covers the least. Call it after cards and text have reserved their space
+// but before messages do, so that the button doesn't move around.
 func placeCue(cv *canvas.Canvas, g *Geometry, cue *Cue, tags []tag) (best placedCue) {
-	const large = 16 // the font size that it tries first
+	const large = 16 // preferred font size
 	if cue.ID == "" {
 		return best
 	}
@@ -57,7 +54,7 @@ func placeCue(cv *canvas.Canvas, g *Geometry, cue *Cue, tags []tag) (best placed
 	directions := besideThing
 	hasTip := !target.Empty()
 	if !hasTip {
-		target = plane.SquareWithin(g.servers.middle(), 2*g.Radius, g.Area)
+		target = plane.SquareWithin(g.servers.centroid(), 2*g.Radius, g.Area)
 		directions = amidServers
 	}
 
@@ -88,7 +85,7 @@ func placeCue(cv *canvas.Canvas, g *Geometry, cue *Cue, tags []tag) (best placed
 	return best
 }
 
-// clearOfRestart moves a rectangle up or down, out of the hit area of a button Restart, if the area has room.
+// clearOfRestart moves r up or down to avoid the Restart buttons' hit areas, provided that it stays inside area.
 func clearOfRestart(cv *canvas.Canvas, area draw.Rect, tags []tag, r draw.Rect) draw.Rect {
 	for _, t := range tags {
 		if t.kind != restartButton || !plane.Overlap(t.hit, r) {
@@ -107,7 +104,7 @@ func clearOfRestart(cv *canvas.Canvas, area draw.Rect, tags []tag, r draw.Rect) 
 	return r
 }
 
-// coveredArea returns the area of the servers, cards and texts below a rectangle, in square points.
+// coveredArea returns how much of the servers, cards and text r covers, in square points.
 func coveredArea(cv *canvas.Canvas, g *Geometry, r draw.Rect) (area float32) {
 	add := func(other draw.Rect) {
 		if common := r.Intersect(other); !common.Empty() {

@@ -2,30 +2,30 @@ package stage
 
 import "raftarium/viz/draw"
 
-// No formula gives the best rectangles of the islands for every window and every partition. So this file tries many
-// ways to divide the stage, scores each by the size of its servers and cards, and takes the best.
+// No formula gives the best island layout for every window and partition, so this file tries many ways to divide the
+// stage and picks the one with the largest servers and cards.
 
-// division is a way to divide a box among the islands. The first island takes a share of the top or the left, and
-// the others share the rest in a grid.
+// division is one way to divide a box among the islands. The first island takes a strip at the top or left, and the
+// others share the rest in a grid.
 type division struct {
-	share   float32 // the first island's part of the height or the width, from 0 to 1
-	columns int     // the number of columns of the grid
-	left    bool    // the first island is at the left of the others, and not above them
+	share   float32 // the first island's fraction of the height or width
+	columns int     // columns in the grid
+	left    bool    // the first island is to the left of the others rather than above them
 }
 
-// arrangeIslands divides box among the islands. It chooses the division with the largest servers and cards. It
-// returns the radius of the servers, and the gap after the first island.
+// arrangeIslands divides box among the islands, using the best-scoring division. It returns the server radius and the
+// gap after the first island.
 func arrangeIslands(islands []region, box draw.Rect, fitter *regionFitter, in *In) (radius, gap float32) {
 	const (
 		maxColumns                    = 6
 		minShare, maxShare, shareStep = 0.2, 0.81, 0.04
-		wideBox                       = 1.5 // the ratio of width to height from which two equal islands are side by side
+		wideBox                       = 1.5 // aspect ratio above which two equal islands go side by side
 		largestGap, gapShare          = 28, 0.06
 	)
 	gap = min(fitter.Pt(largestGap), box.H*gapShare)
 
-	// Each try overwrites the islands, so the best division must be applied again at the end. best.columns is 0 only
-	// before the first try.
+	// Each attempt overwrites the islands, so the best division must be reapplied at the end. best.columns is 0 only
+	// before the first attempt.
 	var best division
 	var bestScore float32
 	for _, left := range [...]bool{false, true} {
@@ -41,7 +41,7 @@ func arrangeIslands(islands []region, box draw.Rect, fitter *regionFitter, in *I
 		}
 	}
 
-	// Two equal islands get equal room while they have the whole window.
+	// Two equal islands get equal space when they have the whole window.
 	twoEqual := len(islands) == 2 && islands[0].slots == islands[1].slots && islands[0].clients == islands[1].clients
 	if twoEqual && in.Hidden.Logs() {
 		best.share = 0.5
@@ -51,7 +51,7 @@ func arrangeIslands(islands []region, box draw.Rect, fitter *regionFitter, in *I
 	return fitter.fit(islands), gap
 }
 
-// apply sets the rectangles of the islands. gap is the distance between the first island and the others.
+// apply sets the islands' rectangles. gap is the distance between the first island and the others.
 func (d division) apply(islands []region, box draw.Rect, gap float32) {
 	first, rest := box, box
 	if d.left {
@@ -80,14 +80,13 @@ func (d division) apply(islands []region, box draw.Rect, gap float32) {
 	}
 }
 
-// score rates the islands of a division, once they have been fitted, by the size of their servers and cards. Higher is
-// better. Among similar results, it prefers the one in which the first island's share is closest to its share of the
-// servers.
+// score rates a division's fitted islands by the size of their servers and cards. Higher is better. Among similar
+// results, it favours giving the first island space in proportion to its number of servers.
 func (d division) score(islands []region, radius float32, closeUp bool) float32 {
 	const (
-		sideBySide     = 0.85 // islands above each other are preferred
-		islandOverhead = 0.3  // the room of an island's heading and padding, in servers
-		unfairness     = 0.1  // the weight of a share that does not match the number of servers
+		sideBySide     = 0.85 // a penalty, because stacked islands are preferred
+		islandOverhead = 0.3  // an island's heading and padding, measured in servers
+		unfairness     = 0.1  // weight of the penalty for a disproportionate share
 	)
 	score := float32(1)
 	if d.left {
@@ -102,7 +101,7 @@ func (d division) score(islands []region, radius float32, closeUp bool) float32 
 	firstWeight := float32(islands[0].slots) + islandOverhead
 	fairShare := firstWeight / (float32(servers) + islandOverhead*float32(len(islands)))
 	deviation := d.share - fairShare
-	if closeUp { // a lesson's button needs room in the larger island
+	if closeUp { // a lesson's button needs space in the larger island
 		deviation *= 3
 	}
 	return score * radius * (1 - unfairness*deviation*deviation)

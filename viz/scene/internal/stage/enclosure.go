@@ -8,17 +8,17 @@ import (
 	"raftarium/viz/scene/internal/canvas"
 )
 
-// enclosure is the dashed line of a partition in which the servers keep their places. It runs around each side that
-// has at most half of the servers.
+// enclosure is the dashed line that shows a partition when the servers are pinned. Every side with at most half of the
+// servers gets one.
 type enclosure struct {
-	side    serverSet // the servers of its side of the partition
+	side    serverSet // its side of the partition
 	inside  serverSet // the servers inside the line: the whole side, or one of its servers
 	line    outline
-	preview bool // the partition would result from a drop of the held server
+	preview bool // previews the result of dropping the dragged server
 }
 
-// appendEnclosures appends the line around each side that has at most half of the servers, whose radius is r. If that
-// line would run through another server, each server of the side gets its own.
+// appendEnclosures appends an enclosure for each side with at most half of the servers. If the line would run through
+// another server, each server on that side is enclosed separately. r is the server radius.
 func appendEnclosures(list []enclosure, style canvas.Style, servers serverPlaces, r float32) []enclosure {
 	radius := enclosureRadius(style, r)
 	for _, first := range servers {
@@ -43,7 +43,8 @@ func appendEnclosures(list []enclosure, style canvas.Style, servers serverPlaces
 	return list
 }
 
-// crossing returns the distance after which the path of a sender meets the line. One end of the path must be inside.
+// crossing returns the distance along route at which it crosses the line. from is the sender, and one end of the route
+// must be inside.
 func (e *enclosure) crossing(route *path, from raft.ID) float32 {
 	const bisections = 10
 	// Find the crossing by bisection. The path is on the sender's side of the line at before, and past it at after.

@@ -9,11 +9,10 @@ import (
 	"raftarium/viz/internal/plane"
 )
 
-// A formation is the pattern in which the servers of a region stand: a ring, or two staggered rows. It has a point in a
-// unit square for each slot. The span is the size to which that square is stretched, so it is measured between the
-// middles of the outermost servers.
+// A formation arranges a region's servers in a ring or in two staggered rows, with one point per slot in a unit square.
+// Its span is the size that the square is stretched to, measured between the centres of the outermost servers.
 
-// formationKind is the pattern of a formation. In both kinds, the slots run clockwise.
+// formationKind is a formation's shape. Slots run clockwise in both.
 type formationKind uint8
 
 const (
@@ -21,8 +20,9 @@ const (
 	asRows               // two staggered rows, for flat islands
 )
 
-// formations has the points of the servers in a square of side 1 around the origin. formations[5][asRing] are those
-// of five servers on a ring. Two servers form a row for asRing, and a column for asRows.
+// formations holds server positions in a unit square centred on the origin, indexed by count and kind:
+// formations[5][asRing] is five servers on a ring. As a special case, two servers form a row for asRing and a column
+// for asRows.
 var formations = func() (all [raft.MaxServers + 1][2][]draw.Point) {
 	all[1] = [2][]draw.Point{asRing: {{}}, asRows: {{}}}
 	all[2] = [2][]draw.Point{asRing: {{X: -0.5}, {X: 0.5}}, asRows: {{Y: -0.5}, {Y: 0.5}}}
@@ -49,8 +49,8 @@ func ring(n int) []draw.Point {
 	return points
 }
 
-// staggeredRows places n points in n columns. The upper row has the even columns, and the lower row returns on
-// the odd ones.
+// staggeredRows places n points in n columns. The upper row runs rightwards along the even columns, and the lower row
+// comes back along the odd ones.
 func staggeredRows(n int) []draw.Point {
 	points := make([]draw.Point, n)
 	for i := range points {
@@ -63,16 +63,16 @@ func staggeredRows(n int) []draw.Point {
 	return points
 }
 
-// spanOf returns the width and the height over which the middles of n servers of radius r spread. In a large
-// box, they stay near each other.
+// spanOf returns the span for n servers of radius r in box. It's capped so that they stay close together in a large
+// box.
 func spanOf(n int, box draw.Rect, r float32) draw.Point {
-	const maxAspect = 0.85                     // the height is at most this share of the largest width
+	const maxAspect = 0.85                     // maximum height, as a fraction of the maximum width
 	const baseWidth, widthPerServer = 1.4, 1.7 // in radii
 	widest := r * (baseWidth + widthPerServer*float32(n))
 	return draw.Point{X: plane.Clamp(box.W-2*r, 0, widest), Y: plane.Clamp(box.H-2*r, 0, widest*maxAspect)}
 }
 
-// keepsDistance reports whether the points of a formation keep a distance when they spread over a span.
+// keepsDistance reports whether a formation's points are at least distance apart when stretched to span.
 func keepsDistance(formation []draw.Point, span draw.Point, distance float32) bool {
 	n := len(formation)
 	for i, p := range formation {
@@ -91,12 +91,12 @@ func keepsDistance(formation []draw.Point, span draw.Point, distance float32) bo
 	return true
 }
 
-// unitPoints has a point of a formation for each server, in the order of Geometry.servers. The elements for the servers
-// of other regions are zero.
+// unitPoints holds each server's formation point, indexed like Geometry.servers. Entries for servers in other regions
+// are zero.
 type unitPoints [raft.MaxServers]draw.Point
 
-// pointsOnRing gives out the slots of a formation that has all servers. A figure or a lesson may fix a server's slot.
-// Any other server follows its predecessor.
+// pointsOnRing assigns slots when all servers share one formation. A figure or lesson may pin a server to a slot, and
+// any other server takes the slot after its predecessor's.
 func pointsOnRing(servers serverPlaces, fixed map[raft.ID]int, formation []draw.Point) (points unitPoints) {
 	next := 0
 	for i := range servers {
@@ -110,12 +110,12 @@ func pointsOnRing(servers serverPlaces, fixed map[raft.ID]int, formation []draw.
 }
 
 // tolerance is the difference below which two coordinates or distances count as equal, so that all processors choose
-// the same places.
+// the same layout.
 const tolerance = 1e-4
 
-// pointsOnIsland gives out the slots of an island's formation. When a partition begins, the servers of its side should
-// move as little as possible, and not cross each other, so that the eye can follow them. So it turns the formation
-// upside down if they then have less far to move from the ring.
+// pointsOnIsland assigns the slots in an island's formation. When a partition starts, servers should move as little as
+// possible and not cross, so that they're easy to follow. The formation is flipped upside down if that shortens their
+// moves from the ring.
 func pointsOnIsland(all serverPlaces, side serverSet, formation []draw.Point) unitPoints {
 	const keepY, flipY = 1, -1
 	unflipped, unflippedTravel := pointsInOrder(all, side, formation, keepY)
@@ -126,11 +126,11 @@ func pointsOnIsland(all serverPlaces, side serverSet, formation []draw.Point) un
 	return unflipped
 }
 
-// pointsInOrder gives the servers of a side the order from left to right that they have on the ring. The
-// formation's y coordinates are multiplied by flip. travel is the sum of the squared distances that they move.
+// pointsInOrder assigns slots so that a side's servers keep their left-to-right order from the ring. The formation's y
+// coordinates are multiplied by flip. travel is the sum of the squared distances moved.
 func pointsInOrder(all serverPlaces, side serverSet, formation []draw.Point, flip float32) (points unitPoints, travel float32) {
 	ring := formations[len(all)][asRing]
-	servers := make([]int, 0, raft.MaxServers) // their positions in all
+	servers := make([]int, 0, raft.MaxServers) // indexes into all
 	for i := range all {
 		if side.has(all[i].id) {
 			servers = append(servers, i)
@@ -141,14 +141,14 @@ func pointsInOrder(all serverPlaces, side serverSet, formation []draw.Point, fli
 	for _, p := range formation {
 		island = append(island, draw.Point{X: p.X, Y: p.Y * flip})
 	}
-	// After both sorts, servers[i] gets the place island[i].
-	slices.SortFunc(servers, func(a, b int) int { return fromLeft(ring[a], ring[b]) })
-	slices.SortFunc(island, fromLeft)
+	// After both sorts, servers[i] goes to island[i].
+	slices.SortFunc(servers, func(a, b int) int { return compareLeftToRight(ring[a], ring[b]) })
+	slices.SortFunc(island, compareLeftToRight)
 
-	// Two servers that stand above each other, before or afterwards, keep their order from the top.
+	// Servers that share a column, before or after the move, keep their vertical order.
 	for i := 1; i < len(servers); i++ {
 		first, second := ring[servers[i-1]], ring[servers[i]]
-		inColumn := aboveEachOther(first, second) || aboveEachOther(island[i-1], island[i])
+		inColumn := sameColumn(first, second) || sameColumn(island[i-1], island[i])
 		reversed := (first.Y-second.Y)*(island[i-1].Y-island[i].Y) < -tolerance
 		if inColumn && reversed {
 			servers[i-1], servers[i] = servers[i], servers[i-1]
@@ -163,12 +163,12 @@ func pointsInOrder(all serverPlaces, side serverSet, formation []draw.Point, fli
 	return points, travel
 }
 
-// aboveEachOther reports whether two points have the same x coordinate.
-func aboveEachOther(a, b draw.Point) bool { return max(a.X-b.X, b.X-a.X) < tolerance }
+// sameColumn reports whether a and b have the same x coordinate, within tolerance.
+func sameColumn(a, b draw.Point) bool { return max(a.X-b.X, b.X-a.X) < tolerance }
 
-// fromLeft orders points from left to right, and then from the top.
-func fromLeft(a, b draw.Point) int {
-	if aboveEachOther(a, b) {
+// compareLeftToRight orders points from left to right, then top to bottom.
+func compareLeftToRight(a, b draw.Point) int {
+	if sameColumn(a, b) {
 		return cmp.Compare(a.Y, b.Y)
 	}
 	return cmp.Compare(a.X, b.X)

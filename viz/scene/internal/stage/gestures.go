@@ -11,10 +11,10 @@ import (
 	"raftarium/viz/scene/internal/canvas"
 )
 
-// The user can cut links with two gestures. A slice is a line across the links to cut, and a lasso is a loop around
-// the servers to separate. This file draws their previews above the stage while the user drags.
+// The user can cut links with two gestures. A slice is a line across the links to cut, and a lasso is a loop around the
+// servers to separate. This file draws their previews over the stage while the user drags.
 
-// DrawSlice draws the line of a drag across the stage, and all working links. Those that it would cut are red.
+// DrawSlice draws a drag across the stage, along with all working links. Links that it would cut are red.
 func DrawSlice(cv *canvas.Canvas, v *cluster.View, g *Geometry, line []draw.Point) {
 	var cuts facts.CutTable
 	cuts.Fill(v)
@@ -41,8 +41,8 @@ func DrawSlice(cv *canvas.Canvas, v *cluster.View, g *Geometry, line []draw.Poin
 	cv.List.Clip(draw.Rect{})
 }
 
-// DrawLasso draws the line of a drag, which may be empty, and closes it with a fainter line from its end to its start.
-// It draws a red ring around each server that is inside the line or in chosen.
+// DrawLasso draws a drag as a loop, closed by a fainter line, and puts a red ring around each enclosed or chosen
+// server. line may be empty.
 func DrawLasso(cv *canvas.Canvas, g *Geometry, line []draw.Point, chosen []raft.ID) {
 	red := cv.Theme.Danger
 	cv.List.Clip(g.Area)

@@ -7,23 +7,23 @@ import (
 	"raftarium/viz/ui"
 )
 
-// Each side of a partition has a heading that says whether it has a majority. A heading reserves its room early, so
-// that it stands still, but is drawn after the messages, so that they pass behind it.
+// Each side of a partition has a heading that says whether it has a majority. Headings reserve their space early so
+// that they stay put, but are drawn late so that messages pass behind them.
 
-// heading is the heading of a side, such as "Minority: 2 of 5".
+// heading is a side's heading, such as "Minority: 2 of 5".
 type heading struct {
 	lines             [2]string // the second may be ""
 	rect              draw.Rect
-	size              float32    // of the font, at scale 1
-	color, patchColor draw.Color // of the text, and of the patch behind it
+	size              float32    // unscaled font size
+	color, patchColor draw.Color // text and background colours
 }
 
 const (
-	headingLeading = 1.25 // the distance of the lines, in font sizes
-	headingPadding = 3    // at the left and the right, in points; it is not scaled
+	headingLeading = 1.25 // line spacing, as a multiple of the font size
+	headingPadding = 3    // left and right, in points; never scaled
 )
 
-// measure returns an unplaced rectangle with room for a heading.
+// measure returns h's size, as a rectangle at the origin.
 func (h *heading) measure(cv *canvas.Canvas) (r draw.Rect) {
 	for _, line := range h.lines {
 		if line != "" {
@@ -51,14 +51,14 @@ type disclosure uint8
 
 const (
 	disclosed         disclosure = iota // the colours, the headings and the screen reader reveal it
-	hiddenForQuestion                   // the user has a question to answer, so each heading is just "cut off"
+	hiddenForQuestion                   // a question is open, so each heading just says "cut off"
 	hiddenForBeginner                   // a lesson has not introduced the roles, so no heading is visible
 )
 
-// cutOff is the heading of every side during a question, so that it reveals no majority.
+// cutOff replaces every side's heading during a question, so as not to reveal the majority.
 var cutOff = majority{heading: "cut off", count: "cut off"}
 
-// spoken returns the heading of a side for a screen reader.
+// spoken returns a side's heading for screen readers.
 func (d disclosure) spoken(m majority) string {
 	if d == disclosed {
 		return m.heading
@@ -66,7 +66,7 @@ func (d disclosure) spoken(m majority) string {
 	return "cut off from the other servers"
 }
 
-// colors returns the colour of a side's heading, and the tint with which its area is filled.
+// colors returns a side's heading colour and background tint.
 func (d disclosure) colors(th *ui.Theme, canCommit bool) (heading, tint draw.Color) {
 	const green, amber = 0x3fb68b, 0xf2b84b
 	switch {
@@ -79,11 +79,11 @@ func (d disclosure) colors(th *ui.Theme, canCommit bool) (heading, tint draw.Col
 	}
 }
 
-// groundOpacity is the opacity of the tint that fills an island or an enclosure.
-const groundOpacity = 0.1
+// tintOpacity applies to the background of islands and enclosures.
+const tintOpacity = 0.1
 
-// sideNode describes a side to a screen reader, with a label such as "Side of S4 S5 C1". island is the position of its
-// region, or noRegion for an enclosure, which has no clients. The caller adds the Value and the Rect.
+// sideNode returns a side's tree node, with a label such as "Side of S4 S5 C1". island is its region index, or noRegion
+// for an enclosure, which has no clients. The caller fills in Value and Rect.
 func sideNode(t *viewtext.Builder, g *Geometry, side serverSet, island int) ui.Node {
 	t.Begin().Str("Side of")
 	for _, s := range g.servers {

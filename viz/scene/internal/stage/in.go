@@ -11,53 +11,52 @@ import (
 	"raftarium/viz/scene/internal/thing"
 )
 
-// In has the inputs of the stage, apart from the view and the canvas. The caller sets them anew for each frame.
+// In holds the stage's inputs, other than the view and canvas. The caller fills it in for each frame.
 type In struct {
-	// Hidden has the parts that a lesson has not introduced yet, such as terms or roles.
+	// Hidden holds the parts that a lesson has not introduced yet, such as terms or roles.
 	Hidden hidden.Parts
-	// Subject has the server and the operation that the caption is about. They get a ring or a frame.
+	// Subject identifies the server and operation that the caption is about, which get a ring or outline.
 	Subject thing.Subject
-	// Focus has the details that a lesson points out, and those that it leaves out.
+	// Focus lists the details that a lesson highlights or omits.
 	Focus focus.Focus
-	// Glide moves servers and clients to new places. If it is nil, they are at their places at once.
+	// Glide animates servers and clients to new positions. If it's nil, they jump.
 	Glide *Glide
-	// Cue is the button for the next action of a lesson.
+	// Cue is the button for a lesson's next action.
 	Cue Cue
-	// HoverID is the ID of the node under the pointer. It highlights a button.
+	// HoverID is the ID of the node under the pointer, for highlighting buttons.
 	HoverID string
-	// HighlightedID is the ID of the button that the caption proposes, or "".
+	// HighlightedID is the ID of the button that the caption suggests, or "".
 	HighlightedID string
-	// Hint is a line at the foot of the stage, or "".
+	// Hint is optional text for the footer.
 	Hint string
 	// Key is the key whose value the servers show while the logs are hidden. If it is "", the stage chooses one.
 	Key string
-	// Fade is the virtual time for which a lost message stays visible; 0 is 300 ms.
+	// Fade is how long a lost message stays visible, in virtual time. It defaults to 300 ms.
 	Fade time.Duration
-	// ButtonRoom is the height that stays free below each server: see [Geometry.ButtonArea].
+	// ButtonRoom is the height to leave free below each server. See [Geometry.ButtonArea].
 	ButtonRoom float32
-	// Places, if not empty, has the slot of each server on the ring of a figure: see keepsPlaces.
+	// Places, if not empty, maps each server to its slot on a figure's ring. See pinsServers.
 	Places map[raft.ID]int
 
-	Labels  bool // writes the contents of messages beside them
-	Live    bool // the user can act on the run, so the stage has the button Restart and the hint about dragging
-	Asking  bool // the user has a question to answer, so the stage omits the remarks that would answer it
-	InTurns bool // the user solves a task move by move; the stage omits violations, and keeps the servers in place
+	Labels  bool // show each message's contents beside it
+	Live    bool // the user can act on the run, so show Restart buttons and the drag hint
+	Asking  bool // a question is open, so omit remarks that would give away the answer
+	InTurns bool // a turn-based task, which omits violations and pins the servers
 }
 
-// isSimplified reports whether a lesson hides the roles, the terms or the logs. Servers and messages then have
-// simpler texts than in free play.
+// isSimplified reports whether a lesson hides roles, terms or logs, in which case servers and messages use simpler
+// wording than in free play.
 func (in *In) isSimplified() bool { return in.Hidden.Roles() || in.Hidden.Terms() || in.Hidden.Logs() }
 
-// isFigure reports whether the stage is a figure of the book or the manual.
+// isFigure reports whether the stage is a figure in the book or manual.
 func (in *In) isFigure() bool { return len(in.Places) > 0 }
 
-// isCloseUp reports whether the stage is a close-up. While a lesson hides the logs or the tools (the controls of free
-// play), the cluster has more room. It then has larger servers and texts, and keeps the clients near the servers, so
-// that a beginner sees a request and its server at a glance.
+// isCloseUp reports whether a lesson hides the logs or the tools (the free-play controls). The stage uses the extra
+// space for larger servers and text, and keeps the clients near the servers, so that a beginner can see a request and
+// its server at a glance.
 func (in *In) isCloseUp() bool { return in.Hidden.Logs() || in.Hidden.Tools() }
 
-// fixedSlots returns the slots on the ring that a figure or a lesson has chosen, counted from 0. Without them, servers
-// stand in the order of their IDs.
+// fixedSlots returns the 0-based ring slots chosen by a figure or lesson. Without them, servers appear in ID order.
 func (in *In) fixedSlots() map[raft.ID]int {
 	if in.isFigure() {
 		return in.Places
@@ -65,9 +64,9 @@ func (in *In) fixedSlots() map[raft.ID]int {
 	return in.Focus.Places
 }
 
-// keepsPlaces reports whether a partition moves no server. A reader can then compare the pictures of a series, and a
-// button stays under the pointer. Such a partition has enclosures in place of islands.
-func (in *In) keepsPlaces() bool { return len(in.fixedSlots()) > 0 || in.InTurns || in.ButtonRoom > 0 }
+// pinsServers reports whether servers stay put during a partition, which is then shown with enclosures instead of
+// islands. That lets readers compare the images in a series, and keeps a button under the pointer.
+func (in *In) pinsServers() bool { return len(in.fixedSlots()) > 0 || in.InTurns || in.ButtonRoom > 0 }
 
 // disclosure returns how much the stage says about majorities.
 func (in *In) disclosure() disclosure {
@@ -80,8 +79,8 @@ func (in *In) disclosure() disclosure {
 	return disclosed
 }
 
-// showsMessage reports whether a message is visible. Before a lesson has introduced the roles, only the requests of
-// clients, their replies and AppendEntries with entries are.
+// showsMessage reports whether m is visible. Until a lesson introduces roles, it shows only client requests, their
+// replies, and AppendEntries that carry entries.
 func (in *In) showsMessage(m *cluster.MessageView) bool {
 	if !in.Hidden.Roles() {
 		return true
@@ -95,12 +94,11 @@ func (in *In) showsMessage(m *cluster.MessageView) bool {
 	return false
 }
 
-// isMentionedHeartbeat reports whether a message is a heartbeat, and the present note of a lesson is about
-// heartbeats.
+// isMentionedHeartbeat reports whether m is a heartbeat and the lesson's current note is about heartbeats.
 func (in *In) isMentionedHeartbeat(m *cluster.MessageView) bool {
 	return in.Focus.Heartbeats && isHeartbeat(m)
 }
 
-// showsRoundTrips reports whether the replies to heartbeats look like other replies. They do while a lesson is
-// about heartbeats, unless it is for beginners, who need only the heartbeats themselves.
+// showsRoundTrips reports whether heartbeat replies are drawn like other replies. They are while a lesson is about
+// heartbeats, unless it's for beginners, who only need the heartbeats themselves.
 func (in *In) showsRoundTrips() bool { return in.Focus.Heartbeats && !in.isSimplified() }

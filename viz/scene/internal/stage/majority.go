@@ -9,21 +9,21 @@ import (
 	"raftarium/viz/scene/internal/viewtext"
 )
 
-// The heading of each side of a partition says whether that side can commit, such as "Minority: 2 of 5". A side can
-// commit only if a majority of the voters run on it and can reach each other. In joint consensus, it needs a
-// majority of both the old and the new voters (section 6).
+// Each side's heading, such as "Minority: 2 of 5", says whether it can commit. That requires a majority of the voters
+// to be running on that side and able to reach each other. In joint consensus, it requires majorities of both the old
+// and new voters (section 6).
 
 // majority says whether a side has a majority.
 type majority struct {
 	heading   string // "Minority: 2 of 5"
 	title     string // "Minority:"
 	count     string // "2 of 5"
-	canCommit bool   // a majority of the voters (of both lists, in joint consensus) run there and are connected
+	canCommit bool   // a majority (both, in joint consensus) is running and connected
 }
 
-// majorityOf counts the voters on a side. It uses the configuration in the side's most up-to-date log, because the
-// sides may know different ones during a membership change. preview means that the side would only result from a
-// drop of the server that the user drags. The view knows nothing about its links then, so only the count decides.
+// majorityOf counts the voters on a side. It uses the configuration from the side's most up-to-date log, because sides
+// can disagree during a membership change. preview means that the side would only exist after the dragged server is
+// dropped. The view can't know its connectivity yet, so only the count matters.
 func majorityOf(t *viewtext.Builder, v *cluster.View, side serverSet, preview bool) majority {
 	config := &mostUpToDate(v, side).Raft.Config
 	if len(config.Voters) == 0 { // that server knows no configuration
@@ -33,10 +33,10 @@ func majorityOf(t *viewtext.Builder, v *cluster.View, side serverSet, preview bo
 	connected := preview || hasQuorum(v, side)
 	m := majority{canCommit: connected && voters.isMajority()}
 
-	// t collects the count. In joint consensus, the switch writes its first half: "old 2 of 3, new ". So nothing
-	// may call t.Begin before the count is complete.
+	// Build the count in t. In joint consensus, the switch writes its first half ("old 2 of 3, new "), so nothing may
+	// call t.Begin until it's complete.
 	t.Begin()
-	m.title = "No majority:" // it stays if a side has half of the voters, or if too few of them run
+	m.title = "No majority:" // for exactly half of the voters, or too few running
 	switch {
 	case len(config.Outgoing) > 0:
 		old := countVoters(v, side, config.Outgoing)
@@ -47,7 +47,7 @@ func majorityOf(t *viewtext.Builder, v *cluster.View, side serverSet, preview bo
 		}
 	case m.canCommit:
 		m.title = "Majority:"
-	case voters.isMajority(): // enough voters run, but cut links within the side separate them
+	case voters.isMajority(): // enough voters are running, but cut links within the side separate them
 		m.title = "No connected majority:"
 	case 2*voters.onSide < voters.all:
 		m.title = "Minority:"
@@ -58,8 +58,8 @@ func majorityOf(t *viewtext.Builder, v *cluster.View, side serverSet, preview bo
 	return m
 }
 
-// hasQuorum reports whether a server of a side is connected in both directions to a majority of its configuration.
-// Counting is not enough, because a chain of links already puts two servers on one side.
+// hasQuorum reports whether any server on side has two-way links to a majority of its configuration. Counting isn't
+// enough, because an indirect chain of links is all it takes to share a side.
 func hasQuorum(v *cluster.View, side serverSet) bool {
 	for i := range v.Servers {
 		if s := &v.Servers[i]; side.has(s.ID) && s.Quorum {
@@ -86,13 +86,13 @@ func mostUpToDate(v *cluster.View, side serverSet) (newest *cluster.ServerView) 
 // voterCount counts the voters of a configuration.
 type voterCount struct {
 	all     int
-	onSide  int // those on one side
-	running int // those on that side that are up and not paused
+	onSide  int // voters on this side
+	running int // voters on this side that are up and not paused
 }
 
 func (count voterCount) isMajority() bool { return count.running >= raft.Quorum(count.all) }
 
-// write writes "2 of 5", or "2 of 5 up" if the side has voters that do not run.
+// write writes "2 of 5", or "2 of 5 up" if the side has voters that aren't running.
 func (count voterCount) write(t *viewtext.Builder) *viewtext.Builder {
 	t.Num(uint64(count.running)).Str(" of ").Num(uint64(count.all))
 	if count.running < count.onSide {
@@ -101,7 +101,7 @@ func (count voterCount) write(t *viewtext.Builder) *viewtext.Builder {
 	return t
 }
 
-// countVoters counts voters on a side. Without a list of voters, it counts all servers with a vote.
+// countVoters counts the given voters on side. If voters is empty, it counts every voting server.
 func countVoters(v *cluster.View, side serverSet, voters []raft.ID) (count voterCount) {
 	for i := range v.Servers {
 		s := &v.Servers[i]

@@ -12,32 +12,29 @@ import (
 	"raftarium/viz/internal/plane"
 )
 
-// A path is the line along which messages travel from one server or client to another. It runs slightly to the
-// right of the straight link, so that the two directions are side by side. It bends around servers that are in the
-// way, so that a message does not seem to visit them. If a partition separates its ends, it stops at the line of
-// the partition.
+// path is the route that messages take from one endpoint to another. It runs slightly to the right of the straight
+// link, so that the two directions lie side by side. It curves around servers in its way, so that messages don't seem
+// to visit them, and it stops at the partition line if its ends are on different sides.
 //
-// A place on a path is given as the distance from its start, measured along the straight line, without the bends.
-
-// path is the way of the messages from one endpoint to another.
+// Positions on a path are distances from its start, measured along the straight line and ignoring bends.
 type path struct {
 	start   draw.Point
-	dir     draw.Point // the direction of the straight line, with length 1
+	dir     draw.Point // unit vector along the straight line
 	length  float32
-	blocked bool    // it ends at the line of a partition
+	blocked bool    // it ends at a partition line
 	bends   [3]bend // the unused ones are zero
 }
 
-// bend is a curve of a path around a server.
+// bend is a path's detour around a server.
 type bend struct {
-	from, at, to float32 // the distances along the path of its start, its peak and its end
-	right        float32 // the distance of its peak from the straight line; negative is to the left
+	from, at, to float32 // start, peak and end, as distances along the path
+	right        float32 // the peak's offset from the straight line; negative means left
 }
 
 // newPath returns the path between two endpoints. ok is false if one of them is not on the stage.
 func newPath(g *Geometry, from, to script.Endpoint) (route path, ok bool) {
-	// laneOffset is the distance of a path from the straight link, and minBlocked the least length of a path that ends
-	// at the line between two islands. Both are in radii of a server.
+	// laneOffset is a path's distance from the straight link, and minBlocked is the minimum length of a path that ends
+	// between two islands. Both are in server radii.
 	const laneOffset, minBlocked = 0.14, 0.2
 	sender, hasSender := g.port(from)
 	receiver, hasReceiver := g.port(to)
@@ -50,7 +47,7 @@ func newPath(g *Geometry, from, to script.Endpoint) (route path, ok bool) {
 	toRight := min(sender.clearance+receiver.clearance, g.Radius) * laneOffset
 	route.start = plane.Shifted(sender.at, route.dir, sender.clearance, toRight)
 
-	// A client with noRegion stands on no island, so no line lies between it and a server.
+	// A shared client (noRegion) isn't on an island, so no line separates it from a server.
 	route.blocked = sender.region != receiver.region && sender.region != noRegion && receiver.region != noRegion
 	if route.blocked {
 		toLine := plane.ExitDistance(route.start, route.dir, linesAround(g, sender.region, receiver.region))
@@ -64,8 +61,8 @@ func newPath(g *Geometry, from, to script.Endpoint) (route path, ok bool) {
 		route.addBends(g, from.Server, to.Server, bounds)
 	}
 
-	// Without islands, the line between two sides is an enclosure. This step follows addBends, because the crossing is on
-	// the bent path.
+	// Without islands, sides are separated by enclosures. This must follow addBends, because the crossing is on the
+	// curved path.
 	a, b := g.servers.find(from.Server), g.servers.find(to.Server)
 	if !g.hasIslands() && a != nil && b != nil && a.side != b.side {
 		// One of them has an enclosure, because only one side can have more than half of the servers.
@@ -75,9 +72,8 @@ func newPath(g *Geometry, from, to script.Endpoint) (route path, ok bool) {
 	return route, true
 }
 
-// linesAround returns the rectangle at whose edges the paths from one island to another end. The lines of the
-// partition run there, in the middle of the gaps. The gaps among the later islands are half as wide as that after
-// the first.
+// linesAround returns the rectangle where paths from one island to another end. Its edges are the partition lines,
+// which run down the middle of the gaps. Gaps within the grid are half as wide as the one after the first island.
 func linesAround(g *Geometry, from, to int) draw.Rect {
 	if from == 0 || to == 0 {
 		return g.regions[from].rect.Inset(-g.islandGap / 2)
@@ -85,10 +81,10 @@ func linesAround(g *Geometry, from, to int) draw.Rect {
 	return g.regions[from].rect.Inset(-g.islandGap / 4)
 }
 
-// addBends lets a path pass around the servers between its ends, within bounds if it can. If more servers are in the
-// way than route.bends has room for, the path runs through the remaining ones.
+// addBends routes the path around servers between its ends, staying within bounds if possible. Once route.bends is
+// full, the path runs straight through any remaining servers.
 func (route *path) addBends(g *Geometry, from, to raft.ID, bounds draw.Rect) {
-	clearance := g.Radius * 1.3 // the distance that the path keeps from the middle of a server
+	clearance := g.Radius * 1.3 // measured from the server's centre
 	n := 0
 	for i := range g.servers {
 		s := &g.servers[i]
@@ -118,7 +114,7 @@ func (route *path) addBends(g *Geometry, from, to raft.ID, bounds draw.Rect) {
 	}
 }
 
-// at returns the point at a distance along the path.
+// at returns the point at distance s along the path.
 func (route *path) at(s float32) draw.Point {
 	var right float32
 	for _, b := range route.bends {
@@ -131,13 +127,12 @@ func (route *path) at(s float32) draw.Point {
 	return plane.Shifted(route.start, route.dir, s, right)
 }
 
-// travelled returns the part of the path that a message has covered, from 0 to 1. A lost message stays
-// at the place of its loss.
+// travelled returns the fraction of the path that m has covered. A lost message stays where it was lost.
 func (route *path) travelled(m *cluster.MessageView, now netsim.Time) float32 {
 	if m.Lost {
 		now = m.LostAt
 	}
-	endsAtLine := route.blocked && m.Why == "cut" // also if the cut began during the flight
+	endsAtLine := route.blocked && m.Why == "cut" // even if the link was cut mid-flight
 	if m.Due <= m.Sent || endsAtLine {
 		return 1
 	}

@@ -10,23 +10,22 @@ import (
 	"raftarium/viz/internal/plane"
 )
 
-// serverPlace is the place of a server.
+// serverPlace holds a server's layout.
 type serverPlace struct {
 	id     raft.ID
-	side   serverSet // the servers that no partition separates from it, including itself
-	region int       // its position in Geometry.regions
+	side   serverSet // its side of any partition, including itself
+	region int       // index into Geometry.regions
 
-	at      draw.Point // its middle in this frame
-	home    draw.Point // its resting place, which differs from at while it moves or is dragged
-	buttons draw.Rect  // the room for buttons below it, or empty
+	at      draw.Point // its centre in this frame
+	home    draw.Point // resting position; differs from at while gliding or dragged
+	buttons draw.Rect  // space for buttons below it, or empty
 }
 
-// serverPlaces has the places of all servers.
 type serverPlaces []serverPlace
 
-// find returns the place of a server, or nil.
+// find returns the entry for id, or nil.
 func (servers serverPlaces) find(id raft.ID) *serverPlace {
-	// IDs usually run from 1 without a gap, so the index is usually known.
+	// Fast path: IDs are usually consecutive from 1.
 	if i := int(id) - 1; i >= 0 && i < len(servers) && servers[i].id == id {
 		return &servers[i]
 	}
@@ -38,19 +37,19 @@ func (servers serverPlaces) find(id raft.ID) *serverPlace {
 	return nil
 }
 
-// distanceToNearest returns the distance from p to the middle of the nearest server.
+// distanceToNearest returns the distance from p to the centre of the nearest server.
 func (servers serverPlaces) distanceToNearest(p draw.Point) float32 {
-	least := float32(math.MaxFloat32)
+	minSquared := float32(math.MaxFloat32)
 	for i := range servers {
 		x := servers[i].at.X - p.X
 		y := servers[i].at.Y - p.Y
-		least = min(least, x*x+y*y)
+		minSquared = min(minSquared, x*x+y*y)
 	}
-	return float32(math.Sqrt(float64(least)))
+	return float32(math.Sqrt(float64(minSquared)))
 }
 
-// hasMiddleIn reports whether a rectangle contains the middle of a server.
-func (servers serverPlaces) hasMiddleIn(r draw.Rect) bool {
+// anyCenterIn reports whether r contains any server's centre.
+func (servers serverPlaces) anyCenterIn(r draw.Rect) bool {
 	for i := range servers {
 		if r.Contains(servers[i].at) {
 			return true
@@ -59,8 +58,8 @@ func (servers serverPlaces) hasMiddleIn(r draw.Rect) bool {
 	return false
 }
 
-// middle returns the mean position of the servers.
-func (servers serverPlaces) middle() (p draw.Point) {
+// centroid returns the servers' mean position.
+func (servers serverPlaces) centroid() (p draw.Point) {
 	for _, s := range servers {
 		p.X += s.at.X / float32(len(servers))
 		p.Y += s.at.Y / float32(len(servers))
@@ -68,15 +67,15 @@ func (servers serverPlaces) middle() (p draw.Point) {
 	return p
 }
 
-// outlineCorners is the number of points of an outline.
+// outlineCorners is the number of points in an outline.
 const outlineCorners = 60
 
-// outline is a closed line around some servers. Point i lies at i/outlineCorners of a turn, clockwise from 12 o'clock.
-// The last point does not repeat the first.
+// outline is a closed line around a group of servers. Point i lies at i/outlineCorners of a turn, clockwise from 12
+// o'clock. The last point does not repeat the first.
 type outline = [outlineCorners]draw.Point
 
-// outline returns the line of a rubber band around the resting places of a set of servers, at a distance from their
-// middles.
+// outline returns the shape of a rubber band stretched around the resting positions of the servers in set, at the given
+// radius from their centres.
 func (servers serverPlaces) outline(set serverSet, radius float32) (line outline) {
 	for i := range line {
 		turn := float64(i) / outlineCorners
@@ -95,23 +94,23 @@ func (servers serverPlaces) outline(set serverSet, radius float32) (line outline
 	return line
 }
 
-// clientPlace is the place of a client's card.
+// clientPlace holds a client's layout.
 type clientPlace struct {
 	id             kv.ClientID
 	rect           draw.Rect
-	region         int       // its position in Geometry.regions, or noRegion
-	cutTo, cutFrom serverSet // the sets of servers to and from which its links are cut
-	cutOff         bool      // it reaches no server
-	overflows      bool      // it has no card for lack of room, and rect shows the number of such clients
+	region         int       // index into Geometry.regions, or noRegion
+	cutTo, cutFrom serverSet // servers that it can't send to, and can't receive from
+	cutOff         bool      // it can't reach any server
+	overflows      bool      // its card didn't fit, so rect is the overflow count's cell
 }
 
-// noRegion is the region of a shared client: one that reaches several islands or none, or any client without islands.
+// noRegion is the region of a shared client: one that reaches several islands or none, or any client when there are no
+// islands.
 const noRegion = -1
 
-// clientPlaces has the places of all clients.
 type clientPlaces []clientPlace
 
-// find returns the place of a client, or nil.
+// find returns the entry for id, or nil.
 func (clients clientPlaces) find(id kv.ClientID) *clientPlace {
 	if i := int(id) - 1; i >= 0 && i < len(clients) && clients[i].id == id {
 		return &clients[i]
@@ -124,7 +123,7 @@ func (clients clientPlaces) find(id kv.ClientID) *clientPlace {
 	return nil
 }
 
-// sharedReachAll reports whether no client outside the islands has a cut link.
+// sharedReachAll reports whether all of the shared clients' links work.
 func (clients clientPlaces) sharedReachAll() bool {
 	isSharedAndCut := func(c clientPlace) bool { return c.region == noRegion && c.cutTo|c.cutFrom != 0 }
 	return !slices.ContainsFunc(clients, isSharedAndCut)

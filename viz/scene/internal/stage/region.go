@@ -6,11 +6,11 @@ import (
 	"raftarium/viz/scene/internal/canvas"
 )
 
-// region is a rectangle with servers: an island, or the room of the whole cluster.
+// region is a rectangle that holds servers: an island, or the whole cluster.
 type region struct {
 	servers serverSet
 	slots   int       // the size of its formation; a figure's ring may have more slots than servers
-	clients int       // the number of its clients; only an island has any
+	clients int       // client count; only islands have any
 	rect    draw.Rect // the whole region
 
 	// regionFitter.fit derives these fields from those above.
@@ -19,13 +19,13 @@ type region struct {
 	kind        formationKind
 	cards       cardGrid
 
-	mirrored bool // its clients are at the right of its servers
+	mirrored bool // clients are to the right of the servers
 }
 
-// formation returns the points of its slots in a unit square.
+// formation returns r's slot positions in a unit square.
 func (r *region) formation() []draw.Point { return formations[r.slots][r.kind] }
 
-// mirror swaps the left and the right of a region that has been fitted.
+// mirror flips a fitted region horizontally.
 func (r *region) mirror() {
 	r.mirrored = true
 	for _, part := range [...]*draw.Rect{&r.serverArea, &r.cards.rect} {
@@ -33,7 +33,7 @@ func (r *region) mirror() {
 	}
 }
 
-// regionOf returns the position of the region that has all servers of a set, or noRegion.
+// regionOf returns the index of the region that contains all of set, or noRegion.
 func regionOf(regions []region, set serverSet) int {
 	for i := range regions {
 		if set.subsetOf(regions[i].servers) {
@@ -43,17 +43,17 @@ func regionOf(regions []region, set serverSet) int {
 	return noRegion
 }
 
-// regionFitter divides the rectangle of a region among its heading at the top, its clients at the left, and its
-// servers. The servers are as large as they can be while messages still have room between them.
+// regionFitter divides a region among its heading at the top, its clients on the left, and its servers. It makes the
+// servers as large as possible while leaving space for messages between them.
 type regionFitter struct {
 	canvas.Style
-	onIslands bool    // the regions are islands
-	headings  bool    // an island has a heading, if it is high enough
-	crowd     int     // the number of all servers, including the absent ones for which a figure has slots
-	maxRadius float32 // of a server
+	onIslands   bool    // the regions are islands
+	headings    bool    // islands get a heading if they're tall enough
+	serverCount int     // includes absent servers that a figure keeps slots for
+	maxRadius   float32 // upper limit on the server radius
 }
 
-// fit divides each region. It returns the largest radius, up to maxRadius, at which all servers have room.
+// fit lays out each region. It returns the largest radius, up to maxRadius, at which all the servers fit.
 func (f *regionFitter) fit(regions []region) float32 {
 	indent := f.padding(&regions[0]) // the same on all islands, so that their headings and cards align
 	for i := range regions {
@@ -64,81 +64,81 @@ func (f *regionFitter) fit(regions []region) float32 {
 	// rest. All regions use the smallest radius.
 	radius := f.maxRadius
 	for i := range regions {
-		part := &regions[i]
-		f.placeHeading(part, indent)
-		f.placeCards(part)
-		radius = min(radius, f.chooseFormation(part))
+		reg := &regions[i]
+		f.placeHeading(reg, indent)
+		f.placeCards(reg)
+		radius = min(radius, f.chooseFormation(reg))
 	}
 	return radius
 }
 
 // padding returns the free space at the edges of a region.
-func (f *regionFitter) padding(part *region) float32 {
+func (f *regionFitter) padding(reg *region) float32 {
 	const largest, share = 14, 0.07
-	return min(f.Pt(largest), part.rect.H*share, part.rect.W*share)
+	return min(f.Pt(largest), reg.rect.H*share, reg.rect.W*share)
 }
 
-// placeHeading sets the rectangle of a region's heading, and leaves the rest to its servers. A low island has no
-// heading. indent is the padding at the left and the right.
-func (f *regionFitter) placeHeading(part *region, indent float32) {
+// placeHeading positions a region's heading and leaves the rest for its servers. Short islands get no heading. indent
+// is the left and right padding.
+func (f *regionFitter) placeHeading(reg *region, indent float32) {
 	const heightForHeading, headingHeight = 56, 17
-	pad := f.padding(part)
-	part.serverArea = part.rect.Inset(pad)
-	part.serverArea.X -= pad - indent
-	part.serverArea.W += 2 * (pad - indent)
+	pad := f.padding(reg)
+	reg.serverArea = reg.rect.Inset(pad)
+	reg.serverArea.X -= pad - indent
+	reg.serverArea.W += 2 * (pad - indent)
 
-	part.headingRect = draw.Rect{}
+	reg.headingRect = draw.Rect{}
 	switch {
-	case !f.onIslands: // only labels and buttons below the discs need room
-		part.serverArea.Y -= pad / 2
-		part.serverArea.H += pad / 4
-	case part.rect.H >= f.Pt(heightForHeading) && f.headings:
-		part.headingRect = draw.Rect{
-			X: part.serverArea.X + 2,
-			Y: part.rect.Y + pad/2,
-			W: part.serverArea.W - 2,
+	case !f.onIslands: // only labels and buttons below the discs need space
+		reg.serverArea.Y -= pad / 2
+		reg.serverArea.H += pad / 4
+	case reg.rect.H >= f.Pt(heightForHeading) && f.headings:
+		reg.headingRect = draw.Rect{
+			X: reg.serverArea.X + 2,
+			Y: reg.rect.Y + pad/2,
+			W: reg.serverArea.W - 2,
 			H: f.Pt(headingHeight-1) + pad/2,
 		}
-		part.serverArea.Y += f.Pt(headingHeight)
-		part.serverArea.H -= f.Pt(headingHeight)
+		reg.serverArea.Y += f.Pt(headingHeight)
+		reg.serverArea.H -= f.Pt(headingHeight)
 	}
 }
 
-// placeCards takes the room for the cards of a region's clients from the left of its servers.
-func (f *regionFitter) placeCards(part *region) {
+// placeCards carves space for a region's client cards from the left of its server area.
+func (f *regionFitter) placeCards(reg *region) {
 	const share, gapShare = 0.32, 0.08
-	part.cards = cardGrid{score: 1} // a region without clients does not lower the score
-	if part.clients == 0 {
+	reg.cards = cardGrid{score: 1} // a region without clients does not lower the score
+	if reg.clients == 0 {
 		return
 	}
 
-	column := draw.Rect{X: part.serverArea.X, Y: part.serverArea.Y + 2, W: part.serverArea.W * share, H: part.serverArea.H - 2}
-	part.cards = newCardGrid(f.Style, part.clients, column, asFewColumns)
-	part.cards.rect.Y += (column.H - part.cards.rect.H) / 2
-	plane.CutLeft(&part.serverArea, part.cards.rect.W+part.serverArea.W*gapShare)
+	column := draw.Rect{X: reg.serverArea.X, Y: reg.serverArea.Y + 2, W: reg.serverArea.W * share, H: reg.serverArea.H - 2}
+	reg.cards = newCardGrid(f.Style, reg.clients, column, asFewColumns)
+	reg.cards.rect.Y += (column.H - reg.cards.rect.H) / 2
+	plane.CutLeft(&reg.serverArea, reg.cards.rect.W+reg.serverArea.W*gapShare)
 }
 
-// chooseFormation sets the formation of a region, and returns the radius at which its servers have room. A whole
-// cluster stays on a ring as long as that is legible.
-func (f *regionFitter) chooseFormation(part *region) float32 {
+// chooseFormation picks a region's formation, and returns the radius at which its servers fit. An unpartitioned cluster
+// stays on a ring as long as that's legible.
+func (f *regionFitter) chooseFormation(reg *region) float32 {
 	const legibleRadius = 14
 	const minGain = 1.1 // two rows replace the ring only if their servers are larger by this factor
-	part.kind = asRing
-	onRing := f.largestRadius(formations[part.slots][asRing], part.serverArea)
-	// Two servers always try both formations, which are a row and a column for them.
-	if !f.onIslands && part.slots != 2 && onRing >= f.Pt(legibleRadius) {
+	reg.kind = asRing
+	onRing := f.largestRadius(formations[reg.slots][asRing], reg.serverArea)
+	// With two servers, always try both formations: a row and a column.
+	if !f.onIslands && reg.slots != 2 && onRing >= f.Pt(legibleRadius) {
 		return onRing
 	}
 
-	onRows := f.largestRadius(formations[part.slots][asRows], part.serverArea)
+	onRows := f.largestRadius(formations[reg.slots][asRows], reg.serverArea)
 	if onRows > onRing*minGain {
-		part.kind = asRows
+		reg.kind = asRows
 		return onRows
 	}
 	return onRing
 }
 
-// largestRadius returns the largest radius of the servers, up to maxRadius, at which a formation in box leaves room for
+// largestRadius returns the largest server radius, up to maxRadius, at which formation fits in box with space for
 // messages between neighbours.
 func (f *regionFitter) largestRadius(formation []draw.Point, box draw.Rect) float32 {
 	const bisections = 8
@@ -161,13 +161,13 @@ func (f *regionFitter) largestRadius(formation []draw.Point, box draw.Rect) floa
 	return low
 }
 
-// minDistance returns the least distance between the middles of servers of radius r. Small and numerous servers
-// are closer together, so that their names stay legible.
+// minDistance returns the minimum distance between the centres of servers of radius r. Small or numerous servers are
+// packed more tightly, to keep their names legible.
 func (f *regionFitter) minDistance(r float32) float32 {
 	const touching, maxGap = 2.1, 1.1 // in radii; discs at a distance of 2 would touch
-	// The gap is maxGap for up to five servers, and shrinks with more. sizeFactor shrinks it further for a radius below
-	// about 45 at scale 1.
-	gapInRadii := min(5.5/float32(f.crowd), maxGap)
+	// The gap is maxGap for up to five servers, and shrinks with more. sizeFactor shrinks it further for an unscaled
+	// radius below about 45.
+	gapInRadii := min(5.5/float32(f.serverCount), maxGap)
 	sizeFactor := min(0.3+r/f.Pt(64), 1)
 	return r * (touching + gapInRadii*sizeFactor)
 }

@@ -6,32 +6,31 @@ import (
 	"raftarium/viz/scene/internal/canvas"
 )
 
-// In a task that the user solves move by move, each server has buttons below it. A ring has no room for them, so
-// the servers stand in two rows, and do not move in a partition.
+// In a turn-based task, each server has buttons below it. They don't fit on a ring, so the servers form two rows
+// instead, and stay put during partitions.
 
-// rowCount is the number of rows of servers.
 const rowCount = 2
 
-// The sizes of the rows, at scale 1.
+// Unscaled row metrics.
 const (
 	rowGap     = 14
-	aboveDisc  = 22 // the room for the line of a partition
-	belowDisc  = 16 // the room for a tag such as "2 votes"
-	maxRowDisc = 56 // the largest radius of a server
+	aboveDisc  = 22 // space for a partition line
+	belowDisc  = 16 // space for a tag such as "2 votes"
+	maxRowDisc = 56 // maximum server radius
 )
 
-// Grid is the size of an arrangement of servers in rows.
+// Grid holds the dimensions of a grid of servers.
 type Grid struct{ Rows, Columns int }
 
-// ButtonGrid returns the rows that the servers of a view form with In.ButtonRoom.
+// ButtonGrid returns the grid that v's servers form when In.ButtonRoom is set.
 func ButtonGrid(v *cluster.View) Grid {
 	return Grid{Rows: rowCount, Columns: max((len(v.Servers)+1)/2, 1)}
 }
 
-// placeInRows places the servers in box, and returns their radius. From the top, a server's cell has aboveDisc, its
-// disc, belowDisc, and buttonRoom for the buttons.
+// placeInRows places the servers in box and returns their radius. From top to bottom, each cell holds aboveDisc, the
+// disc, belowDisc and the buttons.
 func placeInRows(style canvas.Style, servers serverPlaces, box draw.Rect, buttonRoom float32) (radius float32) {
-	const radiusShare = 0.3 // of the width of a cell
+	const radiusShare = 0.3 // fraction of the cell width
 	rows := rowGrid{box: box, servers: len(servers), gap: style.Pt(rowGap)}
 	rows.height = (box.H - rows.gap*(rowCount-1)) / rowCount
 	above := style.Pt(aboveDisc)

@@ -10,13 +10,13 @@ import (
 	"raftarium/viz/internal/facts"
 )
 
-// The stage derives the sides of a partition from the cut links, because the user can cut any links one by one. Two
-// servers are on the same side if a chain of links connects them, each of which works in at least one direction.
+// Sides are derived from the cut links, because the user can cut arbitrary links individually. Two servers are on the
+// same side if they're connected by a chain of links that each work in at least one direction.
 
-// serverSet is a set of servers, with one bit for each ID.
+// serverSet is a bitmask of server IDs.
 type serverSet uint32
 
-// setOf returns the set of a single server.
+// setOf returns the set containing only id.
 func setOf(id raft.ID) serverSet { return 1 << id }
 
 func (s serverSet) has(id raft.ID) bool { return s&setOf(id) != 0 }
@@ -28,10 +28,10 @@ func (s serverSet) size() int { return bits.OnesCount32(uint32(s)) }
 // first returns the lowest ID.
 func (s serverSet) first() raft.ID { return raft.ID(bits.TrailingZeros32(uint32(s))) }
 
-// findSides returns the sides of the network, in the memory of buf. The largest side is first, but sides keep their
-// order while a partition lasts, so that the islands do not swap places when a server moves from one to another. former
-// has the places of the last frame, and may be nil.
-func findSides(buf []serverSet, v *cluster.View, cuts *facts.CutTable, former serverPlaces) []serverSet {
+// findSides returns the network's sides, reusing buf. The largest comes first, but sides then keep their order for as
+// long as the partition lasts, so that islands don't swap when a server moves between them. previous is the last
+// frame's layout, and may be nil.
+func findSides(buf []serverSet, v *cluster.View, cuts *facts.CutTable, previous serverPlaces) []serverSet {
 	sides := buf[:0]
 	var assigned serverSet
 	for i := range v.Servers {
@@ -42,14 +42,14 @@ func findSides(buf []serverSet, v *cluster.View, cuts *facts.CutTable, former se
 		}
 	}
 
-	// When a partition begins, all former regions are 0, and so the sizes decide.
+	// When a partition starts, every server was in region 0, so size decides.
 	slices.SortStableFunc(sides, func(a, b serverSet) int {
-		return cmp.Or(cmp.Compare(meanRegion(a, former), meanRegion(b, former)), b.size()-a.size())
+		return cmp.Or(cmp.Compare(meanRegion(a, previous), meanRegion(b, previous)), b.size()-a.size())
 	})
 	return sides
 }
 
-// withConnected adds a server and all servers that are connected to it to a side.
+// withConnected returns side plus server id and everything connected to it.
 func withConnected(side serverSet, id raft.ID, v *cluster.View, cuts *facts.CutTable) serverSet {
 	side |= setOf(id)
 	for i := range v.Servers {
@@ -60,7 +60,7 @@ func withConnected(side serverSet, id raft.ID, v *cluster.View, cuts *facts.CutT
 	return side
 }
 
-// meanRegion returns the mean position in Geometry.regions of the servers of a side. One without a place counts as 0.
+// meanRegion returns the mean region index of side's servers. Servers missing from places count as 0.
 func meanRegion(side serverSet, places serverPlaces) float32 {
 	sum := 0
 	for i := range places {
@@ -71,7 +71,7 @@ func meanRegion(side serverSet, places serverPlaces) float32 {
 	return float32(sum) / float32(side.size())
 }
 
-// listClients returns the clients with their cut links, in the memory of buf. They have no region or card yet.
+// listClients returns the clients and their cut links, reusing buf. They have no region or card yet.
 func listClients(buf clientPlaces, v *cluster.View) clientPlaces {
 	clients := buf[:0]
 	for i := range v.Clients {
@@ -82,8 +82,8 @@ func listClients(buf clientPlaces, v *cluster.View) clientPlaces {
 			continue
 		}
 
-		// One end is a client, and its Server is raft.None. So one of the two sets gets bit 0, which stands for no
-		// server. The other end has the Client 0, so max selects the client.
+		// The client's end has Server == raft.None, so one of the two sets gets the unused bit 0. The server's end has
+		// Client == 0, so max picks out the client.
 		if c := clients.find(max(cut.From.Client, cut.To.Client)); c != nil {
 			c.cutTo |= setOf(cut.To.Server)
 			c.cutFrom |= setOf(cut.From.Server)

@@ -8,17 +8,17 @@ import (
 	"raftarium/viz/scene/internal/thing"
 )
 
-// subjectOperation is the operation whose card has a frame and whose tokens have a ring. The zero value is none.
+// subjectOperation is the operation whose card is outlined and whose tokens are circled. The zero value means none.
 type subjectOperation thing.Thing
 
-// findSubjectOperation returns the operation that the caption is about. If any things are marked, the first marked
-// operation replaces it. While the user points at an operation, there is none.
-func findSubjectOperation(cv *canvas.Canvas, ofCaption thing.Subject) subjectOperation {
+// findSubjectOperation returns the operation that the caption is about or, if anything is marked, the first marked
+// operation. It returns none while the user is pointing at an operation.
+func findSubjectOperation(cv *canvas.Canvas, caption thing.Subject) subjectOperation {
 	if cv.HasHighlighted() {
 		return subjectOperation{}
 	}
 	if !cv.HasMarked() {
-		return subjectOperation(ofCaption.Operation)
+		return subjectOperation(caption.Operation)
 	}
 	if i := slices.IndexFunc(cv.Marked, func(t thing.Thing) bool { return t.Kind == thing.Operation }); i >= 0 {
 		return subjectOperation(cv.Marked[i])

@@ -11,48 +11,46 @@ import (
 	"raftarium/viz/scene/internal/canvas"
 )
 
-// A message travels along a path from its sender to its receiver, in step with virtual time (path.go). These parts
-// show it:
-//
-//   - flightPainter draws a message on its way, as a line of tokens (tokens.go) or as a glyph (glyph.go).
-//   - lossPainter draws the cross of a lost message. The strokes that both need are in messagePen.
-//   - messageWords chooses the text of a label, and labelPainter finds room for it.
-//   - messageNodes makes a message clickable.
+// A message travels along a path (path.go) from its sender to its receiver, in step with virtual time. Several types
+// share the work:
+//   - flightPainter draws a message in flight, as a line of tokens (tokens.go) or a glyph (glyph.go).
+//   - lossPainter draws a lost message's cross. messagePen holds the strokes that both painters use.
+//   - messageFormatter chooses a label's text, and labelPainter places it.
+//   - messageNodes makes messages clickable.
 
-// Above maxWithLabels messages in flight, only a message that is emphasized has a label, for example a selected one.
-// Above maxWithLetters, no message has letters or a trail.
+// With more than maxWithLabels messages in flight, only emphasized ones, such as the selection, are labelled. With more
+// than maxWithLetters, letters and trails are dropped too.
 const (
 	maxWithLabels  = 30
 	maxWithLetters = 90
 )
 
-// traffic is what the messages of a frame leave for the later layers.
+// traffic collects what the message painters pass on to later layers.
 type traffic struct {
 	places []messagePlace // the messages drawn so far, which later get their nodes
-	labels []label        // the labels that these have asked for
+	labels []label        // their labels, waiting to be placed
 }
 
-// messagePlace is the place of a message that has been drawn.
+// messagePlace records where a message was drawn.
 type messagePlace struct {
 	message         *cluster.MessageView
 	point           draw.Point
-	dir             draw.Point // the direction of flight, with length 1
-	toNearestServer float32    // the distance to the nearest server's middle
+	dir             draw.Point // direction of travel, as a unit vector
+	toNearestServer float32    // the distance to the nearest server's centre
 	head, tail      float32    // the distances of its first and last token along the path
 	hasLetters      bool       // its tokens have letters
 }
 
-// drawTraffic draws the lost messages, the messages in flight, and above them all tokens with letters. It refills
-// mem.traffic.
-func drawTraffic(pen messagePen, words messageWords, subject subjectOperation, mem *Memory) {
+// drawTraffic draws lost messages, then messages in flight, then lettered tokens on top. It refills mem.traffic.
+func drawTraffic(pen messagePen, formatter messageFormatter, subject subjectOperation, mem *Memory) {
 	out := &mem.traffic
 	*out = traffic{places: out.places[:0], labels: out.labels[:0]}
 
-	losses := lossPainter{messagePen: pen, words: words, out: out}
+	losses := lossPainter{messagePen: pen, formatter: formatter, out: out}
 	losses.draw()
 
 	tokens := tokenPainter{Canvas: pen.Canvas, geo: pen.geo, subject: subject, carried: pen.carried, lettered: mem.tokens[:0]}
-	flights := flightPainter{messagePen: pen, words: words, tokens: &tokens, out: out}
+	flights := flightPainter{messagePen: pen, formatter: formatter, tokens: &tokens, out: out}
 	flights.draw()
 	tokens.drawLettered()
 	mem.tokens = tokens.lettered
@@ -83,10 +81,10 @@ func messageColor(cv *canvas.Canvas, m *cluster.MessageView) draw.Color {
 	if p, ok := m.Payload.(raft.Message); ok {
 		return cv.StrokeColor(cv.Theme.Term(p.MessageTerm()))
 	}
-	return cv.Theme.Text // requests of clients have no term
+	return cv.Theme.Text // client messages have no term
 }
 
-// operationBuffer has room for the operations of one message.
+// operationBuffer is a reusable buffer for one message's operations.
 type operationBuffer []facts.OpID
 
 // fill returns the operations that a message carries. They are valid until the next call.
@@ -95,7 +93,7 @@ func (b *operationBuffer) fill(entries *facts.Entries, m *cluster.MessageView) [
 	return *b
 }
 
-// obstacles are rectangles to which something gives way.
+// obstacles lists rectangles to keep clear of.
 type obstacles []draw.Rect
 
 func (list obstacles) overlap(r draw.Rect) bool {

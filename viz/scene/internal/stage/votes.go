@@ -10,23 +10,20 @@ import (
 	"raftarium/viz/scene/internal/viewtext"
 )
 
-// The stage shows the progress of an election in two ways. A candidate has a row of dots in its disc, one for each
-// vote that it needs, which fill as the votes arrive. And a voter has the tag "voted for S1" for as long as that
-// helps to understand the election.
+// The stage shows an election's progress in two ways. A candidate's disc has a row of dots, one per vote needed, which
+// fill in as votes arrive. Voters get a "voted for S1" tag for as long as it helps explain the election.
 
-// collectsVotes reports whether a server collects votes or pre-votes.
-func collectsVotes(s *cluster.ServerView) bool {
+// isCampaigning reports whether s is collecting votes or pre-votes.
+func isCampaigning(s *cluster.ServerView) bool {
 	isCandidate := facts.IsRunning(s) && s.Raft.Role == raft.Candidate
 	return isCandidate || facts.InPreVote(s)
 }
 
-// collectsJointVotes reports whether a server collects votes or pre-votes, and needs a majority of both
-// the old and the new voters (section 6).
-func collectsJointVotes(s *cluster.ServerView) bool {
-	return len(s.Raft.Config.Outgoing) > 0 && collectsVotes(s)
+// isJointCampaign reports whether s is campaigning and needs majorities of both the old and new voters (section 6).
+func isJointCampaign(s *cluster.ServerView) bool {
+	return len(s.Raft.Config.Outgoing) > 0 && isCampaigning(s)
 }
 
-// voteKind returns the plural noun for what a server collects.
 func voteKind(s *cluster.ServerView) string {
 	if facts.InPreVote(s) {
 		return "pre-votes"
@@ -34,7 +31,7 @@ func voteKind(s *cluster.ServerView) string {
 	return "votes"
 }
 
-// granted returns the servers that have granted a server's current request for votes or pre-votes.
+// granted returns the servers that have granted s's current vote or pre-vote request.
 func granted(s *cluster.ServerView) []raft.ID {
 	if facts.InPreVote(s) {
 		return s.Raft.PreVotes
@@ -42,7 +39,7 @@ func granted(s *cluster.ServerView) []raft.ID {
 	return s.Raft.Votes
 }
 
-// grantedBy counts the votes or pre-votes that a server has from a list of voters.
+// grantedBy counts s's votes or pre-votes from the given voters.
 func grantedBy(s *cluster.ServerView, voters []raft.ID) int {
 	return facts.Count(granted(s), func(id raft.ID) bool { return slices.Contains(voters, id) })
 }
@@ -57,8 +54,8 @@ func writeJointVotes(t *viewtext.Builder, s *cluster.ServerView) *viewtext.Build
 // voteProgress is the progress towards one majority.
 type voteProgress struct{ have, need int }
 
-// progressOfVotes returns the progress of a candidate. In joint consensus, the first element is for the old voters,
-// and the second for the new ones. Otherwise the second is zero.
+// progressOfVotes returns a candidate's progress. In joint consensus, the two elements are for the old and new voters.
+// Otherwise the second is zero.
 func progressOfVotes(s *cluster.ServerView) [2]voteProgress {
 	if c := &s.Raft.Config; len(c.Outgoing) > 0 {
 		return [2]voteProgress{
@@ -69,13 +66,12 @@ func progressOfVotes(s *cluster.ServerView) [2]voteProgress {
 	return [2]voteProgress{{have: len(granted(s)), need: max(s.Raft.Quorum, 1)}}
 }
 
-// showsVote reports whether a server's vote for another server is worth a tag. It is while that server is a
-// candidate. After it has won, the vote stays until the winner has committed an entry of its term, the voter knows
-// the leader, and no other candidate of that term remains. A lesson may end the tag sooner.
+// showsVote reports whether s's vote for another server deserves a tag. It does while that server is a candidate. After
+// a win, the tag stays until the winner has committed an entry from its term, the voter knows who the leader is, and no
+// rival candidate remains in that term. A lesson may remove it sooner.
 func showsVote(v *cluster.View, in *In, s *cluster.ServerView) bool {
 	candidate := v.Server(s.Raft.Vote)
-	// There is no tag without a vote, for a server's vote for itself, or if the candidate has crashed or is in another
-	// term.
+	// No tag if s hasn't voted, voted for itself, or voted for a server that has crashed or is in another term.
 	if candidate == nil || candidate == s || !candidate.Up || candidate.Raft.Term != s.Raft.Term {
 		return false
 	}
@@ -87,15 +83,15 @@ func showsVote(v *cluster.View, in *In, s *cluster.ServerView) bool {
 	}
 
 	// A lesson that hides the roles, the terms or the logs does not wait for the first commit.
-	justElected := !commitsInTerm(&candidate.Raft) && !in.isSimplified()
+	justElected := !committedInTerm(&candidate.Raft) && !in.isSimplified()
 	isRival := func(other cluster.ServerView) bool {
 		return other.Up && other.Raft.Role == raft.Candidate && other.Raft.Term == s.Raft.Term
 	}
 	return justElected || s.Raft.Leader == raft.None || slices.ContainsFunc(v.Servers, isRival)
 }
 
-// commitsInTerm reports whether a leader has committed an entry of its term, or has none to commit.
-func commitsInTerm(r *raft.Status) bool {
+// committedInTerm reports whether a leader has committed an entry from its own term, or has nothing to commit.
+func committedInTerm(r *raft.Status) bool {
 	// Either no entry follows the commit index, or the snapshot, which is always committed, ends in this term.
 	if r.Entry(r.Commit+1) == nil || r.Snapshot.Term == r.Term {
 		return true

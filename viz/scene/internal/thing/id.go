@@ -10,9 +10,9 @@ import (
 	"raftarium/raft"
 )
 
-// ID returns the ID of the thing's node in the tree: "server/2", "client/1", "message/812",
-// "link/s1/s2", "cell/3/17", or "" for nothing. An operation, "operation/1/2", has many nodes with
-// other IDs.
+// ID returns t's node ID in the accessibility tree, such as "server/2", "client/1", "message/812", "link/s1/s2" or
+// "cell/3/17", or "" for the zero Thing. An operation ("operation/1/2") is the exception: it has many nodes, each with
+// its own ID.
 func (t Thing) ID() string {
 	switch t.Kind {
 	case Server:
@@ -31,8 +31,8 @@ func (t Thing) ID() string {
 	return ""
 }
 
-// Parse is the inverse of ID. It reads the selection in the address of a page, and returns the zero Thing for any
-// other text. To find the thing of a node in a frame, ask the canvas instead.
+// Parse is the inverse of ID, for restoring the selection from a URL. It returns the zero Thing if id is invalid. To
+// look up a frame's nodes, ask the canvas instead.
 func Parse(id string) Thing {
 	kind, rest, _ := strings.Cut(id, "/")
 	first, second, hasSecond := strings.Cut(rest, "/")
@@ -52,7 +52,7 @@ func Parse(id string) Thing {
 	}
 
 	switch {
-	// The text comes from outside, so the limits keep n within a server's ID and a client's ID (32 bits).
+	// The input is untrusted, so check that n fits a server ID or a 32-bit client ID.
 	case kind == "server" && !hasSecond && n <= raft.MaxServers:
 		return OfServer(raft.ID(n))
 	case kind == "client" && !hasSecond && n < 1<<32:
@@ -78,7 +78,7 @@ func endpointName(e script.Endpoint) string {
 	return e.Client.String()
 }
 
-// parseEndpoint reads the name of a server or a client, such as "s1" or "c2".
+// parseEndpoint parses a server or client name, such as "s1" or "c2".
 func parseEndpoint(s string) (script.Endpoint, bool) {
 	if len(s) < 2 {
 		return script.Endpoint{}, false

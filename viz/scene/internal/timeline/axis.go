@@ -9,21 +9,21 @@ import (
 	"raftarium/viz/scene/internal/canvas"
 )
 
-// This file draws the time axis above the lanes, and the playhead. The playhead is a vertical line with a flag at
-// its top, which is a small box with the present time.
+// This file draws the time axis above the lanes, and the playhead: a vertical line topped by a flag that shows the
+// current time.
 //
-// lc.strip maps a time to x, and its field Strip is the rectangle of the lanes. A tick is a mark on the axis. Lengths
-// are in points, and those that pass through lc.Pt grow with the text.
+// lc.strip maps times to x coordinates, and its Strip field bounds the lanes. Lengths are in points, and those that go
+// through lc.Pt grow with the text.
 
-// steps are the possible distances between ticks.
-var steps = [...]time.Duration{
+// tickSteps lists the possible intervals between ticks.
+var tickSteps = [...]time.Duration{
 	100 * time.Millisecond, 200 * time.Millisecond, 500 * time.Millisecond,
 	time.Second, 2 * time.Second, 5 * time.Second, 10 * time.Second, 20 * time.Second, 30 * time.Second,
 	time.Minute, 2 * time.Minute, 5 * time.Minute, 10 * time.Minute, 20 * time.Minute, 30 * time.Minute,
 	time.Hour, 2 * time.Hour, 6 * time.Hour, 12 * time.Hour, 24 * time.Hour,
 }
 
-// layOutFlag returns the place and the text of the flag.
+// layOutFlag returns the flag's bounds and text.
 func (lc *laneChart) layOutFlag(area draw.Rect) (draw.Rect, string) {
 	const margin = 2
 	label := lc.Texts.Begin().Clock(lc.now).Str(" s").End()
@@ -33,7 +33,6 @@ func (lc *laneChart) layOutFlag(area draw.Rect) (draw.Rect, string) {
 	return draw.Rect{X: x, Y: max(lc.strip.Strip.Y-lc.Pt(5)-h, area.Y), W: w, H: h}, label
 }
 
-// drawPlayhead draws the line of the playhead and its flag.
 func (lc *laneChart) drawPlayhead(flag draw.Rect, label string) {
 	lanes, th := lc.strip.Strip, lc.Theme
 	lc.List.Rect(draw.Rect{X: lc.strip.X(lc.now) - 1, Y: lanes.Y - lc.Pt(5), W: 2, H: lanes.H + lc.Pt(8)}, 1, th.Text)
@@ -41,14 +40,14 @@ func (lc *laneChart) drawPlayhead(flag draw.Rect, label string) {
 	lc.Text(flag.Center(), label, draw.Sans, canvas.Small, draw.Center, th.Background)
 }
 
-// drawTicks draws a tick and a label for each round time. It omits the labels that the flag would cover.
+// drawTicks draws labelled ticks at round times, omitting labels that the flag would cover.
 func (lc *laneChart) drawTicks(area, flag draw.Rect) {
 	s := &lc.strip
 	step := lc.tickStep()
 	y := max(s.Strip.Y-lc.Pt(13), area.Y+lc.Pt(8))
 	for at := time.Duration(0); at <= s.End.Duration(); at += step {
 		p := draw.Point{X: s.X(netsim.Time(at)), Y: y}
-		// The labels at both ends stay within the width of the lanes.
+		// Keep the first and last labels within the lanes' width.
 		align := draw.Center
 		switch {
 		case at == 0:
@@ -66,19 +65,19 @@ func (lc *laneChart) drawTicks(area, flag draw.Rect) {
 	}
 }
 
-// tickStep returns the smallest step that has room.
+// tickStep returns the smallest step that keeps the ticks far enough apart.
 func (lc *laneChart) tickStep() time.Duration {
-	const minDistance = 86 // between two ticks, at scale 1
+	const minDistance = 86 // unscaled
 	s := &lc.strip
-	for _, step := range steps {
+	for _, step := range tickSteps {
 		if s.Strip.W*float32(float64(step)/float64(max(s.End, 1))) >= lc.Pt(minDistance) {
 			return step
 		}
 	}
-	return steps[len(steps)-1]
+	return tickSteps[len(tickSteps)-1]
 }
 
-// tickLabel returns the label of a tick, in the unit that suits the step: "2 min", "5 s" or "0.2 s".
+// tickLabel formats a tick's time in a unit that suits step: "2 min", "5 s" or "0.2 s".
 func (lc *laneChart) tickLabel(at, step time.Duration) string {
 	t := lc.Texts.Begin()
 	switch {

@@ -9,25 +9,25 @@ import (
 	"raftarium/viz/scene/internal/outline"
 )
 
-// Each other future is a thin strip below the timeline, on the same time scale. It begins at the time at which it parts
-// from the current future, where a short vertical line leads upwards.
+// Every other future gets a thin strip below the timeline, on the same time scale. The strip starts at its fork point,
+// where a short vertical line leads up towards the current future.
 
-// FutureHeight is the height of the strip of a future, at scale 1.
+// FutureHeight is the unscaled height of a future's strip.
 const FutureHeight = 18
 
-// DrawFuture draws another future as one strip on the scale s, from the time at which it parts from the current
-// one. The strip shows leaders, commits and violations.
+// DrawFuture draws another future's leaders, commits and violations as a strip on the scale s. from is the time at
+// which it forks from the current future.
 func DrawFuture(cv *canvas.Canvas, area draw.Rect, s *TimeStrip, run *outline.Timeline, from netsim.Time, name string) {
 	th := cv.Theme
 	tc := timeChart{Canvas: cv, run: run, strip: *s}
 	left := s.X(from)
 	right := s.X(max(run.End(), from))
-	top := area.Y - 2 // of the line to the future above
+	top := area.Y - 2 // top of the fork line
 	y := area.Y + area.H/2 - 1
 	thick := cv.Pt(8) // the height of a leader's bar
 	mark := cv.Pt(6)  // the radius of a violation's diamond
 
-	// If the name has room only above the strip, the strip becomes thinner and moves down.
+	// If the name only fits above the strip, make the strip thinner and move it down.
 	if above := tc.drawFutureName(area, y, left, right, name); above {
 		thick = cv.Pt(4)
 		mark = cv.Pt(3.5)
@@ -42,8 +42,7 @@ func DrawFuture(cv *canvas.Canvas, area draw.Rect, s *TimeStrip, run *outline.Ti
 		cv.List.Rect(r, 1.5, th.Term(l.Term).Mix(th.Panel, 0.2))
 	}
 
-	// A spacer drops each mark that is less than its distance to the right of the last one. Starting it one distance
-	// before the strip also drops the earlier commits, which both futures share.
+	// Starting the spacer one interval before the strip also drops the earlier commits, which both futures share.
 	ticks := spacer{distance: cv.Pt(commitDistance), last: left - cv.Pt(commitDistance)}
 	for _, c := range outline.Commits(run) {
 		if x := s.X(c.At); ticks.admit(x) {
@@ -51,17 +50,17 @@ func DrawFuture(cv *canvas.Canvas, area draw.Rect, s *TimeStrip, run *outline.Ti
 		}
 	}
 
-	// The violations before from are shared too, so they are left out.
+	// Violations before the fork are shared too, so skip them.
 	violations := outline.Violations(run)
 	shared, _ := slices.BinarySearch(violations, from)
 	tc.drawDiamonds(violations[shared:], y, diamondStyle{radius: mark, minDistance: cv.Pt(violationDistance), color: th.Danger})
 }
 
-// drawFutureName writes the name of a strip before it or after it. Without room there, it writes the name at the top of
-// the area and returns true. mid is the y of the strip, and left and right are its ends.
+// drawFutureName draws a strip's name to its left or right. If neither fits, it draws the name above the strip and
+// returns true. mid is the strip's y coordinate, and left and right are its ends.
 func (tc *timeChart) drawFutureName(area draw.Rect, mid, left, right float32, name string) (above bool) {
 	gap := tc.Pt(10)
-	// A name that lists many actions is shortened before it crowds the strips, if enough of it remains.
+	// Truncate a long name rather than crowd the strips, provided that enough of it remains.
 	const readableWidth = 300
 	if beside := max(left-area.X, area.X+area.W-right) - 2*gap - 1; beside >= tc.Pt(readableWidth) {
 		name = tc.Fit(name, draw.Sans, canvas.Small, beside)

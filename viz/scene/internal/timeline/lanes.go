@@ -10,32 +10,31 @@ import (
 	"raftarium/viz/scene/internal/outline"
 )
 
-// This file draws the large form of the timeline, with a horizontal lane for each server. A lane consists of
-// spans, during each of which the server's state stays the same. The x axis covers the whole run, and row is the
-// index of a server in laneChart.servers.
+// This file draws the expanded timeline, with a horizontal lane per server. A lane consists of spans, during which the
+// server's state doesn't change. The x axis covers the whole run. Throughout, row is an index into laneChart.servers.
 
-// The heights of a lane. minLaneHeight is in points. The others are at scale 1, and grow with the text through Pt.
+// Lane heights. minLaneHeight is in points, and the others are unscaled.
 const (
 	minLaneHeight    = 2
-	minHeightForName = 12 // a lower lane does not show the name of its server
+	minHeightForName = 12 // shorter lanes omit the server's name
 	maxLaneHeight    = 15
 )
 
-// The room above the lanes, for the times and the flag with the present time, and below them, at scale 1.
+// Unscaled space above the lanes, for the axis and flag, and below them.
 const (
 	aboveLanes = 24
 	belowLanes = 8
 )
 
-// LanesHeight returns the preferred height of the lanes of a number of servers.
+// LanesHeight returns the expanded timeline's preferred height for the given number of servers.
 func LanesHeight(style canvas.Style, servers int) float32 {
-	const usualLane, phoneLane = 14, 9
-	const maxAll = 84 // the height of all lanes together
-	lane := float32(usualLane)
+	const defaultLane, phoneLane = 14, 9
+	const maxTotal = 84 // limit on the lanes' combined height
+	lane := float32(defaultLane)
 	if style.Narrow {
 		lane = phoneLane
 	}
-	return style.Pt(aboveLanes + belowLanes + min(lane*float32(servers), maxAll))
+	return style.Pt(aboveLanes + belowLanes + min(lane*float32(servers), maxTotal))
 }
 
 // laneChart draws a lane for each server.
@@ -44,9 +43,8 @@ type laneChart struct {
 	servers []cluster.ServerView
 }
 
-// DrawLanes draws a lane for each server. Colour shows the term, a thick line a leader, a gap a crash,
-// and red shading a server that is cut off. The part after the present is faint. The scale reaches
-// at least to end.
+// DrawLanes draws a lane for each server. Colour shows the term, a thick line a leader, a gap a crash, and red shading
+// a server that is cut off. Everything after the playhead is faded. The axis extends at least to end.
 func DrawLanes(cv *canvas.Canvas, v *cluster.View, area draw.Rect, run *outline.Timeline, end netsim.Time) TimeStrip {
 	lc := laneChart{timeChart: timeChart{Canvas: cv, run: run, now: v.Now}, servers: v.Servers}
 	lc.arrange(area, max(run.End(), end, v.Now))
@@ -66,7 +64,7 @@ func DrawLanes(cv *canvas.Canvas, v *cluster.View, area draw.Rect, run *outline.
 		lc.drawStars(row)
 	}
 
-	lc.drawVeilOverFuture()
+	lc.fadeAfterPlayhead()
 	actions := diamondStyle{radius: lc.Pt(2.4), minDistance: lc.Pt(5), color: lc.Theme.Accent}
 	lc.drawDiamonds(outline.Actions(run), lc.strip.Strip.Y-lc.Pt(3), actions)
 	lc.drawViolations()
@@ -76,10 +74,9 @@ func DrawLanes(cv *canvas.Canvas, v *cluster.View, area draw.Rect, run *outline.
 	return lc.strip
 }
 
-// arrange fills lc.strip, which all drawing methods read: the rectangle of the lanes (Strip), the height of one lane,
-// and the time at the right edge.
+// arrange fills in lc.strip, which the drawing methods rely on.
 func (lc *laneChart) arrange(area draw.Rect, end netsim.Time) {
-	const maxAboveShare, maxBelowShare = 0.4, 0.15 // of the height of the area
+	const maxAboveShare, maxBelowShare = 0.4, 0.15 // fractions of the area's height
 	const namesWidth = 24
 	margin := lc.Pt(16)
 	if lc.Narrow {
@@ -99,10 +96,10 @@ func (lc *laneChart) arrange(area draw.Rect, end netsim.Time) {
 	}
 }
 
-// hasNames reports whether the lanes are high enough for the names of their servers.
+// hasNames reports whether the lanes are tall enough to show server names.
 func (lc *laneChart) hasNames() bool { return lc.strip.laneHeight >= lc.Pt(minHeightForName) }
 
-// lane returns the history of the server in a row. It is empty if the server has none yet.
+// lane returns the history of the server in the given row, which may still be empty.
 func (lc *laneChart) lane(row int) outline.Lane {
 	lanes := outline.Lanes(lc.run)
 	if id := int(lc.servers[row].ID); id <= len(lanes) {
@@ -111,7 +108,7 @@ func (lc *laneChart) lane(row int) outline.Lane {
 	return outline.Lane{}
 }
 
-// drawName writes the name of a server to the left of its lane, if the lanes are high enough.
+// drawName draws a server's name to the left of its lane, if it fits.
 func (lc *laneChart) drawName(row int) {
 	if lc.hasNames() {
 		at := draw.Point{X: lc.strip.Strip.X - lc.Pt(8), Y: lc.strip.laneMiddle(row)}
@@ -119,8 +116,7 @@ func (lc *laneChart) drawName(row int) {
 	}
 }
 
-// drawCutOff shades the times at which a server was cut off from the majority. It joins consecutive spans into one
-// rectangle.
+// drawCutOff shades the periods when a server was cut off from the majority, merging consecutive spans.
 func (lc *laneChart) drawCutOff(row int) {
 	s := &lc.strip
 	l := lc.lane(row)
@@ -138,8 +134,8 @@ func (lc *laneChart) drawCutOff(row int) {
 	}
 }
 
-// drawRoles draws the spans of a server in the colours of their terms. A follower is a thin line, a leader a thick
-// one, and a candidate lies between them. A paused server is dashed, and a crashed one leaves a gap.
+// drawRoles draws a server's spans in their term colours. A follower is a thin line, a leader a thick one, and a
+// candidate in between. A paused server is dashed, and a crashed one leaves a gap.
 func (lc *laneChart) drawRoles(row int) {
 	s, th := &lc.strip, lc.Theme
 	y := s.laneMiddle(row)
@@ -166,7 +162,7 @@ func (lc *laneChart) drawRoles(row int) {
 	}
 }
 
-// drawCommits draws a tick for each advance of the commit index, on the lane of the leader.
+// drawCommits draws a tick on the leader's lane wherever the commit index advanced.
 func (lc *laneChart) drawCommits() {
 	s := &lc.strip
 	ticks := newSpacer(lc.Pt(commitDistance))
@@ -181,7 +177,7 @@ func (lc *laneChart) drawCommits() {
 	}
 }
 
-// drawStars marks each election that a server has won. A star covers the ticks of the first commits.
+// drawStars marks a server's election wins. The stars cover the first commit ticks.
 func (lc *laneChart) drawStars(row int) {
 	const minRadius = 3.5
 	s := &lc.strip
@@ -207,8 +203,8 @@ func (lc *laneChart) drawStars(row int) {
 	}
 }
 
-// drawVeilOverFuture makes the part after the playhead faint. That part exists after the user has gone back in time.
-func (lc *laneChart) drawVeilOverFuture() {
+// fadeAfterPlayhead dims the part of the run after the playhead, which exists once the user has gone back in time.
+func (lc *laneChart) fadeAfterPlayhead() {
 	s := &lc.strip
 	if end := lc.run.End(); end > lc.now {
 		x := s.X(lc.now)
@@ -216,7 +212,7 @@ func (lc *laneChart) drawVeilOverFuture() {
 	}
 }
 
-// drawViolations draws a line across the lanes for each violation, with a diamond at its foot.
+// drawViolations draws a line across the lanes for each violation, with a diamond at the bottom.
 func (lc *laneChart) drawViolations() {
 	lanes := lc.strip.Strip
 	marks := newSpacer(lc.Pt(violationDistance))

@@ -16,12 +16,12 @@ type TimeStrip struct {
 	laneHeight float32     // the height of a server's lane
 }
 
-// X returns the position of a time.
+// X converts a time to an x coordinate.
 func (s *TimeStrip) X(at netsim.Time) float32 {
 	return s.Strip.X + s.Strip.W*float32(float64(at)/float64(max(s.End, 1)))
 }
 
-// TimeAt returns the time at x, within the strip.
+// TimeAt returns the time at x, clamped to the strip.
 func (s *TimeStrip) TimeAt(x float32) netsim.Time {
 	if s.Strip.W <= 0 {
 		return 0
@@ -29,8 +29,8 @@ func (s *TimeStrip) TimeAt(x float32) netsim.Time {
 	return netsim.Time(min(max(float64((x-s.Strip.X)/s.Strip.W), 0), 1) * float64(s.End))
 }
 
-// Snap returns the time that a press at x selects. Near the diamond of a violation, that is the exact time of the
-// violation, which the user could hardly hit otherwise.
+// Snap returns the time that a click at x selects. Near a violation's diamond, it snaps to the violation's exact time,
+// which would otherwise be hard to hit.
 func (s *TimeStrip) Snap(t *outline.Timeline, x float32) netsim.Time {
 	const reach = 6 // in points, to either side of the diamond
 	for _, at := range outline.Violations(t) {
@@ -41,10 +41,10 @@ func (s *TimeStrip) Snap(t *outline.Timeline, x float32) netsim.Time {
 	return s.TimeAt(x)
 }
 
-// laneMiddle returns the middle of the lane in a row.
+// laneMiddle returns the vertical centre of a row's lane.
 func (s *TimeStrip) laneMiddle(row int) float32 { return s.Strip.Y + s.laneHeight*(float32(row)+0.5) }
 
-// roundEnd returns a round time at or after the end of a run, so that the scale changes rarely.
+// roundEnd rounds a run's end time up, so that the scale rarely changes.
 func roundEnd(end netsim.Time) netsim.Time {
 	round := 2 * time.Second
 	for round < end.Duration() {

@@ -1,8 +1,8 @@
-// Package timeline draws the outline of a run on one scale of time: as a thin track, as a lane for each server,
-// and as a strip for another future.
+// Package timeline draws a run's summary (outline.Timeline) along a time axis.
 //
-// The outline is the summary of the whole run that package outline keeps. A future is another branch of the same
-// run. The three forms are in track.go, lanes.go and future.go.
+// There are three forms. [DrawTrack] draws the compact timeline as a single line, [DrawLanes] draws a lane per server,
+// and [DrawFuture] draws a strip for another future (a branch of the same run). A [TimeStrip] converts between times
+// and x coordinates.
 package timeline
 
 import (
@@ -23,13 +23,13 @@ type timeChart struct {
 	now   netsim.Time // the playhead
 }
 
-// The IDs of the nodes of the track and of the lanes.
+// Node IDs of the compact and expanded timelines.
 const (
 	TrackID = "timeline"
 	LanesID = "lanes"
 )
 
-// addSlider adds the node with which the user moves the playhead.
+// addSlider adds the tree node for moving the playhead.
 func (tc *timeChart) addSlider(id string, area draw.Rect) {
 	end := max(tc.run.End(), tc.now)
 	t := tc.Texts.Begin().Clock(tc.now).Str(" of ").Clock(end).Str(" seconds, ").Plural(outline.Terms(tc.run), "term", "terms")
@@ -42,13 +42,13 @@ func (tc *timeChart) addSlider(id string, area draw.Rect) {
 	})
 }
 
-// The least distances between two marks, at scale 1. Without a distance, the ticks of the commits would cover their lane.
+// Minimum unscaled distances between marks. Without them, commit ticks would cover their lane.
 const (
 	commitDistance    = 7
 	violationDistance = 11
 )
 
-// spacer selects marks from left to right, so that they keep a distance.
+// spacer thins out marks, from left to right, to keep them a minimum distance apart.
 type spacer struct {
 	distance float32
 	last     float32 // the position of the last mark
@@ -71,7 +71,7 @@ type diamondStyle struct {
 	color               draw.Color
 }
 
-// drawDiamonds draws a diamond at the height y for each of the times, which are in order.
+// drawDiamonds draws a diamond at y for each of the times, which must be sorted.
 func (tc *timeChart) drawDiamonds(times []netsim.Time, y float32, style diamondStyle) {
 	marks := newSpacer(style.minDistance)
 	for _, at := range times {

@@ -7,9 +7,9 @@ import (
 	"raftarium/viz/scene/internal/outline"
 )
 
-// DrawTrack draws the timeline as one line in the colours of the leaders' terms, with marks for actions and violations.
-// The scale reaches at least to end. It returns the mapping between times and positions. Its lengths are in points, and
-// do not grow with the text.
+// DrawTrack draws the timeline as a single line coloured by the leader's term, with marks for actions and violations.
+// The axis extends at least to end. It returns the mapping between times and x coordinates. Its lengths are in points,
+// and don't grow with the text.
 func DrawTrack(cv *canvas.Canvas, now netsim.Time, area draw.Rect, run *outline.Timeline, end netsim.Time) TimeStrip {
 	const margin, height = 12, 6
 	const knob = 8 // the radius of the playhead
@@ -19,13 +19,13 @@ func DrawTrack(cv *canvas.Canvas, now netsim.Time, area draw.Rect, run *outline.
 		Strip: draw.Rect{X: area.X + margin, Y: y - height/2, W: max(area.W-2*margin, 0), H: height},
 		End:   roundEnd(max(run.End(), end, now)),
 	}
-	part := func(from, to netsim.Time, c draw.Color) {
+	segment := func(from, to netsim.Time, c draw.Color) {
 		cv.List.Rect(draw.Rect{X: s.X(from), Y: s.Strip.Y, W: max(s.X(to)-s.X(from), 1), H: height}, height/2, c)
 	}
-	part(0, s.End, th.Line)     // the whole scale
-	part(0, run.End(), th.Down) // the run; it stays grey where it has no leader
+	segment(0, s.End, th.Line)     // the whole scale
+	segment(0, run.End(), th.Down) // the run, which stays grey wherever there's no leader
 	for _, l := range outline.Leaderships(run, 0) {
-		part(l.From, l.To, th.Term(l.Term))
+		segment(l.From, l.To, th.Term(l.Term))
 	}
 
 	// Actions and violations are diamonds above the line.

@@ -6,7 +6,7 @@ import (
 	"raftarium/netsim/cluster/check"
 )
 
-// Defence returns the advice that the user reads when a property is violated: what went wrong, and where to look.
+// Defence returns the advice shown when p is violated: what went wrong, and where to look.
 func Defence(p check.Property) string {
 	switch p {
 	case check.ElectionSafety:
@@ -36,5 +36,5 @@ func Defence(p check.Property) string {
 	if !slices.Contains(check.Properties(), p) { // a rule that only recordings have
 		return "Details lists your lines."
 	}
-	return "The machine broke its contract." // check.Contract; a machine is the code of a server or a client
+	return "The machine broke its contract." // check.Contract; a machine is a server's or client's code
 }

@@ -1,4 +1,8 @@
-// Package verdict draws the verdict of the checkers in a few words, and explains the properties.
+// Package verdict draws the checkers' verdict in the top bar, and explains violated properties.
+//
+// [Draw] shows an icon and a few words, such as a green tick with "no violation" or a red warning with "log matching
+// violated". When space is tight it shortens the text, and eventually shows just the icon. Screen readers always get
+// the full text.
 package verdict
 
 import (
@@ -12,11 +16,7 @@ import (
 	"raftarium/viz/ui"
 )
 
-// The verdict is the status in the top bar: a sign and a few words, such as a green check with "no violation", or
-// a red warning with "log matching violated". If the room is short, the words become shorter, and at last only the
-// sign remains. A screen reader always gets the full words.
-
-// status is the summary of a verdict, which selects its sign and its colour.
+// status classifies a verdict, and determines its icon and colour.
 type status uint8
 
 const (
@@ -25,8 +25,8 @@ const (
 	failed                  // a property is violated, or a test has failed
 )
 
-// describeVerdict returns the verdict in a few words, with the name of the violated property.
-func describeVerdict(v *check.Verdict) (words string, status status) {
+// describeVerdict summarizes v in a few words, naming any violated property.
+func describeVerdict(v *check.Verdict) (text string, status status) {
 	switch {
 	case len(v.Violations) > 0:
 		return string(v.Violations[0].Property) + " violated", failed
@@ -46,12 +46,12 @@ func describeVerdict(v *check.Verdict) (words string, status status) {
 	return "safe · linearizable", passed
 }
 
-// summary returns the verdict of a view in a few words. A recording of another program has its own properties, and
-// so other words.
+// summary describes view's verdict in a few words. Recordings of other programs have their own properties, so they're
+// worded differently.
 func summary(view *cluster.View) (string, status) {
 	v := &view.Verdict
 	switch {
-	// A simulated run takes the first case, and a recording one of the others.
+	// The first case is for simulations, and the rest are for recordings.
 	case facts.CoversAllProperties(view):
 		return describeVerdict(v)
 	case len(v.Violations) > 0:
@@ -62,8 +62,7 @@ func summary(view *cluster.View) (string, status) {
 	return "no violation so far", undecided
 }
 
-// Draw draws the verdict at the right end of an area. It is a status, which a screen reader announces
-// when it changes.
+// Draw draws the verdict, right-aligned in area. It adds a status node, so screen readers announce changes.
 func Draw(cv *canvas.Canvas, v *cluster.View, area draw.Rect) {
 	full, status := summary(v)
 	short := [...]string{passed: "no violation", undecided: "undecided", failed: "violation"}[status]
@@ -75,20 +74,20 @@ func DrawFailedTest(cv *canvas.Canvas, area draw.Rect) {
 	drawStatus(cv, area, "test failed", "failed", failed)
 }
 
-// drawStatus draws a verdict at the right end of an area. It writes short in place of full if the run has passed,
-// or if full has no room.
+// drawStatus draws a verdict, right-aligned in area. It uses short instead of full if the run passed or full doesn't
+// fit.
 func drawStatus(cv *canvas.Canvas, area draw.Rect, full, short string, status status) {
-	const signRoom = 34 // the width of the sign and the margins, at scale 1
+	const iconWidth = 34 // unscaled, including margins
 	th := cv.Theme
 	color := [...]draw.Color{passed: th.OK, undecided: th.Dim, failed: th.Danger}[status]
-	widthWith := func(s string) float32 { return cv.Width(s, draw.SansBold, canvas.Body) + cv.Pt(signRoom) }
+	widthWith := func(s string) float32 { return cv.Width(s, draw.SansBold, canvas.Body) + cv.Pt(iconWidth) }
 
 	shown := full
 	if status == passed || widthWith(full) > area.W {
 		shown = short
 	}
 	w := widthWith(shown)
-	if w > area.W { // the sign and the colour remain
+	if w > area.W { // show just the icon
 		shown = ""
 		w = min(area.W, cv.MinHitSize())
 	}

@@ -8,7 +8,7 @@ func ClientState(t *Builder, c *cluster.ClientView) string {
 	switch {
 	case c.Busy:
 		writeOutstanding(t, c)
-	case c.GaveUp: // the operation was for one named server ("via"), and ended without a result
+	case c.GaveUp: // the operation targeted a specific server ("via") and got no result
 		t.Str("idle, no result for ").Op(&c.Op)
 	default:
 		t.Str("idle, ").Num(uint64(c.Completed)).Str(" done")
@@ -27,11 +27,11 @@ func ClientState(t *Builder, c *cluster.ClientView) string {
 	return t.End()
 }
 
-// writeOutstanding describes the operation for which a client waits, and what the client is doing about it.
+// writeOutstanding describes c's outstanding operation, and what c is doing about it.
 func writeOutstanding(t *Builder, c *cluster.ClientView) {
 	t.Op(&c.Op).Str(", number ").Num(c.Seq).Str(", try ").Num(uint64(c.Try))
 	switch {
-	case c.Registration.Seq != 0 && c.Try == 0: // the request for a session is outstanding, the operation not yet sent
+	case c.Registration.Seq != 0 && c.Try == 0: // still waiting for a session, so the operation hasn't been sent
 		t.Str(", registers a session first")
 	case c.Resting && c.Refused: // Resting is the wait after any refusal; Refused means that its status was Busy
 		t.Str(", backs off because the leader is busy")

@@ -41,8 +41,8 @@ func (t *Builder) Config(c *raft.Config, prefix string) *Builder {
 	return t
 }
 
-// Configuration decodes the data of a configuration entry, and lists its members: "configuration of S1–S3 +S4". Unlike
-// Config, it begins and ends a text of its own, so it cannot be part of a chain of calls.
+// Configuration decodes a configuration entry's data and lists its members: "configuration of S1–S3 +S4". Unlike
+// Config, it calls Begin and End itself, so it can't be chained.
 func (t *Builder) Configuration(data []byte) string {
 	c, err := raft.DecodeConfig(data)
 	if err != nil {

@@ -9,13 +9,12 @@ import (
 	"raftarium/viz/text"
 )
 
-// The values of the key-value service can be of any length, so the views shorten them. Most show the end of a
-// value, because an Append changes the end.
+// Values can be any length, so the views truncate them. Most keep the end, because that's what an Append changes.
 
-// MaxHead is the number of bytes that Head keeps. No card or column has room for that many.
+// MaxHead is the number of bytes that Head keeps. No card or column can fit that many.
 const MaxHead = 64
 
-// Head returns the start of a value. It quotes a value with invisible characters, such as a line break.
+// Head returns the start of a value, quoted if it contains invisible characters such as line breaks.
 func Head[V string | []byte](v V) string {
 	if len(v) <= MaxHead {
 		return script.Visible(string(v))
@@ -23,8 +22,8 @@ func Head[V string | []byte](v V) string {
 	return script.Visible(strings.ToValidUTF8(string(v[:MaxHead]), "")) + text.Ellipsis
 }
 
-// ShortValue returns a value of at most n bytes unchanged, or "empty". Of a longer one, it returns an ellipsis and the
-// last n bytes, from the start of a word if possible. Tail is the same for a string, without regard to words.
+// ShortValue truncates v to an ellipsis and its last n bytes, starting at a word boundary if possible. Shorter values
+// are unchanged, except that an empty one becomes "empty". Tail is similar, but ignores word boundaries.
 func ShortValue(v []byte, n int) string {
 	if len(v) == 0 {
 		return "empty"
@@ -38,7 +37,7 @@ func ShortValue(v []byte, n int) string {
 	return text.Ellipsis + string(v[WordStart(v, len(v)-len(end)):])
 }
 
-// Tail returns s, or an ellipsis and the last n bytes of a longer s.
+// Tail truncates s to an ellipsis and its last n bytes, if it's longer than n.
 func Tail(s string, n int) string {
 	if len(s) <= n {
 		return s
@@ -46,7 +45,7 @@ func Tail(s string, n int) string {
 	return text.Ellipsis + LastBytes(s, n)
 }
 
-// LastBytes returns s, or the last n bytes of a longer s. It does not split a rune.
+// LastBytes returns up to n trailing bytes of s, without splitting a rune.
 func LastBytes(s string, n int) string {
 	if len(s) <= n {
 		return s
@@ -58,8 +57,8 @@ func LastBytes(s string, n int) string {
 	return s[i:]
 }
 
-// WordStart returns the start of the first whole word after from. It returns from if more than half
-// of the rest would be lost.
+// WordStart advances the offset from to the next word boundary, unless that would drop more than half of the remaining
+// bytes.
 func WordStart(value []byte, from int) int {
 	if from == 0 || value[from-1] == ' ' {
 		return from

@@ -1,8 +1,8 @@
-// Package written draws the diagram of a history that a person wrote down.
+// Package written draws a diagram of a hand-written history.
 //
-// A history is a list of operations with their start and end times. Each client has a row, and each operation is a
-// bar. If the history is linearizable, numbered points show an order that explains it. If it is not, the
-// operations that contradict each other are red.
+// A history is a list of operations with their start and end times. Each client has a row, and each operation is a bar.
+// If the history is linearizable, numbered points show an order that explains it. If it is not, the operations that
+// contradict each other are red.
 package written
 
 import (
@@ -16,32 +16,31 @@ import (
 	"raftarium/viz/ui"
 )
 
-// WrittenHistory is the input of the diagram of a history that a person wrote down. Such a history has no
-// clock, so the diagram gives all its times equal distances.
+// WrittenHistory is the input to [Draw]. A hand-written history has no real clock, so the diagram spaces its times
+// evenly.
 type WrittenHistory struct {
 	*history.Answer
-	// Asking hides the order and the contradiction, while the reader is asked whether the history is linearizable.
+	// Asking hides the order and any contradiction while the reader is being asked whether the history is linearizable.
 	Asking bool
 }
 
-// VerdictColor returns the colour of the answer.
+// VerdictColor returns the colour in which to show the verdict.
 func (in WrittenHistory) VerdictColor(th *ui.Theme) draw.Color {
 	switch {
 	case in.Linearizable == check.No:
 		return th.Danger
-	case in.Decided(): // linearizable, and all results that the history asks for with "?" are known
+	case in.Decided(): // linearizable, and every "?" result is known
 		return th.OK
 	}
 	return th.Warning
 }
 
-// Height returns the height of the diagram at a width.
+// Height returns the diagram's height at the given width.
 func Height(cv *canvas.Canvas, width float32, in WrittenHistory) float32 {
 	return layOut(cv, draw.Rect{W: width}, in).height()
 }
 
-// Draw draws the operations as bars, with the points of their order or with the results that contradict
-// each other.
+// Draw draws the operations as bars, showing either the linearization points or the results that contradict each other.
 func Draw(cv *canvas.Canvas, area draw.Rect, in WrittenHistory) {
 	p := layOut(cv, area, in)
 	p.drawAxis()
@@ -54,7 +53,7 @@ func Draw(cv *canvas.Canvas, area draw.Rect, in WrittenHistory) {
 	}
 }
 
-// drawAxis draws a vertical line for each start or end, with its time above it if that has room.
+// drawAxis draws a vertical line at each start and end time, labelled if there's space.
 func (p *writtenPlot) drawAxis() {
 	taken := p.area.X // the right edge of the last label
 	for _, t := range p.times {
@@ -73,7 +72,7 @@ func (p *writtenPlot) drawAxis() {
 	}
 }
 
-// drawClientNames writes the name of each client beside its first row.
+// drawClientNames labels each client's first row.
 func (p *writtenPlot) drawClientNames() {
 	for row, client := range p.rowClients {
 		if row == 0 || client != p.rowClients[row-1] {
@@ -94,26 +93,26 @@ func (p *writtenPlot) drawBar(i int) {
 	fill := th.Raised.Mix(th.Dim, 0.18)
 	line := th.Dim
 	ink := th.Text
-	words := "from " + p.FormatTime(o.Start) + " to " + p.FormatTime(o.End)
+	description := "from " + p.FormatTime(o.Start) + " to " + p.FormatTime(o.End)
 	switch {
-	case !p.Asking && slices.Contains(p.Proof, i): // Proof has the indexes of the operations that no order explains
+	case !p.Asking && slices.Contains(p.Proof, i): // Proof lists the operations that can't be linearized
 		fill = th.Background.Mix(th.Danger, 0.2)
 		line = th.Danger
 		ink = th.Danger
-		words += ", part of the contradiction"
+		description += ", part of the contradiction"
 	case o.Kind == history.Get:
 		fill = th.Background
 	}
 
 	if o.Pending() {
-		words = "from " + p.FormatTime(o.Start) + ", without a reply"
+		description = "from " + p.FormatTime(o.Start) + ", without a reply"
 		p.List.DashedBox(r, 3, fill, line, 1.25, 5, 3)
 	} else {
 		p.List.Box(r, min(3, r.W/2), fill, line, 1.25)
 	}
 	p.Text(draw.Point{X: b.labelX, Y: r.Y - p.Pt(13)}, b.label, draw.Sans, canvas.Body, draw.Left, ink)
 	id := "written/operation/" + strconv.Itoa(i+1)
-	p.Tree.Add(ui.Node{ID: id, Role: ui.RoleImage, Label: o.Client + ": " + o.String(), Value: words, Rect: r})
+	p.Tree.Add(ui.Node{ID: id, Role: ui.RoleImage, Label: o.Client + ": " + o.String(), Value: description, Rect: r})
 }
 
 // drawOrder draws the numbered points at which the operations take effect.

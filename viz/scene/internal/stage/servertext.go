@@ -10,10 +10,10 @@ import (
 	"raftarium/viz/scene/internal/viewtext"
 )
 
-// A screen reader cannot see the shape of a server's disc, so each server has a description in words. It says no
-// more than the picture does: it leaves out the parts that a lesson hides.
+// Screen readers can't see a server's disc, so each server also has a text description. Like the drawing, it omits
+// whatever a lesson hides.
 
-// ServerWords describes the state of a server: "leader, currentTerm 7, commitIndex 17, last index 19".
+// ServerWords describes a server's state: "leader, currentTerm 7, commitIndex 17, last index 19".
 func ServerWords(cv *canvas.Canvas, v *cluster.View, in In, s *cluster.ServerView) string {
 	if in.isSimplified() {
 		return simpleServerWords(cv, v, &in, s)
@@ -24,7 +24,7 @@ func ServerWords(cv *canvas.Canvas, v *cluster.View, in In, s *cluster.ServerVie
 	switch {
 	case standing != "":
 		t.Str(standing).Str(", ").Str(facts.Role(s))
-	case s.Up && s.Paused: // facts.Role is only "paused" then, so add the role: "paused leader"
+	case s.Up && s.Paused: // facts.Role just says "paused", so add the Raft role: "paused leader"
 		t.Str(facts.Role(s)).Str(" ").Str(s.Raft.Role.String())
 	default:
 		t.Str(facts.Role(s))
@@ -32,7 +32,7 @@ func ServerWords(cv *canvas.Canvas, v *cluster.View, in In, s *cluster.ServerVie
 	t.Str(", currentTerm ").Num(uint64(s.Raft.Term))
 
 	switch {
-	case collectsJointVotes(s):
+	case isJointCampaign(s):
 		writeJointVotes(t.Str(", ").Str(voteKind(s)).Str(": "), s)
 	case facts.InPreVote(s):
 		t.Str(", in a pre-vote, ").Num(uint64(len(s.Raft.PreVotes)))
@@ -45,8 +45,8 @@ func ServerWords(cv *canvas.Canvas, v *cluster.View, in In, s *cluster.ServerVie
 	}
 
 	t.Str(", commitIndex ").Num(uint64(s.Raft.Commit)).Str(", last index ").Num(uint64(s.Raft.Last()))
-	// s.Quorum says whether the server reaches a majority, whereas s.Raft.Quorum above is the size of one. While the
-	// user has a question to answer (Asking), this remark could give the answer away.
+	// s.Quorum says whether the server can reach a majority, whereas s.Raft.Quorum above is a majority's size. During a
+	// question, this remark could give away the answer.
 	if s.Up && !s.Quorum && facts.HasVote(s) && !in.Asking {
 		t.Str(", without a majority")
 	}
@@ -57,7 +57,7 @@ func ServerWords(cv *canvas.Canvas, v *cluster.View, in In, s *cluster.ServerVie
 func simpleServerWords(cv *canvas.Canvas, v *cluster.View, in *In, s *cluster.ServerView) string {
 	value := storedValue(cv, v, in.Key, s)
 	t := cv.Texts.Begin().Str(in.Hidden.SpokenRole(s))
-	if collectsVotes(s) && !in.Hidden.Roles() {
+	if isCampaigning(s) && !in.Hidden.Roles() {
 		t.Str(", ").Num(uint64(len(granted(s)))).Str(" of ").Num(uint64(s.Raft.Quorum)).Str(" ").Str(voteKind(s))
 	}
 	if !in.Hidden.Terms() {
@@ -74,8 +74,8 @@ func simpleServerWords(cv *canvas.Canvas, v *cluster.View, in *In, s *cluster.Se
 	return t.End()
 }
 
-// storedValue returns a running server's value of a key, or "". A long value is shortened to its start. If key is "",
-// it takes the key that the logs would show.
+// storedValue returns s's value for key, truncated if it's long, or "" if s is down. An empty key means the one that
+// the logs would show.
 func storedValue(cv *canvas.Canvas, v *cluster.View, key string, s *cluster.ServerView) string {
 	if !s.Up {
 		return ""
@@ -90,9 +90,9 @@ func storedValue(cv *canvas.Canvas, v *cluster.View, key string, s *cluster.Serv
 // inJoint reports whether the cluster is in joint consensus.
 func inJoint(v *cluster.View) bool { return len(v.Config.Outgoing) > 0 }
 
-// membership returns the words for a server's membership (section 6), or "" for a normal voter. s.Standing follows the
-// cluster's configuration, View.Config, whereas s.Raft.Config is the one in the server's own log. In joint consensus,
-// Outgoing lists the old voters, and Leaving means that a server is only among those.
+// membership describes s's membership (section 6), or returns "" for an ordinary voter. s.Standing is based on the
+// cluster's configuration, View.Config, whereas s.Raft.Config comes from the server's own log. In joint consensus,
+// Outgoing lists the old voters, and Leaving means that a server appears only there.
 func membership(v *cluster.View, s *cluster.ServerView) string {
 	switch {
 	case !s.Up:
