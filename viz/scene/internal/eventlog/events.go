@@ -27,7 +27,7 @@ type Line struct {
 	Ahead bool        // the event is after the playhead
 }
 
-// HeadHeight returns the height of the event log's heading.
+// HeadingHeight returns the height of the event log's heading.
 func HeadHeight(style canvas.Style) float32 {
 	const usual = 31
 	return max(style.Pt(usual), style.MinHitSize())

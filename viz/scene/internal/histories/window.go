@@ -62,8 +62,8 @@ func (h *History) dropFarthest(chosen []int, now netsim.Time, width float32) []i
 		last, _ := h.Key.Calls[chosen[len(chosen)-1]].Interval()
 		median := lengths[len(lengths)/2]
 		switch {
-		// The bar of median length would be median/(last-first)*width points wide. This form avoids the division.
-		// first and last are both invocations, and lengths still includes the dropped operations.
+		// Compare the median bar's width, median/(last-first)*width, without dividing. first and last are both
+		// invocation times, and lengths still includes the dropped operations.
 		case float32(median)*width >= float32(last-first)*minBarWidth:
 			return chosen
 		case now-first > last-now:

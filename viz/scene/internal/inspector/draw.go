@@ -96,7 +96,6 @@ func (p *painter) drawValue(i int, y float32) {
 	}
 }
 
-// rowID returns the ID of the i-th row's node in the tree.
 func (p *painter) rowID(i int) string {
 	return p.Texts.Begin().Str("inspector/").Num(uint64(i)).End()
 }

@@ -12,8 +12,8 @@ func addMemberRows(rows *table, s *cluster.ServerView) {
 	if len(c.Voters) == 0 { // the server has no configuration
 		return
 	}
-	// Standing is the server's membership in the cluster's configuration, which may lag behind its own log. Promoted
-	// means that it is a learner there, but already a voter by its own log. Such a server gets no warning.
+	// Standing reflects the cluster's configuration, which may lag behind the server's own log. Don't warn about a
+	// promoted learner, which is already a voter according to that log.
 	if s.Standing != cluster.Voter && !facts.Promoted(s) {
 		rows.addColored("membership", standingText(s.Standing), warning)
 	}

@@ -51,8 +51,7 @@ func describeRecordedMessage(rows *table, v *cluster.View, m *cluster.MessageVie
 	return true
 }
 
-// addRecordedFields adds a row for each field of a recorded program's own message, which a recording stores as
-// "Name: value, Name: value".
+// addRecordedFields adds a row per field of a recorded message. fields has the form "Name: value, Name: value".
 func addRecordedFields(rows *table, fields string) {
 	for field := range strings.SplitSeq(fields, ", ") {
 		name, value, _ := strings.Cut(field, ": ")

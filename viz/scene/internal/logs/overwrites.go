@@ -89,8 +89,8 @@ func (g *overwriteGroup) committedCopy(v *cluster.View, entries *facts.Entries) 
 	return x
 }
 
-// hasSubject reports whether the caption is about one of the entries. A subject without a term means an overwrite
-// that begins at its index.
+// hasSubject reports whether the caption is about one of g's entries. A subject with no term refers to the overwrite
+// that starts at its index.
 func (g *overwriteGroup) hasSubject(subject *thing.Subject) bool {
 	if subject.Term == 0 {
 		return subject.Index == g.from()

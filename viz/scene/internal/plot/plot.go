@@ -14,8 +14,8 @@ import (
 	"raftarium/viz/internal/plane"
 )
 
-// HallType is the text scale (canvas.Style.Type) for a lecture hall projector. It makes all text in the whole-run views
-// at least 20 points.
+// LectureHallScale is the text scale (canvas.Style.Type) for a lecture hall projector. It makes all text in the
+// whole-run views at least 20 points.
 const HallType = 1.7
 
 // Plot holds the layout of a whole-run view. Reuse it between frames.

@@ -90,7 +90,7 @@ func tickStep(minStep float64) (step netsim.Time, digits int) {
 	return step, 0
 }
 
-// DrawVeilOverFuture fades the part of the plot after the playhead.
+// FadeAfterPlayhead fades the part of the plot after the playhead.
 func (pl *Plotter) DrawVeilOverFuture(p *Plot) {
 	a := p.Area
 	if x := p.Edge(pl.Now); x < a.X+a.W {

@@ -193,7 +193,7 @@ func (f *Cluster) Busy(c int, op kv.Op, seq uint64, try uint32, server int) {
 // AppendOp returns an Append.
 func AppendOp(key, value string) kv.Op { return kv.Op{Kind: kv.Append, Key: key, Value: value} }
 
-// Agreed is a list of committed entries, for use as View.Ledger.
+// CommittedLog is a list of committed entries, for use as View.Ledger.
 type Agreed []raft.Entry
 
 // CommittedTerm returns the term of entry i, or 0.

@@ -61,7 +61,7 @@ func Count(fr *scene.Frame, text string) int {
 	return len(slices.DeleteFunc(Written(fr), func(s string) bool { return s != text }))
 }
 
-// SaidIn returns the strings drawn in l, joined by newlines.
+// JoinedText returns the strings drawn in l, joined by newlines.
 func SaidIn(l *draw.List) string {
 	var words []string
 	for _, p := range TextsOf(l) {

@@ -311,7 +311,7 @@ func Notes() []cluster.Note {
 	}
 }
 
-// FeedOf returns an event log line for each note.
+// EventLogLines returns an event log line for each note.
 func FeedOf(notes []cluster.Note) []scene.FeedLine {
 	lines := make([]scene.FeedLine, len(notes))
 	for i := range notes {

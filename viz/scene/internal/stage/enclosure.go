@@ -47,7 +47,7 @@ func appendEnclosures(list []enclosure, style canvas.Style, servers serverPlaces
 // must be inside.
 func (e *enclosure) crossing(route *path, from raft.ID) float32 {
 	const bisections = 10
-	// Find the crossing by bisection. The path is on the sender's side of the line at before, and past it at after.
+	// Bisect, keeping before on the sender's side of the line and after on the far side.
 	before, after := float32(0), route.length
 	for range bisections {
 		middle := (before + after) / 2

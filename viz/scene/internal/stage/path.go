@@ -97,7 +97,7 @@ func (route *path) addBends(g *Geometry, from, to raft.ID, bounds draw.Rect) {
 			continue
 		}
 
-		// The path takes the shorter way around the server, unless only the other one stays within bounds.
+		// Take the shorter way around the server, unless only the longer way stays within bounds.
 		offset := float32(math.Copysign(float64(clearance), float64(-right)))
 		shorterLeaves := !bounds.Inset(g.Radius * 0.2).Contains(plane.Shifted(s.at, route.dir, 0, offset))
 		longerStays := bounds.Contains(plane.Shifted(s.at, route.dir, 0, -offset))
@@ -138,7 +138,7 @@ func (route *path) travelled(m *cluster.MessageView, now netsim.Time) float32 {
 	}
 
 	t := float32(float64(now-m.Sent) / float64(m.Due-m.Sent))
-	if route.blocked { // a cut link loses a message after half of its delay, so it must reach the line by then
+	if route.blocked { // a cut link drops a message halfway through its delay, so it must reach the line by then
 		t *= 2
 	}
 	return min(max(t, 0), 1)

@@ -57,7 +57,7 @@ type rowGrid struct {
 	height, gap float32
 }
 
-// cell returns the cell of the i-th server. The cells run clockwise, as on the ring.
+// cell returns the i-th server's cell. Cells run clockwise, as on the ring.
 func (r rowGrid) cell(i int) draw.Rect {
 	upper := max(r.servers/2, 1)
 	if i < upper {

@@ -13,10 +13,10 @@ import (
 // Screen readers can't see a server's disc, so each server also has a text description. Like the drawing, it omits
 // whatever a lesson hides.
 
-// ServerWords describes a server's state: "leader, currentTerm 7, commitIndex 17, last index 19".
+// DescribeServer describes a server's state: "leader, currentTerm 7, commitIndex 17, last index 19".
 func ServerWords(cv *canvas.Canvas, v *cluster.View, in In, s *cluster.ServerView) string {
 	if in.isSimplified() {
-		return simpleServerWords(cv, v, &in, s)
+		return describeServerSimply(cv, v, &in, s)
 	}
 	t := cv.Texts.Begin()
 
@@ -53,8 +53,8 @@ func ServerWords(cv *canvas.Canvas, v *cluster.View, in In, s *cluster.ServerVie
 	return t.End()
 }
 
-// simpleServerWords describes a server while a lesson hides its role, term or log: "leader, stores hello".
-func simpleServerWords(cv *canvas.Canvas, v *cluster.View, in *In, s *cluster.ServerView) string {
+// describeServerSimply describes a server while a lesson hides its role, term or log: "leader, stores hello".
+func describeServerSimply(cv *canvas.Canvas, v *cluster.View, in *In, s *cluster.ServerView) string {
 	value := storedValue(cv, v, in.Key, s)
 	t := cv.Texts.Begin().Str(in.Hidden.SpokenRole(s))
 	if isCampaigning(s) && !in.Hidden.Roles() {

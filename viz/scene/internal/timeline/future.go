@@ -9,8 +9,8 @@ import (
 	"raftarium/viz/scene/internal/outline"
 )
 
-// Every other future gets a thin strip below the timeline, on the same time scale. The strip starts at its fork point,
-// where a short vertical line leads up towards the current future.
+// Each of the other futures gets a thin strip below the timeline, on the same time scale. The strip starts at its fork
+// point, where a short vertical line leads up towards the current future.
 
 // FutureHeight is the unscaled height of a future's strip.
 const FutureHeight = 18

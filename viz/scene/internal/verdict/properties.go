@@ -6,7 +6,7 @@ import (
 	"raftarium/netsim/cluster/check"
 )
 
-// Defence returns the advice shown when p is violated: what went wrong, and where to look.
+// Advice returns the advice shown when p is violated: what went wrong, and where to look.
 func Defence(p check.Property) string {
 	switch p {
 	case check.ElectionSafety:

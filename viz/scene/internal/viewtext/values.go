@@ -31,7 +31,7 @@ func ShortValue(v []byte, n int) string {
 	if len(v) <= n {
 		return string(v)
 	}
-	// Convert only the end of a long value to a string, with enough extra bytes for a rune that the cut splits.
+	// Only convert the end of a long value, with a few extra bytes in case the cut splits a rune.
 	tail := v[len(v)-min(len(v), n+utf8.UTFMax-1):]
 	end := LastBytes(string(tail), n)
 	return text.Ellipsis + string(v[WordStart(v, len(v)-len(end)):])
@@ -57,14 +57,13 @@ func LastBytes(s string, n int) string {
 	return s[i:]
 }
 
-// WordStart advances the offset from to the next word boundary, unless that would drop more than half of the remaining
-// bytes.
-func WordStart(value []byte, from int) int {
-	if from == 0 || value[from-1] == ' ' {
-		return from
+// WordStart advances offset to the next word boundary, unless that would drop more than half of the remaining bytes.
+func WordStart(value []byte, offset int) int {
+	if offset == 0 || value[offset-1] == ' ' {
+		return offset
 	}
-	if sp := bytes.IndexByte(value[from:], ' '); sp >= 0 && 2*sp <= len(value)-from {
-		return from + sp // include the space, which separates the word from the ellipsis
+	if sp := bytes.IndexByte(value[offset:], ' '); sp >= 0 && 2*sp <= len(value)-offset {
+		return offset + sp // include the space, which separates the word from the ellipsis
 	}
-	return from
+	return offset
 }
