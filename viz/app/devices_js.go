@@ -10,18 +10,18 @@ import (
 	"raftarium/viz/ui"
 )
 
-// devices listens to the canvas, and gives each key, button, touch and turn of the wheel to the shell
-// at once. Ebitengine reports only their sum since the last tick. In a slow frame, that would merge two
-// clicks, and lose the order of clicks and keys. A tick gets the positions and the held buttons.
+// devices listens on the canvas and passes each key, button, touch and wheel event straight to the shell. Ebitengine
+// only reports the input accumulated since the last tick, which in a slow frame would merge clicks and lose the order
+// of clicks and keys. Ticks just get the positions and held buttons.
 //
-// JavaScript calls the listeners between two ticks, on the same thread.
+// The listeners run between ticks, on the same thread.
 type devices struct {
 	listening   bool       // the listeners are installed
 	mouse       draw.Point // in points
-	left, shift bool       // the left button and the key Shift are held
+	left, shift bool       // whether the left button and Shift are held
 	fingers     []ui.Finger
-	keyActed    bool // a key has acted since the last tick
-	swiping     bool // the present touch may scroll the page around an embed
+	keyHandled  bool // a key was handled since the last tick
+	swiping     bool // the current touch may scroll the page around an embed
 }
 
 // The values of MouseEvent.button.
@@ -30,23 +30,23 @@ const (
 	rightButton = 2
 )
 
-// read returns the input of a tick. The first call installs the listeners.
+// read returns this tick's input. The first call installs the listeners.
 func (d *devices) read(g *game) shell.Tick {
 	if !d.listening {
 		d.listening = true
 		d.listen(g)
 	}
-	d.keyActed = false
+	d.keyHandled = false
 	t := d.state(g)
 	t.Interrupted = g.platform.interrupted()
 	t.Files = droppedFiles()
 	return t
 }
 
-// strokes returns none: each key has already acted.
+// strokes returns nil, because keys are handled as they arrive.
 func (*devices) strokes() []stroke { return nil }
 
-// state returns the input of a tick in which nothing goes down or up.
+// state returns the current device state, with no press or release events.
 func (d *devices) state(g *game) shell.Tick {
 	t := shell.Tick{Shift: d.shift}
 	t.Mouse = d.mouse
@@ -56,7 +56,7 @@ func (d *devices) state(g *game) shell.Tick {
 	return t
 }
 
-// listen adds the listeners to the canvas. Those for touches run before the listeners of Ebitengine.
+// listen adds the listeners to the canvas. The touch listeners run before Ebitengine's.
 func (d *devices) listen(g *game) {
 	h := g.platform.(*pageHost)
 	canvas := js.Global().Get("document").Call("querySelector", "canvas")
@@ -65,7 +65,7 @@ func (d *devices) listen(g *game) {
 		"mousedown": d.mouseDown, "mousemove": d.mouseMove, "mouseup": d.mouseUp, "mouseleave": d.mouseLeave, "wheel": d.wheel,
 		"touchstart": d.touchStart, "touchmove": d.touchMove, "touchend": d.touchEnd,
 	} {
-		beforeEbitengine := strings.HasPrefix(name, "touch") // see leaveSwipe
+		beforeEbitengine := strings.HasPrefix(name, "touch") // see letPageScroll
 		canvas.Call("addEventListener", name, h.callback(func(_ js.Value, args []js.Value) any {
 			handle(g, args[0])
 			return nil
@@ -73,25 +73,25 @@ func (d *devices) listen(g *game) {
 	}
 }
 
-// sendPointer gives an event of the mouse or a finger to the shell.
+// sendPointer passes a mouse or touch event to the shell.
 func (g *game) sendPointer(t shell.Tick) {
 	if g.shell.Point(t) {
 		g.needsPaint = true
 	}
 }
 
-// positionOf returns the position of a mouse event or a touch, in points. The event has CSS pixels and not device
-// pixels, so the divisor is g.zoom and not g.scale.
+// positionOf returns a mouse or touch position in points. Events use CSS pixels rather than device pixels, so it
+// divides by g.zoom instead of g.scale.
 func (g *game) positionOf(event js.Value) draw.Point {
 	return draw.Point{X: float32(event.Get("clientX").Float() / g.zoom), Y: float32(event.Get("clientY").Float() / g.zoom)}
 }
 
 func (d *devices) keyDown(g *game, event js.Value) {
-	if d.keyActed && event.Get("repeat").Truthy() { // a held key must not make a slow frame slower
+	if d.keyHandled && event.Get("repeat").Truthy() { // don't let auto-repeat make a slow frame slower
 		return
 	}
 	if s, ok := strokeOf(event); ok {
-		d.keyActed = true
+		d.keyHandled = true
 		g.pressKeys(s)
 		g.updateAfterInput()
 	}
@@ -102,8 +102,8 @@ func (d *devices) mouseMove(g *game, event js.Value) {
 	d.shift = event.Get("shiftKey").Truthy()
 }
 
-// mouseLeave moves the mouse off the picture, because the canvas gets no further positions. A drag goes on:
-// see web/page/input.js.
+// mouseLeave parks the mouse off screen, because the canvas gets no more position updates. Drags continue, though; see
+// web/page/input.js.
 func (d *devices) mouseLeave(*game, js.Value) {
 	if !d.left {
 		d.mouse = draw.Point{X: -1, Y: -1}
@@ -135,16 +135,16 @@ func (d *devices) mouseUp(g *game, event js.Value) {
 
 func (d *devices) wheel(g *game, event js.Value) {
 	x, y := event.Get("deltaX").Float(), event.Get("deltaY").Float()
-	if d.shift && x == 0 { // Shift turns the wheel sideways; most browsers do this themselves
+	if d.shift && x == 0 { // Shift scrolls sideways; most browsers do this themselves
 		x, y = y, 0
 	}
 	t := d.state(g)
 
-	// If our page is in a frame of another one, the wheel scrolls that page unless the program uses it. The
-	// program has used it if the picture changes. web/page/input.js sets "framed" and reads "used".
+	// Inside an iframe, the wheel should scroll the outer page unless we use it, which we detect by the draw list
+	// changing. web/page/input.js sets "framed" and reads "used".
 	framed := event.Get("framed").Truthy()
 	if framed {
-		// Draw the effect of the mouse's position first, so that a new highlight does not count as a use.
+		// Apply the mouse position first, so that a hover highlight isn't mistaken for scrolling.
 		g.sendPointer(t)
 		g.needsPaint = g.shell.Layout() || g.needsPaint
 	}
@@ -156,7 +156,7 @@ func (d *devices) wheel(g *game, event js.Value) {
 	}
 }
 
-// changedFingers returns the fingers that a touch event is about.
+// changedFingers converts event's changedTouches.
 func (g *game) changedFingers(event js.Value) (fingers []ui.Finger) {
 	touches := event.Get("changedTouches")
 	for i := range touches.Length() {
@@ -170,26 +170,27 @@ func (d *devices) touchStart(g *game, event js.Value) {
 	d.fingers = append(d.fingers, g.changedFingers(event)...)
 	g.sendPointer(d.state(g))
 	d.swiping = g.shell.LeavesSwipe()
-	d.leaveSwipe(event)
+	d.letPageScroll(event)
 }
 
 func (d *devices) touchMove(g *game, event js.Value) {
 	d.moveFingers(g.changedFingers(event), stillDown)
-	d.leaveSwipe(event)
+	d.letPageScroll(event)
 }
 
-// leaveSwipe hides an event of a swipe from Ebitengine, which would keep the browser from scrolling.
-func (d *devices) leaveSwipe(event js.Value) {
+// letPageScroll hides a swipe's events from Ebitengine, which would otherwise stop the browser from scrolling.
+func (d *devices) letPageScroll(event js.Value) {
 	if d.swiping {
 		event.Call("stopPropagation")
 	}
 }
 
-// touchEnd shows the shell each lifted finger once, with End set, and then forgets it.
+// touchEnd reports each lifted finger to the shell once, with End set, and then forgets it.
 func (d *devices) touchEnd(g *game, event js.Value) {
-	// The browser has scrolled if the event cannot be cancelled. It would log Ebitengine's attempt to do so.
+	// An event that can't be cancelled means that the browser has scrolled. Hide it, or the browser would log
+	// Ebitengine's attempt to cancel it.
 	if !event.Get("cancelable").Truthy() {
-		d.leaveSwipe(event)
+		d.letPageScroll(event)
 	}
 	d.moveFingers(g.changedFingers(event), lifted)
 	g.sendPointer(d.state(g))
@@ -197,10 +198,10 @@ func (d *devices) touchEnd(g *game, event js.Value) {
 	g.updateAfterInput()
 }
 
-// The values of the parameter end of moveFingers.
+// stillDown and lifted are the values for moveFingers's end parameter.
 const stillDown, lifted = false, true
 
-// moveFingers updates those of the changed fingers that are down.
+// moveFingers updates the tracked fingers from changed, ignoring unknown ones.
 func (d *devices) moveFingers(changed []ui.Finger, end bool) {
 	for _, f := range changed {
 		i := slices.IndexFunc(d.fingers, func(down ui.Finger) bool { return down.ID == f.ID })
@@ -211,7 +212,7 @@ func (d *devices) moveFingers(changed []ui.Finger, end bool) {
 	}
 }
 
-// interrupt ends all presses, so that none of them counts as a click.
+// interrupt cancels all presses, so that none of them counts as a click.
 func (d *devices) interrupt(g *game) {
 	d.left = false
 	d.shift = false

@@ -11,17 +11,17 @@ import (
 	"raftarium/viz/ui"
 )
 
-// devices reads the mouse, touches, keys and dropped files of a window. No other type reads them.
+// devices polls the window's mouse, touch, keyboard and file-drop input. No other type reads them.
 type devices struct {
 	keys keyboard
 
-	// The working memory of readTouches.
+	// Scratch buffers for readTouches.
 	touches []ebiten.TouchID // the fingers that are down
-	lifted  []ebiten.TouchID // the fingers that went up in this tick
+	lifted  []ebiten.TouchID // the fingers lifted in this tick
 	fingers []ui.Finger      // both, for the shell
 }
 
-// read returns the input of this tick, except for the keys: see strokes.
+// read returns this tick's input, except for keys; see strokes.
 func (d *devices) read(g *game) shell.Tick {
 	var t shell.Tick
 	t.Mouse = g.point(ebiten.CursorPosition())
@@ -34,10 +34,10 @@ func (d *devices) read(g *game) shell.Tick {
 	t.Shift = ebiten.IsKeyPressed(ebiten.KeyShift)
 
 	x, y := ebiten.Wheel()
-	if t.Shift && x == 0 { // Shift turns the wheel sideways
+	if t.Shift && x == 0 { // Shift scrolls sideways
 		x, y = y, 0
 	}
-	// Ebitengine counts notches up and to the left, and the shell counts points down and to the right.
+	// Ebitengine reports notches, positive up and left. The shell wants points, positive down and right.
 	t.Wheel = draw.Point{X: float32(-x) * wheelStep, Y: float32(-y) * wheelStep}
 
 	d.readTouches(g)
@@ -47,7 +47,7 @@ func (d *devices) read(g *game) shell.Tick {
 	return t
 }
 
-// strokes removes and returns the strokes of this tick.
+// strokes removes and returns this tick's keystrokes.
 func (d *devices) strokes() []stroke { return d.keys.take() }
 
 // point converts a position from Ebitengine to points.

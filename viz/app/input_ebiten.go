@@ -10,16 +10,14 @@ import (
 	"raftarium/viz/app/shell"
 )
 
-// This file has the parts of the input that the desktop and the browser share: the names of keys, the step
-// of the wheel, and dropped files.
+// This file contains the input code shared by desktop and browser: key names, the wheel step and dropped files.
 
-// wheelStep is the distance, in points, that one notch of the wheel scrolls. The page also counts
-// in notches: see web/page/input.js.
+// wheelStep is the scroll distance per wheel notch, in points. The page also reports notches; see web/page/input.js.
 const wheelStep = 48
 
-// keyName returns the browser's code of a key without "Key" or "Digit". It returns "" for modifier
-// keys. With Ctrl, a letter has the name that the keyboard's layout gives it, because no character
-// reports it: the Z of a German keyboard has the code Y.
+// keyName returns k's browser key code without the "Key" or "Digit" prefix, or "" for a modifier. With Ctrl held no
+// character is typed, so letters are named according to the keyboard layout instead: a German keyboard's Z key has the
+// code Y, but is named Z.
 func keyName(k ebiten.Key, ctrl bool) string {
 	switch k {
 	case ebiten.KeyShift, ebiten.KeyShiftLeft, ebiten.KeyShiftRight, ebiten.KeyControl, ebiten.KeyControlLeft,
@@ -38,8 +36,8 @@ func keyName(k ebiten.Key, ctrl bool) string {
 	return strings.TrimPrefix(k.String(), "Digit")
 }
 
-// maxFile is the size limit of a dropped file, in bytes. The parser of scenarios has its own limit.
-const maxFile = 64 << 20
+// maxFileBytes limits the size of a dropped or chosen file. The scenario parser has its own limit.
+const maxFileBytes = 64 << 20
 
 var errTooLarge = errors.New("it is larger than 64 MB: a scenario is a short text")
 
@@ -55,14 +53,14 @@ func droppedFiles() []shell.File {
 			return err
 		}
 		f := shell.File{Name: e.Name()}
-		if info, err := e.Info(); err == nil && info.Size() > maxFile {
+		if info, err := e.Info(); err == nil && info.Size() > maxFileBytes {
 			f.Err = errTooLarge
 		} else {
 			data, err := fs.ReadFile(dropped, path)
 			f.Text, f.Err = string(data), err
 		}
 		files = append(files, f)
-		return fs.SkipAll // one run is shown at a time
+		return fs.SkipAll // only one run can be open
 	})
 	if err != nil {
 		files = append(files, shell.File{Name: "The file", Err: err})

@@ -11,11 +11,11 @@ import (
 	"raftarium/viz/ui"
 )
 
-// A keydown event of the browser has a code, which names the physical key ("KeyZ"), and a key, which is the
-// character that it types or its name ("z", "Enter"). This file makes a stroke of both: the shell matches
-// shortcuts by the name of the key, and text fields take the characters.
+// A browser keydown event has a code, which names the physical key ("KeyZ"), and a key, which is the typed character or
+// a name ("z", "Enter"). This file combines them into a stroke. The shell matches shortcuts by key name, while text
+// fields use the characters.
 
-// strokeOf returns the stroke of a keydown event. ok is false for a modifier or a dead key.
+// strokeOf converts a keydown event. ok is false for modifiers and dead keys.
 func strokeOf(event js.Value) (s stroke, ok bool) {
 	key := event.Get("key").String()
 	s.typed = charactersOf(key)
@@ -34,12 +34,11 @@ func strokeOf(event js.Value) (s stroke, ok bool) {
 	return s, len(s.keys)+len(s.typed) > 0
 }
 
-// charactersOf returns the text that the key of an event types: a character and its marks. It returns
-// nil for a name such as "Enter".
+// charactersOf returns what key types: a character plus any combining marks. It returns nil for names such as "Enter".
 func charactersOf(key string) []rune {
 	runes := []rune(key)
-	isNoMark := func(r rune) bool { return !unicode.IsMark(r) }
-	if len(runes) == 0 || !unicode.IsPrint(runes[0]) || slices.ContainsFunc(runes[1:], isNoMark) {
+	notMark := func(r rune) bool { return !unicode.IsMark(r) }
+	if len(runes) == 0 || !unicode.IsPrint(runes[0]) || slices.ContainsFunc(runes[1:], notMark) {
 		return nil
 	}
 	return runes
@@ -47,14 +46,14 @@ func charactersOf(key string) []rune {
 
 // nameOf returns the name of an event's key, or "".
 func nameOf(code, key string) string {
-	const withCtrl = false // the page handles the letters with Ctrl itself
+	const withCtrl = false // the page handles Ctrl+letter itself
 	var k ebiten.Key
 	if k.UnmarshalText([]byte(strings.TrimPrefix(code, "Key"))) == nil {
 		return keyName(k, withCtrl)
 	}
 
-	// The events of a keyboard on a screen have no code. Their key may be a name such as "Enter". Any other
-	// character than a space only types itself.
+	// Events from on-screen keyboards have no code, but key may still be a name such as "Enter". Characters other than
+	// space get no name.
 	if key == " " {
 		return keyName(ebiten.KeySpace, withCtrl)
 	}

@@ -13,12 +13,11 @@ import (
 	"raftarium/viz/ui"
 )
 
-// keyboard reads the keys of a window. Ebitengine reports the order of the characters of a tick, but
-// only the set of its keys.
+// keyboard polls the window's keys. Within a tick, Ebitengine preserves the order of characters but not of keys.
 type keyboard struct {
 	strokes []stroke // not yet handled
 
-	// The working memory of read.
+	// Scratch buffers for read.
 	keys  []ebiten.Key
 	named []ui.Key
 	runes []rune
@@ -30,7 +29,7 @@ const (
 	repeatInterval = 4
 )
 
-// read collects the keys and the characters of this tick.
+// read collects this tick's keys and characters.
 func (b *keyboard) read() {
 	shift := ebiten.IsKeyPressed(ebiten.KeyShift)
 	ctrl := ebiten.IsKeyPressed(ebiten.KeyControl) || ebiten.IsKeyPressed(ebiten.KeyMeta)
@@ -50,7 +49,7 @@ func (b *keyboard) read() {
 		}
 	}
 
-	// A key can go down and up within one tick. It is then no longer pressed.
+	// Also catch keys that were pressed and released within this tick.
 	for _, k := range inpututil.AppendJustReleasedKeys(b.keys[:0]) {
 		tapped := inpututil.KeyPressDuration(k) == 0 && inpututil.IsKeyJustPressed(k)
 		if name := keyName(k, ctrl); name != "" && tapped {
@@ -61,17 +60,17 @@ func (b *keyboard) read() {
 	// macOS reports Caps Lock as held for as long as it is on.
 	capsLockHeld := ebiten.IsKeyPressed(ebiten.KeyCapsLock) || inpututil.IsKeyJustReleased(ebiten.KeyCapsLock)
 	if capsLockHeld && runtime.GOOS == "linux" {
-		disarmLetters(b.named)
+		suppressLetterCommands(b.named)
 	}
 
 	b.runes = ebiten.AppendInputChars(b.runes[:0])
 	b.strokes = splitStrokes(b.named, b.runes)
 }
 
-// disarmLetters keeps the keys with a one-character name from acting as commands while Caps Lock is held. X11 reports
-// that key by its position, so if the user has mapped it to Ctrl, Ctrl+C arrives as C, which crashes a server. With
-// Alt, a letter is no command and no shortcut, but a text field still gets any character that it types.
-func disarmLetters(keys []ui.Key) {
+// suppressLetterCommands stops keys with one-character names from acting as commands while Caps Lock is held. X11
+// identifies Caps Lock by position, so if it's remapped to Ctrl, Ctrl+C arrives as a plain C and would crash a server.
+// Setting Alt disables commands and shortcuts, but still lets text fields receive the character.
+func suppressLetterCommands(keys []ui.Key) {
 	for i := range keys {
 		if len(keys[i].Name) == 1 {
 			keys[i].Alt = true
@@ -86,8 +85,8 @@ func (b *keyboard) take() []stroke {
 	return all
 }
 
-// splitStrokes returns a stroke for each character, in order, with the key of the same name: "a" gets the
-// key "A". The keys that belong to no character are added to the last stroke.
+// splitStrokes returns one stroke per typed character, in order, paired with the matching key ("a" with "A"). Leftover
+// keys are added to the last stroke.
 func splitStrokes(keys []ui.Key, typed []rune) (strokes []stroke) {
 	keys = slices.Clone(keys)
 	for i, r := range typed {

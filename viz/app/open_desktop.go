@@ -13,13 +13,12 @@ import (
 	"raftarium/viz/app/shell"
 )
 
-// A desktop window has no file dialog of the system. To open a file, the shell lists the scenario files in
-// one folder, and the user chooses among them.
+// We have no native file dialog on desktops, so the shell lets the user pick from a list of one folder's scenario
+// files.
 
-// maxListedFiles is the maximum number of scenario files in the list.
 const maxListedFiles = 200
 
-// Scenarios lists the scenario files in the folder to which Save writes, the newest first.
+// Scenarios lists the scenario files in Save's folder, newest first, up to maxListedFiles.
 func (h *desktopHost) Scenarios() (folder string, names []string, err error) {
 	folder = cmp.Or(h.dir, ".")
 	entries, err := os.ReadDir(folder)
@@ -35,7 +34,7 @@ func (h *desktopHost) Scenarios() (folder string, names []string, err error) {
 		if ext := strings.ToLower(filepath.Ext(e.Name())); ext != ".txt" && ext != ".raft" {
 			continue
 		}
-		// Stat follows links. The file may have been removed since the folder was read.
+		// Stat follows symlinks. The file may have been removed since the folder was read.
 		if info, err := os.Stat(filepath.Join(folder, e.Name())); err == nil && info.Mode().IsRegular() {
 			files = append(files, info)
 		}
@@ -48,14 +47,14 @@ func (h *desktopHost) Scenarios() (folder string, names []string, err error) {
 	return folder, names, nil
 }
 
-// ReadScenario reads a file from the list of Scenarios.
+// ReadScenario reads a file listed by Scenarios.
 func (h *desktopHost) ReadScenario(name string) shell.File {
 	path := filepath.Join(h.dir, name)
 	info, err := os.Stat(path)
 	if err != nil {
 		return shell.File{Name: name, Err: err}
 	}
-	if info.Size() > maxFile {
+	if info.Size() > maxFileBytes {
 		return shell.File{Name: name, Err: errTooLarge}
 	}
 	data, err := os.ReadFile(path)

@@ -59,7 +59,7 @@ func TestScenarioFilesAreListed(t *testing.T) {
 
 func TestTwoWindowsShareTheSettingsFile(t *testing.T) {
 	file := filepath.Join(t.TempDir(), "settings.json")
-	a, b := &desktopHost{settings: file}, &desktopHost{settings: file}
+	a, b := &desktopHost{settingsPath: file}, &desktopHost{settingsPath: file}
 	b.Store("settings", "light")
 	a.Store("course", "lesson 1 is done")
 	b.Store("settings", "dark")

@@ -6,7 +6,7 @@ import (
 	"raftarium/viz/app/shell"
 )
 
-// platform is the part of a game that differs between the desktop and a browser. It also serves the shell as its host.
+// platform abstracts the differences between desktop and browser. It's also the shell's host.
 type platform interface {
 	shell.Host
 	shell.Linker
@@ -16,16 +16,16 @@ type platform interface {
 	scale() float64
 	// hidden reports whether the window is minimised, or the page is in a background tab.
 	hidden() bool
-	// interrupted reports, once, that the system has ended all presses.
+	// interrupted reports whether the system has cancelled all presses since the last call.
 	interrupted() bool
 
 	// opened is called once the first frame is on the screen.
 	opened(g *game)
-	// afterTicks is called after the ticks and the layout of a frame.
+	// afterTicks is called after a frame's ticks and layout.
 	afterTicks(g *game)
 
-	// saveScreenshot saves a picture of the window.
+	// saveScreenshot saves an image of the window.
 	saveScreenshot(g *game, screen *ebiten.Image)
-	// sleep stops the frames until the next input, or continues them. It reports whether they stop.
+	// sleep suspends frames until the next input, or resumes them. It reports whether they're suspended.
 	sleep(on bool) bool
 }

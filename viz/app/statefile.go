@@ -8,31 +8,30 @@ import (
 	"raftarium/viz/app/shell"
 )
 
-// stateFile writes the state of the run and the nodes on the screen to a file, for tests that press
-// the real controls of a window. Each version replaces the whole file, so that a reader never sees
-// a part of one.
+// stateFile periodically writes the run's state and the on-screen nodes to a file, for tests that operate the real
+// window. The file is replaced atomically, so readers never see a partial write.
 type stateFile struct {
-	name string // "" writes nothing
-	next uint64 // the tick of the next version
+	name string // "" disables writing
+	next uint64 // the tick at which the next write is due
 }
 
-// stateEvery is the interval between two versions, in ticks.
-const stateEvery = 6
+// stateInterval is the number of ticks between writes.
+const stateInterval = 6
 
-// write writes a new version if one is due. It waits while the run is still on its way to the destination
-// of a jump. After an error, it tells the user and writes no more.
+// write updates the file if that's due and no jump is in progress. If writing fails, it tells the user and stops
+// trying.
 func (f *stateFile) write(g *game) {
 	isDue := f.name != "" && g.tick >= f.next
 	if !isDue || !g.hasFirstFrame || g.shell.Arriving() {
 		return
 	}
-	f.next = g.tick - g.tick%stateEvery + stateEvery
+	f.next = g.tick - g.tick%stateInterval + stateInterval
 
 	text, err := json.Marshal(struct {
 		shell.State
 		Screen json.RawMessage `json:"screen"`
-		// Tick is the number of times that the input devices were read. It tells a test when the
-		// program has seen a part of a gesture.
+		// Tick counts how often the input devices have been read, so that a test can tell when each part of a gesture
+		// has been seen.
 		Tick uint64 `json:"tick"`
 	}{g.shell.State(), json.RawMessage(g.shell.Mirror(g.scale)), g.tick})
 	if err != nil {
@@ -44,16 +43,16 @@ func (f *stateFile) write(g *game) {
 	}
 }
 
-// replaceFile replaces a file with one that only this user can read. A reader, even after a crash,
-// finds either the old or the new version.
+// replaceFile atomically replaces a file, making it readable only by this user. Even after a crash, readers see either
+// the old or the new version.
 func replaceFile(name string, data []byte) error {
-	own := name + "." + strconv.Itoa(os.Getpid()) // another window may write at the same time
-	err := os.WriteFile(own, data, 0o600)
+	tmp := name + "." + strconv.Itoa(os.Getpid()) // another window may be writing too
+	err := os.WriteFile(tmp, data, 0o600)
 	if err == nil {
-		err = os.Rename(own, name)
+		err = os.Rename(tmp, name)
 	}
 	if err != nil {
-		_ = os.Remove(own) // it may not exist
+		_ = os.Remove(tmp) // it may not exist
 	}
 	return err
 }

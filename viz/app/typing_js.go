@@ -8,16 +8,15 @@ import (
 	"raftarium/viz/draw"
 )
 
-// The program draws its text fields on the canvas. But a phone shows its keyboard only for an HTML element,
-// and dead keys and input methods need one too. So the page keeps an invisible input element over the open
-// field (web/page/field.js), and this file keeps the two equal.
+// Our text fields are drawn on the canvas, but on-screen keyboards, dead keys and input methods need a real HTML
+// element. The page therefore overlays an invisible input element on the open field (web/page/field.js), and this file
+// keeps the two in sync.
 //
-// The program sends a description of the field whenever that changes. It also sends an unchanged one at the
-// tick pageHost.resendFieldAt, which is set whenever the element may have changed without the program.
+// We send a description of the field whenever it changes. If the element may have changed on its own, we also set
+// pageHost.resendFieldAt to force a resend.
 
-// resendFieldAfter is the maximum number of ticks from a tap until the layout contains the field that it
-// opens. A long press opens a menu and no field; after this time the page is told that there is no
-// field.
+// resendFieldAfter is how many ticks to allow for a tap to open its field. If the tap turns into a long press, no field
+// opens, and the resend tells the page so.
 const resendFieldAfter = 15
 
 // sendField sends the description of the open text field to the page, or "" if none is open. It sends
@@ -28,7 +27,7 @@ func (h *pageHost) sendField(g *game) {
 		scale := float32(g.scale)
 		text := t.Before + t.After
 		caret := len(t.Before)
-		// from and to delimit the selection, in bytes. Extent is negative if the selection lies before the caret.
+		// from and to are the selection's byte offsets. Extent is negative if it's before the caret.
 		from, to := min(caret, caret+t.Extent), max(caret, caret+t.Extent)
 		if t.Selected { // the whole text is selected
 			from, to = 0, len(text)
@@ -38,7 +37,7 @@ func (h *pageHost) sendField(g *game) {
 			"onButton": t.OnButton, "keysOnly": t.KeysOnly,
 			"rect": [4]float32{t.Rect.X * scale, t.Rect.Y * scale, t.Rect.W * scale, t.Rect.H * scale},
 		})
-		if err == nil { // always: every field can be encoded
+		if err == nil { // encoding can't fail
 			message = string(b)
 		}
 	}
@@ -53,8 +52,8 @@ func (h *pageHost) sendField(g *game) {
 	}
 }
 
-// updateAfterInput brings the layout and the page's field up to date after an input event. The next event
-// may come before the next frame, and the page must know which element gets it.
+// updateAfterInput immediately updates the layout and the page's field, because another event may arrive before the
+// next frame and the page must know where to send it.
 func (g *game) updateAfterInput() {
 	if g.shell.Layout() {
 		g.needsPaint = true
@@ -66,8 +65,7 @@ func (g *game) updateAfterInput() {
 	h.sendField(g)
 }
 
-// installTypingFunctions installs the functions that the page calls for text fields and for the keys that it
-// handles itself.
+// installTypingFunctions installs the page's callbacks for text fields and for the keys that it handles itself.
 func (h *pageHost) installTypingFunctions(g *game) {
 	// textAt(x, y) returns the kind of keyboard that a tap at this position needs, or "" for none.
 	h.host.Set("textAt", h.callback(func(_ js.Value, args []js.Value) any {
@@ -81,12 +79,12 @@ func (h *pageHost) installTypingFunctions(g *game) {
 		return mode
 	}))
 
-	// typed(before, after) replaces the text of the field. The caret is between the two parts.
+	// typed(before, after) replaces the field's text, with the caret between the two parts.
 	h.host.Set("typed", h.callback(func(_ js.Value, args []js.Value) any {
 		if before, ok := stringArgument(args); ok {
 			after, _ := stringArgument(args[1:])
 			g.shell.Type(before, after)
-			h.resendFieldAt = g.tick // the page's text is no longer the one that it was told
+			h.resendFieldAt = g.tick // the page's text no longer matches what we sent
 		}
 		return nil
 	}))
@@ -115,7 +113,7 @@ func (h *pageHost) installTypingFunctions(g *game) {
 		return nil
 	}))
 
-	// shortcut(letter) handles a letter with Ctrl or Command, and returns whether it had an effect.
+	// shortcut(letter) handles Ctrl or Command plus a letter, and returns whether it had an effect.
 	h.host.Set("shortcut", h.callback(func(_ js.Value, args []js.Value) any {
 		letter, ok := stringArgument(args)
 		used := ok && g.shell.Shortcut(letter)
@@ -127,7 +125,7 @@ func (h *pageHost) installTypingFunctions(g *game) {
 	h.host.Set("tabbedIn", h.callback(func(_ js.Value, args []js.Value) any {
 		g.shell.TabInto(len(args) > 0 && args[0].Truthy())
 		g.updateAfterInput()
-		h.mirror(g)
+		h.sendMirror(g)
 		return nil
 	}))
 

@@ -2,9 +2,9 @@ package paint
 
 import "image"
 
-// atlas is the one texture from which all triangles take their pixels, with the caches that refer to it. It has a white
-// square for shapes of a plain colour, and a mask for each glyph and each sprite that was drawn so far. Nothing is ever
-// removed: when the texture is full, the Painter replaces the whole atlas, so no cache outlives its pixels.
+// atlas is the single texture that all triangles sample, along with the caches that point into it. It holds a white
+// square for solid colours, and a mask for each glyph and sprite drawn so far. Masks are never evicted. When the
+// texture fills up, the Painter replaces the whole atlas, so no cache outlives its pixels.
 type atlas struct {
 	packer  *packer
 	glyphs  glyphCache
@@ -12,24 +12,24 @@ type atlas struct {
 }
 
 const (
-	// The side of the atlas, in pixels. It doubles each time that the atlas is full.
+	// Limits on the atlas's width and height, in pixels. The size doubles whenever it fills up.
 	initialAtlasSize = 1024
 	maxAtlasSize     = 4096
-	// whiteSide is the side of the white square in the top left corner, in pixels. whiteUV is both
-	// coordinates of its middle.
-	whiteSide = 4
-	whiteUV   = whiteSide / 2
+	// whiteSize is the size in pixels of the white square in the top left corner, whose centre is at (whiteUV,
+	// whiteUV).
+	whiteSize = 4
+	whiteUV   = whiteSize / 2
 )
 
-// newAtlas returns an atlas of size x size pixels over tex.
+// newAtlas returns an atlas of size x size pixels backed by tex.
 func newAtlas(size int, tex texture) *atlas {
-	white := make([]byte, whiteSide*whiteSide*4)
+	white := make([]byte, whiteSize*whiteSize*4)
 	for i := range white {
 		white[i] = 0xff
 	}
-	tex.upload(image.Rect(0, 0, whiteSide, whiteSide), white)
+	tex.upload(image.Rect(0, 0, whiteSize, whiteSize), white)
 
-	p := &packer{size: size, tex: tex, x: whiteSide + 1, rowHeight: whiteSide + 1}
+	p := &packer{size: size, tex: tex, x: whiteSize + 1, rowHeight: whiteSize + 1}
 	return &atlas{
 		packer:  p,
 		glyphs:  glyphCache{packer: p},
@@ -37,30 +37,31 @@ func newAtlas(size int, tex texture) *atlas {
 	}
 }
 
-// texture receives the pixels of an atlas.
+// texture stores an atlas's pixels.
 type texture interface {
 	// upload writes premultiplied RGBA into the rectangle.
 	upload(r image.Rectangle, rgba []byte)
 }
 
-// mask is a white picture in the atlas, which can be drawn in any colour: a glyph, a sprite, or a part of a line.
+// mask locates a white image in the atlas that can be tinted any colour: a glyph, a sprite, or a tile from a line of
+// text.
 type mask struct {
-	u, v, w, h float32 // the top left corner in the atlas, and the size
-	left, top  float32 // the offset of that corner from the point at which the mask is drawn
-	stored     bool    // false until the mask is in the atlas; a blank counts as stored
+	u, v, w, h float32 // top left corner and size in the atlas
+	left, top  float32 // offset of that corner from the drawing origin
+	stored     bool    // false until it's in the atlas; empty masks count as stored
 }
 
 // packer packs masks into a texture, in rows.
 type packer struct {
-	size      int // the side of the texture, in pixels
+	size      int // the texture's width and height, in pixels
 	tex       texture
-	x, y      int // the top left corner of the free room in the current row
+	x, y      int // the next free position in the current row
 	rowHeight int
-	full      bool   // a mask found no room; Painter.Paint then replaces the atlas
-	pix       []byte // working memory for uploads
+	full      bool   // a mask didn't fit; Painter.Paint will replace the atlas
+	pix       []byte // scratch buffer for uploads
 }
 
-// store copies a picture into the atlas. It returns the zero mask if the atlas is full.
+// store copies img into the atlas. It returns the zero mask if the atlas is full.
 func (p *packer) store(img *image.Alpha, left, top int) mask {
 	w, h := img.Rect.Dx(), img.Rect.Dy()
 	if w == 0 || h == 0 {
@@ -82,8 +83,7 @@ func (p *packer) store(img *image.Alpha, left, top int) mask {
 	return mask{u: float32(at.X), v: float32(at.Y), w: float32(w), h: float32(h), left: float32(left), top: float32(top), stored: true}
 }
 
-// allocate returns free room for w x h pixels with a free pixel around it. It returns false if the
-// atlas is full.
+// allocate reserves w x h pixels plus one pixel of padding. It returns false if the atlas is full.
 func (p *packer) allocate(w, h int) (image.Point, bool) {
 	if p.x+w+1 > p.size { // begin a new row
 		p.x = 0

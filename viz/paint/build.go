@@ -9,11 +9,11 @@ import (
 	"raftarium/viz/internal/face"
 )
 
-// builder converts a list to triangles. It needs no screen, and reuses its memory.
+// builder converts a draw list to triangles. It needs no display and reuses its buffers.
 //
-// It has a draw method for each kind of command, which converts points to pixels, skips the command if it is out of
-// sight, and chooses the cheapest way to draw it. Each returns the command's bounds, or noBounds if it skipped the
-// command. Bounds may be too large, but if they are too small, the command can escape clipping.
+// Each kind of command has a draw method that converts points to pixels, culls the command if it isn't visible, and
+// picks the cheapest way to draw it. These methods return the command's bounds, or noBounds if they skipped it.
+// Overestimating the bounds is safe, but underestimating them can let a command escape clipping.
 type builder struct {
 	mesh    mesh // the result
 	view    viewport
@@ -23,8 +23,8 @@ type builder struct {
 	atlas   *atlas
 }
 
-// A builder starts with room for a crowded frame. Growing to that size would take a dozen steps in
-// one frame, and in WebAssembly each step may enlarge the memory or start the garbage collector.
+// Preallocate enough for a busy frame. Growing to this size would take a dozen reallocations in one frame, and in
+// WebAssembly each may grow the memory or trigger a garbage collection.
 const (
 	initialVertices = 48 << 10
 	initialIndices  = 128 << 10
@@ -61,8 +61,8 @@ func (b *builder) build(l *draw.List, scale float32, area pixelRect, a *atlas) {
 		case draw.OpClip:
 			b.clipper.set(&b.view, c.Rect)
 		}
-		if b.clipper.mayCut(bounds) {
-			b.clipper.cut(&b.mesh, start)
+		if b.clipper.mayClip(bounds) {
+			b.clipper.clip(&b.mesh, start)
 		}
 	}
 }
@@ -72,22 +72,22 @@ func strokeOf(c *draw.Cmd, scale float32) strokeStyle {
 	return strokeStyle{color: premultiply(c.Stroke), width: c.Width * scale, dash: c.Dash * scale, gap: c.Gap * scale, round: c.Round}
 }
 
-// fillingOf returns the kind of c's filling, given the width of its outline in pixels. Only an opaque outline without
-// dashes covers the filling's edge, and one of less than a pixel is drawn translucent.
-func fillingOf(c *draw.Cmd, width float32) part {
+// fillModeOf returns how to fill c, given its outline width in pixels. Only a solid, opaque outline hides the fill's
+// edge, and outlines under a pixel wide are drawn translucent.
+func fillModeOf(c *draw.Cmd, width float32) paintMode {
 	if isOpaque(c.Stroke) && width >= 1 && c.Dash <= 0 {
-		return coveredFilling
+		return coveredFill
 	}
-	return filling
+	return smoothFill
 }
 
-// drawRect fills and outlines a rectangle, with its edges on the pixel grid so that they are sharp.
+// drawRect fills and outlines a rectangle, snapping its edges to the pixel grid to keep them sharp.
 func (b *builder) drawRect(c *draw.Cmd) pixelRect {
 	scale := b.view.scale
 	stroked := !isInvisible(c.Stroke) && c.Width > 0
 	w := float32(0)
 	if stroked {
-		w = wholeWidth(c.Width * scale)
+		w = roundWidth(c.Width * scale)
 	}
 	exact := b.view.rect(c.Rect)
 	bounds := exact.grow(w)
@@ -96,10 +96,10 @@ func (b *builder) drawRect(c *draw.Cmd) pixelRect {
 	}
 
 	d := pixelRect{snap(exact.x0, w), snap(exact.y0, w), snap(exact.x1, w), snap(exact.y1, w)}
-	// Every shape is at least one pixel large.
+	// Make it at least one pixel in each direction.
 	d.x1, d.y1 = max(d.x1, d.x0+1), max(d.y1, d.y0+1)
 	radius := min(c.Radius*scale, (d.x1-d.x0)/2, (d.y1-d.y0)/2)
-	// A corner of less than half a pixel counts as square, which allows the plain quads below.
+	// Treat a radius under half a pixel as square, so that we can use plain quads.
 	if radius < 0.5 {
 		radius = 0
 	}
@@ -109,7 +109,7 @@ func (b *builder) drawRect(c *draw.Cmd) pixelRect {
 		if radius == 0 {
 			b.mesh.drawQuad(d, fill)
 		} else {
-			s := shape{form: rectangle, part: fillingOf(c, w), box: d, radius: radius}
+			s := shape{kind: rectangle, mode: fillModeOf(c, w), box: d, radius: radius}
 			b.atlas.sprites.draw(&b.mesh, &s, fill)
 		}
 	}
@@ -119,7 +119,7 @@ func (b *builder) drawRect(c *draw.Cmd) pixelRect {
 
 	stroke := premultiply(c.Stroke)
 	if radius == 0 && c.Dash <= 0 {
-		// The top, bottom, left and right sides. They do not overlap, because the colour may be translucent.
+		// The top, bottom, left and right sides. They mustn't overlap, because the colour may be translucent.
 		h := w / 2
 		b.mesh.drawQuad(pixelRect{d.x0 - h, d.y0 - h, d.x1 + h, d.y0 + h}, stroke)
 		b.mesh.drawQuad(pixelRect{d.x0 - h, d.y1 - h, d.x1 + h, d.y1 + h}, stroke)
@@ -127,7 +127,7 @@ func (b *builder) drawRect(c *draw.Cmd) pixelRect {
 		b.mesh.drawQuad(pixelRect{d.x1 - h, d.y0 + h, d.x1 + h, d.y1 - h}, stroke)
 		return bounds
 	}
-	s := shape{form: rectangle, part: outline, box: d, radius: radius, width: w, dash: c.Dash * scale, gap: c.Gap * scale}
+	s := shape{kind: rectangle, mode: outline, box: d, radius: radius, width: w, dash: c.Dash * scale, gap: c.Gap * scale}
 	b.atlas.sprites.draw(&b.mesh, &s, stroke)
 	return bounds
 }
@@ -144,20 +144,20 @@ func (b *builder) drawCircle(c *draw.Cmd) pixelRect {
 
 	box := center.around(0)
 	if !isInvisible(c.Fill) {
-		s := shape{form: circle, part: fillingOf(c, w), box: box, radius: r}
+		s := shape{kind: circle, mode: fillModeOf(c, w), box: box, radius: r}
 		b.atlas.sprites.draw(&b.mesh, &s, premultiply(c.Fill))
 	}
 	if !isInvisible(c.Stroke) && w > 0 {
-		s := shape{form: circle, part: outline, box: box, radius: r, width: w, dash: c.Dash * scale, gap: c.Gap * scale}
+		s := shape{kind: circle, mode: outline, box: box, radius: r, width: w, dash: c.Dash * scale, gap: c.Gap * scale}
 		if w/2 >= r { // the outline is so wide that it leaves no hole
-			s = shape{form: circle, part: filling, box: box, radius: r + w/2}
+			s = shape{kind: circle, mode: smoothFill, box: box, radius: r + w/2}
 		}
 		b.atlas.sprites.draw(&b.mesh, &s, premultiply(c.Stroke))
 	}
 	return bounds
 }
 
-// drawArc strokes a part of a circle. c.From and c.To are in turns, clockwise from 12 o'clock.
+// drawArc strokes part of a circle. c.From and c.To are in turns, clockwise from 12 o'clock.
 func (b *builder) drawArc(c *draw.Cmd) pixelRect {
 	center := b.view.point(c.Center)
 	r, w := c.Radius*b.view.scale, c.Width*b.view.scale
@@ -185,11 +185,11 @@ func (b *builder) drawLine(c *draw.Cmd, points []draw.Point) pixelRect {
 	}
 	s := strokeOf(c, b.view.scale)
 
-	// Most lines have two points and flat ends, and there are faster ways to draw those.
+	// Fast paths for the common case of two points and flat caps.
 	if len(points) == 2 && !c.Round {
 		p, q := points[0], points[1]
 		if p.X == q.X || p.Y == q.Y {
-			return b.drawGridLine(p, q, s)
+			return b.drawAxisAlignedLine(p, q, s)
 		}
 		if s.dash <= 0 {
 			if line, ok := newSegment(b.view.point(p), b.view.point(q)); ok {
@@ -198,14 +198,14 @@ func (b *builder) drawLine(c *draw.Cmd, points []draw.Point) pixelRect {
 		}
 	}
 
-	// A line that returns to its start is a closed outline, such as a triangle of four points. A closed path has each
-	// corner only once, so drop the repeated point.
+	// A line that returns to its start is closed, so a triangle has four points. Closed paths list each corner once, so
+	// drop the duplicate.
 	s.closed = len(points) > 3 && points[0] == points[len(points)-1]
 	if s.closed {
 		points = points[:len(points)-1]
 	}
 
-	// A corner extends up to lineMiterLimit times half the width, which is s.width. The margin is at least 8 points.
+	// A mitre extends by up to lineMiterLimit half-widths, which comes to s.width. Allow at least 8 points.
 	corners, box := b.tracer.corners(&b.view, points)
 	bounds := box.grow(max(8*b.view.scale, s.width))
 	if len(corners) < 2 || b.clipper.hides(bounds) {
@@ -215,7 +215,7 @@ func (b *builder) drawLine(c *draw.Cmd, points []draw.Point) pixelRect {
 	return bounds
 }
 
-// drawSegment strokes a slanted line without dashes.
+// drawSegment strokes a solid diagonal line.
 func (b *builder) drawSegment(line *segment, s *strokeStyle) pixelRect {
 	_, reach := s.fringeEdges()
 	bounds := spanning(line.from, line.to).grow(reach)
@@ -226,12 +226,12 @@ func (b *builder) drawSegment(line *segment, s *strokeStyle) pixelRect {
 	return bounds
 }
 
-// drawGridLine strokes a horizontal or vertical line with sharp sides.
-func (b *builder) drawGridLine(from, to draw.Point, s strokeStyle) pixelRect {
-	w := wholeWidth(s.width)
+// drawAxisAlignedLine strokes a horizontal or vertical line with sharp edges.
+func (b *builder) drawAxisAlignedLine(from, to draw.Point, s strokeStyle) pixelRect {
+	w := roundWidth(s.width)
 	p, q := b.view.point(from), b.view.point(to)
 
-	// Put the sides of the line between two pixels, and also its ends if it has no dashes.
+	// Snap the line's sides to pixel boundaries, and its ends too if it's solid.
 	if from.X == to.X {
 		p.x = snap(p.x, w)
 		q.x = p.x
@@ -270,8 +270,7 @@ func (b *builder) drawGridLine(from, to draw.Point, s strokeStyle) pixelRect {
 	return bounds
 }
 
-// drawPolygon fills a polygon. All of its edge must be visible from its middle, because mesh.fill uses a fan of
-// triangles.
+// drawPolygon fills a polygon. It must be star-shaped around its centre, because mesh.fill uses a triangle fan.
 func (b *builder) drawPolygon(c *draw.Cmd, points []draw.Point) pixelRect {
 	if isInvisible(c.Fill) {
 		return noBounds
@@ -284,8 +283,8 @@ func (b *builder) drawPolygon(c *draw.Cmd, points []draw.Point) pixelRect {
 	return bounds
 }
 
-// drawText draws a line of text, glyph by glyph. A line with letters that the embedded fonts lack is
-// "foreign": the fonts of the system draw it as a whole, if they can.
+// drawText draws a line of text glyph by glyph. A "foreign" line, one with letters missing from the embedded fonts, is
+// instead drawn whole with the system fonts if possible.
 func (b *builder) drawText(c *draw.Cmd) pixelRect {
 	px := c.Size * b.view.scale // the font size in pixels
 	if c.Text == "" || px < 1 || isInvisible(c.Fill) {
@@ -293,7 +292,7 @@ func (b *builder) drawText(c *draw.Cmd) pixelRect {
 	}
 	p := b.view.point(c.Center)
 	x, y := p.x, p.y
-	// The width of the text is not known yet, so only its height can show that it is out of sight.
+	// We haven't measured the text yet, so only cull it vertically.
 	if b.clipper.hides(pixelRect{everywhere.x0, y - px, everywhere.x1, y + px}) {
 		return noBounds
 	}
@@ -307,7 +306,7 @@ func (b *builder) drawText(c *draw.Cmd) pixelRect {
 	col := premultiply(c.Fill)
 	glyphs := &b.atlas.glyphs
 	g := glyphs.font(c.Font, px)
-	// The baseline is on the pixel grid, half the height of a capital below the middle.
+	// Put the baseline half the cap height below the anchor, snapped to the pixel grid.
 	base := round(y + g.capHeight/2)
 
 	if g.face.Foreign(c.Text) {
@@ -319,14 +318,14 @@ func (b *builder) drawText(c *draw.Cmd) pixelRect {
 		}
 	}
 
-	left := x - px // no letter extends further to the left than its size
+	left := x - px // no glyph overhangs by more than the font size
 	for _, r := range c.Text {
-		// The atlas has each glyph at subpixelSteps offsets within a pixel. Choose the one nearest to x.
+		// Glyphs are cached at subpixelSteps offsets within a pixel. Pick the one nearest to x.
 		at := math.Floor(float64(x)*subpixelSteps+0.5) / subpixelSteps
 		pixels := math.Floor(at)
 		e := glyphs.glyph(g, r, int((at-pixels)*subpixelSteps))
 		x += g.face.Advance(r) * px
-		if e.w == 0 { // a space, or a glyph for which the atlas had no room
+		if e.w == 0 { // a space, or a glyph that didn't fit in the atlas
 			continue
 		}
 		b.mesh.drawMask(e, float32(pixels), base, col)

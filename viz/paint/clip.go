@@ -8,15 +8,15 @@ import (
 
 // clipper keeps drawing inside the list's clip rectangle.
 //
-// A frame is one batch of triangles, so the graphics card cannot clip a single command. The clipper cuts the
-// triangles themselves, at one side of the rectangle after the other (the algorithm of Sutherland and Hodgman).
+// A frame is a single batch, so the GPU can't clip individual commands. Instead we clip the triangles against each side
+// of the rectangle in turn (the Sutherland-Hodgman algorithm).
 type clipper struct {
 	visible pixelRect // the part of the target image that commands may draw on
-	active  bool      // false without a clip rectangle, because the graphics card clips at the image's edges
-	pending []uint32  // working memory of cut
+	active  bool      // false if there's no clip rectangle; the GPU clips to the image
+	pending []uint32  // scratch buffer for clip
 }
 
-// set limits the following commands to r. An empty r ends the clipping.
+// set clips subsequent commands to r. An empty r turns clipping off.
 func (c *clipper) set(view *viewport, r draw.Rect) {
 	c.visible = view.area
 	c.active = !r.Empty()
@@ -26,24 +26,24 @@ func (c *clipper) set(view *viewport, r draw.Rect) {
 	}
 }
 
-// hides reports whether a command with these bounds is out of sight.
+// hides reports whether bounds is entirely outside the visible area.
 func (c *clipper) hides(bounds pixelRect) bool {
 	d := &c.visible
 	return bounds.x1 < d.x0 || bounds.x0 > d.x1 || bounds.y1 < d.y0 || bounds.y0 > d.y1
 }
 
-// boundsSlack is the number of pixels by which a command's triangles may exceed its bounds, which omit the fringe and
-// the rounding to the pixel grid.
+// boundsSlack is how many pixels a command's triangles may extend past its bounds, which ignore the fringe and pixel
+// snapping.
 const boundsSlack = 2
 
-// mayCut reports whether a command with these bounds may cross the clip rectangle. It saves examining the vertices of
-// most commands.
-func (c *clipper) mayCut(bounds pixelRect) bool {
+// mayClip reports whether a command with these bounds might cross the clip rectangle. It lets most commands skip the
+// per-vertex checks.
+func (c *clipper) mayClip(bounds pixelRect) bool {
 	return c.active && !c.visible.contains(bounds.grow(boundsSlack))
 }
 
-// cut clips the triangles of m from start on.
-func (c *clipper) cut(m *mesh, start mark) {
+// clip clips the triangles added to m since start.
+func (c *clipper) clip(m *mesh, start mark) {
 	d := &c.visible
 	box := m.boundsFrom(start)
 	if d.contains(box) {
@@ -55,7 +55,7 @@ func (c *clipper) cut(m *mesh, start mark) {
 		return
 	}
 
-	// Take the triangles out of the frame. Then append the visible part of each one again.
+	// Remove the triangles, then add back the visible part of each.
 	c.pending = append(c.pending[:0], m.indices[start.index:]...)
 	m.indices = m.indices[:start.index]
 	for k := 0; k < len(c.pending); k += 3 {
@@ -72,8 +72,8 @@ const (
 	sideCount
 )
 
-// outside returns the set of the sides that the vertex is beyond, with the bit 1<<side for each.
-func (c *clipper) outside(v *ebiten.Vertex) (bits int) {
+// outcode returns a bitmask with bit 1<<side set for each side that v is outside.
+func (c *clipper) outcode(v *ebiten.Vertex) (bits int) {
 	if v.DstX < c.visible.x0 {
 		bits |= 1 << leftSide
 	}
@@ -89,23 +89,23 @@ func (c *clipper) outside(v *ebiten.Vertex) (bits int) {
 	return bits
 }
 
-// addVisiblePart appends the part of a triangle that is inside the clip rectangle. p, q and r are the
-// positions of its corners in m.vertices.
+// addVisiblePart appends the part of a triangle that's inside the clip rectangle. p, q and r are indexes into
+// m.vertices.
 func (c *clipper) addVisiblePart(m *mesh, p, q, r uint32) {
-	outsideP := c.outside(&m.vertices[p])
-	outsideQ := c.outside(&m.vertices[q])
-	outsideR := c.outside(&m.vertices[r])
+	outsideP := c.outcode(&m.vertices[p])
+	outsideQ := c.outcode(&m.vertices[q])
+	outsideR := c.outcode(&m.vertices[r])
 	crossedSides := outsideP | outsideQ | outsideR
 	if crossedSides == 0 {
 		m.indices = append(m.indices, p, q, r)
 		return
 	}
-	if outsideP&outsideQ&outsideR != 0 { // all corners are beyond the same side
+	if outsideP&outsideQ&outsideR != 0 { // all corners are outside the same side
 		return
 	}
 
-	// Each side turns the n corners of poly into the kept corners of next. A triangle cut by four lines has
-	// at most seven corners.
+	// Clip poly into next against each side, swapping buffers as we go. A triangle cut by four lines has at most seven
+	// corners.
 	var buf [2][8]ebiten.Vertex
 	buf[0] = [8]ebiten.Vertex{m.vertices[p], m.vertices[q], m.vertices[r]}
 	poly, next := &buf[0], &buf[1]
@@ -134,12 +134,12 @@ func (c *clipper) addVisiblePart(m *mesh, p, q, r uint32) {
 		}
 	}
 
-	// The remaining polygon is convex, so a fan of triangles fills it.
+	// The remaining polygon is convex, so a triangle fan fills it.
 	m.vertices = append(m.vertices, poly[:n]...)
 	m.addFan(n)
 }
 
-// depth returns the distance of a vertex from a side of the rectangle, positive inside.
+// depth returns v's signed distance from the given side, positive on the inside.
 func (c *clipper) depth(side int, v *ebiten.Vertex) float32 {
 	switch side {
 	case leftSide:
@@ -152,7 +152,7 @@ func (c *clipper) depth(side int, v *ebiten.Vertex) float32 {
 	return c.visible.y1 - v.DstY
 }
 
-// lerp returns the vertex at the fraction f of the way from a to z, with its texture position and colour.
+// lerp interpolates position, texture coordinates and colour between a (f = 0) and z (f = 1).
 func lerp(a, z *ebiten.Vertex, f float32) ebiten.Vertex {
 	mix := func(x, y float32) float32 { return x + (y-x)*f }
 	return ebiten.Vertex{

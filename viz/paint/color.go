@@ -5,8 +5,8 @@ import "raftarium/viz/draw"
 // color is a premultiplied colour with channels from 0 to 1.
 type color struct{ r, g, b, a float32 }
 
-// opaque is white, the colour in which sprites are stored.
-var opaque = color{1, 1, 1, 1}
+// opaqueWhite is the colour in which sprites are stored.
+var opaqueWhite = color{1, 1, 1, 1}
 
 // A draw.Color is 0xRRGGBBAA, so c&0xff is its alpha.
 

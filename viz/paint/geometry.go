@@ -6,7 +6,7 @@ import (
 	"raftarium/viz/draw"
 )
 
-// viewport maps the points of a list to device pixels.
+// viewport converts from points to device pixels.
 type viewport struct {
 	area  pixelRect // the target image; its top left corner is the list's origin
 	scale float32   // device pixels per point
@@ -25,12 +25,12 @@ func (v *viewport) rect(r draw.Rect) pixelRect {
 // pixelPoint is a position in device pixels.
 type pixelPoint struct{ x, y float32 }
 
-// around returns the square that extends from p by reach in each direction.
-func (p pixelPoint) around(reach float32) pixelRect {
-	return pixelRect{p.x - reach, p.y - reach, p.x + reach, p.y + reach}
+// around returns the square centred on p with the given half-width.
+func (p pixelPoint) around(halfWidth float32) pixelRect {
+	return pixelRect{p.x - halfWidth, p.y - halfWidth, p.x + halfWidth, p.y + halfWidth}
 }
 
-// coincides reports whether q is too close to p for a direction between them.
+// coincides reports whether p and q are too close together to define a direction.
 func (p pixelPoint) coincides(q pixelPoint) bool { return hypot(q.x-p.x, q.y-p.y) < minDistance }
 
 // minDistance is the distance below which two points count as one.
@@ -51,10 +51,10 @@ func hypot(x, y float32) float32 { return float32(math.Sqrt(float64(x*x + y*y)))
 // pixelRect is a rectangle in device pixels, given by two corners.
 type pixelRect struct{ x0, y0, x1, y1 float32 }
 
-// everywhere is the bounds of a command that was not measured.
+// everywhere serves as the bounds of a command that wasn't measured.
 var everywhere = pixelRect{-1e9, -1e9, 1e9, 1e9}
 
-// noBounds is the bounds of nothing. The first point that it includes replaces all four sides.
+// noBounds is an empty bounding box. It's inverted, so including the first point sets all four sides.
 var noBounds = pixelRect{1e9, 1e9, -1e9, -1e9}
 
 // spanning returns the smallest rectangle that contains p and q.
@@ -62,7 +62,7 @@ func spanning(p, q pixelPoint) pixelRect {
 	return pixelRect{min(p.x, q.x), min(p.y, q.y), max(p.x, q.x), max(p.y, q.y)}
 }
 
-// include returns the smallest rectangle that contains d and a point.
+// include returns the smallest rectangle that contains d and (x, y).
 func (d pixelRect) include(x, y float32) pixelRect {
 	return pixelRect{min(d.x0, x), min(d.y0, y), max(d.x1, x), max(d.y1, y)}
 }
@@ -78,11 +78,11 @@ func (d pixelRect) contains(r pixelRect) bool {
 
 func round(v float32) float32 { return float32(math.Floor(float64(v) + 0.5)) }
 
-// wholeWidth rounds the width of a stroke along the pixel grid to whole pixels, at least one.
-func wholeWidth(width float32) float32 { return max(round(width), 1) }
+// roundWidth rounds an axis-aligned stroke's width to whole pixels, with a minimum of one.
+func roundWidth(width float32) float32 { return max(round(width), 1) }
 
-// snap moves a coordinate so that a stroke of w pixels around it ends between pixels. For an edge,
-// w is 0.
+// snap adjusts v so that a stroke of width w centred on it has its edges on pixel boundaries. Pass w = 0 to snap an
+// edge.
 func snap(v, w float32) float32 { return round(v-w/2) + w/2 }
 
 // splitPixel splits a coordinate into whole pixels and a fraction.
@@ -91,8 +91,8 @@ func splitPixel(v float32) (pixels, rest float32) {
 	return pixels, v - pixels
 }
 
-// splitSubpixel is splitPixel after rounding v to one of subpixelSteps positions within a pixel. The
-// difference is invisible, and a moving circle then needs only a few sprites.
+// splitSubpixel is like splitPixel, but first rounds v to a multiple of 1/subpixelSteps. The difference is invisible,
+// and it lets a moving circle reuse just a few sprites.
 func splitSubpixel(v float32) (pixels, rest float32) {
 	return splitPixel(float32(math.Floor(float64(v)*subpixelSteps+0.5)) / subpixelSteps)
 }

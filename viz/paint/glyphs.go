@@ -9,19 +9,19 @@ import (
 )
 
 const (
-	// subpixelSteps is the number of horizontal positions within a pixel at which a glyph is drawn, so
-	// that the distances between letters are even. The sprites of circles use it in both directions.
+	// subpixelSteps is the number of horizontal subpixel positions for a glyph, which keeps letter spacing even. Circle
+	// sprites use it on both axes.
 	subpixelSteps = 4
-	// sizeSteps is the number of font sizes per pixel: a size is rounded to a quarter of a pixel.
+	// sizeSteps quantizes font sizes to a quarter of a pixel.
 	sizeSteps = 4
 )
 
-// glyphCache draws each glyph into the atlas at its first use.
+// glyphCache rasterizes each glyph into the atlas on first use.
 type glyphCache struct {
 	packer *packer
 	raster face.Rasterizer
 	fonts  []*sizedFont
-	last   *sizedFont // the latest result of font, which saves most searches
+	last   *sizedFont // font's last result, which avoids most searches
 }
 
 // sizedFont contains the glyphs of one font at one size.
@@ -29,16 +29,16 @@ type sizedFont struct {
 	font      draw.Font
 	face      *face.Face
 	steps     int                           // size in steps of 1/sizeSteps pixel
-	capHeight float32                       // of a capital letter, in whole pixels
-	latin     [256][subpixelSteps]mask      // by rune, and by position within a pixel
-	other     map[rune]*[subpixelSteps]mask // the runes from 256 on
-	lines     map[string][]mask             // whole lines in the fonts of the system: see foreignTiles
+	capHeight float32                       // in whole pixels
+	latin     [256][subpixelSteps]mask      // indexed by rune and subpixel position
+	other     map[rune]*[subpixelSteps]mask // runes 256 and above
+	lines     map[string][]mask             // whole lines in system fonts; see foreignTiles
 }
 
 // px returns the font size in pixels per em.
 func (g *sizedFont) px() float32 { return float32(g.steps) / sizeSteps }
 
-// font returns the glyphs of a font. px is the size in pixels per em.
+// font finds or creates the cache for f at px pixels per em.
 func (c *glyphCache) font(f draw.Font, px float32) *sizedFont {
 	steps := max(int(px*sizeSteps+0.5), sizeSteps)
 	if l := c.last; l != nil && l.font == f && l.steps == steps {
@@ -58,8 +58,8 @@ func (c *glyphCache) font(f draw.Font, px float32) *sizedFont {
 	return g
 }
 
-// glyph returns the mask of a rune's glyph, and draws it if necessary. shift is its position within a
-// pixel, from 0 to subpixelSteps-1. If the atlas is full, glyph returns a blank.
+// glyph returns r's mask, rasterizing it if necessary. shift is the subpixel position, from 0 to subpixelSteps-1. The
+// mask is empty if the atlas is full.
 func (c *glyphCache) glyph(g *sizedFont, r rune, shift int) *mask {
 	var e *mask
 	if r >= 0 && r < 256 {
@@ -78,12 +78,12 @@ func (c *glyphCache) glyph(g *sizedFont, r rune, shift int) *mask {
 	return e
 }
 
-// tileWidth is the width of the parts of a line, in pixels. A whole line can be wider than the atlas.
+// tileWidth is the width in pixels of a foreign line's tiles. A whole line could be wider than the atlas.
 const tileWidth = 254
 
-// foreignTiles returns the masks of a line that the embedded fonts cannot draw, such as one in Arabic. The
-// fonts of the system draw the line as a whole, and foreignTiles cuts it into tiles and caches them. It
-// returns nil if the system cannot draw the line either, or if the atlas is full.
+// foreignTiles returns the masks for a line that the embedded fonts can't draw, such as Arabic text. It renders the
+// whole line with the system fonts, cuts it into tiles and caches them. It returns nil if the system can't draw the
+// line either, or if the atlas is full.
 func (c *glyphCache) foreignTiles(g *sizedFont, text string) []mask {
 	if tiles, ok := g.lines[text]; ok {
 		return tiles
@@ -103,7 +103,7 @@ func (c *glyphCache) foreignTiles(g *sizedFont, text string) []mask {
 		tiles = append(tiles, tile)
 	}
 
-	// The text may be a part of a larger string, which the cache would otherwise keep alive.
+	// Clone the key so that the cache doesn't keep a larger backing string alive.
 	g.lines[strings.Clone(text)] = tiles
 	return tiles
 }

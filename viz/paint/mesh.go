@@ -9,7 +9,7 @@ import (
 // mesh is a batch of triangles. Its zero value is empty.
 type mesh struct {
 	vertices []ebiten.Vertex
-	indices  []uint32 // three positions in vertices for each triangle
+	indices  []uint32 // three indexes into vertices per triangle
 }
 
 // mark is a position in a mesh between two shapes. The zero mark is the start.
@@ -18,13 +18,13 @@ type mark struct{ vertex, index int }
 // end returns the position at which the next shape will begin.
 func (m *mesh) end() mark { return mark{len(m.vertices), len(m.indices)} }
 
-// truncate removes everything after a position, and keeps the memory.
+// truncate discards everything after at, keeping the capacity.
 func (m *mesh) truncate(at mark) {
 	m.vertices = m.vertices[:at.vertex]
 	m.indices = m.indices[:at.index]
 }
 
-// boundsFrom returns the bounds of the vertices from start to the last one.
+// boundsFrom returns the bounding box of the vertices added since start.
 func (m *mesh) boundsFrom(start mark) pixelRect {
 	box := noBounds
 	for k := start.vertex; k < len(m.vertices); k++ {
@@ -33,20 +33,19 @@ func (m *mesh) boundsFrom(start mark) pixelRect {
 	return box
 }
 
-// addVertices appends n vertices and returns the index of the first. The caller must write them in place,
-// because a frame spends most of its time here. They contain the values of an earlier frame, except
-// for the custom fields, which are never set.
+// addVertices appends n vertices and returns the index of the first. This is the hot path, so they aren't cleared: the
+// caller must overwrite the stale values in place. The custom fields can be ignored, since they're never set.
 func (m *mesh) addVertices(n int) int {
 	at := len(m.vertices)
 	if at+n > cap(m.vertices) {
-		m.vertices = slices.Grow(m.vertices, max(n, at)) // small steps would allocate five times the final size
+		m.vertices = slices.Grow(m.vertices, max(n, at)) // growing in small steps would allocate five times the final size
 	}
 	m.vertices = m.vertices[:at+n]
 	return at
 }
 
-// setVertex gives a vertex a position and a plain colour. The triangles multiply their colour with the
-// atlas, so the vertex points at the white square there.
+// setVertex sets v's position and a solid colour. Vertex colours are multiplied by the atlas, so v samples its white
+// square.
 func setVertex(v *ebiten.Vertex, x, y, r, g, b, a float32) {
 	v.DstX, v.DstY = x, y
 	v.SrcX, v.SrcY = whiteUV, whiteUV
@@ -58,7 +57,7 @@ func setColor(v *ebiten.Vertex, r, g, b, a float32) {
 	v.ColorB, v.ColorA = b, a
 }
 
-// addVertex appends a vertex with the texture of the white square and returns its index.
+// addVertex appends a solid-colour vertex and returns its index.
 func (m *mesh) addVertex(x, y float32, c color) uint32 {
 	n := m.addVertices(1)
 	setVertex(&m.vertices[n], x, y, c.r, c.g, c.b, c.a)
@@ -85,7 +84,7 @@ func (m *mesh) drawQuad(d pixelRect, c color) {
 	m.indices = append(m.indices, n, n+1, n+2, n, n+2, n+3)
 }
 
-// drawMask draws a glyph or a sprite in the colour c. Its origin (x, y) must be at a whole pixel.
+// drawMask draws a glyph or sprite in colour c. The origin (x, y) must be pixel-aligned.
 func (m *mesh) drawMask(e *mask, x, y float32, c color) {
 	n := m.addVertices(4)
 	v := m.vertices[n : n+4 : n+4]
@@ -120,14 +119,14 @@ func (m *mesh) fillSharp(path []pathPoint, c color) {
 	m.addFan(len(path))
 }
 
-// fill fills a path, with a fringe. It uses a fan of triangles, so all of the path must be visible from its middle.
+// fill fills path, with a fringe. It uses a triangle fan, so path must be star-shaped around its centre.
 func (m *mesh) fill(path []pathPoint, c color) {
 	n := len(path)
 	if n < 3 {
 		return
 	}
 
-	// The vertices are two for each corner, inside and outside the edge, and the middle.
+	// An inner and an outer vertex for each corner, plus the centre.
 	at := m.addVertices(2*n + 1)
 	v := m.vertices[at : at+2*n+1 : at+2*n+1]
 	var mx, my float32
@@ -139,7 +138,7 @@ func (m *mesh) fill(path []pathPoint, c color) {
 	}
 	setVertex(&v[2*n], mx/float32(n), my/float32(n), c.r, c.g, c.b, c.a)
 
-	// Each side has one triangle to the middle, and two for its fringe.
+	// Each side needs one triangle to the centre and two for the fringe.
 	first, center := uint32(at), uint32(at+2*n)
 	prev := first + uint32(2*(n-1))
 	for k := range uint32(n) {

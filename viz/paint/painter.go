@@ -1,21 +1,21 @@
-// Package paint paints a draw.List with Ebitengine. It converts the whole list to one batch of triangles,
-// which all take their pixels from one texture, the atlas.
+// Package paint renders a draw.List with Ebitengine. A [Painter] converts the whole list into a single batch of
+// triangles that all sample one texture, the atlas.
 //
-// The graphics card does not smooth edges. So each shape gets a fringe: a band of one device pixel across
-// its edge, in which the colour fades from opaque to transparent. It has two rows of vertices, half a pixel
-// inside and half a pixel outside the edge. The outer row's colour is written as 0, 0, 0, 0 or color{}.
+// The GPU doesn't anti-alias edges, so each shape gets a fringe: a band one device pixel wide, straddling the edge,
+// that fades from opaque to transparent. Its two rows of vertices lie half a pixel inside and outside the edge. In the
+// code, the outer row's colour appears as 0, 0, 0, 0 or color{}.
 //
-// A list is in points. The builder (build.go) converts each command to device pixels, and passes it to these
-// parts, none of which knows the builder:
+// Start reading at the builder (build.go). It converts each command from points to device pixels and hands it to these
+// parts, none of which depends on the builder:
 //
-//   - The tracer (path.go) returns a shape's outline as a path.
+//   - The tracer (path.go) turns a shape's outline into a path.
 //   - The mesh (mesh.go) collects the triangles. It draws plain rectangles and masks, and fills paths.
-//   - The stroker (stroke.go) divides a path into dashes, each of which is a strip (strip.go).
-//   - The clipper (clip.go) cuts a command's triangles at the clip rectangle.
-//   - The atlas (atlas.go) has two caches, which share its texture: one for glyphs (glyphs.go), and one for
-//     sprites (sprite.go). The latter draws every circle and every rounded or dashed rectangle, cached or not.
+//   - The stroker (stroke.go) splits a path into dashes and draws each as a strip (strip.go).
+//   - The clipper (clip.go) clips a command's triangles to the clip rectangle.
+//   - The atlas (atlas.go) holds two caches that share its texture: glyphs (glyphs.go) and sprites (sprite.go). Every
+//     circle and every rounded or dashed rectangle goes through the sprite cache, whether or not it gets cached.
 //
-// The tests need the build tag slow.
+// The tests need the "slow" build tag.
 package paint
 
 import (
@@ -26,23 +26,22 @@ import (
 	"raftarium/viz/draw"
 )
 
-// Painter paints lists. It reuses its atlas and its slices from frame to frame. Use it only in
-// Ebitengine's Draw.
+// Painter paints draw lists, reusing its atlas and buffers from frame to frame. Only use it within Ebitengine's Draw.
 type Painter struct {
 	builder builder
 	atlas   *atlas
-	img     *ebiten.Image // the texture of the atlas
-	scale   float32       // the scale for which the atlas was filled
+	img     *ebiten.Image // the atlas texture
+	scale   float32       // the scale that the atlas was rendered at
 	opts    ebiten.DrawTrianglesOptions
 }
 
-// NewPainter returns a Painter. Its images are created at the first call of Paint.
+// NewPainter returns a Painter. Its texture is created on the first call to Paint.
 func NewPainter() *Painter {
 	return &Painter{builder: newBuilder(), opts: ebiten.DrawTrianglesOptions{ColorScaleMode: ebiten.ColorScaleModePremultipliedAlpha}}
 }
 
-// Paint paints the list onto dst without clearing dst. The list's origin is the top left corner of
-// dst. scale is the number of device pixels per point; a scale that is not positive counts as 1.
+// Paint paints l onto dst without clearing it first. The list's origin is dst's top left corner. scale is in device
+// pixels per point, and is treated as 1 if it isn't positive.
 func (p *Painter) Paint(dst *ebiten.Image, l *draw.List, scale float64) {
 	s := float32(scale)
 	if !(s > 0) { // unlike s <= 0, this is true for NaN
@@ -57,8 +56,8 @@ func (p *Painter) Paint(dst *ebiten.Image, l *draw.List, scale float64) {
 	view := pixelRect{float32(at.X), float32(at.Y), float32(dst.Bounds().Max.X), float32(dst.Bounds().Max.Y)}
 	p.builder.build(l, s, view, p.atlas)
 	if p.atlas.packer.full {
-		// The atlas had no room for some glyphs. It never frees any, so start again with an empty and
-		// larger one. If that is full too, this frame lacks those glyphs.
+		// Some glyphs didn't fit. The atlas never evicts, so retry with a larger, empty one. If that fills up too, this
+		// frame goes without them.
 		p.reset(min(2*p.atlas.packer.size, maxAtlasSize, ebiten.MaxImageSize()))
 		p.builder.build(l, s, view, p.atlas)
 		p.atlas.packer.full = false
@@ -75,7 +74,7 @@ func (p *Painter) reset(size int) {
 	p.atlas = newAtlas(size, imageTexture{p.img})
 }
 
-// imageTexture is a texture on the graphics card.
+// imageTexture is a GPU texture.
 type imageTexture struct{ img *ebiten.Image }
 
 func (t imageTexture) upload(r image.Rectangle, rgba []byte) {

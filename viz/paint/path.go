@@ -6,14 +6,14 @@ import (
 	"raftarium/viz/draw"
 )
 
-// tracer turns shapes into paths, which mesh.fill and stroker.stroke convert to triangles. A path is valid until the
-// tracer makes the next one, because they share their memory.
+// tracer turns shapes into paths, which mesh.fill and stroker.stroke convert to triangles. It reuses one buffer, so a
+// path is only valid until the next is traced.
 //
-// Curves become polygons with so many corners that none is visible. A corner of a shape may appear several times in
-// the path, with different normals: the stroke then turns around that point.
+// Curves are flattened into enough segments to look smooth. A corner may appear in a path several times with different
+// normals, which makes the stroke pivot around it.
 type tracer struct {
 	path   []pathPoint
-	points []pixelPoint // the memory for the result of corners
+	points []pixelPoint // backs the result of corners
 }
 
 // pathPoint is a point of an outline in device pixels, with its normal. The normal points outwards,
@@ -23,8 +23,7 @@ type pathPoint struct {
 	x, y, nx, ny float32
 }
 
-// quarters[n] contains n points of a quarter of the unit circle, clockwise from 12 o'clock, without
-// its end.
+// quarters[n] holds n points on a quarter of the unit circle, clockwise from 12 o'clock, excluding the endpoint.
 var quarters = func() (q [maxQuarterSteps + 1][]draw.Point) {
 	for n := 1; n <= maxQuarterSteps; n++ {
 		q[n] = make([]draw.Point, n)
@@ -36,11 +35,11 @@ var quarters = func() (q [maxQuarterSteps + 1][]draw.Point) {
 	return q
 }()
 
-// maxQuarterSteps is the largest number of straight pieces in a quarter of a circle.
+// maxQuarterSteps is the maximum number of segments in a quarter circle.
 const maxQuarterSteps = 48
 
-// areaCorrection[n] is the factor by which a polygon with 4n corners must exceed its circle to have the same
-// area. Without it, small dots would look thin.
+// areaCorrection[n] scales the radius of a 4n-sided polygon so that its area matches the circle's. Without it, small
+// dots would look thin.
 var areaCorrection = func() (s [maxQuarterSteps + 1]float32) {
 	for n := 1; n <= maxQuarterSteps; n++ {
 		a := math.Pi / 2 / float64(n)
@@ -49,28 +48,26 @@ var areaCorrection = func() (s [maxQuarterSteps + 1]float32) {
 	return s
 }()
 
-// stepsFor[r] is the number of steps for a quarter of a circle with a radius of r pixels at which
-// no corner is visible.
+// stepsFor[r] is how many segments a quarter circle of radius r pixels needs to look smooth.
 var stepsFor = func() (steps [256]int) {
 	for r := range steps {
-		const deviation = 0.08 // the distance, in pixels, by which a straight piece may miss the circle
+		const deviation = 0.08 // how far a segment may stray from the circle, in pixels
 		n := math.Pi / 4 / math.Acos(1-deviation/math.Max(float64(r), 1))
 		steps[r] = min(max(int(math.Round(n)), 2), maxQuarterSteps)
 	}
 	return steps
 }()
 
-// quarterSteps returns the number of straight pieces for a quarter of a circle with a radius of r pixels.
+// quarterSteps looks up r in stepsFor, rounding and clamping it.
 func quarterSteps(r float32) int { return stepsFor[min(max(int(r+0.5), 0), len(stepsFor)-1)] }
 
-// circle returns the path of a circle.
 func (t *tracer) circle(x, y, r float32) []pathPoint {
 	t.path = t.path[:0]
 	n := quarterSteps(r)
 	q := quarters[n]
 	r *= areaCorrection[n]
 
-	// Each loop adds the same quarter, turned by another right angle.
+	// Each loop adds the same quarter, rotated a further 90 degrees.
 	for _, p := range q {
 		t.path = append(t.path, pathPoint{x + p.X*r, y + p.Y*r, p.X, p.Y})
 	}
@@ -86,8 +83,7 @@ func (t *tracer) circle(x, y, r float32) []pathPoint {
 	return t.path
 }
 
-// arc returns the path of an arc. from and to are fractions of a circle, clockwise from 12
-// o'clock.
+// arc returns the path of an arc. from and to are in turns, clockwise from 12 o'clock.
 func (t *tracer) arc(x, y, r, from, to float32) []pathPoint {
 	t.path = t.path[:0]
 	n := max(int(math.Ceil(float64(to-from)*4*float64(quarterSteps(r)))), 1)
@@ -96,12 +92,12 @@ func (t *tracer) arc(x, y, r, from, to float32) []pathPoint {
 	for range n + 1 {
 		nx, ny := float32(s), -float32(c)
 		t.path = append(t.path, pathPoint{x + nx*r, y + ny*r, nx, ny})
-		s, c = s*dc+c*ds, c*dc-s*ds // turn by one step, without another call of Sincos
+		s, c = s*dc+c*ds, c*dc-s*ds // rotate by one step without calling Sincos again
 	}
 	return t.path
 }
 
-// rect returns the path of a rectangle with round corners, clockwise.
+// rect returns the clockwise path of a rectangle with corner radius r.
 func (t *tracer) rect(d pixelRect, r float32) []pathPoint {
 	t.path = t.path[:0]
 	if r == 0 {
@@ -114,7 +110,7 @@ func (t *tracer) rect(d pixelRect, r float32) []pathPoint {
 		return t.path
 	}
 
-	// The corners are quarters of circles around these coordinates. The first is at the top right.
+	// These are the centres of the corner arcs. We start at the top right.
 	x0, y0 := d.x0+r, d.y0+r
 	x1, y1 := d.x1-r, d.y1-r
 	q := quarters[quarterSteps(r)]
@@ -137,13 +133,13 @@ func (t *tracer) rect(d pixelRect, r float32) []pathPoint {
 	return t.path
 }
 
-// miter returns the normal at a corner between two sides with the normals m and n. A sharper corner has a
-// longer normal, up to the length limit.
+// miter returns the normal at the corner between sides with normals m and n. The sharper the corner, the longer it
+// gets, up to limit.
 func miter(mx, my, nx, ny, limit float32) (float32, float32) {
 	x, y := mx+nx, my+ny
 	// |m+n|² = 2+2cos; the miter is (m+n)/(1+cos).
 	k := (x*x + y*y) / 2
-	if k < 1e-3 { // the path turns back on itself
+	if k < 1e-3 { // the path doubles back
 		return nx, ny
 	}
 	x, y = x/k, y/k
@@ -154,7 +150,7 @@ func miter(mx, my, nx, ny, limit float32) (float32, float32) {
 	return x, y
 }
 
-// The longest normals at corners. Without a limit, a sharp corner would become a long spike.
+// polygonMiterLimit and lineMiterLimit cap a corner normal's length, so that sharp corners don't become long spikes.
 const polygonMiterLimit, lineMiterLimit = 3, 2
 
 // leftNormal returns the unit vector that points to the left of the line from p to q.
@@ -163,8 +159,7 @@ func leftNormal(p, q pixelPoint) (nx, ny float32) {
 	return dy, -dx
 }
 
-// corners converts the points of a line or polygon to pixels, and drops each that repeats the one before it. The slice
-// is valid until the next call.
+// corners converts points to pixels, dropping consecutive duplicates. The result is valid until the next call.
 func (t *tracer) corners(view *viewport, points []draw.Point) (corners []pixelPoint, bounds pixelRect) {
 	t.points = t.points[:0]
 	bounds = noBounds
@@ -197,7 +192,7 @@ func (t *tracer) polygon(corners []pixelPoint) []pathPoint {
 		sign = -1
 	}
 
-	// (mx, my) is the normal of the side before a corner, and (nx, ny) that of the side after it.
+	// (mx, my) and (nx, ny) are the normals of the sides before and after each corner.
 	t.path = t.path[:0]
 	mx, my := leftNormal(corners[n-1], corners[0])
 	for i, p := range corners[:n] {
@@ -209,27 +204,27 @@ func (t *tracer) polygon(corners []pixelPoint) []pathPoint {
 	return t.path
 }
 
-// line returns the path of a line through at least two corners, with normals to its left. It rounds a sharp corner if
-// s.round is set, and cuts it off otherwise.
+// line returns the path through corners (at least two), with normals pointing left. Sharp joins are rounded if s.round
+// is set, and bevelled otherwise.
 func (t *tracer) line(corners []pixelPoint, s *strokeStyle) []pathPoint {
 	t.path = t.path[:0]
 	n := len(corners)
 
-	// (mx, my) is the normal of the side before a corner, and (nx, ny) that of the side after it.
+	// (mx, my) and (nx, ny) are the normals of the sides before and after each corner.
 	mx, my := leftNormal(corners[n-1], corners[0])
 	for i, p := range corners {
 		nx, ny := leftNormal(p, corners[(i+1)%n])
 		before := pathPoint{p.x, p.y, mx, my}
 		after := pathPoint{p.x, p.y, nx, ny}
-		cos := mx*nx + my*ny // of the angle by which the line turns: 1 is straight on
+		cos := mx*nx + my*ny // cosine of the turning angle; 1 means straight ahead
 		switch {
-		case !s.closed && i == 0: // an end has only one side
+		case !s.closed && i == 0: // an endpoint has only one side
 			t.path = append(t.path, after)
 		case !s.closed && i == n-1:
 			t.path = append(t.path, before)
 		case s.round && cos < 0.9: // a turn of more than about 26 degrees
 			t.addRoundCorner(after, mx, my)
-		case cos < -0.1: // a turn of clearly more than a right angle is cut off
+		case cos < -0.1: // bevel turns clearly sharper than a right angle
 			t.path = append(t.path, before, after)
 		case s.dash > 0 && cos < 0.95: // a turn of more than about 18 degrees
 			// The corner appears three times, so that each side keeps its own normal and its dashes have square ends.
@@ -244,8 +239,7 @@ func (t *tracer) line(corners []pixelPoint, s *strokeStyle) []pathPoint {
 	return t.path
 }
 
-// addRoundCorner repeats the point p, with normals that turn from (mx, my) to that of p in steps of at most
-// 0.4 radians.
+// addRoundCorner adds copies of p whose normals sweep from (mx, my) to p's own, in steps of at most 0.4 radians.
 func (t *tracer) addRoundCorner(p pathPoint, mx, my float32) {
 	angle := math.Atan2(float64(mx*p.ny-my*p.nx), float64(mx*p.nx+my*p.ny))
 	n := max(int(math.Ceil(math.Abs(angle)/0.4)), 1)

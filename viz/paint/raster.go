@@ -6,13 +6,13 @@ import (
 	"github.com/hajimehoshi/ebiten/v2"
 )
 
-// rasterizer draws triangles into a picture, as the graphics card would draw them.
+// rasterizer draws triangles in software, the same way that the GPU would.
 type rasterizer struct {
 	img     image.Alpha
 	opacity []float32 // the pixels of img before rounding
 }
 
-// render returns the opacities of m within bounds. The picture is valid until the next call.
+// render returns m's alpha channel within bounds. The image is valid until the next call.
 func (z *rasterizer) render(m *mesh, bounds image.Rectangle) *image.Alpha {
 	z.img = image.Alpha{Pix: z.img.Pix[:0], Stride: bounds.Dx(), Rect: bounds}
 	z.opacity = append(z.opacity[:0], make([]float32, bounds.Dx()*bounds.Dy())...)
@@ -29,12 +29,12 @@ func (z *rasterizer) addTriangle(p, q, r *ebiten.Vertex) {
 	left, top := float32(z.img.Rect.Min.X), float32(z.img.Rect.Min.Y)
 	w, h := z.img.Rect.Dx(), z.img.Rect.Dy()
 
-	// The samples are slightly beside the centres of the pixels, so that none is on an edge between two
-	// triangles. The offsets in x and y differ, which also keeps them off the diagonals.
-	const beside = 0.5 + 1.0/1031
-	px, py := p.DstX-left-beside, p.DstY-top-beside-1.0/4099
-	qx, qy := q.DstX-left-beside, q.DstY-top-beside-1.0/4099
-	rx, ry := r.DstX-left-beside, r.DstY-top-beside-1.0/4099
+	// Sample slightly off the pixel centres so that no sample lands on an edge shared by two triangles. Using different
+	// x and y offsets avoids the diagonals too.
+	const sampleOffset = 0.5 + 1.0/1031
+	px, py := p.DstX-left-sampleOffset, p.DstY-top-sampleOffset-1.0/4099
+	qx, qy := q.DstX-left-sampleOffset, q.DstY-top-sampleOffset-1.0/4099
+	rx, ry := r.DstX-left-sampleOffset, r.DstY-top-sampleOffset-1.0/4099
 	area := (qx-px)*(ry-py) - (rx-px)*(qy-py)
 	if area == 0 {
 		return
@@ -45,8 +45,7 @@ func (z *rasterizer) addTriangle(p, q, r *ebiten.Vertex) {
 	for y := y0; y <= y1; y++ {
 		for x := x0; x <= x1; x++ {
 			fx, fy := float32(x), float32(y)
-			// u, v and t are the weights of p, q and r at this pixel. Outside the triangle, one is
-			// negative.
+			// u, v and t are barycentric weights for p, q and r. At least one is negative outside the triangle.
 			u := ((qx-fx)*(ry-fy) - (rx-fx)*(qy-fy)) / area
 			v := ((rx-fx)*(py-fy) - (px-fx)*(ry-fy)) / area
 			if t := 1 - u - v; u >= 0 && v >= 0 && t >= 0 {

@@ -6,58 +6,58 @@ import (
 )
 
 const (
-	maxSpriteSide     = 96   // in pixels: larger shapes stay triangles
+	maxSpriteSize     = 96   // in pixels; larger shapes are never cached
 	usesBeforeCaching = 16   // number of uses before a shape is cached
-	maxSprites        = 1024 // number of shapes that are cached or counted
+	maxSprites        = 1024 // limit on entries, including those not yet stored
 )
 
-// shape is the filling or the outline of a rectangle or circle, without its colour. Its triangles are made from this
-// value alone, so equal shapes can share a sprite.
+// shape is the fill or outline of a rectangle or circle, minus its colour. It fully determines the triangles, so equal
+// shapes can share a sprite.
 type shape struct {
-	form             form
-	part             part
+	kind             shapeKind
+	mode             paintMode
 	box              pixelRect // a rectangle's edges; for a circle, both corners are its centre
-	radius           float32   // of the circle, or of the rectangle's corners
-	width, dash, gap float32   // of an outline
+	radius           float32   // circle radius or corner radius
+	width, dash, gap float32   // outlines only
 }
 
-type form uint16
+type shapeKind uint16
 
 const (
-	rectangle form = iota // its box is on the pixel grid
+	rectangle shapeKind = iota // its box is on the pixel grid
 	circle
 )
 
-type part uint16
+type paintMode uint16
 
 const (
-	filling        part = iota
-	coveredFilling      // an outline will cover its edge, so it needs no fringe
+	smoothFill  paintMode = iota
+	coveredFill           // an outline will cover its edge, so it needs no fringe
 	outline
 )
 
-// shapeKey has the bits of a shape. A map hashes them in one piece, which it can't do with floats.
-// Add each new field of shape to key. TestShapeKeyHasRoomForEveryField keeps the two types in step.
+// shapeKey holds a shape's raw bits, which a map can hash as one block, unlike floats. If you add a field to shape, add
+// it to key too. TestShapeKeyHasRoomForEveryField keeps the two types in sync.
 type shapeKey [9]uint32
 
 func (s *shape) key() shapeKey {
 	f := math.Float32bits
-	kind := uint32(s.form)<<16 | uint32(s.part)
+	kind := uint32(s.kind)<<16 | uint32(s.mode)
 	return shapeKey{kind, f(s.box.x0), f(s.box.y0), f(s.box.x1), f(s.box.y1), f(s.radius), f(s.width), f(s.dash), f(s.gap)}
 }
 
-// tooLargeForSprite compares the shape with maxSpriteSide. It ignores the width of a rectangle's outline.
+// tooLargeForSprite reports whether s exceeds maxSpriteSize, ignoring a rectangle's outline width.
 func (s *shape) tooLargeForSprite() bool {
-	if s.form == circle {
-		return 2*s.radius+s.width > maxSpriteSide
+	if s.kind == circle {
+		return 2*s.radius+s.width > maxSpriteSize
 	}
-	return max(s.box.x1-s.box.x0, s.box.y1-s.box.y0) > maxSpriteSide
+	return max(s.box.x1-s.box.x0, s.box.y1-s.box.y0) > maxSpriteSize
 }
 
 // split divides the shape's position into a whole pixel and a box relative to that pixel. For example, a circle at
 // (40.27, 7) becomes the pixel (40, 7) and a circle at (0.25, 0), so it shares its sprite with one at (90.23, 12).
 func (s *shape) split() (origin pixelPoint, box pixelRect) {
-	if s.form == circle {
+	if s.kind == circle {
 		x, fx := splitSubpixel(s.box.x0)
 		y, fy := splitSubpixel(s.box.y0)
 		return pixelPoint{x, y}, pixelRect{fx, fy, fx, fy}
@@ -73,25 +73,25 @@ func (s *shape) split() (origin pixelPoint, box pixelRect) {
 type spriteCache struct {
 	packer  *packer
 	entries map[shapeKey]*sprite
-	area    int // the number of pixels that sprites take in the atlas
+	area    int // atlas pixels used by sprites
 
 	lastShape shape
-	last      *sprite // the entry of lastShape, which saves most lookups
+	last      *sprite // lastShape's entry, which avoids most lookups
 
-	// Working memory.
+	// Scratch space.
 	tracer    tracer
 	stroker   stroker
-	triangles mesh // of the shape that is being stored
+	triangles mesh // the shape being stored
 	raster    rasterizer
 }
 
-// sprite is the cache's entry for a shape. It only counts the uses until its mask is stored.
+// sprite is a shape's cache entry. Until the mask is stored, it just counts uses.
 type sprite struct {
 	mask
 	uses int
 }
 
-// draw adds a shape to m, from its sprite if it has one, and as triangles otherwise.
+// draw adds s to m, as a sprite if it's cached and as triangles otherwise.
 func (c *spriteCache) draw(m *mesh, s *shape, col color) {
 	if !s.tooLargeForSprite() {
 		origin, box := s.split()
@@ -105,29 +105,28 @@ func (c *spriteCache) draw(m *mesh, s *shape, col color) {
 	c.triangulate(m, s, col)
 }
 
-// triangulate adds the triangles of a shape to m.
 func (c *spriteCache) triangulate(m *mesh, s *shape, col color) {
 	var path []pathPoint
-	switch s.form {
+	switch s.kind {
 	case rectangle:
 		path = c.tracer.rect(s.box, s.radius)
 	case circle:
 		path = c.tracer.circle(s.box.x0, s.box.y0, s.radius)
 	}
 
-	switch s.part {
-	case filling:
+	switch s.mode {
+	case smoothFill:
 		m.fill(path, col)
-	case coveredFilling:
+	case coveredFill:
 		m.fillSharp(path, col)
 	case outline:
-		style := strokeStyle{color: col, width: s.width, dash: s.dash, gap: s.gap, closed: true, snapped: s.form == rectangle}
+		style := strokeStyle{color: col, width: s.width, dash: s.dash, gap: s.gap, closed: true, snapped: s.kind == rectangle}
 		c.stroker.stroke(m, path, &style)
 	}
 }
 
-// use counts a use of a shape, and stores its mask once that is due. It returns the shape's entry, or nil if the cache
-// has no room for one.
+// use counts a use of s, and stores its mask once it has been used often enough. It returns the entry, or nil if the
+// cache is full.
 func (c *spriteCache) use(s *shape) *sprite {
 	if c.last == nil || c.lastShape != *s {
 		c.lastShape = *s
@@ -146,14 +145,14 @@ func (c *spriteCache) use(s *shape) *sprite {
 	return e
 }
 
-// entry finds or adds the entry of a shape. It returns nil if maxSprites other shapes are stored.
+// entry finds or adds the entry for s. It returns nil if maxSprites other shapes are stored.
 func (c *spriteCache) entry(s *shape) *sprite {
 	key := s.key()
 	if e := c.entries[key]; e != nil {
 		return e
 	}
 	if len(c.entries) >= maxSprites {
-		// Remove the entries that were never stored, such as those of a shape that changes its size.
+		// Evict entries that were never stored, such as those left by a shape that keeps changing size.
 		for k, e := range c.entries {
 			if !e.stored {
 				delete(c.entries, k)
@@ -168,17 +167,17 @@ func (c *spriteCache) entry(s *shape) *sprite {
 	return e
 }
 
-// store draws a shape into the atlas. It returns the zero mask if the shape is empty or doesn't fit.
+// store rasterizes s into the atlas. It returns the zero mask if the shape is empty or doesn't fit.
 func (c *spriteCache) store(s *shape) mask {
 	c.triangles.truncate(mark{})
-	c.triangulate(&c.triangles, s, opaque)
+	c.triangulate(&c.triangles, s, opaqueWhite)
 
 	box := c.triangles.boundsFrom(mark{})
 	left, top := math.Floor(float64(box.x0)), math.Floor(float64(box.y0))
 	w, h := int(math.Ceil(float64(box.x1))-left), int(math.Ceil(float64(box.y1))-top)
 	isEmpty := len(c.triangles.indices) == 0 || w <= 0 || h <= 0
-	// A rectangle's outline can make the mask larger than maxSpriteSide.
-	if isEmpty || max(w, h) > 2*maxSpriteSide {
+	// A rectangle's outline can make the mask larger than maxSpriteSize.
+	if isEmpty || max(w, h) > 2*maxSpriteSize {
 		return mask{}
 	}
 
@@ -186,7 +185,7 @@ func (c *spriteCache) store(s *shape) mask {
 	img := c.raster.render(&c.triangles, image.Rect(0, 0, w, h).Add(corner))
 	result := c.packer.store(img, corner.X, corner.Y)
 	if result.stored {
-		c.area += (w + 1) * (h + 1) // the packer leaves a free pixel after each mask
+		c.area += (w + 1) * (h + 1) // include the packer's padding
 	}
 	return result
 }

@@ -2,13 +2,13 @@ package paint
 
 import "math"
 
-// strip is an unbroken stroke while it is being drawn: a whole solid line, or one dash.
+// strip holds the state for drawing one unbroken stroke: a solid line or a single dash.
 type strip struct {
 	mesh  *mesh
 	color color
 	width float32
 
-	// The cross-section has n vertices, each with a distance from the middle and an opacity.
+	// The cross-section has n vertices, each with an offset from the centre line and an opacity.
 	n      int
 	offset [4]float32
 	alpha  [4]float32
@@ -26,7 +26,7 @@ func newStrip(m *mesh, path []pathPoint, s *strokeStyle) strip {
 	st := strip{mesh: m, color: s.color, width: s.width}
 	h := s.width / 2
 	switch {
-	case s.snapped && isAlongGrid(path):
+	case s.snapped && isAxisAligned(path):
 		st.n = sharpSection
 		st.offset = [4]float32{h, -h}
 		st.alpha = [4]float32{1, 1}
@@ -42,8 +42,8 @@ func newStrip(m *mesh, path []pathPoint, s *strokeStyle) strip {
 	return st
 }
 
-// isAlongGrid reports whether the path is a straight line along the pixel grid.
-func isAlongGrid(path []pathPoint) bool {
+// isAxisAligned reports whether path is a straight horizontal or vertical line.
+func isAxisAligned(path []pathPoint) bool {
 	a := &path[0]
 	slanted := a.nx != 0 && a.ny != 0
 	if slanted {
@@ -57,8 +57,7 @@ func isAlongGrid(path []pathPoint) bool {
 	return true
 }
 
-// drawStrip strokes a path without dashes. It puts a cross-section at each point, and fills the band
-// between each two of them.
+// drawStrip draws a solid stroke by placing a cross-section at each point of path and filling the bands between them.
 func drawStrip(m *mesh, path []pathPoint, s *strokeStyle) {
 	n := len(path)
 	if n < 2 {
@@ -77,8 +76,8 @@ func drawStrip(m *mesh, path []pathPoint, s *strokeStyle) {
 		return
 	}
 
-	// (sx, sy) and (ex, ey) are the directions of the path at its start and at its end. If two points
-	// coincide there, the normal gives the direction.
+	// (sx, sy) and (ex, ey) are the tangents at the start and end. If the points there coincide, derive the tangent
+	// from the normal.
 	p, q := &path[0], &path[n-1]
 	sx, sy := direction(p.x, p.y, path[1].x, path[1].y)
 	ex, ey := direction(path[n-2].x, path[n-2].y, q.x, q.y)
@@ -89,8 +88,8 @@ func drawStrip(m *mesh, path []pathPoint, s *strokeStyle) {
 		ex, ey = -q.ny, q.nx
 	}
 
-	// The ends are smoothed from half a pixel outside to half a pixel inside. A dash that is
-	// shorter than that is proportionally fainter.
+	// The ends fade from half a pixel inside to half a pixel outside. A dash shorter than a pixel is drawn
+	// proportionally fainter.
 	inset, endOpacity := float32(0.5), float32(1)
 	if n == 2 {
 		if d := hypot(q.x-p.x, q.y-p.y); d < 1 {
@@ -104,9 +103,9 @@ func drawStrip(m *mesh, path []pathPoint, s *strokeStyle) {
 	prev := uint32(0)
 	if !s.round {
 		prev = st.addCrossSection(p, sx*inset, sy*inset, endOpacity)
-		st.drawFlatEnd(p, -sx, -sy, prev)
+		st.drawFlatCap(p, -sx, -sy, prev)
 	} else {
-		st.drawRoundEnd(p, -sx, -sy)
+		st.drawRoundCap(p, -sx, -sy)
 		prev = st.addCrossSection(p, 0, 0, 1)
 	}
 	for k := 1; k < n-1; k++ {
@@ -117,15 +116,15 @@ func drawStrip(m *mesh, path []pathPoint, s *strokeStyle) {
 	at := st.addCrossSection(q, -ex*inset, -ey*inset, endOpacity)
 	st.drawBand(prev, at)
 	if s.round {
-		st.drawRoundEnd(q, ex, ey)
+		st.drawRoundCap(q, ex, ey)
 		return
 	}
-	st.drawFlatEnd(q, ex, ey, at)
+	st.drawFlatCap(q, ex, ey, at)
 }
 
-// drawFlatEnd smooths the end of a stroke, up to half a pixel beyond p in the direction (dx, dy). It omits the corners
-// of the fringe. base is the first vertex of the cross-section at this end.
-func (st *strip) drawFlatEnd(p *pathPoint, dx, dy float32, base uint32) {
+// drawFlatCap anti-aliases a stroke's end, out to half a pixel beyond p in direction (dx, dy). It omits the fringe's
+// corners. base is the first vertex of this end's cross-section.
+func (st *strip) drawFlatCap(p *pathPoint, dx, dy float32, base uint32) {
 	x, y := p.x+dx/2, p.y+dy/2
 	if st.n == thinSection {
 		tip := st.mesh.addVertex(x, y, color{})
@@ -147,8 +146,8 @@ func (st *strip) drawFlatEnd(p *pathPoint, dx, dy float32, base uint32) {
 	}
 }
 
-// addCrossSection appends the vertices of the cross-section at p, moved by (dx, dy), and returns the index of
-// the first.
+// addCrossSection appends the vertices of the cross-section at p, offset by (dx, dy), and returns the index of the
+// first.
 func (st *strip) addCrossSection(p *pathPoint, dx, dy float32, opacity float32) uint32 {
 	at := uint32(len(st.mesh.vertices))
 	for k := range st.n {
@@ -165,25 +164,24 @@ func (st *strip) drawBand(p, q uint32) {
 	}
 }
 
-// drawRoundEnd ends a stroke at p with half a disc in the direction (dx, dy).
-func (st *strip) drawRoundEnd(p *pathPoint, dx, dy float32) {
+// drawRoundCap draws a half disc at p, facing in direction (dx, dy).
+func (st *strip) drawRoundCap(p *pathPoint, dx, dy float32) {
 	h, alpha := st.width/2, float32(1)
-	// A stroke of less than one pixel is drawn one pixel wide, and fainter.
+	// Strokes thinner than a pixel are drawn one pixel wide, but fainter.
 	if h < 0.5 {
 		h, alpha = 0.5, st.width
 	}
 	c := st.color.fade(alpha)
 	steps := 2 * quarterSteps(h)
 	center := st.mesh.addVertex(p.x, p.y, c)
-	// Turn from the normal through the end's direction to the other side.
+	// Sweep from the normal, through (dx, dy), to the opposite side.
 	for k := range steps + 1 {
 		sin, cos := math.Sincos(math.Pi * float64(k) / float64(steps))
 		x, y := p.nx*float32(cos)+dx*float32(sin), p.ny*float32(cos)+dy*float32(sin)
 		at := st.mesh.addVertex(p.x+x*(h-0.5), p.y+y*(h-0.5), c)
 		st.mesh.addVertex(p.x+x*(h+0.5), p.y+y*(h+0.5), color{})
 		if k > 0 {
-			// at and at+1 are the inner and the outer vertex of this step. at-2 and at-1 are those of the previous
-			// one.
+			// at and at+1 are this step's inner and outer vertices, and at-2 and at-1 the previous step's.
 			st.mesh.indices = append(st.mesh.indices, center, at-2, at, at-2, at-1, at, at-1, at+1, at)
 		}
 	}

@@ -1,19 +1,19 @@
 package paint
 
-// strokeStyle describes a stroke. Lengths are in device pixels. A stroke of at most one pixel consists only of its
-// two fringes, and is fainter instead of thinner.
+// strokeStyle describes a stroke, with lengths in device pixels. A stroke up to one pixel wide is just two fringes, and
+// gets fainter instead of thinner.
 type strokeStyle struct {
 	color     color
 	width     float32
 	dash, gap float32 // the stroke is solid unless both are positive
-	closed    bool    // the end of the path is connected to its start
-	round     bool    // the ends are round
-	snapped   bool    // the caller has aligned the path with the pixel grid, so straight parts need no fringe
+	closed    bool    // the path's end joins its start
+	round     bool    // round caps and joins
+	snapped   bool    // the path is pixel-aligned, so straight parts need no fringe
 }
 
 // stroker strokes paths. It divides a path into dashes, and draws each one as a strip.
 type stroker struct {
-	points []pathPoint // working memory: the points of the current dash
+	points []pathPoint // scratch buffer for the current dash
 }
 
 // stroke strokes a path, with or without dashes.
@@ -25,8 +25,8 @@ func (st *stroker) stroke(m *mesh, path []pathPoint, s *strokeStyle) {
 	st.drawDashes(m, path, *s)
 }
 
-// maxDashes is the number of dashes above which a path is not drawn. More would be a blur, and a crafted
-// picture could take very long.
+// maxDashes limits the dashes in a path. Paths with more aren't drawn, because they'd be a blur and crafted input could
+// make them very slow.
 const maxDashes = 4096
 
 // drawDashes divides the path into dashes and strokes them. On a closed path, it stretches the pattern
@@ -52,29 +52,29 @@ func (st *stroker) drawDashes(m *mesh, path []pathPoint, s strokeStyle) {
 		f := total / k / period
 		s.dash, period = s.dash*f, period*f
 	}
-	// drawThinDashes draws only the three-vertex cross-section of a thin stroke, with flat ends. It skips a dash of at
-	// most one pixel, so such short dashes take the general way below.
+	// Fast path for thin lines with flat caps. drawThinDashes skips dashes of a pixel or less, so those take the
+	// general path below.
 	isThinLine := n == 2 && s.width <= 1 && !s.snapped && !s.round
 	if isThinLine && s.dash > 1 {
 		drawThinDashes(m, path, total, period, &s)
 		return
 	}
 
-	// Walk along the path, and collect the points of the current dash.
+	// Walk the path, collecting the current dash's points.
 	s.closed = false // a single dash has two ends
 	inDash := true
-	remaining := s.dash // the length that the current dash or gap still needs
+	remaining := s.dash // length left in the current dash or gap
 	st.points = append(st.points[:0], path[0])
 	for k := range sides {
 		p, q := path[k], path[(k+1)%n]
 		length := hypot(q.x-p.x, q.y-p.y)
-		if length == 0 { // a corner that repeats its point with another normal
+		if length == 0 { // a repeated corner point with a different normal
 			if inDash {
 				st.points = append(st.points, q)
 			}
 			continue
 		}
-		// at is the distance along this side. Each round ends one dash or gap, until the side is used up.
+		// at is the distance along this side. Each iteration finishes one dash or gap.
 		for at := float32(0); ; {
 			if length-at < remaining {
 				remaining -= length - at
@@ -84,7 +84,7 @@ func (st *stroker) drawDashes(m *mesh, path []pathPoint, s strokeStyle) {
 				break
 			}
 			at += remaining
-			cut := between(p, q, at/length)
+			cut := lerpPoint(p, q, at/length)
 			if inDash {
 				st.points = append(st.points, cut)
 				drawStrip(m, st.points, &s)
@@ -102,15 +102,15 @@ func (st *stroker) drawDashes(m *mesh, path []pathPoint, s strokeStyle) {
 	}
 }
 
-// between returns the point between p and q at the fraction f of the distance.
-func between(p, q pathPoint, f float32) pathPoint {
+// lerpPoint interpolates position and normal between p (f = 0) and q (f = 1).
+func lerpPoint(p, q pathPoint, f float32) pathPoint {
 	return pathPoint{p.x + (q.x-p.x)*f, p.y + (q.y-p.y)*f, p.nx + (q.nx-p.nx)*f, p.ny + (q.ny-p.ny)*f}
 }
 
-// drawThinDashes strokes the dashes of a thin line with two points, whose length is total. The links
-// between the servers have hundreds of such dashes, so this is a faster way than drawStrip.
+// drawThinDashes draws the dashes of a thin two-point line of length total. It's a faster alternative to drawStrip,
+// because the links between servers have hundreds of such dashes.
 //
-// Each dash has eight vertices. Only 2 and 5 have the colour, and the others are transparent:
+// Each dash has eight vertices, all transparent except 2 and 5:
 //
 //	   1 ----- 4
 //	0  2 ----- 5  7
@@ -132,8 +132,7 @@ func drawThinDashes(m *mesh, line []pathPoint, total, period float32, s *strokeS
 			setColor(&v[k], 0, 0, 0, 0)
 		}
 
-		// The tip begins after a third of a pixel, because it has a third of the ink of a full
-		// pixel.
+		// Inset each end by a third of a pixel, because the tip adds a third of a pixel's coverage.
 		x0, y0 := p.x+dx*(at+1.0/3), p.y+dy*(at+1.0/3)
 		x1, y1 := p.x+dx*(end-1.0/3), p.y+dy*(end-1.0/3)
 		v[0].DstX, v[0].DstY = x0-dx, y0-dy
@@ -154,7 +153,7 @@ func drawThinDashes(m *mesh, line []pathPoint, total, period float32, s *strokeS
 	}
 }
 
-// fringeEdges returns the distances of the fringe's two edges from the middle of the stroke.
+// fringeEdges returns the distances from the stroke's centre line to the fringe's inner and outer edges.
 func (s *strokeStyle) fringeEdges() (in, out float32) {
 	if s.width <= 1 {
 		return 0, 1
@@ -162,11 +161,11 @@ func (s *strokeStyle) fringeEdges() (in, out float32) {
 	return s.width/2 - 0.5, s.width/2 + 0.5
 }
 
-// segment is a solid straight line with flat ends, such as a sign on a message, hatching or a link. There are
-// hundreds, so it has a faster way than drawStrip.
+// segment is a solid straight line with flat caps, as used in message symbols, hatching and links. There are hundreds,
+// so they get a fast path that avoids drawStrip.
 type segment struct {
 	from, to pixelPoint
-	dx, dy   float32 // the unit vector along it
+	dx, dy   float32 // unit direction vector
 }
 
 // newSegment returns false for a line shorter than a pixel, which drawStrip must draw.
@@ -189,11 +188,11 @@ func (l *segment) draw(m *mesh, s *strokeStyle) {
 		c = c.fade(s.width)
 	}
 
-	// The vertices 0 to 3 are the corners of the solid part, and 4 to 7 are those of the fringe.
+	// Vertices 0 to 3 are the solid part's corners, and 4 to 7 are the fringe's.
 	at := m.addVertices(8)
 	v := m.vertices[at : at+8 : at+8]
-	ix, iy := l.dy*in, -l.dx*in   // across the line, to the inner edge of the fringe
-	ox, oy := l.dy*out, -l.dx*out // across the line, to the outer edge
+	ix, iy := l.dy*in, -l.dx*in   // perpendicular offset to the fringe's inner edge
+	ox, oy := l.dy*out, -l.dx*out // perpendicular offset to its outer edge
 	ex, ey := l.dx/2, l.dy/2      // half a pixel along the line
 	setVertex(&v[0], x0+ex+ix, y0+ey+iy, c.r, c.g, c.b, c.a)
 	setVertex(&v[1], x1-ex+ix, y1-ey+iy, c.r, c.g, c.b, c.a)

@@ -19,16 +19,15 @@ import (
 	"raftarium/viz/ui"
 )
 
-// This file has the views of a whole run: the space-time diagram, the histories of the clients, and two
-// futures side by side. (A future is one continuation of a run; an action in the past starts another.) The
-// visualizer loads the data of these views in small steps, one in each frame. Here, repeatUntil makes all
-// steps at once.
+// This file draws the whole-run views: the space-time diagram, the client histories, and two futures (branches of the
+// run) side by side. The visualizer loads their data incrementally, one step per frame. Here repeatUntil runs all the
+// steps in one go.
 
-// chartTextScale is the scale of the text in a picture of a whole run.
+// chartTextScale is the text scale in whole-run views.
 const chartTextScale = 1.2
 
-// Chart returns the picture that paint draws. paint reports in the Plot how much room it used or lacked,
-// and the height of the picture follows that. So paint may be called twice. The options must have a theme.
+// Chart calls paint to draw a chart, and fits the picture's height to what paint reports in the Plot. If the content
+// overflows, paint is called a second time. o.Theme must be set.
 func Chart(v *cluster.View, o scene.Options, paint func(*scene.Frame, draw.Rect, *scene.Plot)) *Picture {
 	p := &Picture{Width: Width, Height: Height, Background: o.Theme.Background}
 	o.Type = chartTextScale
@@ -39,35 +38,35 @@ func Chart(v *cluster.View, o scene.Options, paint func(*scene.Frame, draw.Rect,
 	}
 
 	plot := drawOnce()
-	if plot.Hidden > 0 { // the height of the contents that had no room
+	if plot.Hidden > 0 { // the height that didn't fit
 		// Round up, with a point to spare, and draw again at the new height.
 		p.Height += float32(int(plot.Hidden) + 2)
 		drawOnce()
 	} else if !plot.Area.Empty() {
-		// The contents fit, so cut off the empty room at the bottom. That needs no second drawing.
-		const foot = 64 // the room below the plot, for the values of a key
-		p.Height = min(p.Height, float32(int(plot.Area.Y+plot.Area.H)+foot))
+		// The content fits, so just crop the empty space at the bottom.
+		const footerHeight = 64 // space below the plot for a key's values
+		p.Height = min(p.Height, float32(int(plot.Area.Y+plot.Area.H)+footerHeight))
 	}
 	return p
 }
 
-// repeatUntil repeats a piece of work until it is done or the context ends.
+// repeatUntil calls done until it returns true or ctx is cancelled.
 func repeatUntil(ctx context.Context, done func() bool) error {
 	for ctx.Err() == nil && !done() {
 	}
 	return context.Cause(ctx)
 }
 
-// state returns the state at the playhead, and the options of the scene.
+// state returns the state at the playhead and the scene options.
 func (s *Subject) state() (*cluster.View, scene.Options) {
 	v := new(cluster.View)
 	s.Run.Session().View(v)
 	return v, scene.Options{Theme: s.Theme}
 }
 
-// timeline replays the run up to its present instant, and returns a summary of its events.
+// timeline replays the run up to its current position and returns a summary of its events.
 func (s *Subject) timeline(ctx context.Context) (*scene.Timeline, error) {
-	// s.Run has already played these events without an observer, so a second run replays them.
+	// s.Run played these events without an observer, so replay them in a second run.
 	var t scene.Timeline
 	var v cluster.View
 	sc := s.Run.Scenario()
@@ -86,16 +85,16 @@ func (s *Subject) timeline(ctx context.Context) (*scene.Timeline, error) {
 	return &t, Finish(ctx, run)
 }
 
-// noViolation is the number of no violation. Violations are counted from 1.
+// noViolation means "none" where a 1-based violation number is expected.
 const noViolation = 0
 
-// drawSpaceTime draws the causes of the first violation, or else the whole run. For an instant that
-// the user named, it draws the events before it, or the causes of a violation at this instant.
+// drawSpaceTime draws the causes of the first violation, or the whole run if there is none. If the user specified a
+// position, it draws the causes of a violation there, or else the events leading up to it.
 func drawSpaceTime(ctx context.Context, s *Subject) (*Picture, error) {
 	session := s.Run.Session()
 	violation := noViolation
-	// With a named instant, only a violation at exactly that event counts. Without one, Final decides, because it
-	// includes the checks that run only at the end, such as that of linearizability.
+	// At a specified position, only a violation at exactly that event counts. Otherwise use Final, which includes
+	// end-of-run checks such as linearizability.
 	if s.Timed {
 		happensNow := func(v check.Violation) bool { return v.Event == session.Events() }
 		if i := slices.IndexFunc(session.Judge().Violations(), happensNow); i >= 0 {
@@ -107,12 +106,12 @@ func drawSpaceTime(ctx context.Context, s *Subject) (*Picture, error) {
 	return drawViolationOrRun(ctx, s, violation)
 }
 
-// drawViolationOrRun draws a space-time diagram. For a violation, it shows the chain of events that caused
-// it, and moves the run to the last of them. For noViolation, it shows the run up to its present instant.
+// drawViolationOrRun draws a space-time diagram. Given a violation, it shows the chain of events that caused it and
+// moves the run to the last of them. Given noViolation, it shows the run up to its current position.
 func drawViolationOrRun(ctx context.Context, s *Subject, violation int) (_ *Picture, err error) {
 	end := s.Run.Now()
-	// The window of time has a margin of 1/64 of the run after the end, and is never empty. The chain of a violation,
-	// or a named instant, replaces it below.
+	// By default the window is the whole run plus a 1/64 margin, and is never empty. A causal chain or specified
+	// position overrides it below.
 	in := &scene.SpaceTime{Window: scene.Window{To: max(end.At+end.At/64, 1)}, Events: chart.Range{End: end}}
 	file := scenarios.New(s.Scenario.Source.Name, s.Scenario.Source.Text)
 	in.Title = script.Visible(cmp.Or(file.Heading(), "Space-time"))
@@ -121,7 +120,7 @@ func drawViolationOrRun(ctx context.Context, s *Subject, violation int) (_ *Pict
 		return nil, err
 	}
 
-	// The teller replays a copy of the run to find the chain: the events that led to the violation, one line for each.
+	// Replay a copy of the run to find the causal chain, with one line per event.
 	if violation != noViolation {
 		about := story.Subject{Violation: violation}
 		teller := story.New(s.Run.Copy(about.Before), about, end.Events)
@@ -137,15 +136,15 @@ func drawViolationOrRun(ctx context.Context, s *Subject, violation int) (_ *Pict
 			return nil, err
 		}
 	}
-	v, o := s.state() // only now, because the chain has moved the run
+	v, o := s.state() // must follow the seek above
 
-	// Before a named instant, show only as much time as keeps single messages apart.
+	// Show only as much time before a specified position as keeps individual messages legible.
 	if s.Timed && len(in.Chain) == 0 {
 		length := in.Outline.Legible(v, Width/chartTextScale).Length()
 		in.Window = scene.Window{From: max(end.At-length, 0), To: end.At + length/16}
 	}
 
-	// Load the single events, unless the window has too many to draw.
+	// Load the individual events, unless the window has too many to draw.
 	if in.Outline.Replayable(in.Window) {
 		var tape chart.Tape
 		err = repeatUntil(ctx, func() bool {
@@ -154,9 +153,8 @@ func drawViolationOrRun(ctx context.Context, s *Subject, violation int) (_ *Pict
 		})
 	}
 
-	// Each server has a lane, its line in the diagram. The lanes are grouped by the sides of a partition, which are
-	// the groups of servers that it separates. The zero Sides means no partition. A violation often shows only after
-	// the partition has healed, and then the latest earlier partition counts.
+	// Group the servers' lanes by their side of the partition (zero Sides means there is none). Violations often
+	// surface only after a partition has healed, so fall back on the most recent one.
 	sides := chart.SidesOf(s.Run.Session().World)
 	if len(in.Chain) > 0 && sides == (chart.Sides{}) {
 		sides = latestPartition(in.Events, v.Now)
@@ -165,7 +163,7 @@ func drawViolationOrRun(ctx context.Context, s *Subject, violation int) (_ *Pict
 	return Chart(v, o, func(f *scene.Frame, r draw.Rect, p *scene.Plot) { f.SpaceTime(r, in, p) }), err
 }
 
-// latestPartition returns the sides of the last partition that began up to now, or the zero Sides.
+// latestPartition returns the sides of the last partition that began at or before now, or the zero Sides.
 func latestPartition(events chart.Range, now netsim.Time) chart.Sides {
 	for _, page := range slices.Backward(events.Pages) {
 		for _, split := range slices.Backward(page.Splits) {
@@ -177,16 +175,15 @@ func latestPartition(events chart.Range, now netsim.Time) chart.Sides {
 	return chart.Sides{}
 }
 
-// drawHistories draws a key that is not linearizable, or else the last operations of the first key.
+// drawHistories draws the history of a non-linearizable key, or else the first key's latest operations.
 func drawHistories(ctx context.Context, s *Subject) (*Picture, error) {
 	p, _, err := drawHistoriesWithAnswer(ctx, s)
 	return p, err
 }
 
-// drawHistoriesWithAnswer is drawHistories, and also tells whether the history of the drawn key is
-// linearizable.
+// drawHistoriesWithAnswer is like drawHistories, but also reports whether the drawn history is linearizable.
 func drawHistoriesWithAnswer(ctx context.Context, s *Subject) (*Picture, check.Answer, error) {
-	// The key "" lets Load choose: a key that is not linearizable, or else an undecided one, or else the first.
+	// An empty key lets Load choose. It prefers a non-linearizable key, then an undecided one, then the first.
 	var h chart.Histories
 	if err := repeatUntil(ctx, func() bool { return h.Load(s.Run, s.Run.Now(), "", eventsPerStep) }); err != nil {
 		return nil, check.Unknown, err
@@ -205,15 +202,15 @@ func drawFutures(ctx context.Context, s *Subject) (*Picture, error) {
 		return nil, errors.New("the view futures needs two futures, but this scenario has one: try figure-8, or act in the past of a run and save it")
 	}
 	v, o := s.state()
-	// Survey computes all futures up to their ends. Only then does Load compare the two.
+	// Survey must run every future to its end before Load can compare them.
 	if err := repeatUntil(ctx, func() bool { return s.Run.Survey(eventsPerStep) && in.Load(s.Run, v, other, eventsPerStep) }); err != nil {
 		return nil, err
 	}
 	return Chart(v, o, func(f *scene.Frame, r draw.Rect, p *scene.Plot) { f.Futures(r, in, p) }), nil
 }
 
-// Causes draws a violation of a scenario, counted from 1: its causal chain and, if the history up to
-// end is not linearizable, the operations that contradict each other. Otherwise history is nil.
+// Causes illustrates the scenario's violation with the given 1-based number. chain shows its causal chain. history
+// shows the contradictory operations if the history up to end isn't linearizable, and is nil otherwise.
 func Causes(ctx context.Context, code cluster.Code, sc *script.Scenario, violation int, end netsim.Time) (chain, history *Picture, err error) {
 	run, err := travel.Open(code, sc, travel.Options{})
 	if err != nil {
@@ -224,7 +221,7 @@ func Causes(ctx context.Context, code cluster.Code, sc *script.Scenario, violati
 		return nil, nil, err
 	}
 
-	// Draw the history first. It must reach up to end, and drawViolationOrRun moves the run back to the violation.
+	// Draw the history first, because it must extend to end and drawViolationOrRun rewinds to the violation.
 	s := &Subject{Code: code, Scenario: sc, Run: run, Theme: &ui.Light}
 	history, answer, err := drawHistoriesWithAnswer(ctx, s)
 	if err != nil {

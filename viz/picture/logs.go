@@ -12,24 +12,24 @@ import (
 	"raftarium/viz/ui"
 )
 
-// The view "logs" is a figure for an exam sheet, like Figure 7 of the paper: one row for the log of each
-// server, and beside it the current term of the server if the question states it.
+// The "logs" view is an exam figure like the paper's Figure 7. It has a row for each server's log, followed by the
+// server's current term if the question states it.
 
-// The column of the current terms, in points.
+// Dimensions of the current-term column, in points.
 const (
-	termsGap      = 24 // after the cells
-	termsFontSize = 22 // the largest font size; low cells reduce it
+	termsGap      = 24 // gap after the cells
+	termsFontSize = 22 // reduced if the cells are shorter than this
 )
 
-// drawLogs draws the logs as the figure of an exam, without remarks that could answer its question.
+// drawLogs draws the logs as an exam figure, without remarks that could give away the answer.
 func drawLogs(_ context.Context, s *Subject) (*Picture, error) {
 	var v cluster.View
 	s.Run.Session().View(&v)
-	// An empty Answer selects the layout of an exam, which has only the logs.
+	// An empty Answer selects the exam layout, which shows only the logs.
 	o := scene.Options{Theme: s.Theme, Asking: true, Lesson: true, Answer: &cluster.Answer{}}
 	terms, termsWidth := currentTerms(&v, s.Scenario.Config.Given.Terms)
 
-	drawWithin := func(width float32) (*Picture, scene.LogGrid) {
+	drawAtWidth := func(width float32) (*Picture, scene.LogGrid) {
 		p, f, r := captionedPage(&v, o, s.Caption, width, Height, slideFontSize)
 		r.W -= termsWidth
 		grid := f.Logs(r, scene.LogScroll{Follow: true})
@@ -37,19 +37,18 @@ func drawLogs(_ context.Context, s *Subject) (*Picture, error) {
 		return p, grid
 	}
 
-	// Short logs get a narrower picture, which would otherwise be mostly empty. The first drawing measures them:
-	// grid.Pitch is the distance from one cell to the next, and grid.Last is the last index of the longest log. A
-	// picture with a caption keeps the full width.
-	p, grid := drawWithin(Width)
+	// Draw once to measure the logs. If they're short and there's no caption, redraw them narrower so that the image
+	// isn't mostly empty. grid.Pitch is the cell spacing, and grid.Last is the longest log's last index.
+	p, grid := drawAtWidth(Width)
 	needed := grid.Cells.X + grid.Pitch*float32(grid.Last+2) + termsWidth // with two cells to spare
 	if s.Caption == "" && needed < Width {
-		p, _ = drawWithin(max(float32(int(needed)), Width/2))
+		p, _ = drawAtWidth(max(float32(int(needed)), Width/2))
 	}
 	return p, nil
 }
 
-// currentTerms returns a text for each row, and the width of their column. A server gets a text only if the
-// file states its term, because a term that raftarium has chosen is no part of the question.
+// currentTerms returns each row's term label and the column's width. Only terms stated in the file are labelled,
+// because those that raftarium chose aren't part of the question.
 func currentTerms(v *cluster.View, stated map[raft.ID]raft.Term) (terms []string, width float32) {
 	terms = make([]string, len(v.Servers))
 	for i := range v.Servers {

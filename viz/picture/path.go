@@ -7,11 +7,10 @@ import (
 	"raftarium/viz/draw"
 )
 
-// The rasteriser can only fill polygons. This file turns the shapes of a draw.List into polygons: outline
-// gives the edge of a shape, with curves as short straight pieces, and stroke gives the area that a pen
-// covers along that edge. All lengths are in points.
+// The rasterizer can only fill polygons, so this file converts shapes to them. outline flattens a shape's edge into
+// line segments, and stroke expands that into the area a pen would cover. All lengths are in points.
 
-// path is a line through points. It is closed if the last point is the first.
+// path is a polyline. It's closed if its last point equals its first.
 type path []draw.Point
 
 // outline returns the path of a shape, or nil for an empty shape.
@@ -25,7 +24,7 @@ func outline(l *draw.List, c *draw.Cmd) (p path) {
 		p = p.arc(c.Center, c.Radius, 0, 1)
 		p[len(p)-1] = p[0] // close it exactly, despite rounding
 	case c.Op == draw.OpRect && !c.Rect.Empty():
-		// A quarter of a circle around each corner of an inner rectangle, clockwise from the top right.
+		// A quarter circle around each corner of an inner rectangle, clockwise from the top right.
 		radius := min(c.Radius, c.Rect.W/2, c.Rect.H/2)
 		r := c.Rect.Inset(radius)
 		for i, corner := range (path{{X: r.X + r.W, Y: r.Y}, {X: r.X + r.W, Y: r.Y + r.H}, {X: r.X, Y: r.Y + r.H}, {X: r.X, Y: r.Y}}) {
@@ -36,9 +35,9 @@ func outline(l *draw.List, c *draw.Cmd) (p path) {
 	return p
 }
 
-// arc appends a part of a circle. from and to are in turns, clockwise from 12 o'clock.
+// arc appends part of a circle. from and to are in turns, clockwise from 12 o'clock.
 func (p path) arc(c draw.Point, radius, from, to float32) path {
-	// A full circle has from 24 to 200 pieces, more for a larger radius.
+	// A full circle gets about 24 to 200 segments, depending on the radius.
 	steps := int((to-from)*min(24+2*max(radius, 0), 200)) + 1
 	for i := range steps + 1 {
 		sin, cos := math.Sincos(2 * math.Pi * float64(from+(to-from)*float32(i)/float32(steps)))
@@ -51,15 +50,15 @@ func distance(a, b draw.Point) float32 {
 	return float32(math.Hypot(float64(b.X-a.X), float64(b.Y-a.Y)))
 }
 
-// stroke returns the polygons that cover the stroke of c along a path.
+// stroke returns the polygons that make up c's stroke along p.
 func stroke(p path, c *draw.Cmd) []path {
 	parts := []path{slices.Clone(p)}
 	if c.Dash > 0 && c.Gap > 0 && len(p) > 1 {
-		// The lower limits bound the number of dashes.
+		// The minimum lengths keep the number of dashes bounded.
 		parts = p.dashes(max(c.Dash, 0.1), max(c.Gap, 0.1))
 	}
 
-	// The polygon of a part runs forwards along its left edge, and back along the other one.
+	// Each part's polygon runs forwards along its left edge and back along its right.
 	for i, part := range parts {
 		// Drop repeated points, because appendEdge divides by the length of each segment.
 		part = slices.CompactFunc(part, func(a, b draw.Point) bool { return distance(a, b) < 0.001 })
@@ -72,9 +71,9 @@ func stroke(p path, c *draw.Cmd) []path {
 
 // dashes cuts a path into dashes.
 func (p path) dashes(dash, gap float32) (all []path) {
-	part := path{p[0]} // the present dash or gap
+	part := path{p[0]} // the current dash or gap
 	inDash := true
-	next := float64(dash) // the distance from the start of the present segment to the end of part
+	next := float64(dash) // distance from the current segment's start to the end of part
 	for i := 1; i < len(p); i++ {
 		a, b := p[i-1], p[i]
 		length := float64(distance(a, b))
@@ -99,15 +98,15 @@ func (p path) dashes(dash, gap float32) (all []path) {
 	return all
 }
 
-// appendEdge appends the left edge of a stroke, at the distance d from the path, and the cap at its end.
+// appendEdge appends the stroke's left edge, offset from p by d, followed by its end cap.
 func (p path) appendEdge(dst path, d float32, round bool) path {
 	last := len(p) - 1
 	if last < 1 {
 		return dst
 	}
 	closed := last > 2 && p[0] == p[last]
-	// normal returns the unit vector to the left of the segment that starts at i. A closed path wraps around. An open
-	// one repeats its first or last segment, so that its ends are no corners.
+	// normal returns the left unit normal of segment i. For a closed path i wraps around. For an open path it's
+	// clamped, so that the ends aren't treated as corners.
 	normal := func(i int) draw.Point {
 		if closed {
 			i = (i + last) % last
@@ -119,8 +118,8 @@ func (p path) appendEdge(dst path, d float32, round bool) path {
 
 	for i, at := range p {
 		a, b := normal(i-1), normal(i)
-		// k is 2 for a straight path and 0 for one that turns back. The edges of a blunt corner meet in one
-		// point, a mitre. A sharp corner is cut off, because its mitre would be a long spike.
+		// k ranges from 2 (straight ahead) to 0 (doubling back). Blunt corners get a mitre join. Sharp ones are
+		// bevelled, because a mitre would be a long spike.
 		if k := 1 + a.X*b.X + a.Y*b.Y; k > 0.4 {
 			dst = append(dst, draw.Point{X: at.X + (a.X+b.X)*d/k, Y: at.Y + (a.Y+b.Y)*d/k})
 		} else {
@@ -128,7 +127,7 @@ func (p path) appendEdge(dst path, d float32, round bool) path {
 		}
 	}
 
-	// A round cap is half a circle, which begins in the direction of the last normal.
+	// A round cap is a semicircle starting at the last normal.
 	if n := normal(last); round && !closed {
 		from := float32(math.Atan2(float64(n.X), float64(-n.Y)) / (2 * math.Pi))
 		dst = dst.arc(p[last], d, from, from+0.5)

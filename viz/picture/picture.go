@@ -1,4 +1,8 @@
-// Package picture draws runs without a display: as SVG, as PNG, and as a frame for a web page.
+// Package picture renders runs without a display, as SVG, PNG or an embeddable iframe.
+//
+// [Views] lists the kinds of image. [View.Open] plays a scenario up to the position to be shown and returns a
+// [Subject]. The view's Draw function turns that into a [Picture], using package scene just as the visualizer does.
+// Start reading at views.go.
 package picture
 
 import (
@@ -9,7 +13,7 @@ import (
 	"raftarium/viz/text"
 )
 
-// Picture is a draw list with a size, in points, and a background.
+// Picture is a draw list with a size in points and a background colour.
 type Picture struct {
 	List          draw.List
 	Width, Height float32
@@ -24,8 +28,8 @@ func (p *Picture) WriteSVG(w io.Writer) error {
 // WritePNG writes the picture as a PNG image with scale pixels per point.
 func (p *Picture) WritePNG(w io.Writer, scale float32) error { return png.Encode(w, p.Image(scale)) }
 
-// Undrawable returns the first line for which the system has no font, or "". A PNG image shows its
-// letters as boxes.
+// Undrawable returns the first line of text that no available font can draw, or "". In a PNG, its letters appear as
+// boxes.
 func (p *Picture) Undrawable() string {
 	for i := range p.List.Cmds {
 		if c := &p.List.Cmds[i]; c.Op == draw.OpText && !text.Drawable(c.Font, c.Text) {

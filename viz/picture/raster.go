@@ -12,12 +12,11 @@ import (
 	"raftarium/viz/internal/face"
 )
 
-// This file paints a picture into an image for PNG files. Package paint does the same for the window, but
-// needs a display. Here, each shape becomes polygons (path.go), which a software rasteriser fills with
-// smooth edges.
+// This file rasterizes pictures for PNG output, since package paint needs a display. Each shape is converted to
+// polygons (path.go) and filled by an anti-aliasing software rasterizer.
 
-// raster paints draw commands into an image, without a graphics card.
-type raster struct {
+// renderer paints draw commands into an image without a GPU.
+type renderer struct {
 	dst    *image.RGBA
 	scale  float32         // pixels per point
 	clip   image.Rectangle // the part of dst that commands may change
@@ -25,9 +24,9 @@ type raster struct {
 	glyphs face.Rasterizer
 }
 
-// Image paints the picture with scale pixels per point.
+// Image rasterizes the picture at scale pixels per point.
 func (p *Picture) Image(scale float32) *image.RGBA {
-	r := raster{scale: scale}
+	r := renderer{scale: scale}
 	r.clip = r.pixels(draw.Rect{W: p.Width, H: p.Height})
 	r.dst = image.NewRGBA(r.clip)
 	imagedraw.Draw(r.dst, r.clip, uniform(p.Background), image.Point{}, imagedraw.Src)
@@ -53,7 +52,6 @@ func (p *Picture) Image(scale float32) *image.RGBA {
 	return r.dst
 }
 
-// uniform returns an endless image of one colour.
 func uniform(c draw.Color) *image.Uniform {
 	return image.NewUniform(color.NRGBA{R: uint8(c >> 24), G: uint8(c >> 16), B: uint8(c >> 8), A: uint8(c)})
 }
@@ -61,14 +59,14 @@ func uniform(c draw.Color) *image.Uniform {
 func floor(v float32) int { return int(math.Floor(float64(v))) }
 
 // pixels converts a rectangle from points to the nearest whole pixels.
-func (r *raster) pixels(a draw.Rect) image.Rectangle {
+func (r *renderer) pixels(a draw.Rect) image.Rectangle {
 	k := r.scale
 	return image.Rect(floor(a.X*k+0.5), floor(a.Y*k+0.5), floor((a.X+a.W)*k+0.5), floor((a.Y+a.H)*k+0.5))
 }
 
 // drawPolygons paints the union of polygons.
-func (r *raster) drawPolygons(c draw.Color, polygons ...path) {
-	// The rasteriser works only on the bounds of the polygons, which saves time.
+func (r *renderer) drawPolygons(c draw.Color, polygons ...path) {
+	// For speed, rasterize only the polygons' bounding box.
 	var box image.Rectangle
 	for _, polygon := range polygons {
 		for _, p := range polygon {
@@ -97,14 +95,14 @@ func (r *raster) drawPolygons(c draw.Color, polygons ...path) {
 }
 
 // drawText paints one line of text.
-func (r *raster) drawText(c *draw.Cmd) {
+func (r *renderer) drawText(c *draw.Cmd) {
 	f := face.Of(uint8(c.Font))
 	px := c.Size * r.scale // the font size in pixels
 	if px < 1 {
 		return
 	}
 
-	// The baseline is on the pixel grid, half the height of a capital below the middle.
+	// Put the baseline half the cap height below the anchor, snapped to the pixel grid.
 	x := c.Center.X * r.scale
 	base := floor(c.Center.Y*r.scale + float32(f.CapPixels(px))/2 + 0.5)
 	switch c.Align {
@@ -120,7 +118,7 @@ func (r *raster) drawText(c *draw.Cmd) {
 		imagedraw.DrawMask(r.dst, box, ink, image.Point{}, mask, box.Min.Sub(at), imagedraw.Over)
 	}
 
-	// The fonts of the system draw a line with letters that the embedded fonts lack.
+	// Fall back on the system fonts if the embedded fonts are missing letters.
 	if f.Foreign(c.Text) {
 		if mask := f.ForeignMask(c.Text, px); mask != nil {
 			drawMask(mask, image.Pt(floor(x), base))

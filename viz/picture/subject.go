@@ -12,20 +12,20 @@ import (
 	"raftarium/viz/ui"
 )
 
-// Open plays a scenario up to the instant of a picture.
+// Open plays sc up to the position to be drawn.
 //
-// If timed is set, end is the instant that the user named. Otherwise it is the end of the run, and a view of
-// a single instant shows an earlier one if the scenario has a better one: the instant that its file names
-// for a picture, or else the one that [lecture.PictureAt] chooses among its stops (its notes and questions).
+// If timed is set, end is a position that the user specified. Otherwise it's the end of the run, and views that aren't
+// Whole may stop earlier: at the time that the scenario file suggests for a picture, or else at the stop (note or
+// question) that [lecture.PictureAt] picks.
 //
-// If there is a stop at the instant, its text becomes the caption.
+// If there's a stop at that position, its text becomes the caption.
 func (v View) Open(ctx context.Context, code cluster.Code, sc *script.Scenario, end travel.Moment, timed bool) (*Subject, error) {
 	run, err := travel.Open(code, sc, travel.Options{})
 	if err != nil {
 		return nil, err
 	}
 
-	// v.Whole marks a view of the whole run, such as the space-time diagram, which stays at the end.
+	// Whole-run views, such as the space-time diagram, stay at the end.
 	if !timed && !v.Whole {
 		file := scenarios.New(sc.Source.Name, sc.Source.Text)
 		if at, ok := file.Picture(); ok {
@@ -44,8 +44,8 @@ func (v View) Open(ctx context.Context, code cluster.Code, sc *script.Scenario, 
 	endsAtStop := len(stops) > 0 && stops[len(stops)-1].At == end.At
 	showsWholeRun := v.Whole && !timed
 	if endsAtStop && !showsWholeRun {
-		// Further events may follow the stop at the same time, but its text describes the state before
-		// them. So go back to the stop, unless that would hide a violation.
+		// More events may follow the stop at the same time, but its text describes the state before them. Rewind to the
+		// stop, unless that would hide a violation.
 		stop := stops[len(stops)-1]
 		violations := run.Session().Judge().Violations()
 		violationFollows := len(violations) > 0 && violations[len(violations)-1].Event > stop.Event

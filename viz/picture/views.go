@@ -12,33 +12,30 @@ import (
 	"raftarium/viz/ui"
 )
 
-// A View is one kind of picture of a run. View.Open plays the scenario to the instant of the picture, which
-// gives a Subject, and View.Draw draws that with package scene, as the visualizer does. This file has the
-// views of a single instant. Those of a whole run are in charts.go.
+// This file draws the cluster and service views. The others are in logs.go and charts.go.
 
 // Subject is the run that a view draws.
 type Subject struct {
 	Code     cluster.Code
 	Scenario *script.Scenario
-	// Run stands at the instant of the picture. A view may move it to another one.
+	// Run is at the position to be drawn. Drawing may move it.
 	Run *travel.Run
-	// Timed reports whether the user named this instant.
+	// Timed reports whether the user specified that position.
 	Timed bool
-	// Caption is the note or question at this instant, or "".
+	// Caption is the note or question at this position, or "".
 	Caption string
-	// Asking reports whether the caption is a question. The picture then omits remarks that would answer
-	// it.
+	// Asking reports whether the caption is a question, in which case remarks that would answer it are omitted.
 	Asking bool
 	Theme  *ui.Theme
 }
 
-// View is a value of `raftarium run --view`.
+// View is a kind of image, as selected by `raftarium run --view`.
 type View struct {
 	Name string
-	// Whole marks a view of the whole run. Unless the user names an instant, it is drawn at the end of the
-	// run, and not at the instant that the scenario proposes for a picture.
+	// Whole marks a view of the whole run. By default it's drawn at the end of the run, rather than where the scenario
+	// suggests.
 	Whole bool
-	// Draw returns an error if the context ends, or if the run has no such view.
+	// Draw draws the subject. It returns an error if the context is cancelled or the view doesn't apply to this run.
 	Draw func(context.Context, *Subject) (*Picture, error)
 }
 
@@ -54,7 +51,7 @@ func Views() []View {
 	}
 }
 
-// The usual size of a picture, in points.
+// The default picture size, in points.
 const (
 	Width  = 1280
 	Height = 720
@@ -64,7 +61,7 @@ const (
 func drawCluster(_ context.Context, s *Subject) (*Picture, error) {
 	var v cluster.View
 	s.Run.Session().View(&v)
-	// The logs show matchIndex, nextIndex and the session tables only if the texts of the scenario mention them.
+	// The logs show matchIndex, nextIndex and the session tables only if the scenario's text mentions them.
 	o := scene.Options{Theme: s.Theme, Asking: s.Asking, Hidden: v.Hidden, Progress: scene.AboutProgress(s.Scenario)}
 	o.Sessions = scene.AboutSessions(s.Scenario)
 	return Slide(&v, o, s.Caption, Width, Height, slideFontSize), nil
@@ -79,11 +76,11 @@ func drawService(_ context.Context, s *Subject) (*Picture, error) {
 	return p, nil
 }
 
-// slideFontSize is the smallest font size in a picture of the usual size.
+// slideFontSize is the smallest font size in a default-sized picture.
 const slideFontSize = 16
 
-// Slide draws the cluster and the logs below a caption, which may be "". The options must have a
-// theme. size is the smallest font size.
+// Slide draws the cluster and the logs below an optional caption. o.Theme must be set, and size is the smallest font
+// size to use.
 func Slide(v *cluster.View, o scene.Options, caption string, w, h, size float32) *Picture {
 	p, f, r := captionedPage(v, o, caption, w, h, size)
 	stage, logs := f.Options.Split(r, len(v.Servers))
@@ -94,18 +91,17 @@ func Slide(v *cluster.View, o scene.Options, caption string, w, h, size float32)
 	return p
 }
 
-// captionedPage returns a picture with a caption, a frame that draws into it, and the area below the caption.
-// size is the smallest font size, and all margins are shares of it.
+// captionedPage returns a picture with a caption, a frame that draws into it, and the area below the caption. size is
+// the smallest font size, and all margins are proportional to it.
 func captionedPage(v *cluster.View, o scene.Options, caption string, w, h, size float32) (*Picture, *scene.Frame, draw.Rect) {
-	o.Labels = true              // nothing moves, so there is time to read the contents of messages
-	o.Whole = true               // a picture cannot scroll, so short logs show from index 1
-	o.Type = size / ui.SizeSmall // the scale at which the smallest font has this size
+	o.Labels = true              // nothing moves, so there's time to read message labels
+	o.Whole = true               // an image can't scroll, so show short logs from index 1
+	o.Type = size / ui.SizeSmall // scale the smallest font to size
 	p := &Picture{Width: w, Height: h, Background: o.Theme.Background}
 	r := draw.Rect{W: w, H: h}.Inset(size * 0.8)
 
 	if caption != "" {
-		// The caption starts at twice the size, and shrinks until it fits into two lines or is hardly
-		// larger than other text.
+		// Start at double size, and shrink until the caption fits on two lines or is barely larger than other text.
 		area := draw.Rect{X: r.X + size/2, Y: r.Y, W: r.W - size, H: h * 0.22}
 		captionSize := size * 2
 		for captionSize > size*1.1 && len(text.Wrap(draw.SansBold, captionSize, caption, area.W)) > 2 {
@@ -113,21 +109,21 @@ func captionedPage(v *cluster.View, o scene.Options, caption string, w, h, size 
 		}
 		used := text.Paragraph(&p.List, area, caption, draw.SansBold, captionSize, o.Theme.Text)
 
-		// A short caption also takes two large lines, so that successive pictures have the same layout.
+		// Always reserve two full-size lines, so that successive pictures have the same layout.
 		used = max(used, 2*text.LineHeight(size*2)) + size
 		r.Y, r.H = r.Y+used, r.H-used
 	}
 	return p, &scene.Frame{View: v, List: &p.List, Tree: new(ui.Tree), Options: o}, r
 }
 
-// eventsPerStep is the number of events between two checks of the context.
+// eventsPerStep is the number of events to run between checks for cancellation.
 const eventsPerStep = 10_000
 
-// Finish plays a run to the destination of its last seek, unless the context ends first. A seek such as
-// SeekMoment only sets that destination. It is an error if the run reaches its memory limit on the way.
+// Finish plays run to the destination set by its last seek, such as SeekMoment. It returns an error if ctx is cancelled
+// or the run hits its memory limit first.
 func Finish(ctx context.Context, run *travel.Run) error {
 	if err := repeatUntil(ctx, func() bool { return run.Work(eventsPerStep) }); err != nil {
 		return err
 	}
-	return run.Session().Full() // otherwise the picture would show an earlier instant
+	return run.Session().Full() // don't silently draw an earlier position
 }

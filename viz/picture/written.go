@@ -9,16 +9,15 @@ import (
 	"raftarium/viz/ui"
 )
 
-// History draws a history that a person wrote down, with the answer whether it is linearizable. From top to
-// bottom, it has the verdict, the diagram of the operations, and the explanation. The height of the
-// picture follows the contents.
+// History draws a hand-written history and whether it's linearizable: the verdict at the top, then a diagram of the
+// operations, then the explanation. The height is fitted to the content.
 func History(a *history.Answer, theme *ui.Theme) *Picture {
 	const margin = 28
-	const size = slideFontSize + 2 // of the font
-	const maxValues = 12           // the number of values that the explanation lists
+	const size = slideFontSize + 2 // font size
+	const maxValues = 12           // limit on the values listed in the explanation
 	p := &Picture{Width: Width, Background: theme.Background}
 	diagram := scene.WrittenHistory{Answer: a}
-	options := scene.Options{Theme: theme, Type: size / 13.0} // a text of 13 points, the usual size, gets this size
+	options := scene.Options{Theme: theme, Type: size / 13.0} // scale normal 13-point text to size
 	f := scene.Frame{View: new(cluster.View), List: &p.List, Tree: new(ui.Tree), Options: options}
 
 	// r.Y moves down past each part.

@@ -10,17 +10,17 @@ import (
 	"raftarium/viz/internal/face"
 )
 
-// This file handles the scripts that a teacher's notes may use. Three things differ from English:
+// This file supports the writing systems that a teacher's notes might use. They differ from English in three ways:
 //
 //   - Arabic and Hebrew run from right to left.
-//   - A letter and its marks, such as vowel signs, form a cluster that must not be split. Letters also
-//     change their shape beside others, so such a "foreign" line can be measured only as a whole.
-//   - Chinese and Japanese have no spaces, and a line may end between almost any two characters.
+//   - A letter and its combining marks, such as vowel signs, form a cluster that mustn't be split. Letters can also
+//     change shape depending on their neighbours, so these "foreign" lines must be measured whole.
+//   - Chinese and Japanese have no spaces, and lines may break between almost any two characters.
 
 // RightToLeft reports whether most words of s are in a script such as Arabic or Hebrew.
 func RightToLeft(s string) bool { return face.RightToLeft(s) }
 
-// Drawable reports whether the embedded fonts or those of the system can draw s.
+// Drawable reports whether the embedded or system fonts can draw s.
 func Drawable(f draw.Font, s string) bool {
 	t := face.Of(uint8(f))
 	if !t.Foreign(s) {
@@ -30,15 +30,14 @@ func Drawable(f draw.Font, s string) bool {
 	return ok
 }
 
-// Paragraph wraps s into r and returns the height that it uses: LineHeight for each line. All lines
-// have the direction of s and start at its side of r. If r has a height, the last line that fits
-// ends in an ellipsis.
+// Paragraph draws s wrapped to r and returns the height used, which is LineHeight per line. All lines share the
+// direction of s and are aligned accordingly. If r.H is positive, overflowing text is truncated with an ellipsis.
 func Paragraph(l *draw.List, r draw.Rect, s string, f draw.Font, size float32, color draw.Color) (height float32) {
-	var room [16]string // avoids an allocation
-	lines := AppendWrap(room[:0], f, size, s, r.W)
+	var buf [16]string // avoids an allocation
+	lines := AppendWrap(buf[:0], f, size, s, r.W)
 	step := LineHeight(size)
-	// slack allows for rounding errors, so that a height of exactly n lines has room for n.
-	maxLines := max(int((r.H+slack)/step), 1)
+	// Add epsilon so that a height of exactly n lines fits n despite rounding.
+	maxLines := max(int((r.H+epsilon)/step), 1)
 	if r.H > 0 && maxLines < len(lines) {
 		lines = lines[:maxLines]
 		lines[maxLines-1] = Truncate(f, size, lines[maxLines-1]+Ellipsis, r.W)
@@ -53,8 +52,8 @@ func Paragraph(l *draw.List, r draw.Rect, s string, f draw.Font, size float32, c
 	}
 
 	for _, line := range lines {
-		// A painter sees only one line, such as a line of English names in an Arabic paragraph. An
-		// invisible mark tells it the direction of the whole.
+		// Renderers see one line at a time, and would misjudge a line of English names in an Arabic paragraph. An
+		// invisible mark gives them the paragraph's direction.
 		if RightToLeft(line) != rightToLeft {
 			line = directionMark + line
 		}
@@ -64,12 +63,12 @@ func Paragraph(l *draw.List, r draw.Rect, s string, f draw.Font, size float32, c
 	return height
 }
 
-// fitForeign is Fit for a line whose width is not the sum of its letters. Its cost depends on the
-// part that fits, not on the length of s.
+// fitForeign implements Fit for lines whose width isn't the sum of their letters' widths. Its cost depends on how much
+// fits, not on len(s).
 func fitForeign(t *face.Face, size float32, s string, width float32) (n int, used float32) {
-	tooWide := func(n int) bool { return t.Width(s[:clusterStart(s, n)])*size > width+slack }
+	tooWide := func(n int) bool { return t.Width(s[:clusterStart(s, n)])*size > width+epsilon }
 
-	// Double the beginning until it is too wide, and then find the limit by a binary search.
+	// Double the prefix until it's too wide, then binary search for the limit.
 	n = min(256, len(s))
 	for n < len(s) && !tooWide(n) {
 		n = min(2*n, len(s))
@@ -83,17 +82,17 @@ func fitForeign(t *face.Face, size float32, s string, width float32) (n int, use
 // zeroWidthJoiner is an invisible character that joins its neighbours.
 const zeroWidthJoiner = '\u200d'
 
-// zeroWidthSpace is an invisible character after which a line may end.
+// zeroWidthSpace is an invisible character after which a line may break.
 const zeroWidthSpace = '\u200b'
 
-// joiners bind the next letter: the zero-width joiner and the viramas of Indic scripts.
+// joiners lists the characters that bind to the next letter: the zero-width joiner and the Indic viramas.
 const joiners = "\u200d\u094d\u09cd\u0a4d\u0acd\u0b4d\u0c4d\u0ccd\u0d4d\u1039\u17d2"
 
-// maxClusterBytes is the length, in bytes, after which a run of marks is split.
+// maxClusterBytes is the length beyond which a run of combining marks may be split.
 const maxClusterBytes = 64
 
-// clusterStart returns the last position up to n that separates no letter from its marks. After maxClusterBytes it
-// gives up and takes the start of any rune, so that a long run of marks cannot make it slow.
+// clusterStart returns the last cluster boundary at or before n. After scanning maxClusterBytes it settles for any rune
+// boundary, so that a long run of marks can't make it slow.
 func clusterStart(s string, n int) int {
 	earliest := n - maxClusterBytes
 	for ; n > 0 && n < len(s); n-- {
@@ -107,14 +106,14 @@ func clusterStart(s string, n int) int {
 	return n
 }
 
-// No line starts with a closing sign or ends with an opening one.
+// Lines shouldn't start with closing punctuation or end with opening punctuation.
 const (
-	closing = "，。、．；：？！）］｝」』】》〉”’ー…,.;:?!)"
-	opening = "（［｛「『【《〈“‘("
+	closingPunct = "，。、．；：？！）］｝」』】》〉”’ー…,.;:?!)"
+	openingPunct = "（［｛「『【《〈“‘("
 )
 
-// lastBreak returns the last position up to n at which a line may end, or 0. Chinese and Japanese have no spaces and
-// break between characters. n must be less than len(s).
+// lastBreak returns the last line break opportunity at or before n, or 0. These include the gaps between Chinese or
+// Japanese characters. n must be less than len(s).
 func lastBreak(s string, n int) int {
 	for n > 0 && s[n] != ' ' {
 		before, size := utf8.DecodeLastRuneInString(s[:n])
@@ -133,5 +132,5 @@ func lastBreak(s string, n int) int {
 
 // staysTogether reports whether two neighbouring characters must be on the same line.
 func staysTogether(before, after rune) bool {
-	return unicode.IsMark(after) || strings.ContainsRune(closing, after) || strings.ContainsRune(opening, before)
+	return unicode.IsMark(after) || strings.ContainsRune(closingPunct, after) || strings.ContainsRune(openingPunct, before)
 }

@@ -17,7 +17,7 @@ func TestTextWithoutSpacesWrapsBetweenCharacters(t *testing.T) {
 			}
 			for _, line := range lines {
 				r := []rune(line)
-				if Width(draw.Sans, 12, line) > w+slack || unicode.IsMark(r[0]) || strings.ContainsRune("，。）", r[0]) || strings.ContainsRune("（\u094d", r[len(r)-1]) {
+				if Width(draw.Sans, 12, line) > w+epsilon || unicode.IsMark(r[0]) || strings.ContainsRune("，。）", r[0]) || strings.ContainsRune("（\u094d", r[len(r)-1]) {
 					t.Errorf("at %v: %q of %q", w, line, lines)
 				}
 			}

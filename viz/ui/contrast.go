@@ -19,19 +19,18 @@ func luminance(c draw.Color) float64 {
 	return 0.2126*channel(c>>24) + 0.7152*channel(c>>16) + 0.0722*channel(c>>8)
 }
 
-// contrast returns the contrast ratio of two opaque colours after WCAG 2, from 1 to 21.
+// contrast returns the WCAG 2 contrast ratio of two opaque colours, from 1 to 21.
 func contrast(a, b draw.Color) float64 {
 	x, y := luminance(a), luminance(b)
 	return (max(x, y) + 0.05) / (min(x, y) + 0.05)
 }
 
-// minTextContrast is the contrast ratio that WCAG 2 demands of text at its level AA.
+// minTextContrast is the ratio that WCAG 2 level AA requires for text.
 const minTextContrast = 4.5
 
-// Readable returns ink, mixed with the theme's text colour until it is readable on the opaque
-// colour on.
+// Readable blends ink towards the theme's text colour until it's readable against on, an opaque background.
 func (t *Theme) Readable(ink, on draw.Color) draw.Color {
-	// The last step has a share above 1, which gives the pure text colour.
+	// On the last step f exceeds 1, giving the pure text colour.
 	mixed := ink
 	for f := float32(0.15); contrast(mixed, on) < minTextContrast && f < 1.1; f += 0.15 {
 		mixed = ink.Mix(t.Text, f)

@@ -6,16 +6,16 @@ import (
 	"raftarium/viz/draw"
 )
 
-// The window has too many nodes to visit each with Tab. So Tab moves from panel to panel in reading order,
-// and the arrow keys move within a panel, to the nearest node in their direction. An open dialog or menu is
-// modal: the focus stays inside it, and there Tab visits every node.
+// There are too many nodes to tab through one by one. Tab therefore moves between panels in reading order, and the
+// arrow keys move to the nearest node within a panel. An open dialog or menu traps the focus, and inside it Tab visits
+// every node.
 
 // Dir is the direction in which the keyboard focus moves.
 type Dir uint8
 
-// The directions. Next and Prev (Tab and Shift+Tab) move to the next or previous panel. There, the
-// node that last had the focus gets it, or else the first node. In a dialog or menu they move to
-// the next or previous node. The arrows stay in the panel.
+// The focus directions. FocusNext and FocusPrev (Tab and Shift+Tab) move between panels, landing on the panel's most
+// recently focused node or else its first. In a dialog or menu they move node by node. The arrow directions stay within
+// the panel.
 const (
 	FocusNext Dir = iota
 	FocusPrev
@@ -25,9 +25,9 @@ const (
 	FocusRight
 )
 
-// NextFocus returns the ID of the node that gets the focus after current. If current is "" or does
-// not exist, that is the first node, or for FocusPrev the last one. It returns
-// "" if no node can get the focus. The last dialog or menu in the tree keeps the focus.
+// NextFocus returns the ID of the node to focus after moving from current in direction dir, or "" if nothing is
+// focusable. If current is "" or doesn't exist, it returns the first node (the last for FocusPrev). The topmost dialog
+// or menu traps the focus.
 func NextFocus(t *Tree, current string, dir Dir) string {
 	id, _ := nextFocus(t, current, dir)
 	return id
@@ -48,12 +48,11 @@ func NextStop(t *Tree, current string, back bool) string {
 	return id
 }
 
-// nextFocus is NextFocus, and also reports whether Tab wrapped around an end of the reading order.
+// nextFocus is like NextFocus, but also reports whether Tab wrapped around an end of the reading order.
 func nextFocus(t *Tree, current string, dir Dir) (id string, wraps bool) {
 	s := focusSearch{t: t, modal: modalIndex(t), outline: outlineOf(t.Nodes)}
 
-	// s.order has the indexes of the nodes in reading order. Find the positions in it of the focused node, and of the
-	// first and the last focusable one.
+	// Find the focused node, and the first and last focusable nodes, as positions in s.order.
 	cur := -1
 	first, last := -1, -1
 	for at, i := range s.order {
@@ -93,15 +92,15 @@ func modalIndex(t *Tree) int {
 	return -1
 }
 
-// focusSearch finds the nodes that the keyboard can reach. In its methods, an "index" is one in t.Nodes,
-// and a "position" is one in order, the reading order.
+// focusSearch finds nodes that the keyboard can reach. In its methods, an "index" refers to t.Nodes and a "position"
+// refers to order, the reading order.
 type focusSearch struct {
 	outline
 	t     *Tree
 	modal int // the index of the open dialog or menu, or -1
 }
 
-// focusable reports whether the node with index i can get the focus now.
+// focusable reports whether the node at index i can currently take the focus.
 func (s *focusSearch) focusable(i int) bool {
 	n := &s.t.Nodes[i]
 	if !n.Focusable || n.Disabled || n.Rect.Empty() {
@@ -110,20 +109,19 @@ func (s *focusSearch) focusable(i int) bool {
 	if s.modal < 0 {
 		return true
 	}
-	// Every node that is drawn on the dialog belongs to it, also one in a list that is a panel of its own.
+	// Anything drawn on top of the dialog belongs to it, even inside a list that's a panel of its own.
 	return i > s.modal && s.t.Nodes[s.modal].Rect.Contains(n.Rect.Center())
 }
 
-// enter returns the node that gets the focus if it moves to the panel of the node at position at.
-// That is the node that last had the focus there, or else the first. In a dialog it is the node at
-// that position itself.
-func (s *focusSearch) enter(at int) string {
+// enterPanel returns the node to focus on entering the panel that contains position at: its most recently focused node,
+// or else its first. In a dialog, it returns the node at that position.
+func (s *focusSearch) enterPanel(at int) string {
 	i := s.order[at]
 	if s.modal >= 0 {
 		return s.t.Nodes[i].ID
 	}
 	panel := s.panel(s.t, i)
-	best, rank := "", -1 // rank is its position in t.recent: a higher one had the focus later
+	best, rank := "", -1 // rank is the index in t.recent; higher is more recent
 	for _, j := range s.order {
 		if !s.focusable(j) || s.panel(s.t, j) != panel {
 			continue
@@ -136,8 +134,8 @@ func (s *focusSearch) enter(at int) string {
 	return best
 }
 
-// tabFrom returns the node to which Tab or Shift+Tab moves from the position cur. That is a node of the
-// next panel that has a focusable one, or the next focusable node of a dialog or menu.
+// tabFrom returns where Tab or Shift+Tab moves from position cur: into the next panel with a focusable node or, in a
+// dialog or menu, to the next focusable node.
 func (s *focusSearch) tabFrom(cur int, dir Dir) (id string, wraps bool) {
 	n := len(s.order)
 	step := 1
@@ -149,14 +147,14 @@ func (s *focusSearch) tabFrom(cur int, dir Dir) (id string, wraps bool) {
 		i := s.order[at]
 		if s.focusable(i) && (s.modal >= 0 || s.panel(s.t, i) != here) {
 			wraps = (at < cur) == (dir == FocusNext) // Tab has reached an earlier position, or Shift+Tab a later one
-			return s.enter(at), wraps
+			return s.enterPanel(at), wraps
 		}
 	}
-	return s.t.Nodes[s.order[cur]].ID, true // the search has gone all the way round, so the focus stays
+	return s.t.Nodes[s.order[cur]].ID, true // nowhere else to go
 }
 
-// arrowFrom returns the index of the node to which an arrow key moves from the index cur. That is the
-// nearest node in its direction in the same panel or dialog, or cur if there is none.
+// arrowFrom returns the index of the nearest node in direction dir from index cur, within the same panel or dialog. It
+// returns cur if there is none.
 func (s *focusSearch) arrowFrom(cur int, dir Dir) int {
 	here := s.panel(s.t, cur)
 	from := s.t.Nodes[cur].Rect
@@ -169,10 +167,10 @@ func (s *focusSearch) arrowFrom(cur int, dir Dir) int {
 			continue
 		}
 		along, across := distance(from, s.t.Nodes[i].Rect, dir)
-		if along <= 0 { // the node does not lie in that direction
+		if along <= 0 { // wrong direction
 			continue
 		}
-		// A sideways gap counts three times, so that the focus tends to stay in its row or column.
+		// A sideways gap costs triple, so that the focus tends to stay in its row or column.
 		if cost := along + 3*across; best == cur || cost < bestCost {
 			best, bestCost = i, cost
 		}
@@ -180,8 +178,8 @@ func (s *focusSearch) arrowFrom(cur int, dir Dir) int {
 	return best
 }
 
-// distance returns the distance between the middles of a and b in a direction, and the gap between
-// them across that direction.
+// distance returns the distance from a's centre to b's along dir, and the gap between the rectangles perpendicular to
+// it.
 func distance(a, b draw.Rect, dir Dir) (along, across float32) {
 	p, q := a.Center(), b.Center()
 	dx, dy := q.X-p.X, q.Y-p.Y

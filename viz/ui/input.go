@@ -6,40 +6,35 @@ import (
 	"raftarium/viz/draw"
 )
 
-// This file turns the raw state of the mouse and the fingers (Devices) into gestures (Input). A press of
-// the left button or of one finger ends in one of these ways:
+// This file turns raw mouse and touch state (Devices) into gestures (Input). A left-button or one-finger press has four
+// possible outcomes:
 //
-//   - It is a click if it ends without having moved further than clickTolerance.
-//   - It is a drag as soon as it moves further.
-//   - It is a long press if a finger rests for half a second. That opens a menu, as a right click does.
-//   - It is cancelled if a second finger comes down, or if the system interrupts it.
+//   - A click, if it ends without moving more than clickTolerance.
+//   - A drag, as soon as it moves further than that.
+//   - A long press, if a finger stays still for half a second. Like a right click, this opens a menu.
+//   - Cancellation, if a second finger touches or the system interrupts.
 
-// Input is the input of one tick, independent of the device.
+// Input is one tick's device-independent input.
 type Input struct {
 	// Pointer is the position of the mouse or finger. Over is false if there is neither.
 	Pointer draw.Point
 	Over    bool
-	// Down reports whether the main button or a finger is held. Pressed and Released report the
-	// start and the end of the press in this tick; both may be true.
+	// Down is true while the main button or a finger is held. Pressed and Released are true if the press began or ended
+	// in this tick, possibly both.
 	Down, Pressed, Released bool
 	// Start is the position at which the current or last press began.
 	Start draw.Point
-	// Dragging reports whether the press has moved further than a slight tremor. It stays true up
-	// to and including the tick in which the press ends.
+	// Dragging is true once the press has moved more than a few points, up to and including the tick in which it ends.
 	Dragging bool
-	// Click reports a press that ended where it began. Double reports the second click of a
-	// double-click.
+	// Click is true if a press just ended where it began. Double is also true if that completed a double click.
 	Click, Double bool
-	// Menu requests the menu of the thing under the pointer, by a right click or a long press of
-	// half a second.
+	// Menu is true on a right click or half-second long press, which request a context menu.
 	Menu bool
-	// Cancelled ends a press without an effect, because a second finger came down or the system
-	// took the pointer.
+	// Cancelled is true if the press was aborted by a second finger or because the system took the pointer.
 	Cancelled bool
 	// Touch reports whether the pointer is a finger. A finger cannot hover.
 	Touch bool
-	// Wheel is the distance to scroll, in points, positive down and to the right. One of its
-	// coordinates is 0.
+	// Wheel is the distance to scroll, in points, positive down and to the right. At most one coordinate is non-zero.
 	Wheel draw.Point
 	// Keys contains the keys that went down or repeated in this tick. Runes contains the typed
 	// characters.
@@ -47,16 +42,16 @@ type Input struct {
 	Runes []rune
 }
 
-// Key is a key press. Names are the browser's codes without "Key" and "Digit": "A", "1", "Space",
-// "Enter", "Escape", "Tab", "Backspace", "Delete", "Home", "End", "ArrowLeft", "BracketLeft",
-// "Slash", "Period", "PageUp", "PageDown", "F1".
+// Key is a key press. Names are browser key codes without the "Key" or "Digit" prefix: "A", "1", "Space", "Enter",
+// "Escape", "Tab", "Backspace", "Delete", "Home", "End", "ArrowLeft", "BracketLeft", "Slash", "Period", "PageUp",
+// "PageDown", "F1".
 type Key struct {
 	Name             string
-	Shift, Ctrl, Alt bool // Ctrl is also the Command key
+	Shift, Ctrl, Alt bool // Ctrl also covers the Command key
 	Repeat           bool
 }
 
-// KeyPressed reports whether the key went down without a modifier and without being a repetition.
+// KeyPressed reports whether the named key was pressed with no modifiers, ignoring auto-repeat.
 func (in *Input) KeyPressed(name string) bool {
 	return slices.Contains(in.Keys, Key{Name: name})
 }
@@ -65,11 +60,11 @@ func (in *Input) KeyPressed(name string) bool {
 type Finger struct {
 	ID  int
 	At  draw.Point
-	End bool // it was lifted in this tick; it may also have come down in it
+	End bool // lifted in this tick, possibly the same tick that it landed in
 }
 
-// Devices contains the state of the input devices in one tick and its changes, because a click may
-// begin and end within a tick.
+// Devices is the raw input state for one tick. It includes transitions, because a click can begin and end within a
+// tick.
 type Devices struct {
 	Mouse     draw.Point
 	MouseOver bool
@@ -77,8 +72,8 @@ type Devices struct {
 	Left, LeftPressed, LeftRelease bool
 	RightPressed                   bool
 	Fingers                        []Finger
-	// Interrupted reports that the system has ended all presses: the window lost the focus, the tab
-	// was hidden, or a gesture of the system began.
+	// Interrupted is true if the system cancelled all presses, because the window lost the focus, the tab was hidden or
+	// a system gesture began.
 	Interrupted bool
 	Wheel       draw.Point
 	Keys        []Key
@@ -86,46 +81,46 @@ type Devices struct {
 }
 
 const (
-	clickTolerance   = 6  // tolerance for the movement of a click, in points
+	clickTolerance   = 6  // how far a click may move, in points
 	longPressTicks   = 30 // half a second
-	doubleClickTicks = 24 // the longest time between the two clicks of a double-click
+	doubleClickTicks = 24 // maximum time between a double click's clicks
 )
 
-// noFinger is the value of Tracker.finger if there is no press, or if the mouse makes it.
+// noFinger is Tracker.finger's value for a mouse press or no press.
 const noFinger = 0
 
 // Tracker converts Devices to Input, tick by tick. Its zero value is ready for use.
 type Tracker struct {
-	tick int // the number of calls of Step
+	tick int // calls to Step so far
 
-	// The present or the last press.
-	down        bool       // it has not ended yet
-	finger      int        // the ID of its finger plus 1, or noFinger
-	start, at   draw.Point // its first and its latest position
+	// The current or most recent press.
+	down        bool       // still in progress
+	finger      int        // finger ID plus 1, or noFinger
+	start, at   draw.Point // initial and latest positions
 	startTick   int
-	moved       bool // it has moved further than clickTolerance, or Hold was called
-	longPressed bool // it has opened a menu, and so can become neither a click nor a drag
+	moved       bool // moved beyond clickTolerance, or Hold was called
+	longPressed bool // opened a menu, so it can't become a click or drag
 
 	// ignoreFingers is true from a cancelled touch until all fingers are lifted.
 	ignoreFingers bool
 
-	// The click that the next one can make a double-click. The others are valid only if hasClicked is true.
+	// The previous click, for detecting double clicks. Only valid if hasClicked is true.
 	hasClicked    bool
 	lastClickTick int
 	lastClickAt   draw.Point
 }
 
-// Step converts the input of one tick. Call it once per tick. The Input shares the slices of d.
+// Step converts d to an Input, which shares d's slices. Call it once per tick.
 func (t *Tracker) Step(d Devices) Input {
 	t.tick++
-	in := Input{Wheel: alongOneAxis(d.Wheel), Keys: d.Keys, Runes: d.Runes, Pointer: d.Mouse, Over: d.MouseOver}
+	in := Input{Wheel: dominantAxis(d.Wheel), Keys: d.Keys, Runes: d.Runes, Pointer: d.Mouse, Over: d.MouseOver}
 	if d.Interrupted {
 		t.interrupt(d.Fingers, &in)
 		in.Menu = d.RightPressed
 		return in
 	}
 
-	// A touch also needs the first tick without fingers, in which stepFingers ends its press or stops ignoring fingers.
+	// stepFingers also needs the first tick after the fingers are gone, to end the press or clear ignoreFingers.
 	if len(d.Fingers) > 0 || t.finger != noFinger || t.ignoreFingers {
 		t.stepFingers(d.Fingers, &in)
 	} else {
@@ -149,7 +144,7 @@ func (t *Tracker) stepMouse(d Devices, in *Input) {
 	}
 }
 
-// stepFingers handles a tick of a touch. fs has the fingers that are down or were lifted in this tick.
+// stepFingers handles one tick of a touch. fs lists the fingers that are down or were just lifted.
 func (t *Tracker) stepFingers(fs []Finger, in *Input) {
 	in.Touch = true
 	in.Pointer, in.Over = t.at, t.down
@@ -174,7 +169,7 @@ func (t *Tracker) stepFingers(fs []Finger, in *Input) {
 
 	f := fs[0]
 	if !t.down {
-		t.press(f.At, f.ID+1, in) // plus 1, because the ID 0 would be noFinger
+		t.press(f.At, f.ID+1, in) // add 1 so that ID 0 isn't mistaken for noFinger
 	}
 	t.move(f.At, in)
 	in.Over = true
@@ -189,7 +184,7 @@ func (t *Tracker) stepFingers(fs []Finger, in *Input) {
 	}
 }
 
-// interrupt ends a press, and ignores the fingers that are still down.
+// interrupt cancels the press and ignores any fingers that are still down.
 func (t *Tracker) interrupt(fs []Finger, in *Input) {
 	in.Touch = t.finger != noFinger || len(fs) > 0
 	t.cancel(in)
@@ -197,7 +192,7 @@ func (t *Tracker) interrupt(fs []Finger, in *Input) {
 	t.ignoreFingers = slices.ContainsFunc(fs, func(f Finger) bool { return !f.End })
 }
 
-// cancel ends a press without an effect.
+// cancel aborts any press in progress.
 func (t *Tracker) cancel(in *Input) {
 	if t.down {
 		in.Cancelled, in.Released = true, true
@@ -245,7 +240,7 @@ func (t *Tracker) release(in *Input) {
 	in.Click = true
 	if t.hasClicked && t.tick-t.lastClickTick <= doubleClickTicks && near(t.at, t.lastClickAt) {
 		in.Double = true
-		t.hasClicked = false // a third click begins anew
+		t.hasClicked = false // a third click starts over
 		return
 	}
 	t.hasClicked = true
@@ -253,21 +248,20 @@ func (t *Tracker) release(in *Input) {
 	t.lastClickAt = t.at
 }
 
-// alongOneAxis keeps only the larger component of a turn of the wheel, because fingers on a touchpad
-// never move exactly along one axis.
-func alongOneAxis(w draw.Point) draw.Point {
+// dominantAxis keeps only w's larger component, because touchpad scrolling is never exactly along one axis.
+func dominantAxis(w draw.Point) draw.Point {
 	if w.X*w.X > w.Y*w.Y {
 		return draw.Point{X: w.X}
 	}
 	return draw.Point{Y: w.Y}
 }
 
-// near reports whether two positions are close enough to count as one.
+// near reports whether a and b are within clickTolerance of each other.
 func near(a, b draw.Point) bool {
 	dx, dy := a.X-b.X, a.Y-b.Y
 	return dx*dx+dy*dy <= clickTolerance*clickTolerance
 }
 
-// Hold makes the press in progress a drag, even before it moves. A finger that rests on a slider
-// then opens no menu.
+// Hold turns the current press into a drag even if it hasn't moved, so that resting a finger on a slider doesn't open a
+// menu.
 func (t *Tracker) Hold() { t.moved = true }

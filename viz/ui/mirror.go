@@ -2,11 +2,10 @@ package ui
 
 import "strconv"
 
-// A screen reader cannot read a canvas. So the page keeps the mirror: invisible HTML elements, one for each
-// node, over the places where the nodes are drawn (web/page/mirror.js). This file prepares the nodes for
-// it.
+// Screen readers can't read a canvas, so the page maintains a "mirror": an invisible HTML element on top of each node
+// (web/page/mirror.js). This file prepares the nodes for it.
 
-// MirrorNode is a node in the format of the page and the state file, for screen readers and tests.
+// MirrorNode is a node's JSON form, used by the page for screen readers and by the state file for tests.
 type MirrorNode struct {
 	ID        string     `json:"id"`
 	Role      Role       `json:"role"`
@@ -20,31 +19,31 @@ type MirrorNode struct {
 	Max       float64    `json:"max,omitempty"`
 	Now       float64    `json:"now,omitempty"`
 	Key       string     `json:"key,omitempty"`
-	// In is the ID of the node that contains this one, or "" at the top level.
+	// In is the parent node's ID, or "" at the top level.
 	In string `json:"in,omitempty"`
-	// Level is the level of a heading, at least 2.
+	// Level is the heading level, starting at 2.
 	Level int `json:"level,omitempty"`
-	// Expanded is "true" or "false" for the button of a section that can be folded.
+	// Expanded is "true" or "false" for a collapsible section's button.
 	Expanded string `json:"expanded,omitempty"`
 }
 
-// adaptToARIA makes the mirror of nodes[i] follow the rules of ARIA. parent is an index, or -1.
+// adaptToARIA adjusts m, which mirrors nodes[i], to follow ARIA's rules. parent is an index into nodes, or -1.
 func (m *MirrorNode) adaptToARIA(nodes []Node, i, parent int) {
 	n := &nodes[i]
 	switch {
-	case n.Fold: // the button that folds a section; Selected means that the section is open
+	case n.Fold: // a collapsible section's button; Selected means expanded
 		m.Expanded = strconv.FormatBool(n.Selected)
 	case n.Role == RoleHeading && parent >= 0 && nodes[parent].Role == RoleMenu:
 		m.Role = RoleText // a menu may contain only items
 	case n.Role == RoleHeading:
-		m.Level = 3 // a section, below the heading of its panel
+		m.Level = 3 // a section, one level below its panel
 		if i+1 < len(nodes) && nodes[i+1].Fold {
-			m.Label = "" // the button in it has the label
+			m.Label = "" // the button inside it carries the label
 		}
 	case n.Role == RoleImage && parent >= 0 && nodes[parent].Role == RoleRow:
 		m.Role = roleCell
 	}
 }
 
-// wholePixels converts points to device pixels, and rounds them.
-func wholePixels(x, scale float32) float32 { return float32(int(x*scale + 0.5)) }
+// toPixels converts points to whole device pixels.
+func toPixels(x, scale float32) float32 { return float32(int(x*scale + 0.5)) }

@@ -6,33 +6,32 @@ import (
 	"strings"
 )
 
-// Screen readers and the Tab key need the nodes nested and in reading order, but a Tree is a flat list in
-// drawing order. This file derives both. A node belongs to the smallest container, such as a panel or a
-// table row, that was drawn before it and covers its middle. The panels are read in the fixed order of
-// panelOrder, and the nodes in a panel mostly in drawing order.
+// Screen readers and the Tab key need the nodes nested and in reading order, but a Tree is a flat list in drawing
+// order. This file derives both. A node's parent is the smallest container, such as a panel or table row, that was
+// drawn before it and covers its centre. Panels are read in panelOrder, and their contents mostly in drawing order.
 
-// outline contains the nesting and the reading order of the nodes in a tree.
+// outline holds a tree's nesting and reading order.
 type outline struct {
-	parent []int // the parent of each node, by index in the tree; -1 at the top
-	order  []int // the nodes in reading order, each after its parent
+	parent []int // each node's parent index, or -1 at the top level
+	order  []int // node indexes in reading order, parents first
 }
 
-// panelOrder is the reading order of the parts of the window, by the IDs that the packages below viz/internal give
-// them. A part that is not listed, such as the card of a lesson, is read at the position of "". Dialogs and menus come
-// last. These IDs, and those in parentOf and sortKey, are plain strings. Change them here when you rename a node, or it
-// silently loses its place.
+// panelOrder lists the window's parts in reading order, using the IDs assigned in viz/internal. "" stands for any
+// unlisted part, such as a lesson's card. Dialogs and menus come last.
+//
+// The IDs here and in parentOf and sortKey are plain strings. If you rename a node, update them too, or it will
+// silently lose its place.
 var panelOrder = [...]string{
 	"top", "", "stage", "keys", "tools", "logs",
 	"panel", "inspector", "inspector/outlook", "inspector/story", "story", "recording", "narration",
 	"time", "bar", "transport", "drawer",
 }
 
-// outlineOf returns the nesting and the reading order of the nodes.
 func outlineOf(nodes []Node) outline {
 	n := len(nodes)
 	o := outline{parent: make([]int, n), order: make([]int, 0, n)}
-	children := make([][]int, n+1) // the last list contains the children of the window
-	var containers []int           // among the nodes before i
+	children := make([][]int, n+1) // children[n] holds the top-level nodes
+	var containers []int           // containers seen so far
 	for i := range nodes {
 		p := parentOf(nodes, containers, i)
 		o.parent[i] = p
@@ -45,41 +44,41 @@ func outlineOf(nodes []Node) outline {
 		}
 	}
 
-	// Visit the nodes depth first, beginning with the window.
-	var read func(i int)
-	read = func(i int) {
+	// Walk depth first from the top level.
+	var visit func(i int)
+	visit = func(i int) {
 		slices.SortStableFunc(children[i], func(a, b int) int {
 			return cmp.Compare(sortKey(nodes, o.parent[a], a), sortKey(nodes, o.parent[b], b))
 		})
 		for _, c := range children[i] {
 			o.order = append(o.order, c)
-			read(c)
+			visit(c)
 		}
 	}
-	read(n)
+	visit(n)
 	return o
 }
 
-// parentOf returns the index of the parent of node i, or -1 for a node at the top level. containers has
-// the indices of the containers before it.
+// parentOf returns the index of node i's parent, or -1 for a top-level node. containers lists the indexes of the
+// containers before i.
 func parentOf(nodes []Node, containers []int, i int) int {
 	n := &nodes[i]
-	// The buttons for the moves of a task lie on the cluster, but Tab must reach them as a panel of their own.
+	// A task's move buttons are drawn over the cluster, but Tab must treat them as a separate panel.
 	if n.Role.isModal() || n.ID == "moves" {
 		return -1
 	}
-	// The button that folds a section belongs to the heading of that section.
+	// A collapsible section's button belongs to its heading.
 	if n.Fold && i > 0 && nodes[i-1].Role == RoleHeading {
 		return i - 1
 	}
 
-	middle := n.Rect.Center()
+	center := n.Rect.Center()
 	best := -1
 	for _, j := range containers {
 		container := &nodes[j]
-		// A button that is drawn over a table is no part of it.
+		// A button drawn over a table isn't part of it.
 		buttonOverTable := n.Role == RoleButton && (container.Role == RoleTable || container.Role == RoleRow)
-		if !container.Rect.Contains(middle) || buttonOverTable {
+		if !container.Rect.Contains(center) || buttonOverTable {
 			continue
 		}
 		// The smallest container wins, but a dialog or a menu covers all earlier ones.
@@ -91,7 +90,7 @@ func parentOf(nodes []Node, containers []int, i int) int {
 	return best
 }
 
-// sortKey orders node i among the children of a parent. Nodes with equal keys stay in drawing order.
+// sortKey orders node i among its siblings. Ties keep their drawing order.
 func sortKey(nodes []Node, parent, i int) float32 {
 	n := &nodes[i]
 	switch {
@@ -100,12 +99,12 @@ func sortKey(nodes []Node, parent, i int) float32 {
 	case nodes[parent].ID == "top" || nodes[parent].ID == "transport":
 		return n.Rect.X // these bars are drawn from both ends, but read from the left
 	case strings.HasPrefix(n.ID, "link/"):
-		return 1 // the ends of links come last: there are many, and servers are more informative
+		return 1 // links come last, since there are many and servers are more informative
 	}
 	return 0
 }
 
-// panelRank returns the position of a node of the top level in the reading order.
+// panelRank returns a top-level node's rank in the reading order.
 func panelRank(n *Node) int {
 	if n.Role.isModal() {
 		return len(panelOrder)
@@ -116,8 +115,8 @@ func panelRank(n *Node) int {
 	return slices.Index(panelOrder[:], "")
 }
 
-// panel returns the index of the outermost container of node i, which is i itself for a panel. It returns
-// -1 for a node of the top level that is no container.
+// panel returns the index of node i's outermost container, which is i itself for a panel. It returns -1 for a top-level
+// node that isn't a container.
 func (o *outline) panel(t *Tree, i int) int {
 	if o.parent[i] < 0 && !t.Nodes[i].Role.isContainer() {
 		return -1

@@ -5,21 +5,20 @@ import (
 	"raftarium/viz/draw"
 )
 
-// Theme is a palette. Hues mark terms. Red is only for violations and cut links, and grey is for
-// crashed servers.
+// Theme is a colour palette. Hues identify terms, red is reserved for violations and cut links, and grey marks crashed
+// servers.
 type Theme struct {
 	Name string // "dark" or "light"
-	// Background is the colour of the window, Panel that of a panel on it, and Raised that of a button on a
-	// panel. Line is for borders.
+	// Background, Panel and Raised are the backgrounds of the window, panels and buttons respectively. Line is for
+	// borders.
 	Background, Panel, Raised, Line draw.Color
 	// Dim is for secondary text, and Accent for the selection, the focus and the recommended action.
 	Text, Dim, Accent, OK, Danger, Warning draw.Color
-	// OnAccent is the colour of text on Accent. OnTerm is the colour of text on the colour of a
-	// term.
+	// OnAccent and OnTerm are for text drawn on Accent and on a term's colour.
 	OnAccent, OnTerm draw.Color
 	// Down is the colour of crashed servers.
 	Down draw.Color
-	// OneTermColor gives all terms the colour of the first, for a lesson that has not introduced them.
+	// OneTermColor gives every term the first term's colour, for lessons that haven't introduced terms yet.
 	OneTermColor bool
 }
 
@@ -39,18 +38,17 @@ var Light = Theme{
 	OnAccent: draw.RGB(0xffffff), OnTerm: draw.RGB(0x0b1018), Down: draw.RGB(0x9aa6b5),
 }
 
-// termColors contains eight hues that people with colour blindness can distinguish, after Okabe and
-// Ito.
+// termColors holds eight hues that colour-blind users can tell apart, based on the Okabe-Ito palette.
 var termColors = [8]draw.Color{
 	draw.RGB(0x56b4e9), draw.RGB(0xe69f00), draw.RGB(0x2bb594), draw.RGB(0xcc79a7),
 	draw.RGB(0xf0e442), draw.RGB(0x5b8def), draw.RGB(0xb794f6), draw.RGB(0xb08968),
 }
 
-// darkYellow replaces the yellow of termColors on the light background, which is nearly as bright.
+// darkYellow replaces termColors' yellow in the light theme, whose background is nearly as bright.
 var darkYellow = draw.RGB(0xbdb200)
 
-// Term returns the colour of a term. The colours repeat after eight terms, so the number is always
-// written too. Term 0, before the first election, has the colour Dim.
+// Term returns term's colour. Colours repeat every eight terms, so the number is always shown too. Term 0, before the
+// first election, is Dim.
 func (t *Theme) Term(term raft.Term) draw.Color {
 	if term == 0 {
 		return t.Dim

@@ -6,7 +6,7 @@ import (
 	"raftarium/viz/draw"
 )
 
-// Role is the purpose of a node. The names are those of ARIA.
+// Role is a node's purpose, named as in ARIA.
 type Role string
 
 // The roles in use.
@@ -20,8 +20,8 @@ const (
 	RoleTextBox  Role = "textbox"
 	RoleImage    Role = "img"    // a drawn object: a server, a client, a message, a log cell
 	RoleGroup    Role = "group"  // a panel
-	RoleText     Role = "text"   // a text
-	RoleStatus   Role = "status" // a text that a screen reader announces when it changes
+	RoleText     Role = "text"   // static text
+	RoleStatus   Role = "status" // text that screen readers announce when it changes
 	RoleDialog   Role = "dialog"
 )
 
@@ -36,8 +36,8 @@ const (
 	roleCell         Role = "cell" // an image in a row, only in the mirror
 )
 
-// takesPointer reports whether the pointer can hit nodes with this role.
-func (r Role) takesPointer() bool {
+// hitTestable reports whether the pointer can hit nodes with this role.
+func (r Role) hitTestable() bool {
 	switch r {
 	case RoleGroup, RoleText, RoleHeading, RoleTabList, RoleTable, RoleRow, RoleRowHeader, RoleColumnHeader:
 		return false
@@ -45,8 +45,7 @@ func (r Role) takesPointer() bool {
 	return true
 }
 
-// isContainer reports whether a node with this role is the parent of the later nodes whose middle is inside
-// its rectangle: see parentOf.
+// isContainer reports whether nodes with this role adopt later nodes whose centres they cover; see parentOf.
 func (r Role) isContainer() bool {
 	switch r {
 	case RoleGroup, RoleDialog, RoleMenu, RoleTabList, RoleTable, RoleRow:
@@ -55,44 +54,43 @@ func (r Role) isContainer() bool {
 	return false
 }
 
-// isModal reports whether a node with this role keeps the keyboard focus inside itself.
+// isModal reports whether nodes with this role trap the keyboard focus.
 func (r Role) isModal() bool { return r == RoleDialog || r == RoleMenu }
 
 // Node is an element of the interface.
 type Node struct {
-	// ID is unique and does not change between frames: "button/crash", "server/2", "client/1",
-	// "message/812", "cell/3/17", "slider/loss".
+	// ID is unique and stable across frames, such as "button/crash", "server/2", "client/1", "message/812",
+	// "cell/3/17", "slider/loss".
 	ID    string
 	Role  Role
 	Label string
-	Value string // its present value: "5 %", "leader, currentTerm 7"
+	Value string // current value, such as "5 %" or "leader, currentTerm 7"
 	Rect  draw.Rect
 	// Focusable reports whether Tab and the arrows can reach the node.
 	Focusable bool
 	Disabled  bool
 	Selected  bool // pressed, checked or chosen
-	// Fold marks the button of a section that can be folded. Selected means that the section is
-	// open. The node before it is the section's heading.
+	// Fold marks a collapsible section's button, for which Selected means expanded. The preceding node is the section's
+	// heading.
 	Fold bool
-	// Min, Max and Now are the range and the value of a slider.
+	// Min, Max and Now are a slider's range and current value.
 	Min, Max, Now float64
 	// Key is the keyboard shortcut, or "".
 	Key string
 }
 
-// Tree contains the nodes on the screen in drawing order: later nodes are on top. It is a flat list. The
-// nesting and the reading order follow from the roles and the rectangles: see outline.go.
+// Tree holds the on-screen nodes in drawing order, so later nodes are on top. Despite its name it's a flat list;
+// outline.go derives the nesting and reading order from the roles and rectangles.
 type Tree struct {
 	Nodes []Node
-	// recent contains the IDs of the nodes that had the keyboard focus, the latest last. Tab
-	// returns to them.
+	// recent lists the IDs of recently focused nodes, newest last, so that Tab can return to them.
 	recent []string
 }
 
-// Reset empties the tree and keeps its memory.
+// Reset empties the tree but keeps its memory.
 func (t *Tree) Reset() { t.Nodes = t.Nodes[:0] }
 
-// Add appends a node and returns it. The caller may change the node until the next call of Add.
+// Add appends n and returns a pointer to it, which is valid until the next call to Add.
 //
 //go:noinline
 func (t *Tree) Add(n Node) *Node {
@@ -104,7 +102,7 @@ func (t *Tree) Add(n Node) *Node {
 func (t *Tree) At(p draw.Point) *Node {
 	for i := len(t.Nodes) - 1; i >= 0; i-- {
 		n := &t.Nodes[i]
-		if n.Role.takesPointer() && n.Rect.Contains(p) {
+		if n.Role.hitTestable() && n.Rect.Contains(p) {
 			return n
 		}
 	}
@@ -121,9 +119,8 @@ func (t *Tree) Find(id string) *Node {
 	return nil
 }
 
-// Mirror returns the nodes in reading order, each after the node that contains it. Each panel
-// begins with a heading. scale is the number of device pixels per point. key returns the keyboard
-// shortcut of a node.
+// Mirror returns the nodes in reading order, parents first, with a heading added to each labelled panel. scale is in
+// device pixels per point, and key returns a node's keyboard shortcut.
 func (t *Tree) Mirror(scale float32, key func(*Node) string) []MirrorNode {
 	o := outlineOf(t.Nodes)
 	out := make([]MirrorNode, 0, len(t.Nodes)+len(panelOrder))
@@ -131,7 +128,7 @@ func (t *Tree) Mirror(scale float32, key func(*Node) string) []MirrorNode {
 		n := &t.Nodes[i]
 		m := MirrorNode{
 			ID: n.ID, Role: n.Role, Label: n.Label, Value: n.Value,
-			Rect:      [4]float32{wholePixels(n.Rect.X, scale), wholePixels(n.Rect.Y, scale), wholePixels(n.Rect.W, scale), wholePixels(n.Rect.H, scale)},
+			Rect:      [4]float32{toPixels(n.Rect.X, scale), toPixels(n.Rect.Y, scale), toPixels(n.Rect.W, scale), toPixels(n.Rect.H, scale)},
 			Focusable: n.Focusable, Disabled: n.Disabled, Selected: n.Selected, Min: n.Min, Max: n.Max, Now: n.Now, Key: key(n),
 		}
 		parent := o.parent[i]
@@ -142,7 +139,7 @@ func (t *Tree) Mirror(scale float32, key func(*Node) string) []MirrorNode {
 		m.adaptToARIA(t.Nodes, i, parent)
 		out = append(out, m)
 
-		// Users of screen readers jump from heading to heading, so each panel gets one.
+		// Screen reader users navigate by heading, so give each panel one.
 		isPanel := parent < 0 && (n.Role == RoleGroup || n.Role == RoleDialog)
 		if isPanel && n.Label != "" {
 			out = append(out, MirrorNode{ID: n.ID + "/heading", Role: RoleHeading, Label: n.Label, Rect: m.Rect, In: n.ID, Level: 2})
@@ -151,10 +148,10 @@ func (t *Tree) Mirror(scale float32, key func(*Node) string) []MirrorNode {
 	return out
 }
 
-// maxRecent is the maximum number of remembered focused nodes.
+// maxRecent limits the length of Tree.recent.
 const maxRecent = 32
 
-// rememberFocus records that a node has the focus.
+// rememberFocus makes id the newest entry in t.recent, evicting the oldest if it's full.
 func (t *Tree) rememberFocus(id string) {
 	isLatest := len(t.recent) > 0 && t.recent[len(t.recent)-1] == id
 	if id == "" || isLatest {

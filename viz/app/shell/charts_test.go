@@ -203,7 +203,7 @@ func TestNoViewShowsEventsAfterAQuestion(t *testing.T) {
 	}
 	for _, key := range []string{"#", "}", "0", "$", "%"} {
 		a, b := rigs[0].shows(key), rigs[1].shows(key)
-		if !samePicture(a.list, b.list) || a.Mirror(1) != b.Mirror(1) || strings.Contains(a.Mirror(1), "Secret") {
+		if !sameDrawList(a.list, b.list) || a.Mirror(1) != b.Mirror(1) || strings.Contains(a.Mirror(1), "Secret") {
 			t.Errorf("after %s, the screen depends on later events", key)
 		}
 	}

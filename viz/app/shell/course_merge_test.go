@@ -13,7 +13,7 @@ func TestTwoWindowsMergeTheirProgress(t *testing.T) {
 	first.tick(addressInterval)
 	second.OpenAddress(link.Start{Open: "lesson-2", Step: 3}.Encode(), true)
 	second.tick(addressInterval)
-	if got := openWith(t, wide, o).course.Lessons; got["lesson-1"].Step != 2 || got["lesson-2"].Step != 3 {
+	if got := openWith(t, wide, o).progress.Lessons; got["lesson-1"].Step != 2 || got["lesson-2"].Step != 3 {
 		t.Errorf("got %+v", got)
 	}
 }

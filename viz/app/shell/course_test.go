@@ -50,8 +50,8 @@ func TestEveryScenarioPlaysToItsEndWithEachChoice(t *testing.T) {
 					}
 				}
 			}
-			if r.course.Lessons[sc.Name].Done != (sc.Lesson() || sc.Topic() == scenarios.Puzzles) {
-				t.Errorf("the progress is %+v", r.course)
+			if r.progress.Lessons[sc.Name].Done != (sc.Lesson() || sc.Topic() == scenarios.Puzzles) {
+				t.Errorf("the progress is %+v", r.progress)
 			}
 		})
 	}
@@ -96,7 +96,7 @@ func TestEveryStopIsLegibleInALectureHall(t *testing.T) {
 	slow.Test(t, "draws each stop of each lesson")
 	for _, sc := range append(timedLessons(t), scenarios.Library()...) {
 		r := open(t, projector)
-		r.Apply(present{true})
+		r.Apply(setPresenting{true})
 		r.Apply(openFromLibrary{Scenario: &sc})
 		for i, stop := range r.guide.Stops() {
 			r.Apply(headline.GoToStop(i))

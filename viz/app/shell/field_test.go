@@ -69,9 +69,9 @@ func TestPhoneKeyboardInputArrives(t *testing.T) {
 	}
 	r.Apply(showDialog{onscreen.DialogCommand})
 	r.tick(1)
-	r.Type(strings.Repeat("\u00e9", maxField), strings.Repeat("x", maxField))
-	if n := len(r.field.Text); n > maxField {
-		t.Errorf("the field takes %d bytes, more than %d", n, maxField)
+	r.Type(strings.Repeat("\u00e9", maxFieldBytes), strings.Repeat("x", maxFieldBytes))
+	if n := len(r.field.Text); n > maxFieldBytes {
+		t.Errorf("the field takes %d bytes, more than %d", n, maxFieldBytes)
 	}
 	// The keyboard types at the caret.
 	r.Type("he", "l")

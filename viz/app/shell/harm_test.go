@@ -53,13 +53,13 @@ func (r *rig) checkFollowUp() {
 	if run == nil || run.EndsReplay {
 		return
 	}
-	lines, progress := r.lines(), r.course.Lessons[r.origin.file.Name]
+	lines, progress := r.lines(), r.progress.Lessons[r.origin.file.Name]
 	r.click("task/followup")
 	r.awaitTurn()
 	r.wantTaskTitle(run.Title)
 	r.checkText("in the follow-up")
 	r.checkCells("in the follow-up")
-	if got := r.course.Lessons[r.origin.file.Name]; !slices.Equal(r.lines(), lines) || got != progress {
+	if got := r.progress.Lessons[r.origin.file.Name]; !slices.Equal(r.lines(), lines) || got != progress {
 		r.t.Errorf("after the follow-up, the run is %q with the progress %+v; want %q and %+v", r.lines(), got, lines, progress)
 	}
 }

@@ -93,7 +93,7 @@ func checkLabelsOfHints(t *testing.T, presenting bool) {
 		checked += len(missing)
 		r := open(t, laptop)
 		r.Apply(openFromLibrary{Scenario: &sc})
-		r.Apply(present{presenting})
+		r.Apply(setPresenting{presenting})
 		r.Apply(headline.GoToStop(slices.IndexFunc(r.guide.Stops(), func(s lecture.Stop) bool { return s.Task })))
 		r.settle()
 		solution, _, _ := strings.Cut(strings.TrimSpace(readTestdata(t, sc.Name+".solution")), "\n\n")

@@ -20,30 +20,29 @@ import (
 
 // This file passes typed and pasted text to the open field, the log editor or the answer to "Find the bug".
 
-// A phone shows its keyboard only for a field of the page, and dead keys and input methods work only there. The page
-// therefore places its own input element over the field of the canvas, and the user types into that.
+// On-screen keyboards, dead keys and input methods only work with real HTML fields. The page therefore overlays an
+// input element on the field drawn in the canvas, and the user types into that.
 
 // Typing describes the open text field.
 type Typing struct {
 	Label string
-	// Mode is the suitable keyboard, as a value of HTML's inputmode.
+	// Mode selects the on-screen keyboard. It's an HTML inputmode value.
 	Mode string
 	// Before and After are the text before and after the caret.
 	Before, After string
 	Rect          draw.Rect
-	// Selected reports that the whole text is selected.
+	// Selected is true if all of the text is selected.
 	Selected bool
-	// Extent is the size of a selected part in bytes: at the start of After, or at the end of Before if
-	// it is negative.
+	// Extent is the length in bytes of a partial selection, which covers the start of After or, if negative, the end of
+	// Before.
 	Extent int
-	// OnButton reports that Tab has moved the focus from the field to a button of its dialog.
+	// OnButton is true if the user has tabbed from the field to one of the dialog's buttons.
 	OnButton bool
-	// KeysOnly reports that there is no text to edit: the grid of the log editor takes each character as
-	// a key.
+	// KeysOnly is true if there's no text to edit, because the log editor's grid treats each character as a key press.
 	KeysOnly bool
 }
 
-// inputModeOf returns the keyboard for the field of a dialog, or "" if the dialog has no field.
+// inputModeOf returns the HTML inputmode for d's text field, or "" if it has none.
 func inputModeOf(d onscreen.Dialog) string {
 	if f := dialogKinds[d].form; f != nil {
 		return f.mode
@@ -51,8 +50,7 @@ func inputModeOf(d onscreen.Dialog) string {
 	return ""
 }
 
-// setFocus moves the focus to a node. In a field of a card it also selects the text, which is usually
-// replaced as a whole.
+// setFocus focuses node. Entering a card's field also selects its text, since users usually replace all of it.
 func (s *Shell) setFocus(node string) {
 	f := s.model.cards.Field(node)
 	if f != nil && s.model.focus != node {
@@ -62,7 +60,7 @@ func (s *Shell) setFocus(node string) {
 	s.dirty = true
 }
 
-// Typing returns the text field of the last layout. ok is false if there is none.
+// Typing describes the open text field as of the last layout. ok is false if there is none.
 func (s *Shell) Typing() (t Typing, ok bool) {
 	m := &s.model
 	if m.screen.Dialog() == onscreen.DialogLogs {
@@ -83,8 +81,8 @@ func (s *Shell) Typing() (t Typing, ok bool) {
 	return t, true
 }
 
-// typingInGrid describes the cursor of the log editor as a field. ok is false on a touch screen, where the editor
-// draws its own keys.
+// typingInGrid presents the log editor's cursor as a field. ok is false on a touch screen, where the editor draws its
+// own keypad.
 func (s *Shell) typingInGrid() (t Typing, ok bool) {
 	n := s.tree.Find(logeditor.CursorID)
 	if n == nil || s.model.usesTouch || !s.inGrid() {
@@ -93,13 +91,13 @@ func (s *Shell) typingInGrid() (t Typing, ok bool) {
 	return Typing{Label: n.Label + ", " + n.Value, Mode: "numeric", Rect: n.Rect, KeysOnly: true}, true
 }
 
-// onDialogButton reports whether the focus is on a button of a dialog that has a field.
+// onDialogButton reports whether the focus is on a button in a dialog with a text field.
 func (s *Shell) onDialogButton() bool {
 	return s.model.dialogHasField() && dialog.IsButton(&s.tree, s.model.focus)
 }
 
-// TextAt returns the keyboard, as a value of HTML's inputmode, for the field that is at p or that a tap at p opens.
-// It returns "" if there is none. It only predicts the effect of the tap, and changes nothing.
+// TextAt returns the HTML inputmode of the field at p, or of the field that tapping p would open. It returns "" if
+// there is none, and has no side effects.
 func (s *Shell) TextAt(p draw.Point) string {
 	n := s.tree.At(p)
 	if n == nil || n.Disabled {
@@ -112,8 +110,8 @@ func (s *Shell) TextAt(p draw.Point) string {
 		return s.model.fieldMode()
 	}
 
-	// Unwrap the intent of the node, to see whether it opens a dialog with a field. The order is that of the nesting:
-	// a menu entry may wrap a Closing, and that a command. A new intent that opens a field needs a case below.
+	// Unwrap the node's intent, outermost first, to see whether it opens a dialog with a field: a menu item may wrap a
+	// Closing, which may wrap a command. Any new intent that opens a field needs a case below.
 	i := s.intentOf(n.ID)
 	if entry, ok := i.(popup.Choose); ok {
 		i = entry.Intent
@@ -137,8 +135,7 @@ func (s *Shell) TextAt(p draw.Point) string {
 	return ""
 }
 
-// Type replaces the text of the open field. before and after are the parts before and after the
-// caret.
+// Type sets the open field's text to before+after, with the caret between the two.
 func (s *Shell) Type(before, after string) {
 	if f := s.model.openField(); f != nil {
 		f.Set(before, after)
@@ -146,8 +143,8 @@ func (s *Shell) Type(before, after string) {
 	}
 }
 
-// Enter submits the text of the open field. On the card of a client, it moves the focus from the field for the key to
-// that for the value. From there, it sends an Append.
+// Enter submits the open field. On a client's card it moves from the key field to the value field, and from there sends
+// an Append.
 func (s *Shell) Enter() {
 	m := &s.model
 	if m.openField() == nil {
@@ -159,8 +156,8 @@ func (s *Shell) Enter() {
 	case m.focus == cards.KeyID:
 		s.setFocus(cards.ValueID)
 	default:
-		s.Apply(cards.Send{Kind: kv.Append}) // closes the card if it succeeds
-		if m.card != nil {                   // a field has an error
+		s.Apply(cards.Send{Kind: kv.Append}) // closes the card on success
+		if m.card != nil {                   // a field is invalid
 			m.focus = m.cards.NextField()
 		}
 	}
@@ -195,7 +192,7 @@ func (s *Shell) typeInField(f *widget.Field, in *ui.Input) {
 	for _, k := range in.Keys {
 		switch k.Name {
 		case "Enter":
-			if k.Repeat { // a held Enter has opened the field, and must not submit it
+			if k.Repeat { // the held Enter that opened the field mustn't also submit it
 				return
 			}
 			pressedButton := onButton && s.pressNode(s.model.focus)
@@ -220,7 +217,7 @@ func (s *Shell) typeInField(f *widget.Field, in *ui.Input) {
 	}
 }
 
-// pasteKey handles Ctrl+V for a host that can read the clipboard. A page sends [Paste] instead.
+// pasteKey handles Ctrl+V on hosts that can read the clipboard. A web page sends [Paste] instead.
 func (s *Shell) pasteKey(in *ui.Input) {
 	host, ok := s.model.host.(interface{ Clipboard() (string, error) })
 	if !ok || !slices.Contains(in.Keys, ui.Key{Name: "V", Ctrl: true}) {
@@ -234,14 +231,14 @@ func (s *Shell) pasteKey(in *ui.Input) {
 	s.Apply(Paste{text})
 }
 
-// editorKeys handles the keyboard while the editor is open. After Tab, a button has the keys, until
-// the user types a digit.
+// editorKeys handles the keyboard in the log editor. Once the user tabs to a button, keys go there until a digit is
+// typed.
 func (s *Shell) editorKeys(in *ui.Input) {
 	m := &s.model
 	if m.focus == "button/logs" { // the button that opened the editor
 		m.focus = ""
 	}
-	// A Japanese input method types full-width digits and its own comma.
+	// Japanese input methods produce full-width digits and an ideographic comma.
 	for _, r := range strings.ReplaceAll(norm.NFKC.String(string(in.Runes)), "、", ",") {
 		if r >= '0' && r <= '9' {
 			m.focus = ""
@@ -251,7 +248,7 @@ func (s *Shell) editorKeys(in *ui.Input) {
 		}
 	}
 	for _, k := range in.Keys {
-		editorClosed := m.screen.Dialog() != onscreen.DialogLogs // by an earlier key of this tick
+		editorClosed := m.screen.Dialog() != onscreen.DialogLogs // by an earlier key in this tick
 		if k.Ctrl || k.Alt || editorClosed {
 			continue
 		}
@@ -264,10 +261,10 @@ func (s *Shell) editorKeys(in *ui.Input) {
 	}
 }
 
-// inGrid reports whether the keys go to the editor's grid of terms, and not to one of its buttons.
+// inGrid reports whether keys go to the editor's grid of terms rather than to a button.
 func (s *Shell) inGrid() bool { return s.model.focus == "" || s.model.focus == logeditor.CursorID }
 
-// bugAnswerKeys reads the digits of the event number from the keyboard.
+// bugAnswerKeys handles typing the event number in "Find the bug".
 func (s *Shell) bugAnswerKeys(in *ui.Input) {
 	for _, r := range in.Runes {
 		if r >= '0' && r <= '9' {

@@ -113,8 +113,8 @@ func TestANewVisitorFollowsTheHighlightThroughTheIntroduction(t *testing.T) {
 			}
 			r.click(want)
 		}
-		if len(stops) != 13 || r.puzzleNumber() != 1 || r.screen.HasToast() || r.tree.Find(introID) != nil || !r.course.Lessons[scenarios.Intro].Done {
-			t.Errorf("%v: after %d stops, the run is %q with the toast %v and the progress %+v", size, len(stops), r.name, r.screen.Toast(), r.course)
+		if len(stops) != 13 || r.puzzleNumber() != 1 || r.screen.HasToast() || r.tree.Find(introID) != nil || !r.progress.Lessons[scenarios.Intro].Done {
+			t.Errorf("%v: after %d stops, the run is %q with the toast %v and the progress %+v", size, len(stops), r.name, r.screen.Toast(), r.progress)
 		}
 	}
 }
@@ -232,7 +232,7 @@ func TestALinkKeepsHideAndPress(t *testing.T) {
 
 func TestTheOfferStaysUntilItIsClosedOrALessonOpens(t *testing.T) {
 	for _, size := range []draw.Point{laptop, handset} {
-		for _, end := range []string{closeOfferID, introID} {
+		for _, end := range []string{closeWelcomeID, introID} {
 			r := open(t, size).lead()
 			r.find("welcome/text", "Raft keeps")
 
@@ -271,7 +271,7 @@ func TestAnActionEndsTheOfferForThisVisit(t *testing.T) {
 
 func TestTheLogsGetTheRoomOfTheOfferWithoutAJump(t *testing.T) {
 	const longestStep = 3 // in points per tick
-	for _, id := range []string{"button/fire", "button/partition", closeOfferID} {
+	for _, id := range []string{"button/fire", "button/partition", closeWelcomeID} {
 		r := open(t, laptop).lead()
 		wantHeight := r.areas.Logs.H + headline.WelcomeHeight
 		top := r.areas.Logs.Y

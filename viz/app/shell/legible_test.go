@@ -94,7 +94,7 @@ func TestLargeTypeKeepsAllControls(t *testing.T) {
 					if !r.areas.Narrow {
 						continue
 					}
-					r.Apply(showDrawer{d})
+					r.Apply(toggleDrawer{d})
 				}
 				r.tick(4)
 				usual, drawer, name := r.controls(), r.areas.More, r.nameSizes()["S1"]

@@ -5,15 +5,15 @@ import (
 	"raftarium/web/link"
 )
 
-// This file has the modes of display: the presentation, and the saved settings.
+// This file handles presentation mode and the saved display settings.
 //
-// A presentation shows the run in a lecture hall: with large text, few controls, and the keys of a remote control. An
-// embed, which is the visualizer inside another page, is a presentation that the user cannot end.
+// Presentation mode is for lecture halls: it has large text, few controls and support for a remote. An embed is a
+// presentation that the user can't exit.
 
-// presentation is the state of the mode for a lecture hall.
+// presentation is the state of presentation mode.
 type presentation struct {
 	presenting    bool
-	embedded      bool // the presentation is a part of another page
+	embedded      bool // running inside another page
 	screenBlanked bool // the lecturer has blanked the screen
 }
 
@@ -22,14 +22,14 @@ func presentationOf(l link.Start) presentation {
 	return presentation{presenting: l.Present || l.Embed, embedded: l.Embed}
 }
 
-// inLecture reports whether a lecturer presents. Unlike presenting, it is false in an embed.
+// inLecture reports whether a lecturer is presenting. Unlike presenting, it's false in an embed.
 func (p *presentation) inLecture() bool { return p.presenting && !p.embedded }
 
-// present starts or ends the presentation mode. The run and the playhead stay.
-type present struct{ on bool }
+// setPresenting enters or leaves presentation mode, keeping the run and the playhead.
+type setPresenting struct{ on bool }
 
-// apply also ends a blank screen, so present{on: true} is useful during a presentation too.
-func (i present) apply(m *model) {
+// apply also unblanks the screen, so setPresenting{on: true} is useful during a presentation too.
+func (i setPresenting) apply(m *model) {
 	if m.embedded {
 		return
 	}
@@ -44,13 +44,13 @@ func (i present) apply(m *model) {
 		m.selection = selection{}
 		m.resumeStops()
 	}
-	m.updateAddress() // the page learns from the address that F5 must no longer reload it
+	m.updateAddress() // the URL tells the page to stop F5 from reloading it
 }
 
-// Settings are saved from one start of the program to the next.
+// Settings holds the preferences that persist between launches.
 type Settings = settings.Settings
 
-// changeSettings changes the settings, and saves them.
+// changeSettings is an intent to modify and save the settings.
 type changeSettings func(*Settings)
 
 func (change changeSettings) apply(m *model) {
@@ -58,7 +58,7 @@ func (change changeSettings) apply(m *model) {
 	m.settings.Save(m.host)
 }
 
-// setLarge switches between large type, for a projector, and normal type.
+// setLarge turns large type for projectors on or off.
 type setLarge struct{ On bool }
 
 func (i setLarge) apply(m *model) {

@@ -11,33 +11,34 @@ import (
 	"raftarium/viz/scene"
 )
 
-// The drawer is the column beside the cluster. It shows either More, with further faults and settings, or Details,
-// with the inspector or an explanation, the event log and the timeline. Details opens on request, and also by itself
-// when the user selects a thing or asks for an explanation.
+// The drawer is the column next to the cluster. It shows either More (extra faults and settings) or Details (the
+// inspector or an explanation, plus the event log and timeline). Details also opens automatically when the user selects
+// a thing or asks for an explanation.
 
-// hasDetailsSubject reports whether the user has chosen a subject for Details: an explanation, or a thing to inspect.
+// hasDetailsSubject reports whether Details has an explanation or a selected thing to show.
 func (m *model) hasDetailsSubject() bool {
 	return m.explanation.IsOpen() || m.selectionOpensDetails()
 }
 
-// showsDetails reports whether Details is open, on request or because it has a subject. More has priority over it.
+// showsDetails reports whether Details is open, either by request (screen.Drawer) or because it has a subject. More
+// takes priority.
 //
-// screen.Drawer is only the request, and showsDetails adds the subject. shownDrawer says what is really drawn: it
-// also knows that a presentation, and a lesson that hides the tools, have no drawer.
+// To find out what's actually drawn, use shownDrawer: presentations and lessons that hide the tools have no drawer at
+// all.
 func (m *model) showsDetails(phone bool) bool {
 	drawer := m.screen.Drawer()
 	requested := drawer == onscreen.DrawerDetails || (drawer == onscreen.DrawerIfWide && !phone)
 	return drawer != onscreen.DrawerMore && (requested || m.hasDetailsSubject())
 }
 
-// showDrawer opens a drawer, or closes it if it is open.
-type showDrawer struct{ Drawer onscreen.Drawer }
+// toggleDrawer opens a drawer, or closes it if it's already open.
+type toggleDrawer struct{ Drawer onscreen.Drawer }
 
-func (i showDrawer) apply(m *model) {
+func (i toggleDrawer) apply(m *model) {
 	switch {
 	case i.Drawer == onscreen.DrawerDetails && m.showsDetails(m.isPhone):
 		m.screen.CloseDrawer()
-		Select{}.apply(m) // deselects, or the selection would keep Details open
+		Select{}.apply(m) // deselect, or the selection would keep Details open
 	case m.screen.Drawer() == i.Drawer:
 		m.screen.CloseDrawer()
 	default:
@@ -50,8 +51,8 @@ func (m *model) sliderRun() more.Run {
 	return more.Run{Run: m.setup(), World: m.player.World.World, Appends: m.operations.Appends}
 }
 
-// fold folds a section of the controls away, or unfolds it.
-func (m *model) fold(section string) {
+// toggleSection collapses or expands a section of the More drawer.
+func (m *model) toggleSection(section string) {
 	m.settings.ToggleFold(section)
 	m.settings.Save(m.host)
 	if !m.settings.Folded(section) {
@@ -59,13 +60,13 @@ func (m *model) fold(section string) {
 	}
 }
 
-// An explanation lists the events that have led to an entry, a client's operation, an election or a violation. It
-// appears in the drawer Details. A story.Subject says which of these it is about.
+// An explanation lists the events that led to an entry, client operation, election or violation, identified by a
+// story.Subject. It appears in the Details drawer.
 
-// showExplanation opens an explanation. The zero value closes it.
+// showExplanation opens an explanation, or closes it if about is zero.
 func (m *model) showExplanation(about story.Subject) {
-	// The entries with which a run starts belong to a client that never sends a request. Its sequence numbers are log
-	// indexes, so the entry is explained in place of the operation.
+	// A run's initial entries belong to a dummy client that never sends requests. Its sequence numbers are log indexes,
+	// so explain the entry instead of the operation.
 	if about.Client == cluster.GivenClient {
 		index := raft.Index(about.Seq)
 		about = story.Subject{Index: index, Term: m.view.Ledger.CommittedTerm(index)}
@@ -88,14 +89,14 @@ func (m *model) closeExplanation() {
 	}
 }
 
-// uncoverCluster closes the explanation on a phone, where it has the place of the cluster.
+// uncoverCluster closes the explanation on a phone, where it hides the cluster.
 func (m *model) uncoverCluster() {
 	if m.isPhone && m.screen.Tab() == onscreen.TabCluster && m.explanation.IsOpen() {
 		m.closeExplanation()
 	}
 }
 
-// visitNote goes to the instant of a note, and opens the explanation of its operation or election.
+// visitNote jumps to n's event and explains its operation or election.
 func (m *model) visitNote(n cluster.Note) {
 	m.pauseAndSaveAddress()
 	switch {
@@ -104,12 +105,12 @@ func (m *model) visitNote(n cluster.Note) {
 	case n.Kind == cluster.NoteLeader:
 		m.showExplanation(story.Subject{Elected: n.Term})
 	case n.Kind == cluster.NoteViolation:
-		m.explanation.Close() // the card of the violation opens on arrival
+		m.explanation.Close() // the violation's card opens on arrival
 	}
 	m.player.JumpToEvent(n.ID, playback.Arrival{Arrived: m.addHistoryEntry})
 }
 
-// explainIn makes a future the current one, and opens an explanation in it.
+// explainIn switches to future and opens an explanation there.
 func (m *model) explainIn(future *travel.Future, about story.Subject) {
 	other := future != m.travel.Current()
 	m.switchFuture(future)

@@ -17,11 +17,12 @@ import (
 	"raftarium/viz/scene"
 )
 
-// This file has the exercises outside the course: exam questions, the log editor, written histories and seeded bugs.
+// This file handles the exercises outside the course: exam questions, the log editor, written histories and seeded
+// bugs.
 
-// An exam question asks what the present logs allow, for example whether S3 can become the leader. The answer takes
-// the place of the cluster, and holds only for the instant of the question. It can come with a demonstration: a
-// future of the run in which the thing happens. The dialog Practice poses generated questions of the same kinds.
+// An exam question asks what the current logs allow, such as whether S3 can become leader. The answer replaces the
+// cluster view. It may come with a demonstration, which is a future in which the event happens. The Practice dialog
+// generates questions of the same kinds.
 
 // firstExamQuestion returns the first question about the selected thing, or the zero value.
 func (m *model) firstExamQuestion() widget.Item {
@@ -31,7 +32,7 @@ func (m *model) firstExamQuestion() widget.Item {
 	return widget.Item{}
 }
 
-// examAnswer is the open answer to an exam question. It holds only while the playhead is at askedAt.
+// examAnswer is the open answer to an exam question. It's only valid while the playhead is at askedAt.
 type examAnswer struct {
 	exam.AnswerPanel
 	askedAt playback.Playhead
@@ -42,7 +43,7 @@ func (m *model) askExamQuestion(question exam.Ask) {
 	p := m.player
 	p.Halt()
 
-	// A question about a commit has the index of its entry in the field N of the fact.
+	// For commit questions, the fact's N field is the entry's index.
 	ask := p.World.Answer
 	if question.Commit {
 		ask = func(f script.Fact) (cluster.Answer, error) { return p.World.Committable(raft.Index(f.N), f.Term) }
@@ -53,8 +54,8 @@ func (m *model) askExamQuestion(question exam.Ask) {
 		return
 	}
 
-	// showsExamAnswer is false while there is a selection, an armed tool, a drawer or another view, and Layout would
-	// then drop the answer. So these are cleared first.
+	// Clear any selection, armed tool, drawer or other view first. They make showsExamAnswer false, so Layout would
+	// discard the answer.
 	Select{}.apply(m)
 	m.stage.Cancel()
 	m.screen.MakeRoomForAnswer()
@@ -65,30 +66,30 @@ func (m *model) askExamQuestion(question exam.Ask) {
 	}
 }
 
-// showsExamAnswer reports whether an answer stands in the place of the cluster. It holds only for the
-// instant of its question, and gives way to anything else that needs the stage.
+// showsExamAnswer reports whether an answer is replacing the cluster view. It's only shown at the position where the
+// question was asked, and gives way to anything else that needs the stage.
 func (m *model) showsExamAnswer() bool {
 	if m.examAnswer == nil || m.player.Playing || m.player.Playhead() != m.examAnswer.askedAt {
 		return false
 	}
-	hasSelection := m.selected.Kind != scene.Nothing && m.selectedFor != forMenu // a menu selects only while it is open
+	hasSelection := m.selected.Kind != scene.Nothing && m.selectedFor != forMenu // a menu's selection is only temporary
 	hasRoom := m.screen.Tab() == onscreen.TabCluster && m.screen.Drawer() == onscreen.NoDrawer
 	return hasRoom && !hasSelection && !m.explanation.IsOpen() && !m.toolArmed()
 }
 
-// askNext replaces the open answer with that about another server or cell, if it has a question.
-type askNext struct{ about scene.Thing }
+// askAbout replaces the open answer with one about another server or cell, if there's a question for it.
+type askAbout struct{ about scene.Thing }
 
-func (i askNext) apply(m *model) { m.perform(m.examAnswer.AskAbout(m.view, i.about)) }
+func (i askAbout) apply(m *model) { m.perform(m.examAnswer.AskAbout(m.view, i.about)) }
 
-// invitesExamQuestions reports whether the caption invites the user to ask exam questions. It does so in a run that
-// starts with prepared logs, until the user acts or starts the time.
+// invitesExamQuestions reports whether the caption should invite exam questions. It does in a run with prepared logs,
+// until the user acts or starts playback.
 func (m *model) invitesExamQuestions() bool {
 	untouched := m.view.Now == 0 && !m.player.Playing && m.userChanges == 0
 	return untouched && m.hasInitialLogs() && !m.guide.Active()
 }
 
-// showDemo starts the future that shows the answer. Its notes replace the stops of the scenario.
+// showDemo starts the future that demonstrates the answer. Its notes replace the scenario's stops.
 func (m *model) showDemo() {
 	if !m.showsExamAnswer() {
 		m.sayProblem("The run has moved on. Ask again.")
@@ -113,7 +114,7 @@ func (m *model) showDemo() {
 	m.guide.PlayDemo(guide.Demo{Title: demo.Title, Last: widget.Item{Label: "Return", Intent: end}})
 }
 
-// endDemo returns to the instant of the question. The future of the demonstration stays.
+// endDemo returns to where the question was asked, keeping the demonstration's future.
 type endDemo struct{ askedAt playback.Playhead }
 
 func (i endDemo) apply(m *model) {
@@ -131,7 +132,6 @@ func (m *model) nextPracticeQuestion() {
 	showDialog{onscreen.DialogPractice}.apply(m)
 }
 
-// openPracticeRun opens the run of the practice question.
 func (m *model) openPracticeRun() {
 	title := m.practiceQuiz.Title()
 	if !m.openInNewEntry(Open{Name: title, Text: m.practiceQuiz.Logs.Scenario}, onscreen.FromFile) {
@@ -144,11 +144,11 @@ func (m *model) openPracticeRun() {
 	}
 }
 
-// In the log editor, the user types the terms of each server's log,
-// as an exam prints them, and starts a run from those logs. The "draft" is the editor's present contents.
+// The log editor lets the user type each server's log as a list of terms, as in an exam, and start a run from there.
+// The "draft" is the editor's current contents.
 
-// editLogs opens the editor with the logs at the playhead. At time 0 of a run that starts with prepared logs
-// (Config.Given), it takes them from the scenario instead, without the terms that were only inferred.
+// editLogs opens the editor on the logs at the playhead. At time 0 of a run with prepared logs (Config.Given), it uses
+// the scenario's logs instead, minus any inferred terms.
 func (m *model) editLogs() {
 	if c := &m.player.Base.Config; m.view.Now == 0 && !c.Given.IsZero() {
 		m.openEditor(logeditor.WithoutInferredTerms(c.Given, c.Servers), c.Servers)
@@ -175,36 +175,35 @@ func (m *model) startFromLogs() {
 	if !m.editor.Valid() {
 		return
 	}
-	o := opening{
+	o := openRequest{
 		scenario: m.setup().WithLogs(m.editor.Complete(), len(m.editor.Logs), m.rules),
 		name:     freePlay,
 		from:     onscreen.FromLogEditor,
-		toast:    popup.Toast{Text: "A new run from your logs.", Silent: true}, // the caption names the questions
+		toast:    popup.Toast{Text: "A new run from your logs.", Silent: true}, // the caption introduces the questions
 	}
 	if err := m.inNewHistoryEntry(func() error { return m.open(o) }); err != nil {
 		m.sayError(err)
 		m.screen.CloseDialog() // it would cover the toast
 	}
 	m.player.Playing = false
-	m.warnOfLogs()
+	m.showRunWarnings()
 }
 
-// warnOfLogs shows the warnings on the run, most of which concern its given logs.
-func (m *model) warnOfLogs() {
+// showRunWarnings shows the scenario's warnings, most of which concern prepared logs.
+func (m *model) showRunWarnings() {
 	if warnings := m.player.Base.Warnings(); len(warnings) > 0 {
 		m.screen.Warn(strings.Join(warnings, " "))
 	}
 }
 
-// showOriginOfLogs opens a run that starts with empty logs and ends with those of the draft. It shows that Raft can
-// reach them.
+// showOriginOfLogs shows that Raft can reach the draft's logs, by opening a run that builds them up from empty.
 func (m *model) showOriginOfLogs() {
 	a, err := cluster.Possible(m.code, m.editor.Scenario())
 	if err != nil || a.Demo == nil {
 		m.editor.ShowProblem("The logs are possible, but their run cannot be shown.")
 		return
 	}
-	o := opening{
+	o := openRequest{
 		scenario: a.Demo.Scenario,
 		name:     a.Demo.Title,
 		from:     onscreen.FromLogsOrigin,
@@ -218,19 +217,16 @@ func (m *model) showOriginOfLogs() {
 	m.guide.PlayDemo(guide.Demo{Title: a.Demo.Title, Last: widget.Item{Label: "Edit logs", Intent: (*model).editLogs}})
 }
 
-// A written history is a list of client operations as text, such as one from a lecture or an exam. The user pastes
-// it, drops it or opens it by a link. The view Histories then shows whether it is linearizable, in place of the
-// history of the run.
-//
-// addHistoryEntry is about another history: that of the browser's Back and Forward.
+// A written history is a list of client operations in text form, perhaps from a lecture or exam, which the user pastes,
+// drops or opens from a link. The Histories view then shows it instead of the run's history, and says whether it's
+// linearizable. It's unrelated to the browser history in addHistoryEntry.
 
-// showsWrittenHistory reports whether the stage shows a written history.
 func (m *model) showsWrittenHistory() bool { return m.charts.ShowsWritten(m.chart()) }
 
-// openWrittenHistory checks the history in a text, and shows the result.
+// openWrittenHistory parses and checks a history, and shows the result.
 type openWrittenHistory struct {
 	text   string
-	linked bool // the history comes from the address, so the browser already has an entry for it
+	linked bool // it came from the URL, so the browser already has an entry for it
 }
 
 func (i openWrittenHistory) apply(m *model) {
@@ -248,7 +244,7 @@ func (i openWrittenHistory) apply(m *model) {
 	m.addHistoryEntry()
 }
 
-// showWritten pauses the run, and shows the result of the check of a written history.
+// showWritten pauses the run and shows the result of checking a written history.
 func (m *model) showWritten(a *history.Answer) {
 	m.player.Halt()
 	m.charts.ShowWritten(a)
@@ -256,18 +252,17 @@ func (m *model) showWritten(a *history.Answer) {
 	m.screen.Uncover()
 }
 
-// In the exercise "Find the bug", the user opens a run of a Raft with a seeded
-// bug, reads a bug report in the place of the caption, and answers with the first wrong event and the missing rule.
+// In "Find the bug", the user opens a run of a Raft with a seeded bug, reads a bug report in the headline, and has to
+// identify the first wrong event and the missing rule.
 
-// bugTrace is the number of events in the trace of a run with a seeded bug. It is large because the
-// first wrong event may be far back.
-const bugTrace = 1 << 16
+// bugTraceEvents is the trace length for runs with a seeded bug. It's large because the first wrong event may be a long
+// way back.
+const bugTraceEvents = 1 << 16
 
-// closeBugReport closes the card with the bug report.
+// closeBugReport closes the bug report card.
 type closeBugReport struct{}
 
-// findBugs shows the list of seeded bugs.
-func (m *model) findBugs() {
+func (m *model) showBugList() {
 	if len(m.code.Bugs) == 0 {
 		m.say("This program has no seeded bugs: they are in the code of raftarium itself.")
 		return
@@ -275,7 +270,7 @@ func (m *model) findBugs() {
 	showDialog{onscreen.DialogBugs}.apply(m)
 }
 
-// openBug opens the run of a seeded bug.
+// openBug opens the named seeded bug's run.
 func (m *model) openBug(name string) {
 	b, ok := m.code.Bug(name)
 	if !ok {
@@ -287,7 +282,7 @@ func (m *model) openBug(name string) {
 
 func (closeBugReport) apply(m *model) { m.showsBugReport = false }
 
-// openBugAnswer opens the dialog in which the user enters an answer. It keeps what they have entered before.
+// openBugAnswer opens the answer dialog, preserving any earlier input.
 func (m *model) openBugAnswer() {
 	if _, ok := m.code.Bug(m.view.Bug); !ok {
 		m.sayProblem("This run has no seeded bug.")

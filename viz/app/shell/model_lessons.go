@@ -15,25 +15,25 @@ import (
 	"raftarium/viz/scene"
 )
 
-// This file leads through one lesson: that of a scenario with stops, or that of a rule.
+// This file handles both kinds of lesson: scenarios with stops, and rule lessons.
 
-// The guide moves between the stops of one lesson. This section adds the steps beyond its first and last stop, and
-// the keys PageUp and PageDown.
+// The guide moves between a lesson's stops. The functions below handle going past either end, and the PageUp and
+// PageDown keys.
 
-// futuresHidden is the answer to a control that would show the answer to a question of a lesson.
+// futuresHidden is shown when a control would give away the answer to a lesson's question.
 const futuresHidden = "Other futures are hidden until you have answered the questions."
 
-// resumeStops opens the card of the stops again.
+// resumeStops returns to the stops after the user has left them.
 func (m *model) resumeStops() { m.guide.Resume() }
 
-// nextStop takes the next step. After the last stop, it presses the button that leads on, usually to the next lesson or
-// puzzle. An embed stays in its own lesson.
+// nextStop advances the lesson. After the last stop it acts like the onward button, which usually opens the next lesson
+// or puzzle. An embed never leaves its lesson.
 func (m *model) nextStop() {
-	if m.guide.Next() { // false if this lesson has no step left
+	if m.guide.Next() { // false at the end of the lesson
 		return
 	}
 	switch {
-	case m.guide.Demo() != nil: // the demonstration of an exam answer has its own last button
+	case m.guide.Demo() != nil: // a demonstration has its own final button
 		m.perform(m.guide.Demo().Last.Intent)
 	case !m.embedded && (m.inIntro() || m.puzzleNumber() > 0 || m.adjacentLesson(1) != nil):
 		m.perform(m.onwardButton().Intent)
@@ -42,7 +42,7 @@ func (m *model) nextStop() {
 	}
 }
 
-// previousStop goes to the stop before the playhead. A presentation continues in the lesson before.
+// previousStop goes to the stop before the playhead. In a presentation, it carries on into the previous lesson.
 func (m *model) previousStop() {
 	before := m.adjacentLesson(-1)
 	if m.guide.Back() {
@@ -55,14 +55,14 @@ func (m *model) previousStop() {
 	m.guide.JumpTo(0)
 }
 
-// pageKey returns the function for the key "PageDown" or "PageUp". In a lesson, these keys move between the stops.
-// Otherwise they go to the next notable event in a presentation, and else scroll the logs.
+// pageKey returns the Command.intent function for "PageDown" or "PageUp". These keys move between stops in a lesson,
+// move between notable events in a presentation, and otherwise scroll the logs.
 func pageKey(name string) func(*model) intent {
 	const entriesPerPage = 8
 	forward := name == "PageDown"
 	return func(m *model) intent {
-		// A second press must not skip an unsolved task, unless the user is presenting. While the run still plays to a
-		// stop, the key only skips the rest of the way.
+		// Don't let an extra press skip an unsolved task, except when presenting. If the run is still playing towards a
+		// stop, the key just jumps ahead to it.
 		atTask := m.guide.TaskOpen() && !m.guide.PlaysToStop() && !m.presenting
 		switch {
 		case forward && m.inTurnBasedTask() && m.guide.Turns.Attempt().Running(): // a move is still playing
@@ -82,21 +82,20 @@ func pageKey(name string) func(*model) intent {
 	}
 }
 
-// scrollLogs moves the logs by a number of indices.
+// scrollLogs scrolls the logs by the given number of entries.
 type scrollLogs struct{ By int }
 
 func (i scrollLogs) apply(m *model) { m.logs.Move(i.By) }
 
-// A lesson introduces the screen step by step, with two lines of its script. "hide" removes parts that it has not
-// explained yet, such as the terms or the tools. "press" hands one action to the user: the run waits, and a button
-// amid the servers performs the action. The code calls that button the cue.
+// A lesson introduces the screen gradually using two script keywords. "hide" removes parts that it hasn't explained
+// yet, such as terms or tools. "press" makes the run wait for the user to perform an action with a button among the
+// servers, called the cue.
 //
-// Two restrictions are easy to confuse. hidesTools is about the screen: the bars lack their buttons, but the user may
-// still act by a key. actionsLocked is about the run: the user's own actions are refused. A task in turns, such as a
-// puzzle, has both.
+// Two restrictions are easy to confuse. hidesTools removes buttons from the bars, but their keys may still work.
+// actionsLocked refuses the user's actions altogether. Both apply in turn-based tasks.
 
-// hiddenParts returns the parts that the lesson hides now. A user who opens a drawer or another view
-// by its key sees everything, including the controls that lead back.
+// hiddenParts returns the parts that the lesson is hiding. A user who opens a drawer or another view by keyboard sees
+// everything, including the controls for getting back.
 func (m *model) hiddenParts() script.Parts {
 	if !m.inTurnBasedTask() && (m.screen.Tab() != m.firstTab() || m.screen.Drawer() != onscreen.NoDrawer) {
 		return 0
@@ -104,29 +103,29 @@ func (m *model) hiddenParts() script.Parts {
 	return m.guide.Staging.Hidden()
 }
 
-// hidesTools reports whether the bars lack the actions and the controls of time, and only lead through the stops.
+// hidesTools reports whether the bars omit the actions and playback controls, leaving only navigation between stops.
 func (m *model) hidesTools() bool {
 	return m.inTurnBasedTask() || m.hiddenParts().Has(script.PartTools)
 }
 
-// showsCue reports whether the cluster has the button of a "press".
+// showsCue reports whether the cluster view shows a "press" button.
 func (m *model) showsCue() bool {
 	return m.screen.Tab() == onscreen.TabCluster && m.guide.Staging.Cue() != nil
 }
 
-// commandsWhileLocked has the IDs of the commands that work while actions are locked: see commands.go. "earlier" and
-// "later" are PageUp and PageDown, and "back" is Escape.
+// commandsWhileLocked lists the commands that still work while actions are locked. "earlier", "later" and "back" are
+// PageUp, PageDown and Escape.
 var commandsWhileLocked = []string{
 	"earlier", "later", "library", "tour", "open", "save", "link", "frame", "shot", "present", "theme", "large", "motion",
 	"words", "keys", "back",
 }
 
-// keyIntent returns the intent of a command's key. Without the controls of time, their keys move
-// between the stops.
+// keyIntent returns the intent for pressing c's key. While the playback controls are hidden, their keys move between
+// stops.
 func (m *model) keyIntent(c *Command) intent {
 	if m.hidesTools() || m.actionsLocked() {
-		// "actions" is the key Enter. Without a selection or a tool it has nothing to act on, so it goes forward like
-		// Space ("play") and the right arrow ("step").
+		// "actions" is the Enter key. With no selection or tool to act on, it advances like Space ("play") and the
+		// right arrow ("step").
 		isIdleEnter := c.ID == "actions" && m.selected.Kind == scene.Nothing && !m.toolArmed()
 		forward := c.ID == "play" || c.ID == "step" || isIdleEnter
 		switch {
@@ -143,7 +142,7 @@ func (m *model) keyIntent(c *Command) intent {
 
 	i := c.intent(m)
 	switch i.(type) {
-	case script.Action, choices.StartOperations: // model.act refuses it, unless it is the action of the cue
+	case script.Action, choices.StartOperations: // if locked, model.act refuses all but the cued action
 		return i
 	}
 	if m.actionsLocked() && !slices.Contains(commandsWhileLocked, c.ID) {
@@ -152,15 +151,15 @@ func (m *model) keyIntent(c *Command) intent {
 	return i
 }
 
-// inspectable reports whether a click on a thing may open its card or Details.
+// inspectable reports whether clicking t may open its card or Details.
 func (m *model) inspectable(t scene.Thing) bool {
 	return !m.actionsLocked() && (hasFloatingCard(t) || !m.hidesTools())
 }
 
-// The button "Watch it break" in the list of rules opens a rule's lesson: one scenario that violates a property while
-// the rule is off, and that the user can repeat with the rule on. It is no lesson of the course, and has no stops.
+// The "Watch it break" button in the rule list opens a rule lesson: a scenario that violates a property with the rule
+// off, and that the user can rerun with it on. Rule lessons aren't part of the course and have no stops.
 
-// watchRule shows the lesson of a rule, with the rule off.
+// watchRule opens the named rule's lesson with the rule off.
 func (m *model) watchRule(name string) {
 	at := slices.IndexFunc(m.rules, func(r raft.Rule) bool { return r.Name == name })
 	text, ok := m.lessonOf(name)
@@ -177,35 +176,35 @@ func (m *model) watchRule(name string) {
 	m.sayError(m.inNewHistoryEntry(func() error { return m.openRuleLesson(l, ruleOff) }))
 }
 
-// openRuleLesson opens the scenario of a lesson with its rule off or on, and lets time pass.
+// openRuleLesson opens l's scenario with its rule off or on, and starts playback.
 func (m *model) openRuleLesson(l *rulelesson.Lesson, off bool) error {
 	sc, text := l.Run(off)
-	err := m.open(opening{scenario: sc, name: l.Rule.Name, from: onscreen.FromRuleList, toast: popup.Toast{Text: text}})
+	err := m.open(openRequest{scenario: sc, name: l.Rule.Name, from: onscreen.FromRuleList, toast: popup.Toast{Text: text}})
 	if err != nil {
 		return err
 	}
 	m.beginRuleLesson(l)
-	m.guide.Leave() // any stops of the scenario are ignored
+	m.guide.Leave() // ignore the scenario's stops
 	m.screen.DismissToast()
-	m.player.PassTo(l.From, playback.MaxEvents) // skips the start of the scenario
+	m.player.PassTo(l.From, playback.MaxEvents) // skip the lead-in
 	m.player.Playing = true
 	return nil
 }
 
-// beginRuleLesson makes the open run the run of a lesson.
+// beginRuleLesson attaches l to the open run.
 func (m *model) beginRuleLesson(l *rulelesson.Lesson) {
 	m.ruleLesson = l
 	m.player.BeginLesson(l.End)
 }
 
-// switchRuleLesson restarts the scenario of the lesson with the rule switched to the other state.
+// switchRuleLesson restarts the lesson with its rule toggled.
 func (m *model) switchRuleLesson() {
 	if m.ruleLesson != nil {
 		m.sayError(m.openRuleLesson(m.ruleLesson, !m.ruleLesson.IsOff(m.view)))
 	}
 }
 
-// endRuleLesson closes the lesson. Its run continues.
+// endRuleLesson closes the lesson but keeps its run going.
 func (m *model) endRuleLesson() {
 	m.ruleLesson = nil
 	m.player.EndLesson()

@@ -21,19 +21,17 @@ import (
 	"raftarium/web/link"
 )
 
-// The library lists the lessons, the puzzles and the other scenarios. A teacher can supply a library of their own.
-// The shell then has two: model.library is the one in use, model.otherLibrary is the other, and swapLibraries
-// exchanges them.
+// The library lists the lessons, puzzles and other scenarios. If a teacher supplies their own, the shell has two:
+// model.library is in use, and swapLibraries exchanges it with model.otherLibrary.
 
-// titleOf returns the title of a run: the heading of a shipped scenario, or else its name. A user's
-// own file may have the name of a shipped one, but has other steps. A link may have no name.
+// titleOf returns a run's title: the heading if it's a shipped scenario, and otherwise name. It compares steps, because
+// a user's file may share a shipped scenario's name, and a link may have no name at all.
 func titleOf(name string, sc *script.Scenario) string {
 	if sc == nil || len(sc.Steps) == 0 {
 		return cmp.Or(name, freePlay)
 	}
 
-	// With a name, only the shipped scenario of that name can match; without one, any can. A match has exactly the
-	// same steps.
+	// Look for a shipped scenario with identical steps and, if we have one, the same name.
 	named, _ := scenarios.Find(name)
 	for _, shipped := range scenarios.All() {
 		if name != "" && shipped.Name != named.Name {
@@ -47,8 +45,8 @@ func titleOf(name string, sc *script.Scenario) string {
 	return cmp.Or(name, freePlay)
 }
 
-// openFromLibrary opens a scenario of the library at a step. A step is the number of a stop, counted from 1. At step 0,
-// a lesson waits at its first stop, and another scenario plays to it.
+// openFromLibrary opens a library scenario at step, a 1-based stop number. With step 0, a lesson waits at its first
+// stop and any other scenario plays up to it.
 type openFromLibrary struct {
 	*scenarios.Scenario
 	step int
@@ -56,12 +54,12 @@ type openFromLibrary struct {
 
 // Special values of openFromLibrary.step.
 const (
-	savedStep = -1          // the step of the saved progress
+	savedStep = -1          // resume from the saved progress
 	lastStep  = math.MaxInt // the last stop, however many there are
 )
 
 func (i openFromLibrary) apply(m *model) {
-	replacesActions := m.userChanges > 0 // of the old run, so it must be read before the new one opens
+	replacesActions := m.userChanges > 0 // read this before the new run resets it
 	if !m.openInNewEntry(Open{Name: i.File(), Text: i.Text}, onscreen.FromLibrary) {
 		return
 	}
@@ -69,22 +67,22 @@ func (i openFromLibrary) apply(m *model) {
 	m.origin = libraryOrigin(i.Scenario, false)
 	m.screen.ShowTab(m.firstTab())
 
-	// The toast stays only if its Undo brings back a run in which the user has acted.
+	// Only keep the toast if its Undo would restore a run that the user acted in.
 	undoRestoresActions := replacesActions && m.screen.Toast().OffersUndo()
 	if !undoRestoresActions || m.presenting || m.guide.InLesson() {
 		m.screen.DismissToast()
 	}
-	m.enterAt(i.step)
+	m.startAtStep(i.step)
 }
 
-// swapLibraries changes between a teacher's library and the built-in one.
+// swapLibraries switches between a teacher's library and the built-in one.
 func (m *model) swapLibraries() {
 	m.library, *m.otherLibrary = *m.otherLibrary, m.library
-	m.course = m.library.LoadProgress(m.host)
+	m.progress = m.library.LoadProgress(m.host)
 }
 
-// useLibraryOfRun returns to the library that has the open run, because its numbers, its next lesson and its
-// progress come from there. It reports whether that is another library.
+// useLibraryOfRun switches to the library containing the open run, which supplies its numbering, next lesson and
+// progress. It reports whether it switched.
 func (m *model) useLibraryOfRun() bool {
 	swaps := m.otherLibrary != nil && m.origin.inLibrary && !m.library.Has(&m.origin.file) && m.otherLibrary.Has(&m.origin.file)
 	if swaps {
@@ -93,7 +91,7 @@ func (m *model) useLibraryOfRun() bool {
 	return swaps
 }
 
-// addressLibrary returns the library in which addresses find their names: the teacher's, if there is one.
+// addressLibrary returns the library used to resolve names in links, which is the teacher's if there is one.
 func (m *model) addressLibrary() *library.Library {
 	if m.otherLibrary != nil && m.otherLibrary.Custom {
 		return m.otherLibrary
@@ -101,8 +99,8 @@ func (m *model) addressLibrary() *library.Library {
 	return &m.library
 }
 
-// hasAddressName reports whether the name of the run's file leads to that file. A teacher's file hides a
-// built-in one of the same name.
+// hasAddressName reports whether a link can refer to the run's file by name. A teacher's file shadows a built-in file
+// of the same name.
 func (m *model) hasAddressName() bool {
 	if !m.origin.inLibrary || m.otherLibrary == nil {
 		return m.origin.inLibrary
@@ -111,15 +109,15 @@ func (m *model) hasAddressName() bool {
 	return err == nil && found.Text == m.origin.file.Text
 }
 
-// enterAt starts the open scenario at a step: see openFromLibrary.
-func (m *model) enterAt(step int) {
+// startAtStep starts the open scenario at step; see openFromLibrary.
+func (m *model) startAtStep(step int) {
 	m.guide.FindStops(playback.MaxEvents)
 	stops := m.guide.Stops()
 	switch {
 	case !m.guide.Active(): // the scenario has no stops to follow
 		m.player.Playing = true
 	case step == savedStep:
-		m.guide.JumpTo(m.course.Lessons[m.origin.file.Name].Resume(stops))
+		m.guide.JumpTo(m.progress.Lessons[m.origin.file.Name].Resume(stops))
 	case step > 0 || m.guide.InLesson():
 		m.guide.JumpTo(min(max(step, 1), len(stops)) - 1) // the guide counts stops from 0
 	default:
@@ -127,19 +125,19 @@ func (m *model) enterAt(step int) {
 	}
 }
 
-// startFreePlay opens the run of a first start.
+// startFreePlay opens the default run, as on first launch.
 func (m *model) startFreePlay() {
-	o := opening{scenario: setup.FreePlay(m.rules), name: freePlay, toast: popup.Toast{Text: "A new run with five servers."}}
+	o := openRequest{scenario: setup.FreePlay(m.rules), name: freePlay, toast: popup.Toast{Text: "A new run with five servers."}}
 	m.sayError(m.inNewHistoryEntry(func() error { return m.open(o) }))
 	m.player.Playing = true
 }
 
-// searchForm is the search field of the library. Enter opens the first match.
+// searchForm is the library's search field. Enter opens the first match.
 var searchForm = form{
 	mode: "search",
 	submit: func(m *model, text string) string {
 		var found []scenarios.Scenario
-		if strings.TrimSpace(text) != "" { // only then does Search return one topic with all matches
+		if strings.TrimSpace(text) != "" { // for a non-empty query, Search returns all matches as one topic
 			found = m.library.Search(text)[0].Scenarios
 		}
 		if len(found) == 0 {
@@ -150,7 +148,7 @@ var searchForm = form{
 	},
 }
 
-// SetTour opens or closes the library, which leads a visitor to the first lesson.
+// SetTour opens or closes the library, which points new users to the first lesson.
 type SetTour struct{ On bool }
 
 func (i SetTour) apply(m *model) {
@@ -162,12 +160,11 @@ func (i SetTour) apply(m *model) {
 	}
 }
 
-// The course is the sequence of lessons in the library. A lesson is a scenario with stops: instants at which the run
-// pauses to show a note, a question or a task. This section saves the user's progress, and finds the way from one
-// lesson or puzzle to the next. An embed, which is the visualizer inside another page, offers no such way.
+// The course is the library's sequence of lessons. The functions below save the user's progress and navigate from one
+// lesson or puzzle to the next. Embeds don't offer that navigation.
 
-// saveProgress stores the current stop of a lesson from the library in use. An embed must not move the user's
-// bookmarks, so it stores only that they have solved a puzzle.
+// saveProgress stores the current stop if the open lesson is from the active library. Embeds mustn't move the user's
+// bookmarks, so they only record solved puzzles.
 func (m *model) saveProgress() {
 	if !m.guide.InLesson() || !m.origin.inLibrary || !m.library.Has(&m.origin.file) {
 		return
@@ -180,24 +177,24 @@ func (m *model) saveProgress() {
 	if stop := m.guide.Current(); stop != guide.NoStop {
 		stops := m.guide.Stops()
 		taskIsOpen := stops[stop].Task && !solved
-		m.library.SaveProgress(m.host, &m.course, m.origin.file.Name, stops, stop, taskIsOpen, moves)
+		m.library.SaveProgress(m.host, &m.progress, m.origin.file.Name, stops, stop, taskIsOpen, moves)
 	}
 }
 
-// adjacentLesson returns the lesson after the open one (by 1) or before it (by -1), or nil.
+// adjacentLesson returns the next (by = 1) or previous (by = -1) lesson, or nil.
 func (m *model) adjacentLesson(by int) *scenarios.Scenario {
 	n := m.library.LessonNumber(m.origin.file.Name)
-	if n == 0 || n+by < 1 || n+by > len(m.library.Lessons) || m.embedded { // n counts from 1; 0 is no lesson
+	if n == 0 || n+by < 1 || n+by > len(m.library.Lessons) || m.embedded { // n is 1-based; 0 means not a lesson
 		return nil
 	}
 	return &m.library.Lessons[n+by-1]
 }
 
-// onwardButton returns the button that leads on from the current stop: to the next stop, puzzle or lesson, or else to
-// the library. After the last stop of an embed, it returns the zero value.
+// onwardButton returns the button that continues to the next stop, puzzle or lesson, or else to the library. At an
+// embed's last stop it returns the zero value.
 func (m *model) onwardButton() widget.Item {
 	next := m.guide.Following()
-	puzzle := m.puzzleNumber() // from 1, so it is also the index of the next puzzle
+	puzzle := m.puzzleNumber() // 1-based, so also the next puzzle's index
 	switch {
 	case next != guide.NoStop:
 		return widget.Item{Label: "Next", Intent: func() { m.guide.PlayTo(next) }}
@@ -215,9 +212,9 @@ func (m *model) onwardButton() widget.Item {
 	return widget.Item{Label: "Library", Intent: showDialog{onscreen.DialogLibrary}}
 }
 
-// chapter returns the link to the chapter of the book that goes with the open lesson or puzzle. It has no
-// intent for another run, and none in a presentation.
-func (m *model) chapter() widget.Item {
+// chapterLink returns a link to the book chapter for the open built-in lesson or puzzle. It returns the zero value for
+// other runs and in presentations.
+func (m *model) chapterLink() widget.Item {
 	lesson := m.origin.file.Name
 	attempt := m.guide.Turns.Attempt()
 	switch {
@@ -231,22 +228,22 @@ func (m *model) chapter() widget.Item {
 	return widget.Item{Label: "Read the chapter", Intent: widget.OpenManual{Page: lesson + ".html"}}
 }
 
-// continueCourse returns the intent of the command "Continue the course". It returns to the stops that the user
-// has left, or else opens the next unfinished lesson. Within a lesson, it opens the library.
+// continueCourse returns the intent for "Continue the course". It resumes any stops that the user left, or else opens
+// the next unfinished lesson. During a lesson, it opens the library.
 func continueCourse(m *model) intent {
 	switch {
-	case m.guide.Left() && m.ruleLesson == nil: // the card of a rule would cover the stops
+	case m.guide.Left() && m.ruleLesson == nil: // a rule's card would cover the stops
 		return (*model).resumeStops
 	case m.guide.InLesson():
 		return showDialog{onscreen.DialogLibrary}
 	}
-	if l := m.library.NextLesson(&m.course); l != nil {
+	if l := m.library.NextLesson(&m.progress); l != nil {
 		return openFromLibrary{Scenario: l, step: savedStep}
 	}
 	return showDialog{onscreen.DialogLibrary}
 }
 
-// stopsTitle returns the title of the card of the stops.
+// stopsTitle returns the title shown on a stop's card.
 func (m *model) stopsTitle() string {
 	if demo := m.guide.Demo(); demo != nil {
 		return demo.Title
@@ -257,17 +254,16 @@ func (m *model) stopsTitle() string {
 	return m.name
 }
 
-// In a puzzle, one rule of Raft is off, and the user looks for the moves that break the cluster. layout_turns.go
-// shows the play itself. This section adds the parts that come from the library: the puzzle's number, and the links
-// after its end.
+// The functions below supply the parts of a puzzle that come from the library: its number, and the links shown when it
+// ends. For the gameplay, see layout_turns.go.
 
-// isBuiltIn reports whether the open run is a file of our own library, and not of a teacher's.
+// isBuiltIn reports whether the open run comes from our own library rather than a teacher's.
 func (m *model) isBuiltIn() bool {
-	teachers := m.addressLibrary() // the teacher's library if Custom is set, and else our own
+	teachers := m.addressLibrary() // actually our own library unless Custom is set
 	return m.origin.inLibrary && !(teachers.Custom && teachers.Has(&m.origin.file))
 }
 
-// puzzleNumber returns the number of the open run among the built-in puzzles, or 0.
+// puzzleNumber returns the open run's 1-based number among the built-in puzzles, or 0.
 func (m *model) puzzleNumber() int {
 	if !m.origin.inLibrary {
 		return 0
@@ -275,7 +271,7 @@ func (m *model) puzzleNumber() int {
 	return m.library.PuzzleNumber(m.origin.file.Name)
 }
 
-// runTitle returns the name of the run for the top bar.
+// runTitle returns the title for the top bar.
 func (m *model) runTitle() string {
 	if n := m.puzzleNumber(); n > 0 {
 		return "Puzzle " + strconv.Itoa(n) + ": " + m.name
@@ -283,7 +279,7 @@ func (m *model) runTitle() string {
 	return m.name
 }
 
-// addPuzzleLinks adds the source, the lesson and the address of a finished puzzle.
+// addPuzzleLinks adds a finished puzzle's paper reference, lesson link and share link to in.
 func (m *model) addPuzzleLinks(in *turns.In) {
 	var sections []string
 	for _, rule := range m.rules {
@@ -309,7 +305,7 @@ func (m *model) addPuzzleLinks(in *turns.In) {
 	}
 }
 
-// sharePuzzle copies the address of the open puzzle, without the attempt.
+// sharePuzzle copies a link to the open puzzle, without the user's moves.
 type sharePuzzle struct{ host Linker }
 
 func (i sharePuzzle) apply(m *model) {
@@ -325,38 +321,39 @@ func (i sharePuzzle) apply(m *model) {
 	m.perform(address.CopyAddress(i.host.Address(l), "Copied the link to this puzzle, without your moves."))
 }
 
-// A new visitor sees a strip that offers the introduction, which is the first scenario of the course. The offer ends
-// for this visit at the first action, and for good when the visitor closes it or has progress in a lesson.
+// New users see a welcome strip that offers the introduction, the course's first scenario. Their first action hides it
+// for this visit. Closing it or making progress in a lesson hides it for good.
 
-// inIntro reports whether the open run is the introduction of the built-in library.
+// inIntro reports whether the open run is the built-in introduction.
 func (m *model) inIntro() bool {
 	return m.origin.inLibrary && m.library.IsIntro(&m.origin.file)
 }
 
-// introIsDue reports whether the visitor has yet to begin the course.
+// introIsDue reports whether the user has yet to begin the course.
 func (m *model) introIsDue() bool {
-	due := m.library.NextLesson(&m.course)
-	return due != nil && m.library.IsIntro(due) && len(m.course.Lessons) == 0 // course.Lessons has the saved progress
+	due := m.library.NextLesson(&m.progress)
+	return due != nil && m.library.IsIntro(due) && len(m.progress.Lessons) == 0
 }
 
-// closeOffer ends the offer of the introduction, also for later visits.
-func (m *model) closeOffer() {
-	m.introOfferEnded = true
-	m.host.Store(offerKey, "yes")
+// dismissWelcome hides the welcome strip for good.
+func (m *model) dismissWelcome() {
+	m.welcomeEnded = true
+	m.host.Store(welcomeKey, "yes")
 }
 
-// openNextLesson opens the next unfinished lesson of the course, at the stop where the user left it.
+// openNextLesson opens the next unfinished lesson where the user left off.
 func (m *model) openNextLesson() {
-	if due := m.library.NextLesson(&m.course); due != nil {
+	if due := m.library.NextLesson(&m.progress); due != nil {
 		openFromLibrary{Scenario: due, step: savedStep}.apply(m)
 	}
 }
 
-// leaveForFreePlay ends a lesson with a new run of free play. Its first caption shows at once.
+// leaveForFreePlay leaves the lesson for a new free-play run, dismissing the toast so that the first caption shows
+// immediately.
 func (m *model) leaveForFreePlay() {
 	m.startFreePlay()
 	m.screen.DismissToast()
 }
 
-// offerKey is the key under which the host stores that the visitor has closed the offer.
-const offerKey = "welcomed"
+// welcomeKey is the storage key that records that the welcome strip was dismissed.
+const welcomeKey = "welcomed"

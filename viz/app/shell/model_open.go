@@ -28,24 +28,24 @@ import (
 	"raftarium/viz/scene"
 )
 
-// Every new run starts in model.open, whether it comes from a link, a file, the library or a changed setting. The run
-// is loaded before anything else changes, so an error leaves the old run on the screen.
+// Every new run goes through model.open, whether it comes from a link, a file, the library or a changed setting. The
+// run is loaded before anything else changes, so an error leaves the old run on the screen.
 
-// opening describes a run to open.
-type opening struct {
+// openRequest describes a run to open.
+type openRequest struct {
 	scenario  *script.Scenario
 	name      string
-	recording *recording.Recording // replaces scenario and name, unless it is nil
+	recording *recording.Recording // if not nil, overrides scenario and name
 	from      onscreen.Source
-	// toast announces the run, and its Undo brings the old run back. It has no text if the program starts, or
-	// if the browser's Back leads to the old run.
+	// toast announces the run and offers to restore the old one. Its text is empty at startup, or if the browser's Back
+	// button already leads to the old run.
 	toast popup.Toast
 }
 
-// open replaces the current run. On an error, the run and the screen stay as they are.
-func (m *model) open(o opening) error {
+// open replaces the current run. On error, the run and the screen are unchanged.
+func (m *model) open(o openRequest) error {
 	announces := o.toast.Text != ""
-	if announces && m.player.Seeking() { // Undo must find the old run at rest
+	if announces && m.player.Seeking() { // don't let Undo restore a run in mid-jump
 		m.player.Halt()
 	}
 	next, err := m.load(o)
@@ -53,7 +53,7 @@ func (m *model) open(o opening) error {
 		return err
 	}
 
-	// replaceRun changes m.guide and the run of m.player, so the lines after it refer to the new run.
+	// After replaceRun, m.guide and m.player refer to the new run.
 	old := m.run
 	m.replaceRun(next)
 	m.guide.Begin(m.code)
@@ -66,7 +66,7 @@ func (m *model) open(o opening) error {
 		return nil
 	}
 
-	if o.name == old.name { // the same file starts again, perhaps with another seed or other settings
+	if o.name == old.name { // restarting the same file, perhaps with a different seed or settings
 		m.origin = old.origin
 		m.origin.modified = old.origin.modified || o.scenario != old.played.Base
 	}
@@ -77,10 +77,10 @@ func (m *model) open(o opening) error {
 	return nil
 }
 
-// load makes the run that o describes. It does not change the model.
-func (m *model) load(o opening) (run, error) {
+// load builds the run that o describes, without changing the model.
+func (m *model) load(o openRequest) (run, error) {
 	rec := o.recording
-	if rec == nil && recording.Is(o.scenario.Source.Text) { // the open recording starts again
+	if rec == nil && recording.Is(o.scenario.Source.Text) { // restarting the open recording
 		rec = m.player.Recording
 		if rec == nil || o.scenario != rec.Scenario {
 			return run{}, errors.New("a recording has fixed settings: `raftarium lab` records another run")
@@ -91,13 +91,13 @@ func (m *model) load(o opening) (run, error) {
 		if err != nil {
 			return run{}, err
 		}
-		return m.newRun(played, names.Printable(cmp.Or(rec.Title, "Recording"), maxField)), nil
+		return m.newRun(played, names.Printable(cmp.Or(rec.Title, "Recording"), maxFieldBytes)), nil
 	}
 
 	options := travel.Options{Clock: m.realTime}
 	bug := o.scenario.Config.Bug
 	if bug != "" {
-		options.Cluster.Trace = bugTrace
+		options.Cluster.Trace = bugTraceEvents
 	}
 	played, err := playback.Open(m.code, o.scenario, options)
 	if err != nil {
@@ -108,18 +108,18 @@ func (m *model) load(o opening) (run, error) {
 	return r, nil
 }
 
-// restoreRun brings back a run that another one has replaced.
+// restoreRun brings back a run that was replaced.
 type restoreRun struct{ old *run }
 
 func (i restoreRun) apply(m *model) {
 	m.player.Halt()
 	m.replaceRun(*i.old)
-	// As after a jump, the next operation of a client starts time again: see resumeAfterRewind.
+	// As after a jump, the next client operation resumes playback; see resumeAfterRewind.
 	m.pause.restored(m.played)
 	m.say("The run from before is back.")
 }
 
-// newRun returns the state of the interface for a run that was just opened.
+// newRun returns the initial UI state for played.
 func (m *model) newRun(played *playback.Run, name string) run {
 	return run{
 		played:        played,
@@ -132,10 +132,10 @@ func (m *model) newRun(played *playback.Run, name string) run {
 	}
 }
 
-// replaceRun makes r the current run, and resets the panels that describe the old one.
+// replaceRun makes r the current run and resets the panels tied to the old one.
 //
-// The order matters. shelve keeps the old run for the library, so it precedes the assignment. player.Load comes last:
-// it refreshes the view and calls back into the model, which must then have the new run.
+// The order matters. shelve saves the old run, so it comes first. player.Load comes last because it refreshes the view
+// and calls back into the model, which must already hold the new run.
 func (m *model) replaceRun(r run) {
 	m.shelve()
 	m.run = r
@@ -148,30 +148,30 @@ func (m *model) replaceRun(r run) {
 	m.eventLog = eventlog.Panel{}
 	m.cards = cards.Panel{}
 	m.charts = charts.Panel{}
-	m.enteredTab = onscreen.TabCluster
+	m.lastTab = onscreen.TabCluster
 	m.explanation.Close()
 	m.logs.Follow()
 	m.player.Load(r.played)
 }
 
-// This section opens the text of a scenario file. The parser yields the run. The comments of the file add a title,
-// hints and the first view, and the shell keeps them in run.origin.
+// The functions below open scenario files. The parser produces the run, while the file's comments supply a title, hints
+// and the initial view, which are kept in run.origin.
 
 // freePlay is the name of a run that was not opened from a file.
 const freePlay = setup.FreePlayName
 
-// Open opens the run of a scenario file.
+// Open is an intent to open a scenario file, given its name and contents.
 type Open struct{ Name, Text string }
 
-func (i Open) apply(m *model) { _ = m.openText(i, onscreen.FromFile) } // it shows its error
+func (i Open) apply(m *model) { _ = m.openText(i, onscreen.FromFile) } // openText shows any error
 
-// openInNewEntry opens a file in a new entry of the browser's history, so that Back returns to the run before. It
-// reports whether the file was opened.
+// openInNewEntry opens file in a new browser history entry, so that Back returns to the previous run. It reports
+// whether it succeeded.
 func (m *model) openInNewEntry(file Open, from onscreen.Source) bool {
 	return m.inNewHistoryEntry(func() error { return m.openText(file, from) }) == nil
 }
 
-// openText opens the scenario or the recording in a file. It shows an error, and also returns it.
+// openText opens the scenario or recording in file. Errors are both shown and returned.
 func (m *model) openText(file Open, from onscreen.Source) error {
 	refuse := func(err error) error {
 		if err != nil {
@@ -192,41 +192,41 @@ func (m *model) openText(file Open, from onscreen.Source) error {
 		return refuse(err)
 	}
 
-	err = m.open(opening{scenario: sc, name: titleOf(file.Name, sc), from: from, toast: popup.Toast{Text: "Opened " + file.Name + "."}})
+	err = m.open(openRequest{scenario: sc, name: titleOf(file.Name, sc), from: from, toast: popup.Toast{Text: "Opened " + file.Name + "."}})
 	if err != nil {
 		m.sayError(err)
 		m.screen.CloseDialog() // it would cover the toast
 		return err
 	}
 
-	// adoptFile reads the run that m.open has just installed, and sets m.origin and m.failed for the lines below.
-	m.adoptFile(file.Name, file.Text)
+	// This sets m.origin and m.failed, which are used below.
+	m.applyFileMetadata(file.Name, file.Text)
 	if warning := m.origin.file.Warning(); warning != "" {
 		m.sayProblem("In " + file.Name + ", " + warning + ".")
 	}
-	m.player.Preview()   // the timeline shows the whole scenario before it has played
-	if m.failed != nil { // the file describes a failed test
-		m.screen.DismissToast() // it would replace the name of the test
+	m.player.Preview() // show the whole scenario on the timeline before it plays
+	if m.failed != nil {
+		m.screen.DismissToast() // it would hide the test's name
 		m.visitFailure(nil)
 	}
 	return nil
 }
 
-// adoptFile sets the origin, the name and the first view of the open run from the text of its file. Call it after
-// m.open, because it reads m.player.Base, which is the scenario of the run without the user's actions.
+// applyFileMetadata sets the open run's origin, name and initial view from its file. Call it after m.open, because it
+// reads m.player.Base (the scenario without the user's actions).
 //
-// It recognizes a file of the library by its text. Any other lesson gets its title and its hints from its comments, and
-// a file that teaches nothing keeps the zero origin.
-func (m *model) adoptFile(name, text string) {
+// Library files are recognized by their text. Other lessons take their title and hints from their comments, and files
+// with no teaching content get a zero origin.
+func (m *model) applyFileMetadata(name, text string) {
 	if m.hasOnlyLogs() {
 		m.player.Playing = false
 	}
-	m.warnOfLogs()
+	m.showRunWarnings()
 
 	m.origin = origin{}
 	if i := slices.IndexFunc(m.library.All, func(s scenarios.Scenario) bool { return s.Text == text }); i >= 0 {
 		own, err := script.Parse(strings.NewReader(text), name)
-		modified := err != nil || !reflect.DeepEqual(own.Config, m.player.Base.Config) // flags may change it
+		modified := err != nil || !reflect.DeepEqual(own.Config, m.player.Base.Config) // flags may override the config
 		m.origin = libraryOrigin(&m.library.All[i], modified)
 	} else {
 		file := scenarios.New(name, m.player.Base.Source.Text) // unlike text, this is already decoded
@@ -236,7 +236,7 @@ func (m *model) adoptFile(name, text string) {
 		}
 	}
 
-	// firstTab reads the new origin. readFailedTest comes last, because the name of a failed test replaces the heading.
+	// firstTab reads the new origin. readFailedTest goes last so that a failed test's name overrides the heading.
 	m.screen.PreferTab(m.firstTab())
 	if m.origin.file.Summary() != "" {
 		m.name = m.origin.file.Heading()
@@ -244,8 +244,8 @@ func (m *model) adoptFile(name, text string) {
 	m.readFailedTest()
 }
 
-// This section opens a file of the user. A browser shows its own file dialog. A desktop has none, so the shell lists
-// the scenario files of a folder in a dialog. Both also accept a file that is dropped on the window.
+// The functions below open the user's own files. Browsers provide a file dialog; on a desktop, the shell lists a
+// folder's scenario files itself. Both also support drag and drop.
 
 // chooseFile asks the user for a scenario file.
 func (m *model) chooseFile() {
@@ -265,7 +265,7 @@ func (m *model) chooseFile() {
 	}
 }
 
-// openFile opens a file of the list in the dialog.
+// openFile opens a file picked in the shell's own file dialog.
 func (m *model) openFile(name string) {
 	if h, ok := m.host.(Folder); ok {
 		m.openUserFile(h.ReadScenario(name))
@@ -285,23 +285,23 @@ func (m *model) openUserFile(f File) {
 	m.openInNewEntry(Open{Name: f.Name, Text: f.Text}, onscreen.FromFile)
 }
 
-// A recording is a run of another implementation, such as one that `raftarium lab` has saved. The user can travel
-// through it, but cannot act on it.
+// openRecording opens a recorded run of another implementation, such as one saved by `raftarium lab`. The user can move
+// through it but can't act on it.
 
 func (m *model) openRecording(text, name string) error {
 	rec, err := recording.Read(text, name)
 	if err != nil {
 		return err
 	}
-	return m.open(opening{recording: rec})
+	return m.open(openRequest{recording: rec})
 }
 
-// This section starts the open run again: unchanged, with another seed, or with other settings. Each restart is a new
-// run, and the Undo of its toast brings the old one back.
+// The functions below restart the open run, optionally with a different seed or settings. Each restart creates a new
+// run, and the toast's Undo restores the old one.
 
 // rewind restarts the run without the user's actions.
 func (m *model) rewind() {
-	// restartWith replaces m.run, and with it these three fields. So they are saved here and restored below.
+	// restartWith replaces m.run, so save these three and restore them below.
 	lesson := m.ruleLesson
 	reportWasOpen := m.showsBugReport
 	testFails := m.failed != nil && !m.failed.differs
@@ -321,7 +321,7 @@ func (m *model) rewind() {
 	}
 }
 
-// newSeed restarts the run with another seed.
+// newSeed restarts the run with a different seed.
 type newSeed struct{ Seed uint64 }
 
 func (i newSeed) apply(m *model) { m.perform(m.setup().WithSeed(i.Seed)) }
@@ -331,7 +331,7 @@ type SetServers struct{ N int }
 
 func (i SetServers) apply(m *model) { m.perform(m.setup().WithServers(i.N)) }
 
-// restartWith starts a new run with the changed settings of the open one.
+// restartWith restarts the run with the changed settings in c.
 func (m *model) restartWith(c setup.Change) {
-	m.sayError(m.open(opening{scenario: c.Scenario, name: c.Name, toast: popup.Toast{Text: c.Text, Line: c.Line}}))
+	m.sayError(m.open(openRequest{scenario: c.Scenario, name: c.Name, toast: popup.Toast{Text: c.Text, Line: c.Line}}))
 }

@@ -43,7 +43,7 @@ func on(t *testing.T, size draw.Point, h Host) *rig {
 	r := open(t, size).lead()
 	r.model.host = h
 	if r.areas.Narrow {
-		r.Apply(showDrawer{onscreen.DrawerMore})
+		r.Apply(toggleDrawer{onscreen.DrawerMore})
 	}
 	r.tick(2)
 	return r

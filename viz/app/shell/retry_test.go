@@ -18,7 +18,7 @@ import (
 // awaitTip lets ticks pass until a tip has a text in its bold sentence, for at most 15 s of the user's time.
 func (r *rig) awaitTip(title string) string {
 	r.t.Helper()
-	for i := 0; i < 15*TicksPerSecond && !strings.Contains(r.tipNow().Verdict, title); i++ {
+	for i := 0; i < 15*TicksPerSecond && !strings.Contains(r.currentTip().Verdict, title); i++ {
 		r.Update(Tick{Size: r.size})
 	}
 	r.Layout()
@@ -106,7 +106,7 @@ func TestAnArmedLossLeavesOtherActionsToTheSentence(t *testing.T) {
 	r.find("tip/next", "Fire 5 Appends")
 	r.click("button/crash")
 	if r.showsTip() {
-		t.Fatalf("the tip %q hides the crash", r.tipNow().Verdict)
+		t.Fatalf("the tip %q hides the crash", r.currentTip().Verdict)
 	}
 	r.perform("1s", "append c1 x A")
 	r.player.Playing = true
@@ -122,7 +122,7 @@ func TestAnActionAfterTheLossBringsTheSentenceBack(t *testing.T) {
 	r.awaitTip("is lost")
 	r.click("button/crash")
 	if r.showsTip() {
-		t.Fatalf("the tip %q hides the crash", r.tipNow().Verdict)
+		t.Fatalf("the tip %q hides the crash", r.currentTip().Verdict)
 	}
 	r.perform("2s")
 	r.awaitTip("only once")
@@ -202,8 +202,8 @@ func TestAnArmedLossLeavesABlockedClusterToTheSentence(t *testing.T) {
 	for _, fault := range []string{"crash s1 s2 s3", "pause all", "partition s1 s2 | s3 s4 | s5", "loss 100%"} {
 		r := open(t, laptop).lead()
 		r.perform(fault, "lose reply", "2s")
-		if r.tipNow().Verdict != "" || r.currentCaption().Next == voice.NoStep || r.currentCaption().Next == voice.Fire {
-			t.Errorf("after %q, the tip is %q, and the sentence %q", fault, r.tipNow().String(), r.currentCaption().Text)
+		if r.currentTip().Verdict != "" || r.currentCaption().Next == voice.NoStep || r.currentCaption().Next == voice.Fire {
+			t.Errorf("after %q, the tip is %q, and the sentence %q", fault, r.currentTip().String(), r.currentCaption().Text)
 		}
 		for _, remedy := range []string{"restart all", "resume all", "heal", "loss 0%"} {
 			r.perform(remedy)
@@ -225,7 +225,7 @@ func TestTheReplayWithoutTheTablePlaysTheRetry(t *testing.T) {
 		r.click("tip/next")
 
 		ticks := map[string]int{} // for which the user sees each step
-		for i := 0; i < 30*TicksPerSecond && !r.tipNow().Violated; i++ {
+		for i := 0; i < 30*TicksPerSecond && !r.currentTip().Violated; i++ {
 			r.Update(Tick{Size: r.size})
 			if !r.client(lost.Client).TimedOut {
 				ticks["the wait"]++
@@ -245,8 +245,8 @@ func TestTheReplayWithoutTheTablePlaysTheRetry(t *testing.T) {
 				t.Errorf("seed %d: the replay shows %s for %d ticks, want at least %d", seed, step, got, want)
 			}
 		}
-		if !r.tipNow().Violated {
-			t.Errorf("seed %d: the replay ends with %q, want the violation", seed, r.tipNow())
+		if !r.currentTip().Violated {
+			t.Errorf("seed %d: the replay ends with %q, want the violation", seed, r.currentTip())
 		}
 	}
 }
@@ -263,12 +263,12 @@ func TestTheCardOfALostReplyNamesARetryOnlyIfTheClientSentOne(t *testing.T) {
 		if seed%2 == 0 {
 			r.perform("resend c1 -> " + leader)
 		}
-		for !strings.Contains(r.tipNow().Verdict, "only once") && r.view.Now < 3e9 {
+		for !strings.Contains(r.currentTip().Verdict, "only once") && r.view.Now < 3e9 {
 			r.Apply((*model).stepEvent)
 		}
 		hasRetried := r.client(1).Try > 1
 		seen[hasRetried]++
-		if got := r.tipNow().Verdict; strings.Contains(got, "retried") != hasRetried || !strings.Contains(got, "only once") {
+		if got := r.currentTip().Verdict; strings.Contains(got, "retried") != hasRetried || !strings.Contains(got, "only once") {
 			t.Errorf("seed %d: C1 is at try %d, and the card says %q", seed, r.client(1).Try, got)
 		}
 	}

@@ -122,7 +122,7 @@ func TestTheLabelsOfAnElectionDoNotPileUpOnAPhone(t *testing.T) {
 		r := open(t, handset)
 		sc := setup.FreePlay(r.rules)
 		sc.Config.Seed += seed
-		r.must(r.open(opening{scenario: sc, name: freePlay}))
+		r.must(r.open(openRequest{scenario: sc, name: freePlay}))
 		r.player.Playing = false
 		for r.leader() == raft.None {
 			r.must(r.Pass(2 * time.Millisecond))

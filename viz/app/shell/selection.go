@@ -10,38 +10,37 @@ import (
 	"raftarium/viz/scene"
 )
 
-// The user selects one thing at a time: a server, a client, a message, a link, a cell of a log or an operation.
-// The selection has two effects. Buttons and keys such as Crash act on it, and the drawer Details opens to inspect
-// it.
+// The user selects one thing at a time. Buttons and keys such as Crash then act on it, and the Details drawer opens to
+// inspect it.
 //
-// A thing is also selected while its menu or its card is open. That must not open Details, which would move the
-// picture under the pointer. So each selection has a purpose.
+// Opening a thing's menu or card also selects it, but mustn't open Details, which would shift the view under the
+// pointer. Each selection therefore records its purpose.
 //
-// So three things can differ: selected is the thing that the user has picked, target() is the one on which commands
-// act, and inspectedThing() is the one that Details shows.
+// As a result, three values can differ: selected is what the user picked, target() is what commands act on, and
+// inspectedThing() is what Details shows.
 
-// purpose is the reason why a thing is selected. It determines when the selection ends.
-type purpose int
+// selectionPurpose says why a thing is selected, which determines when the selection ends.
+type selectionPurpose int
 
 const (
-	forDetails purpose = iota // Details shows the thing, until the user deselects it
-	forMenu                   // the selection ends with the menu: see endMenuSelection
-	forCard                   // the selection ends with the card: see closeCard
+	forDetails selectionPurpose = iota // shown in Details until deselected
+	forMenu                            // ends with the menu; see endMenuSelection
+	forCard                            // ends with the card; see closeCard
 )
 
-// selection has the things that the user points at. All panels share it.
+// selection tracks the selected and hovered things, which all panels share.
 type selection struct {
 	selected scene.Thing
 	hover    scene.Thing // the thing under the mouse
-	card     *thingCard  // the open card of the selected thing, or nil
+	card     *thingCard  // the selected thing's open card, or nil
 
-	selectedFor purpose
-	// targetBeforeCell is the target of the commands while a cell is selected: see target.
+	selectedFor selectionPurpose
+	// targetBeforeCell is what commands act on while a cell is selected; see target.
 	targetBeforeCell scene.Thing
 }
 
-// target returns the thing on which buttons and keys act. A cell is selected only to be read, so it leaves the
-// target as it was: after a click on S2 and one on a cell, Crash still crashes S2.
+// target returns the thing that buttons and keys act on. Cells are only selected for reading, so they don't change the
+// target: after clicking S2 and then a cell, Crash still crashes S2.
 func (s *selection) target() scene.Thing {
 	if s.selected.Kind == scene.Cell {
 		return s.targetBeforeCell
@@ -49,21 +48,21 @@ func (s *selection) target() scene.Thing {
 	return s.selected
 }
 
-// setSelected selects a thing, and closes the card of the one before.
+// setSelected selects t and closes any open card.
 func (s *selection) setSelected(t scene.Thing) {
-	// This line comes first, because target reads the old selection.
+	// Do this first, because target reads the old selection.
 	s.targetBeforeCell = s.target()
 	s.selected = t
 	s.selectedFor = forDetails
 	s.card = nil
 }
 
-// selectionOpensDetails reports whether Details is to show the selected thing.
+// selectionOpensDetails reports whether Details should show the selected thing.
 func (s *selection) selectionOpensDetails() bool {
 	return s.selected.Kind != scene.Nothing && s.selectedFor == forDetails
 }
 
-// inspectedThing returns the thing that Details is to show, or the zero value.
+// inspectedThing returns the thing that Details should show, or the zero value.
 func (s *selection) inspectedThing() scene.Thing {
 	if s.selectionOpensDetails() {
 		return s.selected
@@ -71,14 +70,14 @@ func (s *selection) inspectedThing() scene.Thing {
 	return scene.Thing{}
 }
 
-// dropStaleTarget forgets the target from before a cell was selected, unless it exists at the playhead.
+// dropStaleTarget clears targetBeforeCell if it doesn't exist at the playhead.
 func (s *selection) dropStaleTarget(now choices.In) {
 	if !now.Exists(s.targetBeforeCell) {
 		s.targetBeforeCell = scene.Thing{}
 	}
 }
 
-// selectForMenu selects the thing of a menu, if it has one. A menu neither opens nor closes Details.
+// selectForMenu selects a menu's thing, if any, without opening or closing Details.
 func (s *selection) selectForMenu(t scene.Thing, detailsOpen bool) {
 	if t.Kind == scene.Nothing || t == s.selected {
 		return
@@ -99,8 +98,8 @@ func (s *selection) endMenuSelection() bool {
 	return true
 }
 
-// selectWithCard selects a thing and gives it a card. A card neither opens nor closes Details, because both would
-// move the picture.
+// selectWithCard selects t and opens card for it. It neither opens nor closes Details, since either would shift the
+// view.
 func (s *selection) selectWithCard(t scene.Thing, card *thingCard, detailsOpen bool) {
 	s.setSelected(t)
 	s.card = card
@@ -110,15 +109,14 @@ func (s *selection) selectWithCard(t scene.Thing, card *thingCard, detailsOpen b
 	}
 }
 
-// markCardOpenedByPointer records that the pointer has opened a card, if one is open.
 func (s *selection) markCardOpenedByPointer() {
 	if s.card != nil {
 		s.card.byPointer = true
 	}
 }
 
-// closeCard closes the card. The selection ends with it, unless Details shows it, so that no button keeps a
-// target that the user has forgotten.
+// closeCard closes the card. It also clears the selection unless Details is showing it, so that buttons don't keep a
+// target that the user has forgotten about.
 func (s *selection) closeCard() {
 	s.card = nil
 	if s.selectedFor == forCard {
@@ -126,8 +124,8 @@ func (s *selection) closeCard() {
 	}
 }
 
-// closeCardFor closes the card before an action. If that is aimed at the selected thing, the selection stays
-// until the next click, so that a second key acts on the same thing.
+// closeCardFor closes the card before a is performed. If a targets the selected thing, that stays selected until the
+// next click, so that another key can act on it too.
 func (s *selection) closeCardFor(a script.Action) {
 	do, isOperation := a.(script.Do)
 	byClient := isOperation && scene.ThingClient(do.Client) == s.selected
@@ -139,7 +137,7 @@ func (s *selection) closeCardFor(a script.Action) {
 	}
 }
 
-// hasEntryCard reports whether the card of an entry is open, and the row still has that entry.
+// hasEntryCard reports whether an entry's card is open and the entry can still be found in v.
 func (s *selection) hasEntryCard(v *cluster.View) bool {
 	if s.card == nil || s.selected.Kind != scene.Cell {
 		return false
@@ -148,7 +146,7 @@ func (s *selection) hasEntryCard(v *cluster.View) bool {
 	return e != nil
 }
 
-// openedOverwrite returns the cell whose overwritten entry has the open card, or the zero Thing.
+// openedOverwrite returns the selected cell if the open card is for its overwritten entry, or else the zero Thing.
 func (s *selection) openedOverwrite(v *cluster.View) scene.Thing {
 	if s.hasEntryCard(v) {
 		if _, overwritten := s.card.entry.Find(v); overwritten {

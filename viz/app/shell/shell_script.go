@@ -18,18 +18,17 @@ import (
 	"raftarium/web/state"
 )
 
-// This file has the calls with which a script drives the visualizer, such as those of window.raftarium in a page. A
-// user's jump is spread over many ticks, but each of these calls has finished its work when it returns.
+// This file contains the scripting API behind window.raftarium. Unlike a user's jump, which is spread over many ticks,
+// these calls finish their work before returning.
 //
-// A script cannot pass an unanswered question of a lesson: the call then returns errQuestion.
+// Scripts can't move past a lesson's unanswered question; they get errQuestion instead.
 
-// Do performs an action line. It returns an error if the line is invalid or cannot be performed. A task in turns,
-// such as a puzzle, accepts only its own moves. So Do first leaves such a task, and returns to it if the action
-// fails.
+// Do performs an action line, and returns an error if it's invalid or can't be performed. Turn-based tasks accept only
+// their own moves, so Do leaves such a task first, and resumes it if the action fails.
 func (s *Shell) Do(line string) error {
 	m := &s.model
 	s.dirty = true
-	defer m.speaker.Resume(m.player) // Auto waits for a user, not for a program
+	defer m.speaker.Resume(m.player) // Auto speed shouldn't wait for a script
 	if !m.inTurnBasedTask() {
 		return m.actLine(line)
 	}
@@ -41,20 +40,19 @@ func (s *Shell) Do(line string) error {
 	return err
 }
 
-// longestPass is the maximum duration of one call. The page does not respond during the call, so
-// the user cannot stop it.
-const longestPass = 24 * time.Hour
+// maxPassDuration limits the virtual time that one call can cover. The page is unresponsive during the call, so the
+// user can't stop it.
+const maxPassDuration = 24 * time.Hour
 
-// Pass advances virtual time by d in one call. It stops early if a checker reports a violation. It
-// refuses more than a day. If the duration contains too many events, the error reports the time
-// that was reached.
+// Pass synchronously advances virtual time by d, which must be at most a day. It stops early if a checker reports a
+// violation. If d spans too many events, the error says how far it got.
 func (s *Shell) Pass(d time.Duration) error { return s.pass(d, playback.MaxEvents) }
 
 // pass is Pass with a limit on the number of events.
 func (s *Shell) pass(d time.Duration, events int) error {
 	m := &s.model
-	if d > longestPass {
-		return fmt.Errorf("%v is too much at once: at most %v", d, longestPass)
+	if d > maxPassDuration {
+		return fmt.Errorf("%v is too much at once: at most %v", d, maxPassDuration)
 	}
 	s.dirty = true
 	if m.player.Jumping() {
@@ -71,52 +69,51 @@ func (s *Shell) pass(d time.Duration, events int) error {
 	return nil
 }
 
-// durations describes the valid arguments of Advance and AdvanceBy.
-var durations = fmt.Sprintf("write it like \"1.5s\", or as a number of nanoseconds from 0 to %d, which is a day", int64(longestPass))
+// durationHint describes the valid arguments to Advance and AdvanceBy.
+var durationHint = fmt.Sprintf("write it like \"1.5s\", or as a number of nanoseconds from 0 to %d, which is a day", int64(maxPassDuration))
 
-// Advance is Pass with a duration as text, such as "1.5s".
+// Advance is like Pass, but parses the duration from text such as "1.5s".
 func (s *Shell) Advance(text string) error {
 	d, err := time.ParseDuration(text)
 	if err != nil || d < 0 {
-		return fmt.Errorf("%s is not a duration: %s", names.Quoted(text), durations)
+		return fmt.Errorf("%s is not a duration: %s", names.Quoted(text), durationHint)
 	}
 	return s.Pass(d)
 }
 
-// AdvanceBy is Pass with a number of nanoseconds. It accepts any number and checks its range.
+// AdvanceBy is like Pass, but takes nanoseconds. It returns an error if ns is out of range.
 func (s *Shell) AdvanceBy(ns float64) error {
-	if !(ns >= 0 && ns <= float64(longestPass)) { // NaN is neither
-		return fmt.Errorf("%v is not a duration: %s", ns, durations)
+	if !(ns >= 0 && ns <= float64(maxPassDuration)) { // the negation also rejects NaN
+		return fmt.Errorf("%v is not a duration: %s", ns, durationHint)
 	}
 	return s.Pass(time.Duration(ns))
 }
 
-// Arriving reports whether the playhead is still on its way to the destination of a jump.
+// Arriving reports whether a jump is still in progress.
 func (s *Shell) Arriving() bool { return s.model.player.Seeking() }
 
-// Seek pauses the run and moves the playhead to an instant, such as "2.1s", in one call.
+// Seek pauses the run and synchronously moves the playhead to a position such as "2.1s".
 func (s *Shell) Seek(text string) error {
 	if n, err := strconv.Atoi(text); err == nil && n > 0 {
 		return fmt.Errorf(`%q has two meanings: write seek("%[2]ds") for a time, or seek(%[2]d) for an event`, text, n)
 	}
-	to, err := parseInstant(text)
+	to, err := parsePosition(text)
 	if err != nil {
 		return err
 	}
 	return s.seekNow(to)
 }
 
-// SeekEvent is like Seek, for the state after n events.
+// SeekEvent is like Seek, but goes to the state after n events.
 func (s *Shell) SeekEvent(n float64) error {
-	// A float64 holds every whole number only up to 2^53. The negation also rejects NaN.
+	// A float64 only represents integers exactly up to 2^53. The negation also rejects NaN.
 	if !(n >= 0 && n <= 1<<53) || n != math.Trunc(n) {
 		return fmt.Errorf("%v is not a number of events: write a whole number such as 1820, or a time such as \"2.1s\"", n)
 	}
 	return s.seekNow(widget.Visit{Event: netsim.EventID(max(n, 1))}) // Event 0 would mean a time
 }
 
-// seekNow moves the playhead to an event or a time within this call. It returns an error if the playhead stops
-// earlier.
+// seekNow synchronously moves the playhead to an event or time, and returns an error if it falls short.
 func (s *Shell) seekNow(to widget.Visit) error {
 	m := &s.model
 	s.dirty = true
@@ -125,8 +122,7 @@ func (s *Shell) seekNow(to widget.Visit) error {
 		m.travel.Work(playback.MaxEvents)
 	}, playback.Arrival{})
 
-	// Either the seek needs more than MaxEvents events, or it has ended before its destination, as at an open
-	// question.
+	// The seek either needs more than MaxEvents events or stopped early, for example at an open question.
 	if m.player.Seeking() || m.view.Events < to.Event || m.view.Now < to.At {
 		m.player.Halt()
 		if m.player.AtQuestion() {
@@ -139,24 +135,24 @@ func (s *Shell) seekNow(to widget.Visit) error {
 
 // futureState is one future in window.raftarium.futures().
 type futureState struct {
-	ID      int         `json:"id"` // from 1
-	Name    string      `json:"name"`
-	Parent  int         `json:"parent"` // 0 for none
-	Current bool        `json:"current"`
-	Fork    momentState `json:"fork"`
-	End     momentState `json:"end"`
+	ID      int           `json:"id"` // 1-based
+	Name    string        `json:"name"`
+	Parent  int           `json:"parent"` // 0 for none
+	Current bool          `json:"current"`
+	Fork    positionState `json:"fork"`
+	End     positionState `json:"end"`
 }
 
-// momentState is an instant of a run: its virtual time in seconds, and the number of events up to it.
-type momentState struct {
+// positionState is a position in a run: the virtual time in seconds and the number of events so far.
+type positionState struct {
 	Time   float64        `json:"time"`
 	Events netsim.EventID `json:"events"`
 }
 
-// Futures returns the names, parents and branching points of all futures as JSON.
+// Futures returns the names, parents and fork points of all futures as JSON.
 func (s *Shell) Futures() string {
 	all := s.model.travel.Futures()
-	moment := func(m travel.Moment) momentState { return momentState{Time: float64(m.At) / 1e9, Events: m.Events} }
+	moment := func(m travel.Moment) positionState { return positionState{Time: float64(m.At) / 1e9, Events: m.Events} }
 	list := make([]futureState, len(all))
 	for i, f := range all {
 		list[i] = futureState{
@@ -171,8 +167,8 @@ func (s *Shell) Futures() string {
 	return jsonText(list, nil)
 }
 
-// Compare returns the differences of two futures at the time of the playhead as JSON. a and b are
-// numbers or names from [Shell.Futures]. An error is an object with the field "error".
+// Compare returns, as JSON, the differences between two futures at the playhead's time. a and b are numbers or names
+// from [Shell.Futures]. On failure it returns an object with an "error" field.
 func (s *Shell) Compare(a, b string) string {
 	m := &s.model
 	x, errA := m.future(a)
@@ -198,13 +194,13 @@ func jsonText(v any, problem error) string {
 	return string(b)
 }
 
-// State is the state of the run in window.raftarium.state() and in the state file.
+// State is the run's state as reported by window.raftarium.state() and the state file.
 type State = state.State
 
-// State returns the present state of the run.
+// State returns the run's current state.
 func (s *Shell) State() State {
 	m := &s.model
-	// The view of a seeded bug hides the properties that were violated. The state names them, so change a copy.
+	// With a seeded bug, the view hides which properties were violated. State should name them, so patch a copy.
 	view := *m.view
 	view.Verdict.Violations = m.player.NamedViolations
 	result := state.Of(&view)

@@ -69,10 +69,10 @@ func TestPointingAtASymbolExplainsIt(t *testing.T) {
 			t.Errorf("at %v, got the tooltip %q, want %q…", c.at, got, c.want)
 		}
 		subject := r.tooltip.Subject.Symbol
-		if !touches(r.tooltip.Area, subject) || !subject.Inset(-mouseReach).Contains(c.at) {
+		if !touches(r.tooltip.Area, subject) || !subject.Inset(-mouseTolerance).Contains(c.at) {
 			t.Errorf("%q at %v does not touch its symbol at %v", c.want, r.tooltip.Area, c.at)
 		}
-		if n := testing.AllocsPerRun(5, func() { r.subjectAt(c.at, mouseReach) }); n > 0 {
+		if n := testing.AllocsPerRun(5, func() { r.subjectAt(c.at, mouseTolerance) }); n > 0 {
 			t.Errorf("the search for %q makes %v allocations, want 0", c.want, n)
 		}
 	}

@@ -159,7 +159,7 @@ func TestEveryWayCompletesATask(t *testing.T) {
 		r.tapOn("stops/hint")
 		r.find("caption/more/", "Restart a server.")
 		r.must(r.Pass(2 * time.Second)) // beyond the end of the scenario
-		if r.tick(addressInterval); r.course.Lessons["quiz"].Done {
+		if r.tick(addressInterval); r.progress.Lessons["quiz"].Done {
 			t.Fatal("waiting completes the task")
 		}
 		r.must(r.Do(line))
@@ -355,7 +355,7 @@ func TestALessonKeepsItsHeaderInEveryEncoding(t *testing.T) {
 
 func TestAPresentationCountsItsStopsWhateverCardIsOpen(t *testing.T) {
 	r := open(t, wide).quizAt(2)
-	r.Apply(present{true})
+	r.Apply(setPresenting{true})
 	r.Apply(openWrittenHistory{text: staleRead})
 	r.tick(1)
 	if got := r.node("clock").Label; !strings.HasSuffix(got, "3 of 4") {

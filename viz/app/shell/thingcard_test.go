@@ -309,7 +309,7 @@ func TestTabMovesInReadingOrder(t *testing.T) {
 	for _, size := range []draw.Point{laptop, handset} {
 		for _, d := range []onscreen.Drawer{onscreen.NoDrawer, onscreen.DrawerDetails, onscreen.DrawerMore} {
 			r := open(t, size).lead()
-			r.Apply(showDrawer{d})
+			r.Apply(toggleDrawer{d})
 			r.key("C")
 			var stops []string
 			for r.key("Tab"); r.focus != ""; r.key("Tab") {
@@ -378,7 +378,7 @@ func TestNoCardCutsItsState(t *testing.T) {
 		for _, presenting := range []bool{false, true} {
 			for _, subject := range []scene.Thing{scene.ThingServer(1), scene.ThingServer(3), scene.ThingClient(1)} {
 				r.size = size
-				r.Apply(present{presenting})
+				r.Apply(setPresenting{presenting})
 				r.Apply(openCard{Of: subject})
 				r.tick(2)
 				card := r.node(cards.ID)

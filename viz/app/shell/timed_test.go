@@ -51,8 +51,8 @@ func TestATaskWithoutMovesIsSolvedByActions(t *testing.T) {
 	for _, sc := range timedLessons(t) {
 		r := openTask(t, wide, "open="+sc.Name)
 		r.solve(r.guide.Current())
-		if !r.course.Lessons[sc.Name].Done {
-			t.Errorf("the progress is %+v, want %s done", r.course, sc.Name)
+		if !r.progress.Lessons[sc.Name].Done {
+			t.Errorf("the progress is %+v, want %s done", r.progress, sc.Name)
 		}
 	}
 }

@@ -18,21 +18,20 @@ import (
 	"raftarium/viz/ui"
 )
 
-// Walk visits each stop, and chooses the options of its picture so that the picture does not answer a question that is
-// still to come.
+// Walk chooses each stop's drawing options so that its figure doesn't answer an upcoming question.
 
 // Moment is the state of a run at a stop.
 type Moment struct {
 	lecture.Stop
 	View *cluster.View
-	// Options has the settings of its picture, except for the theme.
+	// Options holds the drawing options, apart from the theme.
 	Options scene.Options
 
-	service bool // the picture shows the key-value service in place of the cluster, as the scenario asks
+	service bool // the scenario asks for the service view instead of the cluster
 }
 
-// Walk plays a scenario, and calls visit at each stop. The moment is valid only during that call.
-// A scenario without stops, or with more than [MaxStops], is an error.
+// Walk plays sc and calls visit at each stop. The Moment is only valid during the call. It's an error for sc to have no
+// stops or more than [MaxStops].
 func Walk(ctx context.Context, code cluster.Code, sc *script.Scenario, visit func(*Moment)) error {
 	stops, err := stopsOf(ctx, code, sc)
 	if err != nil {
@@ -55,9 +54,9 @@ func Walk(ctx context.Context, code cluster.Code, sc *script.Scenario, visit fun
 		}
 		run.Session().View(&view)
 
-		// Asking omits the remarks on quorums and logs. It applies to all stops on the front of a handout: the
-		// questions, the tasks, and the notes before the first question. firstQuestion is -1 if there is no question.
-		// A lesson that still hides some parts of the picture also gets the wider cells of Lesson.
+		// Asking omits remarks about quorums and logs. Set it for every stop on the front of a handout: questions,
+		// tasks, and notes before the first question (firstQuestion is -1 if there is none). Lesson widens the cells
+		// while some parts are still hidden.
 		options := scene.Options{
 			Asking:   stop.Ask != nil || stop.Task || i < firstQuestion,
 			Progress: scene.AboutProgress(sc),
@@ -79,7 +78,7 @@ func Walk(ctx context.Context, code cluster.Code, sc *script.Scenario, visit fun
 
 // stopsOf plays all futures of a scenario to find its stops.
 func stopsOf(ctx context.Context, code cluster.Code, sc *script.Scenario) ([]lecture.Stop, error) {
-	const eventsPerStep = 10_000 // between two checks of the context
+	const eventsPerStep = 10_000 // between checks for cancellation
 	o := lecture.NewOutline(code, sc)
 	o.Memory = travel.Memory()
 	for !o.Work(eventsPerStep) {
@@ -100,7 +99,7 @@ func stopsOf(ctx context.Context, code cluster.Code, sc *script.Scenario) ([]lec
 	return o.Stops, nil
 }
 
-// Draw returns the picture of the moment on the colour of a panel. size is the smallest font size.
+// Draw draws m with the theme's panel colour as the background. size is the smallest font size to use.
 func (m *Moment) Draw(theme ui.Theme, width, height, size float32) *picture.Picture {
 	theme.Background = theme.Panel
 	options := m.Options
@@ -109,7 +108,7 @@ func (m *Moment) Draw(theme ui.Theme, width, height, size float32) *picture.Pict
 		return picture.Slide(m.View, options, "", width, height, size)
 	}
 
-	// picture.Slide sets these three options for the cluster, in captionedPage. Keep both places the same.
+	// Keep these three options in sync with captionedPage, which sets them for picture.Slide.
 	options.Labels = true
 	options.Whole = true
 	options.Type = size / ui.SizeSmall

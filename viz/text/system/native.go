@@ -25,13 +25,12 @@ import (
 	"raftarium/viz/internal/face"
 )
 
-// Outside a browser, the library go-text/typesetting sets the lines. It splits a line into runs, finds an
-// installed font for each, and "shapes" it: it chooses the glyphs and their positions, which depend on the
-// neighbouring letters. The methods Width and Draw implement face.System.
+// Outside a browser we use go-text/typesetting. It splits a line into runs, finds an installed font for each, and
+// shapes them, choosing glyphs and positions based on the neighbouring letters.
 
-// fonts sets lines with the embedded fonts and the installed ones.
+// fonts implements face.System using the embedded and installed fonts.
 type fonts struct {
-	all       *fontscan.FontMap // nil until the first line
+	fontMap   *fontscan.FontMap // nil until first use
 	segmenter shaping.Segmenter
 	shaper    shaping.HarfbuzzShaper
 }
@@ -44,19 +43,19 @@ const family = "embedded"
 
 // embedded returns a font map with only the embedded fonts.
 func embedded() *fontscan.FontMap {
-	all := fontscan.NewFontMap(log.New(io.Discard, "", 0))
+	fontMap := fontscan.NewFontMap(log.New(io.Discard, "", 0))
 	for name, file := range map[string][]byte{"regular": goregular.TTF, "bold": gobold.TTF} {
-		if err := all.AddFont(bytes.NewReader(file), name, family); err != nil {
-			panic(err) // a broken build: the tests parse both fonts
+		if err := fontMap.AddFont(bytes.NewReader(file), name, family); err != nil {
+			panic(err) // only in a broken build; the tests parse both fonts
 		}
 	}
-	return all
+	return fontMap
 }
 
 // open finds the installed fonts. If that fails, Width reports the missing letters.
 func (f *fonts) open() {
-	f.all = embedded()
-	// The library keeps an index of the fonts in a folder. Without a cache, a temporary folder serves.
+	f.fontMap = embedded()
+	// The library needs a directory for its font index. Use a temporary one if there's no cache directory.
 	cache, err := os.UserCacheDir()
 	if cache = filepath.Join(cache, "raftarium"); err != nil || os.MkdirAll(cache, 0o755) != nil {
 		if cache, err = os.MkdirTemp("", "raftarium-fonts"); err != nil {
@@ -64,32 +63,32 @@ func (f *fonts) open() {
 		}
 		defer os.RemoveAll(cache)
 	}
-	_ = f.all.UseSystemFonts(cache)
+	_ = f.fontMap.UseSystemFonts(cache)
 }
 
-// run is a part of a line with one font, one script and one level of the bidirectional algorithm.
+// run is a span of text with a single font, script and bidi level.
 type run struct {
 	shaping.Output
-	level int // even from left to right, odd from right to left; a higher level is nested in a lower one
+	level int // even is left-to-right, odd is right-to-left; higher levels are nested deeper
 }
 
-// shape returns the runs of a line from left to right.
+// shape shapes line and returns its runs in visual order, left to right.
 func (f *fonts) shape(line string, bold bool) []run {
-	if f.all == nil {
+	if f.fontMap == nil {
 		f.open()
 	}
 	query := fontscan.Query{Families: []string{family, fontscan.SansSerif}}
 	if bold {
 		query.Aspect.Weight = font.WeightBold
 	}
-	f.all.SetQuery(query)
+	f.fontMap.SetQuery(query)
 
 	text := []rune(line)
 	in, base := shaping.Input{Text: text, RunEnd: len(text), Size: em}, bidi.LeftToRight
 	if face.RightToLeft(line) {
 		in.Direction, base = di.DirectionRTL, bidi.RightToLeft
 	}
-	levels := make([]int, len(text)+1) // of each rune
+	levels := make([]int, len(text)+1) // bidi level of each rune
 	spans := new(bidi.Paragraph).Segment(text, base)
 	for i := range spans.NumRuns() {
 		span := spans.Run(i)
@@ -99,11 +98,11 @@ func (f *fonts) shape(line string, bold bool) []run {
 	}
 
 	var runs []run
-	for _, part := range f.segmenter.Split(in, f.all) {
+	for _, part := range f.segmenter.Split(in, f.fontMap) {
 		runs = append(runs, run{f.shaper.Shape(part), levels[part.RunStart]})
 	}
 
-	// Rule L2 of Unicode's annex 9: from the highest level down, reverse each sequence at or above it.
+	// Rule L2 of UAX #9: from the highest level down, reverse each sequence at or above it.
 	for level := slices.Max(levels); level > 0; level-- {
 		for i := 0; i < len(runs); i++ {
 			start := i
@@ -122,9 +121,9 @@ func (f *fonts) Width(line string, bold bool) (w float32, ok bool) {
 	missing, installed := 0, 0
 	for _, r := range f.shape(line, bold) {
 		w += float32(r.Advance) / float32(em)
-		name, _ := f.all.FontMetadata(r.Face.Font)
+		name, _ := f.fontMap.FontMetadata(r.Face.Font)
 		for _, g := range r.Glyphs {
-			if g.GlyphID == 0 { // the glyph that a font shows for a letter that it lacks
+			if g.GlyphID == 0 { // the "missing character" glyph
 				missing++
 			} else if name != family {
 				installed++
@@ -137,7 +136,7 @@ func (f *fonts) Width(line string, bold bool) (w float32, ok bool) {
 // Draw draws a line at px pixels per em, with the left end of its baseline at (0, 0).
 func (f *fonts) Draw(dst *image.Alpha, line string, bold bool, px float32) {
 	z := vector.NewRasterizer(dst.Rect.Dx(), dst.Rect.Dy())
-	x, y := float32(-dst.Rect.Min.X), float32(-dst.Rect.Min.Y) // the pen
+	x, y := float32(-dst.Rect.Min.X), float32(-dst.Rect.Min.Y) // the pen position
 	scale := px / float32(em)
 	for _, r := range f.shape(line, bold) {
 		for _, g := range r.Glyphs {
@@ -150,8 +149,8 @@ func (f *fonts) Draw(dst *image.Alpha, line string, bold bool, px float32) {
 	z.Draw(dst, dst.Rect, image.Opaque, image.Point{})
 }
 
-// trace adds an outline with its origin at x and y. scale converts the units of the font to pixels. The y axis of a
-// font points up, and that of the image down.
+// trace adds outline to z with its origin at (x, y). scale converts font units to pixels. The y axis is flipped,
+// because it points up in fonts and down in images.
 func trace(z *vector.Rasterizer, outline font.GlyphOutline, x, y, scale float32) {
 	for _, s := range outline.Segments {
 		p := s.Args

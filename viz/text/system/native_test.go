@@ -12,7 +12,7 @@ import (
 
 // The tests use only the embedded fonts. A missing glyph still has its place in the line.
 func TestLettersAreInVisualOrder(t *testing.T) {
-	f := fonts{all: embedded()}
+	f := fonts{fontMap: embedded()}
 	for line, want := range map[string]string{
 		"S1 אב 12 גד.":         ".דג 12 בא S1",
 		"the key is אב 12 גד.": "the key is דג 12 בא.",
@@ -33,7 +33,7 @@ func TestLettersAreInVisualOrder(t *testing.T) {
 }
 
 func TestALineStandsOnItsBaselineAndFillsItsWidth(t *testing.T) {
-	f := fonts{all: embedded()}
+	f := fonts{fontMap: embedded()}
 	w, ok := f.Width("HEH", true)
 	if want := face.Of(1).Width("HEH"); !ok || math.Abs(float64(w-want)) > 0.01 {
 		t.Fatalf("width %v, %v, want %v", w, ok, want)

@@ -1,6 +1,5 @@
-// Package system lets the fonts of the browser or the operating system set the lines that the
-// embedded fonts cannot, such as Arabic or Chinese. A program imports it for this effect. It reads no
-// font before the first such line.
+// Package system falls back on the browser's or operating system's fonts for text that the embedded fonts can't draw,
+// such as Arabic or Chinese. Import it for its side effect. Fonts aren't loaded until first needed.
 package system
 
 import "raftarium/viz/internal/face"
