@@ -8,13 +8,12 @@ import (
 	"unicode/utf8"
 )
 
-// The embedded fonts have Latin, Greek and Cyrillic letters. A line with a letter that they lack, such as
-// an Arabic or a Chinese one, is called foreign. The fonts of the browser or of the operating system
-// measure and draw such a line as a whole, through the System that package text/system installs. Without a
-// System, the missing letters are boxes.
+// The embedded fonts cover Latin, Greek and Cyrillic. A line is "foreign" if it contains a character they lack, such as
+// Arabic or Chinese. The whole line is then measured and drawn by the System that package text/system installs. Without
+// a System, the missing characters appear as boxes.
 
-// System sets lines with the fonts of the browser or the operating system. It receives whole lines,
-// because the shapes and the order of letters depend on their neighbours. Calls do not overlap.
+// System renders text with the browser's or operating system's fonts. It receives whole lines, because a letter's shape
+// and position depend on its neighbours. Its methods are never called concurrently.
 type System interface {
 	// Width returns the width of a line at size 1. ok is false if there is no font for it.
 	Width(line string, bold bool) (w float32, ok bool)
@@ -27,20 +26,20 @@ type lineKey struct {
 	bold bool
 }
 
-// maxCachedWidths is the maximum number of cached widths.
 const maxCachedWidths = 8192
 
-// cannotSet stands for the width of a line that the System cannot set.
-const cannotSet = -1
+// noFont is the width recorded for a line that the System can't render.
+const noFont = -1
 
-// system is the System of the process, with the widths that it has reported. The mutex guards both.
+// system holds the process-wide System and a cache of its widths. The mutex guards both.
 var system struct {
 	sync.Mutex
 	System
-	widths map[lineKey]float32 // at size 1, or cannotSet
+	widths map[lineKey]float32 // at size 1, or noFont
 }
 
-// Use sets the System of the process and returns the previous one. With nil, foreign letters are boxes.
+// Use installs s as the process-wide System and returns the previous one. If s is nil, missing characters appear as
+// boxes.
 func Use(s System) (previous System) {
 	system.Lock()
 	defer system.Unlock()
@@ -50,27 +49,27 @@ func Use(s System) (previous System) {
 	return previous
 }
 
-// coveredEnd is the end of the block Latin Extended-A. The fonts have all printable runes below it.
+// coveredEnd is the end of the Latin Extended-A block. The fonts cover every printable rune below it.
 const coveredEnd = 0x180
 
-// Lacks reports whether r needs another font. Control characters and invalid bytes do not.
-func (m *Face) Lacks(r rune) bool { return r >= coveredEnd && m.lacks(r) }
+// Lacks reports whether r needs a fallback font. Control characters and invalid bytes don't.
+func (m *Face) Lacks(r rune) bool { return r >= coveredEnd && m.lacksSlow(r) }
 
-// lacks is the slow part of Lacks. It is separate, so that the compiler can inline the fast part.
-func (m *Face) lacks(r rune) bool {
+// lacksSlow is split out of Lacks so that the fast path can be inlined.
+func (m *Face) lacksSlow(r rune) bool {
 	if r >= symbolStart && r < symbolEnd {
 		return m.absent[r-symbolStart]
 	}
 	return r != utf8.RuneError && m.Glyph(r) == 0
 }
 
-// Foreign reports whether a line needs another font.
+// Foreign reports whether line needs a fallback font.
 func (m *Face) Foreign(line string) bool {
 	return strings.ContainsFunc(line, m.Lacks)
 }
 
-// ForeignWidth returns the width of a foreign line at size 1. If the System cannot set the line, ok
-// is false and the width is the sum of the advances.
+// ForeignWidth returns the width of a foreign line at size 1. If the System can't render the line, ok is false and the
+// width is the sum of the advances.
 func (m *Face) ForeignWidth(line string) (w float32, ok bool) {
 	if w = systemWidth(lineKey{line, m.bold}); w >= 0 {
 		return w, true
@@ -82,22 +81,22 @@ func (m *Face) ForeignWidth(line string) (w float32, ok bool) {
 	return w, false
 }
 
-// systemWidth returns the width of a line at size 1 from the cache or the System, or cannotSet.
+// systemWidth returns the System's width for a line at size 1, or noFont. Results are cached.
 func systemWidth(key lineKey) float32 {
 	system.Lock()
 	defer system.Unlock()
 	if system.System == nil {
-		return cannotSet
+		return noFont
 	}
 	w, ok := system.widths[key]
 	if ok {
 		return w
 	}
 
-	// The line may be a part of a long text, which the cache must not keep alive.
+	// The line may be a substring of a long text, which the cache mustn't keep alive.
 	own := lineKey{strings.Clone(key.text), key.bold}
 	if w, ok = system.Width(own.text, own.bold); !ok {
-		w = cannotSet
+		w = noFont
 	}
 	if len(system.widths) >= maxCachedWidths {
 		clear(system.widths)
@@ -106,19 +105,18 @@ func systemWidth(key lineKey) float32 {
 	return w
 }
 
-// maxMaskWidth is the maximum width of the mask of a line, in pixels.
+// maxMaskWidth caps the width of a line's mask, in pixels.
 const maxMaskWidth = 8192
 
-// ForeignMask draws a foreign line, with the left end of its baseline at (0, 0). It returns nil if
-// the System cannot set the line.
+// ForeignMask draws a foreign line, with the left end of its baseline at (0, 0). It returns nil if the System can't
+// render the line.
 func (m *Face) ForeignMask(line string, px float32) *image.Alpha {
 	w, ok := m.ForeignWidth(line)
 	if !ok {
 		return nil
 	}
 
-	// The mask reaches one em above the baseline and 0.4 em below it, with a margin for letters that go
-	// further.
+	// The mask extends 1 em above the baseline and 0.4 em below it, plus a margin for letters that stick out.
 	margin := int(px/4) + 1
 	mask := image.NewAlpha(image.Rect(-margin, -int(px)-margin, int(min(w*px, maxMaskWidth))+margin, int(px*0.4)+margin))
 	system.Lock()
@@ -127,10 +125,10 @@ func (m *Face) ForeignMask(line string, px float32) *image.Alpha {
 	return mask
 }
 
-// Wide reports whether r is one of the square characters of Chinese, Japanese or Korean.
+// Wide reports whether r is a full-width Chinese, Japanese or Korean character.
 func Wide(r rune) bool { return r >= firstWide && unicode.Is(wideBlocks, r) }
 
-// The first runes of the two tables below. A comparison with them spares Latin text the search.
+// The lowest runes in the two tables below. Checking them first lets Latin text skip the lookup.
 const firstWide, firstRightToLeft = 0x2e80, 0x590
 
 var wideBlocks = &unicode.RangeTable{
@@ -146,8 +144,8 @@ var wideBlocks = &unicode.RangeTable{
 var rightToLeftBlocks = &unicode.RangeTable{
 	R16: []unicode.Range16{
 		{Lo: firstRightToLeft, Hi: 0x8ff, Stride: 1}, // Hebrew, Arabic, Syriac and their neighbours
-		{Lo: 0xfb1d, Hi: 0xfdff, Stride: 1},          // presentation forms of Hebrew and Arabic
-		{Lo: 0xfe70, Hi: 0xfefe, Stride: 1},          // more of those of Arabic
+		{Lo: 0xfb1d, Hi: 0xfdff, Stride: 1},          // Hebrew and Arabic presentation forms
+		{Lo: 0xfe70, Hi: 0xfefe, Stride: 1},          // more Arabic presentation forms
 	},
 	R32: []unicode.Range32{
 		{Lo: 0x10800, Hi: 0x10fff, Stride: 1}, // mostly ancient scripts
@@ -155,22 +153,21 @@ var rightToLeftBlocks = &unicode.RangeTable{
 	},
 }
 
-// These invisible marks at the start of a line fix its direction.
+// These invisible marks force the direction of a line that starts with them.
 const (
 	MarkLTR = "\u200e"
 	MarkRTL = "\u200f"
 )
 
-// RightToLeft reports whether a text runs from right to left. A mark at its start decides, or else
-// the majority of its words. The first letter would mislead: many captions start with a name such as S1.
+// RightToLeft reports whether s reads from right to left. Unless s starts with a direction mark, the majority of its
+// words decide. Going by the first letter would be misleading, because many captions start with a name such as S1.
 func RightToLeft(s string) bool {
-	// With MarkLTR, or without a right-to-left letter, only a mark can make the text run from right to left.
 	if strings.HasPrefix(s, MarkLTR) || !strings.ContainsFunc(s, isRightToLeft) {
 		return strings.HasPrefix(s, MarkRTL)
 	}
 
-	// balance is the number of right-to-left words minus that of the others. Single letters and names with a
-	// digit, such as x and S1, are the same in every language, and do not count.
+	// balance counts right-to-left words minus other words. Single letters and names containing a digit, such as x and
+	// S1, are skipped because they're the same in every language.
 	balance := 0
 	for word := range strings.FieldsSeq(s) {
 		if strings.ContainsFunc(word, isRightToLeft) {
@@ -182,5 +179,4 @@ func RightToLeft(s string) bool {
 	return balance >= 0 || strings.HasPrefix(s, MarkRTL) // a tie counts as right to left
 }
 
-// isRightToLeft reports whether r is in a block of Unicode for scripts that run from right to left.
 func isRightToLeft(r rune) bool { return r >= firstRightToLeft && unicode.Is(rightToLeftBlocks, r) }

@@ -8,29 +8,29 @@ import (
 	"golang.org/x/image/math/fixed"
 )
 
-// This file wraps the parser of TrueType fonts. A font measures in its own whole units, of which unitsPerEm
-// make the font size. The embedded fonts are valid, so after parsing, an error only gives an empty result.
+// This file wraps the TrueType parser. Lengths are in integer font units, with unitsPerEm of them to the em. The
+// embedded fonts are known to be valid, so errors after parsing just produce an empty result.
 
-// A Glyph is the number of an outline in a font. 0 is the box for missing glyphs.
+// A Glyph is the index of an outline in a font. Glyph 0 is the placeholder box.
 type Glyph = sfnt.GlyphIndex
 
-// outlines is a font with measures in its own units. y increases downwards.
-type outlines struct {
+// outlineFont is a parsed font with its metrics in font units. The y axis points down.
+type outlineFont struct {
 	font               *sfnt.Font
-	em                 fixed.Int26_6 // the size at which results are in the font's own units
+	em                 fixed.Int26_6 // the size to request to get results in font units
 	unitsPerEm         int32
 	ascent, descent    int32 // both positive
 	capHeight, xHeight int32 // the heights of a capital letter and of the letter x
 }
 
-func parse(file []byte) (*outlines, error) {
+func parse(file []byte) (*outlineFont, error) {
 	f, err := sfnt.Parse(file)
 	if err != nil {
 		return nil, err
 	}
-	// Int26_6 counts in 64ths, but em is deliberately not multiplied by 64. At that size, the raw value of each
-	// result is in the font's own units, so a plain conversion to int32 reads it.
-	o := &outlines{font: f, em: fixed.Int26_6(f.UnitsPerEm()), unitsPerEm: int32(f.UnitsPerEm())}
+	// Int26_6 counts in 64ths, but em is deliberately not multiplied by 64. That puts each result's raw value in font
+	// units, so it can simply be converted to int32.
+	o := &outlineFont{font: f, em: fixed.Int26_6(f.UnitsPerEm()), unitsPerEm: int32(f.UnitsPerEm())}
 	m, err := f.Metrics(nil, o.em, font.HintingNone)
 	if err != nil {
 		return nil, fmt.Errorf("metrics: %w", err)
@@ -40,8 +40,8 @@ func parse(file []byte) (*outlines, error) {
 	return o, nil
 }
 
-// index returns the glyph of a rune, or 0 if there is none.
-func (o *outlines) index(r rune) Glyph {
+// glyph returns the glyph for r, or 0 if there is none.
+func (o *outlineFont) glyph(r rune) Glyph {
 	g, err := o.font.GlyphIndex(nil, r)
 	if err != nil {
 		return 0
@@ -49,8 +49,8 @@ func (o *outlines) index(r rune) Glyph {
 	return g
 }
 
-// advance returns the distance by which a glyph moves the pen.
-func (o *outlines) advance(g Glyph) int32 {
+// advance returns how far g moves the pen, in font units.
+func (o *outlineFont) advance(g Glyph) int32 {
 	a, err := o.font.GlyphAdvance(nil, g, o.em, font.HintingNone)
 	if err != nil {
 		return 0
@@ -58,9 +58,8 @@ func (o *outlines) advance(g Glyph) int32 {
 	return int32(a)
 }
 
-// segments returns the outline of a glyph, which is empty for a blank. It is valid until the next
-// use of the buffer.
-func (o *outlines) segments(buf *sfnt.Buffer, g Glyph) sfnt.Segments {
+// segments returns g's outline, which is empty for whitespace. The result is valid until buf is reused.
+func (o *outlineFont) segments(buf *sfnt.Buffer, g Glyph) sfnt.Segments {
 	s, err := o.font.LoadGlyph(buf, g, o.em, nil)
 	if err != nil {
 		return nil

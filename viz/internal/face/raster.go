@@ -10,10 +10,9 @@ import (
 	"golang.org/x/image/vector"
 )
 
-// This file turns the outline of a glyph into a mask, which says how much of each pixel the glyph covers.
-// Small text is blurred if the flat tops and bottoms of its letters lie inside pixels. So the outline is
-// first stretched vertically, until the baseline, the top of the small letters and the top of the capitals
-// lie between pixels. That is a simple form of hinting.
+// This file turns a glyph's outline into a mask, which records how much of each pixel the glyph covers. Small text
+// looks blurry if the flat tops and bottoms of its letters fall mid-pixel. As a simple form of hinting, the outline is
+// first stretched vertically to put the baseline, x-height and cap height on pixel boundaries.
 
 // Rasterizer converts glyphs to coverage masks. It reuses its memory and is not safe for concurrent
 // use. Its zero value is ready for use.
@@ -23,8 +22,8 @@ type Rasterizer struct {
 	mask image.Alpha
 }
 
-// overshoot is the distance by which round letters extend beyond flat ones, in thousandths of an
-// em. At normal text sizes, it would only blur their edges.
+// overshoot is how far round letters extend beyond flat ones, in thousandths of an em. At normal text sizes, it would
+// only blur their edges.
 const overshoot = 18
 
 // CapPixels returns the height of capital letters in the masks, in whole pixels.
@@ -32,10 +31,10 @@ func (m *Face) CapPixels(px float32) int {
 	return max(int(m.CapHeight*px+0.5), 1)
 }
 
-// Mask draws a glyph at px pixels per em. shift moves it to the right by a fraction of a pixel. The
-// origin of the pen is at -left, -top in the mask. The mask is valid until the next call, and empty
-// for a blank. Heights are fitted to the pixel grid: the baseline, the x-height and the capital
-// height are at whole pixels, which keeps small text sharp. Widths are unchanged.
+// Mask renders g at px pixels per em, moved right by shift, a fraction of a pixel. The glyph's origin is at (-left,
+// -top) in the mask. The mask is valid until the next call, and is empty for whitespace.
+//
+// To keep small text sharp, the baseline, x-height and cap height are snapped to whole pixels. Widths are unchanged.
 func (z *Rasterizer) Mask(m *Face, px float32, g Glyph, shift float32) (mask *image.Alpha, left, top int) {
 	z.mask = image.Alpha{Pix: z.mask.Pix[:0]}
 	segments := m.font.segments(&z.buf, g)
@@ -43,7 +42,7 @@ func (z *Rasterizer) Mask(m *Face, px float32, g Glyph, shift float32) (mask *im
 		return &z.mask, 0, 0
 	}
 
-	// The mask is just large enough for all points of the outline.
+	// Size the mask to the outline's bounding box.
 	fit := newFitter(m, px)
 	minX, minY := float32(math.Inf(1)), float32(math.Inf(1))
 	maxX, maxY := float32(math.Inf(-1)), float32(math.Inf(-1))
@@ -73,7 +72,7 @@ func (z *Rasterizer) Mask(m *Face, px float32, g Glyph, shift float32) (mask *im
 	return &z.mask, left, top
 }
 
-// trace passes the outline, moved by dx and dy, to the rasterizer.
+// trace passes the outline, translated by dx and dy, to the rasterizer.
 func (z *Rasterizer) trace(segments sfnt.Segments, fit *fitter, dx, dy float32) {
 	for i := range segments {
 		var x, y [3]float32
@@ -97,14 +96,13 @@ func (z *Rasterizer) trace(segments sfnt.Segments, fit *fitter, dx, dy float32) 
 	z.r.ClosePath()
 }
 
-// fitter converts the font's units to pixels, with y downwards. It interpolates a height between the
-// two knots around it.
+// fitter converts font units to pixels, fitting heights to the pixel grid by interpolating linearly between knots.
 type fitter struct {
-	scale float32 // pixels per unit of the font
-	knots [8]knot // from the lowest to the highest
+	scale float32 // pixels per font unit
+	knots [8]knot // in ascending order
 }
 
-// knot maps a height above the baseline, in the font's units, to one in pixels.
+// knot maps a height above the baseline from font units to pixels.
 type knot struct{ from, to float32 }
 
 // maxFittedSize is the font size, in pixels, above which text keeps its original shape.
@@ -118,7 +116,7 @@ func newFitter(m *Face, px float32) fitter {
 	round := func(v float32) float32 { return float32(math.Round(float64(v))) }
 	xPixels, capPixels := max(round(xHeight*scale), 1), max(round(capHeight*scale), 1)
 
-	// A line and its overshoot get the same height, so that round letters end where flat ones do.
+	// Each reference line and its overshoot map to the same height, so that round letters align with flat ones.
 	f := fitter{scale: scale, knots: [...]knot{
 		{from: -em, to: -em * scale}, // descenders keep their shape
 		{from: -3 * over, to: -3 * over * scale},
@@ -139,10 +137,10 @@ func newFitter(m *Face, px float32) fitter {
 
 func (f *fitter) x(p fixed.Point26_6) float32 { return float32(p.X) * f.scale }
 
-// y converts the y of a point from the font's units to pixels. Both count downwards from the baseline. Above the
-// highest knot and below the lowest, the outline is only scaled.
+// y converts p.Y from font units to pixels, both measured down from the baseline. Outside the knots' range, the outline
+// is simply scaled.
 func (f *fitter) y(p fixed.Point26_6) float32 {
-	y := -float32(p.Y) // the knots count upwards
+	y := -float32(p.Y) // knots are measured upwards
 	last := f.knots[len(f.knots)-1]
 	if y >= last.from {
 		return -(last.to + (y-last.from)*f.scale)

@@ -9,68 +9,66 @@ import (
 	"raftarium/raft"
 )
 
-// This file says which facts of a run are known. A simulation knows all of them. A recording of real
-// servers lacks some, and the recording of a lab, which is a student's own program, lacks more. Views ask here, and not
-// where the run came from.
+// This file tells callers what is known about a run. A simulation knows everything. A recording of real servers knows
+// less, and a recording of a lab (a student's own program) less still. Views should call these functions instead of
+// checking where the run came from, which is why several share the same body.
 //
-// Several functions have the same body, because they answer different questions. View.Playback is nil in a
-// simulation, and its methods accept nil.
-// Otherwise exactly one of them holds: Real for a recording of real servers, or Lab for that of a lab.
+// View.Playback is nil in a simulation, and its methods accept a nil receiver. In a recording, exactly one of Real and
+// Lab returns true.
 
-// CoversInternals reports whether the view has the whole state of the machines, such as their timers and counters.
+// CoversInternals reports whether v includes the machines' full state, such as timers and counters.
 func CoversInternals(v *cluster.View) bool { return v.Playback == nil }
 
-// CoversFaults reports whether the view has the causes of delays and losses: cut links, slow disks and a lossy network.
+// CoversFaults reports whether v includes the causes of delays and losses: cut links, slow disks and a lossy network.
 func CoversFaults(v *cluster.View) bool { return v.Playback == nil }
 
-// AcceptsActions reports whether the operations and faults of the run come from actions, to which the user can add.
+// AcceptsActions reports whether the run's operations and faults come from actions, so that the user can add more.
 func AcceptsActions(v *cluster.View) bool { return v.Playback == nil }
 
-// CoversAllProperties reports whether the verdict is about the properties of package check. A recording has
-// properties of its own.
+// CoversAllProperties reports whether the verdict covers the properties in package check. Recordings have their own
+// set.
 func CoversAllProperties(v *cluster.View) bool { return v.Playback == nil }
 
-// CoversDisks reports whether the view has the contents of the disks.
+// CoversDisks reports whether v includes the disk contents.
 func CoversDisks(v *cluster.View) bool { return !v.Playback.Lab() }
 
-// CoversService reports whether the view has the values and the session tables of the servers.
+// CoversService reports whether v includes the servers' values and session tables.
 func CoversService(v *cluster.View) bool { return !v.Playback.Lab() }
 
-// CoversMessageFields reports whether messages have all their fields.
+// CoversMessageFields reports whether every field of a message is known.
 func CoversMessageFields(v *cluster.View) bool { return !v.Playback.Lab() }
 
-// CoversTimerNames reports whether the event of a server's timer says which timer it is.
+// CoversTimerNames reports whether a server's timer events say which timer fired.
 func CoversTimerNames(v *cluster.View) bool { return !v.Playback.Lab() }
 
-// HasExactState reports whether the state of a server is the one that it reports. That of a lab is inferred
-// from the names of its fields.
+// HasExactState reports whether the servers report their own state. In a lab recording, it's inferred from field names.
 func HasExactState(v *cluster.View) bool { return !v.Playback.Lab() }
 
-// CoversWholeRun reports whether the view covers each server at all times. Real servers may be missing from the
-// records, and the actions of such a run only mark the ends of records.
+// CoversWholeRun reports whether v covers every server at all times. The records of real servers may have gaps, and
+// such a run's actions only mark the records' boundaries.
 func CoversWholeRun(v *cluster.View) bool { return !v.Playback.Real() }
 
-// CoversField reports whether the view has a field of Figure 2, such as "commitIndex".
+// CoversField reports whether v includes the named Figure 2 field, such as "commitIndex".
 func CoversField(v *cluster.View, name string) bool { return !v.Playback.Lacks(name) }
 
-// OwnText returns the recorded program's own text for a *kv.Request, or for the address of an entry's data.
-// It is "" if there is none.
-func OwnText(v *cluster.View, of any) string {
+// OwnText returns the recorded program's own description of key, or "". key is a *kv.Request or the address of an
+// entry's data.
+func OwnText(v *cluster.View, key any) string {
 	if v.Playback == nil {
 		return ""
 	}
-	return v.Playback.Texts[of]
+	return v.Playback.Texts[key]
 }
 
-// Outcome returns the part of an operation's result that only a recording has, such as " (version 3)", or "".
+// Outcome returns any recording-specific suffix for an operation's result, such as " (version 3)", or "".
 func Outcome(v *cluster.View, c kv.ClientID, seq uint64) string { return v.Playback.Outcome(c, seq) }
 
-// Absence returns the word for a server that is down at a time: "crashed", "stopped" or "not recorded".
+// Absence describes a server that is down at the given time: "crashed", "stopped" or "not recorded".
 func Absence(v *cluster.View, id raft.ID, at netsim.Time) string {
 	return cmp.Or(v.Playback.Absence(id, at), "crashed")
 }
 
-// StartVerb returns the verb for a server that comes up at a time: "starts" or "restarts".
+// StartVerb returns the verb for a server that comes up at the given time: "starts" or "restarts".
 func StartVerb(v *cluster.View, id raft.ID, at netsim.Time) string {
 	return v.Playback.Transition(id, at, true)
 }

@@ -8,12 +8,12 @@ import (
 	"raftarium/raft"
 )
 
-// CutTable contains a number for each directed link between servers: 0 if it is not cut, or 1 plus
-// its position in NetworkView.Cuts. The first index is the sender. A picture asks about every link, so a search in that
-// list would be too slow.
+// CutTable indexes the cut links between servers, by sender and then receiver. Each element is the link's 1-based
+// position in NetworkView.Cuts, or 0 if it isn't cut. Drawing a frame checks every link, so searching that list would
+// be too slow.
 type CutTable [raft.MaxServers + 1][raft.MaxServers + 1]int32
 
-// Fill replaces the contents of the table with the cuts of a view.
+// Fill rebuilds the table from v.
 func (t *CutTable) Fill(v *cluster.View) {
 	*t = CutTable{}
 	isServer := func(id raft.ID) bool { return id != raft.None && id <= raft.MaxServers }
@@ -34,14 +34,14 @@ func (t *CutTable) CutEitherWay(a, b raft.ID) bool { return t[a][b] != 0 || t[b]
 // CutBothWays reports whether both directions between two servers are cut.
 func (t *CutTable) CutBothWays(a, b raft.ID) bool { return t[a][b] != 0 && t[b][a] != 0 }
 
-// Since returns the time of the later cut between two servers, whose link is cut both ways.
-// v must be the view that filled the table. Since panics unless CutBothWays is true.
+// Since returns the time since which both directions between a and b have been cut. v must be the view passed to Fill.
+// It panics unless CutBothWays is true.
 func (t *CutTable) Since(v *cluster.View, a, b raft.ID) netsim.Time {
 	return max(v.Network.Cuts[t[a][b]-1].Since, v.Network.Cuts[t[b][a]-1].Since)
 }
 
-// EndpointOf returns the server or the client of a network node. Servers have the numbers of their
-// IDs. Clients have the numbers after the largest possible server ID.
+// EndpointOf maps a network node to its server or client. A server's node number is its ID, and clients are numbered
+// after the largest possible server ID.
 func EndpointOf(n netsim.NodeID) script.Endpoint {
 	if n <= script.MaxServers {
 		return script.Endpoint{Server: raft.ID(n)}

@@ -11,12 +11,12 @@ import (
 	"raftarium/raft"
 )
 
-// A server's log has the entries from Raft.FirstIndex to Raft.Last, and a snapshot covers those before. The view also
-// keeps the entries that a server has overwritten, and the ledger, which records every entry that the cluster has
-// committed. An "execution" is the record of a command that the service has applied, with its index and its result.
+// A server's log runs from Raft.FirstIndex to Raft.Last, and its snapshot covers anything earlier. The view also keeps
+// each server's overwritten entries, and a ledger of every entry that the cluster has committed. An "execution" records
+// a command that the service applied, with its index and result.
 
-// IsCommitted reports whether the cluster has committed the entry that a server has at an index. The
-// server's own commit index is not enough: it rises later, and a crash resets it.
+// IsCommitted reports whether the cluster has committed s's entry at index i. The server's own commit index isn't
+// enough, because it lags behind and a crash resets it.
 func IsCommitted(v *cluster.View, s *cluster.ServerView, i raft.Index) bool {
 	if i <= s.Raft.Commit {
 		return true
@@ -25,7 +25,7 @@ func IsCommitted(v *cluster.View, s *cluster.ServerView, i raft.Index) bool {
 	return mine != nil && CommittedTerm(v, i) == mine.Term
 }
 
-// CommittedTerm returns the term of the entry that the cluster has committed at an index, or 0.
+// CommittedTerm returns the term of the committed entry at index i, or 0 if there is none.
 func CommittedTerm(v *cluster.View, i raft.Index) raft.Term {
 	if v.Ledger == nil {
 		return 0
@@ -33,7 +33,7 @@ func CommittedTerm(v *cluster.View, i raft.Index) raft.Term {
 	return v.Ledger.CommittedTerm(i)
 }
 
-// EntryAt returns the entry that a server has at an index. It returns nil if the server or the entry does not exist.
+// EntryAt returns the given server's entry at index i, or nil if there is no such server or entry.
 func EntryAt(v *cluster.View, id raft.ID, i raft.Index) *raft.Entry {
 	if s := v.Server(id); s != nil {
 		return s.Raft.Entry(i)
@@ -41,7 +41,7 @@ func EntryAt(v *cluster.View, id raft.ID, i raft.Index) *raft.Entry {
 	return nil
 }
 
-// Stores reports whether the log of a server, which may be nil, has an entry.
+// Stores reports whether s's log contains an entry with e's index and term. s may be nil.
 func Stores(s *cluster.ServerView, e *raft.Entry) bool {
 	if s == nil {
 		return false
@@ -50,7 +50,7 @@ func Stores(s *cluster.ServerView, e *raft.Entry) bool {
 	return own != nil && own.Term == e.Term
 }
 
-// LastTerm returns the term of the last entry of a log, or that of its snapshot.
+// LastTerm returns the term of s's last entry, or its snapshot's term if the log is empty.
 func LastTerm(s *cluster.ServerView) raft.Term {
 	if e := s.Raft.Entry(s.Raft.Last()); e != nil {
 		return e.Term
@@ -58,13 +58,12 @@ func LastTerm(s *cluster.ServerView) raft.Term {
 	return s.Raft.Snapshot.Term
 }
 
-// CompareLogs returns a positive number if the log of a is more up-to-date than that of b (section 5.4.1).
+// CompareLogs returns a positive number if a's log is more up-to-date than b's (section 5.4.1).
 func CompareLogs(a, b *cluster.ServerView) int {
 	return cmp.Or(cmp.Compare(LastTerm(a), LastTerm(b)), cmp.Compare(a.Raft.Last(), b.Raft.Last()))
 }
 
-// Overwritten returns the entry that a server had at an index and no longer has, or nil. If it had several, that is the
-// latest.
+// Overwritten returns the entry that s most recently lost at index i, or nil.
 func Overwritten(s *cluster.ServerView, i raft.Index) *raft.Entry {
 	for _, list := range [...][]raft.Entry{s.Overwriting, s.Overwritten} { // both are sorted by index
 		k, found := slices.BinarySearchFunc(list, i, func(e raft.Entry, i raft.Index) int { return cmp.Compare(e.Index, i) })
@@ -75,15 +74,15 @@ func Overwritten(s *cluster.ServerView, i raft.Index) *raft.Entry {
 	return nil
 }
 
-// isLost reports whether a server still lacks an entry that it has overwritten. A later leader may have restored it, and
-// a snapshot does not tell which entries it covers.
+// isLost reports whether s is known to still lack the overwritten entry e. A later leader may have restored it, and
+// once the index is in a snapshot we can't tell.
 func isLost(s *cluster.ServerView, e *raft.Entry) bool {
 	return e.Index >= s.Raft.FirstIndex() && !Stores(s, e)
 }
 
-// Overwrites yields the entries that [Overwritten] returns, in ranges that the server has lost together. The view knows
-// only the event of a server's latest overwrite, so the other ranges come with 0. An overwrite that is not on disk yet
-// comes with the view's last event.
+// Overwrites yields the entries that [Overwritten] returns, in ranges that s lost together, each with the event that
+// caused the loss. The view only records the event for the latest overwrite, so older ranges get 0. An overwrite that
+// isn't on disk yet gets the view's last event.
 func Overwrites(v *cluster.View, s *cluster.ServerView) iter.Seq2[[]raft.Entry, netsim.EventID] {
 	return func(yield func([]raft.Entry, netsim.EventID) bool) {
 		if len(s.Overwriting) > 0 && !yield(s.Overwriting, v.Events) {
@@ -103,8 +102,8 @@ func Overwrites(v *cluster.View, s *cluster.ServerView) iter.Seq2[[]raft.Entry, 
 	}
 }
 
-// lostTogether returns the number of entries at the start of a part of s.Overwritten that can be from one overwrite. They
-// have consecutive indexes, and their terms never fall, as in any log.
+// lostTogether returns how many leading entries of list, a suffix of s.Overwritten, could come from a single overwrite.
+// Such entries have consecutive indexes and non-decreasing terms.
 func lostTogether(s *cluster.ServerView, list []raft.Entry) int {
 	newer := s.Overwriting
 	for n := range list {
@@ -121,7 +120,7 @@ func lostTogether(s *cluster.ServerView, list []raft.Entry) int {
 	return len(list)
 }
 
-// LatestOverwrite returns the range of [Overwrites] that a server has lost last, or nil.
+// LatestOverwrite returns the most recent range from [Overwrites], or nil.
 func LatestOverwrite(v *cluster.View, s *cluster.ServerView) ([]raft.Entry, netsim.EventID) {
 	for entries, event := range Overwrites(v, s) {
 		if event > 0 {
@@ -131,7 +130,7 @@ func LatestOverwrite(v *cluster.View, s *cluster.ServerView) ([]raft.Entry, nets
 	return nil, 0
 }
 
-// LastShownIndex returns the last index at which a server has an entry or an overwritten entry.
+// LastShownIndex returns s's highest index, counting overwritten entries.
 func LastShownIndex(s *cluster.ServerView) raft.Index {
 	last := s.Raft.Last()
 	for _, list := range [...][]raft.Entry{s.Overwriting, s.Overwritten} {
@@ -142,12 +141,11 @@ func LastShownIndex(s *cluster.ServerView) raft.Index {
 	return last
 }
 
-// RepeatAt reports on a duplicate: an entry with the same request as an earlier entry. If a server has applied such an
-// entry at an index, it returns the outcome on that server, which tells whether its session table has skipped the
-// entry. Otherwise it returns nil.
+// RepeatAt returns the outcome on s of the duplicate entry at index i, which shows whether the session table skipped
+// it. A duplicate carries the same request as an earlier entry. The result is nil if the entry isn't a duplicate or s
+// hasn't applied it.
 func RepeatAt(v *cluster.View, s *cluster.ServerView, i raft.Index) *cluster.Execution {
-	// Repeats has the duplicates of the whole cluster. The last one up to i counts only if it is at i, and if this
-	// server has the same entry there.
+	// Repeats covers the whole cluster, so check that this server has the same entry.
 	list := UpTo(v.Service.Repeats, min(i, s.KV.Applied))
 	if len(list) == 0 {
 		return nil
@@ -159,7 +157,7 @@ func RepeatAt(v *cluster.View, s *cluster.ServerView, i raft.Index) *cluster.Exe
 	return nil
 }
 
-// UpTo returns the executions up to an index, inclusive. The list must be sorted by index.
+// UpTo returns the prefix of list up to and including index i. list must be sorted by index.
 func UpTo(list []*cluster.Execution, i raft.Index) []*cluster.Execution {
 	return list[:sort.Search(len(list), func(k int) bool { return list[k].Index > i })]
 }

@@ -1,4 +1,7 @@
-// Package facts answers the questions that the views, the panels and the captions ask of a cluster.View. It draws nothing.
+// Package facts provides the queries on a cluster.View that views, panels and captions share.
+//
+// Most are plain functions, with one file per topic. [Entries] and [CutTable] cache lookups that are needed on every
+// frame. Recordings hold less information than simulations, so see known.go before relying on a field.
 package facts
 
 import (
@@ -9,17 +12,17 @@ import (
 	"raftarium/raft"
 )
 
-// IsUp reports whether a server, which may be nil, is up.
+// IsUp reports whether s is non-nil and up.
 func IsUp(s *cluster.ServerView) bool { return s != nil && s.Up }
 
-// IsRunning reports whether a server, which may be nil, is up and not paused.
+// IsRunning reports whether s is non-nil, up and not paused.
 func IsRunning(s *cluster.ServerView) bool { return IsUp(s) && !s.Paused }
 
-// Leads reports whether a server, which may be nil, is up and believes that it is the leader.
+// Leads reports whether s is up and believes it is the leader. s may be nil.
 func Leads(s *cluster.ServerView) bool { return IsUp(s) && s.Raft.Role == raft.Leader }
 
-// Role returns the role of a server as one word: "leader", "follower", "candidate", "crashed",
-// "paused" or "stopped". A server is stopped if its machine broke its contract.
+// Role returns a label for the server's state: "leader", "follower", "candidate", "crashed", "paused" or "stopped". A
+// server is stopped if its machine broke its contract.
 func Role(s *cluster.ServerView) string {
 	switch {
 	case s.Failed != "":
@@ -32,14 +35,12 @@ func Role(s *cluster.ServerView) string {
 	return s.Raft.Role.String()
 }
 
-// InPreVote reports whether a server is in a pre-vote. It may be a candidate whose last election timed
-// out.
+// InPreVote reports whether s is running a pre-vote. This includes a candidate whose last election timed out.
 func InPreVote(s *cluster.ServerView) bool {
 	return IsRunning(s) && s.Raft.Role != raft.Leader && len(s.Raft.PreVotes) > 0
 }
 
-// Transferee returns the target of a server's leadership transfer, or None if there is no
-// transfer.
+// Transferee returns the server that s is transferring leadership to, or None.
 func Transferee(s *cluster.ServerView) raft.ID {
 	if !Leads(s) {
 		return raft.None
@@ -47,19 +48,19 @@ func Transferee(s *cluster.ServerView) raft.ID {
 	return s.Raft.Transferee
 }
 
-// HasVote reports whether a server counts for a majority. Standing is its place in the cluster's configuration, and a
-// Leaving server votes only in the old half of a joint one.
+// HasVote reports whether s counts towards a majority in the cluster's configuration. A Leaving server votes only in
+// the old half of a joint configuration.
 func HasVote(s *cluster.ServerView) bool {
 	return s.Standing == cluster.Voter || s.Standing == cluster.Leaving
 }
 
-// Promoted reports whether a server is a voter by its own log, but a learner in the cluster's
-// configuration. A server acts on the configuration in its own log (section 6).
+// Promoted reports whether s is a voter according to its own log, but still a learner in the cluster's configuration.
+// Servers act on the configuration in their own log (section 6).
 func Promoted(s *cluster.ServerView) bool {
 	return s.Standing == cluster.Learner && slices.Contains(s.Raft.Config.Voters, s.ID)
 }
 
-// MostApplied returns the server with the highest applied index among those that are up, or the first of several. If all
+// MostApplied returns the server with the highest applied index among those that are up. Ties go to the first. If all
 // are down, it returns the first server.
 func MostApplied(v *cluster.View) *cluster.ServerView {
 	var best *cluster.ServerView
@@ -76,7 +77,7 @@ func MostApplied(v *cluster.View) *cluster.ServerView {
 	return best
 }
 
-// RoleOrLearner is like [Role], but calls a follower "learner" while it has no vote.
+// RoleOrLearner is like [Role], but returns "learner" for a follower that can't vote yet.
 func RoleOrLearner(s *cluster.ServerView) string {
 	follows := IsRunning(s) && s.Raft.Role == raft.Follower
 	if follows && s.Standing == cluster.Learner && !Promoted(s) {
@@ -85,7 +86,7 @@ func RoleOrLearner(s *cluster.ServerView) string {
 	return Role(s)
 }
 
-// Count returns the number of the servers that pass a test.
+// Count returns how many of ids satisfy the predicate.
 func Count(ids []raft.ID, passes func(raft.ID) bool) (n int) {
 	for _, id := range ids {
 		if passes(id) {
@@ -95,7 +96,7 @@ func Count(ids []raft.ID, passes func(raft.ID) bool) (n int) {
 	return n
 }
 
-// Peer returns a leader's record of a follower, or nil. The leader may be nil too.
+// Peer returns the leader's replication state for follower, or nil. leader may be nil.
 func Peer(leader *cluster.ServerView, follower raft.ID) *raft.PeerStatus {
 	if leader == nil {
 		return nil

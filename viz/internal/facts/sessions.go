@@ -23,20 +23,20 @@ func SessionAt(s *cluster.ServerView, client kv.ClientID) *kv.Session {
 // SessionsOff reports whether servers ignore their session tables.
 func SessionsOff(v *cluster.View) bool { return rule.IsOff(v, rule.SessionTable) }
 
-// duplicateShown is the virtual time for which a duplicate stays in the picture.
-const duplicateShown = time.Second
+// duplicateDisplayTime is how long a duplicate stays on screen, in virtual time.
+const duplicateDisplayTime = time.Second
 
-// RecentDuplicate returns the last duplicate of a request if the picture should still show it, or nil. acted is the time
-// of the user's last action. The duplicate goes after duplicateShown, after the next action, and when its client moves
-// on. A client moves on when its next operation begins or, under a workload, when that operation takes effect.
-func RecentDuplicate(v *cluster.View, acted netsim.Time) *cluster.DuplicateView {
+// RecentDuplicate returns the latest duplicate request if it should still be on screen, or nil. A duplicate disappears
+// after duplicateDisplayTime, when the user acts, or when its client moves on. A client moves on when its next
+// operation starts or, under a workload, takes effect.
+func RecentDuplicate(v *cluster.View, lastActionAt netsim.Time) *cluster.DuplicateView {
 	d := &v.Service.Duplicate
-	// d.Of is the execution that the duplicate is about, or nil if the run has had no duplicate.
-	if d.Of == nil || acted > d.At || v.Now.Sub(d.At) > duplicateShown {
+	// d.Of is the duplicate's execution, or nil if there hasn't been a duplicate.
+	if d.Of == nil || lastActionAt > d.At || v.Now.Sub(d.At) > duplicateDisplayTime {
 		return nil
 	}
 	s := v.Server(d.Server)
-	// The server may have restarted since, and not have applied the operation again yet.
+	// The server may have restarted and not reapplied the operation yet.
 	if s == nil || s.KV.Applied < d.Of.Index {
 		return nil
 	}
@@ -46,9 +46,9 @@ func RecentDuplicate(v *cluster.View, acted netsim.Time) *cluster.DuplicateView 
 	if nextHasBegun && !UnderLoad(v) {
 		return nil
 	}
-	// session.Seq is the highest sequence number that took effect. A client with several outstanding operations has
-	// not moved on while the session keeps the result of this one (Kept). At its own instant, the duplicate shows in
-	// any case.
+	// session.Seq is the highest sequence number that took effect. A client with several outstanding operations hasn't
+	// moved on while the session still keeps this one's result. Even if it has moved on, show the duplicate until the
+	// clock advances.
 	session := SessionAt(s, d.Of.Client)
 	nextTookEffect := session != nil && session.Seq > d.Of.Seq && !slices.Contains(session.Kept, d.Of.Seq)
 	if nextTookEffect && v.Now > d.At {
@@ -57,8 +57,8 @@ func RecentDuplicate(v *cluster.View, acted netsim.Time) *cluster.DuplicateView 
 	return d
 }
 
-// Request returns the operation with an ID, or nil if it is forgotten. It looks at the client first, because the list
-// of executions keeps only the recent ones, while an idle client keeps its last operation.
+// Request looks up an operation by ID, and returns nil if the view no longer has it. It checks the client first,
+// because only recent executions are kept, whereas an idle client remembers its last operation.
 func Request(v *cluster.View, id OpID) *kv.Op {
 	c := v.Client(id.Client)
 	if c != nil && c.Busy && c.Seq == id.Seq {

@@ -9,7 +9,7 @@ import (
 	"raftarium/raft"
 )
 
-// ValueAt returns a server's value for a key. The keys are sorted.
+// ValueAt returns the value that s stores for key.
 func ValueAt(s *cluster.ServerView, key string) (value []byte, ok bool) {
 	i, ok := findKey(s, key)
 	if !ok {
@@ -18,14 +18,13 @@ func ValueAt(s *cluster.ServerView, key string) (value []byte, ok bool) {
 	return s.KV.Keys[i].Value, true
 }
 
-// findKey returns the position of a key in a server's store, and whether it is there.
+// findKey binary-searches s's sorted keys.
 func findKey(s *cluster.ServerView, key string) (int, bool) {
 	return slices.BinarySearchFunc(s.KV.Keys, key, func(e kv.KeyValue, k string) int { return strings.Compare(e.Key, k) })
 }
 
-// KeyInColumn returns the key and the value in column k of a server's table of values, from 0. The table begins with
-// buttonKey and wraps around, because the keys of a workload would push that key out of view.
-// k must be less than the number of keys.
+// KeyInColumn returns the key and value in the 0-based column k of s's value table. The table starts at buttonKey and
+// wraps around, so that a workload's keys can't push it out of view. k must be less than the number of keys.
 func KeyInColumn(s *cluster.ServerView, k int) *kv.KeyValue {
 	if first, ok := findKey(s, buttonKey); ok {
 		k = (first + k) % len(s.KV.Keys)
@@ -33,14 +32,14 @@ func KeyInColumn(s *cluster.ServerView, k int) *kv.KeyValue {
 	return &s.KV.Keys[k]
 }
 
-// buttonKey is the key that the buttons of the visualizer write.
+// buttonKey is the key that the visualizer's buttons write to.
 const buttonKey = "x"
 
-// RecentEntries is the number of entries at the end of a log that decide on the key in use.
+// RecentEntries is how many entries [KeyInUse] examines at the end of a log.
 const RecentEntries = 16
 
-// KeyInUse returns the key whose value the picture shows beside a server's log: that of the latest command, or "" if there
-// is none to show. Under a workload it returns a key that does not change, so that the column does not flicker.
+// KeyInUse returns the key whose value is shown beside s's log, or "" if there is none. Normally that's the latest
+// command's key. Under a workload it picks a stable key, so that the column doesn't flicker.
 func KeyInUse(v *cluster.View, entries *Entries, s *cluster.ServerView) string {
 	if !UnderLoad(v) {
 		if key := retriedKey(v); key != "" {
@@ -61,19 +60,19 @@ func KeyInUse(v *cluster.View, entries *Entries, s *cluster.ServerView) string {
 	return buttonKey
 }
 
-// retriedKey returns the key of the latest operation if that was a retry, which may have needed no entry.
-// Otherwise it returns "".
+// retriedKey returns the latest operation's key if that operation was a retry, or "" otherwise. A retry may leave no
+// entry in the log.
 func retriedKey(v *cluster.View) string {
 	d := &v.Service.Duplicate
-	// d is the latest duplicate of a write. It is the latest operation only if no client has begun another one since.
+	// d is the latest duplicate write. It's only the latest operation if no client has started another since.
 	if d.Of == nil || slices.ContainsFunc(v.Clients, func(c cluster.ClientView) bool { return c.Since > d.At }) {
 		return ""
 	}
 	return d.Of.Op.Key
 }
 
-// lastKey returns the key of the last command among the recent entries. An entry that the scenario has put into the log
-// before the run has the key "".
+// lastKey returns the key of the last command among the recent entries. Entries preloaded by the scenario have the key
+// "".
 func lastKey(entries *Entries, r *raft.Status) (key string, found bool) {
 	for i := r.Last(); i >= r.FirstIndex() && i+RecentEntries > r.Last(); i-- {
 		e := entries.Decode(r.Entry(i))
@@ -87,9 +86,9 @@ func lastKey(entries *Entries, r *raft.Status) (key string, found bool) {
 	return "", false
 }
 
-// WasReplaced reports whether the last known write to a key, up to an index, replaced its value. An index of 0 is no
-// limit. Callers use it to shorten a long value: they keep the start of a replaced value, and otherwise the end, which
-// has the newest Appends.
+// WasReplaced reports whether the last known write to key, up to index, replaced the value. An index of 0 means no
+// limit. Callers use it to truncate long values: they keep the start of a replaced value, and otherwise the end, where
+// the newest Appends are.
 func WasReplaced(v *cluster.View, key string, index raft.Index) bool {
 	list := v.Service.Executions
 	if index > 0 {
@@ -100,7 +99,7 @@ func WasReplaced(v *cluster.View, key string, index raft.Index) bool {
 		writes := replaces || x.Op.Kind == kv.Append
 		// A skipped command had no effect: it was a duplicate, or its session had ended.
 		if writes && x.Op.Key == key && !x.Skipped {
-			return replaces && !UnderLoad(v) // the values of a workload differ at the end
+			return replaces && !UnderLoad(v) // a workload's values differ at the end
 		}
 	}
 	return false

@@ -1,12 +1,13 @@
-// Package fate decides what will become of a log entry. The card of an entry, the remarks in the rows, the
-// tooltips and the captions all ask [Of], so they cannot contradict each other.
+// Package fate predicts what will become of a log entry.
 //
-// A fate that predicts has a proof. The number of copies alone decides nothing: an entry on a majority can still
-// be lost, and one that the leader lacks can come back (Figure 8).
+// [Of] returns an entry's [Fate], and [Why] gives the [Reason] for it. Cards, row remarks, tooltips and captions all
+// use Of, so they can't contradict each other.
 //
-// An entry is "safe" if no future can lose it, which may be true before it is committed. The "rival" of an entry is a
-// safe entry that no log can have together with it, such as another entry at the same index. A Position is the index
-// and the term of an entry.
+// Every prediction is backed by a proof. Counting copies isn't enough: an entry on a majority can still be lost, and an
+// entry that the leader lacks can come back (Figure 8).
+//
+// An entry is "safe" if it can never be lost, which may be true before it's committed. It's "doomed" if it can never be
+// committed. Its "rival" is a safe entry that can't be in the same log, such as a different entry at the same index.
 package fate
 
 import (
@@ -18,39 +19,39 @@ import (
 	"raftarium/viz/internal/rule"
 )
 
-// Fate is the verdict on an entry that a server has in its log, or has overwritten. An entry is doomed if it can never
-// be committed.
+// Fate is the verdict on an entry that a server holds or has overwritten.
 type Fate uint8
 
-// These fates need Raft's guarantees.
+// The first group of fates relies on Raft's guarantees.
 const (
-	// Open means that the entry is not committed, and that no proof says more.
+	// Open means that the entry isn't committed, and nothing more could be proved.
 	Open Fate = iota
-	// Safe means that no future loses the entry. It need not be committed yet.
+	// Safe means that the entry can't be lost, though it may not be committed yet.
 	Safe
 	// CanBeLost means that a server without the entry could win an election.
 	CanBeLost
-	// WillBeOverwritten means that no log can have both the entry and one that is safe.
+	// WillBeOverwritten means that the entry has a rival, so a leader will replace it.
 	WillBeOverwritten
-	// NeverCommitted is like WillBeOverwritten, but a leader may never repair the log, as that of a removed server.
+	// NeverCommitted is like WillBeOverwritten, but the log may never be repaired, for example because its server was
+	// removed.
 	NeverCommitted
 	// Gone means that the server has overwritten the entry, and that it cannot come back.
 	Gone
 
-	// A run with a [Doubt] has only the following fates. They predict nothing.
+	// A run with a [Doubt] only uses the following fates, which make no predictions.
 
 	// Committed means that the cluster has committed the entry.
 	Committed
-	// Conflicting means that the log with the entry differs from the committed one, at its index or before.
+	// Conflicting means that the server's log differs from the committed log at or before this entry.
 	Conflicting
 	// Uncommitted is the fate of any other entry.
 	Uncommitted
 )
 
-// IsDoomed reports whether a proof shows that the entry is never committed.
+// IsDoomed reports whether the entry provably can never be committed.
 func (f Fate) IsDoomed() bool { return f == WillBeOverwritten || f == NeverCommitted || f == Gone }
 
-// Of returns the fate of an entry that a server has, or has overwritten.
+// Of returns the fate of e, an entry that s holds or has overwritten.
 func Of(v *cluster.View, s *cluster.ServerView, e *raft.Entry) Fate {
 	entry := PositionOf(e)
 	if DoubtIn(v) != NoDoubt {
@@ -61,16 +62,16 @@ func Of(v *cluster.View, s *cluster.ServerView, e *raft.Entry) Fate {
 	case IsCommitted(v, entry):
 		return Safe
 	case rivalOf(v, entry) != Position{}:
-		return doomedIn(v, s, entry)
+		return doomedFate(v, s, entry)
 	case isProvedSafe(v, entry):
 		return Safe
-	case electableWithout(v, entry) != nil: // a server that lacks the entry could win an election
+	case electableWithout(v, entry) != nil:
 		return CanBeLost
 	}
 	return Open
 }
 
-// withoutGuarantees is Of for a run with a Doubt.
+// withoutGuarantees implements Of for a run with a Doubt.
 func withoutGuarantees(v *cluster.View, s *cluster.ServerView, entry Position) Fate {
 	conflict := FirstCommittedConflict(v, s)
 	switch {
@@ -82,9 +83,9 @@ func withoutGuarantees(v *cluster.View, s *cluster.ServerView, entry Position) F
 	return Uncommitted
 }
 
-// doomedIn returns the fate of a doomed entry on one server.
-func doomedIn(v *cluster.View, s *cluster.ServerView, entry Position) Fate {
-	// No leader repairs the log of a server that is in no configuration (Outside), or whose machine has failed.
+// doomedFate returns what becomes of a doomed entry on s.
+func doomedFate(v *cluster.View, s *cluster.ServerView, entry Position) Fate {
+	// Leaders don't repair a server that is outside the configuration or whose machine has failed.
 	getsRepairs := s.Standing != cluster.Outside && s.Failed == "" && rule.GuaranteesHold(v)
 	switch {
 	case !Has(s, entry):
@@ -95,23 +96,23 @@ func doomedIn(v *cluster.View, s *cluster.ServerView, entry Position) Fate {
 	return NeverCommitted
 }
 
-// Doubt is a reason why Raft's guarantees may not hold for the logs of a run.
+// Doubt is a reason why Raft's guarantees may not hold for a run's logs.
 type Doubt uint8
 
-// The doubts.
+// The possible doubts.
 const (
 	NoDoubt          Doubt = iota
-	Recording              // it does not show all faults
+	Recording              // recordings don't show every fault
 	OtherCode              // another Raft, or ours with a seeded bug
 	BrokenAssumption       // such as a lost disk
-	RuleWasOff             // its harm can outlast the switch
+	RuleWasOff             // the harm can persist after the rule is back on
 	Violation
 )
 
 // ourRaft is the name of the Raft that is known to follow the paper.
 const ourRaft = "raftarium"
 
-// DoubtIn returns the doubt about a run. Of several, it returns the likely cause of the others.
+// DoubtIn returns the doubt that applies to v's run. If several apply, it picks the likely root cause.
 func DoubtIn(v *cluster.View) Doubt {
 	switch {
 	case !facts.CoversFaults(v):
@@ -128,16 +129,16 @@ func DoubtIn(v *cluster.View) Doubt {
 	return NoDoubt
 }
 
-// FirstConflict returns the first index of a server's log at which [Of] finds a doomed or a conflicting entry, or 0.
-// All later entries of that log have the same fate (section 5.3).
+// FirstConflict returns the index of the first doomed or conflicting entry in s's log, or 0. All later entries in that
+// log share its fate (section 5.3).
 func FirstConflict(v *cluster.View, s *cluster.ServerView) raft.Index {
 	conflict := FirstCommittedConflict(v, s)
 	if conflict > 0 || DoubtIn(v) != NoDoubt {
 		return conflict
 	}
 
-	// An entry can also lose against one that is safe, but not committed yet. If any entry of a log is doomed, its
-	// last one is too, so test that before the search.
+	// An entry can also lose to a rival that isn't committed yet. If any entry in a log is doomed then so is the last,
+	// so check that before searching.
 	isDoomed := func(e *raft.Entry) bool { return rivalOf(v, PositionOf(e)) != Position{} }
 	if last := s.Raft.Entry(s.Raft.Last()); last == nil || !isDoomed(last) {
 		return 0
@@ -145,20 +146,20 @@ func FirstConflict(v *cluster.View, s *cluster.ServerView) raft.Index {
 	return firstEntry(s, isDoomed).Index
 }
 
-// FirstCommittedConflict returns the first index at which a log has another entry than the committed one, or 0.
+// FirstCommittedConflict returns the first index at which s's entry differs from the committed entry, or 0.
 func FirstCommittedConflict(v *cluster.View, s *cluster.ServerView) raft.Index {
 	e := firstEntry(s, func(e *raft.Entry) bool { return !IsCommitted(v, PositionOf(e)) })
-	// A term of 0 means that nothing is committed at that index yet, which is no conflict.
+	// Term 0 means that nothing is committed at that index yet.
 	if e == nil || facts.CommittedTerm(v, e.Index) == 0 {
 		return 0
 	}
 	return e.Index
 }
 
-// rivalOf returns a safe entry that no log can have together with an entry, or the zero value.
+// rivalOf returns a safe entry that can't share a log with entry, or the zero value.
 func rivalOf(v *cluster.View, entry Position) Position {
-	// First try the last committed entry at the entry's index or before it. The search counts from 0 and log indexes
-	// from 1, so its result is the number of committed entries up to there, which is the index of the last one.
+	// First try the last committed entry at or before entry.Index. The search is 0-based and log indexes are 1-based,
+	// so its result is that entry's index.
 	isAfterCommitted := func(i int) bool { return facts.CommittedTerm(v, raft.Index(i+1)) == 0 }
 	lastCommitted := raft.Index(sort.Search(int(entry.Index), isAfterCommitted))
 	committed := Position{Index: lastCommitted, Term: facts.CommittedTerm(v, lastCommitted)}
@@ -166,15 +167,16 @@ func rivalOf(v *cluster.View, entry Position) Position {
 		return committed
 	}
 
-	// An uncommitted entry of some log may be safe too. One entry "excludes" another if it has the same index and
-	// another term, or a lower index and a higher term. It is enough to test a log's last entry up to the index.
-	var unproved Position // the last rival whose proof has failed; most logs have the same one, and the proof is slow
+	// An uncommitted entry may be safe too. To see whether a log excludes entry, it's enough to check its last entry at
+	// or before entry.Index.
+	// Remember the last rival that couldn't be proved safe. The proof is slow, and most logs have the same rival.
+	var unproved Position
 	for i := range v.Servers {
 		s := &v.Servers[i]
 		if last := s.Raft.Entry(min(s.Raft.Last(), entry.Index)); last == nil || !PositionOf(last).excludes(entry) {
 			continue
 		}
-		// A later entry of this log is no safer than the first one that excludes the entry.
+		// Take the first entry that excludes ours, because later ones can't be any safer.
 		rival := PositionOf(firstEntry(s, func(e *raft.Entry) bool { return e.Index >= entry.Index || e.Term > entry.Term }))
 		if rival == unproved {
 			continue

@@ -8,16 +8,16 @@ import (
 	"raftarium/viz/internal/facts"
 )
 
-// This file compares logs, and tries elections on them by the rule of section 5.4.1. It counts only the entries on the
-// disks, because any server may crash and lose the rest.
+// This file compares logs and works out who could win an election under the rule in section 5.4.1. Only entries on disk
+// count, because any server could crash and lose the rest.
 
-// Position identifies an entry while the run has no violation.
+// Position is an entry's index and term, which identify it uniquely unless the run has a violation.
 type Position struct {
 	Index raft.Index
 	Term  raft.Term
 }
 
-// PositionOf returns the position of an entry.
+// PositionOf returns e's index and term.
 func PositionOf(e *raft.Entry) Position { return Position{e.Index, e.Term} }
 
 // isAfter reports whether a log that ends at p is more up-to-date than one that ends at q (section 5.4.1).
@@ -25,8 +25,8 @@ func (p Position) isAfter(q Position) bool {
 	return p.Term > q.Term || (p.Term == q.Term && p.Index > q.Index)
 }
 
-// excludes reports whether p is at the index of an entry or before it, and no log can have both. The terms of a log
-// never decrease, so an earlier entry of a later term excludes the entry too.
+// excludes reports whether p is at or before entry's index and no log can contain both. Terms never decrease within a
+// log, so this includes a p with a lower index and a higher term.
 func (p Position) excludes(entry Position) bool {
 	if p.Index == entry.Index {
 		return p.Term != entry.Term
@@ -34,12 +34,12 @@ func (p Position) excludes(entry Position) bool {
 	return p.Index < entry.Index && p.Term > entry.Term
 }
 
-// IsCommitted reports whether the cluster has committed an entry.
+// IsCommitted reports whether the cluster has committed entry.
 func IsCommitted(v *cluster.View, entry Position) bool {
 	return facts.CommittedTerm(v, entry.Index) == entry.Term
 }
 
-// Has reports whether the log of a server has an entry. An entry that only its snapshot covers does not count.
+// Has reports whether s's log contains entry. Entries compacted into a snapshot don't count.
 func Has(s *cluster.ServerView, entry Position) bool {
 	return facts.Stores(s, &raft.Entry{Index: entry.Index, Term: entry.Term})
 }
@@ -48,65 +48,62 @@ func hasOnDisk(v *cluster.View, id raft.ID, entry Position) bool {
 	return v.DurableTerm(id, entry.Index) == entry.Term
 }
 
-// isProvedSafe reports whether View.IsSafe proves that no future loses an uncommitted entry.
-// The proof costs as much as a whole frame, so it is not tried for an entry that a majority lacks.
+// isProvedSafe reports whether View.IsSafe proves that an uncommitted entry can't be lost. The proof costs as much as a
+// whole frame, so it's skipped if a majority lacks the entry.
 func isProvedSafe(v *cluster.View, entry Position) bool {
 	lacking := facts.Count(v.Config.Voters, func(id raft.ID) bool { return !hasOnDisk(v, id, entry) })
 	return lacking < raft.Quorum(len(v.Config.Voters)) && v.IsSafe(entry.Index, entry.Term)
 }
 
-// endOfLog returns the last entry of a server's log.
 func endOfLog(s *cluster.ServerView) Position { return Position{s.Raft.Last(), facts.LastTerm(s)} }
 
-// endOnDisk returns the last entry of the log that a crash would leave.
+// endOnDisk returns the last entry in s's log that would survive a crash.
 func endOnDisk(v *cluster.View, s *cluster.ServerView) Position {
-	return Position{s.Durable, v.DurableTerm(s.ID, s.Durable)} // Durable is the last index on the disk
+	return Position{s.Durable, v.DurableTerm(s.ID, s.Durable)}
 }
 
-// firstEntry returns the first entry of a log that meets a condition, or nil. It is a binary search, so all later
-// entries must meet the condition too.
-func firstEntry(s *cluster.ServerView, meets func(*raft.Entry) bool) *raft.Entry {
+// firstEntry binary-searches s's log for the first entry that satisfies match, or returns nil. All later entries must
+// satisfy it too.
+func firstEntry(s *cluster.ServerView, match func(*raft.Entry) bool) *raft.Entry {
 	first := s.Raft.FirstIndex()
-	skipped := sort.Search(len(s.Raft.Log), func(k int) bool { return meets(s.Raft.Entry(first + raft.Index(k))) })
+	skipped := sort.Search(len(s.Raft.Log), func(k int) bool { return match(s.Raft.Entry(first + raft.Index(k))) })
 	return s.Raft.Entry(first + raft.Index(skipped))
 }
 
-// among returns the servers of a list that meet a condition.
-func among(ids []raft.ID, meets func(raft.ID) bool) (found []raft.ID) {
+func filter(ids []raft.ID, keep func(raft.ID) bool) (found []raft.ID) {
 	for _, id := range ids {
-		if meets(id) {
+		if keep(id) {
 			found = append(found, id)
 		}
 	}
 	return found
 }
 
-// membershipIsChanging reports whether an election may need another majority than that of the view's voters.
+// membershipIsChanging reports whether an election might depend on voters other than v.Config.Voters.
 func membershipIsChanging(v *cluster.View) bool {
 	for i := range v.Servers {
 		st := &v.Servers[i].Raft
-		// Look for a configuration among the entries beyond the cluster's commit index.
+		// Look for an uncommitted configuration entry.
 		for index := st.Last(); st.Entry(index) != nil && facts.CommittedTerm(v, index) == 0; index-- {
 			if st.Entry(index).Kind == raft.EntryConfig {
 				return true
 			}
 		}
 	}
-	// Settled means that the cluster's configuration is committed and not joint. Outgoing has the old voters of a
-	// joint one.
+	// Settled means that the cluster's configuration is committed and not joint. Outgoing lists a joint configuration's
+	// old voters.
 	return !v.Settled || len(v.Config.Outgoing) > 0
 }
 
-// electableWithout returns a server that lacks an entry on its disk, and would win an election if all servers restarted
-// now. It could then make its log that of the cluster. The result is the leader if possible, or else a running server,
-// or nil if there is none.
+// electableWithout returns a server that doesn't have entry on disk and could win an election if all servers restarted
+// now, or nil. Such a server could impose its log on the cluster. The leader is preferred, then a server that is up.
 func electableWithout(v *cluster.View, entry Position) (best *cluster.ServerView) {
 	changing := membershipIsChanging(v)
 	for i := range v.Servers {
 		s := &v.Servers[i]
 
-		// During a change, each candidate counts the voters of its own log. The view has that configuration only
-		// for the log in memory, so the disk must have the same log.
+		// During a membership change, each candidate uses the configuration in its own log. The view only knows that
+		// for the in-memory log, so the log on disk has to match.
 		config := &v.Config
 		if changing {
 			config = &s.Raft.Config
@@ -122,13 +119,13 @@ func electableWithout(v *cluster.View, entry Position) (best *cluster.ServerView
 	return best
 }
 
-// winsElection reports whether the logs on the disks give a candidate the majorities of a configuration.
+// winsElection reports whether candidate would win every majority that config requires, given the logs on disk.
 func winsElection(v *cluster.View, candidate *cluster.ServerView, config *raft.Config) bool {
 	grants := func(id raft.ID) bool {
 		voter := v.Server(id)
 		return voter != nil && !endOnDisk(v, voter).isAfter(endOnDisk(v, candidate))
 	}
-	hasMajority := func(voters []raft.ID) bool { return len(among(voters, grants)) >= raft.Quorum(len(voters)) }
+	hasMajority := func(voters []raft.ID) bool { return len(filter(voters, grants)) >= raft.Quorum(len(voters)) }
 	oldVotersAgree := len(config.Outgoing) == 0 || hasMajority(config.Outgoing)
 	return config.IsVoter(candidate.ID) && hasMajority(config.Voters) && oldVotersAgree
 }

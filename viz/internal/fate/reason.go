@@ -8,41 +8,41 @@ import (
 	"raftarium/viz/internal/facts"
 )
 
-// Reason is the short reason for a fate. It counts only the copies on disks. The zero value is none.
+// Reason is a short justification for a fate. Only copies on disk count. The zero value means no reason.
 type Reason struct {
 	Kind    ReasonKind
-	Servers []raft.ID // the servers that the reason is about
-	Entry   Position  // the entry in their logs that decides, or zero
+	Servers []raft.ID // the servers involved; see ReasonKind
+	Entry   Position  // the deciding entry, or zero
 	Winner  raft.ID
-	// OfEarlierTerm means that a later term has had a leader, so a majority of copies is no reason (section 5.4.2).
+	// OfEarlierTerm means that a later term has had a leader, so a majority of copies proves nothing (section 5.4.2).
 	OfEarlierTerm bool
 }
 
-// ReasonKind is the kind of a reason.
+// ReasonKind determines how to interpret a Reason's fields.
 type ReasonKind uint8
 
-// The kinds of reasons.
+// The reason kinds, grouped by fate.
 const (
 	NoReason ReasonKind = iota
 
-	// The reasons for Safe. Each majority includes one of the Servers.
+	// Reasons for Safe. Every majority includes one of Servers.
 
-	AllHaveIt    // Servers are all voters
+	AllHaveIt    // Servers lists every voter
 	VotersRefuse // Servers have the entry, and no log without it ends in a later term
-	LaterEntry   // Servers have Entry, which follows the entry and is of a later term
+	LaterEntry   // Servers have Entry, which follows the entry and has a later term
 
-	// The reasons for CanBeLost. Winner lacks the entry, and could win an election.
+	// Reasons for CanBeLost. Winner lacks the entry and could win an election.
 
 	MajorityLacksIt // Servers lack the entry, and Winner is one of them
-	LaterLog        // the log of Winner ends with Entry, which is of a later term
+	LaterLog        // Winner's log ends with Entry, which has a later term
 
 	// The reason for a doomed entry.
 
 	SafeRival // Entry is safe, and no log can have both
 )
 
-// Why returns the reason for the fate that [Of] has returned for an entry. It returns none if no short reason is
-// certain, as during a change of membership.
+// Why explains f, the fate that [Of] returned for e. The kind is NoReason if no short explanation is certain to be
+// true, as during a membership change.
 func Why(v *cluster.View, e *raft.Entry, f Fate) Reason {
 	entry := PositionOf(e)
 	var r Reason
@@ -62,38 +62,38 @@ func Why(v *cluster.View, e *raft.Entry, f Fate) Reason {
 	return r
 }
 
-// whySafe returns the reason for the fate Safe. The reason holds if each majority has a server with the entry's
-// anchor on its disk, and that server refuses each candidate that lacks the entry.
+// whySafe explains the fate Safe. The explanation holds if every majority includes a server that has the entry's anchor
+// on disk and would refuse any candidate lacking the entry.
 //
-// The anchor is the entry whose copies protect it. In Figure 8 (e) of the paper, the entry of term 2 is safe only
-// because the entry of term 4 after it is on a majority, so that one is its anchor.
+// An entry's anchor is the entry whose copies protect it. In Figure 8 (e), the term 2 entry is safe only because the
+// term 4 entry after it is on a majority, so the term 4 entry is its anchor.
 func whySafe(v *cluster.View, entry Position) Reason {
 	voters := v.Config.Voters
 	anchor := anchorOf(v, entry)
-	keepers := func(p Position) []raft.ID {
-		return among(voters, func(id raft.ID) bool { return hasOnDisk(v, id, p) })
+	holders := func(p Position) []raft.ID {
+		return filter(voters, func(id raft.ID) bool { return hasOnDisk(v, id, p) })
 	}
-	othersAreMajority := len(voters)-len(keepers(anchor)) >= raft.Quorum(len(voters))
+	othersAreMajority := len(voters)-len(holders(anchor)) >= raft.Quorum(len(voters))
 
 	switch {
-	case len(keepers(entry)) == len(voters):
+	case len(holders(entry)) == len(voters):
 		return Reason{Kind: AllHaveIt, Servers: slices.Clone(voters), Entry: entry}
 	case othersAreMajority || someLogOvertakes(v, entry, anchor): // only the full proof shows that it is safe
 		return Reason{}
 	case anchor == entry:
-		return Reason{Kind: VotersRefuse, Servers: keepers(entry), Entry: entry}
+		return Reason{Kind: VotersRefuse, Servers: holders(entry), Entry: entry}
 	}
-	return Reason{Kind: LaterEntry, Servers: keepers(anchor), Entry: anchor}
+	return Reason{Kind: LaterEntry, Servers: holders(anchor), Entry: anchor}
 }
 
-// anchorOf returns the entry that protects a safe entry: the first one of the latest term that has a safe entry
-// after it, or else the entry itself. An entry of a term in between may be safe only because of that one.
+// anchorOf returns a safe entry's anchor: the first entry of the highest later term that has a safe entry, or else
+// entry itself. Entries from terms in between may themselves depend on the anchor.
 func anchorOf(v *cluster.View, entry Position) Position {
 	anchor := entry
 	for i := range v.Servers {
 		s := &v.Servers[i]
-		// Go back through the terms of this log. All safe entries are in one log, so a safe entry of a later term
-		// follows the entry.
+		// Walk back through this log term by term. All safe entries belong to a single log, so any safe entry from a
+		// later term comes after ours.
 		for last := s.Raft.Entry(s.Raft.Last()); last != nil && last.Term > anchor.Term; {
 			first := PositionOf(firstEntry(s, func(e *raft.Entry) bool { return e.Term >= last.Term }))
 			if IsCommitted(v, first) || isProvedSafe(v, first) {
@@ -105,8 +105,8 @@ func anchorOf(v *cluster.View, entry Position) Position {
 	return anchor
 }
 
-// someLogOvertakes reports whether a log that lacks an entry ends after its anchor, in memory or on disk. A server
-// with the anchor might then vote for it.
+// someLogOvertakes reports whether some log, in memory or on disk, lacks entry but is more up-to-date than anchor. A
+// server holding the anchor might then vote for that log's owner.
 func someLogOvertakes(v *cluster.View, entry, anchor Position) bool {
 	return slices.ContainsFunc(v.Servers, func(s cluster.ServerView) bool {
 		inMemory := Has(&s, entry) || entry.Index <= s.Raft.Snapshot.Index
@@ -116,20 +116,20 @@ func someLogOvertakes(v *cluster.View, entry, anchor Position) bool {
 	})
 }
 
-// whyAtRisk returns the reason for the fate CanBeLost: a server without the entry could win an election.
+// whyAtRisk explains the fate CanBeLost.
 func whyAtRisk(v *cluster.View, entry Position) Reason {
 	voters := v.Config.Voters
-	winner := electableWithout(v, entry) // not nil, because that is the test for CanBeLost
-	lacking := among(voters, func(id raft.ID) bool { return v.Server(id) != nil && !hasOnDisk(v, id, entry) })
+	winner := electableWithout(v, entry) // non-nil by the definition of CanBeLost
+	lacking := filter(voters, func(id raft.ID) bool { return v.Server(id) != nil && !hasOnDisk(v, id, entry) })
 
-	// The winner must not need the vote of a server with the entry.
-	itsVoters := among(lacking, func(id raft.ID) bool { return !endOnDisk(v, v.Server(id)).isAfter(endOnDisk(v, winner)) })
+	// MajorityLacksIt only applies if the winner needs no vote from a server that has the entry.
+	supporters := filter(lacking, func(id raft.ID) bool { return !endOnDisk(v, v.Server(id)).isAfter(endOnDisk(v, winner)) })
 	last := endOfLog(winner)
 	switch {
-	case len(itsVoters) >= raft.Quorum(len(voters)):
+	case len(supporters) >= raft.Quorum(len(voters)):
 		return Reason{Kind: MajorityLacksIt, Servers: lacking, Winner: winner.ID}
-	// The winner needs such a vote, and gets it for the later term of its last entry. The reason names that entry, so
-	// it must be the same on the disk and in memory.
+	// The winner needs such a vote, and gets it because its last entry has a later term. The reason names that entry,
+	// so it must be the same on disk and in memory.
 	case last == endOnDisk(v, winner) && last.Term > entry.Term:
 		return Reason{Kind: LaterLog, Servers: []raft.ID{winner.ID}, Entry: last, Winner: winner.ID}
 	}

@@ -16,7 +16,7 @@ func Clock(d time.Duration) string {
 	return string(appendPadded(out, ms%1000, 3))
 }
 
-// appendPadded appends n, which is not negative, with leading zeros up to a width in digits.
+// appendPadded appends n, zero-padded to width digits. n must not be negative.
 func appendPadded(b []byte, n int64, width int) []byte {
 	for p := int64(10); width > 1; width-- {
 		if n < p {

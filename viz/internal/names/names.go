@@ -1,4 +1,4 @@
-// Package names formats links, lists of servers and the user's texts for the interface.
+// Package names formats servers, links, times and user-supplied text for display.
 package names
 
 import (
@@ -31,12 +31,12 @@ func Endpoint(e script.Endpoint) string {
 // Link returns the name of one direction of a link: "S1 → S2".
 func Link(from, to script.Endpoint) string { return Endpoint(from) + " → " + Endpoint(to) }
 
-// Event formats the number of an event or a message.
+// Event formats an event or message ID.
 func Event(id netsim.EventID) string { return strconv.FormatUint(uint64(id), 10) }
 
 var numberWords = [...]string{"Zero", "One", "Two", "Three", "Four", "Five", "Six", "Seven", "Eight", "Nine", "Ten", "Eleven", "Twelve"}
 
-// OpeningNumber returns a count for the start of a sentence, which spells it up to twelve.
+// OpeningNumber formats n for the start of a sentence, spelling out numbers up to twelve.
 func OpeningNumber(n int) string {
 	if n < len(numberWords) {
 		return numberWords[n]

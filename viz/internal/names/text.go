@@ -7,30 +7,29 @@ import (
 	"unicode/utf8"
 )
 
-// Quoted is like [Quote], but cuts a text after 40 characters. Use it where the text is a part of a message or a
-// label.
+// QuoteShort is like [Quote], but truncates text to 40 characters. Use it inside messages and labels.
 func Quoted(text string) string {
-	const most = 40
-	if utf8.RuneCountInString(text) > most {
-		text = string([]rune(text)[:most]) + "…"
+	const maxRunes = 40
+	if utf8.RuneCountInString(text) > maxRunes {
+		text = string([]rune(text)[:maxRunes]) + "…"
 	}
 	return Quote(text)
 }
 
-// Sentence returns the message of an error with a capital letter and a full stop.
+// Sentence capitalizes an error message and ends it with a full stop.
 func Sentence(message string) string {
 	first, size := utf8.DecodeRuneInString(message)
 	return string(unicode.ToUpper(first)) + strings.TrimSuffix(message[size:], ".") + "."
 }
 
-// joiners undoes the escapes of the zero-width joiner and non-joiner, which some scripts and emoji need. The first pair
-// consumes an escaped backslash, so that it is not read as the start of an escape.
-var joiners = strings.NewReplacer(`\\`, `\\`, `\u200c`, "\u200c", `\u200d`, "\u200d")
+// joinerUnescaper unescapes the zero-width joiner and non-joiner, which some scripts and emoji need. The first pair
+// consumes escaped backslashes, so that they aren't mistaken for the start of an escape.
+var joinerUnescaper = strings.NewReplacer(`\\`, `\\`, `\u200c`, "\u200c", `\u200d`, "\u200d")
 
-// Quote returns a whole text in quotes, with escapes for its invisible characters apart from joiners.
-func Quote(text string) string { return joiners.Replace(strconv.Quote(text)) }
+// Quote puts text in quotes and escapes its invisible characters, except for joiners.
+func Quote(text string) string { return joinerUnescaper.Replace(strconv.Quote(text)) }
 
-// Printable returns the printable characters of a text, up to a limit in bytes.
+// Printable strips unprintable characters from text, and truncates it to at most limit bytes.
 func Printable(text string, limit int) string {
 	text = strings.Map(func(r rune) rune {
 		if !unicode.IsPrint(r) {
@@ -46,5 +45,5 @@ func Printable(text string, limit int) string {
 	return text
 }
 
-// MaxValues is the number of possible values that the interface lists for a result or a key.
+// MaxValues limits how many possible values the interface lists for a result or a key.
 const MaxValues = 24

@@ -1,4 +1,4 @@
-// Package plane has the geometry of points, lines and rectangles that the views and the panels share. The y axis points down.
+// Package plane provides the 2D geometry helpers that views and panels share. The y axis points down.
 package plane
 
 import (
@@ -7,8 +7,8 @@ import (
 	"raftarium/viz/draw"
 )
 
-// InPolygon reports whether p is inside a polygon. That is so if a ray from p to the right crosses an odd number of
-// edges.
+// InPolygon reports whether p is inside polygon. It casts a ray to the right and checks for an odd number of edge
+// crossings.
 func InPolygon(p draw.Point, polygon []draw.Point) bool {
 	in := false
 	for i, a := range polygon {
@@ -21,7 +21,7 @@ func InPolygon(p draw.Point, polygon []draw.Point) bool {
 	return in
 }
 
-// SegmentsCross reports whether the segments ab and cd cross. An end of ab on cd does not count.
+// SegmentsCross reports whether the segments ab and cd cross. If they only touch, the result can go either way.
 func SegmentsCross(a, b, c, d draw.Point) bool {
 	return onOppositeSides(c, d, a, b) && onOppositeSides(a, b, c, d)
 }
@@ -53,31 +53,31 @@ func Direction(a, b draw.Point) draw.Point {
 	return draw.Point{X: (b.X - a.X) / l, Y: (b.Y - a.Y) / l}
 }
 
-// Toward returns the point at the distance by from a in the direction of b.
-func Toward(a, b draw.Point, by float32) draw.Point {
+// Toward returns a, moved by distance in the direction of b.
+func Toward(a, b draw.Point, distance float32) draw.Point {
 	d := Direction(a, b)
-	return draw.Point{X: a.X + d.X*by, Y: a.Y + d.Y*by}
+	return draw.Point{X: a.X + d.X*distance, Y: a.Y + d.Y*distance}
 }
 
-// Mix returns the point at the fraction t of the way from a to b.
+// Mix interpolates linearly between a (t = 0) and b (t = 1).
 func Mix(a, b draw.Point, t float32) draw.Point {
 	return draw.Point{X: a.X + (b.X-a.X)*t, Y: a.Y + (b.Y-a.Y)*t}
 }
 
-// Shifted moves p by the distance along in the direction of the unit vector d, and by the distance right at a
-// right angle to it, clockwise on the screen.
+// Shifted returns p moved by two offsets: along, in the direction of the unit vector d, and right, 90° clockwise from d
+// on the screen.
 func Shifted(p, d draw.Point, along, right float32) draw.Point {
 	return draw.Point{X: p.X + d.X*along - d.Y*right, Y: p.Y + d.Y*along + d.X*right}
 }
 
-// Polar returns the point at the distance r from p. turn is a fraction of a circle, clockwise from
-// 12 o'clock.
+// Polar returns the point at distance r from p. turn is the angle as a fraction of a full circle, clockwise from 12
+// o'clock.
 func Polar(p draw.Point, r float32, turn float64) draw.Point {
 	sin, cos := math.Sincos(2 * math.Pi * turn)
 	return draw.Point{X: p.X + r*float32(sin), Y: p.Y - r*float32(cos)}
 }
 
-// ExitDistance returns the distance after which the ray from p along the unit vector d leaves r.
+// ExitDistance returns how far a ray from p travels along the unit vector d before it leaves r.
 func ExitDistance(p, d draw.Point, r draw.Rect) float32 {
 	far := float32(math.MaxFloat32)
 	if d.X != 0 {

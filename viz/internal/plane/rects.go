@@ -7,21 +7,21 @@ func Inside(r, area draw.Rect) bool {
 	return r.X >= area.X && r.Y >= area.Y && r.X+r.W <= area.X+area.W && r.Y+r.H <= area.Y+area.H
 }
 
-// Overlap reports whether two rectangles have a common area.
+// Overlap reports whether a and b have a non-empty intersection.
 func Overlap(a, b draw.Rect) bool { return !a.Intersect(b).Empty() }
 
-// SquareWithin returns a square with its middle at p. It moves the square into area.
+// SquareWithin returns a square centred on p, moved if necessary to fit inside area.
 func SquareWithin(p draw.Point, side float32, area draw.Rect) draw.Rect {
 	return CentredWithin(draw.Rect{W: side, H: side}, p, area)
 }
 
-// Square returns the square around a circle.
-func Square(middle draw.Point, radius float32) draw.Rect {
-	return draw.Rect{X: middle.X - radius, Y: middle.Y - radius, W: 2 * radius, H: 2 * radius}
+// Square returns a circle's bounding box.
+func Square(centre draw.Point, radius float32) draw.Rect {
+	return draw.Rect{X: centre.X - radius, Y: centre.Y - radius, W: 2 * radius, H: 2 * radius}
 }
 
-// CentredWithin returns r with its middle at p. If r then sticks out of area, it is moved back in. An r that is larger
-// than area begins at its left or top edge.
+// CentredWithin returns r centred on p, moved if necessary to fit inside area. If r is too large, it's aligned with
+// area's left or top edge.
 func CentredWithin(r draw.Rect, p draw.Point, area draw.Rect) draw.Rect {
 	r.X = max(min(p.X-r.W/2, area.X+area.W-r.W), area.X)
 	r.Y = max(min(p.Y-r.H/2, area.Y+area.H-r.H), area.Y)
@@ -36,18 +36,18 @@ func CutLeft(r *draw.Rect, w float32) draw.Rect {
 	return left
 }
 
-// Clamp limits x to a range. If the range is empty, high wins.
+// Clamp limits x to the range [low, high]. If low > high, it returns high.
 func Clamp(x, low, high float32) float32 { return min(max(x, low), high) }
 
-// Truncate drops the fraction of a length, because an edge between two pixels is blurred.
+// Truncate drops a length's fractional part, because edges that fall mid-pixel look blurry.
 func Truncate(x float32) float32 { return float32(int(x)) }
 
-// SegmentMeets reports whether the segment from a to b has a point in r.
+// SegmentMeets reports whether the segment from a to b intersects r.
 func SegmentMeets(a, b draw.Point, r draw.Rect) bool {
 	if r.Contains(a) {
 		return true
 	}
-	// A segment from outside crosses a diagonal, unless it ends in r.
+	// A segment that enters r either crosses a diagonal or ends inside r.
 	right, bottom := r.X+r.W, r.Y+r.H
 	falling := SegmentsCross(a, b, draw.Point{X: r.X, Y: r.Y}, draw.Point{X: right, Y: bottom})
 	rising := SegmentsCross(a, b, draw.Point{X: r.X, Y: bottom}, draw.Point{X: right, Y: r.Y})

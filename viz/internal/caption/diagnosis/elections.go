@@ -10,15 +10,8 @@ import (
 	"raftarium/viz/internal/rule"
 )
 
-// This file finds the reason why no election has a winner. ServerView.Quorum means that a server is connected to a
-// majority. If no voter is, the obstacle is the missing majority. Otherwise it may be a full disk, or a setting of the
-// network or the timers.
-//
-// A server is "up" if it has not crashed, and "running" if it is not paused either. Config.Outgoing has the old voters
-// during joint consensus, and is empty otherwise. facts.CoversFaults is false for a recording of real servers, which
-// does not show the causes of a stall.
-
-// ElectionObstacle returns the reason why no server can expect to win an election.
+// ElectionObstacle returns the reason why no server can expect to win an election: a missing majority, full disks, or a
+// network or timer setting. It finds nothing in a recording, which doesn't show the causes of a stall.
 func (r *Run) ElectionObstacle() Obstacle {
 	if !facts.CoversFaults(r.View) {
 		return Obstacle{}
@@ -27,7 +20,7 @@ func (r *Run) ElectionObstacle() Obstacle {
 	if len(candidates) == 0 {
 		return r.missingMajority()
 	}
-	if !slices.ContainsFunc(candidates, r.hasRoomOnDisks) {
+	if !slices.ContainsFunc(candidates, r.majorityHasDiskSpace) {
 		return Obstacle{Kind: FullDisks, Remedy: FreeDisks}
 	}
 	if len(r.Voters(candidates[0])) == 1 {
@@ -50,14 +43,13 @@ func (r *Run) ElectionObstacle() Obstacle {
 	return Obstacle{}
 }
 
-// hasEqualTimeouts reports whether all election timeouts have the same length: none is random, and no clock drifts.
+// hasEqualTimeouts reports whether all election timeouts are identical, with no randomization or clock drift.
 func (r *Run) hasEqualTimeouts() bool {
-	// Clock is the drift of a server's clock, and 0 is exact.
-	hasWrongClock := slices.ContainsFunc(r.Servers, func(s cluster.ServerView) bool { return s.Clock != 0 })
-	return r.Timing.ElectionMin == r.Timing.ElectionMax && !hasWrongClock
+	hasDrift := slices.ContainsFunc(r.Servers, func(s cluster.ServerView) bool { return s.Clock != 0 })
+	return r.Timing.ElectionMin == r.Timing.ElectionMax && !hasDrift
 }
 
-// missingMajority is ElectionObstacle if there is no possible candidate.
+// missingMajority implements ElectionObstacle when no voter is connected to a majority.
 func (r *Run) missingMajority() Obstacle {
 	voters := r.Config.Voters
 	up := facts.Count(voters, func(id raft.ID) bool { return facts.IsUp(r.Server(id)) })
@@ -68,7 +60,7 @@ func (r *Run) missingMajority() Obstacle {
 		o.Kind = AllDown
 	case len(r.Config.Outgoing) > 0:
 		o.Kind = NoJointMajority
-	case r.Leader() == nil && !IsMajority(up, len(voters)) && r.campaignsInVain():
+	case r.Leader() == nil && !IsMajority(up, len(voters)) && r.termsKeepRising():
 		o.Kind = RisingTerms
 		o.Down = len(voters) - up
 	default:
@@ -76,7 +68,8 @@ func (r *Run) missingMajority() Obstacle {
 		o.Down = len(voters) - up
 		o.Paused = up - running
 		o.Cut = IsMajority(running, len(voters)) && len(r.Network.Cuts) > 0
-		// No voter has two-way links to a majority here. So one that can send to a majority lacks the links back.
+		// No voter has two-way links to a majority here, so any voter that can send to a majority must be missing the
+		// return links.
 		o.OneWay = slices.ContainsFunc(voters, func(id raft.ID) bool {
 			s := r.Server(id)
 			return facts.IsRunning(s) && IsMajority(r.Reach(s).Outgoing, len(voters))
@@ -96,16 +89,16 @@ func (r *Run) possibleCandidates() (candidates []*cluster.ServerView) {
 	return candidates
 }
 
-// campaignsInVain reports whether a voter starts a new term with each timeout, and no vote of a
-// crashed server can still help a candidate. With pre-vote, the terms would stay.
-func (r *Run) campaignsInVain() bool {
+// termsKeepRising reports whether some voter starts a new term on every timeout, and no crashed server's vote can still
+// help a candidate. Pre-vote would keep the terms from rising.
+func (r *Run) termsKeepRising() bool {
 	isDown := func(id raft.ID) bool { return !facts.IsUp(r.Server(id)) }
 	campaigns := false
 	for i := range r.Servers {
 		s := &r.Servers[i]
 		hasTimer := facts.IsRunning(s) && s.Election.Running
-		// Either of these makes the claim uncertain. A server that is no plain voter, such as a learner, may time out
-		// without starting a term. A vote that a server gave before its crash may still complete a majority.
+		// In either of these cases we can't be sure. A server that isn't an ordinary voter, such as a learner, may time
+		// out without starting a term. A vote cast before a crash may still complete a majority.
 		keepsItsTerm := hasTimer && s.Standing != cluster.Voter
 		hasVoteOfCrashed := s.Up && slices.ContainsFunc(s.Raft.Votes, isDown)
 		if keepsItsTerm || hasVoteOfCrashed {
@@ -116,22 +109,22 @@ func (r *Run) campaignsInVain() bool {
 		}
 	}
 
-	voteOnItsWay := slices.ContainsFunc(r.InFlight, func(m cluster.MessageView) bool {
+	voteInFlight := slices.ContainsFunc(r.InFlight, func(m cluster.MessageView) bool {
 		_, isVote := m.Payload.(*raft.RequestVoteReply)
 		return isVote && isDown(m.From.Server)
 	})
-	return campaigns && !voteOnItsWay && r.FollowsRaft() && rule.IsOff(r.View, rule.PreVote)
+	return campaigns && !voteInFlight && r.FollowsRaft() && rule.IsOff(r.View, rule.PreVote)
 }
 
-// electionsKeepFailing reports whether there is no leader, although there was time for several elections.
+// electionsKeepFailing reports whether there is still no leader after enough time for several elections.
 func (r *Run) electionsKeepFailing(candidates []*cluster.ServerView) bool {
-	var term, lastLedTerm raft.Term // the latter is the highest term of an entry, so it had a leader
+	var term, lastLedTerm raft.Term // a term with a log entry must have had a leader
 	for _, s := range candidates {
 		term = max(term, s.Raft.Term)
 		lastLedTerm = max(lastLedTerm, facts.LastTerm(s))
 	}
-	// Each term after lastLedTerm has probably had an election without a winner. Right after an action, these failures
-	// may have had another cause, so the action must be at least one timeout ago.
+	// Each term after lastLedTerm probably had an election that nobody won. Right after an action, those failures may
+	// have had a different cause, so wait for at least one timeout.
 	const failedTerms = 5
 	manyHaveFailed := term >= lastLedTerm+failedTerms && r.isQuietFor(r.Timing.ElectionMax)
 	return r.NeedsElection() && (r.IsStalled() || manyHaveFailed)
@@ -144,13 +137,13 @@ func (r *Run) NeedsElection() bool {
 	if leader == nil {
 		return true
 	}
-	// A leader that runs needs no replacement. In the other two cases, the view is too uncertain to say more.
-	if !leader.Paused || !facts.CoversFaults(r.View) || r.hasLaterVoters(leader) {
+	// A running leader doesn't need replacing. In the other two cases, the view doesn't tell us enough.
+	if !leader.Paused || !facts.CoversFaults(r.View) || r.anyHasNewerConfig(leader) {
 		return false
 	}
 
-	// Some voter must have noticed the pause by now, and none must have taken over. A voter has noticed if it asks for
-	// votes or pre-votes, or if its longest timeout has passed since the last action.
+	// Check that some voter has noticed the pause and nobody has taken over. A voter has noticed if it's asking for
+	// votes or pre-votes, or if its maximum timeout has passed since the last action.
 	hadTime := false
 	for i := range r.Servers {
 		s := &r.Servers[i]
@@ -168,9 +161,9 @@ func (r *Run) NeedsElection() bool {
 	return hadTime
 }
 
-// hasLaterVoters reports whether a running server has a later configuration than the leader. The view
-// counts the voters of the leader, so its majorities are then uncertain.
-func (r *Run) hasLaterVoters(leader *cluster.ServerView) bool {
+// anyHasNewerConfig reports whether a running server has a newer configuration than leader. If so, the view's
+// majorities are unreliable, because they're based on the leader's voters.
+func (r *Run) anyHasNewerConfig(leader *cluster.ServerView) bool {
 	return slices.ContainsFunc(r.Servers, func(s cluster.ServerView) bool {
 		return facts.IsRunning(&s) && s.Raft.ConfigIndex > leader.Raft.ConfigIndex
 	})

@@ -10,18 +10,16 @@ import (
 	"raftarium/viz/internal/rule"
 )
 
-// This file finds the reason why a leader does not commit: it is paused, it reaches no majority, the network loses too
-// much, disks are full, or a challenger is about to end its term. ServerView.Quorum means that a server is connected to
-// a majority.
+// This file works out why a leader isn't committing: it's paused, it can't reach a majority, too many messages are
+// lost, disks are full, or a challenger is about to depose it.
 //
-// Challenger asks whether a timer is certain to run out, so it assumes the best case. HeartbeatsAreInTime asks whether
-// none can, so it assumes the worst case. Neither is the negation of the other. A timer's Left is the time until it
-// fires.
+// Challenger asks whether a timer is certain to expire, so it assumes the best case. HeartbeatsAreInTime asks whether
+// no timer can expire, so it assumes the worst case. Neither is the negation of the other.
 
-// HasObstacle reports whether a leader cannot be expected to commit.
+// HasObstacle reports whether something is known to keep leader from committing.
 func (r *Run) HasObstacle(leader *cluster.ServerView) bool { return r.LeaderObstacle(leader).Exists() }
 
-// LeaderObstacle returns the reason why a leader does not commit.
+// LeaderObstacle returns what keeps leader from committing, or the zero value.
 func (r *Run) LeaderObstacle(leader *cluster.ServerView) (o Obstacle) {
 	if !facts.CoversFaults(r.View) {
 		return Obstacle{} // a recording does not show the causes
@@ -36,7 +34,7 @@ func (r *Run) LeaderObstacle(leader *cluster.ServerView) (o Obstacle) {
 		o = Obstacle{Kind: MinorityLeader, Remedy: r.QuorumRemedy(r.Voters(leader)), Reach: r.Reach(leader)}
 	case loss.Exists():
 		o = loss
-	case !r.hasRoomOnDisks(leader):
+	case !r.majorityHasDiskSpace(leader):
 		o = Obstacle{Kind: FullDisks, Remedy: FreeDisks}
 	default:
 		o = r.challengerObstacle(leader)
@@ -48,19 +46,20 @@ func (r *Run) LeaderObstacle(leader *cluster.ServerView) (o Obstacle) {
 	return o
 }
 
-// challengerObstacle returns the obstacle of a leader that has a challenger.
+// challengerObstacle returns the blocker, if any, that results from a challenger to leader.
 func (r *Run) challengerObstacle(leader *cluster.ServerView) Obstacle {
 	s := r.Challenger(leader)
 	if s == nil {
 		return Obstacle{}
 	}
 
-	// The challenger is too distant if a round trip outlasts each of its timeouts, and one way outlasts the shortest.
+	// The challenger is too far away if a round trip exceeds its maximum timeout, and a one-way trip takes at least its
+	// minimum timeout.
 	latency := r.latency(leader, s)
 	isDistant := latency.Min+latency.Max > r.longestTimeout(s) && latency.Min >= r.shortestTimeout(s)
 	switch {
-	// Uneven means that some links have their own latency. The obstacle then names the server, and has no remedy,
-	// because RepairNetwork is about all links.
+	// Some links have their own latency, so name the server. Offer no remedy, because RepairNetwork applies to all
+	// links.
 	case isDistant && r.Network.Uneven:
 		return Obstacle{Kind: SlowHeartbeats, Delay: latency.Min, Server: s.ID}
 	case isDistant:
@@ -71,15 +70,15 @@ func (r *Run) challengerObstacle(leader *cluster.ServerView) Obstacle {
 	return Obstacle{}
 }
 
-// Challenger returns a server that is about to end the term of a leader, or nil. It has a later term, or
-// its timer is going to run out. With pre-vote, the latter needs a majority of such servers.
+// Challenger returns a server that is about to depose leader, or nil. Either the server has a later term, or its
+// election timer is going to expire. With pre-vote, timers must be expiring on a majority.
 func (r *Run) Challenger(leader *cluster.ServerView) *cluster.ServerView {
 	var first *cluster.ServerView
 	voters := r.Voters(leader)
-	late := 0 // counts the voters whose timer is going to run out; first is the first of them
+	late := 0 // the number of voters whose timers are going to expire
 	for _, id := range voters {
 		s := r.Server(id)
-		// A server with a full disk cannot save a new term, so no other server hears of that.
+		// A server with a full disk can't save a new term, so nobody else will hear of it.
 		if s == leader || !r.Connected(leader, s) || s.DiskFull {
 			continue
 		}
@@ -100,15 +99,14 @@ func (r *Run) Challenger(leader *cluster.ServerView) *cluster.ServerView {
 	return first
 }
 
-// heartbeatsAreLate reports whether a follower's timer runs out even if each timeout is the longest, and
-// each new heartbeat is as quick as possible.
+// heartbeatsAreLate reports whether follower s will time out even with the longest timeouts and the fastest heartbeats.
 func (r *Run) heartbeatsAreLate(leader, s *cluster.ServerView) bool {
 	if !s.Election.Running {
 		return false
 	}
 
-	// next is the least time until a message arrives that is not sent yet. An idle leader first waits for its
-	// heartbeat timer, but an AppendEntries with an entry may leave at once.
+	// next is the soonest that a new message could arrive. An idle leader waits for its heartbeat timer, but a busy one
+	// may send entries at once.
 	next := r.latency(leader, s).Min
 	if !r.HasBusyClient() && !r.HasWorkload() {
 		next += leader.Heartbeat.Left
@@ -127,11 +125,11 @@ func (r *Run) heartbeatsAreLate(leader, s *cluster.ServerView) bool {
 	return next > deadline
 }
 
-// HeartbeatsAreInTime reports whether all servers follow a leader, and no election timer can run out.
-// The caller checks that no message is lost.
+// HeartbeatsAreInTime reports whether every other server is following leader and no election timer can expire. The
+// caller must check that no messages are being lost.
 func (r *Run) HeartbeatsAreInTime(leader *cluster.ServerView) bool {
-	// A leader whose write hangs lets the timers run out, and a membership change can remove a server.
-	writeHangs := leader.Raft.Commit < leader.Raft.Last() && !r.hasQuickDisks(leader)
+	// A leader with a stuck write lets the timers expire, and a membership change can remove a server.
+	writeHangs := leader.Raft.Commit < leader.Raft.Last() && !r.majorityHasFastDisks(leader)
 	if writeHangs || len(r.Changes) > 0 {
 		return false
 	}
@@ -145,14 +143,14 @@ func (r *Run) HeartbeatsAreInTime(leader *cluster.ServerView) bool {
 			return false
 		}
 
-		// The next heartbeat must arrive before the running timer ends, and each later one within the shortest timeout.
+		// The next heartbeat must arrive before the current timer expires, and each later one within the shortest
+		// timeout.
 		latency := r.Network.MaxLatency
 		next := leader.Heartbeat.Left + latency
 		if arrivals := r.heartbeatArrivals(leader, s); len(arrivals) > 0 {
 			next = arrivals[0]
-			latency = max(latency, arrivals[len(arrivals)-1]) // a link can have a queue
+			latency = max(latency, arrivals[len(arrivals)-1]) // messages may be queued on the link
 		}
-		// Clock.True converts the heartbeat interval from the leader's drifting clock to the time of the run.
 		missesNext := s.Election.Running && next >= s.Election.Left
 		if missesNext || leader.Clock.True(r.Timing.Heartbeat)+latency >= r.shortestTimeout(s) {
 			return false
@@ -161,7 +159,8 @@ func (r *Run) HeartbeatsAreInTime(leader *cluster.ServerView) bool {
 	return true
 }
 
-// heartbeatArrivals returns the times until a leader's AppendEntries in flight reach a follower, sorted.
+// heartbeatArrivals returns how long each AppendEntries in flight from leader will take to reach follower, in ascending
+// order.
 func (r *Run) heartbeatArrivals(leader, follower *cluster.ServerView) (arrivals []time.Duration) {
 	for i := range r.InFlight {
 		m := &r.InFlight[i]
@@ -182,8 +181,8 @@ func (r *Run) OldLeader() *cluster.ServerView {
 	return nil
 }
 
-// OldLeaders returns the servers that believe that they lead, except r.Leader(), which has the highest term. A
-// partition typically leaves such a server behind.
+// OldLeaders returns the stale leaders: servers that believe they lead, other than r.Leader(), which has the highest
+// term. Partitions typically leave one behind.
 func (r *Run) OldLeaders() (ids []raft.ID) {
 	leader := r.Leader()
 	for i := range r.Servers {
@@ -194,7 +193,7 @@ func (r *Run) OldLeaders() (ids []raft.ID) {
 	return ids
 }
 
-// ChecksQuorum reports whether a server is a leader that steps down if it hears from no majority.
+// ChecksQuorum reports whether s is a leader that will step down unless it hears from a majority.
 func ChecksQuorum(v *cluster.View, s *cluster.ServerView) bool {
 	return facts.Leads(s) && s.CheckQuorum.Running && !rule.IsOff(v, rule.CheckQuorum)
 }

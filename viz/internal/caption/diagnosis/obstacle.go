@@ -7,36 +7,36 @@ import (
 	"raftarium/raft"
 )
 
-// Kind is the kind of an obstacle.
+// Kind classifies an [Obstacle].
 type Kind uint8
 
-// The kinds. The comment of each lists the fields of [Obstacle] that it sets.
+// The kinds of blocker, with the [Obstacle] fields that they set.
 const (
 	None      Kind = iota
-	Loss           // Loss
-	FullDisks      // no connected majority has room on its disks
+	Loss           // sets Loss
+	FullDisks      // no connected majority has free disk space
 
-	// The obstacles of a leader.
+	// These block a leader.
 
-	PausedLeader   // it sends no heartbeats
-	MinorityLeader // Reach
-	SlowHeartbeats // Delay, and Server if only some links are so slow
-	LaterTerm      // Server, ServerTerm
+	PausedLeader   // the leader sends no heartbeats
+	MinorityLeader // sets Reach
+	SlowHeartbeats // sets Delay, and Server if links have different latencies
+	LaterTerm      // sets Server and ServerTerm
 
-	// The obstacles of elections.
+	// These block elections.
 
 	AllDown
-	NoMajority      // Down, Paused, Cut, OneWay
+	NoMajority      // sets Down, Paused, Cut and OneWay
 	NoJointMajority // no server has a majority of both the old and the new voters
-	RisingTerms     // Down: so many that each election fails, and raises the term
-	SlowVotes       // Delay, which is a round trip, and Timeout
-	EqualTimeouts   // the elections keep failing, and no timeout is random
+	RisingTerms     // so many are down that each election just raises the term; sets Down
+	SlowVotes       // sets Delay (the round-trip time) and Timeout
+	EqualTimeouts   // elections keep failing, and timeouts aren't randomized
 )
 
-// Remedy is the action that removes an obstacle, or one of its causes.
+// Remedy is an action that removes a blocker, or one of its causes.
 type Remedy uint8
 
-// The remedies.
+// The possible remedies.
 const (
 	NoRemedy Remedy = iota
 	Restart
@@ -46,18 +46,18 @@ const (
 	FreeDisks
 )
 
-// Obstacle is a reason why nothing commits. The zero value is none.
+// Obstacle describes a blocker: a reason why nothing commits. The zero value means that none was found.
 type Obstacle struct {
 	Kind   Kind
 	Remedy Remedy
-	Leader raft.ID   // None for an obstacle of elections
-	Term   raft.Term // of Leader
+	Leader raft.ID   // None if it's elections that are blocked
+	Term   raft.Term // Leader's term
 
-	Server     raft.ID // the server that is about to end the leader's term
+	Server     raft.ID // the server that is about to depose Leader
 	ServerTerm raft.Term
 	Reach      Reach
 
-	Down, Paused int  // voters
+	Down, Paused int  // how many voters are down or paused
 	Cut          bool // the running voters would be a majority without the cuts
 	OneWay       bool // a voter can send to a majority, but gets too few replies
 
@@ -66,5 +66,5 @@ type Obstacle struct {
 	Timeout time.Duration // the longest election timeout
 }
 
-// Exists reports whether o is an obstacle.
+// Exists reports whether a blocker was found.
 func (o Obstacle) Exists() bool { return o.Kind != None }

@@ -1,10 +1,8 @@
 // Package disruption recognizes the problems that pre-vote, leader stickiness and check-quorum solve.
 //
-// It reads the view and the fields of notes. It reports a problem only if it has seen the whole chain
-// from the cause to the effect, because the interface tells the user this cause.
-//
-// A note is the simulator's record of an event, such as a candidacy or a fault. The three mechanisms above are called
-// the extensions.
+// A [Watcher] reads the view and the run's notes, which are the simulator's records of events such as candidacies and
+// faults. It only reports a [Problem] after seeing the whole chain from cause to effect, because the interface tells
+// the user the cause. [Problem.Solved] checks whether the three extensions fixed it.
 package disruption
 
 import (
@@ -18,63 +16,61 @@ import (
 // Kind is the cause of a problem.
 type Kind uint8
 
-// The kinds. In the first three, a leader with a majority steps down.
+// The kinds of problem. In the first three, a leader steps down despite having a majority.
 const (
-	Returning  Kind = iota + 1 // a server returns with the term that it raised while it was cut off
+	Returning  Kind = iota + 1 // a server rejoins after raising its term while cut off
 	Removed                    // a server that is no longer a member starts an election
-	CutLink                    // a server reaches other servers, but does not hear the leader
-	DeafLeader                 // a leader keeps its followers, but receives replies from no majority
+	CutLink                    // a server can reach others, but can't hear the leader
+	DeafLeader                 // a leader keeps its followers, but can't hear from a majority
 )
 
-// Problem is one occurrence of a problem.
+// Problem describes one disruption.
 type Problem struct {
 	Kind   Kind
 	Leader raft.ID
-	Term   raft.Term // of the leader
-	// Server has disrupted the leader. It is None for DeafLeader.
+	Term   raft.Term // Leader's term
+	// Server is the server that disrupted the leader, or None for DeafLeader.
 	Server raft.ID
-	// Since is the last event before the cause had an effect on a term. Extensions that are switched
-	// on after this event are still in time.
+	// Since is the last event before the cause affected a term. Switching the extensions on right after it is early
+	// enough.
 	Since netsim.EventID
-	// At is the time at which the leader stepped down, or at which its silence became a problem.
+	// At is when the leader stepped down, or when its deafness became a problem.
 	At netsim.Time
 }
 
-// Narrated is a run that writes a note for each event worth telling: see [cluster.World.Notes].
+// Narrated is a run that records a note for each significant event; see [cluster.World.Notes].
 type Narrated interface {
 	Notes(from int) ([]cluster.Note, int)
 }
 
-// Watcher follows a run forward in time. The zero value is ready for use. Reset a Watcher to it after a jump.
+// Watcher detects problems as a run moves forward. The zero value is ready to use. Reset it to zero after a jump.
 type Watcher struct {
-	following bool           // Look was called before
-	nextNote  int            // the number of the first note that Look has not read
-	events    netsim.EventID // at the last look
-	healthy   healthyLeader
-	deaf      deafLeader
+	started  bool           // Observe has been called
+	nextNote int            // the number of the first unread note
+	events   netsim.EventID // the event count at the last call to Observe
+	healthy  healthyLeader
+	deaf     deafLeader
 }
 
-// Look reads the events since the last call, and returns the problem that they complete. Call it after
-// each action, and whenever time has passed.
+// Observe processes the events since the last call, and returns any problem that they reveal. Call it after each action
+// and whenever time has passed.
 func (w *Watcher) Look(v *cluster.View, run Narrated) (p Problem, found bool) {
 	notes, next := run.Notes(w.nextNote)
-	// The chain is unbroken if this is not the first call, time has not gone back, and the run still has all notes
-	// since the last call.
-	continuous := w.following && v.Events >= w.events && len(notes) == next-w.nextNote
-	if !continuous || hidesFault(notes, w.events, v.Events) { // a link of the chain may be missing, so start again
-		*w = Watcher{following: true}
+	continuous := w.started && v.Events >= w.events && len(notes) == next-w.nextNote
+	if !continuous || hidesFault(notes, w.events, v.Events) { // we may have missed something, so start over
+		*w = Watcher{started: true}
 		notes = nil
 	}
 	w.nextNote = next
 	w.events = v.Events
-	if p, found = w.healthy.follow(v, notes); found {
+	if p, found = w.healthy.update(v, notes); found {
 		return p, true
 	}
-	return w.deaf.follow(v)
+	return w.deaf.update(v)
 }
 
-// hidesFault reports whether the notes have both a fault and an election, from several events between after and upTo.
-// The view then may not show the network that this election met.
+// hidesFault reports whether notes contains both a fault and an election, and (after, upTo] spans several events. If
+// so, the view may not show the network as it was during the election.
 func hidesFault(notes []cluster.Note, after, upTo netsim.EventID) bool {
 	fault, election := false, false
 	for i := range notes {
@@ -84,14 +80,13 @@ func hidesFault(notes []cluster.Note, after, upTo netsim.EventID) bool {
 	return fault && election && upTo > after+1
 }
 
-// isCut reports whether messages from one server to another are lost.
 func isCut(v *cluster.View, from, to raft.ID) bool {
 	return v.IsCut(script.Endpoint{Server: from}, script.Endpoint{Server: to})
 }
 
-// Solved reports whether a replay with the extensions has shown that the problem is gone. v is the view of that replay.
-// A deaf leader must have been replaced. Any other leader must still lead one heartbeat after the time at which it
-// stepped down before, and no server may have a later term.
+// Solved reports whether v, the view of a replay with the extensions on, shows that the problem is gone. A deaf leader
+// must have been replaced. Any other leader must still be leading one heartbeat interval after it originally stepped
+// down, and no server may have a later term.
 func (p *Problem) Solved(v *cluster.View) bool {
 	old, leader := v.Server(p.Leader), v.Leader()
 	switch {

@@ -8,21 +8,21 @@ import (
 	"raftarium/viz/internal/facts"
 )
 
-// healthyLeader follows a leader that has a majority, and all elections for later terms.
+// healthyLeader tracks a leader that has a majority, along with every election for a later term.
 //
-// It begins when no server has a later term. So each later term comes from one of these elections, and
-// if all of them have a known cause, this is also the cause of the leader's end.
+// Tracking starts when no server has a later term, so any later term must come from one of these elections. If we know
+// what caused them all, we know what deposed the leader.
 type healthyLeader struct {
 	id   raft.ID // None if there is no such leader
 	term raft.Term
-	// candidacies has, for each server ID, the last term in which that server has started an election, or 0.
+	// candidacies maps each server ID to the term of its latest election, or 0.
 	candidacies [script.MaxServers + 1]raft.Term
 	since       netsim.EventID // the event before the first of these elections
 }
 
-// follow reads new notes, and returns the problem if a disruptive server has deposed the leader.
-func (h *healthyLeader) follow(v *cluster.View, notes []cluster.Note) (p Problem, found bool) {
-	// Stop following a leader that cannot commit, because it has another reason to step down.
+// update processes new notes, and reports a problem if a disruptive server deposed the leader.
+func (h *healthyLeader) update(v *cluster.View, notes []cluster.Note) (p Problem, found bool) {
+	// Stop tracking a leader that cannot commit, because it has another reason to step down.
 	if !canCommit(v.Server(h.id)) {
 		*h = healthyLeader{}
 	}
@@ -37,23 +37,23 @@ func (h *healthyLeader) follow(v *cluster.View, notes []cluster.Note) (p Problem
 		}
 	}
 
-	// Begin to follow a leader if no server has a later term.
+	// Start tracking the leader if no server has a later term.
 	if l := v.Leader(); h.id == raft.None && canCommit(l) && highestTerm(v) == l.Raft.Term {
 		*h = healthyLeader{id: l.ID, term: l.Raft.Term}
 	}
 	return p, found
 }
 
-// canCommit reports whether a server, which may be nil, runs, is connected to a majority, and can write to its disk.
+// canCommit reports whether s is running, is connected to a majority, and has disk space. s may be nil.
 func canCommit(s *cluster.ServerView) bool { return facts.IsRunning(s) && s.Quorum && !s.DiskFull }
 
-// recordElection records the election of a server that gets no heartbeats. After any other election,
-// it stops following the leader.
+// recordElection records an election started by a server that isn't getting heartbeats. Any other election ends the
+// tracking.
 func (h *healthyLeader) recordElection(v *cluster.View, n *cluster.Note) {
 	s := v.Server(n.Server)
 	timedOut := n.Because == cluster.BecauseNoLeader || n.Because == cluster.BecauseElectionFailed
 	// A server gets no heartbeats if it was removed (Outside), or if the link from the leader is cut. An earlier
-	// candidacy counts too, because a server that has just returned may time out again before the first heartbeat.
+	// candidacy counts too, because a server that has just rejoined may time out again before the first heartbeat.
 	unreached := s != nil && (s.Standing == cluster.Outside || isCut(v, h.id, s.ID) || h.candidacies[s.ID] != 0)
 	if !timedOut || !unreached {
 		*h = healthyLeader{}
@@ -65,8 +65,8 @@ func (h *healthyLeader) recordElection(v *cluster.View, n *cluster.Note) {
 	h.candidacies[s.ID] = n.Term
 }
 
-// explain returns the problem that has made the leader step down. It finds none if servers with
-// different problems may have brought the later term.
+// explain returns the problem that made the leader step down. It gives up if the later term could have come from
+// servers with different problems.
 func (h *healthyLeader) explain(v *cluster.View, stepDown *cluster.Note) (p Problem, found bool) {
 	if stepDown.Because != cluster.BecauseHigherTerm {
 		return Problem{}, false
@@ -74,14 +74,14 @@ func (h *healthyLeader) explain(v *cluster.View, stepDown *cluster.Note) (p Prob
 	p = Problem{Leader: h.id, Term: h.term, Since: h.since, At: stepDown.At}
 	for i := range v.Servers {
 		s := &v.Servers[i]
-		if h.candidacies[s.ID] == 0 || !h.reachesOthers(v, s) {
+		if h.candidacies[s.ID] == 0 || !h.termReachesLeader(v, s) {
 			continue
 		}
 		kind := h.kindOf(v, s)
 		if found && kind != p.Kind {
 			return Problem{}, false
 		}
-		// Of several servers with the same problem, blame the one with the highest term.
+		// If several servers have the same problem, blame the one with the highest term.
 		if !found || h.candidacies[s.ID] > h.candidacies[p.Server] {
 			p.Server = s.ID
 		}
@@ -91,12 +91,11 @@ func (h *healthyLeader) explain(v *cluster.View, stepDown *cluster.Note) (p Prob
 	return p, found
 }
 
-// reachesOthers reports whether a server can send its term to the leader, or to a server that is
-// connected to the leader.
-func (h *healthyLeader) reachesOthers(v *cluster.View, s *cluster.ServerView) bool {
+// termReachesLeader reports whether s can pass its term to the leader, directly or through one other server.
+func (h *healthyLeader) termReachesLeader(v *cluster.View, s *cluster.ServerView) bool {
 	for i := range v.Servers {
 		o := &v.Servers[i]
-		// A server that has started elections itself is a suspect of its own, and does not count as a relay.
+		// A server that has started elections is itself a suspect, so it doesn't count as a relay.
 		canRelay := h.candidacies[o.ID] == 0 && !isCut(v, o.ID, h.id)
 		tellsLeader := o.ID == h.id || canRelay
 		if facts.IsRunning(s) && facts.IsRunning(o) && tellsLeader && !isCut(v, s.ID, o.ID) {
@@ -106,7 +105,7 @@ func (h *healthyLeader) reachesOthers(v *cluster.View, s *cluster.ServerView) bo
 	return false
 }
 
-// kindOf returns the reason why a server has started its elections without hearing from the leader.
+// kindOf returns the reason why s wasn't hearing from the leader.
 func (h *healthyLeader) kindOf(v *cluster.View, s *cluster.ServerView) Kind {
 	switch {
 	case s.Standing == cluster.Outside:

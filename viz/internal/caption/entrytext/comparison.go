@@ -14,50 +14,51 @@ import (
 	"raftarium/viz/scene"
 )
 
-// Comparison is the content of the drawing of a decision: what a server has compared, and what it then did. The signs
-// never follow from the answer, nor the answer from the signs, so a faulty server shows ≠ beside "Yes".
+// Comparison is the data for a decision diagram: what a server compared, and what it then did. Signs and Answer are
+// determined independently, so a faulty server can show ≠ beside "Yes".
 type Comparison struct {
 	Name string // "Vote", "Check" or "Count"
-	// Groups has the confirmations of a count: one group, or two in joint consensus.
+	// Groups holds the acknowledgements for a "Count". There is one group, or two during joint consensus.
 	Groups []Group
-	// Sides is empty, or has the two compared things. Signs[i] stands between their lines i.
+	// Sides holds the two things compared, if any. Signs[i] goes between their Lines[i].
 	Sides []Side
 	Signs []string
 
 	Question Heading
 	Answer   string // Yes, No, or "" while the request is in flight
-	// Cells has the compared cells that the logs still show.
+	// Cells lists the compared cells that are still in the log table.
 	Cells []scene.Cells
 }
 
-// The answers of a comparison.
+// Values for Comparison.Answer.
 const (
 	Yes = "Yes"
 	No  = "No"
 )
 
-// Heading is the label above a part of a comparison. Short replaces Full where the room is scarce.
+// Heading labels part of a comparison. Short replaces Full when space is tight.
 type Heading struct{ Full, Short string }
 
-// Side is one of two compared things.
+// Side is one of the two things being compared.
 type Side struct {
 	Heading
 	Lines []string
-	Term  raft.Term // for its colour; 0 is an empty cell
+	Term  raft.Term // selects the colour; 0 means an empty cell
 }
 
-// Group has one slot for each server of a majority, and one more for each further confirmation.
+// Group shows which voters have acknowledged an entry. It has enough slots for a majority, plus one per extra
+// acknowledgement.
 type Group struct {
 	Heading
 	Slots  []raft.ID // None is an empty slot
 	Leader raft.ID
-	Term   raft.Term // of the leader
+	Term   raft.Term // Leader's term
 }
 
-// spokenSigns has the words for the signs, which many screen readers skip.
+// spokenSigns spells out the signs, which many screen readers skip.
 var spokenSigns = map[string]string{"<": "is less than", "=": "equals", ">": "is greater than", "≠": "differs from"}
 
-// String returns the comparison for a screen reader.
+// String formats the comparison for a screen reader.
 func (c *Comparison) String() string {
 	var parts []string
 	for _, g := range c.Groups {
@@ -76,15 +77,15 @@ func (c *Comparison) String() string {
 // finding puts the two sides of a comparison into words.
 type finding struct {
 	// fact describes the receiver just before the request arrived. It says nothing about the sender's log, which a
-	// faulty request may misstate, and nothing about the answer.
+	// faulty request may misstate, and nothing about the reply.
 	fact string
-	// rule is the rule of the paper for this case, and forbids the answer that would break it, or "".
-	rule, forbids string
+	// rule states the paper's rule for this case. forbidden is the answer that would break it, or "".
+	rule, forbidden string
 }
 
-// CompareRequest returns the comparison of a vote or a check, and a sentence that states this case. The sentence is
-// the rule of the paper instead while there is no answer, or if the answer breaks that rule. The comparison is nil for
-// a snapshot of the present term, where the receiver compares nothing of this kind.
+// CompareRequest returns the comparison behind a vote or a consistency check, and a sentence describing it. If there is
+// no reply yet, or the reply breaks the paper's rule, the sentence states that rule instead. The comparison is nil for
+// an InstallSnapshot whose term isn't stale, because there is nothing to compare.
 func CompareRequest(v *cluster.View, d *cluster.RequestDecision) (c *Comparison, reason string) {
 	from, server := words.Name(d.From), words.Name(d.Server)
 	c = &Comparison{Name: "Vote"}
@@ -114,13 +115,13 @@ func CompareRequest(v *cluster.View, d *cluster.RequestDecision) (c *Comparison,
 	default:
 		found = c.addLastEntries(v, d)
 	}
-	if !d.Replied || c.Answer == found.forbids {
+	if !d.Replied || c.Answer == found.forbidden {
 		return c, "In Raft, " + found.rule + "."
 	}
 	return c, found.fact + "."
 }
 
-// addTerms adds the sides and the sign for a request of an old term (§5.1).
+// addTerms fills in c for a request with a stale term (§5.1).
 func (c *Comparison) addTerms(d *cluster.RequestDecision) finding {
 	from, server := words.Name(d.From), words.Name(d.Server)
 	c.Sides = []Side{termSide(from+"'s request", "request", d.Term), termSide(server+"'s term", server, d.OwnTerm)}
@@ -128,7 +129,7 @@ func (c *Comparison) addTerms(d *cluster.RequestDecision) finding {
 	return finding{fmt.Sprint(server, " was already in term ", d.OwnTerm), "a server refuses a request of an old term", Yes}
 }
 
-// addOtherVote adds the sides and the sign for a voter that has used its vote (§5.2).
+// addOtherVote fills in c for a server that already voted for someone else (§5.2).
 func (c *Comparison) addOtherVote(d *cluster.RequestDecision) finding {
 	server, chosen := words.Name(d.Server), words.Name(d.OtherVote)
 	c.Sides = []Side{
@@ -140,11 +141,11 @@ func (c *Comparison) addOtherVote(d *cluster.RequestDecision) finding {
 	return finding{fact, "a server has only one vote in each term", Yes}
 }
 
-// addLastEntries adds the sides and the signs of the election restriction (§5.4.1).
+// addLastEntries fills in c for the election restriction (§5.4.1).
 func (c *Comparison) addLastEntries(v *cluster.View, d *cluster.RequestDecision) finding {
 	add := func(id raft.ID, index raft.Index, term raft.Term) {
 		name := words.Name(id)
-		unchanged := c.frame(v, Subject{id, index, term}) || index == 0
+		unchanged := c.addCell(v, Subject{id, index, term}) || index == 0
 		tense := either(unchanged && v.Server(id).Raft.Last() == index, "", " was")
 		side := termSide(name+"'s last entry"+tense, name+"'s last"+tense, term)
 		side.Lines = append(side.Lines, fmt.Sprint("index ", index))
@@ -189,11 +190,11 @@ func compareLogs(d *cluster.RequestDecision) finding {
 	return finding{log + " ended in the same term, and was as long", "an equal log is up to date enough for a vote", No}
 }
 
-// addPreviousEntries adds the sides and the sign of the consistency check (§5.3).
+// addPreviousEntries fills in c for the consistency check (§5.3).
 func (c *Comparison) addPreviousEntries(v *cluster.View, d *cluster.RequestDecision) finding {
 	add := func(id raft.ID, term raft.Term) {
 		name := words.Name(id)
-		tense := either(c.frame(v, Subject{id, d.Index, term}) || d.Index == 0 || d.Compacted, "", " was")
+		tense := either(c.addCell(v, Subject{id, d.Index, term}) || d.Index == 0 || d.Compacted, "", " was")
 		side := termSide(fmt.Sprint(name, "'s entry ", d.Index, tense), fmt.Sprint(name, " at ", d.Index, tense), term)
 		if term == 0 {
 			side.Lines[0] = either(d.Index == 0, "log start", "no entry")
@@ -204,7 +205,7 @@ func (c *Comparison) addPreviousEntries(v *cluster.View, d *cluster.RequestDecis
 	add(d.Server, d.OwnLogTerm)
 
 	server := words.Name(d.Server)
-	if d.Compacted { // the paper does not say how a follower answers here
+	if d.Compacted { // the paper does not say how a follower replies here
 		c.Sides[1].Lines[0] = "snapshot"
 		return finding{fact: fmt.Sprint(server, "'s snapshot covered entry ", d.Index), rule: "a snapshot has only committed entries"}
 	}
@@ -223,7 +224,8 @@ func (c *Comparison) addPreviousEntries(v *cluster.View, d *cluster.RequestDecis
 	return finding{ownEntry + " too", rule, No}
 }
 
-// CompareCount returns the count of a leader for one of its entries, or nil: see [cluster.View.CountOf].
+// CompareCount returns the acknowledgements that leader has counted for its entry at index, or nil; see
+// [cluster.View.CountOf].
 func CompareCount(v *cluster.View, leader raft.ID, index raft.Index) *Comparison {
 	count, ok := v.CountOf(leader, index)
 	if !ok {
@@ -252,14 +254,14 @@ func CompareCount(v *cluster.View, leader raft.ID, index raft.Index) *Comparison
 	}
 	for i := range v.Servers {
 		if s := &v.Servers[i]; facts.Stores(s, counted) {
-			c.frame(v, Subject{s.ID, count.Index, count.LogTerm})
+			c.addCell(v, Subject{s.ID, count.Index, count.LogTerm})
 		}
 	}
 	return c
 }
 
-// groupOf counts the confirmations among some voters. start has the first words of the heading.
-func groupOf(count *cluster.Count, voters []raft.ID, start Heading) Group {
+// groupOf collects the acknowledgements from voters, with the leader's first. The heading starts with prefix.
+func groupOf(count *cluster.Count, voters []raft.ID, prefix Heading) Group {
 	confirmed := slices.DeleteFunc(slices.Clone(voters), func(id raft.ID) bool { return !count.Confirmed(id) })
 	if at := slices.Index(confirmed, count.Leader); at > 0 {
 		confirmed = slices.Insert(slices.Delete(confirmed, at, at+1), 0, count.Leader)
@@ -269,14 +271,14 @@ func groupOf(count *cluster.Count, voters []raft.ID, start Heading) Group {
 	g := Group{Slots: make([]raft.ID, max(majority, len(confirmed))), Leader: count.Leader, Term: count.Term}
 	copy(g.Slots, confirmed)
 	share := fmt.Sprintf(" %d of %d", len(confirmed), len(voters))
-	g.Short = start.Short + share
-	g.Full = start.Full + share + either(len(confirmed) >= majority, ", a majority", ", no majority")
+	g.Short = prefix.Short + share
+	g.Full = prefix.Full + share + either(len(confirmed) >= majority, ", a majority", ", no majority")
 	return g
 }
 
-// frame adds the cell of a compared entry, if the logs still show it, even as overwritten. It reports whether the
-// log is unchanged at that index. A missing entry has the term 0.
-func (c *Comparison) frame(v *cluster.View, entry Subject) (unchanged bool) {
+// addCell adds entry to c.Cells if the log table still shows it, even as overwritten. It reports whether the log is
+// unchanged at that index. Term 0 stands for a missing entry.
+func (c *Comparison) addCell(v *cluster.View, entry Subject) (unchanged bool) {
 	s := v.Server(entry.Server)
 	shown, overwritten := entry.Find(v)
 	stillMissing := entry.Term == 0 && s != nil && entry.Index > s.Raft.Last()

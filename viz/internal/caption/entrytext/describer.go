@@ -15,16 +15,16 @@ import (
 	"raftarium/viz/scene"
 )
 
-// describer words the card of one entry in the row of one server.
+// describer writes the card for one entry in one server's row.
 type describer struct {
 	In
 	server      *cluster.ServerView
 	entry       *raft.Entry
-	command     kv.Command // of the entry
-	overwritten bool       // on server
+	command     kv.Command // decoded from entry
+	overwritten bool       // server has overwritten entry
 }
 
-// Describe returns the text for an entry. It is the zero value if [Subject.Find] finds none.
+// Describe returns the card for an entry, or the zero value if [Subject.Find] can't find it.
 func Describe(in In, subject Subject) Text {
 	d := describer{In: in, server: in.View.Server(subject.Server)}
 	d.entry, d.overwritten = subject.Find(in.View)
@@ -36,23 +36,23 @@ func Describe(in In, subject Subject) Text {
 	t := Text{Title: fmt.Sprintf("Entry %d of %s", d.entry.Index, d.serverName()), Marks: d.marks()}
 	t.Picture = Picture{Shape: d.shape(), Label: labelOf(d.entry), Term: d.entry.Term}
 	t.Verdict, t.Reason = d.sentences()
-	t.Comparison = d.count()
-	if t.Picture.Label == "" && !in.HidesTerms { // as in the logs
+	t.Comparison = d.ackCount()
+	if t.Picture.Label == "" && !in.HidesTerms { // match the log table
 		t.Picture.Label = fmt.Sprint(d.entry.Term)
 	}
 	return t
 }
 
-// count returns the count of the leader that waits for the entry, or nil. Of two such leaders, it prefers the server
-// of the row, and then the later one.
-func (d *describer) count() *Comparison {
+// ackCount returns the acknowledgements counted by the leader that is waiting to commit the entry, or nil. If there are
+// several leaders, it prefers the row's own server, then the highest term.
+func (d *describer) ackCount() *Comparison {
 	mayBeAsked := d.AtQuestion || d.HidesCounts || slices.Contains(d.AskedLater, d.entry.Index)
 	if mayBeAsked || d.HidesTerms || d.overwritten {
 		return nil
 	}
-	waiting := d.servers(func(s *cluster.ServerView) bool {
+	waiting := d.serversWhere(func(s *cluster.ServerView) bool {
 		waits := facts.Leads(s) && s.Raft.Commit < d.entry.Index && !d.isCommitted()
-		return d.has(s) && (waits || (s.ID == d.CountedBy && s.Up))
+		return d.isStoredOn(s) && (waits || (s.ID == d.CountedBy && s.Up))
 	})
 	if len(waiting) == 0 {
 		return nil
@@ -64,14 +64,14 @@ func (d *describer) count() *Comparison {
 	return CompareCount(d.View, leader, d.entry.Index)
 }
 
-// sentences returns the two sentences of the card. It first tests the reasons to say less than the entry's fate.
+// sentences returns the card's verdict and reason. It starts with the cases in which the entry's fate must be withheld.
 func (d *describer) sentences() (verdict, reason string) {
 	v := d.View
 	if d.AtQuestion {
 		return "Answer the question first.", "This card could give the answer away. Close it to see the question again."
 	}
 
-	// The card must not answer a later question of the lesson. It holds nothing back if the logs show the fate anyway.
+	// Don't give away the answer to a later question, unless the row already shows the fate.
 	f := fate.Of(v, d.server, d.entry)
 	inConflict := f.IsDoomed() || f == fate.Conflicting
 	mayBeAsked := slices.Contains(d.AskedLater, d.entry.Index) || (d.HidesConflicts && inConflict)
@@ -80,27 +80,26 @@ func (d *describer) sentences() (verdict, reason string) {
 		return d.stateInRow(), "A question may be about this entry, so the verdict comes after your answer."
 	}
 
-	// In these cases, the card says only what the row shows. After a violation, an index and a term no longer identify
-	// an entry. Real servers may commit outside their records. The state of a student's recorded program is only
-	// inferred.
+	// Stick to what the row shows if the commit status is unreliable. After a violation, index and term no longer
+	// identify an entry. Real servers may commit while they aren't being recorded, and a lab's state is only inferred.
 	commitIsUncertain := !v.Verdict.Safety && f != fate.Conflicting
 	commitMayBeMissing := !facts.CoversWholeRun(v) && f == fate.Uncommitted
 	if commitIsUncertain || commitMayBeMissing || !facts.HasExactState(v) {
 		return d.stateInRow(), Caveat(v)
 	}
 
-	// A retry or an overwrite has sentences of its own. An entry that one server has overwritten can still
-	// be final on the others, and then gets the ordinary verdict.
-	if applied := d.applications(); d.isCommitted() && len(applied.copies) > 1 {
-		return d.duplicate(applied)
+	// Duplicates and overwrites have their own wording. An entry that this server overwrote may still be safe on the
+	// others, in which case it gets the usual verdict.
+	if applied := d.appliedCopies(); d.isCommitted() && len(applied.copies) > 1 {
+		return d.describeDuplicate(applied)
 	}
 	if d.overwritten && f != fate.Safe && f != fate.Committed {
-		return d.overwrite(f)
+		return d.describeOverwrite(f)
 	}
 	return d.verdict(f), cmp.Or(Caveat(v), d.reason(f))
 }
 
-// shape returns the shape in which the logs draw the entry.
+// shape returns the entry's shape in the log table.
 func (d *describer) shape() Shape {
 	s := d.server
 	// repeat is nil unless the entry is a later copy of a write, as after a retry.
@@ -118,42 +117,41 @@ func (d *describer) shape() Shape {
 	return DoubledCell
 }
 
-// marks returns the operation of the entry with its client, or else the cells that have the entry.
+// marks returns what to highlight: the entry's operation and client, or else the cells that hold the entry.
 func (d *describer) marks() []scene.Thing {
 	if facts.IsOfClient(&d.command) {
 		return OperationMarks(d.command.Client, d.command.Seq)
 	}
 	var cells []scene.Thing
 	for i := range d.View.Servers {
-		if s := &d.View.Servers[i]; s == d.server || d.has(s) {
+		if s := &d.View.Servers[i]; s == d.server || d.isStoredOn(s) {
 			cells = append(cells, scene.ThingCell(s.ID, d.entry.Index))
 		}
 	}
 	return cells
 }
 
-// isGiven reports whether the scenario has put the entry into the logs. isCommitted is about the cluster, so the server
-// of the row may not know of the commit yet.
+// isGiven reports whether the scenario preloaded the entry. isCommitted refers to the cluster, so the row's server may
+// not know of the commit yet.
 func (d *describer) isGiven() bool { return d.command.Client == cluster.GivenClient }
 
 func (d *describer) isCommitted() bool  { return fate.IsCommitted(d.View, fate.PositionOf(d.entry)) }
 func (d *describer) serverName() string { return words.Name(d.server.ID) }
 
-// has reports whether the log of a server has this entry, on its disk or not.
-func (d *describer) has(s *cluster.ServerView) bool { return facts.Stores(s, d.entry) }
+// isStoredOn reports whether s's log contains the entry, whether or not it has reached the disk.
+func (d *describer) isStoredOn(s *cluster.ServerView) bool { return facts.Stores(s, d.entry) }
 
-// servers returns the servers that meet a condition.
-func (d *describer) servers(meets func(*cluster.ServerView) bool) (ids []raft.ID) {
+func (d *describer) serversWhere(match func(*cluster.ServerView) bool) (ids []raft.ID) {
 	for i := range d.View.Servers {
-		if s := &d.View.Servers[i]; meets(s) {
+		if s := &d.View.Servers[i]; match(s) {
 			ids = append(ids, s.ID)
 		}
 	}
 	return ids
 }
 
-// copyNoun names the entry in a sentence without its index. A retry can put an operation into several entries,
-// whose fates differ, so the operation alone names only the single entry that has it.
+// copyNoun names this particular entry for use mid-sentence. A retry can put one operation into several entries with
+// different fates, in which case it says "this copy of".
 func (d *describer) copyNoun() string {
 	switch {
 	case facts.IsOfClient(&d.command) && d.hasOtherCopy():
@@ -166,22 +164,21 @@ func (d *describer) copyNoun() string {
 	return fmt.Sprintf("entry %d of term %d", d.entry.Index, d.entry.Term)
 }
 
-// copyName is copyNoun for the start of a sentence.
-func (d *describer) copyName() string { return capitalize(d.copyNoun()) }
+func (d *describer) capitalizedCopyNoun() string { return capitalize(d.copyNoun()) }
 
-// The methods below word the card of a request that got more than one entry, or whose entry was overwritten. A client that
-// retries can put its write into the log twice. Servers apply the first copy, and their session tables skip the others.
+// The methods below describe duplicated and overwritten entries. A client that retries can put its write into the log
+// twice. Servers apply the first copy, and use their session tables to skip the rest.
 
 func (d *describer) wasRetried() bool {
 	return facts.IsOfClient(&d.command) && facts.WasRetried(d.Notes, d.command.Client, d.command.Seq)
 }
 
-// applications returns the applied copies of the entry's write. It is empty if the write has not taken effect, or if the
-// view may lack some of them.
-func (d *describer) applications() (a applications) {
+// appliedCopies returns the applied copies of the entry's write. The result is empty if the write hasn't taken effect,
+// or if the view may be missing some copies.
+func (d *describer) appliedCopies() (a appliedCopies) {
 	v, c := d.View, &d.command
-	// An execution is the outcome of an entry on the first server that applied it. A recording may lack some, and the
-	// executions of a foreign service count only while the checkers confirm exactly-once.
+	// An execution is an entry's outcome on the first server to apply it. A recording may be missing some, and we only
+	// trust another service's executions while the exactly-once check passes.
 	hasAllExecutions := facts.CoversWholeRun(v) && facts.CoversService(v) && (!d.OtherService || v.Verdict.ExactlyOnce)
 	isOwn := func(x *cluster.Execution) bool { return x.Client == c.Client && x.Seq == c.Seq }
 	own := slices.IndexFunc(v.Service.Executions, isOwn)
@@ -189,18 +186,18 @@ func (d *describer) applications() (a applications) {
 		return a
 	}
 
-	// Execution.First is the index of the first copy, or 0 in that copy itself. It links the copies even if a client
-	// without the rule one-sequence-number has given its retry a new number.
+	// Execution.First is the index of the first copy, or 0 in the first copy itself. It links the copies even if the
+	// one-sequence-number rule is off and the client renumbered its retry.
 	first := cmp.Or(v.Service.Executions[own].First, v.Service.Executions[own].Index)
 	for _, x := range v.Service.Executions {
 		if x.Index == first || x.First == first || isOwn(x) {
 			a.copies = append(a.copies, x)
 		}
 	}
-	// The view keeps only the recent executions, so the first copy may be missing. If it was skipped, as after the end
-	// of its session, the write has not taken effect.
+	// The view only keeps recent executions, so the first copy may be missing. If that copy was skipped, say because
+	// its session had ended, the write didn't take effect.
 	if a.copies[0].Index != first || a.copies[0].Skipped {
-		return applications{}
+		return appliedCopies{}
 	}
 
 	// x.Skipped is the outcome on the first server only. A faulty server may have applied a copy that the others
@@ -214,8 +211,8 @@ func (d *describer) applications() (a applications) {
 	return a
 }
 
-// duplicate returns the sentences for a committed entry whose write has several applied copies.
-func (d *describer) duplicate(a applications) (verdict, reason string) {
+// describeDuplicate returns the sentences for a committed entry whose write has several applied copies.
+func (d *describer) describeDuplicate(a appliedCopies) (verdict, reason string) {
 	count := times(len(a.copies))
 	last := a.copies[len(a.copies)-1].Index
 	// A later copy that is not applied yet would make the number wrong.
@@ -224,8 +221,8 @@ func (d *describer) duplicate(a applications) (verdict, reason string) {
 	}
 	verdict = fmt.Sprintf("%s is in the log %s, and was %v.", d.noun(d.entry), count, a)
 
-	// The reason is about this copy. The first copy is not a duplicate, so its card tells of the first one that was
-	// applied again, or else of the last one.
+	// Normally the reason is about this copy. The first copy isn't a duplicate, though, so its card describes the first
+	// copy that was reapplied, or else the last copy.
 	index, article := d.entry.Index, "this"
 	if index == a.copies[0].Index {
 		index = slices.Concat(a.repeated, []raft.Index{last})[0]
@@ -242,28 +239,27 @@ func (d *describer) duplicate(a applications) (verdict, reason string) {
 	return verdict, capitalize(outcome)
 }
 
-// overwrite returns the sentences for an entry that its server has overwritten, and that is not final.
-func (d *describer) overwrite(f fate.Fate) (verdict, reason string) {
+// describeOverwrite returns the sentences for an overwritten entry that is neither safe nor committed.
+func (d *describer) describeOverwrite(f fate.Fate) (verdict, reason string) {
 	index := d.entry.Index
-	// committed is the entry that the cluster has committed at this index instead, and its Term is 0 if there is none.
-	// replacement is the entry that this server has there now. holders returns a sentence, or "" if no log has the
-	// entry.
+	// committed is what the cluster committed at this index instead, with Term 0 if nothing was. replacement is what
+	// this server now has there.
 	committed := fate.Position{Index: index, Term: d.View.Ledger.CommittedTerm(index)}
 	replacement := d.server.Raft.Entry(index)
 	isLost := f.IsDoomed() || committed.Term != 0
 	switch {
-	case !isLost && d.holders() != "": // it may come back, as in Figure 8
-		return d.overwrittenInRow(), d.holders()
+	case !isLost && d.holdersSentence() != "": // it may come back, as in Figure 8
+		return d.overwrittenInRow(), d.holdersSentence()
 	case committed.Term != 0:
-		reason = d.exclusion(committed)
+		reason = d.rivalSentence(committed)
 	case replacement != nil:
 		reason = fmt.Sprintf("%s now has %s at index %d.", d.serverName(), d.noun(replacement), index)
 	default:
 		reason = cmp.Or(Caveat(d.View), d.reason(f))
 	}
 
-	verdict = d.removal()
-	a := d.applications()
+	verdict = d.removalClause()
+	a := d.appliedCopies()
 	switch {
 	case len(a.copies) > 0 && d.wasRetried():
 		verdict += ", retried, and " + a.String()
@@ -275,7 +271,7 @@ func (d *describer) overwrite(f fate.Fate) (verdict, reason string) {
 	return verdict + ".", reason
 }
 
-// hasOtherCopy reports whether another entry has the request of this one.
+// hasOtherCopy reports whether another entry carries the same request.
 func (d *describer) hasOtherCopy() bool {
 	own := fate.PositionOf(d.entry)
 	applied := d.View.Service.Find(d.command.Client, d.command.Seq)
@@ -285,29 +281,28 @@ func (d *describer) hasOtherCopy() bool {
 	return d.someLogHasCopy(func(e *raft.Entry) bool { return fate.PositionOf(e) != own })
 }
 
-// someLogHasCopy reports whether an entry near the end of a log has the request of this one, and meets a condition.
-// A copy that is not applied yet is always near the end.
-func (d *describer) someLogHasCopy(meets func(*raft.Entry) bool) bool {
-	const searched = 64 // entries
-	isCopy := func(e raft.Entry) bool { return meets(&e) && hasRequest(&e, &d.command) }
+// someLogHasCopy reports whether an entry near the end of some log carries the same request and satisfies match.
+// Unapplied copies are always near the end.
+func (d *describer) someLogHasCopy(match func(*raft.Entry) bool) bool {
+	const tailLength = 64 // entries
+	isCopy := func(e raft.Entry) bool { return match(&e) && hasRequest(&e, &d.command) }
 	return slices.ContainsFunc(d.View.Servers, func(s cluster.ServerView) bool {
-		return slices.ContainsFunc(s.Raft.Log[max(len(s.Raft.Log)-searched, 0):], isCopy)
+		return slices.ContainsFunc(s.Raft.Log[max(len(s.Raft.Log)-tailLength, 0):], isCopy)
 	})
 }
 
-// The methods below word the fate of an entry. Package fate decides that fate and its reason, and they add no prediction
-// of their own. The verdict is the bold sentence of the card, such as "F can still be lost", and the reason is the line
-// below it.
+// The methods below put an entry's fate into words. The fate and its reason come from package fate, and these methods
+// add no predictions of their own.
 
-// verdict returns the sentence for a fate. The order matters: a conflict comes before a commit, because after a
-// violation an entry can have the committed index and term in a log that differs earlier.
+// verdict returns the bold sentence for f, such as "F can still be lost." Conflicts must be checked before commits:
+// after a violation, an entry can have the committed index and term in a log that diverges earlier.
 func (d *describer) verdict(f fate.Fate) string {
-	name := d.copyName()
+	name := d.capitalizedCopyNoun()
 	switch {
 	case f == fate.Conflicting:
 		return name + " conflicts with a commit."
 	case d.isCommitted():
-		return capitalize(d.isCommittedAt(d.entry))
+		return capitalize(d.committedSentence(d.entry))
 	case f == fate.Safe:
 		return name + " can no longer be lost, but no server knows that yet."
 	case f == fate.WillBeOverwritten:
@@ -316,32 +311,32 @@ func (d *describer) verdict(f fate.Fate) string {
 		return name + " can never be committed."
 	case f == fate.CanBeLost:
 		return name + " can still be lost" + d.despiteMajority() + "."
-	case d.isGiven(): // the scenario has put it into the log, and a leader may have committed it before the run
+	case d.isGiven(): // a leader may have committed it before the run started
 		return name + " is not known to be committed."
 	}
 	return "No leader has committed " + d.copyNoun() + " yet."
 }
 
-// isCommittedAt returns the sentence about a committed entry, without a capital letter.
-func (d *describer) isCommittedAt(e *raft.Entry) string {
+// committedSentence returns an uncapitalized sentence saying that e is committed.
+func (d *describer) committedSentence(e *raft.Entry) string {
 	return fmt.Sprintf("%s is committed at index %d.", d.noun(e), e.Index)
 }
 
-// despiteMajority returns the clause about a majority that has the entry on disk, or "". That is the surprise of
-// Figure 8.
+// despiteMajority returns an "although" clause if a majority has the entry on disk, or "". This is the surprising case
+// in Figure 8.
 func (d *describer) despiteMajority() string {
 	voters := d.View.Config.Voters
-	copies := len(d.servers(func(s *cluster.ServerView) bool {
+	copies := len(d.serversWhere(func(s *cluster.ServerView) bool {
 		return slices.Contains(voters, s.ID) && d.View.DurableTerm(s.ID, d.entry.Index) == d.entry.Term
 	}))
-	// Settled is false during a change of membership, when one count of voters may not be a majority.
+	// During a membership change, a majority of one set of voters may not be enough.
 	if copies < raft.Quorum(len(voters)) || !d.View.Settled {
 		return ""
 	}
 	return fmt.Sprintf(", although %d of %d %ss have it", copies, len(voters), d.voterNoun())
 }
 
-// stateInRow returns a sentence that needs only the server's own log and commit index. It predicts nothing.
+// stateInRow returns a sentence based only on the server's own log and commit index. It predicts nothing.
 func (d *describer) stateInRow() string {
 	s := d.server
 	switch {
@@ -356,24 +351,23 @@ func (d *describer) stateInRow() string {
 }
 
 func (d *describer) overwrittenInRow() string {
-	return d.removal() + " on " + d.serverName() + "."
+	return d.removalClause() + " on " + d.serverName() + "."
 }
 
-// removal begins a sentence about an entry that has left its server's log. A conflict also deletes all later entries,
-// so it says "overwritten" only if another entry has filled the place.
-func (d *describer) removal() string {
+// removalClause starts a sentence about an entry that is no longer in its server's log. A conflict also deletes all
+// later entries, so it only says "overwritten" if another entry took this one's place.
+func (d *describer) removalClause() string {
 	verb := either(d.entry.Index <= d.server.Raft.Last(), "overwritten", "removed")
 	return fmt.Sprintf("%s was %s at index %d", capitalize(d.noun(d.entry)), verb, d.entry.Index)
 }
 
-// reason returns the line below the verdict for a fate, or "".
+// reason returns the line that goes below the verdict for f, or "".
 func (d *describer) reason(f fate.Fate) string {
 	if d.isCommitted() {
 		return d.whoKnowsCommit()
 	}
-	// r.Servers has the servers that the reason is about. OfEarlierTerm means that a later term has had a leader, so
-	// that a majority of copies proves nothing (section 5.4.2). Such a reason makes no sense while a lesson hides the
-	// terms.
+	// Once a later term has had a leader, a majority of copies proves nothing (section 5.4.2). The reason then depends
+	// on terms, so it would make no sense while a lesson hides them.
 	r := fate.Why(d.View, d.entry, f)
 	if d.HidesTerms && r.OfEarlierTerm {
 		return ""
@@ -400,16 +394,16 @@ func (d *describer) reason(f fate.Fate) string {
 		}
 		return fmt.Sprintf("%s lacks it and could win an election, because its log ends in the later term %d.", all, r.Entry.Term)
 	case fate.SafeRival:
-		return d.exclusion(r.Entry)
+		return d.rivalSentence(r.Entry)
 	}
-	return d.holders()
+	return d.holdersSentence()
 }
 
 // whoKnowsCommit names the servers that know of the commit, and those that have yet to learn of it.
 func (d *describer) whoKnowsCommit() string {
 	knows := func(s *cluster.ServerView) bool { return s.Up && s.Raft.Commit >= d.entry.Index }
-	knowing := d.servers(knows)
-	learning := d.servers(func(s *cluster.ServerView) bool { return s.Up && !knows(s) && s.Standing != cluster.Outside })
+	knowing := d.serversWhere(knows)
+	learning := d.serversWhere(func(s *cluster.ServerView) bool { return s.Up && !knows(s) && s.Standing != cluster.Outside })
 	switch len(knowing) {
 	case len(d.View.Servers):
 		return "Every server knows that."
@@ -424,34 +418,33 @@ func (d *describer) whoKnowsCommit() string {
 	return line
 }
 
-// holders names the servers whose logs have the entry, or returns "".
-func (d *describer) holders() string {
-	holders := d.servers(d.has)
+// holdersSentence says which servers' logs contain the entry, or returns "" if none do.
+func (d *describer) holdersSentence() string {
+	holders := d.serversWhere(d.isStoredOn)
 	if len(holders) == 0 {
 		return ""
 	}
 	return "It is in the " + byCount(holders, "log", "logs") + " of " + serverList(holders, "and") + "."
 }
 
-// exclusion returns the sentence about a rival: an entry that is committed or safe, and that no log can have together
-// with this one.
-func (d *describer) exclusion(rival fate.Position) string {
+// rivalSentence describes rival, a committed or safe entry that can't share a log with this one.
+func (d *describer) rivalSentence(rival fate.Position) string {
 	e := d.find(rival)
-	sentence := d.isCommittedAt(e)
+	sentence := d.committedSentence(e)
 	if !fate.IsCommitted(d.View, rival) {
 		sentence = fmt.Sprintf("%s at index %d can no longer be lost.", d.noun(e), e.Index)
 	}
 	if facts.IsOfClient(&d.command) && hasRequest(e, &d.command) {
 		sentence = "another copy of " + sentence
 	}
-	// A rival at an earlier index excludes this entry by its later term, because the terms in a log never decrease.
+	// A rival at an earlier index must have a later term, and terms never decrease within a log.
 	if rival.Index < d.entry.Index {
 		sentence = strings.TrimSuffix(sentence, ".") + fmt.Sprintf(", and no entry of the earlier term %d may follow it.", d.entry.Term)
 	}
 	return capitalize(sentence)
 }
 
-// find returns the entry at a position. It has no command if only snapshots still cover it.
+// find returns the entry at p. If it only survives in snapshots, the result has no command.
 func (d *describer) find(p fate.Position) *raft.Entry {
 	for i := range d.View.Servers {
 		if s := &d.View.Servers[i]; fate.Has(s, p) {
@@ -469,21 +462,21 @@ func (d *describer) lackingMajority(r fate.Reason) string {
 		return "No " + d.voterNoun() + " has it on disk."
 	}
 
-	// The reason counts only disks. If one of these servers has the entry in memory, its row shows it, so say "on
-	// disk".
+	// The reason only counts copies on disk. If one of these servers has the entry in memory, the user can see it in
+	// its row, so add "on disk".
 	lack := " lack it"
-	if slices.ContainsFunc(r.Servers, func(id raft.ID) bool { return d.has(d.View.Server(id)) }) {
+	if slices.ContainsFunc(r.Servers, func(id raft.ID) bool { return d.isStoredOn(d.View.Server(id)) }) {
 		lack += " on disk"
 	}
 	elect := "could elect a leader"
-	// The text names the winner only if the entry is of an earlier term.
+	// Only name the winner if the entry is from an earlier term.
 	if leader := d.View.Leader(); r.OfEarlierTerm && leader != nil && leader.ID == r.Winner {
 		elect = "could keep " + words.Name(r.Winner) + " as their leader"
 	} else if r.OfEarlierTerm {
 		elect = "could elect " + words.Name(r.Winner)
 	}
 	without := "the others"
-	if len(others) <= longestList {
+	if len(others) <= maxNamedServers {
 		without = serverList(others, "and")
 	}
 	return serverList(r.Servers, "and") + lack + ", and they " + elect + " without " + without + "."

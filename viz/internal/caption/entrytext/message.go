@@ -13,8 +13,8 @@ import (
 	"raftarium/viz/scene"
 )
 
-// DescribeMessage returns the text for a message, which may have arrived by now. Its reason is that of
-// [CompareRequest], or else the fields of the message.
+// DescribeMessage returns the card for m, which may already have arrived. The reason explains the receiver's decision
+// (see [CompareRequest]), or else lists the message's fields.
 func DescribeMessage(in In, m *cluster.MessageView) Text {
 	from, to := names.Endpoint(m.From), names.Endpoint(m.To)
 	t := Text{Title: "Message from " + from + " to " + to, Marks: []scene.Thing{scene.ThingMessage(m.ID)}}
@@ -56,7 +56,7 @@ func DescribeMessage(in In, m *cluster.MessageView) Text {
 	return t
 }
 
-// addDecision adds the comparison of a message with its reason, or says why its receiver compares nothing.
+// addDecision adds the comparison that m's receiver makes and its reason, or explains why there is none.
 func (t *Text) addDecision(v *cluster.View, m *cluster.MessageView) {
 	d, known := v.DecisionOf(m)
 	receiver := v.Server(m.To.Server)
@@ -82,13 +82,13 @@ func (t *Text) addDecision(v *cluster.View, m *cluster.MessageView) {
 	}
 }
 
-// RequestPicture returns the picture of a client's request: its letter, or else its number.
+// RequestPicture returns the icon for a client request, labelled with its letter or else its sequence number.
 func RequestPicture(op *kv.Op, seq uint64) Picture {
 	const longestNumber = 99
 	return Picture{Shape: Disc, Label: cmp.Or(Label(op), either(seq <= longestNumber, fmt.Sprint("#", seq), "#"))}
 }
 
-// replyPicture returns the picture of a reply. A reply does not contain its operation, so the letter comes from the client.
+// replyPicture returns the icon for a reply. Replies don't include the operation, so the letter comes from the client.
 func replyPicture(v *cluster.View, q *kv.Reply) Picture {
 	op := new(kv.Op)
 	if c := v.Client(q.Client); c != nil {
@@ -104,7 +104,7 @@ func replyPicture(v *cluster.View, q *kv.Reply) Picture {
 	return p
 }
 
-// replyFormat returns the format of the sentence for a reply to a client. Its two %s are the sender and the receiver.
+// replyFormat returns a format string describing a reply to a client. Its arguments are the sender and the receiver.
 func replyFormat(q *kv.Reply) string {
 	switch {
 	case q.Status == kv.OK && q.Duplicate:
@@ -119,7 +119,7 @@ func replyFormat(q *kv.Reply) string {
 	return "%s replies to %s without a result"
 }
 
-// raftFormat is like replyFormat, for the messages of Raft other than AppendEntries.
+// raftFormat is like replyFormat, but for Raft messages other than AppendEntries.
 func raftFormat(m raft.Message) string {
 	switch q := m.(type) {
 	case *raft.AppendEntriesReply:

@@ -10,16 +10,16 @@ import (
 	"raftarium/viz/internal/facts"
 )
 
-// applications has the committed copies of one write, and tells which of them took effect.
-type applications struct {
-	// copies has the applied entries of the write, by index. The first one has taken effect.
+// appliedCopies records the committed copies of one write, and which of them took effect.
+type appliedCopies struct {
+	// copies lists the write's executions in index order. The first one took effect.
 	copies []*cluster.Execution
-	// repeated has the indexes of the later ones that some server has not skipped.
+	// repeated lists the indexes of later copies that some server failed to skip.
 	repeated []raft.Index
 }
 
 // String returns "applied once at index 12", or "applied twice".
-func (a applications) String() string {
+func (a appliedCopies) String() string {
 	if len(a.repeated) > 0 {
 		return "applied " + times(1+len(a.repeated))
 	}

@@ -1,11 +1,11 @@
-// Package pointing finds the things at which the words of a note point.
+// Package pointing decides which server and log entry to highlight for a lesson's note.
 //
-// A note is a text of a lesson, and a stop is the instant at which the lesson shows it. The picture highlights the
-// note's subject: one server, and one index of the logs. An author writes no syntax for this: "S2" names a server, and
-// "entry 3" or "index 3" an index. Each subject comes from the view, so a name that the run lacks highlights nothing.
+// A note is text that a lesson shows when it pauses at a stop. Its subject is at most one server and one log index.
+// Authors need no markup: "S2" names a server, and "entry 3" or "index 3" names an index. Names are checked against the
+// view, so anything that doesn't exist isn't highlighted. Start at [AtNote].
 //
-// The functions ending in Subject return the zero value if they find nothing, so cmp.Or lists them by priority. A
-// subject has a Term only if the logs have different entries at its index.
+// The functions ending in Subject return the zero value if they find nothing, so they can be chained with cmp.Or. A
+// subject's Term is only set if the logs disagree at its index.
 package pointing
 
 import (
@@ -24,22 +24,22 @@ import (
 )
 
 var (
-	serverName = regexp.MustCompile(`\bS[1-9][0-9]?\b`)
-	// A fraction or a thousands separator, as in "entry 1,000", belongs to the number.
-	entryName = regexp.MustCompile(`(?i)\b(?:entry|index)[ \x{a0}]([0-9]+(?:[.,][0-9]+)*)\b`)
+	serverPattern = regexp.MustCompile(`\bS[1-9][0-9]?\b`)
+	// A decimal point or thousands separator, as in "entry 1,000", is part of the number.
+	entryPattern = regexp.MustCompile(`(?i)\b(?:entry|index)[ \x{a0}]([0-9]+(?:[.,][0-9]+)*)\b`)
 )
 
-// Mention is the name of a server in a text.
+// Mention is an occurrence of a server's name in text.
 type Mention struct {
 	From, To int // the name is text[From:To]
 	Server   raft.ID
 }
 
-// Mentions returns the first mention of each server, in the order of the text.
+// Mentions returns the first mention of each server, in order of appearance.
 func Mentions(text string) []Mention {
 	var list []Mention
-	for _, at := range serverName.FindAllStringIndex(text, -1) {
-		number, _ := strconv.Atoi(text[at[0]+1 : at[1]]) // the pattern has only two digits
+	for _, at := range serverPattern.FindAllStringIndex(text, -1) {
+		number, _ := strconv.Atoi(text[at[0]+1 : at[1]]) // the pattern allows at most two digits
 		id := raft.ID(number)
 		repeated := slices.ContainsFunc(list, func(m Mention) bool { return m.Server == id })
 		if number <= script.MaxServers && !repeated {
@@ -49,11 +49,10 @@ func Mentions(text string) []Mention {
 	return list
 }
 
-// AtNote returns the subject of a note. stops has the stops of the run so far, of which the note is the last.
+// AtNote returns a note's subject. stops lists the run's stops so far, ending with the note itself.
 //
-// The subject's server is the first one that the text names and that is up. Its entry is the first of these that exists:
-// one that the text names, one that was overwritten since the previous stop, or one because of which followers refuse
-// an AppendEntries.
+// The server is the first one named in text that is up. The entry is, in order of preference, one named in text, one
+// overwritten since the previous stop, or one that makes followers reject an AppendEntries.
 func AtNote(text string, v *cluster.View, stops []cluster.Stop) scene.Subject {
 	previousStop := eventOf(stops, len(stops)-2)
 	subject := cmp.Or(namedSubject(text, v), overwrittenSubject(v, previousStop), refusedSubject(text, v))
@@ -66,18 +65,17 @@ func AtNote(text string, v *cluster.View, stops []cluster.Stop) scene.Subject {
 	return subject
 }
 
-// AfterQuestion returns the subject while the run shows the result of a question, which is the last of
-// the stops. The question describes an earlier instant, so a refusal or an overwrite matters more than
-// its words.
+// AfterQuestion returns the subject to highlight while the run plays out the answer to a question, which is the last of
+// stops. The question describes an earlier state, so rejections and overwrites take priority over its text.
 func AfterQuestion(text string, v *cluster.View, stops []cluster.Stop) scene.Subject {
 	return cmp.Or(refusedSubject(text, v), overwrittenSubject(v, eventOf(stops, len(stops)-1)), namedSubject(text, v))
 }
 
-// BetweenStops returns the subject while no note shows.
+// BetweenStops returns the subject to highlight when no note is showing.
 func BetweenStops(v *cluster.View) scene.Subject { return refusedSubject("", v) }
 
-// namedSubject returns the subject for the first entry that a text names. If the logs differ there, that is the entry
-// of a server that the text names. A running server comes first, because a crashed one is rarely the actor.
+// namedSubject returns the subject for the first entry named in text. If the logs disagree there, it uses a named
+// server's entry. Servers that are up take priority, because a crashed server is rarely the one acting.
 func namedSubject(text string, v *cluster.View) scene.Subject {
 	var running, crashed []raft.ID
 	for _, m := range Mentions(text) {
@@ -87,12 +85,12 @@ func namedSubject(text string, v *cluster.View) scene.Subject {
 			crashed = append(crashed, m.Server)
 		}
 	}
-	subject := subjectAt(v, namedEntry(text, v))
+	subject := subjectAt(v, namedIndex(text, v))
 	subject.Term = DisputedTerm(v, subject.Index, slices.Concat(running, crashed)...)
 	return subject
 }
 
-// overwrittenSubject returns the subject for the first entry that a server has overwritten after an event.
+// overwrittenSubject returns the subject for the first entry that was overwritten after event.
 func overwrittenSubject(v *cluster.View, event netsim.EventID) scene.Subject {
 	subject := subjectAt(v, overwrittenSince(v, event))
 	if !logsDiffer(v, subject.Index) {
@@ -100,7 +98,7 @@ func overwrittenSubject(v *cluster.View, event netsim.EventID) scene.Subject {
 	}
 	for i := range v.Servers {
 		s := &v.Servers[i]
-		// Of the different entries, point at the old one, which this server has replaced.
+		// Highlight the old entry rather than its replacement.
 		at := slices.IndexFunc(s.Overwritten, func(e raft.Entry) bool { return e.Index == subject.Index })
 		if at >= 0 && s.LastOverwrite.Event > event {
 			subject.Term = s.Overwritten[at].Term
@@ -110,14 +108,14 @@ func overwrittenSubject(v *cluster.View, event netsim.EventID) scene.Subject {
 	return subject
 }
 
-// refusedSubject returns the subject for the leader's entry because of which followers refuse.
+// refusedSubject returns the subject for the leader's entry at which followers fail the consistency check.
 func refusedSubject(text string, v *cluster.View) scene.Subject {
-	index := refusedEntry(text, v)
+	index := refusedIndex(text, v)
 	return scene.Subject{Index: index, Term: DisputedTerm(v, index)}
 }
 
-// DisputedTerm chooses between the different entries that the logs have at an index. It returns the term of the
-// entry of the first server that has one, or else that of the leader's. It returns 0 if the logs do not differ.
+// DisputedTerm picks among conflicting entries at index and returns the chosen entry's term. It uses the first of
+// servers that has an entry there, falling back to the leader. It returns 0 if the logs agree.
 func DisputedTerm(v *cluster.View, index raft.Index, servers ...raft.ID) raft.Term {
 	if !logsDiffer(v, index) {
 		return 0
@@ -133,7 +131,7 @@ func DisputedTerm(v *cluster.View, index raft.Index, servers ...raft.ID) raft.Te
 	return 0
 }
 
-// logsDiffer reports whether two servers have entries of different terms at an index.
+// logsDiffer reports whether any two servers have different terms at index.
 func logsDiffer(v *cluster.View, index raft.Index) bool {
 	var term raft.Term
 	for i := range v.Servers {
@@ -149,9 +147,9 @@ func logsDiffer(v *cluster.View, index raft.Index) bool {
 	return false
 }
 
-// refusedEntry returns the prevLogIndex that the first of the named servers refuses, or else the one
-// that all refusals share, or 0.
-func refusedEntry(text string, v *cluster.View) (shared raft.Index) {
+// refusedIndex returns the prevLogIndex that a server named in text is rejecting. Failing that, it returns the index
+// that all rejections share, or 0.
+func refusedIndex(text string, v *cluster.View) (shared raft.Index) {
 	for _, m := range Mentions(text) {
 		if s := v.Server(m.Server); s != nil && s.Refusal.PrevIndex > 0 {
 			return s.Refusal.PrevIndex
@@ -179,10 +177,10 @@ func eventOf(stops []cluster.Stop, stop int) netsim.EventID {
 	return stops[stop].Event
 }
 
-// Indexes returns the indexes of the entries that a text names, in its order. It skips a number with a separator, so
-// that "entry 1,000" does not name entry 1.
+// Indexes returns the log indexes named in text, in order. It skips numbers with separators, so that "entry 1,000"
+// isn't read as entry 1.
 func Indexes(text string) (list []raft.Index) {
-	for _, match := range entryName.FindAllStringSubmatch(text, -1) {
+	for _, match := range entryPattern.FindAllStringSubmatch(text, -1) {
 		if number, err := strconv.ParseUint(match[1], 10, 64); err == nil {
 			list = append(list, raft.Index(number))
 		}
@@ -190,8 +188,8 @@ func Indexes(text string) (list []raft.Index) {
 	return list
 }
 
-// namedEntry returns the first index that a text names and a log has, or 0.
-func namedEntry(text string, v *cluster.View) raft.Index {
+// namedIndex returns the first index named in text that exists in some log, or 0.
+func namedIndex(text string, v *cluster.View) raft.Index {
 	for _, index := range Indexes(text) {
 		for i := range v.Servers {
 			if v.Servers[i].Raft.Entry(index) != nil {
@@ -202,13 +200,12 @@ func namedEntry(text string, v *cluster.View) raft.Index {
 	return 0
 }
 
-// overwrittenSince returns the lowest index from which a server has last overwritten its log, if that was
-// after an event, or 0.
+// overwrittenSince looks at each server's latest overwrite, and returns the lowest index overwritten after event, or 0.
 func overwrittenSince(v *cluster.View, event netsim.EventID) (lowest raft.Index) {
 	for i := range v.Servers {
 		s := &v.Servers[i]
 		last := s.LastOverwrite
-		isInLog := last.From >= s.Raft.FirstIndex() // and not in a snapshot
+		isInLog := last.From >= s.Raft.FirstIndex() // not yet compacted into a snapshot
 		if last.Event > event && isInLog && (lowest == 0 || last.From < lowest) {
 			lowest = last.From
 		}
@@ -216,8 +213,8 @@ func overwrittenSince(v *cluster.View, event netsim.EventID) (lowest raft.Index)
 	return lowest
 }
 
-// subjectAt returns the subject that highlights an index, which may be 0. If the logs agree on the entry there, and
-// some lack it, the subject also counts the copies on disks, for a badge such as "3 of 5".
+// subjectAt returns the subject that highlights index, which may be 0. If the logs agree on the entry there, and some
+// lack it, the subject also counts the copies on disks, for a badge such as "3 of 5".
 func subjectAt(v *cluster.View, index raft.Index) scene.Subject {
 	plain := scene.Subject{Index: index}
 	if index == 0 || !allVote(v) {
@@ -239,7 +236,7 @@ func subjectAt(v *cluster.View, index raft.Index) scene.Subject {
 			return plain
 		}
 		entry = e
-		if index <= s.Durable { // Durable is the last index on its disk
+		if index <= s.Durable { // the entry is on disk
 			copies++
 		}
 	}
@@ -249,8 +246,8 @@ func subjectAt(v *cluster.View, index raft.Index) scene.Subject {
 	return scene.Subject{Index: index, Copies: copies, Voters: len(v.Servers)}
 }
 
-// allVote reports whether the servers of the view are the voters in each of their configurations. Only
-// then does a count of rows say something about a majority.
+// allVote reports whether every server's configuration has exactly the view's servers as its voters. Otherwise,
+// counting rows says nothing about majorities.
 func allVote(v *cluster.View) bool {
 	for i := range v.Servers {
 		s := &v.Servers[i]

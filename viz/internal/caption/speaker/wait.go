@@ -6,16 +6,16 @@ import (
 	"raftarium/viz/internal/player/playback"
 )
 
-// After the user partitions the network, the speed Auto holds time: the caption says "Time waits." The user can then
-// send a request to the old leader. The wait is a pause at one playhead, so any move of the playhead ends it.
+// When the user partitions the network, Auto pauses with the caption "Time waits." That gives the user a chance to send
+// a request to the old leader. The wait is tied to one position, so moving the playhead ends it.
 
-// Waits reports whether Auto holds time until the user acts or presses Play. The run is then paused.
+// Waits reports whether Auto has paused the run until the user acts or presses Play.
 func (s *Speaker) Waits(p *playback.Player) bool {
 	return !p.Playing && !p.Seeking() && s.waitsAt == p.Playhead()
 }
 
-// WaitAfter lets a playing run wait if an action has partitioned the network. Otherwise check-quorum
-// would depose the old leader before the user can send it a request. Without that rule, time runs on.
+// WaitAfter pauses a playing run if action a partitioned the network. Otherwise check-quorum would depose the old
+// leader before the user could send it a request. If that rule is off, playback continues.
 func (s *Speaker) WaitAfter(p *playback.Player, a script.Action) {
 	if !script.TraitsOf(a).Divides || !p.Playing || p.Seeking() {
 		return
@@ -26,7 +26,7 @@ func (s *Speaker) WaitAfter(p *playback.Player, a script.Action) {
 	}
 }
 
-// Resume lets a run that waits play on.
+// Resume restarts playback if the run is waiting.
 func (s *Speaker) Resume(p *playback.Player) {
 	if s.Waits(p) {
 		p.Playing = true
@@ -34,5 +34,5 @@ func (s *Speaker) Resume(p *playback.Player) {
 	}
 }
 
-// CancelWait ends the wait, and leaves the player as it is.
+// CancelWait ends the wait without touching the player.
 func (s *Speaker) CancelWait() { s.waitsAt = playback.Playhead{} }

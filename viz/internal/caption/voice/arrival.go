@@ -8,21 +8,21 @@ import (
 	"raftarium/viz/internal/caption/voice/internal/query"
 )
 
-// An arrival is an instant that playing did not lead to: after an action, a single step or a jump. It gets one
-// caption, so all recent news competes for that, with each other and with the state.
+// The playhead "arrives" at a position through an action, a single step or a jump, as opposed to playback. An arrival
+// gets just one caption, so all the recent news competes with the state fact for it.
 
-// relevantUntil ranks news at an arrival: the latest result wins. It is the time of the event plus a bonus, so
-// importance outweighs some age. At 1000 ms, with the query.NewsLifetime of 150 ms:
+// relevantUntil scores news on arrival, and the highest score wins. The score is the event's time plus a bonus, so
+// important news can beat slightly newer news. For example, at 1000 ms with a query.NewsLifetime of 150 ms:
 //
-//	minor news of 1000 ms   1150 ms, because a single step must show its own event
-//	major news of  950 ms   1025 ms
-//	an action  of  990 ms    999 ms, because its effects now matter more
-//	minor news of  990 ms    990 ms
+//	minor news at 1000 ms   1150 ms, because a single step must show its own event
+//	major news at  950 ms   1025 ms
+//	an action  at  990 ms    999 ms, because its effects now matter more
+//	minor news at  990 ms    990 ms
 func relevantUntil(f *fact, now netsim.Time) netsim.Time {
-	bonus := bonusOfRank[f.rank]
+	bonus := rankBonus[f.rank]
 	isAction := f.topic == actionTopic
 	switch {
-	case f.at == now && isAction: // it wins a tie with its own effects
+	case f.at == now && isAction: // an action wins a tie with its own effects
 		bonus += query.NewsLifetime + time.Nanosecond
 	case f.at == now:
 		bonus += query.NewsLifetime
@@ -32,10 +32,10 @@ func relevantUntil(f *fact, now netsim.Time) netsim.Time {
 	return f.at.Add(bonus)
 }
 
-// bonusOfRank is 0 for the ranks below rankRoutine.
-var bonusOfRank = [...]time.Duration{rankRoutine: query.NewsLifetime / 4, rankMajor: query.NewsLifetime / 2, rankUrgent: query.NewsLifetime}
+// rankBonus is 0 for ranks below rankRoutine.
+var rankBonus = [...]time.Duration{rankRoutine: query.NewsLifetime / 4, rankMajor: query.NewsLifetime / 2, rankUrgent: query.NewsLifetime}
 
-// factAtArrival chooses among the news, the state and a running election, which is the zero fact if there is none.
+// factAtArrival picks the caption for an arrival. election describes an election in progress, or is the zero fact.
 func factAtArrival(run *diagnosis.Run, news []fact, state, election fact) fact {
 	var best *fact
 	for i := range news {
@@ -49,15 +49,16 @@ func factAtArrival(run *diagnosis.Run, news []fact, state, election fact) fact {
 		chosen = *best
 	}
 
-	// A running election matters more than the earlier progress of an operation.
+	// An election in progress matters more than an operation's earlier progress.
 	if election.Text != "" && chosen.yieldsToElection() && chosen.at != run.Now {
 		return election
 	}
 	return chosen
 }
 
-// prefersNews reports whether news wins against the state. It does while it is relevant. Later it wins against a mere
-// fallback, such as "S1 leads term 2" in a busy cluster, or if it is important and the state is no warning.
+// prefersNews reports whether news beats state. It always does while it's still relevant. After that, it wins if state
+// is just a fallback (such as "S1 leads term 2" in a busy cluster), or if the news is important and state isn't a
+// warning.
 func prefersNews(run *diagnosis.Run, news, state *fact) bool {
 	outranksState := state.display == displayAsFallback || (state.Tone != Warning && news.rank > rankMinor)
 	hidesStall := run.IsStalled() && news.recursInAStall() // such as yet another election

@@ -8,29 +8,29 @@ import (
 	"raftarium/viz/internal/caption/voice/internal/query"
 )
 
-// The real times of a caption.
+// Display times for a caption, in real time.
 const (
-	shortestReadingTime = 2 * time.Second
-	searchTime          = 1500 * time.Millisecond // to find the cell that a sentence is about
+	minReadingTime = 2 * time.Second
+	searchTime     = 1500 * time.Millisecond // extra time to find the cell that a caption mentions
 
-	// If no other news follows, major news stays for one of these times after it has been read.
+	// If no other news follows, major news lingers this long after it has been read.
 	goodOrBadNewsTime = 1500 * time.Millisecond
 	proposalTime      = 8 * time.Second // so that the user can take the proposed step
 )
 
-// caption is the fact on the screen, with the progress of its reader.
+// caption is the fact on screen, with an estimate of when the user will have read it.
 //
-// At 20 characters per second, a fact of 60 characters begins with a readAt of 3 s. If " Press Heal." is added at the
-// age of 5 s, readAt becomes 5.6 s.
+// At 20 characters per second, a 60-character fact starts with a readAt of 3 s. If " Press Heal." is appended at age 5
+// s, readAt becomes 5.6 s.
 type caption struct {
 	fact
-	sentence Sentence      // that of the fact with its proposal, as of the last refresh; zero before the first
+	sentence Sentence      // the fact plus its proposal, as of the last refresh; initially zero
 	age      time.Duration // the real time since the caption appeared
-	readAt   time.Duration // the age at which the user has read it
+	readAt   time.Duration // the age by which the user will have read it
 }
 
 func newCaption(f fact) caption {
-	c := caption{fact: f, readAt: max(readingTime(f.Text), shortestReadingTime)}
+	c := caption{fact: f, readAt: max(readingTime(f.Text), minReadingTime)}
 	pointsAtLogs := f.Subject.Index != 0 || f.precedesOverwrite
 	if f.rank >= rankMajor && pointsAtLogs {
 		c.readAt += searchTime
@@ -38,7 +38,6 @@ func newCaption(f fact) caption {
 	return c
 }
 
-// readingTime returns the real time in which a user reads a text.
 func readingTime(text string) time.Duration {
 	const charactersPerSecond = 20
 	return time.Duration(utf8.RuneCountInString(text)) * time.Second / charactersPerSecond
@@ -48,10 +47,10 @@ func (c *caption) elapse(real time.Duration) { c.age += real }
 
 func (c *caption) isRead() bool { return c.age >= c.readAt }
 
-// refresh lets the sentence follow the run, and gives the user the time to read any new words.
+// refresh brings the text up to date with the run, and allows extra reading time for any new words.
 func (c *caption) refresh(in *RunState, majorNewsWaits bool) {
-	if c.renew != nil {
-		now := c.renew(&in.Run)
+	if c.rebuild != nil {
+		now := c.rebuild(&in.Run)
 		if now.Text != c.Text { // only the last sentence can differ
 			sentences := strings.SplitAfter(now.Text, ". ")
 			c.readAt = max(c.readAt, c.age+readingTime(sentences[len(sentences)-1]))
@@ -68,18 +67,18 @@ func (c *caption) refresh(in *RunState, majorNewsWaits bool) {
 	c.sentence = s
 }
 
-// sentenceFor returns the sentence of the fact, with a proposal if one is due.
+// sentenceFor returns the fact's sentence, plus a proposal if one is due.
 func (c *caption) sentenceFor(in *RunState, majorNewsWaits bool) Sentence {
 	switch {
 	case in.AwaitsPlay:
 		return withPlay(&c.fact)
-	case c.sentence.Next == NoStep && majorNewsWaits: // a new proposal waits for that news
+	case c.sentence.Next == NoStep && majorNewsWaits: // hold back a new proposal until after that news
 		return c.fact.Sentence
 	}
 	return in.proposalWriter().withStep(&c.fact, in.nextStep(&c.fact))
 }
 
-// hasShownLongEnough reports whether a fact about the state may replace the caption, although that is still true.
+// hasShownLongEnough reports whether a state fact may replace the caption even though it's still true.
 func (c *caption) hasShownLongEnough(in *RunState, majorNewsWaits bool) bool {
 	switch {
 	case !c.isRead():
@@ -88,7 +87,7 @@ func (c *caption) hasShownLongEnough(in *RunState, majorNewsWaits bool) bool {
 		return true
 	case c.display == displayUntilFalse:
 		return false
-	case c.rank != rankState && query.NewsIsNear(&in.Run): // the state would only flicker between two captions of news
+	case c.rank != rankState && query.NewsIsNear(&in.Run): // the state would only flash up between two news items
 		return false
 	case c.rank < rankMajor:
 		return true
@@ -102,7 +101,7 @@ func (c *caption) hasShownLongEnough(in *RunState, majorNewsWaits bool) bool {
 	return c.Tone == Neutral || c.age >= c.readAt+goodOrBadNewsTime
 }
 
-// saysLessThan reports whether a fact about the state is worth showing in place of the caption.
+// saysLessThan reports whether state is worth showing instead of the caption.
 func (c *caption) saysLessThan(state *fact) bool {
 	if isNews := c.rank != rankState; isNews {
 		return state.display != displayAsFallback

@@ -1,47 +1,49 @@
-// Package voice chooses the caption above the cluster, and the pace of the speed Auto.
+// Package voice chooses the caption above the cluster view, and sets the pace of the Auto speed.
 //
-// A fact is a caption with a test of its truth. News is a fact about an event: "S4 wins term 2." It comes from a note,
-// which is the simulator's record of that event. A fact about the state fills the time between news: "No server leads."
+// Start reading at [Voice]. It works with "facts": candidate captions that can check whether they're still true. There
+// are two kinds. News reports an event ("S4 wins term 2.") and comes from a note, the simulator's record of that event.
+// A state fact ("No server leads.") fills the time between news.
 //
-// # Parts
+// # Structure
 //
 //	notes -> newsReader -> newsWriter -> newsQueue --+
 //	                                                 +-> caption -> Sentence
 //	view  -> stateSources ---------------------------+
 //
-// Only a [Voice] and its four fields last from one tick to the next. All else is computed from the [RunState].
+// Only the Voice persists between ticks. Everything else is computed from the [RunState].
 //
-//   - The words are in the files words_*.go, as plain functions of a [diagnosis.Run]. tellX returns news, and describeX a
-//     fact about the state, whose beginning may be news too (newsReader.readStates). Each returns the zero fact if it has
-//     nothing to say. They see neither the queue nor the caption, and influence them only through their fact.
-//   - The schedule is in [Voice.Play] and, after a jump, in factAtArrival. It shows one fact at a time, and drops a fact for
-//     good as soon as its test fails. It goes by a fact's rank, which is its importance, and by its topic, which groups
-//     the facts that repeat each other: see topicRules.
-//   - When the last action has no more effects, the caption ends with a proposal for the next one. step.go chooses the
-//     step, with the help of a tour, and a proposalWriter words it.
-//   - Package pace sets the speed, and package query has the questions about the cluster that several parts ask.
+//   - The wording lives in words_*.go, as pure functions of a [diagnosis.Run]. tellX returns news and describeX returns
+//     a state fact, although entering a state can be news too (see newsReader.readStates). Both return the zero fact if
+//     they have nothing to say. They can't see the queue or the current caption.
+//   - [Voice.Play] schedules the facts, as does factAtArrival after a jump. One fact is shown at a time, and it's
+//     discarded as soon as it becomes false. A fact's rank is its priority, and its topic groups it with facts that
+//     would repeat it (see topicRules).
+//   - Once the last action has played out, the caption ends with a "proposal" that suggests the next. step.go picks the
+//     [Step], with help from a tour, and proposalWriter phrases it.
+//   - Package pace sets the speed, and package query holds shared queries about the cluster.
 //
 // # Adding a caption
 //
-//  1. Write its function, with newsFact or stateFact. If the sentence can become false, give news a test (trueWhile).
-//     For a fact about the state, it is enough to list the values in its text (dependsOn).
-//  2. Call it from newsWriter.tell, or list it in stateSources. News needs a topic, and most topics are told once.
-//  3. Add its claim, which is an independent test of its truth: see claims_test.go.
+//  1. Write a function that calls newsFact or stateFact. If news can become false, give it a condition with trueWhile.
+//     A state fact only needs to pass the values in its text to dependsOn.
+//  2. Call it from newsWriter.tell, or list it in stateSources. News needs a topic, and most topics are shown only
+//     once.
+//  3. Add a claim, which independently tests that the caption is true; see claims_test.go.
 //
-// A sentence must be true, including its reason. If the reason is not certain, it states only the event. It must also
-// describe the picture beside it. If the run moves on before the user has read it, the sentence is in the past tense,
-// or a part of it follows the picture: see fact.renew.
+// A caption must be true, including any reason it gives. If the reason is uncertain, state only the event. The caption
+// must also match what's on screen. If the run will move on before the user has read it, use the past tense or keep the
+// text up to date with fact.rebuild.
 //
-// # Tests that guard a reason or a prediction
+// # What to check before giving a reason or a prediction
 //
-//   - FollowsFigure2: Raft's guarantees hold in the run. FollowsRaft also requires that each new leader appends a no-op
-//     (§8), which commits the entries of earlier terms.
-//   - facts.CoversFaults and facts.AcceptsActions: the run is simulated here. Both are false for a recording, which does
-//     not show all faults.
-//   - Connected: the link works in both directions, and the second server runs. ServerView.Quorum means that a server
-//     runs and is connected to a majority, and Reach.TwoWay counts those voters, with the server itself.
-//   - HasObstacle: there is a known reason why a leader cannot be expected to commit.
-//   - IsBlocked: the cluster can neither commit nor elect a leader, for a known reason. That needs no wait.
-//   - IsStalled: clients have waited for three election timeouts and at least a second, for whatever reason.
-//   - HasWorkload: the clients start operations by themselves. HasBusyClient: some client waits for a result.
+//   - FollowsFigure2: Raft's guarantees hold. FollowsRaft also requires each new leader to append a no-op (§8), which
+//     commits the entries from earlier terms.
+//   - facts.CoversFaults and facts.AcceptsActions: the run is a simulation. Both are false for a recording, which
+//     doesn't show every fault.
+//   - Connected: the link works both ways and the second server is running. ServerView.Quorum means that a server is
+//     running and connected to a majority. Reach.TwoWay counts the connected voters, including the server itself.
+//   - HasObstacle: something is known to keep a leader from committing. We call that a "blocker".
+//   - IsBlocked: a blocker prevents both commits and elections. This is reported immediately.
+//   - IsStalled: clients have waited for three election timeouts and at least a second, whatever the reason.
+//   - HasWorkload: clients start operations by themselves. HasBusyClient: some client is waiting for a result.
 package voice

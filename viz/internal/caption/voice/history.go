@@ -8,31 +8,31 @@ import (
 	"raftarium/netsim/cluster/script"
 )
 
-// History records the kinds of actions that the user has already tried. The caption uses it to propose a step that
-// is new to them (see tour), and to find the operations that they follow. A cut is any action that cuts links.
+// History records which kinds of action the user has tried. It's used to propose something new (see tour), and to find
+// the operations that the user is following. A "cut" is any action that cuts links.
 type History struct {
 	fired      bool // several clients have appended at once
-	firedInCut bool // they have done so after the last cut
-	healed     bool // a heal has followed a cut
+	firedInCut bool // the same, since the last cut
+	healed     bool // a cut was later healed
 	crashed    bool // a server was crashed
-	lostReply  bool // an action has asked for the loss of a reply
+	lostReply  bool // an action asked for a reply to be lost
 	singleOps  singleOperations
-	// partitions has the last two actions, newest first, as far as they are partitions.
+	// partitions holds the most recent actions if they're partitions: at most two, newest first.
 	partitions []script.Partition
 
-	// Summarise reads backwards. These flags tell it whether a heal or a cut is later than the action that it reads.
-	// They are working state, so read healed and firedInCut instead.
+	// Scratch state for Summarise, which reads backwards: whether it has passed a heal or a cut yet. Other code should
+	// use healed and firedInCut.
 	hasFoundHeal bool
 	hasFoundCut  bool
 }
 
-// Summarise returns the history of a run from its actions, newest first.
+// Summarise builds a History from a run's actions, which must come newest first.
 func Summarise(actions iter.Seq2[int, script.Step]) (h History) {
-	const maxActions = 256 // there may be very many, because each move of a slider is an action
+	const maxActions = 256 // there can be very many, since every slider move is an action
 	read := 0
-	laterActions := 0 // those that were read so far, without the commentary of a lesson
+	laterActions := 0 // actions read so far, excluding commentary
 	for _, step := range actions {
-		// Final removes the conditions of a step ("when ..."), and leaves its action.
+		// Final strips any "when ..." conditions from the action.
 		h.addEarlier(script.Final(step.Action))
 
 		onlyPartitionsFollow := laterActions == len(h.partitions)
@@ -51,7 +51,7 @@ func Summarise(actions iter.Seq2[int, script.Step]) (h History) {
 	return h
 }
 
-// addEarlier records an action that is earlier than all recorded ones.
+// addEarlier records an action that precedes all those recorded so far.
 func (h *History) addEarlier(a script.Action) {
 	switch a := a.(type) {
 	case script.Fire:
@@ -69,13 +69,13 @@ func (h *History) addEarlier(a script.Action) {
 	}
 }
 
-// addEarlierFault is addEarlier for any other action that crashes a server or cuts links.
+// addEarlierFault records whether an action crashes a server or cuts links.
 func (h *History) addEarlierFault(traits script.Traits) {
 	if traits.Crashes {
 		h.crashed = true
 	}
 	if traits.Cuts {
-		// The first cut that Summarise meets is the last one of the run, and h.fired so far covers only later actions.
+		// The first cut we see is the run's last, and so far h.fired only covers the actions after it.
 		if !h.hasFoundCut {
 			h.firedInCut = h.fired
 		}
@@ -84,8 +84,8 @@ func (h *History) addEarlierFault(traits script.Traits) {
 	}
 }
 
-// singleOperations has the operations that an action has given to one client alone. The user follows such an operation.
-// Those of the action "fire" and of a workload are too many for that.
+// singleOperations lists the operations that were assigned to individual clients. The user is assumed to be following
+// these, whereas "fire" and workloads start too many to follow.
 type singleOperations []script.Do
 
 func (s singleOperations) has(client kv.ClientID, op kv.Op) bool {

@@ -7,25 +7,25 @@ import (
 	"raftarium/viz/internal/caption/voice/internal/query"
 )
 
-// newsReader finds the news of a run, which is everything that has happened since its last update.
+// newsReader turns whatever has happened since its last update into news.
 type newsReader struct {
-	earlierAppends uint64 // completed before the reader began, so their summary is no news
+	earlierAppends uint64 // Appends completed before the reader started, which aren't news
 
-	// These describe the run as far as it has been read.
+	// How far the run has been read.
 	event     netsim.EventID
-	committed raft.Index // by the cluster
-	// uncommitted has those entries of each server. The view alone is not enough, because it reports an
-	// overwritten entry only after the disk has written its replacement.
+	committed raft.Index // the cluster's commit index
+	// uncommitted holds each server's uncommitted entries as of the last update. The view isn't enough, because it only
+	// reports an overwritten entry once the replacement is on disk.
 	uncommitted map[raft.ID][]raft.Entry
 }
 
-// isPlaying is false until an update has seen an event. That update looks back on the time before a jump.
+// isPlaying is false until an update has seen an event. That first update catches up on the events before a jump.
 func (r *newsReader) isPlaying() bool { return r.event != 0 }
 
-// update queues the new facts, and drops those that are false or old. It reports whether an event has superseded the
-// caption on the screen, whose topic is shown.
+// update queues new facts and drops false or stale ones. It reports whether an event superseded shown, the topic of the
+// caption on screen.
 func (r *newsReader) update(in *RunState, q *newsQueue, shown topic) (superseded bool) {
-	q.limitTold()
+	q.limitSeen()
 	writer := newsWriter{run: &in.Run, notes: in.Notes, history: &in.History, waitsAfterPartition: in.WaitsAfterPartition}
 	first := len(in.Notes)
 	for first > 0 && in.Notes[first-1].ID > r.event {
@@ -50,14 +50,14 @@ func (r *newsReader) update(in *RunState, q *newsQueue, shown topic) (superseded
 	return superseded
 }
 
-// readNote queues the news of notes[i], if it has any.
+// readNote queues any news from writer.notes[i].
 func (r *newsReader) readNote(writer newsWriter, q *newsQueue, i int) {
 	n := &writer.notes[i]
-	// After the caption of a split vote, further elections are repetitions until one has a winner.
-	repeatsElection := n.Kind == cluster.NoteElection && q.isTold(splitVoteTopic)
+	// Once a split vote has been reported, further elections aren't news until someone wins.
+	repeatsElection := n.Kind == cluster.NoteElection && q.wasSeen(splitVoteTopic)
 	if writer.notes.isRecent(i, writer.run.Now) && !repeatsElection {
 		news := writer.tell(i, beforeNote{uncommitted: r.uncommitted[n.Server], committed: r.committed})
-		// Of several commits in a term, playing tells the first, and a jump the last.
+		// If a term has several commits, playback reports the first and a jump reports the last.
 		isFurtherCommit := news.topic.kind == topicCommit && news.rank == rankMajor && q.has(news.topic)
 		if !isFurtherCommit || !r.isPlaying() {
 			q.replace(news)
@@ -68,14 +68,14 @@ func (r *newsReader) readNote(writer newsWriter, q *newsQueue, i int) {
 	case cluster.SaysCommit:
 		r.committed = max(r.committed, n.Index)
 	case cluster.SaysWin:
-		q.forgetTold(splitVoteTopic)
+		q.forgetSeen(splitVoteTopic)
 	}
 }
 
-// readStates queues the states that have no note, but whose beginning is news.
+// readStates queues news about entering states for which there is no note.
 func (r *newsReader) readStates(in *RunState, q *newsQueue) {
 	run := &in.Run
-	// A further candidate may have asked for votes while the news of a split vote has waited.
+	// Another candidate may have requested votes while the split vote was waiting in the queue.
 	q.drop(func(f fact) bool {
 		return f.topic == splitVoteTopic && f.About.Elected != 0 && query.VotesArePending(run, f.About.Elected)
 	})
@@ -85,10 +85,10 @@ func (r *newsReader) readStates(in *RunState, q *newsQueue) {
 		states = append(states, describeAppends(run))
 	}
 	for _, f := range states {
-		if r.isPlaying() { // after a jump, the beginning of a state is unknown
+		if r.isPlaying() { // after a jump, we don't know when the state began
 			f.at = run.Now
 		}
-		if isNew := f.Text != "" && !q.isTold(f.topic) && !q.has(f.topic); isNew {
+		if isNew := f.Text != "" && !q.wasSeen(f.topic) && !q.has(f.topic); isNew {
 			q.replace(f)
 		}
 	}

@@ -7,36 +7,36 @@ import (
 	"raftarium/viz/internal/facts"
 )
 
-// newsWriter passes a note to the function that words it, by the note's fields and never by its text. It is built for
-// one update, and changes nothing.
+// newsWriter dispatches each note to the function that phrases it, based on the note's fields and never on its text.
+// It's read-only and lives for one update.
 type newsWriter struct {
-	run     *diagnosis.Run // may be later than a note
+	run     *diagnosis.Run // may be ahead of the note being read
 	notes   noteList
 	history *History
-	// waitsAfterPartition means that the speed Auto holds time. The caption must say so, whatever the action was.
+	// waitsAfterPartition means that Auto has paused. The caption must say so, whatever the action was.
 	waitsAfterPartition bool
 }
 
-// beforeNote has the state before the event of a note, which the view no longer shows. It is zero after a jump.
+// beforeNote holds state from just before a note's event, which the view no longer shows. It's zero after a jump.
 type beforeNote struct {
-	uncommitted []raft.Entry // of the note's server
-	committed   raft.Index   // by the cluster
+	uncommitted []raft.Entry // on the note's server
+	committed   raft.Index   // the cluster's commit index
 }
 
-// tell returns the fact of notes[i], or the zero fact if that note gets no caption.
+// tell returns the news for notes[i], or the zero fact if that note gets no caption.
 func (w newsWriter) tell(i int, before beforeNote) (f fact) {
 	n := &w.notes[i]
 	switch {
 	case n.Kind == cluster.NoteAction && n.Says == cluster.SaysCommentary:
-		// A lesson shows it itself, and it does not end the previous action.
+		// The lesson displays commentary itself, and it doesn't supersede the previous action.
 	case n.Kind == cluster.NoteAction && w.waitsAfterPartition:
 		f = tellWaitAfterPartition(w.run)
 	case n.Kind == cluster.NoteAction:
 		f = tellAction(w.run, n, w.history.partitions)
 	case n.Client != 0:
 		f = tellOperation(w.run, w.notes, i, w.history.singleOps)
-		// The speed Auto slows down for each fact of rankMajor. It cannot do so for the many operations of a workload
-		// or a recording (which accepts no actions). An operation that the user has given to one client keeps its rank.
+		// Auto slows down for all major news, but workloads and recordings have too many operations for that. An
+		// operation that the user assigned to one client keeps its rank.
 		hasManyOperations := w.run.HasWorkload() || !facts.AcceptsActions(w.run.View)
 		if f.rank == rankMajor && hasManyOperations && !w.history.singleOps.has(n.Client, n.Op) {
 			f = f.asNews(rankRoutine, topic{kind: topicWorkload})
@@ -52,7 +52,7 @@ func (w newsWriter) tell(i int, before beforeNote) (f fact) {
 	return f
 }
 
-// tellServerEvent is tell for a note about the elections or the log of a server that is in the view.
+// tellServerEvent handles election and log notes for a server that is in the view.
 func (w newsWriter) tellServerEvent(i int, before beforeNote) fact {
 	n := &w.notes[i]
 	switch n.Says {

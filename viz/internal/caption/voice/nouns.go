@@ -15,17 +15,17 @@ import (
 	"raftarium/viz/internal/names"
 )
 
-// noun refers to an operation or a log entry in a caption. An Append of a short value goes by that value, its
-// letter, as in "S1 committed A", because the messages and the cells of the logs show the same letter. Any other
-// operation goes by its client and its kind: "C1's Put".
+// noun is how a caption refers to an operation or log entry. An Append of a short value goes by that value, its
+// "letter", as in "S1 committed A", because messages and log cells show the same letter. Other operations go by client
+// and kind: "C1's Put".
 type noun struct {
 	name    string // "A" or "C1's Put"
-	kind    string // of an operation: "Put"
-	letter  string // the value of an Append that serves as its name, or ""
+	kind    string // the operation's kind, such as "Put"
+	letter  string // an Append's value, if that's used as its name
 	index   raft.Index
-	term    raft.Term     // index and term are 0 for an operation outside the logs
-	subject story.Subject // identifies the operation or the entry, and so its explanation
-	link    string        // the label of the link to that explanation
+	term    raft.Term     // index and term are 0 unless a log entry is meant
+	subject story.Subject // the operation or entry to explain
+	link    string        // the label for the explanation link
 }
 
 func (n noun) operation() Operation { return Operation{Client: n.subject.Client, Seq: n.subject.Seq} }
@@ -40,23 +40,21 @@ func (n noun) phrase() phrase {
 	return phrase{text: n.name, marks: []Mark{mark}}
 }
 
-// owned returns the noun for a sentence about its client: "A" or "its Put".
-func (n noun) owned() noun {
+// possessive returns the form to use when the client is the sentence's subject: "A" or "its Put".
+func (n noun) possessive() noun {
 	if n.letter == "" {
 		n.name = "its " + n.kind
 	}
 	return n
 }
 
-// capitalized returns the noun for the start of a sentence.
 func (n noun) capitalized() noun {
 	n.name = strings.ToUpper(n.name[:1]) + n.name[1:]
 	return n
 }
 
-// longestLetter is the length in bytes of the longest value that serves as the name of its Append. So a "letter" can be
-// a short word.
-const longestLetter = 6
+// maxLetterBytes is the size limit for a value that names its Append. A "letter" can thus be a short word.
+const maxLetterBytes = 6
 
 var kindNames = map[kv.Kind]string{
 	kv.Get: "Get", kv.Put: "Put", kv.Append: "Append", kv.CompareAndSwap: "compare-and-swap", kv.Register: "registration",
@@ -72,25 +70,24 @@ func operationNoun(client kv.ClientID, seq uint64, op kv.Op) noun {
 	if letter := strings.TrimSpace(op.Value); op.Kind == kv.Append && isShortWord(letter) {
 		n.letter, n.name = letter, letter
 		if !isToken(letter) {
-			n.name = `"` + letter + `"` // it would read as an index, a server or a word
+			n.name = `"` + letter + `"` // unquoted, it could pass for an index, a server or a word
 		}
 		n.link = "Explain " + n.name
 	}
 	return n
 }
 
-// isShortWord reports whether a value can stand in a sentence without an escape sequence.
+// isShortWord reports whether s is short enough to be a letter and needs no escaping.
 func isShortWord(s string) bool {
-	return s != "" && len(s) <= longestLetter && script.Visible(s) == s && !strings.ContainsAny(s, `"\`)
+	return s != "" && len(s) <= maxLetterBytes && script.Visible(s) == s && !strings.ContainsAny(s, `"\`)
 }
 
-// isToken reports whether a value, which is not empty, looks like those of the action "fire": "A" or "Ab".
+// isToken reports whether s looks like a value from the "fire" action, such as "A" or "Ab". s must not be empty.
 func isToken(s string) bool {
 	hasLowerTail := len(s) == 2 && s[1] >= 'a' && s[1] <= 'z'
 	return s[0] >= 'A' && s[0] <= 'Z' && (len(s) == 1 || hasLowerTail)
 }
 
-// entryNoun names a log entry.
 func entryNoun(e *raft.Entry) noun {
 	n := noun{name: "an entry", link: "Explain", subject: query.SubjectOf(e)}
 	switch {
@@ -106,35 +103,34 @@ func entryNoun(e *raft.Entry) noun {
 	return n
 }
 
-// The most characters that a key and a value take in a sentence, with their quotes.
+// Length limits for keys and values in a caption, in characters including quotes.
 const (
-	longestKey   = 16
-	longestValue = 30
+	maxKeyRunes   = 16
+	maxValueRunes = 30
 )
 
-// keyText returns a key for a sentence. Only a short word stands without quotes.
+// keyText formats a key for a caption, quoting it unless it's short and alphanumeric.
 func keyText(key string) string {
-	isSign := func(r rune) bool { return !unicode.IsLetter(r) && !unicode.IsDigit(r) }
-	if key == "" || utf8.RuneCountInString(key) > longestKey || strings.ContainsFunc(key, isSign) {
-		return quoted(key, longestKey)
+	isSymbol := func(r rune) bool { return !unicode.IsLetter(r) && !unicode.IsDigit(r) }
+	if key == "" || utf8.RuneCountInString(key) > maxKeyRunes || strings.ContainsFunc(key, isSymbol) {
+		return quoted(key, maxKeyRunes)
 	}
 	return key
 }
 
-// valueText returns a value for a sentence.
-func valueText(value string) string { return quoted(value, longestValue) }
+func valueText(value string) string { return quoted(value, maxValueRunes) }
 
-// quoted returns a text in quotes, in at most some characters. An ellipsis stands for the middle of a
-// long text, because its end has the newest Appends.
-func quoted(s string, most int) string {
-	fits := func(q string) bool { return utf8.RuneCountInString(q) <= most }
-	// The first test avoids quoting a text that has too many bytes to fit.
-	if len(s) <= utf8.UTFMax*most && fits(names.Quote(s)) {
+// quoted quotes s in at most maxRunes characters. It elides the middle of a long string, because the newest Appends are
+// at the end.
+func quoted(s string, maxRunes int) string {
+	fits := func(q string) bool { return utf8.RuneCountInString(q) <= maxRunes }
+	// Check the size first, to avoid quoting a string that can't possibly fit.
+	if len(s) <= utf8.UTFMax*maxRunes && fits(names.Quote(s)) {
 		return names.Quote(s)
 	}
 
-	// Keep equally many characters at both ends, and fewer until the result fits. Escapes make it longer.
-	for half := min(most/2, utf8.RuneCountInString(s)/2); ; half-- {
+	// Keep the same number of characters at each end. Escapes take extra space, so shrink until the result fits.
+	for half := min(maxRunes/2, utf8.RuneCountInString(s)/2); ; half-- {
 		head, tail := 0, len(s)
 		for range half {
 			_, first := utf8.DecodeRuneInString(s[head:])

@@ -11,16 +11,16 @@ import (
 	"raftarium/raft"
 )
 
-// phrase is a caption, or a part of one. Its marks have the positions of the servers and the letters of Appends in
-// the text, which the visualizer draws in their own style. fmt.Sprintf would lose them, so captions use compose.
+// phrase is all or part of a caption. Its marks locate the server names and Append letters, which the visualizer styles
+// specially. Build phrases with compose, because fmt.Sprintf would lose the marks.
 type phrase struct {
 	text  string
 	marks []Mark
 }
 
-// compose replaces each %v of a format with the next argument. A raft.ID becomes a marked server, a noun may become a
-// marked letter, and a phrase keeps its marks. It knows no other verb than %v, and does not check the number of
-// arguments. The positions of marks are in bytes, whereas length and shortened count characters.
+// compose is a minimal Sprintf that preserves marks. A raft.ID becomes a marked server name, a noun may become a marked
+// letter, and a phrase keeps its marks. It only supports %v, and doesn't check the number of arguments. Mark offsets
+// are in bytes, whereas length and truncated count characters.
 func compose(format string, args ...any) phrase {
 	text := make([]byte, 0, 2*Longest)
 	var marks []Mark
@@ -41,7 +41,7 @@ func compose(format string, args ...any) phrase {
 	return phrase{text: string(text), marks: marks}
 }
 
-// phraseOf returns the phrase of an argument of compose.
+// phraseOf formats one of compose's arguments.
 func phraseOf(arg any) phrase {
 	switch arg := arg.(type) {
 	case phrase:
@@ -62,18 +62,18 @@ func phraseOf(arg any) phrase {
 // length returns the number of characters.
 func (p phrase) length() int { return utf8.RuneCountInString(p.text) }
 
-// shortened returns a phrase of at most some characters. An ellipsis stands for the rest.
-func (p phrase) shortened(most int) phrase {
-	if p.length() <= most {
+// truncated cuts p to at most maxRunes characters, including an ellipsis.
+func (p phrase) truncated(maxRunes int) phrase {
+	if p.length() <= maxRunes {
 		return p
 	}
-	p.text = string([]rune(p.text)[:most-1])
+	p.text = string([]rune(p.text)[:maxRunes-1])
 	p.marks = slices.DeleteFunc(slices.Clone(p.marks), func(m Mark) bool { return m.To > len(p.text) })
 	p.text += "\u2026"
 	return p
 }
 
-// list joins arguments of compose: "A, B and C".
+// list formats items as compose would, and joins them: "A, B and C".
 func list[T any](items []T) (p phrase) {
 	for i, item := range items {
 		switch {

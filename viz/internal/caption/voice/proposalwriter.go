@@ -8,30 +8,31 @@ import (
 	"raftarium/viz/internal/caption/voice/internal/query"
 )
 
-// Controls has the words for the controls whose label or place depends on the screen.
+// Controls says how to refer to the controls whose label or location depends on the screen.
 type Controls struct {
 	Fire      string // "Fire 5 Appends"
 	Crash     string // "Crash leader" or "Crash"
 	LoseReply string // "Lose a reply" or "More, then Lose a reply"
 	Lesson    string // "Lessons for a guided path", or "" if no lesson is due
 	NoKeys    bool   // the user may have no keyboard
-	TimeOut   bool   // the cluster can show the button for that step
+	TimeOut   bool   // the cluster view can show a Time out button
 }
 
-// proposalWriter adds the words for a step to a sentence. It does not choose the step.
+// proposalWriter appends a proposal to a caption. The caller chooses the step.
 type proposalWriter struct {
 	run      *diagnosis.Run
 	controls *Controls
 
-	proposesSteps       bool // otherwise most steps get no words
+	proposesSteps       bool // if false, most steps only highlight their button
 	waitsAfterPartition bool
-	hasUsedAClient      bool // the user has given one client an operation, and so needs no hint at that
+	hasUsedAClient      bool // the user has already given a client an operation, so needs no hint
 }
 
-// withStep returns the sentence of a fact with a step other than Play: "S1 leads term 2. Press Heal." If the words
-// do not fit, the sentence proposes nothing.
+// withStep returns f's sentence followed by a proposal for step: "S1 leads term 2. Press Heal." If that doesn't fit,
+// nothing is proposed. For the Play step, use withPlay.
 func (w proposalWriter) withStep(f *fact, step Step) Sentence {
-	// Without words, a step only highlights its button. The routine of a workload would repeat them for ever.
+	// Without text, a step just highlights its button. That's all routine news gets, or a workload would repeat the
+	// proposal forever.
 	wantsWords := w.proposesSteps || w.waitsAfterPartition || step == TimeOut
 	if step == NoStep || !wantsWords || f.rank == rankRoutine {
 		s := f.Sentence
@@ -39,8 +40,9 @@ func (w proposalWriter) withStep(f *fact, step Step) Sentence {
 		return s
 	}
 
-	// News is not shortened for a proposal, because it would lose its reason. The state after it proposes the step.
-	wordings := f.wordings // the longest first
+	// Don't shorten news to fit a proposal, because it would lose its reason. The state fact that follows can propose
+	// the step.
+	wordings := f.wordings // longest first
 	if isPlainNews := f.rank != rankState && f.remedy == NoStep; isPlainNews {
 		wordings = wordings[:1]
 	}
@@ -53,8 +55,8 @@ func (w proposalWriter) withStep(f *fact, step Step) Sentence {
 	return s
 }
 
-// proposal returns the sentences that propose a step, the longest first, and the server that they name, or None.
-// subject is the server that the caption is about.
+// proposal returns the wordings for step, longest first, and the server they name, if any. subject is the server that
+// the caption is about.
 func (w proposalWriter) proposal(step Step, subject raft.ID) (proposals []phrase, target raft.ID) {
 	switch step {
 	case TimeOut:
@@ -70,7 +72,7 @@ func (w proposalWriter) proposal(step Step, subject raft.ID) (proposals []phrase
 	return proposals, raft.None
 }
 
-// untargetedProposal is proposal for a step without a target.
+// untargetedProposal returns the wordings that name no server.
 func (w proposalWriter) untargetedProposal(step Step) []string {
 	switch step {
 	case Fire:
@@ -107,14 +109,14 @@ func (w proposalWriter) untargetedProposal(step Step) []string {
 	return nil
 }
 
-// withPlay returns the sentence of a fact with the proposal to press Play. No other sentence
-// follows in a pause, so it shortens the fact if necessary.
+// withPlay returns f's sentence followed by a prompt to press Play. No other caption will follow while the run is
+// paused, so it shortens f if necessary.
 func withPlay(f *fact) Sentence {
 	const brief = "Press Play."
 	s, fits := f.Sentence.withProposal(f.wordings[:1], []phrase{{text: "Press Play to see the effect."}})
 	if !fits {
 		// Leave room for a space and the brief proposal. Clip keeps append from writing into the fact's own slice.
-		shortest := f.wordings[len(f.wordings)-1].shortened(Longest - len(brief) - 1)
+		shortest := f.wordings[len(f.wordings)-1].truncated(Longest - len(brief) - 1)
 		s, _ = s.withProposal(append(slices.Clip(f.wordings), shortest), []phrase{{text: brief}})
 	}
 	s.Next = Play

@@ -8,7 +8,7 @@ import (
 func TestQueueHasOneTextForEachTopic(t *testing.T) {
 	random := rand.New(rand.NewPCG(1, 2))
 	topics := []topic{actionTopic, membershipTopic, summaryTopic, splitVoteTopic}
-	q := newsQueue{told: map[topic]bool{summaryTopic: true}}
+	q := newsQueue{seen: map[topic]bool{summaryTopic: true}}
 	for step := range 1000 {
 		news := fact{topic: topics[random.IntN(len(topics))], rank: rankMajor}
 		if random.IntN(4) > 0 {

@@ -8,33 +8,33 @@ import (
 	"raftarium/viz/internal/caption/voice/internal/query"
 )
 
-// RunState is the input of a Voice: the state of a run at the playhead, and that of the interface around it. A Voice does
-// not keep it. The functions that word a caption get only its Run, and any further field as an argument.
+// RunState is a Voice's input: the run at the playhead and the relevant interface state. A Voice doesn't retain it. The
+// wording functions only receive Run, and take any other fields they need as arguments.
 type RunState struct {
 	diagnosis.Run
 	Notes    []cluster.Note // the newest notes up to the playhead, oldest first
 	History  History
 	Controls Controls
 
-	// ProposesSteps means that the caption may end with a proposal for the user's next action.
+	// ProposesSteps lets the caption end by suggesting the user's next action.
 	ProposesSteps bool
-	// NoStepsAhead means that no step of a scenario is ahead. The user then waits for the result of an action.
+	// NoStepsAhead means that the scenario has no steps left, so the user is waiting on their own actions.
 	NoStepsAhead bool
-	// WaitsAfterPartition means that the speed Auto holds time after a partition, until the user acts or presses Play.
+	// WaitsAfterPartition means that Auto has paused after a partition, until the user acts or presses Play.
 	WaitsAfterPartition bool
-	// AwaitsPlay means that the user has acted in a pause, and sees no effect before time runs.
+	// AwaitsPlay means that the user acted while paused, and won't see the effect until playback resumes.
 	AwaitsPlay bool
 	// LosesReply means that the network will lose the next reply to a client.
 	LosesReply bool
-	// CaptionCovered means that a card covers the caption, so Auto need not wait for a reader.
+	// CaptionCovered means that a card covers the caption, so Auto needn't allow time to read it.
 	CaptionCovered bool
-	// OmitsOldEntries leaves out the wait of old entries (§5.4.2), which the reader of a figure may not know yet.
-	// Unlike the other fields, it must not change between two calls of Arrive.
+	// OmitsOldEntries suppresses the caption about entries from earlier terms waiting to commit (§5.4.2), a rule that a
+	// figure's reader may not know yet. Unlike the other fields, it must not change between calls to Arrive.
 	OmitsOldEntries bool
 }
 
-// userClient returns the client that has just begun a single operation for the user, or nil. While a scenario has
-// steps ahead, no operation counts as the user's.
+// userClient returns the client that has just started a single operation for the user, or nil. While the scenario has
+// steps left, no operation counts as the user's.
 func (in *RunState) userClient() *cluster.ClientView {
 	i := slices.IndexFunc(in.Clients, func(c cluster.ClientView) bool {
 		return query.HasJustBegun(&in.Run, c) && in.History.singleOps.has(c.ID, c.Op)
@@ -45,7 +45,8 @@ func (in *RunState) userClient() *cluster.ClientView {
 	return &in.Clients[i]
 }
 
-// awaitedTimeout returns the best server to time out if only the user can start the election that the cluster needs, or nil.
+// awaitedTimeout returns the best server to time out if the cluster needs an election that only the user can start, or
+// nil.
 func (in *RunState) awaitedTimeout() *cluster.ServerView {
 	if !in.NoStepsAhead { // a later step of the scenario may start it
 		return nil

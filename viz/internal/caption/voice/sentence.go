@@ -6,61 +6,61 @@ import (
 	"raftarium/raft"
 )
 
-// Longest is the maximum length of a sentence, in characters.
+// Longest is the maximum length of a caption, in characters.
 const Longest = 104
 
-// Tone says whether a caption is good or bad news, which decides on its colour.
+// Tone says whether a caption is good or bad news, which determines its colour.
 type Tone uint8
 
-// The tones.
+// The caption tones.
 const (
 	Neutral Tone = iota
 	Good
 	Warning
-	Violated // the run violates a property of Raft
+	Violated // the run violates one of Raft's properties
 )
 
-// Sentence is the caption above the picture of the cluster.
+// Sentence is a caption, ready to be drawn above the cluster view.
 type Sentence struct {
 	Text    string
 	Tone    Tone
-	Marks   []Mark        // in the order of Text, without overlaps; the caller must not change them
-	Subject Subject       // the things that the picture highlights
-	About   story.Subject // the subject of the explanation that the link opens
+	Marks   []Mark        // sorted and non-overlapping; callers must not modify them
+	Subject Subject       // what to highlight
+	About   story.Subject // what the link explains
 	Link    string        // a label such as "Explain C", or ""
 	// Next is the proposed step, whose button the visualizer highlights. Text may end with it: "Press Heal."
 	Next Step
-	// Target is the server whose button takes the step, if Text names one.
+	// Target is the server that Next applies to, if Text names one.
 	Target raft.ID
 }
 
-// Mark is a part of a sentence that names a server, or an Append by its letter.
+// Mark is a span of a caption that holds a server's name or an Append's letter.
 type Mark struct {
-	From, To  int       // the part is Text[From:To]
+	From, To  int       // the span is Text[From:To]
 	Server    raft.ID   // 0 for a letter
 	Operation Operation // zero for a server
-	Term      raft.Term // of the letter's log entry; 0 if the sentence is not about an entry
+	Term      raft.Term // the term of the letter's entry, or 0 if no entry is meant
 }
 
-// Operation identifies an operation of a client.
+// Operation identifies a client operation.
 type Operation struct {
 	Client kv.ClientID
 	Seq    uint64
 }
 
-// Subject has the things in the picture that a caption is about. Each field is zero if there is none.
+// Subject identifies the things on screen that a caption is about. Unused fields are zero.
 type Subject struct {
 	Server    raft.ID
 	Operation Operation
-	Index     raft.Index // of the logs, which show it as a column
-	Term      raft.Term  // of the entry in that column
-	// Copies is the number of the voters that store the entry, and Voters is the number of all: "3 of 5".
-	// Only an entry that cannot commit has them, and a commit whose sentence has the same numbers.
+	Index     raft.Index // a column in the log table
+	Term      raft.Term  // the term of the entry in that column
+	// Copies out of Voters store the entry, as in the badge "3 of 5". They're only set for an entry that can't commit,
+	// or for a commit whose caption gives the same numbers.
 	Copies, Voters int
 }
 
-// withProposal returns s with the text of a wording and a proposal. It takes the first proposal that fits together
-// with any wording, and then the first such wording.
+// withProposal returns s with its text replaced by the first combination of wording and proposal that fits. It tries
+// every wording before moving on to the next proposal.
 func (s Sentence) withProposal(wordings []phrase, proposals []phrase) (_ Sentence, fits bool) {
 	for _, proposal := range proposals {
 		for _, wording := range wordings {

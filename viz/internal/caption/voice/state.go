@@ -4,11 +4,11 @@ import (
 	"raftarium/viz/internal/caption/diagnosis"
 )
 
-// stateSource tests for one situation of the cluster, and describes it. It returns the zero fact if it does not apply.
+// stateSource describes one situation that the cluster can be in, or returns the zero fact if it doesn't apply.
 type stateSource func(*RunState) fact
 
-// stateSources has the most important source first, and the first that applies wins. Obstacles come before the facts
-// that would hide them, such as "S1 leads term 2, and S4 still leads term 1."
+// stateSources is in priority order, and the first source that applies wins. Blockers come before facts that would hide
+// them, such as "S1 leads term 2, and S4 still leads term 1."
 var stateSources = [...]stateSource{
 	func(in *RunState) fact { return describeViolation(&in.Run, in.OmitsOldEntries) },
 	func(in *RunState) fact {
@@ -16,37 +16,37 @@ var stateSources = [...]stateSource{
 	},
 
 	// The cluster or a client is stuck.
-	ofCluster(describeDoomedEntry),
-	ofCluster(describeCannotCommit),
-	ofCluster(describeSplitVote),
-	ofCluster(describeObstacle),
-	ofCluster(describeWaitingChange),
-	ofCluster(describeUnexplainedWait),
-	ofCluster(describeLongWait),
+	fromRun(describeDoomedEntry),
+	fromRun(describeCannotCommit),
+	fromRun(describeSplitVote),
+	fromRun(describeBlocker),
+	fromRun(describeWaitingChange),
+	fromRun(describeUnexplainedWait),
+	fromRun(describeLongWait),
 
 	// The cluster does not have exactly one leader.
-	ofCluster(describeSeveralLeaders),
-	ofCluster(describeNoLeader),
+	fromRun(describeSeveralLeaders),
+	fromRun(describeNoLeader),
 
-	// An entry is on its way, or in conflict.
-	ofCluster(describeConflict),
+	// An entry is being replicated or is in conflict.
+	fromRun(describeConflict),
 	func(in *RunState) fact { return describeUserOperation(&in.Run, in.userClient()) },
-	ofCluster(describeReplication),
+	fromRun(describeReplication),
 
 	// The leader has nothing to commit.
-	ofCluster(describeCutOffClient),
-	ofCluster(describeCutOffCandidate),
+	fromRun(describeCutOffClient),
+	fromRun(describeCutOffCandidate),
 	func(in *RunState) fact { return describeOldEntries(&in.Run, in.OmitsOldEntries) },
-	ofCluster(describeLastingSummary),
-	ofCluster(describeWorkingLeader),
+	fromRun(describeLastingSummary),
+	fromRun(describeWorkingLeader),
 }
 
-// ofCluster makes a source of a function that needs to know nothing about the interface.
-func ofCluster(describe func(*diagnosis.Run) fact) stateSource {
+// fromRun adapts a function that needs no interface state.
+func fromRun(describe func(*diagnosis.Run) fact) stateSource {
 	return func(in *RunState) fact { return describe(&in.Run) }
 }
 
-// currentState returns the fact of the first source that applies. There always is one.
+// currentState returns the fact from the first source that applies. One always does.
 func currentState(in *RunState) fact {
 	for i, source := range stateSources {
 		if f := source(in); f.Text != "" {

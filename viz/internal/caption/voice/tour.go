@@ -8,24 +8,24 @@ import (
 	"raftarium/viz/internal/facts"
 )
 
-// tour leads a new user through three experiments while the leader works. A user who takes each proposed step
-// gets this sequence:
+// tour guides a new user through three experiments, as long as the leader is working. Taking every proposed step gives
+// this sequence:
 //
 //	Fire                    a request without a fault
-//	Partition, Fire, Heal   a fault, a request that meets it, and the repair
+//	Partition, Fire, Heal   a fault, a request that runs into it, and the repair
 //	Crash, Restart
 //	LoseReply, Fire
 //	Lesson
 //
-// The position in that sequence follows from the history, so a tour keeps no state.
+// A tour is stateless, because it derives its progress from the History.
 type tour struct {
 	tried      *History
-	isComplete bool // otherwise only the first two lines are proposed
+	fullTour   bool // if false, only the first two lines above are proposed
 	losesReply bool // the network will lose the next reply to a client
 	hasLesson  bool // a lesson is due
 }
 
-// nextStep continues the experiment whose fault is present, or else begins a new one.
+// nextStep continues the experiment whose fault is still active, or starts a new one.
 func (t tour) nextStep(run *diagnosis.Run, leader *cluster.ServerView) Step {
 	hasClients := run.Active > 0
 	hasCuts := len(run.Network.Cuts) > 0
@@ -36,7 +36,7 @@ func (t tour) nextStep(run *diagnosis.Run, leader *cluster.ServerView) Step {
 		return Heal
 	case describeCutOffCandidate(run).Text != "": // a cut-off voter has raised its term above the leader's
 		return Heal
-	case t.isComplete && !hasNetworkFault && len(query.CrashedMembers(run)) > 0:
+	case t.fullTour && !hasNetworkFault && len(query.CrashedMembers(run)) > 0:
 		return Restart
 	case !hasClients: // only the repairs above make sense without requests
 		return NoStep
@@ -52,7 +52,7 @@ func (t tour) newExperiment(run *diagnosis.Run, leader *cluster.ServerView) Step
 	if tried.fired && !tried.healed && len(run.Servers) > 1 {
 		return Partition
 	}
-	if !tried.healed || !t.isComplete {
+	if !tried.healed || !t.fullTour {
 		return Fire
 	}
 
@@ -67,7 +67,7 @@ func (t tour) newExperiment(run *diagnosis.Run, leader *cluster.ServerView) Step
 	return Fire
 }
 
-// survivesCrash reports whether the other voters of a leader could elect a new one.
+// survivesCrash reports whether the other voters could elect a replacement for leader.
 func survivesCrash(run *diagnosis.Run, leader *cluster.ServerView) bool {
 	voters := run.Voters(leader)
 	others := facts.Count(voters, func(id raft.ID) bool {

@@ -12,23 +12,22 @@ import (
 	"raftarium/viz/internal/names"
 )
 
-// This file words the actions of the user or of a scenario: a crash, a partition, a new operation. n.Named has the
-// servers and clients that the action of a note names.
+// This file holds the captions for user and scenario actions, such as a crash, a partition or a new operation. A note's
+// Named field lists the servers and clients involved.
 //
-// All these facts have actionTopic, so the caption of an action ends that of the action before. An action without a
-// case of its own shows the text of its note.
+// They all use actionTopic, so each action's caption supersedes the last. Actions with no special wording use the
+// note's text.
 
-// mostNamedServers is the length of the longest list of servers in the sentence of an action.
-const mostNamedServers = 9
+// maxNamedServers is the most servers that an action's caption lists by name.
+const maxNamedServers = 9
 
-// healSentence is the sentence of the action "heal".
 const healSentence = "The network heals."
 
-// tellAction returns the fact of a user's or a scenario's action. partitions is History.partitions.
+// tellAction announces an action. partitions is History.partitions.
 func tellAction(run *diagnosis.Run, n *cluster.Note, partitions []script.Partition) fact {
 	fallback := noteFact(rankMajor, actionTopic, n)
 	servers := n.Named.Servers()
-	if len(servers) > mostNamedServers { // a shortened list of them would hide the verb
+	if len(servers) > maxNamedServers { // truncating such a long list would cut off the verb
 		counted := compose("The action \u201c%v\u201d applies to %v servers.", n.Action, len(servers))
 		fallback = newsFact(rankMajor, actionTopic, append(fallback.wordings, counted)...)
 	}
@@ -37,7 +36,7 @@ func tellAction(run *diagnosis.Run, n *cluster.Note, partitions []script.Partiti
 		fallback = fallback.aboutServer(servers[0])
 	}
 
-	// n.Action is the verb of the action. A case that does not return gets the fallback.
+	// Cases that don't return use the fallback.
 	switch n.Action {
 	case script.Fire{}.Verb():
 		f := tellConcurrentAppends(run, n, fallback)
@@ -49,7 +48,7 @@ func tellAction(run *diagnosis.Run, n *cluster.Note, partitions []script.Partiti
 		if moved := movedClients(run, n, partitions); len(moved) > 0 {
 			return tellNewSide(run, moved, fallback)
 		}
-		// IsBlocked means that no election can succeed either, so there is no election for this caption to follow.
+		// In a blocked cluster, there is no election for this caption to follow.
 		if leader := run.Leader(); query.IsCutOff(run, leader) && !run.IsBlocked() {
 			return tellCutOffLeader(run, leader)
 		}
@@ -75,7 +74,7 @@ func tellAction(run *diagnosis.Run, n *cluster.Note, partitions []script.Partiti
 		if single {
 			return newsFact(rankMajor, actionTopic, compose("%v times out.", servers[0])).aboutServer(servers[0])
 		}
-		if len(servers) > 1 && len(servers) <= mostNamedServers {
+		if len(servers) > 1 && len(servers) <= maxNamedServers {
 			return newsFact(rankMajor, actionTopic, compose("%v time out.", list(servers)))
 		}
 	case script.LoseReply{}.Verb():
@@ -96,15 +95,15 @@ func tellAction(run *diagnosis.Run, n *cluster.Note, partitions []script.Partiti
 	return fallback
 }
 
-// droppedSince reports whether an action has dropped a message after a time.
+// droppedSince reports whether an action has dropped a message since the given time.
 func droppedSince(run *diagnosis.Run, at netsim.Time) bool {
 	return slices.ContainsFunc(run.Lost, func(m cluster.MessageView) bool {
 		return m.Why == netsim.LostDropped.String() && m.LostAt > at
 	})
 }
 
-// tellConcurrentAppends words the action "fire", in which several clients append at once: "Three clients append A, B and C to x."
-// It returns fallback if the action names no client.
+// tellConcurrentAppends announces the "fire" action: "Three clients append A, B and C to x." It returns fallback if the
+// action names no client.
 func tellConcurrentAppends(run *diagnosis.Run, n *cluster.Note, fallback fact) fact {
 	if n.Says == cluster.SaysOperationWaits {
 		return newsFact(rankMajor, actionTopic, compose("The clients get new Appends. A busy client finishes its present operation first."))
@@ -120,7 +119,7 @@ func tellConcurrentAppends(run *diagnosis.Run, n *cluster.Note, fallback fact) f
 	var letters []noun
 	for _, id := range clients {
 		c := run.Client(id)
-		if c == nil || !c.Busy || c.Since != n.At { // its present operation is not the one of this action
+		if c == nil || !c.Busy || c.Since != n.At { // its current operation didn't come from this action
 			return unnamed
 		}
 		op := operationNoun(id, c.Seq, c.Op)
@@ -141,12 +140,12 @@ func tellConcurrentAppends(run *diagnosis.Run, n *cluster.Note, fallback fact) f
 		compose("%v clients each append a letter to %v.", names.OpeningNumber(len(letters)), key))
 }
 
-// tellNewOperation names the operation that an action has given to a client.
+// tellNewOperation announces the operation that an action assigned to a client.
 func tellNewOperation(run *diagnosis.Run, n *cluster.Note) fact {
 	id := n.Named.Clients()[0]
 	c := run.Client(id)
 	if c == nil {
-		return fact{} // nothing to say, because the view no longer has the client
+		return fact{} // the client is no longer in the view
 	}
 	if n.Says == cluster.SaysOperationWaits {
 		return newsFact(rankMajor, actionTopic, compose("%v is busy, so its new operation waits.", id)).trueWhile(func(run *diagnosis.Run) bool {
@@ -163,7 +162,7 @@ func tellNewOperation(run *diagnosis.Run, n *cluster.Note) fact {
 	return tellOperationBegins(c)
 }
 
-// tellOperationBegins names the present operation of a client.
+// tellOperationBegins announces c's current operation.
 func tellOperationBegins(c *cluster.ClientView) fact {
 	id, seq := c.ID, c.Seq
 	op := operationNoun(id, seq, c.Op)
@@ -172,7 +171,7 @@ func tellOperationBegins(c *cluster.ClientView) fact {
 	return f.trueWhile(func(run *diagnosis.Run) bool { return query.IsOutstanding(run, id, seq) })
 }
 
-// requestClause spells an operation after the verb "asks": `to set x to "a"`. name is the noun of the operation.
+// requestClause describes op in a form that follows the verb "asks", such as `to set x to "a"`. name is op's noun.
 func requestClause(name noun, op kv.Op) phrase {
 	key := keyText(op.Key)
 	switch op.Kind {

@@ -12,34 +12,34 @@ import (
 	"raftarium/viz/internal/names"
 )
 
-// This file words elections: their start, a split vote, the win, and the step-down of a leader.
+// This file holds the captions for elections: candidacies, split votes, wins and step-downs.
 //
-// A reason that a caption gives must be certain. For example, it reports a split vote only when no vote is in flight
-// and no candidate can get a majority.
+// Any reason given must be certain. For example, a split vote is only reported once no votes are in flight and no
+// candidate can get a majority.
 
-// tellElection returns the fact of a note in which the server s starts a pre-vote or becomes a candidate.
+// tellElection announces that s has started a pre-vote or become a candidate.
 func tellElection(run *diagnosis.Run, n *cluster.Note, s *cluster.ServerView) fact {
 	if n.Because == cluster.BecausePreVoteFailed {
-		return fact{} // the caption would repeat that of the first pre-vote
+		return fact{} // this would repeat the first pre-vote's caption
 	}
 	id := s.ID
-	term := n.Term // that the server wants to lead
+	term := n.Term // the term that s wants to lead
 	if n.Says == cluster.SaysPreVote {
 		term++
 	}
 
 	reach := run.Reach(s)
-	// The caption gives the count of reach as the reason, so that count must agree with Quorum. A recording does not
-	// show cut links, and gets the ordinary caption.
+	// The caption cites the count in reach, so it must agree with Quorum. Recordings don't show cut links, so they get
+	// the ordinary caption.
 	if !s.Quorum && !diagnosis.IsMajority(reach.TwoWay, reach.Voters.Size) && facts.CoversFaults(run.View) {
 		return tellElectionInMinority(run, s, term, reach)
 	}
 	if s.DiskFull || run.HasSlowDisk(s) {
-		return fact{} // it asks for no votes before it has saved its own
+		return fact{} // s can't request votes until it has saved its own
 	}
 
-	// The next two facts stay until an election has a winner. They end if the cluster is blocked, because
-	// they would otherwise hide the reason for that for ever.
+	// The next two facts stay until someone wins. They also end if the cluster becomes blocked, or they would hide the
+	// blocker forever.
 	if n.Because == cluster.BecauseElectionFailed {
 		failed := term - 1
 		text := compose("%v got no majority of the votes in term %v, so it tries again after its random timeout.", id, failed)
@@ -53,41 +53,40 @@ func tellElection(run *diagnosis.Run, n *cluster.Note, s *cluster.ServerView) fa
 	}
 
 	importance := rankMajor
-	if query.IsCutOff(run, run.Leader()) { // the caption about that leader has announced this election
+	if query.IsCutOff(run, run.Leader()) { // the cut-off leader's caption already covers this election
 		importance = rankSilent
 	}
 	f := newsFact(importance, topic{kind: topicElection, term: term}, electionWording(run, n, s, term))
 	return f.aboutServer(id).withDisplay(displayUntilFalse).trueWhile(func(run *diagnosis.Run) bool {
-		// campaigns is false for a server that has left, so it must come before the last test.
-		return campaigns(run, id, term) && !run.IsBlocked() && !run.Server(id).DiskFull
+		// Check isCampaigning first: it's false if the server has left, when run.Server returns nil.
+		return isCampaigning(run, id, term) && !run.IsBlocked() && !run.Server(id).DiskFull
 	})
 }
 
-// tellElectionInMinority is tellElection for a server that reaches no majority, and so cannot win the term.
+// tellElectionInMinority is like tellElection, for a server that can't reach a majority and so can't win.
 func tellElectionInMinority(run *diagnosis.Run, s *cluster.ServerView, term raft.Term, reach diagnosis.Reach) fact {
 	if s.Standing == cluster.Outside {
-		return fact{} // it counts the voters of a configuration that has ended
+		return fact{} // s is counting voters from an obsolete configuration
 	}
 	importance := rankMinor
-	if leader := run.Leader(); (leader == nil || query.IsCutOff(run, leader)) && !run.IsBlocked() { // the election of the majority matters more
+	if leader := run.Leader(); (leader == nil || query.IsCutOff(run, leader)) && !run.IsBlocked() { // the majority's election matters more
 		importance = rankSilent
 	}
 
 	id := s.ID
 	text := compose("%v tries to become leader, but %v.", id, reachesOnly(reach))
 	return newsFact(importance, topic{kind: topicMinority}, text).aboutMinority(id).trueWhile(func(run *diagnosis.Run) bool {
-		return campaigns(run, id, term) && run.Reach(run.Server(id)) == reach && !run.LosesEverything()
+		return isCampaigning(run, id, term) && run.Reach(run.Server(id)) == reach && !run.LosesEverything()
 	})
 }
 
-// electionWording returns the sentence for a server that starts a pre-vote or an election for a term.
 func electionWording(run *diagnosis.Run, n *cluster.Note, s *cluster.ServerView, term raft.Term) phrase {
 	asked, askedBriefly := "the other servers", "the others"
-	if len(run.Voters(s)) != len(run.Servers) { // it asks no learner
+	if len(run.Voters(s)) != len(run.Servers) { // learners aren't asked
 		asked, askedBriefly = "the other voters", "the other voters"
 	}
 	switch {
-	case n.Says == cluster.SaysPreVote: // the sentence stays during the election, because a pre-vote is too short to read it
+	case n.Says == cluster.SaysPreVote: // a pre-vote is over too quickly, so this also covers the election
 		return compose("%v's timer runs out. To lead term %v, it must win a pre-vote, and then the election.", s.ID, term)
 	case query.HasMissedItsRemoval(run, s):
 		return compose("%v was removed, but does not know it. It asks for votes in term %v.", s.ID, term)
@@ -97,8 +96,8 @@ func electionWording(run *diagnosis.Run, n *cluster.Note, s *cluster.ServerView,
 	return compose("%v asks %v for their votes in term %v.", s.ID, asked, term)
 }
 
-// tellDecisiveElection returns the fact of the latest election that may give the cluster the leader that it lacks,
-// or the zero fact. It lasts only while votes are on their way.
+// tellDecisiveElection announces the latest election that could give the cluster the working leader it lacks. It
+// returns the zero fact unless votes are pending.
 func tellDecisiveElection(run *diagnosis.Run, notes noteList) fact {
 	leader := run.Leader()
 	// In a stall, the caption explains the wait instead of yet another election.
@@ -109,7 +108,7 @@ func tellDecisiveElection(run *diagnosis.Run, notes noteList) fact {
 
 	for i := range slices.Backward(notes) {
 		n := &notes[i]
-		if run.Now.Sub(n.At) > query.NewsLifetime { // this note and all earlier ones are too old to tell
+		if run.Now.Sub(n.At) > query.NewsLifetime { // this note and all earlier ones are too old to report
 			break
 		}
 		s := run.Server(n.Server)
@@ -126,10 +125,10 @@ func tellDecisiveElection(run *diagnosis.Run, notes noteList) fact {
 	return fact{}
 }
 
-// describeSplitVote describes an election whose candidates have divided the votes, so that none can win. It begins
-// when the picture shows all votes, and stays until a later election has a winner.
+// describeSplitVote describes an election in which the votes are split so that nobody can win. It appears once all the
+// votes are in, and stays until a later election has a winner.
 func describeSplitVote(run *diagnosis.Run) fact {
-	// Count the candidates of the highest term among the servers that reach a majority.
+	// Count the candidates in the highest term among the servers that reach a majority.
 	var term raft.Term
 	candidates := 0
 	for i := range run.Servers {
@@ -148,7 +147,7 @@ func describeSplitVote(run *diagnosis.Run) fact {
 		return fact{}
 	}
 
-	// isUndecided is also the test of the fact's truth. The other two conditions only decide when the fact begins.
+	// isUndecided also keeps the fact true. The other two conditions only decide when it first appears.
 	isUndecided := func(run *diagnosis.Run) bool {
 		return !query.HasLeaderSince(run, term) && !run.ElectionObstacle().Exists()
 	}
@@ -169,8 +168,8 @@ func describeSplitVote(run *diagnosis.Run) fact {
 	return f.dependsOn(term, candidates, winsAfterRepair).trueWhile(isUndecided)
 }
 
-// mayWin reports whether a majority has voted for a server in a term, or may yet do so. A voter in a
-// later term counts, because its vote in this one is unknown. A voter that has not voted counts if the server reaches it.
+// mayWin reports whether s has, or could still get, a majority of the votes in term. It counts voters in later terms,
+// because their vote in this one is unknown, and undecided voters that s can reach.
 func mayWin(run *diagnosis.Run, s *cluster.ServerView, term raft.Term, reaches func(s, voter *cluster.ServerView) bool) bool {
 	voters := run.Voters(s)
 	votes := facts.Count(voters, func(id raft.ID) bool {
@@ -186,8 +185,8 @@ func mayWin(run *diagnosis.Run, s *cluster.ServerView, term raft.Term, reaches f
 	return diagnosis.IsMajority(votes, len(voters))
 }
 
-// campaigns reports whether a server asks for votes or pre-votes for a term that has no leader yet.
-func campaigns(run *diagnosis.Run, id raft.ID, term raft.Term) bool {
+// isCampaigning reports whether a server is requesting votes or pre-votes for a term that has no leader yet.
+func isCampaigning(run *diagnosis.Run, id raft.ID, term raft.Term) bool {
 	s := run.Server(id)
 	if s == nil || !facts.IsRunning(s) || query.HasLeaderSince(run, term) {
 		return false
@@ -197,7 +196,7 @@ func campaigns(run *diagnosis.Run, id raft.ID, term raft.Term) bool {
 	return inPreVote || inElection
 }
 
-// tellWin returns the fact of the won election in notes[i].
+// tellWin announces the election win in notes[i].
 func tellWin(run *diagnosis.Run, notes noteList, i int) fact {
 	n := &notes[i]
 	id, term := n.Server, n.Term
@@ -210,14 +209,14 @@ func tellWin(run *diagnosis.Run, notes noteList, i int) fact {
 	isEarlier := func(other raft.ID) bool { return run.Server(other).Raft.Term < term }
 	if len(old) > 0 && facts.Count(old, isEarlier) == len(old) {
 		paused, oldTerm := run.Server(old[0]).Paused, run.Server(old[0]).Raft.Term
-		f := newsFact(rankMajor, t, winBesideLeaders(run, wins, old)).aboutServer(id).withTone(Warning).aboutTerm(term)
+		f := newsFact(rankMajor, t, winWithStaleLeaders(run, wins, old)).aboutServer(id).withTone(Warning).aboutTerm(term)
 		return f.trueWhile(func(run *diagnosis.Run) bool {
 			first := run.Server(old[0])
 			return unchallenged(run) && slices.Equal(run.OldLeaders(), old) && first.Paused == paused && first.Raft.Term == oldTerm
 		})
 	}
 
-	// No earlier leader is left. Tell of one that has just stepped down, or else count the votes.
+	// No stale leader is left. Mention one that just stepped down, or else give the vote count.
 	text := compose("%v.", wins)
 	if down := notes.stepDownJustAfter(i); down != nil {
 		text = compose("Two leaders for a moment: %v, just before %v gives up term %v.", wins, down.Server, down.Term)
@@ -229,8 +228,8 @@ func tellWin(run *diagnosis.Run, notes noteList, i int) fact {
 	return newsFact(rankMajor, t, text, compose("%v.", wins)).aboutServer(id).aboutTerm(term).trueWhile(unchallenged)
 }
 
-// winBesideLeaders returns the sentence of a win while other servers lead earlier terms.
-func winBesideLeaders(run *diagnosis.Run, wins phrase, old []raft.ID) phrase {
+// winWithStaleLeaders phrases a win while other servers still lead earlier terms.
+func winWithStaleLeaders(run *diagnosis.Run, wins phrase, old []raft.ID) phrase {
 	leaders := compose("%v leaders: %v", names.OpeningNumber(len(old)+1), wins)
 	text := compose("%v, and %v do not know it.", leaders, list(old))
 	switch {
@@ -242,8 +241,8 @@ func winBesideLeaders(run *diagnosis.Run, wins phrase, old []raft.ID) phrase {
 	return text
 }
 
-// winningVotes returns the votes with which a server has won, and the number of all voters. votes is 0 if
-// the note does not have them, or if one count does not describe the election.
+// winningVotes returns the winner's vote count and the number of voters. votes is 0 if the note doesn't list them, or
+// if a single count can't describe the election.
 func winningVotes(run *diagnosis.Run, win *cluster.Note) (votes, voters int) {
 	s := run.Server(win.Server)
 	if len(s.Raft.Config.Outgoing) > 0 || len(run.Changes) > 0 { // joint consensus, or the voters may have changed
@@ -253,7 +252,7 @@ func winningVotes(run *diagnosis.Run, win *cluster.Note) (votes, voters int) {
 	return facts.Count(all, func(id raft.ID) bool { return win.Named.Has(script.Endpoint{Server: id}) }), len(all)
 }
 
-// leadsUnchallenged reports whether a server leads a term, and no other is about to replace it.
+// leadsUnchallenged reports whether a server leads term and isn't about to be replaced.
 func leadsUnchallenged(run *diagnosis.Run, id raft.ID, term raft.Term) bool {
 	s := run.Server(id)
 	if !diagnosis.LeadsTerm(s, term) {
@@ -275,13 +274,13 @@ func leadsUnchallenged(run *diagnosis.Run, id raft.ID, term raft.Term) bool {
 	return true
 }
 
-// tellStepDown returns the fact of a leader that steps down.
+// tellStepDown announces that a leader has stepped down.
 func tellStepDown(run *diagnosis.Run, n *cluster.Note) fact {
 	id, t := n.Server, topic{kind: topicStepDown, event: n.ID, server: n.Server}
 	f := noteFact(rankMajor, t, n)
 	switch n.Because {
 	case cluster.BecauseLeaderFound:
-		return fact{} // two leaders in one term are a violation, which has its own sentence
+		return fact{} // two leaders in one term are a violation, which has its own caption
 	case cluster.BecauseHigherTerm:
 		f = newsFact(rankMajor, t, compose("%v hears of term %v, so it steps down.", id, n.Term))
 		// If its log conflicts with a committed entry, the new leader is about to overwrite it.
@@ -293,8 +292,8 @@ func tellStepDown(run *diagnosis.Run, n *cluster.Note) fact {
 	return f.aboutServer(id).trueWhile(func(run *diagnosis.Run) bool { return !facts.Leads(run.Server(id)) })
 }
 
-// tellIgnoredVote returns the fact of a vote request that a server ignores because of leader stickiness: a server that
-// leads, or has recently heard from a leader, takes part in no election.
+// tellIgnoredVote announces that a vote request was ignored because of leader stickiness: a server stays out of
+// elections if it leads, or has recently heard from a leader.
 func tellIgnoredVote(n *cluster.Note) fact {
 	id, term := n.Server, n.Term
 	wasLeader := n.Because == cluster.BecauseLeading
@@ -304,7 +303,7 @@ func tellIgnoredVote(n *cluster.Note) fact {
 	}
 
 	text := compose("%v may have heard from a leader recently, and ignores %v.", id, request)
-	// The note names the leader from which the server has heard, if that is known.
+	// The note names the leader that the server heard from, if known.
 	if leader := n.Named.Servers(); len(leader) == 1 {
 		text = compose("%v recently got a message from %v as leader, and ignores %v.", id, leader[0], request)
 	} else if wasLeader {

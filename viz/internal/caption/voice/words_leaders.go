@@ -11,8 +11,8 @@ import (
 	"raftarium/viz/internal/names"
 )
 
-// This file describes a cluster by its leaders: it has several, none, or one that works. An old leader is a server that
-// still believes that it leads, although Leader returns another one.
+// This file describes a cluster that has several leaders, none, or one working leader. An "old" leader still believes
+// it leads, although View.Leader returns another server.
 
 // describeSeveralLeaders names all leaders, if there is more than one.
 func describeSeveralLeaders(run *diagnosis.Run) fact {
@@ -30,7 +30,7 @@ func describeSeveralLeaders(run *diagnosis.Run) fact {
 	return f.dependsOn(leader.ID, leader.Raft.Term, old, first.Raft.Term, first.Paused)
 }
 
-// stillLead returns the part of a sentence that names the old leaders: "S4 still leads term 1".
+// stillLead returns a clause that names the old leaders: "S4 still leads term 1".
 func stillLead(run *diagnosis.Run, old []raft.ID) phrase {
 	if len(old) != 1 {
 		return compose("%v still lead too", list(old))
@@ -43,7 +43,8 @@ func stillLead(run *diagnosis.Run, old []raft.ID) phrase {
 }
 
 // describeCutOffCandidate describes a voter that is cut off, and whose failed elections have raised its term above the
-// leader's. That term can depose the leader when the network heals. The caption shows only while no client waits.
+// leader's. That term can depose the leader when the network heals. The caption only appears while no client is
+// waiting.
 func describeCutOffCandidate(run *diagnosis.Run) fact {
 	leader := run.Leader()
 	if leader == nil || !facts.CoversFaults(run.View) || run.HasWorkload() || run.HasBusyClient() {
@@ -61,7 +62,7 @@ func describeCutOffCandidate(run *diagnosis.Run) fact {
 	return fact{}
 }
 
-// describeNoLeader describes a cluster that waits for an election.
+// describeNoLeader describes a cluster that is waiting for an election.
 func describeNoLeader(run *diagnosis.Run) fact {
 	switch {
 	case run.Leader() != nil:
@@ -72,12 +73,12 @@ func describeNoLeader(run *diagnosis.Run) fact {
 		return describeStart(run).dependsOn(len(run.Servers)).trueWhile(beforeFirstElection)
 	}
 
-	if s := onlyCandidate(run); s != nil { // the text names no timeout, because a leader can also hand over
+	if s := onlyCandidate(run); s != nil { // don't mention a timeout, since this could be a leadership transfer
 		text := compose("No server leads, and %v is a candidate in term %v.", s.ID, s.Raft.Term)
 		return stateFact(text).aboutServer(s.ID).dependsOn(s.ID, s.Raft.Term)
 	}
 	if query.HasManualTimers(run) {
-		// The value only tells this wording from the one below.
+		// The value just distinguishes this caption from the one below.
 		return stateFact(compose("No server leads.")).dependsOn("manual timers")
 	}
 	return stateFact(compose("No server leads. A server that hears no heartbeat until its timer runs out starts an election."))
@@ -98,8 +99,8 @@ func onlyCandidate(run *diagnosis.Run) (only *cluster.ServerView) {
 	return only
 }
 
-// describeStart is the first caption of a run. It need not say what Raft does, because the offer of the introductory
-// lesson above the caption says that.
+// describeStart returns a run's first caption. It needn't say what Raft does, because the welcome strip above it does
+// that.
 func describeStart(run *diagnosis.Run) fact {
 	if len(run.Servers) == 1 {
 		return stateFact(compose("One server keeps a key-value store. It must first elect itself."))
@@ -112,7 +113,7 @@ func beforeFirstElection(run *diagnosis.Run) bool {
 	return !slices.ContainsFunc(run.Servers, func(s cluster.ServerView) bool { return s.Raft.Term > 0 || len(s.Raft.PreVotes) > 0 })
 }
 
-// describeWorkingLeader describes a leader without an obstacle.
+// describeWorkingLeader describes a leader that isn't blocked.
 func describeWorkingLeader(run *diagnosis.Run) fact {
 	leader := run.Leader()
 	if leader == nil || run.HasObstacle(leader) {
@@ -121,7 +122,7 @@ func describeWorkingLeader(run *diagnosis.Run) fact {
 	id, term := leader.ID, leader.Raft.Term
 	leads := compose("%v leads term %v.", id, term)
 
-	// While clients work, the news of their operations says more, so this caption only fills the gaps.
+	// While clients are busy, their news is more informative, so this caption only fills the gaps.
 	if run.HasWorkload() || run.HasBusyClient() || !facts.AcceptsActions(run.View) {
 		f := stateFact(leads).aboutServer(id).withDisplay(displayAsFallback).dependsOn(id, term)
 		return f.trueWhile(func(run *diagnosis.Run) bool {
@@ -130,10 +131,10 @@ func describeWorkingLeader(run *diagnosis.Run) fact {
 		})
 	}
 
-	// In an idle cluster, a second sentence says why the leader stays.
+	// In an idle cluster, a second sentence says why the leader keeps leading.
 	isStopped := func(s cluster.ServerView) bool { return !facts.IsRunning(&s) }
 	isIntact := len(run.Network.Cuts) == 0 && !slices.ContainsFunc(run.Servers, isStopped)
-	inJointConsensus := len(leader.Raft.Config.Outgoing) > 0 // one count does not describe its two majorities
+	inJointConsensus := len(leader.Raft.Config.Outgoing) > 0 // one count can't describe two majorities
 	switch {
 	case !isIntact && !inJointConsensus:
 		reach := run.Reach(leader)

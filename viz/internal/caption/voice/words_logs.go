@@ -11,11 +11,11 @@ import (
 	"raftarium/viz/internal/facts"
 )
 
-// This file words changes of the logs: commits, refused and overwritten entries, and snapshots. The view may be later
-// than the note of an event, so a function first checks that the view still shows the event.
+// This file holds the captions for log changes: commits, rejected and overwritten entries, and snapshots. The view may
+// be ahead of a note, so anything read from it must be checked against the event.
 
-// tellCommit returns the fact of a note in which a leader commits an entry. While the run plays, only the first commit
-// of a term after an action shows, because all of them have one topic.
+// tellCommit announces that a leader has committed an entry. Commits in the same term share a topic, so playback only
+// shows the first one after each action.
 func tellCommit(run *diagnosis.Run, n *cluster.Note, before beforeNote, single singleOperations) fact {
 	s := run.Server(n.Server)
 	e := s.Raft.Entry(n.Index)
@@ -23,9 +23,9 @@ func tellCommit(run *diagnosis.Run, n *cluster.Note, before beforeNote, single s
 		return fact{} // the view has moved on
 	}
 
-	// The commit of a configuration can change the voters, so the view must confirm the note's majority.
+	// Committing a configuration can change the voters, so the view must confirm the note's majority.
 	voters := slices.Clone(run.Voters(s))
-	c := commitment{leader: s.ID, term: n.Term, entry: *e, voters: voters}
+	c := commitEvent{leader: s.ID, term: n.Term, entry: *e, voters: voters}
 	confirmed := facts.Count(voters, func(id raft.ID) bool {
 		return n.Named.Has(script.Endpoint{Server: id}) && storesDurably(run.Server(id), e)
 	})
@@ -34,11 +34,11 @@ func tellCommit(run *diagnosis.Run, n *cluster.Note, before beforeNote, single s
 	}
 	c.olderCommands = committedWith(e, s, before)
 
-	// c.fact has only the words. The rank and the topic below turn it into news.
+	// c.fact only supplies the wording, so add a rank and topic.
 	f := c.fact(run)
 	f = f.asNews(rankMajor, topic{kind: topicCommit, term: n.Term})
 	isPlainNoOp := e.Kind == raft.EntryNoOp && c.olderCommands.text == ""
-	isRetry := query.HasLostCopy(run, query.SubjectOf(e)) // the caption of its result will tell of it
+	isRetry := query.HasLostCopy(run, query.SubjectOf(e)) // the result's caption will cover it
 	switch {
 	case isPlainNoOp || isRetry:
 		f = f.asNews(rankSilent, topic{kind: topicSilentCommit})
@@ -50,15 +50,15 @@ func tellCommit(run *diagnosis.Run, n *cluster.Note, before beforeNote, single s
 			return retries
 		}
 	}
-	f.renew = c.fact // the badge depends on the view, so the fact is rebuilt while it shows
+	f.rebuild = c.fact // the badge depends on the current view
 	return f.trueWhile(func(run *diagnosis.Run) bool {
 		s := run.Server(c.leader)
 		return diagnosis.LeadsTerm(s, c.term) && slices.Equal(run.Voters(s), c.voters)
 	})
 }
 
-// committedWith returns the sentence about the entries that a leader commits together with e, if one of them is
-// a command of an earlier term. It names either all of them or none.
+// committedWith returns a sentence about the entries that commit along with e, if they include a command from an
+// earlier term. It names either all of them or none.
 func committedWith(e *raft.Entry, leader *cluster.ServerView, before beforeNote) phrase {
 	var commands []noun
 	for _, older := range before.uncommitted {
@@ -81,8 +81,8 @@ func committedWith(e *raft.Entry, leader *cluster.ServerView, before beforeNote)
 	}
 	commands[0] = commands[0].capitalized()
 	named := compose("%v, from term %v, committed with it.", list(commands), term)
-	// e.Index-before.committed is the number of entries in this commit. Each needs a name of its own, and the sentence
-	// must leave half of the caption for the commit itself.
+	// e.Index-before.committed is the number of entries in this commit. To be listed, each needs a distinct name, and
+	// half the caption must be left for the commit itself.
 	namesAll := len(names) == int(e.Index-before.committed)
 	if !namesAll || named.length() > Longest/2 {
 		return compose("All earlier entries are now committed too.")
@@ -90,23 +90,23 @@ func committedWith(e *raft.Entry, leader *cluster.ServerView, before beforeNote)
 	return named
 }
 
-// commitment is the commit of an entry.
-type commitment struct {
+// commitEvent holds what's needed to describe a commit after the view has moved on.
+type commitEvent struct {
 	leader raft.ID
-	term   raft.Term // of the leader
+	term   raft.Term // the leader's term
 	entry  raft.Entry
-	voters []raft.ID // at the commit
-	// olderCommands is the sentence about the commands of earlier terms that commit with the entry, or zero.
+	voters []raft.ID // at the time of the commit
+	// olderCommands is the result of committedWith, which may be empty.
 	olderCommands phrase
-	// confirmed counts the voters of which the leader knew at the commit that they store the entry,
-	// itself included. It is 0 unless the rule of Figure 2 explains the commit.
+	// confirmed is how many voters, including the leader, were known to store the entry when it committed. It's 0
+	// unless Figure 2's majority rule explains the commit.
 	confirmed int
 }
 
-// fact describes a commit with the confirmations that were enough for it. Soon all servers store the
-// entry, so a count of the copies would hide that a majority suffices. It is in the past tense, because further
-// entries may commit before anybody can read it.
-func (c commitment) fact(run *diagnosis.Run) fact {
+// fact describes the commit, citing the acknowledgements that triggered it. Every server soon stores the entry, so
+// counting current copies would hide that a majority is enough. It uses the past tense because more entries may commit
+// before anyone can read it.
+func (c commitEvent) fact(run *diagnosis.Run) fact {
 	entry := entryNoun(&c.entry)
 	if c.entry.Kind == raft.EntryNoOp && c.entry.Term == c.term {
 		entry.name = "its no-op"
@@ -124,23 +124,22 @@ func (c commitment) fact(run *diagnosis.Run) fact {
 	}
 	f := stateFact(wordings...).aboutServer(c.leader).about(entry)
 
-	// The badge below the logs repeats the numbers of the sentence, so it must not contradict the cells above it.
-	// With olderCommands, the numbers are missing if the first wording is too long, because the second has none.
+	// The badge below the logs repeats the caption's numbers, and mustn't contradict the cells above it. With
+	// olderCommands, the caption only has numbers if the first wording fits.
 	hasNumbers := c.olderCommands.text == "" || wordings[0].length() <= Longest
 	copies := facts.Count(c.voters, func(id raft.ID) bool { return storesDurably(run.Server(id), &c.entry) })
 	if hasNumbers && copies == c.confirmed {
-		f = f.counting(c.confirmed, len(c.voters))
+		f = f.withBadge(c.confirmed, len(c.voters))
 	}
 	return f
 }
 
-// tellRefusedEntries returns the fact of a follower that has refused an AppendEntries. The note is the leader's, and its
-// Peer is the follower. The caption is in the past tense, because the leader repairs the follower's log within a round
-// trip.
+// tellRefusedEntries announces that a follower rejected an AppendEntries. n.Server is the leader and n.Peer is the
+// follower. It uses the past tense because the leader repairs the follower's log within a round trip.
 func tellRefusedEntries(run *diagnosis.Run, n *cluster.Note) fact {
 	leader := n.Server
 	importance := rankMinor
-	if run.HasBusyClient() && !run.HasWorkload() { // the commits of their operations matter more
+	if run.HasBusyClient() && !run.HasWorkload() { // the clients' commits matter more
 		importance = rankSilent
 	}
 	text := compose("%v has refused an AppendEntries, so %v went back to index %v for it.", n.Peer, leader, n.Index)
@@ -148,8 +147,8 @@ func tellRefusedEntries(run *diagnosis.Run, n *cluster.Note) fact {
 		trueWhile(func(run *diagnosis.Run) bool { return facts.Leads(run.Server(leader)) })
 }
 
-// tellOverwrite returns the fact of the entries that a follower removes. before has its uncommitted
-// entries before that, if they are known.
+// tellOverwrite announces that follower s has removed entries. before holds its uncommitted entries from before the
+// removal, if known.
 func tellOverwrite(run *diagnosis.Run, n *cluster.Note, s *cluster.ServerView, before []raft.Entry) fact {
 	// After a jump, before is empty. s.Overwritten has the removed entries too, but only once no write is pending.
 	if len(before) == 0 && s.Writing == 0 {
@@ -159,14 +158,14 @@ func tellOverwrite(run *diagnosis.Run, n *cluster.Note, s *cluster.ServerView, b
 	isKept := func(e raft.Entry) bool { return e.Index < n.Index || facts.Stores(s, &e) }
 	isReplaced := func(e raft.Entry) bool { return !isKept(e) && s.Raft.Entry(e.Index) != nil }
 
-	// The user knows the operations, so one of them says more than the no-op before it.
+	// Prefer an operation, which the user will recognize, to the no-op before it.
 	i := slices.IndexFunc(before, func(e raft.Entry) bool { return isReplaced(e) && e.Kind == raft.EntryCommand })
 	if i < 0 {
 		i = slices.IndexFunc(before, isReplaced)
 	}
 
-	// before may be out of date, and the row below the logs shows only entries that reached the disk. So the caption
-	// gives a number only if the two agree.
+	// before may be stale, and the row below the logs only shows entries that reached the disk, so only give a count if
+	// the two agree.
 	count := len(slices.DeleteFunc(slices.Clone(before), isKept))
 	row, _ := facts.LatestOverwrite(run.View, s)
 	if len(row) > 0 && row[0].Index != n.Index {
@@ -185,21 +184,21 @@ func tellOverwrite(run *diagnosis.Run, n *cluster.Note, s *cluster.ServerView, b
 	}
 	overwrites := compose("%v overwrites %v with the leader's entry", s.ID, old)
 	plain := compose("%v.", overwrites)
-	// The sentence is about the entry, because a retry may have committed its operation at another index.
+	// Say "entry", because a retry may have committed the same operation at another index.
 	f := newsFact(rankMajor, t, compose("%v. The old entry was never committed.", overwrites), plain).withTone(Warning)
-	// f assumes that another entry is committed at this index. The switch corrects the other cases.
+	// f assumes that a different entry is committed at this index. The switch handles the other cases.
 	committed := facts.CommittedTerm(run.View, before[i].Index)
 	switch {
 	case committed == before[i].Term:
 		f = newsFact(rankMajor, t, compose("%v, although it was committed.", overwrites)).withTone(Violated)
-	case committed == 0 || !run.Verdict.Safety: // another server's copy may yet commit, or may have
+	case committed == 0 || !run.Verdict.Safety: // another server's copy may yet commit, or already has
 		f = newsFact(rankMajor, t, plain).withTone(Warning)
 	}
 	return f.aboutServer(s.ID).about(old)
 }
 
-// tellRemovedEntries returns the fact of a follower that removes several entries at once, starting with first. It
-// adds to the sentence plain that they were never committed, if that is certain.
+// tellRemovedEntries announces the removal of several entries, starting at first. If it's certain that they were never
+// committed, it appends that to plain.
 func tellRemovedEntries(run *diagnosis.Run, t topic, plain phrase, first *raft.Entry) fact {
 	// Committing any of the entries would also have committed the first one (section 5.3).
 	committed := facts.CommittedTerm(run.View, first.Index)
@@ -212,13 +211,12 @@ func tellRemovedEntries(run *diagnosis.Run, t topic, plain phrase, first *raft.E
 	return newsFact(rankMajor, t, compose("%v These entries were never committed.", plain), plain).withTone(Warning)
 }
 
-// tellCompaction returns the fact of a server that compacts its log.
 func tellCompaction(n *cluster.Note) fact {
 	text := compose("%v compacts its log up to index %v into a snapshot.", n.Server, n.Index)
 	return newsFact(rankMinor, topic{kind: topicCompaction}, text).aboutServer(n.Server)
 }
 
-// tellSnapshotTransfer returns the fact of a follower that begins to receive a snapshot.
+// tellSnapshotTransfer announces that a follower has started receiving a snapshot.
 func tellSnapshotTransfer(n *cluster.Note) fact {
 	id, index := n.Server, n.Index
 	text := compose("%v is too far behind, so %v sends it a snapshot up to index %v.", id, n.Peer, index)
@@ -228,13 +226,12 @@ func tellSnapshotTransfer(n *cluster.Note) fact {
 	})
 }
 
-// tellInstalledSnapshot returns the fact of a follower that has received a snapshot.
 func tellInstalledSnapshot(n *cluster.Note) fact {
 	text := compose("%v installs a snapshot up to index %v.", n.Server, n.Index)
 	return newsFact(rankMajor, topic{kind: topicSnapshot, server: n.Server, index: n.Index}, text).aboutServer(n.Server)
 }
 
-// storesDurably is [facts.Stores] for the disk of a server. A snapshot counts, because e is committed.
+// storesDurably is like [facts.Stores], but requires e to be on disk. A snapshot counts, because e is committed.
 func storesDurably(s *cluster.ServerView, e *raft.Entry) bool {
 	if s == nil {
 		return false

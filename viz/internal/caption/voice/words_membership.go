@@ -10,13 +10,11 @@ import (
 	"raftarium/viz/internal/facts"
 )
 
-// This file words changes of membership. An action only asks for a change. A simulated operator then sends it to
-// the leader, and asks again until a leader takes it, which means that the leader appends its configuration entry.
-// Until then, the caption says what the change waits for: "The removal of S3 waits for a leader."
-//
-// ChangeView.Taken means that the entry is in the leader's log, and Waits says what the change waits for.
+// This file holds the captions for membership changes. An action only requests a change. A simulated operator sends it
+// to the leader, and retries until a leader accepts it by appending the configuration entry (ChangeView.Taken). Until
+// then, the caption says what the change is waiting for (ChangeView.Waits): "The removal of S3 waits for a leader."
 
-// changeNouns has the name of each kind of change, by its verb.
+// changeNouns maps each membership action's verb to a noun.
 var changeNouns = map[string]string{
 	script.Add{}.Verb():     "addition",
 	script.Promote{}.Verb(): "promotion",
@@ -26,14 +24,14 @@ var changeNouns = map[string]string{
 
 // changeName names a change without an article: "removal of S3".
 func changeName(c *cluster.ChangeView) phrase {
-	const mostNames = 2
-	if len(c.Servers) > mostNames {
+	const maxNames = 2
+	if len(c.Servers) > maxNames {
 		return compose("%v of %v servers", changeNouns[c.Verb], len(c.Servers))
 	}
 	return compose("%v of %v", changeNouns[c.Verb], list(c.Servers))
 }
 
-// pendingChange returns the last pending change that names one of some servers, or nil.
+// pendingChange returns the last pending change that involves any of servers, or nil.
 func pendingChange(run *diagnosis.Run, servers []raft.ID) *cluster.ChangeView {
 	for i := range slices.Backward(run.Changes) {
 		if c := &run.Changes[i]; slices.ContainsFunc(c.Servers, func(id raft.ID) bool { return slices.Contains(servers, id) }) {
@@ -43,8 +41,8 @@ func pendingChange(run *diagnosis.Run, servers []raft.ID) *cluster.ChangeView {
 	return nil
 }
 
-// tellChangeRequest returns the fact of an action that asks for a change. fallback has the text of the action's note.
-// That text says that the change happens, so it is not used while the change still waits for a leader to take it.
+// tellChangeRequest announces an action that requests a change. fallback holds the note's own text, which says that the
+// change is happening, so it isn't used until a leader accepts the change.
 func tellChangeRequest(run *diagnosis.Run, n *cluster.Note, fallback fact) fact {
 	servers := n.Named.Servers()
 	c := pendingChange(run, servers)
@@ -60,7 +58,8 @@ func tellChangeRequest(run *diagnosis.Run, n *cluster.Note, fallback fact) fact 
 	return f.asNews(rankMajor, actionTopic)
 }
 
-// whileChangeWaits makes a fact from describeChangeWait true for as long as the change of these servers waits for the same reason.
+// whileChangeWaits keeps f, a fact from describeChangeWait, true as long as the change to servers is waiting for the
+// same reason.
 func whileChangeWaits(f fact, servers []raft.ID) fact {
 	return f.trueWhile(func(run *diagnosis.Run) bool {
 		c := pendingChange(run, servers)
@@ -68,9 +67,8 @@ func whileChangeWaits(f fact, servers []raft.ID) fact {
 	})
 }
 
-// tellMembershipChange returns the fact of a stage of a membership change. The note of the next stage can
-// come much later than the end of this one: the operator notices a new leader only when it asks again.
-// So the reason for a wait comes from the view.
+// tellMembershipChange announces a stage of a membership change. The reason for a wait comes from the view, because the
+// next note can lag far behind: the operator only notices a new leader when it retries.
 func tellMembershipChange(run *diagnosis.Run, n *cluster.Note) fact {
 	servers := n.Named.Servers()
 	c := pendingChange(run, servers)
@@ -79,7 +77,7 @@ func tellMembershipChange(run *diagnosis.Run, n *cluster.Note) fact {
 	case c == nil:
 		return f
 	case c.Waits == cluster.WaitsForCommit:
-		// A note without a server was written while there was no leader, so its text ends when there is one again.
+		// A note with no server was written while there was no leader, so it expires once there is one.
 		lacksLeader := n.Server == raft.None
 		return f.trueWhile(func(run *diagnosis.Run) bool {
 			return pendingChange(run, servers) != nil && !(lacksLeader && run.Leader() != nil)
@@ -89,7 +87,8 @@ func tellMembershipChange(run *diagnosis.Run, n *cluster.Note) fact {
 	return f.asNews(rankMajor, membershipTopic)
 }
 
-// describeWaitingChange describes a change that waits. It prefers one that the user can help, for example by healing a link.
+// describeWaitingChange describes a waiting change. It prefers one that the user can unblock, for example by healing a
+// link.
 func describeWaitingChange(run *diagnosis.Run) (first fact) {
 	if run.Leader() == nil { // the caption is then about the missing leader
 		return fact{}
@@ -106,8 +105,8 @@ func describeWaitingChange(run *diagnosis.Run) (first fact) {
 	return first
 }
 
-// describeChangeWait says why no leader has taken a change. It returns the zero fact if the leader itself is stuck, because
-// describeObstacle explains that.
+// describeChangeWait says why no leader has accepted c. It returns the zero fact if the leader itself is stuck, because
+// describeBlocker covers that.
 func describeChangeWait(run *diagnosis.Run, c *cluster.ChangeView) fact {
 	leader := run.Leader()
 	if c.Waits == cluster.WaitsForLeader && leader == nil {

@@ -10,30 +10,30 @@ import (
 	"raftarium/viz/internal/facts"
 )
 
-// This file words the obstacles that package diagnosis finds. An obstacle is a reason why the cluster cannot commit:
-// "S1 still leads term 2, but it reaches only 2 of 5 servers." Most functions return several wordings, the longest
-// first, and the caption shows the first one that fits.
+// This file holds the captions for the blockers that package diagnosis finds: "S1 still leads term 2, but it reaches
+// only 2 of 5 servers." Where a function returns several wordings, the longest comes first, and the caption uses the
+// first that fits.
 
-// describeObstacle describes a leader that does not commit, or a cluster that does not elect one.
-// It needs a known obstacle, and no waiting client.
-func describeObstacle(run *diagnosis.Run) fact {
+// describeBlocker explains why the leader can't commit, or why the cluster can't elect one. It applies whenever a
+// blocker is known, even if no client is waiting.
+func describeBlocker(run *diagnosis.Run) fact {
 	o := run.Obstacle()
 	switch {
 	case !o.Exists():
 		return fact{}
-	case o.Leader == raft.None: // an obstacle of elections
+	case o.Leader == raft.None: // elections are blocked
 		f := stateFact(failingElections(run, o)...)
 		return f.dependsOn(o, run.Leader() == nil, hasRunningLeader(run), len(run.Servers), len(run.Config.Voters))
 	case o.Kind == diagnosis.PausedLeader:
 		return stateFact(compose("%v leads term %v, but it is paused and sends no heartbeats.", o.Leader, o.Term)).aboutServer(o.Leader).dependsOn(o)
 	default:
-		return stateFact(compose("%v still leads term %v, but %v.", o.Leader, o.Term, obstacleClause(o))).aboutServer(o.Leader).dependsOn(o)
+		return stateFact(compose("%v still leads term %v, but %v.", o.Leader, o.Term, blockerClause(o))).aboutServer(o.Leader).dependsOn(o)
 	}
 }
 
-// obstacleClause words an obstacle as a part of a sentence. It is empty for the kinds that describeObstacle and
-// failingElections word themselves.
-func obstacleClause(o diagnosis.Obstacle) phrase {
+// blockerClause describes o in a clause. It's empty for the kinds that describeBlocker and failingElections phrase
+// themselves.
+func blockerClause(o diagnosis.Obstacle) phrase {
 	switch o.Kind {
 	case diagnosis.Loss:
 		if o.Loss >= netsim.Always {
@@ -57,7 +57,7 @@ func obstacleClause(o diagnosis.Obstacle) phrase {
 	return phrase{}
 }
 
-// failingElections returns the sentences for an obstacle of elections, the longest first.
+// failingElections returns the wordings for blocked elections, longest first.
 func failingElections(run *diagnosis.Run, o diagnosis.Obstacle) (wordings []phrase) {
 	switch o.Kind {
 	case diagnosis.AllDown:
@@ -79,7 +79,7 @@ func failingElections(run *diagnosis.Run, o diagnosis.Obstacle) (wordings []phra
 			compose("%v: a vote takes about %v ms, and a timeout at most %v ms.", nobodyLeads(run), takes, within),
 		}
 	}
-	return []phrase{compose("%v, and %v.", nobodyLeads(run), obstacleClause(o))}
+	return []phrase{compose("%v, and %v.", nobodyLeads(run), blockerClause(o))}
 }
 
 // nobodyLeads returns the start of a sentence about a cluster that needs an election.
@@ -90,8 +90,8 @@ func nobodyLeads(run *diagnosis.Run) phrase {
 	return compose("No server leads")
 }
 
-// noVoterSubjects returns the ways to begin a sentence that is true of no voter, the longest first: "No server leads, and
-// none", and "No server".
+// noVoterSubjects returns openings for a statement that applies to no voter, longest first: "No server leads, and
+// none", then "No server".
 func noVoterSubjects(run *diagnosis.Run) []phrase {
 	short := compose("No server")
 	if len(run.Config.Voters) != len(run.Servers) {
@@ -103,13 +103,13 @@ func noVoterSubjects(run *diagnosis.Run) []phrase {
 	return []phrase{compose("%v, and none", nobodyLeads(run)), short}
 }
 
-// hasRunningLeader reports whether a server that is not paused believes that it leads.
+// hasRunningLeader reports whether any running server believes it is the leader.
 func hasRunningLeader(run *diagnosis.Run) bool {
 	return slices.ContainsFunc(run.Servers, func(s cluster.ServerView) bool { return facts.Leads(&s) && !s.Paused })
 }
 
-// missingMajority returns the wordings of a missing majority, with its causes: "2 of 5 servers are down,
-// 1 is paused and links are cut."
+// missingMajority returns the wordings for a missing majority, with its causes: "2 of 5 servers are down, 1 is paused
+// and links are cut."
 func missingMajority(run *diagnosis.Run, o diagnosis.Obstacle) (wordings []phrase) {
 	var causes []phrase
 	addVoters := func(n int, state string) {
@@ -136,7 +136,7 @@ func missingMajority(run *diagnosis.Run, o diagnosis.Obstacle) (wordings []phras
 	if o.OneWay {
 		verb = "has two-way links to"
 	}
-	// The last resort has the shortest subject and no causes.
+	// As a last resort, use the shortest opening and omit the causes.
 	var plain phrase
 	for _, nobody := range noVoterSubjects(run) {
 		plain = compose("%v %v a majority.", nobody, verb)
@@ -147,7 +147,7 @@ func missingMajority(run *diagnosis.Run, o diagnosis.Obstacle) (wordings []phras
 	return append(wordings, plain)
 }
 
-// voterTotal names a number of voters: "5 servers".
+// voterTotal formats the size of g: "5 servers".
 func voterTotal(g diagnosis.Group) phrase {
 	formats := [...]string{
 		diagnosis.AllServers: "%v servers", diagnosis.SomeServers: "%v voters",
@@ -156,9 +156,8 @@ func voterTotal(g diagnosis.Group) phrase {
 	return compose(formats[g.Kind], g.Size)
 }
 
-// reachVerb returns the verb with which a caption can truthfully give the count r.TwoWay. After one-way cuts, a leader
-// may reach every server and hear from none. Outgoing counts the voters to which it can send, and Incoming those that
-// can send to it.
+// reachVerb returns a verb that accurately describes r.TwoWay. "Reaches" isn't always right: after one-way cuts, a
+// leader may reach every server and hear from none.
 func reachVerb(r diagnosis.Reach) string {
 	switch r.TwoWay {
 	case r.Outgoing:

@@ -12,28 +12,27 @@ import (
 	"raftarium/viz/internal/facts"
 )
 
-// This file words a partition that cuts off the leader, or that moves only clients, as when the user drags a client to the
-// other side. The caption then says "C1 is now on the side of S1 and S2", and does not repeat the partition of the servers.
+// This file holds the captions for partitions that cut off the leader, or that only move clients. If the user drags a
+// client across, the caption says "C1 is now on the side of S1 and S2" instead of describing the whole partition again.
 //
-// A "side" is one group of a partition. For a client, it is the set of servers that the client reaches.
+// A "side" is one group in a partition. A client's side is the set of servers that it can reach.
 
-// tellCutOffLeader tells the effect of a partition on the leader. It stays until another server leads, and
-// its second sentence follows the election on the other side.
+// tellCutOffLeader announces that a partition has cut off the leader. It stays until another server leads, while its
+// second sentence tracks the election on the other side.
 func tellCutOffLeader(run *diagnosis.Run, leader *cluster.ServerView) fact {
 	id := leader.ID
 	reach := run.Reach(leader)
 	reached := query.ReachedVoters(run, leader)
 	reaches := compose("%v now %v %v.", id, reachVerb(reach), reachedVotersPhrase(run, reach, reached))
 	wordings := []phrase{reaches}
-	if reach.Outgoing == reach.TwoWay { // its heartbeats reach no further server over a one-way link
+	if reach.Outgoing == reach.TwoWay { // no heartbeats get through on one-way links
 		wordings = slices.Insert(wordings, 0, compose("%v The others miss its heartbeats.", reaches))
 	}
 	beforeElection := newsFact(rankMajor, actionTopic, wordings...).aboutMinority(id).withDisplay(displayUntilFalse)
 
-	// renew updates the words while the fact shows. The test below ends it as soon as the leader reaches other servers.
 	f := beforeElection
-	f.renew = func(run *diagnosis.Run) fact {
-		campaign, first := campaignOfTheMajority(run)
+	f.rebuild = func(run *diagnosis.Run) fact {
+		campaign, first := majorityCampaign(run)
 		if first == raft.None {
 			return beforeElection
 		}
@@ -45,9 +44,9 @@ func tellCutOffLeader(run *diagnosis.Run, leader *cluster.ServerView) fact {
 	})
 }
 
-// campaignOfTheMajority names the servers with a quorum that ask for votes, or else those that ask for
-// pre-votes. first is the first of them, or None. The sentence is short, because an election lasts only one round trip.
-func campaignOfTheMajority(run *diagnosis.Run) (_ phrase, first raft.ID) {
+// majorityCampaign names the servers on the majority side that are requesting votes or, failing that, pre-votes. It
+// also returns the first of them, or None. The sentence is short because an election lasts only one round trip.
+func majorityCampaign(run *diagnosis.Run) (_ phrase, first raft.ID) {
 	var candidates, preCandidates []raft.ID
 	for i := range run.Servers {
 		s := &run.Servers[i]
@@ -74,12 +73,12 @@ func campaignOfTheMajority(run *diagnosis.Run) (_ phrase, first raft.ID) {
 	return compose("%v ask for %v.", list(askers), wanted), askers[0]
 }
 
-// reachedVotersPhrase names the other voters that a leader without a quorum reaches. It counts them instead
-// if they are many, or if there are other servers too.
+// reachedVotersPhrase names the other voters that a minority leader can reach. It gives a count instead if there are
+// many, or if not all servers are voters.
 func reachedVotersPhrase(run *diagnosis.Run, r diagnosis.Reach, others []raft.ID) phrase {
-	const mostNames = 3
+	const maxNames = 3
 	switch {
-	case len(others) > mostNames || r.Voters.Size != len(run.Servers):
+	case len(others) > maxNames || r.Voters.Size != len(run.Servers):
 		return compose("only %v of %v", r.TwoWay, voterTotal(r.Voters))
 	case len(others) == 0:
 		return compose("no other server")
@@ -87,7 +86,7 @@ func reachedVotersPhrase(run *diagnosis.Run, r diagnosis.Reach, others []raft.ID
 	return compose("only %v", list(others))
 }
 
-// tellWaitAfterPartition tells the user that the speed Auto holds time after a partition, so that they can send a request.
+// tellWaitAfterPartition announces that Auto has paused so that the user can send a request.
 func tellWaitAfterPartition(run *diagnosis.Run) fact {
 	const waits = "Time waits."
 	f := newsFact(rankMajor, actionTopic, compose("The network is partitioned. %v", waits))
@@ -99,11 +98,11 @@ func tellWaitAfterPartition(run *diagnosis.Run) fact {
 	return f
 }
 
-// movedClients returns the clients that the partition of a note has moved, if it separates no further servers.
-// last is History.partitions.
+// movedClients returns the clients moved by the partition in n, or nil if it also separates servers. last is
+// History.partitions.
 func movedClients(run *diagnosis.Run, n *cluster.Note, last []script.Partition) (moved []kv.ClientID) {
-	// If the last two actions are partitions, compare them. The times of the cuts would not do, because all
-	// actions in a pause have the same time.
+	// If the last two actions are partitions, compare them directly. The cuts' timestamps won't do, because actions
+	// taken while paused all have the same time.
 	if len(last) == 2 && run.LastActionAt == n.At {
 		newest, previous := last[0], last[1]
 		return movedBetween(run, previous, newest)
@@ -112,7 +111,7 @@ func movedClients(run *diagnosis.Run, n *cluster.Note, last []script.Partition) 
 	// Otherwise, look at the links that were cut at the time of the note.
 	for _, c := range run.Network.Cuts {
 		if c.Since != n.At {
-			continue // an earlier action has cut this link
+			continue // cut by an earlier action
 		}
 		if c.From.Client == 0 && c.To.Client == 0 {
 			return nil // the partition separates two servers
@@ -124,9 +123,9 @@ func movedClients(run *diagnosis.Run, n *cluster.Note, last []script.Partition) 
 	return moved
 }
 
-// movedBetween returns the clients that a partition moves, if its servers have the sides of the one before.
+// movedBetween returns the clients that changed sides between two partitions, or nil if any server did.
 func movedBetween(run *diagnosis.Run, before, after script.Partition) (moved []kv.ClientID) {
-	// keepsServers reports whether a server or a client is together with the same servers in both partitions.
+	// keepsServers reports whether e is grouped with the same servers in both partitions.
 	keepsServers := func(e script.Endpoint) bool {
 		return !slices.ContainsFunc(run.Servers, func(s cluster.ServerView) bool {
 			wasTogether := groupOf(before, e) == groupOf(before, script.Endpoint{Server: s.ID})
@@ -144,7 +143,7 @@ func movedBetween(run *diagnosis.Run, before, after script.Partition) (moved []k
 		c := script.Endpoint{Client: run.Clients[i].ID}
 		isNamed := groupOf(after, c) >= 0
 		wasNamed := groupOf(before, c) >= 0
-		// A partition need not list every client. One that it lists for the first time counts as moved.
+		// A partition needn't list every client. A newly listed client counts as moved.
 		if isNamed && (!wasNamed || !keepsServers(c)) {
 			moved = append(moved, c.Client)
 		}
@@ -152,12 +151,11 @@ func movedBetween(run *diagnosis.Run, before, after script.Partition) (moved []k
 	return moved
 }
 
-// groupOf returns the number of the group that names a server or a client, or -1.
+// groupOf returns the index of the group in p that contains e, or -1.
 func groupOf(p script.Partition, e script.Endpoint) int {
 	return slices.IndexFunc(p.Groups, func(group []script.Endpoint) bool { return slices.Contains(group, e) })
 }
 
-// serversReachedBy returns the servers to which a client has a link.
 func serversReachedBy(run *diagnosis.Run, c kv.ClientID) (servers []raft.ID) {
 	for i := range run.Servers {
 		if id := run.Servers[i].ID; run.ClientReaches(c, id) {
@@ -167,8 +165,8 @@ func serversReachedBy(run *diagnosis.Run, c kv.ClientID) (servers []raft.ID) {
 	return servers
 }
 
-// tellNewSide returns the caption that names the side of one or more clients. It returns fallback if they are on
-// different sides, or if the caption would be too long. The caption ends when one of them changes its side.
+// tellNewSide announces which side the clients are now on, and expires when any of them moves. It returns fallback if
+// they're on different sides or the caption would be too long.
 func tellNewSide(run *diagnosis.Run, clients []kv.ClientID, fallback fact) fact {
 	side := serversReachedBy(run, clients[0])
 	areTogether := func(run *diagnosis.Run) bool {

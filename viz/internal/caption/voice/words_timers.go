@@ -11,14 +11,14 @@ import (
 	"raftarium/viz/internal/rule"
 )
 
-// This file describes a scenario in which only the action "timeout" starts an election, as after the line
-// "election 1h..2h". A user who waited for an election there would wait for ever. So the caption says that the timers
-// run out only by hand, and proposes to time out the server with the best chance to win.
+// This file handles scenarios in which only the "timeout" action starts an election, such as those with "election
+// 1h..2h". So that the user doesn't wait forever, the caption explains that timers are manual, and suggests timing out
+// the server most likely to win.
 
-// bestToTimeOut returns the best server to time out if the cluster needs an election, and only the user
-// can start it. Otherwise it returns nil. The caller checks that no later step of the scenario may start it.
+// bestToTimeOut returns the best server to time out if the cluster needs an election that only the user can start, or
+// nil. The caller must check that no later scenario step might start one.
 func bestToTimeOut(run *diagnosis.Run) (best *cluster.ServerView) {
-	if !query.HasManualTimers(run) || !facts.AcceptsActions(run.View) { // a recording accepts no action of the user
+	if !query.HasManualTimers(run) || !facts.AcceptsActions(run.View) { // the user can't act on a recording
 		return nil
 	}
 	leader := run.Leader()
@@ -41,14 +41,13 @@ func bestToTimeOut(run *diagnosis.Run) (best *cluster.ServerView) {
 	return best
 }
 
-// compareChances orders servers by their chance in an election: by their logs (section 5.4.1), and then
-// by their terms.
+// compareChances orders servers by how likely they are to win an election: first by log (section 5.4.1), then by term.
 func compareChances(a, b *cluster.ServerView) int {
 	return cmp.Or(facts.CompareLogs(a, b), cmp.Compare(a.Raft.Term, b.Raft.Term))
 }
 
-// describeManualElection describes a cluster that waits until the user times a server out. s is the best one for
-// that, or nil. hasButton means that the interface can show the button.
+// describeManualElection describes a cluster that is waiting for the user to time out a server. s is the best choice,
+// or nil. hasButton says whether the interface can show the Time out button.
 func describeManualElection(run *diagnosis.Run, s *cluster.ServerView, hasButton bool) fact {
 	if s == nil {
 		return fact{}
@@ -59,8 +58,8 @@ func describeManualElection(run *diagnosis.Run, s *cluster.ServerView, hasButton
 		f = stateFact(compose("%v gets no heartbeats from %v. %v", s.ID, leader.ID, byHand)).dependsOn(s.ID, leader.ID)
 	}
 
-	// Leader stickiness lasts as long as an election timeout, so the others would ignore the candidate.
-	// The caption then proposes no timeout. Nor does it if the interface has no button for that.
+	// Don't propose a timeout if there is no button for it, or if the others would ignore the candidate. Leader
+	// stickiness lasts a full election timeout.
 	isSticky := func(other cluster.ServerView) bool {
 		return other.ID != s.ID && other.Sticky.Running && run.Connected(s, &other)
 	}

@@ -11,11 +11,11 @@ import (
 	"raftarium/viz/internal/fate"
 )
 
-// This file describes an entry that its leader does not commit, or not yet. The entry may be on its way, the leader may
-// reach no majority, the entry may be from an earlier term (section 5.4.2), or it may have lost against a committed one.
+// This file holds the captions for uncommitted entries. The entry may still be replicating, its leader may lack a
+// majority, it may be from an earlier term (section 5.4.2), or it may conflict with a committed entry.
 
-// describeCannotCommit describes a leader that cannot reach a majority for an operation in its log. It waits
-// until the entry has arrived at the followers that the leader reaches.
+// describeCannotCommit describes a leader that can't get a majority for an operation in its log. It waits until the
+// entry has arrived at every follower that the leader can reach.
 func describeCannotCommit(run *diagnosis.Run) fact {
 	for i := range run.Servers {
 		s := &run.Servers[i]
@@ -23,7 +23,7 @@ func describeCannotCommit(run *diagnosis.Run) fact {
 			continue
 		}
 		e := query.FirstUncommittedCommand(s)
-		if e == nil || !lacksMajority(run, s, e) || isOnItsWay(run, s, e) {
+		if e == nil || !lacksMajority(run, s, e) || isReplicating(run, s, e) {
 			continue
 		}
 		return describeStuckEntry(run, s, e)
@@ -31,15 +31,15 @@ func describeCannotCommit(run *diagnosis.Run) fact {
 	return fact{}
 }
 
-// describeStuckEntry returns the fact of describeCannotCommit for a leader and its first uncommitted command.
+// describeStuckEntry builds describeCannotCommit's fact. e is leader's first uncommitted command.
 func describeStuckEntry(run *diagnosis.Run, leader *cluster.ServerView, e *raft.Entry) fact {
 	id := leader.ID
-	held := *e // a copy, because the test of the fact outlives the view
+	held := *e // copied because the closure below outlives the view
 	entry := entryNoun(e)
 	reach := run.Reach(leader)
 	copies := countCopies(run, leader, e)
 
-	// Only a correct Raft is certain not to commit the entry. For any other, the caption predicts nothing.
+	// Only predict that the entry can't commit if we know that this Raft is correct.
 	certain := run.FollowsRaft()
 	cannot := compose("%v cannot commit %v", id, entry)
 	reason := reachesOnly(reach)
@@ -54,7 +54,7 @@ func describeStuckEntry(run *diagnosis.Run, leader *cluster.ServerView, e *raft.
 
 	f := newsFact(rankMajor, topic{kind: topicCannotCommit, server: id, term: leader.Raft.Term}, wordings...)
 	if certain {
-		f = f.counting(copies, reach.Voters.Size) // a badge such as "2 of 5" at the entry's index
+		f = f.withBadge(copies, reach.Voters.Size) // a badge such as "2 of 5" at the entry's index
 	}
 	return f.aboutMinority(id).withTone(Warning).about(entry).dependsOn(id, e.Index).trueWhile(func(run *diagnosis.Run) bool {
 		s := run.Server(id)
@@ -64,23 +64,23 @@ func describeStuckEntry(run *diagnosis.Run, leader *cluster.ServerView, e *raft.
 	})
 }
 
-// countCopies counts the voters of a leader that have an entry in their log.
+// countCopies returns how many of leader's voters have e in their log.
 func countCopies(run *diagnosis.Run, leader *cluster.ServerView, e *raft.Entry) int {
 	return facts.Count(run.Voters(leader), func(id raft.ID) bool { return facts.Stores(run.Server(id), e) })
 }
 
-// isOnItsWay reports whether a follower that is connected to a leader still lacks an entry.
-func isOnItsWay(run *diagnosis.Run, leader *cluster.ServerView, e *raft.Entry) bool {
+// isReplicating reports whether a voter connected to leader still lacks e.
+func isReplicating(run *diagnosis.Run, leader *cluster.ServerView, e *raft.Entry) bool {
 	return slices.ContainsFunc(run.Voters(leader), func(id raft.ID) bool {
 		return run.Connected(leader, run.Server(id)) && !facts.Stores(run.Server(id), e)
 	})
 }
 
-// lacksMajority reports whether the voters that are connected to a leader are no majority, even with
-// those whose acknowledgement of an entry has arrived or may still arrive.
+// lacksMajority reports whether leader's connected voters fall short of a majority, even counting those whose
+// acknowledgement of e has arrived or still might.
 func lacksMajority(run *diagnosis.Run, leader *cluster.ServerView, e *raft.Entry) bool {
-	// The count below would be no certain reason if the leader reaches a majority (Quorum), if it is paused, if the
-	// voters are changing, in a recording (which does not show all faults), or if the network loses every message.
+	// The count below isn't a reliable explanation if the leader has a quorum or is paused, the voters are changing,
+	// the run is a recording, or the network drops everything.
 	changesVoters := leader.Raft.ConfigIndex > leader.Raft.Commit
 	if leader.Quorum || leader.Paused || changesVoters || !facts.CoversFaults(run.View) || run.LosesEverything() {
 		return false
@@ -92,15 +92,14 @@ func lacksMajority(run *diagnosis.Run, leader *cluster.ServerView, e *raft.Entry
 	return !diagnosis.IsMajority(possible, len(voters))
 }
 
-// hasAcknowledged reports whether a leader counts a server for an entry of its log.
+// hasAcknowledged reports whether leader knows that the given server stores e.
 func hasAcknowledged(leader *cluster.ServerView, id raft.ID, e *raft.Entry) bool {
 	p := facts.Peer(leader, id)
 	return id == leader.ID || (p != nil && p.Match >= e.Index)
 }
 
-// mayAcknowledge reports whether the acknowledgement of a follower that is not connected to a leader
-// can still arrive. A follower that stores the entry may have sent it before its crash, or may yet
-// send it over a link that works in one direction.
+// mayAcknowledge reports whether leader could still get an acknowledgement of e from a disconnected follower. The
+// follower may have sent it before crashing, or may yet send it over a one-way link.
 func mayAcknowledge(run *diagnosis.Run, leader *cluster.ServerView, id raft.ID, e *raft.Entry) bool {
 	if !run.LinkWorks(id, leader.ID) {
 		return false
@@ -111,9 +110,9 @@ func mayAcknowledge(run *diagnosis.Run, leader *cluster.ServerView, id raft.ID, 
 	})
 }
 
-// describeOldEntries describes an idle leader whose entries after its commit index are all from earlier terms.
-// Without the no-op, they wait for a client. After a restart of all servers, this looks like a loss of data.
-// omit is RunState.OmitsOldEntries.
+// describeOldEntries describes an idle leader whose uncommitted entries are all from earlier terms. Without the no-op,
+// they can't commit until a client writes. After all servers restart, that looks like data loss. omit is
+// RunState.OmitsOldEntries.
 func describeOldEntries(run *diagnosis.Run, omit bool) fact {
 	if omit {
 		return fact{}
@@ -130,12 +129,12 @@ func describeOldEntries(run *diagnosis.Run, omit bool) fact {
 	return f.aboutServer(leader.ID).withRemedy(ownTermRemedy(run, leader)).dependsOn(leader.ID, leader.Raft.Term)
 }
 
-// lacksOwnEntry reports whether a leader has no entry of its term, and no client is about to give it one.
+// lacksOwnEntry reports whether a leader has no entry from its own term, and no client is about to give it one.
 func lacksOwnEntry(run *diagnosis.Run, leader *cluster.ServerView) bool {
 	return facts.LastTerm(leader) < leader.Raft.Term && !query.HasWaitingClient(run, leader) && !run.HasWorkload()
 }
 
-// ownTermRemedy returns the step that gives a leader an entry of its term, if it needs one.
+// ownTermRemedy returns the step that gives a leader an entry from its own term, if it needs one.
 func ownTermRemedy(run *diagnosis.Run, leader *cluster.ServerView) Step {
 	switch {
 	case !lacksOwnEntry(run, leader) || run.Active == 0: // Active is the number of active clients
@@ -156,12 +155,12 @@ func describeReplication(run *diagnosis.Run) fact {
 	if e == nil || e.Term != leader.Raft.Term { // a majority is not enough for an older entry (§5.4.2)
 		return fact{}
 	}
-	if isBeyondConflict(run.View, leader, e) { // the leader of a later term has spread other entries, and then crashed
+	if isBeyondConflict(run.View, leader, e) { // a later leader replicated other entries and then crashed
 		return fact{}
 	}
 
 	id := leader.ID
-	held := *e // a copy, because the test of the fact outlives the view
+	held := *e // copied because the closure below outlives the view
 	entry := entryNoun(e)
 	text := compose("%v has appended %v to its log at index %v. To commit it, a majority must store it.", id, entry, e.Index)
 	return stateFact(text).aboutServer(id).about(entry).dependsOn(id, e.Index).trueWhile(func(run *diagnosis.Run) bool {
@@ -170,8 +169,8 @@ func describeReplication(run *diagnosis.Run) fact {
 	})
 }
 
-// isBeyondConflict reports whether an entry is at or after the first index at which a server's log has lost against
-// another log. The picture marks such an entry, so the caption must not promise its commit.
+// isBeyondConflict reports whether e is at or after the first conflict in s's log. The log table marks such entries, so
+// the caption mustn't suggest that they'll commit.
 func isBeyondConflict(v *cluster.View, s *cluster.ServerView, e *raft.Entry) bool {
 	conflict := fate.FirstConflict(v, s)
 	return conflict > 0 && conflict <= e.Index
@@ -184,21 +183,21 @@ func describeConflict(run *diagnosis.Run) fact {
 		return fact{}
 	}
 	id := s.ID
-	held := *e // a copy, because the test of the fact outlives the view
+	held := *e // copied because the closure below outlives the view
 	entry := entryNoun(e)
 	text := compose("%v has %v at index %v, but the cluster has committed another entry there.", id, entry, e.Index)
 	return stateFact(text).aboutServer(id).withTone(Warning).about(entry).dependsOn(id, e.Index, e.Term).
 		trueWhile(func(run *diagnosis.Run) bool { return facts.Stores(run.Server(id), &held) })
 }
 
-// describeDoomedEntry describes a server that is cut off with an entry that has lost against a committed one. It waits
-// until the clients of the majority are done, because their operations are more interesting.
+// describeDoomedEntry describes a cut-off server holding an entry that conflicts with a committed one. It waits for the
+// majority's clients to finish, because their operations are more interesting.
 func describeDoomedEntry(run *diagnosis.Run) fact {
 	leader := run.Leader()
 	if !run.FollowsRaft() || leader == nil || run.HasObstacle(leader) {
 		return fact{}
 	}
-	// Both are nil if no log has such an entry. cutOff is then false, which keeps nil away from fate.Of.
+	// If there is no such entry, s and e are nil and cutOff is false, so fate.Of isn't called.
 	s, e := query.ConflictingEntry(run)
 	cutOff := facts.IsRunning(s) && s != leader && !run.Connected(leader, s)
 	majorityIsBusy := query.HasWaitingClient(run, leader) && !run.HasWorkload() // a workload never ends

@@ -10,11 +10,10 @@ import (
 	"raftarium/viz/internal/facts"
 )
 
-// This file describes clients that wait. After a long wait (IsStalled), the caption is about that wait, even if its
-// reason is unknown: "S1 leads term 2, but C1 has waited over 3 s for its Put." The caption of an obstacle comes before
-// that in stateSources.
+// This file holds the captions for waiting clients. A stall gets a caption even if its cause is unknown: "S1 leads term
+// 2, but C1 has waited over 3 s for its Put." Known blockers take priority in stateSources.
 
-// waitingClient returns the first busy client that reaches a leader, or nil. If the leader is nil, any busy client will do.
+// waitingClient returns the first busy client that can reach leader, or nil. If leader is nil, any busy client will do.
 func waitingClient(run *diagnosis.Run, leader *cluster.ServerView) *cluster.ClientView {
 	i := slices.IndexFunc(run.Clients, func(c cluster.ClientView) bool {
 		return c.Busy && (leader == nil || run.ClientReaches(c.ID, leader.ID))
@@ -25,7 +24,7 @@ func waitingClient(run *diagnosis.Run, leader *cluster.ServerView) *cluster.Clie
 	return &run.Clients[i]
 }
 
-// describeLongWait describes clients that have waited for long, although package diagnosis finds no reason for that.
+// describeLongWait describes a stall that package diagnosis can't explain.
 func describeLongWait(run *diagnosis.Run) fact {
 	if !run.IsStalled() {
 		return fact{}
@@ -34,25 +33,25 @@ func describeLongWait(run *diagnosis.Run) fact {
 	leader := run.AwaitedLeader()
 	c := waitingClient(run, leader)
 	if c == nil {
-		// If the client's entry conflicts with a committed one, the caption about that conflict teaches more.
+		// If the client's entry conflicts with a committed one, the caption about that conflict is more instructive.
 		if f := describeCutOffClient(run); f.About != describeConflict(run).About {
 			return f
 		}
 		return fact{}
 	}
 
-	// The tests of the fact outlive the view, so they use copies of its fields.
+	// Copy these fields, because the closures below outlive the view.
 	client, seq := c.ID, c.Seq
 	since := c.Since
 	stillWaits := func(run *diagnosis.Run) bool {
 		c := run.Client(client)
 		return c != nil && c.Busy && c.Seq == seq && c.Since == since && run.IsStalled() && !run.Obstacle().Exists()
 	}
-	seconds := int64((run.Now.Sub(since) - time.Nanosecond) / time.Second) // exactly 2 s are only "over 1 s"
-	wait := compose("%v has waited over %v s for %v", client, seconds, operationNoun(client, seq, c.Op).owned())
+	seconds := int64((run.Now.Sub(since) - time.Nanosecond) / time.Second) // exactly 2 s counts as "over 1 s"
+	wait := compose("%v has waited over %v s for %v", client, seconds, operationNoun(client, seq, c.Op).possessive())
 
 	if leader == nil {
-		// nobodyLeads has one wording for no leader and one for a paused leader, so the test compares that too.
+		// nobodyLeads distinguishes no leader from a paused leader, so the condition must too.
 		leaderless := run.Leader() == nil
 		return stateFact(compose("%v, and %v.", nobodyLeads(run), wait)).dependsOn(client, seconds).trueWhile(func(run *diagnosis.Run) bool {
 			return stillWaits(run) && run.NeedsElection() && (run.Leader() == nil) == leaderless
@@ -65,7 +64,7 @@ func describeLongWait(run *diagnosis.Run) fact {
 	})
 }
 
-// describeCutOffClient describes a client that cannot reach the leader, when all others are done.
+// describeCutOffClient describes a client that can't reach the leader, once the clients that can are done.
 func describeCutOffClient(run *diagnosis.Run) fact {
 	leader := run.Leader()
 	i := slices.IndexFunc(run.Clients, func(c cluster.ClientView) bool { return c.Busy })
@@ -74,13 +73,13 @@ func describeCutOffClient(run *diagnosis.Run) fact {
 	}
 	c := &run.Clients[i]
 	op := operationNoun(c.ID, c.Seq, c.Op)
-	text := compose("%v still waits for the result of %v: it is cut off from the leader, %v.", c.ID, op.owned(), leader.ID)
+	text := compose("%v still waits for the result of %v: it is cut off from the leader, %v.", c.ID, op.possessive(), leader.ID)
 	return stateFact(text).aboutServer(leader.ID).about(op).dependsOn(c.ID, c.Seq, leader.ID)
 }
 
-// describeUnexplainedWait describes a client that is cut off from the leader, as describeCutOffClient does, but earlier in
-// stateSources. It steps aside if a later source teaches more, because the picture shows the cut anyway: the leader
-// still replicates an entry, the request is on its way to an old leader, or its entry conflicts with a committed one.
+// describeUnexplainedWait is describeCutOffClient at a higher priority. Since the cut is visible anyway, it defers to
+// later sources that are more instructive: when the leader is still replicating an entry, the request is in flight to
+// an old leader, or its entry conflicts with a committed one.
 func describeUnexplainedWait(run *diagnosis.Run) fact {
 	f := describeCutOffClient(run)
 	if f.Text == "" {

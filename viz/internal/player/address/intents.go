@@ -2,18 +2,17 @@ package address
 
 import "raftarium/viz/internal/widget"
 
-// The intents that give a run to the user. An intent is a value that describes the effect of a control, and that the
-// shell applies.
+// The intents for exporting a run. An intent describes a control's effect, which the shell then carries out.
 type (
-	// Save gives a file to the user.
+	// Save offers the user a file to save.
 	Save struct{ Name, Text string }
-	// Copy puts a text on the clipboard, and reports the result as soon as it is known.
+	// Copy puts Text on the clipboard, and reports the result as soon as it is known.
 	Copy struct {
 		Text    string
 		IsLink  bool        // if the copy fails, the dialog shows the text, so that the user can copy it by hand
-		Success string      // the message after the copy
-		Failure string      // the title of the dialog if the copy fails
-		Remedy  widget.Item // the button of that dialog
+		Success string      // the message to show on success
+		Failure string      // the dialog title to show on failure
+		Remedy  widget.Item // that dialog's button
 	}
 	// Fail reports an error in a toast.
 	Fail struct{ Text string }

@@ -23,15 +23,15 @@ type Library interface {
 	Find(name string) (*scenarios.Scenario, error)
 }
 
-// Target is the run that an address contains or names.
+// Target is the run that a link contains or names.
 type Target struct {
 	Name, Text string
-	File       *scenarios.Scenario // of the library, or nil
-	Modified   bool                // Text is not that of File
+	File       *scenarios.Scenario // the library file, or nil
+	Modified   bool                // Text came from the link rather than File
 }
 
-// Resolve returns the run to open for a link. A link may contain a scenario, name a file of the library, or both. Its own
-// scenario has priority, and also opens if the library lacks the file.
+// Resolve returns the run to open for l. A link may contain a scenario, name a library file, or both. A contained
+// scenario takes priority, and opens even if the file is missing.
 func Resolve(l link.Start, library Library) (Target, error) {
 	own := Target{Name: names.Printable(l.Name, widget.FieldBytes), Text: l.Scenario}
 	if l.Open == "" {
@@ -47,9 +47,9 @@ func Resolve(l link.Start, library Library) (Target, error) {
 	return own, nil
 }
 
-// Bare returns the run of an address that names none, for an implementation with these rules. It has the seed 42, so
-// that the address keeps leading to the same events. If the address names an instant, all rules are on, as in a file.
-// Otherwise the extensions, such as pre-vote, are off, as in free play.
+// Bare returns the default run for a link that names none, given the implementation's rules. The seed is always 42, so
+// that the link keeps producing the same events. If l specifies a position, all rules are on, as in a file. Otherwise
+// extensions such as pre-vote are off, as in free play.
 func Bare(l link.Start, rules []raft.Rule) *script.Scenario {
 	sc := setup.Initial()
 	if l.At == 0 && l.Events == 0 {
@@ -58,13 +58,13 @@ func Bare(l link.Start, rules []raft.Rule) *script.Scenario {
 	return sc
 }
 
-// Matches reports whether a view has the digest of a link, or the link has none. The digest is a hash of the run so far.
+// Matches reports whether v's [Digest] matches the link's. A link without a digest matches anything.
 func Matches(l link.Start, v *cluster.View) bool { return l.Digest == "" || l.Digest == Digest(v) }
 
-// digestBytes is the size limit of a link's digest in a message.
+// digestBytes limits how much of a link's digest is quoted in a message.
 const digestBytes = 16
 
-// Mismatch returns the message about a link whose run is not the one that this program computes.
+// Mismatch returns the message to show when this program computes a different run from the link's.
 func Mismatch(l link.Start, v *cluster.View) widget.Message {
 	text := fmt.Sprintf("At %s, the link has the digest %s, but this program computes %s. "+
 		"The link comes from another version or from other code, or it was edited.\n\n"+
@@ -73,8 +73,8 @@ func Mismatch(l link.Start, v *cluster.View) widget.Message {
 	return widget.Message{Title: "The link describes a different run", Text: text}
 }
 
-// IsHistory reports whether a text is meant as a history of client operations, to check for linearizability. A scenario
-// or a recording is none, whatever its notes contain.
+// IsHistory reports whether text is meant as a history of client operations, to be checked for linearizability.
+// Scenarios and recordings never are, whatever their notes contain.
 func IsHistory(text string) bool {
 	if recording.Is(text) || !history.Is(text) {
 		return false

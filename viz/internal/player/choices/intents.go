@@ -6,13 +6,12 @@ import (
 	"raftarium/viz/scene"
 )
 
-// The intents of the choices that are no plain action. An intent is a value that describes the effect of a control,
-// and that the shell applies.
+// Intents that aren't plain script actions.
 type (
-	// Freeze pauses the run and opens the card of a message.
+	// Freeze pauses the run and opens a message's card.
 	Freeze struct{ Message scene.Thing }
-	// OpenActionLines opens the menu with the rare actions on a server, which [In.ActionLines] lists.
+	// OpenActionLines opens a server's menu of less common actions; see [In.ActionLines].
 	OpenActionLines struct{ Server raft.ID }
-	// StartOperations starts operations of clients.
+	// StartOperations starts client operations.
 	StartOperations struct{ Action script.Action }
 )

@@ -14,16 +14,16 @@ import (
 	"raftarium/viz/scene"
 )
 
-// This file lists the entries of the context menus and cards. A menu has only the actions that are possible now. An entry
-// with only a Command takes its label and its effect from the table of commands. An entry with an Intent has its own effect,
-// and its Command only supplies the keyboard shortcut that the menu shows.
+// This file builds context menus and card buttons. Menus only list actions that are currently possible. An item with
+// just a Command takes its label and effect from the command table. If it also has an Intent, Command only supplies the
+// keyboard shortcut to display.
 
-// Menu lists the possible actions on a thing, or else on the whole cluster. The caller can add further entries to the
-// menu of a server or a log entry. They come before the last one.
-func (in In) Menu(t scene.Thing, further []widget.Item) []widget.Item {
+// Menu returns the context menu for t, or for the whole cluster if t has none. For a server or a log entry, the extra
+// items are inserted before the last item.
+func (in In) Menu(t scene.Thing, extra []widget.Item) []widget.Item {
 	switch t.Kind {
 	case scene.Server:
-		return beforeLast(in.serverItems(t.Server), further)
+		return insertBeforeLast(in.serverItems(t.Server), extra)
 	case scene.Client:
 		return in.clientItems(t.Client)
 	case scene.Message:
@@ -31,7 +31,7 @@ func (in In) Menu(t scene.Thing, further []widget.Item) []widget.Item {
 	case scene.Link:
 		return in.linkItems(t)
 	case scene.Cell:
-		return beforeLast(in.cellItems(t), further)
+		return insertBeforeLast(in.cellItems(t), extra)
 	}
 	return []widget.Item{
 		{Command: "play"}, {Command: "partition"}, {Command: "slice"}, {Command: "lasso"}, {Command: "oneway"},
@@ -41,15 +41,15 @@ func (in In) Menu(t scene.Thing, further []widget.Item) []widget.Item {
 	}
 }
 
-// noKey is the command of a menu entry that has no keyboard shortcut.
+// noKey is the Command for an item with no keyboard shortcut.
 const noKey = ""
 
-// actionItem returns a menu entry that performs an action, and shows the keyboard shortcut of a command.
+// actionItem returns a menu item that performs a and displays command's keyboard shortcut.
 func actionItem(label, command string, a script.Action) widget.Item {
 	return widget.Item{Label: label, Command: command, Intent: a}
 }
 
-// ActionLines lists the rare actions that apply to a server now, and that its menu does not have.
+// ActionLines lists the less common actions that currently apply to a server. They aren't in its main menu.
 func (in In) ActionLines(id raft.ID) []widget.Item {
 	s := in.View.Server(id)
 	if s == nil {
@@ -71,7 +71,7 @@ func (in In) ActionLines(id raft.ID) []widget.Item {
 	return items
 }
 
-// cellItems returns the menu of a log entry: a Get of its key, and the menu of its server.
+// cellItems returns a log entry's menu: a Get for its key, followed by its server's menu.
 func (in In) cellItems(t scene.Thing) []widget.Item {
 	key, ok := in.keyOf(t)
 	client := in.Client()
@@ -129,7 +129,7 @@ func (in In) serverItems(id raft.ID) []widget.Item {
 
 func (in In) clientItems(id kv.ClientID) []widget.Item {
 	var items []widget.Item
-	// The active clients have the IDs 1 to Active. A client with a higher ID has left, and starts no operation.
+	// Clients with an ID above Active have left, and can't start operations.
 	if int(id) <= in.View.Active {
 		items = []widget.Item{
 			{Command: "append"}, {Command: "put"}, {Command: "get"},
@@ -151,7 +151,7 @@ func (in In) clientItems(id kv.ClientID) []widget.Item {
 	return items
 }
 
-// hasSession reports whether the leader has a registered session of a client.
+// hasSession reports whether the leader has a registered session for the client.
 func (in In) hasSession(id kv.ClientID) bool {
 	s := in.View.Server(in.Leader())
 	return s != nil && !s.Paused && slices.ContainsFunc(s.KV.Sessions, func(k kv.Session) bool { return k.Client == id && k.ID != 0 })
@@ -170,7 +170,7 @@ func (in In) messageItems(t scene.Thing) []widget.Item {
 	return append(items, in.linkItems(link)...)
 }
 
-// linkItems returns the menu of a link: one entry for its direction from t.From to t.To, and one for both directions.
+// linkItems returns a link's menu: one item for the direction from t.From to t.To, and one for both directions.
 func (in In) linkItems(t scene.Thing) []widget.Item {
 	isCut, isCutBack := in.View.IsCut(t.From, t.To), in.View.IsCut(t.To, t.From)
 	name := names.Link(t.From, t.To)
@@ -186,8 +186,8 @@ func (in In) linkItems(t scene.Thing) []widget.Item {
 	return append(items, actionItem("Cut both ways", noKey, script.Cut{From: t.From, To: t.To}))
 }
 
-// beforeLast adds entries to a menu, whose last entry stays at the end. A single entry stays at the start instead.
-func beforeLast(items, more []widget.Item) []widget.Item {
+// insertBeforeLast inserts more before the last item. If there is only one item, it stays first instead.
+func insertBeforeLast(items, more []widget.Item) []widget.Item {
 	return slices.Insert(items, max(len(items)-1, min(len(items), 1)), more...)
 }
 
@@ -208,9 +208,9 @@ func (in In) memberItems(s *cluster.ServerView) []widget.Item {
 	return nil
 }
 
-// CardActions returns the buttons of the card that opens when the user selects a server. A running server always has the
-// same four, so that none moves when its role changes. A button that is impossible now has no intent, which disables it.
-// A name such as "crash" is the command whose keyboard shortcut the button has. Restart shares the key of Crash.
+// CardActions returns the buttons for a server's card. A server that is up always has the same four, so that they don't
+// move when its role changes. An unavailable button has no intent, which disables it. Restart shares Crash's keyboard
+// shortcut.
 func (in In) CardActions(id raft.ID) []widget.Item {
 	s := in.View.Server(id)
 	if s == nil {
@@ -237,12 +237,12 @@ func (in In) CardActions(id raft.ID) []widget.Item {
 	return []widget.Item{crash, timeout, isolate, pause}
 }
 
-// cardCommands are the commands that the cards have as buttons.
+// cardCommands lists the commands that appear as buttons on cards.
 var cardCommands = []string{"crash", "timeout", "isolate", "pause", "append", "put", "get", "drop"}
 
-// OtherActions is [In.Menu] for a server, a client or a message, without the entries that its card makes needless.
-func (in In) OtherActions(t scene.Thing, further []widget.Item) []widget.Item {
-	return slices.DeleteFunc(in.Menu(t, further), func(item widget.Item) bool {
+// OtherActions returns the [In.Menu] for a server, client or message, minus the items that its card makes redundant.
+func (in In) OtherActions(t scene.Thing, extra []widget.Item) []widget.Item {
+	return slices.DeleteFunc(in.Menu(t, extra), func(item widget.Item) bool {
 		_, opensCard := item.Intent.(Freeze)
 		return opensCard || slices.Contains(cardCommands, item.Command)
 	})

@@ -8,47 +8,46 @@ import (
 	"raftarium/viz/ui"
 )
 
-// This file has the buttons that make clients send operations. Each write gets a token as its value: "A", "B", and so
-// on. No two writes of a future share a token, so the user can follow one letter through the messages and the logs.
+// This file implements the buttons that start client operations. Each write's value is a token: "A", "B", and so on.
+// Tokens are unique within a future, so the user can follow one letter through the messages and logs.
 
-// NoClients is the answer to an operation in a run without clients.
+// NoClients is the message shown if the user requests an operation when there are no clients.
 const NoClients = "There are no clients: add some with the slider Clients."
 
-// keys are the keys for the operation buttons.
+// keys lists the keys that the operation buttons can use.
 var keys = [...]string{"x", "y", "z"}
 
-// Operations has the user's choices for the operations.
+// Operations holds the user's settings for the operation buttons.
 type Operations struct {
 	Appends int // per click
 	key     int // index in keys
 }
 
-// FirstOperations returns the choices at the start of the program.
+// DefaultOperations returns the settings that the program starts with.
 func FirstOperations() Operations { return Operations{Appends: 5} }
 
 // Key returns the key that the buttons use.
 func (c *Operations) Key() string { return keys[c.key] }
 
-// NextKey selects the next key, in rotation.
+// NextKey cycles to the next key.
 func (c *Operations) NextKey() { c.key = (c.key + 1) % len(keys) }
 
-// OperationIn has all that determines an operation.
+// OperationIn holds the state needed to build an operation.
 type OperationIn struct {
 	Targets In
 	World   *cluster.Session
 	Key     string
 }
 
-// Append lets the client of [In.Client] append a new value.
+// Append returns an intent for [In.Client] to append a new token.
 func (in OperationIn) Append() widget.Intent { return in.send(kv.Append) }
 
-// Put lets that client put a new value.
+// Put returns an intent for [In.Client] to put a new token.
 func (in OperationIn) Put() widget.Intent { return in.send(kv.Put) }
 
-// Get lets that client get the value.
+// Get returns an intent for [In.Client] to read the key.
 func (in OperationIn) Get() widget.Intent { return in.send(kv.Get) }
 
-// send returns the intent that lets the client of [In.Client] begin an operation on in.Key.
 func (in OperationIn) send(kind kv.Kind) widget.Intent {
 	client := in.Targets.Client()
 	if client == 0 {
@@ -61,7 +60,7 @@ func (in OperationIn) send(kind kv.Kind) widget.Intent {
 	return StartOperations{script.Do{Client: client, Op: op}}
 }
 
-// Fire lets several clients append at once.
+// Fire returns an intent for several clients to append at once.
 func (in OperationIn) Fire() widget.Intent {
 	if in.Targets.View.Active == 0 {
 		return widget.Say{Text: NoClients}
@@ -70,7 +69,7 @@ func (in OperationIn) Fire() widget.Intent {
 	return StartOperations{script.Fire{N: n, Key: in.Key, From: FreeTokens(in.World, n)}}
 }
 
-// LoseReply loses the next reply.
+// LoseReply returns an intent to drop the next reply to a client.
 func (in OperationIn) LoseReply() widget.Intent {
 	switch {
 	case in.Targets.View.Active == 0:
@@ -81,7 +80,7 @@ func (in OperationIn) LoseReply() widget.Intent {
 	return script.LoseReply{}
 }
 
-// NextLoad selects the next workload, in rotation.
+// NextLoad returns an intent to cycle to the next workload.
 func (in OperationIn) NextLoad() widget.Intent {
 	switch in.Targets.View.Load.Workload {
 	case script.NoWorkload:
@@ -92,8 +91,8 @@ func (in OperationIn) NextLoad() widget.Intent {
 	return Load(script.NoWorkload)
 }
 
-// Load returns the action that starts a workload on all keys of the buttons, or ends it. Under a workload, the clients
-// begin operations by themselves.
+// Load returns the action that starts workload w on all the buttons' keys, or stops it if w is NoWorkload. Under a
+// workload, clients start operations by themselves.
 func Load(w script.Workload) script.Action {
 	if w == script.NoWorkload {
 		return script.Load{Workload: w}
@@ -101,8 +100,8 @@ func Load(w script.Workload) script.Action {
 	return script.Load{Workload: w, Keys: len(keys)}
 }
 
-// FreeTokens returns the first of n successive tokens that no action of the current future writes.
-// They follow from the run, so they stay unique after time travel and in a file that is opened again.
+// FreeTokens returns the first of n consecutive tokens that no action in the current future writes. They're derived
+// from the run, so they stay unique after time travel or reopening a file.
 func FreeTokens(world *cluster.Session, n int) string {
 	used := map[string]bool{}
 	for _, step := range world.Performed() {
@@ -112,7 +111,7 @@ func FreeTokens(world *cluster.Session, n int) string {
 		recordTokens(used, step.Action)
 	}
 
-	// Tokens count from 1. Each used one moves the range past it.
+	// Tokens are numbered from 1. Slide the range past each token that's in use.
 	first := 1
 	for i := 1; i < first+n; i++ {
 		if used[script.Token(i)] {
@@ -134,10 +133,10 @@ func recordTokens(used map[string]bool, a script.Action) {
 	}
 }
 
-// LoseLabel is the label of the button that loses the next reply.
+// LoseLabel labels the button that drops the next reply.
 const LoseLabel = "Lose a reply"
 
-// LoseButton returns that button, for the bar of commands or for the panel More.
+// LoseButton returns the "Lose a reply" button, for the command bar or the More panel.
 func LoseButton(commands *widget.Commands, v *cluster.View) ui.Button {
 	b := commands.Button("lose", LoseLabel)
 	b.Disabled = v.Active == 0

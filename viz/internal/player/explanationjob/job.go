@@ -1,7 +1,7 @@
-// Package explanationjob computes a story in small pieces, so that no frame has to wait for it.
+// Package explanationjob computes an explanation incrementally, so that it never holds up a frame.
 //
-// A story is the explanation of one subject, such as an entry or an election. Package story computes it by replaying the
-// run, and one such replay is a telling. The panel of explanations and the space-time view each have a [Job].
+// Package story explains a subject, such as an entry or an election, by replaying the run. A [Job] spreads each such
+// replay, or "pass", over many ticks. The explanation panel and the Space-time view each own a Job.
 package explanationjob
 
 import (
@@ -12,43 +12,41 @@ import (
 	"raftarium/netsim/cluster/travel"
 )
 
-// Job computes the story of one subject in the current future. It tells the story again when the run
-// has grown or the future is another one. The zero value has no subject, and does nothing.
-//
-// A future is a branch of the run. The run grows as its events are computed, and shrinks when an open question of a
-// lesson hides them.
+// Job keeps the explanation of one subject up to date. It makes a new pass when the current future changes, when the
+// run grows as more events are computed, or when it shrinks because a lesson question hides events. The zero value has
+// no subject and does nothing.
 type Job struct {
 	About story.Subject
-	Lines []story.Line // the story so far
+	Lines []story.Line // the explanation so far
 
-	teller *story.Teller  // nil between two tellings
-	future *travel.Future // that the lines describe; nil before the first telling
-	until  netsim.EventID // the end of the run at the last telling
+	teller *story.Teller  // nil between passes
+	future *travel.Future // the future that Lines describes; nil before the first pass
+	until  netsim.EventID // where the run ended when the last pass started
 	final  bool           // later events add nothing
-	// pause counts down the ticks before the next telling. It starts at 0 and is -1 during the first telling.
-	pause int
+	// cooldown counts down the ticks until the next pass. It starts at 0, and is -1 during the first pass.
+	cooldown int
 }
 
-// Result describes the work of one tick.
+// Result reports what a call to [Job.Work] did.
 type Result struct {
 	Restarted bool // the old lines were discarded
 	NewLines  bool // Lines was replaced
-	Done      bool // a telling has ended
+	Done      bool // a pass finished
 }
 
-// retellAfter is the pause between two tellings of an unfinished story, in ticks: a quarter of a second.
-const retellAfter = 15
+// cooldownTicks is the delay between passes over an unfinished explanation: a quarter of a second.
+const cooldownTicks = 15
 
 // Active reports whether the job has a subject.
 func (j *Job) Active() bool { return j.About != story.Subject{} }
 
-// Work continues the story by a number of events. Call it once in each tick.
+// Work replays up to the given number of events. Call it once per tick.
 func (j *Job) Work(run *travel.Run, events int) (r Result) {
 	if !j.Active() {
 		return r
 	}
 
-	// Start again if the lines are about another future, or about events that are now hidden.
+	// Start over if Lines describes another future, or events that are now hidden.
 	end := run.End().Events
 	shortened := j.until > end // a question hides the rest
 	if j.future != run.Current() || shortened {
@@ -56,44 +54,45 @@ func (j *Job) Work(run *travel.Run, events int) (r Result) {
 		r.Restarted = true
 	}
 
-	// Start a telling if the run has grown, and the pause is over.
+	// Start a pass if the run has grown and the cooldown is over.
 	if j.teller == nil {
-		j.pause--
-		if j.final || j.pause > 0 || j.until == end {
+		j.cooldown--
+		if j.final || j.cooldown > 0 || j.until == end {
 			return r
 		}
-		// The telling replays a private copy, from a checkpoint before the subject up to the present end.
+		// Replay a private copy, from a checkpoint before the subject to the run's current end.
 		j.teller = story.New(run.Copy(j.About.Before), j.About, end)
 		j.until = end
 	}
 
-	// The lines of the last telling stay until this one has more.
+	// Keep the previous pass's lines until this one finishes or has more.
 	r.Done = j.teller.Work(events)
 	if lines := j.teller.Lines(); r.Done || len(lines) > len(j.Lines) {
 		j.Lines = slices.Clone(lines)
 		r.NewLines = true
 	}
 	if r.Done {
-		j.final = j.teller.At() < j.until // the story has ended before the run
+		j.final = j.teller.At() < j.until // the explanation ended before the run did
 		j.teller = nil
-		j.pause = retellAfter
+		j.cooldown = cooldownTicks
 	}
 	return r
 }
 
-// Invalidate makes the next call of Work start again.
+// Invalidate makes the next call to Work start over.
 func (j *Job) Invalidate() { j.future = nil }
 
-// Telling reports whether a telling is in progress.
+// Replaying reports whether a pass is in progress.
 func (j *Job) Telling() bool { return j.teller != nil }
 
-// Searching reports whether the first telling is still to end. Missing lines then prove nothing.
+// Searching reports whether the first pass has yet to finish. Until it does, an empty Lines doesn't mean that there's
+// nothing to explain.
 func (j *Job) Searching() bool {
-	inFirstTelling := j.Telling() && j.pause < 0
-	return j.future == nil || inFirstTelling
+	inFirstPass := j.Telling() && j.cooldown < 0
+	return j.future == nil || inFirstPass
 }
 
-// Pending reports whether further calls of Work may add lines, even if the run does not grow.
+// Pending reports whether further calls to Work may add lines, even if the run does not grow.
 func (j *Job) Pending(run *travel.Run) bool {
 	return j.Active() && !j.final && (j.Telling() || j.until != run.End().Events)
 }

@@ -8,8 +8,8 @@ import (
 	"raftarium/viz/scene"
 )
 
-// SubjectOf returns the subject of the explanation for a thing in the picture: the entry of a cell, the latest operation of a
-// client, or the election of a server's term. It is the zero value if there is none.
+// SubjectOf returns what to explain for t: a cell's entry, a client's latest operation, or the election for a server's
+// term. It returns the zero value if there is nothing.
 func SubjectOf(v *cluster.View, t scene.Thing) story.Subject {
 	s, c := v.Server(t.Server), v.Client(t.Client)
 	switch {
@@ -23,8 +23,7 @@ func SubjectOf(v *cluster.View, t scene.Thing) story.Subject {
 	return story.Subject{}
 }
 
-// OperationIn returns the subject of the explanation for the operation in a log entry. It is the zero value if the entry has
-// no operation that a client sent.
+// OperationIn returns the subject for the client operation in e, or the zero value if there is none.
 func OperationIn(e *raft.Entry) story.Subject {
 	c := facts.CommandOf(e)
 	if !facts.IsOfClient(&c) || c.Seq == 0 {

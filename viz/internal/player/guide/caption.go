@@ -5,32 +5,32 @@ import (
 	"raftarium/viz/internal/widget"
 )
 
-// Caption is the text for the playhead, with the stop that it describes. It has a short lead, such as "Predict", a text,
-// and further lines in More. A stale caption describes an earlier instant than the playhead.
+// Caption is the text for the playhead, plus the stop it describes. It consists of a short lead such as "Predict", the
+// main text, and extra lines in More. Stale means that it describes an earlier position.
 type Caption struct {
 	widget.Caption
-	Stop    int             // NoStop before the first
-	Choices []script.Choice // of an open question
-	Asked   int             // the stop of the question to which the caption replies
+	Stop    int             // NoStop before the first stop
+	Choices []script.Choice // set for an open question
+	Asked   int             // the question stop that the caption gives feedback on
 	Kind    Kind
 }
 
-// Kind is the source of a caption's text.
+// Kind says where a caption's text comes from.
 type Kind uint8
 
-// The kinds of captions.
+// The caption kinds.
 const (
 	Other    Kind = iota
-	Note          // a note at its instant, a question with its reply, or the praise for a task
+	Note          // a note at its own time, feedback on an answer, or a task's success message
 	Task          // an open task
 	Question      // an open question
 	Watching      // a question whose result the run is about to show
-	Between       // between two stops: the thing to watch, or the latest action of the script
+	Between       // between stops: what to watch for, or the script's latest action
 )
 
-// Variant is a caption that a stop can show. The caption depends on the user's answer. The layout reserves the room of
-// the largest variant, so that the picture does not jump.
+// Variant is one of the captions that a stop may show, depending on the user's answer. The layout reserves space for
+// the largest, so that the cluster view doesn't jump.
 type Variant struct {
 	Caption
-	Acts bool // the user can act on the run while it shows
+	Acts bool // the user can act on the run while this caption is shown
 }

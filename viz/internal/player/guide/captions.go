@@ -12,11 +12,11 @@ import (
 	"raftarium/viz/internal/widget"
 )
 
-// Captions writes the caption while the user follows the stops. It changes nothing.
+// Captions writes the caption while the user is following the stops. It's read-only.
 //
-// After a question, the run first plays to the note with its result, and the reply to the user's answer shows together
-// with that note. Between two stops, the text of the last one may be false, so the caption says what to watch, or names
-// the latest action of the scenario.
+// After a question, feedback on the user's answer is held back until the run reaches the note with the result. Between
+// stops, the previous stop's text may no longer be true, so the caption says what to watch for or reports the
+// scenario's latest action.
 type Captions struct {
 	player    *playback.Player
 	owner     Owner
@@ -27,7 +27,7 @@ type Captions struct {
 	staging   *Staging
 }
 
-// The leads of captions that [Captions.Variants] lists too.
+// Leads shared with [Captions.Variants].
 const (
 	experimentLead = "Your experiment"
 	questionLead   = "Predict"
@@ -40,13 +40,13 @@ func (cs *Captions) Caption() Caption {
 	setting := cs.owner.Setting()
 	stop := cs.pos.Current()
 	praise, inTask := cs.tasks.Task() // praise is "" until the task is solved
-	// On the way to a stop, the caption belongs to the stop before it in the list, which may be in another future.
+	// While playing to a stop, use its predecessor in the list, which may be in another future.
 	if cs.pos.PlaysToStop() {
 		stop = cs.pos.destination - 1
 		inTask = false
 	}
 
-	// The first case that applies wins. Only those after "stop == NoStop" may index the stops outside a task.
+	// Order matters here. Outside a task, stop is only a valid index after the "stop == NoStop" case.
 	c := Caption{Stop: stop}
 	switch {
 	case inTask && praise != "":
@@ -58,23 +58,23 @@ func (cs *Captions) Caption() Caption {
 		c.Kind = Task
 		c.More, _ = cs.tasks.Hints()
 	case cs.pos.InUnscriptedFuture():
-		// The user has acted, so the notes do not describe this future. One of them may have invited the action.
+		// The user has acted, perhaps at a note's invitation, so the notes don't describe this future.
 		c.Lead = experimentLead
 		c.Text = cs.owner.Sentence()
-	// The run plays towards the next stop, and the lesson has its own line for that way.
+	// The run is playing to the next stop, and the lesson has a caption for that stretch.
 	case cs.headsForNext(stop) && cs.watchLine(stop) != "":
 		c.Text = cs.watchLine(stop)
 		c.Kind = Between
-	case cs.staging.Hidden() != 0 && cs.pos.PlaysToStop() && cs.stops.question(stop) == nil: // other words could name hidden parts
+	case cs.staging.Hidden() != 0 && cs.pos.PlaysToStop() && cs.stops.question(stop) == nil: // anything else might mention hidden parts
 		c.Text = watchServers
 		c.Kind = Between
 	case stop == NoStop:
 		c.Text = cmp.Or(setting.File.Summary(), setting.Name)
-	// The way to the next stop has gone back to a fork before the last note, so that note is false here.
+	// To reach the next stop we went back to a fork before the last note, so that note doesn't apply.
 	case cs.pos.PlaysToStop() && cs.stops.question(stop) == nil && !cs.pos.leadsTo(stop):
 		c.Lead = "Another future"
 		c.Text = "The run continues from " + names.Clock(cs.pos.forkTo(stop).At.Duration()) + "."
-	// An expectation of the scenario fails between this stop and the next.
+	// One of the scenario's expectations fails between this stop and the next.
 	case cs.stops.all[stop].Failed != "":
 		c.Caption = widget.Caption{Lead: "This run differs from its scenario", Tone: widget.Wrong, Text: cs.stops.all[stop].Failed}
 		c.More = []string{"The notes of the scenario may be false with these settings or this code."}
@@ -88,10 +88,10 @@ func (cs *Captions) Caption() Caption {
 	return c
 }
 
-// effectsWithin is the virtual time in which the effects of an action usually end.
-const effectsWithin = 250 * time.Millisecond
+// settleTime is how long an action usually takes to play out, in virtual time.
+const settleTime = 250 * time.Millisecond
 
-// taskLead returns the lead of the caption for an open task, which tells the user how the attempt stands.
+// taskLead returns the lead for an open task, which tells the user how their attempt is going.
 func (cs *Captions) taskLead(task int) (string, widget.Tone) {
 	p := cs.player
 	acted := cs.stops.all[task].At // the time of the last action, or else the start of the task
@@ -102,16 +102,16 @@ func (cs *Captions) taskLead(task int) (string, widget.Tone) {
 	switch {
 	case cs.tasks.switchedRule(cs.stops.all[task].Event, p.View.Events):
 		return taskRulesLead, widget.Wrong
-	case p.View.Now.Sub(acted) >= effectsWithin:
+	case p.View.Now.Sub(acted) >= settleTime:
 		return "Not solved yet. Go on, or try again.", widget.Wrong
-	// The user has acted while time is paused, and the action has changed something.
+	// The user acted while paused, and the action changed something.
 	case cs.pos.InUnscriptedFuture() && !p.Playing && !cs.owner.Setting().ActedInVain:
 		return "Your turn: press Play to see the effect", widget.Neutral
 	}
 	return "Your turn", widget.Neutral
 }
 
-// describeStop fills the caption of a note or a question.
+// describeStop fills in c for a note or a question.
 func (cs *Captions) describeStop(c *Caption) {
 	stop := &cs.stops.all[c.Stop]
 	c.Text = stop.Text
@@ -125,9 +125,9 @@ func (cs *Captions) describeStop(c *Caption) {
 	question := cs.stops.question(c.Stop)
 	choice := cs.questions.choice(c.Stop)
 	switch {
-	case question == nil: // a note, which may have the result of the question before it
+	case question == nil: // a note, which may give the previous question's result
 		if cs.stops.question(c.Stop-1) != nil {
-			cs.addReply(c, c.Stop-1, cs.questions.choice(c.Stop-1))
+			cs.addFeedback(c, c.Stop-1, cs.questions.choice(c.Stop-1))
 		}
 	case cs.questions.awaitsAnswer(c.Stop):
 		c.Lead = questionLead
@@ -135,26 +135,26 @@ func (cs *Captions) describeStop(c *Caption) {
 		if cs.questions.ChoicesShown() {
 			c.Choices = question.Choices
 		}
-	case !cs.stops.hasResultNote(c.Stop): // no note follows, so the reply comes at once
-		cs.addReply(c, c.Stop, choice)
+	case !cs.stops.hasResultNote(c.Stop): // no note follows, so give feedback immediately
+		cs.addFeedback(c, c.Stop, choice)
 	default:
 		c.Lead = watchLead
 		c.Kind = Watching
 		c.Stale = false
 		if choice != unanswered {
-			c.More = []string{ownAnswer(question, choice)}
+			c.More = []string{yourAnswer(question, choice)}
 		}
 	}
 }
 
-// ownAnswer repeats the user's choice while the run plays to its result.
-func ownAnswer(question *script.Ask, choice int) string {
+// yourAnswer echoes the user's choice while the run plays out the result.
+func yourAnswer(question *script.Ask, choice int) string {
 	return "Your answer: " + script.Caption(question.Choices[choice].Text)
 }
 
-// addReply adds the verdict on a choice, which may be unanswered, and the reply to that choice. In the course, only a
-// wrong choice gets its reply, because the note after each question already explains the right one.
-func (cs *Captions) addReply(c *Caption, asked, choice int) {
+// addFeedback says whether choice was right, and adds the author's reply to it. choice may be unanswered. Built-in
+// lessons only show the reply for a wrong choice, because the note after each question already explains the right one.
+func (cs *Captions) addFeedback(c *Caption, asked, choice int) {
 	choices := cs.stops.question(asked).Choices
 	right := choices[slices.IndexFunc(choices, func(c script.Choice) bool { return c.Right })]
 	answer, reply := script.Caption(right.Text), script.Caption(right.Reply)
@@ -176,9 +176,9 @@ func (cs *Captions) addReply(c *Caption, asked, choice int) {
 	}
 }
 
-// hasPassed reports whether the run has left a stop for a later one, so that its text may be false by
-// now. A question stays until its result shows. A run that plays through its notes keeps each of them,
-// because nobody could read it otherwise.
+// hasPassed reports whether the run has moved on from stop towards a later one, so that its text may no longer be true.
+// A question stays up until its result is shown. Notes also stay up in a run that doesn't pause at them, or nobody
+// could read them.
 func (cs *Captions) hasPassed(stop int) bool {
 	questionStays := cs.stops.question(stop) != nil && (cs.questions.awaitsAnswer(stop) || cs.stops.hasResultNote(stop))
 	if questionStays || !cs.pos.PausesAtStops() || stop == cs.stops.last() {
@@ -189,15 +189,15 @@ func (cs *Captions) hasPassed(stop int) bool {
 	return cs.pos.PlaysToStop() || hasMovedOn
 }
 
-// watchServers is the caption between two stops if nothing more exact is known.
+// watchServers is the default caption between stops.
 const watchServers = "Watch the servers."
 
-// headsForNext reports whether the run plays from a stop to the next one, after Next or after Play.
+// headsForNext reports whether the run is playing from stop to the next one, after either Next or Play.
 func (cs *Captions) headsForNext(stop int) bool {
 	return cs.pos.PlaysToStop() || (cs.player.Playing && stop != NoStop && cs.hasPassed(stop))
 }
 
-// watchLine returns the caption that a built-in lesson has for the way from a stop to the next one, or "".
+// watchLine returns a built-in lesson's caption for the stretch after stop, or "".
 func (cs *Captions) watchLine(stop int) string {
 	style, _ := cs.pos.lessonStyle()
 	line := style.watchAfter(stop)
@@ -207,8 +207,8 @@ func (cs *Captions) watchLine(stop int) string {
 	return line
 }
 
-// latestAction returns a sentence about the latest fault, timeout or request after a stop, or "". Its words
-// could name hidden parts, so there is none while a part is hidden.
+// latestAction describes the latest fault, timeout or request since stop, or returns "". It also returns "" while any
+// parts are hidden, because the text might mention them.
 func (cs *Captions) latestAction(stop int) string {
 	if cs.staging.Hidden() != 0 {
 		return ""
@@ -218,35 +218,35 @@ func (cs *Captions) latestAction(stop int) string {
 		switch {
 		case n.ID <= cs.stops.all[stop].Event:
 			return ""
-		case isWorthTelling(&n):
+		case isNotableAction(&n):
 			return cs.owner.Retell(&n)
 		}
 	}
 	return ""
 }
 
-// isWorthTelling reports whether n records a fault, a timeout or a request of the script. A cluster.Note isn't a stop,
-// but the simulator's record of an event.
-func isWorthTelling(n *cluster.Note) bool {
-	// Named has the targets of the action, so a timeout counts only if it names a server.
+// isNotableAction reports whether n records a scripted fault, timeout or request. A cluster.Note is the simulator's
+// record of an event, not a lesson's note.
+func isNotableAction(n *cluster.Note) bool {
+	// A timeout only counts if it targets a server.
 	timesOut := n.Action == script.Timeout{}.Verb() && len(n.Named.Servers()) > 0
 	return n.Kind == cluster.NoteAction && (timesOut || n.Fault || n.Says == cluster.SaysOperationBegins)
 }
 
-// Variants returns the captions of a stop for all answers, so that the layout can reserve their room.
-// It leaves out hints, short captions, and those whose text only a run can give.
+// Variants returns stop's caption for every possible answer, so that the layout can reserve enough space. It omits
+// hints, short captions, and text that depends on running the scenario.
 func (cs *Captions) Variants(stop int) []Variant {
 	plain := Caption{Stop: stop, Caption: widget.Caption{Text: cs.stops.all[stop].Text}}
 	experiment := Caption{Stop: stop, Caption: widget.Caption{Lead: experimentLead}}
 	all := []Variant{{Caption: plain}, {Caption: experiment, Acts: true}}
 	if cs.stops.all[stop].Turns != nil {
-		return all // a task in turns has its own screen
+		return all // a turn-based task has its own screen
 	}
 
 	addReplies := func(asked int) {
 		for choice := unanswered; choice < len(cs.stops.question(asked).Choices); choice++ {
 			reply := plain
-			cs.addReply(&reply, asked, choice)
+			cs.addFeedback(&reply, asked, choice)
 			all = append(all, Variant{Caption: reply})
 		}
 	}
@@ -268,10 +268,10 @@ func (cs *Captions) Variants(stop int) []Variant {
 		for choice := range question.Choices {
 			watch := plain
 			watch.Lead = watchLead
-			watch.More = []string{ownAnswer(question, choice)}
+			watch.More = []string{yourAnswer(question, choice)}
 			all = append(all, Variant{Caption: watch})
 		}
-	case cs.stops.question(stop-1) != nil: // a note shows the reply to the question before it
+	case cs.stops.question(stop-1) != nil: // a note carries the feedback for the preceding question
 		addReplies(stop - 1)
 	}
 	return all

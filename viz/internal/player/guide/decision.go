@@ -9,8 +9,8 @@ import (
 	"raftarium/raft"
 )
 
-// decision names the decisions of a server that a stop teaches: those about the requests of one sender, or else its
-// count for one entry.
+// decision selects which of a server's decisions a stop teaches: either its replies to one sender's requests, or its
+// acknowledgement count for the entry at index counted.
 type decision struct {
 	server  raft.ID
 	request raft.MessageKind
@@ -18,8 +18,9 @@ type decision struct {
 	counted raft.Index
 }
 
-// latestIn returns the latest such decision after an event, or an earlier refused check, which the leader has yet to
-// repair. Of several accepted checks in a row, it returns the first, because that one ends the repair.
+// latestIn returns the latest matching decision after the event since. A failed consistency check counts even if it's
+// older, because the leader has yet to repair that log. Given several successful checks in a row, it returns the first,
+// which is the one that completed the repair.
 func (taught decision) latestIn(v *cluster.View, since netsim.EventID) (latest *cluster.RequestDecision) {
 	isCheck := taught.request == raft.KindAppendEntries
 	for d := range v.Decisions() {
@@ -39,16 +40,16 @@ func (taught decision) latestIn(v *cluster.View, since netsim.EventID) (latest *
 	return latest
 }
 
-// Taught is the decision that a lesson draws: one about a request, or else the count of a leader for an entry. The zero
-// value is none.
+// Taught is the decision that a lesson draws: either Request, or Leader's acknowledgement count for Entry. The zero
+// value means none.
 type Taught struct {
 	Request *cluster.RequestDecision // valid until the next event
 	Leader  raft.ID
 	Entry   raft.Index
 }
 
-// facts returns a text that changes with the drawn decision. It is "" if there is none.
-func (t Taught) facts(v *cluster.View) string {
+// fingerprint returns a string that changes when the drawn decision does, or "" if there is none.
+func (t Taught) fingerprint(v *cluster.View) string {
 	if d := t.Request; d != nil {
 		return fmt.Sprint(d.Term, d.Index, d.Yes)
 	}

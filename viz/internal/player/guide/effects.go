@@ -8,32 +8,32 @@ import (
 	"raftarium/netsim/cluster/lecture"
 )
 
-// Effects describes the finished turns of an attempt. Its lists belong to a cache, so the caller must not change them.
+// Effects describes an attempt's finished turns. The slices belong to a cache and must not be modified.
 type Effects struct {
-	FirstMoves  []*lecture.Move // the moves that the task offers at its start
+	FirstMoves  []*lecture.Move // the moves available at the start of the task
 	Texts       []string        // a description of each turn
-	Views       []*cluster.View // the view after each turn, up to an error
-	SkipReasons []string        // a sentence for each move that a replay has skipped as impossible
+	Views       []*cluster.View // the view after each turn, until the first error
+	SkipReasons []string        // why each move skipped by a replay was impossible
 }
 
-// effectCache computes the [Effects] of an attempt. It plays the moves in a session of its own, because a link opens at
-// the last turn, and a description needs the state after each. It may have more moves than the attempt, as after Undo.
+// effectCache computes an attempt's [Effects]. It replays the moves in a private session, because it needs the state
+// after every turn, whereas a link opens at the last. It may hold more moves than the attempt, for example after Undo.
 type effectCache struct {
-	// The cache is valid for an attempt with these values.
+	// The cache key.
 	task   *lecture.Task
-	real   bool     // the moves play on real Raft, with the rule that the puzzle has switched off
-	replay []string // the names of the moves that play by themselves, or nil
+	real   bool     // the moves run on real Raft, with the puzzle's rule back on
+	replay []string // the names of the moves being replayed automatically, or nil
 
-	session  *cluster.Session // after the moves; nil after an error
-	first    []*lecture.Move  // offered at the start
-	moves    []*lecture.Move  // played so far
+	session  *cluster.Session // the state after moves; nil after an error
+	first    []*lecture.Move  // the moves available at the start
+	moves    []*lecture.Move  // the moves played so far
 	texts    []string         // the description of each move
-	deadEnds []string         // the text of the dead end after each move, or "", up to an error
-	views    []*cluster.View  // after each move, up to an error
-	skips    []string         // the reason for each move that the replay has skipped as impossible
+	deadEnds []string         // the dead-end message (or "") after each move, until the first error
+	views    []*cluster.View  // the view after each move, until the first error
+	skips    []string         // why each move skipped by the replay was impossible
 }
 
-// finishedMoves returns the moves of an attempt whose turns are over.
+// finishedMoves returns a's moves, except one whose turn is still running.
 func finishedMoves(a *lecture.Attempt) []*lecture.Move {
 	if a.InTurn {
 		return a.Moves[:len(a.Moves)-1]
@@ -41,9 +41,9 @@ func finishedMoves(a *lecture.Attempt) []*lecture.Move {
 	return a.Moves
 }
 
-// update plays those finished moves of an attempt that are new. It starts again if the cache has another run.
+// update plays any of a's finished moves that aren't cached yet. It starts over if the cache is for a different run.
 func (e *effectCache) update(code cluster.Code, a *lecture.Attempt, real bool) {
-	// The cache stays valid while one list of moves begins with the other.
+	// The cache stays valid as long as one list of moves is a prefix of the other.
 	finished := finishedMoves(a)
 	shared := min(len(finished), len(e.moves))
 	sameRun := e.task == a.Task && e.real == real && slices.Equal(e.replay, a.Replay)
@@ -62,8 +62,8 @@ func (e *effectCache) update(code cluster.Code, a *lecture.Attempt, real bool) {
 	}
 }
 
-// of returns the effects of the attempt of the last update.
-func (e *effectCache) of(a *lecture.Attempt) Effects {
+// effectsOf returns a's effects. Call update with a first.
+func (e *effectCache) effectsOf(a *lecture.Attempt) Effects {
 	turns := len(finishedMoves(a))
 	return Effects{
 		FirstMoves:  e.first,
@@ -73,10 +73,10 @@ func (e *effectCache) of(a *lecture.Attempt) Effects {
 	}
 }
 
-// earlierDeadEnd returns the text of the first dead end before the last move of the attempt of the last update, or "".
-// No later move leads out of it, so the advice of a later dead end would be false.
+// earlierDeadEnd returns the message for the first dead end before a's last move, or "". No later move can escape it,
+// so a later dead end's advice would be wrong. Call update with a first.
 func (e *effectCache) earlierDeadEnd(a *lecture.Attempt) string {
-	earlierMoves := max(len(e.of(a).Views)-1, 0)
+	earlierMoves := max(len(e.effectsOf(a).Views)-1, 0)
 	for i, text := range e.deadEnds[:earlierMoves] {
 		if text != "" {
 			return fmt.Sprintf("After move %d: %s", i+1, text)
@@ -89,8 +89,8 @@ func (e *effectCache) earlierDeadEnd(a *lecture.Attempt) string {
 func (e *effectCache) addSkips(a *lecture.Attempt) {
 	for len(e.skips) < len(a.Skipped) {
 		position := a.Skipped[len(e.skips)]
-		// A position in the replay counts played and skipped moves. This skip must wait for the moves before it,
-		// because its reason depends on the state of the session.
+		// position counts both played and skipped moves. The reason for a skip depends on the session's state, so wait
+		// until the earlier moves have been played.
 		if position > len(e.moves)+len(e.skips) {
 			return
 		}

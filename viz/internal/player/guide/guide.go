@@ -11,18 +11,18 @@ import (
 	"raftarium/viz/internal/player/playback"
 )
 
-// Guide carries out the commands that move the user between the stops of one run. Next plays to the following stop, so
-// that the user sees what happens on the way. Back jumps. In an unscripted future, both first return to the current stop.
+// Guide implements the commands that move between a run's stops. Next plays up to the following stop, so that the user
+// sees what happens, whereas Back jumps. In an unscripted future, both first return to the current stop.
 type Guide struct {
 	player *playback.Player
 	owner  Owner
 
-	tour             // the present one
-	suspended []tour // the tours that demonstrations have replaced, oldest first
+	tour             // the current tour
+	suspended []tour // tours interrupted by demonstrations, oldest first
 }
 
-// tour is a list of stops with all the state that belongs to it. The guide replaces it as a whole, so a caller must not
-// keep a pointer to one of its parts. The parts that most callers need are embedded.
+// tour is a list of stops and all its associated state. The guide replaces it wholesale, so callers must not hold on to
+// its components. The most commonly used ones are embedded.
 type tour struct {
 	*StopList
 	*Position
@@ -34,16 +34,16 @@ type tour struct {
 	Staging    *Staging
 	Picture    *Picture
 
-	way         *way
-	leftAttempt leftAttempt
+	stopPlayer   *stopPlayer
+	savedAttempt savedAttempt
 }
 
-// New returns a guide without stops.
+// New returns a guide with no stops.
 func New(player *playback.Player, owner Owner) *Guide {
 	return &Guide{player: player, owner: owner, tour: newTour(player, owner, &StopList{})}
 }
 
-// newTour connects the parts for a list of stops.
+// newTour wires up the components for a list of stops.
 func newTour(p *playback.Player, owner Owner, stops *StopList) tour {
 	pos := &Position{player: p, setting: owner.Setting, stops: stops, destination: NoStop}
 	t := tour{StopList: stops, Position: pos}
@@ -53,41 +53,40 @@ func newTour(p *playback.Player, owner Owner, stops *StopList) tour {
 	t.Staging = &Staging{player: p, stops: stops, pos: pos, turns: t.Turns, tasks: t.Tasks}
 	t.Picture = &Picture{player: p, stops: stops, pos: pos, questions: t.Questions, turns: t.Turns}
 	t.Captions = &Captions{player: p, owner: owner, stops: stops, pos: pos, questions: t.Questions, tasks: t.Tasks, staging: t.Staging}
-	t.way = &way{player: p, owner: owner, stops: stops, pos: pos, staging: t.Staging, picture: t.Picture}
-	t.TurnPlayer = &TurnPlayer{player: p, owner: owner, stops: stops, pos: pos, turns: t.Turns, tasks: t.Tasks, way: t.way}
+	t.stopPlayer = &stopPlayer{player: p, owner: owner, stops: stops, pos: pos, staging: t.Staging, picture: t.Picture}
+	t.TurnPlayer = &TurnPlayer{player: p, owner: owner, stops: stops, pos: pos, turns: t.Turns, tasks: t.Tasks, stopPlayer: t.stopPlayer}
 	return t
 }
 
-// eventsAtOnce is the number of events that the search for stops computes when a scenario opens.
-// Later ticks do the rest.
-const eventsAtOnce = 30_000
+// initialSearchEvents is how many events are searched for stops when a scenario opens. Later ticks do the rest.
+const initialSearchEvents = 30_000
 
-// Begin starts the search for the stops of the run that the player has just loaded.
+// Begin starts searching for stops in the run that the player has just loaded.
 func (g *Guide) Begin(code cluster.Code) {
 	if !g.StopList.beginSearch(code, g.player.Run) {
 		return
 	}
-	if g.Asks() { // the timeline must not show an answer in the meantime
+	if g.Asks() { // find them all now, so that the timeline can't reveal an answer
 		g.FindStops(playback.MaxEvents)
 	} else {
-		g.FindStops(eventsAtOnce)
+		g.FindStops(initialSearchEvents)
 	}
 }
 
-// FindStops continues the search for stops by a number of events, and reports whether it found any.
+// FindStops searches the given number of further events, and reports whether it found any new stops.
 func (g *Guide) FindStops(events int) bool {
 	if !g.FindingStops() {
 		return false
 	}
 	found := g.StopList.search(events)
 	if found {
-		g.Turns.forgetAttempt() // the playhead may be in a new task
+		g.Turns.invalidateAttempt() // the playhead may be in a new task
 	}
 	g.Questions.updateLimit()
 	return found
 }
 
-// ForgetFuture ends the tour if it needs a future that was deleted.
+// ForgetFuture ends any demonstrations, and also the tour if it depends on the deleted future f.
 func (g *Guide) ForgetFuture(f *travel.Future) {
 	for g.EndDemo() { // a demonstration may lead back to the deleted future
 	}
@@ -96,21 +95,21 @@ func (g *Guide) ForgetFuture(f *travel.Future) {
 	}
 }
 
-// JumpTo jumps to a stop. A question there is open again.
+// JumpTo jumps to stop, reopening its question if it has one.
 func (g *Guide) JumpTo(stop int) {
 	g.Position.rejoin()
-	g.leftAttempt = leftAttempt{}
+	g.savedAttempt = savedAttempt{}
 	g.Questions.restartAt(stop)
 	g.player.JumpTo(g.StopList.playheadAt(stop), g.pauseOnArrival())
 }
 
-// pauseOnArrival returns the end of a jump to a stop. A demonstration may end during the jump, so the function looks up
-// the tour only when it arrives.
+// pauseOnArrival returns the Arrival for a jump to a stop. The callback only looks up the tour on arrival, because a
+// demonstration may end during the jump.
 func (g *Guide) pauseOnArrival() playback.Arrival {
-	return playback.Arrival{Arrived: func() { g.way.arrive() }}
+	return playback.Arrival{Arrived: func() { g.stopPlayer.arrive() }}
 }
 
-// PlayTo plays the run to a stop. For a stop in another future, it first goes back to the fork.
+// PlayTo plays the run up to stop. If that's in another future, it first goes back to the fork.
 func (g *Guide) PlayTo(stop int) {
 	p := g.player
 	stops := g.StopList
@@ -118,14 +117,14 @@ func (g *Guide) PlayTo(stop int) {
 	// jump, because both clear the destination through Interrupt.
 	depart := func() {
 		if g.StopList != stops {
-			return // another tour has begun during the jump, and stop isn't one of its stops
+			return // the tour changed during the jump, so stop is no longer valid
 		}
 		g.Questions.listChoices(false)
-		g.way.depart(stop)
+		g.stopPlayer.depart(stop)
 	}
 
 	g.Questions.reopen(stop)
-	// Start at the present instant, or at the fork if the two futures have already parted.
+	// Start from the current position, or from the fork if the futures have already diverged.
 	from := playback.Playhead{Future: g.Future(stop), At: p.Travel.Now()}
 	if from.Future == p.Travel.Current() {
 		p.Halt()
@@ -138,12 +137,12 @@ func (g *Guide) PlayTo(stop int) {
 	p.JumpTo(from, playback.Arrival{Arrived: depart})
 }
 
-// Pass lets the virtual time d of one tick pass. It pauses at the next stop, and when a task is solved. If no stop is
-// ahead, it does nothing and returns false, and the caller must advance the run itself.
+// Pass advances the run by one tick of virtual length d, pausing at the next stop or when a task is solved. If no stop
+// is ahead, it returns false and the caller must advance the run itself.
 func (g *Guide) Pass(d time.Duration, speed playback.Speed) bool {
 	switch {
 	case g.PlaysToStop():
-		g.way.advance(g.Position.destination, d, speed)
+		g.stopPlayer.advance(g.Position.destination, d, speed)
 	case g.TaskOpen():
 		g.passInTask(d)
 	case !g.PausesAtStops() || g.InUnscriptedFuture():
@@ -152,37 +151,36 @@ func (g *Guide) Pass(d time.Duration, speed playback.Speed) bool {
 		// After Play, the run stays in its future. The following stop may be in another one, behind the playhead or on
 		// a branch that this future never reaches.
 		stop := g.Following()
-		if stop == NoStop || g.StopList.instantOf(stop).Events <= g.player.View.Events || !g.Position.leadsTo(stop) {
+		if stop == NoStop || g.StopList.positionOf(stop).Events <= g.player.View.Events || !g.Position.leadsTo(stop) {
 			return false
 		}
-		g.way.advance(stop, d, speed)
+		g.stopPlayer.advance(stop, d, speed)
 	}
 	return true
 }
 
-// passInTask lets time pass in a task, and pauses at the event that solves it.
+// passInTask advances the run during a task, and pauses at the event that solves it.
 func (g *Guide) passInTask(d time.Duration) {
 	p := g.player
 	known := len(p.World.Stops())
 	p.PassTo(p.View.Now.Add(d), p.Budget)
 	if praise, _ := g.Task(); praise != "" {
-		// The tick may have run past the success, so go back to the first stop that it has added.
+		// The tick may have overshot, so go back to the first stop that it added.
 		p.JumpToEvent(p.World.Stops()[known].Event, g.pauseOnArrival())
 	}
 }
 
-// Next takes the next step of the tour. Usually it plays to the next stop, and on the way there it
-// skips the rest of the way. A presentation first shows the choices of a question and the hints of
-// a task. Next returns false if no step is left.
+// Next takes the tour's next step, and returns false if there is none. Usually it plays to the next stop, or skips
+// ahead to it if already on the way. In a presentation, it first reveals a question's choices or a task's hints.
 func (g *Guide) Next() bool {
 	if g.TurnPlayer.next() {
 		return true
 	}
 	if g.player.Seeking() {
-		return true // the last step is not over
+		return true // the previous step is still in progress
 	}
 
-	// In a task, the user's own future is the point. Only a presenter leaves it, when no hint is left to show.
+	// In a task, the user is meant to be in their own future. Only a presenter leaves it, after running out of hints.
 	presenting := g.owner.Setting().Presenting
 	praise, inTask := g.Task()
 	givesUpTask := presenting && praise == "" && !g.HasMoreHints()
@@ -191,13 +189,13 @@ func (g *Guide) Next() bool {
 	switch {
 	case g.PlaysToStop():
 		g.JumpTo(g.Position.destination)
-	// The presenter has left the work on a task with Back, and Next undoes that.
+	// The presenter left an attempt with Back, and Next undoes that.
 	case g.WayToAttempt() == Forward:
 		g.returnToAttempt()
 	case returnsToStop:
 		g.leaveAttempt(Backward)
 	case g.player.AtQuestion() && !presenting:
-		g.player.Refuses() // it asks for an answer
+		g.player.Refuses() // prompts for an answer
 	case g.player.AtQuestion() && !g.Questions.ChoicesShown():
 		g.Questions.listChoices(true)
 	case g.player.AtQuestion():
@@ -216,12 +214,12 @@ func (g *Guide) Next() bool {
 // there is no such stop.
 func (g *Guide) Back() bool {
 	if g.player.Seeking() {
-		return true // the last step is not over
+		return true // the previous step is still in progress
 	}
 
 	stop := g.Position.preceding()
 	switch {
-	// The user has made a move in a task in turns, which is a task with a list of moves to choose from.
+	// The user has made a move in a turn-based task.
 	case g.Turns.Attempt() != nil && g.InUnscriptedFuture():
 		g.TurnPlayer.UndoMove()
 	case g.WayToAttempt() == Backward:
@@ -236,46 +234,45 @@ func (g *Guide) Back() bool {
 	return true
 }
 
-// leaveAttempt jumps to the current stop. In a task of a presentation, a step in the direction wayBack
-// then undoes the jump.
-func (g *Guide) leaveAttempt(wayBack Direction) {
-	// Read the attempt before the jump, and store it afterwards, because JumpTo moves the playhead and forgets any
-	// left attempt.
-	left := leftAttempt{playhead: g.player.Playhead(), task: g.Current(), wayBack: wayBack}
+// leaveAttempt jumps back to the current stop. During a presentation's task, pressing returnKey then undoes the jump.
+func (g *Guide) leaveAttempt(returnKey Direction) {
+	// Capture the attempt before the jump but store it afterwards, because JumpTo moves the playhead and clears
+	// savedAttempt.
+	saved := savedAttempt{playhead: g.player.Playhead(), task: g.Current(), returnKey: returnKey}
 	_, inTask := g.Task()
-	g.JumpTo(max(left.task, 0))
+	g.JumpTo(max(saved.task, 0))
 	if inTask && g.owner.Setting().Presenting {
-		g.leftAttempt = left
+		g.savedAttempt = saved
 	}
 }
 
-// WayToAttempt returns the direction of the step that returns to an attempt, or NoDirection.
+// WayToAttempt returns the key that would bring back the saved attempt, or NoDirection.
 func (g *Guide) WayToAttempt() Direction {
-	a := &g.leftAttempt
-	// The way back is open only while the presentation still rests at the start of that task. It closes when the user
-	// deletes the attempt's future, or acts again and so enters a future that no stop describes.
+	a := &g.savedAttempt
+	// That's only possible while the presentation is still at the start of the task, and the user hasn't acted again or
+	// deleted the attempt's future.
 	exists := slices.Contains(g.player.Travel.Futures(), a.playhead.Future)
 	if !exists || !g.owner.Setting().Presenting || g.InUnscriptedFuture() || !g.At(a.task) {
 		return NoDirection
 	}
-	return a.wayBack
+	return a.returnKey
 }
 
-// returnToAttempt jumps to the instant at which the lecturer has left the attempt.
+// returnToAttempt jumps to where the lecturer left the attempt.
 func (g *Guide) returnToAttempt() {
-	to := g.leftAttempt.playhead
-	g.leftAttempt = leftAttempt{}
+	to := g.savedAttempt.playhead
+	g.savedAttempt = savedAttempt{}
 	g.player.JumpTo(to, g.pauseOnArrival())
 }
 
-// Answer answers the question at the playhead with the index of a choice. The run then shows the result.
+// Answer submits a choice index for the question at the playhead, and plays on to the result.
 func (g *Guide) Answer(choice int) {
 	if asked := g.Questions.answer(choice); asked != NoStop && g.StopList.hasResultNote(asked) {
 		g.PlayTo(asked + 1)
 	}
 }
 
-// Leave ends a demonstration, or else the tour. The run stays, and shows all its events.
+// Leave ends the current demonstration, or else the tour. The run stays open, with all its events visible.
 func (g *Guide) Leave() {
 	if g.EndDemo() {
 		return
@@ -284,7 +281,7 @@ func (g *Guide) Leave() {
 	g.Questions.updateLimit()
 }
 
-// Resume returns to a tour that the user has left. The playhead stays.
+// Resume rejoins a tour that the user left, without moving the playhead.
 func (g *Guide) Resume() {
 	if !g.Position.left {
 		return
@@ -298,8 +295,8 @@ func (g *Guide) Resume() {
 	g.Questions.SkipTo(g.player.Travel.Current(), g.player.View.Now, g.player.View.Events)
 }
 
-// ReplaceStops suspends the tour for one with the stops of a demonstration, which are notes at instants of the current
-// future. Calls may nest, and each EndDemo undoes one.
+// ReplaceStops suspends the tour and switches to a demonstration's stops, which must be notes in the current future.
+// Calls may nest, and each EndDemo undoes one.
 func (g *Guide) ReplaceStops(stops []cluster.Stop) {
 	g.suspended = append(g.suspended, g.tour)
 	g.tour = newTour(g.player, g.owner, demoStops(stops, g.player.Travel.Current()))
@@ -311,8 +308,8 @@ func (g *Guide) PlayDemo(d Demo) {
 	g.Position.beginDemo(d)
 	g.player.Refresh()
 	now := g.player.View.Now
-	// Playing must not pass a question or a task. If one is at or before the playhead, or if no stop is ahead, the
-	// demonstration begins at its first stop.
+	// Don't skip over a question or a task. If one is at or before the playhead, or no stop is ahead, start from the
+	// first stop.
 	later := slices.IndexFunc(g.Stops(), func(s lecture.Stop) bool { return s.At > now || s.Ask != nil || s.Task })
 	if later < 0 || g.Stops()[later].At <= now {
 		g.JumpTo(0)
@@ -321,7 +318,7 @@ func (g *Guide) PlayDemo(d Demo) {
 	g.PlayTo(later)
 }
 
-// EndDemo brings back the tour from before ReplaceStops, and reports whether there was such a call.
+// EndDemo restores the tour that ReplaceStops suspended, and reports whether there was one.
 func (g *Guide) EndDemo() bool {
 	last := len(g.suspended) - 1
 	if last < 0 {
@@ -333,21 +330,21 @@ func (g *Guide) EndDemo() bool {
 	return true
 }
 
-// ProtectStops makes the next action start a new future if it could move or trigger a stop of the current one. It
-// extends the current future beyond the playhead, because an action before the end of a future always forks. Call
-// ProtectStops before each action of the user.
+// ProtectStops must be called before each user action. If the action could move or trigger one of the current future's
+// stops, it forces a fork. It does that by extending the future past the playhead, since acting before the end of a
+// future always forks.
 func (g *Guide) ProtectStops() {
 	p := g.player
-	// Only a future with stops of its own needs protection. Waiting has each "when" that an action could still trigger.
+	// Only a future with stops of its own needs protection. Waiting lists each "when" that an action could still
+	// trigger.
 	if g.StopList.firstIn(p.Travel.Current()) != NoStop && (len(p.World.Waiting()) > 0 || g.HasTurns()) {
 		p.Travel.Extend(p.View.Now + 1)
 	}
 }
 
-// EndsScript reports whether an action of the user drops the later steps of a lesson or a presentation, because their
-// faults would look like effects of the action. A switched rule keeps the steps, which then show the purpose of the
-// rule. So does commentary, such as a note. Only the first action can drop them: after it, the run is in an unscripted
-// future.
+// EndsScript reports whether user action a should discard the remaining steps of a lesson or presentation, whose faults
+// would otherwise look like its effects. Commentary keeps the steps. So does switching a rule, since they then show
+// what the rule is for. Only the first action can discard them, because the future is unscripted after that.
 func (g *Guide) EndsScript(a script.Action) bool {
 	_, inTask := g.Task()
 	presents := g.Active() && (g.owner.Setting().Presenting || g.Demo() != nil)
@@ -356,8 +353,8 @@ func (g *Guide) EndsScript(a script.Action) bool {
 	return lectures && !inTask && !keepsScript && !g.InUnscriptedFuture()
 }
 
-// ExplainsViolations reports whether the stops, and not an alarm, report violations.
-// In a task, a violation may be the goal. Elsewhere, the stops can explain one only in a future that they describe.
+// ExplainsViolations reports whether the stops explain violations, so that no alarm is needed. In a task, a violation
+// may be the goal. Elsewhere, the stops can only explain violations in a scripted future.
 func (g *Guide) ExplainsViolations() bool {
 	if _, inTask := g.Task(); inTask {
 		return true

@@ -5,35 +5,35 @@ import (
 	"raftarium/netsim/cluster"
 )
 
-// Setting has the facts about the interface on which the behaviour of a guide depends.
+// Setting holds the interface state that affects a guide's behaviour.
 type Setting struct {
-	File   *scenarios.Scenario // its comments have the summary and the hints; never nil
-	Name   string              // the name of the run
-	Listed bool                // the library of scenarios offers the file, which need not be a built-in one
+	File   *scenarios.Scenario // supplies the summary and hints; never nil
+	Name   string              // the run's name
+	Listed bool                // File is in the scenario library, though not necessarily built in
 	// BuiltIn means that the file is one of raftarium's own, and runs with its own settings.
 	BuiltIn bool
-	// Presenting is the mode for a lecture hall. An embedded presentation is a part of another page.
+	// Presenting is set in presentation mode, and Embedded if the visualizer is inside another page.
 	Presenting, Embedded bool
-	// ActedInVain means that the user has just acted, and that nothing has changed.
+	// ActedInVain means that the user has just acted, but nothing changed.
 	ActedInVain bool
 }
 
-// Owner is the part of the interface that depends on the stops. The guide calls it at once.
+// Owner connects a guide to the rest of the interface. Its methods are called synchronously.
 type Owner interface {
-	// Setting returns the present setting.
+	// Setting returns the current interface state.
 	Setting() Setting
-	// Sentence returns the sentence of free play for the playhead.
+	// Sentence returns the free-play caption for the playhead.
 	Sentence() string
-	// Retell returns a note in the words of free play, without a prediction.
+	// Retell phrases n like a free-play caption, but without predictions.
 	Retell(n *cluster.Note) string
-	// Reached reports that the run has paused at a stop.
+	// Reached is called when the run pauses at a stop.
 	Reached()
-	// Answered reports that the user has answered or skipped the open question.
+	// Answered is called when the user answers or skips the open question.
 	Answered()
-	// Hinted reports that the caption has one more hint.
+	// Hinted is called when another hint is revealed.
 	Hinted()
-	// Moved reports that the attempt at a task in turns has changed, or the error of a move.
+	// Moved is called when a turn-based attempt changes. err is set if a move failed.
 	Moved(err error)
-	// LimitChanged reports that another part of the run is now hidden.
+	// LimitChanged is called when the hidden part of the run changes.
 	LimitChanged()
 }

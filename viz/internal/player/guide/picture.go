@@ -11,10 +11,10 @@ import (
 	"raftarium/viz/scene"
 )
 
-// Picture simplifies the picture for a lesson. Free play shows every detail. A lesson leaves out those that it does
-// not speak of, frames the cells that a note is about, keeps the servers in their places, and draws the decision that a
-// stop teaches. [lessonStyles] has the choices for each built-in lesson. In an unscripted future, most details return.
-// Picture changes nothing.
+// Picture simplifies the cluster view and logs for a lesson, according to [lessonStyles]. Whereas free play shows
+// everything, a lesson omits details that it doesn't discuss, outlines the cells that a note is about, keeps servers in
+// place, and draws the decision that a stop teaches. Most details come back in an unscripted future. Picture is
+// read-only.
 type Picture struct {
 	player    *playback.Player
 	stops     *StopList
@@ -23,10 +23,10 @@ type Picture struct {
 	turns     *Turns
 }
 
-// Focus returns the differences between the picture at the playhead and that of free play. Its field Unmentioned
-// is the set of details that the picture leaves out, as bits.
+// Focus returns how the drawing at the playhead should differ from free play. Its Unmentioned field is a bitmask of the
+// details to omit.
 func (p *Picture) Focus() scene.Focus {
-	f := scene.Focus{Heartbeats: p.speaksOfHeartbeats()}
+	f := scene.Focus{Heartbeats: p.discussesHeartbeats()}
 	if p.questions.HasOpen() && !p.pos.InUnscriptedFuture() { // the remark "will be overwritten" could answer a later question
 		f.Unmentioned = scene.DetailConflicts
 	}
@@ -36,7 +36,7 @@ func (p *Picture) Focus() scene.Focus {
 	}
 	unmentioned := scene.AllDetails &^ style.details
 
-	// A task in turns has its own screen, which places the servers. It needs the logs for the effect of each move.
+	// A turn-based task has its own screen, which positions the servers and needs the logs to show each move's effect.
 	if p.turns.Attempt() != nil {
 		f.Unmentioned = unmentioned &^ scene.DetailLogs
 		f.Since = p.stops.all[p.pos.Current()].Event
@@ -44,12 +44,12 @@ func (p *Picture) Focus() scene.Focus {
 	}
 
 	if p.pos.InUnscriptedFuture() {
-		// An experiment may need any detail. Only hidden logs stay hidden, because their return would move the servers.
+		// An experiment may need any detail. Only the logs stay hidden, because showing them would shift the servers.
 		f.Unmentioned = unmentioned & scene.DetailLogs
 	} else {
 		f.Unmentioned |= unmentioned
 		if previous := p.pos.preceding(); previous != NoStop && p.pos.leadsTo(previous) {
-			f.Since = p.stops.all[previous].Event // older overwrites leave the logs
+			f.Since = p.stops.all[previous].Event // hide older overwrites
 		}
 		if stop := p.pos.Current(); p.pos.At(stop) {
 			f.Cells = style.cellsAt(stop)
@@ -62,8 +62,9 @@ func (p *Picture) Focus() scene.Focus {
 	return f
 }
 
-// picturedStop returns the stop at the playhead, or else the one to which the run leads, or NoStop.
-func (p *Picture) picturedStop() int {
+// styledStop returns the stop whose style applies: the one at the playhead, or else the one being approached, or
+// NoStop.
+func (p *Picture) styledStop() int {
 	if !p.pos.inScriptedFuture() {
 		return NoStop
 	}
@@ -79,14 +80,14 @@ func (p *Picture) picturedStop() int {
 	return stop
 }
 
-// Omitted returns the notes beside the logs that the lesson leaves out now, because its caption has another subject.
+// Omitted returns the log annotations to hide because they're irrelevant to the current caption.
 func (p *Picture) Omitted() scene.LogParts {
 	style, _ := p.pos.lessonStyle()
-	return style.omitsAt(p.picturedStop())
+	return style.omitsAt(p.styledStop())
 }
 
-// OverwriteRows returns the number of rows for overwritten entries that the logs reserve, so that an overwrite changes
-// the size of no cell. The needs of a task depend on the user's moves.
+// OverwriteRows returns how many rows to reserve for overwritten entries, so that an overwrite doesn't resize the
+// cells. Turn-based tasks get the default, since their needs depend on the user's moves.
 func (p *Picture) OverwriteRows() int {
 	if style, isBuiltIn := p.pos.lessonStyle(); isBuiltIn && p.turns.Attempt() == nil {
 		return style.overwriteRows
@@ -94,25 +95,25 @@ func (p *Picture) OverwriteRows() int {
 	return 1
 }
 
-// PreparesQuestion reports whether the picture must omit its remarks on majorities, because they would answer a question
-// of the lesson. That holds from the stop before the next open question on.
+// PreparesQuestion reports whether remarks about majorities must be hidden because they would give away an answer. This
+// starts one stop before the open question.
 func (p *Picture) PreparesQuestion() bool {
 	style, _ := p.pos.lessonStyle()
-	// The destination counts, so that the remarks already vanish on the way there.
+	// Include the destination, so that the remarks disappear as soon as we head there.
 	questionIsNear := max(p.pos.Current(), p.pos.destination) >= p.questions.open-1
 	return style.asksForMajorities && p.questions.HasOpen() && questionIsNear && !p.pos.InUnscriptedFuture()
 }
 
-// TeachesDecisions reports whether any stop of the open lesson has a comparison.
+// TeachesDecisions reports whether the open lesson draws a decision at any stop.
 func (p *Picture) TeachesDecisions() bool {
 	style, _ := p.pos.lessonStyle()
 	return style.decisions != nil
 }
 
-// Taught returns the latest decision of the kind that the stop at the playhead teaches, or the stop ahead.
+// Taught returns the latest decision of the kind taught by the stop at or ahead of the playhead.
 func (p *Picture) Taught() Taught {
 	style, _ := p.pos.lessonStyle()
-	stop := p.picturedStop()
+	stop := p.styledStop()
 	taught, ok := style.decisionAt(stop)
 	if !ok || p.player.AtQuestion() {
 		return Taught{}
@@ -124,20 +125,19 @@ func (p *Picture) Taught() Taught {
 	return Taught{Request: taught.latestIn(&p.player.View, p.stops.all[max(stop-1, 0)].Event)}
 }
 
-// heartbeatWords has the words by which the author of a note refers to heartbeats, which are AppendEntries without
-// entries. Heartbeats are normally faint, and a note with one of these words makes them as visible as other messages.
+// heartbeatWords lists the words that authors use for heartbeats (empty AppendEntries). Heartbeats are normally faint,
+// but a note containing one of these words makes them as visible as other messages.
 //
-// The guide searches the prose because teachers write lessons too. The scenario format has no line for this, and
-// their files rely on the words alone.
+// We search the prose because teachers write lessons too, and the scenario format gives them no other way to ask for
+// this.
 var heartbeatWords = []string{"heartbeat", "Heartbeat", "AppendEntries"}
 
-// mentionsHeartbeats reports whether the text of a stop has one of the heartbeatWords.
 func mentionsHeartbeats(text string) bool {
 	return slices.ContainsFunc(heartbeatWords, func(word string) bool { return strings.Contains(text, word) })
 }
 
-// speaksOfHeartbeats reports whether the current stop mentions heartbeats, or the one to which the run plays.
-func (p *Picture) speaksOfHeartbeats() bool {
+// discussesHeartbeats reports whether the current or destination stop mentions heartbeats.
+func (p *Picture) discussesHeartbeats() bool {
 	if !p.pos.inScriptedFuture() {
 		return false
 	}
@@ -145,15 +145,15 @@ func (p *Picture) speaksOfHeartbeats() bool {
 	return mentions(p.pos.Current()) || mentions(p.pos.destination)
 }
 
-// userHasPartitioned reports whether the user has cut links since the run left the scenario. The servers must then
-// glide to the sides of the partition, so that the user can drag them from one side to the other.
+// userHasPartitioned reports whether the user has cut links since the run left the scenario. The servers must then move
+// to their sides of the partition, so that the user can drag them from one side to the other.
 func (p *Picture) userHasPartitioned() bool {
 	if !p.pos.InUnscriptedFuture() {
 		return false
 	}
 	scripted := p.stops.Future(max(p.pos.Current(), 0))
-	fork := p.player.Travel.Parting(p.player.Travel.Current(), scripted) // the last instant that both futures share
-	for _, step := range p.player.World.Performed() {                    // newest first
+	fork := p.player.Travel.Parting(p.player.Travel.Current(), scripted)
+	for _, step := range p.player.World.Performed() { // newest first
 		if step.At < fork.At {
 			break
 		}
@@ -165,8 +165,8 @@ func (p *Picture) userHasPartitioned() bool {
 	return false
 }
 
-// ringPlaces returns the place of each server on the ring, from 0. A server that joins takes the place of one that has
-// left, so that a replacement moves no other server.
+// ringPlaces returns each server's 0-based slot on the ring. A new server reuses the slot of one that left, so that a
+// replacement doesn't move the others.
 func ringPlaces(v *cluster.View, initialServers int) map[raft.ID]int {
 	places := map[raft.ID]int{}
 	var vacant []int
@@ -178,7 +178,7 @@ func ringPlaces(v *cluster.View, initialServers int) map[raft.ID]int {
 		}
 	}
 
-	// The servers that have joined fill the vacant places first, and then enlarge the ring.
+	// New servers fill vacant slots before enlarging the ring.
 	size := initialServers
 	for i := range v.Servers {
 		id := v.Servers[i].ID

@@ -9,29 +9,29 @@ import (
 	"raftarium/viz/internal/widget"
 )
 
-// Position finds the playhead among the stops. It doesn't store the current stop, but compares the stops that the run
-// has passed with the list. Its fields have only the facts that the run can't tell.
+// Position locates the playhead among the stops. Instead of storing the current stop, it matches the stops that the run
+// has passed against the list. It only stores what can't be derived from the run.
 type Position struct {
 	player  *playback.Player
 	setting func() Setting
 	stops   *StopList
 
-	// destination is the stop to which Next or an answer plays the run, or NoStop. The button Play sets none: it only
-	// lets time pass in the current future.
+	// destination is the stop that the run is playing to after Next or an answer, or NoStop. The Play button doesn't
+	// set it, and just advances the current future.
 	destination int
-	left        bool  // the user has left the stops, and the run plays as in free play
+	left        bool  // the user has left the tour, so the run behaves as in free play
 	demo        *Demo // nil unless the stops are a demonstration
 }
 
 // Demo describes stops that demonstrate an answer.
 type Demo struct {
 	Title string
-	Last  widget.Item // the button at the last stop
+	Last  widget.Item // the button shown at the last stop
 }
 
 func (p *Position) headFor(stop int) { p.destination = stop }
 
-// Interrupt ends the way to a stop, because time has stopped or the user has acted.
+// Interrupt clears the destination. Call it when playback stops or the user acts.
 func (p *Position) Interrupt() { p.destination = NoStop }
 
 func (p *Position) leave() {
@@ -43,17 +43,17 @@ func (p *Position) rejoin() { p.left = false }
 
 func (p *Position) beginDemo(d Demo) { p.demo = &d }
 
-// PlaysToStop reports whether the run plays to a stop.
+// PlaysToStop reports whether the run is playing to a destination stop.
 func (p *Position) PlaysToStop() bool { return p.destination != NoStop }
 
 // Demo returns the demonstration in progress, or nil.
 func (p *Position) Demo() *Demo { return p.demo }
 
-// Active reports whether the scenario has stops, and the user has not left them.
-// The stops then supply the caption. PausesAtStops and InLesson each imply Active.
+// Active reports whether the scenario has stops and the user hasn't left the tour. If so, the stops supply the caption.
+// PausesAtStops and InLesson both imply Active.
 func (p *Position) Active() bool { return len(p.stops.all) > 0 && !p.left }
 
-// Left reports whether the scenario has stops, and the user has left them.
+// Left reports whether the scenario has stops but the user has left the tour.
 func (p *Position) Left() bool { return len(p.stops.all) > 0 && p.left }
 
 // PausesAtStops reports whether the run pauses at each stop. A plain file with notes plays through them.
@@ -66,13 +66,13 @@ func (p *Position) PausesAtStops() bool {
 	return needsUser || s.Listed || s.File.Lesson() || s.Presenting || p.demo != nil
 }
 
-// InLesson reports whether the user follows a lesson of the course, or a scenario with a task in turns. Unlike
-// PausesAtStops, it is false for other files of the library, and during a demonstration.
+// InLesson reports whether the user is following a course lesson or a scenario with a turn-based task. Unlike
+// PausesAtStops, it's false for other library files and during a demonstration.
 func (p *Position) InLesson() bool {
 	return p.Active() && p.demo == nil && (p.stops.hasTurns || p.setting().File.Lesson())
 }
 
-// lessonStyle returns the style of the open lesson. ok is false unless the user follows a built-in one.
+// lessonStyle returns the open lesson's style. ok is false unless the user is following a built-in lesson.
 func (p *Position) lessonStyle() (style lessonStyle, ok bool) {
 	setting := p.setting()
 	if !setting.BuiltIn || !p.InLesson() {
@@ -91,13 +91,14 @@ func (p *Position) InUnscriptedFuture() bool {
 // inScriptedFuture reports whether the stops describe the current future. It implies Active too.
 func (p *Position) inScriptedFuture() bool { return p.Active() && !p.InUnscriptedFuture() }
 
-// Current returns the last stop up to the playhead, or NoStop.
+// Current returns the last stop at or before the playhead, or NoStop.
 func (p *Position) Current() int {
 	stop, _ := p.locate()
 	return stop
 }
 
-// locate returns the current stop, and the later stops of the run that the list lacks, such as the praise for a task.
+// locate returns the current stop, plus any unlisted stops that the run has passed since, such as a task's success
+// message.
 func (p *Position) locate() (stop int, later []cluster.Stop) {
 	passed := p.player.World.Stops()
 	for i, s := range slices.Backward(passed) {
@@ -108,16 +109,16 @@ func (p *Position) locate() (stop int, later []cluster.Stop) {
 	return NoStop, passed
 }
 
-// At reports whether the playhead rests at a stop.
+// At reports whether the playhead is exactly at stop.
 func (p *Position) At(stop int) bool {
-	return stop != NoStop && p.player.Travel.Now() == p.stops.instantOf(stop)
+	return stop != NoStop && p.player.Travel.Now() == p.stops.positionOf(stop)
 }
 
 // Following returns the stop after the playhead, or NoStop.
 func (p *Position) Following() int {
 	current, f := p.Current(), p.player.Travel.Current()
 	first := p.stops.firstIn(f)
-	// If f's own stops are still ahead, the next stop of the list may be in the parent future, after the fork. f never
+	// If f's own stops are still ahead, the next stop in the list may be in the parent future, after the fork. f never
 	// reaches that stop, so its own first stop follows instead.
 	if first > current && f.Parent() != nil && p.stops.all[current+1].Event > f.Fork().Events {
 		return first
@@ -140,13 +141,13 @@ func (p *Position) preceding() int {
 	return current
 }
 
-// leadsTo reports whether the current future passes through a stop, before or after the playhead. That is so if the
-// stop is in this future, or in the past that it shares with the stop's own future.
+// leadsTo reports whether the current future passes through stop, before or after the playhead. It does if stop is in
+// this future, or precedes the point where their futures diverge.
 func (p *Position) leadsTo(stop int) bool {
 	return p.stops.Future(stop) == p.player.Travel.Current() || p.stops.all[stop].Event <= p.forkTo(stop).Events
 }
 
-// forkTo returns the last instant that the current future shares with the future of a stop.
+// forkTo returns the last position that the current future shares with stop's future.
 func (p *Position) forkTo(stop int) travel.Moment {
 	return p.player.Travel.Parting(p.stops.Future(stop), p.player.Travel.Current())
 }

@@ -8,21 +8,21 @@ import (
 	"raftarium/viz/internal/player/playback"
 )
 
-// Questions has the user's answers. A question asks the user to predict the run, so the run must not show the answer
-// first. The first question without an answer is the open one. It limits the player: no jump, and no part of the
-// timeline, goes beyond it. A jump to a later stop therefore skips the questions before it first.
+// Questions tracks the user's answers. A question asks for a prediction, so the run mustn't reveal the outcome first.
+// The first unanswered question is "open", and neither jumps nor the timeline can go beyond it. Jumping to a later stop
+// therefore starts by skipping the earlier questions.
 type Questions struct {
 	player *playback.Player
 	owner  Owner
 	stops  *StopList
 	pos    *Position
 
-	answers       map[int]int // the choice for each closed question, or unanswered, by stop
-	open          int         // the stop at the player's limit, or NoStop; only updateLimit writes it
-	choicesListed bool        // a presentation shows the choices of the open question
+	answers       map[int]int // maps each closed question's stop to a choice, or to unanswered
+	open          int         // the open question's stop, or NoStop; only updateLimit writes it
+	choicesListed bool        // the presenter has revealed the open question's choices
 }
 
-// unanswered is the answer to a question that the user has skipped.
+// unanswered is the choice recorded for a skipped question.
 const unanswered = -1
 
 // awaitsAnswer reports whether a stop has a question that the user has neither answered nor skipped.
@@ -39,8 +39,8 @@ func (q *Questions) choice(stop int) int {
 	return unanswered
 }
 
-// HasOpen reports whether a question waits for its answer, at the playhead or later. The interface must then hide
-// whatever would reveal the answer, such as other futures.
+// HasOpen reports whether a question is open, at the playhead or later. The interface must then hide whatever would
+// reveal the answer, such as other futures.
 func (q *Questions) HasOpen() bool { return q.pos.Active() && q.open != NoStop }
 
 // OpenText returns the text of the open question, or "".
@@ -51,21 +51,20 @@ func (q *Questions) OpenText() string {
 	return q.stops.all[q.open].Text
 }
 
-// RevealedBy reports whether a future may show the answer to the open question.
+// RevealedBy reports whether f might give away the open question's answer.
 func (q *Questions) RevealedBy(f *travel.Future) bool {
 	if !q.HasOpen() || f == q.stops.Future(q.open) {
 		return false
 	}
-	// Another future is harmless only if the playhead is not at the question, the future's own stops do not come after
-	// the question, and it parts from the question's future before the question. A later fork would continue the run
-	// that the user must predict.
+	// f is only safe to show if the playhead isn't at the question, f's own stops don't come after it, and f forks
+	// before it. A later fork would continue the very run that the user has to predict.
 	asked := q.stops.playheadAt(q.open)
 	forksEarlier := q.player.Travel.Parting(f, asked.Future).Before(asked.At)
 	return q.player.AtQuestion() || q.stops.firstIn(f) > q.open || !forksEarlier
 }
 
-// ChoicesShown reports whether an open question lists its choices. A presentation shows them one
-// key press later.
+// ChoicesShown reports whether the open question's choices are visible. In a presentation, revealing them takes an
+// extra key press.
 func (q *Questions) ChoicesShown() bool {
 	s := q.owner.Setting()
 	return !s.Presenting || s.Embedded || q.choicesListed
@@ -73,8 +72,8 @@ func (q *Questions) ChoicesShown() bool {
 
 func (q *Questions) listChoices(listed bool) { q.choicesListed = listed }
 
-// answer closes the open question with a choice, and returns its stop. It returns NoStop, and does nothing, if the
-// playhead is elsewhere or the question has fewer choices.
+// answer records choice for the open question and returns its stop. It does nothing and returns NoStop if the playhead
+// is elsewhere or choice is too large.
 func (q *Questions) answer(choice int) int {
 	asked := q.open
 	if !q.player.AtQuestion() || choice >= len(q.stops.question(asked).Choices) {
@@ -86,25 +85,24 @@ func (q *Questions) answer(choice int) int {
 	return asked
 }
 
-// reopen forgets the answer at a stop.
 func (q *Questions) reopen(stop int) {
 	delete(q.answers, stop)
 	q.updateLimit()
 }
 
-// restartAt forgets the answer at a stop, and skips the questions before it.
+// restartAt reopens the question at stop, and skips those before it.
 func (q *Questions) restartAt(stop int) {
 	q.choicesListed = false
 	delete(q.answers, stop)
 	q.SkipBefore(stop)
 }
 
-// SkipBefore skips the questions before a stop.
+// SkipBefore skips the questions whose stop index is less than end.
 func (q *Questions) SkipBefore(end int) {
 	q.skip(func(stop int) bool { return stop < end })
 }
 
-// SkipTo skips the questions before an instant in a future. events is 0 if only the time is known.
+// SkipTo skips the questions before the given position in f. events is 0 if only the time is known.
 func (q *Questions) SkipTo(f *travel.Future, at netsim.Time, events netsim.EventID) {
 	q.skip(func(stop int) bool {
 		s := &q.stops.all[stop]
@@ -114,7 +112,7 @@ func (q *Questions) SkipTo(f *travel.Future, at netsim.Time, events netsim.Event
 	})
 }
 
-// skip closes as unanswered each question that awaits an answer, and for which before is true.
+// skip closes every pending question for which before returns true, leaving it unanswered.
 func (q *Questions) skip(before func(stop int) bool) {
 	for stop := range q.stops.all {
 		if q.awaitsAnswer(stop) && before(stop) {
@@ -124,8 +122,8 @@ func (q *Questions) skip(before func(stop int) bool) {
 	q.updateLimit()
 }
 
-// updateLimit finds the open question, and makes the player hide the events after it. Each method that changes an answer
-// ends with it. The guide calls it when the list has grown, and when the user leaves the stops.
+// updateLimit finds the open question and makes the player hide the events after it. Call it whenever an answer
+// changes, the stop list grows, or the user leaves the tour.
 func (q *Questions) updateLimit() {
 	open := q.firstAwaitingAnswer()
 	if open == q.open {
@@ -135,7 +133,7 @@ func (q *Questions) updateLimit() {
 	if open == NoStop {
 		q.player.Travel.Limit(nil, travel.Moment{})
 	} else {
-		q.player.Travel.Limit(q.stops.Future(open), q.stops.instantOf(open))
+		q.player.Travel.Limit(q.stops.Future(open), q.stops.positionOf(open))
 	}
 	q.owner.LimitChanged()
 }

@@ -10,9 +10,9 @@ import (
 	"raftarium/viz/internal/player/playback"
 )
 
-// Staging applies the two lines with which a scenario can stage a first lesson. "hide" hides parts of the visualizer,
-// such as the terms, until the lesson has explained them. "press" hands the next action to the user as a button, which is
-// called a cue. Staging changes nothing.
+// Staging implements the two scenario lines meant for introductory lessons. "hide" conceals parts of the visualizer,
+// such as terms, until the lesson has explained them. "press" turns the next action into a button for the user, called
+// a cue. Staging is read-only.
 type Staging struct {
 	player *playback.Player
 	stops  *StopList
@@ -21,8 +21,8 @@ type Staging struct {
 	tasks  *Tasks
 }
 
-// Hidden returns the parts of the visualizer that the scenario hides at the playhead. An unscripted future
-// and a task hide nothing, except that a task in turns may hide the tools.
+// Hidden returns the parts of the visualizer that the scenario hides at the playhead. Nothing is hidden in unscripted
+// futures or tasks, except that a turn-based task may hide the tools.
 func (s *Staging) Hidden() script.Parts {
 	if s.turns.Attempt() != nil {
 		return s.player.View.Hidden & script.PartTools
@@ -44,14 +44,13 @@ func (s *Staging) Hidden() script.Parts {
 	return s.stops.all[s.pos.Following()].Hidden
 }
 
-// Cue returns the action that the scenario hands to the user at the playhead, or nil. Its button does
-// the same as Next.
+// Cue returns the action that the user is invited to trigger at the playhead, or nil. Its button is equivalent to Next.
 func (s *Staging) Cue() *lecture.Cue {
 	if !s.stops.staged || !s.pos.inScriptedFuture() || s.pos.PlaysToStop() || s.player.AtQuestion() {
 		return nil
 	}
 	current, next := s.pos.Current(), s.pos.Following()
-	// The button shows only while the run rests at a stop. In a task, the user chooses the action.
+	// The button only appears when the playhead is at a stop. In a task, the user chooses the action.
 	if !s.pos.At(current) || s.stops.all[current].Task || next == NoStop {
 		return nil
 	}
@@ -62,20 +61,20 @@ func (s *Staging) Cue() *lecture.Cue {
 		return cue
 	}
 	if cue.Event < s.pos.forkTo(next).Events {
-		return nil // the way to the next stop begins after it
+		return nil // playback would resume after the cue
 	}
 	return cue
 }
 
-// IsCued reports whether an action of the user is that of the cue at the playhead. A request need not
-// name the same server, and "leader" equals the leader's name.
+// IsCued reports whether user action a matches the current cue. A request may go to a different server, and "leader"
+// matches the leader's name.
 func (s *Staging) IsCued(a script.Action) bool {
 	cue, v := s.Cue(), &s.player.View
 	if cue == nil || cue.Action == nil || a.Verb() != cue.Action.Verb() {
 		return false
 	}
 	if do, ok := a.(script.Do); ok {
-		cued := cue.Action.(script.Do) // it has the same verb
+		cued := cue.Action.(script.Do) // safe because the verbs match
 		return do.Client == cued.Client && do.Op == cued.Op
 	}
 	if servers := serversOf(v, a); servers != nil {
@@ -84,7 +83,7 @@ func (s *Staging) IsCued(a script.Action) bool {
 	return a.String() == cue.Action.String()
 }
 
-// CueSubject returns the one server or client on which the action of a cue acts, or the zero Endpoint.
+// CueSubject returns the single server or client that cue's action targets, or the zero Endpoint.
 func CueSubject(v *cluster.View, cue *lecture.Cue) script.Endpoint {
 	switch a := cue.Action.(type) {
 	case script.Do:
@@ -100,7 +99,7 @@ func CueSubject(v *cluster.View, cue *lecture.Cue) script.Endpoint {
 	return script.Endpoint{}
 }
 
-// serversOf returns the servers of an action that has no other arguments, or nil.
+// serversOf returns the servers that a targets if they're its only arguments, or nil.
 func serversOf(v *cluster.View, a script.Action) []raft.ID {
 	switch a.(type) {
 	case script.Tear, script.Fill, script.Free, script.Bridge:

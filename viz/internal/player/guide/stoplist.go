@@ -11,27 +11,27 @@ import (
 	"raftarium/viz/internal/player/playback"
 )
 
-// NoStop stands for no stop, such as the one before the first.
+// NoStop is the index for no stop, or for the position before the first.
 const NoStop = -1
 
-// StopList has the stops of a scenario or of a demonstration. It knows nothing of the playhead or the user.
+// StopList holds the stops of a scenario or demonstration, independent of the playhead and the user.
 //
-// Only a run of the scenario tells when its stops happen, so the list grows while that search goes on. A stop keeps its
-// index.
+// Finding out when the stops occur requires running the scenario, so the list grows as that search proceeds. Indexes
+// are stable.
 type StopList struct {
-	all     []lecture.Stop        // sorted by future, and within a future by time; firstIn relies on that order
-	index   map[lecture.Key][]int // the positions in all by key; several futures may have equal stops
-	futures []*travel.Future      // by lecture.Stop.Future
+	all     []lecture.Stop        // sorted by future, then time; firstIn relies on this
+	index   map[lecture.Key][]int // indexes into all; stops in different futures can share a key
+	futures []*travel.Future      // indexed by lecture.Stop.Future
 
 	outline *lecture.Outline // finds the stops by running the scenario; nil if there are none to find
-	code    cluster.Code     // on which the scenario runs
+	code    cluster.Code     // the implementation that the scenario runs on
 
 	asks     bool // the scenario has a question, which the search may not have found yet
-	staged   bool // a known stop depends on a line "hide" or "press": see Staging
-	hasTurns bool // a known stop is a task in turns
+	staged   bool // a known stop uses "hide" or "press"; see Staging
+	hasTurns bool // a known stop is a turn-based task
 }
 
-// demoStops returns the list of a demonstration, whose stops are all in one future.
+// demoStops returns the list for a demonstration, whose stops are all in f.
 func demoStops(stops []cluster.Stop, f *travel.Future) *StopList {
 	l := &StopList{index: map[lecture.Key][]int{}, futures: []*travel.Future{f}}
 	for i, stop := range stops {
@@ -41,7 +41,7 @@ func demoStops(stops []cluster.Stop, f *travel.Future) *StopList {
 	return l
 }
 
-// beginSearch prepares the search for the stops of a run, and reports whether its scenario has any.
+// beginSearch prepares to search run for stops, and reports whether its scenario has any.
 func (l *StopList) beginSearch(code cluster.Code, run *playback.Run) bool {
 	hasStops, asks := lecture.Has(run.Base)
 	if !hasStops {
@@ -56,7 +56,7 @@ func (l *StopList) beginSearch(code cluster.Code, run *playback.Run) bool {
 	return true
 }
 
-// search continues the search by a number of events, and reports whether it found any stop.
+// search runs the given number of further events, and reports whether it found any new stops.
 func (l *StopList) search(events int) bool {
 	l.outline.Work(events)
 	known := len(l.all)
@@ -74,30 +74,30 @@ func (l *StopList) search(events int) bool {
 // FindingStops reports whether [Guide.FindStops] has work left.
 func (l *StopList) FindingStops() bool { return l.outline != nil && !l.outline.Done() }
 
-// Stops returns the stops that are known so far. The caller must not change them.
+// Stops returns the stops found so far. The caller must not modify them.
 func (l *StopList) Stops() []lecture.Stop { return l.all }
 
 // Asks reports whether the scenario has a question.
 func (l *StopList) Asks() bool { return l.asks }
 
-// HasTurns reports whether the scenario has a task in turns.
+// HasTurns reports whether the scenario has a turn-based task.
 func (l *StopList) HasTurns() bool { return l.hasTurns }
 
-// Future returns the future of a stop.
+// Future returns the future that stop belongs to.
 func (l *StopList) Future(stop int) *travel.Future { return l.futures[l.all[stop].Future] }
 
-func (l *StopList) instantOf(stop int) travel.Moment {
+func (l *StopList) positionOf(stop int) travel.Moment {
 	return travel.Moment{Events: l.all[stop].Event, At: l.all[stop].At}
 }
 
 func (l *StopList) playheadAt(stop int) playback.Playhead {
-	return playback.Playhead{Future: l.Future(stop), At: l.instantOf(stop)}
+	return playback.Playhead{Future: l.Future(stop), At: l.positionOf(stop)}
 }
 
 // last returns the last known stop, or NoStop.
 func (l *StopList) last() int { return len(l.all) - 1 }
 
-// firstIn returns the first stop that a future has of its own, after its fork, or NoStop.
+// firstIn returns the first stop after f's fork that belongs to f itself, or NoStop.
 func (l *StopList) firstIn(f *travel.Future) int {
 	k := slices.Index(l.futures, f)
 	i := sort.Search(len(l.all), func(i int) bool { return l.all[i].Future >= k })
@@ -107,14 +107,14 @@ func (l *StopList) firstIn(f *travel.Future) int {
 	return i
 }
 
-// isScripted reports whether the stops describe a future. The first future belongs to the scenario even if it has no
-// stop of its own.
+// isScripted reports whether the stops describe f. The first future belongs to the scenario even if it has no stop of
+// its own.
 func (l *StopList) isScripted(f *travel.Future) bool {
 	return slices.Index(l.futures, f) == 0 || l.firstIn(f) != NoStop
 }
 
-// find returns the stop that a run in future f has passed as s, or NoStop. A key has the event, the time and the text of
-// a stop, so several futures may have one with the same key. The one in f, or else in its nearest ancestor, wins.
+// find returns the index of s, a stop that the run passed in future f, or NoStop. Stops are matched by event, time and
+// text, so several futures may have a match. The one in f or its nearest ancestor wins.
 func (l *StopList) find(s cluster.Stop, f *travel.Future) int {
 	equal := l.index[lecture.KeyOf(s)]
 	if equal == nil {
@@ -130,8 +130,8 @@ func (l *StopList) find(s cluster.Stop, f *travel.Future) int {
 	return equal[0]
 }
 
-// question returns the question of a stop, or nil. A run that contradicts the answer has none, and neither has a
-// negative stop.
+// question returns stop's question, or nil. It also returns nil if stop is negative, or if the run contradicts the
+// expected answer.
 func (l *StopList) question(stop int) *script.Ask {
 	if stop < 0 || l.all[stop].Failed != "" {
 		return nil
@@ -139,15 +139,15 @@ func (l *StopList) question(stop int) *script.Ask {
 	return l.all[stop].Ask
 }
 
-// hasResultNote reports whether the stop after a question is a plain note, which shows the result. Otherwise the reply
-// to the user's answer comes at once.
+// hasResultNote reports whether the question at stop is followed by a plain note, which shows the result. If not, the
+// user gets feedback immediately.
 func (l *StopList) hasResultNote(stop int) bool {
 	return stop < l.last() && l.all[stop+1].Ask == nil && !l.all[stop+1].Task
 }
 
-// WithoutAttempts returns the scenario of the run without the futures that the user has added, at its start.
+// WithoutAttempts returns sc with the user's futures removed and its first future selected.
 func (l *StopList) WithoutAttempts(sc script.Scenario) *script.Scenario {
-	// The stops are sorted by future, so the last stop is in the last future of the scenario itself.
+	// The stops are sorted by future, so the last stop is in the last scripted future.
 	sc.Futures = sc.Branches()[:l.all[l.last()].Future+1]
 	sc.Current = 0
 	sc.Steps = sc.Futures[0].Steps

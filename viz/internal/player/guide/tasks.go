@@ -9,11 +9,11 @@ import (
 	"raftarium/viz/internal/player/playback"
 )
 
-// Tasks tells whether the task at the playhead is solved, and has its hints.
+// Tasks determines whether the task at the playhead is solved, and tracks its hints.
 //
-// A task is a stop of a scenario at which the user must act: "Make S1 lose its entry." The scenario's line "when" has the
-// condition of success and a text of praise. When the condition holds, the run gets a triggered stop with that text.
-// A task in turns has its own rules: see [Turns].
+// A task is a stop at which the user must act: "Make S1 lose its entry." The scenario's "when" line gives the success
+// condition and a success message, called the praise. Once the condition holds, the run gains a triggered stop with
+// that message. Turn-based tasks work differently; see [Turns].
 type Tasks struct {
 	player *playback.Player
 	owner  Owner
@@ -21,12 +21,11 @@ type Tasks struct {
 	pos    *Position
 	turns  *Turns
 
-	hints     int  // the number of hints that are shown; they belong to the file, and not to one of its tasks
-	freshHint bool // no move of a task in turns has followed the last hint
+	hints     int  // how many hints are shown; hints are per file, not per task
+	freshHint bool // no move has been made since the last hint
 }
 
-// Task reports whether the playhead is in a task. praise is the text of the "when" that the user
-// has triggered, or "" while the task is not solved.
+// Task reports whether the playhead is in a task. praise is its success message, or "" until it's solved.
 func (t *Tasks) Task() (praise string, ok bool) {
 	if !t.pos.Active() {
 		return "", false
@@ -39,13 +38,12 @@ func (t *Tasks) Task() (praise string, ok bool) {
 	if t.stops.all[stop].Turns != nil {
 		a := t.turns.Attempt()
 		if a != nil && a.Over() {
-			praise = t.stops.all[stop].Text // its own screen has the result
+			praise = t.stops.all[stop].Text // the task's own screen shows the result
 		}
 		return praise, a != nil
 	}
 
-	// later has the stops that the run has passed since the task. A success does not count if the user has switched a
-	// rule of Raft on the way.
+	// Look for a triggered stop since the task began. It doesn't count if the user switched one of Raft's rules first.
 	i := slices.IndexFunc(later, func(s cluster.Stop) bool { return s.Triggered })
 	if i < 0 || t.switchedRule(t.stops.all[stop].Event, later[i].Event) {
 		return "", true
@@ -53,14 +51,14 @@ func (t *Tasks) Task() (praise string, ok bool) {
 	return later[i].Text, true
 }
 
-// TaskOpen reports whether the playhead is in a task that is not solved.
+// TaskOpen reports whether the playhead is in an unsolved task.
 func (t *Tasks) TaskOpen() bool {
 	praise, inTask := t.Task()
 	return inTask && praise == ""
 }
 
-// Solved reports whether the user has solved the task at the playhead, and with how many moves if it is in
-// turns. A solution that was only watched does not count.
+// Solved reports whether the user has solved the task at the playhead and, if it's turn-based, in how many moves.
+// Watching the solution doesn't count.
 func (t *Tasks) Solved() (moves int, ok bool) {
 	if a := t.turns.Attempt(); a != nil {
 		return len(a.Moves), a.Goal != nil && a.Replay == nil
@@ -69,30 +67,29 @@ func (t *Tasks) Solved() (moves int, ok bool) {
 	return 0, praise != ""
 }
 
-// switchedRule reports whether the user has switched a rule between two events. The praise of a
-// task may then be false.
+// switchedRule reports whether the user switched a rule during the events [from, to), which could make the success
+// message untrue.
 func (t *Tasks) switchedRule(from, to netsim.EventID) bool {
 	for _, st := range t.player.World.Performed() {
 		if st.Event >= from && st.Event < to && switchesRule(st.Action) {
-			// In a future that the stops describe, the switch is the scenario's own.
+			// In a scripted future, it was the scenario that switched the rule.
 			return t.pos.InUnscriptedFuture()
 		}
 	}
 	return false
 }
 
-// switchesRule reports whether an action switches a rule of Raft off or on.
 func switchesRule(a script.Action) bool {
 	verb := script.Final(a).Verb()
 	return verb == "without" || verb == "with"
 }
 
-// HasMoreHints reports whether an open task has a hint that is not shown yet.
+// HasMoreHints reports whether an open task has hints left to reveal.
 func (t *Tasks) HasMoreHints() bool {
 	return t.TaskOpen() && t.hints < len(t.owner.Setting().File.Hints())
 }
 
-// ShowHint shows one more hint of the task. After the last one, it starts again.
+// ShowHint reveals the next hint. After the last one, it starts over.
 func (t *Tasks) ShowHint() {
 	if t.hints >= len(t.owner.Setting().File.Hints()) {
 		t.hints = 0
@@ -102,7 +99,7 @@ func (t *Tasks) ShowHint() {
 	t.owner.Hinted()
 }
 
-// Hints returns the hints that are shown. fresh reports that no move has followed the last one.
+// Hints returns the hints revealed so far. fresh means that no move has been made since the last one.
 func (t *Tasks) Hints() (shown []string, fresh bool) {
 	if t.hints == 0 {
 		return nil, false
@@ -111,5 +108,4 @@ func (t *Tasks) Hints() (shown []string, fresh bool) {
 	return all[:min(t.hints, len(all))], t.freshHint
 }
 
-// ageHint records that a move has followed the last hint.
-func (t *Tasks) ageHint() { t.freshHint = false }
+func (t *Tasks) markHintStale() { t.freshHint = false }

@@ -10,44 +10,44 @@ import (
 	"raftarium/viz/internal/player/playback"
 )
 
-// TurnPlayer makes, takes back and replays the moves of a task in turns, and sets the pace of each turn. A turn is slow
-// while a message with an effect is in flight, and fast otherwise. A replay on real Raft also waits at its moment: see
-// [Turns].
+// TurnPlayer makes, undoes and replays the moves in a turn-based task. It plays each turn slowly while a significant
+// message is in flight (see isSignificant), and quickly otherwise. A replay on real Raft also pauses at the decisive
+// moment; see [Turns].
 type TurnPlayer struct {
-	player *playback.Player
-	owner  Owner
-	stops  *StopList
-	pos    *Position
-	turns  *Turns
-	tasks  *Tasks
-	way    *way
+	player     *playback.Player
+	owner      Owner
+	stops      *StopList
+	pos        *Position
+	turns      *Turns
+	tasks      *Tasks
+	stopPlayer *stopPlayer
 
-	ticks  int // since the last move
-	rested int // ticks since the end of the last turn of a replay
+	ticks  int // ticks since the last move
+	rested int // ticks since a replay's last turn ended
 }
 
-// The pace of a turn, in ticks.
+// Turn timing, in ticks.
 const (
-	turnHopTicks    = playback.TicksPerSecond / 4     // for one message with an effect
+	turnHopTicks    = playback.TicksPerSecond / 4     // per significant message
 	turnQuietTicks  = playback.TicksPerSecond * 3 / 4 // for a whole turn without such messages
-	turnSlowTicks   = playback.TicksPerSecond * 5 / 2 // after these, the rest of the turn is fast
-	replayRestTicks = playback.TicksPerSecond * 3 / 4 // between two moves that play by themselves
+	turnSlowTicks   = playback.TicksPerSecond * 5 / 2 // after this long, the rest of the turn is fast
+	replayRestTicks = playback.TicksPerSecond * 3 / 4 // the pause between a replay's moves
 )
 
-// Move plays a move, if it is offered.
+// Move plays m if it's currently available.
 func (t *TurnPlayer) Move(m *lecture.Move) {
 	if a := t.turns.Attempt(); a != nil && slices.Contains(a.Offered, m) {
 		t.extendAttempt(m.Actions)
 	}
 }
 
-// extendAttempt performs actions in the future of the attempt.
-// If the playhead is in the past of that future, the first action forks, and the old future is deleted.
+// extendAttempt performs actions in the attempt's future. If the playhead is before the end of that future, the first
+// action forks it and the old future is deleted.
 func (t *TurnPlayer) extendAttempt(actions []script.Action) {
 	p := t.player
 	before := p.Travel.Current()
 	if !t.pos.InUnscriptedFuture() {
-		p.Travel.Extend(p.View.Now + 1) // the action then starts a future, and the scenario's stays
+		p.Travel.Extend(p.View.Now + 1) // force a fork, to preserve the scripted future
 	}
 	var err error
 	for i := 0; i < len(actions) && err == nil; i++ {
@@ -58,13 +58,13 @@ func (t *TurnPlayer) extendAttempt(actions []script.Action) {
 
 	t.ticks = 0
 	t.rested = 0
-	t.tasks.ageHint()
-	t.turns.resetPicture()
+	t.tasks.markHintStale()
+	t.turns.showRealRaft()
 	p.Playing = err == nil
 	t.owner.Moved(err)
 }
 
-// discard deletes the future of an earlier attempt. Those of the scenario stay.
+// discard deletes an earlier attempt's future, unless it's scripted or current.
 func (t *TurnPlayer) discard(f *travel.Future) {
 	if !t.stops.isScripted(f) && f != t.player.Travel.Current() {
 		_ = t.player.Travel.Delete(f) // it fails only if Undo has deleted the future already
@@ -84,26 +84,26 @@ func (t *TurnPlayer) UndoMove() {
 	}
 	before := p.Travel.Current()
 	p.Jump(func() {
-		// A move has several actions, and Undo takes back one. It leads into a future without that action, and keeps
-		// the old one, which dropAttempt then deletes.
+		// A move consists of several actions, each needing its own Undo. Undo switches to a future without the action
+		// but keeps the old one, which dropAttempt then deletes.
 		for range a.Moves[len(a.Moves)-1].Actions {
 			p.Travel.Undo()
 		}
 	}, playback.Arrival{Arrived: func() { t.dropAttempt(before) }})
 }
 
-// dropAttempt deletes the attempt that a jump has left.
+// dropAttempt deletes the attempt in f after jumping away from it.
 func (t *TurnPlayer) dropAttempt(f *travel.Future) {
 	t.discard(f)
 	t.player.Alarm = false
 	t.owner.Moved(nil)
-	t.way.arrive()
+	t.stopPlayer.arrive()
 }
 
-// StartAgain returns to the start of a task in turns, and deletes the attempt.
+// StartAgain returns to the start of a turn-based task and deletes the attempt.
 func (t *TurnPlayer) StartAgain() { t.startWith(nil) }
 
-// startWith starts the task again, and performs the first actions of a new attempt, if there are any.
+// startWith restarts the task and then performs actions, if any.
 func (t *TurnPlayer) startWith(actions []script.Action) {
 	start := t.stops.playheadAt(t.pos.Current())
 	before := t.player.Travel.Current()
@@ -115,7 +115,7 @@ func (t *TurnPlayer) startWith(actions []script.Action) {
 	}})
 }
 
-// PlaySolution replaces the attempt with the author's.
+// PlaySolution replaces the attempt with the author's solution.
 func (t *TurnPlayer) PlaySolution() {
 	if a := t.turns.Attempt(); a != nil {
 		const onRealRaft = false
@@ -123,7 +123,7 @@ func (t *TurnPlayer) PlaySolution() {
 	}
 }
 
-// PlayOnRealRaft plays the moves of a won puzzle again, with its rules on.
+// PlayOnRealRaft replays a puzzle's winning moves with its rules switched back on.
 func (t *TurnPlayer) PlayOnRealRaft() {
 	a := t.turns.Attempt()
 	if a == nil || !a.BrokeRaft() {
@@ -133,8 +133,8 @@ func (t *TurnPlayer) PlayOnRealRaft() {
 	t.startWith(a.Task.ReplayActions(moveNames(a), onRealRaft))
 }
 
-// Tick gives one tick to the task in turns at the playhead, and reports whether the picture has changed.
-// The playhead must be in such a task. The attempt, and not the button Play, decides whether time passes.
+// Tick advances a turn-based task by one tick, and reports whether the screen needs redrawing. The playhead must be in
+// such a task. Whether time passes depends on the attempt, not on the Play button.
 func (t *TurnPlayer) Tick() bool {
 	a, p := t.turns.Attempt(), t.player
 	p.Alarm = false
@@ -154,7 +154,7 @@ func (t *TurnPlayer) Tick() bool {
 	return true
 }
 
-// passInTurn lets the time of one tick pass.
+// passInTurn plays one tick of the current turn.
 func (t *TurnPlayer) passInTurn(a *lecture.Attempt) {
 	p := t.player
 	// limit is the end of a fast tick. Task.Turn is the virtual length of a turn, and a.End is the end of this one.
@@ -162,17 +162,17 @@ func (t *TurnPlayer) passInTurn(a *lecture.Attempt) {
 	switch {
 	case t.ticks > turnSlowTicks:
 		t.passTurnTo(limit)
-	case showsEffect(&p.View):
+	case hasSignificantMessage(&p.View):
 		t.passTurnTo(min(p.View.Now.Add(p.View.Network.MaxLatency/turnHopTicks), a.End))
-	default: // a fast tick could skip a whole message, so it ends at the event that sends one with an effect
-		const mostEvents = 32
-		for range mostEvents {
+	default: // a fast tick could skip a significant message, so stop when one is sent
+		const maxEvents = 32
+		for range maxEvents {
 			next, ok := p.World.NextAt()
 			if !ok || next >= limit {
 				break
 			}
 			t.passTurnTo(next)
-			if showsEffect(&p.View) || t.turns.AtMoment() {
+			if hasSignificantMessage(&p.View) || t.turns.AtMoment() {
 				return
 			}
 		}
@@ -180,7 +180,7 @@ func (t *TurnPlayer) passInTurn(a *lecture.Attempt) {
 	}
 }
 
-// passTurnTo is like advanceTurn, but stops at the moment.
+// passTurnTo is like advanceTurn, but stops at the decisive moment.
 func (t *TurnPlayer) passTurnTo(to netsim.Time) {
 	if at, ok := t.turns.momentOfTurn(t.turns.Attempt()); ok {
 		to = min(to, at)
@@ -188,11 +188,11 @@ func (t *TurnPlayer) passTurnTo(to netsim.Time) {
 	t.advanceTurn(to)
 }
 
-// advanceTurn advances to a time within the budget of a tick, also through violations.
+// advanceTurn advances to the given time, within one tick's budget, without stopping at violations.
 func (t *TurnPlayer) advanceTurn(to netsim.Time) {
 	p := t.player
 	last := p.View.Events + netsim.EventID(p.Budget)
-	// Advance also returns at each violation, so call it until it arrives, stands still, or has used the budget.
+	// Advance returns at each violation, so repeat until it arrives, makes no progress, or exhausts the budget.
 	for before := p.Travel.Now(); !p.Travel.Advance(to, p.Budget); before = p.Travel.Now() {
 		if now := p.Travel.Now(); now == before || now.Events >= last {
 			break
@@ -200,16 +200,16 @@ func (t *TurnPlayer) advanceTurn(to netsim.Time) {
 	}
 	p.Refresh()
 	if a := t.turns.Attempt(); a != nil && !a.Running() {
-		t.way.arrive()
+		t.stopPlayer.arrive()
 	}
 }
 
-// FinishTurn plays the rest of the turn at once. Between two moves of a replay, it plays the next one.
-// It stops at the moment, and continues from there.
+// FinishTurn skips to the end of the current turn or, between a replay's moves, the next turn. It stops early at the
+// decisive moment, and the next call continues from there.
 func (t *TurnPlayer) FinishTurn() {
 	if t.turns.AtMoment() {
-		t.turns.resetPicture()
-		t.advanceTurn(t.player.View.Now + 1) // one nanosecond past the moment, so that the replay goes on
+		t.turns.showRealRaft()
+		t.advanceTurn(t.player.View.Now + 1) // step just past the decisive moment, so that the replay resumes
 		return
 	}
 	if a := t.turns.Attempt(); a != nil && a.Next != nil {
@@ -217,13 +217,13 @@ func (t *TurnPlayer) FinishTurn() {
 	}
 	// Read the attempt again, because extendAttempt may have begun a turn.
 	if a := t.turns.Attempt(); a != nil && a.InTurn {
-		t.ticks = turnSlowTicks // if the budget of events ends first, the later ticks are fast
+		t.ticks = turnSlowTicks // if the event budget runs out first, finish at the fast pace
 		t.passTurnTo(a.End)
 	}
 }
 
-// next takes the step of a remote control, and reports whether there was one. The one key leads through the hints, the
-// solution, its follow-up, and the replay on real Raft.
+// next handles the Next key, and reports whether it did anything. Repeated presses go through the hints, the solution,
+// its follow-up, and the replay on real Raft.
 func (t *TurnPlayer) next() bool {
 	a := t.turns.Attempt()
 	if a == nil {

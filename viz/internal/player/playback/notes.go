@@ -12,7 +12,7 @@ const (
 	notesAhead  = 16
 )
 
-// noteCache has the notes around the playhead. A note is the simulator's record of an event that is worth telling.
+// noteCache holds the notes around the playhead. A note is the simulator's record of a significant event.
 type noteCache struct {
 	key     noteKey
 	notes   []cluster.Note
@@ -20,13 +20,13 @@ type noteCache struct {
 	pending bool // some notes are not computed yet
 }
 
-// noteKey has the values that determine the notes around the playhead.
+// noteKey is noteCache's cache key.
 type noteKey struct {
 	future      *travel.Future
 	events, end netsim.EventID
 }
 
-// around returns the notes up to the playhead and after it. events is the number of events up to the playhead.
+// around returns the notes on either side of the playhead, which is at the given event count.
 func (c *noteCache) around(t *travel.Run, events netsim.EventID) (past, ahead []cluster.Note) {
 	if key := (noteKey{t.Current(), events, t.End().Events}); key != c.key {
 		c.key = key

@@ -1,11 +1,11 @@
-// Package playback moves the playhead of a run through time and among its futures.
+// Package playback moves a run's playhead through time and between futures.
 //
-// A [Run] is a run with all its futures, seen at the playhead. A [Player] plays it, steps it and
-// seeks in it, within a budget of events per tick. It stops time at a violation, at an open question
-// and at the limit of memory. It draws nothing, and tells its [Owner] of each change that concerns
-// the rest of the interface.
+// A [Run] holds all of a run's futures and its state at the playhead. A future is a branch: acting in the past forks a
+// new one and keeps the old.
 //
-// A future is a branch of the run: an action in the past starts a new one, and keeps the old one.
+// A [Player] plays, steps and seeks, within a budget of events per tick. It pauses at a violation, an open question or
+// the memory limit. It draws nothing, but notifies its [Owner] of changes that affect the interface. A [Pacer] keeps
+// the ticks in step with real time.
 package playback
 
 import (
@@ -22,11 +22,11 @@ import (
 	"raftarium/viz/scene"
 )
 
-// Run is a run of the cluster with all its futures, and its state at the playhead.
+// Run holds all the futures of a cluster run, and its state at the playhead.
 type Run struct {
 	Travel *travel.Run // owns the futures and the playhead; call Player.Refresh after moving it
-	// World and View show the run at the playhead. Only Travel moves the world. A seek may replace
-	// World, but View keeps its address.
+	// World and View hold the state at the playhead. Only Travel may advance World. A seek may replace World, but
+	// View's address is stable.
 	World *cluster.Session
 	View  cluster.View
 	// Base is the scenario that a restart opens: the run without the user's actions.
@@ -35,36 +35,36 @@ type Run struct {
 	Recording *recording.Recording
 	// Violations is the number of violations up to the playhead.
 	Violations int
-	// NamedViolations has the violations of View with the real names of their properties.
-	// View itself hides these names if the code has a seeded bug, because the user must find them.
+	// NamedViolations is View's list of violations with the real property names. If the code has a seeded bug, View
+	// hides them, because identifying the property is the user's task.
 	NamedViolations []check.Violation
-	// AlarmIndex is the index of the violation that stopped the run last.
+	// AlarmIndex is the index of the violation that last paused the run.
 	AlarmIndex int
 
-	lanes    *lanes
-	notes    noteCache
-	final    finalVerdict
-	next     nextEvent      // see ViolationIsNext
-	lesson   *lessonVerdict // nil unless the run is the lesson of a rule
-	skipped  int            // the number of skipped steps up to the playhead
-	toldFull bool           // the user was told that the run has ended: see checkFull
-	trouble  string         // the last problem with the machines that the user was told about
+	timelines    *timelines
+	notes        noteCache
+	final        finalVerdict
+	next         lookahead      // see ViolationIsNext
+	lesson       *lessonVerdict // nil unless the run is a rule's lesson
+	skipped      int            // the number of skipped steps up to the playhead
+	reportedFull bool           // the user was told that the run has ended; see checkFull
+	trouble      string         // the last problem that reportTrouble showed
 
-	impossibleLogs bool // the result of hasImpossibleLogs, whose search is too slow to repeat for each view
+	impossibleLogs bool // caches hasImpossibleLogs, which is too slow to call for each view
 }
 
-// Open starts the run of a scenario. It sets the observer of the options itself.
+// Open starts a run of sc. It overrides o.Observe.
 func Open(code cluster.Code, sc *script.Scenario, o travel.Options) (*Run, error) {
-	l := &lanes{of: map[*travel.Future]*scene.Timeline{}}
-	o.Observe = l.observe
+	ts := &timelines{byFuture: map[*travel.Future]*scene.Timeline{}}
+	o.Observe = ts.observe
 	t, err := travel.Open(code, sc, o)
 	if err != nil {
 		return nil, err
 	}
-	return &Run{Travel: t, Base: sc, lanes: l, impossibleLogs: hasImpossibleLogs(sc)}, nil
+	return &Run{Travel: t, Base: sc, timelines: ts, impossibleLogs: hasImpossibleLogs(sc)}, nil
 }
 
-// hasImpossibleLogs reports whether a scenario starts from given logs that Raft cannot produce.
+// hasImpossibleLogs reports whether sc starts from logs that Raft couldn't have produced.
 func hasImpossibleLogs(sc *script.Scenario) bool {
 	if sc.Config.Given.IsZero() {
 		return false
@@ -73,7 +73,7 @@ func hasImpossibleLogs(sc *script.Scenario) bool {
 	return err == nil && origin.Impossible
 }
 
-// OpenRecording starts the run that plays a recording back.
+// OpenRecording starts a run that plays back rec.
 func OpenRecording(rec *recording.Recording) (*Run, error) {
 	r, err := Open(rec.Code, rec.Scenario, travel.Options{Recording: rec.End})
 	if err != nil {
@@ -83,52 +83,52 @@ func OpenRecording(rec *recording.Recording) (*Run, error) {
 	return r, nil
 }
 
-// longestPreview is the longest part of a scenario that is computed ahead of the playhead.
-const longestPreview = 10 * time.Minute
+// maxPreview limits how much of a scenario is computed ahead of the playhead.
+const maxPreview = 10 * time.Minute
 
-// Preview lets the timeline show a scenario with a length as a whole, before it is played.
+// Preview lets the timeline show the whole scenario before it's played, if it has a set length.
 func (r *Run) Preview() {
-	// The header line "for" gives a scenario its length.
+	// The "for" header line sets the length.
 	if r.Base.Set["for"] {
-		r.Travel.Preview(netsim.Time(min(r.Base.Config.For, longestPreview)))
+		r.Travel.Preview(netsim.Time(min(r.Base.Config.For, maxPreview)))
 	}
 }
 
-// Full reports whether the run has ended because it reached its limit of memory.
+// Full reports whether the run has ended because it reached its memory limit.
 func (r *Run) Full() bool { return r.World.Full() != nil }
 
-// AtQuestion reports whether the playhead is at an open question, which limits all seeks.
-// The guide of a lesson sets that limit with Travel.Limit, and Horizon returns it.
+// AtQuestion reports whether the playhead is at an open question, which no seek can pass. A lesson's guide sets that
+// limit with Travel.Limit.
 func (r *Run) AtQuestion() bool {
 	horizon, limited := r.Travel.Horizon()
 	return limited && r.View.Events >= horizon.Events
 }
 
-// Playhead identifies an instant among all runs and futures.
+// Playhead identifies a position uniquely across runs and futures.
 type Playhead struct {
 	Future *travel.Future
 	At     travel.Moment
 }
 
-// Playhead returns the present instant.
+// Playhead returns the current position.
 func (r *Run) Playhead() Playhead { return Playhead{Future: r.Travel.Current(), At: r.Travel.Now()} }
 
-// Timeline returns the lanes of a future, as far as they are computed.
-func (r *Run) Timeline(f *travel.Future) *scene.Timeline { return r.lanes.timeline(f) }
+// Timeline returns the timeline data computed so far for f.
+func (r *Run) Timeline(f *travel.Future) *scene.Timeline { return r.timelines.timeline(f) }
 
-// NotesPending reports whether the last result of Notes lacks some notes. [Player.Survey] then clears the cache, so
-// that the next call of Notes computes more of them.
+// NotesPending reports whether the last result from Notes was incomplete. If so, [Player.Survey] clears the cache, so
+// that the next call computes more.
 func (r *Run) NotesPending() bool { return r.notes.pending }
 
-// ExpectViolation requests the final verdict of the current future, unless a future has one.
+// ExpectViolation requests a final verdict for the current future, unless one was already requested for any future.
 func (r *Run) ExpectViolation() {
 	if r.final.future == nil {
 		r.final.future = r.Travel.Current()
 	}
 }
 
-// hideProperties removes the names of the violated properties from the view of a run with a seeded bug, because finding
-// the property is a part of that exercise.
+// hideProperties masks the names of violated properties in View if the run has a seeded bug, because identifying them
+// is part of the exercise.
 func (r *Run) hideProperties() {
 	r.NamedViolations = r.View.Verdict.Violations
 	if r.View.Bug == "" {
@@ -141,20 +141,19 @@ func (r *Run) hideProperties() {
 	r.View.Verdict.Violations = hidden
 }
 
-// lessonVerdict is the verdict at the end of the scenario that shows the purpose of a rule.
+// lessonVerdict is the verdict at the end of a rule's lesson, the scenario that shows why the rule is needed.
 type lessonVerdict struct {
 	end     netsim.Time
 	verdict *check.Verdict // nil before the end
 }
 
-// BeginLesson makes the run pause at a time, and get a final verdict there.
+// BeginLesson arranges for the run to pause at end and get a final verdict.
 func (r *Run) BeginLesson(end netsim.Time) { r.lesson = &lessonVerdict{end: end} }
 
-// EndLesson takes BeginLesson back. The run continues.
+// EndLesson undoes BeginLesson, so that the run can continue.
 func (r *Run) EndLesson() { r.lesson = nil }
 
-// LessonVerdict returns the verdict at the end of the lesson. It returns nil before the end, and
-// without a lesson.
+// LessonVerdict returns the lesson's final verdict, or nil if there is no lesson or it hasn't ended.
 func (r *Run) LessonVerdict() *check.Verdict {
 	if r.lesson == nil {
 		return nil
@@ -162,7 +161,7 @@ func (r *Run) LessonVerdict() *check.Verdict {
 	return r.lesson.verdict
 }
 
-// LessonLeft returns the remaining time of the lesson. ok is false if no lesson is in progress.
+// LessonLeft returns the time remaining in the lesson. ok is false if no lesson is in progress.
 func (r *Run) LessonLeft() (left time.Duration, ok bool) {
 	if r.lesson == nil || r.lesson.verdict != nil {
 		return 0, false
@@ -170,8 +169,7 @@ func (r *Run) LessonLeft() (left time.Duration, ok bool) {
 	return r.lesson.end.Sub(r.World.Now()), true
 }
 
-// Violation returns the violation that stopped the run last, or the first one in the verdict of a
-// lesson. It returns nil if there is none.
+// Violation returns the violation that last paused the run, or else the first in the lesson's verdict, or nil.
 func (r *Run) Violation() *check.Violation {
 	if all := r.View.Verdict.Violations; len(all) > 0 {
 		return &all[min(r.AlarmIndex, len(all)-1)]

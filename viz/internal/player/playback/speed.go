@@ -5,28 +5,27 @@ import (
 	"time"
 )
 
-// Speed is the ratio of virtual to real time, as a step of a logarithmic scale. 0 is the slowest.
+// Speed is a playback speed, as an index into a logarithmic scale. 0 is the slowest.
 type Speed int
 
-// ratio is a speed as virtual time per real time.
 type ratio struct{ virtual, real int64 }
 
-// speeds has the ratio of each Speed. The last one, with no virtual time, stands for as fast as the limit of
-// events per tick allows.
+// speeds maps each Speed to its ratio of virtual to real time. The last entry means "as fast as the event budget
+// allows".
 var speeds = [...]ratio{
 	{1, 1000}, {1, 500}, {1, 200}, {1, 100}, {1, 50}, {1, 20}, {1, 10}, {1, 5}, {1, 2},
 	{1, 1}, {2, 1}, {5, 1}, {10, 1}, {20, 1}, {50, 1}, {100, 1}, {0, 1},
 }
 
-// The speeds that have a name.
+// The named speeds.
 const (
-	Auto         Speed = -1 // follows the events: see voice.Voice.Pace
+	Auto         Speed = -1 // adapts to the events; see voice.Voice.Pace
 	Slowest      Speed = 0
-	InitialSpeed Speed = 5 // 1/20: stands for Auto on the scale
+	InitialSpeed Speed = 5 // 1/20, which stands in for Auto on the scale
 	Fastest      Speed = Speed(len(speeds) - 1)
 )
 
-// String returns the speed in the format of the button.
+// String formats s for the speed button.
 func (s Speed) String() string {
 	if s == Auto {
 		return "Auto"
@@ -41,10 +40,10 @@ func (s Speed) String() string {
 	return "1/" + strconv.FormatInt(v.real, 10) + "\u00d7"
 }
 
-// Clamp returns the nearest speed that exists.
+// Clamp returns the nearest valid speed.
 func (s Speed) Clamp() Speed { return min(max(s, Auto), Fastest) }
 
-// Fixed returns the place of a speed on the scale, which is InitialSpeed for Auto.
+// Fixed returns s, or InitialSpeed if s is Auto.
 func (s Speed) Fixed() Speed {
 	if s == Auto {
 		return InitialSpeed
@@ -52,22 +51,21 @@ func (s Speed) Fixed() Speed {
 	return s
 }
 
-// Step returns the fixed speed that is some steps faster.
+// Step moves along the scale by the given number of steps, and clamps the result.
 func (s Speed) Step(by Speed) Speed { return max(s.Fixed()+by, Slowest).Clamp() }
 
-// PerTick returns the virtual time of one tick. 0 means as much as the limit of events allows.
+// PerTick returns the virtual time per tick. 0 means as much as the event budget allows.
 func (s Speed) PerTick() time.Duration {
 	v := speeds[s.Fixed()]
 	return time.Duration(int64(time.Second) * v.virtual / (TicksPerSecond * v.real))
 }
 
-// Lasting converts real time to virtual time at speed s, for something that should stay visible that long. The result
-// has a lower limit, because single steps take no real time, and an upper limit, because at the highest speeds too many
-// things would be visible at once.
+// Lasting converts a real display time to virtual time at speed s. The result is clamped from below because single
+// steps take no real time, and from above because at high speeds too many things would be visible at once.
 func (s Speed) Lasting(real time.Duration) time.Duration {
 	const least, most = 2 * time.Millisecond, 2 * time.Second
 	if s == Auto {
-		s = InitialSpeed - 1 // 1/50, which is between the slow and the idle pace of Auto
+		s = InitialSpeed - 1 // 1/50, between Auto's slow and idle rates
 	}
 	v := speeds[s]
 	if v.virtual == 0 {

@@ -9,26 +9,24 @@ import (
 	"raftarium/netsim/cluster/travel"
 )
 
-// The checkers find some violations only at the end of a run: a stall that lasts to the end, or a history that needs the
-// full search for linearizability. Two kinds of runs therefore get a final verdict: one that is expected to fail, and the
-// lesson of a rule, which is the scenario that shows what goes wrong without that rule. The verdict comes from a copy,
-// so that the run itself can continue.
-//
-// The two kinds share no state: finalVerdict serves the first, and lessonVerdict the second.
+// Some violations can only be found at the end of a run: a stall that lasts until then, or a history that needs the
+// full linearizability search. Two kinds of run therefore get a final verdict. Runs that are expected to fail use
+// finalVerdict, and a rule's lesson, which shows what goes wrong without the rule, uses lessonVerdict. The two share no
+// state. Both check a copy, so that the run itself can continue.
 
 // finalVerdict is the verdict at the end of a failing run.
 type finalVerdict struct {
-	future  *travel.Future // the future to judge, nil for none
-	judged  bool
-	verdict check.Verdict
-	late    []check.Violation // those that only the end shows
+	future   *travel.Future // the future to check, or nil
+	computed bool
+	verdict  check.Verdict
+	late     []check.Violation // violations that only the final verdict reveals
 }
 
-// judge computes a requested verdict if its future is the current one, and is known up to end. It reports whether it
-// has done so.
-func (f *finalVerdict) judge(t *travel.Run, end netsim.Time) bool {
-	requested := !f.judged && f.future == t.Current()
-	// A scenario without a length has no end to judge. t.End is the newest instant that is computed so far.
+// compute produces the requested verdict if its future is current and has been computed up to end. It reports whether
+// this call did so.
+func (f *finalVerdict) compute(t *travel.Run, end netsim.Time) bool {
+	requested := !f.computed && f.future == t.Current()
+	// end is 0 if the scenario has no set length. t.End is the latest position computed so far.
 	if !requested || end == 0 || t.End().At < end {
 		return false
 	}
@@ -39,7 +37,7 @@ func (f *finalVerdict) judge(t *travel.Run, end netsim.Time) bool {
 	}
 	known := slices.Clone(s.Judge().Violations())
 	f.verdict = s.Final()
-	f.judged = true
+	f.computed = true
 	f.late = slices.DeleteFunc(slices.Clone(f.verdict.Violations), func(v check.Violation) bool { return hasViolation(known, v) })
 	return true
 }
@@ -55,7 +53,7 @@ func (f *finalVerdict) addLate(view *cluster.View, current *travel.Future) {
 		if f.future != current || v.Event > view.Events || hasViolation(now.Violations, v) {
 			continue
 		}
-		// Clip makes append copy the list, so that it never writes into the array from which the view has it.
+		// Clip forces append to copy, because the view shares the backing array.
 		now.Violations = append(slices.Clip(now.Violations), v)
 		switch v.Property {
 		case check.Linearizability:

@@ -5,15 +5,15 @@ import (
 	"strings"
 )
 
-// Settings.Folds has one word for each section of the panel More that the user has folded or unfolded, such as
-// "-network +rules". These are the signs before the name of the section.
+// Settings.Folds holds one word for each section of the More panel that the user has toggled, as in "-network +rules".
+// Each starts with one of these signs.
 const (
 	foldedSign   = "-"
 	unfoldedSign = "+"
 )
 
-// Folded reports whether a section of More is folded. At first, only the network and the file of a
-// recording are open.
+// Folded reports whether a section of the More panel is collapsed. By default, only "network" and a recording's "file"
+// are expanded.
 func (s *Settings) Folded(section string) bool {
 	for word := range strings.FieldsSeq(s.Folds) {
 		if word[1:] == section {
@@ -23,7 +23,7 @@ func (s *Settings) Folded(section string) bool {
 	return section != "network" && section != "file"
 }
 
-// ToggleFold folds a section, or unfolds it if it is folded.
+// ToggleFold collapses or expands a section.
 func (s *Settings) ToggleFold(section string) {
 	sign := foldedSign
 	if s.Folded(section) {

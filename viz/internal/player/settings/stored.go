@@ -7,26 +7,26 @@ import (
 	"raftarium/viz/internal/widget"
 )
 
-// Key is the host's key for the settings.
+// Key is the key under which the host stores the settings.
 const Key = "settings"
 
-// The limits of a stored width or height of the window, in points.
+// The valid range for a stored window width or height, in points.
 const (
-	shortestSide = 200
-	longestSide  = 16384
+	minSide = 200
+	maxSide = 16384
 )
 
-// stored is the format of the saved settings. Versions without the speed Auto stored their default speed of 1/20 even if
-// the user never chose it. So a stored 1/20 means Auto, unless Fixed says that the user has chosen 1/20.
+// stored is the saved form of Settings. Versions that predate Auto saved their default speed of 1/20 even if the user
+// never chose it, so 1/20 is read as Auto unless Fixed is set.
 type stored struct {
 	Settings
 	Fixed bool `json:"fixedSpeed,omitempty"`
 }
 
-// Save keeps the settings for the next start.
+// Save writes the settings to store.
 func (s Settings) Save(store widget.Store) { store.Store(Key, s.Encode()) }
 
-// Load returns the settings of the last start.
+// Load reads the settings from store; see [Parse].
 func Load(store widget.Store) Settings { return Parse(store.Load(Key)) }
 
 // Encode returns the settings as JSON.
@@ -40,8 +40,8 @@ func (s Settings) Encode() string {
 	return string(text)
 }
 
-// Parse decodes the output of Encode. A missing value, one of the wrong type or one out of range gets
-// its default, because settings of another version must not prevent the start.
+// Parse decodes the output of Encode. It never fails, because settings from another version mustn't keep the program
+// from starting. Missing or invalid values are defaulted or clamped, and malformed or mistyped JSON resets everything.
 func Parse(text string) Settings {
 	file := stored{Settings: Default()}
 	file.Speed = playback.InitialSpeed
@@ -68,4 +68,4 @@ func Parse(text string) Settings {
 	return s
 }
 
-func isValidSide(points int) bool { return points >= shortestSide && points <= longestSide }
+func isValidSide(points int) bool { return points >= minSide && points <= maxSide }

@@ -1,5 +1,7 @@
-// Package setup makes the scenarios of new runs: free play, and the open run with another seed or
-// other settings.
+// Package setup builds the scenarios for new runs.
+//
+// [FreePlay] returns the default scenario. The methods on [Run] derive a scenario from the open run, with a different
+// seed or settings.
 package setup
 
 import (
@@ -16,11 +18,11 @@ import (
 // FreePlayName is the name of a run that was not opened from a file.
 const FreePlayName = "Free play"
 
-// FreePlaySeed makes the first examples clean: the first election has one candidate.
+// FreePlaySeed gives a clean start, with only one candidate in the first election.
 const FreePlaySeed = 53
 
-// FreePlay returns the scenario of a first start, for an implementation with these rules. It runs the Raft of the
-// paper, with the no-op. Free play is a run without steps, in which only the user acts.
+// FreePlay returns the startup scenario for an implementation with the given rules. It uses Raft as in the paper,
+// including the no-op. There are no scripted steps, so only the user acts.
 func FreePlay(rules []raft.Rule) *script.Scenario {
 	sc := Initial()
 	sc.Config.Seed = FreePlaySeed
@@ -28,11 +30,11 @@ func FreePlay(rules []raft.Rule) *script.Scenario {
 	return sc
 }
 
-// Initial returns the scenario of free play with all rules: five servers and five clients. The links
-// are so slow that the eye can follow every message at the initial speed.
+// Initial returns a free-play scenario with every rule on, five servers and five clients. The network is slow enough to
+// follow every message by eye at the initial speed.
 func Initial() *script.Scenario {
 	c := script.DefaultConfig()
-	c.Seed = 42 // links without a seed rely on it
+	c.Seed = 42 // shared links without a seed rely on this value
 	c.Latency = netsim.Range{Min: 8 * time.Millisecond, Max: 16 * time.Millisecond}
 	c.For = 0 // the run has no end
 	c.Workload = script.NoWorkload
@@ -50,8 +52,8 @@ func Clone(sc *script.Scenario) *script.Scenario {
 	return &out
 }
 
-// Mark records that the user set a header line of the scenario, as if its file had that line. header is the line's
-// first word, such as "seed".
+// Mark records that a header line is explicitly set, as if it appeared in sc's file. header is the line's first word,
+// such as "seed".
 func Mark(sc *script.Scenario, header string) {
 	if sc.Set == nil {
 		sc.Set = map[string]bool{}

@@ -13,12 +13,12 @@ import (
 	"raftarium/viz/internal/facts"
 )
 
-// This file foresees news, so that Auto can slow down before it until the user has read the caption of the event before.
-// One such event is the end of an election. The others make up the repair after a partition has healed: the old leader
-// steps down, its entry is overwritten, and the retry of that operation succeeds. They are only a few messages apart.
+// This file predicts upcoming news, so that Auto can slow down until the previous caption has been read. It covers
+// elections, and the "repair" after a partition heals: the old leader steps down, its entry is overwritten, and the
+// retried operation succeeds. These events are only a few messages apart.
 
-// untilElectionNews returns the least virtual time until a running election ends, or else until the
-// next one begins. ok is false if no election with a chance is in sight.
+// untilElectionNews returns the minimum virtual time until the current election ends, or else until the next one
+// starts. ok is false if no winnable election is coming.
 func untilElectionNews(run *diagnosis.Run) (left time.Duration, ok bool) {
 	keepShortest := func(d time.Duration) {
 		if !ok || d < left {
@@ -43,8 +43,8 @@ func untilElectionNews(run *diagnosis.Run) (left time.Duration, ok bool) {
 	return left, ok
 }
 
-// hopsToVote returns the number of further messages between the arrival of m and that of a vote at its candidate.
-// ok is false if m is no part of a pre-vote or an election.
+// hopsToVote returns how many more hops it takes, after m arrives, for a vote to reach the candidate. ok is false if m
+// isn't part of a pre-vote or election.
 func hopsToVote(m *cluster.MessageView) (hops int, ok bool) {
 	switch m.Payload.(type) {
 	case *raft.PreVote:
@@ -59,20 +59,20 @@ func hopsToVote(m *cluster.MessageView) (hops int, ok bool) {
 	return 0, false
 }
 
-// hopCounter returns the number of further messages, or hops, between the arrival of a message and an event. It is 0
-// if the arrival itself causes the event. ok is false if the message does not lead to that event.
+// hopCounter returns how many more hops it takes, after m arrives, for a particular event to happen. 0 means that m
+// itself causes it. ok is false if m doesn't lead to the event.
 type hopCounter func(run *diagnosis.Run, m *cluster.MessageView) (hops int, ok bool)
 
-// untilRepairNews returns the least virtual time until the next event of a repair. ok is false if no
-// message in flight leads to one.
+// untilRepairNews returns the minimum virtual time until the next repair event. ok is false if no message in flight
+// leads to one.
 func untilRepairNews(run *diagnosis.Run, reading Reading) (left time.Duration, ok bool) {
-	// Under a workload, Auto does not follow single operations. Without a leader, or while clients have waited for long
-	// (IsStalled), no repair is in sight.
+	// Under a workload, Auto doesn't follow individual operations. With no leader, or during a stall, no repair is
+	// coming.
 	if run.HasWorkload() || run.Leader() == nil || run.IsStalled() {
 		return 0, false
 	}
 	counters := []hopCounter{hopsToStepDown, hopsToRetryResult}
-	if !reading.IsOverwrite { // one caption stands for the overwrites on all servers
+	if !reading.IsOverwrite { // one caption covers the overwrites on all servers
 		counters = append(counters, hopsToOverwrite)
 	}
 
@@ -124,9 +124,9 @@ func hopsToOverwrite(run *diagnosis.Run, m *cluster.MessageView) (hops int, ok b
 	return 0, false
 }
 
-// hopsToRetryResult is the hopCounter for the result of an operation whose first entry has lost: another entry is
-// committed at its index (HasLostCopy). The way has four messages: the request, the AppendEntries, its reply, and the
-// reply to the client. The caller has checked that there is a leader.
+// hopsToRetryResult is the hopCounter for the result of an operation whose first entry was lost (see
+// query.HasLostCopy). The path has four hops: the request, the AppendEntries, its reply, and the reply to the client.
+// There must be a leader.
 func hopsToRetryResult(run *diagnosis.Run, m *cluster.MessageView) (hops int, ok bool) {
 	leader := run.Leader()
 	isRetry := func(e raft.Entry) bool {

@@ -17,18 +17,18 @@ const (
 	operationTraffic                    // requests, replies, entries and snapshots
 	retryTraffic                        // the same, if all waiting operations began some time ago
 	userTraffic                         // the same, if the user has just given one client an operation
-	electionTraffic                     // votes, and the no-op of the winner
+	electionTraffic                     // votes, and the winner's no-op
 )
 
-// hopsPerSecond has the speed at which Auto shows each kind of traffic.
+// hopsPerSecond maps each kind of traffic to its playback speed.
 var hopsPerSecond = [...]float64{
 	operationTraffic: 0.95, // slow enough to read the letter in a message
 	retryTraffic:     1.4,  // the user has seen these letters before
-	userTraffic:      1.8,  // the six hops of an operation with a redirect take less than 4 s
+	userTraffic:      1.8,  // a redirected operation's six hops take under 4 s
 	electionTraffic:  1.9,
 }
 
-// trafficInFlight classifies all messages in flight. The kind with the lowest speed wins.
+// trafficInFlight returns the slowest kind of traffic among the messages in flight.
 func trafficInFlight(run *diagnosis.Run, userWaits bool) trafficKind {
 	slowest := noTraffic
 	for i := range run.InFlight {
@@ -57,8 +57,8 @@ func trafficOf(run *diagnosis.Run, m *cluster.MessageView) trafficKind {
 	toWorkingLeader := facts.Leads(to) && to.Quorum
 
 	worthFollowing := false
-	// Attempts that repeat without a chance are not worth following: a retry that reaches no working leader, its
-	// refusal, and the election of a minority. Neither are heartbeats, nor the votes that arrive after the win.
+	// Don't follow hopeless attempts: a retry that can't reach a working leader, its rejection, or an election in a
+	// minority. Also skip heartbeats, and votes that arrive after the win.
 	switch p := m.Payload.(type) {
 	case *kv.Request:
 		isFirstTry := p.Try <= 1

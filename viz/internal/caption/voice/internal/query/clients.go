@@ -1,8 +1,7 @@
-// Package query answers the questions about a cluster that several parts of package voice ask: "is an election
-// running?", "does this entry conflict with a committed one?" It has no words and no state.
+// Package query holds the stateless cluster queries that packages voice and pace share.
 //
-// Package diagnosis finds why a cluster is stuck, whereas this one tells what a cluster is doing, or is about to do.
-// A result that is a pointer or a slice may point into the view.
+// Whereas package diagnosis explains why a cluster is stuck, these functions report what it's doing or about to do,
+// such as whether an election is in progress. Returned pointers and slices may point into the view.
 package query
 
 import (
@@ -15,8 +14,8 @@ import (
 	"raftarium/viz/internal/caption/diagnosis"
 )
 
-// NewsLifetime is the virtual time for which an event is news. It equals the shortest default
-// election timeout, after which the cluster may be in another term.
+// NewsLifetime is how long an event counts as news, in virtual time. It equals the default minimum election timeout,
+// after which the cluster may be in a new term.
 const NewsLifetime = 150 * time.Millisecond
 
 // NewsIsNear reports whether the clients or the logs are about to make news.
@@ -29,12 +28,12 @@ func HasNewOperation(run *diagnosis.Run) bool {
 	return slices.ContainsFunc(run.Clients, func(c cluster.ClientView) bool { return HasJustBegun(run, c) })
 }
 
-// HasJustBegun reports whether the operation of a client is still news.
+// HasJustBegun reports whether c's outstanding operation started within NewsLifetime.
 func HasJustBegun(run *diagnosis.Run, c cluster.ClientView) bool {
 	return c.Busy && run.Now.Sub(c.Since) < NewsLifetime
 }
 
-// HasWaitingClient reports whether a client that reaches a server waits for a result.
+// HasWaitingClient reports whether a client that can reach s is waiting for a result.
 func HasWaitingClient(run *diagnosis.Run, s *cluster.ServerView) bool {
 	return slices.ContainsFunc(run.Clients, func(c cluster.ClientView) bool { return c.Busy && run.ClientReaches(c.ID, s.ID) })
 }
@@ -45,7 +44,8 @@ func isServing(run *diagnosis.Run) bool {
 	return leader != nil && HasWaitingClient(run, leader) && !run.HasObstacle(leader)
 }
 
-// Outstanding returns the operation with a sequence number. ok is false unless its client still waits for the result.
+// Outstanding returns the client's operation numbered seq. ok is false unless the client is still waiting for its
+// result.
 func Outstanding(run *diagnosis.Run, client kv.ClientID, seq uint64) (op kv.Op, ok bool) {
 	c := run.Client(client)
 	if c == nil {
@@ -59,7 +59,7 @@ func Outstanding(run *diagnosis.Run, client kv.ClientID, seq uint64) (op kv.Op, 
 	return c.Op, c.Busy && c.Seq == seq // a machine may leave Outstanding empty
 }
 
-// IsOutstanding reports whether a client still waits for the result of an operation.
+// IsOutstanding reports whether the client is still waiting for the result of operation seq.
 func IsOutstanding(run *diagnosis.Run, client kv.ClientID, seq uint64) bool {
 	_, ok := Outstanding(run, client, seq)
 	return ok

@@ -10,13 +10,12 @@ import (
 	"raftarium/viz/internal/facts"
 )
 
-// maxEntriesRead limits the entries of a log that one update reads.
+// maxEntriesRead limits how many entries a query reads from each log.
 const maxEntriesRead = 64
 
-// lastEntries returns the last maxEntriesRead entries of a list.
 func lastEntries(log []raft.Entry) []raft.Entry { return log[max(len(log)-maxEntriesRead, 0):] }
 
-// Uncommitted returns the last entries of a log after its commit index.
+// Uncommitted returns the entries after s's commit index, limited to the last maxEntriesRead.
 func Uncommitted(s *cluster.ServerView) []raft.Entry {
 	log := lastEntries(s.Raft.Log)
 	for len(log) > 0 && log[0].Index <= s.Raft.Commit {
@@ -25,7 +24,7 @@ func Uncommitted(s *cluster.ServerView) []raft.Entry {
 	return log
 }
 
-// FirstUncommittedCommand returns the first command among the uncommitted entries of a server, or nil.
+// FirstUncommittedCommand returns the first command that [Uncommitted] finds, or nil.
 func FirstUncommittedCommand(s *cluster.ServerView) *raft.Entry {
 	entries := Uncommitted(s)
 	if i := slices.IndexFunc(entries, func(e raft.Entry) bool { return e.Kind == raft.EntryCommand }); i >= 0 {
@@ -34,14 +33,14 @@ func FirstUncommittedCommand(s *cluster.ServerView) *raft.Entry {
 	return nil
 }
 
-// Conflicts reports whether another entry is committed at the index of e.
+// Conflicts reports whether a different entry is committed at e's index.
 func Conflicts(run *diagnosis.Run, e *raft.Entry) bool {
 	committed := facts.CommittedTerm(run.View, e.Index)
 	return committed != 0 && committed != e.Term
 }
 
-// ConflictingEntry returns the first command of a log that conflicts with a committed entry, and its
-// server.
+// ConflictingEntry returns the first command that conflicts with a committed entry, and the server that holds it. Both
+// are nil if there is none.
 func ConflictingEntry(run *diagnosis.Run) (*cluster.ServerView, *raft.Entry) {
 	for i := range run.Servers {
 		s := &run.Servers[i]
@@ -62,8 +61,7 @@ func OverwriteIsNear(run *diagnosis.Run) bool {
 	return e != nil && leader != nil && leader != s && !leader.Paused && run.Connected(leader, s)
 }
 
-// SubjectOf identifies the operation in an entry, or the entry itself if it has none. A retry has the same subject as the
-// first try.
+// SubjectOf identifies e's operation, or e itself if it has none. A retry has the same subject as the first attempt.
 func SubjectOf(e *raft.Entry) story.Subject {
 	if c := facts.CommandOf(e); facts.IsOfClient(&c) && c.Seq != 0 {
 		return story.Subject{Client: c.Client, Seq: c.Seq}
@@ -71,7 +69,7 @@ func SubjectOf(e *raft.Entry) story.Subject {
 	return story.Subject{Index: e.Index, Term: e.Term}
 }
 
-// HasLostCopy reports whether an operation has an entry that has lost: another entry is committed at its index.
+// HasLostCopy reports whether op was logged at an index where a different entry is now committed.
 func HasLostCopy(run *diagnosis.Run, op story.Subject) bool {
 	isLostCopy := func(e raft.Entry) bool { return Conflicts(run, &e) && SubjectOf(&e) == op }
 	return slices.ContainsFunc(run.Servers, func(s cluster.ServerView) bool {
@@ -79,7 +77,7 @@ func HasLostCopy(run *diagnosis.Run, op story.Subject) bool {
 	})
 }
 
-// LacksCommands reports whether a server is up, and has not applied the newest command.
+// LacksCommands reports whether s is up but hasn't applied the newest command.
 func LacksCommands(run *diagnosis.Run, s cluster.ServerView) bool {
 	applied := run.Service.Executions
 	return s.Up && len(applied) > 0 && s.KV.Applied < applied[len(applied)-1].Index
@@ -95,14 +93,14 @@ func FollowersCatchUp(run *diagnosis.Run) bool {
 	if LacksCommands(run, *leader) { // without the no-op, a new leader commits nothing before a client's next operation
 		return false
 	}
-	// A follower stays behind if it is in no configuration (Outside), cannot save entries, or is cut off.
+	// A follower stays behind if it's outside the configuration, has a full disk, or is cut off.
 	catchesUp := func(s cluster.ServerView) bool {
 		return LacksCommands(run, s) && s.Standing != cluster.Outside && !s.DiskFull && run.Connected(leader, &s)
 	}
 	return slices.ContainsFunc(run.Servers, catchesUp) && !run.HasObstacle(leader)
 }
 
-// LogsWillChange reports whether the leader is about to commit, to overwrite an entry, or to update a follower.
+// LogsWillChange reports whether the leader is about to commit, overwrite an entry, or update a follower.
 func LogsWillChange(run *diagnosis.Run) bool {
 	return isServing(run) || OverwriteIsNear(run) || FollowersCatchUp(run)
 }
