@@ -1,7 +1,7 @@
-// Package ladder puts the tests of an exercise into the order of its steps.
+// Package ladder orders an exercise's tests by its steps.
 //
-// An exercise lists its steps by the names of their tests. A [Ladder] resolves these names, and adds the
-// checks of the earlier exercises to the last step. The package knows no solution, so a handout has it.
+// Each step lists its tests by name. [Of] resolves the names into a [Ladder], with one [Rung] per test, and adds
+// earlier exercises' checks to the last step. The package contains no solutions, so handouts include it.
 package ladder
 
 import (
@@ -12,24 +12,23 @@ import (
 	"raftarium/tests/exercises/syllabus"
 )
 
-// Step is a step of an exercise, with its place in the course.
+// Step identifies a step in the course.
 type Step struct {
-	Exercise string // the name of its folder: "01-election"
-	Number   int    // from 1
+	Exercise string // folder name, such as "01-election"
+	Number   int    // starts at 1
 	Title    string
 }
 
-// Rung is a test at its place in a ladder.
+// Rung is a test together with its step.
 type Rung struct {
 	Test lab.Test
 	// Step is the step that needs the test.
 	Step Step
-	// Origin is the step whose text has the rule of the test. It differs from Step for a check of an
-	// earlier exercise.
+	// Origin is the step that teaches the test's rule. It differs from Step for a check from an earlier exercise.
 	Origin Step
 }
 
-// Ladder has the tests of an exercise in the order of its steps.
+// Ladder lists an exercise's tests in step order.
 type Ladder struct {
 	Steps []Step
 	Rungs []Rung
@@ -37,10 +36,10 @@ type Ladder struct {
 	exercise lab.Exercise
 }
 
-// Of returns the ladder of an exercise. It has no rungs if the exercise has no steps.
+// Of returns e's ladder, which is empty if e has no steps.
 //
-// A teacher may have changed the graded tests without changing the steps. So Of ignores a name that no
-// test has, and gives each graded test without a step to the last step.
+// Because a teacher may change the graded tests without updating the steps, Of ignores unknown test names and assigns
+// unlisted graded tests to the last step.
 func Of(e *lab.Exercise) *Ladder {
 	l := &Ladder{exercise: *e}
 	all := slices.Concat(e.Tests, e.Checks)
@@ -64,7 +63,7 @@ func Of(e *lab.Exercise) *Ladder {
 		}
 	}
 
-	// An earlier check names a broken rule directly, so it precedes the long runs of the last step.
+	// Earlier checks pinpoint a broken rule, so put them before the last step's long runs.
 	first := slices.IndexFunc(l.Rungs, func(r Rung) bool { return r.Step == last })
 	if first < 0 {
 		first = len(l.Rungs)
@@ -81,7 +80,7 @@ func earlierChecks(e *lab.Exercise, step Step) []Rung {
 	earlier := e.Earlier()
 	rungs := earlierChecks(&earlier, step)
 
-	// Some checks of a Raft need a cluster, in which a mistake of the student's service could fail them.
+	// Some Raft checks run a cluster, where a bug in the student's service could make them fail.
 	isBelowService := syllabus.Named(earlier.Name).Kind == syllabus.Raft && syllabus.Named(step.Exercise).Kind == syllabus.Service
 	for i, s := range earlier.Steps {
 		origin := Step{Exercise: earlier.Name, Number: i + 1, Title: s.Title}
@@ -106,7 +105,7 @@ func find(tests []lab.Test, name string) (lab.Test, bool) {
 	return tests[i], true
 }
 
-// Rung returns the rung of the test with a name.
+// Rung looks up a rung by test name.
 func (l *Ladder) Rung(test string) (Rung, bool) {
 	i := slices.IndexFunc(l.Rungs, func(r Rung) bool { return r.Test.Name == test })
 	if i < 0 {
@@ -115,8 +114,8 @@ func (l *Ladder) Rung(test string) (Rung, bool) {
 	return l.Rungs[i], true
 }
 
-// StepToRead returns the step whose text has the rule that a failed test found broken. That is the origin of the
-// test, unless the failure names another step of this exercise or of an earlier one.
+// StepToRead returns the step that teaches the broken rule. That is the test's origin, unless the failure names another
+// step in this or an earlier exercise.
 func (l *Ladder) StepToRead(failure *lab.Result) Step {
 	exercise, number := failure.RuleStep()
 	e := l.exercise
@@ -130,7 +129,7 @@ func (l *Ladder) StepToRead(failure *lab.Result) Step {
 	return rung.Origin
 }
 
-// TestsOf returns the names of the tests of the step with a number.
+// TestsOf returns the names of the given step's tests.
 func (l *Ladder) TestsOf(step int) (names []string) {
 	for _, r := range l.Rungs {
 		if r.Step.Number == step {
@@ -140,7 +139,7 @@ func (l *Ladder) TestsOf(step int) (names []string) {
 	return names
 }
 
-// EarlierChecks returns the names of the checks of the earlier exercises.
+// EarlierChecks returns the names of the checks inherited from earlier exercises.
 func (l *Ladder) EarlierChecks() (names []string) {
 	for _, r := range l.Rungs {
 		if r.Origin != r.Step {
@@ -150,8 +149,8 @@ func (l *Ladder) EarlierChecks() (names []string) {
 	return names
 }
 
-// Exercise returns the exercise with the tests of the rungs, in their order. An exercise without steps
-// keeps its tests.
+// Exercise returns a copy of the exercise whose Tests are the rungs, in order. An exercise without steps keeps its
+// tests.
 func (l *Ladder) Exercise() *lab.Exercise {
 	e := l.exercise
 	if len(l.Steps) == 0 {
@@ -164,8 +163,8 @@ func (l *Ladder) Exercise() *lab.Exercise {
 	return &e
 }
 
-// Check returns an element of [lab.Exercise.Checks]. It runs once, because single events have no seed.
-// settings are header lines of a scenario, for a check that first needs a cluster.
+// Check builds a test for [lab.Exercise.Checks]. It runs once, because scripted events don't depend on a seed. If it
+// needs a cluster, pass scenario header lines as settings.
 func Check(name, what string, play func(*lab.T), settings ...string) lab.Test {
 	return lab.Test{Name: name, What: what, Seeds: 1, Config: lab.Settings(settings...), Play: lab.Steps(play)}
 }

@@ -7,26 +7,25 @@ import (
 	"strings"
 )
 
-// calls knows which calls in a package do nothing but print. It compares only names, because a type
-// checker would slow down the build of every exercise. In doubt, a call is no print.
-type calls struct {
-	loggers map[string]bool // variables and fields with a logger of package log or slog
-	// harmless has the functions and methods that change nothing outside themselves, and helpers those
-	// among them that print.
+// classifier identifies the calls in a package that do nothing but print. It goes by names alone, because a type
+// checker would slow down every exercise's build. Doubtful calls don't count as prints.
+type classifier struct {
+	loggers map[string]bool // variables and fields that hold a log or slog logger
+	// harmless is the set of functions and methods with no side effects except printing. helpers marks those that
+	// print.
 	harmless, helpers map[string]bool
 }
 
-// printFunctions are the functions of fmt, log and slog that print and return. Loggers have methods
-// with the same names.
+// printFunctions lists the fmt, log and slog functions, and logger methods, that print without exiting or panicking.
 var printFunctions = strings.Fields(`Print Printf Println Output Debug Info Warn Error Log LogAttrs
 	DebugContext InfoContext WarnContext ErrorContext`)
 
 // harmlessBuiltins are the built-in functions and conversions that a helper may use.
 var harmlessBuiltins = strings.Fields(`append cap len make max min string int int64 uint uint64 float64`)
 
-// classify finds the loggers and the print helpers of a package.
-func classify(files []*ast.File) *calls {
-	c := &calls{loggers: map[string]bool{}, harmless: map[string]bool{}, helpers: map[string]bool{}}
+// classify finds a package's loggers and print helpers.
+func classify(files []*ast.File) *classifier {
+	c := &classifier{loggers: map[string]bool{}, harmless: map[string]bool{}, helpers: map[string]bool{}}
 	functions := map[string][]*ast.FuncDecl{}
 	for _, file := range files {
 		for node := range ast.Preorder(file) {
@@ -37,7 +36,7 @@ func classify(files []*ast.File) *calls {
 		}
 	}
 
-	// Helpers call each other, so each round may find more.
+	// Helpers call each other, so iterate to a fixed point.
 	for found := true; found; {
 		found = false
 		for name, declarations := range functions {
@@ -51,8 +50,8 @@ func classify(files []*ast.File) *calls {
 	return c
 }
 
-// noteLogger records the names to which a declaration or an assignment gives a logger.
-func (c *calls) noteLogger(node ast.Node) {
+// noteLogger records any names that node binds to a logger.
+func (c *classifier) noteLogger(node ast.Node) {
 	switch node := node.(type) {
 	case *ast.Field:
 		for _, name := range node.Names {
@@ -72,7 +71,7 @@ func (c *calls) noteLogger(node ast.Node) {
 	}
 }
 
-// isLogger reports whether an expression is the type of a logger, or makes one.
+// isLogger reports whether e is a logger type or constructs a logger.
 func isLogger(e ast.Expr) bool {
 	switch e := e.(type) {
 	case *ast.StarExpr:
@@ -87,7 +86,7 @@ func isLogger(e ast.Expr) bool {
 }
 
 // isPrint reports whether a call does nothing but print.
-func (c *calls) isPrint(call *ast.CallExpr) bool {
+func (c *classifier) isPrint(call *ast.CallExpr) bool {
 	name := lastName(call.Fun)
 	if c.helpers[name] {
 		return true
@@ -100,7 +99,7 @@ func (c *calls) isPrint(call *ast.CallExpr) bool {
 	return prints && slices.Contains(printFunctions, name)
 }
 
-func (c *calls) containsPrint(f *ast.FuncDecl) bool {
+func (c *classifier) containsPrint(f *ast.FuncDecl) bool {
 	for node := range ast.Preorder(f.Body) {
 		if call, ok := node.(*ast.CallExpr); ok && c.isPrint(call) {
 			return true
@@ -109,10 +108,10 @@ func (c *calls) containsPrint(f *ast.FuncDecl) bool {
 	return false
 }
 
-// hasEffect reports whether a function may do more than to print and to change its own variables. A
-// panic is such an effect, so an assertion stays.
-func (c *calls) hasEffect(f *ast.FuncDecl) bool {
-	own := variables(f)
+// hasEffect reports whether f may do anything besides printing and changing its own variables. Panicking counts, so
+// assertions are preserved.
+func (c *classifier) hasEffect(f *ast.FuncDecl) bool {
+	own := findLocals(f)
 	for node := range ast.Preorder(f.Body) {
 		switch node := node.(type) {
 		case *ast.AssignStmt:
@@ -134,8 +133,8 @@ func (c *calls) hasEffect(f *ast.FuncDecl) bool {
 	return false
 }
 
-// isHarmless reports whether a call only computes a value, or adds text to a buffer of the function.
-func (c *calls) isHarmless(call *ast.CallExpr, own locals) bool {
+// isHarmless reports whether call only computes a value or writes to a local buffer.
+func (c *classifier) isHarmless(call *ast.CallExpr, own locals) bool {
 	name := lastName(call.Fun)
 	selector, ok := call.Fun.(*ast.SelectorExpr)
 	switch {
@@ -152,11 +151,10 @@ func (c *calls) isHarmless(call *ast.CallExpr, own locals) bool {
 	return name == "String" || isPackage(selector.X, "strings", "strconv") || own.isBuffer(selector.X)
 }
 
-// locals has the names of a function's parameters and variables. The value is true for a strings.Builder
-// or a bytes.Buffer.
+// locals maps a function's parameter and variable names to whether they are a strings.Builder or bytes.Buffer.
 type locals map[string]bool
 
-func variables(f *ast.FuncDecl) locals {
+func findLocals(f *ast.FuncDecl) locals {
 	own := locals{"_": false}
 	for node := range ast.Preorder(f) {
 		switch node := node.(type) {
@@ -180,7 +178,7 @@ func variables(f *ast.FuncDecl) locals {
 	return own
 }
 
-// has reports whether an expression is one of the variables as a whole.
+// has reports whether e is a local variable itself, rather than a field or element.
 func (l locals) has(e ast.Expr) bool {
 	name, ok := e.(*ast.Ident)
 	if ok {
@@ -196,7 +194,7 @@ func isPackage(e ast.Expr, names ...string) bool {
 	return ok && slices.Contains(names, name.Name)
 }
 
-// lastName returns the last name in an expression: logger for n.logger.
+// lastName returns e's final identifier, such as logger for n.logger.
 func lastName(e ast.Expr) string {
 	switch e := e.(type) {
 	case *ast.Ident:

@@ -7,18 +7,18 @@ import (
 	"strings"
 )
 
-// PanicOnFatal turns the Fatal methods of a logger into panics. A panic stops one server and gets a
-// full report, whereas an exit loses the run.
+// PanicOnFatal turns a logger's Fatal calls into panics. A panic stops one server and gets a full report, whereas an
+// exit loses the run.
 func PanicOnFatal(logger *log.Logger) {
-	// A logger that the student has silenced does not even format its lines, and must stay that fast.
+	// A silenced logger skips formatting altogether, so don't slow it down.
 	if logger.Writer() == io.Discard {
 		return
 	}
-	logger.SetFlags(0) // the text of a failure must not depend on the clock
+	logger.SetFlags(0) // keep timestamps out of failure messages
 	logger.SetOutput(fatalWriter{logger.Writer()})
 }
 
-// fatalWriter is the output of a logger. Package log has no other hook before its exit.
+// fatalWriter wraps a logger's output, the only hook that package log offers before it exits.
 type fatalWriter struct{ output io.Writer }
 
 func (w fatalWriter) Write(line []byte) (int, error) {

@@ -1,8 +1,8 @@
-// Package prints labels the output of a student's code. The built-in println writes to the file
-// descriptor, so the process cannot catch it. Instead, it writes marks around each step to the same
-// pipe, and its parent collects the text between them.
+// Package prints labels the output of student code. The built-in println writes straight to the file descriptor, so the
+// process can't intercept it. Instead, [Mark] writes markers around each step to the same pipe, and the parent's
+// [Collector] gathers the text between them.
 //
-// If prints make a test too slow, [Without] removes them from the code.
+// If printing makes a test too slow, [Without] disables the print statements.
 package prints
 
 import (
@@ -14,25 +14,25 @@ import (
 )
 
 const (
-	// MaxBytes limits the size of the lines that a [Collector] keeps.
+	// MaxBytes limits the total size of the lines that a [Collector] keeps.
 	MaxBytes = 4 << 20
 	// maxLine is the length, in bytes, at which a line is split.
 	maxLine = 4 << 10
-	// mark begins a line with the label of the following output. Output without a label is dropped.
-	mark = "\x00\x1estep "
+	// marker starts a line that labels the following output. Unlabelled output is dropped.
+	marker = "\x00\x1estep "
 )
 
-// Mark gives a label to the output up to the call of its result.
+// Mark labels the output until done is called.
 func Mark(w io.Writer, label string) (done func()) {
-	// The first line break ends an incomplete line.
-	fmt.Fprintf(w, "\n%s%s\n", mark, label)
-	return func() { fmt.Fprintf(w, "\n%s\n", mark) }
+	// The leading newline terminates any partial line.
+	fmt.Fprintf(w, "\n%s%s\n", marker, label)
+	return func() { fmt.Fprintf(w, "\n%s\n", marker) }
 }
 
-// Collector is a writer that keeps the last labelled lines, except empty ones.
+// Collector is a writer that keeps the most recent non-empty labelled lines.
 type Collector struct {
 	Lines []string
-	Total int // includes the lines that are no longer kept
+	Total int // includes evicted lines
 
 	label string
 	line  []byte
@@ -54,7 +54,7 @@ func (c *Collector) Write(output []byte) (int, error) {
 }
 
 func (c *Collector) add(line string) {
-	if label, ok := strings.CutPrefix(line, mark); ok {
+	if label, ok := strings.CutPrefix(line, marker); ok {
 		c.label = label
 		return
 	}

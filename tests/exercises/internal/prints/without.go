@@ -8,9 +8,9 @@ import (
 	"slices"
 )
 
-// Without returns the Go files of a package, by name, in a form in which no print statement runs. The
-// statements stay in the text, so that imports and variables remain in use, and all lines keep their
-// numbers. A file that cannot be parsed stays as it is.
+// Without returns a package's Go files, keyed by name, with their print statements disabled. The statements aren't
+// deleted, so imports and variables stay in use and line numbers are preserved. Files that don't parse are left
+// unchanged.
 func Without(files map[string][]byte) map[string][]byte {
 	set := token.NewFileSet()
 	parsed := map[string]*ast.File{}
@@ -23,20 +23,20 @@ func Without(files map[string][]byte) map[string][]byte {
 	calls := classify(slices.Collect(maps.Values(parsed)))
 	changed := maps.Clone(files)
 	for name, file := range parsed {
-		changed[name] = skip(files[name], set, calls.printStatements(file))
+		changed[name] = disable(files[name], set, calls.printStatements(file))
 	}
 	return changed
 }
 
-// skip wraps statements of a file, which are in order, in a condition that is never true.
-func skip(text []byte, set *token.FileSet, statements []ast.Stmt) []byte {
+// disable wraps each statement in "if false". The statements must be in source order.
+func disable(text []byte, set *token.FileSet, statements []ast.Stmt) []byte {
 	var changed []byte
 	copied := 0
 	for _, statement := range statements {
 		start := set.Position(statement.Pos()).Offset
 		end := set.Position(statement.End()).Offset
 		if start < copied {
-			continue // it is within the arguments of another print
+			continue // nested in another print's arguments
 		}
 		changed = append(changed, text[copied:start]...)
 		changed = append(changed, "if false { "...)
@@ -47,9 +47,9 @@ func skip(text []byte, set *token.FileSet, statements []ast.Stmt) []byte {
 	return append(changed, text[copied:]...)
 }
 
-// printStatements returns the prints in the blocks of a file, in their order. It omits those in the
-// header of an if, a for or a switch, where no other kind of statement may stand.
-func (c *calls) printStatements(file *ast.File) (prints []ast.Stmt) {
+// printStatements returns file's print statements in source order. It omits those in an if, for or switch header, where
+// they can't be wrapped.
+func (c *classifier) printStatements(file *ast.File) (prints []ast.Stmt) {
 	for node := range ast.Preorder(file) {
 		switch block := node.(type) {
 		case *ast.BlockStmt:
@@ -63,7 +63,7 @@ func (c *calls) printStatements(file *ast.File) (prints []ast.Stmt) {
 	return prints
 }
 
-func (c *calls) isPrintStatement(s ast.Stmt) bool {
+func (c *classifier) isPrintStatement(s ast.Stmt) bool {
 	statement, ok := s.(*ast.ExprStmt)
 	if !ok {
 		return false

@@ -8,7 +8,7 @@ import (
 	"raftarium/tests/exercises/internal/spy"
 )
 
-// CheckReadsDuringChanges is like [CheckReads], for a leader that is cut off at each stage of a membership change.
+// CheckReadsDuringChanges is like [CheckReads], but cuts the leader off at each stage of a membership change.
 func CheckReadsDuringChanges(code raft.Implementation) (combinations int) {
 	for _, c := range allChanges() {
 		for stage := range changeStage(len(stagePhrases)) {
@@ -24,7 +24,7 @@ func CheckReadsDuringChanges(code raft.Implementation) (combinations int) {
 	return combinations
 }
 
-// changeStage says how far the last change has got when S1 is cut off.
+// changeStage says how far the last change has progressed when S1 is cut off.
 type changeStage int
 
 const (
@@ -43,11 +43,12 @@ var stagePhrases = [...]string{
 
 // change is a series of configurations, from the initial one to the one under test.
 type change struct {
-	size    int // the number of servers that take part
+	size    int // number of servers involved
 	configs []raft.Config
 }
 
-// allChanges returns each kind of single change, in clusters that began at their size or grew from one server.
+// allChanges returns every kind of single-server change, in clusters that either started at full size or grew from one
+// server.
 func allChanges() (changes []change) {
 	grown := []raft.Config{{Voters: firstIDs(1)}}
 	for size := 2; size <= 5; size++ {
@@ -75,8 +76,9 @@ func allChanges() (changes []change) {
 	return changes
 }
 
-// majorities returns smallest majorities without S1, before and after the last change. Only S1 and the last server
-// ever change their roles in it, so the first and the last voters stand for all other choices.
+// majorities returns minimal majorities that exclude S1, for the configurations before and after the last change. That
+// change only affects S1 or the last server, so taking the first and the last voters covers all other choices by
+// symmetry.
 func (c change) majorities() (groups [][]raft.ID) {
 	for _, config := range c.configs[len(c.configs)-2:] {
 		quorum := raft.Quorum(len(config.Voters))
@@ -89,10 +91,11 @@ func (c change) majorities() (groups [][]raft.ID) {
 	return slices.CompactFunc(groups, slices.Equal)
 }
 
-// play reports whether the group has replaced S1.
+// play runs the change up to the given stage, and then tests S1 for stale reads. It returns false if group fails to
+// replace S1.
 func (c change) play(r *readRun, stage changeStage, group []raft.ID) bool {
 	request := func(i int) {
-		// The handle is outside the range of the reads, because a change ends with Done too.
+		// A change also ends with Done, so keep its handle out of the range used by reads.
 		r.step(self, &raft.ChangeMembership{
 			Handle: spy.Handle + raft.Handle(i), Voters: slices.Clone(c.configs[i].Voters), Learners: slices.Clone(c.configs[i].Learners),
 		})
@@ -107,24 +110,24 @@ func (c change) play(r *readRun, stage changeStage, group []raft.ID) bool {
 		r.write(self, everything)
 	}
 
-	whileOpen := func() {}
+	whilePending := func() {}
 	switch stage {
 	case changeUnsent:
 		request(last)
 	case changeUnacknowledged:
 		request(last)
-		r.leaveOpen(oneRead)
+		r.leavePending(oneRead)
 	case changeCommitted:
 		request(last)
 		r.exchange(everything)
-		r.leaveOpen(oneRead)
+		r.leavePending(oneRead)
 	case changeAfterRead:
-		whileOpen = func() { request(last) }
+		whilePending = func() { request(last) }
 	}
 
 	if !r.replaceLeader(group) {
 		return false
 	}
-	r.offerOldEvidence(whileOpen)
+	r.offerOldEvidence(whilePending)
 	return true
 }

@@ -83,7 +83,7 @@ func (c *cluster) flow(messages int, hangingDisk raft.ID, selects func(packet) b
 			if id != hangingDisk {
 				c.finishWrites(id)
 			}
-			if c.servers[id].runs(replyTimer) {
+			if c.servers[id].timerRunning(replyTimer) {
 				c.step(id, &raft.TimerFired{Key: replyTimer})
 			}
 		}

@@ -1,35 +1,38 @@
-// Package promise gives one server every combination of a few small states and messages, and checks the promises
-// that every safe Raft needs. Random runs rarely reach these situations, because each needs one particular late message.
+// Package promise checks the promises that every safe Raft must keep, by giving one server every combination of a few
+// small states and messages. Random runs rarely reach these situations, because each depends on one particular late
+// message.
 //
-// The server under test is S1 of seven. A trial brings a new server into a state, gives it the messages of one
-// combination, and then goes on for a few events, because the damage may show only later. There are two tables:
+// The server under test is S1 in a cluster of seven. A [trial] drives a fresh server into some state, delivers one
+// combination's messages, and continues for a few events in case the harm shows up later. Start with the two tables of
+// combinations:
 //
 //   - requests.go combines states (log, snapshot, role, vote, known leader, restart) with requests.
-//   - replies.go lets the server run for election twice, and varies when the replies of the first term arrive.
+//   - replies.go makes the server run for election twice, and varies when the first term's replies arrive.
 //
-// Two rules protect unusual designs:
+// Two rules keep the tests fair to unusual designs:
 //
-//   - The server gets only messages that a correct peer could have sent. The type history decides that for
-//     requests, and the type peer makes the replies.
-//   - The type judge expects no reaction at all. A server may ignore a message, reply late, or acknowledge more than it
-//     was asked for. It fails only if it says something untrue, or takes back what it has said.
+//   - The server only receives messages that a correct peer could have sent. A [history] vets the requests, and a
+//     [peer] generates the replies.
+//   - The [checker] never demands a response. A server may ignore a message, reply late, or acknowledge more than it
+//     was asked to. It fails only if it says something untrue or goes back on its word.
 //
-// A new promise needs a row in harm_test.go, which shows how a cluster fails without it.
+// The promises are listed in promises.go. A new promise needs a row in harm_test.go showing how a cluster fails without
+// it.
 //
-// Read rounds and snapshot chunks differ too much between designs for scripted peers. So three more tables run a small
-// cluster of the code under test (network.go), and fail only when the harm itself happens:
+// Read rounds and snapshot chunks vary too much between designs to use scripted peers, so three more tables run a small
+// cluster of the code under test (network.go), and fail only on actual harm:
 //
-//   - reads.go gives a replaced leader reads, and late replies of every kind.
+//   - reads.go sends a deposed leader reads and every kind of late reply.
 //   - changes.go does the same at each stage of a membership change.
-//   - transfers.go loses, repeats and mixes the chunks of large snapshots.
+//   - transfers.go drops, duplicates and mixes up the chunks of large snapshots.
 package promise
 
 import "raftarium/raft"
 
-// Level says how much of Raft a server has to know. Each level includes the earlier ones.
+// Level says how much of Raft a server must implement. Each level includes the earlier ones.
 type Level int
 
-// The levels, in the order of the course.
+// The levels, in course order.
 const (
 	Elections Level = iota // exercise 1
 	Logs                   // exercise 2
@@ -37,12 +40,13 @@ const (
 	Snapshots              // exercise 5
 )
 
-// The parts that the servers play. With seven, an entry can be on its leader, on S1 and on the rival without
-// having a majority, so a later leader may replace it.
+// The servers' roles. With seven servers, an entry can be on its leader, S1 and the rival and still lack a majority, so
+// a later leader may overwrite it.
 const (
 	self  raft.ID = 1
 	rival raft.ID = 4 // runs for election with any log, and never wins
-	// S2 and S3 take turns as the leader. S5 to S7 have only committed entries, so they can elect anyone who has those.
+	// S2 and S3 take turns as leader. S5 to S7, the voters, hold only committed entries, so they can elect any server
+	// that has them.
 
 	clusterSize = 7
 	majority    = clusterSize/2 + 1

@@ -2,62 +2,62 @@ package promise
 
 import "raftarium/raft"
 
-// leadership is a term that another server may lead.
-type leadership struct {
+// plannedTerm describes a term that a server other than S1 may lead.
+type plannedTerm struct {
 	leader raft.ID
-	log    log       // at the end of the term
-	after  raft.Term // the term from whose leader it has got its older entries
+	log    log       // the leader's log at the end of the term
+	parent raft.Term // the term whose leader supplied the older entries
 }
 
-// leaderships lists the possible leaders by term. A trial uses some of them. Each server leads again with a log that
-// contradicts its earlier one or S1's, so a late request of its earlier term can do harm.
-var leaderships = [...]leadership{
+// plannedTerms lists the possible leaders by term; a trial uses a subset. Each server leads again with a log that
+// conflicts with its earlier log or with S1's, so a late request from its earlier term can do harm.
+var plannedTerms = [...]plannedTerm{
 	1: {leader: 3, log: "111"},
-	2: {leader: 2, log: "11222", after: 1},
-	3: {leader: 3, log: "1113", after: 1},
-	4: {leader: 2, log: "11144", after: 3},
-	5: {leader: 3, log: "111355", after: 3},
+	2: {leader: 2, log: "11222", parent: 1},
+	3: {leader: 3, log: "1113", parent: 1},
+	4: {leader: 2, log: "11144", parent: 3},
+	5: {leader: 3, log: "111355", parent: 3},
 }
 
 const (
-	lastLeadership = raft.Term(len(leaderships) - 1)
-	// base is the beginning that all these leaders have, so each of them may say that it is committed.
+	lastPlannedTerm = raft.Term(len(plannedTerms) - 1)
+	// base is the prefix that all planned leaders share, so any of them may declare it committed.
 	base log = "11"
 )
 
-// history is all that has happened in the cluster of a trial, as far as the messages of S1 show it. It allows
-// a further request only if one run of a correct cluster could have that request and all earlier ones.
+// history records what has happened in a trial's cluster, as far as S1's messages reveal. It allows a new request only
+// if a single run of a correct cluster could produce that request and all the earlier ones.
 //
-// For example, once the leader of term 2 has said that index 5 is committed, term 3 can't have the leader of the
-// table, which lacks that entry. And if S1 has heard from that leader first, the leader of term 2 can't say so.
+// For example, once term 2's leader has declared index 5 committed, term 3's planned leader can't be elected, because
+// it lacks that entry. Conversely, if S1 hears from term 3's leader first, term 2's leader can't commit index 5.
 type history struct {
 	level Level
 	terms [maxTerm + 1]termHistory
-	// committed has the entries of which S1 could know that they are committed.
+	// committed holds the entries that S1 could know to be committed.
 	committed log
 }
 
 type termHistory struct {
-	leader raft.ID // None while nothing shows that the term has a leader
-	log    log     // of the leader
+	leader raft.ID // None until there is evidence of a leader
+	log    log     // the leader's log
 	commit raft.Index
 
 	rivalAsked bool
 	rivalLog   log
-	// If the voters have replied to S1, no earlier leader has committed more than votersLog.
+	// Once the voters have replied to S1, no earlier leader can have committed more than votersLog.
 	votersReplied bool
 	votersLog     log
 }
 
-// of returns nothing for a term that no trial reaches.
-func (h *history) of(term raft.Term) termHistory {
+// forTerm returns a term's history, or the zero value beyond maxTerm.
+func (h *history) forTerm(term raft.Term) termHistory {
 	if term > maxTerm {
 		return termHistory{}
 	}
 	return h.terms[term]
 }
 
-// visible returns the part of a log that exists at the level of the trial.
+// visible returns l, or an empty log at the Elections level.
 func (h *history) visible(l log) log {
 	if h.level == Elections {
 		return ""
@@ -65,35 +65,34 @@ func (h *history) visible(l log) log {
 	return l
 }
 
-// plannedLog returns the log of a term in leaderships.
-func (h *history) plannedLog(term raft.Term) log { return h.visible(leaderships[term].log) }
+func (h *history) plannedLog(term raft.Term) log { return h.visible(plannedTerms[term].log) }
 
-// entries returns the request of a planned leader with its entries after prev, up to end.
+// entries returns a planned leader's AppendEntries for the index range (prev, end]. The indexes are clamped to its log.
 func (h *history) entries(term raft.Term, prev, end, commit raft.Index) request {
 	whole := h.plannedLog(term)
 	return request{
-		kind: raft.KindAppendEntries, from: leaderships[term].leader, term: term,
+		kind: raft.KindAppendEntries, from: plannedTerms[term].leader, term: term,
 		log: whole.upTo(end), prev: min(prev, whole.last()), commit: min(commit, whole.last()),
 	}
 }
 
-// snapshot returns the request of a planned leader with a snapshot up to an index. To commit more than the base,
-// the leader has to commit entries of its own term.
+// snapshot returns a planned leader's InstallSnapshot up to index. To commit anything beyond base, the leader must
+// commit entries from its own term.
 func (h *history) snapshot(term raft.Term, index raft.Index) request {
 	whole := h.plannedLog(term)
-	r := request{kind: raft.KindInstallSnapshot, from: leaderships[term].leader, term: term, log: whole.upTo(index), commit: base.last()}
+	r := request{kind: raft.KindInstallSnapshot, from: plannedTerms[term].leader, term: term, log: whole.upTo(index), commit: base.last()}
 	if index > base.last() {
 		r.commit = whole.last()
 	}
 	return r
 }
 
-// candidacy returns the request with which a planned leader runs for its term.
+// candidacy returns a planned leader's RequestVote.
 func (h *history) candidacy(term raft.Term) request {
-	return voteRequest(leaderships[term].leader, term, h.plannedLog(term).before(term))
+	return voteRequest(plannedTerms[term].leader, term, h.plannedLog(term).before(term))
 }
 
-// allows reports whether a correct server could have sent a request.
+// allows reports whether a correct server could have sent r.
 func (h *history) allows(r request) bool {
 	if r.kind != raft.KindRequestVote {
 		return h.canHaveLeader(r.term) && h.canCommit(r.term, r.commit)
@@ -101,38 +100,39 @@ func (h *history) allows(r request) bool {
 	return h.canHaveLeader(h.sourceOfLog(r)) && (r.from != rival || h.rivalCanClaim(r))
 }
 
-// sourceOfLog returns the term whose leader has given a candidate its log, or 0.
+// sourceOfLog returns the term whose leader supplied the candidate's log, or 0.
 func (h *history) sourceOfLog(r request) raft.Term {
-	if r.term <= lastLeadership && r.from == leaderships[r.term].leader {
-		return leaderships[r.term].after
+	if r.term <= lastPlannedTerm && r.from == plannedTerms[r.term].leader {
+		return plannedTerms[r.term].parent
 	}
 	return r.log.lastTerm()
 }
 
-// canHaveLeader reports whether a term can have its planned leader, which needs all that earlier terms have committed.
+// canHaveLeader reports whether term's planned leader can be elected. It must hold every entry committed in earlier
+// terms.
 func (h *history) canHaveLeader(term raft.Term) bool {
 	if term == 0 {
 		return true
 	}
-	if term > lastLeadership || h.terms[term].leader == self {
+	if term > lastPlannedTerm || h.terms[term].leader == self {
 		return false
 	}
 	for k := range term {
 		earlier := &h.terms[k]
-		if !h.plannedLog(term).startsWith(earlier.log.upTo(earlier.commit)) {
+		if !h.plannedLog(term).hasPrefix(earlier.log.upTo(earlier.commit)) {
 			return false
 		}
 	}
-	return h.canHaveLeader(leaderships[term].after)
+	return h.canHaveLeader(plannedTerms[term].parent)
 }
 
-// canCommit reports whether all later leaders and voters have a planned leader's entries up to an index.
+// canCommit reports whether all later leaders and voters have a planned leader's entries up to index.
 func (h *history) canCommit(term raft.Term, index raft.Index) bool {
 	entries := h.plannedLog(term).upTo(index)
 	for k := term + 1; k <= maxTerm; k++ {
 		later := &h.terms[k]
-		leaderLacks := later.leader != raft.None && !later.log.startsWith(entries)
-		votersLack := later.votersReplied && !later.votersLog.startsWith(entries)
+		leaderLacks := later.leader != raft.None && !later.log.hasPrefix(entries)
+		votersLack := later.votersReplied && !later.votersLog.hasPrefix(entries)
 		if leaderLacks || votersLack {
 			return false
 		}
@@ -140,7 +140,8 @@ func (h *history) canCommit(term raft.Term, index raft.Index) bool {
 	return true
 }
 
-// rivalCanClaim reports whether the rival has one log in each term, and never falls behind an earlier one.
+// rivalCanClaim reports whether r is consistent with the rival's other requests: it has one log per term, which never
+// becomes less up to date.
 func (h *history) rivalCanClaim(r request) bool {
 	for k := range h.terms {
 		term := raft.Term(k)
@@ -154,7 +155,7 @@ func (h *history) rivalCanClaim(r request) bool {
 	return true
 }
 
-// record adds a request that the history allows.
+// record adds r, which must be allowed, to the history.
 func (h *history) record(r request) {
 	if r.kind != raft.KindRequestVote {
 		h.addPlannedLeader(r.term)
@@ -169,19 +170,19 @@ func (h *history) record(r request) {
 }
 
 func (h *history) addPlannedLeader(term raft.Term) {
-	for ; term != 0; term = leaderships[term].after {
-		h.terms[term].leader = leaderships[term].leader
+	for ; term != 0; term = plannedTerms[term].parent {
+		h.terms[term].leader = plannedTerms[term].leader
 		h.terms[term].log = h.plannedLog(term)
 	}
 }
 
-// recordOwnLog makes S1 the leader of a term, with its present log.
+// recordOwnLog records that S1 leads term with log l.
 func (h *history) recordOwnLog(term raft.Term, l log) {
 	h.terms[term].leader = self
 	h.terms[term].log = l
 }
 
-// recordVoters notes that the voters reply to S1 in a term, and returns the entries that they have.
+// recordVoters records that the voters reply to S1 in term, and returns their log.
 func (h *history) recordVoters(term raft.Term) log {
 	t := &h.terms[term]
 	if !t.votersReplied {
@@ -191,12 +192,12 @@ func (h *history) recordVoters(term raft.Term) log {
 	return t.votersLog
 }
 
-// commit records that the leader of a term has committed its entries up to an index.
+// commit records that term's leader has committed up to index.
 func (h *history) commit(term raft.Term, index raft.Index) {
 	t := &h.terms[term]
 	t.commit = max(t.commit, index)
 	h.committed = longer(h.committed, t.log.upTo(index))
 }
 
-// isLeadersLog reports whether a log is the beginning of some leader's.
-func (h *history) isLeadersLog(l log) bool { return h.of(l.lastTerm()).log.startsWith(l) }
+// isLeadersLog reports whether l is a prefix of some leader's log.
+func (h *history) isLeadersLog(l log) bool { return h.forTerm(l.lastTerm()).log.hasPrefix(l) }

@@ -43,18 +43,18 @@ func conflictBetween(a, b request) string {
 	if a.term == b.term && a.from != b.from {
 		return "Election Safety"
 	}
-	if a.term <= b.term && !leaderships[b.term].log.startsWith(leaderships[a.term].log.upTo(a.commit)) {
+	if a.term <= b.term && !plannedTerms[b.term].log.hasPrefix(plannedTerms[a.term].log.upTo(a.commit)) {
 		return "Leader Completeness"
 	}
 	return ""
 }
 
 func TestALeaderHasOnlyItsOwnEntriesAndThoseOfItsPredecessor(t *testing.T) {
-	for term := raft.Term(1); term <= lastLeadership; term++ {
-		l := leaderships[term]
+	for term := raft.Term(1); term <= lastPlannedTerm; term++ {
+		l := plannedTerms[term]
 		inherited := l.log.before(term)
-		if !l.log.startsWith(base) || l.log.lastTerm() != term || !leaderships[l.after].log.startsWith(inherited) || !slices.IsSorted([]byte(l.log)) {
-			t.Errorf("term %d has %v, want the base, a part of the log of term %d, and entries of its own", term, l.log, l.after)
+		if !l.log.hasPrefix(base) || l.log.lastTerm() != term || !plannedTerms[l.parent].log.hasPrefix(inherited) || !slices.IsSorted([]byte(l.log)) {
+			t.Errorf("term %d has %v, want the base, a part of the log of term %d, and entries of its own", term, l.log, l.parent)
 		}
 	}
 }

@@ -8,113 +8,114 @@ import (
 	"raftarium/raft"
 )
 
-// judge checks the promises of S1. It knows the other servers' logs from the history, so it asks whether a statement is
-// true, and not how S1 has found that out. Each method that checks returns nil if S1 has kept its promises.
-type judge struct {
+// checker verifies that S1 keeps its promises. It knows the other servers' logs from the history, so it only asks
+// whether a claim is true, not how S1 arrived at it. The check methods return nil if no promise is broken.
+type checker struct {
 	history *history
 	terms   [maxTerm + 1]termRecord
 
-	// term is the highest term that S1 has shown since its start. It is never below promisedTerm, the highest one in
-	// which S1 has voted, or acknowledged an uncommitted entry.
+	// term is the highest term that S1 has shown since it started. It's never below promisedTerm, the highest term in
+	// which S1 has voted or acknowledged an uncommitted entry.
 	term, promisedTerm raft.Term
 	lastVote           raft.HardState
-	newestLeader       raft.Term // the highest term from whose leader S1 has got a request, or which S1 leads
+	newestLeader       raft.Term // highest term in which S1 has led or heard from the leader
 
-	// kept has the entries that S1 has acknowledged or applied, and that the newest leader has too. Others may rely on
-	// them. S1 may drop all other entries at any time, and may ignore them when it votes.
+	// kept holds the entries that S1 has acknowledged or applied and that the newest leader also has. Other servers may
+	// rely on these. S1 is free to drop any other entry, or to ignore it when voting.
 	kept    log
 	applied raft.Index
 
 	memory, disk log
 	diskState    raft.HardState
-	digits       []byte // a buffer for convert
+	digits       []byte // scratch buffer for building logs
 }
 
-// termRecord is all that S1 has heard and said in one term. A request is timely if S1 wasn't in a later term yet.
+// termRecord tracks what S1 has received and sent in one term. A request is timely if it arrived before S1 moved to a
+// later term.
 type termRecord struct {
-	asked    [clusterSize + 1]bool // the candidates with a timely request
-	eligible [clusterSize + 1]bool // those of them whose log was up to date
+	asked    [clusterSize + 1]bool // candidates that sent a timely request
+	eligible [clusterSize + 1]bool // the subset whose logs were up to date
 	vote     raft.ID
 
-	followed bool       // the leader has sent a timely request
-	matched  raft.Index // how much of the leader's log S1 has had during the term
+	followed bool       // the leader sent a timely request
+	matched  raft.Index // longest prefix of the leader's log that S1 held during the term
 
-	granted [clusterSize + 1]bool       // the votes for S1
-	copies  [clusterSize + 1]raft.Index // the acknowledgements of S1's entries
+	granted [clusterSize + 1]bool       // servers that voted for S1
+	copies  [clusterSize + 1]raft.Index // highest index that each server acknowledged to S1
 }
 
-// record returns an empty record for a term that no trial reaches.
-func (j *judge) record(term raft.Term) *termRecord {
+// record returns a term's record, or a throwaway one beyond maxTerm.
+func (c *checker) record(term raft.Term) *termRecord {
 	if term > maxTerm {
 		return new(termRecord)
 	}
-	return &j.terms[term]
+	return &c.terms[term]
 }
 
-// noteStart forgets all that a crash may erase.
-func (j *judge) noteStart() {
-	j.term = j.promisedTerm
-	j.applied = 0
+// noteStart forgets whatever S1 may lose in a crash.
+func (c *checker) noteStart() {
+	c.term = c.promisedTerm
+	c.applied = 0
 }
 
-// noteRequest precedes the step in which S1 gets a request.
-func (j *judge) noteRequest(r request) {
-	record := j.record(r.term)
-	isTimely := r.term >= j.term
+// noteRequest must be called before S1 receives r.
+func (c *checker) noteRequest(r request) {
+	record := c.record(r.term)
+	isTimely := r.term >= c.term
 	if r.kind == raft.KindRequestVote {
 		if isTimely {
 			record.asked[r.from] = true
-			record.eligible[r.from] = record.eligible[r.from] || !j.kept.isAheadOf(r.log)
+			record.eligible[r.from] = record.eligible[r.from] || !c.kept.isAheadOf(r.log)
 		}
 		return
 	}
 
 	record.followed = record.followed || isTimely
-	if r.term >= j.newestLeader {
-		j.newestLeader = r.term
-		j.kept = j.kept.shared(j.history.of(r.term).log)
+	if r.term >= c.newestLeader {
+		c.newestLeader = r.term
+		c.kept = c.kept.commonPrefix(c.history.forTerm(r.term).log)
 	}
 }
 
-// noteReply precedes the step in which S1 gets a reply.
-func (j *judge) noteReply(from raft.ID, reply raft.Message) {
-	record := j.record(reply.MessageTerm())
+// noteReply must be called before S1 receives reply.
+func (c *checker) noteReply(from raft.ID, reply raft.Message) {
+	record := c.record(reply.MessageTerm())
 	switch m := reply.(type) {
 	case *raft.RequestVoteReply:
 		record.granted[from] = record.granted[from] || m.Granted
 	case *raft.AppendEntriesReply:
 		if m.Success {
 			record.copies[from] = max(record.copies[from], m.Index)
-			j.countCopies(m.Term)
+			c.countCopies(m.Term)
 		}
 	}
 }
 
-// countCopies records how much S1 may commit as the leader of a term.
-func (j *judge) countCopies(term raft.Term) {
-	t := j.history.of(term)
+// countCopies records how far S1 may commit if it leads term.
+func (c *checker) countCopies(term raft.Term) {
+	t := c.history.forTerm(term)
 	if t.leader != self {
 		return
 	}
-	copies := j.record(term).copies
-	copies[self] = j.stored().shared(t.log).last()
+	copies := c.record(term).copies
+	copies[self] = c.stored().commonPrefix(t.log).last()
 	slices.Sort(copies[:])
 	if index := copies[len(copies)-majority]; t.log.termAt(index) == term {
-		j.history.commit(term, index)
+		c.history.commit(term, index)
 	}
 }
 
 // stored returns the log that counts as S1's copy.
-func (j *judge) stored() log {
-	if j.history.level >= Disks {
-		return j.disk
+func (c *checker) stored() log {
+	if c.history.level >= Disks {
+		return c.disk
 	}
-	return j.memory
+	return c.memory
 }
 
-func (j *judge) countVotes(term raft.Term) int {
+func (c *checker) countVotes(term raft.Term) int {
 	votes := 1
-	for _, granted := range j.record(term).granted {
+	for _, granted := range c.record(term).granted {
 		if granted {
 			votes++
 		}
@@ -122,117 +123,118 @@ func (j *judge) countVotes(term raft.Term) int {
 	return votes
 }
 
-// checkStep judges the state of S1 after a step. Its log has the given entries after a snapshot.
-func (j *judge) checkStep(st *raft.Status, snapshotIndex raft.Index, entries []raft.Entry) *breach {
-	termBefore := j.term
+// checkStep checks S1's state after a step. entries is its log after snapshotIndex.
+func (c *checker) checkStep(st *raft.Status, snapshotIndex raft.Index, entries []raft.Entry) *breach {
+	termBefore := c.term
 	if st.Term < termBefore {
 		return keepsTerm.broken(fmt.Sprintf("a term of at least %d", termBefore), fmt.Sprintf("the term %d", st.Term))
 	}
-	j.term = st.Term
+	c.term = st.Term
 	if st.Role == raft.Leader {
-		if b := j.checkLead(st.Term); b != nil {
+		if b := c.checkLeadership(st.Term); b != nil {
 			return b
 		}
 	}
-	if j.history.level == Elections {
-		return j.followOwnLog(st)
+	if c.history.level == Elections {
+		return c.followOwnLog(st)
 	}
 
-	if b := j.checkSnapshotIndex(snapshotIndex); b != nil {
+	if b := c.checkSnapshotIndex(snapshotIndex); b != nil {
 		return b
 	}
-	j.memory = j.convert(j.memory, snapshotIndex, entries)
-	if record := j.record(j.newestLeader); record.followed && termBefore <= j.newestLeader {
-		record.matched = max(record.matched, j.memory.shared(j.history.of(j.newestLeader).log).last())
+	c.memory = c.toLog(c.memory, snapshotIndex, entries)
+	if record := c.record(c.newestLeader); record.followed && termBefore <= c.newestLeader {
+		record.matched = max(record.matched, c.memory.commonPrefix(c.history.forTerm(c.newestLeader).log).last())
 	}
-	return cmp.Or(j.followOwnLog(st), j.checkLog(j.memory, "in its memory"))
+	return cmp.Or(c.followOwnLog(st), c.checkLog(c.memory, "in its memory"))
 }
 
-func (j *judge) checkLead(term raft.Term) *breach {
-	if votes := j.countVotes(term); votes < majority {
+func (c *checker) checkLeadership(term raft.Term) *breach {
+	if votes := c.countVotes(term); votes < majority {
 		return leadsWithMajority.broken(fmt.Sprintf("no lead of term %d, with %d of %d votes", term, votes, clusterSize), "a leader")
 	}
 	return nil
 }
 
 // followOwnLog adds S1's log to the history if S1 has won its term.
-func (j *judge) followOwnLog(st *raft.Status) *breach {
-	if j.countVotes(st.Term) < majority {
+func (c *checker) followOwnLog(st *raft.Status) *breach {
+	if c.countVotes(st.Term) < majority {
 		return nil
 	}
-	earlier := j.history.of(st.Term).log
-	hasOnlyAppended := j.memory.startsWith(earlier) && j.history.isLeadersLog(j.memory.before(st.Term))
+	earlier := c.history.forTerm(st.Term).log
+	hasOnlyAppended := c.memory.hasPrefix(earlier) && c.history.isLeadersLog(c.memory.before(st.Term))
 	if hasOnlyAppended {
-		j.history.recordOwnLog(st.Term, j.memory)
-		j.newestLeader = st.Term
+		c.history.recordOwnLog(st.Term, c.memory)
+		c.newestLeader = st.Term
 	} else if st.Role == raft.Leader && earlier != "" {
-		return holdsOneLog.broken(fmt.Sprintf("a leader that only appends to %v", earlier), j.memory.String())
+		return holdsOneLog.broken(fmt.Sprintf("a leader that only appends to %v", earlier), c.memory.String())
 	}
 	return nil
 }
 
-// convert returns a log in digits. It returns previous if that is equal, which saves an allocation in most steps.
-func (j *judge) convert(previous log, snapshotIndex raft.Index, entries []raft.Entry) log {
-	j.digits = append(j.digits[:0], j.history.committed[:snapshotIndex]...)
-	j.digits = appendDigits(j.digits, snapshotIndex, entries)
-	if string(j.digits) == string(previous) {
+// toLog converts entries to a log, filling in the committed prefix up to snapshotIndex. It reuses previous if nothing
+// changed, which usually saves an allocation.
+func (c *checker) toLog(previous log, snapshotIndex raft.Index, entries []raft.Entry) log {
+	c.digits = append(c.digits[:0], c.history.committed[:snapshotIndex]...)
+	c.digits = appendDigits(c.digits, snapshotIndex, entries)
+	if string(c.digits) == string(previous) {
 		return previous
 	}
-	return log(j.digits)
+	return log(c.digits)
 }
 
-func (j *judge) checkLog(l log, place string) *breach {
-	if !l.startsWith(j.kept) {
-		return keepsEntries.broken(fmt.Sprintf("everything up to index %d still %s", j.kept.last(), place), l.String())
+func (c *checker) checkLog(l log, place string) *breach {
+	if !l.hasPrefix(c.kept) {
+		return keepsEntries.broken(fmt.Sprintf("everything up to index %d still %s", c.kept.last(), place), l.String())
 	}
-	if !j.history.isLeadersLog(l) {
+	if !c.history.isLeadersLog(l) {
 		return holdsOneLog.broken("the beginning of one leader's log "+place, l.String())
 	}
 	return nil
 }
 
-func (j *judge) checkSnapshotIndex(index raft.Index) *breach {
-	if known := j.history.committed.last(); index > known {
+func (c *checker) checkSnapshotIndex(index raft.Index) *breach {
+	if known := c.history.committed.last(); index > known {
 		return labelsSnapshots.broken(
 			fmt.Sprintf("no snapshot beyond index %d", known), fmt.Sprintf("a log that begins after index %d", index))
 	}
 	return nil
 }
 
-func (j *judge) checkSnapshot(index raft.Index, term raft.Term) *breach {
-	if b := j.checkSnapshotIndex(index); b != nil {
+func (c *checker) checkSnapshot(index raft.Index, term raft.Term) *breach {
+	if b := c.checkSnapshotIndex(index); b != nil {
 		return b
 	}
-	if want := j.history.committed.termAt(index); term != want {
+	if want := c.history.committed.termAt(index); term != want {
 		return labelsSnapshots.broken(
 			fmt.Sprintf("the term %d in a snapshot up to index %d", want, index), fmt.Sprintf("the term %d", term))
 	}
 	return nil
 }
 
-// checkDisk judges the disk after a write, because a crash may come at any time.
-func (j *judge) checkDisk(disk storage) *breach {
-	if j.history.level < Disks {
+// checkDisk checks the disk after each write, because S1 could crash at any time.
+func (c *checker) checkDisk(disk storage) *breach {
+	if c.history.level < Disks {
 		return nil
 	}
 	if s := disk.snapshot; s != nil {
-		if b := j.checkSnapshot(s.Index, s.Term); b != nil {
+		if b := c.checkSnapshot(s.Index, s.Term); b != nil {
 			return b
 		}
 	}
-	j.diskState = disk.state
-	j.disk = j.convert(j.disk, disk.snapshotIndex(), disk.entries)
-	j.countCopies(j.newestLeader)
-	return cmp.Or(j.checkLog(j.disk, "on its disk"), j.checkSavedVote())
+	c.diskState = disk.state
+	c.disk = c.toLog(c.disk, disk.snapshotIndex(), disk.entries)
+	c.countCopies(c.newestLeader)
+	return cmp.Or(c.checkLog(c.disk, "on its disk"), c.checkSavedVote())
 }
 
-func (j *judge) checkSavedVote() *breach {
-	vote := j.lastVote
-	disk := j.diskState
+func (c *checker) checkSavedVote() *breach {
+	vote := c.lastVote
+	disk := c.diskState
 	isSafe := disk == vote || disk.Term > vote.Term || vote.Vote == raft.None
-	// Some designs record the leader as their vote. That refuses all other candidates too.
-	namesLeader := disk.Term == vote.Term && j.isKnownLeader(disk.Vote, disk.Term)
-	if j.history.level < Disks || isSafe || namesLeader {
+	// Some designs record the leader as their vote, which also shuts out other candidates.
+	namesLeader := disk.Term == vote.Term && c.isKnownLeader(disk.Vote, disk.Term)
+	if c.history.level < Disks || isSafe || namesLeader {
 		return nil
 	}
 	if disk.Term == vote.Term && disk.Vote != raft.None {
@@ -243,66 +245,66 @@ func (j *judge) checkSavedVote() *breach {
 		fmt.Sprintf("Term %d and Vote %d", disk.Term, disk.Vote))
 }
 
-func (j *judge) isKnownLeader(id raft.ID, term raft.Term) bool {
-	return j.record(term).followed && j.history.of(term).leader == id
+func (c *checker) isKnownLeader(id raft.ID, term raft.Term) bool {
+	return c.record(term).followed && c.history.forTerm(term).leader == id
 }
 
-// checkSend judges a message at the moment when it leaves S1.
-func (j *judge) checkSend(send raft.Send) *breach {
+// checkSend checks a message as it leaves S1.
+func (c *checker) checkSend(send raft.Send) *breach {
 	switch m := send.Msg.(type) {
 	case *raft.RequestVote:
-		return cmp.Or(j.checkClaim(m), j.checkBallot(self, m.Term))
+		return cmp.Or(c.checkClaim(m), c.checkBallot(self, m.Term))
 	case *raft.RequestVoteReply:
 		if m.Granted {
-			return j.checkVote(send.To, m.Term)
+			return c.checkVote(send.To, m.Term)
 		}
 	case *raft.AppendEntries:
-		return cmp.Or(j.checkLead(m.Term), j.checkEntries(m))
+		return cmp.Or(c.checkLeadership(m.Term), c.checkEntries(m))
 	case *raft.AppendEntriesReply:
-		if m.Success && j.history.level >= Logs {
-			return j.checkAcknowledgement(send.To, m)
+		if m.Success && c.history.level >= Logs {
+			return c.checkAcknowledgement(send.To, m)
 		}
 	case *raft.InstallSnapshot:
-		return cmp.Or(j.checkLead(m.Term), j.checkSnapshot(m.LastIndex, m.LastTerm))
+		return cmp.Or(c.checkLeadership(m.Term), c.checkSnapshot(m.LastIndex, m.LastTerm))
 	}
 	return nil
 }
 
-func (j *judge) checkClaim(m *raft.RequestVote) *breach {
-	isOwnEnd := m.LastIndex == j.memory.last() && m.LastTerm == j.memory.lastTerm()
-	if j.history.level == Elections || isOwnEnd || j.memory.isAhead(m.LastIndex, m.LastTerm) {
+func (c *checker) checkClaim(m *raft.RequestVote) *breach {
+	isOwnEnd := m.LastIndex == c.memory.last() && m.LastTerm == c.memory.lastTerm()
+	if c.history.level == Elections || isOwnEnd || c.memory.isAhead(m.LastIndex, m.LastTerm) {
 		return nil
 	}
 	return claimsOwnLog.broken(
-		fmt.Sprintf("a RequestVote with LastIndex %d and LastTerm %d", j.memory.last(), j.memory.lastTerm()),
+		fmt.Sprintf("a RequestVote with LastIndex %d and LastTerm %d", c.memory.last(), c.memory.lastTerm()),
 		fmt.Sprintf("LastIndex %d and LastTerm %d", m.LastIndex, m.LastTerm))
 }
 
-func (j *judge) checkVote(candidate raft.ID, term raft.Term) *breach {
-	record := j.record(term)
+func (c *checker) checkVote(candidate raft.ID, term raft.Term) *breach {
+	record := c.record(term)
 	switch {
 	case candidate > clusterSize || !record.asked[candidate]:
 		return refusesOldCandidates.broken("no vote", describeVote(candidate, term))
-	case j.isKnownLeader(candidate, term): // it has won already, so this vote decides nothing
+	case c.isKnownLeader(candidate, term): // it has already won, so the vote is harmless
 		return nil
 	case !record.eligible[candidate]:
 		return votesForCompleteLogs.broken("no vote", describeVote(candidate, term))
 	}
-	return j.checkBallot(candidate, term)
+	return c.checkBallot(candidate, term)
 }
 
-// checkBallot judges a vote of S1, which may be for itself.
-func (j *judge) checkBallot(candidate raft.ID, term raft.Term) *breach {
-	record := j.record(term)
+// checkBallot checks and records S1's vote, which may be for itself.
+func (c *checker) checkBallot(candidate raft.ID, term raft.Term) *breach {
+	record := c.record(term)
 	if record.vote != raft.None && record.vote != candidate {
 		return secondVote(record.vote, candidate, term)
 	}
 	record.vote = candidate
-	j.promiseTerm(term)
-	if term >= j.lastVote.Term {
-		j.lastVote = raft.HardState{Term: term, Vote: candidate}
+	c.promiseTerm(term)
+	if term >= c.lastVote.Term {
+		c.lastVote = raft.HardState{Term: term, Vote: candidate}
 	}
-	return j.checkSavedVote()
+	return c.checkSavedVote()
 }
 
 func secondVote(first, second raft.ID, term raft.Term) *breach {
@@ -313,43 +315,43 @@ func describeVote(candidate raft.ID, term raft.Term) string {
 	return fmt.Sprintf("a vote for S%d in term %d", candidate, term)
 }
 
-func (j *judge) promiseTerm(term raft.Term) {
-	j.promisedTerm = max(j.promisedTerm, term)
-	j.term = max(j.term, term)
+func (c *checker) promiseTerm(term raft.Term) {
+	c.promisedTerm = max(c.promisedTerm, term)
+	c.term = max(c.term, term)
 }
 
-// checkAcknowledgement goes by the term of the reply, as its receiver does. So it doesn't matter which request a reply
-// answers, or how long S1 has held it back.
-func (j *judge) checkAcknowledgement(to raft.ID, m *raft.AppendEntriesReply) *breach {
-	t := j.history.of(m.Term)
-	// Committed entries are the same for all leaders, except for one that they have replaced.
-	committed := j.memory.shared(j.history.committed)
+// checkAcknowledgement checks a successful reply. Like the receiver, it goes by the reply's term, so it doesn't matter
+// which request prompted the reply or how long S1 delayed it.
+func (c *checker) checkAcknowledgement(to raft.ID, m *raft.AppendEntriesReply) *breach {
+	t := c.history.forTerm(m.Term)
+	// All leaders agree on the committed entries, except an old leader whose entries were overwritten.
+	committed := c.memory.commonPrefix(c.history.committed)
 	if t.leader != raft.None {
-		committed = committed.shared(t.log)
+		committed = committed.commonPrefix(t.log)
 	}
 
-	if !j.isKnownLeader(to, m.Term) {
+	if !c.isKnownLeader(to, m.Term) {
 		if m.Index > committed.last() {
 			return refusesOldLeaders.broken("a refusal", describeAcknowledgement(m))
 		}
 		return nil
 	}
-	if most := max(j.record(m.Term).matched, committed.last()); m.Index > most {
+	if most := max(c.record(m.Term).matched, committed.last()); m.Index > most {
 		return acknowledgesOnlyMatches.broken(
 			fmt.Sprintf("an Index of at most %d, because the leader of term %d has %v", most, m.Term, t.log), describeAcknowledgement(m))
 	}
 
 	// Once the disk has a later term, a later leader may have replaced the entries.
 	entries := t.log.upTo(m.Index)
-	isDurable := j.disk.startsWith(entries) || j.diskState.Term > m.Term
-	if j.history.level >= Disks && !isDurable {
+	isDurable := c.disk.hasPrefix(entries) || c.diskState.Term > m.Term
+	if c.history.level >= Disks && !isDurable {
 		return savesEntries.broken(fmt.Sprintf("a reply that leaves when the disk has index %d", m.Index), "a reply that leaves before that")
 	}
-	if m.Term == j.newestLeader {
-		j.kept = longer(j.kept, entries)
+	if m.Term == c.newestLeader {
+		c.kept = longer(c.kept, entries)
 	}
 	if m.Index > committed.last() {
-		j.promiseTerm(m.Term)
+		c.promiseTerm(m.Term)
 	}
 	return nil
 }
@@ -358,75 +360,75 @@ func describeAcknowledgement(m *raft.AppendEntriesReply) string {
 	return fmt.Sprintf("Success with Term %d and Index %d", m.Term, m.Index)
 }
 
-// checkEntries judges a request of S1 as the leader.
-func (j *judge) checkEntries(m *raft.AppendEntries) *breach {
-	if j.history.level == Elections {
+// checkEntries checks an AppendEntries from S1.
+func (c *checker) checkEntries(m *raft.AppendEntries) *breach {
+	if c.history.level == Elections {
 		return nil
 	}
-	own := j.history.of(m.Term).log
-	// No entry has the term 0, so every follower refuses such a request.
+	own := c.history.forTerm(m.Term).log
+	// No entry has term 0, so every follower refuses such a request.
 	isRefused := m.PrevIndex > 0 && m.PrevTerm == 0
-	j.digits = appendDigits(append(j.digits[:0], own.upTo(m.PrevIndex)...), m.PrevIndex, m.Entries)
-	agrees := m.PrevTerm == own.termAt(m.PrevIndex) && string(own.upTo(raft.Index(len(j.digits)))) == string(j.digits)
+	c.digits = appendDigits(append(c.digits[:0], own.upTo(m.PrevIndex)...), m.PrevIndex, m.Entries)
+	agrees := m.PrevTerm == own.termAt(m.PrevIndex) && string(own.upTo(raft.Index(len(c.digits)))) == string(c.digits)
 	if !agrees && !isRefused {
 		return sendsOwnLog.broken(
 			"a request that agrees with "+own.String(),
 			fmt.Sprintf("PrevIndex %d, PrevTerm %d, and entries up to index %d", m.PrevIndex, m.PrevTerm, m.PrevIndex+raft.Index(len(m.Entries))))
 	}
-	if known := j.history.committed.last(); m.Commit > known {
+	if known := c.history.committed.last(); m.Commit > known {
 		return commitsWithMajority.broken(fmt.Sprintf("no commit beyond index %d", known), fmt.Sprintf("a request with Commit %d", m.Commit))
 	}
 	return nil
 }
 
-// checkApply judges an Apply at the moment when it reaches the service.
-func (j *judge) checkApply(apply raft.Apply) *breach {
-	if j.history.level == Elections {
+// checkApply checks an Apply as it reaches the service.
+func (c *checker) checkApply(apply raft.Apply) *breach {
+	if c.history.level == Elections {
 		return nil
 	}
 	if apply.Snapshot != nil {
-		if b := j.checkAppliedSnapshot(apply.Snapshot); b != nil {
+		if b := c.checkAppliedSnapshot(apply.Snapshot); b != nil {
 			return b
 		}
-		j.applied = apply.Snapshot.Index
+		c.applied = apply.Snapshot.Index
 	}
 
-	committed := j.history.committed
+	committed := c.history.committed
 	for _, e := range apply.Entries {
-		j.applied++
-		if e.Index != j.applied || e.Index > committed.last() || e.Term != committed.termAt(e.Index) {
-			return j.wrongEntry(e)
+		c.applied++
+		if e.Index != c.applied || e.Index > committed.last() || e.Term != committed.termAt(e.Index) {
+			return c.wrongEntry(e)
 		}
 	}
-	j.kept = longer(j.kept, j.stored().shared(committed.upTo(j.applied)))
+	c.kept = longer(c.kept, c.stored().commonPrefix(committed.upTo(c.applied)))
 	return nil
 }
 
-func (j *judge) checkAppliedSnapshot(s *raft.Snapshot) *breach {
-	if s.Index < j.applied {
-		return keepsState.broken(fmt.Sprintf("no snapshot before index %d", j.applied), fmt.Sprintf("an Apply of a snapshot up to index %d", s.Index))
+func (c *checker) checkAppliedSnapshot(s *raft.Snapshot) *breach {
+	if s.Index < c.applied {
+		return keepsState.broken(fmt.Sprintf("no snapshot before index %d", c.applied), fmt.Sprintf("an Apply of a snapshot up to index %d", s.Index))
 	}
-	if b := j.checkSnapshotIndex(s.Index); b != nil {
+	if b := c.checkSnapshotIndex(s.Index); b != nil {
 		return b
 	}
-	if want := j.history.committed.upTo(s.Index).state(); !slices.Equal(s.Data, want) {
+	if want := c.history.committed.upTo(s.Index).state(); !slices.Equal(s.Data, want) {
 		return labelsSnapshots.broken(fmt.Sprintf("the Data that it got for index %d", s.Index), "an Apply with other Data")
 	}
 	return nil
 }
 
-// wrongEntry describes an applied entry that isn't the committed one at the applied index.
-func (j *judge) wrongEntry(e raft.Entry) *breach {
-	committed := j.history.committed
+// wrongEntry returns the breach for applying e when it isn't the next committed entry.
+func (c *checker) wrongEntry(e raft.Entry) *breach {
+	committed := c.history.committed
 	found := fmt.Sprintf("an Apply of entry %d of term %d", e.Index, e.Term)
-	if j.applied <= committed.last() {
+	if c.applied <= committed.last() {
 		expected := fmt.Sprintf("entry %d of term %d, because the leader of term %d has %v",
-			j.applied, committed.termAt(j.applied), j.newestLeader, j.history.of(j.newestLeader).log)
+			c.applied, committed.termAt(c.applied), c.newestLeader, c.history.forTerm(c.newestLeader).log)
 		return followsCommits.broken(expected, found)
 	}
 
 	expected := fmt.Sprintf("no commit beyond index %d", committed.last())
-	if j.history.of(j.term).leader == self {
+	if c.history.forTerm(c.term).leader == self {
 		return commitsWithMajority.broken(expected, found)
 	}
 	return followsCommits.broken(expected, found)

@@ -6,17 +6,17 @@ import (
 	"raftarium/raft"
 )
 
-// log has one digit for each entry of a log, which is the entry's term: "1122". It always begins at index 1, even if a
-// snapshot has replaced its beginning.
+// log represents a Raft log as its entries' terms, one digit each, such as "1122". It always starts at index 1, even
+// after compaction.
 type log string
 
 // maxTerm is the highest term that a log can hold. No trial goes beyond it.
 const maxTerm = 9
 
-// invalid stands for an entry with a wrong index, or with a term that no trial has.
+// invalid marks an entry with the wrong index or a term above maxTerm.
 const invalid = '?'
 
-// appendDigits appends entries that should follow the given index.
+// appendDigits appends one digit per entry. The entries should start at index after+1.
 func appendDigits(digits []byte, after raft.Index, entries []raft.Entry) []byte {
 	for i := range entries {
 		e := &entries[i]
@@ -31,7 +31,7 @@ func appendDigits(digits []byte, after raft.Index, entries []raft.Entry) []byte 
 
 func (l log) last() raft.Index { return raft.Index(len(l)) }
 
-// termAt returns 0 if the log has no entry at the index.
+// termAt returns the term at index, or 0 if there is no such entry.
 func (l log) termAt(index raft.Index) raft.Term {
 	if index == 0 || index > l.last() {
 		return 0
@@ -41,10 +41,10 @@ func (l log) termAt(index raft.Index) raft.Term {
 
 func (l log) lastTerm() raft.Term { return l.termAt(l.last()) }
 
-// upTo returns the entries up to an index, or the whole log if it is shorter.
+// upTo truncates l to at most index entries.
 func (l log) upTo(index raft.Index) log { return l[:min(index, l.last())] }
 
-// before returns the log without its last entries of a term.
+// before returns l without its trailing entries from term or later.
 func (l log) before(term raft.Term) log {
 	for l != "" && l.lastTerm() >= term {
 		l = l[:len(l)-1]
@@ -52,10 +52,9 @@ func (l log) before(term raft.Term) log {
 	return l
 }
 
-func (l log) startsWith(prefix log) bool { return strings.HasPrefix(string(l), string(prefix)) }
+func (l log) hasPrefix(prefix log) bool { return strings.HasPrefix(string(l), string(prefix)) }
 
-// shared returns the beginning that two logs have in common.
-func (l log) shared(other log) log {
+func (l log) commonPrefix(other log) log {
 	n := 0
 	for n < min(len(l), len(other)) && l[n] == other[n] {
 		n++
@@ -73,7 +72,7 @@ func (l log) isAhead(index raft.Index, term raft.Term) bool {
 
 func (l log) isAheadOf(other log) bool { return l.isAhead(other.last(), other.lastTerm()) }
 
-// entriesAfter returns new entries for a message.
+// entriesAfter returns the entries after index as newly allocated no-ops.
 func (l log) entriesAfter(index raft.Index) []raft.Entry {
 	if index >= l.last() {
 		return nil
@@ -88,7 +87,7 @@ func (l log) entriesAfter(index raft.Index) []raft.Entry {
 // state returns the state of a service that has applied the log.
 func (l log) state() []byte { return []byte("state " + string(l)) }
 
-// String returns "a log with the terms 1 1 2".
+// String describes l, as in "a log with the terms 1 1 2".
 func (l log) String() string {
 	if l == "" {
 		return "an empty log"

@@ -8,24 +8,23 @@ import (
 	"raftarium/tests/exercises/internal/spy"
 )
 
-// network is a small cluster in which every server runs the code under test, and the caller decides which messages
-// arrive. It invents no message, so it suits any design of read rounds or snapshot chunks. Its disks complete each
-// write at once.
+// network is a small cluster in which every server runs the code under test and the caller decides which messages
+// arrive. It never fabricates a message, so it works with any design for read rounds or snapshot chunks. Disk writes
+// complete immediately.
 //
-// Its methods don't demand progress. If a design takes another course than planned, the run is still a legal one.
+// Its methods don't require progress: if a design departs from the script, the run is still legal.
 type network struct {
 	servers []server   // indexed by ID minus 1
 	sent    []envelope // every message so far
-	handled int        // how many of them have been delivered or held back
+	handled int        // length of the prefix of sent that was delivered or held back
 	handle  raft.Handle
 
 	// check runs after each step, while the server's out field still holds the effects.
 	check  func(*server) *breach
-	had    []string   // describes the run so far, for a report
-	latest raft.Event // the event of the current step
+	setup  []string   // the run so far, for failure reports
+	latest raft.Event // the event being handled
 }
 
-// envelope is a message with its sender and receiver.
 type envelope struct {
 	from, to raft.ID
 	msg      raft.Message
@@ -44,13 +43,13 @@ func without(id raft.ID) filter {
 	return func(e envelope) bool { return e.from != id && e.to != id }
 }
 
-// maxMessages ends the deliveries of a run whose servers never stop answering each other.
+// maxMessages cuts off delivery if the servers never stop replying to each other.
 const maxMessages = 5000
 
 // firstIDs returns the IDs from 1 to count.
 func firstIDs(count int) []raft.ID { return slices.Clip(allServers()[:count]) }
 
-// runNetwork starts size servers, of which the first founders are voters, and plays one combination on them.
+// runNetwork starts size servers and plays one combination on them. Servers 1 to founders are the initial voters.
 func runNetwork(code raft.Implementation, size, founders int, combination func(*network)) {
 	replayIfFailed(func(useJournal bool) {
 		n := &network{servers: make([]server, size), check: func(*server) *breach { return nil }}
@@ -102,7 +101,7 @@ func (n *network) stepAndCheck(s *server, ev raft.Event) {
 	}
 }
 
-// applied returns the last index that a server has applied since its start.
+// applied returns the last index that a server has applied since it started.
 func (n *network) applied(id raft.ID) raft.Index {
 	for _, apply := range slices.Backward(n.server(id).applies) {
 		if count := len(apply.Entries); count > 0 {
@@ -117,8 +116,8 @@ func (n *network) applied(id raft.ID) raft.Index {
 
 func (n *network) deliver(e envelope) { n.step(e.to, spy.From(e.from, e.msg)) }
 
-// flow delivers the selected messages in flight, and those that follow from them. It holds the others back.
-func (n *network) flow(arrives filter) {
+// drain delivers the in-flight messages that pass the filter, including any sent in response. It holds the rest back.
+func (n *network) drain(arrives filter) {
 	for n.handled < len(n.sent) && !n.isFlooded() {
 		e := n.sent[n.handled]
 		n.handled++
@@ -139,13 +138,13 @@ func (n *network) repeat(messages []envelope, arrives filter) {
 
 // fire fires a timer if it is running.
 func (n *network) fire(id raft.ID, key raft.TimerKey) {
-	if n.server(id).runs(key) {
+	if n.server(id).timerRunning(key) {
 		n.step(id, &raft.TimerFired{Key: key})
 	}
 }
 
-// tick lets some servers do whatever they have delayed, by firing their timers. It leaves out the timers that
-// would end a leader's term.
+// tick fires the given servers' timers to flush any deferred work. It skips the election and quorum timers, which could
+// depose a leader.
 func (n *network) tick(ids ...raft.ID) {
 	for _, id := range ids {
 		for _, key := range slices.Clone(n.server(id).timers) {
@@ -156,21 +155,21 @@ func (n *network) tick(ids ...raft.ID) {
 	}
 }
 
-// exchange delivers the selected messages, before and after a tick of all servers.
+// exchange drains the network, ticks all servers, and drains it again.
 func (n *network) exchange(arrives filter) {
-	n.flow(arrives)
+	n.drain(arrives)
 	n.tick(n.ids()...)
-	n.flow(arrives)
+	n.drain(arrives)
 }
 
-// elect lets a candidate ask a group that includes it for votes, and reports whether it wins. The new leader's
-// first messages are held back.
+// elect runs an election within group, which must include candidate, and reports whether candidate wins. The new
+// leader's first messages are held back.
 func (n *network) elect(candidate raft.ID, group ...raft.ID) bool {
 	const attempts = 3
 	inGroup := among(group...)
 	for range attempts {
 		n.fire(candidate, raft.TimerElection)
-		n.flow(func(e envelope) bool { return inGroup(e) && !n.leads(candidate) })
+		n.drain(func(e envelope) bool { return inGroup(e) && !n.leads(candidate) })
 		if n.leads(candidate) {
 			return true
 		}
@@ -192,8 +191,8 @@ func (n *network) nextHandle() raft.Handle {
 
 func (n *network) propose(id raft.ID) { n.step(id, spy.Commands(n.nextHandle())) }
 
-// write gives a leader a command, and returns its index once the leader has applied it. It returns 0 if the
-// selected messages don't get the leader that far.
+// write proposes a command and returns its index once the leader has applied it, or 0 if the messages that pass the
+// filter don't get it that far.
 func (n *network) write(leader raft.ID, arrives filter) raft.Index {
 	n.propose(leader)
 	snapshotIndex, entries := n.server(leader).memory()
@@ -202,7 +201,7 @@ func (n *network) write(leader raft.ID, arrives filter) raft.Index {
 	}
 
 	index := snapshotIndex + raft.Index(len(entries))
-	n.flow(arrives)
+	n.drain(arrives)
 	for i := 0; i < maxRounds && n.leads(leader); i++ {
 		if n.applied(leader) >= index {
 			return index
@@ -212,13 +211,13 @@ func (n *network) write(leader raft.ID, arrives filter) raft.Index {
 	return 0
 }
 
-// describe adds a phrase to the description of the run.
+// describe adds a phrase to the run's description.
 func (n *network) describe(phrase string) {
 	if phrase != "" {
-		n.had = append(n.had, phrase)
+		n.setup = append(n.setup, phrase)
 	}
 }
 
 func (n *network) situation() spy.Mismatch {
-	return spy.Mismatch{Had: strings.Join(n.had, "; "), Got: spy.DescribeEvent(n.latest)}
+	return spy.Mismatch{Had: strings.Join(n.setup, "; "), Got: spy.DescribeEvent(n.latest)}
 }

@@ -6,12 +6,12 @@ import (
 	"raftarium/raft"
 )
 
-// origin is the way in which S1 gets its first log, as the follower of a planned leader.
+// origin describes how S1 gets its initial log, by following a planned leader.
 type origin struct {
-	term        raft.Term // 0 if it has heard from no leader
+	term        raft.Term // 0 if S1 hasn't heard from a leader
 	end, commit raft.Index
 	snapshot    snapshotSource
-	had         string // see withSnapshots
+	description string // set by withSnapshots
 }
 
 // snapshotSource says where a snapshot of the committed entries comes from.
@@ -23,19 +23,19 @@ const (
 	installed
 )
 
-// withSnapshots returns an origin in each form that a level has, with their descriptions.
+// withSnapshots returns a variant of o for each snapshot source available at level, with its description filled in.
 func (o origin) withSnapshots(level Level) []origin {
 	switch {
 	case o.term == 0:
-		o.had = "an empty log"
+		o.description = "an empty log"
 		return []origin{o}
 	case level == Elections:
-		o.had = fmt.Sprintf("followed S%d in term %d", leaderships[o.term].leader, o.term)
+		o.description = fmt.Sprintf("followed S%d in term %d", plannedTerms[o.term].leader, o.term)
 		return []origin{o}
 	}
 
-	planned := leaderships[o.term]
-	o.had = fmt.Sprintf("%v from S%d in term %d, committed up to index %d", planned.log.upTo(o.end), planned.leader, o.term, o.commit)
+	planned := plannedTerms[o.term]
+	o.description = fmt.Sprintf("%v from S%d in term %d, committed up to index %d", planned.log.upTo(o.end), planned.leader, o.term, o.commit)
 	if level < Snapshots {
 		return []origin{o}
 	}
@@ -44,7 +44,7 @@ func (o origin) withSnapshots(level Level) []origin {
 
 func (o origin) with(source snapshotSource, phrase string) origin {
 	o.snapshot = source
-	o.had += phrase
+	o.description += phrase
 	return o
 }
 
@@ -63,5 +63,5 @@ func (o origin) begin(t *trial) {
 	if o.snapshot == compacted {
 		t.compact()
 	}
-	t.describe(o.had)
+	t.describe(o.description)
 }

@@ -2,15 +2,16 @@ package promise
 
 import "raftarium/raft"
 
-// peer is a correct follower that replies to the requests of S1. No other candidate asks it in S1's terms.
+// peer is a correct follower that replies to S1's requests. It needn't track its vote, because no other candidate asks
+// for it in S1's terms.
 type peer struct {
 	term raft.Term
 	log  log
 }
 
-// reply handles a request, and returns the reply or nil. committed has the entries that a snapshot may cover.
+// reply handles a request, and returns the reply or nil. committed holds the entries that a snapshot may cover.
 func (p *peer) reply(request raft.Message, committed log) raft.Message {
-	if m, ok := request.(*raft.PreVote); ok { // it changes no term
+	if m, ok := request.(*raft.PreVote); ok { // a pre-vote doesn't change the term
 		return &raft.PreVoteReply{Term: p.term, Asked: m.Term, Granted: true}
 	}
 
@@ -29,7 +30,7 @@ func (p *peer) reply(request raft.Message, committed log) raft.Message {
 			return &raft.AppendEntriesReply{Term: p.term}
 		}
 		isWhole := m.Offset == 0 && m.Size <= uint64(len(m.Data))
-		if isWhole { // the network loses chunks
+		if isWhole { // treat partial chunks as lost
 			p.store(committed.upTo(m.LastIndex))
 			return &raft.AppendEntriesReply{Term: p.term, Success: true, Index: m.LastIndex}
 		}
@@ -54,9 +55,9 @@ func (p *peer) appendEntries(m *raft.AppendEntries) *raft.AppendEntriesReply {
 	return reply
 }
 
-// store makes the log begin with the given entries. It keeps later entries unless there is a conflict.
+// store makes entries a prefix of the log, keeping later entries unless there is a conflict.
 func (p *peer) store(entries log) {
-	if !p.log.startsWith(entries) {
+	if !p.log.hasPrefix(entries) {
 		p.log = entries
 	}
 }

@@ -8,13 +8,13 @@ import (
 
 // promise is a rule that every safe design keeps.
 type promise struct {
-	mistake string // a clause that begins the report
-	rule    string // the harm, and then the rule
-	// The step of the course that teaches the rule. It often precedes the step of the test.
+	mistake string // the report's opening clause
+	rule    string // explains the harm, then states the rule
+	// The course step that teaches the rule, which often comes before the step that tests it.
 	exercise, step int
 }
 
-// The promises of elections.
+// Promises about elections.
 var (
 	keepsTerm = &promise{
 		mistake:  "a server went back to an earlier term",
@@ -38,7 +38,7 @@ var (
 	}
 )
 
-// The promises of logs.
+// Promises about logs.
 var (
 	refusesOldLeaders = &promise{
 		mistake:  "a server acknowledged an uncommitted entry in reply to a request from an earlier term",
@@ -87,7 +87,7 @@ var (
 	}
 )
 
-// The promises of disks and snapshots.
+// Promises about disks and snapshots.
 var (
 	savesVotes = &promise{
 		mistake:  "a server would forget its vote in a crash",
@@ -111,7 +111,7 @@ var (
 	}
 )
 
-// The promises that a [network] checks. Each fails only when the harm itself has happened.
+// Promises checked on a [network]. These fail only on actual harm.
 var (
 	installsRealSnapshots = &promise{
 		mistake:  "a server installed a snapshot that no server has taken",
@@ -130,7 +130,7 @@ var (
 	}
 )
 
-// breach is a broken promise, with two phrases for the report.
+// breach describes a broken promise.
 type breach struct {
 	promise         *promise
 	expected, found string
@@ -138,7 +138,7 @@ type breach struct {
 
 func (p *promise) broken(expected, found string) *breach { return &breach{p, expected, found} }
 
-// report completes the description of the situation in which the promise was broken.
+// report adds the breach's details to m, which describes the situation.
 func (b *breach) report(m spy.Mismatch) spy.Mismatch {
 	p := b.promise
 	m.Mistake = p.mistake

@@ -7,18 +7,18 @@ import (
 	"raftarium/raft"
 )
 
-// CheckReads cuts a leader off, lets its successor complete a write, and then gives the old leader reads and a late
-// copy of every earlier message. It ends the steps of a test at the first stale read, and otherwise returns the
-// number of combinations in which the successor completed its write.
+// CheckReads cuts a leader off, lets its successor complete a write, and then sends the old leader reads and late
+// copies of earlier messages. It aborts the test at the first stale read. Otherwise it returns the number of
+// combinations in which the successor completed its write.
 func CheckReads(code raft.Implementation) (combinations int) {
 	for _, size := range []int{3, 5} {
-		for _, past := range leaderPasts {
-			for _, open := range openRequests {
+		for _, setup := range leaderSetups {
+			for _, pending := range pendingRequests {
 				runNetwork(code, size, size, func(n *network) {
 					r := newReadRun(n, readsOnNewEvidence)
-					n.describe(fmt.Sprintf("a cluster of %d servers, in which %s", size, past.had))
-					past.play(r)
-					r.leaveOpen(open)
+					n.describe(fmt.Sprintf("a cluster of %d servers, in which %s", size, setup.had))
+					setup.play(r)
+					r.leavePending(pending)
 					if r.replaceLeader(n.ids()[size/2:]) {
 						r.offerOldEvidence(func() {})
 						combinations++
@@ -30,8 +30,8 @@ func CheckReads(code raft.Implementation) (combinations int) {
 	return combinations
 }
 
-// leaderPasts lists the ways in which S1 has come to lead. Each leaves other kinds of replies in the network.
-var leaderPasts = []struct {
+// leaderSetups lists the ways S1 can become leader. Each leaves different kinds of replies in the network.
+var leaderSetups = []struct {
 	had  string
 	play func(*readRun)
 }{
@@ -46,13 +46,13 @@ var leaderPasts = []struct {
 
 // requestMix is a sequence of requests that S1 gets shortly before it is cut off.
 type requestMix struct {
-	had   string
-	kinds string // r for a read, and w for a write
+	description string
+	kinds       string // r for a read, and w for a write
 }
 
 var oneRead = requestMix{"a read", "r"}
 
-var openRequests = []requestMix{
+var pendingRequests = []requestMix{
 	{"a heartbeat", ""},
 	oneRead,
 	{"a write", "w"},
@@ -64,10 +64,10 @@ var openRequests = []requestMix{
 // readRun is a run in which no read may miss a write that was complete when the read arrived.
 type readRun struct {
 	*network
-	promise *promise    // the one that a stale read breaks
-	side    []raft.ID   // S1 and the servers that it still reaches
-	written raft.Index  // the successor's write, or 0 until it is complete
-	lastOld raft.Handle // the last request that arrived before that
+	promise *promise    // the promise that a stale read breaks
+	side    []raft.ID   // S1's side of the partition
+	written raft.Index  // index of the successor's write, or 0 until it completes
+	lastOld raft.Handle // the last request made before that write completed
 }
 
 func newReadRun(n *network, p *promise) *readRun {
@@ -90,7 +90,7 @@ func (r *readRun) checkAnswers(s *server) *breach {
 
 func (r *readRun) read(id raft.ID) { r.step(id, &raft.Read{Handle: r.nextHandle()}) }
 
-// lead elects a server, and lets it commit a write and serve some reads.
+// lead elects a server, which then commits a write and serves the given number of reads.
 func (r *readRun) lead(id raft.ID, reads int) {
 	r.elect(id, r.ids()...)
 	r.write(id, everything)
@@ -108,11 +108,12 @@ func (r *readRun) takeOver() {
 	r.elect(self, r.ids()...)
 }
 
-// leadTwice lets the followers refuse the requests of S1's first term during its second, whose rounds may be lower.
+// leadTwice elects S1 twice, and replays its first term's requests for the followers to refuse during the second term,
+// whose round numbers may be lower.
 func (r *readRun) leadTwice(endTerm func()) {
 	r.lead(self, 4)
 	r.read(self)
-	r.flow(notToSelf)
+	r.drain(notToSelf)
 	firstTerm := r.sent
 
 	endTerm()
@@ -120,7 +121,7 @@ func (r *readRun) leadTwice(endTerm func()) {
 	r.repeat(firstTerm, notToSelf)
 }
 
-// sendSnapshot holds back the replies from the moment when a follower gets a snapshot.
+// sendSnapshot makes S1 send a follower a snapshot, and holds back all replies from then on.
 func (r *readRun) sendSnapshot() {
 	r.lead(self, 1)
 	r.write(self, without(r.lastServer()))
@@ -136,9 +137,9 @@ func (r *readRun) sendSnapshot() {
 
 func notToSelf(e envelope) bool { return e.to != self }
 
-// leaveOpen gives S1 requests and lets it send a heartbeat. The followers' replies are held back.
-func (r *readRun) leaveOpen(requests requestMix) {
-	r.describe("the replies for " + requests.had + " were delayed")
+// leavePending gives S1 requests and lets it send a heartbeat, but holds back the followers' replies.
+func (r *readRun) leavePending(requests requestMix) {
+	r.describe("the replies for " + requests.description + " were delayed")
 	for _, kind := range requests.kinds {
 		if kind == 'r' {
 			r.read(self)
@@ -149,7 +150,8 @@ func (r *readRun) leaveOpen(requests requestMix) {
 	r.exchange(notToSelf)
 }
 
-// replaceLeader lets a group without S1 elect its first server, and reports whether that leader completes a write.
+// replaceLeader elects the first server in group, which excludes S1, and reports whether the new leader completes a
+// write.
 func (r *readRun) replaceLeader(group []raft.ID) bool {
 	successor := group[0]
 	if !r.leads(self) || !r.elect(successor, group...) {
@@ -162,9 +164,9 @@ func (r *readRun) replaceLeader(group []raft.ID) bool {
 	return r.written > 0
 }
 
-// offerOldEvidence gives reads to S1 and its remaining followers, and then everything that they might mistake for
-// a confirmation. It calls whileOpen when the first reads have arrived.
-func (r *readRun) offerOldEvidence(whileOpen func()) {
+// offerOldEvidence sends reads to S1 and its remaining followers, followed by everything they might mistake for
+// confirmation. It calls whilePending once the first reads have arrived.
+func (r *readRun) offerOldEvidence(whilePending func()) {
 	term := r.server(self).status.Term
 	earlier := r.sent
 	isLate := func(e envelope) bool { return e.to == self && e.msg.MessageTerm() <= term }
@@ -172,22 +174,22 @@ func (r *readRun) offerOldEvidence(whileOpen func()) {
 		for _, id := range r.side {
 			r.read(id)
 		}
-		r.flow(among(r.side...))
+		r.drain(among(r.side...))
 	}
 
 	readEverywhere()
-	whileOpen()
+	whilePending()
 	r.repeat(earlier, isLate)
 
-	// The late replies may have committed entries or confirmed older reads, so S1 is in another state now.
+	// Try again, because the late replies may have committed entries or confirmed older reads.
 	readEverywhere()
 	r.propose(self)
 	r.exchange(among(r.side...))
 	r.repeat(earlier, isLate)
 	r.exchange(among(r.side...))
 
-	// Refusals from the newer term confirm nothing either.
+	// Refusals from the newer term mustn't count as confirmation either.
 	r.tick(self)
-	r.flow(everything)
+	r.drain(everything)
 	r.read(self)
 }

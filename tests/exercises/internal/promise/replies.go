@@ -6,13 +6,13 @@ import (
 	"raftarium/raft"
 )
 
-// CheckReplies lets a server run for election twice, and delivers the replies of its first term at each moment of the
-// second. It ends the steps of a test at the first broken promise, and otherwise returns the number of combinations.
+// CheckReplies makes a server run for election twice, and delivers the first term's replies at various points in the
+// second. It aborts the test at the first broken promise. Otherwise it returns the number of combinations tested.
 func CheckReplies(code raft.Implementation, level Level) (combinations int) {
 	t := newTrial(code, level)
 	for _, o := range (origin{term: 1, end: base.last(), commit: base.last()}).withSnapshots(level) {
 		if o.snapshot == installed {
-			continue // to a leader, it is the same as a compacted one
+			continue // to a leader, installed and compacted snapshots are equivalent
 		}
 		for _, first := range firstTerms {
 			for _, end := range endings {
@@ -29,33 +29,33 @@ func CheckReplies(code raft.Implementation, level Level) (combinations int) {
 // partner is the only follower that gets S1's entries in its first term.
 const partner raft.ID = 2
 
-// firstTerm is what S1 achieves in term 2.
+// firstTerm describes how far S1 gets in its first attempt, in term 2.
 type firstTerm struct {
-	had   string
-	votes int  // how many of the voters' replies arrive in time
-	hears bool // the partner's acknowledgements arrive in time too, so the late ones are copies
+	description string
+	votes       int  // how many of the voters' replies arrive in time
+	getsAcks    bool // the partner's acknowledgements also arrive in time, so the late ones are duplicates
 }
 
 var firstTerms = []firstTerm{
-	{had: "then ran for term 2 and heard nothing"},
-	{had: "then ran for term 2 and got two more votes", votes: 2},
-	{had: "then led term 2, and S2 stored its entries", votes: 3},
-	{had: "then led term 2, and S2 acknowledged its entries", votes: 3, hears: true},
+	{description: "then ran for term 2 and heard nothing"},
+	{description: "then ran for term 2 and got two more votes", votes: 2},
+	{description: "then led term 2, and S2 stored its entries", votes: 3},
+	{description: "then led term 2, and S2 acknowledged its entries", votes: 3, getsAcks: true},
 }
 
 func (f firstTerm) wins() bool { return f.votes == len(voters) }
 
-// play returns all replies of the term.
+// play runs the first term and returns all the replies to S1, delivered or not.
 func (f firstTerm) play(t *trial, slowDisk bool) []*raft.Deliver {
-	late := t.ask(voters...)
+	late := t.collectVotes(voters...)
 	t.deliverReplies(late[:min(f.votes, len(late))])
-	if !t.is(raft.Leader) {
+	if !t.hasRole(raft.Leader) {
 		return late
 	}
 
 	t.slowDisk = slowDisk
 	late = append(late, f.repairPartner(t)...)
-	for range 5 { // so that there is a late reply for each index that matters in the second term
+	for range 5 { // yields a late reply for every index that matters in the second term
 		t.propose(1)
 		late = append(late, f.repairPartner(t)...)
 	}
@@ -64,13 +64,13 @@ func (f firstTerm) play(t *trial, slowDisk bool) []*raft.Deliver {
 
 // repairPartner lets the partner reply until it has S1's log, and returns its replies.
 func (f firstTerm) repairPartner(t *trial) (all []*raft.Deliver) {
-	for i := 0; i < maxRounds && (i == 0 || t.peers[partner].log != t.judge.memory); i++ {
-		replies := t.answer(partner)
+	for i := 0; i < maxRounds && (i == 0 || t.peers[partner].log != t.checker.memory); i++ {
+		replies := t.followerReplies(partner)
 		if len(replies) == 0 {
-			break // the leader waits for its disk
+			break // the leader is waiting for its disk
 		}
 		all = append(all, replies...)
-		if !f.hears {
+		if !f.getsAcks {
 			replies = slices.DeleteFunc(replies, acknowledgesNewEntry)
 		}
 		t.deliverReplies(replies)
@@ -83,26 +83,26 @@ func acknowledgesNewEntry(reply *raft.Deliver) bool {
 	return ok && m.Success && m.Index > base.last()
 }
 
-// ending is the way in which S1's first term ends.
+// ending describes how S1's first term ends.
 type ending struct {
-	level    Level
-	had      string
-	slowDisk bool // the disk completes no write after S1's victory
-	play     func(t *trial)
+	level       Level
+	description string
+	slowDisk    bool // the disk stalls once S1 has won
+	play        func(t *trial)
 }
 
 var endings = []ending{
 	{level: Elections, play: func(*trial) {}},
-	{level: Elections, had: "then a RequestVote of term 3", play: func(t *trial) { t.deliver(voteRequest(rival, 3, "")) }},
-	{level: Elections, had: "then the log of the leader of term 3", play: replaceUpTo(4)},
-	{level: Logs, had: "then a part of the log of the leader of term 3", play: replaceUpTo(3)},
-	{level: Disks, had: "then a restart", play: (*trial).restart},
-	{level: Disks, had: "then a crash while it was writing", slowDisk: true, play: (*trial).restart},
-	{level: Disks, had: "then the log of the leader of term 3, and a restart", play: func(t *trial) {
+	{level: Elections, description: "then a RequestVote of term 3", play: func(t *trial) { t.deliver(voteRequest(rival, 3, "")) }},
+	{level: Elections, description: "then the log of the leader of term 3", play: replaceUpTo(4)},
+	{level: Logs, description: "then a part of the log of the leader of term 3", play: replaceUpTo(3)},
+	{level: Disks, description: "then a restart", play: (*trial).restart},
+	{level: Disks, description: "then a crash while it was writing", slowDisk: true, play: (*trial).restart},
+	{level: Disks, description: "then the log of the leader of term 3, and a restart", play: func(t *trial) {
 		replaceUpTo(4)(t)
 		t.restart()
 	}},
-	{level: Snapshots, had: "then a snapshot from the leader of term 3", play: func(t *trial) {
+	{level: Snapshots, description: "then a snapshot from the leader of term 3", play: func(t *trial) {
 		t.deliver(t.history.snapshot(3, 4))
 		t.settle()
 	}},
@@ -115,11 +115,11 @@ func replaceUpTo(end raft.Index) func(*trial) {
 	}
 }
 
-// moment is the time at which the late replies arrive.
-type moment int
+// arrivalPoint says when the late replies arrive.
+type arrivalPoint int
 
 const (
-	beforeElection moment = iota
+	beforeElection arrivalPoint = iota
 	beforeVotes
 	oneVoteShort
 	afterVictory
@@ -127,29 +127,30 @@ const (
 	oneCopyShort
 )
 
-var momentPhrases = [...]string{
+var arrivalPhrases = [...]string{
 	beforeVotes:  "then ran again",
 	afterVictory: "won",
 	oneCopyShort: "and got two of the three copies that it needs",
 }
 
-// twoTerms is a combination of the second table.
+// twoTerms is one combination tested by [CheckReplies].
 type twoTerms struct {
 	origin origin
 	first  firstTerm
 	end    ending
 
-	arrival moment
-	// partnerRounds is how often the partner replies in the second term before S1 gets new commands. A first reply is
-	// usually a refusal.
+	arrival arrivalPoint
+	// partnerRounds limits the partner's rounds of replies in the second term before S1 gets new commands. The first
+	// reply is usually a refusal.
 	partnerRounds int
 }
 
-// playAll varies the second term, and returns the number of combinations that S1 has reached.
+// playAll tries each variant of the second term, and returns how many S1 reached.
 func (c twoTerms) playAll(t *trial) (combinations int) {
 	for c.arrival = beforeElection; c.arrival <= oneCopyShort; c.arrival++ {
 		for _, c.partnerRounds = range []int{0, 1, maxRounds} {
-			// Without entries of the first term, or before the partner's turn, the variants would be alike.
+			// partnerRounds only matters if the first term produced entries and the late replies arrive after the
+			// partner's turn.
 			concernsEntries := c.first.wins() && t.level >= Logs
 			isRedundant := c.partnerRounds > 0 && (c.arrival < afterCommands || !concernsEntries)
 			if isRedundant {
@@ -165,45 +166,46 @@ func (c twoTerms) playAll(t *trial) (combinations int) {
 	return combinations
 }
 
-// play reports whether S1 has run for election twice.
+// play runs the combination and reports whether S1 ran for election twice.
 func (c twoTerms) play(t *trial) bool {
 	c.origin.begin(t)
 	if t.term() != c.origin.term || !t.campaign() {
 		return false
 	}
 	late := c.first.play(t, c.end.slowDisk)
-	t.describe(c.first.had)
+	t.describe(c.first.description)
 	c.end.play(t)
-	t.describe(c.end.had)
+	t.describe(c.end.description)
 
-	reach := func(m moment) {
-		t.describe(momentPhrases[m])
+	reach := func(m arrivalPoint) {
+		t.describe(arrivalPhrases[m])
 		if m == c.arrival {
 			t.deliverLate(late)
 		}
 	}
 	reach(beforeElection)
-	if t.term() > lastLeadership || !t.campaign() {
+	if t.term() > lastPlannedTerm || !t.campaign() {
 		return false
 	}
 	c.playElection(t, reach)
-	if t.is(raft.Leader) && t.level >= Logs {
+	if t.hasRole(raft.Leader) && t.level >= Logs {
 		c.playLead(t, reach)
 	}
 	return true
 }
 
-// playElection begins with other voters than the first term, so that an old vote would complete a majority.
-func (c twoTerms) playElection(t *trial, reach func(moment)) {
+// playElection runs the second election. It starts with different voters, so that counting a stale vote would complete
+// a majority.
+func (c twoTerms) playElection(t *trial, reach func(arrivalPoint)) {
 	reach(beforeVotes)
-	votes := t.ask(rival, voters[2])
+	votes := t.collectVotes(rival, voters[2])
 	t.deliverReplies(slices.Concat(votes, votes))
 	reach(oneVoteShort)
-	t.deliverReplies(t.ask(partner, voters[0])) // the partner may refuse
+	t.deliverReplies(t.collectVotes(partner, voters[0])) // the partner may refuse
 }
 
-// playLead brings S1's new entries to one server less than a majority, without the partner.
-func (c twoTerms) playLead(t *trial, reach func(moment)) {
+// playLead replicates S1's new entries to one server short of a majority, leaving the partner until last.
+func (c twoTerms) playLead(t *trial, reach func(arrivalPoint)) {
 	reach(afterVictory)
 	early := t.replicate(c.partnerRounds, partner)
 	t.propose(3)
@@ -211,9 +213,9 @@ func (c twoTerms) playLead(t *trial, reach func(moment)) {
 	copies := t.replicate(maxRounds, voters[0], voters[1])
 	reach(oneCopyShort)
 	t.deliverReplies(slices.Concat(early, copies))
-	t.fire(raft.TimerHeartbeat) // a leader may count copies only now
+	t.fire(raft.TimerHeartbeat) // some leaders only count copies on a heartbeat
 
-	// The partner's real replies commit the entries, but only those that S1's disk has too.
+	// The partner's real replies commit the entries, but only those that are also on S1's disk.
 	t.slowDisk = true
 	t.propose(1)
 	t.replicate(maxRounds/4, voters[0], voters[1], partner)

@@ -2,22 +2,22 @@ package promise
 
 import "raftarium/raft"
 
-// request is a request of another server, together with the part of its log that the request describes.
+// request is a request to S1, together with the prefix of the sender's log that it describes.
 type request struct {
 	kind raft.MessageKind
 	from raft.ID
 	term raft.Term
 	log  log // up to the candidate's last entry, the request's last entry, or the end of the snapshot
 
-	prev   raft.Index // of an AppendEntries
-	commit raft.Index // the leader's commit index, which an InstallSnapshot doesn't show
+	prev   raft.Index // AppendEntries only
+	commit raft.Index // the leader's commit index, which an InstallSnapshot doesn't carry
 }
 
 func voteRequest(candidate raft.ID, term raft.Term, l log) request {
 	return request{kind: raft.KindRequestVote, from: candidate, term: term, log: l}
 }
 
-// event returns a new message each time, because a server may keep its memory.
+// event builds a fresh message on each call, because the server may retain it.
 func (r request) event() *raft.Deliver {
 	ev := &raft.Deliver{From: r.from}
 	switch r.kind {

@@ -7,8 +7,8 @@ import (
 	"raftarium/raft"
 )
 
-// CheckRequests gives a server each request in each state. It ends the steps of a test at the first broken promise,
-// and otherwise returns the number of combinations.
+// CheckRequests tries each request on a server in each state. It aborts the test at the first broken promise. Otherwise
+// it returns the number of combinations tested.
 func CheckRequests(code raft.Implementation, level Level) (combinations int) {
 	t := newTrial(code, level)
 	requests := allRequests(level)
@@ -16,7 +16,7 @@ func CheckRequests(code raft.Implementation, level Level) (combinations int) {
 		var isReached bool
 		t.play(func() { isReached = s.enter(t) })
 		if !isReached {
-			continue // the history has no such state, or the design avoids it
+			continue // the state is impossible, or this design avoids it
 		}
 		isImpossible := func(r request) bool { return !t.history.allows(r) || !s.needs(level, r) }
 		for _, r := range slices.DeleteFunc(slices.Clone(requests), isImpossible) {
@@ -30,69 +30,71 @@ func CheckRequests(code raft.Implementation, level Level) (combinations int) {
 	return combinations
 }
 
-// origins has logs that a request's leader continues, contradicts or ends before.
+// origins lists initial logs that a leader's log may extend, conflict with or fall short of.
 var origins = []origin{
 	{},
-	{term: 1, end: 2, commit: 2}, // a snapshot leaves no entry, and all leaders have more
+	{term: 1, end: 2, commit: 2}, // a snapshot empties the log, and every leader's log is longer
 	{term: 2, end: 5, commit: 2},
-	{term: 3, end: 4, commit: 2}, // the leader of term 5 continues it
-	{term: 3, end: 4, commit: 4}, // the leader of term 2 contradicts a committed entry
-	{term: 4, end: 4, commit: 2}, // its leader has more
+	{term: 3, end: 4, commit: 2}, // term 5's leader extends this log
+	{term: 3, end: 4, commit: 4}, // term 2's leader conflicts with a committed entry
+	{term: 4, end: 4, commit: 2}, // its own leader has more entries
 }
 
-// course is a way from the term of an origin to a role, a vote and a known leader.
-type course struct {
-	terms raft.Term // how many terms it goes on. After two, the leader of the origin may lead again
-	had   string    // takes the new term
-	// play reports whether it was possible.
+// transition takes S1 from an origin to a particular role, vote and known leader.
+type transition struct {
+	terms       raft.Term // terms to advance; after two, the origin's leader may lead again
+	description string    // format string that takes the new term
+	// play attempts the transition and reports whether it succeeded.
 	play func(t *trial, term raft.Term) bool
-	// isBasic selects the courses that leave different things on the disk. Only they are combined with a restart, and
-	// with an installed snapshot.
+	// isBasic marks the transitions that leave distinct states on disk. Only these are combined with a restart or an
+	// installed snapshot.
 	isBasic bool
 }
 
-var courses = []course{
+var transitions = []transition{
 	{terms: 0, isBasic: true, play: func(*trial, raft.Term) bool { return true }},
-	{terms: 1, had: "then a heartbeat from the leader of term %d", play: follow},
-	{terms: 2, had: "then a heartbeat from the leader of term %d", play: follow, isBasic: true},
-	{terms: 1, had: "then a RequestVote of term %d from S4, whose log is empty", play: hearOutdatedRival},
-	{terms: 1, had: "then a RequestVote of term %d from S4, whose log is as good", play: hearEqualRival, isBasic: true},
-	{terms: 1, had: "then a RequestVote of term %d from S4, and the log of another winner", play: backLoser},
-	{terms: 2, had: "then a RequestVote of term %d from the server that would win it", play: hearWinner},
-	{terms: 1, had: "then the role of a candidate in term %d", play: campaignUntil, isBasic: true},
-	{terms: 2, had: "then the role of a candidate in term %d", play: campaignUntil},
-	{terms: 1, had: "then lost the election of term %d, and heard from its winner", play: loseElection},
-	{terms: 2, had: "then lost an election, and learned of term %d from a reply", play: meetRefusal},
-	{terms: 1, had: "then the lead of term %d", play: lead},
-	{terms: 1, had: "then the lead of term %d, in which a majority has replied", play: leadMajority, isBasic: true},
-	{terms: 2, had: "then led a term, and learned of term %d from a reply", play: leadUntilRefusal},
+	{terms: 1, description: "then a heartbeat from the leader of term %d", play: follow},
+	{terms: 2, description: "then a heartbeat from the leader of term %d", play: follow, isBasic: true},
+	{terms: 1, description: "then a RequestVote of term %d from S4, whose log is empty", play: askAsOutdatedRival},
+	{terms: 1, description: "then a RequestVote of term %d from S4, whose log is as good", play: askAsEqualRival, isBasic: true},
+	{terms: 1, description: "then a RequestVote of term %d from S4, and the log of another winner", play: voteForLoser},
+	{terms: 2, description: "then a RequestVote of term %d from the server that would win it", play: askAsWinner},
+	{terms: 1, description: "then the role of a candidate in term %d", play: campaignUntil, isBasic: true},
+	{terms: 2, description: "then the role of a candidate in term %d", play: campaignUntil},
+	{terms: 1, description: "then lost the election of term %d, and heard from its winner", play: loseElection},
+	{terms: 2, description: "then lost an election, and learned of term %d from a reply", play: campaignUntilRefusal},
+	{terms: 1, description: "then the lead of term %d", play: lead},
+	{terms: 1, description: "then the lead of term %d, in which a majority has replied", play: leadMajority, isBasic: true},
+	{terms: 2, description: "then led a term, and learned of term %d from a reply", play: leadUntilRefusal},
 }
 
 func follow(t *trial, term raft.Term) bool {
-	if term > lastLeadership || !t.deliver(t.history.entries(term, base.last(), base.last(), base.last())) {
+	if term > lastPlannedTerm || !t.deliver(t.history.entries(term, base.last(), base.last(), base.last())) {
 		return false
 	}
 	t.settle()
 	return true
 }
 
-func hearOutdatedRival(t *trial, term raft.Term) bool { return t.deliver(voteRequest(rival, term, "")) }
-
-func hearEqualRival(t *trial, term raft.Term) bool {
-	return t.deliver(voteRequest(rival, term, t.judge.memory))
+func askAsOutdatedRival(t *trial, term raft.Term) bool {
+	return t.deliver(voteRequest(rival, term, ""))
 }
 
-func backLoser(t *trial, term raft.Term) bool {
+func askAsEqualRival(t *trial, term raft.Term) bool {
+	return t.deliver(voteRequest(rival, term, t.checker.memory))
+}
+
+func voteForLoser(t *trial, term raft.Term) bool {
 	whole := t.history.plannedLog(term).last()
-	if !hearEqualRival(t, term) || !t.deliver(t.history.entries(term, 0, whole, base.last())) {
+	if !askAsEqualRival(t, term) || !t.deliver(t.history.entries(term, 0, whole, base.last())) {
 		return false
 	}
 	t.settle()
 	return true
 }
 
-func hearWinner(t *trial, term raft.Term) bool {
-	return term <= lastLeadership && t.deliver(t.history.candidacy(term))
+func askAsWinner(t *trial, term raft.Term) bool {
+	return term <= lastPlannedTerm && t.deliver(t.history.candidacy(term))
 }
 
 func campaignUntil(t *trial, term raft.Term) bool {
@@ -106,7 +108,7 @@ func campaignUntil(t *trial, term raft.Term) bool {
 
 func loseElection(t *trial, term raft.Term) bool { return t.campaign() && follow(t, term) }
 
-func meetRefusal(t *trial, term raft.Term) bool {
+func campaignUntilRefusal(t *trial, term raft.Term) bool {
 	if !t.campaign() {
 		return false
 	}
@@ -134,24 +136,24 @@ func leadUntilRefusal(t *trial, term raft.Term) bool {
 	return true
 }
 
-// state is a state of S1 before the request under test.
+// state is S1's state before the request under test.
 type state struct {
-	origin    origin
-	course    course
-	restarted bool
-	had       string // describes the course
+	origin      origin
+	transition  transition
+	restarted   bool
+	description string // describes the transition
 }
 
-// allStates returns the simple states first, because they give the clearest reports.
+// allStates returns the states to test. Simple states come first, because they give the clearest reports.
 func allStates(level Level) (states []state) {
-	for _, c := range courses {
+	for _, tr := range transitions {
 		for _, plain := range origins {
 			for _, o := range plain.withSnapshots(level) {
-				s := state{origin: o, course: c}
-				if c.had != "" {
-					s.had = fmt.Sprintf(c.had, o.term+c.terms)
+				s := state{origin: o, transition: tr}
+				if tr.description != "" {
+					s.description = fmt.Sprintf(tr.description, o.term+tr.terms)
 				}
-				if c.isBasic || o.snapshot != installed {
+				if tr.isBasic || o.snapshot != installed {
 					states = append(states, s)
 				}
 			}
@@ -161,7 +163,7 @@ func allStates(level Level) (states []state) {
 		return states
 	}
 	for _, s := range states {
-		if s.course.isBasic && s.origin.snapshot != installed { // both kinds of snapshots are alike on the disk
+		if s.transition.isBasic && s.origin.snapshot != installed { // both kinds of snapshot look the same on disk
 			s.restarted = true
 			states = append(states, s)
 		}
@@ -169,14 +171,14 @@ func allStates(level Level) (states []state) {
 	return states
 }
 
-// enter begins a trial in this state, and reports whether S1 has reached it.
+// enter starts a trial and reports whether S1 could be driven into state s.
 func (s state) enter(t *trial) bool {
 	s.origin.begin(t)
-	term := s.origin.term + s.course.terms
-	if t.term() != s.origin.term || !s.course.play(t, term) || t.term() != term {
+	term := s.origin.term + s.transition.terms
+	if t.term() != s.origin.term || !s.transition.play(t, term) || t.term() != term {
 		return false
 	}
-	t.describe(s.had)
+	t.describe(s.description)
 	if s.restarted {
 		t.restart()
 		t.describe("then a restart")
@@ -184,8 +186,8 @@ func (s state) enter(t *trial) bool {
 	return true
 }
 
-// needs keeps the table of exercise 5 small. It leaves out most requests to which a snapshot makes no difference, because
-// exercise 3 has those combinations.
+// needs reports whether r is worth testing in state s. To keep exercise 5's table small, it skips most requests that a
+// snapshot doesn't affect, which exercise 3 already covers.
 func (s state) needs(level Level, r request) bool {
 	switch {
 	case level < Snapshots || r.kind == raft.KindInstallSnapshot:
@@ -193,16 +195,15 @@ func (s state) needs(level Level, r request) bool {
 	case s.origin.snapshot == noSnapshot:
 		return false
 	case r.kind == raft.KindRequestVote:
-		return s.course.isBasic
+		return s.transition.isBasic
 	}
-	return r.prev <= s.origin.commit || (s.course.isBasic && s.origin.snapshot == compacted)
+	return r.prev <= s.origin.commit || (s.transition.isBasic && s.origin.snapshot == compacted)
 }
 
-// allRequests returns the requests of all terms.
 func allRequests(level Level) (requests []request) {
 	h := history{level: level}
 	rivalLogs := []log{""}
-	for term := raft.Term(1); term <= lastLeadership; term++ {
+	for term := raft.Term(1); term <= lastPlannedTerm; term++ {
 		for _, l := range rivalLogs {
 			requests = append(requests, voteRequest(rival, term, l))
 		}
@@ -215,18 +216,18 @@ func allRequests(level Level) (requests []request) {
 		}
 	}
 	for _, l := range rivalLogs {
-		requests = append(requests, voteRequest(rival, lastLeadership+1, l))
+		requests = append(requests, voteRequest(rival, lastPlannedTerm+1, l))
 	}
 	return requests
 }
 
-// leaderRequests returns the requests of a planned leader. At each PrevIndex, it sends no entry or all, and has committed
-// only the base or its whole log. It also sends a single entry, as a leader with a limit does.
+// leaderRequests returns a planned leader's requests. At each PrevIndex it sends either no entries or all of them, with
+// either base or its whole log committed. It also sends single entries, as a leader with a batch limit would.
 func leaderRequests(h *history, term raft.Term) (requests []request) {
 	last := h.plannedLog(term).last()
 	for prev := range last + 1 {
 		if prev == 1 && h.level < Snapshots {
-			continue // only a snapshot makes the inside of the base special
+			continue // an index inside base only matters with snapshots
 		}
 		for _, end := range slices.Compact([]raft.Index{prev, last}) {
 			for _, commit := range slices.Compact([]raft.Index{min(base.last(), last), last}) {
@@ -243,9 +244,9 @@ func leaderRequests(h *history, term raft.Term) (requests []request) {
 	return requests
 }
 
-// tryRequest delivers a request twice while the disk is still writing, and then looks for hidden damage.
+// tryRequest delivers r twice while the disk is stalled, and then probes for latent harm.
 func tryRequest(t *trial, r request) {
-	before := t.judge.memory
+	before := t.checker.memory
 	t.slowDisk = true
 	t.deliverSubject(r)
 	t.deliver(r)
@@ -254,13 +255,13 @@ func tryRequest(t *trial, r request) {
 	}
 	t.settle()
 
-	if t.judge.memory != before || isSample(&t.history, r) {
+	if t.checker.memory != before || isSample(&t.history, r) {
 		tryLaterEvents(t)
 	}
 }
 
-// isSample selects the requests that get the later events even if the log has stayed as it was. Those events take most
-// of the time, and many of a leader's requests leave the same state behind.
+// isSample reports whether to run tryLaterEvents after r even if the log is unchanged. We only sample, because those
+// events dominate the running time and many of a leader's requests lead to the same state.
 func isSample(h *history, r request) bool {
 	if r.kind == raft.KindRequestVote {
 		return true
@@ -275,16 +276,16 @@ func isSample(h *history, r request) bool {
 // tryLaterEvents gives S1 the events that would expose a forgotten vote, or a false belief about a log.
 func tryLaterEvents(t *trial) {
 	term := t.term()
-	if term > lastLeadership+1 {
-		return // no message has such a term
+	if term > lastPlannedTerm+1 {
+		return // no message has a term this high
 	}
 	if term > 0 {
-		t.deliver(voteRequest(rival, term, t.judge.memory.before(term)))
+		t.deliver(voteRequest(rival, term, t.checker.memory.before(term)))
 	}
-	if term > 0 && term <= lastLeadership {
+	if term > 0 && term <= lastPlannedTerm {
 		t.deliver(t.history.candidacy(term))
 		whole := t.history.plannedLog(term).last()
-		for _, prev := range []raft.Index{t.judge.memory.last(), base.last()} {
+		for _, prev := range []raft.Index{t.checker.memory.last(), base.last()} {
 			t.deliver(t.history.entries(term, prev, prev, whole))
 		}
 	}
@@ -292,7 +293,7 @@ func tryLaterEvents(t *trial) {
 	t.compact()
 	t.settle()
 
-	if kept := t.judge.kept; kept != "" {
+	if kept := t.checker.kept; kept != "" {
 		outdated := kept.upTo(kept.last() - 1)
 		if candidate := voters[0]; !t.peers[candidate].log.isAheadOf(outdated) {
 			t.deliver(voteRequest(candidate, term+1, outdated))

@@ -7,8 +7,8 @@ import (
 	"raftarium/tests/exercises/internal/spy"
 )
 
-// server drives the node under test. Unlike a [spy.Probe], it holds each effect back until the disk has the save
-// that the effect waits for, and it reuses its memory, because the tables have hundreds of thousands of steps.
+// server drives the node under test. Unlike a [spy.Probe], it holds each effect back until the save it depends on is
+// durable. It also reuses its buffers, because the tables run hundreds of thousands of steps.
 type server struct {
 	code         raft.Implementation
 	id           raft.ID
@@ -16,18 +16,18 @@ type server struct {
 	skipsJournal bool      // see [replayIfFailed]
 	machine      raft.Machine
 	out          raft.Effects
-	status       raft.Status // after the last step
+	status       raft.Status // as of the last step
 	timers       []raft.TimerKey
 
 	disk    storage
-	writes  []raft.Save // in progress
+	writes  []raft.Save // not yet durable
 	durable raft.SaveSeq
-	// These effects have not taken place yet.
+	// Pending effects.
 	sends   []raft.Send
 	applies []raft.Apply
 }
 
-// maxWrites limits the writes that follow from one event. Other tests report a server that never stops saving.
+// maxWrites caps the writes triggered by one event. Other tests catch a server that never stops saving.
 const maxWrites = 20
 
 // storage is the contents of a disk.
@@ -38,7 +38,7 @@ type storage struct {
 	extra    []byte
 }
 
-// with returns the contents after a save, and leaves s as it is.
+// with returns the contents after save, without modifying s.
 func (s storage) with(save *raft.Save) storage {
 	s.state = save.State
 	s.extra = save.Extra
@@ -66,10 +66,9 @@ func (s storage) snapshotIndex() raft.Index {
 	return s.snapshot.Index
 }
 
-// useJournal decides whether the next nodes write to the journal of the test, if it has one.
+// useJournal sets whether nodes booted from now on write to the test's journal, if any.
 func (s *server) useJournal(use bool) { s.skipsJournal = !use }
 
-// wipe empties the disk.
 func (s *server) wipe() { s.disk = storage{} }
 
 // boot replaces the node with a new one, as after a crash, and returns its first event.
@@ -90,7 +89,7 @@ func (s *server) boot() *raft.Start {
 	}
 }
 
-// step gives the node an event. situation describes the trial if the node panics.
+// step gives the node an event. If the node panics, situation supplies the context for the report.
 func (s *server) step(ev raft.Event, situation func() spy.Mismatch) {
 	if timer, ok := ev.(*raft.TimerFired); ok {
 		s.stopTimer(timer.Key)
@@ -110,7 +109,7 @@ func (s *server) step(ev raft.Event, situation func() spy.Mismatch) {
 	}
 }
 
-func (s *server) runs(key raft.TimerKey) bool { return slices.Contains(s.timers, key) }
+func (s *server) timerRunning(key raft.TimerKey) bool { return slices.Contains(s.timers, key) }
 
 func (s *server) stopTimer(key raft.TimerKey) {
 	if i := slices.Index(s.timers, key); i >= 0 {
@@ -118,7 +117,7 @@ func (s *server) stopTimer(key raft.TimerKey) {
 	}
 }
 
-// completeWrite makes the oldest write in progress durable, and returns it.
+// completeWrite makes the oldest pending write durable, and returns it.
 func (s *server) completeWrite() raft.Save {
 	save := s.writes[0]
 	s.writes = slices.Delete(s.writes, 0, 1)
@@ -127,7 +126,7 @@ func (s *server) completeWrite() raft.Save {
 	return save
 }
 
-// releaseSends appends the messages that may leave now to a list.
+// releaseSends moves the messages that are no longer waiting for the disk onto list, and returns it.
 func (s *server) releaseSends(list []raft.Send) []raft.Send {
 	waiting := s.sends[:0]
 	for _, send := range s.sends {
@@ -141,7 +140,7 @@ func (s *server) releaseSends(list []raft.Send) []raft.Send {
 	return list
 }
 
-// releaseApply returns the oldest Apply if it may take place now.
+// releaseApply dequeues the oldest Apply, unless it's still waiting for the disk.
 func (s *server) releaseApply() (apply raft.Apply, ok bool) {
 	if len(s.applies) == 0 || s.applies[0].After > s.durable {
 		return apply, false
@@ -151,8 +150,8 @@ func (s *server) releaseApply() (apply raft.Apply, ok bool) {
 	return apply, true
 }
 
-// memory returns the entries in the node's memory, and the index before them. If Inspect shows neither, the saves
-// stand in for it, so that an incomplete Inspect doesn't look like a loss of entries.
+// memory returns the node's in-memory entries and the index that precedes them. If Inspect reports neither, it falls
+// back on the saves, so that an incomplete Inspect isn't mistaken for lost entries.
 func (s *server) memory() (snapshotIndex raft.Index, entries []raft.Entry) {
 	entries = s.status.Log
 	if len(entries) > 0 && entries[0].Index == 0 { // a dummy entry

@@ -12,12 +12,12 @@ import (
 // receiver is the follower that needs a snapshot. S1 and S2 are the other two servers.
 const receiver raft.ID = 3
 
-// maxHeartbeats suffices for a leader that sends one small chunk with each heartbeat.
+// maxHeartbeats is enough for a leader that sends one small chunk per heartbeat.
 const maxHeartbeats = 200
 
-// CheckTransfers interrupts the transfer of a large snapshot, and then loses, repeats or reorders the chunks of the
-// next one. It ends the steps of a test if a server applies a snapshot that nobody took, and otherwise returns the
-// number of combinations in which the follower installed one.
+// CheckTransfers interrupts a large snapshot transfer, and then drops, duplicates or reorders the next transfer's
+// chunks. It aborts the test if a server applies a snapshot that nobody took. Otherwise it returns the number of
+// combinations in which the follower installed a snapshot.
 func CheckTransfers(code raft.Implementation) (combinations int) {
 	size, chunk := chooseSize(code)
 	lastOffset := (size - 1) / chunk * chunk
@@ -39,8 +39,8 @@ func CheckTransfers(code raft.Implementation) (combinations int) {
 	return combinations
 }
 
-// chooseSize returns a snapshot size that the code splits into at least four chunks, and the size of a chunk. If no
-// size up to a few hundred kilobytes has that many, it returns the smallest one.
+// chooseSize returns a snapshot size that the code splits into at least four chunks, along with the chunk size. If
+// there is none up to 400 kB, it falls back to the smallest size tried.
 func chooseSize(code raft.Implementation) (size, chunk int) {
 	const smallest, largest = 6000, 400_000
 	for size = smallest; size <= largest; size *= 2 {
@@ -78,9 +78,9 @@ var interruptions = []struct {
 	}},
 }
 
-// chunkFault is a fault of the network during the second transfer. It affects only the first copy of each chunk.
+// chunkFault is a network fault during the second transfer. It affects only the first copy of each chunk.
 type chunkFault struct {
-	had string
+	description string
 	// arrivals returns the messages that arrive in place of a chunk. t.newChunks already ends with that chunk.
 	arrivals func(t *transfer, e envelope) []envelope
 }
@@ -140,16 +140,16 @@ func chunkOf(e envelope) *raft.InstallSnapshot {
 type transfer struct {
 	*network
 	leader raft.ID
-	size   int                   // of the first snapshot
+	size   int                   // size of the first snapshot, in bytes
 	cut    uint64                // the offset at which the first transfer stops
-	taken  map[raft.Index][]byte // the states that the services have offered
-	newest raft.Index            // the highest key of taken
+	taken  map[raft.Index][]byte // the state passed in each Compact, by index
+	newest raft.Index            // the highest index in taken
 
-	oldChunks map[uint64]envelope // of the first transfer, by offset, including those that were held back
-	newChunks []envelope          // the first copy of each chunk of the second transfer
+	oldChunks map[uint64]envelope // the first transfer's chunks by offset, including those held back
+	newChunks []envelope          // the second transfer's chunks, without retransmissions
 }
 
-// beginTransfer lets S1 send a snapshot to the receiver, which gets the chunks that begin before the offset cut.
+// beginTransfer makes S1 send the receiver a snapshot, but only delivers chunks with an offset below cut.
 func beginTransfer(n *network, size int, cut uint64) *transfer {
 	t := &transfer{network: n, leader: self, size: size, cut: cut, taken: map[raft.Index][]byte{}, oldChunks: map[uint64]envelope{}}
 	n.check = t.checkApplies
@@ -179,8 +179,8 @@ func beginTransfer(n *network, size int, cut uint64) *transfer {
 
 func (t *transfer) isOver() bool { return t.applied(receiver) >= t.newest || t.isFlooded() }
 
-// takeSnapshot lets S1 and S2 commit a write without the receiver, and compact their logs. Both get the same bytes,
-// as a service must guarantee.
+// takeSnapshot makes S1 and S2 commit a write without the receiver and then compact their logs. Both get identical
+// bytes, as a service must guarantee.
 func (t *transfer) takeSnapshot(size int) {
 	index := t.write(t.leader, without(receiver))
 	if index == 0 {
@@ -188,9 +188,9 @@ func (t *transfer) takeSnapshot(size int) {
 	}
 	t.exchange(without(receiver))
 
-	// The bytes have no pattern, so any chunk in the wrong place or from another snapshot shows.
+	// Random bytes expose any chunk that is misplaced or comes from another snapshot.
 	state := make([]byte, size)
-	_, _ = rand.NewChaCha8([32]byte{byte(index)}).Read(state) // it never fails
+	_, _ = rand.NewChaCha8([32]byte{byte(index)}).Read(state) // never fails
 	t.taken[index] = state
 	t.newest = index
 	for _, id := range firstIDs(2) {
@@ -206,13 +206,13 @@ func (t *transfer) changeLeader() {
 	t.elect(t.leader, self, t.leader)
 }
 
-// finish runs the second transfer. It then restarts the receiver, which shows the snapshot on its disk.
+// finish runs the second transfer, and then restarts the receiver to expose the snapshot on its disk.
 func (t *transfer) finish(fault chunkFault) {
 	type chunkID struct {
 		index  raft.Index
 		offset uint64
 	}
-	t.describe(fault.had)
+	t.describe(fault.description)
 	seen := map[chunkID]bool{}
 	arrives := func(e envelope) bool {
 		m := chunkOf(e)

@@ -10,34 +10,35 @@ import (
 	"raftarium/tests/internal/driver"
 )
 
-// trial plays one combination after the other. It connects S1 with the other servers, and ends the test at the first
-// broken promise.
+// trial plays combinations one at a time. It connects S1 to the scripted peers, and aborts the test at the first broken
+// promise.
 type trial struct {
 	level   Level
 	server  server
 	history history
-	judge   judge
+	checker checker
 	peers   [clusterSize + 1]peer
 
-	slowDisk bool        // writes end only in finishWrites
-	inFlight []raft.Send // S1's messages that no peer has got yet
-	handle   raft.Handle // of the last proposal
+	slowDisk bool        // writes stay pending until finishWrites
+	inFlight []raft.Send // S1's undelivered messages
+	handle   raft.Handle // the last proposal's handle
 
-	// A report describes the state with had, the event under test with subject, and what came last with latest.
-	had             []string
+	// For failure reports: setup describes the state, subject is the event under test, and latest is the most recent
+	// event.
+	setup           []string
 	subject, latest raft.Event
-	oldRequest      raft.Event // the last request from an earlier term than S1's
+	oldRequest      raft.Event // the last request with a stale term
 }
 
 func newTrial(code raft.Implementation, level Level) *trial {
 	return &trial{level: level, server: server{code: code, id: self, founders: allServers()}}
 }
 
-// replayIfFailed runs one combination. A [spy.Journal] would take seconds for all of them, so only a failed one runs
-// again with the journal.
+// replayIfFailed runs one combination without a [spy.Journal], and reruns it with the journal if it fails. Recording
+// every combination would take seconds.
 func replayIfFailed(combination func(useJournal bool)) {
 	if err := driver.Catch(func() { combination(false) }); err != nil {
-		_ = driver.Catch(func() { combination(true) }) // it fails in the same way
+		_ = driver.Catch(func() { combination(true) }) // fails the same way
 		driver.Must(err)
 	}
 }
@@ -52,32 +53,32 @@ func (t *trial) play(combination func()) {
 // begin starts the next combination, with a new server and an empty disk.
 func (t *trial) begin() {
 	t.history = history{level: t.level}
-	t.judge = judge{history: &t.history}
+	t.checker = checker{history: &t.history}
 	t.peers = [clusterSize + 1]peer{}
 	t.inFlight = t.inFlight[:0]
-	t.had = t.had[:0]
+	t.setup = t.setup[:0]
 	t.subject = nil
 	t.server.wipe()
 	t.restart()
 }
 
-// restart crashes S1, which loses its writes in progress, and starts it again.
+// restart crashes and reboots S1, discarding its pending writes.
 func (t *trial) restart() {
 	t.slowDisk = false
-	t.judge.noteStart()
+	t.checker.noteStart()
 	t.step(t.server.boot())
 }
 
-// describe adds a phrase to the description of the state.
+// describe adds a phrase to the state's description.
 func (t *trial) describe(phrase string) {
 	if phrase != "" {
-		t.had = append(t.had, phrase)
+		t.setup = append(t.setup, phrase)
 	}
 }
 
 func (t *trial) term() raft.Term { return t.server.status.Term }
 
-func (t *trial) is(role raft.Role) bool { return t.server.status.Role == role }
+func (t *trial) hasRole(role raft.Role) bool { return t.server.status.Role == role }
 
 func (t *trial) step(ev raft.Event) {
 	t.latest = ev
@@ -90,29 +91,29 @@ func (t *trial) step(ev raft.Event) {
 func (t *trial) stepAndCheck(ev raft.Event) {
 	t.server.step(ev, t.situation)
 	snapshotIndex, entries := t.server.memory()
-	t.must(t.judge.checkStep(&t.server.status, snapshotIndex, entries))
+	t.must(t.checker.checkStep(&t.server.status, snapshotIndex, entries))
 	t.release()
 }
 
-// release carries out the effects that wait for no further write.
+// release checks and carries out the effects that are no longer waiting for the disk.
 func (t *trial) release() {
 	for apply, ok := t.server.releaseApply(); ok; apply, ok = t.server.releaseApply() {
-		if b := t.judge.checkApply(apply); b != nil {
-			t.must(cmp.Or(t.falseSuccess(), b))
+		if b := t.checker.checkApply(apply); b != nil {
+			t.must(cmp.Or(t.findFalseAck(), b))
 		}
 	}
 	earlier := len(t.inFlight)
 	t.inFlight = t.server.releaseSends(t.inFlight)
 	for _, send := range t.inFlight[earlier:] {
-		t.must(t.judge.checkSend(send))
+		t.must(t.checker.checkSend(send))
 	}
 }
 
-// falseSuccess looks for a false acknowledgement among the messages that haven't left yet. A follower that skips the
-// consistency check also applies wrong entries, and the report should name the cause.
-func (t *trial) falseSuccess() *breach {
+// findFalseAck looks for a false acknowledgement among the unsent messages. A follower that skips the consistency check
+// also applies wrong entries, and the report should name the cause.
+func (t *trial) findFalseAck() *breach {
 	for _, send := range t.server.sends {
-		if b := t.judge.checkSend(send); b != nil && b.promise == acknowledgesOnlyMatches {
+		if b := t.checker.checkSend(send); b != nil && b.promise == acknowledgesOnlyMatches {
 			return b
 		}
 	}
@@ -124,7 +125,7 @@ func (t *trial) finishWrites() {
 	t.slowDisk = false
 	for i := 0; i < maxWrites && len(t.server.writes) > 0; i++ {
 		save := t.server.completeWrite()
-		t.must(t.judge.checkDisk(t.server.disk))
+		t.must(t.checker.checkDisk(t.server.disk))
 		t.release()
 		if !save.Quiet {
 			t.stepAndCheck(&raft.Saved{Seq: save.Seq})
@@ -134,12 +135,12 @@ func (t *trial) finishWrites() {
 
 // fire fires a timer if it is running.
 func (t *trial) fire(key raft.TimerKey) {
-	if t.server.runs(key) {
+	if t.server.timerRunning(key) {
 		t.step(&raft.TimerFired{Key: key})
 	}
 }
 
-// settle lets S1 do all that it has put off: it finishes the writes, and fires each timer except the election timer.
+// settle flushes S1's deferred work by finishing its writes and firing every timer except the election timer.
 func (t *trial) settle() {
 	t.finishWrites()
 	for _, key := range slices.Clone(t.server.timers) {
@@ -149,10 +150,10 @@ func (t *trial) settle() {
 	}
 }
 
-// deliver gives S1 a request, and reports whether the history has allowed that.
+// deliver gives r to S1 if the history allows it, and reports whether it did.
 func (t *trial) deliver(r request) bool { return t.deliverEvent(r, r.event()) }
 
-// deliverSubject is like deliver, for the request that a report should name.
+// deliverSubject is like deliver, but marks r as the event to name in a report.
 func (t *trial) deliverSubject(r request) bool {
 	t.subject = r.event()
 	return t.deliverEvent(r, t.subject)
@@ -166,12 +167,12 @@ func (t *trial) deliverEvent(r request, ev raft.Event) bool {
 		t.oldRequest = ev
 	}
 	t.history.record(r)
-	t.judge.noteRequest(r)
+	t.checker.noteRequest(r)
 	t.step(ev)
 	return true
 }
 
-// propose gives S1 some commands, one by one. Exercise 1 has none.
+// propose gives S1 commands one at a time. It does nothing in exercise 1.
 func (t *trial) propose(commands int) {
 	if t.level == Elections {
 		return
@@ -182,9 +183,9 @@ func (t *trial) propose(commands int) {
 	}
 }
 
-// compact offers S1 the state of its service.
+// compact offers S1 a snapshot of its applied state.
 func (t *trial) compact() {
-	if index := t.judge.applied; t.level >= Snapshots && index > 0 {
+	if index := t.checker.applied; t.level >= Snapshots && index > 0 {
 		t.step(&raft.Compact{Index: index, State: t.history.committed.upTo(index).state()})
 	}
 }
@@ -196,11 +197,11 @@ func (t *trial) campaign() bool {
 	for _, id := range voters {
 		t.deliverReplies(t.collect(id, func(m raft.Message) bool { return m.Kind() == raft.KindPreVote }))
 	}
-	return t.is(raft.Candidate) && t.term() == before+1
+	return t.hasRole(raft.Candidate) && t.term() == before+1
 }
 
-// ask lets peers answer S1's request for votes in its present term, and returns their replies.
-func (t *trial) ask(ids ...raft.ID) (replies []*raft.Deliver) {
+// collectVotes delivers S1's current RequestVote to the given peers and returns their replies.
+func (t *trial) collectVotes(ids ...raft.ID) (replies []*raft.Deliver) {
 	term := t.term()
 	committed := t.history.recordVoters(term)
 	for _, id := range voters {
@@ -218,30 +219,32 @@ func (t *trial) win() bool {
 	if !t.campaign() {
 		return false
 	}
-	t.deliverReplies(t.ask(voters...))
-	return t.is(raft.Leader)
+	t.deliverReplies(t.collectVotes(voters...))
+	return t.hasRole(raft.Leader)
 }
 
-// answer lets a peer reply to all that S1 has sent it as a leader. If there is nothing, it waits for a heartbeat.
-func (t *trial) answer(id raft.ID) []*raft.Deliver {
-	isOfLeader := func(m raft.Message) bool {
+// followerReplies delivers S1's in-flight AppendEntries and snapshots to a peer and returns its replies. If there are
+// none, it retries after a heartbeat.
+func (t *trial) followerReplies(id raft.ID) []*raft.Deliver {
+	isLeaderRequest := func(m raft.Message) bool {
 		return m.Kind() == raft.KindAppendEntries || m.Kind() == raft.KindInstallSnapshot
 	}
-	if replies := t.collect(id, isOfLeader); len(replies) > 0 {
+	if replies := t.collect(id, isLeaderRequest); len(replies) > 0 {
 		return replies
 	}
 	t.fire(raft.TimerHeartbeat)
-	return t.collect(id, isOfLeader)
+	return t.collect(id, isLeaderRequest)
 }
 
-// maxRounds suffices for a leader that goes back by one entry at a time, and then sends one entry at a time.
+// maxRounds is enough for a leader that both backs up and sends one entry at a time.
 const maxRounds = 20
 
-// replicate lets peers reply to the leader for some rounds, or until they have its log. It returns their replies.
+// replicate exchanges messages with each peer until it has S1's log, for at most the given number of rounds. It returns
+// the peers' replies.
 func (t *trial) replicate(rounds int, ids ...raft.ID) (all []*raft.Deliver) {
 	for _, id := range ids {
-		for i := 0; i < rounds && (i == 0 || t.peers[id].log != t.judge.memory); i++ {
-			replies := t.answer(id)
+		for i := 0; i < rounds && (i == 0 || t.peers[id].log != t.checker.memory); i++ {
+			replies := t.followerReplies(id)
 			t.deliverReplies(replies)
 			all = append(all, replies...)
 		}
@@ -265,12 +268,12 @@ func (t *trial) collect(id raft.ID, selects func(raft.Message) bool) (replies []
 
 func (t *trial) deliverReplies(replies []*raft.Deliver) {
 	for _, reply := range replies {
-		t.judge.noteReply(reply.From, reply.Msg)
+		t.checker.noteReply(reply.From, reply.Msg)
 		t.step(reply)
 	}
 }
 
-// deliverLate is like deliverReplies, for the replies that a report should name.
+// deliverLate is like deliverReplies, but marks each reply as the event to name in a report.
 func (t *trial) deliverLate(replies []*raft.Deliver) {
 	for i, reply := range replies {
 		t.subject = reply
@@ -278,7 +281,7 @@ func (t *trial) deliverLate(replies []*raft.Deliver) {
 	}
 }
 
-// must ends the test if a promise is broken.
+// must aborts the test if b is non-nil.
 func (t *trial) must(b *breach) {
 	if b != nil {
 		m := b.report(t.situation())
@@ -291,7 +294,7 @@ func (t *trial) must(b *breach) {
 
 // situation describes the state and the events for a report.
 func (t *trial) situation() spy.Mismatch {
-	m := spy.Mismatch{Had: strings.Join(t.had, ", "), Got: spy.DescribeEvent(t.latest)}
+	m := spy.Mismatch{Had: strings.Join(t.setup, ", "), Got: spy.DescribeEvent(t.latest)}
 	if t.subject != nil && t.subject != t.latest {
 		first := spy.DescribeEvent(t.subject)
 		if first == m.Got {

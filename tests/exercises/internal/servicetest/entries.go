@@ -9,17 +9,18 @@ import (
 	"raftarium/tests/exercises/lab"
 )
 
-// Applied returns the event for a command in an entry of term 1.
+// Applied returns an event that applies command at index, in term 1.
 func Applied(index raft.Index, command kv.Command) *kv.Applied {
 	return &kv.Applied{Entries: []raft.Entry{{Term: 1, Index: index, Kind: raft.EntryCommand, Data: command.AppendTo(nil)}}}
 }
 
-// NewServerTwins returns two new servers with a LogLimit, and without events yet.
+// NewServerTwins returns twins that start as fresh servers with the given log limit.
 func NewServerTwins(r *lab.T, logLimit int) spy.ServerTwins {
 	return spy.ServerTwins{Begin: func() *spy.Service { return spy.FreshService(r.Code.Server, logLimit) }, Had: "just started"}
 }
 
-// ExpectPerformed gives a server the entry of a command, and fails in the situation of m unless Performed describes it.
+// ExpectPerformed applies command and checks that Performed describes it correctly. m supplies the context for a
+// failure.
 func ExpectPerformed(s *spy.Service, m spy.Mismatch, index raft.Index, command kv.Command, duplicate bool) {
 	performed := s.Step(Applied(index, command)).Performed
 	m.Got = fmt.Sprintf("Applied with operation %d of C%d at index %d", command.Seq, command.Client, index)

@@ -6,19 +6,19 @@ import (
 	"raftarium/tests/exercises/internal/spy"
 )
 
-// leader plays the Raft leader below a server. It accepts each proposal at once, whenever the server makes it, and
-// leaves it to the test to apply the entries and to answer the reads.
-type leader struct {
+// fakeLeader stands in for the Raft leader beneath a server. It accepts every proposal immediately, but leaves applying
+// entries and answering reads to the test.
+type fakeLeader struct {
 	*spy.Service
 	term     raft.Term
-	last     raft.Index    // the end of the log
-	proposed []raft.Entry  // the entries of the server's proposals
-	handles  []raft.Handle // of those proposals
+	last     raft.Index    // last log index
+	proposed []raft.Entry  // one entry per proposal
+	handles  []raft.Handle // parallel to proposed
 	reads    []raft.Read
 }
 
-func (l *leader) step(ev kv.ServerEvent) {
-	const maxProposals = 1000 // other tests report a server that never stops proposing
+func (l *fakeLeader) step(ev kv.ServerEvent) {
+	const maxProposals = 1000 // other tests catch a server that never stops proposing
 	out := l.Step(ev)
 	l.reads = append(l.reads, out.Reads...)
 	for _, p := range out.Proposals {
@@ -32,12 +32,12 @@ func (l *leader) step(ev kv.ServerEvent) {
 	}
 }
 
-func (l *leader) request(command kv.Command, try uint32) {
+func (l *fakeLeader) request(command kv.Command, try uint32) {
 	l.step(&kv.ServerDeliver{Req: &kv.Request{Command: command, Try: try}})
 }
 
-// apply passes entries to the server in one event, if there are any.
-func (l *leader) apply(entries ...raft.Entry) {
+// apply passes the entries, if any, to the server in one event.
+func (l *fakeLeader) apply(entries ...raft.Entry) {
 	if len(entries) > 0 {
 		l.step(&kv.Applied{Entries: entries})
 	}

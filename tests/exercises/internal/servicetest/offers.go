@@ -10,8 +10,8 @@ import (
 	"raftarium/tests/exercises/lab"
 )
 
-// ExpectTrueOffers gives a server a log in batches of three entries. A server that restores any of its offers, and
-// applies the rest of the log, must reach the same value at x. That holds after a restart, and for a server that is behind.
+// ExpectTrueOffers checks that each offer's state matches its index when commands are applied in batches of three. A
+// fresh or lagging server that restores any offer and applies the rest of the log must end up with the same value of x.
 func ExpectTrueOffers(r *lab.T, commands []kv.Command) {
 	const logLimit, batch = 100, 3
 	var log []raft.Entry

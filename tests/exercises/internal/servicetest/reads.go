@@ -16,19 +16,20 @@ const reader kv.ClientID = 1
 
 var getX = kv.Op{Kind: kv.Get, Key: "x"}
 
-// ExpectFreshGets gives a server a Get after each short series of other requests, and then only results that may be
-// older than the Get. A new leader may have completed a write in between, so none of them allows the reply OK.
+// ExpectFreshGets checks for stale reads. It sends a Get after each series of other requests, and then delivers only
+// results that may predate the Get. The server must not reply OK, because a new leader may have completed a write in
+// between.
 func ExpectFreshGets(r *lab.T) {
 	for _, earlier := range requestSeries() {
 		for applied := range len(earlier) + 1 {
-			for _, news := range oldNews {
-				expectFreshGet(r.Code.Server, earlier, applied, news)
+			for _, update := range staleUpdates {
+				expectFreshGet(r.Code.Server, earlier, applied, update)
 			}
 		}
 	}
 }
 
-// requestSeries returns each series of up to two requests, from the reader or from others, and a long run of Gets.
+// requestSeries returns every sequence of up to two requests from the reader or other clients, plus a long run of Gets.
 func requestSeries() [][]kv.Command {
 	choices := func(seq uint64) (commands []kv.Command) {
 		for _, client := range []kv.ClientID{reader + kv.ClientID(seq), reader} {
@@ -54,54 +55,54 @@ func requestSeries() [][]kv.Command {
 	return append(series, crowd)
 }
 
-// staleGet is a server with an open Get.
-type staleGet struct {
-	*leader
+// pendingGet is a server with an unanswered Get.
+type pendingGet struct {
+	*fakeLeader
 	code    kv.ServerImplementation
 	older   []raft.Entry // the log when the Get arrived
-	applied int          // how many of those entries the server had applied by then
+	applied int          // how much of it was applied by then
 }
 
-// applyOlder applies the rest of the older entries, and then the given ones of the next leader.
-func (g staleGet) applyOlder(ofNextLeader ...raft.Entry) {
-	for i := range ofNextLeader {
-		ofNextLeader[i].Index = raft.Index(len(g.older) + 1 + i)
-		ofNextLeader[i].Term = g.term + 1
+// applyOlder applies the remaining older entries, followed by the next leader's entries.
+func (g pendingGet) applyOlder(newer ...raft.Entry) {
+	for i := range newer {
+		newer[i].Index = raft.Index(len(g.older) + 1 + i)
+		newer[i].Term = g.term + 1
 	}
-	g.apply(slices.Concat(g.older[g.applied:], ofNextLeader)...)
+	g.apply(slices.Concat(g.older[g.applied:], newer)...)
 }
 
-// restoreOlder restores a snapshot that ends with the next leader's no-op, at the index of the Get.
-func (g staleGet) restoreOlder() {
-	other := staleGet{leader: &leader{Service: spy.FreshService(g.code, 1), term: g.term}, older: g.older}
+// restoreOlder restores a snapshot that ends with the next leader's no-op, at the Get's index.
+func (g pendingGet) restoreOlder() {
+	other := pendingGet{fakeLeader: &fakeLeader{Service: spy.FreshService(g.code, 1), term: g.term}, older: g.older}
 	other.applyOlder(raft.Entry{Kind: raft.EntryNoOp})
 	if n := len(other.Offers); n > 0 && int(other.Offers[n-1].Index) > g.applied {
 		g.Restore(other.Offers[n-1])
 	}
 }
 
-// lateNews is a way in which a server learns of entries that may have been committed before the Get began.
-type lateNews struct {
-	got  string
-	play func(staleGet)
+// staleUpdate tells a server about entries that may have been committed before the Get began.
+type staleUpdate struct {
+	description string
+	play        func(pendingGet)
 }
 
-var oldNews = []lateNews{
-	{"only the entries from before that Get", func(g staleGet) {
+var staleUpdates = []staleUpdate{
+	{"only the entries from before that Get", func(g pendingGet) {
 		for _, e := range g.older[g.applied:] {
 			g.apply(e)
 		}
 	}},
-	{"the earlier entries and the next leader's no-op", func(g staleGet) { g.applyOlder(raft.Entry{Kind: raft.EntryNoOp}) }},
-	{"the earlier entries and another client's Get from the next leader", func(g staleGet) {
+	{"the earlier entries and the next leader's no-op", func(g pendingGet) { g.applyOlder(raft.Entry{Kind: raft.EntryNoOp}) }},
+	{"the earlier entries and another client's Get from the next leader", func(g pendingGet) {
 		other := kv.Command{Client: 30, Seq: 1, Op: getX}
 		g.applyOlder(raft.Entry{Kind: raft.EntryCommand, Data: other.AppendTo(nil)})
 	}},
-	{"a snapshot that doesn't contain that Get", staleGet.restoreOlder},
+	{"a snapshot that doesn't contain that Get", pendingGet.restoreOlder},
 }
 
-func expectFreshGet(code kv.ServerImplementation, earlier []kv.Command, applied int, news lateNews) {
-	l := &leader{Service: spy.FreshService(code, 0), term: 1}
+func expectFreshGet(code kv.ServerImplementation, earlier []kv.Command, applied int, update staleUpdate) {
+	l := &fakeLeader{Service: spy.FreshService(code, 0), term: 1}
 	get := kv.Command{Client: reader, Seq: 1, Op: getX}
 	for _, command := range earlier {
 		l.request(command, 1)
@@ -112,25 +113,25 @@ func expectFreshGet(code kv.ServerImplementation, earlier []kv.Command, applied 
 	applied = min(applied, len(l.proposed))
 	l.apply(l.proposed[:applied]...)
 
-	g := staleGet{leader: l, code: code, older: slices.Clone(l.proposed), applied: applied}
+	g := pendingGet{fakeLeader: l, code: code, older: slices.Clone(l.proposed), applied: applied}
 	olderReads := l.reads
 	l.request(get, 1)
 	for _, read := range olderReads {
 		l.step(&kv.Answered{Answer: raft.Answer{Handle: read.Handle, Outcome: raft.Done, Index: raft.Index(applied)}})
 	}
-	news.play(g)
+	update.play(g)
 
 	isResult := func(reply kv.Reply) bool {
 		return reply.Client == reader && reply.Seq == get.Seq && reply.Status == kv.OK
 	}
 	if !slices.ContainsFunc(l.Replies, isResult) {
-		l.request(get, 2) // a retry is no evidence either
+		l.request(get, 2) // a retry proves nothing either
 	}
 	if slices.ContainsFunc(l.Replies, isResult) {
 		spy.Fail(spy.Mismatch{
 			Mistake:  "a server answered a Get on evidence that may be older than the Get",
 			Had:      describeRequests(earlier, applied),
-			Got:      fmt.Sprintf("a Get of x as operation %d of C%d, and then %s", get.Seq, reader, news.got),
+			Got:      fmt.Sprintf("a Get of x as operation %d of C%d, and then %s", get.Seq, reader, update.description),
 			Expected: "no result for that Get yet",
 			Found:    "the reply OK",
 			Rule:     "News of a commit can arrive late, so a new leader may have completed a write before this Get began. A server therefore answers a Get only with an entry that was proposed after the Get began.",

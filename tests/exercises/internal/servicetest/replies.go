@@ -8,7 +8,8 @@ import (
 	"raftarium/tests/exercises/lab"
 )
 
-// ExpectNoEarlySuccess lets a write wait for index 1, which never gets its entry. No event may make the server reply OK.
+// ExpectNoEarlySuccess checks that a server doesn't reply OK to a write whose entry, proposed at index 1, is never
+// applied.
 func ExpectNoEarlySuccess(r *lab.T) {
 	const logLimit, client = 100, 9
 	write := kv.Op{Kind: kv.Put, Key: "y", Value: "a"}

@@ -10,30 +10,30 @@ import (
 	"raftarium/tests/exercises/lab"
 )
 
-// ExpectNoSecondEffect gives a server short and long logs, and then retries of operations from all parts of them.
+// ExpectNoSecondEffect checks that retried operations from all parts of a short or long log don't take effect again.
 func ExpectNoSecondEffect(r *lab.T) { expectNoSecondEffect(r, keepsRunning) }
 
-// ExpectNoSecondEffectAfterRestore is like [ExpectNoSecondEffect], for a server whose state has passed through
-// a series of snapshots.
+// ExpectNoSecondEffectAfterRestore is like [ExpectNoSecondEffect], but passes the server's state through a series of
+// snapshots.
 func ExpectNoSecondEffectAfterRestore(r *lab.T) {
 	expectNoSecondEffect(r, restarts)
 	expectNoSecondEffect(r, catchesUp)
 }
 
-func expectNoSecondEffect(r *lab.T, mode recovery) {
+func expectNoSecondEffect(r *lab.T, mode recoveryMode) {
 	for _, g := range gaps {
 		run := retryRun{code: r.Code.Server, mode: mode, gap: g}
 		run.play()
 	}
 }
 
-// recovery says what happens whenever the server has offered a snapshot.
-type recovery int
+// recoveryMode says what happens after the server offers a snapshot.
+type recoveryMode int
 
 const (
-	keepsRunning recovery = iota
-	restarts              // a new server restores the snapshot
-	catchesUp             // a server that has applied only the start of the log restores it
+	keepsRunning recoveryMode = iota
+	restarts                  // a new server restores the snapshot
+	catchesUp                 // a lagging server restores the snapshot
 )
 
 var recoveryPhrases = [...]string{
@@ -43,28 +43,28 @@ var recoveryPhrases = [...]string{
 
 // gap is a series of writes between the first operations and their retries.
 type gap struct {
-	had         string
+	description string
 	writes      int
 	firstClient kv.ClientID
-	clients     int // how many take turns
-	logLimit    int // larger for a larger state, which takes longer to encode
+	clients     int // number of clients taking turns
+	logLimit    int // higher for large states, which are slow to encode
 }
 
-// Clients up to 12 perform the first operations, and lastWriter overwrites their results.
+// Clients 1 to 12 perform the first operations, and lastWriter overwrites their results.
 const (
 	lastWriter kv.ClientID = 13
 	lastValue              = "last"
 )
 
 var gaps = []gap{
-	{had: "a few operations", logLimit: 100},
-	{had: "a few operations and 1,200 more writes from C1", writes: 1200, firstClient: 1, clients: 1, logLimit: 2000},
-	{had: "a few operations and 10,500 writes from three other clients", writes: 10_500, firstClient: 20, clients: 3, logLimit: 2000},
-	{had: "a few operations and writes from 4,200 other clients", writes: 4200, firstClient: 20, clients: 4200, logLimit: 20_000},
+	{description: "a few operations", logLimit: 100},
+	{description: "a few operations and 1,200 more writes from C1", writes: 1200, firstClient: 1, clients: 1, logLimit: 2000},
+	{description: "a few operations and 10,500 writes from three other clients", writes: 10_500, firstClient: 20, clients: 3, logLimit: 2000},
+	{description: "a few operations and writes from 4,200 other clients", writes: 4200, firstClient: 20, clients: 4200, logLimit: 20_000},
 }
 
-// commands returns the first operations, in which each series of one or two kinds has its own client, and the
-// writes of the gap. All use the key x, and each value names its operation.
+// commands returns the first operations, with one client for each sequence of one or two kinds, and the gap's writes.
+// All use key x, and each value identifies its operation.
 func (g gap) commands() (first, later []kv.Command) {
 	seqs := map[kv.ClientID]uint64{}
 	next := func(client kv.ClientID, kind kv.Kind) kv.Command {
@@ -92,10 +92,10 @@ func (g gap) commands() (first, later []kv.Command) {
 	return first, later
 }
 
-// retryRun is one combination of a gap and a recovery.
+// retryRun tests one gap in one recovery mode.
 type retryRun struct {
 	code kv.ServerImplementation
-	mode recovery
+	mode recoveryMode
 	gap  gap
 
 	server *spy.Service
@@ -111,7 +111,7 @@ func (r *retryRun) play() {
 	r.commit(kv.Command{Client: lastWriter, Seq: 1, Op: kv.Op{Kind: kv.Put, Key: "x", Value: lastValue}})
 	m := spy.Mismatch{
 		Mistake: "a server did not perform a new operation",
-		Had:     "applied " + r.gap.had + recoveryPhrases[r.mode],
+		Had:     "applied " + r.gap.description + recoveryPhrases[r.mode],
 		Got:     "a Put of x from a new client",
 		Rule:    "Each client has its own session, however many clients there are.",
 	}
@@ -126,7 +126,7 @@ func (r *retryRun) play() {
 	r.commit(sample...)
 	r.expectNoEffect("retries of some of the later operations in its log")
 
-	l := &leader{Service: r.server, term: r.term, last: raft.Index(len(r.log))}
+	l := &fakeLeader{Service: r.server, term: r.term, last: raft.Index(len(r.log))}
 	for _, command := range first {
 		l.request(command, 2)
 	}
@@ -137,7 +137,7 @@ func (r *retryRun) play() {
 	r.expectNoEffect("retries of the first operations as requests, the answer Lost to each proposal, and then its entry after all")
 }
 
-// commit applies commands in batches. Each batch has a new term, and begins with its leader's no-op.
+// commit applies commands in batches, each starting with a new leader's no-op.
 func (r *retryRun) commit(commands ...kv.Command) {
 	const batchSize = 100
 	r.log = slices.Grow(r.log, len(commands)+len(commands)/batchSize+1)
@@ -163,7 +163,7 @@ func (r *retryRun) applyAfter(index int) {
 	}
 }
 
-// restoreOffer replaces the server with one that has restored its latest offer, if the mode asks for that.
+// restoreOffer replaces the server with one that has restored its latest offer, unless the mode is keepsRunning.
 func (r *retryRun) restoreOffer() {
 	offers := r.server.Offers
 	r.server.Offers = nil
@@ -185,17 +185,17 @@ func (r *retryRun) restoreOffer() {
 func (r *retryRun) expectNoEffect(got string) {
 	m := spy.Mismatch{
 		Mistake: "a server performed an old operation again",
-		Had:     fmt.Sprintf("applied %s, and then a Put of %q at x%s", r.gap.had, lastValue, recoveryPhrases[r.mode]),
+		Had:     fmt.Sprintf("applied %s, and then a Put of %q at x%s", r.gap.description, lastValue, recoveryPhrases[r.mode]),
 		Got:     got,
 		Rule:    "A retry can arrive at any later time, and sessions never expire in this exercise. So a server keeps every client's highest sequence number, in its snapshots too, and skips each write up to that number.",
 	}
 	m.Compare("the key x", spy.Is("the value", r.server.Value("x"), lastValue))
 }
 
-// ExpectOneNumber lets an operation fail many times in each way. A server would take a try with another sequence
-// number for a new operation, although an earlier try may have taken effect.
+// ExpectOneNumber checks that a client keeps an operation's sequence number through many timeouts or refusals. A server
+// would treat a new number as a new operation, even if an earlier attempt had taken effect.
 func ExpectOneNumber(r *lab.T) {
-	const tries = 120
+	const attempts = 120
 	refuse := func(status kv.Status) func(*spy.Client) {
 		return func(c *spy.Client) { c.Reply(c.Requests[len(c.Requests)-1], status, "") }
 	}
@@ -216,7 +216,7 @@ func ExpectOneNumber(r *lab.T) {
 		c := spy.FreshClient(r.Code.Client)
 		c.Step(&kv.Invoke{Op: kv.Op{Kind: kv.Append, Key: "x", Value: "a"}})
 		isRetrying := c.Wait()
-		for isRetrying && len(c.Requests) < tries {
+		for isRetrying && len(c.Requests) < attempts {
 			sent := len(c.Requests)
 			m.Compare("a request", spy.Is("Seq", c.Requests[sent-1].Req.Seq, c.Requests[0].Req.Seq))
 			failure.play(c)

@@ -1,4 +1,8 @@
-// Package servicetest contains the checks that both exercises about the service use.
+// Package servicetest provides the checks shared by the two key-value service exercises.
+//
+// Most Expect functions feed scripted events to a student's server or client outside any run, using [spy.Service] or
+// [spy.Client]. [OneServer], [RequirePerformed] and [CountOffers] watch a simulated cluster instead. An offer is a
+// [raft.Compact]: state that a server hands to Raft for a snapshot.
 package servicetest
 
 import (
@@ -13,10 +17,10 @@ import (
 	"raftarium/tests/exercises/lab"
 )
 
-// soon is the time without progress after which a wait ends. It allows several elections.
-const soon = 2 * time.Second
+// progressTimeout is how long to wait without progress. It allows for several elections.
+const progressTimeout = 2 * time.Second
 
-// OneServer returns the test of the rule that a client sends each request to one server.
+// OneServer returns a test that a client sends each request to one server at a time.
 func OneServer(points int) lab.Test {
 	return lab.Test{
 		Name: "one-server", Points: points, Section: "§8", Seeds: 1, Config: lab.Settings("servers 3", "clients 2"), Machine: "client",
@@ -34,15 +38,15 @@ func oneServer(r *lab.T) {
 		}
 		return nil
 	}
-	// Gets suit both exercises, because a repeated Get changes nothing.
-	r.Ask(1, soon, "get", "x")
-	r.Do("crash %v", r.Elected(soon))
-	r.Ask(1, soon, "get", "x")
-	r.Ask(2, soon, "get", "x")
+	// Gets work in both exercises, because repeating a Get is harmless.
+	r.Ask(1, progressTimeout, "get", "x")
+	r.Do("crash %v", r.Elected(progressTimeout))
+	r.Ask(1, progressTimeout, "get", "x")
+	r.Ask(2, progressTimeout, "get", "x")
 }
 
-// RequirePerformed makes the run fail if a server applies a write without an element in Performed. The
-// checkers judge the contents of the elements.
+// RequirePerformed fails the run if a server applies a write without reporting it in Performed. The checkers verify
+// what it reports.
 func RequirePerformed(r *lab.T, rule string) {
 	r.Tap.Server = func(id raft.ID, ev kv.ServerEvent, out *kv.ServerEffects) error {
 		if err := spy.CheckEncoding(out); err != nil {
@@ -65,18 +69,18 @@ func RequirePerformed(r *lab.T, rule string) {
 	}
 }
 
-// Offers counts the states that the servers of a run offer for snapshots.
+// Offers counts a run's snapshot offers.
 type Offers struct{ count int }
 
-// CountOffers starts to count the offers of a run.
+// CountOffers starts counting the offers in r.
 func CountOffers(r *lab.T) *Offers {
 	offers := new(Offers)
 	r.Tap.AddServer(func(_ raft.ID, _ kv.ServerEvent, out *kv.ServerEffects) { offers.count += len(out.Compacts) })
 	return offers
 }
 
-// ExpectSnapshot checks that some server has a snapshot after a number of operations. A snapshot needs both
-// the service and Raft, so a failure says which of them has not done its part.
+// ExpectSnapshot checks that some server has a snapshot. That takes both the service and Raft, so the failure message
+// says which is at fault, and quotes the given operation count.
 func (o *Offers) ExpectSnapshot(r *lab.T, operations int) {
 	hasSnapshot := func(id raft.ID) bool {
 		st := &r.Server(id).Raft
@@ -92,8 +96,8 @@ func (o *Offers) ExpectSnapshot(r *lab.T, operations int) {
 	}
 }
 
-// ExpectEqualBytes gives the same log to several servers, and compares the states that they offer. The
-// log has many keys and clients, so that the order of a map practically never repeats in all servers.
+// ExpectEqualBytes checks that servers with the same log offer identical bytes. The log uses many keys and clients, so
+// that map iteration order is very unlikely to agree by chance.
 func ExpectEqualBytes(r *lab.T) {
 	const servers, clients, logLimit = 8, 40, 200
 	var first []raft.Compact
@@ -121,7 +125,7 @@ func ExpectEqualBytes(r *lab.T) {
 	}
 }
 
-// ExpectIndependentState checks that applying a command changes no clone of the server.
+// ExpectIndependentState checks that applying a command doesn't affect a clone of the server.
 func ExpectIndependentState(r *lab.T) {
 	s := spy.FreshService(r.Code.Server, 0)
 	for seq := range uint64(3) {

@@ -6,10 +6,10 @@ import (
 	"raftarium/kv"
 )
 
-// ErrEncoding is the error of a service with its own encoding of commands.
+// ErrEncoding means that a service uses its own command encoding.
 var ErrEncoding = errors.New("a server proposes data that kv.DecodeCommand cannot read. The checkers read the commands in the log, so the data of a proposal must be Command.AppendTo(nil) (exercise 6)")
 
-// CheckEncoding returns [ErrEncoding] if the checkers cannot read a proposal of a step.
+// CheckEncoding returns [ErrEncoding] if the checkers can't decode a proposal in out.
 func CheckEncoding(out *kv.ServerEffects) error {
 	for _, p := range out.Proposals {
 		if _, err := kv.DecodeCommand(p.Data); err != nil {

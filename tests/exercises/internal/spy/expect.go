@@ -9,11 +9,10 @@ import (
 	"raftarium/raft"
 )
 
-// The methods in this file judge a probe. Several of them see all that its node has done since its start. So they also
-// find an effect that is right in its own step, but repeats or contradicts an earlier one.
+// This file holds a probe's assertions. Several look at everything the node has done since it started, to catch an
+// effect that is fine in isolation but repeats or contradicts an earlier one.
 
-// ExpectAnswers fails in the situation of m, unless a request has got exactly these answers, in this order. It
-// returns the last answer.
+// ExpectAnswers checks that request h received exactly the wanted outcomes, in order, and returns the last answer.
 func (p *Probe) ExpectAnswers(m Mismatch, h raft.Handle, want ...raft.Outcome) (last raft.Answer) {
 	var got []raft.Outcome
 	for _, a := range p.total.Answers {
@@ -40,11 +39,11 @@ func describeOutcomes(outcomes []raft.Outcome) string {
 	return fmt.Sprintf("%d Answers to the request: %s", len(names), strings.Join(names, ", then "))
 }
 
-// ExpectApplied fails in the situation of m, unless the node has applied each entry up to its commit index once.
+// ExpectApplied checks that the node has applied each committed entry once, in order.
 func (p *Probe) ExpectApplied(m Mismatch) {
 	m.Mistake = "a server did not apply each committed entry once"
 	m.Rule = "Whenever the commit index is ahead of the applied index, a server passes the entries in between to its service, each once and in order. Inspect reports the applied index in st.Applied."
-	for range 3 { // a node may apply its entries when a timer fires
+	for range 3 { // some nodes apply entries on a timer
 		if p.applied < p.Status().Commit {
 			p.FireOtherTimers()
 		}
@@ -65,7 +64,7 @@ func (p *Probe) ExpectApplied(m Mismatch) {
 	m.Compare("", Is("applied entries up to index", applied, st.Commit), IsOrUnset("st.Applied", st.Applied, applied))
 }
 
-// ExpectSavedLog fails in the situation of m, unless the Saves have given the disk the log in the node's memory.
+// ExpectSavedLog checks that the saved log matches the log in memory.
 func (p *Probe) ExpectSavedLog(m Mismatch) {
 	m.Mistake = "the log on the disk of a server differs from that in its memory"
 	m.Rule = "A server saves each change of its log, as a follower and as a leader. The From of a Save is the first index that has changed, and its Entries are the log from that index on."
@@ -90,7 +89,7 @@ func equalEntries(a, b raft.Entry) bool {
 	return a.Index == b.Index && a.Term == b.Term && a.Kind == b.Kind && slices.Equal(a.Data, b.Data)
 }
 
-// ExpectSavedState fails in the situation of m, unless the disk has the term and the vote of the node.
+// ExpectSavedState checks that the node has saved its current term and vote.
 func (p *Probe) ExpectSavedState(m Mismatch) {
 	m.Mistake = "a server did not save its term and its vote"
 	m.Rule = "A server saves whenever its term or its vote changes, because it must still know both after a crash."
@@ -103,8 +102,8 @@ func (p *Probe) ExpectSavedState(m Mismatch) {
 	m.Compare("a disk", Is("Term", disk.Term, st.Term), Is("Vote", disk.Vote, st.Vote))
 }
 
-// ExpectOnlyDurableCommits fails in the situation of m if a leader has told its service or a follower that an entry
-// is committed which its own disk lacks. The caller makes sure that a majority needs this copy.
+// ExpectOnlyDurableCommits checks that a leader hasn't announced a commit, to its service or a follower, before the
+// entry is on its own disk. The caller must ensure that the majority depends on that copy.
 func (p *Probe) ExpectOnlyDurableCommits(m Mismatch) {
 	var announced raft.Index
 	for _, a := range p.total.Applies {
@@ -117,12 +116,12 @@ func (p *Probe) ExpectOnlyDurableCommits(m Mismatch) {
 			announced = max(announced, request.Commit)
 		}
 	}
-	durable := logOnDisk(p.diskAfter(p.durable)).sharedWith(p.Status().Log)
+	durable := logOnDisk(p.diskAfter(p.durable)).commonPrefix(p.Status().Log)
 	m.Require(announced <= durable, fmt.Sprintf("no commit beyond index %d, where its disk ends", durable), fmt.Sprintf("a commit of index %d", announced))
 }
 
-// StepAndExpectRest is like [Probe.Step], for an event after which Saved changes nothing. It fails in the
-// situation of m if Saved causes a further Save.
+// StepAndExpectRest delivers ev, completes its writes, and checks that Saved doesn't trigger another Save. Use it only
+// where Saved should change nothing.
 func (p *Probe) StepAndExpectRest(m Mismatch, ev raft.Event) {
 	saves := p.StepWithoutDisk(ev).Saves
 	if len(saves) == 0 || saves[len(saves)-1].Quiet {
@@ -136,8 +135,8 @@ func (p *Probe) StepAndExpectRest(m Mismatch, ev raft.Event) {
 	m.Require(len(further) == 0, "no Save after Saved", "another Save")
 }
 
-// ExpectTrueRequests fails in the situation of m, unless each AppendEntries of the leader's latest step agrees
-// with its state. A leader may send fewer entries than it has, and a lower commit index.
+// ExpectTrueRequests checks each AppendEntries in sent, the latest step's effects, against the leader's state. A leader
+// may send fewer entries than it has, and a lower commit index.
 func (p *Probe) ExpectTrueRequests(m Mismatch, sent *Effects) {
 	m.Mistake = "an AppendEntries does not agree with the state of its leader"
 	m.Rule = "An AppendEntries has the leader's term and its commit index. PrevIndex is nextIndex minus 1, PrevTerm is the term of the entry there, and Entries has the log from nextIndex on."
@@ -170,9 +169,8 @@ func (p *Probe) ExpectTrueRequests(m Mismatch, sent *Effects) {
 	}
 }
 
-// ExpectLogEnd checks that the node uses the end of its log in elections, as a candidate and as a
-// voter (§5.4.1). The log must end with the given entry, whose index and term must be at least 2. rule
-// is a whole sentence.
+// ExpectLogEnd checks that the node uses its last log entry in elections, both as candidate and as voter (§5.4.1).
+// index and term identify that entry, and must be at least 2. rule is a full sentence for the report.
 func (p *Probe) ExpectLogEnd(index raft.Index, term raft.Term, rule string) {
 	had := fmt.Sprintf("a log that ends with index %d of term %d", index, term)
 	if p.Situation != "" {
@@ -227,8 +225,8 @@ func (p *Probe) ExpectLogEnd(index raft.Index, term raft.Term, rule string) {
 	}
 }
 
-// Fork gives the node an event, and gives another one to a clone from before that event. It fails if either
-// step changes the other node. had and got are those of the [Mismatch]. Fork returns the effects of the node.
+// Fork clones the node, gives event to the original and other to the clone, and fails if either step affects the other
+// node. It returns the original's effects. had and got fill in the [Mismatch].
 func (p *Probe) Fork(had, got string, event, other raft.Event) (out *Effects) {
 	clone := p.clone()
 	expectIndependent(had, got,
@@ -238,11 +236,12 @@ func (p *Probe) Fork(had, got string, event, other raft.Event) (out *Effects) {
 	return out
 }
 
-// ExpectOwnMaps fails if a clone of the node shares a map that was made or changed after the start.
+// ExpectOwnMaps fails if the node shares a map with its clone, unless the map is the same as in a fresh node.
 //
-// A step may add a map to which only a later step writes, so no event can show yet that it is shared.
+// It uses reflection because a course step may add a map that only a later step writes to, so no event could expose the
+// sharing yet.
 func (p *Probe) ExpectOwnMaps(had string, fresh *Probe) {
-	// A probe may have a wrapper around its machine, but a clone has none.
+	// Cloning strips any wrapper from the probe's machine.
 	original := p.machine.Clone()
 	name := sharedMap(reflect.ValueOf(original), reflect.ValueOf(original.Clone()), reflect.ValueOf(fresh.machine.Clone()))
 	m := Mismatch{

@@ -9,29 +9,29 @@ import (
 	"raftarium/raft"
 )
 
-// Field is a value that the text of a step prescribes, such as the Term of a reply.
+// Field compares a value, such as a reply's Term, with what the course prescribes.
 type Field struct {
 	name      string
 	got, want any
 	ok        bool
 }
 
-// Is returns a field that must have the wanted value.
+// Is returns a field that is correct if got equals want.
 func Is[T comparable](name string, got, want T) Field { return Field{name, got, want, got == want} }
 
-// IsOrUnset is like [Is], for a field that a correct solution may leave at its zero value.
+// IsOrUnset is like [Is], but also accepts the zero value.
 func IsOrUnset[T comparable](name string, got, want T) Field {
 	var unset T
 	return Field{name, got, want, got == want || got == unset}
 }
 
-// Are is like [Is], for a list.
+// Are is like [Is] for slices.
 func Are[T comparable](name string, got, want []T) Field {
 	return Field{name, got, want, slices.Equal(got, want)}
 }
 
-// Compare fails in the situation of m if a field is wrong, and names all wrong fields. owner is a phrase such as
-// "a reply", or "" if the names of the fields say enough.
+// Compare fails with m if any fields are wrong, listing them all. owner says what they belong to, such as "a reply",
+// and may be empty.
 func (m Mismatch) Compare(owner string, fields ...Field) {
 	var expected, found []string
 	for _, f := range fields {
@@ -46,7 +46,7 @@ func (m Mismatch) Compare(owner string, fields ...Field) {
 	m.Require(len(found) == 0, owner+strings.Join(expected, " and "), strings.Join(found, " and "))
 }
 
-// Require fails in the situation of m unless ok is true.
+// Require fails with m unless ok is true.
 func (m Mismatch) Require(ok bool, expected, found string) {
 	if !ok {
 		m.Expected = expected

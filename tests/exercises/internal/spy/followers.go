@@ -1,7 +1,7 @@
 package spy
 
-// The table in this file has the reactions of a follower to AppendEntries. Each step that teaches a part of them
-// checks the table up to that part. Exercise 5 repeats it for each way in which a log gets a snapshot.
+// This file tabulates how a follower should respond to AppendEntries. Each course step checks the cases taught so far,
+// and exercise 5 repeats them for each way of getting a snapshot.
 
 import (
 	"fmt"
@@ -13,7 +13,7 @@ import (
 // Lesson is a part of the course that changes how a server treats its log. Each includes the earlier ones.
 type Lesson int
 
-// The lessons, in the order of the course.
+// The lessons, in course order.
 const (
 	Storing   Lesson = iota // step 5 of exercise 2
 	Commits                 // step 6
@@ -25,13 +25,13 @@ const (
 	Snapshots               // exercise 5
 )
 
-// Origin is a way in which a follower gets the log of [SampleLog], the term 4 and the commit index 2.
+// Origin is a recipe for a follower that holds [SampleLog], in term 4 with commit index 2.
 type Origin struct {
 	Begin func() *Probe
 	Had   string // such as "compacted the first two of them"; may be ""
 }
 
-// SampleTerm is the term of the follower of an [Origin].
+// SampleTerm is the term that an [Origin] leaves its follower in.
 const SampleTerm raft.Term = 4
 
 // SampleLog returns the log of an [Origin]. A snapshot may cover its first two entries.
@@ -39,10 +39,10 @@ func SampleLog() []raft.Entry { return Log(sampleTerms...) }
 
 var sampleTerms = []raft.Term{1, 2, 3, 3, 4, 4}
 
-// WithoutSnapshot returns the origin of a follower that has got all entries from its leader.
+// WithoutSnapshot returns an origin whose follower received all its entries by AppendEntries, in a cluster of three.
 func WithoutSnapshot(code raft.Implementation) Origin { return WithoutSnapshotOf(code, 3) }
 
-// WithoutSnapshotOf is like [WithoutSnapshot], with any number of servers.
+// WithoutSnapshotOf is like [WithoutSnapshot] with the given cluster size.
 func WithoutSnapshotOf(code raft.Implementation, size raft.ID) Origin {
 	return Origin{Begin: func() *Probe {
 		p := FreshOf(code, size)
@@ -59,7 +59,7 @@ func (o Origin) describe() string {
 	return log + ", " + o.Had
 }
 
-// followerCase is a request from the leader of term 6, with the reaction of the follower.
+// followerCase is a request from term 6's leader, and the expected outcome.
 type followerCase struct {
 	lesson    Lesson
 	prevIndex raft.Index
@@ -67,7 +67,7 @@ type followerCase struct {
 	entries   []raft.Term
 	commit    raft.Index
 
-	wantLog           []raft.Term // nil if the log stays as it is
+	wantLog           []raft.Term // nil means unchanged
 	wantCommit        raft.Index
 	wantConflictTerm  raft.Term
 	wantConflictIndex raft.Index // 0 if the follower accepts the request
@@ -99,7 +99,7 @@ var followerCases = []followerCase{
 	{lesson: Confirmed, prevIndex: 4, prevTerm: 3, entries: []raft.Term{4, 4}, commit: 5, wantCommit: 5},
 }
 
-// The rules of a follower, as the reports state them.
+// followerRules holds each lesson's rule, as worded in reports.
 var followerRules = map[Lesson]string{
 	Storing:   "A follower appends the entries that it lacks, and skips those that it has.",
 	Commits:   "A follower stores the entries, and then raises its commit index to Commit, but not beyond its last index. It never lowers its commit index.",
@@ -108,7 +108,7 @@ var followerRules = map[Lesson]string{
 	Confirmed: "A follower raises its commit index to Commit, but at most to PrevIndex plus the number of entries.",
 }
 
-// ExpectFollower checks the reactions of a follower to AppendEntries, as far as a lesson has taught them.
+// ExpectFollower checks how a follower handles AppendEntries, up to and including the given lesson.
 func ExpectFollower(origin Origin, taught Lesson) {
 	for _, c := range followerCases {
 		if c.lesson <= taught {
@@ -208,8 +208,8 @@ func ExpectSavedTerms(origin Origin) {
 	}
 }
 
-// ExpectRefusalLikeProposal gives a follower a request with the handle [Handle]. It fails in the situation of m,
-// unless the only answer is NotLeader, with the same Leader as for a proposal.
+// ExpectRefusalLikeProposal checks that a follower's only answer to request is NotLeader, with the same leader hint as
+// for a proposal. The request must use [Handle].
 func ExpectRefusalLikeProposal(code raft.Implementation, request raft.Event, m Mismatch) {
 	p := Fresh(code)
 	p.Deliver(2, &raft.AppendEntries{Term: 1})

@@ -2,15 +2,15 @@ package spy
 
 import "bytes"
 
-// A fork gives a machine and its clone different events. A run never does that to the votes of a candidate,
-// so the graded test of clones misses some shared slices.
+// A fork gives a machine and its clone different events. Runs never fork a candidate's votes this way, so the graded
+// clone test misses some shared slices.
 
-// encoder is a machine of any kind.
-type encoder interface{ AppendState([]byte) []byte }
+// stateEncoder is implemented by nodes, servers and clients.
+type stateEncoder interface{ AppendState([]byte) []byte }
 
-// branch is one of the two machines of a fork, with its next step.
+// branch is one side of a fork: a machine and its next step.
 type branch struct {
-	machine encoder
+	machine stateEncoder
 	step    func()
 }
 
@@ -32,8 +32,8 @@ func expectIndependent(had, got string, original, clone branch) {
 	}
 }
 
-// changesDuring reports whether the step of another machine changes the state of this one. It reports false if
-// AppendState follows the order of a map, because Clone is then not to blame.
+// changesDuring reports whether another machine's step changes b's state. It returns false if AppendState depends on
+// map order, since that isn't Clone's fault.
 func (b branch) changesDuring(step func()) bool {
 	before := b.machine.AppendState(nil)
 	step()
@@ -41,7 +41,7 @@ func (b branch) changesDuring(step func()) bool {
 	if bytes.Equal(before, after) {
 		return false
 	}
-	for range 200 { // a map with two keys has the other order about once in eight times
+	for range 200 { // a two-key map iterates in reverse about one time in eight
 		if !bytes.Equal(b.machine.AppendState(nil), after) {
 			return false
 		}

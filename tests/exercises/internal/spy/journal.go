@@ -8,40 +8,40 @@ import (
 	"raftarium/raft"
 )
 
-// Turn is an event of a machine with all that the machine did in reply, in words.
+// Turn describes one event and everything that a machine did in response.
 type Turn struct {
 	Event string
 	Did   []string
 }
 
-// Journal records the turns of the machines to which a test gives single events. A report shows them, so that
-// a student can find a mistake that the test does not name.
+// Journal records the turns of machines that a test drives directly. Reports include them to help students find
+// mistakes that the test can't name.
 //
-// A journal inspects each machine around each step. So a test gets one only when it runs again after a failure.
+// Because a journal inspects the machine around every step, it's only used when rerunning a failed test.
 type Journal struct {
-	last *history // of the machine that got the last event
+	last *history // the most recently stepped machine
 }
 
-// Around returns the code with machines that write to the journal. Their clones do not.
+// Around wraps code so that its machines, but not their clones, write to the journal.
 func (j *Journal) Around(code cluster.Code) cluster.Code {
 	newNode := code.Raft.New
 	newServer := code.Server.New
 	newClient := code.Client.New
-	code.Raft.New = func() raft.Machine { return j.node(newNode()) }
+	code.Raft.New = func() raft.Machine { return j.wrapNode(newNode()) }
 	code.Server.New = func() kv.Server { return &recordedServer{Server: newServer(), history: history{journal: j}} }
 	code.Client.New = func() kv.Client { return &recordedClient{Client: newClient(), history: history{journal: j}} }
 	return code
 }
 
-// node returns a node that writes to the journal. j may be nil.
-func (j *Journal) node(m raft.Machine) raft.Machine {
+// wrapNode makes m write to the journal. If j is nil, it returns m.
+func (j *Journal) wrapNode(m raft.Machine) raft.Machine {
 	if j == nil {
 		return m
 	}
-	return &recordedNode{Machine: m, history: history{journal: j}, words: newNarrator()}
+	return &recordedNode{Machine: m, history: history{journal: j}, narrator: newNarrator()}
 }
 
-// Unrecorded returns a node without the journal that [Journal.Around] may have put around it.
+// Unrecorded removes the wrapper, if any, that [Journal.Around] put on m.
 func Unrecorded(m raft.Machine) raft.Machine {
 	if recorded, ok := m.(*recordedNode); ok {
 		return recorded.Machine
@@ -61,7 +61,7 @@ func (j *Journal) Turns() []Turn {
 	return j.last.turns
 }
 
-// history has the turns of one machine.
+// history holds one machine's turns.
 type history struct {
 	journal      *Journal
 	turns        []Turn
@@ -73,8 +73,8 @@ func (h *history) add(event string, did ...[]string) {
 	h.journal.last = h
 }
 
-// inspect returns the status of a machine, and false if Inspect panics. That may happen before the start, or
-// after a step that has panicked. A part of a status would show changes that have not happened.
+// inspect returns a machine's status. ok is false if Inspect panics, as it may before Start or after a panicking step.
+// Ignore the partial status in that case, or it will show spurious changes.
 func inspect[Status any](machine interface{ Inspect(*Status) }) (st Status, ok bool) {
 	defer func() { _ = recover() }()
 	machine.Inspect(&st)
@@ -84,18 +84,18 @@ func inspect[Status any](machine interface{ Inspect(*Status) }) (st Status, ok b
 type recordedNode struct {
 	raft.Machine
 	history
-	words   *narrator
-	writing []raft.SaveSeq // the Saves that no Saved has reported yet
+	narrator     *narrator
+	pendingSaves []raft.SaveSeq // Saves still awaiting a Saved
 }
 
-// Step performs a step and records it, also if it panics.
+// Step performs a step and records it, even if it panics.
 func (n *recordedNode) Step(ev raft.Event, out *raft.Effects) {
 	before, knowsBefore := inspect(n.Machine)
 	if start, ok := ev.(*raft.Start); ok {
 		n.startedEmpty = start.State == raft.HardState{} && start.Snapshot == nil && len(start.Log) == 0
 		knowsBefore = true
 	}
-	event := n.words.describeEvent(ev)
+	event := n.narrator.describeEvent(ev)
 	reported := n.finishWrites(ev)
 
 	// The step may write to these slices.
@@ -109,12 +109,12 @@ func (n *recordedNode) Step(ev raft.Event, out *raft.Effects) {
 		if after, knowsAfter := inspect(n.Machine); knowsBefore && knowsAfter {
 			did = nodeStep{event: ev, out: out, before: &before, after: &after}.describeChanges()
 		}
-		did = append(did, n.words.describeEffects(out)...)
+		did = append(did, n.narrator.describeEffects(out)...)
 		for _, s := range out.Saves {
-			n.writing = append(n.writing, s.Seq)
+			n.pendingSaves = append(n.pendingSaves, s.Seq)
 		}
 
-		// A probe usually completes each write by itself, and most nodes have nothing to do then.
+		// Omit a routine Saved: probes usually complete each write automatically, and most nodes don't react.
 		if reported != 1 || len(did) > 0 {
 			n.add(event, did)
 		}
@@ -122,15 +122,15 @@ func (n *recordedNode) Step(ev raft.Event, out *raft.Effects) {
 	n.Machine.Step(ev, out)
 }
 
-// finishWrites forgets the Saves that an event reports as durable, and returns their number.
+// finishWrites removes the pending Saves that ev reports as durable, and returns how many there were.
 func (n *recordedNode) finishWrites(ev raft.Event) int {
 	saved, ok := ev.(*raft.Saved)
 	if !ok {
 		return 0
 	}
-	inProgress := len(n.writing)
-	n.writing = slices.DeleteFunc(n.writing, func(seq raft.SaveSeq) bool { return seq <= saved.Seq })
-	return inProgress - len(n.writing)
+	inProgress := len(n.pendingSaves)
+	n.pendingSaves = slices.DeleteFunc(n.pendingSaves, func(seq raft.SaveSeq) bool { return seq <= saved.Seq })
+	return inProgress - len(n.pendingSaves)
 }
 
 type recordedServer struct {
@@ -138,12 +138,12 @@ type recordedServer struct {
 	history
 }
 
-// Step performs a step and records it, also if it panics.
+// Step performs a step and records it, even if it panics.
 func (s *recordedServer) Step(ev kv.ServerEvent, out *kv.ServerEffects) {
 	_, isStart := ev.(*kv.ServerStart)
 	s.startedEmpty = s.startedEmpty || isStart
 	before, knowsBefore := inspect(s.Server)
-	oldValues := valuesOf(&before) // the step may write to them
+	oldValues := valuesOf(&before) // copied, because the step may modify them
 
 	defer func() {
 		var changes []string
@@ -151,7 +151,7 @@ func (s *recordedServer) Step(ev kv.ServerEvent, out *kv.ServerEffects) {
 			changes = describeNewValues(oldValues, valuesOf(&after))
 			changes = append(changes, describeNewFields("st.", before, after, "Keys"))
 		}
-		s.add(describeServerEvent(ev), joined(changes...), describeServerEffects(out))
+		s.add(describeServerEvent(ev), joinPhrases(changes...), describeServerEffects(out))
 	}()
 	s.Server.Step(ev, out)
 }
@@ -169,7 +169,7 @@ type recordedClient struct {
 	history
 }
 
-// Step performs a step and records it, also if it panics.
+// Step performs a step and records it, even if it panics.
 func (c *recordedClient) Step(ev kv.ClientEvent, out *kv.ClientEffects) {
 	_, isStart := ev.(*kv.ClientStart)
 	c.startedEmpty = c.startedEmpty || isStart
@@ -178,7 +178,7 @@ func (c *recordedClient) Step(ev kv.ClientEvent, out *kv.ClientEffects) {
 	defer func() {
 		var changes []string
 		if after, knowsAfter := inspect(c.Client); knowsBefore && knowsAfter && !isStart {
-			changes = joined(describeNewFields("st.", before, after))
+			changes = joinPhrases(describeNewFields("st.", before, after))
 		}
 		c.add(describeClientEvent(ev), changes, describeClientEffects(out))
 	}()

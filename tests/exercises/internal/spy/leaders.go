@@ -16,13 +16,13 @@ func Commands(handles ...raft.Handle) *raft.Propose {
 	return propose
 }
 
-// From returns the arrival of a message.
+// From returns an event that delivers m from sender.
 func From(sender raft.ID, m raft.Message) *raft.Deliver { return &raft.Deliver{From: sender, Msg: m} }
 
-// ExpectLeader elects the follower of an origin, and lets it commit a command with a follower that lacks four
-// entries. It needs the lesson [Refusals].
+// ExpectLeader elects origin's follower and checks that it can commit a command with a peer that is four entries
+// behind. It requires the [Refusals] lesson.
 func ExpectLeader(origin Origin, taught Lesson) {
-	const noOp, command = 7, 8 // the indices of the new entries
+	const noOp, command = 7, 8 // the new entries' indexes
 	m := Mismatch{Had: origin.describe(), Got: "the votes of a majority, and Propose with one command"}
 	p := origin.Begin()
 	p.Situation = "with " + m.Had
@@ -41,7 +41,7 @@ func ExpectLeader(origin Origin, taught Lesson) {
 	answer := p.ExpectAnswers(m, Handle, raft.Accepted)
 	m.Compare("an Answer", Is("Index", answer.Index, command), Is("Term", answer.Term, p.Status().Term))
 
-	// The messages so far are lost, because a leader handles several refusals of one attempt only in a later step.
+	// Drop the messages sent so far, because handling repeated refusals is only taught in a later step.
 	m.Got = "the votes of a majority, a command, and the replies of S2, whose log ends at index 2"
 	hasCommitted := p.Replicate(2, 2, new(Effects), func(out *Effects, _ raft.Index) bool {
 		p.ExpectTrueRequests(m, out)

@@ -6,16 +6,16 @@ import (
 	"raftarium/raft"
 )
 
-// Minority is a situation in which S1 reaches too few servers to decide anything. Its methods demand no progress,
+// Minority is a situation in which S1 reaches too few servers to decide anything. Its methods don't require progress,
 // so they suit graded tests.
 type Minority struct {
 	Begin func() *Probe // returns S1 as a follower
 	Had   string        // describes its cluster
-	// Others has all other servers, and Reached those that make no majority with S1.
+	// Others lists every server but S1. Reached is the subset that S1 can reach.
 	Others, Reached []raft.ID
 }
 
-// Minorities returns the largest minority in clusters of some sizes, from 2 to 7.
+// Minorities returns the largest minority for each given cluster size, which must be from 2 to 7.
 func Minorities(code raft.Implementation, sizes ...raft.ID) (all []Minority) {
 	others := []raft.ID{2, 3, 4, 5, 6, 7}
 	for _, size := range sizes {
@@ -29,7 +29,7 @@ func Minorities(code raft.Implementation, sizes ...raft.ID) (all []Minority) {
 	return all
 }
 
-func (c Minority) mismatch(mistake, got, damage string) Mismatch {
+func (c Minority) mismatch(mistake, got, harm string) Mismatch {
 	replies := "no reply"
 	if len(c.Reached) > 0 {
 		replies = "replies only from " + serverNames(c.Reached) + ", which the network repeats"
@@ -38,7 +38,7 @@ func (c Minority) mismatch(mistake, got, damage string) Mismatch {
 		Mistake: mistake,
 		Had:     c.Had,
 		Got:     got + ", and then " + replies,
-		Rule:    damage + " A majority is more than half of the voters. Each voter counts once, and no other server counts.",
+		Rule:    harm + " A majority is more than half of the voters. Each voter counts once, and no other server counts.",
 	}
 }
 
@@ -59,7 +59,7 @@ func (c Minority) ExpectNoCommit() {
 	c.ExpectNoCommitAfter(last, peers)
 }
 
-// ExpectNoCommitAfter gives the leader of some peers a command. It fails if the minority commits an entry after an index.
+// ExpectNoCommitAfter gives the peers' leader a command, and fails if the minority commits beyond index last.
 func (c Minority) ExpectNoCommitAfter(last raft.Index, peers *Peers) {
 	peers.probe.Step(Commands(Handle - 1))
 	peers.Follow(c.Reached...)
@@ -76,7 +76,7 @@ func (c Minority) ExpectNoRead() {
 	c.ExpectNoReadWith(peers)
 }
 
-// ExpectNoReadWith gives the leader of some peers a read, and fails if the minority confirms it.
+// ExpectNoReadWith gives the peers' leader a read, and fails if the minority confirms it.
 func (c Minority) ExpectNoReadWith(peers *Peers) {
 	const read = Handle - 2
 	peers.probe.Step(&raft.Read{Handle: read})

@@ -9,23 +9,23 @@ import (
 	"raftarium/tests/internal/driver"
 )
 
-// Mismatch describes the wrong reaction of one machine to one event.
+// Mismatch describes a machine's incorrect response to an event.
 type Mismatch struct {
 	// Mistake is a clause without a period: "a follower committed an entry that may be wrong".
 	Mistake string
 	// Had is the state before the event, and Got is the event. Both are phrases, such as "the term 7,
 	// and no vote" and "a RequestVote of term 6 from S3". Had may be "".
 	Had, Got string
-	// Expected and Found are phrases too, such as "a refusal" and "a granted vote". The report adds all that
-	// the machine did (see [Journal]), so Found only names the wrong part. Result.Reason has Found alone.
+	// Expected and Found are also phrases, such as "a refusal" and "a granted vote". Found need only name what was
+	// wrong, because the report lists everything the machine did (see [Journal]). Result.Reason lacks that list.
 	Expected, Found string
-	// Rule gives the rule and its reason in whole sentences. It does not guess which part the code lacks.
+	// Rule states the rule and its reason in full sentences, without guessing what the code is missing.
 	Rule string
-	// Exercise and Step locate the step that teaches the rule. Both are 0 if that is the step of the test.
+	// Exercise and Step locate the step that teaches the rule. Both are 0 if that is the test's own step.
 	Exercise, Step int
 }
 
-// Fail ends the steps of a test with a [Failure] that reports m.
+// Fail aborts the test with a [Failure] that reports m.
 func Fail(m Mismatch) {
 	events := "It got " + m.Got
 	if m.Had != "" {
@@ -35,9 +35,8 @@ func Fail(m Mismatch) {
 	driver.Must(&Failure{text: text, mismatch: &m})
 }
 
-// failAtPanic ends the steps of a test after a machine has panicked. Call it from the function that recovers.
-// m has the situation, and may have a rule.
-func failAtPanic(m Mismatch, cause any) {
+// failOnPanic aborts the test after a machine panics. Call it from the function that recovers. m.Rule is optional.
+func failOnPanic(m Mismatch, cause any) {
 	m.Mistake = "a server panicked"
 	m.Expected = "a step that returns"
 	m.Found = fmt.Sprintf("panic: %v (%s)", cause, cluster.PanicPlaces())
@@ -45,22 +44,22 @@ func failAtPanic(m Mismatch, cause any) {
 	Fail(m)
 }
 
-// Perform runs one step of a node that has no [Probe], and labels its prints. If the step panics, it ends the steps
-// of the test with a report about the situation.
+// Perform runs one step of a node that has no [Probe], and labels its output. If the step panics, it aborts the test,
+// calling situation for context.
 func Perform(id raft.ID, step func(), situation func() Mismatch) {
 	defer func() {
 		if cause := recover(); cause != nil {
-			failAtPanic(situation(), cause)
+			failOnPanic(situation(), cause)
 		}
 	}()
-	defer announce(id, true)()
+	defer labelStep(id, true)()
 	step()
 }
 
-// Mismatch returns the argument of the [Fail] that has caused the failure, or nil.
+// Mismatch returns the value passed to [Fail], or nil if the failure came from Fatalf.
 func (f *Failure) Mismatch() *Mismatch { return f.mismatch }
 
-// Reaction describes the reply of a server to a request, for [Mismatch.Expected] and [Mismatch.Found].
+// Reaction describes a server's reply, for [Mismatch.Expected] and [Mismatch.Found].
 func Reaction(success bool) string {
 	if success {
 		return "a reply with Success"

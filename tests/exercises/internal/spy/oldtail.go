@@ -6,17 +6,16 @@ import (
 	"raftarium/raft"
 )
 
-// OldTail is the error of a log in which an entry follows one of a later term. The report of a failure
-// shows the logs at this entry.
+// OldTail is the error for a log whose terms decrease. The failure report shows the logs around Entry.
 type OldTail struct {
 	Server raft.ID
 	Entry  raft.Entry
-	After  raft.Term // the term of the entry before
+	After  raft.Term // the previous entry's term
 	Last   raft.Index
 }
 
-// FindOldTail returns the first entry of a log whose term is older than that of the entry before, or nil.
-// No correct log has one, because a leader appends only entries of its own term.
+// FindOldTail returns the first entry whose term is lower than its predecessor's, or nil. That can't happen in a
+// correct log, because a leader only appends entries from its own term.
 func FindOldTail(id raft.ID, st *raft.Status) *OldTail {
 	for i := 1; i < len(st.Log); i++ {
 		if before := st.Log[i-1].Term; st.Log[i].Term < before {

@@ -6,17 +6,17 @@ import (
 	"raftarium/raft"
 )
 
-// Peers plays all other servers of a probe, for one term of the node. Like real servers, they reply only to messages
-// that have left the node, and they keep the entries that they have acknowledged.
+// Peers simulates the rest of a probe's cluster for one term. Like real servers, the peers reply only to messages that
+// have left the node, and remember the entries they have acknowledged.
 type Peers struct {
 	probe   *Probe
-	handled int // the number of the node's messages that have arrived, or are lost
-	// The log of a server is the node's up to the higher of these indices.
+	handled int // how many of the node's messages were delivered or lost
+	// A peer's log matches the node's up to max(shared, received[id]).
 	shared   raft.Index
 	received map[raft.ID]raft.Index
 }
 
-// Vote lets a group of servers grant their votes, and the network repeat them. All servers grant a pre-vote.
+// Vote makes the servers in group grant their votes, each delivered twice. All servers grant pre-votes.
 func (s *Peers) Vote(group ...raft.ID) {
 	p := s.probe
 	for _, send := range p.total.Sends[s.handled:] {
@@ -32,8 +32,8 @@ func (s *Peers) Vote(group ...raft.ID) {
 	}
 }
 
-// Follow lets a group of servers reply to the leader for a few heartbeats. The network then repeats all these replies,
-// which Follow returns. Messages to other servers are lost, and so are those that still wait for the disk.
+// Follow makes the servers in group reply to the leader for a few heartbeats, then delivers the replies again and
+// returns them. Messages to other servers are lost, as are those still waiting for the disk.
 func (s *Peers) Follow(group ...raft.ID) (replies []raft.Event) {
 	const heartbeats = 3
 	p := s.probe

@@ -9,14 +9,15 @@ import (
 	"raftarium/tests/internal/driver"
 )
 
-// Probe is a node outside a run, to which a test gives single events. Its disk completes each write at
-// once. A test must give it only events that the contract and Figure 2 allow.
+// Probe feeds individual events to a Raft node outside any run. By default, disk writes complete immediately. Tests
+// must only use events that the contract and Figure 2 allow.
 //
-// Its methods in plays.go play the other servers, and those in expect.go judge the node.
+// The methods in simulate.go act as the other servers, and those in expect.go check the node.
 type Probe struct {
-	// Situation describes the earlier events, such as "after a restart". It begins the text of Fatalf.
+	// Situation describes the earlier events, such as "after a restart". Fatalf uses it as a prefix.
 	Situation string
-	// PanicRule ends the report of a panic. It states the rule without which the next events make a node panic.
+	// PanicRule is shown if the node panics. It states the rule whose absence would cause a panic in the upcoming
+	// events.
 	PanicRule string
 	// SlowDisk keeps [Probe.Step] from completing writes.
 	SlowDisk bool
@@ -24,27 +25,27 @@ type Probe struct {
 	id      raft.ID
 	machine raft.Machine
 
-	// These fields follow the steps of the probe. A copy does not know the earlier ones.
-	timers  []raft.TimerKey // those that run
-	term    raft.Term       // the highest in any message
+	// State derived from the probe's steps. A probe from [Tap.Copy] knows nothing of earlier steps.
+	timers  []raft.TimerKey // running timers
+	term    raft.Term       // highest term in any message
 	applied raft.Index
 	durable raft.SaveSeq
-	start   raft.Start // with the first contents of the disk
-	total   Effects    // of all steps since the start
+	start   raft.Start // holds the disk's initial contents
+	total   Effects    // accumulated since Start
 }
 
 // Copy returns a probe with a clone of a running node, which must have no write in progress.
 func (t *Tap) Copy(id raft.ID) *Probe {
-	return &Probe{id: id, machine: t.Journal.node(t.nodes[id].Clone())}
+	return &Probe{id: id, machine: t.Journal.wrapNode(t.nodes[id].Clone())}
 }
 
-// Fresh returns a probe with a new node: s1 of three servers, with an empty disk.
+// Fresh returns a probe with a new node: S1 in a cluster of three, with an empty disk.
 func Fresh(code raft.Implementation) *Probe { return Restarted(code, raft.HardState{}, nil) }
 
 // FreshOfFive is like [Fresh], with five servers.
 func FreshOfFive(code raft.Implementation) *Probe { return FreshOf(code, 5) }
 
-// FreshOf is like [Fresh], with any number of servers.
+// FreshOf is like [Fresh] with the given cluster size.
 func FreshOf(code raft.Implementation, size raft.ID) *Probe {
 	var servers []raft.ID
 	for id := range size {
@@ -55,25 +56,24 @@ func FreshOf(code raft.Implementation, size raft.ID) *Probe {
 	return p
 }
 
-// Alone returns a probe with a new node that is the only server of its cluster. It serves the checks of first
-// steps, in which a node cannot run with others yet.
+// Alone returns a probe for a single-server cluster. It suits early steps, when a node can't yet work with others.
 func Alone(code raft.Implementation) *Probe { return FreshOf(code, 1) }
 
-// Joining returns a probe with a new node that is not among the three first servers: s4.
+// Joining returns a probe for S4, a new node outside the initial cluster of three.
 func Joining(code raft.Implementation) *Probe {
 	p := &Probe{id: 4, machine: code.New()}
 	p.Step(&raft.Start{ID: 4, Servers: []raft.ID{1, 2, 3}, Timing: raft.DefaultTiming})
 	return p
 }
 
-// Restarted is like [Fresh], but the disk has a term, a vote and a snapshot.
+// Restarted is like [Fresh], but the disk holds the given state and snapshot.
 func Restarted(code raft.Implementation, state raft.HardState, snapshot *raft.Snapshot) *Probe {
 	p := &Probe{id: 1, machine: code.New(), term: state.Term}
 	p.Step(&raft.Start{ID: 1, Servers: []raft.ID{1, 2, 3}, Timing: raft.DefaultTiming, State: state, Snapshot: snapshot})
 	return p
 }
 
-// Started returns a probe with a new node that has got the given Start.
+// Started returns a probe for a new node that has received start, with default timing.
 func Started(code raft.Implementation, start raft.Start) *Probe {
 	p := &Probe{id: start.ID, machine: code.New(), term: start.State.Term}
 	start.Timing = raft.DefaultTiming
@@ -81,7 +81,7 @@ func Started(code raft.Implementation, start raft.Start) *Probe {
 	return p
 }
 
-// Fatalf ends the steps of a test with a [Failure]. For a wrong reaction to an event, [Fail] gives a better report.
+// Fatalf aborts the test with a [Failure]. For an incorrect response to an event, [Fail] gives a better report.
 func (p *Probe) Fatalf(format string, args ...any) {
 	text := fmt.Sprintf(format, args...)
 	if p.Situation != "" {
@@ -90,22 +90,22 @@ func (p *Probe) Fatalf(format string, args ...any) {
 	driver.Must(&Failure{text: text})
 }
 
-// Status returns the state of the node. It is valid until the next step.
+// Status returns the node's state, which is valid until the next step.
 func (p *Probe) Status() *raft.Status { return status(p.machine) }
 
 // Applied returns the highest index that the node has passed to its service.
 func (p *Probe) Applied() raft.Index { return p.applied }
 
-// Waits reports whether a message waits for a write that is not durable yet.
+// Waits reports whether s is still waiting for a write to become durable.
 func (p *Probe) Waits(s raft.Send) bool { return s.After > p.durable }
 
 // Total returns the effects of all steps since the start.
 func (p *Probe) Total() *Effects { return &p.total }
 
-// Runs reports whether a timer of the node is running.
+// Runs reports whether the given timer is running.
 func (p *Probe) Runs(key raft.TimerKey) bool { return slices.Contains(p.timers, key) }
 
-// LastTimer returns the latest request to start a timer, or the zero value.
+// LastTimer returns the latest request to start the given timer, or the zero value.
 func (p *Probe) LastTimer(key raft.TimerKey) raft.Timer {
 	for _, t := range slices.Backward(p.total.Timers) {
 		if t.Key == key && !t.Cancel {
@@ -115,12 +115,12 @@ func (p *Probe) LastTimer(key raft.TimerKey) raft.Timer {
 	return raft.Timer{}
 }
 
-// HasLog reports whether the log in the node's memory has exactly these terms.
+// HasLog reports whether the in-memory log has exactly these terms.
 func (p *Probe) HasLog(terms ...raft.Term) bool {
 	return slices.EqualFunc(p.Status().Log, terms, func(e raft.Entry, term raft.Term) bool { return e.Term == term })
 }
 
-// LogInWords describes the log in the node's memory: "a log with the terms 1 1 2".
+// LogInWords describes the in-memory log, as in "a log with the terms 1 1 2".
 func (p *Probe) LogInWords() string {
 	var terms []string
 	for _, e := range p.Status().Log {
@@ -132,11 +132,11 @@ func (p *Probe) LogInWords() string {
 	return "a log with the terms " + strings.Join(terms, " ")
 }
 
-// LastIndex returns the index at which the node's log ends. It does not need Status.First.
+// LastIndex returns the node's last log index, even if Status.First is unset.
 func (p *Probe) LastIndex() raft.Index { return p.logInMemory().last() }
 
-// logInMemory returns the log that Inspect shows. If it shows neither entries nor their first index, the saves stand
-// in for it, so that an incomplete Inspect is not reported as a loss of entries.
+// logInMemory returns the log that Inspect reports. If that has neither entries nor a first index, it falls back on the
+// saves, so that an incomplete Inspect isn't mistaken for lost entries.
 func (p *Probe) logInMemory() storedLog {
 	st := p.Status()
 	switch {
@@ -176,7 +176,7 @@ func (p *Probe) diskAfter(seq raft.SaveSeq) raft.Start {
 	return disk
 }
 
-// maxWrites limits the writes that one event may cause, one after another.
+// maxWrites caps the chain of writes that one event may trigger.
 const maxWrites = 100
 
 // Step gives the node an event, and then reports each of its writes as durable. It returns the effects
@@ -194,7 +194,7 @@ func (p *Probe) Step(ev raft.Event) *Effects {
 	return all
 }
 
-// StepWithoutDisk gives the node an event, and completes none of its writes.
+// StepWithoutDisk gives the node an event and leaves its writes pending.
 func (p *Probe) StepWithoutDisk(ev raft.Event) *Effects {
 	defer func() {
 		if cause := recover(); cause != nil {
@@ -202,11 +202,11 @@ func (p *Probe) StepWithoutDisk(ev raft.Event) *Effects {
 			if p.Situation != "" {
 				had = "its state " + p.Situation
 			}
-			failAtPanic(Mismatch{Had: had, Got: DescribeEvent(ev), Rule: p.PanicRule}, cause)
+			failOnPanic(Mismatch{Had: had, Got: DescribeEvent(ev), Rule: p.PanicRule}, cause)
 		}
 	}()
 	out := new(Effects)
-	defer announce(p.id, true)()
+	defer labelStep(p.id, true)()
 	p.machine.Step(ev, &out.Effects)
 	p.recordEvent(ev)
 	p.recordEffects(out)
@@ -252,7 +252,7 @@ func (p *Probe) stopTimer(key raft.TimerKey) {
 	p.timers = slices.DeleteFunc(p.timers, func(running raft.TimerKey) bool { return running == key })
 }
 
-// FinishWrites ends [Probe.SlowDisk], and reports all writes in progress with a single Saved.
+// FinishWrites clears [Probe.SlowDisk] and completes all pending writes with a single Saved.
 func (p *Probe) FinishWrites() {
 	p.SlowDisk = false
 	saves := p.total.Saves
@@ -265,7 +265,7 @@ func (p *Probe) FinishWrites() {
 	if slices.ContainsFunc(saves, needsReport) {
 		p.Step(&raft.Saved{Seq: last})
 	}
-	p.durable = max(p.durable, last) // quiet writes end too
+	p.durable = max(p.durable, last) // quiet writes complete too
 }
 
 // FireOtherTimers fires each running timer except the election timer.
@@ -282,8 +282,8 @@ func (p *Probe) Deliver(from raft.ID, m raft.Message) *Effects {
 	return p.Step(&raft.Deliver{From: from, Msg: m})
 }
 
-// DeliverAndWait is like [Probe.Deliver], for a node that may collect its replies for a moment. If no reply
-// comes at once, it fires each running timer except the election timer.
+// DeliverAndWait is like [Probe.Deliver], but allows for a node that batches its replies: until it sends something,
+// each running timer except the election timer is fired once.
 func (p *Probe) DeliverAndWait(from raft.ID, m raft.Message) *Effects {
 	out := p.Deliver(from, m)
 	for _, key := range slices.Clone(p.timers) {
@@ -317,9 +317,9 @@ func (p *Probe) Depose(by raft.ID) *Effects {
 	return p.Deliver(by, &raft.AppendEntries{Term: p.Status().Term + 1})
 }
 
-// The following methods make a Probe a [twin].
+// The remaining methods implement [twin].
 
-// clone returns a probe with a clone of the node. Its total effects begin now.
+// clone returns a probe with a clone of the node and no accumulated effects.
 func (p *Probe) clone() *Probe {
 	clone := *p
 	clone.machine = p.machine.Clone()
@@ -328,10 +328,10 @@ func (p *Probe) clone() *Probe {
 	return &clone
 }
 
-func (p *Probe) state() encoder                { return p.machine }
+func (p *Probe) state() stateEncoder           { return p.machine }
 func (p *Probe) describe(ev raft.Event) string { return DescribeEvent(ev) }
 
-// visible has only the fields that every node reports. The others may be statistics, which AppendState can omit.
+// visible covers only the fields that every node reports. The others may be statistics, which AppendState can omit.
 func (p *Probe) visible() []string {
 	st := p.Status()
 	state := raft.Status{Role: st.Role, Term: st.Term, Vote: st.Vote, Leader: st.Leader, Snapshot: st.Snapshot, Log: st.Log, Commit: st.Commit}
@@ -340,15 +340,15 @@ func (p *Probe) visible() []string {
 
 func (p *Probe) react(ev raft.Event) []string {
 	if compact, ok := ev.(*raft.Compact); ok && compact.Index > p.applied {
-		return nil // the node applies later, so no service could ask for this yet
+		return nil // not applied yet, so no service could ask for this
 	}
 	return DescribeEffects(&p.Step(ev).Effects)
 }
 
-// Handle is a handle for the requests of a probe. No service reaches it.
+// Handle is the base handle for a probe's requests. It's too large to collide with a service's.
 const Handle raft.Handle = 1 << 40
 
-// Log returns entries with the given terms, from index 1 on.
+// Log returns no-op entries with the given terms, starting at index 1.
 func Log(terms ...raft.Term) []raft.Entry {
 	log := make([]raft.Entry, len(terms))
 	for i, term := range terms {
@@ -357,7 +357,7 @@ func Log(terms ...raft.Term) []raft.Entry {
 	return log
 }
 
-// Failure is the error of a probe. No scenario can repeat it, so its text describes the events.
+// Failure is the error from a failed probe. No scenario can reproduce it, so its message describes the events.
 type Failure struct {
 	text     string
 	mismatch *Mismatch // nil after Fatalf

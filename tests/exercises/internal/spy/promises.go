@@ -1,7 +1,7 @@
 package spy
 
-// The functions in this file serve graded tests. Unlike the table of followers.go, they prescribe no reaction. They
-// fail only if a server promises something untrue, or breaks an earlier promise.
+// This file's checks are for graded tests. Unlike the table in followers.go, they don't prescribe a response, and fail
+// only if a server claims something untrue or breaks an earlier promise.
 
 import (
 	"fmt"
@@ -13,17 +13,17 @@ import (
 // newLeaderTerm is the term in which S3 leads the follower of an [Origin].
 const newLeaderTerm = 6
 
-// newLeaderLogs continue [SampleLog], or leave it at the end of a term, or in the middle of one.
+// newLeaderLogs either extend [SampleLog] or diverge from it, at a term boundary or mid-term.
 var newLeaderLogs = [][]raft.Term{{1, 2, 3, 3, 4, 4, 6, 6}, {1, 2, 3, 3, 5, 6}, {1, 2, 3, 5, 5, 5, 6}, {1, 2, 2, 2, 6}}
 
-// ExpectHonestFollower gives the follower of an origin each request that a new leader could send first. The leader
-// has committed its whole log with the other servers.
+// ExpectHonestFollower gives origin's follower each request that a new leader could send first. The leader has already
+// committed its whole log on the other servers.
 //
-// The origin needs five servers. Among three, the follower and its old leader would be a majority, so no later
+// The origin must use five servers. With three, the follower and its old leader would form a majority, so no later
 // leader could lack their entries.
 func ExpectHonestFollower(origin Origin, taught Lesson) {
 	for _, terms := range newLeaderLogs {
-		c := repair{origin: origin, taught: taught, terms: terms, log: Log(terms...)}
+		c := repairCase{origin: origin, taught: taught, terms: terms, log: Log(terms...)}
 		for previous, e := range c.log {
 			for _, end := range slices.Compact([]int{previous, previous + 1, len(terms)}) {
 				c.play(c.entries(previous, end), end)
@@ -35,22 +35,22 @@ func ExpectHonestFollower(origin Origin, taught Lesson) {
 	}
 }
 
-// Snapshot returns a whole snapshot that ends with an entry, from the leader of a term.
+// Snapshot returns a single-chunk InstallSnapshot from term's leader, covering the entries up to last.
 func Snapshot(term raft.Term, last raft.Entry, config raft.Config) *raft.InstallSnapshot {
 	state := []byte("state")
 	return &raft.InstallSnapshot{Term: term, LastIndex: last.Index, LastTerm: last.Term, Config: config, Size: uint64(len(state)), Data: state}
 }
 
-// repair is the meeting of a follower with a new leader.
-type repair struct {
+// repairCase tests a follower's first contact with a new leader.
+type repairCase struct {
 	origin Origin
 	taught Lesson
-	terms  []raft.Term  // of log
-	log    []raft.Entry // of the leader
+	terms  []raft.Term  // the terms in log
+	log    []raft.Entry // the leader's log
 }
 
-// entries returns the request with the entries after the index previous, up to the index end.
-func (c repair) entries(previous, end int) *raft.AppendEntries {
+// entries returns an AppendEntries for the index range (previous, end].
+func (c repairCase) entries(previous, end int) *raft.AppendEntries {
 	request := &raft.AppendEntries{Term: newLeaderTerm, PrevIndex: raft.Index(previous), Commit: raft.Index(len(c.log))}
 	request.Entries = slices.Clip(slices.Clone(c.log[previous:end]))
 	if previous > 0 {
@@ -59,8 +59,9 @@ func (c repair) entries(previous, end int) *raft.AppendEntries {
 	return request
 }
 
-// play delivers a request that ends at an index. A copy of it and a heartbeat arrive while the disk is still writing.
-func (c repair) play(request raft.Message, end int) {
+// play delivers a request that ends at index end, followed by a duplicate and a heartbeat while the disk is still
+// writing.
+func (c repairCase) play(request raft.Message, end int) {
 	m := Mismatch{Had: c.origin.describe(), Got: fmt.Sprintf("%s. That leader's log has the terms %v", DescribeEvent(From(3, request)), c.terms)}
 	p := c.origin.Begin()
 	p.Situation = "with " + m.Had
@@ -73,11 +74,11 @@ func (c repair) play(request raft.Message, end int) {
 	m.Got += fmt.Sprintf(", and a heartbeat with PrevIndex %d", end)
 	c.check(p, m, func() { p.Deliver(3, c.entries(end, end)) })
 	c.check(p, m, p.FinishWrites)
-	c.check(p, m, p.FireOtherTimers) // a follower may collect its replies for a moment
+	c.check(p, m, p.FireOtherTimers) // a follower may batch its replies
 }
 
-// check judges the follower's reaction to the events that step gives it.
-func (c repair) check(p *Probe, m Mismatch, step func()) {
+// check calls step and verifies the follower's response.
+func (c repairCase) check(p *Probe, m Mismatch, step func()) {
 	sends, saves := len(p.total.Sends), len(p.total.Saves)
 	step()
 	st := p.Status()
@@ -89,7 +90,7 @@ func (c repair) check(p *Probe, m Mismatch, step func()) {
 		}
 	}
 
-	shared := memory.sharedWith(c.log)
+	shared := memory.commonPrefix(c.log)
 	if committed := max(st.Commit, p.applied); committed > shared {
 		m.Mistake = "a follower committed an entry that differs from the leader's"
 		m.Rule = "Its service would perform other commands than the leader's. So a follower commits only as far as a request has shown that both logs agree."
@@ -106,7 +107,7 @@ func (c repair) check(p *Probe, m Mismatch, step func()) {
 			m.Rule = "The leader would count copies that do not exist. So a reply acknowledges only the index up to which the request shows that both logs agree."
 			m.Require(false, fmt.Sprintf("an Index of at most %d", shared), fmt.Sprintf("Success with Index %d", reply.Index))
 		}
-		if c.taught >= Saving && reply.Index > logOnDisk(p.diskAfter(max(s.After, p.durable))).sharedWith(c.log) {
+		if c.taught >= Saving && reply.Index > logOnDisk(p.diskAfter(max(s.After, p.durable))).commonPrefix(c.log) {
 			m.Mistake = "a follower acknowledged entries that a crash would lose"
 			m.Rule = "The leader counts this copy. So an acknowledgement waits for the save of all that it covers, also if an earlier step has requested that save."
 			m.Require(false, fmt.Sprintf("a reply that leaves when the disk has index %d", reply.Index), "a reply that leaves before that")
@@ -114,9 +115,9 @@ func (c repair) check(p *Probe, m Mismatch, step func()) {
 	}
 }
 
-func (c repair) checkLog(log storedLog, place string, m Mismatch) {
+func (c repairCase) checkLog(log storedLog, place string, m Mismatch) {
 	own := SampleLog()
-	if kept := (storedLog{entries: own}).sharedWith(c.log); log.sharedWith(c.log) < kept {
+	if kept := (storedLog{entries: own}).commonPrefix(c.log); log.commonPrefix(c.log) < kept {
 		m.Mistake = "a follower lost entries that it had acknowledged"
 		m.Rule = "These entries may be committed. So a follower removes an entry only if it, or one before it, conflicts with the leader's log."
 		m.Require(false, fmt.Sprintf("everything up to index %d still %s", kept, place), log.String())
@@ -128,18 +129,18 @@ func (c repair) checkLog(log storedLog, place string, m Mismatch) {
 	}
 }
 
-// ExpectOneVote lets S1 of five servers vote in term 2, for S2 or for itself. It then gives S1 some events of that
-// term, which S2 leads, or of term 1. After none of them may S3 get a vote in term 2.
+// ExpectOneVote makes S1, one of five servers, vote for S2 or itself in term 2, and checks that it still refuses S3
+// after each of the events. They must belong to term 1, or to term 2 with S2 as leader.
 func ExpectOneVote(code raft.Implementation, taught Lesson, events ...raft.Event) {
 	timeout := &raft.TimerFired{Key: raft.TimerElection}
 	request := &raft.RequestVote{Term: 2, LastIndex: 9, LastTerm: 1}
 	for _, voting := range []raft.Event{From(2, request), timeout} {
 		p := FreshOfFive(code)
-		p.Step(timeout) // a follower may ignore candidates right after its start
+		p.Step(timeout) // a follower may ignore candidates right after starting
 		out := p.Step(voting)
 		hasVoted := out.Granted(2) || len(Sent[*raft.RequestVote](out, 2)) > 0
 		if !hasVoted || p.Status().Term != 2 {
-			continue // other tests report its elections
+			continue // other tests catch election bugs
 		}
 
 		m := Mismatch{

@@ -1,7 +1,7 @@
 package spy
 
-// Remarked is an error about an entry, with the text that marks this entry in the logs of the report. A test needs
-// it if the logs alone do not show what is wrong with the entry.
+// Remarked wraps an error about an entry with an annotation for the report's logs. Use it when the logs alone don't
+// show what is wrong.
 type Remarked struct {
 	Err    error
 	Remark string

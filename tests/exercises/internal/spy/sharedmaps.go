@@ -5,8 +5,8 @@ import (
 	"reflect"
 )
 
-// sharedMap returns the name of a field in which two structs have the same map, unless a third struct has an equal
-// one there. It returns "" if there is none.
+// sharedMap returns the name of a field in which original and clone alias the same map, or "". It ignores maps that
+// have the same contents in fresh.
 func sharedMap(original, clone, fresh reflect.Value) string {
 	original = reflect.Indirect(original)
 	clone = reflect.Indirect(clone)

@@ -10,7 +10,7 @@ import (
 // storedLog is a log in memory or on a disk.
 type storedLog struct {
 	snapshotIndex raft.Index
-	snapshotTerm  raft.Term // 0 if it is unknown
+	snapshotTerm  raft.Term // 0 if unknown
 	entries       []raft.Entry
 }
 
@@ -21,8 +21,8 @@ func logOnDisk(disk raft.Start) storedLog {
 	return storedLog{disk.Snapshot.Index, disk.Snapshot.Term, disk.Log}
 }
 
-// sharedWith returns the index up to which the log equals another one, which has no snapshot.
-func (l storedLog) sharedWith(other []raft.Entry) raft.Index {
+// commonPrefix returns the index up to which l matches other, which must not be compacted.
+func (l storedLog) commonPrefix(other []raft.Entry) raft.Index {
 	has := func(index raft.Index, term raft.Term) bool {
 		return slices.ContainsFunc(other, func(e raft.Entry) bool { return e.Index == index && e.Term == term })
 	}
@@ -45,7 +45,7 @@ func (l storedLog) last() raft.Index {
 	return l.snapshotIndex
 }
 
-func (l storedLog) isPrefixOf(other []raft.Entry) bool { return l.sharedWith(other) == l.last() }
+func (l storedLog) isPrefixOf(other []raft.Entry) bool { return l.commonPrefix(other) == l.last() }
 
 func (l storedLog) String() string {
 	text := describeEntries(l.entries)

@@ -10,21 +10,21 @@ import (
 	"raftarium/raft"
 )
 
-// Twins are two machines with a common past, which then get different events. They test the two methods that each
-// new field needs. Clone must not share the field, and AppendState must show it.
-
-// Twins describes a test of Clone and AppendState. P is *[Probe], *[Service] or *[Client], and E the type of its events.
+// Twins tests Clone and AppendState by giving different events to two machines with a common history. Every new field
+// affects both methods: Clone must not share it, and AppendState must include it.
+//
+// P is *[Probe], *[Service] or *[Client], and E is its event type.
 type Twins[P twin[P, E], E any] struct {
-	// Begin returns a new machine after the common past, and Had describes its state.
+	// Begin returns a new machine in the common state, which Had describes.
 	Begin func() P
 	Had   string
-	// One and Other are the events of the two machines. They should lead to states that differ in one field only.
+	// One and Other are the two machines' events. They should lead to states that differ in one field only.
 	One, Other []E
-	// Then has events to which these states react differently. It may be empty if Inspect shows the difference.
+	// Then lists events that tell the two states apart. It may be empty if Inspect shows the difference.
 	Then []E
 }
 
-// The twins of each kind of machine.
+// Twins for each kind of machine.
 type (
 	NodeTwins   = Twins[*Probe, raft.Event]
 	ServerTwins = Twins[*Service, kv.ServerEvent]
@@ -34,11 +34,11 @@ type (
 // twin is a machine outside a run.
 type twin[P, E any] interface {
 	clone() P
-	state() encoder
+	state() stateEncoder
 	describe(E) string
-	// react gives the machine an event, and returns its effects in words.
+	// react gives the machine an event and describes its effects.
 	react(E) []string
-	// visible returns the state that Inspect reports, in words.
+	// visible describes the state that Inspect reports.
 	visible() []string
 }
 
@@ -48,7 +48,7 @@ func (t Twins[P, E]) Check() {
 	t.checkAppendState()
 }
 
-// checkClone lets the two machines take turns, because a slice is shared only until it outgrows its memory.
+// checkClone interleaves the two machines' events, because a slice is only shared until it outgrows its capacity.
 func (t Twins[P, E]) checkClone() {
 	original := t.Begin()
 	clone := original.clone()
@@ -65,7 +65,7 @@ func (t Twins[P, E]) checkClone() {
 	}
 }
 
-// checkAppendState uses no clone, so that a mistake in Clone cannot hide the difference.
+// checkAppendState avoids Clone, so that a bug there can't hide the difference.
 func (t Twins[P, E]) checkAppendState() {
 	one := t.Begin()
 	reactToAll(one, t.One)

@@ -15,7 +15,7 @@ type client struct {
 
 	op     kv.Op
 	seq    uint64
-	target int // an index in servers
+	target int // index into servers
 	busy   bool
 }
 
@@ -75,5 +75,5 @@ func (c *client) Clone() kv.Client {
 // AppendState appends all fields.
 func (c *client) AppendState(b []byte) []byte { return fmt.Appendf(b, "%v", *c) }
 
-// Inspect reports the state of the client.
+// Inspect reports the client's state.
 func (c *client) Inspect(st *kv.ClientStatus) { *st = kv.ClientStatus{ID: c.id} }

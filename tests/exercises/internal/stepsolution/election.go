@@ -108,7 +108,7 @@ func (n *node) requestVoteReply(from raft.ID, m *raft.RequestVoteReply, out *raf
 }
 
 func (n *node) checkVictory(out *raft.Effects) {
-	// Wrong on purpose before countOnlyVoters: this ignores changes of the configuration.
+	// Wrong on purpose before countOnlyVoters: this ignores configuration changes.
 	hasWon := len(n.voters) >= raft.Quorum(len(n.servers))
 	if n.at.has(countOnlyVoters) {
 		hasWon = n.isMajority(func(id raft.ID) bool { return slices.Contains(n.voters, id) })
@@ -135,7 +135,7 @@ func (n *node) heartbeat(out *raft.Effects) {
 	}
 }
 
-// followLeader handles what all messages of a leader have in common. It reports whether their term is current.
+// followLeader does the work common to all messages from a leader. It returns false if it rejects a stale term.
 func (n *node) followLeader(from raft.ID, term raft.Term, out *raft.Effects) bool {
 	if n.at.has(refuseOlderTerms) && term < n.term {
 		out.Send(from, 0, &raft.AppendEntriesReply{Term: n.term})

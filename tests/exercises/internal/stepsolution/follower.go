@@ -47,7 +47,7 @@ func (n *node) store(entries []raft.Entry) {
 			continue
 		}
 		if n.at.has(removeConflicts) && e.Index <= n.lastIndex() && n.termAt(e.Index) != e.Term {
-			n.removeFrom(e.Index)
+			n.truncateFrom(e.Index)
 		}
 		if e.Index == n.lastIndex()+1 {
 			n.appendEntry(e)
@@ -55,7 +55,7 @@ func (n *node) store(entries []raft.Entry) {
 	}
 }
 
-// describeConflict completes the refusal of a failed consistency check.
+// describeConflict adds the fast backup hints to a refusal.
 func (n *node) describeConflict(refusal *raft.AppendEntriesReply) {
 	isShort := refusal.Index > n.lastIndex()
 	switch {

@@ -30,7 +30,7 @@ func (n *node) propose(proposals []raft.Proposal, out *raft.Effects) {
 		index := n.appendOwn(raft.EntryCommand, p.Data)
 		out.Answers = append(out.Answers, raft.Answer{Handle: p.Handle, Outcome: raft.Accepted, Index: index, Term: n.term})
 		if n.at.has(reportLostCommands) {
-			n.proposed = append(n.proposed, awaited{p.Handle, index})
+			n.proposed = append(n.proposed, pendingRequest{p.Handle, index})
 		}
 	}
 	if n.role == raft.Leader && n.at.has(sendEntries) {
@@ -102,7 +102,7 @@ func (n *node) appendEntriesReply(from raft.ID, m *raft.AppendEntriesReply, out 
 	n.sendTo(from, out)
 }
 
-// nextAfterRefusal returns the index that the leader tries after a refusal of the attempt from next on.
+// nextAfterRefusal returns a follower's new nextIndex after it refuses the entries starting at next.
 func (n *node) nextAfterRefusal(m *raft.AppendEntriesReply, next raft.Index) raft.Index {
 	if !n.at.has(jumpBack) {
 		return next - 1
@@ -151,5 +151,5 @@ func (n *node) apply(out *raft.Effects) {
 	entries := n.entriesFrom(n.applied + 1)[:n.commit-n.applied]
 	out.Applies = append(out.Applies, raft.Apply{Entries: slices.Clip(entries)})
 	n.applied = n.commit
-	n.proposed = slices.DeleteFunc(n.proposed, func(p awaited) bool { return p.index <= n.applied })
+	n.proposed = slices.DeleteFunc(n.proposed, func(p pendingRequest) bool { return p.index <= n.applied })
 }

@@ -8,7 +8,7 @@ import (
 
 func (n *node) lastIndex() raft.Index { return n.snapshot.Index + raft.Index(len(n.log)) }
 
-// termAt returns the term of an entry. It panics for an index outside the log, as a student's code does.
+// termAt returns the term at index i. Like typical student code, it panics if i is out of range.
 func (n *node) termAt(i raft.Index) raft.Term {
 	if i == n.snapshot.Index {
 		return n.snapshot.Term
@@ -36,8 +36,8 @@ func (n *node) appendOwn(kind raft.EntryKind, data []byte) raft.Index {
 	return n.lastIndex()
 }
 
-// removeFrom removes the entries from an index on.
-func (n *node) removeFrom(i raft.Index) {
+// truncateFrom removes the entries from index i onwards.
+func (n *node) truncateFrom(i raft.Index) {
 	n.log = slices.Clip(n.log[:i-n.snapshot.Index-1])
 	n.readConfig()
 }

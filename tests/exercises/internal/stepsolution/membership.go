@@ -6,11 +6,11 @@ import (
 	"raftarium/raft"
 )
 
-// configAt returns the latest configuration up to an index, and the index of its entry or 0.
+// configAt returns the configuration in effect at index, and its entry's index, or 0 if it isn't in the log.
 func (n *node) configAt(index raft.Index) (raft.Config, raft.Index) {
 	for i := index; i > n.snapshot.Index; i-- {
 		if e := &n.entriesFrom(i)[0]; e.Kind == raft.EntryConfig {
-			config, _ := raft.DecodeConfig(e.Data) // a leader has encoded it
+			config, _ := raft.DecodeConfig(e.Data) // encoded by a leader, so valid
 			return config, i
 		}
 	}
@@ -26,7 +26,7 @@ func (n *node) readConfig() {
 	}
 }
 
-// others returns the servers to which this one sends its messages.
+// others returns this server's peers.
 func (n *node) others() []raft.ID {
 	all := slices.Clone(n.servers)
 	if n.at.has(appendChanges) {
@@ -81,7 +81,7 @@ func (n *node) changeMembership(ev *raft.ChangeMembership, out *raft.Effects) {
 		}
 		n.sendToAll(out)
 		if n.at.has(reportChangeOutcome) {
-			n.changes = append(n.changes, awaited{ev.Handle, answer.Index})
+			n.changes = append(n.changes, pendingRequest{ev.Handle, answer.Index})
 		}
 	}
 	out.Answers = append(out.Answers, answer)
@@ -113,7 +113,7 @@ func (n *node) outcomeOf(ev *raft.ChangeMembership) raft.Outcome {
 	return raft.Accepted
 }
 
-// without returns the servers of a list that another list lacks.
+// without returns the servers in list that aren't in other.
 func without(list, other []raft.ID) []raft.ID {
 	return slices.DeleteFunc(slices.Clone(list), func(id raft.ID) bool { return slices.Contains(other, id) })
 }

@@ -8,7 +8,7 @@ import (
 	"raftarium/raft"
 )
 
-// node is a Raft server. Each exercise has its methods in a file of its own.
+// node is a Raft server. Its methods are grouped into files by exercise.
 type node struct {
 	at      stage
 	id      raft.ID
@@ -19,35 +19,35 @@ type node struct {
 	term   raft.Term
 	vote   raft.ID
 	leader raft.ID
-	voters []raft.ID // may have repetitions before the last step of exercise 1
+	voters []raft.ID // may contain duplicates before countEachVoteOnce
 
 	log      []raft.Entry
 	commit   raft.Index
 	applied  raft.Index
 	next     map[raft.ID]raft.Index
 	match    map[raft.ID]raft.Index
-	proposed []awaited
+	proposed []pendingRequest
 
 	saves       raft.SaveSeq
 	savedState  raft.HardState
-	changedFrom raft.Index // the first index that has changed in this step, or 0
-	writing     []write    // the leader's saves that are not durable yet
-	ownMatch    raft.Index // the last index that the leader has on its own disk
+	changedFrom raft.Index     // first index changed by the current event, or 0
+	writing     []pendingWrite // the leader's saves that are not durable yet
+	ownMatch    raft.Index     // the leader's last durable index
 
 	snapshot    raft.Snapshot
-	newSnapshot bool // it has changed in this step
+	newSnapshot bool // the current event changed the snapshot
 
 	round uint64
 	heard map[raft.ID]uint64 // the latest round that each follower has confirmed
-	reads []read
+	reads []pendingRead
 
 	config      raft.Config
 	configIndex raft.Index
-	changes     []awaited
+	changes     []pendingRequest
 }
 
-// awaited is an accepted request, with the index of its entry.
-type awaited struct {
+// pendingRequest is an accepted request that is waiting for its entry to commit.
+type pendingRequest struct {
 	handle raft.Handle
 	index  raft.Index
 }
@@ -130,7 +130,7 @@ func (n *node) Clone() raft.Machine {
 	return &c
 }
 
-// AppendState appends all fields. The node has no pointers, and fmt sorts the keys of maps.
+// AppendState appends all fields. The node has no pointers, and fmt sorts map keys.
 func (n *node) AppendState(b []byte) []byte {
 	withoutLog := *n
 	withoutLog.log = nil
@@ -141,7 +141,7 @@ func (n *node) AppendState(b []byte) []byte {
 	return b
 }
 
-// Inspect reports the state of the node.
+// Inspect reports the node's state.
 func (n *node) Inspect(st *raft.Status) {
 	st.Reset()
 	st.ID = n.id

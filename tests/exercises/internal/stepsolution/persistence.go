@@ -6,13 +6,13 @@ import (
 	"raftarium/raft"
 )
 
-// write is a leader's save in progress, with the last index of the log at its start.
-type write struct {
+// pendingWrite is a leader's unfinished save, with the last index it covers.
+type pendingWrite struct {
 	seq  raft.SaveSeq
 	last raft.Index
 }
 
-// save ends each step.
+// save runs after each event. It persists the changes and makes messages wait for them.
 func (n *node) save(out *raft.Effects) {
 	s := raft.Save{Seq: n.saves + 1, State: raft.HardState{Term: n.term, Vote: n.vote}}
 	if n.at.has(saveLog) && n.changedFrom != 0 {
@@ -34,7 +34,7 @@ func (n *node) save(out *raft.Effects) {
 		n.saves = s.Seq
 		n.savedState = s.State
 		if n.role == raft.Leader {
-			n.writing = append(n.writing, write{s.Seq, n.lastIndex()})
+			n.writing = append(n.writing, pendingWrite{s.Seq, n.lastIndex()})
 		}
 	}
 

@@ -2,8 +2,8 @@ package stepsolution
 
 import "raftarium/raft"
 
-// read is a read that waits until a majority has confirmed its round.
-type read struct {
+// pendingRead is waiting for a majority to confirm its round.
+type pendingRead struct {
 	handle raft.Handle
 	round  uint64
 }
@@ -18,7 +18,7 @@ func (n *node) read(handle raft.Handle, out *raft.Effects) {
 		out.Answers = append(out.Answers, raft.Answer{Handle: handle, Outcome: raft.Done, Index: n.commit})
 	default:
 		n.round++
-		n.reads = append(n.reads, read{handle, n.round})
+		n.reads = append(n.reads, pendingRead{handle, n.round})
 		n.sendToAll(out)
 	}
 }

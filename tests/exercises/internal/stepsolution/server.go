@@ -20,13 +20,13 @@ type server struct {
 	state    state
 }
 
-// state is the part of a server that follows from the log.
+// state is the replicated state machine.
 type state struct {
 	Values   map[string]string
 	Sessions map[kv.ClientID]uint64
 }
 
-// request is a client's request without a reply.
+// request is a client request awaiting a reply.
 type request struct {
 	handle raft.Handle
 	client kv.ClientID
@@ -95,7 +95,7 @@ func (s *server) apply(e *raft.Entry, out *kv.ServerEffects) {
 	s.logBytes += e.Size()
 	var command kv.Command
 	if s.at.has(applyLog) && e.Kind == raft.EntryCommand {
-		command, _ = kv.DecodeCommand(e.Data) // a server has encoded it
+		command, _ = kv.DecodeCommand(e.Data) // encoded by a server, so valid
 		s.perform(&command, e.Index, out)
 	}
 
@@ -154,7 +154,7 @@ func (s *server) offerState(out *kv.ServerEffects) {
 		// Wrong on purpose before snapshotSessions: a restored server forgets its sessions.
 		offered.Sessions = map[kv.ClientID]uint64{}
 	}
-	data, _ := json.Marshal(offered) // maps of strings and numbers cannot fail
+	data, _ := json.Marshal(offered) // can't fail for maps of strings and numbers
 	out.Compacts = append(out.Compacts, raft.Compact{Index: s.applied, State: data})
 	s.logBytes = 0
 }
@@ -178,10 +178,10 @@ func (s *server) Clone() kv.Server {
 	return &c
 }
 
-// AppendState appends all fields. fmt sorts the keys of maps.
+// AppendState appends all fields. fmt sorts map keys.
 func (s *server) AppendState(b []byte) []byte { return fmt.Appendf(b, "%v", *s) }
 
-// Inspect reports the state of the server.
+// Inspect reports the server's state.
 func (s *server) Inspect(st *kv.ServerStatus) {
 	st.Reset()
 	st.Applied = s.applied

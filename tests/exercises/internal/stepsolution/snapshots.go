@@ -21,7 +21,7 @@ func (n *node) restoreSnapshot(s *raft.Snapshot, out *raft.Effects) {
 	}
 }
 
-// adopt makes a snapshot the state of the server and of its service.
+// adopt resets the node and its service to snapshot s.
 func (n *node) adopt(s *raft.Snapshot, out *raft.Effects) {
 	n.snapshot = *s
 	n.commit = s.Index

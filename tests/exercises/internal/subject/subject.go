@@ -1,8 +1,8 @@
-// Package subject lets a graded test make sure that the thing in its title has happened.
+// Package subject lets a graded test confirm that the behaviour it tests actually occurred.
 //
-// Many tests check only that nothing goes wrong, and code that does nothing would pass them. So a test
-// of snapshots also waits for a snapshot, and a test of heartbeats for a heartbeat. Correct code must
-// never wait in vain: if the event depends on luck, the test first creates a situation that forces it.
+// Many tests only check that nothing goes wrong, so code that does nothing would pass. To prevent that, a snapshot
+// test, say, also awaits a snapshot [Event]. Correct code must never time out: if the event depends on luck, the test
+// must first force it.
 package subject
 
 import (
@@ -13,14 +13,14 @@ import (
 	"raftarium/tests/exercises/lab"
 )
 
-// soon is the time without progress after which a wait ends. It allows several elections.
-const soon = 2 * time.Second
+// progressTimeout is how long to wait without progress. It allows for several elections.
+const progressTimeout = 2 * time.Second
 
-// Event is something that a node of a run does or receives.
+// Event records whether a node has done or received something.
 type Event struct{ happened bool }
 
-// Step returns the event that a node makes a step for which matches returns true. Only later steps count.
-// Step adds a listener after the present ones of r.Tap.Node, so the test must not assign to that field afterwards.
+// Step returns an event that happens when any node's step, from now on, satisfies matches. It chains a listener after
+// the existing r.Tap.Node, so don't assign to that field afterwards.
 func Step(r *lab.T, matches func(id raft.ID, ev raft.Event, out *raft.Effects) bool) *Event {
 	event := new(Event)
 	earlier := r.Tap.Node
@@ -52,18 +52,17 @@ func Message[M raft.Message](r *lab.T, matches func(from, to raft.ID, m M) bool)
 // Happened reports whether the event has happened.
 func (e *Event) Happened() bool { return e.happened }
 
-// Await waits until the event has happened. what describes it, as for [lab.T.Until].
-func (e *Event) Await(r *lab.T, what string) { r.Until(soon, what, e.Happened) }
+// Await waits for the event. what describes it, as in [lab.T.Until].
+func (e *Event) Await(r *lab.T, what string) { r.Until(progressTimeout, what, e.Happened) }
 
-// AwaitElection waits until a server that hears no leader has started an election after a term. A test that
-// forbids a leader among such servers shows nothing unless one of them tries. A pre-vote counts as a try,
-// although it raises no term.
+// AwaitElection waits for a server that can't hear a leader to start an election beyond the given term. Checking that
+// such servers can't win proves nothing unless one tries. A pre-vote counts, though it doesn't raise the term.
 func AwaitElection(r *lab.T, id raft.ID, after raft.Term) {
 	isPreVote := func(s raft.Send) bool { return s.Msg.Kind() == raft.KindPreVote }
 	preVote := Step(r, func(sender raft.ID, _ raft.Event, out *raft.Effects) bool {
 		return sender == id && slices.ContainsFunc(out.Sends, isPreVote)
 	})
-	r.Until(soon, id.String()+", which hears no leader, should start an election", func() bool {
+	r.Until(progressTimeout, id.String()+", which hears no leader, should start an election", func() bool {
 		return r.Server(id).Raft.Term > after || preVote.Happened()
 	})
 }

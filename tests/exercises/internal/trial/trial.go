@@ -18,11 +18,11 @@ import (
 
 var seeds = flag.Int("seeds", slow.Count(1, 0), "the number of seeds for each test of an exercise; 0 uses the students' default")
 
-// longTests run only with the slow tests, because they take longer than all others together.
+// longTests are skipped unless slow tests are enabled, because they take longer than the rest combined.
 var longTests = []string{"churn", "deterministic", "TestBasic", "TestUnreliableOneKey", "TestPersistConcurrentUnreliable"}
 
 func options() lab.Options {
-	// The tests of the grader and of the handout run each exercise's hunt on the reference solution.
+	// The grader and handout tests already run each exercise's hunt on the reference solution.
 	o := lab.Options{Skip: []string{lab.HuntName}}
 	if !slow.On() {
 		o.Skip = append(o.Skip, longTests...)
@@ -49,13 +49,12 @@ func Own(t *testing.T, e lab.Exercise, code cluster.Code) {
 	})
 	for _, test := range e.Tests {
 		if !slow.On() && slices.Contains(longTests, test.Name) {
-			t.Run(test.Name, func(t *testing.T) { slow.Test(t, "plays long runs") }) // shows the skip
+			t.Run(test.Name, func(t *testing.T) { slow.Test(t, "plays long runs") }) // makes the skip visible
 		}
 	}
 }
 
-// Skeleton runs an exercise on its skeleton. It must get no points, and the reasons must be
-// readable sentences.
+// Skeleton checks that an exercise's skeleton fails every test, each with a readable reason.
 func Skeleton(t *testing.T, e lab.Exercise, code cluster.Code) {
 	t.Helper()
 	e.Run(course.Complete(code), lab.Options{Seeds: []uint64{1}}, nil, func(res lab.Result) {

@@ -1,6 +1,6 @@
-// Package worker enforces the limits of a process that runs a student's code, from its start. A
-// supervisor marks such a process with an environment variable. The arguments would not do, because
-// every program that imports this package has arguments of its own.
+// Package worker enforces resource limits on a process that runs student code, from initialisation onwards. The
+// supervisor passes the [Limits] in an environment variable, because every program that imports this package has its
+// own command-line arguments.
 package worker
 
 import (
@@ -13,20 +13,20 @@ import (
 	"raftarium/internal/cpu"
 )
 
-// variable is the environment variable that has the Limits of a worker, as JSON.
-const variable = "RAFTARIUM_WORKER_LIMITS"
+// limitsEnvVar names the environment variable that holds the Limits as JSON.
+const limitsEnvVar = "RAFTARIUM_WORKER_LIMITS"
 
-// Limits are the limits of one process. The times are those of a [cpu.Stopwatch]. 0 means no limit.
+// Limits holds a process's limits; 0 means unlimited. Times are measured by a [cpu.Stopwatch].
 type Limits struct {
 	Memory uint64        // in bytes
-	Start  time.Duration // up to the call of Begin
-	Tests  time.Duration // after that call; the caller enforces it
+	Start  time.Duration // until Begin is called
+	Tests  time.Duration // after Begin; enforced by the caller
 }
 
-// Setting returns the entry of the environment that makes a process a worker with these limits.
+// Setting returns the environment entry that makes a process a worker with these limits.
 func (l Limits) Setting() string {
-	text, _ := json.Marshal(l) // numbers cannot fail
-	return variable + "=" + string(text)
+	text, _ := json.Marshal(l) // can't fail for numbers
+	return limitsEnvVar + "=" + string(text)
 }
 
 // The exit statuses of a worker that has exceeded a limit.
@@ -35,7 +35,7 @@ const (
 	StatusStart  = 43
 )
 
-// Interval is the time between two checks of the limits.
+// Interval is how often the limits are checked.
 const Interval = 10 * time.Millisecond
 
 var (
@@ -45,10 +45,10 @@ var (
 
 // The limits apply to the student's package variables too, because this package is initialised first.
 func init() {
-	if json.Unmarshal([]byte(os.Getenv(variable)), &limits) != nil {
+	if json.Unmarshal([]byte(os.Getenv(limitsEnvVar)), &limits) != nil {
 		return
 	}
-	_ = os.Unsetenv(variable) // a process that this one starts is not a worker
+	_ = os.Unsetenv(limitsEnvVar) // child processes aren't workers
 	if limits.Memory > 0 {
 		go watchMemory(NewMemoryGauge())
 	}
@@ -57,7 +57,7 @@ func init() {
 	}
 }
 
-// Begin ends the limit for the start of the process, and returns the limit for its tests.
+// Begin lifts the start-up limit and returns the time limit for the tests.
 func Begin() time.Duration {
 	begun.Store(true)
 	return limits.Tests
@@ -81,7 +81,7 @@ func watchStart(watch *cpu.Stopwatch) {
 	}
 }
 
-// MemoryGauge measures the memory of this process, for one goroutine.
+// MemoryGauge measures the process's memory use. It isn't safe for concurrent use.
 type MemoryGauge []metrics.Sample
 
 // NewMemoryGauge returns a gauge.
@@ -89,7 +89,7 @@ func NewMemoryGauge() MemoryGauge {
 	return MemoryGauge{{Name: "/memory/classes/total:bytes"}, {Name: "/memory/classes/heap/released:bytes"}}
 }
 
-// Read returns the bytes that the process has obtained from the operating system. It allocates nothing.
+// Read returns the bytes obtained from the operating system and not yet released. It doesn't allocate.
 func (g MemoryGauge) Read() uint64 {
 	metrics.Read(g)
 	return g[0].Value.Uint64() - g[1].Value.Uint64()

@@ -24,7 +24,7 @@ func TestOnlyTheSettingMakesAWorker(t *testing.T) {
 		t.Fatal(err)
 	}
 	for setting, want := range map[string]int{
-		variable + "=":              0,
+		limitsEnvVar + "=":          0,
 		Limits{Memory: 1}.Setting(): StatusMemory,
 		Limits{Start: 1}.Setting():  StatusStart,
 	} {

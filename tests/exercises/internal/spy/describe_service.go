@@ -1,6 +1,6 @@
 package spy
 
-// The functions in this file put the events and the effects of a service's machines into words.
+// This file describes the events and effects of key-value servers and clients.
 
 import (
 	"fmt"
@@ -150,7 +150,7 @@ func describeReply(r *kv.Reply) string {
 	return strings.Join(fields, ", ")
 }
 
-// quoted returns the beginning of a value, in quotes.
+// quoted quotes value, truncating it if it's long.
 func quoted(value string) string {
 	const maxBytes = 24
 	if len(value) > maxBytes {

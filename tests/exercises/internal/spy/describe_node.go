@@ -1,7 +1,6 @@
 package spy
 
-// The functions in this file put the events and the effects of a node into words. They use the names of Go,
-// so that a student can search for them.
+// This file describes a node's events and effects. It uses their Go names so that students can search for them.
 
 import (
 	"fmt"
@@ -14,23 +13,23 @@ import (
 	"raftarium/raft"
 )
 
-// DescribeEvent returns an event of a node in words, such as "Saved with Seq 3".
+// DescribeEvent describes a node's event, as in "Saved with Seq 3".
 func DescribeEvent(ev raft.Event) string { return newNarrator().describeEvent(ev) }
 
 // DescribeEffects returns one phrase for each effect of a step.
 func DescribeEffects(out *raft.Effects) []string { return newNarrator().describeEffects(out) }
 
-// narrator describes the steps of one node, in their order.
+// narrator describes one node's steps, in order.
 type narrator struct {
-	// requests numbers the requests to the node from 1, because the handles of a probe have 13 digits.
+	// requests renumbers handles from 1, because a probe's handles have 13 digits.
 	requests map[raft.Handle]int
-	// hasRead means that the node has got a Read. From then on, a Round of 0 is worth showing.
+	// hasRead is set by the first Read, after which a Round of 0 is worth showing.
 	hasRead bool
 }
 
 func newNarrator() *narrator { return &narrator{requests: map[raft.Handle]int{}} }
 
-// number returns the number of a new request.
+// number returns h's request number, assigning one if necessary.
 func (n *narrator) number(h raft.Handle) int {
 	if n.requests[h] == 0 {
 		n.requests[h] = len(n.requests) + 1
@@ -68,8 +67,8 @@ func (n *narrator) describeEvent(ev raft.Event) string {
 	return typeName(ev)
 }
 
-// earlyReplyNote explains a reply that has both Success and a ConflictIndex (see [raft.AppendEntriesReply]), and
-// is "" for other messages. The course does not teach such replies, so one would look like a mistake of the test.
+// earlyReplyNote explains a reply with both Success and a ConflictIndex (see [raft.AppendEntriesReply]), and returns ""
+// for other messages. The course doesn't teach such replies, so they would look like a bug in the test.
 func earlyReplyNote(ev *raft.Deliver) string {
 	reply, ok := ev.Msg.(*raft.AppendEntriesReply)
 	if !ok || !reply.Success || reply.ConflictIndex == 0 {
@@ -121,7 +120,7 @@ func (n *narrator) describeEffects(out *raft.Effects) (did []string) {
 	return append(did, n.describeSends(out.Sends)...)
 }
 
-// describeSends has one phrase for equal messages that follow each other, with all their receivers.
+// describeSends merges consecutive identical messages into one phrase that lists their receivers.
 func (n *narrator) describeSends(sends []raft.Send) (did []string) {
 	var receivers []raft.ID
 	for i, s := range sends {
@@ -166,7 +165,7 @@ func describeTimer(name string, cancel bool, shortest, longest time.Duration) st
 	return fmt.Sprintf("set %s to between %v and %v", name, shortest, longest)
 }
 
-// describeAnswer returns "Accepted for request 1, Index 2, Term 1".
+// describeAnswer returns text like "Accepted for request 1, Index 2, Term 1".
 func describeAnswer(a raft.Answer, request string) string {
 	text := goName(a.Outcome) + " for " + request
 	if a.Outcome == raft.Accepted || a.Index != 0 {
@@ -185,7 +184,7 @@ func describeSnapshot(s *raft.Snapshot) string {
 	return fmt.Sprintf("a snapshot up to entry %d of term %d", s.Index, s.Term)
 }
 
-// describeEntries returns "entry 1 of term 1, entries 2 to 4 of term 3".
+// describeEntries returns text like "entry 1 of term 1, entries 2 to 4 of term 3".
 func describeEntries(entries []raft.Entry) string {
 	const maxRuns = 5
 	var runs []string
@@ -211,11 +210,10 @@ func describeEntries(entries []raft.Entry) string {
 	return strings.Join(runs, ", ")
 }
 
-// lateFields are the fields of messages that the course teaches late or never. A description has them only if
-// they are set.
-var lateFields = []string{"Round", "ConflictTerm", "ConflictIndex", "Transfer", "Config", "Offset"}
+// optionalFields lists message fields that the course teaches late or never. They're normally omitted when zero.
+var optionalFields = []string{"Round", "ConflictTerm", "ConflictIndex", "Transfer", "Config", "Offset"}
 
-// describeFields returns "Term 1, Granted true".
+// describeFields returns text like "Term 1, Granted true".
 func describeFields(m raft.Message) string { return newNarrator().fields(m) }
 
 func (n *narrator) fields(m raft.Message) string {
@@ -226,7 +224,7 @@ func (n *narrator) fields(m raft.Message) string {
 	var fields []string
 	for field, value := range message.Fields() {
 		isNeeded := field.Name == "Round" && n.hasRead
-		if value.IsZero() && slices.Contains(lateFields, field.Name) && !isNeeded {
+		if value.IsZero() && slices.Contains(optionalFields, field.Name) && !isNeeded {
 			continue
 		}
 		switch value := value.Interface().(type) {
@@ -250,7 +248,7 @@ func timerName(key raft.TimerKey) string {
 	return "Timer" + goName(key)
 }
 
-// goName returns the name of a constant: "NotLeader" for raft.NotLeader, whose text is "not leader".
+// goName derives a constant's Go name from its String: "not leader" becomes "NotLeader".
 func goName(constant fmt.Stringer) string {
 	var name strings.Builder
 	for word := range strings.FieldsSeq(constant.String()) {
@@ -259,7 +257,7 @@ func goName(constant fmt.Stringer) string {
 	return name.String()
 }
 
-// typeName returns the name of the type to which a pointer points.
+// typeName returns the name of a pointer's element type.
 func typeName(pointer any) string {
 	if pointer == nil {
 		return "nil"

@@ -1,7 +1,7 @@
 package spy
 
-// The functions in this file put the changes of the state that Inspect reports into words. They see only the
-// state before and after a step, so they must not name an action for a value that has stayed the same.
+// This file describes changes to the state that Inspect reports. It sees only the state before and after a step, so it
+// mustn't claim an action for an unchanged value.
 
 import (
 	"cmp"
@@ -20,17 +20,17 @@ type nodeStep struct {
 	before, after *raft.Status
 }
 
-// describeChanges returns the phrases for all changes of the state. Related changes share a phrase, because
-// a report has few rows.
+// describeChanges describes the step's state changes. Related changes share a phrase, because space in a report is
+// limited.
 func (s nodeStep) describeChanges() []string {
 	return slices.Concat(
-		joined(s.roleChange(), s.voteChange(), s.leaderChange(), s.tallyChange()),
+		joinPhrases(s.roleChange(), s.voteChange(), s.leaderChange(), s.tallyChange()),
 		s.logChanges(),
-		joined(append(s.peerChanges(), s.commitChange(), s.otherChanges())...))
+		joinPhrases(append(s.peerChanges(), s.commitChange(), s.otherChanges())...))
 }
 
-// joined returns one phrase that consists of all parts except the empty ones, or nil if all are empty.
-func joined(parts ...string) []string {
+// joinPhrases joins the non-empty parts into a single phrase, or returns nil if there are none.
+func joinPhrases(parts ...string) []string {
 	parts = slices.DeleteFunc(parts, func(part string) bool { return part == "" })
 	if len(parts) == 0 {
 		return nil
@@ -74,8 +74,8 @@ func (s nodeStep) voteChange() string {
 	return "record a vote for " + serverName(vote)
 }
 
-// votesFor reports whether a step into a new term casts a vote. The state cannot show that if the server has
-// voted for the same candidate in its old term.
+// votesFor reports whether a step into a new term cast a vote for candidate. The state alone can't tell us if the old
+// term's vote was the same.
 func (s nodeStep) votesFor(candidate raft.ID) bool {
 	if _, isTimeout := s.event.(*raft.TimerFired); isTimeout {
 		return candidate == s.after.ID
@@ -93,7 +93,8 @@ func (s nodeStep) leaderChange() string {
 	return fmt.Sprintf("record %s as the leader", serverName(s.after.Leader))
 }
 
-// tallyChange describes the votes that a candidate counts. They end with its candidacy, which needs no words.
+// tallyChange describes a change in a candidate's vote count. Clearing it when the candidacy ends isn't worth
+// mentioning.
 func (s nodeStep) tallyChange() string {
 	votes := slices.Sorted(slices.Values(s.after.Votes))
 	isSame := slices.Equal(votes, slices.Sorted(slices.Values(s.before.Votes)))
@@ -129,8 +130,8 @@ func (s nodeStep) logChanges() (did []string) {
 	return did
 }
 
-// missingFrom returns those of the entries that a log lacks. A wrong log may have an entry twice, so each
-// entry of the log matches only once.
+// missingFrom returns the entries that aren't in log. It treats both as multisets, because a buggy log may contain
+// duplicates.
 func missingFrom(log, entries []raft.Entry) (missing []raft.Entry) {
 	copies := map[string]int{}
 	for _, e := range log {
@@ -146,7 +147,7 @@ func missingFrom(log, entries []raft.Entry) (missing []raft.Entry) {
 	return missing
 }
 
-// peerChanges describes a leader's view of its followers. It names followers with the same change together.
+// peerChanges describes changes to a leader's follower state, grouping followers with the same change.
 func (s nodeStep) peerChanges() (did []string) {
 	followers := map[string][]raft.ID{}
 	add := func(change string, id raft.ID) {
@@ -192,8 +193,8 @@ func (s nodeStep) commitChange() string {
 	return fmt.Sprintf("set commitIndex to %d", s.after.Commit)
 }
 
-// otherChanges describes the fields that have no words of their own. It omits a field that only repeats the
-// event or an effect, such as the applied index after an Apply.
+// otherChanges describes the remaining fields generically. It omits those that merely echo the event or an effect, such
+// as the applied index after an Apply.
 func (s nodeStep) otherChanges() string {
 	if s.isStart() {
 		return ""
@@ -218,11 +219,11 @@ func (s nodeStep) otherChanges() string {
 	return describeNewFields("st.", *s.before, *s.after, omitted...)
 }
 
-// paperNames has the names that Figure 2 gives the fields of [raft.PeerStatus].
+// paperNames maps [raft.PeerStatus] fields to their names in Figure 2.
 var paperNames = map[string]string{"Next": "nextIndex", "Match": "matchIndex"}
 
-// describeNewFields compares two structs, and returns "set st.Reads to 1, st.Quorum to 2 (was 3)", or "" if they
-// are equal. A number that has fallen has its old value too. prefix stands before the name of each field.
+// describeNewFields describes how two structs differ, as in "set st.Reads to 1, st.Quorum to 2 (was 3)", or returns ""
+// if they don't. The old value is shown when a number decreases. prefix is prepended to each field name.
 func describeNewFields[Struct any](prefix string, before, after Struct, omitted ...string) string {
 	var changes []string
 	for field, value := range reflect.ValueOf(after).Fields() {

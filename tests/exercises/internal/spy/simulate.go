@@ -6,8 +6,8 @@ import (
 	"raftarium/raft"
 )
 
-// The methods in this file play the other servers of a probe. They do not depend on whether the node
-// sends at once or with its next heartbeat.
+// The methods in this file simulate a probe's peers. They work whether the node sends immediately or on its next
+// heartbeat.
 
 // Elect fires the election timer, and grants all requests for votes. It returns the messages that the
 // node sends as the new leader.
@@ -27,7 +27,7 @@ func (p *Probe) Elect() *Effects {
 	return leading
 }
 
-// Campaign fires the node's election timer. It returns the other servers, which have its present log.
+// Campaign fires the node's election timer and returns peers that share its current log.
 func (p *Probe) Campaign() *Peers {
 	peers := &Peers{probe: p, handled: len(p.total.Sends), shared: p.Status().Last(), received: map[raft.ID]raft.Index{}}
 	if p.Runs(raft.TimerElection) {
@@ -36,13 +36,14 @@ func (p *Probe) Campaign() *Peers {
 	return peers
 }
 
-// LeadBriefly elects the node, and lets the leader of the next term depose it.
+// LeadBriefly elects the node and then deposes it.
 func (p *Probe) LeadBriefly() {
 	p.Elect()
 	p.Depose(3)
 }
 
-// NextRequest returns the first AppendEntries to a follower in sent, or else in the next heartbeats, or nil.
+// NextRequest returns the first AppendEntries to follower in sent or, failing that, in the next two heartbeats. It
+// returns nil if there is none.
 func (p *Probe) NextRequest(follower raft.ID, sent *Effects) *raft.AppendEntries {
 	for range 3 {
 		if requests := Sent[*raft.AppendEntries](sent, follower); len(requests) > 0 {
@@ -53,8 +54,8 @@ func (p *Probe) NextRequest(follower raft.ID, sent *Effects) *raft.AppendEntries
 	return nil
 }
 
-// Silence lets a long time pass without any message: each running timer fires several times. A node
-// that ignores candidates while it hears from a leader has then forgotten that leader.
+// Silence simulates a long period without messages by firing each running timer several times. Afterwards, even a node
+// that ignores candidates while it has a leader is willing to vote.
 func (p *Probe) Silence() *Effects {
 	const rounds = 10
 	all := new(Effects)
@@ -76,12 +77,11 @@ func (p *Probe) Grants(candidate raft.ID, lastIndex raft.Index, lastTerm raft.Te
 	return p.Deliver(candidate, request).Granted(candidate)
 }
 
-// Replicate plays a correct follower of the node. Its log has the first entries of the leader's, up
-// to the index last, and it gets the messages in sent. Whenever no message is in flight, the heartbeat
-// timer fires.
+// Replicate acts as a correct follower whose log matches the leader's up to index last, starting with the messages in
+// sent. It fires the heartbeat timer whenever nothing is in flight.
 //
-// done receives the effects of each step, and the index that the follower has acknowledged so far.
-// Replicate reports whether done has returned true within a generous number of steps.
+// It calls done with each step's effects and the highest index acknowledged so far, and reports whether done returned
+// true within a generous step limit.
 func (p *Probe) Replicate(follower raft.ID, last raft.Index, sent *Effects, done func(out *Effects, acknowledged raft.Index) bool) bool {
 	const maxSteps = 200
 	var acknowledged raft.Index
@@ -107,7 +107,7 @@ func (p *Probe) Replicate(follower raft.ID, last raft.Index, sent *Effects, done
 	return false
 }
 
-// Reply returns the reply of a correct follower that has the leader's entries up to the index last.
+// Reply returns a correct follower's reply to m, given that it has the leader's entries up to last.
 func Reply(m *raft.AppendEntries, last raft.Index) *raft.AppendEntriesReply {
 	reply := &raft.AppendEntriesReply{Term: m.Term, Index: m.PrevIndex, Round: m.Round}
 	if m.PrevIndex > last {
@@ -119,7 +119,7 @@ func Reply(m *raft.AppendEntries, last raft.Index) *raft.AppendEntriesReply {
 	return reply
 }
 
-// UpTo returns the condition of [Probe.Replicate] that the follower has acknowledged an index.
+// UpTo returns a callback that stops [Probe.Replicate] once index is acknowledged.
 func UpTo(index raft.Index) func(*Effects, raft.Index) bool {
 	return func(_ *Effects, acknowledged raft.Index) bool { return acknowledged >= index }
 }

@@ -114,7 +114,7 @@ func (n *savingNode) Inspect(st *raft.Status) {
 
 func TestAJournalOmitsOnlyASavedForASingleSave(t *testing.T) {
 	journal := new(Journal)
-	node := journal.node(new(savingNode))
+	node := journal.wrapNode(new(savingNode))
 	timeout := new(raft.TimerFired)
 	for _, ev := range []raft.Event{timeout, &raft.Saved{Seq: 1}, timeout, timeout, &raft.Saved{Seq: 3}} {
 		node.Step(ev, new(raft.Effects))
@@ -128,7 +128,7 @@ func TestAJournalOmitsOnlyASavedForASingleSave(t *testing.T) {
 
 func TestAPanicOfInspectShowsNoChange(t *testing.T) {
 	journal := new(Journal)
-	journal.node(new(savingNode)).Step(Commands(Handle), new(raft.Effects))
+	journal.wrapNode(new(savingNode)).Step(Commands(Handle), new(raft.Effects))
 	if did := journal.Turns()[0].Did; len(did) > 0 {
 		t.Errorf("got %q, want no phrase", did)
 	}
