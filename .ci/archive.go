@@ -1,11 +1,11 @@
 //go:build ignore
 
-// Archive writes a folder into a .tar.gz or a .zip file, for .ci/release:
+// Archive packs a folder into a .tar.gz or .zip file, for .ci/release:
 //
 //	go run .ci/archive.go FILE FOLDER TIME
 //
-// All files get the time, in seconds since 1970, so that the same files give the same
-// archive. The checksum of the archive goes into the file SHA256SUMS beside it.
+// Every file is stamped with TIME, in Unix seconds, so that the archive is reproducible. Its checksum is recorded in
+// SHA256SUMS in the same directory.
 package main
 
 import (
@@ -45,7 +45,7 @@ func fail(err error) {
 	os.Exit(1)
 }
 
-// write writes the files of a folder into an archive, below the folder's name.
+// write archives the files in folder, under a top-level directory of the same name.
 func write(archive, folder string, at time.Time) error {
 	list, err := os.ReadDir(folder)
 	if err != nil {
@@ -106,7 +106,7 @@ func write(archive, folder string, at time.Time) error {
 	return nil
 }
 
-// sum adds or replaces the checksum of an archive in SHA256SUMS.
+// sum adds or updates the archive's checksum in SHA256SUMS.
 func sum(archive string) error {
 	text, err := os.ReadFile(archive)
 	if err != nil {

@@ -1,8 +1,8 @@
 //go:build ignore
 
-// Exposed lists the types that the packages for users take from internal packages, as
-// "FOLDER NAME". A program reaches such a type through an alias, a field or a signature, so its exported
-// parts belong to the API. apidiff compares only the names of types from other packages.
+// Exposed lists the internal types that the public packages expose, one per line as "FOLDER NAME". Users can reach
+// these types through an alias, field or signature, so their exported members are part of the API. apidiff misses them,
+// because it compares types from other packages only by name.
 //
 //	go run .ci/exposed.go FOLDER...
 package main
@@ -21,10 +21,10 @@ import (
 	"strings"
 )
 
-// walker follows the exported parts of types.
+// walker visits every type reachable through exported names.
 type walker struct {
 	module string
-	public map[string]bool // by import path
+	public map[string]bool // keyed by import path
 	seen   map[types.Type]bool
 	listed map[string]bool
 }
@@ -116,12 +116,12 @@ func (w *walker) named(t *types.Named) {
 	}
 	pkg := t.Obj().Pkg()
 	if pkg == nil {
-		return // the type error
+		return // the built-in error type
 	}
 	folder, isOurs := strings.CutPrefix(pkg.Path(), w.module+"/")
 	isInternal := isOurs && slices.Contains(strings.Split(folder, "/"), "internal")
 	if !isInternal && !w.public[pkg.Path()] {
-		return // docs/contributing/packages.md promises nothing for this package
+		return // not covered by the promise in docs/contributing/packages.md
 	}
 
 	if line := folder + " " + t.Obj().Name(); isInternal && !w.listed[line] {

@@ -1,7 +1,7 @@
 //go:build ignore
 
-// Pageflags prints the compiler flags of the page in the form of GOFLAGS. A go command with these flags
-// shares its compiled packages with the page.
+// Pageflags prints the page's compiler flags in GOFLAGS format. A go command that uses them shares cached packages with
+// the page's build.
 //
 //	GOOS=js GOARCH=wasm GOFLAGS=$(go run .ci/pageflags.go) go vet ./raft/...
 package main
@@ -15,7 +15,7 @@ import (
 )
 
 func main() {
-	// The linker and the tags do not matter here, and GOFLAGS cannot hold the space in "-s -w".
+	// Linker flags and tags don't matter here, and GOFLAGS can't hold the space in "-s -w".
 	flags := slices.DeleteFunc(webstart.WasmFlags(""), func(flag string) bool {
 		return strings.HasPrefix(flag, "-ldflags=") || strings.HasPrefix(flag, "-tags=")
 	})

@@ -1,12 +1,12 @@
 //go:build ignore
 
-// Readme prints the README of a release, for .ci/tag and .ci/release:
+// Readme prints the README for a release, for .ci/tag and .ci/release:
 //
 //	go run .ci/readme.go VERSION ADDRESS
 //
-// It replaces the marked parts of README.md, which are written for a checkout. Of the files that the
-// README links to, an archive has only the licence. The other links lead to the tagged files at the
-// address, in GitHub's layout. With the address "", they become plain text.
+// It replaces the marked sections of README.md, which assume a checkout. The licence is the only linked file that an
+// archive includes, so other relative links are rewritten as GitHub-style URLs of the tagged files at ADDRESS. If
+// ADDRESS is empty, they become plain text.
 package main
 
 import (
@@ -47,8 +47,8 @@ func fail(reason any) {
 	os.Exit(1)
 }
 
-// replacePart replaces the text between two marks. The marks stay, so that a checkout of the tag
-// gives the same README.
+// replacePart replaces the text between the named markers. It keeps the markers, so that rerunning on the tagged commit
+// produces the same README.
 func replacePart(text, name, part string) string {
 	begin := "<!-- begin " + name + " -->\n"
 	end := "<!-- end " + name + " -->\n"
@@ -60,15 +60,15 @@ func replacePart(text, name, part string) string {
 	return before + begin + part + end + after
 }
 
-// release describes a release. Without an address, module and repository are "".
+// release identifies a release. module and repository are empty if no address was given.
 type release struct {
 	version    string
 	module     string
 	repository string // the module's path without a suffix such as /v2
 }
 
-// page returns the address at which the workflow "pages" publishes, or "" if the repository is not
-// on GitHub. If the page has its own domain, GitHub redirects this address there.
+// page returns the URL that the "pages" workflow publishes to, or "" if the repository isn't on GitHub. If there's a
+// custom domain, GitHub redirects to it.
 func (r release) page() string {
 	path, onGitHub := strings.CutPrefix(r.repository, "github.com/")
 	if !onGitHub {
@@ -120,7 +120,7 @@ func (r release) modulePart() string {
 
 var link = regexp.MustCompile(`(!?)\[([^\[\]]*)\]\(([^)\s]+)\)`)
 
-// resolve returns a form of a Markdown link that works in an archive.
+// resolve rewrites a Markdown link so that it works from an archive.
 func (r release) resolve(whole string) string {
 	parts := link.FindStringSubmatch(whole)
 	image := parts[1] != ""

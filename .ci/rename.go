@@ -1,11 +1,10 @@
 //go:build ignore
 
-// Rename changes the path of the module in the working directory, for .ci/tag:
+// Rename changes the module path of the current directory, for .ci/tag:
 //
 //	go run .ci/rename.go PATH VERSION
 //
-// It changes the go.mod files, the imports of Go files, and the imports in the docs. The path must
-// suit the version.
+// It rewrites the go.mod files, and the imports in Go files and docs. PATH must be a valid module path for VERSION.
 package main
 
 import (
@@ -76,8 +75,8 @@ func rename(args []string) error {
 	})
 }
 
-// replaceImports replaces a pattern in the import paths of a Go file, and sorts the imports again.
-// Other strings stay, because the old path is also the name of the program.
+// replaceImports rewrites a Go file's matching import paths and re-sorts them. It leaves other strings alone, because
+// the old module path is also the program's name.
 func replaceImports(source []byte, pattern *regexp.Regexp, replacement []byte) ([]byte, error) {
 	set := token.NewFileSet()
 	f, err := parser.ParseFile(set, "", source, parser.ImportsOnly)

@@ -1,10 +1,10 @@
-# The functions that .ci/run and .ci/platforms share. Source this file at the top of the checkout.
+# Functions shared by the CI scripts. Source this file from the repository root.
 
-# A checkout that belongs to somebody else, or a machine without git, must not end a build.
+# Don't fail builds if Git is missing or another user owns the checkout.
 export GOFLAGS="${GOFLAGS:-} -buildvcs=false"
 
 tmp=$(mktemp -d)
-# background lists the processes, and with a minus sign the process groups, that must end with the script.
+# background lists the process IDs to kill on exit. Negative IDs are process groups.
 background=()
 cleanup() {
   [ "${#background[@]}" = 0 ] || kill -- "${background[@]}" 2>/dev/null || true
@@ -12,7 +12,7 @@ cleanup() {
 }
 trap cleanup EXIT
 
-# step begins a step with the name $1, and records the time of the one before.
+# step starts a step named $1, and records how long the previous one took.
 step() {
   end_step
   step_name=$1
@@ -24,12 +24,12 @@ end_step() {
   [ -z "${step_name:-}" ] || printf '%6d s  %s\n' $((SECONDS - step_start)) "$step_name" >>"$tmp/steps"
 }
 
-# start_side_step runs a command beside the next steps, for work that would leave a core idle. $1 is its name.
-# There can be one such step at a time.
+# start_side_step runs a command in parallel with the following steps, for work that would leave a core idle. $1 is
+# the step's name. Only one side step can run at a time.
 start_side_step() {
   side_name=$1
   shift
-  set -m # for a process group of its own, in which SIGINT is not ignored
+  set -m # give it its own process group, where SIGINT isn't ignored
   (
     start=$SECONDS
     "$@"
@@ -40,7 +40,7 @@ start_side_step() {
   background+=("-$side_process")
 }
 
-# finish_side_step waits for the side step, prints its output, and ends the script if it has failed.
+# finish_side_step waits for the side step, prints its output, and exits if it failed.
 finish_side_step() {
   local status=0
   step "wait for: $side_name"
@@ -49,12 +49,12 @@ finish_side_step() {
   [ "$status" = 0 ] || exit "$status"
 }
 
-# window_packages are the arguments of install_packages with which a test can open and operate a window.
+# window_packages lists what tests need to open and drive a window, in install_packages format.
 window_packages=(Xvfb:xvfb xdotool:xdotool libgl1-mesa-dri libx11-6 libxext6 libxrender1 libgl1 libegl1 libgles2
   libxrandr2 libxi6 libxcursor1 libxinerama1)
 
-# install_packages installs those of the named Debian packages that are missing. In the form
-# PROGRAM:PACKAGE, a program in PATH counts too, wherever it comes from.
+# install_packages installs any of the given Debian packages that are missing. An argument of the form PROGRAM:PACKAGE
+# is skipped if PROGRAM is already in PATH.
 install_packages() {
   local missing=() name
   for name in "$@"; do
@@ -70,8 +70,8 @@ install_packages() {
   fi
 }
 
-# build_for builds the command for each target, such as linux/arm64. It uses the settings of a release,
-# so that the tests of releases can reuse the compiled packages.
+# build_for builds raftarium for each target, such as linux/arm64. It uses the release settings, so that the release
+# tests can reuse the compiled packages.
 build_for() {
   local target
   for target in "$@"; do
@@ -82,8 +82,7 @@ build_for() {
   done
 }
 
-# check_out_as_on_windows writes the files of this checkout, also the uncommitted ones, into the folder $1,
-# as Git for Windows would.
+# check_out_as_on_windows checks out the working tree, including uncommitted files, into $1 as Git for Windows would.
 check_out_as_on_windows() {
   local git=(git --git-dir="$tmp/repository")
   mkdir -p "$1"
@@ -92,14 +91,14 @@ check_out_as_on_windows() {
   "${git[@]}" -C "$1" --work-tree=. -c core.autocrlf=true checkout-index --all
 }
 
-# print_failures prints the failures in the file $1, which has the output of `go test -v`.
+# print_failures extracts the failures from the `go test -v` output in file $1.
 print_failures() {
-  # Messages of a test precede its result; a panic or a build error follows it.
+  # A test's messages come before its result line, while panics and build errors come after.
   grep -a -E -B40 -A20 -e '--- FAIL' -e '^panic:' -e '^FAIL' "$1" | grep -a -v -e '^=== ' -e '--- PASS' || cat "$1"
 }
 
-# without_skips runs a command that prints the results of tests, as `go test -v` does. It ends the script
-# if a test fails or is skipped, whatever the reason, or if no test has run.
+# without_skips runs a command whose output is in `go test -v` format. It exits if any test fails or is skipped for
+# any reason, or if no tests ran.
 without_skips() {
   local output=$tmp/output
   if ! "$@" >"$output" 2>&1; then
@@ -117,14 +116,14 @@ without_skips() {
   fi
 }
 
-# list_files lists everything in the checkout, also what git ignores. With the time of the last write, it
-# shows a test that rewrites a file with the same contents.
+# list_files lists everything in the checkout, including ignored files. It prints modification times, to catch a test
+# that rewrites a file with the same contents.
 list_files() {
   find . -path ./.git -prune -o -type d -printf '%p/\n' -o -printf '%p (written at %T@)\n' | sort
 }
 list_files >"$tmp/files"
 
-# want_unchanged_checkout ends the script if the checkout has changed since its start.
+# want_unchanged_checkout exits if the checkout has changed since the script started.
 want_unchanged_checkout() {
   if ! list_files | diff "$tmp/files" -; then
     echo "a test has written, added (>) or removed (<) these files; let it use t.TempDir"
@@ -132,7 +131,7 @@ want_unchanged_checkout() {
   fi
 }
 
-# print_times prints the times of all steps, and of the slowest packages of without_skips.
+# print_times prints each step's duration, and the slowest packages run by without_skips.
 print_times() {
   end_step
   printf '\n== the times of the steps, on %s cores of%s\n' "$(nproc)" "$(grep -m1 'model name' /proc/cpuinfo | cut -d: -f2)"

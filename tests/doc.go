@@ -1,4 +1,4 @@
-// Package tests tests raftarium from outside: the twelve tests of the service (twelve_test.go), the
-// other tests of package suite, determinism, random faults, and a violation for every disabled rule.
-// The tests use only the contracts and the simulation, and never the internals of a machine.
+// Package tests holds raftarium's black-box tests. They cover the twelve service tests (twelve_test.go), the rest of
+// package suite, determinism, random faults, and the violation caused by each disabled rule. They use only the
+// contracts and the simulation, never a machine's internals.
 package tests

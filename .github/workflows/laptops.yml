@@ -1,5 +1,5 @@
-# Runs the two commands of the README on real Windows and macOS. No other workflow calls this one, so a
-# failure here blocks neither the page nor a release.
+# Runs the README's two commands on real Windows and macOS. No other workflow calls this one, so a failure here
+# doesn't block the page or a release.
 name: laptops
 
 on:
@@ -26,7 +26,7 @@ jobs:
       - uses: actions/setup-go@v6
         with:
           go-version: '1.26'
-      # The runner ends the demo at the end of the job.
+      # The runner kills the demo when the job ends.
       - name: The demo serves the page, its program and a chapter
         shell: bash
         timeout-minutes: 15
@@ -35,7 +35,7 @@ jobs:
           trap 'cat "$log"' EXIT
           go run ./cmd/demo --no-open --addr 127.0.0.1:8080 >"$log" 2>&1 &
           demo=$!
-          # await asks for the page $1 until it has the pattern $2, and prints the match. It fails if the demo ends.
+          # await polls page $1 until it matches pattern $2, and prints the match. It fails if the demo exits.
           await() {
             until curl -fs --max-time 60 "http://127.0.0.1:8080/$1" | grep -o "$2"; do
               kill -0 "$demo" || return

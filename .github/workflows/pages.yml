@@ -1,6 +1,5 @@
-# Tests the default branch, and then publishes its page. Under Settings > Pages, the source must be
-# "GitHub Actions". Until then this workflow fails. After you select the source, start the workflow
-# again under Actions > pages.
+# Tests the default branch, then publishes its page. This workflow fails until you set the source under Settings >
+# Pages to "GitHub Actions". Once you have, rerun it from Actions > pages.
 name: pages
 
 on:
@@ -11,8 +10,8 @@ on:
 permissions:
   contents: read
 
-# Runs wait for each other, so that the slow run of an older push cannot replace the page of a newer
-# one. "Re-run" of an old run does publish its old commit.
+# Serialise runs, so that a slow run for an older push can't overwrite a newer page. Clicking "Re-run" on an old run
+# does still publish its old commit.
 concurrency: pages-${{ github.ref }}
 
 jobs:
@@ -28,7 +27,7 @@ jobs:
         name: Read the address of the page (enable Pages if this fails, and start the workflow again)
         uses: actions/configure-pages@v6
 
-  # These are the only tests of the default branch, so they run even if Pages is not enabled.
+  # Nothing else runs these tests on the default branch, so run them even if Pages is disabled.
   tests:
     if: github.ref_name == github.event.repository.default_branch
     uses: ./.github/workflows/tests.yml

@@ -1,6 +1,6 @@
 # Checks the version, tests the branch, tags a release and attaches its archives. Start it under
 # Actions > release.
-# A pushed tag does not start it, because the tag belongs on the commit that .ci/tag creates.
+# Pushing a tag doesn't trigger it, because the tag belongs on the commit that .ci/tag creates.
 name: release
 
 on:
@@ -26,7 +26,7 @@ jobs:
           exit 1
       - uses: actions/checkout@v5
         with:
-          fetch-depth: 0 # with the tags of earlier releases
+          fetch-depth: 0 # include earlier release tags
           persist-credentials: false
       - uses: actions/setup-go@v6
         with:

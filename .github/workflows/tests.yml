@@ -1,6 +1,5 @@
-# Tests each push and each pull request. For a push to the default branch, the workflow "pages" calls this
-# one, so the jobs do not start a second time on their own. In a called workflow, github.workflow is the
-# name of the caller.
+# Tests every push and pull request. On the default branch, the "pages" workflow calls this one, so the "if"
+# conditions stop the jobs from running twice. In a called workflow, github.workflow is the caller's name.
 name: tests
 
 on:
@@ -13,7 +12,7 @@ permissions:
   contents: read
 
 jobs:
-  # This job gives its result long before the other one, which repeats it.
+  # This job gives quick feedback. The much slower "tests" job repeats it.
   check:
     if: github.workflow != 'tests' || github.ref != format('refs/heads/{0}', github.event.repository.default_branch)
     runs-on: ubuntu-latest
@@ -41,8 +40,8 @@ jobs:
         run: chown -R root .
       - uses: actions/setup-node@v5
         with:
-          node-version: 22 # the Node.js 18 of this Debian is too old for ESLint
-      # A cache cannot be changed, so each commit saves its own, and starts from the latest one.
+          node-version: 22 # this Debian's Node.js 18 is too old for ESLint
+      # Caches are immutable, so each commit restores the latest one and saves its own.
       - uses: actions/cache@v4
         with:
           path: |
@@ -52,7 +51,7 @@ jobs:
           key: ci-run-${{ github.sha }}
           restore-keys: ci-run-
       - run: .ci/run
-      # Go renews the time of an entry that it uses, if that is over an hour old. It keeps unused entries
-      # for five days, which would soon exceed the room for a repository's caches.
+      # When Go uses a cache entry, it refreshes the timestamp if that's over an hour old. It keeps unused entries for
+      # five days, which would soon exceed the repository's cache quota.
       - name: Drop the entries of Go's cache that this run has not used
         run: find ~/.cache/go-build -mindepth 2 -maxdepth 2 -mmin +180 -exec rm -rf {} +

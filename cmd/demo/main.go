@@ -1,15 +1,14 @@
 //go:build !js
 
-// Command demo opens raftarium in a browser. It is the quickest start from a checkout, because it
-// builds only the page, whereas `raftarium web` first needs the whole native program.
+// Command demo opens raftarium in a browser. It's the quickest way to start from a checkout, because it builds only the
+// page, whereas `raftarium web` needs the whole native program first.
 //
-// This program is only a starter with few imports, so that it soon prints its first line. It then
-// builds the WebAssembly and the web server at the same time, and runs the server.
+// This program is just a launcher, with few imports so that it prints its first line quickly. It builds the WebAssembly
+// and the web server concurrently, then runs the server (see start.go).
 //
-// The server runs a third program, which draws the book, at each request for a chapter or a film. Both
-// native builds keep the user's compiler settings, so that they reuse the packages that "go run" has
-// compiled. The starter ends with "go run", the server ends with the starter, and both kill the compilers
-// that they have started.
+// For each request for a chapter or film, the server runs a third program that renders the book. Both native builds
+// keep the user's compiler settings, so they reuse the packages that "go run" compiled. The launcher exits when "go
+// run" does, the server exits when the launcher does, and both kill any compilers they started.
 package main
 
 import (
@@ -25,7 +24,7 @@ import (
 	"raftarium/internal/webstart"
 )
 
-// These are the exit statuses of raftarium for the same cases.
+// These exit statuses match raftarium's.
 const (
 	statusFailed = 1
 	statusMisuse = 2
@@ -42,7 +41,6 @@ Usage:
 For scenario files and all other commands: go run ./cmd/raftarium --help
 `
 
-// options contains the flags.
 type options struct {
 	addr   string
 	noOpen bool
@@ -56,9 +54,9 @@ func main() {
 	os.Exit(status)
 }
 
-// run serves the page until ctx ends, and returns the exit status.
+// run serves the page until ctx is cancelled, and returns the exit status.
 func run(ctx context.Context, args []string, stdout, stderr io.Writer) int {
-	o, err := parse(args)
+	o, err := parseFlags(args)
 	if errors.Is(err, flag.ErrHelp) {
 		fmt.Fprint(stdout, usage)
 		return 0
@@ -83,7 +81,7 @@ func run(ctx context.Context, args []string, stdout, stderr io.Writer) int {
 	return statusFailed
 }
 
-func parse(args []string) (o options, err error) {
+func parseFlags(args []string) (o options, err error) {
 	flags := flag.NewFlagSet("demo", flag.ContinueOnError)
 	flags.SetOutput(io.Discard)
 	flags.StringVar(&o.addr, "addr", webstart.DefaultAddr, "")

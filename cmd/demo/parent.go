@@ -10,12 +10,12 @@ import (
 	"time"
 )
 
-// parentCheck is the interval at which the demo checks that `go run` is still there.
-const parentCheck = 200 * time.Millisecond
+// parentPollInterval is how often to check that `go run` is still alive.
+const parentPollInterval = 200 * time.Millisecond
 
-// stopWithGoRun calls stop when the `go run` that started this program has ended. Scripts and editors
-// stop only that process, and it does not pass the signal on. A demo that was built as a file may outlive
-// its parent, for example under nohup.
+// stopWithGoRun arranges to call stop when the `go run` that started this program exits. Scripts and editors signal
+// only that process, and it doesn't forward the signal. A prebuilt binary is allowed to outlive its parent, for example
+// under nohup.
 func stopWithGoRun(stop func()) {
 	if !startedByGoRun(os.Args[0]) {
 		return
@@ -28,22 +28,22 @@ func stopWithGoRun(stop func()) {
 	}()
 }
 
-// The folders from which `go run` starts a program.
+// The directories that `go run` starts programs from.
 var (
-	// temporaryFolder is like /tmp/go-build1234/b001/exe.
+	// temporaryFolder matches paths like /tmp/go-build1234/b001/exe.
 	temporaryFolder = regexp.MustCompile(`/go-build\d+/b\d+/exe$`)
-	// cacheFolder is in the build cache, and has a SHA-256 hash in its name.
+	// cacheFolder matches a build cache directory, which is named after a SHA-256 hash.
 	cacheFolder = regexp.MustCompile(`/[0-9a-f]{2}/[0-9a-f]{64}-d$`)
 )
 
-// startedByGoRun reports whether the path of a program is one that `go run` chooses.
+// startedByGoRun reports whether the path program looks like a `go run` executable.
 func startedByGoRun(program string) bool {
 	folder := filepath.ToSlash(filepath.Dir(program))
 	return temporaryFolder.MatchString(folder) || cacheFolder.MatchString(folder)
 }
 
 func waitForParent(parent int) error {
-	if runtime.GOOS == "windows" { // an orphan keeps the ID of its parent there
+	if runtime.GOOS == "windows" { // on Windows, an orphan's parent ID doesn't change
 		process, err := os.FindProcess(parent)
 		if err == nil {
 			_, err = process.Wait()
@@ -51,7 +51,7 @@ func waitForParent(parent int) error {
 		return err
 	}
 	for os.Getppid() == parent {
-		time.Sleep(parentCheck)
+		time.Sleep(parentPollInterval)
 	}
 	return nil
 }

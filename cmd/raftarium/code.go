@@ -6,8 +6,8 @@ import (
 	"raftarium/tests/builtin"
 )
 
-// ourCode returns raftarium's own algorithm. It is the only place in this command that names it. To
-// run another algorithm, change this function.
+// ourCode returns raftarium's own implementation, with the seeded bugs. Nothing else in this package names it, so
+// change this function to run a different one.
 func ourCode() cluster.Code {
 	code := builtin.Code()
 	code.Bugs = catalog.Bugs()

@@ -1,9 +1,9 @@
 //go:build !js
 
-// Command raftarium is an aquarium for Raft: it runs a replicated key-value service in a simulated
-// network, in a window, in a browser, or without a picture.
+// Command raftarium is an aquarium for Raft: it runs a replicated key-value service on a simulated network, in a
+// window, a browser or a terminal.
 //
-// Package command describes the variants of the program for js/wasm and for the build tags.
+// See package command for the js/wasm variants and the build tags.
 package main
 
 import (
@@ -30,7 +30,7 @@ func main() {
 		Bundle:   cli.NewBundle(raftarium.Source, cli.Manual{Files: manualFiles, Sections: manualSections}),
 	}
 
-	// Every program has the commands of package cli, such as run, hunt and web. Only ours has these.
+	// Package cli provides the shared commands, such as run, hunt and web. Only raftarium itself adds these.
 	bare.Main(program,
 		mitlab.Command(),
 		grade.Command(),

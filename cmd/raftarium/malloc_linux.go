@@ -5,9 +5,9 @@ import (
 	"syscall"
 )
 
-// init restarts the program with one malloc arena if `ulimit -v` is set. Otherwise glibc reserves 64 MB
-// of addresses for each new thread, at any time, and the memory guard cannot know what is left. glibc
-// reads the setting only when a program starts.
+// init re-executes the program with a single malloc arena if `ulimit -v` is set. Otherwise glibc could reserve 64 MB of
+// address space for a new thread at any time, and the memory guard couldn't tell how much is left. glibc only reads the
+// setting at startup.
 func init() {
 	const setting = "MALLOC_ARENA_MAX"
 	var limit syscall.Rlimit
@@ -15,6 +15,6 @@ func init() {
 		return
 	}
 	if self, err := os.Executable(); err == nil {
-		_ = syscall.Exec(self, os.Args, append(os.Environ(), setting+"=1")) // on an error, this process continues
+		_ = syscall.Exec(self, os.Args, append(os.Environ(), setting+"=1")) // if this fails, just carry on
 	}
 }

@@ -1,7 +1,7 @@
 //go:build js && !viz
 
-// Command raftarium, in this variant, is the command for Node.js, without a picture. It cannot
-// grade or write a handout, because it cannot start other programs.
+// Command raftarium, in this build, is the command-line program for Node.js. It has no graphics, and it can't grade or
+// write handouts because it can't start subprocesses.
 package main
 
 import (
@@ -13,12 +13,12 @@ import (
 )
 
 func main() {
-	command.Main(command.Program{Code: ourCode()}, missing("lab"), missing("grade"), missing("try"), missing("handout"))
+	command.Main(command.Program{Code: ourCode()}, stubCommand("lab"), stubCommand("grade"), stubCommand("try"), stubCommand("handout"))
 }
 
-// missing returns a command that only refers to the native program. Without it, its name would be
-// read as the name of a scenario.
-func missing(name string) *cobra.Command {
+// stubCommand returns a command that just refers the user to the native program. Without it, name would be mistaken for
+// a scenario.
+func stubCommand(name string) *cobra.Command {
 	return &cobra.Command{
 		Use: name, Short: "Not in the build for Node.js", Hidden: true, DisableFlagParsing: true,
 		RunE: func(*cobra.Command, []string) error {

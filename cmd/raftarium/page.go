@@ -1,6 +1,6 @@
 //go:build js && viz
 
-// Command raftarium, in this variant, is the page of `raftarium web`.
+// Command raftarium, in this build, is the page that `raftarium web` serves.
 package main
 
 import "raftarium/cmd/raftarium/command"

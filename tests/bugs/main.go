@@ -1,9 +1,9 @@
-// Bugs makes the scenarios of the seeded bugs. Each is a run that violates only the property of its
-// bug, and that violates nothing with the rule on. A scenario that still does this stays unchanged.
+// Bugs generates the scenarios for the seeded bugs. Each scenario must violate only its bug's property, and must pass
+// with the rule switched back on. Existing scenarios that still qualify are left alone.
 //
 //	go run ./tests/bugs [-seeds N] [-tries N] [-again] [NAME...]
 //
-// Run it in the root folder of the checkout.
+// Run it from the repository root.
 package main
 
 import (
@@ -25,25 +25,25 @@ import (
 	"raftarium/tests/builtin"
 )
 
-// firstSeed differs from that of the lessons, so that they do not reveal an answer.
+// firstSeed avoids the lessons' seeds, so that a lesson doesn't give away an answer.
 const firstSeed = 1_000_001
 
 var dir = filepath.Join("tests", "bugs", "catalog")
 
 func main() {
-	m := maker{}
-	flag.Uint64Var(&m.seeds, "seeds", 1500, "how many seeds to try for a bug")
-	flag.IntVar(&m.tries, "tries", 3, "how many failing runs to compare")
-	flag.Uint64Var(&m.effort, "effort", 4_000_000, "the limit of the search for a smaller run, in events")
-	flag.BoolVar(&m.again, "again", false, "also regenerate scenarios that still work")
+	g := generator{}
+	flag.Uint64Var(&g.seeds, "seeds", 1500, "how many seeds to try for a bug")
+	flag.IntVar(&g.tries, "tries", 3, "how many failing runs to compare")
+	flag.Uint64Var(&g.effort, "effort", 4_000_000, "the limit of the search for a smaller run, in events")
+	flag.BoolVar(&g.again, "again", false, "also regenerate scenarios that still work")
 	flag.Parse()
-	m.code = builtin.Code()
+	g.code = builtin.Code()
 	missing := 0
 	for _, e := range catalog.Entries() {
 		if flag.NArg() > 0 && !slices.Contains(flag.Args(), e.Name) {
 			continue
 		}
-		what, err := m.make(e)
+		what, err := g.update(e)
 		if err != nil {
 			missing++
 			what = err.Error()
@@ -56,40 +56,40 @@ func main() {
 	}
 }
 
-type maker struct {
+type generator struct {
 	code  cluster.Code
 	seeds uint64
 	tries int
 	again bool
-	// effort is the limit of the search for a smaller scenario; see [hunt.Minimize].
+	// effort is the event budget for [hunt.Minimize].
 	effort uint64
 }
 
-// make ensures that a bug has a good scenario, and returns a description of it.
-func (m *maker) make(e catalog.Entry) (string, error) {
+// update regenerates e's scenario file if necessary, and returns a one-line summary.
+func (g *generator) update(e catalog.Entry) (string, error) {
 	file := filepath.Join(dir, e.Name+catalog.Suffix)
-	if text, err := os.ReadFile(file); err == nil && !m.again {
-		if s, err := m.shows(e, string(text)); err == nil {
-			return "unchanged: " + about(string(text), s), nil
+	if text, err := os.ReadFile(file); err == nil && !g.again {
+		if s, err := g.validate(e, string(text)); err == nil {
+			return "unchanged: " + describe(string(text), s), nil
 		}
-		if text, s := m.reseed(e, string(text)); s != nil {
-			return "new seed: " + about(text, s), os.WriteFile(file, []byte(text), 0o644)
+		if text, s := g.reseed(e, string(text)); s != nil {
+			return "new seed: " + describe(text, s), os.WriteFile(file, []byte(text), 0o644)
 		}
 	}
-	text, s, err := m.find(e)
+	text, s, err := g.find(e)
 	if err != nil {
 		return "", err
 	}
-	return about(text, s), os.WriteFile(file, []byte(text), 0o644)
+	return describe(text, s), os.WriteFile(file, []byte(text), 0o644)
 }
 
-// reseed searches for a seed with which an old scenario works again. This keeps its steps, and is
-// much faster than find. solved is nil if there is no such seed.
-func (m *maker) reseed(e catalog.Entry, old string) (best string, solved *bug.Solution) {
+// reseed looks for a seed that makes an old scenario work again. This preserves its steps and is much faster than find.
+// solved is nil if it finds none.
+func (g *generator) reseed(e catalog.Entry, old string) (best string, solved *bug.Solution) {
 	line := regexp.MustCompile(`(?m)^seed \d+$`)
-	for seed, tried := uint64(1), 0; seed <= m.seeds && tried < m.tries; seed++ {
+	for seed, tried := uint64(1), 0; seed <= g.seeds && tried < g.tries; seed++ {
 		text := line.ReplaceAllString(old, fmt.Sprint("seed ", seed))
-		if s, err := m.shows(e, text); err == nil {
+		if s, err := g.validate(e, text); err == nil {
 			if tried++; solved == nil || cost(text, s) < cost(best, solved) {
 				best, solved = text, s
 			}
@@ -98,7 +98,7 @@ func (m *maker) reseed(e catalog.Entry, old string) (best string, solved *bug.So
 	return best, solved
 }
 
-func about(text string, s *bug.Solution) string {
+func describe(text string, s *bug.Solution) string {
 	where := "outside the chains of causes"
 	if s.Caused {
 		where = "in a chain of causes"
@@ -107,10 +107,11 @@ func about(text string, s *bug.Solution) string {
 		strings.Count(text, "\n"), s.Violation.Event, s.First.ID, where, len(s.Wrong))
 }
 
-// shows checks a scenario: it must violate the right property, and nothing with the rule on.
-func (m *maker) shows(e catalog.Entry, text string) (*bug.Solution, error) {
+// validate checks that a scenario violates only e's property, passes with the rule on, and differs from the rule's
+// lesson.
+func (g *generator) validate(e catalog.Entry, text string) (*bug.Solution, error) {
 	b := cluster.Bug{Name: e.Name, Rule: e.Rule, Scenario: text}
-	code := m.code
+	code := g.code
 	code.Bugs = []cluster.Bug{b}
 	sc, err := bug.Scenario(code, &b)
 	if err != nil {
@@ -137,18 +138,17 @@ func (m *maker) shows(e catalog.Entry, text string) (*bug.Solution, error) {
 	return s, err
 }
 
-// sameSteps reports whether two scenarios have the same steps.
 func sameSteps(a, b string) bool {
 	_, a, _ = strings.Cut(a, "\n\n")
 	_, b, _ = strings.Cut(b, "\n\n")
 	return a == b && a != ""
 }
 
-// short is the number of lines of a scenario that is easy to read.
-const short = 32
+// goodEnoughCost ends the search early. A scenario with this many lines is easy to read.
+const goodEnoughCost = 32
 
-// cost returns a number for comparing scenarios; lower is better. It counts lines and events. A
-// first wrong event that is in no chain, or that is the violation itself, costs the most.
+// cost scores a scenario by its lines and events; lower is better. There's a heavy penalty if the first wrong event is
+// outside the causal chains, or is the violation itself.
 func cost(text string, s *bug.Solution) int {
 	n := strings.Count(text, "\n") + int(s.Violation.Event)/200
 	if !s.Caused {
@@ -160,41 +160,41 @@ func cost(text string, s *bug.Solution) int {
 	return n
 }
 
-// find searches for runs that violate the right property first, and reduces them. It prefers runs
-// in which the bug is the only disabled rule.
-func (m *maker) find(e catalog.Entry) (string, *bug.Solution, error) {
-	o := hunt.Default(m.code)
+// find hunts for runs that violate e's property first, minimises them, and returns the best. It prefers runs in which
+// only the bug's rule is disabled.
+func (g *generator) find(e catalog.Entry) (string, *bug.Solution, error) {
+	o := hunt.Default(g.code)
 	o.Without = []string{e.Rule}
 	spared := o.Spared
 	o.Spared = nil
-	text, s, err := m.findAmong(e, o, m.seeds/5)
+	text, s, err := g.findAmong(e, o, g.seeds/5)
 	if err != nil {
 		o.Spared = spared
-		text, s, err = m.findAmong(e, o, m.seeds)
+		text, s, err = g.findAmong(e, o, g.seeds)
 	}
 	return text, s, err
 }
 
-// findAmong is find for the given number of seeds of a hunt.
-func (m *maker) findAmong(e catalog.Entry, o hunt.Options, seeds uint64) (best string, solved *bug.Solution, err error) {
+// findAmong does one pass of find, with the given options and number of seeds.
+func (g *generator) findAmong(e catalog.Entry, o hunt.Options, seeds uint64) (best string, solved *bug.Solution, err error) {
 	tried, why := 0, errors.New("no seed shows it")
-	for seed := uint64(firstSeed); seed < firstSeed+seeds && tried < m.tries; seed++ {
-		r, err := hunt.Try(m.code, o, seed)
+	for seed := uint64(firstSeed); seed < firstSeed+seeds && tried < g.tries; seed++ {
+		r, err := hunt.Try(g.code, o, seed)
 		if err != nil {
 			return "", nil, err
 		}
 		if v, ok := r.First(); !ok || v.Property != e.Property {
 			continue
 		}
-		small, err := hunt.Minimize(m.code, r.Scenario, e.Property, hunt.Effort(m.effort), func(hunt.Minimal) bool { return true })
+		small, err := hunt.Minimize(g.code, r.Scenario, e.Property, hunt.Effort(g.effort), func(hunt.Minimal) bool { return true })
 		if err != nil {
 			continue
 		}
-		text, err := write(e, small.Scenario)
+		text, err := formatScenario(e, small.Scenario)
 		if err != nil {
 			return "", nil, err
 		}
-		s, err := m.shows(e, text)
+		s, err := g.validate(e, text)
 		if err != nil {
 			why = err
 			continue
@@ -202,7 +202,7 @@ func (m *maker) findAmong(e catalog.Entry, o hunt.Options, seeds uint64) (best s
 		if best == "" || cost(text, s) < cost(best, solved) {
 			best, solved = text, s
 		}
-		if tried++; cost(best, solved) <= short {
+		if tried++; cost(best, solved) <= goodEnoughCost {
 			break
 		}
 	}
@@ -212,8 +212,8 @@ func (m *maker) findAmong(e catalog.Entry, o hunt.Options, seeds uint64) (best s
 	return best, solved, nil
 }
 
-// write returns the text of a scenario that names the bug and not its rule.
-func write(e catalog.Entry, sc *script.Scenario) (string, error) {
+// formatScenario replaces sc's disabled rules with the bug's name, and returns its text.
+func formatScenario(e catalog.Entry, sc *script.Scenario) (string, error) {
 	sc.Config.Without, sc.Config.Bug = nil, e.Name
 	var b strings.Builder
 	_, err := sc.WriteTo(&b)

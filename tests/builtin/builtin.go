@@ -1,4 +1,4 @@
-// Package builtin connects raftarium's own Raft, server and client. Handouts omit it.
+// Package builtin bundles raftarium's own Raft, server and client. Handouts omit it.
 package builtin
 
 import (

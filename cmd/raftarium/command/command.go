@@ -1,30 +1,28 @@
-// Package command contains the raftarium command as a library. A short main package that passes its
-// machines to [Main] is a complete raftarium, with the desktop window, the page in a browser, runs
-// without a picture and the hunt.
+// Package command provides the raftarium command as a library. Pass your machines to [Main] from a short main package,
+// and you have a complete raftarium: the desktop window, the browser page, terminal runs and the hunt.
 //
 //	func main() {
 //		command.Main(command.Program{Code: cluster.Code{Raft: mine(), Server: theirs(), Client: theirs()}})
 //	}
 //
-// The build selects the variant of Main, as for raftarium itself:
+// What Main runs depends on the build, just as for raftarium itself:
 //
-//   - for js/wasm with the tag viz: the page
-//   - for js/wasm without that tag: the command for Node.js, without a picture
-//   - native: the command with a window
-//   - native with the tag headless: the command without a window, which links nothing of the interface
+//   - js/wasm with the viz tag: the browser page
+//   - js/wasm without it: the command line for Node.js, with no graphics
+//   - native: the command line and the desktop window
+//   - native with the headless tag: the command line only, with no UI code linked in
 package command
 
 import "raftarium/netsim/cluster"
 
-// Program describes a program that is built with this package.
+// Program configures [Main].
 type Program struct {
-	// Code contains the Raft, server and client code to run.
+	// Code is the Raft, server and client code to run.
 	Code cluster.Code
-	// Name is the command that starts the program. Replay commands and the help contain it: "go run
-	// ./tests/exercises/01-election". "" is "raftarium".
+	// Name is the command that starts the program, such as "go run ./tests/exercises/01-election". It appears in the
+	// help and in replay commands. The default is "raftarium".
 	Name string
-	// Package is the main package from which `web` builds the page, as an import path or relative
-	// to the directory of its module. "" is the running program, according to its build
-	// information.
+	// Package is the main package that `web` builds the page from, either as an import path or relative to the module
+	// root. It defaults to the running program's package, taken from its build information.
 	Package string
 }

@@ -8,8 +8,8 @@ import (
 	"raftarium/cmd/raftarium/command/bare"
 )
 
-// Main runs the program with the arguments of the process. more contains additional commands. Main
-// ends the process with the command's exit status.
+// Main runs the program with the process's command-line arguments, adding the subcommands in more. It never returns,
+// but exits with the command's status.
 func Main(p Program, more ...*cobra.Command) {
 	bare.Main(bare.Program{Code: p.Code, Name: p.Name, Package: p.Package, Window: Window(p), Pictures: Pictures()}, more...)
 }

@@ -9,10 +9,10 @@ import (
 	"raftarium/viz/app"
 )
 
-// Main is the page: only the visualizer. The page's address contains the run and its start time.
+// Main runs the visualizer in a browser. The page's URL specifies the run and its start time.
 func Main(p Program) {
 	if err := app.Run(app.Options{Code: p.Code}); err != nil {
-		// The loader shows this text.
+		// The page's loader displays this message.
 		fmt.Fprintln(os.Stderr, err)
 		os.Exit(1)
 	}

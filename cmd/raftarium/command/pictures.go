@@ -10,21 +10,21 @@ import (
 	"raftarium/cmd/internal/article"
 	"raftarium/cmd/internal/site/figures"
 	"raftarium/cmd/raftarium/command/bare"
-	_ "raftarium/cmd/raftarium/failure/pictures" // reports of violations have pictures
+	_ "raftarium/cmd/raftarium/failure/pictures" // adds images to violation reports
 	"raftarium/cmd/raftarium/internal/cli"
 	"raftarium/netsim/cluster/travel"
 	"raftarium/viz/draw"
 	"raftarium/viz/picture"
 	"raftarium/viz/picture/sheet"
-	_ "raftarium/viz/text/system" // captions in any script
+	_ "raftarium/viz/text/system" // system fonts, for captions in any language
 	"raftarium/viz/ui"
 )
 
 // pngScale is the number of pixels per point in a PNG file, enough for print.
 const pngScale = 2
 
-// Pictures returns the functions that draw the pictures of a program, for [bare.Program]. It returns the zero value in
-// a build without graphics.
+// Pictures returns the rendering functions for a [bare.Program]. In a build without graphics, it returns the zero
+// value.
 func Pictures() bare.Pictures {
 	p := cli.Pictures{Picture: writePicture, Sheet: writeSheet, Lesson: drawArticle, FirstScreen: writeFirstScreen}
 	for _, v := range picture.Views() {
@@ -72,7 +72,7 @@ func writeSheet(ctx context.Context, w io.Writer, d cli.Drawing) (warning string
 	return s.Failed, s.WriteHTML(w)
 }
 
-// writeFirstScreen writes the first frame of the page as an SVG image.
+// writeFirstScreen writes the page's first frame as SVG.
 func writeFirstScreen(ctx context.Context, w io.Writer, screen cli.Screen) error {
 	size := draw.Point{X: float32(screen.Width), Y: float32(screen.Height)}
 	p, err := figures.Screen(ctx, screen.Code, screen.Address, size, screen.Dark)

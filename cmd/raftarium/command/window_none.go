@@ -8,8 +8,8 @@ import (
 	"raftarium/cmd/raftarium/command/bare"
 )
 
-// Window returns nil: this variant has no window.
+// Window returns nil, because this build has no window.
 func Window(Program) func(context.Context, bare.Opening) error { return nil }
 
-// Pictures returns the zero value: this variant has no graphics.
+// Pictures returns the zero value, because this build has no graphics.
 func Pictures() bare.Pictures { return bare.Pictures{} }

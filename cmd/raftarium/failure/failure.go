@@ -1,5 +1,7 @@
-// Package failure finds the moment before a violation, and makes the link that opens it and the
-// report that explains it. The commands run, hunt and grade and the tests share it.
+// Package failure builds the links and reports that explain a violation. It's shared by run, hunt, grade and the tests.
+//
+// [First] and [Before] replay a scenario to find the position just before a violation, and [Link] turns that position
+// into a URL. [Report] describes the failure in text, and [Draw] illustrates it.
 package failure
 
 import (
@@ -16,49 +18,49 @@ import (
 	"raftarium/web/link"
 )
 
-// batch is the number of events between two checks of the context.
-const batch = 10_000
+// batchEvents is the number of events between cancellation checks.
+const batchEvents = 10_000
 
-// options keep no trace. The process limits the memory.
-var options = cluster.Options{Trace: -1, Memory: -1}
+// replayOptions disables the trace, and leaves memory limits to the process.
+var replayOptions = cluster.Options{Trace: -1, Memory: -1}
 
-// Violations runs a scenario until enough accepts its violations, or to its end, and returns them.
+// Violations runs sc until enough returns true or the scenario ends, and returns the violations found.
 func Violations(ctx context.Context, code cluster.Code, sc *script.Scenario, enough func([]check.Violation) bool) ([]check.Violation, error) {
-	s, err := cluster.Open(code, sc, options)
+	s, err := cluster.Open(code, sc, replayOptions)
 	if err != nil {
 		return nil, err
 	}
 	for !enough(s.Judge().Violations()) {
 		if ctx.Err() != nil {
-			return nil, interrupted(s)
+			return nil, interruptedError(s)
 		}
-		if s.AdvanceWithin(netsim.Time(sc.Config.For), batch) {
+		if s.AdvanceWithin(netsim.Time(sc.Config.For), batchEvents) {
 			return s.Final().Violations, nil
 		}
 	}
 	return s.Judge().Violations(), nil
 }
 
-func interrupted(s *cluster.Session) error {
+func interruptedError(s *cluster.Session) error {
 	return fmt.Errorf("interrupted at %s, on the way to the violation", s.Now())
 }
 
-// After runs a scenario up to an event, and returns the session directly after it.
+// After replays sc and returns the session just after the given event.
 func After(ctx context.Context, code cluster.Code, sc *script.Scenario, event netsim.EventID) (*cluster.Session, error) {
-	s, err := cluster.Open(code, sc, options)
+	s, err := cluster.Open(code, sc, replayOptions)
 	if err != nil {
 		return nil, err
 	}
 	for s.Events() < event && s.Step() {
-		if s.Events()%batch == 0 && ctx.Err() != nil {
-			return nil, interrupted(s)
+		if s.Events()%batchEvents == 0 && ctx.Err() != nil {
+			return nil, interruptedError(s)
 		}
 	}
 	return s, nil
 }
 
-// Before returns the moment one event before v, with the story of v open. v is violation number n
-// of the scenario, counted from 1.
+// Before returns the position one event before v, with v's explanation open. v must be sc's nth violation, counting
+// from 1.
 func Before(ctx context.Context, code cluster.Code, sc *script.Scenario, n int, v check.Violation) (link.Start, error) {
 	var text strings.Builder
 	if _, err := sc.WriteTo(&text); err != nil {
@@ -72,23 +74,23 @@ func Before(ctx context.Context, code cluster.Code, sc *script.Scenario, n int, 
 		Scenario: text.String(), At: s.Now().Duration(), Events: uint64(s.Events()),
 		Digest: Digest(s), About: story.Subject{Violation: n}.String(),
 	}
-	// The judge reports a stall only at the next event, and some violations only at the end.
-	for len(s.Judge().Violations()) < n && !s.AdvanceWithin(netsim.Time(sc.Config.For), batch) {
+	// The checkers only report a stall at the next event, and some violations only at the end.
+	for len(s.Judge().Violations()) < n && !s.AdvanceWithin(netsim.Time(sc.Config.For), batchEvents) {
 		if ctx.Err() != nil {
-			return link.Start{}, interrupted(s)
+			return link.Start{}, interruptedError(s)
 		}
 	}
 	start.Until = max(s.Now(), v.At).Duration()
 	return start, nil
 }
 
-// First returns the moment before the first violation of a property, and the number of this
-// violation. The number is 0 if the scenario does not show one.
+// First returns the position just before the first violation of p, and that violation's number. n is 0 if there is none
+// or the replay fails.
 func First(code cluster.Code, sc *script.Scenario, p check.Property) (start link.Start, n int) {
 	ctx := context.Background()
-	of := func(v check.Violation) bool { return v.Property == p }
-	list, err := Violations(ctx, code, sc, func(list []check.Violation) bool { return slices.ContainsFunc(list, of) })
-	i := slices.IndexFunc(list, of)
+	matches := func(v check.Violation) bool { return v.Property == p }
+	list, err := Violations(ctx, code, sc, func(list []check.Violation) bool { return slices.ContainsFunc(list, matches) })
+	i := slices.IndexFunc(list, matches)
 	if err != nil || i < 0 {
 		return start, 0
 	}
@@ -98,10 +100,10 @@ func First(code cluster.Code, sc *script.Scenario, p check.Property) (start link
 	return start, i + 1
 }
 
-// Digest returns the part of a session's digest that a link contains.
+// Digest returns the shortened session digest used in links.
 func Digest(s *cluster.Session) string { return fmt.Sprintf("%08x", s.Digest()>>32) }
 
-// At returns the value of the flag --at for the moment before violation number n.
+// At returns the --at value that opens a run just before its nth violation.
 func At(n int) string {
 	if n == 1 {
 		return "violation"
@@ -109,8 +111,7 @@ func At(n int) string {
 	return story.Subject{Violation: n}.String()
 }
 
-// Link returns the link to a moment in the page of the command web, or "" if the link would be too
-// long or the moment too late.
+// Link returns a URL that opens s in the page served by `web`, or "" if the URL would be too long or the time too late.
 func Link(s link.Start) string {
 	address := link.DefaultPage + "#" + s.Encode()
 	if len(address) >= link.MaxLink || max(s.At, s.Until) > link.MaxAt {
@@ -119,8 +120,8 @@ func Link(s link.Start) string {
 	return address
 }
 
-// Offer returns the line of a report for a result of [Link]. program is the command of the program
-// that has the failing code: the page of another program would compute another run.
+// Offer formats a result of [Link] as a report line. program must be the command that runs the failing code, because
+// any other program's page would compute a different run.
 func Offer(program, address string) string {
 	if address == "" {
 		return "the run is too long for a link: share its file"

@@ -12,25 +12,24 @@ import (
 	"raftarium/netsim/cluster/script"
 )
 
-// Pictures shows a violation as SVG images.
+// Pictures holds SVG images of a violation.
 type Pictures struct {
-	// SpaceTime has its causal chain.
+	// SpaceTime shows the causal chain.
 	SpaceTime string `json:"space_time,omitempty"`
-	// Histories has the operations that contradict each other. It is "" if there are none.
+	// Histories shows the contradictory operations. It is empty if there are none.
 	Histories string `json:"histories,omitempty"`
 }
 
-// Painter draws violation number n of a scenario. The run shows it by the time until.
+// Painter draws sc's nth violation, which must be detected by time until.
 type Painter func(ctx context.Context, code cluster.Code, sc *script.Scenario, n int, until time.Duration) (Pictures, error)
 
 var painter Painter
 
-// RegisterPainter sets the painter of the program. Package pictures calls it when it is linked. The
-// programs of students leave it out, because they must link fast.
+// RegisterPainter sets the Painter that [Draw] uses. Package pictures calls it on import. Students' programs omit that
+// package so that they link quickly.
 func RegisterPainter(p Painter) { painter = p }
 
-// Draw returns the pictures of a violation, as a [Painter] does. They are empty in a program without
-// one.
+// Draw calls the registered [Painter], or returns empty Pictures if there is none.
 func Draw(ctx context.Context, code cluster.Code, sc *script.Scenario, n int, until time.Duration) (Pictures, error) {
 	if painter == nil {
 		return Pictures{}, nil
@@ -38,18 +37,18 @@ func Draw(ctx context.Context, code cluster.Code, sc *script.Scenario, n int, un
 	return painter(ctx, code, sc, n, until)
 }
 
-// Keep writes the pictures beside the file of their scenario, and returns their names. It writes
-// nothing beside a device or a pipe.
+// Keep saves the images next to the scenario file and returns their paths. It does nothing unless scenario is a regular
+// file.
 func (p Pictures) Keep(scenario string) (files []string, err error) {
 	if info, err := os.Lstat(scenario); err != nil || !info.Mode().IsRegular() {
 		return nil, err
 	}
-	for _, one := range [...]struct{ view, svg string }{{"space-time", p.SpaceTime}, {"histories", p.Histories}} {
-		if one.svg == "" {
+	for _, image := range [...]struct{ view, svg string }{{"space-time", p.SpaceTime}, {"histories", p.Histories}} {
+		if image.svg == "" {
 			continue
 		}
-		name := strings.TrimSuffix(scenario, filepath.Ext(scenario)) + "-" + one.view + ".svg"
-		if err := os.WriteFile(name, []byte(one.svg), 0o666); err != nil {
+		name := strings.TrimSuffix(scenario, filepath.Ext(scenario)) + "-" + image.view + ".svg"
+		if err := os.WriteFile(name, []byte(image.svg), 0o666); err != nil {
 			return files, fmt.Errorf("cannot write the picture of the violation: %w", err)
 		}
 		files = append(files, name)

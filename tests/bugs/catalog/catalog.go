@@ -1,9 +1,8 @@
-// Package catalog contains the seeded bugs. Each has a user's report, a scenario that shows the
-// bug, and the missing rule. The package is for the staff and is never handed out. The bugs have
-// the names of fish, which reveal nothing.
+// Package catalog lists the seeded bugs. Each consists of a user's report, a scenario that reproduces it, and the
+// missing rule. The package is for course staff and is never handed out. Bugs are named after fish, so the names give
+// nothing away.
 //
-// The scenarios are runs that the hunt found and reduced. The command in tests/bugs makes them
-// again.
+// The scenarios are minimised runs from a hunt. To regenerate them, run tests/bugs.
 package catalog
 
 import (
@@ -16,10 +15,10 @@ import (
 //go:embed *.txt
 var files embed.FS
 
-// Suffix is the suffix of a bug's scenario file.
+// Suffix is the extension of a bug's scenario file.
 const Suffix = ".txt"
 
-// Entry is a bug with the property that its scenario violates first.
+// Entry describes a bug. Property is what its scenario violates first, and Noticed is the user's report.
 type Entry struct {
 	Name     string
 	Rule     string
@@ -27,7 +26,7 @@ type Entry struct {
 	Noticed  string
 }
 
-// Entries returns the bugs in the order of the interface. The caller may change the slice.
+// Entries returns the bugs in display order. The caller may modify the slice.
 func Entries() []Entry { return append([]Entry(nil), entries...) }
 
 // Bugs returns the bugs that have a scenario, for a cluster.Code.
@@ -36,7 +35,7 @@ func Bugs() []cluster.Bug {
 	for _, e := range entries {
 		text, err := files.ReadFile(e.Name + Suffix)
 		if err != nil {
-			continue // not made yet, which the tests report
+			continue // not generated yet; the tests report this
 		}
 		list = append(list, cluster.Bug{Name: e.Name, Noticed: e.Noticed, Scenario: string(text), Rule: e.Rule})
 	}

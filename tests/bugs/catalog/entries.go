@@ -2,7 +2,7 @@ package catalog
 
 import "raftarium/netsim/cluster/check"
 
-// entries is sorted by difficulty, the easiest first.
+// entries is sorted from easiest to hardest.
 var entries = []Entry{
 	{"anchovy", "one-vote-per-term", check.ElectionSafety,
 		`The dashboard showed two leaders in the same term for some time. Both sent heartbeats,

@@ -22,7 +22,7 @@ func TestScreenReadersAndTheKeyboard(t *testing.T) {
 	r.leader()
 	r.ok(r.Call("do", "append c1 x 1"))
 	r.ok(r.Call("advance", "1s"))
-	r.ok(r.Frames(settle))
+	r.ok(r.Frames(settleFrames))
 	r.part("the accessibility tree", accessibilityTree)
 	r.part("Tab visits the panels", tabVisitsThePanels)
 	r.part("the rules of axe-core", accessibilityRules)
@@ -72,7 +72,7 @@ func accessibilityRules(t *testing.T, r *rig) {
 	r.axe("the service")
 	r.click("tab/cluster")
 	r.ok(r.Key(kb.ArrowLeft, "i"))
-	r.ok(r.Frames(settle))
+	r.ok(r.Frames(settleFrames))
 	for _, id := range []string{"button/futures", "button/library", "feed/filter"} {
 		r.click(id)
 		r.labelled("dialog", "")
@@ -212,13 +212,13 @@ func tabVisitsThePanels(t *testing.T, r *rig) {
 		t.Fatalf("Tab leads to %q, want the inspector and the feed too", stops)
 	}
 	shift := func(typ input.DispatchKeyEventType) {
-		ctx, stop := r.soon()
+		ctx, stop := r.stepContext()
 		defer stop()
 		_, err := chromedp.Call(ctx, input.DispatchKeyEvent, input.DispatchKeyEventParams{
 			Type: typ, Key: "Shift", Code: "ShiftLeft", WindowsVirtualKeyCode: 16,
 		})
 		r.ok(err)
-		r.ok(r.Frames(settle))
+		r.ok(r.Frames(settleFrames))
 	}
 	shift(input.DispatchKeyEventTypeRawKeyDown)
 	defer shift(input.DispatchKeyEventTypeKeyUp)

@@ -29,13 +29,13 @@ func Find() error {
 	return ErrNoBrowser
 }
 
-// site builds the site with the program, once per process.
+// site builds the site once per process.
 var site = sync.OnceValues(func() (*web.Site, error) {
 	return web.Build(context.Background(), web.Options{Package: "./cmd/raftarium", Tags: "viz", Log: os.Stderr})
 })
 
-// Serve serves the page on its own port, and therefore with its own settings, until ctx ends. It
-// returns the address.
+// Serve serves the page until ctx is cancelled, and returns its URL. Each call uses a new port, and so gets separate
+// saved settings.
 func Serve(ctx context.Context) (string, error) {
 	s, err := site()
 	if err != nil {
@@ -56,15 +56,15 @@ func Serve(ctx context.Context) (string, error) {
 // Browser is a running Chromium. It reuses its tabs, because opening a window takes as long as
 // starting the program in it.
 type Browser struct {
-	ctx   context.Context
-	close []func()
+	ctx      context.Context
+	cleanups []func()
 
 	mu   sync.Mutex
-	idle []context.Context // the tabs without a page
+	idle []context.Context // blank tabs, ready for reuse
 }
 
-// take returns an empty tab, and creates one if necessary.
-func (b *Browser) take() (context.Context, error) {
+// acquireTab returns a blank tab, creating one if necessary.
+func (b *Browser) acquireTab() (context.Context, error) {
 	b.mu.Lock()
 	defer b.mu.Unlock()
 	if last := len(b.idle) - 1; last >= 0 {
@@ -73,13 +73,12 @@ func (b *Browser) take() (context.Context, error) {
 		return tab, nil
 	}
 	tab, end := chromedp.NewContext(b.ctx)
-	b.close = append([]func(){end}, b.close...)
-	// The first step starts the tab. The tab lives as long as the context of that step.
+	b.cleanups = append([]func(){end}, b.cleanups...)
+	// The first action opens the tab, which then lives as long as that action's context.
 	return tab, chromedp.Do(tab, chromedp.Navigate("about:blank"))
 }
 
-// leave returns a tab for reuse.
-func (b *Browser) leave(tab context.Context) {
+func (b *Browser) releaseTab(tab context.Context) {
 	b.mu.Lock()
 	defer b.mu.Unlock()
 	b.idle = append(b.idle, tab)
@@ -93,7 +92,7 @@ type Options struct {
 	Quick bool
 }
 
-// Start starts a headless Chromium with its own profile.
+// Start launches a headless Chromium with a temporary profile.
 func Start(ctx context.Context, o Options) (*Browser, error) {
 	if err := Find(); err != nil {
 		return nil, err
@@ -114,7 +113,7 @@ func Start(ctx context.Context, o Options) (*Browser, error) {
 	}
 	ctx, stop := chromedp.NewExecAllocator(ctx, flags...)
 	ctx, end := chromedp.NewContext(ctx)
-	b := &Browser{ctx: ctx, idle: []context.Context{ctx}, close: []func(){end, stop, func() { _ = os.RemoveAll(profile) }}}
+	b := &Browser{ctx: ctx, idle: []context.Context{ctx}, cleanups: []func(){end, stop, func() { _ = os.RemoveAll(profile) }}}
 	if err := chromedp.Do(ctx, chromedp.Navigate("about:blank")); err != nil {
 		b.Close()
 		return nil, fmt.Errorf("starting Chromium: %w", err)
@@ -122,9 +121,9 @@ func Start(ctx context.Context, o Options) (*Browser, error) {
 	return b, nil
 }
 
-// Close ends the browser.
+// Close shuts down the browser and deletes its profile.
 func (b *Browser) Close() {
-	for _, f := range b.close {
+	for _, f := range b.cleanups {
 		f()
 	}
 }

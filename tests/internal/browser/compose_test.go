@@ -15,12 +15,12 @@ import (
 // draft shows the unfinished text of an input method or of a dead key.
 func (r *rig) draft(text string) {
 	r.t.Helper()
-	ctx, stop := r.soon()
+	ctx, stop := r.stepContext()
 	defer stop()
 	end := int64(len(utf16.Encode([]rune(text))))
 	_, err := chromedp.Call(ctx, input.ImeSetComposition, input.ImeSetCompositionParams{Text: text, SelectionStart: end, SelectionEnd: end})
 	r.ok(err)
-	r.ok(r.Frames(settle))
+	r.ok(r.Frames(settleFrames))
 }
 
 // compose shows the drafts one after another, and finishes the last one.
@@ -30,11 +30,11 @@ func (r *rig) compose(drafts ...string) {
 	for _, text := range drafts[:last] {
 		r.draft(text)
 	}
-	ctx, stop := r.soon()
+	ctx, stop := r.stepContext()
 	defer stop()
 	_, err := chromedp.Call(ctx, input.InsertText, input.InsertTextParams{Text: drafts[last]})
 	r.ok(err)
-	r.ok(r.Frames(settle))
+	r.ok(r.Frames(settleFrames))
 }
 
 // holds waits until a field of the canvas has a text.

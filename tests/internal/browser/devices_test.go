@@ -28,14 +28,14 @@ func TestDevicesAsPeopleUseThem(t *testing.T) {
 func (r *rig) wheel(x, y, delta float64) {
 	r.t.Helper()
 	r.ok(r.do(chromedp.MouseEvent(input.DispatchMouseEventTypeMouseMoved, x, y)))
-	ctx, stop := r.soon()
+	ctx, stop := r.stepContext()
 	defer stop()
 	// A field with the value 0 would be omitted, but it is required.
 	_, err := chromedp.Call(ctx, input.DispatchMouseEvent, input.DispatchMouseEventParams{
 		Type: input.DispatchMouseEventTypeMouseWheel, X: x, Y: y, DeltaX: 1e-9, DeltaY: delta,
 	})
 	r.ok(err)
-	r.ok(r.Frames(settle))
+	r.ok(r.Frames(settleFrames))
 }
 
 // firstEntry returns the index of a server's first visible log entry.
@@ -59,7 +59,7 @@ func wheelOnLogs(t *testing.T, r *rig) {
 	r.ok(r.Call("advance", "10s"))
 	r.ok(r.Call("do", "load none"))
 	r.ok(r.Call("advance", "1s"))
-	r.ok(r.Frames(settle))
+	r.ok(r.Frames(settleFrames))
 	end := r.firstEntry()
 	x, y := r.node("logs").center()
 	for n := 1; n <= 3; n++ {
@@ -130,7 +130,7 @@ func interruptedPress(t *testing.T, r *rig) {
 	r.ok(r.do(chromedp.MouseEvent(input.DispatchMouseEventTypeMousePressed, x, y, chromedp.ButtonLeft, chromedp.ClickCount(1))))
 	_, err := Eval[bool](r.Page, `dispatchEvent(new Event('blur'))`)
 	r.ok(err)
-	r.ok(r.Frames(settle))
+	r.ok(r.Frames(settleFrames))
 	r.ok(r.do(chromedp.MouseEvent(input.DispatchMouseEventTypeMouseReleased, x, y, chromedp.ButtonLeft, chromedp.ClickCount(1))))
 	if s, err := r.State(); err != nil || len(s.Cuts) == 0 {
 		t.Errorf("the press counted as a click: %v, %v", s.Cuts, err)

@@ -1,18 +1,16 @@
-// Package browser operates the real page in a real browser. It serves the program in the same way
-// as `raftarium web` and opens it in a headless Chromium. It operates mouse, touch screen and
-// keyboard, and reads the state through window.raftarium. The tests press the real controls.
-// tests/tools/pictures takes the pictures of the documentation with this package.
+// Package browser drives the real page in a real browser. [Serve] serves it as `raftarium web` does, [Start] launches a
+// headless Chromium, and a [Page] sends mouse, touch and keyboard input to the real controls and reads the state
+// through window.raftarium. tests/tools/pictures also uses it to take the documentation's screenshots.
 //
-// A browser is slow, so test a rule of the interface in viz/app/shell. Add at most one case here, which
-// shows that the page is connected to it.
+// Browsers are slow, so test UI behaviour in viz/app/shell. Add at most one case here, to show that the page is wired
+// up to it.
 //
-// One short test each runs in Firefox and in WebKitGTK, with the mouse of a virtual display.
+// Firefox and WebKitGTK each get one short test, using the mouse on a virtual display.
 //
-// No test waits for a fixed time. A gesture waits for some frames between its parts, because the
-// program reads the input devices once per frame. Then the test polls for the effect of the
-// gesture.
+// Tests never sleep for a fixed time. A gesture waits a few frames between its steps, because the program reads input
+// once per frame, and the test then polls for the effect.
 //
-// The package needs the build tag "slow", because its library takes long to compile:
+// The package needs the "slow" build tag, because chromedp takes a long time to compile:
 //
 //	go test -tags slow ./tests/internal/browser
 package browser

@@ -25,7 +25,7 @@ func TestOpenAsksForAFile(t *testing.T) {
 			asked <- e
 		}
 	}))
-	ctx, stop := r.soon()
+	ctx, stop := r.stepContext()
 	defer stop()
 	_, err := chromedp.Call(ctx, pagedomain.SetInterceptFileChooserDialog, pagedomain.SetInterceptFileChooserDialogParams{Enabled: true})
 	r.ok(err)

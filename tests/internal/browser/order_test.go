@@ -45,7 +45,7 @@ func (r *rig) inOneFrame(events func()) {
 	events()
 	_, err = Eval[bool](r.Page, `releaseFrames()`)
 	r.ok(err)
-	r.ok(r.Frames(settle))
+	r.ok(r.Frames(settleFrames))
 }
 
 // send performs input without waiting for a frame.

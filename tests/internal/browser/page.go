@@ -19,45 +19,44 @@ import (
 	"github.com/chromedp/chromedp"
 )
 
-// View describes the screen and the settings of a visitor.
+// View describes a user's screen and preferences.
 type View struct {
 	Width, Height int     // in CSS pixels
-	Scale         float64 // device pixels per CSS pixel; 0 is 1
-	Touch         bool    // the screen is a touch screen
+	Scale         float64 // device pixels per CSS pixel; defaults to 1
+	Touch         bool    // emulate a touch screen
 	Light         bool    // the system prefers light colours
 	Calm          bool    // the system prefers reduced motion
-	// Settings contains the saved settings of an earlier visit, as JSON. "" is a first visit.
+	// Settings is the JSON saved by an earlier visit, or empty for a first visit.
 	Settings string
 	// Script runs before the page's own scripts.
 	Script string
 }
 
-// Visited contains the settings of a returning visitor, who has also closed the welcome strip.
+// Visited is the View.Settings of a returning user who has also closed the welcome strip.
 const Visited = `{"tourDone":true}`
 
-// Page is a tab with the program in it. Only one goroutine may use it.
+// Page is a tab running the program. It isn't safe for concurrent use.
 type Page struct {
 	ctx          context.Context
-	limit        time.Duration // see hanging
+	timeout      time.Duration // per step; normally stepTimeout
 	close        func()
 	scale        float64
 	script       pagedomain.ScriptIdentifier // the script that runs before the page's own
-	lastX, lastY float64                     // the place of the last click or tap: see avoidDoubleClick
+	lastX, lastY float64                     // the last click or tap, for avoidDoubleClick
 
 	mu       sync.Mutex // protects requests, which the connection's goroutine appends to
 	requests []string
 }
 
-// Requests returns the addresses that the page has requested so far.
+// Requests returns the URLs that the page has requested so far.
 func (p *Page) Requests() []string {
 	p.mu.Lock()
 	defer p.mu.Unlock()
 	return slices.Clone(p.requests)
 }
 
-// atFirstFrame records the time of the first frame, in milliseconds since the start of the
-// navigation.
-const atFirstFrame = `(() => {
+// firstFrameScript records when the first frame is drawn, in milliseconds since navigation started.
+const firstFrameScript = `(() => {
 	let api;
 	Object.defineProperty(window, 'raftarium', {
 		configurable: true,
@@ -66,27 +65,25 @@ const atFirstFrame = `(() => {
 	});
 })();`
 
-// hanging is the time after which the page counts as hanging. An answer takes a small fraction of
-// it, but a busy machine may delay it.
-const hanging = 2 * time.Minute
+// stepTimeout is how long to wait before deciding that the page has hung. It's generous, to allow for a busy machine.
+const stepTimeout = 2 * time.Minute
 
-// soon returns the context of a step. Its time limit prevents a hanging page from blocking all
-// tests.
-func (p *Page) soon() (context.Context, context.CancelFunc) {
-	return context.WithTimeout(p.ctx, p.limit)
+// stepContext returns a context with a timeout, so that a hung page can't block all the tests.
+func (p *Page) stepContext() (context.Context, context.CancelFunc) {
+	return context.WithTimeout(p.ctx, p.timeout)
 }
 
 // run performs an action on the page.
 func run[T any](p *Page, a chromedp.Action[T]) (T, error) {
-	ctx, stop := p.soon()
+	ctx, stop := p.stepContext()
 	defer stop()
 	return chromedp.Run(ctx, a)
 }
 
-// leaving is the time limit for leaving a page.
-const leaving = 20 * time.Second
+// unloadTimeout limits how long navigating away from a page may take.
+const unloadTimeout = 20 * time.Second
 
-// Open opens an address in its own tab and waits until the program is ready.
+// Open opens url in its own tab and waits until the program is ready.
 func (b *Browser) Open(url string, v View) (*Page, error) {
 	p, err := b.emptyPage(v)
 	if err != nil {
@@ -99,25 +96,25 @@ func (b *Browser) Open(url string, v View) (*Page, error) {
 	return p, nil
 }
 
-// emptyPage returns a tab that has the view, and has loaded nothing.
+// emptyPage returns a blank tab configured for v.
 func (b *Browser) emptyPage(v View) (*Page, error) {
-	tab, err := b.take()
+	tab, err := b.acquireTab()
 	if err != nil {
 		return nil, err
 	}
 	ctx, end := context.WithCancel(tab)
-	p := &Page{ctx: ctx, limit: hanging, scale: cmp.Or(v.Scale, 1)}
+	p := &Page{ctx: ctx, timeout: stepTimeout, scale: cmp.Or(v.Scale, 1)}
 	p.close = func() {
-		// The empty tab is reused. A tab whose program hangs is not.
-		soon, stop := context.WithTimeout(ctx, leaving)
+		// Blank the tab and reuse it, unless its program has hung.
+		unloadCtx, stop := context.WithTimeout(ctx, unloadTimeout)
 		defer stop()
-		err := chromedp.Do(soon, chromedp.Navigate("about:blank"))
+		err := chromedp.Do(unloadCtx, chromedp.Navigate("about:blank"))
 		if err == nil && p.script != "" {
-			_, err = chromedp.Call(soon, pagedomain.RemoveScriptToEvaluateOnNewDocument, pagedomain.RemoveScriptToEvaluateOnNewDocumentParams{Identifier: p.script})
+			_, err = chromedp.Call(unloadCtx, pagedomain.RemoveScriptToEvaluateOnNewDocument, pagedomain.RemoveScriptToEvaluateOnNewDocumentParams{Identifier: p.script})
 		}
 		end()
 		if err == nil {
-			b.leave(tab)
+			b.releaseTab(tab)
 		}
 	}
 	if err := p.prepare(v); err != nil {
@@ -143,7 +140,7 @@ func (p *Page) prepare(v View) error {
 	if v.Calm {
 		motion = "reduce"
 	}
-	before := atFirstFrame + v.Script
+	before := firstFrameScript + v.Script
 	if v.Settings != "" {
 		text, err := json.Marshal(v.Settings)
 		if err != nil {
@@ -151,7 +148,7 @@ func (p *Page) prepare(v View) error {
 		}
 		before += `if (localStorage.getItem('raftarium.settings') === null) localStorage.setItem('raftarium.settings', ` + string(text) + `);`
 	}
-	if v.Settings == Visited { // the welcome strip would move the picture after a test's first action
+	if v.Settings == Visited { // the welcome strip would shift the layout after a test's first action
 		before += `localStorage.setItem('raftarium.welcomed', 'yes');`
 	}
 	if err := chromedp.Listen(p.ctx, func(ev any) {
@@ -181,10 +178,10 @@ func (p *Page) prepare(v View) error {
 	return err
 }
 
-// Close closes the tab.
+// Close unloads the page and releases its tab.
 func (p *Page) Close() { p.close() }
 
-// Go loads an address and waits until the program is ready.
+// Go navigates to url and waits until the program is ready.
 func (p *Page) Go(url string) error {
 	if _, err := run(p, chromedp.Navigate(url)); err != nil {
 		return err
@@ -200,19 +197,17 @@ func (p *Page) Reload() error {
 	return p.Ready()
 }
 
-// Ready waits until the first frame is drawn. If the start fails, it returns the message of the
-// page.
+// Ready waits until the first frame is drawn. If startup fails, it returns the page's error message.
 func (p *Page) Ready() error {
-	said, err := Eval[string](p, `new Promise((done) => document.readyState !== 'loading' ? done() : addEventListener('DOMContentLoaded', done))
+	message, err := Eval[string](p, `new Promise((done) => document.readyState !== 'loading' ? done() : addEventListener('DOMContentLoaded', done))
 		.then(() => raftarium.ready).then(() => '', (e) => e.message || 'it failed')`)
-	if err == nil && said != "" {
-		err = fmt.Errorf("the page says: %s", said)
+	if err == nil && message != "" {
+		err = fmt.Errorf("the page says: %s", message)
 	}
 	return err
 }
 
-// Eval runs JavaScript in the page and returns its result. It waits for a promise, up to the time
-// limit of a step.
+// Eval runs JavaScript in the page and returns the result. It awaits a promise, up to the step timeout.
 func Eval[T any](p *Page, js string) (T, error) {
 	v, err := run(p, chromedp.Evaluate[T](js, func(e *runtime.EvaluateParams) { e.AwaitPromise = new(true) }))
 	if err != nil {
@@ -231,7 +226,7 @@ func (p *Page) Frames(n int) error {
 	return err
 }
 
-// Shot returns a picture of the tab as PNG.
+// Shot returns a PNG screenshot of the tab.
 func (p *Page) Shot() ([]byte, error) { return run(p, chromedp.CaptureScreenshot()) }
 
 // FirstFrame returns the time from the start of the navigation to the first frame.
@@ -240,7 +235,7 @@ func (p *Page) FirstFrame() (time.Duration, error) {
 	return time.Duration(ms * float64(time.Millisecond)), err
 }
 
-// State contains the fields of window.raftarium.state() that the tests need.
+// State holds the fields of window.raftarium.state() that the tests need.
 type State struct {
 	Time    float64
 	Seed    uint64
@@ -272,7 +267,7 @@ type State struct {
 	}
 }
 
-// State reads the state of the run.
+// State returns the run's current state.
 func (p *Page) State() (State, error) {
 	var s State
 	text, err := Eval[string](p, `raftarium.state()`)
@@ -282,7 +277,7 @@ func (p *Page) State() (State, error) {
 	return s, err
 }
 
-// Node is a node of the interface in the page's mirror for screen readers.
+// Node is a UI node in the mirror, the DOM copy of the interface for screen readers.
 type Node struct {
 	ID, Role, Label string
 	Disabled        bool
@@ -291,8 +286,8 @@ type Node struct {
 	X, Y, W, H float64
 }
 
-// nodes updates and reads the mirror.
-const nodes = `raftarium.mirror(), JSON.stringify([...document.querySelectorAll('#nodes [data-id]')].map((e) => ({
+// nodesScript refreshes the mirror and returns it as JSON.
+const nodesScript = `raftarium.mirror(), JSON.stringify([...document.querySelectorAll('#nodes [data-id]')].map((e) => ({
 	id: e.dataset.id, role: e.getAttribute('role') || 'text', label: e.getAttribute('aria-label') || e.textContent,
 	disabled: e.getAttribute('aria-disabled') === 'true',
 	focused: document.querySelector('canvas').getAttribute('aria-activedescendant') === e.id,
@@ -300,9 +295,9 @@ const nodes = `raftarium.mirror(), JSON.stringify([...document.querySelectorAll(
 	w: parseFloat(e.style.width) / raftariumHost.ratio(), h: parseFloat(e.style.height) / raftariumHost.ratio(),
 })))`
 
-// Nodes reads the mirror of the interface.
+// Nodes returns all the nodes in the mirror.
 func (p *Page) Nodes() ([]Node, error) {
-	text, err := Eval[string](p, nodes)
+	text, err := Eval[string](p, nodesScript)
 	if err != nil {
 		return nil, err
 	}
@@ -310,15 +305,15 @@ func (p *Page) Nodes() ([]Node, error) {
 	return list, json.Unmarshal([]byte(text), &list)
 }
 
-// Call calls a function of window.raftarium that takes a line and returns an error text.
+// Call calls a window.raftarium function that takes a string and returns an error message, or "" on success.
 func (p *Page) Call(function, argument string) error {
 	text, err := json.Marshal(argument)
 	if err != nil {
 		return err
 	}
-	said, err := Eval[string](p, fmt.Sprintf(`raftarium.%s(%s)`, function, text))
-	if err == nil && said != "" {
-		err = fmt.Errorf("%s(%q): %s", function, argument, said)
+	message, err := Eval[string](p, fmt.Sprintf(`raftarium.%s(%s)`, function, text))
+	if err == nil && message != "" {
+		err = fmt.Errorf("%s(%q): %s", function, argument, message)
 	}
 	return err
 }

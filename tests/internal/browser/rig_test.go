@@ -270,7 +270,7 @@ func (r *rig) more(section string) {
 		open := r.js(`document.querySelector('[data-id="fold/`+name+`"]').getAttribute('aria-expanded')`) == "true"
 		if open != (name == section) {
 			r.press("fold/" + name)
-			r.ok(r.Frames(settle))
+			r.ok(r.Frames(settleFrames))
 		}
 		if name == section {
 			return

@@ -83,7 +83,7 @@ func lateCopy(t *testing.T, r *rig) {
 	ask := func() {
 		r.js(`window.asked = null, raftarium.press('button/link')`)
 		r.until("a request to the clipboard", func() bool { return r.js("window.asked") != "null" })
-		r.ok(r.Frames(settle))
+		r.ok(r.Frames(settleFrames))
 		if saysCopied() {
 			t.Error("the page reports a copy before its result")
 		}

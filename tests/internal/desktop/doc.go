@@ -1,6 +1,5 @@
-// Package desktop tests the real window. It starts the program under an X server, usually its own
-// Xvfb. It operates the mouse and the keyboard through XTEST, and reads the state from the file
-// that RAFTARIUM_STATE names.
+// Package desktop tests the real window. It starts the program under an X server, usually a private Xvfb, sends mouse
+// and keyboard input through XTEST, and reads the state from the file named by RAFTARIUM_STATE.
 //
-// No test waits for a fixed time. Each polls for the effect of a gesture.
+// Tests poll for a gesture's effect rather than sleeping for a fixed time.
 package desktop

@@ -1,3 +1,3 @@
-// Package docs tests the documentation: the tables of the reference match the program, all
-// links have a target, and all scenarios parse.
+// Package docs tests the documentation: the reference tables must match the program, links must resolve, and scenarios
+// must parse.
 package docs

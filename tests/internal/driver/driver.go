@@ -1,5 +1,6 @@
-// Package driver advances a simulated cluster for a test. Package sim, the course suites and the
-// exams of the exercises share it. It names no algorithm, because it is part of the handout.
+// Package driver advances a simulated cluster for a test. [Run] waits for conditions, and [Report] describes failures.
+// Package sim, the course suites and the exercises' tests share it. It's part of the handout, so it can't import our
+// Raft.
 package driver
 
 import (
@@ -10,7 +11,7 @@ import (
 	"raftarium/netsim/cluster/script"
 )
 
-// Config returns the configuration of a cluster without clients, load or end.
+// Config returns a cluster configuration with no clients, workload or time limit.
 func Config(servers int, seed uint64) script.Config {
 	cfg := script.DefaultConfig()
 	cfg.Servers, cfg.Clients, cfg.Seed, cfg.For = servers, 0, seed, 0
@@ -18,17 +19,16 @@ func Config(servers int, seed uint64) script.Config {
 	return cfg
 }
 
-// Run is a session whose waits end at the first error of Check.
+// Run wraps a session with wait methods that stop as soon as Check fails.
 type Run struct {
 	*cluster.Session
-	// Check returns an error if the checkers have found a violation that counts.
+	// Check returns an error if the checkers found a violation that should fail the test.
 	Check func() error
-	// Completed receives each operation that completes during Until. It may perform actions.
+	// Completed is called for each operation that completes during Until. It may perform actions.
 	Completed func(*cluster.Completion)
 }
 
-// Until advances the run until done returns true, but at most to end. It calls done after each
-// event.
+// Until advances the run until done returns true or the time reaches end. It calls done after every event.
 func (r Run) Until(end netsim.Time, done func() bool) error {
 	var completed []cluster.Completion
 	for atEnd := false; !done() && !atEnd; {
@@ -45,8 +45,8 @@ func (r Run) Until(end netsim.Time, done func() bool) error {
 	return nil
 }
 
-// Poll advances the run until done returns true, but at most to end. It calls done once per
-// interval, which suits conditions that need a view of the cluster.
+// Poll is like Until, but calls done only once per interval, and doesn't call Completed. Use it for conditions that
+// need a cluster View.
 func (r Run) Poll(end netsim.Time, interval time.Duration, done func() bool) error {
 	for !done() && r.Now() < end {
 		for next := min(r.Now().Add(interval), end); r.Now() < next; {
@@ -59,15 +59,16 @@ func (r Run) Poll(end netsim.Time, interval time.Duration, done func() bool) err
 	return nil
 }
 
-// Never is the condition of a wait that lasts to its end.
+// Never is a done function that makes a wait run its full length.
 func Never() bool { return false }
 
-// Recorded returns a scenario that repeats the run up to now.
+// Recorded returns a scenario that reproduces the run so far.
 func (r Run) Recorded() *script.Scenario {
 	sc := r.Scenario()
 	sc.Config.For = max(r.Now().Duration(), time.Millisecond)
 	if loss := sc.Config.Loss; loss > 0 {
-		// The setting would end before For (see cluster.HealAt). An action lasts, and is one more event.
+		// The loss setting would expire before For (see cluster.HealAt), so use an action instead. That shifts every
+		// step by one event.
 		for i := range sc.Steps {
 			sc.Steps[i].Event++
 		}
@@ -76,18 +77,17 @@ func (r Run) Recorded() *script.Scenario {
 	return sc
 }
 
-// abort is the panic of Must. Its type tells a failed test from a panic of the code under test.
+// abort is Must's panic value. It distinguishes a test failure from a panic in the code under test.
 type abort struct{ err error }
 
-// Must ends the enclosing [Catch] with err, unless err is nil.
+// Must aborts the enclosing [Catch] if err is not nil.
 func Must(err error) {
 	if err != nil {
 		panic(abort{err})
 	}
 }
 
-// Catch runs the steps of a test and returns the error of the [Must] that ended them, or nil.
-// Other panics continue.
+// Catch runs steps and returns the error from any [Must] that aborts it. Other panics propagate.
 func Catch(steps func()) (err error) {
 	defer func() {
 		switch p := recover().(type) {

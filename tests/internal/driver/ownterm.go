@@ -6,8 +6,8 @@ import (
 	"raftarium/netsim/cluster"
 )
 
-// NoEntryOfItsTerm explains a stall under a leader that has no entry of its own term. It returns "" if the
-// leader has one, if its log is empty, or if nobody leads.
+// NoEntryOfItsTerm explains a stall under a leader with no entry from its own term. It returns "" if there is no
+// leader, or the leader's log is empty or has such an entry.
 func NoEntryOfItsTerm(v *cluster.View) string {
 	leader := v.Leader()
 	if leader == nil {

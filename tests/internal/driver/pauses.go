@@ -9,24 +9,23 @@ import (
 )
 
 const (
-	// MaxPause is the longest timer of a client for which a test waits.
+	// MaxPause is the longest client timer that tests will wait for.
 	MaxPause = check.MaxPause
-	// tryInterval gives the number of tries that a client with long pauses gets in a wait: 20 in a wait of 2 s.
-	tryInterval = 100 * time.Millisecond
-	// retryCheckInterval is the step in which a wait goes on while a client's timer runs.
+	// A slow client is allowed one attempt per attemptInterval of a wait, so 20 in 2 s.
+	attemptInterval = 100 * time.Millisecond
+	// retryCheckInterval is how far each call to Postpone extends a wait.
 	retryCheckInterval = 10 * time.Millisecond
 )
 
-// PauseAllowance returns the time by which a wait of length d grows, because a client of the run has paused
-// for longer than the default timeout, and has then retried. The wait has room for a fixed number of tries,
-// so a client that never turns to another server still fails.
+// PauseAllowance returns how much to extend a wait of length d, if a client has paused longer than the default timeout
+// before retrying. It allows for a fixed number of attempts, so a client that never tries another server still fails.
 func (r Run) PauseAllowance(d time.Duration) time.Duration {
-	tries := d / tryInterval
-	return max(tries*r.Judge().LongestRetryPause()-d, 0)
+	attempts := d / attemptInterval
+	return max(attempts*r.Judge().LongestRetryPause()-d, 0)
 }
 
-// Postpone returns the present end of a wait with the given deadline. It is a little after now while a client
-// is in a pause that began by the deadline, because the client may still retry when its timer expires.
+// Postpone returns a wait's effective deadline. While a client is in a pause that began by the deadline, it may still
+// retry, so an expired deadline moves to just after the current time.
 func (r Run) Postpone(deadline netsim.Time) netsim.Time {
 	if r.Now() >= deadline && r.Judge().AwaitsRetry(deadline) {
 		return r.Now().Add(retryCheckInterval)
@@ -34,8 +33,8 @@ func (r Run) Postpone(deadline netsim.Time) netsim.Time {
 	return deadline
 }
 
-// ExcessivePause returns a sentence that follows the text of a failed wait, if a client has set a timer longer
-// than [MaxPause]. Otherwise it returns "".
+// ExcessivePause returns a sentence to append to a timeout message if a client set a timer longer than [MaxPause], and
+// "" otherwise.
 func (r Run) ExcessivePause() string {
 	if r.LongestPause() <= MaxPause {
 		return ""

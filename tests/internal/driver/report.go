@@ -17,11 +17,11 @@ import (
 	"raftarium/web/link"
 )
 
-// testIndent is the indentation that go test adds to the lines of a message.
+// testIndent is how far go test indents a message's lines.
 const testIndent = 8
 
-// Report saves the run of a failed test, and returns its report. The link and the command of program
-// open the run one event before the first violation, or else at its end. hint may be "".
+// Report saves a failed test's scenario and returns a failure report. The report's link and command use program to open
+// the run just before the first violation, or at its end if there is none. hint is optional.
 func Report(program, test, hint string, code cluster.Code, sc *script.Scenario, violations []check.Violation) string {
 	file, err := Store(sc, fmt.Sprintf("%s-seed%d", test, sc.Config.Seed))
 	var text strings.Builder
@@ -36,7 +36,7 @@ func Report(program, test, hint string, code cluster.Code, sc *script.Scenario, 
 	at := start.At.String()
 	if len(violations) > 0 {
 		if before, n := failure.First(code, sc, violations[0].Property); n > 0 {
-			start, at, report.Captured = before, failure.At(n), draw(code, sc, file, n, before.Until)
+			start, at, report.Captured = before, failure.At(n), savePictures(code, sc, file, n, before.Until)
 		}
 		report.Examine(code, sc, violations[0])
 	} else {
@@ -52,8 +52,8 @@ func Report(program, test, hint string, code cluster.Code, sc *script.Scenario, 
 	return strings.TrimSuffix(report.Format(nil), "\n")
 }
 
-// draw saves the pictures of violation n beside the file of the scenario, and returns a line for each.
-func draw(code cluster.Code, sc *script.Scenario, file string, n int, until time.Duration) (lines []string) {
+// savePictures saves images of the nth violation next to file, and returns a report line for each.
+func savePictures(code cluster.Code, sc *script.Scenario, file string, n int, until time.Duration) (lines []string) {
 	var files []string
 	p, err := failure.Draw(context.Background(), code, sc, n, until)
 	if err == nil {
@@ -68,7 +68,7 @@ func draw(code cluster.Code, sc *script.Scenario, file string, n int, until time
 	return lines
 }
 
-// Store writes a scenario to a new temporary file and returns its name, which begins with name.
+// Store writes sc to a new temporary file prefixed with name, and returns its path.
 func Store(sc *script.Scenario, name string) (string, error) {
 	file, err := os.CreateTemp("", name+"-*.raft")
 	if err != nil {

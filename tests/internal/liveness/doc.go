@@ -1,3 +1,3 @@
-// Package liveness tests that a healthy, connected majority serves each client, and that the
-// verdict and the hunt notice if it does not.
+// Package liveness tests that a healthy, connected majority serves every client, and that the checkers and the hunt
+// notice when it doesn't.
 package liveness

@@ -1,3 +1,2 @@
-// Package scenarios plays the scenario files of docs/scenarios and checks the statements in their
-// headers.
+// Package scenarios plays the files in docs/scenarios and verifies the claims in their headers.
 package scenarios

@@ -14,11 +14,11 @@ import (
 	"time"
 )
 
-// stopLimit is the time that Xvfb gets to remove its socket before it is killed.
-const stopLimit = 30 * time.Second
+// stopTimeout is how long Xvfb gets to remove its socket before it is killed.
+const stopTimeout = 30 * time.Second
 
-// Start starts Xvfb with a screen of the given size in pixels, and returns the value for DISPLAY.
-// Xvfb ends with the test.
+// Start starts Xvfb with a screen of the given size in pixels, and returns the value for DISPLAY. The test's cleanup
+// stops it.
 func Start(t *testing.T, width, height int) string {
 	t.Helper()
 	// Xvfb chooses a free display and reports it through a pipe.
@@ -32,7 +32,7 @@ func Start(t *testing.T, width, height int) string {
 	cmd.ExtraFiles = []*os.File{w}
 	var output bytes.Buffer
 	cmd.Stderr = &output
-	cmd.WaitDelay = stopLimit
+	cmd.WaitDelay = stopTimeout
 	err = cmd.Start()
 	w.Close()
 	if err != nil {
@@ -47,10 +47,10 @@ func Start(t *testing.T, width, height int) string {
 	return ":" + strings.TrimSpace(number)
 }
 
-// stop ends Xvfb. Its errors say only that the process has already ended, or that a signal ended it.
+// stop shuts Xvfb down. It ignores errors, which only mean that Xvfb had already exited or was signalled.
 func stop(cmd *exec.Cmd) {
 	_ = cmd.Process.Signal(syscall.SIGTERM)
-	kill := time.AfterFunc(stopLimit, func() { _ = cmd.Process.Kill() })
+	kill := time.AfterFunc(stopTimeout, func() { _ = cmd.Process.Kill() })
 	defer kill.Stop()
 	_ = cmd.Wait()
 }

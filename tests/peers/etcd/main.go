@@ -1,4 +1,4 @@
-// Command etcd is raftarium with the Raft of etcd in place of its own. See docs/contributing/etcd.md.
+// Command etcd is raftarium with etcd's Raft in place of its own. See docs/contributing/etcd.md.
 package main
 
 import (

@@ -20,29 +20,29 @@ import (
 	"raftarium/kv/live"
 )
 
-// The systems.
+// The systems being compared.
 const (
 	ours      = "raftarium"
 	recording = "raftarium --record"
 	other     = "baseline"
 	etcd      = "etcd"
-	// etcd counts its timeout in heartbeat intervals, of which the first has already begun.
-	// With 100 ms, it waits 400 to 900 ms. With 10 ms, it waits 490 to 990 ms.
+	// etcd counts its timeout in ticks, and the first is already under way. So it waits 400 to 900 ms with 100 ms
+	// ticks, but 490 to 990 ms with 10 ms ticks.
 	etcdFineTicks = "etcd, 10 ms ticks"
 )
 
-// cluster is three processes with an election timeout of 500 ms to 1 s.
+// cluster is three server processes with an election timeout of 500 ms to 1 s.
 type cluster struct {
 	system, dir string
 	addresses   []string
 	servers     []*exec.Cmd
 	clients     []client
-	timedOut    atomic.Pointer[time.Time] // the first election timeout in the servers' logs
+	timedOut    atomic.Pointer[time.Time] // when a server first logged an election timeout
 }
 
 var timeoutLine = regexp.MustCompile("leader=nobody|is starting a new election")
 
-// Write receives the logs of the servers.
+// Write scans the servers' logs for election timeouts.
 func (c *cluster) Write(log []byte) (int, error) {
 	if now := time.Now(); timeoutLine.Match(log) {
 		c.timedOut.CompareAndSwap(nil, &now)
@@ -101,7 +101,7 @@ func (c *cluster) stop() {
 	check(os.RemoveAll(c.dir))
 }
 
-// leader waits for a leader, and returns its position and term.
+// leader waits for a leader and returns its index in c.servers and its term.
 func (c *cluster) leader() (int, uint64) {
 	ctx, cancel := context.WithTimeout(context.Background(), time.Minute)
 	defer cancel()
@@ -125,7 +125,7 @@ func (c *cluster) leader() (int, uint64) {
 	}
 }
 
-// processorTime returns the time that the servers and the clients have used.
+// processorTime returns the servers' and clients' total CPU time.
 func (c *cluster) processorTime() (total time.Duration) {
 	pids := []int{os.Getpid()}
 	for _, s := range c.servers {
@@ -139,7 +139,7 @@ func (c *cluster) processorTime() (total time.Duration) {
 	return total
 }
 
-// peakMemory returns the largest resident size that a server has had, in bytes.
+// peakMemory returns the highest peak RSS of any server, in bytes.
 func (c *cluster) peakMemory() (bytes int) {
 	for _, s := range c.servers {
 		_, rest, _ := strings.Cut(proc(s.Process.Pid, "status"), "VmHWM:")

@@ -1,10 +1,10 @@
-// Command service measures `raftarium serve` beside etcd, on Linux: three processes, fsync
-// on, values of 256 bytes, alternating runs. Clients connect to the leader. etcd also pays
-// for MVCC and gRPC. Run it in this folder, with TMPDIR on a real disk:
+// Command service benchmarks `raftarium serve` against etcd on Linux. The systems take turns, each with three
+// processes, fsync enabled and 256-byte values. Clients connect to the leader. etcd also pays for MVCC and gRPC. Run it
+// in this folder, with TMPDIR on a real disk:
 //
 //	go run .
 //
-// It prints each figure as a median with its range, and as a multiple of the row above.
+// It prints each measurement's median, range, and ratio to the row above.
 package main
 
 import (
@@ -81,11 +81,11 @@ func build(dir, name string) {
 	check(cmd.Run())
 }
 
-// compare prints the median and the range of each figure. Each run has a new cluster.
+// compare measures each system, using a fresh cluster every round, and prints the results.
 func compare(name string, rounds int, systems []string, measure func(*cluster) []float64, units ...string) {
 	fmt.Println(name)
 	if *baseline != "" {
-		systems = slices.Insert(systems, slices.Index(systems, ours), other) // a ratio refers to the row above
+		systems = slices.Insert(systems, slices.Index(systems, ours), other) // ratios are relative to the row above
 	}
 	figures := map[[2]string][]float64{}
 	for range rounds {
@@ -125,7 +125,7 @@ func parallel(n int, work func(ctx context.Context, i int)) {
 	workers.Wait()
 }
 
-// These limits end a run before its record is full, after which recording would be free.
+// These limits stop a run before its recording fills up, after which recording would cost nothing.
 const (
 	maxPuts = 80_000
 	maxGets = 300_000
@@ -143,7 +143,7 @@ func (w workload) run(c *cluster) []float64 {
 	switch w.kind {
 	case kv.Get:
 		limit = maxGets
-	case kv.CompareAndSwap: // it has two values
+	case kv.CompareAndSwap: // each operation carries two values
 		limit /= 2
 	}
 	begun, used := time.Now(), c.processorTime()
@@ -170,9 +170,9 @@ func (w workload) run(c *cluster) []float64 {
 	return []float64{n / time.Since(begun).Seconds(), float64((c.processorTime() - used).Microseconds()) / n}
 }
 
-// failover measures the time from the kill of the leader to the first successful put. A
-// new put starts every 10 ms, because etcd loses those that it forwards to a dead leader.
-// Most of that time is the random timeout. The second figure omits it.
+// failover measures the time from killing the leader to the first successful put. It starts a put every 10 ms, because
+// etcd loses those it forwards to a dead leader. The random election timeout dominates, so the second result excludes
+// it.
 func failover(c *cluster) []float64 {
 	ctx, cancel := context.WithTimeout(context.Background(), time.Minute)
 	defer cancel()
@@ -198,7 +198,7 @@ func failover(c *cluster) []float64 {
 	return []float64{float64(time.Since(begun).Milliseconds()), float64(time.Since(*c.timedOut.Load()).Milliseconds())}
 }
 
-// millionKeys writes 100 MB in scattered order, and then half of the keys again.
+// millionKeys writes 100 MB in scattered order, then overwrites half the keys.
 func millionKeys(c *cluster) []float64 {
 	const keys = 1_000_000
 	_, before := c.leader()

@@ -1,6 +1,5 @@
-// Digest makes a few runs of each kind and prints a line for each: the number of events, and the
-// digest of all events. The lines are the same on every platform. A test builds this program for
-// several platforms and compares the output.
+// Digest plays a few runs of each kind and prints their event counts and digests. The output must be identical
+// everywhere, so a test builds this program for several platforms and compares the results.
 package main
 
 import (

@@ -1,10 +1,10 @@
-// Lessons makes the scenarios of package lesson. For each rule of safety and liveness, it makes one
-// that violates the defended property while the rule is off. A scenario stays unchanged if it still
-// does this, and if no checker finds a violation with the rule on.
+// Lessons generates the scenarios in package lesson, one for each safety or liveness rule. A scenario must violate the
+// rule's property when the rule is off, and pass every checker when it's on. Existing scenarios that still qualify are
+// left alone.
 //
 //	go run ./tests/tools/lessons [-seeds N] [RULE...]
 //
-// Run it in the root folder of the checkout.
+// Run it from the repository root.
 package main
 
 import (
@@ -25,7 +25,7 @@ import (
 	"raftarium/tests/builtin"
 )
 
-// effort is the limit of the search for a smaller scenario, in events; see [hunt.Minimize].
+// effort is the event budget for [hunt.Minimize].
 const effort = 6_000_000
 
 var dir = filepath.Join("netsim", "cluster", "lesson")
@@ -42,7 +42,7 @@ func main() {
 		file := filepath.Join(dir, rule.Name+".txt")
 		text, err := os.ReadFile(file)
 		if err == nil {
-			if err = teaches(code, rule, string(text)); err == nil {
+			if err = validate(code, rule, string(text)); err == nil {
 				fmt.Printf("%-32s unchanged\n", rule.Name)
 				continue
 			}
@@ -52,7 +52,7 @@ func main() {
 			small, err = find(code, rule, *seeds)
 		}
 		if err == nil {
-			err = teaches(code, rule, small)
+			err = validate(code, rule, small)
 		}
 		if err == nil {
 			err = os.WriteFile(file, []byte(small), 0o644)
@@ -70,9 +70,8 @@ func main() {
 	}
 }
 
-// teaches checks a scenario: it must violate the property that the rule defends while the rule is
-// off, and nothing while it is on.
-func teaches(code cluster.Code, rule raft.Rule, text string) error {
+// validate checks that a scenario violates rule's property with the rule off, and passes with it on.
+func validate(code cluster.Code, rule raft.Rule, text string) error {
 	sc, err := script.Parse(strings.NewReader(text), rule.Name)
 	if err != nil {
 		return err
@@ -95,31 +94,30 @@ func teaches(code cluster.Code, rule raft.Rule, text string) error {
 	return nil
 }
 
-// reseed searches for a seed with which an old scenario works again. This keeps its steps, and is
-// much faster than find.
+// reseed looks for a seed that makes an old scenario work again. This preserves its steps and is much faster than find.
 func reseed(code cluster.Code, rule raft.Rule, old string, seeds uint64) (string, error) {
 	line := regexp.MustCompile(`(?m)^seed \d+$`)
 	for seed := uint64(1); seed <= seeds && line.MatchString(old); seed++ {
-		if text := line.ReplaceAllString(old, fmt.Sprint("seed ", seed)); teaches(code, rule, text) == nil {
+		if text := line.ReplaceAllString(old, fmt.Sprint("seed ", seed)); validate(code, rule, text) == nil {
 			return text, nil
 		}
 	}
 	return "", errors.New("no seed shows it")
 }
 
-// short is the number of lines of a scenario that is easy to read. If all are longer, the shortest
-// of tries scenarios is used.
+// find stops at the first scenario that fits in readableLines lines. Failing that, it picks the shortest of
+// maxCandidates scenarios.
 const (
-	short = 30
-	tries = 6
+	readableLines = 30
+	maxCandidates = 6
 )
 
-// find searches for runs that violate the property that the rule defends, and reduces them.
+// find hunts for runs that violate rule's property first, minimises them, and returns the shortest.
 func find(code cluster.Code, rule raft.Rule, seeds uint64) (best string, err error) {
 	tried := 0
 	o := hunt.Default(code)
 	o.Without = []string{rule.Name}
-	for seed := uint64(1); seed <= seeds && tried < tries; seed++ {
+	for seed := uint64(1); seed <= seeds && tried < maxCandidates; seed++ {
 		r, err := hunt.Try(code, o, seed)
 		if err != nil {
 			return "", err
@@ -127,20 +125,19 @@ func find(code cluster.Code, rule raft.Rule, seeds uint64) (best string, err err
 		if v, ok := r.First(); !ok || v.Property != check.Property(rule.Defends) {
 			continue
 		}
-		// A run that also fails with the rule on, because of a fast clock for example, is not a
-		// lesson about the rule.
+		// Skip runs that also fail with the rule on, say because of a fast clock. They teach nothing about the rule.
 		if m, err := hunt.Minimize(code, r.Scenario, check.Property(rule.Defends), effort, func(m hunt.Minimal) bool { return true }); err == nil {
-			text, err := write(m.Scenario)
+			text, err := formatScenario(m.Scenario)
 			if err != nil {
 				return "", err
 			}
-			if teaches(code, rule, text) != nil {
+			if validate(code, rule, text) != nil {
 				continue
 			}
 			if lines := strings.Count(text, "\n"); best == "" || lines < strings.Count(best, "\n") {
 				best = text
 			}
-			if tried++; strings.Count(best, "\n") <= short {
+			if tried++; strings.Count(best, "\n") <= readableLines {
 				break
 			}
 		}
@@ -151,7 +148,7 @@ func find(code cluster.Code, rule raft.Rule, seeds uint64) (best string, err err
 	return best, nil
 }
 
-func write(sc *script.Scenario) (string, error) {
+func formatScenario(sc *script.Scenario) (string, error) {
 	var b strings.Builder
 	_, err := sc.WriteTo(&b)
 	return b.String(), err

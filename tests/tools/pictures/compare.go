@@ -11,20 +11,20 @@ import (
 	"slices"
 )
 
-// Two renderings of the same picture differ slightly at the edges of shapes, and so do their palettes.
-// The mean colour of a small block hides this noise, but shows a changed letter. A shift is a change of
-// this mean, in one channel of 0 to 255.
+// Two renderings of the same image differ slightly in their palettes and at the edges of shapes. Averaging over small
+// blocks hides this noise but still reveals a changed letter. A shift is the change in one channel of a block's mean
+// colour, from 0 to 255.
 const (
 	blockSize = 4 // in pixels
-	// A strong shift is visible in a single block. Another palette alone causes up to 15.
+	// A strong shift is visible even in one block. A palette change alone causes shifts of up to 15.
 	strongShift = 16
-	// A faint shift is visible if it covers an area. Another palette causes it in up to 0.3% of the blocks.
+	// A faint shift is only visible over a larger area. A palette change causes one in up to 0.3% of blocks.
 	faintShift   = 4
 	faintPercent = 1
 )
 
-// looksTheSame reports whether two PNG files, or two GIF files, have no visible difference. A file that
-// cannot be decoded differs from all others.
+// looksTheSame reports whether two PNGs or two GIFs are visually identical. A file that can't be decoded only matches
+// itself.
 func looksTheSame(old, fresh []byte) bool {
 	if bytes.Equal(old, fresh) {
 		return true
@@ -58,7 +58,7 @@ func sameAnimation(old, fresh []byte) bool {
 	return true
 }
 
-// paintOver draws a frame on a screen, or on a new one if that is nil, and returns the screen.
+// paintOver draws frame over screen and returns screen, allocating it if it's nil.
 func paintOver(screen *image.RGBA, frame image.Image) *image.RGBA {
 	if screen == nil {
 		screen = image.NewRGBA(frame.Bounds())
@@ -89,7 +89,7 @@ func sameImage(a, b *image.RGBA) bool {
 	return 100*faint < faintPercent*blocks
 }
 
-// meanShift returns the largest difference between the mean colours of a block in two images.
+// meanShift returns the largest per-channel difference in block's mean colour between a and b.
 func meanShift(a, b *image.RGBA, block image.Rectangle) int {
 	var sums [3]int
 	for y := block.Min.Y; y < block.Max.Y; y++ {

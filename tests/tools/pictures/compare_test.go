@@ -26,7 +26,7 @@ func encoded(t *testing.T, img image.Image) []byte {
 	if err := png.Encode(&file, img); err != nil {
 		t.Fatal(err)
 	}
-	data, err := small(file.Bytes())
+	data, err := quantizePNG(file.Bytes())
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -104,7 +104,7 @@ func TestAnimationsAreComparedFrameByFrame(t *testing.T) {
 			frames = append(frames, label(text, background))
 		}
 		var file bytes.Buffer
-		if err := gif.EncodeAll(&file, &gif.GIF{Image: differences(frames), Delay: make([]int, len(frames))}); err != nil {
+		if err := gif.EncodeAll(&file, &gif.GIF{Image: deltaFrames(frames), Delay: make([]int, len(frames))}); err != nil {
 			t.Fatal(err)
 		}
 		return file.Bytes()

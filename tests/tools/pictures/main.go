@@ -1,15 +1,14 @@
 //go:build slow
 
-// Command pictures makes the pictures of the documentation. It plays scenarios of docs/scenarios in
-// the real page, in a headless Chromium, and saves the picture at chosen times. Run it in the root
-// folder of the checkout:
+// Command pictures takes the documentation's screenshots. It plays scenarios in the real page, in a headless Chromium,
+// and captures them at chosen times. Run it from the repository root:
 //
 //	go run -tags slow ./tests/tools/pictures [-out docs/pictures] [NAME...]
 //
-// Without names, it takes all pictures, and writes those that visibly changed. With names, or their
-// beginnings, it takes and writes only these.
+// By default it takes every screenshot, but only writes those that visibly changed. Given names or name prefixes, it
+// takes just those and always writes them.
 //
-// The name first-minute is the animation of the README, which needs no browser.
+// first-minute is the README's animation, which doesn't need a browser.
 package main
 
 import (
@@ -28,19 +27,18 @@ import (
 	"raftarium/web/link"
 )
 
-// shot describes a picture: a scenario, a time, and the selected node.
+// shot describes how to set up a screenshot.
 type shot struct {
-	name     string // the name of the picture: SUBJECT-SIZE-THEME
-	scenario string // the file name of the scenario, without .txt
-	steps    string // the text of a scenario that is not in the library
-	// until is the time of the picture. If violations is set, the picture is taken when there are
-	// that many violations.
+	name     string // in the form SUBJECT-SIZE-THEME
+	scenario string // a library scenario's file name, without .txt
+	steps    string // scenario text, used instead of scenario
+	// until is the virtual time of the screenshot. If violations is set, the run stops early once it has that many.
 	until      time.Duration
 	violations int
-	press      string   // the nodes that are clicked before the picture, with spaces between them
-	key        string   // the character that is typed before the picture, or ""
-	moves      []string // the nodes of moves that are played before the picture
-	// address replaces scenario and until. It must open a paused run.
+	press      string   // space-separated IDs of the nodes to click, after typing key
+	key        string   // an optional character to type, after the moves
+	moves      []string // node IDs of the puzzle moves to play first
+	// address is a link fragment to use instead of scenario and until. It must open a paused run.
 	address string
 }
 
@@ -65,13 +63,13 @@ var shots = []shot{
 	{name: "written-wide-light", address: link.Start{History: examHistory}.Encode()},
 }
 
-// The run of a first start with the effects of its buttons.
+// The run that a new user sees, and the steps that its buttons add.
 const (
 	burst     = "servers 5\nclients 5\nseed 53\nlatency 8ms..16ms\nworkload none\nwithout pre-vote leader-stickiness check-quorum\nat 500ms fire 5 x from A\n"
 	partition = "at 1s partition s4 s5 c1 | s1 s2 s3 c2 c3 c4 c5\nat 1s fire 5 x from F\n"
 )
 
-// The examples of docs/exams.md.
+// The examples from docs/exams.md.
 const (
 	examLogs    = "S1: 1 2 4\nS2: 1 2\nS3: 1 2\nS4: 1\nS5: 1 3\n"
 	examHistory = "initial x 0\nc1 0 4 put x 1\nc2 1 - append x 2\nc3 5 6 get x -> ?\n"
@@ -82,7 +80,7 @@ var sizes = map[string]browser.View{
 	"narrow": {Width: 390, Height: 664, Scale: 1, Touch: true},
 }
 
-// preview names the picture that is also the page's picture for previews of links.
+// preview names the screenshot that doubles as the page's link preview image.
 const preview = "partition-wide-dark"
 
 var docsPictures = filepath.Join("docs", "pictures")
@@ -96,7 +94,7 @@ func main() {
 	}
 }
 
-// run takes the pictures whose names begin with one of only, or all pictures if only is empty.
+// run takes the screenshots that match a prefix in only, or all of them if only is empty.
 func run(out string, only []string) error {
 	if err := checkNames(only); err != nil {
 		return err
@@ -145,7 +143,7 @@ func run(out string, only []string) error {
 	return nil
 }
 
-// checkNames returns an error if no picture begins with one of the names.
+// checkNames checks that each name is a prefix of some image's name.
 func checkNames(names []string) error {
 	all := []string{animation}
 	for _, s := range shots {
@@ -159,9 +157,9 @@ func checkNames(names []string) error {
 	return nil
 }
 
-// render returns a picture as a PNG file.
+// render returns s as a compact PNG.
 func render(ctx context.Context, b *browser.Browser, s shot) ([]byte, error) {
-	// Each picture has its own server, and therefore its own settings.
+	// Use a new server for each screenshot, so that saved settings don't carry over.
 	base, err := browser.Serve(ctx)
 	if err != nil {
 		return nil, err
@@ -172,17 +170,17 @@ func render(ctx context.Context, b *browser.Browser, s shot) ([]byte, error) {
 	words := strings.Split(s.name, "-")
 	v := sizes[words[len(words)-2]]
 	v.Light = words[len(words)-1] == "light"
-	v.Calm = true // without animations, which a picture could interrupt
+	v.Calm = true // avoid capturing an animation halfway through
 
-	data, err := take(b, base+"#"+address, v, s)
+	data, err := capture(b, base+"#"+address, v, s)
 	if err != nil {
 		return nil, err
 	}
-	return small(data)
+	return quantizePNG(data)
 }
 
-// take plays a scenario to the time of the shot and takes the picture.
-func take(b *browser.Browser, url string, v browser.View, s shot) ([]byte, error) {
+// capture opens url, sets the page up as s describes, and takes a screenshot.
+func capture(b *browser.Browser, url string, v browser.View, s shot) ([]byte, error) {
 	p, err := b.Open(url, v)
 	if err != nil {
 		return nil, err
@@ -215,18 +213,18 @@ func take(b *browser.Browser, url string, v browser.View, s shot) ([]byte, error
 		if pressed, err := browser.Eval[bool](p, fmt.Sprintf(`raftarium.press(%q)`, id)); err != nil || !pressed {
 			return nil, fmt.Errorf("%s cannot be pressed: %w", id, err)
 		}
-		if err := p.Frames(2); err != nil { // the next control may be new
+		if err := p.Frames(2); err != nil { // the next control may not exist yet
 			return nil, err
 		}
 	}
-	// Highlights of new things fade within a second.
+	// Wait for highlights to fade, which takes up to a second.
 	if err := p.Frames(20); err != nil {
 		return nil, err
 	}
 	return p.Shot()
 }
 
-// play advances the run to the time of a shot.
+// play advances the run to the point that s shows.
 func play(p *browser.Page, s shot) error {
 	// From here on, the run is paused and advances only on request.
 	if _, err := browser.Eval[bool](p, `raftarium.seek(1) === ''`); err != nil {

@@ -8,8 +8,8 @@ import (
 	"path/filepath"
 )
 
-// save writes a picture, unless the file looks the same already. Each new version of a picture stays in
-// the history for ever. With force, it writes the picture in any case.
+// save writes an image to path. Unless force is set, it keeps an existing file that looks the same, because every
+// version stays in the Git history forever.
 func save(path string, data []byte, force bool) error {
 	old, err := os.ReadFile(path)
 	if err == nil && !force && looksTheSame(old, data) {

@@ -11,12 +11,12 @@ import (
 	"slices"
 )
 
-// colours is the maximum number of colours in a PNG with a palette.
-const colours = 256
+// maxColours is the largest palette that PNG allows.
+const maxColours = 256
 
-// small encodes a picture with its own palette, which halves its size. The pictures have few
-// colours, so the difference is invisible.
-func small(data []byte) ([]byte, error) {
+// quantizePNG re-encodes a PNG with a custom palette, which halves its size. The screenshots use few colours, so the
+// difference is invisible.
+func quantizePNG(data []byte) ([]byte, error) {
 	img, err := png.Decode(bytes.NewReader(data))
 	if err != nil {
 		return nil, err
@@ -45,34 +45,33 @@ func small(data []byte) ([]byte, error) {
 	return b.Bytes(), err
 }
 
-// counted is a colour with the number of its pixels.
-type counted struct {
+// colourCount is a colour and the number of pixels that use it.
+type colourCount struct {
 	c color.RGBA
 	n int
 }
 
-// exact is the number of colours that stay unchanged: the most frequent ones, which fill areas. The
-// others are at the edges of shapes and letters.
-const exact = 128
+// exactColours is how many of the most frequent colours are kept exactly. They fill areas, while the rest appear at the
+// edges of shapes and letters.
+const exactColours = 128
 
-// palette takes the most frequent colours unchanged and chooses the others by median cut. It halves
-// the box of colours with the largest spread until there are enough boxes. Each box provides its
-// most frequent colour.
+// palette keeps the most frequent colours and picks the rest by median cut: it repeatedly halves the box with the
+// widest spread, then takes each box's most frequent colour.
 func palette(counts map[color.RGBA]int) color.Palette {
-	all := make([]counted, 0, len(counts))
+	all := make([]colourCount, 0, len(counts))
 	for c, n := range counts {
-		all = append(all, counted{c, n})
+		all = append(all, colourCount{c, n})
 	}
-	slices.SortFunc(all, func(a, b counted) int { return cmp.Or(-cmp.Compare(a.n, b.n), compare(a.c, b.c)) })
-	pal := make(color.Palette, 0, colours)
-	for _, x := range all[:min(exact, len(all))] {
+	slices.SortFunc(all, func(a, b colourCount) int { return cmp.Or(-cmp.Compare(a.n, b.n), compare(a.c, b.c)) })
+	pal := make(color.Palette, 0, maxColours)
+	for _, x := range all[:min(exactColours, len(all))] {
 		pal = append(pal, x.c)
 	}
 	if all = all[len(pal):]; len(all) == 0 {
 		return pal
 	}
-	boxes := [][]counted{all}
-	for len(pal)+len(boxes) < colours {
+	boxes := [][]colourCount{all}
+	for len(pal)+len(boxes) < maxColours {
 		worst, at, channel := 0, -1, 0
 		for i, b := range boxes {
 			for ch := range 3 {
@@ -85,24 +84,24 @@ func palette(counts map[color.RGBA]int) color.Palette {
 			break // each box contains one colour
 		}
 		b := boxes[at]
-		slices.SortStableFunc(b, func(x, y counted) int { return cmp.Compare(value(x.c, channel), value(y.c, channel)) })
+		slices.SortStableFunc(b, func(x, y colourCount) int { return cmp.Compare(channelValue(x.c, channel), channelValue(y.c, channel)) })
 		half := len(b) / 2
 		boxes[at] = b[:half]
 		boxes = append(boxes, b[half:])
 	}
 	for _, b := range boxes {
-		pal = append(pal, slices.MaxFunc(b, func(x, y counted) int { return cmp.Compare(x.n, y.n) }).c)
+		pal = append(pal, slices.MaxFunc(b, func(x, y colourCount) int { return cmp.Compare(x.n, y.n) }).c)
 	}
 	return pal
 }
 
-func value(c color.RGBA, channel int) uint8 { return [...]uint8{c.R, c.G, c.B}[channel] }
+func channelValue(c color.RGBA, channel int) uint8 { return [...]uint8{c.R, c.G, c.B}[channel] }
 
 // spread returns the range of a channel in a box of colours.
-func spread(b []counted, channel int) int {
+func spread(b []colourCount, channel int) int {
 	lo, hi := uint8(255), uint8(0)
 	for _, x := range b {
-		lo, hi = min(lo, value(x.c, channel)), max(hi, value(x.c, channel))
+		lo, hi = min(lo, channelValue(x.c, channel)), max(hi, channelValue(x.c, channel))
 	}
 	return int(hi) - int(lo)
 }

@@ -1,10 +1,9 @@
-// Seeds finds, for each rule of safety and liveness, the number of seeds that the hunt needs to
-// find a violation without that rule, with its default settings. It prints the table of `raftarium
-// rules`:
+// Seeds measures how many seeds a default hunt needs to find a violation with each safety or liveness rule disabled. It
+// prints the table that `raftarium rules` embeds:
 //
 //	go run ./tests/tools/seeds > cmd/raftarium/internal/cli/seeds.txt
 //
-// This command corrects the table in place. With -only, it keeps the lines of the other rules:
+// With -changed, it updates the table in place. Add -only to redo some rules and keep the other lines:
 //
 //	go run ./tests/tools/seeds -changed
 package main
@@ -43,7 +42,7 @@ func main() {
 
 func (s *search) write(changed bool) error {
 	if !changed {
-		return s.all(os.Stdout, nil)
+		return s.writeTable(os.Stdout, nil)
 	}
 	old, err := os.ReadFile(table)
 	if err != nil {
@@ -55,22 +54,21 @@ func (s *search) write(changed bool) error {
 		lines[name] = line
 	}
 	var text bytes.Buffer
-	if err := s.all(&text, lines); err != nil {
+	if err := s.writeTable(&text, lines); err != nil {
 		return err
 	}
 	return os.WriteFile(table, text.Bytes(), 0o644)
 }
 
-// search contains the parameters of a search.
 type search struct {
 	code  cluster.Code
 	limit uint64
 	only  string
 }
 
-// all writes the lines of all rules. It takes those of unselected rules from old. For the others it
-// searches from seed 1: even if the seed of an old line still fails, a lower one may fail too.
-func (s *search) all(w io.Writer, old map[string]string) error {
+// writeTable writes the table, copying the lines for unselected rules from old. It always searches from seed 1, because
+// even if the recorded seed still fails, a lower one may now fail too.
+func (s *search) writeTable(w io.Writer, old map[string]string) error {
 	const head = "# How many seeds `raftarium hunt --without RULE` needs, and what it names.\n# Made by: go run ./tests/tools/seeds > " + table + "\n"
 	if _, err := io.WriteString(w, head); err != nil {
 		return err
@@ -90,7 +88,7 @@ func (s *search) all(w io.Writer, old map[string]string) error {
 	return nil
 }
 
-// line searches for the seed of a rule and reports the progress.
+// line returns rule's line of the table, or "" if no seed fails. It logs progress to standard error.
 func (s *search) line(rule *raft.Rule) string {
 	begun := time.Now()
 	r, ok := s.firstFailure(rule.Name)
@@ -99,19 +97,19 @@ func (s *search) line(rule *raft.Rule) string {
 	case !ok:
 		fmt.Fprintf(os.Stderr, "%s: nothing in %d seeds and %v; it defends %s\n", rule.Name, s.limit, took, rule.Defends)
 		return ""
-	case !slices.Contains(names(&r), rule.Defends):
+	case !slices.Contains(propertyNames(&r), rule.Defends):
 		fmt.Fprintf(os.Stderr, "%s: seed %d after %v, which does not violate what it defends, %s\n", rule.Name, r.Seed, took, rule.Defends)
 	default:
 		fmt.Fprintf(os.Stderr, "%s: seed %d after %v\n", rule.Name, r.Seed, took)
 	}
-	return lineOf(rule.Name, &r)
+	return formatLine(rule.Name, &r)
 }
 
-func lineOf(rule string, r *hunt.Result) string {
-	return fmt.Sprintf("%s %d %s\n", rule, r.Seed, strings.Join(names(r), ", "))
+func formatLine(rule string, r *hunt.Result) string {
+	return fmt.Sprintf("%s %d %s\n", rule, r.Seed, strings.Join(propertyNames(r), ", "))
 }
 
-func names(r *hunt.Result) []string {
+func propertyNames(r *hunt.Result) []string {
 	list := make([]string, 0, 4)
 	for _, p := range r.Properties() {
 		list = append(list, string(p))
@@ -119,19 +117,18 @@ func names(r *hunt.Result) []string {
 	return list
 }
 
-// try makes the runs of a seed without a rule.
+// try runs one seed with the named rule disabled.
 func (s *search) try(without string, seed uint64) hunt.Result {
 	o := hunt.Default(s.code)
 	o.Without = []string{without}
 	r, err := hunt.Try(s.code, o, seed)
 	if err != nil {
-		panic(err) // the hunt makes only valid scenarios
+		panic(err) // the hunt only generates valid scenarios
 	}
 	return r.Result
 }
 
-// firstFailure searches for the lowest failing seed without a rule, up to the limit. It uses all
-// processors.
+// firstFailure uses all CPUs to find the lowest seed, up to s.limit, that fails with the named rule disabled.
 func (s *search) firstFailure(without string) (hunt.Result, bool) {
 	var mu sync.Mutex
 	var wg sync.WaitGroup

@@ -15,7 +15,7 @@ func TestALineOfALaterFailureIsCorrected(t *testing.T) {
 	var lines []string
 	for seed := uint64(1); seed <= s.limit && len(lines) < 2; seed++ {
 		if r := s.try(rule, seed); r.Failed() {
-			lines = append(lines, lineOf(rule, &r))
+			lines = append(lines, formatLine(rule, &r))
 		}
 	}
 	if len(lines) < 2 {
@@ -23,7 +23,7 @@ func TestALineOfALaterFailureIsCorrected(t *testing.T) {
 	}
 	const other = "retry-elsewhere 3 progress\n"
 	var table strings.Builder
-	if err := s.all(&table, map[string]string{rule: lines[1], "retry-elsewhere": other}); err != nil {
+	if err := s.writeTable(&table, map[string]string{rule: lines[1], "retry-elsewhere": other}); err != nil {
 		t.Fatal(err)
 	}
 	if want := lines[0] + other; !strings.HasSuffix(table.String(), want) {

@@ -1,7 +1,7 @@
 //go:build !js
 
-// Command book prints one page of the manual with its figures, or one film. The server of cmd/demo runs it
-// in the checkout, so that the server itself needs neither the simulation nor the graphics.
+// Command book prints one manual page with its figures, or one film. The demo server runs it in the checkout, so that
+// the server doesn't have to link the simulation or the graphics.
 package main
 
 import (

@@ -19,38 +19,39 @@ import (
 
 const bookPackage = "./cmd/demo/internal/book"
 
-// noticeDelay is the time for which a request waits for the figures before it gets the notice.
+// noticeDelay is how long a request waits for the figures before getting the notice instead.
 const noticeDelay = 3 * time.Second
 
-// notice stands in for a page whose figures are not ready. It reloads itself.
+// notice is a self-reloading placeholder for a page whose figures aren't ready.
 //
 //go:embed notice.html
 var notice []byte
 
-// drawer returns a page of the manual with its figures, or one of its films.
-type drawer func(name string) ([]byte, error)
+// renderFunc renders the named manual page, including its figures, or film.
+type renderFunc func(name string) ([]byte, error)
 
-// manualFiles returns the files of the manual in a checkout. A chapter or a film is drawn anew for each
-// request, so that the visualizer never waits for it, and an author sees each edit after a reload.
-func manualFiles(dir string, draw drawer, log io.Writer) (map[string]func() ([]byte, error), error) {
+// manualFiles returns the manual's files for the checkout in dir. Chapters and films are rendered on every request, so
+// the visualizer never waits for them and authors see their edits on reload.
+func manualFiles(dir string, render renderFunc, log io.Writer) (map[string]func() ([]byte, error), error) {
 	files, err := manual.Files(os.DirFS(dir), manual.Options{})
 	if err != nil {
 		return nil, err
 	}
 	for _, name := range manual.DrawnFiles() {
 		if path.Ext(name) == ".html" {
-			page := backgroundPage{produce: func() ([]byte, error) { return drawPage(dir, name, draw, log) }}
+			page := backgroundPage{produce: func() ([]byte, error) { return renderPage(dir, name, render, log) }}
 			files[name] = page.get
 		} else {
-			files[name] = func() ([]byte, error) { return draw(name) }
+			files[name] = func() ([]byte, error) { return render(name) }
 		}
 	}
 	return files, nil
 }
 
-// drawPage returns a page with its figures. If that fails, the page has links in their place, and log gets the reason.
-func drawPage(dir, name string, draw drawer, log io.Writer) ([]byte, error) {
-	page, err := draw(name)
+// renderPage returns a page with its figures. If rendering fails, it logs the reason and falls back to links in place
+// of the figures.
+func renderPage(dir, name string, render renderFunc, log io.Writer) ([]byte, error) {
+	page, err := render(name)
 	if err == nil {
 		return page, nil
 	}
@@ -63,56 +64,56 @@ func drawPage(dir, name string, draw drawer, log io.Writer) ([]byte, error) {
 	return withLinks[name]()
 }
 
-// backgroundPage is a page that may take longer to produce than a reader should wait for a reply.
+// backgroundPage renders a slow page in the background, so that readers get a prompt response.
 type backgroundPage struct {
 	produce func() ([]byte, error)
 
 	mu      sync.Mutex
-	pending *production // no request has got its result yet
+	pending *renderJob // the job whose result hasn't been served yet, or nil
 }
 
-// production is one call of produce. Its results are valid once done is closed.
-type production struct {
+// renderJob is one call to produce. page and err are valid once done is closed.
+type renderJob struct {
 	done chan struct{}
 	page []byte
 	err  error
 }
 
-// get returns the page, or the notice if that is not ready in time. The request after a notice gets the result of
-// the same production, and the request after a result starts a new one.
+// get returns the page, or the notice if the page isn't ready within noticeDelay. Requests share the pending job until
+// its result is served, and the next request then starts a new one.
 func (b *backgroundPage) get() ([]byte, error) {
-	p := b.start()
+	job := b.start()
 	select {
-	case <-p.done:
+	case <-job.done:
 		b.mu.Lock()
 		defer b.mu.Unlock()
-		if b.pending == p {
+		if b.pending == job {
 			b.pending = nil
 		}
-		return p.page, p.err
+		return job.page, job.err
 	case <-time.After(noticeDelay):
 		return notice, nil
 	}
 }
 
-// start returns the pending production, or starts one.
-func (b *backgroundPage) start() *production {
+// start returns the pending job, starting one if necessary.
+func (b *backgroundPage) start() *renderJob {
 	b.mu.Lock()
 	defer b.mu.Unlock()
 	if b.pending == nil {
-		p := &production{done: make(chan struct{})}
-		b.pending = p
+		job := &renderJob{done: make(chan struct{})}
+		b.pending = job
 		go func() {
-			defer close(p.done)
-			p.page, p.err = b.produce()
+			defer close(job.done)
+			job.page, job.err = b.produce()
 		}()
 	}
 	return b.pending
 }
 
-// drawWithGo returns a drawer that builds and runs bookPackage. It draws one page at a time, so that only
-// the first one compiles that program.
-func drawWithGo(ctx context.Context, dir string) drawer {
+// goRunRenderer returns a renderFunc that invokes `go run` on bookPackage. It serialises calls, so that only the first
+// has to compile the program.
+func goRunRenderer(ctx context.Context, dir string) renderFunc {
 	var oneAtATime sync.Mutex
 	return func(name string) ([]byte, error) {
 		oneAtATime.Lock()

@@ -8,9 +8,9 @@ import (
 )
 
 // systemAlert returns a function that shows an error in a message box, or nil if the user can read standard error.
-// After a double click they can't, because the console closes with the program, or even at its start.
+// After a double click they can't, because the console closes with the program, or even at startup.
 func systemAlert() func(message string) {
-	kind, _ := windows.GetFileType(windows.Stderr) // the kind is "unknown" after an error
+	kind, _ := windows.GetFileType(windows.Stderr) // on error, kind is "unknown"
 	isRedirected := kind == windows.FILE_TYPE_DISK || kind == windows.FILE_TYPE_PIPE
 	if isRedirected || sharesConsole() {
 		return nil
@@ -29,5 +29,5 @@ func sharesConsole() bool {
 func showMessageBox(message string) {
 	text := windows.StringToUTF16Ptr(strings.ReplaceAll(message, "\x00", ""))
 	title := windows.StringToUTF16Ptr("raftarium")
-	_, _ = windows.MessageBox(0, text, title, windows.MB_ICONERROR|windows.MB_SETFOREGROUND) // there is nowhere else to report to
+	_, _ = windows.MessageBox(0, text, title, windows.MB_ICONERROR|windows.MB_SETFOREGROUND) // there's nowhere left to report an error
 }

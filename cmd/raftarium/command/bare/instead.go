@@ -12,22 +12,20 @@ import (
 	"time"
 )
 
-// patience is the time before the program is asked to end, and again before it is killed.
-// raftarium's own programs need less. A server needs the most, 3 s.
-const patience = 5 * time.Second
+// shutdownTimeout is how long to wait before interrupting the child, and again before killing it. raftarium's own
+// programs exit sooner: a server is the slowest, at 3 s.
+const shutdownTimeout = 5 * time.Second
 
-// shellStatus plus the number of a signal is the exit status of a program that the signal ended, as
-// a shell reports it.
-const shellStatus = 128
+// signalExitBase plus n is the exit status that shells report for a process killed by signal n.
+const signalExitBase = 128
 
-// Instead runs another program in place of this one, with the same output. It returns nil, the
-// [Status] with which the program ended, or the error that prevented it from running.
+// Instead delegates to another program, running it as a child that reads from in and shares this process's output. It
+// returns nil on success, a [Status] with the child's exit status, or the error that kept it from running.
 //
-// When ctx ends, the program must end too. It receives a SIGTERM if this process received one. A
-// terminal sends an interrupt to both processes, and a second interrupt would disturb the program's
-// cleanup. The program therefore receives an interrupt only if it still runs after 5 s, and it is
-// killed after another 5 s. On Windows a program cannot ask another to end, so the console is the
-// only source of an interrupt there.
+// When ctx is cancelled, Instead shuts the child down. It forwards a SIGTERM immediately. A terminal sends Ctrl+C to
+// both processes, however, and a second interrupt would disrupt the child's cleanup. So Instead only interrupts the
+// child if it's still running after 5 s, and kills it after another 5 s. On Windows, only the console can interrupt the
+// child.
 func Instead(ctx context.Context, in io.Reader, program string, args ...string) error {
 	cmd := exec.Command(program, args...)
 	cmd.Stdin, cmd.Stdout, cmd.Stderr = in, os.Stdout, os.Stderr
@@ -37,20 +35,20 @@ func Instead(ctx context.Context, in io.Reader, program string, args ...string) 
 		signal.Stop(terms)
 		close(terms)
 	}()
-	return instead(ctx, cmd, requests(terms, time.Now), time.After)
+	return runChild(ctx, cmd, debounce(terms, time.Now), time.After)
 }
 
-// sameRequest is the time within which several signals count as one request to end. timeout, for
-// example, sends a signal to its program and then to the process group of both.
-const sameRequest = 300 * time.Millisecond
+// signalDebounce is the period within which repeated signals count as one. For example, timeout(1) signals its child
+// and then their shared process group.
+const signalDebounce = 300 * time.Millisecond
 
-// requests passes on the first signal of each request, until signals is closed.
-func requests(signals <-chan os.Signal, now func() time.Time) <-chan os.Signal {
-	first := make(chan os.Signal, 2) // no reader waits for a third
+// debounce forwards the first signal of each burst, until signals is closed.
+func debounce(signals <-chan os.Signal, now func() time.Time) <-chan os.Signal {
+	first := make(chan os.Signal, 2) // nobody reads a third signal
 	go func() {
 		var last time.Time
 		for s := range signals {
-			if at := now(); at.Sub(last) > sameRequest {
+			if at := now(); at.Sub(last) > signalDebounce {
 				last = at
 				select {
 				case first <- s:
@@ -62,9 +60,9 @@ func requests(signals <-chan os.Signal, now func() time.Time) <-chan os.Signal {
 	return first
 }
 
-// instead is Instead for a command. terms receives the SIGTERMs of this process.
-func instead(ctx context.Context, cmd *exec.Cmd, terms <-chan os.Signal, after func(time.Duration) <-chan time.Time) error {
-	cmd.WaitDelay = 2 * time.Second // processes that the program started may keep its pipes open
+// runChild implements Instead. terms delivers this process's SIGTERMs, and after stands in for time.After.
+func runChild(ctx context.Context, cmd *exec.Cmd, terms <-chan os.Signal, after func(time.Duration) <-chan time.Time) error {
+	cmd.WaitDelay = 2 * time.Second // grandchildren may keep the pipes open
 	if err := cmd.Start(); err != nil {
 		return err
 	}
@@ -74,13 +72,13 @@ func instead(ctx context.Context, cmd *exec.Cmd, terms <-chan os.Signal, after f
 	select {
 	case err = <-ended:
 	case <-ctx.Done():
-		err = end(cmd.Process, ended, terms, after)
+		err = stopChild(cmd.Process, ended, terms, after)
 	}
 	if cmd.ProcessState == nil {
 		return err
 	}
 	if by, ok := cmd.ProcessState.Sys().(syscall.WaitStatus); ok && by.Signaled() && (by.Signal() == syscall.SIGINT || by.Signal() == syscall.SIGTERM) {
-		return Status(shellStatus + int(by.Signal())) // this program ends in the same way
+		return Status(signalExitBase + int(by.Signal())) // this process will die from the same signal
 	}
 	if !cmd.ProcessState.Exited() {
 		return err
@@ -91,22 +89,22 @@ func instead(ctx context.Context, cmd *exec.Cmd, terms <-chan os.Signal, after f
 	return nil
 }
 
-// end ends a program and returns its error. It first gives the program time to end by itself. It
-// ignores errors of Signal, because the program has then ended, or this is Windows.
-func end(p *os.Process, ended <-chan error, terms <-chan os.Signal, after func(time.Duration) <-chan time.Time) error {
+// stopChild gives p time to exit, then signals it, and finally kills it. It returns the result from ended. Errors from
+// Signal are ignored: either p has already exited, or we're on Windows.
+func stopChild(p *os.Process, ended <-chan error, terms <-chan os.Signal, after func(time.Duration) <-chan time.Time) error {
 	select {
 	case err := <-ended:
 		return err
 	case sig := <-terms:
 		_ = p.Signal(sig)
-	case <-after(patience):
+	case <-after(shutdownTimeout):
 		_ = p.Signal(os.Interrupt)
 	}
 	select {
 	case err := <-ended:
 		return err
-	case <-terms: // a second request kills at once, as for this program
-	case <-after(patience):
+	case <-terms: // a second signal kills immediately, as it would for this process
+	case <-after(shutdownTimeout):
 	}
 	_ = p.Kill()
 	return <-ended

@@ -119,7 +119,7 @@ func TestAProgramInsteadOfThisOneIsAskedToEnd(t *testing.T) {
 				return out
 			}
 			ended := make(chan error, 1)
-			go func() { ended <- instead(ctx, cmd, terms, after) }()
+			go func() { ended <- runChild(ctx, cmd, terms, after) }()
 			if line, err := lines.ReadString('\n'); line != "ready\n" {
 				t.Fatalf("it said %q, %v", line, err)
 			}

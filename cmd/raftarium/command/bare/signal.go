@@ -12,23 +12,22 @@ import (
 	"raftarium/cmd/raftarium/internal/cli"
 )
 
-// interrupt is the cause of a cancelled context: a signal that asks the program to end.
+// interrupt is the cancellation cause of a context that a signal cancelled.
 type interrupt struct {
 	signal syscall.Signal
-	// ignored reports that the signal was ignored when this program started. A shell script starts
-	// its background jobs in this way.
+	// ignored is set if the signal was being ignored at startup, as in a shell script's background jobs.
 	ignored bool
 }
 
 func (interrupt) Error() string { return "interrupted" }
 
-// interruptible returns a context that ends when a signal asks the program to end.
+// interruptible returns a context that is cancelled by SIGINT, SIGTERM or SIGHUP.
 func interruptible() (context.Context, context.CancelFunc) {
 	ctx, cancel := context.WithCancelCause(context.Background())
 	ignored := signal.Ignored(os.Interrupt)
 	signals := make(chan os.Signal, 1)
 	signal.Notify(signals, os.Interrupt, syscall.SIGTERM)
-	// Workers have process groups of their own, so a terminal that closes does not end them.
+	// Handle hangups too, because workers have their own process groups and would survive the terminal closing.
 	if !signal.Ignored(syscall.SIGHUP) { // nohup ignores it, and Notify would undo that
 		signal.Notify(signals, syscall.SIGHUP)
 		// The shell and the kernel each send a hangup, and the second must not cut the cleanup short.
@@ -40,23 +39,23 @@ func interruptible() (context.Context, context.CancelFunc) {
 			if s, ok := s.(syscall.Signal); ok {
 				cancel(interrupt{s, ignored && s == syscall.SIGINT})
 			}
-			time.Sleep(sameRequest)
-			signal.Stop(signals) // from now on, an interrupt ends the program at once
+			time.Sleep(signalDebounce)
+			signal.Stop(signals) // from now on, an interrupt kills the process immediately
 		case <-ctx.Done():
 		}
 	}()
 	return ctx, func() { cancel(nil) }
 }
 
-// endsBy returns the signal that must end the program, or 0 if it ends with its exit status. cause
-// is the cause of the end of its context.
+// exitSignal returns the signal that the process should die from, or 0 if it should exit with status. cause is the
+// context's cancellation cause, and atTerminal reports whether a SIGINT came from Ctrl+C.
 //
-// An interrupted program ends by the signal, because a shell would otherwise continue its loop. If
-// the program has a finding, or a window that closed, its exit status is more useful to another
-// program, such as timeout or Kubernetes. atTerminal reports that the user pressed Ctrl+C.
-func endsBy(cause error, status int, atTerminal func() bool) syscall.Signal {
+// An interrupted process normally dies from the signal, because a shell loop would otherwise keep going. But if the
+// command has a finding, or its window closed, the exit status is more useful to a supervisor such as timeout(1) or
+// Kubernetes.
+func exitSignal(cause error, status int, atTerminal func() bool) syscall.Signal {
 	for _, s := range []syscall.Signal{syscall.SIGINT, syscall.SIGTERM} {
-		if status == shellStatus+int(s) { // the status of a program that Instead ran
+		if status == signalExitBase+int(s) { // a child run by Instead died from this signal
 			return s
 		}
 	}

@@ -32,7 +32,7 @@ func TestInterruptEndsBySignalOrWithAFinding(t *testing.T) {
 		{"another program that was interrupted", context.Canceled, 130, false, syscall.SIGINT},
 		{"another program that was terminated", context.Canceled, 143, false, syscall.SIGTERM},
 	} {
-		if got := endsBy(c.cause, c.status, func() bool { return c.terminal }); got != c.want {
+		if got := exitSignal(c.cause, c.status, func() bool { return c.terminal }); got != c.want {
 			t.Errorf("%s: ends by %d, want %d", c.name, got, c.want)
 		}
 	}
@@ -40,9 +40,9 @@ func TestInterruptEndsBySignalOrWithAFinding(t *testing.T) {
 
 func TestSignalsAtOnceAreOneRequest(t *testing.T) {
 	signals := make(chan os.Signal)
-	at := []time.Duration{0, sameRequest / 2, sameRequest + 1, 2 * sameRequest}
+	at := []time.Duration{0, signalDebounce / 2, signalDebounce + 1, 2 * signalDebounce}
 	asked := make(chan struct{}, len(at))
-	first := requests(signals, func() time.Time {
+	first := debounce(signals, func() time.Time {
 		now := time.Unix(1000, 0).Add(at[0])
 		at = at[1:]
 		asked <- struct{}{}

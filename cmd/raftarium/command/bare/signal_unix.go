@@ -12,9 +12,9 @@ import (
 	"raftarium/cmd/raftarium/internal/cli/tty"
 )
 
-// exit ends the program with a status, or by the signal that interrupted it.
+// exit exits with status, or re-raises the signal chosen by exitSignal.
 func exit(ctx context.Context, status int) {
-	by := endsBy(context.Cause(ctx), status, tty.Foreground)
+	by := exitSignal(context.Cause(ctx), status, tty.Foreground)
 	if by == 0 {
 		os.Exit(status)
 	}
@@ -23,5 +23,5 @@ func exit(ctx context.Context, status int) {
 		_ = syscall.Kill(os.Getpid(), by)
 		time.Sleep(5 * time.Second) // another thread may receive the signal
 	}
-	os.Exit(shellStatus + int(by))
+	os.Exit(signalExitBase + int(by))
 }

@@ -5,13 +5,13 @@ import (
 	"os"
 )
 
-// controlC is the exit status of a program that Ctrl+C ended: STATUS_CONTROL_C_EXIT, as a signed
-// number. It makes cmd.exe end a loop.
+// controlC is STATUS_CONTROL_C_EXIT as a signed number. It's the exit status after Ctrl+C, and makes cmd.exe break out
+// of a loop.
 const controlC = 0xC000013A - 1<<32
 
-// exit ends the program with a status. Windows has no signals that could end it.
+// exit exits with status, or with controlC where Unix would re-raise a signal.
 func exit(ctx context.Context, status int) {
-	if endsBy(context.Cause(ctx), status, func() bool { return false }) != 0 {
+	if exitSignal(context.Cause(ctx), status, func() bool { return false }) != 0 {
 		status = controlC
 	}
 	os.Exit(status)

@@ -1,4 +1,4 @@
-// Package pictures adds pictures to the reports of failures. Import it for this effect:
+// Package pictures adds images to failure reports. Import it for its side effect:
 //
 //	import _ "raftarium/cmd/raftarium/failure/pictures"
 package pictures

@@ -1,4 +1,4 @@
-// Package checkout finds the checkout that a command uses, and detects changes in it.
+// Package checkout locates the source tree that commands build from, and detects changes to its exercises.
 package checkout
 
 import (
@@ -9,15 +9,13 @@ import (
 	"raftarium/tests/exercises/lab"
 )
 
-// exercises is the folder of the exercises in a checkout.
-const exercises = "tests/exercises"
+const exercisesDir = "tests/exercises"
 
-// Edited returns the students' files of an exercise that differ from the last commit, as paths
-// below tests/exercises. "" means all exercises. Without git or a repository, the result is empty.
+// Edited returns an exercise's student files that differ from the last commit, as paths relative to tests/exercises. If
+// exercise is empty, it checks them all. It returns nil if git is missing or root isn't in a repository.
 func Edited(root, exercise string) []string {
-	// The paths in a diff are relative to the root of the repository unless --relative is set. The
-	// module may be in a subfolder.
-	git := exec.Command("git", "diff", "--name-only", "--relative", "-z", "HEAD", "--", path.Join(exercises, exercise))
+	// Use --relative because the module may be in a subdirectory of the repository.
+	git := exec.Command("git", "diff", "--name-only", "--relative", "-z", "HEAD", "--", path.Join(exercisesDir, exercise))
 	git.Dir = root
 	out, err := git.Output()
 	if err != nil {
@@ -25,9 +23,9 @@ func Edited(root, exercise string) []string {
 	}
 	var edited []string
 	for name := range strings.SplitSeq(string(out), "\x00") {
-		below, ok := strings.CutPrefix(name, exercises+"/")
-		if dir, file := path.Split(below); ok && strings.Count(dir, "/") == 1 && dir[0] >= '0' && dir[0] <= '9' && !lab.Given(file) {
-			edited = append(edited, below)
+		rel, ok := strings.CutPrefix(name, exercisesDir+"/")
+		if dir, file := path.Split(rel); ok && strings.Count(dir, "/") == 1 && dir[0] >= '0' && dir[0] <= '9' && !lab.Given(file) {
+			edited = append(edited, rel)
 		}
 	}
 	return edited

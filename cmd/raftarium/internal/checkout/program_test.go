@@ -41,7 +41,7 @@ func TestOnlyAChangeOfTestsOrSolutionsNeedsANewProgram(t *testing.T) {
 		"finale/node.go":                 false,
 		"finale/driver/server.go":        false,
 	} {
-		name = path.Join(exercises, name)
+		name = path.Join(exercisesDir, name)
 		with := func(text string) fs.FS { return fstest.MapFS{name: {Data: []byte(text)}} }
 		var want []string
 		if matters {

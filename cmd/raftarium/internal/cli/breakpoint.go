@@ -5,11 +5,11 @@ import (
 	"raftarium/netsim/cluster"
 )
 
-// breakpoint is the place at which `run` ends the simulation, and prints the state instead of its report.
+// breakpoint tells `run` where to stop the simulation and print the state instead of a report.
 type breakpoint struct {
 	kind      breakpointKind
 	at        netsim.Time // for breakAtTime
-	violation int         // for breakAtViolation: its number, from 1
+	violation int         // for breakAtViolation; 1-based
 }
 
 type breakpointKind int
@@ -20,30 +20,30 @@ const (
 	breakAtViolation                // --until
 )
 
-// parseBreakpoint reads --at and --until of `run`.
+// parseBreakpoint parses the --at and --until flags.
 func parseBreakpoint(o runOptions) (breakpoint, error) {
 	switch {
 	case o.at == "" && o.until == "":
 		return breakpoint{kind: noBreakpoint}, nil
 	case o.at != "" && o.until != "":
-		return breakpoint{}, misusef("--at and --until both name the instant of the state: give one of the two")
-	case len(o.about) > 0 && !o.asks():
-		return breakpoint{}, misusef("this --about explains the whole run: leave out --at and --until")
+		return breakpoint{}, usageErrorf("--at and --until both name the instant of the state: give one of the two")
+	case len(o.about) > 0 && !o.asksQuestions():
+		return breakpoint{}, usageErrorf("this --about explains the whole run: leave out --at and --until")
 	case o.until != "":
 		n, err := parseViolation("--until", o.until)
 		if n == 0 && err == nil {
-			err = misusef("--until: found %q, but expected `violation` or `violation:2`; for a time, write --at 2.1s", o.until)
+			err = usageErrorf("--until: found %q, but expected `violation` or `violation:2`; for a time, write --at 2.1s", o.until)
 		}
 		return breakpoint{kind: breakAtViolation, violation: n}, err
 	}
 	if n, _ := parseViolation("--at", o.at); n > 0 {
-		return breakpoint{}, misusef("--at: found %q, but run takes a time, like 2.1s; write --until %[1]s", o.at)
+		return breakpoint{}, usageErrorf("--at: found %q, but run takes a time, like 2.1s; write --until %[1]s", o.at)
 	}
 	at, err := parseAt(o.at)
 	return breakpoint{kind: breakAtTime, at: netsim.Time(at)}, err
 }
 
-// reachedViolation reports whether a session has reached the violation of --until.
+// reachedViolation reports whether s has reached the violation that --until names.
 func (b breakpoint) reachedViolation(s *cluster.Session) bool {
 	return b.kind == breakAtViolation && len(s.Judge().Violations()) >= b.violation
 }

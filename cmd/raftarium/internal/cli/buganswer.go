@@ -15,7 +15,7 @@ import (
 	"raftarium/netsim/cluster/check"
 )
 
-// answerOptions contains the flags of `raftarium bug answer`.
+// answerOptions holds the flags for `raftarium bug answer`.
 type answerOptions struct {
 	property, rule string
 	event          uint64
@@ -39,16 +39,16 @@ error.`,
 		Example: `  raftarium bug answer perch --property progress --event 123 --rule batching
   raftarium bug answer perch --event 120
   raftarium bug answer perch --solution`,
-		Args: oneBug(p), ValidArgsFunction: completeBug(p),
+		Args: oneBugArg(p), ValidArgsFunction: completeBug(p),
 		RunE: func(cmd *cobra.Command, args []string) error {
 			b, err := findBug(p, args[0])
 			if err != nil {
 				return err
 			}
 			if o.event == 0 && cmd.Flags().Changed("event") {
-				return misusef("--event: found 0, but events are numbered from 1: `%s run bug:%s --explain` shows their numbers", p.name(), b.Name)
+				return usageErrorf("--event: found 0, but events are numbered from 1: `%s run bug:%s --explain` shows their numbers", p.name(), b.Name)
 			}
-			return answer(p, b, o, s.Out)
+			return runBugAnswer(p, b, o, s.Out)
 		},
 	}
 	f := cmd.Flags()
@@ -60,7 +60,7 @@ error.`,
 	f.BoolVar(&o.json, "json", false, "print one JSON object instead of text")
 	complete := func(flag string, words []string) {
 		if err := cmd.RegisterFlagCompletionFunc(flag, cobra.FixedCompletions(words, cobra.ShellCompDirectiveNoFileComp)); err != nil {
-			panic(err) // the flag is one of the above
+			panic(err) // unreachable: the flag is defined above
 		}
 	}
 	var rules []string
@@ -76,18 +76,18 @@ error.`,
 	return cmd
 }
 
-func answer(p Program, b *cluster.Bug, o answerOptions, w io.Writer) error {
+func runBugAnswer(p Program, b *cluster.Bug, o answerOptions, w io.Writer) error {
 	a := bug.Answer{Property: check.Property(o.property), Event: netsim.EventID(o.event), Rule: o.rule}
 	a = a.Standard()
 	if a == (bug.Answer{}) && !o.solution {
-		return misusef("give at least one of --property, --event and --rule, or use --solution to see the answer")
+		return usageErrorf("give at least one of --property, --event and --rule, or use --solution to see the answer")
 	}
 	if err := a.Check(p.Code.Rules()); err != nil {
 		text := "--" + strings.ReplaceAll(err.Error(), "\n", "\n--") // one line per flag
 		if a.Rule != "" && !slices.Contains(p.Code.RuleNames(), a.Rule) {
 			text += fmt.Sprintf("\n`%s rules` lists the rules", p.name())
 		}
-		return misuse{errors.New(text)}
+		return usageError{errors.New(text)}
 	}
 	r, err := bug.Mark(p.Code, b, a, o.solution)
 	if err != nil {
@@ -99,12 +99,11 @@ func answer(p Program, b *cluster.Bug, o answerOptions, w io.Writer) error {
 		_, err = io.WriteString(w, answerText(r))
 	}
 	if err == nil && !r.Full() {
-		err = verdictError(StatusFailed)
+		err = statusError(StatusFailed)
 	}
 	return err
 }
 
-// answerText returns the report as text for people.
 func answerText(r *bug.Report) string {
 	var b strings.Builder
 	for _, line := range r.Words() {

@@ -8,25 +8,25 @@ import (
 	"raftarium/docs/scenarios"
 )
 
-// Bundle has the files that only our own program contains: its source and its manual. The zero value has none.
+// Bundle holds the source and manual that only raftarium itself embeds. The zero value has neither.
 type Bundle struct {
 	source fs.FS
 	manual Manual
 }
 
-// NewBundle returns the bundle of a source, which has go.mod at its top.
+// NewBundle returns a Bundle. source must have go.mod at its root.
 func NewBundle(source fs.FS, manual Manual) Bundle { return Bundle{source: source, manual: manual} }
 
-// Manual makes the manual. This package does not import the one that does, so that other programs need no
-// Markdown parser.
+// Manual holds callbacks that generate the manual. Importing the generator instead would link a Markdown parser into
+// every program.
 type Manual struct {
-	// Files returns the functions that make the files of the manual, for `web`.
+	// Files returns a render function for each file, for `web`.
 	Files func(ManualOptions) (map[string]func() ([]byte, error), error)
-	// Sections returns the sections of the manual, for `search`.
+	// Sections returns the manual's sections, for `search`.
 	Sections func() ([]article.Section, error)
 }
 
-// ManualOptions has those options of package manual that depend on the command line.
+// ManualOptions is the subset of manual.Options that depends on the command line.
 type ManualOptions struct {
 	Source     string
 	Course     []scenarios.Scenario

@@ -12,8 +12,9 @@ import (
 	"raftarium/netsim/cluster/story"
 )
 
-// marksOf returns the marks for the events of chains in the run of a scenario.
-func marksOf(code cluster.Code, sc *script.Scenario, chains ...[]netsim.Record) story.Marks {
+// findMarks replays sc to find which events in the causal chains a disabled rule would have changed. It returns nil if
+// no rule is disabled.
+func findMarks(code cluster.Code, sc *script.Scenario, chains ...[]netsim.Record) story.Marks {
 	if !disablesRule(sc) {
 		return nil
 	}
@@ -29,21 +30,21 @@ func marksOf(code cluster.Code, sc *script.Scenario, chains ...[]netsim.Record) 
 	}
 	found, err := cluster.FindDifferences(code, sc, last, func(id netsim.EventID) bool { _, in := m[id]; return in })
 	if err != nil {
-		return nil // cannot happen: the same run has already been made
+		return nil // unreachable: this scenario has already run once
 	}
 	m, _ = story.Mark(sc.Config, found)
 	return m
 }
 
-// withSuspects puts the story.Suspects of a violation before its chain of causes. It adds nothing if
-// the run is too long.
+// withSuspects prepends v's suspects (see [story.Suspects]) to its causal chain. It adds nothing if the run is too
+// long.
 func withSuspects(causes []chainLine, code cluster.Code, sc *script.Scenario, v *check.Violation) []chainLine {
 	if !disablesRule(sc) || v.Event > story.MarkReach {
 		return causes
 	}
 	found, err := cluster.FindDifferences(code, sc, v.Event, func(netsim.EventID) bool { return true })
 	if err != nil {
-		return causes // cannot happen: the same run has already been made
+		return causes // unreachable: this scenario has already run once
 	}
 	all, first := story.Mark(sc.Config, found)
 	var records []netsim.Record
@@ -69,13 +70,11 @@ func withSuspects(causes []chainLine, code cluster.Code, sc *script.Scenario, v 
 	return append(lines, causes...)
 }
 
-// marked reports whether a line of a chain has a mark.
-func marked(chain []chainLine) bool {
+func anyMarked(chain []chainLine) bool {
 	return slices.ContainsFunc(chain, func(line chainLine) bool { return line.marked })
 }
 
-// whatMarksSay explains the marks to the user.
-const whatMarksSay = "(<- without RULE: with that rule on, this event would have had a different effect)"
+const markLegend = "(<- without RULE: with that rule on, this event would have had a different effect)"
 
 func disablesRule(sc *script.Scenario) bool {
 	return len(sc.Config.Without) > 0 || slices.ContainsFunc(sc.Steps, func(st script.Step) bool {
@@ -84,11 +83,11 @@ func disablesRule(sc *script.Scenario) bool {
 	})
 }
 
-// chainLine is a line of a chain of causes. In JSON, it is its text.
+// chainLine is one line of a causal chain. It is encoded as a JSON string.
 type chainLine struct {
 	text   string
-	at     netsim.Time // of its first event
-	marked bool        // it names a rule that would have changed the event
+	at     netsim.Time // time of the line's first event
+	marked bool        // the line names a rule that would have changed the event
 }
 
 func (l chainLine) String() string { return l.text }
@@ -96,26 +95,26 @@ func (l chainLine) String() string { return l.text }
 // MarshalText returns the text.
 func (l chainLine) MarshalText() ([]byte, error) { return []byte(l.text), nil }
 
-// UnmarshalText reads a line that is only passed on, such as that of a shard.
+// UnmarshalText restores only the text, which is enough to merge shards.
 func (l *chainLine) UnmarshalText(text []byte) error {
 	*l = chainLine{text: string(text)}
 	return nil
 }
 
-// chainLines formats a chain of causes.
+// chainLines formats a causal chain, collapsing repeated events into one line.
 func chainLines(records []netsim.Record, m story.Marks) (lines []chainLine) {
-	causes, cut := story.Chain(records, m)
-	if cut {
+	causes, truncated := story.Chain(records, m)
+	if truncated {
 		lines = append(lines, chainLine{text: "(earlier events are omitted)"})
 	}
 	for _, c := range causes {
 		first, last := &c.Records[0], &c.Records[len(c.Records)-1]
-		line := clock(first.At) + "  " + c.Text
+		line := formatTime(first.At) + "  " + c.Text
 		if first != last {
 			line += fmt.Sprintf(", %d times until %s (events %d to %d)",
-				len(c.Records), strings.TrimSpace(clock(last.At)), first.ID, last.ID)
+				len(c.Records), strings.TrimSpace(formatTime(last.At)), first.ID, last.ID)
 		} else {
-			line += " (" + numbers(first) + ")"
+			line += " (" + formatEventID(first) + ")"
 		}
 		if len(c.Without) > 0 {
 			line += " <- without " + strings.Join(c.Without, ", ")
@@ -125,16 +124,15 @@ func chainLines(records []netsim.Record, m story.Marks) (lines []chainLine) {
 	return lines
 }
 
-// numbers returns the number of an event. For a message, it adds the number for the action drop.
-func numbers(r *netsim.Record) string {
+// formatEventID formats r's event number, plus any message number, which the "drop" action needs.
+func formatEventID(r *netsim.Record) string {
 	if r.Number == 0 {
 		return fmt.Sprintf("event %d", r.ID)
 	}
 	return fmt.Sprintf("event %d, message %d", r.ID, r.Number)
 }
 
-// sharedLines returns the length of the common beginning of two chains.
-func sharedLines(a, b []chainLine) int {
+func commonPrefixLen(a, b []chainLine) int {
 	n := 0
 	for n < len(a) && n < len(b) && a[n] == b[n] {
 		n++

@@ -92,7 +92,7 @@ func TestContradictedEventIsNarrated(t *testing.T) {
 		t.Fatalf("causes %q, against %+v, %v", causes, against, err)
 	}
 	var b strings.Builder
-	against.tell(func(format string, args ...any) { fmt.Fprintf(&b, format+"\n", args...) }, causes, nil)
+	against.print(func(format string, args ...any) { fmt.Fprintf(&b, format+"\n", args...) }, causes, nil)
 	if text := b.String(); !strings.HasPrefix(text, fmt.Sprintf("this contradicts the event at %v, number %d: S", against.at, against.Event)) || !strings.Contains(text, " was the first to apply the entry at index 2, of term 1\n") {
 		t.Error(text)
 	}
@@ -205,8 +205,8 @@ func TestTheStoryAndTheChainMarkTheServerOfTheViolation(t *testing.T) {
 func TestAValueThatLooksLikeAMarkIsNone(t *testing.T) {
 	action := script.Note{Text: "(event 9) <- without pre-vote"}
 	lines := chainLines([]netsim.Record{{ID: 1, Kind: cluster.KindAction, Payload: action}}, nil)
-	if len(lines) != 1 || !strings.Contains(lines[0].text, action.Text) || marked(lines) {
-		t.Errorf("the chain is %q, and marked is %v", lines, marked(lines))
+	if len(lines) != 1 || !strings.Contains(lines[0].text, action.Text) || anyMarked(lines) {
+		t.Errorf("the chain is %q, and marked is %v", lines, anyMarked(lines))
 	}
 }
 

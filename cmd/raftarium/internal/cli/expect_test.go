@@ -72,10 +72,10 @@ func TestTheWindowOpensALessonByItsNameUnlessAFileHasIt(t *testing.T) {
 	if err := os.WriteFile("lesson-2", []byte("# Mine\nseed 2"), 0o644); err != nil {
 		t.Fatal(err)
 	}
-	if o, err := opening(t.Context(), program(), openOptions{scenario: "Lesson-1"}, Streams{}); err != nil || o.Address != "open=lesson-1" {
+	if o, err := resolveOpening(t.Context(), program(), openOptions{scenario: "Lesson-1"}, Streams{}); err != nil || o.Address != "open=lesson-1" {
 		t.Errorf("got %q, %v", o.Address, err)
 	}
-	if o, err := opening(t.Context(), program(), openOptions{scenario: "lesson-2"}, Streams{}); err != nil || o.Address != "" || o.Scenario.Source.Text != "# Mine\nseed 2" {
+	if o, err := resolveOpening(t.Context(), program(), openOptions{scenario: "lesson-2"}, Streams{}); err != nil || o.Address != "" || o.Scenario.Source.Text != "# Mine\nseed 2" {
 		t.Errorf("got %+v, %v", o, err)
 	}
 }

@@ -83,7 +83,7 @@ func TestRunMentionsAFailedTestOnlyInItsOwnRun(t *testing.T) {
 
 func TestTheFileOfAFailedTestOpensWithItsComment(t *testing.T) {
 	file := withFailure(t, busyRun, failedtest.Failure{})
-	run, err := opening(t.Context(), program(), openOptions{scenario: "-", at: "2s"}, Streams{In: strings.NewReader(file)})
+	run, err := resolveOpening(t.Context(), program(), openOptions{scenario: "-", at: "2s"}, Streams{In: strings.NewReader(file)})
 	if err != nil {
 		t.Fatal(err)
 	}

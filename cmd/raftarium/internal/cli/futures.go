@@ -16,15 +16,15 @@ import (
 type futureChecker struct {
 	current     *playedRun
 	monitor     *monitor
-	fixedLength bool // --for applies to all futures; without it, each one plays to its last step
+	fixedLength bool // --for was given; otherwise each future plays to its last step
 }
 
-// check adds the outcomes of the current future to o, and plays the other futures for theirs. It skips a file
-// without the steps of a lecture, such as one that was saved from free play.
+// check adds every future's outcomes to o, playing those that haven't run yet. It does nothing if the file has no
+// lecture steps, such as a run saved from free play.
 func (c *futureChecker) check(ctx context.Context, o *outcomes) error {
 	sc, session := c.current.scenario, c.current.session
 	futures := sc.Branches()
-	if !slices.ContainsFunc(futures, func(f script.Future) bool { return slices.ContainsFunc(f.Steps, lectureStep) }) {
+	if !slices.ContainsFunc(futures, func(f script.Future) bool { return slices.ContainsFunc(f.Steps, isLectureStep) }) {
 		return nil
 	}
 	file := scenarios.New(sc.Source.Name, sc.Source.Text)
@@ -58,8 +58,8 @@ func (c *futureChecker) checkOther(ctx context.Context, o *outcomes, f script.Fu
 	}
 	end := netsim.Time(sc.Config.For)
 	if !c.fixedLength {
-		longer := *sc // sc keeps its length, on which its random faults depend
-		extend(&longer)
+		longer := *sc // extend a copy, because sc's random faults depend on its length
+		extendPastLastStep(&longer)
 		end = max(netsim.Time(longer.Config.For), f.Until)
 	}
 
@@ -71,8 +71,8 @@ func (c *futureChecker) checkOther(ctx context.Context, o *outcomes, f script.Fu
 	return nil
 }
 
-// lectureStep reports whether a step has expect, when, ask or via, or belongs to a task.
-func lectureStep(st script.Step) bool {
+// isLectureStep reports whether st uses "expect", "when", "ask" or "via", or is part of a task.
+func isLectureStep(st script.Step) bool {
 	switch a := st.Action.(type) {
 	case script.Expect, script.When, script.Ask:
 		return true

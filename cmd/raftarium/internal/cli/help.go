@@ -11,21 +11,20 @@ import (
 	"raftarium/docs/scenarios"
 )
 
-// helpColumns is the width of all help.
 const helpColumns = postmortem.Columns
 
-// statusesAnnotation is the key of a command's annotation with a table of its exit statuses.
+// statusesAnnotation is the cobra annotation that holds a command's exit status table.
 const statusesAnnotation = "exit statuses"
 
-// aboutAnnotation is the key of a command's annotation with a table of the values of --about.
+// aboutAnnotation is the cobra annotation that holds the table of --about values.
 const aboutAnnotation = "values of --about"
 
-// ListStatuses adds a table of exit statuses to the help of a command, below its flags. The rows are indented.
+// ListStatuses adds an exit status table to cmd's help, below the flags. rows must already be indented.
 func ListStatuses(cmd *cobra.Command, rows string) {
 	annotate(cmd, statusesAnnotation, rows)
 }
 
-// annotate appends a text to an annotation of a command.
+// annotate appends text to one of cmd's annotations.
 func annotate(cmd *cobra.Command, key, text string) {
 	if cmd.Annotations == nil {
 		cmd.Annotations = map[string]string{}
@@ -33,8 +32,8 @@ func annotate(cmd *cobra.Command, key, text string) {
 	cmd.Annotations[key] += text
 }
 
-// audiences groups the commands in the program's help. Other commands belong to the program of an
-// exercise or of a user, and come first.
+// audiences groups the commands in the top-level help. Commands added by an exercise or a user's program are listed
+// before these groups.
 var audiences = []struct {
 	title    string
 	commands []string
@@ -45,7 +44,7 @@ var audiences = []struct {
 	{"Run the real service", []string{"serve", "kv", "replay"}},
 }
 
-// minorCommands share the last line of the program's help.
+// minorCommands are only mentioned on the last line of the top-level help.
 var minorCommands = []string{"version", "completion"}
 
 func help(cmd *cobra.Command) string {
@@ -77,7 +76,7 @@ func help(cmd *cobra.Command) string {
 	return strings.Join(sections, "\n")
 }
 
-// programHelp returns the help of the root command, which fits on one screen.
+// programHelp returns the top-level help, which fits on one screen.
 func programHelp(root *cobra.Command) string {
 	own := slices.DeleteFunc(commandNames(root), func(name string) bool { return slices.Contains(minorCommands, name) })
 	groups := ""
@@ -92,8 +91,8 @@ func programHelp(root *cobra.Command) string {
 	return reflow(root.Long) + "\n" + section("This program", commandRows(root, own)) + groups + last + "\n"
 }
 
-// scenarioHelp returns the help for the name of a built-in scenario, which looks like a command in
-// `raftarium intro`.
+// scenarioHelp returns the help for a built-in scenario. Users may ask for it because `raftarium intro` looks like a
+// command.
 func scenarioHelp(root *cobra.Command, sc scenarios.Scenario) string {
 	program := root.CommandPath()
 	kind := fmt.Sprintf("%s is the name of a built-in scenario: a prepared run of a Raft cluster, which you can watch and change.", sc.Name)
@@ -110,21 +109,21 @@ func scenarioHelp(root *cobra.Command, sc scenarios.Scenario) string {
 	return description + "\n" + section("Usage", twoColumns(rows))
 }
 
-// commandRows lists those of the named subcommands that are available, in the given order.
+// commandRows formats the named subcommands in the given order, skipping any that are unavailable.
 func commandRows(parent *cobra.Command, names []string) string {
 	const nameColumns = 10
 	var rows strings.Builder
 	for _, name := range names {
 		for _, c := range parent.Commands() {
 			if c.Name() == name && c.IsAvailableCommand() {
-				rows.WriteString(hanging(fmt.Sprintf("  %-*s ", nameColumns, name), c.Short))
+				rows.WriteString(hangingIndent(fmt.Sprintf("  %-*s ", nameColumns, name), c.Short))
 			}
 		}
 	}
 	return rows.String()
 }
 
-// section returns rows below their title, or "" if there are no rows.
+// section puts a title above rows, or returns "" if rows is empty.
 func section(title, rows string) string {
 	if rows == "" {
 		return ""
@@ -132,7 +131,7 @@ func section(title, rows string) string {
 	return title + ":\n" + strings.TrimRight(rows, "\n") + "\n"
 }
 
-// reflow wraps the paragraphs of a description. Indented lines are tables or commands, and stay.
+// reflow rewraps each paragraph of text. Indented lines are tables or commands, so it leaves them alone.
 func reflow(text string) string {
 	var out strings.Builder
 	paragraph := ""
@@ -142,7 +141,7 @@ func reflow(text string) string {
 			continue
 		}
 		if paragraph != "" {
-			out.WriteString(hanging("", paragraph))
+			out.WriteString(hangingIndent("", paragraph))
 			paragraph = ""
 		}
 		out.WriteString(line)
@@ -150,8 +149,8 @@ func reflow(text string) string {
 	return strings.TrimSuffix(out.String(), "\n")
 }
 
-// hanging wraps a text after a label, and indents its further rows by the width of the label.
-func hanging(label, text string) string {
+// hangingIndent returns label followed by text, wrapped so that continuation lines start where the label ends.
+func hangingIndent(label, text string) string {
 	indent := postmortem.Width(label)
 	rows := postmortem.Wrap(strings.Join(strings.Fields(text), " "), helpColumns-indent)
 	return label + strings.Join(rows, "\n"+strings.Repeat(" ", indent)) + "\n"

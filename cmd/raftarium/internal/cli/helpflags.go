@@ -8,18 +8,16 @@ import (
 	"github.com/spf13/pflag"
 )
 
-// groupsAnnotation is the key of a command's annotation with the groups of its flags. Each line has
-// a title, a colon, and the names of the flags.
+// groupsAnnotation is the cobra annotation that holds a command's flag groups, one per line, as "title:flag1 flag2".
 const groupsAnnotation = "flag groups"
 
-// GroupFlags puts flags under a title in the help of their command. Groups and flags appear in the
-// given order. The help skips a name that the command lacks, because programs differ in their flags.
+// GroupFlags lists the named flags under a title in cmd's help. Groups and flags appear in the given order. Unknown
+// names are skipped, because not every program has every flag.
 func GroupFlags(cmd *cobra.Command, title string, names ...string) {
 	annotate(cmd, groupsAnnotation, title+":"+strings.Join(names, " ")+"\n")
 }
 
-// flagSections returns a section of the help for each group of flags, for the other flags of the
-// command, and for those of its parents.
+// flagSections returns a help section for each flag group, followed by sections for the ungrouped and inherited flags.
 func flagSections(cmd *cobra.Command) (sections []string) {
 	own := namesIn(cmd.LocalFlags())
 	for line := range strings.Lines(cmd.Annotations[groupsAnnotation]) {
@@ -34,7 +32,7 @@ func flagSections(cmd *cobra.Command) (sections []string) {
 		section("Shared flags", flagRows(inherited, namesIn(inherited))))
 }
 
-// namesIn lists the flags of a set, except --help.
+// namesIn returns the names of all flags except --help.
 func namesIn(flags *pflag.FlagSet) (names []string) {
 	flags.VisitAll(func(f *pflag.Flag) {
 		if f.Name != "help" {
@@ -44,24 +42,24 @@ func namesIn(flags *pflag.FlagSet) (names []string) {
 	return names
 }
 
-// flagRows describes the named flags of a set.
+// flagRows formats the usage of the named flags.
 func flagRows(flags *pflag.FlagSet, names []string) string {
 	shown := pflag.NewFlagSet("", pflag.ContinueOnError)
 	shown.SortFlags = false
 	for _, name := range names {
 		if f := flags.Lookup(name); f != nil {
-			shown.AddFlag(forHelp(*f))
+			shown.AddFlag(flagForHelp(*f))
 		}
 	}
 	return shown.FlagUsagesWrapped(helpColumns)
 }
 
-// forHelp returns a copy of a flag with its placeholder in upper case, and without a default that
-// only means "not set".
-func forHelp(f pflag.Flag) *pflag.Flag {
+// flagForHelp returns a copy of f for display. It upper-cases the placeholder and hides any default that just means
+// "not set".
+func flagForHelp(f pflag.Flag) *pflag.Flag {
 	name, usage := pflag.UnquoteUsage(&f)
 	switch name {
-	case "": // a switch
+	case "": // a boolean flag
 		return &f
 	case "int", "uint":
 		name = "N"
@@ -74,7 +72,7 @@ func forHelp(f pflag.Flag) *pflag.Flag {
 	return &f
 }
 
-// placeholder is a flag's value with the name that the help shows for it.
+// placeholder wraps a flag value to override the type name shown in the help.
 type placeholder struct {
 	pflag.Value
 	name string

@@ -13,7 +13,7 @@ import (
 // summaryOf returns the summary of seeds that have passed with some verdicts on progress.
 func summaryOf(t *testing.T, judged []check.Property, from uint64, progress ...check.Answer) *huntSummary {
 	t.Helper()
-	tr := tracker{s: Streams{Out: new(strings.Builder)}}
+	tr := huntRunner{streams: Streams{Out: new(strings.Builder)}}
 	tr.summary.Seeds = 9
 	for i, answer := range progress {
 		var trial hunt.Trial
@@ -21,11 +21,11 @@ func summaryOf(t *testing.T, judged []check.Property, from uint64, progress ...c
 		trial.Leaders = 1
 		trial.Verdict = check.Verdict{Safety: true, ExactlyOnce: true, Linearizable: check.Yes, Progress: answer, Judged: judged}
 		trial.Verdict.Stall = strings.Repeat("slow ", int(trial.Seed))
-		if err := tr.take(&trial); err != nil {
+		if err := tr.record(&trial); err != nil {
 			t.Fatal(err)
 		}
 	}
-	tr.summary.settleStatus()
+	tr.summary.finalizeStatus()
 	return &tr.summary
 }
 
@@ -70,7 +70,7 @@ func TestMergeKeepsTheLowestSeedThatIsNotJudged(t *testing.T) {
 	}
 
 	const begin, end = "seed 1, progress not judged: slow \n", "none failed; progress not judged in 3 long runs, first in seed 1\n"
-	if got := m.words(); !strings.HasPrefix(got, begin) || !strings.HasSuffix(got, end) {
+	if got := m.text(); !strings.HasPrefix(got, begin) || !strings.HasSuffix(got, end) {
 		t.Errorf("got %q, want a text from %q to %q", got, begin, end)
 	}
 }

@@ -6,10 +6,10 @@ import (
 	"raftarium/netsim/cluster/hunt"
 )
 
-// Several workers try the seeds of a hunt at once. Their results are handled in the order of the seeds, so
-// that the output does not depend on the number of workers. A position counts the seeds of the shard from 0.
+// A hunt's workers try seeds concurrently, but their results are processed in seed order, so the output doesn't depend
+// on the number of workers. A position is a seed's 0-based index within the shard.
 
-// seedQueue hands out the positions from next up to end.
+// seedQueue hands out the positions in [next, end). It is safe for concurrent use.
 type seedQueue struct {
 	mu        sync.Mutex
 	next, end uint64
@@ -26,8 +26,8 @@ func (q *seedQueue) take() (position uint64, ok bool) {
 	return q.next - 1, true
 }
 
-// endBefore withdraws a position and all later ones.
-func (q *seedQueue) endBefore(position uint64) {
+// truncate removes position and all later ones from the queue.
+func (q *seedQueue) truncate(position uint64) {
 	q.mu.Lock()
 	defer q.mu.Unlock()
 	q.end = min(q.end, position)
@@ -40,9 +40,9 @@ type seedOutcome struct {
 	err      error
 }
 
-// outcomeOrder holds outcomes back until those of all earlier seeds are handled.
-type outcomeOrder struct {
-	next    uint64                 // the position whose outcome is handled next
-	early   map[uint64]seedOutcome // by position
+// reorderBuffer holds each outcome back until all earlier seeds have been processed.
+type reorderBuffer struct {
+	next    uint64                 // the next position to process
+	pending map[uint64]seedOutcome // keyed by position
 	stopped bool                   // a failure or an error has ended the hunt
 }

@@ -6,20 +6,21 @@ import (
 	"time"
 )
 
-// gracePeriod is the time that a computation may continue after an interrupt.
+// gracePeriod is how long a computation gets to finish after an interrupt.
 const gracePeriod = time.Second
 
 var errInterrupted = errors.New("interrupted")
 
-// await returns the result of work, or errInterrupted once ctx has ended and gracePeriod has passed.
-// Use it for each computation that can be long: with a user's machine, even one clone may take
-// seconds. Abandoned work continues until the process ends, so it must write no output, and no
-// variable that the caller still uses.
+// await runs work in a goroutine and returns its result. If ctx is cancelled and work doesn't finish within
+// gracePeriod, await abandons it and returns errInterrupted.
+//
+// Use it for anything that may be slow: even cloning a user's machine can take seconds. Abandoned work keeps running,
+// so it must not print anything or write to variables that the caller still uses.
 func await[T any](ctx context.Context, work func() (T, error)) (T, error) {
 	return awaitUnless(ctx, nil, work)
 }
 
-// awaitUnless is like await, but also abandons the work when it receives an error.
+// awaitUnless is like await, but also gives up as soon as an error arrives on abandon.
 func awaitUnless[T any](ctx context.Context, abandon <-chan error, work func() (T, error)) (T, error) {
 	var result, none T
 	done := make(chan error, 1)

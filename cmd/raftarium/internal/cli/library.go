@@ -38,7 +38,7 @@ Add a topic, or any other words, to see the titles of the ones that match.`,
 	}
 }
 
-// topics returns the topics of scenarios, in the order of their first use.
+// topics returns the library's topics in order of first appearance.
 func topics(library []scenarios.Scenario) (list []string) {
 	for _, sc := range library {
 		if !slices.Contains(list, sc.Topic()) {
@@ -48,12 +48,12 @@ func topics(library []scenarios.Scenario) (list []string) {
 	return list
 }
 
-// withTopic returns the scenarios of a topic, which may be in upper or lower case.
+// withTopic filters library by topic, ignoring case.
 func withTopic(library []scenarios.Scenario, topic string) []scenarios.Scenario {
 	return slices.DeleteFunc(slices.Clone(library), func(sc scenarios.Scenario) bool { return !strings.EqualFold(sc.Topic(), topic) })
 }
 
-// writeTopics lists the names of the library by topic.
+// writeTopics lists the built-in scenarios' names, grouped by topic.
 func writeTopics(w io.Writer, p *Program) error {
 	library := scenarios.Library()
 	var rows [][2]string
@@ -75,8 +75,7 @@ func writeTopics(w io.Writer, p *Program) error {
 	return err
 }
 
-// writeTitles lists the titles of the scenarios that have the query as their topic, or else of those
-// that contain its words.
+// writeTitles lists the scenarios whose topic is query. If there are none, it falls back to a text search.
 func writeTitles(w io.Writer, query string) error {
 	library := scenarios.Library()
 	found := withTopic(library, query)
@@ -84,7 +83,7 @@ func writeTitles(w io.Writer, query string) error {
 		found = scenarios.Search(query, library)
 	}
 	if len(found) == 0 {
-		return misusef("no scenario matches %q; the topics are %s", query, strings.ToLower(strings.Join(topics(library), ", ")))
+		return usageErrorf("no scenario matches %q; the topics are %s", query, strings.ToLower(strings.Join(topics(library), ", ")))
 	}
 	var rows [][2]string
 	for _, sc := range found {
@@ -94,7 +93,7 @@ func writeTitles(w io.Writer, query string) error {
 	return err
 }
 
-// twoColumns formats rows of a label and a text, which it wraps.
+// twoColumns formats rows as an aligned table, wrapping the second column.
 func twoColumns(rows [][2]string) string {
 	width := 0
 	for _, row := range rows {
@@ -102,7 +101,7 @@ func twoColumns(rows [][2]string) string {
 	}
 	var out strings.Builder
 	for _, row := range rows {
-		out.WriteString(hanging(fmt.Sprintf("%-*s  ", width, row[0]), row[1]))
+		out.WriteString(hangingIndent(fmt.Sprintf("%-*s  ", width, row[0]), row[1]))
 	}
 	return out.String()
 }

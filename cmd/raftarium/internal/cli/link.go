@@ -12,24 +12,24 @@ import (
 	"raftarium/web/link"
 )
 
-// checkLink warns if an argument is a link whose run differs from the one that this program
-// computes. It plays the link's own settings: flags change a run on purpose.
+// checkLink warns if arg is a link whose digest this program doesn't reproduce. It replays the link's own settings and
+// ignores flags, since those change the run on purpose.
 func checkLink(ctx context.Context, p Program, arg string, s Streams) (differs bool, err error) {
-	if !isAddress(arg) {
+	if !isLink(arg) {
 		return false, nil
 	}
-	l, err := parseAddress(arg)
+	l, err := parseLink(arg)
 	if err != nil || l.Digest == "" {
 		return false, err
 	}
-	sc, err := waitForScenario(arg, p, s, nil)
+	sc, err := readScenario(arg, p, s, nil)
 	if err != nil {
 		return false, err
 	}
-	if sc.Check(p.Code.Known()) != nil { // only the flags make it valid
+	if sc.Check(p.Code.Known()) != nil { // the scenario is only valid with the flags applied
 		return false, nil
 	}
-	got, err := guarded(ctx, func(ctx context.Context) (string, error) { return digestAt(ctx, p.Code, sc, l) })
+	got, err := awaitGuarded(ctx, func(ctx context.Context) (string, error) { return digestAt(ctx, p.Code, sc, l) })
 	if err != nil {
 		return false, fmt.Errorf("comparing the run with the link: %w", err)
 	}
@@ -40,11 +40,11 @@ func checkLink(ctx context.Context, p Program, arg string, s Streams) (differs b
 	return got != l.Digest, nil
 }
 
-// digestAt returns the digest at the time of a link: after its event if that matches the link, or
-// else after all events of this instant.
+// digestAt returns the run's digest just after l's event, if that matches l.Digest. Otherwise it returns the digest
+// after all events at time l.At.
 func digestAt(ctx context.Context, code cluster.Code, sc *script.Scenario, l link.Start) (string, error) {
 	steps := sc.Steps
-	if l.Scenario == "" && l.Step > 0 { // the stop of a lesson selects the future
+	if l.Scenario == "" && l.Step > 0 { // a lesson's stop determines the future
 		if stops, err := lecture.Stops(code, sc); err == nil && l.Step <= len(stops) {
 			steps = sc.Branches()[stops[l.Step-1].Future].Steps
 		}

@@ -17,13 +17,13 @@ import (
 	"raftarium/netsim/cluster"
 )
 
-// memoryLimit is the memory that this process can use, in bytes, and the cause of the limit.
+// memoryLimit says how much memory the process may use, and what imposes the limit.
 type memoryLimit struct {
 	bytes uint64
 	cause string
 }
 
-// lowestLimit returns the lowest known memory limit. GOMEMLIMIT counts too if the user has set it.
+// lowestLimit returns the lowest known memory limit, including GOMEMLIMIT if the user set it.
 func lowestLimit() memoryLimit {
 	limits := systemLimits()
 	if n := debug.SetMemoryLimit(-1); n < math.MaxInt64 && os.Getenv("GOMEMLIMIT") != "" {
@@ -35,20 +35,20 @@ func lowestLimit() memoryLimit {
 	return slices.MinFunc(limits, func(a, b memoryLimit) int { return cmp.Compare(a.bytes, b.bytes) })
 }
 
-// memoryGuard detects that a run must end because it uses nearly all memory. Otherwise Go would
-// crash or the system would kill the process, and the findings would be lost.
+// memoryGuard detects when memory is nearly exhausted, so that a run can stop and report its findings before Go crashes
+// or the system kills the process.
 type memoryGuard struct {
 	limit memoryLimit
-	used  func() uint64 // bytes that stay in use after a garbage collection
-	// addressesLeft returns the bytes by which the heap can still grow. It is nil without `ulimit -v`.
+	used  func() uint64 // live heap bytes, excluding the ballast
+	// addressesLeft returns the remaining address space, in bytes. It is nil unless `ulimit -v` is set.
 	addressesLeft func() uint64
 }
 
-// memoryGuardKey is the key of a context's own memoryGuard, for tests.
+// memoryGuardKey is the context key that tests use to inject a memoryGuard.
 type memoryGuardKey struct{}
 
-// guardMemory returns the guard of this process. It also sets a memory limit for the garbage
-// collector, which then works harder as the process approaches the limit.
+// guardMemory returns the process's memory guard. The first call also sets the runtime's soft memory limit, so the
+// garbage collector works harder as memory runs low.
 func guardMemory(ctx context.Context) *memoryGuard {
 	if g, ok := ctx.Value(memoryGuardKey{}).(*memoryGuard); ok {
 		return g
@@ -56,7 +56,7 @@ func guardMemory(ctx context.Context) *memoryGuard {
 	return processGuard()
 }
 
-// processGuard reads the limits once: later, they would not include the memory of the run itself.
+// processGuard reads the limits only once, because a later reading would count the run's own memory as unavailable.
 var processGuard = sync.OnceValue(func() *memoryGuard {
 	g := &memoryGuard{limit: lowestLimit()}
 	if _, _, limited := addressSpace(); limited {
@@ -65,8 +65,8 @@ var processGuard = sync.OnceValue(func() *memoryGuard {
 			return left
 		}
 	}
-	unused := uint64(ballast)
-	if g.limit.bytes < littleMemory || runtime.GOOS == "js" {
+	unused := uint64(ballastBytes)
+	if g.limit.bytes < minMemoryForBallast || runtime.GOOS == "js" {
 		unused = 0
 	}
 	g.used = func() uint64 {
@@ -86,37 +86,37 @@ func liveBytes() uint64 {
 	return s[0].Value.Uint64()
 }
 
-// full returns an error that names the limit if seven tenths of it are in use. The rest is
-// for the report and for the garbage collector.
-func (g *memoryGuard) full() error { return g.room(0) }
+// check returns an error if more than 70% of the limit is in use. The rest is reserved for the report and the garbage
+// collector.
+func (g *memoryGuard) check() error { return g.checkAlloc(0) }
 
-// largeBlocks is the size from which an allocation may not fit into the gaps between the small objects of a run.
-const largeBlocks = 32 << 20
+// largeAllocBytes is the size at which an allocation may no longer fit in the gaps between a run's small objects.
+const largeAllocBytes = 32 << 20
 
-// room is like full, after an allocation of so many bytes in a few blocks.
-func (g *memoryGuard) room(bytes uint64) error {
-	isLarge := bytes >= largeBlocks
+// checkAlloc is like check, but also counts bytes that the caller is about to allocate in a few blocks.
+func (g *memoryGuard) checkAlloc(bytes uint64) error {
+	isLarge := bytes >= largeAllocBytes
 	if isLarge {
-		runtime.GC() // the last collection may be from when the run was a quarter of its size
+		runtime.GC() // the run may have quadrupled in size since the last collection
 	}
 	if needed := g.used() + bytes; needed > g.limit.bytes/10*7 {
-		return g.refusal(needed)
+		return g.limitError(needed)
 	}
 	if !isLarge || g.addressesLeft == nil {
 		return nil
 	}
 
-	// Large blocks need new addresses, because Go neither moves objects nor returns the addresses of its garbage.
-	// So the temporary copies that are made along the way count too.
+	// Large blocks need fresh address space, because Go neither compacts the heap nor releases addresses. That means
+	// temporary copies count too.
 	withCopies := 2 * bytes
 	if left := g.addressesLeft(); withCopies > left {
 		taken := g.limit.bytes - min(left, g.limit.bytes)
-		return g.refusal(taken + withCopies)
+		return g.limitError(taken + withCopies)
 	}
 	return nil
 }
 
-// The approximate memory that planned faults need for each second of virtual time, in bytes.
+// Approximate memory cost of planned faults, in bytes per second of virtual time.
 const (
 	runFaultBytes    = 300    // for each kind of fault in --faults, which adds about one step a second
 	serverFaultBytes = 20     // added to runFaultBytes for each server, because a fault can list every server
@@ -127,33 +127,32 @@ const (
 // planned before the first event, in blocks so large that Go would crash before the periodic check noticed.
 func (g *memoryGuard) checkFaultPlan(length time.Duration, bytesPerSecond uint64) error {
 	bytes := uint64(length/time.Second) * bytesPerSecond
-	if bytes < largeBlocks {
+	if bytes < largeAllocBytes {
 		return nil
 	}
-	if err := g.room(bytes); err != nil {
+	if err := g.checkAlloc(bytes); err != nil {
 		return fmt.Errorf("random faults are planned in advance for all %s, so %w", length, err)
 	}
 	return nil
 }
 
-// refusal returns the error for a run that needs so many bytes.
-func (g *memoryGuard) refusal(bytes uint64) error {
+func (g *memoryGuard) limitError(bytes uint64) error {
 	return memoryError{fmt.Errorf("the run takes %s of memory, and %s allows %s: give it more memory, or end it earlier with --for",
 		megabytes(bytes), g.limit.cause, megabytes(g.limit.bytes))}
 }
 
-// memoryError is the error of a memoryGuard.
+// memoryError marks an error as coming from a memoryGuard.
 type memoryError struct{ error }
 
-// outOfMemory reports whether the memory limit of the process or of a run caused an error.
+// outOfMemory reports whether err was caused by the process's or a run's memory limit.
 func outOfMemory(err error) bool {
 	_, guard := errors.AsType[memoryError](err)
 	return guard || errors.Is(err, cluster.ErrFull)
 }
 
-// guarded is await for work that plays a run. When the memory is nearly full, it cancels the
-// context of the work and returns the guard's error at once.
-func guarded[T any](ctx context.Context, work func(context.Context) (T, error)) (T, error) {
+// awaitGuarded is like await, but also watches memory, for work that plays a run. If memory runs low, it cancels work's
+// context and returns the guard's error immediately.
+func awaitGuarded[T any](ctx context.Context, work func(context.Context) (T, error)) (T, error) {
 	ctx, cancel := context.WithCancel(ctx)
 	defer cancel()
 	return awaitUnless(ctx, guardMemory(ctx).watch(ctx), func() (T, error) { return work(ctx) })
@@ -161,17 +160,16 @@ func guarded[T any](ctx context.Context, work func(context.Context) (T, error)) 
 
 func megabytes(n uint64) string { return fmt.Sprintf("%d MB", (n+1<<19)>>20) }
 
-// memoryPace is the time between two checks in watch.
-const memoryPace = 50 * time.Millisecond
+const memoryPollInterval = 50 * time.Millisecond
 
-// watch checks the memory until ctx ends, and sends the error of full once.
+// watch calls check periodically until ctx is cancelled, and sends the first error on the returned channel.
 func (g *memoryGuard) watch(ctx context.Context) <-chan error {
 	full := make(chan error, 1)
 	go func() {
-		tick := time.NewTicker(memoryPace)
+		tick := time.NewTicker(memoryPollInterval)
 		defer tick.Stop()
 		for {
-			if err := g.full(); err != nil {
+			if err := g.check(); err != nil {
 				full <- err
 				return
 			}

@@ -29,8 +29,8 @@ func TestARunEndsBeforeTheMemoryDoes(t *testing.T) {
 	if err := json.Unmarshal([]byte(stdout), &got); err != nil {
 		t.Fatal(err)
 	}
-	// There is a check after each memoryEvents events, and the eighth one exceeds the limit.
-	if status != StatusFailed || !got.Interrupted || got.Events < 8*memoryEvents || got.Events > 9*memoryEvents+chunkEvents {
+	// There is a check after each memoryCheckEvents events, and the eighth one exceeds the limit.
+	if status != StatusFailed || !got.Interrupted || got.Events < 8*memoryCheckEvents || got.Events > 9*memoryCheckEvents+chunkEvents {
 		t.Errorf("status %d after %d events, interrupted: %v", status, got.Events, got.Interrupted)
 	}
 	if !strings.Contains(stderr, "of 10h0m0s: the run takes 800 MB of memory, and the test allows 1000 MB") {
@@ -105,7 +105,7 @@ func TestLargeBlocksNeedUnusedAddresses(t *testing.T) {
 			used:          func() uint64 { return 100 * mb },
 			addressesLeft: func() uint64 { return c.left },
 		}
-		if err := guard.room(c.bytes); outOfMemory(err) == c.fits {
+		if err := guard.checkAlloc(c.bytes); outOfMemory(err) == c.fits {
 			t.Errorf("%s: got the error %v, want the blocks to fit: %v", c.name, err, c.fits)
 		}
 	}

@@ -9,11 +9,10 @@ import (
 	"syscall"
 )
 
-// adviseLargePages requests pages of some megabytes for b. A system without them continues to use
-// small pages.
+// adviseLargePages asks the kernel to back b with huge pages, if it can.
 func adviseLargePages(b []byte) { _ = syscall.Madvise(b, syscall.MADV_HUGEPAGE) }
 
-// threadStacks is the address space for threads that start later.
+// threadStacks is the address space set aside for threads that haven't started yet.
 const threadStacks = 64 << 20
 
 // heapArena is the unit in which Go reserves addresses for its heap.
@@ -22,7 +21,7 @@ const heapArena = 64 << 20
 func systemLimits() []memoryLimit {
 	var limits []memoryLimit
 	groups, _ := os.ReadFile("/proc/self/cgroup")
-	if n, ok := groupLimit(os.ReadFile, string(groups)); ok {
+	if n, ok := cgroupLimit(os.ReadFile, string(groups)); ok {
 		limits = append(limits, memoryLimit{n, "the container (cgroup)"})
 	}
 	if left, reserved, limited := addressSpace(); limited {
@@ -36,8 +35,8 @@ func systemLimits() []memoryLimit {
 	return limits
 }
 
-// addressSpace returns the bytes by which the heap can still grow under `ulimit -v`, and the bytes that it can't use: those
-// that the process has already reserved, and the stacks of later threads.
+// addressSpace returns how many bytes the heap can still grow under `ulimit -v`. reserved is the part that it can't
+// use: existing mappings, plus stacks for future threads.
 func addressSpace() (left, reserved uint64, limited bool) {
 	stat, _ := os.ReadFile("/proc/self/statm")
 	size, _, _ := bytes.Cut(stat, []byte(" "))
@@ -54,9 +53,9 @@ func addressSpace() (left, reserved uint64, limited bool) {
 	return most.Cur - min(most.Cur, reserved), reserved, true
 }
 
-// groupLimit returns the lowest memory limit of the control groups in the text of /proc/self/cgroup
-// and of their parents. A container sees only the upper ones.
-func groupLimit(read func(string) ([]byte, error), groups string) (lowest uint64, found bool) {
+// cgroupLimit returns the lowest memory limit among the process's cgroups and their ancestors. groups is the contents
+// of /proc/self/cgroup. Inside a container, only the upper levels are visible.
+func cgroupLimit(read func(string) ([]byte, error), groups string) (lowest uint64, found bool) {
 	for line := range strings.Lines(groups) {
 		f := strings.SplitN(strings.TrimSpace(line), ":", 3)
 		if len(f) != 3 {
@@ -82,8 +81,7 @@ func groupLimit(read func(string) ([]byte, error), groups string) (lowest uint64
 	return lowest, found
 }
 
-// memoryLeft returns the memory that programs can still allocate, including swap. info is the text
-// of /proc/meminfo.
+// memoryLeft returns the available memory plus free swap, in bytes, given the contents of /proc/meminfo.
 func memoryLeft(info string) uint64 {
 	sum := uint64(0)
 	for line := range strings.Lines(info) {

@@ -28,7 +28,7 @@ func TestTheLimitOfAContainerIsTheLowestOfItsGroups(t *testing.T) {
 		"":                                      0,
 		"nonsense":                              0,
 	} {
-		if got, ok := groupLimit(read, groups); got != want || ok != (want > 0) {
+		if got, ok := cgroupLimit(read, groups); got != want || ok != (want > 0) {
 			t.Errorf("%q: %d, %v, want %d", groups, got, ok, want)
 		}
 	}

@@ -2,11 +2,11 @@
 
 package cli
 
-// adviseLargePages does nothing: this system has no such request.
+// adviseLargePages does nothing on this system.
 func adviseLargePages([]byte) {}
 
-// systemLimits returns nothing: only GOMEMLIMIT is known.
+// systemLimits returns nil, so only GOMEMLIMIT applies on this system.
 func systemLimits() []memoryLimit { return nil }
 
-// addressSpace reports no limit, because only Linux is asked for `ulimit -v`.
+// addressSpace reports no limit, because we only check `ulimit -v` on Linux.
 func addressSpace() (left, reserved uint64, limited bool) { return 0, 0, false }

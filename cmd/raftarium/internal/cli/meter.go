@@ -14,62 +14,60 @@ import (
 	"raftarium/netsim"
 )
 
-// meter shows the progress of a run on a terminal.
+// meter shows a run's progress on a terminal.
 type meter struct {
-	w     io.Writer
-	on    bool
-	task  string // precedes the numbers
-	start time.Time
-	shown time.Time // the last update; zero while there is no line
+	w          io.Writer
+	enabled    bool
+	prefix     string // printed before the numbers
+	start      time.Time
+	lastUpdate time.Time // zero while no line is showing
 }
 
 const (
-	// meterAfter is the duration of a run after which its progress appears.
-	meterAfter = 300 * time.Millisecond
-	// meterEvery is the time between two updates.
-	meterEvery = 100 * time.Millisecond
+	// meterDelay is how long a run must take before the meter appears.
+	meterDelay = 300 * time.Millisecond
+	// meterInterval is the minimum time between updates.
+	meterInterval = 100 * time.Millisecond
 )
 
-// due reports whether the caller must update the line now.
+// due reports whether it's time to redraw the line, and if so, assumes that the caller will.
 func (m *meter) due(now time.Time) bool {
-	if !m.on || now.Sub(m.start) < meterAfter || now.Sub(m.shown) < meterEvery {
+	if !m.enabled || now.Sub(m.start) < meterDelay || now.Sub(m.lastUpdate) < meterInterval {
 		return false
 	}
-	m.shown = now
+	m.lastUpdate = now
 	return true
 }
 
-// show updates the line if it is due.
+// show redraws the line if an update is due.
 func (m *meter) show(now time.Time, at, end netsim.Time, events netsim.EventID) {
 	if !m.due(now) {
 		return
 	}
 	took := now.Sub(m.start)
 	ShowProgress(m.w, fmt.Sprintf("%s%s of %s, %d events, %.0f times real time",
-		m.task, at.Duration().Round(chunk), end, events, at.Duration().Seconds()/took.Seconds()))
+		m.prefix, at.Duration().Round(chunkDuration), end, events, at.Duration().Seconds()/took.Seconds()))
 }
 
-// clear removes the line.
 func (m *meter) clear() {
-	if !m.shown.IsZero() {
+	if !m.lastUpdate.IsZero() {
 		ClearProgress(m.w)
-		m.shown = time.Time{}
+		m.lastUpdate = time.Time{}
 	}
 }
 
-// unknownWidth is the assumed width of a terminal that does not know it.
-const unknownWidth = 80
+// fallbackWidth is used if a terminal doesn't report its width.
+const fallbackWidth = 80
 
-// ShowProgress writes a line of progress on a terminal, in the place of the former one. It
-// cuts the line to the present width of the terminal: a longer one would continue on the
-// next row, and each update would fill another row. There are no escape codes in it, since
-// some Windows consoles print them.
+// ShowProgress overwrites the terminal's current row with line. It truncates line to the terminal's current width,
+// because each update of a wrapped line would leave a row behind. It avoids escape codes, which some Windows consoles
+// print literally.
 func ShowProgress(w io.Writer, line string) {
 	width := terminalWidth(w)
-	fmt.Fprint(w, emptyRow(width)+fitRow(line, width-len("^C")-1)) // Ctrl+C prints ^C after the line
+	fmt.Fprint(w, emptyRow(width)+fitRow(line, width-len("^C")-1)) // leave space for the ^C that Ctrl+C echoes
 }
 
-// ClearProgress removes the line of ShowProgress.
+// ClearProgress erases the line written by ShowProgress.
 func ClearProgress(w io.Writer) { fmt.Fprint(w, emptyRow(terminalWidth(w))) }
 
 func terminalWidth(w io.Writer) int {
@@ -77,29 +75,28 @@ func terminalWidth(w io.Writer) int {
 	if f, ok := w.(*os.File); ok {
 		width, _ = tty.Columns(f)
 	}
-	return cmp.Or(width, unknownWidth)
+	return cmp.Or(width, fallbackWidth)
 }
 
-// emptyRow overwrites a row with blanks and returns to its start. It spares the last
-// column, after which some terminals begin a new row.
+// emptyRow returns a string that blanks the current row and moves the cursor to its start. It skips the last column,
+// because writing there makes some terminals wrap.
 func emptyRow(width int) string { return "\r" + strings.Repeat(" ", max(width-1, 0)) + "\r" }
 
-// fitRow shortens a line to a number of columns. It cuts after the last complete part if commas
-// separate the parts of the line. It replaces control characters, which names in the line may
-// contain.
+// fitRow truncates line to width columns, at a comma if possible. It also replaces control characters, which names in
+// the line may contain.
 func fitRow(line string, width int) string {
 	var row strings.Builder
-	used, part := 0, 0 // part is the length up to the last comma
+	used, lastComma := 0, 0 // used is in columns, lastComma in bytes
 	for _, r := range line {
 		if !unicode.IsPrint(r) {
 			r = '?'
 		}
 		used += postmortem.Width(string(r))
 		if used > width {
-			return row.String()[:cmp.Or(part, row.Len())]
+			return row.String()[:cmp.Or(lastComma, row.Len())]
 		}
 		if r == ',' {
-			part = row.Len()
+			lastComma = row.Len()
 		}
 		row.WriteRune(r)
 	}

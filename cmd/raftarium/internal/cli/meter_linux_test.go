@@ -30,7 +30,7 @@ func TestProgressFollowsTheWidthOfTheTerminal(t *testing.T) {
 				t.Fatal(err)
 			}
 		}
-		blanks := strings.Repeat(" ", cmp.Or(c.width, unknownWidth)-1)
+		blanks := strings.Repeat(" ", cmp.Or(c.width, fallbackWidth)-1)
 		if want := "\r" + blanks + "\r" + c.want + "\r" + blanks + "\r|"; got.String() != want {
 			t.Errorf("%d columns:\n got %q\nwant %q", c.width, got.String(), want)
 		}

@@ -10,9 +10,9 @@ func TestProgressAppearsOnTerminalsOnlyAndIsRemoved(t *testing.T) {
 	start := time.Unix(1000, 0)
 	run := func(on bool, after time.Duration) string {
 		var b strings.Builder
-		m := meter{w: &b, on: on, start: start}
+		m := meter{w: &b, enabled: on, start: start}
 		m.show(start.Add(after), 90e9, 600e9, 1234)
-		m.show(start.Add(after+meterEvery/2), 91e9, 600e9, 1235) // too soon for an update
+		m.show(start.Add(after+meterInterval/2), 91e9, 600e9, 1235) // too soon for an update
 		m.clear()
 		m.clear()
 		return b.String()
@@ -20,7 +20,7 @@ func TestProgressAppearsOnTerminalsOnlyAndIsRemoved(t *testing.T) {
 	if got := run(false, time.Hour); got != "" {
 		t.Errorf("without a terminal: %q", got)
 	}
-	if got := run(true, meterAfter/2); got != "" {
+	if got := run(true, meterDelay/2); got != "" {
 		t.Errorf("of a short run: %q", got)
 	}
 	empty := "\r" + strings.Repeat(" ", 79) + "\r"

@@ -10,11 +10,11 @@ import (
 	"raftarium/netsim/cluster/script"
 )
 
-// shortestLoss is the time for which a loss must last to test more than the first election.
-const shortestLoss = 500 * time.Millisecond
+// minLossDuration is how long message loss must last to affect more than the first election.
+const minLossDuration = 500 * time.Millisecond
 
-// missingFaultNotes says why a run lacks the random faults or the loss that its settings ask for. Without such a
-// note, the verdict would seem to cover them.
+// missingFaultNotes returns notes about any random faults or message loss that cfg asks for but the run won't get.
+// Otherwise the user would assume that the verdict covers them.
 func missingFaultNotes(cfg script.Config) (notes []string) {
 	possibleFaults := len(cfg.Faults)
 	if cfg.Servers == 1 && slices.Contains(cfg.Faults, script.FaultPartition) {
@@ -28,7 +28,7 @@ func missingFaultNotes(cfg script.Config) (notes []string) {
 	if possibleFaults > 0 && !slices.ContainsFunc(cluster.Schedule(cfg), isFault) {
 		missing = append(missing, "random faults")
 	}
-	if cfg.Loss > 0 && recovery < shortestLoss {
+	if cfg.Loss > 0 && recovery < minLossDuration {
 		missing = append(missing, "the loss of messages")
 	}
 	if len(missing) == 0 {

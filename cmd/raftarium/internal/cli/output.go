@@ -13,31 +13,31 @@ import (
 	"raftarium/netsim/cluster/check"
 )
 
-// checkOutputs checks the names of the files that a run writes. Each must be writable. It must
-// differ from the scenario, from the other files, and from the file that receives standard output.
+// checkOutputs validates a run's output paths. Each must pass CheckOut, and must not clash with the scenario, another
+// output file, or redirected standard output.
 func checkOutputs(o runOptions, out io.Writer) error {
 	files := [...]struct{ flag, name string }{{"--trace", o.trace}, {"--history", o.history}, {"--picture", o.picture.file}, {"--sheet", o.picture.sheet}}
 	for i, f := range files {
 		if err := CheckOut(f.flag, f.name, "the verdict"); err != nil {
-			return misuse{err}
+			return usageError{err}
 		}
 		switch {
-		case isOut(f.name, out):
-			return misusef("%s: %s already receives the verdict on standard output: name another file", f.flag, f.name)
+		case isStdoutFile(f.name, out):
+			return usageErrorf("%s: %s already receives the verdict on standard output: name another file", f.flag, f.name)
 		case SameFile(f.name, o.scenario):
-			return misusef("%s: %s is the scenario, which it would replace: name another file", f.flag, f.name)
+			return usageErrorf("%s: %s is the scenario, which it would replace: name another file", f.flag, f.name)
 		}
 		for _, other := range files[:i] {
 			if SameFile(other.name, f.name) {
-				return misusef("%s: found %q, but %s writes that file: name another one", f.flag, f.name, other.flag)
+				return usageErrorf("%s: found %q, but %s writes that file: name another one", f.flag, f.name, other.flag)
 			}
 		}
 	}
 	return nil
 }
 
-// CheckOut checks, before a long computation, whether the file of a flag can be written. stdout
-// describes the content of standard output for the error message. An empty name is valid.
+// CheckOut validates an output flag's path, so that a command can fail before a long computation. name must be empty or
+// name a file in an existing directory. stdout says what standard output is used for, to explain why "-" is rejected.
 func CheckOut(flag, name, stdout string) error {
 	if name == "" {
 		return nil
@@ -54,8 +54,8 @@ func CheckOut(flag, name, stdout string) error {
 	return nil
 }
 
-// SameFile reports whether two names denote the same regular file, even if it does not exist yet.
-// Standard input and empty names are never the same file.
+// SameFile reports whether a and b refer to the same regular file, even if it doesn't exist yet. "" and "-" never
+// match.
 func SameFile(a, b string) bool {
 	if a == "" || b == "" || a == "-" || b == "-" {
 		return false
@@ -65,12 +65,12 @@ func SameFile(a, b string) bool {
 	if errA == nil && errB == nil {
 		return ia.Mode().IsRegular() && os.SameFile(ia, ib)
 	}
-	return errA != nil && errB != nil && samePlace(followLinks(a), followLinks(b))
+	return errA != nil && errB != nil && sameLocation(followLinks(a), followLinks(b))
 }
 
-// samePlace reports whether two files that do not exist yet would have the same name in the same folder.
-// It compares the folders themselves, because links give a folder several paths.
-func samePlace(a, b string) bool {
+// sameLocation reports whether two files that don't exist yet would have the same name and directory. It compares
+// directories by identity, because symlinks can give them several paths.
+func sameLocation(a, b string) bool {
 	folderA, errA := os.Stat(filepath.Dir(a))
 	folderB, errB := os.Stat(filepath.Dir(b))
 	if errA != nil || errB != nil { // a command may still create the folder
@@ -81,9 +81,9 @@ func samePlace(a, b string) bool {
 	return os.SameFile(folderA, folderB) && filepath.Base(a) == filepath.Base(b)
 }
 
-// followLinks returns the name at the end of a chain of links, which need not exist.
+// followLinks resolves a chain of symlinks. The final target need not exist.
 func followLinks(name string) string {
-	for range 40 { // the limit ends a cycle of links
+	for range 40 { // bounded in case of a symlink loop
 		to, err := os.Readlink(name)
 		if err != nil {
 			break
@@ -96,9 +96,9 @@ func followLinks(name string) string {
 	return filepath.Clean(name)
 }
 
-// isOut reports whether a file is the regular file that receives standard output, such as
-// /dev/stdout. The two would overwrite each other.
-func isOut(name string, out io.Writer) bool {
+// isStdoutFile reports whether name, which may be /dev/stdout, is the regular file that out is redirected to. The two
+// outputs would overwrite each other.
+func isStdoutFile(name string, out io.Writer) bool {
 	f, ok := out.(*os.File)
 	if !ok || name == "" {
 		return false
@@ -108,13 +108,13 @@ func isOut(name string, out io.Writer) bool {
 	return errA == nil && errB == nil && at.Mode().IsRegular() && os.SameFile(at, named)
 }
 
-// create creates or empties a file for writing. It does not open the file for reading, because a
-// process that could read from its own pipe would wait for ever for another reader.
-func create(name string) (*os.File, error) {
+// createWriteOnly is like os.Create, but without read access. If name is a pipe, read access would make us a reader
+// too, so writes could block forever once the real reader is gone.
+func createWriteOnly(name string) (*os.File, error) {
 	return os.OpenFile(name, os.O_WRONLY|os.O_CREATE|os.O_TRUNC, 0o666)
 }
 
-// IsTerminal reports whether w is a terminal on which a line can be overwritten.
+// IsTerminal reports whether w is a terminal that supports overwriting a line.
 func IsTerminal(w io.Writer) bool {
 	f, ok := w.(*os.File)
 	if !ok || os.Getenv("TERM") == "dumb" {
@@ -124,7 +124,7 @@ func IsTerminal(w io.Writer) bool {
 	return ok
 }
 
-// writeHistory writes the history of the clients to a file as a diagram.
+// writeHistory writes the client history to the named file as an HTML diagram.
 func writeHistory(ctx context.Context, name string, h *check.History) error {
 	page, err := await(ctx, func() (*bytes.Buffer, error) {
 		b := new(bytes.Buffer)
@@ -133,7 +133,7 @@ func writeHistory(ctx context.Context, name string, h *check.History) error {
 	if err != nil {
 		return fmt.Errorf("--history %s: %w", name, err)
 	}
-	f, err := create(name)
+	f, err := createWriteOnly(name)
 	if err != nil {
 		return fmt.Errorf("--history: %w", err)
 	}
@@ -144,7 +144,6 @@ func writeHistory(ctx context.Context, name string, h *check.History) error {
 	return nil
 }
 
-// closeTrace completes the file of --trace.
 func closeTrace(t *Trace, file *os.File) error {
 	if err := errors.Join(t.Flush(), file.Close()); err != nil {
 		return fmt.Errorf("--trace: %w", err)

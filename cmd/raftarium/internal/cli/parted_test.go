@@ -12,7 +12,7 @@ import (
 // For every combination of errors, the verdict determines the exit status and all other errors are
 // printed.
 func TestVerdictIsSeparateFromItsExplanation(t *testing.T) {
-	unsafe, a, b := verdictError(StatusUnsafe), errors.New("a"), errors.New("b")
+	unsafe, a, b := statusError(StatusUnsafe), errors.New("a"), errors.New("b")
 	for _, c := range []struct {
 		name string
 		err  error
@@ -29,9 +29,9 @@ func TestVerdictIsSeparateFromItsExplanation(t *testing.T) {
 		{"a verdict that is wrapped", fmt.Errorf("of: %w", unsafe), StatusUnsafe, ""},
 		{"both wrapped", fmt.Errorf("of: %w", errors.Join(unsafe, a)), StatusUnsafe, "a"},
 		{"two errors wrapped", fmt.Errorf("%w, %w", a, b), 0, "a, b"},
-		{"two verdicts", errors.Join(unsafe, verdictError(StatusNoProgress)), StatusUnsafe, ""},
+		{"two verdicts", errors.Join(unsafe, statusError(StatusNoProgress)), StatusUnsafe, ""},
 	} {
-		found, rest := splitVerdict(c.err)
+		found, rest := splitStatus(c.err)
 		status, text := 0, ""
 		if found != nil {
 			status = int(*found)

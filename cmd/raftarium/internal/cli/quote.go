@@ -6,14 +6,14 @@ import (
 	"strings"
 )
 
-// Quote quotes an argument for the shells of this system, if necessary.
+// Quote quotes s, if necessary, as an argument for this system's shells.
 func Quote(s string) string { return quoteFor(runtime.GOOS, s) }
 
-// QuoteProgram is like Quote for the first word of a command.
+// QuoteProgram is like Quote, but for a command's first word.
 func QuoteProgram(path string) string { return quoteProgramFor(runtime.GOOS, path) }
 
-// powerShellSyntax matches words that PowerShell splits or refuses, although each of their characters is
-// harmless: a parameter such as -a.txt, and a list with a gap or a parameter, such as a,,b.
+// powerShellSyntax matches words that PowerShell splits or rejects even though each character is harmless: parameters
+// such as -a.txt, and lists containing a parameter or an empty item, such as a,,b.
 const powerShellSyntax = `^-.*[.,:]|^,|,$|,[,-]`
 
 func quoteFor(goos, s string) string {
@@ -29,10 +29,10 @@ func quoteFor(goos, s string) string {
 		return s
 	case goos != "windows":
 		return "'" + strings.ReplaceAll(s, "'", `'\''`) + "'"
-	case strings.ContainsAny(s, "$`\"“”„"): // no form suits both shells; this is PowerShell's
+	case strings.ContainsAny(s, "$`\"“”„"): // no quoting works in both cmd.exe and PowerShell, so favour PowerShell
 		return "'" + regexp.MustCompile(`['‘’‚‛]`).ReplaceAllString(s, "$0$0") + "'"
 	}
-	// cmd.exe has no single quotes. A backslash at the end of a folder would escape the quote.
+	// cmd.exe only understands double quotes, and a trailing backslash would escape the closing one.
 	if folder, ok := strings.CutSuffix(s, `\`); ok {
 		s = folder + "/"
 	}
@@ -43,6 +43,6 @@ func quoteProgramFor(goos, path string) string {
 	if goos != "windows" {
 		return quoteFor(goos, path)
 	}
-	// PowerShell does not run a command that begins with a quote.
+	// PowerShell won't run a command that starts with a quote, so quote only the special characters.
 	return regexp.MustCompile(`\\?[ &(){}',;=^]+`).ReplaceAllString(path, `"$0"`)
 }

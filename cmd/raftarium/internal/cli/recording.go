@@ -13,9 +13,9 @@ import (
 	"raftarium/web/link"
 )
 
-// isRecording reports whether a name is that of a file with a recording.
+// isRecording reports whether the named file contains a recording.
 func isRecording(name string) bool {
-	name = onDisk(name)
+	name = nameOnDisk(name)
 	if info, err := os.Stat(name); err != nil || !info.Mode().IsRegular() { // a pipe can be read only once
 		return false
 	}
@@ -24,15 +24,15 @@ func isRecording(name string) bool {
 		return false
 	}
 	defer f.Close()
-	head, _ := io.ReadAll(io.LimitReader(f, 4096)) // the reader of scenarios reports an error
+	head, _ := io.ReadAll(io.LimitReader(f, 4096)) // the scenario reader will report any error
 	return recording.Is(string(head))
 }
 
-// recordedOpening completes the opening of a recording. violation is the number that --at names.
+// recordedOpening fills in o for the recording that o.Argument names. violation is the number given with --at, or 0.
 func recordedOpening(o Opening, violation int) (Opening, error) {
-	file := onDisk(o.Argument)
+	file := nameOnDisk(o.Argument)
 	if info, err := os.Stat(file); err == nil && info.Size() > link.MaxScenario {
-		return o, misusef("%s is too large: the visualizer opens recordings of up to %d MB", o.Argument, link.MaxScenario>>20)
+		return o, usageErrorf("%s is too large: the visualizer opens recordings of up to %d MB", o.Argument, link.MaxScenario>>20)
 	}
 	text, err := os.ReadFile(file)
 	if err != nil {
@@ -40,10 +40,10 @@ func recordedOpening(o Opening, violation int) (Opening, error) {
 	}
 	rec, err := recording.Read(string(text), o.Argument)
 	if err != nil {
-		return o, misuse{fmt.Errorf("%s: %w", o.Argument, err)}
+		return o, usageError{fmt.Errorf("%s: %w", o.Argument, err)}
 	}
 	if violation > 1 || violation == 1 && rec.Failure == nil {
-		return o, misusef("--at: %s has no violation %d; name a time, like --at 1s", o.Argument, violation)
+		return o, usageErrorf("--at: %s has no violation %d; name a time, like --at 1s", o.Argument, violation)
 	}
 	o.violation = violation
 	if violation == 1 || o.At > rec.End.At.Duration() {

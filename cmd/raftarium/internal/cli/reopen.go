@@ -13,23 +13,23 @@ import (
 	"raftarium/web/link"
 )
 
-// linkBefore returns the link that opens a run before v, its violation number n, or "" if that would be too long.
+// linkBefore returns a link that opens sc just before v, its nth violation, or "" if the link would be too long.
 func linkBefore(ctx context.Context, code cluster.Code, sc *script.Scenario, n int, v check.Violation) (string, error) {
-	start, err := guarded(ctx, func(ctx context.Context) (link.Start, error) { return failure.Before(ctx, code, sc, n, v) })
+	start, err := awaitGuarded(ctx, func(ctx context.Context) (link.Start, error) { return failure.Before(ctx, code, sc, n, v) })
 	if err != nil {
 		return "", err
 	}
 	return failure.Link(start), nil
 }
 
-// reopenCommands returns the command that opens a run before violation number n, and the one that repeats the run.
-// The latter is valid after an error too. address is the result of linkBefore, or "".
+// reopenCommands returns two command lines: open shows the run just before its nth violation, and replay runs it again.
+// replay is valid even on error. address is the link from linkBefore, or "".
 //
-// The visualizer takes no flags like --seed, so its argument must describe the whole run:
+// The visualizer doesn't take flags like --seed, so its argument must describe the whole run:
 //
 //	run a.raft            opens a.raft
-//	run a.raft --seed 2   opens the address, or else a temporary copy of the scenario
-//	run -                 does the same; a copy then also serves for the replay
+//	run a.raft --seed 2   opens the link, or failing that a temporary copy of the scenario
+//	run -                 likewise; if there is a copy, replay uses it too
 func reopenCommands(o runOptions, sc *script.Scenario, n int, address string) (open, replay string, err error) {
 	if canReopen(o.scenario) && !o.overridesHeader() {
 		return openCommand(o.program, o.scenario, n), o.replay, nil
@@ -41,7 +41,7 @@ func reopenCommands(o runOptions, sc *script.Scenario, n int, address string) (o
 	var text bytes.Buffer
 	var file string
 	if _, err = sc.WriteTo(&text); err == nil {
-		file, err = keepTemporary("run", sc.Config.Seed, text.Bytes())
+		file, err = saveTempScenario("run", sc.Config.Seed, text.Bytes())
 	}
 	if err != nil {
 		return "", o.replay, fmt.Errorf("cannot write the scenario of the run: %w", err)
@@ -58,16 +58,16 @@ func openLinkCommand(program, link string) string {
 	return fmt.Sprintf(`%s "%s"`, program, link) // double quotes work in sh, cmd and PowerShell
 }
 
-// canReopen reports whether an argument names a scenario that another command can read again.
+// canReopen reports whether arg names a scenario that another command can read again.
 func canReopen(arg string) bool {
-	if arg == "" || arg == "-" || isAddress(arg) {
+	if arg == "" || arg == "-" || isLink(arg) {
 		return false
 	}
 	info, err := os.Stat(arg)
 	return err != nil || info.Mode().IsRegular() // a built-in scenario has no file
 }
 
-// openCommand returns the command that opens a scenario before violation number n.
+// openCommand returns the command line that opens file just before its nth violation.
 func openCommand(program, file string, n int) string {
 	return fmt.Sprintf("%s %s --at %s", program, Quote(file), failure.At(n))
 }

@@ -10,7 +10,7 @@ import (
 	"raftarium/netsim/cluster/check"
 )
 
-// report is the final report of `run`. Its JSON is the output of `run --json`.
+// report holds the results of a whole run. `run --json` prints it as JSON.
 type report struct {
 	Seed           uint64      `json:"seed"`
 	Servers        int         `json:"servers"`
@@ -24,13 +24,12 @@ type report struct {
 	Committed      uint64      `json:"committed"`
 	Verdict        verdictJSON `json:"verdict"`
 	Digest         string      `json:"digest"`
-	// Interrupted reports that the run was interrupted. The report covers the run up to that
-	// moment.
+	// Interrupted is set if the run was cut short, in which case the report covers only the part that ran.
 	Interrupted bool `json:"interrupted,omitempty"`
-	// Bug is the seeded bug of the code, or "".
+	// Bug names the active seeded bug, if any.
 	Bug string `json:"bug,omitempty"`
 	skippedSteps
-	// Story contains the steps of the subject of --about.
+	// Story is the explanation requested with --about.
 	Story []storyLine `json:"story,omitempty"`
 	// Open is the command that opens the run one event before its first violation. Link does the
 	// same in a browser; it is "" if it would be too long.
@@ -41,19 +40,19 @@ type report struct {
 	textDetails
 }
 
-// textDetails has the parts of a report that its JSON omits.
+// textDetails holds the report fields that aren't in the JSON.
 type textDetails struct {
 	virtual, wall time.Duration
-	lost          uint64   // messages
+	lost          uint64   // number of lost messages
 	without       []string // the disabled rules
-	obstacle      string   // to progress at the end of the run, or ""
-	program       string   // the name of this program in commands
+	blocker       string   // what was blocking progress when the run ended, if anything
+	program       string   // the program name to use in suggested commands
 	replay        string   // the command that repeats the run
 	explained     bool     // the text lists all violations, with their causes
 	evidence      postmortem.Evidence
-	// checked is the result of the checkers. report.Verdict has the same violations in the same order.
+	// checked is the checkers' raw verdict. report.Verdict lists the same violations in the same order.
 	checked       check.Verdict
-	verdictStatus int // the exit status for the violations that the scenario does not expect
+	verdictStatus int // the verdict's exit status, ignoring expected violations
 }
 
 type opsReport struct {
@@ -63,15 +62,15 @@ type opsReport struct {
 	Retries              uint64 `json:"retries"`
 	DuplicatesSuppressed uint64 `json:"duplicates_suppressed"`
 	AnsweredFromSession  uint64 `json:"answered_from_session"`
-	// Expired is the number of operations that clients gave up because their session had expired.
-	// Busy is the number of refused requests.
+	// Expired counts the operations that clients abandoned because their session had expired. Busy counts rejected
+	// requests.
 	Expired        uint64 `json:"expired"`
 	Busy           uint64 `json:"busy"`
 	CompareAndSwap uint64 `json:"cas,omitempty"`
 }
 
-// newReport returns the statistics of a run that has just ended, with its final verdict v. The caller adds the parts that
-// need more than its session, such as Story, Link and outcomes.
+// newReport builds a report from a run that has just ended and its final verdict v. The caller fills in the parts that
+// need more than the session, such as Story, Link and outcomes.
 func newReport(played *playedRun, v check.Verdict, o runOptions) *report {
 	s := played.session
 	wall := time.Since(played.began)
@@ -80,10 +79,10 @@ func newReport(played *playedRun, v check.Verdict, o runOptions) *report {
 		virtual: s.Now().Duration(), wall: wall, lost: st.Lost, without: cfg.Without,
 		program: o.program, replay: o.replay, explained: o.explain, checked: v,
 	}
-	details.verdictStatus, _ = unexpected(&v, s.Expectations())
+	details.verdictStatus, _ = worstUnexpected(&v, s.Expectations())
 	ended := st.Puts + st.Appends + st.Gets + st.CompareAndSwaps + st.Expired
-	if ended > 0 || len(s.Outstanding(nil)) > 0 { // nothing obstructs a run without operations
-		details.obstacle = s.Obstacle()
+	if ended > 0 || len(s.Outstanding(nil)) > 0 { // without operations, nothing can be blocked
+		details.blocker = s.Obstacle()
 	}
 
 	return &report{
@@ -104,16 +103,14 @@ func newReport(played *playedRun, v check.Verdict, o runOptions) *report {
 	}
 }
 
-// shownSteps is the maximum number of steps in NotDone.
-const shownSteps = 10
+// maxListedSteps limits the length of NotDone.
+const maxListedSteps = 10
 
 type skippedSteps struct {
-	// NotDone contains the first steps of the scenario that could not be performed, with the
-	// reasons. NotDoneCount is the number of all such steps.
+	// NotDone lists the first few scenario steps that couldn't be performed, and why. NotDoneCount is the total.
 	NotDone      []string `json:"not_done,omitempty"`
 	NotDoneCount int      `json:"not_done_count,omitempty"`
-	// FaultsNotDone is the number of random faults that were impossible: their server had left, or
-	// there was no leader.
+	// FaultsNotDone counts the random faults that were skipped because their server had left or there was no leader.
 	FaultsNotDone uint64 `json:"faults_not_done,omitempty"`
 }
 
@@ -124,12 +121,12 @@ func newSkippedSteps(skipped []cluster.Skipped) (s skippedSteps) {
 			continue
 		}
 		s.NotDoneCount++
-		if s.NotDoneCount <= shownSteps {
+		if s.NotDoneCount <= maxListedSteps {
 			s.NotDone = append(s.NotDone, fmt.Sprintf("%s: %v", sk.Step, sk.Err))
 		}
 	}
 	return s
 }
 
-// status returns the exit status of a run.
-func (r *report) status() int { return worseStatus(r.verdictStatus, r.worst) }
+// status returns the run's exit status.
+func (r *report) status() int { return worseStatus(r.verdictStatus, r.worstStatus) }

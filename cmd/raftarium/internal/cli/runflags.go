@@ -13,13 +13,13 @@ import (
 	"raftarium/netsim/cluster/script"
 )
 
-// runStatuses is the table of exit statuses in the help of run.
+// runStatuses is the exit status table in `run --help`.
 const runStatuses = `  0 passed, or violated as expected   4 not linearizable
   1 problem with the environment      5 no progress
   2 usage error                       6 linearizability unknown
   3 safety or exactly once violated   7 an "expect" line or a task failed`
 
-// aboutValues is the table of the values of --about in the help of run.
+// aboutValues is the table of --about values in `run --help`.
 const aboutValues = `  With --explain:
     entry:4           what happened to the entry at index 4
     operation:c1:3    what happened to C1's operation 3
@@ -36,11 +36,10 @@ const aboutValues = `  With --explain:
     possible          Can Raft produce these logs?
   Repeat --about to ask several questions.`
 
-// runOptions contains the options of `raftarium run`.
+// runOptions holds the options for `raftarium run`.
 type runOptions struct {
 	scenario string
-	// settings contains the flags that correspond to header lines, by name. They override the
-	// scenario.
+	// settings holds the header flags, keyed by name. Each overrides the scenario's header line of that name.
 	settings  map[string]*setting
 	json      bool
 	explain   bool
@@ -52,28 +51,28 @@ type runOptions struct {
 	picture   pictureOptions
 	// replay is the command that repeats the run, without flags that only change the output.
 	replay  string
-	program string                 // the name of the command
-	given   func(flag string) bool // reports whether the command line has a flag
+	program string                 // the program name to use in suggested commands
+	given   func(flag string) bool // reports whether a flag was set on the command line
 }
 
-// override applies the flags that correspond to header lines.
+// override applies the header flags to c.
 func (o *runOptions) override(c *script.Config) error {
-	var wrong []error
+	var errs []error
 	for _, h := range script.Headers() {
 		if !o.given(h.Name) {
 			continue
 		}
 		if err := c.Set(h.Name, o.settings[h.Name].text); err != nil {
-			wrong = append(wrong, fmt.Errorf("--%s: %w", h.Name, err))
+			errs = append(errs, fmt.Errorf("--%s: %w", h.Name, err))
 		}
 	}
-	if len(wrong) > 0 {
-		return misuse{errors.Join(wrong...)}
+	if len(errs) > 0 {
+		return usageError{errors.Join(errs...)}
 	}
 	return nil
 }
 
-// overridesHeader reports whether a flag changes a setting of the scenario, as --seed does.
+// overridesHeader reports whether any header flag, such as --seed, was given.
 func (o *runOptions) overridesHeader() bool {
 	return slices.ContainsFunc(script.Headers(), func(h script.VerbInfo) bool { return o.given(h.Name) })
 }
@@ -110,7 +109,7 @@ fifth of the run (at least 2 s), so that the cluster can recover.`,
 	f.SortFlags = false
 	defaults := script.DefaultConfig()
 	for _, h := range script.Headers() {
-		if p.offers(h.Name) {
+		if p.supports(h.Name) {
 			o.settings[h.Name] = addSetting(f, h.Name, defaults.Value(h.Name))
 		}
 	}
@@ -149,26 +148,26 @@ func replayCommand(name string, f *pflag.FlagSet, o runOptions) string {
 	return strings.Join(words, " ")
 }
 
-// setting is a flag that corresponds to a header line of a scenario. If the flag is repeated, lists
-// grow and other values are replaced.
+// setting is the pflag.Value for a header flag. Repeating the flag appends to a list, and replaces any other kind of
+// value.
 type setting struct {
-	text string
-	list bool
-	kind string
+	text        string
+	isList      bool
+	placeholder string
 }
 
 func (s *setting) String() string { return s.text }
-func (s *setting) Type() string   { return s.kind }
+func (s *setting) Type() string   { return s.placeholder }
 func (s *setting) Set(text string) error {
-	if s.list && s.text != "" {
+	if s.isList && s.text != "" {
 		text = s.text + "," + text
 	}
 	s.text = text
 	return nil
 }
 
-// settingHelp has the placeholder and the help of the flag for each header line. They are shorter
-// than those of the reference, so that most flags take one row.
+// settingHelp holds each header flag's placeholder and usage text. These are shorter than in the reference manual, so
+// that most flags fit on one line.
 var settingHelp = map[string]struct{ placeholder, usage string }{
 	"servers":     {"N", "number of servers, 1 to 25"},
 	"clients":     {"N", "number of clients, 0 to 100"},
@@ -194,26 +193,26 @@ var settingHelp = map[string]struct{ placeholder, usage string }{
 	"uncommitted": {"BYTES", "a leader with more uncommitted bytes refuses clients"},
 }
 
-// addSetting adds the flag that corresponds to a header line, with its default value.
+// addSetting defines a header flag with the given default value.
 func addSetting(f *pflag.FlagSet, name, value string) *setting {
 	help := settingHelp[name]
-	v := &setting{text: value, kind: help.placeholder}
+	v := &setting{text: value, placeholder: help.placeholder}
 	if name == "without" || name == "faults" {
-		v.list = true
+		v.isList = true
 		v.text = ""
 	}
 	f.Var(v, name, help.usage)
 	return v
 }
 
-// completeSettings adds shell completions for the values of settings.
+// completeSettings registers shell completions for the header flags' values.
 func completeSettings(cmd *cobra.Command, p *Program) {
 	complete := func(flag string, words ...string) {
 		if err := cmd.RegisterFlagCompletionFunc(flag, completeList(words)); err != nil {
-			panic(err) // the flag exists: addSetting added it
+			panic(err) // unreachable: addSetting defined the flag
 		}
 	}
-	if p.offers("without") {
+	if p.supports("without") {
 		complete("without", p.Code.RuleNames()...)
 	}
 	complete("faults", string(script.FaultCrash), string(script.FaultPartition), string(script.FaultPause))

@@ -13,8 +13,7 @@ import (
 	"raftarium/web/link"
 )
 
-// mostMatches is the number of results that search prints.
-const mostMatches = 5
+const maxSearchResults = 5
 
 func newSearch(p Program, s Streams) *cobra.Command {
 	return &cobra.Command{
@@ -48,7 +47,7 @@ lists all the common questions.`,
 	}
 }
 
-// searchPages returns the commands of a program, and then the sections of its manual.
+// searchPages returns a searchable page for each command, followed by one for each section of the manual.
 func searchPages(program string, manual Manual, root *cobra.Command) (pages []scenarios.Page, err error) {
 	for _, cmd := range root.Commands() {
 		if cmd.IsAvailableCommand() {
@@ -75,7 +74,7 @@ func searchPages(program string, manual Manual, root *cobra.Command) (pages []sc
 	return pages, nil
 }
 
-// searchResults returns the results for a query, or all questions for "".
+// searchResults returns the formatted matches for query, or all the common questions if query is empty.
 func searchResults(program, query string, pages []scenarios.Page) (heading string, results []string) {
 	if query == "" {
 		for _, q := range scenarios.Questions() {
@@ -85,7 +84,7 @@ func searchResults(program, query string, pages []scenarios.Page) (heading strin
 	}
 
 	matches := scenarios.NewIndexWithPages(scenarios.Library(), pages).Rank(query)
-	for _, m := range matches[:min(len(matches), mostMatches)] {
+	for _, m := range matches[:min(len(matches), maxSearchResults)] {
 		switch {
 		case m.Page != nil:
 			results = append(results, m.Page.Result)
@@ -104,7 +103,7 @@ func searchResults(program, query string, pages []scenarios.Page) (heading strin
 	return heading, results
 }
 
-// resultText formats one result. The answer and the scenario may be "".
+// resultText formats one result. answer and scenario may be empty.
 func resultText(program, heading, answer, scenario string) string {
 	text := heading + "\n"
 	if answer != "" {
@@ -116,11 +115,11 @@ func resultText(program, heading, answer, scenario string) string {
 	return text + "  watch it: " + program + " " + scenario + "\n"
 }
 
-// promptRows is the room for the typed command and the next prompt.
+// promptRows reserves space for the typed command and the next prompt.
 const promptRows = 2
 
-// fitResults drops the last results until the text fits a terminal, so that the best one stays
-// in view. It never drops that one.
+// fitResults drops results from the end until the text fits on the screen, so that the best match stays in view. It
+// always keeps the first result.
 func fitResults(heading string, results []string, size tty.Size) string {
 	columns := min(cmp.Or(size.Columns, helpColumns), helpColumns)
 	for n := len(results); ; n-- {

@@ -6,17 +6,17 @@ import (
 	"strings"
 )
 
-// shard is a part of the seeds: every of-th seed, starting with the index-th, counted from 1.
+// shard selects a subset of a hunt's seeds. For example, shard 2/8 takes every eighth seed, starting with the second.
 type shard struct {
-	index, of uint64
-	origin    string // the source of the shard for messages; "" for the flag
+	index, total uint64
+	origin       string // for messages, names the environment variables that chose the shard, if any
 }
 
-// String returns the shard in the format of --shard.
-func (s shard) String() string { return fmt.Sprintf("%d/%d", s.index, s.of) }
+// String formats the shard as --shard expects it.
+func (s shard) String() string { return fmt.Sprintf("%d/%d", s.index, s.total) }
 
-// shardVariables are the environment variables with which batch systems number their jobs: the
-// index, its first value, and the number of jobs.
+// shardVariables lists the environment variables that batch systems use for a job's index and the job count. first is
+// the lowest index.
 var shardVariables = []struct {
 	index, of string
 	first     uint64
@@ -26,9 +26,9 @@ var shardVariables = []struct {
 	{"CI_NODE_INDEX", "CI_NODE_TOTAL", 1, "a CI matrix"},
 }
 
-// whichShard returns the shard to try. It comes from the flag or from the environment; otherwise it
-// contains all seeds.
-func whichShard(flag string, env func(string) string) (shard, error) {
+// chooseShard returns the shard given by the flag, or else by the environment. The default is 1/1, which covers all
+// seeds.
+func chooseShard(flag string, env func(string) string) (shard, error) {
 	if flag != "" {
 		i, n, ok := strings.Cut(flag, "/")
 		s, err := parseShard(i, n, 1)
@@ -52,7 +52,7 @@ func whichShard(flag string, env func(string) string) (shard, error) {
 		s.origin = fmt.Sprintf(", as %s and %s say", v.index, v.of)
 		return s, nil
 	}
-	return shard{index: 1, of: 1}, nil
+	return shard{index: 1, total: 1}, nil
 }
 
 func parseShard(i, n string, first uint64) (shard, error) {
@@ -68,5 +68,5 @@ func parseShard(i, n string, first uint64) (shard, error) {
 	if index < 1 || index > of {
 		return shard{}, fmt.Errorf("there is no part %d of %d", index, of)
 	}
-	return shard{index: index, of: of}, nil
+	return shard{index: index, total: of}, nil
 }

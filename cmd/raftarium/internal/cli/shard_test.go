@@ -12,8 +12,8 @@ func TestShardsShareAllSeedsAndNoneTwice(t *testing.T) {
 		for _, of := range []uint64{1, 3, 8, 200} {
 			var all []uint64
 			for index := range of {
-				tr := tracker{o: huntOptions{seeds: seeds, from: 11}, h: hunt.Options{}, part: shard{index: index + 1, of: of}}
-				for i := range tr.size() {
+				tr := huntRunner{flags: huntOptions{seeds: seeds, from: 11}, options: hunt.Options{}, shard: shard{index: index + 1, total: of}}
+				for i := range tr.seedCount() {
 					all = append(all, tr.seed(i))
 				}
 			}
@@ -42,7 +42,7 @@ func TestAShardComesFromTheFlagOrTheEnvironment(t *testing.T) {
 		{"", map[string]string{"JOB_COMPLETION_INDEX": "0"}, ""},
 		{"", map[string]string{"CI_NODE_INDEX": "0", "CI_NODE_TOTAL": "4"}, ""},
 	} {
-		s, err := whichShard(c.flag, func(name string) string { return c.env[name] })
+		s, err := chooseShard(c.flag, func(name string) string { return c.env[name] })
 		if got := s.String(); (err != nil) != (c.want == "") || err == nil && got != c.want {
 			t.Errorf("%q, %v: %s, %v; want %q", c.flag, c.env, got, err, c.want)
 		}

@@ -11,30 +11,29 @@ import (
 	"raftarium/netsim/cluster/script"
 )
 
-// chunk is the virtual time between two checks of the wall clock and of ctx. chunkEvents is the
-// maximum number of events between them. In a fast network with many clients, a chunk could
-// otherwise take minutes.
+// A simulation checks its context and the wall clock after every chunkDuration of virtual time or chunkEvents events,
+// whichever comes first. Without the event limit, one chunk could take minutes on a fast network with many clients.
 const (
-	chunk       = 100 * time.Millisecond
-	chunkEvents = 10_000
+	chunkDuration = 100 * time.Millisecond
+	chunkEvents   = 10_000
 )
 
-// memoryEvents is the number of events between two checks of the memory in use.
-const memoryEvents = 50_000
+// memoryCheckEvents is the number of events between memory checks.
+const memoryCheckEvents = 50_000
 
-// monitor has the memory and the progress display, which all simulations of one command share.
+// monitor holds the memory management and progress output that all of a command's simulations share.
 type monitor struct {
 	streams Streams
-	memory  *memoryGuard // ends a simulation before the memory is full
-	heap    *spare       // delays the first garbage collection
+	memory  *memoryGuard // stops a simulation before memory runs out
+	gc      *gcTuner     // delays the first garbage collection
 }
 
-// simulationOptions contains the options of a simulation. With the zero value, it plays silently to the end.
+// simulationOptions configures a simulation. The zero value plays silently to the end.
 type simulationOptions struct {
 	breakpoint breakpoint
 	explain    explainMode
-	narration  Streams              // with explainRun, Out gets the notes
-	observe    func(*netsim.Record) // gets each event, and may be nil
+	narration  Streams              // explainRun writes its notes to narration.Out
+	observe    func(*netsim.Record) // called for every event, if not nil
 }
 
 // simulation plays one future of a scenario. A session keeps only its latest notes and events, so the simulation
@@ -59,37 +58,37 @@ func openSimulation(code cluster.Code, sc *script.Scenario, o simulationOptions)
 	return &simulation{simulationOptions: o, session: session, causes: savedCauses{}}, nil
 }
 
-// advance runs until end or the violation of --until, and shows narration and progress.
-// It returns an error if ctx ends first, or if the memory is nearly full.
+// advance runs until time end or the --until violation, printing narration or progress as it goes. It returns an error
+// if ctx is cancelled or memory runs low.
 func (s *simulation) advance(ctx context.Context, mon *monitor, end netsim.Time) error {
-	m := meter{w: mon.streams.Err, on: mon.streams.Terminal && s.explain == explainNothing, start: time.Now()}
+	m := meter{w: mon.streams.Err, enabled: mon.streams.Terminal && s.explain == explainNothing, start: time.Now()}
 	defer m.clear()
 
 	memoryCheckedAt := s.session.Events()
 	events := netsim.EventID(chunkEvents)
 	if s.explain != explainNothing {
-		events /= 20 // the world keeps only a few thousand sentences
+		events /= 20 // the world buffers only a few thousand notes
 	}
 	for done := false; !done && !s.breakpoint.reachedViolation(s.session); {
 		if context.Cause(ctx) != nil {
 			return fmt.Errorf("interrupted at %s of %s", s.session.Now(), end)
 		}
-		if now := s.session.Events(); now-memoryCheckedAt >= memoryEvents {
+		if now := s.session.Events(); now-memoryCheckedAt >= memoryCheckEvents {
 			memoryCheckedAt = now
-			if err := mon.memory.full(); err != nil {
+			if err := mon.memory.check(); err != nil {
 				return fmt.Errorf("stopped at %s of %s: %w", s.session.Now(), end, err)
 			}
 		}
 
-		next := min(s.session.Now().Add(chunk), end)
+		next := min(s.session.Now().Add(chunkDuration), end)
 		reached := s.session.AdvanceWithin(next, events)
 		if !reached { // the session pauses at each new violation
 			s.saveCauses()
 		}
 		done = reached && next == end
 		s.narrate()
-		mon.heap.restoreCollector()
-		if m.on { // reading the clock costs a WebAssembly program a call of its host
+		mon.gc.restoreCollector()
+		if m.enabled { // under WebAssembly, reading the clock costs a host call
 			m.show(time.Now(), s.session.Now(), end, s.session.Events())
 		}
 	}
@@ -110,7 +109,7 @@ func (s *simulation) saveCauses() {
 	}
 }
 
-// narrate writes the new notes since its last call.
+// narrate prints the notes added since the last call.
 func (s *simulation) narrate() {
 	if s.explain != explainRun {
 		return

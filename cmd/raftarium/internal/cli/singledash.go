@@ -9,8 +9,8 @@ import (
 
 const singleDashAnnotation = "single-dash"
 
-// AcceptSingleDash lets a command take its flags with one hyphen too, as go test does. The command must
-// have no shorthand flag except -h.
+// AcceptSingleDash lets cmd accept long flags with a single hyphen, as go test does. cmd must have no shorthand flags
+// other than -h.
 func AcceptSingleDash(cmd *cobra.Command) {
 	if cmd.Annotations == nil {
 		cmd.Annotations = map[string]string{}
@@ -18,7 +18,7 @@ func AcceptSingleDash(cmd *cobra.Command) {
 	cmd.Annotations[singleDashAnnotation] = "true"
 }
 
-// withDoubleDashes turns -run into --run, if the first argument names a command that accepts both.
+// withDoubleDashes rewrites flags such as -run to --run, if args starts with a command marked by AcceptSingleDash.
 func withDoubleDashes(root *cobra.Command, args []string) []string {
 	commands := root.Commands()
 	named := slices.IndexFunc(commands, func(c *cobra.Command) bool { return c.Name() == first(args) })
@@ -36,7 +36,7 @@ func withDoubleDashes(root *cobra.Command, args []string) []string {
 			args[i] = "-" + args[i]
 		}
 		if flag := commands[named].Flags().Lookup(name); flag != nil && flag.NoOptDefVal == "" && !hasValue {
-			i++ // its value may begin with a hyphen
+			i++ // skip the value, which may start with a hyphen
 		}
 	}
 	return args

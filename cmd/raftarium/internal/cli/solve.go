@@ -14,54 +14,54 @@ import (
 	"raftarium/netsim/cluster/script"
 )
 
-// defaultSolveDepth is the number of moves that --solve searches in a task without a solution.
+// defaultSolveDepth is how many moves deep --solve searches if a task has no stored solution.
 const defaultSolveDepth = 6
 
-// solveLimit ends each search of --solve after about a minute. It is a variable for the tests.
+// solveLimit caps each search at about a minute's work. It's a variable so that tests can lower it.
 var solveLimit = solve.Work{Positions: 250_000, Events: 10_000_000}
 
 // searchJSON is the result of --solve for one task.
 type searchJSON struct {
 	searchedJSON
-	// Shortest is a shortest win that passes no dead end, and Line has it as a line of the file.
+	// Shortest is a shortest win that avoids all dead ends. Line is the same win as a scenario line.
 	Shortest []string `json:"shortest,omitempty"`
 	Line     string   `json:"solution_line,omitempty"`
-	// AfterDeadEnd is a shortest win that passes a dead end, and DeadEnd the text of that.
+	// AfterDeadEnd is a shortest win that passes through a dead end, and DeadEnd is that dead end's text.
 	AfterDeadEnd []string `json:"win_after_dead_end,omitempty"`
 	DeadEnd      string   `json:"dead_end,omitempty"`
-	// RealRaft is the search with the rules of a puzzle on, and OnRealRaft its shortest win.
+	// RealRaft describes the search with the puzzle's rules switched back on. OnRealRaft is the shortest win it found.
 	RealRaft   *searchedJSON `json:"real_raft,omitempty"`
 	OnRealRaft []string      `json:"win_on_real_raft,omitempty"`
 
 	stored int // number of moves in the stored solution
 }
 
-// searchedJSON is the extent of one search.
+// searchedJSON records how far a search got.
 type searchedJSON struct {
-	Depth     int    `json:"depth"` // all sequences of so many moves were tried
+	Depth     int    `json:"depth"` // all move sequences up to this length were tried
 	Positions uint64 `json:"positions"`
-	Stopped   string `json:"stopped,omitempty"` // the reason for an early end
+	Stopped   string `json:"stopped,omitempty"` // why the search ended early, if it did
 }
 
-// failed reports whether the search has found a fault of the task.
+// failed reports whether the search found a defect in the task.
 func (s *searchJSON) failed() bool { return s.AfterDeadEnd != nil || s.OnRealRaft != nil }
 
-// checkSolve refuses --solve for a run that cannot use it.
+// checkSolve rejects --solve if sc has no task.
 func checkSolve(o runOptions, sc *script.Scenario) error {
 	if o.solve && !hasTask(sc) {
-		return misusef("--solve: the scenario has no task in turns, which needs `move` and `goal` lines; try `%s run puzzle-1 --solve`", o.program)
+		return usageErrorf("--solve: the scenario has no task in turns, which needs `move` and `goal` lines; try `%s run puzzle-1 --solve`", o.program)
 	}
 	return nil
 }
 
-// solver does the searches of --solve.
+// solver implements --solve.
 type solver struct {
 	code     cluster.Code
 	scenario *script.Scenario
-	streams  Streams // for the progress
+	streams  Streams // for progress output
 }
 
-// searchTask searches the moves of the task at a stop, and those of a puzzle also on real Raft.
+// searchTask searches for winning move sequences. For a puzzle, it repeats the search on real Raft.
 func (s *solver) searchTask(ctx context.Context, task *lecture.Task, stop *lecture.Stop) (*searchJSON, error) {
 	result := &searchJSON{stored: len(task.Solution)}
 	depth := cmp.Or(result.stored, defaultSolveDepth)
@@ -83,7 +83,7 @@ func (s *solver) searchTask(ctx context.Context, task *lecture.Task, stop *lectu
 		return result, err
 	}
 
-	if result.Stopped != "" { // the next depth would only reach the limit again
+	if result.Stopped != "" { // going deeper would just hit the limit again
 		depth = max(result.Depth, len(result.Shortest))
 	}
 	searched, err := s.searchWins(ctx, task, true, depth, func(win solve.Position) {
@@ -95,14 +95,14 @@ func (s *solver) searchTask(ctx context.Context, task *lecture.Task, stop *lectu
 	return result, err
 }
 
-// searchWins runs one search, shows its progress, and calls found with each win, the shorter ones first.
-// The limit and an interrupt are no errors.
-func (s *solver) searchWins(ctx context.Context, task *lecture.Task, real bool, depth int, found func(solve.Position)) (searchedJSON, error) {
-	first, err := solve.Start(s.code, task, real)
+// searchWins runs one search with a progress meter, and calls found for each win, shortest first. Hitting the limit or
+// being interrupted sets Stopped rather than returning an error.
+func (s *solver) searchWins(ctx context.Context, task *lecture.Task, realRaft bool, depth int, found func(solve.Position)) (searchedJSON, error) {
+	first, err := solve.Start(s.code, task, realRaft)
 	if err != nil {
 		return searchedJSON{}, err
 	}
-	m := meter{w: s.streams.Err, on: s.streams.Terminal, start: time.Now()}
+	m := meter{w: s.streams.Err, enabled: s.streams.Terminal, start: time.Now()}
 	defer m.clear()
 
 	search := solve.Search{Depth: depth, Limit: solveLimit, Unmerged: hasResendMove(s.scenario)}
@@ -117,7 +117,7 @@ func (s *solver) searchWins(ctx context.Context, task *lecture.Task, real bool, 
 		}
 		if m.due(time.Now()) {
 			ShowProgress(m.w, fmt.Sprintf("searching move %d of %d%s, %d of at most %d positions%s",
-				len(p.Played), depth, ifElse(real, " on real Raft", ""), search.Done.Positions, solveLimit.Positions, win))
+				len(p.Played), depth, ifElse(realRaft, " on real Raft", ""), search.Done.Positions, solveLimit.Positions, win))
 		}
 		return nil
 	}
@@ -131,7 +131,8 @@ func (s *solver) searchWins(ctx context.Context, task *lecture.Task, real bool, 
 	return result, err
 }
 
-// hasResendMove reports whether a move can deliver old messages. Equal positions may differ in those.
+// hasResendMove reports whether any move redelivers old messages. If so, the search can't merge equal positions,
+// because their old messages may differ.
 func hasResendMove(sc *script.Scenario) bool {
 	for _, future := range sc.Branches() {
 		for _, step := range future.Steps {
@@ -146,7 +147,7 @@ func hasResendMove(sc *script.Scenario) bool {
 
 // lines returns the extent of the searches and their findings.
 func (s *searchJSON) lines(future int) []string {
-	lines := []string{inFuture(future) + "the search " + s.extent()}
+	lines := []string{futurePrefix(future) + "the search " + s.extent()}
 	switch {
 	case s.Line == "":
 		lines = append(lines, "  no win within "+count(uint64(s.Depth), "move")+ifElse(s.AfterDeadEnd == nil, "", " avoids the dead ends"))

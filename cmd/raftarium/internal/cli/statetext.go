@@ -9,7 +9,6 @@ import (
 	"raftarium/web/state"
 )
 
-// stateText formats a state for people.
 func stateText(st *state.State, now netsim.Time) string {
 	var b strings.Builder
 	fmt.Fprintf(&b, "state at %s, after %s, seed %d, digest %s\n", now, count(st.Events, "event"), st.Seed, st.Digest)
@@ -33,7 +32,7 @@ func stateText(st *state.State, now netsim.Time) string {
 		outstanding := ifElse(c.Busy, fmt.Sprintf("%s (number %d, try %d)", c.Op, c.Seq, c.Try), "none")
 		fmt.Fprintf(table, "C%d\t%d\t%s\n", c.ID, c.Completed, outstanding)
 	}
-	_ = table.Flush() // a write to a builder never fails
+	_ = table.Flush() // writing to a strings.Builder can't fail
 
 	for i, c := range st.Cuts { // one line for each sender
 		if i == 0 || c.From != st.Cuts[i-1].From {

@@ -19,8 +19,8 @@ func worseStatus(a, b int) int {
 	return b
 }
 
-// statusFor returns the exit status for a violation of a property.
-func statusFor(p check.Property) int {
+// statusForProperty returns the exit status for a violation of p.
+func statusForProperty(p check.Property) int {
 	switch p {
 	case check.Linearizability:
 		return StatusNotLinear
@@ -30,11 +30,11 @@ func statusFor(p check.Property) int {
 	return StatusUnsafe
 }
 
-// expected reports for each violation whether the scenario expects it. One violation usually
-// causes others. So an expected one also covers those from its event on that are not worse.
-// For example, an expected violation of linearizability at event 50 covers a stall at event 80. It covers
-// neither a stall at event 40 nor a violation of safety at event 80.
-func expected(list []check.Violation, results []cluster.Expectation) []bool {
+// expectedViolations reports, for each violation in list, whether the scenario expects it. One violation usually causes
+// others, so an expected violation also covers any that are no earlier and no worse. For example, an expected
+// linearizability violation at event 50 covers a stall at event 80, but not a stall at event 40 or a safety violation
+// at event 80.
+func expectedViolations(list []check.Violation, results []cluster.Expectation) []bool {
 	covered := make([]bool, len(list))
 	for _, cause := range list {
 		isExpected := slices.ContainsFunc(results, func(e cluster.Expectation) bool {
@@ -44,7 +44,7 @@ func expected(list []check.Violation, results []cluster.Expectation) []bool {
 			continue
 		}
 		for i, x := range list {
-			if x.Event >= cause.Event && !isWorse(statusFor(x.Property), statusFor(cause.Property)) {
+			if x.Event >= cause.Event && !isWorse(statusForProperty(x.Property), statusForProperty(cause.Property)) {
 				covered[i] = true
 			}
 		}
@@ -52,23 +52,21 @@ func expected(list []check.Violation, results []cluster.Expectation) []bool {
 	return covered
 }
 
-// unexpected returns the exit status of a verdict without its expected violations, and the
-// violation that decides it, or nil.
-func unexpected(v *check.Verdict, results []cluster.Expectation) (status int, worst *check.Violation) {
-	covered := expected(v.Violations, results)
+// worstUnexpected returns v's exit status, ignoring expected violations, and the violation responsible for it, if any.
+func worstUnexpected(v *check.Verdict, results []cluster.Expectation) (status int, worst *check.Violation) {
+	covered := expectedViolations(v.Violations, results)
 	for i := range v.Violations {
-		if s := statusFor(v.Violations[i].Property); !covered[i] && isWorse(s, status) {
+		if s := statusForProperty(v.Violations[i].Property); !covered[i] && isWorse(s, status) {
 			status, worst = s, &v.Violations[i]
 		}
 	}
 	if !slices.Contains(covered, true) {
-		status = statusOf(v)
+		status = statusForVerdict(v)
 	}
 	return status, worst
 }
 
-// statusOf returns the exit status for a verdict.
-func statusOf(v *check.Verdict) int {
+func statusForVerdict(v *check.Verdict) int {
 	switch {
 	case !v.Safety || !v.ExactlyOnce:
 		return StatusUnsafe
@@ -82,8 +80,7 @@ func statusOf(v *check.Verdict) int {
 	return StatusOK
 }
 
-// ignoreUndecided adapts a status to a run whose history was not searched completely. An unknown linearizability
-// is no failure there.
+// ignoreUndecided treats unknown linearizability as success, for a run whose history wasn't fully searched.
 func ignoreUndecided(status int) int {
 	if status == StatusLinearUnsure {
 		return StatusOK
@@ -91,11 +88,11 @@ func ignoreUndecided(status int) int {
 	return status
 }
 
-// commandError adds the exit status of a verdict to the other errors of a command. An unknown linearizability does
-// not count after an interrupt, which may have caused it.
+// commandError joins a verdict's exit status with the command's other errors. It ignores unknown linearizability after
+// an interrupt, which may be the cause.
 func commandError(status int, interrupted bool, err error) error {
 	if status == StatusOK || (interrupted && status == StatusLinearUnsure) {
 		return err
 	}
-	return errors.Join(verdictError(status), err)
+	return errors.Join(statusError(status), err)
 }

@@ -10,28 +10,29 @@ import (
 	"raftarium/netsim/cluster/script"
 )
 
-// A stop is a note or a question, at which a lesson pauses. A task is a note with a "when" that waits for the
-// student, and then shows the next stop. Both begin at the same time: for example, the note "Crash S1" at 1s, and
-// a "when" at 1s that shows "Well done" once S1 is down.
+// A stop is a note or question where a lesson pauses. A task is a note paired with a "when" that starts at the same
+// time, waits for the student, and then shows the next stop. For example, the note "Crash S1" at 1s might be paired
+// with a "when" at 1s that shows "Well done" once S1 is down.
 
-// lessonSummary counts the stops of a file, and has remarks on its tasks for the author.
+// lessonSummary counts a lesson's stops, and collects remarks on its tasks for the author.
 type lessonSummary struct {
 	stops, questions, tasks uint64
 	hints                   int
 	remarks                 []string
-	counted                 map[stopKey]bool // futures share the stops before their fork, which count once
+	counted                 map[stopKey]bool // deduplicates the stops that futures share before their fork
 }
 
 // stopKey identifies a stop across futures.
 type stopKey struct {
 	content any // the result of [lecture.KeyOf]
 	event   netsim.EventID
-	// lastLine is the highest line in the file of the stops so far. If two futures have an equal note after their
-	// fork, in the lines 8 and 12, these count twice. So do the stops that a "when" shows later, which have no line.
+	// lastLine is the highest line number of any stop so far. It distinguishes identical notes that two futures show
+	// after their fork, say on lines 8 and 12. It does the same for later stops triggered by a "when", which have no
+	// line number.
 	lastLine int
 }
 
-// endsInStop reports whether the last action of a "when" is a note or a question.
+// endsInStop reports whether w's final action is a note or a question.
 func endsInStop(w script.When) bool {
 	switch script.Final(w).(type) {
 	case script.Note, script.Ask:
@@ -40,24 +41,24 @@ func endsInStop(w script.When) bool {
 	return false
 }
 
-// isPlainNote reports whether a stop is a note that no "when" has triggered.
+// isPlainNote reports whether stop is a note that wasn't triggered by a "when".
 func isPlainNote(stop cluster.Stop) bool { return stop.Ask == nil && !stop.Triggered }
 
-// endsInTask reports whether the last stop of a finished session is a task. It follows [lecture.Stops], but needs
-// no replay.
+// endsInTask reports whether a finished session's last stop is a task. It mirrors the logic of [lecture.Stops], but
+// avoids a replay.
 func endsInTask(s *cluster.Session) bool {
 	stops := s.Stops()
 	return len(stops) > 0 && isPlainNote(stops[len(stops)-1]) && slices.ContainsFunc(s.Waiting(), endsInStop)
 }
 
-// add counts the stops of a finished future, and remarks on its task.
+// add counts a finished future's stops and records any remarks about its task.
 func (l *lessonSummary) add(f playedFuture) {
 	note := l.countNewStops(f)
 	if note == nil {
 		return
 	}
 
-	prefix := inFuture(f.number)
+	prefix := futurePrefix(f.number)
 	if f.endsInTask {
 		l.tasks++
 		l.remarks = append(l.remarks, fmt.Sprintf("%sthe task at %s waits for the student: %s", prefix, note.At, note.Text))
@@ -68,7 +69,7 @@ func (l *lessonSummary) add(f playedFuture) {
 	}
 }
 
-// countNewStops counts the stops that no earlier future had. It returns the last plain note among them, or nil.
+// countNewStops counts the stops not seen in an earlier future. It returns the last plain note among them, or nil.
 func (l *lessonSummary) countNewStops(f playedFuture) (lastNote *cluster.Stop) {
 	if l.counted == nil {
 		l.counted = map[stopKey]bool{}
@@ -92,8 +93,8 @@ func (l *lessonSummary) countNewStops(f playedFuture) (lastNote *cluster.Stop) {
 	return lastNote
 }
 
-// prematureTrigger returns the first "when" that began at the time of a note and has shown its stop, or nil.
-// No student acts in this run, so such a task solves itself.
+// prematureTrigger returns the first "when" that started at noteAt and has already shown its stop, or nil. There is no
+// student in this run, so such a task has solved itself.
 func prematureTrigger(s *cluster.Session, noteAt netsim.Time) *cluster.Trigger {
 	if !slices.ContainsFunc(s.Stops(), func(stop cluster.Stop) bool { return stop.Triggered && stop.At >= noteAt }) {
 		return nil
@@ -107,7 +108,7 @@ func prematureTrigger(s *cluster.Session, noteAt netsim.Time) *cluster.Trigger {
 	return nil
 }
 
-// lines returns the remarks and the counts, or nothing for a file without stops.
+// lines formats the remarks and counts. It returns nil if there are no stops.
 func (l *lessonSummary) lines() []string {
 	if l.stops == 0 {
 		return nil

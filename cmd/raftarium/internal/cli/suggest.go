@@ -13,9 +13,8 @@ import (
 	"raftarium/netsim/cluster/script"
 )
 
-// typedFlags restores the hyphens of flags that were copied from a chat or a document, which often
-// replaces them with dashes.
-func typedFlags(args []string) []string {
+// restoreHyphens repairs flags pasted from a chat or document that turned their hyphens into en or em dashes.
+func restoreHyphens(args []string) []string {
 	args = slices.Clone(args)
 	for i, arg := range args {
 		dash, n := utf8.DecodeRuneInString(arg)
@@ -32,7 +31,7 @@ func typedFlags(args []string) []string {
 	return args
 }
 
-// flagNames lists the flags that a command takes.
+// flagNames lists cmd's visible flags, including inherited ones.
 func flagNames(cmd *cobra.Command) (names []string) {
 	add := func(f *pflag.Flag) {
 		if !f.Hidden {
@@ -44,9 +43,9 @@ func flagNames(cmd *cobra.Command) (names []string) {
 	return names
 }
 
-// meantFlags maps flags of other programs to the equivalent flags here. If the meaning depends on
-// the command, the key starts with its name.
-var meantFlags = map[string]string{
+// flagSuggestions maps flags familiar from other programs to our equivalents. A key that applies to only one command
+// starts with that command's name.
+var flagSuggestions = map[string]string{
 	"hunt seed":   "`--from N --seeds 1` to try one seed",
 	"hunt count":  "`--seeds`, the number of seeds",
 	"lab count":   "`--seeds`, the number of runs of each test",
@@ -70,35 +69,35 @@ var meantFlags = map[string]string{
 	"time":        "`--at`, the time at which a run is opened",
 }
 
-// unknownFlag returns the error for a flag that a command does not have.
+// unknownFlag returns the error for an unknown flag, with a suggestion if possible.
 func unknownFlag(cmd *cobra.Command, name string) error {
 	has := func(flag string) bool {
 		return cmd.Flags().Lookup(flag) != nil || cmd.InheritedFlags().Lookup(flag) != nil
 	}
-	meant := meantFlags[cmd.Name()+" "+name]
-	if meant == "" {
-		if m := meantFlags[name]; m != "" && has(strings.Trim(strings.Fields(m)[0], "`-,")) {
-			meant = m
+	suggestion := flagSuggestions[cmd.Name()+" "+name]
+	if suggestion == "" {
+		if m := flagSuggestions[name]; m != "" && has(strings.Trim(strings.Fields(m)[0], "`-,")) {
+			suggestion = m
 		}
 	}
-	if header := script.HeaderMeant(name); meant == "" && has(header) {
-		meant = "`--" + header + "`"
+	if header := script.HeaderMeant(name); suggestion == "" && has(header) {
+		suggestion = "`--" + header + "`"
 	}
-	if meant != "" {
-		return misusef("there is no flag --%s; use %s", script.Visible(name), meant)
+	if suggestion != "" {
+		return usageErrorf("there is no flag --%s; use %s", script.Visible(name), suggestion)
 	}
-	if cmd.Name() == "hunt" && drawnBySeed(name) {
-		return misusef("found --%s, but %s chooses that setting randomly for each seed; `%s run` takes it", name, cmd.CommandPath(), cmd.Root().CommandPath())
+	if cmd.Name() == "hunt" && isRandomizedHeader(name) {
+		return usageErrorf("found --%s, but %s chooses that setting randomly for each seed; `%s run` takes it", name, cmd.CommandPath(), cmd.Root().CommandPath())
 	}
 	if near := script.Nearest(name, flagNames(cmd)); near != "" {
-		return misusef("there is no flag --%s; did you mean --%s?", script.Visible(name), near)
+		return usageErrorf("there is no flag --%s; did you mean --%s?", script.Visible(name), near)
 	}
-	return misusef("there is no flag --%s", script.Visible(name))
+	return usageErrorf("there is no flag --%s", script.Visible(name))
 }
 
-// meantCommand returns an error that names the command that the first argument resembles, or nil
-// if there is none. A subcommand such as "get" must match exactly, because these names are short.
-func meantCommand(root *cobra.Command, args []string) error {
+// suggestCommand returns a "did you mean" error if the first argument resembles a command, and nil otherwise. Nested
+// commands such as "get" must match exactly, because their names are short.
+func suggestCommand(root *cobra.Command, args []string) error {
 	word := first(args)
 	for _, parent := range root.Commands() {
 		if !parent.IsAvailableCommand() || !slices.Contains(commandNames(parent), word) {
@@ -108,15 +107,15 @@ func meantCommand(root *cobra.Command, args []string) error {
 		for _, arg := range args {
 			line += " " + Quote(arg)
 		}
-		return misusef("there is no command %q; did you mean `%s`?", word, script.Visible(line))
+		return usageErrorf("there is no command %q; did you mean `%s`?", word, script.Visible(line))
 	}
 	if near := script.Nearest(word, commandNames(root)); near != "" {
-		return misusef("there is no command or scenario %q; did you mean `%s`?", word, near)
+		return usageErrorf("there is no command or scenario %q; did you mean `%s`?", word, near)
 	}
 	return nil
 }
 
-// commandNames lists the subcommands that the help of a command shows.
+// commandNames lists cmd's visible subcommands.
 func commandNames(cmd *cobra.Command) (names []string) {
 	for _, c := range cmd.Commands() {
 		if c.IsAvailableCommand() {
@@ -126,9 +125,9 @@ func commandNames(cmd *cobra.Command) (names []string) {
 	return names
 }
 
-// strictNames makes the commands help and completion refuse unknown names. They belong to cobra,
-// which would print their own help and report success.
-func strictNames(root *cobra.Command) {
+// rejectUnknownNames makes cobra's built-in help and completion commands fail on unknown names. By default they print
+// their own help and succeed.
+func rejectUnknownNames(root *cobra.Command) {
 	root.InitDefaultHelpCmd()
 	root.InitDefaultCompletionCmd()
 	for _, c := range root.Commands() {
@@ -137,11 +136,11 @@ func strictNames(root *cobra.Command) {
 			c.Use = "help [COMMAND | SCENARIO]"
 			c.Long = "help explains a command, or a built-in scenario such as intro."
 			c.Args = func(_ *cobra.Command, args []string) error {
-				_, err := helpOn(root, args)
+				_, err := helpFor(root, args)
 				return err
 			}
 			c.RunE = func(cmd *cobra.Command, args []string) error {
-				text, err := helpOn(root, args)
+				text, err := helpFor(root, args)
 				if err == nil {
 					_, err = io.WriteString(cmd.OutOrStdout(), text)
 				}
@@ -150,7 +149,7 @@ func strictNames(root *cobra.Command) {
 		case "completion":
 			c.Args = func(cmd *cobra.Command, args []string) error {
 				if len(args) > 0 {
-					return noCommand(cmd, args[0])
+					return unknownCommand(cmd, args[0])
 				}
 				return nil
 			}
@@ -159,8 +158,8 @@ func strictNames(root *cobra.Command) {
 	}
 }
 
-// helpOn returns the help of the command or the built-in scenario that the arguments of `help` name.
-func helpOn(root *cobra.Command, args []string) (string, error) {
+// helpFor returns the help for the command or built-in scenario named by args.
+func helpFor(root *cobra.Command, args []string) (string, error) {
 	cmd, rest, err := root.Find(args)
 	if err != nil {
 		return "", err
@@ -171,17 +170,17 @@ func helpOn(root *cobra.Command, args []string) (string, error) {
 	if sc, ok := scenarios.Find(rest[0]); ok && cmd == root {
 		return scenarioHelp(root, sc), nil
 	}
-	return "", noCommand(cmd, rest[0])
+	return "", unknownCommand(cmd, rest[0])
 }
 
-// noCommand returns the error for a word that is not a subcommand.
-func noCommand(cmd *cobra.Command, word string) error {
+// unknownCommand returns the error for a word that isn't one of cmd's subcommands.
+func unknownCommand(cmd *cobra.Command, word string) error {
 	names := commandNames(cmd)
 	switch near := script.Nearest(word, names); {
 	case len(names) == 0:
-		return misusef("found %q, but %s has no commands", word, cmd.CommandPath())
+		return usageErrorf("found %q, but %s has no commands", word, cmd.CommandPath())
 	case near != "":
-		return misusef("found %q, but %s has no such command; did you mean %q?", word, cmd.CommandPath(), near)
+		return usageErrorf("found %q, but %s has no such command; did you mean %q?", word, cmd.CommandPath(), near)
 	}
-	return misusef("found %q, but %s has no such command; it has %s", word, cmd.CommandPath(), strings.Join(names, ", "))
+	return usageErrorf("found %q, but %s has no such command; it has %s", word, cmd.CommandPath(), strings.Join(names, ", "))
 }

@@ -38,12 +38,12 @@ type traceLine struct {
 	Node string      `json:"node,omitempty"`
 	Peer string      `json:"peer,omitempty"`
 	Sent netsim.Time `json:"sent,omitempty"`
-	// Message is the number of a message, which the action drop takes.
+	// Message is the message number, as used by the "drop" action.
 	Message netsim.EventID `json:"message,omitempty"`
 	Text    string         `json:"text"`
 }
 
-// Write writes an event. Flush returns its error.
+// Write writes one event. Any error is deferred until Flush.
 func (t *Trace) Write(r *netsim.Record) {
 	if t.err != nil {
 		return
@@ -55,10 +55,9 @@ func (t *Trace) Write(r *netsim.Record) {
 	})
 }
 
-// Flush writes the buffered events and returns the first error of the Trace.
+// Flush writes the buffered events and returns the first error encountered.
 func (t *Trace) Flush() error { return cmp.Or(t.err, t.buf.Flush()) }
 
-// kindName returns the name of an event's kind in a trace.
 func kindName(k netsim.Kind) string {
 	switch k {
 	case cluster.KindStart:
@@ -69,8 +68,8 @@ func kindName(k netsim.Kind) string {
 	return k.String()
 }
 
-// nodeName returns the name of an endpoint. Servers have the numbers of their IDs. Clients have the
-// numbers after the largest possible server ID.
+// nodeName returns a network endpoint's name. Servers are numbered by their IDs, and clients follow after the largest
+// possible server ID.
 func nodeName(n netsim.NodeID) string {
 	switch {
 	case n == 0:

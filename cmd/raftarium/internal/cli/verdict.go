@@ -19,22 +19,22 @@ type verdictJSON struct {
 	Linearizable check.Answer    `json:"linearizable"`
 	Progress     bool            `json:"progress"` // false after a stall
 	Violations   []violationJSON `json:"violations"`
-	// Judged contains the properties that were checked. It is omitted if all were.
+	// Judged lists the properties that were checked. It is omitted if all were.
 	Judged []check.Property `json:"judged,omitempty"`
-	// Unjudged contains progress if progress is true only because nothing was expected: no
-	// connected majority received a request, or links and disks are too slow for the timeouts.
+	// Unjudged lists the progress property if Progress is true only because none was expected: no connected majority
+	// received a request, or the links and disks are too slow for the timeouts.
 	Unjudged []check.Property `json:"unjudged,omitempty"`
 }
 
 func newVerdictJSON(v *check.Verdict, results []cluster.Expectation) verdictJSON {
 	out := verdictJSON{
 		Safety: v.Safety, ExactlyOnce: v.ExactlyOnce, Linearizable: v.Linearizable,
-		Progress: v.Progress != check.No, Violations: violationLines(v.Violations), Judged: v.Judged,
+		Progress: v.Progress != check.No, Violations: violationsToJSON(v.Violations), Judged: v.Judged,
 	}
 	if v.Progress == check.Unknown && v.Judges(check.Progress) {
 		out.Unjudged = []check.Property{check.Progress}
 	}
-	for i, covered := range expected(v.Violations, results) {
+	for i, covered := range expectedViolations(v.Violations, results) {
 		out.Violations[i].Expected = covered
 	}
 	return out
@@ -46,15 +46,14 @@ type violationJSON struct {
 	Event    uint64         `json:"event"`
 	Server   uint16         `json:"server,omitempty"`
 	Text     string         `json:"text"`
-	// Expected reports that the scenario expects the violation, or one that precedes it.
+	// Expected is set if the scenario expects this violation, or one that covers it.
 	Expected bool `json:"expected,omitempty"`
-	// Causes is the chain of causes of the violation, the first cause first (--explain).
+	// Causes is the violation's causal chain, earliest first. It's only set with --explain.
 	Causes  []chainLine  `json:"causes,omitempty"`
 	Against *againstJSON `json:"against,omitempty"`
 }
 
-// violationLines converts violations to JSON values.
-func violationLines(list []check.Violation) []violationJSON {
+func violationsToJSON(list []check.Violation) []violationJSON {
 	lines := make([]violationJSON, len(list))
 	for i, x := range list {
 		lines[i] = violationJSON{
@@ -65,7 +64,7 @@ func violationLines(list []check.Violation) []violationJSON {
 	return lines
 }
 
-// setCauses sets the chain of the violation, and that of the event that it contradicts.
+// setCauses sets the causal chains of the violation and the event it contradicts.
 func (v *violationJSON) setCauses(own, against []netsim.Record, marks story.Marks) {
 	v.Causes = chainLines(own, marks)
 	if v.Against != nil {
@@ -73,9 +72,9 @@ func (v *violationJSON) setCauses(own, against []netsim.Record, marks story.Mark
 	}
 }
 
-// hasMark reports whether one of the two chains names a disabled rule.
+// hasMark reports whether either chain names a disabled rule.
 func (v *violationJSON) hasMark() bool {
-	return marked(v.Causes) || (v.Against != nil && marked(v.Against.Causes))
+	return anyMarked(v.Causes) || (v.Against != nil && anyMarked(v.Against.Causes))
 }
 
 // againstJSON is the event that a violation contradicts.
@@ -95,10 +94,10 @@ func newAgainst(a *check.Against) *againstJSON {
 	return &againstJSON{Seconds: a.At.Duration().Seconds(), Event: uint64(a.Event), Text: a.Text, at: a.At}
 }
 
-// savedCauses has the chain of causes of each violation, and of the event that it contradicts.
+// savedCauses maps each violating or contradicted event to its causal chain.
 type savedCauses map[netsim.EventID][]netsim.Record
 
-// save saves the causes of the newest violations before the session's trace drops them.
+// save captures the causes of new violations before they're evicted from the session's trace.
 func (c savedCauses) save(s *cluster.Session) {
 	for _, v := range s.Judge().Violations() {
 		for _, e := range [2]netsim.EventID{v.Event, v.Against.Event} {
@@ -109,16 +108,17 @@ func (c savedCauses) save(s *cluster.Session) {
 	}
 }
 
-// addTo adds the chains to the violations of a report. lines[i] is the JSON of violations[i].
+// addTo fills in the causal chains of lines, where lines[i] is the JSON form of violations[i].
 //
-// A chain marks each event that a disabled rule would have changed. If the first violation gets no mark, its chain
-// begins with suspects, which are such events elsewhere in the run. Both need replays, so an interrupt omits them.
+// Each event that a disabled rule would have changed gets a mark. If the first violation's chains have no marks, addTo
+// prepends suspects, which are marked events from elsewhere in the run. Marks and suspects need replays, so they're
+// skipped after an interrupt.
 func (c savedCauses) addTo(ctx context.Context, played *playedRun, lines []violationJSON, violations []check.Violation) (err error) {
 	var marks story.Marks
 	if len(c) > 0 && !played.interrupted() {
 		chains := slices.Collect(maps.Values(c))
-		marks, err = guarded(ctx, func(context.Context) (story.Marks, error) {
-			return marksOf(played.code, played.scenario, chains...), nil
+		marks, err = awaitGuarded(ctx, func(context.Context) (story.Marks, error) {
+			return findMarks(played.code, played.scenario, chains...), nil
 		})
 	}
 	for i, v := range violations {
@@ -130,7 +130,7 @@ func (c savedCauses) addTo(ctx context.Context, played *playedRun, lines []viola
 		return err
 	}
 	causes := lines[0].Causes
-	longer, err := guarded(ctx, func(context.Context) ([]chainLine, error) {
+	longer, err := awaitGuarded(ctx, func(context.Context) ([]chainLine, error) {
 		return withSuspects(causes, played.code, played.scenario, &violations[0]), nil
 	})
 	if err == nil {
@@ -139,8 +139,8 @@ func (c savedCauses) addTo(ctx context.Context, played *playedRun, lines []viola
 	return err
 }
 
-// causesOf repeats a run up to its first violation. It returns the causes of the violation and the
-// event that it contradicts.
+// causesOf replays sc up to its first violation, and returns that violation's causal chain and the event it
+// contradicts.
 func causesOf(code cluster.Code, sc *script.Scenario) ([]chainLine, *againstJSON, error) {
 	s, err := cluster.Open(code, sc, cluster.Options{})
 	if err != nil {
@@ -153,9 +153,9 @@ func causesOf(code cluster.Code, sc *script.Scenario) ([]chainLine, *againstJSON
 		return nil, nil, errors.New("the run does not fail again: something in it is not deterministic")
 	}
 
-	line := violationLines(list)[0]
+	line := violationsToJSON(list)[0]
 	own, against := s.Causes(list[0].Event, story.ChainReach), s.Causes(list[0].Against.Event, story.ChainReach)
-	line.setCauses(own, against, marksOf(code, sc, own, against))
+	line.setCauses(own, against, findMarks(code, sc, own, against))
 	if !line.hasMark() {
 		line.Causes = withSuspects(line.Causes, code, sc, &list[0])
 	}

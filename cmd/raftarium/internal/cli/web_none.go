@@ -8,9 +8,8 @@ import (
 	"github.com/spf13/cobra"
 )
 
-// addWeb adds a command that only explains its absence. Under Node.js, there is neither a Go
-// toolchain nor a port for a server. A program that only runs tests (tag noweb) links in two thirds
-// of the time without a server.
+// addWeb adds a stub that explains why `web` is unavailable. Under Node.js there's no Go toolchain or port to listen
+// on, and test-only programs (tag noweb) link in two thirds of the time without the server.
 func addWeb(root *cobra.Command, _ Program, _ Streams) {
 	root.AddCommand(&cobra.Command{
 		Use: "web", Short: "Not in this build", Hidden: true, DisableFlagParsing: true,

@@ -6,12 +6,12 @@ import (
 	"regexp"
 )
 
-// bookLink matches a link from a README of the exercises to a page of the book. Its groups are the text
-// of the link, the name of the page, and the anchor with its "#".
+// bookLink matches an exercise README's link to the book. It captures the link text, the page name, and the anchor
+// including its "#".
 var bookLink = regexp.MustCompile(`\[([^\[\]]+)\]\((?:\.\./)+docs/book/([\w-]+)\.md(#[\w-]+)?\)`)
 
-// redirectBookLinks points the links of a README to the book on a site. If site is nil, it leaves only
-// their texts, because a handout has no book.
+// redirectBookLinks rewrites readme's book links to point to site. If site is nil, it turns them into plain text,
+// because a handout doesn't include the book.
 func redirectBookLinks(readme []byte, site *url.URL) []byte {
 	return bookLink.ReplaceAllFunc(readme, func(link []byte) []byte {
 		parts := bookLink.FindSubmatch(link)
@@ -24,7 +24,7 @@ func redirectBookLinks(readme []byte, site *url.URL) []byte {
 		if page == "README" {
 			page = "book"
 		}
-		// The angle brackets allow parentheses in the address, in which String has escaped any such bracket.
+		// Angle brackets let the URL contain parentheses. URL.String escapes any angle brackets within it.
 		return fmt.Appendf(nil, "[%s](<%s%s>)", text, site.JoinPath("manual", page+".html"), anchor)
 	})
 }

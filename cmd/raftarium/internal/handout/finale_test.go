@@ -37,7 +37,7 @@ func TestAHandoutLacksTheMachinesOfATeachersFinale(t *testing.T) {
 		checkout.write(name, nil)
 	}
 
-	w.finale()
+	w.copyFinale()
 	for _, name := range all {
 		_, err := os.Stat(filepath.Join(w.dir, finale, name))
 		if want := slices.Contains(given, name); (err == nil) != want {
@@ -54,7 +54,7 @@ func TestAHandoutNamesOnlyItsOwnSolutions(t *testing.T) {
 		"reference/05-snapshots 08-reads reference/07-exactly-once finale": {7, 5},
 	} {
 		w := writer{root: root, dir: t.TempDir()}
-		w.courseReadme(with)
+		w.writeCourseReadme(with)
 		readme, err := os.ReadFile(filepath.Join(w.dir, courseReadme))
 		if err != nil {
 			t.Fatal(err)

@@ -14,8 +14,8 @@ import (
 	"raftarium/tests/exercises/syllabus"
 )
 
-// writeRemarks tells the teacher in which ways a handout may differ from their intention. The most urgent
-// remark is the last one. root, dir and with are as for [Write], and outdated is the error of [checkout.CheckProgram].
+// writeRemarks warns the teacher about anything in the handout that they may not have intended, with the most urgent
+// remark last. root, dir and with are as for [Write], and outdated is the result of [checkout.CheckProgram].
 func writeRemarks(w io.Writer, root, dir string, with []int, outdated error) {
 	fmt.Fprint(w, "note: write all solutions and updates of a course with the version of raftarium that wrote\n"+
 		"its first handout. The files of another version may not compile in your students' copies.\n")
@@ -30,9 +30,9 @@ func writeRemarks(w io.Writer, root, dir string, with []int, outdated error) {
 		}
 	}
 	for _, e := range syllabus.All() {
-		if isTeachers(e) {
+		if isTeacherAdded(e) {
 			fmt.Fprintf(w, "note: students get these files of %s as they are, so keep your solution elsewhere: %s\n",
-				e.Name, strings.Join(ownFiles(filepath.Join(dir, "tests", "exercises", e.Name)), ", "))
+				e.Name, strings.Join(copiedFiles(filepath.Join(dir, "tests", "exercises", e.Name)), ", "))
 		}
 	}
 	if edited := checkout.Edited(root, ""); len(edited) > 0 {
@@ -53,14 +53,16 @@ func writeRemarks(w io.Writer, root, dir string, with []int, outdated error) {
 	}
 }
 
-// isTeachers reports whether a teacher has added an exercise in which students write code. raftarium knows neither
-// the skeleton nor the solution of such an exercise, so it cannot tell which of them is in the folder.
-func isTeachers(e syllabus.Entry) bool { return e.HasReference() && e.Part == "" && e.Skeletons == nil }
+// isTeacherAdded reports whether e is a coding exercise that a teacher added. raftarium knows neither its skeleton nor
+// its solution, so it can't tell which of them is in the folder.
+func isTeacherAdded(e syllabus.Entry) bool {
+	return e.HasReference() && e.Part == "" && e.Skeletons == nil
+}
 
-// ownFiles returns the files in the folder of an exercise in a handout, except those that the handout has generated.
-func ownFiles(folder string) (names []string) {
+// copiedFiles lists the files in a handout's exercise folder, except the generated ones.
+func copiedFiles(folder string) (names []string) {
 	generated := []string{"exercise_test.go", lab.ChecksumFile}
-	// Write has just made the folder, so it can be read.
+	// Write has just created the folder, so it's readable.
 	_ = fs.WalkDir(os.DirFS(folder), ".", func(name string, d fs.DirEntry, err error) error {
 		if err == nil && !d.IsDir() && !slices.Contains(generated, name) {
 			names = append(names, name)

@@ -8,15 +8,15 @@ import (
 	"raftarium/raft"
 )
 
-// history holds all events since the last Start. The state of a RawNode is private, so these
-// events stand in for it in Clone and AppendState.
+// history holds all events since the last Start. A RawNode's state is private, so these events stand in for it in Clone
+// and AppendState.
 type history struct {
 	events []raft.Event
-	hashed int // number of events in sum
+	hashed int // how many events sum covers
 	sum    [sha256.Size]byte
 }
 
-// add appends a copy of an event, because the driver reuses the original.
+// add appends a copy of ev, because the driver reuses the original.
 func (h *history) add(ev raft.Event) {
 	switch e := ev.(type) {
 	case *raft.Start:
@@ -43,7 +43,7 @@ func (h *history) add(ev raft.Event) {
 	h.events = append(h.events, ev)
 }
 
-// appendHash appends a hash of the history.
+// appendHash folds any new events into the hash and appends it to b.
 func (h *history) appendHash(b []byte) []byte {
 	var buf []byte
 	for ; h.hashed < len(h.events); h.hashed++ {

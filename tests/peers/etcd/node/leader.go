@@ -10,15 +10,15 @@ import (
 	"raftarium/raft"
 )
 
-// This file has the requests that only a leader accepts: proposals, reads, transfers and changes of membership.
+// This file handles leader-only requests: proposals, reads, leadership transfers and membership changes.
 
-// leadership holds the open requests of a leader. A RawNode does not report their failure.
+// leadership tracks a leader's pending requests, because a RawNode doesn't report when they fail.
 type leadership struct {
-	first   raft.Index      // of the no-op entry of this term
+	first   raft.Index      // index of this term's no-op entry
 	ticks   int             // heartbeats in this term
 	replied map[raft.ID]int // tick of each follower's last reply
 
-	proposals  []proposal // accepted and not applied, in log order
+	proposals  []proposal // accepted but not yet applied, in log order
 	reads      []raft.Handle
 	change     *raft.Handle
 	transferee raft.ID
@@ -34,7 +34,7 @@ func answer(handle raft.Handle, outcome raft.Outcome, leader raft.ID, out *raft.
 	out.Answers = append(out.Answers, raft.Answer{Handle: handle, Outcome: outcome, Leader: leader})
 }
 
-// roleChanged begins or ends a leadership.
+// roleChanged handles becoming leader or stepping down, which fails all pending requests.
 func (n *node) roleChanged(st *etcd.SoftState, out *raft.Effects) {
 	switch l, leader := n.lead, raft.ID(st.Lead); {
 	case l == nil && st.RaftState == etcd.StateLeader:
@@ -60,7 +60,7 @@ func (n *node) roleChanged(st *etcd.SoftState, out *raft.Effects) {
 	}
 }
 
-// leads reports whether the server leads. If not, it refuses the request.
+// leads reports whether this server is the leader. If not, it rejects the request.
 func (n *node) leads(handle raft.Handle, out *raft.Effects) bool {
 	if n.lead == nil {
 		answer(handle, raft.NotLeader, raft.ID(n.raw.BasicStatus().Lead), out)
@@ -89,7 +89,7 @@ func (n *node) propose(proposals []raft.Proposal, out *raft.Effects) {
 	}
 }
 
-// read starts a ReadIndex request, also if the service allows a lease.
+// read starts a ReadIndex request, even if the service allows a lease.
 func (n *node) read(handle raft.Handle, out *raft.Effects) {
 	if n.leads(handle, out) {
 		n.lead.reads = append(n.lead.reads, handle)
@@ -101,8 +101,8 @@ func (n *node) askReadIndex(handle raft.Handle) {
 	n.raw.ReadIndex(binary.LittleEndian.AppendUint64(nil, uint64(handle)))
 }
 
-// repeatReads asks again for the open reads of a leader that has become the only voter. etcd
-// confirms a read when a follower replies, and there may be no follower left.
+// repeatReads resubmits pending reads if the leader has become the only voter. etcd confirms a read when a follower
+// replies, and there may be no followers left.
 func (n *node) repeatReads() {
 	if n.lead != nil && n.hasSingleVoter() {
 		for _, handle := range n.lead.reads {
@@ -130,8 +130,8 @@ func (n *node) confirmReads(states []etcd.ReadState, out *raft.Effects) {
 	}
 }
 
-// readIndex returns the index for which a read must wait. A single voter replies with its commit
-// index even before it has committed an entry of its term. After a restart, that index is too low.
+// readIndex returns the index that a read must wait for. A lone etcd voter returns its commit index even before
+// committing an entry from its own term, and after a restart that's too low.
 func (n *node) readIndex(st etcd.ReadState) raft.Index {
 	if n.hasSingleVoter() {
 		return max(raft.Index(st.Index), n.lead.first)
@@ -161,7 +161,7 @@ func (n *node) transfer(ev *raft.TransferLeadership, out *raft.Effects) {
 	}
 }
 
-// checkTransfer answers a transfer that the RawNode has given up.
+// checkTransfer fails a transfer that the RawNode has abandoned.
 func (n *node) checkTransfer(out *raft.Effects) {
 	if n.lead.transferee != raft.None && n.raw.BasicStatus().LeadTransferee == etcd.None {
 		n.lead.endTransfer(raft.Aborted, n.id, out)
@@ -173,8 +173,8 @@ func (l *leadership) endTransfer(outcome raft.Outcome, leader raft.ID, out *raft
 	l.transferee = raft.None
 }
 
-// An entry of raftarium holds a whole configuration, and one of etcd the difference from the
-// previous one. The wrapper stores the configuration, and computes the difference to apply it.
+// A raftarium entry holds a whole configuration, whereas an etcd entry holds a delta. The wrapper stores the whole
+// configuration and computes the delta when applying it.
 
 // ConfigOnApply implements [raft.ConfigOnApply].
 func (*node) ConfigOnApply() {}
@@ -196,7 +196,7 @@ func (n *node) changeMembership(ev *raft.ChangeMembership, out *raft.Effects) {
 	out.Answers = append(out.Answers, raft.Answer{Handle: ev.Handle, Outcome: raft.Accepted, Index: n.store.last() + 1, Term: n.store.state.Term})
 }
 
-// admit checks the conditions of [raft.ChangeMembership], which etcd leaves to the application.
+// admit checks the preconditions of [raft.ChangeMembership], which etcd leaves to the application.
 func (n *node) admit(now, next *raft.Config, force bool) raft.Outcome {
 	members := now.Members()
 	switch {
@@ -227,19 +227,19 @@ func (n *node) admit(now, next *raft.Config, force bool) raft.Outcome {
 	return raft.Accepted
 }
 
-// mayChange reports whether the RawNode accepts a change. Otherwise it would drop the change,
-// or replace it by an empty entry.
+// mayChange reports whether the RawNode would accept a membership change, rather than drop it or replace it with an
+// empty entry.
 func (n *node) mayChange() bool {
 	return n.lead.transferee == raft.None && n.applied >= max(n.lead.first, n.store.configAt(n.store.last()).index)
 }
 
-// isLeaving reports whether the leader's log has a configuration in which it has no vote. It then
-// accepts no proposals. Otherwise it could step down with the longest log, and refuse its vote to
-// servers that still need it: see TestRemovingOneOfTwoVotersCanStall.
+// isLeaving reports whether the leader isn't a voter in its latest configuration. Such a leader must reject proposals,
+// or it could step down with the longest log and deny its vote to servers that still need it; see
+// TestRemovingOneOfTwoVotersCanStall.
 func (n *node) isLeaving() bool { return !n.store.configAt(n.store.last()).IsVoter(n.id) }
 
-// leaveJoint proposes the second entry of joint consensus. etcd's automatic entry is empty, so
-// the checkers could not read the configuration from it.
+// leaveJoint proposes the entry that ends joint consensus. etcd's automatic entry is empty, so the checkers couldn't
+// read the configuration from it.
 func (n *node) leaveJoint(out *raft.Effects) {
 	if now := n.store.configAt(n.applied); len(now.Outgoing) > 0 && n.mayChange() {
 		must(n.raw.ProposeConfChange(difference(&now.Config, &raft.Config{Voters: now.Voters, Learners: now.Learners})))
@@ -247,7 +247,7 @@ func (n *node) leaveJoint(out *raft.Effects) {
 	}
 }
 
-// applyConfig puts the configuration of the last applied entry in force.
+// applyConfig activates the configuration in the last applied entry.
 func (n *node) applyConfig(out *raft.Effects) {
 	next := n.store.configAt(n.applied)
 	n.raw.ApplyConfChange(difference(&n.store.configAt(n.applied-1).Config, &next.Config))

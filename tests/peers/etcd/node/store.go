@@ -10,24 +10,24 @@ import (
 	"raftarium/raft"
 )
 
-// store is the Storage of the RawNode. It holds the result of all requested saves, in the
-// types of both sides.
+// store implements the RawNode's Storage. It reflects every save requested so far, in both etcd's and raftarium's
+// types.
 type store struct {
 	*etcd.MemoryStorage
 	state    raft.HardState
-	commit   raft.Index     // etcd's part of the hard state, which travels in Save.Extra
-	snapshot *raft.Snapshot // with index 0 if there is none
-	log      []raft.Entry   // follows the snapshot
-	configs  []config       // of the snapshot, then those of the log
+	commit   raft.Index     // part of etcd's hard state, persisted in Save.Extra
+	snapshot *raft.Snapshot // Index is 0 if there is none
+	log      []raft.Entry   // the entries after the snapshot
+	configs  []config       // the snapshot's configuration, then those in the log
 }
 
-// config is a configuration with its position in the log.
+// config is a configuration and its log index.
 type config struct {
 	raft.Config
 	index raft.Index
 }
 
-// load reads the contents of the disk.
+// load restores the store from disk.
 func (s *store) load(ev *raft.Start) {
 	*s = store{
 		MemoryStorage: etcd.NewMemoryStorage(), state: ev.State, snapshot: new(raft.Snapshot),
@@ -40,13 +40,13 @@ func (s *store) load(ev *raft.Start) {
 		s.add(toEntries(ev.Log))
 	}
 	commit, _ := binary.Uvarint(ev.Extra)        // 0 for an empty disk
-	s.commit = min(raft.Index(commit), s.last()) // the action "forget" shortens the log
+	s.commit = min(raft.Index(commit), s.last()) // the "forget" action can truncate the log
 }
 
 // InitialState implements [etcd.Storage].
 //
-// A leader appends a configuration only after it has applied the previous one, so all but the last
-// are committed. This matters for a log that a scenario gives, because it has no commit index.
+// A leader only appends a configuration after applying the previous one, so all but the last must be committed. This
+// matters for logs supplied by a scenario, which have no commit index.
 func (s *store) InitialState() (*pb.HardState, *pb.ConfState, error) {
 	commit := max(s.commit, s.configs[max(len(s.configs)-2, 0)].index)
 	state := &pb.HardState{Term: new(uint64(s.state.Term)), Vote: new(uint64(s.state.Vote)), Commit: new(uint64(commit))}
@@ -62,7 +62,7 @@ func (s *store) snapshotStatus() raft.SnapshotStatus {
 	return raft.SnapshotStatus{Index: s.snapshot.Index, Term: s.snapshot.Term, Size: len(s.snapshot.Data)}
 }
 
-// configAt returns the latest configuration up to an index.
+// configAt returns the latest configuration at or before index.
 func (s *store) configAt(index raft.Index) *config {
 	i := len(s.configs) - 1
 	for i > 0 && s.configs[i].index > index {
@@ -71,7 +71,7 @@ func (s *store) configAt(index raft.Index) *config {
 	return &s.configs[i]
 }
 
-// add replaces the log from the first of the entries on, and returns their translation.
+// add appends list, first truncating any overlapping suffix, and returns the translated entries.
 func (s *store) add(list []*pb.Entry) []raft.Entry {
 	must(s.Append(list))
 	entries := fromEntries(list)
@@ -90,13 +90,13 @@ func (s *store) add(list []*pb.Entry) []raft.Entry {
 	return entries
 }
 
-// install replaces the whole log by a snapshot.
+// install replaces the whole log with a snapshot.
 func (s *store) install(snapshot *raft.Snapshot) {
 	must(s.ApplySnapshot(toSnapshot(snapshot)))
 	s.snapshot, s.log, s.configs = snapshot, nil, []config{{snapshot.Config, snapshot.Index}}
 }
 
-// compact replaces the log up to an index by the state of the service.
+// compact replaces the log through index with a snapshot of state.
 func (s *store) compact(index raft.Index, state []byte) {
 	must(s.Compact(uint64(index)))
 	covered, base := index-s.snapshot.Index, config{s.configAt(index).Config, index}

@@ -14,8 +14,8 @@ import (
 // transferContext marks the vote requests that follow a TimeoutNow.
 const transferContext = "CampaignTransfer"
 
-// fromMessage translates a message of etcd to that of the paper. own is the sender's store, and asked the term of
-// the last PreVote that it has received.
+// fromMessage translates an etcd message to its equivalent in the paper. own is the sender's store, and asked is the
+// term of the last PreVote it received.
 func fromMessage(m *pb.Message, own *store, asked raft.Term) raft.Message {
 	term, index, logTerm := raft.Term(m.GetTerm()), raft.Index(m.GetIndex()), raft.Term(m.GetLogTerm())
 	commit, ok := raft.Index(m.GetCommit()), !m.GetReject()
@@ -26,8 +26,8 @@ func fromMessage(m *pb.Message, own *store, asked raft.Term) raft.Message {
 	case pb.MsgAppResp:
 		r := &raft.AppendEntriesReply{Term: term, Success: ok, Index: index}
 		if !ok {
-			// etcd's hint is the last entry that may match. It travels in Round, because the conflict
-			// fields have another meaning.
+			// etcd's hint is the last entry that may match. We pack it into Round, because the conflict fields mean
+			// something else.
 			ownTerm, _ := own.Term(m.GetIndex()) // 0 if the log is shorter
 			r.ConflictTerm, r.ConflictIndex = raft.Term(ownTerm), min(raft.Index(m.GetRejectHint())+1, index)
 			r.Round = m.GetLogTerm()<<32 | m.GetRejectHint()
@@ -41,7 +41,7 @@ func fromMessage(m *pb.Message, own *store, asked raft.Term) raft.Message {
 		msg = &raft.RequestVote{Term: term, LastIndex: index, LastTerm: logTerm, Transfer: string(m.GetContext()) == transferContext}
 	case pb.MsgVoteResp:
 		msg = &raft.RequestVoteReply{Term: term, Granted: ok}
-	case pb.MsgPreVote: // etcd names the next term, raftarium the current one
+	case pb.MsgPreVote: // etcd sends the next term, raftarium the current one
 		msg = &raft.PreVote{Term: term - 1, LastIndex: index, LastTerm: logTerm}
 	case pb.MsgPreVoteResp:
 		msg = &raft.PreVoteReply{Term: own.state.Term, Asked: asked, Granted: ok}
@@ -56,7 +56,7 @@ func fromMessage(m *pb.Message, own *store, asked raft.Term) raft.Message {
 	return msg
 }
 
-// toMessage reverses the translation of fromMessage. It returns nil for other messages.
+// toMessage is the inverse of fromMessage. It returns nil for unknown messages.
 func toMessage(from, to raft.ID, msg raft.Message) *pb.Message {
 	m := &pb.Message{From: new(uint64(from)), To: new(uint64(to)), Term: new(uint64(msg.MessageTerm()))}
 	switch msg := msg.(type) {
@@ -95,8 +95,8 @@ func toMessage(from, to raft.ID, msg raft.Message) *pb.Message {
 	case *raft.InstallSnapshot:
 		m.Type = pb.MsgSnap.Enum()
 		m.Snapshot = toSnapshot(&raft.Snapshot{Index: msg.LastIndex, Term: msg.LastTerm, Config: msg.Config, Data: msg.Data})
-		// etcd refuses a snapshot from before its receiver joined, and a machine cannot ask the
-		// service for a newer one. So the receiver counts itself as a learner a little early.
+		// etcd rejects a snapshot taken before the receiver joined, and a machine can't ask the service for a newer
+		// one. As a workaround, the receiver becomes a learner slightly early.
 		if !slices.Contains(msg.Config.Members(), to) {
 			cs := m.Snapshot.Metadata.ConfState
 			cs.Learners = append(cs.Learners, uint64(to))
@@ -107,8 +107,8 @@ func toMessage(from, to raft.ID, msg raft.Message) *pb.Message {
 	return m
 }
 
-// fromContext returns the Round of a heartbeat. Its context is empty, or counts the leader's
-// reads. Round is that count plus 1, because 0 marks an append.
+// fromContext converts a heartbeat's context, which is empty or holds the leader's read count, to a Round. It adds 1,
+// because Round 0 marks an append.
 func fromContext(context []byte) uint64 {
 	if len(context) == 0 {
 		return 1
@@ -123,8 +123,7 @@ func toContext(round uint64) []byte {
 	return binary.LittleEndian.AppendUint64(nil, round-1)
 }
 
-// toEntry translates an entry. A command gets a leading byte, so that an empty one differs from
-// etcd's no-op.
+// toEntry converts e to an etcd entry. Commands get a prefix byte, to distinguish an empty command from etcd's no-op.
 func toEntry(e *raft.Entry) *pb.Entry {
 	entry := &pb.Entry{Term: new(uint64(e.Term)), Index: new(uint64(e.Index))}
 	switch e.Kind {
@@ -178,8 +177,7 @@ func fromSnapshot(s *pb.Snapshot) *raft.Snapshot {
 	return &snapshot
 }
 
-// difference returns the change from one configuration to the next, which is its Context.
-// Without single changes, it ends joint consensus.
+// difference returns the delta from now to next, with next encoded in its Context. An empty delta ends joint consensus.
 func difference(now, next *raft.Config) *pb.ConfChangeV2 {
 	cc := &pb.ConfChangeV2{Context: next.AppendTo(nil)}
 	if len(next.Outgoing) > 0 {

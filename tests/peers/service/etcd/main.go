@@ -1,4 +1,4 @@
-// Command etcd is the unchanged server of etcd, in the version that go.mod names.
+// Command etcd is the stock etcd server, at the version pinned in go.mod.
 package main
 
 import (

@@ -23,7 +23,7 @@ func Columns(f *os.File) (width int, ok bool) {
 // Size is the size of a terminal, in characters. A field is 0 if it is unknown.
 type Size struct{ Columns, Rows int }
 
-// SizeOf returns the size of the terminal w, or the zero Size if w is none.
+// SizeOf returns w's size, or the zero Size if w isn't a terminal.
 func SizeOf(w io.Writer) Size {
 	f, ok := w.(*os.File)
 	if !ok {

@@ -2,5 +2,5 @@
 
 package tty
 
-// Foreground returns false, because process groups are unknown on this system.
+// Foreground returns false, because we can't query process groups on this system.
 func Foreground() bool { return false }

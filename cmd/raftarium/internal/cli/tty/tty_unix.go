@@ -9,8 +9,7 @@ import (
 	"golang.org/x/sys/unix"
 )
 
-// Foreground reports whether Ctrl+C reaches this program: its process group is in the
-// foreground of a terminal.
+// Foreground reports whether this process is in its terminal's foreground process group, and so receives Ctrl+C.
 func Foreground() bool {
 	tty, err := os.OpenFile("/dev/tty", os.O_RDONLY|syscall.O_NOCTTY, 0)
 	if err != nil {

@@ -8,8 +8,8 @@ import (
 	"unsafe"
 )
 
-// Open opens a pseudo-terminal. Text that the test writes to screen is keyboard input, and the test
-// reads the output of the program from screen.
+// Open opens a pseudo-terminal. Give terminal to the program, then write keystrokes to screen and read the program's
+// output from it.
 func Open(t testing.TB) (screen, terminal *os.File) {
 	t.Helper()
 	open := func(name string) *os.File {

@@ -18,15 +18,15 @@ import (
 	"raftarium/web/link"
 )
 
-// atUsage is the help of --at for the commands that open the visualizer.
+// atUsage is the --at help text for commands that open the visualizer.
 const atUsage = "open at this `time` of the run, like 1.5s; \"violation\" is one event before the first violation"
 
-// isAddress reports whether an argument is a link, or its part after the "#". The name of an
-// existing file is not.
-func isAddress(arg string) bool {
+// isLink reports whether arg is a link or just its fragment (the part after "#"). An existing file with that name takes
+// precedence.
+func isLink(arg string) bool {
 	const linkStart = `^\s*(https?://|#)`
 	const firstParameter = `(^|#)(s|at|digest|event|open|history)=` // as in "open=lesson-1" or "index.html#s=..."
-	// The first test spares most arguments the compilation.
+	// ContainsAny avoids compiling the regexp for most arguments.
 	if !strings.ContainsAny(arg, "#=:") || !regexp.MustCompile(linkStart+"|"+firstParameter).MatchString(arg) {
 		return false
 	}
@@ -34,27 +34,26 @@ func isAddress(arg string) bool {
 	return err != nil
 }
 
-// parseAddress reads an argument for which isAddress is true. It does not contact the link's host.
-func parseAddress(arg string) (link.Start, error) {
+// parseLink parses an argument that isLink accepts. It doesn't contact the link's host.
+func parseLink(arg string) (link.Start, error) {
 	fragment := strings.TrimSpace(arg)
 	if _, after, ok := strings.Cut(fragment, "#"); ok {
 		fragment = after
 	}
 	start, err := link.Parse(fragment)
 	if err != nil {
-		return start, misuse{err}
+		return start, usageError{err}
 	}
 	if start.History != "" {
-		return start, misusef("the address contains a history, not a run: give it to the command `history`, or open it in a browser")
+		return start, usageErrorf("the address contains a history, not a run: give it to the command `history`, or open it in a browser")
 	}
 	if start.Scenario == "" && start.Open == "" {
-		return start, misusef(`the address contains no run: copy all of it, and put it in double quotes, like "%s#s=..."`, link.DefaultPage)
+		return start, usageErrorf(`the address contains no run: copy all of it, and put it in double quotes, like "%s#s=..."`, link.DefaultPage)
 	}
 	return start, nil
 }
 
-// parseViolation returns the number in "violation:2", 1 for "violation", and 0 for a text that
-// begins otherwise.
+// parseViolation parses "violation:N" as N and "violation" as 1. It returns 0 if text doesn't start with "violation".
 func parseViolation(flag, text string) (int, error) {
 	rest, ok := strings.CutPrefix(strings.ToLower(strings.TrimSpace(text)), "violation")
 	if !ok {
@@ -65,13 +64,13 @@ func parseViolation(flag, text string) (int, error) {
 	}
 	about, err := story.ParseSubject(text)
 	if err != nil {
-		return 0, misusef("%s: found %q: write `violation` for the first violation, or `violation:2` for the second", flag, text)
+		return 0, usageErrorf("%s: found %q: write `violation` for the first violation, or `violation:2` for the second", flag, text)
 	}
 	return about.Violation, nil
 }
 
-// opening returns the run and the moment that an argument and --at name.
-func opening(ctx context.Context, p Program, o openOptions, s Streams) (Opening, error) {
+// resolveOpening works out which run and position to open from the scenario argument and --at.
+func resolveOpening(ctx context.Context, p Program, o openOptions, s Streams) (Opening, error) {
 	out := Opening{Argument: o.scenario}
 	violation, err := parseViolation("--at", o.at)
 	if err == nil && violation == 0 {
@@ -89,28 +88,28 @@ func opening(ctx context.Context, p Program, o openOptions, s Streams) (Opening,
 	case err != nil:
 		return Opening{}, err
 	case sc == nil && violation > 0:
-		return Opening{}, misusef("--at violation needs a scenario, like `%s failure.raft --at violation`", p.name())
-	case sc == nil: // there is no argument
+		return Opening{}, usageErrorf("--at violation needs a scenario, like `%s failure.raft --at violation`", p.name())
+	case sc == nil: // no scenario was given
 		return out, nil
 	}
 	out.Scenario = sc
 	out.Name = sc.Source.Name
 	out.violation = violation
-	out.exact = isAddress(o.scenario) && o.at == "" // another command finds the same moment without --at
+	out.positionInLink = isLink(o.scenario) && o.at == "" // suggested commands won't need --at
 
 	start := link.Start{At: out.At}
 	switch {
 	case violation > 0:
-		start, err = guarded(ctx, func(ctx context.Context) (link.Start, error) { return beforeViolation(ctx, p, sc, violation) })
-	case out.exact:
-		start, err = parseAddress(o.scenario)
-	case isAddress(o.scenario):
-		start, err = addressAt(o.scenario, out.At)
+		start, err = awaitGuarded(ctx, func(ctx context.Context) (link.Start, error) { return beforeViolation(ctx, p, sc, violation) })
+	case out.positionInLink:
+		start, err = parseLink(o.scenario)
+	case isLink(o.scenario):
+		start, err = parseLinkAt(o.scenario, out.At)
 	case failedtest.Read(sc.Source.Text) != nil: // the visualizer finds the test's failure in the comments
 		start.Scenario = sc.Source.Text
-	case libraryName(o.scenario) != "": // by its name, a lesson has its place in the course and its saved progress
+	case libraryName(o.scenario) != "": // opening a lesson by name keeps its place in the course and its saved progress
 		start.Open = libraryName(o.scenario)
-	default: // Scenario and At say all, so it needs no address
+	default: // Scenario and At are enough, so no link is needed
 		return out, nil
 	}
 	if err != nil {
@@ -121,10 +120,10 @@ func opening(ctx context.Context, p Program, o openOptions, s Streams) (Opening,
 	return out, nil
 }
 
-// addressAt reads a link, and replaces its moment. A link to event 90 at 2s opens at 1s with --at 1s, and loses
-// the event, the digest and the stop, which belong to 2s.
-func addressAt(arg string, at time.Duration) (link.Start, error) {
-	start, err := parseAddress(arg)
+// parseLinkAt parses a link and overrides its time. It clears the event number, digest and stop, which only apply to
+// the original time.
+func parseLinkAt(arg string, at time.Duration) (link.Start, error) {
+	start, err := parseLink(arg)
 	start.At = at
 	start.Events = 0
 	start.Digest = ""
@@ -132,7 +131,7 @@ func addressAt(arg string, at time.Duration) (link.Start, error) {
 	return start, err
 }
 
-// libraryName returns the name under which the library lists the scenario of an argument, or "".
+// libraryName returns arg's name in the scenario library, or "" if it isn't listed there.
 func libraryName(arg string) string {
 	built, ok := builtIn(arg)
 	if !ok || !slices.ContainsFunc(scenarios.Library(), func(s scenarios.Scenario) bool { return s.Name == built.Name }) {
@@ -141,21 +140,20 @@ func libraryName(arg string) string {
 	return built.Name
 }
 
-// beforeViolation runs a scenario as the command run does, and returns the moment before violation
-// number n.
+// beforeViolation plays sc as `run` would, and returns the position just before its nth violation.
 func beforeViolation(ctx context.Context, p Program, sc *script.Scenario, n int) (link.Start, error) {
-	limit(sc)  // an endless scenario gets the default length
-	extend(sc) // a default length grows to include the last step
+	applyDefaultLength(sc)
+	extendPastLastStep(sc)
 	list, err := failure.Violations(ctx, p.Code, sc, func(list []check.Violation) bool { return len(list) >= n })
 	if err != nil {
 		return link.Start{}, err
 	}
 	if len(list) < n {
-		return link.Start{}, misusef("--at %s: with the code of this program, %s has %s in %s; name a time, like --at %[4]s",
+		return link.Start{}, usageErrorf("--at %s: with the code of this program, %s has %s in %s; name a time, like --at %[4]s",
 			failure.At(n), sc.Source.Name, count(len(list), "violation"), sc.Config.For)
 	}
 	start, err := failure.Before(ctx, p.Code, sc, n, list[n-1])
-	if sc.Source.Name != addressName {
+	if sc.Source.Name != linkSourceName {
 		start.Name = filepath.Base(sc.Source.Name)
 	}
 	return start, err

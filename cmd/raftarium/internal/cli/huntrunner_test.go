@@ -24,7 +24,7 @@ func TestASlowHuntCountsSecondsForEachSeed(t *testing.T) {
 		{100, 50 * time.Second, ", 2 seeds a second"},
 		{96, 98 * time.Second, ", 1 seed a second"},
 	} {
-		if got := pace(c.done, c.in); got != c.want {
+		if got := formatRate(c.done, c.in); got != c.want {
 			t.Errorf("%d in %v: %q, want %q", c.done, c.in, got, c.want)
 		}
 	}
@@ -55,21 +55,21 @@ func TestTheHelpOfAHuntPromisesCrashesWhereThereAreSome(t *testing.T) {
 func TestHuntNamesAnUndecidedSeed(t *testing.T) {
 	for _, json := range []bool{false, true} {
 		var out strings.Builder
-		tr := tracker{o: huntOptions{json: json, out: filepath.Join(t.TempDir(), "run.txt")}, command: "raftarium hunt", s: Streams{Out: &out, Err: &out}}
+		tr := huntRunner{flags: huntOptions{json: json, out: filepath.Join(t.TempDir(), "run.txt")}, command: "raftarium hunt", streams: Streams{Out: &out, Err: &out}}
 		var trial hunt.Trial
 		trial.Seed = 13
 		trial.Scenario = hunt.Scenario(hunt.Default(program().Code), trial.Seed)
 		trial.Verdict = check.Verdict{Safety: true, ExactlyOnce: true, Linearizable: check.Unknown}
-		if err := tr.take(&trial); err != nil {
+		if err := tr.record(&trial); err != nil {
 			t.Fatal(err)
 		}
 		if !strings.Contains(out.String(), "raftarium hunt --from 13 --seeds 1") || tr.summary.Undecided != 1 {
 			t.Errorf("with JSON %v, %d seeds are undecided, and the output is %q", json, tr.summary.Undecided, &out)
 		}
-		if err := tr.keepUndecided(); err != nil {
+		if err := tr.saveUndecided(); err != nil {
 			t.Fatal(err)
 		}
-		if text, err := os.ReadFile(tr.o.out); err != nil || !strings.Contains(string(text), "seed 13\n") {
+		if text, err := os.ReadFile(tr.flags.out); err != nil || !strings.Contains(string(text), "seed 13\n") {
 			t.Errorf("the file has %q: %v", text, err)
 		}
 	}

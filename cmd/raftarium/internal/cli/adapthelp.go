@@ -7,9 +7,9 @@ import (
 	"github.com/spf13/pflag"
 )
 
-// offers reports whether the program supports a header line of scenarios. The program of an
-// exercise has no seeded bugs, and a student's code may have no rules.
-func (p *Program) offers(header string) bool {
+// supports reports whether the program supports the given scenario header. Exercise programs have no seeded bugs, and a
+// student's code may have no rules.
+func (p *Program) supports(header string) bool {
 	switch header {
 	case "bug":
 		return len(p.Code.Bugs) > 0
@@ -19,30 +19,29 @@ func (p *Program) offers(header string) bool {
 	return true
 }
 
-// builtInNames returns the kinds of built-in scenarios, as part of a list in the help.
+// builtInNames lists the supported kinds of built-in scenario for the help text, each followed by a comma.
 func builtInNames(p *Program) string {
 	names := ""
-	if p.offers("without") {
+	if p.supports("without") {
 		names += "a name from 'raftarium scenarios', "
 	}
-	if p.offers("bug") {
+	if p.supports("bug") {
 		names += "bug:NAME, "
 	}
 	return names
 }
 
-// example returns a further line for the examples of a command, or "" if the program lacks the
-// header line that it needs.
+// example formats line for appending to a command's examples, or returns "" if the program doesn't support header.
 func (p *Program) example(header, line string) string {
-	if !p.offers(header) {
+	if !p.supports(header) {
 		return ""
 	}
 	return "\n  " + line
 }
 
-// fit adapts the help of a command and its subcommands to the program. It inserts the program's
-// name, replaces a built-in scenario with a file, and drops examples that cannot run.
-func fit(cmd *cobra.Command, p *Program) {
+// adaptHelp rewrites the help of cmd and its subcommands to suit p. It substitutes the program's name, replaces a
+// built-in scenario with a file name, and drops examples that wouldn't work.
+func adaptHelp(cmd *cobra.Command, p *Program) {
 	var lines []string
 	for line := range strings.Lines(cmd.Example) {
 		draws := strings.Contains(line, " --picture ") || strings.Contains(line, " --sheet ")
@@ -52,7 +51,7 @@ func fit(cmd *cobra.Command, p *Program) {
 		if rest, ok := strings.CutPrefix(line, "  raftarium"); ok {
 			line = "  " + p.name() + rest
 		}
-		if p.Name != "" { // this scenario tells its story only with our Raft
+		if p.Name != "" { // figure-8 only makes its point with our Raft
 			line = strings.ReplaceAll(line, " figure-8 ", " my-file.txt ")
 		}
 		lines = append(lines, strings.TrimRight(line, "\n"))
@@ -63,6 +62,6 @@ func fit(cmd *cobra.Command, p *Program) {
 		f.Usage = strings.ReplaceAll(f.Usage, "'raftarium ", "'"+p.name()+" ")
 	})
 	for _, c := range cmd.Commands() {
-		fit(c, p)
+		adaptHelp(c, p)
 	}
 }
