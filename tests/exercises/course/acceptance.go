@@ -19,14 +19,13 @@ import (
 	"raftarium/tests/exercises/syllabus"
 )
 
-// refusal returns the reason why the grader would give no points for the folder of an exercise, or "".
-// sources are the student's files in it.
-func refusal(dir, exercise string, sources []string) string {
-	return cmp.Or(lab.Irregular(dir, exercise), lab.Refused(sources, exercise), codeInMain(dir), embedded(sources))
+// rejectionReason returns why the grader would reject the exercise in dir, or "". sources lists the student's files.
+func rejectionReason(dir, exercise string, sources []string) string {
+	return cmp.Or(lab.Irregular(dir, exercise), lab.Refused(sources, exercise), checkMainFile(dir), checkEmbeds(sources))
 }
 
-// graderWarning says why the grader would give other points than the tests here, or returns "". It formats the
-// text for a destination.
+// graderWarning explains why the grader's score could differ from the local one, or returns "". The text is wrapped to
+// fit destination.
 func (c studentCode) graderWarning(destination io.Writer) string {
 	if c.refused != "" {
 		return failure.Paragraph(destination, "", "The grader gives no points for this code: "+c.refused)
@@ -38,13 +37,13 @@ func (c studentCode) graderWarning(destination io.Writer) string {
 	return ""
 }
 
-// codeInMain names a declaration in main.go that is not part of the given file, or returns "".
-func codeInMain(dir string) string {
+// checkMainFile returns a complaint if the student has added a declaration to main.go, or "".
+func checkMainFile(dir string) string {
 	file, err := parser.ParseFile(token.NewFileSet(), filepath.Join(dir, "main.go"), nil, parser.SkipObjectResolution)
 	if err != nil {
 		return ""
 	}
-	// No other file can depend on the first three, so the code compiles without them.
+	// Other files can't depend on these three, so the code compiles without them.
 	harmless := []string{"main", "init", "_"}
 	if syllabus.Named(filepath.Base(dir)).Kind == syllabus.Bugs {
 		harmless = append(harmless, "answer", "given")
@@ -77,8 +76,8 @@ func declaredNames(file *ast.File) (names []string) {
 	return names
 }
 
-// embedded names a file that needs other files for its build, or returns "".
-func embedded(sources []string) string {
+// checkEmbeds returns a complaint if a source file embeds other files, or "".
+func checkEmbeds(sources []string) string {
 	for _, name := range sources {
 		if text, err := os.ReadFile(name); err == nil && strings.Contains(string(text), "\n//go:embed ") {
 			return filepath.Base(name) + " embeds a file, but the grader takes only your Go files"
@@ -87,8 +86,8 @@ func embedded(sources []string) string {
 	return ""
 }
 
-// editedGivenFiles returns the given files of a handout that the student has changed or added, as far as
-// they concern the exercise in dir. The grader has its own copies. Outside a handout there are none.
+// editedGivenFiles returns the course files covered by [lab.Checksums] that the student has changed or added. The
+// grader uses its own copies. Outside a handout, the result is nil.
 func editedGivenFiles(dir string) (edited []string) {
 	original, err := os.ReadFile(filepath.Join(dir, filepath.FromSlash(lab.ChecksumFile)))
 	if err != nil {

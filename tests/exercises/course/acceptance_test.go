@@ -18,7 +18,7 @@ func refusalOf(t *testing.T, dir string) string {
 	if err != nil {
 		t.Fatal(err)
 	}
-	return refusal(dir, filepath.Base(dir), sources)
+	return rejectionReason(dir, filepath.Base(dir), sources)
 }
 
 func TestTheGivenFoldersAreAccepted(t *testing.T) {

@@ -13,10 +13,10 @@ import (
 	"github.com/rogpeppe/go-internal/diff"
 )
 
-// changedPlaces lists the places at which a version differs from an earlier one, such as "node.go:88-97".
+// changedPlaces lists the locations where now differs from before, such as "node.go:88-97".
 //
-// It compares declaration by declaration, so a function in another place or file has not changed. A statement
-// that has only moved can still matter, so these come last, with a remark.
+// It diffs each declaration separately, so moving a whole function, even to another file, isn't a change. Moving a
+// statement can matter, so those are listed last and marked as moved.
 func changedPlaces(before, now version) []string {
 	oldCode := declarationsOf(before)
 	newCode := declarationsOf(now)
@@ -45,16 +45,15 @@ func changedPlaces(before, now version) []string {
 	return append(changed, moved...)
 }
 
-// codeLine is a line with code. Its text has single spaces between its words, because editors and Git change
-// the spaces and the line endings.
+// codeLine is a source line with its whitespace normalised, because editors and Git alter spacing and line endings.
 type codeLine struct {
 	file   string
 	number int
 	text   string
 }
 
-// codeLines omits the empty lines of a file, and the comments between its declarations. A comment inside a
-// function counts, because it often takes the place of a statement.
+// codeLines splits text into lines, dropping blank lines and top-level comments. Comments inside a function are kept,
+// because they often replace a statement.
 func codeLines(file, text string) (lines []codeLine) {
 	for i, line := range strings.Split(text, "\n") {
 		if words := strings.Fields(line); len(words) > 0 && !strings.HasPrefix(line, "//") {
@@ -71,21 +70,20 @@ func textOf(lines []codeLine) (text []byte) {
 	return text
 }
 
-// declaredCode has the lines of a version by their declaration, such as "func (*node) Step".
+// declaredCode groups a version's lines by declaration, such as "func (*node) Step".
 type declaredCode struct {
-	names []string // in the order of the files and their lines
+	names []string // in source order
 	lines map[string][]codeLine
 }
 
-// declarationStart matches the first line of a declaration. Its groups are the keyword, the type of a receiver,
-// and the name.
+// declarationStart matches the first line of a declaration, capturing the keyword, receiver type and name.
 var declarationStart = regexp.MustCompile(`^(package|import|func|type|var|const)\b\s*(?:\((?:\w+\s+)?([^)]*)\)\s*)?(\w*)`)
 
-// declarationsOf omits the package clauses and the imports, of which each new file needs its own.
+// declarationsOf groups files by declaration. It skips package clauses and imports, which every new file has to repeat.
 func declarationsOf(files version) declaredCode {
 	code := declaredCode{lines: map[string][]codeLine{}}
 	for _, file := range slices.Sorted(maps.Keys(files)) {
-		original := strings.Split(files[file], "\n") // only a declaration of the package has no indent
+		original := strings.Split(files[file], "\n") // keeps the indentation, so only top-level declarations match
 		name := file
 		for _, line := range codeLines(file, files[file]) {
 			if parts := declarationStart.FindStringSubmatch(original[line.number-1]); parts != nil {
@@ -114,23 +112,23 @@ func declarationName(keyword, receiver, name string) string {
 	return strings.TrimSpace(keyword + " " + name)
 }
 
-// change is a run of new lines, which may replace old ones. If it only removes lines, it is empty.
+// change is a range of added lines, plus the lines they replace. The range is empty for a pure deletion.
 type change struct {
-	start, end int // indexes into the lines of the new text; end is exclusive
+	start, end int // half-open range of lines in the new text
 	removed    []string
 }
 
-// changesBetween returns the changes that lead from one text to another.
+// changesBetween diffs oldText against newText, line by line.
 func changesBetween(oldText, newText []byte) (changes []change) {
 	unified := string(diff.Diff("old", oldText, "new", newText))
 	_, hunks, _ := strings.Cut(unified, "+++ new\n")
 
-	index := 0 // of the following line in the new text
+	index := 0 // the next line of newText
 	for line := range strings.Lines(hunks) {
 		switch line[0] {
 		case '@':
 			var oldStart, oldCount, newStart int
-			_, _ = fmt.Sscanf(line, "@@ -%d,%d +%d,", &oldStart, &oldCount, &newStart) // package diff has only this form
+			_, _ = fmt.Sscanf(line, "@@ -%d,%d +%d,", &oldStart, &oldCount, &newStart) // package diff always uses this format
 			index = max(newStart-1, 0)
 		case ' ':
 			index++
@@ -151,8 +149,8 @@ func changesBetween(oldText, newText []byte) (changes []change) {
 	return changes
 }
 
-// moveFinder pairs the lines that were removed in one place with equal ones that were added in another. Its maps
-// count the lines without a partner so far, by their text.
+// moveFinder detects moved lines by pairing removed lines with identical added ones. Its maps count the unpaired lines,
+// keyed by text.
 type moveFinder struct{ removed, added map[string]int }
 
 func (f moveFinder) count(changes []change, lines []codeLine) {
@@ -166,13 +164,13 @@ func (f moveFinder) count(changes []change, lines []codeLine) {
 	}
 }
 
-// takePartner reports whether a line has a partner, and uses that one up.
+// takePartner consumes an unpaired line equal to text, and reports whether there was one.
 func takePartner(unpaired map[string]int, text string) bool {
 	unpaired[text]--
 	return unpaired[text] >= 0
 }
 
-// losesLines reports whether a change removes a line that does not appear anywhere else.
+// losesLines reports whether c removes a line that wasn't added back elsewhere.
 func (f moveFinder) losesLines(c change) (loses bool) {
 	for _, text := range c.removed {
 		if !takePartner(f.added, text) {
@@ -182,14 +180,14 @@ func (f moveFinder) losesLines(c change) (loses bool) {
 	return loses
 }
 
-// places describes a change in the lines of a declaration.
+// places returns the locations that c changed and moved, within a declaration's lines.
 func (f moveFinder) places(c change, lines []codeLine) (changed, moved []string) {
-	runs := f.split(lines[c.start:c.end])
-	for _, r := range runs {
-		if r.moved {
-			moved = append(moved, r.place()+" (only moved)")
+	spans := f.split(lines[c.start:c.end])
+	for _, span := range spans {
+		if span.moved {
+			moved = append(moved, span.place()+" (only moved)")
 		} else {
-			changed = append(changed, r.place())
+			changed = append(changed, span.place())
 		}
 	}
 
@@ -204,33 +202,33 @@ func (f moveFinder) places(c change, lines []codeLine) (changed, moved []string)
 	return changed, moved
 }
 
-// run is some added lines that follow each other. Either all of them have moved there, or none.
-type run struct {
+// lineSpan is a range of consecutive added lines that are either all moved or all new.
+type lineSpan struct {
 	first, last codeLine
 	moved       bool
 }
 
-// split divides added lines into runs. A line without a word, such as a brace, equals too many others, so it
-// belongs to the run before it.
-func (f moveFinder) split(added []codeLine) (runs []run) {
+// split groups added lines into spans. A line with no letters, such as a lone brace, matches too many others, so it
+// joins the preceding span.
+func (f moveFinder) split(added []codeLine) (spans []lineSpan) {
 	for _, line := range added {
 		moved := takePartner(f.removed, line.text)
-		if len(runs) > 0 {
-			last := &runs[len(runs)-1]
+		if len(spans) > 0 {
+			last := &spans[len(spans)-1]
 			fits := last.moved == moved || !strings.ContainsFunc(line.text, unicode.IsLetter)
 			if fits && last.last.file == line.file {
 				last.last = line
 				continue
 			}
 		}
-		runs = append(runs, run{first: line, last: line, moved: moved})
+		spans = append(spans, lineSpan{first: line, last: line, moved: moved})
 	}
-	return runs
+	return spans
 }
 
-func (r run) place() string {
-	if r.first == r.last {
-		return fmt.Sprintf("%s:%d", r.first.file, r.first.number)
+func (s lineSpan) place() string {
+	if s.first == s.last {
+		return fmt.Sprintf("%s:%d", s.first.file, s.first.number)
 	}
-	return fmt.Sprintf("%s:%d-%d", r.first.file, r.first.number, r.last.number)
+	return fmt.Sprintf("%s:%d-%d", s.first.file, s.first.number, s.last.number)
 }

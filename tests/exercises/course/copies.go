@@ -19,19 +19,19 @@ import (
 	"raftarium/tests/exercises/lab"
 )
 
-// The Raft and the service become two packages below the finale. They come from different exercises, so
-// they may well use the same name for different things.
+// The finale keeps the Raft and the service in separate packages, because they come from different exercises and their
+// names may collide.
 const (
 	nodePackage    = "node"
 	servicePackage = "service"
 )
 
-// machinesFile connects the two packages with the program of the finale. The course has no such file, so
-// that it builds without them.
+// machinesFile wires the two packages into the finale's program. The course ships without it, so that the finale builds
+// before they exist.
 const machinesFile = "machines.go"
 
-// machinesText has the path of the finale's package as its argument.
-const machinesText = `// The command start has written this file. If the code in node or service no longer compiles,
+// machinesFormat is the format string for machinesFile. Its argument is the finale's import path.
+const machinesFormat = `// The command start has written this file. If the code in node or service no longer compiles,
 // delete this file, and start works again.
 
 package main
@@ -48,14 +48,14 @@ func init() {
 }
 `
 
-// hasCopies reports whether the folder of the finale has a Raft or a service, which the student may have changed.
+// hasCopies reports whether the finale in dir already has a Raft or a service, which the student may have edited.
 func hasCopies(dir string) bool {
 	node, _ := lab.StudentFiles(filepath.Join(dir, nodePackage)) // a missing folder has no files
 	service, _ := lab.StudentFiles(filepath.Join(dir, servicePackage))
 	return len(node)+len(service) > 0
 }
 
-// writeCopies writes a Raft and a service into the folder of the finale.
+// writeCopies writes the Raft, the service and machinesFile into the finale's folder.
 func writeCopies(dir string, node, service map[string][]byte) error {
 	if err := writePackage(filepath.Join(dir, nodePackage), node, "Node"); err != nil {
 		return err
@@ -64,12 +64,12 @@ func writeCopies(dir string, node, service map[string][]byte) error {
 		return err
 	}
 	exercises := path.Dir(reflect.TypeFor[origin]().PkgPath())
-	text := fmt.Appendf(nil, machinesText, path.Join(exercises, finaleFolder))
+	text := fmt.Appendf(nil, machinesFormat, path.Join(exercises, finaleFolder))
 	return os.WriteFile(filepath.Join(dir, machinesFile), text, 0o666)
 }
 
-// writePackage replaces the Go files in a folder with those files that the named functions need. Only the name
-// of their package changes.
+// writePackage replaces the Go files in dir with the subset of files that the named functions need, rewriting only
+// their package clause.
 func writePackage(dir string, files map[string][]byte, functions ...string) error {
 	parsed := map[string]*ast.File{}
 	for name, text := range files {
@@ -103,8 +103,8 @@ func writePackage(dir string, files map[string][]byte, functions ...string) erro
 	return nil
 }
 
-// neededFiles returns the files that declare the names, and all files on which these depend. So the service
-// comes without the older Raft in its folder. It compares only names, and may thus include a file too many.
+// neededFiles returns the files that declare names, plus their transitive dependencies. This separates a service from
+// the older Raft in the same folder. It only matches identifiers, so it may include unnecessary files.
 func neededFiles(files map[string]*ast.File, names []string) (needed []string) {
 	wanted := map[string]bool{"init": true}
 	for _, name := range names {
@@ -125,7 +125,7 @@ func neededFiles(files map[string]*ast.File, names []string) (needed []string) {
 	return needed
 }
 
-// providedNames returns the names that a file declares, and those of the types to which it adds methods.
+// providedNames returns file's top-level names and its methods' receiver types.
 func providedNames(file *ast.File) []string {
 	names := map[string]bool{}
 	for _, id := range topLevelNames(file) {
@@ -142,11 +142,11 @@ func providedNames(file *ast.File) []string {
 	return slices.Collect(maps.Keys(names))
 }
 
-// addUsedNames adds the names in a piece of code that may refer to a declaration of its package.
+// addUsedNames collects the identifiers in code that may refer to package-level declarations.
 func addUsedNames(names map[string]bool, code ast.Node) {
 	ast.Inspect(code, func(node ast.Node) bool {
 		switch node := node.(type) {
-		case *ast.File: // without the name of its package
+		case *ast.File: // skip the package name
 			for _, declaration := range node.Decls {
 				addUsedNames(names, declaration)
 			}

@@ -15,7 +15,7 @@ import (
 	"raftarium/tests/exercises/lab"
 )
 
-// debugCommand returns the command for a single run. With its hidden flags, check collects prints.
+// debugCommand returns the `debug` command. collectPrints uses its hidden flags.
 func debugCommand(e *lab.Exercise, code cluster.Code) *cobra.Command {
 	var o lab.Once
 	var marks bool
@@ -29,7 +29,7 @@ that a debugger can stop at your breakpoints. It does not replay a failure.`,
 			if len(args) != 1 {
 				return bare.Misuse(fmt.Errorf("debug needs the name of one test, as in: debug %s", e.Tests[0].Name))
 			}
-			if err := known(e, args); err != nil {
+			if err := validateTestNames(e, args); err != nil {
 				return bare.Misuse(err)
 			}
 			if o.Seed == 0 {

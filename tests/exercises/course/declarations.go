@@ -9,13 +9,13 @@ import (
 	"go/token"
 )
 
-// declarations returns the place of each name that the files declare for their whole package, such as
-// "node.go:12". The keys of files are their names.
+// declarations maps each package-level name in files to its location, such as "node.go:12". files is keyed by file
+// name.
 func declarations(files map[string][]byte) map[string]string {
 	places := map[string]string{}
 	set := token.NewFileSet()
 	for name, text := range files {
-		// After a syntax error, file contains the declarations that could be read.
+		// On a syntax error, file still holds the declarations that did parse.
 		file, _ := parser.ParseFile(set, name, text, parser.SkipObjectResolution)
 		for _, id := range topLevelNames(file) {
 			places[id.Name] = fmt.Sprintf("%s:%d", name, set.Position(id.Pos()).Line)
@@ -27,13 +27,13 @@ func declarations(files map[string][]byte) map[string]string {
 	return places
 }
 
-// declare reports whether one of the files declares a name for its whole package.
-func declare(files map[string][]byte, name string) bool {
+// declares reports whether any of files declares name at package level.
+func declares(files map[string][]byte, name string) bool {
 	_, ok := declarations(files)[name]
 	return ok
 }
 
-// topLevelNames returns the names of a file's functions, types, constants and variables, without methods.
+// topLevelNames returns the names of a file's functions, types, constants and variables, but not its methods.
 func topLevelNames(file *ast.File) (names []*ast.Ident) {
 	ast.Inspect(file, func(node ast.Node) bool {
 		switch node := node.(type) {

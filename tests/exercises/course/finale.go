@@ -16,17 +16,17 @@ import (
 	"raftarium/tests/exercises/lab"
 )
 
-// finaleFolder has the last chapter of the course. It has no number and no points, so the syllabus lacks it.
+// finaleFolder holds the course's last chapter, which has no number or points, and so isn't in the syllabus.
 const finaleFolder = "finale"
 
 // finaleService is the exercise whose service runs in the finale.
 const finaleService = "07-exactly-once"
 
-// finaleRafts lists the exercises whose Raft can run in the finale, the latest first.
+// finaleRafts lists the exercises whose Raft can run in the finale, latest first.
 var finaleRafts = []string{"09-membership", "08-reads", finaleService, "05-snapshots"}
 
-// Finale is the program of the last chapter: a complete raftarium with the given code and further commands.
-// It adds the command `start`, which is the only one that works while the code is empty.
+// Finale runs the last chapter's program: a complete raftarium with the given code and extra commands. It also adds
+// `start`, the only command besides help that works while code is empty.
 func Finale(e lab.Exercise, code cluster.Code, commands ...*cobra.Command) {
 	needsNoCode := func(arg string) bool { return slices.Contains([]string{"start", "help", "--help", "-h"}, arg) }
 	if code.Raft.New == nil && !slices.ContainsFunc(os.Args[1:], needsNoCode) {
@@ -35,7 +35,7 @@ func Finale(e lab.Exercise, code cluster.Code, commands ...*cobra.Command) {
 	}
 
 	prints.PanicOnFatal(log.Default())
-	code = held(&e, Complete(code))
+	code = restrictTo(&e, Complete(code))
 	program := bare.Program{Code: code, Name: e.Command(), Window: window(&e, code)}
 	bare.Main(program, append(commands, joinCommand(&e))...)
 }

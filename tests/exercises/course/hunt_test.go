@@ -46,7 +46,7 @@ func TestHuntUsesTheFeaturesOfTheExercise(t *testing.T) {
 				code := Complete(cluster.Code{Raft: raft.Implementation{Name: "fragile", New: func() raft.Machine {
 					return &fragile{given.New(), test.by}
 				}}})
-				code = held(&lab.Exercise{Number: number}, code)
+				code = restrictTo(&lab.Exercise{Number: number}, code)
 				o := hunt.Default(code)
 				found := false
 				for seed := uint64(1); seed <= 8 && !found; seed++ {

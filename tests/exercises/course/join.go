@@ -20,9 +20,9 @@ import (
 	"raftarium/tests/exercises/syllabus"
 )
 
-// joinCommand returns the command `start` of the finale.
+// joinCommand returns the finale's `start` command.
 func joinCommand(e *lab.Exercise) *cobra.Command {
-	var o beginOptions
+	var o startOptions
 	cmd := &cobra.Command{
 		Use:   "start",
 		Short: "Copy your Raft and your service into the finale",
@@ -47,7 +47,7 @@ start replaces its earlier copies only with --force.`,
 			if dir == "" {
 				return fmt.Errorf("the folder %s was not found from here: run this inside the course's module", finaleFolder)
 			}
-			j := joiner{dir: dir, out: cmd.OutOrStdout(), grade: pointsIn}
+			j := joiner{dir: dir, out: cmd.OutOrStdout(), grade: gradeFolder}
 			if err := j.join(cmd.Context(), o); err != nil {
 				return err
 			}
@@ -60,22 +60,22 @@ start replaces its earlier copies only with --force.`,
 	return cmd
 }
 
-// joiner chooses the Raft and the service of the finale.
+// joiner chooses a Raft and a service, and copies them into the finale.
 type joiner struct {
-	dir   string // the folder of the finale
+	dir   string // the finale's folder
 	out   io.Writer
 	grade func(ctx context.Context, dir string) (points, of int, err error)
 
-	node, service *origin // nil until it is chosen
+	node, service *origin // nil until chosen
 }
 
 // origin is a set of files that declares a Raft, a service or both.
 type origin struct {
-	name  string // for the student
+	name  string // shown to the student
 	files map[string][]byte
 }
 
-func (j *joiner) join(ctx context.Context, o beginOptions) error {
+func (j *joiner) join(ctx context.Context, o startOptions) error {
 	if !o.force && hasCopies(j.dir) {
 		return bare.Misuse(errors.New("the finale already has a Raft and a service: --force replaces them"))
 	}
@@ -101,7 +101,7 @@ func (j *joiner) join(ctx context.Context, o beginOptions) error {
 	return nil
 }
 
-// chooseFrom takes the parts that the value of --from offers.
+// chooseFrom takes whichever parts the --from source provides.
 func (j *joiner) chooseFrom(from string) error {
 	switch from {
 	case "":
@@ -115,7 +115,7 @@ func (j *joiner) chooseFrom(from string) error {
 		return nil
 	}
 
-	files, err := folder(from)
+	files, err := readSolution(from)
 	if err != nil {
 		return err
 	}
@@ -132,7 +132,7 @@ func (j *joiner) chooseFrom(from string) error {
 }
 
 func (j *joiner) chooseOwnService() error {
-	files, err := folder(j.exercise(finaleService))
+	files, err := readSolution(j.exerciseDir(finaleService))
 	if err != nil {
 		return err
 	}
@@ -143,15 +143,15 @@ func (j *joiner) chooseOwnService() error {
 	return nil
 }
 
-// chooseOwnRaft takes the latest Raft that gets all points, because that of a later exercise may be half done.
+// chooseOwnRaft picks the student's latest Raft with full marks, because later exercises may be half finished.
 func (j *joiner) chooseOwnRaft(ctx context.Context) error {
 	for _, name := range finaleRafts {
-		files, err := folder(j.exercise(name))
+		files, err := readSolution(j.exerciseDir(name))
 		if err != nil || !hasOwnRaft(files) {
-			continue // the student has not begun it
+			continue // not started
 		}
 		fmt.Fprintf(j.out, "Checking %s: ", name)
-		points, of, err := j.grade(ctx, j.exercise(name))
+		points, of, err := j.grade(ctx, j.exerciseDir(name))
 		if ctx.Err() != nil {
 			return context.Cause(ctx)
 		}
@@ -176,24 +176,23 @@ func (j *joiner) chooseOwnRaft(ctx context.Context) error {
 	return errors.New("you have no Raft that gets all points in exercise 5, 7, 8 or 9: finish one of them first")
 }
 
-// usesGivenRaft reports whether the service of exercise 7 runs on the Raft that the course provides.
+// usesGivenRaft reports whether the exercise 7 service runs on the course's Raft.
 func (j *joiner) usesGivenRaft() bool {
-	files, err := folder(j.exercise(finaleService))
+	files, err := readSolution(j.exerciseDir(finaleService))
 	return err == nil && isGivenRaft(files[raftFile])
 }
 
-// exercise returns the folder of an exercise.
-func (j *joiner) exercise(name string) string { return filepath.Join(filepath.Dir(j.dir), name) }
+func (j *joiner) exerciseDir(name string) string { return filepath.Join(filepath.Dir(j.dir), name) }
 
 func hasOwnRaft(files map[string][]byte) bool {
-	return declare(files, "Node") && !isGivenRaft(files[raftFile])
+	return declares(files, "Node") && !isGivenRaft(files[raftFile])
 }
 
 func hasWholeService(files map[string][]byte) bool {
-	return declare(files, "Server") && declare(files, "Client")
+	return declares(files, "Server") && declares(files, "Client")
 }
 
-// referenceOf returns the reference solution of an exercise, or nil if the course does not provide it.
+// referenceOf returns an exercise's reference solution, or nil if the course doesn't provide it.
 func referenceOf(exercise string) *origin {
 	if exercise == "" {
 		return nil
@@ -215,7 +214,8 @@ func referenceRaft() string {
 	return ""
 }
 
-// withReferenceAdvice adds to the error about a missing part, if the reference solution of an exercise can replace it.
+// withReferenceAdvice appends a suggestion to use --from reference, if --from wasn't given and exercise has a reference
+// solution.
 func withReferenceAdvice(err error, from, exercise string) error {
 	if from != "" || referenceOf(exercise) == nil {
 		return err
@@ -223,8 +223,8 @@ func withReferenceAdvice(err error, from, exercise string) error {
 	return fmt.Errorf("%w, or begin with --from reference", err)
 }
 
-// pointsIn builds the program of the exercise in a folder, and runs its graded tests.
-func pointsIn(ctx context.Context, dir string) (points, of int, err error) {
+// gradeFolder builds the exercise in dir and runs its graded tests.
+func gradeFolder(ctx context.Context, dir string) (points, of int, err error) {
 	temp, err := os.MkdirTemp("", "raftarium-start")
 	if err != nil {
 		return 0, 0, err
@@ -241,7 +241,7 @@ func pointsIn(ctx context.Context, dir string) (points, of int, err error) {
 
 	check := exec.CommandContext(ctx, program, "check", "--json")
 	check.Dir = dir
-	output, checkErr := check.Output() // lost points are an error too
+	output, checkErr := check.Output() // check also exits non-zero when points are lost
 	var results []lab.Result
 	if err := json.Unmarshal(output, &results); err != nil {
 		return 0, 0, fmt.Errorf("its check has no result: %w", cmp.Or(checkErr, err))

@@ -57,7 +57,7 @@ func TestTheFinaleTakesTheLatestRaftWithAllPoints(t *testing.T) {
 			for _, name := range finaleRafts {
 				files[name+"/node.go"] = raftOf(name)
 			}
-			if err := finaleRoom(t, files, finaleRafts[i:]...).join(t.Context(), beginOptions{}); err != nil {
+			if err := finaleRoom(t, files, finaleRafts[i:]...).join(t.Context(), startOptions{}); err != nil {
 				t.Fatal(err)
 			}
 
@@ -77,7 +77,7 @@ func TestTheFinaleNeedsFinishedWorkOfTheStudent(t *testing.T) {
 		"no Raft that gets all points": {finaleService + "/server.go": ownService, finaleService + "/node.go": raftOf("7")},
 	} {
 		t.Run(want, func(t *testing.T) {
-			err := finaleRoom(t, files, "05-snapshots").join(t.Context(), beginOptions{})
+			err := finaleRoom(t, files, "05-snapshots").join(t.Context(), startOptions{})
 			if err == nil || !strings.Contains(err.Error(), want) || !strings.Contains(err.Error(), "--from reference") {
 				t.Errorf("got %v, want %q and the advice to use the reference", err, want)
 			}
@@ -93,7 +93,7 @@ func TestTheFinaleKeepsTheGivenRaftBelowAnOwnService(t *testing.T) {
 	j := finaleRoom(t, files, finaleService)
 	var out strings.Builder
 	j.out = &out
-	if err := j.join(t.Context(), beginOptions{}); err != nil {
+	if err := j.join(t.Context(), startOptions{}); err != nil {
 		t.Fatal(err)
 	}
 
@@ -106,20 +106,20 @@ func TestTheFinaleKeepsTheGivenRaftBelowAnOwnService(t *testing.T) {
 
 func TestTheFinaleReplacesItsCopiesOnlyWithForce(t *testing.T) {
 	j := finaleRoom(t, map[string]string{finaleService + "/server.go": ownService, "02-replication/node.go": raftOf("2")})
-	join := func(o beginOptions) error {
+	join := func(o startOptions) error {
 		fresh := *j
 		return fresh.join(t.Context(), o)
 	}
-	if err := join(beginOptions{from: "reference"}); err != nil {
+	if err := join(startOptions{from: "reference"}); err != nil {
 		t.Fatal(err)
 	}
 	wantInFile(t, "finale/node/membership.go", "func (n *node) change(")
 	wantInFile(t, "finale/service/sessions.go", "package service\n")
 
-	if err := join(beginOptions{from: "02-replication"}); err == nil || !strings.Contains(err.Error(), "--force") {
+	if err := join(startOptions{from: "02-replication"}); err == nil || !strings.Contains(err.Error(), "--force") {
 		t.Errorf("got %v, want a request for --force", err)
 	}
-	if err := join(beginOptions{from: "02-replication", force: true}); err != nil {
+	if err := join(startOptions{from: "02-replication", force: true}); err != nil {
 		t.Fatal(err)
 	}
 	wantInFile(t, "finale/node/node.go", "// of 2")

@@ -22,27 +22,26 @@ import (
 	"raftarium/tests/exercises/syllabus"
 )
 
-// stepper runs the tests of the steps of an exercise, for the command `next`. Its methods in nextreport.go
-// write the texts.
+// stepper implements the `next` command, which tests an exercise step by step. Its output methods are in nextreport.go.
 type stepper struct {
 	ladder   *ladder.Ladder
-	exercise *lab.Exercise // with the tests of the ladder
-	only     int           // the number of the only step to check, or 0 for all
-	dir      string        // the folder of the exercise, or "" if it was not found
+	exercise *lab.Exercise // its Tests come from the ladder
+	onlyStep int           // the --step number, or 0 for all steps
+	dir      string        // the exercise's folder, or "" if not found
 	out      io.Writer
 	diag     io.Writer
 }
 
 // verdict is the result of one run of the steps.
 type verdict struct {
-	passed  int         // the number of tests before the failure
-	failure *lab.Result // of the first test that has failed, or nil
-	cause   *lab.Result // of a check of an earlier exercise that fails too, or nil
-	prints  string      // the text about the prints of the reported test, or ""
-	// regression is nil unless an earlier version of the code has finished the step of the failure.
+	passed  int         // tests passed before the failure
+	failure *lab.Result // the first failed test, or nil
+	cause   *lab.Result // an earlier exercise's check that also fails, or nil
+	prints  string      // a summary of what the reported test printed, or ""
+	// regression is set if an earlier version of the code completed the failing step.
 	regression *regression
-	// newWork has the changes since the student began the step of the failure. It is nil unless this is
-	// step 1, or a check of an earlier exercise fails too.
+	// newWork lists the changes since the student started the failing step. It's set only in step 1, or when an earlier
+	// exercise's check also fails.
 	newWork *regression
 	studentCode
 }
@@ -91,21 +90,21 @@ The exit status is 0 if the steps are done, 1 if not, and 2 for invalid argument
 			s.out = cmd.OutOrStdout()
 			s.diag = cmd.ErrOrStderr()
 			if s.needsStart() {
-				forgetFurthest(s.dir)
+				deleteCheckpoint(s.dir)
 				s.printStart()
 				return bare.Status(1)
 			}
 			if watches {
 				return s.watch(cmd.Context())
 			}
-			return s.once(cmd.Context())
+			return s.runOnce(cmd.Context())
 		},
 	}
 
 	f := cmd.Flags()
 	f.SortFlags = false
 	f.BoolVar(&watches, "watch", false, "run again whenever you save a file, until you press Ctrl+C")
-	f.IntVar(&s.only, "step", 0, "check only the step with this `number`")
+	f.IntVar(&s.onlyStep, "step", 0, "check only the step with this `number`")
 	f.StringSliceVar(&selection.Only, lab.FlagTests, nil, "")
 	f.Lookup(lab.FlagTests).Hidden = true
 	addWorkerFlags(f, &worker, &selection)
@@ -117,27 +116,27 @@ func (s *stepper) checkStepNumber() error {
 	switch {
 	case count == 0:
 		return bare.Misuse(fmt.Errorf("--step: exercise %d has no steps; to run one test: check --tests %s", s.exercise.Number, s.exercise.Tests[0].Name))
-	case s.only < 1 || s.only > count:
-		return bare.Misuse(fmt.Errorf("--step: found %d, but exercise %d has the steps 1 to %d", s.only, s.exercise.Number, count))
+	case s.onlyStep < 1 || s.onlyStep > count:
+		return bare.Misuse(fmt.Errorf("--step: found %d, but exercise %d has the steps 1 to %d", s.onlyStep, s.exercise.Number, count))
 	}
 	return nil
 }
 
-// needsStart reports whether the exercise lacks the files that the command `start` brings.
+// needsStart reports whether the student still has to run `start`.
 func (s *stepper) needsStart() bool {
-	if s.dir == "" || submission() != "" {
+	if s.dir == "" || submissionFolder() != "" {
 		return false
 	}
 	entry := syllabus.Named(s.exercise.Name)
 	if entry.Continues == "" {
 		return entry.Below != "" && lacksRaft(s.dir)
 	}
-	_, err := folder(s.dir)
+	_, err := readSolution(s.dir)
 	return errors.Is(err, errSkeleton)
 }
 
-// once checks the code of this program, and ends with the status of the verdict.
-func (s *stepper) once(ctx context.Context) error {
+// runOnce checks the code built into this program, prints the verdict, and returns the matching exit status.
+func (s *stepper) runOnce(ctx context.Context) error {
 	self, err := os.Executable()
 	if err != nil {
 		return err
@@ -147,7 +146,7 @@ func (s *stepper) once(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
-	s.compareWithFurthest(files, v)
+	s.compareWithCheckpoint(files, v)
 	s.print(v)
 	if v.failure != nil || v.refused != "" {
 		return bare.Status(1)
@@ -155,7 +154,7 @@ func (s *stepper) once(ctx context.Context) error {
 	return nil
 }
 
-// watch checks the student's files after each save, until ctx ends.
+// watch rechecks the student's files after each save, until ctx is done.
 func (s *stepper) watch(ctx context.Context) error {
 	if err := refuseForSubmission("--watch", s.exercise); err != nil {
 		return err
@@ -174,7 +173,7 @@ func (s *stepper) watch(ctx context.Context) error {
 	defer polls.Stop()
 	files := readFolderState(s.dir)
 	for {
-		// A save ends the round, also in the middle of a test.
+		// A save cancels the round, even in the middle of a test.
 		round, endRound := context.WithCancel(ctx)
 		saved := make(chan folderState, 1)
 		go func() {
@@ -192,7 +191,7 @@ func (s *stepper) watch(ctx context.Context) error {
 	}
 }
 
-// run lets a program of the exercise run the tests until one fails.
+// run runs the tests until one fails, using program as the worker.
 func (s *stepper) run(ctx context.Context, program string) (*verdict, error) {
 	code, err := examineCode(s.dir, s.exercise.Name)
 	if err != nil {
@@ -200,8 +199,8 @@ func (s *stepper) run(ctx context.Context, program string) (*verdict, error) {
 	}
 	v := &verdict{studentCode: code}
 	selection := lab.Options{Sources: code.sources}
-	if s.only != 0 {
-		selection.Only = s.ladder.TestsOf(s.only)
+	if s.onlyStep != 0 {
+		selection.Only = s.ladder.TestsOf(s.onlyStep)
 	}
 	printed := false
 	process := lab.Process{Program: program, StillRunning: s.printStillRunning, Printed: func() { printed = true }}
@@ -215,54 +214,54 @@ func (s *stepper) run(ctx context.Context, program string) (*verdict, error) {
 
 	reported := []lab.Result{*v.reported()}
 	scratch := keepScenarios(s.exercise, s.dir, reported, s.diag)
-	*v.reported() = reported[0] // with the name of its scenario
+	*v.reported() = reported[0] // now includes the replay command
 	if printed {
-		v.prints = printsOf(ctx, program, scratch, s.exercise, &selection, v.reported())
+		v.prints = collectPrints(ctx, program, scratch, s.exercise, &selection, v.reported())
 	}
 	return v, nil
 }
 
-// compareWithFurthest adds the changes that may explain a failure to the verdict on some files. If they got as
-// far as any earlier version, it remembers them.
-func (s *stepper) compareWithFurthest(files version, v *verdict) {
-	hasMemory := len(files) > 0 && len(s.ladder.Steps) > 0 && submission() == ""
-	if !hasMemory {
+// compareWithCheckpoint adds to v any changes in files that may explain its failure. Otherwise files becomes the new
+// checkpoint, unless only one step was checked.
+func (s *stepper) compareWithCheckpoint(files version, v *verdict) {
+	usesCheckpoint := len(files) > 0 && len(s.ladder.Steps) > 0 && submissionFolder() == ""
+	if !usesCheckpoint {
 		return
 	}
 	if files.isSkeleton(s.exercise.Name) {
-		furthest{Files: files, Began: files}.save(s.dir)
+		checkpoint{Files: files, Began: files}.save(s.dir)
 		return
 	}
 
 	done := s.stepsDone(v)
-	before := loadFurthest(s.dir, len(s.ladder.Steps))
+	before := loadCheckpoint(s.dir, len(s.ladder.Steps))
 	if done < before.Done {
-		// The same lines can finish fewer steps, if they are not deterministic or the tests have changed.
+		// Unchanged code can complete fewer steps, if it's nondeterministic or the tests have changed.
 		changes := changesSince(before.Done, before.Files, files)
-		if changes != nil && !files.goesBackFrom(before.Files) {
+		if changes != nil && !files.isRollbackOf(before.Files) {
 			v.regression = changes
 			return
 		}
-		before = furthest{Done: done}
+		before = checkpoint{Done: done}
 	}
 
-	// New work can also break the code of an earlier exercise. The count of steps does not show that, and in
-	// step 1 it cannot fall at all.
+	// New work can also break an earlier exercise's code. The step count doesn't reveal that, and in step 1 it can't
+	// drop at all.
 	if before.Began != nil && (v.cause != nil || done == 0) {
 		v.newWork = changesSince(before.Done, before.Began, files)
 		return
 	}
 
-	now := furthest{Done: done, Files: files, Began: before.Began}
+	now := checkpoint{Done: done, Files: files, Began: before.Began}
 	if done > before.Done {
 		now.Began = files
 	}
-	if s.only == 0 { // a single step says nothing about those before it
+	if s.onlyStep == 0 { // a single step says nothing about those before it
 		now.save(s.dir)
 	}
 }
 
-// stepsDone returns the number of steps before that of the failure, or of all steps without a failure.
+// stepsDone returns the number of steps before the failing one, or the total if nothing failed.
 func (s *stepper) stepsDone(v *verdict) int {
 	if v.failure == nil {
 		return len(s.ladder.Steps)
@@ -271,7 +270,7 @@ func (s *stepper) stepsDone(v *verdict) int {
 	return rung.Step.Number - 1
 }
 
-// readme returns the path of the README of an exercise, relative to the working directory if possible.
+// readme returns the path of an exercise's README, relative to the working directory if possible.
 func (s *stepper) readme(exercise string) string {
 	if s.dir == "" {
 		return filepath.Join("tests", "exercises", exercise, "README.md")

@@ -11,8 +11,8 @@ import (
 	"raftarium/tests/exercises/lab"
 )
 
-// Main is the program of an exercise as a page: the visualizer with the given code.
+// Main runs an exercise's program in the browser, as the visualizer with the given code.
 func Main(e lab.Exercise, code cluster.Code) {
 	prints.PanicOnFatal(log.Default())
-	command.Main(command.Program{Code: held(&e, Complete(code)), Name: e.Command()})
+	command.Main(command.Program{Code: restrictTo(&e, Complete(code)), Name: e.Command()})
 }

@@ -5,5 +5,5 @@ import (
 	"raftarium/tests/exercises/reference/node"
 )
 
-// Raft returns the Raft below a student's service.
+// Raft returns the Raft that a student's service runs on by default.
 func Raft() raft.Implementation { return node.Node() }

@@ -2,4 +2,4 @@
 
 package course
 
-import _ "raftarium/cmd/raftarium/failure/pictures" // check and hunt draw each violation
+import _ "raftarium/cmd/raftarium/failure/pictures" // makes check and hunt draw each violation

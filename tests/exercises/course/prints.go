@@ -20,26 +20,26 @@ import (
 	"raftarium/tests/exercises/lab"
 )
 
-// The numbers of printed lines on the screen. More would not fit on 24 rows.
+// How many of the student's printed lines to show. More wouldn't fit on a 24-row screen.
 const (
 	printsAboveReport = 3
 	printsAlone       = 15
 )
 
-// printsOf repeats the run of a result in a new process of the program, so that collecting the prints
-// cannot change the points. It writes them to a file in dir, and returns the text for the screen.
-func printsOf(ctx context.Context, program, dir string, e *lab.Exercise, o *lab.Options, res *lab.Result) string {
+// collectPrints reruns res's test to capture what it prints, in a separate process so that this can't affect the score.
+// It saves the output in dir and returns a summary for the screen.
+func collectPrints(ctx context.Context, program, dir string, e *lab.Exercise, o *lab.Options, res *lab.Result) string {
 	test := &e.Tests[slices.IndexFunc(e.Tests, func(t lab.Test) bool { return t.Name == res.Name })]
 	seed := cmp.Or(res.Seed, o.FirstSeed(test))
 	if res.Name == lab.HuntName && !res.Passed && res.Scenario == "" { // any of its runs may have failed
 		return fmt.Sprintf("The failing run is unknown. For the prints of all runs up to it, use\n  %s debug %s --seed %d\n", e.Command(), res.Name, seed)
 	}
 	args := []string{"debug", res.Name, "--marks", "--seed", fmt.Sprint(seed)}
-	if res.Scenario != "" { // the report describes this run, which may be a reduced one
+	if res.Scenario != "" { // replay the run that the report describes, which may be reduced
 		args = append(args, "--replay-until", res.At)
 	}
 
-	// debug never calls worker.Begin, so the limit for the start covers its whole run.
+	// debug never calls worker.Begin, so the start-up limit covers its whole run.
 	limits := worker.Limits{Memory: lab.DefaultLimits.Memory, Start: lab.DefaultLimits.Patience}
 	ctx, cancel := context.WithTimeout(ctx, cpu.ClockLimit(limits.Start))
 	defer cancel()
@@ -50,7 +50,7 @@ func printsOf(ctx context.Context, program, dir string, e *lab.Exercise, o *lab.
 	cmd.Stdout = &output
 	cmd.Stderr = &output
 	cmd.WaitDelay = time.Second
-	if err := cmd.Run(); cmd.ProcessState == nil { // the result already describes any other failure
+	if err := cmd.Run(); cmd.ProcessState == nil { // the process didn't start; res already covers other failures
 		return fmt.Sprintf("The prints could not be collected: %v\n", err)
 	}
 	if output.Total == 0 {
@@ -75,8 +75,8 @@ func printsOf(ctx context.Context, program, dir string, e *lab.Exercise, o *lab.
 	return fmt.Sprintf("The last printed lines of %s; %s\n%s", res.Name, where, lastRows(output.Lines, shown))
 }
 
-// lastRows returns the last n lines, indented. It shortens each to one row of 80 columns, because a
-// printed struct would fill the screen.
+// lastRows returns the last n lines, indented. It truncates each to fit 80 columns, because a printed struct would fill
+// the screen.
 func lastRows(lines []string, n int) (rows string) {
 	const width = 78
 	for _, line := range lines[max(0, len(lines)-n):] {

@@ -59,7 +59,7 @@ func TestAHuntWithoutASavedRunShowsNoPrintsOfAnotherRun(t *testing.T) {
 	e := lab.Exercise{Name: "01-election", Tests: []lab.Test{{Name: lab.HuntName}}}
 	hung := lab.Result{Name: lab.HuntName, Seed: 3, Limit: "time"}
 	const want = "01-election debug hunt --seed 3\n"
-	if got := printsOf(t.Context(), "", t.TempDir(), &e, &lab.Options{}, &hung); !strings.HasSuffix(got, want) {
+	if got := collectPrints(t.Context(), "", t.TempDir(), &e, &lab.Options{}, &hung); !strings.HasSuffix(got, want) {
 		t.Errorf("got %q, want the command %q", got, want)
 	}
 }

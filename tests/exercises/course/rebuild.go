@@ -16,7 +16,8 @@ import (
 	"raftarium/web/gotool"
 )
 
-// withoutPrints returns the [lab.Process.Rebuild] for the exercise in dir. It tells the student the reason.
+// withoutPrints returns a [lab.Process.Rebuild] callback for the exercise in dir, which also tells the student why it's
+// rebuilding.
 func withoutPrints(dir string, diag io.Writer) func(context.Context, string) (string, error) {
 	return func(ctx context.Context, from string) (string, error) {
 		fmt.Fprintln(diag, "note: a test took too long, perhaps because of your prints; it runs again without them")
@@ -24,8 +25,8 @@ func withoutPrints(dir string, diag io.Writer) func(context.Context, string) (st
 	}
 }
 
-// rebuild builds the program of the exercise in dir with the student's files from another folder. It
-// returns the name of the program, which is in that folder.
+// rebuild builds the exercise in dir, overlaying the student's files with those in the from folder. It writes the
+// executable there too, and returns its path.
 func rebuild(ctx context.Context, dir, from string) (string, error) {
 	files, err := lab.StudentFiles(from)
 	if err != nil {
@@ -37,7 +38,7 @@ func rebuild(ctx context.Context, dir, from string) (string, error) {
 	}
 	replace := map[string]string{}
 	for _, name := range replaced {
-		replace[name] = "" // a submission need not have a file of this name
+		replace[name] = "" // hide the file, as a submission may not have one with this name
 	}
 	for _, name := range files {
 		replace[filepath.Join(dir, filepath.Base(name))] = name
@@ -62,9 +63,8 @@ func rebuild(ctx context.Context, dir, from string) (string, error) {
 	return program, nil
 }
 
-// buildCommand returns the command that builds the program in a folder again, with further flags. It
-// repeats the settings of cgo and -trimpath with which this program was built, because only then can Go
-// reuse the compiled packages.
+// buildCommand returns a `go build` command that runs in dir with extra flags. It copies this program's cgo and
+// -trimpath settings, so that Go can reuse its build cache.
 func buildCommand(ctx context.Context, dir string, flags ...string) (*exec.Cmd, error) {
 	args := []string{"build", "-buildvcs=false", "-ldflags=-s -w"}
 	var settings []string

@@ -9,7 +9,7 @@ import (
 	"raftarium/tests/exercises/syllabus"
 )
 
-// Reference returns the initial files for an exercise: the reference solution of the preceding one.
+// Reference returns starting files for an exercise: the reference solution to the exercise it continues.
 func Reference(number int) (map[string][]byte, error) {
 	from := syllabus.Numbered(number).Continues
 	if from == "" {
@@ -18,7 +18,7 @@ func Reference(number int) (map[string][]byte, error) {
 	return solution(from)
 }
 
-// solution returns the reference solution of an exercise.
+// solution returns the named exercise's reference solution.
 func solution(name string) (map[string][]byte, error) {
 	return reference.Files(syllabus.Named(name).Number(), "main")
 }

@@ -13,21 +13,20 @@ import (
 	"raftarium/tests/exercises/lab"
 )
 
-// pollInterval is the time between two looks at the student's files. They are few, so polling is cheap.
-// Unlike the notifications of a system, it also works after a rename, and in a folder that is shared with
-// a container or with WSL.
+// pollInterval is how often the student's files are checked for changes. There are few, so polling is cheap. Unlike OS
+// notifications, it survives renames and works in folders shared with a container or WSL.
 const pollInterval = 75 * time.Millisecond
 
-// folderState describes the student's files of an exercise, by name.
+// folderState maps the student's file names to their state.
 type folderState map[string]fileState
 
-// fileState has the checksum too, because some file systems round their times to seconds.
+// fileState includes a checksum, because some file systems round timestamps to the second.
 type fileState struct {
 	modified int64
 	checksum uint64
 }
 
-// readFolderState omits a file that it cannot read, because an editor may be replacing it.
+// readFolderState tolerates unreadable files, because an editor may be in the middle of replacing one.
 func readFolderState(dir string) folderState {
 	state := folderState{}
 	paths, _ := lab.StudentFiles(dir)
@@ -55,9 +54,8 @@ func (now folderState) changedSince(before folderState) []string {
 	return slices.DeleteFunc(names, func(name string) bool { return now[name] == before[name] })
 }
 
-// awaitSave reads the state of a folder at each poll, and returns it when it differs from before. An editor
-// may save in several steps, so the state must also equal that of the previous poll. If ctx ends first, the
-// result is before.
+// awaitSave polls until the folder's state differs from before, and returns the new state. An editor may save in
+// several steps, so the state must also be stable for two polls. If ctx is done first, it returns before.
 func awaitSave(ctx context.Context, before folderState, read func() folderState, polls <-chan time.Time) folderState {
 	previous := before
 	for {

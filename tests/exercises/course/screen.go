@@ -12,7 +12,7 @@ import (
 	"golang.org/x/term"
 )
 
-// screen is the size of a terminal. The zero value stands for a pipe or a file, which has room for every text.
+// screen is a terminal's size. The zero value represents a pipe or file, which has unlimited space.
 type screen struct{ columns, rows int }
 
 func screenOf(w io.Writer) screen {
@@ -27,20 +27,20 @@ func screenOf(w io.Writer) screen {
 	return screen{columns: columns, rows: rows}
 }
 
-// The last lines of a round of `next --watch`.
+// Closing lines for a round of `next --watch`.
 const (
 	waitingLine   = "Waiting until you save a file. Ctrl+C ends this command.\n"
 	shortenedLine = "Waiting until you save a file. For the whole report, run next without --watch.\n"
 )
 
-// minReportRows is the number of rows that a report gets even in a tiny terminal. They have its message.
+// minReportRows is the space a report gets even in a tiny terminal, enough for its message.
 const minReportRows = 6
 
-// page returns the text with which a round ends, such that all of it is on the screen. The text consists of top,
-// a report, bottom and a last line. reports has the forms of the report, from the whole one to the shortest.
+// page fits a round's output to the screen: top, a report, bottom and a closing line. reports lists versions of the
+// report, longest first. page takes the first that fits, or truncates the last.
 func (s screen) page(top string, reports []string, bottom string) string {
 	whole := top + reports[0] + bottom + "\n" + waitingLine
-	usable := s.rows - 1 // the cursor has the last row
+	usable := s.rows - 1 // the cursor occupies the last row
 	if s.rows == 0 || s.height(whole) <= usable {
 		return whole
 	}
@@ -54,7 +54,7 @@ func (s screen) page(top string, reports []string, bottom string) string {
 	return top + s.firstRows(reports[len(reports)-1], room) + bottom + shortenedLine
 }
 
-// firstRows returns as many whole lines of a text as fit into some rows.
+// firstRows truncates text to the whole lines that fit in rows.
 func (s screen) firstRows(text string, rows int) string {
 	var kept strings.Builder
 	for line := range strings.Lines(text) {
@@ -69,9 +69,9 @@ func (s screen) firstRows(text string, rows int) string {
 
 var colorSequence = regexp.MustCompile("\x1b\\[[0-9;]*m")
 
-// height returns the number of rows that a text takes, after the terminal has wrapped its long lines.
+// height returns how many rows text occupies after the terminal wraps it.
 func (s screen) height(text string) (rows int) {
-	const tab = "        " // at its widest
+	const tab = "        " // assume the maximum width
 	visible := strings.ReplaceAll(colorSequence.ReplaceAllString(text, ""), "\t", tab)
 	for line := range strings.Lines(visible) {
 		width := utf8.RuneCountInString(strings.TrimSuffix(line, "\n"))

@@ -22,14 +22,14 @@ import (
 	"raftarium/tests/exercises/syllabus"
 )
 
-// beginOptions contains the flags of `start`.
-type beginOptions struct {
+// startOptions holds the `start` command's flags.
+type startOptions struct {
 	from  string
 	force bool
 }
 
-func begin(e *lab.Exercise) *cobra.Command {
-	var o beginOptions
+func startCommand(e *lab.Exercise) *cobra.Command {
+	var o startOptions
 	from, orReference := "the `folder` to begin with", ""
 	if hasReference(e.Number) {
 		from += `, or "reference"`
@@ -37,7 +37,7 @@ func begin(e *lab.Exercise) *cobra.Command {
 	}
 	entry := syllabus.Numbered(e.Number)
 	cmd := &cobra.Command{
-		// Other exercises may also start with an existing folder, but the help does not mention it.
+		// start --from works in the other exercises too, but their help doesn't advertise it.
 		Hidden: entry.Continues == "" && entry.Below == "",
 		Use:    "start",
 		Short:  fmt.Sprintf("Begin exercise %d with your files from the previous exercise", e.Number),
@@ -73,7 +73,7 @@ start lists these names and changes nothing.`, entry.Below)
 	return cmd
 }
 
-func start(e *lab.Exercise, o beginOptions, w io.Writer) error {
+func start(e *lab.Exercise, o startOptions, w io.Writer) error {
 	if err := refuseForSubmission("start", e); err != nil {
 		return err
 	}
@@ -93,7 +93,7 @@ func start(e *lab.Exercise, o beginOptions, w io.Writer) error {
 		return err
 	}
 	if !o.force {
-		if err := onlySkeleton(old); err != nil {
+		if err := requireSkeletons(old); err != nil {
 			return err
 		}
 	}
@@ -102,9 +102,9 @@ func start(e *lab.Exercise, o beginOptions, w io.Writer) error {
 	case "reference":
 		files, err = Reference(e.Number)
 	case "":
-		files, err = folder(filepath.Join(filepath.Dir(to), entry.Continues))
+		files, err = readSolution(filepath.Join(filepath.Dir(to), entry.Continues))
 	default:
-		files, err = folder(o.from)
+		files, err = readSolution(o.from)
 	}
 	if errors.Is(err, errSkeleton) && hasReference(e.Number) {
 		return fmt.Errorf("%w, or begin with --from reference", err)
@@ -112,7 +112,7 @@ func start(e *lab.Exercise, o beginOptions, w io.Writer) error {
 	if err != nil {
 		return err
 	}
-	if entry.Kind == syllabus.Service && files[raftFile] == nil && !declare(files, "Node") {
+	if entry.Kind == syllabus.Service && files[raftFile] == nil && !declares(files, "Node") {
 		files[raftFile] = []byte(givenRaft)
 	}
 	for _, name := range old {
@@ -123,7 +123,7 @@ func start(e *lab.Exercise, o beginOptions, w io.Writer) error {
 	return writeFiles(to, files, w)
 }
 
-// writeFiles writes the files with which an exercise begins into its folder, and reports them.
+// writeFiles writes an exercise's starting files, resets its checkpoint, and lists the files on w.
 func writeFiles(to string, files map[string][]byte, w io.Writer) error {
 	names := slices.Sorted(maps.Keys(files))
 	for _, name := range names {
@@ -138,7 +138,7 @@ func writeFiles(to string, files map[string][]byte, w io.Writer) error {
 
 // isSkeleton reports whether a file is an unchanged skeleton.
 func isSkeleton(name string, text []byte) bool {
-	dir, file, _ := strings.Cut(inFolder(name), "/")
+	dir, file, _ := strings.Cut(folderAndName(name), "/")
 	return strings.Contains(string(text), "This file is the skeleton.") || slices.Contains(syllabus.Named(dir).Skeletons[file], checksum(unixText(text)))
 }
 
@@ -148,8 +148,8 @@ func unixText(text []byte) []byte {
 	return bytes.ReplaceAll(text, []byte("\r\n"), []byte("\n"))
 }
 
-// inFolder returns the name of a file with the name of its folder.
-func inFolder(name string) string {
+// folderAndName returns the last two elements of a file's path, such as "01-election/node.go".
+func folderAndName(name string) string {
 	if abs, err := filepath.Abs(name); err == nil {
 		name = abs
 	}
@@ -162,8 +162,8 @@ func checksum(text []byte) uint64 {
 	return h.Sum64()
 }
 
-// onlySkeleton returns an error if a file contains a student's work, which would be lost.
-func onlySkeleton(files []string) error {
+// requireSkeletons returns an error if overwriting files would destroy a student's work.
+func requireSkeletons(files []string) error {
 	for _, name := range files {
 		text, err := os.ReadFile(name)
 		if err != nil {
@@ -176,17 +176,17 @@ func onlySkeleton(files []string) error {
 	return nil
 }
 
-// hasReference reports whether the course provides the reference solution with which an exercise begins.
+// hasReference reports whether the course provides a reference solution to start the exercise from.
 func hasReference(number int) bool {
 	_, err := Reference(number)
 	return err == nil
 }
 
-// errSkeleton follows the name of a file that should contain a solution.
+// errSkeleton means that a file isn't a solution yet. Its message follows the file name.
 var errSkeleton = errors.New("is still the skeleton: do that exercise first")
 
-// folder reads a student's Go files.
-func folder(dir string) (map[string][]byte, error) {
+// readSolution reads the student's Go files in dir. It fails if there are none, or if any is still a skeleton.
+func readSolution(dir string) (map[string][]byte, error) {
 	list, err := lab.StudentFiles(dir)
 	if err != nil {
 		return nil, bare.Misuse(fmt.Errorf("--from: %w", err))

@@ -34,7 +34,7 @@ func TestTheSkeletonsAreKnown(t *testing.T) {
 				t.Errorf("%s differs from the file that start writes", name)
 			}
 			if isSkeleton(name, text) != want {
-				t.Errorf("that %s is a skeleton should be %t; its checksum is %#x", inFolder(name), want, checksum(text))
+				t.Errorf("that %s is a skeleton should be %t; its checksum is %#x", folderAndName(name), want, checksum(text))
 			}
 			for _, byteOrderMark := range []string{"", "\ufeff"} {
 				saved := []byte(byteOrderMark + strings.ReplaceAll(string(text), "\n", "\r\n"))
@@ -52,7 +52,7 @@ func TestTheSkeletonsAreKnown(t *testing.T) {
 // start copies a student's solution of the preceding exercise, and refuses a skeleton.
 func TestStartIsOfferedWhereAnExerciseGoesOn(t *testing.T) {
 	for number, offered := range map[int]bool{0: false, 1: false, 2: true, 6: true, 9: true, 10: false} {
-		if got := !begin(&lab.Exercise{Number: number}).Hidden; got != offered {
+		if got := !startCommand(&lab.Exercise{Number: number}).Hidden; got != offered {
 			t.Errorf("exercise %d offers start: %v", number, got)
 		}
 	}
@@ -62,20 +62,20 @@ func TestStartCopiesThePreviousSolution(t *testing.T) {
 	classroom(t, nil, "01-election", "02-replication")
 	e := &lab.Exercise{Number: 2, Name: "02-replication"}
 	var out bytes.Buffer
-	if err := start(e, beginOptions{}, &out); err == nil || !strings.Contains(err.Error(), "is still the skeleton") {
+	if err := start(e, startOptions{}, &out); err == nil || !strings.Contains(err.Error(), "is still the skeleton") {
 		t.Errorf("from a skeleton: %v, %s", err, &out)
 	}
 	mine := []byte("package main\n\n// mine\n")
 	if err := os.WriteFile(filepath.Join("01-election", "node.go"), mine, 0o666); err != nil {
 		t.Fatal(err)
 	}
-	if err := start(e, beginOptions{}, &out); err != nil {
+	if err := start(e, startOptions{}, &out); err != nil {
 		t.Fatal(err)
 	}
 	if text, err := os.ReadFile(filepath.Join("02-replication", "node.go")); err != nil || !bytes.Equal(text, mine) {
 		t.Errorf("there is %q, %v", text, err)
 	}
-	if err := start(e, beginOptions{}, &out); err == nil || !strings.Contains(err.Error(), "--force") {
+	if err := start(e, startOptions{}, &out); err == nil || !strings.Contains(err.Error(), "--force") {
 		t.Errorf("what was written is replaced without being asked: %v", err)
 	}
 }
@@ -104,7 +104,7 @@ func TestStartKeepsAStudentsFileNamedRaft(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			classroom(t, map[string]string{name + "/raft.go": ownRaft, "raft.go": "package main\n"}, name)
 			e := lab.Listed(name, lab.Exercise{})
-			if err := start(&e, beginOptions{from: "."}, io.Discard); err == nil || !strings.Contains(err.Error(), "--force") {
+			if err := start(&e, startOptions{from: "."}, io.Discard); err == nil || !strings.Contains(err.Error(), "--force") {
 				t.Errorf("start does not ask for --force: %v", err)
 			}
 			if text, err := os.ReadFile(name + "/raft.go"); string(text) != ownRaft {
@@ -120,10 +120,10 @@ func TestStartLeavesOneRaftBelowTheService(t *testing.T) {
 			const name = "07-exactly-once"
 			classroom(t, map[string]string{"node.go": ownRaft}, name)
 			e := lab.Listed(name, lab.Exercise{})
-			if err := start(&e, beginOptions{from: from}, io.Discard); err != nil {
+			if err := start(&e, startOptions{from: from}, io.Discard); err != nil {
 				t.Fatal(err)
 			}
-			files, err := folder(name)
+			files, err := readSolution(name)
 			count := 0
 			for _, text := range files {
 				count += bytes.Count(text, []byte("\nfunc Node()"))

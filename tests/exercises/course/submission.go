@@ -11,11 +11,11 @@ import (
 	"raftarium/tests/exercises/lab"
 )
 
-// submission returns the folder with the student's files if `raftarium try` has built this program, and
-// otherwise "". The folder of the exercise then belongs to the teacher, and its files are not in the program.
-func submission() string { return os.Getenv(lab.SubmissionVariable) }
+// submissionFolder returns the folder of student files that `raftarium try` built this program from, or "". If it's
+// set, the exercise's own folder is the teacher's, and the solution there isn't the one being run.
+func submissionFolder() string { return os.Getenv(lab.SubmissionVariable) }
 
-// exerciseFolder returns the folder with main.go and the README of an exercise, or "" if it was not found.
+// exerciseFolder returns the folder containing an exercise's main.go and README, or "" if it isn't found.
 func exerciseFolder(name string) string {
 	return cmp.Or(os.Getenv(lab.FolderVariable), lab.Folder(name))
 }
@@ -23,25 +23,25 @@ func exerciseFolder(name string) string {
 // refuseForSubmission returns an error under `raftarium try`, for a command that needs a student's own copy
 // of the course.
 func refuseForSubmission(command string, e *lab.Exercise) error {
-	if submission() == "" {
+	if submissionFolder() == "" {
 		return nil
 	}
 	return bare.Misuse(fmt.Errorf("%s works only in a student's own copy of the course; to see the steps of this submission: %s next", command, e.Command()))
 }
 
-// studentCode describes the student's files in this program.
+// studentCode describes the student's files that this program was built from.
 type studentCode struct {
 	sources []string // their paths
-	refused string   // the reason why the grader would give no points, or ""
-	edited  []string // the given files that the student has changed
+	refused string   // why the grader would reject them, or ""
+	edited  []string // course files that the student has changed
 }
 
-// examineCode describes the student's files of the exercise in dir. It finds none if dir is "".
+// examineCode inspects the student's files for the exercise in dir. The result is empty if dir is "".
 func examineCode(dir, exercise string) (studentCode, error) {
 	if dir == "" {
 		return studentCode{}, nil
 	}
-	if folder := submission(); folder != "" { // try has already applied the rules of the grader
+	if folder := submissionFolder(); folder != "" { // `raftarium try` has already applied the grader's rules
 		sources, err := lab.BuiltFiles(folder)
 		return studentCode{sources: sources}, err
 	}
@@ -50,5 +50,5 @@ func examineCode(dir, exercise string) (studentCode, error) {
 	if err != nil {
 		return studentCode{}, err
 	}
-	return studentCode{sources: sources, refused: refusal(dir, exercise, sources), edited: editedGivenFiles(dir)}, nil
+	return studentCode{sources: sources, refused: rejectionReason(dir, exercise, sources), edited: editedGivenFiles(dir)}, nil
 }

@@ -28,7 +28,7 @@ func TestUnderTryOnlyTheFilesOfTheSubmissionCount(t *testing.T) {
 		t.Errorf("got the files %v and the error %v, want %s", code.sources, err, file)
 	}
 
-	for _, err := range []error{start(l.exercise, beginOptions{force: true}, io.Discard), l.watch(t.Context())} {
+	for _, err := range []error{start(l.exercise, startOptions{force: true}, io.Discard), l.watch(t.Context())} {
 		if err == nil || !strings.Contains(err.Error(), "own copy of the course") {
 			t.Errorf("got the error %v, want a refusal", err)
 		}

@@ -12,19 +12,19 @@ import (
 	"raftarium/tests/exercises/syllabus"
 )
 
-// Undone is the failure that the command `next` reports, with the step to which it sends the student.
+// Undone describes an unfinished step: the failure that `next` reports, and the step it refers the student to.
 type Undone struct {
 	Result lab.Result
-	// Exercise is the number of the step's exercise. It is an earlier one if the code breaks one of its rules.
+	// Exercise is the number of the step's exercise. It's an earlier exercise if the code breaks a rule taught there.
 	Exercise  int
-	Step      int // from 1
+	Step      int // 1-based
 	StepTitle string
-	// Direct reports that the test gave single events to one machine. Otherwise the cause may be in another step.
+	// Direct is set if the test fed individual events to one machine. Otherwise the cause may be in another step.
 	Direct bool
 }
 
-// FirstUndone returns the failure that `next` reports for a program of an exercise with steps, or nil if all steps
-// are done. It sets the arguments of the process itself. sources are the student's files.
+// FirstUndone returns the failure that `next` would report, or nil if all steps are done. e must have steps.
+// process.Args is ignored, and sources lists the student's files.
 func FirstUndone(ctx context.Context, e *lab.Exercise, process lab.Process, sources []string) (*Undone, error) {
 	steps := ladder.Of(e)
 	v := new(verdict)
@@ -43,14 +43,14 @@ func FirstUndone(ctx context.Context, e *lab.Exercise, process lab.Process, sour
 	return undone, nil
 }
 
-// isDirect reports whether a test has given single events to one machine. Only such a test can show that the rule
-// of its own step is broken.
+// isDirect reports whether the failed test fed individual events to one machine. Only such a test proves that its own
+// step's rule is broken.
 func isDirect(res *lab.Result) bool { return res.Directed && res.Scenario == "" }
 
-// findFailure runs the selected tests in the order of the steps until one fails, and puts the results into v.
+// findFailure runs the selected tests in step order until one fails, and records the results in v.
 func findFailure(ctx context.Context, steps *ladder.Ladder, process lab.Process, selection lab.Options, v *verdict) (err error) {
 	e := steps.Exercise()
-	process.Args = []string{"next"} // this worker has the tests of the ladder
+	process.Args = []string{"next"} // a `next` worker runs the ladder's tests
 	v.passed, v.failure, err = untilFailure(ctx, e, process, selection)
 	if err != nil || v.failure == nil {
 		return err
@@ -61,17 +61,18 @@ func findFailure(ctx context.Context, steps *ladder.Ladder, process lab.Process,
 
 	selection.Only = steps.EarlierChecks()
 	_, earlier, err := untilFailure(ctx, e, process, selection)
-	// Any other failure may come from the unfinished work of this exercise, such as a service that does not reply yet.
+	// An undirected failure may just reflect unfinished work in this exercise, such as a service that doesn't reply
+	// yet.
 	if earlier != nil && earlier.Directed {
 		v.cause = earlier
 	}
 	return err
 }
 
-// errFirstFailure ends the supervision of the tests, which would otherwise go on after a failure.
+// errFirstFailure cancels lab.Supervise, which would otherwise continue after a failure.
 var errFirstFailure = errors.New("a test has failed")
 
-// untilFailure runs tests until one fails. It returns the number of tests that have passed, and the failure or nil.
+// untilFailure runs tests until one fails. It returns how many passed, and the failure, if any.
 func untilFailure(ctx context.Context, e *lab.Exercise, process lab.Process, selection lab.Options) (passed int, failure *lab.Result, err error) {
 	ctx, stop := context.WithCancelCause(ctx)
 	defer stop(nil)
@@ -94,8 +95,8 @@ func untilFailure(ctx context.Context, e *lab.Exercise, process lab.Process, sel
 	return passed, failure, nil
 }
 
-// mayHaveEarlierCause reports whether the checks of the earlier exercises may explain a failure. A whole cluster
-// needs all their rules. For example, a double vote can break a guarantee in a test of snapshots.
+// mayHaveEarlierCause reports whether earlier exercises' checks might explain failure. A full cluster depends on all
+// their rules: for example, a double vote can cause a violation in a snapshot test.
 func mayHaveEarlierCause(steps *ladder.Ladder, failure *lab.Result) bool {
 	rung, _ := steps.Rung(failure.Name)
 	breaksGuarantee := failure.Property != "" && failure.Property != checker.Contract && !failure.Directed

@@ -12,18 +12,18 @@ import (
 	"raftarium/web/gotool"
 )
 
-// watcher runs the steps again after each save, for `next --watch`. It stays the supervisor of the tests,
-// and only their worker is a new program. So it can end an endless loop at once, and on every system.
+// watcher implements `next --watch`, rerunning the steps after each save. It remains the supervisor and uses each new
+// build only as a worker, so it can kill an infinite loop immediately, on any OS.
 type watcher struct {
 	*stepper
-	program string // the file of the latest build
-	done    int    // the steps that were done at the last verdict, or -1 before the first
-	step    string // the title and the place of the step that failed at the last verdict, or ""
+	program string // path of the latest build
+	done    int    // steps finished as of the last verdict, or -1 initially
+	step    string // title and README location of the last verdict's failing step, or ""
 }
 
-// round builds and checks the present files. It prints nothing more once ctx has ended.
+// round builds and checks the current files. It prints no verdict if ctx is cancelled.
 func (w *watcher) round(ctx context.Context) {
-	files := readVersion(w.dir) // before the build, because a later save ends this round
+	files := readVersion(w.dir) // read before building; a later save cancels this round
 	v, err := w.buildAndRun(ctx)
 	if ctx.Err() != nil {
 		return
@@ -34,7 +34,7 @@ func (w *watcher) round(ctx context.Context) {
 		return
 	}
 
-	w.compareWithFurthest(files, v)
+	w.compareWithCheckpoint(files, v)
 	w.printFinished(v)
 	w.step = ""
 	if v.failure == nil {
@@ -51,14 +51,14 @@ func (w *watcher) round(ctx context.Context) {
 		w.step = w.describe(step) + "\n"
 	}
 	reports := lab.ReportForms(w.out, v.reported())
-	reports = append([]string{reports[0] + w.wayAroundCheck(v)}, reports...)
+	reports = append([]string{reports[0] + w.skipCheckAdvice(v)}, reports...)
 	fmt.Fprint(w.out, terminal.page(w.progressLine(v)+w.introduceFailure(v), reports, v.graderWarning(w.out)))
 }
 
 func (w *watcher) buildAndRun(ctx context.Context) (*verdict, error) {
-	// To kill the go command would leave its compiler or linker running. A build is short, and Ctrl+C
-	// reaches it through the terminal. It runs in the working directory, so that the paths in its errors
-	// lead to the files from there.
+	// Don't cancel the build, because killing the go command would orphan its compiler or linker. Builds are short, and
+	// Ctrl+C still reaches them through the terminal. Build in the working directory, so that paths in error messages
+	// are relative to it.
 	here, err := os.Getwd()
 	if err != nil {
 		return nil, err
@@ -73,9 +73,9 @@ func (w *watcher) buildAndRun(ctx context.Context) (*verdict, error) {
 	return w.run(ctx, w.program)
 }
 
-// printFinished says which steps the last save has finished.
+// printFinished announces the steps completed by the latest save.
 func (w *watcher) printFinished(v *verdict) {
-	if w.only != 0 || len(w.ladder.Steps) == 0 {
+	if w.onlyStep != 0 || len(w.ladder.Steps) == 0 {
 		return
 	}
 	before := w.done
@@ -85,10 +85,10 @@ func (w *watcher) printFinished(v *verdict) {
 	}
 }
 
-// compileError has the output of a failed build.
+// compileError holds the output of a failed build.
 type compileError struct{ output string }
 
-// Error returns the messages of the compiler, without the line that names the package.
+// Error returns the compiler's messages, minus the package header.
 func (e compileError) Error() string {
 	var text strings.Builder
 	text.WriteString("Your code does not compile:\n\n")

@@ -11,7 +11,7 @@ import (
 	"raftarium/tests/exercises/lab"
 )
 
-// window returns the function that opens the program's own window.
+// window returns a function that opens the visualizer in this process.
 func window(e *lab.Exercise, code cluster.Code) func(context.Context, bare.Opening) error {
 	return command.Window(command.Program{Code: code, Name: e.Command()})
 }

@@ -19,9 +19,9 @@ import (
 	"raftarium/web/gotool"
 )
 
-// window returns a function that builds the program of the exercise again, with the tag for a
-// window, and runs it with the same arguments. Without the interface, `check` and `go test`, which
-// students run often, start in less than half of the time.
+// window returns a function that rebuilds the exercise with the window tag, and runs the result with the same
+// arguments. Leaving the interface out by default more than halves the start-up time of `check` and `go test`, which
+// students run often.
 func window(e *lab.Exercise, _ cluster.Code) func(context.Context, bare.Opening) error {
 	return func(ctx context.Context, o bare.Opening) error {
 		if runtime.GOOS == "linux" && os.Getenv("DISPLAY") == "" && os.Getenv("WAYLAND_DISPLAY") == "" {
@@ -40,14 +40,14 @@ func window(e *lab.Exercise, _ cluster.Code) func(context.Context, bare.Opening)
 			return err
 		}
 		var in io.Reader = os.Stdin
-		if o.Argument == "-" { // standard input cannot be read again
+		if o.Argument == "-" { // standard input has already been consumed
 			in = strings.NewReader(o.Scenario.Source.Text)
 		}
 		return bare.Instead(ctx, in, program, os.Args[1:]...)
 	}
 }
 
-// buildWindow builds the program of an exercise with a window.
+// buildWindow builds the exercise with the window tag, writing the executable to program.
 func buildWindow(ctx context.Context, e *lab.Exercise, program string) error {
 	dir := lab.Folder(e.Name)
 	if dir == "" {
@@ -57,7 +57,7 @@ func buildWindow(ctx context.Context, e *lab.Exercise, program string) error {
 	if err != nil {
 		return fmt.Errorf("cannot build the window: %w", err)
 	}
-	// The first build takes a while, so tell the user the reason.
+	// The first build is slow, so explain the wait.
 	slow := time.AfterFunc(2*time.Second, func() { fmt.Fprintln(os.Stderr, "building the window; the first time takes up to a minute") })
 	out, err := build.CombinedOutput()
 	slow.Stop()

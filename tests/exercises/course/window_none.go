@@ -10,5 +10,5 @@ import (
 	"raftarium/tests/exercises/lab"
 )
 
-// window returns nil: this variant has no window.
+// window returns nil, because this build can't open a window.
 func window(*lab.Exercise, cluster.Code) func(context.Context, bare.Opening) error { return nil }

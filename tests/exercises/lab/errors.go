@@ -13,106 +13,105 @@ import (
 	"raftarium/tests/exercises/internal/spy"
 )
 
-// violation is a violation of a property that the exercise checks.
+// violation is the error for breaking a property that the exercise checks.
 type violation struct {
 	check.Violation
-	more  string // further facts about the server
-	stall stall  // the diagnosis of a violation of progress
+	detail string // extra text appended to the message
+	stall  stall  // set for progress violations
 }
 
-// Error returns the violation as a sentence, with the time, the property and the event.
+// Error says which property was violated, when and how.
 func (v *violation) Error() string {
-	return fmt.Sprintf("%s is violated at %v: %s%s", v.Property, v.At.Duration().Round(time.Millisecond), v.Text, v.more)
+	return fmt.Sprintf("%s is violated at %v: %s%s", v.Property, v.At.Duration().Round(time.Millisecond), v.Text, v.detail)
 }
 
-// violationOf returns the violation in an error, or nil.
+// violationOf extracts the violation from err, or returns nil.
 func violationOf(err error) *violation {
-	if f, ok := errors.AsType[*courseFailure](err); ok && len(f.Violations) > 0 {
+	if f, ok := errors.AsType[*suiteFailure](err); ok && len(f.Violations) > 0 {
 		return &violation{Violation: f.Violations[0]}
 	}
 	v, _ := errors.AsType[*violation](err)
 	return v
 }
 
-// stillNotSo is the actual state of a condition that cannot describe it.
+// stillNotSo is the fallback description of an unmet condition.
 const stillNotSo = "that is still not so"
 
-// late is the error of a condition that did not become true in time.
-type late struct {
-	what   string        // the condition, as a sentence
-	within time.Duration // the time limit
-	pauses time.Duration // the time that long pauses of the clients have added to it
-	at     netsim.Time   // the time at which the limit expired
-	but    string        // the actual state, "" if there is nothing to report
-	more   string        // further information
-	stall  stall         // the diagnosis, if more contains one
-	// extended means that within counts from the last progress, and not from the start of the wait.
+// timeoutError reports that a condition wasn't met in time.
+type timeoutError struct {
+	expected string        // the condition, as a sentence
+	within   time.Duration // the time limit
+	pauses   time.Duration // extra time allowed for long client pauses
+	at       netsim.Time   // when the limit expired
+	actual   string        // the state found instead, or ""
+	detail   string        // extra text appended to the message
+	stall    stall         // the diagnosis, if detail includes one
+	// extended is set if within is measured from the latest progress rather than the start of the wait.
 	extended bool
-	// goal lets a reduction test other runs for the condition. It is nil if the run cannot be reduced.
+	// goal lets the reducer evaluate the condition in other runs. It's nil if the run can't be reduced.
 	goal *goal
 }
 
 // Error returns the expected condition, the time and the actual state as a sentence.
-func (l *late) Error() string {
-	when := fmt.Sprintf("at %v", l.at)
-	if l.within > 0 {
-		when = fmt.Sprintf("%s, at %v", l.waited(), l.at)
+func (e *timeoutError) Error() string {
+	when := fmt.Sprintf("at %v", e.at)
+	if e.within > 0 {
+		when = fmt.Sprintf("%s, at %v", e.waited(), e.at)
 	}
-	but := cmp.Or(l.but, stillNotSo)
-	return fmt.Sprintf("%s; %s, %s%s", l.what, when, but, l.more)
+	actual := cmp.Or(e.actual, stillNotSo)
+	return fmt.Sprintf("%s; %s, %s%s", e.expected, when, actual, e.detail)
 }
 
-// waited describes the time that has passed.
-func (l *late) waited() string {
-	if l.extended {
-		return fmt.Sprintf("%v after the last progress", l.within+l.pauses)
+func (e *timeoutError) waited() string {
+	if e.extended {
+		return fmt.Sprintf("%v after the last progress", e.within+e.pauses)
 	}
-	return fmt.Sprintf("%v later", l.within+l.pauses)
+	return fmt.Sprintf("%v later", e.within+e.pauses)
 }
 
-// brief is Error without the time and the roles of the servers, which a report shows in other places.
-func (l *late) brief() string {
-	but := cmp.Or(l.but, stillNotSo)
-	if l.within == 0 {
-		return l.what + "; " + but + l.stall.text
+// brief is like Error, but omits the timestamp and the servers' roles, which a report shows elsewhere.
+func (e *timeoutError) brief() string {
+	actual := cmp.Or(e.actual, stillNotSo)
+	if e.within == 0 {
+		return e.expected + "; " + actual + e.stall.text
 	}
-	return fmt.Sprintf("%s; %s, %s%s", l.what, l.waited(), but, l.stall.text)
+	return fmt.Sprintf("%s; %s, %s%s", e.expected, e.waited(), actual, e.stall.text)
 }
 
-// hinted is an error with a further sentence.
-type hinted struct {
+// hintedError wraps an error with a sentence of advice.
+type hintedError struct {
 	err  error
 	hint string
 }
 
-func (h *hinted) Error() string { return h.err.Error() + next(h.err.Error(), h.hint) }
+func (h *hintedError) Error() string { return h.err.Error() + continuation(h.err.Error(), h.hint) }
 
-func (h *hinted) Unwrap() error { return h.err }
+func (h *hintedError) Unwrap() error { return h.err }
 
-// split returns the error without its hints, and all of them.
-func (h *hinted) split() (hints string, err error) {
-	inner, ok := h.err.(*hinted)
+// split separates the concatenated hints from the underlying error.
+func (h *hintedError) split() (hints string, err error) {
+	inner, ok := h.err.(*hintedError)
 	if !ok {
 		return h.hint, h.err
 	}
 	hints, err = inner.split()
-	return hints + next(hints, h.hint), err
+	return hints + continuation(hints, h.hint), err
 }
 
-// Hint adds a sentence to an error of a condition that did not become true in time. It does not change other
-// errors, such as violations, which have their own reasons, or nil.
+// Hint appends a sentence to err if it comes from a wait that timed out. Anything else is returned unchanged, including
+// nil and violations, which explain themselves.
 //
-// A good hint states the rule that the test checks, or a fact of the run. A guess about the cause often sends
-// the student to code that is right.
+// A good hint states the rule being tested, or a fact about the run. Guessing at the cause often sends the student to
+// code that is correct.
 func Hint(err error, format string, args ...any) error {
-	if _, ok := errors.AsType[*late](err); !ok {
+	if _, ok := errors.AsType[*timeoutError](err); !ok {
 		return err
 	}
-	return &hinted{err, fmt.Sprintf(format, args...)}
+	return &hintedError{err, fmt.Sprintf(format, args...)}
 }
 
-// next returns a sentence in the form in which it can follow a text.
-func next(text, sentence string) string {
+// continuation returns sentence, prefixed with the separator it needs to follow text. An empty sentence stays empty.
+func continuation(text, sentence string) string {
 	if sentence == "" {
 		return ""
 	}
@@ -122,31 +121,31 @@ func next(text, sentence string) string {
 	return ". " + sentence
 }
 
-// joinSentences returns two texts as one. Each may be "".
+// joinSentences joins first and second with suitable punctuation. Either may be empty.
 func joinSentences(first, second string) string {
 	if first == "" {
 		return second
 	}
-	return first + next(first, second)
+	return first + continuation(first, second)
 }
 
-// timedError is a fault that a test has found at a certain time.
+// timedError is a test failure stamped with the virtual time it was detected.
 type timedError struct {
 	at     time.Duration
 	err    error
-	format string // of err; it identifies the expectation
+	format string // err's format string, which identifies the failed expectation
 }
 
-// Error returns the fault with its time.
+// Error prefixes the message with the time.
 func (e *timedError) Error() string {
 	return fmt.Sprintf("at %v, %v", e.at.Round(time.Millisecond), e.err)
 }
 
-// Unwrap returns the fault.
+// Unwrap returns the underlying error.
 func (e *timedError) Unwrap() error { return e.err }
 
-// AtEntry marks an error as one about an index in the log of a server. The report and the visualizer then show
-// the logs at this index.
+// AtEntry associates err with an index in server's log, so that the report and the visualizer show the logs at that
+// index.
 func AtEntry(server raft.ID, index raft.Index, err error) error {
 	return &entryError{error: err, server: server, index: index}
 }
@@ -159,7 +158,7 @@ type entryError struct {
 
 func (e *entryError) Unwrap() error { return e.error }
 
-// entryOf returns the entry that an error is about, or zeros.
+// entryOf returns the server and log index associated with err, or zeros.
 func entryOf(err error) (raft.ID, raft.Index) {
 	if e, ok := errors.AsType[*entryError](err); ok {
 		return e.server, e.index

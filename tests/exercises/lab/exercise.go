@@ -1,26 +1,29 @@
-// Package lab runs the tests of the exercises on a student's machines, in virtual time. Each result
-// contains the points and the reason of a failure.
+// Package lab runs an exercise's tests against a student's machines, in virtual time. Start with [Exercise], which
+// lists the tests. Each [Test] produces a [Result] with the points earned and the reason for any failure.
 //
-// The package uses the contracts and the simulation, and no algorithm. A test runs on several seeds
-// and is a pure function of the code and the seed. The actions of a run are recorded, so that a
-// failure includes a scenario that repeats it.
+// The package depends on the contracts and the simulation, but not on any implementation of Raft. A test usually runs
+// on several seeds, and is a pure function of the code and the seed. Its actions are recorded, so a failure comes with
+// a scenario that reproduces it.
 //
-// A student's code runs in a separate process ([Supervise]). If the code hangs, exits, prints
-// without end or uses too much memory, only the present test fails.
+// [Supervise] runs the student's code in a separate process, the [Worker]. If the code hangs, exits, prints endlessly
+// or uses too much memory, the current test fails and a new worker takes over.
 //
-// # The parts
+// A probe tests a single machine outside the cluster, by feeding it events directly. A step is either a section of an
+// exercise ([Step]) or a machine's handling of one event.
 //
-// Tests are written with [Run], or with [T], which ends a test at its first error. Run uses these parts, and none of
-// them knows about it:
+// # Structure
+//
+// Tests are written against [Run], or against [T], which stops at the first error. Run is built from these parts, none
+// of which depends on it:
 //
 //   - The rules (rules.go) say which violations count, and whether progress extends a wait.
-//   - A monitor (monitor.go) follows one session, and decides by the rules whether it has failed.
-//   - A waiter (wait.go) advances a session under its monitor, and computes the time limits.
-//   - A goal (goals.go) is a condition that can be tested in any session.
-//   - A diagnosis (stall.go) and the functions of hints.go put a view of the cluster into words.
+//   - A monitor (monitor.go) observes one session, and applies the rules to detect failure.
+//   - A waiter (wait.go) advances a monitored session and computes deadlines.
+//   - A goal (goals.go) is a condition that can be evaluated in any session.
+//   - A diagnosis (stall.go) and the functions in hints.go describe the cluster's state to the student.
 //
-// A run ends with an outcome (outcome.go). If that has an error (errors.go), a failedTest (failed.go) turns it into a
-// [Result]. It searches for a smaller scenario (smaller.go), and plays each candidate in a new replay (replay.go).
+// A run produces an outcome (outcome.go). If it holds an error (errors.go), a failedTest (failed.go) builds the Result.
+// It tries to reduce the run to a smaller scenario (reduce.go), playing each candidate in a fresh replay (replay.go).
 package lab
 
 import (
@@ -37,48 +40,47 @@ import (
 	"raftarium/tests/exercises/syllabus"
 )
 
-// Exercise is an exercise with its tests.
+// Exercise defines an exercise's tests, steps and grading.
 type Exercise struct {
 	Number int
-	Name   string // the name of its folder: "01-election"
-	Title  string // "Leader election"
-	// Judged contains the properties that a run must not violate. Other properties do not count
-	// yet. A violation of the machine contract always counts.
+	Name   string // folder name, such as "01-election"
+	Title  string // such as "Leader election"
+	// Judged lists the properties that a run must not violate. The others are ignored, except for the machine contract,
+	// which always counts.
 	Judged []check.Property
-	// Partly reports that the program of the exercise and its hunt also check only these
-	// properties, because the student's code cannot maintain the others yet.
+	// Partly restricts the exercise's program and its hunt to the Judged properties too, because the student's code
+	// can't maintain the others yet.
 	Partly bool
 	Tests  []Test
 
-	// Steps is the order in which a student writes the solution, with one section of the README for
-	// each. The command `next` runs them. They change a grade only with CreditsSteps.
+	// Steps lists the parts of the solution in the order the student writes them, one per README section. The `next`
+	// command runs them. They affect the grade only if CreditsSteps is set.
 	Steps []Step
-	// Checks are tests without points of their own, which give single events to one machine. Steps can name them.
-	// The solutions of later exercises must still pass them.
+	// Checks are tests that feed individual events to one machine, and carry no points of their own. Steps can refer to
+	// them. Solutions to later exercises must still pass them.
 	Checks []Test
-	// Earlier returns the exercise on whose solution this one builds, and may be nil. The last step
-	// repeats the Checks of that exercise, and of those before it.
+	// Earlier, if non-nil, returns the exercise that this one builds on. The last step reruns the Checks of that
+	// exercise and its predecessors.
 	Earlier func() Exercise
-	// CreditsSteps selects the course's rule for points in place of their plain sum. The test of [Hunt] then passes
-	// only if all other tests do. And a solution gets at least two thirds of the points, times the share of the
-	// steps whose Checks pass. [Exercise.Award] applies the rule.
+	// CreditsSteps selects the course's grading rule instead of a plain sum of points. Under this rule, the [Hunt] test
+	// passes only if all the others do, and a solution earns at least two thirds of the points times the fraction of
+	// steps whose Checks pass. See [Exercise.Award].
 	CreditsSteps bool
 
 	waitsForProgress bool // see Listed
 }
 
-// Step is a small part of an exercise, with one idea. It is done when its tests pass.
+// Step is a small part of an exercise that teaches one idea. It's complete when its tests pass.
 type Step struct {
-	Title string // as in the heading of the README, without the number
-	// Tests names graded tests and checks, in the order in which they run. None of them may need the
-	// code of a later step.
+	Title string // the README heading, without its number
+	// Tests names the step's graded tests and checks, in running order. They must not depend on code from a later step.
 	Tests []string
 }
 
-// Listed returns e as the exercise in a folder, with its number and its title from package syllabus.
+// Listed returns e with folder as its name, and the number and title that package syllabus lists for it.
 //
-// Its waits follow the README of the course: they go on while the cluster makes progress. The duration
-// of a wait then counts from the last progress, and is at least 2 s. Only [T.Within] keeps its limit.
+// As the course README promises, waits in a listed exercise continue as long as the cluster makes progress: the timeout
+// is at least 2 s, and is measured from the latest progress. Only [T.Within] keeps a fixed limit.
 func Listed(folder string, e Exercise) Exercise {
 	entry := syllabus.Named(folder)
 	e.Number, e.Name, e.Title = entry.Number(), folder, entry.Title
@@ -86,7 +88,7 @@ func Listed(folder string, e Exercise) Exercise {
 	return e
 }
 
-// Taught returns the code with the features that the course has taught up to this exercise.
+// Taught returns code with its features set to those taught up to this exercise.
 func (e *Exercise) Taught(code cluster.Code) cluster.Code {
 	code.Features = syllabus.Features(e.Number)
 	code.AtLeastOnce = syllabus.Numbered(e.Number).AtLeastOnce
@@ -102,8 +104,8 @@ func (e *Exercise) Of() int {
 	return n
 }
 
-// StepOf returns the number of the step that needs a test, from 1. A test that no step names belongs to the
-// last one. The result is 0 if the exercise has no steps.
+// StepOf returns the 1-based number of the first step that lists test, or 0 if there are no steps. An unlisted test
+// belongs to the last step.
 func (e *Exercise) StepOf(test string) int {
 	for i, step := range e.Steps {
 		if slices.Contains(step.Tests, test) {
@@ -113,9 +115,9 @@ func (e *Exercise) StepOf(test string) int {
 	return len(e.Steps)
 }
 
-// CompareFailures is negative if the student should fix the failure a before b, and 0 if the order does not
-// matter. The earlier step comes first, because later tests may need code that is not written yet. Within a
-// step, a directed test names the mistake, and the others show its consequences.
+// CompareFailures orders failures by which the student should fix first: it's negative if a comes before b, and 0 for a
+// tie. Earlier steps come first, because later tests may need code that isn't written yet. Within a step,
+// [Result.Directed] failures come first, because they pinpoint the mistake rather than its consequences.
 func (e *Exercise) CompareFailures(a, b *Result) int {
 	rank := func(res *Result) int {
 		if res.Directed {
@@ -126,7 +128,7 @@ func (e *Exercise) CompareFailures(a, b *Result) int {
 	return cmp.Or(e.StepOf(a.Name)-e.StepOf(b.Name), rank(a)-rank(b))
 }
 
-// Unplayed returns a failed result for each test, with a common reason.
+// Unplayed returns a failed result for every test, with why as the reason.
 func (e *Exercise) Unplayed(why string) []Result {
 	var all []Result
 	for i := range e.Tests {
@@ -135,15 +137,15 @@ func (e *Exercise) Unplayed(why string) []Result {
 	return all
 }
 
-// Run runs the tests of the exercise on the given code, in this process. It calls begin before each
-// test and seed, and done with each result. Either may be nil.
+// Run runs the selected tests against code, in this process. It calls begin before each seed of each test, and done
+// with each result. Either may be nil.
 func (e *Exercise) Run(code cluster.Code, o Options, begin func(t *Test, seed uint64), done func(Result)) []Result {
 	code = e.Taught(code)
 	var all []Result
 	effort := totalEffort
 	for i := range e.Tests {
 		t := &e.Tests[i]
-		if !o.runs(t.Name) {
+		if !o.selects(t.Name) {
 			continue
 		}
 		res := t.passed()
@@ -167,18 +169,18 @@ func (e *Exercise) Run(code cluster.Code, o Options, begin func(t *Test, seed ui
 	return all
 }
 
-// play runs a test on a seed. It returns nil if the test passed.
+// play runs t on one seed and returns nil if it passes. traceOfTest looks for this method's name in stack traces.
 func (e *Exercise) play(t *Test, code cluster.Code, seed uint64, isFurtherSeed bool, o *Options, effort *hunt.Effort) *Result {
 	end := t.perform(e, code, seed, func(r *Run) { r.isFurtherSeed = isFurtherSeed })
 	if end.err == nil {
 		return nil
 	}
 	res := t.failed(seed, end.err.Error())
-	if end.session == nil { // the run could not begin
+	if end.session == nil { // the run couldn't start
 		return &res
 	}
 
-	if e.Partly { // the link must count violations as the program of the exercise does
+	if e.Partly { // the link must number violations the way the exercise's program does
 		code.Judged = e.Judged
 	}
 	f := newFailedTest(e, end)
@@ -190,7 +192,7 @@ func (e *Exercise) play(t *Test, code cluster.Code, seed uint64, isFurtherSeed b
 	switch {
 	case f.finding != nil:
 		res.addFinding(f.finding)
-	case f.probe != nil: // it happened outside the run
+	case f.probe != nil: // the failure happened outside the cluster
 		res.report = f.probeReport(&res)
 		if res.report != nil {
 			res.report.Passages = passagesOf(t.recordTurns(e, code, seed, f.probe))
@@ -207,7 +209,7 @@ func (e *Exercise) play(t *Test, code cluster.Code, seed uint64, isFurtherSeed b
 	return &res
 }
 
-// RunOnce makes one run in this process, without limits, and returns its failure.
+// RunOnce performs a single run in this process, without resource limits, and returns its failure, if any.
 func (e *Exercise) RunOnce(code cluster.Code, o Once) error {
 	i := slices.IndexFunc(e.Tests, func(t Test) bool { return t.Name == o.Test })
 	if i < 0 {
@@ -223,7 +225,7 @@ func (e *Exercise) RunOnce(code cluster.Code, o Once) error {
 		defer func() { spy.OnStep = nil }()
 	}
 
-	var tap spy.Tap // it has no listeners, but its machines call spy.OnStep
+	var tap spy.Tap // no listeners; only needed so that the machines call spy.OnStep
 	if o.Scenario != nil {
 		r, err := openReplay(tap.Around(code, nil), rulesOf(e), o.Scenario)
 		if err != nil {
@@ -232,8 +234,8 @@ func (e *Exercise) RunOnce(code cluster.Code, o Once) error {
 		session = func() *cluster.Session { return r.session }
 		return r.play(o.Until)
 	}
-	if e.Tests[i].course {
-		return playCourse(o.Test, tap.Around(code, nil), o.Seed, func(s *cluster.Session) {
+	if e.Tests[i].fromSuite {
+		return playSuiteTest(o.Test, tap.Around(code, nil), o.Seed, func(s *cluster.Session) {
 			session = func() *cluster.Session { return s }
 		})
 	}
@@ -244,19 +246,19 @@ func (e *Exercise) RunOnce(code cluster.Code, o Once) error {
 	return end.err
 }
 
-// CommandVariable is the environment variable with the command that started the program of an
-// exercise, if that was not `go run` of the exercise's folder.
+// CommandVariable is the environment variable that holds the command used to start an exercise's program, if it wasn't
+// `go run` on the exercise's folder.
 const CommandVariable = "RAFTARIUM_COMMAND"
 
-// `raftarium try` sets these environment variables for the program that it has built from a submission.
+// Environment variables that `raftarium try` sets for the program it builds from a submission.
 const (
-	// SubmissionVariable names the folder with the student's files of the exercise.
+	// SubmissionVariable names the folder that contains the student's files.
 	SubmissionVariable = "RAFTARIUM_SUBMISSION"
-	// FolderVariable names the folder of the exercise in the teacher's source, which has the given files.
+	// FolderVariable names the exercise's folder in the teacher's source tree, which contains the [Given] files.
 	FolderVariable = "RAFTARIUM_EXERCISE_FOLDER"
 )
 
-// Command returns the command that runs the program of an exercise.
+// Command returns the command that runs the exercise's program.
 func (e *Exercise) Command() string {
 	return cmp.Or(os.Getenv(CommandVariable), "go run ./tests/exercises/"+e.Name)
 }

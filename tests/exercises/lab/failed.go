@@ -21,42 +21,42 @@ import (
 	"raftarium/web/link"
 )
 
-// failedTest is the failure of a test on one seed.
+// failedTest diagnoses, reduces and reports a test's failure on one seed.
 type failedTest struct {
 	err      error
 	exercise *Exercise
 	code     cluster.Code
 	standIn  string           // see outcome
-	session  *cluster.Session // the run that has failed; replays never change it
-	rules    rules            // of session and of its replays
+	session  *cluster.Session // the failed run; replays never modify it
+	rules    rules            // shared by session and its replays
 
-	// The kinds of errors that err contains. Each may be nil.
+	// The typed errors found in err's chain. Any may be nil.
 	violation *violation
-	late      *late
+	timeout   *timeoutError
 	timed     *timedError
 	unsound   *Unsound
 	finding   *Finding
 	probe     *spy.Failure
 
-	// scenario repeats the run, and at is the time of the failure in it.
+	// scenario reproduces the run, failing at time at.
 	scenario *script.Scenario
 	at       time.Duration
-	reduced  bool // scenario is smaller than the run of the test
+	reduced  bool // scenario is a reduced version of the test's run
 
-	// cause is a mistake that the test does not look for, but that makes it fail, or "". If sufficient is set,
-	// the error of the test would only mislead.
-	cause      string
-	sufficient bool
-	// advice has further sentences about the student's files and the run, or is "".
+	// cause, if set, describes a mistake that made the test fail but isn't what it tests. If causeOnly is set, the
+	// test's own error would be misleading and is omitted.
+	cause     string
+	causeOnly bool
+	// advice holds optional remarks about the student's files and the run.
 	advice string
 }
 
-// newFailedTest returns the failure of a run that has ended with an error.
+// newFailedTest unpacks an outcome, which must have an error and a session.
 func newFailedTest(e *Exercise, end *outcome) *failedTest {
 	err := end.err
 	f := &failedTest{err: err, exercise: e, code: end.code, standIn: end.standIn, session: end.session, rules: end.monitor.rules}
 	f.violation = violationOf(err)
-	f.late, _ = errors.AsType[*late](err)
+	f.timeout, _ = errors.AsType[*timeoutError](err)
 	f.timed, _ = errors.AsType[*timedError](err)
 	f.unsound, _ = errors.AsType[*Unsound](err)
 	f.finding, _ = errors.AsType[*Finding](err)
@@ -64,7 +64,7 @@ func newFailedTest(e *Exercise, end *outcome) *failedTest {
 
 	f.scenario = driver.Run{Session: end.session}.Recorded()
 	f.at = end.session.Now().Duration()
-	if course, ok := errors.AsType[*courseFailure](err); ok { // it has its own run, in which all properties count
+	if course, ok := errors.AsType[*suiteFailure](err); ok { // it has its own run, in which all properties count
 		f.session = course.session
 		f.rules.judged = check.Properties()
 		f.scenario = course.Scenario
@@ -73,12 +73,12 @@ func newFailedTest(e *Exercise, end *outcome) *failedTest {
 	if f.violation != nil {
 		f.at = f.violation.At.Duration()
 	} else if f.timed != nil {
-		f.at = f.timed.at // the run continues for a moment after a listener of Tap has found a fault
+		f.at = f.timed.at // the run continues briefly after a Tap listener reports a failure
 	}
 	return f
 }
 
-// property returns the violated property, or "" if only the test detects the failure.
+// property returns the violated property, or "" if the failure isn't a violation.
 func (f *failedTest) property() check.Property {
 	if f.violation == nil {
 		return ""
@@ -86,7 +86,7 @@ func (f *failedTest) property() check.Property {
 	return f.violation.Property
 }
 
-// diagnose looks for the cause of the failure in the student's files, and in a replay.
+// diagnose sets the cause and advice by searching the student's files and replaying the run.
 func (f *failedTest) diagnose(sources []string) {
 	if f.unsound != nil {
 		f.advice = Suspects(sources, f.unsound.kind)
@@ -97,19 +97,19 @@ func (f *failedTest) diagnose(sources []string) {
 		note := fmt.Sprintf("In this run, a simple %s of the course replaces yours, so your program cannot open it", f.standIn)
 		f.advice = joinSentences(f.advice, note)
 	}
-	if f.finding != nil { // it judges no machine
+	if f.finding != nil { // findings aren't about machines
 		return
 	}
 
 	if slip := f.slip(sources); slip != "" {
 		f.cause = slip
-		f.sufficient = true
+		f.causeOnly = true
 	} else if f.mayDependOnInspect() {
-		f.cause, f.sufficient = inspectFault(f.code, f.scenario)
+		f.cause, f.causeOnly = inspectFault(f.code, f.scenario)
 	}
 }
 
-// slip describes a mistake in the use of Go that explains the failure, or returns "". See slips.go.
+// slip describes a Go mistake that explains the failure, or returns "". See slips.go.
 func (f *failedTest) slip(sources []string) string {
 	if found := valueReceivers(sources); found != "" {
 		return found
@@ -117,14 +117,14 @@ func (f *failedTest) slip(sources []string) string {
 	if found := missingIndex(f.code, f.scenario); found != "" {
 		return found
 	}
-	if f.probe != nil { // its events are not in the scenario
+	if f.probe != nil { // a probe's events aren't in the scenario
 		return missingIndex(f.code, firstEntries(f.exercise))
 	}
 	return ""
 }
 
-// mayDependOnInspect reports whether an incomplete Inspect can cause the failure. The checkers judge effects,
-// except that of exactly once, which also compares the keys of each server.
+// mayDependOnInspect reports whether an incomplete Inspect could have caused the failure. The checkers look at effects,
+// but the exactly-once checker also compares each server's keys.
 func (f *failedTest) mayDependOnInspect() bool {
 	if f.violation != nil {
 		return f.violation.Property == check.ExactlyOnce
@@ -138,25 +138,25 @@ func (f *failedTest) reason() string {
 	switch {
 	case f.cause == "":
 		return found
-	case f.sufficient:
+	case f.causeOnly:
 		return f.cause
 	}
 	return f.cause + ". Without that, this test finds: " + found
 }
 
-// criterion returns the test for smaller runs. There is one for a violation, and for a missed [goal]. Only the test
-// itself can detect other failures, so the result is then nil.
+// criterion returns the check that a reduced run must satisfy. It returns nil unless the failure is a violation or a
+// missed [goal], because only the test itself can detect the other kinds.
 func (f *failedTest) criterion() criterion {
 	if f.violation != nil {
 		return sameViolation(f.violation.Property)
 	}
-	if f.late != nil && f.late.goal != nil {
-		return sameMissedGoal(f.late, f.scenario, viewOf(f.session))
+	if f.timeout != nil && f.timeout.goal != nil {
+		return sameMissedGoal(f.timeout, f.scenario, viewOf(f.session))
 	}
 	return nil
 }
 
-// reduce replaces the scenario with a smaller one that fails alike, if it finds one.
+// reduce tries to replace the scenario with a smaller one that fails the same way.
 func (f *failedTest) reduce(effort *hunt.Effort) {
 	failsAlike := f.criterion()
 	if failsAlike == nil {
@@ -171,7 +171,7 @@ func (f *failedTest) reduce(effort *hunt.Effort) {
 		at, ok := failsAlike(r)
 		return at, uint64(r.session.Events()), ok
 	}
-	small, at := smaller(f.scenario, judge, effort)
+	small, at := reduceScenario(f.scenario, judge, effort)
 	if small == nil {
 		return
 	}
@@ -181,10 +181,10 @@ func (f *failedTest) reduce(effort *hunt.Effort) {
 	f.reduced = true
 }
 
-// reducedViolation returns the text for [Result.Small]: the violation of the reduced run if it has another time or
-// other servers than the original one, and otherwise "".
+// reducedViolation returns the text for [Result.Small]: the reduced run's violation if its message differs from the
+// original's, and "" otherwise.
 func (f *failedTest) reducedViolation() string {
-	whole, ok := errors.AsType[*violation](f.err) // unlike f.violation, it excludes the tests of Course
+	whole, ok := errors.AsType[*violation](f.err) // unlike f.violation, this excludes Course tests
 	if !ok || !f.reduced {
 		return ""
 	}
@@ -194,7 +194,8 @@ func (f *failedTest) reducedViolation() string {
 	return ""
 }
 
-// scenarioViolation returns the violation in f.scenario with its session, or nil if it does not repeat.
+// scenarioViolation returns f.scenario's violation and the session it occurred in. The violation is nil if it doesn't
+// reproduce.
 func (f *failedTest) scenarioViolation() (*violation, *cluster.Session) {
 	if !f.reduced {
 		return f.violation, f.session
@@ -206,33 +207,33 @@ func (f *failedTest) scenarioViolation() (*violation, *cluster.Session) {
 	return r.firstViolation(), r.session
 }
 
-// description is the message of a failure for the run that the student gets to see. Unlike Result.Reason, it
-// describes the reduced run, because the servers of its sentence must be those of the logs.
+// description is the failure message for the run shown to the student. Unlike Result.Reason, it describes the reduced
+// run, so that the servers it mentions match the logs in the report.
 type description struct {
 	text, hint string
-	// place has the time of the failure, and the entry that the text names. For a violation, it is that violation.
+	// place locates the failure in time and in the logs. For a violation, it's the violation itself.
 	place check.Violation
-	// repeats means that a replay gives the run that the text describes.
-	repeats bool
+	// reproducible is set if a replay gives the run that text describes.
+	reproducible bool
 }
 
-// describe returns the message for the scenario of the failure.
+// describe describes the failure as it occurs in f.scenario.
 func (f *failedTest) describe() description {
-	d := description{text: f.err.Error(), place: check.Violation{At: netsim.Time(f.at)}, repeats: f.unsound == nil}
-	if h, ok := errors.AsType[*hinted](f.err); ok {
+	d := description{text: f.err.Error(), place: check.Violation{At: netsim.Time(f.at)}, reproducible: f.unsound == nil}
+	if h, ok := errors.AsType[*hintedError](f.err); ok {
 		var bare error
 		d.hint, bare = h.split()
 		d.text = strings.Replace(d.text, h.Error(), bare.Error(), 1)
 	}
-	if f.timed != nil { // the title has the time
+	if f.timed != nil { // the title already shows the time
 		d.text = strings.Replace(d.text, f.timed.Error(), f.timed.err.Error(), 1)
 	}
 	d.place.Server, d.place.Index = entryOf(f.err)
 
 	if f.violation != nil {
 		f.describeViolation(&d)
-	} else if f.late != nil {
-		f.describeLate(&d)
+	} else if f.timeout != nil {
+		f.describeTimeout(&d)
 	}
 
 	if f.cause != "" {
@@ -244,11 +245,11 @@ func (f *failedTest) describe() description {
 	return d
 }
 
-// describeViolation puts the violation of the scenario into the description.
+// describeViolation updates d with f.scenario's violation.
 func (f *failedTest) describeViolation(d *description) {
 	found, session := f.scenarioViolation()
 	if found == nil {
-		d.repeats = false
+		d.reproducible = false
 		return
 	}
 
@@ -259,32 +260,32 @@ func (f *failedTest) describeViolation(d *description) {
 		found.stall.mark(&d.place)
 		markUnapplied(&d.place, session)
 	} else {
-		d.hint = joinSentences(strings.TrimPrefix(found.more, ". "), d.hint)
-		d.hint = cmp.Or(d.hint, meanings[found.Property])
+		d.hint = joinSentences(strings.TrimPrefix(found.detail, ". "), d.hint)
+		d.hint = cmp.Or(d.hint, propertyDefinitions[found.Property])
 	}
 	d.text = strings.Replace(d.text, f.violation.Error(), sentence, 1)
 }
 
-// describeLate puts the state at the end of the scenario into the description of a wait.
-func (f *failedTest) describeLate(d *description) {
-	found := f.scenarioLate()
+// describeTimeout updates d with the state in which f.scenario times out.
+func (f *failedTest) describeTimeout(d *description) {
+	found := f.scenarioTimeout()
 	found.stall.mark(&d.place)
-	d.text = strings.Replace(d.text, f.late.Error(), found.brief(), 1)
+	d.text = strings.Replace(d.text, f.timeout.Error(), found.brief(), 1)
 }
 
-// scenarioLate returns the failed wait as it ends in f.scenario.
-func (f *failedTest) scenarioLate() *late {
+// scenarioTimeout returns f.timeout, recomputed for the reduced scenario if there is one.
+func (f *failedTest) scenarioTimeout() *timeoutError {
 	if !f.reduced {
-		return f.late
+		return f.timeout
 	}
 	r, err := openReplay(f.code, f.rules, f.scenario)
 	if err != nil {
-		return f.late
+		return f.timeout
 	}
-	_ = r.play(f.at) // the reduction has found no violation up to there
+	_ = r.play(f.at) // the reducer found no violation up to this time
 
-	short := *f.late
-	short.but = short.goal.instead(r.session, r.see)
+	short := *f.timeout
+	short.actual = short.goal.unmet(r.session, r.see)
 	short.pauses = f.rules.pauseAllowance(r.session, short.within)
 	if short.stall.text != "" {
 		short.stall = r.monitor.diagnosis(r.session, r.see()).stall()
@@ -292,10 +293,10 @@ func (f *failedTest) scenarioLate() *late {
 	return &short
 }
 
-// runReport returns the report of a failure in a run, without its commands.
+// runReport builds the report, without commands, for a failure in a cluster run.
 func (f *failedTest) runReport(res *Result, d description) *details {
 	report := details{Report: res.bareReport()}
-	if !d.repeats {
+	if !d.reproducible {
 		return &report
 	}
 	report.Text = d.text
@@ -303,16 +304,16 @@ func (f *failedTest) runReport(res *Result, d description) *details {
 	if remarked, ok := errors.AsType[*spy.Remarked](f.err); ok {
 		report.Remark = remarked.Remark
 	}
-	// A student's machines may report a state that cannot be drawn. The report then lacks the logs.
-	_ = guarded(func() error {
+	// The student's machines may report a state that can't be drawn, in which case the logs are omitted.
+	_ = catchPanic(func() error {
 		report.Examine(f.code, f.scenario, d.place)
 		return nil
 	})
 	return &report
 }
 
-// probeReport returns the report of a failure outside a run: the state of one machine, its event and its reaction.
-// It returns nil if the reason says all.
+// probeReport builds the report for a failed probe: the machine's state, the event, and its response. It returns nil if
+// there's nothing to add to the reason.
 func (f *failedTest) probeReport(res *Result) *details {
 	m := f.probe.Mismatch()
 	if m == nil || f.cause != "" {
@@ -331,8 +332,8 @@ func (f *failedTest) probeReport(res *Result) *details {
 	}}
 }
 
-// addRun gives a result its report, and the scenario and the link that open at the failure. code is that of the
-// student's program.
+// addRun fills in res's report, along with a scenario and link that open at the failure. code must match what the
+// student's program runs.
 func (f *failedTest) addRun(res *Result, code cluster.Code) {
 	var text strings.Builder
 	if _, err := f.scenario.WriteTo(&text); err != nil {
@@ -350,7 +351,7 @@ func (f *failedTest) addRun(res *Result, code cluster.Code) {
 	shown.Events = session.Events()
 	shown.Violation = violation
 	shown.State = "unknown"
-	_ = guarded(func() error { // a student's machines may report an impossible state
+	_ = catchPanic(func() error { // a student's machines may report an impossible state
 		shown.State = failedtest.StateOf(viewOf(session))
 		return nil
 	})
@@ -361,12 +362,12 @@ func (f *failedTest) addRun(res *Result, code cluster.Code) {
 	res.Violation = violation
 	res.Link = failure.Link(link.Start{Scenario: res.Scenario, At: at, Events: uint64(shown.Events), Digest: failure.Digest(session)})
 	if violation > 0 {
-		res.Pictures, _ = failure.Draw(context.Background(), code, f.scenario, violation, at) // the result is complete without them
+		res.Pictures, _ = failure.Draw(context.Background(), code, f.scenario, violation, at) // the figures are optional
 	}
 }
 
-// openAtFailure repeats the scenario as the student's program does, and stops at the failure. It also returns
-// the number of the violation, or 0 if that program finds none.
+// openAtFailure replays the scenario up to the failure, just as the student's program would. It also returns the
+// violation's 1-based number, or 0 if that program would find none.
 func (f *failedTest) openAtFailure(code cluster.Code) (s *cluster.Session, violation int, err error) {
 	options := cluster.Options{Trace: -1, Memory: -1}
 	until := netsim.Time(f.at)
@@ -376,12 +377,12 @@ func (f *failedTest) openAtFailure(code cluster.Code) (s *cluster.Session, viola
 		}
 		end := netsim.Time(f.scenario.Config.For)
 		for ended := false; !ended; {
-			ended = s.AdvanceTo(end) // it stops after each violation
+			ended = s.AdvanceTo(end) // returns early at each violation
 			if n := f.numberIn(s.Judge().Violations()); n > 0 {
 				return s, n, nil
 			}
 		}
-		// The checkers find some violations only at the end. That changes the digest, so s cannot be the result.
+		// Some violations are only found by Final. Calling it changes the digest, so we need a fresh session below.
 		if violation = f.numberIn(s.Final().Violations); violation > 0 {
 			until = end
 		}
@@ -395,7 +396,7 @@ func (f *failedTest) openAtFailure(code cluster.Code) (s *cluster.Session, viola
 	return s, violation, nil
 }
 
-// numberIn returns the position of the failure's violation in a list, from 1, or 0.
+// numberIn returns the 1-based position in list of the first violation of the failed property, or 0.
 func (f *failedTest) numberIn(list []check.Violation) int {
 	return slices.IndexFunc(list, func(v check.Violation) bool { return v.Property == f.violation.Property }) + 1
 }

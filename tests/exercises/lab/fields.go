@@ -9,73 +9,72 @@ import (
 	"strings"
 )
 
-// field is a field of a struct that has a method Clone.
+// field is a field of a struct with a Clone method.
 type field struct {
 	name string
 	pos  token.Pos
-	what string // "map" or "slice", "" for other types
+	kind string // "map" or "slice", "" for other types
 }
 
-// fieldSuspects returns the fields that Clone probably fails to copy. With state set, it returns
-// the fields that AppendState omits. It suspects fields that are written somewhere and are not
-// handled in the method.
+// fieldSuspects describes the fields that Clone probably fails to copy or, if state is set, that AppendState omits. A
+// field is suspect if it's written somewhere but the method doesn't handle it.
 func fieldSuspects(set *token.FileSet, files []*ast.File, state bool) (found []string) {
-	method, says := "clone", "%s:%d %s, a %s that is written and that Clone copies by assignment"
+	method, format := "clone", "%s:%d %s, a %s that is written and that Clone copies by assignment"
 	if state {
-		method, says = "appendstate", "%s:%d %s, which changes and which AppendState does not name"
+		method, format = "appendstate", "%s:%d %s, which changes and which AppendState does not name"
 	}
-	written, cared := writtenNames(files), map[string]bool{}
-	methods(files, method, func(f *ast.FuncDecl) { caredFor(f, state, cared) })
+	written, handled := writtenNames(files), map[string]bool{}
+	forEachMethod(files, method, func(f *ast.FuncDecl) { markHandled(f, state, handled) })
 	for _, f := range clonedFields(files) {
-		if cared[f.name] || !written[f.name] || f.what == "" && !state {
+		if handled[f.name] || !written[f.name] || f.kind == "" && !state {
 			continue
 		}
 		p := set.Position(f.pos)
 		args := []any{filepath.Base(p.Filename), p.Line, f.name}
 		if !state {
-			args = append(args, f.what)
+			args = append(args, f.kind)
 		}
-		found = append(found, fmt.Sprintf(says, args...))
+		found = append(found, fmt.Sprintf(format, args...))
 	}
 	return found
 }
 
-// methods calls each for each method with the given name, ignoring case.
-func methods(files []*ast.File, name string, each func(*ast.FuncDecl)) {
+// forEachMethod calls visit for every method with the given name, ignoring case.
+func forEachMethod(files []*ast.File, name string, visit func(*ast.FuncDecl)) {
 	for _, f := range files {
 		for _, d := range f.Decls {
 			if fn, ok := d.(*ast.FuncDecl); ok && fn.Body != nil && fn.Recv != nil && strings.EqualFold(fn.Name.Name, name) {
-				each(fn)
+				visit(fn)
 			}
 		}
 	}
 }
 
-// caredFor adds the names that a method handles to cared. With state set, these are all names in
-// the method. Otherwise they are the names that it passes to a function or ranges over. If it
-// passes the whole machine, all fields are handled.
-func caredFor(f *ast.FuncDecl, state bool, cared map[string]bool) {
+// markHandled adds the fields that method f handles to handled. If state is set, any mention counts. Otherwise f must
+// pass the field to a function, call a method on it, or range over it.
+func markHandled(f *ast.FuncDecl, state bool, handled map[string]bool) {
 	ast.Inspect(f.Body, func(n ast.Node) bool {
 		switch n := n.(type) {
 		case *ast.SelectorExpr:
 			if state {
-				cared[n.Sel.Name] = true
+				handled[n.Sel.Name] = true
 			}
 		case *ast.CallExpr:
 			for _, a := range n.Args {
-				cared[lastName(a)] = true
+				handled[lastName(a)] = true
 			}
 			if s, ok := n.Fun.(*ast.SelectorExpr); ok {
-				cared[lastName(s.X)] = true
+				handled[lastName(s.X)] = true
 			}
 		case *ast.RangeStmt:
-			cared[lastName(n.X)] = true
+			handled[lastName(n.X)] = true
 		}
 		return true
 	})
 }
 
-// writtenNames returns the names of all variables and fields that are assigned or appended to.
+// writtenNames returns the names of the fields that are assigned, incremented or decremented, directly or through an
+// index.
 func writtenNames(files []*ast.File) map[string]bool {
 	names := map[string]bool{}
 	note := func(e ast.Expr) {
@@ -106,10 +105,10 @@ func writtenNames(files []*ast.File) map[string]bool {
 	return names
 }
 
-// clonedFields returns the fields of all structs that have a method Clone.
+// clonedFields returns the fields of every struct with a Clone method.
 func clonedFields(files []*ast.File) (all []field) {
 	var types []string
-	methods(files, "clone", func(f *ast.FuncDecl) {
+	forEachMethod(files, "clone", func(f *ast.FuncDecl) {
 		t := f.Recv.List[0].Type
 		if p, ok := t.(*ast.StarExpr); ok {
 			t = p.X
@@ -124,17 +123,17 @@ func clonedFields(files []*ast.File) (all []field) {
 			}
 			if s, ok := spec.Type.(*ast.StructType); ok {
 				for _, f := range s.Fields.List {
-					what := ""
+					kind := ""
 					switch t := f.Type.(type) {
 					case *ast.MapType:
-						what = "map"
+						kind = "map"
 					case *ast.ArrayType:
 						if t.Len == nil {
-							what = "slice"
+							kind = "slice"
 						}
 					}
 					for _, id := range f.Names {
-						all = append(all, field{id.Name, id.Pos(), what})
+						all = append(all, field{id.Name, id.Pos(), kind})
 					}
 				}
 			}

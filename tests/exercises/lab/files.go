@@ -14,15 +14,14 @@ import (
 	"strings"
 )
 
-// Given reports whether a file in the folder of an exercise belongs to the course and not to the
-// student. These are main.go, tests, and files that the go command ignores.
+// Given reports whether a file in an exercise's folder belongs to the course rather than the student. That covers
+// main.go, tests, non-Go files and files that the go command ignores.
 func Given(name string) bool {
 	return name == "main.go" || strings.HasSuffix(name, "_test.go") || !strings.HasSuffix(name, ".go") ||
 		strings.HasPrefix(name, "_") || strings.HasPrefix(name, ".")
 }
 
-// StudentFiles returns the sorted names of the student's files in the folder of an exercise: all Go
-// files that are not given. It ignores subfolders.
+// StudentFiles returns the sorted paths of the regular files in dir that aren't [Given]. It ignores subfolders.
 func StudentFiles(dir string) ([]string, error) {
 	list, err := os.ReadDir(dir)
 	if err != nil {
@@ -37,8 +36,8 @@ func StudentFiles(dir string) ([]string, error) {
 	return names, nil
 }
 
-// BuiltFiles returns those of the [StudentFiles] that the go command builds on this machine, for the
-// student or for the grader. It omits a file with `//go:build ignore`, for example.
+// BuiltFiles returns the [StudentFiles] that the go command would compile on this computer, with either the student's
+// or the grader's settings. For example, it omits files marked `//go:build ignore`.
 func BuiltFiles(dir string) ([]string, error) {
 	names, err := StudentFiles(dir)
 	return slices.DeleteFunc(names, func(name string) bool { return !isBuilt(name) }), err
@@ -46,7 +45,7 @@ func BuiltFiles(dir string) ([]string, error) {
 
 func isBuilt(file string) bool {
 	student := build.Default
-	student.GOOS = runtime.GOOS // the environment may name another system
+	student.GOOS = runtime.GOOS // ignore any cross-compilation settings in the environment
 	student.GOARCH = runtime.GOARCH
 	student.CgoEnabled = true
 
@@ -55,7 +54,7 @@ func isBuilt(file string) bool {
 	grader.BuildTags = []string{"headless", "noweb"}
 
 	for _, c := range []build.Context{student, grader} {
-		// The compiler reports a file that cannot be read or parsed.
+		// Keep unreadable or malformed files, so that the compiler reports them.
 		if matches, err := c.MatchFile(filepath.Split(file)); matches || err != nil {
 			return true
 		}
@@ -63,22 +62,21 @@ func isBuilt(file string) bool {
 	return false
 }
 
-// The limits for a student's files of an exercise.
+// Limits on a student's files, per exercise.
 const (
 	MaxFileSize = 1 << 20 // in bytes
 	MaxFiles    = 100
 )
 
-// Irregular returns the reason why a file in the folder of an exercise is not acceptable as a
-// student's file, "" if there is none. It refuses all links, because the staff's process may be
-// able to read files that the student must not see.
+// Irregular returns why the student's files in folder are unacceptable, or "" if they're fine. It enforces the size
+// limits and rejects symlinks, because the grader may be able to read files that the student must not see.
 func Irregular(folder, exercise string) string {
 	if info, err := os.Lstat(folder); err == nil && info.Mode()&os.ModeSymlink != 0 {
 		return exercise + " is a link, and links are not followed: hand in the folder itself"
 	}
 	list, err := os.ReadDir(folder)
 	if err != nil {
-		return "" // the folder is missing, or its reader reports the error
+		return "" // the folder is missing, or whoever reads it will report the error
 	}
 	files := 0
 	for _, f := range list {
@@ -101,13 +99,11 @@ func Irregular(folder, exercise string) string {
 	return ""
 }
 
-// ChecksumFile is the file with the result of [Checksums] in the folder of an exercise. Only a handout
-// has it.
+// ChecksumFile stores the output of [Checksums], relative to an exercise's folder. It exists only in handouts.
 const ChecksumFile = "exam/checksums.txt"
 
-// Checksums lists the given Go files on which the code in the folder of an exercise depends: main.go, the
-// exam and the contracts. Each line has a checksum and a path in the module. A file that cannot be read
-// has no line.
+// Checksums lists the provided Go files that the exercise in dir depends on: main.go, the exam and the contracts. Each
+// line holds a checksum and a module-relative path. Unreadable files are skipped.
 func Checksums(dir string) string {
 	module := os.DirFS(filepath.Join(dir, "..", "..", ".."))
 	folder := "tests/exercises/" + filepath.Base(dir)
@@ -126,15 +122,15 @@ func Checksums(dir string) string {
 	return list.String()
 }
 
-// Folder returns the folder of an exercise, or "". It searches the working directory and its
-// parents, and tests/exercises in each of them.
+// Folder returns the named exercise's folder, or "". It searches the working directory and its parents, and
+// tests/exercises in each of them.
 func Folder(name string) string {
 	dir, err := os.Getwd()
 	if err != nil {
 		return ""
 	}
 	for {
-		// The root of a course comes first, because it may have the name of an exercise, or a folder of that name.
+		// Try tests/exercises first, because the course root, or a folder in it, may share the exercise's name.
 		places := []string{filepath.Join(dir, "tests", "exercises", name), dir, filepath.Join(dir, name)}
 		for _, place := range places {
 			if info, err := os.Stat(place); err == nil && info.IsDir() && filepath.Base(place) == name {
@@ -149,9 +145,8 @@ func Folder(name string) string {
 	}
 }
 
-// Scratch returns a folder for scenarios below the system's temporary directory. Each user has a
-// separate folder, so that other users cannot overwrite the files. place, which may be "",
-// distinguishes several sources of scenarios.
+// Scratch returns a path for scenarios under the system's temporary directory. The path is per user, so that users
+// can't overwrite each other's files. The optional place keeps scenarios from different sources apart.
 func Scratch(name, place string) string {
 	if uid := os.Getuid(); uid >= 0 {
 		name = fmt.Sprintf("%s-%d", name, uid)
@@ -164,8 +159,8 @@ func Scratch(name, place string) string {
 	return filepath.Join(os.TempDir(), name)
 }
 
-// Keep writes the scenarios of failed tests to a folder, one file each, and sets the command that
-// shows each. show returns the command for a file; Keep adds the moment.
+// Keep saves each failed test's scenario and figures in dir, and sets the result's Replay and Drawn. show returns the
+// command that opens a file, to which Keep appends --at.
 func Keep(dir string, show func(file string) string, results []Result) error {
 	for i := range results {
 		res := &results[i]

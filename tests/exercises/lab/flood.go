@@ -9,32 +9,31 @@ import (
 	"raftarium/raft"
 )
 
-// A flood is a number of messages that grows without limit. It would keep a test busy until its time
-// limit, and look like an endless loop.
+// A flood is unbounded growth in message traffic. Left undetected, it would run the test into its time limit and look
+// like an infinite loop.
 const (
 	floodInterval = 10 * time.Millisecond
-	// floodMessages is the number of deliveries in one interval that makes a flood. Correct code has a
-	// few hundred.
+	// floodMessages is the flood threshold, in deliveries per interval. Correct code needs a few hundred.
 	floodMessages = 50_000
 )
 
-// traffic counts the deliveries of the present interval.
+// traffic detects floods by counting deliveries in the current interval.
 type traffic struct {
-	since                   netsim.Time
-	ofClients, amongServers int
-	flood                   error
-	// classes counts the later half of a flood among servers, and commonest is its most frequent class.
+	since                          netsim.Time
+	clientMessages, serverMessages int
+	flood                          error
+	// classes tallies server-to-server messages once they pass half the threshold. commonest is the most frequent
+	// class.
 	classes   map[messageClass]int
 	commonest messageClass
 }
 
-// messageClass is a kind of message with its receiver.
+// messageClass groups messages by kind and recipient.
 type messageClass struct {
 	kind raft.MessageKind
 	to   raft.ID
 }
 
-// classify counts a message between servers.
 func (t *traffic) classify(rec *netsim.Record) {
 	m, ok := rec.Payload.(raft.Message)
 	if !ok {
@@ -50,29 +49,29 @@ func (t *traffic) classify(rec *netsim.Record) {
 	}
 }
 
-// count adds a delivery.
+// count records a delivery, and sets t.flood if it crosses the threshold.
 func (t *traffic) count(rec *netsim.Record) {
 	if rec.At.Sub(t.since) >= floodInterval {
-		t.since, t.ofClients, t.amongServers = rec.At, 0, 0
+		t.since, t.clientMessages, t.serverMessages = rec.At, 0, 0
 		t.classes = nil
 	}
 	if betweenServers(rec) {
-		t.amongServers++
+		t.serverMessages++
 	} else {
-		t.ofClients++
+		t.clientMessages++
 	}
-	if t.amongServers > floodMessages/2 { // other runs need not pay for this
+	if t.serverMessages > floodMessages/2 { // spare normal runs the cost
 		t.classify(rec)
 	}
 
 	at := rec.At.Duration().Round(time.Millisecond)
 	switch {
 	case t.flood != nil:
-	case t.ofClients > floodMessages:
+	case t.clientMessages > floodMessages:
 		t.flood = fmt.Errorf("at %v, the clients flood the network: more than %d requests and replies arrive within %v. "+
 			"The network duplicates messages, so they multiply unless a client retries at most once for each try",
 			at, floodMessages, floodInterval)
-	case t.amongServers > floodMessages:
+	case t.serverMessages > floodMessages:
 		t.flood = fmt.Errorf("at %v, the servers flood the network: more than %d messages arrive within %v, most often %v to %v. "+
 			"The network duplicates messages, so they multiply unless a server ignores a reply that brings no news",
 			at, floodMessages, floodInterval, t.commonest.kind, t.commonest.to)

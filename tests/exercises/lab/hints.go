@@ -11,7 +11,7 @@ import (
 	"raftarium/raft"
 )
 
-// describeRoles lists the role, the term and the leader of each server, as the end of a sentence.
+// describeRoles lists each server's role, term and leader, formatted to end a sentence.
 func describeRoles(v *cluster.View) (text string) {
 	separator := ": "
 	for i := range v.Servers {
@@ -36,7 +36,7 @@ func describeRole(s *cluster.ServerView) string {
 	return fmt.Sprintf("is a %v in term %d", s.Raft.Role, s.Raft.Term)
 }
 
-// withElectionHint adds the reason why no leader was elected to an error, if the timers show one.
+// withElectionHint adds a hint to err if the timers explain why no leader was elected.
 func withElectionHint(err error, v *cluster.View, r rules) error {
 	if v.Stats.Elections == 0 {
 		return Hint(err, "No server ever started an election. A server sets TimerElection at Start, and becomes a candidate when that timer fires")
@@ -52,28 +52,28 @@ func withElectionHint(err error, v *cluster.View, r rules) error {
 	return err
 }
 
-// commonTimeout returns the common duration of all running election timers, or 0 if they differ or if there
-// are fewer than two. Random durations are practically never equal.
+// commonTimeout returns the duration shared by all running election timers, or 0 if they differ or fewer than two are
+// running. Randomised timeouts are almost never equal.
 func commonTimeout(v *cluster.View) time.Duration {
-	n, long := 0, time.Duration(0)
+	n, timeout := 0, time.Duration(0)
 	for i := range v.Servers {
 		e := &v.Servers[i].Election
 		switch {
 		case !e.Running:
-		case n > 0 && e.Total != long:
+		case n > 0 && e.Total != timeout:
 			return 0
 		default:
-			n, long = n+1, e.Total
+			n, timeout = n+1, e.Total
 		}
 	}
 	if n < 2 {
 		return 0
 	}
-	return long
+	return timeout
 }
 
-// missingTimerHint describes the fault of a server without an election timer. If disks count, the server may be
-// waiting for a Save that it did not request.
+// missingTimerHint returns the hint for a server with no election timer running. In exercises with persistence, the
+// server may be waiting on a Save that it never requested.
 func missingTimerHint(s *cluster.ServerView, r rules) string {
 	if r.counts(check.AckDurable) && s.Raft.Term > 0 && s.Raft.LastSave == 0 && s.Writing == 0 {
 		return fmt.Sprintf("%v, a %v in term %d, has asked for no Save (its LastSave is 0), and has no election timer that runs. Saved comes only after a Save", s.ID, s.Raft.Role, s.Raft.Term)
@@ -81,8 +81,7 @@ func missingTimerHint(s *cluster.ServerView, r rules) string {
 	return fmt.Sprintf("%v, a %v, has no election timer that runs: a server sets TimerElection when it starts, becomes a candidate, grants its vote, hears from the leader of its term, or steps down", s.ID, s.Raft.Role)
 }
 
-// falseLeaderHint returns a phrase if the violation is that a server sent messages of a leader without
-// being one. Otherwise it returns "".
+// falseLeaderHint returns a hint if v was caused by a non-leader sending AppendEntries, and "" otherwise.
 func falseLeaderHint(view *cluster.View, v *check.Violation) string {
 	s := serverIn(view, v.Server)
 	if v.Property != check.ElectionSafety || !s.Up || s.Raft.Role == raft.Leader || !sentAppendEntries(view, v.Event) {
@@ -91,7 +90,7 @@ func falseLeaderHint(view *cluster.View, v *check.Violation) string {
 	return fmt.Sprintf(". It is a %v, and only a leader sends AppendEntries", s.Raft.Role)
 }
 
-// sentAppendEntries reports whether an AppendEntries that was sent during an event is in flight.
+// sentAppendEntries reports whether event sent an AppendEntries that is still in flight.
 func sentAppendEntries(v *cluster.View, event netsim.EventID) bool {
 	return slices.ContainsFunc(v.InFlight, func(m cluster.MessageView) bool {
 		_, ok := m.Payload.(*raft.AppendEntries)

@@ -11,14 +11,14 @@ import (
 const HuntName = "hunt"
 
 const (
-	// huntSeeds is the number of seeds in the test. Each has one long run and 25 short ones.
+	// huntSeeds is the number of seeds tested. Each yields one long run and 25 short ones.
 	huntSeeds = 8
-	// huntEvents ends a long run early. It bounds the time that code with many messages takes, because
-	// the test must not judge efficiency.
+	// huntEvents caps the events in a long run. This bounds the running time of chatty code, because the test must not
+	// penalise inefficiency.
 	huntEvents = 100_000
 )
 
-// The test names its kinds of faults and its subjects, so that an addition to the hunt changes no grade.
+// The fault kinds and subjects are pinned, so that extending the hunt doesn't change anyone's grade.
 var (
 	huntKinds = []string{
 		"timeouts", "crashes", "torn-writes", "partitions", "isolations", "cuts", "bridges", "pauses",
@@ -28,9 +28,9 @@ var (
 	huntSubjects = []string{"leaders", "logs", "leases", "elections", "snapshots", "membership", "sessions", "mixed"}
 )
 
-// Hunt returns a test with a fixed set of the hunt's runs. It judges only safety, with the features
-// that the course has taught so far. Code that does nothing is safe, so the code must first pass works,
-// a short scenario without faults and without a test of speed. config is its configuration.
+// Hunt returns a test that plays a fixed set of the hunt's random runs. It checks only safety, with the features taught
+// so far. Since code that does nothing is trivially safe, the code must first pass works, a short scenario with no
+// faults or speed requirements, which config configures.
 func Hunt(points int, config func(*script.Config), works func(*T)) Test {
 	return Test{
 		Name: HuntName, Points: points, Config: config, Seeds: huntSeeds, consecutive: true,
@@ -50,21 +50,20 @@ func Hunt(points int, config func(*script.Config), works func(*T)) Test {
 			if !trial.Failed() {
 				return nil
 			}
-			// Fail in the same way, so that the failure is reduced and explained like that of any other test.
+			// Replay the failing trial, so that it's reduced and explained like any other failure.
 			return r.playScenario(code, trial.Scenario)
 		},
 	}
 }
 
-// huntOptions returns the options for the random runs of an exercise.
 func huntOptions(e *Exercise, code cluster.Code) hunt.Options {
 	o := hunt.Default(code)
 	o.Kinds = huntKinds
 	o.Subjects = huntSubjects
-	// A student's table of rules must not add features.
+	// A student's rule table must not enable extra features.
 	o.Features, o.Spared, o.Leaseless = code.Features, nil, true
 	o.Upright, o.MaxEvents = e.Partly, huntEvents
-	// The exercises do not say what a service does with a write that its client has given up.
+	// The exercises don't specify how a service handles a write that its client has abandoned.
 	o.RetriedWrites = syllabus.Numbered(e.Number).Kind == syllabus.Service
 	return o
 }

@@ -17,16 +17,15 @@ import (
 // module is the path of the module that contains the exercises.
 var module = strings.TrimSuffix(reflect.TypeFor[Exercise]().PkgPath(), "/tests/exercises/lab")
 
-// coursePackage provides the Raft below the service in the exercises about services.
+// coursePackage provides the underlying Raft for the service exercises.
 var coursePackage = module + "/tests/exercises/course"
 
-// outside lists packages of the standard library that give access to the system or bypass the
-// compiler. Their subpackages are included.
-var outside = []string{"os", "syscall", "unsafe", "plugin", "net", "testing", "flag", "io/ioutil", "log/syslog", "runtime/debug", "runtime/pprof", "runtime/trace", "C"}
+// systemPackages lists standard packages that access the system or bypass the compiler's checks. Students may not
+// import them or their subpackages.
+var systemPackages = []string{"os", "syscall", "unsafe", "plugin", "net", "testing", "flag", "io/ioutil", "log/syslog", "runtime/debug", "runtime/pprof", "runtime/trace", "C"}
 
-// MayNotImport returns the reason why a student's file may not use one of its imports, as a phrase
-// about the file. It returns "" if all imports are allowed. Grading refuses a file with such an
-// import.
+// MayNotImport checks the imports of a student's file. It describes the first forbidden import in a phrase meant to
+// follow the file name, or returns "" if all are allowed. The grader rejects files with forbidden imports.
 func MayNotImport(f *ast.File, exercise string) string {
 	for _, imp := range f.Imports {
 		name, _ := strconv.Unquote(imp.Path.Value)
@@ -34,12 +33,12 @@ func MayNotImport(f *ast.File, exercise string) string {
 		case module + "/raft", module + "/kv":
 			continue
 		case coursePackage:
-			if why := onlyRaft(f, imp, exercise); why != "" {
+			if why := checkCourseImport(f, imp, exercise); why != "" {
 				return why
 			}
 			continue
 		}
-		for _, o := range outside {
+		for _, o := range systemPackages {
 			if name == o || strings.HasPrefix(name, o+"/") {
 				return "imports " + name + ", but your code may not use files, processes or the network, or get around the checks of the compiler"
 			}
@@ -51,8 +50,8 @@ func MayNotImport(f *ast.File, exercise string) string {
 	return ""
 }
 
-// Refused returns the reason why one of a student's files may not use one of its imports, "" if
-// there is none. It ignores files that cannot be read or parsed.
+// Refused applies [MayNotImport] to files and returns the first complaint, prefixed with the file name, or "". It
+// ignores read and syntax errors.
 func Refused(files []string, exercise string) string {
 	for _, name := range files {
 		f, _ := parser.ParseFile(token.NewFileSet(), name, nil, parser.SkipObjectResolution)
@@ -66,9 +65,9 @@ func Refused(files []string, exercise string) string {
 	return ""
 }
 
-// onlyRaft checks that a file uses package course only for the Raft below a service, and not for
-// the parts that the student must write.
-func onlyRaft(f *ast.File, imp *ast.ImportSpec, exercise string) string {
+// checkCourseImport returns a complaint unless exercise is a service exercise and f uses nothing but course.Raft. The
+// package also exposes the parts that the student must write.
+func checkCourseImport(f *ast.File, imp *ast.ImportSpec, exercise string) string {
 	if syllabus.Named(exercise).Kind != syllabus.Service {
 		return fmt.Sprintf("imports %s, which contains the solution of %s", coursePackage, exercise)
 	}

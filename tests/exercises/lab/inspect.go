@@ -12,20 +12,20 @@ import (
 	"raftarium/tests/exercises/internal/spy"
 )
 
-// The tests see the state of a machine only through Inspect. If a student has not extended it, a
-// correct machine fails with reasons that point elsewhere. So a failing run is repeated with machines
-// that compare the effects of each step with Inspect. This changes only the reason, never the points.
+// Tests see a machine's state only through Inspect. If a student forgets to extend it, a correct machine fails with
+// misleading messages. To detect this, we replay the failed run and compare each step's effects with what Inspect
+// reports. This can change the failure's reason, but never the points.
 
-// statusField is a field of a status without which a correct machine loses points.
+// statusField is a field that Inspect must fill in for a correct machine to pass.
 type statusField[Event, Out, Status any] struct {
 	name string // as the student writes it
-	// due reports whether a step shows that the machine has a value for the field.
+	// due reports whether a step implies that the field should be set.
 	due func(Event, *Out) bool
 	// set reports whether the field has a value.
 	set func(*Status) bool
 }
 
-// roleField is the name of the field without which no test finds a leader.
+// roleField names the field that tests need in order to find a leader.
 const roleField = "st.Role"
 
 var nodeFields = []statusField[raft.Event, raft.Effects, raft.Status]{
@@ -43,8 +43,8 @@ var serverFields = []statusField[kv.ServerEvent, kv.ServerEffects, kv.ServerStat
 	{"st.Keys", performsWrite, func(st *kv.ServerStatus) bool { return len(st.Keys) > 0 }},
 }
 
-// campaigns reports whether a node requests votes, or accepts a command, as a single server does
-// without any request.
+// campaigns reports whether a node requests votes or accepts a command. The latter covers a lone server, which never
+// requests votes.
 func campaigns(_ raft.Event, out *raft.Effects) bool {
 	requestsVote := func(s raft.Send) bool {
 		m, ok := s.Msg.(*raft.RequestVote)
@@ -83,18 +83,18 @@ func performsWrite(ev kv.ServerEvent, out *kv.ServerEffects) bool {
 	})
 }
 
-// fieldAudit records, for all machines of one kind in a run, which fields were ever due and ever set.
+// fieldAudit records which fields were ever due, and which were ever set, across a run's machines of one kind.
 type fieldAudit[Event, Out, Status any] struct {
 	fields   []statusField[Event, Out, Status]
 	due, set map[string]bool
-	misleads bool // a node has a dummy entry, or a server its own encoding
+	misleads bool // a node reports a dummy entry, or a server uses its own encoding
 }
 
 func newAudit[Event, Out, Status any](fields []statusField[Event, Out, Status]) *fieldAudit[Event, Out, Status] {
 	return &fieldAudit[Event, Out, Status]{fields: fields, due: map[string]bool{}, set: map[string]bool{}}
 }
 
-// record adds a step that a machine has just performed, and returns its status.
+// record audits the step that a machine just took, and returns the machine's status.
 func (a *fieldAudit[Event, Out, Status]) record(ev Event, out *Out, inspect func(*Status)) *Status {
 	var st Status
 	inspect(&st)
@@ -105,8 +105,8 @@ func (a *fieldAudit[Event, Out, Status]) record(ev Event, out *Out, inspect func
 	return &st
 }
 
-// missing returns the names of the fields that were due, but never set. A field that is only
-// sometimes wrong is not among them, because the fault may then be in Step.
+// missing returns the fields that were due but never set. It ignores fields that are only sometimes wrong, since that
+// bug could be in Step.
 func (a *fieldAudit[Event, Out, Status]) missing() (names []string) {
 	for _, f := range a.fields {
 		if a.due[f.name] && !a.set[f.name] {
@@ -116,7 +116,7 @@ func (a *fieldAudit[Event, Out, Status]) missing() (names []string) {
 	return names
 }
 
-// auditedNode and auditedServer report each step to an audit. They are for a run without clones.
+// auditedNode and auditedServer report each step to a fieldAudit. They don't support cloning.
 type (
 	auditedNode struct {
 		raft.Machine
@@ -146,8 +146,8 @@ func (s auditedServer) Step(ev kv.ServerEvent, out *kv.ServerEffects) {
 	}
 }
 
-// missingFields repeats a run, and returns the fields that Inspect leaves out in the nodes and in the
-// servers of the service. misled is another reason why the tests misread the run, or "".
+// missingFields replays sc and returns the fields that Inspect omits, for Raft nodes and for the service's servers.
+// misled, if set, describes another mistake that makes the tests misread the run.
 func missingFields(code cluster.Code, sc *script.Scenario) (ofNode, ofServer []string, misled string) {
 	nodes, servers := newAudit(nodeFields), newAudit(serverFields)
 	newNode, newServer := code.Raft.New, code.Server.New
@@ -168,8 +168,8 @@ func missingFields(code cluster.Code, sc *script.Scenario) (ofNode, ofServer []s
 	return nodes.missing(), servers.missing(), misled
 }
 
-// inspectFault describes the fields that Inspect has left out in a run, or returns "". If sufficient is set,
-// the reason that the test has found would only mislead.
+// inspectFault replays sc and describes what is wrong with Inspect, or returns "". If sufficient is true, the
+// description should replace the test's own, misleading reason.
 func inspectFault(code cluster.Code, sc *script.Scenario) (fault string, sufficient bool) {
 	ofNode, ofServer, misled := missingFields(code, sc)
 	if misled != "" {

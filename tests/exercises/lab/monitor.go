@@ -8,8 +8,8 @@ import (
 	"raftarium/tests/internal/driver"
 )
 
-// monitor follows one session from its start, and decides whether it has failed. It never advances the session.
-// Each session gets a new monitor, which needs only its rules.
+// monitor observes a session from the start and detects failures, but never advances it. Each session needs a fresh
+// monitor, with only rules set.
 type monitor struct {
 	rules rules
 
@@ -17,21 +17,21 @@ type monitor struct {
 	progress progress
 	requests requests
 
-	fault    error // the first error of a listener of Run.Tap
-	examined int   // the number of the session's violations that have turned out not to count
-	slowOnly bool  // the checker has reported a stall while the cluster made progress
+	fault    error // the first error from a Run.Tap listener
+	examined int   // how many violations have been examined and dismissed
+	slowOnly bool  // the checker reported a stall although the cluster was making progress
 }
 
-// sessionOptions returns the options that the session of a test and its replays share.
+// sessionOptions returns the options shared by a test's session and its replays.
 func sessionOptions(observe func(*netsim.Record)) cluster.Options {
 	return cluster.Options{Trace: -1, Completions: true, VerifyMessages: true, Observe: observe}
 }
 
-// observe follows the actions and the messages.
+// observe is the session's event callback.
 func (m *monitor) observe(rec *netsim.Record) {
 	m.requests.record(rec)
 	if action, ok := rec.Payload.(script.Action); ok {
-		m.progress.act(action)
+		m.progress.recordAction(action)
 	}
 	if rec.Kind != netsim.Delivery {
 		return
@@ -42,18 +42,18 @@ func (m *monitor) observe(rec *netsim.Record) {
 	}
 }
 
-// recordFault records a step that breaks a rule of the test. Only the first one is reported.
+// recordFault records a listener's error. Only the first is kept.
 func (m *monitor) recordFault(err error) {
 	if m.fault == nil {
 		m.fault = err
 	}
 }
 
-// ignoreStalls makes the monitor judge only safety from now on.
+// ignoreStalls makes the monitor check only safety from now on.
 func (m *monitor) ignoreStalls() { m.rules = m.rules.safetyOnly() }
 
-// check returns an error for a step that breaks a rule of the test, for the first violation that counts, or for a
-// flood. It also samples the progress, so a [waiter] calls it each time the session has advanced.
+// check returns a listener's error, the first violation that counts, or a flood error, in that order of preference. It
+// also samples progress, so a [waiter] calls it every time the session advances.
 func (m *monitor) check(s *cluster.Session) error {
 	if m.fault != nil {
 		return m.fault
@@ -68,7 +68,7 @@ func (m *monitor) check(s *cluster.Session) error {
 	return m.traffic.flood
 }
 
-// checkFinal is like check, and includes the violations that the checkers find only at the end.
+// checkFinal is like check, but includes violations that the checkers find only at the end.
 func (m *monitor) checkFinal(s *cluster.Session) error {
 	if m.rules.skipsFinalVerdict {
 		return nil
@@ -85,29 +85,29 @@ func (m *monitor) checkFinal(s *cluster.Session) error {
 	return nil
 }
 
-// examine returns the error for a violation that costs points, and otherwise nil. The bounds of the
-// checker of progress are no rule of the course, so they do not apply to a cluster that is only slow.
+// examine returns an error if v costs points. The progress checker's time bounds aren't a course requirement, so
+// they're waived for a cluster that is merely slow.
 func (m *monitor) examine(s *cluster.Session, v *check.Violation) error {
 	if !m.rules.counts(v.Property) {
 		return nil
 	}
 	if v.Property != check.Progress {
-		return &violation{Violation: *v, more: falseLeaderHint(viewOf(s), v)}
+		return &violation{Violation: *v, detail: falseLeaderHint(viewOf(s), v)}
 	}
 	m.slowOnly = m.slowOnly || m.makesProgress(s.Now())
 	if m.slowOnly {
 		return nil
 	}
 	found := m.diagnosis(s, viewOf(s)).stall()
-	return &violation{Violation: *v, more: found.text, stall: found}
+	return &violation{Violation: *v, detail: found.text, stall: found}
 }
 
-// makesProgress reports whether the cluster has made progress so recently that a wait would go on.
+// makesProgress reports whether the latest progress is recent enough to keep a wait going.
 func (m *monitor) makesProgress(now netsim.Time) bool {
-	return m.rules.waitsForProgress && now.Sub(m.progress.at) < soon
+	return m.rules.waitsForProgress && now.Sub(m.progress.at) < stallTimeout
 }
 
-// diagnosis returns the facts that can explain a stall. v is a present view of the session.
+// diagnosis gathers the facts that might explain a stall. v must be a current view of s.
 func (m *monitor) diagnosis(s *cluster.Session, v *cluster.View) *diagnosis {
 	return &diagnosis{
 		view:           v,
@@ -115,7 +115,7 @@ func (m *monitor) diagnosis(s *cluster.Session, v *cluster.View) *diagnosis {
 		progress:       &m.progress,
 		waiting:        busyAmong(s, clientsIn(v)),
 		requests:       m.requests,
-		requestWindow:  recently + m.rules.pauseAllowance(s, recently),
+		requestWindow:  recentWindow + m.rules.pauseAllowance(s, recentWindow),
 		excessivePause: driver.Run{Session: s}.ExcessivePause(),
 	}
 }

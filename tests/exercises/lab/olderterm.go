@@ -9,8 +9,8 @@ import (
 	"raftarium/raft"
 )
 
-// olderTermRoundTrip is ten times the interval at which a wait checks its condition. So the test sees the
-// commit index of a new leader between any two replies.
+// olderTermRoundTrip is ten times pollInterval, so that the test sees a new leader's commit index between successive
+// replies.
 const olderTermRoundTrip = 20 * time.Millisecond
 
 // olderTermTest is one case of [Run.OlderTerm].
@@ -20,7 +20,7 @@ type olderTermTest struct {
 	replicated bool // the followers get the uncommitted entry too
 
 	oldLeader raft.ID
-	followers []raft.ID // with the old leader, they are the smallest majority
+	followers []raft.ID // together with the old leader, a bare majority
 	oldTerm   raft.Term
 	// priorCommit holds each server's commit index from before it led a later term. Among three servers, a follower may
 	// safely commit an entry before its leader does, because the two of them are a majority.
@@ -29,9 +29,9 @@ type olderTermTest struct {
 
 func (t *olderTermTest) play() {
 	key := fmt.Sprintf("z%t", t.replicated)
-	t.Ask(t.client, soon, "append", key+" a.")
+	t.Ask(t.client, stallTimeout, "append", key+" a.")
 
-	t.oldLeader = t.Elected(soon)
+	t.oldLeader = t.Elected(stallTimeout)
 	state := t.Server(t.oldLeader).Raft
 	t.oldTerm = state.Term
 	t.priorCommit = map[raft.ID]raft.Index{t.oldLeader: state.Commit}
@@ -40,20 +40,20 @@ func (t *olderTermTest) play() {
 
 	t.appendUncommitted(key + " b.")
 	t.endTerm()
-	t.Explain(t.explainUncommitted).Until(2*soon, "a new leader should commit what is in its log, though no client asks for anything", t.newLeaderHasCommitted)
+	t.Explain(t.explainUncommitted).Until(2*stallTimeout, "a new leader should commit what is in its log, though no client asks for anything", t.newLeaderHasCommitted)
 
 	t.DoAll("latency 1ms..10ms", "heal")
-	t.Answered(soon, t.client)
+	t.Answered(stallTimeout, t.client)
 }
 
-// appendUncommitted gives the old leader an entry that it cannot commit. operands are those of an Append.
+// appendUncommitted gives the old leader an entry that it cannot commit. operands holds the Append's key and value.
 func (t *olderTermTest) appendUncommitted(operands string) {
 	lastIndex := t.Server(t.oldLeader).Raft.Last()
 	t.Do("latency %v", olderTermRoundTrip/2)
 	if t.replicated {
 		t.Do("partition %v %v %s", t.oldLeader, t.client, Names(t.followers...))
 		for _, id := range t.followers {
-			t.Do("cut %v -> %v", id, t.oldLeader) // the old leader does not learn that they have the entry
+			t.Do("cut %v -> %v", id, t.oldLeader) // hide the acknowledgements from the old leader
 		}
 	} else {
 		t.Do("partition %v %v", t.oldLeader, t.client)
@@ -64,8 +64,8 @@ func (t *olderTermTest) appendUncommitted(operands string) {
 	t.Wait(olderTermRoundTrip)
 }
 
-// endTerm makes the followers start elections while every server is alone, so that nobody wins. It then connects
-// them to the old leader, which learns of their term. The client stays cut off, so no request adds an entry.
+// endTerm isolates every server and has the followers start elections that they can't win. It then reconnects them to
+// the old leader, which learns the new term. The client stays cut off, so that it can't add an entry.
 func (t *olderTermTest) endTerm() {
 	var groups []string
 	for _, id := range t.Others(t.oldLeader) {
@@ -78,8 +78,8 @@ func (t *olderTermTest) endTerm() {
 	t.Do("partition %v %s | %v", t.oldLeader, Names(t.followers...), t.client)
 }
 
-// newLeaderHasCommitted reports whether the leader of a later term has committed its whole log. It ends the
-// test if that leader raises its commit index to an entry of an earlier term.
+// newLeaderHasCommitted reports whether a leader in a later term has committed its whole log. It fails the test if that
+// leader advances its commit index to an entry from an earlier term.
 func (t *olderTermTest) newLeaderHasCommitted() bool {
 	for _, id := range t.Others() {
 		if state := &t.Server(id).Raft; state.Role != raft.Leader {

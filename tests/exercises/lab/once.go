@@ -10,22 +10,22 @@ import (
 	"raftarium/netsim/cluster/script"
 )
 
-// Once selects a single run of a test. A failure of it is neither reduced nor explained.
+// Once selects a single run for [Exercise.RunOnce]. Failures are neither reduced nor diagnosed.
 type Once struct {
 	Test string
 	Seed uint64
 	// Scenario, if set, is replayed up to Until instead of the test.
 	Scenario *script.Scenario
 	Until    time.Duration
-	// Marks, if set, receives a mark before and after each step, for package prints. No other test may
-	// then run in the process.
+	// Marks, if set, receives package prints' markers before and after each step. This uses a global hook, so no other
+	// test may run concurrently.
 	Marks io.Writer
 }
 
-// stepLabel returns the virtual time and the name of a machine. The star marks a probe.
+// stepLabel formats the virtual time and the machine's name. An asterisk marks a probe.
 func stepLabel(s *cluster.Session, machine string, probe bool) string {
 	var ms int64
-	if s != nil { // the machines start while the session is created
+	if s != nil { // machines start before cluster.Open returns the session
 		ms = s.Now().Duration().Milliseconds()
 	}
 	if probe {

@@ -2,31 +2,28 @@ package lab
 
 import "slices"
 
-// Options configure a run of an exercise.
+// Options controls which tests run, and how.
 type Options struct {
-	// Seeds are the seeds for every test. nil selects the default seeds, from 1 on. The test of [Hunt]
-	// runs only once, on the seeds from the largest of them on.
+	// Seeds overrides every test's default seeds, which count up from 1. The [Hunt] test keeps its usual number of
+	// consecutive seeds, starting at the largest of these.
 	Seeds []uint64
-	// Only contains the names of the tests to run. Empty means all. Skip contains the names of
-	// tests to omit.
+	// Only names the tests to run (all, if empty), and Skip names the tests to leave out.
 	Only, Skip []string
-	// Sources are the student's files. They are searched for causes of nondeterminism.
+	// Sources lists the student's files, which are searched for likely causes of a failure, such as nondeterminism.
 	Sources []string
 	// Whole disables the reduction of failing runs.
 	Whole bool
-	// UntilFailure makes [Exercise.Run] end after the first test that fails.
+	// UntilFailure makes [Exercise.Run] stop after the first failure.
 	UntilFailure bool
 }
 
-// runs reports whether the options select a test.
-func (o *Options) runs(name string) bool {
+func (o *Options) selects(name string) bool {
 	return !slices.Contains(o.Skip, name) && (len(o.Only) == 0 || slices.Contains(o.Only, name))
 }
 
-// FirstSeed returns the seed of the first run of a test.
+// FirstSeed returns the first seed that t runs on.
 func (o *Options) FirstSeed(t *Test) uint64 { return o.seeds(t)[0] }
 
-// seeds returns the seeds for a test.
 func (o *Options) seeds(t *Test) []uint64 {
 	first := uint64(1)
 	if len(o.Seeds) > 0 {
@@ -41,7 +38,7 @@ func (o *Options) seeds(t *Test) []uint64 {
 	}
 	list := make([]uint64, n)
 	for i := range list {
-		list[i] = max(first+uint64(i), 1) // 0 is no seed
+		list[i] = max(first+uint64(i), 1) // 0 isn't a valid seed
 	}
 	return list
 }

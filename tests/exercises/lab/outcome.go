@@ -7,36 +7,35 @@ import (
 	"raftarium/netsim/cluster/check"
 )
 
-// outcome is the end of a [Run]. The explanation of a failure works with it, and never with the Run itself.
+// outcome holds the final state of a [Run]. Failure reporting uses it instead of the Run itself.
 type outcome struct {
-	err error // nil if the test has passed
-	// session is nil if its configuration was refused. Only err is valid then.
+	err error // nil if the test passed
+	// session is nil if the configuration was rejected, in which case only err is valid.
 	session *cluster.Session
-	monitor *monitor // of session
+	monitor *monitor
 	code    cluster.Code
-	standIn string // the machine of the student that a failed run lacks, or "": see Test.Machine
+	standIn string // which machine was replaced in a failed run, or ""; see Test.Machine
 }
 
-// isDirected reports whether a listener of [Run.Tap] has found the failure.
+// isDirected reports whether a [Run.Tap] listener detected the failure.
 func (o *outcome) isDirected() bool { return errors.Is(o.err, o.monitor.fault) }
 
-// failureKind is the kind of a failure, without its time and its place.
+// failureKind classifies a failure regardless of when and where it happened, so that two can be compared.
 type failureKind struct {
-	property    check.Property // of a violation
-	expectation string         // of the test
+	property    check.Property // the violated property, if any
+	expectation string         // the test's unmet expectation, if any
 	directed    bool           // see Result.Directed
-	misdirected bool           // the run has stalled while a client does not ask the leader
+	misdirected bool           // the run stalled while a client wasn't contacting the leader
 }
 
-// failureKind returns the kind of the failure with which the run has ended.
 func (o *outcome) failureKind() failureKind {
 	kind := failureKind{directed: o.isDirected()}
 	stalled := false
 	if v := violationOf(o.err); v != nil {
 		kind.property = v.Property
 		stalled = v.Property == check.Progress
-	} else if l, ok := errors.AsType[*late](o.err); ok {
-		kind.expectation = l.what
+	} else if timeout, ok := errors.AsType[*timeoutError](o.err); ok {
+		kind.expectation = timeout.expected
 		stalled = true
 	} else if timed, ok := errors.AsType[*timedError](o.err); ok {
 		kind.expectation = timed.format

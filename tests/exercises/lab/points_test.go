@@ -95,7 +95,7 @@ func TestTheRuleLeavesOtherResultsAlone(t *testing.T) {
 func TestChecksWithoutProcessorTimeGiveNoGrade(t *testing.T) {
 	e := threeSteps()
 	_, err := e.Award(e.Unplayed("its reason"), Options{}, func(checks *Exercise, _ Options) ([]Result, error) {
-		s := supervisor{e: checks, results: map[string]Result{}}
+		s := supervisor{exercise: checks, results: map[string]Result{}}
 		s.leaveUngraded()
 		return []Result{s.results["check-a"], s.results["check-c"]}, nil
 	})

@@ -35,8 +35,7 @@ func PrintLine(w io.Writer, res *Result) {
 	fmt.Fprint(w, failure.Paragraph(w, fmt.Sprintf("%s  %2d/%-2d  ", mark, res.Points, res.Of), text))
 }
 
-// PrintNotRun names the tests that were not run because earlier ones have reached a limit. It writes nothing
-// if all have run.
+// PrintNotRun lists any tests that were skipped because earlier ones hit a limit.
 func PrintNotRun(w io.Writer, results []Result) {
 	var names []string
 	for i := range results {
@@ -50,7 +49,7 @@ func PrintNotRun(w io.Writer, results []Result) {
 	}
 }
 
-// Print writes a result for a list: its line, and below it the reason of a failure and its commands.
+// Print writes res as a list item: a summary line, followed for a failure by its reason and commands.
 func Print(w io.Writer, res *Result) {
 	PrintLine(w, res)
 	if res.Passed || res.BlockedBy != "" {
@@ -62,7 +61,7 @@ func Print(w io.Writer, res *Result) {
 		report.Title = fmt.Sprintf("seed %d", res.Seed)
 	}
 	if res.report != nil && len(res.report.Facts) > 0 {
-		report = res.report.with(res.report.Passages)
+		report = res.report.withPassages(res.report.Passages)
 		report.Indent = len(indent)
 	}
 	if res.Small != "" {
@@ -77,27 +76,27 @@ func Print(w io.Writer, res *Result) {
 	}
 }
 
-// PrintReport writes the report of a failure on one screen: its logs, its decisive events and its
-// commands. It leaves room for the sum of the points after it.
+// PrintReport writes a one-screen failure report with the logs, the key events and the commands. It leaves space below
+// for the total score.
 func PrintReport(w io.Writer, res *Result) { PrintReportBelow(w, res, 0) }
 
-// PrintReportBelow is like [PrintReport], and also leaves room for some rows above the report.
+// PrintReportBelow is like [PrintReport], but also reserves the given number of rows above the report.
 func PrintReportBelow(w io.Writer, res *Result, rows int) {
-	report := res.wholeReport()
+	report := res.fullReport()
 	report.Closing += rows
 	fmt.Fprint(w, res.pictureLines()+report.Format(w))
 }
 
-// ReportForms returns the text that [PrintReport] would write to a destination, and then ever shorter forms of
-// it. These lack the command that explains the run, and more and more of the evidence.
+// ReportForms returns what [PrintReport] would write to destination, followed by progressively shorter versions that
+// drop the explain command and more and more of the evidence.
 func ReportForms(destination io.Writer, res *Result) []string {
 	const screenRows = 24
-	report := res.wholeReport()
+	report := res.fullReport()
 	forms := []string{res.pictureLines() + report.Format(destination)}
 
 	if len(report.Facts) > 0 {
-		for dropped := range res.report.Passages { // the oldest first
-			shorter := res.report.with(res.report.Passages[dropped+1:])
+		for dropped := range res.report.Passages { // drop the oldest first
+			shorter := res.report.withPassages(res.report.Passages[dropped+1:])
 			forms = append(forms, shorter.Format(destination))
 		}
 		return forms
@@ -110,28 +109,28 @@ func ReportForms(destination io.Writer, res *Result) []string {
 	return slices.Compact(forms)
 }
 
-// Details returns the report of a failure as [PrintReport] writes it to a file, but without its commands. It returns
-// "" if the report would say no more than Reason.
+// Details returns the failure report as [PrintReport] would write it to a file, minus the commands. It returns "" if
+// the report adds nothing to Reason.
 func (res *Result) Details() string {
 	if res.report == nil || (len(res.report.Facts) == 0 && res.report.Evidence == "") {
 		return ""
 	}
-	report := res.report.with(res.report.Passages)
+	report := res.report.withPassages(res.report.Passages)
 	return strings.Trim(report.Format(nil), "\n")
 }
 
-// wholeReport returns the report of a failure with its commands. It leaves room for the sum of the points.
-func (res *Result) wholeReport() failure.Report {
+// fullReport returns the failure report, including commands, with space reserved for the total score.
+func (res *Result) fullReport() failure.Report {
 	report := res.bareReport()
 	if res.report != nil {
-		report = res.report.with(res.report.Passages)
+		report = res.report.withPassages(res.report.Passages)
 	}
 	report.Closing = 2
 	res.addCommands(&report)
 	return report
 }
 
-// bareReport returns the report of a failure without a run.
+// bareReport returns a report with just the test's name, seed and reason.
 func (res *Result) bareReport() failure.Report {
 	report := failure.Report{Title: "FAIL " + res.Name, Text: res.Reason}
 	if res.Seed != 0 {
@@ -140,15 +139,15 @@ func (res *Result) bareReport() failure.Report {
 	return report
 }
 
-// addCommands adds the commands and the link of a failure to its report.
+// addCommands adds the failure's commands and link to report.
 func (res *Result) addCommands(report *failure.Report) {
-	report.Open, report.Explain, report.Captured = res.Replay, res.told(), nil
+	report.Open, report.Explain, report.Captured = res.Replay, res.explainCommand(), nil
 	if offer := res.Offer(); offer != "" {
 		report.Captured = append(report.Captured, offer)
 	}
 }
 
-// pictureLines names the files with the pictures of a failure.
+// pictureLines lists the failure's image files.
 func (res *Result) pictureLines() (lines string) {
 	for file := range strings.Lines(res.Drawn) {
 		lines += "picture: " + strings.TrimSpace(file) + "\n"
@@ -156,26 +155,27 @@ func (res *Result) pictureLines() (lines string) {
 	return lines
 }
 
-// replayParts returns the program and the file in Replay. Both are "" if it has another form.
+// replayParts splits Replay into the program and the scenario file. Both are empty if Replay isn't in the expected
+// format.
 func (res *Result) replayParts() (program, file string) {
 	shown, ok := strings.CutSuffix(res.Replay, " --at "+res.At)
 	if !ok {
 		return "", ""
 	}
 	if program, file, ok = cutLast(shown, " '"); ok && strings.HasSuffix(file, "'") {
-		return program, "'" + file // a name in quotes may contain spaces
+		return program, "'" + file // a quoted name may contain spaces
 	}
 	program, file, _ = cutLast(shown, " ")
 	return program, file
 }
 
-// Program returns the command that starts the student's program, or "" without a Replay.
+// Program returns the command that starts the student's program, or "" if Replay is unset.
 func (res *Result) Program() string {
 	program, _ := res.replayParts()
 	return program
 }
 
-// Offer returns the line of a report with the link to the failure, or "" if there is no link.
+// Offer returns the report line that links to the failure, or "" if there is no link.
 func (res *Result) Offer() string {
 	if res.Link == "" || res.Program() == "" {
 		return ""
@@ -183,8 +183,8 @@ func (res *Result) Offer() string {
 	return failure.Offer(res.Program(), res.Link)
 }
 
-// told returns the command that shows the causes of the failure, "" if there is none.
-func (res *Result) told() string {
+// explainCommand returns the command that explains the failure, or "".
+func (res *Result) explainCommand() string {
 	program, file := res.replayParts()
 	if file == "" {
 		return ""

@@ -10,36 +10,37 @@ import (
 	"raftarium/raft"
 )
 
-// sampleInterval is the virtual time between two looks at the servers' state.
+// sampleInterval is how often the servers' state is sampled, in virtual time.
 const sampleInterval = 200 * time.Millisecond
 
-// progress notices when a new leader appears, or a server that is behind takes a step to catch up. Package
-// catchup defines the steps. One wait of a test may span many commits, so its goal moves on: it is the last entry
-// that some log had two samples ago.
+// progress tracks when the cluster last made progress: a new leader appeared, or a lagging server took a catch-up step,
+// as defined by package catchup. A single wait may span many commits, so the catch-up target moves: it's the highest
+// index in any log two samples ago.
 type progress struct {
-	at   netsim.Time // of the last step
-	term raft.Term   // of the newest leader
-	// followers comes from the messages, because a student's Inspect need not report st.Peers.
+	at   netsim.Time // time of the latest progress
+	term raft.Term   // the newest leader's term
+	// followers is derived from messages, because a student's Inspect need not report st.Peers.
 	followers [script.MaxServers + 1]replication
 
 	sampledAt netsim.Time
-	// newest is the end of the longest log in the last sample, and old that in the sample before.
-	newest, old     raft.Index
-	commit, applied [script.MaxServers + 1]raft.Index
-	view            cluster.View
+	// nextTarget is the highest log index in the latest sample, and target is the highest in the sample before.
+	nextTarget, target raft.Index
+	commit, applied    [script.MaxServers + 1]raft.Index
+	view               cluster.View
 }
 
-// replication has the latest messages between the newest leader and a follower.
+// replication summarises the latest exchange between the newest leader and a follower.
 type replication struct {
-	reachedAt netsim.Time // arrival of the last AppendEntries, or 0
-	prevIndex raft.Index  // of that AppendEntries
+	reachedAt netsim.Time // when the last AppendEntries arrived, or 0
+	prevIndex raft.Index  // that message's PrevIndex
 
-	refuses bool // the last reply is a refusal
+	refuses bool // the last reply was a rejection
 	steps   catchup.Tracker
 }
 
-// act records an action. After a fault, a correct leader may have to repeat the steps of a repair.
-func (p *progress) act(a script.Action) {
+// recordAction treats any action but a client operation as a fault, after which a correct leader may have to redo part
+// of a log repair.
+func (p *progress) recordAction(a script.Action) {
 	if _, isOperation := a.(script.Do); isOperation {
 		return
 	}
@@ -67,21 +68,21 @@ func (p *progress) deliver(rec *netsim.Record) {
 			p.record(f.steps.Reply(m), rec.At)
 		}
 	case *raft.InstallSnapshotReply:
-		if m.Term >= p.term { // a leader may begin its term with a chunk
+		if m.Term >= p.term { // a leader's first message may be a snapshot chunk
 			p.record(p.followers[rec.Peer].steps.ChunkReply(m), rec.At)
 		}
 	}
 }
 
-// record notes the time of a step that extends the waits.
+// record updates p.at if step counts as progress.
 func (p *progress) record(step catchup.Step, now netsim.Time) {
-	wait := catchup.Wait{Goal: p.old, Graded: true}
+	wait := catchup.Wait{Goal: p.target, Graded: true}
 	if wait.Counts(step) {
 		p.at = now
 	}
 }
 
-// sample looks for old entries that were committed or applied, if the last look is long enough ago.
+// sample checks whether commit or applied indexes have advanced towards the target, at most once per sampleInterval.
 func (p *progress) sample(s *cluster.Session) {
 	if s.Now().Sub(p.sampledAt) < sampleInterval {
 		return
@@ -93,12 +94,12 @@ func (p *progress) sample(s *cluster.Session) {
 	for i := range p.view.Servers {
 		server := &p.view.Servers[i]
 		id := server.ID
-		p.record(catchup.Apply(p.commit[id], server.Raft.Commit), s.Now()) // the service may apply them later
+		p.record(catchup.Apply(p.commit[id], server.Raft.Commit), s.Now()) // commits count too, as the service may apply them later
 		p.record(catchup.Apply(p.applied[id], server.KV.Applied), s.Now())
 		p.commit[id] = server.Raft.Commit
 		p.applied[id] = server.KV.Applied
 		longest = max(longest, server.Raft.Last())
 	}
-	p.old = p.newest
-	p.newest = longest
+	p.target = p.nextTarget
+	p.nextTarget = longest
 }

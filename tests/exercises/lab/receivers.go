@@ -9,7 +9,8 @@ import (
 	"strings"
 )
 
-// valueReceivers describes the methods that change only a copy of their machine, or returns "".
+// valueReceivers describes up to three machine methods that lose their changes because of a value receiver, or returns
+// "".
 func valueReceivers(sources []string) string {
 	set, files := parseFiles(sources)
 	var found []string
@@ -28,24 +29,22 @@ func valueReceivers(sources []string) string {
 	if text == "" {
 		return ""
 	}
-	return "t" + text[1:] // a reason continues its title
+	return "t" + text[1:] // lower case, because the reason continues the report's title
 }
 
-// machineType is a struct with a method Step.
+// machineType is a type with a Step method.
 type machineType struct {
 	name    string
-	fields  map[string]ast.Expr // the type of each field
+	fields  map[string]ast.Expr // field types by name
 	methods []method
 }
 
-// method is a method of a machine.
 type method struct {
 	*ast.FuncDecl
-	receiver  string // the name of the variable
+	receiver  string // the receiver variable's name
 	byPointer bool
 }
 
-// machineTypes returns the types of the machines in some files.
 func machineTypes(files []*ast.File) (machines []*machineType) {
 	methodsOf := map[string][]method{}
 	var structs []*machineType
@@ -72,7 +71,8 @@ func machineTypes(files []*ast.File) (machines []*machineType) {
 	return machines
 }
 
-// asMethod returns the type of a function's receiver. ok is false if the function cannot use a receiver.
+// asMethod returns fn as a method, with its receiver's type name. ok is false unless fn has a body and a named
+// receiver.
 func asMethod(fn *ast.FuncDecl) (typeName string, m method, ok bool) {
 	if fn.Body == nil || fn.Recv == nil || len(fn.Recv.List) == 0 || len(fn.Recv.List[0].Names) == 0 {
 		return "", method{}, false
@@ -106,14 +106,14 @@ func (t *machineType) method(name string) *method {
 	return &t.methods[i]
 }
 
-// losesChanges reports whether a method changes its copy of the machine by mistake. The methods that must not
-// change the machine may use their copy, and so may a method that returns it.
+// losesChanges reports whether m mistakenly mutates a value receiver. Methods that must leave the machine unchanged are
+// exempt, as are methods that return the copy.
 func (m *method) losesChanges(t *machineType) bool {
 	mayUseCopy := slices.Contains([]string{"Clone", "Inspect", "AppendState"}, m.Name.Name) || m.returnsReceiver()
-	return !m.byPointer && !mayUseCopy && m.changes(t, map[string]bool{})
+	return !m.byPointer && !mayUseCopy && m.mutates(t, map[string]bool{})
 }
 
-// returnsReceiver reports whether a method returns its receiver, or its address.
+// returnsReceiver reports whether m returns its receiver or a pointer to it.
 func (m *method) returnsReceiver() bool {
 	isReceiver := func(e ast.Expr) bool {
 		if address, ok := e.(*ast.UnaryExpr); ok && address.Op == token.AND {
@@ -127,9 +127,9 @@ func (m *method) returnsReceiver() bool {
 	})
 }
 
-// changes reports whether a method assigns to a field of its receiver, also through methods with a pointer
-// receiver. visited has the methods on the way.
-func (m *method) changes(t *machineType, visited map[string]bool) bool {
+// mutates reports whether m assigns to a field of its receiver, directly or through pointer-receiver methods. visited
+// guards against cycles.
+func (m *method) mutates(t *machineType, visited map[string]bool) bool {
 	visited[m.Name.Name] = true
 	isField := func(e ast.Expr) bool { return m.isField(t, e) }
 	return m.contains(func(n ast.Node) bool {
@@ -141,14 +141,14 @@ func (m *method) changes(t *machineType, visited map[string]bool) bool {
 		case *ast.SelectorExpr:
 			called := t.method(n.Sel.Name)
 			onReceiver := m.isReceiver(n.X) && called != nil && called.byPointer
-			return onReceiver && !visited[n.Sel.Name] && called.changes(t, visited)
+			return onReceiver && !visited[n.Sel.Name] && called.mutates(t, visited)
 		}
 		return false
 	})
 }
 
-// isField reports whether an expression is memory of the receiver itself, such as n.term or n.state.Vote. An
-// element of a map or a slice, and a field behind a pointer, are shared with the original.
+// isField reports whether e is stored in the receiver itself, like n.term or n.state.Vote. Map and slice elements and
+// fields behind a pointer don't count, since they're shared with the original.
 func (m *method) isField(t *machineType, e ast.Expr) bool {
 	selector, ok := e.(*ast.SelectorExpr)
 	if !ok {
@@ -171,7 +171,7 @@ func (m *method) isReceiver(e ast.Expr) bool {
 	return ok && name.Name == m.receiver
 }
 
-// contains reports whether the body of a method has a wanted node.
+// contains reports whether any node in m's body satisfies wanted.
 func (m *method) contains(wanted func(ast.Node) bool) bool {
 	for n := range ast.Preorder(m.Body) {
 		if wanted(n) {

@@ -8,14 +8,14 @@ import (
 	"raftarium/netsim/cluster/script"
 )
 
-// replay is a session that follows a scenario instead of a test. It shares no state with the run that it repeats.
+// replay is a session driven by a scenario rather than a test. It shares no state with the original run.
 type replay struct {
 	waiter
 	scenario *script.Scenario
-	view     cluster.View // the result of see
+	view     cluster.View // buffer reused by see
 }
 
-// openReplay returns a replay that has not begun.
+// openReplay returns a replay positioned at the start of sc.
 func openReplay(code cluster.Code, rules rules, sc *script.Scenario) (*replay, error) {
 	m := &monitor{rules: rules}
 	session, err := cluster.Open(code, sc, sessionOptions(m.observe))
@@ -25,13 +25,13 @@ func openReplay(code cluster.Code, rules rules, sc *script.Scenario) (*replay, e
 	return &replay{waiter: waiter{session, m}, scenario: sc}, nil
 }
 
-// see returns a view of the replay. It is valid until the replay continues.
+// see returns a view that is valid until the replay advances.
 func (r *replay) see() *cluster.View {
 	r.session.View(&r.view)
 	return &r.view
 }
 
-// play plays the scenario for a duration, and ends the replay there. It returns the first failure that counts.
+// play advances the replay by d and runs the final checks. It returns the first failure that counts.
 func (r *replay) play(d time.Duration) error {
 	if err := r.advance(d); err != nil {
 		return err
@@ -42,14 +42,14 @@ func (r *replay) play(d time.Duration) error {
 // firstViolation plays the whole scenario, and returns the first violation that counts, or nil.
 func (r *replay) firstViolation() *violation { return violationOf(r.play(r.scenario.Config.For)) }
 
-// stillLate plays the scenario, and waits after its last step with the time limit of l. It reports whether the
-// goal of l is missed again, and when.
-func (r *replay) stillLate(l *late) (at netsim.Time, ok bool) {
+// timesOutAgain plays the scenario to its last action, then waits for timeout's goal with the same time limit. It
+// reports whether the goal is missed again, and when.
+func (r *replay) timesOutAgain(timeout *timeoutError) (at netsim.Time, ok bool) {
 	start, end := netsim.Time(0), netsim.Time(r.scenario.Config.For)
 	if steps := r.scenario.Steps; len(steps) > 0 {
 		start = steps[len(steps)-1].At
 	}
-	if start.Add(l.within) > end || r.advance(start.Duration()) != nil {
+	if start.Add(timeout.within) > end || r.advance(start.Duration()) != nil {
 		return 0, false
 	}
 
@@ -57,9 +57,9 @@ func (r *replay) stillLate(l *late) (at netsim.Time, ok bool) {
 	for since := start; ; {
 		now := r.session.Now()
 		switch {
-		case l.goal.instead(r.session, see) == "":
+		case timeout.goal.unmet(r.session, see) == "":
 			since = now.Add(pollInterval)
-		case now >= r.deadline(since, l.within):
+		case now >= r.deadline(since, timeout.within):
 			return now, true
 		}
 		if now >= end || r.advance(min(pollInterval, end.Sub(now))) != nil {

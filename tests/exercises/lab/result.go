@@ -11,77 +11,73 @@ import (
 	"raftarium/web/link"
 )
 
-// Result is the result of a test.
+// Result holds a test's score and the details of any failure.
 type Result struct {
 	Name    string `json:"name"`
 	What    string `json:"what"`
 	Section string `json:"section,omitempty"`
-	// Points is the number of points. A failed test has only its Credit, and those of a [Finding].
+	// Points is the score, out of Of. A failed test earns only its Credit and any points from a [Finding].
 	Points int  `json:"points"`
 	Of     int  `json:"of"`
 	Passed bool `json:"passed"`
-	// Credit is the part of Points that a failed test gets for the checks of the steps.
+	// Credit is the part of Points awarded to a failed test as partial credit; see [Exercise.Award].
 	Credit int `json:"credit,omitempty"`
-	// BlockedBy is the name of another failed test, if this one fails only for that reason.
+	// BlockedBy names another test if its failure is the only reason this one failed.
 	BlockedBy string `json:"-"`
-	// Reason is the reason of a failure, as a sentence.
+	// Reason explains why the test failed.
 	Reason string `json:"reason,omitempty"`
-	// Property is the violated guarantee. It is "" if only the test itself detects the failure.
+	// Property is the violated guarantee, or "" if the failure isn't a violation.
 	Property check.Property `json:"property,omitempty"`
-	// Directed reports that the test saw a single step break a rule, and not only a later consequence.
+	// Directed is set if the test caught the very step that broke a rule, rather than a later consequence.
 	Directed bool `json:"directed,omitempty"`
-	// Limit is "time" or "memory" if that limit has cost the points, and otherwise "".
+	// Limit is "time" or "memory" if that limit caused the failure, and "" otherwise.
 	Limit string `json:"limit,omitempty"`
 	// SlowPrints reports that the code was printing or formatting text when it reached the time limit.
 	SlowPrints bool `json:"slow_prints,omitempty"`
-	// Seed is the lowest seed with a failure.
+	// Seed is the first seed that failed.
 	Seed uint64 `json:"seed,omitempty"`
 	// Replay is the command that shows the failure in the visualizer.
 	Replay string `json:"replay,omitempty"`
-	// Scenario is the failing run. It is reduced as far as possible in a short time, or complete if
-	// only the test itself can detect the failure. A comment in it has the message of the test. At is
-	// the time of the failure, as a value for --at.
+	// Scenario is the failing run, with the test's message in a comment. It's reduced as far as a short search allows,
+	// or left whole if only the test itself can detect the failure. At is the time of the failure, formatted for --at.
 	Scenario string `json:"scenario,omitempty"`
 	At       string `json:"at,omitempty"`
-	// Violation is the number of the failure among the violations of Scenario, from 1. It is 0 if
-	// only the test detects the failure.
+	// Violation is the failure's 1-based position among Scenario's violations, or 0 if only the test detects it.
 	Violation int `json:"violation,omitempty"`
-	// Link opens the failure in the page of the student's program. It is "" if it would be too long.
+	// Link opens the failure on the page that the student's program serves. It's empty if it would be too long.
 	Link string `json:"link,omitempty"`
-	// Small describes the failure in the reduced scenario if its time or its servers differ from
-	// those in Reason. Otherwise it is "".
+	// Small describes the failure in the reduced scenario, if its time or servers differ from those in Reason.
 	Small string `json:"small,omitempty"`
-	// Pictures shows the violation, in a program with the build tag pictures.
+	// Pictures holds figures of the violation, if the program was built with the pictures tag.
 	Pictures failure.Pictures `json:"pictures,omitzero"`
-	// Drawn names the files of the pictures, one on each line.
+	// Drawn lists the files that Pictures was saved to, one per line.
 	Drawn string `json:"-"`
-	// NotGraded equals Of if the test could not be graded, and is otherwise 0. These points are neither
-	// reached nor lost.
+	// NotGraded equals Of if the test couldn't be graded, and 0 otherwise. These points are neither earned nor lost.
 	NotGraded int `json:"not_graded,omitempty"`
 
-	report  *details // nil if Reason says all
-	notRun  bool     // the supervisor has abandoned the exercise before this test
-	starved bool     // it has got too little processor time; for a check, NotGraded cannot say that
+	report  *details // nil if there's nothing to add to Reason
+	notRun  bool     // the supervisor gave up before reaching this test
+	starved bool     // got too little CPU time; NotGraded can't express this for a zero-point check
 }
 
-// details is the report of a failure without its commands. A worker sends it to its supervisor.
+// details is a failure report without its commands, as sent from worker to supervisor.
 type details struct {
 	failure.Report
-	// Passages has the last turns of the machine that the facts are about.
+	// Passages shows the failing machine's last turns.
 	Passages []passage
 	// RuleExercise and RuleStep are the results of [Result.RuleStep].
 	RuleExercise, RuleStep int
 }
 
-// with returns the report with some of the passages below its facts.
-func (d *details) with(passages []passage) failure.Report {
+// withPassages returns the report with passages appended to its facts.
+func (d *details) withPassages(passages []passage) failure.Report {
 	report := d.Report
 	report.Facts = slices.Concat(report.Facts, slices.Concat(passages...))
 	return report
 }
 
-// RuleStep returns the exercise and the step that teach the broken rule, for a test that checks the rules of several
-// steps. It returns zeros if the failure names no step.
+// RuleStep returns the exercise and step that teach the broken rule, for tests that cover several steps. It returns
+// zeros if the failure doesn't name a step.
 func (res *Result) RuleStep() (exercise, step int) {
 	if res.report == nil {
 		return 0, 0
@@ -89,7 +85,7 @@ func (res *Result) RuleStep() (exercise, step int) {
 	return res.report.RuleExercise, res.report.RuleStep
 }
 
-// addFinding gives a result the points of a finding, and its run if it has one.
+// addFinding copies f's points, and its scenario if any, into res.
 func (res *Result) addFinding(f *Finding) {
 	res.Points = f.Points
 	res.Seed = 0
@@ -107,13 +103,13 @@ func (res *Result) addFinding(f *Finding) {
 	res.Link = failure.Link(link.Start{Scenario: res.Scenario, At: at})
 }
 
-// Finding is an error of a test that judges something other than its own run. It may still give
-// some points, and may have its own scenario.
+// Finding is the error returned by a test that grades something other than its own run. It can award partial points and
+// supply its own scenario.
 type Finding struct {
-	Points   int // fewer than the points of the test
+	Points   int // less than the test's maximum
 	Reason   string
-	Scenario *script.Scenario // nil for none
-	At       string           // the time of the failure, as a value for --at
+	Scenario *script.Scenario // optional
+	At       string           // time of the failure, formatted for --at
 }
 
 // Error returns the reason.

@@ -10,34 +10,33 @@ import (
 	"raftarium/tests/internal/driver"
 )
 
-// rules are the terms on which an exercise judges a session. A run and the replays of its failure share the
-// list, so nothing may write to its elements.
+// rules determines how an exercise checks a session. A run and its replays share the judged slice, so its elements must
+// not be modified.
 type rules struct {
 	judged            []check.Property // the properties whose violation costs points
 	waitsForProgress  bool             // see Listed
 	skipsFinalVerdict bool
 }
 
-// rulesOf returns the rules for the tests of an exercise.
 func rulesOf(e *Exercise) rules {
 	return rules{
 		judged:           append(slices.Clone(e.Judged), check.Contract),
 		waitsForProgress: e.waitsForProgress,
-		// Answers about seeded bugs do not depend on the run, for which a handout may have no Raft.
+		// Answers about seeded bugs don't depend on the run, and a handout may not even include a Raft for it.
 		skipsFinalVerdict: syllabus.Named(e.Name).Kind == syllabus.Bugs,
 	}
 }
 
-// counts reports whether the violation of a property costs points.
+// counts reports whether violating p costs points.
 func (r rules) counts(p check.Property) bool { return slices.Contains(r.judged, p) }
 
-// safetyOnly returns the rules without the property of progress.
+// safetyOnly returns a copy of r that ignores progress violations.
 func (r rules) safetyOnly() rules {
 	r.judged = slices.DeleteFunc(slices.Clone(r.judged), func(p check.Property) bool { return p == check.Progress })
 	return r
 }
 
-// pauseAllowance returns the time by which long pauses of the clients extend a wait of length d.
+// pauseAllowance returns the extra time that a wait of length d allows for long client pauses.
 func (r rules) pauseAllowance(s *cluster.Session, d time.Duration) time.Duration {
 	if !r.waitsForProgress {
 		return 0

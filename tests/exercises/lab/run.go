@@ -19,28 +19,28 @@ import (
 type Run struct {
 	*cluster.Session
 	Code cluster.Code // the code under test
-	Tap  spy.Tap      // reports the steps of the machines to the test
+	Tap  spy.Tap      // lets the test observe the machines' steps
 
-	// A test may continue in another session: see T.Scripted and Hunt. All state that must then start afresh
-	// belongs in the monitor. The other fields last for the whole test.
+	// A test may switch sessions (see T.Scripted and Hunt). Any state that must be reset at that point belongs in
+	// monitor. The other fields last for the whole test.
 	monitor monitor
 
 	exercise *Exercise
 	ledger   ledger
-	messages int          // the number of deliveries between servers
-	view     cluster.View // the result of See
+	messages int          // server-to-server deliveries so far
+	view     cluster.View // buffer reused by See
 
-	collectsPrints bool // the run is made only for its prints: see Once.Marks
-	isFurtherSeed  bool // the test has passed on another seed
+	collectsPrints bool // the run only serves to capture printed output; see Once.Marks
+	isFurtherSeed  bool // the test already passed on an earlier seed
 }
 
-// newRun creates the run of a test.
 func newRun(e *Exercise, t *Test, code cluster.Code, seed uint64) (*Run, error) {
 	cfg := driver.Config(3, seed)
 	if t.Config != nil {
 		t.Config(&cfg)
 	}
-	if code.Judged == nil { // with a list, the cluster omits the check of the last configuration, which must cost no points
+	// An explicit list disables the cluster's final configuration check, which must not cost points.
+	if code.Judged == nil {
 		code.Judged = check.Properties()
 	}
 	r := &Run{Code: code, exercise: e}
@@ -50,16 +50,16 @@ func newRun(e *Exercise, t *Test, code cluster.Code, seed uint64) (*Run, error) 
 	return r, r.startCluster(cfg, rulesOf(e))
 }
 
-// startCluster gives the run a new session whose machines report to r.Tap. After an error, it has no session.
+// startCluster opens a new session whose machines report to r.Tap. On error, r.Session is nil.
 func (r *Run) startCluster(cfg script.Config, rules rules) (err error) {
-	r.Session = nil // prints at the start of the new machines get the time 0
+	r.Session = nil // so that the new machines' start-up output is labelled time 0
 	r.monitor = monitor{rules: rules}
 	code := r.Tap.Around(r.Code, func(err error) { r.monitor.recordFault(r.Wrong("%w", err)) })
 	r.Session, err = cluster.Open(code, &script.Scenario{Config: cfg}, sessionOptions(r.observe))
 	return err
 }
 
-// playScenario continues the test in a new session, which plays a scenario to its end without r.Tap.
+// playScenario switches to a new session and plays sc to the end, bypassing r.Tap.
 func (r *Run) playScenario(code cluster.Code, sc *script.Scenario) error {
 	session, err := cluster.Open(code, sc, cluster.Options{Trace: -1, Observe: r.observe})
 	if err != nil {
@@ -70,7 +70,6 @@ func (r *Run) playScenario(code cluster.Code, sc *script.Scenario) error {
 	return r.Wait(sc.Config.For)
 }
 
-// observe receives each event of the session.
 func (r *Run) observe(rec *netsim.Record) {
 	r.monitor.observe(rec)
 	if rec.Kind == netsim.Delivery && betweenServers(rec) {
@@ -78,20 +77,18 @@ func (r *Run) observe(rec *netsim.Record) {
 	}
 }
 
-// End computes the final verdict and returns an error for a violation of a property that the
-// exercise checks.
+// End runs the final checks, and returns an error if a property that the exercise checks was violated.
 func (r *Run) End() error { return r.monitor.checkFinal(r.Session) }
 
 // Queries
 
-// See returns a view of the run. It is valid until the run continues.
+// See returns a view that is valid until the run advances.
 func (r *Run) See() *cluster.View {
 	r.View(&r.view)
 	return &r.view
 }
 
-// Server returns the present state of a server. A server that does not exist is returned as a
-// crashed one.
+// Server returns a server's current state. A nonexistent server appears to be down.
 func (r *Run) Server(id raft.ID) *cluster.ServerView { return serverIn(r.See(), id) }
 
 // Leader returns the leader with the highest term, or raft.None.
@@ -103,7 +100,7 @@ func (r *Run) Others(but ...raft.ID) []raft.ID { return serversExcept(r.See(), b
 // Value returns the value of a key on a server.
 func (r *Run) Value(id raft.ID, key string) string { return valueOn(r.Server(id), key) }
 
-// Busy returns the clients that wait for a reply. Without arguments it checks all clients.
+// Busy returns which of the given clients (by default, all) are waiting for a reply.
 func (r *Run) Busy(clients ...kv.ClientID) (busy []kv.ClientID) {
 	if len(clients) == 0 {
 		clients = clientsIn(r.See())
@@ -117,12 +114,11 @@ func (r *Run) Words() int { return r.messages }
 // Counts reports whether the exercise checks a property.
 func (r *Run) Counts(p check.Property) bool { return r.monitor.rules.counts(p) }
 
-// Owed returns an error if a node has not answered a proposal that it should have answered by now.
-// The test must have a [Test.Ledger].
+// Owed returns an error if a node's answer to a proposal is overdue or gave the wrong index. It requires [Test.Ledger].
 func (r *Run) Owed() error { return r.ledger.overdue() }
 
-// Draw returns a pseudo-random number below n. It depends only on the seed of the run and on what,
-// which identifies its purpose.
+// Draw returns a pseudo-random number in [0, n). It depends only on the run's seed and the what values, which identify
+// the draw's purpose.
 func (r *Run) Draw(n int, what ...uint64) int {
 	u := r.Config().Seed
 	for _, w := range what {
@@ -152,8 +148,7 @@ func (r *Run) DoAll(lines ...string) error {
 	return nil
 }
 
-// Timeout fires the election timers of servers. Servers that are up and are not leaders must have
-// one.
+// Timeout fires the given servers' election timers. It fails if one of them is up but has no election timer running.
 func (r *Run) Timeout(ids ...raft.ID) error {
 	for _, id := range ids {
 		if s := r.Server(id); s.Up && !s.Election.Running {
@@ -170,20 +165,18 @@ func (r *Run) waiter() waiter { return waiter{r.Session, &r.monitor} }
 // Wait advances the run by d.
 func (r *Run) Wait(d time.Duration) error { return r.waiter().advance(d) }
 
-// Until advances the run until ok returns true, but at most for d, unless progress extends the wait (see
-// [Listed]). what describes the expected state: "a leader should be elected".
+// Until advances the run until ok returns true. It times out after d, unless progress extends the wait (see [Listed]).
+// what describes the expected state, as in "a leader should be elected".
 func (r *Run) Until(d time.Duration, what string, ok func() bool) error {
-	return r.withRoles(r.Wants(d, what, described(ok)))
+	return r.withRoles(r.Wants(d, what, describeUnmet(ok)))
 }
 
-// Wants is like Until, but instead describes the actual state. It returns "" if the condition is
-// true.
+// Wants is like Until, but its callback describes the actual state, or returns "" once the condition holds.
 func (r *Run) Wants(d time.Duration, what string, instead func() string) error {
 	return r.waiter().await(d, what, instead)
 }
 
-// Always advances the run by d and checks the condition all the time. It adds the time to the error
-// of ok.
+// Always advances the run by d, polling ok throughout. It stops at ok's first error and returns it with a timestamp.
 func (r *Run) Always(d time.Duration, ok func() error) error {
 	var fault error
 	err := r.waiter().poll(d, pollInterval, func() bool {
@@ -196,23 +189,23 @@ func (r *Run) Always(d time.Duration, ok func() error) error {
 	return err
 }
 
-// reach is like Wants, but its failure can be reduced to a smaller run.
-func (r *Run) reach(d time.Duration, g *goal) error {
+// awaitGoal is like Wants, but allows a failing run to be reduced.
+func (r *Run) awaitGoal(d time.Duration, g *goal) error {
 	see := r.See
-	err := r.Wants(d, g.what, func() string { return g.instead(r.Session, see) })
-	// A run that makes progress up to the limit of a wait is too long for a reduction.
-	if l, ok := err.(*late); ok && !r.monitor.makesProgress(r.Now()) {
-		l.goal = g
+	err := r.Wants(d, g.what, func() string { return g.unmet(r.Session, see) })
+	// A run that was still making progress when the wait expired is too long to reduce.
+	if timeout, ok := err.(*timeoutError); ok && !r.monitor.makesProgress(r.Now()) {
+		timeout.goal = g
 	}
 	return err
 }
 
 // Elected waits for a leader that a majority of the servers follow in its term, and returns it.
 func (r *Run) Elected(within time.Duration) (leader raft.ID, err error) {
-	if err := r.reach(within, leaderElected()); err != nil {
+	if err := r.awaitGoal(within, leaderElected()); err != nil {
 		return raft.None, withElectionHint(r.withRoles(err), r.See(), r.monitor.rules)
 	}
-	return followedLeader(&r.view), nil // the view that has met the goal
+	return followedLeader(&r.view), nil // r.view is still the view that met the goal
 }
 
 // Another waits for a leader other than before.
@@ -224,29 +217,28 @@ func (r *Run) Another(within time.Duration, before raft.ID) (leader raft.ID, err
 	return leader, err
 }
 
-// Answered waits until the given clients, or all, have their replies.
+// Answered waits until the given clients (by default, all) have received their replies.
 func (r *Run) Answered(within time.Duration, clients ...kv.ClientID) error {
-	return r.Stands(r.reach(within, clientsAnswered(clients)))
+	return r.Stands(r.awaitGoal(within, clientsAnswered(clients)))
 }
 
-// Everywhere waits until the given servers, or all, have the given value for a key.
+// Everywhere waits until key holds value on the given servers (by default, all).
 func (r *Run) Everywhere(within time.Duration, key, value string, servers ...raft.ID) error {
 	if len(servers) == 0 {
 		servers = r.Others()
 	}
-	return r.Stands(r.reach(within, valueStored(key, value, servers)))
+	return r.Stands(r.awaitGoal(within, valueStored(key, value, servers)))
 }
 
-// Alike waits until all servers have applied the same entries and have the same keys, and until no
-// request is waiting.
+// Alike waits until all servers have the same applied index, keys and values.
 func (r *Run) Alike(within time.Duration) error {
-	return r.Stands(r.reach(within, statesEqual()))
+	return r.Stands(r.awaitGoal(within, statesEqual()))
 }
 
 // Sequences of actions and waits
 
-// Ask performs an operation of a client and waits for the reply. verb and rest are the parts of the
-// action line before and after the client: "append", "x 1".
+// Ask has client c perform an operation, and waits for the reply. verb and rest go before and after the client in the
+// action line, as in "append" and "x 1".
 func (r *Run) Ask(c kv.ClientID, within time.Duration, verb, rest string) error {
 	if err := r.Do("%s %v %s", verb, c, rest); err != nil {
 		return err
@@ -284,10 +276,9 @@ func (r *Run) Settle(within time.Duration) error {
 	return nil
 }
 
-// OlderTerm makes servers leader that have an uncommitted entry of an earlier term. In the first
-// case only the leader has the entry, in the second its followers have it too. The leader must not
-// commit the entry by counting replicas (§5.4.2). It must commit it soon without a new request,
-// however. The client is idle before and after.
+// OlderTerm tests a new leader that holds an uncommitted entry from an earlier term: first as the only copy, then with
+// copies on its followers. The leader must not commit the entry by counting replicas (§5.4.2), yet must commit it soon
+// without a new request. The client is idle before and after.
 func (r *Run) OlderTerm(client kv.ClientID) error {
 	return Steps(func(t *T) {
 		for _, replicated := range []bool{false, true} {
@@ -297,10 +288,9 @@ func (r *Run) OlderTerm(client kv.ClientID) error {
 	})(r)
 }
 
-// LeadAgain makes one of five servers leader a second time. Another server had its entries and has
-// replaced them in the meantime. The leader must therefore not use its former match index for that
-// server. With late set, the replies of that server arrive only in the second term. All clients are
-// idle before and after.
+// LeadAgain checks that a re-elected leader doesn't reuse its old match index for a follower whose entries have since
+// been overwritten. It needs five servers. If late is set, that follower's replies are delayed until the leader's
+// second term. All clients are idle before and after.
 func (r *Run) LeadAgain(late bool) error {
 	return Steps(func(t *T) {
 		test := leadAgainTest{T: t, lateReplies: late, key: fmt.Sprintf("again%t", late)}
@@ -310,35 +300,32 @@ func (r *Run) LeadAgain(late bool) error {
 
 // Errors and their explanations
 
-// Wrong returns an error that describes a fault at the present time.
+// Wrong is like fmt.Errorf, but stamps the error with the current virtual time.
 func (r *Run) Wrong(format string, args ...any) error {
 	return &timedError{at: r.Now().Duration(), err: fmt.Errorf(format, args...), format: format}
 }
 
-// withRoles adds the role, the term and the leader of each server to the error of a condition that did
-// not become true in time.
+// withRoles adds each server's role, term and leader to err if it's a timeout.
 func (r *Run) withRoles(err error) error {
-	if l, ok := err.(*late); ok {
-		l.more += describeRoles(r.See())
+	if timeout, ok := err.(*timeoutError); ok {
+		timeout.detail += describeRoles(r.See())
 	}
 	return err
 }
 
-// Stands adds the present state of the log to the error of a condition that did not become true in
-// time.
+// Stands adds [Run.Standing] to err if it comes from a wait that timed out.
 func (r *Run) Stands(err error) error {
-	if l, ok := err.(*late); ok {
-		l.stall = r.monitor.diagnosis(r.Session, r.See()).stall()
-		l.more = l.stall.text
+	if timeout, ok := err.(*timeoutError); ok {
+		timeout.stall = r.monitor.diagnosis(r.Session, r.See()).stall()
+		timeout.detail = timeout.stall.text
 	}
 	return err
 }
 
-// Standing describes the present state of the leader's log, as a part of a sentence.
+// Standing describes the current state of the leader's log, formatted to continue a sentence.
 func (r *Run) Standing() string { return r.monitor.diagnosis(r.Session, r.See()).stall().text }
 
-// NoEntryOfItsOwn returns an explanation if the leader has no entry of its own term. Otherwise, or
-// without a leader, it returns "".
+// NoEntryOfItsOwn returns an explanation if there is a leader with no entry from its own term, and "" otherwise.
 func (r *Run) NoEntryOfItsOwn() string {
 	return driver.NoEntryOfItsTerm(r.See())
 }
@@ -355,7 +342,7 @@ func Names(ids ...raft.ID) string {
 	return s
 }
 
-// Numbers returns the value after the first n appends.
+// Numbers returns the value of x after the first n [Run.Appends], such as "0.1.2.".
 func Numbers(n int) string {
 	var b strings.Builder
 	for i := range n {

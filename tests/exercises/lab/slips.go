@@ -14,14 +14,14 @@ import (
 	"raftarium/tests/internal/driver"
 )
 
-// A slip is a mistake in the use of Go, and not in Raft. It makes many tests fail, each with a hint about a rule
-// that the student has understood. So the description of a slip replaces the reason. It never changes points.
+// A slip is a Go mistake rather than a Raft mistake. It makes many tests fail with hints about rules that the student
+// already understands, so we report the slip instead. This never changes the points.
 
 // firstEntries returns a short run in which a leader appends its first entries.
 func firstEntries(e *Exercise) *script.Scenario {
 	sc := &script.Scenario{Config: driver.Config(3, 1)}
 	sc.Config.For = time.Second
-	if slices.Contains(e.Judged, check.LogMatching) { // the node of an earlier exercise takes no commands
+	if slices.Contains(e.Judged, check.LogMatching) { // nodes in earlier exercises don't accept commands
 		sc.Config.Clients = 1
 		put := script.Do{Client: 1, Op: kv.Op{Kind: kv.Put, Key: "x", Value: "a"}}
 		sc.Steps = []script.Step{{Action: put}}
@@ -29,10 +29,9 @@ func firstEntries(e *Exercise) *script.Scenario {
 	return sc
 }
 
-// missingIndex repeats a run, and describes the first entry that a node has created without its index. It
-// returns "" if there is none.
+// missingIndex replays sc and describes the first entry that a node creates without setting its index, or returns "".
 func missingIndex(code cluster.Code, sc *script.Scenario) string {
-	// maxEvents bounds the replay of a flood. The first entries come much earlier.
+	// maxEvents cuts the replay short in case of a flood. The first entries appear much earlier.
 	const maxEvents = 20_000
 	var found *raft.Entry
 	newNode := code.Raft.New
@@ -51,20 +50,19 @@ func missingIndex(code cluster.Code, sc *script.Scenario) string {
 		"Go sets an omitted field to 0, so give each new raft.Entry its Index: that of the last entry plus 1", entryKinds[found.Kind], found.Term)
 }
 
-// entryKinds has the words for an entry of each kind.
 var entryKinds = map[raft.EntryKind]string{
 	raft.EntryCommand: "an entry for a command",
 	raft.EntryNoOp:    "a no-op",
 	raft.EntryConfig:  "an entry for a configuration",
 }
 
-// indexAudit is a node that records the first entry without an index. It is for a run without clones.
+// indexAudit wraps a node and records the first entry without an index. It doesn't support cloning.
 type indexAudit struct {
 	raft.Machine
 	found **raft.Entry
 }
 
-// Step performs a step. It also looks at the effects of a step that panics, because the slip often causes that.
+// Step steps the node and examines its effects, even after a panic, which a missing index often causes.
 func (a indexAudit) Step(ev raft.Event, out *raft.Effects) {
 	defer a.examine(out)
 	a.Machine.Step(ev, out)
@@ -85,7 +83,7 @@ func (a indexAudit) examine(out *raft.Effects) {
 }
 
 func (a indexAudit) record(entries []raft.Entry) {
-	// An entry without a term too is a dummy at the start of the log: see missingFields.
+	// If the term is zero too, it's a dummy first entry, which missingFields handles.
 	i := slices.IndexFunc(entries, func(e raft.Entry) bool { return e.Index == 0 && e.Term != 0 && entryKinds[e.Kind] != "" })
 	if i >= 0 && *a.found == nil {
 		*a.found = new(entries[i])

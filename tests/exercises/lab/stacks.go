@@ -10,11 +10,11 @@ import (
 	"raftarium/netsim/cluster"
 )
 
-// stackSamples is the number of samples of a test at its time limit. A loop may spend most of its time in one
-// function that it calls, and some sample must find it outside that function.
+// stackSamples is how many stack dumps to take when a test times out. A loop may spend most of its time in one callee,
+// and at least one sample must catch it elsewhere.
 const stackSamples = 100
 
-// sampleStacks returns the stack traces of all goroutines at several instants.
+// sampleStacks repeatedly dumps all goroutines' stacks, a millisecond apart.
 func sampleStacks() []string {
 	samples := make([]string, stackSamples)
 	text := make([]byte, 1<<20)
@@ -27,14 +27,13 @@ func sampleStacks() []string {
 
 // frame is a call in a stack trace.
 type frame struct {
-	function string // with its package: "main.(*node).Step"
+	function string // qualified name, such as "main.(*node).Step"
 	file     string
 	line     int
 }
 
 func (f frame) place() string { return cluster.Place(f.function, f.file, f.line) }
 
-// packagePath returns the path of the function's package.
 func (f frame) packagePath() string {
 	name, _, _ := strings.Cut(f.function, "[") // type arguments have paths too
 	folderEnd := strings.LastIndexByte(name, '/') + 1
@@ -42,8 +41,8 @@ func (f frame) packagePath() string {
 	return name[:folderEnd] + base
 }
 
-// ofMachine reports whether the function may be the student's. The hunt, the checkers and the tests are not.
-func (f frame) ofMachine() bool {
+// inMachine reports whether f may be in the student's code, as opposed to the hunt, the checkers or the tests.
+func (f frame) inMachine() bool {
 	if !cluster.OfMachine(f.function) || f.function == "main.main" {
 		return false
 	}
@@ -52,11 +51,11 @@ func (f frame) ofMachine() bool {
 	return !inModule || !(slices.ContainsFunc(harnessFolders, isHarness) || strings.HasSuffix(path, "/exam"))
 }
 
-// harnessFolders have the packages that run and judge the machines.
+// harnessFolders lists path prefixes of the packages that run and check the machines.
 var harnessFolders = []string{"netsim/", "cmd/", "internal/", "tests/internal/", "tests/suite", "tests/exercises/internal/", "tests/exercises/course"}
 
-// lastSeen returns a sentence with the place in a machine at which a test is stuck, or "" if no step is in
-// progress. Each sample has the stack traces of all goroutines.
+// lastSeen returns a sentence saying where the student's code is stuck, or "" if it appears in none of the samples from
+// sampleStacks.
 func lastSeen(samples []string) string {
 	var stacks [][]frame
 	for _, sample := range samples {
@@ -67,7 +66,7 @@ func lastSeen(samples []string) string {
 	if len(stacks) == 0 {
 		return ""
 	}
-	return " Your code was last seen at " + stayingFrame(stacks).place()
+	return " Your code was last seen at " + loopingFrame(stacks).place()
 }
 
 // traceOfTest returns the trace of the goroutine that runs the test, or "".
@@ -80,12 +79,12 @@ func traceOfTest(sample string) string {
 	return ""
 }
 
-// stayingFrame returns the innermost frame of the first stack that stays in all stacks. The callers of an endless
-// loop stay at one line each. The function with the loop stays too, but its line changes, and the functions
-// that it calls come and go.
+// loopingFrame locates an infinite loop by finding the innermost frame common to all stacks. The loop's callers each
+// stay on one line, the looping function moves between lines, and its callees come and go.
 //
-// If no frame stays, the code is slow and does not loop. The result is then the innermost frame of the first stack.
-func stayingFrame(stacks [][]frame) frame {
+// If there is no common frame, the code is slow rather than looping, and the result is the first stack's innermost
+// frame.
+func loopingFrame(stacks [][]frame) frame {
 	first := stacks[0]
 	staying := first[len(first)-1]
 	for depth, f := range first {
@@ -103,16 +102,16 @@ func stayingFrame(stacks [][]frame) frame {
 	return staying
 }
 
-// machineFrames returns the frames of a machine in the stack trace of a goroutine, the outermost first. In the
-// trace, the innermost function is first, and each function is followed by a line with its file and line number.
+// machineFrames extracts the machine's frames from a goroutine's stack trace, outermost first. The trace itself lists
+// them innermost first, two lines per frame.
 func machineFrames(trace string) (frames []frame) {
 	lines := strings.Split(trace, "\n")
 	for i, call := range lines[:len(lines)-1] {
 		f, ok := parseFrame(call, lines[i+1])
-		if !ok || !f.ofMachine() {
+		if !ok || !f.inMachine() {
 			continue
 		}
-		// A student's machines are one package. Its callers belong to the test.
+		// A student's machines are all in one package, so the remaining callers belong to the test.
 		if len(frames) > 0 && f.packagePath() != frames[0].packagePath() {
 			break
 		}
@@ -134,7 +133,7 @@ func parseFrame(call, position string) (f frame, ok bool) {
 	return frame{function: function, file: strings.TrimSpace(file), line: line}, err == nil
 }
 
-// innermostPlace returns the innermost position of a machine in the stack trace of a goroutine, or "".
+// innermostPlace returns the source location of the innermost machine frame in trace, or "".
 func innermostPlace(trace string) string {
 	frames := machineFrames(trace)
 	if len(frames) == 0 {

@@ -14,19 +14,19 @@ import (
 	"raftarium/tests/exercises/internal/spy"
 )
 
-// recently is the time before a stall whose messages the diagnosis describes.
-const recently = time.Second
+// recentWindow is how far back a diagnosis looks at messages.
+const recentWindow = time.Second
 
 // stall explains why a cluster has not reached an expected state.
 type stall struct {
-	text string // continues a sentence
-	// server and index are the place in the logs at which the work has stopped, or zero.
+	text string // formatted to continue a sentence
+	// server and index locate the stall in the logs, or are zero.
 	server raft.ID
 	index  raft.Index
 }
 
-// mark makes the report of a failure show the logs at the place of the stall, unless the failure has its
-// own place.
+// mark points v at the stall's log position, for the report to show, unless v already has an index or names another
+// server.
 func (s stall) mark(v *check.Violation) {
 	sameServer := v.Server == raft.None || v.Server == s.server
 	if v.Index == 0 && sameServer {
@@ -34,8 +34,7 @@ func (s stall) mark(v *check.Violation) {
 	}
 }
 
-// markUnapplied gives the stall of one server a place, unless it has one: the first committed entry that this
-// server has not applied.
+// markUnapplied points v at its server's first committed but unapplied entry, unless v already has an index.
 func markUnapplied(v *check.Violation, s *cluster.Session) {
 	if v.Index != 0 || v.Server == raft.None {
 		return
@@ -47,12 +46,12 @@ func markUnapplied(v *check.Violation, s *cluster.Session) {
 	}
 }
 
-// requests has the last time at which each client has sent a request to each server.
+// requests records when each client last sent a request to each server.
 type requests struct {
 	sent map[kv.ClientID]*[script.MaxServers + 1]netsim.Time
 }
 
-// record notes a request that arrives or is lost, and ignores other events.
+// record notes delivered and lost requests, and ignores other events.
 func (all *requests) record(rec *netsim.Record) {
 	request, ok := rec.Payload.(*kv.Request)
 	if !ok || rec.Node > script.MaxServers {
@@ -68,19 +67,19 @@ func (all *requests) record(rec *netsim.Record) {
 	*sent = max(*sent, rec.Sent)
 }
 
-// diagnosis has the facts that explain a stall. Its methods only read them. It is valid until the session continues.
+// diagnosis is a read-only collection of facts for explaining a stall. It's valid until the session advances.
 type diagnosis struct {
 	view     *cluster.View
-	leader   raft.ID // or raft.None
+	leader   raft.ID // raft.None if there is no leader
 	progress *progress
 
-	waiting        []kv.ClientID // the clients that wait for a reply
+	waiting        []kv.ClientID // clients waiting for a reply
 	requests       requests
-	requestWindow  time.Duration // a waiting client should have asked the leader within this time
-	excessivePause string        // a sentence about a client's timer that is too long, or ""
+	requestWindow  time.Duration // how recently a waiting client should have tried the leader
+	excessivePause string        // a sentence about an overlong client timer, or ""
 }
 
-// stall describes the leader's log, and a waiting client that does not ask the leader.
+// stall describes the leader's log, and any waiting client that isn't contacting the leader.
 func (d *diagnosis) stall() stall {
 	if d.leader == raft.None {
 		return stall{text: ", and nobody leads"}
@@ -92,14 +91,14 @@ func (d *diagnosis) stall() stall {
 	return found
 }
 
-// unfinished describes the first work that remains for the log of the leader: to commit it, to apply
-// it, or to replicate it.
+// unfinished describes the first outstanding problem with the log: a follower's stale tail, or entries that are
+// uncommitted, unapplied or unreplicated.
 func (d *diagnosis) unfinished() stall {
 	s := serverIn(d.view, d.leader)
 	last := s.Raft.Last()
 	commit := s.Raft.Commit
 	applied := s.KV.Applied
-	behind := d.behind()
+	behind := d.lagging()
 	tail := d.oldTail()
 
 	switch {
@@ -114,7 +113,7 @@ func (d *diagnosis) unfinished() stall {
 		}
 		found.text = fmt.Sprintf(", but it has committed no more than index %d", commit)
 		for _, id := range behind {
-			found.text += d.attempts(id)
+			found.text += d.describeReplication(id)
 		}
 		return found
 	case applied < commit:
@@ -126,13 +125,13 @@ func (d *diagnosis) unfinished() stall {
 		if end := serverIn(d.view, id).Raft.Last(); end < last {
 			found.text = fmt.Sprintf(", but that of %v ends at index %d", id, end)
 		}
-		found.text += d.attempts(id)
+		found.text += d.describeReplication(id)
 		return found
 	}
 	return stall{}
 }
 
-// oldTail returns the old entries that a running follower has kept after the leader's, or nil.
+// oldTail finds stale entries that a running follower failed to truncate, or returns nil.
 func (d *diagnosis) oldTail() *spy.OldTail {
 	leaderState := &serverIn(d.view, d.leader).Raft
 	for _, id := range serversExcept(d.view, d.leader) {
@@ -145,8 +144,8 @@ func (d *diagnosis) oldTail() *spy.OldTail {
 	return nil
 }
 
-// firstDifference returns the first index at which two logs have different terms, or at which one of them
-// has ended. Entries in a snapshot are committed, so they count as equal.
+// firstDifference returns the first index at which the logs' terms differ or either log has no entry. Entries in a
+// snapshot are committed, so they count as equal.
 func firstDifference(a, b *raft.Status) raft.Index {
 	index := max(a.Snapshot.Index, b.Snapshot.Index) + 1
 	for {
@@ -158,15 +157,15 @@ func firstDifference(a, b *raft.Status) raft.Index {
 	}
 }
 
-// behind returns the running servers that have not acknowledged the old entries of the leader. Those that
-// the leader reaches come first, because the test may have cut off the others.
-func (d *diagnosis) behind() []raft.ID {
-	old := min(d.progress.old, serverIn(d.view, d.leader).Raft.Last())
+// lagging returns the running followers that haven't acknowledged the catch-up target. Those that the leader recently
+// reached come first, because the test may have cut off the others.
+func (d *diagnosis) lagging() []raft.ID {
+	target := min(d.progress.target, serverIn(d.view, d.leader).Raft.Last())
 	var reached, others []raft.ID
 	for _, id := range serversExcept(d.view, d.leader) {
 		f := &d.progress.followers[id]
 		switch {
-		case !serverIn(d.view, id).Up || f.steps.Acknowledged() >= old:
+		case !serverIn(d.view, id).Up || f.steps.Acknowledged() >= target:
 		case d.isRecent(f.reachedAt):
 			reached = append(reached, id)
 		default:
@@ -176,10 +175,10 @@ func (d *diagnosis) behind() []raft.ID {
 	return append(reached, others...)
 }
 
-func (d *diagnosis) isRecent(t netsim.Time) bool { return t != 0 && d.view.Now.Sub(t) <= recently }
+func (d *diagnosis) isRecent(t netsim.Time) bool { return t != 0 && d.view.Now.Sub(t) <= recentWindow }
 
-// stuckAt returns the place at which a follower refuses, or else the first index at which its log differs
-// from the leader's.
+// stuckAt returns the index that a follower is rejecting, or else the first index at which its log differs from the
+// leader's.
 func (d *diagnosis) stuckAt(id raft.ID) stall {
 	leaderState := &serverIn(d.view, d.leader).Raft
 	index := firstDifference(leaderState, &serverIn(d.view, id).Raft)
@@ -189,8 +188,9 @@ func (d *diagnosis) stuckAt(id raft.ID) stall {
 	return stall{server: id, index: min(max(index, 1), leaderState.Last())}
 }
 
-// attempts describes how far the leader is with a follower: by st.Peers, or else by their messages.
-func (d *diagnosis) attempts(id raft.ID) string {
+// describeReplication describes the leader's progress with a follower, using st.Peers if available and the observed
+// messages otherwise.
+func (d *diagnosis) describeReplication(id raft.ID) string {
 	for _, p := range serverIn(d.view, d.leader).Raft.Peers {
 		if p.ID == id {
 			return fmt.Sprintf("; it knows %v to have index %d, and tries from %d on", id, p.Match, p.Next)
@@ -199,7 +199,7 @@ func (d *diagnosis) attempts(id raft.ID) string {
 	f := &d.progress.followers[id]
 	switch {
 	case !d.isRecent(f.reachedAt):
-		return fmt.Sprintf("; no AppendEntries has reached %v in the last %v", id, recently)
+		return fmt.Sprintf("; no AppendEntries has reached %v in the last %v", id, recentWindow)
 	case f.refuses:
 		return fmt.Sprintf("; %v refuses, and the leader tries from %d on", id, f.prevIndex+1)
 	}
@@ -212,7 +212,7 @@ func (d *diagnosis) misdirected() string {
 	for _, client := range d.waiting {
 		sent := d.requests.sent[client]
 		if sent == nil {
-			continue // its first request may be on its way
+			continue // its first request may still be in flight
 		}
 		asked := slices.DeleteFunc(serversExcept(d.view), func(id raft.ID) bool { return sent[id] == 0 || d.view.Now.Sub(sent[id]) > window })
 		if len(asked) == 0 {

@@ -11,7 +11,7 @@ import (
 	"raftarium/tests/internal/driver"
 )
 
-// T is a [Run] whose steps end the test at their first error, so that a test reads as a scenario:
+// T wraps a [Run] with methods that abort the test on error, so that a test reads like a script:
 //
 //	leader := r.Elected(time.Second)
 //	r.Do("isolate %v", leader)
@@ -21,39 +21,39 @@ type T struct {
 	explain func(error) error
 }
 
-// Steps returns the [Test.Play] of a scenario.
+// Steps adapts a function written against [T] for use as [Test.Play].
 func Steps(scenario func(*T)) func(*Run) error {
 	return func(r *Run) error {
 		return driver.Catch(func() { scenario(&T{r, func(err error) error { return err }}) })
 	}
 }
 
-// Explain returns a T for the same run. If one of its steps fails, f rewrites the error.
+// Explain returns a T for the same run that passes its errors through f.
 func (t *T) Explain(f func(error) error) *T {
 	return &T{t.Run, func(err error) error { return t.explain(f(err)) }}
 }
 
-// Prefix returns a T whose errors begin with a text, such as "round 2: ".
+// Prefix returns a T that prefixes its errors with the formatted text, such as "round 2: ".
 func (t *T) Prefix(format string, args ...any) *T {
 	return t.Explain(func(err error) error { return fmt.Errorf("%s%w", fmt.Sprintf(format, args...), err) })
 }
 
-// Hint returns a T whose errors end with advice, as by [Hint].
+// Hint returns a T that applies [Hint] to its errors.
 func (t *T) Hint(format string, args ...any) *T {
 	return t.Explain(func(err error) error { return Hint(err, format, args...) })
 }
 
-// Rule returns a T whose errors, also violations, end with the rule that its steps test.
+// Rule returns a T that appends the rule being tested to all its errors, including violations.
 func (t *T) Rule(rule string) *T {
-	return t.Explain(func(err error) error { return &hinted{err, rule} })
+	return t.Explain(func(err error) error { return &hintedError{err, rule} })
 }
 
-// AtEntry returns a T whose errors are about an index in the log of a server, as by [AtEntry].
+// AtEntry returns a T that applies [AtEntry] to its errors.
 func (t *T) AtEntry(server raft.ID, index raft.Index) *T {
 	return t.Explain(func(err error) error { return AtEntry(server, index, err) })
 }
 
-// Seedless runs a part of a test that doesn't depend on the seed. A test with several seeds runs it only on the first.
+// Seedless runs part, which must not depend on the seed, on the test's first seed only.
 func (t *T) Seedless(part func()) {
 	if !t.isFurtherSeed {
 		part()
@@ -71,7 +71,7 @@ func (t *T) mustID(id raft.ID, err error) raft.ID {
 	return id
 }
 
-// Fatalf ends the test with a fault at the present time.
+// Fatalf aborts the test with an error stamped with the current virtual time.
 func (t *T) Fatalf(format string, args ...any) { t.must(t.Wrong(format, args...)) }
 
 // Do performs an action line. See [Run.Do].
@@ -89,9 +89,9 @@ func (t *T) Wait(d time.Duration) { t.must(t.Run.Wait(d)) }
 // Until waits for a condition. See [Run.Until].
 func (t *T) Until(d time.Duration, what string, ok func() bool) { t.must(t.Run.Until(d, what, ok)) }
 
-// Within is Until for a test of speed, or of a rule that says "at once". No progress extends its limit.
+// Within is like Until, but progress never extends its limit. Use it to test speed, or a rule that says "at once".
 func (t *T) Within(d time.Duration, what string, ok func() bool) {
-	t.must(t.withRoles(t.waiter().within(d, what, described(ok))))
+	t.must(t.withRoles(t.waiter().within(d, what, describeUnmet(ok))))
 }
 
 // Wants waits for a condition that describes the actual state. See [Run.Wants].
@@ -99,7 +99,7 @@ func (t *T) Wants(d time.Duration, what string, instead func() string) {
 	t.must(t.Run.Wants(d, what, instead))
 }
 
-// Always checks a condition for some time. See [Run.Always].
+// Always checks that a condition holds throughout d. See [Run.Always].
 func (t *T) Always(d time.Duration, ok func() error) { t.must(t.Run.Always(d, ok)) }
 
 // Elected waits for a leader with a majority. See [Run.Elected].
@@ -118,7 +118,7 @@ func (t *T) Ask(c kv.ClientID, within time.Duration, verb, rest string) {
 // Appends appends numbers to x. See [Run.Appends].
 func (t *T) Appends(within time.Duration, from, n int) { t.must(t.Run.Appends(within, from, n)) }
 
-// Answered waits for the replies to clients. See [Run.Answered].
+// Answered waits for clients to get their replies. See [Run.Answered].
 func (t *T) Answered(within time.Duration, clients ...kv.ClientID) {
 	t.must(t.Run.Answered(within, clients...))
 }
@@ -134,25 +134,25 @@ func (t *T) Alike(within time.Duration) { t.must(t.Run.Alike(within)) }
 // Settle ends all faults. See [Run.Settle].
 func (t *T) Settle(within time.Duration) { t.must(t.Run.Settle(within)) }
 
-// OlderTerm tests the commit of entries of earlier terms. See [Run.OlderTerm].
+// OlderTerm tests how entries from earlier terms are committed. See [Run.OlderTerm].
 func (t *T) OlderTerm(client kv.ClientID) { t.must(t.Run.OlderTerm(client)) }
 
-// LeadAgain tests a second leadership of one server. See [Run.LeadAgain].
+// LeadAgain tests a re-elected leader. See [Run.LeadAgain].
 func (t *T) LeadAgain(late bool) { t.must(t.Run.LeadAgain(late)) }
 
-// Campaign fires the election timer of a server, for a test that needs the server in a later term.
+// Campaign fires a server's election timer, and fails the test unless its term increases.
 func (t *T) Campaign(id raft.ID) {
 	term := t.Server(id).Raft.Term
 	t.Timeout(id)
-	t.Wait(time.Millisecond) // the timer fires in an event of its own
+	t.Wait(time.Millisecond) // the timer fires as a separate event
 	if t.Server(id).Raft.Term <= term {
 		t.Fatalf("the test cannot prepare its situation: it fired the election timer of %v, but %v is still in term %d. When TimerElection fires, a server increments its term at once (exercise 1)", id, id, term)
 	}
 }
 
-// Scripted ends the present run, and continues the test in a new cluster, for a scenario that needs an exact order
-// of events. Its messages take 5 ms, and for two seconds, only the test starts elections. settings are
-// further header lines. The checkers judge only safety there, because unusual code may take another course.
+// Scripted ends the current run and switches to a new cluster, for tests that need an exact order of events. Messages
+// take 5 ms, and for the first two seconds only the test starts elections. settings are extra scenario header lines.
+// Only safety is checked, because unusual code may deviate from the script.
 func (t *T) Scripted(settings ...string) {
 	t.must(t.End())
 	cfg := driver.Config(3, t.Config().Seed)
@@ -162,11 +162,11 @@ func (t *T) Scripted(settings ...string) {
 	t.must(t.startCluster(cfg, t.monitor.rules.safetyOnly()))
 }
 
-// scriptedPause suffices for an election, or for two heartbeats with their replies.
+// scriptedPause is long enough for an election, or for two heartbeats with their replies.
 const scriptedPause = 120 * time.Millisecond
 
-// Try performs action lines of a [T.Scripted] run, and gives the cluster time to react. It leaves out an action that
-// is not possible, because the run has then taken another course.
+// Try performs action lines in a [T.Scripted] run, then gives the cluster time to react. It skips impossible actions,
+// which just mean that the run has deviated from the script.
 func (t *T) Try(lines ...string) {
 	for _, line := range lines {
 		_, _ = t.Session.Do(line)
@@ -174,20 +174,20 @@ func (t *T) Try(lines ...string) {
 	t.Wait(scriptedPause)
 }
 
-// setLinks performs the action "cut" or "mend" on the links between a server and others.
+// setLinks applies verb ("cut" or "mend") to the links between id and others.
 func (t *T) setLinks(verb string, id raft.ID, others []raft.ID) {
 	for _, other := range others {
 		t.Do("%s %v %v", verb, id, other)
 	}
 }
 
-// awaitEntry waits until the log of a leader reaches an index. requests names the cause, for the error.
+// awaitEntry waits until leader's log reaches index. requests says what it should accept, for the error message.
 func (t *T) awaitEntry(leader raft.ID, index raft.Index, requests string) {
 	expectation := fmt.Sprintf("%v, the leader until now, should accept %s", leader, requests)
-	t.Until(soon, expectation, func() bool { return t.Server(leader).Raft.Last() >= index })
+	t.Until(stallTimeout, expectation, func() bool { return t.Server(leader).Raft.Last() >= index })
 }
 
-// awaitCommittedLogs waits until servers have the whole log of a leader, and have committed all of it.
+// awaitCommittedLogs waits until servers have stored and committed the leader's entire log.
 func (t *T) awaitCommittedLogs(servers []raft.ID) {
 	expectation := fmt.Sprintf("%s should come to hold, and commit, all of the log of a leader", Names(servers...))
 	t.Explain(t.explainUncommitted).Until(CatchUp, expectation, func() bool {
@@ -204,8 +204,8 @@ func (t *T) awaitCommittedLogs(servers []raft.ID) {
 	})
 }
 
-// elect makes a server leader, and waits until it has committed its whole log. The server must have all
-// committed entries.
+// elect gets server id elected, and waits until it has committed its whole log. The server must have all committed
+// entries.
 func (t *T) elect(id raft.ID) {
 	const maxElections = 8 // another server may be a candidate at the same time
 	for range maxElections {
@@ -218,17 +218,17 @@ func (t *T) elect(id raft.ID) {
 		t.Wait(Millis(60))
 	}
 	if t.Leader() != id {
-		t.Campaign(id) // unlike Timeout, it explains a server that starts no election
+		t.Campaign(id) // unlike Timeout, this reports a server that fails to start an election
 	}
 
 	expectation := fmt.Sprintf("%v, a candidate with all committed entries, should win and commit its whole log", id)
-	t.Explain(t.explainUncommitted).Until(soon, expectation, func() bool {
+	t.Explain(t.explainUncommitted).Until(stallTimeout, expectation, func() bool {
 		state := &t.Server(id).Raft
 		return followedLeader(t.See()) == id && state.Commit == state.Last()
 	})
 }
 
-// explainUncommitted adds the state of the log and a likely cause to the error of a missing commit.
+// explainUncommitted adds the log's state and a likely cause to a timeout waiting for a commit.
 func (t *T) explainUncommitted(err error) error {
 	return Hint(t.Stands(err), "%s", t.NoEntryOfItsOwn())
 }

@@ -6,17 +6,17 @@ import (
 	"time"
 )
 
-// pollsUntilNotice is the number of seconds after which [Process.StillRunning] hears of a run. A run of correct
-// code takes a fraction of a second.
+// pollsUntilNotice is how many one-second polls a run may last before [Process.StillRunning] is called. Correct code
+// takes a fraction of a second.
 const pollsUntilNotice = 3
 
-// noticeLongRuns follows the report of a worker for [Process.StillRunning], until the caller calls stop.
+// noticeLongRuns polls a worker's report in the background to drive [Process.StillRunning], until stop is called.
 func (s *supervisor) noticeLongRuns(ctx context.Context, report, token string) (stop func()) {
 	if s.StillRunning == nil {
 		return func() {}
 	}
-	lastLine := func() (last line) {
-		_ = readReport(report, token, func(l *line) { last = *l }) // the worker may not have created the file yet
+	lastLine := func() (last reportLine) {
+		_ = readReport(report, token, func(l *reportLine) { last = *l }) // the worker may not have created the file yet
 		return last
 	}
 
@@ -31,11 +31,11 @@ func (s *supervisor) noticeLongRuns(ctx context.Context, report, token string) (
 	}
 }
 
-// followRuns reads the last line of a report at each poll, until ctx ends. It calls notice once for each test
-// that stays on one seed for pollsUntilNotice polls.
-func followRuns(ctx context.Context, polls <-chan time.Time, lastLine func() line, notice func(test string)) {
-	var current line
-	sightings := 0 // of current
+// followRuns reads the report's last line at each poll, until ctx is done. It calls notice once for each test that
+// stays on one seed for pollsUntilNotice polls.
+func followRuns(ctx context.Context, polls <-chan time.Time, lastLine func() reportLine, notice func(test string)) {
+	var current reportLine
+	sightings := 0 // consecutive polls that returned current
 	noticed := ""
 	for {
 		select {

@@ -8,15 +8,15 @@ import (
 )
 
 func TestOnlyALongRunOnOneSeedIsNoticedAndOnlyOnce(t *testing.T) {
-	var lasts []line // the last line of the report at each poll
-	stay := func(polls int, l line) { lasts = append(lasts, slices.Repeat([]line{l}, polls)...) }
-	stay(5, line{}) // the worker starts
+	var lasts []reportLine // the last line of the report at each poll
+	stay := func(polls int, l reportLine) { lasts = append(lasts, slices.Repeat([]reportLine{l}, polls)...) }
+	stay(5, reportLine{}) // the worker starts
 	for seed := range uint64(5) {
-		stay(pollsUntilNotice-1, line{Begin: "many-seeds", Seed: seed})
+		stay(pollsUntilNotice-1, reportLine{Begin: "many-seeds", Seed: seed})
 	}
-	stay(pollsUntilNotice, line{Begin: "slow", Seed: 1})
-	stay(pollsUntilNotice, line{Begin: "slow", Seed: 2})
-	stay(20, line{Begin: "endless", Seed: 1})
+	stay(pollsUntilNotice, reportLine{Begin: "slow", Seed: 1})
+	stay(pollsUntilNotice, reportLine{Begin: "slow", Seed: 2})
+	stay(20, reportLine{Begin: "endless", Seed: 1})
 
 	polls := make(chan time.Time, len(lasts))
 	for range lasts {
@@ -24,7 +24,7 @@ func TestOnlyALongRunOnOneSeedIsNoticedAndOnlyOnce(t *testing.T) {
 	}
 	ctx, cancel := context.WithCancel(t.Context())
 	defer cancel()
-	lastLine := func() line {
+	lastLine := func() reportLine {
 		last := lasts[0]
 		if lasts = lasts[1:]; len(lasts) == 0 {
 			cancel()

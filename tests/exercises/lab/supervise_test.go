@@ -165,7 +165,7 @@ func TestAnExitCostsOnlyItsOwnTest(t *testing.T) {
 
 // A result from a process counts only if it is plausible.
 func TestAReportIsNotBelievedBlindly(t *testing.T) {
-	s := supervisor{e: &Exercise{Tests: []Test{{Name: "one", What: "it leads", Section: "§5.2", Points: 3}}}}
+	s := supervisor{exercise: &Exercise{Tests: []Test{{Name: "one", What: "it leads", Section: "§5.2", Points: 3}}}}
 	for _, c := range []struct {
 		r  Result
 		ok bool
@@ -179,7 +179,7 @@ func TestAReportIsNotBelievedBlindly(t *testing.T) {
 		{Result{Name: "one", Points: 3}, false},
 		{Result{Name: "two", Points: 0}, false},
 	} {
-		r, ok := s.sound(&c.r)
+		r, ok := s.validate(&c.r)
 		if ok != c.ok || ok && (r.Of != 3 || r.What != "it leads" || r.Section != "§5.2" || r.Points != c.r.Points) {
 			t.Errorf("%+v is taken as %+v, %t", c.r, r, ok)
 		}

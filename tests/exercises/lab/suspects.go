@@ -11,11 +11,11 @@ import (
 	"strings"
 )
 
-// maxSuspects is the maximum number of places in a message.
+// maxSuspects caps the source locations listed in a message.
 const maxSuspects = 6
 
-// Suspects searches Go files for possible causes of a symptom and returns a sentence with their
-// places, or "". It only compares names, so it may report correct code.
+// Suspects searches Go files for possible causes of a symptom, and returns a sentence listing their locations, or "".
+// It only matches names, so false positives are possible.
 func Suspects(files []string, kind Symptom) string {
 	set, parsed := parseFiles(files)
 	s := search{set: set, packageVariables: kind != StateHides}
@@ -26,24 +26,24 @@ func Suspects(files []string, kind Symptom) string {
 		s.found = fieldSuspects(set, parsed, kind == StateHides)
 	}
 
-	if found := s.places(parsed); found != "" {
+	if found := s.scan(parsed); found != "" {
 		return "A search of your files finds these places, which may also be harmless: " + found
 	}
 	return ""
 }
 
-// Forbidden searches Go files for statements that are forbidden in every machine, and returns a
-// sentence with their places, or "".
+// Forbidden searches Go files for constructs that no machine may use, and returns a sentence listing their locations,
+// or "".
 func Forbidden(files []string) string {
 	set, parsed := parseFiles(files)
 	s := search{set: set}
-	if found := s.places(parsed); found != "" {
+	if found := s.scan(parsed); found != "" {
 		return "A machine reads no clock, draws no random numbers and starts no goroutine, but " + found
 	}
 	return ""
 }
 
-// parseFiles parses Go files, and omits those with an error.
+// parseFiles parses the named Go files, skipping any with errors.
 func parseFiles(names []string) (*token.FileSet, []*ast.File) {
 	set := token.NewFileSet()
 	var files []*ast.File
@@ -58,25 +58,25 @@ func parseFiles(names []string) (*token.FileSet, []*ast.File) {
 // The names that a search looks for.
 var (
 	forbiddenImports = []string{"math/rand", "math/rand/v2", "crypto/rand", "sync", "sync/atomic"}
-	clockFunctions   = []string{"Now", "Since", "Until", "After", "Sleep", "NewTimer", "Tick"} // of package time
-	mapIterators     = []string{"Keys", "Values", "All"}                                       // of package maps
+	clockFunctions   = []string{"Now", "Since", "Until", "After", "Sleep", "NewTimer", "Tick"} // in package time
+	mapIterators     = []string{"Keys", "Values", "All"}                                       // in package maps
 )
 
-// search collects suspicious places in Go files. It always looks for the statements that are forbidden in every
-// machine, and its fields select further suspects.
+// search collects suspicious locations in Go files. It always looks for constructs that no machine may use; its fields
+// enable extra checks.
 type search struct {
 	set *token.FileSet
 
 	packageVariables bool
-	mapOrder         bool            // look for code that depends on the order of a map
-	maps             map[string]bool // a result of mapNames, for mapOrder
+	mapOrder         bool            // look for dependence on map iteration order
+	maps             map[string]bool // from mapNames; required for mapOrder
 
-	orderIsHarmless bool     // in the function that the search has entered last
+	orderIsHarmless bool     // map order doesn't matter in the current function
 	found           []string // such as "node.go:12 starts a goroutine"
 }
 
-// places searches files, and returns the first places that it has found as a text, or "".
-func (s *search) places(files []*ast.File) string {
+// scan searches files and formats up to maxSuspects findings, or returns "".
+func (s *search) scan(files []*ast.File) string {
 	for _, f := range files {
 		s.checkImports(f)
 		s.checkPackageVariables(f)
@@ -114,7 +114,7 @@ func (s *search) checkPackageVariables(f *ast.File) {
 func (s *search) checkNode(node ast.Node) {
 	switch node := node.(type) {
 	case *ast.FuncDecl:
-		// Inspect does not affect a run, and sorted data have a fixed order.
+		// Inspect doesn't affect the run, and sorting makes the order deterministic.
 		s.orderIsHarmless = node.Name.Name == "Inspect" || sorts(node)
 	case *ast.GoStmt:
 		s.add(node, "starts a goroutine")
@@ -137,7 +137,7 @@ func (s *search) checkNode(node ast.Node) {
 
 func (s *search) suspectsMapOrder() bool { return s.mapOrder && !s.orderIsHarmless }
 
-// add records a finding, unless its line already has the same one.
+// add records a finding, skipping duplicates on the same line.
 func (s *search) add(node ast.Node, finding string) {
 	position := s.set.Position(node.Pos())
 	text := fmt.Sprintf("%s:%d %s", filepath.Base(position.Filename), position.Line, finding)
@@ -154,7 +154,7 @@ func qualifier(e *ast.SelectorExpr) string {
 	return ""
 }
 
-// isVariable reports whether a declaration has a variable with a name other than _.
+// isVariable reports whether g declares a non-blank variable.
 func isVariable(g *ast.GenDecl) bool {
 	if g.Tok != token.VAR {
 		return false
@@ -162,7 +162,7 @@ func isVariable(g *ast.GenDecl) bool {
 	return slices.ContainsFunc(g.Specs, func(s ast.Spec) bool { return s.(*ast.ValueSpec).Names[0].Name != "_" })
 }
 
-// sorts reports whether a function sorts something.
+// sorts reports whether f uses package sort or a slices.Sort function.
 func sorts(f *ast.FuncDecl) bool {
 	for node := range ast.Preorder(f) {
 		selector, ok := node.(*ast.SelectorExpr)
@@ -217,7 +217,7 @@ func declaredMaps(node ast.Node) (names []string) {
 	return names
 }
 
-// isMap reports whether an expression, which may be nil, is the type of a map or makes a map.
+// isMap reports whether e, which may be nil, is a map type or creates a map.
 func isMap(e ast.Expr) bool {
 	switch made := e.(type) {
 	case *ast.CompositeLit:

@@ -9,39 +9,38 @@ import (
 	"raftarium/tests/exercises/internal/spy"
 )
 
-// Test is a requirement for the machines of an exercise.
+// Test checks one of an exercise's requirements.
 type Test struct {
 	Name    string // unique within the exercise: "one-leader"
 	What    string // the requirement, as a sentence
-	Section string // its place in the paper: "§5.2"
+	Section string // section of the paper, such as "§5.2"
 	Points  int
-	// Seeds is the number of seeds for the test. 0 is [DefaultSeeds].
+	// Seeds is the number of seeds to run. 0 means [DefaultSeeds].
 	Seeds int
 	// Config changes the configuration. The default is three servers, no clients, and links with a
 	// latency of 1 to 10 ms.
 	Config func(*script.Config)
-	// Ledger records the answers of the nodes to proposals, for [Run.Owed].
+	// Ledger enables tracking of the nodes' answers to proposals, for [Run.Owed].
 	Ledger bool
-	// Machine is "server" or "client" if the test judges only that machine of a service. The test then
-	// passes if it does so with a simple machine in place of the other one, or with both of the student's.
-	// With "raft", it judges only the Raft below a service, so simple machines replace both.
+	// Machine is "server" or "client" to test only that half of a service. It's then enough to pass with either a
+	// simple stand-in or the student's own code as the other half. "raft" tests only the underlying Raft, with
+	// stand-ins for both halves.
 	Machine string
-	// Play performs the actions of the test and returns an error if a requirement is not met.
-	// [Steps] makes it from a scenario without error handling.
+	// Play runs the test and returns an error if it fails. Use [Steps] to write it without error handling.
 	Play func(*Run) error
 
-	// consecutive means that the test always has Seeds seeds in a row. [Options.Seeds] selects only the
-	// first of them, so that a long list does not multiply an expensive test.
+	// consecutive makes the test always use Seeds consecutive seeds. [Options.Seeds] only picks the first, so that a
+	// long list doesn't multiply the cost of an expensive test.
 	consecutive bool
-	// course means that the test is one of package suite, which opens its own session.
-	course bool
+	// fromSuite marks a test from package suite, which opens its own session.
+	fromSuite bool
 }
 
 // DefaultSeeds is the default number of seeds for a test.
 const DefaultSeeds = 3
 
-// Settings returns the [Test.Config] for header lines of a scenario, such as "loss 5%". It panics
-// at an invalid line.
+// Settings returns a [Test.Config] that applies scenario header lines, such as "loss 5%". That function panics on an
+// invalid line.
 func Settings(lines ...string) func(*script.Config) {
 	return func(c *script.Config) {
 		for _, line := range lines {
@@ -52,8 +51,8 @@ func Settings(lines ...string) func(*script.Config) {
 	}
 }
 
-// perform runs a test on a seed, and returns the outcome that decides it. begin is called with each run before its
-// first action. standin.go explains the second attempt.
+// perform runs t on one seed and returns the deciding outcome. It may make a second attempt (see standin.go), and calls
+// begin before each attempt's first action.
 func (t *Test) perform(e *Exercise, code cluster.Code, seed uint64, begin func(*Run)) *outcome {
 	attempt := func(code cluster.Code) *outcome {
 		r, err := newRun(e, t, code, seed)
@@ -61,7 +60,7 @@ func (t *Test) perform(e *Exercise, code cluster.Code, seed uint64, begin func(*
 			return &outcome{err: err}
 		}
 		begin(r)
-		err = guarded(func() error { return t.Play(r) })
+		err = catchPanic(func() error { return t.Play(r) })
 		if err == nil {
 			err = r.End()
 		}
@@ -88,9 +87,9 @@ func (t *Test) perform(e *Exercise, code cluster.Code, seed uint64, begin func(*
 	return first
 }
 
-// guarded runs play and converts a panic to an error, because a student's machine may report
-// nonsense that the test does not expect.
-func guarded(play func() error) (err error) {
+// catchPanic calls play and turns a panic into an error, because a student's machine may report nonsense that the test
+// doesn't expect.
+func catchPanic(play func() error) (err error) {
 	defer func() {
 		if p := recover(); p != nil {
 			err = fmt.Errorf("the test could not go on, because the machines report an impossible state: %v", p)
@@ -99,8 +98,8 @@ func guarded(play func() error) (err error) {
 	return play()
 }
 
-// recordTurns runs a test again that has failed outside a run, and returns the turns of the failing machine. It
-// returns nil if the test does not fail in the same way.
+// recordTurns reruns a test whose probe failed, and returns the failing machine's turns. It returns nil if the failure
+// doesn't reproduce.
 func (t *Test) recordTurns(e *Exercise, code cluster.Code, seed uint64, first *spy.Failure) []spy.Turn {
 	journal := new(spy.Journal)
 	end := t.perform(e, code, seed, func(r *Run) {
@@ -114,12 +113,10 @@ func (t *Test) recordTurns(e *Exercise, code cluster.Code, seed uint64, first *s
 	return journal.Turns()
 }
 
-// failed returns the result of a failed test.
 func (t *Test) failed(seed uint64, reason string) Result {
 	return Result{Name: t.Name, What: t.What, Section: t.Section, Of: t.Points, Reason: reason, Seed: seed}
 }
 
-// passed returns the result of a test that passed.
 func (t *Test) passed() Result {
 	return Result{Name: t.Name, What: t.What, Section: t.Section, Points: t.Points, Of: t.Points, Passed: true}
 }

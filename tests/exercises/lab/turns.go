@@ -9,19 +9,19 @@ import (
 	"raftarium/tests/exercises/internal/spy"
 )
 
-// Limits of the turns in a report.
+// Size limits for the turns in a report. A turn is one event and the machine's response to it.
 const (
 	maxTurnRows = 22
-	maxPhrases  = 12 // of one turn
-	rowWidth    = 68 // the columns beside a label, of 80
+	maxPhrases  = 12 // per turn
+	rowWidth    = 68 // columns left after the label on an 80-column screen
 )
 
-// passage has the rows of a report for one turn, or for turns that repeat earlier ones.
+// passage holds the report rows for one turn, or for a stretch of repeated turns.
 type passage []failure.Fact
 
-// passagesOf returns the last passages of a machine's turns, as many as a report has room for.
+// passagesOf formats as many of the most recent turns as fit in a report.
 func passagesOf(turns []spy.Turn) (passages []passage) {
-	if len(turns) == 1 { // the row "it got" has the event
+	if len(turns) == 1 { // the "it got" row already shows the event
 		return []passage{reaction(turns[0])}
 	}
 	for i := 0; i < len(turns); {
@@ -44,8 +44,8 @@ func passagesOf(turns []spy.Turn) (passages []passage) {
 	return passages
 }
 
-// repetition returns the number of turns from start on that repeat the period turns before them, at least
-// twice. It returns zeros if there are none.
+// repetition detects a cycle: length turns, beginning at start, that repeat the preceding period turns at least twice.
+// It returns zeros if there is none.
 func repetition(turns []spy.Turn, start int) (period, length int) {
 	const maxPeriod = 4
 	for period := 1; period <= min(maxPeriod, start); period++ {
@@ -74,12 +74,12 @@ func turnPassage(index int, turn spy.Turn) passage {
 		label = fmt.Sprintf("no. %d", index+1)
 	}
 	if len(turn.Did) == 0 {
-		return rowsOf(label, turn.Event+" (no visible effect)")
+		return wrapRows(label, turn.Event+" (no visible effect)")
 	}
-	return append(rowsOf(label, turn.Event), reaction(turn)...)
+	return append(wrapRows(label, turn.Event), reaction(turn)...)
 }
 
-// reaction returns the rows "it did".
+// reaction returns a turn's "it did" rows.
 func reaction(turn spy.Turn) (rows passage) {
 	if len(turn.Did) == 0 {
 		return passage{{Label: "it did", Text: "nothing visible"}}
@@ -89,14 +89,14 @@ func reaction(turn spy.Turn) (rows passage) {
 			rows = append(rows, failure.Fact{Text: fmt.Sprintf("and %d more", left)})
 			break
 		}
-		rows = append(rows, rowsOf("", phrase)...)
+		rows = append(rows, wrapRows("", phrase)...)
 	}
 	rows[0].Label = "it did"
 	return rows
 }
 
-// rowsOf breaks a long list of fields after a comma, so that each value stays beside its name.
-func rowsOf(label, text string) passage {
+// wrapRows wraps text at commas, so that each field's value stays next to its name.
+func wrapRows(label, text string) passage {
 	rows := passage{{Label: label}}
 	for part := range strings.SplitAfterSeq(text, ",") {
 		last := &rows[len(rows)-1]

@@ -47,8 +47,8 @@ func TestAReportShowsAllThatTheMachineDid(t *testing.T) {
 			spy.Fresh(r.Code.Raft).Step(&raft.TimerFired{Key: raft.TimerHeartbeat})
 		}, []string{"found less it did nothing visible A rule."}},
 		{"copy of a running node", func(r *T) {
-			leader := r.Elected(soon)
-			r.Wait(soon)
+			leader := r.Elected(stallTimeout)
+			r.Wait(stallTimeout)
 			r.Tap.Copy(leader).Step(propose)
 		}, []string{"found less it did add entry 2 of term 1 to its log", "Answer Accepted for request 1, Index 2, Term 1"}},
 		{"read", func(r *T) {

@@ -15,7 +15,7 @@ func viewOf(s *cluster.Session) *cluster.View {
 	return v
 }
 
-// serverIn returns the state of a server. A server that does not exist is returned as a crashed one.
+// serverIn returns a server's state. A nonexistent server appears to be down.
 func serverIn(v *cluster.View, id raft.ID) *cluster.ServerView {
 	if s := v.Server(id); s != nil {
 		return s
@@ -31,8 +31,8 @@ func leaderIn(v *cluster.View) raft.ID {
 	return raft.None
 }
 
-// followedLeader returns the leader with the highest term if a majority of the servers are in that term
-// and are not candidates.
+// followedLeader returns the leader with the highest term if it and the running followers in that term form a majority,
+// and raft.None otherwise.
 func followedLeader(v *cluster.View) raft.ID {
 	l := v.Leader()
 	if l == nil {
@@ -50,7 +50,6 @@ func followedLeader(v *cluster.View) raft.ID {
 	return l.ID
 }
 
-// serversExcept returns all servers except the given ones, in order.
 func serversExcept(v *cluster.View, but ...raft.ID) []raft.ID {
 	var others []raft.ID
 	for i := range v.Servers {
@@ -61,7 +60,7 @@ func serversExcept(v *cluster.View, but ...raft.ID) []raft.ID {
 	return others
 }
 
-// clientsIn returns one ID for each client of a view, from C1 on.
+// clientsIn returns the IDs of v's clients.
 func clientsIn(v *cluster.View) (clients []kv.ClientID) {
 	for i := range v.Clients {
 		clients = append(clients, kv.ClientID(i+1))
@@ -69,7 +68,7 @@ func clientsIn(v *cluster.View) (clients []kv.ClientID) {
 	return clients
 }
 
-// busyAmong returns those of the clients that wait for a reply.
+// busyAmong returns the clients that are waiting for a reply.
 func busyAmong(s *cluster.Session, clients []kv.ClientID) (busy []kv.ClientID) {
 	for _, c := range clients {
 		if s.Busy(c) {
@@ -79,7 +78,7 @@ func busyAmong(s *cluster.Session, clients []kv.ClientID) (busy []kv.ClientID) {
 	return busy
 }
 
-// valueOn returns the value of a key on a server.
+// valueOn returns key's value on s, or "" if it's absent.
 func valueOn(s *cluster.ServerView, key string) string {
 	for _, pair := range s.KV.Keys {
 		if pair.Key == key {

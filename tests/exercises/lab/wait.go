@@ -8,57 +8,56 @@ import (
 	"raftarium/tests/internal/driver"
 )
 
-// pollInterval is the virtual time between two checks of a condition.
+// pollInterval is how often a wait checks its condition, in virtual time.
 const pollInterval = 2 * time.Millisecond
 
-// soon is the time without progress after which a wait ends. It allows several elections.
-const soon = 2 * time.Second
+// stallTimeout is how long a wait lasts without progress. It allows for several elections.
+const stallTimeout = 2 * time.Second
 
-// CatchUp is the time limit for the repair of long logs, and for a wait that progress extends. Figure 2
-// allows a leader to go back, or to send, only one entry with each heartbeat.
+// CatchUp is the time limit for repairing long logs, and caps how far progress can extend a wait. It's long because
+// Figure 2 lets a leader back up or send just one entry per heartbeat.
 const CatchUp = time.Minute
 
-// waiter advances a session, and ends each wait at the first failure that the session's monitor finds. It has no
-// state of its own. Tests and replays both use it, so they have the same time limits.
+// waiter advances a session, aborting as soon as the monitor detects a failure. It has no state of its own. Tests and
+// replays both use it, so their time limits agree.
 type waiter struct {
 	session *cluster.Session
 	monitor *monitor
 }
 
-// poll advances the session until done returns true, but at most by d. It calls done once per interval.
+// poll advances the session by up to d, calling done once per interval and stopping when it returns true.
 func (w waiter) poll(d, interval time.Duration, done func() bool) error {
 	run := driver.Run{Session: w.session, Check: func() error { return w.monitor.check(w.session) }}
 	return run.Poll(run.Now().Add(d), interval, done)
 }
 
-// advance advances the session by d.
 func (w waiter) advance(d time.Duration) error { return w.poll(d, floodInterval, driver.Never) }
 
-// within advances the session until instead returns "". After exactly d, it gives up with a *late.
-func (w waiter) within(d time.Duration, what string, instead func() string) error {
-	var but string
+// within advances the session until unmet returns "". After exactly d, it gives up with a *timeoutError.
+func (w waiter) within(d time.Duration, what string, unmet func() string) error {
+	var actual string
 	err := w.poll(d, pollInterval, func() bool {
-		but = instead()
-		return but == ""
+		actual = unmet()
+		return actual == ""
 	})
-	if err == nil && but != "" {
-		return &late{what: what, within: d, at: w.session.Now(), but: but}
+	if err == nil && actual != "" {
+		return &timeoutError{expected: what, within: d, at: w.session.Now(), actual: actual}
 	}
 	return err
 }
 
-// await is like within, but progress and the clients' pauses extend the wait if the rules say so.
+// await is like within, but lets progress and client pauses extend the wait if the rules allow.
 //
-// For example, a wait of 1 s begins at 10 s. It is raised to 2 s, so it would end at 12 s. A follower catches up
-// by one entry at 11.5 s, which moves the end to 13.5 s. The error then says "2s after the last progress".
-func (w waiter) await(d time.Duration, what string, instead func() string) error {
+// For example, a 1 s wait starting at 10 s is raised to 2 s, so its deadline is 12 s. If a follower catches up by one
+// entry at 11.5 s, the deadline moves to 13.5 s, and the error says "2s after the last progress".
+func (w waiter) await(d time.Duration, what string, unmet func() string) error {
 	if w.monitor.rules.waitsForProgress {
-		d = max(d, soon)
+		d = max(d, stallTimeout)
 	}
 	start := w.session.Now()
 	for remaining := d; ; {
-		err := w.within(remaining, what, instead)
-		l, ok := err.(*late)
+		err := w.within(remaining, what, unmet)
+		timeout, ok := err.(*timeoutError)
 		if !ok {
 			return err
 		}
@@ -66,29 +65,29 @@ func (w waiter) await(d time.Duration, what string, instead func() string) error
 			continue
 		}
 
-		// The wait for a client's last retry does not count, so that the times in reports stay round.
-		l.pauses = w.monitor.rules.pauseAllowance(w.session, d)
-		l.within = w.limit(start, d)
-		if l.within > d && l.within < CatchUp {
-			l.within = d
-			l.extended = true
+		// Leave out the wait for a client's last retry, so that reports show round numbers.
+		timeout.pauses = w.monitor.rules.pauseAllowance(w.session, d)
+		timeout.within = w.limit(start, d)
+		if timeout.within > d && timeout.within < CatchUp {
+			timeout.within = d
+			timeout.extended = true
 		}
-		return l
+		return timeout
 	}
 }
 
-// limit returns the present length of a wait of length d. In the exercises of the course, it grows with each
-// step of progress, up to [CatchUp].
+// limit returns the current length of a wait that began at start with length d. In [Listed] exercises, progress extends
+// it, up to [CatchUp].
 func (w waiter) limit(start netsim.Time, d time.Duration) time.Duration {
 	if !w.monitor.rules.waitsForProgress {
 		return d
 	}
-	// Whole intervals keep the times in reports round.
+	// Round up to whole intervals, so that reports show round numbers.
 	extension := max(w.monitor.progress.at.Sub(start)+pollInterval-1, 0).Truncate(pollInterval)
 	return min(d+extension, max(d, CatchUp))
 }
 
-// deadline returns the present end of a wait of length d: its limit, and the time for pauses of the clients.
+// deadline returns when the wait currently expires: after its limit plus an allowance for client pauses.
 func (w waiter) deadline(start netsim.Time, d time.Duration) netsim.Time {
 	if !w.monitor.rules.waitsForProgress {
 		return start.Add(d)
@@ -97,8 +96,8 @@ func (w waiter) deadline(start netsim.Time, d time.Duration) netsim.Time {
 	return driver.Run{Session: w.session}.Postpone(start.Add(length))
 }
 
-// described converts a condition to the form of [Run.Wants].
-func described(ok func() bool) func() string {
+// describeUnmet adapts a boolean condition for [Run.Wants].
+func describeUnmet(ok func() bool) func() string {
 	return func() string {
 		if ok() {
 			return ""

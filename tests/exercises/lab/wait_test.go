@@ -13,14 +13,14 @@ import (
 
 func TestTimeoutErrorsAreSentences(t *testing.T) {
 	at := netsim.Time(2632 * time.Millisecond)
-	waited := &late{what: "s1 should follow", within: 2 * time.Second, at: at}
+	waited := &timeoutError{expected: "s1 should follow", within: 2 * time.Second, at: at}
 	broken := &violation{Violation: check.Violation{Property: check.ElectionSafety, At: 233_695_906, Text: "S2 leads"}}
 	for _, c := range []struct {
 		err  error
 		want string
 	}{
 		{waited, "s1 should follow; 2s later, at 2.632s, that is still not so"},
-		{&late{what: "s1 should follow", at: at, but: "s1 leads", more: ". It is alone"}, "s1 should follow; at 2.632s, s1 leads. It is alone"},
+		{&timeoutError{expected: "s1 should follow", at: at, actual: "s1 leads", detail: ". It is alone"}, "s1 should follow; at 2.632s, s1 leads. It is alone"},
 		{Hint(waited, "Does it hear of %v?", "s2"), "s1 should follow; 2s later, at 2.632s, that is still not so. Does it hear of s2?"},
 		{Hint(fmt.Errorf("round 1: %w", Hint(waited, "Why?")), "How?"), "round 1: s1 should follow; 2s later, at 2.632s, that is still not so. Why? How?"},
 		{Hint(broken, "Does it hear of s2?"), "election safety is violated at 234ms: S2 leads"},

@@ -11,7 +11,7 @@ import (
 	"raftarium/raft"
 )
 
-// automaton contains the common methods of a student's node, server and client.
+// automaton is the interface common to nodes, servers and clients.
 type automaton[M, Event, Out, Status any] interface {
 	Step(Event, *Out)
 	Clone() M
@@ -19,29 +19,29 @@ type automaton[M, Event, Out, Status any] interface {
 	Inspect(*Status)
 }
 
-// verdict contains the first fault that was found.
-type verdict struct{ err error }
+// firstFault keeps the first error that any watched machine reports.
+type firstFault struct{ err error }
 
-func (v *verdict) add(kind Symptom, format string, args ...any) {
+func (v *firstFault) add(kind Symptom, format string, args ...any) {
 	if v.err == nil {
 		v.err = unsound(kind, format, args...)
 	}
 }
 
-// watched wraps a machine and checks that it is deterministic. A clone repeats each step and must
-// do the same. Another clone performs a different step, which must not affect any other machine.
+// watched wraps a machine and checks that it's deterministic. One clone repeats each step and must get the same result.
+// Another is given a modified event, which must not affect the original.
 type watched[M automaton[M, Event, Out, Status], Event, Out, Status any] struct {
 	m     M
-	what  string            // "node"
-	other func(Event) Event // returns the event with different contents
-	found *verdict
+	what  string            // the kind of machine, such as "node"
+	other func(Event) Event // returns a variant of the event with different contents
+	found *firstFault
 }
 
-// blame records a fault. If the output of AppendState varies, it records that instead, because it
-// is the cause. The order of a map is sometimes the same, so blame compares many outputs.
+// blame records a fault, unless AppendState's output is unstable, in which case it records that root cause instead. It
+// compares many outputs, because map order often repeats by chance.
 func (w *watched[M, Event, Out, Status]) blame(kind Symptom, format string, args ...any) {
 	first := w.m.AppendState(nil)
-	for range 100 { // a map with two keys has the other order about once in eight times
+	for range 100 { // a two-key map iterates in the other order about one time in eight
 		if !bytes.Equal(w.m.AppendState(nil), first) {
 			w.found.add(RunsPart, "AppendState of a %s gives other bytes each time, though nothing happened in between", w.what)
 		}
@@ -49,42 +49,42 @@ func (w *watched[M, Event, Out, Status]) blame(kind Symptom, format string, args
 	w.found.add(kind, format, args...)
 }
 
-// Step performs a step of the machine and of its clones.
+// Step steps the machine and checks it against its clones.
 func (w *watched[M, Event, Out, Status]) Step(ev Event, out *Out) {
 	if w.found.err != nil {
 		w.m.Step(ev, out)
 		return
 	}
 	before := w.m.AppendState(nil)
-	was, stranger := w.m.Clone(), w.m.Clone()
-	if !bytes.Equal(was.AppendState(nil), before) {
+	previous, variant := w.m.Clone(), w.m.Clone()
+	if !bytes.Equal(previous.AppendState(nil), before) {
 		w.blame(ClonesPart, "a clone of a %s differs from its original: AppendState returns different bytes", w.what)
 	}
 	w.m.Step(ev, out)
 	after := w.m.AppendState(nil)
-	if !bytes.Equal(was.AppendState(nil), before) {
+	if !bytes.Equal(previous.AppendState(nil), before) {
 		w.blame(ClonesPart, "what a %s did at %T changed a clone that was made of it before", w.what, ev)
 	}
-	var first, strange Out
-	state := w.twin(was, ev, &first)
-	if field := unlike(out, after, &first, state); field != "" {
+	var first, variantOut Out
+	state := w.stepClone(previous, ev, &first)
+	if field := stepDifference(out, after, &first, state); field != "" {
 		for range 16 {
 			var second Out
-			if again := w.twin(was, ev, &second); unlike(&first, state, &second, again) != "" {
+			if again := w.stepClone(previous, ev, &second); stepDifference(&first, state, &second, again) != "" {
 				w.blame(RunsPart, "given the same event twice (%T), a %s does not do the same: it differs in %s, or in their order", ev, w.what, field)
 			}
 		}
 		w.blame(ClonesPart, "a clone and its original, given the same input (%T), do not do the same: they differ in %s", ev, field)
 	}
-	stranger.Step(w.other(ev), &strange)
+	variant.Step(w.other(ev), &variantOut)
 	if !bytes.Equal(w.m.AppendState(nil), after) {
 		w.blame(ClonesPart, "what a clone of a %s did at %T changed its original", w.what, ev)
 	}
 	if bytes.Equal(before, after) {
 		var a, b Status
-		was.Inspect(&a)
+		previous.Inspect(&a)
 		w.m.Inspect(&b)
-		if field := differ(&a, &b); field != "" {
+		if field := differingField(&a, &b); field != "" {
 			w.blame(StateHides, "at %T, what Inspect says of a %s changed (%s), but AppendState gave the same bytes: it leaves out something that matters for later steps", ev, w.what, field)
 		}
 	}
@@ -102,16 +102,16 @@ func (w *watched[M, Event, Out, Status]) AppendState(b []byte) []byte { return w
 // Inspect calls the machine's Inspect.
 func (w *watched[M, Event, Out, Status]) Inspect(st *Status) { w.m.Inspect(st) }
 
-// twin performs a step on a clone of the machine's former state, and returns the new state.
-func (w *watched[M, Event, Out, Status]) twin(was M, ev Event, out *Out) []byte {
-	c := was.Clone()
+// stepClone steps a clone of previous, and returns the clone's new state.
+func (w *watched[M, Event, Out, Status]) stepClone(previous M, ev Event, out *Out) []byte {
+	c := previous.Clone()
 	c.Step(ev, out)
 	return c.AppendState(nil)
 }
 
-// unlike returns the first difference between the results of two steps, or "".
-func unlike(a any, stateA []byte, b any, stateB []byte) string {
-	if field := differ(a, b); field != "" {
+// stepDifference names the first difference between two steps' effects and states, or returns "".
+func stepDifference(a any, stateA []byte, b any, stateB []byte) string {
+	if field := differingField(a, b); field != "" {
 		return field
 	}
 	if !bytes.Equal(stateA, stateB) {
@@ -120,9 +120,9 @@ func unlike(a any, stateA []byte, b any, stateB []byte) string {
 	return ""
 }
 
-// differ returns the name of the first field in which two structs of the same type differ, or "".
-// It treats all empty lists as equal and ignores unexported fields.
-func differ(a, b any) string {
+// differingField names the first exported field that differs between a and b, or returns "". Both must point to the
+// same struct type. Nil and empty slice fields are equal.
+func differingField(a, b any) string {
 	x, y := reflect.ValueOf(a).Elem(), reflect.ValueOf(b).Elem()
 	for i := range x.NumField() {
 		f := x.Type().Field(i)
@@ -157,8 +157,8 @@ func (w watchedServer) Clone() kv.Server { return watchedServer{w.clone()} }
 // Clone returns a watched clone.
 func (w watchedClient) Clone() kv.Client { return watchedClient{w.clone()} }
 
-// watch wraps all machines of the code with watched.
-func watch(code cluster.Code, found *verdict) cluster.Code {
+// watch wraps each of code's machines in a watched.
+func watch(code cluster.Code, found *firstFault) cluster.Code {
 	node, server, client := code.Raft.New, code.Server.New, code.Client.New
 	code.Raft.New = func() raft.Machine {
 		return watchedNode{&watched[raft.Machine, raft.Event, raft.Effects, raft.Status]{node(), "node", otherEvent, found}}
@@ -172,7 +172,7 @@ func watch(code cluster.Code, found *verdict) cluster.Code {
 	return code
 }
 
-// otherEvent returns the event with different commands, as it could occur in another run.
+// otherEvent returns a variant of ev with different commands, as might occur in another run.
 func otherEvent(ev raft.Event) raft.Event {
 	switch ev := ev.(type) {
 	case *raft.Propose:
@@ -203,7 +203,7 @@ func otherEntries(list []raft.Entry) []raft.Entry {
 	return list
 }
 
-// otherServerEvent returns the event with different values in its committed Appends.
+// otherServerEvent returns a variant of ev with different values in its committed commands.
 func otherServerEvent(ev kv.ServerEvent) kv.ServerEvent {
 	a, ok := ev.(*kv.Applied)
 	if !ok {

@@ -16,8 +16,8 @@ func TestSolutionsMayHaveCRLF(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		want, wantTag := split(text)
-		got, tag := split(bytes.ReplaceAll(text, []byte("\n"), []byte("\r\n")))
+		want, wantTag := cutBuildTag(text)
+		got, tag := cutBuildTag(bytes.ReplaceAll(text, []byte("\n"), []byte("\r\n")))
 		if tag != wantTag || !bytes.Equal(got, want) {
 			t.Errorf("%s: got %q and %.30q, want %q and %.30q", name, tag, got, wantTag, want)
 		}

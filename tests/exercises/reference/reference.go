@@ -1,6 +1,6 @@
-// Package reference contains the reference solutions of the exercises. There is one complete Raft
-// and one complete service, divided into parts. The solution of an exercise consists of its own part,
-// and of the parts of the exercises that it continues.
+// Package reference assembles the exercises' reference solutions. There is one complete Raft and one complete service,
+// split into parts by build tags. An exercise's solution consists of its own part plus the parts of the exercises it
+// builds on.
 package reference
 
 import (
@@ -18,21 +18,21 @@ import (
 //go:embed node/*.go service/*.go
 var sources embed.FS
 
-// Files returns the files that solve an exercise, by name. They form one package with the name pkg.
-// It contains the parts of this exercise and of those that it continues, and omits the others.
+// Files returns an exercise's reference solution as package pkg, keyed by file name. It includes only the parts in the
+// exercise's lineage.
 func Files(number int, pkg string) (map[string][]byte, error) {
 	files := map[string][]byte{}
 	switch syllabus.Numbered(number).Kind {
 	case syllabus.Raft:
-		return files, add(files, "node", number, pkg)
+		return files, addParts(files, "node", number, pkg)
 	case syllabus.Service:
-		return files, add(files, "service", number, pkg)
+		return files, addParts(files, "service", number, pkg)
 	}
 	return nil, fmt.Errorf("there is no reference for exercise %d", number)
 }
 
-// add adds the selected files of a folder.
-func add(files map[string][]byte, dir string, number int, pkg string) error {
+// addParts adds the files in dir that the exercise needs to files.
+func addParts(files map[string][]byte, dir string, number int, pkg string) error {
 	list, err := fs.ReadDir(sources, dir)
 	if err != nil {
 		return err
@@ -47,13 +47,13 @@ func add(files map[string][]byte, dir string, number int, pkg string) error {
 		if err != nil {
 			return err
 		}
-		text, tag := split(text)
-		of, off := strings.CutPrefix(tag, "no_")
-		if !off {
-			of = strings.TrimPrefix(tag, "!no_")
+		text, tag := cutBuildTag(text)
+		part, isStandIn := strings.CutPrefix(tag, "no_")
+		if !isStandIn {
+			part = strings.TrimPrefix(tag, "!no_")
 		}
-		hasPart := slices.ContainsFunc(lineage, func(e syllabus.Entry) bool { return e.Part == of })
-		if of != "" && hasPart == off { // a file with the tag no_PART takes the place of a missing part
+		hasPart := slices.ContainsFunc(lineage, func(e syllabus.Entry) bool { return e.Part == part })
+		if part != "" && hasPart == isStandIn { // a file tagged no_PART stands in for an omitted part
 			continue
 		}
 		_, rest, _ := bytes.Cut(text, []byte("\n"))
@@ -62,8 +62,8 @@ func add(files map[string][]byte, dir string, number int, pkg string) error {
 	return nil
 }
 
-// split removes the build constraint from a file, and returns the constraint and the rest.
-func split(text []byte) (rest []byte, tag string) {
+// cutBuildTag splits off a file's leading build constraint, if any.
+func cutBuildTag(text []byte) (rest []byte, tag string) {
 	text = bytes.ReplaceAll(text, []byte("\r\n"), []byte("\n")) // a teacher's editor may write CRLF
 	if line, after, ok := bytes.Cut(text, []byte("\n")); ok && bytes.HasPrefix(line, []byte("//go:build ")) {
 		tag = strings.TrimPrefix(string(line), "//go:build ")

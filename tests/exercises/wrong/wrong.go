@@ -1,9 +1,7 @@
-// Package wrong contains wrong solutions of the exercises, with typical mistakes of students. Its
-// test checks that each solution loses points in the right tests, with a message that names the
-// reason.
+// Package wrong contains exercise solutions with typical student mistakes. Its test checks that each one fails the
+// right tests, with a message that explains why.
 //
-// A wrong solution is an edit of the reference solution. The solutions of an exercise are in the
-// text file with its name:
+// A wrong solution is a patch to the reference solution. Each exercise's patches are in a text file named after it:
 //
 //	== any-majority
 //	Half of the servers are taken for a majority.
@@ -13,12 +11,12 @@
 //	loses no-majority: needs the votes of 3 of 5
 //	keeps one-leader, stays
 //
-// The second line describes the student's mistake. Lines with a minus contain text of the reference
-// solution, which must occur exactly once. Lines with a plus replace it. A solution may have
-// several edits in several files. Each "loses" line names a test that must lose its points, with a
-// part of the expected message. "keeps" names tests that must not lose points, because they test
-// something else. Both may also name a check of a step. A line that begins with # is a comment.
-// A solution without "loses" is a correct design that differs from the reference.
+// The second line describes the mistake. The "-" lines must occur exactly once in the named file, and the "+" lines
+// replace them. A solution may make several edits across several files. Lines starting with # are comments.
+//
+// Each "loses" line names a test that must fail, and part of the expected message. "keeps" lists tests that must still
+// pass, because they test something else. Both can also name a step's checks. A solution with no "loses" line is a
+// correct alternative to the reference design.
 package wrong
 
 import (
@@ -36,9 +34,9 @@ import (
 //go:embed *.txt
 var texts embed.FS
 
-// Solution is a wrong solution of an exercise.
+// Solution is a variant of an exercise's reference solution.
 type Solution struct {
-	Exercise string // the name of its folder
+	Exercise string // folder name
 	Name     string
 	Why      string // the student's mistake
 	Edits    []Edit
@@ -46,13 +44,13 @@ type Solution struct {
 	Keeps    []string // the tests that must pass
 }
 
-// Edit is a change of the reference solution.
+// Edit replaces the lines Old with New in File.
 type Edit struct{ File, Old, New string }
 
-// Loss is a test that must lose its points. Says is a part of its message.
+// Loss names a test that must fail, with a message containing Says.
 type Loss struct{ Test, Says string }
 
-// Of returns the wrong solutions of an exercise, by the name of its folder.
+// Of returns an exercise's wrong solutions, given its folder name.
 func Of(exercise string) ([]Solution, error) {
 	text, err := fs.ReadFile(texts, exercise+".txt")
 	if err != nil {
@@ -61,9 +59,8 @@ func Of(exercise string) ([]Solution, error) {
 	return parse(exercise, string(text))
 }
 
-var goodName = regexp.MustCompile(`^[a-z0-9]+(-[a-z0-9]+)*$`)
+var validName = regexp.MustCompile(`^[a-z0-9]+(-[a-z0-9]+)*$`)
 
-// parse parses the wrong solutions of an exercise.
 func parse(exercise, text string) ([]Solution, error) {
 	p := parser{exercise: exercise}
 	for number, line := range strings.Split(text, "\n") {
@@ -75,11 +72,11 @@ func parse(exercise, text string) ([]Solution, error) {
 	return p.solutions, nil
 }
 
-// parser holds the state between the lines of a file of solutions.
+// parser parses a solutions file, line by line.
 type parser struct {
 	exercise   string
 	solutions  []Solution
-	file       string // named by the last "in" line of the present solution, or ""
+	file       string // from the current solution's latest "in" line, or ""
 	afterMinus bool   // the previous line began with a minus
 }
 
@@ -118,7 +115,7 @@ func (p *parser) parseLine(line string) error {
 }
 
 func (p *parser) beginSolution(name string) error {
-	if !goodName.MatchString(name) {
+	if !validName.MatchString(name) {
 		return fmt.Errorf("%q is not a valid solution name: use lower-case letters, digits, and hyphens between them", name)
 	}
 	p.solutions = append(p.solutions, Solution{Exercise: p.exercise, Name: name})
@@ -126,7 +123,7 @@ func (p *parser) beginSolution(name string) error {
 	return nil
 }
 
-// addToEdit handles a line with a minus or a plus. The first minus of a row begins a new edit.
+// addToEdit handles a "-" or "+" line. Each block of "-" lines starts a new edit.
 func (p *parser) addToEdit(s *Solution, line string) error {
 	if p.file == "" {
 		return errors.New("a line `in FILE` must say which file is changed")
@@ -148,7 +145,8 @@ func (p *parser) addToEdit(s *Solution, line string) error {
 	return nil
 }
 
-// Files returns the files of the solution, in a package with the given name.
+// Files applies the edits and returns the resulting files as package pkg. If exercise number is syllabus.Given, it
+// edits hello, the provided node.go, instead of the reference.
 func (s *Solution) Files(number int, pkg string, hello []byte) (map[string][]byte, error) {
 	files := map[string][]byte{"node.go": []byte(strings.Replace(string(hello), "package main\n", "package "+pkg+"\n", 1))}
 	if syllabus.Numbered(number).Kind != syllabus.Given {

@@ -12,7 +12,7 @@ import (
 	"raftarium/raft"
 )
 
-// Client connects a client machine with the real world. Only one goroutine may use it.
+// Client connects a client machine to the real world. It isn't safe for concurrent use.
 type Client struct {
 	machine kv.Client
 	timers  timers[int]
@@ -20,7 +20,7 @@ type Client struct {
 	servers map[raft.ID]link
 }
 
-// Connect starts a client machine with a new ID. Its connections stay open until ctx ends.
+// Connect starts a client machine with a new ID. Its connections stay open until ctx is done.
 func Connect(ctx context.Context, c Cluster, machine kv.Client) (*Client, error) {
 	id, err := newClientID(filepath.Join(c.Folder, "clients"))
 	if err != nil {
@@ -34,10 +34,10 @@ func Connect(ctx context.Context, c Cluster, machine kv.Client) (*Client, error)
 	return client, nil
 }
 
-// newClientID returns an ID that no client of this cluster has had. The session table would take
-// the writes of a second client with the same ID for retries, skip them, and still confirm them.
+// newClientID returns an ID that this cluster has never used. If two clients shared an ID, the session table would
+// mistake the second one's writes for retries, and confirm them without applying them.
 //
-// Each used ID has an empty file in the folder. O_EXCL lets only one process create that file.
+// An ID is claimed by creating an empty file in folder. O_EXCL ensures that only one process succeeds.
 func newClientID(folder string) (kv.ClientID, error) {
 	if err := makeFolder(folder); err != nil {
 		return 0, err
@@ -54,8 +54,8 @@ func newClientID(folder string) (kv.ClientID, error) {
 	}
 }
 
-// Do performs an operation, and returns the value that a Get has read. The machine retries until
-// it has a result. If ctx ends first, a write may still take effect, and the client is of no more use.
+// Do performs op and, for a Get, returns the value. The machine retries until it gets a result. If ctx is cancelled
+// first, a write may still take effect, and the client can't be used again.
 func (c *Client) Do(ctx context.Context, op kv.Op) (string, error) {
 	done := c.step(&kv.Invoke{Op: op})
 	for len(done) == 0 {
@@ -73,7 +73,7 @@ func (c *Client) Do(ctx context.Context, op kv.Op) (string, error) {
 	return string(done[0].Value), nil
 }
 
-// step gives an event to the machine, and carries out its effects. It returns the finished operations.
+// step passes ev to the machine, carries out its effects, and returns any completed operations.
 func (c *Client) step(ev kv.ClientEvent) []kv.Result {
 	var out kv.ClientEffects
 	c.machine.Step(ev, &out)

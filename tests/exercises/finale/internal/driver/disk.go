@@ -15,16 +15,15 @@ import (
 	"raftarium/raft"
 )
 
-// Disk keeps the Saves of a node in one file. Each write appends one line: a checksum, and then
-// a list of Saves in JSON. A write begins only when the previous one is durable, so a crash can
-// damage only the last line.
+// Disk stores a node's Saves in a single file. Each write appends a line containing a checksum and a JSON list of
+// Saves. A write starts only once the previous one is durable, so a crash can corrupt only the last line.
 type Disk struct {
-	Saved  raft.Save // has the same effect as all Saves in the file
+	Saved  raft.Save // all the file's Saves, merged into one
 	CutOff bool      // the file ended with an incomplete write when it was opened
 	path   string
 }
 
-// ErrDamaged means that the file has lost a Save. After any other error of [OpenDisk], the file is as it was.
+// ErrDamaged means that the file is corrupt and a Save was lost. Other [OpenDisk] errors leave the data intact.
 var ErrDamaged = errors.New("damaged, so this server may have forgotten a vote or an entry")
 
 // OpenDisk reads the file in a server's folder, or creates it. Only one process may use the folder.
@@ -36,14 +35,14 @@ func OpenDisk(folder string) (*Disk, error) {
 	if err := d.read(); err != nil && !errors.Is(err, fs.ErrNotExist) {
 		return nil, err
 	}
-	return d, d.rewrite() // the new file lacks a line that was cut off
+	return d, d.rewrite() // rewriting drops an incomplete last line
 }
 
-// read repeats the Saves of the file.
+// read replays the Saves in the file.
 //
-// It drops an incomplete last write. That write was never reported as durable, so the node has
-// promised nothing about it. Any other line may hold a vote or an entry that another server has
-// counted. The first line is never incomplete, because it comes from rewrite.
+// An incomplete last write is safe to drop: it was never reported as durable, so the node made no promises based on it.
+// Any other line may hold a vote or an entry that another server has counted. The first line is never incomplete,
+// because rewrite creates it atomically.
 func (d *Disk) read() error {
 	text, err := os.ReadFile(d.path)
 	if err != nil {
@@ -64,7 +63,7 @@ func (d *Disk) read() error {
 	return nil
 }
 
-// merge adds Saves to the result of the earlier ones, as [raft.Save] describes it.
+// merge applies saves to d.Saved, as specified by [raft.Save].
 func (d *Disk) merge(saves []raft.Save) {
 	all := &d.Saved
 	for _, save := range saves {
@@ -82,8 +81,8 @@ func (d *Disk) merge(saves []raft.Save) {
 	}
 }
 
-// write returns when the Saves are durable. A snapshot starts a new file, so that the entries
-// which it replaces no longer take up room.
+// write blocks until saves are durable. A snapshot triggers a rewrite, to free the space used by the entries it
+// replaces.
 func (d *Disk) write(saves []raft.Save) error {
 	d.merge(saves)
 	if slices.ContainsFunc(saves, func(save raft.Save) bool { return save.Snapshot != nil }) {
@@ -92,8 +91,8 @@ func (d *Disk) write(saves []raft.Save) error {
 	return writeDurably(d.path, os.O_APPEND, encodeLine(saves))
 }
 
-// rewrite replaces the file with one that has a single Save. It writes the new file under another
-// name, and then renames it. So a crash leaves either the old file or the complete new one.
+// rewrite compacts the file to a single Save. It writes a temporary file and renames it into place, so a crash leaves
+// either the old file or the complete new one.
 func (d *Disk) rewrite() error {
 	temporary := d.path + ".new"
 	if err := writeDurably(temporary, os.O_CREATE|os.O_TRUNC, encodeLine([]raft.Save{d.Saved})); err != nil {
@@ -106,7 +105,7 @@ func (d *Disk) rewrite() error {
 }
 
 func encodeLine(saves []raft.Save) []byte {
-	text, _ := json.Marshal(saves) // numbers and bytes cannot fail
+	text, _ := json.Marshal(saves) // can't fail for numbers and bytes
 	return fmt.Appendf(nil, "%s %s\n", checksum(text), text)
 }
 
@@ -118,8 +117,8 @@ func decodeLine(line []byte) (saves []raft.Save, intact bool) {
 
 func checksum(text []byte) string { return fmt.Sprintf("%08x", crc32.ChecksumIEEE(text)) }
 
-// writeDurably opens a file with the flags, and writes to it. Write only hands the bytes to the
-// operating system. Sync, which is fsync, waits until the disk has them.
+// writeDurably opens path with the given flags and writes data. Write only hands the bytes to the operating system;
+// Sync (fsync) waits until they're on the disk.
 func writeDurably(path string, flags int, data []byte) error {
 	file, err := os.OpenFile(path, os.O_WRONLY|flags, 0o666)
 	if err != nil {
@@ -129,7 +128,7 @@ func writeDurably(path string, flags int, data []byte) error {
 	return errors.Join(err, file.Sync(), file.Close())
 }
 
-// makeFolder creates a folder durably, unless it exists.
+// makeFolder durably creates a folder if it doesn't exist.
 func makeFolder(path string) error {
 	if err := os.MkdirAll(path, 0o777); err != nil {
 		return err
@@ -137,10 +136,10 @@ func makeFolder(path string) error {
 	return syncFolder(filepath.Dir(path))
 }
 
-// syncFolder makes the names in a folder durable, which the Sync of a file does not do.
+// syncFolder makes a folder's file names durable. Syncing a file doesn't do that.
 func syncFolder(path string) error {
 	if runtime.GOOS == "windows" {
-		return nil // Go cannot sync a folder there
+		return nil // Go can't sync a folder on Windows
 	}
 	folder, err := os.Open(path)
 	if err != nil {

@@ -14,15 +14,15 @@ import (
 )
 
 const (
-	queueLength = 256                   // packets that may wait on a link
-	dialTimeout = 2 * time.Second       // for a connection and the server's status
-	redialPause = 20 * time.Millisecond // between two attempts to connect
+	queueLength = 256                   // a link's capacity, in packets
+	dialTimeout = 2 * time.Second       // for connecting, and again for reading the status
+	redialPause = 20 * time.Millisecond // delay between connection attempts
 )
 
-// ErrWrongServer means that another server than the expected one listens at a port.
+// ErrWrongServer means that an unexpected server is listening on the port.
 var ErrWrongServer = errors.New("another server has this port")
 
-// packet travels over a connection. It has a message, a request or a reply.
+// packet carries one Raft message, client request or reply over a connection.
 type packet struct {
 	From    raft.ID // raft.None for a client
 	Message raft.Message
@@ -30,7 +30,7 @@ type packet struct {
 	Reply   *kv.Reply
 }
 
-// Package gob must know each type that an interface can hold.
+// Gob needs to know every concrete type that packet.Message can hold.
 func init() {
 	for _, message := range []raft.Message{
 		&raft.RequestVote{}, &raft.RequestVoteReply{}, &raft.AppendEntries{}, &raft.AppendEntriesReply{},
@@ -40,17 +40,17 @@ func init() {
 	}
 }
 
-// delivery is a packet that has arrived, with the link for a reply.
+// delivery is a received packet, plus the link to reply on.
 type delivery struct {
 	packet
 	back link
 }
 
-// link is the queue of the packets for one receiver.
+// link is a queue of outgoing packets for one receiver.
 type link chan packet
 
-// send queues a packet, or drops it if the queue is full or the link is nil. It never waits, so a
-// slow receiver cannot hold up the sender. The machines repeat what gets lost.
+// send queues a packet, or drops it if the queue is full or the link is nil. It never blocks, so a slow receiver can't
+// hold up the sender. The machines retry lost messages.
 func (l link) send(p packet) {
 	select {
 	case l <- p:
@@ -58,8 +58,8 @@ func (l link) send(p packet) {
 	}
 }
 
-// connect returns a link to a server. Until ctx ends, it connects again whenever the connection
-// breaks, and drops the packets for which there is no connection.
+// connect returns a link to a server. Until ctx is done, it reconnects whenever the connection breaks, dropping packets
+// while disconnected.
 func (c Cluster) connect(ctx context.Context, id raft.ID, inbox chan<- delivery) link {
 	queue := make(link, queueLength)
 	go func() {
@@ -76,7 +76,7 @@ func (c Cluster) connect(ctx context.Context, id raft.ID, inbox chan<- delivery)
 	return queue
 }
 
-// Ask returns the status of a server.
+// Ask fetches a server's status.
 func (c Cluster) Ask(ctx context.Context, id raft.ID) (Status, error) {
 	conn, status, err := c.dial(ctx, id)
 	if err == nil {
@@ -85,8 +85,8 @@ func (c Cluster) Ask(ctx context.Context, id raft.ID) (Status, error) {
 	return status, err
 }
 
-// dial opens a connection to a server, and reads its status. It refuses any other server at that
-// port, because two clusters must not mix their logs or the IDs of their clients.
+// dial connects to a server and reads its status. It rejects any other server on that port, because two clusters must
+// not mix their logs or client IDs.
 func (c Cluster) dial(ctx context.Context, id raft.ID) (*connection, Status, error) {
 	dialer := net.Dialer{Timeout: dialTimeout}
 	socket, err := dialer.DialContext(ctx, "tcp", c.Address(id))
@@ -117,7 +117,7 @@ func isSameFolder(a, b string) bool {
 	return errFirst == nil && errSecond == nil && os.SameFile(first, second)
 }
 
-// accept returns a channel with the connections that others open, until the listener is closed.
+// accept returns a channel that delivers incoming connections until listener is closed.
 func accept(ctx context.Context, listener net.Listener) <-chan *connection {
 	accepted := make(chan *connection)
 	go func() {
@@ -136,7 +136,7 @@ func accept(ctx context.Context, listener net.Listener) <-chan *connection {
 	return accepted
 }
 
-// connection is a TCP connection. Package gob turns values into its bytes, and back.
+// connection is a TCP connection that carries gob-encoded values.
 type connection struct {
 	net.Conn
 	encoder *gob.Encoder
@@ -153,8 +153,8 @@ func (c *connection) serve(ctx context.Context, status Status, inbox chan<- deli
 	c.exchange(ctx, make(link, queueLength), inbox)
 }
 
-// exchange sends the packets of the queue, and puts those that arrive into the inbox. It returns
-// when the connection breaks or ctx ends, and the connection is then closed.
+// exchange sends packets from queue and delivers incoming ones to inbox. When the connection breaks or ctx is done, it
+// closes the connection and returns.
 func (c *connection) exchange(ctx context.Context, queue link, inbox chan<- delivery) {
 	ctx, hangUp := context.WithCancel(ctx)
 	defer hangUp()
@@ -176,7 +176,7 @@ func (c *connection) exchange(ctx context.Context, queue link, inbox chan<- deli
 	}
 }
 
-// receive puts the packets that arrive into the inbox, until the connection breaks or ctx ends.
+// receive delivers incoming packets to inbox until the connection breaks or ctx is done.
 func (c *connection) receive(ctx context.Context, back link, inbox chan<- delivery) {
 	for {
 		var p packet

@@ -10,45 +10,45 @@ import (
 	"raftarium/raft"
 )
 
-// logLimit is the size of the log, in bytes, at which the service offers a snapshot. It is small,
-// so that a short test already has snapshots.
+// logLimit is the log size, in bytes, at which the service takes a snapshot. It's small so that even a short test
+// exercises snapshots.
 const logLimit = 16 << 10
 
-// Server connects a Raft node and the service above it with each other, and with the real world.
+// Server connects a Raft node and its service to each other and to the real world.
 type Server struct {
 	Cluster Cluster
 	ID      raft.ID
 	Node    raft.Machine
 	Service kv.Server
 	Disk    *Disk
-	Observe func(before, now Status) // is called after each turn of the loop
+	Observe func(before, now Status) // called after each iteration of the loop
 
-	events []raft.Event // events that wait for the node
+	events []raft.Event // events queued for the node
 	timers timers[raft.TimerKey]
 
-	unwritten []raft.Save  // Saves that wait for the next write
-	writing   raft.SaveSeq // the last Save of the write in progress, or 0 if there is none
-	written   chan error   // gets the result of that write
+	unwritten []raft.Save  // Saves queued for the next write
+	writing   raft.SaveSeq // the last Save being written, or 0 if the disk is idle
+	written   chan error   // receives that write's result
 	durable   raft.SaveSeq // the last Save that is on the disk
 
-	// These effects wait until the Save in their field After is durable.
+	// These effects are held back until the Save named by their After field is durable.
 	applies []raft.Apply
 	answers []raft.Answer
 	sends   []raft.Send
 
 	inbox   chan delivery
 	peers   map[raft.ID]link
-	clients map[kv.ClientID]link // the link on which each client has last sent a request
+	clients map[kv.ClientID]link // where to reply: the link of each client's latest request
 
 	status  Status
-	failure error // stops the server, or is nil
+	failure error // setting this stops the server
 }
 
-// Run runs the server until ctx ends or the server fails. It waits for one thing to happen, lets
-// the machines react, and waits again.
+// Run runs the server until ctx is done or the server fails. It waits for one thing to happen, lets the machines react,
+// and waits again.
 func (s *Server) Run(ctx context.Context, listener net.Listener) error {
 	ctx, stop := context.WithCancel(ctx)
-	defer stop() // ends the goroutines of the network
+	defer stop() // stops the network goroutines
 	accepted := accept(ctx, listener)
 	s.start(ctx)
 
@@ -95,7 +95,7 @@ func (s *Server) start(ctx context.Context) {
 	s.settle()
 }
 
-// receive hands the message of another server to the node, and a client's request to the service.
+// receive routes Raft messages to the node, and client requests to the service.
 func (s *Server) receive(d delivery) {
 	switch {
 	case d.Message != nil:
@@ -106,13 +106,13 @@ func (s *Server) receive(d delivery) {
 	}
 }
 
-// stepNode gives an event to the node. It sets the timers, and queues the other effects.
+// stepNode passes ev to the node. It updates the timers immediately, and queues the other effects.
 func (s *Server) stepNode(ev raft.Event) {
 	var out raft.Effects
 	s.Node.Step(ev, &out)
 
 	for _, save := range out.Saves {
-		save.Entries = slices.Clone(save.Entries) // the node goes on while the disk writes
+		save.Entries = slices.Clone(save.Entries) // the node keeps running during the write
 		s.unwritten = append(s.unwritten, save)
 	}
 	for _, t := range out.Timers {
@@ -127,8 +127,8 @@ func (s *Server) stepNode(ev raft.Event) {
 	s.sends = append(s.sends, out.Sends...)
 }
 
-// stepService gives an event to the service. It sends the replies, and queues the other effects
-// as events for the node. There are no Reads among them, because each Get goes through the log.
+// stepService passes ev to the service. It sends the replies, and queues the other effects as events for the node.
+// There are no Reads to handle, because every Get goes through the log.
 func (s *Server) stepService(ev kv.ServerEvent) {
 	if s.failure != nil {
 		return
@@ -151,7 +151,7 @@ func (s *Server) stepService(ev kv.ServerEvent) {
 	}
 }
 
-// settle lets the node and the service react to each other, until both wait for the outside world.
+// settle lets the node and the service react to each other, until both are waiting for the outside world.
 func (s *Server) settle() {
 	s.release()
 	for len(s.events) > 0 && s.failure == nil {
@@ -164,8 +164,8 @@ func (s *Server) settle() {
 	s.updateStatus()
 }
 
-// release carries out the effects whose Saves are durable. Entries must reach the service in the
-// order of the log, but an answer or a message may overtake one that still waits.
+// release carries out the effects whose Saves are durable. Entries must reach the service in log order, but answers and
+// messages may overtake ones that are still held back.
 func (s *Server) release() {
 	for len(s.applies) > 0 && s.applies[0].After <= s.durable {
 		s.apply(s.applies[0])
@@ -195,8 +195,8 @@ func (s *Server) apply(a raft.Apply) {
 	}
 }
 
-// beginWrite writes all waiting Saves in the background, unless the disk is busy. The Saves that
-// arrive meanwhile share the next write, so a slow disk writes more of them at a time.
+// beginWrite writes the queued Saves in the background, unless the disk is busy. Saves that arrive in the meantime are
+// batched into the next write, so a slower disk gets bigger batches.
 func (s *Server) beginWrite() {
 	if s.writing != 0 || len(s.unwritten) == 0 || s.failure != nil {
 		return
@@ -207,8 +207,8 @@ func (s *Server) beginWrite() {
 	go func() { s.written <- s.Disk.write(saves) }()
 }
 
-// finishWrite tells the node that its Saves are durable. A failed write stops the server, because
-// nobody knows what is on the disk then.
+// finishWrite tells the node that its Saves are durable. A failed write stops the server, because it leaves the disk's
+// contents unknown.
 func (s *Server) finishWrite(err error) {
 	if err != nil {
 		s.failure = err
@@ -219,7 +219,7 @@ func (s *Server) finishWrite(err error) {
 	s.events = append(s.events, &raft.Saved{Seq: s.durable})
 }
 
-// updateStatus inspects the node, for the terminal and for new connections.
+// updateStatus refreshes the status that Observe and new connections receive.
 func (s *Server) updateStatus() {
 	var node raft.Status
 	s.Node.Inspect(&node)

@@ -20,8 +20,8 @@ import (
 )
 
 const (
-	slowOperation    = 100 * time.Millisecond // a slower write reports its duration
-	explainAfter     = 2 * time.Second        // an operation then says why it waits
+	slowOperation    = 100 * time.Millisecond // slower writes report how long they took
+	explainAfter     = 2 * time.Second        // delay before explaining why an operation is stuck
 	operationTimeout = 30 * time.Second       // the course lets a client pause for 20 s
 )
 
@@ -65,7 +65,7 @@ The exit status is 0 with a result, 1 without one, and 2 for invalid arguments.`
 	return cmd
 }
 
-// parseOperation refuses bytes that are not UTF-8, because a snapshot in JSON would silently change them.
+// parseOperation rejects invalid UTF-8, which a JSON snapshot would silently corrupt.
 func parseOperation(kind kv.Kind, args []string) (kv.Op, error) {
 	for _, arg := range args {
 		if !utf8.ValidString(arg) {
@@ -89,7 +89,7 @@ func describeResult(kind kv.Kind, value string, took time.Duration) string {
 	return "ok"
 }
 
-// perform lets a new client perform an operation. If that takes long, it writes the reason to diag.
+// perform runs op on a new client. If it's slow, perform explains why on diag.
 func perform(ctx context.Context, code cluster.Code, c driver.Cluster, op kv.Op, diag io.Writer) (value string, err error) {
 	ctx, stop := context.WithCancelCause(ctx)
 	watched := make(chan struct{})
@@ -117,27 +117,27 @@ func perform(ctx context.Context, code cluster.Code, c driver.Cluster, op kv.Op,
 	return value, err
 }
 
-// watchOperation explains a long wait. It returns the reason to give up, or nil when ctx ends.
+// watchOperation explains a long wait on diag. It returns an error when it's time to give up, or nil once ctx is done.
 func watchOperation(ctx context.Context, c driver.Cluster, diag io.Writer) error {
 	if sleep(ctx, explainAfter) != nil {
 		return nil
 	}
-	answers := askAll(ctx, c)
+	replies := askAll(ctx, c)
 	if ctx.Err() != nil {
 		return nil
 	}
-	if len(answers.running()) == 0 {
-		return errors.New("no result: " + answers.obstacle())
+	if len(replies.running()) == 0 {
+		return errors.New("no result: " + replies.blocker())
 	}
-	fmt.Fprintf(diag, "waiting: %s\n", answers.obstacle())
+	fmt.Fprintf(diag, "waiting: %s\n", replies.blocker())
 
 	if sleep(ctx, operationTimeout-explainAfter) != nil {
 		return nil
 	}
-	return fmt.Errorf("no result after %v: %s", operationTimeout, askAll(ctx, c).obstacle())
+	return fmt.Errorf("no result after %v: %s", operationTimeout, askAll(ctx, c).blocker())
 }
 
-// sleep waits for a duration. It returns an error if ctx ends first.
+// sleep is like time.Sleep, but returns early with an error if ctx is cancelled.
 func sleep(ctx context.Context, duration time.Duration) error {
 	select {
 	case <-time.After(duration):

@@ -20,8 +20,8 @@ import (
 )
 
 const (
-	phaseLength  = 2 * time.Second  // the time for which the clients append between two faults
-	waitLimit    = 30 * time.Second // for an election or another sign of progress
+	phaseLength  = 2 * time.Second  // how long the clients append between faults
+	waitLimit    = 30 * time.Second // timeout for an election or other progress
 	pollInterval = 20 * time.Millisecond
 )
 
@@ -47,20 +47,20 @@ The exit status is 0 if the cluster passes, 1 if not, and 2 for invalid argument
 	}
 }
 
-// crashTest is one run of the command test.
+// crashTest is one run of the `test` command.
 type crashTest struct {
 	code  cluster.Code
 	phase time.Duration
 	out   io.Writer
 
 	cluster driver.Cluster
-	stretch int                  // the factor for all timers
-	servers map[raft.ID]*process // the running ones
+	stretch int                  // multiplier for all timers
+	servers map[raft.ID]*process // running servers only
 	clients workload
-	fail    context.CancelCauseFunc // ends the test with an error
+	fail    context.CancelCauseFunc // aborts the test with an error
 }
 
-// run plays the test in a temporary cluster, and removes all its processes and files.
+// run tests a temporary cluster, then cleans up its processes and files.
 func (t *crashTest) run(interrupt context.Context) (err error) {
 	if t.cluster.Ports, err = freePorts(); err != nil {
 		return err
@@ -75,7 +75,7 @@ func (t *crashTest) run(interrupt context.Context) (err error) {
 		t.fail(nil)
 		t.kill(driver.Servers...)
 		t.clients.running.Wait()
-		// Ctrl+C also reaches the servers, whose end is then no finding.
+		// Ctrl+C also reaches the servers, so report the interrupt rather than their exit.
 		err = errors.Join(cmp.Or(context.Cause(interrupt), err), os.RemoveAll(t.cluster.Folder))
 	}()
 
@@ -137,7 +137,7 @@ func (t *crashTest) killAll(ctx context.Context) error {
 	return t.letClientsWork(ctx)
 }
 
-// check lets the clients read their keys, and gives the verdict. They have appended for the given duration.
+// check has the clients read back their keys, and reports the verdict. duration is how long they spent appending.
 func (t *crashTest) check(ctx context.Context, duration time.Duration) error {
 	t.report("Reading all keys.")
 	t.clients.finishing.Store(true)
@@ -145,7 +145,7 @@ func (t *crashTest) check(ctx context.Context, duration time.Duration) error {
 	if err := t.await(ctx, "the clients have not read their keys", hasFinished); err != nil {
 		return err
 	}
-	if err := t.clients.damage.err(); err != nil {
+	if err := t.clients.discrepancies.err(); err != nil {
 		return err
 	}
 	if err := t.awaitFollowers(ctx); err != nil {
@@ -158,7 +158,7 @@ func (t *crashTest) check(ctx context.Context, duration time.Duration) error {
 	return nil
 }
 
-// report prints the next action, after the number of confirmed Appends.
+// report announces the next action, prefixed with the count of confirmed Appends.
 func (t *crashTest) report(format string, args ...any) {
 	fmt.Fprintf(t.out, "%7d confirmed. %s\n", t.clients.confirmed.Load(), fmt.Sprintf(format, args...))
 }
@@ -174,7 +174,7 @@ func (t *crashTest) start(servers ...raft.ID) error {
 	return nil
 }
 
-// kill kills those of the servers that run. It waits for their end only afterwards, so that they die together.
+// kill kills the given servers, if running. It signals them all before waiting for any, so that they die together.
 func (t *crashTest) kill(servers ...raft.ID) {
 	var killed []*process
 	for _, id := range servers {
@@ -189,9 +189,9 @@ func (t *crashTest) kill(servers ...raft.ID) {
 	}
 }
 
-// letClientsWork waits until the cluster confirms new Appends, and then for the length of a phase.
+// letClientsWork waits until the cluster confirms new Appends, then sleeps for one phase.
 func (t *crashTest) letClientsWork(ctx context.Context) error {
-	earlier := t.clients.confirmed.Load() + testClients // a reply to each client may be on its way
+	earlier := t.clients.confirmed.Load() + testClients // each client may already have a reply in flight
 	isWorking := func() bool { return t.clients.confirmed.Load() > earlier }
 	if err := t.await(ctx, "the cluster confirms no Appends", isWorking); err != nil {
 		return err
@@ -213,16 +213,16 @@ func (t *crashTest) awaitFollowers(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
-	isBehind := func(a answer) bool { return a.err != nil || a.status.Commit < leader.Commit }
+	isBehind := func(reply statusReply) bool { return reply.err != nil || reply.status.Commit < leader.Commit }
 	return t.await(ctx, "a server has not caught up", func() bool { return !slices.ContainsFunc(askAll(ctx, t.cluster), isBehind) })
 }
 
-// await waits until a condition holds. problem describes the state in which it does not.
+// await polls until holds returns true, for up to waitLimit. problem is the message to use on timeout.
 func (t *crashTest) await(ctx context.Context, problem string, holds func() bool) error {
 	deadline := time.Now().Add(waitLimit)
 	for !holds() {
 		if time.Now().After(deadline) {
-			sync, _ := measureSync(t.cluster.Folder) // the disk may have become slow; the report is complete without it
+			sync, _ := measureSync(t.cluster.Folder) // best effort: the disk may have slowed down since the start
 			return fmt.Errorf("after %v, %s:\n%v%s", waitLimit, problem, askAll(ctx, t.cluster), slowDiskAdvice(sync))
 		}
 		if err := sleep(ctx, pollInterval); err != nil {

@@ -15,7 +15,7 @@ import (
 	"raftarium/tests/exercises/finale/internal/driver"
 )
 
-// Main is the program of the finale. The code is empty until the command start has added the machines.
+// Main runs the finale's program. code is empty until the `start` command has copied in the machines.
 func Main(code cluster.Code) { course.Finale(exercise, code, commands(code)...) }
 
 func commands(code cluster.Code) []*cobra.Command {
@@ -59,7 +59,7 @@ func (f *clusterFlags) cluster() (driver.Cluster, error) {
 	return c, err
 }
 
-// takesArguments accepts the arguments of a command if there are as many as in the example.
+// takesArguments returns a validator that requires as many arguments as example has.
 func takesArguments(example ...string) cobra.PositionalArgs {
 	return func(cmd *cobra.Command, args []string) error {
 		if len(args) == len(example) {

@@ -7,5 +7,5 @@ import (
 	"raftarium/tests/exercises/course"
 )
 
-// Main is the program of the finale as a page: the visualizer with the given code.
+// Main runs the finale's program in the browser, as the visualizer with the given code.
 func Main(code cluster.Code) { course.Main(exercise, code) }

@@ -13,21 +13,22 @@ import (
 	"raftarium/tests/exercises/finale/internal/driver"
 )
 
-// maxFrames is the number of calls that the report of a panic shows.
+// maxFrames caps the stack frames shown for a panic.
 const maxFrames = 8
 
-// catchPanic calls a function that runs a machine. It turns a panic into an error with the machine's lines.
+// catchPanic calls run, turning a panic into an error that includes the machine's stack frames.
 func catchPanic(run func() error) (err error) {
 	defer func() {
 		if reason := recover(); reason != nil {
-			err = fmt.Errorf("panic: %v%s", reason, panicPlaces())
+			err = fmt.Errorf("panic: %v%s", reason, panicTrace())
 		}
 	}()
 	return run()
 }
 
-// panicPlaces returns a line for each call from the panic up to the driver. The stack must still be that of the panic.
-func panicPlaces() string {
+// panicTrace formats the machine's frames between the panic and the driver. It must be called from a deferred function,
+// before the stack unwinds.
+func panicTrace() string {
 	driverPrefix := reflect.TypeFor[driver.Server]().PkgPath() + "."
 	var callers [64]uintptr
 	frames := runtime.CallersFrames(callers[:runtime.Callers(0, callers[:])])
@@ -41,7 +42,7 @@ func panicPlaces() string {
 			break
 		}
 		if panicking && cluster.OfMachine(frame.Function) {
-			// The folder tells the student's server.go from that of the driver.
+			// Include the folder, to distinguish the student's server.go from the driver's.
 			folder := path.Base(path.Dir(frame.File))
 			lines = append(lines, "\n  at "+folder+"/"+cluster.Place(frame.Function, frame.File, frame.Line))
 		}

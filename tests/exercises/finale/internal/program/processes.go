@@ -15,14 +15,14 @@ import (
 	"raftarium/tests/exercises/finale/internal/driver"
 )
 
-// process is a server that the command test has started.
+// process is a server started by the `test` command.
 type process struct {
 	cmd    *exec.Cmd
 	killed atomic.Bool
 	ended  chan struct{}
 }
 
-// startProcess runs this program as a server. It calls failed if the server ends without being killed.
+// startProcess runs this program as a server. It calls failed if the server exits without being killed.
 func startProcess(c driver.Cluster, id raft.ID, stretch int, failed func(error)) (*process, error) {
 	self, err := os.Executable()
 	if err != nil {
@@ -33,9 +33,9 @@ func startProcess(c driver.Cluster, id raft.ID, stretch int, failed func(error))
 		args = append(args, fmt.Sprintf("--%s=%d", testPortsFlag, port))
 	}
 	p := &process{cmd: exec.Command(self, args...), ended: make(chan struct{})}
-	var output lastOutput
+	var output tailBuffer
 	p.cmd.Stderr = &output
-	if _, err := p.cmd.StdinPipe(); err != nil { // see untilEndOf
+	if _, err := p.cmd.StdinPipe(); err != nil { // see cancelOnEOF
 		return nil, err
 	}
 	if err := p.cmd.Start(); err != nil {
@@ -44,7 +44,7 @@ func startProcess(c driver.Cluster, id raft.ID, stretch int, failed func(error))
 
 	go func() {
 		defer close(p.ended)
-		_ = p.cmd.Wait() // the message has the state of the process
+		_ = p.cmd.Wait() // the message below includes the exit status
 		if !p.killed.Load() {
 			failed(fmt.Errorf("%v has ended by itself (%v). Its last output was:\n%s", id, p.cmd.ProcessState, output.lines()))
 		}
@@ -52,29 +52,29 @@ func startProcess(c driver.Cluster, id raft.ID, stretch int, failed func(error))
 	return p, nil
 }
 
-// kill ends the process without a warning, as kill -9 does. The caller can then wait for ended.
+// kill terminates the process abruptly, like kill -9. The caller can then wait on p.ended.
 func (p *process) kill() {
 	p.killed.Store(true)
-	_ = p.cmd.Process.Kill() // it may have ended already
+	_ = p.cmd.Process.Kill() // it may have exited already
 }
 
-// The limits for the output of a server that has failed. A student's prints can come before the error.
+// Limits on how much of a failed server's output is kept, since the student's debug output may precede the error.
 const (
 	maxOutputBytes = 16 << 10
 	maxOutputLines = 12
 )
 
-// lastOutput is a writer that keeps only the end of its input.
-type lastOutput struct{ text []byte }
+// tailBuffer is a writer that keeps only the end of its input.
+type tailBuffer struct{ text []byte }
 
-func (o *lastOutput) Write(text []byte) (int, error) {
-	o.text = append(o.text, text...)
-	o.text = o.text[max(len(o.text)-maxOutputBytes, 0):]
+func (b *tailBuffer) Write(text []byte) (int, error) {
+	b.text = append(b.text, text...)
+	b.text = b.text[max(len(b.text)-maxOutputBytes, 0):]
 	return len(text), nil
 }
 
-func (o *lastOutput) lines() string {
-	lines := strings.Split(strings.TrimSpace(string(o.text)), "\n")
+func (b *tailBuffer) lines() string {
+	lines := strings.Split(strings.TrimSpace(string(b.text)), "\n")
 	return "  " + strings.Join(lines[max(len(lines)-maxOutputLines, 0):], "\n  ")
 }
 
@@ -85,7 +85,7 @@ func freePorts() (ports []int, err error) {
 		if listenErr != nil {
 			return nil, listenErr
 		}
-		// A listener stays open until the end, so that the ports differ.
+		// Keep every listener open until we return, so that the ports are distinct.
 		defer func() { err = errors.Join(err, listener.Close()) }()
 		ports = append(ports, listener.Addr().(*net.TCPAddr).Port)
 	}

@@ -173,11 +173,11 @@ func TestAServerReportsEachRoleButNotEachElection(t *testing.T) {
 }
 
 func TestTheReasonWhyAClusterGivesNoResult(t *testing.T) {
-	down := answer{err: io.EOF}
-	foreign := answer{err: driver.ErrWrongServer}
-	follower := answer{id: 2}
-	leader := func(id raft.ID, term raft.Term) answer {
-		return answer{id: id, status: driver.Status{ID: id, Role: raft.Leader, Term: term}}
+	down := statusReply{err: io.EOF}
+	foreign := statusReply{err: driver.ErrWrongServer}
+	follower := statusReply{id: 2}
+	leader := func(id raft.ID, term raft.Term) statusReply {
+		return statusReply{id: id, status: driver.Status{ID: id, Role: raft.Leader, Term: term}}
 	}
 	for want, answers := range map[string]survey{
 		"no server answers":                    {down, down, down},
@@ -186,7 +186,7 @@ func TestTheReasonWhyAClusterGivesNoResult(t *testing.T) {
 		"there is no leader":                   {foreign, follower, follower},
 		"s1 leads":                             {leader(1, 5), follower, leader(3, 4)},
 	} {
-		if got := answers.obstacle(); !strings.Contains(got, want) {
+		if got := answers.blocker(); !strings.Contains(got, want) {
 			t.Errorf("got %q, want it to contain %q", got, want)
 		}
 	}
@@ -202,12 +202,12 @@ func TestOnlyTheExactAppendsAreNoDamage(t *testing.T) {
 		"1 3 2":   "another order",
 		"1 2 3 4": "text that no client has appended",
 	} {
-		var d damage
+		var d discrepancies
 		d.add("a0", appended, strings.Fields(found))
 		wantError(t, d.err(), want)
 	}
 
-	var d damage
+	var d discrepancies
 	d.add("a0", appended, appended)
 	if err := d.err(); err != nil {
 		t.Errorf("the exact Appends give %v, want no error", err)

@@ -14,15 +14,15 @@ import (
 	"raftarium/raft"
 )
 
-// An election needs two writes in a row, one of the candidate and one of the voter. If they take about as long
-// as an election timeout, even a correct Raft keeps no leader (§5.6). So on a slow disk, the command test
-// makes all timers longer.
+// An election needs two sequential writes: the candidate's, then the voter's. If they take about as long as the
+// election timeout, even a correct Raft can't keep a leader (§5.6). The `test` command therefore stretches all timers
+// on a slow disk.
 const (
-	slowSync   = 25 * time.Millisecond // the usual timers suit a disk that is faster than this
+	slowSync   = 25 * time.Millisecond // the default timers suit disks faster than this
 	maxStretch = 10                    // waitLimit must still allow several elections
 )
 
-// measureSync returns the typical duration of a durable write in a folder.
+// measureSync returns the median latency of three durable writes in folder.
 func measureSync(folder string) (typical time.Duration, err error) {
 	file, err := os.CreateTemp(folder, "sync")
 	if err != nil {
@@ -43,10 +43,10 @@ func measureSync(folder string) (typical time.Duration, err error) {
 	return durations[len(durations)/2], nil
 }
 
-// stretchFor returns the factor for all timers on a disk whose writes take the given time.
+// stretchFor returns the timer multiplier for the given fsync latency.
 func stretchFor(sync time.Duration) int { return min(1+int(sync/slowSync), maxStretch) }
 
-// slowDiskAdvice returns a line for a test that has waited in vain, or "" if the disk is fast.
+// slowDiskAdvice returns advice for a test that timed out, or "" if the disk is fast.
 func slowDiskAdvice(sync time.Duration) string {
 	if sync < slowSync {
 		return ""
@@ -55,9 +55,9 @@ func slowDiskAdvice(sync time.Duration) string {
 		os.TempDir(), sync.Round(time.Millisecond))
 }
 
-// stretched returns the code with a node and a client whose timers run longer by a factor.
+// stretched wraps code's node and client to multiply their timers by factor.
 func stretched(code cluster.Code, factor int) cluster.Code {
-	if factor <= 1 { // the report of a panic would name the wrappers
+	if factor <= 1 { // avoid needless wrappers, which would appear in panic traces
 		return code
 	}
 	newNode := code.Raft.New

@@ -32,10 +32,10 @@ The exit status is 0 if a majority answers, 1 if not, and 2 for invalid argument
 			if err != nil {
 				return err
 			}
-			answers := askAll(cmd.Context(), c)
-			fmt.Fprint(cmd.OutOrStdout(), answers)
-			if !answers.hasMajority() {
-				fmt.Fprintf(cmd.OutOrStdout(), "The cluster cannot work: %s.\n", answers.obstacle())
+			replies := askAll(cmd.Context(), c)
+			fmt.Fprint(cmd.OutOrStdout(), replies)
+			if !replies.hasMajority() {
+				fmt.Fprintf(cmd.OutOrStdout(), "The cluster cannot work: %s.\n", replies.blocker())
 				return bare.Status(1)
 			}
 			return nil
@@ -45,67 +45,67 @@ The exit status is 0 if a majority answers, 1 if not, and 2 for invalid argument
 	return cmd
 }
 
-// answer is the status of a server, or the reason why there is none.
-type answer struct {
+// statusReply holds a server's status, or the error from requesting it.
+type statusReply struct {
 	id     raft.ID
 	status driver.Status
 	err    error
 }
 
-// survey has an answer for each server, in the order of the servers.
-type survey []answer
+// survey holds one reply per server, in server order.
+type survey []statusReply
 
-// askAll asks the servers at the same time, because each one that hangs costs a timeout.
+// askAll queries the servers in parallel, because each hung server costs a timeout.
 func askAll(ctx context.Context, c driver.Cluster) survey {
-	answers := make(survey, len(driver.Servers))
+	replies := make(survey, len(driver.Servers))
 	var asking sync.WaitGroup
 	for i, id := range driver.Servers {
 		asking.Go(func() {
 			status, err := c.Ask(ctx, id)
-			answers[i] = answer{id: id, status: status, err: err}
+			replies[i] = statusReply{id: id, status: status, err: err}
 		})
 	}
 	asking.Wait()
-	return answers
+	return replies
 }
 
 // String returns a line for each server.
 func (s survey) String() string {
 	var text strings.Builder
-	for _, a := range s {
+	for _, reply := range s {
 		switch {
-		case a.err == nil:
-			fmt.Fprintf(&text, "%v  %-9v term %d, commit %d\n", a.id, a.status.Role, a.status.Term, a.status.Commit)
-		case errors.Is(a.err, driver.ErrWrongServer):
-			fmt.Fprintf(&text, "%v  %v\n", a.id, a.err)
+		case reply.err == nil:
+			fmt.Fprintf(&text, "%v  %-9v term %d, commit %d\n", reply.id, reply.status.Role, reply.status.Term, reply.status.Commit)
+		case errors.Is(reply.err, driver.ErrWrongServer):
+			fmt.Fprintf(&text, "%v  %v\n", reply.id, reply.err)
 		default:
-			fmt.Fprintf(&text, "%v  does not answer\n", a.id)
+			fmt.Fprintf(&text, "%v  does not answer\n", reply.id)
 		}
 	}
 	return text.String()
 }
 
-// running returns the servers that have answered.
+// running returns the servers that replied.
 func (s survey) running() survey {
-	return slices.DeleteFunc(slices.Clone(s), func(a answer) bool { return a.err != nil })
+	return slices.DeleteFunc(slices.Clone(s), func(reply statusReply) bool { return reply.err != nil })
 }
 
 func (s survey) hasMajority() bool { return len(s.running()) >= raft.Quorum(len(s)) }
 
-// leader returns the status of the leader with the highest term. Its ID is raft.None if no server leads.
+// leader returns the status of the leader with the highest term. Its ID is raft.None if there is no leader.
 func (s survey) leader() (leader driver.Status) {
-	for _, a := range s.running() {
-		if a.status.Role == raft.Leader && a.status.Term >= leader.Term {
-			leader = a.status
+	for _, reply := range s.running() {
+		if reply.status.Role == raft.Leader && reply.status.Term >= leader.Term {
+			leader = reply.status
 		}
 	}
 	return leader
 }
 
-// obstacle returns a clause about a cluster that gives no result.
-func (s survey) obstacle() string {
+// blocker returns a clause explaining why the cluster isn't completing operations.
+func (s survey) blocker() string {
 	running := s.running()
-	isForeign := func(a answer) bool { return errors.Is(a.err, driver.ErrWrongServer) }
+	isForeign := func(reply statusReply) bool { return errors.Is(reply.err, driver.ErrWrongServer) }
 	switch {
 	case !s.hasMajority() && slices.ContainsFunc(s, isForeign):
 		return "other servers have its ports, so give all commands the same --data and --port"

@@ -15,25 +15,25 @@ import (
 
 const (
 	testClients   = 8
-	appendsPerKey = 100 // a client then takes a new key, because long values would slow the cluster
+	appendsPerKey = 100 // then switch keys, because long values would slow the cluster
 )
 
-// workload is the clients of the command test. Each appends the numbers 1, 2, 3 and so on to its own keys.
+// workload runs the `test` command's clients. Each appends 1, 2, 3 and so on to its own keys.
 type workload struct {
 	confirmed atomic.Int64 // the number of confirmed Appends
 	finishing atomic.Bool
 	running   sync.WaitGroup
 	finished  atomic.Int64 // the number of clients that have read their keys
 
-	lock   sync.Mutex // protects damage
-	damage damage
+	lock          sync.Mutex // guards discrepancies
+	discrepancies discrepancies
 }
 
-// start starts the clients. They call failed with an error that ends one of them.
+// start launches the clients. Any that stops with an error passes it to failed.
 func (w *workload) start(ctx context.Context, c driver.Cluster, code kv.ClientImplementation, failed func(error)) {
 	for number := range testClients {
 		w.running.Go(func() {
-			err := catchPanic(func() error { return w.work(ctx, c, &losesFirstResult{Client: code.New()}, number) })
+			err := catchPanic(func() error { return w.runClient(ctx, c, &losesFirstResult{Client: code.New()}, number) })
 			if err != nil {
 				failed(fmt.Errorf("a client has stopped: %w", err))
 			}
@@ -41,16 +41,16 @@ func (w *workload) start(ctx context.Context, c driver.Cluster, code kv.ClientIm
 	}
 }
 
-// work appends until the workload finishes, and then reads all keys of this client. It never abandons an Append,
-// so each one is confirmed.
-func (w *workload) work(ctx context.Context, c driver.Cluster, machine kv.Client, number int) error {
+// runClient appends until w.finishing is set, then reads back its keys. It never abandons an Append, so all of them are
+// confirmed.
+func (w *workload) runClient(ctx context.Context, c driver.Cluster, machine kv.Client, number int) error {
 	client, err := driver.Connect(ctx, c, machine)
 	if err != nil {
 		return err
 	}
 	key := func(i int) string { return fmt.Sprintf("%c%d", 'a'+number, i) }
 
-	var appended [][]string // for each key
+	var appended [][]string // the words appended to each key
 	for count := 0; !w.finishing.Load(); count++ {
 		if count%appendsPerKey == 0 {
 			appended = append(appended, nil)
@@ -70,15 +70,15 @@ func (w *workload) work(ctx context.Context, c driver.Cluster, machine kv.Client
 			return err
 		}
 		w.lock.Lock()
-		w.damage.add(key(i), words, strings.Fields(value))
+		w.discrepancies.add(key(i), words, strings.Fields(value))
 		w.lock.Unlock()
 	}
 	w.finished.Add(1)
 	return nil
 }
 
-// losesFirstResult is a client that never gets the first reply with the status OK. A crash loses such a
-// reply only by chance, and without one the test might not need the session table.
+// losesFirstResult wraps a client and drops its first OK reply. Crashes lose such replies only by chance, so the test
+// might otherwise never exercise the session table.
 type losesFirstResult struct {
 	kv.Client
 	lost bool

@@ -10,33 +10,33 @@ import (
 	"raftarium/raft"
 )
 
-// lateReplyDelay is the latency of replies that must arrive in a later term.
+// lateReplyDelay is the latency used to hold replies back until a later term.
 const lateReplyDelay = 5 * time.Second
 
-// leadAgainTest is one run of [Run.LeadAgain]. With S1 as the leader and S2 as the follower, it goes like this:
+// leadAgainTest implements [Run.LeadAgain]. With S1 as the leader and S2 as the follower:
 //
-//  1. S1 appends nine entries, and only S2 stores them. So the match index of S2 is high.
-//  2. S3, S4 and S5 elect another leader, which replaces these entries on S2 and on S1.
-//  3. S1 leads again, and appends an entry that reaches only S3.
+//  1. S1 appends nine entries and replicates them only to S2, so S2's match index is high.
+//  2. S3, S4 and S5 elect another leader, which overwrites those entries on S2 and S1.
+//  3. S1 is re-elected, and appends an entry that reaches only S3.
 //
-// Two of five servers have that entry. If S1 still believes the old match index of S2, it counts three copies,
-// and commits the entry.
+// That entry is on two of five servers. If S1 still trusts S2's stale match index, it counts three copies and wrongly
+// commits.
 type leadAgainTest struct {
 	*T
-	lateReplies bool   // the follower's replies of the first term arrive in the leader's second term
-	key         string // of the Appends of C1
+	lateReplies bool   // delay the follower's first-term replies until the leader's second term
+	key         string // the key that C1 appends to
 
 	leader    raft.ID
 	follower  raft.ID
 	majority  []raft.ID // the other three servers
-	firstTerm raft.Term // of the leader
-	// repliedBy is the time by which the follower has sent its replies of the first term.
+	firstTerm raft.Term // the leader's original term
+	// repliedBy is the time by which the follower has sent its first-term replies.
 	repliedBy netsim.Time
 }
 
 func (t *leadAgainTest) play() {
-	t.Ask(1, soon, "append", t.key+" a.")
-	t.leader = t.Elected(soon)
+	t.Ask(1, stallTimeout, "append", t.key+" a.")
+	t.leader = t.Elected(stallTimeout)
 	others := t.Others(t.leader)
 	t.follower = others[0]
 	t.majority = others[1:]
@@ -55,15 +55,15 @@ func (t *leadAgainTest) play() {
 	if t.lateReplies { // delayed messages must not disturb later tests
 		t.Wait(lateReplyDelay)
 	}
-	t.Answered(soon)
+	t.Answered(stallTimeout)
 }
 
-// replicateToFollowerOnly makes the leader append entries that only the follower receives. They are so many that
-// the log of the leader's second term ends before the last of them.
+// replicateToFollowerOnly makes the leader append entries that only the follower receives. There are enough of them to
+// extend past the end of the leader's second-term log.
 func (t *leadAgainTest) replicateToFollowerOnly() {
 	const entries = 9
 	lastIndex := t.Server(t.leader).Raft.Last()
-	var writers []string // one for each entry; C1 stays with the majority
+	var writers []string // one client per entry; C1 stays with the majority
 	for i := range entries {
 		writers = append(writers, fmt.Sprintf("c%d", i+2))
 	}
@@ -87,9 +87,8 @@ func (t *leadAgainTest) replicateToFollowerOnly() {
 	t.repliedBy = t.Now()
 }
 
-// delayReplies makes the follower acknowledge the entries with replies that arrive much later. A link has one
-// latency for both directions. So the test first lets a heartbeat with all entries get in flight, and then raises
-// the latency before the follower replies.
+// delayReplies delays the follower's acknowledgements. A link has the same latency in both directions, so it waits
+// until a heartbeat carrying all the entries is in flight, then raises the latency before the follower replies.
 func (t *leadAgainTest) delayReplies() {
 	overOneHeartbeat := t.Config().Timing.Heartbeat + Millis(10)
 	t.Do("latency %v %v %v", t.leader, t.follower, overOneHeartbeat)
@@ -99,14 +98,14 @@ func (t *leadAgainTest) delayReplies() {
 	t.Do("latency %v %v %v", t.leader, t.follower, lateReplyDelay)
 }
 
-// replaceEntries lets the majority commit another entry. It then connects the follower and the old leader to
-// the majority, one after the other, so that both lose the entries of the first term.
+// replaceEntries has the majority commit a different entry. It then reconnects the follower and the old leader in turn,
+// so that both lose their uncommitted entries.
 func (t *leadAgainTest) replaceEntries() {
 	t.Do("cut %v -> %v", t.leader, t.follower)
-	if !t.lateReplies { // a cut would destroy the replies in flight
+	if !t.lateReplies { // a cut would drop the replies in flight
 		t.Do("cut %v -> %v", t.follower, t.leader)
 	}
-	t.Prefix("in the majority, ").Ask(1, soon, "append", t.key+" c.")
+	t.Prefix("in the majority, ").Ask(1, stallTimeout, "append", t.key+" c.")
 
 	connected := slices.Clone(t.majority)
 	for _, id := range []raft.ID{t.follower, t.leader} {
@@ -119,7 +118,7 @@ func (t *leadAgainTest) replaceEntries() {
 			t.elect(t.majority[0])
 			t.awaitCommittedLogs(connected)
 		}
-		t.Everywhere(soon, t.key, "a.c.", id)
+		t.Everywhere(stallTimeout, t.key, "a.c.", id)
 	}
 }
 

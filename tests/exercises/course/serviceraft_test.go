@@ -19,7 +19,7 @@ const (
 )
 
 // startService runs the command start of exercise 6, and returns the student's files in its folder afterwards.
-func startService(t *testing.T, o beginOptions) (map[string]string, error) {
+func startService(t *testing.T, o startOptions) (map[string]string, error) {
 	t.Helper()
 	e := lab.Listed(serviceFolder, lab.Exercise{})
 	startErr := start(&e, o, io.Discard)
@@ -46,7 +46,7 @@ func TestStartAddsTheStudentsRaftAndKeepsTheService(t *testing.T) {
 		serviceFolder + "/server.go": ownServer + "\nfunc init() {}\n\nvar _ = 2\n",
 	}, raftFolder, serviceFolder)
 
-	files, err := startService(t, beginOptions{})
+	files, err := startService(t, startOptions{})
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -62,11 +62,11 @@ func TestStartReplacesAnEarlierCopyOfTheRaftOnlyWithForce(t *testing.T) {
 	const edited = ownRaft + "\n// edited below the service\n"
 	classroom(t, map[string]string{raftFolder + "/node.go": ownRaft, serviceFolder + "/node.go": edited}, raftFolder, serviceFolder)
 
-	files, err := startService(t, beginOptions{})
+	files, err := startService(t, startOptions{})
 	if err == nil || !strings.Contains(err.Error(), "--force") || files["node.go"] != edited {
 		t.Errorf("got the error %v and %q, want a hint of --force and the edited file", err, files["node.go"])
 	}
-	files, err = startService(t, beginOptions{force: true})
+	files, err = startService(t, startOptions{force: true})
 	if err != nil || files["node.go"] != ownRaft || files["raft.go"] != "" {
 		t.Errorf("got the error %v and %q, want the new node.go and no raft.go", err, files)
 	}
@@ -81,7 +81,7 @@ func TestStartListsClashesAndChangesNothing(t *testing.T) {
 				serviceFolder + "/server.go": ownServer,
 			}, raftFolder, serviceFolder)
 
-			files, err := startService(t, beginOptions{force: force})
+			files, err := startService(t, startOptions{force: force})
 			for _, want := range []string{"the file client.go\n", "the name request, at node.go:5 and server.go:5\n"} {
 				if err == nil || !strings.Contains(err.Error(), want) {
 					t.Errorf("got the error %v, want it to list %q", err, want)
@@ -96,7 +96,7 @@ func TestStartListsClashesAndChangesNothing(t *testing.T) {
 
 func TestStartStillTakesAWholeServiceFromAnotherFolder(t *testing.T) {
 	classroom(t, map[string]string{"server.go": ownServer}, serviceFolder)
-	files, err := startService(t, beginOptions{from: "."})
+	files, err := startService(t, startOptions{from: "."})
 	if err != nil || files["server.go"] != ownServer || files["raft.go"] != givenRaft {
 		t.Errorf("got the error %v and %q, want the other server above the given Raft", err, files)
 	}

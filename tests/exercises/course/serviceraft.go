@@ -22,26 +22,26 @@ import (
 	"raftarium/tests/exercises/lab"
 )
 
-// raftFile selects the Raft below a student's service.
+// raftFile is the file that selects which Raft a student's service runs on.
 const raftFile = "raft.go"
 
-// givenNode is the function in raftFile that selects the Raft of the course.
+// givenNode is the function in raftFile that selects the course's Raft.
 const givenNode = "func Node() raft.Implementation { return course.Raft() }"
 
-// givenRaft is the text of raftFile for students who do not use their own Raft.
+// givenRaft is the content of raftFile for students who do not use their own Raft.
 var givenRaft = `package main
 
 import (
 	"` + reflect.TypeFor[raft.Implementation]().PkgPath() + `"
-	"` + reflect.TypeFor[beginOptions]().PkgPath() + `"
+	"` + reflect.TypeFor[startOptions]().PkgPath() + `"
 )
 
 // Node returns the Raft below your service. It is the reference solution, if your course provides
 // one. The command start of exercise 6 replaces this file with your own Raft.
 ` + givenNode + "\n"
 
-// isGivenRaft reports whether a file contains only imports and givenNode. The name of the file does
-// not show this: students also use raft.go for their own code.
+// isGivenRaft reports whether text contains only imports and givenNode. The file name isn't enough, because students
+// also put their own code in raft.go.
 func isGivenRaft(text []byte) bool {
 	f, err := parser.ParseFile(token.NewFileSet(), "", text, parser.SkipObjectResolution)
 	return err == nil && len(f.Decls) == 2 && bytes.Contains(text, []byte("\n"+givenNode))
@@ -50,36 +50,36 @@ func isGivenRaft(text []byte) bool {
 // noRaft is the name of the placeholder that [Raft] returns in a handout without solutions.
 const noRaft = "none"
 
-// lacksRaft reports whether the service in a folder relies on the Raft of a course that provides none.
+// lacksRaft reports whether the service in dir uses the course's Raft, but the handout doesn't include one.
 func lacksRaft(dir string) bool {
 	text, err := os.ReadFile(filepath.Join(dir, raftFile))
 	return err == nil && isGivenRaft(text) && Raft().Name == noRaft
 }
 
-// hasService reports whether the value of --from names more than a Raft.
+// hasService reports whether the --from source includes a service, rather than just a Raft.
 func hasService(from string) bool {
 	if from == "" {
 		return false
 	}
-	files, err := folder(from)
-	return from == "reference" || (err == nil && declare(files, "Server"))
+	files, err := readSolution(from)
+	return from == "reference" || (err == nil && declares(files, "Server"))
 }
 
-// addRaft copies a student's Raft from a folder to that of the service, whose own files stay. With force,
-// it replaces the files of an earlier copy.
+// addRaft copies a student's Raft into the service's folder, keeping the service's own files. force allows overwriting
+// an earlier copy.
 func addRaft(from, to string, force bool, w io.Writer) error {
-	node, err := folder(from)
+	node, err := readSolution(from)
 	if err != nil {
 		return err
 	}
-	if !declare(node, "Node") {
+	if !declares(node, "Node") {
 		return bare.Misuse(fmt.Errorf("%s has no Raft: none of its files declares the function Node", from))
 	}
 	service, err := serviceFiles(to, node, force)
 	if err != nil {
 		return err
 	}
-	if declare(service, "Node") {
+	if declares(service, "Node") {
 		return bare.Misuse(fmt.Errorf("%s already has a Raft of yours: --force replaces those of its files that %s has too", to, from))
 	}
 	if list := clashes(node, service); len(list) > 0 {
@@ -95,7 +95,7 @@ func addRaft(from, to string, force bool, w io.Writer) error {
 	return writeFiles(to, node, w)
 }
 
-// serviceFiles reads the student's files in a folder that must stay when the files of node arrive.
+// serviceFiles reads the student's files in dir that must be kept when node's files are copied in.
 func serviceFiles(dir string, node map[string][]byte, force bool) (map[string][]byte, error) {
 	paths, err := lab.StudentFiles(dir)
 	if err != nil {
@@ -109,7 +109,7 @@ func serviceFiles(dir string, node map[string][]byte, force bool) (map[string][]
 		}
 		name := filepath.Base(path)
 		alone := map[string][]byte{name: text}
-		isService := name == "server.go" || name == "client.go" || declare(alone, "Server") || declare(alone, "Client")
+		isService := name == "server.go" || name == "client.go" || declares(alone, "Server") || declares(alone, "Client")
 		isReplaced := force && node[name] != nil && !isService
 		isGiven := name == raftFile && isGivenRaft(text)
 		if !isReplaced && !isGiven {
@@ -119,7 +119,7 @@ func serviceFiles(dir string, node map[string][]byte, force bool) (map[string][]
 	return files, nil
 }
 
-// clashes describes the files and the declarations that have the same name in a Raft and a service.
+// clashes lists the file names and declarations that collide between a Raft and a service.
 func clashes(node, service map[string][]byte) (list []string) {
 	for _, name := range slices.Sorted(maps.Keys(node)) {
 		if service[name] != nil {

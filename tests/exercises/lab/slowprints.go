@@ -8,11 +8,11 @@ import (
 	"raftarium/tests/exercises/internal/prints"
 )
 
-// rebuildWithoutPrints replaces the program with one that skips the student's prints. Formatting a
-// long log at each event can take a hundred times as long as the test, and prints must cost no points.
+// rebuildWithoutPrints switches to a build that skips the student's print statements. Formatting a long log on every
+// event can take a hundred times as long as the test itself, and printing must not cost points.
 func (s *supervisor) rebuildWithoutPrints(ctx context.Context) error {
 	files := map[string][]byte{}
-	for _, name := range s.o.Sources {
+	for _, name := range s.options.Sources {
 		text, err := os.ReadFile(name)
 		if err != nil {
 			return err
@@ -20,7 +20,7 @@ func (s *supervisor) rebuildWithoutPrints(ctx context.Context) error {
 		files[filepath.Base(name)] = text
 	}
 
-	folder := filepath.Join(s.dir, s.e.Name)
+	folder := filepath.Join(s.dir, s.exercise.Name)
 	if err := os.Mkdir(folder, 0o777); err != nil {
 		return err
 	}

@@ -36,7 +36,7 @@ func (l *learner) next(text string, done int, want string) {
 		v.failure = &lab.Result{Name: l.ladder.TestsOf(done + 1)[0]}
 	}
 	got := ""
-	l.compareWithFurthest(version{"node.go": text}, v)
+	l.compareWithCheckpoint(version{"node.go": text}, v)
 	if r := v.regression; r != nil {
 		got = fmt.Sprint(r.finished, r.changes)
 	}
@@ -66,23 +66,23 @@ func TestTheSameLinesAreNoBreak(t *testing.T) {
 func TestASingleStepUsesTheMemoryButDoesNotChangeIt(t *testing.T) {
 	l := newLearner(t)
 	l.next(lines("a"), 1, "")
-	l.only = 2
+	l.onlyStep = 2
 	l.next(lines("a b"), 2, "")
 	l.next(lines("a c"), 1, "")
-	l.only = 1
+	l.onlyStep = 1
 	l.next(lines("a c"), 0, "1 [node.go:2]")
 }
 
 func TestNextWorksWithoutItsMemory(t *testing.T) {
 	replaceWith := func(text string) func(*learner) error {
-		return func(l *learner) error { return os.WriteFile(furthestFile(l.dir), []byte(text), 0o600) }
+		return func(l *learner) error { return os.WriteFile(checkpointFile(l.dir), []byte(text), 0o600) }
 	}
 	for name, lose := range map[string]func(*learner) error{
-		"missing":        func(l *learner) error { return os.Remove(furthestFile(l.dir)) },
+		"missing":        func(l *learner) error { return os.Remove(checkpointFile(l.dir)) },
 		"truncated":      replaceWith(`{"done":2,"fil`),
 		"without files":  replaceWith(`{"done":2}`),
 		"too many steps": replaceWith(`{"done":3,"files":{"node.go":"a"}}`),
-		"start":          func(l *learner) error { return start(l.exercise, beginOptions{}, io.Discard) },
+		"start":          func(l *learner) error { return start(l.exercise, startOptions{}, io.Discard) },
 		"skeleton": func(l *learner) error {
 			l.next(readVersion(l.dir)["node.go"], 0, "")
 			return nil
@@ -120,7 +120,7 @@ func TestAnExerciseIsTheSkeletonUntilOneOfItsFilesIsWritten(t *testing.T) {
 
 func TestABrokenEarlierExerciseNamesTheChangesSinceTheStepBegan(t *testing.T) {
 	l := newLearner(t)
-	if err := start(l.exercise, beginOptions{}, io.Discard); err != nil {
+	if err := start(l.exercise, startOptions{}, io.Discard); err != nil {
 		t.Fatal(err)
 	}
 	for _, c := range []struct {
@@ -136,7 +136,7 @@ func TestABrokenEarlierExerciseNamesTheChangesSinceTheStepBegan(t *testing.T) {
 		{"a b c d e", "late", &lab.Result{Name: "ex1-votes"}, "&{1 [node.go:7-8]}"},
 	} {
 		v := &verdict{failure: &lab.Result{Name: c.failed}, cause: c.cause}
-		l.compareWithFurthest(version{"node.go": ownRaft + lines(c.added)}, v)
+		l.compareWithCheckpoint(version{"node.go": ownRaft + lines(c.added)}, v)
 		if got := fmt.Sprint(v.newWork); got != c.want || v.regression != nil {
 			t.Errorf("with the lines %s, got the new work %s and the regression %v, want %s and none", c.added, got, v.regression, c.want)
 		}

@@ -11,18 +11,18 @@ import (
 	"raftarium/tests/suite"
 )
 
-// Course returns a test of the well-known course from package suite. It checks all properties, even
-// those that the exercise does not check.
+// Course wraps the named test from package suite as an exercise test. It checks every property, including those that
+// the exercise ignores.
 func Course(points int, name, what string) Test {
 	return Test{
 		Name: name, What: what, Points: points, Seeds: 1,
-		course: true,
-		Play:   func(r *Run) error { return playCourse(name, r.Code, r.Config().Seed, nil) },
+		fromSuite: true,
+		Play:      func(r *Run) error { return playSuiteTest(name, r.Code, r.Config().Seed, nil) },
 	}
 }
 
-// playCourse runs a test of package suite. opened receives its session, and may be nil.
-func playCourse(name string, code cluster.Code, seed uint64, opened func(*cluster.Session)) error {
+// playSuiteTest runs the named test from package suite. If opened is non-nil, it's called with the test's session.
+func playSuiteTest(name string, code cluster.Code, seed uint64, opened func(*cluster.Session)) error {
 	t, ok := suite.Named(name)
 	if !ok {
 		return fmt.Errorf("package suite has no test %s", name)
@@ -40,28 +40,28 @@ func playCourse(name string, code cluster.Code, seed uint64, opened func(*cluste
 		return err
 	}
 
-	failed := &courseFailure{Failure: f, session: session}
+	failed := &suiteFailure{Failure: f, session: session}
 	if len(f.Violations) > 0 && f.Violations[0].Property == check.Progress {
 		failed.cause = driver.NoEntryOfItsTerm(viewOf(session))
 	}
 	return failed
 }
 
-// courseFailure is a failure that has its own run.
-type courseFailure struct {
+// suiteFailure is a failure in a [Course] test, which runs in its own session.
+type suiteFailure struct {
 	*suite.Failure
 	session *cluster.Session
 	cause   string // the likely cause of the first violation, or ""
 }
 
 // Error describes the failure, or the first violation if there is one.
-func (f *courseFailure) Error() string {
+func (f *suiteFailure) Error() string {
 	if len(f.Violations) > 0 {
 		text := (&violation{Violation: f.Violations[0]}).Error()
-		return text + next(text, f.cause)
+		return text + continuation(text, f.cause)
 	}
 	return fmt.Sprintf("at %v, %v", f.Scenario.Config.For.Round(time.Millisecond), f.Why)
 }
 
-// Unwrap returns the failure of the suite.
-func (f *courseFailure) Unwrap() error { return f.Failure }
+// Unwrap returns the underlying suite failure.
+func (f *suiteFailure) Unwrap() error { return f.Failure }

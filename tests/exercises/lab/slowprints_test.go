@@ -28,7 +28,7 @@ func TestOnlyPrintsInAStepAreBlamedForATimeLimit(t *testing.T) {
 }
 
 func TestAnExitQuotesTheLastPrintedLine(t *testing.T) {
-	got := ending(errors.New("exit status 1"), "won 2\nassertion: term 2\n")
+	got := describeExit(errors.New("exit status 1"), "won 2\nassertion: term 2\n")
 	if want := `after it printed "assertion: term 2"`; !strings.HasSuffix(got, want) {
 		t.Errorf("got %q, want the ending %q", got, want)
 	}
