@@ -1,4 +1,4 @@
-// Package exam contains the tests of exercise 0.
+// Package exam tests exercise 0, a ready-made single-server node.
 package exam
 
 import (
@@ -15,14 +15,14 @@ func Exercise() lab.Exercise {
 		Judged: lab.Everything,
 		Tests: []lab.Test{
 			{
-				Name: "leads-alone", Points: 1, Section: "§5.2", Config: one,
+				Name: "leads-alone", Points: 1, Section: "§5.2", Config: singleServer,
 				What: "the only server of a cluster becomes its leader",
 				Play: lab.Steps(func(r *lab.T) {
 					r.Elected(lab.Millis(500))
 				}),
 			},
 			{
-				Name: "answers", Points: 1, Section: "§5.3", Config: one,
+				Name: "answers", Points: 1, Section: "§5.3", Config: singleServer,
 				What: "a client's Append is applied, and the client gets a reply",
 				Play: lab.Steps(func(r *lab.T) {
 					r.Elected(lab.Millis(500))
@@ -33,7 +33,7 @@ func Exercise() lab.Exercise {
 				}),
 			},
 			{
-				Name: "remembers", Points: 1, Section: "Figure 2", Config: one,
+				Name: "remembers", Points: 1, Section: "Figure 2", Config: singleServer,
 				What: "a server recovers its state after a crash",
 				Play: lab.Steps(func(r *lab.T) {
 					r.Ask(1, lab.Millis(1000), "put", "x kept")
@@ -46,10 +46,9 @@ func Exercise() lab.Exercise {
 					r.Everywhere(lab.Millis(500), "x", "kept", raft.ID(1))
 				}),
 			},
-			lab.Sound(1, one, "append c1 x a", "append c1 x b", "append c1 x c", "append c1 x d", "crash s1", "restart s1"),
+			lab.Sound(1, singleServer, "append c1 x a", "append c1 x b", "append c1 x c", "append c1 x d", "crash s1", "restart s1"),
 		},
 	})
 }
 
-// one configures a cluster of one server and one client.
-func one(c *script.Config) { c.Servers, c.Clients = 1, 1 }
+func singleServer(c *script.Config) { c.Servers, c.Clients = 1, 1 }

@@ -10,19 +10,19 @@ import (
 	"raftarium/tests/exercises/lab"
 )
 
-// Limits of the continuation of a failed run.
+// Limits on continuing a failed run.
 const (
 	continuationTime   = time.Second
 	continuationEvents = 2000
-	mostInFlight       = 500 // more messages are a flood, in which each look takes long
+	maxInFlight        = 500 // beyond this, inspecting the run is too slow
 )
 
-// causes has hints about common causes of a failure. Each states only what was observed, or is "".
+// causes holds hints about common bugs. Each is empty or states only what was observed.
 type causes struct {
 	keptVote, noHeartbeats, noLeader string
 }
 
-// likeliest returns one of the hints, or "".
+// likeliest returns the first non-empty hint.
 func (c causes) likeliest() string { return cmp.Or(c.keptVote, c.noHeartbeats, c.noLeader) }
 
 // ballot is a vote for a server in a term.
@@ -31,16 +31,16 @@ type ballot struct {
 	vote raft.ID
 }
 
-// findCauses continues a copy of a failed run, and looks at its state after each event.
+// findCauses continues a clone of a failed run, looking for symptoms after each event.
 func findCauses(r *lab.Run) (c causes) {
 	var v cluster.View
 	before := map[raft.ID]ballot{}
 	requested := map[ballot]bool{}
 	var led, heartbeats bool
-	on := r.Session.Clone()
+	session := r.Session.Clone()
 	for range continuationEvents {
-		on.View(&v)
-		if len(v.InFlight) > mostInFlight {
+		session.View(&v)
+		if len(v.InFlight) > maxInFlight {
 			return causes{}
 		}
 		for _, flight := range v.InFlight {
@@ -68,7 +68,7 @@ func findCauses(r *lab.Run) (c causes) {
 			}
 			led = led || s.Role == raft.Leader
 		}
-		if on.Now().Sub(r.Now()) >= continuationTime || !on.Step() {
+		if session.Now().Sub(r.Now()) >= continuationTime || !session.Step() {
 			break
 		}
 	}

@@ -1,6 +1,6 @@
 package exam
 
-// The tests in this file each check one rule of the README.
+// Each test in this file checks one README rule.
 
 import (
 	"fmt"
@@ -11,14 +11,16 @@ import (
 	"raftarium/tests/exercises/lab"
 )
 
-// exact configures a cluster in which each message takes 5 ms.
-func exact(n int) func(*script.Config) { return lab.Settings(fmt.Sprint("servers ", n), "latency 5ms") }
+// fixedLatency configures n servers with 5 ms latency.
+func fixedLatency(n int) func(*script.Config) {
+	return lab.Settings(fmt.Sprint("servers ", n), "latency 5ms")
+}
 
-// narrow configures election timeouts that are almost equal, so that a test can predict them.
-var narrow = lab.Settings("servers 3", "latency 5ms", "election 200ms..210ms")
+// narrowTimeouts makes election timeouts predictable.
+var narrowTimeouts = lab.Settings("servers 3", "latency 5ms", "election 200ms..210ms")
 
-// timer lets s2 grant a vote to a candidate that never learns of it.
-func timer(r *lab.T) {
+// electionTimer checks the timer's range, and that S2 resets it on granting a vote that never reaches the candidate.
+func electionTimer(r *lab.T) {
 	timing := r.Config().Timing
 	r.Wait(lab.Millis(140))
 	for _, id := range r.Others() {
@@ -41,14 +43,14 @@ func timer(r *lab.T) {
 	r.Do("heal")
 	r.Timeout(1)
 	r.Elected(soon)
-	if !voted { // a server may ignore candidates right after its start
-		restartsAtVote(r)
+	if !voted { // a server may ignore candidates right after starting
+		resetsTimerOnVote(r)
 	}
 	keepsTimer(r)
 }
 
-// restartsAtVote asks for the vote of a server that has heard nothing for a long time.
-func restartsAtVote(r *lab.T) {
+// resetsTimerOnVote requests a vote after a long silence.
+func resetsTimerOnVote(r *lab.T) {
 	p := spy.Fresh(r.Code.Raft)
 	p.Silence()
 	out := p.Deliver(2, &raft.RequestVote{Term: p.Status().Term + 1})
@@ -72,8 +74,8 @@ func restartsAtVote(r *lab.T) {
 	spy.Fail(m)
 }
 
-// keepsTimer gives a follower messages that must not delay its election. With logs, such a delay lets
-// candidates that cannot win hold back the only server that can.
+// keepsTimer sends a follower messages that must not reset its timer. Otherwise, once there are logs, hopeless
+// candidates could keep delaying the only server that can win.
 func keepsTimer(r *lab.T) {
 	const rule = "A follower restarts its election timer only when it grants a vote or hears from the leader of its term."
 	p := spy.FreshOfFive(r.Code.Raft)
@@ -107,14 +109,14 @@ func keepsTimer(r *lab.T) {
 	}
 }
 
-// countsOnce repeats the only vote that a candidate of five gets.
+// countsOnce duplicates the only vote that a candidate receives in a five-server cluster.
 func countsOnce(r *lab.T) {
 	r.Do("partition s1 s2 | s3 s4 s5")
 	r.Timeout(1)
 	r.Wait(lab.Millis(20))
 	counting := r.Rule("A candidate counts the vote of each server once, because the network may repeat a reply")
 	for range 3 {
-		_, _ = r.Session.Do("resend s2 -> s1") // other tests report a server that does not reply
+		_, _ = r.Session.Do("resend s2 -> s1") // other tests catch a missing reply
 		counting.Wait(lab.Millis(10))
 		if r.Server(1).Raft.Role == raft.Leader {
 			counting.Fatalf("s1 leads, but of five servers only s2 has voted for it")
@@ -133,9 +135,9 @@ func countsOnce(r *lab.T) {
 func votesOnce(r *lab.T) {
 	voter := spy.Fresh(r.Code.Raft)
 	if !voter.Deliver(2, &raft.RequestVote{Term: 1}).Granted(2) {
-		return // a server may ignore candidates right after its start
+		return // a server may ignore candidates right after starting
 	}
-	candidate := spy.FreshOfFive(r.Code.Raft) // of three, S2 could not win against two other candidates
+	candidate := spy.FreshOfFive(r.Code.Raft) // with three servers, S2 couldn't beat two other candidates
 	candidate.Step(&raft.TimerFired{Key: raft.TimerElection})
 
 	expectRefusal := func(p *spy.Probe, had string) {
@@ -163,8 +165,7 @@ func votesOnce(r *lab.T) {
 	}
 }
 
-// countsOwnTerm gives a candidate of five one vote in each of two elections, and then replies that
-// must not count.
+// countsOwnTerm gives a candidate one vote in each of two elections, followed by replies that must not count.
 func countsOwnTerm(r *lab.T) {
 	p := spy.FreshOfFive(r.Code.Raft)
 	p.Step(&raft.TimerFired{Key: raft.TimerElection})
@@ -242,7 +243,7 @@ func yieldsToLeader(r *lab.T) {
 	}
 }
 
-// oldTerms gives requests of term 6 to a follower that has not voted in term 7.
+// oldTerms sends term 6 requests to a follower that hasn't voted in term 7.
 func oldTerms(r *lab.T) {
 	oneLeader(r)
 	const term = 7
@@ -279,7 +280,7 @@ func oldTerms(r *lab.T) {
 	newerTerms(r)
 }
 
-// newerTerms gives a heartbeat and both kinds of replies to a candidate and to a leader.
+// newerTerms checks that candidates and leaders step down on a heartbeat or reply from a newer term.
 func newerTerms(r *lab.T) {
 	const term = 5
 	for _, m := range []raft.Message{&raft.AppendEntries{Term: term}, &raft.AppendEntriesReply{Term: term}, &raft.RequestVoteReply{Term: term}} {

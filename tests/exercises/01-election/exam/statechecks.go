@@ -1,6 +1,6 @@
 package exam
 
-// The checks in this file have no points of their own. They test Clone and AppendState in each step that adds a field.
+// These checks test Clone and AppendState whenever a step adds a field. They carry no points of their own.
 
 import (
 	"raftarium/raft"
@@ -26,10 +26,10 @@ func leaderInState(r *lab.T) {
 	newServerTwins(r, []raft.Event{spy.From(2, heartbeat)}, []raft.Event{spy.From(3, heartbeat)}).Check()
 }
 
-// candidateTwins returns two candidates of five. The first gets the vote of S2.
+// candidateTwins returns twin candidates, the first of which receives S2's vote.
 func candidateTwins(r *lab.T, other, then raft.Event) spy.NodeTwins {
 	return spy.NodeTwins{
-		Begin: func() *spy.Probe { return candidateOf(r, 5) },
+		Begin: func() *spy.Probe { return newCandidate(r, 5) },
 		Had:   "the role of a candidate, in a cluster of five",
 		One:   []raft.Event{voteFrom(2)},
 		Other: []raft.Event{other},

@@ -47,7 +47,7 @@ func checks() []lab.Test {
 		ladder.Check("only-candidates", "a follower counts no votes", onlyCandidatesCount),
 		ladder.Check("timer-at-votes", "a server restarts its timer when it grants a vote, and not when it refuses", timerAtVotes),
 		ladder.Check("repeats-heartbeats", "a leader sends heartbeats whenever its heartbeat timer fires", repeatsHeartbeats),
-		ladder.Check("only-leaders-beat", "a former leader sends no heartbeats", onlyLeadersBeat),
+		ladder.Check("only-leaders-beat", "a former leader sends no heartbeats", onlyLeadersSendHeartbeats),
 		ladder.Check("keeps-role", "a request of an older term changes no server, whatever its role", oldRequestsKeepRole),
 		ladder.Check("lists-voters", "the list of voters begins with the candidate, and wins with exactly a majority", exactMajority),
 		ladder.Check("state-term", "Clone and AppendState cover the term", termInState),
@@ -56,7 +56,7 @@ func checks() []lab.Test {
 		ladder.Check("state-leader", "Clone and AppendState cover the leader", leaderInState),
 		ladder.Check("state-voters", "Clone and AppendState cover the voters", votersInState),
 
-		// These are parts of graded tests. They stand here again, so that later exercises repeat them.
+		// These parts of graded tests double as checks, so that later exercises rerun them.
 		ladder.Check("keeps-timer", "a refusal or a newer term does not restart a follower's timer", keepsTimer),
 		ladder.Check("yields", "a candidate follows the leader of its term", yieldsToLeader),
 		ladder.Check("compares-terms", "an older term changes nothing, and a newer one makes a follower", oldTerms),

@@ -1,6 +1,6 @@
 package exam
 
-// The checks in this file have no points of their own. They test terms and majorities in each role.
+// These checks cover terms and majorities in each role. They carry no points of their own.
 
 import (
 	"fmt"
@@ -11,8 +11,8 @@ import (
 	"raftarium/tests/exercises/lab"
 )
 
-// candidateOf returns a candidate of term 1 in a cluster of a size.
-func candidateOf(r *lab.T, size raft.ID) *spy.Probe {
+// newCandidate returns a term 1 candidate in a cluster of the given size.
+func newCandidate(r *lab.T, size raft.ID) *spy.Probe {
 	p := spy.FreshOf(r.Code.Raft, size)
 	p.Step(electionTimeout)
 	return p
@@ -21,7 +21,7 @@ func candidateOf(r *lab.T, size raft.ID) *spy.Probe {
 func adoptsTerms(r *lab.T) {
 	const term = 5
 	for _, message := range []raft.Message{&raft.RequestVoteReply{Term: term}, &raft.AppendEntries{Term: term}, &raft.AppendEntriesReply{Term: term}} {
-		p := candidateOf(r, 3)
+		p := newCandidate(r, 3)
 		p.Deliver(2, message)
 		m := spy.Mismatch{
 			Mistake: "a server did not begin a newer term as a follower without a vote",
@@ -38,7 +38,7 @@ func adoptsTerms(r *lab.T) {
 func oldRequestsKeepRole(r *lab.T) {
 	for _, request := range []raft.Message{&raft.AppendEntries{Term: 1}, &raft.RequestVote{Term: 1}} {
 		for _, role := range []raft.Role{raft.Follower, raft.Candidate, raft.Leader} {
-			p := candidateOf(r, 3)
+			p := newCandidate(r, 3)
 			p.Deliver(2, &raft.RequestVoteReply{Term: 2})
 			switch role {
 			case raft.Candidate:
@@ -62,10 +62,10 @@ func oldRequestsKeepRole(r *lab.T) {
 	}
 }
 
-// exactMajority gives a candidate one vote after the other, in its second election.
+// exactMajority delivers votes one at a time in a candidate's second election.
 func exactMajority(r *lab.T) {
 	for size := raft.ID(2); size <= 5; size++ {
-		p := candidateOf(r, size)
+		p := newCandidate(r, size)
 		if size > 3 {
 			p.Step(voteFrom(size))
 		}
@@ -94,7 +94,7 @@ func exactMajority(r *lab.T) {
 	}
 }
 
-// expectReportedVotes accepts an empty list, because only the visualizer needs it.
+// expectReportedVotes checks Status.Votes, which may be empty because only the visualizer needs it.
 func expectReportedVotes(p *spy.Probe, voters []raft.ID, m spy.Mismatch) {
 	if reported := p.Status().Votes; len(reported) > 0 {
 		m.Mistake = "a candidate reported the wrong voters"
@@ -104,7 +104,7 @@ func expectReportedVotes(p *spy.Probe, voters []raft.ID, m spy.Mismatch) {
 }
 
 func onlyCandidatesCount(r *lab.T) {
-	p := candidateOf(r, 3)
+	p := newCandidate(r, 3)
 	p.Deliver(3, &raft.RequestVote{Term: 2})
 	p.Step(voteFrom(2))
 	m := spy.Mismatch{

@@ -1,6 +1,6 @@
 package exam
 
-// The checks in this file have no points of their own. They test when a server sets its timers.
+// These checks cover timers. They carry no points of their own.
 
 import (
 	"fmt"
@@ -33,10 +33,10 @@ func timerLimits(r *lab.T) {
 
 func describeLimits(t raft.Timer) string { return fmt.Sprintf("Min %v and Max %v", t.Min, t.Max) }
 
-// timerAtVotes asks a candidate, because a follower may ignore requests right after its start.
+// timerAtVotes asks a candidate, because a follower may ignore requests right after starting.
 func timerAtVotes(r *lab.T) {
 	m := spy.Mismatch{Rule: "A server restarts its election timer when it grants a vote. It does not restart it when it refuses, or when it only learns of a newer term."}
-	p := candidateOf(r, 3)
+	p := newCandidate(r, 3)
 
 	out := p.Deliver(2, &raft.RequestVote{Term: 2})
 	m.Mistake = "a server granted its vote, but did not restart its election timer"
@@ -69,7 +69,7 @@ func repeatsHeartbeats(r *lab.T) {
 	expectHeartbeats(out, m)
 	expectHeartbeatTimer(p, m)
 
-	if p.Runs(raft.TimerElection) { // a leader may also ignore this timer
+	if p.Runs(raft.TimerElection) { // a leader may leave it running and ignore it
 		p.Step(electionTimeout)
 		m.Mistake = "a leader started an election against itself"
 		m.Got = "TimerFired for TimerElection, which was still running"
@@ -88,7 +88,7 @@ func expectHeartbeatTimer(p *spy.Probe, m spy.Mismatch) {
 	m.Require(isInTime, fmt.Sprintf("the time %v", raft.DefaultTiming.Heartbeat), describeLimits(t))
 }
 
-func onlyLeadersBeat(r *lab.T) {
+func onlyLeadersSendHeartbeats(r *lab.T) {
 	p := spy.Fresh(r.Code.Raft)
 	p.Elect()
 	p.Deliver(3, &raft.RequestVoteReply{Term: 2})

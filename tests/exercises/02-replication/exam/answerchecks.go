@@ -1,6 +1,6 @@
 package exam
 
-// The checks in this file have no points of their own. They test all answers that a proposal gets.
+// These checks cover the answers to proposals. They carry no points of their own.
 
 import (
 	"raftarium/raft"
@@ -36,7 +36,7 @@ func refusesCommands(r *lab.T) {
 	}
 }
 
-// losesOnce lets a leader step down twice, with one applied proposal and two open ones.
+// losesOnce deposes a leader twice. Its two pending proposals must get Lost once, and its applied proposal never.
 func losesOnce(r *lab.T) {
 	const applied, open, last = spy.Handle, spy.Handle + 1, spy.Handle + 2
 	for _, newer := range []raft.Message{&raft.AppendEntries{Term: 2}, &raft.AppendEntriesReply{Term: 2}} {

@@ -1,7 +1,7 @@
 package exam
 
-// The checks in this file have no points of their own. Each shows the damage of a missing rule in the smallest run that has
-// it. If unusual code takes another course, the check passes, and leaves the verdict to the graded tests.
+// Each of these checks uses a minimal run to show the harm that a missing rule does. If unusual code departs from the
+// script, the check passes, leaving the verdict to the graded tests. They carry no points of their own.
 
 import (
 	"fmt"
@@ -18,10 +18,10 @@ func scripted(name, what string, play func(*lab.T), servers, clients int) lab.Te
 	return ladder.Check(name, what, play, fmt.Sprint("servers ", servers), fmt.Sprint("clients ", clients), "latency 5ms", "election 2s..3s")
 }
 
-// pause is the time that a scripted run gives each of its parts. It suffices for an election and a few round trips.
+// pause is the time allowed for each phase of a script: enough for an election and a few round trips.
 const pause = 60 * time.Millisecond
 
-// elect lets a server start an election, and reports whether it has won.
+// elect fires a server's election timer and reports whether it wins.
 func elect(r *lab.T, id raft.ID) bool {
 	if !r.Server(id).Election.Running {
 		return false
@@ -31,13 +31,13 @@ func elect(r *lab.T, id raft.ID) bool {
 	return r.Leader() == id
 }
 
-// confirmedWrite is an entry for which c1 has heard "done".
+// confirmedWrite is an entry whose success was reported to C1.
 type confirmedWrite struct {
 	raft.Entry
 	committer raft.ID
 }
 
-// confirmWrite lets c1 write through a leader. It returns nil if the client has no result yet.
+// confirmWrite has C1 write through leader. It returns nil if the write doesn't complete in time.
 func confirmWrite(r *lab.T, leader raft.ID) *confirmedWrite {
 	r.Do("put c1 x paid via %v", leader)
 	r.Wait(pause)
@@ -48,8 +48,9 @@ func confirmWrite(r *lab.T, leader raft.ID) *confirmedWrite {
 	return &confirmedWrite{Entry: *entry, committer: leader}
 }
 
-// expectSurvival lets a candidate without the write ask a voter that has it, and fails when the voter loses it.
-// The committer must not hear the candidate, so that its log still shows the write. how continues "S3 won term 2".
+// expectSurvival has candidate, which lacks the write, run for election, and fails if voter's copy is overwritten. The
+// committer must be cut off from candidate, so that its log still shows the write. how completes the phrase "S3 won
+// term 2".
 func (w *confirmedWrite) expectSurvival(r *lab.T, candidate, voter raft.ID, how string) {
 	if !r.Server(candidate).Election.Running {
 		return
@@ -68,7 +69,7 @@ func (w *confirmedWrite) expectSurvival(r *lab.T, candidate, voter raft.ID, how 
 	})
 }
 
-// shortLogWins lets a server miss a write, and then start an election.
+// shortLogWins runs a candidate that missed a write.
 func shortLogWins(r *lab.T) {
 	if !elect(r, 1) {
 		return
@@ -80,7 +81,7 @@ func shortLogWins(r *lab.T) {
 	}
 }
 
-// longLogWins lets an old leader collect entries while the others commit a write, and then start an election.
+// longLogWins runs an old leader as a candidate, after it piled up entries while the others committed a write.
 func longLogWins(r *lab.T) {
 	if !elect(r, 1) {
 		return
@@ -96,8 +97,8 @@ func longLogWins(r *lab.T) {
 	}
 }
 
-// lateReplyCounts elects S1 twice. In its second term, it gets the replies that S2 has sent in the first one.
-// That needs five servers, because with three, the entries of S1 and S2 could not be replaced.
+// lateReplyCounts elects S1 twice, and delivers S2's first-term replies in the second term. It needs five servers,
+// because with three, entries on S1 and S2 couldn't be overwritten.
 func lateReplyCounts(r *lab.T) {
 	if !elect(r, 1) {
 		return

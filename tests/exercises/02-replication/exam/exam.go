@@ -1,4 +1,5 @@
-// Package exam contains the tests of exercise 2.
+// Package exam tests exercise 2, log replication. [Exercise] lists the graded tests, and steps.go assigns them and the
+// checks to the README's steps.
 package exam
 
 import (
@@ -11,7 +12,7 @@ import (
 	"raftarium/tests/exercises/lab"
 )
 
-// soon is the time without progress after which a wait ends. It allows several elections.
+// soon is how long to wait without progress. It allows for several elections.
 const soon = 2 * time.Second
 
 // Exercise returns exercise 2: log replication.
@@ -29,7 +30,7 @@ func Exercise() lab.Exercise {
 			{
 				Name: "together", Points: 2, Section: "§5.3", Config: size(5, 8),
 				What: "clients that append at once all get their answers",
-				Play: lab.Steps(together),
+				Play: lab.Steps(concurrentClients),
 			},
 			{
 				Name: "one-cut-off", Points: 2, Section: "§5.3", Config: size(3, 1),
@@ -54,17 +55,17 @@ func Exercise() lab.Exercise {
 			{
 				Name: "only-one", Points: 2, Section: "§5.2, §5.4.1", Config: size(3, 1),
 				What: "a former leader starts an election if it is the only server that can win",
-				Play: lab.Steps(onlyOne),
+				Play: lab.Steps(onlyOneCanWin),
 			},
 			{
 				Name: "rejoin", Points: 2, Section: "§5.3", Config: size(5, 2),
 				What: "an old leader's uncommitted entries are replaced, and no longer count for a majority",
-				Play: lab.Steps(gives),
+				Play: lab.Steps(rejoinAndReelect),
 			},
 			{
 				Name: "lost", Points: 2, Section: "§5.3", Config: size(3, 2), Ledger: true,
 				What: "a proposal gets an answer at once, and a second one, Lost, if its entry is replaced",
-				Play: lost,
+				Play: lostProposals,
 			},
 			{
 				Name: "old-tail", Points: 2, Section: "§5.4.1", Config: size(3, 6),
@@ -72,24 +73,24 @@ func Exercise() lab.Exercise {
 				Play: lab.Steps(oldTail),
 			},
 			{
-				Name: "far-behind", Points: 2, Section: "§5.3", Config: patient,
+				Name: "far-behind", Points: 2, Section: "§5.3", Config: longTimeouts,
 				What: "a follower that is far behind catches up, although its refusals are late and repeated",
 				Play: lab.Steps(farBehind),
 			},
 			{
 				Name: "economy", Points: 2, Section: "§5.3", Config: size(3, 1),
 				What: "an operation takes a few messages, not many",
-				Play: lab.Steps(economy),
+				Play: lab.Steps(messageCount),
 			},
 			{
-				Name: "rough", Points: 2, Section: "§5.3", Config: rough, Seeds: 4,
+				Name: "rough", Points: 2, Section: "§5.3", Config: unreliable, Seeds: 4,
 				What: "all servers reach the same state although messages are lost, duplicated and delayed",
-				Play: lab.Steps(roughTimes),
+				Play: lab.Steps(unreliableNetwork),
 			},
 			{
 				Name: "answers", Points: 1, Section: "§5.3", Config: size(3, 1), Seeds: 1,
 				What: "a proposal is accepted only by a leader, and is lost when that leader steps down",
-				Play: lab.Steps(answers),
+				Play: lab.Steps(answersProposals),
 			},
 			{
 				Name: "old-entries", Points: 1, Section: "§5.4.2", Config: stranding, Seeds: 1,
@@ -109,7 +110,7 @@ func Exercise() lab.Exercise {
 			{
 				Name: "half", Points: 1, Section: "§5.3", Config: size(4, 1), Seeds: 1,
 				What: "a leader of four servers commits nothing until two followers have acknowledged it",
-				Play: lab.Steps(half),
+				Play: lab.Steps(halfIsNotMajority),
 			},
 			lab.Sound(2, size(3, 3), "fire 3 x", "isolate leader", "fire 3 x", "heal"),
 			lab.Hunt(3, size(3, 1), func(r *lab.T) { r.Appends(soon, 0, 3) }),
@@ -121,12 +122,12 @@ func size(servers, clients int) func(*script.Config) {
 	return func(c *script.Config) { c.Servers, c.Clients = servers, clients }
 }
 
-var rough = lab.Settings("servers 5", "clients 5", "keys 3", "latency 1ms..27ms", "duplicate 10%", "reorder 10%", "loss 10%")
+var unreliable = lab.Settings("servers 5", "clients 5", "keys 3", "latency 1ms..27ms", "duplicate 10%", "reorder 10%", "loss 10%")
 
 func agreement(r *lab.T) {
 	r.Appends(soon, 0, 10)
 	r.Everywhere(soon, "x", lab.Numbers(10))
-	// The value alone does not show this, because the last entry may be a retry.
+	// The value alone doesn't prove that everything was applied, because the last entry may be a retry.
 	leader := r.Elected(soon)
 	r.Until(soon, "the leader should apply all entries up to its commit index", func() bool {
 		s := r.Server(leader)
@@ -134,7 +135,7 @@ func agreement(r *lab.T) {
 	})
 }
 
-func together(r *lab.T) {
+func concurrentClients(r *lab.T) {
 	r.Elected(soon)
 	for range 5 {
 		r.Do("fire 8 x")
@@ -189,15 +190,14 @@ func nextLeader(r *lab.T) {
 	r.OlderTerm(1)
 }
 
-// restriction lets two servers fall behind. They then start elections before the up-to-date servers
-// do.
+// restriction makes two servers fall behind and then time out before the others (§5.4.1).
 func restriction(r *lab.T) {
 	r.Appends(soon, 0, 1)
 	leader := r.Elected(soon)
 	behind := r.Others(leader)[:2]
 	r.Do("isolate %s", lab.Names(behind...))
 	r.Appends(soon, 1, 4)
-	// The two servers have lost elections, so their term is higher than that of the others.
+	// Failed elections push the two servers' terms above everyone else's.
 	r.Wait(time.Second)
 	// Two of the remaining servers have the whole log. The other two do not.
 	r.Do("isolate %v", leader)
@@ -216,10 +216,9 @@ func restriction(r *lab.T) {
 	comparesLogs(r)
 }
 
-// onlyOne leaves the old leader and a server that lacks a committed entry. The old leader learns
-// about a later term from that server's request, and refuses its vote. A refusal does not set the
-// election timer, so the old leader must set it when it steps down.
-func onlyOne(r *lab.T) {
+// onlyOneCanWin pairs the old leader with a server that lacks a committed entry. That server's vote request deposes the
+// leader, which refuses it. Refusing doesn't set the election timer, so the leader must set it when stepping down.
+func onlyOneCanWin(r *lab.T) {
 	r.Appends(soon, 0, 1)
 	old := r.Elected(soon)
 	behind, other := r.Others(old)[0], r.Others(old)[1]
@@ -245,7 +244,7 @@ func rejoin(r *lab.T) {
 	old := r.Elected(soon)
 	others := r.Others(old)
 	r.Do("partition %v c1 | %s c2", old, lab.Names(others...))
-	// This entry stays only in the log of the old leader.
+	// Only the old leader gets this entry.
 	r.Do("append c1 x b.")
 	r.Prefix("in the majority, ").Ask(2, soon, "append", "x c.")
 	r.Everywhere(soon, "x", "a.c.", others...)
@@ -258,9 +257,8 @@ func rejoin(r *lab.T) {
 		Everywhere(soon, "x", "a.c.b.")
 }
 
-// gives runs rejoin. Then it makes servers leader again whose former entries were replaced on other
-// servers.
-func gives(r *lab.T) {
+// rejoinAndReelect runs rejoin, and then re-elects leaders whose earlier entries were overwritten on other servers.
+func rejoinAndReelect(r *lab.T) {
 	rejoin(r)
 	for _, late := range []bool{false, true} {
 		r.LeadAgain(late)
@@ -271,9 +269,8 @@ func gives(r *lab.T) {
 	survivesLateReplies(r)
 }
 
-// lost checks the answers to commands whose entries are replaced, as in rejoin, and to other
-// commands.
-func lost(r *lab.Run) error {
+// lostProposals runs rejoin and checks that every proposal, overwritten or not, gets the answers it's owed.
+func lostProposals(r *lab.Run) error {
 	err, owed := lab.Steps(rejoin)(r), r.Owed()
 	switch {
 	case owed == nil:
@@ -284,17 +281,17 @@ func lost(r *lab.Run) error {
 	return lab.Hint(err, "%v", owed)
 }
 
-// patient configures long election timeouts, so that a slow network does not depose the leader.
-var patient = lab.Settings("servers 3", "clients 1", "election 400ms..800ms")
+// longTimeouts keeps a slow network from deposing the leader.
+var longTimeouts = lab.Settings("servers 3", "clients 1", "election 400ms..800ms")
 
-// farBehind lets the leader send more than one heartbeat before the first one is refused.
+// farBehind slows the network so that the leader sends several heartbeats before the first refusal arrives.
 func farBehind(r *lab.T) {
 	const n = 6
 	leader := r.Elected(2 * soon)
 	behind := r.Others(leader)[r.Draw(2)]
 	r.Do("isolate %v", behind)
 	r.Appends(soon, 0, n)
-	// The disconnected server starts elections, so that there is a new leader after its return.
+	// The isolated server's higher term will force an election when it returns.
 	term := r.Server(leader).Raft.Term
 	r.Until(soon, fmt.Sprintf("%v, which is cut off, should start an election", behind), func() bool {
 		return r.Server(behind).Raft.Term > term
@@ -305,7 +302,7 @@ func farBehind(r *lab.T) {
 	r.Alike(soon)
 }
 
-func economy(r *lab.T) {
+func messageCount(r *lab.T) {
 	r.Appends(soon, 0, 1)
 	r.Elected(soon)
 	before, start := r.Words(), r.Now()
@@ -315,12 +312,12 @@ func economy(r *lab.T) {
 	beats := int(r.Now().Sub(start)/r.Config().Timing.Heartbeat) + 1
 	// Each operation needs an append to two followers with its reply, perhaps a second one that
 	// reports the commit index, and heartbeats. The README allows more than twice as many.
-	if most := operations*20 + beats*4; sent > most {
-		r.Fatalf("the servers have sent %d messages for %d operations, one after another; the limit is %d: 20 for each operation, and the heartbeats. A leader sends a message only if it has news for a follower, or its heartbeat is due", sent, operations, most)
+	if limit := operations*20 + beats*4; sent > limit {
+		r.Fatalf("the servers have sent %d messages for %d operations, one after another; the limit is %d: 20 for each operation, and the heartbeats. A leader sends a message only if it has news for a follower, or its heartbeat is due", sent, operations, limit)
 	}
 }
 
-func roughTimes(r *lab.T) {
+func unreliableNetwork(r *lab.T) {
 	r.Do("load append 3")
 	for round := range 4 {
 		r.Wait(lab.Millis(500))

@@ -1,6 +1,6 @@
 package exam
 
-// The checks in this file have no points of their own. They test a follower in the steps that no graded test fits.
+// These checks test followers in steps that have no suitable graded test. They carry no points of their own.
 
 import (
 	"fmt"
@@ -11,7 +11,7 @@ import (
 	"raftarium/tests/exercises/lab"
 )
 
-// followerUpTo returns the check of a follower's reactions to AppendEntries, as far as a lesson has taught them.
+// followerUpTo returns a check of AppendEntries handling up to the given lesson.
 func followerUpTo(lesson spy.Lesson) func(*lab.T) {
 	return func(r *lab.T) { spy.ExpectFollower(spy.WithoutSnapshot(r.Code.Raft), lesson) }
 }
@@ -133,7 +133,7 @@ func replacesConflicts(r *lab.T) {
 	}
 }
 
-// clipsLog replaces entries that the follower has sent as a leader.
+// clipsLog checks that overwriting entries doesn't corrupt messages that the server sent as leader.
 func clipsLog(r *lab.T) {
 	p, sent := leaderWithCommand(r)
 	sent.Add(p.Step(heartbeatTimeout))
@@ -153,7 +153,7 @@ func clipsLog(r *lab.T) {
 	}
 }
 
-// equalLogs lets one server ask another one for its vote, so it does not depend on the fields that a voter compares.
+// equalLogs uses the student's own RequestVote, so it works whichever fields the voter compares.
 func equalLogs(r *lab.T) {
 	withLog := func() *spy.Probe {
 		p := spy.Fresh(r.Code.Raft)
@@ -199,7 +199,7 @@ func describesLog(r *lab.T) {
 	m.Compare("", spy.Is("st.Term", p.Status().Term, term), spy.Is("st.Vote", p.Status().Vote, raft.None))
 }
 
-// claimsOwnLog accepts fields that are not filled in yet, because the next check shows the damage of that.
+// claimsOwnLog tolerates unset fields, because the next check shows the harm they cause.
 func claimsOwnLog(r *lab.T) {
 	p := spy.WithoutSnapshot(r.Code.Raft).Begin()
 	m := spy.Mismatch{
@@ -208,7 +208,7 @@ func claimsOwnLog(r *lab.T) {
 		Got:     "TimerFired for TimerElection",
 		Rule:    "A RequestVote has the index of the candidate's last entry in LastIndex, and from step 11 on the term of that entry in LastTerm.",
 	}
-	for range 2 { // in the second election, the last entry is no longer of the previous term
+	for range 2 { // the second time, the last entry isn't from the previous term
 		for _, request := range spy.Sent[*raft.RequestVote](p.Step(electionTimeout), 2) {
 			m.Compare("a RequestVote", spy.IsOrUnset("LastIndex", request.LastIndex, 6), spy.IsOrUnset("LastTerm", request.LastTerm, spy.SampleTerm))
 		}

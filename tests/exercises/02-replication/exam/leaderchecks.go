@@ -1,6 +1,6 @@
 package exam
 
-// The checks in this file have no points of their own. They test a leader in the steps that no graded test fits.
+// These checks test leaders in steps that have no suitable graded test. They carry no points of their own.
 
 import (
 	"fmt"
@@ -86,7 +86,7 @@ func acceptsCommands(r *lab.T) {
 	}
 }
 
-// appliesAlone gives the server time, because it may apply its entries in later steps.
+// appliesAlone fires a few heartbeats, because a server may defer applying its entries.
 func appliesAlone(r *lab.T) {
 	p := spy.Alone(r.Code.Raft)
 	out := p.Step(electionTimeout)
@@ -101,7 +101,7 @@ func appliesAlone(r *lab.T) {
 		m.Expected = "the commit index 2"
 		m.Found = fmt.Sprintf("the commit index %d", commit)
 		m.Rule = "Its own copy is a majority of one, so a leader counts the copies whenever it appends. Inspect reports the commit index in st.Commit."
-		if len(out.Saves) > 0 { // a later exercise repeats the check
+		if len(out.Saves) > 0 { // a later exercise is rerunning this check
 			m.Got += ", and Saved for each save"
 			m.Rule = "Its own copy is a majority of one. From step 6 of exercise 3 on, a leader counts the copies again after each Saved."
 		}
@@ -123,7 +123,7 @@ func appliesAlone(r *lab.T) {
 	}
 }
 
-// leaderWithCommand returns a leader of term 1 with two entries, and the messages that it has sent.
+// leaderWithCommand returns a term 1 leader with two entries, and the messages it has sent.
 func leaderWithCommand(r *lab.T) (*spy.Probe, *spy.Effects) {
 	p := spy.Fresh(r.Code.Raft)
 	sent := p.Elect()
@@ -170,12 +170,12 @@ func countsCopies(r *lab.T) {
 	}
 }
 
-// countsLongerLogs loses the first message to S2, so that the two followers acknowledge different indices.
+// countsLongerLogs drops the first message to S2, so that the two followers acknowledge different indices.
 func countsLongerLogs(r *lab.T) {
 	p := spy.FreshOfFive(r.Code.Raft)
 	hasFirst := p.Replicate(3, 0, p.Elect(), spy.UpTo(1))
 	hasSecond := p.Replicate(2, 0, p.Step(proposal(spy.Handle)), spy.UpTo(2))
-	p.Step(heartbeatTimeout) // a leader may count copies only now
+	p.Step(heartbeatTimeout) // some leaders only count copies on a heartbeat
 	if commit := p.Status().Commit; hasFirst && hasSecond && commit != 1 {
 		spy.Fail(spy.Mismatch{
 			Mistake:  "a leader did not commit exactly the entries that a majority has",
@@ -191,7 +191,7 @@ func countsLongerLogs(r *lab.T) {
 func sendsProgress(r *lab.T) {
 	p, sent := leaderWithCommand(r)
 	p.Replicate(2, 0, sent, spy.UpTo(2))
-	p.Step(heartbeatTimeout) // a leader may count copies only now
+	p.Step(heartbeatTimeout) // some leaders only count copies on a heartbeat
 	if p.Status().Commit != 2 {
 		return // countsCopies reports this
 	}
@@ -231,8 +231,8 @@ func onlyLeadersCount(r *lab.T) {
 	}
 }
 
-// onlyLeadersRetry tries two leaders. The refusal of an old term has the Index 0, which for the second one looks like
-// the answer to its latest attempt.
+// onlyLeadersRetry deposes two different leaders with a refusal. A stale-term refusal has Index 0, which the second
+// leader could mistake for a reply to its latest attempt.
 func onlyLeadersRetry(r *lab.T) {
 	for _, begin := range []func(*lab.T) (*spy.Probe, *spy.Effects){leaderWithOldEntries, leaderWithCommand} {
 		p, _ := begin(r)
@@ -266,8 +266,8 @@ func clonesProgress(r *lab.T) {
 	}
 }
 
-// leaderWithOldEntries returns a new leader with three entries of term 1, and the messages that it has
-// sent. It has written these entries itself, so the check needs no code of a follower.
+// leaderWithOldEntries returns a new leader with three entries from term 1, and the messages it has sent. It wrote the
+// entries itself, so no follower code is needed.
 func leaderWithOldEntries(r *lab.T) (*spy.Probe, *spy.Effects) {
 	p, _ := leaderWithCommand(r)
 	p.Step(proposal(spy.Handle + 1))
@@ -289,8 +289,8 @@ func goesBack(r *lab.T) {
 	}
 }
 
-// afterRepair returns a check that first needs a leader which repairs a log and commits it. A leader that does
-// nothing would pass a check that only forbids something.
+// afterRepair makes check first require a leader that can repair and commit a log. Otherwise a leader that does nothing
+// would pass any check that only forbids something.
 func afterRepair(check func(*lab.T)) func(*lab.T) {
 	return func(r *lab.T) {
 		p, sent := leaderWithOldEntries(r)
@@ -318,7 +318,7 @@ func lateRefusals(r *lab.T) {
 	const copies = 8
 	refusal := spy.Reply(requests[0], 1)
 	if refusal.Success {
-		return // the leader begins so early in its log that S2 has nothing to refuse
+		return // the leader starts so far back that S2 has nothing to refuse
 	}
 	p.Situation = fmt.Sprintf("as a new leader with 4 entries, while the network delivers the same refusal %d times", copies)
 	p.PanicRule = "A leader goes back only if a refusal answers its latest attempt, so that nextIndex never falls below 1."
@@ -338,8 +338,8 @@ func lateRefusals(r *lab.T) {
 	}
 }
 
-// stopsAtStart gives a leader a refusal with the Index 0 while it tries PrevIndex 0. A follower sends such a
-// refusal when it gets a late message from the leader's earlier term.
+// stopsAtStart delivers a refusal with Index 0 while the leader is trying PrevIndex 0. Followers send such refusals for
+// late messages from the leader's earlier term.
 func stopsAtStart(r *lab.T) {
 	p, sent := leaderWithOldEntries(r)
 	p.Replicate(2, 0, sent, func(out *spy.Effects, _ raft.Index) bool {
@@ -361,13 +361,13 @@ func stopsAtStart(r *lab.T) {
 	}
 }
 
-func keepsOpenProposals(r *lab.T) {
+func keepsPendingProposals(r *lab.T) {
 	p := spy.Fresh(r.Code.Raft)
 	sent := p.Elect()
 	p.Step(proposal(spy.Handle))
 	requests := spy.Sent[*raft.AppendEntries](sent, 2)
 	if len(requests) == 0 {
-		return // it waits for its heartbeat timer
+		return // the leader is waiting for its heartbeat timer
 	}
 
 	p.Deliver(2, spy.Reply(requests[0], 0))

@@ -12,7 +12,7 @@ func proposal(h raft.Handle) *raft.Propose {
 	return &raft.Propose{Proposals: []raft.Proposal{{Handle: h, Data: []byte("command")}}}
 }
 
-// matchFromReply repeats the last replies to an idle leader, after its log has grown.
+// matchFromReply replays the followers' last replies after an idle leader's log has grown.
 func matchFromReply(p *spy.Probe, followers []raft.ID) {
 	term := p.Status().Term
 	acknowledged := p.Status().Last()
@@ -32,7 +32,7 @@ func matchFromReply(p *spy.Probe, followers []raft.ID) {
 	}
 }
 
-// forgetsMatch elects a leader again, after a follower has lost the entries that it had acknowledged.
+// forgetsMatch re-elects a leader after a follower has lost entries it had acknowledged.
 func forgetsMatch(r *lab.T) {
 	p := spy.FreshOfFive(r.Code.Raft)
 	sent := p.Elect()
@@ -56,7 +56,7 @@ func forgetsMatch(r *lab.T) {
 	}
 }
 
-// repairs reports whether a leader sends all its entries to s2, which has them up to the index last.
+// repairs reports whether the leader brings S2, whose log ends at last, up to date.
 func repairs(p *spy.Probe, sent *spy.Effects, last raft.Index) bool {
 	return p.Replicate(2, last, sent, spy.UpTo(p.Status().Last()))
 }

@@ -9,22 +9,21 @@ import (
 	"raftarium/tests/exercises/lab"
 )
 
-// latest returns the last entry that one of the given servers has committed.
-func latest(r *lab.T, of []raft.ID) (e raft.Entry) {
-	for _, id := range of {
+// lastCommitted returns the latest entry that any of the given servers has committed.
+func lastCommitted(r *lab.T, servers []raft.ID) (e raft.Entry) {
+	for _, id := range servers {
 		st := &r.Server(id).Raft
-		for _, in := range st.Log {
-			if in.Index <= st.Commit && in.Index > e.Index {
-				e = in
+		for _, entry := range st.Log {
+			if entry.Index <= st.Commit && entry.Index > e.Index {
+				e = entry
 			}
 		}
 	}
 	return e
 }
 
-// electedBefore reports whether the leader's log at the time of its election ended with an older
-// term than that of e.
-func electedBefore(st *raft.Status, e raft.Entry) bool {
+// electedWithOlderLog reports whether, when the leader was elected, its log ended in a term older than e's.
+func electedWithOlderLog(st *raft.Status, e raft.Entry) bool {
 	n := len(st.Log)
 	for n > 0 && st.Log[n-1].Term == st.Term {
 		n--
@@ -32,8 +31,8 @@ func electedBefore(st *raft.Status, e raft.Entry) bool {
 	return n == 0 || st.Log[n-1].Term < e.Term
 }
 
-// forbidOldTails ends the test when a follower keeps old entries after newer ones. Its log then ends in
-// an old term, so it would lose an election by a correct vote, and the test would blame that vote.
+// forbidOldTails fails the test as soon as a follower keeps old entries after newer ones. Its log would then end in an
+// old term and cost it an election, for which the test would blame a correct vote.
 func forbidOldTails(r *lab.T) {
 	r.Tap.Node = func(id raft.ID, ev raft.Event, _ *raft.Effects) error {
 		if d, ok := ev.(*raft.Deliver); !ok || d.Msg.Kind() != raft.KindAppendEntries {
@@ -46,10 +45,9 @@ func forbidOldTails(r *lab.T) {
 	}
 }
 
-// oldTail leaves uncommitted entries on an old leader. They are more than the new entries of the
-// others.
+// oldTail leaves an old leader with so many uncommitted entries that its log is the longest.
 func oldTail(r *lab.T) {
-	const last = 6 // the client of the majority
+	const last = 6 // the majority's client
 	forbidOldTails(r)
 	r.Ask(last, soon, "append", "x a.")
 	old := r.Elected(soon)
@@ -59,8 +57,8 @@ func oldTail(r *lab.T) {
 		r.Do("append c%d y b.", c+1)
 	}
 	r.Prefix("in the majority, ").Ask(last, soon, "append", "x c.")
-	committed := latest(r, others)
-	// Disconnect the clients of the old leader, so that the result depends only on the logs.
+	committed := lastCommitted(r, others)
+	// Disconnect the old leader's clients, so that the result depends only on the logs.
 	r.Do("partition %v %s c6 | c1 c2 c3 c4 c5", old, lab.Names(others...))
 	for k := range 8 {
 		// The old leader and servers with shorter logs start elections in turn.
@@ -72,7 +70,7 @@ func oldTail(r *lab.T) {
 			r.Timeout(id)
 		}
 		r.Wait(lab.Millis(15))
-		if s := r.Server(old); s.Raft.Role == raft.Leader && s.Raft.Term > term && electedBefore(&s.Raft, committed) {
+		if s := r.Server(old); s.Raft.Role == raft.Leader && s.Raft.Term > term && electedWithOlderLog(&s.Raft, committed) {
 			r.AtEntry(old, s.Raft.Last()).Fatalf("%v leads term %d with a log that ends at index %d, but its last entry has an older term than a committed entry: the log that ends in the later term is the newer one; length decides only if the last terms are equal", old, s.Raft.Term, s.Raft.Last())
 		}
 	}
@@ -84,10 +82,10 @@ func oldTail(r *lab.T) {
 	newerWins(r)
 }
 
-// newerWins leaves two servers: one has a longer log that ends with an older term, the other a
-// shorter log that ends with a newer term. They are a majority, and the second must win.
+// newerWins forms a majority from two servers, one with a longer log and one with a newer last term. The latter must
+// win.
 func newerWins(r *lab.T) {
-	const last = 6 // the client of the majority
+	const last = 6 // the majority's client
 	old := r.Elected(soon)
 	r.Do("partition %s c%d", lab.Names(r.Others(old)...), last)
 	for c := range last - 1 {
@@ -98,7 +96,7 @@ func newerWins(r *lab.T) {
 	newer := r.Others(old, next)[0]
 	r.Everywhere(soon, "x", "a.c.e.", newer)
 	r.DoAll("latency 10ms", fmt.Sprintf("partition %v %v | c1 c2 c3 c4 c5 c6", old, newer))
-	long, short := end(r, old), end(r, newer)
+	long, short := describeLogEnd(r, old), describeLogEnd(r, newer)
 	term := r.Server(newer).Raft.Term
 	winner := raft.None
 	why := fmt.Sprintf("the log of %v ends at %s, that of %v at %s: the log that ends in the later term is the newer one; length decides only if the last terms are equal", newer, short, old, long)
@@ -119,8 +117,7 @@ func newerWins(r *lab.T) {
 	r.Alike(lab.CatchUp)
 }
 
-// end describes the end of a server's log.
-func end(r *lab.T, id raft.ID) string {
+func describeLogEnd(r *lab.T, id raft.ID) string {
 	st := &r.Server(id).Raft
 	if e := st.Entry(st.Last()); e != nil {
 		return fmt.Sprintf("index %d in term %d", e.Index, e.Term)

@@ -1,6 +1,6 @@
 package exam
 
-// The checks in this file have no points of their own. They test what a leader knows of its followers, and what it tells them.
+// These checks cover what a leader knows about its followers and sends to them. They carry no points of their own.
 
 import (
 	"fmt"
@@ -20,7 +20,7 @@ func commitsNoOp(r *lab.T) {
 			Rule:    "A leader counts the copies whenever it has appended an entry, also its no-op. Its own copy is a majority only in a cluster of one.",
 		}
 		expectCommit := func() {
-			p.Step(heartbeatTimeout) // a leader may count copies only now
+			p.Step(heartbeatTimeout) // some leaders only count copies on a heartbeat
 			var want raft.Index
 			if size == 1 {
 				want = p.Status().Last()
@@ -37,7 +37,7 @@ func commitsNoOp(r *lab.T) {
 	}
 }
 
-// fillsRequests lets the leader write a log with several terms itself, so it needs no code of a follower.
+// fillsRequests has the leader build a multi-term log itself, so no follower code is needed.
 func fillsRequests(r *lab.T) {
 	p := spy.Fresh(r.Code.Raft)
 	for _, events := range [][]raft.Event{{proposal(spy.Handle), heartbeatTimeout}, {heartbeatTimeout}, {proposal(spy.Handle + 1), heartbeatTimeout}} {
@@ -57,7 +57,7 @@ func countsRepliesOnce(r *lab.T) {
 	p.Replicate(2, 0, p.Elect(), spy.UpTo(1))
 	p.Step(proposal(spy.Handle))
 	p.Deliver(2, &raft.AppendEntriesReply{Term: 1, Success: true, Index: 1})
-	p.Step(heartbeatTimeout) // a leader may count copies only now
+	p.Step(heartbeatTimeout) // some leaders only count copies on a heartbeat
 
 	m := spy.Mismatch{
 		Mistake: "a leader did not commit exactly the entries that a majority has",
@@ -86,13 +86,13 @@ func keepsProgress(r *lab.T) {
 	}
 
 	p.Replicate(3, 0, sent, spy.UpTo(3))
-	p.Step(heartbeatTimeout) // a leader may count copies only now
+	p.Step(heartbeatTimeout) // some leaders only count copies on a heartbeat
 	m.Got += ", and then the acknowledgement of S3 for all entries"
 	m.Compare("", spy.Is("the commit index", p.Status().Commit, 3))
 	p.ExpectApplied(m)
 }
 
-// listsFollowers accepts an empty list, because only the visualizer and the reports need it.
+// listsFollowers checks Status.Peers, which may be empty because only the visualizer and reports need it.
 func listsFollowers(r *lab.T) {
 	p, sent := leaderWithCommand(r)
 	p.Replicate(2, 0, sent, spy.UpTo(2))
@@ -143,8 +143,8 @@ func ignoresRepeatedRefusal(r *lab.T) {
 
 func repairsAndCommits(r *lab.T) { spy.ExpectLeader(spy.WithoutSnapshot(r.Code.Raft), spy.Refusals) }
 
-// beginsMatchAnew tests a sentence of step 3, whose effect shows only when replies raise a matchIndex.
-func beginsMatchAnew(r *lab.T) {
+// resetsMatch tests a rule from step 3 that only becomes observable once replies raise matchIndex.
+func resetsMatch(r *lab.T) {
 	p := spy.FreshOfFive(r.Code.Raft)
 	p.Replicate(2, 0, p.Elect(), spy.UpTo(1))
 	p.Depose(3)

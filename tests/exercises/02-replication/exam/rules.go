@@ -1,6 +1,6 @@
 package exam
 
-// The tests in this file each check one rule of the README.
+// Each test in this file checks one README rule.
 
 import (
 	"fmt"
@@ -11,16 +11,16 @@ import (
 	"raftarium/tests/exercises/lab"
 )
 
-// idle waits until all servers have applied a first operation, and returns the leader.
-func idle(r *lab.T) raft.ID {
+// idleLeader waits until all servers have applied one operation, and returns the leader.
+func idleLeader(r *lab.T) raft.ID {
 	r.Appends(soon, 0, 1)
 	r.Everywhere(soon, "x", lab.Numbers(1))
 	r.Wait(lab.Millis(100))
 	return r.Elected(soon)
 }
 
-func answers(r *lab.T) {
-	leader := idle(r)
+func answersProposals(r *lab.T) {
+	leader := idleLeader(r)
 	follower := r.Others(leader)[0]
 	propose := &raft.Propose{Proposals: []raft.Proposal{{Handle: spy.Handle, Data: []byte("command")}}}
 
@@ -73,15 +73,14 @@ func answers(r *lab.T) {
 	onlyLeadersAppend(r)
 }
 
-// stranded is the number of entries that strand leaves. A leader that limits its messages needs several
-// for them.
+// stranded is the number of entries that strand leaves. A leader with a batch limit needs several messages for them.
 const stranded = 9
 
 var stranding = lab.Settings("servers 3", fmt.Sprint("clients ", stranded), "latency 10ms")
 
-// strand leaves uncommitted entries on a leader that reaches no other server, and returns it.
+// strand isolates the leader, gives it entries that it can't commit, and returns it.
 func strand(r *lab.T) raft.ID {
-	old := idle(r)
+	old := idleLeader(r)
 	last := r.Server(old).Raft.Last()
 	r.Do("isolate %v", old)
 	for c := range kv.ClientID(stranded) {
@@ -90,12 +89,12 @@ func strand(r *lab.T) raft.ID {
 	r.Until(soon, fmt.Sprintf("%v, the leader until now, should accept its clients' requests", old), func() bool {
 		return r.Server(old).Raft.Last() >= last+stranded
 	})
-	r.Wait(lab.Millis(5)) // for the disk of a later exercise
+	r.Wait(lab.Millis(5)) // allow for disk writes in later exercises
 	return old
 }
 
-// oldEntries elects a leader again that has many uncommitted entries. If it sends them in several
-// messages, a majority has some of them before it has an entry of the new term.
+// oldEntries re-elects a leader that has many uncommitted entries. If it sends them in several messages, a majority has
+// some of them before it has an entry of the new term.
 func oldEntries(r *lab.T) {
 	old := strand(r)
 	before := r.Server(old).Raft
@@ -195,17 +194,17 @@ func removesTail(r *lab.T) {
 	}
 }
 
-// refusalRestartsTimer gives a follower single messages of its leader that fail the consistency check.
-// In a run, fast backup hides a missing restart, because the repair ends before the timer fires.
+// refusalRestartsTimer sends a follower requests that fail the consistency check. In a full run, fast backup would mask
+// a missing timer reset by finishing the repair before the timer fires.
 func refusalRestartsTimer(r *lab.T) {
 	leaderLog := spy.Log(1, 1, 2, 2, 2)
-	for _, previous := range leaderLog[2:4] { // the follower has another term there, or no entry
+	for _, previous := range leaderLog[2:4] { // the follower has a different term there, or no entry
 		for entries := range raft.Index(2) {
 			p := spy.FreshOfFive(r.Code.Raft)
 			p.Deliver(2, &raft.AppendEntries{Term: 1, Entries: spy.Log(1, 1, 1)})
-			// A restart at the change of the term must not hide the mistake, so the follower knows its leader.
+			// Introduce the leader first, so that a reset on the term change can't mask the bug.
 			if !p.Deliver(3, &raft.AppendEntries{Term: 2}).SetsTimer(raft.TimerElection) {
-				return // exercise 1 tests the restart at a heartbeat
+				return // exercise 1 tests resetting on a heartbeat
 			}
 
 			end := previous.Index + entries
@@ -274,13 +273,13 @@ func comparesLogs(r *lab.T) {
 	refusesOutdated(r)
 }
 
-// refusalKeepsTimer lets a candidate with an outdated log ask a follower that has not voted. In a run, a
-// restart of the timer only delays the election of a server that can win.
+// refusalKeepsTimer checks that refusing an outdated candidate doesn't reset a follower's timer. In a full run, that
+// bug would merely delay the election.
 func refusalKeepsTimer(r *lab.T) {
 	for _, term := range []raft.Term{2, 3} {
 		p := spy.Fresh(r.Code.Raft)
 		p.Deliver(2, &raft.AppendEntries{Term: 1, Entries: spy.Log(1, 1, 1)})
-		p.Deliver(2, &raft.RequestVoteReply{Term: 2}) // it now has no leader, for whose sake it could ignore candidates
+		p.Deliver(2, &raft.RequestVoteReply{Term: 2}) // clears its leader, so it has no reason to ignore candidates
 
 		out := p.Deliver(3, &raft.RequestVote{Term: term, LastIndex: 2, LastTerm: 1})
 		if !out.Granted(3) && out.SetsTimer(raft.TimerElection) {
@@ -301,8 +300,8 @@ func alone(r *lab.T) {
 		Appends(soon, 0, 2)
 }
 
-func half(r *lab.T) {
-	leader := idle(r)
+func halfIsNotMajority(r *lab.T) {
+	leader := idleLeader(r)
 	commit, others := r.Server(leader).Raft.Commit, r.Others(leader)
 	matchFromReply(r.Tap.Copy(leader), others)
 	r.Do("isolate %v %v", others[0], others[1])

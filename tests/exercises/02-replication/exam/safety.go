@@ -1,7 +1,7 @@
 package exam
 
-// The functions in this file are parts of graded tests. Each forces a situation that random runs rarely reach, and
-// fails only at a damage, so any safe design passes.
+// Graded tests call these functions to force situations that random runs rarely reach. They fail only on actual harm,
+// so any safe design passes.
 
 import (
 	"fmt"
@@ -31,12 +31,12 @@ func onlyLeadersAppend(r *lab.T) {
 	m.Require(p.Status().Last() == 0, "an empty log", p.LogInWords())
 }
 
-// countsOnlyAcknowledged lets the log of a leader grow between its first request and the reply.
+// countsOnlyAcknowledged grows the leader's log between its first request and the reply.
 func countsOnlyAcknowledged(r *lab.T) {
 	p := spy.Fresh(r.Code.Raft)
 	request := p.NextRequest(2, p.Elect())
 	if request == nil {
-		return // other tests report a leader without heartbeats
+		return // other tests catch missing heartbeats
 	}
 	p.Step(proposal(spy.Handle))
 	reply := spy.Reply(request, 0)
@@ -46,16 +46,16 @@ func countsOnlyAcknowledged(r *lab.T) {
 		Got:     fmt.Sprintf("the reply to that request, with Index %d", reply.Index),
 		Rule:    "The log of the leader may have grown since it sent the request. So matchIndex is the Index of the reply.",
 	}
-	for _, ev := range []raft.Event{spy.From(2, reply), heartbeatTimeout} { // a leader may count copies only at its heartbeat
+	for _, ev := range []raft.Event{spy.From(2, reply), heartbeatTimeout} { // some leaders only count copies on a heartbeat
 		p.Step(ev)
 		commit := p.Status().Commit
 		m.Require(commit <= reply.Index, fmt.Sprintf("a commit index of at most %d", reply.Index), fmt.Sprintf("the commit index %d", commit))
 	}
 }
 
-// leadsAgain returns the leader of term 3 among five servers, with two entries. In term 1, S2 alone has acknowledged
-// three other entries, with the returned replies.
-func leadsAgain(r *lab.T) (p *spy.Probe, peers *spy.Peers, oldReplies []raft.Event) {
+// reelectedLeader returns a term 3 leader with two entries, in a cluster of five. oldReplies are from term 1, when S2
+// alone acknowledged three different entries.
+func reelectedLeader(r *lab.T) (p *spy.Probe, peers *spy.Peers, oldReplies []raft.Event) {
 	p = spy.FreshOfFive(r.Code.Raft)
 	peers = p.Campaign()
 	peers.Vote(2, 3)
@@ -67,9 +67,9 @@ func leadsAgain(r *lab.T) (p *spy.Probe, peers *spy.Peers, oldReplies []raft.Eve
 	return p, peers, oldReplies
 }
 
-// ignoresOldReplies first tests the memory of the old replies, and then their late copies.
+// ignoresOldReplies checks that the leader forgets an earlier term's replies, and ignores late duplicates.
 func ignoresOldReplies(r *lab.T) {
-	p, peers, oldReplies := leadsAgain(r)
+	p, peers, oldReplies := reelectedLeader(r)
 	peers.Follow(4)
 	m := spy.Mismatch{
 		Mistake: "a leader counted a matchIndex of an earlier term",
@@ -86,11 +86,11 @@ func ignoresOldReplies(r *lab.T) {
 		p.Step(reply)
 		m.Compare("", spy.Is("the commit index", p.Status().Commit, 0))
 	}
-	peers.Follow(4) // a leader may count copies only at its heartbeat
+	peers.Follow(4) // some leaders only count copies on a heartbeat
 	m.Compare("", spy.Is("the commit index", p.Status().Commit, 0))
 }
 
-// refusesOutdated asks a follower and a leader twice, so that the second request brings no new term.
+// refusesOutdated asks a follower and a leader twice each, to cover requests with and without a term change.
 func refusesOutdated(r *lab.T) {
 	for _, role := range []raft.Role{raft.Follower, raft.Leader} {
 		for _, last := range []raft.Entry{{}, {Index: 5, Term: spy.SampleTerm}, {Index: 6, Term: 3}, {Index: 9, Term: 3}} {

@@ -1,6 +1,6 @@
 package exam
 
-// The checks in this file have no points of their own. They test Clone and AppendState in each step that adds a field.
+// These checks test Clone and AppendState whenever a step adds a field. They carry no points of their own.
 
 import (
 	"raftarium/raft"
@@ -14,7 +14,7 @@ func voteOf(term raft.Term) raft.Event {
 	return spy.From(2, &raft.RequestVoteReply{Term: term, Granted: true})
 }
 
-// logInState begins with three entries, because a slice of that length usually has spare room.
+// logInState begins with three entries, because a slice of that length usually has spare capacity.
 func logInState(r *lab.T) {
 	spy.NodeTwins{
 		Begin: func() *spy.Probe {

@@ -68,7 +68,7 @@ func checks() []lab.Test {
 		ladder.Check("only-leaders-retry", "a former leader sends nothing after a refusal", onlyLeadersRetry),
 		ladder.Check("clones-progress", "a leader and its clone share nothing that a step changes", clonesProgress),
 		ladder.Check("clips-log", "a follower that replaces entries does not change messages in flight", clipsLog),
-		ladder.Check("keeps-open-proposals", "a leader remembers a proposal while it applies earlier entries", keepsOpenProposals),
+		ladder.Check("keeps-open-proposals", "a leader remembers a proposal while it applies earlier entries", keepsPendingProposals),
 		ladder.Check("equal-logs", "a server votes for a candidate whose log equals its own", equalLogs),
 
 		scripted("short-log-wins", "a server that has missed a confirmed write does not overwrite it", shortLogWins, 3, 1),
@@ -92,21 +92,21 @@ func checks() []lab.Test {
 		ladder.Check("clones-match", "a leader and its clone do not share the map of matchIndex", ownMaps),
 		ladder.Check("clones-next", "a leader and its clone do not share the map of nextIndex", ownMaps),
 		ladder.Check("match-from-reply", "a leader counts only the entries that a reply acknowledges", countsOnlyAcknowledged),
-		ladder.Check("match-anew", "a leader begins each term with a matchIndex of 0", beginsMatchAnew),
+		ladder.Check("match-anew", "a leader begins each term with a matchIndex of 0", resetsMatch),
 		ladder.Check("claims-own-log", "a candidate claims no other last entry than its own", claimsOwnLog),
 		ladder.Check("state-log", "Clone and AppendState cover the log", logInState),
 		ladder.Check("state-progress", "Clone and AppendState cover matchIndex and the commit index", progressInState),
 		ladder.Check("state-next", "Clone and AppendState cover nextIndex", nextIndexInState),
 		ladder.Check("state-proposals", "Clone and AppendState cover the open proposals", proposalsInState),
 
-		// These are parts of graded tests. They stand here again, so that a step can have them earlier,
-		// and so that later exercises repeat them.
+		// These parts of graded tests double as checks, so that earlier steps can use them and later exercises rerun
+		// them.
 		ladder.Check("refuses-gap", "a follower refuses entries that do not continue its log", consistencyCheck),
 		ladder.Check("refusal-restarts-timer", "a follower restarts its timer even if it refuses entries", refusalRestartsTimer),
 		ladder.Check("removes-tail", "a follower removes all entries from a conflict on", removesTail),
 		ladder.Check("refusal-keeps-timer", "a voter that refuses a candidate keeps its timer", refusalKeepsTimer),
 		ladder.Check("compares-logs", "a voter compares the last terms, and then the lengths", comparesLogs),
-		ladder.Check("second-answer", "a leader that steps down answers its open proposals with Lost", answers, "clients 1"),
+		ladder.Check("second-answer", "a leader that steps down answers its open proposals with Lost", answersProposals, "clients 1"),
 		ladder.Check("limits-commit", "a follower commits at most the last entry of a message", lastNewEntry, fmt.Sprint("clients ", stranded), "latency 10ms"),
 		ladder.Check("no-old-commit", "a leader commits no entry of an earlier term by counting", afterRepair(noOldCommit)),
 		ladder.Check("forgets-match", "a new leader resets nextIndex and matchIndex", afterRepair(forgetsMatch)),

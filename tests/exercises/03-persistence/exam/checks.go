@@ -1,6 +1,6 @@
 package exam
 
-// The checks in this file have no points of their own. They test the steps that no graded test fits.
+// These checks cover steps that have no suitable graded test. They carry no points of their own.
 
 import (
 	"fmt"
@@ -33,7 +33,7 @@ func savesOwnAndGrantedVote(r *lab.T) {
 	}
 }
 
-// expectSaved fails in the situation of m, unless the last Save in out has the wanted term and vote.
+// expectSaved checks that the last Save in out has the wanted term and vote.
 func expectSaved(out *spy.Effects, want raft.HardState, m spy.Mismatch) {
 	m.Found = "no Save"
 	if n := len(out.Saves); n > 0 {
@@ -95,7 +95,7 @@ func savesLog(r *lab.T) {
 	} {
 		m := spy.Mismatch{Had: p.LogInWords(), Got: "AppendEntries with " + c.got}
 		for _, s := range p.Deliver(c.from, c.request).Saves {
-			disk = written(disk, s)
+			disk = applySave(disk, s)
 		}
 		if !slices.Equal(disk, c.want) {
 			m.Mistake = "a follower did not save a change of its log"
@@ -107,8 +107,8 @@ func savesLog(r *lab.T) {
 	}
 }
 
-// written returns the terms of the log on a disk after a Save.
-func written(disk []raft.Term, s raft.Save) []raft.Term {
+// applySave returns the on-disk log's terms after s.
+func applySave(disk []raft.Term, s raft.Save) []raft.Term {
 	if s.From == 0 {
 		return disk
 	}
@@ -119,7 +119,7 @@ func written(disk []raft.Term, s raft.Save) []raft.Term {
 	return disk
 }
 
-// restoresLog shows the damage of a missing restore in the smallest run that has it.
+// restoresLog uses a minimal run to show the harm of not restoring the log.
 func restoresLog(r *lab.T) {
 	r.Timeout(1)
 	r.Ask(1, soon, "put", "x paid")

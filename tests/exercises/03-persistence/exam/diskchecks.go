@@ -1,6 +1,6 @@
 package exam
 
-// The checks in this file have no points of their own. They compare the disk of a server with its memory.
+// These checks compare a server's disk with its memory. They carry no points of their own.
 
 import (
 	"fmt"
@@ -10,7 +10,7 @@ import (
 	"raftarium/tests/exercises/lab"
 )
 
-func restsAfterVote(r *lab.T) {
+func stopsSavingAfterVote(r *lab.T) {
 	p := spy.Fresh(r.Code.Raft)
 	p.StepAndExpectRest(spy.Mismatch{Had: "the term 0, as a follower", Got: "TimerFired for TimerElection"}, electionTimeout)
 	p.StepAndExpectRest(spy.Mismatch{Had: "the term 1, as a candidate", Got: "a RequestVote of term 2"}, spy.From(2, &raft.RequestVote{Term: 2}))
@@ -27,7 +27,7 @@ func savesInState(r *lab.T) {
 	}.Check()
 }
 
-// namesLastSave repeats a request, whose second reply depends on the Save of the first.
+// namesLastSave duplicates a request, because the second reply must still wait for the first one's Save.
 func namesLastSave(r *lab.T) {
 	request := spy.From(2, &raft.RequestVote{Term: 2})
 	p := spy.Fresh(r.Code.Raft)
@@ -97,7 +97,7 @@ func writesInState(r *lab.T) {
 		p := spy.Alone(r.Code.Raft)
 		p.Step(electionTimeout)
 		p.SlowDisk = true
-		for h := range raft.Handle(3) { // a slice of this length usually has spare room
+		for h := range raft.Handle(3) { // a slice of this length usually has spare capacity
 			p.Step(spy.Commands(h + 1))
 		}
 		savesBefore = raft.SaveSeq(len(p.Total().Saves))
@@ -109,7 +109,7 @@ func writesInState(r *lab.T) {
 		One:   []raft.Event{spy.Commands(4), spy.Commands(5, 6)},
 		Other: []raft.Event{spy.Commands(4, 5), spy.Commands(6)},
 	}
-	if len(begin().Step(spy.Commands(4)).Saves) > 0 { // a server may also wait for its earlier writes
+	if len(begin().Step(spy.Commands(4)).Saves) > 0 { // some servers wait for earlier writes before saving again
 		twins.Then = []raft.Event{&raft.Saved{Seq: savesBefore + 1}}
 	}
 	twins.Check()

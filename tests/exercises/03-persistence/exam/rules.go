@@ -1,6 +1,6 @@
 package exam
 
-// The tests in this file each check one rule of the README.
+// Each test in this file checks one README rule.
 
 import (
 	"fmt"
@@ -11,8 +11,8 @@ import (
 	"raftarium/tests/exercises/lab"
 )
 
-// patient configures long election timeouts, so that a slow disk does not depose the leader.
-var patient = lab.Settings("servers 3", "clients 1", "election 600ms..900ms")
+// longTimeouts keeps a slow disk from deposing the leader.
+var longTimeouts = lab.Settings("servers 3", "clients 1", "election 600ms..900ms")
 
 // ownCopy gives the leader a slow disk and only one follower. A commit then needs the leader's copy.
 func ownCopy(r *lab.T) {
@@ -29,7 +29,7 @@ func ownCopy(r *lab.T) {
 		}
 		return nil
 	})
-	r.Do("disk %v 1ms", leader) // a server that saves more often than it must can then catch up
+	r.Do("disk %v 1ms", leader) // lets a server that saves more than necessary catch up
 	r.Everywhere(soon, "x", "b", leader, follower)
 	ownCopyOfSecondTerm(r)
 	countsOnlyDurable(r)
@@ -41,7 +41,7 @@ func alone(r *lab.T) {
 	r.DoAll("crash s1", "restart s1")
 	counting.Everywhere(soon, "x", lab.Numbers(2))
 
-	// The second entry arrives during the write of the first. The checkers notice an early commit.
+	// The second entry arrives while the first is being written. The checkers catch a premature commit.
 	r.Do("disk 20ms")
 	r.Do("latency 1ms")
 	r.Do("put c1 y a")
@@ -66,8 +66,8 @@ func restoresVote(r *lab.T) {
 	}
 }
 
-// waitsForTheDisk repeats requests during a write. Their second step changes nothing, but its reply
-// depends on the write of the first.
+// waitsForTheDisk duplicates requests during a write. The duplicate changes nothing, but its reply must still wait for
+// that write.
 func waitsForTheDisk(r *lab.T) {
 	const rule = "A message that depends on unsaved state waits for its save, also if an earlier step has requested that save."
 	for _, request := range []raft.Message{&raft.RequestVote{Term: 1}, &raft.AppendEntries{Term: 1, Entries: spy.Log(1)}} {
@@ -103,7 +103,7 @@ func waitsForTheDisk(r *lab.T) {
 	}
 }
 
-// savesVote asks for the vote of a server that has already saved the term.
+// savesVote requests a vote from a server that has already saved the term.
 func savesVote(r *lab.T) {
 	p := spy.Restarted(r.Code.Raft, raft.HardState{Term: 5}, nil)
 	out := p.Deliver(2, &raft.RequestVote{Term: 5})

@@ -1,7 +1,7 @@
 package exam
 
-// The functions in this file are parts of graded tests. Each forces a situation that random runs rarely reach, and
-// fails only at a damage, so any safe design passes.
+// Graded tests call these functions to force situations that random runs rarely reach. They fail only on actual harm,
+// so any safe design passes.
 
 import (
 	"fmt"
@@ -12,8 +12,8 @@ import (
 	"raftarium/tests/exercises/lab"
 )
 
-// ownCopyOfSecondTerm elects S1 again after its long log was replaced by a short one. Its disk has once had the
-// index of its next entry, but with another entry. The checkers notice an early commit.
+// ownCopyOfSecondTerm re-elects S1 after its long log was replaced by a short one, so its next index was once durable,
+// but with a different entry. The checkers catch a premature commit.
 func ownCopyOfSecondTerm(r *lab.T) {
 	r.Scripted("clients 5")
 	r.Try("timeout s1")
@@ -26,8 +26,8 @@ func ownCopyOfSecondTerm(r *lab.T) {
 
 const ownCopyRule = "A leader counts its own copy of an entry only when Saved has reported it, and begins that count anew in each term"
 
-// countsOnlyDurable lets one follower of three acknowledge entries while the leader's disk completes one save after
-// the other. Before that, a longer log of the server was replaced.
+// countsOnlyDurable has one follower acknowledge entries while the leader's saves complete one at a time. The leader
+// previously had a longer log, which was overwritten.
 func countsOnlyDurable(r *lab.T) {
 	commands := spy.Commands(1, 2, 3, 4, 5)
 	for _, past := range []struct {
@@ -84,7 +84,7 @@ func honestFollower(r *lab.T) {
 	spy.ExpectHonestFollower(spy.WithoutSnapshotOf(r.Code.Raft, 5), spy.Saving)
 }
 
-// keepsVoteOnDisk causes further saves in the term of a vote.
+// keepsVoteOnDisk checks that a vote survives later saves and a restart.
 func keepsVoteOnDisk(r *lab.T) {
 	spy.ExpectOneVote(r.Code.Raft, spy.Saving,
 		spy.From(2, &raft.AppendEntries{Term: 2}),
@@ -102,7 +102,8 @@ func keepsVoteOnDisk(r *lab.T) {
 	}
 }
 
-// remembersLeadersTerm lets a server learn a term from each kind of message, and then confirm the leader of that term.
+// remembersLeadersTerm checks that a server that follows a leader has saved its term, whichever message introduced that
+// term.
 func remembersLeadersTerm(r *lab.T) {
 	const term = 5
 	heartbeat := &raft.AppendEntries{Term: term}

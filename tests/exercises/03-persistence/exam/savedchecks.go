@@ -1,6 +1,6 @@
 package exam
 
-// The checks in this file have no points of their own. Each lets a server ask for two writes, and reports only the second.
+// These checks trigger two writes but send Saved only for the second. They carry no points of their own.
 
 import (
 	"fmt"
@@ -11,12 +11,12 @@ import (
 	"raftarium/tests/exercises/lab"
 )
 
-// afterOneSaved gives a server some events while its disk is busy, and then one Saved for all their writes. It
-// returns that situation, in which got describes the events.
+// afterOneSaved delivers events while the disk is stalled, followed by one Saved for all their writes. It returns a
+// Mismatch describing that situation.
 func afterOneSaved(p *spy.Probe, had, got string, events ...raft.Event) spy.Mismatch {
 	p.SlowDisk = true
 	for _, ev := range events {
-		if ev != electionTimeout || p.Runs(raft.TimerElection) { // a candidate may start its timer only at Saved
+		if ev != electionTimeout || p.Runs(raft.TimerElection) { // some candidates only start their timer on Saved
 			p.Step(ev)
 		}
 	}
@@ -34,7 +34,7 @@ func countsAllSaved(r *lab.T) {
 	const got = "Propose twice"
 	proposals := []raft.Event{spy.Commands(spy.Handle), spy.Commands(spy.Handle + 1)}
 	expectCommit := func(p *spy.Probe, m spy.Mismatch) {
-		p.FireOtherTimers() // a leader may count only at its heartbeat
+		p.FireOtherTimers() // some leaders only count copies on a heartbeat
 		st := p.Status()
 		m.Require(st.Commit == st.Last(), fmt.Sprintf("the commit index %d", st.Last()), fmt.Sprintf("the commit index %d", st.Commit))
 	}
@@ -49,7 +49,7 @@ func countsAllSaved(r *lab.T) {
 	expectCommit(p, m)
 }
 
-// sendsAllSaved concerns a server that holds its messages back by itself, in place of setting After.
+// sendsAllSaved targets servers that hold messages back themselves instead of setting After.
 func sendsAllSaved(r *lab.T) {
 	const had = "the term 0, as a follower"
 	sent := func(p *spy.Probe) *spy.Effects {
@@ -72,7 +72,7 @@ func sendsAllSaved(r *lab.T) {
 	first := &raft.AppendEntries{Term: 1, Entries: spy.Log(1)}
 	second := &raft.AppendEntries{Term: 1, PrevIndex: 1, PrevTerm: 1, Entries: spy.Log(1, 1)[1:]}
 	m = afterOneSaved(p, had, "AppendEntries with entry 1, another with entry 2", spy.From(2, first), spy.From(2, second))
-	p.FireOtherTimers() // a follower may collect its replies for a moment
+	p.FireOtherTimers() // a follower may batch its replies
 	m.Require(sent(p).Acknowledged(2, 2), "a reply with Success and Index 2", "no such reply that can leave")
 
 	p = spy.Fresh(r.Code.Raft)

@@ -34,7 +34,7 @@ func checks() []lab.Test {
 		ladder.Check("leads-durable", "a single server leads only when its vote is durable", leadsWhenDurable),
 		ladder.Check("counts-all-saved", "a single server counts all saves that one Saved reports", countsAllSaved),
 		ladder.Check("sends-all-saved", "no message and no commit waits for a save that a later Saved has reported", sendsAllSaved),
-		ladder.Check("rests", "a Saved that changes nothing causes no further Save", restsAfterVote),
+		ladder.Check("rests", "a Saved that changes nothing causes no further Save", stopsSavingAfterVote),
 		ladder.Check("names-last-save", "each message waits for exactly the last Save", namesLastSave),
 		ladder.Check("saves-each-change", "the disk has the log of a follower and of a leader after each event", savesLogInEachRole),
 		ladder.Check("starts-from-disk", "a restarted server begins with its term, its vote and its log, and can lead", startsFromDisk),
@@ -43,8 +43,8 @@ func checks() []lab.Test {
 		ladder.Check("state-saves", "Clone and AppendState cover the number of saves", savesInState),
 		ladder.Check("state-writes", "Clone and AppendState cover the saves in progress", writesInState),
 
-		// These are parts of graded tests. They stand here again, so that a step can have them earlier,
-		// and so that later exercises repeat them.
+		// These parts of graded tests double as checks, so that earlier steps can use them and later exercises rerun
+		// them.
 		ladder.Check("saves-each-vote", "a server saves a vote even if its term stays the same", savesVote),
 		ladder.Check("waits-for-disk", "a reply waits for the saves of earlier steps too", waitsForTheDisk),
 		ladder.Check("restores-vote", "a restarted server knows its vote", restoresVote),

@@ -1,6 +1,6 @@
 package exam
 
-// The checks in this file have no points of their own. They test the steps that no graded test fits.
+// These checks cover steps that have no suitable graded test. They carry no points of their own.
 
 import (
 	"fmt"
@@ -39,16 +39,16 @@ func expectEndNamed(r *lab.T, prevIndex raft.Index) {
 
 func followerHints(r *lab.T) { spy.ExpectFollower(spy.WithoutSnapshot(r.Code.Raft), spy.Backup) }
 
-// jumpsBack uses only refusals that step 4 does not treat differently.
+// jumpsBack avoids refusals whose handling changes in step 4.
 func jumpsBack(r *lab.T) {
 	for _, log := range []terms{{1, 1, 2}, {1, 1, 2, 2, 2, 3, 4, 4, 4, 4, 4, 4}} {
-		p, first := elected(r)
+		p, first := newLeader(r)
 		refusal := log.reply(first)
 		if refusal.Success {
 			return // step 4 tests the first attempt
 		}
 
-		second := attempt(p, p.Deliver(2, refusal))
+		second := nextAttempt(p, p.Deliver(2, refusal))
 		m := spy.Mismatch{
 			Mistake: "a leader continued at the wrong index after a refusal",
 			Had:     fmt.Sprintf("a log with the terms %v", leaderLog),

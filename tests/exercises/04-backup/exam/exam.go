@@ -1,4 +1,5 @@
-// Package exam contains the tests of exercise 4.
+// Package exam tests exercise 4, fast backup. [Exercise] lists the graded tests, and steps.go assigns them and the
+// checks to the README's steps.
 package exam
 
 import (
@@ -12,10 +13,10 @@ import (
 	"raftarium/tests/exercises/lab"
 )
 
-// soon is the time without progress after which a wait ends. It allows several elections.
+// soon is how long to wait without progress. It allows for several elections.
 const soon = 2 * time.Second
 
-// Exercise returns exercise 4: a fast search for the point at which two logs differ.
+// Exercise returns exercise 4: quickly finding where two logs diverge.
 func Exercise() lab.Exercise {
 	return lab.Listed("04-backup", lab.Exercise{
 		Steps: steps(), Checks: checks(), CreditsSteps: true, Earlier: earlier,
@@ -23,22 +24,22 @@ func Exercise() lab.Exercise {
 		Judged: lab.Raft,
 		Tests: []lab.Test{
 			{
-				Name: "one-long-term", Points: 4, Section: "§5.3", Config: many,
+				Name: "one-long-term", Points: 4, Section: "§5.3", Config: manyClients,
 				What: "a follower's log with fifty conflicting entries is repaired in a few messages",
 				Play: lab.Steps(oneLongTerm),
 			},
 			{
-				Name: "short-log", Points: 3, Section: "§5.3", Config: many,
+				Name: "short-log", Points: 3, Section: "§5.3", Config: manyClients,
 				What: "a follower that missed fifty entries is brought up to date in a few messages",
 				Play: lab.Steps(shortLog),
 			},
 			{
-				Name: "many-terms", Points: 4, Section: "§5.3", Config: many,
+				Name: "many-terms", Points: 4, Section: "§5.3", Config: manyClients,
 				What: "a server that repeatedly leads and leaves uncommitted entries has its log repaired in a few messages each time",
 				Play: lab.Steps(manyTerms),
 			},
 			{
-				Name: "repeated-refusals", Points: 3, Section: "§5.3", Config: twice, Seeds: 4,
+				Name: "repeated-refusals", Points: 3, Section: "§5.3", Config: unreliable, Seeds: 4,
 				What: "late or duplicate refusals do not mislead the leader",
 				Play: lab.Steps(churn),
 			},
@@ -63,22 +64,20 @@ func Exercise() lab.Exercise {
 	})
 }
 
-// waiters is the number of clients whose entries stay uncommitted.
-const waiters = 50
+// strandedClients is the number of clients whose entries stay uncommitted.
+const strandedClients = 50
 
-// many configures a cluster of three with enough clients to write fifty uncommitted entries. A
-// round trip takes 10 ms.
-var many = lab.Settings("servers 3", fmt.Sprint("clients ", waiters+1), "latency 5ms")
+// manyClients has enough clients to write fifty uncommitted entries. A round trip takes 10 ms.
+var manyClients = lab.Settings("servers 3", fmt.Sprint("clients ", strandedClients+1), "latency 5ms")
 
-var twice = lab.Settings("servers 5", "clients 5", "keys 2", "latency 1ms..30ms", "duplicate 30%", "reorder 30%", "loss 5%")
+var unreliable = lab.Settings("servers 5", "clients 5", "keys 2", "latency 1ms..30ms", "duplicate 30%", "reorder 30%", "loss 5%")
 
-// caughtUp is the time limit for finding the point at which a follower's log differs, after its return:
-// the wait for a heartbeat and a few round trips. One entry per round trip would take several times as
-// long.
-const caughtUp = 150 * time.Millisecond
+// backupLimit is the time allowed for finding where a returning follower's log diverges: a heartbeat interval plus a
+// few round trips. Backing up one entry at a time would take several times as long.
+const backupLimit = 150 * time.Millisecond
 
-// clients returns a list of clients: "c1 c2 ...".
-func clients(from, to int) (s string) {
+// clientNames returns a list like "c1 c2 ...".
+func clientNames(from, to int) (s string) {
 	for i := from; i <= to; i++ {
 		s += kv.ClientID(i).String() + " "
 	}
@@ -87,24 +86,24 @@ func clients(from, to int) (s string) {
 
 // oneLongTerm leaves fifty uncommitted entries on an old leader.
 func oneLongTerm(r *lab.T) {
-	last := kv.ClientID(waiters + 1)
+	last := kv.ClientID(strandedClients + 1)
 	r.Ask(last, soon, "append", "x a")
 	old := r.Elected(soon)
 	others := r.Others(old)
-	r.Do("partition %v %s| %s %v", old, clients(1, waiters), lab.Names(others...), last)
-	r.Do("fire %d y", waiters)
+	r.Do("partition %v %s| %s %v", old, clientNames(1, strandedClients), lab.Names(others...), last)
+	r.Do("fire %d y", strandedClients)
 	r.Until(soon, fmt.Sprintf("%v should accept its clients' requests", old), func() bool {
-		return len(r.Server(old).Raft.Log) > waiters
+		return len(r.Server(old).Raft.Log) > strandedClients
 	})
-	elsewhere(r, old, last, 30)
-	// Disconnect the clients of the old leader, so that the result depends only on the logs.
-	r.Do("partition s1 s2 s3 %v | %s", last, clients(1, waiters))
-	evenWithin(r, old)
+	advanceWithout(r, old, last, 30)
+	// Disconnect the old leader's clients, so that the result depends only on the logs.
+	r.Do("partition s1 s2 s3 %v | %s", last, clientNames(1, strandedClients))
+	expectFastRepair(r, old)
 }
 
-// elsewhere lets the majority append many entries without the server out, and then elect a new
-// leader. That leader does not know the end of out's log.
-func elsewhere(r *lab.T, out raft.ID, c kv.ClientID, n int) {
+// advanceWithout has the majority append n entries without server out, and then elect a new leader, which doesn't know
+// where out's log ends.
+func advanceWithout(r *lab.T, out raft.ID, c kv.ClientID, n int) {
 	for range n {
 		r.Prefix("in the majority, ").Ask(c, soon, "append", "x b")
 	}
@@ -125,9 +124,9 @@ func elsewhere(r *lab.T, out raft.ID, c kv.ClientID, n int) {
 	})
 }
 
-// evenWithin waits until a follower's log equals the leader's. It limits only the time until the
-// follower gets the first entry that it lacks, because a leader may send few entries in a message.
-func evenWithin(r *lab.T, id raft.ID) {
+// expectFastRepair waits until a follower's log matches the leader's. backupLimit applies only to the first missing
+// entry, because a leader may send small batches.
+func expectFastRepair(r *lab.T, id raft.ID) {
 	start := r.Now()
 	shared := sharedUpTo(r, id)
 	what := fmt.Sprintf("the log of %v should be the leader's", id)
@@ -138,8 +137,8 @@ func evenWithin(r *lab.T, id raft.ID) {
 		return sharedUpTo(r, id) > shared
 	})
 	// The time starts with the follower's return, or after an election, and includes the wait for a heartbeat.
-	if took := r.Now().Sub(start); took > caughtUp {
-		r.Fatalf("%v gets the first entry that it lacks only %v after a leader can reach it; the limit is %v, and a round trip takes 10ms. After a refusal, a leader skips a whole term, and tries again at once", id, took, caughtUp)
+	if took := r.Now().Sub(start); took > backupLimit {
+		r.Fatalf("%v gets the first entry that it lacks only %v after a leader can reach it; the limit is %v, and a round trip takes 10ms. After a refusal, a leader skips a whole term, and tries again at once", id, took, backupLimit)
 	}
 	r.Explain(r.Stands).Until(lab.CatchUp, what, func() bool {
 		last := sharedUpTo(r, id)
@@ -147,8 +146,7 @@ func evenWithin(r *lab.T, id raft.ID) {
 	})
 }
 
-// sharedUpTo returns the last index at which a follower has the leader's entry. It is 0 if no other
-// server leads.
+// sharedUpTo returns the last index at which id's log matches the leader's, or 0 if no other server leads.
 func sharedUpTo(r *lab.T, id raft.ID) raft.Index {
 	l := r.Leader()
 	if l == raft.None || l == id {
@@ -164,48 +162,48 @@ func sharedUpTo(r *lab.T, id raft.ID) raft.Index {
 }
 
 func shortLog(r *lab.T) {
-	last := kv.ClientID(waiters + 1)
+	last := kv.ClientID(strandedClients + 1)
 	r.Ask(last, soon, "append", "x a")
 	leader := r.Elected(soon)
 	out := r.Others(leader)[0]
-	// The server is crashed, so that it starts no elections. When it returns, there is a new leader
-	// that does not know the end of its log.
+	// Crash the server so that it can't start elections. It returns to a new leader that doesn't know where its log
+	// ends.
 	r.Do("crash %v", out)
-	r.Do("fire %d y", waiters)
+	r.Do("fire %d y", strandedClients)
 	r.Answered(soon)
-	elsewhere(r, out, last, 1)
+	advanceWithout(r, out, last, 1)
 	r.Do("restart %v", out)
-	evenWithin(r, out)
+	expectFastRepair(r, out)
 }
 
 // manyTerms repeatedly leaves uncommitted entries on a leader that loses and regains its
 // leadership. The logs then contain many terms.
 func manyTerms(r *lab.T) {
-	last := kv.ClientID(waiters + 1)
+	last := kv.ClientID(strandedClients + 1)
 	r.Ask(last, soon, "append", "x a")
 	old := r.Elected(soon)
 	// The old leader crashes three times with uncommitted entries, each time as the leader of a
 	// later term.
 	for round := range 3 {
 		if round > 0 {
-			leads(r, old)
+			reelect(r, old)
 		}
-		r.Do("partition %v %s| %s %v", old, clients(1, waiters), lab.Names(r.Others(old)...), last)
+		r.Do("partition %v %s| %s %v", old, clientNames(1, strandedClients), lab.Names(r.Others(old)...), last)
 		before := len(r.Server(old).Raft.Log)
-		r.Do("fire %d y", waiters)
+		r.Do("fire %d y", strandedClients)
 		r.Until(soon, fmt.Sprintf("%v should accept its clients' requests", old), func() bool {
 			return len(r.Server(old).Raft.Log) >= before+10
 		})
 		r.Do("crash %v", old)
-		elsewhere(r, old, last, 25)
-		r.Do("partition s1 s2 s3 %v | %s", last, clients(1, waiters))
+		advanceWithout(r, old, last, 25)
+		r.Do("partition s1 s2 s3 %v | %s", last, clientNames(1, strandedClients))
 		r.Do("restart %v", old)
-		evenWithin(r.Prefix("round %d: ", round+1), old)
+		expectFastRepair(r.Prefix("round %d: ", round+1), old)
 	}
 }
 
-// leads makes a server leader again.
-func leads(r *lab.T, id raft.ID) {
+// reelect makes id the leader again.
+func reelect(r *lab.T, id raft.ID) {
 	for range 20 {
 		if r.Leader() == id {
 			return
@@ -231,15 +229,15 @@ func churn(r *lab.T) {
 	repeatRefusal(r)
 }
 
-// repeatRefusal lets a follower miss some entries, so that it must refuse the first attempt of the next leader. It
-// is back before the election, because a leader that gets no reply may go on with its whole log, which always
-// matches. The network repeats the refusal after the repair.
+// repeatRefusal makes a follower miss entries and refuse the next leader's first attempt, and replays that refusal
+// after the repair. The follower returns before the election, because a leader that gets no reply may fall back on
+// sending its whole log, which always matches.
 func repeatRefusal(r *lab.T) {
 	behind := r.Others(r.Elected(soon))[0]
 	r.Do("crash %v", behind)
 	r.Appends(soon, 0, 2)
 	r.Do("crash %v", r.Elected(soon))
-	r.Wait(lab.Millis(20)) // the last messages of the leader would bring the follower its entries
+	r.Wait(lab.Millis(20)) // drain the leader's last messages, which carry the missed entries
 
 	var leader raft.ID
 	refusal := subject.Message(r, func(from, to raft.ID, m *raft.AppendEntriesReply) bool {

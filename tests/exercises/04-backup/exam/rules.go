@@ -1,7 +1,7 @@
 package exam
 
-// The tests in this file each check one rule of the README. They try a follower and a leader
-// separately, because a good half can hide a missing one in a cluster.
+// Each test in this file checks one README rule. Follower and leader are tested separately, because in a cluster one
+// can compensate for the other.
 
 import (
 	"fmt"
@@ -13,13 +13,13 @@ import (
 	"raftarium/tests/exercises/lab"
 )
 
-// terms is a log, as the term of each entry.
+// terms represents a log by its entries' terms.
 type terms []raft.Term
 
 // String returns the terms with spaces between them.
 func (t terms) String() string { return strings.Trim(fmt.Sprint([]raft.Term(t)), "[]") }
 
-// at returns the term at an index, or 0 outside the log.
+// at returns the term at index i, or 0 outside the log.
 func (t terms) at(i raft.Index) raft.Term {
 	if i < 1 || int(i) > len(t) {
 		return 0
@@ -41,8 +41,8 @@ func (t terms) reply(m *raft.AppendEntries) *raft.AppendEntriesReply {
 	return reply
 }
 
-// follower returns a node that got a log from the leader of a later term.
-func follower(r *lab.T, log terms) *spy.Probe {
+// newFollower returns a node that received log from a later term's leader.
+func newFollower(r *lab.T, log terms) *spy.Probe {
 	p := spy.Fresh(r.Code.Raft)
 	p.Deliver(3, &raft.AppendEntries{Term: 7, Entries: spy.Log(log...)})
 	return p
@@ -51,7 +51,7 @@ func follower(r *lab.T, log terms) *spy.Probe {
 func hints(r *lab.T) {
 	log := terms{1, 1, 2, 2, 2, 4, 4, 4}
 	for _, previous := range []raft.Index{7, 8, 6, 4, 2, 9, 12} {
-		p := follower(r, log)
+		p := newFollower(r, log)
 		m := &raft.AppendEntries{Term: 9, PrevIndex: previous, PrevTerm: 8}
 		had := fmt.Sprintf("a log with the terms %v", log)
 		request := fmt.Sprintf("AppendEntries: PrevIndex %d, PrevTerm %d", m.PrevIndex, m.PrevTerm)
@@ -95,13 +95,13 @@ func hints(r *lab.T) {
 	spy.ExpectHonestFollower(spy.WithoutSnapshotOf(r.Code.Raft, 5), spy.Backup)
 }
 
-// leaderLog is the log of the leader in these tests, before its election.
+// leaderLog is the leader's log before its election.
 var leaderLog = terms{1, 1, 2, 2, 2, 3, 5, 5, 5, 5}
 
-// elected returns a new leader with leaderLog, and its first attempt for s2.
-func elected(r *lab.T) (*spy.Probe, *raft.AppendEntries) {
-	p := follower(r, leaderLog)
-	m := attempt(p, p.Elect())
+// newLeader returns a leader elected with leaderLog, and its first attempt for S2.
+func newLeader(r *lab.T) (*spy.Probe, *raft.AppendEntries) {
+	p := newFollower(r, leaderLog)
+	m := nextAttempt(p, p.Elect())
 	if m == nil {
 		spy.Fail(spy.Mismatch{
 			Mistake:  "a new leader sent nothing to a follower",
@@ -115,9 +115,9 @@ func elected(r *lab.T) (*spy.Probe, *raft.AppendEntries) {
 	return p, m
 }
 
-// attempt returns the first AppendEntries for s2 in out, or else in the next heartbeat, or nil. An
-// empty one at the start of the log is no attempt, because it always matches.
-func attempt(p *spy.Probe, out *spy.Effects) *raft.AppendEntries {
+// nextAttempt returns the first AppendEntries for S2 in out or the next two heartbeats, or nil. It skips empty requests
+// with PrevIndex 0, which always match.
+func nextAttempt(p *spy.Probe, out *spy.Effects) *raft.AppendEntries {
 	for range 3 {
 		for _, m := range spy.Sent[*raft.AppendEntries](out, 2) {
 			if m.PrevIndex > 0 || len(m.Entries) > 0 {
@@ -140,7 +140,7 @@ func nextIndex(r *lab.T) {
 		{terms{1, 1, 2, 2, 2, 3, 4, 4, 4, 4, 4, 4}, 7, "A leader without entries of ConflictTerm continues at ConflictIndex."},
 		{terms{1, 1, 2}, 4, "If the follower's log is too short, a leader continues at ConflictIndex."},
 	} {
-		p, first := elected(r)
+		p, first := newLeader(r)
 		refusal := c.log.reply(first)
 		had := fmt.Sprintf("a log with the terms %v", leaderLog)
 		got := fmt.Sprintf("a refusal of PrevIndex %d: ConflictTerm %d, ConflictIndex %d", refusal.Index, refusal.ConflictTerm, refusal.ConflictIndex)
@@ -155,7 +155,7 @@ func nextIndex(r *lab.T) {
 				Rule:     "In a new term, nextIndex begins after the leader's last entry (Figure 2).",
 			})
 		}
-		second := attempt(p, p.Deliver(2, refusal))
+		second := nextAttempt(p, p.Deliver(2, refusal))
 		if second == nil {
 			spy.Fail(spy.Mismatch{
 				Mistake:  "a leader did not try again after a refusal",
@@ -181,7 +181,7 @@ func nextIndex(r *lab.T) {
 
 // lateRefusal repairs a short log, and then repeats the refusals.
 func lateRefusal(r *lab.T) {
-	p, m := elected(r)
+	p, m := newLeader(r)
 	log := terms{1, 1, 2}
 	var refusals []*raft.AppendEntriesReply
 	var match raft.Index
@@ -207,7 +207,7 @@ func lateRefusal(r *lab.T) {
 		} else {
 			refusals = append(refusals, reply)
 		}
-		m = attempt(p, p.Deliver(2, reply))
+		m = nextAttempt(p, p.Deliver(2, reply))
 	}
 	if len(refusals) == 0 {
 		spy.Fail(spy.Mismatch{
@@ -220,7 +220,7 @@ func lateRefusal(r *lab.T) {
 		})
 	}
 	for _, refusal := range refusals {
-		m := attempt(p, p.Deliver(2, refusal))
+		m := nextAttempt(p, p.Deliver(2, refusal))
 		if m != nil && m.PrevIndex < match && len(m.Entries) > 0 {
 			spy.Fail(spy.Mismatch{
 				Mistake:  "a leader went back because of a late refusal",

@@ -25,7 +25,7 @@ func checks() []lab.Test {
 		ladder.Check("follower-hints", "a follower refuses, stores and commits as before, and describes each conflict", followerHints),
 		ladder.Check("jumps", "a leader without entries of the conflicting term continues at ConflictIndex", jumpsBack),
 
-		// These repeat graded tests, so that later exercises repeat them too.
+		// These graded tests double as checks, so that later exercises rerun them.
 		ladder.Check("names-term", "a refusal names the conflicting term and its first index", hints),
 		ladder.Check("continues", "a leader continues at the index that follows from a refusal", nextIndex),
 		ladder.Check("keeps-match", "a late refusal does not move nextIndex below entries that the follower has", lateRefusal),

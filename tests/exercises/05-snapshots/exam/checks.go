@@ -1,6 +1,6 @@
 package exam
 
-// The checks in this file have no points of their own. They test the steps that no graded test fits.
+// These checks cover steps that have no suitable graded test. They carry no points of their own.
 
 import (
 	"fmt"
@@ -13,18 +13,18 @@ import (
 
 const serviceState = "state"
 
-// compactedFollower returns a follower with the terms 1 1 2 2 3 in its log, whose service has then offered
-// its state at index 3. It also returns the effects of that offer.
+// compactedFollower returns a follower whose log, with terms 1 1 2 2 3, was compacted at index 3, and the effects of
+// that Compact.
 func compactedFollower(r *lab.T) (*spy.Probe, *spy.Effects) {
 	p := spy.Fresh(r.Code.Raft)
 	p.Deliver(2, &raft.AppendEntries{Term: 3, Entries: spy.Log(1, 1, 2, 2, 3), Commit: 4})
-	for i := 0; i < 5 && p.Applied() < 3; i++ { // a server may apply its entries in later steps
+	for i := 0; i < 5 && p.Applied() < 3; i++ { // a server may defer applying its entries
 		p.Deliver(2, &raft.AppendEntries{Term: 3, PrevIndex: 5, PrevTerm: 3, Commit: 4})
 	}
 	return p, p.Step(&raft.Compact{Index: 3, State: []byte(serviceState)})
 }
 
-// atCompact is the situation of compactedFollower.
+// atCompact describes compactedFollower in failure reports.
 var atCompact = spy.Mismatch{Had: "a log with the terms 1 1 2 2 3, applied up to index 4", Got: "Compact for index 3"}
 
 // describeSnapshot returns a phrase such as `a snapshot with Index 3, Term 2 and the Data "state"`.
@@ -49,7 +49,7 @@ func savedSnapshot(out *spy.Effects) (last *raft.Snapshot) {
 	return last
 }
 
-// appliedSnapshot returns the snapshot in the first Apply of the effects, or nil.
+// appliedSnapshot returns the snapshot in out's first Apply, or nil.
 func appliedSnapshot(out *spy.Effects) *raft.Snapshot {
 	if len(out.Applies) == 0 {
 		return nil
@@ -85,7 +85,7 @@ func compacts(r *lab.T) {
 	}
 }
 
-// expectCompacted fails in the situation of m, unless the server reports the snapshot of compactedFollower.
+// expectCompacted checks that the server reports compactedFollower's snapshot.
 func expectCompacted(p *spy.Probe, m spy.Mismatch) {
 	st := p.Status()
 	m.Compare("",
@@ -111,12 +111,12 @@ func compactsOnce(r *lab.T) {
 	}
 }
 
-// searchesStop makes both searches of exercise 4 reach the beginning of a compacted log.
+// searchesStop drives both fast backup searches from exercise 4 to the start of a compacted log.
 func searchesStop(r *lab.T) {
 	p := spy.Fresh(r.Code.Raft)
 	p.Deliver(2, &raft.AppendEntries{Term: 3, Entries: spy.Log(1, 1, 1, 3), Commit: 2})
 	if p.Applied() < 2 {
-		return // it applies later, so no service could ask for the compaction yet
+		return // not applied yet, so no service could request compaction
 	}
 	p.Step(&raft.Compact{Index: 2, State: []byte(serviceState)})
 	p.Situation = "with a snapshot up to index 2 of term 1, and the entries 3 and 4 of the terms 1 and 3"
@@ -181,7 +181,7 @@ func restoresSnapshot(r *lab.T) {
 	spy.Fail(m)
 }
 
-// lateEntries accepts any reply, because a leader also recovers from a refusal.
+// lateEntries sends entries that overlap the snapshot. Any reply will do, because a leader can recover from a refusal.
 func lateEntries(r *lab.T) {
 	p, _ := compactedFollower(r)
 	p.Situation = "with a snapshot up to index 3, and the entries 4 and 5"
@@ -199,7 +199,7 @@ func lateEntries(r *lab.T) {
 	}
 }
 
-// sendsSnapshot lets a follower lack only the last entry of the snapshot, which is the easiest case to miss.
+// sendsSnapshot tests the easiest case to miss: a follower that lacks only the snapshot's last entry.
 func sendsSnapshot(r *lab.T) {
 	p, _ := compactedFollower(r)
 	p.Situation = "as a leader with a snapshot up to index 3, whose follower S2 has the entries 1 and 2"
@@ -230,7 +230,7 @@ func sendsSnapshot(r *lab.T) {
 	spy.Fail(m)
 }
 
-// expectSnapshotData accepts a first chunk, and a whole snapshot without a Size.
+// expectSnapshotData checks the payload, which may be a first chunk, or a whole snapshot with Size unset.
 func expectSnapshotData(sent *raft.InstallSnapshot, m spy.Mismatch) {
 	m.Mistake = "an InstallSnapshot has a wrong field"
 	m.Rule = "An InstallSnapshot has the state of the snapshot in Data, and its length in Size."
@@ -258,7 +258,7 @@ func sendsEntriesAfterSnapshot(r *lab.T) {
 func installs(r *lab.T) {
 	p := spy.Fresh(r.Code.Raft)
 	p.Deliver(2, &raft.AppendEntries{Term: 1, Entries: spy.Log(1, 1)})
-	request := snapshot(1, 5)
+	request := installSnapshot(1, 5)
 	want := &raft.Snapshot{Index: 5, Term: 1, Data: request.Data}
 	out := p.DeliverAndWait(2, request)
 
@@ -288,7 +288,7 @@ func installs(r *lab.T) {
 		m.Mistake = "a follower gave the wrong reply to a snapshot"
 		m.Rule = "The reply has the follower's term, Success, and LastIndex as its Index."
 		replies := spy.Sent[*raft.AppendEntriesReply](out, 2)
-		last := replies[len(replies)-1] // a follower may have collected earlier replies
+		last := replies[len(replies)-1] // earlier replies may be batched with it
 		m.Compare("a reply", spy.Is("Term", last.Term, 1), spy.Is("Index", last.Index, 5))
 		return
 	}
@@ -298,7 +298,7 @@ func installs(r *lab.T) {
 func discardsLog(r *lab.T) {
 	p := spy.Fresh(r.Code.Raft)
 	p.Deliver(2, &raft.AppendEntries{Term: 1, Entries: spy.Log(1, 1, 1, 1, 1)})
-	request := snapshot(2, 3)
+	request := installSnapshot(2, 3)
 	request.LastTerm = 2
 	out := p.Deliver(3, request)
 

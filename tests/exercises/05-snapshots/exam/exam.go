@@ -1,4 +1,5 @@
-// Package exam contains the tests of exercise 5.
+// Package exam tests exercise 5, snapshots. [Exercise] lists the graded tests, and steps.go assigns them and the checks
+// to the README's steps.
 package exam
 
 import (
@@ -10,11 +11,11 @@ import (
 	"raftarium/tests/exercises/lab"
 )
 
-// soon is the time without progress after which a wait ends. It allows several elections.
+// soon is how long to wait without progress. It allows for several elections.
 const soon = 2 * time.Second
 
-// limit is the log size in bytes at which the service compacts the log.
-const limit = 500
+// logLimit is the log size in bytes at which the service compacts the log.
+const logLimit = 500
 
 // Exercise returns exercise 5: snapshots.
 func Exercise() lab.Exercise {
@@ -44,12 +45,12 @@ func Exercise() lab.Exercise {
 				Play: lab.Steps(installAndCrash),
 			},
 			{
-				Name: "old-snapshots", Points: 3, Section: "Figure 13", Config: late, Seeds: 4,
+				Name: "old-snapshots", Points: 3, Section: "Figure 13", Config: unreliable, Seeds: 4,
 				What: "late or duplicate snapshots and appends do not return a server to an earlier state",
 				Play: lab.Steps(oldSnapshots),
 			},
 			{
-				Name: "churn", Points: 3, Config: late, Seeds: 4,
+				Name: "churn", Points: 3, Config: unreliable, Seeds: 4,
 				What: "crashes under load, over a bad network, with snapshots all the time",
 				Play: lab.Steps(churn),
 			},
@@ -80,10 +81,10 @@ func Exercise() lab.Exercise {
 }
 
 func size(servers, clients int) func(*script.Config) {
-	return func(c *script.Config) { c.Servers, c.Clients, c.Snapshot, c.Keys = servers, clients, limit, 2 }
+	return func(c *script.Config) { c.Servers, c.Clients, c.Snapshot, c.Keys = servers, clients, logLimit, 2 }
 }
 
-var late = lab.Settings("servers 5", "clients 4", fmt.Sprint("snapshot ", limit), "keys 2", "latency 1ms..20ms", "duplicate 10%", "reorder 10%", "loss 3%")
+var unreliable = lab.Settings("servers 5", "clients 4", fmt.Sprint("snapshot ", logLimit), "keys 2", "latency 1ms..20ms", "duplicate 10%", "reorder 10%", "loss 3%")
 
 // puts makes client 1 write n times to the same key, so that the state stays small while the log
 // grows.
@@ -93,7 +94,7 @@ func puts(r *lab.T, n int) {
 	}
 }
 
-// expectShortLogs checks that no log is above its limit.
+// expectShortLogs checks that no running server's log exceeds twice logLimit.
 func expectShortLogs(r *lab.T) {
 	v := r.See()
 	for i := range v.Servers {
@@ -101,8 +102,8 @@ func expectShortLogs(r *lab.T) {
 		for k := range v.Servers[i].Raft.Log {
 			bytes += v.Servers[i].Raft.Log[k].Size()
 		}
-		if v.Servers[i].Up && bytes > 2*limit {
-			r.Fatalf("the log of %v takes %d bytes, more than %d, which is twice the limit at which it is compacted. After Compact, a server keeps no entries up to that index", v.Servers[i].ID, bytes, 2*limit)
+		if v.Servers[i].Up && bytes > 2*logLimit {
+			r.Fatalf("the log of %v takes %d bytes, more than %d, which is twice the limit at which it is compacted. After Compact, a server keeps no entries up to that index", v.Servers[i].ID, bytes, 2*logLimit)
 		}
 	}
 }
@@ -164,7 +165,7 @@ func installAndCrash(r *lab.T) {
 	r.Everywhere(soon, "x", "value-number-39")
 	r.Alike(lab.CatchUp)
 
-	// The crashes above may all have missed the write of a snapshot.
+	// The crashes above may all have missed the snapshot write.
 	out := crashAndCompact(r)
 	r.Do("disk %v 10ms", out)
 	restartAndInstall(r, out)
@@ -174,9 +175,9 @@ func installAndCrash(r *lab.T) {
 }
 
 func oldSnapshots(r *lab.T) {
-	disturb(r, "isolate")
+	injectFaults(r, "isolate")
 
-	// The first copy of the snapshot arrives during its write, and the second one after later entries.
+	// The first duplicate arrives while the snapshot is being written, and the second after later entries.
 	out := crashAndCompact(r)
 	sender := restartAndInstall(r, out)
 	for range 2 {
@@ -188,14 +189,14 @@ func oldSnapshots(r *lab.T) {
 }
 
 func churn(r *lab.T) {
-	disturb(r, "crash")
+	injectFaults(r, "crash")
 	restartAndInstall(r, crashAndCompact(r))
 	r.Alike(lab.CatchUp)
 }
 
-// disturb isolates or crashes one server at a time, under load. Whether a server then needs a snapshot depends
-// on the seed and on the speed of the code.
-func disturb(r *lab.T, verb string) {
+// injectFaults isolates or crashes one server at a time, under load. Whether a server then needs a snapshot depends on
+// the seed and on the speed of the code.
+func injectFaults(r *lab.T, verb string) {
 	r.Do("load append 2")
 	for round := range 8 {
 		id := raft.ID(r.Draw(5, uint64(round)) + 1)

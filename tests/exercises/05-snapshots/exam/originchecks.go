@@ -1,7 +1,7 @@
 package exam
 
-// The checks in this file have no points of their own. They repeat the earlier rules of a follower and a leader, for each
-// way in which a log gets a snapshot.
+// These checks retest the earlier follower and leader rules for each way of getting a snapshot. They carry no points of
+// their own.
 
 import (
 	"raftarium/raft"
@@ -26,7 +26,7 @@ func compactedOrigin(r *lab.T) spy.Origin { return afterCompaction(spy.WithoutSn
 func afterCompaction(origin spy.Origin) spy.Origin {
 	return spy.Origin{Had: "of which it has compacted the first two", Begin: func() *spy.Probe {
 		p := origin.Begin()
-		if p.Applied() == 2 { // otherwise it applies later, so no service could ask for the compaction yet
+		if p.Applied() == 2 { // a service can only compact applied entries
 			p.Step(&raft.Compact{Index: 2, State: []byte(serviceState)})
 		}
 		return p
@@ -51,7 +51,7 @@ func rulesAfterRestart(r *lab.T) {
 	}})
 }
 
-// rulesAfterSkipping repeats the follower's rules, because step 4 changes its consistency check.
+// rulesAfterSkipping retests the follower's rules, because step 4 changes its consistency check.
 func rulesAfterSkipping(r *lab.T) { spy.ExpectFollower(compactedOrigin(r), spy.Backup) }
 
 func rulesAfterInstall(r *lab.T) {
@@ -96,7 +96,7 @@ func expectSampleSnapshot(p *spy.Probe, m spy.Mismatch) {
 		spy.Is("st.Snapshot.Size", st.Snapshot.Size, len(serviceState)))
 }
 
-// jumpsAfterCompact gives a leader the refusal of a follower with the terms 1 2 3 3 3 3 3.
+// jumpsAfterCompact gives a leader a refusal from a follower with terms 1 2 3 3 3 3 3.
 func jumpsAfterCompact(r *lab.T) {
 	p := compactedOrigin(r).Begin()
 	first := p.NextRequest(2, p.Elect())
@@ -115,12 +115,12 @@ func jumpsAfterCompact(r *lab.T) {
 	m.Compare("an AppendEntries", spy.Is("PrevIndex", second.PrevIndex, 4))
 }
 
-// electsWithEmptyLog lets a server compact all its entries.
+// electsWithEmptyLog tests elections after the whole log has been compacted.
 func electsWithEmptyLog(r *lab.T) {
 	p := spy.Fresh(r.Code.Raft)
 	p.Deliver(2, &raft.AppendEntries{Term: 3, Entries: spy.Log(1, 1, 2), Commit: 3})
 	if p.Applied() < 3 {
-		return // it applies later, so no service could ask for the compaction yet
+		return // not applied yet, so no service could request compaction
 	}
 	p.Step(&raft.Compact{Index: 3, State: []byte(serviceState)})
 	p.Situation = "after it has compacted all its entries"
@@ -138,18 +138,18 @@ func snapshotInState(r *lab.T) {
 	spy.NodeTwins{Begin: func() *spy.Probe { return spy.Fresh(r.Code.Raft) }, Had: "just started", One: compacted(1, 1), Other: compacted(1, 2)}.Check()
 }
 
-// savesAroundSnapshot repeats the rules of the disk, because step 2 changes the condition for a Save.
+// savesAroundSnapshot retests the persistence rules, because step 2 changes the condition for a Save.
 func savesAroundSnapshot(r *lab.T) {
 	p := spy.WithoutSnapshot(r.Code.Raft).Begin()
 	if p.Applied() < 2 {
-		return // it applies later, so no service could ask for the compaction yet
+		return // not applied yet, so no service could request compaction
 	}
 	m := spy.Mismatch{Had: "six entries, of which it has applied two", Got: "Compact for index 1"}
 	p.StepAndExpectRest(m, &raft.Compact{Index: 1, State: []byte(serviceState)})
 
 	first := savedSnapshot(p.Total())
 	p.Step(&raft.Compact{Index: 2, State: []byte(serviceState)})
-	if first != nil { // savesSnapshot reports a missing one
+	if first != nil { // savesSnapshot catches a missing snapshot
 		m.Mistake = "a server changed the snapshot of an earlier Save"
 		m.Got += ", and then for index 2"
 		m.Rule = "The disk may still be writing the earlier snapshot, so a Save points to a copy."
@@ -164,7 +164,7 @@ func savesAroundSnapshot(r *lab.T) {
 func refusesOldSnapshot(r *lab.T) {
 	p := spy.Fresh(r.Code.Raft)
 	p.Follow(2, &raft.AppendEntries{Term: 3})
-	out := p.Deliver(3, snapshot(2, 5))
+	out := p.Deliver(3, installSnapshot(2, 5))
 	m := spy.Mismatch{
 		Mistake: "a follower mishandled the snapshot of an older term",
 		Had:     "the term 3, in which it follows S2",
@@ -180,7 +180,7 @@ func refusesOldSnapshot(r *lab.T) {
 func yieldsToSnapshot(r *lab.T) {
 	p := spy.Fresh(r.Code.Raft)
 	p.Step(&raft.TimerFired{Key: raft.TimerElection})
-	p.Deliver(2, snapshot(1, 3))
+	p.Deliver(2, installSnapshot(1, 3))
 	m := spy.Mismatch{
 		Mistake: "a candidate did not follow the sender of a snapshot",
 		Had:     "the role of a candidate in term 1",

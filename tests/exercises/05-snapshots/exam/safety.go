@@ -1,7 +1,7 @@
 package exam
 
-// The functions in this file are parts of graded tests. Each forces a situation that random runs rarely reach, and
-// fails only at a damage, so any safe design passes.
+// Graded tests call these functions to force situations that random runs rarely reach. They fail only on actual harm,
+// so any safe design passes.
 
 import (
 	"strings"
@@ -12,7 +12,7 @@ import (
 	"raftarium/tests/exercises/lab"
 )
 
-// snapshotOrigins returns a follower for each way in which a log gets a snapshot.
+// snapshotOrigins returns a follower for each way of getting a snapshot.
 func snapshotOrigins(r *lab.T) []spy.Origin {
 	compacted := compactedOrigin(r)
 	restarted := spy.Origin{Had: "of which the first two were a snapshot at its restart", Begin: func() *spy.Probe {
@@ -28,12 +28,12 @@ func snapshotOrigins(r *lab.T) []spy.Origin {
 }
 
 func honestFollower(r *lab.T) {
-	matchedOrigin(r).Begin() // it reports the most common mistake more simply
+	matchedOrigin(r).Begin() // gives a simpler report for the commonest mistake
 	spy.ExpectHonestFollower(spy.WithoutSnapshotOf(r.Code.Raft, 5), spy.Snapshots)
 	spy.ExpectHonestFollower(afterCompaction(spy.WithoutSnapshotOf(r.Code.Raft, 5)), spy.Snapshots)
 }
 
-// passesSnapshotOn elects each kind of follower, and lets it meet a server with an empty log.
+// passesSnapshotOn elects each kind of follower and checks the snapshot it sends to an empty server.
 func passesSnapshotOn(r *lab.T) {
 	for _, origin := range snapshotOrigins(r) {
 		m := spy.Mismatch{
@@ -59,7 +59,7 @@ func passesSnapshotOn(r *lab.T) {
 	}
 }
 
-// keepsVote installs a snapshot and compacts the log, both in the term of a vote.
+// keepsVote checks that a vote survives installing a snapshot and compacting.
 func keepsVote(r *lab.T) {
 	log := spy.Log(1, 1, 1)
 	spy.ExpectOneVote(r.Code.Raft, spy.Snapshots,
@@ -68,16 +68,16 @@ func keepsVote(r *lab.T) {
 		&raft.Compact{Index: 3, State: []byte(serviceState)})
 }
 
-// compactsAtOffer lets the service offer a state from before the node's applied index.
+// compactsAtOffer compacts at an index below the node's applied index.
 func compactsAtOffer(r *lab.T) {
 	p := spy.WithoutSnapshot(r.Code.Raft).Begin()
 	if p.Applied() < 2 {
-		return // it applies later, so no service could ask for the compaction yet
+		return // not applied yet, so no service could request compaction
 	}
 	p.Step(&raft.Compact{Index: 1, State: []byte(serviceState)})
 	disk := p.Disk()
 	if disk.Snapshot == nil {
-		return // other tests report a server that never compacts
+		return // other tests catch a server that never compacts
 	}
 	m := spy.Mismatch{Had: "six entries, of which it has applied two", Got: "Compact for index 1"}
 	m.Mistake = "a server would restart with a wrong state after a Compact"

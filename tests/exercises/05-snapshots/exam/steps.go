@@ -54,7 +54,7 @@ func checks() []lab.Test {
 		ladder.Check("after-match", "a follower and a leader work as before with the entries after a matching snapshot", rulesAfterMatch),
 		ladder.Check("state-snapshot", "Clone and AppendState cover the snapshot", snapshotInState),
 
-		// These repeat graded tests, so that later exercises repeat them too.
+		// These graded tests double as checks, so that later exercises rerun them.
 		ladder.Check("snapshot-of-leader", "a snapshot is a message from the leader, and stands for its last entry", snapshotTerms),
 		ladder.Check("ignores-older", "a server ignores a snapshot that is older than its state", olderState),
 		ladder.Check("keeps-later-entries", "a follower keeps the entries after a snapshot that matches its log", matchingLog),

@@ -1,7 +1,7 @@
 package exam
 
-// Code without snapshots survives all faults. The functions in this file force a snapshot, so that such code
-// gets no points for them.
+// Code that never snapshots would survive the fault tests. These helpers force a snapshot, so that such code earns no
+// points.
 
 import (
 	"fmt"
@@ -12,13 +12,13 @@ import (
 	"raftarium/tests/exercises/lab"
 )
 
-// manyPuts is a number of operations that no log may hold, because they take more than twice the limit.
+// manyPuts operations fill more than twice logLimit, forcing compaction.
 const manyPuts = 60
 
-// transfer follows the snapshots that a follower gets.
+// transfer tracks the snapshots that a follower receives.
 type transfer struct {
 	follower raft.ID
-	sender   raft.ID // of the latest InstallSnapshot
+	sender   raft.ID // who sent the latest InstallSnapshot
 	saved    *subject.Event
 }
 
@@ -37,7 +37,7 @@ func watchTransfer(r *lab.T, follower raft.ID) *transfer {
 	return t
 }
 
-// await waits until the follower has begun to save a snapshot of the leader.
+// await waits until the follower starts saving the leader's snapshot.
 func (t *transfer) await(r *lab.T) {
 	what := fmt.Sprintf("%v, which has missed %d operations, should get a snapshot from the leader and save it", t.follower, manyPuts)
 	r.Wants(lab.CatchUp, what, func() string {
@@ -61,8 +61,8 @@ func crashAndCompact(r *lab.T) raft.ID {
 	return follower
 }
 
-// restartAndInstall restarts the follower of crashAndCompact. It returns the sender of the snapshot as soon as the
-// follower begins to save it.
+// restartAndInstall restarts the follower returned by crashAndCompact, and returns the snapshot's sender once the
+// follower starts saving it.
 func restartAndInstall(r *lab.T, follower raft.ID) (sender raft.ID) {
 	t := watchTransfer(r, follower)
 	r.Do("restart %v", follower)
@@ -88,8 +88,8 @@ func awaitCompaction(r *lab.T) {
 	})
 }
 
-// withSnapshot returns a test that also needs a snapshot. The first steps of the exercise break a cluster that has
-// faults, so without this, they would cost the points of a test that code without snapshots passes.
+// withSnapshot makes test also require a snapshot. Otherwise students would pass it at the outset and then lose its
+// points, because the first steps leave the cluster unable to handle faults.
 func withSnapshot(test lab.Test) lab.Test {
 	play := test.Play
 	test.Play = func(r *lab.Run) error {

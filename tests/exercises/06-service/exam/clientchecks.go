@@ -1,6 +1,6 @@
 package exam
 
-// The checks in this file have no points of their own. They test a client in the steps that no graded test fits.
+// These checks test clients in steps that have no suitable graded test. They carry no points of their own.
 
 import (
 	"fmt"
@@ -93,7 +93,7 @@ func waitsForOK(r *lab.T) {
 	m.Require(len(c.Results) == 0, "nothing in Done", "an element in Done")
 }
 
-// repeatsRequest lets two operations go around the servers twice, with timeouts and refusals in turn.
+// repeatsRequest cycles two operations through the servers twice, alternating timeouts and refusals.
 func repeatsRequest(r *lab.T) {
 	const tries = 7
 	c := spy.FreshClient(r.Code.Client)
@@ -102,20 +102,20 @@ func repeatsRequest(r *lab.T) {
 		first := invoke(c)
 		latest := first
 		for try := range tries - 1 {
-			expectTry(c, first, c.Requests[earlier:])
+			expectAttempts(c, first, c.Requests[earlier:])
 			if try%2 == 1 {
 				c.Reply(latest, kv.NotLeader, "")
 			}
 			c.Wait()
 			latest = c.Requests[len(c.Requests)-1]
 		}
-		expectTry(c, first, c.Requests[earlier:])
+		expectAttempts(c, first, c.Requests[earlier:])
 		c.Reply(latest, kv.OK, "a")
 	}
 }
 
-// expectTry checks all requests of the outstanding operation, and all timers so far.
-func expectTry(c *spy.Client, first kv.ClientSend, requests []kv.ClientSend) {
+// expectAttempts checks the outstanding operation's requests, and all timers so far.
+func expectAttempts(c *spy.Client, first kv.ClientSend, requests []kv.ClientSend) {
 	m := spy.Mismatch{
 		Mistake: "a request has a wrong field",
 		Had:     "an outstanding Get of x, and three servers",
@@ -148,7 +148,7 @@ func clientRetries(r *lab.T) {
 		c := spy.FreshClient(r.Code.Client)
 		asked := map[raft.ID]bool{invoke(c).To: true}
 
-		const enoughTries = 40 // also for a client that picks its servers at random
+		const enoughTries = 40 // even for a client that picks its servers at random
 		for try := 0; try < enoughTries && len(asked) < 3; try++ {
 			before := len(c.Requests)
 			if refused {
@@ -181,7 +181,7 @@ func clientRetries(r *lab.T) {
 	}
 }
 
-func keepsNumber(r *lab.T) {
+func keepsSeq(r *lab.T) {
 	c := spy.FreshClient(r.Code.Client)
 	first := invoke(c).Req.Seq
 	c.Wait()

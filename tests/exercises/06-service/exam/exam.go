@@ -1,4 +1,5 @@
-// Package exam contains the tests of exercise 6.
+// Package exam tests exercise 6, the key-value service. [Exercise] lists the graded tests, and steps.go assigns them
+// and the checks to the README's steps.
 package exam
 
 import (
@@ -15,7 +16,7 @@ import (
 	"raftarium/tests/internal/driver"
 )
 
-// soon is the time without progress after which a wait ends. It allows several elections.
+// soon is how long to wait without progress. It allows for several elections.
 const soon = 2 * time.Second
 
 // Exercise returns exercise 6: the key-value service.
@@ -23,7 +24,7 @@ func Exercise() lab.Exercise {
 	return lab.Listed("06-service", lab.Exercise{
 		Steps: steps(), Checks: checks(), CreditsSteps: true, Earlier: earlier,
 
-		// The checkers judge the first two only until a write is repeated: see check.Judge.AtLeastOnce.
+		// The first two are only checked until a write is repeated; see check.Judge.AtLeastOnce.
 		Judged: []check.Property{check.ExactlyOnce, check.Linearizability, check.StateMachineSafety, check.Progress},
 		Tests: []lab.Test{
 			{
@@ -32,14 +33,14 @@ func Exercise() lab.Exercise {
 				Play: lab.Steps(putAppendGet),
 			},
 			{
-				Name: "many-clients", Points: 2, Config: busy, Section: "§8",
+				Name: "many-clients", Points: 2, Config: manyClients, Section: "§8",
 				What: "concurrent clients see one order of all operations",
-				Play: lab.Steps(func(r *lab.T) { work(r, 2*time.Second) }),
+				Play: lab.Steps(func(r *lab.T) { runLoad(r, 2*time.Second) }),
 			},
 			{
 				Name: "who-leads", Points: 2, Config: size(5, 3), Section: "§8", Machine: "client",
 				What: "a client finds the leader, and the next one when it is gone",
-				Play: lab.Steps(whoLeads),
+				Play: lab.Steps(findsLeader),
 			},
 			{
 				Name: "not-before-commit", Points: 3, Config: size(3, 2), Section: "§8", Machine: "server",
@@ -62,7 +63,7 @@ func Exercise() lab.Exercise {
 			{
 				Name: "lost", Points: 1, Section: "§8", Config: size(3, 2), Seeds: 1, Machine: "server",
 				What: "a server refuses a request whose entry was replaced",
-				Play: lab.Steps(lost),
+				Play: lab.Steps(lostRequest),
 			},
 			{
 				Name: "performed", Points: 1, Section: "§8", Config: size(3, 1), Seeds: 1, Machine: "server",
@@ -84,7 +85,7 @@ func Exercise() lab.Exercise {
 				What: "a client ignores a reply to an earlier operation",
 				Play: lab.Steps(lateReply),
 			},
-			lab.Sound(1, busy, "load mixed 4", "load none"),
+			lab.Sound(1, manyClients, "load mixed 4", "load none"),
 			lab.Hunt(2, size(3, 1), putAppendGet),
 		},
 	})
@@ -94,19 +95,19 @@ func size(servers, clients int) func(*script.Config) {
 	return func(c *script.Config) { c.Servers, c.Clients, c.Keys = servers, clients, 4 }
 }
 
-func busy(c *script.Config) { size(5, 6)(c) }
+func manyClients(c *script.Config) { size(5, 6)(c) }
 
 var compacting = lab.Settings("servers 3", "clients 2", "keys 4", "snapshot 200")
 
-// work lets all clients perform all kinds of operations for a while.
-func work(r *lab.T, length time.Duration) {
+// runLoad runs a mixed workload, and requires at least ten operations of each kind.
+func runLoad(r *lab.T, length time.Duration) {
 	r.Do("load mixed 4")
 	r.Wait(length)
 	enough := func() bool {
 		st := r.Stats()
 		return min(st.Gets, st.Puts, st.Appends) >= 10
 	}
-	// A client with long pauses may have to search for the leader in each of its operations.
+	// Allow extra time for a client that pauses for long and searches for the leader on every operation.
 	run := driver.Run{Session: r.Session}
 	firstEnd := r.Now()
 	end := func() netsim.Time { return run.Postpone(max(firstEnd, netsim.Time(run.PauseAllowance(5*length)))) }
@@ -142,7 +143,7 @@ func putAppendGet(r *lab.T) {
 	r.Everywhere(soon, "x", x)
 }
 
-func whoLeads(r *lab.T) {
+func findsLeader(r *lab.T) {
 	const hint = "A client tries another server after a timeout or a refusal, until one replies with the result"
 	for round := range 3 {
 		r.Do("fire 3 x")
@@ -176,15 +177,14 @@ func notBeforeCommit(r *lab.T) {
 	})
 }
 
-// anotherEntry replaces the uncommitted entry of an old leader with another entry at the same
-// index.
+// anotherEntry overwrites an old leader's uncommitted entry.
 func anotherEntry(r *lab.T) {
 	r.Ask(1, soon, "put", "x a")
 	old := r.Elected(soon)
 	others := r.Others(old)
 	r.Do("partition %v c1 | %s c2", old, lab.Names(others...))
 	last := r.Server(old).Raft.Last()
-	// The client reads, because a repeated read changes nothing.
+	// Use a read, because repeating it is harmless.
 	r.Do("get c1 x")
 	r.Another(soon, old)
 	for _, v := range []string{"b", "c"} {
@@ -196,7 +196,7 @@ func anotherEntry(r *lab.T) {
 	if got := string(r.See().Clients[0].Last.Value); got != "c" && got != "a" && got != "b" {
 		r.Fatalf("c1 reads %q at x, where there have only been \"a\", \"b\" and \"c\"", got)
 	}
-	if !hasEntry { // for example, because the client has asked other servers first
+	if !hasEntry { // the client may have tried other servers first
 		similarEntry(r)
 	}
 }

@@ -7,16 +7,16 @@ import (
 	"raftarium/tests/exercises/lab"
 )
 
-// In this exercise, a retry may take effect again. So a client that appends "a" may read "aa", if both of
-// its tries are in the log. A test of values must accept that, and nothing else.
+// In this exercise, a retry may take effect again: a client that appends "a" may read "aa" if both attempts are in the
+// log. Tests must tolerate that, but no other discrepancy.
 
-// replay has the values that result if each write in the committed log takes effect, also a repeated one.
+// replay computes the values that result from applying every committed write, including duplicates.
 type replay struct {
 	applied raft.Index
 	values  map[string]string
 }
 
-// replayLog starts to follow the log of a run that has not begun.
+// replayLog starts tracking r's log. Call it before the run begins.
 func replayLog(r *lab.T) *replay {
 	log := &replay{values: map[string]string{}}
 	r.Tap.AddServer(func(_ raft.ID, ev kv.ServerEvent, _ *kv.ServerEffects) {
@@ -30,7 +30,7 @@ func replayLog(r *lab.T) *replay {
 }
 
 func (l *replay) apply(e *raft.Entry) {
-	if e.Index <= l.applied { // another server has applied it first
+	if e.Index <= l.applied { // already seen on another server
 		return
 	}
 	l.applied = e.Index
@@ -46,16 +46,16 @@ func (l *replay) apply(e *raft.Entry) {
 	}
 }
 
-// read lets a client read a key after its writes. once is the value if each write takes effect once. read
-// returns the value that the client has got, and the one that all servers must have.
+// read has client c read key, and returns the result and the value that all servers should have. once is the expected
+// value if no write is duplicated.
 func (l *replay) read(r *lab.T, c kv.ClientID, key, once string) (got, want string) {
-	r.Wait(lab.Millis(20)) // a last copy of a write may still be on its way
+	r.Wait(lab.Millis(20)) // a duplicate write may still be in flight
 	r.Ask(c, soon, "get", key)
 	got = string(r.See().Clients[c-1].Last.Value)
 
 	verdict := r.Judge().Quick()
 	hasRepeatedWrite := !verdict.Judges(check.ExactlyOnce)
-	if hasRepeatedWrite && got != once { // a service may also skip the repetition
+	if hasRepeatedWrite && got != once { // a service is also allowed to skip duplicates
 		return got, l.values[key]
 	}
 	return got, once

@@ -1,6 +1,6 @@
 package exam
 
-// The tests in this file each check one rule of the README.
+// Each test in this file checks one README rule.
 
 import (
 	"fmt"
@@ -13,8 +13,8 @@ import (
 	"raftarium/tests/exercises/lab"
 )
 
-// lost replaces the entry of a single request, and waits for the reply of its server.
-func lost(r *lab.T) {
+// lostRequest overwrites a request's entry and waits for the server's refusal.
+func lostRequest(r *lab.T) {
 	r.Ask(2, soon, "put", "x a")
 	old := r.Elected(soon)
 	refused := false
@@ -36,8 +36,8 @@ func lost(r *lab.T) {
 	r.Seedless(func() { servicetest.ExpectFreshGets(r) })
 }
 
-// similarEntry replaces the entry of a request with one that has the same client, or the same sequence
-// number. The node has not answered Lost yet, because it applies entries first.
+// similarEntry overwrites a request's entry with a command that shares its client or its sequence number. The node
+// hasn't answered Lost yet, because it applies entries first.
 func similarEntry(r *lab.T) {
 	for _, other := range []kv.Command{{Client: 1, Seq: 1}, {Client: 2, Seq: 2}} {
 		s := spy.FreshService(r.Code.Server, 0)
@@ -105,7 +105,7 @@ func logLimit(r *lab.T) {
 	}
 	_, want := log.read(r, 1, "x", "39")
 	r.Everywhere(soon, "x", want)
-	r.Wait(lab.Millis(20)) // for the disk
+	r.Wait(lab.Millis(20)) // let the write finish
 	if offers == 0 {
 		r.Fatalf("s1 has not offered its state (Compacts) after %d bytes of log, though LogLimit is %d", bytes, limit)
 	}
@@ -116,7 +116,7 @@ func logLimit(r *lab.T) {
 	}
 }
 
-// concurrent is the number of requests that wait together in ownResult.
+// concurrent is the number of simultaneous requests in ownResult.
 const concurrent = 8
 
 // ownResult sends requests to a stable leader, which applies the first ones while later ones wait. The
@@ -127,7 +127,7 @@ func ownResult(r *lab.T) {
 	r.Do("latency 1ms")
 	r.Wait(lab.Millis(100))
 	leader := r.Elected(soon)
-	r.Do("disk %v 3ms", leader) // some requests then still wait for their index
+	r.Do("disk %v 3ms", leader) // keeps some requests waiting for their index
 	replied := map[kv.ClientID]bool{}
 	r.Tap.Server = func(id raft.ID, _ kv.ServerEvent, out *kv.ServerEffects) error {
 		for _, reply := range out.Replies {
@@ -153,7 +153,7 @@ func ownResult(r *lab.T) {
 
 	last := r.Server(leader).Raft.Last()
 	askTogether("get", "x")
-	if r.Server(leader).Raft.Last() == last { // the server answers a Get at once, so no request has waited
+	if r.Server(leader).Raft.Last() == last { // Gets bypassed the log, so none had to wait
 		r.Answered(soon)
 		askTogether("put", "x a")
 	}
@@ -179,7 +179,7 @@ func lateReply(r *lab.T) {
 	ignoresEarlierResult(r)
 }
 
-// ignoresEarlierResult repeats the reply to a client's first operation during a write.
+// ignoresEarlierResult repeats the reply to a client's first operation while a later write is outstanding.
 func ignoresEarlierResult(r *lab.T) {
 	c := spy.FreshClient(r.Code.Client)
 	first := invoke(c)

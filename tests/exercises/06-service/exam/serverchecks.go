@@ -1,6 +1,6 @@
 package exam
 
-// The checks in this file have no points of their own. They test a server in the steps that no graded test fits.
+// These checks test servers in steps that have no suitable graded test. They carry no points of their own.
 
 import (
 	"bytes"
@@ -17,7 +17,7 @@ import (
 
 var putA = kv.Op{Kind: kv.Put, Key: "x", Value: "a"}
 
-// noOp is the empty entry with which the first leader begins its term.
+// noOp applies the first leader's no-op.
 var noOp = &kv.Applied{Entries: spy.Log(1)}
 
 // propose gives the server a client's first request, a Put, and returns the server's proposal.
@@ -194,7 +194,7 @@ func clonesRequests(r *lab.T) {
 	}
 }
 
-// smallLimit is a LogLimit that the entries of applyPuts exceed several times.
+// smallLimit is a LogLimit that applyPuts exceeds several times over.
 const smallLimit = 100
 
 // applyPuts gives the server 40 entries, each with a Put of "a" at x.
@@ -244,7 +244,7 @@ func countsBytes(r *lab.T) {
 		}
 
 		expectOffer("no entries")
-		if excess == 0 { // otherwise a server may carry the bytes above the limit over
+		if excess == 0 { // otherwise a server may carry over the excess bytes
 			expectOffer("just offered its state")
 		}
 		offer := s.Offers[len(s.Offers)-1]
@@ -255,11 +255,10 @@ func countsBytes(r *lab.T) {
 	}
 }
 
-// applyUntilOffer gives the server Puts until it offers its state, and returns their number. It returns 0 if there
-// is no offer after the most Puts.
-func applyUntilOffer(s *spy.Service, most int) int {
+// applyUntilOffer returns how many Puts it takes for the server to offer its state, or 0 if maxPuts aren't enough.
+func applyUntilOffer(s *spy.Service, maxPuts int) int {
 	offers := len(s.Offers)
-	for count := 1; count <= most; count++ {
+	for count := 1; count <= maxPuts; count++ {
 		s.Apply(1, uint64(s.Status().Applied+1), putA)
 		if len(s.Offers) > offers {
 			return count

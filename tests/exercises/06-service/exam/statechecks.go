@@ -1,6 +1,6 @@
 package exam
 
-// The checks in this file have no points of their own. They test Clone and AppendState in each step that adds a field.
+// These checks test Clone and AppendState whenever a step adds a field. They carry no points of their own.
 
 import (
 	"raftarium/kv"
@@ -14,13 +14,13 @@ func newClientTwins(r *lab.T) spy.ClientTwins {
 	return spy.ClientTwins{Begin: func() *spy.Client { return spy.FreshClient(r.Code.Client) }, Had: "just started"}
 }
 
-// firstResult returns the reply that ends the first operation of a client.
+// firstResult returns the reply that completes a client's first operation.
 func firstResult(r *lab.T) *kv.ClientDeliver {
 	request := invoke(spy.FreshClient(r.Code.Client))
 	return &kv.ClientDeliver{From: request.To, Reply: &kv.Reply{Client: 1, Seq: request.Req.Seq, Status: kv.OK}}
 }
 
-func numberInState(r *lab.T) {
+func seqInState(r *lab.T) {
 	get := &kv.Invoke{Op: getX}
 	twins := newClientTwins(r)
 	twins.One = []kv.ClientEvent{get, firstResult(r), get}
@@ -78,7 +78,7 @@ func requestsInState(r *lab.T) {
 	twins.Check()
 }
 
-// sizeInState applies two Gets whose entries differ in their size.
+// sizeInState applies two Gets whose entries differ in size.
 func sizeInState(r *lab.T) {
 	get := func(index raft.Index, key string) []kv.ServerEvent {
 		return []kv.ServerEvent{servicetest.Applied(index, kv.Command{Client: 1, Seq: uint64(index), Op: kv.Op{Kind: kv.Get, Key: key}})}

@@ -36,7 +36,7 @@ func checks() []lab.Test {
 	return []lab.Test{
 		ladder.Check("client-asks", "a client sends its operation to one server, and reports the result", clientAsks),
 		ladder.Check("client-retries", "a client tries other servers after timeouts and refusals", clientRetries),
-		ladder.Check("same-number", "all tries of an operation have the same sequence number", keepsNumber),
+		ladder.Check("same-number", "all tries of an operation have the same sequence number", keepsSeq),
 		ladder.Check("client-stops", "a client sends and reports nothing more for a finished operation", clientStops),
 		ladder.Check("proposes", "a server proposes the command of a request", proposes),
 		ladder.Check("applies", "a server applies Put and Append, and skips other entries", applies),
@@ -58,7 +58,7 @@ func checks() []lab.Test {
 		ladder.Check("loses-replaced", "a request whose entry is replaced gets the reply Lost", losesReplaced),
 		ladder.Check("counts-bytes", "a server offers its state exactly at the limit, and then counts from 0 again", countsBytes),
 		ladder.Check("offer-index", "an offer has the index of its state, also after several entries in one Applied", offersAtItsIndex),
-		ladder.Check("state-number", "Clone and AppendState cover a client's sequence number", numberInState),
+		ladder.Check("state-number", "Clone and AppendState cover a client's sequence number", seqInState),
 		ladder.Check("state-retry", "Clone and AppendState cover a client's operation and its server", retryInState),
 		ladder.Check("state-outstanding", "Clone and AppendState cover whether an operation is outstanding", outstandingInState),
 		ladder.Check("state-handle", "Clone and AppendState cover the counter of handles", handleInState),
@@ -66,7 +66,7 @@ func checks() []lab.Test {
 		ladder.Check("state-requests", "Clone and AppendState cover the waiting requests", requestsInState),
 		ladder.Check("state-size", "Clone and AppendState cover the size of the applied entries", sizeInState),
 
-		// These are parts of graded tests. They stand here again, so that the next exercise repeats them.
+		// These parts of graded tests double as checks, so that the next exercise reruns them.
 		ladder.Check("other-entry", "a server replies with a result only for the entry that it has proposed", similarEntry),
 		ladder.Check("equal-bytes", "equal states have equal bytes", servicetest.ExpectEqualBytes),
 	}

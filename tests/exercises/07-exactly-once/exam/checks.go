@@ -1,6 +1,6 @@
 package exam
 
-// The checks in this file have no points of their own. They show with single events what a run shows only after many.
+// These checks expose in a few events what would take a run many. They carry no points of their own.
 
 import (
 	"fmt"
@@ -15,15 +15,15 @@ import (
 
 var appendA = kv.Op{Kind: kv.Append, Key: "x", Value: "a"}
 
-const repetitionRule = "A write is a repetition only if the table had its sequence number for its client before this entry. A server skips it and sets Duplicate, and performs every other write."
+const duplicateRule = "A write is a repetition only if the table had its sequence number for its client before this entry. A server skips it and sets Duplicate, and performs every other write."
 
-// expectAppends gives a server Appends of "a" from some clients. It expects that only exact repetitions are skipped.
+// expectAppends applies commands, which must each append "a", and checks that only exact duplicates are skipped.
 func expectAppends(r *lab.T, mistake string, commands ...kv.Command) {
 	s := spy.FreshService(r.Code.Server, 0)
 	want := ""
 	for i, command := range commands {
 		isRepeated := slices.Contains(commands[:i], command)
-		m := spy.Mismatch{Mistake: mistake, Had: fmt.Sprintf("the value %q at x", want), Rule: repetitionRule}
+		m := spy.Mismatch{Mistake: mistake, Had: fmt.Sprintf("the value %q at x", want), Rule: duplicateRule}
 		if !isRepeated {
 			want += "a"
 		}
@@ -41,12 +41,12 @@ func performsNewCommands(r *lab.T) {
 	expectAppends(r, "a server took a new command for a repetition", appendOf(1, 1), appendOf(2, 1), appendOf(1, 2))
 }
 
-func skipsRepetition(r *lab.T) {
+func skipsDuplicate(r *lab.T) {
 	expectAppends(r, "a server did not skip exactly the repeated commands", appendOf(1, 1), appendOf(2, 3), appendOf(1, 1), appendOf(2, 3), appendOf(1, 2))
 
 	s := spy.FreshService(r.Code.Server, 0)
 	s.Apply(1, 1, appendA)
-	if s.Request(1, 1, appendA) { // a server may also reply at once
+	if s.Request(1, 1, appendA) { // a server may instead reply immediately
 		s.Apply(1, 1, appendA)
 	}
 	m := spy.Mismatch{

@@ -1,4 +1,5 @@
-// Package exam contains the tests of exercise 7.
+// Package exam tests exercise 7, exactly-once operations. [Exercise] lists the graded tests, and steps.go assigns them
+// and the checks to the README's steps.
 package exam
 
 import (
@@ -15,7 +16,7 @@ import (
 	"raftarium/tests/exercises/lab"
 )
 
-// soon is the time without progress after which a wait ends. It allows several elections.
+// soon is how long to wait without progress. It allows for several elections.
 const soon = 2 * time.Second
 
 // Exercise returns exercise 7: exactly once.
@@ -28,12 +29,12 @@ func Exercise() lab.Exercise {
 			{
 				Name: "lost-answer", Points: 4, Config: size(3, 1), Section: "§8",
 				What: "an operation whose reply was lost is retried, and takes effect once",
-				Play: lab.Steps(lostAnswer),
+				Play: lab.Steps(lostReply),
 			},
 			{
-				Name: "doubled", Points: 2, Config: doubled, Section: "§8",
+				Name: "doubled", Points: 2, Config: duplicating, Section: "§8",
 				What: "a request that the network duplicates takes effect once",
-				Play: lab.Steps(func(r *lab.T) { work(r, 2*time.Second) }),
+				Play: lab.Steps(func(r *lab.T) { runLoad(r, 2*time.Second) }),
 			},
 			{
 				Name: "two-leaders", Points: 3, Config: size(5, 3), Section: "§8", Seeds: 4,
@@ -51,7 +52,7 @@ func Exercise() lab.Exercise {
 				Play: lab.Steps(inSnapshots),
 			},
 			{
-				Name: "churn", Points: 2, Config: churning, Seeds: 3,
+				Name: "churn", Points: 2, Config: unreliable, Seeds: 3,
 				What: "crashes, partitions, loss and snapshots together",
 				Play: lab.Steps(churn),
 			},
@@ -78,14 +79,14 @@ func size(servers, clients int) func(*script.Config) {
 	return func(c *script.Config) { c.Servers, c.Clients, c.Keys = servers, clients, 2 }
 }
 
-var doubled = lab.Settings("servers 3", "clients 4", "keys 2", "duplicate 50%", "reorder 20%")
+var duplicating = lab.Settings("servers 3", "clients 4", "keys 2", "duplicate 50%", "reorder 20%")
 
 var compacting = lab.Settings("servers 3", "clients 2", "keys 2", "snapshot 400")
 
-var churning = lab.Settings("servers 5", "clients 5", "keys 2", "snapshot 800", "latency 1ms..20ms", "loss 8%", "duplicate 8%")
+var unreliable = lab.Settings("servers 5", "clients 5", "keys 2", "snapshot 800", "latency 1ms..20ms", "loss 8%", "duplicate 8%")
 
-// work lets all clients append for a while.
-func work(r *lab.T, length time.Duration) {
+// runLoad runs an append workload and waits for the servers to converge.
+func runLoad(r *lab.T, length time.Duration) {
 	r.Do("load append 2")
 	r.Wait(length)
 	r.Do("load none")
@@ -93,40 +94,40 @@ func work(r *lab.T, length time.Duration) {
 	r.Alike(soon)
 }
 
-// once checks that all servers have a value with each of n numbers exactly once and in order.
-func once(r *lab.T, n int) { r.Everywhere(soon, "x", lab.Numbers(n)) }
+// expectOnce checks that x holds n numbers on every server, each once and in order.
+func expectOnce(r *lab.T, n int) { r.Everywhere(soon, "x", lab.Numbers(n)) }
 
-// deaf cuts or restores the links on which replies reach a client.
-func deaf(r *lab.T, verb string, c kv.ClientID) {
+// setReplyLinks applies verb, "cut" or "mend", to every link into client c.
+func setReplyLinks(r *lab.T, verb string, c kv.ClientID) {
 	for _, id := range r.Others() {
 		r.Do("%s %v -> %v", verb, id, c)
 	}
 }
 
-func lostAnswer(r *lab.T) {
-	requireSameNumber(r) // otherwise the server would seem to miss a retry
+func lostReply(r *lab.T) {
+	requireSameSeq(r) // otherwise a client bug would be blamed on the server
 	for i := range 6 {
 		if i%2 == 0 {
 			r.Ask(1, soon, "append", fmt.Sprintf("x %d.", i))
 			continue
 		}
-		deaf(r, "cut", 1)
+		setReplyLinks(r, "cut", 1)
 		r.Do("append c1 x %d.", i)
 		r.Wait(lab.Millis(700))
 		if len(r.Busy(1)) == 0 {
 			r.Fatalf("c1 has its answer, though none can have reached it")
 		}
-		deaf(r, "mend", 1)
+		setReplyLinks(r, "mend", 1)
 		r.Prefix("when c1, whose answer was lost, asks again: ").Answered(soon, 1)
 	}
-	once(r, 6)
+	expectOnce(r, 6)
 	retryAfterLost(r)
 	forceRetry(r, func() {})
 	r.Seedless(func() { servicetest.ExpectOneNumber(r) })
 }
 
-// forceRetry lets an Append of client 1 take effect, and loses its reply. It calls disturb before the client can
-// retry. Faults at fixed times cannot guarantee this, because a slow client may not have found the leader by then.
+// forceRetry lets C1's Append take effect but drops the reply, and calls disturb before the client can retry. Faults at
+// fixed times can't guarantee this, because a slow client may still be looking for the leader.
 func forceRetry(r *lab.T, disturb func()) {
 	const value = "once."
 	r.Do("lose reply c1")
@@ -164,15 +165,15 @@ func twoLeaders(r *lab.T) {
 
 func afterACrash(r *lab.T) {
 	for i := range 4 {
-		deaf(r, "cut", 1)
+		setReplyLinks(r, "cut", 1)
 		r.Do("append c1 x %d.", i)
 		r.Wait(lab.Millis(500))
 		r.Do("crash all")
-		deaf(r, "mend", 1)
+		setReplyLinks(r, "mend", 1)
 		r.Do("restart all")
 		r.Answered(soon, 1)
 	}
-	once(r, 4)
+	expectOnce(r, 4)
 	forceRetry(r, func() { r.DoAll("crash all", "restart all") })
 }
 
@@ -180,7 +181,7 @@ func afterACrash(r *lab.T) {
 func inSnapshots(r *lab.T) {
 	offers := servicetest.CountOffers(r)
 	r.Ask(1, soon, "append", "x 0.")
-	deaf(r, "cut", 1)
+	setReplyLinks(r, "cut", 1)
 	r.Do("append c1 x 1.")
 	r.Wait(lab.Millis(300))
 	for i := range 40 {
@@ -191,9 +192,9 @@ func inSnapshots(r *lab.T) {
 	if first := r.Server(1).Raft.FirstIndex(); first < 10 {
 		r.AtEntry(1, first).Fatalf("the log of s1 still begins at index %d after 40 operations: it should have been compacted", first)
 	}
-	deaf(r, "mend", 1)
+	setReplyLinks(r, "mend", 1)
 	r.Answered(soon, 1)
-	once(r, 2)
+	expectOnce(r, 2)
 	servicetest.ExpectEqualBytes(r)
 
 	commands := servicetest.Appends(12)
@@ -221,7 +222,7 @@ func churn(r *lab.T) {
 	r.Settle(2 * soon)
 	r.Alike(soon)
 
-	// Slow clients may not have filled a log. These few values do, whatever the size of an entry.
+	// Slow clients may not have filled the log, but these large values will.
 	const operations = 4
 	for range operations {
 		r.Ask(1, soon, "put", "x "+strings.Repeat("v", r.Config().Snapshot))

@@ -1,6 +1,6 @@
 package exam
 
-// The tests in this file each check one rule of the README.
+// Each test in this file checks one README rule.
 
 import (
 	"fmt"
@@ -14,8 +14,8 @@ import (
 
 const skipsOldWrites = "A server skips every write whose sequence number is not higher than that of the client's last applied operation, and that number never decreases"
 
-// oldRequests lets the network repeat all requests of a client, twice. The first is a Get, which a
-// service may perform again, but which must not lower the client's sequence number.
+// oldRequests replays all of a client's requests twice. The first is a Get, which a service may perform again, but
+// which must not lower the client's sequence number.
 func oldRequests(r *lab.T) {
 	r.Ask(1, soon, "get", "x")
 	r.Appends(soon, 0, 4)
@@ -31,8 +31,8 @@ func oldRequests(r *lab.T) {
 	r.Seedless(func() { servicetest.ExpectNoSecondEffect(r) })
 }
 
-// oldEntries puts old operations into the log again. In a run, a server that also checks each request
-// on its arrival would keep them out.
+// oldEntries puts old operations straight into the log. In a run, a server that filters requests on arrival would keep
+// them out.
 func oldEntries(r *lab.T) {
 	operations := map[uint64]kv.Op{
 		1: {Kind: kv.Get, Key: "x"},
@@ -70,16 +70,16 @@ func duplicate(r *lab.T) {
 	r.Wait(lab.Millis(30))
 	r.Do("resend c1 -> %v", leader)
 	r.Wait(lab.Millis(300))
-	once(r, 2)
+	expectOnce(r, 2)
 	repeatedGet(r)
-	reportsRepetition(r)
+	reportsDuplicate(r)
 	servicetest.ExpectNoEarlySuccess(r)
 	r.Seedless(func() { servicetest.ExpectFreshGets(r) })
 }
 
-// reportsRepetition puts a write into the log twice. In a run, a server that lets a retry wait for the entry of the
-// first try keeps the second one out.
-func reportsRepetition(r *lab.T) {
+// reportsDuplicate puts a write into the log twice. In a run, a server could avoid that by attaching the retry to the
+// first attempt's entry.
+func reportsDuplicate(r *lab.T) {
 	write := kv.Op{Kind: kv.Append, Key: "x", Value: "a"}
 	s := spy.FreshService(r.Code.Server, 0)
 	s.Apply(1, 1, write)
@@ -96,7 +96,7 @@ func reportsRepetition(r *lab.T) {
 	}
 }
 
-// repeatedGet lets the reply to a Get be lost, so that its client asks again.
+// repeatedGet retries a Get, as if the reply had been lost.
 func repeatedGet(r *lab.T) {
 	get := kv.Op{Kind: kv.Get, Key: "x"}
 	s := spy.FreshService(r.Code.Server, 0)
@@ -120,8 +120,8 @@ func repeatedGet(r *lab.T) {
 	}
 }
 
-// requireSameNumber makes the run fail if a client changes the sequence number of an operation.
-func requireSameNumber(r *lab.T) {
+// requireSameSeq fails the run if a client changes an operation's sequence number.
+func requireSameSeq(r *lab.T) {
 	first := map[kv.ClientID]uint64{}
 	r.Tap.Client = func(id kv.ClientID, ev kv.ClientEvent, out *kv.ClientEffects) error {
 		if _, ok := ev.(*kv.Invoke); ok {
@@ -137,8 +137,7 @@ func requireSameNumber(r *lab.T) {
 	}
 }
 
-// retryAfterLost lets an attempt end with Lost. The leader loses its followers, and steps down while the
-// client still waits for its reply.
+// retryAfterLost makes an attempt end in Lost, by isolating and deposing the leader while the client is waiting.
 func retryAfterLost(r *lab.T) {
 	r.Ask(1, soon, "put", "y a")
 	leader := r.Elected(soon)

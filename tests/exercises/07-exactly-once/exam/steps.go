@@ -21,13 +21,12 @@ func steps() []lab.Step {
 	}
 }
 
-// checks returns tests that give single events to one server.
 func checks() []lab.Test {
 	return []lab.Test{
 		ladder.Check("clones-table", "a server and its clone do not share their session table", servicetest.ExpectIndependentState),
 		ladder.Check("restores-table", "a server that starts from a snapshot skips a retry", restoresTable),
 		ladder.Check("new-commands", "a server performs each new command of each client", performsNewCommands),
-		ladder.Check("skips-repetition", "a server skips a repeated write, reports it, and still replies", skipsRepetition),
+		ladder.Check("skips-repetition", "a server skips a repeated write, reports it, and still replies", skipsDuplicate),
 		ladder.Check("state-table", "Clone and AppendState cover the session table", tableInState),
 
 		// These are parts of graded tests.

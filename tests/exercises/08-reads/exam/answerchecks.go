@@ -1,6 +1,6 @@
 package exam
 
-// The checks in this file have no points of their own. They test all answers that a read gets.
+// These checks cover the answers to reads. They carry no points of their own.
 
 import (
 	"fmt"
@@ -12,7 +12,7 @@ import (
 
 var heartbeatTimeout = &raft.TimerFired{Key: raft.TimerHeartbeat}
 
-// idleLeader returns the leader of a cluster of a size, which has committed its no-op and a command on all servers.
+// idleLeader returns a leader that has replicated and committed its no-op and one command.
 func idleLeader(r *lab.T, size raft.ID) *spy.Probe {
 	p := spy.FreshOf(r.Code.Raft, size)
 	sent := p.Elect()
@@ -20,11 +20,11 @@ func idleLeader(r *lab.T, size raft.ID) *spy.Probe {
 	for follower := raft.ID(2); follower <= size; follower++ {
 		p.Replicate(follower, 0, sent, spy.UpTo(2))
 	}
-	p.Step(heartbeatTimeout) // a leader may count copies only now
+	p.Step(heartbeatTimeout) // some leaders only count copies on a heartbeat
 	return p
 }
 
-// startRead gives a read to an idle leader, and returns the reply of S2 to its next request, or nil without one.
+// startRead gives an idle leader a read, and returns S2's reply to its next request, or nil if it sends none.
 func startRead(p *spy.Probe, h raft.Handle) *raft.AppendEntriesReply {
 	request := p.NextRequest(2, p.Step(&raft.Read{Handle: h}))
 	if request == nil {
@@ -33,7 +33,7 @@ func startRead(p *spy.Probe, h raft.Handle) *raft.AppendEntriesReply {
 	return spy.Reply(request, p.Status().Last())
 }
 
-// answersRead holds from step 1 on, so a later step that stops all reads gets this short report.
+// answersRead is valid from step 1 onwards, so it gives a short report if a later step blocks all reads.
 func answersRead(r *lab.T) {
 	m := spy.Mismatch{
 		Mistake: "a leader did not answer a read once, with its commit index",
@@ -48,7 +48,7 @@ func answersRead(r *lab.T) {
 	m.Compare("an Answer", spy.Is("Index", p.ExpectAnswers(m, spy.Handle, raft.Done).Index, 2))
 }
 
-// confirmsEachRead lets two reads wait together, and goes on after their answers.
+// confirmsEachRead has two reads pending at once, and keeps replying after they're answered.
 func confirmsEachRead(r *lab.T) {
 	const first, second = spy.Handle, spy.Handle + 1
 	m := spy.Mismatch{
@@ -60,7 +60,7 @@ func confirmsEachRead(r *lab.T) {
 	startRead(p, first)
 	reply := startRead(p, second)
 	if reply == nil {
-		return // other tests report a leader without heartbeats
+		return // other tests catch missing heartbeats
 	}
 
 	for id := raft.ID(2); id <= 4; id++ {
@@ -76,11 +76,11 @@ func confirmsEachRead(r *lab.T) {
 	}
 }
 
-// readsAfterNoOp lets the no-op be the only committed entry of the leader's term.
+// readsAfterNoOp checks that committing the no-op is enough to allow reads.
 func readsAfterNoOp(r *lab.T) {
 	p := spy.Fresh(r.Code.Raft)
 	p.Replicate(2, 0, p.Elect(), spy.UpTo(1))
-	p.Step(heartbeatTimeout) // a leader may count copies only now
+	p.Step(heartbeatTimeout) // some leaders only count copies on a heartbeat
 	if reply := startRead(p, spy.Handle); reply != nil {
 		p.Deliver(2, reply)
 	}
@@ -120,7 +120,7 @@ func numbersRounds(r *lab.T) {
 	first := startRead(p, spy.Handle)
 	second := startRead(p, spy.Handle+1)
 	if first == nil || second == nil {
-		return // other tests report a leader without heartbeats
+		return // other tests catch missing heartbeats
 	}
 
 	m := spy.Mismatch{
@@ -137,7 +137,7 @@ func numbersRounds(r *lab.T) {
 	p.ExpectAnswers(m, spy.Handle+1)
 }
 
-func repeatsRound(r *lab.T) {
+func echoesRound(r *lab.T) {
 	const round = 7
 	for _, prevIndex := range []raft.Index{0, 3} {
 		p := spy.Fresh(r.Code.Raft)
@@ -157,7 +157,7 @@ func repeatsRound(r *lab.T) {
 func readsInState(r *lab.T) {
 	reply := startRead(idleLeader(r, 3), 1)
 	if reply == nil {
-		return // other tests report a leader without heartbeats
+		return // other tests catch missing heartbeats
 	}
 	twins := spy.NodeTwins{
 		Begin: func() *spy.Probe { return idleLeader(r, 3) },
@@ -169,11 +169,11 @@ func readsInState(r *lab.T) {
 	twins.Check()
 }
 
-// roundInState gives one of two leaders a read that is confirmed at once, so that only its counter remains.
+// roundInState completes a read on one twin, so that only the round counters differ.
 func roundInState(r *lab.T) {
 	reply := startRead(idleLeader(r, 3), 1)
 	if reply == nil {
-		return // other tests report a leader without heartbeats
+		return // other tests catch missing heartbeats
 	}
 	spy.NodeTwins{
 		Begin: func() *spy.Probe { return idleLeader(r, 3) },

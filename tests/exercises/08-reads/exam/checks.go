@@ -1,6 +1,6 @@
 package exam
 
-// The checks in this file have no points of their own. They test the steps that no graded test fits.
+// These checks cover steps that have no suitable graded test. They carry no points of their own.
 
 import (
 	"fmt"
@@ -18,9 +18,9 @@ func refusesRead(r *lab.T) {
 	})
 }
 
-// openRead gives a read to the leader of a cluster of a size, whose followers have its log. It returns the
-// leader, and a reply that confirms the read. The reply is nil if the leader has not waited for one.
-func openRead(r *lab.T, size raft.ID) (*spy.Probe, *raft.AppendEntriesReply) {
+// pendingRead returns a leader with up-to-date followers and a pending read, along with a reply that confirms it. The
+// reply is nil if the leader didn't wait for one.
+func pendingRead(r *lab.T, size raft.ID) (*spy.Probe, *raft.AppendEntriesReply) {
 	p := spy.FreshOf(r.Code.Raft, size)
 	sent := p.Elect()
 	for follower := raft.ID(2); follower <= size; follower++ {
@@ -37,9 +37,9 @@ func openRead(r *lab.T, size raft.ID) (*spy.Probe, *raft.AppendEntriesReply) {
 }
 
 func confirmsOnce(r *lab.T) {
-	p, reply := openRead(r, 5)
+	p, reply := pendingRead(r, 5)
 	if reply == nil {
-		return // the test old-leader shows the damage
+		return // the old-leader test shows the harm
 	}
 	out := p.Deliver(2, reply)
 	out.Add(p.Deliver(2, reply))
@@ -55,10 +55,10 @@ func confirmsOnce(r *lab.T) {
 	}
 }
 
-// clonesReads needs a large cluster, because a short slice may have no spare room that two appends could share.
+// clonesReads needs a large cluster, because a short slice may have no spare capacity for two appends to share.
 func clonesReads(r *lab.T) {
 	const size = 9
-	p, reply := openRead(r, size)
+	p, reply := pendingRead(r, size)
 	if reply == nil {
 		return
 	}

@@ -1,4 +1,5 @@
-// Package exam contains the tests of exercise 8.
+// Package exam tests exercise 8, linearizable reads. [Exercise] lists the graded tests, and steps.go assigns them and
+// the checks to the README's steps.
 package exam
 
 import (
@@ -12,7 +13,7 @@ import (
 	"raftarium/tests/exercises/lab"
 )
 
-// soon is the time without progress after which a wait ends. It allows several elections.
+// soon is how long to wait without progress. It allows for several elections.
 const soon = 2 * time.Second
 
 // Exercise returns exercise 8: linearizable reads without a log entry.
@@ -41,35 +42,35 @@ func Exercise() lab.Exercise {
 			{
 				Name: "lost", Points: 2, Config: size(3, 1), Section: "§8",
 				What: "a leader that steps down answers its pending reads with Lost",
-				Play: lab.Steps(lost),
+				Play: lab.Steps(lostRead),
 			},
 			{
-				Name: "churn", Points: 2, Config: churning, Seeds: 4,
+				Name: "churn", Points: 2, Config: unreliable, Seeds: 4,
 				What: "the clients' history is linearizable despite leader changes and lost messages",
 				Play: lab.Steps(churn),
 			},
 			{
-				Name: "own-term", Points: 2, Section: "§8", Config: exact,
+				Name: "own-term", Points: 2, Section: "§8", Config: fixedLatency,
 				What: "a new leader that a lagging follower confirms still waits for a commit in its term",
 				Play: lab.Steps(ownTerm),
 			},
 			{
-				Name: "confirms-again", Points: 2, Section: "dissertation 6.4", Config: exact,
+				Name: "confirms-again", Points: 2, Section: "dissertation 6.4", Config: fixedLatency,
 				What: "a reply confirms only the reads that arrived before its request was sent",
 				Play: lab.Steps(confirmsAgain),
 			},
 			{
-				Name: "old-round", Points: 1, Section: "dissertation 6.4", Config: exact, Seeds: 1,
+				Name: "old-round", Points: 1, Section: "dissertation 6.4", Config: fixedLatency, Seeds: 1,
 				What: "the refusal of a request of an earlier term does not repeat its Round",
 				Play: lab.Steps(oldRound),
 			},
 			{
-				Name: "answers", Points: 1, Section: "§8", Config: exact, Seeds: 1,
+				Name: "answers", Points: 1, Section: "§8", Config: fixedLatency, Seeds: 1,
 				What: "a follower refuses a read, and so does a leader that steps down before it can confirm the read",
 				Play: lab.Steps(answers),
 			},
 			{
-				Name: "confirmed", Points: 1, Section: "dissertation 6.4", Config: exact, Seeds: 1,
+				Name: "confirmed", Points: 1, Section: "dissertation 6.4", Config: fixedLatency, Seeds: 1,
 				What: "a leader answers a read when a majority has confirmed it",
 				Play: lab.Steps(confirmed),
 			},
@@ -90,10 +91,10 @@ func size(servers, clients int) func(*script.Config) {
 	}
 }
 
-var churning = lab.Settings("servers 5", "clients 5", "keys 2", "reads index", "latency 1ms..20ms", "loss 5%", "duplicate 5%", "reorder 10%")
+var unreliable = lab.Settings("servers 5", "clients 5", "keys 2", "reads index", "latency 1ms..20ms", "loss 5%", "duplicate 5%", "reorder 10%")
 
-// got returns the value that a client read last.
-func got(r *lab.T, c kv.ClientID) string { return string(r.See().Clients[c-1].Last.Value) }
+// lastRead returns the value that client c last read.
+func lastRead(r *lab.T, c kv.ClientID) string { return string(r.See().Clients[c-1].Last.Value) }
 
 func noEntry(r *lab.T) {
 	for i := range 5 {
@@ -103,7 +104,7 @@ func noEntry(r *lab.T) {
 		last := r.Server(leader).Raft.Last()
 		for range 3 {
 			r.Hint("A Get ends when the leader answers its Read with Done and an Index").Ask(1, soon, "get", "x")
-			if v := got(r, 1); v != want {
+			if v := lastRead(r, 1); v != want {
 				r.Fatalf("c1 reads %q at x, where it has put %q", v, want)
 			}
 		}
@@ -123,20 +124,19 @@ func oldLeader(r *lab.T) {
 	r.Do("get c1 x")
 	r.Always(time.Second, func() error {
 		if len(r.Busy(1)) == 0 {
-			return fmt.Errorf("%v, which reaches no majority, has let c1 read %q at x, which is \"new\" by now: a leader should confirm its leadership with a majority", old, got(r, 1))
+			return fmt.Errorf("%v, which reaches no majority, has let c1 read %q at x, which is \"new\" by now: a leader should confirm its leadership with a majority", old, lastRead(r, 1))
 		}
 		return nil
 	})
 	r.Do("heal")
 	r.Answered(soon, 1)
-	if v := got(r, 1); v != "new" {
+	if v := lastRead(r, 1); v != "new" {
 		r.Fatalf("c1 reads %q at x after the heal, where \"new\" was put before", v)
 	}
 	needsMajority(r)
 }
 
-// newLeader lets clients read from a new leader as soon as possible. Its commit index may be lower
-// than that of its predecessor.
+// newLeader reads from a new leader as early as possible, when its commit index may still trail its predecessor's.
 func newLeader(r *lab.T) {
 	for round := range 5 {
 		for c := kv.ClientID(1); c <= 2; c++ {
@@ -154,15 +154,15 @@ func newLeader(r *lab.T) {
 		r.Do("crash %v", leader)
 		r.Until(soon, "another server should lead", func() bool { return r.Leader() != raft.None })
 		r.Ask(3, soon, "get", "x")
-		if v := got(r, 3); v != want {
+		if v := lastRead(r, 3); v != want {
 			r.Fatalf("c3 reads %q at x from a new leader, but %q was committed", v, want)
 		}
 		r.Do("restart all")
 	}
-	waitsForCommit(r) // in a run, the first commit is often faster than the client
+	waitsForCommit(r) // in a run, the first commit often beats the client
 }
 
-func lost(r *lab.T) {
+func lostRead(r *lab.T) {
 	r.Ask(1, soon, "put", "x a")
 	old := r.Elected(soon)
 	r.Do("partition %v c1 | %s", old, lab.Names(r.Others(old)...))
@@ -177,10 +177,10 @@ func lost(r *lab.T) {
 		r.Fatalf("%v does not lead any more, and still keeps %d of the reads that it was asked for: it should answer them with Lost", old, n)
 	}
 	r.Answered(soon, 1)
-	if v := got(r, 1); v != "a" {
+	if v := lastRead(r, 1); v != "a" {
 		r.Fatalf("c1 reads %q at x, where \"a\" was put", v)
 	}
-	givesUpRead(r, idle(r)) // the run also passes if the read was never pending
+	givesUpRead(r, awaitIdle(r)) // the run above would pass even if the read was never pending
 }
 
 func churn(r *lab.T) {

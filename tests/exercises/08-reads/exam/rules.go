@@ -1,6 +1,6 @@
 package exam
 
-// The tests in this file each check one rule of the README.
+// Each test in this file checks one README rule.
 
 import (
 	"fmt"
@@ -13,19 +13,17 @@ import (
 	"raftarium/tests/exercises/lab"
 )
 
-// exact configures a cluster in which each message takes 10 ms.
-var exact = lab.Settings("servers 3", "clients 3", "reads index", "latency 10ms")
+var fixedLatency = lab.Settings("servers 3", "clients 3", "reads index", "latency 10ms")
 
-// idle waits until all servers have applied a first Put, and returns the leader.
-func idle(r *lab.T) raft.ID {
+// awaitIdle waits until all servers have applied one Put, and returns the leader.
+func awaitIdle(r *lab.T) raft.ID {
 	r.Ask(1, soon, "put", "x old")
 	r.Everywhere(soon, "x", "old")
 	r.Wait(lab.Millis(100))
 	return r.Elected(soon)
 }
 
-// forbidStaleReads makes the run fail if a node gets a read from now on, and allows it on a state without
-// the last operation of a client.
+// forbidStaleReads fails the run if reader serves any future read from a state that lacks writer's last operation.
 func forbidStaleReads(r *lab.T, writer kv.ClientID, reader raft.ID, rule string) {
 	written := r.See().Clients[writer-1].Last.Index
 	later := map[raft.Handle]bool{}
@@ -49,7 +47,7 @@ func forbidStaleReads(r *lab.T, writer kv.ClientID, reader raft.ID, rule string)
 // ownTerm elects a leader that does not know the last commit. Its only follower lacks that entry, so
 // the follower's refusal confirms the leader before anything is committed.
 func ownTerm(r *lab.T) {
-	old := idle(r)
+	old := awaitIdle(r)
 	next, lagging := r.Others(old)[0], r.Others(old)[1]
 	r.Do("crash %v", lagging)
 	r.Do("latency c1 %v 1ms", old)
@@ -91,7 +89,7 @@ func waitsForCommit(r *lab.T) {
 	}
 }
 
-// earlierMessages lets a read arrive between a heartbeat and its reply.
+// earlierMessages delivers a read between a heartbeat and its reply.
 func earlierMessages(r *lab.T) {
 	p := spy.Fresh(r.Code.Raft)
 	p.Replicate(2, 0, p.Elect(), spy.UpTo(1))
@@ -112,12 +110,11 @@ func earlierMessages(r *lab.T) {
 	}
 }
 
-// confirmsAgain lets the replies that confirm one read arrive after another read. Between the two reads,
-// a new leader has committed a Put. In the first round the leader has got the replies before, and in the
-// second the first read still waits for them.
+// confirmsAgain replays one read's confirmations after a second read arrives. Between the two, a new leader commits a
+// Put. In the first round the replies are duplicates; in the second, the first read is still waiting for them.
 func confirmsAgain(r *lab.T) {
 	for round, repliesArrive := range []bool{true, false} {
-		old := idle(r)
+		old := awaitIdle(r)
 		others := r.Others(old)
 		if !repliesArrive {
 			r.Do("cut %v -> %v", others[0], old)
@@ -144,7 +141,7 @@ func confirmsAgain(r *lab.T) {
 }
 
 func oldRound(r *lab.T) {
-	idle(r)
+	awaitIdle(r)
 	r.Ask(1, soon, "get", "x")
 	const round = 5
 	p := spy.Fresh(r.Code.Raft)
@@ -176,7 +173,7 @@ func oldRound(r *lab.T) {
 }
 
 func answers(r *lab.T) {
-	leader := idle(r)
+	leader := awaitIdle(r)
 	follower := r.Others(leader)[0]
 	read := &raft.Read{Handle: spy.Handle}
 
@@ -195,7 +192,7 @@ func answers(r *lab.T) {
 	givesUpRead(r, leader)
 }
 
-// givesUpRead deposes the copy of an idle leader while a read is pending.
+// givesUpRead deposes a clone of an idle leader while a read is pending.
 func givesUpRead(r *lab.T, leader raft.ID) {
 	p := r.Tap.Copy(leader)
 	if out := p.Step(&raft.Read{Handle: spy.Handle}); out.Answer(spy.Handle) != nil {
@@ -222,7 +219,7 @@ func givesUpRead(r *lab.T, leader raft.ID) {
 
 // confirmed reads from an idle leader, so that no commit can release the read.
 func confirmed(r *lab.T) {
-	leader := idle(r)
+	leader := awaitIdle(r)
 	done := false
 	r.Tap.Node = func(_ raft.ID, _ raft.Event, out *raft.Effects) error {
 		done = done || slices.ContainsFunc(out.Answers, func(a raft.Answer) bool { return a.Outcome == raft.Done })

@@ -1,7 +1,7 @@
 package exam
 
-// The functions in this file are parts of graded tests. Each forces a situation that random runs rarely reach, and
-// fails only at a damage, so any safe design passes.
+// Graded tests call these functions to force situations that random runs rarely reach. They fail only on actual harm,
+// so any safe design passes.
 
 import (
 	"fmt"
@@ -11,14 +11,15 @@ import (
 	"raftarium/tests/exercises/lab"
 )
 
-// needsMajority tries only odd sizes. If half of a fixed cluster confirms a read, the other half has no new leader.
+// needsMajority tries only odd sizes: if half of a fixed cluster confirms a read, the other half can't have elected a
+// leader.
 func needsMajority(r *lab.T) {
 	for _, minority := range spy.Minorities(r.Code.Raft, 3, 5, 7) {
 		minority.ExpectNoRead()
 	}
 }
 
-// leadAndRead elects a server, and lets S2 confirm some reads. It returns all replies of S2.
+// leadAndRead elects p, has S2 confirm the given reads, and returns all of S2's replies.
 func leadAndRead(p *spy.Probe, reads ...raft.Handle) []raft.Event {
 	peers := p.Campaign()
 	peers.Vote(2)
@@ -30,8 +31,8 @@ func leadAndRead(p *spy.Probe, reads ...raft.Handle) []raft.Event {
 	return replies
 }
 
-// ignoresOldConfirmations gives a leader a read in its second term, and then only replies that were sent before it. The
-// rounds of the first term are higher if the server counts anew, as each server does after a restart.
+// ignoresOldConfirmations gives a leader a read in its second term, followed only by replies that predate the read. The
+// first term's rounds are higher if the server has reset its counter, as a restart does.
 func ignoresOldConfirmations(r *lab.T) {
 	for _, restarts := range []bool{false, true} {
 		m := spy.Mismatch{
@@ -61,12 +62,12 @@ func ignoresOldConfirmations(r *lab.T) {
 	}
 }
 
-// commitConfirmsNoRead lets a read arrive between a request with an entry and the reply that commits this entry.
+// commitConfirmsNoRead delivers a read between sending an entry and the reply that commits it.
 func commitConfirmsNoRead(r *lab.T) {
 	p := spy.Fresh(r.Code.Raft)
 	request := p.NextRequest(2, p.Elect())
 	if request == nil {
-		return // other tests report a leader without heartbeats
+		return // other tests catch missing heartbeats
 	}
 	p.Step(&raft.Read{Handle: spy.Handle})
 	m := spy.Mismatch{
@@ -78,7 +79,8 @@ func commitConfirmsNoRead(r *lab.T) {
 	m.Require(!p.Deliver(2, spy.Reply(request, 0)).Answered(spy.Handle, raft.Done), "no answer yet", "the answer Done")
 }
 
-// inventsNoRound lets a follower know high rounds from two earlier terms: its own, and those of another leader.
+// inventsNoRound checks that a follower doesn't echo higher rounds from earlier terms, whether its own or another
+// leader's.
 func inventsNoRound(r *lab.T) {
 	p := spy.Fresh(r.Code.Raft)
 	leadAndRead(p, 1, 2, 3)
@@ -94,7 +96,7 @@ func inventsNoRound(r *lab.T) {
 	}
 }
 
-// readsAloneAfterRestart asks a single server after each of its steps from a restart to its first commit.
+// readsAloneAfterRestart reads from a lone server at each point between its restart and its first commit.
 func readsAloneAfterRestart(r *lab.T) {
 	const written, maxSaves = 2, 4
 	p := spy.Started(r.Code.Raft, raft.Start{ID: 1, Servers: []raft.ID{1}, State: raft.HardState{Term: 1, Vote: 1}, Log: spy.Log(1, 1)})
@@ -124,8 +126,8 @@ func readsAloneAfterRestart(r *lab.T) {
 	}
 }
 
-// waitsInEachTerm elects a server that has committed an entry of an earlier term of its own. S2 lacks the entry of
-// the leader in between, so its refusal confirms the read before anything is committed.
+// waitsInEachTerm re-elects a server that committed an entry in its earlier term. S2 lacks the intervening leader's
+// entry, so its refusal confirms the read before anything new is committed.
 func waitsInEachTerm(r *lab.T) {
 	p := spy.Fresh(r.Code.Raft)
 	leadAndRead(p, 1)

@@ -1,6 +1,6 @@
 package exam
 
-// The checks in this file have no points of their own. They test all answers that a change gets.
+// These checks cover the answers to membership changes. They carry no points of their own.
 
 import (
 	"fmt"
@@ -10,23 +10,22 @@ import (
 	"raftarium/tests/exercises/lab"
 )
 
-// changeTo returns a request for a configuration.
 func changeTo(h raft.Handle, config raft.Config) *raft.ChangeMembership {
 	return &raft.ChangeMembership{Handle: h, Voters: config.Voters, Learners: config.Learners}
 }
 
-// commitChange lets a leader of committedLeader append a configuration, and lets S2 and S3 acknowledge it.
+// commitChange has a committedLeader append config, and S2 and S3 acknowledge it.
 func commitChange(p *spy.Probe, h raft.Handle, config raft.Config) *spy.Effects {
 	before := p.Status().Last()
 	sent := p.Step(changeTo(h, config))
 	for _, follower := range ids(2, 3) {
 		p.Replicate(follower, before, sent, spy.UpTo(before+1))
 	}
-	p.Step(heartbeatTimeout) // a leader may count copies only now
+	p.Step(heartbeatTimeout) // some leaders only count copies on a heartbeat
 	return sent
 }
 
-// addsServerAgain adds an empty server whose ID the leader has known with a long log.
+// addsServerAgain removes a caught-up server and re-adds it with an empty log.
 func addsServerAgain(r *lab.T) {
 	p := committedLeader(r)
 	p.Replicate(4, 0, commitChange(p, spy.Handle, withS4), spy.UpTo(2))
@@ -59,7 +58,7 @@ func endsChangeOnce(r *lab.T) {
 	p.ExpectAnswers(m, spy.Handle, raft.Accepted, raft.Done)
 
 	p = committedLeader(r)
-	request(p, withS4)
+	requestChange(p, withS4)
 	p.Depose(2)
 	p.Deliver(2, &raft.AppendEntries{Term: 2, PrevIndex: 2, PrevTerm: 1, Entries: spy.Log(1, 1, 2)[2:], Commit: 3})
 	p.LeadBriefly()
@@ -77,10 +76,10 @@ func changeInState(r *lab.T) {
 	}.Check()
 }
 
-// expectFirstAnswer gives a leader a change, which must get one answer. Only Accepted may add an entry.
+// expectFirstAnswer requests a change and checks that want is its only answer. Only Accepted may add an entry.
 func expectFirstAnswer(p *spy.Probe, m spy.Mismatch, config raft.Config, want raft.Outcome) {
 	last := p.Status().Last()
-	h := spy.Handle + raft.Handle(len(p.Total().Answers)) // no earlier request has it
+	h := spy.Handle + raft.Handle(len(p.Total().Answers)) // an unused handle
 	p.Step(changeTo(h, config))
 
 	m.Mistake = "a leader mishandled a change"
@@ -142,7 +141,7 @@ func promotesLearners(r *lab.T) {
 	p = committedLeader(r)
 	p.Replicate(4, 0, commitChange(p, spy.Handle, withS4), spy.UpTo(2))
 	p.Replicate(2, 2, p.Step(spy.Commands(spy.Handle-1)), spy.UpTo(3))
-	p.Step(heartbeatTimeout) // a leader may count copies only now
+	p.Step(heartbeatTimeout) // some leaders only count copies on a heartbeat
 	m.Had = "the lead, and the learner S4, which lacks the last committed entry"
 	expectFirstAnswer(p, m, promoted, raft.Busy)
 }

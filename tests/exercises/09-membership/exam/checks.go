@@ -1,6 +1,6 @@
 package exam
 
-// The checks in this file have no points of their own. They test the steps that no graded test fits.
+// These checks cover steps that have no suitable graded test. They carry no points of their own.
 
 import (
 	"fmt"
@@ -20,7 +20,7 @@ func describeConfig(c raft.Config, index raft.Index) string {
 	return fmt.Sprintf("the voters %v and the learners %v, from index %d", c.Voters, c.Learners, index)
 }
 
-// expectConfig fails in the situation of m, unless the server reports a configuration and its index.
+// expectConfig checks the configuration and index that the server reports.
 func expectConfig(p *spy.Probe, want raft.Config, index raft.Index, m spy.Mismatch) {
 	st := p.Status()
 	if st.Config.Equal(&want) && st.ConfigIndex == index {
@@ -44,20 +44,20 @@ func readsConfig(r *lab.T) {
 	expectConfig(p, founders, 0, spy.Mismatch{Had: "an entry at index 2 that adds the learner S4", Got: "another entry for index 2"})
 }
 
-// committedLeader returns the leader of term 1, whose empty entry both followers have acknowledged.
+// committedLeader returns a term 1 leader whose no-op both followers have acknowledged.
 func committedLeader(r *lab.T) *spy.Probe {
 	p := spy.Fresh(r.Code.Raft)
 	sent := p.Elect()
 	for _, follower := range ids(2, 3) {
 		p.Replicate(follower, 0, sent, spy.UpTo(1))
 	}
-	p.Step(&raft.TimerFired{Key: raft.TimerHeartbeat}) // a leader may count copies only now
+	p.Step(&raft.TimerFired{Key: raft.TimerHeartbeat}) // some leaders only count copies on a heartbeat
 	return p
 }
 
-// request gives a leader of committedLeader a change that it must accept, and returns the effects.
-func request(p *spy.Probe, to raft.Config) *spy.Effects {
-	out := p.Step(change(to.Voters, to.Learners))
+// requestChange gives a committedLeader a change that it must accept, and returns the effects.
+func requestChange(p *spy.Probe, to raft.Config) *spy.Effects {
+	out := p.Step(changeRequest(to.Voters, to.Learners))
 	if !accepted(out) {
 		spy.Fail(spy.Mismatch{
 			Mistake:  "a leader did not accept a change",
@@ -73,7 +73,7 @@ func request(p *spy.Probe, to raft.Config) *spy.Effects {
 
 func appendsChange(r *lab.T) {
 	p := committedLeader(r)
-	sent := request(p, withS4)
+	sent := requestChange(p, withS4)
 	m := spy.Mismatch{Had: "one entry, as the leader of S1, S2 and S3", Got: "ChangeMembership that adds the learner S4"}
 	expectConfig(p, withS4, 2, m)
 	m.Mistake = "a leader named the wrong entry in its answer"
@@ -99,14 +99,14 @@ func refusesChange(r *lab.T) {
 	})
 }
 
-// followerIn returns a follower of term 1 that has committed a configuration at index 2.
+// followerIn returns a term 1 follower that has committed config at index 2.
 func followerIn(r *lab.T, config raft.Config) *spy.Probe {
 	p := spy.Fresh(r.Code.Raft)
 	p.Deliver(2, &raft.AppendEntries{Term: 1, Entries: configLog(config), Commit: 2})
 	return p
 }
 
-// countsVoters lets two servers agree, which are a majority of the three founders, but not of four voters.
+// countsVoters has two servers agree: a majority of the three founders, but not of the four voters.
 func countsVoters(r *lab.T) {
 	fail := func(mistake, got, expected, found string) {
 		spy.Fail(spy.Mismatch{
@@ -156,7 +156,7 @@ func leadsAllMembers(r *lab.T) {
 	}
 }
 
-// acknowledgeChange lets both followers store the change at index 2. It returns all effects of the leader.
+// acknowledgeChange has both followers store the change at index 2, and returns the leader's resulting effects.
 func acknowledgeChange(p *spy.Probe, sent *spy.Effects) *spy.Effects {
 	all := new(spy.Effects)
 	for _, follower := range ids(2, 3) {
@@ -168,7 +168,7 @@ func acknowledgeChange(p *spy.Probe, sent *spy.Effects) *spy.Effects {
 		})
 	}
 	if p.Runs(raft.TimerHeartbeat) {
-		all.Add(p.Step(&raft.TimerFired{Key: raft.TimerHeartbeat})) // a leader may count copies only now
+		all.Add(p.Step(&raft.TimerFired{Key: raft.TimerHeartbeat})) // some leaders only count copies on a heartbeat
 	}
 	return all
 }
@@ -177,7 +177,7 @@ func secondAnswer(r *lab.T) {
 	m := spy.Mismatch{Mistake: "an accepted change got no second answer", Had: "accepted a change that adds the learner S4"}
 
 	p := committedLeader(r)
-	if out := acknowledgeChange(p, request(p, withS4)); !out.Answered(spy.Handle, raft.Done) {
+	if out := acknowledgeChange(p, requestChange(p, withS4)); !out.Answered(spy.Handle, raft.Done) {
 		m.Got = "the acknowledgements of S2 and S3"
 		m.Expected = "an Answer with the request's Handle and the Outcome Done"
 		m.Found = out.Outcome(spy.Handle)
@@ -186,7 +186,7 @@ func secondAnswer(r *lab.T) {
 	}
 
 	p = committedLeader(r)
-	request(p, withS4)
+	requestChange(p, withS4)
 	if out := p.Depose(2); !out.Answered(spy.Handle, raft.Lost) {
 		m.Got = "a heartbeat from the leader of the next term"
 		m.Expected = "an Answer with the request's Handle and the Outcome Lost"
@@ -198,7 +198,7 @@ func secondAnswer(r *lab.T) {
 
 func removedLeaderStepsDown(r *lab.T) {
 	p := committedLeader(r)
-	acknowledgeChange(p, request(p, withoutS1))
+	acknowledgeChange(p, requestChange(p, withoutS1))
 	m := spy.Mismatch{
 		Mistake: "a removed leader did not step down as it should",
 		Had:     "appended its own removal at index 2, in term 1",

@@ -1,4 +1,5 @@
-// Package exam contains the tests of exercise 9.
+// Package exam tests exercise 9, membership changes. [Exercise] lists the graded tests, and steps.go assigns them and
+// the checks to the README's steps.
 package exam
 
 import (
@@ -13,7 +14,7 @@ import (
 	"raftarium/tests/exercises/lab"
 )
 
-// soon is the time without progress after which a wait ends. It allows several elections.
+// soon is how long to wait without progress. It allows for several elections.
 const soon = 2 * time.Second
 
 // Exercise returns exercise 9: membership changes, one server at a time.
@@ -51,10 +52,10 @@ func Exercise() lab.Exercise {
 			{
 				Name: "remembers", Points: 2, Config: compacting, Section: "dissertation 4.1",
 				What: "a server recovers the configuration after a crash, from its log or its snapshot",
-				Play: lab.Steps(remembers),
+				Play: lab.Steps(recoversConfig),
 			},
 			{
-				Name: "churn", Points: 2, Config: churning, Seeds: 4,
+				Name: "churn", Points: 2, Config: unreliable, Seeds: 4,
 				What: "servers come and go under load, with crashes and partitions",
 				Play: lab.Steps(churn),
 			},
@@ -81,7 +82,7 @@ func Exercise() lab.Exercise {
 			{
 				Name: "returns", Points: 1, Section: "dissertation 4.1", Config: size(3, 1), Seeds: 1,
 				What: "a server whose entry with a configuration is replaced returns to the earlier one",
-				Play: lab.Steps(returns),
+				Play: lab.Steps(revertsConfig),
 			},
 			{
 				Name: "in-snapshots", Points: 2, Section: "§7, dissertation 4.1", Config: compacting,
@@ -100,10 +101,10 @@ func size(servers, clients int) func(*script.Config) {
 
 var compacting = lab.Settings("servers 3", "clients 1", "keys 2", "snapshot 300")
 
-var churning = lab.Settings("servers 3", "clients 3", "keys 2", "latency 1ms..15ms", "loss 3%", "duplicate 5%")
+var unreliable = lab.Settings("servers 3", "clients 3", "keys 2", "latency 1ms..15ms", "loss 3%", "duplicate 5%")
 
-// config waits until the leader has committed the given configuration.
-func config(r *lab.T, voters, learners []raft.ID) {
+// awaitConfig waits until the leader has committed the given configuration.
+func awaitConfig(r *lab.T, voters, learners []raft.ID) {
 	want := raft.Config{Voters: voters, Learners: learners}
 	r = r.Hint("The test waits for the answers to ChangeMembership, and for the new configuration in st.Config and st.ConfigIndex")
 	r.Explain(r.Stands).Wants(2*soon, fmt.Sprintf("the configuration %q should be committed", want.String()), func() string {
@@ -126,10 +127,9 @@ func ids(list ...raft.ID) []raft.ID { return list }
 func learner(r *lab.T) {
 	r.Appends(soon, 0, 5)
 	r.Do("add s4")
-	config(r, ids(1, 2, 3), ids(4))
+	awaitConfig(r, ids(1, 2, 3), ids(4))
 	r.Prefix("when s4 has joined: ").Everywhere(soon, "x", "0.1.2.3.4.", 4)
-	// Two of three voters have crashed. If the learner counted, two of four servers would still
-	// run.
+	// Cut off the other two voters. The leader can then commit only by wrongly counting the learner.
 	leader := r.Elected(soon)
 	var out []raft.ID
 	for _, id := range ids(1, 2, 3) {
@@ -140,7 +140,7 @@ func learner(r *lab.T) {
 	r.Do("isolate %s", lab.Names(out...))
 	r.Do("append c1 x no.")
 	before := r.Server(leader).Raft.Commit
-	// If the learner has no timer, that is fine too.
+	// This fails harmlessly if the learner has no timer.
 	_, _ = r.Session.Do("timeout s4")
 	r.Always(700*time.Millisecond, func() error {
 		if now := r.Server(leader).Raft.Commit; now > before {
@@ -158,10 +158,10 @@ func learner(r *lab.T) {
 func promote(r *lab.T) {
 	r.Appends(soon, 0, 3)
 	r.DoAll("add s4", "add s5")
-	config(r, ids(1, 2, 3), ids(4, 5))
-	r.Wait(lab.Millis(300)) // until the learners have caught up
+	awaitConfig(r, ids(1, 2, 3), ids(4, 5))
+	r.Wait(lab.Millis(300)) // let the learners catch up
 	r.DoAll("promote s4", "promote s5")
-	config(r, ids(1, 2, 3, 4, 5), nil)
+	awaitConfig(r, ids(1, 2, 3, 4, 5), nil)
 	// With five voters, two may crash.
 	leader := r.Elected(soon)
 	other := leader%3 + 1
@@ -179,7 +179,7 @@ func remove(r *lab.T) {
 	r.Do("remove %v", others[0])
 	left := ids(leader, others[1])
 	slices.Sort(left)
-	config(r, left, nil)
+	awaitConfig(r, left, nil)
 	// With two voters, both are needed. The third server does not count.
 	r.Do("crash %v", others[1])
 	before := r.Server(leader).Raft.Commit
@@ -228,7 +228,7 @@ func removedButNeeded(r *lab.T) {
 	r.Hint("Only the removed server has a log that can win. So a server still starts elections until the entry that removes it is committed").
 		Prefix("%v has the entry that removes it, which is not committed, and %s has not: ", leader, lab.Names(left...)).
 		Ask(1, 2*soon, "append", "x end")
-	config(r, left, nil)
+	awaitConfig(r, left, nil)
 }
 
 // oneAtATime requests several changes at once, and disconnects the leader during the changes.
@@ -253,11 +253,11 @@ func oneAtATime(r *lab.T) {
 			s := &r.Server(l).Raft
 			return len(s.Config.Voters) > 0 && !slices.Contains(s.Config.Voters, out) && s.ConfigIndex <= s.Commit
 		})
-		if r.Leader() == out { // that a removed leader steps down is a later step, with a test of its own
+		if r.Leader() == out { // stepping down on removal is taught and tested later
 			r.DoAll(fmt.Sprintf("crash %v", out), fmt.Sprintf("restart %v", out))
 		}
 		r.DoAll(fmt.Sprintf("add %v", out), fmt.Sprintf("promote %v", out))
-		config(r.Prefix("round %d: ", round+1), ids(1, 2, 3, 4), nil)
+		awaitConfig(r.Prefix("round %d: ", round+1), ids(1, 2, 3, 4), nil)
 	}
 	r.Ask(1, soon, "append", "x end")
 	tooEarly(r)
@@ -296,13 +296,13 @@ func tooEarly(r *lab.T) {
 	}
 }
 
-func remembers(r *lab.T) {
+func recoversConfig(r *lab.T) {
 	r.Appends(soon, 0, 3)
 	r.DoAll("add s4", "promote s4")
 	want := ids(1, 2, 3, 4)
 	for round := range 2 {
-		config(r, want, nil)
-		if round == 1 { // the entry with the configuration is compacted by now
+		awaitConfig(r, want, nil)
+		if round == 1 { // compact the configuration entry
 			for i := range 30 {
 				r.Ask(1, soon, "put", fmt.Sprintf("y value-%d", i))
 			}
@@ -310,7 +310,7 @@ func remembers(r *lab.T) {
 				r.AtEntry(s.ID, s.Raft.FirstIndex()).Fatalf("the log of %v still begins at index %d after 30 operations: it should have been compacted", s.ID, s.Raft.FirstIndex())
 			}
 		}
-		caughtUp(r) // a commit shows only that a majority has the configuration on disk
+		awaitCatchUp(r) // a commit shows only that a majority has the configuration on disk
 		r.DoAll("crash all", "restart all")
 		for _, id := range want {
 			if c := r.Server(id).Raft.Config; !slices.Equal(c.Voters, want) {
@@ -344,7 +344,7 @@ func churn(r *lab.T) {
 	left.Await(r, "a configuration without s1, which the operator has removed, should be committed")
 }
 
-// appliedConfig returns the event that a node applies a configuration whose members match.
+// appliedConfig returns an event that happens when a node applies a configuration whose members satisfy matches.
 func appliedConfig(r *lab.T, matches func(members []raft.ID) bool) *subject.Event {
 	isMatch := func(e raft.Entry) bool {
 		if e.Kind != raft.EntryConfig {

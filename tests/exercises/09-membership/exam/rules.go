@@ -1,6 +1,6 @@
 package exam
 
-// The tests in this file each check one rule of the README.
+// Each test in this file checks one README rule.
 
 import (
 	"fmt"
@@ -17,13 +17,13 @@ import (
 func addLearners(r *lab.T) {
 	r.Appends(soon, 0, 3)
 	r.DoAll("add s4", "add s5")
-	config(r, ids(1, 2, 3), ids(4, 5))
+	awaitConfig(r, ids(1, 2, 3), ids(4, 5))
 	r.Everywhere(soon, "x", lab.Numbers(3), 4, 5)
-	caughtUp(r)
+	awaitCatchUp(r)
 }
 
-// caughtUp waits until all servers have the leader's log, and the leader has had time to learn that.
-func caughtUp(r *lab.T) {
+// awaitCatchUp waits until all servers have the leader's log, and the leader has had time to learn that.
+func awaitCatchUp(r *lab.T) {
 	r.Explain(r.Stands).Until(soon, "all servers should have the whole log of the leader", func() bool {
 		leader := r.Leader()
 		lags := func(id raft.ID) bool { return r.Server(id).Raft.Last() < r.Server(leader).Raft.Last() }
@@ -32,12 +32,11 @@ func caughtUp(r *lab.T) {
 	r.Wait(lab.Millis(300))
 }
 
-// change returns a request for a configuration.
-func change(voters, learners []raft.ID) *raft.ChangeMembership {
+func changeRequest(voters, learners []raft.ID) *raft.ChangeMembership {
 	return &raft.ChangeMembership{Handle: spy.Handle, Voters: slices.Sorted(slices.Values(voters)), Learners: learners}
 }
 
-// accepted reports whether the request of change has become an entry.
+// accepted reports whether the request with [spy.Handle] was appended to the log.
 func accepted(out *spy.Effects) bool { return out.Answered(spy.Handle, raft.Accepted, raft.Done) }
 
 func oneVoter(r *lab.T) {
@@ -48,10 +47,10 @@ func oneVoter(r *lab.T) {
 		what    string
 		request *raft.ChangeMembership
 	}{
-		{"promote two learners", change(ids(1, 2, 3, 4, 5), nil)},
-		{"remove two voters", change(ids(leader), ids(4, 5))},
-		{"make two voters learners", change(ids(leader), r.Others(leader))},
-		{"remove one voter and promote a learner", change(ids(leader, other, 4), ids(5))},
+		{"promote two learners", changeRequest(ids(1, 2, 3, 4, 5), nil)},
+		{"remove two voters", changeRequest(ids(leader), ids(4, 5))},
+		{"make two voters learners", changeRequest(ids(leader), r.Others(leader))},
+		{"remove one voter and promote a learner", changeRequest(ids(leader, other, 4), ids(5))},
 	} {
 		p := r.Tap.Copy(leader)
 		if out := p.Step(c.request); !out.Answered(spy.Handle, raft.Invalid) {
@@ -71,11 +70,11 @@ func newVoter(r *lab.T) {
 	const rule = "A server without the log cannot help to commit. So a new voter must be a learner that has caught up."
 	r.Appends(soon, 0, 20)
 	r.DoAll("add s4", "pause s4")
-	config(r, ids(1, 2, 3), ids(4))
+	awaitConfig(r, ids(1, 2, 3), ids(4))
 	r.Wait(lab.Millis(100))
 	leader := r.Elected(soon)
 	p := r.Tap.Copy(leader)
-	if out := p.Step(change(ids(1, 2, 3, 4), nil)); !out.Answered(spy.Handle, raft.Busy) {
+	if out := p.Step(changeRequest(ids(1, 2, 3, 4), nil)); !out.Answered(spy.Handle, raft.Busy) {
 		spy.Fail(spy.Mismatch{
 			Mistake:  "a leader did not postpone the promotion of a learner that is behind",
 			Had:      "the lead, more than 20 entries, and the learner s4, which has none of them",
@@ -86,7 +85,7 @@ func newVoter(r *lab.T) {
 		})
 	}
 	p = r.Tap.Copy(leader)
-	if accepted(p.Step(change(ids(1, 2, 3, 5), ids(4)))) {
+	if accepted(p.Step(changeRequest(ids(1, 2, 3, 5), ids(4)))) {
 		spy.Fail(spy.Mismatch{
 			Mistake:  "a leader accepted a new voter that is no learner",
 			Had:      "the lead of s1, s2 and s3, and the learner s4",
@@ -98,7 +97,7 @@ func newVoter(r *lab.T) {
 	}
 }
 
-// learnersElect leaves one voter with both learners. They are a majority of all five servers.
+// learnersElect isolates one voter with both learners, making three of the five servers.
 func learnersElect(r *lab.T) {
 	addLearners(r)
 	leader := r.Elected(soon)
@@ -115,7 +114,7 @@ func learnersElect(r *lab.T) {
 	votesAnyway(r)
 }
 
-// votesAnyway asks for the votes of servers that lack the candidate's latest configuration.
+// votesAnyway requests votes from servers that lack the candidate's latest configuration.
 func votesAnyway(r *lab.T) {
 	const rule = "A server answers a request for its vote without looking at its configuration, because the candidate may have a newer one."
 	withLearner := raft.Config{Voters: ids(1, 2, 3), Learners: ids(4)}
@@ -158,13 +157,13 @@ func answers(r *lab.T) {
 	}
 	r.Appends(soon, 0, 3)
 	r.Do("add s4")
-	config(r, ids(1, 2, 3), ids(4))
+	awaitConfig(r, ids(1, 2, 3), ids(4))
 	r.Hint("When the entry of a change is committed, the leader answers Done").
 		Until(soon, "the request to add s4 should get its second answer", func() bool { return done })
-	caughtUp(r)
+	awaitCatchUp(r)
 	leader := r.Elected(soon)
 	follower := leader%3 + 1
-	promotion := change(ids(1, 2, 3, 4), nil)
+	promotion := changeRequest(ids(1, 2, 3, 4), nil)
 
 	p := r.Tap.Copy(follower)
 	if out := p.Step(promotion); !out.Answered(spy.Handle, raft.NotLeader) {
@@ -178,7 +177,7 @@ func answers(r *lab.T) {
 		})
 	}
 	p.Elect()
-	if out := p.Step(change(ids(1, 2, 3), nil)); !out.Answered(spy.Handle, raft.Busy) {
+	if out := p.Step(changeRequest(ids(1, 2, 3), nil)); !out.Answered(spy.Handle, raft.Busy) {
 		spy.Fail(spy.Mismatch{
 			Mistake:  "a new leader did not postpone a change",
 			Had:      "the lead, but no committed entry of its term",
@@ -200,7 +199,7 @@ func answers(r *lab.T) {
 			Rule:     "When it appends the entry of a change, the leader answers Accepted.",
 		})
 	}
-	second := change(ids(1, 2, 3, 4), ids(5))
+	second := changeRequest(ids(1, 2, 3, 4), ids(5))
 	second.Handle++
 	if out := p.Step(second); !out.Answered(second.Handle, raft.Busy) {
 		spy.Fail(spy.Mismatch{
@@ -226,7 +225,7 @@ func answers(r *lab.T) {
 	waitsInEachTerm(r)
 }
 
-// appendPromotion lets the copy of a leader append the promotion of s4, which no other server gets.
+// appendPromotion has a cloned leader append S4's promotion without replicating it.
 func appendPromotion(p *spy.Probe) {
 	had := "the lead, and the learner s4, which has caught up"
 	if p.Situation != "" {
@@ -234,7 +233,7 @@ func appendPromotion(p *spy.Probe) {
 	}
 	const got = "a request to promote s4"
 
-	out := p.Step(change(ids(1, 2, 3, 4), ids(5)))
+	out := p.Step(changeRequest(ids(1, 2, 3, 4), ids(5)))
 	if !accepted(out) {
 		spy.Fail(spy.Mismatch{
 			Mistake:  "a leader did not accept a valid change",
@@ -257,8 +256,8 @@ func appendPromotion(p *spy.Probe) {
 	}
 }
 
-// returns lets the next leader replace an uncommitted configuration.
-func returns(r *lab.T) {
+// revertsConfig has the next leader overwrite an uncommitted configuration.
+func revertsConfig(r *lab.T) {
 	addLearners(r)
 	leader := r.Elected(soon)
 	before := r.Server(leader).Raft
@@ -299,14 +298,14 @@ func inSnapshots(r *lab.T) {
 	absent := r.Elected(soon)%3 + 1
 	r.Do("crash %v", absent)
 	r.DoAll("add s4", "add s5")
-	config(r, ids(1, 2, 3), ids(4, 5))
+	awaitConfig(r, ids(1, 2, 3), ids(4, 5))
 	for i := range 30 {
 		r.Ask(1, soon, "put", fmt.Sprintf("y value-%d", i))
 	}
 	r.Do("restart %v", absent)
 	r.Everywhere(soon, "y", "value-29", absent)
 	for _, when := range []string{"has installed a snapshot", "has installed a snapshot and restarted"} {
-		r.Wait(lab.Millis(5)) // for the disk
+		r.Wait(lab.Millis(5)) // let the write finish
 		if c := r.Server(absent).Raft.Config; !slices.Equal(c.Learners, ids(4, 5)) {
 			r.Fatalf("%v %s, but has the configuration %q, without the learners s4 and s5: InstallSnapshot and raft.Snapshot contain the configuration, and a follower adopts it", absent, when, c.String())
 		}
@@ -318,7 +317,7 @@ func inSnapshots(r *lab.T) {
 	for tries := 0; tries < 3 && r.Server(leader).Raft.Snapshot.Index == r.Server(leader).KV.Applied; tries++ {
 		r.Ask(1, soon, "put", "y v")
 	}
-	caughtUp(r)
+	awaitCatchUp(r)
 	leader = r.Elected(soon)
 	p := r.Tap.Copy(leader)
 	appendPromotion(p)
@@ -353,7 +352,7 @@ func sendsSnapshotConfig(r *lab.T) {
 	stored := raft.Config{Voters: ids(1, 2, 3)}
 	p := spy.Restarted(r.Code.Raft, raft.HardState{Term: 1}, &raft.Snapshot{Index: last, Term: 1, Config: stored, Data: []byte("state")})
 	p.Replicate(3, last, p.Elect(), spy.UpTo(last+1))
-	p.Replicate(2, 0, p.Step(change(ids(1, 2, 3), ids(4))), func(out *spy.Effects, _ raft.Index) bool {
+	p.Replicate(2, 0, p.Step(changeRequest(ids(1, 2, 3), ids(4))), func(out *spy.Effects, _ raft.Index) bool {
 		snapshots := spy.Sent[*raft.InstallSnapshot](out, 2)
 		for _, m := range snapshots {
 			if len(m.Config.Learners) > 0 {

@@ -1,7 +1,7 @@
 package exam
 
-// The functions in this file are parts of graded tests. Each forces a situation that random runs rarely reach, and
-// fails only at a damage, so any safe design passes.
+// Graded tests call these functions to force situations that random runs rarely reach. They fail only on actual harm,
+// so any safe design passes.
 
 import (
 	"slices"
@@ -11,47 +11,47 @@ import (
 	"raftarium/tests/exercises/lab"
 )
 
-// growth is a history of configurations, each one change after the other. In a log, growth[i] has the index i+2.
+// growth is a sequence of configurations, one change apart. In a log, growth[i] is at index i+2.
 var growth = []raft.Config{
 	{Voters: ids(1, 2, 3), Learners: ids(4, 5, 6)},
 	{Voters: ids(1, 2, 3, 4), Learners: ids(5, 6)},
 	{Voters: ids(1, 2, 4), Learners: ids(5, 6)},
 }
 
-// fourVoters is the index of the entry of growth with four voters. S1 and S2 are no majority of them, but
-// they are one of the founders, and of both other configurations.
+// fourVoters is the log index of growth's four-voter configuration. S1 and S2 aren't a majority there, but they are
+// among the founders and in both other configurations.
 const fourVoters = 3
 
-// source is a way in which S1 gets the configuration at the index fourVoters.
-type source struct {
+// configSource is one way for S1 to end up with the fourVoters configuration.
+type configSource struct {
 	had    string
 	events []raft.Event
 }
 
-// growthUpTo returns the arrival of the entries of growth up to an index, of which all but the last are committed.
+// growthUpTo delivers growth's log up to index last, with all but the final entry committed.
 func growthUpTo(last raft.Index) raft.Event {
 	return spy.From(2, &raft.AppendEntries{Term: 1, Entries: slices.Clip(configLog(growth...)[:last]), Commit: last - 1})
 }
 
-// noOpAfterFourVoters returns the arrival of the next leader's committed no-op.
+// noOpAfterFourVoters delivers the next leader's committed no-op.
 func noOpAfterFourVoters() raft.Event {
 	return spy.From(4, &raft.AppendEntries{Term: 2, PrevIndex: fourVoters, PrevTerm: 1, Entries: spy.Log(1, 1, 1, 2)[fourVoters:], Commit: fourVoters + 1})
 }
 
-func logSources() []source {
-	return []source{
+func logSources() []configSource {
+	return []configSource{
 		{"from an entry that is not committed", []raft.Event{growthUpTo(fourVoters)}},
 		{"from a committed entry", []raft.Event{growthUpTo(fourVoters), noOpAfterFourVoters()}},
 		{"again, after the removal of S3 was overwritten", []raft.Event{growthUpTo(fourVoters + 1), noOpAfterFourVoters()}},
 	}
 }
 
-func snapshotSources() []source {
+func snapshotSources() []configSource {
 	compact := func(index raft.Index) raft.Event { return &raft.Compact{Index: index, State: []byte("state")} }
 	snapshot := spy.From(4, spy.Snapshot(2, raft.Entry{Index: fourVoters + 1, Term: 2}, growth[1]))
 	first := spy.From(2, spy.Snapshot(1, raft.Entry{Index: 2, Term: 1}, growth[0]))
 	uncommitted := spy.From(2, &raft.AppendEntries{Term: 1, Entries: slices.Clip(configLog(growth[:2]...)), Commit: 1})
-	return []source{
+	return []configSource{
 		{"from a snapshot", []raft.Event{snapshot}},
 		{"from a snapshot that replaced the removal of S3", []raft.Event{growthUpTo(fourVoters + 1), snapshot}},
 		{"from an entry after a snapshot that came late", []raft.Event{uncommitted, first}},
@@ -63,7 +63,7 @@ func snapshotSources() []source {
 }
 
 // minority lets S1 reach only S2 and the learners.
-func (s source) minority(r *lab.T) spy.Minority {
+func (s configSource) minority(r *lab.T) spy.Minority {
 	begin := func() *spy.Probe {
 		p := spy.Fresh(r.Code.Raft)
 		for _, ev := range s.events {
@@ -76,14 +76,14 @@ func (s source) minority(r *lab.T) spy.Minority {
 	return spy.Minority{Begin: begin, Had: "the voters S1 to S4 and two learners " + s.had, Others: ids(2, 3, 4, 5, 6), Reached: ids(2, 5, 6)}
 }
 
-func countsFourVoters(r *lab.T, sources []source) {
+func countsFourVoters(r *lab.T, sources []configSource) {
 	for _, s := range sources {
 		s.minority(r).ExpectNoLeader()
 		s.minority(r).ExpectNoCommit()
 	}
 }
 
-func restartsWithFourVoters(r *lab.T, sources []source) {
+func restartsWithFourVoters(r *lab.T, sources []configSource) {
 	for _, s := range sources {
 		minority := s.minority(r)
 		disk := minority.Begin().Disk()
@@ -93,7 +93,7 @@ func restartsWithFourVoters(r *lab.T, sources []source) {
 	}
 }
 
-// leaderOf elects S1 after some committed configurations, and lets all members follow it.
+// leaderOf commits the configurations in history, elects S1, and has all members follow it.
 func leaderOf(r *lab.T, history []raft.Config) (*spy.Probe, *spy.Peers) {
 	log := slices.Clip(configLog(history...))
 	p := spy.Fresh(r.Code.Raft)
@@ -105,8 +105,8 @@ func leaderOf(r *lab.T, history []raft.Config) (*spy.Probe, *spy.Peers) {
 	return p, peers
 }
 
-// countsNewVoters lets a leader append a change, after which it reaches no majority of the new voters. The
-// servers out of its reach could elect a leader, with the old or with the new configuration.
+// countsNewVoters has a leader append a change and then reach only a minority of the new voters. The unreachable
+// servers could elect a leader under either the old or the new configuration.
 func countsNewVoters(r *lab.T) {
 	for _, c := range []struct {
 		history []raft.Config
@@ -121,7 +121,7 @@ func countsNewVoters(r *lab.T) {
 		p, peers := leaderOf(r, c.history)
 		last := p.Status().Last()
 		if !accepted(p.Step(changeTo(spy.Handle, c.to))) {
-			continue // other tests report a leader that refuses a valid change
+			continue // other tests catch a leader that refuses a valid change
 		}
 		minority := spy.Minority{Had: "appended " + describeConfig(c.to, last+1), Reached: c.reached}
 		minority.ExpectNoReadWith(peers)
@@ -129,7 +129,7 @@ func countsNewVoters(r *lab.T) {
 	}
 }
 
-// ignoresOwnVote lets a server campaign whose removal is not committed.
+// ignoresOwnVote checks that a candidate with an uncommitted removal doesn't count its own vote.
 func ignoresOwnVote(r *lab.T) {
 	log := slices.Clip(configLog(growth[0], growth[1], raft.Config{Voters: ids(2, 3, 4), Learners: ids(5, 6)}))
 	spy.Minority{
@@ -143,14 +143,14 @@ func ignoresOwnVote(r *lab.T) {
 	}.ExpectNoLeader()
 }
 
-// waitsForChange commits the command before a change, but not the change.
+// waitsForChange commits the command that precedes a change, but not the change itself.
 func waitsForChange(r *lab.T) {
 	p, _ := leaderOf(r, growth[:2])
 	last := p.Status().Last()
 	sent := p.Step(spy.Commands(spy.Handle - 1))
 	sent.Add(p.Step(heartbeatTimeout))
 	if !accepted(p.Step(changeTo(spy.Handle, growth[2]))) {
-		return // other tests report a leader that refuses a valid change
+		return // other tests catch a leader that refuses a valid change
 	}
 	for _, request := range spy.Sent[*raft.AppendEntries](sent, 2) {
 		p.Deliver(2, spy.Reply(request, last+1))

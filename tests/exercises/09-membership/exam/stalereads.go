@@ -1,7 +1,6 @@
 package exam
 
-// The runs in this file are parts of graded tests. In each, the old leader S1 still reaches some servers, which would
-// be a majority if it counted the wrong ones.
+// Graded tests use these runs. In each, the old leader S1 still reaches enough servers for a majority if it miscounts.
 
 import (
 	"errors"
@@ -10,7 +9,7 @@ import (
 	"raftarium/tests/exercises/lab"
 )
 
-// expectNoStaleRead lets S1 lead some servers through changes, and then splits them. S3 can win on the other side.
+// expectNoStaleRead has S1 lead the cluster through changes, partitions it so that S3 can win, and then reads from S1.
 func expectNoStaleRead(r *lab.T, servers int, changes []string, partition, rule string) {
 	r.Scripted(fmt.Sprint("servers ", servers), "clients 2", "reads index")
 	r.Try("timeout s1")
@@ -21,7 +20,7 @@ func expectNoStaleRead(r *lab.T, servers int, changes []string, partition, rule 
 	r.Try("partition "+partition, "timeout s3")
 	r.Try("put c2 x new via s3")
 	if r.Stats().Puts < 2 {
-		return // for example, the servers ignore a candidate so soon after a heartbeat
+		return // for example, if servers ignore candidates this soon after a heartbeat
 	}
 
 	r.Do("get c1 x via s1")

@@ -1,6 +1,7 @@
 package exam
 
-// The checks in this file have no points of their own. They test which servers count, and which may start an election.
+// These checks cover which servers count towards a majority and which may start elections. They carry no points of
+// their own.
 
 import (
 	"fmt"
@@ -16,7 +17,7 @@ var (
 	withoutS1        = raft.Config{Voters: ids(2, 3)}
 )
 
-// configLog returns a no-op and the entries of some configurations, all of term 1.
+// configLog returns a no-op followed by one entry per configuration, all in term 1.
 func configLog(configs ...raft.Config) []raft.Entry {
 	log := spy.Log(1)
 	for _, config := range configs {
@@ -37,7 +38,8 @@ func searchesConfig(r *lab.T) {
 	expectConfig(spy.Joining(r.Code.Raft), founders, 0, spy.Mismatch{Had: "no state yet", Got: "Start as S4, with the servers S1, S2 and S3"})
 }
 
-// ignoresLearners lets first the learner and then one voter agree to an election, an entry and a read.
+// ignoresLearners checks that one other voter is enough for an election, a commit and a read, and that a learner can't
+// commit or confirm.
 func ignoresLearners(r *lab.T) {
 	m := spy.Mismatch{
 		Mistake: "a server did not count exactly the voters",
@@ -56,7 +58,7 @@ func ignoresLearners(r *lab.T) {
 		commit   raft.Index
 	}{{4, 2}, {2, 3}} {
 		p.Replicate(c.follower, 2, sent, spy.UpTo(3))
-		p.Step(heartbeatTimeout) // a leader may count copies only now
+		p.Step(heartbeatTimeout) // some leaders only count copies on a heartbeat
 		m.Got = fmt.Sprintf("the lead, and the acknowledgement of S%d for its no-op at index 3", c.follower)
 		m.Compare("", spy.Is("the commit index", p.Status().Commit, c.commit))
 	}
@@ -64,7 +66,7 @@ func ignoresLearners(r *lab.T) {
 	sent = p.Step(&raft.Read{Handle: spy.Handle})
 	request := p.NextRequest(2, sent)
 	if request == nil {
-		return // other tests report a leader without heartbeats
+		return // other tests catch missing heartbeats
 	}
 	for _, toLearner := range spy.Sent[*raft.AppendEntries](sent, 4) {
 		p.Deliver(4, spy.Reply(toLearner, 3))
@@ -78,8 +80,8 @@ func ignoresLearners(r *lab.T) {
 
 func ignoresOwnCopy(r *lab.T) {
 	p := committedLeader(r)
-	p.Replicate(2, 1, request(p, withoutS1), spy.UpTo(2))
-	p.Step(heartbeatTimeout) // a leader may count copies only now
+	p.Replicate(2, 1, requestChange(p, withoutS1), spy.UpTo(2))
+	p.Step(heartbeatTimeout) // some leaders only count copies on a heartbeat
 	m := spy.Mismatch{
 		Mistake: "a leader that removes itself did not wait for a majority of the voters",
 		Had:     "appended a configuration with the voters S2 and S3 at index 2, as the leader S1",
@@ -102,14 +104,14 @@ func expectNoElection(p *spy.Probe, m spy.Mismatch) {
 	m.Require(p.Runs(raft.TimerElection), "a running TimerElection", "no such timer")
 }
 
-// newLearner returns S4, which has got the entry that adds it.
+// newLearner returns S4 after it has received the entry that adds it.
 func newLearner(r *lab.T, commit raft.Index) *spy.Probe {
 	p := spy.Joining(r.Code.Raft)
 	p.Deliver(2, &raft.AppendEntries{Term: 1, Entries: configLog(withS4), Commit: commit})
 	return p
 }
 
-func onlyVotersStand(r *lab.T) {
+func onlyVotersCampaign(r *lab.T) {
 	const rule = "A server that is no voter starts no election. When its timer fires, it only sets the timer again."
 	expectNoElection(spy.Joining(r.Code.Raft), spy.Mismatch{Had: "just started as S4, with the servers S1, S2 and S3", Rule: rule})
 	expectNoElection(newLearner(r, 2), spy.Mismatch{Had: "a configuration in which it is a learner", Rule: rule})
@@ -125,7 +127,7 @@ func learnerKeepsLeader(r *lab.T) {
 	m.Compare("", spy.Is("st.Leader", newLearner(r, 2).Status().Leader, 2))
 }
 
-func standsUntilRemoved(r *lab.T) {
+func campaignsUntilRemoved(r *lab.T) {
 	const rule = "A server that is no voter may start an election only if its latest configuration is not committed, and if it is a voter in the one before. Its own vote does not count."
 	expectNoElection(followerIn(r, withoutS1), spy.Mismatch{Had: "a committed configuration that removes it", Rule: rule})
 	expectNoElection(newLearner(r, 1), spy.Mismatch{Had: "a configuration that adds it as a learner, and is not committed", Rule: rule})
@@ -143,7 +145,8 @@ func standsUntilRemoved(r *lab.T) {
 	m.Compare("", spy.Is("st.Role", p.Status().Role, raft.Candidate))
 }
 
-// startsFromSnapshot accepts the index of the snapshot too, because that also marks the configuration as committed.
+// startsFromSnapshot accepts either 0 or the snapshot's index as ConfigIndex, because both mark the configuration as
+// committed.
 func startsFromSnapshot(r *lab.T) {
 	const last = 5
 	p := spy.Restarted(r.Code.Raft, raft.HardState{Term: 1}, &raft.Snapshot{Index: last, Term: 1, Config: withS4, Data: []byte("state")})

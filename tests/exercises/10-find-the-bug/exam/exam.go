@@ -1,4 +1,4 @@
-// Package exam contains the tests of exercise 10: one for each seeded bug.
+// Package exam tests exercise 10, with one test per seeded bug.
 package exam
 
 import (
@@ -12,20 +12,20 @@ import (
 	"raftarium/tests/exercises/lab"
 )
 
-// Judge grades answers. In a module for students, it only checks their form.
+// Judge grades answers. The students' version only checks that they're well formed.
 type Judge interface {
 	// Bugs returns the names of the seeded bugs, in order.
 	Bugs() []string
-	// Mark grades an answer about one of them. why describes the mistakes, "" if there are none. sc
-	// is the scenario of the bug, and at is the time of its violation.
+	// Mark grades an answer for the named bug. why describes any mistakes, sc is the bug's scenario, and at is the time
+	// of its violation.
 	Mark(name string, a bug.Answer) (points int, why string, sc *script.Scenario, at string, err error)
 }
 
-// formJudge is the Judge of a module for students.
+// formJudge identifies the students' version of Judge.
 type formJudge interface{ ChecksOnlyForm() }
 
-// Exercise returns exercise 10 with the given answers, by the name of the bug. If the judge has a method
-// ChecksOnlyForm, the tests have no points.
+// Exercise returns exercise 10 for the given answers, keyed by bug name. If judge has a ChecksOnlyForm method, the
+// tests carry no points.
 func Exercise(answers map[string]bug.Answer, judge Judge) lab.Exercise {
 	e := lab.Listed("10-find-the-bug", lab.Exercise{})
 	var unknown []string
