@@ -5,13 +5,12 @@ import (
 	"raftarium/web/link"
 )
 
-// This file has the dialog About, and opens the web pages that the program links to. The host is the
-// platform that runs the interface: a browser or a desktop window. Not every host can open a page or knows
-// where the manual is, so the functions here test for those methods, and otherwise show the address as
-// text.
+// This file implements the About dialog and opens external links. The host is the platform that runs the interface: a
+// browser or a desktop window. Not every host can open a page or locate the manual, so these functions check for the
+// optional methods and fall back to showing the URL.
 
-// paperAddress is the extended version of the Raft paper, to which all section numbers refer.
-const paperAddress = "https://raft.github.io/raft.pdf"
+// paperURL points to the extended version of the Raft paper, which all our section numbers refer to.
+const paperURL = "https://raft.github.io/raft.pdf"
 
 const aboutText = `Raft is a consensus algorithm. It keeps the copies of a service on several servers in agreement, so that the service works while a majority of them is up and connected.
 
@@ -23,45 +22,45 @@ raftarium is free software under the MIT licence.`
 
 var paperItem = widget.Item{Label: "Read the Raft paper", Intent: widget.OpenPaper{}}
 
-// BookItem is the link or menu entry that opens the book. Offer it only if [HasManual].
+// BookItem is the link or menu item that opens the book. Show it only if [HasManual] is true.
 var BookItem = widget.Item{Label: "Read the book", Intent: widget.OpenManual{Page: "book.html"}}
 
-// About is the dialog About.
+// About is the About dialog.
 var About = widget.Message{Title: "About raftarium", Text: aboutText, Prose: true, Remedy: paperItem}
 
-// browser is a host that can show a web page beside the program.
+// browser is a host that can open web pages.
 type browser interface {
 	Browse(address string) error
 }
 
-// browse reports whether the host has opened a web page.
-func browse(host any, address string) bool {
+// browse asks the host to open url, and reports whether it succeeded.
+func browse(host any, url string) bool {
 	b, ok := host.(browser)
-	return ok && b.Browse(address) == nil
+	return ok && b.Browse(url) == nil
 }
 
-// manualFolder returns the address of the manual's folder, or "" if the host has none.
-func manualFolder(host any) string {
+// manualURL returns the manual's base URL, or "" if the host doesn't know it.
+func manualURL(host any) string {
 	if h, ok := host.(interface{ Manual() string }); ok {
 		return h.Manual()
 	}
 	return ""
 }
 
-// HasManual reports whether the host knows the address of the manual.
-func HasManual(host any) bool { return manualFolder(host) != "" }
+// HasManual reports whether the host knows the manual's URL.
+func HasManual(host any) bool { return manualURL(host) != "" }
 
-// OpenPaper lets the host open the paper. If it cannot, the result is a message with the address.
+// OpenPaper asks the host to open the paper. It returns nil on success, or else a message showing the URL.
 func OpenPaper(host any) widget.Intent {
-	if browse(host, paperAddress) {
+	if browse(host, paperURL) {
 		return nil
 	}
-	return widget.Message{Title: "The Raft paper", Text: "No browser can be opened from here. The paper is at\n\n" + paperAddress}
+	return widget.Message{Title: "The Raft paper", Text: "No browser can be opened from here. The paper is at\n\n" + paperURL}
 }
 
-// OpenManual is like [OpenPaper], for a page of the manual such as "exercises.html".
+// OpenManual is like [OpenPaper], but opens a manual page such as "exercises.html".
 func OpenManual(host any, page string) widget.Intent {
-	if HasManual(host) && browse(host, manualFolder(host)+page) {
+	if HasManual(host) && browse(host, manualURL(host)+page) {
 		return nil
 	}
 	const hint = "The manual is part of the web site. If you have the complete raftarium, run \"raftarium web\", and open\n\n"

@@ -1,5 +1,5 @@
-// Package dialog has the small dialogs: About, the verdict, the lists of files, futures and keys, and
-// the prompts with one text field.
+// Package dialog implements the small dialogs: About, the verdict, the file, future and shortcut lists, and the
+// single-field prompts.
 //
-// Each larger dialog is a package in this folder. A dialog opens above the window, and knows no other one.
+// Each larger dialog has its own subpackage. Dialogs are drawn on top of the window and don't know about each other.
 package dialog

@@ -9,14 +9,14 @@ import (
 	"raftarium/viz/ui"
 )
 
-// The measures of the list of files, in points.
+// File list dimensions, in points.
 const (
 	filesWidth  = 560
 	filesRowGap = 4
 )
 
-// FileList is the dialog that lists the scenario files of a folder, for a platform without a file dialog
-// of its own. It has the contents of the folder at the time when the dialog opened.
+// FileList is a scenario file picker for platforms with no native file dialog. It lists the folder as it was when the
+// dialog opened.
 type FileList struct {
 	Folder string
 	Names  []string

@@ -11,17 +11,17 @@ import (
 	"raftarium/viz/ui"
 )
 
-// futuresHelp explains the term "future": one branch of a run's history. The user sees one future at a time.
+// futuresHelp explains futures, the branches of a run's history. The user sees one at a time.
 const futuresHelp = "An action in the past starts a new future and keeps the old one."
 
-// The measures of the list of futures, in points.
+// Future list dimensions, in points.
 const (
 	futuresWidth  = 560
 	futuresRowGap = 10
-	originIndent  = 11 // aligns the second line with the label of the button above it
+	originIndent  = 11 // aligns the second line with the button label above
 )
 
-// DrawFutures draws the list of the futures of a run, with buttons to enter, rename and delete them.
+// DrawFutures lists a run's futures, with buttons to switch to, rename and delete each one.
 func DrawFutures(c widget.Surface, d *widget.Dialog, run *travel.Run) {
 	count := len(run.Futures())
 	rowHeight := 2*c.ControlHeight() + futuresRowGap
@@ -33,8 +33,8 @@ func DrawFutures(c widget.Surface, d *widget.Dialog, run *travel.Run) {
 	d.List(c, r, "futures", "Futures", heights, func(i int, r draw.Rect) { drawFuture(c, r, run, i) })
 }
 
-// drawFuture draws the future with index i: a button with its name and, below that, the time at which it
-// parts from the current future, and the buttons Rename and Delete.
+// drawFuture draws the row for future i. The first line is a button with its name. The second shows when it diverges
+// from the current future, followed by the Rename and Delete buttons.
 func drawFuture(c widget.Surface, r draw.Rect, run *travel.Run, i int) {
 	f, number := run.Futures()[i], strconv.Itoa(i+1)
 	name, current := run.Name(f), f == run.Current()
@@ -42,7 +42,7 @@ func drawFuture(c widget.Surface, r draw.Rect, run *travel.Run, i int) {
 	if !current {
 		origin = "from " + names.Clock(run.Parting(f, run.Current()).At.Duration())
 	}
-	// Closing closes the dialog before its intent takes effect. The Value of a button is only for screen readers.
+	// A button's Value is only for screen readers.
 	switchTo := widget.Closing{Intent: widget.SwitchFuture{Future: f}}
 	enter := ui.Button{ID: c.On("switch/"+number, switchTo), Label: number + "  " + name, Value: origin, Selected: current}
 	c.Button(widget.CutTop(&r, c.ControlHeight()), enter)

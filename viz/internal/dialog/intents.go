@@ -2,11 +2,11 @@ package dialog
 
 import "raftarium/netsim/cluster/travel"
 
-// The intents of the small dialogs.
+// Intents produced by the small dialogs.
 type (
-	// OpenFile opens the file of this name in the folder of the [FileList].
+	// OpenFile opens the named file in the [FileList]'s folder.
 	OpenFile struct{ Name string }
-	// RenameFuture asks for the name of a future.
+	// RenameFuture prompts for a future's new name.
 	RenameFuture struct{ Future *travel.Future }
 	// DeleteFuture asks whether to delete a future.
 	DeleteFuture struct{ Future *travel.Future }

@@ -6,23 +6,22 @@ import (
 	"raftarium/viz/ui"
 )
 
-// The list of keys shows every command with its key, in groups with headings. It has two columns, and one
-// on a phone. The commands fill the first column and then the second. countRows predicts the height of that
-// layout, so a change of keyList.draw may need a change there too.
+// The shortcut list shows every command and its key, grouped under headings. It fills two columns in turn, or a single
+// column on a phone. countRows predicts the resulting height, so keep it in sync with keyList.draw.
 
-// The measures of the list of keys, in points.
+// Shortcut list dimensions, in points.
 const (
-	keysWidth     = 760
-	rowHeight     = 25 // the usual height, before scaling by c.Size
-	leastRow      = 20 // the height of a row in a low window; it is not scaled
-	columnGap     = 32
-	scrollbarRoom = 12
-	rowPadding    = 4
-	keyRoom       = 100 // the part of a row that its label leaves free
+	keysWidth       = 760
+	rowHeight       = 25 // before scaling by c.Size
+	minRowHeight    = 20 // for short windows; not scaled
+	columnGap       = 32
+	scrollbarGutter = 12
+	rowPadding      = 4
+	keyCapWidth     = 100 // reserved for the key, to the right of the label
 )
 
-// headingLine is the position of a heading's text, as a share of its row from the top.
-const headingLine = 0.6
+// headingOffset is a heading's vertical position, as a fraction of the row height.
+const headingOffset = 0.6
 
 // footnote follows the last command, and takes footnoteRows rows.
 const (
@@ -30,30 +29,29 @@ const (
 	footnoteRows = 2
 )
 
-// leastGroupRows is the room that a group needs at the end of the first column to begin there.
-const leastGroupRows = 3
+// minGroupRows is how many rows must be left in the first column for a group to start there.
+const minGroupRows = 3
 
-// keyList is the layout of the commands in one or two columns.
+// keyList lays out the commands in one or two columns.
 type keyList struct {
-	c         widget.Surface
-	commands  []widget.CommandInfo
-	columns   int
-	perColumn int // rows
-	rowHeight float32
+	c             widget.Surface
+	commands      []widget.CommandInfo
+	columns       int
+	rowsPerColumn int
+	rowHeight     float32
 }
 
-// DrawKeys draws the list of all commands with their keys. A press on a row performs its command. narrow
-// selects the layout of a phone.
+// DrawKeys draws the shortcut list. Clicking a row runs its command. narrow selects the phone layout.
 func DrawKeys(c widget.Surface, d *widget.Dialog, commands []widget.CommandInfo, narrow bool) {
 	l := keyList{c: c, commands: commands, columns: 2}
 	if narrow {
 		l.columns = 1
 	}
-	l.perColumn = l.countRows()
+	l.rowsPerColumn = l.countRows()
 	l.rowHeight = l.chooseRowHeight(d.Window.H)
 
-	// chooseRowHeight counts the same spare row.
-	height := float32(l.perColumn+1) * l.rowHeight
+	// Add a spare row, as chooseRowHeight does.
+	height := float32(l.rowsPerColumn+1) * l.rowHeight
 	r := c.Dialog(d.Window, "dialog", "All actions and their keys", keysWidth, height+widget.DialogChrome)
 	d.Content(c, r, height, func(top float32) { l.draw(r, top) })
 }
@@ -72,23 +70,22 @@ func (l *keyList) countRows() int {
 	return (total + l.columns - 1) / l.columns
 }
 
-// chooseRowHeight fits the rows into a low window, because closer rows are better than two columns that
-// scroll.
+// chooseRowHeight shrinks the rows to fit a short window, because tight rows are better than scrolling two columns.
 func (l *keyList) chooseRowHeight(window float32) float32 {
 	if l.c.Touch {
 		return ui.TouchLeast
 	}
-	fit := (window - widget.DialogChromeWithFoot) / float32(l.perColumn+1)
-	return min(max(fit, leastRow), l.c.Size(rowHeight))
+	fit := (window - widget.DialogChromeWithFoot) / float32(l.rowsPerColumn+1)
+	return min(max(fit, minRowHeight), l.c.Size(rowHeight))
 }
 
-// draw draws all rows in the width of r. top is the y of the first row, which scrolling moves above r.
+// draw draws all the rows across r, starting at y coordinate top, which is above r if the list is scrolled.
 func (l *keyList) draw(r draw.Rect, top float32) {
 	c := l.c
-	width := (r.W - scrollbarRoom - float32(l.columns-1)*columnGap) / float32(l.columns)
+	width := (r.W - scrollbarGutter - float32(l.columns-1)*columnGap) / float32(l.columns)
 	row := draw.Rect{X: r.X, Y: top, W: width, H: l.rowHeight}
 	used := 0   // rows in this column
-	group := "" // of the last heading in this column
+	group := "" // the last heading in this column
 	for i := range l.commands {
 		command := &l.commands[i]
 		hasNextColumn := l.columns > 1 && row.X == r.X
@@ -100,7 +97,7 @@ func (l *keyList) draw(r draw.Rect, top float32) {
 		}
 		if command.Group != group {
 			group = command.Group
-			at := draw.Point{X: row.X, Y: row.Y + row.H*headingLine}
+			at := draw.Point{X: row.X, Y: row.Y + row.H*headingOffset}
 			c.Text(at, group, draw.SansBold, ui.SizeBody, draw.Left, width, c.Theme.Accent)
 			row.Y += row.H
 			used++
@@ -114,15 +111,15 @@ func (l *keyList) draw(r draw.Rect, top float32) {
 	c.Paragraph(below, footnote, draw.Sans, ui.SizeSmall, c.Theme.Dim)
 }
 
-// isFull reports whether a column with some used rows has no room for the next command.
+// isFull reports whether the next command needs a new column, given how many rows are used.
 func (l *keyList) isFull(used int, startsGroup bool) bool {
 	if startsGroup {
-		return used+leastGroupRows > l.perColumn
+		return used+minGroupRows > l.rowsPerColumn
 	}
-	return used >= l.perColumn
+	return used >= l.rowsPerColumn
 }
 
-// drawCommand draws the row of a command. A press closes the dialog and performs the command.
+// drawCommand draws one command's row. Clicking it closes the dialog and runs the command.
 func drawCommand(c widget.Surface, r draw.Rect, command *widget.CommandInfo) {
 	const radius = 4
 	id := c.On("do/"+command.ID, widget.Closing{Intent: widget.Command(command.ID)})
@@ -133,6 +130,6 @@ func drawCommand(c widget.Surface, r draw.Rect, command *widget.CommandInfo) {
 	}
 
 	middle := r.Y + r.H/2
-	c.Text(draw.Point{X: r.X + rowPadding, Y: middle}, command.Label, draw.Sans, ui.SizeBody, draw.Left, r.W-keyRoom, c.Theme.Text)
+	c.Text(draw.Point{X: r.X + rowPadding, Y: middle}, command.Label, draw.Sans, ui.SizeBody, draw.Left, r.W-keyCapWidth, c.Theme.Text)
 	c.KeyCap(draw.Point{X: r.X + r.W - rowPadding, Y: middle}, widget.KeyCap(command.Key))
 }

@@ -9,30 +9,29 @@ import (
 	"raftarium/viz/ui"
 )
 
-// FieldID is the node of the text field of a dialog.
+// FieldID is the node ID of a dialog's text field.
 const FieldID = "field"
 
 // Prompt is a dialog with one text field.
 type Prompt struct {
 	Title, Help string
-	OK          string                     // the label of the button that submits the text
-	hints       func(text string) []string // lines below the field; may be nil
+	OK          string                     // label for the submit button
+	hints       func(text string) []string // returns lines to show below the field; may be nil
 }
 
-// The measures of a prompt, in points.
+// Prompt dimensions, in points.
 const (
 	promptWidth = 520
 	hintsHeight = 56 // three lines
 )
 
-// The vertical positions of the dialog, from 0 at the top to 1 at the bottom.
+// Vertical positions for the dialog, from 0 (top) to 1 (bottom).
 const (
 	centered      = 0.5
-	aboveKeyboard = 0.1 // a phone's keyboard covers the lower part
+	aboveKeyboard = 0.1 // clear of a phone's on-screen keyboard
 )
 
-// Draw draws the dialog. If unfocused is set, because no node has the focus, Draw gives the focus to the
-// field.
+// Draw draws the dialog. Set unfocused if no node has focus, and Draw will focus the text field.
 func (p *Prompt) Draw(c widget.Surface, d *widget.Dialog, field *widget.Field, unfocused bool) {
 	width := d.Width(promptWidth)
 	helpHeight := c.ParagraphHeight(width-widget.DialogPadding, p.Help, draw.Sans, ui.SizeBody)
@@ -41,7 +40,7 @@ func (p *Prompt) Draw(c widget.Surface, d *widget.Dialog, field *widget.Field, u
 	if c.Touch {
 		position = aboveKeyboard
 	}
-	// The two controls are the field and the button. DialogChromeWithFoot is the room for the title and the margins.
+	// The two controls are the field and the button.
 	height := helpHeight + feedbackHeight + 2*c.ControlHeight() + widget.DialogChromeWithFoot
 	r := c.DialogAt(d.Window, position, "dialog", p.Title, width, height)
 	c.Paragraph(r, p.Help, draw.Sans, ui.SizeBody, c.Theme.Dim)
@@ -64,7 +63,7 @@ func (p *Prompt) Draw(c widget.Surface, d *widget.Dialog, field *widget.Field, u
 	c.SubmitButton(widget.CutBottom(&r, c.ControlHeight()), p.OK)
 }
 
-// feedbackHeight returns the room below the field, for its error or its hints.
+// feedbackHeight returns the height to reserve below the field for an error or hints.
 func (p *Prompt) feedbackHeight(c widget.Surface, width float32, field *widget.Field) (height float32) {
 	if field.Error != "" {
 		height = c.ParagraphHeight(width, field.Error, draw.Sans, ui.SizeBody) + widget.ParagraphGap
@@ -92,9 +91,8 @@ func drawHints(c widget.Surface, r draw.Rect, lines []string) {
 	}
 }
 
-// IsButton reports whether a node is a button of the open dialog, and not its field. It is false for a node
-// behind the dialog, such as the control that has opened it. The nodes of a dialog are those after its own
-// in the tree.
+// IsButton reports whether id is one of the open dialog's buttons. It's false for the text field and for nodes behind
+// the dialog, such as the control that opened it. Every node after the dialog's own in the tree belongs to the dialog.
 func IsButton(tree *ui.Tree, id string) bool {
 	dialog := slices.IndexFunc(tree.Nodes, func(n ui.Node) bool { return n.Role == ui.RoleDialog })
 	node := slices.IndexFunc(tree.Nodes, func(n ui.Node) bool { return n.ID == id })

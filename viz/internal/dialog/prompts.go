@@ -6,7 +6,7 @@ import (
 	"raftarium/netsim/cluster/script"
 )
 
-// The prompts.
+// The predefined prompts.
 var (
 	SeedPrompt = Prompt{
 		Title: "Seed",
@@ -17,7 +17,7 @@ var (
 		Title: "Type an action",
 		Help:  "As in a scenario file: crash leader, partition s1 s2 | s3 s4 s5, latency s1 s2 80ms.",
 		OK:    "Do it",
-		hints: usages,
+		hints: actionHints,
 	}
 	TimePrompt = Prompt{
 		Title: "Go to a time",
@@ -31,9 +31,9 @@ var (
 	}
 )
 
-// usages returns the hints below a typed action: the syntax of each verb that fits its first word. While
-// that word is unfinished, all verbs that begin with it fit. If only one verb fits, its help follows.
-func usages(line string) (lines []string) {
+// actionHints returns the syntax of each verb that matches the first word of line. While that word is still being
+// typed, it matches as a prefix. If just one verb matches, its help text is included.
+func actionHints(line string) (lines []string) {
 	word, _, isWhole := strings.Cut(strings.ToLower(strings.TrimLeft(line, " ")), " ")
 	if word == "" {
 		return nil

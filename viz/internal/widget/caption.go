@@ -5,23 +5,23 @@ import (
 	"raftarium/viz/ui"
 )
 
-// Caption is the text above the stage.
+// Caption is the text above the cluster view.
 type Caption struct {
-	Title string // stands in for an empty Lead
+	Title string // used if Lead is empty
 	// Lead is a short line above the text, such as the verdict on a prediction.
 	Lead string
 	Tone Tone
 	Text string
-	// More has further paragraphs: the reply to a choice, or hints.
+	// More holds extra paragraphs, such as hints or feedback on a choice.
 	More    []string
 	Replies bool // the caption answers a question, so More comes before Text
-	Stale   bool // the text describes an earlier instant
+	Stale   bool // the text describes an earlier point in the run
 }
 
-// Tone is the meaning of a caption's lead.
+// Tone determines the colour of a caption's lead.
 type Tone uint8
 
-// The tones, from harmless to grave.
+// The tones, in order of increasing severity.
 const (
 	Neutral Tone = iota
 	Right
@@ -29,7 +29,7 @@ const (
 	Violated
 )
 
-// Color returns the colour of the tone in a theme.
+// Color returns the tone's colour in the given theme.
 func (t Tone) Color(th *ui.Theme) draw.Color {
 	return [...]draw.Color{Neutral: th.Accent, Right: th.OK, Wrong: th.Warning, Violated: th.Danger}[t]
 }

@@ -8,26 +8,25 @@ import (
 	"raftarium/viz/ui"
 )
 
-// CommandInfo describes a command of the shell. A press on the node of its button performs it, without
-// a binding.
+// CommandInfo describes a shell command. Clicking the command's button runs it, so the button needs no binding.
 type CommandInfo struct {
 	ID    string
 	Label string
-	Key   string // the key's name; "" for none
-	Group string // heading in the list of keys
-	Node  string // the ID of its button
+	Key   string // name of the shortcut key, or ""
+	Group string // heading in the shortcut list
+	Node  string // node ID of the command's button
 }
 
-// TimeGroup is the group of the commands that move the playhead.
+// TimeGroup is the group of commands that move the playhead.
 const TimeGroup = "Time"
 
-// Commands are the commands that are useful on this platform and for this code.
+// Commands lists the commands that apply to the current platform and Raft implementation.
 type Commands struct {
-	All      []CommandInfo // in the order of the list of keys
-	HideKeys bool          // buttons have no key, as on a phone
+	All      []CommandInfo // in shortcut list order
+	HideKeys bool          // don't show shortcuts on buttons, as on a phone
 }
 
-// Find returns the command with an ID, or nil.
+// Find returns the command with the given ID, or nil.
 func (l *Commands) Find(id string) *CommandInfo {
 	for i := range l.All {
 		if l.All[i].ID == id {
@@ -37,7 +36,7 @@ func (l *Commands) Find(id string) *CommandInfo {
 	return nil
 }
 
-// ByKey returns the command of a key, or nil.
+// ByKey returns the command bound to key, or nil.
 func (l *Commands) ByKey(key string) *CommandInfo {
 	for i := range l.All {
 		if l.All[i].Key == key {
@@ -47,7 +46,7 @@ func (l *Commands) ByKey(key string) *CommandInfo {
 	return nil
 }
 
-// Button returns the button of a command. If label is "", the button has the command's label.
+// Button returns the button for command id, which must exist. label defaults to the command's own label.
 func (l *Commands) Button(id, label string) ui.Button {
 	command := l.Find(id)
 	b := ui.Button{ID: command.Node, Label: cmp.Or(label, command.Label)}
@@ -57,7 +56,7 @@ func (l *Commands) Button(id, label string) ui.Button {
 	return b
 }
 
-// IconButton returns the button of a command with an icon in place of the label.
+// IconButton is like Button, but shows an icon instead of a label.
 func (l *Commands) IconButton(id string, icon draw.Icon) ui.Button {
 	b := l.Button(id, "")
 	b.Icon = icon
@@ -66,7 +65,7 @@ func (l *Commands) IconButton(id string, icon draw.Icon) ui.Button {
 	return b
 }
 
-// KeyName returns the name of a key in the table of commands.
+// KeyName returns k's name as it appears in [CommandInfo.Key].
 func KeyName(k ui.Key) string {
 	if k.Shift && (strings.HasPrefix(k.Name, "Arrow") || k.Name == "Home") {
 		return "Shift+" + k.Name
@@ -74,11 +73,11 @@ func KeyName(k ui.Key) string {
 	return k.Name
 }
 
-// keyCaps has the texts of the keys whose names are too long for a button.
+// keyCaps abbreviates key names that are too long for a button.
 var keyCaps = map[string]string{
 	"ArrowLeft": "←", "ArrowUp": "↑", "ArrowRight": "→", "ArrowDown": "↓",
 	"Shift+ArrowLeft": "Shift ←", "Shift+ArrowRight": "Shift →", "Shift+Home": "Shift Home", "Escape": "Esc",
 }
 
-// KeyCap returns the text for a key on a button.
+// KeyCap returns the label that a button shows for key.
 func KeyCap(key string) string { return cmp.Or(keyCaps[key], key) }

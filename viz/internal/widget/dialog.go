@@ -5,59 +5,60 @@ import (
 	"raftarium/viz/ui"
 )
 
-// Dialog is the place and the scroll position of the open dialog. All dialogs share one.
+// Dialog holds the open dialog's bounds and scroll position. All dialogs share a single instance.
 type Dialog struct {
 	Window draw.Rect // the whole window, which the dialog covers
-	Top    float32   // the scroll position
+	Top    float32   // scroll position
 }
 
-// The measures of a dialog, in points.
+// Dialog dimensions, in points.
 const (
-	// DialogPadding is the part of a dialog's width that its contents do not get.
+	// DialogPadding is a dialog's total horizontal padding.
 	DialogPadding = 36
-	// DialogChrome is the height that a dialog needs beside its contents, for its title and margins.
+	// DialogChrome is the height taken up by a dialog's title and margins.
 	DialogChrome = 90
-	// DialogChromeWithFoot is DialogChrome with the space above a row of buttons.
+	// DialogChromeWithFoot is DialogChrome plus the gap above a row of footer buttons.
 	DialogChromeWithFoot = 110
 	// ParagraphGap is the space below a dialog's introduction.
 	ParagraphGap = 8
 
-	dialogMargins     = 16 // between a dialog and both sides of the window
-	tallDialogMargins = 40 // above and below a dialog with a long list
+	dialogMargins     = 16 // left and right margins combined
+	tallDialogMargins = 40 // top and bottom margins combined, for long lists
 )
 
-// Width limits the wanted width of a dialog to the window, less its margins.
+// Width clamps want to the window's width, minus margins.
 func (d *Dialog) Width(want float32) float32 { return min(want, d.Window.W-dialogMargins) }
 
-// ListHeight limits the wanted height of a dialog with a long list to the window, less its margins.
+// ListHeight clamps want to the window's height, minus margins. It's meant for dialogs with long lists.
 func (d *Dialog) ListHeight(want float32) float32 { return min(want, d.Window.H-tallDialogMargins) }
 
-// Scroll implements [Scroller]. Content and List limit the position when they next draw.
+// Scroll implements [Scroller]. The next call to Content or List clamps the position.
 func (d *Dialog) Scroll(by draw.Point) { d.Top += by.Y }
 
-// Content draws content of a height in a scrollable area. body receives the top of the content.
+// Content draws a scrollable area in r for content of the given height. body draws the content, starting at y
+// coordinate top.
 func (d *Dialog) Content(c Surface, r draw.Rect, height float32, body func(top float32)) {
 	const gapBelow = 10 // between the content and the dialog's buttons
 	r.H = max(r.H-gapBelow, 0)
-	most := c.ScrollContent(r, height, d.Top, body)
-	d.Top = min(max(d.Top, 0), most)
+	maxScroll := c.ScrollContent(r, height, d.Top, body)
+	d.Top = min(max(d.Top, 0), maxScroll)
 }
 
-// List draws rows of the given heights in a scrollable area. It calls row for the visible ones.
+// List draws rows of the given heights in a scrollable area. It calls row for each visible row.
 func (d *Dialog) List(c Surface, r draw.Rect, id, label string, heights []float32, row func(i int, r draw.Rect)) {
-	most := c.Scroll(r, ui.ScrollArea{ID: id, Label: label, Offset: d.Top, Heights: heights}, row)
-	d.Top = min(max(d.Top, 0), most)
+	maxScroll := c.Scroll(r, ui.ScrollArea{ID: id, Label: label, Offset: d.Top, Heights: heights}, row)
+	d.Top = min(max(d.Top, 0), maxScroll)
 }
 
-// SubmitButton draws the button that ends a dialog, at the right of its foot.
-func (c Surface) SubmitButton(foot draw.Rect, label string) {
+// SubmitButton draws a dialog's main button at the right end of its footer.
+func (c Surface) SubmitButton(footer draw.Rect, label string) {
 	b := ui.Button{ID: c.On("dialog/ok", Submit{}), Label: label, Kind: ui.Primary, Centered: true}
-	const leastWidth = 96
-	w := max(c.ButtonWidth(b), leastWidth)
-	c.Button(draw.Rect{X: foot.X + foot.W - w, Y: foot.Y, W: w, H: foot.H}, b)
+	const minWidth = 96
+	w := max(c.ButtonWidth(b), minWidth)
+	c.Button(draw.Rect{X: footer.X + footer.W - w, Y: footer.Y, W: w, H: footer.H}, b)
 }
 
-// Row is a row of a list whose rows differ in kind.
+// Row is a list row that draws itself, so that one list can mix different kinds of rows.
 type Row struct {
 	Height float32
 	Draw   func(r draw.Rect)

@@ -10,27 +10,26 @@ import (
 	"raftarium/viz/ui"
 )
 
-// A Field edits one line of text. All positions are in bytes, but the caret moves by the characters that a reader
-// sees, so Backspace deletes a flag or an accented letter as a whole. The caret is stored as a distance from the
-// end of the text, so a Field with only Text set has its caret at the end.
-
-// FieldBytes is the size limit of the text in a [Field].
+// FieldBytes is the maximum length of a [Field]'s text.
 const FieldBytes = 400
 
-// Field is the state of a text field. A change of the text clears the error and the selection.
+// Field holds the state of a single-line text field. Editing the text clears the error and the selection.
+//
+// Positions are byte offsets, but the caret moves by grapheme cluster, so Backspace deletes a whole flag or accented
+// letter. The caret is stored relative to the end of the text, which is where it starts if only Text is set.
 type Field struct {
 	Text  string
-	Error string // the error of the last submission
-	// Selected reports that the whole text is selected, so that typing replaces it.
-	Selected bool
-	after    int // bytes of Text after the caret
-	extent   int // bytes from the caret to the other end of a selected part; negative to the left
+	Error string // why the last submission failed
+	// Selected is true if the whole text is selected, so that typing replaces it.
+	Selected   bool
+	afterCaret int // bytes of Text after the caret
+	extent     int // byte offset from the caret to the selection's anchor; may be negative
 }
 
-// Caret returns the position of the caret, in bytes from the start of the text.
-func (f *Field) Caret() int { return max(len(f.Text)-f.after, 0) }
+// Caret returns the caret's byte offset in Text.
+func (f *Field) Caret() int { return max(len(f.Text)-f.afterCaret, 0) }
 
-// View returns the widget of the field, without a label.
+// View returns an unlabelled widget that displays the field.
 func (f *Field) View(id string) ui.TextField {
 	return ui.TextField{ID: id, Text: f.Text, Caret: f.Caret(), Error: f.Error, Selected: f.Selected, Extent: f.extent}
 }
@@ -38,34 +37,34 @@ func (f *Field) View(id string) ui.TextField {
 // SelectAll selects the whole text.
 func (f *Field) SelectAll() {
 	f.Selected = f.Text != ""
-	f.after = 0
+	f.afterCaret = 0
 	f.extent = 0
 }
 
-// Set replaces the text with the parts before and after the caret. It drops control characters, and
-// the end of a text that exceeds [FieldBytes].
+// Set replaces the text with before+after and puts the caret between them. It strips control characters and truncates
+// the text to [FieldBytes].
 func (f *Field) Set(before, after string) {
-	before = typable(before, FieldBytes)
-	after = typable(after, FieldBytes-len(before))
+	before = sanitize(before, FieldBytes)
+	after = sanitize(after, FieldBytes-len(before))
 	if before+after != f.Text {
 		f.Text = before + after
 		f.Error = ""
 	}
-	f.after = len(after)
+	f.afterCaret = len(after)
 	f.Selected = false
 	f.extent = 0
 }
 
-// Insert puts a text at the caret, or in the place of the selection.
+// Insert inserts text at the caret, replacing any selection.
 func (f *Field) Insert(text string) {
 	before, after := f.unselected()
-	text = typable(text, FieldBytes-len(before)-len(after))
+	text = sanitize(text, FieldBytes-len(before)-len(after))
 	if text != "" {
 		f.Set(before+text, after)
 	}
 }
 
-// Key applies a key that deletes text or moves the caret. Other keys have no effect.
+// Key handles the keys that delete text or move the caret, and ignores all others.
 func (f *Field) Key(name string) {
 	from, to := f.selection()
 	switch {
@@ -84,7 +83,7 @@ func (f *Field) Key(name string) {
 	}
 }
 
-// ShiftKey applies a key that is pressed with Shift. A move of the caret then changes the selection.
+// ShiftKey is like Key with Shift held down, so moving the caret adjusts the selection.
 func (f *Field) ShiftKey(name string) {
 	if !movesCaret(name) {
 		f.Key(name)
@@ -99,7 +98,7 @@ func movesCaret(key string) bool {
 	return key == "Home" || key == "End" || key == "ArrowLeft" || key == "ArrowRight"
 }
 
-// destination returns the position to which a key moves the caret.
+// destination returns the offset that key would move the caret to.
 func (f *Field) destination(key string) int {
 	switch key {
 	case "Home":
@@ -114,9 +113,8 @@ func (f *Field) destination(key string) int {
 	return len(f.Text)
 }
 
-// boundariesAround returns the nearest boundaries of grapheme clusters before and after a position, or
-// else the ends of the text. A cluster is one character for a reader, such as a flag or a letter with
-// its accents. All positions are in bytes.
+// boundariesAround returns the nearest grapheme cluster boundaries on either side of byte offset at, stopping at the
+// ends of the text. A cluster is what a reader sees as one character, such as a flag or an accented letter.
 func boundariesAround(text string, at int) (before, after int) {
 	for after < len(text) && after <= at {
 		if after < at {
@@ -127,8 +125,8 @@ func boundariesAround(text string, at int) (before, after int) {
 	return before, after
 }
 
-// firstClusterSize returns the size of the first grapheme cluster of a text, in bytes. The segmenter's
-// later clusters are unreliable: it splits an emoji with joiners that directly follows another emoji.
+// firstClusterSize returns the length in bytes of text's first grapheme cluster. The segmenter can't be trusted beyond
+// that, because it splits a joined emoji that directly follows another emoji.
 func firstClusterSize(text string) int {
 	var s segmenter.Segmenter
 	s.Init([]rune(text))
@@ -139,7 +137,7 @@ func firstClusterSize(text string) int {
 
 func (f *Field) moveCaret(to int) { f.Set(f.Text[:to], f.Text[to:]) }
 
-// anchor returns the end of the selection that is not the caret. Without a selection, it is the caret.
+// anchor returns the end of the selection opposite the caret, or the caret if nothing is selected.
 func (f *Field) anchor() int {
 	if f.Selected {
 		return 0
@@ -147,7 +145,7 @@ func (f *Field) anchor() int {
 	return min(max(f.Caret()+f.extent, 0), len(f.Text))
 }
 
-// selection returns the limits of the selection in bytes. Without one, both are the caret.
+// selection returns the selected byte range, or an empty range at the caret.
 func (f *Field) selection() (from, to int) {
 	if f.Selected {
 		return 0, len(f.Text)
@@ -155,17 +153,17 @@ func (f *Field) selection() (from, to int) {
 	return min(f.Caret(), f.anchor()), max(f.Caret(), f.anchor())
 }
 
-// unselected returns the text before and after the caret, without the selection.
+// unselected returns the text on either side of the selection or caret.
 func (f *Field) unselected() (before, after string) {
 	from, to := f.selection()
 	return f.Text[:from], f.Text[to:]
 }
 
-// typable returns the characters of a text that a field accepts, up to a limit in bytes.
-func typable(text string, limit int) string {
+// sanitize strips the characters that a field doesn't accept, and truncates the result to limit bytes.
+func sanitize(text string, limit int) string {
 	var b strings.Builder
 	for _, r := range text {
-		if !unicode.IsGraphic(r) && !combines(r) {
+		if !unicode.IsGraphic(r) && !isJoinerOrTag(r) {
 			continue
 		}
 		if b.Len()+utf8.RuneLen(r) > limit {
@@ -176,9 +174,9 @@ func typable(text string, limit int) string {
 	return b.String()
 }
 
-// combines reports whether an invisible character is a part of a combined one. Some scripts and emoji
-// need joiners, and tags spell the region of a flag such as Scotland's.
-func combines(r rune) bool {
+// isJoinerOrTag reports whether r is an invisible part of a composite character. Some scripts and emoji need joiners,
+// and tags spell out the region in flags such as Scotland's.
+func isJoinerOrTag(r rune) bool {
 	const firstTag, lastTag = '\U000E0020', '\U000E007F'
 	isTag := r >= firstTag && r <= lastTag
 	return unicode.Is(unicode.Join_Control, r) || isTag

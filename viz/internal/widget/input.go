@@ -5,31 +5,30 @@ import (
 	"raftarium/viz/ui"
 )
 
-// A panel gets input by implementing the small interfaces of this file. The shell looks for the panel under the
-// pointer or the focus, and calls the methods that it has. Clicks need none of them, because [Surface.On] binds
-// those.
+// A panel opts in to input by implementing the interfaces in this file. The shell finds the panel that is under the
+// pointer or has focus, and calls whichever methods it implements. Plain clicks go through [Surface.On] instead.
 
-// Input is the input of one tick.
+// Input holds the user's input for one tick.
 type Input struct {
 	*ui.Input
 	Shift bool // the Shift key is held
 }
 
-// Scroller is a panel that the wheel, a drag and the arrow keys scroll.
+// Scroller is a panel that scrolls with the wheel, a drag or the arrow keys.
 type Scroller interface {
-	// Scroll moves the contents by a distance in points, positive down and to the right.
+	// Scroll scrolls by the given number of points. Positive is down and to the right.
 	Scroll(by draw.Point)
 }
 
-// Fitter is a Scroller that knows whether it has room for all its contents.
+// Fitter is a Scroller that knows whether its contents fit.
 type Fitter interface {
-	// Fits reports whether the last layout left nothing above or below the panel's area.
+	// Fits reports whether the contents fit vertically in the last layout pass.
 	Fits() bool
 }
 
-// Wheeler is a panel that gives the wheel another meaning.
+// Wheeler is a panel that handles the mouse wheel itself.
 type Wheeler interface {
-	// Wheel handles a turn of the wheel. It may return nil.
+	// Wheel handles wheel input. It may return nil.
 	Wheel(in Input) Intent
 }
 
@@ -39,25 +38,25 @@ type Grabber interface {
 	Grab(in Input, n *ui.Node) Gesture
 }
 
-// KeyHandler is a panel whose nodes give keys another meaning.
+// KeyHandler is a panel that handles keys for its own nodes.
 type KeyHandler interface {
-	// Key returns the intent of a key while n has the focus, or nil if the key has no meaning for n.
+	// Key returns the intent for pressing k while n has focus, or nil if n doesn't use that key.
 	Key(n *ui.Node, k ui.Key) Intent
 }
 
-// Gesture is a press in progress. The zero Gesture has no effect.
+// Gesture handles a press or drag in progress. The zero value does nothing.
 type Gesture struct {
-	// Move receives each tick of a drag, including the release. It may return nil.
+	// Move is called on each tick of a drag, including the release. It may return nil.
 	Move func(in Input) Intent
-	// Holds sends every tick of the press to Move. The press is then no click and opens no menu.
+	// Holds makes Move run on every tick of the press, which then can't count as a click or open a menu.
 	Holds bool
 	// End runs when the press ends or is cancelled. It may be nil.
 	End func()
-	// First is applied when the press starts, and Last when it ends or is cancelled. Both may be nil.
+	// First is applied when the press starts, and Last when it ends or is cancelled. Either may be nil.
 	First, Last Intent
 }
 
-// Scrolling returns the gesture that drags the contents of a panel up and down.
+// Scrolling returns a gesture that scrolls p vertically as the pointer is dragged.
 func Scrolling(p Scroller, from draw.Point) Gesture {
 	return Gesture{Move: func(in Input) Intent {
 		p.Scroll(draw.Point{Y: from.Y - in.Pointer.Y})
@@ -66,7 +65,7 @@ func Scrolling(p Scroller, from draw.Point) Gesture {
 	}}
 }
 
-// KeyIntent returns the intent of a key for the focused node n of a panel, or nil.
+// KeyIntent passes k and the focused node n to panel if it's a [KeyHandler]. Otherwise it returns nil.
 func KeyIntent(panel any, n *ui.Node, k ui.Key) Intent {
 	if p, ok := panel.(KeyHandler); ok {
 		return p.Key(n, k)
@@ -74,14 +73,14 @@ func KeyIntent(panel any, n *ui.Node, k ui.Key) Intent {
 	return nil
 }
 
-// pageRows is the number of rows by which PageUp and PageDown scroll.
+// pageRows is how many rows PageUp and PageDown scroll.
 const pageRows = 6
 
-// keyRows has the rows by which each key scrolls down.
+// keyRows maps each scroll key to a distance in rows.
 var keyRows = map[string]float32{"ArrowUp": -1, "ArrowDown": 1, "PageUp": -pageRows, "PageDown": pageRows}
 
-// ScrollByKey scrolls a panel that has the focus as a whole, on the node n. It reports whether the key
-// scrolls.
+// ScrollByKey scrolls panel if k is a scroll key and the focused node n is the panel as a whole. It reports whether it
+// handled k.
 func ScrollByKey(panel any, n *ui.Node, k ui.Key) bool {
 	p, scrolls := panel.(Scroller)
 	rows := keyRows[k.Name]
@@ -93,28 +92,26 @@ func ScrollByKey(panel any, n *ui.Node, k ui.Key) bool {
 	return true
 }
 
-// IsControl reports whether a node is a button or another control. Each role but an image and a status counts as one. n
-// may be nil.
+// IsControl reports whether n is a control, meaning anything but an image or a status. n may be nil.
 func IsControl(n *ui.Node) bool { return n != nil && n.Role != ui.RoleImage && n.Role != ui.RoleStatus }
 
-// Distance returns the sum of the horizontal and the vertical distance of two points.
-// For the straight distance, use plane.Distance.
+// Distance returns the Manhattan distance between a and b. For Euclidean distance, use plane.Distance.
 func Distance(a, b draw.Point) float32 {
 	dx, dy := a.X-b.X, a.Y-b.Y
 	return max(dx, -dx) + max(dy, -dy)
 }
 
-// ScrollRow is the distance that scrolls a list by one row, in points.
+// ScrollRow is the scroll distance for one list row, in points.
 const ScrollRow = 24
 
-// ScrollEnd is a scroll position beyond all contents.
+// ScrollEnd is a scroll position past the end of any content.
 const ScrollEnd = 1e6
 
-// RowCounter converts scrolled distances to whole rows. It keeps the remainder, because a touchpad
-// scrolls by less than a row at a time.
+// RowCounter converts scroll distances to whole rows. It carries the remainder over, because a touchpad scrolls less
+// than a row at a time.
 type RowCounter float32
 
-// Add adds a distance, and returns the number of rows of a height that are now complete.
+// Add accumulates a scroll distance and returns how many whole rows of the given height to scroll.
 func (c *RowCounter) Add(by, height float32) int {
 	*c += RowCounter(by / height)
 	rows := int(*c)

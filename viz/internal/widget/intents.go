@@ -7,27 +7,27 @@ import (
 	"raftarium/netsim/cluster/travel"
 )
 
-// Intent is a request of the user. It is nil for no request, or one of these:
+// Intent describes something that the user wants done. It is either nil, for nothing, or one of these:
 //
-//   - a value of a type from the file intents.go of this package or of a panel
+//   - a value of a type declared in intents.go, here or in a panel's package
 //   - a [Message]
 //   - a script.Action, which the shell performs
-//   - a func(), with which a panel changes its own state
+//   - a func() that updates the panel's own state
 //
-// The shell may also hand one of its own intents to a panel, in an [Item].
+// The shell can also pass its own intents to a panel, in an [Item].
 type Intent = any
 
-// The intents that several panels share.
+// Intents shared by several panels.
 type (
-	// Say shows a sentence, such as the reason why an action is impossible now.
+	// Say shows a short message, such as why an action isn't possible right now.
 	Say struct{ Text string }
-	// Actions performs several actions, which Undo takes back together.
+	// Actions performs several actions as a single undo step.
 	Actions []script.Action
 	// Command performs the command with this ID.
 	Command string
 	// ShowExplanation opens an explanation. The zero value closes it.
 	ShowExplanation struct{ About story.Subject }
-	// Visit goes to an event, or to a time if Event is 0.
+	// Visit jumps to Event, or to time At if Event is 0.
 	Visit struct {
 		Event netsim.EventID
 		At    netsim.Time
@@ -36,16 +36,16 @@ type (
 	Scrub netsim.Time
 	// SwitchFuture makes a future the current one.
 	SwitchFuture struct{ Future *travel.Future }
-	// OpenManual opens a page of the manual, such as "exercises.html", or else says where it is.
+	// OpenManual opens a manual page such as "exercises.html", or tells the user where to find it.
 	OpenManual struct{ Page string }
-	// OpenPaper opens the Raft paper, or else shows its address.
+	// OpenPaper opens the Raft paper or, failing that, shows its URL.
 	OpenPaper struct{}
-	// OpenFilter opens the dialog of the filter that the event log and the charts share.
+	// OpenFilter opens the filter dialog for the event log and the charts.
 	OpenFilter struct{}
 	// CloseDialog closes the open dialog.
 	CloseDialog struct{}
-	// Closing closes the open dialog, and then applies an intent.
+	// Closing closes the open dialog, then applies Intent.
 	Closing struct{ Intent Intent }
-	// Submit submits the text field of the open dialog, if there is one, and closes the dialog.
+	// Submit submits the open dialog's text field, if any, and closes the dialog.
 	Submit struct{}
 )

@@ -6,19 +6,19 @@ import (
 	"raftarium/viz/ui"
 )
 
-// Panels lay themselves out by cutting strips from a rectangle. Each Cut function shrinks the rectangle that it
-// gets, and returns the strip. A strip is never larger than the room that is left.
+// Panels lay themselves out by cutting strips off a rectangle. Each Cut function shrinks the rectangle in place and
+// returns the strip, clamped to the remaining space.
 
-// Gap is the space between two buttons of a row, in points.
+// Gap is the space between adjacent buttons, in points.
 const Gap = 6
 
-// BarRow is the height of a row of the bar at the bottom, in points. A phone has two.
+// BarRow is the height of one row in the bottom bar, in points. Phones have two rows.
 const BarRow = 48
 
-// BarType is the scale of the texts in the bars of a wide window.
+// BarTextScale scales the text in the bars when the window is wide.
 const BarType = 15.0 / ui.SizeBody
 
-// The functions that cut are not inlined: their hundreds of copies would make the page larger.
+// The Cut functions have hundreds of call sites, so inlining them would bloat the web build.
 
 // CutTop cuts a strip of height h from the top of r and returns it.
 //
@@ -44,7 +44,7 @@ func CutBottom(r *draw.Rect, h float32) draw.Rect {
 //go:noinline
 func CutLeft(r *draw.Rect, w float32) draw.Rect { return plane.CutLeft(r, max(w, 0)) }
 
-// CutLeftWithGap is like CutLeft, but also removes the Gap before the next item of a row.
+// CutLeftWithGap is like CutLeft, but also removes the Gap before the next item in a row.
 func CutLeftWithGap(r *draw.Rect, w float32) draw.Rect {
 	item := CutLeft(r, w)
 	CutLeft(r, Gap)
@@ -60,7 +60,7 @@ func CutRight(r *draw.Rect, w float32) draw.Rect {
 	return draw.Rect{X: r.X + r.W, Y: r.Y, W: w, H: r.H}
 }
 
-// MiddleRow returns a row of height h in the middle of r, with a margin at both ends.
+// MiddleRow returns a row of height h, centred vertically in r and inset by margin at both ends.
 func MiddleRow(r draw.Rect, h, margin float32) draw.Rect {
 	return draw.Rect{X: r.X + margin, Y: r.Y + (r.H-h)/2, W: r.W - 2*margin, H: h}
 }

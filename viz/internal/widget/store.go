@@ -1,6 +1,6 @@
 package widget
 
-// Store keeps the values of a panel beyond the end of the program.
+// Store is a key-value store that persists after the program exits.
 type Store interface {
 	// Load returns the value stored under key, or "" if there is none.
 	Load(key string) string

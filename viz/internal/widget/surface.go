@@ -1,17 +1,18 @@
-// Package widget has the parts that all panels of the interface share: a surface that binds nodes
-// to intents, gestures, the layout of rectangles, and the frame of a dialog.
+// Package widget provides the building blocks that all panels share: a drawing surface that binds nodes to intents,
+// gestures, rectangle layout and dialog helpers.
 //
-// A panel is a package with three kinds of types:
+// The shell owns the run and the panels. As a panel draws on a [Surface], it adds nodes: rectangles with IDs, used for
+// pointer input, focus and screen readers. It binds each clickable node to an [Intent], a value that tells the shell
+// what the user wants.
 //
-//   - Panel has its own state, such as a scroll position.
-//   - In has all that it may read beside the [scene.Frame]. The shell fills it for each layout.
-//   - Each type in its file intents.go is a request to the shell: see [Intent].
+// By convention, a panel is a package with three kinds of types:
 //
-// A panel receives the wheel and drags in its area if it is a [Scroller], a [Wheeler] or a [Grabber].
-// It receives the keys of its focused node if it is a [KeyHandler].
+//   - Panel holds the panel's own state, such as a scroll position.
+//   - In holds its inputs, other than the [scene.Frame]. The shell fills it in for each layout pass.
+//   - The types in intents.go are its requests to the shell.
 //
-// A node is a rectangle with an ID that a panel adds while it draws, for the pointer, the focus and screen readers. An
-// intent is a value that describes a request of the user. The shell owns the run and the panels, and applies intents.
+// To receive wheel and drag input, a panel implements [Scroller], [Wheeler] or [Grabber]. To receive keys while one of
+// its nodes has focus, it implements [KeyHandler].
 package widget
 
 import (
@@ -19,26 +20,26 @@ import (
 	"raftarium/viz/ui"
 )
 
-// Surface is the context in which a panel draws. It also records the meaning of each node.
+// Surface is a panel's drawing context. It also records what each node does when clicked.
 type Surface struct {
 	*ui.Context
 	Bindings Bindings
 }
 
-// Bindings has the meanings of the nodes of one layout, by the ID of the node.
+// Bindings maps node IDs to their bindings for one layout pass.
 type Bindings map[string]Binding
 
-// Binding is the meaning of a node.
+// Binding holds a node's intent and tooltip.
 type Binding struct {
 	Intent Intent
-	// Command is the ID of the command that explains the node in its tooltip, or "".
+	// Command is the ID of the command that supplies the tooltip, or "".
 	Command string
-	// Help is the tooltip of a node that has no command, or "".
+	// Help is the tooltip to show if there is no command.
 	Help string
 }
 
-// On makes a press on a node produce an intent, until the next layout. It returns the node's ID.
-// Its many inlined copies would make the page larger.
+// On binds intent i to the node with the given ID until the next layout pass, and returns id. Inlining its many calls
+// would bloat the web build.
 //
 //go:noinline
 func (c Surface) On(id string, i Intent) string {
@@ -46,35 +47,35 @@ func (c Surface) On(id string, i Intent) string {
 	return id
 }
 
-// OnFor is like On, for one of several nodes that share the command with the given ID.
+// OnFor is like On, but also associates the node with a command, which several nodes may share.
 func (c Surface) OnFor(id string, i Intent, command string) string {
 	c.Bindings[id] = Binding{Intent: i, Command: command}
 	return id
 }
 
-// Explain gives a bound node a tooltip.
+// SetTooltip sets the tooltip of a node that is already bound.
 func (c Surface) Explain(id, help string) {
 	b := c.Bindings[id]
 	b.Help = help
 	c.Bindings[id] = b
 }
 
-// Item is a labelled intent: an entry of a menu, or a button that a panel receives from the shell.
+// Item is an intent with a label: a menu item, or a button that the shell passes to a panel.
 type Item struct {
 	Label  string
 	Intent Intent
-	// Command is the ID of the command whose key a menu shows, or "". The command also supplies a
-	// missing label and a missing intent.
+	// Command is an optional command ID. Menus show the command's shortcut, and fall back on it if Label or Intent is
+	// unset.
 	Command string
-	Chosen  bool // a menu marks it
+	Chosen  bool // marked as selected in a menu
 }
 
-// Link returns a button that leads from a panel to further information.
+// Link returns a link-style button that leads to more information.
 func (c Surface) Link(id string, to Item) ui.Button {
 	return ui.Button{ID: c.On(id, to.Intent), Label: to.Label, Kind: ui.Link, Icon: draw.IconChevronRight, IconAfter: true}
 }
 
-// ButtonInRow draws a button at the left of a row, and cuts it and a Gap from the row.
+// ButtonInRow draws b at the left end of row, then shrinks row by the button's width plus [Gap].
 func (c Surface) ButtonInRow(row *draw.Rect, b ui.Button) {
 	c.Button(CutLeftWithGap(row, c.ButtonWidth(b)), b)
 }
@@ -84,7 +85,7 @@ func CloseButton(id string) ui.Button {
 	return ui.Button{ID: id, Label: "Close", Icon: draw.IconCross, IconOnly: true, Kind: ui.Quiet}
 }
 
-// Highlight makes a button the primary one if it has the given ID. That style marks the recommended next step.
+// Highlight gives b the primary style if its ID is id. That style marks the recommended next step.
 func Highlight(b *ui.Button, id string) {
 	if b.ID == id {
 		b.Kind = ui.Primary

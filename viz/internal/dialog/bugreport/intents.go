@@ -1,11 +1,11 @@
 package bugreport
 
-// The intents of the seeded bugs.
+// Intents produced by the seeded bug dialogs.
 type (
-	// Open opens the run of a bug.
+	// Open opens a run with the named bug.
 	Open struct{ Name string }
 	// OpenList shows the list of bugs.
 	OpenList struct{}
-	// OpenAnswer shows the answer for the bug of the open run.
+	// OpenAnswer opens the answer dialog for the current run's bug.
 	OpenAnswer struct{}
 )

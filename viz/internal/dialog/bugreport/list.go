@@ -1,8 +1,8 @@
-// Package bugreport has the dialogs of the seeded bugs: the list of their reports, and the form in which
-// the user names the bug.
+// Package bugreport implements the dialogs for seeded bugs: the list of bug reports, and the form where the user
+// identifies a bug. See [DrawList] and [Answer].
 //
-// A seeded bug is a Raft with one rule secretly switched off. Its report describes the symptom, as a user
-// of the service would. No text of this package may reveal the missing rule, until the user gives up.
+// A seeded bug is a Raft with one rule secretly switched off. Its report describes the symptom as a user of the service
+// would. Nothing in this package may reveal the missing rule until the user gives up.
 package bugreport
 
 import (
@@ -15,34 +15,34 @@ import (
 	"raftarium/viz/ui"
 )
 
-// Text returns the report of a bug as one paragraph. It returns "" if the code has no such bug.
+// Text returns the named bug's report as a single paragraph, or "" if code has no such bug.
 func Text(code *cluster.Code, name string) string {
 	b, ok := code.Bug(name)
 	if !ok {
 		return ""
 	}
-	return paragraph(b.Noticed) // Noticed is the text of the report
+	return unwrap(b.Noticed) // Noticed is the text of the report
 }
 
-// paragraph joins the lines of a text, so that a dialog can wrap it anew.
-func paragraph(text string) string { return strings.Join(strings.Fields(text), " ") }
+// unwrap joins text into one line, so that a dialog can rewrap it.
+func unwrap(text string) string { return strings.Join(strings.Fields(text), " ") }
 
-// The measures of both dialogs, in points.
+// Dimensions shared by both dialogs, in points.
 const (
-	dialogWidth   = 680
-	scrollbarRoom = 18
-	windowMargins = 40 // above and below a dialog together
+	dialogWidth     = 680
+	scrollbarGutter = 18
+	windowMargins   = 40 // top and bottom combined
 )
 
-// textWidth returns the width of the texts in the list of a dialog.
+// textWidth returns the width available for text in a dialog's list.
 func textWidth(d *widget.Dialog) float32 {
-	return d.Width(dialogWidth) - widget.DialogPadding - scrollbarRoom
+	return d.Width(dialogWidth) - widget.DialogPadding - scrollbarGutter
 }
 
-// ListIn has all that the list may read.
+// ListIn holds the inputs to [DrawList].
 type ListIn struct {
 	Bugs    []cluster.Bug
-	Current string // the name of the bug of the open run, or ""
+	Current string // name of the current run's bug, or ""
 }
 
 // DrawList draws the dialog that lists the seeded bugs with their reports.
@@ -52,7 +52,7 @@ func DrawList(c widget.Surface, d *widget.Dialog, in ListIn) {
 	list := in.ordered()
 	heights := make([]float32, len(list))
 	for i, b := range list {
-		heights[i] = c.RowHeight() + c.ParagraphHeight(textWidth(d), paragraph(b.Noticed), draw.Sans, ui.SizeBody) + c.ControlHeight() + spacing
+		heights[i] = c.RowHeight() + c.ParagraphHeight(textWidth(d), unwrap(b.Noticed), draw.Sans, ui.SizeBody) + c.ControlHeight() + spacing
 	}
 
 	help := listHelp
@@ -66,7 +66,7 @@ func DrawList(c widget.Surface, d *widget.Dialog, in ListIn) {
 	d.List(c, r, "bugs", "Seeded bugs", heights, func(i int, r draw.Rect) { drawBug(c, r, list[i], list[i].Name == in.Current) })
 }
 
-// ordered returns all bugs. The bug of the open run comes first.
+// ordered returns all the bugs, with the current run's bug first.
 func (in ListIn) ordered() []*cluster.Bug {
 	list := make([]*cluster.Bug, 0, len(in.Bugs))
 	for i := range in.Bugs {
@@ -79,7 +79,7 @@ func (in ListIn) ordered() []*cluster.Bug {
 	return list
 }
 
-// The texts of the list of bugs.
+// Help text for the bug list.
 const (
 	listHelp = "Each is a whole Raft and service with one rule off, and has the report of a user. " +
 		"Open one, and find the property that is violated first, the first wrong event, and the missing rule."
@@ -87,8 +87,7 @@ const (
 		"each says the number of its last event."
 )
 
-// drawBug draws the name of a bug, its report and its buttons. The bug of the open run (current) also has
-// the button Answer.
+// drawBug draws a bug's name, report and buttons. The current run's bug also gets an Answer button.
 func drawBug(c widget.Surface, r draw.Rect, b *cluster.Bug, current bool) {
 	ink := c.Theme.Text
 	if current {
@@ -97,7 +96,7 @@ func drawBug(c widget.Surface, r draw.Rect, b *cluster.Bug, current bool) {
 	c.Label(draw.Point{X: r.X, Y: r.Y + c.RowHeight()/2}, "name/"+b.Name, b.Name, draw.SansBold, ui.SizeBody, draw.Left, ink, false)
 
 	y := r.Y + c.RowHeight()
-	text := paragraph(b.Noticed)
+	text := unwrap(b.Noticed)
 	h := c.Paragraph(draw.Rect{X: r.X, Y: y, W: r.W - 8}, text, draw.Sans, ui.SizeBody, c.Theme.Text)
 	c.Add(ui.Node{ID: "noticed/" + b.Name, Role: ui.RoleText, Label: text, Rect: draw.Rect{X: r.X, Y: y, W: r.W, H: h}})
 	y += h + 6
@@ -107,7 +106,7 @@ func drawBug(c widget.Surface, r draw.Rect, b *cluster.Bug, current bool) {
 		answer := ui.Button{ID: c.On("answer/open", OpenAnswer{}), Label: "Answer", Kind: ui.Primary}
 		w := c.ButtonWidth(answer)
 		c.Button(draw.Rect{X: r.X, Y: y, W: w, H: c.ControlHeight()}, answer)
-		r.X += w + 8 // the second button follows Answer after a gap
+		r.X += w + 8 // move past the Answer button
 		button.Label = "From the start"
 		button.Icon = draw.IconRestart
 	}

@@ -11,14 +11,14 @@ import (
 	"raftarium/viz/ui"
 )
 
-// Draw fills the window with the path through the lessons, and the tiles of the other scenarios.
+// Draw fills the window with the learning path, followed by tiles for the other scenarios.
 func (l *Library) Draw(c widget.Surface, d *widget.Dialog, in In) {
 	const barHeight, leftMargin, rightMargin = 56, 16, 20
 	p := &page{In: in, c: c, library: l, window: d.Window}
 	p.planner = planner{c: c, library: l, progress: in.Progress, open: in.Open}
 	r := d.Window
 	c.Add(ui.Node{ID: "dialog", Role: ui.RoleDialog, Label: "Library", Rect: r})
-	p.drawTop(widget.CutTop(&r, barHeight))
+	p.drawTopBar(widget.CutTop(&r, barHeight))
 	widget.CutLeft(&r, leftMargin)
 	width := r.W - rightMargin
 
@@ -33,30 +33,29 @@ func (l *Library) Draw(c widget.Surface, d *widget.Dialog, in In) {
 
 	heights, _ := widget.Heights(rows)
 
-	// Each layout requests the missing pictures anew. d.List draws only the visible rows, so theirs come first.
-	l.pictures.wanted = nil
+	// Rebuild the thumbnail queue on every pass. d.List draws only the visible rows, so they are queued first.
+	l.thumbnails.queue = nil
 	d.List(c, r, "scenarios", "Scenarios", heights, func(i int, r draw.Rect) {
 		r.W = width
 		rows[i].Draw(r)
 	})
 
-	// The visible tiles have just requested their pictures. Request the others after them, so that they are
-	// ready when the user scrolls.
+	// Prefetch the remaining thumbnails, so that they're ready when the user scrolls.
 	for _, t := range topics {
 		for i := range t.Scenarios {
-			l.pictures.view(&t.Scenarios[i])
+			l.thumbnails.view(&t.Scenarios[i])
 		}
 	}
 }
 
-// dotPitch is the distance of the dots of two puzzles, in points.
+// dotPitch is the spacing between puzzle dots, in points.
 const dotPitch = 24
 
 // DotsWidth returns the width that DrawDots needs.
 func (l *Library) DotsWidth() float32 { return dotPitch * float32(len(l.Puzzles)) }
 
-// DrawDots shows the progress while the user plays, as a dot for each puzzle. Those of solved puzzles are filled, and the
-// open one has a ring. Each dot opens its puzzle.
+// DrawDots draws a progress indicator with one dot per puzzle. Solved puzzles are filled in, and the open one is
+// circled. Clicking a dot opens its puzzle.
 func (l *Library) DrawDots(c widget.Surface, r draw.Rect, p *Progress, open string) {
 	c.Add(ui.Node{ID: "puzzles/progress", Role: ui.RoleText, Label: "Puzzles: " + l.solvedText(p), Rect: r})
 	for i := range l.Puzzles {
@@ -78,8 +77,7 @@ func (l *Library) DrawDots(c widget.Surface, r draw.Rect, p *Progress, open stri
 		}
 		drawDot(c, at, solved)
 		if dot.Selected {
-			// The arguments are the centre, the radius, the fill, the colour of the rim and its width. 0 is no
-			// colour.
+			// An unfilled ring with radius 9 and a 2-point stroke.
 			c.List.Circle(at, 9, 0, c.Theme.Accent, 2)
 		}
 	}
@@ -93,12 +91,12 @@ func drawDot(c widget.Surface, at draw.Point, solved bool) {
 	}
 }
 
-// DrawPuzzleRules draws the dialog after the last puzzle: each rule, with the damage that it prevents.
-// The library must have a lesson, because a button opens the first one.
+// DrawPuzzleRules draws the recap dialog that follows the last puzzle, listing each rule and the harm it prevents. The
+// library must have at least one lesson, because a button opens the first.
 func (l *Library) DrawPuzzleRules(c widget.Surface, d *widget.Dialog, p *Progress) {
-	const widest = 1060
-	const padding, chrome = 46, 110 // the width and the height that the title and the margins take
-	width := d.Width(widest)
+	const maxWidth = 1060
+	const padding, chrome = 46, 110 // width and height used by the title and margins
+	width := d.Width(maxWidth)
 	var rows []widget.Row
 	for i := range l.Puzzles {
 		rows = append(rows, ruleRow(c, i+1, &l.Puzzles[i], p, width-padding))
@@ -107,39 +105,39 @@ func (l *Library) DrawPuzzleRules(c widget.Surface, d *widget.Dialog, p *Progres
 	title := "The rules of Raft: " + l.solvedText(p)
 	r := c.Dialog(d.Window, "dialog", title, width, min(total+c.ControlHeight()+chrome, d.Window.H-16))
 
-	foot := widget.CutBottom(&r, c.ControlHeight())
+	footer := widget.CutBottom(&r, c.ControlHeight())
 	widget.CutBottom(&r, 10)
 	d.List(c, r, "puzzles/rules", "Rules", heights, func(i int, r draw.Rect) { rows[i].Draw(r) })
 	for _, b := range []ui.Button{
 		{ID: c.On("puzzles/course", Continue{&l.Lessons[0]}), Label: "Take the course", Kind: ui.Primary},
 		{ID: c.On("puzzles/exercises", widget.OpenManual{Page: "exercises.html"}), Label: "Write your own Raft"},
 	} {
-		c.ButtonInRow(&foot, b)
+		c.ButtonInRow(&footer, b)
 	}
 }
 
-// ruleRow returns a row with the rule of a puzzle, and the damage that happens without it. The two texts
-// stand side by side, or one above the other in a narrow row.
+// ruleRow returns a row showing a puzzle's rule and what goes wrong without it. The two appear side by side, or stacked
+// if the row is narrow.
 func ruleRow(c widget.Surface, number int, puzzle *scenarios.Scenario, p *Progress, width float32) widget.Row {
-	const size, spacing = 14, 14 // of the font, and below the row
-	const leastColumn = 400      // the width that each text needs to stand beside the other
+	const size, spacing = 14, 14 // font size and gap below the row
+	const minColumnWidth = 400
 	rule := strconv.Itoa(number) + ". " + puzzle.Teaches()
-	damage := "Without it: " + puzzle.Summary()
+	harm := "Without it: " + puzzle.Summary()
 	width -= dotPitch
-	beside := width >= 2*leastColumn
+	beside := width >= 2*minColumnWidth
 	if beside {
 		width /= 2
 	}
 	ruleHeight := c.ParagraphHeight(width, rule, draw.SansBold, size)
-	damageHeight := c.ParagraphHeight(width, damage, draw.Sans, size)
-	height := ruleHeight + damageHeight
+	harmHeight := c.ParagraphHeight(width, harm, draw.Sans, size)
+	height := ruleHeight + harmHeight
 	if beside {
-		height = max(ruleHeight, damageHeight)
+		height = max(ruleHeight, harmHeight)
 	}
 
 	return widget.Row{Height: height + spacing, Draw: func(r draw.Rect) {
-		c.Add(ui.Node{ID: "puzzles/rule/" + strconv.Itoa(number), Role: ui.RoleText, Label: rule, Value: damage, Rect: r})
-		// The dot stands in a column of its own, level with the first line of the rule.
+		c.Add(ui.Node{ID: "puzzles/rule/" + strconv.Itoa(number), Role: ui.RoleText, Label: rule, Value: harm, Rect: r})
+		// The dot gets its own column, aligned with the rule's first line.
 		drawDot(c, draw.Point{X: widget.CutLeft(&r, dotPitch).X + 7, Y: r.Y + size*0.7}, p.Lessons[puzzle.Name].Done)
 		r.W = width
 		c.Paragraph(r, rule, draw.SansBold, size, c.Theme.Text)
@@ -148,6 +146,6 @@ func ruleRow(c widget.Surface, number int, puzzle *scenarios.Scenario, p *Progre
 		} else {
 			r.Y += ruleHeight
 		}
-		c.Paragraph(r, damage, draw.Sans, size, c.Theme.Dim)
+		c.Paragraph(r, harm, draw.Sans, size, c.Theme.Dim)
 	}}
 }

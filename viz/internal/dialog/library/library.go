@@ -1,4 +1,11 @@
-// Package library is the page that lists the lessons and scenarios, with the user's progress in them.
+// Package library implements the page that lists the lessons and scenarios, and tracks the user's progress through
+// them.
+//
+// The built-in [Library] contains an introduction, puzzles, a course of numbered lessons and other scenarios. In a
+// puzzle, one of Raft's rules is off and the user has to make Raft fail. A custom library comes from a teacher's
+// folder. All its lessons belong to the course, and it has no introduction or puzzle list.
+//
+// Start at [Library.Draw] for the layout, and at [Progress] for the saved state.
 package library
 
 import (
@@ -20,35 +27,30 @@ import (
 	"raftarium/viz/internal/widget"
 )
 
-// A library is either the built-in one, or a custom one from a teacher's folder. The built-in one has an
-// introduction, puzzles, a course of numbered lessons, and further scenarios. In a custom one, all lessons
-// form the course, and there is no introduction and no list of puzzles. A puzzle is a task in which one rule of Raft is
-// off, and the user must make Raft fail. The methods that draw a library are in draw.go.
-
-// Library has the scenarios that the user can open by name.
+// Library holds the scenarios that the user can open by name.
 type Library struct {
 	All     []scenarios.Scenario
-	Lessons []scenarios.Scenario // those of All that form the course, in order, without the introduction
-	Puzzles []scenarios.Scenario // the built-in ones, in order
+	Lessons []scenarios.Scenario // the course, in order, excluding the introduction
+	Puzzles []scenarios.Scenario // the built-in puzzles, in order
 	Custom  bool                 // the scenarios come from a teacher's folder
 
-	intro    *scenarios.Scenario // the introduction; nil in a custom library
-	course   string              // identifies a custom library in the saved progress
-	pictures thumbnails
-	index    *scenarios.Index // nil before the first search
-	query    string           // of the last call of Search
-	topics   []Topic          // the result of that call; nil before the first
+	intro      *scenarios.Scenario // nil in a custom library
+	course     string              // identifies a custom library in the saved progress
+	thumbnails thumbnails
+	index      *scenarios.Index // built on the first search
+	query      string           // the most recent Search query
+	topics     []Topic          // cached result for query, or nil
 }
 
 // Topic is a group of scenarios in the library.
 type Topic struct {
 	Title     string
 	Scenarios []scenarios.Scenario
-	Answers   []scenarios.Match // only in the results of a search
+	Answers   []scenarios.Match // set only in search results
 }
 
-// New returns a library of scenarios, or the built-in one if there are none. course identifies the
-// scenarios in the saved progress. If it is "", the first scenario does.
+// New returns a library of the given scenarios, or the built-in library if all is empty. course identifies the library
+// in the saved progress. If it's "", the first scenario is used instead.
 func New(all []scenarios.Scenario, course string) Library {
 	l := Library{All: all, Custom: len(all) > 0, course: course}
 	if !l.Custom {
@@ -68,16 +70,15 @@ func New(all []scenarios.Scenario, course string) Library {
 	return l
 }
 
-// Has reports whether a file is one of the library's.
+// Has reports whether file is in the library.
 func (l *Library) Has(file *scenarios.Scenario) bool { return slices.Contains(l.All, *file) }
 
-// IsIntro reports whether a scenario is the introduction of the built-in course. A teacher's file with
-// that name is an ordinary lesson.
+// IsIntro reports whether sc is the built-in introduction. A teacher's file with the same name is an ordinary lesson.
 func (l *Library) IsIntro(sc *scenarios.Scenario) bool {
 	return l.intro != nil && sc.Name == l.intro.Name
 }
 
-// LessonName returns the name of a lesson of the course in a sentence: "lesson 3" or "the introduction".
+// LessonName returns a lesson's name for use mid-sentence: "lesson 3" or "the introduction".
 func (l *Library) LessonName(sc *scenarios.Scenario) string {
 	if l.IsIntro(sc) {
 		return "the introduction"
@@ -85,21 +86,21 @@ func (l *Library) LessonName(sc *scenarios.Scenario) string {
 	return "lesson " + strconv.Itoa(l.LessonNumber(sc.Name))
 }
 
-// LessonNumber returns the position of a lesson in the course, from 1. It is 0 for another name.
+// LessonNumber returns the named lesson's 1-based position in the course, or 0 if it isn't there.
 func (l *Library) LessonNumber(name string) int {
 	return 1 + slices.IndexFunc(l.Lessons, func(s scenarios.Scenario) bool { return s.Name == name })
 }
 
-// ComputePictures does the work of one tick for the pictures on the tiles of the last layout, and reports whether one
-// is new. The picture of a scenario needs a simulation, which takes several ticks.
-func (l *Library) ComputePictures(code cluster.Code) bool { return l.pictures.work(code) }
+// ComputeThumbnails does one tick's worth of work on the thumbnails that the last layout pass requested, and reports
+// whether it finished any. Each thumbnail needs a simulation, which takes several ticks.
+func (l *Library) ComputePictures(code cluster.Code) bool { return l.thumbnails.work(code) }
 
-// ComputesPictures reports whether [Library.ComputePictures] has work left. It does no work itself.
-func (l *Library) ComputesPictures() bool { return l.pictures.pending() }
+// ThumbnailsPending reports whether [Library.ComputeThumbnails] has work left.
+func (l *Library) ComputesPictures() bool { return l.thumbnails.pending() }
 
-// Search returns the scenarios that match a query, as one topic. For an empty query, it returns all
-// scenarios except the lessons and the puzzles, which the page lists separately. Neighbours with the same
-// topic then form a group.
+// Search returns the scenarios that match query, as a single topic. An empty query returns everything except lessons
+// and puzzles, which the page lists separately, and groups consecutive scenarios that share a topic.
+//
 // The result is cached until the query changes, so the caller must not modify it.
 func (l *Library) Search(query string) []Topic {
 	query = strings.TrimSpace(query)
@@ -128,9 +129,9 @@ func (l *Library) Search(query string) []Topic {
 	return l.topics
 }
 
-// Find returns the scenario with a name. A teacher's file has precedence over a built-in one.
+// Find looks up a scenario by name. A teacher's files take precedence over built-in ones.
 func (l *Library) Find(name string) (*scenarios.Scenario, error) {
-	name = norm.NFC.String(name) // a letter with an accent has two encodings
+	name = norm.NFC.String(name) // accented letters can be encoded in two ways
 	if i := slices.IndexFunc(l.All, func(s scenarios.Scenario) bool { return strings.EqualFold(s.Name, name) }); i >= 0 {
 		return &l.All[i], nil
 	}
@@ -145,23 +146,23 @@ func (l *Library) Find(name string) (*scenarios.Scenario, error) {
 	return nil, errors.New(text)
 }
 
-// PuzzleNumber returns the position of a built-in puzzle, from 1. It is 0 for another name.
+// PuzzleNumber returns the named built-in puzzle's 1-based position, or 0 if there is no such puzzle.
 func (l *Library) PuzzleNumber(name string) int {
 	return 1 + slices.IndexFunc(l.Puzzles, func(s scenarios.Scenario) bool { return s.Name == name })
 }
 
-// solvedText returns a text such as "3 of 12 solved".
+// solvedText returns a label such as "3 of 12 solved".
 func (l *Library) solvedText(p *Progress) string {
-	return fmt.Sprintf("%d of %d solved", p.done(l.Puzzles), len(l.Puzzles))
+	return fmt.Sprintf("%d of %d solved", p.countDone(l.Puzzles), len(l.Puzzles))
 }
 
-// answeredMatches is the number of best matches whose answers stand above the tiles.
+// answeredMatches is how many of the top matches have their answers shown above the tiles.
 const answeredMatches = 3
 
-// results returns the scenarios and the answers that fit a query, the best first. A search also finds common questions
-// about Raft that have a written answer. The page shows the best answers as text, and below them a tile for each scenario.
+// results returns the matches for query, best first. Besides scenarios, the search covers frequently asked questions
+// about Raft. The page shows the top answers as text, followed by a tile for each scenario.
 func (l *Library) results(query string) Topic {
-	if l.index == nil { // most visitors never search, so the start does not pay for it
+	if l.index == nil { // built lazily, because most users never search
 		l.index = scenarios.NewIndex(l.All)
 	}
 	matches := l.index.Rank(query)
@@ -173,7 +174,7 @@ func (l *Library) results(query string) Topic {
 		if m.Scenario != nil {
 			t.Scenarios = append(t.Scenarios, *m.Scenario)
 		}
-		// A question without a scenario has no tile, so only its answer can show it.
+		// A question with no scenario gets no tile, so always include its answer.
 		if m.Question != nil && (i < answeredMatches || m.Scenario == nil) {
 			t.Answers = append(t.Answers, m)
 		}
@@ -181,7 +182,7 @@ func (l *Library) results(query string) Topic {
 	return t
 }
 
-// progressKey returns the key in the store for the progress in the library's course.
+// progressKey returns the store key for this library's progress.
 func (l *Library) progressKey() string {
 	if !l.Custom {
 		return progressKey
@@ -189,7 +190,7 @@ func (l *Library) progressKey() string {
 	return progressKey + ":" + cmp.Or(l.course, l.All[0].Name+":"+l.All[0].Heading())
 }
 
-// LoadProgress returns the stored progress in the library's course.
+// LoadProgress loads the user's saved progress for this library.
 func (l *Library) LoadProgress(store widget.Store) Progress {
 	stored := store.Load(l.progressKey())
 	p := parseProgress(stored)
@@ -197,8 +198,7 @@ func (l *Library) LoadProgress(store widget.Store) Progress {
 		return p
 	}
 
-	// Earlier releases stored all courses under the key of the built-in one. Take this course's bookmarks from
-	// there.
+	// Earlier releases saved every course under the built-in course's key. Migrate this course's bookmarks from there.
 	shared := parseProgress(store.Load(progressKey))
 	for name, b := range shared.Lessons {
 		if _, builtIn := scenarios.Find(name); builtIn {
@@ -214,9 +214,9 @@ func (l *Library) LoadProgress(store widget.Store) Progress {
 	return p
 }
 
-// SaveProgress records in p and in the store that the user is at stops[stop] of a lesson. The lesson is
-// done at its last stop, unless taskOpen says that the user has yet to solve a task there. moves is the
-// number of moves that the user has played in a task in turns, or 0.
+// SaveProgress records, in both p and store, that the user has reached stops[stop] in lesson. Reaching the last stop
+// completes the lesson, unless taskOpen says that its task is still unsolved. moves is the number of moves played in a
+// turn-based task, or 0.
 func (l *Library) SaveProgress(store widget.Store, p *Progress, lesson string, stops []lecture.Stop, stop int, taskOpen bool, moves int) {
 	finished := stop+1 == len(stops) && !taskOpen
 	b := Bookmark{Step: stop + 1, Steps: len(stops), Text: checksum(stops[stop].Text), Done: finished}
@@ -225,29 +225,30 @@ func (l *Library) SaveProgress(store widget.Store, p *Progress, lesson string, s
 	}
 	b = b.withAchievementsOf(p.Lessons[lesson])
 
-	inCourse := l.LessonNumber(lesson) > 0 // the introduction or a puzzle keeps the user's place in the course
+	// Opening the introduction or a puzzle doesn't change the user's place in the course.
+	inCourse := l.LessonNumber(lesson) > 0
 	changesLesson := inCourse && p.Last != lesson
 	if !changesLesson && p.Lessons[lesson] == b {
 		return
 	}
 
-	// Another tab may have stored further progress. Merge it before b goes in, because merge would replace the new
-	// place with the stored one.
+	// Another tab may have saved more progress. Merge that before adding b, or the stored position would overwrite the
+	// new one.
 	p.merge(l.LoadProgress(store))
 	b = b.withAchievementsOf(p.Lessons[lesson])
 	if inCourse {
 		p.Last = lesson
 	}
 	p.Lessons[lesson] = b
-	text, _ := json.Marshal(p) // it has only strings, numbers and booleans
+	text, _ := json.Marshal(p) // strings, numbers and booleans can't fail
 	store.Store(l.progressKey(), string(text))
 }
 
-// NextLesson returns the lesson that the user should take next, or nil if all are done. That is the first
-// unfinished one, counting from the last open lesson and wrapping around. The introduction comes first,
-// until it is done or a numbered lesson has begun.
+// NextLesson returns the lesson to take next, or nil if all are done. It picks the first unfinished lesson, starting at
+// the one last opened and wrapping around. The introduction takes priority until it's done or the user starts a
+// numbered lesson.
 func (l *Library) NextLesson(p *Progress) *scenarios.Scenario {
-	if l.intro != nil && !p.Lessons[l.intro.Name].Done && !p.begun(l.Lessons) {
+	if l.intro != nil && !p.Lessons[l.intro.Name].Done && !p.anyStarted(l.Lessons) {
 		return l.intro
 	}
 	from := max(l.LessonNumber(p.Last)-1, 0)

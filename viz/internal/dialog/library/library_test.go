@@ -57,7 +57,7 @@ func TestThePicturesAreReadyWithin90Ticks(t *testing.T) {
 		}
 	}
 	for _, sc := range l.All {
-		if v := l.pictures.views[sc.Name]; !sc.Lesson() && l.PuzzleNumber(sc.Name) == 0 && (v == nil || v.Now == 0) {
+		if v := l.thumbnails.views[sc.Name]; !sc.Lesson() && l.PuzzleNumber(sc.Name) == 0 && (v == nil || v.Now == 0) {
 			t.Errorf("%s has no picture", sc.Name)
 		}
 	}
@@ -71,7 +71,7 @@ func BenchmarkLibrary(b *testing.B) {
 		l := New(nil, "")
 		s := show(b, &l, widgettest.Store{})
 		first, all = 0, 0
-		for p := &l.pictures; len(p.wanted) > 0 || p.session != nil; {
+		for p := &l.thumbnails; len(p.queue) > 0 || p.session != nil; {
 			begun := time.Now()
 			if l.ComputePictures(code) {
 				s.Layout()

@@ -12,43 +12,40 @@ import (
 	"raftarium/viz/ui"
 )
 
-// The library fills the window. Below a bar with the search field, one list scrolls. It has the path (the
-// introduction, the puzzles and the course), and then the tiles of all other scenarios. While the search
-// field has a text, the list has only the results.
+// The library page consists of a search bar above one scrolling list. The list starts with the learning path
+// (introduction, puzzles and course), followed by tiles for all other scenarios. During a search, it shows only the
+// results.
 //
-// All lengths are in points. widget.CutTop and its siblings remove a strip from a rectangle, and return the strip.
-// c.On binds the effect of a press to the ID of a node, and returns that ID. The y of c.Text is the middle of the line,
-// and a width of 0 means no limit. A widget.Row has a height and a function that draws it later, so each height must
-// include all that its function draws.
+// All lengths are in points. c.Text takes the y coordinate of the middle of the line, and treats a width of 0 as
+// unlimited. A widget.Row is measured first and drawn later, so its Height must cover everything that it draws.
 
-// In has all that the page may read beside the library.
+// In holds the inputs to [Library.Draw].
 type In struct {
 	Progress *Progress
-	RunName  string // of the open run
-	Open     string // the name of its scenario, if the library has it
+	RunName  string // the current run's name
+	Open     string // the current scenario's name, if it's in the library
 	Earlier  []EarlierRun
-	// Field is the search field, with its ID, text, caret and error. Without an ID, it is closed.
+	// Field is the search field. An empty ID means that it's closed.
 	Field   ui.TextField
-	Narrow  bool // the layout of a phone
+	Narrow  bool // use the phone layout
 	HasBugs bool // the program has seeded bugs
-	// HasOther reports whether there is a second library: the built-in one beside a teacher's, or the reverse.
+	// HasOther is true if the user can switch between a teacher's library and the built-in one.
 	HasOther bool
 }
 
-// EarlierRun is a run with actions of the user that another run has replaced.
+// EarlierRun is a run that the user acted in before another run replaced it.
 type EarlierRun struct {
 	widget.Item
-	About string // its description for screen readers
+	About string // description for screen readers
 }
 
-// page draws one layout of the library.
+// page draws the library for one layout pass.
 //
-// The path has a card for each of its parts, side by side, with a button (an entry) for each of its scenarios. A narrow
-// window has a short summary card for each part, and the lists of entries further down.
+// The sections of the learning path appear as side-by-side cards, with a button (an entry) for each scenario. In a
+// narrow window, the cards shrink to summaries and the entries are listed further down.
 //
-// Scenarios that are neither lessons nor puzzles appear as tiles, grouped by topic, and so do the results
-// of a search. A tile has a picture of the scenario's cluster, its title and a short summary. The tiles
-// share the width in as many columns as fit.
+// Search results, and scenarios other than lessons and puzzles, appear as tiles grouped by topic, in as many columns as
+// fit. A tile shows a thumbnail of the cluster, a title and a short summary.
 type page struct {
 	In
 	c       widget.Surface
@@ -57,7 +54,7 @@ type page struct {
 	planner planner
 }
 
-// otherButtons returns the buttons that start a run outside the path, or return to an earlier one.
+// otherButtons returns the buttons that start a run outside the learning path, or return to an earlier one.
 func (p *page) otherButtons() []ui.Button {
 	list := []ui.Button{{ID: p.c.On("library/free", FreePlay{}), Label: "Free play"}}
 	if p.HasBugs {
@@ -79,7 +76,7 @@ func (p *page) otherButtons() []ui.Button {
 	return list
 }
 
-// buttonRows wraps buttons into rows of a width.
+// buttonRows wraps buttons into rows of the given width.
 func buttonRows(c widget.Surface, list []ui.Button, width float32) (rows []widget.Row) {
 	for len(list) > 0 {
 		n := 1 // the number of buttons in this row
@@ -99,16 +96,16 @@ func buttonRows(c widget.Surface, list []ui.Button, width float32) (rows []widge
 	return rows
 }
 
-// drawTop draws the search field, the link to the manual and the way back.
-func (p *page) drawTop(r draw.Rect) {
+// drawTopBar draws the search field, the Manual link and the Back button.
+func (p *page) drawTopBar(r draw.Rect) {
 	c := p.c
 	c.List.Rect(r, 0, c.Theme.Panel)
 	c.List.Rect(widget.CutBottom(&r, 1), 0, c.Theme.Line)
-	// The controls stand in one centred row, with margins of 16 points at the left and 12 at the right.
+	// Centre the controls vertically, with a 16-point left margin and a 12-point right margin.
 	r = draw.Rect{X: r.X + 16, Y: r.Center().Y - c.ControlHeight()/2, W: r.W - 28, H: c.ControlHeight()}
 
-	// The buttons at the right take their room first, but are drawn last, so that they follow the search field
-	// in the order of the keyboard's focus.
+	// Reserve space for the right-hand buttons first, but draw them last so that they follow the search field in tab
+	// order.
 	back := ui.Button{ID: "dialog/close", Label: "Back to " + p.RunName, Icon: draw.IconCross, IconOnly: p.Narrow}
 	closeAt := widget.CutRight(&r, min(c.ButtonWidth(back), r.W/3))
 	titleWidth := float32(96)
@@ -119,15 +116,15 @@ func (p *page) drawTop(r draw.Rect) {
 	manual := ui.Button{ID: c.On("library/manual", widget.OpenManual{Page: "index.html"}), Label: "Manual", Kind: ui.Link}
 	widget.CutRight(&r, widget.Gap)
 	manualAt := widget.CutRight(&r, c.ButtonWidth(manual))
-	r.W = min(r.W-8, 420) // the search field gets the rest, up to this width, with a gap before Manual
+	r.W = min(r.W-8, 420) // the search field gets the rest, leaving a gap before Manual
 
 	const label = "Search scenarios"
 	if p.Field.ID != "" {
-		c.Focus = cmp.Or(c.Focus, p.Field.ID) // the field takes the focus only if no node has it
+		c.Focus = cmp.Or(c.Focus, p.Field.ID) // don't steal focus from another node
 		p.Field.Label = label
 		p.Field.Placeholder = label
 		c.TextField(r, p.Field)
-	} else { // the search begins as a button, because a field would open the keyboard of a phone at once
+	} else { // start as a button, because a field would immediately open a phone's keyboard
 		b := ui.Button{ID: c.On("library/search", Search{}), Label: label}
 		if !c.Touch {
 			b.Key = "/"
@@ -138,35 +135,35 @@ func (p *page) drawTop(r draw.Rect) {
 	c.Button(closeAt, back)
 }
 
-// The sizes of the path, in points.
+// Learning path dimensions, in points.
 const (
-	cardPad       = 16
-	cardHeadroom  = 54 // for the title of a part and the line below it
-	introWidth    = 260
-	minEntryWidth = 170
-	entryGap      = 6
-	twoLineHeight = 54 // of an entry with its summary
-	// maxCardLines is the longest column of entries in a card. A longer card would not fit a laptop's screen.
+	cardPad          = 16
+	cardHeaderHeight = 54 // a section's title and subtitle
+	introWidth       = 260
+	minEntryWidth    = 170
+	entryGap         = 6
+	twoLineHeight    = 54 // an entry that shows its summary
+	// maxCardLines limits the entries per column, so that a card fits on a laptop screen.
 	maxCardLines = 8
 )
 
-// pathRows returns the rows of the path, with the other buttons of the first screen. If the parts do not
-// fit side by side, a summary of each comes first, and their entries follow.
+// pathRows returns the rows for the learning path and the buttons below it. If the sections don't fit side by side, it
+// lists their summaries first and their entries afterwards.
 func (p *page) pathRows(width float32) []widget.Row {
-	parts := p.planner.path()
+	sections := p.planner.path()
 	rows := []widget.Row{{Height: tileGap, Draw: func(draw.Rect) {}}} // the top margin
-	if cards, fits := p.cardsRow(parts, width); fits {
+	if cards, fits := p.cardsRow(sections, width); fits {
 		return slices.Concat(rows, []widget.Row{cards}, p.readingRows(width), buttonRows(p.c, p.otherButtons(), width))
 	}
 
-	for i := range parts {
-		rows = append(rows, p.summaryRow(&parts[i], width))
+	for i := range sections {
+		rows = append(rows, p.summaryRow(&sections[i], width))
 	}
 	rows = append(rows, p.readingRows(width)...)
 	rows = append(rows, buttonRows(p.c, p.otherButtons(), width)...)
-	for i := range parts {
-		if parts[i].intro == nil {
-			rows = append(rows, p.listRows(&parts[i], width)...)
+	for i := range sections {
+		if sections[i].intro == nil {
+			rows = append(rows, p.listRows(&sections[i], width)...)
 		}
 	}
 	return rows
@@ -174,8 +171,8 @@ func (p *page) pathRows(width float32) []widget.Row {
 
 func (p *page) entryHeight() float32 { return max(p.c.ControlHeight(), 38) }
 
-// columnsIn returns the number of columns of entries in a width. Wider entries show more of their titles, so
-// a third column needs more room than the second.
+// columnsIn returns how many columns of entries to use for width. Wider entries show more of their titles, so adding a
+// third column takes more space than adding a second.
 func columnsIn(width float32) int {
 	const comfortable = 250
 	if width < 2*minEntryWidth {
@@ -184,102 +181,101 @@ func columnsIn(width float32) int {
 	return max(int(width/comfortable), 2)
 }
 
-// linesFor returns the number of lines that entries need in some columns.
 func linesFor(entries, columns int) int { return (entries + columns - 1) / columns }
 
-// cardsRow returns one row with a card for each part. fits is false if the width leaves a card only one
-// column of entries, or columns that are too long.
-func (p *page) cardsRow(parts []part, width float32) (row widget.Row, fits bool) {
-	if len(parts) == 0 {
+// cardsRow returns a row with one card per section. fits is false if the cards would have only one column of entries,
+// or more than maxCardLines lines.
+func (p *page) cardsRow(sections []section, width float32) (row widget.Row, fits bool) {
+	if len(sections) == 0 {
 		return row, false
 	}
 
-	// The card of the introduction has a fixed width, and the cards with lists share the rest.
-	lists := len(parts)
-	if parts[0].intro != nil {
+	// The introduction's card has a fixed width, and the other cards share the rest.
+	lists := len(sections)
+	if sections[0].intro != nil {
 		lists--
 		width -= introWidth + tileGap
 	}
 	listWidth := (width+tileGap)/float32(lists) - tileGap
 	columns := columnsIn(listWidth - 2*cardPad)
 	lines := 0
-	for i := range parts {
-		lines = max(lines, linesFor(len(parts[i].entries), columns))
+	for i := range sections {
+		lines = max(lines, linesFor(len(sections[i].entries), columns))
 	}
 	if columns == 1 || lines > maxCardLines {
 		return row, false
 	}
 
-	// The sum follows drawCard: the padding, the title, the entries and the foot, and then the gap below the cards.
-	row.Height = 2*cardPad + cardHeadroom + float32(lines)*(p.entryHeight()+entryGap) + entryGap + p.c.ControlHeight() + tileGap
+	// This must match drawCard: padding, title, entries and footer, plus the gap below the cards.
+	row.Height = 2*cardPad + cardHeaderHeight + float32(lines)*(p.entryHeight()+entryGap) + entryGap + p.c.ControlHeight() + tileGap
 	row.Draw = func(r draw.Rect) {
 		r.H -= tileGap
-		for i := range parts {
+		for i := range sections {
 			w := listWidth
-			if parts[i].intro != nil {
+			if sections[i].intro != nil {
 				w = introWidth
 			}
-			p.drawCard(widget.CutLeft(&r, w), &parts[i], columns)
+			p.drawCard(widget.CutLeft(&r, w), &sections[i], columns)
 			widget.CutLeft(&r, tileGap)
 		}
 	}
 	return row, true
 }
 
-// drawCard draws a part with all its entries.
-func (p *page) drawCard(r draw.Rect, part *part, columns int) {
+// drawCard draws a section with all its entries.
+func (p *page) drawCard(r draw.Rect, sec *section, columns int) {
 	c := p.c
 	c.List.Box(r, 10, c.Theme.Panel, c.Theme.Line, 1)
 	r = r.Inset(cardPad)
-	p.drawPartTitle(widget.CutTop(&r, cardHeadroom), part)
-	foot := widget.CutBottom(&r, c.ControlHeight())
+	p.drawSectionTitle(widget.CutTop(&r, cardHeaderHeight), sec)
+	footer := widget.CutBottom(&r, c.ControlHeight())
 	widget.CutBottom(&r, entryGap)
 
-	if part.intro != nil {
+	if sec.intro != nil {
 		r.H -= entryGap
-		p.drawIntro(r, part)
+		p.drawIntro(r, sec)
 	} else {
-		lines := linesFor(len(part.entries), columns)
+		lines := linesFor(len(sec.entries), columns)
 		w := (r.W + entryGap) / float32(columns)
 		h := r.H / float32(lines)
-		for i := range part.entries { // column by column
+		for i := range sec.entries { // column by column
 			cell := draw.Rect{X: r.X + float32(i/lines)*w, Y: r.Y + float32(i%lines)*h, W: w - entryGap, H: h - entryGap}
-			p.drawEntry(cell, &part.entries[i])
+			p.drawEntry(cell, &sec.entries[i])
 		}
 	}
 
-	c.Button(widget.CutLeft(&foot, min(c.ButtonWidth(part.next), foot.W)), part.next)
-	if part.link.ID != "" {
-		c.Button(widget.CutRight(&foot, min(c.ButtonWidth(part.link), foot.W)), part.link)
+	c.Button(widget.CutLeft(&footer, min(c.ButtonWidth(sec.next), footer.W)), sec.next)
+	if sec.link.ID != "" {
+		c.Button(widget.CutRight(&footer, min(c.ButtonWidth(sec.link), footer.W)), sec.link)
 	}
 }
 
-// drawPartTitle draws the title of a part, and its progress below.
-func (p *page) drawPartTitle(r draw.Rect, part *part) {
+// drawSectionTitle draws a section's title with the user's progress underneath.
+func (p *page) drawSectionTitle(r draw.Rect, sec *section) {
 	c := p.c
-	c.Add(ui.Node{ID: part.next.ID + "/heading", Role: ui.RoleHeading, Label: part.title, Value: part.about, Rect: r})
-	// The two lines must fit both cardHeadroom and the titleHeight of summaryRow.
-	c.Text(draw.Point{X: r.X, Y: r.Y + 11}, part.title, draw.SansBold, ui.SizeTitle+2, draw.Left, r.W, c.Theme.Text)
-	c.Text(draw.Point{X: r.X, Y: r.Y + 35}, part.about, draw.Sans, ui.SizeBody, draw.Left, r.W, c.Theme.Dim)
+	c.Add(ui.Node{ID: sec.next.ID + "/heading", Role: ui.RoleHeading, Label: sec.title, Value: sec.subtitle, Rect: r})
+	// The two lines must fit within both cardHeaderHeight and summaryRow's titleHeight.
+	c.Text(draw.Point{X: r.X, Y: r.Y + 11}, sec.title, draw.SansBold, ui.SizeTitle+2, draw.Left, r.W, c.Theme.Text)
+	c.Text(draw.Point{X: r.X, Y: r.Y + 35}, sec.subtitle, draw.Sans, ui.SizeBody, draw.Left, r.W, c.Theme.Dim)
 }
 
-// drawIntro draws the button of the introduction, with its picture and its question.
-func (p *page) drawIntro(r draw.Rect, part *part) {
+// drawIntro draws the introduction's button, with its thumbnail and question.
+func (p *page) drawIntro(r draw.Rect, sec *section) {
 	c := p.c
-	c.Button(r, part.entries[0].Button)
-	question := widget.CutBottom(&r, 44) // one line of text below the picture
-	p.drawThumbnail(r, part.intro)
-	c.Text(question.Center(), part.intro.Summary(), draw.SansBold, ui.SizeBody+1, draw.Center, question.W, c.Theme.Text)
+	c.Button(r, sec.entries[0].Button)
+	question := widget.CutBottom(&r, 44) // one line of text below the thumbnail
+	p.drawThumbnail(r, sec.intro)
+	c.Text(question.Center(), sec.intro.Summary(), draw.SansBold, ui.SizeBody+1, draw.Center, question.W, c.Theme.Text)
 }
 
-// drawEntry draws a line of a list: its number or a tick, its title, and its progress. Its summary is a second
-// line if it has the room, and else its tooltip.
+// drawEntry draws an entry's number (a tick once it's done), title and progress. The summary goes on a second line if
+// it fits, and in the tooltip otherwise.
 func (p *page) drawEntry(r draw.Rect, e *entry) {
 	const numberWidth, pad = 32, 8
 	const titleSize = ui.SizeBody + 1
 	c := p.c
 	c.Button(r, e.Button)
-	if !e.bookmark.Done && e.progressText != "" { // a begun lesson has a progress bar
+	if !e.bookmark.Done && e.progressText != "" { // show a progress bar for a partly finished lesson
 		share := min(float32(e.bookmark.Step)/float32(max(e.bookmark.Steps, 1)), 1)
 		c.List.Rect(draw.Rect{X: r.X + pad, Y: r.Y + r.H - 6, W: (r.W - 2*pad) * share, H: 3}, 1.5, c.Theme.OK)
 	}
@@ -293,7 +289,7 @@ func (p *page) drawEntry(r draw.Rect, e *entry) {
 
 	r.W -= pad
 	y := r.Center().Y
-	// With a summary, the two lines stand about 10 points above and below the middle. c.Explain sets the tooltip.
+	// With a summary, the two lines sit about 10 points above and below the centre.
 	if r.H >= twoLineHeight && e.summary != "" && c.Width(draw.Sans, ui.SizeSmall, e.summary) <= r.W {
 		c.Text(draw.Point{X: r.X, Y: y + 10}, e.summary, draw.Sans, ui.SizeSmall, draw.Left, 0, c.Theme.Dim)
 		y -= 9
@@ -307,13 +303,13 @@ func (p *page) drawEntry(r draw.Rect, e *entry) {
 	}
 }
 
-// summaryRow returns a card with the progress in a part and its button, but without its entries.
-func (p *page) summaryRow(part *part, width float32) widget.Row {
+// summaryRow returns a compact card with a section's progress and button, but no entries.
+func (p *page) summaryRow(sec *section, width float32) widget.Row {
 	const pad, titleHeight = 12, 44
-	const widestTitle = 320 // the button stands beside the title if it leaves this width
+	const widestTitle = 320 // the button goes beside the title if this much is left
 	c := p.c
-	// Of the part, only the title, about and next are required, so readingRows also uses this for its cards.
-	next := part.next
+	// Only title, subtitle and next are required, which lets readingRows reuse this card.
+	next := sec.next
 	buttonBeside := width-2*pad-c.ButtonWidth(next) >= widestTitle
 	height := float32(2*pad + titleHeight)
 	if !buttonBeside {
@@ -333,55 +329,55 @@ func (p *page) summaryRow(part *part, width float32) widget.Row {
 			button = widget.CutBottom(&r, c.ControlHeight())
 			next.Centered = true
 		}
-		p.drawPartTitle(r, part)
-		if part.intro != nil { // the introduction has no list of entries, so a click on its title opens it
-			entry := &part.entries[0]
+		p.drawSectionTitle(r, sec)
+		if sec.intro != nil { // the introduction has no entry list, so make its title clickable
+			entry := &sec.entries[0]
 			c.Add(ui.Node{ID: entry.ID, Role: ui.RoleButton, Label: entry.Label, Value: entry.Value, Rect: r})
 		}
 		c.Button(button, next)
 	}}
 }
 
-// listRows returns the heading of a part and a row for each line of its entries.
-func (p *page) listRows(part *part, width float32) []widget.Row {
-	const leastWidth = 360 // of an entry, so that its summary fits
-	columns := max(int(width/leastWidth), 1)
+// listRows returns a section's heading followed by rows of its entries.
+func (p *page) listRows(sec *section, width float32) []widget.Row {
+	const minWidth = 360 // wide enough for an entry's summary
+	columns := max(int(width/minWidth), 1)
 	w := (width + entryGap) / float32(columns)
-	rows := []widget.Row{p.headingRow(part.next.ID, part.title)}
-	for line := range slices.Chunk(part.entries, columns) {
+	rows := []widget.Row{p.headingRow(sec.next.ID, sec.title)}
+	for line := range slices.Chunk(sec.entries, columns) {
 		rows = append(rows, widget.Row{Height: twoLineHeight + entryGap, Draw: func(r draw.Rect) {
 			for i := range line {
 				p.drawEntry(draw.Rect{X: r.X + float32(i)*w, Y: r.Y, W: w - entryGap, H: r.H - entryGap}, &line[i])
 			}
 		}})
 	}
-	if part.link.ID != "" {
-		rows = append(rows, buttonRows(p.c, []ui.Button{part.link}, width)...)
+	if sec.link.ID != "" {
+		rows = append(rows, buttonRows(p.c, []ui.Button{sec.link}, width)...)
 	}
 	return rows
 }
 
-// readingRows returns the row with the cards of the book and of the exercises, which open in the manual. A teacher's
-// library has no such row.
+// readingRows returns a row of cards that link to the book and the exercises in the manual. It returns nil for a
+// teacher's library.
 func (p *page) readingRows(width float32) []widget.Row {
 	const longTextWidth = 560 // a narrower card gets the short description
 	if p.library.Custom {
 		return nil
 	}
-	book := part{
-		title: "The book",
-		about: "Raft explained from start to end, with a chapter for each lesson",
-		next:  ui.Button{ID: p.c.On("library/book", widget.OpenManual{Page: "book.html"}), Label: "Read the book"},
+	book := section{
+		title:    "The book",
+		subtitle: "Raft explained from start to end, with a chapter for each lesson",
+		next:     ui.Button{ID: p.c.On("library/book", widget.OpenManual{Page: "book.html"}), Label: "Read the book"},
 	}
-	exercises := part{
-		title: "The exercises",
-		about: "Write your own Raft in Go, step by step and with tests",
-		next:  ui.Button{ID: p.c.On("library/exercises", widget.OpenManual{Page: "exercises.html"}), Label: "See the exercises"},
+	exercises := section{
+		title:    "The exercises",
+		subtitle: "Write your own Raft in Go, step by step and with tests",
+		next:     ui.Button{ID: p.c.On("library/exercises", widget.OpenManual{Page: "exercises.html"}), Label: "See the exercises"},
 	}
 	cardWidth := (width - tileGap) / 2
 	if cardWidth < longTextWidth {
-		book.about = "Raft, explained"
-		exercises.about = "Write your own Raft"
+		book.subtitle = "Raft, explained"
+		exercises.subtitle = "Write your own Raft"
 	}
 
 	left, right := p.summaryRow(&book, cardWidth), p.summaryRow(&exercises, cardWidth)
@@ -391,19 +387,18 @@ func (p *page) readingRows(width float32) []widget.Row {
 	}}}
 }
 
-// The sizes of a tile, in points.
+// Tile dimensions, in points.
 const (
-	minTileWidth  = 250
-	tileGap       = 14
-	tilePad       = 12
-	pictureHeight = 104
+	minTileWidth    = 250
+	tileGap         = 14
+	tilePad         = 12
+	thumbnailHeight = 104
 )
 
-// topicRows returns the heading of a topic and the rows of its tiles. number makes the ID of the heading
-// unique.
+// topicRows returns a topic's heading followed by rows of its tiles. number makes the heading's ID unique.
 func (p *page) topicRows(number int, t *Topic, width float32) []widget.Row {
 	const maxSummaryHeight = 72
-	const titleRoom = 42 // the 31 points that drawTile takes for the title, and the margin below the summary
+	const titleHeight = 42 // drawTile's 31-point title, plus the margin below the summary
 	columns := max(int((width+tileGap)/(minTileWidth+tileGap)), 1)
 	tileWidth := (width+tileGap)/float32(columns) - tileGap
 	rows := []widget.Row{p.headingRow(strconv.Itoa(number), t.Title)}
@@ -417,7 +412,7 @@ func (p *page) topicRows(number int, t *Topic, width float32) []widget.Row {
 		for i := range list {
 			summary = max(summary, p.c.ParagraphHeight(tileWidth-2*tilePad, list[i].Summary(), draw.Sans, ui.SizeBody))
 		}
-		rows = append(rows, widget.Row{Height: pictureHeight + titleRoom + min(summary, maxSummaryHeight) + tileGap, Draw: func(r draw.Rect) {
+		rows = append(rows, widget.Row{Height: thumbnailHeight + titleHeight + min(summary, maxSummaryHeight) + tileGap, Draw: func(r draw.Rect) {
 			for i := range list {
 				p.drawTile(draw.Rect{X: r.X + float32(i)*(tileWidth+tileGap), Y: r.Y, W: tileWidth, H: r.H - tileGap}, &list[i])
 			}
@@ -426,7 +421,6 @@ func (p *page) topicRows(number int, t *Topic, width float32) []widget.Row {
 	return rows
 }
 
-// headingRow returns the heading of a part of the library.
 func (p *page) headingRow(id, title string) widget.Row {
 	return widget.Row{Height: 44, Draw: func(r draw.Rect) {
 		p.c.Text(draw.Point{X: r.X, Y: r.Y + 25}, title, draw.SansBold, 15, draw.Left, r.W, p.c.Theme.Text)
@@ -434,39 +428,39 @@ func (p *page) headingRow(id, title string) widget.Row {
 	}}
 }
 
-// drawThumbnail draws the picture of a scenario in r. The place stays empty until the picture is computed.
+// drawThumbnail draws sc's thumbnail in r, or a blank placeholder until it's ready.
 func (p *page) drawThumbnail(r draw.Rect, sc *scenarios.Scenario) {
 	p.c.List.Rect(r.Inset(2), 5, p.c.Theme.Background)
-	if v := p.library.pictures.view(sc); v != nil {
+	if v := p.library.thumbnails.view(sc); v != nil {
 		scene.Thumbnail(p.c.List, p.c.Theme, v, r.Inset(2))
 	}
 }
 
-// drawTile draws the picture, the title and the description of a scenario.
+// drawTile draws a scenario's thumbnail, title and summary.
 func (p *page) drawTile(r draw.Rect, sc *scenarios.Scenario) {
 	c := p.c
 	e := p.planner.entryOf(sc)
 	c.Button(r, e.Button)
 
-	p.drawThumbnail(widget.CutTop(&r, pictureHeight), sc)
+	p.drawThumbnail(widget.CutTop(&r, thumbnailHeight), sc)
 
 	r.X += tilePad
 	r.W -= 2 * tilePad
-	// The row of the title has the middle of its text at 17 points. titleRoom in topicRows includes its height.
+	// The title is centred 17 points down this row. Keep the height in sync with titleHeight in topicRows.
 	head := widget.CutTop(&r, 31)
 	if e.progressText != "" {
 		at := widget.CutRight(&head, c.Width(draw.Sans, ui.SizeSmall, e.progressText)+widget.Gap)
 		c.Text(draw.Point{X: at.X + at.W, Y: at.Y + 17}, e.progressText, draw.Sans, ui.SizeSmall, draw.Right, 0, c.Theme.OK)
 	}
 	c.Text(draw.Point{X: head.X, Y: head.Y + 17}, e.Label, draw.SansBold, ui.SizeBody+1, draw.Left, head.W, c.Theme.Text)
-	if sc.Summary() != "" && r.Y < p.window.H { // a summary below the window needs no drawing
+	if sc.Summary() != "" && r.Y < p.window.H { // skip summaries below the window
 		old := c.Clip(r)
 		c.Paragraph(r, sc.Summary(), draw.Sans, ui.SizeBody, c.Theme.Dim)
 		c.Unclip(old)
 	}
 }
 
-// noMatchRow returns the row that takes the place of the results if there are none.
+// noMatchRow returns the placeholder for a search with no results.
 func noMatchRow(c widget.Surface, width float32) widget.Row {
 	const hint = "No scenario fits. Try fewer words, or one word such as vote, partition or snapshot."
 	return widget.Row{Height: c.ParagraphHeight(width, hint, draw.Sans, ui.SizeBody), Draw: func(r draw.Rect) {
@@ -475,7 +469,7 @@ func noMatchRow(c widget.Surface, width float32) widget.Row {
 	}}
 }
 
-// answerRows returns a row for each answer, with its question and the name of its tile.
+// answerRows returns a row for each question and answer, referring to the related tile if there is one.
 func answerRows(c widget.Surface, answers []scenarios.Match, width float32) (rows []widget.Row) {
 	const longestLine = 760 // in points
 	width = min(width, longestLine)

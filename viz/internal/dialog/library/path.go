@@ -11,45 +11,43 @@ import (
 	"raftarium/viz/ui"
 )
 
-// The path is the top of the library's page. It suggests an order to a newcomer: the introduction, then the
-// puzzles, then the course of lessons. Each of these parts has a button that opens its next unfinished
-// scenario, and exactly one of these buttons is highlighted. A planner decides the texts and the buttons,
-// and the page draws them.
+// The learning path at the top of the page suggests an order for newcomers: introduction, puzzles, course. Each section
+// has a button that opens its next unfinished scenario, and exactly one of those buttons is highlighted, with
+// ui.Primary. The planner chooses the labels and buttons, and the page draws them.
 //
-// A bookmark is the saved progress in a lesson or a puzzle. Progress.Lessons has both kinds by name, and gives the
-// zero bookmark for a scenario that was never opened. Its Step counts from 1. c.On binds the effect of a press to the
-// ID of a button, and returns that ID. The kind ui.Primary highlights a button, and Value is for screen readers.
+// Progress.Lessons holds bookmarks for puzzles as well as lessons. A scenario that was never opened has the zero
+// Bookmark.
 
-// part is one part of the path through the library: the introduction, the puzzles or the course.
-type part struct {
-	title   string
-	about   string // the line below the title, with the user's progress
-	entries []entry
-	next    ui.Button // opens the next unfinished entry
-	link    ui.Button // a further link; it has no ID if there is none
+// section is one part of the learning path: the introduction, the puzzles or the course.
+type section struct {
+	title    string
+	subtitle string // includes the user's progress
+	entries  []entry
+	next     ui.Button // opens the next unfinished entry
+	link     ui.Button // optional extra link; unused if its ID is empty
 
-	intro *scenarios.Scenario // if the part is the introduction
+	intro *scenarios.Scenario // set only for the introduction
 }
 
-// entry is the button of a scenario, with the user's progress in it.
+// entry is a scenario's button, along with the user's progress.
 type entry struct {
 	ui.Button
-	number       int // in its list, or 0
+	number       int // lesson or puzzle number, or 0
 	heading      string
-	summary      string // the question of a lesson, or the harm of a puzzle
+	summary      string // a lesson's question, or the harm to cause in a puzzle
 	progressText string // such as "step 3 of 12" or "solved in 4"; "" if there is no progress
 	bookmark     Bookmark
 }
 
-// planner decides the texts and the buttons of the path, and of each scenario. It draws nothing.
+// planner chooses the labels and buttons for the learning path and for each scenario. It draws nothing.
 type planner struct {
-	c        widget.Surface // only binds the buttons
+	c        widget.Surface // used only to bind intents
 	library  *Library
 	progress *Progress
 	open     string // the name of the open scenario
 }
 
-// entryOf returns the button that opens a scenario. That of a lesson continues at its bookmark.
+// entryOf returns the entry that opens sc. Lessons resume at their bookmark.
 func (p *planner) entryOf(sc *scenarios.Scenario) entry {
 	l := p.library
 	e := entry{heading: sc.Heading(), summary: sc.Summary(), bookmark: p.progress.Lessons[sc.Name]}
@@ -61,11 +59,11 @@ func (p *planner) entryOf(sc *scenarios.Scenario) entry {
 		e.progressText = "done"
 	case inCourse && e.bookmark.Step > 0:
 		e.progressText = fmt.Sprintf("step %d of %d", e.bookmark.Step, e.bookmark.Steps)
-	case !sc.Lesson() && e.bookmark.Moves > 0: // a solved puzzle, with the fewest moves so far
+	case !sc.Lesson() && e.bookmark.Moves > 0: // a solved puzzle shows its best score
 		e.progressText = "solved in " + strconv.Itoa(e.bookmark.Moves)
 	}
 
-	// IconOnly keeps the button from drawing its label, because the page draws the texts over it.
+	// IconOnly suppresses the button's label, because the page draws its own text on top.
 	e.Button = ui.Button{Label: e.heading, Value: cmp.Or(e.progressText, e.summary), IconOnly: true, Selected: sc.Name == p.open}
 	if e.number > 0 {
 		e.Label = strconv.Itoa(e.number) + ". " + e.heading
@@ -86,25 +84,25 @@ func (p *planner) entriesOf(list []scenarios.Scenario) []entry {
 	return entries
 }
 
-// path returns the parts of the path, with the obvious next step highlighted. A teacher's library has only
-// its course, if it has lessons.
-func (p *planner) path() []part {
+// path returns the learning path's sections, with the recommended next step highlighted. A teacher's library has only
+// the course section, and a library without lessons has none.
+func (p *planner) path() []section {
 	l := p.library
 	if len(l.Lessons) == 0 {
 		return nil
 	}
-	course := p.coursePart()
+	course := p.courseSection()
 	if l.Custom {
 		course.next.Kind = ui.Primary
-		return []part{course}
+		return []section{course}
 	}
 
-	intro := p.introPart()
-	puzzles := p.puzzlesPart()
-	// A user who has begun the course continues it. Otherwise the order is introduction, puzzles, course, but a
-	// solved puzzle skips the introduction.
-	solved := p.progress.done(l.Puzzles)
-	inMiddleOfCourse := p.progress.begun(l.Lessons) && p.progress.done(l.Lessons) < len(l.Lessons)
+	intro := p.introSection()
+	puzzles := p.puzzlesSection()
+	// Recommend the course if the user is partway through it. Otherwise go in order, but skip the introduction once a
+	// puzzle has been solved.
+	solved := p.progress.countDone(l.Puzzles)
+	inMiddleOfCourse := p.progress.anyStarted(l.Lessons) && p.progress.countDone(l.Lessons) < len(l.Lessons)
 	switch {
 	case inMiddleOfCourse:
 		course.next.Kind = ui.Primary
@@ -116,18 +114,18 @@ func (p *planner) path() []part {
 		course.next.Kind = ui.Primary
 	}
 
-	parts := []part{intro, puzzles, course}
-	for i := range parts {
-		parts[i].title = strconv.Itoa(i+1) + "  " + parts[i].title
+	sections := []section{intro, puzzles, course}
+	for i := range sections {
+		sections[i].title = strconv.Itoa(i+1) + "  " + sections[i].title
 	}
-	return parts
+	return sections
 }
 
-// continueID is the ID of the button that opens the lesson that the user should take next.
+// continueID identifies the button for the next lesson to take.
 const continueID = "library/continue"
 
-// continueButton returns the button that opens a lesson at its bookmark. It has the given ID, except that
-// the button of the lesson to take next always has continueID.
+// continueButton returns a button that resumes lesson at its bookmark. If it's the next lesson to take, continueID
+// overrides id.
 func (p *planner) continueButton(id string, lesson *scenarios.Scenario) ui.Button {
 	if lesson == p.library.NextLesson(p.progress) {
 		id = continueID
@@ -144,7 +142,7 @@ func (p *planner) continueButton(id string, lesson *scenarios.Scenario) ui.Butto
 	return b
 }
 
-func (p *planner) introPart() part {
+func (p *planner) introSection() section {
 	intro := p.library.intro
 	e := p.entryOf(intro)
 	about := "Two minutes, no prior knowledge"
@@ -154,45 +152,45 @@ func (p *planner) introPart() part {
 		about = "Done"
 	case e.bookmark.Step > 1:
 		about = "At " + e.progressText
-		next.Label = "Continue the introduction" // its card is too narrow for the step
+		next.Label = "Continue the introduction" // the card is too narrow for the step number
 	}
-	return part{title: "Introduction", about: about, entries: []entry{e}, next: next, intro: intro}
+	return section{title: "Introduction", subtitle: about, entries: []entry{e}, next: next, intro: intro}
 }
 
-func (p *planner) puzzlesPart() part {
+func (p *planner) puzzlesSection() section {
 	l := p.library
 	unsolved := slices.IndexFunc(l.Puzzles, func(sc scenarios.Scenario) bool { return !p.progress.Lessons[sc.Name].Done })
-	due := max(unsolved, 0) // the first puzzle again if all are solved
+	due := max(unsolved, 0) // start over if all are solved
 	verb := "Continue with"
 	switch {
 	case unsolved < 0:
 		verb = "Repeat"
-	case p.progress.done(l.Puzzles) == 0:
+	case p.progress.countDone(l.Puzzles) == 0:
 		verb = "Start"
 	}
-	return part{
-		title:   scenarios.Puzzles,
-		about:   "Each puzzle lacks one rule. " + l.solvedText(p.progress),
-		entries: p.entriesOf(l.Puzzles),
-		next:    ui.Button{ID: p.c.On("library/puzzle", Open{&l.Puzzles[due]}), Label: fmt.Sprintf("%s puzzle %d", verb, due+1)},
+	return section{
+		title:    scenarios.Puzzles,
+		subtitle: "Each puzzle lacks one rule. " + l.solvedText(p.progress),
+		entries:  p.entriesOf(l.Puzzles),
+		next:     ui.Button{ID: p.c.On("library/puzzle", Open{&l.Puzzles[due]}), Label: fmt.Sprintf("%s puzzle %d", verb, due+1)},
 	}
 }
 
-func (p *planner) coursePart() part {
+func (p *planner) courseSection() section {
 	l := p.library
-	course := part{
-		title:   "The course",
-		about:   fmt.Sprintf("%d of %d done", p.progress.done(l.Lessons), len(l.Lessons)),
-		entries: p.entriesOf(l.Lessons),
+	course := section{
+		title:    "The course",
+		subtitle: fmt.Sprintf("%d of %d done", p.progress.countDone(l.Lessons), len(l.Lessons)),
+		entries:  p.entriesOf(l.Lessons),
 	}
 	due := l.NextLesson(p.progress)
-	// If all lessons are done, or the introduction is next, which has its own button, offer the first lesson.
+	// Fall back to the first lesson if all are done, or if the introduction is next, since that has its own button.
 	if due == nil || due == l.intro {
 		due = &l.Lessons[0]
 	}
 	course.next = p.continueButton("library/course", due)
 	if !l.Custom {
-		course.about = "Lessons that go with the paper. " + course.about
+		course.subtitle = "Lessons that go with the paper. " + course.subtitle
 		course.link = p.c.Link("library/link/2", widget.Item{Label: "The Raft paper", Intent: widget.OpenPaper{}})
 	}
 	return course

@@ -9,22 +9,22 @@ import (
 	"raftarium/netsim/cluster/lecture"
 )
 
-// The store keeps a bookmark for each lesson and puzzle, under one key for each course. Several browser
-// tabs may share the store, so a save first merges what the others have stored. The place in a lesson may
-// move back, but achievements never do: a lesson stays done, and a puzzle keeps its fewest moves.
+// Each course has one store key, which holds a bookmark per lesson and puzzle. Several browser tabs can share the
+// store, so saving first merges in their changes. The position in a lesson can move backwards, but achievements are
+// never lost: a lesson stays done, and a puzzle keeps its lowest move count.
 //
-// A lesson is a list of stops, at which it pauses and shows a text. The user sees them as "step 3 of 12".
+// A lesson is a sequence of stops, where it pauses to show some text. The interface calls them steps, as in "step 3 of
+// 12".
 
-// Progress is the user's way through the lessons. The store has it as JSON.
+// Progress records how far the user has got in the lessons. It's stored as JSON.
 type Progress struct {
-	Last string `json:"last"` // the name of the last numbered lesson that was open
-	// Lessons has the bookmarks of lessons and of puzzles, by the name of their scenario. LoadProgress never leaves
-	// it nil.
+	Last string `json:"last"` // name of the most recently opened numbered lesson
+	// Lessons maps lesson and puzzle names to bookmarks. LoadProgress never leaves it nil.
 	Lessons map[string]Bookmark `json:"lessons"`
 }
 
-// merge adds the bookmarks that another window or tab may have stored. The stored place replaces that of p, but the
-// better achievements of the two stay.
+// merge folds in progress that another window or tab may have saved. Positions in stored win, but the best achievements
+// from either side are kept.
 func (p *Progress) merge(stored Progress) {
 	if stored.Last != "" {
 		p.Last = stored.Last
@@ -34,8 +34,7 @@ func (p *Progress) merge(stored Progress) {
 	}
 }
 
-// done counts the finished scenarios of a list.
-func (p *Progress) done(list []scenarios.Scenario) (n int) {
+func (p *Progress) countDone(list []scenarios.Scenario) (n int) {
 	for i := range list {
 		if p.Lessons[list[i].Name].Done {
 			n++
@@ -44,20 +43,19 @@ func (p *Progress) done(list []scenarios.Scenario) (n int) {
 	return n
 }
 
-// begun reports whether some scenario of a list has a bookmark.
-func (p *Progress) begun(list []scenarios.Scenario) bool {
+// anyStarted reports whether any scenario in list has a bookmark.
+func (p *Progress) anyStarted(list []scenarios.Scenario) bool {
 	return slices.ContainsFunc(list, func(sc scenarios.Scenario) bool { return p.Lessons[sc.Name] != Bookmark{} })
 }
 
 // Bookmark is the user's place in a lesson.
 type Bookmark struct {
-	Step  int `json:"step"` // from 1
+	Step  int `json:"step"` // 1-based
 	Steps int `json:"steps"`
-	// Text is the checksum of the step's text. It finds the step after the lesson was edited.
+	// Text is a checksum of the step's text, used to find the step again if the lesson is edited.
 	Text uint32 `json:"text"`
 	Done bool   `json:"done,omitempty"`
-	// Moves is the fewest moves with which the user has solved its task in turns, or 0. Such a task is played move by
-	// move, as a puzzle is.
+	// Moves is the fewest moves in which the user has solved the scenario's turn-based task, such as a puzzle, or 0.
 	Moves int `json:"moves,omitempty"`
 }
 
@@ -69,10 +67,9 @@ func (b Bookmark) withAchievementsOf(earlier Bookmark) Bookmark {
 	return b
 }
 
-// Resume returns the index of the stop at which a lesson continues. The author may have edited the lesson
-// since the bookmark was saved, so Resume looks for the stop by its text. If no stop has that text but
-// their number is the same, the stop was only reworded, and keeps its position. A lesson that is done, or
-// that no longer has the stop, starts again at 0.
+// Resume returns the index of the stop to resume at. The lesson may have been edited since the bookmark was saved, so
+// Resume looks the stop up by its text. If nothing matches but the number of stops is unchanged, it assumes that the
+// stop was just reworded. It returns 0 if the lesson is done or the stop is gone.
 func (b Bookmark) Resume(stops []lecture.Stop) int {
 	same := func(s lecture.Stop) bool { return checksum(s.Text) == b.Text }
 	reworded := b.Steps == len(stops) && !slices.ContainsFunc(stops, same)
@@ -86,10 +83,10 @@ func (b Bookmark) Resume(stops []lecture.Stop) int {
 	return max(slices.IndexFunc(stops, same), 0)
 }
 
-// progressKey is the key in the store for the progress in the built-in course.
+// progressKey is the store key for the built-in course's progress.
 const progressKey = "course"
 
-// parseProgress decodes stored progress. It returns none for a damaged text.
+// parseProgress decodes stored progress, treating invalid data as no progress.
 func parseProgress(text string) Progress {
 	var p Progress
 	if json.Unmarshal([]byte(text), &p) != nil || p.Lessons == nil {

@@ -10,52 +10,50 @@ import (
 	"raftarium/netsim/cluster/script"
 )
 
-// The picture on a tile shows the real state of its scenario at some instant, so the library must simulate
-// each scenario up to that instant. Doing so at once would freeze the page. Instead, a layout requests the
-// missing pictures, and each tick simulates a limited number of events, one scenario after another.
+// A tile's thumbnail shows the scenario's actual state at a particular time, so each scenario has to be simulated that
+// far. Doing it all at once would freeze the page. Instead, layout queues the missing thumbnails, and each tick
+// simulates a limited number of events, one scenario at a time.
 
-// thumbnails computes the pictures of the library from the runs of its scenarios.
+// thumbnails computes and caches the cluster state for each tile.
 type thumbnails struct {
-	views  map[string]*cluster.View // by name; nil for a scenario that is in progress or does not open
-	wanted []*scenarios.Scenario    // missing in the last layout, the visible ones first; Library.Draw resets it
+	views map[string]*cluster.View // by scenario name; nil if in progress or if it failed to open
+	queue []*scenarios.Scenario    // missing thumbnails, visible ones first; reset by Library.Draw
 
-	// The scenario in progress.
+	// The scenario being simulated.
 	name    string
-	session *cluster.Session // nil if none is in progress
-	until   netsim.Time      // the instant of its picture
+	session *cluster.Session // nil when idle
+	until   netsim.Time      // the time that the thumbnail shows
 }
 
-// view returns the state for the picture of a scenario. It returns nil and requests the state if
-// that is not computed yet.
+// view returns the state for sc's thumbnail. If it isn't cached yet, view queues sc and returns nil.
 func (t *thumbnails) view(sc *scenarios.Scenario) *cluster.View {
 	v, ok := t.views[sc.Name]
 	if !ok {
-		t.wanted = append(t.wanted, sc)
+		t.queue = append(t.queue, sc)
 	}
 	return v
 }
 
-// pending reports whether a requested picture is missing.
-func (t *thumbnails) pending() bool { return t.session != nil || len(t.wanted) > 0 }
+func (t *thumbnails) pending() bool { return t.session != nil || len(t.queue) > 0 }
 
-// work simulates about eventsPerTick events, and reports whether a picture is new.
+// work simulates about eventsPerTick events, and reports whether it finished a thumbnail.
 func (t *thumbnails) work(code cluster.Code) (changed bool) {
 	for left := eventsPerTick; left > 0 && t.pending(); {
 		if t.session == nil {
-			// A layout may request a scenario twice, so it may be done already.
-			if _, known := t.views[t.wanted[0].Name]; !known {
-				t.open(code, t.wanted[0])
+			// The queue can contain duplicates, so this one may already be done.
+			if _, known := t.views[t.queue[0].Name]; !known {
+				t.open(code, t.queue[0])
 				left -= eventsPerOpen
 			}
-			t.wanted = t.wanted[1:]
+			t.queue = t.queue[1:]
 			continue
 		}
 
 		s := t.session
 		before := s.Events()
 		arrived := s.AdvanceWithin(t.until, netsim.EventID(left))
-		// Take the picture at its instant, or earlier if the run is too long or has reached its limit of memory.
-		if arrived || s.Events() >= eventsPerPicture || s.Full() != nil {
+		// Stop at the target time, or earlier if the run is too long or hits its memory limit.
+		if arrived || s.Events() >= eventsPerThumbnail || s.Full() != nil {
 			t.views[t.name] = new(cluster.View)
 			t.session = nil
 			changed = true
@@ -66,8 +64,7 @@ func (t *thumbnails) work(code cluster.Code) (changed bool) {
 	return changed
 }
 
-// open starts the simulation of a scenario. If that fails, the scenario keeps a nil view, and is not
-// requested again.
+// open starts simulating file. On failure it leaves a nil view in the cache, so the file isn't queued again.
 func (t *thumbnails) open(code cluster.Code, file *scenarios.Scenario) {
 	if t.views == nil {
 		t.views = map[string]*cluster.View{}
@@ -76,19 +73,18 @@ func (t *thumbnails) open(code cluster.Code, file *scenarios.Scenario) {
 	t.views[file.Name] = nil
 	sc, err := script.Parse(strings.NewReader(file.Text), file.Name)
 	if err != nil {
-		return // a click on its card shows the error
+		return // clicking the tile will show the error
 	}
 	t.until = lecture.PictureAt(sc)
-	if at, ok := file.Picture(); ok { // the file can choose another instant
+	if at, ok := file.Picture(); ok { // the file can override the time
 		t.until = netsim.Time(at)
 	}
-	t.session, _ = cluster.Open(code, sc, cluster.Options{Trace: 16}) // a picture needs no trace, so keep it small
+	t.session, _ = cluster.Open(code, sc, cluster.Options{Trace: 16}) // thumbnails don't use the trace, so keep it small
 }
 
-// The limits of the work for pictures, in events. Parsing and opening a scenario counts as
-// eventsPerOpen events.
+// Work budgets for thumbnails, in events. Parsing and opening a scenario counts as eventsPerOpen events.
 const (
-	eventsPerTick    = 350
-	eventsPerOpen    = 350
-	eventsPerPicture = 100_000 // a longer run shows the state after so many
+	eventsPerTick      = 350
+	eventsPerOpen      = 350
+	eventsPerThumbnail = 100_000 // longer runs are cut off here
 )

@@ -15,61 +15,58 @@ import (
 	"raftarium/viz/ui"
 )
 
-// From top to bottom, the dialog has the grid of the logs, a text that says whether Raft can
-// produce them, a keypad on touch screens, and the buttons.
+// From top to bottom, the dialog shows the log grid, a status message saying whether Raft can produce the logs, a
+// keypad on touch screens, and the buttons.
 //
-// Lengths are in points. c.Size scales one with the text, as for a projector, and the others are fixed. The
-// widget.Cut functions remove a strip from a rectangle and return it, so their order is the order from the edge.
-// c.Text scales its font size itself, but c.List.Text does not. The bare
-// numbers of the boxes are in points: the inset, the radius of the corners, the width of the rim, and the dash
-// pattern.
+// Lengths are in points. Those passed through c.Size scale with the text, for example on a projector, and the rest are
+// fixed. c.Text scales its font size automatically, but c.List.Text doesn't. The literals in the box-drawing calls are
+// the inset, corner radius, border width and dash pattern.
 
-// CursorID is the node of the cursor.
+// CursorID is the node ID of the cell at the cursor.
 const CursorID = "editor/cursor"
 
-// buttonWidth is the width of Start and Show me, in points before scaling.
+// buttonWidth is the unscaled width of the "Start" and "Show me" buttons, in points.
 const buttonWidth = 96
 
 // buttonGap is the distance between two buttons or keys, in points.
 const buttonGap = 4
 
-// Draw draws the dialog over the logs. Its height leaves room for seven servers and an explanation,
-// so that cells do not move during typing.
+// Draw draws the dialog over the logs. It reserves space for seven servers and an explanation, so that cells don't move
+// as the user types.
 func (e *Editor) Draw(c widget.Surface, d *widget.Dialog) {
 	const dialogWidth, narrowBelow = 860, 600
-	const leastServers = 7
-	const atBottom = 0.98 // the vertical position, from 0 at the top of the window to 1 at its bottom
+	const minServers = 7
+	const atBottom = 0.98 // vertical position, from 0 (top) to 1 (bottom)
 	width := d.Width(c.Size(dialogWidth))
 	narrow := width < narrowBelow
 	button := c.ControlHeight()
 	text, ink := e.status(c)
 
-	// textRoom is the height that is reserved for the status text, which has more lines in a narrow dialog.
-	textRoom := c.Size(56)
+	// The status message needs more lines in a narrow dialog.
+	statusHeight := c.Size(56)
 	keyRows := 0
 	if c.Touch {
 		keyRows = 1
 	}
 	if narrow {
-		textRoom = 116
+		statusHeight = 116
 		keyRows *= 2
 	}
 	keypad := float32(keyRows) * (button + buttonGap)
-	gridRows := max(len(e.Logs), leastServers) + 2 // with the indexes and the row for a new server
-	// The last two terms are the room for the foot, the dialog's title and its margins.
-	height := c.Size(rowHeight)*float32(gridRows) + textRoom + keypad + 2*button + c.Size(58)
+	gridRows := max(len(e.Logs), minServers) + 2 // plus the index row and the new-server row
+	// The last two terms cover the footer, title and margins.
+	height := c.Size(rowHeight)*float32(gridRows) + statusHeight + keypad + 2*button + c.Size(58)
 
 	body := c.DialogAt(d.Window, atBottom, "dialog", "Edit the logs", width, height)
 	c.On("dialog/backdrop", nil) // a stray click must not discard the draft
-	foot := widget.CutBottom(&body, button)
+	footer := widget.CutBottom(&body, button)
 	keys := widget.CutBottom(&body, keypad+buttonGap)
 	status := widget.CutBottom(&body, c.ParagraphHeight(body.W, text, draw.Sans, ui.SizeBody)+4)
 
-	// "Show me" plays a run that leads to these logs. It stands left of Start, or above the foot if that is
-	// full.
+	// "Show me" plays a run that produces these logs. It normally sits to the left of Start.
 	if e.origin.Possible && len(e.origin.Run) > 0 {
-		at := draw.Rect{X: foot.X + foot.W - 2*c.Size(buttonWidth) - buttonGap, Y: foot.Y}
-		if narrow { // the foot is full
+		at := draw.Rect{X: footer.X + footer.W - 2*c.Size(buttonWidth) - buttonGap, Y: footer.Y}
+		if narrow { // the footer is full, so go above it
 			at = widget.CutBottom(&body, button+buttonGap)
 		}
 		show := ui.Button{ID: c.On("editor/show", ShowOrigin{}), Label: "Show me", Centered: true}
@@ -82,23 +79,23 @@ func (e *Editor) Draw(c widget.Surface, d *widget.Dialog) {
 	if keyRows > 0 {
 		drawKeypad(c, keys, keyRows)
 	}
-	e.drawButtons(c, foot)
+	e.drawButtons(c, footer)
 }
 
-func (e *Editor) drawButtons(c widget.Surface, foot draw.Rect) {
+func (e *Editor) drawButtons(c widget.Surface, footer draw.Rect) {
 	for _, b := range []ui.Button{
 		{ID: c.On("editor/clear", Clear{}), Label: "Clear"},
 		{ID: c.On("editor/fewer", Key("-")), Label: "− Server", Disabled: len(e.Logs) == 1},
 		{ID: c.On("editor/more", Key("+")), Label: "+ Server", Disabled: len(e.Logs) == script.MaxServers},
 	} {
-		c.Button(widget.CutLeft(&foot, c.ButtonWidth(b)), b)
-		widget.CutLeft(&foot, buttonGap)
+		c.Button(widget.CutLeft(&footer, c.ButtonWidth(b)), b)
+		widget.CutLeft(&footer, buttonGap)
 	}
-	widget.CutLeft(&foot, max(foot.W-c.Size(buttonWidth), 0))
-	c.Button(foot, ui.Button{ID: c.On("dialog/ok", Start{}), Label: "Start", Kind: ui.Primary, Centered: true, Disabled: !e.Valid()})
+	widget.CutLeft(&footer, max(footer.W-c.Size(buttonWidth), 0))
+	c.Button(footer, ui.Button{ID: c.On("dialog/ok", Start{}), Label: "Start", Kind: ui.Primary, Centered: true, Disabled: !e.Valid()})
 }
 
-// status returns the answer to "Can Raft produce these logs?", and then the help.
+// status returns the message below the grid, which says whether Raft can produce the logs and may add help.
 func (e *Editor) status(c widget.Surface) (text string, ink draw.Color) {
 	th := c.Theme
 	help := "Type the term of each entry and Enter for the next server, or paste rows of numbers. Click an index to mark the entries up to it as committed."
@@ -106,9 +103,8 @@ func (e *Editor) status(c widget.Surface) (text string, ink draw.Color) {
 		help = "Enter the term of each entry. Tap an index to mark the entries up to it as committed."
 	}
 
-	// Two checks give the answer. origin says whether Raft can get from empty logs to the draft, and may be
-	// undecided. contradiction is set if no run can start from the draft with its current terms. inferred is the
-	// current term that the editor has chosen for the servers without one, or 0 if the default will do.
+	// The answer combines two checks. origin says whether Raft can reach the draft from empty logs, and may be
+	// undecided. contradiction is set if a run can't start from the draft with its current terms.
 	o := &e.origin
 	switch {
 	case e.errorText != "":
@@ -127,7 +123,7 @@ func (e *Editor) status(c widget.Surface) (text string, ink draw.Color) {
 	return strings.TrimSpace(text + " " + e.remark), ink
 }
 
-// drawKeypad draws the keys for a touch screen, whose own keyboard would cover the logs.
+// drawKeypad draws a keypad for touch screens, where the system keyboard would cover the logs.
 func drawKeypad(c widget.Surface, r draw.Rect, rows int) {
 	keys := [...]string{"1", "2", "3", "4", "5", "Backspace", "6", "7", "8", "9", "0", "Enter"}
 	columns, keyHeight := len(keys)/rows, c.ControlHeight()
@@ -146,24 +142,24 @@ func drawKeypad(c widget.Surface, r draw.Rect, rows int) {
 	}
 }
 
-// Sizes of the editor's grid, in points before scaling.
+// Grid dimensions, in points before scaling.
 const (
 	rowHeight  = 28
-	namesWidth = 30 // the width of the servers' names
-	termsWidth = 40 // the width of their current terms
+	namesWidth = 30 // server name column
+	termsWidth = 40 // current term column
 
-	leastCellWidth, largestCellWidth = 20, 44
-	termsGap                         = 6 // after the column of the current terms; it is not scaled
+	minCellWidth, maxCellWidth = 20, 44
+	termsGap                   = 6 // after the term column; not scaled
 )
 
 // grid is the layout of the editor's columns.
 type grid struct {
 	names, terms float32 // the widths of the first two columns
 	pitch        float32 // the width of an entry's cell
-	first, end   int     // the first visible column of entries, and the one after the last
+	first, end   int     // half-open range of visible entry columns
 }
 
-// cell returns the place of a column in a row.
+// cell returns the bounds of the given column within row.
 func (g grid) cell(row draw.Rect, column int) draw.Rect {
 	if column == termColumn {
 		return draw.Rect{X: row.X + g.names, Y: row.Y, W: g.terms - termsGap, H: row.H}
@@ -171,12 +167,11 @@ func (g grid) cell(row draw.Rect, column int) draw.Rect {
 	return draw.Rect{X: row.X + g.names + g.terms + g.pitch*float32(column-g.first), Y: row.Y, W: g.pitch, H: row.H}
 }
 
-// drawGrid draws the indexes and the logs, scrolled to the cursor.
+// drawGrid draws the indexes and logs, scrolling to the cursor if needed.
 //
-// The grid has a row for each server: its name, its current term, and a cell with the term of each entry.
-// Above the rows are the indexes, and a click on one marks the entries up to it as committed. Rows and
-// columns count from 0, so column 0 has the entry with index 1. An empty cell after each log, and an empty
-// row after the last server, let the user add more.
+// Each row shows a server's name, its current term and a cell per entry. Clicking an index in the header marks the
+// entries up to it as committed. Rows and columns are 0-based, so column 0 holds log index 1. An empty cell after each
+// log and an empty row at the bottom let the user add more.
 func (e *Editor) drawGrid(c widget.Surface, d *widget.Dialog, r draw.Rect) {
 	height := c.Size(rowHeight)
 	head := widget.CutTop(&r, height)
@@ -185,22 +180,22 @@ func (e *Editor) drawGrid(c widget.Surface, d *widget.Dialog, r draw.Rect) {
 		longest = max(longest, len(log))
 	}
 
-	// The cells shrink so that the longest log fits with its empty cell. Below their least width, they scroll.
+	// Shrink the cells to fit the longest log plus its empty cell. Once they reach their minimum width, the grid
+	// scrolls.
 	g := grid{names: c.Size(namesWidth), terms: c.Size(termsWidth)}
-	room := r.W - g.names - g.terms - termsGap
-	g.pitch = float32(int(min(max(room/float32(longest+1), c.Size(leastCellWidth)), c.Size(largestCellWidth))))
-	columns := max(int(room/g.pitch), 3) // at least the cursor and its two neighbours
+	available := r.W - g.names - g.terms - termsGap
+	g.pitch = float32(int(min(max(available/float32(longest+1), c.Size(minCellWidth)), c.Size(maxCellWidth))))
+	columns := max(int(available/g.pitch), 3) // at least the cursor and its two neighbours
 
-	// e.first is the horizontal scroll position, in columns. d.Top is the vertical one, in points, which d.List
-	// clamps.
+	// e.firstColumn scrolls horizontally, in columns. d.Top scrolls vertically, in points, and d.List clamps it.
 	if e.revealCursor { // scroll so that the cursor and its neighbours are visible
-		e.first = min(max(e.first, e.column+2-columns), e.column-1)
+		e.firstColumn = min(max(e.firstColumn, e.column+2-columns), e.column-1)
 		d.Top = min(max(d.Top, float32(e.row+2)*height-r.H), float32(e.row-1)*height)
 	}
-	e.first = max(min(e.first, longest+1-columns), 0) // do not scroll past the empty cell of the longest log
+	e.firstColumn = max(min(e.firstColumn, longest+1-columns), 0) // don't scroll past the longest log's empty cell
 	e.revealCursor = false
-	g.first = e.first
-	g.end = e.first + columns
+	g.first = e.firstColumn
+	g.end = e.firstColumn + columns
 
 	e.drawIndexes(c, g, head, longest)
 	committed := e.CommittedLog()
@@ -212,7 +207,7 @@ func (e *Editor) drawGrid(c widget.Surface, d *widget.Dialog, r draw.Rect) {
 // the longest log.
 func (e *Editor) drawIndexes(c widget.Surface, g grid, head draw.Rect, longest int) {
 	c.List.Text(g.cell(head, termColumn).Center(), "term", draw.Sans, c.Size(ui.SizeSmall), draw.Center, c.Theme.Dim)
-	// The committed index may lie beyond all logs after a deletion. It stays visible, so that a click can clear it.
+	// A deletion can leave the commit index past the end of every log. Keep it visible so that the user can clear it.
 	for column := g.first; column < min(g.end, max(longest+1, int(e.Committed))); column++ {
 		cell := g.cell(head, column)
 		index := raft.Index(column + 1)
@@ -226,11 +221,11 @@ func (e *Editor) drawIndexes(c widget.Surface, g grid, head draw.Rect, longest i
 	}
 }
 
-// drawRow draws the log of one server. committed has the terms of the committed entries.
+// drawRow draws one server's log. committed lists the terms of the committed entries.
 func (e *Editor) drawRow(c widget.Surface, g grid, row int, r draw.Rect, committed []raft.Term) {
 	th, id := c.Theme, raft.ID(row+1)
 	log, name := e.Log(id), words.Name(id)
-	// addCell lets a click move the cursor to a cell. If the cursor is there, it also draws the cursor.
+	// addCell makes a cell clickable, and draws the cursor if it's on that cell.
 	addCell := func(column int, cell draw.Rect, label, value string) {
 		n := ui.Node{ID: fmt.Sprintf("editor/%d/%d", id, column+1), Role: ui.RoleImage, Label: label + " of " + name, Value: value, Rect: cell}
 		if row == e.row && column == e.column {
@@ -252,7 +247,7 @@ func (e *Editor) drawRow(c widget.Surface, g grid, row int, r draw.Rect, committ
 		return
 	}
 
-	// A current term that the user gave is bold, and an inferred one is dim.
+	// Current terms are bold if the user entered them, and dim if inferred.
 	c.List.Text(draw.Point{X: r.X, Y: r.Center().Y}, name, draw.SansBold, c.Size(ui.SizeBody), draw.Left, th.Text)
 	current := fmt.Sprint(e.Complete().Term(id))
 	font, ink := draw.Sans, th.Dim
@@ -262,7 +257,7 @@ func (e *Editor) drawRow(c widget.Surface, g grid, row int, r draw.Rect, committ
 	c.List.Text(g.cell(r, termColumn).Center(), current, font, c.Size(ui.SizeBody), draw.Center, ink)
 	addCell(termColumn, g.cell(r, termColumn), "Current term", current)
 
-	// As in the logs of a run, a committed entry is solid, and any other one is dashed.
+	// As in a run's logs, committed entries are solid and the rest are dashed.
 	for column := g.first; column < min(g.end, len(log)); column++ {
 		cell := g.cell(r, column)
 		color := th.Term(log[column])
@@ -284,7 +279,7 @@ func (e *Editor) drawRow(c widget.Surface, g grid, row int, r draw.Rect, committ
 		addCell(column, cell, "Entry "+strconv.Itoa(column+1), value)
 	}
 
-	// A click anywhere after the log goes to its empty cell.
+	// Clicking anywhere past the end of the log selects its empty cell.
 	if len(log) < g.end {
 		rest := g.cell(r, max(len(log), g.first))
 		c.List.Box(rest.Inset(2.5), 4, 0, th.Line, 1)

@@ -1,6 +1,9 @@
-// Package logeditor is the dialog in which the user types or pastes a log for each server.
+// Package logeditor implements the dialog where the user types or pastes a log for each server. After every change, it
+// reports whether Raft could produce those logs.
 //
-// After each change, it says whether Raft can produce these logs.
+// An [Editor] holds a draft: the term of each log entry, any current terms that the user entered, and the commit index.
+// Scenario files call such initial logs "given" logs. Every edit ends by calling Editor.changed, which clamps the
+// cursor, saves the draft for Undo and validates it. Validation is in terms.go, and drawing in draw.go.
 package logeditor
 
 import (
@@ -14,37 +17,32 @@ import (
 	"raftarium/viz/internal/widget"
 )
 
-// The editor holds a draft: the terms of the entries in each server's log, some current terms, and the
-// commit index. Scenario files call such initial logs "given" logs. Every input ends with a call of
-// Editor.changed, which repairs the cursor, records the draft for Undo and checks it. The methods that draw the
-// editor are in draw.go.
-
-// Editor is a draft of given logs, with one log for each server.
+// Editor holds a draft of each server's initial log.
 type Editor struct {
-	script.Given // its Terms has only the current terms that the user gave
-	// row and column are the cursor, from 0. It can be one place after the last server or entry:
-	// typing there adds one. The column termColumn has the current terms.
+	script.Given // Terms holds only the current terms that the user entered
+	// row and column are the 0-based cursor position. The cursor can be one past the last server or entry, where typing
+	// adds a new one. Current terms are in column termColumn.
 	row, column int
-	first       int // the first visible column
-	// revealCursor asks the next layout to scroll to the cursor. changed sets it, and drawGrid clears it.
+	firstColumn int // horizontal scroll position
+	// revealCursor asks the next layout pass to scroll to the cursor. changed sets it, and drawGrid clears it.
 	revealCursor bool
 	// typedSeparator is set once the user has typed a space or a comma. Until then, each digit from 1 to 9 is
 	// an entry of its own: "112" is three entries. Afterwards, "1 12" is two.
 	typedSeparator bool
 	inNumber       bool   // the last input was a digit, so another digit may extend its number
-	errorText      string // the error that ShowProblem has set; the next input clears it
-	remark         string // a note on the last paste; the next input clears it
+	errorText      string // set by ShowProblem; cleared by the next input
+	remark         string // a note about the last paste; cleared by the next input
 
-	versions []version // for Undo; the last one is the present draft
+	versions []version // undo history, ending with the current draft
 
-	checkedText string // the draft that verdict describes, as the lines of a scenario file
-	verdict            // the results of the checks: inferred, contradiction and origin
+	checkedText string // the draft that verdict applies to, in scenario file syntax
+	verdict            // cached validation result
 }
 
-// termColumn is the column of the current terms.
+// termColumn is the column that shows each server's current term.
 const termColumn = -1
 
-// New returns an editor with a copy of the given logs of a number of servers.
+// New returns an editor for the given number of servers, initialised with a copy of g.
 func New(g script.Given, servers int) Editor {
 	var e Editor
 	e.replace(g, servers)
@@ -52,9 +50,9 @@ func New(g script.Given, servers int) Editor {
 	return e
 }
 
-// replace begins a new draft with a copy of g. Undo can still return to the earlier ones.
+// replace starts a new draft from a copy of g, keeping the undo history.
 func (e *Editor) replace(g script.Given, servers int) {
-	// Keep checkedText and its verdict, so that the next call of changed can tell whether the draft differs.
+	// Keep checkedText and its verdict, so that the next call to changed can tell whether the draft differs.
 	*e = Editor{versions: e.versions, checkedText: e.checkedText, verdict: e.verdict}
 	e.Given = script.Given{Terms: map[raft.ID]raft.Term{}, Committed: g.Committed}
 	maps.Copy(e.Terms, g.Terms)
@@ -63,8 +61,8 @@ func (e *Editor) replace(g script.Given, servers int) {
 	}
 }
 
-// LogsOf returns the logs of a view, without current terms. They are empty if a log is compacted or
-// beyond the limits of given logs.
+// LogsOf extracts the logs from v, without current terms. The result is empty if any log is compacted or exceeds the
+// limits for given logs.
 func LogsOf(v *cluster.View) script.Given {
 	g := script.Given{Logs: make([][]raft.Term, len(v.Servers))}
 	for i := range v.Servers {
@@ -79,7 +77,7 @@ func LogsOf(v *cluster.View) script.Given {
 	return g
 }
 
-// changed keeps the cursor within the logs, records them for Undo, and checks them.
+// changed clamps the cursor, saves the draft for Undo, and revalidates it if necessary.
 func (e *Editor) changed() {
 	maps.DeleteFunc(e.Terms, func(id raft.ID, _ raft.Term) bool { return int(id) > len(e.Logs) })
 	e.row = min(max(e.row, 0), len(e.Logs), script.MaxServers-1)
@@ -103,7 +101,7 @@ func (e *Editor) changed() {
 // Valid reports whether a run can start from the draft. It does not prove that Raft can produce the logs.
 func (e *Editor) Valid() bool { return e.contradiction == nil }
 
-// Complete returns the draft, with the inferred current term for each server for which the user gave none.
+// Complete returns the draft with the inferred current term filled in wherever the user didn't enter one.
 func (e *Editor) Complete() script.Given { return withTerm(e.Given, len(e.Logs), e.inferred) }
 
 // Scenario returns a scenario with the complete draft and the default settings.
@@ -112,8 +110,8 @@ func (e *Editor) Scenario() *script.Scenario { return scenarioOf(e.Complete(), l
 // ShowProblem shows an error below the logs, until the next change.
 func (e *Editor) ShowProblem(text string) { e.errorText = text }
 
-// contradictingCells returns the cells that make the logs impossible.
-// If both checks fail, it returns the cells of origin, because the status text then gives that reason.
+// contradictingCells returns the cells that make the logs impossible. If both checks fail, origin takes precedence, as
+// it does in the status text.
 func (e *Editor) contradictingCells() []script.Cell {
 	if e.contradiction != nil && !e.origin.Impossible {
 		return e.contradiction.Cells
@@ -121,24 +119,22 @@ func (e *Editor) contradictingCells() []script.Cell {
 	return e.origin.Cells
 }
 
-// server returns the server of the cursor's row.
+// server returns the server that the cursor is on.
 func (e *Editor) server() raft.ID { return raft.ID(e.row + 1) }
 
-// Edits reports whether a key that types no character has a meaning for [Editor.Press].
+// IsEditingKey reports whether name is a non-printing key that [Editor.Press] handles.
 func Edits(name string) bool { return slices.Contains(editingKeys, name) }
 
 var editingKeys = []string{"Enter", "Backspace", "Delete", "ArrowUp", "ArrowDown", "ArrowLeft", "ArrowRight", "Home", "End"}
 
-// Press handles a key. It returns [Start] for Enter below the last log, and otherwise nil.
+// Press handles a key. It returns [Start] for Enter below the last log, and nil otherwise.
 //
-// The keys of the editor are these:
+//   - A digit enters a term at the cursor (see typeDigit). A space or comma ends the number.
+//   - Enter moves to the next server.
+//   - "+" adds a server, and "-" removes the last one.
+//   - "c" toggles whether the entries up to the cursor are committed.
 //
-//   - A digit types a term at the cursor: see typeDigit. A space or a comma ends a number.
-//   - Enter goes to the next server. Below the last log, it starts the run.
-//   - "+" and "-" add a server and remove the last one.
-//   - "c" marks the entries up to the cursor as committed, or removes that mark.
-//
-// The cases of Press may move the cursor out of the grid, because Editor.changed moves it back.
+// Cursor movement needs no bounds checks here, because Editor.changed clamps the cursor.
 func (e *Editor) Press(k Key) widget.Intent {
 	length := len(e.Log(e.server()))
 	isDigit := len(k) == 1 && k[0] >= '0' && k[0] <= '9'
@@ -161,7 +157,7 @@ func (e *Editor) Press(k Key) widget.Intent {
 			return Start{}
 		}
 		e.row++
-		e.column = min(e.column, 0) // to the first entry, unless the cursor is among the current terms
+		e.column = min(e.column, 0) // go to the first entry, or stay in the term column
 	case "Backspace", "Delete":
 		e.erase(k)
 	case "ArrowUp":
@@ -178,14 +174,12 @@ func (e *Editor) Press(k Key) widget.Intent {
 		e.column = length
 	}
 
-	// typeDigit sets inNumber if it accepts the digit, so that the next digit may extend the number. Any other key
-	// ends it.
+	// typeDigit sets inNumber when it accepts a digit. Any other key ends the number.
 	e.inNumber = isDigit && e.inNumber
 	e.changed()
 	return nil
 }
 
-// moveCursor puts the cursor on a cell.
 func (e *Editor) moveCursor(row, column int) {
 	e.row = row
 	e.column = column
@@ -193,25 +187,25 @@ func (e *Editor) moveCursor(row, column int) {
 	e.changed()
 }
 
-// toggleCommitted sets the committed index, or clears it if it has this value.
+// toggleCommitted sets the commit index to index, or clears it if it's already there.
 func (e *Editor) toggleCommitted(index raft.Index) {
 	if e.Committed == index {
 		index = 0
 	}
 	e.Committed = index
 	e.changed()
-	e.revealCursor = false // the user has clicked on an index, so do not scroll away from it
+	e.revealCursor = false // don't scroll away from the index that the user clicked
 }
 
-// PasteLog replaces one log with the first one of g. If server is None, it replaces the log at the
-// cursor. remark appears below the logs.
+// PasteLog replaces server's log with the first log in g. If server is None, it replaces the log at the cursor. remark
+// is shown below the logs.
 func (e *Editor) PasteLog(server raft.ID, g script.Given, remark string) {
 	server = cmp.Or(server, e.server())
 	row := int(server) - 1
 	for len(e.Logs) <= row {
 		e.Logs = append(e.Logs, nil)
 	}
-	// The pasted log is that of S1 in g, whichever server gets it.
+	// g stores the pasted log as S1's, whatever its destination.
 	e.Logs[row] = g.Logs[0]
 	if term, stated := g.Terms[1]; stated {
 		e.Terms[server] = term
@@ -233,9 +227,9 @@ func (e *Editor) Empty() {
 	e.changed()
 }
 
-// typeDigit extends the number that was just typed, or else replaces the cell under the cursor. In a log,
-// the cursor then moves on. A digit extends an entry's term only if the user separates numbers, or if it is
-// 0, which is no term by itself.
+// typeDigit either extends the number just typed or overwrites the cell at the cursor, advancing the cursor if it's in
+// a log. An entry's term is extended only if the user has been typing separators, or if d is 0, which isn't a valid
+// term on its own.
 func (e *Editor) typeDigit(d raft.Term) {
 	// extended appends the digit to a term, unless the result would be too large.
 	extended := func(t raft.Term) raft.Term {
@@ -252,8 +246,8 @@ func (e *Editor) typeDigit(d raft.Term) {
 	case e.column == termColumn:
 		e.Terms[e.server()] = d
 	case e.inNumber && (e.typedSeparator || d == 0):
-		log[e.column-1] = extended(log[e.column-1]) // the first digit has moved the cursor past its entry
-	case d == 0 || e.column == script.MaxGivenEntries: // no entry has term 0, and a full log takes no more
+		log[e.column-1] = extended(log[e.column-1]) // the first digit already advanced the cursor
+	case d == 0 || e.column == script.MaxGivenEntries: // invalid term, or the log is full
 		return
 	default:
 		if e.row == len(e.Logs) {
@@ -265,9 +259,9 @@ func (e *Editor) typeDigit(d raft.Term) {
 	e.inNumber = true
 }
 
-// erase handles the key Delete or Backspace. Delete removes the entry under the cursor. Backspace does the
-// same, except that it removes the entry before the cursor if that was just typed or is the last one. Both keys
-// remove a current term that the user gave, so that it is inferred again.
+// erase handles Delete and Backspace. Both remove the entry at the cursor, except that Backspace removes the previous
+// entry if it was just typed or ends the log. In the term column, both clear the user's value so that the term is
+// inferred again.
 func (e *Editor) erase(k Key) {
 	if e.column == termColumn {
 		delete(e.Terms, e.server())
@@ -282,19 +276,18 @@ func (e *Editor) erase(k Key) {
 	}
 }
 
-// maxUndo is the number of changes that the editor can take back.
+// maxUndo is how many changes can be undone.
 const maxUndo = 200
 
-// version is a copy of the draft, with its cursor.
+// version is a snapshot of the draft and cursor.
 type version struct {
 	script.Given
 	row, column    int
 	typedSeparator bool
 }
 
-// record saves the present draft as the newest version. If isNew is false, the logs have not changed, and
-// the draft replaces the newest version instead of following it. So Undo takes back changes of the logs, and not moves
-// of the cursor.
+// record pushes the current draft onto the undo history. If isNew is false, the logs haven't changed and it overwrites
+// the latest version instead, so that cursor movements don't become undo steps.
 func (e *Editor) record(isNew bool) {
 	v := version{row: e.row, column: e.column, typedSeparator: e.typedSeparator}
 	v.Terms = maps.Clone(e.Terms)
@@ -309,7 +302,7 @@ func (e *Editor) record(isNew bool) {
 	e.versions = append(e.versions[max(len(e.versions)-maxUndo, 0):], v)
 }
 
-// Undo takes back the last change of the draft, if there is one.
+// Undo reverts the last change to the draft, if any.
 func (e *Editor) Undo() {
 	if len(e.versions) < 2 {
 		return

@@ -1,6 +1,6 @@
 package logeditor
 
-// The intents of the editor.
+// Intents produced by the editor.
 type (
 	// Key is a typed character or the name of a key, for [Editor.Press].
 	Key string

@@ -8,37 +8,37 @@ import (
 	"raftarium/raft"
 )
 
-// The user types the terms of log entries, but a run also needs the current term of each server. This file
-// infers the current terms that the user has left open. It picks the lowest term with which Raft can have
-// produced the logs, and gives that one term to all those servers.
+// The user types the terms of log entries, but a run also needs each server's current term. This file infers the
+// missing ones. It finds the lowest term that lets Raft produce the logs, and assigns it to every server whose term was
+// left blank.
 //
-// Two checks are involved. [script.Given.Contradiction] says whether a run can start from the draft at all.
-// [script.Scenario.Origin] says whether Raft can get from empty logs to the draft. In all functions, n is
-// the number of servers.
+// There are two checks. [script.Given.Contradiction] says whether a run can start from the draft at all, and
+// [script.Scenario.Origin] says whether Raft can reach the draft from empty logs. Throughout, n is the number of
+// servers.
 
-// verdict is the result of the checks of a draft.
+// verdict is the result of validating a draft.
 type verdict struct {
-	// inferred is the current term of the servers for which the user gave none. It is 0 for the
-	// default of a scenario, which is the highest term of an entry.
+	// inferred is the current term for servers whose term was left blank. 0 selects the scenario default, which is the
+	// highest term in any log.
 	inferred      raft.Term
 	contradiction *script.Contradiction // nil if a run can start from the draft
-	origin        script.Origin         // says whether Raft can produce the logs
+	origin        script.Origin         // whether Raft can produce the logs
 }
 
-// extraTerms is the number of terms above those of all entries that are tried as current terms. More would
-// not help, because the search of Origin uses at most so many leaders in a row whose entries are all gone.
+// extraTerms is how far above the highest entry's term to look for a current term. Going higher wouldn't help, because
+// Origin considers at most this many consecutive leaders whose entries have all been lost.
 const extraTerms = 3
 
-// checkLogs checks the logs of n servers, and infers the lowest current term that makes them possible.
+// checkLogs validates the logs and infers the lowest current term that makes them possible.
 //
-// Logs such as 1 1 2, 1 1 and 1 3 3 need a later leader that has left no entry. A server can always
-// raise its term by timeouts, so a higher term never makes logs impossible, and one term serves for all.
+// Logs such as 1 1 2, 1 1 and 1 3 3 require a later leader that left no entries. A server can always raise its term by
+// timing out, so a higher term never makes logs impossible, and one term works for every server.
 func checkLogs(g script.Given, n int) verdict {
 	if len(g.Terms) > 0 {
 		return checkLogsWithTerms(g, n)
 	}
 
-	// Without current terms, Origin allows any, and returns those that it needs.
+	// Given no current terms, Origin is free to choose them, and returns the ones it needs.
 	anyTerms := originOf(g, n)
 	if !anyTerms.Possible {
 		v := lowestStartable(g, n)
@@ -47,7 +47,7 @@ func checkLogs(g script.Given, n int) verdict {
 	}
 
 	v := verdict{origin: anyTerms}
-	// Origin proposes the same term for all servers here, so that of S1 stands for all.
+	// Here Origin proposes the same term for every server, so just read S1's.
 	if term := anyTerms.Terms[0]; term > highestTerm(g) {
 		v.inferred = min(term, script.MaxGivenTerm)
 	}
@@ -55,7 +55,7 @@ func checkLogs(g script.Given, n int) verdict {
 	return v
 }
 
-// checkLogsWithTerms is checkLogs for a draft in which the user gave some current terms.
+// checkLogsWithTerms handles drafts in which the user entered at least one current term.
 func checkLogsWithTerms(g script.Given, n int) verdict {
 	v := lowestStartable(g, n)
 	if c := v.contradiction; c != nil {
@@ -80,9 +80,9 @@ func checkLogsWithTerms(g script.Given, n int) verdict {
 	return v
 }
 
-// lowestStartable returns a verdict with the lowest inferred term from which a run can start. If there is
-// none, it returns the contradiction that remains with the highest candidate. That one is the user's own,
-// and not the result of an inferred term that is too low.
+// lowestStartable returns a verdict with the lowest inferred term that lets a run start. If there is none, it reports
+// the contradiction for the highest candidate, since that comes from the user's input rather than from inferring too
+// low a term.
 func lowestStartable(g script.Given, n int) (v verdict) {
 	for _, term := range candidateTerms(g, n) {
 		v = verdict{inferred: term, contradiction: withTerm(g, n, term).Contradiction(n)}
@@ -94,8 +94,8 @@ func lowestStartable(g script.Given, n int) (v verdict) {
 	return v
 }
 
-// candidateTerms returns the values of verdict.inferred that are worth a try, in rising order. The first is
-// 0, for the default. It is the only one if the user has given all current terms.
+// candidateTerms returns the values to try for verdict.inferred, in ascending order. The first is 0, the default, which
+// is the only candidate if the user entered every current term.
 func candidateTerms(g script.Given, n int) []raft.Term {
 	terms := []raft.Term{0}
 	highest := highestTerm(g)
@@ -105,11 +105,11 @@ func candidateTerms(g script.Given, n int) []raft.Term {
 	return terms
 }
 
-// highestTerm returns the highest term of an entry. That is the default current term of any server, such as
-// S1.
+// highestTerm returns the highest term in any log. That's every server's default current term, so it just asks for
+// S1's.
 func highestTerm(g script.Given) raft.Term { return script.Given{Logs: g.Logs}.Term(1) }
 
-// withTerm returns g with a current term for each of n servers that has none. For 0 it returns g.
+// withTerm returns g with every missing current term set to term. If term is 0, g is returned unchanged.
 func withTerm(g script.Given, n int, term raft.Term) script.Given {
 	if term == 0 {
 		return g
@@ -123,20 +123,20 @@ func withTerm(g script.Given, n int, term raft.Term) script.Given {
 	return g
 }
 
-// WithoutInferredTerms returns the logs of n servers without the current terms that the editor would infer
-// anyway. Use it to reopen the logs of a run, which does not remember which terms the user gave. Inferred
-// terms then change again as the user types, while given ones stay.
+// WithoutInferredTerms returns g, the logs of n servers, minus any current terms that the editor would infer anyway.
+// Use it when reopening a run's logs, because a run doesn't remember which terms the user entered. Inferred terms then
+// keep updating as the user types, while explicit ones stay fixed.
 func WithoutInferredTerms(g script.Given, n int) script.Given {
-	if len(g.Terms) < n { // Complete gives a term to all servers, or to none
+	if len(g.Terms) < n { // Complete fills in all the terms or none
 		return g
 	}
 	// Try each distinct term: remove it from all servers that have it, and see whether the editor infers it again.
 	for _, term := range slices.Compact(slices.Sorted(maps.Values(g.Terms))) {
-		open := g
-		open.Terms = maps.Clone(g.Terms)
-		maps.DeleteFunc(open.Terms, func(_ raft.ID, t raft.Term) bool { return t == term })
-		if term > highestTerm(g) && checkLogs(open, n).inferred == term {
-			return open
+		stripped := g
+		stripped.Terms = maps.Clone(g.Terms)
+		maps.DeleteFunc(stripped.Terms, func(_ raft.ID, t raft.Term) bool { return t == term })
+		if term > highestTerm(g) && checkLogs(stripped, n).inferred == term {
+			return stripped
 		}
 	}
 	return g

@@ -6,13 +6,13 @@ import (
 	"raftarium/raft"
 )
 
-// Group has the rules of one kind.
+// Group holds the rules of one kind.
 type Group struct {
 	Name, About string
 	Rules       []*raft.Rule
 }
 
-// kinds are the headings of the list, in this order.
+// kinds lists the group headings in display order.
 var kinds = [...]struct {
 	kind        raft.RuleKind
 	name, about string
@@ -23,7 +23,7 @@ var kinds = [...]struct {
 	{otherKind, "Others", ""},
 }
 
-// otherKind stands for each kind that the interface does not know.
+// otherKind is the catch-all for unrecognised kinds.
 const otherKind raft.RuleKind = ""
 
 func kindOf(r *raft.Rule) raft.RuleKind {
@@ -34,7 +34,7 @@ func kindOf(r *raft.Rule) raft.RuleKind {
 	return otherKind
 }
 
-// Groups sorts rules by their kind. Within a kind, they keep their order. No group is empty.
+// Groups groups rules by kind, preserving their order within each kind. Empty groups are omitted.
 func Groups(rules []raft.Rule) []Group {
 	groups := make([]Group, 0, len(kinds))
 	sorted := make([]*raft.Rule, 0, len(rules))

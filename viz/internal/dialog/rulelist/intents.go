@@ -5,11 +5,11 @@ import (
 	"raftarium/netsim/cluster/script"
 )
 
-// The intents of the list of rules.
+// Intents produced by the rule list.
 type (
-	// Watch starts the lesson of a rule.
+	// Watch starts a rule's lesson.
 	Watch struct{ Rule string }
-	// OpenPuzzle opens the puzzle of a rule.
+	// OpenPuzzle opens a rule's puzzle.
 	OpenPuzzle struct{ Puzzle *scenarios.Scenario }
 	// Preset switches several rules as one action, which Text describes.
 	Preset struct {

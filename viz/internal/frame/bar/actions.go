@@ -9,23 +9,23 @@ import (
 	"raftarium/viz/ui"
 )
 
-// The left part of the bar has the main actions, such as Fire and Crash. While the user only reads the stops of a
-// lesson, it has Next and Back instead. Each button has a slot of a fixed width, so that no button moves under the
-// pointer when a label changes from "Crash" to "Restart".
+// The left side of the bar holds the main actions, such as Fire and Crash, or Next and Back while the user is just
+// reading a lesson. Each button has a fixed-width slot, so nothing shifts under the pointer when a label changes from
+// "Crash" to "Restart".
 //
-// Stops.HidesTools means that the lesson hides all controls except those that lead through its stops. The Value of a
-// button is a text for screen readers.
+// Stops.HidesTools means that the lesson hides everything but its navigation controls. A button's Value is for screen
+// readers.
 
-// CounterID is the node with the number of the stop. It has a slot, but is no button.
+// CounterID is the stop counter's node ID. The counter occupies a slot but isn't a button.
 const CounterID = "stops/count"
 
-// slot is a button of the bar with its width in points.
+// slot is a button and its width in points.
 type slot struct {
 	ui.Button
 	width float32
 }
 
-// The widths of the slots, in points.
+// Slot widths, in points.
 const (
 	fireWidth       = 150
 	cutWidth        = 108
@@ -45,7 +45,7 @@ const (
 	shortChapterWidth = 96
 )
 
-// widthOf returns the width of slots with the gaps between them.
+// widthOf returns the total width of slots, including gaps.
 func widthOf(slots []slot) float32 {
 	width := float32(-widget.Gap)
 	for _, s := range slots {
@@ -54,7 +54,7 @@ func widthOf(slots []slot) float32 {
 	return width
 }
 
-// slots returns the buttons at the left of the bar. short selects the fewer and narrower buttons of a narrow bar.
+// slots returns the buttons for the left side of the bar. short selects the compact set.
 func (in *In) slots(c widget.Surface, short bool) []slot {
 	switch {
 	case in.Recording != nil:
@@ -69,38 +69,37 @@ func (in *In) slots(c widget.Surface, short bool) []slot {
 	return slots
 }
 
-// stopSlots returns the buttons that lead through the stops, and the number of the current stop.
+// stopSlots returns the navigation buttons and the stop counter.
 func (in *In) stopSlots(c widget.Surface) []slot {
 	now := in.Stops.Guide.Caption()
 	buttons := in.Stops.Buttons(c, &now)
-	// Buttons returns another list in an unsolved task or an experiment. The caller has checked OnlyReading, which
-	// excludes a task that is not solved, and an experiment outside a task.
+	// Buttons returns a different list during an unsolved task or an experiment, but the caller's OnlyReading check
+	// rules out both.
 	next, back := buttons[0], buttons[1]
 	counter := ui.Button{ID: CounterID, Label: in.Stops.Count(now.Stop)}
 	slots := []slot{{next, nextWidth}, {back, backWidth}, {counter, counterWidth}}
 	switch {
 	case !in.Stops.HidesTools:
 		return append(slots, slot{headline.LeaveButton(c), leaveWidth})
-	case in.Stops.Chapter.Intent == nil: // no link to the book; the top bar leads to free play, so Leave is not needed
+	case in.Stops.Chapter.Intent == nil: // no book link, and Leave isn't needed because the top bar offers free play
 		return slots
 	}
 
 	chapter := ui.Button{ID: c.On("stops/chapter", in.Stops.Chapter.Intent), Label: in.Stops.Chapter.Label, Kind: ui.Link}
-	if in.Stops.Narrow { // it takes the place of the counter
+	if in.Stops.Narrow { // replace the counter
 		chapter.Label = "Chapter"
 		return append(slots[:2], slot{chapter, shortChapterWidth})
 	}
 	return append(slots, slot{chapter, chapterWidth})
 }
 
-// actionSlots returns the buttons of the main actions. In a short bar, Crash does not name its target, and "Lose a
-// reply" moves to the drawer More.
+// actionSlots returns the main action buttons. See [IsShort] for the effect of short.
 func (in *In) actionSlots(short bool) []slot {
 	fire, crash := slot{in.fireButton(), fireWidth}, in.crashButton()
 	if short {
 		return []slot{fire, {in.cutButton(), shortCutWidth}, {crash, shortCrashWidth}, in.moreSlot()}
 	}
-	// crashButton has put the target into Value. Here it becomes part of the label: "Crash S2".
+	// Move the target from Value into the label: "Crash S2".
 	crash.Label += " " + crash.Value
 	crash.Value = ""
 	lose := choices.LoseButton(in.Commands, in.Targets.View)
@@ -120,7 +119,7 @@ func (in *In) endButton(c widget.Surface) ui.Button {
 		return b
 	}
 	b.Label = "Go to the failure"
-	if !in.Alarm { // a violation has not stopped time yet
+	if !in.Alarm { // not yet paused at a violation
 		b.Kind = ui.Primary
 	}
 	return b
@@ -128,7 +127,7 @@ func (in *In) endButton(c widget.Surface) ui.Button {
 
 func (in *In) fireButton() ui.Button {
 	b := in.Commands.Button("fire", in.Targets.FireLabel())
-	if in.Targets.View.Active == 0 { // the number of active clients
+	if in.Targets.View.Active == 0 { // no active clients
 		b.Label = "No clients"
 		b.Value = choices.NoClients
 		b.Disabled = true
@@ -136,7 +135,7 @@ func (in *In) fireButton() ui.Button {
 	return b
 }
 
-// cutButton returns the button that cuts the network, or heals it if it is cut.
+// cutButton returns the Partition button, or Heal if any link is cut.
 func (in *In) cutButton() ui.Button {
 	v := in.Targets.View
 	if len(v.Network.Cuts) > 0 {
@@ -147,8 +146,8 @@ func (in *In) cutButton() ui.Button {
 	return b
 }
 
-// crashButton returns the button that crashes or restarts the selected server, or crashes the leader. Its
-// value names the target. A server under the pointer changes no label.
+// crashButton returns a button that crashes or restarts the selected server or, if none is selected, crashes the
+// leader. Its Value names the target. Hovering over a server doesn't affect the label.
 func (in *In) crashButton() ui.Button {
 	t := in.Targets
 	b := in.Commands.Button("crash", "Crash")

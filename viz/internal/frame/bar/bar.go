@@ -1,7 +1,7 @@
-// Package bar is the bar at the bottom of the window: the main actions or the way through the stops,
-// and the controls of time. A presentation has a bar of its own.
+// Package bar draws the bottom bar, which holds the main actions and the playback controls.
 //
-// A stop is an instant at which a lesson pauses, with a note, a question or a task.
+// While the user reads through a lesson's stops (the points where it pauses for a note, question or task), navigation
+// buttons replace the actions. Start at [Panel.Draw], or at [DrawForPresentation] for presentation mode.
 package bar
 
 import (
@@ -15,59 +15,59 @@ import (
 	"raftarium/viz/ui"
 )
 
-// Panel describes the bar of the last layout, so that the caption names the buttons as they are shown.
-// The zero value is that of a wide window.
+// Panel remembers how the bar was last laid out, so that the caption can refer to buttons by their visible labels. The
+// zero value describes a wide window.
 type Panel struct {
 	short     bool // see IsShort
-	shortFire bool // the button Fire has no room for its whole label
+	shortFire bool // the Fire button's label was shortened to fit
 }
 
-// In has the contents of the bar.
+// In holds the bar's contents.
 type In struct {
 	Commands *widget.Commands
-	Targets  choices.In // the view and the selection, which decide on the targets of the actions
+	Targets  choices.In // the view and selection, which determine each action's target
 	// Stops is the state of the lesson's stops. It also says whether the screen is a phone or an embed.
 	Stops       *headline.Source
-	Recording   *recording.Recording // nil for a run that takes actions
-	Speed       string               // the label of the present speed
-	Highlighted string               // the ID of the button that the caption proposes, or ""
+	Recording   *recording.Recording // nil for a live run
+	Speed       string               // label for the current speed
+	Highlighted string               // the ID of the button that the caption suggests, or ""
 
 	Playing              bool
-	Computing            bool // the simulation is computing its way to the end of a long jump
-	Full                 bool // the run has reached its limit of memory
-	Alarm                bool // a violation has stopped time
+	Computing            bool // a long jump is still being simulated
+	Full                 bool // the run has reached its memory limit
+	Alarm                bool // a violation has paused the run
 	AwaitsPlay           bool // the user must press Play to see the effect of an action
-	CardHasPrimaryButton bool // the card of a client is open, and has the only primary button
+	CardHasPrimaryButton bool // a client's card is open and has the only primary button
 
 	MoreOpen, DetailsOpen bool
 }
 
-// fullWidth is the width from which the bar has all actions, with their long labels.
+// fullWidth is the minimum width for showing every action with its full label.
 const fullWidth = 1220
 
-// The measures of the bar, in points.
+// Bar dimensions, in points.
 const (
 	phoneMargin    = 8
 	margin         = 24
 	twoRowsInset   = 3   // above the first of two rows
-	transportWidth = 630 // at most, in a wide window
-	leastGroupGap  = 8   // between the actions and the controls of time
+	transportWidth = 630 // maximum, in a wide window
+	minGroupGap    = 8   // between the actions and the playback controls
 )
 
-// The largest share of a single row that the actions take.
+// The maximum fraction of a single-row bar that the actions can occupy.
 const (
 	phoneShare = 0.55
 	wideShare  = 0.5
 )
 
-// IsShort reports whether a bar in r is too narrow for all actions. The button "Lose a reply" then moves to the
-// drawer More, and Crash does not name its target.
+// IsShort reports whether r is too narrow for all the actions. If so, "Lose a reply" moves to the More drawer and Crash
+// doesn't name its target.
 func IsShort(r draw.Rect) bool { return r.W < fullWidth }
 
-// Short is [IsShort] for the last layout.
+// Short returns the result of [IsShort] from the last layout pass.
 func (p *Panel) Short() bool { return p.short }
 
-// FireLabel returns the label of the button Fire in the last layout.
+// FireLabel returns the Fire button's label as last drawn.
 func (p *Panel) FireLabel(targets choices.In) string {
 	if p.shortFire {
 		return "Fire " + strconv.Itoa(targets.AppendsPerClick())
@@ -75,55 +75,54 @@ func (p *Panel) FireLabel(targets choices.In) string {
 	return targets.FireLabel()
 }
 
-// Draw draws the actions and the controls of time in r. It returns the room for the track of the
-// timeline, which may be empty.
+// Draw draws the actions and playback controls in r. It returns the space left for the timeline, which may be empty.
 func (p *Panel) Draw(c widget.Surface, r draw.Rect, in *In) (track draw.Rect) {
 	*p = Panel{short: IsShort(r)}
 	c.List.Rect(r, 0, c.Theme.Panel)
 	slots := in.slots(c, p.short)
-	actions, transport := in.divide(r, widthOf(slots))
+	actions, transport := in.split(r, widthOf(slots))
 
 	p.drawSlots(c, actions, slots, in)
 	if !in.Stops.HidesTools {
 		track = in.drawTransport(c, transport)
 	}
-	c.Type = 0 // back to the normal size of text, which drawSlots has scaled
+	c.Type = 0 // undo drawSlots's text scaling
 	return track
 }
 
-// divide returns the areas of the actions and of the "transport", which are the controls of time. want is the
-// width that the actions would like to have. An upright phone has a row for each of the two.
-func (in *In) divide(r draw.Rect, want float32) (actions, transport draw.Rect) {
+// split divides r between the actions and the transport (playback) controls. want is the actions' preferred width. On a
+// portrait phone, each group gets its own row.
+func (in *In) split(r draw.Rect, want float32) (actions, transport draw.Rect) {
 	narrow := in.Stops.Narrow
 	switch {
-	case narrow && in.Stops.HidesTools: // the lesson hides the controls of time
+	case narrow && in.Stops.HidesTools: // the lesson hides the playback controls
 		r = phoneRow(r)
 		actions = widget.CutLeft(&r, min(want, r.W))
-	case r.H > 2*widget.BarRow: // an upright phone
+	case r.H > 2*widget.BarRow: // portrait phone
 		widget.CutTop(&r, twoRowsInset)
 		actions = phoneRow(widget.CutTop(&r, widget.BarRow))
 		r = phoneRow(r)
-	case narrow: // a phone in landscape orientation
+	case narrow: // landscape phone
 		r = phoneRow(r)
 		actions = widget.CutLeft(&r, min(want, r.W*phoneShare))
 	default:
 		r = widget.MiddleRow(r, ui.TouchLeast, margin)
 		actions = widget.CutLeft(&r, min(want, r.W*wideShare))
-		widget.CutLeft(&r, max(r.W-transportWidth, leastGroupGap))
+		widget.CutLeft(&r, max(r.W-transportWidth, minGroupGap))
 	}
 	return actions, r
 }
 
-// phoneRow returns the row of buttons within r, as high as a finger needs.
+// phoneRow returns a row within r that is tall enough for touch targets.
 func phoneRow(r draw.Rect) draw.Rect { return widget.MiddleRow(r, ui.TouchLeast, phoneMargin) }
 
-// drawSlots stretches or shrinks the slots so that they fill a row. It sets c.Type, the scale of all text, which also
-// applies to the controls of time. So it must run before drawTransport, and Draw resets the scale afterwards.
+// drawSlots draws the slots, stretched or shrunk to fill row. It also sets the text scale, c.Type, for the playback
+// controls, so it must run before drawTransport. Draw resets the scale afterwards.
 func (p *Panel) drawSlots(c widget.Surface, row draw.Rect, slots []slot, in *In) {
 	c.Add(ui.Node{ID: "bar", Role: ui.RoleGroup, Label: "Actions", Rect: row})
 	gaps := widget.Gap * float32(len(slots)-1)
 	stretch := (row.W - gaps) / (widthOf(slots) - gaps)
-	// The text shrinks with the slots, from the scale BarType down to the normal size.
+	// Shrink the text along with the slots, but not below normal size.
 	c.Type = max(min(widget.BarType, widget.BarType*stretch), 1)
 
 	for _, s := range slots {
@@ -136,7 +135,7 @@ func (p *Panel) drawSlots(c widget.Surface, row draw.Rect, slots []slot, in *In)
 	}
 }
 
-// drawButton draws the button of a slot. It shortens the label of Fire if that has no room, and records this in p.
+// drawButton draws a slot's button. If Fire's label doesn't fit, it shortens the label and sets p.shortFire.
 func (p *Panel) drawButton(c widget.Surface, r draw.Rect, b ui.Button, in *In) {
 	b.Key = "" // no key cap
 	b.Centered = true
@@ -146,7 +145,7 @@ func (p *Panel) drawButton(c widget.Surface, r draw.Rect, b ui.Button, in *In) {
 		b.Label = p.FireLabel(in.Targets)
 	}
 
-	// Only one button is highlighted at a time. If that is Play or the card's button, this one gets the normal kind.
+	// Only one button is highlighted at a time, and Play or the card's button takes precedence.
 	stepIsElsewhere := in.AwaitsPlay || in.CardHasPrimaryButton
 	if b.Kind == ui.Primary && stepIsElsewhere {
 		b.Kind = ui.Button{}.Kind

@@ -1,9 +1,9 @@
 package bar
 
-// The intents of the bar. Most of its buttons are commands.
+// Intents produced by the bar. Most of its buttons run commands instead.
 type (
-	// ListSpeeds opens the menu of speeds.
+	// ListSpeeds opens the speed menu.
 	ListSpeeds struct{}
-	// GoToEnd goes to the last instant of a recording.
+	// GoToEnd jumps to the end of a recording.
 	GoToEnd struct{}
 )

@@ -10,32 +10,28 @@ import (
 	"raftarium/viz/ui"
 )
 
-// The bar of a presentation has no actions. It has the buttons that lead through the run at the right, the clock
-// at the left, and a note in between. Each part takes its room from slideBar.rest, so the order of the calls is
-// the priority in a narrow window.
-//
-// Stops.HidesTools means that the lesson hides all controls except those that lead through its stops, and Stops.Narrow
-// is the layout of a phone. The kind ui.Primary highlights a button.
+// The presentation bar has no actions, just navigation buttons on the right, the clock on the left and a note in
+// between. Each element cuts its space from slideBar.rest, so in a narrow window, whatever is drawn first wins.
 
 const (
-	largestType = 0.75 // the font size of the texts, as a share of the row's height
-	clockEms    = 11   // the room of the clock, in multiples of the font size
+	maxFontShare = 0.75 // maximum font size, as a fraction of the row height
+	clockEms     = 11   // clock width, in ems
 )
 
-// slideBar draws the bar of a presentation.
+// slideBar draws the presentation bar.
 type slideBar struct {
 	*In
-	c    widget.Surface
-	rest draw.Rect // the room that is still free
-	size float32   // the font size of the texts
+	c        widget.Surface
+	rest     draw.Rect // unused space
+	fontSize float32
 }
 
-// DrawForPresentation draws the clock, the verdict and the buttons of a presentation in r. margin and
-// scale are those of the caption.
+// DrawForPresentation draws a presentation's clock, verdict and buttons in r. margin and scale should match the
+// caption's.
 func DrawForPresentation(c widget.Surface, r draw.Rect, in *In, margin, scale float32) {
 	c.Add(ui.Node{ID: "transport", Role: ui.RoleGroup, Label: "Presentation", Rect: r})
 	b := slideBar{In: in, c: c, rest: widget.MiddleRow(r, c.ControlHeight(), margin)}
-	b.size = min(ui.SizeSmall*scale, b.rest.H*largestType)
+	b.fontSize = min(ui.SizeSmall*scale, b.rest.H*maxFontShare)
 
 	if in.Stops.Embedded {
 		b.drawEmbeddedButtons()
@@ -43,13 +39,13 @@ func DrawForPresentation(c widget.Surface, r draw.Rect, in *In, margin, scale fl
 		b.drawButtons()
 	}
 	if again, ok := in.Stops.TryAgainButton(c); ok {
-		b.drawLegibly(again)
+		b.drawLargeButton(again)
 	}
 	b.drawClock()
 	b.drawNote()
 }
 
-// drawAtRight draws a button at the right of the free room.
+// drawAtRight draws button at the right end of the unused space.
 func (b *slideBar) drawAtRight(button ui.Button) {
 	b.c.Button(widget.CutRight(&b.rest, b.c.ButtonWidth(button)), button)
 }
@@ -67,12 +63,12 @@ func (b *slideBar) playButton() ui.Button {
 	return play
 }
 
-// drawButtons draws the buttons of a lecturer's presentation, from the right.
+// drawButtons draws the lecturer's buttons, from right to left.
 func (b *slideBar) drawButtons() {
 	end := b.Commands.IconButton("present", draw.IconCross)
 	end.Label = "End the presentation"
 	b.drawAtRight(end)
-	if b.Stops.HidesTools || !b.Stops.Narrow { // a phone has room for the theme or for Play
+	if b.Stops.HidesTools || !b.Stops.Narrow { // a phone can't fit both the theme button and Play
 		b.drawAtRight(b.Commands.IconButton("theme", draw.IconTheme))
 	}
 	b.drawAtRight(b.Commands.IconButton("later", draw.IconStep))
@@ -82,13 +78,13 @@ func (b *slideBar) drawButtons() {
 	b.drawAtRight(b.Commands.IconButton("earlier", draw.IconStepBack))
 }
 
-// drawEmbeddedButtons draws the buttons for a part of another page, where Play leads through the stops.
+// drawEmbeddedButtons draws the buttons for an embedded presentation, where Play advances through the stops.
 func (b *slideBar) drawEmbeddedButtons() {
 	play := b.playButton()
 	play.IconOnly = false
 	play.Key = ""
 	play.Disabled = b.Stops.AtQuestion
-	// Play is the highlighted button, unless a button amid the servers takes the next step.
+	// Highlight Play, unless the next step is a button in the cluster view.
 	if !b.Stops.ClusterHasPrimaryButton() {
 		play.Kind = ui.Primary
 	}
@@ -103,21 +99,21 @@ func (b *slideBar) drawEmbeddedButtons() {
 	}
 }
 
-// drawLegibly draws a button with a label in the size of the bar's texts. Hints name the button, so the audience
-// must be able to read it.
-func (b *slideBar) drawLegibly(button ui.Button) {
+// drawLargeButton draws a button labelled in the bar's font size. Hints refer to this button, so the audience has to be
+// able to read it.
+func (b *slideBar) drawLargeButton(button ui.Button) {
 	c := b.c
-	button.IconOnly = true // the label is drawn below, in a larger size
-	r := widget.CutRight(&b.rest, c.Width(draw.Sans, b.size, button.Label)+2*b.size)
+	button.IconOnly = true // we draw a larger label ourselves
+	r := widget.CutRight(&b.rest, c.Width(draw.Sans, b.fontSize, button.Label)+2*b.fontSize)
 	c.Button(r, button)
 	ink := c.Theme.Text
 	if button.Disabled {
 		ink = c.Theme.Dim
 	}
-	c.List.Text(r.Center(), button.Label, draw.Sans, b.size, draw.Center, ink)
+	c.List.Text(r.Center(), button.Label, draw.Sans, b.fontSize, draw.Center, ink)
 }
 
-// drawClock draws the time, and the number of the stop if that has room.
+// drawClock draws the time, plus the stop counter if it fits.
 func (b *slideBar) drawClock() {
 	c, text := b.c, ""
 	if !b.Stops.HidesTools {
@@ -125,23 +121,23 @@ func (b *slideBar) drawClock() {
 	}
 	if count := b.Stops.CurrentCount(); count != "" {
 		both := strings.TrimSpace(text + "   " + count)
-		if c.Width(draw.Sans, b.size, both) <= b.rest.W {
+		if c.Width(draw.Sans, b.fontSize, both) <= b.rest.W {
 			text = both
 		}
 	}
-	r := widget.CutLeft(&b.rest, clockEms*b.size)
-	c.Label(draw.Point{X: r.X, Y: r.Center().Y}, "clock", text, draw.Sans, b.size, draw.Left, c.Theme.Dim, false)
+	r := widget.CutLeft(&b.rest, clockEms*b.fontSize)
+	c.Label(draw.Point{X: r.X, Y: r.Center().Y}, "clock", text, draw.Sans, b.fontSize, draw.Left, c.Theme.Dim, false)
 }
 
 // drawNote names the first violation, or else says how to work on a task.
 func (b *slideBar) drawNote() {
 	c := b.c
 	text, color := b.Stops.TaskNote(), c.Theme.Dim
-	if broken := b.Targets.View.Verdict.Violations; len(broken) > 0 && !b.Stops.HidesTools {
-		text = "Violated: " + string(broken[0].Property)
+	if violations := b.Targets.View.Verdict.Violations; len(violations) > 0 && !b.Stops.HidesTools {
+		text = "Violated: " + string(violations[0].Property)
 		color = c.Theme.Danger
 	}
-	if text != "" && c.Width(draw.Sans, b.size, text) < b.rest.W {
-		c.Label(b.rest.Center(), "present/note", text, draw.Sans, b.size, draw.Center, color, false)
+	if text != "" && c.Width(draw.Sans, b.fontSize, text) < b.rest.W {
+		c.Label(b.rest.Center(), "present/note", text, draw.Sans, b.fontSize, draw.Center, color, false)
 	}
 }

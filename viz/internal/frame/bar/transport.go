@@ -7,37 +7,36 @@ import (
 	"raftarium/viz/ui"
 )
 
-// The "transport" is the right part of the bar, named after the buttons of a tape recorder: Back, Play, Step, the
-// speed and the clock. The room that they leave goes to the track of the timeline. In a narrow bar, the speed and
-// the clock are left out, so that the track stays wide enough to drag.
+// The transport, named after a tape deck's controls, is the right side of the bar: Back, Play, Step, the speed and the
+// clock. The timeline gets the remaining space. A narrow bar omits the speed and the clock to keep the timeline wide
+// enough to drag.
 
-// SpeedID is the node of the button that opens the menu of speeds.
+// SpeedID is the node ID of the button that opens the speed menu.
 const SpeedID = "speed"
 
-// The measures of the controls of time, in points.
+// Playback control dimensions, in points.
 const (
-	detailsWidth = 88
-	speedWidth   = 98
-	speedRoom    = 280 // with less free room, the track has no speed beside it
-	clockPadding = 10
-	clockInset   = 2
-	playInset    = 2 // of its circle, and the width and distance of the ring around it
-	playIcon     = 16
+	detailsWidth     = 88
+	speedWidth       = 98
+	minWidthForSpeed = 280 // free width needed to show the speed button
+	clockPadding     = 10
+	clockInset       = 2
+	playInset        = 2 // the circle's inset; also its ring's width and offset
+	playIcon         = 16
 )
 
-// drawTransport fills r with the controls of time and with Details. It returns the room for the track.
+// drawTransport draws the playback controls and the Details button in r, and returns the space left for the timeline.
 func (in *In) drawTransport(c widget.Surface, r draw.Rect) draw.Rect {
 	c.Add(ui.Node{ID: "transport", Role: ui.RoleGroup, Label: "Time", Rect: r})
 	step := in.Commands.IconButton("step", draw.IconStep)
-	// Full means that the run has reached its limit of memory. Each of the three buttons is a square of the row's
-	// height.
+	// A run that has reached its memory limit can't advance.
 	step.Disabled = in.Full
 	c.Button(widget.CutLeft(&r, r.H), in.Commands.IconButton("stepback", draw.IconStepBack))
 	in.drawPlay(c, widget.CutLeft(&r, r.H))
 	c.Button(widget.CutLeft(&r, r.H), step)
 
 	in.drawDetails(c, &r)
-	if r.W >= speedRoom {
+	if r.W >= minWidthForSpeed {
 		speed := ui.Button{ID: c.On(SpeedID, ListSpeeds{}), Label: in.Speed, Value: "speed", Kind: ui.Quiet, Icon: draw.IconChevronDown, IconAfter: true}
 		c.Button(widget.CutLeft(&r, speedWidth), speed)
 	}
@@ -45,7 +44,7 @@ func (in *In) drawTransport(c widget.Surface, r draw.Rect) draw.Rect {
 	return r
 }
 
-// drawPlay draws the round button that starts and stops time.
+// drawPlay draws the round Play/Pause button.
 func (in *In) drawPlay(c widget.Surface, r draw.Rect) {
 	b := in.Commands.IconButton("play", draw.NoIcon)
 	b.Label = "Play"
@@ -65,14 +64,14 @@ func (in *In) drawPlay(c widget.Surface, r draw.Rect) {
 	case in.AwaitsPlay && !in.CardHasPrimaryButton:
 		fill = c.Theme.Accent
 		ink = c.Theme.OnAccent
-		c.List.Circle(r.Center(), r.H/2+playInset, 0, fill, playInset) // colour alone is no mark
+		c.List.Circle(r.Center(), r.H/2+playInset, 0, fill, playInset) // don't rely on colour alone
 	}
 	c.List.Circle(r.Center(), r.H/2-playInset, fill, 0, 0)
 	icon.Draw(c.List, r.Center(), playIcon, ink)
 }
 
-// drawDetails draws the button Details at the right of r, and removes its room from r. The button is a group of
-// its own, so that Tab reaches it: the arrow keys do not move the focus past the track.
+// drawDetails draws the Details button and cuts its space off the right of r. The button gets its own group so that Tab
+// can reach it, because the arrow keys don't move focus past the timeline.
 func (in *In) drawDetails(c widget.Surface, r *draw.Rect) {
 	b := in.Commands.Button("details", "Details")
 	b.Key = ""
@@ -90,16 +89,16 @@ func (in *In) drawDetails(c widget.Surface, r *draw.Rect) {
 	}
 
 	at := widget.CutRight(r, width)
-	// drawTransport has added this node for the whole row. Shrink it, so that the two groups do not overlap.
+	// drawTransport sized this node for the whole row. Shrink it so that the two groups don't overlap.
 	c.Tree.Find("transport").Rect.W -= width
 	c.Add(ui.Node{ID: "drawer", Role: ui.RoleGroup, Label: "Details", Rect: at})
 	c.Button(at, b)
 }
 
-// drawClock draws the clock at the right of r, and removes its room from r. It draws nothing if the track would
-// become too short for a finger.
+// drawClock draws the clock and cuts its space off the right of r, unless that would make the timeline smaller than a
+// touch target.
 func (in *In) drawClock(c widget.Surface, r *draw.Rect) {
-	width := c.Width(draw.Sans, ui.SizeBody, "00.00 s") + clockPadding // fixed, so that the track does not move
+	width := c.Width(draw.Sans, ui.SizeBody, "00.00 s") + clockPadding // fixed, so that the timeline doesn't move
 	if r.W-width < ui.TouchLeast {
 		return
 	}

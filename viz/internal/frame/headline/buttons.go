@@ -8,16 +8,16 @@ import (
 	"raftarium/viz/ui"
 )
 
-// TryAgainLabel is the label of the button that returns to the start of a task. Hints name it.
+// TryAgainLabel labels the button that restarts a task. Hints refer to it by this name.
 const TryAgainLabel = "Try again"
 
-// backToScenarioLabel is the label of the button that ends an experiment.
+// backToScenarioLabel labels the button that ends an experiment.
 const backToScenarioLabel = "Back to the scenario"
 
-// nextID is the node of the button that takes the next step.
+// nextID is the Next button's node ID.
 const nextID = "stops/next"
 
-// LeaveButton returns the button that closes the card of the stops.
+// LeaveButton returns the button that closes the stop card.
 func LeaveButton(c widget.Surface) ui.Button {
 	b := widget.CloseButton(c.On("stops/leave", Leave{}))
 	b.Label = "Leave"
@@ -30,7 +30,7 @@ func HintButton(c widget.Surface) ui.Button {
 	return ui.Button{ID: c.On("stops/hint", Hint{}), Label: "Hint"}
 }
 
-// choiceButtons returns the buttons for the choices of a question, without their intents.
+// choiceButtons returns unbound buttons for a question's choices.
 func choiceButtons(choices []script.Choice) (buttons []ui.Button) {
 	for i, choice := range choices {
 		number := strconv.Itoa(i + 1)

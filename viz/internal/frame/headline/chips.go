@@ -10,21 +10,20 @@ import (
 	"raftarium/viz/ui"
 )
 
-// A chip is a word of the caption, such as "S3" or the letter "A", that is drawn with the shape and the colour
-// that the thing has in the picture. The reader so finds it there at a glance. A chip is wider than its text, so
-// this file breaks such a paragraph into lines itself.
+// A chip is a name in the caption, such as "S3" or the letter "A", drawn in the same shape and colour as in the cluster
+// view so that it's easy to spot there. Chips are wider than their text, so this file does its own line wrapping.
 
-// Chip is a part of a card's text that looks like its server or its letter on the stage.
+// Chip is a span of a card's text, styled like the server or letter that it names.
 type Chip struct {
-	From, To int // the part is Text[From:To]
+	From, To int // byte range in the card's Text
 	Shape    Shape
-	Term     raft.Term // of the server, or of the letter's entry; 0 for a letter at its client
+	Term     raft.Term // the server's or entry's term; 0 for a letter that is still at its client
 }
 
-// Shape is the look of a chip.
+// Shape determines how a chip is drawn.
 type Shape uint8
 
-// The shapes are those of the stage.
+// The shapes match the cluster view's.
 const (
 	Letter Shape = iota
 	Leader
@@ -33,7 +32,7 @@ const (
 	Crashed
 )
 
-// The measures of a chip, in font sizes of the text around it.
+// Chip dimensions, as multiples of the surrounding font size.
 const (
 	chipHeight    = 1.32
 	chipFontShare = 0.86
@@ -42,25 +41,24 @@ const (
 	serverPadding = 0.95
 )
 
-// leastChipFontSize is the smallest font size of a chip, in points.
-const leastChipFontSize = 12
+// minChipFontSize is in points.
+const minChipFontSize = 12
 
 // chipText is a bold paragraph with chips.
 type chipText struct {
 	text  string
-	chips []Chip  // in the order of the text
+	chips []Chip  // in text order
 	size  float32 // the font size in points, already scaled by c.Size
-	// bySentence breaks a text of two lines between its sentences, if both lines fit then.
+	// bySentence prefers to break two-line text between sentences, provided both lines still fit.
 	bySentence bool
 }
 
-// span is the part text[from:to] of a chipText.
+// span is a byte range in a chipText.
 type span struct{ from, to int }
 
-// chipFontSize returns the font size of the text in a chip.
-func (p chipText) chipFontSize() float32 { return max(p.size*chipFontShare, leastChipFontSize) }
+func (p chipText) chipFontSize() float32 { return max(p.size*chipFontShare, minChipFontSize) }
 
-// chipWidth returns the width of a chip with its margins.
+// chipWidth returns c's width, including margins.
 func (p chipText) chipWidth(c Chip) float32 {
 	padding := float32(serverPadding)
 	if c.Shape == Letter {
@@ -70,7 +68,7 @@ func (p chipText) chipWidth(c Chip) float32 {
 	return max(label+padding*p.size, chipHeight*p.size) + 2*chipMargin*p.size
 }
 
-// width returns the width of a span, which must not divide a chip.
+// width returns the width of s, which must not split a chip.
 func (p chipText) width(s span) (w float32) {
 	for _, c := range p.chips {
 		if c.From >= s.from && c.To <= s.to {
@@ -91,12 +89,12 @@ func (p chipText) wordEnd(from int) int {
 	return len(p.text)
 }
 
-// wrap appends the lines at a width. It breaks only at spaces, so a chip keeps its comma. It returns no
-// lines if the caller should use the ordinary wrapping, without chips: for a text that needs no special layout, one
-// with a word that is longer than a line, or one with a script that needs shaping. lines must be empty.
+// wrap breaks the text to fit width and appends the result to lines, which must be empty. It breaks only at spaces, so
+// a comma stays with its chip. It returns nil if the caller should fall back to ordinary wrapping without chips: when
+// no special layout is needed, a word is wider than a line, or the script needs shaping.
 func (p chipText) wrap(lines []span, width float32) []span {
 	isPlain := len(p.chips) == 0 && !p.bySentence
-	// Missing returns the letters that the embedded fonts lack. The system must draw such a line as a whole.
+	// If the embedded fonts lack any of the characters, the system has to draw each line in one piece.
 	if isPlain || len(text.Missing(p.text)) > 0 {
 		return nil
 	}
@@ -128,13 +126,13 @@ func (p chipText) wrap(lines []span, width float32) []span {
 
 // lengthenLastLine moves words down to a very short last line, such as "x.", which a reader would overlook.
 func (p chipText) lengthenLastLine(lines []span, width float32) {
-	const minShare = 0.17 // of the width of a line
+	const minShare = 0.17 // fraction of the line width
 	if len(lines) < 2 {
 		return
 	}
 	before, last := &lines[len(lines)-2], &lines[len(lines)-1]
 	for p.width(*last) < minShare*width {
-		word := before.from // the start of the last word of the line before
+		word := before.from // find the previous line's last word
 		for p.wordEnd(word) < before.to {
 			word = p.wordEnd(word) + 1
 		}
@@ -146,8 +144,8 @@ func (p chipText) lengthenLastLine(lines []span, width float32) {
 	}
 }
 
-// breakBetweenSentences moves the break of two lines to the end of a sentence. Of the ends at which both
-// lines fit, it takes the one nearest to the middle.
+// breakBetweenSentences moves the break in a two-line paragraph to the sentence boundary nearest the middle, provided
+// both lines still fit.
 func (p chipText) breakBetweenSentences(lines []span, width float32) {
 	for from := 0; from < len(p.text); {
 		end := p.wordEnd(from)
@@ -155,22 +153,22 @@ func (p chipText) breakBetweenSentences(lines []span, width float32) {
 			first, second := span{0, end}, span{end + 1, len(p.text)}
 			if longer := max(p.width(first), p.width(second)); longer <= width {
 				lines[0], lines[1] = first, second
-				width = longer // a later break must be at least as even
+				width = longer // a later break must be at least as balanced
 			}
 		}
 		from = end + 1
 	}
 }
 
-// endsSentence reports whether a word is the last of a sentence. An abbreviation such as "e.g." is not.
+// endsSentence reports whether word ends a sentence. Abbreviations such as "e.g." don't count.
 func endsSentence(word string) bool {
 	return word != "" && strings.IndexAny(word, ".?!") == len(word)-1
 }
 
-// height returns the height of the paragraph at a width.
+// height returns the paragraph's height when wrapped to width.
 func (p chipText) height(width float32) float32 {
 	var spans [8]span
-	var plain [16]string // both arrays only spare allocations, and are no limit on the number of lines
+	var plain [16]string // these arrays avoid allocations; they don't limit the line count
 	lines := len(p.wrap(spans[:0], width))
 	if lines == 0 {
 		lines = len(text.AppendWrap(plain[:0], draw.SansBold, p.size, p.text, width))
@@ -206,32 +204,31 @@ func (p chipText) draw(c *ui.Context, r draw.Rect, ink draw.Color) {
 	}
 }
 
-// drawChip draws a chip whose left margin begins at a point in the middle of a line.
+// drawChip draws a chip, starting its left margin at at.X and centring it on at.Y.
 func (p chipText) drawChip(c *ui.Context, chip Chip, at draw.Point) {
 	margin, height := chipMargin*p.size, chipHeight*p.size
 	r := draw.Rect{X: at.X + margin, Y: at.Y - height/2, W: p.chipWidth(chip) - 2*margin, H: height}
-	fill, rim, ink := chip.colors(c.Theme)
-	width := max(p.size*0.115, 2) // of the rim
-	inner := r.Inset(width / 2)
+	fill, border, ink := chip.colors(c.Theme)
+	borderWidth := max(p.size*0.115, 2)
+	inner := r.Inset(borderWidth / 2)
 	switch chip.Shape {
 	case Letter, Leader:
 		c.List.Rect(r, height/2, fill)
 	case Follower:
-		c.List.Box(inner, inner.H/2, fill, rim, width)
+		c.List.Box(inner, inner.H/2, fill, border, borderWidth)
 	case Candidate, Crashed:
-		c.List.DashedBox(inner, inner.H/2, fill, rim, width, 2*width, 1.4*width)
+		c.List.DashedBox(inner, inner.H/2, fill, border, borderWidth, 2*borderWidth, 1.4*borderWidth)
 	}
 	c.List.Text(r.Center(), p.text[chip.From:chip.To], draw.SansBold, p.chipFontSize(), draw.Center, ink)
 }
 
-// colors returns the colours of a chip's inside, its rim and its text.
-func (c Chip) colors(th *ui.Theme) (fill, rim, ink draw.Color) {
+func (c Chip) colors(th *ui.Theme) (fill, border, ink draw.Color) {
 	switch {
 	case c.Shape == Crashed:
 		return th.Background, th.Down, th.Dim
 	case c.Shape == Follower || c.Shape == Candidate:
-		return th.Panel, th.Term(c.Term).Mix(th.Text, 0.12), th.Text // a yellow rim needs more contrast on white
-	case c.Term == 0: // a letter that is in no log yet
+		return th.Panel, th.Term(c.Term).Mix(th.Text, 0.12), th.Text // a yellow border needs more contrast on white
+	case c.Term == 0: // a letter that isn't in any log yet
 		return th.Text, 0, th.Background
 	}
 	return th.Term(c.Term), 0, th.OnTerm

@@ -71,7 +71,7 @@ func TestChipsWrapWithTheirSentence(t *testing.T) {
 			if sameLine := max(r.Y-last.Y, last.Y-r.Y) < 0.01; sameLine {
 				inOrder = r.X >= last.X+last.W
 			}
-			if !inOrder || !inside || c.Size < leastChipFontSize {
+			if !inOrder || !inside || c.Size < minChipFontSize {
 				t.Errorf("seed %d: %q of size %v is at %v, after %v, in %v", seed, c.Text, c.Size, r, last, node.Rect)
 			}
 			drawn += c.Text

@@ -1,12 +1,15 @@
-// Package headline is the text above the cluster: the caption, or a card in its place.
+// Package headline draws the text above the cluster: the caption, or a card that replaces it.
 //
-// A [Source] makes the [Card] from the caption or from the stops of a scenario: its words, its chips, its
-// buttons, and the room that it needs. It only reads the guide, so each move through the stops is an
-// intent. A [Panel] draws any card, without access to the run. [DrawWelcome] draws the offer of the
-// introduction.
+// A [Source] builds a [Card] from the automatic caption or from a scenario's stops, and a [Ruler] measures the space it
+// needs. Source only reads from the guide, so all navigation between stops goes through intents. A [Panel] draws any
+// card, with no access to the run. [DrawWelcome] draws the welcome strip.
 //
-// A "stop" is an instant at which a lesson pauses. The "stage" is the picture of the cluster. The foot line is the
-// line below the text. It has up to three things: the Notice at the left, and the Links and the Note at the right.
+// This package uses the following terms:
+//
+//   - A stop is a point where a lesson pauses.
+//   - The automatic caption is the program's own description of the run, as opposed to a stop's hand-written text.
+//   - The lead is a card's first line, such as the verdict on a prediction. It defaults to the title.
+//   - The footer is the line below the text, with the Notice on the left and the Links and Note on the right.
 package headline
 
 import (
@@ -16,100 +19,99 @@ import (
 	"raftarium/viz/ui"
 )
 
-// Panel is the area above the stage.
+// Panel is the area above the cluster view.
 type Panel struct {
-	top      float32 // the scroll position
-	overflow float32 // the height of the text that has no room
+	scrollY  float32
+	overflow float32 // height of the text that doesn't fit
 }
 
 // Scroll implements [widget.Scroller].
-func (p *Panel) Scroll(by draw.Point) { p.top += by.Y }
+func (p *Panel) Scroll(by draw.Point) { p.scrollY += by.Y }
 
 // Fits implements [widget.Fitter].
 func (p *Panel) Fits() bool { return p.overflow == 0 }
 
 // ScrollTo sets the scroll position, in points.
-func (p *Panel) ScrollTo(top float32) { p.top = top }
+func (p *Panel) ScrollTo(top float32) { p.scrollY = top }
 
-// Draw draws the panel in r. If r is lower than [In.Height], the text scrolls.
+// Draw draws the panel in r. If r is shorter than [In.Height], the text scrolls.
 func (p *Panel) Draw(c widget.Surface, r draw.Rect, in In) {
-	k := in.measures()
+	k := in.metrics()
 	in.drawBackground(c, r)
 	if in.part == buttonsOnly {
 		in.drawNotice(c, in.drawButtons(c, widget.MiddleRow(r, c.ControlHeight(), k.margin)))
 		return
 	}
 
-	// The text normally has a font size of at most k.big. With fillsRoom, it instead takes the largest size from
-	// k.least to k.largest that fits r. That applies to a squeezed card, which must fit a given height, and to a card
-	// that has more height than it needs. k.largest is 0 for the layouts that never enlarge.
-	mayEnlarge := k.largest > k.big && !in.Grows
-	fillsRoom := in.part == squeezed
-	if !fillsRoom && mayEnlarge {
-		fillsRoom = r.H > in.Height(c, r.W)
+	// The font size is normally at most k.big. If the card is squeezed or has height to spare, use the largest size
+	// between k.fitMin and k.fitMax that fits r instead. k.fitMax is 0 in layouts that never enlarge the text.
+	mayEnlarge := k.fitMax > k.big && !in.Grows
+	fitToArea := in.part == squeezed
+	if !fitToArea && mayEnlarge {
+		fitToArea = r.H > in.Height(c, r.W)
 	}
 
-	// Cut the rows of the buttons and the foot line from the area of the text.
+	// Carve the button row and the footer out of the text area.
 	text := draw.Rect{X: r.X + k.margin, Y: r.Y + 2*k.gap, W: r.W - 2*k.margin, H: r.H - 2*k.gap}
-	buttonsHeight, footHeight := in.rowsBelow(c)
+	buttonsHeight, footerHeight := in.rowsBelow(c)
 	buttons := widget.CutBottom(&text, buttonsHeight)
 	buttons = widget.CutTop(&buttons, c.ControlHeight())
-	foot := widget.CutBottom(&text, footHeight)
+	footer := widget.CutBottom(&text, footerHeight)
 	if !in.hasButtonsBelow() {
 		beside := widget.CutRight(&text, in.widthBeside(c))
-		buttons = widget.MiddleRow(widget.CutTop(&beside, k.room+k.body), max(c.ControlHeight(), leastButtonHeight), 0)
+		buttons = widget.MiddleRow(widget.CutTop(&beside, k.textHeight+k.body), max(c.ControlHeight(), minButtonHeight), 0)
 	}
 
-	// fitFontSize sets in.fontSize, which both passes below read. in is a copy, so the caller does not see that.
-	if fillsRoom {
+	// fitFontSize sets in.fontSize for both passes below. in is a copy, so the caller isn't affected.
+	if fitToArea {
 		in.fitFontSize(c, text)
 	}
-	height := in.layOutTexts(c, text, measuring)
-	p.overflow = max(height-text.H-1, 0) // an excess of one point does not scroll
-	p.top = min(max(p.top, 0), p.overflow)
+	height := in.layOutText(c, text, measuring)
+	p.overflow = max(height-text.H-1, 0) // tolerate one point of overflow
+	p.scrollY = min(max(p.scrollY, 0), p.overflow)
 	if buttonsHeight > 0 && text.H < c.RowHeight() {
-		in.Links = nil // their targets would cover the buttons
+		in.Links = nil // their hit areas would cover the buttons
 	}
-	// The scrolling area is 2 points higher than the text at both ends, and includes the side margins.
-	c.ScrollContent(draw.Rect{X: r.X, Y: text.Y - 2, W: text.W + 2*k.margin, H: text.H + 4}, height, p.top, func(top float32) {
-		in.layOutTexts(c, draw.Rect{X: text.X, Y: top + 2, W: text.W}, drawing)
+	// The scroll area extends 2 points above and below the text, and includes the side margins.
+	c.ScrollContent(draw.Rect{X: r.X, Y: text.Y - 2, W: text.W + 2*k.margin, H: text.H + 4}, height, p.scrollY, func(top float32) {
+		in.layOutText(c, draw.Rect{X: text.X, Y: top + 2, W: text.W}, drawing)
 	})
 
 	in.drawButtons(c, buttons)
 	if in.isPlainCaption() {
-		// Each takes its room from the right, so the note comes first, then the links, and the notice gets the rest.
-		// Any other card has its links in its first line.
-		foot.W -= in.drawNote(c, foot)
-		foot.W -= in.layOutLinks(c, foot, drawing)
+		// Fill the footer from the right: the note, then the links, leaving the rest for the notice. Other cards put
+		// their links on the first line.
+		footer.W -= in.drawNote(c, footer)
+		footer.W -= in.layOutLinks(c, footer, drawing)
 	}
-	in.drawNotice(c, foot)
+	in.drawNotice(c, footer)
 }
 
-// The measures of the buttons and the links, in points.
+// Button and link dimensions, in points.
 const (
-	leastButtonHeight = 38 // of a button beside the text
-	linkPadding       = 11 // beside the text of a link
-	linkHeight        = 20 // as drawn; the target for a press is higher
+	minButtonHeight = 38 // for buttons beside the text
+	linkPadding     = 11 // on each side of a link's text
+	linkHeight      = 20 // as drawn; the hit area is taller
 )
 
-// Card is a text with the buttons that belong to it.
+// Card is a caption together with its buttons.
 type Card struct {
-	ID string // of its node, and the prefix of the nodes of its texts
+	ID string // node ID, and the ID prefix for its text nodes
 	widget.Caption
-	Options []ui.Button   // the choices of a question
-	Buttons []ui.Button   // from the right
-	Inline  ui.Button     // a link after the text, if it has room
-	Chips   []Chip        // in the order of Text, without overlaps
-	Subject scene.Subject // the things that the stage marks while the text shows
-	// Grows means that further paragraphs may appear. The text then leaves the spare room to them, so
-	// that its size does not change.
+	Options []ui.Button   // a question's choices
+	Buttons []ui.Button   // from right to left
+	Inline  ui.Button     // a link after the text, shown if it fits
+	Chips   []Chip        // in text order, not overlapping
+	Subject scene.Subject // what to highlight in the cluster view
+	// Grows is true if more paragraphs may appear later. The text then isn't enlarged to fill spare space, so that its
+	// size stays constant.
 	Grows bool
 }
 
-// ink returns the colour of the card's text. If there is a lead, that has the colour of the tone.
+// ink returns the colour of the card's main text. If there is a lead, the lead shows the tone instead.
 func (c *Card) ink(th *ui.Theme) draw.Color {
 	switch {
-	case c.Stale: // the text describes an earlier instant
+	case c.Stale: // the text describes an earlier point in the run
 		return th.Dim
 	case c.Lead == "" && c.Tone >= widget.Wrong: // Wrong or Violated
 		return c.Tone.Color(th)
@@ -117,14 +119,14 @@ func (c *Card) ink(th *ui.Theme) draw.Color {
 	return th.Text
 }
 
-// SentenceID is the ID of the plain caption: the card that has only one text, without a first line or buttons. It
-// usually shows the automatic caption, which describes the run at the playhead.
+// PlainCaptionID identifies the plain caption, a card with just its main text and no lead or buttons. It usually shows
+// the automatic caption.
 const SentenceID = "sentence"
 
-// Toast is the answer to the user's last command.
+// Toast is feedback on the user's last command.
 type Toast struct {
 	Text string
-	Bad  bool // it reports an error
+	Bad  bool // Text reports an error
 }
 
 func (t Toast) ink(th *ui.Theme) draw.Color {

@@ -1,6 +1,6 @@
 package headline
 
-// The intents that move through the stops of a scenario.
+// Intents for navigating a scenario's stops.
 type (
 	// Next takes the next step, which usually plays the run to the next stop.
 	Next struct{}
@@ -8,10 +8,10 @@ type (
 	Previous struct{}
 	// GoToStop jumps to the stop with this index.
 	GoToStop int
-	// Predict answers the open question with the index of a choice.
+	// Predict answers the open question by picking the choice with this index.
 	Predict int
-	// Hint shows one more hint of the task.
+	// Hint reveals the task's next hint.
 	Hint struct{}
-	// Leave closes the card of the stops.
+	// Leave closes the stop card.
 	Leave struct{}
 )

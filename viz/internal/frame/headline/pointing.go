@@ -11,14 +11,13 @@ import (
 	"raftarium/viz/scene"
 )
 
-// A card points at the things of which it speaks, in two ways. In its text, the names of servers and letters
-// become chips, which look like those things in the picture. In the picture, its Subject is marked. The automatic
-// caption comes with the positions of its names. A lesson's text is a teacher's prose, so package pointing
-// searches its words.
+// A card is linked to the cluster view in two ways: the servers and letters that it names become chips, and its Subject
+// is highlighted in the view. The automatic caption already knows where its names are. Lesson text is free-form prose,
+// so package pointing has to scan it.
 //
-// A "letter" is a client's operation, which the picture shows by a short label.
+// A "letter" is a client operation, which the cluster view shows as a short label.
 
-// captionSubject returns the things in the picture that the automatic caption is about.
+// captionSubject returns what to highlight for the automatic caption.
 func captionSubject(v *cluster.View, of voice.Subject) scene.Subject {
 	subject := scene.Subject{Server: of.Server, Index: of.Index, Copies: of.Copies, Voters: of.Voters}
 
@@ -30,7 +29,7 @@ func captionSubject(v *cluster.View, of voice.Subject) scene.Subject {
 	return subject
 }
 
-// captionChips returns the chips of the automatic caption. Only the first mention of a server or a letter is a chip.
+// captionChips returns the automatic caption's chips. Only the first mention of each server or letter gets one.
 func captionChips(v *cluster.View, marks []voice.Mark) (chips []Chip) {
 	for i, mark := range marks {
 		same := func(m voice.Mark) bool { return m.Server == mark.Server && m.Operation == mark.Operation }
@@ -39,7 +38,7 @@ func captionChips(v *cluster.View, marks []voice.Mark) (chips []Chip) {
 		}
 		server := v.Server(mark.Server)
 		switch {
-		// A mark without a server is that of a letter.
+		// A mark with no server refers to a letter.
 		case mark.Server == raft.None:
 			chips = append(chips, Chip{From: mark.From, To: mark.To, Shape: Letter, Term: mark.Term})
 		case server != nil:
@@ -49,7 +48,7 @@ func captionChips(v *cluster.View, marks []voice.Mark) (chips []Chip) {
 	return chips
 }
 
-// serverChips returns a chip for each server of the run that a text mentions.
+// serverChips returns chips for the servers mentioned in text, skipping any that aren't in the run.
 func serverChips(v *cluster.View, text string, hidesRoles bool) (chips []Chip) {
 	for _, m := range pointing.Mentions(text) {
 		server := v.Server(m.Server)
@@ -66,8 +65,8 @@ func serverChips(v *cluster.View, text string, hidesRoles bool) (chips []Chip) {
 	return chips
 }
 
-// shapeOf returns the shape that a server has on the stage. A follower that belongs to no configuration, such as a
-// removed one, looks like a crashed server.
+// shapeOf returns s's shape in the cluster view. A follower outside any configuration, such as a removed server, is
+// drawn as if crashed.
 func shapeOf(s *cluster.ServerView) Shape {
 	isOutsider := s.Standing == cluster.Outside && s.Raft.Role == raft.Follower
 	switch {

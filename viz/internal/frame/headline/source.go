@@ -18,35 +18,35 @@ import (
 	"raftarium/viz/ui"
 )
 
-// Source is the state from which the card is made.
+// Source holds the state that cards are built from.
 type Source struct {
 	Guide    *guide.Guide
 	View     *cluster.View
 	World    *cluster.Session
 	Base     *script.Scenario    // the run without the user's actions
-	File     *scenarios.Scenario // has the hints
+	File     *scenarios.Scenario // supplies the hints
 	Sentence voice.Sentence      // the automatic caption, which describes the run at the playhead
-	Title    string              // of the card of the stops
-	Onward   widget.Item         // the way past the last stop
-	Chapter  widget.Item         // leads to the book at the last stop, if it has an intent
+	Title    string              // the stop card's title
+	Onward   widget.Item         // where to go after the last stop
+	Chapter  widget.Item         // optional link to the book, shown at the last stop
 
-	Narrow     bool // the layout of a phone
-	Touch      bool // the user may have neither a mouse nor keys
+	Narrow     bool // use the phone layout
+	Touch      bool // there may be no mouse or keyboard
 	Presenting bool
-	Embedded   bool // the presentation is a part of another page
-	HidesTools bool // the bars have only the controls that follow the stops
+	Embedded   bool // the presentation is embedded in another page
+	HidesTools bool // the bars show only the controls for navigating stops
 	HidesRoles bool // the lesson has not introduced the servers' roles yet
-	ShowsCue   bool // a button amid the servers performs the lesson's next action
-	AtQuestion bool // the run waits for the answer to a question
+	ShowsCue   bool // a button in the cluster view performs the lesson's next action
+	AtQuestion bool // the run is waiting for the user to answer a question
 }
 
-// touchWords has the gesture of a finger for each gesture of a mouse.
+// touchWords translates mouse gestures into their touch equivalents.
 var touchWords = strings.NewReplacer(
 	"right-click", "long-press", "Right-click", "Long-press", "double-click", "double-tap", "Double-click", "Double-tap",
 	"Click ", "Tap ", " click ", " tap ",
 )
 
-// ForDevice replaces the gestures of a mouse in a text with those of a finger, on a touch screen.
+// ForDevice rewords text for touch screens, so that "Click" becomes "Tap". Other devices get it unchanged.
 func (in *Source) ForDevice(text string) string {
 	if in.Touch {
 		return touchWords.Replace(text)
@@ -54,8 +54,7 @@ func (in *Source) ForDevice(text string) string {
 	return text
 }
 
-// OnDevice returns a card with the words for this screen: see [Source.ForDevice]. In a presentation, it also
-// removes the card's buttons.
+// OnDevice applies [Source.ForDevice] to a card's text. In a presentation, it also removes the card's buttons.
 func (in *Source) OnDevice(card Card) Card {
 	card.Text = in.ForDevice(card.Text)
 	card.More = slices.Clone(card.More)
@@ -69,71 +68,69 @@ func (in *Source) OnDevice(card Card) Card {
 	return card
 }
 
-// ClusterHasPrimaryButton reports whether the highlighted button stands amid the servers. That is the button for a
-// lesson's next action, or for a timeout that the caption proposes.
+// ClusterHasPrimaryButton reports whether the highlighted button is in the cluster view. That button performs a
+// lesson's next action, or a timeout that the caption suggests.
 func (in *Source) ClusterHasPrimaryButton() bool {
 	return in.ShowsCue || in.Sentence.Next == voice.TimeOut
 }
 
-// sentenceTones has the tone of the card for each tone of the automatic caption.
-var sentenceTones = [...]widget.Tone{
+// captionTones maps the automatic caption's tones to card tones.
+var captionTones = [...]widget.Tone{
 	voice.Neutral:  widget.Neutral,
 	voice.Good:     widget.Right,
 	voice.Warning:  widget.Wrong,
 	voice.Violated: widget.Violated,
 }
 
-// SentenceCard returns the plain card with the automatic caption. It has a link to an explanation only if acted is
-// set, which means that the user has acted in this run.
+// CaptionCard returns a plain card showing the automatic caption. It links to an explanation only if the user has acted
+// in this run.
 func (in *Source) SentenceCard(c widget.Surface, acted bool) Card {
 	now := &in.Sentence
-	card := Card{ID: SentenceID, Caption: widget.Caption{Title: "Now", Text: now.Text, Tone: sentenceTones[now.Tone]}}
-	in.pointByCaption(&card)
+	card := Card{ID: SentenceID, Caption: widget.Caption{Title: "Now", Text: now.Text, Tone: captionTones[now.Tone]}}
+	in.annotateFromCaption(&card)
 	if now.Link != "" && !in.Narrow && acted {
 		card.Inline = ui.Button{ID: c.On("sentence/story", widget.ShowExplanation{About: now.About}), Label: now.Link, Kind: ui.Link}
 	}
 	return card
 }
 
-// pointByCaption gives a card the chips and the subject of the automatic caption.
-func (in *Source) pointByCaption(card *Card) {
+// annotateFromCaption sets card's chips and subject from the automatic caption.
+func (in *Source) annotateFromCaption(card *Card) {
 	card.Subject = captionSubject(in.View, in.Sentence.Subject)
-	// If the words for a touch screen change the text, the positions of the marks are wrong, so it gets no chips.
+	// Rewording for touch screens would invalidate the marks' offsets, so reworded text gets no chips.
 	if in.ForDevice(in.Sentence.Text) == in.Sentence.Text {
 		card.Chips = captionChips(in.View, in.Sentence.Marks)
 	}
 }
 
-// The methods below make the card of a stop. While the user only reads, Next and Back are in the bottom bar. While the user
-// acts, in a task or an experiment, the bar needs its room for the actions, so these buttons move onto the card.
+// The methods below build a stop's card. While the user is just reading, Next and Back are in the bottom bar. During a
+// task or an experiment the bar is needed for actions, so they move onto the card.
 //
-// A "task" asks the user to act. An "experiment" is an action outside a task. The "automatic caption" is the sentence
-// that the program writes about the run, whereas the text of a stop comes from the scenario's author.
+// A task asks the user to act, while an experiment is an action taken outside a task.
 
-// HintID is the ID of the first hint on the card of a task. A phone and a presentation show only one hint at a
-// time.
+// HintID is the node ID of the first hint on a task's card. Phones and presentations show only one hint at a time.
 const HintID = "caption/more/1"
 
-// ShowsStops reports whether the card of the stops replaces the automatic caption. A scenario that plays through
-// its notes without pausing gets no such card on a phone, which has no room for the buttons.
+// ShowsStops reports whether the stop card replaces the automatic caption. Phones skip the card for scenarios that play
+// through their notes without pausing, because there's no space for its buttons.
 func (in *Source) ShowsStops() bool {
 	return in.Guide.PausesAtStops() || (in.Guide.Active() && !in.Narrow)
 }
 
-// OnlyReading reports whether the user only follows the stops. Their buttons then replace the actions in
-// the bar, far from the choices, so that a second click on Next answers no question.
+// OnlyReading reports whether the user is just following the stops. If so, the navigation buttons replace the bar's
+// actions. That keeps them far from the choices, so a second click on Next can't answer a question.
 func (in *Source) OnlyReading() bool {
 	onlyReads := !in.Guide.InUnscriptedFuture()
 	if praise, inTask := in.Guide.Task(); inTask {
 		onlyReads = praise != "" // only a solved task has praise
 	}
-	return onlyReads && in.barLeadsThroughStops()
+	return onlyReads && in.navigationInBar()
 }
 
-// barLeadsThroughStops reports whether the bar has the buttons of the stops while the user only follows them.
-// It depends on the scenario and the screen, whereas OnlyReading also depends on what the user is doing. In a wide
-// window with tools, a scenario that is no lesson has these buttons on its card instead.
-func (in *Source) barLeadsThroughStops() bool {
+// navigationInBar reports whether the navigation buttons go in the bar while the user is just reading. Unlike
+// OnlyReading, it depends only on the scenario and the screen. In a wide window with tools, scenarios other than
+// lessons keep these buttons on the card.
+func (in *Source) navigationInBar() bool {
 	return in.Guide.PausesAtStops() && (in.Guide.InLesson() || in.Narrow || in.HidesTools)
 }
 
@@ -143,12 +140,12 @@ func (in *Source) inExperiment() bool {
 	return in.Guide.InUnscriptedFuture() && !inTask
 }
 
-// Count returns the position of a stop: "3 of 8".
+// Count formats a stop's position, as in "3 of 8".
 func (in *Source) Count(stop int) string {
 	return strconv.Itoa(stop+1) + " of " + strconv.Itoa(len(in.Guide.Stops()))
 }
 
-// CurrentCount returns the position of the stop that the card shows, or "" if it shows none.
+// CurrentCount returns Count for the stop on the card, or "" if there is none.
 func (in *Source) CurrentCount() string {
 	if !in.Guide.Active() {
 		return ""
@@ -159,17 +156,16 @@ func (in *Source) CurrentCount() string {
 	return ""
 }
 
-// StopCard returns the card of a scenario with stops: the caption, the choices of a question, and
-// the way to the next stop.
+// StopCard returns the card for the current stop, with its caption, any choices and the navigation buttons.
 func (in *Source) StopCard(c widget.Surface) Card {
 	now := in.shownCaption()
 	card := Card{ID: "caption", Caption: now.Caption}
-	// Hints appear below the text one by one, and Grows keeps the size of the text constant meanwhile.
+	// Keep the font size constant as hints appear below the text.
 	card.Grows = in.Guide.TaskOpen() && len(in.File.Hints()) > 0
-	if in.inExperiment() { // the text is then the automatic caption
-		in.pointByCaption(&card)
+	if in.inExperiment() { // experiments show the automatic caption
+		in.annotateFromCaption(&card)
 	} else {
-		in.pointByWords(&card, &now)
+		in.annotateFromText(&card, &now)
 	}
 
 	card.Title = in.Title
@@ -188,9 +184,9 @@ func (in *Source) StopCard(c widget.Surface) Card {
 	return card
 }
 
-// pointByWords gives the card of a stop the chips and the subject that its words name. An open question gets chips
-// but no subject, and a caption between two stops gets a subject but no chips.
-func (in *Source) pointByWords(card *Card, caption *guide.Caption) {
+// annotateFromText derives a stop card's chips and subject from its text. An open question gets chips but no subject,
+// and a caption between stops gets a subject but no chips.
+func (in *Source) annotateFromText(card *Card, caption *guide.Caption) {
 	switch caption.Kind {
 	case guide.Other:
 		return
@@ -199,7 +195,7 @@ func (in *Source) pointByWords(card *Card, caption *guide.Caption) {
 		return
 	}
 
-	// A chip has positions in the text, so the text must have its final words first.
+	// Chips hold offsets into the text, so reword it first.
 	card.Text = in.ForDevice(card.Text)
 	card.Chips = serverChips(in.View, card.Text, in.HidesRoles)
 
@@ -209,7 +205,7 @@ func (in *Source) pointByWords(card *Card, caption *guide.Caption) {
 		card.Subject = pointing.AtNote(card.Text, in.View, stops)
 	case guide.Task:
 		card.Subject = pointing.AtNote(card.Text, in.View, stops)
-		if !in.Guide.At(caption.Stop) { // the mark would jump to a server that the user restarts
+		if !in.Guide.At(caption.Stop) { // otherwise the highlight would jump to a server that the user restarts
 			card.Subject.Server = raft.None
 		}
 	case guide.Watching:
@@ -226,18 +222,18 @@ func (in *Source) shownCaption() (now guide.Caption) {
 	}
 	hasRoomForOneHint := in.Presenting || in.Narrow
 	if in.Guide.TaskOpen() && hasRoomForOneHint {
-		now.More = now.More[max(len(now.More)-1, 0):] // More has the hints; keep the latest
+		now.More = now.More[max(len(now.More)-1, 0):] // keep only the latest hint
 	}
 	return now
 }
 
-// In a presentation, the card has no buttons, because the lecturer uses a remote control or the bar. Below are
-// the texts that name the way back after an experiment, and the buttons that the bar of a presentation needs.
+// In a presentation the card has no buttons, because the lecturer uses a remote control or the bar. The methods below
+// supply that bar's buttons, and the instructions for getting back after an experiment.
 //
-// An "attempt" is the lecturer's actions within a task. An "embed" is a presentation inside another page.
+// An attempt is what the lecturer has done in a task. An embed is a presentation inside another page.
 
-// SlideCaption returns the caption of a presentation: that of the stops, with the way back after an experiment or an
-// attempt. If the scenario has no stops, or the user has left them, it returns the automatic caption.
+// SlideCaption returns the caption for a presentation: the stop's caption, plus instructions for returning to the
+// lecture or to an attempt. If the scenario has no stops, or the user has left them, it returns the automatic caption.
 func (in *Source) SlideCaption() guide.Caption {
 	if !in.Guide.Active() {
 		return guide.Caption{Stop: guide.NoStop, Caption: widget.Caption{Text: in.Sentence.Text}}
@@ -250,41 +246,41 @@ func (in *Source) SlideCaption() guide.Caption {
 	return now
 }
 
-// backToLecture returns the remark of a slide after the lecturer's own action.
+// backToLecture tells the lecturer how to resume after an experiment.
 func (in *Source) backToLecture() string {
 	if in.Touch {
-		return "Step back to return to the lecture." // an embed has no button for a step forward
+		return "Step back to return to the lecture." // embeds have no forward button
 	}
 	return "Page Down returns to the lecture."
 }
 
-// backToAttempt returns the heading of a task whose attempt the lecturer has just left, or "".
+// backToAttempt returns a heading that says how to get back to the attempt that the lecturer just left, or "".
 func (in *Source) backToAttempt() string {
-	way := in.Guide.WayToAttempt()
+	direction := in.Guide.WayToAttempt()
 	switch {
-	case way == guide.NoDirection:
+	case direction == guide.NoDirection:
 		return ""
-	case in.Touch && in.Embedded: // an embed has no button for a step forward
+	case in.Touch && in.Embedded: // embeds have no forward button
 		return ""
-	case in.Touch && way == guide.Forward:
+	case in.Touch && direction == guide.Forward:
 		return "Step forward to return to your attempt."
 	case in.Touch:
 		return "Step back to return to your attempt."
-	case way == guide.Forward:
+	case direction == guide.Forward:
 		return "Page Down returns to your attempt."
 	}
 	return "Page Up returns to your attempt."
 }
 
-// AdaptPlayButton changes the button Play of a paused embed, so that it plays to the next stop. After the last stop, it
-// becomes Again, and returns to the first one. The button stays as it is during a task or an experiment.
+// AdaptPlayButton makes a paused embed's Play button play up to the next stop. After the last stop it becomes Again,
+// which returns to the first. The button is unchanged during a task or an experiment.
 func (in *Source) AdaptPlayButton(c widget.Surface, play *ui.Button) {
 	g := in.Guide
 	if _, inTask := g.Task(); inTask || !g.Active() || g.InUnscriptedFuture() {
 		return
 	}
 
-	// An open question at the last stop is not the end yet, so the button stays Play.
+	// If the last stop's question is still unanswered, we aren't at the end yet.
 	if g.Following() != guide.NoStop || in.AtQuestion {
 		play.ID = c.On(nextID, Next{})
 		return
@@ -294,9 +290,8 @@ func (in *Source) AdaptPlayButton(c widget.Surface, play *ui.Button) {
 	play.Icon = draw.IconRestart
 }
 
-// TryAgainButton returns the button of a presentation that restarts the unsolved task. ok is false if there is no
-// such task, or while the run plays on to a stop. The button is disabled while the playhead is at the start of the
-// task.
+// TryAgainButton returns the presentation button that restarts an unsolved task. It's disabled at the start of the
+// task. ok is false if there is no such task, or if the run is playing towards a stop.
 func (in *Source) TryAgainButton(c widget.Surface) (b ui.Button, ok bool) {
 	g := in.Guide
 	if !g.TaskOpen() || g.PlaysToStop() {
@@ -314,23 +309,23 @@ func (in *Source) TaskNote() string {
 	return ""
 }
 
-// The buttons below lead through the stops of a lesson. The button Next keeps its ID in all states, but
-// changes its label: it is Skip on the way to a stop, and names the next lesson at the end.
+// The methods below build a lesson's navigation buttons. Next keeps its ID but changes its label: it reads Skip while
+// playing towards a stop, and names the next lesson at the end. Calling c.On again with the same ID replaces the
+// earlier binding.
 //
-// A "cue" is a button amid the servers that performs the lesson's next action. c.On binds the effect of a press to an ID,
-// and a later call for the same ID replaces that binding. c.OnFor also ties the button to a command, such as "later".
+// A cue is a button in the cluster view that performs the lesson's next action.
 
-// Buttons returns the buttons that move through the stops, the most important first. These are usually Next and
-// Back. An unsolved task may put Hint before them, and an experiment has only the way back to the scenario.
+// Buttons returns the navigation buttons, most important first. These are usually Next and Back. An unsolved task may
+// put Hint before them, and an experiment has only "Back to the scenario".
 func (in *Source) Buttons(c widget.Surface, now *guide.Caption) []ui.Button {
 	g := in.Guide
 	next := ui.Button{ID: c.OnFor(nextID, Next{}, "later"), Label: "Next", Kind: ui.Primary, Icon: draw.IconChevronRight, IconAfter: true}
 	back := in.backButton(c, now)
-	// A lesson that hides the tools wants the user to watch the run on its way to the stop, so it offers no Skip.
+	// A lesson that hides the tools wants the user to watch the run between stops, so it doesn't offer Skip.
 	runIsSubject := g.PlaysToStop() && in.HidesTools
 	isLastStop := g.Following() == guide.NoStop
 	switch {
-	case in.ShowsCue || runIsSubject: // Next is not highlighted, because the cluster must get the attention
+	case in.ShowsCue || runIsSubject: // don't draw attention away from the cluster
 		next.Kind = back.Kind
 	case g.PlaysToStop():
 		next.Label = "Skip"
@@ -341,7 +336,7 @@ func (in *Source) Buttons(c widget.Surface, now *guide.Caption) []ui.Button {
 		return []ui.Button{{ID: next.ID, Label: backToScenarioLabel, Kind: ui.Primary}}
 	case in.AtQuestion: // the user must answer first
 		next.Disabled = true
-	case isLastStop && g.Demo() != nil: // the stops demonstrate an answer, and have their own last button
+	case isLastStop && g.Demo() != nil: // an answer's demo supplies its own final label
 		next.Label = g.Demo().Last.Label
 	case isLastStop: // Onward leads past the end, for example to the next lesson
 		next.Label = in.Onward.Label
@@ -359,17 +354,17 @@ func (in *Source) Buttons(c widget.Surface, now *guide.Caption) []ui.Button {
 	return []ui.Button{next, back}
 }
 
-// backButton returns the button Back. After an answer, it returns to the instant of the question instead.
+// backButton returns the Back button or, after an answer, a button that rewinds to the question.
 func (in *Source) backButton(c widget.Surface, now *guide.Caption) ui.Button {
 	const id = "stops/back"
-	if now.Replies { // the caption is the reply to an answer, and Asked is the stop of the question
+	if now.Replies { // now.Asked is the stop whose question was just answered
 		return ui.Button{ID: c.On(id, GoToStop(now.Asked)), Label: "Look again"}
 	}
 	atFirst := now.Stop == 0 && in.Guide.At(0)
 	return ui.Button{ID: c.OnFor(id, Previous{}, "earlier"), Label: "Back", Disabled: atFirst || now.Stop == guide.NoStop}
 }
 
-// taskButtons returns the buttons of an unsolved task.
+// taskButtons returns the buttons for an unsolved task.
 func (in *Source) taskButtons(c widget.Surface, next, back ui.Button) []ui.Button {
 	next.Label = "Skip"
 	next.Kind = ui.Quiet

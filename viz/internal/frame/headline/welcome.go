@@ -6,18 +6,18 @@ import (
 	"raftarium/viz/ui"
 )
 
-// The welcome strip offers the introduction to a new visitor. It is one row: a sentence on Raft, the button that
-// starts the introduction, a link to the book, and a button that closes the strip. The buttons have priority, and
-// the sentence is the longest one that fits beside them.
+// The welcome strip invites new users to take the introduction. It's a single row with a sentence about Raft, a start
+// button, a link to the book and a close button. The buttons are placed first, and the longest sentence that still fits
+// is used.
 
-// The usual and the least height of the welcome strip, in points. The area in which a button takes a press is always
-// WelcomeHeight high, so it extends above a lower strip.
+// The welcome strip's normal and minimum heights, in points. Button hit areas are always WelcomeHeight tall, so they
+// extend above a shorter strip.
 const (
 	WelcomeHeight      = 44
 	LeastWelcomeHeight = 32
 )
 
-// welcomeTexts say what Raft is, from the longest.
+// welcomeTexts introduce Raft, longest first.
 var welcomeTexts = [...]string{
 	"Raft keeps servers in agreement, even when some of them crash.",
 	"Raft keeps servers in agreement.",
@@ -25,17 +25,17 @@ var welcomeTexts = [...]string{
 	"New to Raft?",
 }
 
-// welcomeExitTicks is the time in which the strip shrinks to nothing. Servers take as long to glide to a partition's sides.
+// welcomeExitTicks is how long the strip takes to collapse. It matches the time servers take to glide into a partition.
 const welcomeExitTicks = 26
 
-// WelcomeExit lets the strip shrink when it leaves, so that the parts below it do not jump. The zero value has no strip.
+// WelcomeExit animates the strip's collapse, so that the content below doesn't jump. The zero value is fully collapsed.
 type WelcomeExit struct {
 	stays     bool
 	ticksLeft int
 }
 
-// Share returns the share of its height that the strip has now, from 0 to 1. wanted says whether the window should
-// have the strip, and gradual whether one that is no longer wanted may take its time.
+// Share returns the strip's current height as a fraction of its full height. wanted says whether the strip should be
+// shown. If not, gradual says whether to animate its removal.
 func (e *WelcomeExit) Share(wanted, gradual bool) float32 {
 	e.stays = wanted
 	if wanted {
@@ -44,10 +44,10 @@ func (e *WelcomeExit) Share(wanted, gradual bool) float32 {
 		e.ticksLeft = 0
 	}
 	left := float32(e.ticksLeft) / welcomeExitTicks
-	return left * left * (3 - 2*left) // it starts and ends slowly
+	return left * left * (3 - 2*left) // ease in and out
 }
 
-// Tick shrinks a strip that is leaving, and reports whether the picture changes.
+// Tick advances the animation and reports whether a redraw is needed.
 func (e *WelcomeExit) Tick() bool {
 	shrinks := !e.stays && e.ticksLeft > 0
 	if shrinks {
@@ -56,15 +56,15 @@ func (e *WelcomeExit) Tick() bool {
 	return shrinks
 }
 
-// WelcomeIn has the contents of the welcome strip.
+// WelcomeIn holds the inputs to [DrawWelcome].
 type WelcomeIn struct {
-	Start, Close string // the IDs of the buttons, which the shell binds
+	Start, Close string // button IDs, bound by the shell
 	Book         string // likewise, or "" if the site has no book
-	Narrow       bool   // the layout of a phone
-	Leaving      bool   // only the background remains
+	Narrow       bool   // use the phone layout
+	Leaving      bool   // draw only the background
 }
 
-// DrawWelcome draws the strip that tells a new visitor what Raft is, and offers the introduction and the book.
+// DrawWelcome draws the strip that tells new users what Raft is, and links to the introduction and the book.
 func DrawWelcome(c widget.Surface, r draw.Rect, in WelcomeIn) {
 	c.List.Rect(r, 0, c.Theme.Panel.Mix(c.Theme.Accent, 0.12))
 	if in.Leaving {
@@ -106,18 +106,18 @@ func DrawWelcome(c widget.Surface, r draw.Rect, in WelcomeIn) {
 		drawWelcomeButton(c, place, book)
 	}
 
-	// In a wide window, the cross follows the other buttons. At the right edge it would move whenever a drawer
-	// shortens the strip.
+	// In a wide window, keep the close button next to the others. At the right edge, it would move whenever a drawer
+	// narrowed the strip.
 	if !in.Narrow {
 		closeArea.X = r.X
 	}
 	drawWelcomeButton(c, closeArea, ui.Button{ID: in.Close, Label: "Close the offer", Icon: draw.IconCross, IconOnly: true, Kind: ui.Link})
 }
 
-// drawWelcomeButton draws a button with a target that is high enough for a finger, and returns its visible part.
+// drawWelcomeButton draws b with a finger-sized hit area, and returns its visible bounds.
 func drawWelcomeButton(c widget.Surface, r draw.Rect, b ui.Button) draw.Rect {
-	const faceHeight, leastMargin = 32, 3
-	face := widget.MiddleRow(r, min(r.H-2*leastMargin, faceHeight), 0)
+	const faceHeight, minMargin = 32, 3
+	face := widget.MiddleRow(r, min(r.H-2*minMargin, faceHeight), 0)
 	c.Button(face, b)
 	if n := c.Tree.Find(b.ID); n != nil {
 		n.Rect = draw.Rect{X: r.X, Y: r.Y + r.H - WelcomeHeight, W: r.W, H: WelcomeHeight}

@@ -1,12 +1,12 @@
-// Package onscreen decides which toast, menu, dialog, drawer and tab are open.
+// Package onscreen tracks which toast, menu, dialog, drawer and tab are open.
 //
-// Only the methods of [State] change these five, so this package has every rule by which one of them closes
-// another. It draws nothing, and the shell keeps the contents of the dialogs and panels.
+// They change only through [State]'s methods, so all the rules about what closes what are in one place. The package
+// draws nothing, and the contents of dialogs and panels belong to the shell.
 package onscreen
 
 import "raftarium/viz/internal/frame/popup"
 
-// State has the open parts of the screen. The zero value shows the cluster, and nothing else.
+// State records what is open on screen. The zero value shows just the cluster.
 type State struct {
 	toast  *popup.Toast
 	menu   *popup.Menu
@@ -15,13 +15,13 @@ type State struct {
 	tab    Tab
 }
 
-// Tab selects the contents of the stage.
+// Tab selects the main view.
 type Tab uint8
 
-// The tabs. Those from TabSpace on show a whole run.
+// The tabs. TabSpace and later tabs show a whole run.
 const (
 	TabCluster   Tab = iota // the servers, their messages and their logs
-	TabKeys                 // the view Service: the values and sessions of each server
+	TabKeys                 // the Service view: each server's values and sessions
 	TabSpace                // the space-time diagram
 	TabHistories            // the clients' operations
 	TabFutures              // two futures side by side
@@ -30,7 +30,7 @@ const (
 // Tab returns the open tab.
 func (s *State) Tab() Tab { return s.tab }
 
-// ShowTab opens a tab, and closes the menu from which it may have been chosen.
+// ShowTab switches to t and closes the menu, in case t was chosen there.
 func (s *State) ShowTab(t Tab) {
 	s.tab = t
 	s.menu = nil
@@ -39,16 +39,16 @@ func (s *State) ShowTab(t Tab) {
 // Menu returns the open menu, or nil. The caller must not change it.
 func (s *State) Menu() *popup.Menu { return s.menu }
 
-// OpenMenu opens a menu in place of any other.
+// OpenMenu opens m, replacing any open menu.
 func (s *State) OpenMenu(m popup.Menu) { s.menu = &m }
 
 // CloseMenu closes the menu.
 func (s *State) CloseMenu() { s.menu = nil }
 
-// Modal reports whether a menu or a dialog receives all input.
+// Modal reports whether a menu or dialog is capturing all input.
 func (s *State) Modal() bool { return s.menu != nil || s.dialog != NoDialog }
 
-// CloseInnermost closes the menu or, if there is none, the dialog. It reports whether one of them was open.
+// CloseInnermost closes the menu or, if there is none, the dialog. It reports whether either was open.
 func (s *State) CloseInnermost() bool {
 	wasOpen := s.Modal()
 	if s.menu == nil {
@@ -58,21 +58,22 @@ func (s *State) CloseInnermost() bool {
 	return wasOpen
 }
 
-// Uncover closes everything that covers the picture or its caption: the menu, the dialog and the toast.
+// Uncover closes everything that hides the view or its caption: the menu, dialog and toast.
 func (s *State) Uncover() {
 	s.menu = nil
 	s.dialog = NoDialog
 	s.toast = nil
 }
 
-// MakeRoomForAnswer shows the cluster's tab without a drawer or a toast, for the answer to an exam question.
+// MakeRoomForAnswer switches to the cluster tab and closes the drawer and toast, ready to show an exam answer.
 func (s *State) MakeRoomForAnswer() {
 	s.tab = TabCluster
 	s.drawer = NoDrawer
 	s.toast = nil
 }
 
-// MakeRoomForTool shows the cluster, on which a tool of the stage acts. On a phone, a drawer takes its room.
+// MakeRoomForTool switches to the cluster view, which tools act on. On a phone it also closes the drawer to free up
+// space.
 func (s *State) MakeRoomForTool(phone bool) {
 	s.tab = TabCluster
 	if phone {
@@ -80,29 +81,29 @@ func (s *State) MakeRoomForTool(phone bool) {
 	}
 }
 
-// Dialog is an element that covers the window and receives all input.
+// Dialog identifies a modal dialog.
 type Dialog uint8
 
 // The dialogs.
 const (
 	NoDialog          Dialog = iota
 	DialogKeys               // the list of all commands and their keys
-	DialogRules              // the switches of the rules of Raft
+	DialogRules              // switches for Raft's rules
 	DialogSeed               // asks for a seed
 	DialogCommand            // asks for an action line
-	DialogMessage            // a text, such as a long error
+	DialogMessage            // a message, such as a long error
 	DialogBugs               // the list of seeded bugs
-	DialogAnswer             // asks for the first wrong event and the missing rule of a seeded bug
-	DialogOpen               // the scenario files of a folder
+	DialogAnswer             // asks for a seeded bug's first wrong event and missing rule
+	DialogOpen               // the scenario file picker
 	DialogTime               // asks for a time or an event to go to
 	DialogFutures            // the list of the run's futures
 	DialogRename             // asks for the name of a future
-	DialogFilter             // the filter of the event log and the charts
+	DialogFilter             // the filter for the event log and charts
 	DialogLibrary            // the lessons, puzzles and scenarios
-	DialogSearch             // the library, while the user types into its search field
+	DialogSearch             // the library, with its search field active
 	DialogPractice           // a generated exam question
 	DialogLogs               // the log editor
-	DialogPuzzleRules        // the rules of all puzzles
+	DialogPuzzleRules        // a recap of all the puzzles' rules
 )
 
 // Dialog returns the open dialog, or NoDialog.
@@ -111,31 +112,31 @@ func (s *State) Dialog() Dialog { return s.dialog }
 // ShowsLibrary reports whether the library covers the window.
 func (s *State) ShowsLibrary() bool { return s.dialog == DialogLibrary || s.dialog == DialogSearch }
 
-// ShowDialog opens a dialog in place of any other, and closes the menu. With NoDialog it closes both.
+// ShowDialog opens d, replacing any open dialog, and closes the menu. Passing NoDialog closes both.
 func (s *State) ShowDialog(d Dialog) {
 	s.dialog = d
 	s.menu = nil
 }
 
-// CloseDialog closes the dialog. A menu that the dialog's last action has opened stays.
+// CloseDialog closes the dialog, but not a menu that its last action opened.
 func (s *State) CloseDialog() { s.dialog = NoDialog }
 
-// Drawer is the panel beside the stage. A phone shows it in the place of the logs, or in that of the cluster
-// if it has an explanation or the event log.
+// Drawer identifies the side panel. On a phone it replaces the logs, or the cluster view if it's showing an explanation
+// or the event log.
 type Drawer uint8
 
 // The drawers.
 const (
 	NoDrawer      Drawer = iota
 	DrawerDetails        // the inspector, the event log and the timeline
-	DrawerMore           // further faults, and the settings of the run
+	DrawerMore           // more faults, and the run's settings
 	DrawerIfWide         // Details, except on a phone, where it would hide the logs
 )
 
-// Drawer returns the requested drawer. A selection or an explanation shows Details without a request.
+// Drawer returns the requested drawer. A selection or explanation shows Details even if it wasn't requested.
 func (s *State) Drawer() Drawer { return s.drawer }
 
-// OpenDrawer opens a drawer in place of any other.
+// OpenDrawer opens d, replacing any open drawer.
 func (s *State) OpenDrawer(d Drawer) { s.drawer = d }
 
 // CloseDrawer closes the drawer.
@@ -148,11 +149,10 @@ func (s *State) CloseMore() {
 	}
 }
 
-// Toast returns the answer to the last command, or the zero value if there is none.
+// Toast returns the current toast, or the zero value if there is none.
 //
-// A toast is the short answer to the user's last command, and there is at most one. It has two parts with
-// different lifetimes: a text that replaces the caption for a moment, and the link Undo, which stays longer. A
-// silent toast has only the link.
+// A toast is brief feedback on the user's last command, and there is at most one. Its text briefly replaces the
+// caption, while its Undo link stays longer. A silent toast has only the link.
 func (s *State) Toast() popup.Toast {
 	if s.toast == nil {
 		return popup.Toast{}
@@ -163,10 +163,10 @@ func (s *State) Toast() popup.Toast {
 // HasToast reports whether there is a toast, which may be silent.
 func (s *State) HasToast() bool { return s.toast != nil }
 
-// ShowsToastText reports whether there is a toast, and the headline shows its text.
+// ShowsToastText reports whether the headline is showing a toast's text.
 func (s *State) ShowsToastText() bool { return s.toast != nil && s.toast.ShowsText() }
 
-// ShowToast shows a toast in place of any other. If both have the same group, Undo takes back the actions of both.
+// ShowToast replaces the current toast with t. If they're in the same group, Undo covers the actions of both.
 func (s *State) ShowToast(t popup.Toast) {
 	if last := s.Toast(); t.Group != "" && t.Group == last.Group {
 		t.Undo += last.Undo
@@ -174,18 +174,18 @@ func (s *State) ShowToast(t popup.Toast) {
 	s.toast = &t
 }
 
-// DismissToast removes the toast with its Undo.
+// DismissToast removes the toast, including its Undo link.
 func (s *State) DismissToast() { s.toast = nil }
 
-// LeaveInstant removes the toast after a jump of the playhead, because it describes another instant. A toast with
-// Restore stays, because its offer to bring back the previous run holds at any instant.
+// PlayheadJumped dismisses the toast, which describes the position before the jump. A toast with Restore stays, because
+// the previous run can be restored from anywhere.
 func (s *State) LeaveInstant() {
 	if s.Toast().Restore == nil {
 		s.toast = nil
 	}
 }
 
-// Summarize replaces the text and the action line of the toast, which then describes several actions.
+// Summarize replaces the toast's text and action line with a summary of several actions.
 func (s *State) Summarize(text, line string) {
 	t := s.Toast()
 	t.Text = text
@@ -193,7 +193,7 @@ func (s *State) Summarize(text, line string) {
 	s.toast = &t
 }
 
-// Announce shows a text in the place of the caption, and keeps the Undo of the toast.
+// Announce shows text instead of the caption, keeping the current toast's Undo link.
 func (s *State) Announce(text string) {
 	t := s.Toast()
 	t.Text = text
@@ -201,13 +201,13 @@ func (s *State) Announce(text string) {
 	s.toast = &t
 }
 
-// Warn is like Announce, for a problem.
+// Warn is like Announce, but marks the text as a problem.
 func (s *State) Warn(text string) {
 	s.Announce(text)
 	s.toast.Bad = true
 }
 
-// Tick lets the toast age by one tick. It reports whether its text or the whole toast has just ended.
+// Tick ages the toast by one tick, and reports whether the toast or its text just expired.
 func (s *State) Tick() (changed bool) {
 	changed = s.toast != nil && s.toast.Tick()
 	if changed && s.toast.Over() {
@@ -216,35 +216,34 @@ func (s *State) Tick() (changed bool) {
 	return changed
 }
 
-// Source is the place from which a run is opened. It determines which parts of the screen stay open.
+// Source says where a run was opened from, which determines what stays open on screen.
 type Source uint8
 
 // The sources of a run.
 const (
-	FromSettings   Source = iota // free play, or the open run with another seed or other settings
-	FromLink                     // an address, or the shelf of earlier runs
+	FromSettings   Source = iota // free play, or the current run with a new seed or settings
+	FromLink                     // a URL, or the list of earlier runs
 	FromFile                     // a scenario file, or a practice question
 	FromRecording                // a file or a link with a recording
-	FromLibrary                  // a lesson, a puzzle or another scenario of the library
-	FromBugList                  // the run of a seeded bug
-	FromRuleList                 // the lesson of a rule
+	FromLibrary                  // a lesson, a puzzle or another scenario in the library
+	FromBugList                  // a seeded bug's run
+	FromRuleList                 // a rule's lesson
 	FromLogEditor                // the typed logs
 	FromLogsOrigin               // the run that leads to the typed logs
 )
 
-// OpenRun prepares the screen for a new run. hasStops reports that the run has notes or questions.
+// OpenRun prepares the screen for a new run. hasStops is true if the run has notes or questions.
 //
-// A new run closes the parts of the screen that would hide it, but keeps those in which the user is still working.
-// Which parts these are depends on where the run comes from. For example, the library closes, but the drawer with
-// the slider that has restarted the run stays open.
+// It closes whatever would hide the run, but keeps what the user is still working in, which depends on the source. For
+// example, the library closes, but a drawer stays open if one of its sliders restarted the run.
 func (s *State) OpenRun(from Source, hasStops bool) {
 	s.menu = nil
 	if hasStops {
-		s.drawer = NoDrawer // the stops need the logs
+		s.drawer = NoDrawer // stops need the logs to be visible
 	}
 
 	switch from {
-	case FromSettings: // the user may go on with the same slider
+	case FromSettings: // the user may keep adjusting the same slider
 	case FromLink:
 		if s.ShowsLibrary() {
 			s.dialog = NoDialog
@@ -253,7 +252,7 @@ func (s *State) OpenRun(from Source, hasStops bool) {
 		s.dialog = NoDialog
 	case FromRecording:
 		s.dialog = NoDialog
-		s.drawer = DrawerIfWide // Details shows what the checkers have found in the recording
+		s.drawer = DrawerIfWide // Details shows what the checkers found in the recording
 		s.toast = nil
 	case FromBugList:
 		s.dialog = NoDialog
@@ -269,11 +268,11 @@ func (s *State) OpenRun(from Source, hasStops bool) {
 	}
 }
 
-// RestoreTab opens the tab of a link. That may happen after a long seek, so it closes no menu of the user.
+// RestoreTab switches to the tab saved in a link. This can happen after a long seek, so it leaves any open menu alone.
 func (s *State) RestoreTab(t Tab) { s.tab = t }
 
-// PreferTab opens the tab in which a run wants to start. TabCluster is the default of every run, so it leaves the
-// user's tab open.
+// PreferTab switches to a run's preferred starting tab. TabCluster is just the default, so it doesn't override the
+// user's choice.
 func (s *State) PreferTab(first Tab) {
 	if first != TabCluster {
 		s.tab = first

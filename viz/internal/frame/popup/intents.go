@@ -2,5 +2,5 @@ package popup
 
 import "raftarium/viz/internal/widget"
 
-// Choose closes the menu, and applies the intent of an entry.
+// Choose closes the menu and applies the chosen item's intent.
 type Choose struct{ Intent widget.Intent }

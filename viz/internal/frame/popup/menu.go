@@ -1,4 +1,5 @@
-// Package popup has the parts that appear for a moment: the menu, the tooltip and the toast.
+// Package popup implements the transient parts of the interface: menus, tooltips and toasts. It also finds glossary
+// words on screen, for their tooltips: see [WordAt].
 package popup
 
 import (
@@ -14,45 +15,44 @@ import (
 	"raftarium/viz/ui"
 )
 
-// Menu is the open menu: the actions of a thing, or the entries behind a button.
+// Menu is an open menu: either a context menu for a [scene.Thing], or a button's drop-down.
 type Menu struct {
-	Of scene.Thing // the thing whose actions the menu lists, or the zero value
-	At draw.Point  // the place of the pointer that opened the menu
-	// Centered places the menu beside its thing or its button, and ignores At. It is set if a key or a
-	// button opened the menu.
+	Of scene.Thing // the context menu's target, or the zero value
+	At draw.Point  // pointer position when the menu was opened
+	// Centered anchors the menu to its target or button instead of At. It's set when a key or button opens the menu.
 	Centered bool
-	Title    string // "" for the name of the thing
-	Button   string // the node of the button that opened the menu, or ""
+	Title    string // defaults to the target's name
+	Button   string // node ID of the button that opened the menu, or ""
 }
 
-// Entry is an entry of a menu.
+// Entry is a menu item.
 type Entry struct {
 	Label  string
-	Key    string // its keyboard shortcut, or ""
-	Line   string // its action line, "" if it changes nothing in the cluster
+	Key    string // keyboard shortcut, or ""
+	Line   string // the equivalent action line, or "" if the cluster isn't affected
 	Intent widget.Intent
-	Chosen bool // the entry is the present setting, and has a mark
+	Chosen bool // marked as the current setting
 
-	OpensMenu bool // the entry leads to a further menu, and has an arrow
+	OpensMenu bool // opens a submenu, and shows an arrow
 }
 
-// Placer finds the place for a box of a given size.
+// Placer positions a box of the given size.
 type Placer interface {
 	Place(w, h float32) draw.Rect
 }
 
-// MenuIn has the contents of a menu and its surroundings.
+// MenuIn holds the inputs to [Menu.Draw].
 type MenuIn struct {
 	Entries []Entry
 	Areas   *window.Areas
-	// Card places the card of the thing, or is nil. A centered menu stands in the place of this card.
+	// Card positions the target's card, and may be nil. A Centered menu appears where that card would.
 	Card Placer
 }
 
-// windowMargin is the least distance between a menu and the edge of the window, in points.
+// windowMargin is the minimum distance between a menu and the edge of the window, in points.
 const windowMargin = 6
 
-// chevronInset is the distance of the sign of a further menu from the end of its row, in points.
+// chevronInset is the distance from a submenu arrow to the end of its row, in points.
 const chevronInset = 18
 
 // Draw draws the menu.
@@ -74,7 +74,7 @@ func (m *Menu) Draw(c widget.Surface, in MenuIn) {
 			draw.IconChevronRight.Draw(c.List, end, c.Size(12), c.Theme.Dim)
 		}
 
-		// The action line of the current entry is shown below the menu, so that users learn the action language.
+		// Show the current item's action line below the menu, to teach users the action language.
 		isCurrent := id == c.Hover || id == c.Focus
 		if isCurrent && e.Line != "" {
 			c.Tooltip(in.Areas.Whole, r, e.Line, "")
@@ -82,9 +82,9 @@ func (m *Menu) Draw(c widget.Surface, in MenuIn) {
 	}
 }
 
-// corner returns the preferred position of the menu's top left corner: at the pointer, in the place of the thing's
-// card, beside the thing, or at the button that opened the menu.
-// It looks the thing and the button up in c.Tree, so they must be drawn before the menu.
+// corner returns the preferred position for the menu's top left corner: at the pointer, where the target's card would
+// be, beside the target, or at the menu's button. It looks up the target and button in c.Tree, so they must be drawn
+// first.
 func (m *Menu) corner(c widget.Surface, box ui.Menu, in MenuIn) draw.Point {
 	if !m.Centered {
 		return m.At
@@ -102,14 +102,14 @@ func (m *Menu) corner(c widget.Surface, box ui.Menu, in MenuIn) draw.Point {
 		return in.Areas.Stage.Center()
 	}
 	r := button.Rect
-	if in.Areas.Bar.Contains(r.Center()) { // there is no room below it
+	if in.Areas.Bar.Contains(r.Center()) { // no space below, so open upwards
 		_, height := c.MenuSize(box)
 		return draw.Point{X: r.X, Y: r.Y - height}
 	}
 	return draw.Point{X: r.X, Y: r.Y + r.H}
 }
 
-// thingName returns the displayed name of a thing.
+// thingName returns t's display name.
 func thingName(t scene.Thing) string {
 	switch t.Kind {
 	case scene.Server:

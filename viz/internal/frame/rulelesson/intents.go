@@ -1,8 +1,8 @@
 package rulelesson
 
-// The intents of a rule's lesson.
+// Intents produced by a rule's lesson.
 type (
-	// Switch restarts the scenario with the rule switched to the other state.
+	// Switch toggles the rule and restarts the scenario.
 	Switch struct{}
 	// Close closes the lesson. Its run continues.
 	Close struct{}

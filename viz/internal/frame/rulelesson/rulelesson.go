@@ -1,4 +1,4 @@
-// Package rulelesson is the lesson behind the button Watch it break: one scenario, with a rule off and on.
+// Package rulelesson implements "Watch it break", which plays the same scenario with a rule off and on. See [Lesson].
 package rulelesson
 
 import (
@@ -17,19 +17,19 @@ import (
 	"raftarium/viz/ui"
 )
 
-// Lesson is a scenario that shows the purpose of a rule. With the rule off, the scenario violates the
-// property that the rule defends. With the rule on, the property holds.
+// Lesson is a scenario that shows why a rule is needed. With the rule off, the scenario violates the property that the
+// rule defends. With the rule on, the property holds.
 type Lesson struct {
 	Rule     raft.Rule
 	Scenario *script.Scenario // with the rule off
-	From     netsim.Time      // the start of the lesson, shortly before the violation
-	End      netsim.Time      // the end of the scenario, at which the lesson stops
+	From     netsim.Time      // where the lesson starts, shortly before the violation
+	End      netsim.Time      // where the scenario and the lesson end
 }
 
-// leadTime is the virtual time between the start of a lesson and the trouble that it shows.
+// leadTime is how long before the trouble a lesson starts, in virtual time.
 const leadTime = 150 * time.Millisecond
 
-// New returns the lesson with the scenario in a text. It runs the scenario to find the violation.
+// New returns the lesson for rule r. It parses the scenario in text and runs it to find the violation.
 func New(code cluster.Code, r raft.Rule, text string) (*Lesson, error) {
 	sc, err := script.Parse(strings.NewReader(text), r.Name)
 	if err != nil {
@@ -41,9 +41,9 @@ func New(code cluster.Code, r raft.Rule, text string) (*Lesson, error) {
 
 	end := netsim.Time(sc.Config.For)
 	trouble := end // without a violation, the lesson shows the end of the scenario
-	if broke, found := firstViolation(code, sc); found {
-		trouble = broke.At
-		if broke.Property == check.Progress {
+	if violation, found := firstViolation(code, sc); found {
+		trouble = violation.At
+		if violation.Property == check.Progress {
 			// A progress violation is reported only after a stall of ProgressBound. The lesson shows the whole stall.
 			trouble -= netsim.Time(cluster.ProgressBound)
 		}
@@ -51,14 +51,14 @@ func New(code cluster.Code, r raft.Rule, text string) (*Lesson, error) {
 	return &Lesson{Rule: r, Scenario: sc, From: max(trouble-netsim.Time(leadTime), 0), End: end}, nil
 }
 
-// firstViolation returns the first violation of a scenario. It reports whether there is one.
+// firstViolation runs sc and returns its first violation, if any.
 func firstViolation(code cluster.Code, sc *script.Scenario) (check.Violation, bool) {
 	s, err := cluster.Open(code, sc, cluster.Options{Trace: -1}) // only the verdict is needed, so keep no trace
 	if err != nil {
-		return check.Violation{}, false // the caller that opens the run reports the error
+		return check.Violation{}, false // reported later, when the caller opens the run
 	}
 	for end := netsim.Time(sc.Config.For); !s.AdvanceTo(end); {
-		// AdvanceTo may return before it has reached the end.
+		// AdvanceTo can return early.
 	}
 	v := s.Final()
 	if len(v.Violations) == 0 {
@@ -67,7 +67,7 @@ func firstViolation(code cluster.Code, sc *script.Scenario) (check.Violation, bo
 	return v.Violations[0], true
 }
 
-// Run returns the scenario with the rule off or on, and a text that says so.
+// Run returns a copy of the scenario with the rule off or on, and a message saying which.
 func (l *Lesson) Run(off bool) (sc *script.Scenario, text string) {
 	sc = setup.Clone(l.Scenario)
 	if off {
@@ -77,7 +77,7 @@ func (l *Lesson) Run(off bool) (sc *script.Scenario, text string) {
 	return sc, "The same scenario with " + l.Rule.Name + "."
 }
 
-// IsOff reports whether the rule of the lesson is off in a view.
+// IsOff reports whether the lesson's rule is off in v.
 func (l *Lesson) IsOff(v *cluster.View) bool { return rule.IsOff(v, l.Rule.Name) }
 
 // In is the state of the lesson's run.
@@ -87,7 +87,7 @@ type In struct {
 	Ended     bool             // the run has reached the end of the lesson
 }
 
-// Card returns the card of the lesson.
+// Card returns the lesson's headline card.
 func (l *Lesson) Card(c widget.Surface, in In) headline.Card {
 	r := &l.Rule
 	card := headline.Card{ID: "lesson"}
@@ -99,7 +99,7 @@ func (l *Lesson) Card(c widget.Surface, in In) headline.Card {
 	return card
 }
 
-// result describes the result of the lesson so far in one sentence.
+// result sums up the outcome so far.
 func (l *Lesson) result(in In) (string, widget.Tone) {
 	off := l.IsOff(in.View)
 	switch {
@@ -117,7 +117,7 @@ func (l *Lesson) result(in In) (string, widget.Tone) {
 	return "The rule is on, and all else is as it was.", widget.Neutral
 }
 
-// SwitchButton returns the button that switches the rule.
+// SwitchButton returns the button that toggles the rule.
 func (l *Lesson) SwitchButton(c widget.Surface, v *cluster.View) ui.Button {
 	b := ui.Button{ID: c.On("lesson/switch", Switch{}), Label: "Without the rule", Kind: ui.Primary}
 	if l.IsOff(v) {

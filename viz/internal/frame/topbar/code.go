@@ -9,20 +9,20 @@ import (
 	"raftarium/viz/ui"
 )
 
-// A student can run the visualizer with their own Raft, server or client. A badge in the top bar then names these
-// parts, so that nobody takes their behaviour for that of raftarium. In a narrow bar the badge gets shorter, and
-// at last replaces the name of the program.
+// Students can run the visualizer with their own Raft, server or client. A badge then names those components, so that
+// nobody mistakes their behaviour for raftarium's. As the bar narrows, the badge is shortened, and eventually it
+// replaces the program name.
 
-// Program is the name of the program, and of its own implementations.
+// Program is the name of both the program and its built-in implementations.
 const Program = "raftarium"
 
-// Code names the parts of the code that are not raftarium's own. It is the zero value if there are none.
+// Code names the components that aren't raftarium's own. The zero value means that there are none.
 type Code struct {
 	All   string // "Raft: mine · server + client: reference"
-	first part   // the first part of All, for a badge with little room
+	first part   // the first item in All, for a shortened badge
 }
 
-// part names parts of the code that have the same name.
+// part is a group of components that share a name.
 type part struct {
 	kinds string // "Raft", or "server + client"
 	name  string
@@ -30,8 +30,8 @@ type part struct {
 
 func (p part) String() string { return p.kinds + ": " + p.name }
 
-// CodeOf returns the names of a code's custom parts. Adjacent parts with the same name are joined, as in "server +
-// client: reference".
+// CodeOf describes code's custom components. Adjacent ones with the same name are merged, as in "server + client:
+// reference".
 func CodeOf(code *cluster.Code) Code {
 	var parts []part
 	previous := Program
@@ -55,30 +55,29 @@ func CodeOf(code *cluster.Code) Code {
 	return Code{All: strings.Join(words, " · "), first: parts[0]}
 }
 
-// IsCustom reports whether a part of the code is not raftarium's own.
+// IsCustom reports whether any component isn't raftarium's own.
 func (code Code) IsCustom() bool { return code.All != "" }
 
-// The measures of the names, in points.
+// Name and badge dimensions, in points.
 const (
-	nameGap     = 10
-	titleGap    = 12  // between the badge and the title of the run, which may be only an icon
-	badgeLeast  = 56  // with less room beside the program's name, the badge replaces the name
-	badgeMost   = 230 // the largest width of the badge
-	badgeHeight = 26
+	nameGap       = 10
+	titleGap      = 12 // between the badge and the run's title, which may be just an icon
+	minBadgeWidth = 56 // with less space than this, the badge replaces the program name
+	maxBadgeWidth = 230
+	badgeHeight   = 26
 )
 
-// draw draws the name of the program and a badge for custom code at the left of r. It returns the width
-// that they take.
+// draw draws the program name and any custom code badge at the left of r, and returns the width used.
 func (code Code) draw(c widget.Surface, r draw.Rect) float32 {
 	x, middle := r.X, r.Y+r.H/2
-	// The name and the badge must end here, so that the title of the run keeps the room of a square button.
+	// Leave at least a square button's width for the run's title.
 	end := r.X + max(r.W-c.ControlHeight()-titleGap, ui.TouchLeast)
-	// Label is the visible text, and Value describes it further. A shortened badge has the whole text there.
+	// If the label has to be shortened, the full text moves to Value.
 	badge := ui.Badge{ID: "whose", Label: code.All, Value: "the code that runs", Color: c.Theme.Accent}
 	nameWidth := c.Width(draw.SansBold, ui.SizeTitle, Program)
-	badgeWidth := min(c.BadgeWidth(badge), badgeMost)
+	badgeWidth := min(c.BadgeWidth(badge), maxBadgeWidth)
 
-	bothFit := x+nameWidth+nameGap+min(badgeWidth, badgeLeast) <= end
+	bothFit := x+nameWidth+nameGap+min(badgeWidth, minBadgeWidth) <= end
 	if bothFit || !code.IsCustom() {
 		c.Label(draw.Point{X: x, Y: middle}, "name", Program, draw.SansBold, ui.SizeTitle, draw.Left, c.Theme.Text, false)
 		x += nameWidth + nameGap
@@ -91,14 +90,14 @@ func (code Code) draw(c widget.Surface, r draw.Rect) float32 {
 	return x + widget.Gap - r.X
 }
 
-// shorten fits a badge into its room, and returns its width. A text that is too long becomes "Raft: mine", and if
-// that is still too long, "mine".
-func (code Code) shorten(c widget.Surface, badge *ui.Badge, room float32) float32 {
+// shorten fits badge into maxWidth and returns its width. The label falls back to "Raft: mine", and then to just
+// "mine".
+func (code Code) shorten(c widget.Surface, badge *ui.Badge, maxWidth float32) float32 {
 	for _, shorter := range [...]string{code.first.String(), code.first.name} {
-		if c.BadgeWidth(*badge) > room {
+		if c.BadgeWidth(*badge) > maxWidth {
 			badge.Label = shorter
 			badge.Value = code.All
 		}
 	}
-	return min(room, c.BadgeWidth(*badge))
+	return min(maxWidth, c.BadgeWidth(*badge))
 }

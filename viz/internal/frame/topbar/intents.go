@@ -1,13 +1,13 @@
 package topbar
 
-// The intents of the top bar.
+// Intents produced by the top bar.
 type (
-	// OpenMenu opens the program's menu.
+	// OpenMenu opens the main menu.
 	OpenMenu struct{}
 	// ShowView shows the view with this index in [In.Views].
 	ShowView int
-	// ShowVerdict shows the whole verdict of the checkers.
+	// ShowVerdict shows the checkers' full verdict.
 	ShowVerdict struct{}
-	// FreePlay ends a lesson with a new run of free play.
+	// FreePlay leaves the lesson and starts a new free play run.
 	FreePlay struct{}
 )

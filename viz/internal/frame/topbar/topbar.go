@@ -1,6 +1,5 @@
-// Package topbar is the bar at the top of the window: the title, the views, the verdict and the
-// program's menu.
-// The verdict is the result of the checkers, such as a violated property.
+// Package topbar draws the top bar: the title, the view tabs, the checkers' verdict and the main menu. It's stateless,
+// and [Draw] is the entry point.
 package topbar
 
 import (
@@ -10,19 +9,19 @@ import (
 	"raftarium/viz/ui"
 )
 
-// The nodes of the buttons that open a menu.
+// Node IDs of the menu buttons.
 const (
 	MenuID  = "menu/program"
-	ViewsID = "views/more" // it replaces the tabs in a narrow window
+	ViewsID = "views/more" // replaces the tabs in a narrow window
 )
 
-// LessonsID is the node of the button Lessons, which opens the library as the title does.
+// LessonsID is the node ID of the Lessons button. Like the title, it opens the library.
 const LessonsID = "top/lessons"
 
-// View is a view of the stage.
+// View describes the tab for one of the main views.
 type View struct {
-	Node, Label string // of its tab
-	Command     string // the command with its key
+	Node, Label string // the tab's node ID and label
+	Command     string // the command that supplies its shortcut
 }
 
 // Dots draws the user's progress in the puzzles.
@@ -31,52 +30,52 @@ type Dots interface {
 	Draw(c widget.Surface, r draw.Rect)
 }
 
-// In has the contents of the bar.
+// In holds the inputs to [Draw].
 type In struct {
 	Commands    *widget.Commands
 	Code        Code
-	Title       string // of the run
-	Highlighted string // the node of the primary button, or ""
-	Narrow      bool   // the layout of a phone
-	HasTurns    bool   // the run has a task that the user plays move by move, such as a puzzle
-	LargeType   bool   // large type is on, so the bar has the button that ends it
-	HideVerdict bool   // the screen shows something else than the run
-	TestFailed  bool   // the failure of a test replaces the verdict
+	Title       string // the run's title
+	Highlighted string // node ID of the primary button, or ""
+	Narrow      bool   // use the phone layout
+	HasTurns    bool   // the run has a turn-based task, such as a puzzle
+	LargeType   bool   // large type is on, so show a button to turn it off
+	HideVerdict bool   // the screen isn't showing the run
+	TestFailed  bool   // show a test failure instead of the verdict
 
 	Views   []View
-	Offered int // only Views[:Offered] have a tab now
+	Offered int // only Views[:Offered] currently have tabs
 	Current int // the index of the open view
 
-	// HidesTools leaves only the title, the menu and the way to free play.
+	// HidesTools leaves only the title, the menu and the link to free play.
 	HidesTools bool
 	SkipsStops bool // the link to free play skips stops that the user has not seen
 	Dots       Dots // nil outside a puzzle
 }
 
-// The measures of the bar, in points.
+// Bar dimensions, in points.
 const (
 	phoneMargin = 4
 	margin      = 24
-	menuShift   = 8 // the icon of the menu stands at the margin, so its button extends beyond
+	menuShift   = 8 // extends the menu button so that its icon aligns with the margin
 	dotsMargin  = 24
 
-	titleLeast   = 100              // the room that the title of the run keeps
-	titleAndName = 2.4 * titleLeast // with more room, the program's name stands before the title
-	titleAsIcon  = 0.7 * titleLeast // with less room, the title has no text
+	minTitleWidth = 100                 // reserved for the run's title
+	titleAndName  = 2.4 * minTitleWidth // above this width, the program name precedes the title
+	titleAsIcon   = 0.7 * minTitleWidth // below this width, the title is just an icon
 
 	tabPadding   = 28
-	tabsShift    = 50  // from the middle of the window to the right
-	verdictWidth = 150 // at most
-	verdictYield = 20  // in a narrow window, the verdict leaves this and 2*titleLeast to the title and the views
+	tabsShift    = 50  // offset to the right of the window's centre
+	verdictWidth = 150 // maximum
+	verdictYield = 20  // when narrow, the title and views get this plus 2*minTitleWidth
 )
 
-// painter draws the bar from the right to the left. Each button cuts its room from rest, so the order of the calls is
-// the order on the screen. The title, the views and the verdict share what remains.
+// painter draws the bar from right to left. Each button cuts its space from rest, so call order determines screen
+// order. The title, views and verdict share what's left.
 type painter struct {
 	*In
 	c    widget.Surface
 	f    *scene.Frame
-	rest draw.Rect // the room that is still free
+	rest draw.Rect // unused space
 }
 
 // Draw draws the bar in r.
@@ -86,7 +85,7 @@ func Draw(c widget.Surface, f *scene.Frame, r draw.Rect, in *In) {
 	if !in.Narrow {
 		p.rest = widget.MiddleRow(r, c.ControlHeight(), margin)
 		p.rest.W += menuShift
-		c.Type = widget.BarType // the scale of the text; all later drawing shares it, so it is reset below
+		c.Type = widget.BarType // the text scale is shared state, so it's reset below
 	}
 
 	p.drawMenuButton()
@@ -99,7 +98,7 @@ func Draw(c widget.Surface, f *scene.Frame, r draw.Rect, in *In) {
 	c.Type = 0
 }
 
-// drawAtRight draws a button at the right of the free room.
+// drawAtRight draws b at the right end of the unused space.
 func (p *painter) drawAtRight(b ui.Button) {
 	b.Key = "" // leave out the keyboard shortcut
 	p.c.Button(widget.CutRight(&p.rest, p.c.ButtonWidth(b)), b)
@@ -111,8 +110,7 @@ func (p *painter) drawMenuButton() {
 	p.c.Button(widget.CutRight(&p.rest, p.rest.H), b)
 }
 
-// drawMinimal draws the bar of a lesson that hides the tools: the link to free play, the progress in the puzzles,
-// and the title.
+// drawMinimal draws the bar for a lesson that hides the tools: just the free play link, puzzle progress and title.
 func (p *painter) drawMinimal() {
 	leave := ui.Button{ID: p.c.On("stops/free", FreePlay{}), Label: "Free play", Kind: ui.Link, Strong: true}
 	if p.SkipsStops {
@@ -125,7 +123,7 @@ func (p *painter) drawMinimal() {
 	p.drawTitle(p.rest)
 }
 
-// drawButtons draws Share and Lessons. A phone has them in the menu instead.
+// drawButtons draws Share and Lessons, except on a phone, where they're in the menu.
 func (p *painter) drawButtons() {
 	if p.Narrow {
 		return
@@ -139,7 +137,7 @@ func (p *painter) drawButtons() {
 	widget.Highlight(&lessons, p.Highlighted)
 	p.drawAtRight(lessons)
 
-	if p.LargeType { // the way back to normal type
+	if p.LargeType { // let the user switch it off again
 		large := p.Commands.Button("large", "Aa")
 		large.Value = "large type"
 		large.Selected = true
@@ -147,25 +145,25 @@ func (p *painter) drawButtons() {
 	}
 }
 
-// drawViews fills the free room with the title, the views and the verdict. The verdict changes its width,
-// and the views must not move with it.
+// drawViews fills the unused space with the title, tabs and verdict. The tabs must not move when the verdict's width
+// changes.
 func (p *painter) drawViews(barWidth float32) {
 	r, tabsWidth := p.rest, p.tabsWidth()
-	titleRoom := r.W - tabsWidth - verdictWidth
-	if p.Narrow || titleRoom < titleLeast {
+	titleWidth := r.W - tabsWidth - verdictWidth
+	if p.Narrow || titleWidth < minTitleWidth {
 		p.drawViewsAsMenu()
 		return
 	}
 
-	// The tabs are centred tabsShift right of the bar's middle, unless the verdict would then lack its full width.
+	// Centre the tabs, offset by tabsShift, unless that would squeeze the verdict.
 	beforeTabs := (barWidth-tabsWidth)/2 + tabsShift - r.X
-	p.drawTitle(widget.CutLeft(&r, min(beforeTabs, titleRoom)))
+	p.drawTitle(widget.CutLeft(&r, min(beforeTabs, titleWidth)))
 	p.drawTabs(widget.CutLeft(&r, tabsWidth))
 	p.drawVerdict(r)
 }
 
-// tabsWidth returns a width that has room for all views, even for those that have no tab now. So the tabs stay in
-// place when another one is offered.
+// tabsWidth returns the width needed for every view's tab, including hidden ones, so that tabs don't shift when a new
+// one appears.
 func (p *painter) tabsWidth() (width float32) {
 	for _, v := range p.Views {
 		width += p.c.Width(draw.SansBold, ui.SizeBody, v.Label) + tabPadding
@@ -181,13 +179,13 @@ func (p *painter) drawTabs(r draw.Rect) {
 	p.c.Tabs(r, p.Views[p.Current].Node, tabs...)
 }
 
-// drawViewsAsMenu is drawViews for a bar without room for tabs. One button names the open view, and opens a menu
-// of the others.
+// drawViewsAsMenu is the fallback when the tabs don't fit. A single button names the current view and opens a menu of
+// the others.
 func (p *painter) drawViewsAsMenu() {
 	c, r := p.c, p.rest
 
-	// The verdict gets the room that the title and the button leave, but always enough for a finger.
-	spare := r.W - 2*titleLeast - verdictYield
+	// The verdict gets whatever the title and button leave, but never less than a touch target.
+	spare := r.W - 2*minTitleWidth - verdictYield
 	p.drawVerdict(widget.CutRight(&r, min(max(spare, ui.TouchLeast), verdictWidth)))
 
 	b := ui.Button{
@@ -204,8 +202,8 @@ func (p *painter) drawVerdict(r draw.Rect) {
 	if p.HideVerdict {
 		return
 	}
-	// The scene draws the verdict as a pill, with the node "verdict". It has a text scale of its own, which the other
-	// panels share, so that scale is reset afterwards.
+	// Package scene draws the verdict as a pill with node ID "verdict". The frame has its own text scale, shared with
+	// other panels, so reset it afterwards.
 	p.c.On("verdict", ShowVerdict{})
 	p.f.Options.Type = p.c.Type
 	if p.TestFailed {
@@ -216,12 +214,11 @@ func (p *painter) drawVerdict(r draw.Rect) {
 	p.f.Options.Type = 0
 }
 
-// drawTitle draws the name of the program and the title of the run, as far as they have room. The
-// title opens the library.
+// drawTitle draws the program name and the run's title, space permitting. Clicking the title opens the library.
 func (p *painter) drawTitle(r draw.Rect) {
 	c := p.c
 
-	// The program's name gives way to the title, but the badge of custom code always shows.
+	// The program's name gives way to the title, but the custom code badge always shows.
 	titleNeedsRoom := r.W <= titleAndName || (p.Narrow && p.HasTurns)
 	if p.Code.IsCustom() || !titleNeedsRoom {
 		widget.CutLeft(&r, p.Code.draw(c, r))

@@ -5,45 +5,44 @@ import (
 	"raftarium/viz/internal/widget"
 )
 
-// The height above the cluster must not depend on the present card, because each change of it moves and scales the
-// servers. A card that is taller than the reserved height is first squeezed into smaller type. If that is not
-// enough, it is divided, and its second part takes room from the logs. Only if the logs would become illegible do
-// the servers move.
+// The headline's height must not depend on the current card, because every change moves and rescales the servers. If a
+// card exceeds the reserved height, we first shrink its font. Failing that, we split it and take space from the logs
+// for the second part. Moving the servers is the last resort.
 
-// The least heights at which the heading and a row of the logs are legible, in points at scale 1.
+// Minimum legible heights for the logs' heading and rows, in points at scale 1.
 const (
 	logsHeading = 22
-	leastLogRow = 14.5
+	minLogRow   = 14.5
 )
 
-// CardParts has the contents of the areas Headline (at 0) and CardRest (at 1).
+// CardParts holds the contents of the Headline and CardRest areas, in that order.
 type CardParts [2]headline.In
 
-// Headroom is the constant room above the stage.
+// Headroom is the fixed space reserved for the headline.
 type Headroom struct {
 	Height float32
-	// MaySqueeze allows smaller type for a card that is too tall. The shell sets it for the card of a lesson's stops,
-	// for which Height already has taken room from the logs.
+	// MaySqueeze allows a smaller font if the card is too tall. The shell sets it for a lesson's stop cards, where
+	// Height has already taken space from the logs.
 	MaySqueeze bool
 }
 
-// KeepServersInPlace divides the window with a headline of the height room.Height. If the card does not fit there as
-// it is, it stores a squeezed or divided card in parts. Otherwise it leaves parts alone, so the caller must have put
-// the whole card into parts[0].
+// KeepServersInPlace lays out the window with the headline fixed at room.Height. If the card doesn't fit, it stores a
+// squeezed or split version in parts. Otherwise parts is unchanged, so the caller must initialise parts[0] to the whole
+// card.
 //
-// grown is the result of [Divide], in which the headline is as tall as the card. It is the fallback, and moves the
-// servers.
+// grown is the result of [Divide], where the headline is as tall as the card. It's the fallback if the card can't be
+// made to fit or the logs would become illegible.
 func KeepServersInPlace(c widget.Surface, n *Needs, grown Areas, room Headroom, parts *CardParts) Areas {
-	d := begin(n)
-	a := d.finish(room.Height)
+	l := beginLayout(n)
+	a := l.finish(room.Height)
 	if grown.Headline.H <= a.Headline.H {
 		return a
 	}
-	if n.Card.ID == headline.SentenceID { // a plain caption cannot be divided
+	if n.Card.ID == headline.SentenceID { // a plain caption can't be split
 		return grown
 	}
 
-	logsBeside := !a.Logs.Empty() && a.Logs.X > a.Stage.X // right of the cluster, and not below it
+	logsBeside := !a.Logs.Empty() && a.Logs.X > a.Stage.X // rather than below the cluster
 	if room.MaySqueeze && !logsBeside {
 		squeezed := n.Card.Squeezed()
 		if a.fitsHeadline(c, &squeezed) {
@@ -52,14 +51,14 @@ func KeepServersInPlace(c widget.Surface, n *Needs, grown Areas, room Headroom, 
 		}
 	}
 
-	// Both methods change a: they take CardRest from the logs. So the checks must come after them.
+	// Both methods shrink a.Logs to make space for CardRest, so check the fit afterwards.
 	var divided CardParts
 	if logsBeside {
 		divided = a.divideAboveLogs(c, n.Card)
 	} else {
 		divided = a.divideBelowLogs(c, n.Card)
 	}
-	logsAreLegible := a.Logs.H >= a.Scale*(logsHeading+leastLogRow*float32(n.Servers))
+	logsAreLegible := a.Logs.H >= a.Scale*(logsHeading+minLogRow*float32(n.Servers))
 	if !a.fitsHeadline(c, &divided[0]) || !logsAreLegible || !divided[1].ButtonsFit(c, a.Logs.W) {
 		return grown
 	}
@@ -71,12 +70,11 @@ func (a *Areas) fitsHeadline(c widget.Surface, card *headline.In) bool {
 	return card.Height(c, a.Headline.W) <= a.Headline.H
 }
 
-// divideAboveLogs leaves the first line of the card above the cluster, and puts the rest above the
-// logs, which are beside it.
-// It sets a.CardRest, shortens a.Logs, and narrows a.Headline to the part left of the logs.
+// divideAboveLogs is for logs beside the cluster. It keeps the card's first line above the cluster and moves the rest
+// above the logs. It sets a.CardRest, shortens a.Logs and narrows a.Headline to match.
 func (a *Areas) divideAboveLogs(c widget.Surface, card *headline.In) CardParts {
 	lead, rest := card.DivideAtLead()
-	// The column is the area of the logs, extended upwards to the top of the headline.
+	// Extend the logs' area up to the top of the headline.
 	column := a.Logs
 	column.Y = a.Headline.Y + widget.Gap
 	column.H += a.Logs.Y - column.Y
@@ -88,9 +86,8 @@ func (a *Areas) divideAboveLogs(c widget.Surface, card *headline.In) CardParts {
 	return CardParts{lead, rest}
 }
 
-// divideBelowLogs leaves the texts of the card above the cluster, and puts its buttons below the logs,
-// next to the bar.
-// It cuts a.CardRest from a.Logs, unless the card has neither buttons nor a notice.
+// divideBelowLogs keeps the card's text above the cluster and moves its buttons between the logs and the bar. It cuts
+// a.CardRest from a.Logs, unless the card has no buttons or notice.
 func (a *Areas) divideBelowLogs(c widget.Surface, card *headline.In) CardParts {
 	text, buttons := card.DivideAtButtons()
 	if len(buttons.Buttons) > 0 || buttons.Notice.ID != "" {

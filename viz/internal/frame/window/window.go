@@ -1,12 +1,11 @@
-// Package window divides the window among the bars and panels. It turns sizes into rectangles, and has
-// no state.
+// Package window divides the window among the bars and panels. It's stateless: [Divide] turns [Needs] into [Areas].
 //
-// The "stage" shows the open view, which is usually the cluster. The "headline" above it has the caption or a card. A
-// "drawer" is a panel that the user opens: More has the settings, and Details has the inspector and the event log.
-// The "offer" is the strip that invites a new visitor to the introduction.
+// This package uses the following terms:
 //
-// A "narrow" window has the layout of a phone. It is "upright" unless it is a phone in landscape orientation. An
-// upright window has its drawer below the stage, and any other has it at the right.
+//   - The Stage area shows the main view, usually the cluster. The headline above it shows the caption or a card.
+//   - A drawer is a panel that the user opens. More holds the settings, and Details holds the inspector and event log.
+//   - A narrow window gets the phone layout, and counts as portrait unless it's a phone in landscape orientation. The
+//     drawer goes at the bottom in portrait, and on the right otherwise.
 package window
 
 import (
@@ -17,58 +16,57 @@ import (
 	"raftarium/viz/scene"
 )
 
-// Areas contains the rectangles of the parts of the window. A part with an empty rectangle is not
-// shown.
+// Areas holds the bounds of each part of the window. An empty rectangle means that the part is hidden.
 type Areas struct {
 	Whole, Top, Bar draw.Rect
-	Offer           draw.Rect // the strip that offers the introduction
-	Headline        draw.Rect // the caption, or a card in its place
-	CardRest        draw.Rect // the part of a card that has no room there
-	Stage, Logs     draw.Rect // only the view of the cluster has logs
-	Answer          draw.Rect // the answer to an exam question, in place of the stage
-	More            draw.Rect // the drawer More
-	Inspector       draw.Rect // in the drawer Details; an explanation also stands here
-	EventLog        draw.Rect // the event log, in the drawer Details
-	Timeline        draw.Rect // the lanes of the servers, while Details is open
-	Narrow          bool      // the layout of a phone
-	Scale           float32   // of the caption, the cluster and the logs
+	Offer           draw.Rect // the welcome strip
+	Headline        draw.Rect // the caption or card
+	CardRest        draw.Rect // the part of a card that doesn't fit in Headline
+	Stage, Logs     draw.Rect // only the cluster view has logs
+	Answer          draw.Rect // an exam answer, which replaces Stage
+	More            draw.Rect // the More drawer
+	Inspector       draw.Rect // in the Details drawer; also used for explanations
+	EventLog        draw.Rect // in the Details drawer
+	Timeline        draw.Rect // the server lanes, while Details is open
+	Narrow          bool      // the phone layout is in use
+	Scale           float32   // applies to the caption, cluster and logs
 }
 
-// Needs describes the contents that determine the division of a window.
+// Needs describes what has to fit in the window.
 type Needs struct {
 	Size                draw.Point
 	Servers             int
-	Cluster             bool // the view is that of the cluster, which has logs
-	More                bool // the drawer More is open
-	Details             bool // the drawer Details is open
+	Cluster             bool // the cluster view, with its logs, is open
+	More                bool // the More drawer is open
+	Details             bool // the Details drawer is open
 	Presenting          bool
-	Offer               float32      // the share of its height that the offer of the introduction has, or 0
-	HasInspectorSubject bool         // the inspector has a subject of the user's choice, or a recording
-	ShowsExplanation    bool         // an explanation has the place of the inspector
-	LogsFirst           bool         // the scenario is about the logs, so they get most of the room
+	Offer               float32      // fraction of the welcome strip's height to show, or 0
+	HasInspectorSubject bool         // the inspector is showing the user's selection or a recording
+	ShowsExplanation    bool         // an explanation replaces the inspector
+	LogsFirst           bool         // the scenario is about the logs, so they get most of the space
 	Hidden              script.Parts // the parts that a lesson hides
 	Timeline            float32      // the preferred height of the lanes
-	Card                *headline.In // the contents above the stage
+	Card                *headline.In // the headline's contents
 	// Answer divides an area between the open answer and the logs. It is nil if there is no answer.
 	Answer func(draw.Rect) (answer, logs draw.Rect)
 }
 
-// TopHeight is the height of the bar at the top, in points.
+// TopHeight is the top bar's height, in points.
 const TopHeight = 46
 
-// The sizes of the other fixed parts, in points.
+// Other fixed dimensions, in points.
 const (
-	barHeight   = 64
-	barPadding  = 4 // added to the rows of a phone's bottom bar
-	drawerWidth = 320
-	leastPart   = 128 // the minimum height of the inspector and of the event log
-	sideMargin  = 8   // left and right of the cluster and its logs
-	footMargin  = 4   // below them
+	barHeight      = 64
+	barPadding     = 4 // added to the rows of a phone's bottom bar
+	drawerWidth    = 320
+	minPanelHeight = 128 // for the inspector and the event log
+	sideMargin     = 8   // left and right of the cluster and its logs
+	bottomMargin   = 4   // below them
 
-	tabletHeight = 900 // the least height of a narrow window that is no phone
+	tabletHeight = 900 // a narrow window at least this tall isn't a phone
 )
 
-// The largest shares of the remaining room that the parts take.
+// The maximum fraction of the remaining space that each part can take.
 const (
 	headlineShare     = 0.5
 	drawerBesideShare = 0.45
@@ -78,198 +76,195 @@ const (
 	inspectorShare    = 0.48
 )
 
-// Undivided returns the areas of a window that is not divided yet: only Whole, Narrow and Scale are set.
+// Undivided returns Areas with only Whole, Narrow and Scale set.
 func Undivided(size draw.Point, presenting bool) Areas {
 	return Areas{Whole: draw.Rect{W: size.X, H: size.Y}, Narrow: Narrow(size), Scale: Scale(size, presenting)}
 }
 
-// Divide divides a window, with the whole card above the stage.
+// Divide lays out the window with the entire card in the headline.
 func Divide(c widget.Surface, n *Needs) Areas {
-	d := begin(n)
-	return d.finish(n.Card.Height(c, d.rest.W))
+	l := beginLayout(n)
+	return l.finish(n.Card.Height(c, l.rest.W))
 }
 
-// division is a window that is partly divided. Each step cuts one part from rest, so earlier parts have priority.
-// The division has two halves, begin and finish, because the height of the card depends on the width that begin
-// leaves.
-type division struct {
+// layout is a window layout in progress. Each step cuts one part from rest, so earlier parts have priority. There are
+// two phases, beginLayout and finish, because the card's height depends on the width left by the first.
+type layout struct {
 	Areas
-	needs   *Needs
-	upright bool      // a phone in portrait orientation
-	rest    draw.Rect // the room that no part has yet
-	drawer  draw.Rect
+	needs    *Needs
+	portrait bool      // narrow, and not a landscape phone
+	rest     draw.Rect // unassigned space
+	drawer   draw.Rect
 }
 
-// begin places the parts that determine the width of the card.
-func begin(n *Needs) division {
-	d := division{Areas: Undivided(n.Size, n.Presenting), needs: n}
-	d.upright = d.Narrow && !Landscape(n.Size)
-	d.rest = d.Whole
-	d.cutBars()
-	if !d.upright {
-		d.cutDrawerBeside()
+// beginLayout places the parts that determine the card's width.
+func beginLayout(n *Needs) layout {
+	l := layout{Areas: Undivided(n.Size, n.Presenting), needs: n}
+	l.portrait = l.Narrow && !Landscape(n.Size)
+	l.rest = l.Whole
+	l.cutBars()
+	if !l.portrait {
+		l.cutDrawerBeside()
 	}
-	return d
+	return l
 }
 
-// finish places a card of the given height, and the parts below it.
-// The order matters: fillRest needs the drawer, the two steps after it take room from the logs that it has placed,
-// and fillDrawer needs the final drawer.
-func (d *division) finish(cardHeight float32) Areas {
-	d.cutHeadline(cardHeight)
-	if d.upright && !d.listReplacesCluster() {
-		d.cutDrawerBelow()
+// finish places a card of the given height and everything below it. Order matters: fillRest depends on the drawer, the
+// next two steps take space from the logs that it places, and fillDrawer needs the drawer's final size.
+func (l *layout) finish(cardHeight float32) Areas {
+	l.cutHeadline(cardHeight)
+	if l.portrait && !l.listReplacesCluster() {
+		l.cutDrawerBelow()
 	}
-	d.fillRest()
-	if d.listReplacesCluster() {
-		d.replaceClusterWithList()
+	l.fillRest()
+	if l.listReplacesCluster() {
+		l.replaceClusterWithList()
 	}
-	if d.needs.Offer > 0 && d.Narrow {
-		d.cutOfferBelowLogs()
+	if l.needs.Offer > 0 && l.Narrow {
+		l.cutWelcomeBelowLogs()
 	}
-	d.fillDrawer()
-	return d.Areas
+	l.fillDrawer()
+	return l.Areas
 }
 
-// cutBars places the top bar and the bottom bar. An upright phone needs two rows for the actions and the controls
-// of time.
-// One row suffices if a lesson hides the tools. A presentation has no top bar.
-func (d *division) cutBars() {
-	if d.needs.Presenting {
-		d.Bar = widget.CutBottom(&d.rest, widget.BarRow)
+// cutBars places the top and bottom bars. A portrait phone needs separate rows for the actions and the playback
+// controls, unless a lesson hides the tools. Presentations have no top bar.
+func (l *layout) cutBars() {
+	if l.needs.Presenting {
+		l.Bar = widget.CutBottom(&l.rest, widget.BarRow)
 		return
 	}
 	height := float32(barHeight)
-	if d.upright && !d.needs.Hidden.Has(script.PartTools) {
+	if l.portrait && !l.needs.Hidden.Has(script.PartTools) {
 		height = 2*widget.BarRow + barPadding
-	} else if d.Narrow {
+	} else if l.Narrow {
 		height = widget.BarRow + barPadding
 	}
-	d.Top = widget.CutTop(&d.rest, TopHeight)
-	d.Bar = widget.CutBottom(&d.rest, height)
+	l.Top = widget.CutTop(&l.rest, TopHeight)
+	l.Bar = widget.CutBottom(&l.rest, height)
 }
 
-// cutDrawerBeside places the open drawer at the right, and the timeline of Details below the cluster.
-func (d *division) cutDrawerBeside() {
-	n := d.needs
+// cutDrawerBeside places the open drawer on the right and, for Details, the timeline below the cluster.
+func (l *layout) cutDrawerBeside() {
+	n := l.needs
 	if n.More || n.Details {
-		d.drawer = widget.CutRight(&d.rest, min(drawerWidth, d.rest.W*drawerBesideShare))
+		l.drawer = widget.CutRight(&l.rest, min(drawerWidth, l.rest.W*drawerBesideShare))
 	}
-	if n.Details && !d.Narrow {
-		d.Timeline = widget.CutBottom(&d.rest, min(n.Timeline, d.rest.H*timelineShare))
-	}
-}
-
-// cutHeadline places the card, and in a wide window the offer above it.
-func (d *division) cutHeadline(height float32) {
-	if d.needs.Offer > 0 && !d.Narrow {
-		d.Offer = widget.CutTop(&d.rest, d.needs.Offer*headline.WelcomeHeight)
-	}
-	d.Headline = widget.CutTop(&d.rest, min(height, d.rest.H*headlineShare))
-}
-
-// cutOfferBelowLogs places the offer on a phone. The logs are nearly empty until the first action, which ends
-// the offer. So they lend it their room, and the servers do not move.
-func (d *division) cutOfferBelowLogs() {
-	const heading, row = 19, 14 // the least heights with which the logs show all rows
-	spare := d.Logs.H - heading - row*float32(d.needs.Servers)
-	if spare >= headline.LeastWelcomeHeight && !d.needs.LogsFirst {
-		d.Offer = widget.CutBottom(&d.Logs, min(spare, headline.WelcomeHeight))
+	if n.Details && !l.Narrow {
+		l.Timeline = widget.CutBottom(&l.rest, min(n.Timeline, l.rest.H*timelineShare))
 	}
 }
 
-// listReplacesCluster reports whether a phone's Details has an explanation or the event log. Their rows are as
-// high as a finger, so only two or three would fit below the cluster. A tablet has room for the events there.
-// The other views and an exam's answer keep their place.
-func (d *division) listReplacesCluster() bool {
-	n := d.needs
+// cutHeadline places the card and, in a wide window, the welcome strip above it.
+func (l *layout) cutHeadline(height float32) {
+	if l.needs.Offer > 0 && !l.Narrow {
+		l.Offer = widget.CutTop(&l.rest, l.needs.Offer*headline.WelcomeHeight)
+	}
+	l.Headline = widget.CutTop(&l.rest, min(height, l.rest.H*headlineShare))
+}
+
+// cutWelcomeBelowLogs places the welcome strip on a phone. It borrows space from the logs so that the servers don't
+// move. The logs are nearly empty until the first action, which dismisses the strip.
+func (l *layout) cutWelcomeBelowLogs() {
+	const heading, row = 19, 14 // minimum heights for showing every log row
+	spare := l.Logs.H - heading - row*float32(l.needs.Servers)
+	if spare >= headline.LeastWelcomeHeight && !l.needs.LogsFirst {
+		l.Offer = widget.CutBottom(&l.Logs, min(spare, headline.WelcomeHeight))
+	}
+}
+
+// listReplacesCluster reports whether an explanation or the event log should replace the cluster view on a phone. Their
+// rows are finger-sized, so only two or three would fit below it. Tablets do have space for the event log there. Other
+// views and exam answers are never replaced.
+func (l *layout) listReplacesCluster() bool {
+	n := l.needs
 	listsEvents := !n.HasInspectorSubject && n.Size.Y < tabletHeight
-	return d.upright && n.Details && (n.ShowsExplanation || listsEvents) && n.Cluster && n.Answer == nil
+	return l.portrait && n.Details && (n.ShowsExplanation || listsEvents) && n.Cluster && n.Answer == nil
 }
 
-// replaceClusterWithList gives the drawer the place of the cluster. Below an explanation, the logs stay where they
-// are, unless they leave it too little room.
-func (d *division) replaceClusterWithList() {
+// replaceClusterWithList gives the cluster's area to the drawer. The logs stay in place below an explanation, shrinking
+// if it needs the space.
+func (l *layout) replaceClusterWithList() {
 	var logs float32
-	if d.needs.ShowsExplanation {
-		logs = min(d.Logs.H, d.rest.H*logsBelowShare)
+	if l.needs.ShowsExplanation {
+		logs = min(l.Logs.H, l.rest.H*logsBelowShare)
 	}
-	// fillRest has not consumed rest, so it is still the whole room of the cluster and the logs.
-	d.drawer = d.rest
-	d.Logs = widget.CutBottom(&d.drawer, logs)
-	d.Stage = draw.Rect{}
+	// fillRest doesn't consume rest, so it still covers both the cluster and the logs.
+	l.drawer = l.rest
+	l.Logs = widget.CutBottom(&l.drawer, logs)
+	l.Stage = draw.Rect{}
 }
 
-// cutDrawerBelow puts the drawer in the place of the logs.
-func (d *division) cutDrawerBelow() {
-	if d.needs.More || d.needs.Details {
-		d.drawer = widget.CutBottom(&d.rest, d.rest.H*drawerBelowShare)
+// cutDrawerBelow puts the drawer where the logs would be.
+func (l *layout) cutDrawerBelow() {
+	if l.needs.More || l.needs.Details {
+		l.drawer = widget.CutBottom(&l.rest, l.rest.H*drawerBelowShare)
 	}
 }
 
-// fillDrawer divides the drawer among its panels. Details shows both the inspector and the event log if it is high
-// enough and has no explanation. Otherwise it shows the inspector if that has a subject, and else the event log.
-func (d *division) fillDrawer() {
-	n, r := d.needs, d.drawer
+// fillDrawer divides the drawer among its panels. Details shows both the inspector and the event log if it's tall
+// enough and no explanation is open. Otherwise it shows the inspector if there is something to inspect, or else the
+// event log.
+func (l *layout) fillDrawer() {
+	n, r := l.needs, l.drawer
 
-	// An upright window has its timeline in the drawer. It yields to the inspector's subject, and needs a high
-	// drawer.
-	if d.upright && n.Details && !n.HasInspectorSubject && r.H >= 2*leastPart {
-		d.Timeline = widget.CutBottom(&r, min(n.Timeline, r.H*timelineShare))
+	// In portrait, the timeline goes in the drawer if that is tall enough and nothing is being inspected.
+	if l.portrait && n.Details && !n.HasInspectorSubject && r.H >= 2*minPanelHeight {
+		l.Timeline = widget.CutBottom(&r, min(n.Timeline, r.H*timelineShare))
 	}
 
-	hasTwoPanels := r.H >= 3*leastPart && !n.ShowsExplanation && !d.listReplacesCluster()
+	hasTwoPanels := r.H >= 3*minPanelHeight && !n.ShowsExplanation && !l.listReplacesCluster()
 	switch {
-	// Without an open drawer, r is empty, and so are the areas that these cases set.
+	// If no drawer is open, r is empty, so these cases assign empty areas.
 	case n.More:
-		d.More = r
+		l.More = r
 	case hasTwoPanels:
-		d.Inspector = widget.CutTop(&r, r.H*inspectorShare)
-		d.EventLog = r
+		l.Inspector = widget.CutTop(&r, r.H*inspectorShare)
+		l.EventLog = r
 	case n.HasInspectorSubject:
-		d.Inspector = r
+		l.Inspector = r
 	default:
-		d.EventLog = r
+		l.EventLog = r
 	}
 }
 
-// fillRest gives the remaining room to the view and the logs.
-func (d *division) fillRest() {
-	n, r := d.needs, d.rest
+// fillRest gives the remaining space to the view and the logs.
+func (l *layout) fillRest() {
+	n, r := l.needs, l.rest
 	if n.Answer != nil {
-		d.Answer, d.Logs = n.Answer(r)
+		l.Answer, l.Logs = n.Answer(r)
 		return
 	}
-	drawerHidesLogs := d.upright && !d.drawer.Empty()
+	drawerHidesLogs := l.portrait && !l.drawer.Empty()
 	if !n.Cluster || drawerHidesLogs {
-		d.Stage = r
+		l.Stage = r
 		return
 	}
-	if !d.upright {
+	if !l.portrait {
 		r.X += sideMargin
 		r.W -= 2 * sideMargin
-		r.H -= footMargin
+		r.H -= bottomMargin
 	}
-	o := scene.Options{Type: d.Scale, Narrow: d.Narrow, LogsFirst: n.LogsFirst, Hidden: n.Hidden}
-	d.Stage, d.Logs = o.Split(r, n.Servers)
+	o := scene.Options{Type: l.Scale, Narrow: l.Narrow, LogsFirst: n.LogsFirst, Hidden: n.Hidden}
+	l.Stage, l.Logs = o.Split(r, n.Servers)
 }
 
-// DrawLines draws the lines between the parts of the window.
+// DrawLines draws the dividers between the parts of the window.
 func (a *Areas) DrawLines(c widget.Surface) {
 	belowTop := a.Headline
-	belowTop.Y = a.Top.Y + a.Top.H // above the offer
-	belowTop.W = a.Whole.W         // a divided card has only a part of the width
+	belowTop.Y = a.Top.Y + a.Top.H // above the welcome strip
+	belowTop.W = a.Whole.W         // a split card doesn't span the full width
 	for _, r := range [...]draw.Rect{belowTop, a.Timeline, a.More, a.Inspector, a.EventLog, a.Bar} {
 		if r.Empty() {
 			continue
 		}
 		c.List.Rect(widget.CutTop(&r, 1), 0, c.Theme.Line)
-		// A part that does not begin at the window's left edge, such as a drawer, also gets a line at its left.
+		// Parts away from the window's left edge, such as a drawer, also get a left border.
 		if r.X > 0 {
 			c.List.Rect(widget.CutLeft(&r, 1), 0, c.Theme.Line)
 		}
 	}
-	if r := a.Inspector; !r.Empty() && a.Stage.Empty() && a.Answer.Empty() { // it is above the logs
+	if r := a.Inspector; !r.Empty() && a.Stage.Empty() && a.Answer.Empty() { // the inspector is above the logs
 		c.List.Rect(widget.CutBottom(&r, 1), 0, c.Theme.Line)
 	}
 }

@@ -19,8 +19,8 @@ func TestLargeTypeFitsTheWindow(t *testing.T) {
 	for _, size := range sizes {
 		w, h := float64(size.X), float64(size.Y)
 		zoom := Zoom(w, h)
-		if zoom < 1 || zoom > mostZoom {
-			t.Errorf("%v: got the zoom %v, want 1 to %v", size, zoom, mostZoom)
+		if zoom < 1 || zoom > maxZoom {
+			t.Errorf("%v: got the zoom %v, want 1 to %v", size, zoom, maxZoom)
 		}
 		fits := w/zoom >= zoomWidth-rounding && h/zoom >= zoomHeight-rounding
 		if Narrow(size) {

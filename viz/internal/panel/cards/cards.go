@@ -1,7 +1,7 @@
-// Package cards has the cards that a click on a server, a client, a log entry or a message opens.
+// Package cards draws the cards that open when the user clicks a server, client, log entry or message.
 //
-// The card of a server or a client shows its state and its common actions, and floats beside it. Every other card
-// is a [Card], which takes the place of the caption. So no card moves the layout.
+// [Panel] draws server and client cards, which float beside their subject and show its state and common actions. Every
+// other card is a [Card], which replaces the caption. Either way, opening a card doesn't shift the layout.
 package cards
 
 import (
@@ -16,61 +16,59 @@ import (
 	"raftarium/viz/ui"
 )
 
-// This file lays out the card of a server or a client: a head with the title and some links, the rows from
-// server.go or client.go, and the link "Other actions". On a phone, that link moves into the head if it
-// fits there, to keep the card low.
+// This file lays out server and client cards: a header with the title and links, the rows from server.go or client.go,
+// and an "Other actions" link. On a phone, that link moves into the header if it fits, to save height.
 
-// ID is the node of the open card. The IDs of its parts begin with "card/".
+// ID is the open card's node ID. Its children's IDs start with "card/".
 const ID = "card"
 
-// CloseID is the node of the button that closes the card.
+// CloseID is the node ID of the card's close button.
 const CloseID = ID + "/close"
 
-// HasNode reports whether a node is a part of a card.
+// HasNode reports whether node is part of a card.
 func HasNode(node string) bool { return strings.HasPrefix(node, ID+"/") }
 
-// Panel has the fields of a client's card, and the last operation from one.
+// Panel holds the client card's text fields and the last operation sent from it.
 type Panel struct {
-	client     kv.ClientID // the owner of the fields
+	client     kv.ClientID // the client that the fields belong to
 	key, value widget.Field
-	sent       script.Do // the last operation from any card
+	sent       script.Do // the last operation sent, by any client
 
-	firstControl string // the node that FirstControl returns
+	firstControl string // see FirstControl
 }
 
-// In has all that a card may read beside the view.
+// In holds the inputs to [Panel.Draw], other than the view.
 type In struct {
-	Of scene.Thing // a server or a client of the view
-	// Actions are the buttons of a server. One without an intent is disabled.
+	Of scene.Thing // a server or client in the view
+	// Actions lists a server's buttons. Those without an intent are disabled.
 	Actions []widget.Item
-	// Question is the button of an exam question about a server. There is none if its Intent is nil.
+	// Question is a server's exam question button, which is omitted if its Intent is nil.
 	Question widget.Item
-	// OtherActions and Details add the links "Other actions" and "Details".
+	// OtherActions and Details enable the links with those names.
 	OtherActions, Details bool
-	// Compact selects the low layout of a phone.
+	// Compact selects the shorter layout for phones.
 	Compact bool
-	Room    Room // the places that the card may take
+	Room    Room // where the card can go
 }
 
-// The sizes of a card, in points. compactWidth and leastWidth are used as they are. Surface.Size scales the others
-// with the text.
+// Card dimensions, in points. All but compactWidth and minWidth scale with the text, through Surface.Size.
 const (
 	wideWidth    = 300
-	compactWidth = 400 // on a phone, a wider card is lower
-	leastWidth   = 240 // of a card that is narrowed to fit beside its subject
+	compactWidth = 400 // wider, to save height on a phone
+	minWidth     = 240 // when narrowed to fit beside the subject
 	padding      = 14
 	lineHeight   = 22
 )
 
-// layout has the values that the rows of a card share, for one width of the card.
+// layout holds the state for building a card's rows at one particular width.
 type layout struct {
 	In
 	c     widget.Surface
 	view  *cluster.View
-	width float32 // of the rows
+	width float32 // excluding padding
 }
 
-// Draw draws the card, and returns its rectangle.
+// Draw draws the card and returns its bounds.
 func (p *Panel) Draw(c widget.Surface, v *cluster.View, in In) draw.Rect {
 	width := c.Size(wideWidth)
 	if in.Compact {
@@ -80,7 +78,7 @@ func (p *Panel) Draw(c widget.Surface, v *cluster.View, in In) draw.Rect {
 
 	// On a phone, the wide card may fit neither above nor below its subject. Try a narrower one beside it.
 	beside := in.Room.widthBeside()
-	if in.Compact && !in.Room.accepts(card.rect) && beside >= leastWidth {
+	if in.Compact && !in.Room.accepts(card.rect) && beside >= minWidth {
 		narrower := p.arrange(c, v, in, min(beside, width))
 		if in.Room.accepts(narrower.rect) {
 			card = narrower
@@ -89,7 +87,7 @@ func (p *Panel) Draw(c widget.Surface, v *cluster.View, in In) draw.Rect {
 
 	c.Popover(card.rect, in.Room.Subject, ID, card.title)
 
-	// The rows append their nodes to the tree, so those from first on are the card's contents.
+	// Remember where the card's own nodes start in the tree.
 	first := len(c.Tree.Nodes)
 	for _, row := range card.rows {
 		row.Draw(widget.CutTop(&card.inner, row.Height))
@@ -98,15 +96,14 @@ func (p *Panel) Draw(c widget.Surface, v *cluster.View, in In) draw.Rect {
 	return card.rect
 }
 
-// arranged is a card at its place.
+// arranged is a card that has been measured and positioned.
 type arranged struct {
 	title       string
 	rows        []widget.Row
 	rect, inner draw.Rect // inner contains the rows
 }
 
-// arrange lays out the card at a width, and finds its place.
-// It draws nothing, so Draw can try a second width.
+// arrange measures and positions the card at the given width. It draws nothing, so Draw can try a second width.
 func (p *Panel) arrange(c widget.Surface, v *cluster.View, in In, width float32) arranged {
 	margin := c.Size(widget.Gap)
 	if in.Compact {
@@ -122,14 +119,14 @@ func (p *Panel) arrange(c widget.Surface, v *cluster.View, in In, width float32)
 		title, rows = l.clientRows(p, v.Client(in.Of.Client))
 	}
 
-	links := l.headLinks()
-	inHead := in.OtherActions && in.Compact && l.fitsInHead(title, append(links, l.otherActions()))
-	if inHead {
+	links := l.headerLinks()
+	inHeader := in.OtherActions && in.Compact && l.fitsInHeader(title, append(links, l.otherActions()))
+	if inHeader {
 		links = append([]ui.Button{l.otherActions()}, links...)
 	}
-	rows = append([]widget.Row{l.headRow(title, links)}, rows...)
-	if in.OtherActions && !inHead {
-		rows = append(rows, l.footRow())
+	rows = append([]widget.Row{l.headerRow(title, links)}, rows...)
+	if in.OtherActions && !inHeader {
+		rows = append(rows, l.footerRow())
 	}
 
 	_, height := widget.Heights(rows)
@@ -138,10 +135,10 @@ func (p *Panel) arrange(c widget.Surface, v *cluster.View, in In, width float32)
 	return arranged{title: title, rows: rows, rect: r, inner: inner}
 }
 
-// FirstControl returns the node of the last layout that gets the focus when a key opens the card.
+// FirstControl returns the node to focus when the card is opened from the keyboard. It's set by Draw.
 func (p *Panel) FirstControl() string { return p.firstControl }
 
-// firstAction returns the first button that performs an action, or else the one that closes the card.
+// firstAction returns the ID of the first enabled action button, falling back to the close button.
 func firstAction(nodes []ui.Node, bound widget.Bindings) string {
 	for _, n := range nodes {
 		if _, acts := bound[n.ID].Intent.(Perform); acts && !n.Disabled {
@@ -151,11 +148,11 @@ func firstAction(nodes []ui.Node, bound widget.Bindings) string {
 	return CloseID
 }
 
-// titleSize is the size of a card's title, in points before scaling.
+// titleSize is the title's font size, before scaling.
 const titleSize = ui.SizeBody + 1
 
-// headLinks returns the links that are always beside the title.
-func (l *layout) headLinks() (links []ui.Button) {
+// headerLinks returns the links that always go beside the title.
+func (l *layout) headerLinks() (links []ui.Button) {
 	c := l.c
 	if l.Details {
 		links = append(links, ui.Button{ID: c.On(ID+"/details", OpenDetails{}), Label: "Details", Kind: ui.Link})
@@ -163,15 +160,15 @@ func (l *layout) headLinks() (links []ui.Button) {
 	return append(links, closeButton(c, ID, Close{}))
 }
 
-// closeButton returns the cross of the card with the given node ID.
+// closeButton returns the close button for the card with the given node ID.
 func closeButton(c widget.Surface, card string, i widget.Intent) ui.Button {
 	b := widget.CloseButton(c.On(card+"/close", i))
 	b.Key = "Escape"
 	return b
 }
 
-// linksWidth returns the width that links take from the title. The last link is the cross, which has a
-// margin of its own and so reaches into the card's padding.
+// linksWidth returns how much of the header's width links use. The last one is the close button, which has its own
+// margin and so can extend into the card's padding.
 func (l *layout) linksWidth(links []ui.Button) float32 {
 	width := -l.c.Size(padding - widget.Gap)
 	for _, b := range links {
@@ -180,17 +177,16 @@ func (l *layout) linksWidth(links []ui.Button) float32 {
 	return width
 }
 
-// fitsInHead reports whether the title is whole beside the links.
-func (l *layout) fitsInHead(title string, links []ui.Button) bool {
+// fitsInHeader reports whether title fits beside links without being truncated.
+func (l *layout) fitsInHeader(title string, links []ui.Button) bool {
 	return l.c.Width(draw.SansBold, titleSize, title)+l.linksWidth(links) <= l.width
 }
 
-// headRow returns the row with the title and the links.
-func (l *layout) headRow(title string, links []ui.Button) widget.Row {
+func (l *layout) headerRow(title string, links []ui.Button) widget.Row {
 	c := l.c
 	return widget.Row{Height: c.ControlHeight(), Draw: func(r draw.Rect) {
 		right := widget.CutRight(&r, l.linksWidth(links))
-		right.W += c.Size(padding - widget.Gap) // the part of the cross that linksWidth leaves out
+		right.W += c.Size(padding - widget.Gap) // add back the close button's overhang
 		c.Text(draw.Point{X: r.X, Y: r.Center().Y}, title, draw.SansBold, titleSize, draw.Left, max(r.W, 1), c.Theme.Text)
 		for _, b := range links {
 			c.Button(widget.CutLeft(&right, c.ButtonWidth(b)), b)
@@ -202,9 +198,9 @@ func (l *layout) otherActions() ui.Button {
 	return ui.Button{ID: l.c.On(OtherID, OpenOtherActions{}), Label: "Other actions", Kind: ui.Link}
 }
 
-// footRow returns the row with the link to the other actions.
-func (l *layout) footRow() widget.Row {
-	const labelInset = 11 // of a label in its button; the row shifts by it, to align the label with the texts above
+// footerRow returns the row with the "Other actions" link.
+func (l *layout) footerRow() widget.Row {
+	const labelInset = 11 // the button's padding; shift by it to align the label with the text above
 	c, b := l.c, l.otherActions()
 	b.Icon = draw.IconChevronRight
 	b.IconAfter = true
@@ -228,5 +224,4 @@ func (l *layout) buttonRow(buttons ...ui.Button) widget.Row {
 	}}
 }
 
-// gapRow returns an empty row.
 func gapRow() widget.Row { return widget.Row{Height: widget.Gap, Draw: func(draw.Rect) {}} }

@@ -10,32 +10,32 @@ import (
 	"raftarium/viz/ui"
 )
 
-// This file draws the evidence beside the text of a card: a comparison, or a row of a session table. Both are a
-// strip of columns, each with a heading above a body:
+// This file draws the evidence that accompanies a card's text: either a comparison or a session table row. Both are
+// drawn as a strip of columns, each with a heading and a body:
 //
 //	S7's last entry       S3's last entry  |  S3 votes for S7?
 //	[    term 3    ]  <  [    term 4    ]  |      No
 
-// StopHeight is the height that a lesson keeps free for its comparisons, at scale 1.
+// StopHeight is the height that a lesson reserves for its comparisons, at scale 1.
 const StopHeight = 65
 
-// The heights of a strip and of its headings, at scale 1.
+// Strip and heading heights, at scale 1.
 const (
 	stripHeight   = 50
 	headingHeight = 17
 )
 
-// density says how much a strip gives up in order to fit.
+// density says how tightly a strip is packed. Each level builds on the previous one.
 type density uint8
 
 const (
 	roomy   density = iota
-	tight           // with narrow bodies
-	terse           // also with the short headings
-	stacked         // also with the slots of a count in two rows
+	tight           // narrow bodies
+	terse           // short headings
+	stacked         // each group's slots in two rows
 )
 
-// strip is a drawing that is measured, but has no place yet. The zero strip draws nothing.
+// strip is a row of columns that has been measured but not positioned. The zero value draws nothing.
 type strip struct {
 	c       widget.Surface
 	scale   float32
@@ -47,12 +47,12 @@ type strip struct {
 type column struct {
 	heading  string
 	width    float32
-	drawBody func(draw.Rect) // or nil
+	drawBody func(draw.Rect) // may be nil
 }
 
-// fitStrip returns the roomiest strip for a text that is at most as wide as room. It returns the zero strip if none
-// fits, or if the text has no drawing.
-func fitStrip(c widget.Surface, t *entrytext.Text, scale, room float32) *strip {
+// fitStrip returns the least dense strip for t that fits in maxWidth. The strip is empty if nothing fits or t has no
+// evidence.
+func fitStrip(c widget.Surface, t *entrytext.Text, scale, maxWidth float32) *strip {
 	for density := roomy; density <= stacked; density++ {
 		s := &strip{c: c, scale: scale, density: density}
 		if t.Comparison != nil {
@@ -60,14 +60,14 @@ func fitStrip(c widget.Surface, t *entrytext.Text, scale, room float32) *strip {
 		} else if t.Session != nil {
 			s.addSession(t.Session)
 		}
-		if s.width <= room {
+		if s.width <= maxWidth {
 			return s
 		}
 	}
 	return &strip{}
 }
 
-// length returns one of two lengths at scale 1, in points.
+// length picks a length according to the strip's density, and scales it.
 func (s *strip) length(ifRoomy, otherwise float32) float32 {
 	if s.density == roomy {
 		return ifRoomy * s.scale
@@ -75,18 +75,18 @@ func (s *strip) length(ifRoomy, otherwise float32) float32 {
 	return otherwise * s.scale
 }
 
-// add adds a column that has room for its heading and for a body of a width.
+// add appends a column wide enough for both its heading and a body of the given width.
 func (s *strip) add(h entrytext.Heading, width float32, drawBody func(draw.Rect)) {
 	heading := h.Full
 	if s.density >= terse {
 		heading = h.Short
 	}
-	width = max(width, text.Width(draw.Sans, leastType*s.scale, heading)+s.length(10, 3))
+	width = max(width, text.Width(draw.Sans, minFontSize*s.scale, heading)+s.length(10, 3))
 	s.columns = append(s.columns, column{heading, width, drawBody})
 	s.width += width
 }
 
-// boxWidth returns the width of a box around a text.
+// boxWidth returns the width of a box around line.
 func (s *strip) boxWidth(line string) float32 {
 	return text.Width(draw.SansBold, s.length(14, 12), line) + s.length(28, 6)
 }
@@ -103,7 +103,7 @@ func (s *strip) draw(r draw.Rect) {
 		body := widget.CutLeft(&r, col.width)
 		above := widget.CutTop(&body, headingHeight*s.scale)
 		if col.heading != "" {
-			s.c.List.Text(above.Center(), col.heading, draw.Sans, leastType*s.scale, draw.Center, s.c.Theme.Dim)
+			s.c.List.Text(above.Center(), col.heading, draw.Sans, minFontSize*s.scale, draw.Center, s.c.Theme.Dim)
 		}
 		if col.drawBody != nil {
 			col.drawBody(body)
@@ -125,7 +125,7 @@ func (s *strip) addComparison(c *entrytext.Comparison) {
 		s.add(side.Heading, s.boxWidth(side.Lines[len(side.Lines)-1]), func(r draw.Rect) { s.drawSide(r, side, len(c.Signs)) })
 	}
 	s.add(none, s.length(28, 7), func(r draw.Rect) {
-		s.c.List.Rect(draw.Rect{X: r.Center().X, Y: r.Y - leastType*s.scale, W: 1, H: r.H + leastType*s.scale}, 0, th.Line)
+		s.c.List.Rect(draw.Rect{X: r.Center().X, Y: r.Y - minFontSize*s.scale, W: 1, H: r.H + minFontSize*s.scale}, 0, th.Line)
 	})
 	s.add(c.Question, s.length(64, 46), func(r draw.Rect) {
 		if c.Answer == "" {
@@ -136,7 +136,7 @@ func (s *strip) addComparison(c *entrytext.Comparison) {
 	})
 }
 
-// inkFor returns the colour of a sign or an answer. A refusal is no fault, so it is not red.
+// inkFor returns the colour for a comparison sign or an answer. A refusal isn't a fault, so it isn't red.
 func (s *strip) inkFor(favourable bool) draw.Color {
 	if favourable {
 		return s.c.Theme.OK
@@ -144,7 +144,7 @@ func (s *strip) inkFor(favourable bool) draw.Color {
 	return s.c.Theme.Warning
 }
 
-// drawSide draws one of the compared things. The lines that have a sign are bold.
+// drawSide draws one side of a comparison. If the side has a term, lines with a comparison sign are bold.
 func (s *strip) drawSide(r draw.Rect, side entrytext.Side, signs int) {
 	th := s.c.Theme
 	if color := th.Term(side.Term); side.Term != 0 {
@@ -163,7 +163,7 @@ func (s *strip) drawSide(r draw.Rect, side entrytext.Side, signs int) {
 	}
 }
 
-// drawSigns draws the signs below each other. A single sign is larger.
+// drawSigns stacks the comparison signs vertically. A lone sign is drawn larger.
 func (s *strip) drawSigns(r draw.Rect, signs []string) {
 	for i, sign := range signs {
 		height := r.H / float32(len(signs))
@@ -181,13 +181,14 @@ func (s *strip) slotsPerRow(g entrytext.Group) int {
 	return len(g.Slots)
 }
 
-// drawSlots draws the servers that have confirmed an entry: the leader filled and a follower open, as in the cluster.
+// drawSlots draws the servers that have acknowledged an entry. As in the cluster view, the leader is filled and
+// followers are outlined.
 func (s *strip) drawSlots(r draw.Rect, g entrytext.Group) {
 	th := s.c.Theme
 	perRow := s.slotsPerRow(g)
 	widget.CutLeft(&r, (r.W-s.slotPitch()*float32(perRow))/2)
 	if perRow < len(g.Slots) {
-		r.H = r.H/2 + 1 // the margins of the slots may stick out
+		r.H = r.H/2 + 1 // the slots' margins can overhang
 	} else {
 		r = widget.MiddleRow(r, s.length(30, 25), 0)
 	}
@@ -223,7 +224,7 @@ func (s *strip) addSession(row *entrytext.SessionRow) {
 	cell("saved reply", "reply", row.Reply, th.OK, th.Background)
 }
 
-// addEvidenceNode describes the drawing of a text to a screen reader, even if it has had no room.
+// addEvidenceNode describes t's evidence to screen readers, even if there was no space to draw it.
 func addEvidenceNode(c widget.Surface, prefix string, t *entrytext.Text, r draw.Rect) {
 	if t.Comparison != nil {
 		c.Add(ui.Node{ID: prefix + "/comparison", Role: ui.RoleText, Label: t.Comparison.Name, Value: t.Comparison.String(), Rect: r})
@@ -233,7 +234,7 @@ func addEvidenceNode(c widget.Surface, prefix string, t *entrytext.Text, r draw.
 	}
 }
 
-// DrawAtStop draws the comparison of a lesson below a line, with its name at the left.
+// DrawAtStop draws a lesson's comparison under a divider, with its name on the left.
 func DrawAtStop(c widget.Surface, r draw.Rect, scale float32, comparison *entrytext.Comparison) {
 	t := &entrytext.Text{Comparison: comparison}
 	r = widget.MiddleRow(r, r.H, cardPadding*scale)

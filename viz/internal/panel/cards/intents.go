@@ -5,15 +5,15 @@ import (
 	"raftarium/viz/internal/widget"
 )
 
-// The intents of a card.
+// Intents produced by cards.
 type (
-	// Perform applies the intent of a button, and closes the card.
+	// Perform applies a button's intent and closes the card.
 	Perform struct{ Intent widget.Intent }
 	// Send starts the operation that [Panel.Submit] returns, and closes the card.
 	Send struct{ Kind kv.Kind }
-	// OpenOtherActions replaces the card with the menu of the remaining actions.
+	// OpenOtherActions replaces the card with a menu of the remaining actions.
 	OpenOtherActions struct{}
-	// OpenDetails replaces the card with Details, which for an entry show its explanation.
+	// OpenDetails replaces the card with the Details drawer, which for a log entry shows its explanation.
 	OpenDetails struct{}
 	// Close closes the card.
 	Close struct{}

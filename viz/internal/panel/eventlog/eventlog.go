@@ -1,7 +1,7 @@
-// Package eventlog is the panel that narrates the run around the playhead, one line for each note. A note
-// is the sentence that the simulation has written about an event. The newest line is at the top.
+// Package eventlog implements the panel that narrates the run around the playhead, newest event first.
 //
-// The panel folds repeated notes into one line. Its [Filter] also selects the messages of the charts.
+// Each line shows a note, which is the simulation's one-sentence description of an event. [Panel] folds repetitive
+// notes into a single line. Its [Filter] also applies to the messages in the charts.
 package eventlog
 
 import (
@@ -14,31 +14,31 @@ import (
 	"raftarium/viz/ui"
 )
 
-// Panel has the filter and the scroll position of the event log.
+// Panel holds the event log's filter and scroll position.
 type Panel struct {
-	filter Filter
-	opened []foldKey         // the folded lines that the user opened
-	skip   int               // the scroll position: the number of newest lines that are above the top edge
-	rows   widget.RowCounter // converts scrolled distances to whole lines
+	filter   Filter
+	expanded []foldKey         // folded lines that the user has expanded
+	skip     int               // lines scrolled off the top
+	rows     widget.RowCounter // converts scroll distances to whole lines
 
-	// Each layout reuses the memory of these fields.
-	folding folding
-	visits  []Visit // the intents of the visible lines, which the bindings point to
+	// Buffers reused by each layout pass.
+	folder folder
+	visits []Visit // intents for the visible lines; bindings point into this slice
 }
 
-// In has all that the panel may read beside the frame.
+// In holds the inputs to [Panel.Draw], other than the frame.
 type In struct {
 	Past, Ahead []cluster.Note // up to the playhead and after it, oldest first
 }
 
-// linesAhead is the number of notes after the playhead that the panel shows, as a preview.
+// linesAhead is how many notes after the playhead are previewed.
 const linesAhead = 1
 
 // Draw draws the event log in r, the newest line first.
 func (p *Panel) Draw(c widget.Surface, f *scene.Frame, r draw.Rect, in In) {
 	c.List.Rect(r, 0, c.Theme.Panel)
 	if r.H <= 5*c.ControlHeight() {
-		in.Ahead = nil // a low panel needs its room for the past
+		in.Ahead = nil // a short panel has no space for the preview
 	}
 	lines := p.lines(in)
 	if p.skip > 0 {
@@ -46,11 +46,11 @@ func (p *Panel) Draw(c widget.Surface, f *scene.Frame, r draw.Rect, in In) {
 	}
 	shown := f.Narration(r, lines, p.skip)
 
-	// Narration has just added one node for each visible line, from the newest on. A click on a folded line
-	// opens or closes it, and a click on another line goes to its event.
+	// Narration just added a node for each visible line, newest first. Clicking a folded line expands or collapses it,
+	// and clicking any other line jumps to its event.
 	p.visits = slices.Grow(p.visits[:0], shown)[:shown]
 	for i, n := range c.Tree.Nodes[len(c.Tree.Nodes)-shown:] {
-		line := &lines[len(lines)-1-p.skip-i] // lines has the oldest first
+		line := &lines[len(lines)-1-p.skip-i] // lines is oldest first
 		if line.Folds > 0 {
 			key := foldKeyOf(&line.Note)
 			c.On(n.ID, func() { p.toggle(key) })
@@ -63,15 +63,15 @@ func (p *Panel) Draw(c widget.Surface, f *scene.Frame, r draw.Rect, in In) {
 		}
 	}
 
-	const titleWidth, leastButtonWidth = 150, 56 // the filter's button shares its row with the title
+	const titleWidth, minButtonWidth = 150, 56 // the filter button shares its row with the title
 	b := ui.Button{ID: c.On("feed/filter", widget.OpenFilter{}), Label: p.filter.String(), Value: "filters the events", Kind: ui.Link}
 	head := widget.CutTop(&r, f.NarrationHead())
-	c.Button(widget.CutRight(&head, min(c.ButtonWidth(b), max(head.W-titleWidth, leastButtonWidth))), b)
+	c.Button(widget.CutRight(&head, min(c.ButtonWidth(b), max(head.W-titleWidth, minButtonWidth))), b)
 }
 
 // lines returns the lines that pass the filter, oldest first. They are valid until the next call.
 func (p *Panel) lines(in In) []scene.FeedLine {
-	lines := p.folding.fold(in.Past, &p.filter, p.opened)
+	lines := p.folder.fold(in.Past, &p.filter, p.expanded)
 	end := len(lines) + linesAhead
 	for i := 0; i < len(in.Ahead) && len(lines) < end; i++ {
 		if p.filter.passes(&in.Ahead[i]) {
@@ -81,12 +81,12 @@ func (p *Panel) lines(in In) []scene.FeedLine {
 	return lines
 }
 
-// toggle opens a folded line, or closes it.
+// toggle expands or collapses a folded line.
 func (p *Panel) toggle(key foldKey) {
-	if i := slices.Index(p.opened, key); i >= 0 {
-		p.opened = slices.Delete(p.opened, i, i+1)
+	if i := slices.Index(p.expanded, key); i >= 0 {
+		p.expanded = slices.Delete(p.expanded, i, i+1)
 	} else {
-		p.opened = append(p.opened, key)
+		p.expanded = append(p.expanded, key)
 	}
 }
 
@@ -96,7 +96,7 @@ func (p *Panel) Scroll(by draw.Point) { p.skip = max(p.skip+p.rows.Add(by.Y, wid
 // ShowNewest scrolls to the playhead.
 func (p *Panel) ShowNewest() { p.skip = 0 }
 
-// Filter returns the present filter.
+// Filter returns the current filter.
 func (p *Panel) Filter() Filter { return p.filter }
 
 // SetFilter replaces the filter, and scrolls to the playhead.

@@ -14,10 +14,10 @@ import (
 	"raftarium/raft"
 )
 
-// Filter selects the notes of the event log, and the events of the space-time view, by their kind, their
-// server and their client. An event must match all three. The zero value passes all events.
+// Filter selects event log notes and Space-time events by kind, server and client. An event must match all three. The
+// zero value matches everything.
 type Filter struct {
-	kind   int         // an index in noteKinds; 0 for all kinds
+	kind   int         // index into noteKinds; 0 for all kinds
 	server raft.ID     // raft.None for all servers
 	client kv.ClientID // 0 for all clients
 }
@@ -35,10 +35,10 @@ func (f *Filter) passes(n *cluster.Note) bool {
 	return f.passesKind(n.Kind) && server && client
 }
 
-// PassesEvent applies the filter to an event of the space-time view.
+// PassesEvent reports whether a Space-time event matches the filter.
 func (f Filter) PassesEvent(e *chart.Event) bool {
 	touches := func(n netsim.NodeID) bool { return e.Node == n || e.Peer == n }
-	// A server's node has the server's number, but a client's node has another number than the client.
+	// A server's node ID equals its server ID, but client IDs need converting.
 	server := f.server == raft.None || touches(netsim.NodeID(f.server))
 	client := f.client == 0 || touches(chart.ClientNode(f.client))
 	return f.passesKind(topicNotes[e.Topic]) && server && client
@@ -57,11 +57,11 @@ var noteKinds = [...]struct {
 	{"Violations", []cluster.NoteKind{cluster.NoteViolation}},
 }
 
-// topicNotes lets a filter apply to the space-time view, whose events have a topic instead of a kind of
-// note. It has one typical kind of note for each topic.
+// topicNotes maps each topic to a representative note kind, so that filters work on Space-time events, which have
+// topics instead of kinds.
 var topicNotes = [...]cluster.NoteKind{chart.Replication: cluster.NoteCommit, chart.Service: cluster.NoteClient, chart.Election: cluster.NoteElection}
 
-// String returns the label of the filter's button.
+// String returns the filter button's label.
 func (f Filter) String() string {
 	var parts []string
 	if f.server != raft.None {

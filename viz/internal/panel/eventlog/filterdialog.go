@@ -11,34 +11,34 @@ import (
 	"raftarium/viz/ui"
 )
 
-// The dialog of the filter has three groups of buttons: the kind of event, the server and the client. Each
-// button replaces one of these three parts of the filter, and takes effect at once.
+// The filter dialog has three groups of buttons: event kind, server and client. Each button immediately updates that
+// part of the filter.
 
-// The measures of the dialog, in points.
+// Dialog dimensions, in points.
 const (
 	filterWidth   = 560
-	filterPadding = 46 // the part of that width that the buttons do not get
-	filterChrome  = 56 // the height that the dialog needs beside its rows
-	titleWidth    = 60 // of the column with the titles of the groups
+	filterPadding = 46 // total horizontal padding
+	filterChrome  = 56 // height needed in addition to the rows
+	titleWidth    = 60 // the column of group titles
 	choiceGap     = 6
 )
 
-// choice is a button of the dialog. Its Value is the title of its group.
+// choice is a filter button. Its Value holds its group's title.
 type choice struct {
 	ui.Button
 	at draw.Rect // relative to the top left corner of the contents
 }
 
-// DrawFilter draws the dialog with the choices of kind, server and client.
+// DrawFilter draws the filter dialog.
 func (p *Panel) DrawFilter(c widget.Surface, d *widget.Dialog, v *cluster.View) {
 	choices := p.filterChoices(c, v)
 	lastRow := placeChoices(c, choices, d.Width(filterWidth)-filterPadding)
 	rowHeight := c.ControlHeight()
 
-	// lastRow is the top of the last row of choices. Below it, the dialog needs that row and the button Done. The
-	// third rowHeight and filterChrome are for the rest, such as the title and the margins.
+	// lastRow is the top of the last row of choices. Add one rowHeight for that row, one for the Done button, and a
+	// third, with filterChrome, for the title and margins.
 	r := c.Dialog(d.Window, "dialog", "Filter the events", filterWidth, lastRow+3*rowHeight+filterChrome)
-	foot := widget.CutBottom(&r, rowHeight)
+	footer := widget.CutBottom(&r, rowHeight)
 	d.Content(c, r, lastRow+rowHeight, func(top float32) {
 		for i, b := range choices {
 			b.at.X += r.X
@@ -49,33 +49,33 @@ func (p *Panel) DrawFilter(c widget.Surface, d *widget.Dialog, v *cluster.View) 
 			c.Button(b.at, b.Button)
 		}
 	})
-	c.SubmitButton(foot, "Done")
+	c.SubmitButton(footer, "Done")
 }
 
-// filterChoices returns the buttons of the dialog, without their places.
+// filterChoices returns the dialog's buttons, not yet positioned.
 func (p *Panel) filterChoices(c widget.Surface, v *cluster.View) (choices []choice) {
-	now := p.filter
+	current := p.filter
 	add := func(group, label string, f Filter) {
 		id := c.On(strings.ToLower("filter/"+group+"/"+label), func() { p.SetFilter(f) })
-		choices = append(choices, choice{Button: ui.Button{ID: id, Label: label, Value: group, Selected: f == now, Centered: true}})
+		choices = append(choices, choice{Button: ui.Button{ID: id, Label: label, Value: group, Selected: f == current, Centered: true}})
 	}
 
 	for i := range noteKinds {
-		add("Kind", noteKinds[i].name, Filter{kind: i, server: now.server, client: now.client})
+		add("Kind", noteKinds[i].name, Filter{kind: i, server: current.server, client: current.client})
 	}
-	add("Server", "All", Filter{kind: now.kind, server: raft.None, client: now.client})
+	add("Server", "All", Filter{kind: current.kind, server: raft.None, client: current.client})
 	for _, s := range v.Servers {
-		add("Server", words.Name(s.ID), Filter{kind: now.kind, server: s.ID, client: now.client})
+		add("Server", words.Name(s.ID), Filter{kind: current.kind, server: s.ID, client: current.client})
 	}
-	add("Client", "All", Filter{kind: now.kind, server: now.server})
+	add("Client", "All", Filter{kind: current.kind, server: current.server})
 	for _, client := range v.Clients {
-		add("Client", words.Client(client.ID), Filter{kind: now.kind, server: now.server, client: client.ID})
+		add("Client", words.Client(client.ID), Filter{kind: current.kind, server: current.server, client: client.ID})
 	}
 	return choices
 }
 
-// placeChoices wraps the buttons into rows of a width, and returns the top of the last row. Each group
-// begins a new row.
+// placeChoices wraps the buttons into rows of the given width, and returns the top of the last row. Each group begins a
+// new row.
 func placeChoices(c widget.Surface, choices []choice, width float32) (lastRow float32) {
 	next := draw.Rect{X: titleWidth, H: c.ControlHeight()}
 	for i := range choices {

@@ -10,31 +10,31 @@ import (
 	"raftarium/viz/scene"
 )
 
-// A client that retries for a second, or an election with many votes, would fill the event log with nearly
-// equal lines. So related notes fold into one line, which shows their number and opens at a click. Three
-// kinds of notes fold:
+// A client that retries for a second, or an election with many votes, would flood the event log with near-identical
+// lines. Related notes are therefore folded into one line, which shows a count and expands when clicked. Three kinds of
+// notes fold:
 //
-//   - the tries of one operation, with their refusals;
-//   - the votes and pre-votes of one term;
-//   - notes with the same text, such as a repeated step-down.
+//   - one operation's attempts and rejections
+//   - one term's votes and pre-votes
+//   - notes with identical text, such as repeated step-downs
 //
-// The panel folds all notes again in each frame, so this code avoids allocations.
+// Folding is redone every frame, so this code avoids allocating.
 
-// foldKey is equal for notes that fold into one line. A note with the zero key never folds.
+// foldKey identifies the notes that fold together. Notes with the zero key never fold.
 type foldKey struct {
-	client kv.ClientID // for the tries of an operation
-	seq    uint64      // the number of that operation, or the term of the votes
-	votes  bool        // for the votes of a term
-	text   string      // for notes with the same text
+	client kv.ClientID // set for an operation's attempts
+	seq    uint64      // the operation's sequence number, or the votes' term
+	votes  bool        // set for a term's votes
+	text   string      // set for notes that fold by text
 }
 
 func foldKeyOf(n *cluster.Note) foldKey {
 	switch n.Kind {
 	case cluster.NoteClient:
-		if n.Client != 0 && n.Server != raft.None { // the note of the result has no server, and keeps its own line
+		if n.Client != 0 && n.Server != raft.None { // the result's note has no server, so it keeps its own line
 			return foldKey{client: n.Client, seq: n.Seq}
 		}
-	// Votes have this kind. Its other notes fold by their text.
+	// NoteOther includes votes. The rest fold by text.
 	case cluster.NoteOther:
 		if isVote(n) {
 			return foldKey{seq: uint64(n.Term), votes: true}
@@ -46,14 +46,14 @@ func foldKeyOf(n *cluster.Note) foldKey {
 	return foldKey{}
 }
 
-// votesLine is the text of the line that folds the votes and pre-votes of a term.
+// votesLine is the title for a term's folded votes and pre-votes.
 const votesLine = "Votes"
 
-// isVote reports whether a note tells of a single vote, or of a repeated pre-vote.
+// isVote reports whether n describes a single vote or a repeated pre-vote.
 func isVote(n *cluster.Note) bool {
 	switch n.Says {
 	case cluster.SaysVote, cluster.SaysVoteRefused, cluster.SaysVoteIgnored, cluster.SaysPreVote:
-		return n.Kind == cluster.NoteOther // the first pre-vote of a server is a NoteElection
+		return n.Kind == cluster.NoteOther // a server's first pre-vote is a NoteElection
 	}
 	return false
 }
@@ -61,28 +61,28 @@ func isVote(n *cluster.Note) bool {
 // minFolded is the smallest number of notes in a folded line.
 const minFolded = 3
 
-// folding folds repeated notes. It reuses its memory from frame to frame.
-type folding struct {
-	// operations and sentences give the index in groups for a key. A single map with foldKey as its key
-	// would be simpler, but hashing those would take a tenth of a busy frame.
-	operations  map[uint64]int // by client and seq; the votes of a term count as an operation of client 0
-	sentences   map[string]int // by text
-	groups      []group        // groups[neverFolded] stays empty, so it is too small to fold
-	groupOfNote []int          // for each note, the index of its group
+// folder folds related notes, reusing its buffers from frame to frame.
+type folder struct {
+	// byOperation and byText map keys to indexes in groups. A single map keyed by foldKey would be simpler, but the
+	// hashing would take a tenth of a busy frame.
+	byOperation map[uint64]int // keyed by client and seq; a term's votes use client 0
+	byText      map[string]int
+	groups      []group // groups[neverFolded] stays empty, so it is too small to fold
+	groupOfNote []int   // for each note, the index of its group
 	lines       []scene.FeedLine
 }
 
-// neverFolded is the index of the group of the notes with the zero foldKey.
+// neverFolded is the group index for notes with the zero foldKey.
 const neverFolded = 0
 
 // groupNotes assigns each note to a group, and counts those that pass the filter.
-func (f *folding) groupNotes(notes []cluster.Note, only *Filter) {
-	if f.operations == nil {
-		f.operations = map[uint64]int{}
-		f.sentences = map[string]int{}
+func (f *folder) groupNotes(notes []cluster.Note, filter *Filter) {
+	if f.byOperation == nil {
+		f.byOperation = map[uint64]int{}
+		f.byText = map[string]int{}
 	}
-	clear(f.operations)
-	clear(f.sentences)
+	clear(f.byOperation)
+	clear(f.byText)
 	f.groups = append(f.groups[:0], group{})
 	f.groupOfNote = f.groupOfNote[:0]
 
@@ -91,9 +91,9 @@ func (f *folding) groupNotes(notes []cluster.Note, only *Filter) {
 		k := neverFolded
 		if key := foldKeyOf(n); key.client != 0 || key.votes {
 			// The client goes into the upper 16 bits, which no seq reaches.
-			k = groupOf(f, f.operations, uint64(key.client)<<48^key.seq)
+			k = groupOf(f, f.byOperation, uint64(key.client)<<48^key.seq)
 		} else if key.text != "" {
-			k = groupOf(f, f.sentences, key.text)
+			k = groupOf(f, f.byText, key.text)
 		}
 		f.groupOfNote = append(f.groupOfNote, k)
 		if k == neverFolded {
@@ -101,11 +101,11 @@ func (f *folding) groupNotes(notes []cluster.Note, only *Filter) {
 		}
 
 		g := &f.groups[k]
-		if n.Try > 0 { // the line tells of the newest try, even if the filter hides that note
-			g.newestTry = n
+		if n.Try > 0 { // show the latest attempt, even if the filter hides its note
+			g.lastAttempt = n
 			g.until = n.At
 		}
-		if only.passes(n) {
+		if filter.passes(n) {
 			g.notes++
 			g.until = n.At
 			if g.notes == 1 {
@@ -115,15 +115,15 @@ func (f *folding) groupNotes(notes []cluster.Note, only *Filter) {
 	}
 }
 
-// fold returns the lines for the notes that pass a filter, oldest first. A folded line has the
-// place of its oldest note, so that repetitions do not bury later events, and it states the time of
-// its newest one. The newest note always has its own line. The lines are valid until the next call.
-func (f *folding) fold(notes []cluster.Note, only *Filter, opened []foldKey) []scene.FeedLine {
-	f.groupNotes(notes, only)
+// fold returns lines for the notes that pass filter, oldest first. A folded line appears at its oldest note's position,
+// so that repetitions don't bury later events, but shows its newest note's time. The very last note always gets its own
+// line. The result is valid until the next call.
+func (f *folder) fold(notes []cluster.Note, filter *Filter, expanded []foldKey) []scene.FeedLine {
+	f.groupNotes(notes, filter)
 	f.lines = slices.Grow(f.lines[:0], len(notes)+linesAhead+1)
 	for i := range notes {
 		n := &notes[i]
-		if !only.passes(n) {
+		if !filter.passes(n) {
 			continue
 		}
 		g := &f.groups[f.groupOfNote[i]]
@@ -131,12 +131,12 @@ func (f *folding) fold(notes []cluster.Note, only *Filter, opened []foldKey) []s
 		case !g.folds(notes):
 			f.lines = append(f.lines, scene.FeedLine{Note: *n})
 		case g.first == i:
-			open := slices.Contains(opened, foldKeyOf(n))
+			open := slices.Contains(expanded, foldKeyOf(n))
 			if open { // the panel shows the lines in reverse, so these appear below the folded line
-				f.addInnerLines(notes, i, only)
+				f.addInnerLines(notes, i, filter)
 			}
 			f.lines = append(f.lines, g.foldedLine(n, open))
-		// The folded line stands for the later notes of its group, so they get no line, except for the newest of all.
+		// The folded line covers the rest of its group, except for the very last note.
 		case i == len(notes)-1:
 			f.lines = append(f.lines, scene.FeedLine{Note: *n})
 		}
@@ -144,50 +144,49 @@ func (f *folding) fold(notes []cluster.Note, only *Filter, opened []foldKey) []s
 	return f.lines
 }
 
-// addInnerLines adds a line for each note that passes the filter, of the group that begins with notes[first].
-func (f *folding) addInnerLines(notes []cluster.Note, first int, only *Filter) {
+// addInnerLines expands the group that starts at notes[first], adding a line for each note that passes filter.
+func (f *folder) addInnerLines(notes []cluster.Note, first int, filter *Filter) {
 	for i := first; i < len(notes); i++ {
-		if f.groupOfNote[i] == f.groupOfNote[first] && only.passes(&notes[i]) {
+		if f.groupOfNote[i] == f.groupOfNote[first] && filter.passes(&notes[i]) {
 			f.lines = append(f.lines, scene.FeedLine{Note: notes[i], Inner: true})
 		}
 	}
 }
 
-// group describes the notes with one foldKey.
+// group describes the notes that share a foldKey.
 type group struct {
-	notes     int           // the number of its notes that pass the filter
-	first     int           // the index of the oldest of those
-	newestTry *cluster.Note // the newest request of the operation, or nil
-	until     netsim.Time   // of the newest note that its line counts
+	notes       int           // how many pass the filter
+	first       int           // the index of the oldest of those
+	lastAttempt *cluster.Note // the operation's latest request, or nil
+	until       netsim.Time   // time of the newest note counted
 }
 
-// foldedLine returns the line that stands for the whole group. For an operation, it has the text of the
-// newest try.
+// foldedLine returns the group's summary line. For an operation, it uses the latest attempt's text.
 func (g *group) foldedLine(oldest *cluster.Note, open bool) scene.FeedLine {
 	line := scene.FeedLine{Note: *oldest, Folds: g.notes, Until: g.until, Open: open}
-	line.Try = 0 // the line has a number only if a try of the operation is known
-	if g.newestTry != nil {
-		line.Try = g.newestTry.Try
-		line.Text = g.newestTry.Text
-		line.Op = g.newestTry.Op
+	line.Try = 0 // show an attempt number only if one is known
+	if g.lastAttempt != nil {
+		line.Try = g.lastAttempt.Try
+		line.Text = g.lastAttempt.Text
+		line.Op = g.lastAttempt.Op
 	} else if isVote(oldest) {
 		line.Title = votesLine
 	}
 	return line
 }
 
-// folds reports whether a group gets one line. The notes of an operation fold only after a retry.
-// A first try with its replies keeps its separate lines.
+// folds reports whether g collapses into one line. An operation folds only once it's retried, so a first attempt and
+// its replies stay on separate lines.
 func (g *group) folds(notes []cluster.Note) bool {
 	if g.notes < minFolded {
 		return false
 	}
-	retried := g.newestTry != nil && g.newestTry.Try >= 2
+	retried := g.lastAttempt != nil && g.lastAttempt.Try >= 2
 	return retried || notes[g.first].Kind != cluster.NoteClient
 }
 
-// groupOf returns the index of the group of a key. It adds a missing group.
-func groupOf[K comparable](f *folding, index map[K]int, key K) int {
+// groupOf returns the group index for key, creating the group if necessary.
+func groupOf[K comparable](f *folder, index map[K]int, key K) int {
 	k, ok := index[key]
 	if !ok {
 		k = len(f.groups)

@@ -1,5 +1,7 @@
-// Package exam shows exam questions beside their logs: the answer to a question about the present logs,
-// and the practice with generated logs and histories.
+// Package exam shows exam-style questions alongside the logs that they ask about.
+//
+// [AnswerPanel] answers a question about the current run's logs. [Practice] quizzes the user on generated logs and
+// histories.
 package exam
 
 import (
@@ -16,18 +18,16 @@ import (
 	"raftarium/viz/ui"
 )
 
-// The user can ask about the present logs: "Can this server win an election?", "Can this entry be lost?" or
-// "Can it be committed?". A panel shows the answer with its reason. If some continuation of the run
-// demonstrates the answer, the button "Show me" plays it. The IDs of the panel's nodes begin with
-// "outlook/".
+// The user can ask three questions about the current logs: "Can this server win an election?", "Can this entry be
+// lost?" and "Can it be committed?". The panel shows the answer and the reasoning. If a continuation of the run
+// demonstrates it, "Show me" plays that continuation. The panel's node IDs start with "outlook/".
 
-// Invitation tells the user which questions there are, in a run that starts from typed or pasted logs.
+// Invitation tells the user what they can ask when a run starts from typed or pasted logs.
 const Invitation = "Select a server to ask whether it can win an election, or an entry to ask whether it can be lost."
 
 const commitQuestion = "Can it be committed?"
 
-// Questions returns the questions about a server or a log entry, the most common first. It returns
-// nil for other things.
+// Questions returns the questions for a server or log entry, most common first. It returns nil for anything else.
 func Questions(v *cluster.View, t scene.Thing) []widget.Item {
 	s := v.Server(t.Server)
 	if s == nil {
@@ -38,7 +38,7 @@ func Questions(v *cluster.View, t scene.Thing) []widget.Item {
 		electable := script.Fact{Kind: script.FactElectable, Server: t.Server}
 		return []widget.Item{{Label: "Can it win an election?", Intent: Ask{About: electable}}}
 	case t.Kind == scene.Cell && s.Raft.Entry(t.Index) != nil:
-		// Both questions name their entry by this fact, whose N is the index. Ask.Commit tells them apart.
+		// Both questions identify the entry with this fact, where N is its index. Ask.Commit tells them apart.
 		safe := script.Fact{Kind: script.FactSafe, N: int(t.Index), Term: s.Raft.Entry(t.Index).Term}
 		return []widget.Item{
 			{Label: "Can this entry be lost?", Intent: Ask{About: safe}},
@@ -48,28 +48,28 @@ func Questions(v *cluster.View, t scene.Thing) []widget.Item {
 	return nil
 }
 
-// AnswerPanel is the panel with the answer to a question about a server or a log entry. It takes the place
-// of the cluster, so that the logs stay in view.
+// AnswerPanel shows the answer to a question about a server or log entry. It replaces the cluster view, so that the
+// logs stay visible.
 type AnswerPanel struct {
 	Asked   Ask
 	Answer  cluster.Answer
 	Remarks []string // warnings below the answer; empty ones are skipped
 
-	top float32 // the scroll position
+	scrollY float32
 }
 
-// In has all that the panel may read.
+// In holds the inputs to [AnswerPanel.Draw].
 type In struct {
-	View   *cluster.View // at the instant of the question
-	Window draw.Point    // its size
-	Narrow bool          // the layout of a phone
+	View   *cluster.View // the state when the question was asked
+	Window draw.Point    // window size
+	Narrow bool          // use the phone layout
 	Scale  float32       // at least 1
 }
 
 // Scroll implements [widget.Scroller].
-func (p *AnswerPanel) Scroll(by draw.Point) { p.top += by.Y }
+func (p *AnswerPanel) Scroll(by draw.Point) { p.scrollY += by.Y }
 
-// spacing returns the room around the panel, and between its edge and its contents.
+// spacing returns the panel's outer margin and inner padding.
 func (in In) spacing() (margin, padding float32) {
 	switch {
 	case in.Window.X < 360: // on the smallest phones, three buttons must still share a row
@@ -80,8 +80,8 @@ func (in In) spacing() (margin, padding float32) {
 	return 24, 20
 }
 
-// Split divides an area between the panel and the logs. The panel is at the left of the logs in a wide
-// area, and below them otherwise.
+// Split divides r between the panel and the logs. The panel goes to the left of the logs if r is wide, and below them
+// otherwise.
 func (p *AnswerPanel) Split(c widget.Surface, r draw.Rect, in In) (panel, logs draw.Rect) {
 	margin, padding := in.spacing()
 	needed := func(width float32) float32 { return p.card(c, in).height(width-2*padding) + 2*padding }
@@ -89,8 +89,8 @@ func (p *AnswerPanel) Split(c widget.Surface, r draw.Rect, in In) (panel, logs d
 
 	if fitsSideBySide(r) {
 		widget.CutLeft(&r, margin)
-		const usualWidth, leastShare, mostShare = 340, 0.35, 0.48 // of the panel: points, and shares of the area
-		panel = widget.CutLeft(&r, float32(int(max(r.W*leastShare, min(r.W*mostShare, usualWidth)))))
+		const usualWidth, minShare, maxShare = 340, 0.35, 0.48 // panel width, in points and as fractions of r
+		panel = widget.CutLeft(&r, float32(int(max(r.W*minShare, min(r.W*maxShare, usualWidth)))))
 		panel.H = min(panel.H, needed(panel.W))
 		widget.CutLeft(&r, margin/2)
 		return panel, r
@@ -98,8 +98,8 @@ func (p *AnswerPanel) Split(c widget.Surface, r draw.Rect, in In) (panel, logs d
 
 	width := r.W - 2*margin
 	// The panel keeps at least this height, even if the logs then get less than logsHeight.
-	least := 2*padding + c.ControlHeight() + 2*c.Size(ui.SizeTitle) // the buttons and the verdict
-	logs = widget.CutTop(&r, min(logsHeight(len(in.View.Servers), r.H, needed(width)), r.H-least))
+	minHeight := 2*padding + c.ControlHeight() + 2*c.Size(ui.SizeTitle) // the buttons and the verdict
+	logs = widget.CutTop(&r, min(logsHeight(len(in.View.Servers), r.H, needed(width)), r.H-minHeight))
 	return draw.Rect{X: r.X + margin, Y: r.Y, W: width, H: min(r.H, needed(width))}, logs
 }
 
@@ -108,10 +108,10 @@ func (p *AnswerPanel) Draw(c widget.Surface, r draw.Rect, in In) {
 	_, padding := in.spacing()
 	c.List.Box(r, 10, c.Theme.Panel, c.Theme.Line, 1)
 	c.Add(ui.Node{ID: "outlook/question", Role: ui.RoleGroup, Label: p.Answer.Question, Rect: r})
-	p.card(c, in).draw(r.Inset(padding), &p.top)
+	p.card(c, in).draw(r.Inset(padding), &p.scrollY)
 }
 
-// card returns the texts and the buttons of the panel.
+// card builds the panel's text and buttons.
 func (p *AnswerPanel) card(c widget.Surface, in In) *card {
 	card := newCard(c, in.Narrow, in.textScale())
 	card.addLead("outlook/answer", p.verdict(in.View), c.Theme.Text)
@@ -133,12 +133,12 @@ func (p *AnswerPanel) card(c widget.Surface, in In) *card {
 	return card
 }
 
-// textScale returns the scale of the panel's texts. They grow less than the logs, because a presentation
-// has no room for a whole proof in the size of its captions.
+// textScale returns the panel's text scale. It's smaller than the logs' scale, because a whole proof wouldn't fit at a
+// presentation's caption size.
 func (in In) textScale() float32 { return max(in.Scale*0.75, 1) }
 
-// asksAboutLoss reports whether the question is "Can this entry be lost?". The question about committing
-// has the same kind of fact.
+// asksAboutLoss reports whether the question is "Can this entry be lost?". The commit question uses the same kind of
+// fact.
 func (p *AnswerPanel) asksAboutLoss() bool {
 	return p.Asked.About.Kind == script.FactSafe && !p.Asked.Commit
 }
@@ -146,7 +146,7 @@ func (p *AnswerPanel) asksAboutLoss() bool {
 // verdict returns the first sentence of the answer. If an entry can be lost although a majority stores it,
 // the sentence says so, because that is the surprise of Figure 8 in the paper.
 func (p *AnswerPanel) verdict(v *cluster.View) string {
-	// While servers are down, a Yes lets them restart, and the answer keeps its own words.
+	// If servers are down, a Yes allows them to restart, so keep the answer's own wording.
 	if !p.asksAboutLoss() || p.Answer.Decision != cluster.Yes || len(p.Answer.Down) > 0 {
 		return p.Answer.Verdict()
 	}
@@ -165,7 +165,7 @@ func (p *AnswerPanel) verdict(v *cluster.View) string {
 	return fmt.Sprintf("Yes, although %d of %d servers store it.", copies, len(v.Servers))
 }
 
-// Mark makes the logs show the votes of the answer, and the column of its entry.
+// Mark sets options so that the logs show the answer's votes and highlight its entry's column.
 func (p *AnswerPanel) Mark(options *scene.Options) {
 	options.Answer = &p.Answer
 	options.Whole = true // show short logs from index 1
@@ -175,20 +175,20 @@ func (p *AnswerPanel) Mark(options *scene.Options) {
 	}
 }
 
-// AskAbout returns the question about another cell or server, or nil if it has none. A cell gets the
-// same question as the present entry.
+// AskAbout returns the intent that asks about another cell or server, or nil if there's nothing to ask. For a cell, it
+// repeats the question asked about the current entry.
 func (p *AnswerPanel) AskAbout(v *cluster.View, t scene.Thing) widget.Intent {
 	questions := Questions(v, t)
 	switch {
 	case len(questions) == 0:
 		return nil
-	case p.Asked.Commit: // for a cell, the last question is that about committing
+	case p.Asked.Commit: // a cell's last question is the commit question
 		return questions[len(questions)-1].Intent
 	}
 	return questions[0].Intent
 }
 
-// OfferServers lets a click on a server's name in the logs ask about it, because the cluster is hidden.
+// BindServerNames lets the user ask about a server by clicking its name in the logs, since the cluster view is hidden.
 // Call it after drawing the logs.
 func (p *AnswerPanel) OfferServers(c widget.Surface, v *cluster.View) {
 	for i := range v.Servers {

@@ -10,13 +10,13 @@ import (
 	"raftarium/viz/ui"
 )
 
-// card has the texts and the buttons that stand beside the logs of a question. Its texts scroll if they
-// have no room, and its buttons stay.
+// card holds the text and buttons shown next to a question's logs. The text scrolls if necessary, while the buttons
+// stay fixed.
 type card struct {
 	c                  widget.Surface
-	bodySize, leadSize float32 // the font sizes of ordinary text and of the bold sentences
+	bodySize, leadSize float32 // font sizes for normal and bold text
 	paragraphs         []paragraph
-	buttons            []ui.Button // from the left
+	buttons            []ui.Button // from left to right
 }
 
 type paragraph struct {
@@ -47,9 +47,8 @@ func (k *card) addButton(b ui.Button) {
 	k.buttons = append(k.buttons, b)
 }
 
-// addLaterVotes lists the votes of an election that takes place only after the logs have changed. If the
-// answer has a Candidate, its votes refer to the present logs, and the scene writes them into their rows
-// instead.
+// addLaterVotes lists the votes in an election that happens only after the logs change. If the answer has a Candidate,
+// the votes apply to the current logs, and package scene shows them in the log rows instead.
 func (k *card) addLaterVotes(a *cluster.Answer) {
 	if a.Candidate != raft.None || len(a.Votes) == 0 {
 		return
@@ -64,29 +63,29 @@ func (k *card) addLaterVotes(a *cluster.Answer) {
 	}
 }
 
-// scrollBar is the room beside the texts for their scroll bar, in points.
-const scrollBar = 10
+// scrollbarGutter is the width reserved for the scroll bar, in points.
+const scrollbarGutter = 10
 
 // gap returns the space below a paragraph.
 func (k *card) gap() float32 { return k.bodySize * 0.6 }
 
 func (k *card) textHeight(width float32) (height float32) {
 	for _, p := range k.paragraphs {
-		height += k.c.ParagraphHeight(width-scrollBar, p.text, p.font, p.size) + k.gap()
+		height += k.c.ParagraphHeight(width-scrollbarGutter, p.text, p.font, p.size) + k.gap()
 	}
 	return height
 }
 
-// placeButtons returns the places of the buttons in rows of a width, and the height of these rows. The
-// places are relative to the first one.
+// placeButtons wraps the buttons into rows of the given width. It returns their bounds, relative to the first button,
+// and the total height.
 func (k *card) placeButtons(width float32) (places []draw.Rect, height float32) {
 	next := draw.Rect{H: k.c.ControlHeight()}
-	least := float32(88)                   // the width of a button with a short label
+	minWidth := float32(88)
 	if len(k.buttons) > 2 && width < 400 { // on a phone, three buttons must share one row
-		least = 0
+		minWidth = 0
 	}
 	for _, b := range k.buttons {
-		next.W = min(max(k.c.ButtonWidth(b), least), width)
+		next.W = min(max(k.c.ButtonWidth(b), minWidth), width)
 		if next.X+next.W > width {
 			next.X = 0
 			next.Y += next.H + widget.Gap
@@ -97,22 +96,22 @@ func (k *card) placeButtons(width float32) (places []draw.Rect, height float32) 
 	return places, next.Y + next.H
 }
 
-// height returns the height that the contents need at a width.
+// height returns the height that the contents need at the given width.
 func (k *card) height(width float32) float32 {
 	_, buttons := k.placeButtons(width)
 	return k.textHeight(width) + widget.Gap + buttons
 }
 
-// draw draws the contents in r. top is the scroll position, which draw limits to the texts.
+// draw draws the card in r, and clamps the scroll position *top.
 func (k *card) draw(r draw.Rect, top *float32) {
 	c := k.c
 	places, buttonsHeight := k.placeButtons(r.W)
-	foot := widget.CutBottom(&r, buttonsHeight)
+	footer := widget.CutBottom(&r, buttonsHeight)
 	widget.CutBottom(&r, widget.Gap)
 
 	maxTop := c.ScrollContent(r, k.textHeight(r.W)-k.gap(), *top, func(y float32) {
 		for _, p := range k.paragraphs {
-			at := draw.Rect{X: r.X, Y: y, W: r.W - scrollBar}
+			at := draw.Rect{X: r.X, Y: y, W: r.W - scrollbarGutter}
 			at.H = c.Paragraph(at, p.text, p.font, p.size, p.color)
 			c.Add(ui.Node{ID: p.id, Role: ui.RoleText, Label: p.text, Rect: at})
 			y += at.H + k.gap()
@@ -121,26 +120,26 @@ func (k *card) draw(r draw.Rect, top *float32) {
 	*top = min(max(*top, 0), maxTop)
 
 	for i, at := range places {
-		at.X += foot.X
-		at.Y += foot.Y
+		at.X += footer.X
+		at.Y += footer.Y
 		c.Button(at, k.buttons[i])
 	}
 }
 
-// fitsSideBySide reports whether an area has room for a card at the left of the logs.
+// fitsSideBySide reports whether r is wide enough for a card beside the logs.
 func fitsSideBySide(r draw.Rect) bool { return r.W >= r.H*1.2 && r.W >= 520 }
 
-// The heights of the logs above a card, in points: of their heading, and the range for a row.
+// Heading and row heights for logs shown above a card, in points.
 const (
-	logsHeading = 26
-	lowestRow   = 22
-	highestRow  = 46
+	logsHeading  = 26
+	minRowHeight = 22
+	maxRowHeight = 46
 )
 
-// logsHeight returns the height of the logs of n servers above a card, in whole points. shared is the height for
-// both, and needed is the height that the card asks for. The logs get the rest, within the range for a row. So the
-// card scrolls before the rows become illegible, but the logs claim at most 60% of shared for that.
+// logsHeight returns the height, in whole points, for n servers' logs above a card. shared is the total available, and
+// needed is what the card wants. The logs get the remainder, clamped by the row height limits, so the card scrolls
+// before the rows become illegible. That minimum is capped at 60% of shared.
 func logsHeight(n int, shared, needed float32) float32 {
-	least := min(logsHeading+lowestRow*float32(n), shared*0.6)
-	return float32(int(min(max(shared-needed, least), logsHeading+highestRow*float32(n))))
+	minHeight := min(logsHeading+minRowHeight*float32(n), shared*0.6)
+	return float32(int(min(max(shared-needed, minHeight), logsHeading+maxRowHeight*float32(n))))
 }

@@ -12,54 +12,52 @@ import (
 	"raftarium/viz/scene"
 )
 
-// The practice is an endless series of numbered questions with the answer Yes or No. A number always
-// generates the same question. The store keeps the number of the last answered one, so a returning user
-// continues there. Most questions are about logs. After every third one comes a question about a history of
-// client operations, and those have their own numbers.
+// Practice is an endless series of yes/no questions, each generated deterministically from its number. The last
+// answered number is saved, so that returning users pick up where they left off. Most questions are about logs. Every
+// third one is followed by a question about a history of client operations, and those are numbered separately.
 
-// The keys in the store for the numbers of the last questions that the user has answered, about logs
-// and about histories.
+// Store keys for the numbers of the last log question and history question that the user answered.
 const (
 	logsKey    = "practice"
 	historyKey = "practice-history"
 )
 
-// logsPerHistory is the number of questions about logs before each question about a history.
+// logsPerHistory is how many log questions precede each history question.
 const logsPerHistory = 3
 
-// Practice is a series of questions with the user's score.
+// Practice tracks the current question and the user's score.
 type Practice struct {
-	// Logs is the last question about logs, or nil before the first.
+	// Logs is the most recent log question, or nil before the first.
 	Logs *practice.Question
-	// History, if not nil, is the present question in place of Logs.
+	// History, if not nil, is the current question instead of Logs.
 	History *history.Answer
 
-	store           widget.Store
-	historyNumber   uint64           // of the last question about a history
-	chosen          cluster.Decision // the user's answer; "" while the question is open
-	answered, right int              // the score since the program started
+	store             widget.Store
+	historyNumber     uint64           // number of the most recent history question
+	chosen            cluster.Decision // the user's answer; "" while the question is open
+	answered, correct int              // the score since the program started
 
-	view    cluster.View  // has the logs of Logs, in the form that the scene draws
-	scratch scene.Scratch // of the diagram
+	view    cluster.View  // Logs, converted for package scene to draw
+	scratch scene.Scratch // for drawing the diagram
 }
 
-// NewPractice returns a practice that continues after the questions in the store.
+// NewPractice returns a Practice that resumes from the progress saved in store.
 func NewPractice(store widget.Store) Practice { return Practice{store: store} }
 
-// Next moves to the first question that the user has not answered. Call it before Draw, Title or Solution, which need
-// a question. It needs the code of a complete Raft.
+// Next advances to the first unanswered question. It must be called before Draw, Title or Solution. code must be a
+// complete Raft implementation.
 func (q *Practice) Next(code cluster.Code) error {
 	last := q.storedNumber(logsKey)
 	if q.Logs != nil {
 		last = q.Logs.Number
 	}
 	switch {
-	case q.Logs != nil && q.chosen == "": // the present question is still open
+	case q.Logs != nil && q.chosen == "": // the current question is still open
 		return nil
 	case q.Logs != nil && q.History == nil && last%logsPerHistory == 0: // a history is due
 		q.historyNumber = max(q.historyNumber, q.storedNumber(historyKey)) + 1
 		q.History = history.Generate(q.historyNumber)
-		q.History.Diagram = false // the dialog draws a time axis, so the texts must not refer to columns of a text diagram
+		q.History.Diagram = false // we draw a time axis, so don't refer to a text diagram's columns
 	default:
 		next, err := practice.New(code, last+1)
 		if err != nil {
@@ -73,18 +71,18 @@ func (q *Practice) Next(code cluster.Code) error {
 	return nil
 }
 
-// storedNumber returns the number under a key, or 0 on the first visit.
+// storedNumber returns the number saved under key, or 0 on the first visit.
 func (q *Practice) storedNumber(key string) uint64 {
 	n, _ := strconv.ParseUint(q.store.Load(key), 10, 32)
 	return n
 }
 
-// choose answers the present question.
+// choose records the user's answer to the current question.
 func (q *Practice) choose(d cluster.Decision) {
 	q.chosen = d
 	q.answered++
 	if d == q.Solution() {
-		q.right++
+		q.correct++
 	}
 	if q.History != nil {
 		q.store.Store(historyKey, strconv.FormatUint(q.historyNumber, 10))
@@ -94,7 +92,7 @@ func (q *Practice) choose(d cluster.Decision) {
 	q.store.Store(logsKey, strconv.FormatUint(q.Logs.Number, 10))
 }
 
-// Solution returns the right answer to the present question.
+// Solution returns the correct answer to the current question.
 func (q *Practice) Solution() cluster.Decision {
 	switch {
 	case q.History == nil:
@@ -105,7 +103,7 @@ func (q *Practice) Solution() cluster.Decision {
 	return cluster.No
 }
 
-// Title returns the title of the present question.
+// Title returns the current question's title.
 func (q *Practice) Title() string {
 	if q.History != nil {
 		return fmt.Sprint("Practice history ", q.historyNumber)

@@ -17,17 +17,16 @@ import (
 	"raftarium/viz/ui"
 )
 
-// The dialog of the practice has a card with the question, and a diagram: the logs of some servers, or a
-// history of client operations. The diagram is at the right of the card in a wide window, and above it
-// otherwise. Until the user has chosen Yes or No, the diagram omits everything that would give the answer
-// away.
+// The practice dialog shows a question card and a diagram of either logs or client operations. The diagram goes to the
+// right of the card in a wide window, and above it otherwise. Until the user answers, it omits anything that would give
+// the answer away.
 
-// Draw draws the dialog with the present question and, once the user has chosen, with its answer. The
-// diagram has its own place, so that it stays in view while the answer scrolls.
+// Draw draws the current question and, once the user has chosen, its answer. The diagram stays fixed while the answer
+// scrolls.
 func (q *Practice) Draw(c widget.Surface, d *widget.Dialog, narrow bool) {
-	const diagramWidthShare = 0.58                       // of the dialog, for a diagram beside the card
-	const diagramHeightShare, cardHeightShare = 0.6, 0.6 // the limit for a history, and the card's request below logs
-	const logsMargin = 10                                // the logs add this margin at each side, although the dialog already has one
+	const diagramWidthShare = 0.58                       // when the diagram is beside the card
+	const diagramHeightShare, cardHeightShare = 0.6, 0.6 // a history's maximum; the card's preferred share below logs
+	const logsMargin = 10                                // the logs' own side margin, which duplicates the dialog's
 	size := draw.Point{X: 1120, Y: 500}
 	if !fitsSideBySide(d.Window) {
 		size = draw.Point{X: 640, Y: 720}
@@ -35,8 +34,8 @@ func (q *Practice) Draw(c widget.Surface, d *widget.Dialog, narrow bool) {
 	r := c.Dialog(d.Window, "dialog", q.Title(), size.X, size.Y)
 	card := q.card(c, narrow)
 
-	// The shell would take a click on a cell of these logs for a cell of the open run. So the logs add their
-	// nodes to a tree of their own, and drawLogs copies only those that screen readers need.
+	// The shell would mistake a click on one of these cells for a click on the current run's logs. To prevent that,
+	// their nodes go in a separate tree, and drawLogs copies over just what screen readers need.
 	theme := *c.Theme
 	theme.Background = theme.Panel
 	q.scratch.Begin()
@@ -65,12 +64,11 @@ func (q *Practice) Draw(c widget.Surface, d *widget.Dialog, narrow bool) {
 	card.draw(r, &d.Top)
 }
 
-// historyDiagram returns the diagram of a question about a history.
 func (q *Practice) historyDiagram() scene.WrittenHistory {
 	return scene.WrittenHistory{Answer: q.History, Asking: q.chosen == ""}
 }
 
-// card returns the question with its setting or its answer, and the buttons.
+// card builds the question card, which shows the setup at first and the answer afterwards.
 func (q *Practice) card(c widget.Surface, narrow bool) *card {
 	card := newCard(c, narrow, 1)
 	question, setting := history.Question, "The key x starts empty. A bar reaches from the call to the reply, and a dashed one has no reply."
@@ -89,7 +87,7 @@ func (q *Practice) card(c widget.Surface, narrow bool) *card {
 	card.addButton(ui.Button{ID: c.On("practice/next", NextQuestion{}), Label: "Next question", Kind: ui.Primary})
 	if q.History == nil && q.Logs.Scenario != "" { // impossible logs have no scenario
 		show := ui.Button{ID: c.On("practice/show", OpenQuestionRun{}), Label: "Show me"}
-		if q.Solution() == cluster.No { // there is no run that shows a yes, but the user can try to find one
+		if q.Solution() == cluster.No { // no run demonstrates a Yes, but the user can try to find one
 			show.Label = "Try it"
 		}
 		card.addButton(show)
@@ -97,14 +95,14 @@ func (q *Practice) card(c widget.Surface, narrow bool) *card {
 	return card
 }
 
-// addAnswer adds the verdict on the user's choice, and the reasons.
+// addAnswer adds whether the user was right, and why.
 func (q *Practice) addAnswer(card *card) {
 	th := card.c.Theme
 	verdict, color := "Not correct", th.Warning
 	if q.chosen == q.Solution() {
 		verdict, color = "Correct", th.OK
 	}
-	card.addLead("practice/verdict", fmt.Sprintf("%s. Your score: %d of %d.", verdict, q.right, q.answered), color)
+	card.addLead("practice/verdict", fmt.Sprintf("%s. Your score: %d of %d.", verdict, q.correct, q.answered), color)
 	if q.History == nil {
 		card.addText("outlook/answer", q.Logs.Answer.String(), th.Text)
 		card.addLaterVotes(&q.Logs.Answer)
@@ -115,18 +113,18 @@ func (q *Practice) addAnswer(card *card) {
 	}
 }
 
-// drawLogs draws the logs of the question. Once the user has chosen, they also show the votes of the
-// answer, or the cells that make the logs impossible.
+// drawLogs draws the question's logs. Once the user has answered, it also shows the votes, or the cells that make the
+// logs impossible.
 func (q *Practice) drawLogs(c widget.Surface, f *scene.Frame, r draw.Rect) {
 	question := q.Logs
-	// Any Answer but nil selects the look of an exam question. An empty one has no votes to give away.
+	// Any non-nil Answer selects the exam style. An empty one has no votes to give away.
 	f.Options.Answer = new(cluster.Answer)
 	if q.chosen != "" {
 		f.Options.Answer = &question.Answer
 	}
 
-	// For possible logs, the first marked cell gives the column that the question is about. For impossible ones, the
-	// marked cells are the answer, so they show only after the choice.
+	// If the logs are possible, the first marked cell identifies the column in question. If not, the marked cells are
+	// the answer, so hide them until the user has chosen.
 	impossible := question.Scenario == "" // no run can start from these logs
 	switch {
 	case !impossible && len(question.Marked) > 0:

@@ -10,13 +10,10 @@ import (
 	"raftarium/viz/ui"
 )
 
-// From top to bottom, the panel has a title, the lines of the story (its steps), and links to related
-// explanations. A mark between the lines shows the playhead, and a click on a line moves the playhead
-// there.
-// A "story" is the list of the events that explain a subject, such as an entry or a violation. All sizes are in
-// points.
+// From top to bottom, the panel shows a title, the explanation's lines (its steps) and related links. A marker between
+// the lines shows the playhead, and clicking a line moves the playhead there. All sizes are in points.
 
-// Draw draws the story in r.
+// Draw draws the explanation in r.
 func (p *Panel) Draw(c widget.Surface, f *scene.Frame, r draw.Rect, in In) {
 	title := p.job.About.Title()
 	c.Panel(r, "story", title)
@@ -38,7 +35,7 @@ func (p *Panel) Draw(c widget.Surface, f *scene.Frame, r draw.Rect, in In) {
 		return
 	}
 
-	// The story has no lines, and no violation is about to happen.
+	// There are no lines, and no violation is about to happen.
 	text := "It has not happened in this future."
 	if p.job.Searching() {
 		text = "Searching the run…"
@@ -46,7 +43,7 @@ func (p *Panel) Draw(c widget.Surface, f *scene.Frame, r draw.Rect, in In) {
 	c.Label(draw.Point{X: r.X + 12, Y: r.Y + 10}, "story/none", text, draw.Sans, ui.SizeSmall, draw.Left, c.Theme.Dim, false)
 }
 
-// drawNextViolation takes the top of r for the news that the violation is the next event, and for its button.
+// drawNextViolation draws a "violation is the next event" banner and its button, cutting the space off the top of r.
 func drawNextViolation(c widget.Surface, r *draw.Rect, play widget.Intent) {
 	const text, margin = "The violation is the next event.", 12
 	button := ui.Button{ID: c.On("story/play", play), Label: "Play it", Kind: ui.Primary}
@@ -61,10 +58,9 @@ func drawNextViolation(c widget.Surface, r *draw.Rect, play widget.Intent) {
 	c.Button(at, button)
 }
 
-// drawLinks draws the links at the bottom of r as far as they have room, and returns the rest of r.
-// From the bottom, they are the exam question about the selected entry, the link to the tries of its operation, and
-// the links to the charts. The second shares the row of the first if it fits. A link gets a row only if r is several
-// rows high, so that the story keeps its room.
+// drawLinks draws the links that fit at the bottom of r, and returns the remaining area. From the bottom up, they lead
+// to the selected entry's exam question, its operation's attempts, and the charts. The first two share a row if they
+// fit. Links get a row only if r is several rows tall, so that they don't crowd out the explanation.
 func (p *Panel) drawLinks(c widget.Surface, f *scene.Frame, r draw.Rect, in In) draw.Rect {
 	about, row := p.job.About, c.ControlHeight()
 	aboutSelection := about.Index != 0 && about.Index == f.Options.Selected.Index
@@ -75,11 +71,11 @@ func (p *Panel) drawLinks(c widget.Surface, f *scene.Frame, r draw.Rect, in In) 
 		c.Button(widget.CutLeft(&besideQuestion, min(c.ButtonWidth(question), besideQuestion.W)), question)
 	}
 	if p.operation != (story.Subject{}) {
-		tries := c.Link("steps/operation", widget.Item{Label: "All tries of its operation", Intent: widget.ShowExplanation{About: p.operation}})
-		if c.ButtonWidth(tries) <= besideQuestion.W {
-			c.Button(besideQuestion, tries)
+		attempts := c.Link("steps/operation", widget.Item{Label: "All tries of its operation", Intent: widget.ShowExplanation{About: p.operation}})
+		if c.ButtonWidth(attempts) <= besideQuestion.W {
+			c.Button(besideQuestion, attempts)
 		} else if r.H > 4*row {
-			c.Button(widget.CutBottom(&r, row), tries)
+			c.Button(widget.CutBottom(&r, row), attempts)
 		}
 	}
 	if len(in.Causes) > 0 && r.H > 3*row {
@@ -91,19 +87,18 @@ func (p *Panel) drawLinks(c widget.Surface, f *scene.Frame, r draw.Rect, in In) 
 	return r
 }
 
-// steps is the layout of the lines. Positions are distances from the top of the first line.
-type steps struct {
+// lineLayout holds the lines' measurements. Offsets are from the top of the first line.
+type lineLayout struct {
 	heights  []float32
-	total    float32 // with the mark of the playhead
+	total    float32 // including the playhead marker
 	past     int     // the number of lines up to the playhead
-	playhead float32 // the position of its mark
-	subject  float32 // the position of the event that the story is about; -1 if no line has it
+	playhead float32 // offset of the playhead marker
+	subject  float32 // offset of the subject event, or -1 if it isn't listed
 }
 
-// measure lays out the lines at a width.
-func (p *Panel) measure(f *scene.Frame, width float32) steps {
+func (p *Panel) measure(f *scene.Frame, width float32) lineLayout {
 	lines := p.job.Lines
-	s := steps{heights: make([]float32, len(lines)), total: scene.PlayheadHeight, subject: -1}
+	s := lineLayout{heights: make([]float32, len(lines)), total: scene.PlayheadHeight, subject: -1}
 	for i := range lines {
 		if lines[i].Event == p.job.About.Event {
 			s.subject = s.total
@@ -118,34 +113,34 @@ func (p *Panel) measure(f *scene.Frame, width float32) steps {
 	return s
 }
 
-// followPlayhead sets the scroll position for a list of a height. At first, it centres the event that the
-// story is about. Later, it centres the playhead if that has moved to another line and is out of view.
-// Otherwise the list stays where the user has scrolled it.
-func (p *Panel) followPlayhead(s *steps, height float32) {
-	const topMargin, bottomMargin = 20, 60 // a playhead so near an edge counts as out of view
+// followPlayhead updates the scroll position for a viewport of the given height. Initially it centres the subject
+// event. After that, it centres the playhead whenever it moves to a line that is out of view. Otherwise it leaves the
+// user's scroll position alone.
+func (p *Panel) followPlayhead(s *lineLayout, height float32) {
+	const topMargin, bottomMargin = 20, 60 // a playhead this close to an edge counts as out of view
 	atOtherLine := !p.positioned || p.pastLines != s.past
-	// New lines change s.past too. Work sets linesAdded for a story that is read from its first line, so that this
-	// story does not scroll away while it grows.
+	// New lines also change s.past. linesAdded keeps an explanation that is read from the top from scrolling away as it
+	// grows.
 	playheadMoved := atOtherLine && !p.linesAdded
-	outOfView := s.playhead < p.top+topMargin || s.playhead > p.top+height-bottomMargin
+	outOfView := s.playhead < p.scrollY+topMargin || s.playhead > p.scrollY+height-bottomMargin
 	if !p.positioned && s.subject >= 0 {
-		p.top = s.subject - height/2
+		p.scrollY = s.subject - height/2
 	} else if playheadMoved && outOfView {
-		p.top = s.playhead - height/2
+		p.scrollY = s.playhead - height/2
 	}
 
 	p.positioned = true
 	p.pastLines = s.past
 	p.linesAdded = false
-	p.top = min(max(p.top, 0), max(s.total-height, 0))
+	p.scrollY = min(max(p.scrollY, 0), max(s.total-height, 0))
 }
 
-// drawSteps draws the lines of the story, and the playhead between them.
+// drawSteps draws the explanation's lines and the playhead marker.
 func (p *Panel) drawSteps(c widget.Surface, f *scene.Frame, r draw.Rect) {
 	s := p.measure(f, r.W)
 	p.followPlayhead(&s, r.H)
 	c.Add(ui.Node{ID: "steps", Role: ui.RoleGroup, Label: "Steps", Rect: r})
-	c.ScrollContent(r, s.total, p.top, func(y float32) {
+	c.ScrollContent(r, s.total, p.scrollY, func(y float32) {
 		f.Playhead(draw.Rect{X: r.X, Y: y + s.playhead, W: r.W, H: scene.PlayheadHeight})
 		for i := range p.job.Lines {
 			if i == s.past {
@@ -167,15 +162,15 @@ func (p *Panel) drawSteps(c widget.Surface, f *scene.Frame, r draw.Rect) {
 		}
 	})
 
-	// ScrollContent draws an arrow at each edge that has more lines beyond it. These nodes make a click on an
-	// arrow scroll, instead of pressing the line behind it.
+	// ScrollContent draws an arrow at any edge with more content beyond it. Add nodes for the arrows, so that clicking
+	// one scrolls instead of hitting the line behind it.
 	arrow := draw.Rect{X: r.Center().X - 20, Y: r.Y, W: 40, H: 16}
 	page := r.H / 2
-	if p.top > 1 {
-		c.Add(ui.Node{ID: c.On("steps/up", func() { p.top -= page }), Role: ui.RoleImage, Label: "Earlier steps", Rect: arrow})
+	if p.scrollY > 1 {
+		c.Add(ui.Node{ID: c.On("steps/up", func() { p.scrollY -= page }), Role: ui.RoleImage, Label: "Earlier steps", Rect: arrow})
 	}
 	arrow.Y += r.H - arrow.H
-	if p.top < s.total-r.H-1 {
-		c.Add(ui.Node{ID: c.On("steps/down", func() { p.top += page }), Role: ui.RoleImage, Label: "Later steps", Rect: arrow})
+	if p.scrollY < s.total-r.H-1 {
+		c.Add(ui.Node{ID: c.On("steps/down", func() { p.scrollY += page }), Role: ui.RoleImage, Label: "Later steps", Rect: arrow})
 	}
 }

@@ -1,9 +1,8 @@
-// Package explanation is the panel that explains an entry, an operation, an election or a violation. It
-// lists the events that belong to this subject, one line for each. The code calls such a list a story,
-// after the package that computes it.
+// Package explanation implements the panel that explains a log entry, operation, election or violation by listing the
+// events behind it.
 //
-// A story is computed over several frames, so its lines arrive bit by bit. While the panel is open, it has
-// the place of the inspector and the event log.
+// Package story computes the explanation. [Panel.Work] spreads that over several frames, so the lines arrive
+// incrementally. While it's open, the panel replaces the inspector and the event log.
 package explanation
 
 import (
@@ -20,30 +19,30 @@ import (
 	"raftarium/viz/ui"
 )
 
-// Panel has the open story. The zero value is closed.
+// Panel holds the open explanation. The zero value is a closed panel.
 type Panel struct {
 	job explanationjob.Job
-	// operation is the client operation that the explained log entry contains, or zero. LinkOperation sets it.
+	// operation is the client operation in the log entry being explained, or zero. It's set by LinkOperation.
 	operation story.Subject
-	top       float32 // the scroll position
+	scrollY   float32
 
-	// These fields decide when followPlayhead scrolls. It sets the first two, and clears the third.
-	positioned bool // a layout has chosen the scroll position; Work clears it to ask for a new choice
-	pastLines  int  // the number of lines up to the playhead in the last layout
-	linesAdded bool // Work has added lines since then, so a change of pastLines is no move of the playhead
+	// These fields control when followPlayhead scrolls. It sets the first two and clears the third.
+	positioned bool // the initial scroll position is set; Work clears this to reposition
+	pastLines  int  // lines up to the playhead, as of the last layout pass
+	linesAdded bool // Work has added lines since, so that count can change without the playhead moving
 }
 
-// In has all that the panel may read beside the frame.
+// In holds the inputs to [Panel.Draw], other than the frame.
 type In struct {
-	// Question is the question about the selected log entry. Its Intent is nil if there is none.
+	// Question is the exam question for the selected log entry. Its Intent is nil if there is none.
 	Question widget.Item
-	// Causes has the buttons that open the charts on the violation of the story, if it is about one.
+	// Causes holds buttons that show the violation in the charts, if the subject is a violation.
 	Causes []ui.Button
-	// PlayViolation executes the next event, if that is the violation of the story. Otherwise it is nil.
+	// PlayViolation runs the next event. It's nil unless that event is the violation being explained.
 	PlayViolation widget.Intent
 }
 
-// Show opens a story. The zero subject closes the panel.
+// Show opens the explanation for a subject. The zero Subject closes the panel.
 func (p *Panel) Show(about story.Subject) {
 	if about != p.job.About {
 		*p = Panel{job: explanationjob.Job{About: about}}
@@ -53,28 +52,27 @@ func (p *Panel) Show(about story.Subject) {
 // Close closes the panel.
 func (p *Panel) Close() { *p = Panel{} }
 
-// LinkOperation adds a link to the story of the operation in the story's entry.
+// LinkOperation adds a link from a log entry's explanation to its operation's.
 func (p *Panel) LinkOperation(operation story.Subject) { p.operation = operation }
 
-// IsOpen reports whether the panel has a story.
+// IsOpen reports whether an explanation is open.
 func (p *Panel) IsOpen() bool { return p.job.Active() }
 
-// About returns the subject of the story, or the zero value.
+// About returns the explanation's subject, or the zero value.
 func (p *Panel) About() story.Subject { return p.job.About }
 
-// Job returns the computation of the story.
+// Job returns the job that computes the explanation.
 func (p *Panel) Job() *explanationjob.Job { return &p.job }
 
-// Work continues the computation of the story by at most a number of events, and reports whether the story
-// has changed.
+// Work advances the job by at most the given number of events, and reports whether the explanation changed.
 func (p *Panel) Work(run *travel.Run, events int) bool {
 	result := p.job.Work(run, events)
 	if result.Restarted {
-		p.top = 0
+		p.scrollY = 0
 		p.positioned = false
 	}
 	if result.NewLines && !result.Done && p.job.About.Event != 0 {
-		p.positioned = false // the new lines may have pushed the event of the story out of view
+		p.positioned = false // the new lines may have pushed the subject event out of view
 	}
 	if result.NewLines && p.opensAtStart() {
 		p.linesAdded = true
@@ -82,19 +80,19 @@ func (p *Panel) Work(run *travel.Run, events int) bool {
 	return result.Restarted || result.NewLines
 }
 
-// opensAtStart reports whether the story is read from its first line. That of a violation or an event opens
-// at its subject, and the lines before it are causes.
+// opensAtStart reports whether the explanation is read from the top. Violations and events instead open at the subject,
+// with its causes above.
 func (p *Panel) opensAtStart() bool { return p.job.About.Violation == 0 && p.job.About.Event == 0 }
 
 // Scroll implements [widget.Scroller].
-func (p *Panel) Scroll(by draw.Point) { p.top += by.Y }
+func (p *Panel) Scroll(by draw.Point) { p.scrollY += by.Y }
 
-// lastCauses is the number of lines at the end of a violation's story whose servers are marked. Marking all
-// lines would say nothing, because the whole chain of causes passes through nearly all servers.
+// lastCauses is how many of a violation's final lines get their servers highlighted. Highlighting every line would be
+// useless, because the full causal chain involves nearly every server.
 const lastCauses = 3
 
-// Causes returns the servers and messages to mark on the stage as causes of the story's violation. They are
-// those of the last lines, and of each line in which a server departed from the rules of Raft.
+// Causes returns the servers and messages to highlight in the cluster view as causes of the violation. They come from
+// the last few lines, and from any line where a server broke Raft's rules.
 func (p *Panel) Causes(v *cluster.View) (things []scene.Thing) {
 	if p.job.About.Violation == 0 {
 		return nil

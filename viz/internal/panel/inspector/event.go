@@ -7,50 +7,49 @@ import (
 	"raftarium/viz/scene"
 )
 
-// The inspector names the last event of the selected thing: the last one that a server or a client has
-// handled, or the loss of a message. A user who hunts a seeded bug answers with such a number.
+// The inspector shows the selection's last event: the last one that a server or client handled, or a message's loss.
+// Users need these event numbers to identify a seeded bug.
 
-// lastEvent caches the newest event of the selected thing, so that a frame searches only new events.
+// lastEvent caches the selection's latest event, so that each frame searches only new events.
 type lastEvent struct {
 	query query
-	upTo  netsim.EventID // the end of the searched part of the trace
+	upTo  netsim.EventID // the last event searched
 	found netsim.Record
 }
 
-// query identifies a search for the newest event of a thing.
+// query is lastEvent's cache key.
 type query struct {
 	trace Trace
 	thing scene.Thing
 }
 
-// find returns the newest event of a thing. It returns the zero value if there is none or if the
-// trace no longer contains it.
+// find returns t's latest event. It returns the zero value if there is none or if the trace no longer contains it.
 func (l *lastEvent) find(trace Trace, v *cluster.View, t scene.Thing) netsim.Record {
 	q := query{trace: trace, thing: t}
-	var concerns func(r *netsim.Record) bool
+	var matches func(r *netsim.Record) bool
 	switch t.Kind {
 	case scene.Server, scene.Cell:
-		concerns = func(r *netsim.Record) bool { return happensAt(r, netsim.NodeID(t.Server)) }
+		matches = func(r *netsim.Record) bool { return happensAt(r, netsim.NodeID(t.Server)) }
 	case scene.Client:
-		concerns = func(r *netsim.Record) bool { return happensAt(r, script.MaxServers+netsim.NodeID(t.Client)) } // clients follow the servers
+		matches = func(r *netsim.Record) bool { return happensAt(r, script.MaxServers+netsim.NodeID(t.Client)) } // clients follow the servers
 	case scene.Message:
-		concerns = func(r *netsim.Record) bool { return r.Kind == netsim.Lost && r.Number == t.Message }
+		matches = func(r *netsim.Record) bool { return r.Kind == netsim.Lost && r.Number == t.Message }
 	default:
 		return netsim.Record{}
 	}
 
-	// The cache is void if the selection or the run has changed, or if the playhead has moved back.
+	// Invalidate the cache if the selection or run changed, or the playhead moved back.
 	if l.query != q || l.upTo > v.Events {
 		*l = lastEvent{query: q}
 	}
 
-	// Search only the events since the last call, newest first. If none concerns the thing, l.found still holds.
+	// Search only the new events, newest first. If none matches, l.found is still valid.
 	for id := v.Events; id > l.upTo; id-- {
 		r, ok := trace.Trace(id)
 		if !ok {
 			break
 		}
-		if concerns(r) {
+		if matches(r) {
 			l.found = *r
 			break
 		}
@@ -59,8 +58,7 @@ func (l *lastEvent) find(trace Trace, v *cluster.View, t scene.Thing) netsim.Rec
 	return l.found
 }
 
-// happensAt reports whether a node handles an event. The loss of a message does not count, because the node
-// never sees that message.
+// happensAt reports whether node handled event r. Lost messages don't count, because the node never sees them.
 func happensAt(r *netsim.Record, node netsim.NodeID) bool {
 	return r.Node == node && r.Kind != netsim.Lost
 }

@@ -1,5 +1,5 @@
-// Package inspector is the panel that describes the selected server, client, message or link.
-// While nothing is selected in a recording, it describes the recording.
+// Package inspector implements the panel that describes the selected server, client, message or link. If nothing is
+// selected in a recording, [Recording] replaces [Panel].
 package inspector
 
 import (
@@ -12,21 +12,21 @@ import (
 	"raftarium/viz/ui"
 )
 
-// Panel has the scroll position of the inspector.
+// Panel holds the inspector's state.
 type Panel struct {
-	top  float32
-	last lastEvent
+	scrollY float32
+	last    lastEvent
 }
 
-// In has all that the panel may read beside the frame, which has the selection.
+// In holds the inputs to [Panel.Draw]. The selection comes from the frame.
 type In struct {
 	Trace Trace
-	// Question is the question about the selected thing. Its Intent is nil if there is none.
+	// Question is the exam question for the selection. Its Intent is nil if there is none.
 	Question widget.Item
 }
 
-// Trace has the recent events of a run. The panel compares values of it to notice that the run or the
-// future has changed, so they must be comparable.
+// Trace provides a run's recent events. Implementations must be comparable, because that's how the panel detects a
+// change of run or future.
 type Trace interface {
 	// Trace returns an event. ok is false if the trace no longer contains it.
 	Trace(id netsim.EventID) (r *netsim.Record, ok bool)
@@ -36,13 +36,12 @@ type Trace interface {
 func (p *Panel) Draw(c widget.Surface, f *scene.Frame, r draw.Rect, in In) {
 	c.List.Rect(r, 0, c.Theme.Panel)
 
-	// The links at the bottom must take their room before the description is drawn, but follow it in the order
-	// of the keyboard's focus. So they are deferred: addLink runs at the defer statement, and c.Button runs
-	// when Draw returns.
+	// The links at the bottom must reserve their space before the description is drawn, but come after it in tab order.
+	// Deferring does both: addLink runs at the defer statement, and c.Button runs when Draw returns.
 	addLink := func(id string, to widget.Item) (draw.Rect, ui.Button) {
 		return widget.CutBottom(&r, c.ControlHeight()), c.Link(id, to)
 	}
-	minHeight := 2.5 * c.ControlHeight() // a lower panel keeps its room for the description
+	minHeight := 2.5 * c.ControlHeight() // shorter panels omit the links
 	about := explanationjob.SubjectOf(f.View, f.Options.Selected)
 	if about != (story.Subject{}) && r.H > minHeight {
 		defer c.Button(addLink("inspector/story", widget.Item{Label: about.Title(), Intent: widget.ShowExplanation{About: about}}))
@@ -52,9 +51,9 @@ func (p *Panel) Draw(c widget.Surface, f *scene.Frame, r draw.Rect, in In) {
 	}
 
 	f.Options.Event = p.last.find(in.Trace, f.View, f.Options.Selected)
-	height := f.Inspector(r, p.top)
-	p.top = min(max(p.top, 0), max(height-r.H, 0))
+	height := f.Inspector(r, p.scrollY)
+	p.scrollY = min(max(p.scrollY, 0), max(height-r.H, 0))
 }
 
 // Scroll implements [widget.Scroller].
-func (p *Panel) Scroll(by draw.Point) { p.top += by.Y }
+func (p *Panel) Scroll(by draw.Point) { p.scrollY += by.Y }

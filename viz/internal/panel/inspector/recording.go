@@ -13,48 +13,48 @@ import (
 // A recording is a run of the user's own Raft, which the visualizer can show but not change. While nothing
 // is selected, this panel says why that run failed, and which parts of its state are inferred or missing.
 
-// The measures of the panel, in points.
+// Panel dimensions, in points.
 const (
 	sideMargin   = 14
 	topMargin    = 12
 	paragraphGap = 10
 )
 
-// The most lines of a failure, and the most remarks, that the panel shows.
+// Limits on the number of failure lines and remarks shown.
 const (
-	mostLines   = 12
-	mostRemarks = 16
+	maxLines   = 12
+	maxRemarks = 16
 )
 
-// Recording is the panel that describes a recording, while nothing is selected. It has the scroll position.
+// Recording is the panel that describes a recording while nothing is selected.
 type Recording struct {
-	top    float32
-	height float32 // of the contents
+	scrollY       float32
+	contentHeight float32
 }
 
 // Scroll implements [widget.Scroller].
-func (p *Recording) Scroll(by draw.Point) { p.top += by.Y }
+func (p *Recording) Scroll(by draw.Point) { p.scrollY += by.Y }
 
-// Draw draws the panel in r. It reports whether it needs another layout, because its height has changed.
-// The height is known only after drawing, so the scroll bar uses that of the previous layout.
+// Draw draws the panel in r, and returns true if its content height changed and it needs another layout pass. The
+// height isn't known until after drawing, so the scroll bar uses the previous value.
 func (p *Recording) Draw(c widget.Surface, r draw.Rect, rec *recording.Recording) (again bool) {
-	before := p.height
+	before := p.contentHeight
 	c.Panel(r, "recording", "Recording")
-	maxTop := c.ScrollContent(r, p.height, p.top, func(top float32) {
+	maxTop := c.ScrollContent(r, p.contentHeight, p.scrollY, func(top float32) {
 		col := column{c: c, next: draw.Rect{X: r.X + sideMargin, Y: top + topMargin, W: r.W - 2*sideMargin}}
 		col.drawFailure(rec)
 		col.drawRemarks(rec)
-		p.height = col.next.Y - top
+		p.contentHeight = col.next.Y - top
 	})
-	p.top = min(max(p.top, 0), maxTop)
-	return p.height != before
+	p.scrollY = min(max(p.scrollY, 0), maxTop)
+	return p.contentHeight != before
 }
 
-// column places paragraphs below each other.
+// column stacks paragraphs vertically.
 type column struct {
 	c     widget.Surface
-	next  draw.Rect // the place of the next paragraph
-	count int       // the paragraphs so far, which number the IDs of their nodes
+	next  draw.Rect // where the next paragraph goes
+	count int       // paragraphs drawn so far, for numbering node IDs
 }
 
 func (col *column) drawParagraph(color draw.Color, text string) {
@@ -64,7 +64,7 @@ func (col *column) drawParagraph(color draw.Color, text string) {
 	col.count++
 }
 
-// drawFailure draws the broken rule and its evidence, if the recorded run has failed.
+// drawFailure draws the broken rule and its evidence, if the recorded run failed.
 func (col *column) drawFailure(rec *recording.Recording) {
 	f := rec.Failure
 	if f == nil {
@@ -75,12 +75,12 @@ func (col *column) drawFailure(rec *recording.Recording) {
 		title += " (" + f.Section + ")"
 	}
 	col.drawParagraph(col.c.Theme.Danger, title+": "+f.Text)
-	for _, line := range f.Lines[:min(len(f.Lines), mostLines)] {
+	for _, line := range f.Lines[:min(len(f.Lines), maxLines)] {
 		col.drawParagraph(col.c.Theme.Text, line)
 	}
 }
 
-// drawRemarks draws the limits of the recording.
+// drawRemarks lists the recording's limitations.
 func (col *column) drawRemarks(rec *recording.Recording) {
 	dim := col.c.Theme.Dim
 	if rec.Code.Playback.Lab() {
@@ -89,7 +89,7 @@ func (col *column) drawRemarks(rec *recording.Recording) {
 	if unread := rec.Code.Playback.Unread; len(unread) > 0 {
 		col.drawParagraph(dim, "Not readable, and not judged: "+strings.Join(unread, ", ")+". The visualizer shows only their values in messages.")
 	}
-	for _, text := range rec.Remarks[:min(len(rec.Remarks), mostRemarks)] {
+	for _, text := range rec.Remarks[:min(len(rec.Remarks), maxRemarks)] {
 		col.drawParagraph(dim, text)
 	}
 	col.drawParagraph(dim, "You can go to any instant, but you cannot change the run.")

@@ -6,37 +6,37 @@ import (
 	"raftarium/viz/ui"
 )
 
-// This file draws the rows and the sections that rows.go has chosen, from top to bottom.
+// This file draws the rows and sections that rows.go builds.
 
-// The measures of a row, in points.
+// Row dimensions, in points.
 const (
 	labelWidth   = 68
-	valueWidth   = 60 // of a slider
-	headingBleed = 6  // a heading's button extends beyond the column on both sides
+	valueWidth   = 60 // a slider's value
+	headingBleed = 6  // how far a heading's button overhangs the column on each side
 )
 
-// section is a group of rows that can be folded.
+// section is a collapsible group of rows.
 type section struct {
-	name  string // in the settings, and in the ID of its heading
+	name  string // used in the settings and in the heading's ID
 	title string
-	note  string // names the contents, at the right of the title
+	note  string // summary of the contents, shown to the right of the title
 	rows  []row
 }
 
-// row is a slider, or else buttons with an optional label.
+// row is either a slider or a set of buttons with an optional label.
 type row struct {
 	slider  ui.Slider
 	label   string
 	buttons []ui.Button
 }
 
-// column places controls below each other.
+// column stacks controls vertically.
 type column struct {
 	c       widget.Surface
 	x, y, w float32 // the left edge, the top of the next control, and the width
 }
 
-// drawSection draws a line, the heading of a section and, unless the section is folded, its rows.
+// drawSection draws a divider, the section's heading and, unless it's collapsed, its rows.
 func (col *column) drawSection(s *section, folded bool) {
 	c := col.c
 	col.y += widget.Gap
@@ -58,7 +58,7 @@ func (col *column) drawSection(s *section, folded bool) {
 	}
 }
 
-// drawRows draws rows below each other. An empty row takes no room.
+// drawRows draws rows from top to bottom, skipping empty ones.
 func (col *column) drawRows(rows []row) {
 	c := col.c
 	for _, row := range rows {
@@ -78,13 +78,13 @@ func (col *column) drawRows(rows []row) {
 	}
 }
 
-// drawButtons draws buttons side by side. Each is as wide as its label needs, and they share the remaining
-// width. If they do not fit, each half of them gets a row.
+// drawButtons draws buttons side by side, sharing any spare width equally. If they don't fit, it splits the list in
+// half and draws each half separately.
 func (col *column) drawButtons(indent float32, list []ui.Button) {
 	c := col.c
 	spare := col.w - indent - widget.Gap*float32(len(list)-1)
 	for i := range list {
-		list[i].Key = "" // the tooltip names the key
+		list[i].Key = "" // the tooltip shows the shortcut
 		list[i].Centered = true
 		spare -= c.ButtonWidth(list[i])
 	}

@@ -5,40 +5,39 @@ import (
 	"raftarium/viz/ui"
 )
 
-// A drag of a slider becomes one action, with the value at the release, so that the run does not get an
-// action for each stop on the way. But a user who holds a slider still while time passes wants to see the
-// effect. So after RestTicks, the held value takes effect as an action of its own.
-// A "stop" is one of the values that a drag can select.
+// Dragging a slider normally adds one action, on release, rather than one for every stop (selectable value) that it
+// passes. But someone who holds a slider still while the run is playing wants to see the effect, so after RestTicks the
+// held value is applied as a separate action.
 //
-// That is the rule for a slider with the effect atRest. One with atRelease starts a new run, so it waits for the
-// release. One with atOnce adds no action, so it follows each move.
+// That describes atRest sliders. An atRelease slider starts a new run, so it always waits for release. An atOnce slider
+// adds no actions, so it applies every movement.
 
-// heldSlider is a held slider whose value has not taken effect.
+// heldSlider is a slider being dragged, with its pending value.
 type heldSlider struct {
-	slider *Slider
-	value  int64
-	rest   int // ticks since its last move
+	slider    *Slider
+	value     int64
+	idleTicks int // ticks since it last moved
 }
 
 // RestTicks is the delay, in ticks, before the value of a held slider takes effect.
 const RestTicks = 15
 
-// Grab implements [widget.Grabber]. It starts the drag of a slider, or else scrolls the panel.
+// Grab implements [widget.Grabber]. It drags the slider under the pointer, or scrolls the panel if there is none.
 func (p *Panel) Grab(in widget.Input, n *ui.Node) widget.Gesture {
 	s := SliderOf(n)
 	if s == nil || n.Disabled {
 		return widget.Scrolling(p, in.Start)
 	}
-	track := *n // a copy, because the gesture lasts longer than this layout
+	track := *n // copied, because the gesture outlives this layout pass
 	move := func(in widget.Input) widget.Intent {
 		return p.hold(s, s.nearest(ui.SliderValue(&track, in.Pointer.X)), in.Released)
 	}
 	return widget.Gesture{Holds: true, Move: move, End: func() { p.held = nil }}
 }
 
-// hold moves a slider to a value. It returns the move if that takes effect now.
+// hold drags s to value. It returns a [Move] if the value should apply now, and nil otherwise.
 func (p *Panel) hold(s *Slider, value int64, released bool) widget.Intent {
-	if s.effect == atOnce {
+	if s.apply == atOnce {
 		return s.MoveTo(value)
 	}
 	if p.held == nil || p.held.value != value {
@@ -47,24 +46,24 @@ func (p *Panel) hold(s *Slider, value int64, released bool) widget.Intent {
 	switch {
 	case !released:
 		return nil
-	case s.effect == atRelease:
-		// MoveTo would do nothing for the value that the slider shows. Here the change decides itself whether to
-		// start a new run, because the scenario may have another value than the one shown.
+	case s.apply == atRelease:
+		// MoveTo would ignore the value that the slider already shows, but the scenario's own value may differ. Let
+		// s.change decide whether to start a new run.
 		return Move(func(r Run) widget.Intent { return s.change(r, value) })
 	}
 	return s.MoveTo(value)
 }
 
-// Tick counts the ticks for which a slider is held in one place while time passes. It returns the move
-// that is due, or nil.
+// Tick tracks how long a slider has been held still while the run plays. It returns a [Move] when the value is due, and
+// nil otherwise.
 func (p *Panel) Tick(timePasses bool) widget.Intent {
 	h := p.held
 	if h == nil || !timePasses {
 		return nil
 	}
-	h.rest++
-	// rest equals RestTicks only once, so a slider that stays in place adds no further action.
-	if h.rest != RestTicks || h.slider.effect != atRest {
+	h.idleTicks++
+	// Testing for equality means that a stationary slider fires only once.
+	if h.idleTicks != RestTicks || h.slider.apply != atRest {
 		return nil
 	}
 	return h.slider.MoveTo(h.value)

@@ -8,31 +8,31 @@ import (
 	"raftarium/netsim"
 )
 
-// longestNumber is the length of the longest number of milliseconds that keeps all its decimals.
-const longestNumber = 5
+// maxNumberLength is the most characters that formatMillis prints before it rounds to one decimal place.
+const maxNumberLength = 5
 
-// milliseconds formats a duration in nanoseconds.
-func milliseconds(v int64) string {
+// formatMillis formats v nanoseconds as milliseconds.
+func formatMillis(v int64) string {
 	value := float64(v) / float64(ms)
 	text := strconv.FormatFloat(value, 'f', -1, 64)
-	if len(text) > longestNumber {
+	if len(text) > maxNumberLength {
 		text = strconv.FormatFloat(value, 'f', 1, 64)
 	}
 	return text + " ms"
 }
 
-// timeoutText formats an election timeout, which may be hours long in a lesson.
-func timeoutText(v int64) string {
+// formatTimeout formats an election timeout, which may be hours long in a lesson.
+func formatTimeout(v int64) string {
 	if d := time.Duration(v); d >= time.Second {
 		return d.Round(10 * time.Millisecond).String()
 	}
-	return milliseconds(v)
+	return formatMillis(v)
 }
 
-// percentText formats a ratio: "5 %".
-func percentText(v int64) string { return strings.TrimSuffix(netsim.Ratio(v).String(), "%") + " %" }
+// formatPercent formats a ratio: "5 %".
+func formatPercent(v int64) string { return strings.TrimSuffix(netsim.Ratio(v).String(), "%") + " %" }
 
-// withZero returns a format that has a word for 0.
+// withZero wraps format so that 0 is shown as word.
 func withZero(word string, format func(int64) string) func(int64) string {
 	return func(v int64) string {
 		if v == 0 {
@@ -42,12 +42,12 @@ func withZero(word string, format func(int64) string) func(int64) string {
 	}
 }
 
-// byteText formats a size: "500 B" or "2 kB".
-func byteText(v int64) string {
+// formatBytes formats a size: "500 B" or "2 kB".
+func formatBytes(v int64) string {
 	if v < 1000 {
-		return number(v) + " B"
+		return formatInt(v) + " B"
 	}
 	return strconv.FormatFloat(float64(v)/1000, 'f', -1, 64) + " kB"
 }
 
-func number(v int64) string { return strconv.FormatInt(v, 10) }
+func formatInt(v int64) string { return strconv.FormatInt(v, 10) }

@@ -5,19 +5,18 @@ import (
 	"raftarium/viz/internal/widget"
 )
 
-// The intents of the panel.
+// Intents produced by the panel.
 type (
-	// Move is a move of a slider. It returns the change that the move means for the run, or nil: a [Set], a
-	// [SetAppends] or a [setup.Change]. The shell calls it with the present run, which may be newer than
-	// that of the last layout.
+	// Move translates a slider movement into a [Set], a [SetAppends], a [setup.Change] or nil. The shell calls it with
+	// the current run, which may have changed since the last layout pass.
 	Move func(Run) widget.Intent
-	// Set performs an action. Successive actions of the same Group are undone together.
+	// Set performs an action. Consecutive actions in the same Group are undone together.
 	Set struct {
 		Action script.Action
 		Group  string
 	}
 	// SetAppends sets the number of Appends per click.
 	SetAppends int
-	// Fold folds a section away, or unfolds it.
+	// Fold collapses or expands a section.
 	Fold struct{ Section string }
 )

@@ -13,27 +13,25 @@ import (
 	"raftarium/viz/ui"
 )
 
-// This file decides which controls the panel More has, and in which section. Most buttons stand for a
-// command of the shell, which they name by its ID, such as "undo". Sliders are named by their ID in
-// sliders.go. If the caption proposes one of the buttons, that button moves from its section to the top of
-// the panel.
+// This file decides which controls appear in which section. Most buttons refer to a shell command by ID, such as
+// "undo", and sliders refer to an ID in sliders.go. If the caption suggests a button, it moves to the top of the panel.
 //
-// A slider's ID must exist, because sliderRows does not check it. The command "command" opens the dialog for a typed
-// action, "slice" is the tool that cuts links, and the slider "fire" sets the Appends per click.
+// A few IDs aren't obvious: "command" opens the dialog for typing an action, "slice" is the tool that cuts links, and
+// the "fire" slider sets the Appends per click.
 
-// controls makes the rows of one layout.
+// controls builds the rows for one layout pass.
 type controls struct {
 	*In
 	c    widget.Surface
 	held *heldSlider
 }
 
-// rows returns the rows above the sections, and the sections. Those that most visitors want come first.
+// rows returns the top rows and the sections below them, with the most commonly used controls first.
 func (k *controls) rows() (first []row, sections []section) {
 	if k.Recorded {
 		return nil, []section{{name: "file", title: "This recording", rows: k.fileRows()}}
 	}
-	first = slices.Concat(k.proposedRows(), k.sliderRows("servers", "clients"), k.algorithmRows())
+	first = slices.Concat(k.suggestedRows(), k.sliderRows("servers", "clients"), k.algorithmRows())
 	return first, []section{
 		{name: "network", title: "Network and disks", rows: k.sliderRows("latency", "jitter", "loss", "duplicate", "reorder", "disk")},
 		{name: "faults", title: "Faults", note: "cut links, undo", rows: k.faultRows()},
@@ -43,7 +41,7 @@ func (k *controls) rows() (first []row, sections []section) {
 	}
 }
 
-// button returns the button of a command. If label is "", the button has the command's label.
+// button returns a command's button. label defaults to the command's own label.
 func (k *controls) button(command, label string) ui.Button {
 	b := k.Commands.Button(command, label)
 	b.Armed = command == k.Armed
@@ -52,8 +50,7 @@ func (k *controls) button(command, label string) ui.Button {
 
 func buttonRow(label string, buttons ...ui.Button) row { return row{label: label, buttons: buttons} }
 
-// sliderRows returns a row for each slider. A held slider shows the value under the pointer, even before
-// that value takes effect.
+// sliderRows returns a row for each slider ID, all of which must exist. A slider being dragged shows its pending value.
 func (k *controls) sliderRows(ids ...string) []row {
 	rows := make([]row, len(ids))
 	for i, id := range ids {
@@ -63,13 +60,13 @@ func (k *controls) sliderRows(ids ...string) []row {
 			value = k.held.value
 		}
 
-		// Value is the text beside the slider. Now and Max count stops, and are not in the slider's unit.
-		rows[i].slider = ui.Slider{ID: s.node, Label: s.Label, Value: s.text(value), Max: float64(len(s.stops) - 1), Now: s.position(value)}
+		// Value is the display text. Now and Max are stop indexes, not slider values.
+		rows[i].slider = ui.Slider{ID: s.node, Label: s.Label, Value: s.format(value), Max: float64(len(s.stops) - 1), Now: s.position(value)}
 	}
 	return rows
 }
 
-// loseButtons returns the button that loses a reply, unless the bar has it.
+// loseButtons returns the "Lose a reply" button, unless it's already in the bar.
 func (k *controls) loseButtons() []ui.Button {
 	if !k.OffersLoseReply {
 		return nil
@@ -77,10 +74,9 @@ func (k *controls) loseButtons() []ui.Button {
 	return []ui.Button{choices.LoseButton(k.Commands, k.View)}
 }
 
-// proposedRows returns the button that the caption proposes, so that the user finds it at the top.
-// Only two buttons can move there: the one that loses a reply, and the one for a typed action. faultRows must pass
-// the same two to unproposedRow.
-func (k *controls) proposedRows() []row {
+// suggestedRows returns the button that the caption suggests, for the top of the panel. Only "Lose a reply" and the
+// typed action button can move there, and faultRows must pass the same two to rowWithoutSuggested.
+func (k *controls) suggestedRows() []row {
 	for _, b := range append(k.loseButtons(), k.button("command", "")) {
 		if b.ID == k.Proposed {
 			widget.Highlight(&b, k.Highlighted)
@@ -90,13 +86,12 @@ func (k *controls) proposedRows() []row {
 	return nil
 }
 
-// unproposedRow returns a row of the given buttons, except the proposed one, which is at the top of the
-// panel.
-func (k *controls) unproposedRow(buttons ...ui.Button) row {
+// rowWithoutSuggested returns a row of buttons, omitting the one that moved to the top of the panel.
+func (k *controls) rowWithoutSuggested(buttons ...ui.Button) row {
 	return row{buttons: slices.DeleteFunc(buttons, func(b ui.Button) bool { return b.ID == k.Proposed })}
 }
 
-// algorithmRows returns the button Rules and, if the program has seeded bugs, the button for their list.
+// algorithmRows returns the Rules button and, if there are seeded bugs, the button that lists them.
 func (k *controls) algorithmRows() []row {
 	rules := k.button("rules", "Rules")
 	rules.Selected = k.ModifiedRules
@@ -109,10 +104,10 @@ func (k *controls) algorithmRows() []row {
 func (k *controls) faultRows() []row {
 	restart := k.button("restart", "Restart all")
 	restart.Disabled = !slices.ContainsFunc(k.View.Servers, func(s cluster.ServerView) bool { return !s.Up })
-	actions := k.unproposedRow(k.button("command", ""))
+	actions := k.rowWithoutSuggested(k.button("command", ""))
 	actions.buttons = append(actions.buttons, k.button("undo", ""))
 	return []row{
-		k.unproposedRow(k.loseButtons()...),
+		k.rowWithoutSuggested(k.loseButtons()...),
 		buttonRow("", k.button("slice", "Cut links"), k.button("oneway", "Cut one way")),
 		buttonRow("", k.button("lasso", "Isolate a group"), k.button("drop", "Drop a message")),
 		buttonRow("", restart, k.button("add", k.AddLabel)),
@@ -120,7 +115,7 @@ func (k *controls) faultRows() []row {
 	}
 }
 
-// loads are the buttons that let the clients send operations continuously.
+// loads defines the buttons that choose the clients' continuous workload.
 var loads = [...]struct {
 	workload    script.Workload
 	node, label string
@@ -130,7 +125,7 @@ var loads = [...]struct {
 	{script.Mixed, "load/" + string(script.Mixed), "Mixed"},
 }
 
-// LoadOf returns the action of a button of the continuous load, or nil for another node.
+// LoadOf returns the action for a workload button, or nil if node isn't one.
 func LoadOf(node string) script.Action {
 	for _, load := range loads {
 		if load.node == node {
@@ -169,7 +164,7 @@ func (k *controls) clientRows() []row {
 	return append(rows, k.sliderRows("fire")...)
 }
 
-// settingRow returns a label and a button with the value of a setting, which a command changes.
+// settingRow returns a labelled button that shows a setting's value and runs command to change it.
 func (k *controls) settingRow(label, command, value string) row {
 	b := k.button(command, value)
 	b.Value = k.Commands.Find(command).Label // b.Label shows the setting, so this says what the button does

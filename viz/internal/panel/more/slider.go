@@ -8,32 +8,31 @@ import (
 	"raftarium/viz/ui"
 )
 
-// Slider is a control over a list of values, its stops. The stops are evenly spaced on the screen, whatever
-// their values are. A typed action can set a value between two stops; the slider then shows that value
-// between them.
+// Slider selects from a list of values called stops, which are evenly spaced on screen regardless of their values. A
+// typed action can set a value between two stops, in which case the slider's position is interpolated.
 type Slider struct {
-	ID    string // the ID of its node is "slider/" + ID
+	ID    string // the node ID is "slider/" + ID
 	Label string
 	Help  string
 
 	stops  []int64                            // in ascending order
-	value  func(r Run) int64                  // reads the present value
-	text   func(v int64) string               // formats a value for the screen
+	value  func(r Run) int64                  // reads the current value
+	format func(v int64) string               // formats a value for display
 	change func(r Run, v int64) widget.Intent // returns the intent that sets a value
-	effect effect
+	apply  applyMode
 	node   string // "slider/" + ID
 }
 
-// effect is the time at which the value of a held slider takes effect.
-type effect uint8
+// applyMode says when a dragged slider's value takes effect.
+type applyMode uint8
 
 const (
-	atRest    effect = iota // when the slider rests or is released, because each change adds an action to the run
-	atRelease               // only when it is released, because a change starts a new run
-	atOnce                  // at each move, because the value is a setting of the interface and not of the run
+	atRest    applyMode = iota // when held still or released, because each change adds an action
+	atRelease                  // only on release, because a change starts a new run
+	atOnce                     // on every movement, because it only affects the interface
 )
 
-// The node names are made once, so that a frame allocates none.
+// Precompute the node IDs to avoid allocating them every frame.
 func init() {
 	for _, s := range Sliders {
 		s.node = "slider/" + s.ID
@@ -50,7 +49,7 @@ func FindSlider(id string) *Slider {
 	return nil
 }
 
-// SliderOf returns the slider of a node, or nil. n may be nil.
+// SliderOf returns the slider for node n, or nil. n may be nil.
 func SliderOf(n *ui.Node) *Slider {
 	for _, s := range Sliders {
 		if n != nil && s.node == n.ID {
@@ -63,10 +62,10 @@ func SliderOf(n *ui.Node) *Slider {
 // Stops returns the values at which the slider stops, in ascending order.
 func (s *Slider) Stops() []int64 { return slices.Clone(s.stops) }
 
-// Value returns the slider's value in a run.
+// Value returns the slider's value in r.
 func (s *Slider) Value(r Run) int64 { return s.value(r) }
 
-// MoveTo returns the move to a value. It changes nothing if the run has this value.
+// MoveTo returns a Move that sets the slider to v, unless it's already there.
 func (s *Slider) MoveTo(v int64) Move {
 	return func(r Run) widget.Intent {
 		if v == s.value(r) {
@@ -76,12 +75,12 @@ func (s *Slider) MoveTo(v int64) Move {
 	}
 }
 
-// moveBy returns the move by a number of stops.
+// moveBy returns a Move that shifts the slider by the given number of stops.
 func (s *Slider) moveBy(stops int) Move {
 	return func(r Run) widget.Intent { return s.MoveTo(s.step(s.value(r), stops))(r) }
 }
 
-// position returns the number of v's stop, with a fraction if v is between two stops.
+// position returns v's stop index, which is fractional if v lies between stops.
 func (s *Slider) position(v int64) float64 {
 	i, isStop := slices.BinarySearch(s.stops, v)
 	if isStop || i == 0 {
@@ -94,14 +93,14 @@ func (s *Slider) position(v int64) float64 {
 	return float64(i-1) + float64(v-before)/float64(after-before)
 }
 
-// stop returns the stop with a number, or the nearest end.
+// stop returns stop i, clamping i to the valid range.
 func (s *Slider) stop(i int) int64 { return s.stops[min(max(i, 0), len(s.stops)-1)] }
 
-// nearest returns the stop that is nearest to a position.
+// nearest rounds position to a stop and returns its value.
 func (s *Slider) nearest(position float64) int64 { return s.stop(int(position + 0.5)) }
 
-// step returns the stop that lies the given number of stops above v, or below it for a negative number.
-// From a value between two stops, the first step reaches one of these two.
+// step returns the value that is the given number of stops above v, or below it if by is negative. If v is between
+// stops, reaching the adjacent one counts as a step.
 func (s *Slider) step(v int64, by int) int64 {
 	from := math.Floor(s.position(v))
 	if by < 0 {

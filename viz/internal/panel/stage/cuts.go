@@ -10,15 +10,12 @@ import (
 	"raftarium/viz/internal/widget"
 )
 
-// This file turns the result of a gesture into an action on the network. It prefers the action that a
-// person would have typed: one partition instead of many cuts, and a heal instead of a partition with a
-// single side.
-//
-// A "side" is a group of servers and clients that a partition separates from the others. A "cut" breaks one link, and
-// a "heal" removes all cuts.
+// This file translates gestures into network actions. A cut breaks one link, and a heal removes all cuts. We prefer the
+// action that a person would have typed: one partition rather than many cuts, and a heal rather than a partition with
+// only one side.
 
-// isolateAction returns the action that cuts the given servers off from the others, in a cluster of the
-// given size. It returns nil if they are none or all of the servers.
+// isolateAction returns an action that cuts ids off from the rest of a cluster of the given size. It returns nil if ids
+// is empty or includes every server.
 func isolateAction(ids []raft.ID, servers int) script.Action {
 	if len(ids) == 0 || len(ids) >= servers {
 		return nil
@@ -28,9 +25,9 @@ func isolateAction(ids []raft.ID, servers int) script.Action {
 	return script.Isolate{Servers: script.Target{IDs: ids}}
 }
 
-// sliceIntent returns the intent of a line that crosses the given links. If the network has no cuts yet and the line
-// divides the servers in two, that is a partition. Otherwise it cuts each crossed link. Each link must occur once,
-// with its ends in the order of v.Servers, as Geometry.CrossedLinks returns them.
+// sliceIntent returns the intent for a line that crosses the given links. That's a partition if the line splits an
+// intact network in two, and otherwise one cut per link. Each link must appear once, with its ends in v.Servers order,
+// as Geometry.CrossedLinks returns them.
 func sliceIntent(v *cluster.View, crossed [][2]raft.ID) widget.Intent {
 	if len(crossed) == 0 {
 		return widget.Say{Text: "The line crosses no link between servers."}
@@ -61,9 +58,8 @@ func sliceIntent(v *cluster.View, crossed [][2]raft.ID) widget.Intent {
 	return cuts
 }
 
-// moveAction returns the action that moves a server or a client e to sides[to] of a partition. It returns
-// nil if e is already there, or if to is out of range. If the last server leaves a side, the clients of
-// that side follow it.
+// moveAction returns an action that moves server or client e to sides[to], or nil if e is already there or to is out of
+// range. If e is the last server on its side, that side's clients move with it.
 //
 // Each side must list its servers before its clients. moveAction modifies sides.
 func moveAction(sides [][]script.Endpoint, e script.Endpoint, to int) script.Action {
@@ -79,8 +75,7 @@ func moveAction(sides [][]script.Endpoint, e script.Endpoint, to int) script.Act
 		}
 		sides[i] = slices.Delete(sides[i], k, k+1)
 
-		// Servers come first, so the first member tells whether one is left. A side that becomes nil is removed
-		// below.
+		// Servers come first, so checking the first member is enough. Sides set to nil are removed below.
 		hasServer := len(sides[i]) > 0 && sides[i][0].Server != raft.None
 		if !hasServer {
 			sides[to] = append(sides[to], sides[i]...)
@@ -88,7 +83,7 @@ func moveAction(sides [][]script.Endpoint, e script.Endpoint, to int) script.Act
 		}
 	}
 
-	// Servers have Client 0, so they come first.
+	// Servers have Client 0, so they sort first.
 	slices.SortFunc(sides[to], func(a, b script.Endpoint) int {
 		return cmp.Or(cmp.Compare(a.Client, b.Client), cmp.Compare(a.Server, b.Server))
 	})

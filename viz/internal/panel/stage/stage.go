@@ -1,11 +1,15 @@
-// Package stage is the view of the cluster, with the gestures that cut its network.
+// Package stage implements the cluster view's panel, including the gestures that cut the network.
 //
-// A line from empty ground cuts the links that it crosses, and a lasso isolates the servers in it. A drag
-// moves a server out of the ring, or a server or a client to another side of a partition. A [Tool]
-// offers the same cuts for the keyboard.
+// Dragging from the background cuts the links that the line crosses, and a lasso isolates the servers inside it. The
+// user can also drag a server out of the ring, or drag a server or client to another side of a partition. A [Tool]
+// makes the same cuts available from the keyboard. Start at [Panel.Grab].
 //
-// The "ring" is the circle of the servers, and a "side" is one group of a partition. "Empty ground" has no server,
-// client or message. A tool is "armed" while it is switched on.
+// This package uses the following terms:
+//
+//   - The ring is the circle of servers.
+//   - A side is one of a partition's groups of servers and clients. Each is drawn as an island, in place of the ring.
+//   - The background is anywhere without a server, client or message.
+//   - A tool is armed while it's switched on.
 package stage
 
 import (
@@ -22,31 +26,31 @@ import (
 	"raftarium/viz/ui"
 )
 
-// Panel has the armed tool and the drag in progress.
+// Panel holds the armed tool and the drag in progress.
 type Panel struct {
 	tool   Tool
-	chosen []raft.ID    // the servers that the user has chosen for the tool
-	stroke []draw.Point // the points of the drag in progress
-	lasso  bool         // the drag in progress is a lasso
-	glide  scene.Glide  // animates the servers on their way to new places
+	chosen []raft.ID    // servers selected for the tool
+	stroke []draw.Point // the line drawn so far
+	lasso  bool         // the stroke is a lasso
+	glide  scene.Glide  // animates servers to their new positions
 
-	pressed  scene.Thing // the server or client on which the press in progress began
-	carrying bool        // that press has become a drag, which carries the server or client along
-	heldAt   draw.Point  // the middle of the dragged thing
+	pressed  scene.Thing // the server or client where the current press began
+	carrying bool        // that server or client is now being dragged
+	heldAt   draw.Point  // its centre during the drag
 
-	// Draw sets these fields, and the gestures read them, because input refers to the picture on the screen.
+	// Draw saves these for the gestures, because input refers to what's currently on screen.
 	geometry *scene.Geometry
 	view     *cluster.View
 	scratch  *scene.Scratch
 	tree     *ui.Tree
 }
 
-// In has all that the panel may read beside the frame.
+// In holds the inputs to [Panel.Draw], other than the frame.
 type In struct {
-	ShowsMessageLabels bool          // time is so slow that the labels of messages are readable
-	Fade               time.Duration // the virtual time for which a lost message stays visible
+	ShowsMessageLabels bool          // playback is slow enough to read message labels
+	Fade               time.Duration // how long a lost message stays visible, in virtual time
 	Recorded           bool          // the run is a recording
-	KeepsClientRoom    bool          // the scenario has clients, so their room stays free without them
+	KeepsClientRoom    bool          // reserve space for the scenario's clients, even while there are none
 }
 
 // Draw draws the cluster in r.
@@ -59,15 +63,14 @@ func (p *Panel) Draw(c widget.Surface, f *scene.Frame, r draw.Rect, in In) {
 
 	f.Options.Glide = &p.glide
 	f.Options.Hint = p.hint(in)
-	// Live lets the scene offer actions, such as the button Restart on a crashed server.
-	// A lesson forbids them while a question is open, in a task that is played in turns, and while it hides the tools
-	// or the roles.
+	// Live lets the scene offer actions, such as a crashed server's Restart button. A lesson disables them during a
+	// question or turn-based task, and while it hides the tools or roles.
 	lessonForbidsActions := f.Options.Asking || f.Options.InTurns || f.Options.Hidden.Has(script.PartTools|script.PartRoles)
 	f.Options.Live = facts.AcceptsActions(f.View) && !lessonForbidsActions
 	f.Options.Labels = in.ShowsMessageLabels
 	f.Options.Fade = in.Fade
 
-	// The scene draws the buttons Restart, and this loop gives them their intents.
+	// The scene draws the Restart buttons, but we have to bind them.
 	for i := range f.View.Servers {
 		if s := &f.View.Servers[i]; !s.Up {
 			c.On(scene.RestartID(s.ID), script.Restart{Servers: script.Target{IDs: []raft.ID{s.ID}}})
@@ -79,19 +82,19 @@ func (p *Panel) Draw(c widget.Surface, f *scene.Frame, r draw.Rect, in In) {
 		f.Lasso(p.geometry, p.stroke, p.chosen)
 		return
 	}
-	f.Lasso(p.geometry, nil, p.chosen) // without a line, it only marks the chosen servers
+	f.Lasso(p.geometry, nil, p.chosen) // with no line, this just highlights the chosen servers
 	if len(p.stroke) > 1 {
 		f.Slice(p.geometry, p.stroke)
 	}
 }
 
-// Tick moves the servers that glide to new places, and reports whether the picture has changed.
+// Tick advances the servers' animation and reports whether a redraw is needed.
 func (p *Panel) Tick() bool { return p.glide.Tick() }
 
-// Geometry returns the places of the last layout, or nil before the first.
+// Geometry returns the positions from the last layout pass, or nil before the first.
 func (p *Panel) Geometry() *scene.Geometry { return p.geometry }
 
-// hint describes a drag, the use of the armed tool, or the source of a recording. It is "" otherwise.
+// hint returns instructions for the current drag or tool, a note on a recording's source, or "".
 func (p *Panel) hint(in In) string {
 	chosen := names.Servers(p.chosen)
 	switch {
@@ -107,7 +110,7 @@ func (p *Panel) hint(in In) string {
 		return "Drag from empty ground, or choose servers and press Enter"
 	case p.tool == Lasso:
 		return "Draw around servers, or choose them and press Enter"
-	// A recording of real servers matches this case, so the next one is left with that of a student's lab.
+	// This case catches recordings of real servers, leaving students' lab recordings for the next.
 	case !facts.CoversWholeRun(p.view):
 		return "From the records of the servers"
 	case in.Recorded:

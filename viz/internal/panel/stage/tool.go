@@ -10,14 +10,14 @@ import (
 	"raftarium/viz/scene"
 )
 
-// The tools let a user cut the network without a drag, for example with the keyboard. The user turns a tool
-// on (arms it), chooses servers, and confirms with Enter. A one-way cut needs no Enter, because it is
-// complete with its second server. A tool disarms itself after one use.
+// Tools let the user cut the network without dragging, for example from the keyboard: arm a tool, choose servers and
+// press Enter. A one-way cut doesn't need Enter, because choosing the second server completes it. A tool disarms itself
+// after one use.
 
-// Tool selects the effect of a drag on the stage, and of a click on a server.
+// Tool determines what dragging and clicking on servers do in the cluster view.
 type Tool uint8
 
-// The tools. Without a tool, a drag from empty ground cuts links, and a drag with Shift draws a lasso.
+// The tools. With NoTool, dragging from the background cuts links, and Shift-dragging draws a lasso.
 const (
 	NoTool Tool = iota
 	Slice       // a drag cuts the links that it crosses, and Enter isolates the chosen servers
@@ -31,8 +31,7 @@ func (p *Panel) Tool() Tool { return p.tool }
 // Chosen returns the servers that the user has chosen for the tool.
 func (p *Panel) Chosen() []raft.ID { return p.chosen }
 
-// Toggle arms a tool, or disarms it if it is armed. A selected server is the first end of a one-way
-// cut.
+// Toggle arms t, or disarms it if it's already armed. A selected server becomes the sending end of a one-way cut.
 func (p *Panel) Toggle(t Tool, selected scene.Thing) {
 	p.chosen = nil
 	p.stroke = nil
@@ -52,7 +51,7 @@ func (p *Panel) disarm() {
 	p.chosen = nil
 }
 
-// Cancel ends the drag in progress, or else disarms the tool. It reports whether there was either.
+// Cancel aborts the current drag or, if there is none, disarms the tool. It reports whether it did anything.
 func (p *Panel) Cancel() bool {
 	switch {
 	case len(p.stroke) > 0:
@@ -67,8 +66,8 @@ func (p *Panel) Cancel() bool {
 	return true
 }
 
-// Choose adds a server to the choice of the armed tool, or removes it. It returns the action that
-// this completes, or nil.
+// Choose toggles whether server id is chosen for the armed tool. If that completes an action, Choose returns it.
+// Otherwise it returns nil.
 func (p *Panel) Choose(v *cluster.View, id raft.ID) widget.Intent {
 	if v.Server(id) == nil {
 		return nil
@@ -84,9 +83,8 @@ func (p *Panel) Choose(v *cluster.View, id raft.ID) widget.Intent {
 	return nil
 }
 
-// Finish returns the action of the armed tool on the chosen servers, or nil. A one-way cut stays
-// armed until it has both ends.
-// The other tools disarm even if there is nothing to isolate.
+// Finish returns the armed tool's action for the chosen servers, or nil. A one-way cut stays armed until it has both
+// ends, but the other tools disarm even if there's nothing to isolate.
 func (p *Panel) Finish(v *cluster.View) widget.Intent {
 	chosen := p.chosen // disarm clears the field
 	switch {

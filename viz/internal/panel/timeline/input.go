@@ -9,25 +9,25 @@ import (
 	"raftarium/viz/ui"
 )
 
-// A press on the timeline moves the playhead to the pointer, and a drag moves it further. One point of a
-// long run covers many events, so the drag becomes finer as the pointer rises above the timeline.
+// Pressing on the timeline moves the playhead to the pointer, and dragging scrubs. In a long run a single point covers
+// many events, so scrubbing gets finer as the pointer moves up from the timeline.
 
 // fineStep is the distance above the timeline, in points, that halves the speed of a drag.
 const fineStep = 40
 
-// pagesPerRun is the number of presses of PageUp that cross the whole run.
+// pagesPerRun is how many PageUp presses it takes to cross the whole run.
 const pagesPerRun = 10
 
-// drag is a press that moves the playhead.
+// drag holds the state of a scrubbing gesture.
 type drag struct {
-	scale     scene.TimeStrip // maps points to time; a copy, so later layouts do not change it
-	top       float32         // of the pressed node
-	lastX     float32         // of the pointer, at the previous move
+	scale     scene.TimeStrip // copied, so that later layout passes don't affect the drag
+	top       float32         // top edge of the pressed node
+	lastX     float32         // previous pointer position
 	at        float64         // the time that the drag has reached, which may be outside the run
-	lastScrub netsim.Time     // the time of the last Scrub, so that a resting pointer repeats none; -1 before the first
+	lastScrub netsim.Time     // last Scrub sent, to avoid repeats; initially -1
 }
 
-// Grab implements [widget.Grabber]. The playhead moves to the pointer, and then with it.
+// Grab implements [widget.Grabber]. The playhead jumps to the pointer and then follows it.
 func (p *Panel) Grab(in widget.Input, n *ui.Node) widget.Gesture {
 	if n == nil || n.Role != ui.RoleSlider {
 		return widget.Gesture{}
@@ -37,15 +37,14 @@ func (p *Panel) Grab(in widget.Input, n *ui.Node) widget.Gesture {
 		d.scale = p.track
 	}
 
-	// Snap returns the time at the pointer, or the exact time of a violation whose mark is near.
+	// Start at the pointer, or snap to a nearby violation marker.
 	d.at = float64(d.scale.Snap(p.in.Outlines.Timeline(p.in.Run.Current()), d.lastX))
 	return widget.Gesture{Holds: true, First: BeginDrag{}, Move: d.move, Last: EndDrag{}}
 }
 
-// move follows the pointer. Above the timeline, the drag is finer.
 func (d *drag) move(in widget.Input) widget.Intent {
 	above := max(d.top-in.Pointer.Y, 0)
-	gain := math.Exp2(-float64(above) / fineStep) // 1 on the timeline, and half as much for each fineStep above it
+	gain := math.Exp2(-float64(above) / fineStep) // 1 on the timeline, halving with each fineStep above it
 	d.at += float64(in.Pointer.X-d.lastX) * gain * float64(d.scale.End) / float64(max(d.scale.Strip.W, 1))
 	d.lastX = in.Pointer.X
 
@@ -57,8 +56,8 @@ func (d *drag) move(in widget.Input) widget.Intent {
 	return widget.Scrub(to)
 }
 
-// Key implements [widget.KeyHandler]. While the timeline has the focus, PageUp and PageDown jump through
-// the run, and the keys of the commands that control time keep their meaning.
+// Key implements [widget.KeyHandler]. While the timeline has focus, PageUp and PageDown jump through the run, and the
+// playback shortcuts work as usual.
 func (p *Panel) Key(n *ui.Node, k ui.Key) widget.Intent {
 	if n.Role != ui.RoleSlider {
 		return nil

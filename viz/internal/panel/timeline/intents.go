@@ -1,9 +1,9 @@
 package timeline
 
-// The intents of the timeline.
+// Intents produced by the timeline.
 type (
-	// BeginDrag starts a drag of the playhead.
+	// BeginDrag signals that the user started dragging the playhead.
 	BeginDrag struct{}
-	// EndDrag ends the drag of the playhead.
+	// EndDrag signals that the drag is over.
 	EndDrag struct{}
 )

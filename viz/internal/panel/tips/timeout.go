@@ -11,12 +11,12 @@ import (
 	"raftarium/viz/internal/widget"
 )
 
-// A user who forces a timeout expects an election. With leader stickiness (§6), nothing seems to happen,
-// because servers that have recently heard from a leader ignore vote requests. The tip of this file gives
-// that reason, and offers to repeat the timeout with only the rules of Figure 2.
+// A user who forces a timeout expects an election. With leader stickiness (§6), nothing seems to happen, because
+// servers that have recently heard from a leader ignore vote requests. This tip explains that, and offers to repeat the
+// timeout with only the rules of Figure 2.
 
-// ignoredTimeoutTip explains a timeout if so many voters ignore vote requests that the other running ones
-// are no majority. Otherwise it returns the zero Tip.
+// ignoredTimeoutTip returns a tip if so many voters would ignore a vote request that the remaining live ones can't form
+// a majority. Otherwise it returns the zero Tip.
 func (in In) ignoredTimeoutTip(a script.Timeout) Tip {
 	voters := in.View.Config.Voters
 	asking := a.Servers.IDs // the servers that time out
@@ -37,8 +37,7 @@ func (in In) ignoredTimeoutTip(a script.Timeout) Tip {
 		}
 	}
 
-	// There is no tip if the action names no server by its ID, if no voter is sticky, or if the willing ones are a
-	// majority.
+	// asking is empty if the action doesn't name its servers by ID.
 	if len(asking) == 0 || sticky == 0 || willing >= raft.Quorum(len(voters)) {
 		return Tip{}
 	}
@@ -47,7 +46,7 @@ func (in In) ignoredTimeoutTip(a script.Timeout) Tip {
 	t.Verdict = ignoredBy(a) + "."
 	t.Reason = "A server ignores vote requests while it believes that a leader is alive. This rule, leader stickiness (§6), is not in Figure 2."
 
-	// These are the rules beyond Figure 2 that the code can switch off, and that are still on.
+	// Find the switchable rules beyond Figure 2 that are still on.
 	on := rule.Switchable(in.Rules, rule.PreVote, rule.Stickiness, rule.CheckQuorum, rule.NoOp)
 	on = slices.DeleteFunc(on, func(name string) bool { return rule.IsOff(in.View, name) })
 	if len(on) > 0 {

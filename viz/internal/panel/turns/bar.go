@@ -8,23 +8,24 @@ import (
 	"raftarium/viz/ui"
 )
 
-// bar is the row of controls at the bottom of the screen. From the left, it has the fixed or the main buttons, the
-// moves that have no place in the cluster, and the links.
+// bar is the row of controls at the bottom of the screen. From left to right, it shows the fixed or main buttons, any
+// moves that weren't placed in the cluster view, and the links.
 type bar struct {
 	fixed []fixedButton
-	main  []button // as wide as their labels
-	links []button // dropped from the last one on if the room runs out
-	// spilled has further lines of buttons, which the tray shows above the bar.
+	main  []button // sized to their labels
+	links []button // dropped from the end if space runs out
+	// spilled holds overflow rows, which the tray shows above the bar.
 	spilled [][]button
 }
 
-// fixedButton has a width that doesn't depend on its present label, so its neighbours never move.
+// fixedButton keeps its width when its label changes, so that its neighbours never move.
 type fixedButton struct {
 	button
 	width float32
 }
 
-// spillingBar returns a bar with those main buttons that fit into a width. It spills the others, and all links.
+// spillingBar returns a bar with as many main buttons as fit in width. The rest, and all the links, spill into the
+// tray.
 func spillingBar(c *canvas, main, links []button, width float32) *bar {
 	var fitting []button
 	if lines := wrap(c, main, width); len(lines) > 0 {
@@ -40,7 +41,7 @@ func barHeight(c *canvas) float32 {
 	return max(c.ControlHeight(), ui.TouchLeast) + 20
 }
 
-// draw draws the controls of the task, and the moves that have no other place.
+// draw draws the task's controls, plus any moves that have nowhere else to go.
 func (b *bar) draw(c *canvas, r draw.Rect, moves []button) {
 	c.List.Rect(r, 0, c.Theme.Panel)
 	c.Add(ui.Node{ID: "bar", Role: ui.RoleGroup, Label: "Task", Rect: r})
@@ -55,12 +56,12 @@ func (b *bar) draw(c *canvas, r draw.Rect, moves []button) {
 	}
 	right := widget.CutRight(&r, lineWidth(c, links))
 	drawLine(c, &r, b.main)
-	widget.CutLeft(&r, min(r.W-lineWidth(c, moves), 4*widget.Gap)) // a gap, as far as the moves leave room
+	widget.CutLeft(&r, min(r.W-lineWidth(c, moves), 4*widget.Gap)) // leave a gap, space permitting
 	drawLine(c, &r, moves)
 	drawLine(c, &right, links)
 }
 
-// nextWidth returns the width that the button Next had before the task, in a row of a width.
+// nextWidth returns how wide the Next button was before the task, given the row's width.
 func nextWidth(c *canvas, row float32) float32 {
 	const usual, shareOnPhone = 140, 0.37
 	if c.narrow {

@@ -9,7 +9,8 @@ import (
 // This file measures, wraps and draws lines of buttons, for the bottom bar, the tray and the moves below
 // the servers.
 
-// button is a button with its intent. Only drawing binds the two, so a layout may build buttons just to measure them.
+// button pairs a button with its intent. They're bound only when drawn, so it's safe to build buttons just to measure
+// them.
 type button struct {
 	ui.Button
 	intent widget.Intent
@@ -35,7 +36,7 @@ func lineWidth(c *canvas, line []button) float32 {
 	return width
 }
 
-// buttonWidth returns the width of a button, which is at least wide enough for a finger.
+// buttonWidth returns b's width, which is never less than a touch target's.
 func buttonWidth(c *canvas, b ui.Button) float32 {
 	return max(c.ButtonWidth(b)+1, ui.TouchLeast)
 }
@@ -45,7 +46,7 @@ func labelWidth(c *canvas, label string) float32 {
 	return buttonWidth(c, ui.Button{Label: label, Strong: true})
 }
 
-// wrap divides buttons into lines of a width. Each line has at least one.
+// wrap breaks list into lines of the given width, with at least one button per line.
 func wrap(c *canvas, list []button, width float32) (lines [][]button) {
 	for len(list) > 0 {
 		n := 1
@@ -58,8 +59,8 @@ func wrap(c *canvas, list []button, width float32) (lines [][]button) {
 	return lines
 }
 
-// drawLine draws a line of buttons at the left of a row, and cuts their room from it. If the row is too short, the
-// buttons and their gaps shrink by the same factor.
+// drawLine draws buttons at the left of row and cuts off the space used. If they don't fit, buttons and gaps shrink
+// proportionally.
 func drawLine(c *canvas, row *draw.Rect, line []button) {
 	share := min(row.W/lineWidth(c, line), 1)
 	for _, b := range line {
@@ -68,13 +69,13 @@ func drawLine(c *canvas, row *draw.Rect, line []button) {
 	}
 }
 
-// evenWidth is the width of a button below a server, before the scale. It holds each standard label, so
-// that a button does not move when the label of its neighbour changes.
-const evenWidth = 118
+// uniformWidth is the unscaled width of a button below a server. It fits every standard label, so buttons don't move
+// when a neighbour's label changes.
+const uniformWidth = 118
 
-// drawCentredLine draws buttons in the middle of a row. They have the same width if the row has room for that.
+// drawCentredLine centres buttons in row, giving them equal widths if there's space.
 func drawCentredLine(c *canvas, row draw.Rect, line []button) {
-	width := c.Size(evenWidth)
+	width := c.Size(uniformWidth)
 	for _, b := range line {
 		width = max(width, buttonWidth(c, b.Button))
 	}

@@ -5,7 +5,7 @@ import (
 	"raftarium/viz/ui"
 )
 
-// The IDs of the buttons that the ordinary stops of a lesson have too.
+// Button IDs shared with a lesson's ordinary stops.
 const (
 	onwardID = "stops/next"
 	againID  = "stops/back"
@@ -13,7 +13,7 @@ const (
 	exitID   = "stops/leave"
 )
 
-// The IDs of the buttons that only a task in turns has.
+// Button IDs specific to turn-based tasks.
 const (
 	undoID     = "task/undo"
 	realID     = "task/real"
@@ -21,15 +21,15 @@ const (
 	followUpID = "task/followup"
 )
 
-// controls chooses the buttons of the bottom bar.
+// controls chooses the bottom bar's buttons.
 type controls struct {
 	progress
 	onward, lesson, chapter, share, exit *widget.Item // never nil; an item without an intent gets no button
-	isFirstStop                          bool         // the lesson has nothing to read again
+	isFirstStop                          bool         // there is no earlier stop to reread
 	hasMoreHints                         bool
 }
 
-// bar returns the bar for a width between the margins.
+// bar builds the bottom bar. width excludes the margins.
 func (k *controls) bar(c *canvas, width float32) *bar {
 	switch {
 	case k.Over() && c.narrow:
@@ -49,15 +49,15 @@ func (k *controls) bar(c *canvas, width float32) *bar {
 // The second button has one of these labels, and is wide enough for both.
 const startAgainLabel, readAgainLabel = "Start again", "Read again"
 
-// playButtons returns Undo, Start again and Hint for a bar of a width. Undo lies where the button Next was before the
-// task. It is disabled at first, so one click too many on Next does nothing.
+// playButtons returns Undo, Start again and Hint. Undo sits where Next was before the task, and starts out disabled, so
+// an extra click on Next is harmless.
 func (k *controls) playButtons(c *canvas, width float32) []fixedButton {
 	undo := newButton(undoID, "Undo", widget.Command("undo"))
-	if k.DeadEnd != "" { // the moves have led to a dead end, so Undo is the next step
+	if k.DeadEnd != "" { // the only way forward is to undo
 		undo.Kind = ui.Primary
 	}
 
-	// Before the first move there is nothing to start again, so the second button returns to the previous stop.
+	// Before the first move there is nothing to restart, so the second button returns to the previous stop.
 	again := newButton(againID, startAgainLabel, StartAgain{})
 	if len(k.Moves) == 0 {
 		undo.Disabled = true
@@ -80,7 +80,7 @@ func (k *controls) playButtons(c *canvas, width float32) []fixedButton {
 	}
 }
 
-// pauseButtons returns the main buttons while a replay waits at the moment.
+// pauseButtons returns the main buttons for the decisive moment.
 func pauseButtons(p *pause) []button {
 	onward := newButton(finishID, "Continue", FinishTurn{})
 	onward.Kind = ui.Primary
@@ -91,7 +91,7 @@ func pauseButtons(p *pause) []button {
 	return []button{onward, other}
 }
 
-// nextSteps returns the main buttons of an attempt that is over. The first one is highlighted, and gets the focus.
+// nextSteps returns the main buttons for a finished attempt. The first is highlighted and gets focus.
 func (k *controls) nextSteps() (list []button) {
 	if playsSolution(k.Attempt) {
 		list = append(list, newButton(againID, "Try it yourself", StartAgain{}))
@@ -114,7 +114,7 @@ func (k *controls) nextSteps() (list []button) {
 	return list
 }
 
-// links returns the quiet buttons at the right of the bar, the most important first.
+// links returns the secondary buttons on the right of the bar, most important first.
 func (k *controls) links() (list []button) {
 	add := func(id string, item *widget.Item) {
 		if item.Intent != nil {

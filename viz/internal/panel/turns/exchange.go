@@ -22,34 +22,32 @@ type exchange struct {
 	question, answer string
 }
 
-// The font size of an exchange and the height of each line, before the scale.
-const exchangeType, exchangeLine = 12.5, 17
+// An exchange's unscaled font size and line height.
+const exchangeFontSize, exchangeLine = 12.5, 17
 
-// lines returns the two sentences with the names of their speakers.
+// lines returns the request and reply, each prefixed with its speaker's name.
 func (x *exchange) lines() (question, answer string) {
 	return words.Name(x.asker) + ": " + x.question, words.Name(x.decider) + ": " + x.answer
 }
 
-// size returns the size of the box.
 func (x *exchange) size(c *canvas) draw.Point {
 	question, answer := x.lines()
-	width := max(c.Width(draw.Sans, exchangeType, question), c.Width(draw.SansBold, exchangeType, answer))
+	width := max(c.Width(draw.Sans, exchangeFontSize, question), c.Width(draw.SansBold, exchangeFontSize, answer))
 	return draw.Point{X: width + c.Size(12), Y: 2*c.Size(exchangeLine) + c.Size(4)}
 }
 
-// drawCentred draws the box in the middle of an area.
 func (x *exchange) drawCentred(c *canvas, area draw.Rect) {
 	size := x.size(c)
 	x.drawBox(c, widget.MiddleRow(area, size.Y, (area.W-size.X)/2))
 }
 
-// drawInCluster draws an arrow between the two servers, and the box near its middle if there is a free place.
+// drawInCluster draws an arrow between the two servers, and the box near its middle if there is space.
 func (x *exchange) drawInCluster(c *canvas, g *scene.Geometry, v *cluster.View) {
 	asker, _ := g.ServerPos(x.asker)
 	decider, _ := g.ServerPos(x.decider)
 	share := (ringRadius(g) + 4) / plane.Distance(decider, asker) // the arrow ends outside the rings
 	draw.Arrow(c.List, plane.Mix(decider, asker, share), plane.Mix(asker, decider, share), 2, 10, c.Theme.Accent)
-	if r, ok := freePlace(g.Area, takenPlaces(c, g, v), x.size(c), plane.Mix(decider, asker, 0.5)); ok {
+	if r, ok := findFreeRect(g.Area, occupiedRects(c, g, v), x.size(c), plane.Mix(decider, asker, 0.5)); ok {
 		x.drawBox(c, r)
 	}
 }
@@ -60,16 +58,16 @@ func (x *exchange) drawBox(c *canvas, r draw.Rect) {
 	c.Add(ui.Node{ID: "moment/exchange", Role: ui.RoleText, Label: question, Value: answer, Rect: r})
 	c.List.Box(r, 6, c.Theme.Panel, c.Theme.Accent, 1.5)
 	at := draw.Point{X: r.X + c.Size(6), Y: r.Center().Y - line/2}
-	c.Text(at, question, draw.Sans, exchangeType, draw.Left, 0, c.Theme.Text)
+	c.Text(at, question, draw.Sans, exchangeFontSize, draw.Left, 0, c.Theme.Text)
 	at.Y += line
-	c.Text(at, answer, draw.SansBold, exchangeType, draw.Left, 0, c.Theme.Text)
+	c.Text(at, answer, draw.SansBold, exchangeFontSize, draw.Left, 0, c.Theme.Text)
 }
 
-// ringRadius returns the radius of a server with the rings that mark it, in points.
+// ringRadius returns a server's radius, including its highlight rings, in points.
 func ringRadius(g *scene.Geometry) float32 { return g.Radius + max(g.Radius*0.2, 5) }
 
-// takenPlaces returns the places of the cluster's headings, servers and clients. The cluster must be drawn already.
-func takenPlaces(c *canvas, g *scene.Geometry, v *cluster.View) []draw.Rect {
+// occupiedRects returns the bounds of the cluster view's headings, servers and clients, which must already be drawn.
+func occupiedRects(c *canvas, g *scene.Geometry, v *cluster.View) []draw.Rect {
 	taken := g.Headings()
 	for i := range v.Servers {
 		at, _ := g.ServerPos(v.Servers[i].ID)
@@ -85,9 +83,10 @@ func takenPlaces(c *canvas, g *scene.Geometry, v *cluster.View) []draw.Rect {
 	return taken
 }
 
-// freePlace returns the rectangle of a size in an area that is nearest to a point, and covers no taken place.
-func freePlace(area draw.Rect, taken []draw.Rect, size, near draw.Point) (best draw.Rect, found bool) {
-	// Try all places on a grid of this pitch, in points.
+// findFreeRect returns the rectangle of the given size that lies within area, overlaps nothing in taken, and is closest
+// to near.
+func findFreeRect(area draw.Rect, taken []draw.Rect, size, near draw.Point) (best draw.Rect, found bool) {
+	// Search a grid with this spacing, in points.
 	const step = 5
 	for y := area.Y; y+size.Y <= area.Y+area.H; y += step {
 		for x := area.X + 2; x+size.X <= area.X+area.W; x += step {

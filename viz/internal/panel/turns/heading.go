@@ -6,22 +6,22 @@ import (
 	"raftarium/viz/ui"
 )
 
-// Each parameter called width in this file is that of the text, without the margins of the window.
+// In this file, width always means the text width, excluding the window's margins.
 
-// headline is a title with its explanation, which is a text, the outcomes of the pause, or nothing.
+// headline is a title with an optional explanation: either text, or the decisive moment's outcomes.
 type headline struct {
 	title, text string
-	outcomes    *outcomes // nil if there is a text
+	outcomes    *outcomes // nil if text is set
 	good        bool      // the title reports a success
-	warns       bool      // the text names the flaw, and has the colour of a warning
+	warns       bool      // the text names the flaw, so use the warning colour
 }
 
-// fontSizes returns the sizes of the two fonts, before the scale. A long title is smaller.
+// fontSizes returns the unscaled font sizes. Long titles get a smaller font.
 func (h headline) fontSizes(c *canvas, width float32) (title, text float32) {
 	switch {
 	case c.narrow:
 		return 15, ui.SizeBody
-	case h.outcomes != nil: // the two boxes of the moment need the room
+	case h.outcomes != nil: // leave space for the outcome boxes
 		return 17, 15
 	case !c.presenting && c.Width(draw.SansBold, 22, h.title) > width:
 		return 17, 15
@@ -29,10 +29,10 @@ func (h headline) fontSizes(c *canvas, width float32) (title, text float32) {
 	return 22, 15
 }
 
-// headingPadding is the room above and below the texts of a heading together, before the scale.
+// headingPadding is a heading's total vertical padding, unscaled.
 const headingPadding = 12
 
-// height returns the height that the headline needs, with its padding.
+// height returns the height that the headline needs, including padding.
 func (h headline) height(c *canvas, width float32) float32 {
 	title, text := h.fontSizes(c, width)
 	height := c.ParagraphHeight(width, h.title, draw.SansBold, title) + c.Size(headingPadding)
@@ -45,32 +45,32 @@ func (h headline) height(c *canvas, width float32) float32 {
 	return height
 }
 
-// heading is a headline that is laid out for the top of the screen.
+// heading is a headline laid out for the top of the screen.
 //
-// A change in its height would move the servers. So a wide heading always has room for two lines of text. On a phone,
-// it keeps the height that it has during play, and an explanation that doesn't fit moves to the notice.
+// Changing its height would move the servers, so a wide heading always reserves two lines of text. On a phone it keeps
+// the height that it had during play, and an explanation that doesn't fit moves to the notice.
 type heading struct {
-	top    headline // without an explanation that has moved
+	top    headline // excludes anything moved to notice
 	notice notice
 	height float32
 }
 
-// newHeading lays out a headline. duringPlay is the height of the headline that states the task.
-func newHeading(c *canvas, present headline, duringPlay, width float32) heading {
-	const twoLines = 82 // the height of a title with two lines of text, before the scale
+// newHeading lays out the current headline. duringPlay is the height of the headline that states the task.
+func newHeading(c *canvas, current headline, duringPlay, width float32) heading {
+	const twoLines = 82 // unscaled height of a title plus two lines of text
 	if !c.narrow {
-		return heading{top: present, height: max(duringPlay, present.height(c, width), c.Size(twoLines))}
+		return heading{top: current, height: max(duringPlay, current.height(c, width), c.Size(twoLines))}
 	}
 
-	titleOnly := headline{title: present.title, good: present.good}
+	titleOnly := headline{title: current.title, good: current.good}
 	height := max(duringPlay, titleOnly.height(c, width))
-	if present.outcomes == nil && present.height(c, width) <= height {
-		return heading{top: present, height: height}
+	if current.outcomes == nil && current.height(c, width) <= height {
+		return heading{top: current, height: height}
 	}
-	return heading{top: titleOnly, notice: notice{text: present.text, outcomes: present.outcomes}, height: height}
+	return heading{top: titleOnly, notice: notice{text: current.text, outcomes: current.outcomes}, height: height}
 }
 
-// draw draws all but the notice. r includes the margins. A toast other than "" takes the place of the explanation.
+// draw draws everything except the notice. r includes the margins. A non-empty toast replaces the explanation.
 func (h heading) draw(c *canvas, r draw.Rect, toast string) {
 	defer c.Unclip(c.Clip(r))
 	widget.CutBottom(&r, c.Size(4))
@@ -89,7 +89,7 @@ func (h heading) draw(c *canvas, r draw.Rect, toast string) {
 		textColor = c.Theme.Accent
 	}
 
-	// Centre the texts vertically. Their height includes the padding, which is free room too.
+	// Centre the text vertically, counting its padding as spare space.
 	r = widget.MiddleRow(r, r.H, c.margin())
 	spare := r.H - top.height(c, r.W) + c.Size(headingPadding)
 	widget.CutTop(&r, spare/2)
@@ -106,8 +106,8 @@ func (h heading) draw(c *canvas, r draw.Rect, toast string) {
 	}
 }
 
-// notice is the explanation for which the heading of a phone has no room. It stands below the list of moves. At most
-// one field is set, and the zero value takes no room.
+// notice holds an explanation that doesn't fit in a phone's heading, and appears below the move list. At most one field
+// is set, and the zero value takes up no space.
 type notice struct {
 	text     string
 	outcomes *outcomes

@@ -2,17 +2,15 @@ package turns
 
 import "raftarium/netsim/cluster/lecture"
 
-// The intents of a task in turns.
+// Intents produced by a turn-based task.
 type (
 	// Play plays a move.
 	Play struct{ Move *lecture.Move }
-	// FinishTurn plays the rest of the turn at once. If a replay waits at the moment of the rule, it continues
-	// the replay.
+	// FinishTurn skips to the end of the turn, or resumes a replay that is paused at the decisive moment.
 	FinishTurn struct{}
-	// SwitchPicture changes between the run with the rule and the run without it, at the moment in which they
-	// first differ.
+	// SwitchRun toggles between the runs with and without the rule, at the decisive moment.
 	SwitchPicture struct{}
-	// StartAgain takes back all moves.
+	// StartAgain undoes all moves.
 	StartAgain struct{}
 	// Back goes to the stop before the task.
 	Back struct{}
@@ -20,7 +18,7 @@ type (
 	Hint struct{}
 	// PlaySolution plays the author's moves.
 	PlaySolution struct{}
-	// ShowFollowUp shows the further writes that a finished puzzle offers.
+	// ShowFollowUp shows a finished puzzle's follow-up.
 	ShowFollowUp struct{}
 	// PlayOnRealRaft plays the winning moves again, without the flaw.
 	PlayOnRealRaft struct{}

@@ -8,49 +8,49 @@ import (
 	"raftarium/viz/ui"
 )
 
-// list shows each played move with a sentence on its effect, the hints, and a warning if the player is at a dead end.
-// The Panel has its scroll position.
+// list shows the moves played and their effects, the hints, and any dead-end warning. Its scroll position lives in
+// Panel.
 type list struct {
 	title               string
-	placeholder         string // stands below the title while there are no entries, or is ""
+	placeholder         string // optional text to show while there are no entries
 	solutionLength      int    // in moves
 	showsSolutionLength bool
 
 	entries []entry
-	// sample has the entries that determine the preferred height: at most as many moves as the solution has, or a whole
-	// follow-up.
+	// sample holds the entries used to compute the preferred height: the moves up to the solution's length, or an
+	// entire follow-up.
 	sample []entry
-	// givesWay means that the list claims no room for its newest entries. During the pause, a phone needs that room for
-	// the outcomes.
-	givesWay bool
+	// yieldsSpace stops the list from reserving space for its newest entries. During the pause, a phone needs that
+	// space for the outcomes.
+	yieldsSpace bool
 }
 
 const deadEndID = "task/deadend"
 
 const (
-	listType  = 12.5 // the font size of the list, before the scale
-	entryGap  = 3    // the distance of two entries, before the scale
-	scrollBar = 10   // the room at the right of the list
-	tolerance = 0.5  // a height that may be the result of rounding
+	listFontSize    = 12.5 // unscaled
+	entryGap        = 3    // unscaled
+	scrollbarGutter = 10   // reserved on the right for the scroll bar
+	tolerance       = 0.5  // allowance for rounding errors in heights
 )
 
-// lineHeight returns the height of one line of text in the list. Any width that holds the letter would do.
-func lineHeight(c *canvas) float32 { return c.ParagraphHeight(100, "A", draw.Sans, listType) }
+// lineHeight returns the height of one line of list text. The width of 100 is arbitrary.
+func lineHeight(c *canvas) float32 { return c.ParagraphHeight(100, "A", draw.Sans, listFontSize) }
 
 func listHeadingHeight(c *canvas) float32 { return 1.4 * lineHeight(c) }
 
-// preferredHeight returns the height in which a list of a width shows as many moves as the solution has, or a
-// whole follow-up. It includes a guess for the moves to come, so that the logs seldom change their size.
+// preferredHeight returns the height needed to show as many moves as the solution has, or an entire follow-up. It
+// includes an estimate for moves not yet played, so that the logs rarely resize.
 func (l *list) preferredHeight(c *canvas, width float32) float32 {
-	const widthForOneLine = 700 // most effects need only one line there, at scale 1
+	const widthForOneLine = 700 // at scale 1; most effects fit on one line at this width
 	moves := l.solutionLength
-	lines := moves + (moves+1)/2 // every second effect takes two lines
+	lines := moves + (moves+1)/2 // assume that every other effect takes two lines
 	if width >= widthForOneLine*c.scale {
 		lines = moves + 1
 	}
 	guess := float32(lines)*lineHeight(c) + float32(moves)*c.Size(entryGap)
 	actual := sum(entryHeights(c, l.sample, width))
-	return listHeadingHeight(c) + max(guess, actual) + 1 // so that no rounding makes it scroll
+	return listHeadingHeight(c) + max(guess, actual) + 1 // don't let rounding cause scrolling
 }
 
 // newest returns the range entries[from:end] that must be fully visible: a hint that the player has
@@ -66,10 +66,9 @@ func (l *list) newest() (from, end int) {
 	return end - 1, end
 }
 
-// newestHeight returns the height that a list of a width needs to show its newest entries whole, and
-// the height of the last of them.
+// newestHeight returns the height needed to show all the newest entries, and to show just the last of them.
 func (l *list) newestHeight(c *canvas, width float32) (all, last float32) {
-	if len(l.entries) == 0 || l.givesWay {
+	if len(l.entries) == 0 || l.yieldsSpace {
 		return 0, 0
 	}
 	heights := entryHeights(c, l.entries, width)
@@ -81,30 +80,30 @@ func (l *list) newestHeight(c *canvas, width float32) (all, last float32) {
 	return all, heights[end-1]
 }
 
-// drawHeading draws the title, the length of the solution and the placeholder. It returns the rest of r, which is for
-// the entries. On a phone, the first entry displaces the heading.
+// drawHeading draws the title, solution length and placeholder, and returns the area left for entries. Phones drop the
+// heading once there is an entry.
 func (l *list) drawHeading(c *canvas, r draw.Rect) draw.Rect {
 	if c.narrow && len(l.entries) > 0 {
 		return r
 	}
 	y := widget.CutTop(&r, listHeadingHeight(c)).Center().Y
-	c.Label(draw.Point{X: r.X, Y: y}, "task/heading", l.title, draw.SansBold, listType, draw.Left, c.Theme.Dim, false)
+	c.Label(draw.Point{X: r.X, Y: y}, "task/heading", l.title, draw.SansBold, listFontSize, draw.Left, c.Theme.Dim, false)
 	if l.showsSolutionLength {
 		fewest := fmt.Sprintf("It can be done in %d", l.solutionLength)
-		c.Label(draw.Point{X: r.X + r.W, Y: y}, "task/fewest", fewest, draw.Sans, listType, draw.Right, c.Theme.Dim, false)
+		c.Label(draw.Point{X: r.X + r.W, Y: y}, "task/fewest", fewest, draw.Sans, listFontSize, draw.Right, c.Theme.Dim, false)
 	}
 	if len(l.entries) == 0 && l.placeholder != "" && r.H >= lineHeight(c) {
-		c.Text(draw.Point{X: r.X, Y: r.Y + lineHeight(c)/2}, l.placeholder, draw.Sans, listType, draw.Left, r.W, c.Theme.Dim)
+		c.Text(draw.Point{X: r.X, Y: r.Y + lineHeight(c)/2}, l.placeholder, draw.Sans, listFontSize, draw.Left, r.W, c.Theme.Dim)
 	}
 	return r
 }
 
-// entryHeights returns the heights of the entries in a list of a width.
+// entryHeights measures entries for a list of the given width.
 func entryHeights(c *canvas, entries []entry, width float32) []float32 {
 	names := nameWidth(c, entries, width)
 	heights := make([]float32, len(entries))
 	for i, e := range entries {
-		heights[i] = max(c.ParagraphHeight(width-scrollBar-names, e.text, draw.Sans, listType), lineHeight(c)) + c.Size(entryGap)
+		heights[i] = max(c.ParagraphHeight(width-scrollbarGutter-names, e.text, draw.Sans, listFontSize), lineHeight(c)) + c.Size(entryGap)
 		if c.narrow {
 			heights[i] += lineHeight(c)
 		}
@@ -112,17 +111,16 @@ func entryHeights(c *canvas, entries []entry, width float32) []float32 {
 	return heights
 }
 
-// nameWidth returns the width of the column of names in a list of a width. It is 0 on a phone, where each
-// name has its own line.
+// nameWidth returns the width of the name column. It's 0 on a phone, where each name gets its own line.
 func nameWidth(c *canvas, entries []entry, width float32) (names float32) {
 	if c.narrow {
 		return 0
 	}
 	if !c.presenting {
-		names = c.Size(116) // a least width, so that the texts seldom shift when a longer name appears
+		names = c.Size(116) // a minimum, so that longer names rarely shift the text
 	}
 	for _, e := range entries {
-		names = max(names, c.Width(draw.SansBold, listType, e.name)+c.Size(10))
+		names = max(names, c.Width(draw.SansBold, listFontSize, e.name)+c.Size(10))
 	}
 	return min(names, width/2)
 }
@@ -137,12 +135,12 @@ func sum(heights []float32) (total float32) {
 // entry is a row of the list: a move with its effect, a hint, or a dead end.
 type entry struct {
 	id, name, text string
-	color          draw.Color // of the text
-	mark           draw.Color // tints the move in which the rule acts, and the added moves of a follow-up; else 0
+	color          draw.Color // text colour
+	mark           draw.Color // background tint for the decisive move and added follow-up moves, or 0
 	isOldHint      bool       // the player has moved since the last hint
 }
 
-// draw draws an entry with its name at the left of its text. Without a width, the name is above it.
+// draw draws the entry with its name to the left of its text, or above it if nameWidth is 0.
 func (e *entry) draw(c *canvas, r draw.Rect, nameWidth float32) {
 	c.Add(ui.Node{ID: e.id, Role: ui.RoleText, Label: e.name, Value: e.text, Rect: r})
 	if e.mark != 0 {
@@ -154,6 +152,6 @@ func (e *entry) draw(c *canvas, r draw.Rect, nameWidth float32) {
 	} else {
 		widget.CutTop(&r, lineHeight(c))
 	}
-	c.Text(draw.Point{X: name.X, Y: name.Y + lineHeight(c)/2}, e.name, draw.SansBold, listType, draw.Left, name.W, c.Theme.Text)
-	c.Paragraph(r, e.text, draw.Sans, listType, e.color)
+	c.Text(draw.Point{X: name.X, Y: name.Y + lineHeight(c)/2}, e.name, draw.SansBold, listFontSize, draw.Left, name.W, c.Theme.Text)
+	c.Paragraph(r, e.text, draw.Sans, listFontSize, e.color)
 }

@@ -13,28 +13,28 @@ import (
 	"raftarium/viz/ui"
 )
 
-// MoveID returns the ID of the button for the move with a name: "move/cut-off-s1".
+// MoveID returns the button ID for the named move, such as "move/cut-off-s1".
 func MoveID(name string) string { return "move/" + strings.ToLower(strings.ReplaceAll(name, " ", "-")) }
 
-// offer has the moves among which the player can choose in one state of the cluster.
-type offer struct {
+// availableMoves holds the moves that the player can currently choose from.
+type availableMoves struct {
 	moves  []*lecture.Move
 	labels labels
 }
 
-// labels words the buttons of moves.
+// labels generates the labels for move buttons.
 type labels struct {
 	// serverIsolated means that a server is cut off. Cutting off another one then reconnects the first, so
 	// the label of such a move ends with "instead".
 	serverIsolated bool
 }
 
-// longestLabels gives each move its longest label. The layout measures with it, so that it stays the same during play.
+// longestLabels gives each move its longest possible label. Measuring with it keeps the layout stable during play.
 var longestLabels = labels{serverIsolated: true}
 
-// suffix returns the words that a button adds to the name of a move, so that it says all that it does.
+// suffix returns any words that move's label needs in order to describe its full effect.
 func (l labels) suffix(move *lecture.Move) string {
-	cutsOff := script.TraitsOf(lastAction(move)).Divides // it splits the servers into sides without a link
+	cutsOff := script.TraitsOf(lastAction(move)).Divides // the move partitions the servers
 	ofServer := move.Place.Server != raft.None
 	if l.serverIsolated && cutsOff && ofServer {
 		return " instead"
@@ -42,15 +42,15 @@ func (l labels) suffix(move *lecture.Move) string {
 	return ""
 }
 
-// button returns the button of a move, labelled with its whole name: "Cut off S1".
+// button returns a button labelled with move's full name, such as "Cut off S1".
 func (l labels) button(move *lecture.Move) button {
 	b := newButton(MoveID(move.Name), move.Name+l.suffix(move), Play{move})
 	b.Kind = ui.Outlined
 	return b
 }
 
-// shortButton returns the button of a move that stands at its server or client, so that its label can
-// omit that name: "Cut off". Screen readers still get the whole name.
+// shortButton returns a button to place next to move's server or client, so the label omits that name: "Cut off".
+// Screen readers still get the full name.
 func (l labels) shortButton(move *lecture.Move) button {
 	b := l.button(move)
 	b.Name = b.Label
@@ -65,8 +65,8 @@ func (l labels) shortButtons(moves []*lecture.Move) (list []button) {
 	return list
 }
 
-// split returns the label of a move in two lines, such as "Cut off" and "S1 instead". second is "" for
-// a move that belongs to no server.
+// split breaks move's label into two lines, such as "Cut off" and "S1 instead". second is "" if the move doesn't belong
+// to a server.
 func (l labels) split(move *lecture.Move) (first, second string) {
 	if move.Place.Server == raft.None {
 		return move.Name, ""
@@ -78,7 +78,7 @@ func (l labels) split(move *lecture.Move) (first, second string) {
 	return move.Label, second + l.suffix(move)
 }
 
-// hasIsolatedServer reports whether a server has lost its links to all others, in both directions.
+// hasIsolatedServer reports whether any server has lost its links to all others, in both directions.
 func hasIsolatedServer(v *cluster.View) bool {
 	isIsolated := func(s cluster.ServerView) bool {
 		return !slices.ContainsFunc(v.Servers, func(other cluster.ServerView) bool {
@@ -89,18 +89,17 @@ func hasIsolatedServer(v *cluster.View) bool {
 	return len(v.Servers) > 1 && slices.ContainsFunc(v.Servers, isIsolated)
 }
 
-// lastAction returns the action that characterizes a move. Earlier ones only prepare it: "Cut off S1" records its name,
-// heals the network, and then isolates S1.
+// lastAction returns move's defining action. Earlier actions are just setup: "Cut off S1" records its name, heals the
+// network and then isolates S1.
 func lastAction(move *lecture.Move) script.Action { return move.Actions[len(move.Actions)-1] }
 
-// group has the moves of one server or client, or those without a place.
+// group holds the moves that belong to one server, to one client, or to neither.
 type group struct {
 	place script.Endpoint
 	moves []*lecture.Move
 }
 
-// groupByPlace groups moves by the server or client that they belong to. The groups of the servers come first, in the
-// order of their IDs.
+// groupByPlace groups moves by server or client. Server groups come first, in ID order.
 func groupByPlace(moves []*lecture.Move) (list []group) {
 	for _, move := range moves {
 		i := slices.IndexFunc(list, func(g group) bool { return g.place == move.Place })
@@ -110,7 +109,7 @@ func groupByPlace(moves []*lecture.Move) (list []group) {
 		}
 		list[i].moves = append(list[i].moves, move)
 	}
-	rank := func(g group) raft.ID { return cmp.Or(g.place.Server, raft.MaxServers+1) } // without a server: last
+	rank := func(g group) raft.ID { return cmp.Or(g.place.Server, raft.MaxServers+1) } // non-servers sort last
 	slices.SortStableFunc(list, func(a, b group) int { return cmp.Compare(rank(a), rank(b)) })
 	return list
 }

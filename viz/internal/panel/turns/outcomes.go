@@ -6,14 +6,14 @@ import (
 	"raftarium/viz/ui"
 )
 
-// outcomes are the two boxes that say during the pause what the deciding server does: a red one for the run without the
-// rule, and a green one for the run with it. The box of the run on the screen has an outline.
+// outcomes is the pair of boxes that show what the deciding server does at the decisive moment: red without the rule,
+// and green with it. The box for the run on screen is outlined.
 type outcomes struct{ without, with outcomeBox }
 
-// outcomeGap is the distance of the two sentences.
+// outcomeGap separates the boxes when they're stacked.
 const outcomeGap = 4
 
-// height returns the height of both sentences. They stand side by side, unless the screen is narrow.
+// height returns the height of the two boxes, which are side by side unless the screen is narrow.
 func (o *outcomes) height(c *canvas, width float32) float32 {
 	if c.narrow {
 		return o.without.height(c, width) + outcomeGap + o.with.height(c, width)
@@ -33,26 +33,26 @@ func (o *outcomes) draw(c *canvas, r draw.Rect) {
 	o.with.draw(c, c.Theme.OK, r)
 }
 
-// outcomeBox is the sentence about one of the two runs.
+// outcomeBox describes the outcome in one of the two runs.
 type outcomeBox struct {
 	id, label, text string
 	shown           bool // the screen shows this run
 }
 
-// The sizes of an outcomeBox, before the scale.
+// Unscaled outcomeBox dimensions.
 const (
-	outcomeType    = 13
-	outcomePadding = 6
+	outcomeFontSize = 13
+	outcomePadding  = 6
 )
 
-// outcomeLabelWidth returns the room of the label at the left of a sentence.
+// outcomeLabelWidth returns the width reserved for a box's label.
 func outcomeLabelWidth(c *canvas) float32 {
-	return c.Width(draw.SansBold, outcomeType, "Without it") + c.Size(outcomePadding+2)
+	return c.Width(draw.SansBold, outcomeFontSize, "Without it") + c.Size(outcomePadding+2)
 }
 
 func (b *outcomeBox) height(c *canvas, width float32) float32 {
 	padding := c.Size(outcomePadding)
-	return c.ParagraphHeight(width-2*padding-outcomeLabelWidth(c), b.text, draw.Sans, outcomeType) + padding
+	return c.ParagraphHeight(width-2*padding-outcomeLabelWidth(c), b.text, draw.Sans, outcomeFontSize) + padding
 }
 
 func (b *outcomeBox) draw(c *canvas, color draw.Color, r draw.Rect) {
@@ -65,6 +65,6 @@ func (b *outcomeBox) draw(c *canvas, color draw.Color, r draw.Rect) {
 
 	padding := c.Size(outcomePadding)
 	r = widget.MiddleRow(r, b.height(c, r.W)-padding, padding)
-	c.Paragraph(widget.CutLeft(&r, outcomeLabelWidth(c)), b.label, draw.SansBold, outcomeType, color)
-	c.Paragraph(r, b.text, draw.Sans, outcomeType, c.Theme.Text)
+	c.Paragraph(widget.CutLeft(&r, outcomeLabelWidth(c)), b.label, draw.SansBold, outcomeFontSize, color)
+	c.Paragraph(r, b.text, draw.Sans, outcomeFontSize, c.Theme.Text)
 }

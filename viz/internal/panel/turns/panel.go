@@ -7,23 +7,23 @@ import (
 	"raftarium/viz/ui"
 )
 
-// Panel has the scroll position of the list of moves. The list scrolls to each new entry, and then stays where the user
-// scrolls it.
+// Panel holds the move list's scroll position. The list scrolls to each new entry, and otherwise stays where the user
+// puts it.
 type Panel struct {
-	top      float32      // the scroll position, in points
-	overflow float32      // the largest scroll position; 0 if the whole list fits
-	listed   listContents // of the last layout; the list scrolls to its newest entry when they change
+	scrollY     float32         // in points
+	overflow    float32         // maximum scrollY; 0 if the whole list fits
+	fingerprint listFingerprint // from the last layout pass; a change scrolls to the newest entry
 }
 
-// listContents has enough of the list to notice a change: its length, its newest entry and its room.
-type listContents struct {
+// listFingerprint captures just enough of the list to detect a change.
+type listFingerprint struct {
 	entries int
 	newest  entry
 	height  float32
 }
 
-// Draw draws all but the heading, the cluster and the logs. a is the result of [In.Divide] for the same in, and g
-// has the places of the servers.
+// Draw draws everything except the heading, cluster and logs. a must come from [In.Divide] on the same in, and g holds
+// the servers' positions.
 func (p *Panel) Draw(s widget.Surface, a *Areas, g *scene.Geometry, in *In) {
 	c := in.canvas(s)
 	l := a.layout
@@ -32,8 +32,8 @@ func (p *Panel) Draw(s widget.Surface, a *Areas, g *scene.Geometry, in *In) {
 	}
 	l.notice.draw(c, a.noticeArea)
 
-	// The moves come before the bar, because the bar takes those that have no place at a server or client.
-	moves := offer{moves: in.Offered, labels: labels{serverIsolated: hasIsolatedServer(in.View)}}
+	// Draw the moves first, because the bar takes any that can't be placed at a server or client.
+	moves := availableMoves{moves: in.Offered, labels: labels{serverIsolated: hasIsolatedServer(in.View)}}
 	var unplaced []button
 	if l.tray != nil {
 		l.tray.draw(c, a.trayArea, moves)
@@ -50,14 +50,13 @@ func (p *Panel) Draw(s widget.Surface, a *Areas, g *scene.Geometry, in *In) {
 	case x == nil:
 	case !c.narrow:
 		x.drawInCluster(c, g, in.View)
-	case x.size(c).Y <= a.List.H: // a phone has no room in the cluster, so the exchange replaces the list
+	case x.size(c).Y <= a.List.H: // a phone's cluster view is too small, so show the exchange instead of the list
 		x.drawCentred(c, a.List)
 		return
 	}
 	p.drawList(c, a.List, l.list)
 }
 
-// drawList draws the list at its scroll position.
 func (p *Panel) drawList(c *canvas, r draw.Rect, l *list) {
 	r = l.drawHeading(c, r)
 	if len(l.entries) == 0 || r.H < lineHeight(c) {
@@ -69,18 +68,18 @@ func (p *Panel) drawList(c *canvas, r draw.Rect, l *list) {
 	heights := entryHeights(c, l.entries, r.W)
 	p.overflow = offsetShowing(heights, r.H)
 	_, end := l.newest()
-	now := listContents{entries: len(l.entries), newest: l.entries[end-1], height: r.H}
-	if now != p.listed {
-		p.listed = now
-		p.top = offsetShowing(heights[:end], r.H)
+	now := listFingerprint{entries: len(l.entries), newest: l.entries[end-1], height: r.H}
+	if now != p.fingerprint {
+		p.fingerprint = now
+		p.scrollY = offsetShowing(heights[:end], r.H)
 	}
-	p.top = min(max(p.top, 0), p.overflow)
+	p.scrollY = min(max(p.scrollY, 0), p.overflow)
 
 	c.Add(ui.Node{ID: "task/list", Role: ui.RoleGroup, Label: "Played moves", Rect: r})
 	defer c.Unclip(c.Clip(r))
 	names := nameWidth(c, l.entries, r.W)
 	for i, height := range heights {
-		row := draw.Rect{X: r.X, Y: r.Y + sum(heights[:i]) - p.top, W: r.W - scrollBar, H: height}
+		row := draw.Rect{X: r.X, Y: r.Y + sum(heights[:i]) - p.scrollY, W: r.W - scrollbarGutter, H: height}
 		if row.Intersect(r).H > tolerance {
 			l.entries[i].draw(c, row, names)
 		}
@@ -88,24 +87,24 @@ func (p *Panel) drawList(c *canvas, r draw.Rect, l *list) {
 
 	if p.overflow > 0 { // draw the scroll bar
 		total := p.overflow + r.H
-		thumb := draw.Rect{X: r.X + r.W - 6, Y: r.Y + r.H*p.top/total, W: 4, H: r.H * r.H / total}
+		thumb := draw.Rect{X: r.X + r.W - 6, Y: r.Y + r.H*p.scrollY/total, W: 4, H: r.H * r.H / total}
 		c.List.Rect(thumb, 2, c.Theme.Dim.Fade(0.6))
 	}
 }
 
-// Scroll implements [widget.Scroller] for the list of moves. The next Draw limits the position to the list.
-func (p *Panel) Scroll(by draw.Point) { p.top += by.Y }
+// Scroll implements [widget.Scroller] for the move list. The next Draw clamps the position.
+func (p *Panel) Scroll(by draw.Point) { p.scrollY += by.Y }
 
 // Fits implements [widget.Fitter].
 func (p *Panel) Fits() bool { return p.overflow == 0 }
 
-// offsetShowing returns the least scroll position at which some room shows the end of entries with these heights.
-// It is the start of an entry, so that the list shows no half of one, unless the last one is higher than the room.
-func offsetShowing(heights []float32, room float32) float32 {
+// offsetShowing returns the smallest scroll offset that brings the end of the last entry into view. It snaps to the
+// start of an entry so that none is cut off, unless the last entry is taller than viewHeight.
+func offsetShowing(heights []float32, viewHeight float32) float32 {
 	for i := range heights {
-		if sum(heights[i:]) <= room+tolerance {
+		if sum(heights[i:]) <= viewHeight+tolerance {
 			return sum(heights[:i])
 		}
 	}
-	return sum(heights) - room
+	return sum(heights) - viewHeight
 }

@@ -11,15 +11,15 @@ import (
 	"raftarium/viz/ui"
 )
 
-// In the tray, the block of buttons on a small screen, each move has a fixed place. To save room, the moves
-// of a server share a place if they are never offered together. For example, Crash needs a running server
-// and Restart a crashed one. This file finds such moves from the states in which each can be offered.
+// Every move has a fixed position in the tray. To save space, a server's moves share a position if they're mutually
+// exclusive. For example, Crash needs a running server and Restart needs a crashed one. This file finds such moves by
+// comparing the states in which they're available.
 
-// slot is one place in the tray, with the moves that share it. At most one of them is offered at a time.
+// slot lists the moves that share one tray position. At most one is available at a time.
 type slot []*lecture.Move
 
-// serverStates is a set of the states of a server. A state combines one role (down, notLeading or leading)
-// with one state of the links (connected or cutOff). The set has a bit for each of these five.
+// serverStates is a bitmask of possible server states. A state combines a role (down, notLeading or leading) with a
+// link status (connected or cutOff).
 type serverStates uint8
 
 const (
@@ -33,19 +33,19 @@ const (
 	anyLinks = connected | cutOff
 )
 
-// statesFor returns the states in which a server may offer one of its moves.
+// statesFor returns the server states in which move may be available.
 func statesFor(move *lecture.Move) serverStates {
-	switch move.Actions[1].(type) { // Actions[0] only records the name of the move
+	switch move.Actions[1].(type) { // Actions[0] just records the move's name
 	case script.Restart:
 		return down | anyLinks
 	case script.Crash:
 		return notLeading | leading | anyLinks
 	case script.Timeout, script.Transfer:
 		return notLeading | anyLinks
-	// A client's request to this server, which is offered only while it leads.
+	// Client requests can only be sent to a leader.
 	case script.Do:
 		return leading | anyLinks
-	case script.Heal: // Reconnect heals the network, and Cut off heals it before it isolates its server
+	case script.Heal: // both Reconnect and Cut off start by healing the network
 		if script.TraitsOf(lastAction(move)).Divides {
 			return anyRole | connected
 		}
@@ -54,18 +54,17 @@ func statesFor(move *lecture.Move) serverStates {
 	return anyRole | anyLinks
 }
 
-// admits reports whether a move can join the slot, because no state offers it together with a move of the
-// slot.
+// admits reports whether move is mutually exclusive with every move in s.
 func (s slot) admits(move *lecture.Move) bool {
 	return !slices.ContainsFunc(s, func(other *lecture.Move) bool {
 		shared := statesFor(move) & statesFor(other)
-		// Both moves are offered in one state only if they share a role and also a state of the links.
+		// Two moves can be available together only if they share both a role and a link status.
 		return shared&anyRole != 0 && shared&anyLinks != 0
 	})
 }
 
-// leastWidth returns the width in which each move of a slot is legible.
-func (s slot) leastWidth(c *canvas) float32 {
+// minWidth returns the width that s needs if its labels can split over two lines.
+func (s slot) minWidth(c *canvas) float32 {
 	const padding = 8
 	width := float32(ui.TouchLeast)
 	for _, move := range s {
@@ -74,12 +73,12 @@ func (s slot) leastWidth(c *canvas) float32 {
 			width = max(width, labelWidth(c, first))
 			continue
 		}
-		width = max(width, c.Width(draw.SansBold, splitType, first)+padding, c.Width(draw.SansBold, splitType, second)+padding)
+		width = max(width, c.Width(draw.SansBold, splitFontSize, first)+padding, c.Width(draw.SansBold, splitFontSize, second)+padding)
 	}
 	return width
 }
 
-// fullWidth returns the width in which each label of a slot needs only one line.
+// fullWidth returns the width that s needs for one-line labels.
 func (s slot) fullWidth(c *canvas) (width float32) {
 	for _, move := range s {
 		width = max(width, labelWidth(c, move.Name+longestLabels.suffix(move)))
@@ -87,8 +86,8 @@ func (s slot) fullWidth(c *canvas) (width float32) {
 	return width
 }
 
-// slotsOf divides the moves of a server among slots. A move joins the latest slot that admits it, so that
-// Restart takes the place of Crash.
+// slotsOf assigns a server's moves to slots. Each move joins the last slot that admits it, so that Restart replaces
+// Crash.
 func slotsOf(moves []*lecture.Move) (slots []slot) {
 	for _, move := range moves {
 		i := len(slots) - 1
@@ -104,9 +103,9 @@ func slotsOf(moves []*lecture.Move) (slots []slot) {
 	return slots
 }
 
-// slotGroups returns the slots of the task, in groups that the tray tries to keep on one line. The first
-// group has the first slot of each server, the second group their second slots, and so on. Each move that
-// belongs to no server then forms a group of its own.
+// slotGroups returns the task's slots, in groups that the tray tries to keep on one line. The first group holds each
+// server's first slot, the next holds their second slots, and so on. After those, each non-server move gets its own
+// group.
 func slotGroups(task *lecture.Task, v *cluster.View) [][]slot {
 	var ofServers, others [][]slot
 	for _, g := range groupByPlace(task.Moves()) {

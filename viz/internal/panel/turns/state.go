@@ -15,19 +15,18 @@ import (
 	"raftarium/viz/internal/rule"
 )
 
-// The picture of the logs shows neither votes nor the data that a crash erases. So a puzzle about these has
-// a table in place of the logs, with a row for each server. A cell of the table has small boxes, called
-// chips, each with one vote or one log entry.
+// The logs don't show votes, or what a crash would erase. Puzzles about those replace the logs with a table that has
+// one row per server. Its cells contain chips: small boxes that each show one vote or log entry.
 //
-// In a ServerView, Raft is the state in memory, Saved has the term and the vote on the disk, and Durable is the last
-// index on the disk.
+// In a ServerView, Raft is the in-memory state, Saved holds the term and vote on disk, and Durable is the last index on
+// disk.
 
-// mostChips is the length of the longest log that the table can show.
-const mostChips = 3
+// maxChips is the length of the longest log that the table can show.
+const maxChips = 3
 
-// stateColumns returns the title and the columns of the table. columns is nil if the task needs the usual
-// logs: it is not about votes or disks, or its logs are compacted or too long for the table.
-func stateColumns(task *lecture.Task, v *cluster.View, p past) (title string, columns []column) {
+// stateColumns returns the table's title and columns. columns is nil if the normal logs should be shown instead,
+// because the task isn't about votes or disks, or the logs are compacted or too long.
+func stateColumns(task *lecture.Task, v *cluster.View, h runHistory) (title string, columns []column) {
 	var longest raft.Index
 	for i := range v.Servers {
 		s := &v.Servers[i]
@@ -37,41 +36,40 @@ func stateColumns(task *lecture.Task, v *cluster.View, p past) (title string, co
 		}
 	}
 
-	// Task.Rules has the rules that the puzzle switches off. A table of votes shows no entries, so it gives way to the
-	// logs as soon as one exists.
+	// Task.Rules lists the rules that the puzzle disables. The vote tables can't show entries, so we switch to the logs
+	// as soon as there is one.
 	isOff := func(name string) bool { return task.IsPuzzle() && slices.Contains(task.Rules, name) }
 	switch {
-	case isOff(rule.PersistentLog) && longest <= mostChips:
+	case isOff(rule.PersistentLog) && longest <= maxChips:
 		return "Logs", []column{
 			{title: "in memory", cell: logInMemory, share: 0.41},
 			{title: "on disk", cell: logOnDisk, share: 0.41},
-			{title: "lost", cell: p.lostWrites, share: 0.18, optional: true},
+			{title: "lost", cell: h.lostWrites, share: 0.18, optional: true},
 		}
 	case isOff(rule.PersistentVote) && longest == 0:
 		return "Votes", []column{
-			{title: "has voted for", cell: p.votesGiven, share: 1.0 / 3},
+			{title: "has voted for", cell: h.votesCast, share: 1.0 / 3},
 			{title: "in memory", cell: voteInMemory, share: 1.0 / 3},
 			{title: "on disk", cell: voteOnDisk, share: 1.0 / 3},
 		}
 	case isOff(rule.OneVotePerTerm) && longest == 0:
-		return "Votes", []column{{title: "in its term, it has voted for", cell: p.votesGiven, share: 1}}
+		return "Votes", []column{{title: "in its term, it has voted for", cell: h.votesCast, share: 1}}
 	}
 	return "", nil
 }
 
-// past reveals the votes and entries that the servers have forgotten. Both fields describe the run that is shown.
-type past struct {
+// runHistory recovers votes and entries that the servers have forgotten. Both fields describe the run on screen.
+type runHistory struct {
 	notes     []cluster.Note
 	turnViews []*cluster.View // the view after each finished turn
 }
 
-// votesGiven returns all votes that a server has given in its current term, including those that it has
-// forgotten or overwritten. The notes reveal these: a candidate votes for itself, and the note of a win
-// names the voters.
-func (p past) votesGiven(s *cluster.ServerView) (chips []chip) {
+// votesCast returns the votes that s cast in its current term, including forgotten or overwritten ones. It recovers
+// those from the notes: a candidate votes for itself, and the note for a win lists the voters.
+func (h runHistory) votesCast(s *cluster.ServerView) (chips []chip) {
 	var candidates []raft.ID
-	for i := range p.notes {
-		n := &p.notes[i]
+	for i := range h.notes {
+		n := &h.notes[i]
 		isCandidate := n.Says == cluster.SaysCandidacy && n.Server == s.ID
 		votedForWinner := n.Says == cluster.SaysWin && slices.Contains(n.Named.Servers(), s.ID)
 		// In both kinds of notes, n.Server is the server that got the vote.
@@ -93,12 +91,11 @@ func (p past) votesGiven(s *cluster.ServerView) (chips []chip) {
 	return chips
 }
 
-// lostWrites returns the writes that a server had after an earlier turn, and now has neither in memory nor
-// on its disk, in the order of their indices. They have their own column, because between the other entries
-// they would push later ones out of line with the other rows.
-func (p past) lostWrites(s *cluster.ServerView) (chips []chip) {
+// lostWrites returns, in index order, the writes that s had after an earlier turn but no longer has in memory or on
+// disk. They get their own column, because showing them inline would misalign later entries with the other rows.
+func (h runHistory) lostWrites(s *cluster.ServerView) (chips []chip) {
 	var writes []raft.Entry
-	for _, view := range p.turnViews {
+	for _, view := range h.turnViews {
 		earlier := view.Server(s.ID)
 		if earlier == nil {
 			continue
@@ -123,7 +120,7 @@ func isWrite(e *raft.Entry) bool {
 	return command.Client != 0 && command.Op.Kind.Writes()
 }
 
-// erased is the cell for the memory of a crashed server.
+// erased is the cell for a crashed server's memory.
 var erased = []chip{{text: "erased"}}
 
 func voteInMemory(s *cluster.ServerView) []chip {
@@ -139,7 +136,7 @@ func voteInMemory(s *cluster.ServerView) []chip {
 }
 
 func voteOnDisk(s *cluster.ServerView) []chip {
-	// A saved vote of another term is no vote in the term that the row shows.
+	// A saved vote from another term doesn't count for the term shown.
 	if s.Saved.Vote == raft.None || s.Saved.Term != s.Raft.Term {
 		return []chip{{text: "no vote"}}
 	}
@@ -161,7 +158,7 @@ func logInMemory(s *cluster.ServerView) (chips []chip) {
 }
 
 func logOnDisk(s *cluster.ServerView) (chips []chip) {
-	// An index is also a length here, because stateColumns allows no table for a compacted log.
+	// Indexes double as lengths here, because stateColumns rules out compacted logs.
 	for _, e := range s.Raft.Log[:min(s.Durable, s.Raft.Last())] {
 		chips = append(chips, chip{text: entryText(&e), kind: ordinary})
 	}
@@ -172,7 +169,7 @@ func logOnDisk(s *cluster.ServerView) (chips []chip) {
 func entryText(e *raft.Entry) string {
 	command, err := kv.DecodeCommand(e.Data)
 	switch {
-	// These entries have no value of a real client. GivenClient marks the logs with which a scenario starts.
+	// These entries carry no value from a real client. GivenClient marks a scenario's initial entries.
 	case e.Kind != raft.EntryCommand || err != nil || command.Client == cluster.GivenClient:
 		return fmt.Sprint("term ", e.Term)
 	case command.Op.Kind == kv.Get:

@@ -12,7 +12,7 @@ import (
 	"raftarium/viz/ui"
 )
 
-// table takes the place of the logs in a puzzle about votes or disks. It has a row for each server.
+// table replaces the logs in a puzzle about votes or disks. It has a row for each server.
 type table struct {
 	title   string
 	columns []column
@@ -20,16 +20,15 @@ type table struct {
 	framed  raft.ID // the deciding server during the pause, or None
 }
 
-// column is a column of the table.
 type column struct {
 	title string
 	cell  func(*cluster.ServerView) []chip
-	share float32 // of the width
-	// optional means that the title and the remark "none" are left out while the column has nothing.
+	share float32 // fraction of the width
+	// optional omits the "none" placeholder, and hides the title while the column is empty.
 	optional bool
 }
 
-// chip is one vote or entry in a cell, or a remark in place of those.
+// chip is a vote, a log entry or a placeholder remark in a table cell.
 type chip struct {
 	text string
 	kind chipKind
@@ -39,27 +38,27 @@ type chipKind uint8
 
 const (
 	remark   chipKind = iota // plain text without a box, such as "erased"
-	ordinary                 // a vote or an entry without a problem
+	ordinary                 // a normal vote or entry
 	unsaved                  // a vote or an entry that is only in memory
-	repeated                 // one of several votes of a server in the same term
+	repeated                 // one of several votes that a server cast in the same term
 	lost                     // a write that the server had earlier, and no longer has
 )
 
-// stateType is the font size of the table, before the scale.
-const stateType = 12.5
+// tableFontSize is unscaled.
+const tableFontSize = 12.5
 
 func (t *table) draw(c *canvas, r draw.Rect) {
 	defer c.Unclip(c.Clip(r))
 	c.Add(ui.Node{ID: "state", Role: ui.RoleGroup, Label: t.title, Rect: r})
 	r = widget.MiddleRow(r, r.H-4, 10)
-	nameWidth := c.Width(draw.SansBold, stateType, "S00  term 00") // room for two digits in each number
+	nameWidth := c.Width(draw.SansBold, tableFontSize, "S00  term 00") // allow two digits in each number
 	write := func(r draw.Rect, text string, font draw.Font, color draw.Color) {
-		c.Text(draw.Point{X: r.X, Y: r.Center().Y}, text, font, stateType, draw.Left, r.W, color)
+		c.Text(draw.Point{X: r.X, Y: r.Center().Y}, text, font, tableFontSize, draw.Left, r.W, color)
 	}
 
 	// Lay out the columns, and draw their titles.
 	heading := widget.CutTop(&r, min(r.H/4, 1.6*lineHeight(c)))
-	height := min(r.H/float32(len(t.servers)), c.Size(62)) // of a server's row
+	height := min(r.H/float32(len(t.servers)), c.Size(62)) // row height
 	write(widget.CutLeft(&heading, nameWidth), t.title, draw.SansBold, c.Theme.Dim)
 	var filled []filledColumn
 	for _, column := range t.columns {
@@ -70,7 +69,7 @@ func (t *table) draw(c *canvas, r draw.Rect) {
 		filled = append(filled, f)
 	}
 
-	// Draw a row for each server, and frame the server that decides at the moment of the rule.
+	// Draw each server's row, outlining the deciding server during the pause.
 	for i := range t.servers {
 		s := &t.servers[i]
 		row := widget.CutTop(&r, height)
@@ -80,7 +79,7 @@ func (t *table) draw(c *canvas, r draw.Rect) {
 		}
 
 		name := widget.CutLeft(&row, nameWidth)
-		write(widget.CutLeft(&name, c.Width(draw.SansBold, stateType, "S00 ")), node.Label, draw.SansBold, c.Theme.Text)
+		write(widget.CutLeft(&name, c.Width(draw.SansBold, tableFontSize, "S00 ")), node.Label, draw.SansBold, c.Theme.Text)
 		write(name, fmt.Sprint("term ", s.Raft.Term), draw.Sans, c.Theme.Dim)
 		var spoken []string // the row in words, for screen readers
 		for _, f := range filled {
@@ -99,18 +98,17 @@ type filledColumn struct {
 	cells      [][]chip // by server
 	width      float32
 	chipHeight float32
-	chipWidths []float32 // the same in all rows, so that the entries of an index align
+	chipWidths []float32 // shared by all rows, so that entries line up by index
 }
 
 // chipGap is the space between two chips, in points.
 const chipGap = 4
 
-// fill collects the cells of a column, and lays them out for cells of a size.
+// fill collects col's cells and lays them out for the given cell size.
 func (t *table) fill(c *canvas, col column, cell draw.Point) filledColumn {
-	// columnGap is the free room at the right of a cell, in points. largestChip limits a chip's height, before the
-	// scale.
-	const columnGap, largestChip = 8, 52
-	f := filledColumn{column: col, width: cell.X, chipHeight: min(cell.Y-chipGap, c.Size(largestChip))}
+	// columnGap is a cell's right margin, in points. maxChipHeight is unscaled.
+	const columnGap, maxChipHeight = 8, 52
+	f := filledColumn{column: col, width: cell.X, chipHeight: min(cell.Y-chipGap, c.Size(maxChipHeight))}
 	var texts []float32 // the width of the widest text at each position
 	for i := range t.servers {
 		chips := col.cell(&t.servers[i])
@@ -122,7 +120,7 @@ func (t *table) fill(c *canvas, col column, cell draw.Point) filledColumn {
 			if k == len(texts) {
 				texts = append(texts, 0)
 			}
-			texts[k] = max(texts[k], c.Width(draw.SansBold, stateType, ch.text))
+			texts[k] = max(texts[k], c.Width(draw.SansBold, tableFontSize, ch.text))
 		}
 	}
 
@@ -130,14 +128,14 @@ func (t *table) fill(c *canvas, col column, cell draw.Point) filledColumn {
 	return f
 }
 
-// draw draws the chips of one cell, and returns their texts.
+// draw draws one cell's chips and returns their labels, separated by commas.
 func (f *filledColumn) draw(c *canvas, cell draw.Rect, chips []chip) string {
 	cell = widget.MiddleRow(cell, f.chipHeight, 0)
 	var texts []string
 	for i, chip := range chips {
 		texts = append(texts, chip.text)
 		if chip.kind == remark {
-			c.Text(draw.Point{X: cell.X, Y: cell.Center().Y}, chip.text, draw.Sans, stateType, draw.Left, cell.W, c.Theme.Dim)
+			c.Text(draw.Point{X: cell.X, Y: cell.Center().Y}, chip.text, draw.Sans, tableFontSize, draw.Left, cell.W, c.Theme.Dim)
 		} else {
 			chip.draw(c, widget.CutLeft(&cell, f.chipWidths[i]))
 		}
@@ -146,32 +144,31 @@ func (f *filledColumn) draw(c *canvas, cell draw.Rect, chips []chip) string {
 	return strings.Join(texts, ", ")
 }
 
-// highChip is the height, before the scale, from which a chip has a larger text and room for a second line.
-const highChip = 40
+// tallChip is the unscaled height at which a chip gets a larger font and a second line.
+const tallChip = 40
 
-// chipWidths divides room.X among chips whose texts have the given widths. room.Y is the height of a chip.
-// If the room is too narrow, the chips first lose their padding, and only then are their texts shortened.
-func chipWidths(c *canvas, texts []float32, room draw.Point) (widths []float32) {
-	// Both are before the scale. A high chip is padded to at least highWidth, which leaves room for its second line.
-	const usualPadding, highWidth = 14, 78
+// chipWidths divides space.X among chips with the given label widths. space.Y is the chip height. If they don't fit,
+// the chips lose their padding before their labels are truncated.
+func chipWidths(c *canvas, texts []float32, space draw.Point) (widths []float32) {
+	// Both are unscaled. Tall chips are padded to at least tallWidth, to fit their second line.
+	const usualPadding, tallWidth = 14, 78
 	total := sum(texts)
 
 	for _, width := range texts {
 		padding := c.Size(usualPadding)
-		if room.Y >= c.Size(highChip) {
-			padding = max(padding, c.Size(highWidth)-width)
+		if space.Y >= c.Size(tallChip) {
+			padding = max(padding, c.Size(tallWidth)-width)
 		}
-		mostPadding := max(room.X-total, 0) / float32(len(texts))
-		share := min(room.X/total, 1)
-		widths = append(widths, share*width+min(padding, mostPadding))
+		maxPadding := max(space.X-total, 0) / float32(len(texts))
+		share := min(space.X/total, 1)
+		widths = append(widths, share*width+min(padding, maxPadding))
 	}
 	return widths
 }
 
-// draw draws a vote or an entry. An unsaved one is not dashed, because in the logs that means
-// "not known to be committed".
+// draw draws a vote or entry. Unsaved ones aren't dashed, because in the logs that means "not known to be committed".
 func (ch chip) draw(c *canvas, r draw.Rect) {
-	const largeType, noteType = 16, 11
+	const largeFontSize, noteFontSize = 16, 11
 	th := c.Theme
 	ink := th.Text
 	note := ""
@@ -190,16 +187,16 @@ func (ch chip) draw(c *canvas, r draw.Rect) {
 	}
 
 	at := r.Center()
-	size := float32(stateType)
-	room := r.W - 2
-	high := r.H >= c.Size(highChip)
-	if high && c.Width(draw.SansBold, largeType, ch.text) <= room {
-		size = largeType
+	size := float32(tableFontSize)
+	maxWidth := r.W - 2
+	tall := r.H >= c.Size(tallChip)
+	if tall && c.Width(draw.SansBold, largeFontSize, ch.text) <= maxWidth {
+		size = largeFontSize
 	}
-	if high && note != "" && c.Width(draw.Sans, noteType, note) <= room {
+	if tall && note != "" && c.Width(draw.Sans, noteFontSize, note) <= maxWidth {
 		// The note goes below the middle, and the text moves up to make room.
-		c.Text(draw.Point{X: at.X, Y: at.Y + c.Size(11)}, note, draw.Sans, noteType, draw.Center, room, th.Warning)
+		c.Text(draw.Point{X: at.X, Y: at.Y + c.Size(11)}, note, draw.Sans, noteFontSize, draw.Center, maxWidth, th.Warning)
 		at.Y -= c.Size(7)
 	}
-	c.Text(at, ch.text, draw.SansBold, size, draw.Center, room, ink)
+	c.Text(at, ch.text, draw.SansBold, size, draw.Center, maxWidth, ink)
 }

@@ -9,24 +9,23 @@ import (
 	"raftarium/viz/ui"
 )
 
-// tray is a block of buttons above the bottom bar. It has the moves if they do not fit below the
-// servers, as on a phone. Each move of the task has a fixed place in the tray, its slot, which is empty
-// while the move is not offered. So the buttons do not shift after a move, and a finger that is on its way
-// does not hit another one.
+// tray is a block of buttons above the bottom bar, which holds the moves when they don't fit below the servers, as on a
+// phone. Each move has a fixed slot that stays empty while it's unavailable. That way, buttons don't shift just as the
+// player is about to tap one.
 type tray struct {
-	// At most one of these has lines.
+	// At most one of these is non-empty.
 	slots   []trayLine
 	buttons [][]button
 
-	lastIndent  float32 // the free room at the left of the last line of slots
-	usualHeight float32 // the height with the slots, even after they are gone
+	lastIndent  float32 // left indent for the last line of slots
+	usualHeight float32 // height of the slots, remembered after they're removed
 }
 
-// newTray returns a tray of a width, with the slots of all moves.
+// newTray returns a tray of the given width, with slots for all the moves.
 //
-// avoidsNext means that the stops before the task had their button Next at the left of the last line. That place stays
-// empty, because one tap too many on Next would otherwise play a move. If the last line needs the place, an empty line
-// follows it.
+// Set avoidsNext if the preceding stops had their Next button at the left of the last line. That spot is then left
+// empty, so that an extra tap on Next doesn't play a move. If the last line has no space to spare, a blank line is
+// added.
 func newTray(c *canvas, groups [][]slot, width float32, avoidsNext bool) *tray {
 	t := &tray{slots: wrapSlots(c, groups, width)}
 	if avoidsNext && len(t.slots) > 0 {
@@ -39,7 +38,7 @@ func newTray(c *canvas, groups [][]slot, width float32, avoidsNext bool) *tray {
 	return t
 }
 
-// replaceMoves removes the slots, and puts lines of buttons in their place. There may be none.
+// replaceMoves replaces the slots with zero or more lines of buttons.
 func (t *tray) replaceMoves(buttons [][]button) {
 	t.slots = nil
 	t.buttons = buttons
@@ -47,8 +46,8 @@ func (t *tray) replaceMoves(buttons [][]button) {
 
 func (t *tray) height(c *canvas) float32 { return float32(len(t.slots)+len(t.buttons)) * linePitch(c) }
 
-// draw draws the offered moves in their slots, or the buttons that have replaced them.
-func (t *tray) draw(c *canvas, r draw.Rect, o offer) {
+// draw draws the available moves in their slots, or the buttons that replaced them.
+func (t *tray) draw(c *canvas, r draw.Rect, available availableMoves) {
 	if r.Empty() {
 		return
 	}
@@ -68,29 +67,28 @@ func (t *tray) draw(c *canvas, r draw.Rect, o offer) {
 		if i == len(t.slots)-1 {
 			widget.CutLeft(&row, t.lastIndent)
 		}
-		line.draw(c, row, o)
+		line.draw(c, row, available)
 	}
 }
 
 type trayLine []slot
 
-// width returns the width of the line with its gaps. ofSlot is slot.leastWidth or slot.fullWidth.
-func (l trayLine) width(c *canvas, ofSlot func(slot, *canvas) float32) float32 {
+// width returns the line's width, including gaps. slotWidth is slot.minWidth or slot.fullWidth.
+func (l trayLine) width(c *canvas, slotWidth func(slot, *canvas) float32) float32 {
 	width := widget.Gap * float32(len(l)-1)
 	for _, s := range l {
-		width += ofSlot(s, c)
+		width += slotWidth(s, c)
 	}
 	return width
 }
 
-// wrapSlots arranges the slots in a tray of a width. A group that does not fit beside the one before begins a line.
+// wrapSlots wraps the slots to the given width. A group starts a new line if it doesn't fit beside the previous one.
 func wrapSlots(c *canvas, groups [][]slot, width float32) (lines []trayLine) {
 	fitsIntoLast := func(slots ...slot) bool {
-		return len(lines) > 0 && slices.Concat(lines[len(lines)-1], slots).width(c, slot.leastWidth) <= width
+		return len(lines) > 0 && slices.Concat(lines[len(lines)-1], slots).width(c, slot.minWidth) <= width
 	}
 	for _, group := range groups {
-		// A new line takes its first slot even if that is too wide. The loop below wraps a group that is longer than a
-		// line.
+		// A new line always takes at least one slot. The loop below wraps groups that are longer than a line.
 		if !fitsIntoLast(group...) {
 			lines = append(lines, trayLine{group[0]})
 			group = group[1:]
@@ -105,26 +103,26 @@ func wrapSlots(c *canvas, groups [][]slot, width float32) (lines []trayLine) {
 	return lines
 }
 
-// draw draws the offered moves of a line. Its slots grow by the same factor to fill the row.
-func (l trayLine) draw(c *canvas, row draw.Rect, o offer) {
-	const largestStretch = 2
-	// If the labels do not fit in one line each, all those of this row split into two lines.
-	ofSlot := slot.fullWidth
-	splits := l.width(c, ofSlot) > row.W
+// draw draws the line's available moves, stretching the slots proportionally, up to maxStretch, to fill row.
+func (l trayLine) draw(c *canvas, row draw.Rect, available availableMoves) {
+	const maxStretch = 2
+	// If one-line labels don't fit, switch the whole row to two-line labels.
+	slotWidth := slot.fullWidth
+	splits := l.width(c, slotWidth) > row.W
 	if splits {
-		ofSlot = slot.leastWidth
+		slotWidth = slot.minWidth
 	}
 	gaps := widget.Gap * float32(len(l)-1)
-	stretch := min((row.W-gaps)/(l.width(c, ofSlot)-gaps), largestStretch)
+	stretch := min((row.W-gaps)/(l.width(c, slotWidth)-gaps), maxStretch)
 
 	for _, s := range l {
-		place := widget.CutLeftWithGap(&row, ofSlot(s, c)*stretch)
-		i := slices.IndexFunc(s, func(move *lecture.Move) bool { return slices.Contains(o.moves, move) })
+		place := widget.CutLeftWithGap(&row, slotWidth(s, c)*stretch)
+		i := slices.IndexFunc(s, func(move *lecture.Move) bool { return slices.Contains(available.moves, move) })
 		if i < 0 {
 			continue
 		}
-		b := o.labels.button(s[i])
-		if first, second := o.labels.split(s[i]); splits && second != "" {
+		b := available.labels.button(s[i])
+		if first, second := available.labels.split(s[i]); splits && second != "" {
 			drawSplit(c, place, b, [2]string{first, second})
 		} else {
 			b.draw(c, place)
@@ -132,18 +130,17 @@ func (l trayLine) draw(c *canvas, row draw.Rect, o offer) {
 	}
 }
 
-// splitType is the font size of a label in two lines, before the scale.
-const splitType = 12
+// splitFontSize is the unscaled font size for two-line labels.
+const splitFontSize = 12
 
-// drawSplit draws a button with two lines in place of its label.
+// drawSplit draws a button with a two-line label.
 func drawSplit(c *canvas, r draw.Rect, b button, lines [2]string) {
-	// A button cannot wrap its label, so it gets none, and the two lines are drawn over it. Screen readers read
-	// Name.
+	// Buttons can't wrap their labels, so draw the text on top of a blank one. Screen readers use Name.
 	b.Name = b.Label
 	b.Label = ""
 	b.draw(c, r)
 	middle := r.Center()
-	offset := c.Size(splitType) * 0.65 // half the distance between the two lines
-	c.Text(draw.Point{X: middle.X, Y: middle.Y - offset}, lines[0], draw.SansBold, splitType, draw.Center, r.W, c.Theme.Accent)
-	c.Text(draw.Point{X: middle.X, Y: middle.Y + offset}, lines[1], draw.SansBold, splitType, draw.Center, r.W, c.Theme.Accent)
+	offset := c.Size(splitFontSize) * 0.65 // half the distance between the two lines
+	c.Text(draw.Point{X: middle.X, Y: middle.Y - offset}, lines[0], draw.SansBold, splitFontSize, draw.Center, r.W, c.Theme.Accent)
+	c.Text(draw.Point{X: middle.X, Y: middle.Y + offset}, lines[1], draw.SansBold, splitFontSize, draw.Center, r.W, c.Theme.Accent)
 }

@@ -11,8 +11,8 @@ import (
 	"raftarium/netsim/cluster/travel"
 )
 
-// Led is a scenario in which S1 leads five servers, and has committed an Append of C1 at index 2
-// after 500 ms. No other server times out in the first seconds. Tests may append further steps.
+// Led is a five-server scenario. By 500 ms, S1 is the leader and has committed C1's Append at index 2. No other server
+// times out for several seconds. Tests can append more steps.
 const Led = `servers 5
 clients 2
 workload none
@@ -21,7 +21,7 @@ at 10ms timeout s1
 at 200ms append c1 x A
 `
 
-// Parse returns the scenario of a text.
+// Parse parses a scenario, failing the test on error.
 func Parse(t testing.TB, text string) *script.Scenario {
 	t.Helper()
 	sc, err := script.Parse(strings.NewReader(text), t.Name())
@@ -31,7 +31,7 @@ func Parse(t testing.TB, text string) *script.Scenario {
 	return sc
 }
 
-// Run plays a scenario up to a time, and returns the run with its view there.
+// Run plays a scenario until the given time, and returns the run and its view.
 func Run(t testing.TB, code cluster.Code, text string, until time.Duration) (*travel.Run, *cluster.View) {
 	t.Helper()
 	run, err := travel.Open(code, Parse(t, text), travel.Options{})

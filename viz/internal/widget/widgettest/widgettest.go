@@ -1,4 +1,4 @@
-// Package widgettest lets a test draw a panel and press its nodes, without a shell.
+// Package widgettest lets tests draw a panel and click its nodes without a shell. Start with [New].
 package widgettest
 
 import (
@@ -13,7 +13,7 @@ import (
 	"raftarium/viz/ui"
 )
 
-// Screen is a window in which a test draws one panel.
+// Screen is a fake window that holds the panel under test.
 type Screen struct {
 	Surface widget.Surface
 	Frame   *scene.Frame
@@ -24,8 +24,7 @@ type Screen struct {
 	paint func(*Screen)
 }
 
-// New returns a screen that shows a view, which may be nil. It calls paint for each layout, and
-// makes the first one.
+// New returns a screen that shows v, which may be nil, and lays it out once. Every layout pass calls paint.
 func New(t testing.TB, v *cluster.View, paint func(*Screen)) *Screen {
 	area := draw.Rect{W: 1280, H: 800}
 	s := &Screen{
@@ -40,7 +39,7 @@ func New(t testing.TB, v *cluster.View, paint func(*Screen)) *Screen {
 	return s
 }
 
-// Layout draws the panel again.
+// Layout redraws the panel.
 func (s *Screen) Layout() {
 	s.Frame.List.Reset()
 	s.Frame.Tree.Reset()
@@ -50,10 +49,10 @@ func (s *Screen) Layout() {
 	s.paint(s)
 }
 
-// Has reports whether the last layout has a node.
+// Has reports whether the last layout pass added a node with the given ID.
 func (s *Screen) Has(id string) bool { return s.Frame.Tree.Find(id) != nil }
 
-// Node returns a node of the last layout. The test fails if there is none.
+// Node returns the node with the given ID, failing the test if there is none.
 func (s *Screen) Node(id string) ui.Node {
 	s.t.Helper()
 	if !s.Has(id) {
@@ -62,7 +61,7 @@ func (s *Screen) Node(id string) ui.Node {
 	return *s.Frame.Tree.Find(id)
 }
 
-// Text returns the ID, the label and the value of each node, one node in a line.
+// Text lists each node's ID, label and value, one node per line.
 func (s *Screen) Text() string {
 	var b strings.Builder
 	for _, n := range s.Frame.Tree.Nodes {
@@ -71,8 +70,8 @@ func (s *Screen) Text() string {
 	return b.String()
 }
 
-// Press returns the intent of a node. If that changes the panel's own state, Press applies it, draws
-// the panel again and returns nil.
+// Press clicks a node and returns its intent. If the intent is a func(), Press instead calls it, redraws the panel and
+// returns nil.
 func (s *Screen) Press(id string) widget.Intent {
 	s.t.Helper()
 	intent := s.Surface.Bindings[s.Node(id).ID].Intent
@@ -85,8 +84,7 @@ func (s *Screen) Press(id string) widget.Intent {
 	return nil
 }
 
-// Drag presses the pointer at the first point, and releases it at the last. It returns the intent
-// of the release.
+// Drag drags the pointer through points and returns the intent produced on release.
 func (s *Screen) Drag(p widget.Grabber, points ...draw.Point) (last widget.Intent) {
 	in := widget.Input{Input: &ui.Input{Start: points[0], Pointer: points[0]}}
 	g := p.Grab(in, s.Frame.Tree.At(points[0]))
@@ -105,7 +103,7 @@ func (s *Screen) Drag(p widget.Grabber, points ...draw.Point) (last widget.Inten
 	return last
 }
 
-// Store is a [widget.Store] in memory.
+// Store is an in-memory [widget.Store].
 type Store map[string]string
 
 // Load implements [widget.Store].

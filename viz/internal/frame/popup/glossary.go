@@ -9,20 +9,19 @@ import (
 	"raftarium/viz/text"
 )
 
-// Each word of the glossary, such as "leader", has a tooltip wherever it appears. This file finds those words in
-// the finished draw list, which it calls the picture. So no view has to mark its words, and a word that a lesson
-// hides cannot be explained. The commands of a picture are in the order of drawing, so a later one covers an
-// earlier one.
+// Glossary words such as "leader" get a tooltip wherever they appear. This file finds them by scanning the finished
+// draw list, so views don't have to mark up their text, and words that a lesson hides are never explained. The list is
+// in drawing order, so later commands cover earlier ones.
 
-// Word is a word of the glossary in a picture. The zero value is no word.
+// Word is an occurrence of a glossary word on screen. The zero value means none.
 type Word struct {
-	Name       string // of its entry
+	Name       string // the glossary entry's name
 	Definition string
 	Rect       draw.Rect
 }
 
-// Define looks a word up in the glossary, by the name of its entry or by another form of it. The result has no Rect.
-// It is the zero Word if the glossary lacks it.
+// Define looks up a word, or one of its other forms, in the glossary. It leaves Rect empty, and returns the zero Word
+// if there is no entry.
 func Define(name string) Word {
 	entry, found := glossary.Find(name)
 	if !found {
@@ -31,11 +30,11 @@ func Define(name string) Word {
 	return Word{Name: entry.Word, Definition: entry.Definition}
 }
 
-// WordAt returns the visible word that is nearest to p, within a distance in points. It does not allocate.
-func WordAt(picture []draw.Cmd, p draw.Point, reach float32) (nearest Word) {
+// WordAt returns the nearest visible word within reach points of p. It doesn't allocate.
+func WordAt(cmds []draw.Cmd, p draw.Point, reach float32) (nearest Word) {
 	var clip draw.Rect
-	for i := range picture {
-		cmd := &picture[i]
+	for i := range cmds {
+		cmd := &cmds[i]
 		if cmd.Op == draw.OpClip {
 			clip = cmd.Rect
 			continue
@@ -43,10 +42,10 @@ func WordAt(picture []draw.Cmd, p draw.Point, reach float32) (nearest Word) {
 		if clipped := !clip.Empty() && !clip.Contains(p); clipped {
 			continue
 		}
-		// A line of text can have a word within reach only if p is near its height. The test takes the line as two
-		// font sizes high, which is more than the rectangles of placeIn.
+		// Skip lines that are vertically out of reach. This test treats a line as two ems tall, which safely exceeds
+		// spanBounds's height.
 		switch {
-		case covers(cmd, p): // it hides the words that were found so far
+		case covers(cmd, p): // hides any word found so far
 			nearest = Word{}
 		case cmd.Op == draw.OpText && gap(p.Y, cmd.Center.Y-cmd.Size, 2*cmd.Size) <= reach:
 			eachWord(cmd, func(w Word) {
@@ -60,22 +59,22 @@ func WordAt(picture []draw.Cmd, p draw.Point, reach float32) (nearest Word) {
 	return nearest
 }
 
-// EachVisibleWord calls visit for each word of a picture that nothing covers.
-func EachVisibleWord(picture []draw.Cmd, visit func(Word)) {
-	for i := range picture {
-		if picture[i].Op != draw.OpText {
+// EachVisibleWord calls visit for each glossary word in cmds that isn't covered.
+func EachVisibleWord(cmds []draw.Cmd, visit func(Word)) {
+	for i := range cmds {
+		if cmds[i].Op != draw.OpText {
 			continue
 		}
-		eachWord(&picture[i], func(w Word) {
+		eachWord(&cmds[i], func(w Word) {
 			// A word is visible if a pointer at its centre would find it.
-			if WordAt(picture, w.Rect.Center(), 0) == w {
+			if WordAt(cmds, w.Rect.Center(), 0) == w {
 				visit(w)
 			}
 		})
 	}
 }
 
-// Covered reports whether one of the commands in above hides the things that were drawn before them at p.
+// Covered reports whether any command in above hides what was previously drawn at p.
 func Covered(above []draw.Cmd, p draw.Point) bool {
 	var clip draw.Rect
 	for i := range above {
@@ -91,14 +90,14 @@ func Covered(above []draw.Cmd, p draw.Point) bool {
 	return false
 }
 
-// covers reports whether a command hides the things below it at p. The backdrop of a dialog counts.
+// covers reports whether cmd hides what's beneath it at p. A dialog's backdrop counts.
 func covers(cmd *draw.Cmd, p draw.Point) bool {
 	const halfOpaque = 0x80
-	alpha := cmd.Fill & 0xff // the lowest byte of a colour
+	alpha := cmd.Fill & 0xff
 	return cmd.Op == draw.OpRect && alpha >= halfOpaque && cmd.Rect.Contains(p)
 }
 
-// gap returns the distance of a coordinate from a range, which is 0 within it.
+// gap returns how far at lies outside the given range, or 0 if it's inside.
 func gap(at, from, length float32) float32 { return max(from-at, at-from-length, 0) }
 
 // distance returns the larger of the horizontal and the vertical distance between p and r.
@@ -106,8 +105,8 @@ func distance(p draw.Point, r draw.Rect) float32 {
 	return max(gap(p.X, r.X, r.W), gap(p.Y, r.Y, r.H))
 }
 
-// eachWord calls visit for the words of the glossary in a line of text. A pair such as "commit index" has
-// priority over its parts.
+// eachWord calls visit for each glossary word in a line of text. Two-word terms such as "commit index" take priority
+// over their parts.
 func eachWord(line *draw.Cmd, visit func(Word)) {
 	s := line.Text
 	for from, to := nextWord(s, 0); from < to; from, to = nextWord(s, to) {
@@ -119,13 +118,13 @@ func eachWord(line *draw.Cmd, visit func(Word)) {
 			w = Define(kindOf(s[from:to]))
 		}
 		if w != (Word{}) {
-			w.Rect = placeIn(line, from, to)
+			w.Rect = spanBounds(line, from, to)
 			visit(w)
 		}
 	}
 }
 
-// nextWord returns the range of the first word of s from a position on. It is empty at the end of s.
+// nextWord returns the byte range of the first word at or after start. The range is empty if there are no more words.
 func nextWord(s string, start int) (from, to int) {
 	separates := func(r rune) bool { return !unicode.IsLetter(r) && !unicode.IsDigit(r) && r != '-' }
 	from = len(s) - len(strings.TrimLeftFunc(s[start:], separates))
@@ -138,7 +137,7 @@ func nextWord(s string, start int) (from, to int) {
 // kindOf returns "server" for a name such as "S3", "client" for "C1", and any other word unchanged.
 func kindOf(word string) string {
 	letters := strings.TrimRight(word, "0123456789")
-	if letters == word { // it has no number
+	if letters == word { // no trailing number
 		return word
 	}
 	switch letters {
@@ -150,8 +149,8 @@ func kindOf(word string) string {
 	return word
 }
 
-// placeIn returns the rectangle of the part Text[from:to] of a line.
-func placeIn(line *draw.Cmd, from, to int) draw.Rect {
+// spanBounds returns the bounds of line.Text[from:to].
+func spanBounds(line *draw.Cmd, from, to int) draw.Rect {
 	width := func(s string) float32 { return text.Width(line.Font, line.Size, s) }
 	left := line.Center.X
 	switch line.Align {

@@ -11,16 +11,16 @@ import (
 	"raftarium/viz/scene"
 )
 
-// When the player has won a puzzle, the screen marks the harm that the missing rule has done: a client with
-// a wrong result, two leaders of one term, or log entries that were applied twice, differ between servers,
-// or replaced an entry that had counted as done.
+// Once the player wins a puzzle, the screen highlights the harm done by the missing rule: a client with a wrong result,
+// two leaders in one term, or log entries that were applied twice, differ between servers, or replaced a confirmed
+// entry.
 //
-// A puzzle is a task on a Raft that lacks one rule. A "cell" is an entry in the log of one server.
-// ServerView.Overwritten has the entries that a server has lost to a conflict, the latest one for each index.
+// A cell is an entry in one server's log. ServerView.Overwritten holds the entries that a server lost to conflicts,
+// keeping the latest for each index.
 
-// damage returns the servers, clients and cells that show the harm in a view that has reached a goal.
-func damage(v *cluster.View, goal *script.Goal) (things []scene.Thing) {
-	// A goal such as "C1 got this value" names the client whose Get has returned the wrong result.
+// harmed returns the servers, clients and cells to highlight in v, which has reached goal.
+func harmed(v *cluster.View, goal *script.Goal) (things []scene.Thing) {
+	// A goal such as "C1 got this value" names the client whose Get returned the wrong result.
 	for _, f := range goal.Facts {
 		if f.Kind == script.FactGot && !f.Not {
 			things = append(things, scene.ThingClient(f.Client))
@@ -33,7 +33,7 @@ func damage(v *cluster.View, goal *script.Goal) (things []scene.Thing) {
 			things = append(things, scene.ThingServer(s.ID))
 		}
 		for _, e := range s.Raft.Log {
-			// A client was told that its operation is done, but the service has no execution of it.
+			// The client was told that its operation succeeded, but the service has no record of executing it.
 			c := clientOfOverwritten(v, s, e.Index)
 			if c != nil && v.Service.Find(c.ID, c.Last.Seq) == nil {
 				things = append(things, scene.ThingClient(c.ID))
@@ -46,12 +46,12 @@ func damage(v *cluster.View, goal *script.Goal) (things []scene.Thing) {
 	return things
 }
 
-// firstOverwritten returns the index of the first damaged cell that has replaced another entry, or 0.
-func firstOverwritten(v *cluster.View, damaged []scene.Thing) raft.Index {
+// firstOverwritten returns the index of the first highlighted cell that replaced another entry, or 0.
+func firstOverwritten(v *cluster.View, highlighted []scene.Thing) raft.Index {
 	for i := range v.Servers {
 		s := &v.Servers[i]
 		for _, old := range s.Overwritten {
-			if slices.Contains(damaged, scene.ThingCell(s.ID, old.Index)) {
+			if slices.Contains(highlighted, scene.ThingCell(s.ID, old.Index)) {
 				return old.Index
 			}
 		}
@@ -59,20 +59,20 @@ func firstOverwritten(v *cluster.View, damaged []scene.Thing) raft.Index {
 	return 0
 }
 
-// sharesLeadership reports whether a server and another one lead the same term.
+// sharesLeadership reports whether s and another server both lead the same term.
 func sharesLeadership(v *cluster.View, s *cluster.ServerView) bool {
 	return facts.Leads(s) && slices.ContainsFunc(v.Servers, func(other cluster.ServerView) bool {
 		return other.ID != s.ID && facts.Leads(&other) && other.Raft.Term == s.Raft.Term
 	})
 }
 
-// repeatsWrite reports whether an entry is a retry that took effect again on a server.
+// repeatsWrite reports whether e is a retry that took effect a second time on s.
 func repeatsWrite(v *cluster.View, s *cluster.ServerView, e raft.Entry) bool {
 	x := facts.RepeatAt(v, s, e.Index)
 	return x != nil && x.Doubled()
 }
 
-// appliedDiffers reports whether a server has applied an entry, and another server a different one there.
+// appliedDiffers reports whether s applied e while another server applied a different entry at that index.
 func appliedDiffers(v *cluster.View, s *cluster.ServerView, e raft.Entry) bool {
 	return e.Index <= s.Raft.Applied && slices.ContainsFunc(v.Servers, func(other cluster.ServerView) bool {
 		theirs := other.Raft.Entry(e.Index)
@@ -80,10 +80,9 @@ func appliedDiffers(v *cluster.View, s *cluster.ServerView, e raft.Entry) bool {
 	})
 }
 
-// replacesConfirmed reports whether an entry has the place of a committed one, or of a write that a client
-// believes to be done.
+// replacesConfirmed reports whether e replaced a committed entry, or a write that a client believes succeeded.
 func replacesConfirmed(v *cluster.View, s *cluster.ServerView, e raft.Entry) bool {
-	// The service has executed an entry of another term at this index, so that entry counted as committed.
+	// If the service executed another term's entry at this index, that entry was considered committed.
 	committedOther := func(x *cluster.Execution) bool { return x.Index == e.Index && x.Term != e.Term }
 	return slices.ContainsFunc(v.Service.Executions, committedOther) || clientOfOverwritten(v, s, e.Index) != nil
 }

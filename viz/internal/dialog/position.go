@@ -11,10 +11,10 @@ import (
 	"raftarium/web/link"
 )
 
-// This file reads the text of the dialog "Go to a time". It accepts the usual ways to write a time,
-// including a decimal comma, and refuses a text that has two readings.
+// This file parses the input to the "Go to a time" dialog. It accepts the usual time formats, including a decimal
+// comma, and rejects ambiguous input.
 
-// Instant is an event of a run, or a time if Event is 0.
+// Position identifies a place in a run by event number, or by time if Event is 0.
 type Instant struct {
 	Event netsim.EventID
 	At    netsim.Time
@@ -22,11 +22,11 @@ type Instant struct {
 
 const digits = "0123456789"
 
-// eventBits limits an event number to the integers that a float64, and so JavaScript, holds exactly.
+// eventBits limits event numbers to what a float64, and therefore JavaScript, can represent exactly.
 const eventBits = 53
 
-// ParseInstant reads a duration ("2.1s"), seconds ("2.1"), the format of the clock ("1:30.5"), or the
-// number of an event ("#1820", "event 1820").
+// ParsePosition parses a duration ("2.1s"), a number of seconds ("2.1"), a clock time ("1:30.5") or an event number
+// ("#1820", "event 1820").
 func ParseInstant(text string) (Instant, error) {
 	compact := strings.ToLower(strings.Join(strings.Fields(text), ""))
 	invalid := fmt.Errorf("%s is not an instant: write a time such as 2.1s or 1:30.5, or an event such as #1820", names.Quoted(text))
@@ -36,7 +36,7 @@ func ParseInstant(text string) (Instant, error) {
 		if err != nil {
 			return Instant{}, invalid
 		}
-		return Instant{Event: netsim.EventID(max(n, 1))}, nil // events count from 1, and Event 0 would mean a time
+		return Instant{Event: netsim.EventID(max(n, 1))}, nil // events start at 1; Event 0 would mean a time
 	}
 
 	d, err := time.ParseDuration(asDuration(compact))
@@ -49,7 +49,7 @@ func ParseInstant(text string) (Instant, error) {
 	return Instant{At: netsim.Time(d)}, nil
 }
 
-// hasAmbiguousComma reports whether a comma may separate either thousands or decimals, as in 1,500.
+// hasAmbiguousComma reports whether text's first comma could be either a thousands or a decimal separator, as in 1,500.
 func hasAmbiguousComma(text string) bool {
 	_, after, _ := strings.Cut(text, ",")
 	return len(after)-len(strings.TrimLeft(after, digits)) == 3
@@ -62,7 +62,7 @@ func asDuration(text string) string {
 		text = strings.Replace(text, ":", "h", 1)
 	}
 	text = strings.NewReplacer(",", ".", ":", "m", "min", "m").Replace(text)
-	if strings.TrimRight(text, digits) != text { // a last number without a unit is in seconds
+	if strings.TrimRight(text, digits) != text { // the default unit is seconds
 		text += "s"
 	}
 	return text
