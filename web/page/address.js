@@ -1,44 +1,41 @@
 
-// The address of the page contains the run.
+// Keeps the current run in the page's URL.
 //
-// Firefox adds each address to its history, also one that replaces another. The address of a playing
-// run therefore stays the same while only time passes. The session's storage keeps the newest
-// position for a reload, Back and Forward.
+// Firefox records every URL in its history, even with replaceState, so we don't update the URL just because time has
+// passed. Instead, sessionStorage holds the latest position for reloads, Back and Forward.
 //
 // window.raftariumHost provides:
-//   hash()             returns the address after its "#", or else the initial run of the
-//                      site: "s=" and a scenario (base64url of raw deflate, or
-//                      percent-encoded text), "at=" and a time, joined by "&"; "" for
-//                      neither. Package web/link encodes and decodes it.
-//   setHash(text, visit)  sets the address after the "#". With visit, it is a new entry in
-//                      the history. Other frequent calls are merged.
-//   keepHash(text)     keeps a later position of the same run. The address gets it only
-//                      when the user leaves the page, for example to copy the address.
-//   setTitle(text)     sets the title of the run's entry in the history.
-//   cover(on)          gives the library an entry in the history while it covers the run, so
-//                      that Back closes it. The entry has the address of the run.
-//   address()          returns the address before its "#".
-//   manual(page)       returns the address of a page of the manual, by default the first, or
-//                      "" if the site has none. The page "" is the manual's folder.
-//   presenting()       reports whether the address selects the presentation mode.
+//   hash()             returns the URL fragment, or else the site's initial run, or "". The format is "s=" and a
+//                      scenario (base64url of raw deflate, or percent-encoded text) and "at=" and a time, joined
+//                      by "&". Package web/link encodes and decodes it.
+//   setHash(text, visit)  sets the fragment. If visit is true, it adds a history entry; otherwise calls are
+//                      throttled.
+//   keepHash(text)     records a later position in the same run. It's written to the URL only when the page loses
+//                      focus, for example because the user is about to copy the URL.
+//   setTitle(text)     sets the title of the run's history entry.
+//   cover(on)          adds a history entry while the library covers the run, so that Back closes the library. The
+//                      entry keeps the run's URL.
+//   address()          returns the URL without its fragment.
+//   manual(page)       returns the URL of a manual page (by default the front page), or "" if the site has no
+//                      manual. Pass "" for the manual's directory.
+//   presenting()       reports whether the URL selects presentation mode.
 // The program sets:
-//   navigated(text)    receives hash() after Back, Forward or an edit. Without it, the page
-//                      reloads.
-//   covered(on)        closes the library after Back, and opens it again after Forward.
+//   navigated(text)    receives hash() after Back, Forward or an edit. If it isn't set, the page reloads.
+//   covered(on)        closes the library after Back, and reopens it after Forward.
 (() => {
   'use strict';
   const host = window.raftariumHost;
   const { start, manual } = document.currentScript.dataset;
   const shown = () => location.hash.slice(1);
 
-  // ---- The position of a playing run
+  // ---- Playback position
 
   const key = 'raftarium.position ' + location.pathname;
 
-  // position is {hash, later}: the run with the address hash has played on to later.
+  // position is {hash, later}: the run whose fragment is hash has since played on to later.
   let position = storedPosition();
 
-  // storedPosition returns null for a link that was just opened, because a link means its own moment.
+  // storedPosition returns null for a freshly opened link, which should open at its own position.
   function storedPosition() {
     const [navigation] = performance.getEntriesByType('navigation');
     if (!navigation || navigation.type === 'navigate') return null;
@@ -54,7 +51,7 @@
     try {
       sessionStorage.setItem(key, JSON.stringify(value));
     } catch {
-      // Storage is forbidden or full. A reload then continues at the last action or pause.
+      // Storage is blocked or full, so a reload will resume at the last action or pause.
     }
   }
 
@@ -62,11 +59,10 @@
 
   // ---- Writing
 
-  let pending = null;  // the address after the "#" that waits to be written
-  // Browsers refuse more than about 100 changes of the address in 30 s. So after a change, the next one
-  // waits for 400 ms, and throttled is true for that time.
+  let pending = null;  // the fragment waiting to be written
+  // Browsers reject more than about 100 URL changes in 30 s, so we wait 400 ms between changes.
   let throttled = false;
-  let belowCover = null; // the present address, if Forward leads to the library's entry
+  let belowCover = null; // the current fragment, if Forward leads to the library's entry
 
   function write(text, method) {
     if (belowCover !== null) belowCover = method === 'replaceState' ? text : null;
@@ -78,7 +74,7 @@
     }
   }
 
-  // catchUp puts the newest position into the address.
+  // catchUp flushes the latest position to the URL.
   function catchUp() {
     if (pending !== null) write(pending, 'replaceState');
     else if (hasPlayedOn()) write(position.later, 'replaceState');
@@ -106,20 +102,20 @@
     else if (text !== shown()) setPosition({ hash: shown(), later: text });
   };
   addEventListener('blur', (event) => { if (event.target === window) catchUp(); });
-  // A reload has chosen its address before this event, so that address must keep its position.
+  // A reload has already picked its URL by now, so save the position under that URL.
   addEventListener('pagehide', () => {
     if (pending !== null) setPosition({ hash: shown(), later: pending });
   });
 
-  // ---- The entry of the library
+  // ---- The library's history entry
 
   const coverState = 'library';
 
-  // cover is null outside the library's entry. Inside, changes of the address belong to the entry below, so
-  // they wait: {hash, leaving, waiting}.
+  // cover is {hash, leaving, waiting} while the library's entry is current, and null otherwise. URL changes belong to
+  // the run's entry, so they queue up in waiting.
   let cover = null;
   const enterCover = (hash) => { cover = { hash, leaving: false, waiting: [] }; };
-  // outsideCover wraps a change of the address, so that it waits while the library's entry is the present one.
+  // outsideCover wraps a function so that calls are deferred while the library's entry is current.
   const outsideCover = (change) => function attempt(...args) {
     if (cover) cover.waiting.push(() => attempt(...args));
     else change(...args);
@@ -149,7 +145,7 @@
     }
   };
 
-  // leaveCover reports whether the step in the history has only left the library.
+  // leaveCover reports whether the navigation merely closed the library.
   function leaveCover() {
     const { hash, leaving, waiting } = cover;
     cover = null;
@@ -167,7 +163,7 @@
   host.manual = (page = 'index.html') => (manual ? manual + page : '');
   host.presenting = () => /(^|&)present(=1)?(&|$)/.test(pending === null ? host.hash() : pending);
 
-  // popstate comes at once, before the program can write its own address again.
+  // popstate fires immediately, before the program can overwrite the URL.
   addEventListener('popstate', (event) => {
     pending = null;
     const from = belowCover;

@@ -1,17 +1,17 @@
-// This script is part of the page, and runs after the others. It acts only if the loader has not arrived.
+// This inline script runs after the others, and does nothing unless the loader failed to load.
 //
-// Some hosts serve the page of a folder without the last slash of its address, and the browser then looks for
-// the scripts in the folder above. A redirect could loop on such a host, so this changes only the page's own address.
+// Some hosts serve a directory's index page without the trailing slash, so the browser looks for scripts in the parent
+// directory. A redirect could loop on such hosts, so we fix the URL in place and retry.
 (() => {
   'use strict';
   if (window.raftariumHost) return;
   const original = location.href;
   const scripts = [...document.querySelectorAll('script[data-build], script[src^="wasm_exec."]')];
 
-  // Scripts of other pages wait for raftarium.ready. The loader replaces this object.
+  // Other pages' scripts await raftarium.ready. The loader replaces this stub.
   let settle;
   const ready = new Promise((resolve) => { settle = resolve; });
-  ready.catch(() => {}); // no unhandled rejection: the overlay shows the error
+  ready.catch(() => {}); // avoid an unhandled rejection; the overlay shows the error
   window.raftarium = { ready };
 
   function giveUp() {
@@ -25,11 +25,11 @@
     settle(Promise.reject(new Error(title + ' ' + text)));
   }
 
-  // loadAgain resolves when a copy of a script has run or failed.
+  // loadAgain reloads a script, and resolves once it has run or failed.
   const loadAgain = (script) => new Promise((done) => {
     const copy = document.createElement('script');
     for (const { name, value } of script.attributes) copy.setAttribute(name, value);
-    copy.async = false; // keeps the order
+    copy.async = false; // run in order
     copy.onload = copy.onerror = done;
     script.replaceWith(copy);
   });

@@ -1,28 +1,26 @@
-// Text fields: this script opens the keyboard of a phone, and receives composed text.
+// Text fields: opens the on-screen keyboard and handles composed input.
 //
-// A phone shows its keyboard while an element for text has the focus, and only if the element
-// received the focus during a gesture. The program draws its fields on the canvas. If a tap opens
-// such a field, this script therefore moves the focus to an invisible input element over the field,
-// and both keep their contents equal.
+// A phone shows its keyboard only while a text element has focus, and only if it got focus during a user gesture. The
+// program draws its fields on the canvas, so when a tap opens one, we focus an invisible input element on top of it and
+// keep the two in sync.
 //
-// Dead keys and input methods also need such an element. Without a touch, it therefore has the focus
-// whenever a field is open. It takes the characters, and passes all other keys on to the canvas.
+// Dead keys and input methods need a real input element too, so with a mouse and keyboard it has focus whenever a field
+// is open. It takes the characters and forwards all other keys to the canvas.
 //
 // window.raftariumHost provides, in addition to the functions in loader.js:
-//   field(json)        describes the open field as JSON text: {label, mode, before, after,
-//                      selection, onButton, keysOnly, rect: [x, y, w, h] in screen pixels}; "" for
-//                      none. before and after are the texts around the selection, which is
-//                      "" at a plain caret. mode is the inputmode of HTML.
-//                      onButton means that a button beside the field has the focus. keysOnly
-//                      means that the field has no text, and takes each character as a key.
+//   field(json)        describes the open field as JSON, or "" for none: {label, mode, before, after, selection,
+//                      onButton, keysOnly, rect: [x, y, w, h] in screen pixels}. before and after surround the
+//                      selection, which is "" for a plain caret. mode is an HTML inputmode. onButton means that a
+//                      button beside the field has focus. keysOnly means that the field holds no text and treats
+//                      each character as a key press.
 // The program sets:
-//   textAt(x, y)       returns the mode of the field that is at this place or that a tap
-//                      there opens, or "". The place is in CSS pixels. After a mode, the
-//                      program calls field within a few frames, even if no field opened.
-//   typed(before, after)  receives the new contents of the field.
-//   composed(text)     receives a composed text for a field that takes only keys.
-//   enter(), leave()   submit the field and close it.
-//   pasted(text)       receives a text that the user pasted, except with a phone's keyboard.
+//   textAt(x, y)       returns the mode of the field that a tap at (x, y), in CSS pixels, would hit or open, or
+//                      "". After returning a mode, the program calls field within a few frames, even if no field
+//                      opened.
+//   typed(before, after)  receives the field's new contents.
+//   composed(text)     receives composed text for a keysOnly field.
+//   enter(), leave()   submit and close the field, respectively.
+//   pasted(text)       receives pasted text, unless it came from a phone's keyboard.
 (() => {
   'use strict';
   const host = window.raftariumHost;
@@ -30,20 +28,20 @@
   const canvas = () => document.querySelector('canvas');
 
   let finger = null;   // the start position of a single touch
-  // At the start of a touch, Ebitengine moves the focus to the canvas. If the input element had it, it gets
-  // it back at once, and restoringFocus is true in between, so that the field stays open.
+  // Ebitengine focuses the canvas when a touch starts. If the input had focus, we give it straight back, and
+  // restoringFocus keeps the field open in the meantime.
   let restoringFocus = false;
-  let closing = false;   // this script itself takes the focus from the input element
+  let closing = false;   // we're blurring the input ourselves
   let touched = false;   // the last input on the canvas was a touch
-  let composing = false; // an input method or a dead key has not finished its text
+  let composing = false; // an input method or dead key is mid-composition
   let afterDead = false; // the last key was a dead key
-  let keysOnly = false;  // of the open field
+  let keysOnly = false;  // copied from the open field
 
   function open(mode, x, y) {
     input.inputMode = mode;
     input.style.left = x * host.ratio() + 'px';
     input.style.top = y * host.ratio() + 'px';
-    // A keyboard that the user has closed opens again only with a new focus.
+    // If the user dismissed the keyboard, only refocusing brings it back.
     if (document.activeElement === input) { closing = true; input.blur(); closing = false; }
     input.hidden = false;
     input.focus({ preventScroll: true });
@@ -79,7 +77,7 @@
       input.hidden = false;
       input.focus({ preventScroll: true });
     }
-    // A change of the text would end a composition.
+    // Changing the text would end the composition.
     if (!composing || touched) show(field);
   };
 
@@ -89,12 +87,12 @@
     const changed = input.value !== text;
     if (changed) input.value = text;
     const [start, end] = [before.length, before.length + selection.length];
-    // While the text is the same, a phone knows the position of the caret better.
+    // On a phone, trust the input's own caret unless the text has changed.
     const decides = changed || selection || !touched;
     if (decides && (input.selectionStart !== start || input.selectionEnd !== end)) input.setSelectionRange(start, end);
   }
 
-  // sendText passes the contents of the input element to the program.
+  // sendText sends the input's contents to the program.
   function sendText() {
     if (input.hidden || closing || !host.typed) return;
     const { value, selectionStart, selectionEnd } = input;
@@ -118,15 +116,15 @@
 
   // ---- Keys
 
-  const composingKey = 229; // Safari reports the Enter that ends a composition only by this keyCode
+  const composingKey = 229; // in Safari, the only sign that an Enter ended a composition
   const modifiers = new Set(['Shift', 'Control', 'Alt', 'AltGraph', 'Meta', 'CapsLock']);
 
-  // passOn gives a key to the program. The browser keeps the keys that the program leaves to it.
+  // passOn forwards a key to the program. Keys that it doesn't handle keep their default action.
   function passOn(event) {
     if (!canvas().dispatchEvent(new KeyboardEvent('keydown', event))) event.preventDefault();
   }
 
-  // makesText reports whether the browser turns a key into text for the input element.
+  // makesText reports whether a key will insert text into the input.
   function makesText(event) {
     if (event.key === 'Dead' || event.key === 'Unidentified') return true;
     const shortcut = (event.ctrlKey || event.metaKey) && !event.altKey && !event.getModifierState('AltGraph');
@@ -141,7 +139,7 @@
       event.preventDefault();
       phoneAction();
     } else if (event.key === 'Tab') {
-      close(); // if Tab leaves the program, it starts from the canvas
+      close(); // so that tabbing out of the program starts from the canvas
       passOn(event);
     } else if (!touched && !makesText(event)) {
       passOn(event);
@@ -149,13 +147,12 @@
     afterDead = event.key === 'Dead';
   });
 
-  // Programs that drive a browser may send the character of a key that the canvas has already taken.
+  // Browser automation may send a keypress even though the canvas consumed the keydown.
   let lastKey = null;
   addEventListener('keydown', (event) => { if (event.isTrusted) lastKey = event; }, true);
   input.addEventListener('keypress', (event) => { if (lastKey?.defaultPrevented) event.preventDefault(); });
 
-  // The user closed the keyboard. If the window lost the focus, the input gets it back with the
-  // window.
+  // A blur means that the user dismissed the keyboard, unless the whole window lost focus.
   input.addEventListener('blur', () => { if (!closing && !restoringFocus && document.hasFocus()) close(); });
 
   addEventListener('paste', (event) => {
@@ -166,7 +163,7 @@
 
   // ---- Gestures
 
-  const tapTolerance = 6; // in CSS pixels, the same tolerance as in the program
+  const tapTolerance = 6; // in CSS pixels; matches the program's tolerance
 
   for (const type of ['mousedown', 'keydown']) {
     addEventListener(type, (event) => { if (event.target === canvas()) touched = false; }, true);
@@ -190,13 +187,13 @@
     if (Math.hypot(t.clientX - began.x, t.clientY - began.y) <= tapTolerance) openFieldAt(t.clientX, t.clientY);
   }, { passive: true, capture: true });
 
-  // openFieldAt shows the keyboard if a tap at this position is on a field, or opens one.
+  // openFieldAt shows the keyboard if a tap at (x, y) hits or opens a field.
   function openFieldAt(x, y) {
     const mode = host.textAt ? host.textAt(x, y) : '';
     if (mode) open(mode, x, y);
   }
 
-  // Assistive technology presses a control by its element in the mirror.
+  // Assistive technology activates a control by clicking its mirror element.
   document.getElementById('nodes').addEventListener('click', (event) => {
     const node = event.target.closest('[data-id]');
     if (!node) return;

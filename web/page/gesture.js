@@ -1,22 +1,22 @@
 
-// The clipboard, the file dialog and new tabs, which a browser allows only after a click or a key.
+// The clipboard, the file dialog and new tabs, all of which need a user gesture.
 //
-// The program handles input in the next frame. That is soon enough for Chromium and Firefox. WebKit
-// allows a copy only during the input event, or in a timer that starts there and fires within a second.
+// The program handles input on the next frame, which is soon enough for Chromium and Firefox. But WebKit allows copying
+// only during the input event, or in a timer that the event starts and that fires within a second.
 //
 // window.raftariumHost provides:
-//   copy(text)         puts a text on the clipboard; returns a promise of whether it is there.
-//   choose(input)      opens the dialog of an input element for files.
-//   browse(address)    opens a web page in a new tab.
+//   copy(text)         copies text to the clipboard; resolves to whether that worked.
+//   choose(input)      opens a file input's dialog.
+//   browse(address)    opens a URL in a new tab.
 (() => {
   'use strict';
   const host = window.raftariumHost;
 
-  // ---- Timers with the rights of an input event
+  // ---- Timers that inherit a user gesture
 
   const delays = [0, 20, 40, 70, 100, 150, 200, 300, 400, 500, 600, 700, 800, 900]; // in ms
-  let timers = [];  // those that have not fired, in order
-  let waiting = []; // the functions for the next timer
+  let timers = [];  // pending timers, in order
+  let waiting = []; // callbacks for the next timer
 
   function fire() {
     timers.shift();
@@ -33,7 +33,7 @@
     }, { capture: true, passive: true });
   }
 
-  // withGesture calls a function in a timer of the last input event, or at once if none is left.
+  // withGesture calls run from the last input event's next timer, or immediately if none is left.
   function withGesture(run) {
     if (timers.length > 0) waiting.push(run);
     else run();
@@ -41,8 +41,8 @@
 
   // ---- The clipboard
 
-  // copyByCommand reports whether it has copied. The old command also works on a page without
-  // https, as in a classroom.
+  // copyByCommand copies with the legacy execCommand and reports success. It works even without HTTPS, as in a
+  // classroom.
   function copyByCommand(text) {
     let filled = false;
     const fill = (event) => {
@@ -76,9 +76,9 @@
 
   host.choose = (input) => {
     try {
-      input.showPicker(); // WebKit allows it for some seconds, and also outside a timer
+      input.showPicker(); // WebKit allows this for a few seconds, even outside a timer
     } catch {
-      withGesture(() => input.click()); // an older browser
+      withGesture(() => input.click()); // older browsers
     }
   };
 

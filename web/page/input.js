@@ -1,10 +1,8 @@
-// Input events. The program listens only to the canvas, and uses the wheel's distances directly.
-// This script adds the end of presses outside the canvas, converts the wheel to notches, and lets
-// the wheel and swipes scroll the page around a frame.
+// Input events. The program listens only on the canvas and uses raw wheel deltas. This script forwards drags that leave
+// the canvas, converts wheel deltas to notches, and lets the wheel and swipes scroll the parent page of an iframe.
 //
 // The program sets on window.raftariumHost:
-//   interrupted()      called when the system has ended all presses, so that none of them
-//                      counts as a click.
+//   interrupted()      called when the system cancels all presses, so that none counts as a click.
 (() => {
   'use strict';
   const host = window.raftariumHost;
@@ -12,9 +10,9 @@
 
   // ---- The mouse
 
-  const bits = [1, 4, 2, 8, 16]; // the bits of the buttons in MouseEvent.buttons
-  let held = 0;                  // the buttons that were pressed on the canvas
-  let at = {};                   // the last position of the mouse
+  const bits = [1, 4, 2, 8, 16]; // maps MouseEvent.button to its bit in MouseEvent.buttons
+  let held = 0;                  // bitmask of buttons pressed on the canvas
+  let at = {};                   // last mouse position
 
   addEventListener('mousedown', (event) => {
     at = { clientX: event.clientX, clientY: event.clientY };
@@ -27,19 +25,18 @@
       // During a drag outside the page, the document receives the events.
       if (event.target !== canvas()) canvas().dispatchEvent(new MouseEvent(type, event));
       if (type === 'mouseup') held &= ~bits[event.button];
-      else if (held & ~event.buttons) interrupt(); // the release was not reported
+      else if (held & ~event.buttons) interrupt(); // we missed the mouseup
     }, true);
   }
 
-  // On macOS, Control and a click open the menu, as the right button does. On other systems, no
-  // button is held in this event.
+  // On macOS, Control-click acts as a right click. On other systems, no button is held during this event.
   addEventListener('contextmenu', (event) => {
     if (event.target !== canvas() || !(held & 1)) return;
     interrupt();
     for (const type of ['mousedown', 'mouseup']) canvas().dispatchEvent(new MouseEvent(type, { ...at, button: 2 }));
   }, true);
 
-  // ---- Interruptions by the system
+  // ---- System interruptions
 
   function interrupt() {
     if (host.interrupted) host.interrupted();
@@ -51,31 +48,30 @@
 
   // ---- Swipes
 
-  // In a frame, the browser may take a touch to scroll the surrounding page. The program prevents that
-  // for the touches that it needs: see viz/app/devices_js.go.
+  // In an iframe, the browser may use a touch to scroll the parent page. The program prevents that for the touches it
+  // needs; see viz/app/devices_js.go.
   const framed = window.parent !== window;
   document.documentElement.classList.toggle('framed', framed);
   addEventListener('pointercancel', (event) => { if (event.pointerType === 'touch') interrupt(); }, true);
 
   // ---- The wheel
 
-  let converted = null; // the converted event, on its way to the canvas
+  let converted = null; // our synthetic event, which must pass through
 
-  // In a frame, the wheel scrolls the surrounding page, unless the program marks the event as used. It
-  // then keeps the wheel for a moment, so that the page does not jump at the end of a list.
+  // In an iframe, the wheel scrolls the parent page unless the program marks the event as used. We then capture the
+  // wheel briefly, so the page doesn't jump when a list reaches its end.
   const keepMillis = 400;
   let lastUsed = -Infinity;
 
   addEventListener('wheel', (event) => {
     if (event === converted || event.target !== canvas()) return;
     event.stopImmediatePropagation();
-    if (event.ctrlKey) return; // the browser's zoom
+    if (event.ctrlKey) return; // browser zoom
     const { deltaMode } = event; // Firefox uses lines if this is read before the deltas
     const notches = (delta, wheelDelta) => {
       if (deltaMode === WheelEvent.DOM_DELTA_LINE) return delta / 3;
       if (deltaMode === WheelEvent.DOM_DELTA_PAGE) return delta * 10;
-      // The number of pixels per notch differs between systems. A wheelDelta of 120 is always one
-      // notch.
+      // Pixels per notch vary between systems, but a wheelDelta of 120 is always one notch.
       return wheelDelta ? -wheelDelta / 120 : delta / 100;
     };
     // The mouse may not have moved since the page opened, so report its position first.

@@ -1,12 +1,11 @@
-// The page sleeps while nothing can change: the program then gets no frames.
+// Suspends the program's animation frames while nothing can change.
 //
-// Ebitengine asks for the next frame at the end of each one, with the requestAnimationFrame that it took
-// from the window at its start. So it gets a function of ours, which keeps the request back during the sleep.
+// Ebitengine captures window.requestAnimationFrame at startup and calls it at the end of each frame. We give it a
+// wrapper that holds the request back while the page is asleep.
 //
 // window.raftariumHost provides:
-//   sleep(on)          stops the frames, or continues them. The program calls it in each of its
-//                      functions and listeners. This script wakes it for the things that it
-//                      reads only in a frame.
+//   sleep(on)          suspends or resumes frames. The program calls it from each of its functions and listeners.
+//                      This script wakes the program for changes that it only polls for during a frame.
 //   withSleep(start)   calls start, which must start the program, and returns its result.
 (() => {
   'use strict';
@@ -15,7 +14,7 @@
   const request = ownRequest.bind(window);
 
   let asleep = false;
-  let frame = null; // the program's request that waits for the end of the sleep
+  let frame = null; // the callback being held until we wake
 
   host.withSleep = (start) => {
     window.requestAnimationFrame = (run) => {
@@ -25,7 +24,7 @@
     try {
       return start();
     } finally {
-      window.requestAnimationFrame = ownRequest; // other scripts must get their frames
+      window.requestAnimationFrame = ownRequest; // don't affect other scripts
     }
   };
 
@@ -42,7 +41,7 @@
     matchMedia(query).addEventListener('change', wake);
   }
 
-  // A window that moves to a screen with another pixel ratio keeps its size.
+  // Moving to a screen with a different pixel ratio doesn't resize the window.
   function watchRatio() {
     wake();
     matchMedia(`(resolution: ${devicePixelRatio}dppx)`).addEventListener('change', watchRatio, { once: true });

@@ -1,11 +1,9 @@
-// The service worker of one build. It caches the files of that build, so that the page opens
-// without a network. All files except the page have the hash of their content in their name, so
-// that a cached copy is never outdated. The page itself comes from the network first, so that a new
-// build is visible at once.
+// The service worker for one build. It caches the build's files so that the page works offline. Every file but the page
+// has a content hash in its name, so cached copies never go stale. The page itself is fetched network-first, so that a
+// new build shows up immediately.
 //
-// A host may allow browsers to cache the page for some time. The worker therefore requests the page
-// past the browser's own cache. A page from there could belong to an older build, whose files no
-// longer exist. It names the page index.html, because hosts such as S3 refuse the address of a folder.
+// Requests for the page bypass the HTTP cache, which could hold a page from an older build whose files no longer exist.
+// We ask for index.html by name, because hosts such as S3 don't serve directory URLs.
 'use strict';
 
 const build = {{.Build}};
@@ -18,8 +16,8 @@ const [program, ...scripts] = parts;
 
 const cached = (key) => caches.open(prefix + build).then((cache) => cache.match(key));
 
-// fill caches all files of this build or none. During an update, a host may answer with the page of
-// another build. The browser then tries again at the next visit.
+// fill caches this build's files, all or nothing. It fails if the host serves another build's page during an update,
+// and the browser retries on the next visit.
 async function fill() {
   const answer = await fetch(page, { cache: 'reload' });
   const text = await answer.text();
@@ -29,7 +27,7 @@ async function fill() {
   const cache = await caches.open(prefix + build);
   await cache.addAll(scripts);
   await cache.put(program, code); // it may be a gzip stream, which the loader recognises
-  // Some hosts redirect index.html to its folder, and a browser refuses to show a cached redirect.
+  // Some hosts redirect index.html to its directory, and browsers won't show a cached redirect.
   await cache.put(page, new Response(text, { headers: answer.headers }));
 }
 
@@ -45,10 +43,10 @@ self.addEventListener('activate', (event) => {
     .then(() => self.clients.claim()));
 });
 
-// hostTimeout is the time, in milliseconds, after which the cache answers for a silent host.
+// hostTimeout is how long to wait for the host before using the cache, in milliseconds.
 const hostTimeout = 2500;
 
-// hostOrCache returns the host's answer, or the cached copy if the host fails or is silent.
+// hostOrCache returns the host's response, or the cached copy on failure or timeout.
 async function hostOrCache(request, key) {
   const copy = await cached(key);
   const answer = fetch(request, { cache: 'no-cache' });

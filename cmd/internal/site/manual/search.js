@@ -1,5 +1,5 @@
-// The search of the manual. It ranks sections by the words of a query, and rare words and headings count most.
-// search.go writes its index.
+// The manual's search. It ranks sections against a query, giving most weight to rare words and headings. search.go
+// builds the index.
 (() => {
   'use strict';
   const edition = new URL(document.currentScript.src).search;
@@ -9,17 +9,16 @@
   const status = panel.querySelector('[role=status]');
   const list = panel.querySelector('ol');
 
-  // ---- Words. Texts and queries are compared by the keys of their words, and nothing between the words counts.
+  // ---- Words. Each word is normalised to a key for comparison, and anything between words is ignored.
 
-  // A capital begins a new word, as in "nextIndex". In a script without blanks, each character is a word.
+  // A capital starts a new word, as in "nextIndex". In scripts without spaces, each character is a word.
   const unspaced = '[\\p{sc=Han}\\p{sc=Hiragana}\\p{sc=Katakana}\\p{sc=Thai}]';
   const wordPattern = new RegExp(`${unspaced}|\\p{Lu}*(?:(?!${unspaced})[\\p{Ll}\\p{Lo}\\p{Lm}\\p{M}\\p{N}])+|\\p{Lu}+`, 'gu');
 
   const fold = (word) => word.normalize('NFKD').replace(/\p{M}/gu, '').toLowerCase().replaceAll('ß', 'ss').replaceAll('œ', 'oe');
 
-  // These replacements give the British and the American spelling the same form, and then drop English endings.
-  // So "linearisable" finds "linearizability", and "grading" finds "grade". The result need not be a word.
-  // A word of one syllable keeps its silent e, or "note" would find "not".
+  // A simple stemmer. It unifies British and American spellings and then strips suffixes, so that "linearisable" finds
+  // "linearizability" and "grading" finds "grade". One-syllable words keep their silent e, or "note" would find "not".
   const replacements = [
     [/([iy])z/g, '$1s'], [/(...)our/, '$1or'], [/(..[tb])re(s|d)?$/, '$1er'], [/ogue/, 'og'], [/(lic|def|off)enc/, '$1ens'], [/^grey/, 'gray'],
     [/(..[^su])s$/, '$1'], [/^([^aeiou]+[aeiouy][^aeiouwxy])(ing|ed)$/, '$1e'], [/(...)ing$/, '$1'],
@@ -35,18 +34,18 @@
 
   const wordsOf = (text) => text.normalize().match(wordPattern) || [];
 
-  // keysOf returns the keys of a text with a blank on each side, so that includes() finds whole words and phrases.
+  // keysOf returns text's keys with a space on each side, so that includes() matches whole words and phrases.
   const keysOf = (text) => ` ${wordsOf(text).map(keyOf).join(' ')} `;
 
   // ---- The index
 
   let index = null;
 
-  // prepare adds the keys of all texts to the index, and the tables that a query needs.
+  // prepare computes the keys for all indexed text, and builds the lookup tables.
   function prepare({ sections, stopWords, synonyms }) {
-    const counts = new Map(); // of each word in lower case
-    const compounds = new Map(); // from the key of "nextindex" to the words "next" and "Index"
-    const otherWords = new Set(synonyms.flat().flatMap(wordsOf)); // a typo may also mean a synonym, or a name as one word
+    const counts = new Map(); // frequency of each lower-case word
+    const compounds = new Map(); // maps the key for "nextindex" to ["next", "Index"]
+    const otherWords = new Set(synonyms.flat().flatMap(wordsOf)); // more spelling corrections: synonyms and joined-up names
     function read(text) {
       for (const name of text.match(/[\p{L}\p{M}\p{N}_'’-]+/gu) || []) {
         const parts = wordsOf(name);
@@ -68,7 +67,7 @@
       sections,
       compounds,
       vocabulary: [...counts.keys()].sort(),
-      // Of several words that are one edit away from a typo, the most common one is the most likely.
+      // Most common first, since those are the likeliest corrections.
       corrections: [...stopWords, ...[...counts.keys()].sort((a, b) => counts.get(b) - counts.get(a)), ...[...otherWords].sort()],
       stopWords: new Set(stopWords),
       synonyms: synonyms.map((group) => group.map(keysOf)),
@@ -80,22 +79,22 @@
   const mostWords = 20;
   const longestName = 6; // in words
   const shortestTypo = 5; // in letters; a shorter word is too often one edit away from an unrelated one
-  const synonymValue = 0.6; // the word itself has 1
+  const synonymValue = 0.6; // an exact match scores 1
   const prefixValue = 0.5;
 
   const occurs = (keys) => index.sections.some((section) => section.keys.all.includes(keys));
 
-  // spellings returns the keys of some neighbouring words as they were typed, as one word, and as the parts of a name.
+  // spellings returns the keys for adjacent words as typed, joined into one word, and split like a known name.
   function spellings(words) {
     const joined = keyOf(words.join(''));
     const parts = index.compounds.get(joined) || words;
     return [...new Set([keysOf(words.join(' ')), ` ${joined} `, keysOf(parts.join(' '))])];
   }
 
-  // partsOf splits a word such as "prevote", if the manual has it only in parts.
+  // partsOf splits a word such as "prevote" if the manual only has the split form.
   const partsOf = (word) => (occurs(keysOf(word)) ? [word] : index.compounds.get(keyOf(word)) || [word]);
 
-  // completions returns the forms that find longer words, because the reader may still be typing.
+  // completions returns forms that match word as a prefix, since the reader may still be typing.
   function completions(word) {
     const start = ` ${keyOf(word)}`;
     if (spellings([word]).some(occurs)) return word.length >= 4 ? [{ keys: start, value: prefixValue }] : [];
@@ -104,7 +103,7 @@
     return longer ? [{ keys: ` ${typed}`, value: 1 }, { keys: keysOf(longer), value: 1 }] : [];
   }
 
-  // isOneEditApart reports whether a missing, extra or wrong letter, or a swap of two letters, is the only difference.
+  // isOneEditApart reports whether a and b differ only by one insertion, deletion, substitution or transposition.
   function isOneEditApart(a, b) {
     let same = 0;
     while (same < a.length && a[same] === b[same]) same++;
@@ -113,7 +112,7 @@
     return isSwap || restA.slice(1) === restB || restA === restB.slice(1) || restA.slice(1) === restB.slice(1);
   }
 
-  // corrected returns the known word that a misspelt one stands for, by the rule of `raftarium search`.
+  // corrected fixes a misspelt word, using the same rule as `raftarium search`.
   function corrected(word) {
     const typed = fold(word);
     const isKnown = index.stopWords.has(typed) || spellings([word]).some(occurs) || index.synonyms.flat().includes(keysOf(word));
@@ -122,8 +121,8 @@
     return index.corrections.find(isMeant) || word;
   }
 
-  // parse returns a query with a term for each word that has a topic. A term has forms, which are the keys that can
-  // stand for it in a text, and a weight, which is high for a rare word.
+  // parse builds a query with one term per significant word. A term's forms are the keys that match it, and its weight
+  // is higher the rarer it is.
   function parse(text) {
     const words = wordsOf(text).slice(0, mostWords).map(corrected).flatMap(partsOf).slice(0, mostWords);
     const all = words.map((word) => ({ isSmall: index.stopWords.has(fold(word)), forms: completions(word) }));
@@ -150,13 +149,13 @@
 
   const sum = (items, value) => items.reduce((total, item) => total + value(item), 0);
 
-  // valueIn returns the value of a term's best form in a text. The best forms come first.
+  // valueIn returns the value of the term's best form that occurs in keys. Forms are sorted best first.
   const valueIn = (keys, term) => term.forms.find((form) => keys.includes(form.keys))?.value || 0;
 
-  // share returns the part of a query that a text has, from 0 to 1.
+  // share returns the weighted fraction of the query that occurs in keys.
   const share = (query, keys) => sum(query.terms, (term) => term.weight * valueIn(keys, term)) / query.weight;
 
-  // fit is the share, and up to as much again if the text has the words next to each other.
+  // fit is like share, but up to twice as high if the words are adjacent.
   function fit(query, keys) {
     const found = share(query, keys);
     if (found === 0 || query.pairs.length === 0) return found;
@@ -164,7 +163,7 @@
     return found * (1 + together.length / query.pairs.length);
   }
 
-  // lineScore prefers the row of a table that defines the query, most of all for a name such as --seeds-from.
+  // lineScore boosts a table row that defines the query, especially an exact name such as --seeds-from.
   function lineScore(query, { text, keys }) {
     const defines = text.includes(' · ') && query.whole.some((spelling) => keys.startsWith(spelling));
     if (!defines) return fit(query, keys);
@@ -172,7 +171,7 @@
     return fit(query, keys) + (isExactName ? 12 : 2);
   }
 
-  // headingScore prefers a heading that has nothing but the query.
+  // headingScore favours headings that contain little besides the query.
   function headingScore(query, { heading, keys }) {
     const words = wordsOf(heading).filter((word) => !index.stopWords.has(fold(word)));
     const asked = words.filter((word) => isAsked(query, word));
@@ -181,16 +180,16 @@
     return fit(query, keys.heading) * (2 + 3 * focus ** 2) + (isQuery ? 6 : 0) + 1.5 * fit(query, keys.keywords) + share(query, keys.page);
   }
 
-  // isAsked reports whether a word is in a form of the query, also as a part of a name.
+  // isAsked reports whether word matches the query, even as part of a name.
   function isAsked(query, word) {
     const keys = ` ${keyOf(word)} `;
     const isPart = (form) => form.value === 1 && form.keys.includes(keys) && !index.stopWords.has(fold(word));
     return query.terms.some((term) => term.forms.some((form) => keys.startsWith(form.keys) || isPart(form)));
   }
 
-  const leastShare = 0.5; // of the query, for a section that lacks a word
+  const leastShare = 0.5; // the minimum share for a section that is missing a word
 
-  // find returns the sections that fit a query, the best first. Equal ones keep the order of the manual.
+  // find returns the matching sections, best first. Ties stay in the manual's order.
   function find(query) {
     if (query.weight === 0) return [];
     const results = [];
@@ -201,7 +200,7 @@
 
       const scores = section.lines.map((line) => lineScore(query, line));
       const best = Math.max(0, ...scores);
-      if (best === 0 && share(query, section.keys.heading + section.keys.keywords) === 0) continue; // only the page's title fits
+      if (best === 0 && share(query, section.keys.heading + section.keys.keywords) === 0) continue; // only the page title matches
       const mentions = scores.filter((score) => score > best / 2).length;
       const score = section.rank * found ** 2 * (headingScore(query, section) + best + mentions / (mentions + 2));
       results.push({ section, score, isComplete, line: section.lines[scores.indexOf(best)]?.text || '' });
@@ -209,7 +208,7 @@
     return results.sort((a, b) => b.score - a.score);
   }
 
-  // ---- The list of results
+  // ---- Results
 
   const mostResults = 30;
 
@@ -221,7 +220,7 @@
 
   const matchesIn = (query, text) => [...text.matchAll(wordPattern)].filter(([word]) => isAsked(query, word));
 
-  // marked returns a text as nodes, with the words of the query marked.
+  // marked returns text as DOM nodes, with the query's words highlighted.
   function marked(query, text) {
     const nodes = [];
     let done = 0;
@@ -232,7 +231,7 @@
     return [...nodes, text.slice(done)];
   }
 
-  // excerpt cuts a long line, so that its first match is near the start.
+  // excerpt trims a long line so that its first match is near the start.
   function excerpt(query, line) {
     const [lead, length] = [40, 180];
     const exact = line.toLowerCase().indexOf(query.text);
@@ -253,7 +252,7 @@
     return element('li', link);
   }
 
-  let loading = null; // the promise of the index
+  let loading = null; // a promise, once loading has begun
 
   function loadIndex() {
     loading ||= new Promise((resolve, reject) => {
@@ -262,7 +261,7 @@
     }).then(() => {
       index = prepare(window.manualIndex);
     }, () => {
-      loading = null; // the next key tries again
+      loading = null; // retry on the next keystroke
     });
     return loading;
   }
@@ -333,7 +332,7 @@
   });
   form.hidden = false;
 
-  // ---- A page that was opened from a result shows the line that matched, because a section can be long
+  // ---- Highlight the matching line after following a result, since sections can be long
 
   const textOf = (block) => (block.cells ? [...block.cells].map((cell) => cell.textContent).join(' · ') : block.textContent);
 
@@ -344,7 +343,7 @@
     return end < 0 ? below : below.slice(0, end);
   }
 
-  // showFoundLine marks the block that has the words in the parameter "find", with which the line begins.
+  // showFoundLine highlights the block containing the "find" parameter, which holds the line's first words.
   function showFoundLine() {
     const firstWords = new URLSearchParams(location.search).get('find');
     const heading = document.querySelector(':target');
@@ -360,7 +359,7 @@
 
   addEventListener('load', () => {
     showFoundLine();
-    // The query has done its work, and would otherwise stay in every link that the reader copies.
+    // Drop the query string, or it would end up in every link that the reader copies.
     if (location.search) history.replaceState(null, '', location.pathname + location.hash);
   });
 })();

@@ -1,10 +1,11 @@
-// Chooses the slides of a chapter or of a teacher's lesson. docs/contributing/chapters.md describes how an author marks sentences for them.
+// Builds the slide deck for a chapter or a teacher's lesson. See docs/contributing/chapters.md for how to mark
+// sentences for slides.
 (() => {
   'use strict';
 
   const { TextSlide, QuestionSlide, FigureSlide } = window.raftariumSlides;
 
-  // copyOf returns a copy of a text without its anchors, and without links that would lead out of the lecture.
+  // copyOf clones an element, removing its IDs and any links that would leave the presentation.
   function copyOf(element) {
     const copy = element.cloneNode(true);
     for (const named of [copy, ...copy.querySelectorAll('[id]')]) named.removeAttribute('id');
@@ -19,12 +20,12 @@
     return element;
   }
 
-  // markedIn returns a paragraph for each passage of an element that the author has marked.
+  // markedIn returns a paragraph for each passage in element that is marked for slides.
   function markedIn(element) {
     return [...element.querySelectorAll('[data-slide]')].map((passage) => make('p', 'marked', ...copyOf(passage).childNodes));
   }
 
-  // pictureBefore returns a copy of the latest figure at rest, or of the latest diagram. It returns null if there is none.
+  // pictureBefore returns a still copy of the most recent figure or diagram, or null.
   function pictureBefore(earlierSlides) {
     const source = earlierSlides.findLast((slide) => slide.figure || slide.source.matches('.diagram'))?.source;
     if (source?.matches('[data-model]')) return source.player.still();
@@ -33,13 +34,13 @@
     const picture = (source?.querySelector('.default') ?? source)?.querySelector('.figure');
     if (!picture) return null;
     const copy = copyOf(picture);
-    copy.querySelector(':scope > svg')?.remove(); // the frame of a film
+    copy.querySelector(':scope > svg')?.remove(); // the film's current frame
     copy.classList.remove('moving');
     copy.removeAttribute('aria-hidden');
     return copy;
   }
 
-  // slidesOfRuns returns a slide for each run. The first slide of an experiment has the marked sentences directly above it.
+  // slidesOfRuns returns one slide per run. An experiment's first slide also gets the marked sentences just above it.
   function slidesOfRuns(runs) {
     const radios = runs.querySelectorAll('[type=radio]');
     const opening = runs.querySelector('.opening figure');
@@ -54,11 +55,11 @@
   }
 
   function figureSlide(figure) {
-    const notes = figure.closest('.stop')?.querySelectorAll(':scope > p') ?? []; // of a teacher
+    const notes = figure.closest('.stop')?.querySelectorAll(':scope > p') ?? []; // a teacher's notes
     return new FigureSlide(figure, { notes: [...notes].map(copyOf) });
   }
 
-  // questionSlide shows a question or a task with the picture that comes before it in the page.
+  // questionSlide pairs a question or task with the figure that precedes it.
   function questionSlide(question, earlierSlides) {
     const picture = pictureBefore(earlierSlides);
     const copy = copyOf(question);
@@ -67,7 +68,7 @@
       const verdict = isRight ? 'right' : 'wrong';
       const letter = String.fromCharCode('A'.charCodeAt(0) + i);
       const button = make('button', verdict, make('b', '', letter), ' ', make('span', '', choice.querySelector('summary').textContent));
-      const [, ...reason] = choice.querySelector('p').childNodes; // all replies share one place, so each names its choice
+      const [, ...reason] = choice.querySelector('p').childNodes; // the replies share one spot, so each must name its choice
       return { button, reply: make('p', verdict, make('b', '', `${letter} is ${verdict}.`), ...reason), isRight };
     });
     if (answers.length === 0) return new TextSlide(question, 'asks', [copy], picture);
@@ -78,7 +79,7 @@
     return new QuestionSlide(question, copy, answers, picture);
   }
 
-  // resultsOf returns a table with the result of each choice of an experiment.
+  // resultsOf returns a table of an experiment's choices and results.
   function resultsOf(experiment) {
     const titles = [...experiment.querySelectorAll('.bars-title, legend')].map((title) => make('div', '', title.textContent));
     const rows = [...experiment.querySelectorAll('.options label')].map((label) => {
@@ -129,7 +130,7 @@
     'p:has([data-slide]):not(blockquote *, .answer *)',
   ];
 
-  // raftariumDeck returns the slides in the order of the text. Only the rule leaves its place, and comes last.
+  // raftariumDeck returns the slides in document order, except that the chapter's rule comes last.
   window.raftariumDeck = (chapter) => {
     const slides = [];
     const add = (element, heading) => {

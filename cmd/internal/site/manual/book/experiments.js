@@ -1,5 +1,5 @@
-// Keeps the results of an experiment that the reader has seen, and folds its answer until they have seen all of them.
-// A figure reports with the event "resultshown" that it has shown its result, and slides.js sends "restart".
+// Tracks which of an experiment's results the reader has seen, and hides the answer until they've seen them all.
+// Figures fire "resultshown" when they show their result, and slides.js fires "restart".
 (() => {
   'use strict';
 
@@ -7,7 +7,7 @@
     const labels = [...experiment.querySelectorAll('.options label')];
     const figures = [...experiment.querySelectorAll('.option figure')];
     const answer = experiment.nextElementSibling?.closest('details.answer');
-    if (answer) answer.open = false; // it is open for readers without scripts
+    if (answer) answer.open = false; // it starts open in case scripts are off
 
     experiment.addEventListener('resultshown', (event) => {
       const label = labels[figures.indexOf(event.target)];
@@ -16,7 +16,7 @@
       if (answer && labels.every((other) => other.matches('.seen'))) answer.open = true;
     });
 
-    // A lecturer who has rehearsed must not show the results first.
+    // Reset, so that a rehearsal doesn't spoil the results in class.
     experiment.addEventListener('restart', () => {
       for (const label of labels) label.classList.remove('seen');
       if (answer) answer.open = false;

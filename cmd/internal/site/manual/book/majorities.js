@@ -4,7 +4,7 @@
 
   const list = new Intl.ListFormat('en-GB');
 
-  // Groups is the figure for one size of the cluster. The page has its solution, for paper and for readers without scripts.
+  // Groups is the figure for one cluster size. Its HTML shows the solution, for print and for readers without scripts.
   class Groups {
     constructor(figure) {
       this.figure = figure;
@@ -13,7 +13,7 @@
       this.status = figure.querySelector('[role=status]');
       this.solution = this.status.textContent;
       this.fewestCommon = Math.max(2 * this.size - figure.querySelectorAll('.server').length, 0);
-      this.picked = { first: [], second: [] }; // the checked boxes, with the oldest first
+      this.picked = { first: [], second: [] }; // checked boxes, oldest first
 
       for (const box of this.boxes) {
         box.disabled = false;
@@ -79,7 +79,7 @@
       this.status.textContent = this.solution;
     }
 
-    // On a slide, the figure has two steps: the empty groups, and the solution. These methods are those of a Player in film.js.
+    // The Player interface (see film.js). On a slide, the figure has two steps: the empty groups and the solution.
 
     resumeStep() {
       return 0;

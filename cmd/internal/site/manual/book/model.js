@@ -1,23 +1,23 @@
-// Turns a drag, a tap or a key into a position of a model, and shows that row of its table. Package models writes the
-// tables, so this script knows nothing about Raft. A position is a list of knobs, such as "1 3 2".
+// Drives the interactive models. A drag, tap or key selects a position, which is a list of knob values such as "1 3 2".
+// We look it up in a table built by package models, so this script knows nothing about Raft.
 (() => {
   'use strict';
 
   const narrow = matchMedia('screen and (max-width: 46rem)'); // as in model.css
   const switchKnob = 0;
-  const tapDistance = 5; // a pointer that moves by fewer pixels has tapped
+  const tapDistance = 5; // in pixels; any further is a drag
   const readingTime = (sentence) => 400 + 220 * sentence.split(' ').length; // in milliseconds
 
   const numberOf = (grip, name) => Number(grip.getAttribute(`aria-value${name}`));
   const within = (grip, value) => Math.min(Math.max(value, numberOf(grip, 'min')), numberOf(grip, 'max'));
 
-  // A browser lays a picture out again after each write, even of the same value.
+  // Skip redundant writes, which would still trigger a layout.
   function copyAttribute(to, from, name) {
     if (to.getAttribute(name) !== from.getAttribute(name)) to.setAttribute(name, from.getAttribute(name));
   }
 
-  // morph makes the children of an element equal to those of another. It keeps each child whose key stays, so that
-  // pieces glide, and a grip keeps the focus and the finger.
+  // morph updates shown's children to match wanted's. It reuses children with the same key, so that they animate into
+  // place and a grip doesn't lose focus or an active touch.
   function morph(shown, wanted) {
     const keyOf = (child, i) => child.dataset.key ?? `${child.tagName} ${i}`;
     const unused = new Map([...shown.children].map((child, i) => [keyOf(child, i), child]));
@@ -38,13 +38,13 @@
   }
 
   class Model {
-    table = null; // until it has loaded, and for good if it does not
+    table = null; // null unless it has loaded
     position = '';
-    hasWon = false; // by the reader's own hand
-    timer = 0; // of the position that follows by itself
+    hasWon = false; // by the reader, not by the tour
+    timer = 0; // for the automatic move to the next position
     drag = null; // see press
-    step = 0; // of the tour, on a slide
-    positionInPage = null; // to which it returns after a slide
+    step = 0; // index into the tour, on a slide
+    positionInPage = null; // restored when the slide ends
 
     constructor(figure) {
       this.figure = figure;
@@ -69,7 +69,7 @@
       }
       this.table = script.table;
       this.show(this.table.tour[0]);
-      this.sentence.setAttribute('role', 'status'); // only now, so that loading a page announces nothing
+      this.sentence.setAttribute('role', 'status'); // set late, so that page load announces nothing
       this.listen();
     }
 
@@ -79,7 +79,7 @@
       svg.addEventListener('pointermove', (event) => this.pull(event));
       svg.addEventListener('pointerup', (event) => this.release(event));
       svg.addEventListener('pointercancel', (event) => this.release(event));
-      svg.addEventListener('touchstart', (event) => this.drag?.holdsGrip && event.preventDefault(), { passive: false }); // no scrolling
+      svg.addEventListener('touchstart', (event) => this.drag?.holdsGrip && event.preventDefault(), { passive: false }); // prevent scrolling
       svg.addEventListener('keydown', (event) => this.pressKey(event));
       svg.addEventListener('click', (event) => this.turn(JSON.parse(event.target.closest('[data-to]')?.dataset.to ?? '{}')));
       figure.querySelector('.again').addEventListener('click', () => this.startAgain());
@@ -89,7 +89,7 @@
       narrow.addEventListener('change', () => this.play(this.position));
     }
 
-    // show draws a position, and stays there.
+    // show draws a position without advancing from it.
     show(position) {
       const { pool, rows } = this.table;
       const row = rows[position];
@@ -102,7 +102,7 @@
       for (const name of ['viewBox', 'font-size']) copyAttribute(this.svg, wanted, name);
       morph(this.svg, wanted);
       for (const piece of this.svg.children) {
-        piece.style.transform = piece.getAttribute('transform').replace(/ (.*)\)/, 'px, $1px)'); // only a style glides everywhere
+        piece.style.transform = piece.getAttribute('transform').replace(/ (.*)\)/, 'px, $1px)'); // only CSS transforms animate in every browser
         if (!piece.matches('[aria-hidden], :has([role])')) piece.setAttribute('aria-hidden', true);
       }
 
@@ -115,7 +115,7 @@
       }
     }
 
-    // play shows a position, and then those that follow by themselves. Each wait restarts the arcs that show it.
+    // play shows a position, then any that follow automatically. Each wait restarts the timer arcs.
     play(position) {
       this.show(position);
       const { then } = this.table.rows[position];
@@ -126,7 +126,7 @@
       for (const arc of this.svg.querySelectorAll('.arc')) arc.replaceWith(arc.cloneNode());
     }
 
-    // turn sets some knobs. For example, {2: 0} leads from "1 3 2" to "1 3 0".
+    // turn applies knob changes. For example, {2: 0} leads from "1 3 2" to "1 3 0".
     turn(changes) {
       const position = Object.assign(this.position.split(' '), changes).join(' ');
       if (position === this.position) return;
@@ -136,13 +136,13 @@
       if (this.hasWon && switchKnob in changes) this.answer.open = true;
     }
 
-    // slide moves a grip to a value. The grip lists the knobs that change for each of its values.
+    // slide moves grip to value, using the knob changes listed in its data-moves.
     slide(grip, value) {
       const moves = JSON.parse(grip.dataset.moves);
       this.turn(moves[within(grip, value) - numberOf(grip, 'min')]);
     }
 
-    // startAgain returns to the opening, but leaves the switch on its side.
+    // startAgain resets everything except the rule switch.
     startAgain() {
       const knobs = this.table.tour[0].split(' ');
       const rule = this.figure.querySelector('.rules [aria-pressed=true]');
@@ -150,7 +150,7 @@
       this.play(knobs.join(' '));
     }
 
-    // press begins a drag on a grip, or in its lane. The lane has a column for each value of the grip.
+    // press starts a drag on a grip or its lane. The lane has one column per value.
     press(event) {
       const slider = event.target.closest('[data-slider]')?.dataset.slider;
       if (!slider || event.button !== 0 || this.drag) return;
@@ -165,7 +165,7 @@
       this.svg.setPointerCapture(event.pointerId);
     }
 
-    // pull keeps the grip below the pointer. At 2.3 columns, the picture is that of 2, and the grip is 0.3 further on.
+    // pull keeps the grip under the pointer. At 2.3 columns, we show position 2 and offset the grip by 0.3.
     pull(event) {
       if (this.drag?.pointerId !== event.pointerId) return;
       if (event.pointerType === 'mouse' && event.buttons === 0) { // a context menu has swallowed the pointerup
@@ -201,7 +201,7 @@
       event.preventDefault();
     }
 
-    // ---- The player for slides.js. Its steps are the positions of the author's tour.
+    // ---- The Player interface for slides.js, which steps through the author's tour
 
     prepare() { return this.loaded; }
     resumeStep() { return 0; }
@@ -229,7 +229,7 @@
       this.positionInPage = null;
     }
 
-    // still returns the telling position, for the slide of the answer.
+    // still returns the static image, for the answer slide.
     still() {
       const picture = document.createElement('div');
       picture.className = 'figure';

@@ -1,9 +1,8 @@
-// Fills the screen with the slides of a chapter, and lets the keys of a presenter's remote go through them.
-// deck.js makes the slides.
+// Presents a chapter as full-screen slides, with support for presentation remotes. deck.js builds the slides.
 (() => {
   'use strict';
 
-  // A modal dialog keeps the focus. It cannot go to full screen itself, so the element inside it does.
+  // A modal dialog traps focus. It can't go full screen itself, so its child does.
   const dialog = document.createElement('dialog');
   dialog.className = 'presenting';
   dialog.setAttribute('aria-label', 'Presentation');
@@ -22,15 +21,15 @@
   const [stage, navigation, progress] = presentation.children;
   const [number, list] = navigation.querySelector('.number').children;
 
-  // The page with the whole book has a deck for each of its parts, which count from 1.
+  // The whole-book page has one deck per part, numbered from 1.
   const chapters = [...document.querySelectorAll('main, .part')];
   let chapter = null;
 
   let slides = [];
-  let shown = null; // one of the slides, or null while the dialog is closed
-  let origin = null; // {source, top}: the element at which the presentation began, and its distance from the top of the window
+  let shown = null; // the current slide, or null while the dialog is closed
+  let origin = null; // {source, top}: the element that the presentation started from, and its offset in the window
 
-  // A press waits for the film of the press before it, so that none is lost on a slow network.
+  // Key presses are queued while a film loads, so that none are lost on a slow network.
   let pending = Promise.resolve();
 
   function enqueue(action) {
@@ -45,7 +44,7 @@
     list.replaceChildren(...slides.map((slide, i) => new Option(`${i + 1}. ${slide.heading}`)));
   }
 
-  // A browser refuses this after a reload, until a key is pressed. The dialog then still fills the window.
+  // After a reload, browsers refuse this until a key is pressed. The dialog still fills the window.
   function fillTheScreen() {
     presentation.requestFullscreen?.().catch(() => {});
   }
@@ -75,7 +74,7 @@
     if (address !== location.hash) history.replaceState(null, '', address);
   }
 
-  // followAddress shows the slide that the address names. A number beyond the end means the last slide, or its last step.
+  // followAddress shows the slide and step named in the URL, clamping numbers that are too large.
   function followAddress() {
     const [, part = 0, slide, step] = slideAddress.exec(location.hash) ?? [];
     if (!slide || !chapters[part]?.querySelector('.present')) {
@@ -83,21 +82,21 @@
       return;
     }
 
-    shown?.unmount(false); // the deck needs all figures in the page
+    shown?.unmount(false); // building the deck needs every figure back in the page
     shown = null;
     origin = null;
     loadDeck(chapters[part]);
     open(slides[slide - 1] ?? slides.at(-1), step ? step - 1 : 'start');
   }
 
-  // show puts a slide on the stage, at one of the places that slides.js lists.
+  // show displays a slide. See slides.js for the values of place.
   async function show(slide, place) {
     const isAnotherRun = slide.radio && shown?.radio && slide.source === shown.source;
     shown?.unmount(false);
     shown = slide;
     stage.querySelector('h2').textContent = slide.heading;
     slide.mount(stage);
-    if (!isAnotherRun) slide.arrange(); // the picture must keep its place, so that the audience can compare the runs
+    if (!isAnotherRun) slide.arrange(); // keep the layout, so that the audience can compare runs
     if (!presentation.contains(document.activeElement)) presentation.focus();
 
     const index = slides.indexOf(slide);
@@ -111,21 +110,21 @@
     slides[index + 1]?.figure?.player?.prepare();
   }
 
-  // go moves one step on (direction 1) or back (direction -1). Past an end of a slide, it shows the neighbouring one.
+  // go moves one step forward (direction 1) or back (-1), crossing to the adjacent slide if necessary.
   async function go(direction) {
     if (await shown.advance(direction) || !shown) return;
     const neighbour = slides[slides.indexOf(shown) + direction];
     if (neighbour) await show(neighbour, direction > 0 ? 'start' : 'end');
   }
 
-  // returnToPage shows the place in the page from which the last slide came.
+  // returnToPage ends the presentation and scrolls to the last slide's source.
   async function returnToPage() {
     const { source, figure } = shown;
     shown.unmount(true);
     shown = null;
     if (slideAddress.test(location.hash)) history.replaceState(null, '', location.pathname + location.search);
     stage.querySelector('.words').replaceChildren();
-    if (document.fullscreenElement) await document.exitFullscreen(); // until then, the page takes no focus
+    if (document.fullscreenElement) await document.exitFullscreen(); // the page can't take focus until then
 
     for (let fold = source.closest('details'); fold; fold = fold.parentElement.closest('details')) fold.open = true;
     if (source === origin?.source) {
@@ -147,11 +146,11 @@
 
     const direction = directions[event.key];
     const end = { Home: slides[0], End: slides.at(-1) }[event.key];
-    const blanks = event.code === 'KeyB' || event.code === 'Period'; // remotes send the keys of an American keyboard
-    const startsShow = event.key === 'F5'; // a remote sends it too, and must not reload the page
+    const blanks = event.code === 'KeyB' || event.code === 'Period'; // remotes assume a US keyboard layout
+    const startsShow = event.key === 'F5'; // remotes send this too, and it mustn't reload the page
     if (!direction && !end && !blanks && !startsShow) return;
     event.preventDefault();
-    event.stopPropagation(); // the slider and the buttons have their own use for the arrows
+    event.stopPropagation(); // the slider and buttons also handle arrow keys
     if (event.repeat) return;
 
     if (blanks || presentation.matches('.blank')) {
@@ -190,14 +189,14 @@
     if (chosen) pending = show(chosen, 'start');
   });
 
-  // Only Tab gives the focus to a control of a model. After a drag or a click, the keys must still turn the slides.
+  // Don't let the mouse focus a model's controls, so that the keys still change slides afterwards.
   stage.addEventListener('mousedown', (event) => {
     if (!event.target.closest('.board, .rules')) return;
     event.preventDefault();
     presentation.focus();
   });
 
-  // In full screen, the browser takes Escape for itself.
+  // In full screen, the browser intercepts Escape.
   document.addEventListener('fullscreenchange', () => {
     if (!document.fullscreenElement) dialog.close();
   });

@@ -1,8 +1,8 @@
-// Gives the links of "Your turn" and "Try it" their whole address, which paper shows after them.
+// Adds the full URLs of the "Your turn" and "Try it" links, which are shown in print.
 (() => {
   'use strict';
 
-  const longest = 160; // nobody types an address that contains a whole scenario
+  const longest = 160; // nobody will type a URL that contains a whole scenario
   for (const link of document.querySelectorAll('.poster, .try + ul a')) {
     link.dataset.address = link.href.length <= longest ? ` (${link.href})` : '';
   }

@@ -1,12 +1,12 @@
-// Plays a puzzle in the place of its picture. Until the click, the page loads nothing of the visualizer.
+// Replaces a puzzle's screenshot with the visualizer, which isn't loaded until the reader clicks.
 (() => {
   'use strict';
 
-  // A browser loads no WebAssembly from a file, and the visualizer's own page explains that.
+  // WebAssembly can't load from file: URLs. Keep the plain link, whose target explains that.
   if (location.protocol === 'file:') return;
 
   const smallWindow = matchMedia('(max-width: 40rem), (max-height: 30rem)');
-  let running = null; // the dialog of the one puzzle that runs
+  let running = null; // the running puzzle's dialog, if any
 
   function play(puzzle) {
     running?.close();
@@ -28,9 +28,9 @@
     frame.focus({ preventScroll: true });
   }
 
-  // passFocus lets the keys reach the puzzle once it is drawn, unless the reader has gone elsewhere meanwhile.
+  // passFocus focuses the puzzle's canvas once it's ready, unless the reader has moved on.
   async function passFocus(frame) {
-    const isReady = await frame.contentWindow.raftarium?.ready.catch(() => false); // the frame shows its own errors
+    const isReady = await frame.contentWindow.raftarium?.ready.catch(() => false); // the iframe shows its own errors
     if (isReady && document.activeElement === frame) frame.contentDocument.querySelector('canvas').focus({ preventScroll: true });
   }
 
@@ -54,18 +54,18 @@
     dialog.querySelector('.close').addEventListener('click', () => dialog.close());
     dialog.addEventListener('close', () => {
       dialog.querySelector('iframe').remove();
-      if (running !== dialog) return; // another puzzle has closed this one, and has the focus
+      if (running !== dialog) return; // another puzzle replaced this one and has focus
       running = null;
       poster.focus({ preventScroll: !isOutOfView(poster) });
     });
   }
 
-  // storedBookmarks returns the reader's progress by the name of the scenario. The visualizer's library stores it.
+  // storedBookmarks returns the progress saved by the visualizer's library, keyed by scenario name.
   function storedBookmarks() {
     try {
       return JSON.parse(localStorage.getItem('raftarium.course'))?.lessons ?? {};
     } catch {
-      return {}; // storage is forbidden, or the text is damaged
+      return {}; // storage is blocked, or the data is corrupt
     }
   }
 
@@ -77,10 +77,10 @@
       puzzle.querySelector('.solved').hidden = !isSolved;
     }
   }
-  addEventListener('storage', markSolved); // the frame of a puzzle, or another tab, has stored something
+  addEventListener('storage', markSolved); // a puzzle's iframe or another tab saved something
   addEventListener('pageshow', markSolved); // the page has loaded, or the reader has come back to it
 
-  // A phone that was turned during the puzzle has laid the page out anew.
+  // Rotating a phone during a puzzle reflows the page, which can move it out of view.
   function isOutOfView(element) {
     const { top, bottom } = element.getBoundingClientRect();
     return bottom < 0 || top > innerHeight;

@@ -1,4 +1,4 @@
-// In a teacher's lesson, an answer to a question uncovers the next picture, which may show what happens.
+// In a teacher's lesson, answering a question reveals the next figure, which could have given it away.
 (() => {
   'use strict';
 

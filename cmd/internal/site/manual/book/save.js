@@ -1,11 +1,11 @@
-// Saves the picture that a figure shows, as an SVG file or as a PNG file.
+// Saves a figure's current image as SVG or PNG.
 (() => {
   'use strict';
 
-  const pngScale = 3; // a figure then fills a slide of 1920 x 1080 pixels without blur
+  const pngScale = 3; // enough to fill a 1920 x 1080 slide without blurring
 
-  // A browser stretches each text to the width that it has in the layout, but many other programs do not. These fonts
-  // have nearly that width by themselves.
+  // Browsers stretch text to its layout width, but many other programs don't, so use fonts whose natural widths are
+  // close.
   const fonts = "Arial, Helvetica, 'Liberation Sans', 'DejaVu Sans Condensed', sans-serif";
 
   const modelStyles = [
@@ -13,7 +13,7 @@
     'stroke-linecap', 'stroke-linejoin', 'font-size', 'font-weight', 'text-anchor',
   ];
 
-  // copyOfModel returns the picture of a model without its controls. The rules of model.css become attributes.
+  // copyOfModel copies a model's drawing without the controls, inlining the model.css styles as attributes.
   function copyOfModel(figure) {
     const live = figure.querySelector('svg.live');
     const svg = live.cloneNode(true);
@@ -32,7 +32,7 @@
     return svg;
   }
 
-  // pictureOf returns a copy of the visible picture that needs nothing of the page. Its title is the sentence below it.
+  // pictureOf returns a self-contained copy of the visible image, with the caption as its title.
   function pictureOf(figure) {
     const shown = [...figure.querySelectorAll('.figure svg')].find((variant) => variant.getClientRects().length > 0);
     const svg = figure.dataset.model ? copyOfModel(figure) : shown.cloneNode(true);
@@ -64,7 +64,7 @@
 
   const figures = [...document.querySelectorAll('figure')];
 
-  // nameOf returns a name such as "lesson-8-figure-2-step-3", so that the files of a film sort in its order.
+  // nameOf returns a name such as "lesson-8-figure-2-step-3", so that a film's files sort in order.
   function nameOf(figure) {
     const page = decodeURIComponent(location.pathname.split('/').pop()).replace(/\.html$/, '');
     const name = `${page}-figure-${figures.indexOf(figure) + 1}`;

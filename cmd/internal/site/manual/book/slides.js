@@ -1,17 +1,16 @@
-// The kinds of slides. deck.js makes them from a chapter, and present.js shows them.
+// The slide classes. deck.js creates slides from a chapter, and present.js shows them.
 //
-// A slide has these members:
-//   source           its element in the page
-//   figure           the figure that it shows, unless it is a text
-//   radio            the button of that figure among its choices, if it has one
-//   heading          the title of its section
-//   mount(stage)     fills the stage, which has an element for copied words
-//   arrange()        suits the stage to the size of the window
-//   begin(place)     shows its first step ("start"), its last one ("end"), the one that the page shows ("here"),
-//                    or the one with a number, from 0
-//   shownStep()      returns that number for the present step
-//   advance(by)      takes one step on (1) or back (-1), and reports whether it had such a step
-//   unmount(isLast)  gives back to the page what it has taken
+// Every slide has these members:
+//   source             the page element that it came from
+//   figure             its figure, unless it's a text slide
+//   radio              the radio button that selects that figure, if any
+//   heading            its section's title
+//   mount(stage)       fills the stage element, putting any copied text in .words
+//   arrange()          fits the layout to the window
+//   begin(place)       shows a step: "start", "end", "here" (whichever the page is showing), or a 0-based index
+//   shownStep()        returns the current step's index
+//   advance(by)        steps forward (1) or back (-1), and reports whether it could
+//   unmount(isLast)    returns any borrowed elements to the page
 (() => {
   'use strict';
 
@@ -19,7 +18,7 @@
   const wordsOf = (stage) => stage.querySelector('.words');
   const stepAt = (place, start = 0, here = 0) => ({ start, here, end: Infinity })[place] ?? place;
 
-  // A TextSlide shows copies of some elements, perhaps with a picture. Its steps unfold the hints of a task one by one.
+  // A TextSlide shows copied elements and an optional image. Its steps reveal a task's hints one by one.
   class TextSlide {
     constructor(source, kind, texts, picture = null) {
       this.source = source;
@@ -39,7 +38,7 @@
       cropStill(this.picture);
     }
 
-    // arrange keeps room for the hints, so that the picture does not change with them.
+    // arrange reserves space for the hints, so that the image doesn't move as they open.
     arrange() {
       const folded = this.hints.filter((details) => !details.open);
       for (const details of folded) details.open = true;
@@ -69,10 +68,10 @@
     }
   }
 
-  // A QuestionSlide has two steps: the choices, and then the right one with its reason. A click on any choice shows the
-  // reply to that one instead.
+  // A QuestionSlide has two steps: the choices, then the right answer and its explanation. Clicking any choice shows
+  // its explanation instead.
   class QuestionSlide extends TextSlide {
-    // Each answer has a button for its choice, its reply, and isRight.
+    // Each answer is {button, reply, isRight}.
     constructor(source, text, answers, picture) {
       super(source, 'asks', [text], picture);
       this.answers = answers;
@@ -80,7 +79,7 @@
       for (const answer of answers) answer.button.addEventListener('click', () => this.show([answer]));
     }
 
-    // show marks some choices, and shows the reply to the first of them.
+    // show highlights the chosen answers and shows the first one's reply.
     show(chosen) {
       if (chosen[0]?.isRight) this.step = 1;
       for (const answer of this.answers) {
@@ -106,16 +105,16 @@
     }
   }
 
-  // A FigureSlide shows a figure, or one run of a figure with choices. The figure itself moves to the stage, and so keeps
-  // its state and its listeners. film.js or majorities.js gives it a player, unless it is a still picture.
+  // A FigureSlide shows a figure, or one of its runs. The figure is moved rather than copied, so it keeps its state and
+  // listeners. Unless it's a still image, film.js, model.js or majorities.js gives it a player.
   class FigureSlide {
     constructor(figure, { notes = [], radio = null, firstStep = 0, restarts = false } = {}) {
       this.figure = figure;
       this.source = figure.closest('.runs') ?? figure;
-      this.notes = notes; // of a teacher, or the question of an experiment
+      this.notes = notes; // a teacher's notes, or an experiment's question
       this.radio = radio;
-      this.firstStep = firstStep; // a further run omits the beats that the first one has shown
-      this.restarts = restarts; // it is the first slide of its choices
+      this.firstStep = firstStep; // later runs skip the beats shared with the first
+      this.restarts = restarts; // true on the first slide of a set of runs
       this.earliestStep = firstStep; // the lecturer can begin a presentation before firstStep
       this.stage = null;
       this.standIn = document.createElement('div');
@@ -131,7 +130,7 @@
       this.choose();
     }
 
-    // choose shows this run in place of another one. The opening of an experiment has no radio button.
+    // choose selects this slide's run. An experiment's opening has no radio button, so it clears them all.
     choose() {
       for (const radio of this.source.querySelectorAll('[type=radio]')) radio.checked = radio === this.radio;
     }

@@ -1,12 +1,12 @@
-// Divides a slide between its picture and its words, so that the picture becomes as large as it can. present.css has the layouts.
+// Lays out a slide's image and text to make the image as large as possible. The layouts are defined in present.css.
 (() => {
   'use strict';
 
-  // The smallest texts of a picture have 12 pixels, and need 16 on a screen of 1024 x 768.
+  // An image's smallest text is 12 pixels, and must reach 16 on a 1024 x 768 screen.
   const legibleScale = 16 / 12;
 
-  // A layout with a lower weight must give a larger picture to be chosen, because its words or its picture have less room.
-  // Only a still picture has its variant for phones at hand, which is the last resort for a high one with many words.
+  // More cramped layouts have lower weights, so they win only by giving a larger image. The compact ones use the phone
+  // variant, which only still images have, as a last resort for a tall image with a lot of text.
   const layouts = [
     { name: 'above', weight: 1 },
     { name: 'beside half', weight: 0.98 },
@@ -15,7 +15,7 @@
     { name: 'beside compact', weight: 0.68 },
   ];
 
-  // shrinkWords makes the font of a long text smaller until the text fits, but at most by half. It returns that factor.
+  // shrinkWords reduces the font size until the text fits, by at most half, and returns the scale factor.
   function shrinkWords(stage) {
     const words = stage.querySelector('.words');
     for (let percent = 100; ; percent -= 5) {
@@ -24,7 +24,7 @@
     }
   }
 
-  // tryLayout gives the stage a layout, and returns a number that is higher for a better one.
+  // tryLayout applies a layout and returns its score. Higher is better.
   function tryLayout(stage, { name, weight }) {
     stage.dataset.layout = name;
     const shrink = shrinkWords(stage);
@@ -34,7 +34,7 @@
     return bonus * scale * weight * shrink ** 2;
   }
 
-  // arrange chooses the best layout for the present contents of the stage.
+  // arrange applies the best layout for the current slide.
   function arrange(stage) {
     const hasWords = stage.querySelector('.words *, .now') !== null;
     const candidates = hasWords ? layouts : layouts.slice(0, 1);
@@ -42,7 +42,7 @@
     tryLayout(stage, candidates[scores.indexOf(Math.max(...scores))]);
   }
 
-  // cropFilm lets the pictures in an element show only the box in which any of their frames draws.
+  // cropFilm crops the images in element to the area that their frames draw in.
   function cropFilm(element) {
     for (const svg of element.querySelectorAll('svg[data-used]')) {
       svg.dataset.whole ??= svg.getAttribute('viewBox');
@@ -54,7 +54,7 @@
     for (const svg of element.querySelectorAll('svg[data-whole]')) svg.setAttribute('viewBox', svg.dataset.whole);
   }
 
-  // cropStill cuts off the room that a copy of a picture keeps for the other frames of its film. The copy must be in the page.
+  // cropStill trims the space that a copied image reserved for its film's other frames. The copy must be in the DOM.
   function cropStill(picture) {
     const margin = 4;
     for (const variant of picture.querySelectorAll('span')) {
@@ -62,11 +62,11 @@
       if (!svg.querySelector(':scope > .drawing')) {
         const drawing = document.createElementNS(svg.namespaceURI, 'g');
         drawing.classList.add('drawing');
-        drawing.append(...[...svg.children].slice(1)); // the first one is the background
+        drawing.append(...[...svg.children].slice(1)); // skip the background
         svg.replaceChildren(drawing);
       }
 
-      variant.style.display = 'block'; // a hidden element has no box
+      variant.style.display = 'block'; // hidden elements can't be measured
       const { x, y, width, height } = svg.firstElementChild.getBBox();
       variant.style.display = '';
       svg.setAttribute('viewBox', [x - margin, y - margin, width + 2 * margin, height + 2 * margin].join(' '));

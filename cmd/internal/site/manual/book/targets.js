@@ -1,11 +1,11 @@
-// Lets a click on a server in the picture of an experiment choose a run. The radio button of that run names the server, and
-// package figures lists the places of the servers in the attribute data-targets of each picture.
+// Lets the reader choose an experiment's run by clicking a server. Each radio button names its server, and package
+// figures puts the servers' bounds in the image's data-targets attribute.
 (() => {
   'use strict';
 
-  const fingerRoom = 4; // pixels around a target
+  const fingerRoom = 4; // extra hit area, in pixels
 
-  // targetsIn returns the servers of a picture, with their boxes in the window.
+  // targetsIn returns an image's servers, with their bounds in window coordinates.
   function targetsIn(picture) {
     const svg = [...picture.querySelectorAll('svg')].find((variant) => variant.getClientRects().length > 0);
     const { a: scale, e: left, f: top } = svg.getScreenCTM();
@@ -16,7 +16,7 @@
     });
   }
 
-  // choiceAt returns the target below the pointer, with its radio button, or null if a click there chooses no other run.
+  // choiceAt returns the target under the pointer and its radio button, or null if clicking wouldn't change the run.
   function choiceAt(runs, event) {
     const picture = event.target.closest('.figure');
     if (!picture) return null;
@@ -31,7 +31,7 @@
   const outline = document.createElement('div');
   outline.className = 'target';
 
-  // point draws a line around a server, and marks the label of the run that a click on it would choose.
+  // point outlines a server and highlights the choice that clicking it would select.
   function point({ box, radius, radio, picture }) {
     const corner = picture.getBoundingClientRect();
     outline.style.left = `${box.left - corner.left}px`;
@@ -59,7 +59,7 @@
     runs.addEventListener('click', (event) => {
       const choice = choiceAt(runs, event);
       if (!choice) return;
-      event.stopPropagation(); // the picture would also play or pause
+      event.stopPropagation(); // don't also toggle playback
       stopPointing();
       choice.radio.click();
     }, { capture: true });

@@ -1,4 +1,4 @@
-// Shows the definition of a word of the glossary beside the word, so that the reader stays in the chapter.
+// Shows glossary definitions as tooltips, so that the reader doesn't have to leave the chapter.
 (() => {
   'use strict';
 
@@ -8,8 +8,8 @@
   box.hidden = true;
   document.querySelector('main').append(box);
 
-  let shown = null; // the word whose definition shows
-  let closing = 0; // a timer
+  let shown = null; // the word whose tooltip is open
+  let closing = 0; // timer ID
 
   function show(word) {
     hide();
@@ -18,7 +18,7 @@
     box.textContent = word.dataset.definition;
     box.hidden = false;
 
-    // The box is below the word if it has room there. A word can continue on the next line.
+    // Put the box below the word if it fits. The link may wrap across lines.
     const gap = 6;
     const lines = [...word.getClientRects()];
     const fitsBelow = lines.at(-1).bottom + gap + box.offsetHeight <= innerHeight;
@@ -27,7 +27,7 @@
     const rightmost = document.documentElement.clientWidth - box.offsetWidth - gap;
     box.style.top = `${scrollY + top}px`;
     const left = scrollX + Math.max(Math.min(line.left, rightmost), gap);
-    box.style.left = `min(${left}px, 100% - ${box.offsetWidth + gap}px)`; // it stays inside if the window narrows
+    box.style.left = `min(${left}px, 100% - ${box.offsetWidth + gap}px)`; // stays on screen if the window narrows
   }
 
   function hide() {
@@ -37,7 +37,7 @@
     box.hidden = true;
   }
 
-  // The mouse needs a moment to get from the word into the box.
+  // Give the mouse time to move from the word into the box.
   function hideSoon(event) {
     if (event.pointerType === 'mouse') closing = setTimeout(hide, 200);
   }
@@ -62,7 +62,7 @@
   addEventListener('pointerdown', (event) => {
     if (!event.target.closest('a[data-definition], #definition')) hide();
   });
-  // The box would keep its place when a phone is turned, and could then widen the page.
+  // Hide on rotation, or the box's old position could widen the page.
   matchMedia('(orientation: portrait)').addEventListener('change', hide);
   addEventListener('keydown', (event) => {
     if (event.key === 'Escape') hide();
