@@ -1,6 +1,6 @@
 package scenarios
 
-// basicQuestions explain the terms of section 5 of the paper, and the five properties of its Figure 3.
+// basicQuestions cover the terms in section 5 of the paper and the five properties in Figure 3.
 var basicQuestions = []Question{
 	{
 		Subject: aboutBasics,

@@ -7,26 +7,26 @@ import (
 	"raftarium/internal/glossary"
 )
 
-// definition returns the glossary's definition of a word, as the answer to a question.
+// definition returns word's glossary definition, for use as an answer.
 func definition(word string) string {
 	entry, _ := glossary.Find(word)
 	return entry.Definition
 }
 
-// requestsForMeaning are the words with which a query asks for a definition.
-var requestsForMeaning = []string{"mean", "means", "meaning", "define", "definition"}
+// definitionWords signal that a query is asking for a definition.
+var definitionWords = []string{"mean", "means", "meaning", "define", "definition"}
 
-// subjectOf returns a text without its stop words and its request for a meaning. So "term" and "What does
-// term mean?" have the same subject.
+// subjectOf strips the stop words and definitionWords from text, so that "term" and "What does term mean?" have the
+// same subject.
 func subjectOf(text string) string {
 	subject := slices.DeleteFunc(words(text), func(word string) bool {
-		return isStopWord()[word] || slices.Contains(requestsForMeaning, word)
+		return isStopWord()[word] || slices.Contains(definitionWords, word)
 	})
 	return strings.Join(subject, " ")
 }
 
-// define returns the definition of a word of the glossary, if the query asks for nothing else. The scenario
-// of the result is the lesson that explains the word, so the index must have that lesson.
+// define returns a glossary definition if that is all the query asks for. The match points to the lesson that explains
+// the word, so define reports false if that lesson isn't indexed.
 func (x *Index) define(query string) (Match, bool) {
 	if slices.ContainsFunc(questions, func(q Question) bool { return strings.EqualFold(q.Text, query) }) {
 		return Match{}, false // that question has its own answer

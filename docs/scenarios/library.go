@@ -11,8 +11,8 @@ import (
 	"raftarium/netsim/cluster/script/plain"
 )
 
-// order lists the library, one topic a line. It omits figure8, a variant of figure-8.
-const order = `
+// libraryOrder lists the library's scenarios, one topic per line. It omits figure8, a variant of figure-8.
+const libraryOrder = `
 	intro lesson-1 lesson-2 lesson-3 lesson-4 lesson-5 lesson-6 lesson-7 lesson-8 lesson-9 lesson-10 lesson-11 lesson-12 lesson-13 lesson-14
 	puzzle-1 puzzle-2 puzzle-3 puzzle-4 puzzle-5 puzzle-6 puzzle-7 puzzle-8 puzzle-9 puzzle-10 puzzle-11 puzzle-12
 	figure-8 figure8-futures figure-7 lagging-snapshot
@@ -25,13 +25,13 @@ const order = `
 	grow replace remove-leader disruptive
 	heartbeat-deletes heartbeat-commits early-read late-vote old-round`
 
-// Intro is the name of the introduction. It is a lesson without a number, before lesson 1.
+// Intro is the name of the introduction, an unnumbered lesson that comes before lesson 1.
 const Intro = "intro"
 
-// Library returns the introduction, the lessons, the puzzles, and then the other scenarios by topic. The
-// slice is the caller's.
+// Library returns the introduction, the lessons, the puzzles, and then the other scenarios by topic. The caller owns
+// the slice.
 func Library() (list []Scenario) {
-	for name := range strings.FieldsSeq(order) {
+	for name := range strings.FieldsSeq(libraryOrder) {
 		if s, ok := Find(name); ok {
 			list = append(list, s)
 		}
@@ -39,9 +39,9 @@ func Library() (list []Scenario) {
 	return list
 }
 
-// Search returns the scenarios whose name or header has each word of the query. Matches in the
-// name, the title and the topic come first, then those in one keyword.
-// A number must follow the same word as in the query.
+// Search returns the scenarios whose name or header contains every word of query. Matches in the name, title and topic
+// come first, then matches within a single keyword, then the rest. A number matches only if it follows the same word as
+// in the query.
 func Search(query string, among []Scenario) []Scenario {
 	wanted := words(query)
 	var best, tagged, others []Scenario
@@ -51,7 +51,7 @@ func Search(query string, among []Scenario) []Scenario {
 			best = append(best, s)
 			continue
 		}
-		if slices.ContainsFunc(strings.Split(s.first(keyWords), ","), func(k string) bool { return hasAll(words(k), wanted) }) {
+		if slices.ContainsFunc(strings.Split(s.headerValue(keyKeywords), ","), func(k string) bool { return hasAll(words(k), wanted) }) {
 			tagged = append(tagged, s)
 			continue
 		}
@@ -85,7 +85,7 @@ func hasAll(have, wanted []string) bool {
 
 func isNumber(word string) bool { return strings.TrimFunc(word, unicode.IsDigit) == "" }
 
-// words returns the words and numbers of a text in lower case. "Figure8" has two.
+// words splits text into lower-case words and numbers. "Figure8" becomes "figure" and "8".
 func words(text string) []string {
 	var b strings.Builder
 	digit := false
@@ -102,10 +102,10 @@ func words(text string) []string {
 	return strings.Fields(b.String())
 }
 
-// Nearest returns up to three names that resemble a wrong name, the nearest first. Of equally near
-// names, the shorter is first. It ignores the folder, the extension, case and punctuation.
+// Nearest suggests up to three scenario names for a mistyped name, closest first, with ties going to the shorter name.
+// It ignores the directory, extension, case and punctuation.
 func Nearest(name string, among []Scenario) (names []string) {
-	const most, shortestPart = 3, 3
+	const maxNames, shortestPart = 3, 3
 	name = strings.ToLower(name[strings.LastIndexAny(name, `/\`)+1:])
 	name = strings.Join(words(strings.TrimSuffix(name, suffix)), "")
 	typed, edits := []rune(name), map[string]int{}
@@ -120,5 +120,5 @@ func Nearest(name string, among []Scenario) (names []string) {
 		}
 	}
 	slices.SortStableFunc(names, func(a, b string) int { return cmp.Or(edits[a]-edits[b], len(a)-len(b)) })
-	return names[:min(len(names), most)]
+	return names[:min(len(names), maxNames)]
 }

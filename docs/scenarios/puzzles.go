@@ -5,7 +5,7 @@ import "slices"
 // Puzzles is the topic of the built-in puzzles.
 const Puzzles = "Break Raft"
 
-// puzzles has the rules that each puzzle switches off, and the lesson that teaches them.
+// puzzles lists the rules that each puzzle switches off, and the lesson that teaches them.
 var puzzles = []struct {
 	name, lesson string
 	rules        []string
@@ -24,7 +24,7 @@ var puzzles = []struct {
 	{"puzzle-12", "lesson-6", []string{"current-term-commit"}},
 }
 
-// PuzzleFor returns the name of the puzzle that switches a rule off.
+// PuzzleFor returns the name of the puzzle that switches off the given rule.
 func PuzzleFor(rule string) (name string, ok bool) {
 	for _, p := range puzzles {
 		if slices.Contains(p.rules, rule) {
@@ -34,7 +34,7 @@ func PuzzleFor(rule string) (name string, ok bool) {
 	return "", false
 }
 
-// LessonFor returns the name of the lesson that teaches the rule of a puzzle.
+// LessonFor returns the name of the lesson that teaches rule. It only knows the rules that have a puzzle.
 func LessonFor(rule string) (name string, ok bool) {
 	for _, p := range puzzles {
 		if slices.Contains(p.rules, rule) {

@@ -8,17 +8,16 @@ type Question struct {
 	Subject string
 	Text    string
 	Answer  string
-	// Scenario names the scenario that shows the answer. It is "" for a question outside the model of
-	// the simulation.
+	// Scenario names the scenario that demonstrates the answer, or is "" if there is none.
 	Scenario string
 
-	keywords string // further words for the search; glossary.Synonyms has those that are not specific to it
+	keywords string // search terms specific to this question; general ones go in glossary.Synonyms
 }
 
-// Keywords returns the further words for a search, separated by commas.
+// Keywords returns the question's comma-separated search keywords.
 func (q Question) Keywords() string { return q.keywords }
 
-// The subjects of the questions.
+// Values for Question.Subject.
 const (
 	aboutBasics      = "Basics"
 	aboutElections   = "Elections and terms"
@@ -31,13 +30,13 @@ const (
 	aboutMembership  = "Membership changes"
 )
 
-// Questions returns the questions with the basic ones first. The slice is the caller's.
+// Questions returns all the questions, basic ones first. The caller owns the slice.
 func Questions() []Question { return slices.Clone(questions) }
 
-var questions = slices.Concat(basicQuestions, furtherQuestions)
+var questions = slices.Concat(basicQuestions, advancedQuestions)
 
-// furtherQuestions assume the basic terms. Those without a scenario come last.
-var furtherQuestions = []Question{
+// advancedQuestions assume that the reader knows the basic terms. Those without a scenario come last.
+var advancedQuestions = []Question{
 	{
 		Subject: aboutMajorities,
 		Text:    "What happens while a majority is down?",

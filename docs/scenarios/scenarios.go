@@ -1,6 +1,8 @@
-// Package scenarios holds the lessons and scenarios that come with the program. It also reads the
-// header of any scenario file: the comments before its first setting. Each line is optional,
-// and one with a key may also stand among the steps.
+// Package scenarios holds the built-in lessons and scenarios. [Find] and [Library] return them, and an [Index] searches
+// them along with common questions about Raft.
+//
+// A [Scenario] also parses the header of any scenario file, which is the comments before the first setting. Every line
+// is optional, and lines with a key may also appear among the steps.
 //
 //	# Heading: one sentence
 //	# topic: Elections
@@ -25,12 +27,12 @@ const suffix = ".txt"
 
 // Scenario is a scenario file with its title.
 type Scenario struct {
-	Name  string // of its file, without the extension
-	Title string // the first line of its comment
+	Name  string // file name without the extension
+	Title string // the header's first line of prose
 	Text  string // the whole file
 }
 
-// File is the name of the scenario's file.
+// File returns the scenario's file name.
 func (s *Scenario) File() string { return s.Name + suffix }
 
 // Heading returns the part of the title before its colon.
@@ -52,11 +54,11 @@ func (s *Scenario) Summary() string {
 	return string(unicode.ToTitle(first)) + rest[size:]
 }
 
-// All returns the scenarios by name. The slice is the caller's.
+// All returns the built-in scenarios, sorted by file name. The caller owns the slice.
 func All() []Scenario {
 	entries, err := fs.ReadDir(files, ".")
 	if err != nil {
-		return nil // cannot happen: the files are part of the program
+		return nil // can't happen: the files are embedded
 	}
 	list := make([]Scenario, 0, len(entries))
 	for _, e := range entries {
@@ -67,8 +69,8 @@ func All() []Scenario {
 	return list
 }
 
-// Find returns the scenario with a name, which may have the extension of its file and the
-// path that it has in the sources. Letters may be in upper or lower case.
+// Find looks up a built-in scenario by name, ignoring case. The name may include a "docs/scenarios/" prefix and a
+// ".txt" extension.
 func Find(name string) (s Scenario, ok bool) {
 	name = strings.TrimPrefix(strings.ReplaceAll(strings.ToLower(name), `\`, "/"), "./")
 	s.Name = strings.TrimSuffix(strings.TrimPrefix(name, "docs/scenarios/"), suffix)

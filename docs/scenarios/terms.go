@@ -10,15 +10,15 @@ import (
 	"raftarium/internal/glossary"
 )
 
-// term is a word or a phrase of a text, in the forms by which the search compares it.
+// term is a word or phrase, reduced to the forms that the search compares.
 type term struct {
 	stem     string   // "" for a phrase
-	concepts []string // the lines of synonyms that have it
-	// start and end delimit its words in the text. The word at end is not part of it.
+	concepts []string // IDs of the synonym groups that it belongs to
+	// The term covers words [start, end) of the text.
 	start, end int
 }
 
-// forms returns the concepts and the stem. The first is the most general.
+// forms returns the term's concepts followed by its stem, so the most general form comes first.
 func (t term) forms() []string {
 	if t.stem == "" {
 		return t.concepts
@@ -29,11 +29,11 @@ func (t term) forms() []string {
 // longestPhrase is the number of words in the longest synonym.
 const longestPhrase = 4
 
-// concepts maps the stems of each synonym, joined by blanks, to the names of its lines.
+// concepts maps each synonym's space-separated stems to the IDs of its groups. A group is a line of glossary.Synonyms.
 var concepts = sync.OnceValue(func() map[string][]string {
 	all := map[string][]string{}
 	for i, line := range strings.Split(glossary.Synonyms, "\n") {
-		name := "#" + strconv.Itoa(i) // no stem has this form
+		name := "#" + strconv.Itoa(i) // can't collide with a stem
 		for synonym := range strings.FieldsSeq(line) {
 			key := strings.Join(stems(words(synonym)), " ")
 			if !slices.Contains(all[key], name) {
@@ -52,9 +52,9 @@ var isStopWord = sync.OnceValue(func() map[string]bool {
 	return set
 })
 
-// termsOf returns a term for each word that is no stop word, and then one for each phrase of synonyms.
-// pairs has the neighbouring words, so that "old entry" ranks above a text with these words far apart.
-func termsOf(words []string) (single, phrases []term, pairs []string) {
+// extractTerms returns a term for each word other than a stop word, and for each multi-word synonym. It also returns
+// adjacent pairs, so that a search for "old entry" prefers texts with those words next to each other.
+func extractTerms(words []string) (single, phrases []term, pairs []string) {
 	stemmed := stems(words)
 	for i, word := range words {
 		for end := i + 2; end <= min(i+longestPhrase, len(words)); end++ {
@@ -74,8 +74,8 @@ func termsOf(words []string) (single, phrases []term, pairs []string) {
 	return single, phrases, pairs
 }
 
-// splitNames adds the parts of a name such as "lastApplied" after the name, because people write both.
-func splitNames(text string) string {
+// expandCamelCase follows each name such as "lastApplied" with its separate words, because people write it both ways.
+func expandCamelCase(text string) string {
 	var b strings.Builder
 	for word := range strings.FieldsFuncSeq(text, func(r rune) bool { return unicode.IsSpace(r) || unicode.IsPunct(r) }) {
 		b.WriteString(word + " ")
@@ -105,21 +105,21 @@ func stems(words []string) []string {
 
 var digitNames = strings.Fields("zero one two three four five six seven eight nine")
 
-// stem removes the regular endings of an English word: "commits", "committed" and "commitment" all give
-// "commit". A stem need not be a word. It only has to be the same for related words.
+// stem strips regular English suffixes, so that "commits", "committed" and "commitment" all become "commit". The result
+// needn't be a real word, as long as related words share it.
 func stem(word string) string {
 	if len(word) == 1 && word[0] >= '0' && word[0] <= '9' {
 		word = digitNames[word[0]-'0']
 	}
 	if !strings.HasSuffix(word, "ss") && !strings.HasSuffix(word, "us") {
-		word = cutEnding(word, 3, "s")
+		word = trimEnding(word, 3, "s")
 	}
 	if !strings.HasSuffix(word, "eed") { // "succeed"
-		word = cutEnding(word, 3, "ing", "ed")
+		word = trimEnding(word, 3, "ing", "ed")
 	}
-	// These endings need a longer stem, or "reply" and "current" would lose theirs.
-	word = cutEnding(word, 5, "ment", "ion", "ence", "ent", "ly", "ility", "ity", "le")
-	word = cutEnding(word, 3, "e")
+	// Require a longer stem for these suffixes, or "reply" and "current" would be truncated.
+	word = trimEnding(word, 5, "ment", "ion", "ence", "ent", "ly", "ility", "ity", "le")
+	word = trimEnding(word, 3, "e")
 	if before, ok := strings.CutSuffix(word, "y"); ok {
 		word = before + "i" // as in "applied"
 	}
@@ -129,8 +129,8 @@ func stem(word string) string {
 	return word
 }
 
-// cutEnding removes the first of the endings that leaves at least so many bytes.
-func cutEnding(word string, shortestStem int, endings ...string) string {
+// trimEnding removes the first matching ending that leaves at least shortestStem bytes.
+func trimEnding(word string, shortestStem int, endings ...string) string {
 	for _, ending := range endings {
 		if before, ok := strings.CutSuffix(word, ending); ok && len(before) >= shortestStem {
 			return before

@@ -1,4 +1,4 @@
-// Package glossary defines the words of Raft for the book, the search and the tooltips.
+// Package glossary defines Raft's terminology for the book, the search and the tooltips.
 package glossary
 
 import (
@@ -10,18 +10,18 @@ import (
 // Entry is a word with its definition.
 type Entry struct {
 	Word string
-	// Forms has the plurals, the inflections and the synonyms that mean the same.
+	// Forms lists the word's plurals, inflections and synonyms.
 	Forms []string
-	// Definition is one or two sentences in everyday words. It may rely on the basic words leader, log and term.
+	// Definition is one or two plain-language sentences. It may assume the basic words leader, log and term.
 	Definition string
-	// Chapter names the lesson whose chapter of the book explains the word, such as "lesson-1".
+	// Chapter names the lesson whose book chapter explains the word, such as "lesson-1".
 	Chapter string
 }
 
-// All returns the entries in alphabetical order. The slice is the caller's.
+// All returns the entries in alphabetical order. The caller owns the slice.
 func All() []Entry { return slices.Clone(entries) }
 
-// Find returns the entry of a word or of one of its forms, in upper or lower case.
+// Find looks up an entry by its word or any of its forms, ignoring case.
 func Find(word string) (Entry, bool) {
 	for _, f := range formsByLength()[len(word)] {
 		if strings.EqualFold(f.text, word) {
@@ -31,14 +31,14 @@ func Find(word string) (Entry, bool) {
 	return Entry{}, false
 }
 
-// form is a word or one of its forms.
+// form links one spelling to its entry.
 type form struct {
 	text  string
 	entry *Entry
 }
 
-// formsByLength makes Find quick without an allocation. The window calls it in each frame, for each word
-// near the pointer.
+// formsByLength keeps Find fast and allocation-free. The visualizer calls Find on every frame, for each word near the
+// pointer.
 var formsByLength = sync.OnceValue(func() map[int][]form {
 	forms := map[int][]form{}
 	for i := range entries {

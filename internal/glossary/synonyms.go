@@ -1,6 +1,6 @@
 package glossary
 
-// StopWords carry no topic. The searches ignore them, except within a phrase of synonyms.
+// StopWords lists words that say nothing about a topic. Searches ignore them, except within a multi-word synonym.
 const StopWords = `a about actually after all also always am an and any anybody anyone anything are aren as at basically be because been being
 	between but by can cannot come could couldn d did didn do does doesn doing don done during each either else ever every exactly explain for from get gets
 	getting give given go goes going got had happen happened happens has hasn have having he her here his how i if in instead into is isn it its itself
@@ -9,8 +9,8 @@ const StopWords = `a about actually after all also always am an and any anybody 
 	tell than that the their them then there these they thing things this those though through to too under until up upon us use used uses using ve
 	very want was wasn way we were what whatever when whenever where whether which while who whom whose why will with within work works would wouldn yet you your`
 
-// Synonyms has a line for each concept, with the words that people use for it. A hyphen joins the words
-// of a phrase. Regular endings need no entry, and a word may have several concepts.
+// Synonyms lists the words that people use for each concept, one concept per line. Phrases are hyphenated. Regular
+// inflections needn't be listed, and a word may appear on several lines.
 const Synonyms = `
 	server node peer machine replica host instance member process box participant
 	leader master primary coordinator leadership in-charge

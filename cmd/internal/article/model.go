@@ -1,12 +1,12 @@
 package article
 
-// Model is a figure of the book in which the reader moves something. Its pictures and its sentence are those of one
-// telling position, for paper and for a page without scripts.
+// Model is an interactive figure in the book. The images and caption here show one representative state, for print and
+// for browsers without JavaScript.
 type Model struct {
-	// WrongRule and RaftRule are the labels of its switch, or "" if it has none.
+	// WrongRule and RaftRule label the model's rule switch, if it has one.
 	WrongRule, RaftRule string
 	Wide, Narrow        string // svg elements
 	Sentence            string // HTML
-	// Table returns the script with the pictures of all positions.
+	// Table returns a script containing the images for every state.
 	Table func() ([]byte, error)
 }

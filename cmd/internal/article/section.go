@@ -1,10 +1,10 @@
 package article
 
-// Section is a heading of the manual with its text, for the command search.
+// Section is a manual heading and its text, as used by the search command.
 type Section struct {
-	Page    string // the title of its page
+	Page    string // page title
 	Heading string // "" for the start of the page
-	File    string // its Markdown file in the source
-	Address string // its page and its anchor, in the site's folder "manual"
+	File    string // Markdown source file
+	Address string // page and anchor, relative to the site's "manual" directory
 	Text    []string
 }

@@ -10,23 +10,23 @@ import (
 	"raftarium/netsim/cluster/script/plain"
 )
 
-// This file reads the comment "# view:" of a teacher's lesson. It is not in package manual, because `run` reports its
-// mistakes too.
+// This file parses the "# view:" comment in a teacher's lesson. It's outside package manual because `run` also reports
+// mistakes in the comment.
 
 const viewExample = `"# view: rows, logs, disk"`
 
-// RowDetails lists the words that may follow "rows" in that comment.
+// RowDetails lists the words that may follow "rows" in a view comment.
 var RowDetails = []string{
 	"logs", "plain", "ticks", "commit", "values", "sessions", "disk", "vote", "snapshots", "votes", "replies", "next", "match", "voters",
 }
 
-// plainViews lists the words that the comment may have without "rows".
+// plainViews lists the words that are allowed without "rows".
 var plainViews = []string{"cluster", "logs", "service"}
 
-// RowWords returns the words of a comment such as "# view: rows, logs, disk", or nil if the lesson does not ask for
-// rows. The error is a note for the teacher, whose lesson then gets the usual figures.
+// RowWords returns the words in a comment such as "# view: rows, logs, disk", or nil if the lesson doesn't ask for
+// rows. An error is a warning for the teacher; the lesson falls back to the default figures.
 func RowWords(s scenarios.Scenario) ([]string, error) {
-	words := wordsOf(s.View())
+	words := splitWords(s.View())
 	err := checkViewWords(words)
 	if len(words) == 0 {
 		err = findMisspelledKey(s.Text)
@@ -40,7 +40,7 @@ func RowWords(s scenarios.Scenario) ([]string, error) {
 	return words, nil
 }
 
-func wordsOf(text string) []string {
+func splitWords(text string) []string {
 	return strings.FieldsFunc(strings.ToLower(text), func(r rune) bool { return unicode.IsSpace(r) || unicode.IsPunct(r) })
 }
 
@@ -61,15 +61,15 @@ func checkViewWords(words []string) error {
 	return nil
 }
 
-// findMisspelledKey reports a comment that was meant as the view, such as "# veiw: rows" or "# view rows". A comment
-// with other words is prose, such as "# view logs of S1 here", unless it begins with "rows".
+// findMisspelledKey returns an error for a mistyped view comment, such as "# veiw: rows" or "# view rows". A comment
+// with unknown words, such as "# view logs of S1 here", is taken as prose unless its second word is "rows".
 func findMisspelledKey(text string) error {
 	isProse := func(word string) bool {
 		return !slices.Contains(RowDetails, word) && !slices.Contains(plainViews, word)
 	}
 	for _, line := range strings.FieldsFunc(text, func(r rune) bool { return r == '\n' || r == '\r' }) {
 		_, comment, _ := strings.Cut(line, "#")
-		words := wordsOf(strings.ReplaceAll(comment, "=", " "))
+		words := splitWords(strings.ReplaceAll(comment, "=", " "))
 		if len(words) < 2 || plain.Distance(words[0], "view") > 1 {
 			continue
 		}

@@ -5,21 +5,21 @@ import (
 	"raftarium/netsim/cluster/travel"
 )
 
-// camera moves a session from one frame of a film to the next.
+// camera advances a session frame by frame.
 type camera struct {
 	session  *cluster.Session
 	end      travel.Moment
 	captions func(*cluster.Session) string // must see the session after every event
 	pacer    pacer
 
-	view cluster.View // of the session's present state
+	view cluster.View // the session's current state
 }
 
-// shootAll yields each frame up to the end. The shots have no lengths yet.
+// shootAll yields every frame up to c.end, leaving the shots' lengths unset.
 func (c *camera) shootAll(yield func(*cluster.View, shot) bool) {
 	v := &c.view
 	s := c.shoot()
-	s.hold = 0 // the first picture is no change
+	s.hold = 0 // the first frame doesn't count as a change
 	s.hasEvents = v.Events > 0
 	s.hasMoved = s.hasEvents && len(v.InFlight) > 0
 
@@ -41,15 +41,15 @@ func (c *camera) isAtEnd() bool {
 	return c.session.Events() >= c.end.Events && c.session.Now() >= c.end.At
 }
 
-// shoot renews the view, and returns a shot of the present instant.
+// shoot refreshes c.view and returns a shot of the current state.
 func (c *camera) shoot() shot {
 	c.session.View(&c.view)
 	return shot{at: c.session.Now(), caption: c.captions(c.session), hold: c.pacer.holdFor(&c.view)}
 }
 
-// advance plays up to the frame after a shot. That is one step of the pacer later, unless an event on the way changes the
-// caption or needs a hold. With a step of 8 ms and a crash at 103 ms, the frame after 100 ms is thus at 103 ms, and the
-// caption of the crash is true of its first picture.
+// advance plays on to the next frame. That's normally one pacer step later, but an event that changes the caption or
+// needs a hold cuts the step short. For example, with an 8 ms step and a crash at 103 ms, the frame at 100 ms is
+// followed by one at 103 ms, so the crash caption matches the frame that it first appears on.
 func (c *camera) advance(previous shot) shot {
 	step, awaitsWrite := c.pacer.step(&c.view)
 	target := min(c.session.Now().Add(step), c.end.At)

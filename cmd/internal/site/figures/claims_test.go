@@ -30,7 +30,7 @@ func TestNoFilmPlaysAFailedElectionWithoutABeat(t *testing.T) {
 		}
 		explained := map[election]bool{}
 		frames := map[election][]netsim.Time{}
-		_ = b.play(func(contents frame, c cut) {
+		_ = b.play(func(contents frame, c framePosition) {
 			for _, s := range contents.view.Servers {
 				e := election{s.ID, s.Raft.Term}
 				if s.Up && s.Raft.Role != raft.Follower {

@@ -10,42 +10,41 @@ import (
 	"raftarium/viz/ui"
 )
 
-// This file draws the outages of many elections as piles of dots. Each pile has a box and a range of times, and no axis
-// runs below them, because the place of a dot within its pile means nothing.
+// This file draws the outages from many elections as a histogram of dots. Each bin is a box labelled with its time
+// range. There is no continuous axis, because a dot's position within its bin means nothing.
 
 const (
-	pileTime = 200 * time.Millisecond // the range of the outages in one pile
-	piles    = 11                     // the last one has all longer outages
-	pileGap  = 4                      // between two boxes, in pixels
+	binRange = 200 * time.Millisecond // the time range that one bin covers
+	binCount = 11                     // the last bin is open-ended
+	binGap   = 4                      // in pixels
 )
 
-// dotsFigure returns the figure of some outages, which are in the order of their lengths. Without any, it has
-// only the boxes and the key.
+// dotsFigure draws outages, which must be sorted by length. If there are none, it draws just the boxes and the legend.
 func dotsFigure(outages []outage) article.Figure {
 	image := func(narrow bool) article.Image {
 		return article.Image{Light: drawDots(outages, ui.Light, narrow).Inline(""), Dark: drawDots(outages, ui.Dark, narrow).Inline("")}
 	}
 	description := "An empty chart of the time without a leader."
 	if len(outages) > 0 {
-		description = fmt.Sprintf("The first election succeeds in %d of %d runs. %s", countFirstSuccesses(outages), len(outages), averageWords(outages))
+		description = fmt.Sprintf("The first election succeeds in %d of %d runs. %s", countFirstSuccesses(outages), len(outages), describeAverage(outages))
 	}
 	return article.Figure{Description: description, Wide: image(false), Narrow: image(true)}
 }
 
-func averageWords(outages []outage) string {
+func describeAverage(outages []outage) string {
 	words := "On average, the leader is missing for "
-	if hasEndless(outages) {
+	if anyTimedOut(outages) {
 		words += "over "
 	}
 	return fmt.Sprintf("%s%.2f s.", words, averageLength(outages).Seconds())
 }
 
-// dotChart draws one variant of the figure.
+// dotChart draws the histogram in one size and theme.
 type dotChart struct {
 	list  *draw.List
 	theme ui.Theme
-	plot  draw.Rect // the area of the piles
-	pitch float32   // the distance of two dots
+	plot  draw.Rect // the area that the bins fill
+	pitch float32   // distance between dot centres
 }
 
 func drawDots(outages []outage, theme ui.Theme, narrow bool) *picture.Picture {
@@ -60,25 +59,25 @@ func drawDots(outages []outage, theme ui.Theme, narrow bool) *picture.Picture {
 	c.plot.H = c.pitch * float32((electionRuns+c.dotsInRow()-1)/c.dotsInRow())
 	p.Height = c.plot.Y + c.plot.H + axisRoom
 
-	c.key(outages)
+	c.legend(outages)
 	c.boxes()
-	var heights [piles]int
+	var heights [binCount]int
 	for _, o := range outages {
-		pile := min(int(o.length/pileTime), piles-1)
-		c.dot(c.place(pile, heights[pile]), o.firstSucceeds)
-		heights[pile]++
+		bin := min(int(o.length/binRange), binCount-1)
+		c.dot(c.dotCentre(bin, heights[bin]), o.firstSucceeds)
+		heights[bin]++
 	}
 	return p
 }
 
-func (c *dotChart) pileWidth() float32 { return c.plot.W / piles }
+func (c *dotChart) binWidth() float32 { return c.plot.W / binCount }
 
-func (c *dotChart) dotsInRow() int { return int((c.pileWidth() - pileGap) / c.pitch) }
+func (c *dotChart) dotsInRow() int { return int((c.binWidth() - binGap) / c.pitch) }
 
-// place returns the middle of the n-th dot in a pile.
-func (c *dotChart) place(pile, n int) draw.Point {
+// dotCentre returns the centre of the nth dot in a bin.
+func (c *dotChart) dotCentre(bin, n int) draw.Point {
 	inRow := c.dotsInRow()
-	middle := c.plot.X + c.pileWidth()*(float32(pile)+0.5)
+	middle := c.plot.X + c.binWidth()*(float32(bin)+0.5)
 	return draw.Point{
 		X: middle + c.pitch*(float32(n%inRow)-float32(inRow-1)/2),
 		Y: c.plot.Y + c.plot.H - c.pitch*(float32(n/inRow)+0.5),
@@ -94,7 +93,7 @@ func (c *dotChart) dot(at draw.Point, firstSucceeds bool) {
 	}
 }
 
-func (c *dotChart) key(outages []outage) {
+func (c *dotChart) legend(outages []outage) {
 	const line, indent, size = 20, 14, 13
 	at := draw.Point{X: c.plot.X + indent, Y: line}
 	write := func(text string) {
@@ -119,28 +118,28 @@ func (c *dotChart) key(outages []outage) {
 	write(runs(len(outages)-successes) + " in which the vote splits")
 	if len(outages) > 0 {
 		at.X = c.plot.X
-		c.list.Text(at, averageWords(outages), draw.SansBold, size, draw.Left, c.theme.Text)
+		c.list.Text(at, describeAverage(outages), draw.SansBold, size, draw.Left, c.theme.Text)
 	}
 }
 
-// boxes draws the box of each pile, with its range of times below it.
+// boxes draws each bin's box, with its time range underneath.
 func (c *dotChart) boxes() {
 	const lineHeight = 14
 	bottom := c.plot.Y + c.plot.H + 2
 	label := func(x, line float32, text string) {
 		c.list.Text(draw.Point{X: x, Y: bottom + lineHeight*line}, text, draw.Sans, smallText, draw.Center, c.theme.Dim)
 	}
-	seconds := func(pile int) string { return fmt.Sprintf("%.1f", (pileTime * time.Duration(pile)).Seconds()) }
+	seconds := func(bin int) string { return fmt.Sprintf("%.1f", (binRange * time.Duration(bin)).Seconds()) }
 
-	for pile := range piles {
-		box := draw.Rect{X: c.plot.X + c.pileWidth()*float32(pile) + pileGap/2, Y: c.plot.Y - 2, W: c.pileWidth() - pileGap, H: c.plot.H + 4}
+	for bin := range binCount {
+		box := draw.Rect{X: c.plot.X + c.binWidth()*float32(bin) + binGap/2, Y: c.plot.Y - 2, W: c.binWidth() - binGap, H: c.plot.H + 4}
 		c.list.Rect(box, 3, c.theme.Raised)
-		if x := box.Center().X; pile < piles-1 {
-			label(x, 0.8, seconds(pile)+"–")
-			label(x, 1.8, seconds(pile+1))
+		if x := box.Center().X; bin < binCount-1 {
+			label(x, 0.8, seconds(bin)+"–")
+			label(x, 1.8, seconds(bin+1))
 		} else {
 			label(x, 0.8, "over")
-			label(x, 1.8, seconds(pile))
+			label(x, 1.8, seconds(bin))
 		}
 	}
 	label(c.plot.Center().X, 3, "time without a leader, in seconds")

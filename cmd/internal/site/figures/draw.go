@@ -8,16 +8,15 @@ import (
 	"raftarium/viz/text"
 )
 
-// A frame has the contents of one instant. Its parts paint them on a canvas, and the result is a picture.
+// A frame holds the data for one point in time. Each part paints its share onto a canvas to produce the image.
 
-// part is one view in a picture, such as the ring or the logs.
+// part is one view in a figure, such as the ring of servers or the logs.
 type part struct {
 	maxWidth, height float32
 	paint            func(canvas scene.Frame, area draw.Rect)
-	isLogs           bool // the visualizer's logs, which a film must measure before it draws them
+	isLogs           bool // the visualizer's log view, which films must measure before drawing
 }
 
-// placedPart is a part with its area in the picture.
 type placedPart struct {
 	part
 	area draw.Rect
@@ -29,7 +28,7 @@ func (p part) centredIn(room draw.Rect) placedPart {
 }
 
 func drawCluster(canvas scene.Frame, area draw.Rect, contents *frame) {
-	const maxLabels = 6 // of messages in a narrow cluster, where more would cover each other
+	const maxLabels = 6 // any more message labels would overlap in a narrow cluster view
 	if area.W <= halfCluster && len(canvas.View.InFlight) > maxLabels {
 		canvas.Options.Labels = false
 	}
@@ -42,7 +41,7 @@ func drawLogs(canvas scene.Frame, area draw.Rect) {
 	canvas.Logs(area, scene.LogScroll{Follow: true})
 }
 
-// fitLogs gives the cells of narrow logs all the room, including a part of the table's own margin.
+// fitLogs switches to the narrow style if area requires it, and then widens area to reclaim some of the table's margin.
 func fitLogs(canvas *scene.Frame, area draw.Rect) draw.Rect {
 	const spareMargin = 5
 	canvas.Options.Narrow = area.W < widestTable
@@ -55,7 +54,7 @@ func fitLogs(canvas *scene.Frame, area draw.Rect) draw.Rect {
 
 func drawService(canvas scene.Frame, area draw.Rect) { canvas.Service(area, 0) }
 
-// drawRingNotes draws the words of the marks on servers of the ring: above each server, or else below it.
+// drawRingNotes draws the marks' labels above their servers on the ring, or below if they don't fit.
 func drawRingNotes(frame scene.Frame, g *scene.Geometry, area draw.Rect, notes []article.Mark) {
 	const height, distance = 18, 9
 	theme := frame.Options.Theme
@@ -81,10 +80,11 @@ func drawRingNotes(frame scene.Frame, g *scene.Geometry, area draw.Rect, notes [
 	}
 }
 
-// span is a range of x.
+// span is a horizontal range.
 type span struct{ left, right float32 }
 
-// spanOf returns the span of a text, a rectangle or a circle. The lines of a ring run between such shapes.
+// spanOf returns the horizontal extent of a text, rectangle or circle command. Lines can be ignored, because on the
+// ring they run between those shapes.
 func spanOf(c draw.Cmd) (s span, isKnown bool) {
 	switch c.Op {
 	case draw.OpText:

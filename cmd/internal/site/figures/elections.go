@@ -13,30 +13,30 @@ import (
 	"raftarium/raft"
 )
 
-// The size of the experiment with election timeouts.
+// Limits for the election timeout experiment.
 const (
 	electionRuns = 100
-	// longestOutage is the time after which a run ends without a leader.
+	// longestOutage is how long a run waits for a new leader before giving up.
 	longestOutage = 5 * time.Second
 )
 
-// outage is the time from the crash of a leader until the next one is elected.
+// outage is the period between a leader's crash and the election of its successor.
 type outage struct {
-	length time.Duration // longestOutage if there is no leader by then
-	// firstSucceeds reports that the next leader wins the term after that of the crashed one.
+	length time.Duration // capped at longestOutage
+	// firstSucceeds is set if the new leader won the very next term.
 	firstSucceeds bool
 }
 
-// elections runs a scenario with many seeds. Its leader must crash at the time crash.
-// The outages are in the order of their lengths.
-func elections(ctx context.Context, code cluster.Code, sc script.Scenario, crash netsim.Time) (outages []outage, err error) {
+// measureOutages runs sc with electionRuns different seeds and returns the outages, shortest first. The scenario must
+// crash its leader at time crash.
+func measureOutages(ctx context.Context, code cluster.Code, sc script.Scenario, crash netsim.Time) (outages []outage, err error) {
 	sc.Config.For = 0
 	for seed := range uint64(electionRuns) {
 		if err := context.Cause(ctx); err != nil {
 			return nil, err
 		}
 		sc.Config.Seed = seed + 1
-		o, err := outageOf(code, &sc, crash)
+		o, err := measureOutage(code, &sc, crash)
 		if err != nil {
 			return nil, err
 		}
@@ -46,7 +46,7 @@ func elections(ctx context.Context, code cluster.Code, sc script.Scenario, crash
 	return outages, nil
 }
 
-func outageOf(code cluster.Code, sc *script.Scenario, crash netsim.Time) (outage, error) {
+func measureOutage(code cluster.Code, sc *script.Scenario, crash netsim.Time) (outage, error) {
 	s, err := cluster.Open(code, sc, cluster.Options{Trace: -1, NoHistory: true, NoProgress: true})
 	if err != nil {
 		return outage{}, err
@@ -85,8 +85,8 @@ func countFirstSuccesses(outages []outage) (n int) {
 	return n
 }
 
-// hasEndless reports whether a run was ended before it had a leader.
-func hasEndless(outages []outage) bool {
+// anyTimedOut reports whether any run ended without a new leader.
+func anyTimedOut(outages []outage) bool {
 	return slices.ContainsFunc(outages, func(o outage) bool { return o.length == longestOutage })
 }
 

@@ -1,23 +1,21 @@
-// Package figures plays a lesson, and draws its figures for a page of the manual.
+// Package figures plays a lesson and draws its figures for the manual.
 //
-// A figure is a picture of one moment, with a film of the way there. There are two kinds of films. A storyboard is a
-// figure of the book, which goes from one beat of its author to the next. A film is a figure of a teacher's course,
-// which has the captions of the visualizer. For both, figure.go draws a frame, and reel.go writes the frames as a script
-// for the manual's player.
+// A figure is a still image (the poster), usually with an animation (the film) that leads up to it. Two types produce
+// them. A storyboard is a book figure, which pauses at beats chosen by the author. A film is a figure in a teacher's
+// course, which uses the visualizer's captions. Start at [Article] and lesson.draw. For both types, figure.go draws the
+// frames and reel.go encodes them for the manual's player.
 //
-// A film is recorded when the manual is built, so that a page needs no WebAssembly. The book has its own
-// package rows, so that the visualizer's logs need no switches for it.
+// Films are recorded at build time, so pages don't need WebAssembly. The book draws its logs with package rows, which
+// keeps book-only options out of the visualizer.
 //
-//   - A figure shows a real run, with three liberties. A timer that the scenario ends early is drawn with
-//     that shorter length, so that it visibly runs out. An overwrite takes several frames, although a server
-//     deletes and stores in one step, and a commit with its snapshot can take two. And the picture of a beat
-//     omits the heartbeats that it does not mark.
-//   - A film is measured before it is drawn. That finds the room that all its frames need, and those of the
-//     other choices of its figure, so that no server or cell moves.
-//   - A film is a script, because a page that was opened from a disk may load no other data. It has each
-//     distinct SVG element once, and a frame is a list of their numbers. Colours are numbers too, so one
-//     film serves both themes. A teacher's film has at most 190 kB after compression, and leaves out its
-//     beginning otherwise.
+//   - Figures show real runs, but take three liberties. A timer that the scenario fires early is drawn with the shorter
+//     duration, so that it visibly runs out. An overwrite takes several frames, although the server deletes and stores
+//     in one step, and a commit followed by a snapshot can take two. And a beat hides unmarked heartbeats.
+//   - All frames, including those of the figure's alternative runs, are measured before any is drawn, so that servers
+//     and cells stay put.
+//   - A film is stored as a script, because a page opened from disk can't load other data. Each distinct SVG element is
+//     stored once, and a frame is a list of element indexes. Colours are indexed too, so one film serves both themes. A
+//     teacher's film is trimmed from the start until it compresses to 190 kB.
 package figures
 
 import (
@@ -28,7 +26,7 @@ import (
 	"raftarium/netsim/cluster/script"
 )
 
-// Article returns the stops of a scenario, and the requested figures.
+// Article plays sc and returns its stops and the requested figures.
 func Article(ctx context.Context, code cluster.Code, sc *script.Scenario, requests []article.Request) (article.Article, error) {
 	original, err := openLesson(ctx, code, sc)
 	if err != nil {
@@ -36,7 +34,7 @@ func Article(ctx context.Context, code cluster.Code, sc *script.Scenario, reques
 	}
 	a := article.Article{Stops: original.texts}
 	for _, r := range requests {
-		l, err := original.withRulesOf(ctx, r)
+		l, err := original.variantFor(ctx, r)
 		if err != nil {
 			return a, err
 		}

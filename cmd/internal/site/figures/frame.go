@@ -12,17 +12,17 @@ import (
 	"raftarium/viz/scene"
 )
 
-// frame has the contents of one picture.
+// frame holds the data for one image.
 type frame struct {
 	view  cluster.View
-	table *rows.Table // the same instant for package rows, if the figure uses that
+	table *rows.Table // set if the figure uses package rows
 
-	// The things that the text beside the picture is about. A teacher's note has a subject, and the book has marks.
+	// What to highlight. A teacher's note sets the subject, while the book uses marks.
 	subject       scene.Subject
 	marked, wrong []scene.Thing
-	notes         []article.Mark // the marks with words
+	notes         []article.Mark // the marks that have labels
 
-	// targets, if not nil, gets the places of the servers while the frame is drawn.
+	// targets, if not nil, collects the servers' click targets as the frame is drawn.
 	targets *targets
 }
 
@@ -52,7 +52,7 @@ func thingsOf(nodes []article.Node) (things []scene.Thing) {
 	return things
 }
 
-// markMessages marks the latest message from a sender to each receiver. It is in flight, or has just been lost.
+// markMessages marks the latest message from sender to each receiver, which must be in flight or just lost.
 func (f *frame) markMessages(sender article.Node, receivers []article.Node) error {
 	visible := slices.DeleteFunc(slices.Concat(f.view.Lost, f.view.InFlight), func(m cluster.MessageView) bool {
 		return m.Lost && f.view.Now.Sub(m.LostAt) > lossTime
@@ -69,7 +69,7 @@ func (f *frame) markMessages(sender article.Node, receivers []article.Node) erro
 		if latest == nil {
 			return fmt.Errorf("no message from %v to %v is in flight or has just been lost", from, to)
 		}
-		if !latest.Lost && f.view.IsCut(from, to) { // its whole arrow would say that it arrives
+		if !latest.Lost && f.view.IsCut(from, to) { // a full arrow would suggest that it arrives
 			return fmt.Errorf("the message from %v to %v is on a cut link: choose the instant of its loss", from, to)
 		}
 		f.marked = append(f.marked, scene.ThingMessage(latest.ID))
@@ -77,8 +77,8 @@ func (f *frame) markMessages(sender article.Node, receivers []article.Node) erro
 	return nil
 }
 
-// omitHeartbeats removes the heartbeats and their replies from the picture of a beat, unless it marks them. A
-// reader would otherwise look for their part in the sentence.
+// omitHeartbeats removes unmarked heartbeats and their replies from a beat's frame, so the reader doesn't wonder how
+// they relate to the caption.
 func (f *frame) omitHeartbeats() {
 	omitMessages(&f.view, func(m cluster.MessageView) bool {
 		if slices.Contains(f.marked, scene.ThingMessage(m.ID)) {
@@ -88,7 +88,7 @@ func (f *frame) omitHeartbeats() {
 		case *raft.AppendEntries:
 			return len(payload.Entries) == 0
 		case *raft.AppendEntriesReply:
-			return !bringsNews(&f.view, &m)
+			return !affectsReceiver(&f.view, &m)
 		}
 		return false
 	})

@@ -12,19 +12,19 @@ import (
 	"raftarium/raft"
 )
 
-// markChecker checks that the marks of a storyboard are true of its pictures.
+// markChecker validates a storyboard's marks against its frames.
 type markChecker struct {
 	view        article.View
 	direction   *article.Direction
-	history     *rows.History // nil unless package rows draws a part of the figure
+	history     *rows.History // nil unless the figure has rows
 	hasOnlyRows bool
-	arrows      arrowPlan // only with a history
-	// showsHarm means that the run lacks a rule, or has a violation at the last beat.
+	arrows      arrowPlan // valid only if history is set
+	// showsHarm is set if a rule is switched off, or there is a violation by the last beat.
 	showsHarm bool
 }
 
-// mark checks a mark of a beat, and adds it to the ring of its frame. The error says why the mark is not true of the
-// picture, and continues the sentence "the beat marks this, but".
+// mark validates m and, if it applies to the ring, adds it to f. The error is worded to follow "the beat marks this,
+// but".
 func (c *markChecker) mark(f *frame, m article.Mark, beat int) error {
 	if m.Kind == article.MarkMajority && c.history != nil { // it may name a server that has left
 		return c.history.CheckMajority(m)
@@ -45,7 +45,7 @@ func (c *markChecker) mark(f *frame, m article.Mark, beat int) error {
 	case m.Kind == article.MarkMessages && c.view.Cluster:
 		return f.markMessages(m.Nodes[0], m.Nodes[1:])
 	case m.Kind == article.MarkMessages && c.hasOnlyRows:
-		_, err := c.arrows.named(m, beat)
+		_, err := c.arrows.resolve(m, beat)
 		return err
 	case m.Kind == article.MarkMessages:
 		return errors.New("the figure shows neither the cluster nor rows")
@@ -59,7 +59,7 @@ func (c *markChecker) mark(f *frame, m article.Mark, beat int) error {
 	return checkEntries(&f.view, m)
 }
 
-// checkNode returns an error unless the picture has a node, in a role if that is not "".
+// checkNode verifies that n is visible and has the given role, if any.
 func (c *markChecker) checkNode(v *cluster.View, n article.Node, role string) error {
 	lacksRow := c.hasOnlyRows && !c.history.Shows(rows.Endpoint(n))
 	if n.IsClient {
@@ -84,7 +84,7 @@ func (c *markChecker) checkNode(v *cluster.View, n article.Node, role string) er
 	return nil
 }
 
-// checkPart returns an error unless the rows of a mark's servers have the part that it names.
+// checkPart verifies that the rows of m's servers show m.Part.
 func (c *markChecker) checkPart(v *cluster.View, m article.Mark) error {
 	d := c.direction
 	hasMemory := d.Vote || c.view.Commit || c.view.Values || c.view.Sessions
@@ -115,7 +115,7 @@ func (c *markChecker) checkPart(v *cluster.View, m article.Mark) error {
 	return nil
 }
 
-// checkEntries returns an error unless the logs have the entries that a mark names.
+// checkEntries verifies that the logs contain the entries that m refers to.
 func checkEntries(v *cluster.View, m article.Mark) error {
 	first := raft.Index(m.First)
 	switch m.Kind {
@@ -158,7 +158,7 @@ func checkComparisons(v *cluster.View, m article.Mark) error {
 	return nil
 }
 
-// entryOf returns an entry of a server that the view has.
+// entryOf returns entry i from a server's log. The server must exist in v.
 func entryOf(v *cluster.View, server article.Node, i raft.Index) (*raft.Entry, error) {
 	if e := v.Server(raft.ID(server.ID)).Raft.Entry(i); e != nil {
 		return e, nil

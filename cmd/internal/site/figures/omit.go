@@ -8,10 +8,10 @@ import (
 	"raftarium/netsim/cluster/script"
 )
 
-// A figure of the book shows one idea. This file removes the things from its view that the idea does not need.
+// Each book figure illustrates one idea. This file strips the irrelevant details from its view.
 
-// withServers returns a view that has only some servers and no clients, or everything if ids is empty. Its list of
-// servers is a copy.
+// withServers returns v with only the given servers and no clients. If ids is empty, it removes nothing. Either way,
+// the Servers slice is a copy.
 func withServers(v cluster.View, ids []int) cluster.View {
 	v.Servers = slices.Clone(v.Servers)
 	if len(ids) == 0 {
@@ -32,7 +32,7 @@ func omitMessages(v *cluster.View, omitted func(cluster.MessageView) bool) {
 	v.Lost = slices.DeleteFunc(slices.Clone(v.Lost), omitted)
 }
 
-// omitOverwrites removes the overwritten entries of each server that has overwritten none since an event.
+// omitOverwrites hides a server's overwritten entries unless its last overwrite came after event since.
 func omitOverwrites(v *cluster.View, since netsim.EventID) {
 	for i := range v.Servers {
 		if s := &v.Servers[i]; s.LastOverwrite.Event <= since {

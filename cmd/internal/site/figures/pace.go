@@ -11,44 +11,44 @@ import (
 	"raftarium/raft"
 )
 
-// The numbers of frames in which a message travels.
+// How many frames a message's flight takes.
 const (
 	followedFrames = 22
 	routineFrames  = 5
 )
 
-// The virtual times between two frames.
+// Steps between frames, in virtual time.
 const (
 	shortestStep = 20 * time.Microsecond
 	idleStep     = 8 * time.Millisecond
-	// waitShare is the part of a wait so far that the next frame adds, so that a long wait passes ever faster.
-	waitShare = 30
+	// waitDivisor makes long waits speed up: an idle step is at least the wait so far divided by waitDivisor.
+	waitDivisor = 30
 )
 
-// The real times for which a film holds a change of the picture.
+// How long a film pauses on a change, in real time.
 const (
-	// refusalTime shows a refusal at the server that makes it. Its caption comes with the reply.
+	// refusalTime is the pause when a server refuses a request. The caption only appears with the reply.
 	refusalTime = 900 * time.Millisecond
-	// changeTime shows any other change in a figure without messages, where nothing announces it.
+	// changeTime is the pause for any other change in a figure that has no messages to announce it.
 	changeTime = 450 * time.Millisecond
 )
 
-// pacer chooses the virtual time between the frames of a film, and the changes at which it waits.
+// pacer decides how much virtual time passes between frames, and which changes to pause on.
 type pacer struct {
 	showsMessages bool
 	showsRefusals bool
-	newsAt        netsim.Time // the time of the latest event with a caption or a hold
+	newsAt        netsim.Time // time of the last event that changed the caption or needed a hold
 	unsettled     bool        // no frame has followed that event yet
 
-	// The picture at the last call of holdFor.
-	refusals [raft.MaxServers + 1]cluster.Refusal // by server
+	// The state at the last call to holdFor.
+	refusals [raft.MaxServers + 1]cluster.Refusal // indexed by server ID
 	logs     string
 }
 
-// holdFor returns the real time that the changes since its last call need, or 0.
+// holdFor returns how long to pause, in real time, for the changes since the last call.
 func (p *pacer) holdFor(v *cluster.View) (hold time.Duration) {
 	if !p.showsMessages {
-		logs := logsState(v)
+		logs := logsFingerprint(v)
 		if logs != p.logs {
 			hold = changeTime
 		}
@@ -64,8 +64,8 @@ func (p *pacer) holdFor(v *cluster.View) (hold time.Duration) {
 	return hold
 }
 
-// logsState returns a text that changes when a log gets other entries or commits some.
-func logsState(v *cluster.View) string {
+// logsFingerprint returns a string that changes when a log's entries or commit index change.
+func logsFingerprint(v *cluster.View) string {
 	var b strings.Builder
 	for i := range v.Servers {
 		r := &v.Servers[i].Raft
@@ -79,15 +79,15 @@ func (p *pacer) news(at netsim.Time) {
 	p.unsettled = true
 }
 
-// step returns the time until the next frame. settles reports that it only lets the disks finish their writes, because
-// the picture shows an overwritten entry only after that.
+// step returns the virtual time until the next frame. If settles is true, the step is just long enough for disk writes
+// to finish, since an overwritten entry isn't shown until they do.
 func (p *pacer) step(v *cluster.View) (step time.Duration, settles bool) {
 	if p.unsettled {
 		p.unsettled = false
 		return min(2*v.Network.Disk+shortestStep, idleStep), true
 	}
 
-	waiting := v.Now.Sub(p.newsAt) / waitShare
+	waiting := v.Now.Sub(p.newsAt) / waitDivisor
 	step = max(idleStep, waiting)
 	if !p.showsMessages {
 		return step, false
@@ -95,7 +95,7 @@ func (p *pacer) step(v *cluster.View) (step time.Duration, settles bool) {
 	for i := range v.InFlight {
 		m := &v.InFlight[i]
 		flight := m.Due.Sub(m.Sent)
-		if p.follows(v, m) {
+		if p.shouldFollow(v, m) {
 			step = min(step, flight/followedFrames)
 		} else {
 			step = min(step, max(flight/routineFrames, waiting))
@@ -104,19 +104,19 @@ func (p *pacer) step(v *cluster.View) (step time.Duration, settles bool) {
 	return max(step, shortestStep), false
 }
 
-// follows reports whether a reader should be able to follow a message: it belongs to the exchange that the latest
-// news has begun, or it brings something to its receiver.
-func (p *pacer) follows(v *cluster.View, m *cluster.MessageView) bool {
+// shouldFollow reports whether to slow down so that the reader can follow m, either because it's part of the exchange
+// that began at newsAt or because it affects its receiver.
+func (p *pacer) shouldFollow(v *cluster.View, m *cluster.MessageView) bool {
 	flight := m.Due.Sub(m.Sent)
 	sinceNews := m.Sent.Sub(p.newsAt)
 	if sinceNews >= 0 && sinceNews < 2*flight {
 		return true
 	}
-	return bringsNews(v, m)
+	return affectsReceiver(v, m)
 }
 
-// bringsNews reports whether a message will change something at its receiver, as a heartbeat normally does not.
-func bringsNews(v *cluster.View, m *cluster.MessageView) bool {
+// affectsReceiver reports whether m will change anything at its receiver. Heartbeats normally don't.
+func affectsReceiver(v *cluster.View, m *cluster.MessageView) bool {
 	to := v.Server(m.To.Server)
 	if (to != nil && !to.Up) || v.IsCut(m.From, m.To) {
 		return false
@@ -134,7 +134,7 @@ func bringsNews(v *cluster.View, m *cluster.MessageView) bool {
 	return true
 }
 
-// hasUncommittedEntry reports whether a server, which may be nil, is about to commit an entry of its term.
+// hasUncommittedEntry reports whether s is about to commit an entry from its own term. s may be nil.
 func hasUncommittedEntry(s *cluster.ServerView) bool {
 	if s == nil || !s.Quorum {
 		return false

@@ -10,16 +10,16 @@ import (
 	"raftarium/viz/ui"
 )
 
-// plot is an area with an axis of time from left to right. It shows the time up to the present of one frame.
+// plot is an area with a horizontal time axis, filled in up to the frame's current time.
 type plot struct {
 	list     *draw.List
 	theme    *ui.Theme
-	from, to netsim.Time // the ends of the axis
+	from, to netsim.Time // axis range
 	now      netsim.Time
 	lanes    draw.Rect
 }
 
-func plotOf(frame scene.Frame, from, to netsim.Time, lanes draw.Rect) plot {
+func newPlot(frame scene.Frame, from, to netsim.Time, lanes draw.Rect) plot {
 	return plot{list: frame.List, theme: frame.Options.Theme, from: from, to: to, now: frame.View.Now, lanes: lanes}
 }
 
@@ -27,7 +27,7 @@ func (p *plot) x(at netsim.Time) float32 {
 	return p.lanes.X + p.lanes.W*float32(at-p.from)/float32(max(p.to-p.from, 1))
 }
 
-// axis draws a line and a label at round times since the beginning.
+// axis draws labelled grid lines at round offsets from p.from.
 func (p *plot) axis() {
 	const labelRoom = 62
 	length := p.to.Sub(p.from)

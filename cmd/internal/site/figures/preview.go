@@ -10,8 +10,8 @@ import (
 	"raftarium/viz/picture"
 )
 
-// previewOf returns a wide picture as a PNG file of the size that chats expect.
-func previewOf(p *picture.Picture) ([]byte, error) {
+// previewPNG encodes a wide image as a PNG sized for link previews.
+func previewPNG(p *picture.Picture) ([]byte, error) {
 	const width, height = article.PreviewWidth, article.PreviewHeight
 	drawn := p.Image(min(width/p.Width, height/p.Height))
 

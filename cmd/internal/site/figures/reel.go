@@ -15,17 +15,16 @@ import (
 	"raftarium/viz/ui"
 )
 
-// maxFilmSize is the limit of a film after compression, in bytes. A larger film loses its beginning.
+// maxFilmSize limits a film's compressed size, in bytes. Larger films are trimmed from the start.
 const maxFilmSize = 190_000
 
-// reel has the drawn frames of a film. Most SVG elements stay the same from one frame to the next, so it keeps
-// each of them once.
+// reel holds a film's rendered frames. Most SVG elements don't change between frames, so each is stored only once.
 type reel struct {
-	elements numbering[string]
-	colours  numbering[[2]draw.Color] // in the light and in the dark theme
+	elements interner[string]
+	colours  interner[[2]draw.Color] // pairs of light and dark colours
 	frames   []reelFrame
-	beats    []int // the frames at which a storyboard holds
-	err      error // the reason why a frame could not be drawn
+	beats    []int // indexes of the frames where a storyboard pauses
+	err      error // set if a frame couldn't be drawn
 }
 
 type reelFrame struct {
@@ -34,13 +33,13 @@ type reelFrame struct {
 	length   time.Duration
 }
 
-// numbering gives each distinct value a number, from 0.
-type numbering[T comparable] struct {
+// interner assigns consecutive indexes to distinct values, starting at 0.
+type interner[T comparable] struct {
 	values  []T
 	numbers map[T]int
 }
 
-func (n *numbering[T]) number(value T) int {
+func (n *interner[T]) intern(value T) int {
 	number, known := n.numbers[value]
 	if !known {
 		if n.numbers == nil {
@@ -53,7 +52,7 @@ func (n *numbering[T]) number(value T) int {
 	return number
 }
 
-// add adds a frame, or lengthens the last one if they look the same.
+// add appends frame, or extends the previous frame if they look the same.
 func (r *reel) add(frame reelFrame) {
 	if n := len(r.frames); n > 0 {
 		last := &r.frames[n-1]
@@ -65,85 +64,85 @@ func (r *reel) add(frame reelFrame) {
 	r.frames = append(r.frames, frame)
 }
 
-// draw returns the numbers of the elements of a frame. In place of its colour, an element has the number of a
-// pair of colours, so that one film serves both themes.
+// draw renders a frame and returns its element indexes. Colours are replaced with indexes into r.colours, so that one
+// film serves both themes.
 func (r *reel) draw(f *figure, contents frame, narrow bool) (elements []int) {
-	light := f.picture(contents, ui.Light, narrow)
-	dark := f.picture(contents, ui.Dark, narrow)
+	light := f.render(contents, ui.Light, narrow)
+	dark := f.render(contents, ui.Dark, narrow)
 	if len(light.List.Cmds) != len(dark.List.Cmds) {
 		r.err = errors.New("a frame has other shapes in the dark theme than in the light one")
 		return nil
 	}
 	for i := range light.List.Cmds {
 		c, other := &light.List.Cmds[i], &dark.List.Cmds[i]
-		c.Fill = r.pair(c.Fill, other.Fill)
-		c.Stroke = r.pair(c.Stroke, other.Stroke)
+		c.Fill = r.internColours(c.Fill, other.Fill)
+		c.Stroke = r.internColours(c.Stroke, other.Stroke)
 	}
-	light.Background = r.pair(light.Background, dark.Background)
+	light.Background = r.internColours(light.Background, dark.Background)
 
-	for _, element := range elementsOf(light) {
-		elements = append(elements, r.elements.number(element))
+	for _, element := range svgElements(light) {
+		elements = append(elements, r.elements.intern(element))
 	}
 	return elements
 }
 
-// pair returns the number of a pair of colours, as a colour with the opacity of the first.
-func (r *reel) pair(light, dark draw.Color) draw.Color {
+// internColours returns the index of a colour pair, encoded as a colour with light's alpha.
+func (r *reel) internColours(light, dark draw.Color) draw.Color {
 	const alpha = 0xff
-	number := r.colours.number([2]draw.Color{light &^ alpha, dark &^ alpha})
+	number := r.colours.intern([2]draw.Color{light &^ alpha, dark &^ alpha})
 	return draw.Color(number)<<8 | light&alpha
 }
 
-// elementsOf returns the SVG elements of a picture. Like [picture.Picture.Inline], it omits the clip rectangles.
-func elementsOf(p *picture.Picture) []string {
+// svgElements returns p's SVG elements. Like [picture.Picture.Inline], it drops the clip rectangles.
+func svgElements(p *picture.Picture) []string {
 	p.List.Cmds = slices.DeleteFunc(p.List.Cmds, func(c draw.Cmd) bool { return c.Op == draw.OpClip })
 	var svg strings.Builder
-	_ = p.WriteSVG(&svg) // a write to a builder never fails
+	_ = p.WriteSVG(&svg) // writing to a Builder can't fail
 
-	// Each element has a line, between the two tags of the svg element.
+	// There is one element per line, between the opening and closing svg tags.
 	lines := strings.Split(strings.TrimSpace(svg.String()), "\n")
 	for i, line := range lines {
-		lines[i] = strings.Clone(line) // the reel must not keep the whole text of each frame
+		lines[i] = strings.Clone(line) // don't keep the whole frame's text alive
 	}
 	return lines[1 : len(lines)-1]
 }
 
-// filmData is the argument of the call in a film's script.
+// filmData is the argument that a film's script passes to raftariumFilm.
 type filmData struct {
 	Elements []string    `json:"elements"`
-	Light    []string    `json:"light"` // the colours by their numbers
+	Light    []string    `json:"light"` // the palette
 	Dark     []string    `json:"dark"`
 	Captions []string    `json:"captions"`
 	Frames   []frameData `json:"frames"`
-	Beats    []int       `json:"beats,omitempty"` // the numbers of their frames. The page has their sentences.
+	Beats    []int       `json:"beats,omitempty"` // frame indexes; the beats' captions are in the page
 }
 
 type frameData struct {
 	Milliseconds int64 `json:"ms"`
 	Caption      int   `json:"caption"`
-	// Runs has the elements as pairs: the number of an element, and the count of those that follow it in Elements.
+	// Runs encodes the frame's elements as (start, length) ranges of Elements.
 	Runs []int `json:"runs"`
 }
 
-// script returns the frames as a script, because a page from a file may load no other kind of data.
+// script encodes the frames as JavaScript, because a page opened from disk can't load other data.
 func (r *reel) script() ([]byte, error) {
 	if r.err != nil {
 		return nil, r.err
 	}
 	data := filmData{Beats: r.beats}
-	var used numbering[int]
-	var captions numbering[string]
+	var used interner[int]
+	var captions interner[string]
 	for _, frame := range r.frames {
 		var runs []int
 		for _, element := range frame.elements {
-			number := used.number(element)
+			number := used.intern(element)
 			if n := len(runs); n > 0 && runs[n-2]+runs[n-1] == number {
 				runs[n-1]++
 			} else {
 				runs = append(runs, number, 1)
 			}
 		}
-		data.Frames = append(data.Frames, frameData{frame.length.Milliseconds(), captions.number(frame.caption), runs})
+		data.Frames = append(data.Frames, frameData{frame.length.Milliseconds(), captions.intern(frame.caption), runs})
 	}
 
 	data.Captions = captions.values
@@ -157,20 +156,20 @@ func (r *reel) script() ([]byte, error) {
 
 	script := bytes.NewBufferString("raftariumFilm(")
 	encoder := json.NewEncoder(script)
-	encoder.SetEscapeHTML(false) // the script is a file of its own
+	encoder.SetEscapeHTML(false) // the script isn't inlined in HTML
 	err := encoder.Encode(data)
 	script.WriteString(");\n")
 	return script.Bytes(), err
 }
 
-// compressesTo reports whether even the fastest level of gzip brings data down to a size.
+// compressesTo reports whether data fits in size bytes, even at gzip's fastest level.
 func compressesTo(data []byte, size int) bool {
 	if len(data) <= size {
 		return true
 	}
 	var compressed bytes.Buffer
 	w, _ := gzip.NewWriterLevel(&compressed, gzip.BestSpeed) // the level is valid
-	_, _ = w.Write(data)                                     // a write to a buffer never fails
+	_, _ = w.Write(data)                                     // writing to a Buffer can't fail
 	_ = w.Close()
 	return compressed.Len() <= size
 }

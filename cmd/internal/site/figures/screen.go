@@ -11,26 +11,26 @@ import (
 	"raftarium/viz/picture"
 )
 
-// The sizes of the frame in which a chapter plays its puzzle, as in the manual's puzzle.css, and of a phone's window.
+// The sizes of a chapter's puzzle iframe (see the manual's puzzle.css) and of a phone's window.
 var (
 	wideScreen   = draw.Point{X: 928, Y: 540}
 	narrowScreen = draw.Point{X: 390, Y: 620}
 )
 
-// narrowPoster is the height of the part of a phone's window that the chapter shows before the click.
+// narrowPoster is the height to which the phone screenshot is cropped.
 const narrowPoster = 400
 
-// seekTicks limits the work for an address that opens late in a run.
+// seekTicks limits the ticks spent seeking when a link opens late in a run.
 const seekTicks = 100
 
-// Screen returns the first frame of the visualizer at an address, which is the part after the "#".
+// Screen returns the visualizer's first frame for address, a URL fragment without the "#".
 func Screen(ctx context.Context, code cluster.Code, address string, size draw.Point, dark bool) (*picture.Picture, error) {
 	s, err := shell.New(shell.Options{Code: code, Host: firstVisit{dark: dark}})
 	if err != nil {
 		return nil, err
 	}
 	s.OpenAddress(address, true)
-	// A layout may use the measurements of the previous one, so there are at least two.
+	// Lay out at least twice, because a pass may use measurements from the previous pass.
 	for i := 0; i < 2 || (s.Arriving() && i < seekTicks); i++ {
 		if ctx.Err() != nil {
 			return nil, context.Cause(ctx)
@@ -41,7 +41,7 @@ func Screen(ctx context.Context, code cluster.Code, address string, size draw.Po
 	return &picture.Picture{List: *s.List(), Width: size.X, Height: size.Y, Background: s.Theme().Background}, nil
 }
 
-// screenFigure returns the still picture that stands for the visualizer until the reader clicks it.
+// screenFigure returns the screenshot that stands in for the visualizer until the reader clicks it.
 func screenFigure(ctx context.Context, code cluster.Code, address string) (f article.Figure, err error) {
 	for _, variant := range []struct {
 		svg    *string
@@ -64,8 +64,8 @@ func screenFigure(ctx context.Context, code cluster.Code, address string) (f art
 	return f, nil
 }
 
-// firstVisit is a platform without saved settings. It reduces motion, so that the first frame
-// catches no transition.
+// firstVisit is a host with no saved settings. It asks for reduced motion, so that the first frame isn't caught
+// mid-animation.
 type firstVisit struct{ dark bool }
 
 func (firstVisit) Load(string) string               { return "" }

@@ -7,37 +7,37 @@ import (
 	"raftarium/netsim"
 )
 
-// The limits of a film. A longer way loses its beginning.
+// A film that exceeds these limits is trimmed from the start.
 const (
 	maxEvents = 2000
 	maxFrames = 900
 	maxLength = 45 * time.Second
 )
 
-// The real times of a film.
+// Frame durations, in real time.
 const (
 	frameTime = time.Second / 30
-	// openingTime shows the first frame, to which the picture has just jumped.
+	// openingTime is the pause on the first frame, which the figure has just jumped to.
 	openingTime = 700 * time.Millisecond
 )
 
-// shot has the timing of one frame of a film.
+// shot holds the timing and caption of one frame.
 type shot struct {
 	at      netsim.Time
 	caption string
-	// hasEvents means that events have happened since the frame before, or since the start of the run for the first.
+	// hasEvents is set if any events happened since the previous frame or, for the first frame, since the run began.
 	hasEvents bool
-	// hasMoved means that a message has travelled or a state has changed up to this frame.
+	// hasMoved is set once the film has shown a message or a state change.
 	hasMoved bool
-	// hold is the real time that a reader needs to see the change in this frame, or 0.
+	// hold is how long the reader needs to notice this frame's change, in real time, or 0.
 	hold time.Duration
-	// afterWrite means that the frame only adds the write to disk that belongs to the event of the frame before.
+	// afterWrite is set if this frame only completes the disk write for the previous frame's event.
 	afterWrite bool
-	// length is the real time for which the frame shows. It is 0 until setLengths has run.
+	// length is how long the frame is displayed, in real time. setLengths fills it in.
 	length time.Duration
 }
 
-// setLengths gives each change and each caption the time that a reader needs.
+// setLengths times the shots so that the reader can take in every change and caption.
 func setLengths(shots []shot) {
 	if len(shots) == 0 { // a still figure
 		return
@@ -45,7 +45,8 @@ func setLengths(shots []shot) {
 	holdAtChanges(shots)
 	shots[0].length = openingTime
 
-	// The first caption is about the past, and the last one stays when the film has ended. So these two need no time.
+	// The first and last captions need no reading time: the first describes the past, and the last stays up after the
+	// film ends.
 	groups := groupByCaption(shots)
 	read := map[string]bool{}
 	for i := 1; i < len(groups)-1; i++ {
@@ -54,7 +55,7 @@ func setLengths(shots []shot) {
 		next := groups[i+1][0]
 
 		needed := readingTime(current.caption, previous.caption)
-		if next.at == current.at { // the reader can read their common words in the next caption
+		if next.at == current.at { // shared words can still be read in the next caption
 			needed = min(needed, readingTime(current.caption, next.caption))
 		}
 		if read[current.caption] {
@@ -65,8 +66,9 @@ func setLengths(shots []shot) {
 	}
 }
 
-// holdAtChanges sets the length of each shot by its hold. Shots less than a millisecond apart share the longest of their
-// holds, at the last of them. So if three followers refuse at once, the film waits once, with all three refusals in view.
+// holdAtChanges sets each shot's length from its hold. Shots less than a millisecond apart pause only once, on the last
+// shot, for the longest of their holds. If three followers refuse at once, there's a single pause with all three
+// refusals visible.
 func holdAtChanges(shots []shot) {
 	var pending time.Duration
 	for i := range shots {
@@ -81,7 +83,7 @@ func holdAtChanges(shots []shot) {
 	}
 }
 
-// groupByCaption divides the shots wherever the caption changes. The groups share the memory of shots.
+// groupByCaption splits shots into subslices wherever the caption changes.
 func groupByCaption(shots []shot) (groups [][]shot) {
 	begin := 0
 	for i := range shots {
@@ -93,7 +95,8 @@ func groupByCaption(shots []shot) (groups [][]shot) {
 	return append(groups, shots[begin:])
 }
 
-// extend makes the shots of one caption last at least for a time. The film waits at the first picture that shows the whole event.
+// extend makes one caption's shots last at least as long as needed, by pausing on the first frame that shows the whole
+// event.
 func extend(group []shot, needed time.Duration) {
 	missing := needed
 	for _, s := range group {
@@ -107,7 +110,8 @@ func extend(group []shot, needed time.Duration) {
 	waiting.length += max(missing, 0)
 }
 
-// readingTime returns the least time for which a caption shows. A word that stays in its place needs no reading.
+// readingTime returns the minimum display time for caption. Words that are at the same position in previous don't
+// count.
 func readingTime(caption, previous string) time.Duration {
 	const glance, word = 450 * time.Millisecond, 115 * time.Millisecond
 	total := glance
@@ -120,7 +124,7 @@ func readingTime(caption, previous string) time.Duration {
 	return total
 }
 
-// countSkipped returns the number of shots at the beginning without which a film keeps its limits.
+// countSkipped returns how many leading shots must be dropped to stay within maxLength and maxFrames.
 func countSkipped(shots []shot) int {
 	var length time.Duration
 	for i := len(shots) - 1; i > 0; i-- {

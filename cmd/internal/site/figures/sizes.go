@@ -1,6 +1,6 @@
 package figures
 
-// The sizes of a figure, in CSS pixels. The manual shows it at these widths, so that its text is not scaled down.
+// Figure sizes, in CSS pixels. They match the widths in the manual, so that text isn't scaled down.
 const (
 	wideFigure   = 740
 	narrowFigure = 356
@@ -9,10 +9,10 @@ const (
 	wideRows     = wideFigure - 2*wideMargin
 	narrowRows   = narrowFigure - 3*narrowMargin
 
-	halfCluster  = 350 // the width of the cluster beside another part
+	halfCluster  = 350 // width of the cluster view beside another part
 	smallCluster = 310 // the same for up to three servers
-	loneCluster  = 560 // the width that the cluster uses if it has no clients, and is the only part
-	widestTable  = 560 // of the service, whose columns would otherwise be far apart
+	loneCluster  = 560 // width of the cluster view on its own, without clients
+	widestTable  = 560 // keeps the service table's columns from spreading too far apart
 )
 
 // extent is a height that depends on the number of servers.

@@ -17,7 +17,7 @@ import (
 	"raftarium/viz/scene"
 )
 
-// stop is a stop with the facts that its figure needs.
+// stop extends lecture.Stop with the data needed to draw its figure.
 type stop struct {
 	lecture.Stop
 	options    scene.Options
@@ -25,9 +25,9 @@ type stop struct {
 	hasClients bool
 }
 
-// readStops plays a scenario, and returns its stops: for the page, and for the figures.
+// readStops plays sc and returns its stops as parallel slices: texts for the page, and stops for the figures.
 func readStops(ctx context.Context, code cluster.Code, sc *script.Scenario) (texts []article.Stop, stops []stop, err error) {
-	var previous drawn
+	var previous shownFigure
 	inAnswer := false
 	err = sheet.Walk(ctx, code, sc, func(m *sheet.Moment) {
 		text := article.Stop{
@@ -44,7 +44,7 @@ func readStops(ctx context.Context, code cluster.Code, sc *script.Scenario) (tex
 		}
 		text.Repeats = previous.alsoShows(m) && (inAnswer || !previous.inAnswer)
 		if !text.Repeats {
-			previous = drawn{future: m.Future, at: m.At, state: visibleState(m.View), entry: m.Options.Subject.Index, inAnswer: inAnswer}
+			previous = shownFigure{future: m.Future, at: m.At, state: visibleState(m.View), entry: m.Options.Subject.Index, inAnswer: inAnswer}
 		}
 		inAnswer = inAnswer || text.Choices != nil
 
@@ -79,33 +79,32 @@ func taskOf(m *sheet.Moment) *article.Task {
 	}
 }
 
-// drawn describes the latest picture of an article.
-type drawn struct {
+// shownFigure summarises an article's most recent figure, to detect repeats.
+type shownFigure struct {
 	future int
 	at     netsim.Time
-	state  string     // a result of visibleState
-	entry  raft.Index // the column that has a frame
+	state  string     // from visibleState
+	entry  raft.Index // the outlined column
 
-	inAnswer bool // the page folds it with the answer to a question, so a reader may not have seen it
+	inAnswer bool // collapsed inside a question's answer, so the reader may not have seen it
 }
 
-// alsoShows reports whether a picture of the moment would repeat this one. A note may be about an
-// entry or a message, so it gets its own picture if that has a new frame or a new message.
-func (d drawn) alsoShows(m *sheet.Moment) bool {
-	if m.Future != d.future || visibleState(m.View) != d.state {
+// alsoShows reports whether a figure for m would repeat this one. A note may be about an entry or a message, so it gets
+// its own figure if a different entry is outlined or a new message is in flight.
+func (f shownFigure) alsoShows(m *sheet.Moment) bool {
+	if m.Future != f.future || visibleState(m.View) != f.state {
 		return false
 	}
 	if m.Ask != nil || m.Task {
 		return true
 	}
 	entry := m.Options.Subject.Index
-	newFrame := entry != 0 && entry != d.entry
-	newMessage := slices.ContainsFunc(m.View.InFlight, func(message cluster.MessageView) bool { return message.Sent > d.at })
+	newFrame := entry != 0 && entry != f.entry
+	newMessage := slices.ContainsFunc(m.View.InFlight, func(message cluster.MessageView) bool { return message.Sent > f.at })
 	return !newFrame && !newMessage
 }
 
-// visibleState returns a text that differs for two views if their pictures differ in more than timers
-// and messages.
+// visibleState returns a fingerprint of what v looks like, ignoring timers and messages.
 func visibleState(v *cluster.View) string {
 	var b strings.Builder
 	fmt.Fprintln(&b, v.Hidden, v.Network.Cuts)

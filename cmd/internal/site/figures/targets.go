@@ -10,7 +10,7 @@ import (
 	"raftarium/viz/draw"
 )
 
-// target is the part of a picture that takes the click on a server: its whole row.
+// target is a server's clickable area, which is its whole row.
 type target struct {
 	server raft.ID
 	box    draw.Rect
@@ -18,7 +18,7 @@ type target struct {
 
 type targets []target
 
-// addRows takes the rectangles of a table whose top left corner is at a point of the picture.
+// addRows adds a target for each row, offset by the table's top left corner.
 func (t *targets) addRows(rows map[raft.ID]draw.Rect, corner draw.Point) {
 	for _, id := range slices.Sorted(maps.Keys(rows)) {
 		box := rows[id]
@@ -28,8 +28,8 @@ func (t *targets) addRows(rows map[raft.ID]draw.Rect, corner draw.Point) {
 	}
 }
 
-// attribute returns the targets for the svg element, from which targets.js of the manual reads them. Each one has the name of
-// its server, its x, y, width and height, and the radius of its corners.
+// attribute formats the targets as an svg attribute for the manual's targets.js. Each target is a server name, x, y,
+// width, height and corner radius.
 func (t targets) attribute() string {
 	const cornerRadius = 10
 	var list []string

@@ -9,14 +9,14 @@ import (
 	"raftarium/raft"
 )
 
-// shortenedTimer is an election timer that the action "timeout" ends early. Its arc would jump from half full to
-// empty, so a figure draws it with the length that it really gets.
+// shortenedTimer is an election timer that a "timeout" action fires early. Its arc would jump from partly full to
+// empty, so figures draw it with its actual duration instead.
 type shortenedTimer struct {
 	server   raft.ID
 	from, to netsim.Time
 }
 
-// shortenedTimers plays a session from the start of its run, and returns the timers that actions end up to an instant.
+// shortenedTimers plays s from the start of its run and returns the timers that actions fire early, up to time end.
 func shortenedTimers(s *cluster.Session, end netsim.Time) (timers []shortenedTimer) {
 	var v cluster.View
 	for _, step := range slices.Clone(s.Ahead()) {
@@ -36,7 +36,7 @@ func shortenedTimers(s *cluster.Session, end netsim.Time) (timers []shortenedTim
 	return timers
 }
 
-// showShortened gives the servers of a view the lengths of their shortened timers.
+// showShortened adjusts the election timers in v to their shortened durations.
 func showShortened(timers []shortenedTimer, v *cluster.View) {
 	for _, t := range timers {
 		if s := v.Server(t.server); s != nil && t.from <= v.Now && v.Now < t.to {

@@ -14,17 +14,17 @@ import (
 	"raftarium/cmd/internal/article"
 )
 
-// This file reads the table of beats below the link of a figure. docs/contributing/chapters.md describes its syntax.
+// This file parses the table of beats below a figure's link. See docs/contributing/chapters.md for the syntax.
 
 const maxBeats = 6
 
-// beat is a row of that table.
+// beat is one row of a beat table.
 type beat struct {
 	article.Beat
-	sentence ast.Node // the cell
+	sentence ast.Node // the caption's table cell
 }
 
-// tableRows returns the cells of each row below the head of a table, or nil if the node is no table.
+// tableRows returns the cells of each body row, or nil if the node isn't a table.
 func tableRows(table ast.Node) (rows [][]ast.Node) {
 	if _, isTable := table.(*extensionast.Table); !isTable {
 		return nil
@@ -79,8 +79,8 @@ func parseTime(text string) (time.Duration, error) {
 	return t, nil
 }
 
-// markForms has the syntax of each kind of mark.
-var markForms = func() map[article.MarkKind]*regexp.Regexp {
+// markPatterns maps each kind of mark to its syntax.
+var markPatterns = func() map[article.MarkKind]*regexp.Regexp {
 	expand := strings.NewReplacer(
 		"INDEX", `(?P<first>\d+)`,
 		"SERVERS", `S\d+( S\d+)*`,
@@ -100,7 +100,7 @@ var markForms = func() map[article.MarkKind]*regexp.Regexp {
 	}
 }()
 
-// parseMarks reads a list of marks, with commas between them.
+// parseMarks parses a comma-separated list of marks.
 func parseMarks(text string) (marks []article.Mark, err error) {
 	if text == "" {
 		return nil, nil
@@ -122,7 +122,7 @@ func parseMark(text string) (m article.Mark, ok bool) {
 	text, m.Words, _ = strings.Cut(text, ": ")
 	text, m.Wrong = strings.CutPrefix(text, "wrong ")
 
-	for kind, form := range markForms { // at most one matches
+	for kind, form := range markPatterns { // at most one matches
 		match := form.FindStringSubmatch(text)
 		if match == nil {
 			continue

@@ -10,17 +10,17 @@ import (
 const (
 	wholeBookPage = "whole-book.html"
 	titleAnchor   = "title"
-	findAnchor    = "find" // of the advice for a reader who searches without scripts
+	findAnchor    = "find" // the advice on searching without JavaScript
 )
 
-// part is a Markdown file of the book: its first page, a chapter or the glossary.
+// part is one of the book's Markdown files: the opening page, a chapter or the glossary.
 type part struct {
 	document
-	stem   string             // the name of its page without ".html", and its anchor in the whole book
-	lesson scenarios.Scenario // of a chapter
+	stem   string             // the page name without ".html"; also its anchor in the whole book
+	lesson scenarios.Scenario // set for a chapter
 }
 
-// bookParts lists the book in its order. Each lesson has a chapter.
+// bookParts returns the book's parts in reading order, with one chapter per lesson.
 var bookParts = sync.OnceValue(func() []part {
 	parts := []part{{document: document{"docs/book/README.md", "The way through the chapters, and the whole algorithm on one screen."}, stem: "book"}}
 	for _, s := range scenarios.Library() {
@@ -31,7 +31,7 @@ var bookParts = sync.OnceValue(func() []part {
 	return append(parts, part{document: document{"docs/reference/glossary.md", "The words of Raft, each in a sentence or two."}, stem: "glossary"})
 })
 
-// partStem returns the stem of a file of the book, or "" for another file.
+// partStem returns file's stem, or "" if the file isn't part of the book.
 func partStem(file string) string {
 	for _, p := range bookParts() {
 		if p.file == file {
@@ -41,15 +41,15 @@ func partStem(file string) string {
 	return ""
 }
 
-// DrawnFiles returns the names of the book's pages with figures, and the names that their previews, models and films can
-// have. The other files do not depend on Options.Article, unless they belong to a course.
+// DrawnFiles returns the names of the book pages that have figures, and every possible name of their previews, models
+// and films. No other files depend on Options.Article, except those of a course.
 func DrawnFiles() []string {
 	names := []string{wholeBookPage}
 	for _, p := range bookParts() {
 		if p.stem == "glossary" {
 			continue
 		}
-		names = append(names, p.stem+".html", previewName(p.stem), tableName(p.stem))
+		names = append(names, p.stem+".html", previewName(p.stem), modelScriptName(p.stem))
 		for number := 1; number <= maxChapterFigures; number++ {
 			for _, size := range filmSizes {
 				names = append(names, filmName(p.stem, number)+size.suffix)
@@ -61,5 +61,5 @@ func DrawnFiles() []string {
 
 func previewName(stem string) string { return stem + ".png" }
 
-// number returns the number of a chapter. The introduction and the other parts have none.
+// number returns the chapter number. It reports false for the introduction and other unnumbered parts.
 func (p part) number() (string, bool) { return strings.CutPrefix(p.stem, "lesson-") }

@@ -6,12 +6,12 @@ import (
 	"strings"
 )
 
-// document is a Markdown file of the manual.
+// document is one of the manual's Markdown files.
 type document struct {
 	file, description string
 }
 
-// audiences lists all documents, in the order of the manual.
+// audiences is the table of contents for everything but the book, grouped by audience.
 var audiences = []struct {
 	title     string
 	long      bool
@@ -84,17 +84,17 @@ var audiences = []struct {
 	}},
 }
 
-// exercisesFolder has the documents that are read from start to end, and so get the layout of a chapter.
+// exercisesFolder contains documents that are read straight through, so they use the chapter layout.
 const exercisesFolder = "tests/exercises/"
 
-// titles has the titles of the pages whose heading does not name their subject.
+// titles overrides the titles of pages whose heading doesn't describe their subject.
 var titles = map[string]string{"README.md": "Overview and installation"}
 
 // contentsFile lists the manual's pages for readers of the repository. On the site, the front page takes its place.
 const contentsFile = "docs/README.md"
 
-// pageName returns the name of the page for a file, or "" if the manual does not have it. The name leaves out the
-// file's folder, so a page keeps its address when the file moves.
+// pageName returns the name of file's page, or "" if the file isn't in the manual. The name omits the directory, so
+// moving a file doesn't change its URL.
 func pageName(file string) string {
 	if file == contentsFile {
 		return frontPage

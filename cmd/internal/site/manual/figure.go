@@ -9,57 +9,57 @@ import (
 	"raftarium/web/link"
 )
 
-// stop is the input of the templates of a note, a question and a task.
+// stop is the template data for a note, question or task.
 type stop struct {
 	article.Stop
-	Address string  // in the visualizer
-	Figure  *figure // or nil
+	Address string  // link to the visualizer
+	Figure  *figure // may be nil
 
-	Section     *section // the section that it begins, or nil
-	Anchor      string   // of a question that begins no section
-	Number      int      // of a question in a teacher's lesson, from 1
-	Spoils      int      // the number of the question whose answer the figure may show, or 0
-	Explanation []*stop  // the notes after a question, which are folded below it
+	Section     *section // the section that this stop starts, or nil
+	Anchor      string   // for a question that doesn't start a section
+	Number      int      // 1-based question number in a teacher's lesson
+	Spoils      int      // the question number whose answer the figure may reveal, or 0
+	Explanation []*stop  // the notes that follow a question, collapsed below it
 }
 
-// figure is the input of the template of a figure.
+// figure is the template data for a figure.
 type figure struct {
-	Address     string // of its moment in the visualizer, or ""
+	Address     string // link to the same position in the visualizer, or ""
 	Description string
-	// The pictures are part of the page, because a browser refuses an SVG file if the host does not know its MIME type.
+	// The images are inlined, because browsers reject an SVG file if the host doesn't know its MIME type.
 	Wide, Narrow struct{ Light, Dark template.HTML }
 
-	Film     string // the beginning of the names of its files, or "" for a still picture
-	Edition  string // of these files
-	Line     string // the last caption of the film
+	Film     string // file name prefix of the film's scripts, or "" for a still image
+	Edition  string // the scripts' cache-busting hash
+	Line     string // the film's last caption
 	Autoplay bool
 
-	Beats  []template.HTML // the sentences of a figure in the book
-	Shared int             // the number of beats that its run shares with the other choices
+	Beats  []template.HTML // a book figure's captions
+	Shared int             // number of leading beats shared with the other choices
 }
 
-// IsLast reports whether a beat is the one that the figure shows at rest.
+// IsLast reports whether beat is the last one, which is what the still image shows.
 func (f *figure) IsLast(beat int) bool { return beat == len(f.Beats)-1 }
 
-// withSentence makes a text the only beat of a still picture, and returns that picture.
-func (f *figure) withSentence(text string) *figure {
+// withCaption sets text as a still figure's only beat, and returns f.
+func (f *figure) withCaption(text string) *figure {
 	f.Beats = []template.HTML{template.HTML(template.HTMLEscapeString(text))}
 	return f
 }
 
-// choice is the input of the template of a figure with several runs.
+// choice is the template data for a figure with several runs.
 type choice struct {
-	Name    string // of its control
-	Legend  string // or ""
+	Name    string // name of the radio group
+	Legend  string // optional
 	Options []option
 
-	// Opening shows until the reader has chosen a run. It is nil unless the choice is an experiment.
+	// Opening is shown until the reader chooses a run. It's nil except in experiments.
 	Opening      *figure
-	IsPrediction bool   // a chosen run waits for the reader
-	BarsTitle    string // names the quantity that the bars of the options show, or is ""
+	IsPrediction bool   // the chosen run waits for the reader to step through it
+	BarsTitle    string // what the options' bars measure, or ""
 }
 
-// IsSwitch reports whether the reader chooses between a run with a rule and one without it.
+// IsSwitch reports whether the choice switches a rule on and off.
 func (c choice) IsSwitch() bool {
 	return slices.ContainsFunc(c.Options, func(o option) bool { return o.Harmful })
 }
@@ -67,21 +67,21 @@ func (c choice) IsSwitch() bool {
 type option struct {
 	Label   string
 	Figure  *figure
-	Default bool // paper shows it, and the page begins with it unless it has an opening
-	Harmful bool // its run lacks a rule, and paper shows it too
+	Default bool // shown in print, and selected initially unless there's an Opening
+	Harmful bool // the run has a rule switched off; also shown in print
 
-	Result string // in an experiment
-	Server string // a click on this server in the picture chooses the run, unless it is ""
-	Bar    int    // the height of the result's bar, in percent
+	Result string // set in experiments
+	Server string // if set, clicking this server in the image selects the run
+	Bar    int    // bar height, in percent
 }
 
-// newFigure returns the figure of a drawing. start opens its stop in the visualizer.
+// newFigure returns the template data for drawn. The figure links to drawn.Run if that's set, and otherwise to start.
 func newFigure(drawn article.Figure, film, edition string, start link.Start) *figure {
 	if r := drawn.Run; r != nil {
 		start = link.Start{Scenario: r.Scenario, At: r.At, Events: r.Events}
 	}
-	f := picturesOf(drawn)
-	f.Address = visualizer(start)
+	f := stillFigure(drawn)
+	f.Address = visualizerURL(start)
 	if drawn.HasFilm {
 		f.Film = film
 		f.Edition = edition
@@ -90,8 +90,8 @@ func newFigure(drawn article.Figure, film, edition string, start link.Start) *fi
 	return f
 }
 
-// picturesOf returns a figure with the pictures of a drawing, and without a film or a link.
-func picturesOf(drawn article.Figure) *figure {
+// stillFigure returns a figure with just drawn's images, and no film or link.
+func stillFigure(drawn article.Figure) *figure {
 	f := &figure{Description: drawn.Description}
 	f.Wide.Light = template.HTML(drawn.Wide.Light)
 	f.Wide.Dark = template.HTML(drawn.Wide.Dark)
@@ -100,7 +100,7 @@ func picturesOf(drawn article.Figure) *figure {
 	return f
 }
 
-// filmSizes lists the files of a film. film.js loads the one that suits the window.
+// filmSizes lists the variants of each film. film.js loads whichever suits the window.
 var filmSizes = []struct {
 	suffix string
 	form   article.Form

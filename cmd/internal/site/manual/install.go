@@ -8,18 +8,18 @@ import (
 	"raftarium/cmd/internal/site/marked"
 )
 
-// repository describes the address of the source files.
+// repository holds the links derived from Options.Source.
 type repository struct {
-	home     string // the address that the header links to, or ""
+	home     string // the URL that the page header links to, or ""
 	releases string // "" if home is not known to be a repository
 }
 
-// special matches the characters of an address that a shell or Markdown would interpret.
-var special = regexp.MustCompile(`[^\pL\pN:/%@\[\]+,._~-]`)
+// unsafeInURL matches URL characters that a shell or Markdown would interpret.
+var unsafeInURL = regexp.MustCompile(`[^\pL\pN:/%@\[\]+,._~-]`)
 
-// parseSource finds the repository in the address of the source files: it is the part before "/blob/".
+// parseSource extracts the repository from the source URL, by taking everything before "/blob/".
 func parseSource(source string) repository {
-	source = special.ReplaceAllStringFunc(source, func(character string) string {
+	source = unsafeInURL.ReplaceAllStringFunc(source, func(character string) string {
 		return strings.ReplaceAll(url.QueryEscape(character), "+", "%20")
 	})
 	end := strings.LastIndex(source, "/blob/") // an owner or a repository may be called blob too
@@ -43,7 +43,7 @@ const (
 	installResult  = "This puts the command into your `GOBIN`, which is `~/go/bin` by default, or `%USERPROFILE%\\go\\bin` on Windows. Add that folder to your `PATH`.\n"
 )
 
-// readmeForSite replaces the marked parts of the README. They are written for a reader who has a checkout.
+// readmeForSite replaces the README's marked sections, which assume that the reader has a checkout.
 func readmeForSite(readme string, r repository) (string, error) {
 	parts := map[string]string{"page": "", "start": siteStart, "installation": r.installation(), "module": siteModule}
 	for name, part := range parts {
@@ -55,8 +55,8 @@ func readmeForSite(readme string, r repository) (string, error) {
 	return readme, nil
 }
 
-// installation returns the steps that give a reader the command, as Markdown. They clone the repository,
-// because `go install` accepts its address only after the first release.
+// installation returns installation instructions in Markdown. They clone the repository, because `go install` won't
+// accept its URL until the first release.
 func (r repository) installation() string {
 	const inFolder = " Then run this in its folder, with [Go](https://go.dev/dl) 1.26 or 1.27:\n\n" +
 		"```\n" + installCommand + "```\n\n" + installResult
@@ -77,10 +77,9 @@ func (r repository) installation() string {
 		"On a Mac, first run `xattr -d com.apple.quarantine raftarium` in its folder, because macOS blocks a download that Apple has not notarised.\n"
 }
 
-// exercisesReadme is the first page of the exercises.
 const exercisesReadme = exercisesFolder + "README.md"
 
-// exercisesForSite tells a reader of the site how to get the course. The file is written for one who has it.
+// exercisesForSite adds instructions for getting the course, which the README assumes the reader already has.
 func exercisesForSite(readme []byte, r repository) ([]byte, error) {
 	const handout = "**If your teacher has given you a handout of this course, use that one**, and follow its `README.md`. " +
 		"It has the tests by which you are graded.\n\n"
@@ -88,7 +87,7 @@ func exercisesForSite(readme []byte, r repository) ([]byte, error) {
 	return []byte(text), err
 }
 
-// course returns the steps that give a reader the exercises, as Markdown.
+// course returns Markdown instructions for getting the exercises.
 func (r repository) course() string {
 	const inFolder = " Run all commands in its folder, with [Go](https://go.dev/dl) 1.26 or 1.27.\n"
 	if r.home == "" {

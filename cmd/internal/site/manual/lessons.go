@@ -11,23 +11,23 @@ import (
 	"raftarium/web/link"
 )
 
-// lesson is the input of the template of a lesson.
+// lesson is the data for the lesson.html template.
 type lesson struct {
 	Title, Summary, Teaches string
-	Address                 string // in the visualizer
+	Address                 string // link to the visualizer
 	Stops, Questions        []*stop
 	Hints                   []string
 }
 
-// maxCourseFilms is the number of figures in a course that get a film. A film of the book takes a tenth of a second
-// to record on average, and up to 1.3 MB of the site.
+// maxCourseFilms limits how many of a course's figures get a film. The book's films average a tenth of a second to
+// record, and take up to 1.3 MB each.
 const maxCourseFilms = 200
 
-// unsafeInName matches the characters of a file's name that an address or a host may treat specially.
+// unsafeInName matches file name characters that URLs or hosts may treat specially.
 var unsafeInName = regexp.MustCompile(`[^\pL\pM\pN_.-]`)
 
-// lessonRequests returns a request for each stop that needs a figure. The first ones get a film, up to a number.
-func lessonRequests(stops []article.Stop, style article.Request, films int) (requests []article.Request) {
+// lessonRequests returns a request for each stop that needs a figure. Only the first maxFilms of them get a film.
+func lessonRequests(stops []article.Stop, style article.Request, maxFilms int) (requests []article.Request) {
 	var previous article.Moment
 	for i, s := range stops {
 		if s.Repeats {
@@ -37,7 +37,7 @@ func lessonRequests(stops []article.Stop, style article.Request, films int) (req
 		r.Moment = article.Moment{Step: i + 1}
 		r.After = previous
 		r.Form = article.Still
-		if len(requests) < films {
+		if len(requests) < maxFilms {
 			r.Form = article.Poster
 		}
 		requests = append(requests, r)
@@ -46,11 +46,12 @@ func lessonRequests(stops []article.Stop, style article.Request, films int) (req
 	return requests
 }
 
-// arrangeLesson arranges the stops of a lesson. Each question and each task begins a section. The notes that follow a
-// question in its future show what happens next, so they belong to its answer. figures has the figures by their steps.
+// arrangeLesson organises a lesson's stops into sections, starting a new one at each question or task. Notes that
+// follow a question in the same future show what happens next, so they become part of its answer. figures is keyed by
+// step number.
 func arrangeLesson(s scenarios.Scenario, stops []article.Stop, figures map[int]*figure) (lesson, []*section) {
 	start := link.Start{Open: s.Name}
-	l := lesson{Title: s.Heading(), Summary: s.Summary(), Teaches: s.Teaches(), Address: visualizer(start), Hints: s.Hints()}
+	l := lesson{Title: s.Heading(), Summary: s.Summary(), Teaches: s.Teaches(), Address: visualizerURL(start), Hints: s.Hints()}
 	current := &section{Level: 1, Title: l.Title, Anchor: titleAnchor}
 	current.Lines = slices.DeleteFunc([]string{l.Teaches, s.Keywords()}, func(line string) bool { return line == "" })
 	sections := []*section{current}
@@ -58,7 +59,7 @@ func arrangeLesson(s scenarios.Scenario, stops []article.Stop, figures map[int]*
 	used := anchors{}
 	for i := range stops {
 		start.Step = i + 1
-		st := &stop{Stop: stops[i], Address: visualizer(start), Figure: figures[start.Step]}
+		st := &stop{Stop: stops[i], Address: visualizerURL(start), Figure: figures[start.Step]}
 		heading := ""
 		if st.Choices != nil {
 			l.Questions = append(l.Questions, st)
@@ -81,14 +82,14 @@ func arrangeLesson(s scenarios.Scenario, stops []article.Stop, figures map[int]*
 			l.Stops = append(l.Stops, st)
 		}
 	}
-	coverAnswers(l.Stops)
+	markSpoilers(l.Stops)
 	return l, sections
 }
 
-// coverAnswers marks the first figure after each question. It shows a later instant, or has the marks that the
-// question omits, so the page covers it until the reader has answered.
-func coverAnswers(stops []*stop) {
-	open := 0 // the last question after which no figure has come yet
+// markSpoilers flags the first figure after each question, so that the page hides it until the reader has answered.
+// Such a figure shows a later state, or marks that the question left out.
+func markSpoilers(stops []*stop) {
+	open := 0 // the last question not yet followed by a figure
 	for _, s := range stops {
 		if s.Figure != nil {
 			s.Spoils = open

@@ -7,16 +7,16 @@ import (
 	"github.com/yuin/goldmark/ast"
 )
 
-// This file has the figure in which the reader picks two groups of servers. majorities.js responds to the clicks.
+// This file builds the figure where the reader picks two groups of servers. majorities.js handles the clicks.
 
-// majoritiesMark stands before a table that shows the same idea to readers of the Markdown.
+// majoritiesMark is the figure's placeholder. The table after it is a fallback for readers of the Markdown.
 const majoritiesMark = "<!-- figure: majorities -->"
 
-// groupsCase is one size of the cluster and of the groups.
+// groupsCase is one combination of cluster size and group size.
 type groupsCase struct {
-	Size     int // of a group
+	Size     int // servers per group
 	Servers  []groupsServer
-	Sentence string // about the groups that paper shows
+	Sentence string // describes the groups shown in print
 }
 
 type groupsServer struct {
@@ -24,7 +24,7 @@ type groupsServer struct {
 	InFirst, InSecond bool
 }
 
-// newGroupsCase returns a case whose groups are as far apart as possible.
+// newGroupsCase returns a case whose groups overlap as little as possible.
 func newGroupsCase(servers, size int, sentence string) groupsCase {
 	c := groupsCase{Size: size, Sentence: sentence}
 	for id := 1; id <= servers; id++ {

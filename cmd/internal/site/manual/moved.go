@@ -9,15 +9,15 @@ import (
 	"raftarium/cmd/internal/article"
 )
 
-// A section that moves keeps its address: its former page gets a hidden link with the former anchor, which
-// page.js follows. testdata/released-anchors.txt lists the addresses that must keep working.
+// Links to a section keep working after it moves: the old page gets a hidden link with the old anchor, which page.js
+// follows. testdata/released-anchors.txt lists the URLs that must keep working.
 
-// splitPages lists the pages that got sections of another page, under the same anchors.
+// splitPages maps a page that was split up to the pages that now hold its sections, under the same anchors.
 var splitPages = map[string][]string{
 	"reference.html": {"scenarios.html", "commands.html", "json.html", "page.html"},
 }
 
-// movedSections has the present address of each other section that was moved, renamed or joined with another.
+// movedSections maps old URLs to current ones, for the other sections that were moved, renamed or merged.
 var movedSections = map[string]string{
 	"00-hello.html#hints":                                 "00-hello.html#run-it",
 	"00-hello.html#what-to-do":                            "00-hello.html#run-it",
@@ -123,10 +123,10 @@ var movedSections = map[string]string{
 	"whole-book.html#lesson-8-the-way-of-an-append":       "whole-book.html#lesson-8-following-an-append",
 }
 
-// stepsAnchor is the anchor of the section that has the steps of an exercise.
+// stepsAnchor identifies the section that contains an exercise's steps.
 const stepsAnchor = "the-steps"
 
-// movedInExercises has the present anchor for each former one of the exercises with steps.
+// movedInExercises maps old anchors to current ones, in every exercise that has steps.
 var movedInExercises = map[string]string{
 	"begin":         stepsAnchor,
 	"what-to-write": stepsAnchor,
@@ -134,13 +134,13 @@ var movedInExercises = map[string]string{
 	"run-it":        "your-points",
 }
 
-// forward leads from an anchor that a page no longer has to the present address of its section.
-type forward struct {
+// redirect maps an anchor that a page no longer has to the section's current URL.
+type redirect struct {
 	Anchor, Address string
 }
 
-// forwardsOf returns the forwards of a page. pages has all pages of the manual.
-func forwardsOf(p *page, pages []*page) (forwards []forward) {
+// redirectsFor returns p's redirects, given all the pages in the manual.
+func redirectsFor(p *page, pages []*page) (redirects []redirect) {
 	taken := map[string]bool{}
 	for _, s := range p.Sections {
 		taken[s.Anchor] = true
@@ -148,7 +148,7 @@ func forwardsOf(p *page, pages []*page) (forwards []forward) {
 	add := func(anchor, address string) {
 		if !taken[anchor] {
 			taken[anchor] = true
-			forwards = append(forwards, forward{anchor, address})
+			redirects = append(redirects, redirect{anchor, address})
 		}
 	}
 
@@ -169,12 +169,12 @@ func forwardsOf(p *page, pages []*page) (forwards []forward) {
 			}
 		}
 	}
-	slices.SortFunc(forwards, func(a, b forward) int { return cmp.Compare(a.Anchor, b.Anchor) })
-	return forwards
+	slices.SortFunc(redirects, func(a, b redirect) int { return cmp.Compare(a.Anchor, b.Anchor) })
+	return redirects
 }
 
-// questionAnchor returns the anchor of the question at a step. It has the question's number in the lesson,
-// even if the chapter leaves out an earlier one.
+// questionAnchor returns the anchor for the question at step. Questions are numbered as in the lesson, even if the
+// chapter skips some.
 func questionAnchor(stops []article.Stop, step int) string {
 	number := 0
 	for _, s := range stops[:step] {

@@ -13,13 +13,13 @@ import (
 	"raftarium/internal/glossary"
 )
 
-// indexName is the file that search.js loads at its first use. It is a script and not JSON, because a
-// page that was opened from a disk may not fetch files.
+// indexName is the file that search.js loads on first use. It's a script rather than JSON, because a page opened from
+// disk can't fetch files.
 const indexName = "search-index.js"
 
-// index has all that search.js knows. It shares its words with `raftarium search`.
+// index is the data for search.js. It uses the same stop words and synonyms as `raftarium search`.
 type index struct {
-	Sections  []indexEntry `json:"sections"` // in the order of the manual
+	Sections  []indexEntry `json:"sections"` // in reading order
 	StopWords []string     `json:"stopWords"`
 	Synonyms  [][]string   `json:"synonyms"`
 }
@@ -30,12 +30,12 @@ type indexEntry struct {
 	Page     string   `json:"page"`
 	Heading  string   `json:"heading"`
 	Anchor   string   `json:"anchor"`
-	Rank     float64  `json:"rank"`               // a factor for its score
-	Keywords string   `json:"keywords,omitempty"` // further words that find it, which the page does not show
+	Rank     float64  `json:"rank"`               // score multiplier
+	Keywords string   `json:"keywords,omitempty"` // extra search terms that aren't displayed
 	Lines    []string `json:"lines,omitempty"`
 }
 
-// searchIndex returns the contents of the index.
+// searchIndex returns the index script for pages.
 func searchIndex(pages []*page) ([]byte, error) {
 	x := index{StopWords: strings.Fields(glossary.StopWords)}
 	for line := range strings.Lines(strings.TrimSpace(glossary.Synonyms)) {
@@ -49,8 +49,8 @@ func searchIndex(pages []*page) ([]byte, error) {
 				Page:     p.Title,
 				Heading:  s.Title,
 				Anchor:   s.Anchor,
-				Rank:     rankOf(p),
-				Keywords: keywordsOf(p, s),
+				Rank:     pageRank(p),
+				Keywords: sectionKeywords(p, s),
 				Lines:    s.Lines,
 			}
 			if s.Level == 1 {
@@ -66,13 +66,13 @@ func searchIndex(pages []*page) ([]byte, error) {
 	return script.Bytes(), err
 }
 
-// Sections returns the sections about the use of raftarium, for `raftarium search`. It omits the pages for
-// contributors, and those about Raft itself, because the command has its own answers about Raft.
+// Sections returns the sections on using raftarium, for `raftarium search`. It omits the contributor pages, and the
+// pages on Raft itself, since the command has its own answers for those questions.
 func Sections(source fs.FS) (all []article.Section, err error) {
 	b := builder{source: source, files: map[string][]byte{}}
 	for _, a := range audiences {
 		for _, d := range a.documents {
-			if rankOf(&page{Name: pageName(d.file)}) != 1 {
+			if pageRank(&page{Name: pageName(d.file)}) != 1 {
 				continue
 			}
 			p, err := b.convert(d.file, nil)
@@ -89,8 +89,8 @@ func Sections(source fs.FS) (all []article.Section, err error) {
 	return all, nil
 }
 
-// rankOf puts the pages that explain Raft above those that only mention it, and the pages for contributors last.
-func rankOf(p *page) float64 {
+// pageRank returns p's score multiplier, which favours pages that explain Raft and demotes the contributor pages.
+func pageRank(p *page) float64 {
 	switch p.Name {
 	case "glossary.html", "questions.html", "book.html":
 		return 1.25
@@ -103,14 +103,14 @@ func rankOf(p *page) float64 {
 	return 1
 }
 
-// lessonOf returns the built-in lesson whose chapter is this page.
+// lessonOf returns the built-in lesson for p, if p is a chapter.
 func lessonOf(p *page) (scenarios.Scenario, bool) {
 	s, found := scenarios.Find(strings.TrimSuffix(p.Name, ".html"))
 	return s, found && s.Lesson()
 }
 
-// keywordsOf returns the words by which `raftarium search` finds the subject of a section.
-func keywordsOf(p *page, s *section) string {
+// sectionKeywords returns the keywords that `raftarium search` uses for the section's topic.
+func sectionKeywords(p *page, s *section) string {
 	if lesson, isChapter := lessonOf(p); isChapter && s.Level == 1 {
 		return lesson.Keywords()
 	}

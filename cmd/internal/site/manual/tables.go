@@ -6,11 +6,11 @@ import (
 	"github.com/yuin/goldmark/ast"
 )
 
-// phoneColumns is the number of characters in a line of a table on a phone.
+// phoneColumns is how many characters fit across a table on a phone.
 const phoneColumns = 44
 
-// prepareTable returns the text of each row below the head. If the columns would be too narrow on a phone,
-// it marks the table and names the column of each cell, so that style.css can show each row as a card.
+// prepareTable returns the text of each body row. It also flags tables that are too wide for a phone, and labels cells
+// with their column headings, so that style.css can show the rows as cards.
 func prepareTable(table ast.Node, source []byte) (rows []string) {
 	var labels []string
 	for cell := table.FirstChild().FirstChild(); cell != nil; cell = cell.NextSibling() {
@@ -39,8 +39,8 @@ func prepareTable(table ast.Node, source []byte) (rows []string) {
 	return rows
 }
 
-// wrapTables puts each table into an element that scrolls if the table is still too wide. A cell in the
-// head that has no text is no heading.
+// wrapTables wraps each table in a scrollable element, in case it's still too wide. It also turns empty header cells
+// into ordinary cells.
 var wrapTables = strings.NewReplacer(
 	"<table", `<div class="table" tabindex="0"><table`,
 	"</table>", "</table></div>",

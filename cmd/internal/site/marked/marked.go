@@ -6,7 +6,7 @@ import (
 	"strings"
 )
 
-// Replace replaces the marks "<!-- begin NAME -->" and "<!-- end NAME -->", and the text between them.
+// Replace substitutes part for everything from "<!-- begin NAME -->" to "<!-- end NAME -->", including the markers.
 func Replace(text, name, part string) (string, error) {
 	before, rest, _ := strings.Cut(text, "<!-- begin "+name+" -->")
 	_, after, found := strings.Cut(rest, "<!-- end "+name+" -->")

@@ -6,7 +6,8 @@ import (
 	"raftarium/cmd/internal/site/models/internal/sim"
 )
 
-// check is the model of chapter 4. The reader chooses the entry that the leader names, and where the logs part.
+// check is the model for chapter 4. The reader chooses the previous entry in the leader's request, and where the logs
+// diverge.
 var check = model{
 	view:       simulateAndDraw(sim.Check, drawCheck),
 	height:     396,
@@ -21,16 +22,16 @@ var check = model{
 	},
 }
 
-// The heights in the picture, from the top.
+// Vertical positions, from top to bottom.
 const (
-	checkIndexY    = 12
-	checkGripY     = 46
-	checkLeaderY   = 102
-	checkSignY     = 157
-	checkFollowerY = 212
-	checkPartingY  = 266
-	checkReplyY    = 314
-	checkResultY   = 363
+	checkIndexY      = 12
+	checkGripY       = 46
+	checkLeaderY     = 102
+	checkSignY       = 157
+	checkFollowerY   = 212
+	checkDivergenceY = 266
+	checkReplyY      = 314
+	checkResultY     = 363
 )
 
 func drawCheck(o sim.CheckOutcome, s screen) view {
@@ -44,11 +45,11 @@ func drawCheck(o sim.CheckOutcome, s screen) view {
 
 	drawCheckedLogs(p, logs, o)
 	named := drawNamedEntry(p, logs, o.At)
-	parting := drawParting(p, logs, o.At)
+	divergence := drawDivergence(p, logs, o.At)
 
 	reply := checkReply(o)
 	p.text("reply", "start "+reply.style, point{logs.left + p.em/4, checkReplyY}, reply.text)
-	return view{picture: p, sentence: checkSentence(o), won: o.Won(), sliders: []slider{named, parting}}
+	return view{picture: p, caption: checkCaption(o), won: o.Won(), sliders: []slider{named, divergence}}
 }
 
 // drawCheckedLogs draws the leader's log, and the follower's log before and after the request.
@@ -75,7 +76,8 @@ func drawCheckedLogs(p *picture, logs logTable, o sim.CheckOutcome) {
 		logs.drawCell(beforeRow, old, beforeStyle)
 		logs.drawCell(afterRow, o.Follower.Log.At(index), afterStyle)
 
-		// To accept is to claim that the logs agree up to the named entry. The signs show whether they do.
+		// By accepting, the follower claims that the logs match up to the named entry. The signs show whether they
+		// really do.
 		isClaimed := o.Accepted && index < o.At.Named
 		if isClaimed || index == o.At.Named {
 			sign := label{"sign bad", "≠"}
@@ -87,7 +89,7 @@ func drawCheckedLogs(p *picture, logs logTable, o sim.CheckOutcome) {
 	}
 }
 
-// drawNamedEntry frames the entry that the leader names, and returns the grip that moves the frame.
+// drawNamedEntry outlines the entry that the leader names, and returns the slider that moves the outline.
 func drawNamedEntry(p *picture, logs logTable, at sim.CheckPosition) slider {
 	x := logs.column(at.Named)
 	frame := span{checkLeaderY, checkFollowerY}.grown(frameHeight / 2)
@@ -96,10 +98,10 @@ func drawNamedEntry(p *picture, logs logTable, at sim.CheckPosition) slider {
 	p.line("stem", "accent", grip, point{grip.x, frame.from})
 
 	return slider{
-		id:    1,
-		value: at.Named,
-		least: 1,
-		most:  sim.CheckEntries - 1,
+		id:       1,
+		value:    at.Named,
+		minValue: 1,
+		maxValue: sim.CheckEntries - 1,
 		to: func(index int) sim.Position {
 			return sim.CheckPosition{Rule: at.Rule, Named: index, Shared: at.Shared}
 		},
@@ -111,12 +113,12 @@ func drawNamedEntry(p *picture, logs logTable, at sim.CheckPosition) slider {
 	}
 }
 
-// drawParting marks the end of the shared entries, and returns the grip that moves it.
-func drawParting(p *picture, logs logTable, at sim.CheckPosition) slider {
-	grip := point{logs.column(at.Shared).to, checkPartingY}
+// drawDivergence marks where the logs diverge, and returns the slider that moves that point.
+func drawDivergence(p *picture, logs logTable, at sim.CheckPosition) slider {
+	grip := point{logs.column(at.Shared).to, checkDivergenceY}
 	p.line("parting", "dotted dim", grip, point{grip.x, checkFollowerY - cellHeight/2})
 
-	// The label is on the side with more room.
+	// Put the label on the side with more space.
 	align := "start"
 	offset := 1.5 * p.gripRadius()
 	if at.Shared >= sim.CheckEntries/2 {
@@ -126,15 +128,15 @@ func drawParting(p *picture, logs logTable, at sim.CheckPosition) slider {
 	p.text("parted", "small dim "+align, point{grip.x + offset, grip.y}, "the logs part here")
 
 	return slider{
-		id:    2,
-		value: at.Shared,
-		least: 1,
-		most:  sim.CheckEntries - 1,
+		id:       2,
+		value:    at.Shared,
+		minValue: 1,
+		maxValue: sim.CheckEntries - 1,
 		to: func(index int) sim.Position {
 			return sim.CheckPosition{Rule: at.Rule, Named: at.Named, Shared: index}
 		},
 		grid:      logs.grid,
-		lane:      around(grip.y, fingerSize),
+		lane:      around(grip.y, minTouchSize),
 		grip:      grip,
 		name:      "Last entry that the logs share",
 		valueText: entriesText(at.Shared, at.Shared),
@@ -151,7 +153,7 @@ func checkReply(o sim.CheckOutcome) label {
 	return label{"", "S2 refuses, and changes nothing"}
 }
 
-func checkSentence(o sim.CheckOutcome) string {
+func checkCaption(o sim.CheckOutcome) string {
 	named := o.At.Named
 	shared := o.At.Shared
 	term := o.Leader.Log.At(named).Term

@@ -7,7 +7,7 @@ import (
 	"raftarium/raft"
 )
 
-// commit is the model of chapter 6. The reader drags the ends of three followers' logs.
+// commit is the model for chapter 6. The reader drags the ends of three followers' logs.
 var commit = model{
 	view:       simulateAndDraw(sim.Commit, drawCommit),
 	height:     392,
@@ -27,7 +27,7 @@ func drawCommit(o sim.CommitOutcome, s screen) view {
 	const lastFollower = 4
 	p := &picture{screen: s}
 	logs := newLogTable(p, sim.OwnEntry, notesShare)
-	rows := grid{left: 72, step: 64} // its columns are ranges of y
+	rows := grid{left: 72, step: 64} // a grid turned on its side
 
 	logs.drawCommitted(o.Committed, rows.column(lastFollower).to)
 	logs.drawNote(logRow{y: headingY}, label{"small dim", "if S5 asks\nfor votes"})
@@ -40,7 +40,7 @@ func drawCommit(o sim.CommitOutcome, s screen) view {
 		}
 		if isFollower := !server.Leads() && !server.Crashed; isFollower {
 			withLength := func(length int) sim.Position { return o.At.WithLog(server.ID, length) }
-			logs.drawRoom(row, server.Log)
+			logs.drawEmptySlots(row, server.Log)
 			sliders = append(sliders, logs.endSlider(row, server.Log, 1, withLength))
 		}
 		logs.drawServer(row, server)
@@ -52,10 +52,9 @@ func drawCommit(o sim.CommitOutcome, s screen) view {
 		heading.text = fmt.Sprintf("entry %s\non %d of 5", heading.text, o.Copies(index))
 		logs.drawHeading(index, headingY, heading)
 	}
-	return view{picture: p, sentence: commitSentence(o), won: o.Won(), sliders: sliders}
+	return view{picture: p, caption: commitCaption(o), won: o.Won(), sliders: sliders}
 }
 
-// commitStyle returns the style of an entry in a server's log.
 func commitStyle(o sim.CommitOutcome, s sim.Server, e raft.Entry) string {
 	switch {
 	case o.Committed >= sim.OldEntry && !o.Leader().Log.Has(e):
@@ -66,7 +65,7 @@ func commitStyle(o sim.CommitOutcome, s sim.Server, e raft.Entry) string {
 	return "dashed"
 }
 
-// nextElectionNote describes the part of a server in the next election of S5. s is its state after that election.
+// nextElectionNote describes what a server would do in S5's next election, given its state s after that election.
 func nextElectionNote(o sim.CommitOutcome, s sim.Server) label {
 	rival := o.Rival()
 	if s.ID == rival.ID {
@@ -92,7 +91,7 @@ func rivalNote(o sim.CommitOutcome) label {
 	return label{"good", "cannot win"}
 }
 
-func commitSentence(o sim.CommitOutcome) string {
+func commitCaption(o sim.CommitOutcome) string {
 	copies := o.Copies(sim.OldEntry)
 	switch {
 	case o.Won():

@@ -8,8 +8,8 @@ import (
 	"raftarium/raft"
 )
 
-// crashes is the model of the introduction. The reader crashes and restarts three servers, and lets C1 save words.
-// S1 is at the top of the picture, S2 and S3 are below it, and the client is in the corner.
+// crashes is the model for the introduction. The reader crashes and restarts three servers, and has C1 save words. S1
+// is drawn at the top, with S2 and S3 below and the client in the corner.
 var crashes = model{
 	view:   simulateAndDraw(sim.Crashes, drawCrashes),
 	height: 336,
@@ -27,7 +27,7 @@ var crashes = model{
 
 func drawCrashes(o sim.CrashesOutcome, s screen) view {
 	p := &picture{screen: s}
-	v := view{picture: p, sentence: crashesSentence(o), won: o.Won()}
+	v := view{picture: p, caption: crashesCaption(o), won: o.Won()}
 	if o.Next != o.At {
 		v.then = o.Next
 	}
@@ -44,7 +44,7 @@ func drawCrashes(o sim.CrashesOutcome, s screen) view {
 
 func ringRadius(s screen) float64 { return 2.1 * s.em }
 
-func ringPlace(s screen, id int) point {
+func serverCentre(s screen, id int) point {
 	const topY, bottomY = 52, 212
 	middle := s.width / 2
 	spread := s.width/5 + 2*s.em
@@ -52,19 +52,19 @@ func ringPlace(s screen, id int) point {
 	return places[id-1]
 }
 
-// drawRingMessages draws the messages of the leader or the candidate.
+// drawRingMessages draws the messages that the leader or candidate is sending.
 func drawRingMessages(p *picture, o sim.CrashesOutcome) {
 	sender := max(o.At.Leader, o.At.Candidate)
 	if sender == 0 {
 		return
 	}
 
-	from := ringPlace(p.screen, sender)
+	from := serverCentre(p.screen, sender)
 	for _, receiver := range o.Servers {
 		if receiver.ID == sender {
 			continue
 		}
-		to := ringPlace(p.screen, receiver.ID)
+		to := serverCentre(p.screen, receiver.ID)
 		message := messageLabel(o.At, receiver)
 		p.arrow(key("message", sender, receiver.ID), message.style, from, to, ringRadius(p.screen)+p.em/2)
 		p.text(key("label", sender, receiver.ID), "small halo "+message.style, midpoint(from, to), message.text)
@@ -85,19 +85,19 @@ func messageLabel(at sim.CrashesPosition, receiver sim.Server) label {
 
 func isRunningFollower(s sim.Server) bool { return s.Role == raft.Follower && !s.Crashed }
 
-// drawRingServer draws a server with its timer, its role and its words.
+// drawRingServer draws a server with its timer, role and saved words.
 func drawRingServer(p *picture, o sim.CrashesOutcome, s sim.Server) {
 	const wordHeight, lineHeight = 36, 36
-	centre := ringPlace(p.screen, s.ID)
+	centre := serverCentre(p.screen, s.ID)
 	radius := ringRadius(p.screen)
 
-	s.Term = 1 // the introduction has no terms, so all servers have one colour
+	s.Term = 1 // the introduction doesn't cover terms, so use one colour
 	drawServer(p, s, centre, radius)
 	if isRunningFollower(s) {
 		drawTimer(p, o, s.ID)
 	}
 
-	// The role and the words stand below a server, but beside S1, where no message crosses them.
+	// The role and words go below the server, except for S1's, which go beside it to stay clear of the messages.
 	stored := o.At.WordsOf(s.ID)
 	step := 2.6*p.em + p.width/40
 	cells := grid{centre.x - step*float64(len(stored))/2, step}
@@ -116,7 +116,7 @@ func drawRingServer(p *picture, o sim.CrashesOutcome, s sim.Server) {
 	}
 }
 
-// roleLabel returns the role of a server, or its vote during an election.
+// roleLabel shows a server's role or, during an election, its vote.
 func roleLabel(at sim.CrashesPosition, s sim.Server) label {
 	switch {
 	case at.Candidate == 0 || !isRunningFollower(s):
@@ -127,7 +127,7 @@ func roleLabel(at sim.CrashesPosition, s sim.Server) label {
 	return label{"warning", "refuses " + serverName(at.Candidate)}
 }
 
-// drawTimer draws the election timer of a follower, which model.css moves. The timer of the next candidate runs out.
+// drawTimer draws a follower's election timer, which model.css animates. Only the next candidate's timer runs out.
 func drawTimer(p *picture, o sim.CrashesOutcome, id int) {
 	style := "running"
 	if o.At.Leader != 0 {
@@ -136,11 +136,11 @@ func drawTimer(p *picture, o sim.CrashesOutcome, id int) {
 		style = "expiring"
 	}
 
-	// A circle with the length 100 is scaled to the disc, so that the style sheet can measure the arc in percent.
+	// Scale up a circle with a circumference of 100, so that the style sheet can give the arc's length in percent.
 	const unitRadius = 100 / (2 * math.Pi)
 	arc := circle("track", unitRadius) + circle("arc", unitRadius)
 	scaled := fmt.Sprintf(`<g transform="rotate(-90) scale(%.2f)">%s</g>`, ringRadius(p.screen)/unitRadius, arc)
-	p.add(key("timer", id), "timer term1 "+style, ringPlace(p.screen, id), scaled)
+	p.add(key("timer", id), "timer term1 "+style, serverCentre(p.screen, id), scaled)
 }
 
 // powerButton returns the button on a server's disc, which crashes or restarts it.
@@ -152,19 +152,19 @@ func powerButton(at sim.CrashesPosition, server sim.Server, s screen) button {
 	return button{
 		key:    key("power", server.ID),
 		style:  "power",
-		place:  ringPlace(s, server.ID),
+		place:  serverCentre(s, server.ID),
 		shapes: circle("aura", ringRadius(s)+s.em/2),
 		name:   action + serverName(server.ID),
 		to:     at.Toggled(server.ID),
 	}
 }
 
-// clientBox returns the place of C1.
+// clientBox returns the bounds of C1's box.
 func clientBox(s screen) (x, y span) {
-	return around(ringPlace(s, 2).x-s.width/20, 8.4*s.em), span{2, 66}
+	return around(serverCentre(s, 2).x-s.width/20, 8.4*s.em), span{2, 66}
 }
 
-// drawClient draws C1 with the word that it reads, which is "" while it waits.
+// drawClient draws C1 with the word that it has read. An empty word means that it's still waiting.
 func drawClient(p *picture, word string) {
 	const nameY, answerY = 21, 45
 	answer := label{"good", "reads " + word}
@@ -189,14 +189,14 @@ func saveButton(o sim.CrashesOutcome, s screen) button {
 	return button{
 		key:    "save",
 		style:  "action",
-		place:  point{x.middle(), y.to + 6 + fingerSize/2},
-		shapes: rectangle(x.length(), fingerSize) + textShape(name),
+		place:  point{x.middle(), y.to + 6 + minTouchSize/2},
+		shapes: rectangle(x.length(), minTouchSize) + textShape(name),
 		name:   name,
 		to:     o.AfterSave,
 	}
 }
 
-func crashesSentence(o sim.CrashesOutcome) string {
+func crashesCaption(o sim.CrashesOutcome) string {
 	leader := o.At.Leader
 	candidate := o.At.Candidate
 

@@ -7,7 +7,8 @@ import (
 	"raftarium/raft"
 )
 
-// lists is the model of chapter 10. The reader delivers the requests of two candidates with different lists of voters.
+// lists is the model for chapter 10. The reader delivers vote requests from two candidates that have different voter
+// lists.
 var lists = model{
 	view:       simulateAndDraw(sim.Lists, drawLists),
 	height:     rivalsHeight,
@@ -41,10 +42,11 @@ func drawLists(o sim.RivalsOutcome, s screen) view {
 	drawBand(p, o, rightBand, o.At.Right, rightTally)
 	drawVoters(p, o)
 
-	return view{picture: p, sentence: listsSentence(o), won: o.Won(), sliders: reachSliders(o, s, sim.OldVoters)}
+	return view{picture: p, caption: listsCaption(o), won: o.Won(), sliders: reachSliders(o, s, sim.OldVoters)}
 }
 
-// drawBracket marks the first columns as a list. Its ends point down by the length of the hook.
+// drawBracket draws a titled bracket spanning the first columns. Its ends extend down by hook, or up if hook is
+// negative.
 func drawBracket(p *picture, title string, columns int, y, hook float64) {
 	x := rivalsGrid(p.screen).columns(1, columns)
 	bracket := fmt.Sprintf(`<path d="M0 %gV0H%.0fV%g"/>`, hook, x.length(), hook)
@@ -52,7 +54,7 @@ func drawBracket(p *picture, title string, columns int, y, hook float64) {
 	p.box(key("list", columns), "small tag", around(x.middle(), 12*p.em), around(y, p.em), title)
 }
 
-func listsSentence(o sim.RivalsOutcome) string {
+func listsCaption(o sim.RivalsOutcome) string {
 	s2 := o.Left()
 	s3 := o.Column(2)
 	s1 := o.Column(3)

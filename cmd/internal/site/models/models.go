@@ -1,11 +1,11 @@
-// Package models makes the figures of the book in which the reader moves something, and tries to break a rule.
+// Package models builds the book's interactive figures, in which the reader moves things around to try to break a rule.
 //
-// A model has three steps. A position holds the reader's choices, such as the lengths of two logs. Package sim turns
-// the position into an outcome, with real servers or the history checker. The model's file in this package then turns
-// the outcome into a view: a picture, a sentence, and controls that lead to other positions.
+// A position holds the reader's choices, such as the lengths of two logs. Package sim turns it into an outcome, using
+// real servers or the history checker. The model's file in this package then turns the outcome into a view: a drawing,
+// a caption, and controls that lead to other positions. See votes.go for a short example.
 //
-// The build visits every position that a reader can reach, and writes the views into a table. The manual's model.js
-// only shows rows of that table, so a chapter needs no WebAssembly, and its script knows nothing about Raft.
+// At build time we visit every reachable position and store its view in a table. The manual's model.js just displays
+// rows of that table, so it needs neither WebAssembly nor any knowledge of Raft.
 package models
 
 import (
@@ -27,49 +27,49 @@ var byName = map[string]model{
 	"lists":       lists,
 }
 
-// Find returns the model that a chapter names.
+// Find returns the model with the given name.
 func Find(name string) (article.Model, error) {
 	m, found := byName[name]
 	if !found {
 		return article.Model{}, fmt.Errorf("found the model %q, want one of %v", name, slices.Sorted(maps.Keys(byName)))
 	}
 
-	telling := m.tour[len(m.tour)-1]
-	wide := m.view(telling, laptop)
-	narrow := m.view(telling, phone)
+	printed := m.tour[len(m.tour)-1]
+	wide := m.view(printed, laptop)
+	narrow := m.view(printed, phone)
 	return article.Model{
 		WrongRule: m.wrongLabel,
 		RaftRule:  m.raftLabel,
 		Wide:      wide.picture.svg(m.height),
 		Narrow:    narrow.picture.svg(m.height),
-		Sentence:  wide.sentenceHTML(),
+		Sentence:  wide.captionHTML(),
 		Table:     func() ([]byte, error) { return newTable(m).script() },
 	}, nil
 }
 
 type model struct {
 	view   viewFunc
-	height float64 // of its pictures, in pixels
+	height float64 // in pixels
 
-	// The labels of the switch. They are empty unless the positions are [sim.Switchable].
+	// Labels for the rule switch; empty unless the positions are [sim.Switchable].
 	wrongLabel, raftLabel string
 
-	// tour has the positions of the slides. The model opens with the first one, and paper shows the last one, in
-	// which Raft's rule must be on.
+	// tour lists the positions shown as slides. The model opens at the first. The last is used in print, and must have
+	// Raft's rule switched on.
 	tour []sim.Position
 }
 
-// viewFunc returns the view of a position on a screen.
+// viewFunc renders a position for a screen size.
 type viewFunc func(sim.Position, screen) view
 
-// simulateAndDraw joins the two halves of a model. All positions of that model must have the type P.
+// simulateAndDraw composes a model's two halves into a viewFunc, which accepts only positions of type P.
 func simulateAndDraw[P sim.Position, Outcome any](simulate func(P) Outcome, draw func(Outcome, screen) view) viewFunc {
 	return func(at sim.Position, s screen) view {
 		return draw(simulate(at.(P)), s)
 	}
 }
 
-// reachable returns every position to which the reader's moves can lead from the opening.
+// reachable returns every position that the reader can reach from the initial one.
 func (m model) reachable() []sim.Position {
 	all := []sim.Position{m.tour[0]}
 	found := map[sim.Position]bool{m.tour[0]: true}
@@ -84,7 +84,7 @@ func (m model) reachable() []sim.Position {
 	return all
 }
 
-// successors returns the positions that can directly follow a position.
+// successors returns the positions that are one move away.
 func (m model) successors(at sim.Position) []sim.Position {
 	next := m.view(at, laptop).moves()
 	if switchable, hasSwitch := at.(sim.Switchable); hasSwitch {

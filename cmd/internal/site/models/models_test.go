@@ -87,15 +87,15 @@ func TestEachPictureIsWellFormed(t *testing.T) {
 	for name, m := range byName {
 		for _, at := range m.reachable() {
 			v := m.view(at, laptop)
-			text := strings.Join(v.pieces(at), "")
+			text := strings.Join(v.elements(at), "")
 			var svg struct {
 				Pieces []struct {
 					Key string `xml:"data-key,attr"`
 				} `xml:"g"`
 			}
 			err := xml.Unmarshal([]byte("<svg>"+text+"</svg>"), &svg)
-			if err != nil || v.sentence == "" || strings.Contains(text+v.sentence, "%!") {
-				t.Fatalf("%s %+v has the error %v, the sentence %q and the picture %s", name, at, err, v.sentence, text)
+			if err != nil || v.caption == "" || strings.Contains(text+v.caption, "%!") {
+				t.Fatalf("%s %+v has the error %v, the sentence %q and the picture %s", name, at, err, v.caption, text)
 			}
 
 			keys := map[string]bool{}

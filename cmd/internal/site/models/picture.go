@@ -7,22 +7,22 @@ import (
 	"strings"
 )
 
-// picture collects the drawing of one position, without its controls.
+// picture accumulates the SVG for one position, excluding the controls.
 //
-// Each piece is an SVG group with a key, which is unique in its picture. If the next picture has the same key, the
-// piece glides to its new place. A style is a list of classes of model.css.
+// Each element is an SVG group whose key is unique within the picture. If the next picture has an element with the same
+// key, it's animated to its new location. A style is a space-separated list of model.css classes.
 type picture struct {
 	screen
-	pieces []string // from the back to the front
+	elements []string // back to front
 }
 
 func (p *picture) svg(height float64) string {
 	const format = `<svg class="model" viewBox="0 0 %g %g" font-size="%g"><rect class="paper" width="100%%" height="100%%"/>%s</svg>`
-	return fmt.Sprintf(format, p.width, height, p.em, strings.Join(p.pieces, ""))
+	return fmt.Sprintf(format, p.width, height, p.em, strings.Join(p.elements, ""))
 }
 
 func (p *picture) add(key, style string, at point, shapes string) {
-	p.pieces = append(p.pieces, piece(key, style, at, shapes))
+	p.elements = append(p.elements, element(key, style, at, shapes))
 }
 
 func (p *picture) text(key, style string, at point, text string) {
@@ -37,7 +37,7 @@ func (p *picture) line(key, style string, from, to point) {
 	p.add(key, style, from, fmt.Sprintf(`<path d="M0 0L%.0f %.0f"/>`, to.x-from.x, to.y-from.y))
 }
 
-// arrow leaves a gap at both ends, for example for the discs of two servers.
+// arrow draws an arrow that stops short by gap at each end, for example to clear two servers' discs.
 func (p *picture) arrow(key, style string, from, to point, gap float64) {
 	dx := to.x - from.x
 	dy := to.y - from.y
@@ -49,15 +49,15 @@ func (p *picture) arrow(key, style string, from, to point, gap float64) {
 	p.add(key, style, from, fmt.Sprintf(`<g transform="rotate(%.1f)">%s%s</g>`, degrees, shaft, head))
 }
 
-// key makes the key of one of several pieces, such as "cell[2 5]".
+// key builds a numbered element key, such as "cell[2 5]".
 func key(kind string, numbers ...int) string { return fmt.Sprint(kind, numbers) }
 
-// piece returns a group of shapes, whose coordinates are relative to its place.
-func piece(key, style string, at point, shapes string) string {
+// element wraps shapes in an SVG group whose origin is at the given point.
+func element(key, style string, at point, shapes string) string {
 	return fmt.Sprintf(`<g data-key="%s" class="%s" transform="translate(%.0f %.0f)">%s</g>`, key, style, at.x, at.y, shapes)
 }
 
-// textShape returns a text of at most two lines, centred on the origin. The second line is smaller.
+// textShape returns the SVG for one or two lines of text, centred on the origin. The second line is smaller.
 func textShape(text string) string {
 	first, second, hasTwo := strings.Cut(html.EscapeString(text), "\n")
 	if hasTwo {

@@ -6,7 +6,7 @@ import (
 	"raftarium/cmd/internal/site/models/internal/sim"
 )
 
-// reads is the model of chapter 9. The reader drags two reads along the time of a write.
+// reads is the model for chapter 9. The reader drags two reads back and forth in time, relative to a write.
 var reads = model{
 	view:   simulateAndDraw(sim.Reads, drawReads),
 	height: 372,
@@ -19,7 +19,7 @@ var reads = model{
 	},
 }
 
-// The heights of the rows, from the top, and the height of a bar.
+// The rows' vertical positions, and the bar height.
 const (
 	writeY    = 58
 	newReadY  = 152
@@ -28,7 +28,7 @@ const (
 	barHeight = 44
 )
 
-// bar is the drawing of a client's operation.
+// bar represents a client operation on the time axis.
 type bar struct {
 	client string
 	style  string
@@ -36,24 +36,25 @@ type bar struct {
 	y      float64
 }
 
-// contradiction is a line from the end of an operation that makes a read impossible, with the fact that holds there.
+// contradiction explains an impossible read. It's drawn as a line down from the endpoint of another operation, labelled
+// with what must be true at that time.
 type contradiction struct {
-	client string // of the impossible read
+	client string // the client whose read is impossible
 	from   point
 	fact   string
 }
 
-// readsLayout has the places of the operations on the axis of time.
+// readsLayout positions the operations on the time axis.
 type readsLayout struct {
 	axis   span
-	starts grid // the middle of each column is the middle of a read that starts at the column's number
+	starts grid // column n is centred on a read that starts at time n
 
 	write, newRead, oldRead bar
 	contradictions          []contradiction // one for each impossible read
 }
 
 func layOutReads(o sim.ReadsOutcome, s screen) readsLayout {
-	axis := span{3.2 * s.em, s.width - 0.8*s.em} // the label of a read may be wider than its bar
+	axis := span{3.2 * s.em, s.width - 0.8*s.em} // a read's label may be wider than its bar
 	unit := axis.length() / (sim.LatestRead + sim.ReadLength - sim.EarliestRead)
 	place := func(op sim.Operation) span {
 		return span{axis.from + unit*(op.Start-sim.EarliestRead), axis.from + unit*(op.End-sim.EarliestRead)}
@@ -103,11 +104,11 @@ func drawReads(o sim.ReadsOutcome, s screen) view {
 	oldRead := readSlider(l, l.oldRead, 1, o.At.OldRead, func(start int) sim.Position {
 		return sim.ReadsPosition{NewRead: o.At.NewRead, OldRead: start}
 	})
-	return view{picture: p, sentence: readsSentence(o), won: o.Won(), sliders: []slider{newRead, oldRead}}
+	return view{picture: p, caption: readsCaption(o), won: o.Won(), sliders: []slider{newRead, oldRead}}
 }
 
-// drawOrder gives each operation an instant. Only one order can fit: the old read, the write, the new read. Each dot
-// lies in the middle of the room that this order leaves it.
+// drawOrder draws each operation's linearization point. The only possible order is old read, write, new read, and each
+// dot goes in the middle of the range that this order allows.
 func drawOrder(p *picture, l readsLayout) {
 	write := l.write.x
 	newRead := l.newRead.x
@@ -161,8 +162,8 @@ func readSlider(l readsLayout, read bar, id, start int, to func(start int) sim.P
 	return slider{
 		id:        id,
 		value:     start,
-		least:     sim.EarliestRead,
-		most:      sim.LatestRead,
+		minValue:  sim.EarliestRead,
+		maxValue:  sim.LatestRead,
 		to:        to,
 		grid:      l.starts,
 		lane:      around(read.y, 2*barHeight),
@@ -172,7 +173,7 @@ func readSlider(l readsLayout, read bar, id, start int, to func(start int) sim.P
 	}
 }
 
-func readsSentence(o sim.ReadsOutcome) string {
+func readsCaption(o sim.ReadsOutcome) string {
 	switch {
 	case o.Linearizable:
 		return "One server could have given these answers. " +

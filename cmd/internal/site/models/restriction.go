@@ -7,7 +7,7 @@ import (
 	"raftarium/internal/words"
 )
 
-// restriction is the model of chapter 5. The reader drags the ends of the voter's log and the candidate's log.
+// restriction is the model for chapter 5. The reader drags the ends of the voter's log and the candidate's log.
 var restriction = model{
 	view:       simulateAndDraw(sim.Restriction, drawRestriction),
 	height:     350,
@@ -42,8 +42,8 @@ func drawRestriction(o sim.RestrictionOutcome, s screen) view {
 	drawRestrictionLog(logs, oldLeaderRow, o.OldLeader, o)
 	drawRestrictionLog(logs, voterRow, o.Voter, o)
 	drawRestrictionLog(logs, candidateRow, o.Candidate, o)
-	logs.drawRoom(voterRow, o.Voter.Log)
-	logs.drawRoom(candidateRow, o.Candidate.Log)
+	logs.drawEmptySlots(voterRow, o.Voter.Log)
+	logs.drawEmptySlots(candidateRow, o.Candidate.Log)
 	drawLogComparison(p, logs, o)
 	drawRestrictionNotes(logs, o)
 
@@ -57,7 +57,7 @@ func drawRestriction(o sim.RestrictionOutcome, s screen) view {
 		next.CandidateLog = length
 		return next
 	})
-	return view{picture: p, sentence: restrictionSentence(o), won: o.Won(), sliders: []slider{voterEnd, candidateEnd}}
+	return view{picture: p, caption: restrictionCaption(o), won: o.Won(), sliders: []slider{voterEnd, candidateEnd}}
 }
 
 func drawRestrictionLog(logs logTable, row logRow, s sim.Server, o sim.RestrictionOutcome) {
@@ -71,7 +71,8 @@ func drawRestrictionLog(logs logTable, row logRow, s sim.Server, o sim.Restricti
 	}
 }
 
-// drawLogComparison frames the last entries of the voter and the candidate, and ties them to their comparison.
+// drawLogComparison outlines the voter's and candidate's last entries, and joins them with a line that shows the
+// comparison.
 func drawLogComparison(p *picture, logs logTable, o sim.RestrictionOutcome) {
 	upper := logs.column(len(o.Voter.Log))
 	lower := logs.column(len(o.Candidate.Log))
@@ -106,12 +107,12 @@ func drawRestrictionNotes(logs logTable, o sim.RestrictionOutcome) {
 	logs.drawNote(candidateRow, result)
 }
 
-// lastTermsDecide reports whether the voter compares the last terms of the logs, and not their lengths.
+// lastTermsDecide reports whether the vote depends on the logs' last terms rather than their lengths.
 func lastTermsDecide(o sim.RestrictionOutcome) bool {
 	return o.At.Rule == sim.RaftRule && o.Voter.Log.LastTerm() != o.Candidate.Log.LastTerm()
 }
 
-// comparisonFormula names the shorter log first, because the end of that log is on the left of the formula.
+// comparisonFormula formats the comparison with the shorter log first, since that log ends to the left of the label.
 func comparisonFormula(o sim.RestrictionOutcome) string {
 	left, right := o.Voter.Log, o.Candidate.Log
 	if len(right) < len(left) {
@@ -124,7 +125,7 @@ func comparisonFormula(o sim.RestrictionOutcome) string {
 	return fmt.Sprintf("length %d %s length %d", len(left), comparisonSign(len(left), len(right)), len(right))
 }
 
-// comparisonClause says how the candidate's log compares with the voter's, as the beginning of a sentence.
+// comparisonClause returns the start of a sentence comparing the candidate's log with the voter's.
 func comparisonClause(o sim.RestrictionOutcome) string {
 	candidate, voter := o.Candidate.Log, o.Voter.Log
 	if lastTermsDecide(o) {
@@ -139,7 +140,7 @@ func comparisonClause(o sim.RestrictionOutcome) string {
 	return clause
 }
 
-func restrictionSentence(o sim.RestrictionOutcome) string {
+func restrictionCaption(o sim.RestrictionOutcome) string {
 	reason := comparisonClause(o)
 	missing := entriesText(sim.CommonEntries+1, o.Committed)
 

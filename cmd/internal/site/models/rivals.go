@@ -7,11 +7,11 @@ import (
 )
 
 // This file draws an election among five servers in a row, with a candidate at each end. The reader drags a band from
-// each candidate over the voters that its request reaches. The models of chapters 2 and 10 share it.
+// each candidate over the voters that its request reaches. The models for chapters 2 and 10 share it.
 
 const rivalsHeight = 400
 
-// band has the style and the heights of one candidate's part of the picture.
+// band holds the style and vertical positions for one candidate's part of the drawing.
 type band struct {
 	home  int // the candidate's column
 	style string
@@ -34,7 +34,7 @@ var (
 
 func rivalsGrid(s screen) grid { return grid{1, (s.width - 2) / sim.RivalColumns} }
 
-// drawBand draws the requests of a candidate as far as the column reach, and its tally, such as "2 votes of 5".
+// drawBand draws a candidate's requests out to column reach, and its tally, such as "2 votes of 5".
 func drawBand(p *picture, o sim.RivalsOutcome, b band, reach int, tally string) {
 	g := rivalsGrid(p.screen)
 	candidate := o.Column(b.home)
@@ -43,7 +43,7 @@ func drawBand(p *picture, o sim.RivalsOutcome, b band, reach int, tally string) 
 	last := max(b.home, reach)
 	x := g.columns(first, last)
 
-	// The texts stand at the candidate's end of the band, and the grip at the other end.
+	// The labels go at the candidate's end of the band, and the grip at the other.
 	align := " start"
 	textX := x.from + p.em/2
 	gripX := x.to
@@ -80,17 +80,17 @@ func drawBand(p *picture, o sim.RivalsOutcome, b band, reach int, tally string) 
 	p.text(key("tally", id), result.style+align, point{textX, b.tallyY}, result.text)
 }
 
-// reachSliders returns the grips of both bands. A band can only grow, the left one up to the column leftLimit.
+// reachSliders returns the sliders for both bands. Bands can only grow, and the left one stops at column leftLimit.
 func reachSliders(o sim.RivalsOutcome, s screen, leftLimit int) []slider {
 	g := rivalsGrid(s)
 	left := slider{
 		id:        1,
 		value:     o.At.Left,
-		least:     o.At.Left,
-		most:      leftLimit,
+		minValue:  o.At.Left,
+		maxValue:  leftLimit,
 		to:        func(column int) sim.Position { return o.At.DeliverLeft(column) },
 		grid:      g,
-		lane:      around(leftBand.requestY, 2*fingerSize),
+		lane:      around(leftBand.requestY, 2*minTouchSize),
 		grip:      point{g.column(o.At.Left).to, leftBand.requestY},
 		name:      "Reach of the request of " + serverName(o.Left().ID),
 		valueText: "as far as " + serverName(o.Column(o.At.Left).ID),
@@ -98,11 +98,11 @@ func reachSliders(o sim.RivalsOutcome, s screen, leftLimit int) []slider {
 	right := slider{
 		id:        2,
 		value:     o.At.Right,
-		least:     2,
-		most:      o.At.Right,
+		minValue:  2,
+		maxValue:  o.At.Right,
 		to:        func(column int) sim.Position { return o.At.DeliverRight(column) },
 		grid:      g,
-		lane:      around(rightBand.requestY, 2*fingerSize),
+		lane:      around(rightBand.requestY, 2*minTouchSize),
 		grip:      point{g.column(o.At.Right).from, rightBand.requestY},
 		name:      "Reach of the request of " + serverName(o.Right().ID),
 		valueText: "as far as " + serverName(o.Column(o.At.Right).ID),
@@ -120,13 +120,13 @@ func drawVoters(p *picture, o sim.RivalsOutcome) {
 	}
 }
 
-// voteLabel says how a server has voted, in the colour of its candidate.
+// voteLabel describes a server's vote, in the colour of the candidate that it voted for.
 func voteLabel(o sim.RivalsOutcome, s sim.Server) label {
 	colours := map[int]string{o.Left().ID: leftBand.style, o.Right().ID: rightBand.style}
 	colour, isCandidate := colours[s.ID]
 
 	switch {
-	case s.Term < o.Left().Term: // any vote that it has given belongs to an earlier election
+	case s.Term < o.Left().Term: // any vote that it cast was in an earlier election
 		return label{"small dim", "not\nreached"}
 	case isCandidate:
 		return label{colour, fmt.Sprintf("for S%d\nitself", s.ID)}

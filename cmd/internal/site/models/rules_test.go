@@ -14,7 +14,7 @@ import (
 
 // shown returns the piece with a key, or "".
 func shown(p *picture, key string) string {
-	for _, piece := range p.pieces {
+	for _, piece := range p.elements {
 		if strings.HasPrefix(piece, `<g data-key="`+key+`"`) {
 			return piece
 		}
@@ -42,8 +42,8 @@ func (c claims) shows(key, text string, want bool) {
 
 func (c claims) says(text string, want bool) {
 	c.Helper()
-	if got := strings.Contains(c.sentence, text); got != want {
-		c.Errorf("%+v: %q has %q: %t, want %t", c.at, c.sentence, text, got, want)
+	if got := strings.Contains(c.caption, text); got != want {
+		c.Errorf("%+v: %q has %q: %t, want %t", c.at, c.caption, text, got, want)
 	}
 }
 

@@ -9,14 +9,13 @@ import (
 	"raftarium/raft"
 )
 
-// This file has the symbols and the phrases that several models share.
+// This file contains symbols and phrases shared by several models.
 
-// label is a text with its style.
 type label struct{ style, text string }
 
 func serverName(id int) string { return words.Name(raft.ID(id)) }
 
-// roleName returns the role of a server as a word, which is also a class of model.css.
+// roleName returns the name of the server's role, which doubles as a model.css class.
 func roleName(s sim.Server) string {
 	if s.Crashed {
 		return "crashed"
@@ -24,7 +23,7 @@ func roleName(s sim.Server) string {
 	return s.Role.String()
 }
 
-// drawServer draws a disc in the shape of the server's role, and in the colour of its term.
+// drawServer draws a server's disc, styled by role and coloured by term.
 func drawServer(p *picture, s sim.Server, centre point, radius float64) {
 	shapes := circle("disc", radius) + textShape(serverName(s.ID))
 	switch {
@@ -38,13 +37,13 @@ func drawServer(p *picture, s sim.Server, centre point, radius float64) {
 	p.add(key("server", s.ID), style, centre, fmt.Sprintf(`<g font-size="%.0f">%s</g>`, 0.75*radius, shapes))
 }
 
-// badge returns a sign at the upper right of a disc.
+// badge returns a small symbol for the top right of a disc.
 func badge(sign string, radius float64) string {
 	corner := 0.8 * radius
-	return piece("badge", "badge", point{corner, -corner}, circle("", 0.4*radius)+textShape(sign))
+	return element("badge", "badge", point{corner, -corner}, circle("", 0.4*radius)+textShape(sign))
 }
 
-// byOrder returns one of three texts, for a < b, a == b and a > b.
+// byOrder returns less, equal or greater, according to how a compares with b.
 func byOrder[T cmp.Ordered](a, b T, less, equal, greater string) string {
 	switch {
 	case a < b:

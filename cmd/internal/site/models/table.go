@@ -9,16 +9,16 @@ import (
 	"raftarium/cmd/internal/site/models/internal/sim"
 )
 
-// table is all that model.js knows of a model.
+// table is the precomputed form of a model, which model.js loads.
 type table struct {
-	Pool []string       `json:"pool"` // each distinct sentence and piece of a picture
-	Rows map[string]row `json:"rows"` // by the key of their position
+	Pool []string       `json:"pool"` // the distinct captions and SVG elements
+	Rows map[string]row `json:"rows"` // keyed by positionKey
 	Tour []string       `json:"tour"`
 
 	poolIndex map[string]int
 }
 
-// row describes one position. Its numbers are indexes of the pool.
+// row is the view of one position, as indexes into the pool.
 type row struct {
 	Sentence int    `json:"sentence"`
 	Wide     []int  `json:"wide"`
@@ -33,9 +33,9 @@ func newTable(m model) *table {
 		wide := m.view(at, laptop)
 		narrow := m.view(at, phone)
 		r := row{
-			Sentence: t.intern(wide.sentenceHTML()),
-			Wide:     t.internAll(wide.pieces(at)),
-			Narrow:   t.internAll(narrow.pieces(at)),
+			Sentence: t.intern(wide.captionHTML()),
+			Wide:     t.internAll(wide.elements(at)),
+			Narrow:   t.internAll(narrow.elements(at)),
 			Won:      wide.won,
 		}
 		if wide.then != nil {
@@ -50,7 +50,7 @@ func newTable(m model) *table {
 	return t
 }
 
-// intern returns the index of a text in the pool, and adds the text if it is new.
+// intern returns text's index in the pool, adding it if necessary.
 func (t *table) intern(text string) int {
 	index, found := t.poolIndex[text]
 	if !found {
@@ -69,7 +69,7 @@ func (t *table) internAll(texts []string) []int {
 	return indexes
 }
 
-// script returns the table as a script, because a page that was opened from a disk may load no other data.
+// script encodes the table as JavaScript, because a page opened from disk can't load other data.
 func (t *table) script() ([]byte, error) {
 	script := bytes.NewBufferString("document.currentScript.table = ")
 	encoder := json.NewEncoder(script)
@@ -78,7 +78,7 @@ func (t *table) script() ([]byte, error) {
 	return script.Bytes(), err
 }
 
-// positionKey returns the name of a position in a table, such as "1 3 2".
+// positionKey returns a position's table key, such as "1 3 2".
 func positionKey(at sim.Position) string {
 	var numbers []string
 	for _, value := range at.Knobs() {

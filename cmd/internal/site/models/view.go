@@ -10,22 +10,22 @@ import (
 
 // view is what the reader sees and can do in one position.
 type view struct {
-	picture  *picture
-	sentence string // plain text, in which backticks enclose code
-	won      bool   // the reader has met the challenge
+	picture *picture
+	caption string // plain text, with code in backticks
+	won     bool   // the reader has completed the challenge
 
 	sliders []slider
 	buttons []button
-	then    sim.Position // follows by itself, or is nil
+	then    sim.Position // the position that follows automatically, or nil
 }
 
 var backticks = regexp.MustCompile("`(.*?)`")
 
-func (v view) sentenceHTML() string {
-	return backticks.ReplaceAllString(html.EscapeString(v.sentence), "<code>$1</code>")
+func (v view) captionHTML() string {
+	return backticks.ReplaceAllString(html.EscapeString(v.caption), "<code>$1</code>")
 }
 
-// moves returns the positions to which the controls lead, and the one that follows by itself.
+// moves returns the positions that the controls lead to, plus any that follows automatically.
 func (v view) moves() []sim.Position {
 	var all []sim.Position
 	for _, s := range v.sliders {
@@ -40,19 +40,19 @@ func (v view) moves() []sim.Position {
 	return all
 }
 
-// pieces returns the picture with its controls, from the back to the front. at is the position of the view.
-func (v view) pieces(at sim.Position) []string {
-	all := slices.Clone(v.picture.pieces)
+// elements returns the SVG elements for the drawing and its controls, back to front. at must be the view's position.
+func (v view) elements(at sim.Position) []string {
+	all := slices.Clone(v.picture.elements)
 
-	// All lanes lie behind all grips, so that no lane covers the grip of its neighbour.
+	// Put all the lanes behind all the grips, so that a lane can't cover a neighbouring grip.
 	for _, s := range v.sliders {
-		all = append(all, s.lanePiece())
+		all = append(all, s.laneElement())
 	}
 	for _, s := range v.sliders {
-		all = append(all, s.gripPiece(at, v.picture.screen))
+		all = append(all, s.gripElement(at, v.picture.screen))
 	}
 	for _, b := range v.buttons {
-		all = append(all, b.piece(at))
+		all = append(all, b.element(at))
 	}
 	return all
 }

@@ -7,7 +7,7 @@ import (
 	"raftarium/internal/words"
 )
 
-// votes is the model of chapter 2. The reader delivers the requests of two candidates in the same term.
+// votes is the model for chapter 2. The reader delivers vote requests from two candidates in the same term.
 var votes = model{
 	view:       simulateAndDraw(sim.Votes, drawVotes),
 	height:     rivalsHeight,
@@ -26,15 +26,15 @@ func drawVotes(o sim.RivalsOutcome, s screen) view {
 	drawBand(p, o, leftBand, o.At.Left, votesText(o, o.Left())+" of 5")
 	drawBand(p, o, rightBand, o.At.Right, votesText(o, o.Right())+" of 5")
 	drawVoters(p, o)
-	return view{picture: p, sentence: votesSentence(o), won: o.Won(), sliders: reachSliders(o, s, sim.RivalColumns-1)}
+	return view{picture: p, caption: votesCaption(o), won: o.Won(), sliders: reachSliders(o, s, sim.RivalColumns-1)}
 }
 
-// votesText counts the votes of a candidate: "2 votes".
+// votesText formats a candidate's vote count, such as "2 votes".
 func votesText(o sim.RivalsOutcome, candidate sim.Server) string {
 	return words.Count(sim.CountVotes(candidate.ID, o.Row), "vote")
 }
 
-func votesSentence(o sim.RivalsOutcome) string {
+func votesCaption(o sim.RivalsOutcome) string {
 	s3 := o.Column(3)
 	winner, loser := o.Left(), o.Right()
 	if loser.Leads() {

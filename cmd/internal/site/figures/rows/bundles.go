@@ -5,20 +5,20 @@ import (
 	"slices"
 )
 
-// movingLanes limits the arrows beside each other between two beats, where a busy instant may have many.
+// movingLanes limits the number of arrow lanes between beats, when many messages may be in flight.
 const movingLanes = 2
 
-// bundle has arrows with the same words that leave one row or reach one row. They share a vertical line.
+// bundle is a set of arrows with the same label and a common sender or receiver. They share a vertical line.
 type bundle struct {
 	arrows      []arrow
 	label       label
 	status      string // "lost", "on its way" or ""
-	top, bottom int    // rows
-	lane        int    // from 0, beside the names
+	top, bottom int    // row indexes
+	lane        int    // 0 is closest to the names
 }
 
-// bundlesOf groups the arrows of a table, and gives overlapping bundles different lanes.
-func bundlesOf(t *Table) (bundles []bundle) {
+// bundleArrows groups t's arrows into bundles, and puts overlapping bundles in different lanes.
+func bundleArrows(t *Table) (bundles []bundle) {
 	for _, a := range t.arrows {
 		status := ""
 		if a.lost {
@@ -42,8 +42,8 @@ func bundlesOf(t *Table) (bundles []bundle) {
 	return slices.DeleteFunc(bundles, func(b bundle) bool { return t.moving && b.lane >= movingLanes })
 }
 
-// assignLanes sorts the bundles by their length, and puts each one outside all shorter ones that it overlaps. Bundles
-// that only meet in a row can share a lane: those for the rows 0 to 1 and 1 to 2 get lane 0, and one for 0 to 2 gets lane 1.
+// assignLanes sorts bundles by length and puts each outside all the shorter ones that it overlaps. Bundles that merely
+// touch can share a lane: rows 0–1 and 1–2 both get lane 0, and rows 0–2 get lane 1.
 func assignLanes(bundles []bundle) {
 	slices.SortStableFunc(bundles, func(a, b bundle) int { return cmp.Compare(a.bottom-a.top, b.bottom-b.top) })
 	for i := range bundles {
@@ -56,15 +56,16 @@ func assignLanes(bundles []bundle) {
 	}
 }
 
-// sharesEnd reports whether an arrow has the sender of all arrows of the bundle, or their receiver.
+// sharesEnd reports whether the bundle would still have a common sender or receiver if a were added.
 func (b *bundle) sharesEnd(a arrow) bool {
 	hasOtherSender := slices.ContainsFunc(b.arrows, func(other arrow) bool { return other.from != a.from })
 	hasOtherReceiver := slices.ContainsFunc(b.arrows, func(other arrow) bool { return other.to != a.to })
 	return !hasOtherSender || !hasOtherReceiver
 }
 
-// words returns a bundle as a line of text, such as "S1 → S2, S3: heartbeat, lost". A phone has no room beside it.
-func (b *bundle) words(rows []row, width float32) string {
+// summary formats the bundle as one line, such as "S1 → S2, S3: heartbeat, lost". It's for phones, which have no space
+// beside the arrows.
+func (b *bundle) summary(rows []row, width float32) string {
 	var senders, receivers []int
 	for _, a := range b.arrows {
 		senders = append(senders, a.from)
@@ -77,7 +78,7 @@ func (b *bundle) words(rows []row, width float32) string {
 			return number(len(ends)) + " servers"
 		}
 		for _, i := range ends {
-			text = joined(", ", text, nameOf(rows[i].node))
+			text = joinNonEmpty(", ", text, nameOf(rows[i].node))
 		}
 		return text
 	}
@@ -87,7 +88,7 @@ func (b *bundle) words(rows []row, width float32) string {
 	if b.label.detail != "" {
 		detailed += " (" + b.label.detail + ")"
 	}
-	for _, line := range []string{joined(", ", detailed, b.status), detailed} {
+	for _, line := range []string{joinNonEmpty(", ", detailed, b.status), detailed} {
 		if boldWidth(line, smallText) <= width {
 			return line
 		}

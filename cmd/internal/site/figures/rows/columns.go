@@ -9,16 +9,16 @@ import (
 	"raftarium/raft"
 )
 
-// column is a column at the right of the logs.
+// column is a column to the right of the logs.
 type column struct {
 	part    article.Part
 	heading label
-	key     string    // of a value
-	list    voterList // of a list of voters
+	key     string    // set for a value column
+	list    voterList // set for a voter list column
 }
 
-// columnsOf returns the columns of the figure. Those on the disk come first, then those in memory, and then the lists.
-func columnsOf(o *Options, keys []string, lists voterLists) (columns []column) {
+// chooseColumns returns the figure's columns in order: on-disk state, in-memory state, then voter lists.
+func chooseColumns(o *Options, keys []string, lists voterLists) (columns []column) {
 	if o.Vote {
 		columns = append(columns, column{part: article.PartDisk}, column{part: article.PartMemory})
 	}
@@ -45,7 +45,7 @@ func (c *column) isList() bool { return c.part == article.PartOldList || c.part 
 
 func (c *column) isInMemory() bool { return c.part != article.PartDisk && !c.isList() }
 
-// member returns the name of a server, if the column is a list that has it and that exists by now.
+// member returns the server's name if it's in the column's voter list and that list exists yet.
 func (c *column) member(v *cluster.View, id raft.ID) label {
 	if v.Now < c.list.since || !slices.Contains(c.list.voters, id) {
 		return label{}
@@ -53,14 +53,14 @@ func (c *column) member(v *cluster.View, id raft.ID) label {
 	return label{title: words.Name(id)}
 }
 
-// field returns the text of a server in the column.
+// field returns the column's text for server s.
 func (c *column) field(o *Options, v *cluster.View, s *cluster.ServerView) label {
 	switch {
 	case c.isList():
 		return c.member(v, s.ID)
 	case c.part == article.PartDisk:
 		return voteLabel(s.Saved.Term, s.Saved.Vote)
-	case !s.Up && o.Disk: // the box of its memory says that
+	case !s.Up && o.Disk: // the memory box already says "lost"
 		return label{}
 	case !s.Up:
 		return label{detail: "lost"}
@@ -69,7 +69,7 @@ func (c *column) field(o *Options, v *cluster.View, s *cluster.ServerView) label
 	case c.part == article.PartCommit:
 		return label{title: number(s.Raft.Commit)}
 	case c.part == article.PartTable:
-		return tableLabel(s)
+		return sessionTableLabel(s)
 	}
 
 	for _, pair := range s.KV.Keys {
@@ -82,13 +82,13 @@ func (c *column) field(o *Options, v *cluster.View, s *cluster.ServerView) label
 
 func voteLabel(term raft.Term, vote raft.ID) label {
 	if vote == raft.None {
-		return label{"no vote", termWord(term)}
+		return label{"no vote", formatTerm(term)}
 	}
-	return label{"voted for " + words.Name(vote), termWord(term)}
+	return label{"voted for " + words.Name(vote), formatTerm(term)}
 }
 
-// tableLabel returns a session table, with the first client on a line of its own.
-func tableLabel(s *cluster.ServerView) (l label) {
+// sessionTableLabel formats a session table, with the first client on its own line.
+func sessionTableLabel(s *cluster.ServerView) (l label) {
 	if len(s.KV.Sessions) == 0 {
 		return label{detail: "empty"}
 	}
@@ -96,7 +96,7 @@ func tableLabel(s *cluster.ServerView) (l label) {
 		if name := requestName(session.Client, session.Seq); i == 0 {
 			l.title = name
 		} else {
-			l.detail = joined(", ", l.detail, name)
+			l.detail = joinNonEmpty(", ", l.detail, name)
 		}
 	}
 	return l

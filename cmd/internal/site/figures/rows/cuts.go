@@ -7,7 +7,7 @@ import (
 	"raftarium/raft"
 )
 
-// links answers questions about the cut links between the rows of a table.
+// links analyses the cut links between a table's rows.
 type links struct {
 	view *cluster.View
 	rows []row
@@ -23,12 +23,12 @@ func (l links) bridge() int {
 	return 0
 }
 
-// describe names the first group of servers that lack the same links, and the other ends of those. It leaves out the links
-// that the walls of the rows show, and may return "".
+// describe returns a sentence such as "S1 cannot reach S3" for the first group of servers with the same cut links. It
+// ignores cuts that walls already show, and returns "" if none remain.
 func (l links) describe() string {
 	var group, others []raft.ID
 	for i := range l.rows {
-		unreached := l.unreachedBy(i)
+		unreached := l.unreachableFrom(i)
 		if len(unreached) > 0 && (group == nil || slices.Equal(unreached, others)) {
 			group = append(group, l.rows[i].node.Server)
 			others = unreached
@@ -37,15 +37,15 @@ func (l links) describe() string {
 	if group == nil {
 		return ""
 	}
-	return listOf(group) + " cannot reach " + listOf(others)
+	return formatServers(group) + " cannot reach " + formatServers(others)
 }
 
 func (l links) isCut(a, b int) bool {
 	return l.view.IsCut(l.rows[a].node, l.rows[b].node) && l.view.IsCut(l.rows[b].node, l.rows[a].node)
 }
 
-// isSplitAfter reports whether a wall belongs below a row. Between two servers, only the links of servers decide
-// that, because most partitions leave those of clients alone.
+// isSplitAfter reports whether a wall belongs below row last. For a wall between two servers it ignores client links,
+// because most partitions leave those intact.
 func (l links) isSplitAfter(last int) bool {
 	betweenServers := !l.rows[last].isClient() && !l.rows[last+1].isClient()
 	for above := range last + 1 {
@@ -61,7 +61,8 @@ func (l links) isSplitAfter(last int) bool {
 	return true
 }
 
-// isBridge reports whether the server of a row has all its links, while no link joins a row above it to one below.
+// isBridge reports whether the given row is connected to every other row, while the rows above it are all cut off from
+// those below.
 func (l links) isBridge(bridge int) bool {
 	for above := range bridge + 1 {
 		for below := max(bridge, above+1); below < len(l.rows); below++ {
@@ -74,8 +75,8 @@ func (l links) isBridge(bridge int) bool {
 	return true
 }
 
-// unreachedBy returns the running servers to which the server of a row has no link, although no wall shows that.
-func (l links) unreachedBy(from int) (ids []raft.ID) {
+// unreachableFrom returns the running servers that are cut off from the given row without a wall to show it.
+func (l links) unreachableFrom(from int) (ids []raft.ID) {
 	for to := range l.rows {
 		a, b := &l.rows[from], &l.rows[to]
 		areRunningServers := a.up && b.up && !a.isClient() && !b.isClient()

@@ -15,7 +15,7 @@ import (
 	"raftarium/raft"
 )
 
-// History has the facts about a run that the view of a single instant lacks. It does not change after [Record] has returned.
+// History holds the facts about a run that a single view doesn't contain. It's immutable once [Record] returns.
 type History struct {
 	Traffic Traffic
 
@@ -23,12 +23,12 @@ type History struct {
 	nodes      []script.Endpoint // the rows
 	columns    []column
 	servers    map[raft.ID]*serverHistory
-	keys       []string // all keys of the service, sorted
+	keys       []string // every key seen in the service, sorted
 	lists      voterLists
-	overwrites []overwrite // in the order of their events
+	overwrites []overwrite // in event order
 }
 
-// Record plays a session from the start of its run up to end.
+// Record plays s from the start of its run to end, and returns the history.
 func Record(s *cluster.Session, end travel.Moment, o Options) *History {
 	h := &History{options: o, nodes: o.Nodes, servers: map[raft.ID]*serverHistory{}}
 	h.Traffic.byID = map[netsim.EventID]*Message{}
@@ -53,7 +53,7 @@ func Record(s *cluster.Session, end travel.Moment, o Options) *History {
 		h.nodes = withClients(h.nodes, &h.Traffic, &v)
 	}
 	h.Traffic.findRows(h.nodes)
-	h.columns = columnsOf(&o, h.keys, h.lists)
+	h.columns = chooseColumns(&o, h.keys, h.lists)
 	return h
 }
 
@@ -82,7 +82,7 @@ func (h *History) Rows() int { return len(h.nodes) }
 // Shows reports whether a server or a client has a row.
 func (h *History) Shows(e script.Endpoint) bool { return slices.Contains(h.nodes, e) }
 
-// CheckMajority returns an error unless the servers of a mark have rows, and are a majority of the list that it names.
+// CheckMajority returns an error unless m's servers all have rows and form a majority of the voter list m.Part.
 func (h *History) CheckMajority(m article.Mark) error {
 	k := slices.IndexFunc(h.columns, func(c column) bool { return c.part == m.Part })
 	if k < 0 {
@@ -103,19 +103,19 @@ func (h *History) CheckMajority(m article.Mark) error {
 	return nil
 }
 
-// Moment is an instant of a film.
+// Moment is the input for one frame.
 type Moment struct {
 	View *cluster.View
-	// Messages have arrows. They must have been sent by now.
+	// Messages lists the messages to draw as arrows. They must already have been sent.
 	Messages []*Message
-	// Moving is set between two beats, where entries and snapshots slide. Since is then the time of the earlier beat.
+	// Moving is set between beats, when entries and snapshots slide. Since is then the previous beat's time.
 	Moving bool
 	Since  netsim.Time
-	// Marks must be true of the view.
+	// Marks must be valid for View.
 	Marks []article.Mark
 }
 
-// Describe returns the table of an instant.
+// Describe builds the table for one frame.
 func (h *History) Describe(m Moment) *Table {
 	v := m.View
 	t := &Table{columns: h.columns, moving: m.Moving}
@@ -143,16 +143,16 @@ func (h *History) Describe(m Moment) *Table {
 	return t
 }
 
-// DescribeWithNews is like Describe, but chooses the messages itself: the latest ones in flight that are not routine. A
-// lost message keeps its arrow for lossTime.
+// DescribeWithNews is like Describe, but picks the latest non-routine messages in flight itself. A lost message keeps
+// its arrow for lossTime.
 func (h *History) DescribeWithNews(m Moment, lossTime time.Duration) *Table {
-	const mostBundles = 3 // the words of further arrows would have no room
+	const maxBundles = 3 // there's no space for more labels
 
 	t := h.Describe(m)
 	for _, message := range slices.Backward(h.Traffic.newsAt(m.View, lossTime)) {
 		extended := *t
 		h.addMessage(&extended, message, m)
-		if len(bundlesOf(&extended)) > min(mostBundles, len(t.rows)-1) {
+		if len(bundleArrows(&extended)) > min(maxBundles, len(t.rows)-1) {
 			break
 		}
 		*t = extended
@@ -168,7 +168,7 @@ func (h *History) serverRow(v *cluster.View, node script.Endpoint) row {
 	if s == nil {
 		r.absent = past == nil || v.Now < past.joined
 		r.state = label{title: "removed"}
-		r.tone = quiet
+		r.tone = toneDim
 		if past != nil && past.wiped != 0 {
 			r.disk = diskFailed
 		}
@@ -204,19 +204,19 @@ func (h *History) serverRow(v *cluster.View, node script.Endpoint) row {
 }
 
 func (h *History) addMessage(t *Table, message *Message, m Moment) {
-	// A beat just before a message arrives shows the result of its check, so that message counts as arrived.
+	// A beat just before a message arrives already shows the receiver's decision, so treat the message as delivered.
 	const almost = 100 * time.Microsecond
 
 	now := m.View.Now
 	a := arrow{from: t.rowOf(message.From), to: t.rowOf(message.To), label: message.label, tone: message.tone, covered: 1}
 	if now.Add(almost) < message.End {
-		a.covered = share(message.Sent, message.End, now)
+		a.covered = elapsedFraction(message.Sent, message.End, now)
 		if message.lost {
 			a.covered /= 2
 		}
 	} else if message.lost {
 		a.lost = true
-		a.tone = harmful
+		a.tone = toneHarm
 	}
 	for _, mark := range m.Marks {
 		isAbout := mark.Kind == article.MarkMessages && Endpoint(mark.Nodes[0]) == message.From
@@ -224,31 +224,33 @@ func (h *History) addMessage(t *Table, message *Message, m Moment) {
 			a.label.detail = mark.Words
 		}
 		if isAbout && mark.Wrong {
-			a.tone = harmful
+			a.tone = toneHarm
 		}
 	}
 	t.arrows = append(t.arrows, a)
 
-	hasCargo := len(message.cells) > 0 || message.snapshot > 0
-	conflicts := slices.ContainsFunc(message.cells, func(c cell) bool { // such entries wait until the old ones have left
+	hasPayload := len(message.cells) > 0 || message.snapshot > 0
+	conflicts := slices.ContainsFunc(message.cells, func(c cell) bool { // conflicting entries don't slide in until the old ones are out
 		old := t.rows[a.to].cellAt(c.index)
 		return old != nil && old.term != c.term
 	})
-	if m.Moving && hasCargo && !conflicts && !message.lost && now < message.End && h.options.Logs {
+	if m.Moving && hasPayload && !conflicts && !message.lost && now < message.End && h.options.Logs {
 		t.slides = append(t.slides, slide{
 			from:     a.from,
 			to:       a.to,
-			covered:  share(max(message.Sent, m.Since), message.End, now),
+			covered:  elapsedFraction(max(message.Sent, m.Since), message.End, now),
 			cells:    message.cells,
 			snapshot: h.servers[message.From.Server].snapshotAt(&h.options, message.snapshot),
 		})
 	}
 }
 
-// share returns the part of the time between two instants that has passed.
-func share(from, to, now netsim.Time) float32 { return float32(now-from) / float32(max(to-from, 1)) }
+// elapsedFraction returns how far now is through the interval [from, to].
+func elapsedFraction(from, to, now netsim.Time) float32 {
+	return float32(now-from) / float32(max(to-from, 1))
+}
 
-// addVoteTallies counts the votes that have reached each candidate, in an election after the change.
+// addVoteTallies tallies the votes that each candidate has received, for elections after the last membership change.
 func (h *History) addVoteTallies(t *Table, v *cluster.View) {
 	if !h.options.Voters || len(h.lists) == 1 {
 		return
@@ -261,6 +263,6 @@ func (h *History) addVoteTallies(t *Table, v *cluster.View) {
 		}
 		words := "for " + words.Name(candidate.ID)
 		electorate := h.servers[candidate.ID].electorates[candidate.Raft.Term]
-		t.addTally("votes "+words, words, &electorate, func(id raft.ID) bool { return h.Traffic.hasVoteOf(candidate, id, v.Now) })
+		t.addTally("votes "+words, words, &electorate, func(id raft.ID) bool { return h.Traffic.hasVoteFrom(candidate, id, v.Now) })
 	}
 }

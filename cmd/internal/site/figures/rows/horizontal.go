@@ -6,7 +6,7 @@ import (
 	"raftarium/cmd/internal/article"
 )
 
-// horizontal has the places of a layout from left to right:
+// horizontal holds a layout's x coordinates:
 //
 //	left           nameX  log           fields  stateX  right
 //	|              |      |             |       |       |
@@ -17,18 +17,18 @@ type horizontal struct {
 	left   float32
 	gutter float32 // the width of the arrows
 	nameX  float32
-	logPlace
-	indexes []indexLabel // by slot
-	fields  []span       // by column
+	logSpans
+	indexes []indexLabel // indexed by slot
+	fields  []span       // indexed by column
 	stateX  float32      // unused if stacked
 	right   float32
 
 	cellWidth float32
-	// stacked puts the state of each server above its cells, because a phone has no room beside them.
+	// stacked puts each server's state above its cells, for when a phone has no space beside them.
 	stacked bool
 }
 
-// indexRise returns the height that the raised numbers add to the headings.
+// indexRise returns the height that staggered index labels add to the headings.
 func (h *horizontal) indexRise() (rise float32) {
 	for _, l := range h.indexes {
 		rise = max(rise, l.rise)
@@ -36,7 +36,7 @@ func (h *horizontal) indexRise() (rise float32) {
 	return rise
 }
 
-// diskSpan returns the range of x of the disks.
+// diskSpan returns the horizontal extent of the disk boxes.
 func diskSpan(h *horizontal, columns []column) span {
 	end := h.log.end() + storePadding
 	for i, c := range columns {
@@ -48,7 +48,7 @@ func diskSpan(h *horizontal, columns []column) span {
 	return span{from, end - from}
 }
 
-// memorySpan returns the range of x of the memories, which is empty if no column is in memory.
+// memorySpan returns the horizontal extent of the memory boxes. It's empty if there are no in-memory columns.
 func memorySpan(h *horizontal, columns []column) span {
 	first := slices.IndexFunc(columns, func(c column) bool { return c.isInMemory() })
 	if first < 0 {
@@ -56,7 +56,7 @@ func memorySpan(h *horizontal, columns []column) span {
 	}
 	from := h.fields[first].x
 	last := first
-	for last+1 < len(h.fields) && columns[last+1].isInMemory() { // lists of voters may follow
+	for last+1 < len(h.fields) && columns[last+1].isInMemory() { // voter lists may follow
 		last++
 	}
 	return span{from, h.fields[last].end() - from}

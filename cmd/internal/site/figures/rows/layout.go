@@ -6,48 +6,49 @@ import (
 	"raftarium/viz/ui"
 )
 
-// Layout has the places of the rows and the columns. They are the same in all frames of a figure, so that nothing jumps,
-// and do not change after [Arrange] has returned.
+// Layout holds the positions of the rows and columns. All frames of a figure share it, so that nothing jumps. It's
+// immutable once [Arrange] returns.
 type Layout struct {
 	Width, Height float32
-	// Fits reports whether all texts have enough room.
+	// Fits reports whether there is enough space for all the text.
 	Fits bool
 
 	style
 	columns []column
 	horizontal
 	vertical
-	disk, memory span // the boxes of the stores; memory is empty if no column is in memory
-	foot         foot
+	disk, memory span // the disk and memory boxes; memory may be empty
+	footer       footer
 }
 
-// Arrange returns the layout for all frames of a figure, in a width. All tables must have the same rows and columns.
-// narrow selects the sizes of a phone.
+// Arrange returns one layout of the given width for all the tables, which must have the same rows and columns. If
+// narrow is set, it uses phone sizes.
 func Arrange(o Options, tables []*Table, width float32, narrow bool) *Layout {
 	l := &Layout{Width: width, style: styleFor(o, tables, narrow), columns: tables[0].columns}
 	l.horizontal, l.Fits = arrangeColumns(l.style, tables, width)
 	l.disk = diskSpan(&l.horizontal, l.columns)
 	l.memory = memorySpan(&l.horizontal, l.columns)
-	l.foot = arrangeFoot(&l.style, tables, l.nameX, width)
+	l.footer = arrangeFooter(&l.style, tables, l.nameX, width)
 
-	// Uneven gaps suggest groups of servers. So all gaps get the room for words, unless the figure becomes too high.
-	demands := rowDemands(tables)
-	l.vertical = arrangeRows(&l.style, &l.horizontal, tables, withEvenGaps(demands, tables[0]))
-	if l.footY+l.foot.height() > l.roomyHeight {
-		l.vertical = arrangeRows(&l.style, &l.horizontal, tables, demands)
+	// Uneven gaps would make the servers look grouped, so reserve space for notes in every gap, unless that makes the
+	// figure too tall.
+	extras := findRowExtras(tables)
+	l.vertical = arrangeRows(&l.style, &l.horizontal, tables, withEvenGaps(extras, tables[0]))
+	if l.footerY+l.footer.height() > l.maxEvenHeight {
+		l.vertical = arrangeRows(&l.style, &l.horizontal, tables, extras)
 	}
 
-	l.Height = l.footY + l.foot.height()
+	l.Height = l.footerY + l.footer.height()
 	return l
 }
 
-// UsedWidth returns the width of the part in the middle that the rows and the lines below them occupy in any frame.
+// UsedWidth returns the width of the centred area that contains the rows and footer in every frame.
 func (l *Layout) UsedWidth() float32 {
-	emptySide := min(l.left, l.Width-l.right, l.Width-l.foot.right)
+	emptySide := min(l.left, l.Width-l.right, l.Width-l.footer.right)
 	return l.Width - 2*max(emptySide, 0)
 }
 
-// ServerRects returns the room of each server's row in a table, with its name and its state.
+// ServerRects returns the bounds of each server's row, including its name and state.
 func (l *Layout) ServerRects(t *Table) map[raft.ID]draw.Rect {
 	const margin = 3
 	rects := map[raft.ID]draw.Rect{}
@@ -59,28 +60,28 @@ func (l *Layout) ServerRects(t *Table) map[raft.ID]draw.Rect {
 	return rects
 }
 
-// rect returns a part of the row of a server.
+// rect returns the rectangle that s covers in a server's row.
 func (l *Layout) rect(row int, s span) draw.Rect {
 	return draw.Rect{X: s.x, Y: l.rows[row].cells, W: s.w, H: l.cellHeight}
 }
 
-// middle returns the height of the middle of a row.
-func (l *Layout) middle(row int) float32 { return l.rows[row].cells + l.rows[row].height/2 }
+// centreY returns a row's vertical centre.
+func (l *Layout) centreY(row int) float32 { return l.rows[row].cells + l.rows[row].height/2 }
 
 func (l *Layout) cellRect(row int, i raft.Index) draw.Rect { return l.rect(row, l.cellsSpan(i, i)) }
 
-// disc returns the middle and the radius of the shape of a server.
+// disc returns the centre and radius of a server's circle.
 func (l *Layout) disc(row int) (draw.Point, float32) {
 	radius := min(l.cellHeight/2, l.nameWidth*0.39, 17)
-	return draw.Point{X: l.nameX + radius + 2, Y: l.middle(row)}, radius
+	return draw.Point{X: l.nameX + radius + 2, Y: l.centreY(row)}, radius
 }
 
-// card returns the shape of a client.
+// card returns the bounds of a client's card.
 func (l *Layout) card(i int) draw.Rect {
 	return draw.Rect{X: l.nameX + 2, Y: l.rows[i].cells, W: l.right - l.nameX - 4, H: l.rows[i].height}
 }
 
-// storeBox returns the box of a disk or a memory in a row.
+// storeBox returns the bounds of a row's disk or memory box.
 func (l *Layout) storeBox(row int, s span) draw.Rect {
 	place := &l.rows[row]
 	box := draw.Rect{X: s.x, Y: place.cells, W: s.w, H: l.cellHeight}
@@ -91,47 +92,47 @@ func (l *Layout) storeBox(row int, s span) draw.Rect {
 	return box
 }
 
-// snapshotRect returns the place of a snapshot in a row. It ends with the column of its last entry, so that the next entry
-// stands beside it. It begins with the last column that leaves it enough room, so it stays small however many entries it
-// has replaced. But if the columns before it are too narrow to say why they are empty, it covers those too.
+// snapshotRect returns the bounds of a row's snapshot. The box ends at its last entry's column, so that the next entry
+// sits beside it. It starts at the rightmost column that leaves it enough width, so it stays small however many entries
+// it replaces. But if the "deleted" label doesn't fit in the columns before it, it covers those too.
 func (l *Layout) snapshotRect(row int, last raft.Index) draw.Rect {
 	end := max(l.cellsSpan(last, last).end(), l.snapshot.end())
 	x := l.log.x
 	for _, s := range l.slots {
-		if s.x <= end-l.snapshot.w && deletedWords(last, s.x-l.log.x) != "" {
+		if s.x <= end-l.snapshot.w && deletedLabel(last, s.x-l.log.x) != "" {
 			x = s.x
 		}
 	}
 	return l.rect(row, span{x, end - x})
 }
 
-// groupY returns the top of the cells of a group.
+// groupY returns the top edge of the cells in overwritten group k.
 func (l *Layout) groupY(k int) float32 {
 	return l.groupsY + l.rowGap + (l.rowGap+l.cellHeight)*float32(k)
 }
 
-func (l *Layout) matchPointer(i int, match raft.Index) pointer {
+func (l *Layout) matchMarker(i int, match raft.Index) indexMarker {
 	cell := l.cellRect(i, match)
-	t := pointer{sign: draw.Point{X: cell.X + cell.W - 5, Y: cell.Y + cell.H + 9}, words: "matchIndex " + number(match)}
-	t.w = boldWidth(t.words, smallText)
-	t.x = max(t.sign.X+5-t.w, l.log.x-9)
-	return t
+	m := indexMarker{symbol: draw.Point{X: cell.X + cell.W - 5, Y: cell.Y + cell.H + 9}, label: "matchIndex " + number(match)}
+	m.w = boldWidth(m.label, smallText)
+	m.x = max(m.symbol.X+5-m.w, l.log.x-9)
+	return m
 }
 
-func (l *Layout) nextPointer(i int, numbers progress) pointer {
+func (l *Layout) nextMarker(i int, numbers progress) indexMarker {
 	const gap = 12
 	cell := l.cellRect(i, numbers.next)
-	t := pointer{sign: draw.Point{X: cell.Center().X, Y: cell.Y + cell.H + 9}, words: "nextIndex " + number(numbers.next)}
-	t.w = boldWidth(t.words, smallText)
-	t.x = t.sign.X - t.w/2
+	m := indexMarker{symbol: draw.Point{X: cell.Center().X, Y: cell.Y + cell.H + 9}, label: "nextIndex " + number(numbers.next)}
+	m.w = boldWidth(m.label, smallText)
+	m.x = m.symbol.X - m.w/2
 	if l.options.Match {
-		t.x = max(t.x, l.matchPointer(i, numbers.match).end()+gap)
+		m.x = max(m.x, l.matchMarker(i, numbers.match).end()+gap)
 	}
-	return t
+	return m
 }
 
-// Draw paints a table of the layout, with its top left corner at a point. Each painter gets the parts of the table that it
-// shows, and changes nothing but the list. The order of the calls goes from the back to the front.
+// Draw paints t with its top left corner at the given point. The painters run from back to front. Each gets just the
+// parts of the table that it shows, and modifies only list.
 func (l *Layout) Draw(list *draw.List, theme *ui.Theme, t *Table, at draw.Point) {
 	first := len(list.Cmds)
 	p := pen{list: list, theme: theme}
@@ -140,11 +141,11 @@ func (l *Layout) Draw(list *draw.List, theme *ui.Theme, t *Table, at draw.Point)
 	groups := groupPainter{cellPainter: cells, layout: l}
 	nodes := nodePainter{pen: p, layout: l}
 	stores := storePainter{pen: p, layout: l}
-	lists := listPainter{pen: p, layout: l}
+	lists := voterPainter{pen: p, layout: l}
 	arrows := arrowPainter{pen: p, layout: l, rows: t.rows}
 	marks := markPainter{pen: p, layout: l, rows: t.rows}
 
-	drawMinorityGrounds(p, l, t.minorities)
+	drawMinorityBackgrounds(p, l, t.minorities)
 	drawHeadings(p, l, t.committed)
 	drawSides(p, l, t.bridge)
 	lists.lists(t.rows, t.tallies)
@@ -168,19 +169,19 @@ func (l *Layout) Draw(list *draw.List, theme *ui.Theme, t *Table, at draw.Point)
 
 	drawMinorityHeadings(p, l, t.minorities)
 	lists.tallies(t.tallies)
-	arrows.arrows(bundlesOf(t))
+	arrows.arrows(bundleArrows(t))
 	groups.groups(t.groups)
 	logs.slides(t.slides, t.rows)
 	marks.inFrontOfCells(t.marks)
 	groups.corners(t.groups)
 	marks.notes(t.marks)
-	l.foot.draw(cells, t, l.footY)
+	l.footer.draw(cells, t, l.footerY)
 
-	move(list, first, at)
+	translate(list, first, at)
 }
 
-// move shifts the commands of a list, from the one at first on.
-func move(list *draw.List, first int, by draw.Point) {
+// translate offsets the commands in list.Cmds[first:].
+func translate(list *draw.List, first int, by draw.Point) {
 	for i := first; i < len(list.Cmds); i++ {
 		c := &list.Cmds[i]
 		c.Rect.X += by.X

@@ -6,14 +6,14 @@ import (
 	"raftarium/raft"
 )
 
-// mark is a mark of a beat in one row, or around one column of the logs.
+// mark is a highlight in one row, or around one log column.
 type mark struct {
 	kind        markKind
-	row         int // for a column, the last row of a server
+	row         int // for a columnMark, the last server row
 	first, last raft.Index
 	part        article.Part
 	tone        tone
-	words       string // stand below the row
+	note        string // shown as a note below the row
 	leader      int    // the other row of a comparison
 }
 
@@ -27,24 +27,24 @@ const (
 	comparisonMark
 )
 
-// addMarks turns the marks of an author into those of a table.
+// addMarks converts the author's marks and adds them to t.
 func addMarks(t *Table, o *Options, m Moment) {
 	for _, authored := range m.Marks {
 		base := mark{
 			first: raft.Index(authored.First),
 			last:  raft.Index(max(authored.First, authored.Last)),
 			part:  authored.Part,
-			tone:  marked,
-			words: authored.Words,
+			tone:  toneMarked,
+			note:  authored.Words,
 		}
 		if authored.Wrong {
-			base.tone = harmful
+			base.tone = toneHarm
 		}
 
 		switch authored.Kind {
 		case article.MarkNodes:
-			if o.besideRing() { // which has the words
-				base.words = ""
+			if o.besideRing() { // the ring already shows the label
+				base.note = ""
 			}
 			t.markRows(base, nameMark, authored.Nodes)
 		case article.MarkCells:
@@ -59,16 +59,17 @@ func addMarks(t *Table, o *Options, m Moment) {
 			markCopies(t, o, base, m.View, m.View.Server(Endpoint(authored.Nodes[0]).Server))
 		case article.MarkEqual, article.MarkDifferent:
 			base.leader = t.rowOf(Endpoint(authored.Nodes[0]))
-			base.tone = refusing
+			base.tone = toneRefused
 			if authored.Kind == article.MarkEqual {
-				base.tone = agreeing
+				base.tone = toneAccepted
 			}
 			t.markRows(base, comparisonMark, authored.Nodes[1:])
 		}
 	}
 }
 
-// markCopies frames the column of a server's entry, and marks and counts the copies of that entry.
+// markCopies highlights and counts the copies of owner's entry. The count goes below the voter lists if they're shown,
+// or else below the outlined column.
 func markCopies(t *Table, o *Options, m mark, v *cluster.View, owner *cluster.ServerView) {
 	entry := owner.Raft.Entry(m.first)
 	hasCopy := func(id raft.ID) bool {
@@ -88,7 +89,7 @@ func markCopies(t *Table, o *Options, m mark, v *cluster.View, owner *cluster.Se
 	if o.Voters {
 		config := owner.Raft.Config
 		if own, err := raft.DecodeConfig(entry.Data); entry.Kind == raft.EntryConfig && err == nil {
-			config = own // the leader may have gone on to the next one
+			config = own // the leader may have moved on to the next configuration
 		}
 		t.addTally("copies of entry "+number(m.first), "stored", &config, hasCopy)
 		return
@@ -100,6 +101,6 @@ func markCopies(t *Table, o *Options, m mark, v *cluster.View, owner *cluster.Se
 			copies++
 		}
 	}
-	m.words = joined(": ", "on "+number(copies)+" of "+number(len(v.Config.Voters)), m.words)
+	m.note = joinNonEmpty(": ", "on "+number(copies)+" of "+number(len(v.Config.Voters)), m.note)
 	t.markColumn(m)
 }

@@ -9,17 +9,16 @@ import (
 	"raftarium/raft"
 )
 
-// A side of a partition without a majority has an amber ground and a heading, as in the visualizer.
+// As in the visualizer, any side of a partition that lacks a majority gets an amber background and a heading.
 
-// minority is a range of the rows of servers that walls cut off, and whose side has no majority.
+// minority is a walled-off range of server rows whose side has no majority.
 type minority struct {
 	first, last int
 	heading     string // "Minority: 2 of 5"
 }
 
-// minoritiesOf returns the minorities between the walls of some rows.
-func minoritiesOf(rows []row, v *cluster.View) (minorities []minority) {
-	var shown []int // the rows of the servers since the last wall
+func findMinorities(rows []row, v *cluster.View) (minorities []minority) {
+	var shown []int // server rows since the last wall
 	for i := range rows {
 		r := &rows[i]
 		if !r.isClient() && !r.absent {
@@ -41,7 +40,7 @@ func minoritiesOf(rows []row, v *cluster.View) (minorities []minority) {
 	return minorities
 }
 
-// sideOf returns the servers that a chain of links joins to one, including those that the figure omits.
+// sideOf returns the servers connected to id, directly or indirectly, including any that the figure omits.
 func sideOf(v *cluster.View, id raft.ID) []*cluster.ServerView {
 	side := []*cluster.ServerView{v.Server(id)}
 	for next := 0; next < len(side); next++ {
@@ -58,8 +57,8 @@ func sideOf(v *cluster.View, id raft.ID) []*cluster.ServerView {
 	return side
 }
 
-// minorityHeading returns the heading of a side, or "" if it has a majority by the configuration of one of its servers.
-// The heading has a count only if all of them have the same single list of voters (section 6).
+// minorityHeading returns the heading for side, or "" if it has a majority under any of its servers' configurations.
+// The heading includes a count only if they all agree on one non-joint voter list (section 6).
 func minorityHeading(v *cluster.View, side []*cluster.ServerView) string {
 	hasMajority := func(voters []raft.ID) bool {
 		_, running := countVoters(side, voters)
@@ -89,7 +88,7 @@ func minorityHeading(v *cluster.View, side []*cluster.ServerView) string {
 	return "No majority: " + count
 }
 
-// configOf returns the configuration of a server, or that of the cluster if it has none.
+// configOf returns the server's configuration, falling back to the cluster's.
 func configOf(v *cluster.View, s *cluster.ServerView) *raft.Config {
 	if len(s.Raft.Config.Voters) == 0 {
 		return &v.Config
@@ -97,7 +96,7 @@ func configOf(v *cluster.View, s *cluster.ServerView) *raft.Config {
 	return &s.Raft.Config
 }
 
-// countVoters counts the voters on a side, and those of them that run.
+// countVoters returns how many voters are on side, and how many of those are running.
 func countVoters(side []*cluster.ServerView, voters []raft.ID) (present, running int) {
 	for _, s := range side {
 		if !slices.Contains(voters, s.ID) {

@@ -5,18 +5,18 @@ import (
 	"raftarium/viz/ui"
 )
 
-// A note has the words of a mark, in a box below its row. Its tip points at the marked thing.
+// A note is a callout below a row that shows a mark's label. Its tip points at the marked item.
 const (
 	notePadding  = 8
 	tipHeight    = 5
 	tipHalfWidth = 6
-	tipOverlap   = 2 // with the box, so that no seam shows
+	tipOverlap   = 2 // overlap with the box, so that no seam shows
 )
 
-// NoteWidth returns the width of the box for the words of a mark.
+// NoteWidth returns the width of a note with the given text.
 func NoteWidth(words string) float32 { return boldWidth(words, smallText) + 2*notePadding }
 
-// DrawNote draws the words of a mark in a box, with a tip that points at the marked thing from below or from above.
+// DrawNote draws a callout in box. It points at tip, which may be above or below the box.
 func DrawNote(list *draw.List, theme *ui.Theme, words string, box draw.Rect, tip draw.Point, colour draw.Color) {
 	base := box.Y + tipOverlap
 	if tip.Y > box.Y {

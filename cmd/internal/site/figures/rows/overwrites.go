@@ -19,7 +19,7 @@ import (
 //	S3            [v=0]     [v=b◢
 //	        S2 and S3 had   [v=a]
 
-// overwrite is an event in which a running server has replaced or removed entries.
+// overwrite records that a running server replaced or removed entries.
 type overwrite struct {
 	event  netsim.EventID
 	server raft.ID
@@ -27,22 +27,23 @@ type overwrite struct {
 	logEnd raft.Index // the server's last index afterwards
 }
 
-// group is a row below the logs. It has the entries that some servers have lost.
-type group struct {
-	owners []int    // the rows of those servers, from the top
-	labels []string // from the longest to the shortest
+// overwrittenGroup is a row below the logs, showing entries that one or more servers have lost.
+type overwrittenGroup struct {
+	owners []int    // those servers' row indexes, sorted
+	labels []string // alternative labels, longest first
 	cells  []cell
 }
 
-// holds reports whether a log has the entry of a cell.
-func holds(log *raft.Status, c cell) bool {
+// logContains reports whether log has an entry with c's index and term.
+func logContains(log *raft.Status, c cell) bool {
 	e := log.Entry(c.index)
 	return e != nil && e.Term == c.term
 }
 
-// groupsAt returns the rows below the logs of a table, in the order of their overwrites, so that a new one moves no other.
-func groupsAt(t *Table, v *cluster.View, overwrites []overwrite, o *Options) (groups []group) {
-	const growthLimit = 8 // entries, after which an overwrite is no longer news
+// groupsAt returns the overwritten groups to show in t. They're oldest first, so that adding a group doesn't move the
+// others.
+func groupsAt(t *Table, v *cluster.View, overwrites []overwrite, o *Options) (groups []overwrittenGroup) {
+	const growthLimit = 8 // an overwrite is stale once the log has grown by this many entries
 
 	past := slices.DeleteFunc(slices.Clone(overwrites), func(w overwrite) bool { return w.event > v.Events })
 	for i, w := range past {
@@ -54,7 +55,7 @@ func groupsAt(t *Table, v *cluster.View, overwrites []overwrite, o *Options) (gr
 		cells := slices.DeleteFunc(slices.Clone(w.cells), func(c cell) bool {
 			isOmitted := c.index < max(s.Raft.FirstIndex(), raft.Index(o.From))
 			overwritesAgain := func(later overwrite) bool { return later.server == w.server && findCell(later.cells, c.index) != nil }
-			return isOmitted || holds(&s.Raft, c) || slices.ContainsFunc(past[i+1:], overwritesAgain)
+			return isOmitted || logContains(&s.Raft, c) || slices.ContainsFunc(past[i+1:], overwritesAgain)
 		})
 
 		isOld := w.event <= o.PreviousStop || s.Raft.Last() >= w.logEnd+growthLimit
@@ -63,10 +64,10 @@ func groupsAt(t *Table, v *cluster.View, overwrites []overwrite, o *Options) (gr
 			continue
 		}
 
-		at := slices.IndexFunc(groups, func(g group) bool { return slices.Equal(g.cells, cells) })
+		at := slices.IndexFunc(groups, func(g overwrittenGroup) bool { return slices.Equal(g.cells, cells) })
 		if at < 0 {
 			at = len(groups)
-			groups = append(groups, group{cells: cells})
+			groups = append(groups, overwrittenGroup{cells: cells})
 		}
 		groups[at].owners = append(groups[at].owners, owner)
 		slices.Sort(groups[at].owners)
@@ -75,8 +76,8 @@ func groupsAt(t *Table, v *cluster.View, overwrites []overwrite, o *Options) (gr
 	return groups
 }
 
-// OverwriteSteps returns the frames that lead from one table to the next if a server overwrites entries between them.
-// The first one strikes the old entries through. They then slide down, and the new ones slide in from the leader's row.
+// OverwriteSteps returns the frames that animate any overwrites between two tables. The old entries are struck out and
+// slide down, and then the new ones slide in from the leader's row.
 func OverwriteSteps(before, after *Table) (steps []*Table) {
 	const framesOfSlide = 14
 

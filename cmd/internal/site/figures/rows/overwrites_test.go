@@ -48,7 +48,7 @@ func TestEachOverwrittenEntryStandsOnceBelowItsColumn(t *testing.T) {
 			for _, e := range v.Server(1).Overwritten {
 				checked++
 				column := l.rect(servers-1, l.cellsSpan(e.Index, e.Index))
-				got := placesOf(&list, cellOf(&onlyLogs, &e).label.title)
+				got := placesOf(&list, newCell(&onlyLogs, &e).label.title)
 				if len(got) != 1 || got[0].X != column.Center().X || got[0].Y < column.Y+column.H || column.W != l.cellsSpan(1, 1).w {
 					t.Errorf("seed %d: entry %d is at %v, want it once below %v, in a column as wide as the first", seed, e.Index, got, column)
 				}
@@ -153,7 +153,7 @@ func TestTheLabelOfOverwrittenEntriesMovesOrShrinksToFit(t *testing.T) {
 		{4, 1, 6, "4 servers", false},
 	} {
 		var table Table
-		var g group
+		var g overwrittenGroup
 		for i := range c.servers {
 			r := row{node: script.Endpoint{Server: raft.ID(i + 1)}, up: true}
 			for index := range raft.Index(logEnd) {
@@ -164,7 +164,7 @@ func TestTheLabelOfOverwrittenEntriesMovesOrShrinksToFit(t *testing.T) {
 		}
 		g.cells = table.rows[0].cells[c.first-1 : c.last]
 		g.labels = groupLabels(table.rows, g.owners)
-		table.groups = []group{g}
+		table.groups = []overwrittenGroup{g}
 
 		var list draw.List
 		l := Arrange(onlyLogs, []*Table{&table}, 347, true)

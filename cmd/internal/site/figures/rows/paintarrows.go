@@ -9,18 +9,18 @@ import (
 
 const arrowText = 13 // the font size of an arrow's title
 
-// The distances from the names of the rows, to the left.
+// Offsets to the left of the row names.
 const (
 	tailGap  = 3 // to the start of an arrow
 	headGap  = 7 // to its head
-	lanesGap = 8 // to the room of the first lane
+	lanesGap = 8 // to where the lanes begin
 )
 
-// arrowPainter draws the messages at the left of the names.
+// arrowPainter draws messages as arrows to the left of the names.
 type arrowPainter struct {
 	pen
 	layout *Layout
-	rows   []row // their walls stop the lost messages
+	rows   []row // needed for their walls, where lost messages stop
 }
 
 func (p *arrowPainter) arrows(bundles []bundle) {
@@ -29,7 +29,7 @@ func (p *arrowPainter) arrows(bundles []bundle) {
 		outerLane = max(outerLane, b.lane)
 		var spread float32
 		if len(bundles) > 1 {
-			spread = spreadOf(b.lane)
+			spread = laneSpread(b.lane)
 		}
 		for _, a := range b.arrows {
 			p.arrow(a, route{
@@ -40,7 +40,7 @@ func (p *arrowPainter) arrows(bundles []bundle) {
 		}
 	}
 
-	if !p.layout.narrow { // a phone has the words below the rows
+	if !p.layout.narrow { // phones show the labels in the footer
 		p.arrowLabels(bundles, outerLane)
 	}
 }
@@ -49,31 +49,31 @@ func (p *arrowPainter) laneX(lane int) float32 {
 	return p.layout.nameX - lanesGap - p.layout.laneWidth*float32(lane+1)
 }
 
-// spreadOf returns the distance by which a bundle reaches beyond the middles of its first and its last row. It is negative
-// in the inner lane, so that a request and its reply do not cover each other:
+// laneSpread returns how far a bundle extends past the centres of its first and last rows. It's negative for the inner
+// lane, so that a request and its reply don't overlap:
 //
 //	+------>
 //	|  +---- S1
 //	|  +---> S2
 //	+-------
-func spreadOf(lane int) float32 {
+func laneSpread(lane int) float32 {
 	byLane := [...]float32{-6, 6, 12}
 	return byLane[min(lane, len(byLane)-1)]
 }
 
-// endY returns the height at which the arrows of a bundle leave a row or reach it.
+// endY returns the y coordinate at which b's arrows leave or enter row.
 func (p *arrowPainter) endY(b *bundle, row int, spread float32) float32 {
 	switch row {
 	case b.top:
-		return p.layout.middle(row) - spread
+		return p.layout.centreY(row) - spread
 	case b.bottom:
-		return p.layout.middle(row) + spread
+		return p.layout.centreY(row) + spread
 	}
-	return p.layout.middle(row)
+	return p.layout.centreY(row)
 }
 
-// arrow draws a whole arrow. It is solid as far as its message has come, and dotted from there on. The message itself is
-// a dot, or a cross if it is lost.
+// arrow draws an arrow that is solid as far as the message has travelled, and dotted beyond. The message itself is a
+// dot, or a cross if it was lost.
 func (p *arrowPainter) arrow(a arrow, r route) {
 	const width, headSize, dash, dashGap = 2, 9, 2, 3
 	const dotRadius, crossRadius, crossWidth = 4.5, 5, 2.5
@@ -83,11 +83,11 @@ func (p *arrowPainter) arrow(a arrow, r route) {
 	covered := a.covered
 	if a.lost {
 		headColour = p.theme.Panel.Mix(colour, 0.6)
-		covered = p.placeOfLoss(a, r)
+		covered = p.lossFraction(a, r)
 	}
 
 	whole := r.points()
-	solid := partOf(whole, covered)
+	solid := truncateLine(whole, covered)
 	if covered < 1 {
 		p.list.DashedLine(headColour, width*0.75, dash, dashGap, whole...)
 	}
@@ -104,25 +104,24 @@ func (p *arrowPainter) arrow(a arrow, r route) {
 	}
 }
 
-// placeOfLoss returns the part of a route after which a lost message ends: at the uppermost line of a partition that it
-// crosses, or else in the middle.
-func (p *arrowPainter) placeOfLoss(a arrow, r route) float32 {
+// lossFraction returns how far along r a lost message stops: at the topmost wall that it crosses, or else halfway.
+func (p *arrowPainter) lossFraction(a arrow, r route) float32 {
 	for i := min(a.from, a.to); i < max(a.from, a.to); i++ {
 		if p.rows[i].wall {
-			return r.partAt(p.layout.rows[i].wall)
+			return r.fractionAt(p.layout.rows[i].wall)
 		}
 	}
 	return 0.5
 }
 
-// arrowLabels writes the words of each bundle at its left, and moves those down that would cover others.
+// arrowLabels draws each bundle's label to its left, pushing labels down to avoid overlaps.
 func (p *arrowPainter) arrowLabels(bundles []bundle, outerLane int) {
 	const labelGap, laneGap = 6, 9
-	middle := func(b bundle) float32 { return (p.layout.middle(b.top) + p.layout.middle(b.bottom)) / 2 }
+	middle := func(b bundle) float32 { return (p.layout.centreY(b.top) + p.layout.centreY(b.bottom)) / 2 }
 	slices.SortStableFunc(bundles, func(a, b bundle) int { return cmp.Compare(middle(a), middle(b)) })
 
 	x := p.laneX(outerLane) - laneGap
-	var free float32 // the first height without words
+	var free float32 // the first y below the labels drawn so far
 	for _, b := range bundles {
 		details := slices.DeleteFunc([]string{b.label.detail, b.status}, func(s string) bool { return s == "" })
 		y := max(middle(b)-lineHeight*float32(len(details))/2, free+lineHeight/2)

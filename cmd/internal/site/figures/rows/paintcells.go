@@ -4,7 +4,7 @@ import (
 	"raftarium/viz/draw"
 )
 
-// cellPainter draws entries and snapshots into the boxes that it gets.
+// cellPainter draws entries and snapshots in boxes chosen by the caller.
 type cellPainter struct {
 	pen
 	style *style
@@ -24,7 +24,7 @@ func (p *cellPainter) cell(c cell, box draw.Rect, up bool) {
 	case c.unsaved:
 		p.list.DashedBox(box.Inset(1), radius, th.Panel, th.Warning, 1.25, 1.5, 3)
 		ink = th.Warning
-	case p.style.options.Disk: // a crash does not change it, and its line sets it off from the grey of the disk
+	case p.style.options.Disk: // looks the same after a crash; the border separates it from the grey disk
 		p.list.Box(box, radius, th.Panel.Mix(colour, 0.34), th.Panel, 1.5)
 	case p.style.options.Plain && up:
 		p.list.Rect(box, radius, th.Panel.Mix(colour, 0.34))
@@ -43,7 +43,7 @@ func (p *cellPainter) cell(c cell, box draw.Rect, up bool) {
 	p.cellText(c, box, ink)
 }
 
-// cellText writes the label of a cell in the largest size that fits, and splits a title that is too long for any.
+// cellText draws c's label in the largest font that fits, splitting the title if none does.
 func (p *cellPainter) cellText(c cell, box draw.Rect, ink draw.Color) {
 	const padding, plainText = 4, 16
 	size := p.style.text
@@ -55,9 +55,9 @@ func (p *cellPainter) cellText(c cell, box draw.Rect, ink draw.Color) {
 	}
 
 	at := box.Center()
-	if boldWidth(c.label.title, size) > box.W-padding && c.halves.title != "" {
-		p.write(at.X, at.Y-lineHeight/2, c.halves.title, draw.Center, ink)
-		p.writeBold(at.X, at.Y+lineHeight/2, c.halves.detail, size, draw.Center, ink)
+	if boldWidth(c.label.title, size) > box.W-padding && c.splitTitle.title != "" {
+		p.write(at.X, at.Y-lineHeight/2, c.splitTitle.title, draw.Center, ink)
+		p.writeBold(at.X, at.Y+lineHeight/2, c.splitTitle.detail, size, draw.Center, ink)
 		return
 	}
 	p.writeLabel(at, c.label, size, draw.Center, ink, ink)
@@ -71,7 +71,7 @@ func (p *cellPainter) struckCell(c cell, box draw.Rect) {
 	p.cellText(c, box, th.Text)
 }
 
-// corner has a seam, which sets it off from an orange cell.
+// corner draws the red overwrite marker, with a thin gap so that it stands out on an orange cell.
 func (p *cellPainter) corner(box draw.Rect) {
 	size := p.style.text - 4.5
 	tip := draw.Point{X: box.X + box.W, Y: box.Y + box.H}

@@ -4,16 +4,16 @@ import (
 	"raftarium/viz/draw"
 )
 
-const groupLabelGap = 6 // between the label of a group and its cells
+const groupLabelGap = 6 // between a group's label and its cells
 
-// groupPainter draws the overwritten entries, and marks the places that they have left.
+// groupPainter draws overwritten entries and marks where they used to be.
 type groupPainter struct {
 	cellPainter
 	layout *Layout
 }
 
 // groups draws the overwritten entries below the logs.
-func (p *groupPainter) groups(groups []group) {
+func (p *groupPainter) groups(groups []overwrittenGroup) {
 	if len(groups) > 0 {
 		y := p.layout.groupsY
 		p.list.Line(p.theme.Line, 1, draw.Point{X: p.layout.nameX, Y: y}, draw.Point{X: p.layout.log.end(), Y: y})
@@ -28,9 +28,9 @@ func (p *groupPainter) groups(groups []group) {
 	}
 }
 
-// placeLabel returns the longest label that fits at the left of a group's cells or at their right, and its x.
-// The layout has room for the shortest one at the left.
-func (p *groupPainter) placeLabel(g group) (label string, x float32) {
+// placeLabel returns the longest label that fits on either side of g's cells, and its x coordinate. The layout
+// guarantees that the shortest fits on the left.
+func (p *groupPainter) placeLabel(g overwrittenGroup) (label string, x float32) {
 	cells := p.layout.cellsSpan(g.cells[0].index, g.cells[len(g.cells)-1].index)
 	for _, label = range g.labels {
 		width := regularWidth(label) + groupLabelGap
@@ -45,8 +45,8 @@ func (p *groupPainter) placeLabel(g group) (label string, x float32) {
 	return label, x
 }
 
-// corners marks the places that the overwritten entries have left.
-func (p *groupPainter) corners(groups []group) {
+// corners puts a red corner on each log cell whose entry was overwritten.
+func (p *groupPainter) corners(groups []overwrittenGroup) {
 	for _, g := range groups {
 		for _, owner := range g.owners {
 			for _, c := range g.cells {

@@ -5,7 +5,7 @@ import (
 	"raftarium/viz/draw"
 )
 
-// drawHeadings draws the headings of the columns, with a tick at each index up to committed.
+// drawHeadings draws the column headings, with a tick at each index up to committed.
 func drawHeadings(p pen, l *Layout, committed raft.Index) {
 	th := p.theme
 	y := l.headingY - lineHeight/2

@@ -5,18 +5,18 @@ import (
 	"raftarium/viz/draw"
 )
 
-// logPainter draws the logs of the servers, and the entries that slide between them.
+// logPainter draws the servers' logs and the entries sliding between them.
 type logPainter struct {
 	cellPainter
 	layout *Layout
 }
 
-// log draws the log in a row, with the leader's beliefs about it.
+// log draws row i's log and what the leader believes about it.
 func (p *logPainter) log(i int, r *row) {
 	if r.snapshot.index > 0 {
 		box := p.layout.snapshotRect(i, r.snapshot.index)
 		left := p.layout.log.x
-		p.write((left+box.X)/2, box.Center().Y, deletedWords(r.snapshot.index, box.X-left), draw.Center, p.theme.Dim)
+		p.write((left+box.X)/2, box.Center().Y, deletedLabel(r.snapshot.index, box.X-left), draw.Center, p.theme.Dim)
 		p.snapshotBox(&r.snapshot, box)
 	}
 	if r.hasOmitted {
@@ -33,7 +33,7 @@ func (p *logPainter) log(i int, r *row) {
 	p.progress(i, r.progress)
 }
 
-// slides draws the entries and the snapshots that are on their way from one row to another.
+// slides draws the entries and snapshots that are moving between rows.
 func (p *logPainter) slides(slides []slide, rows []row) {
 	for _, s := range slides {
 		eased := s.covered * s.covered * (3 - 2*s.covered)
@@ -62,35 +62,35 @@ func (p *logPainter) slides(slides []slide, rows []row) {
 	}
 }
 
-// progress draws the numbers that the leader keeps for the follower of a row.
+// progress draws the leader's matchIndex and nextIndex for the follower in row i.
 func (p *logPainter) progress(i int, numbers progress) {
 	if numbers.leader == raft.None {
 		return
 	}
 	ink := p.theme.Text
 	if p.layout.options.Match {
-		t := p.layout.matchPointer(i, numbers.match)
-		p.list.Line(ink, 2, draw.Point{X: min(p.layout.log.x, t.sign.X), Y: t.sign.Y}, t.sign)
-		p.list.Circle(t.sign, 4, ink, 0, 0)
-		p.writeBold(t.x, t.sign.Y+wordsBelowSign, t.words, smallText, draw.Left, ink)
+		m := p.layout.matchMarker(i, numbers.match)
+		p.list.Line(ink, 2, draw.Point{X: min(p.layout.log.x, m.symbol.X), Y: m.symbol.Y}, m.symbol)
+		p.list.Circle(m.symbol, 4, ink, 0, 0)
+		p.writeBold(m.x, m.symbol.Y+markerLabelOffset, m.label, smallText, draw.Left, ink)
 	}
 	if p.layout.options.Next {
-		t := p.layout.nextPointer(i, numbers)
-		draw.ArrowHead(p.list, t.sign, draw.Point{Y: -1}, 8, ink)
-		p.writeBold(t.x, t.sign.Y+wordsBelowSign, t.words, smallText, draw.Left, ink)
+		m := p.layout.nextMarker(i, numbers)
+		draw.ArrowHead(p.list, m.symbol, draw.Point{Y: -1}, 8, ink)
+		p.writeBold(m.x, m.symbol.Y+markerLabelOffset, m.label, smallText, draw.Left, ink)
 	}
 }
 
-// pointer is the place of a number that the leader keeps for a follower: its sign below the log, and its words.
-type pointer struct {
-	sign  draw.Point
-	words string
-	span  // of the words
+// indexMarker is the geometry of a matchIndex or nextIndex marker: a symbol below the log, and a label.
+type indexMarker struct {
+	symbol draw.Point
+	label  string
+	span   // the label's extent
 }
 
-const wordsBelowSign = 12
+const markerLabelOffset = 12
 
-// box returns the rectangle around the sign and the words.
-func (t pointer) box() draw.Rect {
-	return draw.Rect{X: t.x - 2, Y: t.sign.Y - 4, W: t.w + 4, H: wordsBelowSign + 11}
+// box returns the bounds of the symbol and label.
+func (m indexMarker) box() draw.Rect {
+	return draw.Rect{X: m.x - 2, Y: m.symbol.Y - 4, W: m.w + 4, H: markerLabelOffset + 11}
 }

@@ -6,22 +6,22 @@ import (
 	"raftarium/viz/draw"
 )
 
-// The widths of the lines of marks.
+// Stroke widths for marks.
 const (
-	markWidth    = 2.5 // around cells, fields and clients
-	ringWidth    = 2   // around a server, and between two compared cells
-	pointerWidth = 1.5
-	columnWidth  = 1.25
+	markWidth   = 2.5 // around cells, fields and clients
+	ringWidth   = 2   // around a server, and between two compared cells
+	markerWidth = 1.5
+	columnWidth = 1.25
 )
 
-// markPainter draws the marks of a beat, and their words.
+// markPainter draws a beat's marks and their notes.
 type markPainter struct {
 	pen
 	layout *Layout
-	rows   []row // the marked things
+	rows   []row
 }
 
-// behindCells draws the frames around columns of the logs, from the index down to the last server.
+// behindCells outlines the marked log columns, from the index label down to the last server.
 func (p *markPainter) behindCells(marks []mark) {
 	const margin, tint = 2, 0.09
 	for _, m := range marks {
@@ -52,7 +52,7 @@ func (p *markPainter) inFrontOfCells(marks []mark) {
 	}
 }
 
-// target returns the rectangle that a mark is about. For a column, that is its lowest cell.
+// target returns the bounds of the marked item. For a column, that's its bottom cell.
 func (p *markPainter) target(m mark) draw.Rect {
 	switch m.kind {
 	case nameMark:
@@ -80,13 +80,13 @@ func (p *markPainter) partRect(row int, part article.Part) draw.Rect {
 	case article.PartSnapshot:
 		return p.layout.snapshotRect(row, p.rows[row].snapshot.index)
 	case article.PartNext:
-		return p.layout.nextPointer(row, p.rows[row].progress).box()
+		return p.layout.nextMarker(row, p.rows[row].progress).box()
 	case article.PartMatch:
-		return p.layout.matchPointer(row, p.rows[row].progress.match).box()
+		return p.layout.matchMarker(row, p.rows[row].progress.match).box()
 	}
 	var box draw.Rect
 	for i, c := range p.layout.columns {
-		if c.part == part { // of several values, the last
+		if c.part == part { // if there are several value columns, the last wins
 			box = p.layout.rect(row, p.layout.fields[i]).Inset(2)
 		}
 	}
@@ -101,21 +101,21 @@ func (p *markPainter) markName(m mark) {
 	}
 	p.list.Circle(box.Center(), box.W/2+ringWidth, 0, p.colour(m.tone), ringWidth)
 	server := nodePainter{pen: p.pen, layout: p.layout}
-	server.name(m.row, &p.rows[m.row]) // again, because a leader's star lies in front of the ring
+	server.name(m.row, &p.rows[m.row]) // redraw, so that a leader's star is in front of the ring
 }
 
 func (p *markPainter) markPart(m mark) {
 	const pointerRadius, tint = 4, 0.1
 	box := p.partRect(m.row, m.part)
-	if m.part == article.PartNext || m.part == article.PartMatch { // the usual line would cover their small words
-		p.list.Box(box.Inset(-1), pointerRadius, p.colour(m.tone).Fade(tint), p.colour(m.tone), pointerWidth)
+	if m.part == article.PartNext || m.part == article.PartMatch { // the normal outline would cover their small labels
+		p.list.Box(box.Inset(-1), pointerRadius, p.colour(m.tone).Fade(tint), p.colour(m.tone), markerWidth)
 		return
 	}
 	p.outline(box, m.tone)
 }
 
-// outlineCells draws a line around some cells of a row, with dashes around the cells that have them. If the entries 1 to 3
-// are marked and the server has committed 2, then 1 and 2 share a solid line, and 3 gets a dashed one.
+// outlineCells outlines a range of cells, using a dashed line where the cells themselves are dashed. For example, if
+// entries 1 to 3 are marked and the commit index is 2, then 1 and 2 share a solid outline and 3 gets a dashed one.
 func (p *markPainter) outlineCells(row int, first, last raft.Index, t tone) {
 	isDashed := func(i raft.Index) bool {
 		c := p.rows[row].cellAt(i)
@@ -137,12 +137,13 @@ func (p *markPainter) outlineCells(row int, first, last raft.Index, t tone) {
 	}
 }
 
-// outlineShape returns the distance of a line around a box, which stays clear of the next cell, and the box's corner radius.
+// outlineShape returns an outline's distance from box, small enough to clear the next cell, and the box's corner
+// radius.
 func (p *markPainter) outlineShape(box draw.Rect) (distance, radius float32) {
 	return min(p.layout.cellGap/2, 2), min(cornerRadius, box.W/3)
 }
 
-// outline draws a line around a box. A seam in the colour of the background sets it off from a cell of a similar colour.
+// outline draws a line around box, with a thin gap so that it stands out against a cell of a similar colour.
 func (p *markPainter) outline(box draw.Rect, t tone) {
 	const seamInset, seamWidth = 1.5, 2
 	distance, radius := p.outlineShape(box)
@@ -150,7 +151,8 @@ func (p *markPainter) outline(box draw.Rect, t tone) {
 	p.list.Box(box.Inset(-distance), radius+distance, 0, p.colour(t), markWidth)
 }
 
-// dashedOutline first erases the dashes of the cells, because two rows of dashes would blur into a solid line.
+// dashedOutline draws a dashed line around box. It erases the cells' own dashes first, or the two would blur into a
+// solid line.
 func (p *markPainter) dashedOutline(box draw.Rect, t tone) {
 	const eraserInset, eraserWidth, dash, dashGap = 0.5, 3, 6, 4
 	distance, radius := p.outlineShape(box)
@@ -158,10 +160,10 @@ func (p *markPainter) dashedOutline(box draw.Rect, t tone) {
 	p.list.DashedBox(box.Inset(eraserInset-distance/2), radius, 0, p.colour(t), markWidth, dash, dashGap)
 }
 
-// comparison outlines the cells that a follower compares. Their sign stands on a line between them if the follower is
-// directly below the leader and the gap has room for it. Otherwise it stands at the top right corner of the follower's cell.
+// comparison outlines the two cells that a follower compares, and adds an = or ≠ sign. The sign goes on a line between
+// them if the follower is directly below the leader and there's space, or else at the top right of the follower's cell.
 func (p *markPainter) comparison(m mark) {
-	p.outlineCells(m.leader, m.first, m.first, marked)
+	p.outlineCells(m.leader, m.first, m.first, toneMarked)
 	p.outlineCells(m.row, m.first, m.last, m.tone)
 
 	radius := p.layout.text/2 + 1.5
@@ -181,41 +183,41 @@ func (p *markPainter) comparison(m mark) {
 	p.sign(draw.Point{X: x, Y: follower.Y - gap/2}, radius, m.tone)
 }
 
-// sign draws a disc with = for the tone agreeing, and with ≠ for any other.
+// sign draws a disc showing = if t is toneAccepted, and ≠ otherwise.
 func (p *markPainter) sign(at draw.Point, radius float32, t tone) {
 	const strokeWidth = 1.6
-	stroke := func(x1, y1, x2, y2 float32) { // from the middle of the disc
+	stroke := func(x1, y1, x2, y2 float32) { // relative to the disc's centre
 		p.list.Line(p.theme.Panel, strokeWidth, draw.Point{X: at.X + x1, Y: at.Y + y1}, draw.Point{X: at.X + x2, Y: at.Y + y2})
 	}
 	p.list.Circle(at, radius, p.colour(t), 0, 0)
 	stroke(-4, -2, 4, -2) // the upper bar
 	stroke(-4, 2, 4, 2)   // the lower bar
-	if t != agreeing {
+	if t != toneAccepted {
 		stroke(-2.5, 5, 2.5, -5) // the slash
 	}
 }
 
 func (p *markPainter) notes(marks []mark) {
-	const cornerRoom = noteHeight / 2            // the tip keeps away from the round corners
+	const cornerRoom = noteHeight / 2            // keeps the tip clear of the rounded corners
 	previous := make([]span, len(p.layout.rows)) // the latest note below each row
 	for _, m := range marks {
-		if m.words == "" {
+		if m.note == "" {
 			continue
 		}
 		targetX := p.target(m).Center().X
-		place := p.placeNote(NoteWidth(m.words), targetX, previous[m.row])
+		place := p.placeNote(NoteWidth(m.note), targetX, previous[m.row])
 		previous[m.row] = place
 
 		box := draw.Rect{X: place.x, Y: p.layout.rows[m.row].note + 1, W: place.w, H: noteHeight}
 		tipX := max(min(targetX, place.end()-cornerRoom), place.x+cornerRoom)
-		DrawNote(p.list, p.theme, m.words, box, draw.Point{X: tipX, Y: box.Y - tipHeight}, p.colour(m.tone))
+		DrawNote(p.list, p.theme, m.note, box, draw.Point{X: tipX, Y: box.Y - tipHeight}, p.colour(m.tone))
 	}
 }
 
-// placeNote centres a note below its target. If it would cover the previous note of its row, it follows that one instead.
+// placeNote centres a note below its target, shifting it right if it would overlap the row's previous note.
 func (p *markPainter) placeNote(width, targetX float32, previous span) span {
 	const gap = 4
-	place := span{max(targetX-width/2, p.layout.nameX), width} // the arrows are at the left of the names
+	place := span{max(targetX-width/2, p.layout.nameX), width} // stay clear of the arrows to the left of the names
 	overlaps := place.x < previous.end()+gap && previous.x < place.end()+gap
 	if previous.w > 0 && overlaps {
 		place.x = previous.end() + gap

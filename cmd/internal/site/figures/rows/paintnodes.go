@@ -12,7 +12,7 @@ type nodePainter struct {
 	layout *Layout
 }
 
-// name draws a server as a small disc, with the shapes that the ring has for its role.
+// name draws a server as a small disc, styled by role as on the ring.
 func (p *nodePainter) name(i int, r *row) {
 	th := p.theme
 	at, radius := p.layout.disc(i)
@@ -42,7 +42,7 @@ func (p *nodePainter) name(i int, r *row) {
 	}
 }
 
-// fields writes the texts of a server in the columns at the right of its log.
+// fields draws a server's text in the columns to the right of its log.
 func (p *nodePainter) fields(i int, r *row) {
 	for k, field := range r.fields {
 		size := p.layout.text
@@ -60,7 +60,7 @@ func (p *nodePainter) fields(i int, r *row) {
 func (p *nodePainter) state(i int, r *row, t tone) {
 	ink := p.colour(t)
 	if !p.layout.stacked {
-		p.writeLabel(draw.Point{X: p.layout.stateX, Y: p.layout.middle(i)}, r.state, p.layout.text, draw.Left, ink, p.theme.Dim)
+		p.writeLabel(draw.Point{X: p.layout.stateX, Y: p.layout.centreY(i)}, r.state, p.layout.text, draw.Left, ink, p.theme.Dim)
 		return
 	}
 	x := p.layout.nameX + p.layout.nameWidth
@@ -69,7 +69,7 @@ func (p *nodePainter) state(i int, r *row, t tone) {
 	p.write(x+boldWidth(r.state.title, smallText)+6, y, r.state.detail, draw.Left, p.theme.Dim)
 }
 
-// client draws a client as a card with a person, its request and its state.
+// client draws a client's card, with a person icon, its request and its state.
 func (p *nodePainter) client(i int, r *row, t tone) {
 	th := p.theme
 	card := p.layout.card(i)

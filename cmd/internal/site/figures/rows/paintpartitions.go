@@ -4,14 +4,14 @@ import (
 	"raftarium/viz/draw"
 )
 
-// drawWall draws the line below a row that no message crosses.
+// drawWall draws a partition line below row i.
 func drawWall(p pen, l *Layout, i int) {
 	y := l.rows[i].wall
 	from := min(l.nameX-l.gutter+4, l.nameX)
 	p.list.DashedLine(p.theme.Danger, 1.5, 6, 4, draw.Point{X: from, Y: y}, draw.Point{X: l.right, Y: y})
 }
 
-// drawSides draws the two sides of a partition that have a server in common, as brackets that overlap in its row.
+// drawSides draws a bracket for each side of a partition whose sides overlap in row bridge.
 func drawSides(p pen, l *Layout, bridge int) {
 	const tick, step = 5, 7
 	if bridge == 0 {
@@ -29,7 +29,7 @@ func drawSides(p pen, l *Layout, bridge int) {
 	}
 }
 
-func drawMinorityGrounds(p pen, l *Layout, minorities []minority) {
+func drawMinorityBackgrounds(p pen, l *Layout, minorities []minority) {
 	const margin, amber, opacity = 2, 0xf2b84b, 0.16
 	for _, m := range minorities {
 		top := l.rows[m.first].top - margin

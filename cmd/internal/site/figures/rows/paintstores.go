@@ -4,7 +4,7 @@ import (
 	"raftarium/viz/draw"
 )
 
-// storePainter draws the two stores of a server, its disk and its memory, as boxes around their columns.
+// storePainter draws each server's disk and memory as boxes around their columns.
 type storePainter struct {
 	pen
 	layout *Layout

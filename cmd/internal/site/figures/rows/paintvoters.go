@@ -6,17 +6,17 @@ import (
 	"raftarium/viz/draw"
 )
 
-// unusedList stands in a tally below a list by which the server does not count.
+// unusedList replaces the count below a voter list that the server doesn't use.
 const unusedList = "unused"
 
-// listPainter draws the lists of voters, and the counts of votes or copies below them.
-type listPainter struct {
+// voterPainter draws the voter lists and the tallies below them.
+type voterPainter struct {
 	pen
 	layout *Layout
 }
 
-// lists draws a box around the members of each list of voters, and a smaller one around those that a tally counts.
-func (p *listPainter) lists(rows []row, tallies []tally) {
+// lists draws a box around each list's voters, and a smaller box around those counted in a tally.
+func (p *voterPainter) lists(rows []row, tallies []tally) {
 	th := p.theme
 	for k, c := range p.layout.columns {
 		var members []int
@@ -42,8 +42,8 @@ func (p *listPainter) lists(rows []row, tallies []tally) {
 	}
 }
 
-// boxesAround returns the rectangles around some rows in a column. Neighbouring rows share one.
-func (p *listPainter) boxesAround(rows []int, column int) (boxes []draw.Rect) {
+// boxesAround returns boxes around the given rows of a column, merging adjacent rows.
+func (p *voterPainter) boxesAround(rows []int, column int) (boxes []draw.Rect) {
 	for _, first := range rows {
 		if slices.Contains(rows, first-1) {
 			continue
@@ -59,14 +59,14 @@ func (p *listPainter) boxesAround(rows []int, column int) (boxes []draw.Rect) {
 	return boxes
 }
 
-func (p *listPainter) countColour(c *count) draw.Color {
+func (p *voterPainter) countColour(c *count) draw.Color {
 	if c.isMajority() {
 		return p.theme.OK
 	}
 	return p.theme.Warning
 }
 
-func (p *listPainter) tallies(tallies []tally) {
+func (p *voterPainter) tallies(tallies []tally) {
 	first := slices.IndexFunc(p.layout.columns, func(c column) bool { return c.isList() })
 	for i, line := range tallies {
 		y := p.layout.talliesY + tallyHeight*(float32(i)+0.4)
@@ -77,13 +77,13 @@ func (p *listPainter) tallies(tallies []tally) {
 	}
 }
 
-// count writes a number of votes or copies, with a tick if it is a majority and a cross if not.
-func (p *listPainter) count(c *count, at draw.Point) {
-	if c.of == 0 {
+// count draws a vote or copy count, with a tick for a majority and a cross otherwise.
+func (p *voterPainter) count(c *count, at draw.Point) {
+	if c.total == 0 {
 		p.write(at.X, at.Y, unusedList, draw.Center, p.theme.Dim)
 		return
 	}
-	words := number(c.have) + " of " + number(c.of)
+	words := number(c.have) + " of " + number(c.total)
 	sign := draw.Point{X: at.X + boldWidth(words, p.layout.text)/2 + 2, Y: at.Y}
 	ink := p.countColour(c)
 	if c.isMajority() {

@@ -8,7 +8,7 @@ import (
 
 const cornerRadius = 6
 
-// pen writes and draws in the colours of a theme. Its coordinates begin at the top left corner of a table.
+// pen draws in a theme's colours. Coordinates are relative to the table's top left corner.
 type pen struct {
 	list  *draw.List
 	theme *ui.Theme
@@ -16,11 +16,11 @@ type pen struct {
 
 func (p pen) colour(t tone) draw.Color {
 	th := p.theme
-	return [...]draw.Color{neutral: th.Text, quiet: th.Dim, marked: th.Accent, agreeing: th.OK, refusing: th.Warning, harmful: th.Danger}[t]
+	return [...]draw.Color{toneNeutral: th.Text, toneDim: th.Dim, toneMarked: th.Accent, toneAccepted: th.OK, toneRefused: th.Warning, toneHarm: th.Danger}[t]
 }
 
-// termColour returns the colour of a term. The theme of a figure has another background than [ui.Light], so by itself it
-// would choose the yellow for dark rooms.
+// termColour returns the colour for term. A figure's light theme has a different background from [ui.Light], so its own
+// Term method would pick the yellow meant for the dark theme.
 func (p pen) termColour(term raft.Term) draw.Color {
 	if p.theme.Name == ui.Light.Name {
 		return ui.Light.Term(term)
@@ -40,7 +40,7 @@ func (p pen) writeBold(x, y float32, s string, size float32, align draw.Align, i
 	}
 }
 
-// writeLabel writes the lines of a label around the height of a point.
+// writeLabel draws l, vertically centred on the given point.
 func (p pen) writeLabel(at draw.Point, l label, size float32, align draw.Align, titleInk, detailInk draw.Color) {
 	var offset float32
 	if l.title != "" && l.detail != "" {

@@ -1,44 +1,45 @@
 package rows
 
-// The room beside the text of a narrow cell, on both sides together.
+// Total horizontal padding in a narrow cell.
 const (
 	tightPadding = 6
-	leastPadding = 2
+	minPadding   = 2
 )
 
-// placer has the inputs for a horizontal layout. Its methods change nothing, so a caller can try several layouts.
+// placer holds the inputs to the horizontal layout. Its methods have no side effects, so callers can try several
+// layouts.
 type placer struct {
 	style
-	need    demand // the width of the longest text of each kind, or 0 if there is none
-	slots   []slot // without their places
+	need    contentWidths
+	slots   []slot // not yet positioned
 	columns []column
-	width   float32 // of the figure
+	width   float32 // the figure's width
 	stacked bool
 }
 
-// arrangeColumns places the columns in the middle of a width, and reports whether all texts have enough room.
+// arrangeColumns centres the columns within width, and reports whether all the text fits.
 //
-// As a log grows, its cells narrow until they need the smallest font. A phone then stacks the states, which frees their
-// column. The cells narrow further, until even a text on two lines does not fit.
+// As a log grows, its cells shrink until they need the smallest font. On a phone, the states then move above the cells
+// to free up their column. The layout stops fitting when the cells are too narrow even for text split over two lines.
 func arrangeColumns(st style, tables []*Table, width float32) (h horizontal, fits bool) {
 	need := measure(&st, tables)
-	p := placer{style: st, need: need, slots: slotsOf(&st.options, tables), columns: tables[0].columns, width: width}
+	p := placer{style: st, need: need, slots: logSlots(&st.options, tables), columns: tables[0].columns, width: width}
 	labels, gutter := p.arrowWidths()
 	nameX := max(labels+gutter, need.groupLabel-st.nameWidth)
 
-	// A trial at the left edge shows how wide the table is.
+	// Lay the table out at the left edge first, to measure it.
 	trial := p.fit(nameX)
 	if st.narrow && need.state > 0 && p.isCramped(&trial) {
 		p.stacked = true
 		trial = p.fit(nameX)
 	}
-	var clientEnd float32 // the card of a client may be longer than the rows of the servers
+	var clientEnd float32 // a client's card may be wider than the server rows
 	if need.client > 0 {
 		const narrowestClient = 430
 		clientEnd = min(nameX+max(need.client, narrowestClient), width)
 	}
 
-	// Centre it, at a whole pixel.
+	// Centre the table, snapping to a whole pixel.
 	spare := max(width-max(trial.right, clientEnd), 0)
 	shift := float32(int(spare / 2))
 	h = p.fit(nameX + shift)
@@ -47,37 +48,37 @@ func arrangeColumns(st style, tables []*Table, width float32) (h horizontal, fit
 	h.gutter = gutter
 	h.right = max(h.right, clientEnd+shift)
 
-	cellsFit := len(h.slots) == 0 || h.cellWidth >= p.narrowestCell()
+	cellsFit := len(h.slots) == 0 || h.cellWidth >= p.minCellWidth()
 	clientsFit := nameX+need.client <= width
 	return h, cellsFit && clientsFit && h.right <= width
 }
 
-// narrowestCell has room for a text on two lines, and for an index of two digits.
-func (p *placer) narrowestCell() float32 {
-	return max(p.need.cell.split, regularWidth("00")) + leastPadding
+// minCellWidth returns the width needed for a split title and for a two-digit index.
+func (p *placer) minCellWidth() float32 {
+	return max(p.need.cell.split, regularWidth("00")) + minPadding
 }
 
-// isCramped reports whether the cells of a layout need the room of the states.
+// isCramped reports whether the cells need the space that the state column takes up.
 func (p *placer) isCramped(h *horizontal) bool {
 	splitsTexts := h.cellWidth < p.need.cell.small+tightPadding
 	return splitsTexts || h.right > p.width
 }
 
-// arrowWidths returns the room for the words of the arrows, and that for their lines.
+// arrowWidths returns the widths needed for the arrows' labels and lines.
 func (p *placer) arrowWidths() (labels, gutter float32) {
 	const headRoom, labelGap = 13, 8
 	if p.need.lanes == 0 {
 		return 0, 0
 	}
-	if !p.narrow { // a phone has the words below the rows
+	if !p.narrow { // phones show the labels in the footer
 		labels = p.need.arrowLabels + labelGap
 	}
 	return labels, headRoom + p.need.lanes*p.laneWidth
 }
 
-// fit gives the cells the width that their texts want, and narrows them until the table ends within the figure.
+// fit starts with the preferred cell width and shrinks it until the table fits or the cells reach their minimum.
 func (p *placer) fit(nameX float32) horizontal {
-	const plainPitch, commandPitch = 46, 84 // a pitch is a cell with its gap; a plain cell has only a term
+	const plainPitch, commandPitch = 46, 84 // cell width plus gap; a plain cell shows only a term
 	wanted := max(p.need.cell.usual+p.padding+p.cellGap, plainPitch)
 	if !p.narrow && !p.options.Plain { // a short log must not look lost on a laptop
 		wanted = max(wanted, commandPitch)
@@ -91,17 +92,17 @@ func (p *placer) fit(nameX float32) horizontal {
 	}
 }
 
-// place returns the places of everything from the names on.
+// place positions the names and everything to their right.
 func (p *placer) place(nameX, cellWidth float32) horizontal {
 	h := horizontal{nameX: nameX, cellWidth: cellWidth, stacked: p.stacked}
 	x := nameX + p.nameWidth
-	if p.options.Disk { // the log lies in the box of its disk
+	if p.options.Disk { // the log is inside the disk box
 		x += storePadding
 	}
 
-	h.logPlace = p.placeLog(x, cellWidth)
+	h.logSpans = p.placeLog(x, cellWidth)
 	x = h.log.end()
-	if p.stacked && p.options.Voters { // the box of a list runs through the lines of the states
+	if p.stacked && p.options.Voters { // keep the voter boxes clear of the stacked states
 		x = max(x, h.log.x+p.need.stateLine)
 	}
 
@@ -113,21 +114,21 @@ func (p *placer) place(nameX, cellWidth float32) horizontal {
 	if p.need.state > 0 && !p.stacked {
 		h.right = h.stateX + p.need.state
 	}
-	if p.need.hasSides { // the brackets of a partition
+	if p.need.hasSides { // partition brackets
 		h.right += p.sidesWidth
 	}
 	return h
 }
 
-// placeLog places a log that begins at left.
+// placeLog positions the parts of a log, starting at left.
 //
-// A snapshot in one row shares its room with the first slots of the others, so a gap grows up to the snapshot's end, and
-// the entry after the snapshot begins there:
+// One row's snapshot lines up with the first slots of the other rows. A gap slot therefore stretches to the end of the
+// snapshot, where the next entry begins:
 //
 //	slots  1    2 to 12          13
 //	S1     [snapshot to 12     ] [x=m]
 //	S3     [x=a]
-func (p *placer) placeLog(left, cellWidth float32) (l logPlace) {
+func (p *placer) placeLog(left, cellWidth float32) (l logSpans) {
 	l.snapshot.x = left
 	if p.need.snapshot > 0 {
 		l.snapshot.w = p.need.snapshot + p.padding
@@ -157,13 +158,13 @@ func (p *placer) placeLog(left, cellWidth float32) (l logPlace) {
 
 	l.log = span{left, max(x-p.cellGap, l.snapshot.end()) - left}
 	isAloneOnDisk := p.options.Disk && !p.options.Vote
-	if isAloneOnDisk { // the box of the disk must still hold its heading
+	if isAloneOnDisk { // the disk box must still be as wide as its heading
 		l.log.w = max(l.log.w, p.storeHeadingWidth(diskHeading))
 	}
 	return l
 }
 
-// placeFields places the columns from x on, and returns the end of the last.
+// placeFields positions the columns starting at x, and returns their spans and right edge.
 func (p *placer) placeFields(x float32, followsLog bool) (fields []span, end float32) {
 	if p.options.Disk {
 		return p.placeFieldsInStores(x)

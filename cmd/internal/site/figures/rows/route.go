@@ -7,7 +7,7 @@ import (
 	"raftarium/viz/draw"
 )
 
-// route is the way of an arrow: left from its sender, along its lane, and right to its receiver. It can also lead upwards.
+// route is an arrow's path: left from its sender, along its lane, and right to its receiver. It can also lead upwards.
 //
 //	laneX
 //	+------ start
@@ -18,10 +18,10 @@ type route struct {
 	laneX      float32
 }
 
-// points returns the route as a line with two round corners.
+// points returns the route as a polyline with two rounded corners.
 func (r route) points() []draw.Point {
 	const radius, cornerPoints = 7, 4
-	down := float32(math.Copysign(radius, float64(r.end.Y-r.start.Y))) // negative on the way up
+	down := float32(math.Copysign(radius, float64(r.end.Y-r.start.Y))) // negative for an upward arrow
 
 	var intoLane, outOfLane []draw.Point
 	for i := range cornerPoints {
@@ -33,9 +33,9 @@ func (r route) points() []draw.Point {
 	return slices.Concat([]draw.Point{r.start}, intoLane, outOfLane, []draw.Point{r.end})
 }
 
-// partAt returns the part of the route, from 0 to 1, after which its lane crosses a height.
-func (r route) partAt(y float32) float32 {
-	const cornerSaves = 3 // a round corner is shorter than its two sides
+// fractionAt returns how far along the route, from 0 to 1, its lane crosses y.
+func (r route) fractionAt(y float32) float32 {
+	const cornerSaves = 3 // rounding a corner shortens the path
 	sideways := r.start.X - r.laneX
 	along := float32(math.Abs(float64(y - r.start.Y)))
 	return (sideways + along - cornerSaves) / lengthOf(r.points())
@@ -52,9 +52,9 @@ func lengthOf(line []draw.Point) (length float32) {
 	return length
 }
 
-// partOf returns the beginning of a line, up to a part of its length.
-func partOf(line []draw.Point, part float32) []draw.Point {
-	left := part * lengthOf(line)
+// truncateLine returns the given fraction of a polyline, measured from its start.
+func truncateLine(line []draw.Point, fraction float32) []draw.Point {
+	left := fraction * lengthOf(line)
 	for i := 1; i < len(line); i++ {
 		a, b := line[i-1], line[i]
 		length := distance(a, b)

@@ -1,12 +1,15 @@
-// Package rows draws the figures in which each server and each client is a row. A chapter of the book or a teacher's lesson
-// chooses the columns: the log, the disk and the memory, the values, the session table, or the lists of voters.
+// Package rows draws figures that have one row per server or client. A book chapter or teacher's lesson chooses the
+// columns: the log, disk and memory, values, session table or voter lists.
 //
-// A film takes four steps:
+// Drawing a film takes four steps:
 //
-//  1. [Record] plays the run, and keeps the facts that a single view lacks, such as the messages that have arrived.
-//  2. [History.Describe] turns each instant into a [Table], which has the texts of the picture but no coordinates.
-//  3. [Arrange] finds one [Layout] for all tables of the film, so that nothing jumps.
+//  1. [Record] plays the run and collects what a single view can't tell, such as which messages have arrived.
+//  2. [History.Describe] turns each frame into a [Table], which holds its content but no coordinates.
+//  3. [Arrange] finds one [Layout] for all the tables, so that nothing jumps between frames.
 //  4. [Layout.Draw] paints a table.
+//
+// A wall is the dashed line between the sides of a partition, a stub is the "…" box that stands for omitted entries,
+// and a note is a mark's label.
 package rows
 
 import (
@@ -22,7 +25,7 @@ import (
 	"raftarium/raft"
 )
 
-// Endpoint returns the server or the client that an author names.
+// Endpoint converts an author's node to a simulation endpoint.
 func Endpoint(n article.Node) script.Endpoint {
 	if n.IsClient {
 		return script.Endpoint{Client: kv.ClientID(n.ID)}
@@ -30,19 +33,19 @@ func Endpoint(n article.Node) script.Endpoint {
 	return script.Endpoint{Server: raft.ID(n.ID)}
 }
 
-// label is a text of one or two lines. The title is bold.
+// label is one or two lines of text. The title is bold.
 type label struct{ title, detail string }
 
-// tone selects the colour of a text, an arrow or a mark.
+// tone selects the colour of text, an arrow or a mark.
 type tone int
 
 const (
-	neutral tone = iota
-	quiet
-	marked
-	agreeing
-	refusing
-	harmful
+	toneNeutral tone = iota
+	toneDim
+	toneMarked
+	toneAccepted
+	toneRefused
+	toneHarm
 )
 
 func number[T ~int | ~uint8 | ~uint16 | ~uint32 | ~uint64](n T) string {
@@ -56,8 +59,8 @@ func nameOf(e script.Endpoint) string {
 	return words.Name(e.Server)
 }
 
-// listOf returns the names of some servers in little room: "S1 S3", "S1–S5" or "S1, 3, 4".
-func listOf(ids []raft.ID) (list string) {
+// formatServers formats ids compactly: "S1 S3", "S1–S5" or "S1, 3, 4".
+func formatServers(ids []raft.ID) (list string) {
 	const mostFullNames = 2
 	n := len(ids)
 	if n > mostFullNames && ids[n-1] == ids[0]+raft.ID(n-1) && slices.IsSorted(ids) {
@@ -65,7 +68,7 @@ func listOf(ids []raft.ID) (list string) {
 	}
 	for i, id := range ids {
 		if i == 0 || n <= mostFullNames {
-			list = joined(" ", list, words.Name(id))
+			list = joinNonEmpty(" ", list, words.Name(id))
 		} else {
 			list += ", " + strconv.Itoa(int(id))
 		}
@@ -75,14 +78,15 @@ func listOf(ids []raft.ID) (list string) {
 
 func quoted(value []byte) string { return "“" + string(value) + "”" }
 
-func termWord(term raft.Term) string { return "term " + number(term) }
+func formatTerm(term raft.Term) string { return "term " + number(term) }
 
-// joined returns the texts that are not empty, with a separator between them. It may change texts.
-func joined(separator string, texts ...string) string {
+// joinNonEmpty is like strings.Join, but skips empty strings. It may modify texts.
+func joinNonEmpty(separator string, texts ...string) string {
 	return strings.Join(slices.DeleteFunc(texts, func(text string) bool { return text == "" }), separator)
 }
 
-// groupBySides orders the servers by the first server that each can reach, so that walls can show a partition.
+// groupBySides sorts nodes by the first server that each can reach, so that walls can separate the sides of a
+// partition.
 func groupBySides(nodes []script.Endpoint, last *cluster.View) {
 	side := map[script.Endpoint]int{}
 	for _, node := range nodes {
@@ -91,8 +95,8 @@ func groupBySides(nodes []script.Endpoint, last *cluster.View) {
 	slices.SortStableFunc(nodes, func(a, b script.Endpoint) int { return side[a] - side[b] })
 }
 
-// withClients gives a row to each client that has sent a request. It stands above the servers, unless a partition
-// separates it from the first of them.
+// withClients adds a row for each client that has sent a request. Clients go above the servers, or below if they're cut
+// off from the first server.
 func withClients(servers []script.Endpoint, traffic *Traffic, last *cluster.View) []script.Endpoint {
 	var above, below []script.Endpoint
 	for i := range last.Clients {

@@ -9,16 +9,16 @@ import (
 	"raftarium/raft"
 )
 
-// serverHistory has the past of one server.
+// serverHistory is the part of a History that concerns one server.
 type serverHistory struct {
 	joined    netsim.Time
 	savedTerm raft.Term
-	log       []raft.Entry // after the latest event, or empty while the server is down
-	// wiped is the time at which the server lost its disk, or 0.
+	log       []raft.Entry // as of the latest event; empty while the server is down
+	// wiped is when the server lost its disk, or 0.
 	wiped     netsim.Time
 	snapshots map[raft.Index]snapshot
-	// electorates has the configuration with which the server has started an election, by term. Counted by a later
-	// configuration, the votes of a leader could seem to be too few.
+	// electorates maps each term to the configuration that the server campaigned under. Counting against a later
+	// configuration could make a leader seem short of votes.
 	electorates map[raft.Term]raft.Config
 }
 
@@ -26,9 +26,9 @@ func newServerHistory(joined netsim.Time) *serverHistory {
 	return &serverHistory{joined: joined, snapshots: map[raft.Index]snapshot{}, electorates: map[raft.Term]raft.Config{}}
 }
 
-// record notes the changes of the latest event.
+// record updates the history after an event.
 func (past *serverHistory) record(session *cluster.Session, s *cluster.ServerView) {
-	if s.Saved.Term < past.savedTerm { // only the loss of a disk lowers the term on it
+	if s.Saved.Term < past.savedTerm { // the saved term only decreases if the disk is lost
 		past.wiped = session.Now()
 	}
 	past.savedTerm = s.Saved.Term
@@ -44,8 +44,8 @@ func (past *serverHistory) record(session *cluster.Session, s *cluster.ServerVie
 	}
 }
 
-// recordLog returns the entries that the latest event has overwritten. A view learns of an overwrite only when the disk has
-// it, so the old entries would be missing from the picture until then.
+// recordLog saves the server's log and returns the entries that the latest event overwrote. A view doesn't report an
+// overwrite until it reaches the disk, which would leave the old entries missing from the frames in between.
 func (past *serverHistory) recordLog(o *Options, s *cluster.ServerView) (overwritten []cell) {
 	if !s.Up || !o.Logs { // a crash loses unsaved entries, but does not overwrite them
 		past.log = nil
@@ -53,15 +53,15 @@ func (past *serverHistory) recordLog(o *Options, s *cluster.ServerView) (overwri
 	}
 
 	for _, e := range past.log {
-		if e.Index >= s.Raft.FirstIndex() && !holds(&s.Raft, cell{index: e.Index, term: e.Term}) {
-			overwritten = append(overwritten, cellOf(o, &e))
+		if e.Index >= s.Raft.FirstIndex() && !logContains(&s.Raft, cell{index: e.Index, term: e.Term}) {
+			overwritten = append(overwritten, newCell(o, &e))
 		}
 	}
 	past.log = append(past.log[:0], s.Raft.Log...)
 	return overwritten
 }
 
-// snapshotAt returns a snapshot of the server. It has its session table only in a figure that shows such tables.
+// snapshotAt returns the server's snapshot at index, including its session table only if the figure shows those.
 func (past *serverHistory) snapshotAt(o *Options, index raft.Index) snapshot {
 	s := past.snapshots[index]
 	if !o.Sessions {
@@ -72,8 +72,8 @@ func (past *serverHistory) snapshotAt(o *Options, index raft.Index) snapshot {
 	return s
 }
 
-// readSnapshot returns the contents of the snapshot that a server has just made or received. Only the service can
-// decode it, so this restarts the server in a copy of the run, and looks at the state that it loads.
+// readSnapshot returns the contents of the snapshot that a server has just taken or received. Only the service can
+// decode it, so we restart the server and inspect the state that it loads. s must be a clone.
 func readSnapshot(s *cluster.Session, id raft.ID, status raft.SnapshotStatus) snapshot {
 	var v cluster.View
 	wait := func(d time.Duration) {
@@ -86,7 +86,7 @@ func readSnapshot(s *cluster.Session, id raft.ID, status raft.SnapshotStatus) sn
 	writes := time.Duration(v.Server(id).Writing + 1)
 	wait(writes * v.Server(id).DiskTime)
 	for _, verb := range []string{"crash ", "restart "} {
-		_, _ = s.Do(verb + id.String()) // after a failure, the check below finds another index
+		_, _ = s.Do(verb + id.String()) // the index check below catches a failure
 		wait(0)
 	}
 

@@ -6,21 +6,21 @@ import (
 	"raftarium/raft"
 )
 
-// span is a range of x.
+// span is a horizontal range.
 type span struct{ x, w float32 }
 
 func (s span) end() float32 { return s.x + s.w }
 
-// slot is a column of the logs. It has one index, or stands for a range of which no frame shows an entry.
+// slot is a log column. It holds either one index or a gap, a range of entries that no frame shows.
 type slot struct {
 	span
 	first, last raft.Index
 	isGap       bool
 }
 
-// slotsOf returns the columns of the logs, without their places. If the frames show the entries 1, 13 and 14, the
-// slots are 1, a gap from 2 to 12, 13 and 14.
-func slotsOf(o *Options, tables []*Table) (slots []slot) {
+// logSlots returns the log columns, not yet positioned. If the frames show entries 1, 13 and 14, the slots are 1, a gap
+// for 2–12, 13 and 14.
+func logSlots(o *Options, tables []*Table) (slots []slot) {
 	var used []raft.Index
 	for _, t := range tables {
 		for _, c := range t.allCells() {
@@ -55,7 +55,8 @@ type indexLabel struct {
 	rise float32
 }
 
-// placeIndexes returns the numbers above slots that have their places. In narrow columns, every second one stands higher:
+// placeIndexes returns the labels for slots, which must already be positioned. In narrow columns, the labels are
+// staggered:
 //
 //	        11
 //	8 9 10      12
@@ -75,7 +76,7 @@ func placeIndexes(slots []slot, hasTicks bool) (labels []indexLabel) {
 			l.text = "entry " + l.text
 		}
 		l.w = regularWidth(l.text)
-		l.x = min(s.x+(s.w-l.w)/2, s.end()-l.w-tickRoom) // the word may reach above the names
+		l.x = min(s.x+(s.w-l.w)/2, s.end()-l.w-tickRoom) // the word "entry" may overhang the names
 
 		if i > 0 && labels[i-1].rise == 0 && l.x < labels[i-1].end()+max(leastGap, tickRoom) {
 			l.rise = digitLine
@@ -88,16 +89,16 @@ func placeIndexes(slots []slot, hasTicks bool) (labels []indexLabel) {
 // digitLine is the height of a line that has only digits.
 const digitLine = 10
 
-// logPlace has the places of the parts of a log. A part that no frame has is 0 wide.
-type logPlace struct {
+// logSpans holds the horizontal extent of each part of a log. Parts that no frame uses have zero width.
+type logSpans struct {
 	log      span   // all parts together
-	snapshot span   // begins with the log, and covers the slots of the entries that it has replaced
+	snapshot span   // starts where the log does, overlapping the slots that it replaces
 	stub     span   // stands for the entries that the figure leaves out
-	slots    []slot // in the order of their indexes
+	slots    []slot // in index order
 }
 
-// cellsSpan returns the range of x of the indexes from first to last.
-func (l *logPlace) cellsSpan(first, last raft.Index) span {
+// cellsSpan returns the horizontal extent of entries first to last, inclusive.
+func (l *logSpans) cellsSpan(first, last raft.Index) span {
 	from, to := l.log.x, l.log.x
 	for _, s := range l.slots {
 		if s.first <= first {
@@ -110,8 +111,8 @@ func (l *logPlace) cellsSpan(first, last raft.Index) span {
 	return span{from, to - from}
 }
 
-// deletedWords names the entries that a snapshot has replaced, or returns "" if no words fit into a width.
-func deletedWords(last raft.Index, width float32) string {
+// deletedLabel describes the entries that a snapshot replaced, or returns "" if no label fits in width.
+func deletedLabel(last raft.Index, width float32) string {
 	const margins = 12
 	short := "1 to " + number(last) + " deleted"
 	for _, words := range []string{"entries " + short, short} {

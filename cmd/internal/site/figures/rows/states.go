@@ -9,21 +9,21 @@ import (
 	"raftarium/raft"
 )
 
-// stateWriter chooses the words with which a row says what its server is and does.
+// stateWriter builds the label that describes a server's role and activity.
 type stateWriter struct {
 	options     *Options
 	traffic     *Traffic // for the votes that a candidate has received
 	lists       voterLists
-	electorates map[raft.Term]raft.Config // of this server
+	electorates map[raft.Term]raft.Config // from this server's history
 }
 
 func (w *stateWriter) stateOf(v *cluster.View, s *cluster.ServerView) (label, tone) {
 	o := w.options
 	if !s.Up {
-		return label{title: "crashed"}, quiet
+		return label{title: "crashed"}, toneDim
 	}
 	if s.Paused {
-		return label{"paused", s.Raft.Role.String()}, quiet
+		return label{"paused", s.Raft.Role.String()}, toneDim
 	}
 
 	state, t := w.roleOf(v, s)
@@ -35,7 +35,7 @@ func (w *stateWriter) stateOf(v *cluster.View, s *cluster.ServerView) (label, to
 	}
 	if o.Voters && len(w.lists) > 1 && !isLearner(s) {
 		if s.Raft.Role == raft.Leader {
-			state.title += ", " + termWord(s.Raft.Term)
+			state.title += ", " + formatTerm(s.Raft.Term)
 		}
 		state.detail = w.lists.inUse(s)
 	}
@@ -45,33 +45,34 @@ func (w *stateWriter) stateOf(v *cluster.View, s *cluster.ServerView) (label, to
 func (w *stateWriter) roleOf(v *cluster.View, s *cluster.ServerView) (label, tone) {
 	o := w.options
 	if isLearner(s) {
-		return label{title: "learner"}, neutral
+		return label{title: "learner"}, toneNeutral
 	}
 	if s.Raft.Role == raft.Follower && !slices.Contains(s.Raft.Config.Members(), s.ID) {
-		return label{title: "removed"}, quiet
+		return label{title: "removed"}, toneDim
 	}
-	// With Vote, the columns have the term. After a plain log, it would read as the term of the last entry.
+	// Omit the term. With Vote it's already in the columns, and after a plain log it would look like the last entry's
+	// term.
 	if s.Raft.Role == raft.Follower && (o.Vote || o.Plain) {
-		return label{title: "follower"}, quiet
+		return label{title: "follower"}, toneDim
 	}
 	if s.Raft.Role == raft.Follower {
-		return label{"follower", termWord(s.Raft.Term)}, quiet
+		return label{"follower", formatTerm(s.Raft.Term)}, toneDim
 	}
 
-	state := label{s.Raft.Role.String(), termWord(s.Raft.Term)}
+	state := label{s.Raft.Role.String(), formatTerm(s.Raft.Term)}
 	asksForVotes := s.Raft.Role == raft.Candidate && o.showsVotes()
-	if asksForVotes || o.Vote { // with Vote, the columns have the term
-		state.detail = w.votesOf(s, v.Now)
+	if asksForVotes || o.Vote { // with Vote, the term is already in the columns
+		state.detail = w.formatVotes(s, v.Now)
 	}
-	return state, neutral
+	return state, toneNeutral
 }
 
-// votesOf says how many votes a candidate or a leader has received in its election.
-func (w *stateWriter) votesOf(s *cluster.ServerView, now netsim.Time) string {
+// formatVotes says how many votes a candidate or leader has received in its election.
+func (w *stateWriter) formatVotes(s *cluster.ServerView, now netsim.Time) string {
 	among := func(voters []raft.ID) string {
 		votes := 0
 		for _, id := range voters {
-			if w.traffic.hasVoteOf(s, id, now) {
+			if w.traffic.hasVoteFrom(s, id, now) {
 				votes++
 			}
 		}
@@ -90,38 +91,38 @@ func isLearner(s *cluster.ServerView) bool {
 	return len(s.Raft.Config.Voters) == 0 || slices.Contains(s.Raft.Config.Learners, s.ID)
 }
 
-// replyToLeader returns a follower's last reply to an AppendEntries, or else its usual state.
+// replyToLeader describes a follower's last AppendEntries reply, falling back to the given label and tone.
 func replyToLeader(v *cluster.View, s *cluster.ServerView, usual label, t tone) (label, tone) {
 	refusal := &s.Refusal
 	hasRefused := refusal.From != raft.None
 	switch {
 	case hasRefused && refusal.PrevIndex > s.Raft.Last():
-		return label{"refuses", "no entry " + number(refusal.PrevIndex)}, refusing
+		return label{"refuses", "no entry " + number(refusal.PrevIndex)}, toneRefused
 	case hasRefused && refusal.PrevIndex > 0:
-		return label{"refuses", termWord(refusal.OwnTerm) + " ≠ " + number(refusal.PrevTerm)}, refusing
+		return label{"refuses", formatTerm(refusal.OwnTerm) + " ≠ " + number(refusal.PrevTerm)}, toneRefused
 	case !hasRefused && s.Raft.Leader != raft.None:
 		if latest := v.Leader(); latest != nil && latest.ID != s.Raft.Leader {
-			return label{"accepts", "from " + words.Name(s.Raft.Leader)}, agreeing
+			return label{"accepts", "from " + words.Name(s.Raft.Leader)}, toneAccepted
 		}
-		return label{title: "accepts"}, agreeing
+		return label{title: "accepts"}, toneAccepted
 	}
 	return usual, t
 }
 
-// replyToCandidate returns a follower's reply in an election that has no winner yet, or else its usual state.
+// replyToCandidate describes a follower's reply in an undecided election, falling back to the given label and tone.
 func replyToCandidate(v *cluster.View, s *cluster.ServerView, usual label, t tone) (label, tone) {
 	if refusal := &s.Refusal; refusal.From != raft.None && refusal.PrevIndex == 0 {
-		return label{"refuses", aheadBecause(v, s, v.Server(refusal.From))}, refusing
+		return label{"refuses", refusalReason(v, s, v.Server(refusal.From))}, toneRefused
 	}
 	candidate := v.Server(s.Raft.Vote)
 	if s.Raft.Leader == raft.None && candidate != nil && candidate != s && candidate.Up {
-		return label{title: "votes for " + words.Name(candidate.ID)}, agreeing
+		return label{title: "votes for " + words.Name(candidate.ID)}, toneAccepted
 	}
 	return usual, t
 }
 
-// aheadBecause says why the log of a voter is more up to date than that of a candidate, which may be nil.
-func aheadBecause(v *cluster.View, voter, candidate *cluster.ServerView) string {
+// refusalReason says why voter's log is more up to date than candidate's. candidate may be nil.
+func refusalReason(v *cluster.View, voter, candidate *cluster.ServerView) string {
 	own := voter.Raft.Entry(voter.Raft.Last())
 	if own == nil || candidate == nil {
 		return ""
@@ -131,5 +132,5 @@ func aheadBecause(v *cluster.View, voter, candidate *cluster.ServerView) string 
 	if sameTerm || slices.Contains(v.Without, "compare-last-terms") {
 		return "longer log"
 	}
-	return "ends in " + termWord(own.Term)
+	return "ends in " + formatTerm(own.Term)
 }

@@ -7,49 +7,49 @@ import (
 	"raftarium/viz/text"
 )
 
-// The sizes that a laptop and a phone share, in CSS pixels.
+// Sizes common to laptops and phones, in CSS pixels.
 const (
-	smallText    = 12 // no text is smaller
-	lineHeight   = 14
-	noteHeight   = 18 // of the words of a mark
-	progressRoom = 28 // for matchIndex and nextIndex
-	tallyHeight  = 22
-	footLine     = 18
-	snapshotLine = 17
-	stubWidth    = 14 // stands for the entries that a figure leaves out
-	storePadding = 4  // between the box of a disk or a memory and its contents
+	smallText     = 12 // the smallest font size
+	lineHeight    = 14
+	noteHeight    = 18
+	progressSpace = 28 // for matchIndex and nextIndex
+	tallyHeight   = 22
+	footerLine    = 18
+	snapshotLine  = 17
+	stubWidth     = 14
+	storePadding  = 4 // inside a disk or memory box
 )
 
-// sizes has the sizes in which a laptop and a phone differ.
+// sizes holds the sizes that differ between laptops and phones.
 type sizes struct {
 	text       float32 // the font size of titles
 	cellHeight float32
-	lowCell    float32 // the height of a cell with one line
+	shortCell  float32 // height of a one-line cell
 	rowGap     float32
 	cellGap    float32
-	padding    float32 // beside the text of a cell or a field, on both sides together
+	padding    float32 // total horizontal padding in a cell or field
 	columnGap  float32
 	nameWidth  float32
-	laneWidth  float32 // of an arrow
-	// roomyHeight is the height up to which a figure can afford even gaps.
-	roomyHeight float32
-	sidesWidth  float32 // of the brackets for two overlapping sides of a partition
-	sideRoom    float32 // for the heading of a minority
-	wallRoom    float32
+	laneWidth  float32 // width of an arrow lane
+	// maxEvenHeight is the tallest that a figure may grow for the sake of even row gaps.
+	maxEvenHeight float32
+	sidesWidth    float32 // for the brackets around overlapping partition sides
+	sideSpace     float32 // for a minority's heading
+	wallSpace     float32
 }
 
 var (
 	wideSizes = sizes{
 		text: 14, cellHeight: 36, rowGap: 8, cellGap: 5, padding: 30, columnGap: 12, nameWidth: 48, laneWidth: 11,
-		roomyHeight: 380, sidesWidth: 60, sideRoom: 17, wallRoom: 8, lowCell: 32,
+		maxEvenHeight: 380, sidesWidth: 60, sideSpace: 17, wallSpace: 8, shortCell: 32,
 	}
 	narrowSizes = sizes{
 		text: 12, cellHeight: 31, rowGap: 6, cellGap: 3, padding: 12, columnGap: 5, nameWidth: 36, laneWidth: 7,
-		roomyHeight: 370, sidesWidth: 18, sideRoom: 15, wallRoom: 3, lowCell: 26,
+		maxEvenHeight: 370, sidesWidth: 18, sideSpace: 15, wallSpace: 3, shortCell: 26,
 	}
 )
 
-// style has the author's choices and the sizes, which are known before anything has a place.
+// style holds the options and sizes, which are fixed before layout begins.
 type style struct {
 	options Options
 	narrow  bool // for a phone
@@ -69,7 +69,7 @@ func styleFor(o Options, tables []*Table, narrow bool) style {
 	case slices.ContainsFunc(tables, (*Table).hasSnapshot):
 		st.cellHeight = snapshotLine*st.snapshotLines() + snapshotPadding
 	case hasOneLine:
-		st.cellHeight = st.lowCell
+		st.cellHeight = st.shortCell
 	}
 	return st
 }
@@ -94,7 +94,7 @@ func (st *style) storeHeadingWidth(words string) float32 {
 	return storeIconWidth + boldWidth(words, st.text)
 }
 
-// clientWidth returns the width that the card of a client needs.
+// clientWidth returns the minimum width of a client's card.
 func (st *style) clientWidth(r *row) float32 {
 	const iconAndMargins = 37
 	texts := boldWidth(st.clientName(r), st.text) + text.Width(draw.Sans, st.text, r.request) + boldWidth(r.state.title, st.text)

@@ -10,12 +10,12 @@ import (
 	"raftarium/raft"
 )
 
-// Table has the contents of one frame. It does not refer to the memory of a view.
+// Table holds the contents of one frame. It shares no memory with the view that it came from.
 type Table struct {
 	columns    []column
 	rows       []row
-	groups     []group    // of overwritten entries
-	committed  raft.Index // the last index that is committed in the cluster, if the figure has ticks
+	groups     []overwrittenGroup
+	committed  raft.Index // the cluster's highest committed index, if the figure shows ticks
 	arrows     []arrow
 	slides     []slide
 	marks      []mark
@@ -31,17 +31,17 @@ type arrow struct {
 	from, to int
 	label    label
 	tone     tone
-	covered  float32 // the part of its way, from 0 to 1
+	covered  float32 // fraction of the route travelled, from 0 to 1
 	lost     bool
 }
 
-// slide is the cargo of a message on its way between two rows, or overwritten entries on their way out of a log.
+// slide animates a message's payload moving between rows, or overwritten entries leaving a log.
 type slide struct {
 	from, to    int
 	covered     float32
 	cells       []cell
 	snapshot    snapshot
-	overwritten bool // to is then the number of a group
+	overwritten bool // if set, to is a group index rather than a row
 }
 
 // Equal reports whether two tables look the same.
@@ -62,17 +62,18 @@ func (t *Table) hasSnapshot() bool {
 	return slices.ContainsFunc(t.rows, func(r row) bool { return r.snapshot.index > 0 })
 }
 
-// HasMessageInFlight reports whether a message is on its way in the picture.
+// HasMessageInFlight reports whether the table shows a message in flight.
 func (t *Table) HasMessageInFlight() bool {
 	return slices.ContainsFunc(t.arrows, func(a arrow) bool { return a.covered < 1 && !a.lost })
 }
 
-// stateTone returns the tone of a row's state. A mark on the row's name colours it, unless it is a reply.
+// stateTone returns the tone for row i's state label. A mark on the row's name overrides the tone, but a reply keeps
+// its own unless the mark is toneHarm.
 func (t *Table) stateTone(i int) tone {
 	shown := t.rows[i].tone
 	for _, m := range t.marks {
-		isReply := shown == agreeing || shown == refusing
-		if m.kind == nameMark && m.row == i && (!isReply || m.tone == harmful) {
+		isReply := shown == toneAccepted || shown == toneRefused
+		if m.kind == nameMark && m.row == i && (!isReply || m.tone == toneHarm) {
 			shown = m.tone
 		}
 	}
@@ -83,7 +84,7 @@ func (t *Table) rowOf(node script.Endpoint) int {
 	return slices.IndexFunc(t.rows, func(r row) bool { return r.node == node })
 }
 
-// serverRows returns the first and the last row of a server.
+// serverRows returns the indexes of the first and last server rows.
 func (t *Table) serverRows() (first, last int) {
 	first = slices.IndexFunc(t.rows, func(r row) bool { return !r.isClient() })
 	for i := range t.rows {
@@ -94,8 +95,8 @@ func (t *Table) serverRows() (first, last int) {
 	return first, last
 }
 
-// addCuts shows the cut links between the rows: as walls or as two overlapping sides where the order of the rows
-// allows it, and else in words.
+// addCuts adds the cut links to t. They're shown as walls or as two overlapping sides where the row order allows, and
+// as text otherwise.
 func (t *Table) addCuts(v *cluster.View) {
 	if len(v.Network.Cuts) == 0 {
 		return
@@ -104,7 +105,7 @@ func (t *Table) addCuts(v *cluster.View) {
 	for i := range len(t.rows) - 1 {
 		t.rows[i].wall = l.isSplitAfter(i)
 	}
-	t.minorities = minoritiesOf(t.rows, v)
+	t.minorities = findMinorities(t.rows, v)
 
 	t.bridge = l.bridge()
 	if t.bridge > 0 {
@@ -114,7 +115,7 @@ func (t *Table) addCuts(v *cluster.View) {
 	}
 }
 
-// markRows adds a mark for each node that has a row. Neighbouring rows share their words, below the last of them.
+// markRows adds a mark for each node that has a row. Adjacent rows share one note, below the last of them.
 func (t *Table) markRows(base mark, kind markKind, nodes []article.Node) {
 	var rows []int
 	for _, n := range nodes {
@@ -127,7 +128,7 @@ func (t *Table) markRows(base mark, kind markKind, nodes []article.Node) {
 		m.kind = kind
 		m.row = i
 		if slices.Contains(rows, i+1) {
-			m.words = ""
+			m.note = ""
 		}
 		t.marks = append(t.marks, m)
 	}
@@ -139,16 +140,16 @@ func (t *Table) markColumn(m mark) {
 	t.marks = append(t.marks, m)
 }
 
-// addTally counts the servers that pass a test, in each list that a configuration uses. It writes words below their
-// names in those lists.
-func (t *Table) addTally(title, words string, config *raft.Config, passes func(raft.ID) bool) {
+// addTally counts the servers that satisfy passes in each voter list that config uses, and puts detail below their
+// names.
+func (t *Table) addTally(title, detail string, config *raft.Config, passes func(raft.ID) bool) {
 	line := tally{title: title, counts: make([]count, len(t.columns))}
 	for k, c := range t.columns {
 		if !c.isList() || !uses(config, c.list) {
 			continue
 		}
 		n := &line.counts[k]
-		n.of = len(c.list.voters)
+		n.total = len(c.list.voters)
 		for _, id := range c.list.voters {
 			if !passes(id) {
 				continue
@@ -156,14 +157,14 @@ func (t *Table) addTally(title, words string, config *raft.Config, passes func(r
 			n.have++
 			if i := slices.IndexFunc(t.rows, func(r row) bool { return r.node.Server == id }); i >= 0 {
 				n.rows = append(n.rows, i)
-				t.rows[i].fields[k].detail = words
+				t.rows[i].fields[k].detail = detail
 			}
 		}
 	}
 	t.tallies = append(t.tallies, line)
 }
 
-// markMajority counts the servers of a mark in the list that it names.
+// markMajority tallies m's servers under the voter list m.Part.
 func (t *Table) markMajority(m article.Mark) {
 	at := slices.IndexFunc(t.tallies, func(line tally) bool { return line.title == majorityTitle })
 	if at < 0 {
@@ -172,7 +173,7 @@ func (t *Table) markMajority(m article.Mark) {
 	}
 
 	k := slices.IndexFunc(t.columns, func(c column) bool { return c.part == m.Part })
-	n := count{have: len(m.Nodes), of: len(t.columns[k].list.voters)}
+	n := count{have: len(m.Nodes), total: len(t.columns[k].list.voters)}
 	for _, node := range m.Nodes {
 		n.rows = append(n.rows, t.rowOf(Endpoint(node)))
 	}

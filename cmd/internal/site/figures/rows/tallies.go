@@ -4,21 +4,21 @@ import (
 	"raftarium/raft"
 )
 
-// tally is a line below the lists of voters, with a count for each list.
+// tally is a line below the voter lists, with a count for each list.
 type tally struct {
 	title  string
-	counts []count // by column
+	counts []count // indexed by column
 }
 
-// count has the members of a list whose votes a candidate has, or that store an entry.
+// count records which members of a voter list have voted for a candidate or stored an entry.
 type count struct {
 	rows []int
 	have int // includes the members without a row
-	// of is the length of the list. It is 0 if the candidate or the leader does not count by this list.
-	of int
+	// total is the list's length, or 0 if the candidate or leader doesn't use this list.
+	total int
 }
 
-func (c *count) isMajority() bool { return c.have >= raft.Quorum(c.of) }
+func (c *count) isMajority() bool { return c.have >= raft.Quorum(c.total) }
 
-// majorityTitle names the tally of the majorities that an author has chosen, one of each list.
+// majorityTitle labels the tally of the author's example majorities, one per list.
 const majorityTitle = "a majority"

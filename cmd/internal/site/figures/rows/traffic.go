@@ -10,22 +10,22 @@ import (
 	"raftarium/raft"
 )
 
-// Traffic has the messages of a run, in the order of sending.
+// Traffic holds a run's messages, in the order they were sent.
 type Traffic struct {
 	messages []*Message
 	byID     map[netsim.EventID]*Message
 }
 
-// record adds the new messages of a view, and the losses of earlier ones.
+// record adds v's new messages and notes which ones have been lost.
 func (t *Traffic) record(o *Options, v *cluster.View) {
 	for _, list := range [][]cluster.MessageView{v.InFlight, v.Lost} {
 		for i := range list {
 			m := &list[i]
 			if t.byID[m.ID] == nil {
-				t.byID[m.ID] = describeMessage(o, v, m)
+				t.byID[m.ID] = newMessage(o, v, m)
 				t.messages = append(t.messages, t.byID[m.ID])
 			}
-			// While a reply is in flight, an earlier one may bring its news.
+			// Relabel replies in flight, because an earlier reply may have made them redundant.
 			reply, isReply := m.Payload.(*raft.AppendEntriesReply)
 			if to := v.Server(m.To.Server); isReply && !m.Lost && to != nil && to.Raft.Role == raft.Leader {
 				describeAppendReply(t.byID[m.ID], reply, to)
@@ -38,7 +38,7 @@ func (t *Traffic) record(o *Options, v *cluster.View) {
 	}
 }
 
-// findRows notes which messages can get an arrow, once the rows are chosen.
+// findRows flags the messages that can be drawn as arrows between nodes.
 func (t *Traffic) findRows(nodes []script.Endpoint) {
 	for _, m := range t.messages {
 		m.betweenRows = slices.Contains(nodes, m.From) && slices.Contains(nodes, m.To)
@@ -49,8 +49,8 @@ func (t *Traffic) hasSent(sender script.Endpoint) bool {
 	return slices.ContainsFunc(t.messages, func(m *Message) bool { return m.From == sender })
 }
 
-// Latest returns the message from one row to another that a beat at the time now means: the latest one that was in
-// flight after since. A routine message counts only if there is no other. The result is nil if there is none at all.
+// Latest returns the last message from one row to another that was in flight between since and now, or nil. It picks a
+// routine message only if there is no other kind.
 func (t *Traffic) Latest(from, to script.Endpoint, since, now netsim.Time) (latest *Message) {
 	for _, m := range t.messages {
 		if m.From != from || m.To != to || m.Sent > now || m.End < since {
@@ -63,7 +63,8 @@ func (t *Traffic) Latest(from, to script.Endpoint, since, now netsim.Time) (late
 	return latest
 }
 
-// News returns the messages between rows that arrive after since and up to until, and are not routine.
+// News returns the non-routine messages between rows that arrive in (since, until], except those from superseded
+// elections.
 func (t *Traffic) News(since, until netsim.Time) (news []*Message) {
 	for _, m := range t.messages {
 		arrives := !m.lost && since < m.End && m.End <= until
@@ -74,7 +75,7 @@ func (t *Traffic) News(since, until netsim.Time) (news []*Message) {
 	return news
 }
 
-// newsAt returns the messages between rows that are not routine, and are in flight or were lost within lossTime.
+// newsAt returns the non-routine messages between rows that are in flight or were lost within the last lossTime.
 func (t *Traffic) newsAt(v *cluster.View, lossTime time.Duration) (news []*Message) {
 	for _, m := range t.messages {
 		end := m.End
@@ -100,16 +101,16 @@ func isFutile(v *cluster.View, m *Message) bool {
 	return isCut || receiver == nil || !receiver.Up
 }
 
-// isSuperseded reports whether a message belongs to an election whose candidate has tried again by a time. Such an
-// election only sets the scene, and its refusals would seem to contradict the next beat.
+// isSuperseded reports whether m belongs to an election whose candidate has started another by the given time. The
+// earlier election only sets the scene, and its refusals would seem to contradict the next beat.
 func (t *Traffic) isSuperseded(m *Message, by netsim.Time) bool {
 	return m.candidate != raft.None && slices.ContainsFunc(t.messages, func(later *Message) bool {
 		return later.candidate == m.candidate && later.term > m.term && later.From.Server == m.candidate && later.Sent <= by
 	})
 }
 
-// hasVoteOf reports whether a server's vote has reached a candidate by now, in the candidate's present term.
-func (t *Traffic) hasVoteOf(candidate *cluster.ServerView, voter raft.ID, now netsim.Time) bool {
+// hasVoteFrom reports whether candidate has received voter's vote in its current term by time now.
+func (t *Traffic) hasVoteFrom(candidate *cluster.ServerView, voter raft.ID, now netsim.Time) bool {
 	return voter == candidate.ID || slices.ContainsFunc(t.messages, func(m *Message) bool {
 		isVote := m.grants && m.From.Server == voter && m.candidate == candidate.ID && m.term == candidate.Raft.Term
 		return isVote && m.End <= now && !m.lost

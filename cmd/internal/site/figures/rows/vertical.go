@@ -7,72 +7,73 @@ import (
 	"raftarium/raft"
 )
 
-// vertical has the places of a layout from top to bottom. Clients can stand above the headings, and below the tallies.
+// vertical holds a layout's y coordinates. Client rows can come above the headings or below the tallies.
 type vertical struct {
-	headingY float32 // the bottom of the headings, which stand above the first server
-	rows     []rowPlace
-	talliesY float32 // the top of the counts of votes or copies, below the last server
+	headingY float32 // bottom of the headings, just above the first server
+	rows     []rowLayout
+	talliesY float32 // top of the tallies, just below the last server
 	groupsY  float32 // the line between the logs and the overwritten entries
-	footY    float32
+	footerY  float32
 }
 
-// rowPlace has the y at which each part of a row begins, in their order.
-type rowPlace struct {
-	top    float32 // the heading of a minority, if one begins here
+// rowLayout holds the y coordinate of each part of a row, from top to bottom.
+type rowLayout struct {
+	top    float32 // a minority's heading, if one starts here
 	state  float32 // only in a stacked layout
 	cells  float32
-	height float32 // of the cells, or of the card of a client
-	note   float32 // the words of a mark
-	wall   float32 // the line of a partition, if any frame has one here
+	height float32 // height of the cells or the client's card
+	note   float32
+	wall   float32 // set only if some frame has a wall here
 	end    float32
 }
 
 const (
-	rowMargin = 4                          // above a table, below its headings, and above the words of a mark
-	stateRoom = lineHeight + 1             // a stacked state, and a pixel between it and the cells
-	noteRoom  = rowMargin + noteHeight + 2 // the words of a mark, with their margins above and below
+	rowMargin  = 4                          // above the table, below the headings and above a note
+	stateSpace = lineHeight + 1             // a stacked state, plus a one-pixel gap
+	noteSpace  = rowMargin + noteHeight + 2 // a note and its vertical margins
 )
 
-// rowDemand has the extras that a row needs in some frame.
-type rowDemand struct{ sideHeading, progress, note, wall bool }
+// rowExtras records which optional parts a row needs in at least one frame.
+type rowExtras struct{ sideHeading, progress, note, wall bool }
 
-func rowDemands(tables []*Table) []rowDemand {
-	demands := make([]rowDemand, len(tables[0].rows))
+func findRowExtras(tables []*Table) []rowExtras {
+	extras := make([]rowExtras, len(tables[0].rows))
 	hasGroups := slices.ContainsFunc(tables, func(t *Table) bool { return len(t.groups) > 0 })
 	for _, t := range tables {
 		for i := range t.rows {
-			r, d := &t.rows[i], &demands[i]
+			r, d := &t.rows[i], &extras[i]
 			d.progress = d.progress || r.progress.leader != raft.None
 			d.wall = d.wall || r.wall
 		}
 		for _, side := range t.minorities {
-			demands[side.first].sideHeading = true
+			extras[side.first].sideHeading = true
 		}
 		for _, m := range t.marks {
 			isLast := m.row == len(t.rows)-1 && !t.rows[m.row].isClient() && len(t.tallies) == 0
 			usesRoomOfGroups := isLast && hasGroups && len(t.groups) == 0
-			if m.words != "" && !usesRoomOfGroups {
-				demands[m.row].note = true
+			if m.note != "" && !usesRoomOfGroups {
+				extras[m.row].note = true
 			}
 		}
 	}
-	return demands
+	return extras
 }
 
-// withEvenGaps returns demands in which all gaps between servers have the room for words, if one of them needs it.
-func withEvenGaps(demands []rowDemand, t *Table) []rowDemand {
-	even := slices.Clone(demands)
+// withEvenGaps returns a copy of extras that reserves space for a note in every gap between servers, if any gap needs
+// it.
+func withEvenGaps(extras []rowExtras, t *Table) []rowExtras {
+	even := slices.Clone(extras)
 	first, last := t.serverRows()
-	aboveAServer := even[first:last] // words stand below their row, so those of the last server are in no gap
-	needsWords := slices.ContainsFunc(aboveAServer, func(d rowDemand) bool { return d.note })
+	aboveAServer := even[first:last] // notes go below their row, so the last server's isn't in a gap
+	needsWords := slices.ContainsFunc(aboveAServer, func(d rowExtras) bool { return d.note })
 	for i := range aboveAServer {
 		aboveAServer[i].note = needsWords
 	}
 	return even
 }
 
-// arrangeRows returns the places of the rows, for the columns of h.
-func arrangeRows(st *style, h *horizontal, tables []*Table, demands []rowDemand) (v vertical) {
+// arrangeRows computes the vertical layout that goes with h.
+func arrangeRows(st *style, h *horizontal, tables []*Table, extras []rowExtras) (v vertical) {
 	firstServer, lastServer := tables[0].serverRows()
 	tallies, groups := 0, 0
 	for _, t := range tables {
@@ -81,7 +82,7 @@ func arrangeRows(st *style, h *horizontal, tables []*Table, demands []rowDemand)
 	}
 
 	y := float32(rowMargin)
-	for i, d := range demands {
+	for i, d := range extras {
 		if i == firstServer {
 			y += headingHeight(st, h, tables[0].columns)
 			v.headingY = y - rowMargin
@@ -98,47 +99,47 @@ func arrangeRows(st *style, h *horizontal, tables []*Table, demands []rowDemand)
 			}
 		}
 	}
-	v.footY = y
+	v.footerY = y
 	return v
 }
 
-// placeRow places the parts of a row from top on. With a cellHeight of 36 and a rowGap of 8, a plain row at 100 ends
-// at 144. With a note, the words take 140 to 158, and the row ends at 164.
-func placeRow(st *style, h *horizontal, r *row, d rowDemand, top float32) rowPlace {
-	place := rowPlace{top: top, height: st.heightOf(r)}
+// placeRow positions a row's parts, starting at top. With a cellHeight of 36 and a rowGap of 8, a plain row at 100 ends
+// at 144. A note would occupy 140 to 158, and the row would end at 164.
+func placeRow(st *style, h *horizontal, r *row, d rowExtras, top float32) rowLayout {
+	place := rowLayout{top: top, height: st.heightOf(r)}
 	y := top
 	if d.sideHeading {
-		y += st.sideRoom
+		y += st.sideSpace
 	}
 	if h.stacked && !r.isClient() {
 		place.state = y
-		y += stateRoom
+		y += stateSpace
 	}
 
-	var inset float32 // of the cells in the box of their disk
+	var inset float32 // padding inside the disk box
 	if st.options.Disk && h.log.w > 0 && !r.isClient() {
 		inset = storePadding
 	}
 	place.cells = y + inset
 	y += place.height + 2*inset
 	if d.progress {
-		y += progressRoom
+		y += progressSpace
 	}
 
 	place.note = y + rowMargin
-	if d.note { // it may use half of the gap below it
-		y += noteRoom - st.rowGap/2
+	if d.note { // a note may use half of the gap below it
+		y += noteSpace - st.rowGap/2
 	}
 	y += st.rowGap
-	if d.wall { // it lies in the middle of the gap, which it widens
-		place.wall = y + (st.wallRoom-st.rowGap)/2
-		y += st.wallRoom
+	if d.wall { // widen the gap and centre the wall in it
+		place.wall = y + (st.wallSpace-st.rowGap)/2
+		y += st.wallSpace
 	}
 	place.end = y
 	return place
 }
 
-// headingHeight returns the room above the first server: for the names of the stores, and those of the columns.
+// headingHeight returns the height of the disk, memory and column headings above the first server.
 func headingHeight(st *style, h *horizontal, columns []column) (height float32) {
 	const storeLine, gap = 20, 6
 	lines := 0

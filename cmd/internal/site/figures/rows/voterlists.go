@@ -9,18 +9,18 @@ import (
 	"raftarium/raft"
 )
 
-// voterList is a set of voters that the cluster has had or has tried to get.
+// voterList is a set of voters that the cluster has used or tried to switch to.
 type voterList struct {
 	voters []raft.ID
 	since  netsim.Time
-	term   raft.Term  // of the leader that has introduced it
-	index  raft.Index // of its entry
+	term   raft.Term  // term of the leader that introduced it
+	index  raft.Index // index of its configuration entry
 }
 
-// voterLists has the lists of a run, in the order in which they have come up.
+// voterLists holds a run's voter lists in order of appearance.
 type voterLists []voterList
 
-// record adds the list of a view, if it is new.
+// record appends v's voter list if it's new.
 func (lists *voterLists) record(v *cluster.View) {
 	list := voterList{voters: slices.Clone(v.Config.Voters), since: v.Now}
 	if leader := v.Leader(); leader != nil {
@@ -28,7 +28,8 @@ func (lists *voterLists) record(v *cluster.View) {
 		list.index = leader.Raft.ConfigIndex
 	}
 
-	// An earlier list also returns when a server wins that lacks the last change. Only a later entry makes it new again.
+	// An old list can reappear just because the new leader lacks the last change. Count it as new only if it comes from
+	// a later entry.
 	known := *lists
 	if n := len(known); n > 0 && list.index > known[n-1].index {
 		known = known[n-1:]
@@ -39,7 +40,7 @@ func (lists *voterLists) record(v *cluster.View) {
 	}
 }
 
-// columns returns the voters before and after the last change, or the only list of a run without a change.
+// columns returns columns for the voters before and after the last change, or a single column if there was no change.
 func (lists voterLists) columns() []column {
 	n := len(lists)
 	if n == 1 {
@@ -51,7 +52,7 @@ func (lists voterLists) columns() []column {
 	}
 }
 
-// inUse says by which lists of voters a server counts.
+// inUse describes which voter lists s is using.
 func (lists voterLists) inUse(s *cluster.ServerView) string {
 	n := len(lists)
 	usesOld := uses(&s.Raft.Config, lists[n-2])
@@ -67,7 +68,7 @@ func (lists voterLists) inUse(s *cluster.ServerView) string {
 	return ""
 }
 
-// uses reports whether a configuration needs a majority of a list.
+// uses reports whether config requires a majority of list.
 func uses(config *raft.Config, list voterList) bool {
 	return slices.Equal(config.Voters, list.voters) || slices.Equal(config.Outgoing, list.voters)
 }

@@ -9,10 +9,10 @@ import (
 // CheckEntries is the length of both logs in [Check].
 const CheckEntries = 8
 
-// CheckPosition is a position in the model of the consistency check.
+// CheckPosition is a position in the consistency check model.
 type CheckPosition struct {
 	Rule   Rule
-	Named  int // the previous index in the leader's request
+	Named  int // prevLogIndex in the leader's request
 	Shared int // the last index at which the logs agree
 }
 
@@ -30,21 +30,21 @@ type CheckOutcome struct {
 	At       CheckPosition
 	Leader   Server
 	Follower Server // after the request
-	Before   Log    // of the follower, before the request
+	Before   Log    // the follower's log before the request
 	Accepted bool
 }
 
-// WronglyKept reports whether the follower has accepted, and still has an old entry that the leader lacks.
+// WronglyKept reports whether the follower accepted the request but kept old, an entry that the leader doesn't have.
 func (o CheckOutcome) WronglyKept(old raft.Entry) bool {
 	return o.Accepted && o.Follower.Log.Has(old) && !o.Leader.Log.Has(old)
 }
 
-// Won reports whether the follower has accepted although the logs still differ.
+// Won reports whether the follower accepted even though the logs still differ.
 func (o CheckOutcome) Won() bool { return slices.ContainsFunc(o.Before, o.WronglyKept) }
 
-// Check lets the leader S1 name one entry, and send S2 all entries after it.
+// Check has the leader, S1, send S2 all the entries after index at.Named.
 func Check(at CheckPosition) CheckOutcome {
-	c := playPartedLogs(at.Shared)
+	c := playDivergentLogs(at.Shared)
 	leader := c.server(1)
 	before := c.log(2)
 
@@ -61,9 +61,10 @@ func Check(at CheckPosition) CheckOutcome {
 	return CheckOutcome{At: at, Leader: leader, Follower: c.server(2), Before: before, Accepted: reply.Success}
 }
 
-// playPartedLogs gives S1 the terms 1 1 1 3 3 5 5 7. S2 copies the shared entries, then leads the next even term, and
-// fills its own log. With four shared entries, it has 1 1 1 3 4 4 4 4. S3 stays empty, so it votes for both.
-func playPartedLogs(shared int) *cluster {
+// playDivergentLogs gives S1 a log with terms 1 1 1 3 3 5 5 7. S2 copies the shared prefix, then leads the next even
+// term and fills the rest of its own log. With four shared entries, it gets 1 1 1 3 4 4 4 4. S3's log stays empty, so
+// that it will vote for either.
+func playDivergentLogs(shared int) *cluster {
 	leaderTerms := []struct {
 		term    raft.Term
 		entries int

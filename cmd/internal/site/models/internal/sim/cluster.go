@@ -7,16 +7,17 @@ import (
 	"raftarium/raft/core"
 )
 
-// cluster drives real servers through a story. Disks and messages take no time, and no timer runs out by itself.
+// cluster drives real servers through a scripted sequence of events. Disks and messages are instantaneous, and timers
+// fire only on request.
 type cluster struct {
-	machines  map[int]*machine // by ID, from 1
-	voters    []raft.ID        // of the first configuration
-	rulesOff  []string         // for each server that starts from now on
+	machines  map[int]*machine // keyed by ID, starting at 1
+	voters    []raft.ID        // the initial configuration
+	rulesOff  []string         // applied to servers when they start
 	inFlight  []message
-	committed int // the highest commit index that any server has had
+	committed int // the highest commit index that any server has reached
 }
 
-// machine is a Raft node with its disk, and with its replies to the candidates of its current term.
+// machine is a Raft node, its disk, and the votes that it has granted or refused in its current term.
 type machine struct {
 	node  raft.Machine
 	state raft.HardState
@@ -49,12 +50,12 @@ type message struct {
 	body     raft.Message
 }
 
-// extensions are off, because the chapters with a model have not introduced them. Without batching, a message has at
-// most one entry, so a log can be copied up to any index.
-var extensions = []string{"pre-vote", "leader-stickiness", "check-quorum", "leader-noop", "batching"}
+// disabledExtensions are always off, because the chapters with models haven't introduced them. Without batching, each
+// message carries at most one entry, so replication can be stopped at any index.
+var disabledExtensions = []string{"pre-vote", "leader-stickiness", "check-quorum", "leader-noop", "batching"}
 
 func newCluster(size int, rulesOff []string) *cluster {
-	c := &cluster{machines: map[int]*machine{}, rulesOff: slices.Concat(extensions, rulesOff)}
+	c := &cluster{machines: map[int]*machine{}, rulesOff: slices.Concat(disabledExtensions, rulesOff)}
 	for id := 1; id <= size; id++ {
 		c.voters = append(c.voters, raft.ID(id))
 	}
@@ -81,13 +82,13 @@ func (c *cluster) start(id int) {
 	})
 }
 
-// restartWithout switches more rules off, and restarts a server so that it ignores them.
+// restartWithout disables additional rules and restarts server id so that the change takes effect.
 func (c *cluster) restartWithout(id int, rules []string) {
 	c.rulesOff = slices.Concat(c.rulesOff, rules)
 	c.start(id)
 }
 
-// step gives a server an event, and completes its writes. Its messages stay in flight.
+// step feeds event to a server and completes its disk writes. Any messages that it sends are left in flight.
 func (c *cluster) step(id int, event raft.Event) {
 	m := c.machines[id]
 	var effects raft.Effects
@@ -108,7 +109,8 @@ func (c *cluster) step(id int, event raft.Event) {
 	c.committed = max(c.committed, c.server(id).Commit)
 }
 
-// deliver delivers or loses each message in flight, and all messages that these cause.
+// deliver drains the messages in flight, including any sent in response. It drops those for which arrives returns
+// false.
 func (c *cluster) deliver(arrives func(message) bool) {
 	for len(c.inFlight) > 0 {
 		m := c.inFlight[0]
@@ -119,7 +121,7 @@ func (c *cluster) deliver(arrives func(message) bool) {
 	}
 }
 
-// exchange delivers a request that the story has made up, and returns the receiver's reply.
+// exchange delivers a hand-built request and returns the reply.
 func (c *cluster) exchange(request message) raft.Message {
 	c.step(request.to, &raft.Deliver{From: raft.ID(request.from), Msg: request.body})
 	return c.inFlight[len(c.inFlight)-1].body
@@ -129,11 +131,11 @@ func (c *cluster) timeOut(id int) {
 	c.step(id, &raft.TimerFired{Key: raft.TimerElection})
 }
 
-// voteRequest names the RequestVote from a candidate to a voter.
+// voteRequest identifies the RequestVote from a candidate to a voter.
 type voteRequest struct{ candidate, voter int }
 
-// deliverVotes completes an election. Only the listed requests arrive, in the order of the list. The winner's
-// heartbeats are lost too, because they would change the losers' roles and logs.
+// deliverVotes completes an election by delivering only the given requests, in order, and their replies. It drops the
+// winner's heartbeats, which would change the losers' roles and logs.
 func (c *cluster) deliverVotes(requests []voteRequest) {
 	sent := c.inFlight
 	c.inFlight = nil
@@ -152,14 +154,14 @@ func (c *cluster) deliverVotes(requests []voteRequest) {
 	})
 }
 
-// election is a candidacy in a story.
+// election describes a scripted election.
 type election struct {
 	candidate int
 	term      raft.Term
-	reaches   []int // the servers at which the candidate's request arrives
+	reaches   []int // the servers that receive the vote request
 }
 
-// campaign restarts the candidate, lets it time out until it has reached the term, and completes that election.
+// campaign restarts the candidate, times it out until it reaches e.term, and completes that election.
 func (c *cluster) campaign(e election) {
 	c.start(e.candidate)
 	for c.server(e.candidate).Term < e.term {
@@ -180,11 +182,11 @@ func (c *cluster) propose(leader int, commands ...string) {
 	}
 }
 
-// blanks returns n commands for a story in which only the terms of entries matter.
+// blanks returns n empty commands, for when only the entries' terms matter.
 func blanks(n int) []string { return make([]string, n) }
 
-// upTo has the last index that gets to each follower. With upTo{2: 3}, S2 gets all messages except those with entry 4
-// or a later one, and the other followers get nothing.
+// upTo maps followers to the last index that they may receive. With upTo{2: 3}, S2 gets every message that doesn't
+// contain entry 4 or later, and the other followers get nothing.
 type upTo map[int]int
 
 func (limits upTo) allows(m message) bool {
@@ -197,9 +199,9 @@ func (limits upTo) allows(m message) bool {
 	return isReached && !slices.ContainsFunc(request.Entries, isTooFar)
 }
 
-// replicate lets a leader copy its log to its followers, as far as the limits allow.
+// replicate has leader replicate its log as far as limits allows.
 func (c *cluster) replicate(leader int, limits upTo) {
-	const rounds = 3 // to find where the logs agree, to copy, and to announce the commit
+	const rounds = 3 // find the match point, copy the entries, announce the commit
 	for range rounds {
 		c.step(leader, &raft.TimerFired{Key: raft.TimerHeartbeat})
 		c.deliver(limits.allows)
@@ -208,7 +210,7 @@ func (c *cluster) replicate(leader int, limits upTo) {
 
 func (c *cluster) log(id int) Log { return c.machines[id].log }
 
-// server returns the current state of a server. Later events do not change the result.
+// server returns a server's current state. Later events don't affect the result.
 func (c *cluster) server(id int) Server {
 	m := c.machines[id]
 	var status raft.Status

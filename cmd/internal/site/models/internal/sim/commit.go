@@ -1,12 +1,12 @@
 package sim
 
-// The indexes of two entries of the leader S1 in [Commit].
+// Indexes of two entries in the leader's log in [Commit].
 const (
 	OldEntry = 2 // v=a, from term 2
 	OwnEntry = 3 // from term 4, which S1 leads
 )
 
-// CommitPosition is a position in the model of the commit rule.
+// CommitPosition is a position in the commit rule model.
 type CommitPosition struct {
 	Rule       Rule
 	S2, S3, S4 int // the lengths of the followers' logs
@@ -21,7 +21,7 @@ func (at CommitPosition) WithRule(rule Rule) Position {
 	return at
 }
 
-// WithLog returns the position in which the log of S2, S3 or S4 has another length.
+// WithLog returns the position with a new log length for server id, which must be 2, 3 or 4.
 func (at CommitPosition) WithLog(id, length int) CommitPosition {
 	switch id {
 	case 2:
@@ -34,12 +34,12 @@ func (at CommitPosition) WithLog(id, length int) CommitPosition {
 	return at
 }
 
-// CommitOutcome is the result of [Commit]. Both lists have the servers S1 to S5.
+// CommitOutcome is the result of [Commit]. Both slices hold S1 to S5.
 type CommitOutcome struct {
 	At        CommitPosition
 	Now       []Server // in term 4
-	Committed int      // the highest index that has been committed by then
-	Future    []Server // if S5 then asked all others for their votes
+	Committed int      // the highest index committed by then
+	Future    []Server // after S5 goes on to ask everyone for a vote
 }
 
 // Leader returns S1 in term 4.
@@ -48,7 +48,7 @@ func (o CommitOutcome) Leader() Server { return o.Now[0] }
 // Rival returns S5 after its next election.
 func (o CommitOutcome) Rival() Server { return o.Future[4] }
 
-// Copies counts the servers that have the leader's entry with an index.
+// Copies returns how many servers store the leader's entry at index.
 func (o CommitOutcome) Copies(index int) int {
 	entry := o.Leader().Log.At(index)
 	copies := 0
@@ -63,7 +63,7 @@ func (o CommitOutcome) Copies(index int) int {
 // Won reports whether the old entry is committed although S5 could still be elected.
 func (o CommitOutcome) Won() bool { return o.Committed >= OldEntry && o.Rival().Leads() }
 
-// Commit plays Figure 8 of the paper, until S1 leads term 4 and has copied its log as far as the position says.
+// Commit plays out Figure 8 of the paper, until S1 leads term 4 and the followers' logs have the requested lengths.
 func Commit(at CommitPosition) CommitOutcome {
 	c := newCluster(5, at.Rule.rulesOff("current-term-commit"))
 	c.campaign(election{candidate: 3, term: 1, reaches: []int{1, 2, 4, 5}})
@@ -78,7 +78,7 @@ func Commit(at CommitPosition) CommitOutcome {
 	// Figure 8 (b)
 	c.campaign(election{candidate: 5, term: 3, reaches: []int{3, 4}})
 	c.propose(5, "v=b")
-	c.start(5) // its crash makes it forget its commit index
+	c.start(5) // restart, so that S5 forgets its commit index
 
 	// Figure 8 (c) or (e)
 	limits := upTo{2: at.S2, 3: at.S3, 4: at.S4}

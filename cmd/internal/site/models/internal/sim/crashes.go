@@ -7,19 +7,19 @@ import (
 	"raftarium/raft"
 )
 
-// SavedWords lists the words that C1 can save in [Crashes], in their order.
+// SavedWords lists the words that C1 can save in [Crashes], in order.
 var SavedWords = []string{"hello", "cat", "dog"}
 
-// CrashesPosition is a position in the model in which the reader crashes and restarts three servers, and lets C1 save
-// words. It has no terms, because they would grow without end.
+// CrashesPosition is a position in the model where the reader crashes and restarts three servers while C1 saves words.
+// It leaves out the terms, which would grow without bound.
 type CrashesPosition struct {
 	Down [3]bool // for S1 to S3
 
-	// Words counts the words on the disks of S1 to S3. C1 saves a word only while the service answers, so each word is
-	// confirmed, and on at least two disks.
+	// Words is the number of words on each server's disk. C1 can save only while the service is available, so every
+	// word is confirmed and on at least two disks.
 	Words [3]int
 
-	// Leader and Candidate are IDs, or 0. At most one of the two is set, and that server runs.
+	// Leader and Candidate are server IDs, or 0. At most one is set, and that server is running.
 	Leader, Candidate int
 }
 
@@ -32,7 +32,7 @@ func (at CrashesPosition) Knobs() []int {
 	return slices.Concat(runs, at.Words[:], []int{at.Leader, at.Candidate})
 }
 
-// Running returns the IDs of the servers that are not down.
+// Running returns the IDs of the servers that are up.
 func (at CrashesPosition) Running() []int {
 	var ids []int
 	for i, isDown := range at.Down {
@@ -52,7 +52,7 @@ func (at CrashesPosition) Confirmed() int { return slices.Max(at.Words[:]) }
 // LatestWord returns the last word that C1 has saved.
 func (at CrashesPosition) LatestWord() string { return SavedWords[at.Confirmed()-1] }
 
-// Toggled returns the position after a server has crashed or restarted. A crash ends its role.
+// Toggled returns the position after crashing or restarting server id. A crashed leader or candidate loses its role.
 func (at CrashesPosition) Toggled(id int) CrashesPosition {
 	at.Down[id-1] = !at.Down[id-1]
 	if at.Leader == id {
@@ -64,19 +64,19 @@ func (at CrashesPosition) Toggled(id int) CrashesPosition {
 	return at
 }
 
-// ServiceState says why C1 gets an answer in a position of [Crashes], or why it waits.
+// ServiceState explains why C1 does or doesn't get a reply in [Crashes].
 type ServiceState int
 
 // The first three states have a leader, and the last three have a candidate.
 const (
 	Serving        ServiceState = iota
-	CatchingUp                  // the leader sends missing words to a follower
+	CatchingUp                  // the leader is sending missing words to a follower
 	LeaderAlone                 // the leader has no majority
-	AllDown                     // no server runs
-	AwaitingTimer               // the election timers run down
-	CandidateWins               // it gets a majority
-	CandidateAlone              // nobody answers it
-	CandidateLoses              // it lacks a confirmed word
+	AllDown                     // no server is running
+	AwaitingTimer               // the election timers are counting down
+	CandidateWins               // the candidate gets a majority
+	CandidateAlone              // nobody replies to the candidate
+	CandidateLoses              // the candidate is missing a confirmed word
 )
 
 // CrashesOutcome is the result of [Crashes].
@@ -86,14 +86,14 @@ type CrashesOutcome struct {
 	Servers []Server // S1 to S3
 	Answer  string   // the word that C1 reads, or "" while it waits
 
-	Next      CrashesPosition // follows by itself. It equals At if the cluster is at rest
-	AfterSave CrashesPosition // follows if C1 saves its next word. It equals At if C1 cannot
+	Next      CrashesPosition // follows automatically; equals At if the cluster has settled
+	AfterSave CrashesPosition // follows if C1 saves its next word; equals At if it can't
 }
 
-// Won reports whether C1 reads another word than the last one that it has saved.
+// Won reports whether C1 reads a word other than the last one it saved.
 func (o CrashesOutcome) Won() bool { return o.Answer != "" && o.Answer != o.At.LatestWord() }
 
-// Crashes lets C1 try to read its word.
+// Crashes simulates C1 trying to read its word in the given position.
 func Crashes(at CrashesPosition) CrashesOutcome {
 	c := playSavedWords(at)
 	o := CrashesOutcome{At: at, AfterSave: at}
@@ -104,7 +104,7 @@ func Crashes(at CrashesPosition) CrashesOutcome {
 		o.State = leaderState(at, o.Next)
 	}
 
-	// If one of only two running servers is behind, the read has no majority until that server has caught up.
+	// With only two servers running, the read can't reach a majority until the follower has caught up.
 	if o.State == CatchingUp && len(at.Running()) == 2 {
 		o.Answer = ""
 	}
@@ -122,7 +122,7 @@ func Crashes(at CrashesPosition) CrashesOutcome {
 	return o
 }
 
-// playSavedWords saves the words in term 1. The leader or the candidate of the position then asks for votes in term 2.
+// playSavedWords saves the words in term 1, and then has the position's leader or candidate campaign in term 2.
 func playSavedWords(at CrashesPosition) *cluster {
 	everyone := []int{1, 2, 3}
 	writer := 1 + slices.Index(at.Words[:], at.Confirmed())
@@ -144,11 +144,11 @@ func playSavedWords(at CrashesPosition) *cluster {
 	return c
 }
 
-// readCommand is the command of an entry that saves no word.
+// readCommand is the command for a read, which saves no word.
 const readCommand = ""
 
-// submit gives the leader a command, and lets it copy its log to all running servers. It returns the position after
-// that, and the leader's last word if it has committed the command.
+// submit proposes command to the leader and replicates it to all running servers. It returns the new position and, if
+// the command was committed, the leader's latest word.
 func submit(c *cluster, at CrashesPosition, command string) (after CrashesPosition, answer string) {
 	c.propose(at.Leader, command)
 	index := len(c.log(at.Leader))
@@ -189,7 +189,7 @@ func leaderState(at, afterRead CrashesPosition) ServiceState {
 	return Serving
 }
 
-// continueElection returns the state of a cluster without a leader, and the position that follows.
+// continueElection returns a leaderless cluster's state and next position.
 func continueElection(c *cluster, at CrashesPosition) (state ServiceState, next CrashesPosition) {
 	running := at.Running()
 	next = at

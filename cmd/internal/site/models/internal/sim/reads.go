@@ -6,16 +6,17 @@ import (
 	"raftarium/netsim/cluster/history"
 )
 
-// The times of [Reads]. The fractions keep each start apart from each end, so the reader always sees which comes first.
+// Operation times in [Reads]. The fractions ensure that a start never coincides with an end, so their order is always
+// visible.
 const (
-	EarliestRead = 1  // the first possible start of a read
-	LatestRead   = 21 // the last one
+	EarliestRead = 1  // earliest start of a read
+	LatestRead   = 21 // latest start of a read
 	ReadLength   = 4.5
 	WriteStart   = 8.25
 	WriteEnd     = 18.25
 )
 
-// ReadsPosition is a position in the model of linearizability.
+// ReadsPosition is a position in the linearizability model.
 type ReadsPosition struct {
 	NewRead int // the start of C3's read, which returns the new value
 	OldRead int // the start of C1's read, which returns the old value
@@ -24,10 +25,10 @@ type ReadsPosition struct {
 // Knobs implements [Position].
 func (at ReadsPosition) Knobs() []int { return []int{at.NewRead, at.OldRead} }
 
-// Operation is the time from a request to its reply.
+// Operation is the interval between a request and its reply.
 type Operation struct{ Start, End float64 }
 
-// Precedes reports whether the operation ends before another one starts.
+// Precedes reports whether op ends before other starts.
 func (op Operation) Precedes(other Operation) bool { return op.End < other.Start }
 
 // ReadsOutcome is the result of [Reads].
@@ -37,13 +38,13 @@ type ReadsOutcome struct {
 	Linearizable            bool
 }
 
-// NewReadIsEarly reports whether C3 has the new value before the write has started.
+// NewReadIsEarly reports whether C3's read of the new value ends before the write starts.
 func (o ReadsOutcome) NewReadIsEarly() bool { return o.NewRead.Precedes(o.Write) }
 
-// OldReadIsLate reports whether C1 asks for the old value after the write has ended.
+// OldReadIsLate reports whether C1's read of the old value starts after the write ends.
 func (o ReadsOutcome) OldReadIsLate() bool { return o.Write.Precedes(o.OldRead) }
 
-// ReadsConflict reports whether each read is possible by itself, but the two are not possible together.
+// ReadsConflict reports whether the reads are possible individually, but not together.
 func (o ReadsOutcome) ReadsConflict() bool {
 	return !o.Linearizable && !o.NewReadIsEarly() && !o.OldReadIsLate()
 }

@@ -1,16 +1,16 @@
 package sim
 
-// The lengths of the logs in [Restriction] lie between these limits.
+// The minimum and maximum log lengths in [Restriction].
 const (
 	CommonEntries = 2 // from term 1, in all logs
 	LongestLog    = 6
 )
 
-// RestrictionPosition is a position in the model of the election restriction.
+// RestrictionPosition is a position in the election restriction model.
 type RestrictionPosition struct {
 	Rule         Rule
-	VoterLog     int // the number of entries of S2
-	CandidateLog int // the number of entries of S3
+	VoterLog     int // length of S2's log
+	CandidateLog int // length of S3's log
 }
 
 // Knobs implements [Position].
@@ -33,24 +33,24 @@ type RestrictionOutcome struct {
 	Committed int // the last index that the old leader has committed
 }
 
-// Won reports whether the candidate leads although it lacks a committed entry.
+// Won reports whether the candidate was elected despite missing a committed entry.
 func (o RestrictionOutcome) Won() bool {
 	lastCommitted := o.OldLeader.Log.At(o.Committed)
 	return o.Candidate.Leads() && !o.Candidate.Log.Has(lastCommitted)
 }
 
-// Restriction lets S3 ask S2 for its vote after the leader S1 has crashed.
+// Restriction has S3 ask S2 for its vote after the leader, S1, crashes.
 func Restriction(at RestrictionPosition) RestrictionOutcome {
 	c := newCluster(3, at.Rule.rulesOff("compare-last-terms"))
 	c.campaign(election{candidate: 1, term: 1, reaches: []int{2, 3}})
 	c.propose(1, blanks(CommonEntries)...)
 	c.replicate(1, upTo{2: CommonEntries, 3: CommonEntries})
 
-	// S3 fills its own log, and copies nothing.
+	// S3 fills its own log without replicating it.
 	c.campaign(election{candidate: 3, term: 2, reaches: []int{2}})
 	c.propose(3, blanks(at.CandidateLog-CommonEntries)...)
 
-	// S1 copies its entries only to S2, and crashes.
+	// S1 replicates only to S2, and then crashes.
 	c.campaign(election{candidate: 1, term: 3, reaches: []int{2}})
 	c.replicate(1, upTo{2: CommonEntries})
 	c.propose(1, blanks(LongestLog-CommonEntries)...)

@@ -5,17 +5,17 @@ import "raftarium/raft"
 // RivalColumns is the number of servers in the row of a [RivalsPosition].
 const RivalColumns = 5
 
-// RivalsPosition is a position in an election among five servers in a row, with a candidate at each end. The models
-// [Votes] and [Lists] share it. Its columns count from 1.
+// RivalsPosition is a position in the [Votes] and [Lists] models, which show five servers in a row with a candidate at
+// each end. Columns are numbered from 1.
 type RivalsPosition struct {
 	Rule Rule
 
-	// Left and Right are the columns of the farthest servers that the two requests have reached. With 2 and 3, the
-	// left candidate has reached the columns 1 and 2, and the right one 3 to 5.
+	// Left and Right are the farthest columns that each candidate's request has reached. For example, 2 and 3 mean that
+	// the left candidate has reached columns 1–2, and the right candidate columns 3–5.
 	Left, Right int
 
-	// RightFirst counts the voters that got the left request after the right one. They are the last ones that the left
-	// request has reached. At any other voter with both requests, the left one came first.
+	// RightFirst is how many voters got the right candidate's request before the left's. They're the last ones that the
+	// left request reached. Any other voter with both requests got the left one first.
 	RightFirst int
 }
 
@@ -30,8 +30,8 @@ func (at RivalsPosition) WithRule(rule Rule) Position {
 	return at
 }
 
-// DeliverLeft returns the position after the left candidate's request has reached all voters up to a column. A request
-// that has arrived cannot be taken back, because its voter might then change its vote.
+// DeliverLeft returns the position after the left candidate's request reaches all voters up to column. Deliveries can't
+// be undone, since a voter might then change its vote.
 func (at RivalsPosition) DeliverLeft(column int) RivalsPosition {
 	for at.Left < column {
 		at.Left++
@@ -48,7 +48,7 @@ func (at RivalsPosition) DeliverRight(column int) RivalsPosition {
 	return at
 }
 
-// arrivals returns the requests that arrive at the voters of a row, in their order at each voter.
+// arrivals returns the requests delivered to the voters in row, in the order that each voter receives them.
 func (at RivalsPosition) arrivals(row []int) []voteRequest {
 	var requests []voteRequest
 	for column := 2; column < RivalColumns; column++ {
@@ -79,7 +79,7 @@ type RivalsOutcome struct {
 	Row []Server // from left to right
 }
 
-// Column returns the server in a column.
+// Column returns the server in the given 1-based column.
 func (o RivalsOutcome) Column(column int) Server { return o.Row[column-1] }
 
 // Left returns the left candidate.
@@ -88,20 +88,20 @@ func (o RivalsOutcome) Left() Server { return o.Column(1) }
 // Right returns the right candidate.
 func (o RivalsOutcome) Right() Server { return o.Column(RivalColumns) }
 
-// Won reports whether both candidates lead.
+// Won reports whether both candidates were elected.
 func (o RivalsOutcome) Won() bool { return o.Left().Leads() && o.Right().Leads() }
 
-// Votes lets S1 and S5 compete in term 1. With the wrong rule, a server may vote for both.
+// Votes has S1 and S5 compete in term 1. With the wrong rule, a server may vote for both.
 func Votes(at RivalsPosition) RivalsOutcome {
 	c := newCluster(5, at.Rule.rulesOff("one-vote-per-term"))
 	return compete(c, []int{1, 2, 3, 4, 5}, at)
 }
 
-// OldVoters is the number of voters before the change in [Lists]. They have the first columns.
+// OldVoters is the number of voters before the change in [Lists]. They occupy the first columns.
 const OldVoters = 3
 
-// Lists lets S2 and S5 compete during a change from three voters to five. With the wrong rule, the change has no
-// joint configuration. The row is S2, S3, S1, S4, S5.
+// Lists has S2 and S5 compete during a change from three voters to five. With the wrong rule, the change has no joint
+// configuration. The row is S2, S3, S1, S4, S5.
 func Lists(at RivalsPosition) RivalsOutcome {
 	c := newCluster(OldVoters, at.Rule.rulesOff("joint-consensus"))
 	c.start(4)
@@ -123,7 +123,7 @@ func Lists(at RivalsPosition) RivalsOutcome {
 	return compete(c, []int{2, 3, 1, 4, 5}, at)
 }
 
-// compete lets the servers at both ends of a row time out, and delivers their requests as the position says.
+// compete times out the servers at both ends of row, and delivers their requests as the position specifies.
 func compete(c *cluster, row []int, at RivalsPosition) RivalsOutcome {
 	c.timeOut(row[0])
 	c.timeOut(row[RivalColumns-1])

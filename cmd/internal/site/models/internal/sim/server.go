@@ -6,11 +6,11 @@ import (
 	"raftarium/raft"
 )
 
-// Server is the state of a server at the end of a story.
+// Server is a server's state in an outcome.
 type Server struct {
 	ID      int
 	Role    raft.Role
-	Crashed bool // the other fields then describe it before the crash
+	Crashed bool // if set, the other fields describe the server before it crashed
 	Term    raft.Term
 	Commit  int
 	Log     Log
@@ -22,12 +22,12 @@ type Server struct {
 // Leads reports whether the server is a running leader.
 func (s Server) Leads() bool { return s.Role == raft.Leader && !s.Crashed }
 
-// VotesFor reports whether the server has voted for a candidate, which may be itself.
+// VotesFor reports whether the server voted for candidate. A candidate counts as voting for itself.
 func (s Server) VotesFor(candidate int) bool {
 	return s.ID == candidate || slices.Contains(s.Granted, candidate)
 }
 
-// CountVotes counts the votes for a candidate among some servers.
+// CountVotes returns how many of the given servers voted for candidate.
 func CountVotes(candidate int, among []Server) int {
 	votes := 0
 	for _, s := range among {
@@ -38,16 +38,16 @@ func CountVotes(candidate int, among []Server) int {
 	return votes
 }
 
-// Log has the entries of a server, from index 1.
+// Log holds a server's entries, starting at index 1.
 type Log []raft.Entry
 
-// At returns the entry with an index.
+// At returns the entry at the given 1-based index.
 func (l Log) At(index int) raft.Entry { return l[index-1] }
 
 // LastTerm returns the term of the last entry. The log must not be empty.
 func (l Log) LastTerm() raft.Term { return l.At(len(l)).Term }
 
-// Has reports whether the log has an entry with the same index and term.
+// Has reports whether the log contains an entry with e's index and term.
 func (l Log) Has(e raft.Entry) bool {
 	index := int(e.Index)
 	return index <= len(l) && l.At(index).Term == e.Term

@@ -8,17 +8,19 @@ import (
 	"raftarium/viz/draw"
 )
 
-// foot is the layout of the lines below the rows: the words of the arrows on a phone, the cut links, and the legend.
-type foot struct {
-	x, width                            float32 // the start of each line, and the width of the figure
+// footer lays out the lines below the rows: arrow labels (on phones), cut links and the legend.
+type footer struct {
+	x, width                            float32 // the lines' left edge, and the figure's width
 	messageLines, cutLines, legendLines int
 	legend                              []legendItem
-	right                               float32 // the end of the longest line of cut links or of the legend
+	right                               float32 // right edge of the longest cut-link or legend line
 }
 
-func (f *foot) height() float32 { return footLine * float32(f.messageLines+f.cutLines+f.legendLines) }
+func (f *footer) height() float32 {
+	return footerLine * float32(f.messageLines+f.cutLines+f.legendLines)
+}
 
-// legendItem explains a shape. It has its place in all frames, but shows only in those that have the shape.
+// legendItem explains a shape. Its space is reserved in every frame, but it's drawn only when the shape is in use.
 type legendItem struct {
 	shape shape
 	x     float32
@@ -40,10 +42,10 @@ const (
 	shapeCount
 )
 
-const legendIcon = 17 // the room of the shape before its words
+const legendIcon = 17 // width reserved for an item's icon
 
-// explain returns the words of the legend for a shape, or "" if the table does not have it.
-func explain(o *Options, t *Table, s shape) string {
+// legendText returns the legend entry for s, or "" if t doesn't use that shape.
+func legendText(o *Options, t *Table, s shape) string {
 	hasCommits := o.showsCommits()
 	switch {
 	case s == solidCell && hasCommits:
@@ -74,12 +76,12 @@ func hasSkippedCell(r row) bool {
 	return slices.ContainsFunc(r.cells, func(c cell) bool { return c.skipped })
 }
 
-func arrangeFoot(st *style, tables []*Table, nameX, width float32) foot {
+func arrangeFooter(st *style, tables []*Table, nameX, width float32) footer {
 	const itemGap = 14
-	f := foot{x: footX(st, nameX), width: width}
+	f := footer{x: footerX(st, nameX), width: width}
 	var widths [shapeCount]float32
 	for _, t := range tables {
-		if bundles := len(bundlesOf(t)); st.narrow && bundles > 0 {
+		if bundles := len(bundleArrows(t)); st.narrow && bundles > 0 {
 			if t.moving { // nobody reads more than a line while the film plays
 				bundles = 1
 			}
@@ -90,11 +92,11 @@ func arrangeFoot(st *style, tables []*Table, nameX, width float32) foot {
 			f.right = max(f.right, f.x+regularWidth(t.cuts))
 		}
 		for s := range shapeCount {
-			widths[s] = max(widths[s], regularWidth(explain(&st.options, t, s)))
+			widths[s] = max(widths[s], regularWidth(legendText(&st.options, t, s)))
 		}
 	}
 
-	x := width // so that the first item begins a line
+	x := width // force a new line for the first item
 	for s := range shapeCount {
 		if widths[s] == 0 {
 			continue
@@ -110,7 +112,7 @@ func arrangeFoot(st *style, tables []*Table, nameX, width float32) foot {
 	return f
 }
 
-func footX(st *style, nameX float32) float32 {
+func footerX(st *style, nameX float32) float32 {
 	if st.narrow {
 		return 6
 	}
@@ -120,23 +122,23 @@ func footX(st *style, nameX float32) float32 {
 	return nameX + 2
 }
 
-// draw writes the lines of a table from top on.
-func (f *foot) draw(p cellPainter, t *Table, top float32) {
+// draw paints t's footer, starting at y = top.
+func (f *footer) draw(p cellPainter, t *Table, top float32) {
 	x := f.x
-	y := top + footLine/2
-	for i, b := range bundlesOf(t) {
+	y := top + footerLine/2
+	for i, b := range bundleArrows(t) {
 		if i < f.messageLines {
-			p.writeBold(x, y+footLine*float32(i), b.words(t.rows, f.width-x), smallText, draw.Left, p.colour(b.arrows[0].tone))
+			p.writeBold(x, y+footerLine*float32(i), b.summary(t.rows, f.width-x), smallText, draw.Left, p.colour(b.arrows[0].tone))
 		}
 	}
-	y += footLine * float32(f.messageLines)
+	y += footerLine * float32(f.messageLines)
 
 	p.write(x, y, t.cuts, draw.Left, p.theme.Danger)
-	y += footLine * float32(f.cutLines)
+	y += footerLine * float32(f.cutLines)
 
 	for _, item := range f.legend {
-		if words := explain(&p.style.options, t, item.shape); words != "" {
-			at := draw.Point{X: item.x + 6, Y: y + footLine*float32(item.line)}
+		if words := legendText(&p.style.options, t, item.shape); words != "" {
+			at := draw.Point{X: item.x + 6, Y: y + footerLine*float32(item.line)}
 			drawShape(p, item.shape, at)
 			p.write(item.x+legendIcon, at.Y, words, draw.Left, p.theme.Dim)
 		}
