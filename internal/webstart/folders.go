@@ -16,7 +16,7 @@ var ErrNoSource = errors.New("the source of this program was not found from here
 // ModuleDir returns the named module's directory, or "". It searches upwards from the working directory, the
 // executable, and the directory where this program was compiled.
 func ModuleDir(name string) string {
-	starts := Places()
+	starts := StartDirs()
 	if _, file, _, ok := runtime.Caller(0); ok {
 		starts = append(starts, filepath.Dir(file))
 	}
@@ -24,11 +24,11 @@ func ModuleDir(name string) string {
 }
 
 func moduleAbove(name string, starts ...string) string {
-	return Above(func(dir string) bool { return gotool.Name(dir) == name }, starts...)
+	return FindUpward(func(dir string) bool { return gotool.Name(dir) == name }, starts...)
 }
 
 // StartDirs returns the working directory and the executable's directory.
-func Places() (dirs []string) {
+func StartDirs() (dirs []string) {
 	if dir, err := os.Getwd(); err == nil {
 		dirs = append(dirs, dir)
 	}
@@ -40,7 +40,7 @@ func Places() (dirs []string) {
 
 // FindUpward searches each of starts and its ancestors, and returns the first directory that matches, or "". Relative
 // paths are ignored.
-func Above(matches func(dir string) bool, starts ...string) string {
+func FindUpward(matches func(dir string) bool, starts ...string) string {
 	for _, dir := range starts {
 		for filepath.IsAbs(dir) {
 			if matches(dir) {

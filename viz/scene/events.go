@@ -16,4 +16,4 @@ type FeedLine = eventlog.Line
 const PlayheadHeight = eventlog.PlayheadHeight
 
 // Defence explains what a violation of p means and how to investigate it.
-func Defence(p check.Property) string { return verdict.Defence(p) }
+func Defence(p check.Property) string { return verdict.Advice(p) }

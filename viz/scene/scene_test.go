@@ -166,7 +166,7 @@ func TestNothingIsTooSmallToDraw(t *testing.T) {
 				fr.Logs(size, scene.LogScroll{Follow: true})
 				fr.Service(size, 0)
 				fr.Inspector(size, 0)
-				fr.Narration(size, scenetest.FeedOf(scenetest.Notes()), 0)
+				fr.Narration(size, scenetest.EventLogLines(scenetest.Notes()), 0)
 				fr.Timeline(size, new(scene.Timeline), 0)
 				fr.Pill(size)
 				for i := range fr.List.Cmds {

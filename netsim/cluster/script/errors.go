@@ -73,7 +73,7 @@ func (e *Error) Header() string {
 }
 
 // errorOf converts a possibly nil error from package lex or spelling.
-func errorOf(m *lex.Mistake) *Error {
+func errorOf(m *lex.SyntaxError) *Error {
 	if m == nil {
 		return nil
 	}

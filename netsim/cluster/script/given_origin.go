@@ -111,7 +111,7 @@ func (s originSearch) searchRun(terms []raft.Term) Origin {
 		return Origin{Impossible: true, Reason: c.String(), Cells: c.Cells}
 	}
 
-	goal := origin.Picture{Committed: s.given.CommittedLog(), Terms: terms}
+	goal := origin.Target{Committed: s.given.CommittedLog(), Terms: terms}
 	for _, id := range FirstServers(s.servers) {
 		goal.Logs = append(goal.Logs, s.given.Log(id))
 	}

@@ -36,7 +36,7 @@ func factSpelling(keyword string) (_ spelling.Fact, known bool) {
 }
 
 // standardForm rewrites one line. For many lines, reuse a [spelling.Rewriter] to save allocations.
-func standardForm(line string, where spelling.Place) (form *spelling.Form, ambiguous *lex.Mistake) {
+func standardForm(line string, where spelling.Place) (form *spelling.Form, ambiguous *lex.SyntaxError) {
 	rewriter := spelling.Rewriter{Grammar: grammar}
 	return rewriter.Rewrite(line, where)
 }

@@ -53,7 +53,7 @@ func (s *scanner) accept(word string) bool {
 }
 
 // isEnd reports whether t, which came from next, is really the end of the line rather than a lexer error.
-func (s *scanner) isEnd(t lex.Token) bool { return t.Kind == lex.End && s.tokens.Mistake() == nil }
+func (s *scanner) isEnd(t lex.Token) bool { return t.Kind == lex.End && s.tokens.Err() == nil }
 
 // expectEnd fails if any tokens remain. start is the offset of the statement that should end here.
 func (s *scanner) expectEnd(start int) {
@@ -90,8 +90,8 @@ func (s *scanner) fail(t lex.Token, want string) {
 	case s.failed():
 	case s.noErrorText:
 		s.record(new(Error))
-	case t.Kind == lex.End && s.tokens.Mistake() != nil:
-		s.record(errorOf(s.tokens.Mistake()))
+	case t.Kind == lex.End && s.tokens.Err() != nil:
+		s.record(errorOf(s.tokens.Err()))
 	default:
 		s.record(&Error{Column: lex.Column(s.line(), t.Offset), Found: t.Found(), Want: want})
 	}

@@ -25,7 +25,7 @@ type View struct {
 	Scale         float64 // device pixels per CSS pixel; defaults to 1
 	Touch         bool    // emulate a touch screen
 	Light         bool    // the system prefers light colours
-	Calm          bool    // the system prefers reduced motion
+	ReducedMotion bool    // the system prefers reduced motion
 	// Settings is the JSON saved by an earlier visit, or empty for a first visit.
 	Settings string
 	// Script runs before the page's own scripts.
@@ -137,7 +137,7 @@ func (p *Page) prepare(v View) error {
 	if v.Light {
 		scheme = "light"
 	}
-	if v.Calm {
+	if v.ReducedMotion {
 		motion = "reduce"
 	}
 	before := firstFrameScript + v.Script

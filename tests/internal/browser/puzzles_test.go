@@ -17,7 +17,7 @@ func TestAPuzzleIsSolvedByClicksAcrossAReload(t *testing.T) {
 	solution, _, _ = strings.Cut(solution, "\n")
 	moves := strings.Split(solution, ", ")
 
-	r := open(t, View{Width: 1366, Height: 657, Scale: small, Calm: true, Settings: Visited}, "#open=puzzle-1&step=99")
+	r := open(t, View{Width: 1366, Height: 657, Scale: small, ReducedMotion: true, Settings: Visited}, "#open=puzzle-1&step=99")
 	r.saying("button/library", file.Heading())
 	for i, name := range moves {
 		id := "move/" + strings.ToLower(strings.ReplaceAll(name, " ", "-"))

@@ -16,7 +16,7 @@ import (
 // withPuzzles returns a view in which the visualizer starts quickly, and its turns take no time.
 func withPuzzles(v View) View {
 	v.Script = skipRasterizing + skipOfflineCopy
-	v.Calm = true
+	v.ReducedMotion = true
 	return v
 }
 

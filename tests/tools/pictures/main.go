@@ -170,7 +170,7 @@ func render(ctx context.Context, b *browser.Browser, s shot) ([]byte, error) {
 	words := strings.Split(s.name, "-")
 	v := sizes[words[len(words)-2]]
 	v.Light = words[len(words)-1] == "light"
-	v.Calm = true // avoid capturing an animation halfway through
+	v.ReducedMotion = true // avoid capturing an animation halfway through
 
 	data, err := capture(b, base+"#"+address, v, s)
 	if err != nil {

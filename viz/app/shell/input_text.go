@@ -255,7 +255,7 @@ func (s *Shell) editorKeys(in *ui.Input) {
 		switch {
 		case k.Name == "Tab" || k.Name == "Escape" || !s.inGrid():
 			s.handleKey(k)
-		case logeditor.Edits(k.Name):
+		case logeditor.IsEditingKey(k.Name):
 			s.Apply(logeditor.Key(k.Name))
 		}
 	}

@@ -285,8 +285,8 @@ func TestTheLogsGetTheRoomOfTheOfferWithoutAJump(t *testing.T) {
 		for range TicksPerSecond / 2 {
 			r.tick(1)
 		}
-		if r.areas.Logs.H != wantHeight || !r.areas.Offer.Empty() {
-			t.Errorf("%s: got the logs %v and the offer %v, want the height %v and no offer", id, r.areas.Logs, r.areas.Offer, wantHeight)
+		if r.areas.Logs.H != wantHeight || !r.areas.Welcome.Empty() {
+			t.Errorf("%s: got the logs %v and the offer %v, want the height %v and no offer", id, r.areas.Logs, r.areas.Welcome, wantHeight)
 		}
 	}
 }

@@ -54,7 +54,7 @@ func TestAPhoneSaysWhatADashedCellMeans(t *testing.T) {
 func TestOnAPhoneTheOfferHasItsOwnRoomAndMovesNoServer(t *testing.T) {
 	for _, size := range []draw.Point{handset, phone, {X: 360, Y: 640}, {X: 320, Y: 568}, {X: 664, Y: 390}} {
 		r := open(t, size).lead()
-		strip, stage := r.areas.Offer, r.areas.Stage
+		strip, stage := r.areas.Welcome, r.areas.Stage
 		if size == handset && strip.H < ui.TouchLeast {
 			t.Errorf("the offer is %v high, want %v", strip.H, ui.TouchLeast)
 		}
@@ -67,8 +67,8 @@ func TestOnAPhoneTheOfferHasItsOwnRoomAndMovesNoServer(t *testing.T) {
 		checkLayout(t, r)
 
 		r.tapOn("button/fire")
-		if r.areas.Stage != stage || !r.areas.Offer.Empty() {
-			t.Errorf("%v: after an action, the cluster is at %v and the offer at %v, want %v and none", size, r.areas.Stage, r.areas.Offer, stage)
+		if r.areas.Stage != stage || !r.areas.Welcome.Empty() {
+			t.Errorf("%v: after an action, the cluster is at %v and the offer at %v, want %v and none", size, r.areas.Stage, r.areas.Welcome, stage)
 		}
 	}
 }

@@ -76,7 +76,7 @@ var durationHint = fmt.Sprintf("write it like \"1.5s\", or as a number of nanose
 func (s *Shell) Advance(text string) error {
 	d, err := time.ParseDuration(text)
 	if err != nil || d < 0 {
-		return fmt.Errorf("%s is not a duration: %s", names.Quoted(text), durationHint)
+		return fmt.Errorf("%s is not a duration: %s", names.QuoteShort(text), durationHint)
 	}
 	return s.Pass(d)
 }

@@ -15,7 +15,7 @@ import (
 // comma, and rejects ambiguous input.
 
 // Position identifies a place in a run by event number, or by time if Event is 0.
-type Instant struct {
+type Position struct {
 	Event netsim.EventID
 	At    netsim.Time
 }
@@ -27,26 +27,26 @@ const eventBits = 53
 
 // ParsePosition parses a duration ("2.1s"), a number of seconds ("2.1"), a clock time ("1:30.5") or an event number
 // ("#1820", "event 1820").
-func ParseInstant(text string) (Instant, error) {
+func ParsePosition(text string) (Position, error) {
 	compact := strings.ToLower(strings.Join(strings.Fields(text), ""))
-	invalid := fmt.Errorf("%s is not an instant: write a time such as 2.1s or 1:30.5, or an event such as #1820", names.Quoted(text))
+	invalid := fmt.Errorf("%s is not an instant: write a time such as 2.1s or 1:30.5, or an event such as #1820", names.QuoteShort(text))
 
 	if number := strings.TrimPrefix(strings.TrimPrefix(compact, "event"), "#"); number != compact {
 		n, err := strconv.ParseUint(number, 10, eventBits)
 		if err != nil {
-			return Instant{}, invalid
+			return Position{}, invalid
 		}
-		return Instant{Event: netsim.EventID(max(n, 1))}, nil // events start at 1; Event 0 would mean a time
+		return Position{Event: netsim.EventID(max(n, 1))}, nil // events start at 1; Event 0 would mean a time
 	}
 
 	d, err := time.ParseDuration(asDuration(compact))
 	if err != nil || d < 0 || hasAmbiguousComma(compact) {
-		return Instant{}, invalid
+		return Position{}, invalid
 	}
 	if d > link.MaxAt {
-		return Instant{}, fmt.Errorf("%s is too late: the limit is %v", names.Quoted(text), link.MaxAt)
+		return Position{}, fmt.Errorf("%s is too late: the limit is %v", names.QuoteShort(text), link.MaxAt)
 	}
-	return Instant{At: netsim.Time(d)}, nil
+	return Position{At: netsim.Time(d)}, nil
 }
 
 // hasAmbiguousComma reports whether text's first comma could be either a thousands or a decimal separator, as in 1,500.

@@ -42,7 +42,7 @@ func CommandOf(e *raft.Entry) kv.Command {
 
 // IsFromClient reports whether one of the run's clients sent c. It's false for the zero command and for entries that
 // the scenario preloaded into the logs.
-func IsOfClient(c *kv.Command) bool { return c.Client != 0 && c.Client != cluster.GivenClient }
+func IsFromClient(c *kv.Command) bool { return c.Client != 0 && c.Client != cluster.GivenClient }
 
 // WasRetried reports whether notes show that the client resent the request. Two log entries for one request don't prove
 // that, because the network can duplicate messages. Following a redirect doesn't count as a retry.

@@ -8,7 +8,7 @@ import (
 )
 
 // QuoteShort is like [Quote], but truncates text to 40 characters. Use it inside messages and labels.
-func Quoted(text string) string {
+func QuoteShort(text string) string {
 	const maxRunes = 40
 	if utf8.RuneCountInString(text) > maxRunes {
 		text = string([]rune(text)[:maxRunes]) + "…"

@@ -16,7 +16,7 @@ const Gap = 6
 const BarRow = 48
 
 // BarTextScale scales the text in the bars when the window is wide.
-const BarType = 15.0 / ui.SizeBody
+const BarTextScale = 15.0 / ui.SizeBody
 
 // The Cut functions have hundreds of call sites, so inlining them would bloat the web build.
 

@@ -54,7 +54,7 @@ func (c Surface) OnFor(id string, i Intent, command string) string {
 }
 
 // SetTooltip sets the tooltip of a node that is already bound.
-func (c Surface) Explain(id, help string) {
+func (c Surface) SetTooltip(id, help string) {
 	b := c.Bindings[id]
 	b.Help = help
 	c.Bindings[id] = b

@@ -21,7 +21,7 @@ func BenchmarkExercises(b *testing.B) {
 	used := map[string]time.Duration{}
 	options := Options{
 		Dirs: []string{submitReference(b)},
-		Ended: func(_, exercise string, p *os.ProcessState) {
+		OnExit: func(_, exercise string, p *os.ProcessState) {
 			mu.Lock()
 			defer mu.Unlock()
 			used[exercise] += p.UserTime() + p.SystemTime()

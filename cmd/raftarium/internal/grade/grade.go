@@ -73,12 +73,12 @@ type Options struct {
 	// set, reruns the failed tests with public seeds.
 	Feedback bool
 	// OnProgress, if set, is called after each exercise with the finished and total exercise counts.
-	Told func(submission, exercise string, done, of int)
+	OnProgress func(submission, exercise string, done, of int)
 	// OnProblem, if set, is called for a problem that affects only one exercise and isn't the submission's fault. For
 	// example, its scenarios couldn't be saved, or it couldn't be graded, which its results also show.
-	Noted func(submission, exercise string, err error)
+	OnProblem func(submission, exercise string, err error)
 	// OnExit, if set, is called when an exercise's test process exits. Calls may be concurrent.
-	Ended func(submission, exercise string, p *os.ProcessState)
+	OnExit func(submission, exercise string, p *os.ProcessState)
 
 	book            *gradebook.Book // resolves ambiguous Canvas file names; may be nil
 	findsFreePoints bool            // see [builder.markFreePoints]
@@ -245,11 +245,11 @@ func (b *builder) gradeAll(ctx context.Context, o Options, tasks []task) {
 				err := b.grade(ctx, o, t)
 				mu.Lock()
 				done++
-				if err != nil && o.Noted != nil && ctx.Err() == nil {
-					o.Noted(t.submission.Name, t.name, err)
+				if err != nil && o.OnProblem != nil && ctx.Err() == nil {
+					o.OnProblem(t.submission.Name, t.name, err)
 				}
-				if o.Told != nil {
-					o.Told(t.submission.Name, t.name, done, len(tasks))
+				if o.OnProgress != nil {
+					o.OnProgress(t.submission.Name, t.name, done, len(tasks))
 				}
 				mu.Unlock()
 			}
@@ -321,8 +321,8 @@ func (b *builder) gradeExercise(ctx context.Context, o Options, t *task) ([]lab.
 			return program, robustio.Rename(quiet, program) // Windows briefly locks an executable after it exits
 		},
 		Ended: func(p *os.ProcessState) {
-			if o.Ended != nil {
-				o.Ended(name, e.Name, p)
+			if o.OnExit != nil {
+				o.OnExit(name, e.Name, p)
 			}
 		},
 	}
@@ -403,8 +403,8 @@ func (b *builder) markFreePoints(ctx context.Context, o Options, tasks []task) {
 
 	for _, name := range slices.Sorted(maps.Keys(byExercise)) {
 		baseline, err := b.baseline(ctx, byExercise[name][0].exercise, o.Seeds)
-		if err != nil && o.Noted != nil && ctx.Err() == nil {
-			o.Noted("our solution of "+syllabus.Named(name).Continues, name,
+		if err != nil && o.OnProblem != nil && ctx.Err() == nil {
+			o.OnProblem("our solution of "+syllabus.Named(name).Continues, name,
 				fmt.Errorf("it %s, so the lists of free points and of equal code may be incomplete: %w", notGraded, err))
 		}
 		for _, t := range byExercise[name] {

@@ -176,7 +176,7 @@ func (r tapeReader) testerPanic(message string, stack []job.Frame) *job.Finding 
 	for _, line := range courseLines[:min(len(courseLines), maxLines)] {
 		f.Lines = append(f.Lines, job.Line{Text: "in the test", Site: line.Site})
 	}
-	sites := r.tree.ReturnOnlyNil(r.coursePackage)
+	sites := r.tree.NilStubs(r.coursePackage)
 	if len(sites) > 0 {
 		f.Text = "The test has used a nil, probably one that your code returned. A function of the skeleton does so until you write it."
 	}

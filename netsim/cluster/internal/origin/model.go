@@ -21,7 +21,7 @@ const (
 // model is the finite abstraction of Raft that a search explores: the possible logs, and the terms in which a leader
 // can be elected. It doesn't change during the search.
 type model struct {
-	Picture
+	Target
 	mode      mode
 	tree      tree
 	spans     []termSpan // sorted by term
@@ -30,8 +30,8 @@ type model struct {
 }
 
 // newModel builds the model for p. fits is false if there are too many logs for a logSet.
-func newModel(p Picture, mode mode) (m model, fits bool) {
-	m = model{Picture: p, mode: mode}
+func newModel(p Target, mode mode) (m model, fits bool) {
+	m = model{Target: p, mode: mode}
 	m.tree.addSurviving(nil)
 	for _, log := range p.Logs {
 		for length := 1; length <= len(log); length++ {

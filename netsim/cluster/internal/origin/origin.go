@@ -23,7 +23,7 @@ import (
 
 // Target describes what is on a cluster's disks. The logs must have non-decreasing terms and satisfy Log Matching, and
 // each term must start at the same index in every log that contains it.
-type Picture struct {
+type Target struct {
 	Logs      [][]raft.Term // every server's log, indexed by ID-1
 	Terms     []raft.Term   // current terms, indexed by ID-1; nil allows any
 	Committed []raft.Term   // the committed prefix of one of the logs
@@ -52,7 +52,7 @@ const (
 )
 
 // Decide determines whether Raft can produce the target. If no current terms are given, it prefers low ones.
-func Decide(p Picture) Result {
+func Decide(p Target) Result {
 	candidates := withCurrentTerms(p)
 
 	// Most targets can be reached without losing an entry, and a short search finds such a run.
@@ -85,9 +85,9 @@ func Decide(p Picture) Result {
 
 // withCurrentTerms returns just p if it specifies current terms. Otherwise it returns several copies, each giving all
 // servers the same term, starting with the lowest possible.
-func withCurrentTerms(p Picture) (candidates []Picture) {
+func withCurrentTerms(p Target) (candidates []Target) {
 	if p.Terms != nil {
-		return []Picture{p}
+		return []Target{p}
 	}
 	for extra := range raft.Term(longestGap + 1) {
 		p.Terms = slices.Repeat([]raft.Term{highestTerm(p) + extra}, len(p.Logs))
@@ -97,7 +97,7 @@ func withCurrentTerms(p Picture) (candidates []Picture) {
 }
 
 // highestTerm returns the highest term of any entry.
-func highestTerm(p Picture) (highest raft.Term) {
+func highestTerm(p Target) (highest raft.Term) {
 	for _, log := range p.Logs {
 		highest = max(highest, lastTerm(log))
 	}

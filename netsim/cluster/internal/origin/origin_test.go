@@ -11,7 +11,7 @@ import (
 )
 
 // picture reads logs such as "1 1 | 1 | ", without current terms.
-func picture(text string) (p Picture) {
+func picture(text string) (p Target) {
 	for row := range strings.SplitSeq(text, "|") {
 		var log []raft.Term
 		for _, word := range strings.Fields(row) {
@@ -38,7 +38,7 @@ func startsWith(log, prefix []raft.Term) bool {
 }
 
 // checkRun returns an error unless the run of a result follows Figure 2 and ends with a picture.
-func checkRun(p Picture, r Result) error {
+func checkRun(p Target, r Result) error {
 	logs, term := make([][]raft.Term, len(p.Logs)), raft.Term(0)
 	for _, round := range r.Run {
 		before, after := logs[round.Leader-1], round.Logs[round.Leader-1]
@@ -69,7 +69,7 @@ func checkRun(p Picture, r Result) error {
 }
 
 // randomRun plays some terms of Figure 2, and returns the disks at the end.
-func randomRun(r *rand.Rand, servers int, terms raft.Term) Picture {
+func randomRun(r *rand.Rand, servers int, terms raft.Term) Target {
 	logs := make([][]raft.Term, servers)
 	var committed []raft.Term
 	for term := raft.Term(1); term <= terms; term++ {
@@ -97,7 +97,7 @@ func randomRun(r *rand.Rand, servers int, terms raft.Term) Picture {
 			committed = own
 		}
 	}
-	return Picture{Logs: logs, Terms: slices.Repeat([]raft.Term{terms}, servers), Committed: committed}
+	return Target{Logs: logs, Terms: slices.Repeat([]raft.Term{terms}, servers), Committed: committed}
 }
 
 func TestLogsOfARunAreNeverImpossible(t *testing.T) {
@@ -137,7 +137,7 @@ func TestImpossibleLogsHaveTheirReason(t *testing.T) {
 	noLaterTerm := picture("1 1 | 1 1 | 1 2")
 	noLaterTerm.Terms = []raft.Term{2, 2, 2}
 	for _, c := range []struct {
-		Picture
+		Target
 		reason    string
 		unelected raft.Term
 	}{
@@ -146,8 +146,8 @@ func TestImpossibleLogsHaveTheirReason(t *testing.T) {
 		{noLaterTerm, "no order of elections and AppendEntries", 0},
 		{picture("1 | 2"), "The leader of term 2 cannot have been elected. It needed an empty log, and 2 of 2 votes", 2},
 	} {
-		if r := Decide(c.Picture); !r.Impossible || r.Possible || !strings.Contains(r.Reason, c.reason) || r.Unelected != c.unelected {
-			t.Errorf("%v: got %+v", c.Picture, r)
+		if r := Decide(c.Target); !r.Impossible || r.Possible || !strings.Contains(r.Reason, c.reason) || r.Unelected != c.unelected {
+			t.Errorf("%v: got %+v", c.Target, r)
 		}
 	}
 }
@@ -171,7 +171,7 @@ func TestTooManyLogsAreNotDecided(t *testing.T) {
 	for term := range raft.Term(setCapacity + 1) {
 		log = append(log, term+1)
 	}
-	if r := Decide(Picture{Logs: [][]raft.Term{log, log, log}}); r.Possible || r.Impossible || r.Reason == "" {
+	if r := Decide(Target{Logs: [][]raft.Term{log, log, log}}); r.Possible || r.Impossible || r.Reason == "" {
 		t.Errorf("got %+v", r)
 	}
 }

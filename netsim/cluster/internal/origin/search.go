@@ -48,7 +48,7 @@ type search struct {
 }
 
 // runSearch searches in the given mode for up to budget steps. Only an Impossible result has a Reason.
-func runSearch(p Picture, mode mode, budget int) Result {
+func runSearch(p Target, mode mode, budget int) Result {
 	m, fits := newModel(p, mode)
 	if !fits {
 		return Result{}

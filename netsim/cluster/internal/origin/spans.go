@@ -34,7 +34,7 @@ const longestGap = 3
 //
 //	superset mode   1  2 (unbounded)  7  8
 //	other modes     1  2  3  4        7  8
-func spansOf(p Picture, t tree, mode mode) (spans []termSpan) {
+func spansOf(p Target, t tree, mode mode) (spans []termSpan) {
 	boundaries := slices.Clone(p.Terms)
 	for i := range t {
 		boundaries = append(boundaries, t[i].lastTerm())

@@ -10,7 +10,7 @@ import (
 )
 
 func TestTreeHasSurvivingLogsBeforeOverwrittenOnes(t *testing.T) {
-	m, _ := newModel(Picture{Logs: [][]raft.Term{{1}}, Terms: []raft.Term{2}}, superset)
+	m, _ := newModel(Target{Logs: [][]raft.Term{{1}}, Terms: []raft.Term{2}}, superset)
 	var got []string
 	for _, l := range m.tree {
 		got = append(got, fmt.Sprint(l.log, l.overwritten, l.survivingPrefix))

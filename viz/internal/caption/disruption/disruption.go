@@ -54,7 +54,7 @@ type Watcher struct {
 
 // Observe processes the events since the last call, and returns any problem that they reveal. Call it after each action
 // and whenever time has passed.
-func (w *Watcher) Look(v *cluster.View, run Narrated) (p Problem, found bool) {
+func (w *Watcher) Observe(v *cluster.View, run Narrated) (p Problem, found bool) {
 	notes, next := run.Notes(w.nextNote)
 	continuous := w.started && v.Events >= w.events && len(notes) == next-w.nextNote
 	if !continuous || hidesFault(notes, w.events, v.Events) { // we may have missed something, so start over

@@ -234,7 +234,7 @@ func CompareCount(v *cluster.View, leader raft.ID, index raft.Index) *Comparison
 	counted := v.Server(leader).Raft.Entry(count.Index)
 	server := words.Name(leader)
 	entry := fmt.Sprint("entry ", count.Index)
-	if command := facts.CommandOf(counted); facts.IsOfClient(&command) && count.Index == index {
+	if command := facts.CommandOf(counted); facts.IsFromClient(&command) && count.Index == index {
 		entry = Name(&command.Op)
 	}
 	c := &Comparison{Name: "Count", Answer: either(count.Committed, Yes, No)}

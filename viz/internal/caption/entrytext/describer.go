@@ -119,7 +119,7 @@ func (d *describer) shape() Shape {
 
 // marks returns what to highlight: the entry's operation and client, or else the cells that hold the entry.
 func (d *describer) marks() []scene.Thing {
-	if facts.IsOfClient(&d.command) {
+	if facts.IsFromClient(&d.command) {
 		return OperationMarks(d.command.Client, d.command.Seq)
 	}
 	var cells []scene.Thing
@@ -154,9 +154,9 @@ func (d *describer) serversWhere(match func(*cluster.ServerView) bool) (ids []ra
 // different fates, in which case it says "this copy of".
 func (d *describer) copyNoun() string {
 	switch {
-	case facts.IsOfClient(&d.command) && d.hasOtherCopy():
+	case facts.IsFromClient(&d.command) && d.hasOtherCopy():
 		return "this copy of " + d.noun(d.entry)
-	case facts.IsOfClient(&d.command) || d.entry.Kind != raft.EntryCommand:
+	case facts.IsFromClient(&d.command) || d.entry.Kind != raft.EntryCommand:
 		return d.noun(d.entry)
 	case d.HidesTerms:
 		return fmt.Sprintf("entry %d", d.entry.Index)
@@ -170,7 +170,7 @@ func (d *describer) capitalizedCopyNoun() string { return capitalize(d.copyNoun(
 // twice. Servers apply the first copy, and use their session tables to skip the rest.
 
 func (d *describer) wasRetried() bool {
-	return facts.IsOfClient(&d.command) && facts.WasRetried(d.Notes, d.command.Client, d.command.Seq)
+	return facts.IsFromClient(&d.command) && facts.WasRetried(d.Notes, d.command.Client, d.command.Seq)
 }
 
 // appliedCopies returns the applied copies of the entry's write. The result is empty if the write hasn't taken effect,
@@ -182,7 +182,7 @@ func (d *describer) appliedCopies() (a appliedCopies) {
 	hasAllExecutions := facts.CoversWholeRun(v) && facts.CoversService(v) && (!d.OtherService || v.Verdict.ExactlyOnce)
 	isOwn := func(x *cluster.Execution) bool { return x.Client == c.Client && x.Seq == c.Seq }
 	own := slices.IndexFunc(v.Service.Executions, isOwn)
-	if !facts.IsOfClient(c) || !c.Op.Kind.Writes() || !hasAllExecutions || own < 0 {
+	if !facts.IsFromClient(c) || !c.Op.Kind.Writes() || !hasAllExecutions || own < 0 {
 		return a
 	}
 
@@ -434,7 +434,7 @@ func (d *describer) rivalSentence(rival fate.Position) string {
 	if !fate.IsCommitted(d.View, rival) {
 		sentence = fmt.Sprintf("%s at index %d can no longer be lost.", d.noun(e), e.Index)
 	}
-	if facts.IsOfClient(&d.command) && hasRequest(e, &d.command) {
+	if facts.IsFromClient(&d.command) && hasRequest(e, &d.command) {
 		sentence = "another copy of " + sentence
 	}
 	// A rival at an earlier index must have a later term, and terms never decrease within a log.

@@ -69,7 +69,7 @@ func (l *Library) DrawDots(c widget.Surface, r draw.Rect, p *Progress, open stri
 			dot.Value = "solved"
 		}
 		c.Add(dot)
-		c.Explain(dot.ID, dot.Label)
+		c.SetTooltip(dot.ID, dot.Label)
 
 		at := dot.Rect.Center()
 		if c.Hover == dot.ID {

@@ -93,10 +93,10 @@ func (l *Library) LessonNumber(name string) int {
 
 // ComputeThumbnails does one tick's worth of work on the thumbnails that the last layout pass requested, and reports
 // whether it finished any. Each thumbnail needs a simulation, which takes several ticks.
-func (l *Library) ComputePictures(code cluster.Code) bool { return l.thumbnails.work(code) }
+func (l *Library) ComputeThumbnails(code cluster.Code) bool { return l.thumbnails.work(code) }
 
 // ThumbnailsPending reports whether [Library.ComputeThumbnails] has work left.
-func (l *Library) ComputesPictures() bool { return l.thumbnails.pending() }
+func (l *Library) ThumbnailsPending() bool { return l.thumbnails.pending() }
 
 // Search returns the scenarios that match query, as a single topic. An empty query returns everything except lessons
 // and puzzles, which the page lists separately, and groups consecutive scenarios that share a topic.
@@ -139,7 +139,7 @@ func (l *Library) Find(name string) (*scenarios.Scenario, error) {
 		return &builtIn, nil
 	}
 
-	text := "There is no scenario " + names.Quoted(name) + "."
+	text := "There is no scenario " + names.QuoteShort(name) + "."
 	if near := scenarios.Nearest(name, l.All); len(near) > 0 {
 		text += " Did you mean " + strings.Join(near, " or ") + "?"
 	}

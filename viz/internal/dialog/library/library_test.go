@@ -52,7 +52,7 @@ func TestThePicturesAreReadyWithin90Ticks(t *testing.T) {
 	l, code := New(nil, ""), builtin.Code()
 	s := show(t, &l, widgettest.Store{})
 	for range 90 {
-		if l.ComputePictures(code) {
+		if l.ComputeThumbnails(code) {
 			s.Layout()
 		}
 	}
@@ -73,7 +73,7 @@ func BenchmarkLibrary(b *testing.B) {
 		first, all = 0, 0
 		for p := &l.thumbnails; len(p.queue) > 0 || p.session != nil; {
 			begun := time.Now()
-			if l.ComputePictures(code) {
+			if l.ComputeThumbnails(code) {
 				s.Layout()
 			}
 			took := time.Since(begun)

@@ -294,7 +294,7 @@ func (p *page) drawEntry(r draw.Rect, e *entry) {
 		c.Text(draw.Point{X: r.X, Y: y + 10}, e.summary, draw.Sans, ui.SizeSmall, draw.Left, 0, c.Theme.Dim)
 		y -= 9
 	} else {
-		c.Explain(e.ID, e.summary)
+		c.SetTooltip(e.ID, e.summary)
 	}
 	c.Text(draw.Point{X: r.X, Y: y}, e.heading, draw.Sans, titleSize, draw.Left, r.W, c.Theme.Text)
 	needed := c.Width(draw.Sans, titleSize, e.heading) + pad + c.Width(draw.Sans, ui.SizeSmall, e.progressText)

@@ -123,7 +123,7 @@ func (e *Editor) contradictingCells() []script.Cell {
 func (e *Editor) server() raft.ID { return raft.ID(e.row + 1) }
 
 // IsEditingKey reports whether name is a non-printing key that [Editor.Press] handles.
-func Edits(name string) bool { return slices.Contains(editingKeys, name) }
+func IsEditingKey(name string) bool { return slices.Contains(editingKeys, name) }
 
 var editingKeys = []string{"Enter", "Backspace", "Delete", "ArrowUp", "ArrowDown", "ArrowLeft", "ArrowRight", "Home", "End"}
 

@@ -123,7 +123,7 @@ func (p *Panel) drawSlots(c widget.Surface, row draw.Rect, slots []slot, in *In)
 	gaps := widget.Gap * float32(len(slots)-1)
 	stretch := (row.W - gaps) / (widthOf(slots) - gaps)
 	// Shrink the text along with the slots, but not below normal size.
-	c.Type = max(min(widget.BarType, widget.BarType*stretch), 1)
+	c.Type = max(min(widget.BarTextScale, widget.BarTextScale*stretch), 1)
 
 	for _, s := range slots {
 		r := widget.CutLeftWithGap(&row, s.width*stretch)

@@ -15,7 +15,7 @@ import (
 
 // randomSentence returns a card with chips of all shapes, some of them with a comma or a suffix.
 func randomSentence(rng *rand.Rand) Card {
-	c := Card{ID: SentenceID}
+	c := Card{ID: PlainCaptionID}
 	for i := range 3 + rng.IntN(22) {
 		if i > 0 {
 			c.Text += " "
@@ -85,7 +85,7 @@ func TestChipsWrapWithTheirSentence(t *testing.T) {
 
 func TestAWordThatIsLongerThanALineTakesTheChipsAway(t *testing.T) {
 	caption := widget.Caption{Text: "S1 stores " + strings.Repeat("x", 90)}
-	in := In{Card: Card{ID: SentenceID, Caption: caption, Chips: []Chip{{To: 2, Shape: Leader, Term: 1}}}, Narrow: true, Scale: 1}
+	in := In{Card: Card{ID: PlainCaptionID, Caption: caption, Chips: []Chip{{To: 2, Shape: Leader, Term: 1}}}, Narrow: true, Scale: 1}
 	s := widgettest.New(t, nil, func(s *widgettest.Screen) {
 		new(Panel).Draw(s.Surface, draw.Rect{W: 390, H: in.Height(s.Surface, 390)}, in)
 	})

@@ -121,7 +121,7 @@ func (c *Card) ink(th *ui.Theme) draw.Color {
 
 // PlainCaptionID identifies the plain caption, a card with just its main text and no lead or buttons. It usually shows
 // the automatic caption.
-const SentenceID = "sentence"
+const PlainCaptionID = "sentence"
 
 // Toast is feedback on the user's last command.
 type Toast struct {

@@ -11,7 +11,7 @@ import (
 )
 
 func TestAToastReplacesTheSentenceButOnlyTheFirstLineOfACard(t *testing.T) {
-	for id, keepsText := range map[string]bool{SentenceID: false, "tip": true} {
+	for id, keepsText := range map[string]bool{PlainCaptionID: false, "tip": true} {
 		in := In{Card: Card{ID: id, Caption: widget.Caption{Lead: "Lead", Text: "Text"}}, Toast: Toast{Text: "Saved"}, Scale: 1}
 		s := widgettest.New(t, nil, func(s *widgettest.Screen) { new(Panel).Draw(s.Surface, s.Area, in) })
 		if s.Node("toast").Label != "Saved" || s.Has(id+"/lead") || s.Has(id+"/text") != keepsText {

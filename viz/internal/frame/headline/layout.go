@@ -102,15 +102,15 @@ func (in *In) Height(c widget.Surface, width float32) float32 {
 }
 
 // PlainCaptionHeight returns how tall the panel would be if it showed a plain caption instead of its card.
-func (in *In) SentenceHeight() float32 {
+func (in *In) PlainCaptionHeight() float32 {
 	sentence := *in
-	sentence.ID = SentenceID
+	sentence.ID = PlainCaptionID
 	k := sentence.metrics()
 	return float32(int(2*k.gap + k.textHeight + k.footer))
 }
 
 // isPlainCaption reports whether the panel shows a single paragraph: either a plain caption or a split card's lead.
-func (in *In) isPlainCaption() bool { return in.ID == SentenceID || in.part == leadOnly }
+func (in *In) isPlainCaption() bool { return in.ID == PlainCaptionID || in.part == leadOnly }
 
 // hasButtonsBelow reports whether the buttons go below the text rather than beside it.
 func (in *In) hasButtonsBelow() bool {

@@ -28,7 +28,7 @@ type Ruler struct {
 
 // RoomFor returns a height that fits either a plain caption or card.
 func (r *Ruler) RoomFor(card Card) float32 {
-	return max(r.Shown.SentenceHeight(), r.heightOf(card, ui.Node{}))
+	return max(r.Shown.PlainCaptionHeight(), r.heightOf(card, ui.Node{}))
 }
 
 // rulesLink is a placeholder for the link beside a lesson's verdict, which can make the verdict wrap on a phone.
@@ -48,7 +48,7 @@ func (r *Ruler) heightOf(card Card, notice ui.Node) float32 {
 }
 
 // HeightCache caches the height of a scenario's tallest stop card, which every layout pass needs.
-type Room struct {
+type HeightCache struct {
 	key      heightKey // height is valid only for this key
 	measured int       // stops measured so far; the guide may find more later
 	height   float32
@@ -64,22 +64,22 @@ type heightKey struct {
 }
 
 // Height returns the height to reserve for the caption and all the stop cards.
-func (cache *Room) Height(r *Ruler) float32 {
+func (cache *HeightCache) Height(r *Ruler) float32 {
 	if !r.ShowsStops() {
-		return r.Shown.SentenceHeight()
+		return r.Shown.PlainCaptionHeight()
 	}
-	return max(r.Shown.SentenceHeight(), cache.tallestStop(r), r.taskHeight())
+	return max(r.Shown.PlainCaptionHeight(), cache.tallestStop(r), r.taskHeight())
 }
 
 // tallestStop returns the height of the tallest stop card. It requires at least one stop, which ShowsStops guarantees.
-func (cache *Room) tallestStop(r *Ruler) float32 {
+func (cache *HeightCache) tallestStop(r *Ruler) float32 {
 	stops := r.Guide.Stops()
 	now := heightKey{
 		first: &stops[0], window: r.Window, width: r.Width,
 		presenting: r.Presenting, touch: r.Touch, navigationInBar: r.navigationInBar(), hidesTools: r.HidesTools,
 	}
 	if now != cache.key {
-		*cache = Room{key: now}
+		*cache = HeightCache{key: now}
 	}
 
 	// A card is taller while the user can act, because it gains buttons and a notice. Two layouts don't reserve space

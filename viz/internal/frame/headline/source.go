@@ -84,9 +84,9 @@ var captionTones = [...]widget.Tone{
 
 // CaptionCard returns a plain card showing the automatic caption. It links to an explanation only if the user has acted
 // in this run.
-func (in *Source) SentenceCard(c widget.Surface, acted bool) Card {
+func (in *Source) CaptionCard(c widget.Surface, acted bool) Card {
 	now := &in.Sentence
-	card := Card{ID: SentenceID, Caption: widget.Caption{Title: "Now", Text: now.Text, Tone: captionTones[now.Tone]}}
+	card := Card{ID: PlainCaptionID, Caption: widget.Caption{Title: "Now", Text: now.Text, Tone: captionTones[now.Tone]}}
 	in.annotateFromCaption(&card)
 	if now.Link != "" && !in.Narrow && acted {
 		card.Inline = ui.Button{ID: c.On("sentence/story", widget.ShowExplanation{About: now.About}), Label: now.Link, Kind: ui.Link}

@@ -13,8 +13,8 @@ import (
 // The welcome strip's normal and minimum heights, in points. Button hit areas are always WelcomeHeight tall, so they
 // extend above a shorter strip.
 const (
-	WelcomeHeight      = 44
-	LeastWelcomeHeight = 32
+	WelcomeHeight    = 44
+	MinWelcomeHeight = 32
 )
 
 // welcomeTexts introduce Raft, longest first.

@@ -179,7 +179,7 @@ func (s *State) DismissToast() { s.toast = nil }
 
 // PlayheadJumped dismisses the toast, which describes the position before the jump. A toast with Restore stays, because
 // the previous run can be restored from anywhere.
-func (s *State) LeaveInstant() {
+func (s *State) PlayheadJumped() {
 	if s.Toast().Restore == nil {
 		s.toast = nil
 	}
@@ -210,7 +210,7 @@ func (s *State) Warn(text string) {
 // Tick ages the toast by one tick, and reports whether the toast or its text just expired.
 func (s *State) Tick() (changed bool) {
 	changed = s.toast != nil && s.toast.Tick()
-	if changed && s.toast.Over() {
+	if changed && s.toast.Expired() {
 		s.toast = nil
 	}
 	return changed

@@ -36,8 +36,8 @@ func (t Toast) OffersUndo() bool { return t.Undo > 0 || t.Restore != nil }
 // Tick ages the toast by one tick, and reports whether the toast or its text just expired.
 func (t *Toast) Tick() (changed bool) {
 	t.age++
-	return t.age == textTicks || t.Over()
+	return t.age == textTicks || t.Expired()
 }
 
 // Expired reports whether the toast's time is up.
-func (t *Toast) Over() bool { return t.age >= toastTicks }
+func (t *Toast) Expired() bool { return t.age >= toastTicks }

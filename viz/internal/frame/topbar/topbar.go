@@ -85,7 +85,7 @@ func Draw(c widget.Surface, f *scene.Frame, r draw.Rect, in *In) {
 	if !in.Narrow {
 		p.rest = widget.MiddleRow(r, c.ControlHeight(), margin)
 		p.rest.W += menuShift
-		c.Type = widget.BarType // the text scale is shared state, so it's reset below
+		c.Type = widget.BarTextScale // the text scale is shared state, so it's reset below
 	}
 
 	p.drawMenuButton()

@@ -38,7 +38,7 @@ func KeepServersInPlace(c widget.Surface, n *Needs, grown Areas, room Headroom, 
 	if grown.Headline.H <= a.Headline.H {
 		return a
 	}
-	if n.Card.ID == headline.SentenceID { // a plain caption can't be split
+	if n.Card.ID == headline.PlainCaptionID { // a plain caption can't be split
 		return grown
 	}
 

@@ -19,7 +19,7 @@ import (
 // Areas holds the bounds of each part of the window. An empty rectangle means that the part is hidden.
 type Areas struct {
 	Whole, Top, Bar draw.Rect
-	Offer           draw.Rect // the welcome strip
+	Welcome         draw.Rect // the welcome strip
 	Headline        draw.Rect // the caption or card
 	CardRest        draw.Rect // the part of a card that doesn't fit in Headline
 	Stage, Logs     draw.Rect // only the cluster view has logs
@@ -40,7 +40,7 @@ type Needs struct {
 	More                bool // the More drawer is open
 	Details             bool // the Details drawer is open
 	Presenting          bool
-	Offer               float32      // fraction of the welcome strip's height to show, or 0
+	Welcome             float32      // fraction of the welcome strip's height to show, or 0
 	HasInspectorSubject bool         // the inspector is showing the user's selection or a recording
 	ShowsExplanation    bool         // an explanation replaces the inspector
 	LogsFirst           bool         // the scenario is about the logs, so they get most of the space
@@ -120,7 +120,7 @@ func (l *layout) finish(cardHeight float32) Areas {
 	if l.listReplacesCluster() {
 		l.replaceClusterWithList()
 	}
-	if l.needs.Offer > 0 && l.Narrow {
+	if l.needs.Welcome > 0 && l.Narrow {
 		l.cutWelcomeBelowLogs()
 	}
 	l.fillDrawer()
@@ -157,8 +157,8 @@ func (l *layout) cutDrawerBeside() {
 
 // cutHeadline places the card and, in a wide window, the welcome strip above it.
 func (l *layout) cutHeadline(height float32) {
-	if l.needs.Offer > 0 && !l.Narrow {
-		l.Offer = widget.CutTop(&l.rest, l.needs.Offer*headline.WelcomeHeight)
+	if l.needs.Welcome > 0 && !l.Narrow {
+		l.Welcome = widget.CutTop(&l.rest, l.needs.Welcome*headline.WelcomeHeight)
 	}
 	l.Headline = widget.CutTop(&l.rest, min(height, l.rest.H*headlineShare))
 }
@@ -168,8 +168,8 @@ func (l *layout) cutHeadline(height float32) {
 func (l *layout) cutWelcomeBelowLogs() {
 	const heading, row = 19, 14 // minimum heights for showing every log row
 	spare := l.Logs.H - heading - row*float32(l.needs.Servers)
-	if spare >= headline.LeastWelcomeHeight && !l.needs.LogsFirst {
-		l.Offer = widget.CutBottom(&l.Logs, min(spare, headline.WelcomeHeight))
+	if spare >= headline.MinWelcomeHeight && !l.needs.LogsFirst {
+		l.Welcome = widget.CutBottom(&l.Logs, min(spare, headline.WelcomeHeight))
 	}
 }
 

@@ -47,8 +47,8 @@ type In struct {
 	// OtherActions and Details enable the links with those names.
 	OtherActions, Details bool
 	// Compact selects the shorter layout for phones.
-	Compact bool
-	Room    Room // where the card can go
+	Compact   bool
+	Placement Placement // where the card can go
 }
 
 // Card dimensions, in points. All but compactWidth and minWidth scale with the text, through Surface.Size.
@@ -77,15 +77,15 @@ func (p *Panel) Draw(c widget.Surface, v *cluster.View, in In) draw.Rect {
 	card := p.arrange(c, v, in, width)
 
 	// On a phone, the wide card may fit neither above nor below its subject. Try a narrower one beside it.
-	beside := in.Room.widthBeside()
-	if in.Compact && !in.Room.accepts(card.rect) && beside >= minWidth {
+	beside := in.Placement.widthBeside()
+	if in.Compact && !in.Placement.accepts(card.rect) && beside >= minWidth {
 		narrower := p.arrange(c, v, in, min(beside, width))
-		if in.Room.accepts(narrower.rect) {
+		if in.Placement.accepts(narrower.rect) {
 			card = narrower
 		}
 	}
 
-	c.Popover(card.rect, in.Room.Subject, ID, card.title)
+	c.Popover(card.rect, in.Placement.Subject, ID, card.title)
 
 	// Remember where the card's own nodes start in the tree.
 	first := len(c.Tree.Nodes)
@@ -109,7 +109,7 @@ func (p *Panel) arrange(c widget.Surface, v *cluster.View, in In, width float32)
 	if in.Compact {
 		margin = 4
 	}
-	l := &layout{In: in, c: c, view: v, width: min(width, in.Room.Widest.W) - 2*c.Size(padding)}
+	l := &layout{In: in, c: c, view: v, width: min(width, in.Placement.Widest.W) - 2*c.Size(padding)}
 
 	var title string
 	var rows []widget.Row
@@ -130,7 +130,7 @@ func (p *Panel) arrange(c widget.Surface, v *cluster.View, in In, width float32)
 	}
 
 	_, height := widget.Heights(rows)
-	r := in.Room.Place(width, height+2*margin)
+	r := in.Placement.Place(width, height+2*margin)
 	inner := draw.Rect{X: r.X + c.Size(padding), Y: r.Y + margin, W: r.W - 2*c.Size(padding), H: height}
 	return arranged{title: title, rows: rows, rect: r, inner: inner}
 }

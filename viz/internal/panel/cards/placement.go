@@ -6,7 +6,7 @@ import "raftarium/viz/draw"
 // logs, so we try all four sides within the cluster view before resorting to a larger area.
 
 // Placement describes where a floating card can go.
-type Room struct {
+type Placement struct {
 	Subject draw.Rect // the server or the client
 	// Stage, the cluster view, is the preferred area. Widest extends it with the parts of the window that a card may
 	// cover if necessary.
@@ -20,7 +20,7 @@ const subjectGap = 12
 
 // Place returns the bounds for a card, or for a menu that replaces it. They're next to the subject, and within Stage if
 // possible. If no side has enough space, Place minimises the overlap with the subject.
-func (p Room) Place(width, height float32) draw.Rect {
+func (p Placement) Place(width, height float32) draw.Rect {
 	width = min(width, p.Widest.W)
 	var best draw.Rect
 	minCovered := float32(-1) // area where best overlaps the subject; negative until best is set
@@ -50,7 +50,7 @@ func (p Room) Place(width, height float32) draw.Rect {
 
 // sides returns the candidate positions in order of preference: right, left, below, above. If the subject is below the
 // entire available area, as a log row can be, only a card above it can point at it.
-func (p Room) sides(width, height float32) []draw.Rect {
+func (p Placement) sides(width, height float32) []draw.Rect {
 	s := p.Subject
 	x, y := s.Center().X-width/2, s.Center().Y-height/2
 	above := draw.Rect{X: x, Y: s.Y - subjectGap - height, W: width, H: height}
@@ -74,14 +74,14 @@ func moveInto(r, area draw.Rect) draw.Rect {
 
 // accepts reports whether card's position is good enough: vertically within Stage, and covering no more than the
 // subject's rim.
-func (p Room) accepts(card draw.Rect) bool {
+func (p Placement) accepts(card draw.Rect) bool {
 	const rounding = 0.5
 	onStage := !card.Empty() && card.Y >= p.Stage.Y-rounding && card.Y+card.H <= p.Stage.Y+p.Stage.H+rounding
 	return onStage && card.Intersect(p.Subject.Inset(p.Rim)).Empty()
 }
 
 // widthBeside returns the width available within Stage on the subject's roomier side.
-func (p Room) widthBeside() float32 {
+func (p Placement) widthBeside() float32 {
 	s, stage := p.Subject, p.Stage
 	return max(s.X-stage.X, stage.X+stage.W-s.X-s.W) - subjectGap
 }

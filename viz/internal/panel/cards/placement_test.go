@@ -14,7 +14,7 @@ func TestACardStaysOnTheStageBesideItsSubject(t *testing.T) {
 	stage := draw.Rect{X: 10, Y: 100, W: 370, H: 500}
 	for range 1000 {
 		subject := draw.Rect{X: stage.X + float32(random.IntN(310)), Y: stage.Y + float32(random.IntN(440)), W: 60, H: 60}
-		room := cards.Room{Subject: subject, Stage: stage, Widest: draw.Rect{W: 390, H: 700}}
+		room := cards.Placement{Subject: subject, Stage: stage, Widest: draw.Rect{W: 390, H: 700}}
 		r := room.Place(float32(100+random.IntN(270)), 200)
 		if r.Intersect(stage) != r || !r.Intersect(subject).Empty() {
 			t.Fatalf("the card of %v is at %v", subject, r)

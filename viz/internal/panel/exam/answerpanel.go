@@ -190,7 +190,7 @@ func (p *AnswerPanel) AskAbout(v *cluster.View, t scene.Thing) widget.Intent {
 
 // BindServerNames lets the user ask about a server by clicking its name in the logs, since the cluster view is hidden.
 // Call it after drawing the logs.
-func (p *AnswerPanel) OfferServers(c widget.Surface, v *cluster.View) {
+func (p *AnswerPanel) BindServerNames(c widget.Surface, v *cluster.View) {
 	for i := range v.Servers {
 		id := v.Servers[i].ID
 		heading := c.Tree.Find("log/" + strconv.Itoa(int(id)))

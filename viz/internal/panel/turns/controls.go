@@ -84,7 +84,7 @@ func (k *controls) playButtons(c *canvas, width float32) []fixedButton {
 func pauseButtons(p *pause) []button {
 	onward := newButton(finishID, "Continue", FinishTurn{})
 	onward.Kind = ui.Primary
-	other := newButton("moment/switch", "See it without the rule", SwitchPicture{})
+	other := newButton("moment/switch", "See it without the rule", SwitchRun{})
 	if p.withoutRule {
 		other.Label = "See it with the rule"
 	}

@@ -9,7 +9,7 @@ type (
 	// FinishTurn skips to the end of the turn, or resumes a replay that is paused at the decisive moment.
 	FinishTurn struct{}
 	// SwitchRun toggles between the runs with and without the rule, at the decisive moment.
-	SwitchPicture struct{}
+	SwitchRun struct{}
 	// StartAgain undoes all moves.
 	StartAgain struct{}
 	// Back goes to the stop before the task.

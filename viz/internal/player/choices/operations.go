@@ -24,7 +24,7 @@ type Operations struct {
 }
 
 // DefaultOperations returns the settings that the program starts with.
-func FirstOperations() Operations { return Operations{Appends: 5} }
+func DefaultOperations() Operations { return Operations{Appends: 5} }
 
 // Key returns the key that the buttons use.
 func (c *Operations) Key() string { return keys[c.key] }

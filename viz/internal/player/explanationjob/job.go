@@ -83,18 +83,18 @@ func (j *Job) Work(run *travel.Run, events int) (r Result) {
 func (j *Job) Invalidate() { j.future = nil }
 
 // Replaying reports whether a pass is in progress.
-func (j *Job) Telling() bool { return j.teller != nil }
+func (j *Job) Replaying() bool { return j.teller != nil }
 
 // Searching reports whether the first pass has yet to finish. Until it does, an empty Lines doesn't mean that there's
 // nothing to explain.
 func (j *Job) Searching() bool {
-	inFirstPass := j.Telling() && j.cooldown < 0
+	inFirstPass := j.Replaying() && j.cooldown < 0
 	return j.future == nil || inFirstPass
 }
 
 // Pending reports whether further calls to Work may add lines, even if the run does not grow.
 func (j *Job) Pending(run *travel.Run) bool {
-	return j.Active() && !j.final && (j.Telling() || j.until != run.End().Events)
+	return j.Active() && !j.final && (j.Replaying() || j.until != run.End().Events)
 }
 
 // OfAnotherFuture reports whether the lines describe a future other than the current one.

@@ -26,7 +26,7 @@ func SubjectOf(v *cluster.View, t scene.Thing) story.Subject {
 // OperationIn returns the subject for the client operation in e, or the zero value if there is none.
 func OperationIn(e *raft.Entry) story.Subject {
 	c := facts.CommandOf(e)
-	if !facts.IsOfClient(&c) || c.Seq == 0 {
+	if !facts.IsFromClient(&c) || c.Seq == 0 {
 		return story.Subject{}
 	}
 	return story.Subject{Client: c.Client, Seq: c.Seq}

@@ -28,7 +28,7 @@ type Line struct {
 }
 
 // HeadingHeight returns the height of the event log's heading.
-func HeadHeight(style canvas.Style) float32 {
+func HeadingHeight(style canvas.Style) float32 {
 	const usual = 31
 	return max(style.Pt(usual), style.MinHitSize())
 }
@@ -36,7 +36,7 @@ func HeadHeight(style canvas.Style) float32 {
 // MaxSkip returns the largest skip for which [DrawEvents] still fills area.
 func MaxSkip(cv *canvas.Canvas, v *cluster.View, area draw.Rect, lines []Line) int {
 	ld := listDrawer{Canvas: cv, View: v}
-	remaining := area.H - HeadHeight(cv.Style)
+	remaining := area.H - HeadingHeight(cv.Style)
 	// Fill the area with the oldest lines; the rest can be skipped. Always keep one line, even if it's too tall.
 	for i := range lines {
 		remaining -= ld.layOut(area, &lines[i]).height
@@ -54,7 +54,7 @@ func DrawEvents(cv *canvas.Canvas, v *cluster.View, area draw.Rect, lines []Line
 	ld.List.Clip(area)
 	ld.Tree.Add(ui.Node{ID: "narration", Role: ui.RoleGroup, Label: "What just happened", Rect: area})
 	x := area.X + ld.Pt(sidePadding)
-	y := area.Y + HeadHeight(cv.Style)
+	y := area.Y + HeadingHeight(cv.Style)
 	ld.Text(draw.Point{X: x, Y: (area.Y + y) / 2}, "What happened", draw.SansBold, canvas.Body, draw.Left, ld.Theme.Dim)
 	if len(lines) == 0 {
 		ld.Text(draw.Point{X: x, Y: y + ld.Pt(9)}, "nothing yet", draw.Sans, canvas.Body, draw.Left, ld.Theme.Dim)

@@ -19,7 +19,7 @@ func TestNewestNoteFitsASmallFeed(t *testing.T) {
 	whole := 0
 	for high := float32(60); high < 140; high++ {
 		fr := &scene.Frame{View: &f.View, List: new(draw.List), Tree: new(ui.Tree)}
-		shown := fr.Narration(draw.Rect{W: 220, H: high}, scenetest.FeedOf([]cluster.Note{{Text: "before"}, note}), 0)
+		shown := fr.Narration(draw.Rect{W: 220, H: high}, scenetest.EventLogLines([]cluster.Note{{Text: "before"}, note}), 0)
 		said := ""
 		for _, p := range scenetest.TextsOf(fr.List)[1:] {
 			if p.Rect.Y+p.Rect.H > high || p.Rect.X+p.Rect.W > 220 {
@@ -50,18 +50,18 @@ func TestTheFeedEndsWithAFullPage(t *testing.T) {
 		notes = append(notes, scenetest.Notes()...)
 	}
 	area := draw.Rect{W: 316, H: 220}
-	end := fr.NarrationEnd(area, scenetest.FeedOf(notes))
+	end := fr.NarrationEnd(area, scenetest.EventLogLines(notes))
 	if end == 0 || end >= len(notes)-2 {
 		t.Fatalf("%d of %d notes can be skipped", end, len(notes))
 	}
-	want := fr.Narration(area, scenetest.FeedOf(notes), end)
+	want := fr.Narration(area, scenetest.EventLogLines(notes), end)
 	if want < 3 || want != len(notes)-end {
 		t.Errorf("the last page shows %d notes, and %d are left", want, len(notes)-end)
 	}
-	if got := fr.Narration(area, scenetest.FeedOf(notes), len(notes)+5); got != want {
+	if got := fr.Narration(area, scenetest.EventLogLines(notes), len(notes)+5); got != want {
 		t.Errorf("past the end %d notes are shown, want %d", got, want)
 	}
-	if got := fr.NarrationEnd(area, scenetest.FeedOf(notes[:2])); got != 0 {
+	if got := fr.NarrationEnd(area, scenetest.EventLogLines(notes[:2])); got != 0 {
 		t.Errorf("of two notes %d can be skipped", got)
 	}
 }
@@ -70,7 +70,7 @@ func TestNarrationIsNewestFirst(t *testing.T) {
 	fr := &scene.Frame{View: &scenetest.PartitionView().View, List: new(draw.List), Tree: new(ui.Tree)}
 	notes := scenetest.Notes()
 	area := draw.Rect{W: 316, H: 220}
-	shown := fr.Narration(area, scenetest.FeedOf(notes), 0)
+	shown := fr.Narration(area, scenetest.EventLogLines(notes), 0)
 	if shown < 3 || shown >= len(notes) {
 		t.Fatalf("%d notes shown", shown)
 	}
@@ -78,7 +78,7 @@ func TestNarrationIsNewestFirst(t *testing.T) {
 		t.Errorf("the first is %q at %s", n.Value, n.Label)
 	}
 	fr.Tree.Reset()
-	fr.Narration(area, scenetest.FeedOf(notes), 2)
+	fr.Narration(area, scenetest.EventLogLines(notes), 2)
 	if n := fr.Tree.Nodes[1]; n.Value != notes[len(notes)-3].Text {
 		t.Errorf("two skipped, the first is %q", n.Value)
 	}

@@ -58,7 +58,7 @@ func TestReadsWithoutTheLogAreExplained(t *testing.T) {
 		t.Helper()
 		fr := &scene.Frame{View: &f.View, List: new(draw.List), Tree: new(ui.Tree), Options: scene.Options{Selected: of}}
 		fr.Inspector(draw.Rect{W: 316, H: 2000}, 0)
-		got := strings.Join(strings.Fields(scenetest.SaidIn(fr.List)), " ")
+		got := strings.Join(strings.Fields(scenetest.JoinedText(fr.List)), " ")
 		for _, w := range want {
 			if !strings.Contains(got, w) {
 				t.Errorf("%s: nothing says %q in %q", of.ID(), w, got)
@@ -79,7 +79,7 @@ func TestReadsWithoutTheLogAreExplained(t *testing.T) {
 	f.View.Reads, leader.Raft.Reads, leader.KV.Reading = kv.ReadsByLog, 0, nil
 	fr := &scene.Frame{View: &f.View, List: new(draw.List), Tree: new(ui.Tree), Options: scene.Options{Selected: scene.ThingServer(2)}}
 	fr.Inspector(draw.Rect{W: 316, H: 2000}, 0)
-	if got := scenetest.SaidIn(fr.List); strings.Contains(got, "lease") || strings.Contains(got, "GETS") {
+	if got := scenetest.JoinedText(fr.List); strings.Contains(got, "lease") || strings.Contains(got, "GETS") {
 		t.Errorf("by the log, the leader says %q", got)
 	}
 }
@@ -97,7 +97,7 @@ func TestSnapshotsAreExplained(t *testing.T) {
 	} {
 		fr := &scene.Frame{View: &f.View, List: new(draw.List), Tree: new(ui.Tree), Options: scene.Options{Selected: tc.of}}
 		fr.Inspector(draw.Rect{W: 316, H: 2000}, 0)
-		got := strings.Join(strings.Fields(scenetest.SaidIn(fr.List)), " ")
+		got := strings.Join(strings.Fields(scenetest.JoinedText(fr.List)), " ")
 		for _, want := range tc.want {
 			if !strings.Contains(got, want) {
 				t.Errorf("%s: nothing says %q in %q", tc.of.ID(), want, got)

@@ -44,7 +44,7 @@ func TestASnapshotThatIsComingInIsReadableInOneColumn(t *testing.T) {
 	f := scenetest.FoldedView()
 	fr := &scene.Frame{View: &f.View, List: new(draw.List), Tree: new(ui.Tree)}
 	fr.Logs(draw.Rect{W: 1400, H: 213}, scene.LogScroll{First: 7})
-	said := scenetest.SaidIn(fr.List)
+	said := scenetest.JoinedText(fr.List)
 	for _, want := range []string{"40 %", "≤ 8"} {
 		if !strings.Contains(said, want) {
 			t.Errorf("nothing says %q in %q", want, said)

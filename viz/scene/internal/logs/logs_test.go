@@ -35,7 +35,7 @@ const firstBurst = "1:no-op 1:x+=D 1:x+=A 1:x+=B 1:x+=C 1:x+=E"
 func twoLeaders() *scenetest.Cluster {
 	f := scenetest.New(5, 5, 0)
 	won, lost := scenetest.Log(firstBurst+" 2:no-op 2:x+=G 2:x+=H 2:x+=I 2:x+=J"), scenetest.Log(firstBurst+" 1:x+=F")
-	f.View.Ledger = scenetest.Agreed(won[:10])
+	f.View.Ledger = scenetest.CommittedLog(won[:10])
 	f.Log(1, won, 10)
 	f.Log(2, won, 8)
 	f.Log(3, lost, 6)
@@ -99,7 +99,7 @@ func TestAnOverwriteIsPredictedOnlyIfItIsCertain(t *testing.T) {
 		"a seeded bug":       {func(f *scenetest.Cluster) { f.View.Bug = "smelt" }, conflicting},
 		"a violation":        {func(f *scenetest.Cluster) { f.View.Verdict.Safety = false }, conflicting},
 		"a removed server":   {func(f *scenetest.Cluster) { f.Server(3).Standing = cluster.Outside }, neverCommitted},
-		"no commit in place": {func(f *scenetest.Cluster) { f.View.Ledger = scenetest.Agreed(scenetest.Log(firstBurst)) }, ""},
+		"no commit in place": {func(f *scenetest.Cluster) { f.View.Ledger = scenetest.CommittedLog(scenetest.Log(firstBurst)) }, ""},
 	} {
 		f := twoLeaders()
 		c.change(f)
@@ -169,7 +169,7 @@ func TestAConflictStaysInView(t *testing.T) {
 	for more, want := range map[int]string{12: "F", 60: "‹ ends at 7, entry 7 " + doomed} {
 		f := twoLeaders()
 		long := scenetest.Log(firstBurst + strings.Repeat(" 2:x+=G", more))
-		f.View.Ledger = scenetest.Agreed(long)
+		f.View.Ledger = scenetest.CommittedLog(long)
 		f.Log(1, long, len(long))
 		fr, _ := logsOf(f, scene.Options{}, laptopLogs)
 		if got := textsInRow(fr, 3); !slices.Contains(got, want) || fr.Tree.Find(fmt.Sprint("cell/1/", len(long))) == nil {
@@ -200,7 +200,7 @@ func TestTheLegendHasOnlyTheMarksInUse(t *testing.T) {
 			f.Server(1).Durable--
 		}
 		fr, _ := logsOf(f, scene.Options{}, laptopLogs)
-		if said := scenetest.SaidIn(fr.List); strings.Contains(said, "not on disk") != hatched || !strings.Contains(said, conflicting) || strings.Contains(said, "duplicate") {
+		if said := scenetest.JoinedText(fr.List); strings.Contains(said, "not on disk") != hatched || !strings.Contains(said, conflicting) || strings.Contains(said, "duplicate") {
 			t.Errorf("hatched: %v, texts:\n%s", hatched, said)
 		}
 	}
@@ -234,8 +234,8 @@ func TestLogsUnderLoadShowTheFollowersToo(t *testing.T) {
 func TestARecordingWithoutCommitIndexesClaimsNone(t *testing.T) {
 	f := twoLeaders()
 	f.View.Playback = &cluster.Playback{Unread: []string{"commitIndex"}}
-	if fr, _ := logsOf(f, scene.Options{}, laptopLogs); textsInRow(fr, 5)[1] != "?" || strings.Contains(scenetest.SaidIn(fr.List), "value of") {
-		t.Errorf("texts:\n%s", scenetest.SaidIn(fr.List))
+	if fr, _ := logsOf(f, scene.Options{}, laptopLogs); textsInRow(fr, 5)[1] != "?" || strings.Contains(scenetest.JoinedText(fr.List), "value of") {
+		t.Errorf("texts:\n%s", scenetest.JoinedText(fr.List))
 	}
 }
 
@@ -310,7 +310,7 @@ func TestTheLegendOfALiveRunStandsStillDuringACommit(t *testing.T) {
 		fr, _ := logsOf(f, scene.Options{Live: true}, laptopLogs)
 		i := slices.IndexFunc(fr.List.Cmds, func(c draw.Cmd) bool { return c.Text == "a leader has committed it" })
 		if i < 0 {
-			t.Fatalf("the legend lacks the tick:\n%s", scenetest.SaidIn(fr.List))
+			t.Fatalf("the legend lacks the tick:\n%s", scenetest.JoinedText(fr.List))
 		}
 		return fr.List.Cmds[i].Center
 	}

@@ -83,7 +83,7 @@ func (g *overwriteGroup) committedCopy(v *cluster.View, entries *facts.Entries) 
 	}
 
 	x := v.Service.Find(op.Client, op.Seq)
-	if x == nil || !facts.IsOfClient(&x.Command) || x.Term <= term || !v.Verdict.Safety {
+	if x == nil || !facts.IsFromClient(&x.Command) || x.Term <= term || !v.Verdict.Safety {
 		return nil
 	}
 	return x

@@ -16,7 +16,7 @@ import (
 
 // LectureHallScale is the text scale (canvas.Style.Type) for a lecture hall projector. It makes all text in the
 // whole-run views at least 20 points.
-const HallType = 1.7
+const LectureHallScale = 1.7
 
 // Plot holds the layout of a whole-run view. Reuse it between frames.
 type Plot struct {

@@ -91,7 +91,7 @@ func tickStep(minStep float64) (step netsim.Time, digits int) {
 }
 
 // FadeAfterPlayhead fades the part of the plot after the playhead.
-func (pl *Plotter) DrawVeilOverFuture(p *Plot) {
+func (pl *Plotter) FadeAfterPlayhead(p *Plot) {
 	a := p.Area
 	if x := p.Edge(pl.Now); x < a.X+a.W {
 		pl.List.Rect(draw.Rect{X: x, Y: a.Y, W: a.X + a.W - x, H: a.H}, 0, pl.Theme.Background.Fade(0.38))

@@ -194,10 +194,10 @@ func (f *Cluster) Busy(c int, op kv.Op, seq uint64, try uint32, server int) {
 func AppendOp(key, value string) kv.Op { return kv.Op{Kind: kv.Append, Key: key, Value: value} }
 
 // CommittedLog is a list of committed entries, for use as View.Ledger.
-type Agreed []raft.Entry
+type CommittedLog []raft.Entry
 
 // CommittedTerm returns the term of entry i, or 0.
-func (a Agreed) CommittedTerm(i raft.Index) raft.Term {
+func (a CommittedLog) CommittedTerm(i raft.Index) raft.Term {
 	if i < 1 || int(i) > len(a) {
 		return 0
 	}

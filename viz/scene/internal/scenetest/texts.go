@@ -62,7 +62,7 @@ func Count(fr *scene.Frame, text string) int {
 }
 
 // JoinedText returns the strings drawn in l, joined by newlines.
-func SaidIn(l *draw.List) string {
+func JoinedText(l *draw.List) string {
 	var words []string
 	for _, p := range TextsOf(l) {
 		words = append(words, p.Text)

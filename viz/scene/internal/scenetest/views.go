@@ -69,7 +69,7 @@ func PartitionView() *Cluster {
 	f.Lose("s2", "s4", 45, 60, "cut", &raft.AppendEntries{Term: 7, PrevIndex: 14})
 	f.Lose("s3", "s4", 60, 120, "cut", &raft.RequestVoteReply{Term: 8})
 	f.View.Stats = cluster.Stats{Events: 4711, Messages: 3920, Lost: 88, Elections: 7, Puts: 11, Appends: 40, Gets: 21, Retries: 6, DuplicatesSuppressed: 1, Committed: 17}
-	f.View.Ledger = Agreed(full[:17])
+	f.View.Ledger = CommittedLog(full[:17])
 	return f
 }
 
@@ -312,7 +312,7 @@ func Notes() []cluster.Note {
 }
 
 // EventLogLines returns an event log line for each note.
-func FeedOf(notes []cluster.Note) []scene.FeedLine {
+func EventLogLines(notes []cluster.Note) []scene.FeedLine {
 	lines := make([]scene.FeedLine, len(notes))
 	for i := range notes {
 		lines[i].Note = notes[i]

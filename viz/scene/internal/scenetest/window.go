@@ -120,7 +120,7 @@ func (p *Shot) Paint() {
 		half := side
 		half.H *= 0.58
 		f.Inspector(area("inspector", half), 0)
-		f.Narration(area("narration", draw.Rect{X: side.X, Y: side.Y + half.H, W: side.W, H: side.H - half.H}), FeedOf(Notes()), 0)
+		f.Narration(area("narration", draw.Rect{X: side.X, Y: side.Y + half.H, W: side.W, H: side.H - half.H}), EventLogLines(Notes()), 0)
 	}
 
 	stage.Y, stage.H = stage.Y+banner, stage.H-banner

@@ -14,7 +14,7 @@ import (
 // whatever a lesson hides.
 
 // DescribeServer describes a server's state: "leader, currentTerm 7, commitIndex 17, last index 19".
-func ServerWords(cv *canvas.Canvas, v *cluster.View, in In, s *cluster.ServerView) string {
+func DescribeServer(cv *canvas.Canvas, v *cluster.View, in In, s *cluster.ServerView) string {
 	if in.isSimplified() {
 		return describeServerSimply(cv, v, &in, s)
 	}

@@ -86,7 +86,7 @@ func TestAnOpenQuestionHidesRemarksOnMajorities(t *testing.T) {
 		v.Lead(4, 1)
 		v.Server(4).Quorum = false
 		v.Log(4, scenetest.Log("1:no-op 1:x+=A"), 1)
-		v.View.Ledger = scenetest.Agreed(scenetest.Log("1:no-op"))
+		v.View.Ledger = scenetest.CommittedLog(scenetest.Log("1:no-op"))
 		for _, id := range []int{1, 2, 3, 5} {
 			v.Log(id, scenetest.Log("1:no-op"), 1)
 		}

@@ -7,7 +7,7 @@ import (
 )
 
 // Advice returns the advice shown when p is violated: what went wrong, and where to look.
-func Defence(p check.Property) string {
+func Advice(p check.Property) string {
 	switch p {
 	case check.ElectionSafety:
 		return "A term has two leaders, or a server voted twice in it. Look at who voted for whom."

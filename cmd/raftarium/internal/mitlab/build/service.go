@@ -137,7 +137,7 @@ func (t *Tree) IsSharded(pkg string) bool {
 
 // NilStubs locates the student's functions in pkg's test program that do nothing but return a nil pointer. The course's
 // skeletons contain such stubs.
-func (t *Tree) ReturnOnlyNil(pkg string) (sites []job.Call) {
+func (t *Tree) NilStubs(pkg string) (sites []job.Call) {
 	for _, pkg := range t.importClosure(pkg) {
 		for _, f := range t.files(pkg) {
 			name := path.Join(pkg, filepath.Base(f.path))

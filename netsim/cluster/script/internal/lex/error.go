@@ -6,7 +6,7 @@ import (
 )
 
 // SyntaxError describes an error within a line. See script.Error for the fields' meanings.
-type Mistake struct {
+type SyntaxError struct {
 	Column      int
 	Found, Want string
 }

@@ -19,7 +19,7 @@ import (
 type Lexer struct {
 	line    string
 	pos     int // the byte offset of the next character
-	err     *Mistake
+	err     *SyntaxError
 	comment string // the comment, including its #, once it has been skipped
 }
 
@@ -36,7 +36,7 @@ func (l *Lexer) Offset() int { return l.pos }
 func (l *Lexer) Seek(offset int) { l.pos = offset }
 
 // Err returns the error that caused an early End, or nil.
-func (l *Lexer) Mistake() *Mistake { return l.err }
+func (l *Lexer) Err() *SyntaxError { return l.err }
 
 // WithoutComment returns the line up to its comment. The lexer must have read the whole line.
 func (l *Lexer) WithoutComment() string { return strings.TrimSuffix(l.line, l.comment) }
@@ -210,7 +210,7 @@ func (l *Lexer) unprintable(r rune) Token {
 }
 
 func (l *Lexer) fail(off int, found, want string) Token {
-	l.err = &Mistake{Column: Column(l.line, off), Found: found, Want: want}
+	l.err = &SyntaxError{Column: Column(l.line, off), Found: found, Want: want}
 	l.pos = len(l.line)
 	return Token{Offset: off}
 }

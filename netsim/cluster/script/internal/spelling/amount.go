@@ -28,7 +28,7 @@ var units = map[string]string{
 }
 
 // amountAt parses the number at list[i] and its unit, and returns the next token's index.
-func amountAt(list []token, i int) (a amount, next int, err *lex.Mistake) {
+func amountAt(list []token, i int) (a amount, next int, err *lex.SyntaxError) {
 	if a.text, err = standardNumber(list[i]); err != nil {
 		return a, i, err
 	}
@@ -60,7 +60,7 @@ func upperBoundAt(list []token, i int) (high amount, next int, ok bool) {
 }
 
 // standardNumber normalizes a number token, which consists of digit groups joined by single separators.
-func standardNumber(t token) (string, *lex.Mistake) {
+func standardNumber(t token) (string, *lex.SyntaxError) {
 	if whole, fraction, point := strings.Cut(t.text, "."); lex.IsDigits(whole) && (!point || lex.IsDigits(fraction)) {
 		return t.text, nil // "15" and "1.500" are already standard
 	}
@@ -74,7 +74,7 @@ func standardNumber(t token) (string, *lex.Mistake) {
 	whole, decimal := strings.Join(groups, ""), strings.Join(groups, ".")
 	switch {
 	case canBeWhole && canBeDecimal: // "1,500"
-		return "", &lex.Mistake{Found: lex.QuoteShort(t.text), Want: fmt.Sprintf("that can be %s or %s: write one of the two", whole, decimal)}
+		return "", &lex.SyntaxError{Found: lex.QuoteShort(t.text), Want: fmt.Sprintf("that can be %s or %s: write one of the two", whole, decimal)}
 	case canBeWhole: // "1_500" or "1.500.000"
 		return whole, nil
 	case canBeDecimal: // "1,5"
@@ -91,7 +91,7 @@ func areThousands(groups []string) bool {
 
 // locateAmbiguity sets the column of an error that amountAt found in list[i]. It points at the first number in list
 // with the same spelling.
-func locateAmbiguity(err *lex.Mistake, typed string, list []token, i int) *lex.Mistake {
+func locateAmbiguity(err *lex.SyntaxError, typed string, list []token, i int) *lex.SyntaxError {
 	first := slices.IndexFunc(list, func(t token) bool { return t.kind == tokenNumber && t.text == list[i].text })
 	err.Column = lex.Column(typed, list[first].at)
 	return err

@@ -22,13 +22,13 @@ type factWriter struct {
 //	Server 1 log [1, 2]       s1 log 1 2
 //	S1 leads, then crash S1   s1 leads       then crash s1
 //	C1 got Paid crash S1      c1 got Paid    crash s1
-func (w factWriter) rewriteFact(tokens []token) (rest []token, err *lex.Mistake) {
+func (w factWriter) rewriteFact(tokens []token) (rest []token, err *lex.SyntaxError) {
 	return w.rewriteFactWithin(tokens, len(tokens))
 }
 
 // rewriteFactWithin is like rewriteFact, but stops at tokens[limit]. Only keys and values can extend past the limit,
 // because they may look like anything.
-func (w factWriter) rewriteFactWithin(tokens []token, limit int) (rest []token, err *lex.Mistake) {
+func (w factWriter) rewriteFactWithin(tokens []token, limit int) (rest []token, err *lex.SyntaxError) {
 	for i, t := range tokens[:limit] {
 		if fact, _ := w.grammar.Fact(t.text); fact.Texts > 0 {
 			if err := w.rewriteFactWords(tokens[:i]); err != nil {
@@ -45,7 +45,7 @@ func (w factWriter) rewriteFactWithin(tokens []token, limit int) (rest []token, 
 
 // rewriteFactWords treats tokens like an action's arguments, with two exceptions. It leaves numbers alone, because here
 // "1,2" is two terms rather than a decimal. It also keeps "to", which occurs in a property name.
-func (w factWriter) rewriteFactWords(tokens []token) (err *lex.Mistake) {
+func (w factWriter) rewriteFactWords(tokens []token) (err *lex.SyntaxError) {
 	for next := 0; next < len(tokens) && err == nil; {
 		if t := tokens[next]; t.kind == tokenNumber || t.is("to") {
 			w.out.writeWord(t.text, t.at)
@@ -87,7 +87,7 @@ func (w factWriter) writeKeywordAndTexts(keyword token, fact Fact) (rest []token
 //	leaders 1
 //
 // For example, `C2 done, not S1 leads: "At last."` becomes `c2 done and not s1 leads`, with the sentence left over.
-func (w factWriter) rewriteFacts(tokens []token) (rest []token, err *lex.Mistake) {
+func (w factWriter) rewriteFacts(tokens []token) (rest []token, err *lex.SyntaxError) {
 	for range w.grammar.MaxFacts { // the parser rejects any more
 		tokens, err = w.rewriteFactWithin(tokens, w.firstFactLimit(tokens))
 		if err != nil {

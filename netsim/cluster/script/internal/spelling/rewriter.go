@@ -26,7 +26,7 @@ type Rewriter struct {
 // Rewrite returns line in standard form. The result is valid until the next call. It understands spellings such as `5
 // %`, `8-16ms`, `s1, s2` and `seed=42`, as well as // comments and spreadsheet rows. Anything that it doesn't recognize
 // is copied through.
-func (r *Rewriter) Rewrite(line string, where Place) (*Form, *lex.Mistake) {
+func (r *Rewriter) Rewrite(line string, where Place) (*Form, *lex.SyntaxError) {
 	r.in.reset(line)
 	r.out.reset(line)
 	r.whens = 0
@@ -38,7 +38,7 @@ func (r *Rewriter) Rewrite(line string, where Place) (*Form, *lex.Mistake) {
 }
 
 // rewriteLine rewrites an optional time, followed by a verb or header and its arguments.
-func (r *Rewriter) rewriteLine(list []token, where Place) *lex.Mistake {
+func (r *Rewriter) rewriteLine(list []token, where Place) *lex.SyntaxError {
 	first := list[0]
 	mayBeStep := where == InFile || where == Step
 	switch {
@@ -68,7 +68,7 @@ func (r *Rewriter) lacksOnlyAt(list []token) bool {
 }
 
 // rewriteStep rewrites a step's time and action. start is the step's offset in the typed line.
-func (r *Rewriter) rewriteStep(list []token, start int) *lex.Mistake {
+func (r *Rewriter) rewriteStep(list []token, start int) *lex.SyntaxError {
 	r.out.writeWord("at", start)
 	list = skipAny(list, ":", "=", ",", ";", "t") // as in "at t=2s"
 	if !isNumberAt(list, 0) {
@@ -91,7 +91,7 @@ func (r *Rewriter) rewriteStep(list []token, start int) *lex.Mistake {
 }
 
 // rewriteStatement rewrites a verb or a header with its arguments. styleOf looks up the first word.
-func (r *Rewriter) rewriteStatement(list []token, styleOf func(string) (Style, bool)) *lex.Mistake {
+func (r *Rewriter) rewriteStatement(list []token, styleOf func(string) (Style, bool)) *lex.SyntaxError {
 	if len(list) == 0 {
 		return nil
 	}
@@ -106,7 +106,7 @@ func (r *Rewriter) rewriteStatement(list []token, styleOf func(string) (Style, b
 }
 
 // rewriteArguments dispatches a verb's arguments to the writer for its style.
-func (r *Rewriter) rewriteArguments(verb token, style Style, list []token) *lex.Mistake {
+func (r *Rewriter) rewriteArguments(verb token, style Style, list []token) *lex.SyntaxError {
 	words := wordWriter{out: &r.out, verb: verb}
 	texts := textWriter{in: &r.in, out: &r.out, words: words}
 	facts := factWriter{in: &r.in, out: &r.out, words: words, grammar: r.Grammar}
@@ -155,7 +155,7 @@ func (r *Rewriter) rewriteArguments(verb token, style Style, list []token) *lex.
 }
 
 // rewriteWhen rewrites "server 5 leads, then isolate S5" as "s5 leads isolate s5".
-func (r *Rewriter) rewriteWhen(facts factWriter, list []token) *lex.Mistake {
+func (r *Rewriter) rewriteWhen(facts factWriter, list []token) *lex.SyntaxError {
 	r.whens++
 	if r.whens > r.Grammar.MaxFacts {
 		return nil // the parser will reject the line here
@@ -174,7 +174,7 @@ func (r *Rewriter) rewriteWhen(facts factWriter, list []token) *lex.Mistake {
 //
 //	typed:     move "Stop it": Crash server 1
 //	standard:  move "Stop it" crash s1
-func (r *Rewriter) rewriteMove(words wordWriter, list []token) *lex.Mistake {
+func (r *Rewriter) rewriteMove(words wordWriter, list []token) *lex.SyntaxError {
 	if len(list) == 0 {
 		return nil
 	}

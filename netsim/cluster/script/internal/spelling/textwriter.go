@@ -18,7 +18,7 @@ type textWriter struct {
 
 // rewriteOperation rewrites a client followed by the given number of keys and values: "Client 1, X, Ann" becomes "c1 X
 // Ann".
-func (w textWriter) rewriteOperation(list []token, texts int) *lex.Mistake {
+func (w textWriter) rewriteOperation(list []token, texts int) *lex.SyntaxError {
 	if len(list) == 0 {
 		return nil
 	}
@@ -43,7 +43,7 @@ func separatorsToSpaces(chars []char, sep rune, n int) []char {
 }
 
 // rewriteCountAndKey rewrites the number of clients, and copies the key as it was typed.
-func (w textWriter) rewriteCountAndKey(list []token) *lex.Mistake {
+func (w textWriter) rewriteCountAndKey(list []token) *lex.SyntaxError {
 	if !isNumberAt(list, 0) {
 		return w.words.rewriteWords(list)
 	}
@@ -64,7 +64,7 @@ func (w textWriter) rewriteCountAndKey(list []token) *lex.Mistake {
 }
 
 // rewriteTexts writes the first n keys or values in typed, then the rest of the line.
-func (w textWriter) rewriteTexts(typed []char, n int) *lex.Mistake {
+func (w textWriter) rewriteTexts(typed []char, n int) *lex.SyntaxError {
 	rest := trimmed(typed)
 	for ; n > 0 && len(rest) > 0; n-- {
 		length := w.in.textLength(rest)
@@ -126,7 +126,7 @@ func (w textWriter) rewriteNameList(afterVerb []char, list []token) {
 //
 //	typed:     ask: "Lost?", "No", "It is old." | RIGHT "Yes", "S5 can win.".
 //	standard:  ask "Lost?" "No" "It is old." | right "Yes" "S5 can win."
-func (w textWriter) rewriteSentences(chars []char, maxSentences int) *lex.Mistake {
+func (w textWriter) rewriteSentences(chars []char, maxSentences int) *lex.SyntaxError {
 	// One sentence too many is enough for the parser to reject the line.
 	for range maxSentences + 1 {
 		words, rest := cutAtOpeningQuote(chars)

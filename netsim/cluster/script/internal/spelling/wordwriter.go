@@ -20,7 +20,7 @@ type wordWriter struct {
 }
 
 // rewriteWords rewrites every argument in list.
-func (w wordWriter) rewriteWords(list []token) *lex.Mistake {
+func (w wordWriter) rewriteWords(list []token) *lex.SyntaxError {
 	for i := 0; i < len(list); {
 		next, err := w.rewriteArgument(list, i)
 		if err != nil {
@@ -32,7 +32,7 @@ func (w wordWriter) rewriteWords(list []token) *lex.Mistake {
 }
 
 // rewriteNumber is like rewriteWords, but first joins the digit groups in a number such as "10 000".
-func (w wordWriter) rewriteNumber(list []token) *lex.Mistake {
+func (w wordWriter) rewriteNumber(list []token) *lex.SyntaxError {
 	for isNumberAt(list, 0) && isNumberAt(list, 1) && len(list[1].text) == 3 {
 		list[1].text = list[0].text + list[1].text
 		list[1].at = list[0].at
@@ -42,9 +42,9 @@ func (w wordWriter) rewriteNumber(list []token) *lex.Mistake {
 }
 
 // rewriteGroups rewrites a partition's groups, which may be in brackets.
-func (w wordWriter) rewriteGroups(list []token) *lex.Mistake {
+func (w wordWriter) rewriteGroups(list []token) *lex.SyntaxError {
 	if groupedByPunctuation(list) {
-		return &lex.Mistake{Column: lex.Column(w.out.typed, list[0].at), Found: "names with different separators",
+		return &lex.SyntaxError{Column: lex.Column(w.out.typed, list[0].at), Found: "names with different separators",
 			Want: "a bar separates the groups, like `partition s1 s2 | s3 s4 s5`"}
 	}
 	atGroupStart := true // so an opening bracket needs no bar
@@ -79,7 +79,7 @@ func (w wordWriter) rewriteGroups(list []token) *lex.Mistake {
 }
 
 // rewriteDirection rewrites "from s2 to s3" as "s2 -> s3".
-func (w wordWriter) rewriteDirection(list []token) *lex.Mistake {
+func (w wordWriter) rewriteDirection(list []token) *lex.SyntaxError {
 	for i := 0; i < len(list); {
 		switch t := list[i]; {
 		case t.is("to"):
@@ -99,7 +99,7 @@ func (w wordWriter) rewriteDirection(list []token) *lex.Mistake {
 }
 
 // rewriteArgument rewrites one argument, or skips a filler such as "and". Unknown tokens are copied through.
-func (w wordWriter) rewriteArgument(list []token, i int) (next int, err *lex.Mistake) {
+func (w wordWriter) rewriteArgument(list []token, i int) (next int, err *lex.SyntaxError) {
 	switch t := &list[i]; {
 	case t.kind == tokenWord && lex.IsName(t.text): // the usual case
 		w.out.writeWord(t.text, t.at)
@@ -119,7 +119,7 @@ func (w wordWriter) rewriteArgument(list []token, i int) (next int, err *lex.Mis
 }
 
 // signedAmount rewrites "+ 10 %" as "+10%".
-func (w wordWriter) signedAmount(list []token, i int) (next int, err *lex.Mistake) {
+func (w wordWriter) signedAmount(list []token, i int) (next int, err *lex.SyntaxError) {
 	sign := list[i]
 	a, next, err := amountAt(list, i+1)
 	if err != nil {
@@ -130,7 +130,7 @@ func (w wordWriter) signedAmount(list []token, i int) (next int, err *lex.Mistak
 }
 
 // amountOrRange rewrites "8 ms" as "8ms", and "8 to 16 ms" as "8ms..16ms".
-func (w wordWriter) amountOrRange(list []token, i int) (next int, err *lex.Mistake) {
+func (w wordWriter) amountOrRange(list []token, i int) (next int, err *lex.SyntaxError) {
 	low, next, err := amountAt(list, i)
 	if err != nil {
 		return i, locateAmbiguity(err, w.out.typed, list, i)

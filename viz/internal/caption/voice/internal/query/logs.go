@@ -63,7 +63,7 @@ func OverwriteIsNear(run *diagnosis.Run) bool {
 
 // SubjectOf identifies e's operation, or e itself if it has none. A retry has the same subject as the first attempt.
 func SubjectOf(e *raft.Entry) story.Subject {
-	if c := facts.CommandOf(e); facts.IsOfClient(&c) && c.Seq != 0 {
+	if c := facts.CommandOf(e); facts.IsFromClient(&c) && c.Seq != 0 {
 		return story.Subject{Client: c.Client, Seq: c.Seq}
 	}
 	return story.Subject{Index: e.Index, Term: e.Term}
