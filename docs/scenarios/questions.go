@@ -80,7 +80,7 @@ var advancedQuestions = []Question{
 		Subject: aboutElections,
 		Text:    "When do the term and votedFor change?",
 		Answer: "A candidate raises its term and votes for itself, and a server that sees a later term adopts it and clears votedFor. " +
-			"Granting a vote sets votedFor, to at most one candidate per term.",
+			"Granting a vote sets votedFor, which then stays fixed for that term.",
 		Scenario: "term-and-vote",
 		keywords: "currentTerm, term number, increment, update, reset the vote, null, higher term, vote again",
 	},
@@ -149,7 +149,7 @@ var advancedQuestions = []Question{
 	{
 		Subject: aboutCrashes,
 		Text:    "Why is commitIndex not saved, and does a restart apply entries twice?",
-		Answer: "The commit index can be learned again from a leader. A restarted server applies its log to a state machine that starts empty " +
+		Answer: "A leader recovers the commit index when it next commits an entry, and tells the others. A restarted server applies its log to a state machine that starts empty " +
 			"or from a snapshot, so each entry counts once.",
 		Scenario: "lesson-7",
 		keywords: "volatile, lastApplied, replay the log, reapply, reset to zero, rebuild, after a crash",

@@ -57,7 +57,7 @@ var (
 	keepAnswers = table.Add(raft.Rule{
 		Name: "keep-answers", Kind: raft.Safety, Site: "kv/server/window.go:recordInWindow",
 		Defends: "exactly once", Section: "dissertation §6.3", Needs: raft.NeedsSessions,
-		Summary: "For a client with several outstanding operations, the session table records every executed one from the oldest unanswered one onward; without the rule, it records only the last.",
+		Summary: "For a client with several outstanding operations, the session table records each executed operation, back to the oldest unanswered one; without the rule, it records only the last.",
 	})
 	keepSwapResult = table.Add(raft.Rule{
 		Name: "keep-swap-result", Kind: raft.Safety, Site: "kv/server/server.go:repeatedResult",

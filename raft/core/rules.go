@@ -163,7 +163,7 @@ var (
 	saveBeforeSend = table.Add(raft.Rule{
 		Name: "save-before-send", Kind: raft.Safety, Site: "raft/core/persist.go:afterSave",
 		Defends: "acknowledged means durable", Section: "Figure 2; dissertation §3.8",
-		Summary: "A server sends a message only once the state that it depends on is durable.",
+		Summary: "A server sends a message only once the state behind that message is durable.",
 	})
 	preVote = table.Add(raft.Rule{
 		Name: "pre-vote", Kind: raft.Cost, Site: "raft/core/prevote.go:usesPreVote",

@@ -112,7 +112,7 @@ func TestThePictureOfABeatShowsTheTermsAndTablesOfItsSentence(t *testing.T) {
 }
 
 func TestTheQuestionAboutSnapshotsHasItsTableOnlyInMemory(t *testing.T) {
-	places := textsOfBeat(t, "its Append's entry has been deleted")
+	places := textsOfBeat(t, "its entry has been deleted")
 	if places["C1 #1"].Empty() || places["in memory"].Empty() {
 		t.Errorf("the picture has the texts %v, want the request of C1 in memory", places)
 	}

@@ -90,7 +90,7 @@ var logClaims = []claim{
 				return a.PrevIndex < old.Index && old.Index <= a.PrevIndex+raft.Index(len(a.Entries))
 			}))
 		}},
-	{name: "removal of several", pattern: `S# removes # entries, including NOUN, to match the leader's log(. These entries were never committed)?`,
+	{name: "removal of several", pattern: `S# removes # entries, including NOUN, to match the leader's log(. They were never committed)?`,
 		happened: func(p *player, m match) bool {
 			s, named := p.server(m.server(1)), p.subjectEntry(m[3])
 			if named == nil || has(s, named) {

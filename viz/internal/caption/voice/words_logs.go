@@ -208,7 +208,7 @@ func tellRemovedEntries(run *diagnosis.Run, t topic, plain phrase, first *raft.E
 	case committed == 0 || !run.Verdict.Safety:
 		return newsFact(rankMajor, t, plain).withTone(Warning)
 	}
-	return newsFact(rankMajor, t, compose("%v These entries were never committed.", plain), plain).withTone(Warning)
+	return newsFact(rankMajor, t, compose("%v They were never committed.", plain), plain).withTone(Warning)
 }
 
 func tellCompaction(n *cluster.Note) fact {
