@@ -68,7 +68,7 @@ type Save struct {
 	// its Index. If the stored log ends before Index, it becomes empty and resumes at Index+1.
 	Snapshot *Snapshot
 	// From, if not 0, truncates the log: the driver deletes the entries at index From and above, then appends Entries,
-	// which must start at From. If From is 0, the log is unchanged and Entries must be empty.
+	// which must start at From. If From is 0, nothing is truncated and Entries must be empty.
 	From    Index
 	Entries []Entry
 	// Extra is opaque machine state that the driver returns in [Start]. Like State, it's always written. The machine
@@ -82,8 +82,8 @@ type Save struct {
 // TimerKey identifies one of a machine's timers. At most one timer runs per key.
 type TimerKey uint8
 
-// The timers of a Raft server. The first two come from section 5.2, and the rest from the dissertation's extensions. A
-// machine sets only those that it needs, and the driver treats them all alike.
+// The timers of a Raft server. The first two come from section 5.2, and the rest from the dissertation sections shown.
+// A machine sets only those that it needs, and the driver treats them all alike.
 const (
 	TimerElection   TimerKey = iota // a follower or candidate starts an election
 	TimerHeartbeat                  // a leader sends heartbeats
@@ -134,7 +134,7 @@ const (
 	// leader, if known.
 	NotLeader
 	// Lost means that the result of an accepted request is unknown, because its entry was overwritten or the server
-	// lost leadership. A later leader may or may not apply it.
+	// lost leadership. Its entry may or may not still commit.
 	Lost
 	// Busy means that the leader can't accept the request right now. It had no effect, and a retry may succeed. During
 	// a leadership transfer, [Answer.Leader] is the target.

@@ -56,7 +56,8 @@ type Propose struct {
 }
 
 // Proposal is a command to replicate. The machine immediately responds with an [Answer] for its Handle. An accepted
-// proposal gets a second answer, [Lost], if its entry might be overwritten. There is no answer when it commits.
+// proposal gets a second answer, [Lost], once its entry is at risk of being overwritten, as when the leader steps down
+// before committing it. There is no answer when it commits.
 type Proposal struct {
 	Handle Handle // chosen by the proposer, unique among its pending proposals
 	Data   []byte // the command; must not be modified

@@ -7,8 +7,8 @@ package raft
 // A Machine isn't safe for concurrent use.
 type Machine interface {
 	// Step handles one event and adds its effects to out, which starts empty. The machine must not retain out, ev or
-	// anything that ev refers to. The exceptions are entries, their Data and messages, which are immutable and may be
-	// retained.
+	// anything that ev refers to. The exceptions are entries, commands, snapshots and messages, which are immutable,
+	// and fields that are documented otherwise.
 	Step(ev Event, out *Effects)
 
 	// Clone returns an independent copy that behaves identically. The two may share memory only if neither modifies it.

@@ -60,9 +60,8 @@ type RequestVote struct {
 	Term      Term
 	LastIndex Index // index of the candidate's last log entry
 	LastTerm  Term  // term of that entry
-	// Transfer means that the leader requested this election with a [TimeoutNow]. Voters
-	// then grant their votes even if they recently heard from that leader (dissertation,
-	// 4.2.3).
+	// Transfer means that the leader requested this election with a [TimeoutNow]. Voters then consider the request even
+	// if they recently heard from that leader (dissertation, 4.2.3). The usual voting rules still apply.
 	Transfer bool
 }
 

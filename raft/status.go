@@ -118,7 +118,7 @@ type PeerState uint8
 
 // The replication states.
 const (
-	PeerProbe     PeerState = iota // the match index is unknown, so the leader sends one message at a time
+	PeerProbe     PeerState = iota // the leader doesn't know how far the logs match, so it sends one batch at a time
 	PeerReplicate                  // entries are pipelined without waiting for acknowledgements
 	PeerSnapshot                   // the follower needs entries that have been compacted
 )

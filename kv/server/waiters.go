@@ -71,8 +71,8 @@ func (s *machine) accepted(w waiter, a *raft.Answer, out *kv.ServerEffects) {
 	s.waiting = slices.Insert(s.waiting, i, w)
 }
 
-// skipEntry handles an applied entry that has no valid command. Any request waiting for its
-// index has been overwritten.
+// skipEntry handles an applied entry that has no valid command. If a request is waiting for
+// this index, its own entry has been overwritten.
 func (s *machine) skipEntry(index raft.Index, out *kv.ServerEffects) {
 	for s.waiting.anyUpTo(index) {
 		w := s.waiting.take(0)

@@ -270,7 +270,7 @@ func (l *entryLog) hasEntry(i raft.Index, term raft.Term) bool {
 	return i >= l.base && i <= l.last() && l.term(i) == term
 }
 
-// firstOfTerm returns the first index whose term is at least t.
+// firstOfTerm returns the first index after base whose term is at least t.
 func (l *entryLog) firstOfTerm(t raft.Term) raft.Index {
 	return l.search(func(term raft.Term) bool { return term >= t })
 }

@@ -7,9 +7,9 @@
 //
 // # Checkers
 //
-// Each checker has its own file, which opens by stating its rule and, under "Not detected", what it misses. Start with
-// appendonly.go, matching.go and statemachine.go. Section and figure numbers refer to the extended Raft paper, and
-// "dissertation" means Ongaro's "Consensus: Bridging Theory and Practice".
+// Each checker has its own file, which opens by stating its rule and usually, under "Not detected", what it misses.
+// Start with appendonly.go, matching.go and statemachine.go. Section and figure numbers refer to the extended Raft
+// paper, and "dissertation" means Ongaro's "Consensus: Bridging Theory and Practice".
 //
 //	election.go      Election Safety, Figure 3; votes.go enforces one vote per term
 //	appendonly.go    Leader Append-Only, Figure 3

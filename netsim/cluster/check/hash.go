@@ -23,7 +23,7 @@ func mixHash(h, w uint64) uint64 {
 	return h ^ h>>29
 }
 
-// finishHash spreads the last folded word over all bits.
+// finishHash spreads the last word that was mixed in over all bits.
 func finishHash(h uint64) uint64 {
 	h = (h ^ h>>30) * mulB
 	return h ^ h>>31

@@ -31,7 +31,7 @@ type KeyHistory struct {
 	Calls []Call
 	// Truncated means that only the key's earliest operations were kept.
 	Truncated bool
-	// Linearizable is Unknown if the search reached its limit.
+	// Linearizable is Unknown if the search reached its limit, or was skipped; see [Judge.OmitOrders].
 	Linearizable Answer
 	// Order is the linearization, as indexes into Calls. A pending operation appears only if it's a write that was
 	// applied or that explains another result.
