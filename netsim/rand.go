@@ -51,8 +51,8 @@ func (h domainHash) key(a, b uint64) drawKey {
 
 func (k drawKey) draw(c uint64) uint64 { return Mix(uint64(k)^c, 0x8ebc6af09c88c6e3) }
 
-// Mix hashes two words into one. It combines both halves of a 128-bit product, and ends
-// with an avalanche step, so that a zero factor loses no information.
+// Mix hashes two words into one. It XORs both halves of a 128-bit product with a, so that a still counts if the product
+// is zero, and ends with an avalanche step.
 func Mix(a, b uint64) uint64 {
 	hi, lo := bits.Mul64(a^0x2d358dccaa6c78a5, b^0x8bb84b93962eacc9)
 	x := hi ^ lo ^ a

@@ -170,7 +170,7 @@ func (run *demoRun) demo(title string, earlierStops int) *Demo {
 	if sc.Config.Loss == 0 {
 		sc.Config.For = length.Truncate(time.Millisecond) + time.Millisecond // end just after the last step
 	} else {
-		// Random loss ends at HealAt(For), which is at least half of this length, so the loss lasts through every step.
+		// Random loss ends at HealAt(For), which is at least For/2 here, so the loss lasts through every step.
 		sc.Config.For = 2 * (length.Truncate(time.Second) + ProgressBound)
 	}
 	return &Demo{Title: title, Steps: run.steps, Stops: s.Stops()[earlierStops:], Scenario: sc, Digest: s.Digest()}

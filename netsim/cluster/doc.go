@@ -18,8 +18,8 @@
 //   - Entries are immutable. Messages, disks and clones share them, which makes cloning cheap.
 //   - A machine's state contains no absolute times or event numbers, so two paths to the same situation give the same
 //     hash.
-//   - The journal records only the user's actions. Pending "when" triggers and the operator's retries are part of the
-//     world's state, so a replay repeats them.
+//   - The journal records only actions from outside the world. Pending "when" triggers and the operator's retries are
+//     part of the world's state, so a replay repeats them.
 //   - The world, rather than the client, routes a request to the server named by "via". It also writes a scenario's
 //     given logs to the disks, so both features work with any machines. With registered sessions, a client using "via"
 //     still registers first, at any server and with retries.
@@ -44,8 +44,8 @@
 //   - world_playback.go: playing back a recording
 //   - world_queries.go: methods for inspecting a run
 //
-// World's components own their state and hold no reference to it. At most they receive a system (system.go), which
-// holds the servers, clients, network and checkers but has no method that steps a machine.
+// World's components own their state and hold no reference to the World. At most they receive a system (system.go),
+// which holds the servers, clients, network and checkers but has no method that steps a machine.
 //
 //   - operator requests and retries membership changes: operator.go, change*.go
 //   - scriptState holds the stops, expectations and triggers: scriptstate.go

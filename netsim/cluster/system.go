@@ -100,8 +100,9 @@ func (sys *system) savesMatchLogs() bool {
 // window returns the maximum number of outstanding operations per client.
 func (sys *system) window() int { return max(sys.cfg.Window, 1) }
 
-// allowsPauses reports whether clients may pause between retries. A client that declares rules is held to the usual
-// bounds, because they guard package kv/client. A recording has no timers.
+// allowsPauses reports whether the checkers allow extra time for clients' pauses between retries. A client that
+// declares rules gets none, so that the usual bounds catch bugs in package kv/client. A recording has no timers to
+// measure.
 func (sys *system) allowsPauses() bool {
 	return len(sys.code.Client.Rules) == 0 && sys.code.Playback == nil
 }

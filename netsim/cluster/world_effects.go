@@ -49,7 +49,8 @@ func (w *World) saveAndSetTimers(s *server, out *raft.Effects) bool {
 	return true
 }
 
-// minTimer is the shortest timeout allowed. Zero-length timers could fire forever without time advancing.
+// minTimer is the lowest allowed maximum for a timer's range. Zero-length timers could fire forever without time
+// advancing.
 const minTimer = time.Microsecond
 
 // isValidTimeout reports whether a machine may ask for a timer within this range.

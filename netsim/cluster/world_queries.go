@@ -52,8 +52,8 @@ func (w *World) Notes(from int) ([]Note, int) {
 func (w *World) Trace(id netsim.EventID) (*netsim.Record, bool) { return w.obs.tracer.records.get(id) }
 
 // Causes returns the chain of events that led to event id, oldest first and ending with the event itself. The chain
-// goes back to an action, the start of the run, or the start of the trace (see Options.Trace). Only the newest limit
-// events are returned.
+// goes back to an action that no "when" triggered, the start of the run, or the start of the trace (see Options.Trace).
+// Only the newest limit events are returned.
 func (w *World) Causes(id netsim.EventID, limit int) []netsim.Record {
 	var chain []netsim.Record
 	for id != 0 && len(chain) < limit {

@@ -141,8 +141,8 @@ func (n *node) apply(out *raft.Effects) {
 	}
 }
 
-// save requests a single write for all changes, and makes all other effects wait for all writes so far ("Updated on
-// stable storage before responding").
+// save requests a single write for all changes, and makes the step's messages, applied entries and answers wait for all
+// writes so far ("Updated on stable storage before responding").
 func (n *node) save(out *raft.Effects) {
 	if n.changed || n.changedFrom != 0 {
 		n.saves++

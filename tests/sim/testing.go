@@ -55,7 +55,7 @@ func Test(t TB, options ...Option) *TestCluster {
 	return c
 }
 
-// logFaults logs when the random faults end, because that also heals the test's own faults.
+// logFaults logs the time at which the random faults end, because the test's own faults are healed then too.
 func (c *TestCluster) logFaults() {
 	c.t.Helper()
 	schedule := cluster.Schedule(c.config)

@@ -19,7 +19,7 @@ func drawBandwidthRun(d *dice, cfg *setup) (t timeline) {
 	cfg.Sessions = 0
 	cfg.Workload = script.Appends // with many keys, the store grows fast
 	cfg.Keys = script.MaxKeys
-	cfg.Snapshot = pick(d, 1000, 2000) // four chunks
+	cfg.Snapshot = pick(d, 1000, 2000) // each chunk holds a quarter of this many bytes
 	cfg.Bandwidth = netsim.Bandwidth(cfg.Snapshot * (40 + d.below(30)))
 	restartAt := d.between(4*time.Second, 8*time.Second)
 	cfg.For = max(cfg.For, 30*time.Second) // a queue takes a while to exceed the bound

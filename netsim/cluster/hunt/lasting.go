@@ -90,7 +90,7 @@ func drawDivision(d *dice, cfg *setup, at time.Duration) *division {
 	return &division{minority: ids[:faulty], majority: ids[faulty:], at: at}
 }
 
-// cutMinority cuts links between servers for the rest of the run. Each has at least one end in the minority.
+// cutMinority cuts links between servers for the rest of the run. Each cut link has at least one end in the minority.
 func cutMinority(d *dice, cfg *setup, div *division, o *Options) (t timeline) {
 	const isolation, randomCuts, leaderNeedsMinority = 0, 1, 2
 	variant := pick(d, isolation, isolation, randomCuts, leaderNeedsMinority, leaderNeedsMinority, leaderNeedsMinority)

@@ -317,7 +317,7 @@ func changeWhileIsolated(d *driver, _ raft.ID) {
 	}
 }
 
-// shortKey is the key for the following client operations. They share it so that every read checks every write.
+// shortKey is the key for a short run's Gets, Puts and Appends. They share it so that every read checks every write.
 
 const shortKey = "x"
 

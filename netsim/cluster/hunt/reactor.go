@@ -28,7 +28,7 @@ type reactor struct {
 }
 
 func (r *reactor) add(t trigger, response move, percent int) {
-	if t.frequent() { // it would soon use up maxReactions
+	if t.frequent() { // at the full rate, it would soon use up maxReactions
 		percent /= 10
 	}
 	r.reactions[t] = append(r.reactions[t], reaction{response, percent})

@@ -101,7 +101,7 @@ func lateReplies(d *dice, cfg *setup) (t timeline) {
 	// A leads, and sends new entries to B only.
 	t.add(healAll...)
 	t.wait(2 * hop)
-	t.add(script.Load{Workload: script.NoWorkload}) // few entries, so that C has fewer
+	t.add(script.Load{Workload: script.NoWorkload}) // keep the logs short, so that C has fewer entries than A
 	t.campaign(only(a))
 	t.wait(hopsToSettle*hop + d.between(0, 4*hop))
 	t.add(script.Isolate{Servers: only(a, b)})

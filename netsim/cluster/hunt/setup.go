@@ -147,7 +147,7 @@ func drawNetworkAndDisks(d *dice, cfg *script.Config) {
 func drawService(d *dice, cfg *script.Config) {
 	if d.oneIn(2) {
 		cfg.Snapshot = pick(d, script.MinSnapshot, 200, 500, 2000)
-		if cfg.Workload == script.Appends { // the store keeps growing, and the chunk size follows this limit
+		if cfg.Workload == script.Appends { // the store keeps growing, and a higher limit gives larger snapshot chunks
 			cfg.Snapshot = pick(d, 8_000, 16_000)
 		}
 	}

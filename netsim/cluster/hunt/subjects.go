@@ -29,7 +29,7 @@ type subject struct {
 	reactiveFaults int
 	// probed lists the triggers on which a client may contact the server immediately, before its state has settled.
 	probed []trigger
-	// slow spaces the moves by about a timeout instead of a few messages.
+	// slow spaces most moves on the scale of an election timeout instead of a few messages.
 	slow bool
 	// crosses names other subjects. Each run picks two of them and combines their settings and moves.
 	crosses []string
@@ -47,8 +47,8 @@ const (
 )
 
 // subjects lists the subjects for short runs. Changing one changes the grades of exams that name it, so add a new
-// subject at the end instead. Then regenerate the table with tests/tools/seeds, which also prints how long each rule
-// takes.
+// subject at the end instead. Then regenerate the table with tests/tools/seeds, which also prints how long it takes to
+// find each rule's violation.
 var subjects = []subject{
 	{
 		name:          "leaders",

@@ -35,7 +35,7 @@ func drawUsualRun(d *dice, cfg *setup, o *Options) (t timeline) {
 
 	var faults timeline
 	mix := drawFaultMix(d, o)
-	if mix.repeated != nil && !cfg.readsByLease() { // sequences force timeouts
+	if mix.repeated != nil && !cfg.readsByLease() { // sequences force timeouts, which leases forbid
 		t.add(prepareForSequences(mix.stream, cfg, rules)...)
 		faults = repeatSequence(mix.stream, cfg, mix.repeated.sequence, faultsEnd)
 	} else {

@@ -37,7 +37,7 @@ func (c majorityChoice) tryMajorities(currentTerms []raft.Term, budget *int, try
 		}
 	}
 
-	// complete tries every way of extending chosen to a majority, using followers numbered from and above.
+	// complete tries every way of extending chosen to a majority with followers i >= from.
 	var complete func(chosen serverSet, from int) bool
 	complete = func(chosen serverSet, from int) bool {
 		*budget -= 4 * servers // a rough cost, which only affects when the search gives up

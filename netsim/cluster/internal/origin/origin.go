@@ -3,8 +3,8 @@
 //
 // A server's term never decreases, and a message can only affect a log during its own term, so any run can be reordered
 // to proceed term by term. In each term at most one leader is elected, by a majority whose logs are no more up-to-date
-// than its own. It appends any number of entries, and each follower receives some prefix of its log. A server takes
-// part in every term up to its current term, which it can reach by timing out.
+// than its own. It appends any number of entries, and each follower receives some prefix of its log. A server may take
+// part in any term up to its current term, which it can reach by timing out.
 //
 // A "yes" is backed by such a run, and a "no" by an exhaustive search of a finite model that covers all such runs. The
 // search is limited by a step count, so the answer is the same on every computer.

@@ -108,7 +108,7 @@ func (c *Cluster) threatFrom(s *Server, a anchorCandidate) string {
 		}
 	}
 
-	needsNewElection := s.Status.Term <= a.entry.Term // the keepers would reject it in that election
+	needsNewElection := s.Status.Term <= a.entry.Term // a new election is harmless, because the keepers would reject s
 	if log.Has(a.entry) || needsNewElection {
 		return ""
 	}

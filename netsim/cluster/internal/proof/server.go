@@ -43,9 +43,9 @@ func (s *Server) snapshotIndex() raft.Index {
 }
 
 // wasVoter reports whether one of s's earlier configurations might list it as a voter. Such a server keeps campaigning
-// until it knows that its removal is committed, and starts again after a restart. For example, S1 leads S2, appends its
-// own removal and restarts. S2 lacks that entry and needs S1's vote, which S1 refuses, so only S1 can win. When in
-// doubt wasVoter returns true, which only costs a proof.
+// until it knows that its removal is committed, and may campaign again after a restart erases that knowledge. For
+// example, S1 leads S2, appends its own removal and restarts. S2 lacks that entry and needs S1's vote, which S1
+// refuses, so only S1 can win. When in doubt wasVoter returns true, which only costs a proof.
 func (s *Server) wasVoter(founders int) bool {
 	listsAsVoter := func(e raft.Entry) bool {
 		config, ok := configIn(&e)
