@@ -118,7 +118,7 @@ func (g *memoryGuard) checkAlloc(bytes uint64) error {
 
 // Approximate memory cost of planned faults, in bytes per second of virtual time.
 const (
-	runFaultBytes    = 300    // for each kind of fault in --faults, which adds about one step a second
+	runFaultBytes    = 200    // for each kind of fault in --faults, which adds about one step a second
 	serverFaultBytes = 20     // added to runFaultBytes for each server, because a fault can list every server
 	huntFaultBytes   = 13_000 // for each concurrent seed; the densest ones have 130 steps a second
 )
@@ -127,13 +127,11 @@ const (
 // planned before the first event, in blocks so large that Go would crash before the periodic check noticed.
 func (g *memoryGuard) checkFaultPlan(length time.Duration, bytesPerSecond uint64) error {
 	bytes := uint64(length/time.Second) * bytesPerSecond
-	if bytes < largeAllocBytes {
+	if bytes < largeAllocBytes || g.checkAlloc(bytes) == nil {
 		return nil
 	}
-	if err := g.checkAlloc(bytes); err != nil {
-		return fmt.Errorf("random faults are planned in advance for all %s, so %w", length, err)
-	}
-	return nil
+	return fmt.Errorf("random faults are planned in advance, and %s of them need too much memory (%s allows %s): "+
+		"shorten the run, like `for 10m` or --for 10m", length, g.limit.cause, megabytes(g.limit.bytes))
 }
 
 func (g *memoryGuard) limitError(bytes uint64) error {
