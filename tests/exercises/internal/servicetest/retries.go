@@ -11,13 +11,21 @@ import (
 )
 
 // ExpectNoSecondEffect checks that retried operations from all parts of a short or long log don't take effect again.
-func ExpectNoSecondEffect(r *lab.T) { expectNoSecondEffect(r, keepsRunning) }
+func ExpectNoSecondEffect(r *lab.T) {
+	expectNoSecondEffect(r, keepsRunning)
+
+	const noLogLimit, maxLength = 0, 2
+	playInterludes(r.Code.Server, noLogLimit, logInterludes, maxLength)
+}
 
 // ExpectNoSecondEffectAfterRestore is like [ExpectNoSecondEffect], but passes the server's state through a series of
 // snapshots.
 func ExpectNoSecondEffectAfterRestore(r *lab.T) {
 	expectNoSecondEffect(r, restarts)
 	expectNoSecondEffect(r, catchesUp)
+
+	const logLimit, maxLength = 1, 3 // any entry prompts an offer
+	playInterludes(r.Code.Server, logLimit, slices.Concat(logInterludes, snapshotInterludes), maxLength)
 }
 
 func expectNoSecondEffect(r *lab.T, mode recoveryMode) {
@@ -183,13 +191,18 @@ func (r *retryRun) restoreOffer() {
 }
 
 func (r *retryRun) expectNoEffect(got string) {
-	m := spy.Mismatch{
+	had := fmt.Sprintf("applied %s, and then a Put of %q at x%s", r.gap.description, lastValue, recoveryPhrases[r.mode])
+	m := secondEffect(had, got)
+	m.Compare("the key x", spy.Is("the value", r.server.Value("x"), lastValue))
+}
+
+func secondEffect(had, got string) spy.Mismatch {
+	return spy.Mismatch{
 		Mistake: "a server performed an old operation again",
-		Had:     fmt.Sprintf("applied %s, and then a Put of %q at x%s", r.gap.description, lastValue, recoveryPhrases[r.mode]),
+		Had:     had,
 		Got:     got,
 		Rule:    "A retry can arrive at any later time, and sessions never expire in this exercise. So a server keeps every client's highest sequence number, in its snapshots too, and skips each write up to that number.",
 	}
-	m.Compare("the key x", spy.Is("the value", r.server.Value("x"), lastValue))
 }
 
 // ExpectOneNumber checks that a client keeps an operation's sequence number through many timeouts or refusals. A server
