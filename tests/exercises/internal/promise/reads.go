@@ -80,9 +80,10 @@ func (r *readRun) checkAnswers(s *server) *breach {
 	for _, a := range s.out.Answers {
 		isLaterRead := a.Handle > r.lastOld && a.Handle <= r.handle
 		if isLaterRead && a.Outcome == raft.Done && max(a.Index, s.status.Commit) < r.written {
+			r.describe(fmt.Sprintf("then S%d got a Read as request %d", s.id, a.Handle))
 			return r.promise.broken(
 				fmt.Sprintf("no Done below index %d for a Read that arrived after that write", r.written),
-				fmt.Sprintf("Done with index %d from S%d", a.Index, s.id))
+				fmt.Sprintf("Done with index %d from S%d for request %d", a.Index, s.id, a.Handle))
 		}
 	}
 	return nil
