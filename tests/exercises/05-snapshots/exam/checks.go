@@ -230,13 +230,13 @@ func sendsSnapshot(r *lab.T) {
 	spy.Fail(m)
 }
 
-// expectSnapshotData checks the payload, which may be a first chunk, or a whole snapshot with Size unset.
+// expectSnapshotData accepts any chunk that has data, and a whole snapshot without a Size.
 func expectSnapshotData(sent *raft.InstallSnapshot, m spy.Mismatch) {
 	m.Mistake = "an InstallSnapshot has a wrong field"
 	m.Rule = "An InstallSnapshot has the state of the snapshot in Data, and its length in Size."
 	want := serviceState
-	if sent.Size > 0 && len(sent.Data) > 0 {
-		want = want[:min(len(sent.Data), len(want))]
+	if len(sent.Data) > 0 {
+		want = expectedData(sent)
 	}
 	m.Compare("an InstallSnapshot", spy.Is("Data", string(sent.Data), want), spy.IsOrUnset("Size", sent.Size, uint64(len(serviceState))))
 }

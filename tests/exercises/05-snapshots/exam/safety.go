@@ -4,8 +4,6 @@ package exam
 // so any safe design passes.
 
 import (
-	"strings"
-
 	"raftarium/raft"
 	"raftarium/tests/exercises/internal/promise"
 	"raftarium/tests/exercises/internal/spy"
@@ -48,15 +46,23 @@ func passesSnapshotOn(r *lab.T) {
 			if len(sent) == 0 {
 				return acknowledged > 0
 			}
-			first := sent[0]
-			m.Compare("an InstallSnapshot", spy.Is("LastIndex", first.LastIndex, 2), spy.Is("LastTerm", first.LastTerm, 2))
-			isFirstChunk := first.Size == uint64(len(serviceState)) && strings.HasPrefix(serviceState, string(first.Data))
-			if !isFirstChunk {
-				m.Compare("an InstallSnapshot", spy.Is("Data", string(first.Data), serviceState))
+			for _, chunk := range sent {
+				m.Compare("an InstallSnapshot", spy.Is("LastIndex", chunk.LastIndex, 2), spy.Is("LastTerm", chunk.LastTerm, 2))
+				m.Compare("an InstallSnapshot", spy.Is("Data", string(chunk.Data), expectedData(chunk)))
 			}
 			return true
 		})
 	}
+}
+
+// expectedData returns the part of serviceState that belongs at m's offset. Without the right Size, m can't be a chunk,
+// so it must carry the whole state.
+func expectedData(m *raft.InstallSnapshot) string {
+	if m.Size != uint64(len(serviceState)) {
+		return serviceState
+	}
+	rest := serviceState[min(m.Offset, m.Size):]
+	return rest[:min(len(m.Data), len(rest))]
 }
 
 // keepsVote checks that a vote survives installing a snapshot and compacting.

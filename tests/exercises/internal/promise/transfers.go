@@ -3,6 +3,7 @@ package promise
 import (
 	"bytes"
 	"fmt"
+	"math"
 	"math/rand/v2"
 	"slices"
 
@@ -19,13 +20,14 @@ const maxHeartbeats = 200
 // chunks. It aborts the test if a server applies a snapshot that nobody took. Otherwise it returns the number of
 // combinations in which the follower installed a snapshot.
 func CheckTransfers(code raft.Implementation) (combinations int) {
-	size, chunk := chooseSize(code)
-	lastOffset := (size - 1) / chunk * chunk
-	for _, cut := range slices.Compact([]int{chunk, min(2*chunk, size), max(lastOffset, chunk), size}) {
+	size, chunks := chooseSize(code)
+	cuts := []int{1, min(2, chunks), max(chunks-1, 1), chunks}
+	slices.Sort(cuts)
+	for _, cut := range slices.Compact(cuts) {
 		for _, between := range interruptions {
 			for _, fault := range chunkFaults {
 				runNetwork(code, 3, 3, func(n *network) {
-					t := beginTransfer(n, size, uint64(cut))
+					t := beginTransfer(n, size, cut)
 					n.describe(between.had)
 					between.play(t)
 					t.finish(fault)
@@ -39,26 +41,21 @@ func CheckTransfers(code raft.Implementation) (combinations int) {
 	return combinations
 }
 
-// chooseSize returns a snapshot size that the code splits into at least four chunks, along with the chunk size. If
+// chooseSize returns a snapshot size that the code splits into at least four chunks, along with their number. If
 // there is none up to 400 kB, it falls back to the smallest size tried.
-func chooseSize(code raft.Implementation) (size, chunk int) {
+func chooseSize(code raft.Implementation) (size, chunks int) {
 	const smallest, largest = 6000, 400_000
 	for size = smallest; size <= largest; size *= 2 {
-		if chunk = firstChunkSize(code, size); 3*chunk < size {
-			return size, chunk
+		if chunks = countChunks(code, size); chunks >= 4 {
+			return size, chunks
 		}
 	}
-	return smallest, firstChunkSize(code, smallest)
+	return smallest, countChunks(code, smallest)
 }
 
-func firstChunkSize(code raft.Implementation, size int) int {
-	chunk := size
-	runNetwork(code, 3, 3, func(n *network) {
-		if first, ok := beginTransfer(n, size, 1).oldChunks[0]; ok && len(chunkOf(first).Data) > 0 {
-			chunk = min(len(chunkOf(first).Data), size)
-		}
-	})
-	return chunk
+func countChunks(code raft.Implementation, size int) (chunks int) {
+	runNetwork(code, 3, 3, func(n *network) { chunks = len(beginTransfer(n, size, math.MaxInt).oldChunks) })
+	return max(chunks, 1)
 }
 
 // interruptions lists what can happen between the two transfers.
@@ -87,8 +84,8 @@ type chunkFault struct {
 
 var chunkFaults = []chunkFault{
 	{"", func(_ *transfer, e envelope) []envelope { return []envelope{e} }},
-	{"the next transfer lost as many bytes as had arrived before", func(t *transfer, e envelope) []envelope {
-		if chunkOf(e).Offset < t.cut {
+	{"the next transfer lost the parts that had arrived before", func(t *transfer, e envelope) []envelope {
+		if t.hasArrived(chunkOf(e).Offset) {
 			return nil
 		}
 		return []envelope{e}
@@ -140,20 +137,20 @@ func chunkOf(e envelope) *raft.InstallSnapshot {
 type transfer struct {
 	*network
 	leader raft.ID
-	size   int                   // size of the first snapshot, in bytes
-	cut    uint64                // the offset at which the first transfer stops
-	taken  map[raft.Index][]byte // the state passed in each Compact, by index
-	newest raft.Index            // the highest index in taken
+	size   int                     // size of the first snapshot, in bytes
+	taken  map[raft.Index][][]byte // the states passed in Compact, by index
+	newest raft.Index              // the highest index in taken
 
-	oldChunks map[uint64]envelope // the first transfer's chunks by offset, including those held back
-	newChunks []envelope          // the second transfer's chunks, without retransmissions
+	arrived   []*raft.InstallSnapshot // the chunks that the first transfer delivered
+	oldChunks map[uint64]envelope     // the first transfer's chunks by offset, including those held back
+	newChunks []envelope              // the second transfer's chunks, without retransmissions
 }
 
-// beginTransfer makes S1 send the receiver a snapshot, but only delivers chunks with an offset below cut.
-func beginTransfer(n *network, size int, cut uint64) *transfer {
-	t := &transfer{network: n, leader: self, size: size, cut: cut, taken: map[raft.Index][]byte{}, oldChunks: map[uint64]envelope{}}
+// beginTransfer makes S1 send the receiver a snapshot, but stops after cut chunks, in whatever order S1 sends them.
+func beginTransfer(n *network, size, cut int) *transfer {
+	t := &transfer{network: n, leader: self, size: size, taken: map[raft.Index][][]byte{}, oldChunks: map[uint64]envelope{}}
 	n.check = t.checkApplies
-	n.describe(fmt.Sprintf("a cluster in which S1 sent S3 a snapshot of %d bytes, and the chunks with an Offset below %d arrived", size, cut))
+	n.describe(fmt.Sprintf("a cluster in which S1 sent S3 a snapshot of %d bytes", size))
 	n.elect(self, self, 2)
 	t.takeSnapshot(size)
 
@@ -170,17 +167,30 @@ func beginTransfer(n *network, size int, cut uint64) *transfer {
 				return true
 			}
 			t.oldChunks[m.Offset] = e
-			isCut = isCut || m.Offset >= cut
+			isCut = len(t.oldChunks) > cut
+			if !isCut {
+				t.arrived = append(t.arrived, m)
+			}
 			return !isCut
 		})
+	}
+	if isCut {
+		n.describe(fmt.Sprintf("the transfer stopped after %d of its chunks", cut))
 	}
 	return t
 }
 
+// hasArrived reports whether the first transfer delivered the byte at offset.
+func (t *transfer) hasArrived(offset uint64) bool {
+	return slices.ContainsFunc(t.arrived, func(m *raft.InstallSnapshot) bool {
+		return m.Offset <= offset && offset < m.Offset+uint64(len(m.Data))
+	})
+}
+
 func (t *transfer) isOver() bool { return t.applied(receiver) >= t.newest || t.isFlooded() }
 
-// takeSnapshot makes S1 and S2 commit a write without the receiver and then compact their logs. Both get identical
-// bytes, as a service must guarantee.
+// takeSnapshot makes S1 and S2 commit a write without the receiver and then compact their logs. They get different
+// bytes, because package raft, unlike package kv, doesn't require equal states to have equal encodings.
 func (t *transfer) takeSnapshot(size int) {
 	index := t.write(t.leader, without(receiver))
 	if index == 0 {
@@ -188,13 +198,13 @@ func (t *transfer) takeSnapshot(size int) {
 	}
 	t.exchange(without(receiver))
 
-	// Random bytes expose any chunk that is misplaced or comes from another snapshot.
-	state := make([]byte, size)
-	_, _ = rand.NewChaCha8([32]byte{byte(index)}).Read(state) // never fails
-	t.taken[index] = state
 	t.newest = index
 	for _, id := range firstIDs(2) {
 		if t.applied(id) >= index {
+			// Random bytes expose any chunk that is misplaced or comes from another snapshot.
+			state := make([]byte, size)
+			_, _ = rand.NewChaCha8([32]byte{byte(index), byte(id)}).Read(state) // never fails
+			t.taken[index] = append(t.taken[index], state)
 			t.step(id, &raft.Compact{Index: index, State: slices.Clone(state)})
 		}
 	}
@@ -236,14 +246,15 @@ func (t *transfer) checkApplies(s *server) *breach {
 		if got == nil {
 			continue
 		}
-		want, ok := t.taken[got.Index]
+		states, ok := t.taken[got.Index]
 		if !ok {
 			return installsRealSnapshots.broken(
 				"a snapshot with the index of a Compact", fmt.Sprintf("an Apply on S%d of a snapshot up to index %d", s.id, got.Index))
 		}
-		if !bytes.Equal(got.Data, want) {
+		if !slices.ContainsFunc(states, func(state []byte) bool { return bytes.Equal(got.Data, state) }) {
+			want := slices.MaxFunc(states, func(a, b []byte) int { return firstDifference(got.Data, a) - firstDifference(got.Data, b) })
 			return installsRealSnapshots.broken(
-				fmt.Sprintf("the %d bytes of the snapshot up to index %d", len(want), got.Index),
+				fmt.Sprintf("the %d bytes of one server's snapshot up to index %d", len(want), got.Index),
 				fmt.Sprintf("an Apply on S%d with %d bytes, which differ from offset %d on", s.id, len(got.Data), firstDifference(got.Data, want)))
 		}
 	}
