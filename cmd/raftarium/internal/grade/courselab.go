@@ -65,38 +65,38 @@ func labResults(exercise, reason string) (results []lab.Result) {
 
 // gradeLab is like gradeExercise, but for an MIT lab. It uses our own tests, because students can edit MIT's. It also
 // records warnings and ungraded tests in the task.
-func (b *builder) gradeLab(ctx context.Context, o Options, k *task) ([]lab.Result, error) {
-	tree, err := build.Find(k.dir)
+func (b *builder) gradeLab(ctx context.Context, o Options, labTask *task) ([]lab.Result, error) {
+	tree, err := build.Find(labTask.dir)
 	if err != nil {
-		return k.labNotFound(err), nil
+		return labTask.labNotFound(err), nil
 	}
-	if k.name == serviceExercise && !tree.Service().Written {
-		k.isUntouched = true
-		return labResults(k.name, "the submission has no key-value service, or its Clerk sends no RPC"), nil
+	if labTask.name == serviceExercise && !tree.Service().Written {
+		labTask.isUntouched = true
+		return labResults(labTask.name, "the submission has no key-value service, or its Clerk sends no RPC"), nil
 	}
 	b.cache.fill(ctx, labExercise, func(ctx context.Context) error { return tree.FillCache(ctx, b.temp) })
-	out := filepath.Join(o.Scenarios, filepath.FromSlash(k.submission.Name), k.name)
-	report, err := b.testLab(ctx, o, tree, mitlab.NamesOf(labTests(k.name)), o.Seeds, out)
+	out := filepath.Join(o.Scenarios, filepath.FromSlash(labTask.submission.Name), labTask.name)
+	report, err := b.testLab(ctx, o, tree, mitlab.NamesOf(labTests(labTask.name)), o.Seeds, out)
 	if _, ok := errors.AsType[*build.CompileError](err); ok {
-		return labResults(k.name, err.Error()), nil
+		return labResults(labTask.name, err.Error()), nil
 	} else if err != nil {
 		return nil, err
 	}
 
 	for _, w := range report.Warnings {
-		k.warnings = append(k.warnings, script.Visible(w.Rule+": "+w.Text))
+		labTask.warnings = append(labTask.warnings, script.Visible(w.Rule+": "+w.Text))
 	}
 	for _, t := range report.Tests {
 		if t.Result == mitlab.NotJudged {
-			k.notJudged = append(k.notJudged, t.Name)
+			labTask.ungradedTests = append(labTask.ungradedTests, t.Name)
 		}
 	}
-	results, failures, picturesErr := b.readLabReport(ctx, o, k.name, report)
+	results, failures, picturesErr := b.readLabReport(ctx, o, labTask.name, report)
 	if !o.Feedback {
 		return results, picturesErr
 	}
 
-	k.repros, err = findRepros(failures, o.Seeds, func(tests []string, seeds []uint64) ([]repro, error) {
+	labTask.repros, err = findRepros(failures, o.Seeds, func(tests []string, seeds []uint64) ([]repro, error) {
 		out, err := os.MkdirTemp(b.temp, "recordings")
 		if err != nil {
 			return nil, err
@@ -106,7 +106,7 @@ func (b *builder) gradeLab(ctx context.Context, o Options, k *task) ([]lab.Resul
 		if err != nil {
 			return nil, err
 		}
-		_, failures, err := b.readLabReport(ctx, o, k.name, again)
+		_, failures, err := b.readLabReport(ctx, o, labTask.name, again)
 		return failures, err
 	})
 	return results, errors.Join(picturesErr, err)
@@ -119,7 +119,7 @@ func (t *task) labNotFound(err error) []lab.Result {
 	labs := findFolders(t.dir, func(dir string) bool { return isFolder(filepath.Join(dir, "labrpc")) })
 	if len(labs) > 1 {
 		t.forStudent = fmt.Sprintf("the submission has %d copies of the lab, such as %q and %q", len(labs), labs[0], labs[1])
-		t.notJudged = mitlab.NamesOf(labTests(t.name))
+		t.ungradedTests = mitlab.NamesOf(labTests(t.name))
 	}
 	return results
 }

@@ -13,23 +13,23 @@ import (
 	"raftarium/tests/exercises/lab"
 )
 
-// whyUncertain returns advice if the student may have a solution even though the exercise wasn't built for the reason
-// why. Otherwise it returns "", and the zero stands.
-func (t *task) whyUncertain(why string) string {
-	if why == unchanged && t.stray != "" {
+// whyUncertain takes the reason that the exercise wasn't built, and returns advice if the student may have a solution
+// anyway. Otherwise it returns "", and the zero stands.
+func (t *task) whyUncertain(reason string) string {
+	if reason == unchanged && t.stray != "" {
 		return fmt.Sprintf("the skeleton is unchanged, but %q is outside the exercises: move it into its folder", t.stray)
 	}
 	if t.copies.other != "" {
-		return t.otherCopyAdvice(why)
+		return t.otherCopyAdvice(reason)
 	}
 	if hasSolution(filepath.Join(t.dir, t.name, "main.go")) {
 		return "the submission " + solutionInMain
 	}
 	if t.otherUpload != "" {
-		return fmt.Sprintf("%s, but the student has also uploaded %q, and only one of the two was used", why, t.otherUpload)
+		return fmt.Sprintf("%s, but the student has also uploaded %q, and only one of the two was used", reason, t.otherUpload)
 	}
 	if t.hasUncertainFiles {
-		return "the names in the download do not show which Go files belong together, and " + why
+		return "the names in the download do not show which Go files belong together, and " + reason
 	}
 
 	names := map[string]string{} // keyed by originalName
@@ -42,7 +42,7 @@ func (t *task) whyUncertain(why string) string {
 			return fmt.Sprintf("%q is a part of the given exam: remove it", f.name)
 		}
 		if other := names[original]; other != "" {
-			return fmt.Sprintf("%q and %q may be two versions of one file, and %s", other, f.name, why)
+			return fmt.Sprintf("%q and %q may be two versions of one file, and %s", other, f.name, reason)
 		}
 		names[original] = f.name
 	}
@@ -109,14 +109,14 @@ func (t *task) leaveUngraded(reason string) []lab.Result {
 	results := t.exercise.Unplayed(reason)
 	for i := range results {
 		results[i].NotGraded = results[i].Of
-		t.notJudged = append(t.notJudged, results[i].Name)
+		t.ungradedTests = append(t.ungradedTests, results[i].Name)
 	}
 	return results
 }
 
 var declaresSolution = regexp.MustCompile(`(?m)^(func (Node|Server|Client)\(\)|var answers )`)
 
-// hasSolution reports whether a file declares an exercise's machines or answers.
+// hasSolution reports whether a file declares an exercise's entry point: Node, Server, Client or answers.
 func hasSolution(path string) bool {
 	info, err := os.Lstat(path)
 	if err != nil || !info.Mode().IsRegular() || info.Size() > maxSource {
@@ -126,7 +126,8 @@ func hasSolution(path string) bool {
 	return err == nil && declaresSolution.Match(text)
 }
 
-// straySolution looks for a solution file in each folder from root down to exercises, and returns its name or "".
+// straySolution looks for a solution file outside the exercise folders, in each folder from root down to exercises. It
+// returns the file's name or "".
 func straySolution(root, exercises string) string {
 	files := looseFiles(root)
 	for dir := exercises; isBelow(dir, root) && dir != filepath.Dir(dir); dir = filepath.Dir(dir) {

@@ -72,7 +72,7 @@ type feedbackTest struct {
 	Small           string // the failure in the minimized run that Pictures shows, if any
 	Pictures        []feedbackPicture
 	Command, Folder string // the student runs Command in Folder
-	HasRun          bool   // Command's output offers a run to watch
+	HasRun          bool   // Command prints how to watch the failing run
 	Note            string // a caveat about Command, or why there is none
 }
 

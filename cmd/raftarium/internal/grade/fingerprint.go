@@ -54,7 +54,7 @@ func declarationsIn(text []byte) (declarations []string) {
 }
 
 // implementationNames returns the strings in literals such as raft.Implementation{Name: "mine"}. The course tells
-// students to put their own name there, so even copied code differs there.
+// students to put their own name there, so these strings differ even in copied code.
 func implementationNames(file *ast.File) (names []*ast.BasicLit) {
 	for node := range ast.Preorder(file) {
 		literal, ok := node.(*ast.CompositeLit)

@@ -74,8 +74,8 @@ type Options struct {
 	Feedback bool
 	// OnProgress, if set, is called after each exercise with the finished and total exercise counts.
 	OnProgress func(submission, exercise string, done, of int)
-	// OnProblem, if set, is called for a problem that affects only one exercise and isn't the submission's fault. For
-	// example, its scenarios couldn't be saved, or it couldn't be graded, which its results also show.
+	// OnProblem, if set, is called for a problem that affects only one exercise and isn't the submission's fault, such
+	// as a failure to save its scenarios or to grade it at all.
 	OnProblem func(submission, exercise string, err error)
 	// OnExit, if set, is called when an exercise's test process exits. Calls may be concurrent.
 	OnExit func(submission, exercise string, p *os.ProcessState)
@@ -212,12 +212,12 @@ type task struct {
 	otherUpload       string // see [download.otherUpload]
 	hasUncertainFiles bool   // the submission is loose Go files with an ambiguous owner
 
-	results    []lab.Result
-	graderErr  error    // a problem on the grading computer that prevented all tests, or nil
-	notJudged  []string // tests left ungraded: misplaced files, or a lab that hit a limit or uses unsupported code
-	warnings   []string
-	repros     map[string]*repro // keyed by test name
-	forStudent string            // if set, replaces every result's reason in the feedback
+	results       []lab.Result
+	graderErr     error    // a problem on the grading computer that prevented all tests, or nil
+	ungradedTests []string // tests left ungraded: misplaced files, or a lab that hit a limit or uses unsupported code
+	warnings      []string
+	repros        map[string]*repro // keyed by test name
+	forStudent    string            // if set, replaces every result's reason in the feedback
 
 	findings
 }
@@ -348,7 +348,7 @@ func (b *builder) gradeExercise(ctx context.Context, o Options, t *task) ([]lab.
 	if o.Pictures {
 		picturesErr = draw.addPictures(ctx, o.Seeds, results)
 	}
-	// The handout can't mark answers about seeded bugs, so students can't reproduce those failures.
+	// The handout lacks the answer key for the seeded bugs, so students can't reproduce those failures.
 	if o.Feedback && !hasKind(e.Name, syllabus.Bugs) {
 		t.repros, reprosErr = findRepros(exerciseRepros(e, results), o.Seeds, func(tests []string, seeds []uint64) ([]repro, error) {
 			again, err := lab.Supervise(ctx, e, process, lab.Options{Seeds: seeds, Only: tests, Sources: sources})
@@ -374,22 +374,22 @@ func award(ctx context.Context, e *lab.Exercise, process lab.Process, sources []
 	})
 }
 
-// notBuilt returns the results for an exercise that wasn't built for the reason why. requested holds the --exercise
+// notBuilt returns the results for an exercise that wasn't built, given the reason. requested holds the --exercise
 // values.
-func (b *builder) notBuilt(t *task, why string, requested []string) []lab.Result {
-	if advice := t.whyUncertain(why); advice != "" {
+func (b *builder) notBuilt(t *task, reason string, requested []string) []lab.Result {
+	if advice := t.whyUncertain(reason); advice != "" {
 		return t.leaveUngraded(advice)
 	}
-	if reason := b.editedSkeleton(why, t.name); reason != "" {
+	if editedReason := b.editedSkeleton(reason, t.name); editedReason != "" {
 		t.forStudent = "your files are the same as those in your teacher's copy of the exercise"
-		return t.exercise.Unplayed(reason)
+		return t.exercise.Unplayed(editedReason)
 	}
 
-	t.isUntouched = why == unchanged || why == nothingIn(t.name)
-	if other := unrequestedExercise(t.dir, requested); other != "" && why == nothingIn(t.name) {
-		why = fmt.Sprintf("nothing was handed in for %s, but there are Go files in %s", t.name, other)
+	t.isUntouched = reason == unchanged || reason == nothingIn(t.name)
+	if other := unrequestedExercise(t.dir, requested); other != "" && reason == nothingIn(t.name) {
+		reason = fmt.Sprintf("nothing was handed in for %s, but there are Go files in %s", t.name, other)
 	}
-	return t.exercise.Unplayed(why)
+	return t.exercise.Unplayed(reason)
 }
 
 // markFreePoints sets origin for each task that might have earned only free points. See freepoints.go.

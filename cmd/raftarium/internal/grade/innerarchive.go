@@ -32,10 +32,10 @@ func (l layout) withInnerArchive(dir string) layout {
 // archiveWithCode returns the name of an archive in dir that contains student Go files, or "". Unreadable archives,
 // such as .rar files, count too.
 func archiveWithCode(dir string) string {
-	isOfStudent := func(name string) bool { return !lab.Given(path.Base(name)) }
+	isStudentFile := func(name string) bool { return !lab.Given(path.Base(name)) }
 	for _, archive := range archivesIn(dir) {
 		names, err := namesInZip(filepath.Join(dir, archive))
-		if err != nil || slices.ContainsFunc(names, isOfStudent) {
+		if err != nil || slices.ContainsFunc(names, isStudentFile) {
 			return archive
 		}
 	}

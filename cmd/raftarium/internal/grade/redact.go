@@ -25,7 +25,7 @@ type redactor struct {
 // newRedactor returns a redactor that hides the seeds, the submission's path, the home directory and the private
 // folders.
 func newRedactor(submission string, seeds []uint64, private ...string) redactor {
-	home, _ := os.UserHomeDir() // falls back to the working directory
+	home, _ := os.UserHomeDir() // if empty, it resolves to the working directory
 	r := redactor{seeds: seeds}
 	for _, path := range append([]string{submission, home}, private...) {
 		path = absolute(path)

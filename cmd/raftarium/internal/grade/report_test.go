@@ -13,7 +13,7 @@ import (
 func TestPointsThatCouldNotBeGradedAreNeverShownAsLost(t *testing.T) {
 	passed := task{name: "00-hello", results: []lab.Result{{Name: "leads", What: "it leads", Points: 4, Of: 4, Passed: true}}}
 	broken := task{name: "01-election", results: []lab.Result{{Name: "stays", Of: 30, Reason: "the disk is full"}}, graderErr: errors.New("full")}
-	limited := task{name: labExercise, notJudged: []string{"figure8"}, results: []lab.Result{
+	limited := task{name: labExercise, ungradedTests: []string{"figure8"}, results: []lab.Result{
 		{Name: "election", Points: 10, Of: 10, Passed: true}, {Name: "figure8", Of: 10, Seed: 1, Reason: "time limit"},
 	}}
 	all := []Submission{{Name: "alice"}, {Name: "bob"}, {Name: "carol"}, {Name: "dave", Unusable: "it is <empty>"}}

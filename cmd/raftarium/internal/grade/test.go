@@ -28,13 +28,13 @@ func (t *Test) score() string {
 	return text
 }
 
-// panics reports whether a machine panicked. Only the violation's text records this.
+// panics reports whether the code under test panicked. Only the violation's text records this.
 func (t *Test) panics() bool {
 	return t.Property == check.Contract && strings.Contains(t.Reason, ": panic")
 }
 
 // rank is the sort key for failures on a feedback page. Failures that the student's own check also shows come first,
-// starting with undone, where `next` stops. undone may be nil.
+// starting with the test where `next` stops. undone identifies that test, and may be nil.
 func (t *Test) rank(undone *course.Undone) int {
 	switch {
 	case t.NotGraded > 0:

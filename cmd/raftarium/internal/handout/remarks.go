@@ -15,15 +15,15 @@ import (
 )
 
 // writeRemarks warns the teacher about anything in the handout that they may not have intended, with the most urgent
-// remark last. root, dir and with are as for [Write], and outdated is the result of [checkout.CheckProgram].
-func writeRemarks(w io.Writer, root, dir string, with []int, outdated error) {
+// remark last. root, dir and solutions are as for [Write], and outdated is the result of [checkout.CheckProgram].
+func writeRemarks(w io.Writer, root, dir string, solutions []int, outdated error) {
 	fmt.Fprint(w, "note: write all solutions and updates of a course with the version of raftarium that wrote\n"+
 		"its first handout. The files of another version may not compile in your students' copies.\n")
-	if len(with) > 0 {
+	if len(solutions) > 0 {
 		fmt.Fprint(w, "note: if your students already have a handout, this one would replace their work.\n"+
 			"Give them only reference, course and README.md from its folder tests/exercises.\n")
 	}
-	for _, number := range with {
+	for _, number := range solutions {
 		if e := syllabus.Numbered(number); e.Continues != "" && e.Part == "" {
 			fmt.Fprintf(w, "note: raftarium has no solution of %s, so reference/%[1]s has only the\n"+
 				"solution of %s. Replace these files with your own solution.\n", e.Name, e.Continues)
@@ -43,7 +43,7 @@ func writeRemarks(w io.Writer, root, dir string, with []int, outdated error) {
 	if outdated != nil {
 		fmt.Fprintf(w, "warning: %v\n", outdated)
 	}
-	if outdated != nil && len(with) > 0 {
+	if outdated != nil && len(solutions) > 0 {
 		fmt.Fprintln(w, "warning: the solutions of --with come from this program, so they lack any edits of yours.")
 	}
 	for _, name := range checkout.Unlisted(root) {

@@ -9,15 +9,15 @@ import (
 )
 
 // describeSolutions returns Markdown that lists the reference solutions for the given exercise numbers.
-func describeSolutions(with []int) string {
-	if len(with) == 0 {
+func describeSolutions(solutions []int) string {
+	if len(solutions) == 0 {
 		// This wording is still true if the README arrives as an update, after some solutions were published.
 		return "If your teacher has published solutions, they are in the folder `reference`. " +
 			"If you cannot finish an exercise that a later one needs, and its solution is not there, ask your teacher."
 	}
 	lines := []string{"**This handout has these solutions**, which you can read, or use in place of your own:", ""}
 	for _, e := range syllabus.All() {
-		if slices.Contains(with, e.Number()) {
+		if slices.Contains(solutions, e.Number()) {
 			lines = append(lines, fmt.Sprintf("- [Exercise %d](reference/%s). %s", e.Number(), e.Name, howToContinue(e)))
 		}
 	}

@@ -10,7 +10,7 @@ import (
 	"raftarium/netsim/cluster/recording/tape"
 )
 
-// replays is how often a failed run is repeated to see whether it fails reliably.
+// replays is how many times a failed run is repeated to see whether it fails reliably.
 const replays = 3
 
 // examiner turns a failed run into a Failure, which involves extra runs and writing files.
@@ -26,34 +26,34 @@ func newExaminer(r *runner) examiner {
 }
 
 // examine returns the Failure for a failed run. A complete, repeatable run of one of our tests is reduced first.
-func (e examiner) examine(ctx context.Context, found *outcome) (*Failure, error) {
-	alreadyReduced := found.keptSteps != nil
-	if !found.worthRepeating() || found.course || alreadyReduced {
-		return e.describe(ctx, found)
+func (e examiner) examine(ctx context.Context, original *outcome) (*Failure, error) {
+	alreadyReduced := original.keptSteps != nil
+	if !original.worthRepeating() || original.course || alreadyReduced {
+		return e.describe(ctx, original)
 	}
-	reduced, err := e.reduce(ctx, found)
+	reduced, err := e.reduce(ctx, original)
 	if err != nil {
 		return nil, err
 	}
 	f, err := e.describe(ctx, reduced)
-	if err != nil || reduced == found {
+	if err != nil || reduced == original {
 		return f, err
 	}
 
 	// f.Warn repeats the original run, so what matters is whether that run can continue.
-	f.endsRun = found.endsAt(found.rule())
-	f.Reduced = fmt.Sprintf("from %s to %s", found.size(), reduced.size())
-	if f.Seed != found.config.Seed {
-		f.Reduced += fmt.Sprintf("; the first failure had seed %d", found.config.Seed)
+	f.endsRun = original.endsAt(original.rule())
+	f.Reduced = fmt.Sprintf("from %s to %s", original.size(), reduced.size())
+	if f.Seed != original.config.Seed {
+		f.Reduced += fmt.Sprintf("; the first failure had seed %d", original.config.Seed)
 	}
 	return f, nil
 }
 
-// reduce returns a run with fewer servers or steps that fails like found, or found itself if there is none. Either way,
-// it sets found.keptSteps to all the steps, so that the replay command lists them.
-func (e examiner) reduce(ctx context.Context, found *outcome) (*outcome, error) {
-	found.keptSteps = allStepNumbers(found.runSpec)
-	rd := reduction{runner: e.runner, best: found, deadline: found.Failure.At}
+// reduce returns a run with fewer servers or steps that fails like original, or original itself if there is none.
+// Either way, it sets original.keptSteps to all the steps, so that the replay command lists them.
+func (e examiner) reduce(ctx context.Context, original *outcome) (*outcome, error) {
+	original.keptSteps = allStepNumbers(original.runSpec)
+	rd := reduction{runner: e.runner, best: original, deadline: original.Failure.At}
 	if err := rd.removeServers(ctx); err != nil {
 		return nil, err
 	}
@@ -109,7 +109,7 @@ func (e examiner) newFailure(o *outcome) *Failure {
 	f.namesServer = shown.UsesNames()
 
 	// Students may share the report, so remove local paths and account names.
-	clean := e.folder.clean
+	clean := e.folder.scrubber
 	f.Finding = *clean.finding(shown.Format())
 	f.facts = leadingFacts(&shown, clean)
 	f.outdatedStates = clean.finding(&tape.Finding{Lines: job.Texts(o.Failure.OutdatedStates)}).Lines

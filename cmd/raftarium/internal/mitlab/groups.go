@@ -19,49 +19,49 @@ import (
 //	2          Send (message 1)                Send (0)
 //	3          Deliver 1                       Deliver 0
 //
-// Here, group 1's origins are [2 3].
+// Here, group 1's tapePositions are [2 3].
 
 // group is the part of a tape that concerns one Raft group.
 type group struct {
 	name   string // the tester's name for its server 0, or ""
 	events []tape.Event
-	// origins holds each event's position on the whole tape, in ascending order. If events is the whole tape, origins
-	// is nil and the two fields below are unused.
-	origins  []int
-	booted   bool // events contains a Boot
-	messages int  // the number of Sends in events
+	// tapePositions holds each event's position on the whole tape, in ascending order. If events is the whole tape,
+	// tapePositions is nil and the two fields below are unused.
+	tapePositions []int
+	booted        bool // events contains a Boot
+	messages      int  // the number of Sends in events
 }
 
 func isGroupRemark(e tape.Event) bool {
 	return e.Kind == tape.Remark && strings.HasPrefix(e.Text, job.GroupRemark)
 }
 
-func (g *group) add(e tape.Event, origin int) {
+func (g *group) add(e tape.Event, position int) {
 	g.events = append(g.events, e)
-	g.origins = append(g.origins, origin)
+	g.tapePositions = append(g.tapePositions, position)
 	g.booted = g.booted || e.Kind == tape.Boot
 }
 
 // countOnWholeTape returns the length of the shortest prefix of the whole tape that contains n of g's events.
 func (g *group) countOnWholeTape(n int) int {
-	if g.origins == nil || n == 0 {
+	if g.tapePositions == nil || n == 0 {
 		return n
 	}
-	return g.origins[n-1] + 1
+	return g.tapePositions[n-1] + 1
 }
 
 // localize converts a failed verdict on the whole tape to refer to g's copies of the events. A line about another
 // group's event keeps its text but loses its event.
 func (g *group) localize(v *judge.Verdict, whole []tape.Event) {
 	copies := map[*tape.Event]*tape.Event{}
-	for i, origin := range g.origins {
-		copies[&whole[origin]] = &g.events[i]
+	for i, position := range g.tapePositions {
+		copies[&whole[position]] = &g.events[i]
 	}
 	for i := range v.Failure.Finding.Lines {
 		line := &v.Failure.Finding.Lines[i]
 		line.Event = copies[line.Event]
 	}
-	v.EventsUntilFailure, _ = slices.BinarySearch(g.origins, v.EventsUntilFailure)
+	v.EventsUntilFailure, _ = slices.BinarySearch(g.tapePositions, v.EventsUntilFailure)
 }
 
 // splitGroups splits a tape into one or more groups. It renumbers Message.Request in place, which also modifies whole.

@@ -23,8 +23,8 @@ func (i *inference) result() (fields []job.Mapping, done bool) {
 	return i.fields, i.done
 }
 
-// run executes s. The first time a run has unreadable replies, or a missing field with a single candidate, it infers
-// the mappings and repeats the run with them.
+// run executes the run that s describes. The first time a run has unreadable replies, or a missing field with a single
+// candidate, it infers the mappings and repeats the run with them.
 func (r *runner) run(ctx context.Context, s runSpec) (*outcome, error) {
 	var done bool
 	s.inferred, done = r.inference.result()

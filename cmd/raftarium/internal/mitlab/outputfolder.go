@@ -19,7 +19,7 @@ type outputFolder struct {
 	dir         string
 	warn        []string // see Options.Warn
 	withoutRaft bool     // the lab has only one server
-	clean       scrubber
+	scrubber    scrubber
 }
 
 // saveRecording writes a recording of o up to its failure and returns the file name. If no server started, the
@@ -34,7 +34,7 @@ func (out outputFolder) saveRecording(o *outcome) (string, error) {
 		return "", fmt.Errorf("cannot write the recording: %w", err)
 	}
 	name := out.fileName(o.runSpec, ".rec.txt")
-	if err := os.WriteFile(name, recording.Encode(record(o, out.withoutRaft, out.clean)), 0o666); err != nil {
+	if err := os.WriteFile(name, recording.Encode(record(o, out.withoutRaft, out.scrubber)), 0o666); err != nil {
 		return "", fmt.Errorf("cannot write the recording: %w", err)
 	}
 	return name, nil
@@ -53,13 +53,13 @@ func (out outputFolder) saveTranscript(o *outcome, f *Failure) (err error) {
 		if end := o.reported; end != nil && end != found && end.Rule == job.CourseTest && !end.FromTest {
 			others = append(others, end.Text)
 		}
-		f.Tester = out.clean.finding(&tape.Finding{Lines: others}).Lines
+		f.Tester = out.scrubber.finding(&tape.Finding{Lines: others}).Lines
 	}
 	p := &o.transcript.prints
 	if o.course || p.timed+p.untimed > 0 {
 		f.Output = write(".log", p.file)
 	}
-	f.Prints = out.clean.finding(&tape.Finding{Lines: p.last}).Lines
+	f.Prints = out.scrubber.finding(&tape.Finding{Lines: p.last}).Lines
 	f.Redirect = p.redirect
 	f.timedPrints = p.timed
 	f.untimedPrints = p.untimed

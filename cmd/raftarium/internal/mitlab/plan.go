@@ -160,6 +160,8 @@ func (p *plan) connectClerk(clerk, servers int) *plan {
 	return p.add(job.Step{Op: job.Reach, N: clerk, Servers: servers, FromLeader: true})
 }
 
+// awaitFailedRPC and the next two waits rely on two timings: a disconnected clerk's RPC fails within 100 ms, and that
+// is also the usual heartbeat interval.
 func (p *plan) awaitFailedRPC() *plan   { return p.wait(105*ms, 120*ms) }
 func (p *plan) awaitReplication() *plan { return p.wait(150*ms, 200*ms) }
 func (p *plan) awaitHeartbeats() *plan  { return p.wait(300*ms, 400*ms) }
@@ -191,5 +193,6 @@ func (p *plan) runAllClerks(ops ...job.Op) {
 	round(10, 20*ms)
 }
 
-// interrupt has c1 start op, and disconnects it once loss has dropped its request or reply.
+// interrupt has c1 start op, and disconnects it once its request or reply is lost. loss is job.LoseRequest or
+// job.LoseReply.
 func (p *plan) interrupt(loss, op job.Op) *plan { return p.set(loss, c1).begin(op).awaitFailedRPC() }

@@ -73,7 +73,7 @@ func untilFailure(o *outcome) []tape.Event {
 	}
 
 	// The probe waits a microsecond between the shutdown and the end of the tape, so the shutdown falls within the last
-	// two.
+	// two microseconds.
 	shutdown := o.virtual - 2*time.Microsecond
 
 	// Stop before the first crash or link change in that window.

@@ -15,51 +15,52 @@ import (
 // shortEnough is the length at which a failing run needs no shortening.
 const shortEnough = 2 * time.Second
 
-// findShorter looks for a much shorter run that fails like the course test run found. It returns nil if there is none.
-func (e examiner) findShorter(ctx context.Context, found *outcome) (*Failure, error) {
-	if !found.worthRepeating() || found.Failure.At <= shortEnough {
+// findShorter looks for a much shorter run that fails like original, a run of a course test. It returns nil if there is
+// none.
+func (e examiner) findShorter(ctx context.Context, original *outcome) (*Failure, error) {
+	if !original.worthRepeating() || original.Failure.At <= shortEnough {
 		return nil, nil
 	}
 	var ours, theirs []runSpec
 	names := Names()
 	switch {
-	case e.runner.target.runsLock(found.test):
+	case e.runner.target.runsLock(original.test):
 		names = NamesOf(slices.Concat(singleSuite(), lockSuite()))
-	case e.runner.target.kind == shardedService && e.layers.failedLayer(found) != judge.RaftLayer:
+	case e.runner.target.kind == shardedService && e.layers.failedLayer(original) != judge.RaftLayer:
 		names = nil
 	case e.runner.target.withoutRaft():
 		names = NamesOf(singleSuite())
-	case found.service && e.layers.failedLayer(found) != judge.RaftLayer:
+	case original.service && e.layers.failedLayer(original) != judge.RaftLayer:
 		names = NamesOf(ServiceSuite())
 	}
 	for i := range uint64(replaySeeds) {
-		s := found.runSpec
+		s := original.runSpec
 		s.config.Seed += i + 1
 		theirs = append(theirs, s)
 		for _, name := range names {
-			if i < DefaultSeeds && found.rule() != job.CourseTest && !e.runner.target.skips(e.runner.Tree, name) {
+			if i < DefaultSeeds && original.rule() != job.CourseTest && !e.runner.target.skips(e.runner.Tree, name) {
 				ours = append(ours, runSpec{test: name, service: isServiceTest(name) || isSingleTest(name), config: s.config})
 			}
 		}
 	}
 	for _, candidates := range [][]runSpec{ours, theirs} {
-		o, err := e.earliest(ctx, found, candidates)
+		o, err := e.earliest(ctx, original, candidates)
 		if o != nil && !o.course {
 			o, err = e.reduce(ctx, o)
 		}
 		if err != nil {
 			return nil, err
 		}
-		if o != nil && o.Cause == found.Cause && sameFailure(found.Failure.Finding, o.Failure.Finding) && o.Failure.At < found.Failure.At*3/4 {
+		if o != nil && o.Cause == original.Cause && sameFailure(original.Failure.Finding, o.Failure.Finding) && o.Failure.At < original.Failure.At*3/4 {
 			return e.describe(ctx, o)
 		}
 	}
 	return nil, nil
 }
 
-// earliest runs candidates within a CPU budget, and returns the one that fails like found soonest in virtual time, or
-// nil.
-func (e examiner) earliest(ctx context.Context, found *outcome, candidates []runSpec) (best *outcome, err error) {
+// earliest runs the candidates within a CPU budget. Of those that fail like original, it returns the one that fails
+// first in virtual time, or nil.
+func (e examiner) earliest(ctx context.Context, original *outcome, candidates []runSpec) (best *outcome, err error) {
 	var spent time.Duration
 	for _, s := range candidates {
 		if spent > maxReduceTime/2 || best != nil && best.Failure.At <= shortEnough {
@@ -70,7 +71,7 @@ func (e examiner) earliest(ctx context.Context, found *outcome, candidates []run
 			return nil, err
 		}
 		spent += o.cpu
-		if o.Failure != nil && o.Cause == found.Cause && sameFailure(found.Failure.Finding, o.Failure.Finding) && (best == nil || o.Failure.At < best.Failure.At) {
+		if o.Failure != nil && o.Cause == original.Cause && sameFailure(original.Failure.Finding, o.Failure.Finding) && (best == nil || o.Failure.At < best.Failure.At) {
 			best = o
 		}
 	}

@@ -48,7 +48,7 @@ func (w *wholeTape) addFailure(f *job.Finding, output string) {
 	w.events = append(w.events, e)
 }
 
-// readTape decodes p's tape and normalizes the three ways it can fail: the process dies, the probe stops it, or a
+// readTape decodes p's tape and normalizes the three ways a run can fail: the process dies, the probe stops it, or a
 // course test fails.
 func (r tapeReader) readTape(p *process) (w wholeTape, err error) {
 	events, end := p.events()

@@ -85,16 +85,16 @@ func CanvasOwners(names []string, b *Book) map[string]Owner {
 // out.
 func (f *canvasFolder) rival(name string, r reading) string {
 	for _, other := range f.uploads[r.key()] {
-		if other != name && !isConverted(name, other) {
+		if other != name && !mayBeSameUpload(name, other) {
 			return other
 		}
 	}
 	return ""
 }
 
-// isConverted reports whether two names could be the same upload, such as work.rar and the folder that the teacher
+// mayBeSameUpload reports whether two names could be the same upload, such as work.rar and the folder that the teacher
 // unpacked it into.
-func isConverted(a, b string) bool {
+func mayBeSameUpload(a, b string) bool {
 	stemA, _, _ := strings.Cut(a, ".")
 	stemB, _, _ := strings.Cut(b, ".")
 	return stemA == stemB && path.Ext(a) != path.Ext(b)
@@ -116,8 +116,8 @@ func (f *canvasFolder) choose(name string, readings []reading) Owner {
 	// The gradebook has no group names, so only the IDs can decide. Canvas strips numbers between underscores from
 	// names, so a group name can contribute at most one number, at its end.
 	first := readings[0]
-	mayBeOfGroup := func(r reading) bool { return r.position == 0 || (r.position == 1 && r.Name == first.Prefix) }
-	listed := filter(filter(possible, mayBeOfGroup), f.hasListedUser)
+	mayBeGroupUpload := func(r reading) bool { return r.position == 0 || (r.position == 1 && r.Name == first.Prefix) }
+	listed := filter(filter(possible, mayBeGroupUpload), f.hasListedUser)
 	if len(listed) == 1 {
 		return f.ownerOf(listed[0])
 	}

@@ -30,7 +30,7 @@ type Owner struct {
 	Prefix, File string
 
 	upload           string // Canvas's upload ID
-	fitsSeveralUsers bool   // the name fits several users in the Canvas gradebook
+	fitsSeveralUsers bool   // the name is ambiguous, and fits several users in the Canvas gradebook
 }
 
 // moodleOwner matches the start of a name such as Ann Lee_101_assignsubmission_file.

@@ -11,8 +11,8 @@ import (
 )
 
 // mayBeAutoConverted reports whether opening and saving the table in a spreadsheet, in any locale, could have turned a
-// group's name into cell. name comes from the download, so it has no slashes or colons. A false positive just leaves
-// the grade to the teacher.
+// group's name into the text in cell. name comes from the download, so it has no slashes or colons. A false positive
+// just leaves the grade to the teacher.
 func mayBeAutoConverted(cell, name string) bool {
 	name = groupKey(name)
 	return isSameNumber(cell, name) || isSameDate(cell, name) || isSameWord(groupKey(cell), name)

@@ -177,7 +177,7 @@ func (b builder) entryPoint(pkg string) string {
 	line("package %s", strings.TrimSuffix(b.tree.files(pkg)[0].ast.Name.Name, "_test"))
 	line(`import "testing"`)
 	line("import %s %q", probeAlias, b.tree.importPrefix+"/labrpc")
-	if server := b.tree.findFunc(pkg, startsProgram); server != nil && b.tree.usesProcesses() {
+	if server := b.tree.findFunc(pkg, startsServerProcess); server != nil && b.tree.usesProcesses() {
 		line("import %stester %q", job.Prefix, b.tree.importPrefix+"/tester1")
 		line("func init() { %stester.RaftariumServer = %s }", job.Prefix, server.Name.Name)
 	}
@@ -189,10 +189,11 @@ func (b builder) entryPoint(pkg string) string {
 	return text.String() + "})\n}\n"
 }
 
-// startsProgram reports whether d starts a server process's services in the 2026 labs. Such a function has the type
+// startsServerProcess reports whether d starts a server process's services in the 2026 labs. Such a function has the
+// type
 //
 //	func(*tester.TesterClnt, []*labrpc.ClientEnd, tester.Tgid, int, *tester.Persister) []any
-func startsProgram(d *ast.FuncDecl) bool {
+func startsServerProcess(d *ast.FuncDecl) bool {
 	return d.Recv == nil && d.Name.IsExported() && d.Type.Params.NumFields() == 5 &&
 		strings.HasSuffix(types.ExprString(d.Type.Params.List[0].Type), ".TesterClnt")
 }

@@ -36,7 +36,8 @@ var (
 	loggers  = []string{"log.New", "log.SetOutput", "log/slog.NewTextHandler", "log/slog.NewJSONHandler"}
 )
 
-// commonHooks inserts the hooks that all packages get.
+// commonHooks inserts the hooks that aren't specific to one package. The computeOnly packages get only
+// seedRandomSources.
 type commonHooks struct{ *rewriter }
 
 // seedRandomSources makes the imported random number packages read from the probe.

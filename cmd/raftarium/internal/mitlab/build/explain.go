@@ -121,16 +121,16 @@ func (b failedBuild) downloadAdvice() string {
 // recognizes such code, so that a report does not blame the student for it.
 
 var (
-	namesTimer = regexp.MustCompile(`turn"?\.(Timer|Ticker)\b`)
-	namesLock  = regexp.MustCompile(`(turn|labrpc)"?\.(Mutex|RWMutex|Once|WaitGroup|Cond|Map)\b`)
+	mentionsTimer = regexp.MustCompile(`turn"?\.(Timer|Ticker)\b`)
+	mentionsLock  = regexp.MustCompile(`(turn|labrpc)"?\.(Mutex|RWMutex|Once|WaitGroup|Cond|Map)\b`)
 )
 
 // replacementAdvice names the replacement that the compiler's messages point to, and a way around it.
 func replacementAdvice(out string) string {
 	switch {
-	case namesTimer.MatchString(out):
+	case mentionsTimer.MatchString(out):
 		return "For virtual time, raftarium replaces time.Timer and time.Ticker with types of its own, which a library does not accept. Test a copy of your code without these lines."
-	case namesLock.MatchString(out):
+	case mentionsLock.MatchString(out):
 		return "For virtual time, raftarium replaces the types of package sync with its own, which a library does not accept. Test a copy of your code without these lines."
 	case strings.Contains(out, "labrpc.") || strings.Contains(out, probeAlias+"."):
 		return "raftarium replaces labrpc, so your additions to it are missing. Move them to another package, and restore the course's labrpc."

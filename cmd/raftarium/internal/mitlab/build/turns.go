@@ -45,7 +45,8 @@ var (
 	turnGenerics = map[string]string{"maps.All": "[map[int]int]", "maps.Keys": "[map[int]int]", "maps.Values": "[map[int]int]", "math/rand/v2.N": "[int]"}
 )
 
-// withoutTurns lists the packages and files that only compute, run outside the bubble, or implement the scheduling.
+// withoutTurns lists the packages and files that only compute, run outside the synctest bubble, or implement the
+// scheduling.
 var withoutTurns = []string{
 	"labgob", "porcupine", "linearizability", "models", "models1", "labrpc/cpu", "labrpc/job", "labrpc/tape", "labrpc/turn",
 	"labrpc/" + job.Prefix + "watchdog.go", "labrpc/" + job.Prefix + "schedule.go",
@@ -134,11 +135,11 @@ func (c *typeChecker) rewrite(f *file) string {
 	return r.text()
 }
 
-// enclose wraps a range in before and after, which closes the brackets that before opens. Nodes inside the range are
-// still rewritten.
-func (r *turnRewriter) enclose(from, to token.Pos, before, after string) {
-	r.insert(from, before)
-	r.closings = append(r.closings, edit{r.offset(to), r.offset(to), after})
+// enclose wraps a range in prefix and suffix. The suffix closes the brackets that the prefix opens. Nodes inside the
+// range are still rewritten.
+func (r *turnRewriter) enclose(from, to token.Pos, prefix, suffix string) {
+	r.insert(from, prefix)
+	r.closings = append(r.closings, edit{r.offset(to), r.offset(to), suffix})
 }
 
 // warnUnrepeatable makes every run warn that the seed doesn't control subject.

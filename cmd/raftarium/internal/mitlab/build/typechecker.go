@@ -14,8 +14,8 @@ var stdlibStubs = map[string]string{
 	"maps": `func Clone[M any](m M) M { return m }`,
 }
 
-// typeChecker resolves only the types that the tree itself declares. Loading the standard library would take seconds
-// and tie raftarium to one Go version.
+// typeChecker resolves only the types that the tree itself declares, plus stdlibStubs. Loading the standard library
+// would take seconds and tie raftarium to one Go version.
 type typeChecker struct {
 	tree    *Tree
 	files   map[string][]*file // by import path

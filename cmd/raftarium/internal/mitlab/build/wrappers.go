@@ -25,7 +25,7 @@ type functionHooks struct {
 
 // addAll inserts the hooks that let the probe observe server startup and calls into Raft and the service.
 func (r functionHooks) addAll() {
-	programStart := r.tree.findFunc(r.pkg, startsProgram)
+	programStart := r.tree.findFunc(r.pkg, startsServerProcess)
 	for _, d := range r.file.functions() {
 		if d == programStart { // the 2026 tester's name for the program in kvraft1 is "kvraft"
 			r.atInit("%s.Programs[%q] = %s", probeAlias, strings.TrimSuffix(path.Base(r.pkg), "1"), d.Name.Name)

@@ -9,7 +9,8 @@ import (
 // Field identifies what a student's struct field means.
 type Field int
 
-// The server, entry and message fields. For each field before Tracked, the probe keeps one assignment site per server.
+// The server, entry and message fields. OK is a reply's voteGranted or success, Base is lastIncludedIndex, and Fields
+// is the number of fields. For each field before Tracked, the probe keeps one assignment site per server.
 const (
 	Term Field = iota
 	Vote

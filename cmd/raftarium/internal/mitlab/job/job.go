@@ -55,11 +55,11 @@ const (
 	Cut        // cuts the links from Servers to the bitmask N
 	Heal       // restores all links
 	Loss       // drops N messages per million
-	Delay      // messages take up to N ms longer
+	Delay      // requests take up to N ms longer
 	Late       // N% of replies arrive up to 2.2 s late
 	AtVote     // the next server that grants a vote crashes and restarts
 	AtAck      // the next server that acknowledges entries crashes and restarts
-	Stall      // N% of goroutines are delayed before locking the Raft or sending on applyCh
+	Stall      // N% of Raft locks and applyCh sends are delayed; in service tests, service locks instead
 	Hold       // holds back replies to the leader for the next N ms, until Release
 	Reelect    // lets the leader at the last Hold win another term
 	Release    // the held replies arrive

@@ -35,7 +35,7 @@ const (
 // FirstServer formats the tester's name for a group's server 0, given the gid.
 const FirstServer = "server-%d-0"
 
-// GID extracts the gid from a name in FirstServer format.
+// GID extracts the group ID (gid) from a name in FirstServer format.
 func GID(server string) (gid int, ok bool) {
 	_, err := fmt.Sscanf(server, FirstServer, &gid)
 	return gid, err == nil

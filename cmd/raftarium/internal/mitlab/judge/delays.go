@@ -113,8 +113,8 @@ func stallFact(s stall) job.Line {
 }
 
 // overtakenCause describes a leader's request that was handled out of order: the receiver had already replied to one
-// from the same leader and term with a higher last index. It returns nil for any other delivery. now and rule describe
-// the failure.
+// from the same leader and term with a higher last index. It returns nil for any other delivery. now is the failure's
+// time, and rule is the broken rule.
 //
 // If this request was sent first, it was overtaken, however short its delay. But the leader's own goroutines can also
 // send two requests in a different order than they built them. On the tape that looks just like a leader backing up on

@@ -59,7 +59,7 @@ func diagnose(h *history, end int) *diagnosis {
 	}
 	d.addResult(d.wrong)
 	d.addShardMoves(d.wrong)
-	d.addRaftIrregularities(d.wrong.answeredTry)
+	d.addRaftIrregularities(d.wrong.answeredAttempt)
 	return d
 }
 
@@ -78,11 +78,11 @@ func firstDiagnosis(s *symptom) *diagnosis {
 // and, from there on, any duplicate entries and any snapshots that its server restored.
 func describeCircumstances(s *symptom) *diagnosis {
 	d := newDiagnosis(s, "", "No order of the operations explains this result: "+s.wrongResultText())
-	var oldest *try // the preceding writes' oldest entry, where the remaining evidence starts
+	var oldest *attempt // the preceding writes' oldest entry, where the remaining evidence starts
 	for _, op := range s.precedingWrites() {
 		d.addOperation(op)
-		if tries := op.committedTries(); len(tries) > 0 {
-			oldest = tries[0]
+		if attempts := op.committedAttempts(); len(attempts) > 0 {
+			oldest = attempts[0]
 		}
 	}
 
@@ -97,7 +97,7 @@ func describeCircumstances(s *symptom) *diagnosis {
 	}
 	d.addOperation(s.wrong)
 
-	t := s.wrong.answeredTry
+	t := s.wrong.answeredAttempt
 	if t == nil || t.incarnation == nil {
 		return d
 	}

@@ -44,7 +44,7 @@
 //
 //	history      all of a tape's operations and servers (history.go, historyreader.go)
 //	operation    one call to a Clerk, with its result (operation.go)
-//	try          one attempt at an operation: an RPC and its log entry (try.go)
+//	attempt      one RPC for an operation, with its log entry (attempt.go)
 //	incarnation  a server from start to crash, with its applyCh (incarnation.go)
 //	access       an operation as the linearizability search sees it (linearizable.go)
 //	register     one key's value and version (linearizable.go)

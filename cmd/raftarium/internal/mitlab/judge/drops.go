@@ -44,12 +44,12 @@ func (d drop) wasSentLater() bool { return d.server.ownApplies[d.message.N] != n
 
 // holds reports whether the dropped message is the entry for one of op's attempts.
 func (d drop) holds(op *operation) bool {
-	return slices.ContainsFunc(op.tries, func(t *try) bool { return t.start != nil && t.start.Text == d.message.Text })
+	return slices.ContainsFunc(op.attempts, func(t *attempt) bool { return t.start != nil && t.start.Text == d.message.Text })
 }
 
-// likeliestDrop returns the drop that best explains why ops failed on server, which may be nil. It prefers that
-// server's drops, and then those operations' entries. Other servers count too, because their snapshots can spread the
-// corruption.
+// likeliestDrop returns the drop that best explains why ops failed on the given server, which may be nil. It prefers
+// that server's drops, and then those operations' entries. Other servers count too, because their snapshots can spread
+// the corruption.
 func likeliestDrop(drops []drop, server *incarnation, ops []*operation) (best drop, found bool) {
 	drops = slices.DeleteFunc(slices.Clone(drops), drop.wasSentLater)
 	if len(drops) == 0 {

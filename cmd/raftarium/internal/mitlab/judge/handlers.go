@@ -31,7 +31,7 @@ func explainFalseSuccess(s *symptom) *diagnosis {
 	if d.cause == NoEntry {
 		d.addArguments(op)
 	} else {
-		d.addFateOfEntry(op.answeredTry)
+		d.addFateOfEntry(op.answeredAttempt)
 	}
 	return d
 }
@@ -41,15 +41,15 @@ func explainFalseSuccess(s *symptom) *diagnosis {
 func falseSuccessCause(h *history, op *operation) string {
 	claimsResult := op.result != nil && !op.returned(tape.Maybe)
 	committedWrite := op.isWrite() && op.hasEntry()
-	if !claimsResult || len(op.tries) == 0 || committedWrite {
+	if !claimsResult || len(op.attempts) == 0 || committedWrite {
 		return ""
 	}
 
 	// If the clerk retried after a reply, its result didn't come from that reply.
-	t := op.answeredTry
-	resultFromStartedTry := t != nil && t.start != nil && op.lastTry().request.At <= t.reply.At
-	if !resultFromStartedTry {
-		if op.isWrite() && op.returned(tape.OK) && !slices.ContainsFunc(op.tries, h.mayHaveEntry) {
+	t := op.answeredAttempt
+	resultFromStartedAttempt := t != nil && t.start != nil && op.lastAttempt().request.At <= t.reply.At
+	if !resultFromStartedAttempt {
+		if op.isWrite() && op.returned(tape.OK) && !slices.ContainsFunc(op.attempts, h.mayHaveEntry) {
 			return NoEntry
 		}
 		return ""
@@ -70,7 +70,7 @@ func falseSuccessCause(h *history, op *operation) string {
 // explainLocalRead detects a Get that a server answered from local state, without a log entry, while missing a
 // committed write. A deposed leader can do this (§8).
 func explainLocalRead(s *symptom) *diagnosis {
-	t := s.wrong.answeredTry
+	t := s.wrong.answeredAttempt
 	getWithoutEntry := !s.wrong.isWrite() && t != nil && t.start == nil && !s.wrong.hasEntry()
 	if !getWithoutEntry {
 		return nil
@@ -88,8 +88,8 @@ func explainLocalRead(s *symptom) *diagnosis {
 		}
 	}
 	missingOnServer := func(write *operation) bool {
-		tries := write.committedTries()
-		return len(tries) > 0 && tries[0].indexIn(t.incarnation) > applied
+		attempts := write.committedAttempts()
+		return len(attempts) > 0 && attempts[0].indexIn(t.incarnation) > applied
 	}
 	mayHaveWaitedForEntry := s.history.mayHaveEntry(t) && t.reply.At > t.arrival.At
 	if !slices.ContainsFunc(s.recentWrites, missingOnServer) || mayHaveWaitedForEntry {
@@ -108,12 +108,12 @@ func explainLocalRead(s *symptom) *diagnosis {
 // explainOldResult detects a server that identifies its entries with a counter that resets on restart. When it
 // reapplies its old entries, one has the number that a new handler is waiting for, so that handler gets the old result.
 func explainOldResult(s *symptom) *diagnosis {
-	t := s.wrong.answeredTry
+	t := s.wrong.answeredAttempt
 	if t == nil || t.start == nil {
 		return nil
 	}
 	for _, op := range s.history.operations {
-		for _, old := range op.committedTries() {
+		for _, old := range op.committedAttempts() {
 			if !t.mayHaveResultOf(old) {
 				continue
 			}

@@ -68,7 +68,7 @@ func (h *history) isNeedlessMaybe(op *operation) bool {
 	if h.sharded || !op.returned(tape.Maybe) {
 		return false
 	}
-	return len(op.tries) == 1 && op.answeredTry != nil && op.answeredTry.replyErrors.errVersion
+	return len(op.attempts) == 1 && op.answeredAttempt != nil && op.answeredAttempt.replyErrors.errVersion
 }
 
 // ignoreResultsFrom makes the search ignore Put errors and Append's old values on first's key, from first's result
@@ -94,7 +94,7 @@ func (h *history) operationsOn(key string) []*operation {
 }
 
 // mayHaveEntry reports whether t's server appended an untraced entry while t's handler was running.
-func (h *history) mayHaveEntry(t *try) bool {
+func (h *history) mayHaveEntry(t *attempt) bool {
 	if t.arrival == nil {
 		return false
 	}
@@ -107,7 +107,7 @@ func (h *history) mayHaveEntry(t *try) bool {
 
 // findSameIdentifiers returns the last operation other than op with an attempt that has t's identifiers and arrived no
 // later than t, along with that attempt. Both are nil if there is none.
-func (h *history) findSameIdentifiers(op *operation, t *try) (*operation, *try) {
+func (h *history) findSameIdentifiers(op *operation, t *attempt) (*operation, *attempt) {
 	identifiers := t.arguments().identifiers
 	if identifiers == "" || t.arrival == nil {
 		return nil, nil
@@ -116,10 +116,10 @@ func (h *history) findSameIdentifiers(op *operation, t *try) (*operation, *try) 
 		if other == op {
 			continue
 		}
-		for _, otherTry := range slices.Backward(other.tries) {
-			arrivedBefore := otherTry.arrival != nil && otherTry.arrival.At <= t.arrival.At
-			if arrivedBefore && otherTry.arguments().identifiers == identifiers {
-				return other, otherTry
+		for _, otherAttempt := range slices.Backward(other.attempts) {
+			arrivedBefore := otherAttempt.arrival != nil && otherAttempt.arrival.At <= t.arrival.At
+			if arrivedBefore && otherAttempt.arguments().identifiers == identifiers {
+				return other, otherAttempt
 			}
 		}
 	}
@@ -129,14 +129,14 @@ func (h *history) findSameIdentifiers(op *operation, t *try) (*operation, *try) 
 // sawErrVersion reports whether any server replied with ErrVersion.
 func (h *history) sawErrVersion() bool {
 	return slices.ContainsFunc(h.operations, func(op *operation) bool {
-		return slices.ContainsFunc(op.tries, func(t *try) bool { return t.replyErrors.errVersion })
+		return slices.ContainsFunc(op.attempts, func(t *attempt) bool { return t.replyErrors.errVersion })
 	})
 }
 
 // describeEntry names the operation committed at index in inc's group, if known.
 func (h *history) describeEntry(inc *incarnation, index int) string {
 	for _, op := range slices.Backward(h.operations) {
-		if slices.ContainsFunc(op.committedTries(), func(t *try) bool { return t.indexIn(inc) == index }) {
+		if slices.ContainsFunc(op.committedAttempts(), func(t *attempt) bool { return t.indexIn(inc) == index }) {
 			return op.String()
 		}
 	}
@@ -161,7 +161,7 @@ func (h *history) groupName(e *tape.Event) string {
 }
 
 // mayHaveMovedBetween reports whether op's shard may have moved between two committed attempts.
-func (h *history) mayHaveMovedBetween(op *operation, first, second *try) bool {
+func (h *history) mayHaveMovedBetween(op *operation, first, second *attempt) bool {
 	if !first.inGroupOf(second.incarnation) {
 		return true
 	}

@@ -82,7 +82,7 @@ func (r *historyReader) read(e *tape.Event, pos int) {
 		r.operations = append(r.operations, op)
 		r.byID[idOf(e)] = op
 	case tape.Request, tape.RequestArrives, tape.Propose, tape.Reply, tape.ReplyArrives:
-		r.addTryEvent(r.byID[idOf(e)], e, r.server(e.Server))
+		r.addAttemptEvent(r.byID[idOf(e)], e, r.server(e.Server))
 	case tape.Return:
 		op := r.byID[idOf(e)]
 		op.result = e
@@ -156,25 +156,25 @@ func (r *historyReader) readStall(e *tape.Event) {
 	}
 	t := r.server(e.Server).lastStarted
 	if e.N == 0 {
-		t.delayBegin = e
-	} else if t.delayBegin != nil {
-		t.delayEnd = e
+		t.stallBegin = e
+	} else if t.stallBegin != nil {
+		t.stallEnd = e
 	}
 }
 
-// addTryEvent adds an attempt's event, which happened on server inc, to op. op is nil for an entry that the probe
+// addAttemptEvent adds an attempt's event, which happened on server inc, to op. op is nil for an entry that the probe
 // couldn't trace to an attempt.
-func (r *historyReader) addTryEvent(op *operation, e *tape.Event, inc *incarnation) {
+func (r *historyReader) addAttemptEvent(op *operation, e *tape.Event, inc *incarnation) {
 	if op == nil {
 		r.untraced = append(r.untraced, e)
 		return
 	}
 	if e.Kind == tape.Request {
-		firstTryCarriesWrite := op.isWrite() && len(op.tries) > 0 && carries(op.tries[0].request, op.call.Op)
-		op.tries = append(op.tries, &try{request: e, auxiliary: firstTryCarriesWrite && !carries(e, op.call.Op)})
+		firstAttemptCarriesWrite := op.isWrite() && len(op.attempts) > 0 && carries(op.attempts[0].request, op.call.Op)
+		op.attempts = append(op.attempts, &attempt{request: e, auxiliary: firstAttemptCarriesWrite && !carries(e, op.call.Op)})
 	}
 
-	t := op.tries[e.Op.Try-1]
+	t := op.attempts[e.Op.Try-1]
 	switch e.Kind {
 	case tape.RequestArrives:
 		inc.arrivals++
@@ -201,7 +201,7 @@ func (r *historyReader) addTryEvent(op *operation, e *tape.Event, inc *incarnati
 		t.replyArrived = true
 		answersOperation := op.result == nil && t.reply != nil && !t.auxiliary
 		if answersOperation {
-			op.answeredTry = t
+			op.answeredAttempt = t
 		}
 	}
 }

@@ -85,7 +85,7 @@ func (r register) perform(a *access) (register, bool) {
 }
 
 // logOrderFits reports whether the committed log order linearizes one key's operations. It does for most correct
-// services, which saves a search. False proves nothing, and is always the result for a versioned key.
+// services, which saves a search. False proves nothing, and is always the result for a key with a versioned Put.
 func logOrderFits(operations []*operation) bool {
 	list := accesses(operations, never)
 	byOrder := map[int]*access{}
@@ -93,7 +93,7 @@ func logOrderFits(operations []*operation) bool {
 		if list[i].call.Method == tape.PutIf {
 			return false
 		}
-		for _, t := range list[i].op.committedTries() {
+		for _, t := range list[i].op.committedAttempts() {
 			byOrder[t.order()] = &list[i]
 		}
 	}

@@ -127,7 +127,7 @@ func (c *lockCall) addTo(e *explanation, effective []*operation) {
 	if put == nil {
 		put = c.lastOperation((*operation).isWrite)
 	}
-	if put != nil && len(put.tries) > 1 { // lock bugs usually involve a retry
+	if put != nil && len(put.attempts) > 1 { // lock bugs usually involve a retry
 		e.addOperation(put)
 	} else if put != nil {
 		e.addResult(put)

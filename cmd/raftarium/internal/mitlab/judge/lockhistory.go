@@ -67,22 +67,22 @@ func (locks *lockHistory) callOf(op *operation) *lockCall {
 // putsThatTookEffect returns the named lock's effective Puts, in order. Their results aren't enough, because a Put may
 // return ErrMaybe, so it replays the attempts that the server handled and tracks each key's version.
 func (locks *lockHistory) putsThatTookEffect(name string) (puts []*operation) {
-	type handledTry struct {
+	type handledAttempt struct {
 		put   *operation
 		index int // the order in which the server handled it
 	}
-	var handled []handledTry
+	var handled []handledAttempt
 	for _, call := range locks.calls {
 		if call.name != name {
 			continue
 		}
 		for _, put := range filter(call.operations, (*operation).isWrite) {
-			for _, t := range put.committedTries() {
-				handled = append(handled, handledTry{put, t.index()})
+			for _, t := range put.committedAttempts() {
+				handled = append(handled, handledAttempt{put, t.index()})
 			}
 		}
 	}
-	slices.SortFunc(handled, func(a, b handledTry) int { return a.index - b.index })
+	slices.SortFunc(handled, func(a, b handledAttempt) int { return a.index - b.index })
 
 	versions := map[string]int{} // by key
 	for _, t := range handled {
@@ -103,7 +103,7 @@ func (locks *lockHistory) explainSecondHolder() *explanation {
 	locks.holder.addTo(e, effective)
 	if put := locks.putAfter(locks.holder, effective); put != nil {
 		e.cause = Overwritten
-		e.add(put.committedTries()[0].reply, "", "%v takes effect, in %v", put, locks.callOf(put))
+		e.add(put.committedAttempts()[0].reply, "", "%v takes effect, in %v", put, locks.callOf(put))
 		locks.callOf(put).addTo(e, effective)
 	}
 	locks.secondHolder.addTo(e, effective)
@@ -114,7 +114,7 @@ func (locks *lockHistory) explainSecondHolder() *explanation {
 	return e
 }
 
-// putAfter returns the next effective Put after call's last one, or nil if either doesn't exist.
+// putAfter returns the next effective Put after the given call's last one, or nil if either doesn't exist.
 func (locks *lockHistory) putAfter(call *lockCall, effective []*operation) *operation {
 	var next *operation
 	for _, put := range slices.Backward(effective) {

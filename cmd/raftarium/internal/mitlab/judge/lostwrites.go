@@ -32,8 +32,8 @@ func explainMissingEffect(s *symptom) *diagnosis {
 	d := newDiagnosis(s, NoEffect, missingWriteText(s, missing))
 	d.addOperation(missing)
 	looksLikeDuplicate := d.addArguments(missing)
-	server := s.wrong.answeredTry.incarnation
-	entry := missing.acceptedTries()[0]
+	server := s.wrong.answeredAttempt.incarnation
+	entry := missing.acceptedAttempts()[0]
 	inSnapshot := entry.inGroupOf(server) && d.addSnapshotBetween(server, entry.index(), never)
 	if inSnapshot && !looksLikeDuplicate {
 		d.cause = LostState
@@ -49,10 +49,10 @@ func findSkippedWrite(s *symptom) *operation {
 	if s.wrong.resultFits(stateAfter(list)) {
 		return nil
 	}
-	server := s.wrong.answeredTry.incarnation
+	server := s.wrong.answeredAttempt.incarnation
 	for _, op := range s.recentWrites {
-		tries := op.committedTries()
-		if len(tries) == 0 || !server.hasApplied(tries[0]) {
+		attempts := op.committedAttempts()
+		if len(attempts) == 0 || !server.hasApplied(attempts[0]) {
 			continue
 		}
 		others := filter(list, func(e execution) bool { return e.op != op })
@@ -71,7 +71,7 @@ func explainLostState(s *symptom) *diagnosis {
 		return nil
 	}
 
-	server := s.wrong.answeredTry.incarnation
+	server := s.wrong.answeredAttempt.incarnation
 	for _, snapshot := range slices.Backward(server.restores) {
 		split := sort.Search(len(list), func(i int) bool { return list[i].order > server.order(snapshot.index) })
 		inSnapshot, afterSnapshot := list[:split], list[split:]
@@ -82,7 +82,7 @@ func explainLostState(s *symptom) *diagnosis {
 
 		d := newDiagnosis(s, LostState, missingWriteText(s, lost.op))
 		d.addOperation(lost.op)
-		d.addSnapshot(server, snapshot, lost.try.indexIn(server))
+		d.addSnapshot(server, snapshot, lost.attempt.indexIn(server))
 		// A lost version can also undo a Put after the snapshot, whose version no longer matches.
 		otherSuccess := func(e execution) bool { return e.op != lost.op && e.op.returned(tape.OK) }
 		if slices.ContainsFunc(afterSnapshot, otherSuccess) {

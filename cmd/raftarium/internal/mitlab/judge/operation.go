@@ -15,8 +15,8 @@ type operation struct {
 	// The tape positions of call and result. Unlike times, they also order simultaneous events.
 	callPos, returnPos int
 
-	tries       []*try // its attempts, in the order sent
-	answeredTry *try   // the last attempt whose reply reached the clerk before it returned, or nil
+	attempts        []*attempt // its attempts, in the order sent
+	answeredAttempt *attempt   // the last attempt whose reply reached the clerk before it returned, or nil
 
 	shard           int    // its key's shard, or None
 	returnsOldValue bool   // a single-server Append, which returns the previous value
@@ -46,59 +46,59 @@ func (op *operation) returnsValue() bool { return !op.isWrite() || op.returnsOld
 // hasVersionedResult reports whether op, which must have returned, is from a lab with versions and Err.
 func (op *operation) hasVersionedResult() bool { return op.result.Text != "" }
 
-// lastTry returns op's last attempt. There must be at least one.
-func (op *operation) lastTry() *try { return op.tries[len(op.tries)-1] }
+// lastAttempt returns op's last attempt. There must be at least one.
+func (op *operation) lastAttempt() *attempt { return op.attempts[len(op.attempts)-1] }
 
 // gotOK reports whether a server replied OK to any attempt, even if the reply was lost.
 func (op *operation) gotOK() bool {
-	return slices.ContainsFunc(op.tries, func(t *try) bool { return !t.auxiliary && t.replyErrors.ok })
+	return slices.ContainsFunc(op.attempts, func(t *attempt) bool { return !t.auxiliary && t.replyErrors.ok })
 }
 
-// committedTries returns one attempt per committed entry, in log order. A correct service can have several, but only
+// committedAttempts returns one attempt per committed entry, in log order. A correct service can have several, but only
 // the first takes effect.
-func (op *operation) committedTries() (tries []*try) {
+func (op *operation) committedAttempts() (attempts []*attempt) {
 	// If two attempts got the same index, the later one replaced the earlier, so list it first.
-	for _, t := range slices.Backward(op.tries) {
+	for _, t := range slices.Backward(op.attempts) {
 		if t.isCommitted() && !t.auxiliary {
-			tries = append(tries, t)
+			attempts = append(attempts, t)
 		}
 	}
-	slices.SortStableFunc(tries, func(a, b *try) int { return a.order() - b.order() })
-	return slices.CompactFunc(tries, func(a, b *try) bool { return a.order() == b.order() })
+	slices.SortStableFunc(attempts, func(a, b *attempt) int { return a.order() - b.order() })
+	return slices.CompactFunc(attempts, func(a, b *attempt) bool { return a.order() == b.order() })
 }
 
 // hasEntry reports whether the operation has a committed entry.
-func (op *operation) hasEntry() bool { return len(op.committedTries()) > 0 }
+func (op *operation) hasEntry() bool { return len(op.committedAttempts()) > 0 }
 
-// acceptedTries is committedTries minus those refused with ErrWrongGroup. If all were refused, it returns them all.
-func (op *operation) acceptedTries() []*try {
-	committed := op.committedTries()
-	if accepted := slices.DeleteFunc(slices.Clone(committed), (*try).wrongGroup); len(accepted) > 0 {
+// acceptedAttempts is committedAttempts minus those refused with ErrWrongGroup. If all were refused, it returns them all.
+func (op *operation) acceptedAttempts() []*attempt {
+	committed := op.committedAttempts()
+	if accepted := slices.DeleteFunc(slices.Clone(committed), (*attempt).wrongGroup); len(accepted) > 0 {
 		return accepted
 	}
 	return committed
 }
 
-// importantTries returns the attempts worth reporting, in no particular order: the committed ones, the one that
+// importantAttempts returns the attempts worth reporting, in no particular order: the committed ones, the one that
 // produced the result, and the last. It trims the committed ones in cases where there can be dozens.
-func (op *operation) importantTries() []*try {
-	tries := op.committedTries()
+func (op *operation) importantAttempts() []*attempt {
+	attempts := op.committedAttempts()
 	hangs := op.result == nil
-	waitsForShard := len(tries) > 1 && tries[0].wrongGroup() && tries[1].wrongGroup()
+	waitsForShard := len(attempts) > 1 && attempts[0].wrongGroup() && attempts[1].wrongGroup()
 	if hangs {
-		tries = tries[:min(len(tries), 3)]
+		attempts = attempts[:min(len(attempts), 3)]
 	} else if waitsForShard {
-		first := tries[0]
-		tries = filter(tries, func(t *try) bool { return t == first || !t.wrongGroup() })
+		first := attempts[0]
+		attempts = filter(attempts, func(t *attempt) bool { return t == first || !t.wrongGroup() })
 	}
 
-	if !hangs && op.answeredTry != nil {
-		tries = append(tries, op.answeredTry)
+	if !hangs && op.answeredAttempt != nil {
+		attempts = append(attempts, op.answeredAttempt)
 	}
-	if len(op.tries) > 0 {
-		tries = append(tries, op.lastTry())
+	if len(op.attempts) > 0 {
+		attempts = append(attempts, op.lastAttempt())
 	}
-	return tries
+	return attempts
 }
 
 // returnsInvalidError reports whether op returned an error that the lab doesn't allow for its method.
@@ -119,7 +119,7 @@ func (op *operation) returnsOKForMissingKey() bool {
 // resultIsFromState reports whether op's result reflects a server's state. An empty value could also be a refusal or
 // timeout that the clerk mistook for success, so it counts only if the reply came right after the apply.
 func (op *operation) resultIsFromState() bool {
-	t := op.answeredTry
+	t := op.answeredAttempt
 	if t == nil || t.incarnation == nil {
 		return false
 	}

@@ -48,7 +48,7 @@ func explainInvalidError(s *symptom) *diagnosis {
 // returned ErrMaybe.
 func explainDefiniteError(s *symptom) *diagnosis {
 	op := s.findConflictingWrite(func(op *operation) bool {
-		return op.returned(tape.WrongVersion) && earlierTryTookEffect(op, s.recentWrites)
+		return op.returned(tape.WrongVersion) && earlierAttemptTookEffect(op, s.recentWrites)
 	})
 	if op == nil {
 		return nil
@@ -59,16 +59,16 @@ func explainDefiniteError(s *symptom) *diagnosis {
 	return d
 }
 
-// earlierTryTookEffect reports whether op's first entry came from an attempt other than answeredTry, and precedes every
+// earlierAttemptTookEffect reports whether op's first entry came from an attempt other than answeredAttempt, and precedes every
 // other recent Put with the same version.
-func earlierTryTookEffect(op *operation, recentWrites []*operation) bool {
-	tries := op.acceptedTries()
-	if len(tries) == 0 || tries[0] == op.answeredTry {
+func earlierAttemptTookEffect(op *operation, recentWrites []*operation) bool {
+	attempts := op.acceptedAttempts()
+	if len(attempts) == 0 || attempts[0] == op.answeredAttempt {
 		return false
 	}
 	comesFirst := func(rival *operation) bool {
-		rivalTries := rival.committedTries()
-		return rival.call.Op.Version == op.call.Op.Version && len(rivalTries) > 0 && rivalTries[0].order() < tries[0].order()
+		rivalAttempts := rival.committedAttempts()
+		return rival.call.Op.Version == op.call.Op.Version && len(rivalAttempts) > 0 && rivalAttempts[0].order() < attempts[0].order()
 	}
 	return !slices.ContainsFunc(recentWrites, comesFirst)
 }
@@ -96,12 +96,12 @@ func findPutWithWrongVersion(s *symptom) *operation {
 // explainChangedVersion detects a Put that succeeded only because the Clerk retried it with a different version.
 func explainChangedVersion(s *symptom) *diagnosis {
 	op := findPutWithWrongVersion(s)
-	if op == nil || op.answeredTry == nil || op.answeredTry.refused() {
+	if op == nil || op.answeredAttempt == nil || op.answeredAttempt.refused() {
 		return nil
 	}
-	first := op.tries[0]
+	first := op.attempts[0]
 	firstVersion := first.arguments().version
-	retryVersion := op.answeredTry.arguments().version
+	retryVersion := op.answeredAttempt.arguments().version
 	if firstVersion == "" || retryVersion == "" || firstVersion == retryVersion {
 		return nil
 	}
@@ -114,10 +114,10 @@ func explainChangedVersion(s *symptom) *diagnosis {
 // explainClerkSuccess detects a Clerk that returned OK for a Put that the servers correctly refused.
 func explainClerkSuccess(s *symptom) *diagnosis {
 	op := findPutWithWrongVersion(s)
-	if op == nil || op.answeredTry == nil || !op.answeredTry.refused() || op.gotOK() {
+	if op == nil || op.answeredAttempt == nil || !op.answeredAttempt.refused() || op.gotOK() {
 		return nil
 	}
-	text := fmt.Sprintf("%v returned OK, but %s has refused it: the key had version %d.", op, s.history.nameOf(op.answeredTry.reply), versionAt(s.log, op))
+	text := fmt.Sprintf("%v returned OK, but %s has refused it: the key had version %d.", op, s.history.nameOf(op.answeredAttempt.reply), versionAt(s.log, op))
 	d := newDiagnosis(s, ClerkSuccess, text)
 	addPutAndPredecessor(&d.explanation, s.log, op)
 	return d
@@ -132,7 +132,7 @@ func explainIgnoredVersion(s *symptom) *diagnosis {
 	d := newDiagnosis(s, "", fmt.Sprintf("%v returned OK, but the key had version %d.", op, versionAt(s.log, op)))
 	predecessor := addPutAndPredecessor(&d.explanation, s.log, op)
 	// If the shard moved, the server may have compared correctly against a version that the move corrupted.
-	moved := predecessor != nil && s.history.mayHaveMovedBetween(op, predecessor, op.acceptedTries()[0])
+	moved := predecessor != nil && s.history.mayHaveMovedBetween(op, predecessor, op.acceptedAttempts()[0])
 	if !moved {
 		d.cause = IgnoredVersion
 	}
@@ -141,11 +141,11 @@ func explainIgnoredVersion(s *symptom) *diagnosis {
 
 // addPutAndPredecessor adds put and the write that produced the version it ran into. It returns that write's committed
 // attempt, or nil.
-func addPutAndPredecessor(e *explanation, log []execution, put *operation) *try {
+func addPutAndPredecessor(e *explanation, log []execution, put *operation) *attempt {
 	predecessor, found := lastEffective(logBeforeFirstEntry(log, put))
 	if found {
 		e.addOperation(predecessor.op)
 	}
 	e.addOperation(put)
-	return predecessor.try
+	return predecessor.attempt
 }

@@ -9,14 +9,14 @@ import (
 	"raftarium/netsim/cluster/recording/tape"
 )
 
-// attempt is a try with an entry. It has no reply if err is "".
-type attempt struct {
+// putAttempt is a try with an entry. It has no reply if err is "".
+type putAttempt struct {
 	version int
 	err     string
 }
 
 // put adds a Put with the version of its first try.
-func (s *session) put(value string, status tape.Status, tries ...attempt) {
+func (s *session) put(value string, status tape.Status, tries ...putAttempt) {
 	o := tape.Operation{Client: s.index + 1, Seq: 1, Method: tape.PutIf, Key: "k", Value: value, Version: tries[0].version}
 	s.add(tape.Call, o)
 	for _, t := range tries {
@@ -52,46 +52,46 @@ func TestTheRepliesToAPutDecideItsCause(t *testing.T) {
 		rest        func(*session)
 		cause, text string // text is "" without a failure
 	}{
-		"the server accepts an old version": {false, func(s *session) { s.put("c", tape.OK, attempt{1, "OK"}) }, IgnoredVersion, "had version 2"},
-		"the Clerk hides a refusal":         {false, func(s *session) { s.put("c", tape.OK, attempt{1, refusal}) }, ClerkSuccess, "has refused it"},
+		"the server accepts an old version": {false, func(s *session) { s.put("c", tape.OK, putAttempt{1, "OK"}) }, IgnoredVersion, "had version 2"},
+		"the Clerk hides a refusal":         {false, func(s *session) { s.put("c", tape.OK, putAttempt{1, refusal}) }, ClerkSuccess, "has refused it"},
 		"only the changed retry succeeds": {
-			false, func(s *session) { s.put("c", tape.OK, attempt{1, refusal}, attempt{2, "OK"}) }, ChangedRetry, "a retry with version 2",
+			false, func(s *session) { s.put("c", tape.OK, putAttempt{1, refusal}, putAttempt{2, "OK"}) }, ChangedRetry, "a retry with version 2",
 		},
 		"the first and the last try succeed": {false, func(s *session) {
-			s.put("c", tape.OK, attempt{2, ""}, attempt{2, ""}, attempt{3, "OK"})
+			s.put("c", tape.OK, putAttempt{2, ""}, putAttempt{2, ""}, putAttempt{3, "OK"})
 			s.get("c", 4)
 		}, ChangedRetry, "took effect twice"},
-		"ErrMaybe after the first try":  {false, func(s *session) { s.put("c", tape.Maybe, attempt{1, refusal}) }, NeedlessMaybe, "requires ErrVersion"},
-		"ErrMaybe after a wrong leader": {false, func(s *session) { s.put("c", tape.Maybe, attempt{1, "ErrWrongLeader"}, attempt{1, refusal}) }, "", ""},
-		"ErrMaybe with shards":          {true, func(s *session) { s.put("c", tape.Maybe, attempt{1, refusal}) }, "", ""},
+		"ErrMaybe after the first try":  {false, func(s *session) { s.put("c", tape.Maybe, putAttempt{1, refusal}) }, NeedlessMaybe, "requires ErrVersion"},
+		"ErrMaybe after a wrong leader": {false, func(s *session) { s.put("c", tape.Maybe, putAttempt{1, "ErrWrongLeader"}, putAttempt{1, refusal}) }, "", ""},
+		"ErrMaybe with shards":          {true, func(s *session) { s.put("c", tape.Maybe, putAttempt{1, refusal}) }, "", ""},
 		"a snapshot lowers the version": {false, func(s *session) {
 			s.restore()
-			s.put("c", tape.Maybe, attempt{2, ""}, attempt{2, refusal})
+			s.put("c", tape.Maybe, putAttempt{2, ""}, putAttempt{2, refusal})
 			s.get("b", 1)
 		}, LostState, `not "b"`},
 		"the lower version undoes a later write": {false, func(s *session) {
 			s.restore()
-			s.put("c", tape.OK, attempt{2, "OK"})
+			s.put("c", tape.OK, putAttempt{2, "OK"})
 			s.get("b", 1)
 		}, LostState, `"c", version 2) returns`},
 		"the next group accepts an old version": {true, func(s *session) {
-			s.put("c", tape.WrongVersion, attempt{0, refusal})
+			s.put("c", tape.WrongVersion, putAttempt{0, refusal})
 			s.startGroup(1, 7)
-			s.put("d", tape.OK, attempt{1, "OK"})
+			s.put("d", tape.OK, putAttempt{1, "OK"})
 		}, LostInMove, `"b", version 1) is missing in group 7, although group 4`},
 		"the Clerk hides ErrWrongGroup": {true, func(s *session) {
-			s.put("c", tape.OK, attempt{2, "ErrWrongGroup"})
+			s.put("c", tape.OK, putAttempt{2, "ErrWrongGroup"})
 			s.get("b", 2)
 		}, ClerkSuccess, "has replied ErrWrongGroup"},
-		"no group has checked a version": {true, func(s *session) { s.startGroup(1, 7); s.put("d", tape.OK, attempt{1, "OK"}) }, "", "had version 2"},
+		"no group has checked a version": {true, func(s *session) { s.startGroup(1, 7); s.put("d", tape.OK, putAttempt{1, "OK"}) }, "", "had version 2"},
 	} {
 		s := new(session)
 		if c.sharded {
 			s.remark(job.ShardedRemark, 0)
 		}
 		s.startGroup(0, 4)
-		s.put("a", tape.OK, attempt{0, "OK"})
-		s.put("b", tape.OK, attempt{1, "OK"})
+		s.put("a", tape.OK, putAttempt{0, "OK"})
+		s.put("b", tape.OK, putAttempt{1, "OK"})
 		c.rest(s)
 		v, text := Verdict{EventsUntilFailure: len(s.events)}, ""
 		v.CheckService(s.events)

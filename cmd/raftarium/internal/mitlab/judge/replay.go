@@ -12,14 +12,14 @@ import (
 // execution is one committed entry of a write. A write that was retried can have several.
 type execution struct {
 	access
-	try   *try // nil if the write returned without an entry
-	order int  // see groupLog.order; the constant never if there is no entry
-	retry bool // the write has an earlier entry, so a correct service skips this one
+	attempt *attempt // nil if the write returned without an entry
+	order   int      // see groupLog.order; the constant never if there is no entry
+	retry   bool     // the write has an earlier entry, so a correct service skips this one
 }
 
 // succeeded reports whether the Clerk or the server has confirmed the write.
 func (e *execution) succeeded() bool {
-	return e.op.returned(tape.OK) || (e.try != nil && e.try.replyErrors.ok)
+	return e.op.returned(tape.OK) || (e.attempt != nil && e.attempt.replyErrors.ok)
 }
 
 // executions returns the write entries among accesses, in log order. Writes that returned before wrong was called but
@@ -30,12 +30,12 @@ func executions(accesses []access, wrong *operation) (list []execution) {
 			continue
 		}
 		a.returnsOldValue = false // in a replay, an Append takes effect regardless of its result
-		tries := a.op.acceptedTries()
-		if len(tries) == 0 && a.returnPos < wrong.callPos {
+		attempts := a.op.acceptedAttempts()
+		if len(attempts) == 0 && a.returnPos < wrong.callPos {
 			list = append(list, execution{access: a, order: never})
 		}
-		for i, t := range tries {
-			list = append(list, execution{access: a, try: t, order: t.order(), retry: i > 0})
+		for i, t := range attempts {
+			list = append(list, execution{access: a, attempt: t, order: t.order(), retry: i > 0})
 		}
 	}
 	slices.SortStableFunc(list, func(a, b execution) int { return a.order - b.order })

@@ -47,19 +47,19 @@ func (r *reportedFailure) onRemark(e *tape.Event, eventCount int) {
 	}
 }
 
-// position returns where the failure happened. That is normally found, the position of its Found event, with two
+// position returns where the failure happened. That is normally foundAt, the position of its Found event, with two
 // exceptions:
 //
 //   - After GetState reports two leaders in one term, the probe lets the run continue for a second.
 //   - After an endless loop or a fatal runtime error, the probe can't record the last step at all.
-func (r *reportedFailure) position(found failurePosition) failurePosition {
+func (r *reportedFailure) position(foundAt failurePosition) failurePosition {
 	if r.finding.Rule == ElectionSafety {
 		return r.twoLeaders
 	}
 	if r.finding.InUnrecordedStep {
-		found.outdated = append(found.outdated, job.Line{Text: "The time and the states are the last that lab could record before this failure."})
+		foundAt.outdated = append(foundAt.outdated, job.Line{Text: "The time and the states are the last that lab could record before this failure."})
 	}
-	return found
+	return foundAt
 }
 
 // addEvidence completes the finding at its Found event. It returns a value for Verdict.Cause if the service is at

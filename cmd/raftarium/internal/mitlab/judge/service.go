@@ -72,7 +72,7 @@ func (v *Verdict) failAtResult(events []tape.Event, h *history, wrong *operation
 	// After diagnoseLater, d.wrong is a later operation than wrong.
 	v.EventsUntilFailure = d.wrong.returnPos + 1
 	v.Failure = &Failure{At: d.wrong.result.At, Server: tape.None, Finding: f}
-	if t := d.wrong.answeredTry; t != nil {
+	if t := d.wrong.answeredAttempt; t != nil {
 		v.Failure.Server = t.reply.Server
 		v.Group = d.history.groups[t.reply]
 	}

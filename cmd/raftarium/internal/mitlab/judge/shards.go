@@ -12,13 +12,13 @@ import (
 // explainHiddenWrongGroup finds a write for which the Clerk returns OK, although its last reply was ErrWrongGroup.
 func explainHiddenWrongGroup(s *symptom) *diagnosis {
 	op := s.findConflictingWrite(func(op *operation) bool {
-		refused := op.answeredTry != nil && op.answeredTry.wrongGroup()
+		refused := op.answeredAttempt != nil && op.answeredAttempt.wrongGroup()
 		return op.returned(tape.OK) && refused && !op.gotOK()
 	})
 	if op == nil {
 		return nil
 	}
-	text := fmt.Sprintf("%v returned OK, but %s has replied ErrWrongGroup: %s", op, s.history.nameOf(op.answeredTry.reply), s.wrongResultText())
+	text := fmt.Sprintf("%v returned OK, but %s has replied ErrWrongGroup: %s", op, s.history.nameOf(op.answeredAttempt.reply), s.wrongResultText())
 	d := newDiagnosis(s, ClerkSuccess, text)
 	d.addOperation(op)
 	return d
@@ -36,7 +36,7 @@ func explainLostInMove(s *symptom) *diagnosis {
 		if witness == nil || !canShowLossInMove(s.history, witness) {
 			continue
 		}
-		list := filter(s.executionsBefore(witness), func(e execution) bool { return e.try != nil && !e.try.wrongGroup() })
+		list := filter(s.executionsBefore(witness), func(e execution) bool { return e.attempt != nil && !e.attempt.wrongGroup() })
 		lost, found := findWriteLostInMove(witness, list)
 		if !found || mayBeTakenForDuplicate(s.history, lost, witness) {
 			continue
@@ -47,7 +47,7 @@ func explainLostInMove(s *symptom) *diagnosis {
 			result = fmt.Sprintf("%v returned OK, but the key had version %d.", witness, stateAfter(list).version)
 		}
 		text := fmt.Sprintf("%v is missing in %s, although %s has acknowledged it: %s",
-			lost.op, s.history.groupName(witness.answeredTry.reply), s.history.groupName(lost.try.start), result)
+			lost.op, s.history.groupName(witness.answeredAttempt.reply), s.history.groupName(lost.attempt.start), result)
 		d := newDiagnosis(s, LostInMove, text)
 		d.addOperation(lost.op)
 		d.addOperation(witness)
@@ -60,7 +60,7 @@ func explainLostInMove(s *symptom) *diagnosis {
 // server has restored a snapshot, which can also lose writes. Nor does a Put prove anything if the servers might be
 // ignoring versions altogether.
 func canShowLossInMove(h *history, witness *operation) bool {
-	if !witness.resultIsFromState() || len(witness.answeredTry.incarnation.restores) > 0 {
+	if !witness.resultIsFromState() || len(witness.answeredAttempt.incarnation.restores) > 0 {
 		return false
 	}
 	return !witness.isWrite() || h.sawErrVersion()
@@ -70,15 +70,15 @@ func canShowLossInMove(h *history, witness *operation) bool {
 // list holds the entries before that result. It returns the previous group's last successful write, which the copy is
 // missing.
 func findWriteLostInMove(witness *operation, list []execution) (lost execution, found bool) {
-	server := witness.answeredTry.incarnation
+	server := witness.answeredAttempt.incarnation
 	split := len(list)
-	for split > 0 && list[split-1].try.inGroupOf(server) {
+	for split > 0 && list[split-1].attempt.inGroupOf(server) {
 		split--
 	}
 	beforeMove, afterMove := list[:split], list[split:]
 
 	lost, found = lastEffective(beforeMove)
-	if !found || lost.try.inGroupOf(server) || !lost.succeeded() {
+	if !found || lost.attempt.inGroupOf(server) || !lost.succeeded() {
 		return execution{}, false
 	}
 	return lost, !witness.resultFits(stateAfter(list)) && witness.fitsAfterAny(earlierStates(beforeMove), afterMove)
@@ -87,9 +87,9 @@ func findWriteLostInMove(witness *operation, list []execution) (lost execution, 
 // mayBeTakenForDuplicate reports whether the lost write, or witness if it's a write, shares its identifiers with
 // another operation. If so, a server may have skipped it as a duplicate, and the move isn't to blame.
 func mayBeTakenForDuplicate(h *history, lost execution, witness *operation) bool {
-	if other, _ := h.findSameIdentifiers(lost.op, lost.try); other != nil {
+	if other, _ := h.findSameIdentifiers(lost.op, lost.attempt); other != nil {
 		return true
 	}
-	other, _ := h.findSameIdentifiers(witness, witness.answeredTry)
+	other, _ := h.findSameIdentifiers(witness, witness.answeredAttempt)
 	return other != nil && witness.isWrite()
 }

@@ -37,10 +37,10 @@ func newSymptom(h *history, end int) *symptom {
 	return s
 }
 
-// executionsBefore returns the executions that op's result should reflect: those before answeredTry's entry, plus those
-// without an entry. If that attempt has no committed entry, it returns them all.
+// executionsBefore returns the executions that op's result should reflect: those before answeredAttempt's entry, plus
+// those without an entry. If that attempt has no committed entry, it returns them all.
 func (s *symptom) executionsBefore(op *operation) []execution {
-	t := op.answeredTry
+	t := op.answeredAttempt
 	if t == nil || !t.isCommitted() {
 		return s.log
 	}
@@ -91,9 +91,9 @@ func makeUndecided(a *access) {
 	a.returnPos = never
 }
 
-// findConflictingWrite returns a suspicious recent write whose result makes the history non-linearizable. It discards
-// the suspects' results cumulatively, newest first, and returns the one at which the history becomes linearizable, or
-// nil if it never does.
+// findConflictingWrite returns a suspicious recent write whose result makes the history non-linearizable. Unless one is
+// plainly a lost Append, it discards the suspects' results cumulatively, newest first, and returns the one at which the
+// history becomes linearizable, or nil if it never does.
 func (s *symptom) findConflictingWrite(suspicious func(*operation) bool) *operation {
 	suspects := filter(s.recentWrites, suspicious)
 	// A lost Append is obvious without a search, and many of them would exhaust its budget.

@@ -46,10 +46,10 @@ func newVersionSchedule(puts []*access) *versionSchedule {
 	return &versionSchedule{begins: begins}
 }
 
-// postpone makes version and all later ones begin no earlier than until.
-func (s *versionSchedule) postpone(version, until int) {
-	for v := version; s.begins[v] < until; v++ {
-		s.begins[v] = until
+// postpone makes version and all later ones begin no earlier than tape position pos.
+func (s *versionSchedule) postpone(version, pos int) {
+	for v := version; s.begins[v] < pos; v++ {
+		s.begins[v] = pos
 		s.changed = true
 	}
 }

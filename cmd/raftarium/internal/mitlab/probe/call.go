@@ -61,7 +61,7 @@ func (c *call) finish(reply reflect.Value) {
 // drawLoss decides at random whether the network loses the request or the reply. The caller holds mu.
 func (c *call) drawLoss() bool { return c.draw(1e6) < c.net.lossPerMillion }
 
-// send drops the request or schedules its delivery, and records it. See roundTrip for at and duplicate. The caller
+// send drops the request or schedules its delivery, and records it. The parameters are as for roundTrip. The caller
 // holds mu.
 func (c *call) send(at site, duplicate bool) {
 	extraLatency := c.upTo(baseLatency+c.net.maxDelay) + c.addedLatency()

@@ -28,7 +28,7 @@ func (e *ClientEnd) Call(method string, args, reply any) bool {
 	return e.roundTrip(method, args, reply, caller(0), false)
 }
 
-// roundTrip implements Call. at is the student's call site. duplicate marks a copy of an earlier request that the
+// roundTrip implements Call. It takes the student's call site. duplicate marks a copy of an earlier request that the
 // network injects, which has no call site.
 func (e *ClientEnd) roundTrip(method string, args, reply any, at site, duplicate bool) bool {
 	currentServer().blockIfPausedOrCrashed(true)

@@ -83,9 +83,9 @@ func (b blockedServer) oldHolders() (sites []site) {
 	return sites
 }
 
-// mayBeStranded reports whether the goroutine that locked at the holder site may be waiting for something other than a
-// mutex. After a crash that proves nothing, because Kill may have ended the goroutine that it's waiting for. The caller
-// holds mu.
+// mayBeStranded reports whether the goroutine that took a mutex at the given site may be waiting for something other
+// than a mutex. After a crash that proves nothing, because Kill may have ended the goroutine that it's waiting for. The
+// caller holds mu.
 func (b blockedServer) mayBeStranded(holder site) bool {
 	isHolderFunction := func(c job.Call) bool {
 		return slices.ContainsFunc(holder.studentCalls(), func(h job.Call) bool { return h.File == c.File && h.Function == c.Function })

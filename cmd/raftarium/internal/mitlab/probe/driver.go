@@ -56,8 +56,8 @@ func (c *commandTable) noteRequest(m *tape.Message, args reflect.Value) {
 	c.highestSent = max(c.highestSent, command)
 }
 
-// driver is the state of one of our tests. Only the goroutine of the test uses it and its parts, except where the
-// fields of workload say otherwise.
+// driver holds the state of one of our tests. Only the test's goroutine uses it and its parts, except where workload's
+// field comments say otherwise.
 type driver struct {
 	cluster  *testCluster
 	expect   *expectations

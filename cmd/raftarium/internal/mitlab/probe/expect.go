@@ -190,7 +190,7 @@ func (x *expectations) expectSmallLogs() {
 	}
 }
 
-// selectNodes returns the nodes that satisfy meets.
+// selectNodes returns the nodes that satisfy the predicate.
 func selectNodes(nodes []*node, meets func(*node) bool) (selected []*node) {
 	for _, n := range nodes {
 		if meets(n) {

@@ -36,8 +36,8 @@ func clone(v reflect.Value) (copied reflect.Value, size int) {
 	return copied, transfer(v, copied)
 }
 
-// transfer encodes from and decodes it into the pointer to. It returns the message size in bytes, and fails the run if
-// gob rejects the value.
+// transfer copies a value through gob. The first argument is the source, and the second points to the destination. It
+// returns the message size in bytes, and fails the run if gob rejects the value.
 func transfer(from, to reflect.Value) (size int) {
 	t := pointee(from.Type())
 	stream, exists := streams.Load(t)

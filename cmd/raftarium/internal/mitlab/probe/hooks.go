@@ -61,7 +61,7 @@ func Offer[T any](ch chan<- T) func(T) T {
 	return func(v T) T {
 		inc.maybeStall(at, job.ApplySend)
 		m := readApply(reflect.ValueOf(v))
-		if thisJob.Service && m.lacks != nil && !m.announcesSnapshot { // the checks of a service follow each command
+		if thisJob.Service && m.lacks != nil && !m.announcesSnapshot { // the service checks need to see every command
 			refuseApplyMsg(m.lacks...)
 		}
 		inc.noteApplySend(m, at)
@@ -73,7 +73,7 @@ func init() { turn.OnUnsent = withdrawOffer }
 
 // withdrawOffer records that a select took another branch instead of sending a message on applyCh. Offer has already
 // put that message on the tape, because it runs before the select chooses. Only a service's diagnosis needs the
-// correction: Raft's own checks hold for every message that it was willing to send.
+// correction: the Raft checks apply to every message that Raft tried to send.
 func withdrawOffer(ch, value reflect.Value) {
 	inc := currentServer()
 	if inc == nil || ch.UnsafePointer() != inc.applyCh || !thisJob.Service {

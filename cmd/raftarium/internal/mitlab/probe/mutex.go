@@ -53,8 +53,8 @@ func (m *RWMutex) grant(r lockRequest) {
 	}
 }
 
-// acquire takes the write lock or a read lock, and reports whether it succeeded. If wait is false, it fails instead of
-// blocking. at is the call site. stacks.go matches this method by name.
+// acquire takes the write lock or a read lock for the given call site, and reports whether it succeeded. If wait is
+// false, it fails instead of blocking. stacks.go matches this method by name.
 func (m *RWMutex) acquire(write, wait bool, at site) bool {
 	r := lockRequest{write: write, incarnation: currentServer(), site: at}
 	if m.guardsState || thisJob.Service {

@@ -18,7 +18,8 @@ const (
 const (
 	// baseLatency is the minimum one-way latency. On a reliable network, a message takes up to twice as long.
 	baseLatency = 300 * time.Microsecond
-	// shortTimeout is the most that a call to an unreachable server takes to fail, unless LongDelays is on.
+	// shortTimeout is the default for the longest time that a call to an unreachable server takes to fail. LongDelays
+	// and our Raft-only tests use longer timeouts.
 	shortTimeout = 100 * time.Millisecond
 )
 
@@ -68,7 +69,8 @@ func (n *Network) Cleanup() {
 	}
 }
 
-// Reliable switches faults off or on. An unreliable network loses a tenth of the messages, and delays requests.
+// Reliable sets whether the network is reliable. An unreliable network loses a tenth of the messages, and delays
+// requests.
 func (n *Network) Reliable(yes bool) {
 	mu.Lock()
 	defer mu.Unlock()

@@ -87,7 +87,7 @@ func warn(rule, text string, lines ...string) {
 	emit(tape.Event{Kind: tape.Found, Server: tape.None, Finding: finding})
 }
 
-// recordSend records a request or reply and returns its message number. to is the receiver's ID, and source is the
+// recordSend records a request or reply to the server with the given ID, and returns its message number. source is the
 // student's sending site. The caller holds mu.
 func recordSend(from *incarnation, to int, m *tape.Message, source string) (number int) {
 	m.To = to

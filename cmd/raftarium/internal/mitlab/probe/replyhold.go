@@ -10,8 +10,8 @@ import (
 // delivers the stale replies.
 
 const (
-	// longestReplyHold is when a hold expires on its own. This frees a server that waits for a reply with its mutex
-	// locked.
+	// longestReplyHold is the time after which a hold expires on its own. This frees a server that waits for a reply
+	// with its mutex locked.
 	longestReplyHold = 10 * time.Second
 	// reelectionTime is long enough for several elections.
 	reelectionTime = 5 * time.Second

@@ -27,7 +27,7 @@ type serverTable struct {
 
 	linksChanged bool          // recordLinks has work to do
 	unreachable  map[int]int   // recorded bitmask of unreachable peers, by global ID
-	lastFault    time.Duration // when the links or servers last changed
+	lastFault    time.Duration // when the links or servers last changed, or a clerk last failed to reach the single server
 }
 
 // servers is guarded by mu, except for byRaft.

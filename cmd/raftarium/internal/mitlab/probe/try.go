@@ -34,7 +34,7 @@ func (t *try) tapeID() *tape.Operation {
 	return &tape.Operation{Client: t.op.call.Client, Seq: t.op.call.Seq, Try: t.number}
 }
 
-// record emits an event for t. text and at may be "". The caller holds mu.
+// record emits an event for t with the given text and site, either of which may be "". The caller holds mu.
 func (t *try) record(kind tape.Kind, text, at string) {
 	if t != nil {
 		emit(tape.Event{Kind: kind, Server: t.server, Op: t.tapeID(), Text: text, Site: at})

@@ -30,7 +30,8 @@ func RangeMap[M ~map[K]V, K comparable, V any](m M) (next func(*K, *V) bool, zer
 	}, zeroKey, zeroValue
 }
 
-// RangeUnknown wraps a range operand whose type the build couldn't determine.
+// RangeUnknown wraps a range operand whose type the build couldn't determine. If it's a map or a channel, the run is
+// flagged as possibly unrepeatable.
 func RangeUnknown[T any](place string, v T) T {
 	if k := reflect.TypeFor[T]().Kind(); k == reflect.Map || k == reflect.Chan {
 		Doubt("the order of the loop at " + place)

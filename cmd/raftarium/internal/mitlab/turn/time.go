@@ -60,7 +60,8 @@ func (a *alarm) arm(d time.Duration) {
 	})
 }
 
-// expire sends the time, unless the alarm has been stopped.
+// expire sends the time on ch, if any, and rearms or suspends a ticker. It does nothing and returns false if the alarm
+// has been stopped since the given version.
 func (a *alarm) expire(version int) bool {
 	a.mu.Lock()
 	defer a.mu.Unlock()

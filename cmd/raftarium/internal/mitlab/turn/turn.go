@@ -159,7 +159,7 @@ func Go3[A, B, C any](f func(A, B, C)) func(A, B, C) {
 	}
 }
 
-// Gosched replaces runtime.Gosched. All other goroutines run before the shortest sleep ends.
+// Gosched replaces runtime.Gosched. It sleeps for a nanosecond, so that all other runnable goroutines run first.
 func Gosched() { Sleep(time.Nanosecond) }
 
 // Doubt records why the run may not be repeatable. The first reason wins.
