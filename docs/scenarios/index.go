@@ -64,8 +64,8 @@ type document struct {
 const (
 	headingWeight = 3.0 // a name, a title, a question, or keywords
 	answerWeight  = 1.0
-	proseWeight   = 0.6 // the description and the topic
-	stopWeight    = 0.3 // the notes and predictions
+	proseWeight   = 0.6 // see Scenario.prose
+	noteWeight    = 0.3 // the notes and predictions
 	// scenarioShare discounts the fields that a question inherits from its scenario, since the scenario covers other
 	// topics too.
 	scenarioShare = 0.5
@@ -98,7 +98,7 @@ func NewIndexWithPages(among []Scenario, pages []Page) *Index {
 		add(d.weights, headingWeight, s.Name+" "+s.Title)
 		add(d.weights, headingWeight, s.headerValue(keyKeywords))
 		add(d.weights, proseWeight, s.prose())
-		add(d.weights, stopWeight, s.stopText())
+		add(d.weights, noteWeight, s.stopText())
 		x.documents = append(x.documents, d)
 	}
 	for _, q := range questions {
@@ -140,7 +140,7 @@ func NewIndexWithPages(among []Scenario, pages []Page) *Index {
 // table of all flags, weighs less, because any one word is just a passing mention.
 func pageWeight(text string) float64 {
 	const answerBytes = 2000
-	return max(answerWeight*min(answerBytes/float64(len(text)), 1), stopWeight)
+	return max(answerWeight*min(answerBytes/float64(len(text)), 1), noteWeight)
 }
 
 // formsOf returns the set of term forms and adjacent pairs in words.
@@ -171,7 +171,7 @@ func (x *Index) computeIDF() {
 	}
 }
 
-// prose returns the topic and the description.
+// prose returns the title, the description, the topic and the "teaches" line.
 func (s *Scenario) prose() string {
 	var b strings.Builder
 	for key, value := range s.header() {
@@ -224,7 +224,7 @@ func (x *Index) Rank(text string) []Match {
 		return nil
 	}
 	q := x.parse(text)
-	allWords := Search(text, x.scenarios)
+	searchResults := Search(text, x.scenarios)
 	type result struct {
 		Match
 		score float64
@@ -246,7 +246,7 @@ func (x *Index) Rank(text string) []Match {
 			// Scale by coverage, because a manual has so many headings that any single word will match one of them.
 			r.score *= (pageFactor + sameQuestionBonus*q.overlap(d.headingTerms)) * coverage
 		}
-		if d.Scenario != nil && slices.Contains(allWords, *d.Scenario) {
+		if d.Scenario != nil && slices.Contains(searchResults, *d.Scenario) {
 			r.score *= allWordsBonus
 			r.keep = true
 		}
@@ -470,7 +470,7 @@ func (q query) isAbout(d document) bool {
 		return n
 	}
 	// A phrase's words are also in q.single, so take the maximum rather than the sum.
-	anywhere := max(count(q.single, stopWeight*scenarioShare), count(q.phrases, stopWeight*scenarioShare))
+	anywhere := max(count(q.single, noteWeight*scenarioShare), count(q.phrases, noteWeight*scenarioShare))
 	inHeadings := max(count(q.single, headingWeight), count(q.phrases, headingWeight))
 	switch {
 	case inHeadings == 0:

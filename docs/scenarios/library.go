@@ -39,9 +39,9 @@ func Library() (list []Scenario) {
 	return list
 }
 
-// Search returns the scenarios whose name or header contains every word of query. Matches in the name, title and topic
-// come first, then matches within a single keyword, then the rest. A number matches only if it follows the same word as
-// in the query.
+// Search returns the scenarios that contain every word of query. Matches in the name, title and topic come first, then
+// matches within a single keyword, then those that need the description too. A number matches only if it follows the
+// same word as in the query.
 func Search(query string, among []Scenario) []Scenario {
 	wanted := words(query)
 	var best, tagged, others []Scenario
@@ -67,6 +67,8 @@ func Search(query string, among []Scenario) []Scenario {
 	return slices.Concat(best, tagged, others)
 }
 
+// hasAll reports whether each wanted word occurs in have, possibly as part of a longer word. Numbers must match
+// exactly; see Search.
 func hasAll(have, wanted []string) bool {
 	text := " " + strings.Join(have, " ") + " "
 	for i, w := range wanted {

@@ -53,30 +53,30 @@ func Use(s System) (previous System) {
 const coveredEnd = 0x180
 
 // Lacks reports whether r needs a fallback font. Control characters and invalid bytes don't.
-func (m *Face) Lacks(r rune) bool { return r >= coveredEnd && m.lacksSlow(r) }
+func (f *Face) Lacks(r rune) bool { return r >= coveredEnd && f.lacksSlow(r) }
 
 // lacksSlow is split out of Lacks so that the fast path can be inlined.
-func (m *Face) lacksSlow(r rune) bool {
+func (f *Face) lacksSlow(r rune) bool {
 	if r >= symbolStart && r < symbolEnd {
-		return m.absent[r-symbolStart]
+		return f.absent[r-symbolStart]
 	}
-	return r != utf8.RuneError && m.Glyph(r) == 0
+	return r != utf8.RuneError && f.Glyph(r) == 0
 }
 
 // Foreign reports whether line needs a fallback font.
-func (m *Face) Foreign(line string) bool {
-	return strings.ContainsFunc(line, m.Lacks)
+func (f *Face) Foreign(line string) bool {
+	return strings.ContainsFunc(line, f.Lacks)
 }
 
 // ForeignWidth returns the width of a foreign line at size 1. If the System can't render the line, ok is false and the
 // width is the sum of the advances.
-func (m *Face) ForeignWidth(line string) (w float32, ok bool) {
-	if w = systemWidth(lineKey{line, m.bold}); w >= 0 {
+func (f *Face) ForeignWidth(line string) (w float32, ok bool) {
+	if w = systemWidth(lineKey{line, f.bold}); w >= 0 {
 		return w, true
 	}
 	w = 0
 	for _, r := range line {
-		w += m.Advance(r)
+		w += f.Advance(r)
 	}
 	return w, false
 }
@@ -110,8 +110,8 @@ const maxMaskWidth = 8192
 
 // ForeignMask draws a foreign line, with the left end of its baseline at (0, 0). It returns nil if the System can't
 // render the line.
-func (m *Face) ForeignMask(line string, px float32) *image.Alpha {
-	w, ok := m.ForeignWidth(line)
+func (f *Face) ForeignMask(line string, px float32) *image.Alpha {
+	w, ok := f.ForeignWidth(line)
 	if !ok {
 		return nil
 	}
@@ -121,7 +121,7 @@ func (m *Face) ForeignMask(line string, px float32) *image.Alpha {
 	mask := image.NewAlpha(image.Rect(-margin, -int(px)-margin, int(min(w*px, maxMaskWidth))+margin, int(px*0.4)+margin))
 	system.Lock()
 	defer system.Unlock()
-	system.Draw(mask, line, m.bold, px)
+	system.Draw(mask, line, f.bold, px)
 	return mask
 }
 

@@ -27,23 +27,23 @@ type Rasterizer struct {
 const overshoot = 18
 
 // CapPixels returns the height of capital letters in the masks, in whole pixels.
-func (m *Face) CapPixels(px float32) int {
-	return max(int(m.CapHeight*px+0.5), 1)
+func (f *Face) CapPixels(px float32) int {
+	return max(int(f.CapHeight*px+0.5), 1)
 }
 
 // Mask renders g at px pixels per em, moved right by shift, a fraction of a pixel. The glyph's origin is at (-left,
 // -top) in the mask. The mask is valid until the next call, and is empty for whitespace.
 //
 // To keep small text sharp, the baseline, x-height and cap height are snapped to whole pixels. Widths are unchanged.
-func (z *Rasterizer) Mask(m *Face, px float32, g Glyph, shift float32) (mask *image.Alpha, left, top int) {
+func (z *Rasterizer) Mask(face *Face, px float32, g Glyph, shift float32) (mask *image.Alpha, left, top int) {
 	z.mask = image.Alpha{Pix: z.mask.Pix[:0]}
-	segments := m.font.segments(&z.buf, g)
+	segments := face.font.segments(&z.buf, g)
 	if len(segments) == 0 {
 		return &z.mask, 0, 0
 	}
 
 	// Size the mask to the outline's bounding box.
-	fit := newFitter(m, px)
+	fit := newFitter(face, px)
 	minX, minY := float32(math.Inf(1)), float32(math.Inf(1))
 	maxX, maxY := float32(math.Inf(-1)), float32(math.Inf(-1))
 	for i := range segments {
@@ -108,11 +108,11 @@ type knot struct{ from, to float32 }
 // maxFittedSize is the font size, in pixels, above which text keeps its original shape.
 const maxFittedSize = 48
 
-func newFitter(m *Face, px float32) fitter {
-	em := float32(m.font.unitsPerEm)
+func newFitter(face *Face, px float32) fitter {
+	em := float32(face.font.unitsPerEm)
 	scale := px / em
 	over := em * overshoot / 1000
-	xHeight, capHeight := float32(m.font.xHeight), float32(m.font.capHeight)
+	xHeight, capHeight := float32(face.font.xHeight), float32(face.font.capHeight)
 	round := func(v float32) float32 { return float32(math.Round(float64(v))) }
 	xPixels, capPixels := max(round(xHeight*scale), 1), max(round(capHeight*scale), 1)
 

@@ -16,7 +16,7 @@ import (
 // View.Playback is nil in a simulation, and its methods accept a nil receiver. In a recording, exactly one of Real and
 // Lab returns true.
 
-// CoversInternals reports whether v includes the machines' full state, such as timers and counters.
+// CoversInternals reports whether v includes the full state of the servers and clients, such as timers and counters.
 func CoversInternals(v *cluster.View) bool { return v.Playback == nil }
 
 // CoversFaults reports whether v includes the causes of delays and losses: cut links, slow disks and a lossy network.

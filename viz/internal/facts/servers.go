@@ -22,7 +22,7 @@ func IsRunning(s *cluster.ServerView) bool { return IsUp(s) && !s.Paused }
 func Leads(s *cluster.ServerView) bool { return IsUp(s) && s.Raft.Role == raft.Leader }
 
 // Role returns a label for the server's state: "leader", "follower", "candidate", "crashed", "paused" or "stopped". A
-// server is stopped if its machine broke its contract.
+// server is stopped if its code broke the simulator's contract. A recording may use another word for "crashed".
 func Role(s *cluster.ServerView) string {
 	switch {
 	case s.Failed != "":

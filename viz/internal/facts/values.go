@@ -32,7 +32,7 @@ func KeyInColumn(s *cluster.ServerView, k int) *kv.KeyValue {
 	return &s.KV.Keys[k]
 }
 
-// buttonKey is the key that the visualizer's buttons write to.
+// buttonKey is the key that the visualizer's buttons write to by default.
 const buttonKey = "x"
 
 // RecentEntries is how many entries [KeyInUse] examines at the end of a log.
@@ -88,7 +88,7 @@ func lastKey(entries *Entries, r *raft.Status) (key string, found bool) {
 
 // WasReplaced reports whether the last known write to key, up to index, replaced the value. An index of 0 means no
 // limit. Callers use it to truncate long values: they keep the start of a replaced value, and otherwise the end, where
-// the newest Appends are.
+// the newest Appends are. It's always false under a workload.
 func WasReplaced(v *cluster.View, key string, index raft.Index) bool {
 	list := v.Service.Executions
 	if index > 0 {

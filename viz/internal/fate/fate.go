@@ -85,7 +85,7 @@ func withoutGuarantees(v *cluster.View, s *cluster.ServerView, entry Position) F
 
 // doomedFate returns what becomes of a doomed entry on s.
 func doomedFate(v *cluster.View, s *cluster.ServerView, entry Position) Fate {
-	// Leaders don't repair a server that is outside the configuration or whose machine has failed.
+	// Leaders don't repair a server that is outside the configuration or whose code has failed.
 	getsRepairs := s.Standing != cluster.Outside && s.Failed == "" && rule.GuaranteesHold(v)
 	switch {
 	case !Has(s, entry):

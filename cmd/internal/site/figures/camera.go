@@ -57,7 +57,7 @@ func (c *camera) advance(previous shot) shot {
 		reached := c.session.AdvanceWithin(target, 1) // at most one event
 		next := c.shoot()
 		if next.caption != previous.caption || next.hold > 0 {
-			c.pacer.news(next.at)
+			c.pacer.recordNews(next.at)
 			return next
 		}
 		if reached || c.isAtEnd() {

@@ -48,16 +48,16 @@ type dotChart struct {
 }
 
 func drawDots(outages []outage, theme ui.Theme, narrow bool) *picture.Picture {
-	const margin, keyLines, axisRoom = 12, 60, 54
+	const margin, legendSpace, axisSpace = 12, 60, 54
 	p := &picture.Picture{Width: wideFigure, Background: theme.Panel}
 	c := dotChart{list: &p.List, theme: theme, pitch: 10}
 	if narrow {
 		p.Width = narrowFigure
 		c.pitch = 6.5
 	}
-	c.plot = draw.Rect{X: margin, Y: keyLines + margin, W: p.Width - 2*margin}
+	c.plot = draw.Rect{X: margin, Y: legendSpace + margin, W: p.Width - 2*margin}
 	c.plot.H = c.pitch * float32((electionRuns+c.dotsInRow()-1)/c.dotsInRow())
-	p.Height = c.plot.Y + c.plot.H + axisRoom
+	p.Height = c.plot.Y + c.plot.H + axisSpace
 
 	c.legend(outages)
 	c.boxes()

@@ -22,9 +22,9 @@ type placedPart struct {
 	area draw.Rect
 }
 
-func (p part) centredIn(room draw.Rect) placedPart {
-	width := min(room.W, p.maxWidth)
-	return placedPart{p, draw.Rect{X: room.X + (room.W-width)/2, Y: room.Y + (room.H-p.height)/2, W: width, H: p.height}}
+func (p part) centredIn(area draw.Rect) placedPart {
+	width := min(area.W, p.maxWidth)
+	return placedPart{p, draw.Rect{X: area.X + (area.W-width)/2, Y: area.Y + (area.H-p.height)/2, W: width, H: p.height}}
 }
 
 func drawCluster(canvas scene.Frame, area draw.Rect, contents *frame) {

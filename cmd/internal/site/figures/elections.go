@@ -28,7 +28,7 @@ type outage struct {
 }
 
 // measureOutages runs sc with electionRuns different seeds and returns the outages, shortest first. The scenario must
-// crash its leader at time crash.
+// crash its leader at the given time.
 func measureOutages(ctx context.Context, code cluster.Code, sc script.Scenario, crash netsim.Time) (outages []outage, err error) {
 	sc.Config.For = 0
 	for seed := range uint64(electionRuns) {

@@ -2,8 +2,8 @@
 //
 // A figure is a still image (the poster), usually with an animation (the film) that leads up to it. Two types produce
 // them. A storyboard is a book figure, which pauses at beats chosen by the author. A film is a figure in a teacher's
-// course, which uses the visualizer's captions. Start at [Article] and lesson.draw. For both types, figure.go draws the
-// frames and reel.go encodes them for the manual's player.
+// course, which uses the visualizer's captions. The "ring" is the cluster view. Start at [Article] and lesson.draw. For
+// both types, figure.go draws the frames and reel.go encodes them for the manual's player.
 //
 // Films are recorded at build time, so pages don't need WebAssembly. The book draws its logs with package rows, which
 // keeps book-only options out of the visualizer.

@@ -74,7 +74,7 @@ func logsFingerprint(v *cluster.View) string {
 	return b.String()
 }
 
-func (p *pacer) news(at netsim.Time) {
+func (p *pacer) recordNews(at netsim.Time) {
 	p.newsAt = at
 	p.unsettled = true
 }
@@ -115,7 +115,7 @@ func (p *pacer) shouldFollow(v *cluster.View, m *cluster.MessageView) bool {
 	return affectsReceiver(v, m)
 }
 
-// affectsReceiver reports whether m will change anything at its receiver. Heartbeats normally don't.
+// affectsReceiver estimates whether m will change anything at its receiver. Heartbeats normally don't.
 func affectsReceiver(v *cluster.View, m *cluster.MessageView) bool {
 	to := v.Server(m.To.Server)
 	if (to != nil && !to.Up) || v.IsCut(m.From, m.To) {
@@ -125,7 +125,7 @@ func affectsReceiver(v *cluster.View, m *cluster.MessageView) bool {
 	case *raft.AppendEntries:
 		return len(payload.Entries) > 0 || (to != nil && payload.Term != to.Raft.Term)
 	case *raft.AppendEntriesReply:
-		return !payload.Success || hasUncommittedEntry(to)
+		return !payload.Success || isAboutToCommit(to)
 	case *kv.Request:
 		return payload.Try <= 1 || (to != nil && to.Quorum && to.Raft.Role == raft.Leader)
 	case *kv.Reply:
@@ -134,8 +134,8 @@ func affectsReceiver(v *cluster.View, m *cluster.MessageView) bool {
 	return true
 }
 
-// hasUncommittedEntry reports whether s is about to commit an entry from its own term. s may be nil.
-func hasUncommittedEntry(s *cluster.ServerView) bool {
+// isAboutToCommit reports whether s is about to commit an entry from its own term. s may be nil.
+func isAboutToCommit(s *cluster.ServerView) bool {
 	if s == nil || !s.Quorum {
 		return false
 	}

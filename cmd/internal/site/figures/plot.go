@@ -29,10 +29,10 @@ func (p *plot) x(at netsim.Time) float32 {
 
 // axis draws labelled grid lines at round offsets from p.from.
 func (p *plot) axis() {
-	const labelRoom = 62
+	const labelWidth = 62
 	length := p.to.Sub(p.from)
 	step := time.Millisecond
-	for i := 0; length/step > time.Duration(p.lanes.W/labelRoom); i++ {
+	for i := 0; length/step > time.Duration(p.lanes.W/labelWidth); i++ {
 		step = step * [...]time.Duration{4, 5, 4}[i%3] / 2 // 1, 2, 5, 10 and so on
 	}
 
@@ -41,7 +41,7 @@ func (p *plot) axis() {
 		x := p.x(p.from.Add(since))
 		p.list.Line(p.theme.Line, 1, draw.Point{X: x, Y: p.lanes.Y + 6}, draw.Point{X: x, Y: bottom})
 		label := strconv.FormatInt(since.Milliseconds(), 10) + " ms"
-		x = min(x, p.lanes.X+p.lanes.W-labelRoom/4)
+		x = min(x, p.lanes.X+p.lanes.W-labelWidth/4)
 		p.list.Text(draw.Point{X: x, Y: bottom + axisHeight/2}, label, draw.Sans, smallText, draw.Center, p.theme.Dim)
 	}
 }

@@ -15,7 +15,8 @@ import (
 	"raftarium/viz/ui"
 )
 
-// maxFilmSize limits a film's compressed size, in bytes. Larger films are trimmed from the start.
+// maxFilmSize limits the compressed size of a teacher's film, in bytes. Larger films are trimmed from the start.
+// Storyboards have no such limit.
 const maxFilmSize = 190_000
 
 // reel holds a film's rendered frames. Most SVG elements don't change between frames, so each is stored only once.

@@ -10,7 +10,7 @@ import (
 // reservedSpace records what every frame of a figure must leave space for, even before it appears.
 type reservedSpace struct {
 	clusters   [][]raft.ID     // sets of servers that are on the ring at the same time
-	places     map[raft.ID]int // ring slots, as of the last call to add
+	ringSlots  map[raft.ID]int // as of the last call to add
 	servers    []raft.ID       // servers from all frames, sorted; each gets a table row
 	keys       int             // number of key columns in the service table
 	hasClients bool
@@ -23,11 +23,11 @@ func (r *reservedSpace) add(v *cluster.View) {
 	}
 
 	servers := serversOf(v)
-	if r.places != nil && slices.Equal(servers, r.clusters[len(r.clusters)-1]) {
+	if r.ringSlots != nil && slices.Equal(servers, r.clusters[len(r.clusters)-1]) {
 		return
 	}
 	r.clusters = append(r.clusters, servers)
-	r.places = assignRingSlots(r.clusters...)
+	r.ringSlots = assignRingSlots(r.clusters...)
 
 	r.servers = append(r.servers, servers...)
 	slices.Sort(r.servers)
@@ -35,7 +35,7 @@ func (r *reservedSpace) add(v *cluster.View) {
 }
 
 func (r *reservedSpace) clusterWidth() float32 {
-	if len(r.places) <= 3 {
+	if len(r.ringSlots) <= 3 {
 		return smallCluster
 	}
 	return halfCluster
@@ -44,7 +44,7 @@ func (r *reservedSpace) clusterWidth() float32 {
 func (r *reservedSpace) clusterHeight(compact bool) float32 {
 	const pairHeight = 200      // two servers sit side by side
 	const maxCompactServers = 5 // more servers don't make it taller
-	places := len(r.places)
+	places := len(r.ringSlots)
 	switch {
 	case places <= 2:
 		return pairHeight

@@ -75,8 +75,8 @@ func holdAtChanges(shots []shot) {
 		s := &shots[i]
 		s.length = frameTime
 		pending = max(pending, s.hold)
-		isLastOfInstant := i == len(shots)-1 || shots[i+1].at.Sub(s.at) >= time.Millisecond
-		if isLastOfInstant {
+		endsGroup := i == len(shots)-1 || shots[i+1].at.Sub(s.at) >= time.Millisecond
+		if endsGroup {
 			s.length = max(pending, frameTime)
 			pending = 0
 		}

@@ -99,9 +99,9 @@ func (f shownFigure) alsoShows(m *sheet.Moment) bool {
 		return true
 	}
 	entry := m.Options.Subject.Index
-	newFrame := entry != 0 && entry != f.entry
+	newOutline := entry != 0 && entry != f.entry
 	newMessage := slices.ContainsFunc(m.View.InFlight, func(message cluster.MessageView) bool { return message.Sent > f.at })
-	return !newFrame && !newMessage
+	return !newOutline && !newMessage
 }
 
 // visibleState returns a fingerprint of what v looks like, ignoring timers and messages.

@@ -73,11 +73,11 @@ func (tp *timelinePainter) preVoteLabels(messages []sentMessage) {
 	var taken []draw.Rect
 	for i := range messages {
 		m := &messages[i]
-		words := "pre-vote"
+		label := "pre-vote"
 		end := m.Due
 		server, other := m.To.Server, m.From.Server
 		if m.isIgnored {
-			words = "pre-vote ignored"
+			label = "pre-vote ignored"
 		} else if m.Lost {
 			end = m.LostAt
 			server, other = other, server
@@ -86,7 +86,7 @@ func (tp *timelinePainter) preVoteLabels(messages []sentMessage) {
 			continue
 		}
 
-		box := draw.Rect{Y: tp.y(server) + barHeight/2 + 1, W: text.Width(draw.SansBold, smallText, words) + gap, H: height}
+		box := draw.Rect{Y: tp.y(server) + barHeight/2 + 1, W: text.Width(draw.SansBold, smallText, label) + gap, H: height}
 		if tp.y(other) < tp.y(server) {
 			box.Y -= barHeight + height + 2
 		}
@@ -96,7 +96,7 @@ func (tp *timelinePainter) preVoteLabels(messages []sentMessage) {
 		}
 		taken = append(taken, box)
 		tp.list.Rect(box, 3, tp.theme.Background)
-		tp.list.Text(box.Center(), words, draw.SansBold, smallText, draw.Center, tp.theme.Warning)
+		tp.list.Text(box.Center(), label, draw.SansBold, smallText, draw.Center, tp.theme.Warning)
 	}
 }
 
@@ -113,12 +113,12 @@ func (tp *timelinePainter) period(p period) {
 	if p.state.up {
 		label = "term " + strconv.Itoa(int(p.state.term))
 	}
-	const wordRoom, numberRoom = 52, 12
-	room := tp.x(p.to) - from
-	if room < wordRoom && p.state.up {
+	const wordWidth, numberWidth = 52, 12
+	space := tp.x(p.to) - from
+	if space < wordWidth && p.state.up {
 		label = strconv.Itoa(int(p.state.term))
 	}
-	if bar.W >= wordRoom || (room < wordRoom && bar.W >= numberRoom && p.state.up) {
+	if bar.W >= wordWidth || (space < wordWidth && bar.W >= numberWidth && p.state.up) {
 		tp.list.Text(draw.Point{X: from + 4, Y: bar.Center().Y}, label, draw.Sans, smallText, draw.Left, ink)
 	}
 }

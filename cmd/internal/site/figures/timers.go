@@ -16,7 +16,7 @@ type shortenedTimer struct {
 	from, to netsim.Time
 }
 
-// shortenedTimers plays s from the start of its run and returns the timers that actions fire early, up to time end.
+// shortenedTimers plays s from the start of its run and returns the timers that actions fire early, up to end.
 func shortenedTimers(s *cluster.Session, end netsim.Time) (timers []shortenedTimer) {
 	var v cluster.View
 	for _, step := range slices.Clone(s.Ahead()) {

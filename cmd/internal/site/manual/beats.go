@@ -14,14 +14,15 @@ import (
 	"raftarium/cmd/internal/article"
 )
 
-// This file parses the table of beats below a figure's link. See docs/contributing/chapters.md for the syntax.
+// This file parses the table of beats below a figure's link. A beat is a point where the film pauses with a caption.
+// See docs/contributing/chapters.md for the syntax.
 
 const maxBeats = 6
 
 // beat is one row of a beat table.
 type beat struct {
 	article.Beat
-	sentence ast.Node // the caption's table cell
+	captionCell ast.Node // in the beat table
 }
 
 // tableRows returns the cells of each body row, or nil if the node isn't a table.
@@ -45,12 +46,12 @@ func readBeats(table ast.Node, source []byte) (beats []beat, err error) {
 		return nil, errors.New("a figure needs a table of beats below its link, with the columns | at | what happens | marked |")
 	}
 	for _, cells := range rows {
-		b := beat{sentence: cells[1]}
+		b := beat{captionCell: cells[1]}
 		b.Sentence = plainText(cells[1], source)
 
-		var instant string
-		instant, b.Before = strings.CutPrefix(plainText(cells[0], source), "before ")
-		if b.At, err = parseTime(instant); err != nil {
+		var timeText string
+		timeText, b.Before = strings.CutPrefix(plainText(cells[0], source), "before ")
+		if b.At, err = parseTime(timeText); err != nil {
 			return nil, err
 		}
 		if n := len(beats); n > 0 && b.isBefore(beats[n-1]) {

@@ -76,7 +76,7 @@ type option struct {
 }
 
 // newFigure returns the template data for drawn. The figure links to drawn.Run if that's set, and otherwise to start.
-func newFigure(drawn article.Figure, film, edition string, start link.Start) *figure {
+func newFigure(drawn article.Figure, film, hash string, start link.Start) *figure {
 	if r := drawn.Run; r != nil {
 		start = link.Start{Scenario: r.Scenario, At: r.At, Events: r.Events}
 	}
@@ -84,7 +84,7 @@ func newFigure(drawn article.Figure, film, edition string, start link.Start) *fi
 	f.Address = visualizerURL(start)
 	if drawn.HasFilm {
 		f.Film = film
-		f.Edition = edition
+		f.Edition = hash
 		f.Line = drawn.Line
 	}
 	return f

@@ -25,8 +25,8 @@ type groupsServer struct {
 }
 
 // newGroupsCase returns a case whose groups overlap as little as possible.
-func newGroupsCase(servers, size int, sentence string) groupsCase {
-	c := groupsCase{Size: size, Sentence: sentence}
+func newGroupsCase(servers, size int, caption string) groupsCase {
+	c := groupsCase{Size: size, Sentence: caption}
 	for id := 1; id <= servers; id++ {
 		c.Servers = append(c.Servers, groupsServer{ID: id, InFirst: id <= size, InSecond: id > servers-size})
 	}

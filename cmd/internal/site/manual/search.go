@@ -66,8 +66,8 @@ func searchIndex(pages []*page) ([]byte, error) {
 	return script.Bytes(), err
 }
 
-// Sections returns the sections on using raftarium, for `raftarium search`. It omits the contributor pages, and the
-// pages on Raft itself, since the command has its own answers for those questions.
+// Sections returns the sections on using raftarium, for `raftarium search`. It omits the changelog, most contributor
+// pages, and the pages on Raft itself, since the command has its own answers for those questions.
 func Sections(source fs.FS) (all []article.Section, err error) {
 	b := builder{source: source, files: map[string][]byte{}}
 	for _, a := range audiences {
@@ -89,7 +89,8 @@ func Sections(source fs.FS) (all []article.Section, err error) {
 	return all, nil
 }
 
-// pageRank returns p's score multiplier, which favours pages that explain Raft and demotes the contributor pages.
+// pageRank returns p's score multiplier, which favours pages that explain Raft and demotes the changelog and most
+// contributor pages.
 func pageRank(p *page) float64 {
 	switch p.Name {
 	case "glossary.html", "questions.html", "book.html":

@@ -84,8 +84,8 @@ func (b button) element(at sim.Position) string {
 	return element(b.key, b.style, b.place, fmt.Sprintf(format, b.name, b.to == at, changedKnobs(at, b.to), b.shapes))
 }
 
-// changedKnobs encodes a move for model.js. For example, {"2":0} leads from "1 3 2" to "1 3 0". Listing only the knobs
-// that change lets many table rows share a control's SVG.
+// changedKnobs encodes a move for model.js. For example, {"2":0} leads from "1 3 2" to "1 3 0". Each of those numbers
+// is a "knob" (see [sim.Position]). Listing only the knobs that change lets many table rows share a control's SVG.
 func changedKnobs(from, to sim.Position) string {
 	before := from.Knobs()
 	var changes []string

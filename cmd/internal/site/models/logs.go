@@ -82,7 +82,7 @@ func (t logTable) drawEmptySlots(row logRow, log sim.Log) {
 	}
 }
 
-// endSlider returns the slider at the end of a follower's log. The first row is always S1, which has no slider.
+// endSlider returns the slider at the end of a server's log. The first row is always S1, which has no slider.
 func (t logTable) endSlider(row logRow, log sim.Log, shortest int, to func(length int) sim.Position) slider {
 	length := len(log)
 	return slider{

@@ -117,13 +117,13 @@ func drawOrder(p *picture, l readsLayout) {
 	p.box("old", "operation dim", span{l.axis.from, change}, around(valueY, barHeight), "x is old")
 	p.box("new", "operation violet", span{change, l.axis.to}, around(valueY, barHeight), "x is new")
 
-	instants := []point{
+	points := []point{
 		{span{oldRead.from, min(change, oldRead.to)}.middle(), oldReadY},
 		{change, writeY},
 		{span{max(change, newRead.from), newRead.to}.middle(), newReadY},
 	}
-	for i, instant := range instants {
-		dot := point{instant.x, instant.y + barHeight/2}
+	for i, at := range points {
+		dot := point{at.x, at.y + barHeight/2}
 		p.line(key("drop", i), "dotted dim", dot, point{dot.x, valueY - barHeight/2})
 		p.add(key("instant", i), "dot", dot, circle("", 0.3*p.em))
 	}

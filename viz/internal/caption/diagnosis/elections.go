@@ -31,7 +31,7 @@ func (r *Run) ElectionObstacle() Obstacle {
 	slowest := slices.MinFunc(candidates, func(a, b *cluster.ServerView) int { return cmp.Compare(a.Clock, b.Clock) })
 	timeout := r.longestTimeout(slowest)
 	roundTrip := r.Network.Latency.Min + r.Network.Latency.Max // twice the mean latency
-	loss := r.lossObstacle()
+	loss := r.lossBlocker()
 	switch {
 	case loss.Exists():
 		return loss
@@ -54,28 +54,28 @@ func (r *Run) missingMajority() Obstacle {
 	voters := r.Config.Voters
 	up := facts.Count(voters, func(id raft.ID) bool { return facts.IsUp(r.Server(id)) })
 	running := facts.Count(voters, func(id raft.ID) bool { return facts.IsRunning(r.Server(id)) })
-	o := Obstacle{Remedy: cmp.Or(r.QuorumRemedy(voters), r.QuorumRemedy(r.Config.Outgoing))}
+	b := Obstacle{Remedy: cmp.Or(r.QuorumRemedy(voters), r.QuorumRemedy(r.Config.Outgoing))}
 	switch {
 	case !slices.ContainsFunc(r.Servers, func(s cluster.ServerView) bool { return s.Up }):
-		o.Kind = AllDown
+		b.Kind = AllDown
 	case len(r.Config.Outgoing) > 0:
-		o.Kind = NoJointMajority
+		b.Kind = NoJointMajority
 	case r.Leader() == nil && !IsMajority(up, len(voters)) && r.termsKeepRising():
-		o.Kind = RisingTerms
-		o.Down = len(voters) - up
+		b.Kind = RisingTerms
+		b.Down = len(voters) - up
 	default:
-		o.Kind = NoMajority
-		o.Down = len(voters) - up
-		o.Paused = up - running
-		o.Cut = IsMajority(running, len(voters)) && len(r.Network.Cuts) > 0
+		b.Kind = NoMajority
+		b.Down = len(voters) - up
+		b.Paused = up - running
+		b.Cut = IsMajority(running, len(voters)) && len(r.Network.Cuts) > 0
 		// No voter has two-way links to a majority here, so any voter that can send to a majority must be missing the
 		// return links.
-		o.OneWay = slices.ContainsFunc(voters, func(id raft.ID) bool {
+		b.OneWay = slices.ContainsFunc(voters, func(id raft.ID) bool {
 			s := r.Server(id)
 			return facts.IsRunning(s) && IsMajority(r.Reach(s).Outgoing, len(voters))
 		})
 	}
-	return o
+	return b
 }
 
 // possibleCandidates returns the voters that are connected to a majority.

@@ -19,35 +19,35 @@ import (
 // HasObstacle reports whether something is known to keep leader from committing.
 func (r *Run) HasObstacle(leader *cluster.ServerView) bool { return r.LeaderObstacle(leader).Exists() }
 
-// LeaderObstacle returns what keeps leader from committing, or the zero value.
-func (r *Run) LeaderObstacle(leader *cluster.ServerView) (o Obstacle) {
+// LeaderObstacle returns what keeps leader from committing, or the zero value. It finds nothing in a recording.
+func (r *Run) LeaderObstacle(leader *cluster.ServerView) (b Obstacle) {
 	if !facts.CoversFaults(r.View) {
 		return Obstacle{} // a recording does not show the causes
 	}
 
-	loss := r.lossObstacle()
+	loss := r.lossBlocker()
 	switch {
 	case leader.Paused:
-		o = Obstacle{Kind: PausedLeader, Remedy: Resume}
+		b = Obstacle{Kind: PausedLeader, Remedy: Resume}
 	// If every message is lost, the loss is the better explanation, so the next case reports it.
 	case !leader.Quorum && !r.LosesEverything():
-		o = Obstacle{Kind: MinorityLeader, Remedy: r.QuorumRemedy(r.Voters(leader)), Reach: r.Reach(leader)}
+		b = Obstacle{Kind: MinorityLeader, Remedy: r.QuorumRemedy(r.Voters(leader)), Reach: r.Reach(leader)}
 	case loss.Exists():
-		o = loss
+		b = loss
 	case !r.majorityHasDiskSpace(leader):
-		o = Obstacle{Kind: FullDisks, Remedy: FreeDisks}
+		b = Obstacle{Kind: FullDisks, Remedy: FreeDisks}
 	default:
-		o = r.challengerObstacle(leader)
+		b = r.challengerBlocker(leader)
 	}
-	if o.Exists() {
-		o.Leader = leader.ID
-		o.Term = leader.Raft.Term
+	if b.Exists() {
+		b.Leader = leader.ID
+		b.Term = leader.Raft.Term
 	}
-	return o
+	return b
 }
 
-// challengerObstacle returns the blocker, if any, that results from a challenger to leader.
-func (r *Run) challengerObstacle(leader *cluster.ServerView) Obstacle {
+// challengerBlocker returns the blocker, if any, that results from a challenger to leader.
+func (r *Run) challengerBlocker(leader *cluster.ServerView) Obstacle {
 	s := r.Challenger(leader)
 	if s == nil {
 		return Obstacle{}

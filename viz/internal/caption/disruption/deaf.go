@@ -8,7 +8,7 @@ import (
 )
 
 // deafLeader tracks a leader that can send but can't hear from a majority. Its heartbeats keep the others from electing
-// a leader that could commit; see [Blocker].
+// a leader that could commit; see [BlockingLeader].
 type deafLeader struct {
 	id        raft.ID // None if there is no such leader
 	term      raft.Term

@@ -131,10 +131,10 @@ func (d *describer) marks() []scene.Thing {
 	return cells
 }
 
-// isGiven reports whether the scenario preloaded the entry. isCommitted refers to the cluster, so the row's server may
-// not know of the commit yet.
+// isGiven reports whether the scenario preloaded the entry.
 func (d *describer) isGiven() bool { return d.command.Client == cluster.GivenClient }
 
+// isCommitted reports whether the cluster has committed the entry. The row's server may not know that yet.
 func (d *describer) isCommitted() bool  { return fate.IsCommitted(d.View, fate.PositionOf(d.entry)) }
 func (d *describer) serverName() string { return words.Name(d.server.ID) }
 
@@ -281,8 +281,8 @@ func (d *describer) hasOtherCopy() bool {
 	return d.someLogHasCopy(func(e *raft.Entry) bool { return fate.PositionOf(e) != own })
 }
 
-// someLogHasCopy reports whether an entry near the end of some log carries the same request and satisfies match.
-// Unapplied copies are always near the end.
+// someLogHasCopy reports whether an entry near the end of some log carries the same request and satisfies match. That's
+// where unapplied copies normally are.
 func (d *describer) someLogHasCopy(match func(*raft.Entry) bool) bool {
 	const tailLength = 64 // entries
 	isCopy := func(e raft.Entry) bool { return match(&e) && hasRequest(&e, &d.command) }

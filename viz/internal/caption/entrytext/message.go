@@ -27,7 +27,7 @@ func DescribeMessage(in In, m *cluster.MessageView) Text {
 		t.Picture = RequestPicture(&q.Op, q.Seq)
 	case *kv.Reply:
 		sentence = fmt.Sprintf(replyFormat(q), from, to)
-		t.Picture = replyPicture(in.View, q)
+		t.Picture = replyIcon(in.View, q)
 	case *raft.AppendEntries:
 		sentence = fmt.Sprintf("%s sends %s a heartbeat, an AppendEntries without entries", from, to)
 		if len(q.Entries) > 0 {
@@ -88,8 +88,8 @@ func RequestPicture(op *kv.Op, seq uint64) Picture {
 	return Picture{Shape: Disc, Label: cmp.Or(Label(op), either(seq <= longestNumber, fmt.Sprint("#", seq), "#"))}
 }
 
-// replyPicture returns the icon for a reply. Replies don't include the operation, so the letter comes from the client.
-func replyPicture(v *cluster.View, q *kv.Reply) Picture {
+// replyIcon returns the icon for a reply. Replies don't include the operation, so the letter comes from the client.
+func replyIcon(v *cluster.View, q *kv.Reply) Picture {
 	op := new(kv.Op)
 	if c := v.Client(q.Client); c != nil {
 		if id, own := facts.OperationOf(c); id.Seq == q.Seq && own != nil {

@@ -90,7 +90,7 @@ func namedSubject(text string, v *cluster.View) scene.Subject {
 	return subject
 }
 
-// overwrittenSubject returns the subject for the first entry that was overwritten after event.
+// overwrittenSubject returns the subject for the lowest index that was overwritten after event.
 func overwrittenSubject(v *cluster.View, event netsim.EventID) scene.Subject {
 	subject := subjectAt(v, overwrittenSince(v, event))
 	if !logsDiffer(v, subject.Index) {
@@ -213,8 +213,8 @@ func overwrittenSince(v *cluster.View, event netsim.EventID) (lowest raft.Index)
 	return lowest
 }
 
-// subjectAt returns the subject that highlights index, which may be 0. If the logs agree on the entry there, and some
-// lack it, the subject also counts the copies on disks, for a badge such as "3 of 5".
+// subjectAt returns the subject that highlights index, which may be 0. If all servers are voters, the logs agree on the
+// entry there, and some lack it, the subject also counts the copies on disks, for a badge such as "3 of 5".
 func subjectAt(v *cluster.View, index raft.Index) scene.Subject {
 	plain := scene.Subject{Index: index}
 	if index == 0 || !allVote(v) {

@@ -58,7 +58,7 @@ func factAtArrival(run *diagnosis.Run, news []fact, state, election fact) fact {
 
 // prefersNews reports whether news beats state. It always does while it's still relevant. After that, it wins if state
 // is just a fallback (such as "S1 leads term 2" in a busy cluster), or if the news is important and state isn't a
-// warning.
+// warning. During a stall, though, recurring news loses once it's no longer relevant.
 func prefersNews(run *diagnosis.Run, news, state *fact) bool {
 	outranksState := state.display == displayAsFallback || (state.Tone != Warning && news.rank > rankMinor)
 	hidesStall := run.IsStalled() && news.recursInAStall() // such as yet another election

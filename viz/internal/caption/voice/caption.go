@@ -1,110 +1,74 @@
 package voice
 
 import (
-	"strings"
-	"time"
-	"unicode/utf8"
-
-	"raftarium/viz/internal/caption/voice/internal/query"
+	"raftarium/kv"
+	"raftarium/netsim/cluster/story"
+	"raftarium/raft"
 )
 
-// Display times for a caption, in real time.
+// Longest is the maximum length of a caption, in characters.
+const Longest = 104
+
+// Tone says whether a caption is good or bad news, which determines its colour.
+type Tone uint8
+
+// The caption tones.
 const (
-	minReadingTime = 2 * time.Second
-	searchTime     = 1500 * time.Millisecond // extra time to find the cell that a caption mentions
-
-	// If no other news follows, major news lingers this long after it has been read.
-	goodOrBadNewsTime = 1500 * time.Millisecond
-	proposalTime      = 8 * time.Second // so that the user can take the proposed step
+	Neutral Tone = iota
+	Good
+	Warning
+	Violated // the run violates one of Raft's properties
 )
 
-// caption is the fact on screen, with an estimate of when the user will have read it.
-//
-// At 20 characters per second, a 60-character fact starts with a readAt of 3 s. If " Press Heal." is appended at age 5
-// s, readAt becomes 5.6 s.
-type caption struct {
-	fact
-	sentence Sentence      // the fact plus its proposal, as of the last refresh; initially zero
-	age      time.Duration // the real time since the caption appeared
-	readAt   time.Duration // the age by which the user will have read it
+// Caption is the text above the cluster view, with its styling and highlights.
+type Sentence struct {
+	Text    string
+	Tone    Tone
+	Marks   []Mark        // sorted and non-overlapping; callers must not modify them
+	Subject Subject       // what to highlight
+	About   story.Subject // what the link explains
+	Link    string        // a label such as "Explain C", or ""
+	// Next is the proposed step, whose button the visualizer highlights. Text may end with it: "Press Heal."
+	Next Step
+	// Target is the server that Next applies to, if Text names one.
+	Target raft.ID
 }
 
-func newCaption(f fact) caption {
-	c := caption{fact: f, readAt: max(readingTime(f.Text), minReadingTime)}
-	pointsAtLogs := f.Subject.Index != 0 || f.precedesOverwrite
-	if f.rank >= rankMajor && pointsAtLogs {
-		c.readAt += searchTime
-	}
-	return c
+// Mark is a span of a caption that holds a server's name or an Append's letter.
+type Mark struct {
+	From, To  int       // the span is Text[From:To]
+	Server    raft.ID   // 0 for a letter
+	Operation Operation // zero for a server
+	Term      raft.Term // the term of the letter's entry, or 0 if no entry is meant
 }
 
-func readingTime(text string) time.Duration {
-	const charactersPerSecond = 20
-	return time.Duration(utf8.RuneCountInString(text)) * time.Second / charactersPerSecond
+// Operation identifies a client operation.
+type Operation struct {
+	Client kv.ClientID
+	Seq    uint64
 }
 
-func (c *caption) elapse(real time.Duration) { c.age += real }
+// Subject identifies the things on screen that a caption is about. Unused fields are zero.
+type Subject struct {
+	Server    raft.ID
+	Operation Operation
+	Index     raft.Index // a column in the log table
+	Term      raft.Term  // the term of the entry in that column
+	// Copies out of Voters store the entry, as in the badge "3 of 5". They're only set for an entry that can't commit,
+	// or for a commit whose caption gives the same numbers.
+	Copies, Voters int
+}
 
-func (c *caption) isRead() bool { return c.age >= c.readAt }
-
-// refresh brings the text up to date with the run, and allows extra reading time for any new words.
-func (c *caption) refresh(in *RunState, majorNewsWaits bool) {
-	if c.rebuild != nil {
-		now := c.rebuild(&in.Run)
-		if now.Text != c.Text { // only the last sentence can differ
-			sentences := strings.SplitAfter(now.Text, ". ")
-			c.readAt = max(c.readAt, c.age+readingTime(sentences[len(sentences)-1]))
+// withProposal returns c with its text replaced by the first combination of wording and proposal that fits. It tries
+// every wording before moving on to the next proposal.
+func (c Sentence) withProposal(wordings []phrase, proposals []phrase) (_ Sentence, fits bool) {
+	for _, proposal := range proposals {
+		for _, wording := range wordings {
+			if whole := compose("%v %v", wording, proposal); whole.length() <= Longest {
+				c.Text, c.Marks = whole.text, whole.marks
+				return c, true
+			}
 		}
-		c.fact.Sentence = now.Sentence
-		c.fact.wordings = now.wordings
-		c.fact.display = now.display
 	}
-
-	s := c.sentenceFor(in, majorNewsWaits)
-	if s.Next != c.sentence.Next {
-		c.readAt = max(c.readAt, c.age) + readingTime(s.Text) - readingTime(c.Text)
-	}
-	c.sentence = s
-}
-
-// sentenceFor returns the fact's sentence, plus a proposal if one is due.
-func (c *caption) sentenceFor(in *RunState, majorNewsWaits bool) Sentence {
-	switch {
-	case in.AwaitsPlay:
-		return withPlay(&c.fact)
-	case c.sentence.Next == NoStep && majorNewsWaits: // hold back a new proposal until after that news
-		return c.fact.Sentence
-	}
-	return in.proposalWriter().withStep(&c.fact, in.nextStep(&c.fact))
-}
-
-// hasShownLongEnough reports whether a state fact may replace the caption even though it's still true.
-func (c *caption) hasShownLongEnough(in *RunState, majorNewsWaits bool) bool {
-	switch {
-	case !c.isRead():
-		return false
-	case in.IsStalled() || in.awaitedTimeout() != nil: // only the state explains this wait
-		return true
-	case c.display == displayUntilFalse:
-		return false
-	case c.rank != rankState && query.NewsIsNear(&in.Run): // the state would only flash up between two news items
-		return false
-	case c.rank < rankMajor:
-		return true
-	}
-
-	mayStayForProposal := in.ProposesSteps && c.topic != actionTopic && !in.IsBlocked()
-	if mayStayForProposal && c.sentenceFor(in, majorNewsWaits).Next != NoStep {
-		isOnScreen := c.sentence.Next != NoStep
-		return isOnScreen && c.age >= c.readAt+proposalTime
-	}
-	return c.Tone == Neutral || c.age >= c.readAt+goodOrBadNewsTime
-}
-
-// saysLessThan reports whether state is worth showing instead of the caption.
-func (c *caption) saysLessThan(state *fact) bool {
-	if isNews := c.rank != rankState; isNews {
-		return state.display != displayAsFallback
-	}
-	return state.source != c.source || !state.isLike(c.fact)
+	return c, false
 }

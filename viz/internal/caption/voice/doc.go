@@ -7,7 +7,7 @@
 // # Structure
 //
 //	notes -> newsReader -> newsWriter -> newsQueue --+
-//	                                                 +-> caption -> Sentence
+//	                                                 +-> shownFact -> Caption
 //	view  -> stateSources ---------------------------+
 //
 // Only the Voice persists between ticks. Everything else is computed from the [RunState].

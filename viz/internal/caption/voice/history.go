@@ -26,7 +26,7 @@ type History struct {
 	hasFoundCut  bool
 }
 
-// Summarise builds a History from a run's actions, which must come newest first.
+// Summarise builds a History from a run's actions, which must come newest first. It only reads the latest 256.
 func Summarise(actions iter.Seq2[int, script.Step]) (h History) {
 	const maxActions = 256 // there can be very many, since every slider move is an action
 	read := 0

@@ -70,7 +70,8 @@ func lostQuorum(n, win *cluster.Note) bool {
 	return n.Says == cluster.SaysLeaderStepsDown && n.Because == cluster.BecauseNoQuorum && n.Server != win.Server && n.Term < win.Term
 }
 
-// unansweredAttempt returns the note for the attempt before the retry in notes[i], or nil if that attempt got a reply.
+// unansweredAttempt returns the note for the attempt before the retry in notes[i], or nil if that attempt got a reply
+// or can't be found.
 func (notes noteList) unansweredAttempt(i int) *cluster.Note {
 	const maxNotes = 256
 	retry := &notes[i]

@@ -60,7 +60,7 @@ var kindNames = map[kv.Kind]string{
 	kv.Get: "Get", kv.Put: "Put", kv.Append: "Append", kv.CompareAndSwap: "compare-and-swap", kv.Register: "registration",
 }
 
-// operationNoun names an Append by its letter, and any other operation by its client.
+// operationNoun names an Append of a short value by its letter, and any other operation by its client.
 func operationNoun(client kv.ClientID, seq uint64, op kv.Op) noun {
 	n := noun{kind: "request", subject: story.Subject{Client: client, Seq: seq}, link: "Explain"}
 	if kind, known := kindNames[op.Kind]; known {

@@ -28,16 +28,16 @@ type proposalWriter struct {
 	hasUsedAClient      bool // the user has already given a client an operation, so needs no hint
 }
 
-// withStep returns f's sentence followed by a proposal for step: "S1 leads term 2. Press Heal." If that doesn't fit,
+// withStep returns f's caption followed by a proposal for step: "S1 leads term 2. Press Heal." If that doesn't fit,
 // nothing is proposed. For the Play step, use withPlay.
 func (w proposalWriter) withStep(f *fact, step Step) Sentence {
 	// Without text, a step just highlights its button. That's all routine news gets, or a workload would repeat the
 	// proposal forever.
 	wantsWords := w.proposesSteps || w.waitsAfterPartition || step == TimeOut
 	if step == NoStep || !wantsWords || f.rank == rankRoutine {
-		s := f.Sentence
-		s.Next = step
-		return s
+		c := f.Sentence
+		c.Next = step
+		return c
 	}
 
 	// Don't shorten news to fit a proposal, because it would lose its reason. The state fact that follows can propose
@@ -47,12 +47,12 @@ func (w proposalWriter) withStep(f *fact, step Step) Sentence {
 		wordings = wordings[:1]
 	}
 	proposals, target := w.proposal(step, f.Subject.Server)
-	s, fits := f.Sentence.withProposal(wordings, proposals)
+	c, fits := f.Sentence.withProposal(wordings, proposals)
 	if fits {
-		s.Next = step
-		s.Target = target
+		c.Next = step
+		c.Target = target
 	}
-	return s
+	return c
 }
 
 // proposal returns the wordings for step, longest first, and the server they name, if any. subject is the server that
@@ -109,16 +109,16 @@ func (w proposalWriter) untargetedProposal(step Step) []string {
 	return nil
 }
 
-// withPlay returns f's sentence followed by a prompt to press Play. No other caption will follow while the run is
+// withPlay returns f's caption followed by a prompt to press Play. No other caption will follow while the run is
 // paused, so it shortens f if necessary.
 func withPlay(f *fact) Sentence {
 	const brief = "Press Play."
-	s, fits := f.Sentence.withProposal(f.wordings[:1], []phrase{{text: "Press Play to see the effect."}})
+	c, fits := f.Sentence.withProposal(f.wordings[:1], []phrase{{text: "Press Play to see the effect."}})
 	if !fits {
-		// Leave room for a space and the brief proposal. Clip keeps append from writing into the fact's own slice.
+		// Leave space for a space and the brief proposal. Clip keeps append from writing into the fact's own slice.
 		shortest := f.wordings[len(f.wordings)-1].truncated(Longest - len(brief) - 1)
-		s, _ = s.withProposal(append(slices.Clip(f.wordings), shortest), []phrase{{text: brief}})
+		c, _ = c.withProposal(append(slices.Clip(f.wordings), shortest), []phrase{{text: brief}})
 	}
-	s.Next = Play
-	return s
+	c.Next = Play
+	return c
 }

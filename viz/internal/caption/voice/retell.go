@@ -37,7 +37,7 @@ func retellAction(run *diagnosis.Run, n *cluster.Note) phrase {
 	case n.Action == script.Timeout{}.Verb():
 		return compose("%v timed out.", list(servers))
 	case n.Action == script.Heal{}.Verb():
-		return compose(healSentence)
+		return compose(healCaption)
 	case changeNouns[n.Action] != "": // a membership change
 		return compose("The operator has asked for the %v of %v.", changeNouns[n.Action], list(servers))
 	case n.Says != cluster.SaysRestart:

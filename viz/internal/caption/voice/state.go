@@ -21,8 +21,8 @@ var stateSources = [...]stateSource{
 	fromRun(describeSplitVote),
 	fromRun(describeBlocker),
 	fromRun(describeWaitingChange),
-	fromRun(describeUnexplainedWait),
-	fromRun(describeLongWait),
+	fromRun(describeCutOffClientFirst),
+	fromRun(describeUnexplainedStall),
 
 	// The cluster does not have exactly one leader.
 	fromRun(describeSeveralLeaders),

@@ -21,7 +21,7 @@ import (
 // maxNamedServers is the most servers that an action's caption lists by name.
 const maxNamedServers = 9
 
-const healSentence = "The network heals."
+const healCaption = "The network heals."
 
 // tellAction announces an action. partitions is History.partitions.
 func tellAction(run *diagnosis.Run, n *cluster.Note, partitions []script.Partition) fact {
@@ -83,7 +83,7 @@ func tellAction(run *diagnosis.Run, n *cluster.Note, partitions []script.Partiti
 		return fallback.trueWhile(func(run *diagnosis.Run) bool { return !droppedSince(run, at) })
 	case script.Heal{}.Verb():
 		if len(servers) > 0 { // the note names the ends of the links that were cut
-			return newsFact(rankMajor, actionTopic, compose(healSentence))
+			return newsFact(rankMajor, actionTopic, compose(healCaption))
 		}
 	default:
 		if n.Says == cluster.SaysOperationBegins || n.Says == cluster.SaysOperationWaits {

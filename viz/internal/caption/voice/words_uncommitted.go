@@ -145,7 +145,8 @@ func ownTermRemedy(run *diagnosis.Run, leader *cluster.ServerView) Step {
 	return Heal // no active client reaches the leader
 }
 
-// describeReplication describes the oldest operation that the leader has not committed.
+// describeReplication describes the oldest operation that the leader has not committed, if its entry is from the
+// leader's own term.
 func describeReplication(run *diagnosis.Run) fact {
 	leader := run.Leader()
 	if leader == nil || !run.FollowsRaft() {

@@ -24,8 +24,8 @@ func waitingClient(run *diagnosis.Run, leader *cluster.ServerView) *cluster.Clie
 	return &run.Clients[i]
 }
 
-// describeLongWait describes a stall that package diagnosis can't explain.
-func describeLongWait(run *diagnosis.Run) fact {
+// describeUnexplainedStall describes a stall that package diagnosis can't explain.
+func describeUnexplainedStall(run *diagnosis.Run) fact {
 	if !run.IsStalled() {
 		return fact{}
 	}
@@ -77,10 +77,10 @@ func describeCutOffClient(run *diagnosis.Run) fact {
 	return stateFact(text).aboutServer(leader.ID).about(op).dependsOn(c.ID, c.Seq, leader.ID)
 }
 
-// describeUnexplainedWait is describeCutOffClient at a higher priority. Since the cut is visible anyway, it defers to
+// describeCutOffClientFirst is describeCutOffClient at a higher priority. Since the cut is visible anyway, it defers to
 // later sources that are more instructive: when the leader is still replicating an entry, the request is in flight to
 // an old leader, or its entry conflicts with a committed one.
-func describeUnexplainedWait(run *diagnosis.Run) fact {
+func describeCutOffClientFirst(run *diagnosis.Run) fact {
 	f := describeCutOffClient(run)
 	if f.Text == "" {
 		return fact{}

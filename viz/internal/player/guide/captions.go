@@ -62,8 +62,8 @@ func (cs *Captions) Caption() Caption {
 		c.Lead = experimentLead
 		c.Text = cs.owner.Sentence()
 	// The run is playing to the next stop, and the lesson has a caption for that stretch.
-	case cs.headsForNext(stop) && cs.watchLine(stop) != "":
-		c.Text = cs.watchLine(stop)
+	case cs.headsForNext(stop) && cs.watchCaption(stop) != "":
+		c.Text = cs.watchCaption(stop)
 		c.Kind = Between
 	case cs.staging.Hidden() != 0 && cs.pos.PlaysToStop() && cs.stops.question(stop) == nil: // anything else might mention hidden parts
 		c.Text = watchServers
@@ -79,7 +79,7 @@ func (cs *Captions) Caption() Caption {
 		c.Caption = widget.Caption{Lead: "This run differs from its scenario", Tone: widget.Wrong, Text: cs.stops.all[stop].Failed}
 		c.More = []string{"The notes of the scenario may be false with these settings or this code."}
 	case cs.hasPassed(stop):
-		c.Text = cmp.Or(cs.latestAction(stop), cs.watchLine(stop), watchServers)
+		c.Text = cmp.Or(cs.latestAction(stop), cs.watchCaption(stop), watchServers)
 		c.Stale = true
 		c.Kind = Between
 	default:
@@ -197,8 +197,8 @@ func (cs *Captions) headsForNext(stop int) bool {
 	return cs.pos.PlaysToStop() || (cs.player.Playing && stop != NoStop && cs.hasPassed(stop))
 }
 
-// watchLine returns a built-in lesson's caption for the stretch after stop, or "".
-func (cs *Captions) watchLine(stop int) string {
+// watchCaption returns a built-in lesson's caption for the stretch after stop, or "".
+func (cs *Captions) watchCaption(stop int) string {
 	style, _ := cs.pos.lessonStyle()
 	line := style.watchAfter(stop)
 	if line == "" || !cs.pos.leadsTo(stop+1) { // after Play, the run stays in its future

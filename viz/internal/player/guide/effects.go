@@ -20,9 +20,9 @@ type Effects struct {
 // after every turn, whereas a link opens at the last. It may hold more moves than the attempt, for example after Undo.
 type effectCache struct {
 	// The cache key.
-	task   *lecture.Task
-	real   bool     // the moves run on real Raft, with the puzzle's rule back on
-	replay []string // the names of the moves being replayed automatically, or nil
+	task       *lecture.Task
+	onRealRaft bool     // the moves run on real Raft, with the puzzle's rule back on
+	replay     []string // the names of the moves being replayed automatically, or nil
 
 	session  *cluster.Session // the state after moves; nil after an error
 	first    []*lecture.Move  // the moves available at the start
@@ -42,14 +42,14 @@ func finishedMoves(a *lecture.Attempt) []*lecture.Move {
 }
 
 // update plays any of a's finished moves that aren't cached yet. It starts over if the cache is for a different run.
-func (e *effectCache) update(code cluster.Code, a *lecture.Attempt, real bool) {
+func (e *effectCache) update(code cluster.Code, a *lecture.Attempt, onRealRaft bool) {
 	// The cache stays valid as long as one list of moves is a prefix of the other.
 	finished := finishedMoves(a)
 	shared := min(len(finished), len(e.moves))
-	sameRun := e.task == a.Task && e.real == real && slices.Equal(e.replay, a.Replay)
+	sameRun := e.task == a.Task && e.onRealRaft == onRealRaft && slices.Equal(e.replay, a.Replay)
 	if !sameRun || !slices.Equal(e.moves[:shared], finished[:shared]) {
-		*e = effectCache{task: a.Task, real: real, replay: a.Replay}
-		e.session, _ = a.Task.Start(code, cluster.Options{Trace: -1, Narrate: true}, real) // the run itself reports errors
+		*e = effectCache{task: a.Task, onRealRaft: onRealRaft, replay: a.Replay}
+		e.session, _ = a.Task.Start(code, cluster.Options{Trace: -1, Narrate: true}, onRealRaft) // the run itself reports errors
 		if e.session != nil {
 			e.first = a.Task.Offered(e.session, nil)
 		}

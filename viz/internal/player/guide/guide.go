@@ -73,7 +73,7 @@ func (g *Guide) Begin(code cluster.Code) {
 	}
 }
 
-// FindStops searches the given number of further events, and reports whether it found any new stops.
+// FindStops searches up to the given number of additional events, and reports whether it found any new stops.
 func (g *Guide) FindStops(events int) bool {
 	if !g.FindingStops() {
 		return false
@@ -144,7 +144,7 @@ func (g *Guide) Pass(d time.Duration, speed playback.Speed) bool {
 	case g.PlaysToStop():
 		g.stopPlayer.advance(g.Position.destination, d, speed)
 	case g.TaskOpen():
-		g.passInTask(d)
+		g.advanceInTask(d)
 	case !g.PausesAtStops() || g.InUnscriptedFuture():
 		return false
 	default:
@@ -159,8 +159,8 @@ func (g *Guide) Pass(d time.Duration, speed playback.Speed) bool {
 	return true
 }
 
-// passInTask advances the run during a task, and pauses at the event that solves it.
-func (g *Guide) passInTask(d time.Duration) {
+// advanceInTask advances the run during a task, and pauses at the event that solves it.
+func (g *Guide) advanceInTask(d time.Duration) {
 	p := g.player
 	known := len(p.World.Stops())
 	p.PassTo(p.View.Now.Add(d), p.Budget)

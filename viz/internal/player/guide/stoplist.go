@@ -56,7 +56,7 @@ func (l *StopList) beginSearch(code cluster.Code, run *playback.Run) bool {
 	return true
 }
 
-// search runs the given number of further events, and reports whether it found any new stops.
+// search runs up to the given number of additional events, and reports whether it found any new stops.
 func (l *StopList) search(events int) bool {
 	l.outline.Work(events)
 	known := len(l.all)

@@ -26,14 +26,16 @@ type stopPlayer struct {
 }
 
 const (
-	// maxTicksToStop limits how long it takes to play to the next stop, not counting holds.
+	// maxTicksToStop is the usual limit on how long it takes to play to the next stop. Holds can exceed it, and so can
+	// a lesson that hides parts; see minPace.
 	maxTicksToStop = 5 * playback.TicksPerSecond
 	// holdTicks is the minimum time that Auto spends on a lesson's action or drawn decision.
 	holdTicks = playback.TicksPerSecond
 )
 
-// holdTimers counts down from holdTicks. Time freezes for a decision, because any event could bring the next one. After
-// an action, time keeps running, but slowly enough to hold off the next action.
+// holdTimers tracks the holds, which give the user time to see something. Each counts down from holdTicks. Time freezes
+// for a decision, because any event could bring the next one. After an action, time keeps running, but slowly enough to
+// delay the next action.
 type holdTimers struct {
 	decision, action int
 	drawn            string // the fingerprint of the last decision that was held
@@ -107,21 +109,21 @@ func (s *stopPlayer) minPace() time.Duration {
 // advanceWithHolds plays one tick, going no further than to. It ends the tick early after an action or a drawn
 // decision.
 func (s *stopPlayer) advanceWithHolds(to travel.Moment) {
-	p, left := s.player, &s.holds
-	left.decision = max(left.decision-1, 0)
-	left.action = max(left.action-1, 0)
+	p, holds := s.player, &s.holds
+	holds.decision = max(holds.decision-1, 0)
+	holds.action = max(holds.action-1, 0)
 	// The logs only show an overwrite once it's on disk, so let the request's receiver finish writing.
 	request := s.picture.Taught().Request
 	isWriting := request != nil && p.View.Server(request.Server).Writing > 0
-	if left.decision > 0 && !isWriting {
+	if holds.decision > 0 && !isWriting {
 		return
 	}
-	if next := slices.IndexFunc(p.World.Ahead(), isVisible); next >= 0 && left.action > 0 {
+	if next := slices.IndexFunc(p.World.Ahead(), isVisible); next >= 0 && holds.action > 0 {
 		wait := p.World.Ahead()[next].At - p.View.Now
 		if wait <= 0 {
 			return
 		}
-		to.At = min(to.At, p.View.Now+wait/netsim.Time(left.action+1))
+		to.At = min(to.At, p.View.Now+wait/netsim.Time(holds.action+1))
 	}
 
 	for range p.Budget {
@@ -131,13 +133,13 @@ func (s *stopPlayer) advanceWithHolds(to travel.Moment) {
 		p.Refresh()
 
 		if len(p.World.Ahead()) < len(ahead) && isVisible(ahead[0]) {
-			left.action = holdTicks
+			holds.action = holdTicks
 		}
-		if now := s.picture.Taught().fingerprint(&p.View); now != left.drawn && now != "" {
-			left.drawn = now
-			left.decision = holdTicks
+		if now := s.picture.Taught().fingerprint(&p.View); now != holds.drawn && now != "" {
+			holds.drawn = now
+			holds.decision = holdTicks
 		}
-		showsNews := left.action == holdTicks || left.decision == holdTicks
+		showsNews := holds.action == holdTicks || holds.decision == holdTicks
 		if showsNews || p.View.Events < event || event >= to.Events || !p.Playing {
 			return
 		}

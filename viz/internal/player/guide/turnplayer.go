@@ -144,7 +144,7 @@ func (t *TurnPlayer) Tick() bool {
 		return false
 	case a.InTurn:
 		t.ticks++
-		t.passInTurn(a)
+		t.playTurnTick(a)
 	case t.rested < replayRestTicks:
 		t.rested++
 		return false
@@ -154,16 +154,16 @@ func (t *TurnPlayer) Tick() bool {
 	return true
 }
 
-// passInTurn plays one tick of the current turn.
-func (t *TurnPlayer) passInTurn(a *lecture.Attempt) {
+// playTurnTick plays one tick of the current turn.
+func (t *TurnPlayer) playTurnTick(a *lecture.Attempt) {
 	p := t.player
 	// limit is the end of a fast tick. Task.Turn is the virtual length of a turn, and a.End is the end of this one.
 	limit := min(p.View.Now.Add(a.Task.Turn/turnQuietTicks), a.End)
 	switch {
 	case t.ticks > turnSlowTicks:
-		t.passTurnTo(limit)
+		t.advanceUpToMoment(limit)
 	case hasSignificantMessage(&p.View):
-		t.passTurnTo(min(p.View.Now.Add(p.View.Network.MaxLatency/turnHopTicks), a.End))
+		t.advanceUpToMoment(min(p.View.Now.Add(p.View.Network.MaxLatency/turnHopTicks), a.End))
 	default: // a fast tick could skip a significant message, so stop when one is sent
 		const maxEvents = 32
 		for range maxEvents {
@@ -171,17 +171,17 @@ func (t *TurnPlayer) passInTurn(a *lecture.Attempt) {
 			if !ok || next >= limit {
 				break
 			}
-			t.passTurnTo(next)
+			t.advanceUpToMoment(next)
 			if hasSignificantMessage(&p.View) || t.turns.AtMoment() {
 				return
 			}
 		}
-		t.passTurnTo(limit)
+		t.advanceUpToMoment(limit)
 	}
 }
 
-// passTurnTo is like advanceTurn, but stops at the decisive moment.
-func (t *TurnPlayer) passTurnTo(to netsim.Time) {
+// advanceUpToMoment is like advanceTurn, but stops at the decisive moment.
+func (t *TurnPlayer) advanceUpToMoment(to netsim.Time) {
 	if at, ok := t.turns.momentOfTurn(t.turns.Attempt()); ok {
 		to = min(to, at)
 	}
@@ -218,7 +218,7 @@ func (t *TurnPlayer) FinishTurn() {
 	// Read the attempt again, because extendAttempt may have begun a turn.
 	if a := t.turns.Attempt(); a != nil && a.InTurn {
 		t.ticks = turnSlowTicks // if the event budget runs out first, finish at the fast pace
-		t.passTurnTo(a.End)
+		t.advanceUpToMoment(a.End)
 	}
 }
 

@@ -32,7 +32,7 @@ type Turns struct {
 	moment   momentCache
 	followUp followUpCache
 
-	showsFlaw bool // at the decisive moment, show the run without the rule
+	showsWithoutRule bool // at the decisive moment, show the run without the rule
 }
 
 // attemptCache holds the attempt at one playhead position.
@@ -57,7 +57,7 @@ type followUpCache struct {
 }
 
 // Attempt returns the attempt at the playhead, which the caller must not modify. It returns nil outside a turn-based
-// task, during a jump, and while playing to a stop.
+// task, during a seek, and while playing to a stop.
 func (t *Turns) Attempt() *lecture.Attempt {
 	if !t.stops.hasTurns || !t.pos.Active() || t.pos.PlaysToStop() || t.player.Seeking() {
 		return nil
@@ -92,7 +92,7 @@ func (t *Turns) Effects() Effects {
 
 // updateEffects brings the cache up to date with a, and returns it.
 func (t *Turns) updateEffects(a *lecture.Attempt) *effectCache {
-	onRealRaft := a.Real && !(t.showsFlaw && t.waitsAtMoment(a))
+	onRealRaft := a.Real && !(t.showsWithoutRule && t.waitsAtMoment(a))
 	t.effects.update(t.stops.code, a, onRealRaft)
 	return &t.effects
 }
@@ -144,13 +144,13 @@ func (t *Turns) waitsAtMoment(a *lecture.Attempt) bool {
 }
 
 // ShowsRunWithoutRule reports whether the decisive moment is being shown without the rule.
-func (t *Turns) ShowsRunWithoutRule() bool { return t.showsFlaw && t.AtMoment() }
+func (t *Turns) ShowsRunWithoutRule() bool { return t.showsWithoutRule && t.AtMoment() }
 
 // SwitchPicture toggles between showing the decisive moment with and without the rule.
-func (t *Turns) SwitchPicture() { t.showsFlaw = !t.showsFlaw }
+func (t *Turns) SwitchPicture() { t.showsWithoutRule = !t.showsWithoutRule }
 
 // showRealRaft makes the next decisive moment start out showing real Raft.
-func (t *Turns) showRealRaft() { t.showsFlaw = false }
+func (t *Turns) showRealRaft() { t.showsWithoutRule = false }
 
 // FollowUp returns the follow-up to a won puzzle or its finished replay on real Raft, or nil. shown is true if the user
 // asked for it, or if it concludes the replay.

@@ -23,7 +23,7 @@ func bundleArrows(t *Table) (bundles []bundle) {
 		status := ""
 		if a.lost {
 			status = "lost"
-		} else if a.covered < 1 && !t.moving {
+		} else if a.travelled < 1 && !t.moving {
 			status = "on its way"
 		}
 

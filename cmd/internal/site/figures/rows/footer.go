@@ -35,7 +35,7 @@ const (
 	plainCell
 	tick
 	stub
-	belief
+	progressMarker
 	// These are last, because they come and go.
 	redCorner
 	skippedCell
@@ -62,7 +62,7 @@ func legendText(o *Options, t *Table, s shape) string {
 		return "an entry was removed here"
 	case s == skippedCell && hasCommits && slices.ContainsFunc(t.rows, hasSkippedCell):
 		return "committed, but skipped as a duplicate"
-	case s == belief:
+	case s == progressMarker:
 		for i := range t.rows {
 			if leader := t.rows[i].progress.leader; leader != raft.None {
 				return "what " + words.Name(leader) + " believes about the follower"

@@ -144,7 +144,7 @@ func (h *History) Describe(m Moment) *Table {
 }
 
 // DescribeWithNews is like Describe, but picks the latest non-routine messages in flight itself. A lost message keeps
-// its arrow for lossTime.
+// its arrow for the duration lossTime.
 func (h *History) DescribeWithNews(m Moment, lossTime time.Duration) *Table {
 	const maxBundles = 3 // there's no space for more labels
 
@@ -208,11 +208,11 @@ func (h *History) addMessage(t *Table, message *Message, m Moment) {
 	const almost = 100 * time.Microsecond
 
 	now := m.View.Now
-	a := arrow{from: t.rowOf(message.From), to: t.rowOf(message.To), label: message.label, tone: message.tone, covered: 1}
+	a := arrow{from: t.rowOf(message.From), to: t.rowOf(message.To), label: message.label, tone: message.tone, travelled: 1}
 	if now.Add(almost) < message.End {
-		a.covered = elapsedFraction(message.Sent, message.End, now)
+		a.travelled = elapsedFraction(message.Sent, message.End, now)
 		if message.lost {
-			a.covered /= 2
+			a.travelled /= 2
 		}
 	} else if message.lost {
 		a.lost = true
@@ -236,11 +236,11 @@ func (h *History) addMessage(t *Table, message *Message, m Moment) {
 	})
 	if m.Moving && hasPayload && !conflicts && !message.lost && now < message.End && h.options.Logs {
 		t.slides = append(t.slides, slide{
-			from:     a.from,
-			to:       a.to,
-			covered:  elapsedFraction(max(message.Sent, m.Since), message.End, now),
-			cells:    message.cells,
-			snapshot: h.servers[message.From.Server].snapshotAt(&h.options, message.snapshot),
+			from:      a.from,
+			to:        a.to,
+			travelled: elapsedFraction(max(message.Sent, m.Since), message.End, now),
+			cells:     message.cells,
+			snapshot:  h.servers[message.From.Server].snapshotAt(&h.options, message.snapshot),
 		})
 	}
 }

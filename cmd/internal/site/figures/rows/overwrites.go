@@ -105,7 +105,7 @@ func OverwriteSteps(before, after *Table) (steps []*Table) {
 			step := base
 			step.slides = slices.Clone(base.slides)
 			for _, s := range slides {
-				s.covered = float32(frame) / framesOfSlide
+				s.travelled = float32(frame) / framesOfSlide
 				step.slides = append(step.slides, s)
 			}
 			steps = append(steps, &step)

@@ -80,15 +80,15 @@ func (p *arrowPainter) arrow(a arrow, r route) {
 
 	colour := p.colour(a.tone)
 	headColour := colour
-	covered := a.covered
+	travelled := a.travelled
 	if a.lost {
 		headColour = p.theme.Panel.Mix(colour, 0.6)
-		covered = p.lossFraction(a, r)
+		travelled = p.lossFraction(a, r)
 	}
 
 	whole := r.points()
-	solid := truncateLine(whole, covered)
-	if covered < 1 {
+	solid := truncateLine(whole, travelled)
+	if travelled < 1 {
 		p.list.DashedLine(headColour, width*0.75, dash, dashGap, whole...)
 	}
 	p.list.Line(colour, width, solid...)
@@ -99,7 +99,7 @@ func (p *arrowPainter) arrow(a arrow, r route) {
 	if a.lost {
 		p.list.Circle(message, crossRadius+1, p.theme.Panel, 0, 0) // hides the lines behind the cross
 		draw.Cross(p.list, message, crossRadius, crossWidth, colour)
-	} else if covered < 1 {
+	} else if travelled < 1 {
 		p.list.Circle(message, dotRadius, colour, p.theme.Panel, 1)
 	}
 }

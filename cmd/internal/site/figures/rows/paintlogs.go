@@ -36,7 +36,7 @@ func (p *logPainter) log(i int, r *row) {
 // slides draws the entries and snapshots that are moving between rows.
 func (p *logPainter) slides(slides []slide, rows []row) {
 	for _, s := range slides {
-		eased := s.covered * s.covered * (3 - 2*s.covered)
+		eased := s.travelled * s.travelled * (3 - 2*s.travelled)
 		var goal float32
 		if s.overwritten {
 			goal = p.layout.groupY(s.to)

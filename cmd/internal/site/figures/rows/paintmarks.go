@@ -198,7 +198,7 @@ func (p *markPainter) sign(at draw.Point, radius float32, t tone) {
 }
 
 func (p *markPainter) notes(marks []mark) {
-	const cornerRoom = noteHeight / 2            // keeps the tip clear of the rounded corners
+	const cornerMargin = noteHeight / 2          // keeps the tip clear of the rounded corners
 	previous := make([]span, len(p.layout.rows)) // the latest note below each row
 	for _, m := range marks {
 		if m.note == "" {
@@ -209,7 +209,7 @@ func (p *markPainter) notes(marks []mark) {
 		previous[m.row] = place
 
 		box := draw.Rect{X: place.x, Y: p.layout.rows[m.row].note + 1, W: place.w, H: noteHeight}
-		tipX := max(min(targetX, place.end()-cornerRoom), place.x+cornerRoom)
+		tipX := max(min(targetX, place.end()-cornerMargin), place.x+cornerMargin)
 		DrawNote(p.list, p.theme, m.note, box, draw.Point{X: tipX, Y: box.Y - tipHeight}, p.colour(m.tone))
 	}
 }

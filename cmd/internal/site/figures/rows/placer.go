@@ -66,14 +66,14 @@ func (p *placer) isCramped(h *horizontal) bool {
 
 // arrowWidths returns the widths needed for the arrows' labels and lines.
 func (p *placer) arrowWidths() (labels, gutter float32) {
-	const headRoom, labelGap = 13, 8
+	const headWidth, labelGap = 13, 8
 	if p.need.lanes == 0 {
 		return 0, 0
 	}
 	if !p.narrow { // phones show the labels in the footer
 		labels = p.need.arrowLabels + labelGap
 	}
-	return labels, headRoom + p.need.lanes*p.laneWidth
+	return labels, headWidth + p.need.lanes*p.laneWidth
 }
 
 // fit starts with the preferred cell width and shrinks it until the table fits or the cells reach their minimum.

@@ -9,7 +9,8 @@
 //  4. [Layout.Draw] paints a table.
 //
 // A wall is the dashed line between the sides of a partition, a stub is the "…" box that stands for omitted entries,
-// and a note is a mark's label.
+// and a note is a mark's label. A beat is a point where the film pauses, a mark is a highlight there, and the ring is
+// the visualizer's cluster view.
 package rows
 
 import (

@@ -62,9 +62,9 @@ type indexLabel struct {
 //	8 9 10      12
 func placeIndexes(slots []slot, hasTicks bool) (labels []indexLabel) {
 	const leastGap = 5
-	var tickRoom float32
+	var tickWidth float32
 	if hasTicks {
-		tickRoom = 14
+		tickWidth = 14
 	}
 
 	for i, s := range slots {
@@ -76,9 +76,9 @@ func placeIndexes(slots []slot, hasTicks bool) (labels []indexLabel) {
 			l.text = "entry " + l.text
 		}
 		l.w = regularWidth(l.text)
-		l.x = min(s.x+(s.w-l.w)/2, s.end()-l.w-tickRoom) // the word "entry" may overhang the names
+		l.x = min(s.x+(s.w-l.w)/2, s.end()-l.w-tickWidth) // the word "entry" may overhang the names
 
-		if i > 0 && labels[i-1].rise == 0 && l.x < labels[i-1].end()+max(leastGap, tickRoom) {
+		if i > 0 && labels[i-1].rise == 0 && l.x < labels[i-1].end()+max(leastGap, tickWidth) {
 			l.rise = digitLine
 		}
 		labels = append(labels, l)

@@ -90,8 +90,8 @@ func (st *style) heightOf(r *row) float32 {
 	return st.cellHeight
 }
 
-func (st *style) storeHeadingWidth(words string) float32 {
-	return storeIconWidth + boldWidth(words, st.text)
+func (st *style) storeHeadingWidth(heading string) float32 {
+	return storeIconWidth + boldWidth(heading, st.text)
 }
 
 // clientWidth returns the minimum width of a client's card.

@@ -28,17 +28,17 @@ type Table struct {
 
 // arrow is a message between two rows.
 type arrow struct {
-	from, to int
-	label    label
-	tone     tone
-	covered  float32 // fraction of the route travelled, from 0 to 1
-	lost     bool
+	from, to  int
+	label     label
+	tone      tone
+	travelled float32 // fraction of the route travelled, from 0 to 1
+	lost      bool
 }
 
 // slide animates a message's payload moving between rows, or overwritten entries leaving a log.
 type slide struct {
 	from, to    int
-	covered     float32
+	travelled   float32
 	cells       []cell
 	snapshot    snapshot
 	overwritten bool // if set, to is a group index rather than a row
@@ -64,7 +64,7 @@ func (t *Table) hasSnapshot() bool {
 
 // HasMessageInFlight reports whether the table shows a message in flight.
 func (t *Table) HasMessageInFlight() bool {
-	return slices.ContainsFunc(t.arrows, func(a arrow) bool { return a.covered < 1 && !a.lost })
+	return slices.ContainsFunc(t.arrows, func(a arrow) bool { return a.travelled < 1 && !a.lost })
 }
 
 // stateTone returns the tone for row i's state label. A mark on the row's name overrides the tone, but a reply keeps

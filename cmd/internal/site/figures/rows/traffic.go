@@ -109,7 +109,7 @@ func (t *Traffic) isSuperseded(m *Message, by netsim.Time) bool {
 	})
 }
 
-// hasVoteFrom reports whether candidate has received voter's vote in its current term by time now.
+// hasVoteFrom reports whether candidate has received voter's vote in its current term by the given time.
 func (t *Traffic) hasVoteFrom(candidate *cluster.ServerView, voter raft.ID, now netsim.Time) bool {
 	return voter == candidate.ID || slices.ContainsFunc(t.messages, func(m *Message) bool {
 		isVote := m.grants && m.From.Server == voter && m.candidate == candidate.ID && m.term == candidate.Raft.Term

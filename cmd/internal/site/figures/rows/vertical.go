@@ -41,17 +41,17 @@ func findRowExtras(tables []*Table) []rowExtras {
 	hasGroups := slices.ContainsFunc(tables, func(t *Table) bool { return len(t.groups) > 0 })
 	for _, t := range tables {
 		for i := range t.rows {
-			r, d := &t.rows[i], &extras[i]
-			d.progress = d.progress || r.progress.leader != raft.None
-			d.wall = d.wall || r.wall
+			r, extra := &t.rows[i], &extras[i]
+			extra.progress = extra.progress || r.progress.leader != raft.None
+			extra.wall = extra.wall || r.wall
 		}
 		for _, side := range t.minorities {
 			extras[side.first].sideHeading = true
 		}
 		for _, m := range t.marks {
 			isLast := m.row == len(t.rows)-1 && !t.rows[m.row].isClient() && len(t.tallies) == 0
-			usesRoomOfGroups := isLast && hasGroups && len(t.groups) == 0
-			if m.note != "" && !usesRoomOfGroups {
+			usesGroupSpace := isLast && hasGroups && len(t.groups) == 0
+			if m.note != "" && !usesGroupSpace {
 				extras[m.row].note = true
 			}
 		}
@@ -65,9 +65,9 @@ func withEvenGaps(extras []rowExtras, t *Table) []rowExtras {
 	even := slices.Clone(extras)
 	first, last := t.serverRows()
 	aboveAServer := even[first:last] // notes go below their row, so the last server's isn't in a gap
-	needsWords := slices.ContainsFunc(aboveAServer, func(d rowExtras) bool { return d.note })
+	needsNote := slices.ContainsFunc(aboveAServer, func(d rowExtras) bool { return d.note })
 	for i := range aboveAServer {
-		aboveAServer[i].note = needsWords
+		aboveAServer[i].note = needsNote
 	}
 	return even
 }
@@ -82,12 +82,12 @@ func arrangeRows(st *style, h *horizontal, tables []*Table, extras []rowExtras) 
 	}
 
 	y := float32(rowMargin)
-	for i, d := range extras {
+	for i, extra := range extras {
 		if i == firstServer {
 			y += headingHeight(st, h, tables[0].columns)
 			v.headingY = y - rowMargin
 		}
-		v.rows = append(v.rows, placeRow(st, h, &tables[0].rows[i], d, y))
+		v.rows = append(v.rows, placeRow(st, h, &tables[0].rows[i], extra, y))
 		y = v.rows[i].end
 		if i == lastServer {
 			v.talliesY = y
@@ -105,10 +105,10 @@ func arrangeRows(st *style, h *horizontal, tables []*Table, extras []rowExtras) 
 
 // placeRow positions a row's parts, starting at top. With a cellHeight of 36 and a rowGap of 8, a plain row at 100 ends
 // at 144. A note would occupy 140 to 158, and the row would end at 164.
-func placeRow(st *style, h *horizontal, r *row, d rowExtras, top float32) rowLayout {
+func placeRow(st *style, h *horizontal, r *row, extras rowExtras, top float32) rowLayout {
 	place := rowLayout{top: top, height: st.heightOf(r)}
 	y := top
-	if d.sideHeading {
+	if extras.sideHeading {
 		y += st.sideSpace
 	}
 	if h.stacked && !r.isClient() {
@@ -122,16 +122,16 @@ func placeRow(st *style, h *horizontal, r *row, d rowExtras, top float32) rowLay
 	}
 	place.cells = y + inset
 	y += place.height + 2*inset
-	if d.progress {
+	if extras.progress {
 		y += progressSpace
 	}
 
 	place.note = y + rowMargin
-	if d.note { // a note may use half of the gap below it
+	if extras.note { // a note may use half of the gap below it
 		y += noteSpace - st.rowGap/2
 	}
 	y += st.rowGap
-	if d.wall { // widen the gap and centre the wall in it
+	if extras.wall { // widen the gap and centre the wall in it
 		place.wall = y + (st.wallSpace-st.rowGap)/2
 		y += st.wallSpace
 	}

@@ -42,7 +42,7 @@ func (o CheckOutcome) WronglyKept(old raft.Entry) bool {
 // Won reports whether the follower accepted even though the logs still differ.
 func (o CheckOutcome) Won() bool { return slices.ContainsFunc(o.Before, o.WronglyKept) }
 
-// Check has the leader, S1, send S2 all the entries after index at.Named.
+// Check has the leader, S1, send S2 all the entries after index at.PrevIndex.
 func Check(at CheckPosition) CheckOutcome {
 	c := playDivergentLogs(at.Shared)
 	leader := c.server(1)

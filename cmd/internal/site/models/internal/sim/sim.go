@@ -2,12 +2,13 @@
 //
 // Each model defines a position type, an outcome type, and a function such as [Commit] that maps one to the other using
 // real servers or the history checker. Servers always start from empty logs, so every outcome is a state that they can
-// really reach. Package models draws the outcomes.
+// really reach. An outcome's Won method reports whether the reader has broken the guarantee. Package models draws the
+// outcomes.
 package sim
 
 // Position is everything that the reader has chosen in a model.
 type Position interface {
-	// Knobs encodes the position as a list of numbers, which identifies it to model.js.
+	// Knobs encodes the position as a list of numbers ("knobs"), one per variable, which identifies it to model.js.
 	Knobs() []int
 }
 

@@ -61,12 +61,12 @@ func trafficOf(run *diagnosis.Run, m *cluster.MessageView) trafficKind {
 	// minority. Also skip heartbeats, and votes that arrive after the win.
 	switch p := m.Payload.(type) {
 	case *kv.Request:
-		isFirstTry := p.Try <= 1
-		worthFollowing = isFirstTry || (toWorkingLeader && arrives())
+		isFirstAttempt := p.Try <= 1
+		worthFollowing = isFirstAttempt || (toWorkingLeader && arrives())
 	case *kv.Reply:
 		c := run.Client(p.Client)
-		answersFirstTry := c != nil && c.Try == 1
-		worthFollowing = p.Status == kv.OK || answersFirstTry
+		repliesToFirstAttempt := c != nil && c.Try == 1
+		worthFollowing = p.Status == kv.OK || repliesToFirstAttempt
 	case *raft.AppendEntries:
 		worthFollowing = len(p.Entries) > 0 && arrives()
 		if worthFollowing && p.Entries[len(p.Entries)-1].Kind == raft.EntryNoOp {

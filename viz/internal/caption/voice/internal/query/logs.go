@@ -54,7 +54,8 @@ func ConflictingEntry(run *diagnosis.Run) (*cluster.ServerView, *raft.Entry) {
 	return nil, nil
 }
 
-// OverwriteIsNear reports whether the leader reaches a server with a conflicting entry, which it will soon replace.
+// OverwriteIsNear reports whether the leader reaches the server that [ConflictingEntry] returns, and so will soon
+// replace that entry.
 func OverwriteIsNear(run *diagnosis.Run) bool {
 	s, e := ConflictingEntry(run)
 	leader := run.Leader()
@@ -83,8 +84,8 @@ func LacksCommands(run *diagnosis.Run, s cluster.ServerView) bool {
 	return s.Up && len(applied) > 0 && s.KV.Applied < applied[len(applied)-1].Index
 }
 
-// FollowersCatchUp reports whether the leader is about to bring a follower's values up to date. A follower
-// learns of a commit only with the next AppendEntries, which is usually a heartbeat.
+// FollowersCatchUp reports whether the leader is about to bring a follower's values up to date. A follower learns of a
+// commit only with the next AppendEntries, which is usually a heartbeat. It's false under a workload.
 func FollowersCatchUp(run *diagnosis.Run) bool {
 	leader := run.Leader()
 	if leader == nil || run.HasWorkload() || run.BrokenAssumptions || !run.FollowsFigure2() {

@@ -17,40 +17,40 @@ import (
 // describeBlocker explains why the leader can't commit, or why the cluster can't elect one. It applies whenever a
 // blocker is known, even if no client is waiting.
 func describeBlocker(run *diagnosis.Run) fact {
-	o := run.Obstacle()
+	b := run.Obstacle()
 	switch {
-	case !o.Exists():
+	case !b.Exists():
 		return fact{}
-	case o.Leader == raft.None: // elections are blocked
-		f := stateFact(failingElections(run, o)...)
-		return f.dependsOn(o, run.Leader() == nil, hasRunningLeader(run), len(run.Servers), len(run.Config.Voters))
-	case o.Kind == diagnosis.PausedLeader:
-		return stateFact(compose("%v leads term %v, but it is paused and sends no heartbeats.", o.Leader, o.Term)).aboutServer(o.Leader).dependsOn(o)
+	case b.Leader == raft.None: // elections are blocked
+		f := stateFact(failingElections(run, b)...)
+		return f.dependsOn(b, run.Leader() == nil, hasRunningLeader(run), len(run.Servers), len(run.Config.Voters))
+	case b.Kind == diagnosis.PausedLeader:
+		return stateFact(compose("%v leads term %v, but it is paused and sends no heartbeats.", b.Leader, b.Term)).aboutServer(b.Leader).dependsOn(b)
 	default:
-		return stateFact(compose("%v still leads term %v, but %v.", o.Leader, o.Term, blockerClause(o))).aboutServer(o.Leader).dependsOn(o)
+		return stateFact(compose("%v still leads term %v, but %v.", b.Leader, b.Term, blockerClause(b))).aboutServer(b.Leader).dependsOn(b)
 	}
 }
 
-// blockerClause describes o in a clause. It's empty for the kinds that describeBlocker and failingElections phrase
+// blockerClause describes b in a clause. It's empty for the kinds that describeBlocker and failingElections phrase
 // themselves.
-func blockerClause(o diagnosis.Obstacle) phrase {
-	switch o.Kind {
+func blockerClause(b diagnosis.Obstacle) phrase {
+	switch b.Kind {
 	case diagnosis.Loss:
-		if o.Loss >= netsim.Always {
+		if b.Loss >= netsim.Always {
 			return compose("the network loses every message")
 		}
-		return compose("the network loses %v of all messages", o.Loss)
+		return compose("the network loses %v of all messages", b.Loss)
 	case diagnosis.FullDisks:
 		return compose("too many disks are full")
 	case diagnosis.MinorityLeader:
-		return reachesOnly(o.Reach)
+		return reachesOnly(b.Reach)
 	case diagnosis.SlowHeartbeats:
-		if o.Server != raft.None {
-			return compose("its heartbeats take at least %v ms to reach %v", o.Delay.Milliseconds(), o.Server)
+		if b.Server != raft.None {
+			return compose("its heartbeats take at least %v ms to reach %v", b.Delay.Milliseconds(), b.Server)
 		}
-		return compose("its heartbeats take at least %v ms to arrive", o.Delay.Milliseconds())
+		return compose("its heartbeats take at least %v ms to arrive", b.Delay.Milliseconds())
 	case diagnosis.LaterTerm:
-		return compose("%v is already in term %v", o.Server, o.ServerTerm)
+		return compose("%v is already in term %v", b.Server, b.ServerTerm)
 	case diagnosis.EqualTimeouts:
 		return compose("all election timeouts are equal, so ties are likely")
 	}
@@ -58,8 +58,8 @@ func blockerClause(o diagnosis.Obstacle) phrase {
 }
 
 // failingElections returns the wordings for blocked elections, longest first.
-func failingElections(run *diagnosis.Run, o diagnosis.Obstacle) (wordings []phrase) {
-	switch o.Kind {
+func failingElections(run *diagnosis.Run, b diagnosis.Obstacle) (wordings []phrase) {
+	switch b.Kind {
 	case diagnosis.AllDown:
 		return []phrase{compose("All servers are down.")}
 	case diagnosis.NoJointMajority:
@@ -68,18 +68,18 @@ func failingElections(run *diagnosis.Run, o diagnosis.Obstacle) (wordings []phra
 		}
 		return wordings
 	case diagnosis.NoMajority:
-		return missingMajority(run, o)
+		return missingMajority(run, b)
 	case diagnosis.RisingTerms:
-		fails := compose("With %v of %v up, no candidate gets a majority.", len(run.Config.Voters)-o.Down, voterTotal(run.Group(run.Config.Voters)))
+		fails := compose("With %v of %v up, no candidate gets a majority.", len(run.Config.Voters)-b.Down, voterTotal(run.Group(run.Config.Voters)))
 		return []phrase{compose("%v Each timeout raises the term.", fails), fails}
 	case diagnosis.SlowVotes:
-		takes, within := o.Delay.Milliseconds(), o.Timeout.Milliseconds()
+		takes, within := b.Delay.Milliseconds(), b.Timeout.Milliseconds()
 		return []phrase{
 			compose("%v. A vote needs a round trip of about %v ms, but an election times out within %v ms.", nobodyLeads(run), takes, within),
 			compose("%v: a vote takes about %v ms, and a timeout at most %v ms.", nobodyLeads(run), takes, within),
 		}
 	}
-	return []phrase{compose("%v, and %v.", nobodyLeads(run), blockerClause(o))}
+	return []phrase{compose("%v, and %v.", nobodyLeads(run), blockerClause(b))}
 }
 
 // nobodyLeads returns the start of a sentence about a cluster that needs an election.
@@ -110,7 +110,7 @@ func hasRunningLeader(run *diagnosis.Run) bool {
 
 // missingMajority returns the wordings for a missing majority, with its causes: "2 of 5 servers are down, 1 is paused
 // and links are cut."
-func missingMajority(run *diagnosis.Run, o diagnosis.Obstacle) (wordings []phrase) {
+func missingMajority(run *diagnosis.Run, b diagnosis.Obstacle) (wordings []phrase) {
 	var causes []phrase
 	addVoters := func(n int, state string) {
 		if n == 0 {
@@ -126,14 +126,14 @@ func missingMajority(run *diagnosis.Run, o diagnosis.Obstacle) (wordings []phras
 			causes = append(causes, compose("%v %v %v", n, are, state))
 		}
 	}
-	addVoters(o.Down, "down")
-	addVoters(o.Paused, "paused")
-	if o.Cut {
+	addVoters(b.Down, "down")
+	addVoters(b.Paused, "paused")
+	if b.Cut {
 		causes = append(causes, compose("links are cut"))
 	}
 
 	verb := "reaches"
-	if o.OneWay {
+	if b.OneWay {
 		verb = "has two-way links to"
 	}
 	// As a last resort, use the shortest opening and omit the causes.

@@ -7,10 +7,10 @@ import (
 	"raftarium/raft"
 )
 
-// Kind classifies an [Obstacle].
+// Kind classifies a [Blocker].
 type Kind uint8
 
-// The kinds of blocker, with the [Obstacle] fields that they set.
+// The kinds of blocker, with the [Blocker] fields that they set.
 const (
 	None      Kind = iota
 	Loss           // sets Loss
@@ -46,7 +46,7 @@ const (
 	FreeDisks
 )
 
-// Obstacle describes a blocker: a reason why nothing commits. The zero value means that none was found.
+// Blocker is a reason why nothing commits. The zero value means that none was found.
 type Obstacle struct {
 	Kind   Kind
 	Remedy Remedy
@@ -67,4 +67,4 @@ type Obstacle struct {
 }
 
 // Exists reports whether a blocker was found.
-func (o Obstacle) Exists() bool { return o.Kind != None }
+func (b Obstacle) Exists() bool { return b.Kind != None }
