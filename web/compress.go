@@ -43,7 +43,7 @@ const (
 )
 
 // level returns the compression level to use. gzip levels range from 1 to 9, and Brotli levels from 0 to 11.
-func (e Effort) level(to contentCoding) int {
+func (e Effort) level(coding contentCoding) int {
 	gzipLevel, brotliLevel := 6, 7 // Quick
 	switch e {
 	case Fastest:
@@ -52,7 +52,7 @@ func (e Effort) level(to contentCoding) int {
 		// Brotli's level 11 saves another tenth, but takes ten times as long.
 		gzipLevel, brotliLevel = gzip.BestCompression, 9
 	}
-	if to == gzipCoding {
+	if coding == gzipCoding {
 		return gzipLevel
 	}
 	return brotliLevel
@@ -62,23 +62,23 @@ func (e Effort) level(to contentCoding) int {
 const minGain = 16
 
 // compress is an uncached compressor.
-func (e Effort) compress(data []byte, to contentCoding) ([]byte, error) {
+func (e Effort) compress(data []byte, coding contentCoding) ([]byte, error) {
 	var b bytes.Buffer
 	var w io.WriteCloser
-	switch to {
+	switch coding {
 	case brotliCoding:
-		w = newBrotliWriter(&b, e.level(to))
+		w = newBrotliWriter(&b, e.level(coding))
 		if w == nil { // this program was built without Brotli
 			return nil, nil
 		}
 	case gzipCoding:
-		z, err := gzip.NewWriterLevel(&b, e.level(to))
+		z, err := gzip.NewWriterLevel(&b, e.level(coding))
 		if err != nil {
 			return nil, err
 		}
 		w = z
 	default:
-		return nil, fmt.Errorf("unknown form %q", to)
+		return nil, fmt.Errorf("unknown form %q", coding)
 	}
 
 	if _, err := w.Write(data); err != nil {
@@ -143,10 +143,10 @@ type cacheEntry struct {
 	used time.Time
 }
 
-// keepNewest removes all but the keep most recently used entries.
-func keepNewest(entries []cacheEntry, keep int, remove func(name string) error) {
+// keepNewest keeps the n most recently used entries, and removes the rest.
+func keepNewest(entries []cacheEntry, n int, remove func(name string) error) {
 	slices.SortFunc(entries, func(a, b cacheEntry) int { return b.used.Compare(a.used) })
-	for _, e := range entries[min(keep, len(entries)):] {
+	for _, e := range entries[min(n, len(entries)):] {
 		_ = remove(e.name) // failure is harmless
 	}
 }

@@ -16,7 +16,7 @@ type File struct {
 	// Fixed marks an immutable file. Its name includes a content hash, so it can be cached forever.
 	Fixed bool
 	Data  []byte
-	// Brotli and Gzip are the compressed forms of Data, or nil if compression saves too little.
+	// Brotli and Gzip are the compressed forms of Data, or nil if compression was skipped or saves too little.
 	Brotli, Gzip []byte
 
 	etag string // hash of Data, for the ETag header

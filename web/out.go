@@ -78,7 +78,7 @@ func existingSiteIn(root *os.Root, dir string) (manifest, error) {
 
 // replaceSite overwrites the site described by old with a new build.
 func replaceSite(root *os.Root, old manifest, build string, files []*File) error {
-	files = fixedFirst(files)
+	files = immutableFirst(files)
 	list, err := encodeManifest(build, files)
 	if err != nil {
 		return cannotWrite(err)
@@ -108,8 +108,8 @@ func replaceSite(root *os.Root, old manifest, build string, files []*File) error
 
 func cannotWrite(err error) error { return fmt.Errorf("cannot write the site: %w", err) }
 
-// fixedFirst returns a copy of files with the immutable ones first.
-func fixedFirst(files []*File) []*File {
+// immutableFirst returns a copy of files with the immutable ones first.
+func immutableFirst(files []*File) []*File {
 	var fixed, others []*File
 	for _, f := range files {
 		if f.Fixed {
@@ -186,9 +186,9 @@ func readExistingSite(dir fs.FS) (manifest, error) {
 	if err != nil {
 		return manifest{}, err
 	}
-	begun, wasBegun, err := readManifest(dir, unfinishedManifestName)
+	unfinished, hasUnfinished, err := readManifest(dir, unfinishedManifestName)
 	if err != nil {
-		return begun, err
+		return unfinished, err
 	}
 	m, written, err := readManifest(dir, manifestName)
 	if err != nil {
@@ -196,14 +196,14 @@ func readExistingSite(dir fs.FS) (manifest, error) {
 	}
 
 	// Without a manifest, the only file allowed is the unfinished manifest's temporary file.
-	if !wasBegun && !written {
+	if !hasUnfinished && !written {
 		for _, e := range entries {
 			if !strings.HasPrefix(e.Name(), unfinishedManifestName) {
 				return m, fmt.Errorf("it holds %s, and no site of raftarium: name a new or an empty directory", e.Name())
 			}
 		}
 	}
-	m.Files = append(m.Files, begun.Files...)
+	m.Files = append(m.Files, unfinished.Files...)
 	return m, nil
 }
 

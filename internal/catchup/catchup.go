@@ -151,8 +151,8 @@ func (t *Tracker) Probe(m *raft.AppendEntries) Step {
 	return Step{}
 }
 
-// Store records that the follower has changed its log, which now ends at last. A shorter log can be a step too, because
-// a new leader's first entry may replace many old ones.
+// Store records that the follower has changed its log, which now ends at the given index. A shorter log can be a step
+// too, because a new leader's first entry may replace many old ones.
 func (t *Tracker) Store(last raft.Index) Step {
 	if last <= t.stored {
 		return Step{}

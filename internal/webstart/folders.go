@@ -38,8 +38,8 @@ func StartDirs() (dirs []string) {
 	return dirs
 }
 
-// FindUpward searches each of starts and its ancestors, and returns the first directory that matches, or "". Relative
-// paths are ignored.
+// FindUpward searches each starting directory and its ancestors, and returns the first directory that matches, or "".
+// Relative paths are ignored.
 func FindUpward(matches func(dir string) bool, starts ...string) string {
 	for _, dir := range starts {
 		for filepath.IsAbs(dir) {

@@ -18,7 +18,7 @@ type Escape func(string) string
 func AppendOperation(b []byte, op *kv.Op) []byte { return Escape(nil).AppendOperation(b, op) }
 
 // AppendShortOperation is [Escape.AppendShortOperation] without escaping.
-func AppendShortOperation(b []byte, op *kv.Op) (text []byte, value int) {
+func AppendShortOperation(b []byte, op *kv.Op) (text []byte, valueOffset int) {
 	return Escape(nil).AppendShortOperation(b, op)
 }
 
@@ -49,7 +49,7 @@ func (e Escape) AppendOperation(b []byte, op *kv.Op) []byte {
 
 // AppendShortOperation appends the short form of an operation: "x+=A", "x=7", "get x" or "x:old→new". It also returns
 // the value's offset in text, or len(text) if there is no value.
-func (e Escape) AppendShortOperation(b []byte, op *kv.Op) (text []byte, value int) {
+func (e Escape) AppendShortOperation(b []byte, op *kv.Op) (text []byte, valueOffset int) {
 	switch op.Kind {
 	case kv.Put:
 		b = append(e.appendTruncated(b, op.Key, longLimit), '=')

@@ -1,5 +1,5 @@
-// Package live runs the key-value service on real sockets and disks, using the same machines as the simulation. [Serve]
-// runs one server, and a [Client] talks to a cluster.
+// Package live runs the key-value service on real sockets and disks, using the same Raft and service state machines as
+// the simulation. [Serve] runs one server, and a [Client] talks to a cluster.
 //
 // See docs/serve.md for the commands and the HTTP API, and docs/reference/limits.md for the limits.
 package live
@@ -85,8 +85,7 @@ func (c *Client) Export(ctx context.Context, prefix string, visit func(key, valu
 	return c.remote.Export(ctx, prefix, visit)
 }
 
-// Close ends the client's sessions, operations and connections, within about a second. It
-// always returns nil.
+// Close ends the client's idle sessions, operations and connections, within about a second. It always returns nil.
 func (c *Client) Close() error {
 	c.remote.Close()
 	return nil

@@ -21,7 +21,7 @@ type State struct {
 	Servers []Server `json:"servers"`
 	Clients []Client `json:"clients"`
 	Cuts    []Cut    `json:"cuts"`
-	Without []string `json:"without"`       // Raft rules that are switched off
+	Without []string `json:"without"`       // rules that are switched off
 	Bug     string   `json:"bug,omitempty"` // the seeded bug; its rule isn't listed in Without
 	Verdict Verdict  `json:"verdict"`
 }

@@ -1,5 +1,6 @@
-// Package command provides the raftarium command as a library. Pass your machines to [Main] from a short main package,
-// and you have a complete raftarium: the desktop window, the browser page, terminal runs and the hunt.
+// Package command provides the raftarium command as a library. Pass your Raft, server and client state machines to
+// [Main] from a short main package, and you have a complete raftarium: the desktop window, the browser page, terminal
+// runs and the hunt.
 //
 //	func main() {
 //		command.Main(command.Program{Code: cluster.Code{Raft: mine(), Server: theirs(), Client: theirs()}})

@@ -20,7 +20,7 @@ type Pictures struct {
 	Histories string `json:"histories,omitempty"`
 }
 
-// Painter draws sc's nth violation, which must be detected by time until.
+// Painter draws sc's nth violation, which must be detected by the given time.
 type Painter func(ctx context.Context, code cluster.Code, sc *script.Scenario, n int, until time.Duration) (Pictures, error)
 
 var painter Painter

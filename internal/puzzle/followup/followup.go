@@ -2,7 +2,8 @@
 // two leaders in the same term commit different writes. In [OwnTerm], an entry from the leader's own term protects an
 // older one. In [Read], real Raft returns the write that the flawed Raft lost.
 //
-// The operations run in a separate session, so they don't affect the attempt's result or move count.
+// A puzzle switches off a Raft rule, and real Raft has it back on. The operations run in a separate session, so they
+// don't affect the attempt's result or move count.
 package followup
 
 import (
@@ -141,8 +142,8 @@ type runner struct {
 	turns   []Turn
 }
 
-func newRunner(code cluster.Code, task *lecture.Task, real bool) *runner {
-	s, err := task.Start(code, cluster.Options{Trace: -1, Narrate: true}, real)
+func newRunner(code cluster.Code, task *lecture.Task, realRaft bool) *runner {
+	s, err := task.Start(code, cluster.Options{Trace: -1, Narrate: true}, realRaft)
 	return &runner{task: task, session: s, err: err}
 }
 

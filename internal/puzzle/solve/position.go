@@ -25,9 +25,9 @@ type Position struct {
 	history string // see appendHistory
 }
 
-// Start returns a task's initial position, on real Raft if real is set.
-func Start(code cluster.Code, task *lecture.Task, real bool) (Position, error) {
-	s, err := task.Start(code, cluster.Options{Trace: -1}, real)
+// Start returns a task's initial position. If realRaft is set, the rules that a puzzle disables are switched back on.
+func Start(code cluster.Code, task *lecture.Task, realRaft bool) (Position, error) {
+	s, err := task.Start(code, cluster.Options{Trace: -1}, realRaft)
 	if err != nil {
 		return Position{}, err
 	}

@@ -18,8 +18,9 @@ import (
 // "Entry.Data", or a slice's elements, such as "node.histories[]". Unused keys fail the check.
 type Reasons map[string]string
 
-// Filled returns a fully populated T. Integers are 1, booleans are true, and slices have two elements and spare
-// capacity. Interfaces, functions, pointers to other modules' types, and pointers back to an enclosing struct stay nil.
+// Filled returns a fully populated T. Integers are 1, floats are 0, booleans are true, and slices have two elements and
+// spare capacity. Interfaces, functions, pointers to other modules' types, and pointers back to an enclosing struct
+// stay nil.
 func Filled[T any]() *T {
 	v := new(T)
 	fill(reflect.ValueOf(v).Elem(), nil)

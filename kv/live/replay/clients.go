@@ -67,11 +67,11 @@ func (c *clients) request(s *server, recorded *kv.Command) {
 
 // reply emits a service's reply if an attempt is waiting for it. flush delivers it.
 func (c *clients) reply(s *server, r *kv.Reply) {
-	if t, ok := s.waiting[r.Client]; ok && t.realSeq == r.Seq {
+	if a, ok := s.waiting[r.Client]; ok && a.realSeq == r.Seq {
 		delete(s.waiting, r.Client)
-		t.reply = r
-		c.replied = append(c.replied, t)
-		c.out.tape.emit(s.id, tape.Event{Kind: tape.Reply, Op: t.result()})
+		a.reply = r
+		c.replied = append(c.replied, a)
+		c.out.tape.emit(s.id, tape.Event{Kind: tape.Reply, Op: a.result()})
 	}
 }
 
@@ -85,13 +85,13 @@ func (c *clients) endSession(id raft.Index) {
 // flush delivers the current input's replies and frees the slots of ended sessions. An operation therefore lasts from
 // its first request's arrival to its first OK. The real client saw a longer interval, so this makes the check stricter.
 func (c *clients) flush() {
-	for _, t := range c.replied {
-		result := t.result()
-		c.out.tape.emit(t.server, tape.Event{Kind: tape.ReplyArrives, Op: result})
-		if t.op.isOpen() && t.reply.Status == kv.OK {
-			c.ops.slots.finish(t.op, t.reply, result)
+	for _, a := range c.replied {
+		result := a.result()
+		c.out.tape.emit(a.server, tape.Event{Kind: tape.ReplyArrives, Op: result})
+		if a.op.isOpen() && a.reply.Status == kv.OK {
+			c.ops.slots.finish(a.op, a.reply, result)
 		}
-		c.ops.slots.afterReply(t.op, t.reply.Status)
+		c.ops.slots.afterReply(a.op, a.reply.Status)
 	}
 	for _, s := range c.ended {
 		c.ops.slots.release(s)
@@ -115,9 +115,9 @@ var (
 )
 
 // commandOnTape converts a command that has been renumbered for its slot. The tape numbers clients from 0.
-func commandOnTape(c *kv.Command, try int) *tape.Operation {
+func commandOnTape(c *kv.Command, attemptNumber int) *tape.Operation {
 	return &tape.Operation{
-		Client: int(c.Client) - 1, Seq: int(c.Seq), Try: try, Session: int(c.Session),
+		Client: int(c.Client) - 1, Seq: int(c.Seq), Try: attemptNumber, Session: int(c.Session),
 		Method: methods[c.Op.Kind], Key: c.Op.Key, Old: c.Op.Old, Value: c.Op.Value,
 	}
 }

@@ -76,9 +76,9 @@ func (a *alignment) next() int {
 
 // lowerBounds returns the minimum offset that each aligned sender implies for receiver.
 func (a *alignment) lowerBounds(receiver int) (bounds []int64) {
-	for sender, l := range a.skews[receiver] {
+	for sender, s := range a.skews[receiver] {
 		if a.aligned[sender] {
-			bounds = append(bounds, a.files[sender].offset+l.atLeast)
+			bounds = append(bounds, a.files[sender].offset+s.atLeast)
 		}
 	}
 	return bounds
@@ -124,25 +124,25 @@ func measureSkews(f *file, files []file) map[int]skew {
 			return
 		}
 		if sender, ok := findSender(files, from, sent); ok {
-			l := skews[sender]
-			l.add(sent, received)
-			skews[sender] = l
+			s := skews[sender]
+			s.add(sent, received)
+			skews[sender] = s
 		}
 	})
 	return skews
 }
 
-// findSender returns the index of the sender's file that covers the time sent. ok is false if there is none, or if a
-// clock was set back and several match.
-func findSender(files []file, from raft.ID, sent int64) (position int, ok bool) {
+// findSender returns the index of the sender's file that covers the given send time. ok is false if there is none, or
+// if a clock was set back and several match.
+func findSender(files []file, from raft.ID, sent int64) (index int, ok bool) {
 	candidates := 0
 	for i := range files {
 		if f := &files[i]; f.Server == from && f.startTime <= sent && sent <= f.endTime {
-			position = i
+			index = i
 			candidates++
 		}
 	}
-	return position, candidates == 1
+	return index, candidates == 1
 }
 
 func (f *file) skim(visit func(time int64, from raft.ID, sent int64)) {

@@ -114,8 +114,8 @@ func listRecords(folders []string) (files []file, err error) {
 // listUntilStable repeats listRecords until the file sizes stop changing, up to 100 times. If the servers are still
 // running, one record could otherwise include a message's arrival while the sender's record ends before it was sent.
 func listUntilStable(folders []string) (files []file, err error) {
-	const tries = 100
-	for range tries {
+	const maxAttempts = 100
+	for range maxAttempts {
 		before := files
 		files, err = listRecords(folders)
 		if err != nil || slices.EqualFunc(before, files, func(a, b file) bool { return a.size == b.size }) {

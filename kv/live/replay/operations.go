@@ -114,8 +114,9 @@ func (s *session) admitWrite(realSeq uint64, receiver raft.Role) (owner *session
 	return s
 }
 
-// noteExecution records that a service applied op's entry. It reports whether the service skipped op because a later
-// write from the same session overtook it. Executing a registration for the first time opens its session.
+// noteExecution records that a service applied op's entry. It reports whether op was skipped in a session whose writes
+// arrived out of order, meaning that a later write overtook it. Executing a registration for the first time opens its
+// session.
 func (o *operations) noteExecution(op *operation, session raft.Index, p kv.Performed) (overtaken bool) {
 	sender := o.sessions[session]
 	if op.Op.Kind == kv.Register && o.sessions[p.Index] == nil {

@@ -27,7 +27,7 @@ import (
 
 // Merge reads one cluster's records and merges them into a run. Each folder is a server's data folder, or a parent of
 // such folders. The servers may still be running. A missing or corrupt record is reported as a gap rather than an
-// error.
+// error, unless a folder has no records or none at all is readable.
 func Merge(ctx context.Context, folders ...string) (*Run, error) {
 	all, err := listUntilStable(folders)
 	if err != nil {

@@ -29,7 +29,8 @@ type Run struct {
 	Notes     []string
 }
 
-// report collects the merged run, which judge checks and tape records. Either may stop before the other.
+// report collects the merged run, feeding it to the checkers (judge) and the recording (tape). Either may stop before
+// the other.
 type report struct {
 	run         Run // the result so far; Length is the current input's time
 	judge       *check.Judge

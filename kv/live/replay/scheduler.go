@@ -16,7 +16,7 @@ type cursor struct {
 	process *process
 	offset  int64       // see file.offset
 	next    record.Step // already run on the machines, but not yet reported
-	awaited messageID   // the message that next delivers, if any
+	awaited messageID   // the message that the next step delivers, if any
 }
 
 func (c *cursor) atEnd() bool { return c.process == nil && len(c.files) == 0 }

@@ -122,11 +122,11 @@ func (p *slots) findFree() *slot {
 }
 
 // abandon ends the slot's open operation, if any, without a result.
-func (p *slots) abandon(at *slot) {
-	if op := at.open; op != nil {
-		p.out.judge.Abandoned(at.id, op.Seq)
-		p.out.tape.emit(raft.None, tape.Event{Kind: tape.Return, Op: &tape.Operation{Client: int(at.id) - 1, Seq: int(op.Seq), Status: tape.Maybe}})
-		at.open = nil
+func (p *slots) abandon(client *slot) {
+	if op := client.open; op != nil {
+		p.out.judge.Abandoned(client.id, op.Seq)
+		p.out.tape.emit(raft.None, tape.Event{Kind: tape.Return, Op: &tape.Operation{Client: int(client.id) - 1, Seq: int(op.Seq), Status: tape.Maybe}})
+		client.open = nil
 	}
 }
 

@@ -29,13 +29,13 @@ const signalExitBase = 128
 func Instead(ctx context.Context, in io.Reader, program string, args ...string) error {
 	cmd := exec.Command(program, args...)
 	cmd.Stdin, cmd.Stdout, cmd.Stderr = in, os.Stdout, os.Stderr
-	terms := make(chan os.Signal, 1)
-	signal.Notify(terms, syscall.SIGTERM)
+	sigterms := make(chan os.Signal, 1)
+	signal.Notify(sigterms, syscall.SIGTERM)
 	defer func() {
-		signal.Stop(terms)
-		close(terms)
+		signal.Stop(sigterms)
+		close(sigterms)
 	}()
-	return runChild(ctx, cmd, debounce(terms, time.Now), time.After)
+	return runChild(ctx, cmd, debounce(sigterms, time.Now), time.After)
 }
 
 // signalDebounce is the period within which repeated signals count as one. For example, timeout(1) signals its child
@@ -60,8 +60,8 @@ func debounce(signals <-chan os.Signal, now func() time.Time) <-chan os.Signal {
 	return first
 }
 
-// runChild implements Instead. terms delivers this process's SIGTERMs, and after stands in for time.After.
-func runChild(ctx context.Context, cmd *exec.Cmd, terms <-chan os.Signal, after func(time.Duration) <-chan time.Time) error {
+// runChild implements Instead. sigterms delivers this process's SIGTERMs, and after stands in for time.After.
+func runChild(ctx context.Context, cmd *exec.Cmd, sigterms <-chan os.Signal, after func(time.Duration) <-chan time.Time) error {
 	cmd.WaitDelay = 2 * time.Second // grandchildren may keep the pipes open
 	if err := cmd.Start(); err != nil {
 		return err
@@ -72,7 +72,7 @@ func runChild(ctx context.Context, cmd *exec.Cmd, terms <-chan os.Signal, after 
 	select {
 	case err = <-ended:
 	case <-ctx.Done():
-		err = stopChild(cmd.Process, ended, terms, after)
+		err = stopChild(cmd.Process, ended, sigterms, after)
 	}
 	if cmd.ProcessState == nil {
 		return err
@@ -91,11 +91,11 @@ func runChild(ctx context.Context, cmd *exec.Cmd, terms <-chan os.Signal, after 
 
 // stopChild gives p time to exit, then signals it, and finally kills it. It returns the result from ended. Errors from
 // Signal are ignored: either p has already exited, or we're on Windows.
-func stopChild(p *os.Process, ended <-chan error, terms <-chan os.Signal, after func(time.Duration) <-chan time.Time) error {
+func stopChild(p *os.Process, ended <-chan error, sigterms <-chan os.Signal, after func(time.Duration) <-chan time.Time) error {
 	select {
 	case err := <-ended:
 		return err
-	case sig := <-terms:
+	case sig := <-sigterms:
 		_ = p.Signal(sig)
 	case <-after(shutdownTimeout):
 		_ = p.Signal(os.Interrupt)
@@ -103,7 +103,7 @@ func stopChild(p *os.Process, ended <-chan error, terms <-chan os.Signal, after 
 	select {
 	case err := <-ended:
 		return err
-	case <-terms: // a second signal kills immediately, as it would for this process
+	case <-sigterms: // a second signal kills immediately, as it would for this process
 	case <-after(shutdownTimeout):
 	}
 	_ = p.Kill()

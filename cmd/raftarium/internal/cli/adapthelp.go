@@ -19,8 +19,8 @@ func (p *Program) supports(header string) bool {
 	return true
 }
 
-// builtInNames lists the supported kinds of built-in scenario for the help text, each followed by a comma.
-func builtInNames(p *Program) string {
+// builtInKinds lists the supported kinds of built-in scenario for the help text, each followed by a comma.
+func builtInKinds(p *Program) string {
 	names := ""
 	if p.supports("without") {
 		names += "a name from 'raftarium scenarios', "

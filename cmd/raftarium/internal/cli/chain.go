@@ -13,7 +13,7 @@ import (
 )
 
 // findMarks replays sc to find which events in the causal chains a disabled rule would have changed. It returns nil if
-// no rule is disabled.
+// no rule is disabled or the chains are empty.
 func findMarks(code cluster.Code, sc *script.Scenario, chains ...[]netsim.Record) story.Marks {
 	if !disablesRule(sc) {
 		return nil
@@ -37,7 +37,7 @@ func findMarks(code cluster.Code, sc *script.Scenario, chains ...[]netsim.Record
 }
 
 // withSuspects prepends v's suspects (see [story.Suspects]) to its causal chain. It adds nothing if the run is too
-// long.
+// long, or if no disabled rule would have changed any event.
 func withSuspects(causes []chainLine, code cluster.Code, sc *script.Scenario, v *check.Violation) []chainLine {
 	if !disablesRule(sc) || v.Event > story.MarkReach {
 		return causes

@@ -10,7 +10,8 @@ import (
 	"raftarium/netsim/cluster/script"
 )
 
-// A scenario can fork into futures, which share the steps before the fork. `run` plays and reports the current one.
+// A scenario can fork into futures: alternative continuations that share the steps before the fork. `run` reports on
+// the one that the file marks as current.
 
 // futureChecker checks the "expect" and "when" lines in all futures of a scenario.
 type futureChecker struct {

@@ -59,7 +59,7 @@ func (hr *huntRunner) seedCount() uint64 {
 	return (hr.flags.seeds-hr.shard.index)/hr.shard.total + 1
 }
 
-// seed returns the seed at 0-based position i in this shard.
+// seed returns the seed with 0-based index i in this shard.
 func (hr *huntRunner) seed(i uint64) uint64 {
 	return hr.flags.from + hr.shard.index - 1 + i*hr.shard.total
 }
@@ -89,7 +89,7 @@ func (hr *huntRunner) hunt(ctx context.Context, p Program) error {
 			running = false
 		}
 	}
-	hr.clear()
+	hr.clearProgress()
 
 	tried := fmt.Sprintf("%d of %s", hr.summary.Tried, count(hr.seedCount(), "seed"))
 	switch {
@@ -129,26 +129,26 @@ func (hr *huntRunner) startWorkers(ctx context.Context, p Program, queue *seedQu
 // work tries seeds until the queue is empty or ctx is cancelled.
 func (hr *huntRunner) work(ctx context.Context, p Program, queue *seedQueue, outcomes chan<- seedOutcome) {
 	for ctx.Err() == nil {
-		position, ok := queue.take()
+		index, ok := queue.take()
 		if !ok {
 			return
 		}
-		trial, err := await(ctx, func() (hunt.Trial, error) { return hunt.Try(p.Code, hr.options, hr.seed(position)) })
+		trial, err := await(ctx, func() (hunt.Trial, error) { return hunt.Try(p.Code, hr.options, hr.seed(index)) })
 		if err == errInterrupted {
 			return
 		}
 
 		failed := err != nil || trial.Failed()
 		if failed && !hr.flags.keepGoing {
-			queue.truncate(position + 1) // earlier seeds are still needed, because one of them may fail too
+			queue.truncate(index + 1) // earlier seeds are still needed, because one of them may fail too
 		}
-		outcomes <- seedOutcome{position, trial, err}
+		outcomes <- seedOutcome{index, trial, err}
 	}
 }
 
 // recordInOrder buffers arrived, then records every outcome that is now next in seed order.
 func (hr *huntRunner) recordInOrder(arrived seedOutcome, order *reorderBuffer, queue *seedQueue) (err error) {
-	order.pending[arrived.position] = arrived
+	order.pending[arrived.index] = arrived
 	for !order.stopped {
 		out, ok := order.pending[order.next]
 		if !ok {
@@ -190,7 +190,7 @@ func (hr *huntRunner) record(r *hunt.Trial) error {
 		line.Violations = violationsToJSON(r.Verdict.Violations)
 		line.Replay = seedCommand(hr.command, r.Seed)
 		if !hr.flags.json && hr.flags.keepGoing {
-			hr.clear()
+			hr.clearProgress()
 			fmt.Fprintf(hr.streams.Out, "seed %d violates %s\n", r.Seed, propertyList(&r.Result))
 		}
 	case r.Verdict.Linearizable == check.Unknown && r.Verdict.Judges(check.Linearizability):
@@ -198,7 +198,7 @@ func (hr *huntRunner) record(r *hunt.Trial) error {
 		hr.undecided = cmp.Or(hr.undecided, r)
 		line.Replay = seedCommand(hr.command, r.Seed)
 		if !hr.flags.json {
-			hr.clear()
+			hr.clearProgress()
 			io.WriteString(hr.streams.Out, undecidedLine(r.Seed, line.Replay))
 		}
 	case r.Leaders == 0:
@@ -282,7 +282,7 @@ func (hr *huntRunner) updateProgress() {
 		failed = fmt.Sprint(n)
 	}
 	text := fmt.Sprintf("%d of %s, %s failed%s", done, count(hr.seedCount(), "seed"), failed, formatRate(done, now.Sub(hr.start)))
-	hr.show(now, text)
+	hr.showProgress(now, text)
 }
 
 // formatRate formats a hunt's speed, with a leading comma. It returns "" until the first seed is done.
@@ -297,7 +297,8 @@ func formatRate(done uint64, elapsed time.Duration) string {
 	return fmt.Sprintf(", %s a second", count(uint64(perSecond+0.5), "seed"))
 }
 
-func (hr *huntRunner) show(now time.Time, text string) {
+// showProgress prints text as the progress line, unless the last update was too recent.
+func (hr *huntRunner) showProgress(now time.Time, text string) {
 	since := hr.lastProgress
 	if since.IsZero() {
 		since = hr.start
@@ -313,8 +314,8 @@ func (hr *huntRunner) show(now time.Time, text string) {
 	hr.lastProgress = now
 }
 
-// clear removes the progress line if there is one.
-func (hr *huntRunner) clear() {
+// clearProgress removes the progress line if there is one.
+func (hr *huntRunner) clearProgress() {
 	if hr.streams.Terminal && !hr.lastProgress.IsZero() {
 		ClearProgress(hr.streams.Err)
 	}

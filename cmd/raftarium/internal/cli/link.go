@@ -40,8 +40,8 @@ func checkLink(ctx context.Context, p Program, arg string, s Streams) (differs b
 	return got != l.Digest, nil
 }
 
-// digestAt returns the run's digest just after l's event, if that matches l.Digest. Otherwise it returns the digest
-// after all events at time l.At.
+// digestAt replays sc to l's position and returns the run's digest (a hash of the run so far). It stops just after l's
+// event if the digest matches there, and otherwise plays the remaining events up to l.At.
 func digestAt(ctx context.Context, code cluster.Code, sc *script.Scenario, l link.Start) (string, error) {
 	steps := sc.Steps
 	if l.Scenario == "" && l.Step > 0 { // a lesson's stop determines the future

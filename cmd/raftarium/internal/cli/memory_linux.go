@@ -41,16 +41,16 @@ func addressSpace() (left, reserved uint64, limited bool) {
 	stat, _ := os.ReadFile("/proc/self/statm")
 	size, _, _ := bytes.Cut(stat, []byte(" "))
 	pages, err := strconv.ParseUint(string(size), 10, 64)
-	var most syscall.Rlimit
-	if err != nil || syscall.Getrlimit(syscall.RLIMIT_AS, &most) != nil || most.Cur >= 1<<62 {
+	var limit syscall.Rlimit
+	if err != nil || syscall.Getrlimit(syscall.RLIMIT_AS, &limit) != nil || limit.Cur >= 1<<62 {
 		return 0, 0, false
 	}
 
 	reserved = pages*uint64(os.Getpagesize()) + threadStacks
-	if most.Cur > reserved+2*heapArena {
-		reserved += (most.Cur - reserved) % heapArena
+	if limit.Cur > reserved+2*heapArena {
+		reserved += (limit.Cur - reserved) % heapArena
 	}
-	return most.Cur - min(most.Cur, reserved), reserved, true
+	return limit.Cur - min(limit.Cur, reserved), reserved, true
 }
 
 // cgroupLimit returns the lowest memory limit among the process's cgroups and their ancestors. groups is the contents

@@ -53,7 +53,7 @@ func recordedOpening(o Opening, violation int) (Opening, error) {
 	return o, nil
 }
 
-// ShowRecording opens a recording in the window, or in the browser if there is no window.
+// ShowRecording opens a recording in the window, or in the browser if the window can't be opened.
 func ShowRecording(cmd *cobra.Command, file string, atFailure bool) error {
 	root := cmd.Root()
 	web, _, err := root.Find([]string{"web"})

@@ -23,19 +23,19 @@ func linkBefore(ctx context.Context, code cluster.Code, sc *script.Scenario, n i
 }
 
 // reopenCommands returns two command lines: open shows the run just before its nth violation, and replay runs it again.
-// replay is valid even on error. address is the link from linkBefore, or "".
+// replay is valid even on error. url is the link from linkBefore, or "".
 //
 // The visualizer doesn't take flags like --seed, so its argument must describe the whole run:
 //
 //	run a.raft            opens a.raft
 //	run a.raft --seed 2   opens the link, or failing that a temporary copy of the scenario
 //	run -                 likewise; if there is a copy, replay uses it too
-func reopenCommands(o runOptions, sc *script.Scenario, n int, address string) (open, replay string, err error) {
+func reopenCommands(o runOptions, sc *script.Scenario, n int, url string) (open, replay string, err error) {
 	if canReopen(o.scenario) && !o.overridesHeader() {
 		return openCommand(o.program, o.scenario, n), o.replay, nil
 	}
-	if address != "" {
-		return openLinkCommand(o.program, address), o.replay, nil
+	if url != "" {
+		return openLinkCommand(o.program, url), o.replay, nil
 	}
 
 	var text bytes.Buffer

@@ -30,7 +30,7 @@ type report struct {
 	Bug string `json:"bug,omitempty"`
 	skippedSteps
 	// Story is the explanation requested with --about.
-	Story []storyLine `json:"story,omitempty"`
+	Story []explanationLine `json:"story,omitempty"`
 	// Open is the command that opens the run one event before its first violation. Link does the
 	// same in a browser; it is "" if it would be too long.
 	Open string `json:"open,omitempty"`

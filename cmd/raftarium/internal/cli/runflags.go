@@ -39,16 +39,16 @@ const aboutValues = `  With --explain:
 // runOptions holds the options for `raftarium run`.
 type runOptions struct {
 	scenario string
-	// settings holds the header flags, keyed by name. Each overrides the scenario's header line of that name.
-	settings  map[string]*setting
-	json      bool
-	explain   bool
-	solve     bool
-	about     []string
-	at, until string
-	trace     string
-	history   string
-	picture   pictureOptions
+	// headerFlags is keyed by name. Each flag overrides the scenario's header line of that name.
+	headerFlags map[string]*headerFlag
+	json        bool
+	explain     bool
+	solve       bool
+	about       []string
+	at, until   string
+	trace       string
+	history     string
+	picture     pictureOptions
 	// replay is the command that repeats the run, without flags that only change the output.
 	replay  string
 	program string                 // the program name to use in suggested commands
@@ -62,7 +62,7 @@ func (o *runOptions) override(c *script.Config) error {
 		if !o.given(h.Name) {
 			continue
 		}
-		if err := c.Set(h.Name, o.settings[h.Name].text); err != nil {
+		if err := c.Set(h.Name, o.headerFlags[h.Name].text); err != nil {
 			errs = append(errs, fmt.Errorf("--%s: %w", h.Name, err))
 		}
 	}
@@ -78,14 +78,14 @@ func (o *runOptions) overridesHeader() bool {
 }
 
 func newRun(p Program, s Streams) *cobra.Command {
-	o := runOptions{settings: map[string]*setting{}}
+	o := runOptions{headerFlags: map[string]*headerFlag{}}
 	cmd := &cobra.Command{
 		Use:   "run [SCENARIO]",
 		Short: "Run one simulation and check it",
 		Long: `run simulates a cluster in the terminal, and tells you whether Raft and the
 service kept their guarantees. The same inputs always give the same run.
 
-SCENARIO is a file, ` + builtInNames(&p) + `a link in quotes, or - for standard input.
+SCENARIO is a file, ` + builtInKinds(&p) + `a link in quotes, or - for standard input.
 Flags override its settings. With --faults or --loss, the faults stop for the last
 fifth of the run (at least 2 s), so that the cluster can recover.`,
 		Annotations: map[string]string{aboutAnnotation: aboutValues, statusesAnnotation: runStatuses},
@@ -110,7 +110,7 @@ fifth of the run (at least 2 s), so that the cluster can recover.`,
 	defaults := script.DefaultConfig()
 	for _, h := range script.Headers() {
 		if p.supports(h.Name) {
-			o.settings[h.Name] = addSetting(f, h.Name, defaults.Value(h.Name))
+			o.headerFlags[h.Name] = addHeaderFlag(f, h.Name, defaults.Value(h.Name))
 		}
 	}
 	f.BoolVar(&o.explain, "explain", false, "describe the run in words, with the causes of each violation")
@@ -128,7 +128,7 @@ fifth of the run (at least 2 s), so that the cluster can recover.`,
 	GroupFlags(cmd, "Raft and the service", "heartbeat", "election", "reads", "snapshot", "sessions", "window", "uncommitted")
 	GroupFlags(cmd, "Inspect", "explain", "about", "at", "until", "solve")
 	GroupFlags(cmd, "Output", "json", "trace", "history", "picture", "view", "theme", "sheet")
-	completeSettings(cmd, &p)
+	completeHeaderFlags(cmd, &p)
 	return cmd
 }
 
@@ -141,24 +141,24 @@ func replayCommand(name string, f *pflag.FlagSet, o runOptions) string {
 		words = append(words, "--seed", seed.Value.String())
 	}
 	f.VisitAll(func(flag *pflag.Flag) {
-		if _, ok := o.settings[flag.Name]; ok && flag.Changed {
+		if _, ok := o.headerFlags[flag.Name]; ok && flag.Changed {
 			words = append(words, "--"+flag.Name, Quote(flag.Value.String()))
 		}
 	})
 	return strings.Join(words, " ")
 }
 
-// setting is the pflag.Value for a header flag. Repeating the flag appends to a list, and replaces any other kind of
+// headerFlag is the pflag.Value for a header flag. Repeating the flag appends to a list, and replaces any other kind of
 // value.
-type setting struct {
+type headerFlag struct {
 	text        string
 	isList      bool
 	placeholder string
 }
 
-func (s *setting) String() string { return s.text }
-func (s *setting) Type() string   { return s.placeholder }
-func (s *setting) Set(text string) error {
+func (s *headerFlag) String() string { return s.text }
+func (s *headerFlag) Type() string   { return s.placeholder }
+func (s *headerFlag) Set(text string) error {
 	if s.isList && s.text != "" {
 		text = s.text + "," + text
 	}
@@ -166,9 +166,9 @@ func (s *setting) Set(text string) error {
 	return nil
 }
 
-// settingHelp holds each header flag's placeholder and usage text. These are shorter than in the reference manual, so
-// that most flags fit on one line.
-var settingHelp = map[string]struct{ placeholder, usage string }{
+// headerFlagHelp holds each header flag's placeholder and usage text. These are shorter than in the reference manual,
+// so that most flags fit on one line.
+var headerFlagHelp = map[string]struct{ placeholder, usage string }{
 	"servers":     {"N", "number of servers, 1 to 25"},
 	"clients":     {"N", "number of clients, 0 to 100"},
 	"seed":        {"N", "seed of all random numbers"},
@@ -193,10 +193,10 @@ var settingHelp = map[string]struct{ placeholder, usage string }{
 	"uncommitted": {"BYTES", "a leader with more uncommitted bytes refuses clients"},
 }
 
-// addSetting defines a header flag with the given default value.
-func addSetting(f *pflag.FlagSet, name, value string) *setting {
-	help := settingHelp[name]
-	v := &setting{text: value, placeholder: help.placeholder}
+// addHeaderFlag defines a header flag with the given default value.
+func addHeaderFlag(f *pflag.FlagSet, name, value string) *headerFlag {
+	help := headerFlagHelp[name]
+	v := &headerFlag{text: value, placeholder: help.placeholder}
 	if name == "without" || name == "faults" {
 		v.isList = true
 		v.text = ""
@@ -205,11 +205,11 @@ func addSetting(f *pflag.FlagSet, name, value string) *setting {
 	return v
 }
 
-// completeSettings registers shell completions for the header flags' values.
-func completeSettings(cmd *cobra.Command, p *Program) {
+// completeHeaderFlags registers shell completions for the values of --without, --faults, --reads and --workload.
+func completeHeaderFlags(cmd *cobra.Command, p *Program) {
 	complete := func(flag string, words ...string) {
 		if err := cmd.RegisterFlagCompletionFunc(flag, completeList(words)); err != nil {
-			panic(err) // unreachable: addSetting defined the flag
+			panic(err) // unreachable: addHeaderFlag defined the flag
 		}
 	}
 	if p.supports("without") {

@@ -74,7 +74,7 @@ func searchPages(program string, manual Manual, root *cobra.Command) (pages []sc
 	return pages, nil
 }
 
-// searchResults returns the formatted matches for query, or all the common questions if query is empty.
+// searchResults formats the best matches for query, or all the common questions if query is empty.
 func searchResults(program, query string, pages []scenarios.Page) (heading string, results []string) {
 	if query == "" {
 		for _, q := range scenarios.Questions() {

@@ -58,8 +58,8 @@ func openSimulation(code cluster.Code, sc *script.Scenario, o simulationOptions)
 	return &simulation{simulationOptions: o, session: session, causes: savedCauses{}}, nil
 }
 
-// advance runs until time end or the --until violation, printing narration or progress as it goes. It returns an error
-// if ctx is cancelled or memory runs low.
+// advance runs until the given end time or the --until violation, printing narration or progress as it goes. It returns
+// an error if ctx is cancelled or memory runs low.
 func (s *simulation) advance(ctx context.Context, mon *monitor, end netsim.Time) error {
 	m := meter{w: mon.streams.Err, enabled: mon.streams.Terminal && s.explain == explainNothing, start: time.Now()}
 	defer m.clear()

@@ -22,7 +22,7 @@ var solveLimit = solve.Work{Positions: 250_000, Events: 10_000_000}
 
 // searchJSON is the result of --solve for one task.
 type searchJSON struct {
-	searchedJSON
+	searchExtentJSON
 	// Shortest is a shortest win that avoids all dead ends. Line is the same win as a scenario line.
 	Shortest []string `json:"shortest,omitempty"`
 	Line     string   `json:"solution_line,omitempty"`
@@ -30,14 +30,14 @@ type searchJSON struct {
 	AfterDeadEnd []string `json:"win_after_dead_end,omitempty"`
 	DeadEnd      string   `json:"dead_end,omitempty"`
 	// RealRaft describes the search with the puzzle's rules switched back on. OnRealRaft is the shortest win it found.
-	RealRaft   *searchedJSON `json:"real_raft,omitempty"`
-	OnRealRaft []string      `json:"win_on_real_raft,omitempty"`
+	RealRaft   *searchExtentJSON `json:"real_raft,omitempty"`
+	OnRealRaft []string          `json:"win_on_real_raft,omitempty"`
 
 	stored int // number of moves in the stored solution
 }
 
-// searchedJSON records how far a search got.
-type searchedJSON struct {
+// searchExtentJSON records how far a search got.
+type searchExtentJSON struct {
 	Depth     int    `json:"depth"` // all move sequences up to this length were tried
 	Positions uint64 `json:"positions"`
 	Stopped   string `json:"stopped,omitempty"` // why the search ended early, if it did
@@ -67,7 +67,7 @@ func (s *solver) searchTask(ctx context.Context, task *lecture.Task, stop *lectu
 	depth := cmp.Or(result.stored, defaultSolveDepth)
 
 	var err error
-	result.searchedJSON, err = s.searchWins(ctx, task, false, depth, func(win solve.Position) {
+	result.searchExtentJSON, err = s.searchWins(ctx, task, false, depth, func(win solve.Position) {
 		switch {
 		case win.DeadEnd == "" && result.Shortest == nil:
 			result.Shortest = win.Names()
@@ -97,10 +97,10 @@ func (s *solver) searchTask(ctx context.Context, task *lecture.Task, stop *lectu
 
 // searchWins runs one search with a progress meter, and calls found for each win, shortest first. Hitting the limit or
 // being interrupted sets Stopped rather than returning an error.
-func (s *solver) searchWins(ctx context.Context, task *lecture.Task, realRaft bool, depth int, found func(solve.Position)) (searchedJSON, error) {
+func (s *solver) searchWins(ctx context.Context, task *lecture.Task, realRaft bool, depth int, found func(solve.Position)) (searchExtentJSON, error) {
 	first, err := solve.Start(s.code, task, realRaft)
 	if err != nil {
-		return searchedJSON{}, err
+		return searchExtentJSON{}, err
 	}
 	m := meter{w: s.streams.Err, enabled: s.streams.Terminal, start: time.Now()}
 	defer m.clear()
@@ -123,7 +123,7 @@ func (s *solver) searchWins(ctx context.Context, task *lecture.Task, realRaft bo
 	}
 
 	err = search.Run(first)
-	result := searchedJSON{Depth: search.Searched, Positions: search.Done.Positions}
+	result := searchExtentJSON{Depth: search.Searched, Positions: search.Done.Positions}
 	if errors.Is(err, solve.ErrLimit) || errors.Is(err, errInterrupted) {
 		result.Stopped = err.Error()
 		return result, nil
@@ -170,7 +170,7 @@ func (s *searchJSON) lines(future int) []string {
 	return append(lines, "  ✓ none wins")
 }
 
-func (s *searchedJSON) extent() string {
+func (s *searchExtentJSON) extent() string {
 	tried := "tried all sequences of up to " + count(uint64(s.Depth), "move")
 	if s.Stopped == "" {
 		return fmt.Sprintf("%s (%s)", tried, count(s.Positions, "position"))

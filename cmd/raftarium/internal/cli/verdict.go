@@ -21,8 +21,8 @@ type verdictJSON struct {
 	Violations   []violationJSON `json:"violations"`
 	// Judged lists the properties that were checked. It is omitted if all were.
 	Judged []check.Property `json:"judged,omitempty"`
-	// Unjudged lists the progress property if Progress is true only because none was expected: no connected majority
-	// received a request, or the links and disks are too slow for the timeouts.
+	// Unjudged lists the progress property if Progress is true only because the checkers couldn't decide, for example
+	// because no connected majority received a request, or the links and disks are too slow for the timeouts.
 	Unjudged []check.Property `json:"unjudged,omitempty"`
 }
 

@@ -33,24 +33,24 @@ func readExport(in io.Reader, visit func(key, value string) error) (keys int, er
 	for objects.next() {
 		l, err := parseLine(objects.text)
 		if err != nil {
-			return keys, fmt.Errorf("line %d %w", objects.line, err)
+			return keys, fmt.Errorf("line %d %w", objects.startLine, err)
 		}
 		if ended {
-			return keys, fmt.Errorf("line %d follows the count, which must be the last line, or the first one", objects.line)
+			return keys, fmt.Errorf("line %d follows the count, which must be the last line, or the first one", objects.startLine)
 		}
 		if l.isCount() {
 			if count != nil {
-				return keys, fmt.Errorf("line %d has a second count: import each export on its own", objects.line)
+				return keys, fmt.Errorf("line %d has a second count: import each export on its own", objects.startLine)
 			}
 			count = l.Count
-			countLine = objects.line
+			countLine = objects.startLine
 			ended = keys > 0
 			continue
 		}
 		key, _ := fromJSON(l.Key, l.KeyBase64)
 		value, _ := fromJSON(l.Value, l.Base64)
 		if err := checkSizes(key, value); err != nil {
-			return keys, fmt.Errorf("line %d: %w", objects.line, err)
+			return keys, fmt.Errorf("line %d: %w", objects.startLine, err)
 		}
 		if err := visit(key, value); err != nil {
 			return keys, err
@@ -59,9 +59,9 @@ func readExport(in io.Reader, visit func(key, value string) error) (keys int, er
 	}
 	switch err := objects.lines.Err(); {
 	case errors.Is(err, bufio.ErrTooLong):
-		return keys, fmt.Errorf("line %d is too long, with over %d bytes: it may have one key of %d bytes, and one value of %d", objects.read+1, maxLine, live.MaxKey, live.MaxValue)
+		return keys, fmt.Errorf("line %d is too long, with over %d bytes: it may have one key of %d bytes, and one value of %d", objects.linesRead+1, maxLine, live.MaxKey, live.MaxValue)
 	case err != nil:
-		return keys, fmt.Errorf("line %d: %w", objects.read+1, err)
+		return keys, fmt.Errorf("line %d: %w", objects.linesRead+1, err)
 	case count == nil:
 		return keys, fmt.Errorf(`the file is cut short: it lacks a last line such as {"count":%d}`, keys)
 	case *count > keys:
@@ -94,10 +94,10 @@ func checkUncompressed(in *bufio.Reader) error {
 // objectReader splits a file into JSON objects. Each is either a single line, or pretty-printed jq-style with "{" and
 // "}" on their own lines.
 type objectReader struct {
-	lines *bufio.Scanner
-	read  int    // lines read so far
-	line  int    // where the current object starts
-	text  []byte // the current object; never empty
+	lines     *bufio.Scanner
+	linesRead int    // lines read so far
+	startLine int    // where the current object starts
+	text      []byte // the current object; never empty
 }
 
 func newObjectReader(in io.Reader) *objectReader {
@@ -110,12 +110,12 @@ func newObjectReader(in io.Reader) *objectReader {
 func (r *objectReader) next() bool {
 	r.text = r.text[:0]
 	for len(r.text) <= maxLine && r.lines.Scan() {
-		r.read++
+		r.linesRead++
 		// Sorting the file can move the byte order mark to any line.
 		part := bytes.TrimSpace(bytes.TrimPrefix(r.lines.Bytes(), []byte("\ufeff")))
 		isFirst := len(r.text) == 0
 		if isFirst {
-			r.line = r.read
+			r.startLine = r.linesRead
 		}
 		r.text = append(r.text, part...)
 		isWhole := isFirst && len(part) > 0 && string(part) != "{"

@@ -21,8 +21,8 @@ type progress struct {
 	paused      bool
 }
 
-// note records that part of a value has crossed a slow link.
-func (p *progress) note() {
+// advance records that part of a value has crossed a slow link.
+func (p *progress) advance() {
 	p.mu.Lock()
 	defer p.mu.Unlock()
 	p.advancedAt = time.Now()
@@ -31,7 +31,7 @@ func (p *progress) note() {
 
 // complete records that a whole value was transferred, and ends any pause.
 func (p *progress) complete() {
-	p.note()
+	p.advance()
 	p.restart()
 }
 

@@ -32,8 +32,8 @@ func TestCommandEndsOnlyWithoutProgressOrAtTheOverallLimit(t *testing.T) {
 		cause    string
 	}{
 		"no reply":           {5 * time.Second, func(*progress) {}, 5 * time.Second, "no result within 5s"},
-		"a value that stops": {5 * time.Second, each(time.Minute, (*progress).note), 65 * time.Second, "no progress within 5s"},
-		"an endless value":   {5 * time.Second, each(time.Hour, (*progress).note), 10 * time.Minute, tooSlow},
+		"a value that stops": {5 * time.Second, each(time.Minute, (*progress).advance), 65 * time.Second, "no progress within 5s"},
+		"an endless value":   {5 * time.Second, each(time.Hour, (*progress).advance), 10 * time.Minute, tooSlow},
 		"many values":        {5 * time.Second, each(time.Hour, (*progress).complete), time.Hour + 5*time.Second, "no progress within 5s"},
 		"a slow reader":      {5 * time.Second, slowReader, time.Hour + 5*time.Second, "no progress within 5s"},
 		"a long timeout":     {time.Hour, func(*progress) {}, time.Hour, "no result within 1h0m0s"},

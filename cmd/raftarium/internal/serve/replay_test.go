@@ -24,7 +24,7 @@ func TestOnlyACompleteCheckHasStatusZero(t *testing.T) {
 		{replay.Run{Verdict: check.Verdict{Violations: []check.Violation{{Text: "two leaders"}}}, Gaps: gap}, 3, "two leaders"},
 	} {
 		var out strings.Builder
-		if status := report(&out, &c.run); status != c.status || !strings.Contains(out.String(), c.want) {
+		if status := printVerdict(&out, &c.run); status != c.status || !strings.Contains(out.String(), c.want) {
 			t.Errorf("status %d, want %d and %q:\n%s", status, c.status, c.want, &out)
 		}
 	}

@@ -93,12 +93,12 @@ func (o *serveOptions) config() (c live.ServerConfig, err error) {
 		return c, fmt.Errorf("--id: %w", err)
 	}
 	from, to, _ := strings.Cut(o.election, "..")
-	least, badFrom := time.ParseDuration(from)
-	most, badTo := time.ParseDuration(to)
-	if errors.Join(badFrom, badTo) != nil || least <= 0 || most <= 0 {
+	minTimeout, badFrom := time.ParseDuration(from)
+	maxTimeout, badTo := time.ParseDuration(to)
+	if errors.Join(badFrom, badTo) != nil || minTimeout <= 0 || maxTimeout <= 0 {
 		return c, fmt.Errorf("--election: found %q, but expected a range, such as 500ms..1s", o.election)
 	}
-	c.ElectionMin, c.ElectionMax = least, most
+	c.ElectionMin, c.ElectionMax = minTimeout, maxTimeout
 	if c.TLS, err = o.tls(); err != nil {
 		return c, err
 	}

@@ -33,7 +33,7 @@ const (
 )
 
 // loadStoredCluster defaults --cluster to the membership stored in the data folders. It returns the members that have a
-// local folder, or nil with --id or --cluster.
+// local folder. With --id or --cluster, it does nothing and returns nil.
 func (o *serveOptions) loadStoredCluster(cmd *cobra.Command) (local []raft.ID) {
 	if o.id != "" || cmd.Flags().Changed("cluster") {
 		return nil

@@ -211,7 +211,7 @@ func (d *Disk) SetIdentity(id *identity.Identity) error {
 	return d.update(func(log *bbolt.Bucket) error { return d.putMeta(log.Tx(), id) })
 }
 
-// Write stores the saves in one transaction.
+// Write stores the node's saves (changes to its term, vote, log or snapshot) in one transaction.
 func (d *Disk) Write(saves []raft.Save) error {
 	var replaced []string // old snapshot files, needed until the transaction commits
 	err := d.update(func(log *bbolt.Bucket) error {
@@ -258,7 +258,7 @@ func (d *Disk) update(change func(log *bbolt.Bucket) error) error {
 	}
 	err := d.checkSize()
 	if err == nil {
-		err = guard(func() error { return d.transact(change) })
+		err = catchFaults(func() error { return d.transact(change) })
 	}
 	if err == nil {
 		err = d.checkFiles()
@@ -269,8 +269,8 @@ func (d *Disk) update(change func(log *bbolt.Bucket) error) error {
 	return d.failed
 }
 
-// transact commits a change. It avoids bbolt's Update, which reacts to a panic by reading all
-// pages on a new goroutine, where guard can't catch a memory fault.
+// transact commits a change. It avoids bbolt's Update, which reacts to a panic by reading all pages on a new goroutine,
+// where catchFaults can't catch a memory fault.
 func (d *Disk) transact(change func(log *bbolt.Bucket) error) error {
 	tx, err := d.db.Begin(true)
 	if err != nil {

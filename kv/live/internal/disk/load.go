@@ -48,7 +48,7 @@ func (l *loader) loadDatabase() (*Contents, error) {
 		return nil, err
 	}
 	defer file.Close()
-	err = guard(func() error {
+	err = catchFaults(func() error {
 		if err := checkMetaPages(file); err != nil {
 			return err
 		}

@@ -18,9 +18,9 @@ var (
 	errTruncated   = errors.New(dbName + " was truncated")
 )
 
-// guard runs f, converting a panic or memory fault into errInvalidPage. bbolt trusts its pages, so corruption can cause
-// either.
-func guard(f func() error) (err error) {
+// catchFaults runs f, converting a panic or memory fault into errInvalidPage. bbolt trusts its pages, so corruption can
+// cause either.
+func catchFaults(f func() error) (err error) {
 	defer debug.SetPanicOnFault(debug.SetPanicOnFault(true))
 	defer func() {
 		if p := recover(); p != nil {
@@ -76,7 +76,7 @@ func openBucket(file io.ReaderAt, tx *bbolt.Tx, name []byte) (*bbolt.Bucket, err
 	return b, nil
 }
 
-// children returns the IDs of a page's children. It may panic on a corrupt page; see guard.
+// children returns the IDs of a page's children. It may panic on a corrupt page; see catchFaults.
 func children(page []byte) (ids []uint64) {
 	const flagsAt, countAt = 8, 10 // in the header
 	const childAt = 8              // in an element

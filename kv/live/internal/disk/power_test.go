@@ -69,7 +69,7 @@ func TestPowerFailureAfterEachStep(t *testing.T) {
 		c.failPower("before a sync", before, after)
 		c.synced(path)
 	}
-	for i, size := range []int{1, syncInterval, syncInterval + 1, 8} {
+	for i, size := range []int{1, maxUnsyncedBytes, maxUnsyncedBytes + 1, 8} {
 		d, _, err := Open(c.dir)
 		must(t, err)
 		s := snapshot(raft.Index(10 * (i + 1)))

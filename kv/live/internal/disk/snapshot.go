@@ -19,8 +19,8 @@ import (
 
 const (
 	snapshotPrefix = "snapshot-"
-	// syncInterval limits a snapshot's unsynced bytes, because a log sync may have to wait for them.
-	syncInterval = 2 << 20
+	// maxUnsyncedBytes limits a snapshot's unsynced bytes, because a log sync may have to wait for them.
+	maxUnsyncedBytes = 2 << 20
 )
 
 // snapshotFile describes the file holding a snapshot's Data.
@@ -89,7 +89,7 @@ func (sf *snapshotFiles) write(data []byte) (file snapshotFile, err error) {
 		return file, err
 	}
 	file.Name = filepath.Base(f.Name())
-	for part := range slices.Chunk(data, syncInterval) {
+	for part := range slices.Chunk(data, maxUnsyncedBytes) {
 		file.Checksum = crc32.Update(file.Checksum, crc32.IEEETable, part)
 		if _, err = f.Write(part); err == nil {
 			err = syncFile(f)

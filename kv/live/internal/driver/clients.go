@@ -101,7 +101,7 @@ func (c *clients) route(out *kv.ServerEffects, service kv.Server) {
 		case reply.Status == kv.Expired:
 			c.respond(&r, kv.Expired, "the session has ended")
 		case reply.Status == kv.OK && r.export != nil:
-			r.export.offer(service)
+			r.export.passClone(service)
 			c.respond(&r, kv.OK, "")
 		case reply.Status == kv.OK && r.Kind == kv.Register:
 			token := c.signer.sign(reply.Index)

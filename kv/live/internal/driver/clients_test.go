@@ -185,7 +185,7 @@ func TestExportHasOneState(t *testing.T) {
 }
 
 func TestQueueOfRequestsIsBounded(t *testing.T) {
-	for size, want := range map[int]int{1: maxRequests, wire.MaxValue: maxQueued / wire.MaxValue} {
+	for size, want := range map[int]int{1: maxRequests, wire.MaxValue: maxQueuedBytes / wire.MaxValue} {
 		s := server{requests: make(chan request, maxRequests)}
 		for r := (request{Request: wire.Request{Op: appendOp("x", strings.Repeat("v", size))}}); s.enqueue(r); {
 		}

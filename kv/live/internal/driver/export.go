@@ -20,7 +20,8 @@ type export struct {
 	rest   []kv.KeyValue
 }
 
-func (e *export) offer(service kv.Server) {
+// passClone hands a clone of service from the loop to the connection's goroutine, without blocking.
+func (e *export) passClone(service kv.Server) {
 	select {
 	case e.clones <- service.Clone():
 	default: // the client hasn't read the previous clone

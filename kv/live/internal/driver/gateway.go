@@ -40,7 +40,7 @@ type httpGateway struct {
 // serve forwards op to the leader and writes the response.
 func (g *httpGateway) serve(w http.ResponseWriter, r *http.Request, op kv.Op) {
 	defer g.running.Add(-1)
-	if g.running.Add(1) > maxHTTP {
+	if g.running.Add(1) > maxHTTPOperations {
 		writeError(w, refusal(kv.Busy, overloaded))
 		return
 	}

@@ -9,7 +9,7 @@ import (
 	"raftarium/raft"
 )
 
-// epoch is the origin of the monotonic times in this package.
+// epoch is the origin for the monotonic times that a deadline stores.
 var epoch = time.Now()
 
 // deadline is the time by which a task must finish. It is safe for concurrent use.

@@ -30,22 +30,23 @@ type lagSample struct {
 
 func (s lagSample) lag() raft.Index { return s.leaderCommit - min(s.commit, s.leaderCommit) }
 
-func (t *lagTrend) add(now lagSample, period time.Duration) {
-	if n := len(t.samples); n > 0 && now.snapshot > t.samples[n-1].commit {
-		t.installed = now.time
+// add appends a sample, and updates t.grows by comparing it with the sample from one period earlier.
+func (t *lagTrend) add(sample lagSample, period time.Duration) {
+	if n := len(t.samples); n > 0 && sample.snapshot > t.samples[n-1].commit {
+		t.installed = sample.time
 	}
-	t.samples = append(t.samples, now)
-	for len(t.samples) > 1 && now.time.Sub(t.samples[1].time) >= period {
+	t.samples = append(t.samples, sample)
+	for len(t.samples) > 1 && sample.time.Sub(t.samples[1].time) >= period {
 		t.samples = t.samples[1:]
 	}
 	before := t.samples[0]
-	hasWholePeriod := now.time.Sub(before.time) >= period && !before.time.Before(t.installed)
-	keepsUp := now.commit >= before.leaderCommit
-	leaderIsIdle := now.leaderCommit == before.leaderCommit
+	hasWholePeriod := sample.time.Sub(before.time) >= period && !before.time.Before(t.installed)
+	keepsUp := sample.commit >= before.leaderCommit
+	leaderIsIdle := sample.leaderCommit == before.leaderCommit
 	if keepsUp || leaderIsIdle {
 		t.grows = false
 	} else if hasWholePeriod {
-		t.grows = now.lag() > before.lag()
+		t.grows = sample.lag() > before.lag()
 	}
 }
 

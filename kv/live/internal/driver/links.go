@@ -50,11 +50,11 @@ func (l *links) update(me *identity.Identity, config *raft.Config) map[raft.ID]s
 	}
 
 	members := config.Members()
-	for id, k := range l.to {
+	for id, peerLink := range l.to {
 		// Snapshots don't contain bindings. Reconnecting delivers them in a new greeting, ahead of any snapshot that
 		// replaces their entries.
 		if me != l.greeting || !slices.Contains(members, id) {
-			k.close()
+			peerLink.close()
 			delete(l.to, id)
 		}
 	}

@@ -235,7 +235,7 @@ func (l *loop) release() {
 
 	// 2. Start the next write.
 	q.saves.tryWrite(l.now)
-	if q.saves.waitingBytes > maxUnsaved {
+	if q.saves.waitingBytes > maxUnsavedBytes {
 		s.stop(fmt.Errorf("the disk of %s is too slow: %d MiB of entries wait for it", s.Data, q.saves.waitingBytes>>20))
 	}
 

@@ -132,20 +132,20 @@ func (s *server) receiveMessages(from raft.ID, conn *wire.Conn) error {
 // openLink creates a link and starts its goroutine.
 func (s *server) openLink(to raft.ID) *link {
 	ctx, cancel := context.WithCancel(s.ctx)
-	k := &link{close: cancel}
-	s.running.Go(func() { s.keepConnected(ctx, to, k) })
-	return k
+	l := &link{close: cancel}
+	s.running.Go(func() { s.keepConnected(ctx, to, l) })
+	return l
 }
 
 // keepConnected redials whenever the connection fails or closes, until ctx is done.
-func (s *server) keepConnected(ctx context.Context, to raft.ID, k *link) {
+func (s *server) keepConnected(ctx context.Context, to raft.ID, l *link) {
 	downSince := time.Now()
 	for {
-		err := s.connect(ctx, to, k)
+		err := s.connect(ctx, to, l)
 		if err != nil {
-			k.dialErr.Store(&err)
+			l.dialErr.Store(&err)
 		} else {
-			k.dialErr.Store(nil)
+			l.dialErr.Store(nil)
 		}
 		if !waitToRedial(ctx) {
 			return
@@ -159,9 +159,9 @@ func (s *server) keepConnected(ctx context.Context, to raft.ID, k *link) {
 	}
 }
 
-// connect dials the peer, installs the connection in k, and blocks until it closes. It returns an error only if the
+// connect dials the peer, installs the connection in l, and blocks until it closes. It returns an error only if the
 // dial or handshake fails.
-func (s *server) connect(ctx context.Context, to raft.ID, k *link) error {
+func (s *server) connect(ctx context.Context, to raft.ID, l *link) error {
 	var peer identity.Identity
 	conn, err := s.Security.Dial(ctx, s.address(to), wire.PeerPath, &peer)
 	if errors.Is(err, wire.ErrVersion) {
@@ -182,8 +182,8 @@ func (s *server) connect(ctx context.Context, to raft.ID, k *link) error {
 	}
 
 	conn.Send(wire.JSON(me))
-	k.conn.Store(conn)
-	defer k.conn.Store(nil)
+	l.conn.Store(conn)
+	defer l.conn.Store(nil)
 	s.readNotices(to, conn)
 	return nil
 }
@@ -220,11 +220,11 @@ func (s *server) announceCommit(ctx context.Context, back *wire.Conn) {
 func (s *server) reportProgress(peer raft.ID, back *wire.Conn) func(bytes int) {
 	meter := trafficMeter{timing: s.Timing}
 	return func(bytes int) {
-		part, complete := meter.add(bytes, time.Now())
+		sample, complete := meter.add(bytes, time.Now())
 		if !complete {
 			return
 		}
-		s.transfers.noteProgress(peer, part)
+		s.transfers.noteProgress(peer, sample)
 		if peer == s.status.Load().Leader {
 			s.health.catchUp.end() // a follower that is receiving data isn't stuck
 		}
@@ -249,8 +249,8 @@ func (s *server) startProbes(leader raft.ID, voters []raft.ID, leaderRate int, r
 	}
 }
 
-// probe reports whether a peer is also waiting for the leader, and whether the link to it can carry rate bytes per
-// second. It uses a separate connection to avoid delaying votes.
+// probe reports whether a peer is also waiting for the leader, and whether the link to it can sustain the given rate,
+// in bytes per second. It uses a separate connection to avoid delaying votes.
 func (s *server) probe(id raft.ID, rate int) bool {
 	ctx, cancel := context.WithTimeout(s.ctx, firstInterval)
 	defer cancel()

@@ -110,7 +110,7 @@ func TestRefusedWriteHasNoEffect(t *testing.T) {
 		"many conditions": {kv.Busy, overloaded, func(r *rig, q *wire.Request) {
 			r.commit(almostFull)
 			other := r.first(appendOp("x", ""))
-			for other.Condition = `{"Match":["\"other\""]}`; r.handler.writes.examined <= maxExamined; other.Seq++ {
+			for other.Condition = `{"Match":["\"other\""]}`; r.handler.writes.examined <= maxExaminedBytes; other.Seq++ {
 				r.ask(other)
 			}
 			q.Condition = always
@@ -202,7 +202,7 @@ func TestRequestsThatMissTheQueueAreRefused(t *testing.T) {
 			}
 		}
 	}
-	for running, want := range map[int64]string{0: "has not joined", maxHTTP: overloaded} {
+	for running, want := range map[int64]string{0: "has not joined", maxHTTPOperations: overloaded} {
 		s.gateway.running.Store(running)
 		w := httptest.NewRecorder()
 		s.gateway.serve(w, httptest.NewRequest("POST", "/kv/x", nil), appendOp("x", ""))

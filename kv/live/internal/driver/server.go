@@ -1,7 +1,8 @@
 //go:build !js
 
-// Package driver runs the raft/core and kv/server machines against a real clock, disk and sockets. These two machines
-// are called the node and the service. [Run] is the entry point.
+// Package driver runs the raft/core and kv/server machines against a real clock, disk and sockets. These two state
+// machines, called the node and the service, do no I/O. Each step takes an event and returns effects, such as messages
+// to send and saves (disk writes). [Run] is the entry point.
 //
 // The driver adds safeguards that a simulation doesn't need: identities, signed sessions and checksums. It also lets a
 // leader turn a conditional HTTP write into a single compare-and-swap (see writes.go).
@@ -55,18 +56,18 @@ import (
 )
 
 const (
-	maxSessions    = 4096
-	maxConnections = 2048 // half are reserved for peers and HTTP
-	reservedFiles  = 128  // file descriptors for the data folder and outgoing connections
-	maxHTTP        = 256  // concurrent operations
-	maxRequests    = 4096 // applies separately to queued and in-progress requests
-	maxMessages    = 256  // message queue capacity
+	maxSessions       = 4096
+	maxConnections    = 2048 // half are reserved for peers and HTTP
+	reservedFiles     = 128  // file descriptors for the data folder and outgoing connections
+	maxHTTPOperations = 256  // concurrent HTTP operations
+	maxRequests       = 4096 // applies separately to queued and in-progress requests
+	maxMessages       = 256  // message queue capacity; also limits the queued requests handled per round
 
 	// In bytes:
-	maxQueued  = 64 << 20  // queued requests
-	maxUnsaved = 256 << 20 // entries waiting for the disk
-	maxStore   = 1 << 30   // keys and values
-	minLog     = 8 << 20   // log size that triggers a snapshot
+	maxQueuedBytes  = 64 << 20  // queued requests
+	maxUnsavedBytes = 256 << 20 // entries waiting for the disk
+	maxStore        = 1 << 30   // keys and values
+	minLog          = 8 << 20   // minimum for compaction.logLimit
 )
 
 // Config configures a server. See live.ServerConfig.
@@ -332,7 +333,7 @@ func (s *server) watchRemoval(gateway *remote.Client) {
 	}
 }
 
-// warn logs a recurring problem at most once a minute.
+// warn logs a recurring problem at most once a minute. It drops warnings beyond 100 distinct reasons a minute.
 func (s *server) warn(message, reason string) {
 	s.warnedMu.Lock()
 	defer s.warnedMu.Unlock()

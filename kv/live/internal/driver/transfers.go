@@ -35,15 +35,15 @@ type traffic struct {
 	duration time.Duration
 }
 
-// noteProgress records that a large message is in flight. part is zero if nothing was measured, as with an outgoing
+// noteProgress records that a large message is in flight. sample is zero if nothing was measured, as with an outgoing
 // message.
-func (t *transfers) noteProgress(peer raft.ID, part traffic) {
+func (t *transfers) noteProgress(peer raft.ID, sample traffic) {
 	t.mu.Lock()
 	defer t.mu.Unlock()
 	p := t.peers[peer]
 	p.last = time.Now()
-	p.received.bytes += part.bytes
-	p.received.duration += part.duration
+	p.received.bytes += sample.bytes
+	p.received.duration += sample.duration
 	t.peers[peer] = p
 }
 
@@ -78,7 +78,7 @@ type trafficMeter struct {
 
 // add counts incoming bytes and returns the sample that they complete, if any. The first sample after a pause is empty,
 // because its duration says nothing about the link.
-func (m *trafficMeter) add(bytes int, now time.Time) (part traffic, complete bool) {
+func (m *trafficMeter) add(bytes int, now time.Time) (sample traffic, complete bool) {
 	m.bytes += int64(bytes)
 	elapsed := now.Sub(m.since)
 	if elapsed < m.timing.Heartbeat {
@@ -86,9 +86,9 @@ func (m *trafficMeter) add(bytes int, now time.Time) (part traffic, complete boo
 	}
 
 	if elapsed <= m.timing.ElectionMin {
-		part = traffic{bytes: m.bytes, duration: elapsed}
+		sample = traffic{bytes: m.bytes, duration: elapsed}
 	}
 	m.since = now
 	m.bytes = 0
-	return part, true
+	return sample, true
 }

@@ -17,7 +17,7 @@ type writeHandler struct {
 	machines *machines
 	clients  *clients
 	maxStore int
-	examined int // bytes read to evaluate conditions this round; see maxExamined
+	examined int // bytes read to evaluate conditions this round; see maxExaminedBytes
 }
 
 const superseded = "the session has already used a higher sequence number"
@@ -55,9 +55,9 @@ func (h *writeHandler) update(r *request) {
 	}
 }
 
-// maxExamined limits the bytes copied and hashed for conditions in one round, to avoid delaying heartbeats. Cloning the
-// service counts as cloneCost bytes.
-const maxExamined, cloneCost = 16 << 20, 128 << 10
+// maxExaminedBytes limits the bytes copied and hashed for conditions in one round, to avoid delaying heartbeats.
+// Cloning the service counts as cloneCost bytes.
+const maxExaminedBytes, cloneCost = 16 << 20, 128 << 10
 
 func (h *writeHandler) resetBudget() { h.examined = 0 }
 
@@ -75,7 +75,7 @@ func (h *writeHandler) conditionalUpdate(r *request) {
 		h.clients.respond(r, wire.Invalid, "the request has an invalid condition")
 	case !h.machines.isLeader():
 		h.clients.redirect(r, h.machines.status().Leader)
-	case h.examined > maxExamined:
+	case h.examined > maxExaminedBytes:
 		h.clients.respond(r, kv.Busy, overloaded)
 	default:
 		unapplied := h.machines.submitForUnapplied()
@@ -87,7 +87,7 @@ func (h *writeHandler) conditionalUpdate(r *request) {
 }
 
 // decideSwap evaluates c against the value that the key will have once the whole log is applied. cost counts towards
-// maxExamined.
+// maxExaminedBytes.
 func decideSwap(r *request, c condition, service kv.Server, unapplied []raft.Entry) (swap kv.Op, cost int) {
 	writes := writesTo(r.Key, unapplied)
 	cost = entriesSize(unapplied)
@@ -107,7 +107,7 @@ func decideSwap(r *request, c condition, service kv.Server, unapplied []raft.Ent
 	return c.asSwap(r.Op, value), cost + len(value)
 }
 
-// writesTo returns the commands in entries that write to key.
+// writesTo returns the commands in entries that write to the given key.
 func writesTo(key string, entries []raft.Entry) (writes []kv.Command) {
 	for i := range entries {
 		if c, err := kv.DecodeCommand(entries[i].Data); err == nil && c.Op.Key == key {

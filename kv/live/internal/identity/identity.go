@@ -88,8 +88,8 @@ func (me *Identity) CheckFolder() error {
 		"Replace the server: run `raftarium kv member remove %d`, and add one with a new ID", me.Server, me.Server)
 }
 
-// With returns a copy of me with new committed bindings and newer addresses merged in, or me itself if nothing changed.
-// An ID is never rebound.
+// WithMembers returns a copy of me with new committed bindings and newer addresses merged in, or me itself if nothing
+// changed. An ID is never rebound.
 func (me *Identity) With(members map[raft.ID]Member) *Identity {
 	next := *me
 	next.Members = map[raft.ID]Member{}

@@ -66,13 +66,13 @@ func Run(t testing.TB, workers int, do Do) *History {
 //	n = 200 to 249   key1   like the first phase
 func chooseOp(n int64, seen string) kv.Op {
 	key := fmt.Sprint("key", n/operationsPerKey)
-	text := fmt.Sprintf("(%d)", n%operationsPerKey)
+	marker := fmt.Sprintf("(%d)", n%operationsPerKey)
 	phaseHasAppends := (n/phaseLength)%2 == 0
 	switch {
 	case seen != "":
-		return kv.Op{Kind: kv.CompareAndSwap, Key: key, Old: seen, Value: seen + text}
+		return kv.Op{Kind: kv.CompareAndSwap, Key: key, Old: seen, Value: seen + marker}
 	case phaseHasAppends && n%4 != 0:
-		return kv.Op{Kind: kv.Append, Key: key, Value: text}
+		return kv.Op{Kind: kv.Append, Key: key, Value: marker}
 	}
 	return kv.Op{Kind: kv.Get, Key: key}
 }
@@ -129,7 +129,7 @@ func (h *History) add(key string, done porcupine.Operation) {
 	h.byKey[key] = append(h.byKey[key], done)
 }
 
-// Progress waits for n more acknowledged writes.
+// AwaitWrites waits for n more acknowledged writes.
 func (h *History) Progress(t testing.TB, n int64) {
 	t.Helper()
 	goal := h.Acknowledged.Load() + n

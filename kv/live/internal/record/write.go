@@ -1,5 +1,5 @@
-// Package record writes the inputs to a server's two machines to a file, and replays them. The machines are
-// deterministic, so the inputs determine all their effects. See [Writer] and [Reader].
+// Package record writes the inputs to a server's two state machines (Raft node and service) to a file, and replays
+// them. The machines are deterministic, so the inputs determine all their effects. See [Writer] and [Reader].
 //
 // A record covers one process from its start. It consists of the [Magic] line followed by wire frames: the JSON
 // [Header], then one frame per [Step]. A step holds its kind (1 byte), its time (8), a digest of its effects (4), and
@@ -78,8 +78,8 @@ func fileNumber(path string) int {
 	return 0
 }
 
-// Create starts the data folder's next record, capped at limit bytes. The record only appears on the first Flush,
-// because a process killed before then had no effect and shouldn't leave a gap.
+// Create starts the data folder's next record, with the given size limit in bytes. The record only appears on the first
+// Flush, because a process killed before then had no effect and shouldn't leave a gap.
 func Create(data string, h Header, limit int) (*Writer, error) {
 	if err := os.MkdirAll(filepath.Join(data, Folder), 0o700); err != nil {
 		return nil, err

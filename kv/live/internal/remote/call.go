@@ -70,9 +70,9 @@ type redirect struct {
 }
 
 // notify queues ev, or drops it if the queue is full. The call then times out and retries.
-func (k *call) notify(ev event) {
+func (c *call) notify(ev event) {
 	select {
-	case k.events <- ev:
+	case c.events <- ev:
 	default:
 	}
 }
@@ -82,58 +82,58 @@ func emptyCall() any {
 	return &call{schedule: s, events: make(chan event, 8), unanswered: map[*endpoint]activity{}}
 }
 
-func (k *call) handleTimeout() {
-	if _, sent := k.unanswered[k.target]; sent && k.awaitsTransfer() {
-		k.schedule.timer.Reset(timing.Timeout)
+func (c *call) handleTimeout() {
+	if _, sent := c.unanswered[c.target]; sent && c.awaitsTransfer() {
+		c.schedule.timer.Reset(timing.Timeout)
 	} else {
-		k.send(k.schedule.timedOut(k.pool.allNumbers()))
+		c.send(c.schedule.timedOut(c.pool.allNumbers()))
 	}
 }
 
-func (k *call) handleConnection(ev *event) {
+func (c *call) handleConnection(ev *event) {
 	switch {
-	case ev.from != k.target: // the call has moved on
+	case ev.from != c.target: // the call has moved on
 	case ev.kind == connected:
-		k.send(k.target.number)
-	case slices.Contains(k.failed, ev.from):
+		c.send(c.target.number)
+	case slices.Contains(c.failed, ev.from):
 		// Back off, since followers keep redirecting to a dead leader until the next election.
-		k.send(k.schedule.refused(k.pool.allNumbers(), ev.from.number, kv.NotLeader, raft.None))
+		c.send(c.schedule.refused(c.pool.allNumbers(), ev.from.number, kv.NotLeader, raft.None))
 	default: // treat an endpoint's first failure as a timeout
-		k.failed = append(k.failed, ev.from)
-		k.lastFailure = fmt.Errorf("%w%s", ev.err, ev.from.origin())
-		k.send(k.schedule.timedOut(k.pool.allNumbers()))
+		c.failed = append(c.failed, ev.from)
+		c.lastFailure = fmt.Errorf("%w%s", ev.err, ev.from.origin())
+		c.send(c.schedule.timedOut(c.pool.allNumbers()))
 	}
 }
 
 // handleResponse ends the call on success or a final refusal. Otherwise it schedules a retry.
-func (k *call) handleResponse(from *endpoint, r *wire.Response) (done bool, err error) {
-	delete(k.unanswered, from)
-	k.updateInDoubt(r.Status)
+func (c *call) handleResponse(from *endpoint, r *wire.Response) (done bool, err error) {
+	delete(c.unanswered, from)
+	c.updateInDoubt(r.Status)
 
-	k.redirect = redirect{from: from}
+	c.redirect = redirect{from: from}
 	switch r.Status {
 	case kv.OK:
-		k.pool.leader.Store(uint32(from.number))
+		c.pool.leader.Store(uint32(from.number))
 		return true, nil
 	case kv.Lost:
-		k.lastRefusal = fmt.Errorf("%s does not know the result", from.address)
+		c.lastRefusal = fmt.Errorf("%s does not know the result", from.address)
 	case kv.Busy:
-		k.lastRefusal = fmt.Errorf("%s: %s", from.address, r.Value)
+		c.lastRefusal = fmt.Errorf("%s: %s", from.address, r.Value)
 	case kv.NotLeader:
 		if len(r.Value) > 0 {
-			k.redirect.leader = k.pool.learnLeader(r.Leader, string(r.Value))
+			c.redirect.leader = c.pool.learnLeader(r.Leader, string(r.Value))
 		} else {
-			k.lastRefusal = fmt.Errorf("%s knows no leader; a majority of the servers must be running and connected", from.address)
+			c.lastRefusal = fmt.Errorf("%s knows no leader; a majority of the servers must be running and connected", from.address)
 		}
 	default:
-		return true, k.fail(r.Status, k.refusalError(from, r))
+		return true, c.fail(r.Status, c.refusalError(from, r))
 	}
-	k.send(k.schedule.refused(k.pool.allNumbers(), from.number, r.Status, k.redirect.leader))
+	c.send(c.schedule.refused(c.pool.allNumbers(), from.number, r.Status, c.redirect.leader))
 	return false, nil
 }
 
-func (k *call) updateInDoubt(status kv.Status) {
-	changesMembership := k.request.Kind == wire.AddMember || k.request.Kind == wire.RemoveMember
+func (c *call) updateInDoubt(status kv.Status) {
+	changesMembership := c.request.Kind == wire.AddMember || c.request.Kind == wire.RemoveMember
 	switch {
 	case status == kv.OK, status == kv.Lost, status == wire.Superseded:
 	// The request has taken effect, or may have.
@@ -141,105 +141,105 @@ func (k *call) updateInDoubt(status kv.Status) {
 	// A membership change advances with each attempt.
 	case changesMembership && status == wire.Invalid:
 		// A confirmed leader says that the change is impossible, so no earlier attempt can have made it.
-		k.inDoubt = 0
+		c.inDoubt = 0
 	default:
-		k.inDoubt--
+		c.inDoubt--
 	}
 }
 
 // send targets the given endpoint and sends it the request, unless it isn't connected or may still reply to an earlier
 // attempt. Only attempts that are actually sent count towards inDoubt.
-func (k *call) send(to raft.ID) {
+func (c *call) send(to raft.ID) {
 	if to == raft.None { // the schedule says to wait
 		return
 	}
-	p := k.pool
+	p := c.pool
 	p.mu.Lock()
 	defer p.mu.Unlock()
 	e := p.endpoints[to-1]
-	k.target = e
+	c.target = e
 	if e.conn == nil || p.ctx.Err() != nil {
 		p.open(e) // the connected event triggers send again
 		return
 	}
 	e.conn.Shared.Store(len(p.calls) > 1)
-	if k.sentRecently(e) {
+	if c.sentRecently(e) {
 		return
 	}
-	if queued := e.conn.Send(k.request); queued { // otherwise the attempt times out
-		k.unanswered[e] = activity{e.conn, time.Now()}
-		k.inDoubt++
+	if queued := e.conn.Send(c.request); queued { // otherwise the attempt times out
+		c.unanswered[e] = activity{e.conn, time.Now()}
+		c.inDoubt++
 		e.sent++
-		k.upload = upload{activity: activity{conn: e.conn}, position: e.sent, attempt: k.upload.attempt + 1}
+		c.upload = upload{activity: activity{conn: e.conn}, position: e.sent, attempt: c.upload.attempt + 1}
 	}
 }
 
 // awaitsTransfer reports whether the current attempt is merely held up by a slow link.
-func (k *call) awaitsTransfer() bool {
-	k.pool.mu.Lock()
-	defer k.pool.mu.Unlock()
-	return k.upload.within(transferTimeout, k.target.conn) || k.download.within(transferTimeout, k.target.conn)
+func (c *call) awaitsTransfer() bool {
+	c.pool.mu.Lock()
+	defer c.pool.mu.Unlock()
+	return c.upload.within(transferTimeout, c.target.conn) || c.download.within(transferTimeout, c.target.conn)
 }
 
 // sentRecently reports whether an outstanding attempt was sent or made progress on e's current connection within
 // resendInterval. The caller must hold pool.mu.
-func (k *call) sentRecently(e *endpoint) bool {
-	last := k.unanswered[e]
-	return last.conn == e.conn && (last.within(resendInterval, e.conn) || k.upload.within(resendInterval, e.conn))
+func (c *call) sentRecently(e *endpoint) bool {
+	last := c.unanswered[e]
+	return last.conn == e.conn && (last.within(resendInterval, e.conn) || c.upload.within(resendInterval, e.conn))
 }
 
 // giveUp builds the most helpful error for a call whose context is done. It also makes later calls start at the next
 // endpoint.
-func (k *call) giveUp(cause error) error {
-	switch unreachable := k.unreachableLeader(); {
+func (c *call) giveUp(cause error) error {
+	switch unreachable := c.unreachableLeader(); {
 	case unreachable != nil:
 		cause = fmt.Errorf("%w (%v)", cause, unreachable)
-	case k.lastRefusal != nil:
-		cause = fmt.Errorf("%w (%v)", cause, k.lastRefusal)
-	case k.lastFailure != nil && k.inDoubt == 0:
-		cause = fmt.Errorf("%w (%v)", cause, k.lastFailure)
-	case k.target != nil:
-		cause = fmt.Errorf("%w (no reply from %s%s)", cause, k.target.address, k.target.origin())
+	case c.lastRefusal != nil:
+		cause = fmt.Errorf("%w (%v)", cause, c.lastRefusal)
+	case c.lastFailure != nil && c.inDoubt == 0:
+		cause = fmt.Errorf("%w (%v)", cause, c.lastFailure)
+	case c.target != nil:
+		cause = fmt.Errorf("%w (no reply from %s%s)", cause, c.target.address, c.target.origin())
 	}
-	if k.target != nil {
+	if c.target != nil {
 		// Otherwise calls with short deadlines would all wait for the same silent server.
-		next := int(k.target.number)%k.schedule.known + 1 // endpoint numbers are 1-based
-		k.pool.leader.CompareAndSwap(uint32(k.target.number), uint32(next))
+		next := int(c.target.number)%c.schedule.known + 1 // endpoint numbers are 1-based
+		c.pool.leader.CompareAndSwap(uint32(c.target.number), uint32(next))
 	}
-	return k.fail(kv.Lost, cause)
+	return c.fail(kv.Lost, cause)
 }
 
 // unreachableLeader returns an error if the last response named a leader at an address that the user hasn't given,
 // and the client has no connection there. This happens behind a forwarded port, because servers know only their own network.
-func (k *call) unreachableLeader() error {
-	if k.redirect.leader == raft.None {
+func (c *call) unreachableLeader() error {
+	if c.redirect.leader == raft.None {
 		return nil
 	}
-	k.pool.mu.Lock()
-	defer k.pool.mu.Unlock()
-	leader := k.pool.endpoints[k.redirect.leader-1]
+	c.pool.mu.Lock()
+	defer c.pool.mu.Unlock()
+	leader := c.pool.endpoints[c.redirect.leader-1]
 	if leader.userSupplied || leader.conn != nil {
 		return nil
 	}
 	failure := cmp.Or(leader.failure, errors.New("it does not reply"))
 	return fmt.Errorf("%s says that the leader is at %s, which can't be reached from here: %w. "+
 		"If you use a forwarded port, forward one to each server, and list them all in --cluster",
-		k.redirect.from.address, leader.address, failure)
+		c.redirect.from.address, leader.address, failure)
 }
 
-func (k *call) fail(status kv.Status, cause error) error {
-	harmless := k.request.Kind == kv.Get || k.request.Kind == kv.Register
-	return &Error{Status: status, Cause: cause, Maybe: k.inDoubt > 0 && !harmless}
+func (c *call) fail(status kv.Status, cause error) error {
+	harmless := c.request.Kind == kv.Get || c.request.Kind == kv.Register
+	return &Error{Status: status, Cause: cause, Maybe: c.inDoubt > 0 && !harmless}
 }
 
 // refusalError converts a final refusal into an error.
-func (k *call) refusalError(from *endpoint, r *wire.Response) error {
+func (c *call) refusalError(from *endpoint, r *wire.Response) error {
 	reason := string(r.Value)
 	if !strings.HasSuffix(reason, wire.UnknownKind) {
 		return errors.New(reason)
 	}
-	unknown := k.request.Kind.String()
-	if k.request.Condition != "" {
+	unknown := c.request.Kind.String()
+	if c.request.Condition != "" {
 		unknown = "conditional writes"
 	}
 	return fmt.Errorf("the leader at %s does not know %s: it needs a newer version of raftarium", from.address, unknown)

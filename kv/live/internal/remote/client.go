@@ -1,8 +1,8 @@
 // Package remote implements the network client for the real service. Package live wraps it as a public API, and each
 // server uses it to forward HTTP requests to the leader.
 //
-// Start with [Client.Call]. A call is one request with all its attempts, which a schedule times. Calls share a pool
-// with one endpoint per server address.
+// Start with [Client.Call]. A call is one request with all its attempts, and its schedule decides where and when to
+// retry. Calls share a pool with one endpoint per server address.
 package remote
 
 import (
@@ -53,7 +53,7 @@ func New(cluster string, addresses []string, security wire.Security) (*Client, e
 		return nil, errors.New("a client needs the address of a server, such as 127.0.0.1:7001")
 	}
 	c := &Client{
-		pool:  pool{firstAddress: addresses[0], name: rand.Uint64(), cluster: cluster, security: security, calls: map[uint64]*call{}},
+		pool:  pool{firstAddress: addresses[0], getNamePrefix: rand.Uint64(), cluster: cluster, security: security, calls: map[uint64]*call{}},
 		slots: make(chan struct{}, maxOperations),
 	}
 	for _, address := range addresses {
@@ -99,21 +99,21 @@ func (c *Client) Call(ctx context.Context, r wire.Request) (wire.Response, error
 	if err := r.Check(); err != nil {
 		return wire.Response{}, &Error{Status: wire.Invalid, Cause: err}
 	}
-	k := c.beginCall(ctx, r)
-	defer c.release(k)
+	pending := c.beginCall(ctx, r)
+	defer c.release(pending)
 
 	for {
 		select {
 		case <-ctx.Done():
-			return wire.Response{}, k.giveUp(contextError(ctx))
+			return wire.Response{}, pending.giveUp(contextError(ctx))
 		case <-c.ctx.Done():
-			return wire.Response{}, k.fail(kv.Lost, errClosed)
-		case <-k.schedule.timer.C:
-			k.handleTimeout()
-		case ev := <-k.events:
+			return wire.Response{}, pending.fail(kv.Lost, errClosed)
+		case <-pending.schedule.timer.C:
+			pending.handleTimeout()
+		case ev := <-pending.events:
 			if ev.kind != responded {
-				k.handleConnection(&ev)
-			} else if done, err := k.handleResponse(ev.from, &ev.response); done {
+				pending.handleConnection(&ev)
+			} else if done, err := pending.handleResponse(ev.from, &ev.response); done {
 				return ev.response, err
 			}
 		}

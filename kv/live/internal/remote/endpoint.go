@@ -5,7 +5,8 @@ import (
 	"raftarium/raft"
 )
 
-// endpoint is a server address and its connection, which all calls share. pool.mu guards its fields.
+// endpoint is a server address and its connection, which all calls share. address, number and userSupplied are constant
+// once it's in use; pool.mu guards the rest.
 type endpoint struct {
 	address string
 	// number is the 1-based ID that the client machine uses for this endpoint. It isn't the server's ID, which is

@@ -27,14 +27,14 @@ type pool struct {
 	// OnProgress may be set before the first call. See live.ClientConfig.
 	OnProgress func()
 
-	firstAddress string
-	name         uint64 // random prefix that makes Get names unique
-	security     wire.Security
-	ctx          context.Context // cancelled by Abort
-	cancel       context.CancelFunc
-	running      sync.WaitGroup
-	leader       atomic.Uint32 // number of the endpoint to try first
-	freeCalls    sync.Pool     // holds reusable *call values
+	firstAddress  string
+	getNamePrefix uint64 // random prefix for the names that identify Gets; see beginCall
+	security      wire.Security
+	ctx           context.Context // cancelled by Abort
+	cancel        context.CancelFunc
+	running       sync.WaitGroup
+	leader        atomic.Uint32 // number of the endpoint to try first
+	freeCalls     sync.Pool     // holds reusable *call values
 
 	mu        sync.Mutex       // guards the fields below and the endpoints' fields
 	cluster   string           // cluster name; "" until known
@@ -93,9 +93,9 @@ func (p *pool) learnLeader(leader raft.ID, address string) raft.ID {
 	return raft.None
 }
 
-// learnMembers adds endpoints for the members in status. For the reporting server itself, it keeps reached, the address
-// that worked, which may be a proxy or tunnel. The caller must hold p.mu.
-func (p *pool) learnMembers(status wire.Status, reached string) {
+// learnMembers adds endpoints for the members in status. For the reporting server itself, it keeps the address that was
+// dialled, which may be a proxy or tunnel. The caller must hold p.mu.
+func (p *pool) learnMembers(status wire.Status, dialled string) {
 	for id, address := range status.Members {
 		if id != status.ID {
 			p.findOrAdd(id, address)
@@ -105,7 +105,7 @@ func (p *pool) learnMembers(status wire.Status, reached string) {
 		p.newest = status
 		if _, member := status.Members[status.ID]; member {
 			p.newest.Members = maps.Clone(status.Members)
-			p.newest.Members[status.ID] = reached
+			p.newest.Members[status.ID] = dialled
 		}
 	}
 }
@@ -186,9 +186,9 @@ func (p *pool) setConnection(ev event, conn *wire.Conn, server raft.ID) {
 	e.server = server
 	e.dialing = false
 	e.sent = 0
-	for _, k := range p.calls {
-		if k.target == e {
-			k.notify(ev)
+	for _, c := range p.calls {
+		if c.target == e {
+			c.notify(ev)
 		}
 	}
 }
@@ -218,8 +218,8 @@ func (p *pool) receive(e *endpoint, conn *wire.Conn) error {
 func (p *pool) dispatch(from *endpoint, r wire.Response) {
 	p.mu.Lock()
 	defer p.mu.Unlock()
-	if k := p.calls[r.Tag]; k != nil {
-		k.notify(event{kind: responded, from: from, response: r})
+	if c := p.calls[r.Tag]; c != nil {
+		c.notify(event{kind: responded, from: from, response: r})
 	} else if r.Tag == wire.Unrequested {
 		var status wire.Status
 		if err := json.Unmarshal(r.Value, &status); err == nil {
@@ -230,44 +230,44 @@ func (p *pool) dispatch(from *endpoint, r wire.Response) {
 
 // beginCall registers a call under a new tag, and starts its first attempt. The caller must release it.
 func (p *pool) beginCall(ctx context.Context, r wire.Request) *call {
-	k := p.freeCalls.Get().(*call)
-	k.ctx, k.pool = ctx, p
-	k.request = &r
+	c := p.freeCalls.Get().(*call)
+	c.ctx, c.pool = ctx, p
+	c.request = &r
 	p.mu.Lock()
 	p.tag++
 	r.Tag = p.tag
-	p.calls[p.tag] = k
+	p.calls[p.tag] = c
 	endpoints, first := p.numbers, p.leader.Load()
 	p.mu.Unlock()
 
 	if r.Kind == kv.Get { // instead of a session, a Get's attempts share a unique name
-		binary.BigEndian.PutUint64(r.Session[:], p.name)
+		binary.BigEndian.PutUint64(r.Session[:], p.getNamePrefix)
 		binary.BigEndian.PutUint64(r.Session[8:], r.Tag)
 	}
 	if ctx.Err() == nil {
-		k.send(k.schedule.begin(endpoints, first, r.Size()))
+		c.send(c.schedule.begin(endpoints, first, r.Size()))
 	}
-	return k
+	return c
 }
 
 // release unregisters the call so that it gets no more events, and resets it for reuse.
-func (p *pool) release(k *call) {
+func (p *pool) release(c *call) {
 	p.mu.Lock()
-	delete(p.calls, k.request.Tag)
+	delete(p.calls, c.request.Tag)
 	p.mu.Unlock()
-	k.schedule.timer.Stop()
-	clear(k.unanswered)
-	for len(k.events) > 0 {
-		<-k.events
+	c.schedule.timer.Stop()
+	clear(c.unanswered)
+	for len(c.events) > 0 {
+		<-c.events
 	}
-	*k = call{schedule: k.schedule, events: k.events, unanswered: k.unanswered}
-	p.freeCalls.Put(k)
+	*c = call{schedule: c.schedule, events: c.events, unanswered: c.unanswered}
+	p.freeCalls.Put(c)
 }
 
 // noteArrival records progress for the calls whose requests are still in flight on conn.
 func (p *pool) noteArrival(conn *wire.Conn, arrived uint64) {
-	p.noteProgress(func(k *call) bool {
-		u := &k.upload
+	p.noteProgress(func(c *call) bool {
+		u := &c.upload
 		if u.conn != conn || u.position <= arrived {
 			return false
 		}
@@ -278,11 +278,11 @@ func (p *pool) noteArrival(conn *wire.Conn, arrived uint64) {
 
 // noteDownload tells the calls waiting on conn that a slow response is arriving.
 func (p *pool) noteDownload(conn *wire.Conn) {
-	p.noteProgress(func(k *call) bool {
-		if k.target == nil || k.target.conn != conn {
+	p.noteProgress(func(c *call) bool {
+		if c.target == nil || c.target.conn != conn {
 			return false
 		}
-		k.download = activity{conn, time.Now()}
+		c.download = activity{conn, time.Now()}
 		return true
 	})
 }
@@ -291,9 +291,9 @@ func (p *pool) noteDownload(conn *wire.Conn) {
 func (p *pool) noteProgress(update func(*call) bool) {
 	var advanced []context.Context
 	p.mu.Lock()
-	for _, k := range p.calls {
-		if update(k) {
-			advanced = append(advanced, k.ctx)
+	for _, c := range p.calls {
+		if update(c) {
+			advanced = append(advanced, c.ctx)
 		}
 	}
 	p.mu.Unlock()

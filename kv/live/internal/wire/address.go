@@ -26,7 +26,7 @@ type Network interface {
 	Listen(address string) (net.Listener, error)
 }
 
-// Listen opens a plaintext listener. Use Protect to add TLS.
+// Listen opens a plaintext listener. Use WrapTLS to add TLS.
 func (s Security) Listen(address string) (net.Listener, error) {
 	if s.Network != nil {
 		return s.Network.Listen(address)
@@ -69,7 +69,7 @@ func Loopback(host string) bool {
 	return strings.EqualFold(host, "localhost")
 }
 
-// Protect wraps l to require mutual TLS, if TLS is configured.
+// WrapTLS wraps l to require mutual TLS, if TLS is configured.
 func (s Security) Protect(l net.Listener) net.Listener {
 	if s.TLS == nil {
 		return l

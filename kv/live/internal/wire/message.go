@@ -16,8 +16,9 @@ func (s *Session) Index() raft.Index { return raft.Index(byteOrder.Uint64(s[:]))
 
 // Request kinds in addition to package kv's.
 const (
-	AddMember    kv.Kind = 64 + iota // Value is a JSON-encoded identity.Member
-	RemoveMember                     // likewise
+	// For AddMember, Value is a JSON-encoded identity.Member, and Key names its current cluster, if any.
+	AddMember    kv.Kind = 64 + iota
+	RemoveMember         // Value is an identity.Member with just the ID
 	// Export attaches a linearizable snapshot to the connection. Each NextPage then returns more entries, using its Key
 	// as a prefix filter. An empty Page marks the end.
 	Export
@@ -66,7 +67,7 @@ type Request struct {
 // conditionalFlag is a bit in the kind byte. Older servers reject requests that set it.
 const conditionalFlag = 0x80
 
-// Check returns an error if the key or the value exceeds its limits.
+// Check returns an error if the key or a value is too long, or a required key is empty.
 func (r *Request) Check() error {
 	switch {
 	case r.Key == "" && (r.Kind == kv.Get || r.Kind.Writes()):
@@ -180,7 +181,7 @@ type Response struct {
 	Duplicate bool
 	Swapped   bool // set only for compare-and-swap, so older clients never see this flag
 	Leader    raft.ID
-	// Value is a Get's result or a Register's Session. For NotLeader it is the leader's address, and for other
+	// Value is a Get's result, a Register's Session or a Page. For NotLeader it is the leader's address, and for other
 	// refusals, the reason.
 	Value []byte
 }

@@ -45,9 +45,9 @@ func (a *analysis) sections() []Section {
 		return []Section{unapplied(a.view, named)}
 	}
 	switch {
-	case a.leader != nil && a.isLong(a.leadership().from):
+	case a.leader != nil && a.isLongAgo(a.leadership().from):
 		return a.underStableLeader()
-	case a.leader == nil && a.isLong(a.leaderlessSince()):
+	case a.leader == nil && a.isLongAgo(a.leaderlessSince()):
 		return []Section{a.elections.noLeader()}
 	}
 	return a.betweenLeaders()
@@ -96,7 +96,7 @@ func (a *analysis) betweenLeaders() (sections []Section) {
 		sections = append(sections, a.elections.noLeader())
 	}
 
-	commitsWork := a.committed > 0 && !a.isLong(a.committedAt)
+	commitsWork := a.committed > 0 && !a.isLongAgo(a.committedAt)
 	showsClient := commitsWork && len(a.clients.waits) > 0
 	if !showsClient && len(stepDowns) > 0 {
 		return append(sections, pastLeader(a.evidence, stepDowns[len(stepDowns)-1], a.violation.Server))
@@ -118,7 +118,7 @@ func (a *analysis) showsStall() bool {
 	case !hasMajority:
 		return false
 	case a.leader == nil:
-		return a.isLong(a.leaderlessSince()) || clientWaits
+		return a.isLongAgo(a.leaderlessSince()) || clientWaits
 	}
 	return clientWaits || a.currentLeader.isStuck() || a.followers.laggingFollower(a.violation.Server) != nil
 }

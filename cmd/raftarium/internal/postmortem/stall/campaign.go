@@ -26,8 +26,8 @@ type campaign struct {
 	elections int
 }
 
-// newCampaign returns s's campaign since from. It follows the pre-votes if the pre-vote rounds since the last election
-// outnumber the elections, and the real votes otherwise.
+// newCampaign returns s's campaign since the given time. It follows the pre-votes if the pre-vote rounds since the last
+// election outnumber the elections, and the real votes otherwise.
 func newCampaign(ev *evidence, s *cluster.ServerView, from netsim.Time) campaign {
 	votes, preVotes := roundsOf(ev.messages, s.ID, from, is[*raft.RequestVote]), roundsOf(ev.messages, s.ID, from, is[*raft.PreVote])
 	failed := filter(preVotes, func(m *message) bool { return len(votes) == 0 || m.Cause > votes[len(votes)-1].Cause })
@@ -37,7 +37,7 @@ func newCampaign(ev *evidence, s *cluster.ServerView, from netsim.Time) campaign
 	return campaign{evidence: ev, server: s, config: ev.config(s), from: from, rounds: votes, elections: len(votes)}
 }
 
-// roundsOf returns one matching request for each round that the server has sent since from.
+// roundsOf returns one matching request for each round that the server has sent since the given time.
 func roundsOf(messages []message, id raft.ID, from netsim.Time, isRequest func(*message) bool) []message {
 	requests := filter(messages, func(m *message) bool { return m.Peer == serverNode(id) && m.Sent >= from && isRequest(m) })
 	slices.SortStableFunc(requests, func(x, y message) int { return cmp.Compare(x.Cause, y.Cause) })

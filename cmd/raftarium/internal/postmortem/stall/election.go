@@ -24,8 +24,8 @@ func (el elections) noLeader() Section {
 	return el.attempts(from, fmt.Sprintf("%s since %s.", subject, Time(since)), countedSince(from, since))
 }
 
-// attempts describes the attempts to become leader since from. It follows the most promising candidate, with a
-// statement about each voter. Given the intro "S1 still leads." and the period " since 1.000s", the heading is:
+// attempts describes the attempts to become leader since the given time. It follows the most promising candidate, with
+// a statement about each voter. Given the intro "S1 still leads." and the period " since 1.000s", the heading is:
 //
 //	S1 still leads. S2 has asked for votes 4 times since 1.000s, and needs 2 of S1, S2 and S3
 //
@@ -87,13 +87,13 @@ func (el elections) outsiders(candidate *cluster.ServerView, from netsim.Time) (
 	return statements
 }
 
-// candidateState describes the candidate itself, if its disk is slow or it has stopped asking.
+// candidateState describes the candidate itself, if it has stopped asking, isn't a voter, or has a slow or full disk.
 func (el elections) candidateState(c *campaign) statement {
 	s := c.server
 	st := statement{server: s.ID}
 	last := c.rounds[len(c.rounds)-1].Sent
 	asksForOtherKind := len(newCampaign(el.evidence, s, last+1).rounds) > 0 // pre-votes after its last election, or the reverse
-	if el.isLong(last) && !asksForOtherKind && s.Raft.Role != raft.Leader {
+	if el.isLongAgo(last) && !asksForOtherKind && s.Raft.Role != raft.Leader {
 		st.add("last asked at %s", Time(last))
 		el.addElectionTimer(&st, s, last)
 	}

@@ -45,11 +45,11 @@ func (ev *evidence) leadership() *leadership {
 	return &ev.leaderships[ev.servers[ev.leader.ID].leadership]
 }
 
-// countFrom returns when to start counting messages for a wait that began at since. Messages from before the last fault
-// would blur the pattern, so it skips them, ignoring faults too recent to show a pattern.
+// countFrom returns when to start counting messages, given when a wait began. Messages from before the last fault would
+// blur the pattern, so it skips them. It ignores faults in the last longWait, which are too recent to show a pattern.
 func (ev *evidence) countFrom(since netsim.Time) netsim.Time {
 	for _, r := range slices.Backward(ev.actions) {
-		if _, isOperation := r.Payload.(script.Do); !isOperation && ev.isLong(r.At) {
+		if _, isOperation := r.Payload.(script.Do); !isOperation && ev.isLongAgo(r.At) {
 			since = max(since, r.At)
 			break
 		}
@@ -57,7 +57,8 @@ func (ev *evidence) countFrom(since netsim.Time) netsim.Time {
 	return max(since, ev.completeFrom)
 }
 
-func (ev *evidence) isLong(since netsim.Time) bool { return ev.view.Now.Sub(since) >= longWait }
+// isLongAgo reports whether at least longWait has passed since the given time.
+func (ev *evidence) isLongAgo(since netsim.Time) bool { return ev.view.Now.Sub(since) >= longWait }
 
 // isCut reports whether a link is cut in either direction.
 func (ev *evidence) isCut(x, y script.Endpoint) bool {

@@ -15,13 +15,13 @@ type exchange struct {
 	now               netsim.Time
 }
 
-func filter(list []message, wanted func(*message) bool) (some []message) {
+func filter(list []message, wanted func(*message) bool) (matches []message) {
 	for i := range list {
 		if wanted(&list[i]) {
-			some = append(some, list[i])
+			matches = append(matches, list[i])
 		}
 	}
-	return some
+	return matches
 }
 
 // is reports whether m's payload has type T.
@@ -103,15 +103,15 @@ func (e *exchange) describeNetwork(st *statement) {
 
 // tally counts messages by class, listing the classes in order of first appearance.
 func tally[Class comparable](list []message, classOf func(*message) Class) (classes []Class, counts []int) {
-	positions := map[Class]int{}
+	indexes := map[Class]int{}
 	for i := range list {
 		class := classOf(&list[i])
-		if _, seen := positions[class]; !seen {
-			positions[class] = len(classes)
+		if _, seen := indexes[class]; !seen {
+			indexes[class] = len(classes)
 			classes = append(classes, class)
 			counts = append(counts, 0)
 		}
-		counts[positions[class]]++
+		counts[indexes[class]]++
 	}
 	return classes, counts
 }

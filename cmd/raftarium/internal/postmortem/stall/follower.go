@@ -43,7 +43,7 @@ func (f followers) isBehind(s *cluster.ServerView) bool {
 func (f followers) stuckFollowers() (stuck []raft.ID) {
 	for _, id := range f.config(f.leader).Members() {
 		connected := !f.isCut(script.Endpoint{Server: id}, script.Endpoint{Server: f.leader.ID})
-		if f.isBehind(f.view.Server(id)) && connected && f.isLong(f.judge.AdvancedAt(id)) {
+		if f.isBehind(f.view.Server(id)) && connected && f.isLongAgo(f.judge.AdvancedAt(id)) {
 			stuck = append(stuck, id)
 		}
 	}

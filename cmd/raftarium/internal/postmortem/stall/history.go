@@ -53,7 +53,7 @@ type leadership struct {
 	server   raft.ID
 	term     raft.Term
 	from, to netsim.Time
-	won      netsim.Time // when it was elected; earlier than from after a pause
+	won      netsim.Time // when it was elected, which precedes the period if it resumed from a pause
 	paused   bool        // ended because the server was paused
 	commits  bool        // the server's commit index advanced
 	ended    bool
@@ -103,14 +103,14 @@ func (h *History) Update(s *cluster.Session) {
 	}
 
 	for _, c := range s.TakeCompleted() {
-		series := &h.expiries[c.Client]
+		streak := &h.expiries[c.Client]
 		switch {
 		case !c.Result.Expired:
-			*series = expiryStreak{}
-		case series.count == 0:
-			*series = expiryStreak{count: 1, from: c.Invoked}
+			*streak = expiryStreak{}
+		case streak.count == 0:
+			*streak = expiryStreak{count: 1, from: c.Invoked}
 		default:
-			series.count++
+			streak.count++
 		}
 	}
 }
@@ -187,7 +187,7 @@ func (h *History) leaderlessSince() (since netsim.Time) {
 	return since
 }
 
-// leaderlessTime returns how long no leader was running between from and now.
+// leaderlessTime returns how long no leader was running in the given interval.
 func (h *History) leaderlessTime(from, now netsim.Time) (total time.Duration) {
 	for _, l := range h.leaderships {
 		total += max(l.from.Sub(from), 0)
@@ -199,7 +199,7 @@ func (h *History) leaderlessTime(from, now netsim.Time) (total time.Duration) {
 	return total + now.Sub(from)
 }
 
-// stepDowns returns the leaderships that ended by stepping down at or after from, ordered by start time.
+// stepDowns returns the leaderships that ended by stepping down at or after the given time, ordered by start time.
 func (h *History) stepDowns(from netsim.Time) (list []*leadership) {
 	for i := range h.leaderships {
 		if l := &h.leaderships[i]; l.steppedDown && l.to >= from {
@@ -231,16 +231,16 @@ func (h *History) messages() []message {
 	}
 
 	var list []message
-	positions := map[identity]int{}
+	indexes := map[identity]int{}
 	for _, r := range h.records {
 		if !isMessage(&r) || resends[r.Cause] {
 			continue
 		}
 		id := identity{r.Payload, r.Peer, r.Node, r.Cause}
-		i, seen := positions[id]
+		i, seen := indexes[id]
 		switch {
 		case !seen:
-			positions[id] = len(list)
+			indexes[id] = len(list)
 			list = append(list, r)
 		case list[i].Kind != netsim.Delivery && r.Kind != 0:
 			list[i] = r

@@ -20,11 +20,11 @@ func (c currentLeader) pendingSince() netsim.Time {
 
 // isStuck reports whether the leader has had an uncommitted entry for at least longWait.
 func (c currentLeader) isStuck() bool {
-	return c.leader.Raft.Commit < c.leader.Raft.Last() && c.isLong(c.pendingSince())
+	return c.leader.Raft.Commit < c.leader.Raft.Last() && c.isLongAgo(c.pendingSince())
 }
 
-// needsSuccessor reports whether the other servers could elect a leader while the current one can't commit, because its
-// disk is stuck, it can't reach a majority, or too few running servers remain in its term.
+// needsSuccessor reports whether another server can reach a majority while the leader can't commit, because its disk is
+// stuck, it can't reach a majority, or too few running servers remain in its term.
 func (c currentLeader) needsSuccessor() bool {
 	var others, inTerm []raft.ID
 	for i := range c.view.Servers {
@@ -93,7 +93,7 @@ func (c currentLeader) idle() Section {
 	since := max(l.from, c.servers[l.server].grewAt)
 	from := c.countFrom(since)
 	var section Section
-	idle := c.isLong(since) && st.Commit >= st.Last()
+	idle := c.isLongAgo(since) && st.Commit >= st.Last()
 	if idle && !c.majorityReplies(from) {
 		section = replication{c.evidence, l, from}.section(c.otherVoters(c.leader))
 	}
@@ -137,7 +137,7 @@ func (c currentLeader) transfer(from netsim.Time) string {
 	return text
 }
 
-// majorityReplies reports whether a majority has acknowledged the leader since from.
+// majorityReplies reports whether a majority has acknowledged the leader since the given time.
 func (c currentLeader) majorityReplies(from netsim.Time) bool {
 	repliers := []raft.ID{c.leader.ID}
 	for _, id := range c.otherVoters(c.leader) {

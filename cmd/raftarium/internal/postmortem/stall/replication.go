@@ -10,7 +10,7 @@ import (
 	"raftarium/raft"
 )
 
-// replication describes the messages between a leader and its followers since from.
+// replication describes the messages between a leader and its followers during a stall.
 type replication struct {
 	*evidence
 	sender *leadership // current or past
@@ -177,8 +177,8 @@ func describeSnapshots(chunks []message) string {
 	return fmt.Sprintf("the snapshot up to %d (%d of its %d bytes)", indexes[0], covered, chunks[0].Payload.(*raft.InstallSnapshot).Size)
 }
 
-// appendOutcomes returns a classifier for the replies to term's leader. Each outcome's detail summarizes all its
-// replies, so that differing indexes don't split them into separate outcomes.
+// appendOutcomes returns a classifier for the replies to the given term's leader. Each outcome's detail summarizes all
+// its replies, so that differing indexes don't split them into separate outcomes.
 func appendOutcomes(replies []message, term raft.Term) func(*message) outcome {
 	var acknowledged raft.Index
 	var refused []raft.Index

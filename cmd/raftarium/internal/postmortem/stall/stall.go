@@ -4,8 +4,8 @@
 // A [History] collects events during a replay, and [History.Describe] turns them into [Section] values. Start with
 // analysis.sections, which chooses what to describe.
 //
-// Every sentence states an observed fact: a message count, a timer, or the state that a machine reports. None claims a
-// cause, because the code under test may break any rule.
+// Every sentence states an observed fact: a message count, a timer, or the state that a machine (a Raft node, service
+// or client) reports. None claims a cause, because the code under test may break any rule.
 package stall
 
 import (

@@ -150,13 +150,13 @@ func fillCounts(group []statement) string {
 
 // serverNames formats sorted IDs, collapsing long consecutive ranges, as in "S1-S9".
 func serverNames(ids []raft.ID) (items []string) {
-	const shortestSeries = 6
+	const minRange = 6
 	for len(ids) > 0 {
 		n := 1
 		for n < len(ids) && ids[n] == ids[n-1]+1 {
 			n++
 		}
-		if n >= shortestSeries {
+		if n >= minRange {
 			items = append(items, words.Upper(ids[0])+"-"+words.Upper(ids[n-1]))
 			ids = ids[n:]
 		} else {
@@ -198,7 +198,8 @@ func Time(t netsim.Time) string {
 	return fmt.Sprintf("%d.%03ds", ms/1000, ms%1000)
 }
 
-// countedSince returns " since" followed by from, or "" if the heading already named that time.
+// countedSince returns a phrase such as " since 1.000s" for the time when counting starts, or "" if the heading already
+// named that time.
 func countedSince(from, named netsim.Time) string {
 	if Time(from) == Time(named) {
 		return ""
