@@ -1,8 +1,9 @@
 // Package bug solves seeded bugs (cluster.Bug) and grades students' answers. A solution names the violated property,
 // the first faulty event and the missing rule.
 //
-// [Solve] computes it by running each machine alongside a twin that has the same state but follows the rule. An event
-// is faulty if the two behave differently. [Mark] grades an [Answer] and returns a [Report].
+// [Solve] computes it by running each machine (a Raft node, server or client) alongside a twin that has the same state
+// but follows the rule. An event is faulty if the two behave differently. [Mark] grades an [Answer] and returns a
+// [Report].
 package bug
 
 import (
@@ -99,7 +100,7 @@ func Solve(code cluster.Code, b *cluster.Bug) (*Solution, error) {
 	return &s, nil
 }
 
-// runToViolation runs s until its first violation, or until time end.
+// runToViolation runs s until its first violation or the given end time, and returns the violations found.
 func runToViolation(s *cluster.Session, end netsim.Time) []check.Violation {
 	if !s.AdvanceTo(end) {
 		return s.Judge().Violations()

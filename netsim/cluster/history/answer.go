@@ -32,7 +32,7 @@ type Answer struct {
 type Step struct {
 	Op    int
 	Point Time
-	// Result is what the operation returns in this linearization. It is set only for "?", ErrMaybe and pending
+	// Result is what the operation returns in this linearization. It can be set only for "?", ErrMaybe and pending
 	// operations.
 	Result string
 	// Value is the key's value after the operation.
@@ -75,20 +75,20 @@ func (a *Answer) Verdict() string {
 // maxListedResults is how many results of a long proof Explanation shows.
 const maxListedResults = 8
 
-// Explanation returns the paragraphs that follow the verdict, with list items indented by two spaces. The argument is
+// Explanation returns the paragraphs that follow the verdict, with list items indented by two spaces. maxValues is
 // roughly how many possible values to show per list.
-func (a *Answer) Explanation(most int) (lines []string) {
+func (a *Answer) Explanation(maxValues int) (lines []string) {
 	add := func(format string, args ...any) { lines = append(lines, fmt.Sprintf(format, args...)) }
 	outcomes := func(subject string, o Outcomes) {
 		switch {
 		case len(o.Values) == 0:
 			add("%s is unknown: the search reached its limit.", subject)
 		case !o.Complete:
-			add("%s can be %s. The search reached its limit, so this list may be incomplete.", subject, joinWords(o.Values, "or", min(most, 6)))
+			add("%s can be %s. The search reached its limit, so this list may be incomplete.", subject, joinWords(o.Values, "or", min(maxValues, 6)))
 		case len(o.Values) == 1:
 			add("%s must be %s.", subject, o.Values[0])
 		default:
-			add("%s can be %s.", subject, joinWords(o.Values, "or", most))
+			add("%s can be %s.", subject, joinWords(o.Values, "or", maxValues))
 		}
 	}
 	for _, o := range a.Results {

@@ -70,7 +70,7 @@ func (r diagramReader) skipRemark(number int, text string, laterBars []bar) erro
 // addDrawnOperation parses and adds an operation, and returns the unparsed text after it. A marker such as "(timed
 // out)" makes the operation pending, unless it shows a result.
 func (r diagramReader) addDrawnOperation(o Op, d drawing) (outside string, err error) {
-	unmarked, mark := d.withoutNoReplyMark()
+	unmarked, mark := d.withoutNoReplyMarker()
 	if mark == "" {
 		return d.outside, r.addBetweenBars(o, d.inside)
 	}

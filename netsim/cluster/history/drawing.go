@@ -49,8 +49,8 @@ func cutDrawing(bars []bar) (d drawing, end Time, rest []bar) {
 	return drawing{inside: text, outside: closing.textAfter}, closing.at, rest[1:]
 }
 
-// withoutNoReplyMark strips the marker of a pending operation. mark is "" if there is none.
-func (d drawing) withoutNoReplyMark() (rest drawing, mark string) {
+// withoutNoReplyMarker strips the marker of a pending operation. mark is "" if there is none.
+func (d drawing) withoutNoReplyMarker() (rest drawing, mark string) {
 	if at := noReplyEnd.FindStringSubmatchIndex(d.inside); at != nil {
 		mark = d.inside[at[2]:at[3]]
 		d.inside = d.inside[:at[2]]

@@ -131,7 +131,7 @@ type draftRow struct {
 
 func (r draftRow) isBusy() bool { return r.inFlight != "" }
 
-// earliestEnd returns the column that leaves room for the label and a dash on each side.
+// earliestEnd returns the column that leaves space for the label and a dash on each side.
 func (r draftRow) earliestEnd() int { return len(r.text + "-" + r.inFlight + "-") }
 
 func (r *draftRow) begin(label string, column int) {

@@ -32,7 +32,7 @@ func headingNames(line string) []word {
 	return slices.DeleteFunc(words, func(w word) bool { return w.isAnyOf("time id at s ms") })
 }
 
-// isHeading reports whether a line without digits looks like a table heading.
+// isHeading reports whether a line looks like a table heading. The line must not contain digits.
 func isHeading(line string) bool {
 	const (
 		minKnownNames = 3 // enough for client, start and end

@@ -141,8 +141,8 @@ func (r initialReader) assignsToKey(line string) bool {
 
 type assignment struct{ name, value word }
 
-// parseAssignments returns nil unless a line has only assignments. split drops the equals signs, so their
-// number must tell the two forms apart:
+// parseAssignments returns nil unless a line has only assignments. split drops the equals signs, so we count them to
+// tell the two forms apart:
 //
 //	x = 0 and y = 1   two words for each sign, not counting "and"
 //	x = y = 0         one name for each sign, and one value

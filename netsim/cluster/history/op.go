@@ -55,7 +55,7 @@ type Op struct {
 	index         int  // position in History.Ops; set only by opsOn
 }
 
-// Pending reports whether the operation has no reply. It takes effect at any later time, or never.
+// Pending reports whether the operation has no reply. If so, it may take effect at any time after its start, or never.
 func (o *Op) Pending() bool { return o.End == Never }
 
 // precedes reports whether o returned before next began. If the times are equal, different clients' operations overlap.

@@ -43,8 +43,8 @@ func cells(line string) (words []word, closed bool) {
 	return words, true
 }
 
-// unquoteFrom replaces the cells of a row, from the column first on, with the words inside them. If the first
-// of these cells is only a verb, each later one is a single argument:
+// unquoteFrom replaces the cells of a row, starting at index first, with the words inside them. If the first of these
+// cells is only a verb, each later one is a single argument:
 //
 //	"put x 1"         put, x, 1
 //	"put","x","a b"   put, x, "a b"

@@ -76,7 +76,7 @@ func (d *stateDiffer) changeIndexes(st *state, to *tape.State) {
 	}
 }
 
-// addApply adds an effect that applies st's unapplied entries up to index last. It doesn't modify st.
+// addApply adds an effect that applies st's unapplied entries up to the given index. It doesn't modify st.
 func (d *stateDiffer) addApply(st *state, last raft.Index) {
 	d.track.applies.add().Entries = slices.Clip(st.entriesBetween(st.lastAppliedOrCompacted(), last))
 	d.highestApplied = max(d.highestApplied, last)

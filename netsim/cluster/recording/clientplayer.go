@@ -80,16 +80,16 @@ func (s *clientStep) begin(op *operation) {
 	s.latest = op
 }
 
-func (s *clientStep) noteAttempt(op *operation, try uint32, to raft.ID) {
+func (s *clientStep) noteAttempt(op *operation, attempt uint32, to raft.ID) {
 	if i := s.find(op); i >= 0 {
 		s.open = slices.Clone(s.open)
-		s.open[i] = kv.Outstanding{Op: op.Op, Seq: op.Seq, Session: op.Session, Try: try, Server: to}
+		s.open[i] = kv.Outstanding{Op: op.Op, Seq: op.Seq, Session: op.Session, Try: attempt, Server: to}
 	}
 }
 
 // noteReply stops the client waiting, provided the reply is to its latest attempt.
-func (s *clientStep) noteReply(op *operation, try int) {
-	if i := s.find(op); i >= 0 && int(s.open[i].Try) == try {
+func (s *clientStep) noteReply(op *operation, attempt int) {
+	if i := s.find(op); i >= 0 && int(s.open[i].Try) == attempt {
 		s.open = slices.Clone(s.open)
 		s.open[i].Resting = true
 	}

@@ -35,15 +35,15 @@ func newCommands(p *cluster.Playback, b *budget) *commands {
 }
 
 func (c *commands) entry(e tape.Entry, index raft.Index) raft.Entry {
-	made := raft.Entry{Term: toTerm(e.Term), Index: index, Data: c.label(e.Command)}
-	if c.playback.Real() && len(made.Data) > 0 {
-		made.Kind = raft.EntryKind(made.Data[0])
-		made.Data = made.Data[1:]
+	result := raft.Entry{Term: toTerm(e.Term), Index: index, Data: c.label(e.Command)}
+	if c.playback.Real() && len(result.Data) > 0 {
+		result.Kind = raft.EntryKind(result.Data[0])
+		result.Data = result.Data[1:]
 	}
 	if command := c.proposals.find(e, index); command != nil {
-		made.Data = command
+		result.Data = command
 	}
-	return made
+	return result
 }
 
 // label interns a command string from the tape. In a real run the bytes are used unchanged.

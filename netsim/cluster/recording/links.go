@@ -132,11 +132,11 @@ func (l *links) connectedGroups() (sets []serverSet, ok bool) {
 func (l *links) flushEachLink() {
 	for i := range l.servers {
 		s := &l.servers[i]
-		for k := range l.servers {
-			from, to := script.Endpoint{Server: s.id}, script.Endpoint{Server: serverID(k)}
+		for peer := range l.servers {
+			from, to := script.Endpoint{Server: s.id}, script.Endpoint{Server: serverID(peer)}
 			switch {
-			case s.cuts.has(k) == s.scenarioCuts.has(k):
-			case s.cuts.has(k):
+			case s.cuts.has(peer) == s.scenarioCuts.has(peer):
+			case s.cuts.has(peer):
 				l.timeline.addAction(script.Cut{From: from, To: to, OneWay: true})
 			default:
 				l.timeline.addAction(script.Mend{From: from, To: to, OneWay: true})

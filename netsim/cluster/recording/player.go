@@ -108,8 +108,8 @@ func (p *player) Flight(m raft.Message) (latency, lostAfter time.Duration) {
 	}
 }
 
-// findSent returns m's index in p.sent, starting the search at from and wrapping around. The world asks about messages
-// in the order they were sent, so this is fast even in a flood.
+// findSent returns m's index in p.sent, searching from the given index and wrapping around. The world asks about
+// messages in the order they were sent, so this is fast even in a flood.
 func (p *player) findSent(m raft.Message, from int) int {
 	for distance := range p.sent {
 		if i := (from + distance) % len(p.sent); p.sent[i].message == m {

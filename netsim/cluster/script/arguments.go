@@ -13,7 +13,7 @@ import (
 // arguments parses the words after a verb or header, and uses the verb's examples in error messages. It handles the
 // value types that many verbs share. Each verb's own grammar is a function next to its action, such as readCut.
 //
-// Methods that take a token convert it, while the others read the next token. A parameter called what completes the
+// Methods that take a token convert it, while the others read the next token. The "what" parameter completes the
 // message "`cut` takes ...". Errors are recorded in the [scanner].
 type arguments struct {
 	*scanner
@@ -47,20 +47,20 @@ func (args arguments) failAtWord(err *Error) {
 // typedBefore returns the line from the verb up to t.
 func (args arguments) typedBefore(t lex.Token) string { return args.line()[args.start:t.Offset] }
 
-// number reads an integer in [least, most].
-func (args arguments) number(least, most int) int {
+// number reads an integer in [low, high].
+func (args arguments) number(low, high int) int {
 	t := args.next()
-	n, ok := parseNumber(t, least, most)
+	n, ok := parseNumber(t, low, high)
 	if !ok {
-		args.failExpected(t, fmt.Sprintf("a number from %d to %d", least, most))
+		args.failExpected(t, fmt.Sprintf("a number from %d to %d", low, high))
 	}
 	return n
 }
 
-// numberUpTo reads an integer in [0, most]. want is the complete error message.
-func (args arguments) numberUpTo(most int, want string) int {
+// numberUpTo reads an integer in [0, limit]. want is the complete error message.
+func (args arguments) numberUpTo(limit int, want string) int {
 	t := args.next()
-	n, ok := parseNumber(t, 0, most)
+	n, ok := parseNumber(t, 0, limit)
 	if !ok {
 		args.fail(t, want)
 	}

@@ -19,11 +19,11 @@ type factArgument interface {
 	check(f Fact) *Error
 }
 
-// numberArgument handles Fact.N, in the range [0, most].
+// numberArgument handles Fact.N, in the range [0, limit].
 type numberArgument struct {
-	most  int
+	limit int
 	usage string // read's error message
-	valid string // check's error message, with %d for most
+	valid string // check's error message, with %d for limit
 }
 
 func leaderCount(kind FactKind) numberArgument {
@@ -38,15 +38,15 @@ var (
 )
 
 func (a numberArgument) read(args arguments, f Fact) Fact {
-	f.N = args.numberUpTo(a.most, a.usage)
+	f.N = args.numberUpTo(a.limit, a.usage)
 	return f
 }
 
 func (numberArgument) print(f Fact) string { return strconv.Itoa(f.N) }
 
 func (a numberArgument) check(f Fact) *Error {
-	if f.N < 0 || f.N > a.most {
-		return errorAt(strconv.Itoa(f.N), a.valid, a.most)
+	if f.N < 0 || f.N > a.limit {
+		return errorAt(strconv.Itoa(f.N), a.valid, a.limit)
 	}
 	return nil
 }

@@ -84,7 +84,7 @@ func readFutureLine(s *scanner, earlier, currentAt int) (line futureLine) {
 		}
 	}
 	if earlier > 0 {
-		line.Parent, line.from = readBranchPoint(s, earlier)
+		line.Parent, line.from = readForkPoint(s, earlier)
 	}
 	if s.accept("until") {
 		line.Until = s.time(s.next())
@@ -104,8 +104,8 @@ func readFutureLine(s *scanner, earlier, currentAt int) (line futureLine) {
 	return line
 }
 
-// readBranchPoint reads "from N at TIME", and returns the parent's index. futures is the number of futures so far.
-func readBranchPoint(s *scanner, futures int) (parent int, from netsim.Time) {
+// readForkPoint reads "from N at TIME", and returns the parent's index. futures is the number of futures so far.
+func readForkPoint(s *scanner, futures int) (parent int, from netsim.Time) {
 	if t := s.next(); t.Lower() != "from" {
 		s.fail(t, "`from` and the number of the parent belong here, like "+futureExample)
 	}

@@ -12,7 +12,7 @@ type stepOrder struct {
 	now      netsim.Time // the last valid time
 }
 
-// orderAfter returns the initial state for a future that inherits the steps before time from.
+// orderAfter returns the initial state for a future that inherits the steps before the given time.
 func orderAfter(inherited []Step, from netsim.Time, line int) stepOrder {
 	o := stepOrder{previous: Step{At: from, Line: line}, now: from}
 	for _, st := range inherited {

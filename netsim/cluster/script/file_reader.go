@@ -161,7 +161,7 @@ func (f *fileReader) add(l *parsedLine) *Error {
 		return f.headers.add(l, f.line)
 	case !l.hasTime:
 		return nil
-	case !f.tree.hasRoomFor(1):
+	case !f.tree.canFit(1):
 		f.cannotContinue = true
 		return tooManySteps(l.scanner.line(), l.first)
 	}

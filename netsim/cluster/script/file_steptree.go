@@ -46,8 +46,8 @@ func (t *stepTree) currentSteps() []Step {
 	return t.futures[t.current].Steps
 }
 
-// hasRoomFor reports whether that many more steps fit within MaxSteps. Format 1 has no limit.
-func (t *stepTree) hasRoomFor(steps int) bool {
+// canFit reports whether that many more steps fit within MaxSteps. Format 1 has no limit.
+func (t *stepTree) canFit(steps int) bool {
 	return !t.allowsFutures || t.stepCount+steps <= MaxSteps
 }
 
@@ -91,7 +91,7 @@ func (t *stepTree) readFuture(d *directive, lineNumber, stepsAt int) (order step
 		parentSteps := t.futures[future.Parent].Steps
 		future.Steps = slices.Clone(parentSteps[:StepsBefore(parentSteps, line.from)])
 	}
-	if !t.hasRoomFor(len(future.Steps)) {
+	if !t.canFit(len(future.Steps)) {
 		return order, tooManySteps(d.rest.line(), d.first)
 	}
 

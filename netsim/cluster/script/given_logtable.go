@@ -133,8 +133,8 @@ func (t *logTable) rivals(c Cell) []raft.ID {
 	return t.serversWhere(func(id raft.ID) bool { return t.moreUpToDate(t.last(id), c) && !t.has(id, c) })
 }
 
-// couldVote reports whether server id could have voted for the leader whose first entry is first. That leader was
-// elected with a log that ended just before this entry. In Figure 8 (c) of the paper:
+// couldVote reports whether server id could have voted for the leader whose term begins with the given entry. That
+// leader was elected with a log that ended just before this entry. In Figure 8 (c) of the paper:
 //
 //	S1: 1 2 4
 //	S3: 1 2

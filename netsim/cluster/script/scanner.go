@@ -109,7 +109,7 @@ func (s *scanner) failLazily(t lex.Token, want func() string) {
 // record stores err unless there is already an error.
 func (s *scanner) record(err *Error) { s.err = cmp.Or(s.err, err) }
 
-// locate sets the column of a validation error by searching the line for err.word, starting at byte offset from.
+// locate sets the column of a validation error by searching the line for err.word, starting at the given byte offset.
 //
 // A duration may be spelled differently in the error: validating "turn 60s" complains about "1m". If the word isn't
 // found, locate therefore falls back to the last duration.

@@ -21,10 +21,10 @@ import (
 var settings = []VerbInfo{
 	{Name: "servers", Usage: "servers N", Help: "How many servers there are, 1 to 25.",
 		Examples: []string{"servers 5"}, synonyms: []string{"nodes", "peers", "cluster", "size"},
-		field: field(func(c *Config) *int { return &c.Servers }, numberFrom(1, MaxServers), strconv.Itoa)},
+		field: field(func(c *Config) *int { return &c.Servers }, numberReader(1, MaxServers), strconv.Itoa)},
 	{Name: "clients", Usage: "clients N", Help: "How many clients there are, 0 to 100.",
 		Examples: []string{"clients 3"},
-		field:    field(func(c *Config) *int { return &c.Clients }, numberFrom(0, MaxClients), strconv.Itoa)},
+		field:    field(func(c *Config) *int { return &c.Clients }, numberReader(0, MaxClients), strconv.Itoa)},
 	{Name: "seed", Usage: "seed N", Help: "The seed of all random numbers.",
 		Examples: []string{"seed 42"}, synonyms: []string{"random"}, style: spelling.Number,
 		field: field(func(c *Config) *uint64 { return &c.Seed }, readSeed, sprint)},
@@ -61,7 +61,7 @@ var settings = []VerbInfo{
 		field: field(func(c *Config) *Workload { return &c.Workload }, readWorkload, sprint)},
 	{Name: "keys", Usage: "keys N", Help: "The number of keys in the workload, 1 to 10000.",
 		Examples: []string{"keys 16"}, style: spelling.Number,
-		field: field(func(c *Config) *int { return &c.Keys }, numberFrom(1, MaxKeys), strconv.Itoa)},
+		field: field(func(c *Config) *int { return &c.Keys }, numberReader(1, MaxKeys), strconv.Itoa)},
 	{Name: "faults", Usage: "faults crash,partition,pause,disk,clock", Help: "Which random faults happen; or none.",
 		Examples: []string{"faults crash,partition", "faults none"}, synonyms: []string{"chaos", "nemesis"},
 		field: field(func(c *Config) *[]Fault { return &c.Faults }, readFaults, faultsString).orElse("none")},
@@ -79,7 +79,7 @@ var settings = []VerbInfo{
 		field: field(func(c *Config) *int { return &c.Sessions }, readSessions, unlessZero).orElse("implicit")},
 	{Name: "window", Usage: "window N", Help: "How many operations a client has outstanding at most, 1 to 16.",
 		Examples: []string{"window 4"}, synonyms: []string{"outstanding", "pipeline"},
-		field: field(func(c *Config) *int { return &c.Window }, numberFrom(1, MaxWindow), windowString).orElse("1")},
+		field: field(func(c *Config) *int { return &c.Window }, numberReader(1, MaxWindow), windowString).orElse("1")},
 	{Name: "uncommitted", Usage: "uncommitted BYTES|default", Help: "The limit of a leader's uncommitted bytes; above it, the leader refuses clients as busy.",
 		Examples: []string{"uncommitted 200", "uncommitted default"}, synonyms: []string{"busy", "backpressure"}, style: spelling.Number,
 		field: field(func(c *Config) *int { return &c.Uncommitted }, readUncommitted, unlessZero).orElse("default")},
@@ -149,8 +149,8 @@ func readElection(args arguments, c *Config) {
 	c.Timing.ElectionMin, c.Timing.ElectionMax = r.Min, r.Max
 }
 
-func numberFrom(least, most int) func(arguments) int {
-	return func(args arguments) int { return args.number(least, most) }
+func numberReader(low, high int) func(arguments) int {
+	return func(args arguments) int { return args.number(low, high) }
 }
 
 func readDuration(args arguments) time.Duration { return args.duration(args.next()) }
@@ -192,15 +192,15 @@ func readBug(args arguments) string {
 	return t.Lower()
 }
 
-// readLimit reads a number in [least, most], or the keyword zero, which means 0. unit is used in the error message.
-func readLimit(args arguments, zero string, least, most int, unit string) int {
-	if args.accept(zero) {
+// readLimit reads a number in [low, high], or zeroKeyword, which means 0. unit is used in the error message.
+func readLimit(args arguments, zeroKeyword string, low, high int, unit string) int {
+	if args.accept(zeroKeyword) {
 		return 0
 	}
 	t := args.next()
-	n, ok := parseNumber(t, least, most)
+	n, ok := parseNumber(t, low, high)
 	if !ok {
-		args.failExpected(t, fmt.Sprintf("a number of %s from %d to %d, or `%s`", unit, least, most, zero))
+		args.failExpected(t, fmt.Sprintf("a number of %s from %d to %d, or `%s`", unit, low, high, zeroKeyword))
 	}
 	return n
 }

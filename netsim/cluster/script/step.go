@@ -13,7 +13,8 @@ type Step struct {
 	// sorted by time.
 	At netsim.Time
 	// Event, if not 0, orders the action among the events at time At, by deferring it until the run has had this many
-	// events. It never changes the time. Journals set it so that they replay byte for byte.
+	// events. It never changes the time. A run's journal (its list of performed actions) sets it so that it replays
+	// byte for byte.
 	Event netsim.EventID
 	// Action is the action to carry out.
 	Action Action

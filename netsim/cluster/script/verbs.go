@@ -16,7 +16,7 @@ import (
 type VerbInfo struct {
 	Name     string   // the first word, as in [Action.Verb]
 	Usage    string   // the whole line, with placeholders in capitals
-	Help     string   // one sentence
+	Help     string   // a sentence or two
 	Examples []string // lines that parse; at least one
 
 	synonyms []string // rejected by the parser, which suggests Name instead

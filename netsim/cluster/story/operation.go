@@ -31,8 +31,8 @@ const unknownTime netsim.Time = -1
 type verbosity uint8
 
 const (
-	withoutTries verbosity = iota // only the invocation, cached replies and the result
-	withTries                     // also requests, refusals and timeouts
+	withoutAttempts verbosity = iota // only the invocation, cached replies and the result
+	withAttempts                     // also requests, refusals and timeouts
 )
 
 func (o *operation) is(c kv.ClientID, seq uint64) bool { return c == o.client && seq == o.seq }
@@ -71,7 +71,7 @@ func (o *operation) observe(t *Teller, r *netsim.Record, level verbosity) {
 		o.invoked = true // a third-party client might not list operations in its status
 		if savedReplies > o.savedReplies {
 			o.tellSavedReply(t, r)
-		} else if level == withTries {
+		} else if level == withAttempts {
 			o.tellRequest(t, r)
 		}
 	}
@@ -83,7 +83,7 @@ func (o *operation) observe(t *Teller, r *netsim.Record, level verbosity) {
 		o.answered = true
 	case isOutstanding:
 		isSimulated := t.view.Playback == nil // a recording does not show why a client retries
-		if level == withTries && isSimulated && timedOut(r, o.last, now) {
+		if level == withAttempts && isSimulated && timedOut(r, o.last, now) {
 			t.tellRepeated(r, Asked, o.last.Server, words.Upper(o.client)+" times out and tries again")
 		}
 		o.last = now
@@ -103,7 +103,7 @@ func (o *operation) observeReply(t *Teller, r *netsim.Record, level verbosity) (
 		return false
 	}
 	isFinal := m.Status == kv.OK || m.Status == kv.Expired
-	if isFinal || level == withTries {
+	if isFinal || level == withAttempts {
 		o.tellReply(t, r, m)
 	}
 	return isFinal && r.Kind != netsim.Lost

@@ -34,7 +34,7 @@ func (w *operationWatcher) observe(t *Teller, r *netsim.Record) {
 	if w.op.waits() {
 		w.servers.tellFaultsAndLeaders(t, r)
 	}
-	w.op.observe(t, r, withTries)
+	w.op.observe(t, r, withAttempts)
 	for _, p := range w.servers.newProposals(&t.view, w.op) {
 		w.entries = append(w.entries, tellProposal(t, r, p.leader, p.entry))
 	}
@@ -55,11 +55,11 @@ func (w *operationWatcher) observe(t *Teller, r *netsim.Record) {
 type entryWatcher struct {
 	entry *entry     // nil before the proposal
 	op    *operation // never nil: see noOperation
-	// expected means that the entry is known to appear, so keep waiting even after the client has its result. A delayed
-	// request can create such a late entry.
-	expected bool
-	retries  retries
-	servers  serverStates
+	// entryExpected means that the entry is known to appear, so keep waiting even after the client has its result. A
+	// delayed request can create such a late entry.
+	entryExpected bool
+	retries       retries
+	servers       serverStates
 }
 
 // noOperation returns a silent placeholder for an entry that no client is waiting for, such as a no-op.
@@ -67,7 +67,7 @@ func noOperation() *operation { return &operation{answered: true} }
 
 func (w *entryWatcher) over() bool {
 	if w.entry == nil {
-		return w.op.answered && !w.expected
+		return w.op.answered && !w.entryExpected
 	}
 	return w.op.answered && w.entry.over
 }
@@ -88,9 +88,9 @@ func (w *entryWatcher) observeUntilProposal(t *Teller, r *netsim.Record) {
 	if w.op.waits() {
 		w.servers.tellFaultsAndLeaders(t, r)
 	}
-	w.op.observe(t, r, withTries)
+	w.op.observe(t, r, withAttempts)
 	if s, e := t.about.entryIn(&t.view); e != nil {
-		w.retries.firstTry = tryOf(r)
+		w.retries.firstAttempt = attemptOf(r)
 		w.entry = tellProposal(t, r, s.ID, *e)
 	}
 }
@@ -99,7 +99,7 @@ func (w *entryWatcher) observeAfterProposal(t *Teller, r *netsim.Record) {
 	if w.entry.fate.isOpen() { // neither committed nor lost
 		w.servers.tellFaultsAndLeaders(t, r)
 	}
-	w.op.observe(t, r, withoutTries)
+	w.op.observe(t, r, withoutAttempts)
 
 	// Another entry for the same operation matters only if its leader lacks ours.
 	for _, p := range w.servers.newProposals(&t.view, w.op) {

@@ -14,12 +14,12 @@ import (
 // explanation would end with the overwrite, as if the operation were lost too. Each gets just two lines, for its
 // proposal and its commit.
 type retries struct {
-	firstTry    int          // the attempt that created the subject entry, or 0 if unknown
-	uncommitted []raft.Entry // later entries whose commit hasn't been reported yet
+	firstAttempt int          // the attempt that created the subject entry, or 0 if unknown
+	uncommitted  []raft.Entry // later entries whose commit hasn't been reported yet
 }
 
-// tryOf returns the attempt number of the request in r, or 0.
-func tryOf(r *netsim.Record) int {
+// attemptOf returns the attempt number of the request in r, or 0.
+func attemptOf(r *netsim.Record) int {
 	if request, ok := r.Payload.(*kv.Request); ok {
 		return int(request.Try)
 	}
@@ -29,7 +29,7 @@ func tryOf(r *netsim.Record) int {
 // tellProposal reports a later entry that a leader has just appended.
 func (rs *retries) tellProposal(t *Teller, r *netsim.Record, client kv.ClientID, leader raft.ID, e raft.Entry) {
 	text := fmt.Sprintf("%s proposes the operation again, as entry %d of term %d", words.Upper(leader), e.Index, e.Term)
-	if rs.firstTry > 0 && tryOf(r) > rs.firstTry { // otherwise the network may have duplicated the request
+	if rs.firstAttempt > 0 && attemptOf(r) > rs.firstAttempt { // otherwise the network may have duplicated the request
 		text = words.Upper(client) + " retries, and " + text
 	}
 	t.tell(r, Asked, leader, text)

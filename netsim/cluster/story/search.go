@@ -40,7 +40,7 @@ func (es *entrySearch) observe(t *Teller, r *netsim.Record) {
 		return
 	}
 	start := es.checkpointBefore(Subject{Client: c.Client, Seq: c.Seq})
-	t.watch(start, &entryWatcher{op: &operation{client: c.Client, seq: c.Seq}, expected: true})
+	t.watch(start, &entryWatcher{op: &operation{client: c.Client, seq: c.Seq}, entryExpected: true})
 }
 
 func (es *entrySearch) over() bool { return false }

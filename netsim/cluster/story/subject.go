@@ -18,7 +18,8 @@ import (
 	"raftarium/raft"
 )
 
-// Subject identifies what to explain. Exactly one of Index, Client, Elected, Violation and Event is set.
+// Subject identifies what to explain. Exactly one of Index, Client, Elected, Violation and Event is set, except that
+// Index may accompany Client to select one of the operation's entries.
 type Subject struct {
 	// Index and Term identify a log entry. A Term of 0 selects the first entry to appear at Index.
 	Index raft.Index

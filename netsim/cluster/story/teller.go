@@ -36,8 +36,8 @@ const (
 	Other     Kind = iota
 	Asked          // part of a client's attempts
 	Stored         // a server has the entry on its disk
-	Dropped        // a server replaced the entry, or lost it
-	Stopped        // a server crashed or stepped down
+	Dropped        // an entry was replaced or lost, or a message was lost
+	Stopped        // a server crashed or stepped down, or a client gave up
 	Voted          // a server granted or refused a vote
 	Elected        // a candidate won
 	Committed      // the entry is committed
@@ -45,7 +45,7 @@ const (
 	Answered       // the client has its reply
 	Violated       // a checker found a violation
 	Departed       // a disabled rule would have changed this cause of a violation
-	Proposed       // a leader appended the entry to its log
+	Proposed       // a leader appended the entry; also marks an explained event
 )
 
 // kindInitialState marks a synthetic record that lets a watcher see the initial state before the first real event.

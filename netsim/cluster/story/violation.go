@@ -108,7 +108,8 @@ func finalViolations(s *cluster.Session) []check.Violation {
 	return s.Final().Violations
 }
 
-// rewind restarts from a checkpoint that precedes the whole causeWindow.
+// rewind restarts from a checkpoint at least causeWindow events before the violation and the event it contradicts, or
+// else from the first checkpoint.
 func (vt *violationTracer) rewind(t *Teller) {
 	first := min(cmp.Or(vt.violation.Against.Event, vt.violation.Event), vt.violation.Event)
 	i := len(vt.checkpoints) - 1

@@ -34,10 +34,10 @@ type Difference struct {
 
 const none = "none"
 
-// compareEvents limits the new events that a comparison computes, because the user can't interrupt it.
-const compareEvents = 1_000_000
+// maxCompareEvents limits the new events that a comparison computes, because the user can't interrupt it.
+const maxCompareEvents = 1_000_000
 
-var errTooFar = fmt.Errorf("the comparison needs more than %d new events: go to an earlier time, or play both futures up to here", compareEvents)
+var errTooFar = fmt.Errorf("the comparison needs more than %d new events: go to an earlier time, or play both futures up to here", maxCompareEvents)
 
 // comparer performs one comparison using private cursors. Both futures' forks must be known.
 type comparer struct {
@@ -99,15 +99,15 @@ func (c *comparer) factsAt(f *Future, t netsim.Time) (map[string]string, error) 
 // unless the step at the fork point is skipped.
 func (c *comparer) firstDifference(a, b *Future, forkPoint Moment) *Difference {
 	start := eventTarget(forkPoint.Events)
-	ca, cb := c.privateCursor(a, start), c.privateCursor(b, start)
-	for end := max(a.Until(), b.Until()); ca.session.Now() <= end && c.budget > 0; {
-		event := ca.session.Events() + 1
+	cursorA, cursorB := c.privateCursor(a, start), c.privateCursor(b, start)
+	for end := max(a.Until(), b.Until()); cursorA.session.Now() <= end && c.budget > 0; {
+		event := cursorA.session.Events() + 1
 		if event > min(a.end.Events, b.end.Events) {
 			c.budget -= 2 // one event in each future; known events are free
 		}
-		moreA, moreB := ca.session.Step(), cb.session.Step()
-		if ca.session.Digest() != cb.session.Digest() {
-			return &Difference{fmt.Sprintf("event %d", event), describeEvent(ca, event), describeEvent(cb, event)}
+		moreA, moreB := cursorA.session.Step(), cursorB.session.Step()
+		if cursorA.session.Digest() != cursorB.session.Digest() {
+			return &Difference{fmt.Sprintf("event %d", event), describeEvent(cursorA, event), describeEvent(cursorB, event)}
 		}
 		if !moreA && !moreB {
 			break

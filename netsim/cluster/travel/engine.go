@@ -116,19 +116,19 @@ func (e *engine) computeEvents(c *cursor, t *target, budget *int) outcome {
 			continue
 		}
 
-		made := t.approach(s)
-		switch made {
+		progress := t.approach(s)
+		switch progress {
 		case nothingLeft:
 			return arrived
 		case noSuchEvent: // looking for it consumed paused servers' timers ahead of the clock
 			return overshot
 		}
 		*budget--
-		if made == skippedStep {
+		if progress == skippedStep {
 			continue
 		}
 
-		isNotable := e.storeEvent(c, t, made)
+		isNotable := e.storeEvent(c, t, progress)
 		switch { // the reasons to replace the cursor come first
 		case s.Events() > t.Events:
 			return overshot
@@ -155,9 +155,9 @@ func (e *engine) forkAtCursor(c *cursor, due []*Future) {
 
 // storeEvent stores the event that c just computed on its way to t, and may take a checkpoint. Either can expose a
 // faulty Clone, after which c is no longer trusted.
-func (e *engine) storeEvent(c *cursor, t *target, made approachResult) (isNotable bool) {
+func (e *engine) storeEvent(c *cursor, t *target, progress approachResult) (isNotable bool) {
 	m := e.markEvent(c)
-	e.observer.afterEvent(c, made == significantEvent)
+	e.observer.afterEvent(c, progress == significantEvent)
 
 	if event := c.session.Events(); isCheckpointEvent(event, t) {
 		e.takeCheckpoint(c, t)

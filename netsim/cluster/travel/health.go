@@ -9,9 +9,9 @@ import (
 )
 
 const (
-	// compareUntil is the last event at which a clone's whole state is compared with the original's. The cost grows
-	// with the logs, so later clones are checked only by their events.
-	compareUntil = 4 * lastingEvery
+	// fullFingerprintUntil is the last event at which a clone's whole state is compared with the original's. The cost
+	// grows with the logs, so later clones are checked only by their events.
+	fullFingerprintUntil = 4 * lastingEvery
 	// cloneTestEvent is the event after which engine.testClone runs. The first checkpoint is then nearEvery events old.
 	cloneTestEvent = lastingEvery + nearEvery
 
@@ -24,8 +24,9 @@ const (
 
 // health tracks machine defects that affect time travel.
 //
-// The machines may be a student's, so they can't be trusted. On detecting a wrong or slow Clone, or a nondeterministic
-// machine, health disables all checkpoints, and [Run.Trouble] tells the user why.
+// The machines (the Raft, server and client implementations) may be a student's, so they can't be trusted. On detecting
+// a wrong or slow Clone, or a nondeterministic machine, health disables all checkpoints, and [Run.Trouble] tells the
+// user why.
 type health struct {
 	checkpoints *checkpointStore     // cleared when a defect is found
 	clock       func() time.Duration // see Options.Clock
@@ -69,7 +70,7 @@ func (h *health) blameMismatch(event netsim.EventID, cloneTookPart bool) {
 	}
 }
 
-// timedClone clones a session, and falls back to the journal if clones are as slow as a replay.
+// timedClone clones a session, and disables checkpoints if clones are as slow as a replay.
 func (h *health) timedClone(s *cluster.Session) *cluster.Session {
 	if h.clock == nil {
 		return s.Checkpoint()
@@ -91,7 +92,7 @@ func (h *health) timedClone(s *cluster.Session) *cluster.Session {
 
 // fingerprint returns a hash that a correct clone shares with its original.
 func fingerprint(s *cluster.Session) uint64 {
-	if s.Events() > compareUntil {
+	if s.Events() > fullFingerprintUntil {
 		return s.Digest()
 	}
 	return netsim.Fold(s.Digest(), netsim.Digest(s.AppendState(nil)))

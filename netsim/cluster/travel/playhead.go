@@ -33,14 +33,14 @@ type limit struct {
 type seek struct {
 	target
 	from      Moment // starting position, for reporting progress
-	stage     seekStage
+	phase     seekPhase
 	finalTime netsim.Time // 0 in a plain seek
 }
 
-type seekStage uint8
+type seekPhase uint8
 
 const (
-	toTarget         seekStage = iota // the second leg follows only if the target is reached before finalTime
+	toTarget         seekPhase = iota // the second leg follows only if the target is reached before finalTime
 	toRoughTarget                     // the next call to work heads for the target
 	afterRoughTarget                  // the next call to work starts the second leg, wherever the playhead is
 )
@@ -63,7 +63,8 @@ func (p *playhead) clampToLimit(m Moment) Moment {
 // end returns the current future's last computed position, clamped to its limit.
 func (p *playhead) end() Moment { return p.clampToLimit(p.future.End()) }
 
-// play advances towards to, and reports whether it arrived. If a seek is in progress, it works on that instead.
+// play advances towards the given position, and reports whether it arrived. If a seek is in progress, it works on that
+// instead.
 func (p *playhead) play(to Moment, events int) (reached bool) {
 	if p.seek != nil {
 		p.work(events)
@@ -73,11 +74,12 @@ func (p *playhead) play(to Moment, events int) (reached bool) {
 	result := p.engine.drive(p.cursor, &t, &events)
 	if result == overshot || result == untrusted {
 		// A new cursor has to return to this event, usually because Clone proved faulty. Most faulty clones show up
-		// within compareUntil events, in which case the seek finishes here and the playhead doesn't appear to move.
+		// within fullFingerprintUntil events, in which case the seek finishes here and the playhead doesn't appear to
+		// move.
 		back := eventTarget(p.session.Events())
 		back.Moment = p.clampToLimit(back.Moment)
 		p.restart(p.future, back)
-		p.work(compareUntil)
+		p.work(fullFingerprintUntil)
 	}
 	return result == arrived
 }
@@ -100,7 +102,7 @@ func (p *playhead) restart(f *Future, t target) {
 // beginDrag starts a seek that shows a rough time for one frame, and then goes on to its destination.
 func (p *playhead) beginDrag(rough, destination netsim.Time) {
 	p.beginSeek(timeTarget(rough))
-	p.seek.stage = toRoughTarget
+	p.seek.phase = toRoughTarget
 	p.seek.finalTime = destination
 }
 
@@ -146,12 +148,12 @@ func (p *playhead) work(events int) (done bool) {
 // workOnLeg moves the playhead towards the target of s, and reports whether this leg is done.
 func (p *playhead) workOnLeg(s *seek, budget *int) (done, needsSecondLeg bool) {
 	switch {
-	case s.stage == toTarget:
+	case s.phase == toTarget:
 		done = p.engine.move(p.cursor, &s.target, budget)
 		return done, done && p.position().At < s.finalTime
-	case s.stage == toRoughTarget && *budget != unlimited: // otherwise no frame would show it
+	case s.phase == toRoughTarget && *budget != unlimited: // otherwise no frame would show it
 		p.engine.move(p.cursor, &s.target, budget)
-		s.stage = afterRoughTarget
+		s.phase = afterRoughTarget
 		return false, false
 	}
 	return true, true

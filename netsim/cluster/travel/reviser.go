@@ -105,8 +105,8 @@ func (r reviser) isUndoable(st plannedStep) bool {
 	return st.origin == fromUser || isScenarioAction
 }
 
-// stepsWithout returns the steps before and after the one at index in the playhead's plan, which was performed at time
-// at.
+// stepsWithout returns the steps before and after the one at index in the playhead's plan, which was performed at the
+// given time.
 func (r reviser) stepsWithout(index int, at netsim.Time) (earlier, later []plannedStep) {
 	plan := r.planWithOrigins()
 	omitted := plan[index]
@@ -143,8 +143,8 @@ func (r reviser) carryOver(earlier, later []plannedStep) []plannedStep {
 	return later
 }
 
-// pinFaults turns the random faults at time at into scenario steps, so that they keep their order. Futures don't store
-// other random faults, because tree.plan adds them back after any simultaneous steps.
+// pinFaults turns the random faults at the given time into scenario steps, so that they keep their order. Futures don't
+// store other random faults, because tree.plan adds them back after any simultaneous steps.
 func pinFaults(plan []plannedStep, at netsim.Time) {
 	for i, st := range plan {
 		if st.isRandom() && st.At == at {

@@ -40,12 +40,12 @@ func changeOfSides(before script.Action, after script.Partition) (subject, parti
 	return words.Upper(movers[0]), "changed sides"
 }
 
-// agreeWithout reports whether p and q group the endpoints identically, ignoring except.
-func agreeWithout(p, q script.Partition, endpoints []script.Endpoint, except script.Endpoint) bool {
+// agreeWithout reports whether p and q group the endpoints identically, apart from the ignored one.
+func agreeWithout(p, q script.Partition, endpoints []script.Endpoint, ignored script.Endpoint) bool {
 	// The partitions may number their groups differently, so match the groups one to one.
 	groupInQ, groupInP := map[int]int{}, map[int]int{}
 	for _, e := range endpoints {
-		if e == except {
+		if e == ignored {
 			continue
 		}
 		i, k := groupOf(p, e), groupOf(q, e)

@@ -60,8 +60,9 @@ func (t *tree) unforkedAfter(f *Future) (list []*Future) {
 	return list
 }
 
-// latestChild returns the child of f with the latest fork, or nil if f has no children. A pending fork
-// counts as later than all known ones, because it lies beyond the computed events of f.
+// latestChild returns the child of f with the latest fork, or nil if f has no children. A pending fork counts as later
+// than all known ones, because it lies beyond f's computed events. If several forks are pending, the last child listed
+// wins.
 func (t *tree) latestChild(f *Future) *Future {
 	var latest *Future
 	for _, child := range t.futures {

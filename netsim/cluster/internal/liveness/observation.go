@@ -78,15 +78,15 @@ func (o *observation) findResponsive() Set {
 	if !o.ResistsDisruption || !o.HandlesSlowDisks {
 		return o.healthy
 	}
-	quick := o.healthy.where(func(id raft.ID) bool {
+	fastEnough := o.healthy.where(func(id raft.ID) bool {
 		t := o.election
 		t.disk = o.disks.of(id)
 		return t.electionsFitWithMargin(o.Servers)
 	})
-	if o.majorityAmong(quick).isEmpty() {
+	if o.majorityAmong(fastEnough).isEmpty() {
 		return o.healthy
 	}
-	return quick
+	return fastEnough
 }
 
 // findIsolatedMajority returns a majority that no other server can disrupt, or the empty set. See

@@ -9,8 +9,8 @@ import (
 	"raftarium/raft"
 )
 
-// An obstacle is a description of a blocker: a fault or setting that can keep a correct cluster from serving its
-// clients. It's printed with the verdict "not judged". An empty string means that there is none.
+// An obstacle, as in check.Access.Obstacle, describes a blocker: a fault or setting that can keep a correct cluster
+// from serving its clients. It's printed with the verdict "not judged". An empty string means that there is none.
 
 // majorityObstacle describes the lack of a healthy, connected majority.
 func (o *observation) majorityObstacle() string {

@@ -12,7 +12,8 @@ import (
 // Set is a bitmask of servers, with bit 0 for S1, as in package check.
 type Set uint32
 
-// SetOf returns the set of the given servers. It ignores out-of-range IDs, which a buggy machine may produce.
+// SetOf returns the set of the given servers. It ignores IDs that don't fit the bitmask, which a buggy machine may
+// produce.
 func SetOf(ids ...raft.ID) Set {
 	var s Set
 	for _, id := range ids {

@@ -122,8 +122,8 @@ func (t timing) heartbeatsFit() bool {
 	return t.onSlowestClock(t.Heartbeat)+t.oneWay() <= t.shortestTimeout()
 }
 
-// electionTime returns how long a correct Raft needs to elect a leader in 99.99% of cases, when available of the voters
-// can vote. The timing requirement must hold.
+// electionTime returns how long a correct Raft needs to elect a leader in 99.99% of cases, given how many of the voters
+// are available. The timing requirement must hold.
 //
 // Each split vote costs a timeout. With the default settings, 9.3% of elections split, and four splits in a row are
 // rare enough, so the result is 1.2 s.

@@ -9,7 +9,7 @@ import (
 // linked if neither direction is cut.
 type Topology [raft.MaxServers]Set
 
-// Links returns the topology of the servers that are up.
+// Links returns the topology of the servers that are up and not paused.
 func Links(net Network, up Set) Topology {
 	var t Topology
 	running := runningServers(net, up)

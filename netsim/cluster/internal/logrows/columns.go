@@ -90,9 +90,9 @@ func (r *row) findHole(columns []span) (index int, found bool) {
 	}
 
 	for i, s := range spans {
-		leavesRoomForEntry := s.from-earliest >= len("1 ")
+		leavesSpaceForEntry := s.from-earliest >= len("1 ")
 		reachesNextColumn := i+1 < len(columns) && s.to > columns[i+1].from
-		if leavesRoomForEntry && reachesNextColumn && hasDigit(r.words()[i]) {
+		if leavesSpaceForEntry && reachesNextColumn && hasDigit(r.words()[i]) {
 			return i + 1, true
 		}
 		earliest = s.to + len(" ")

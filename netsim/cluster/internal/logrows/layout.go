@@ -14,22 +14,22 @@ import (
 
 // layout groups the input's lines by purpose:
 //
-//	Consider these three logs.     around
+//	Consider these three logs.     surrounding
 //	index  1 2 3                   heading
 //	S1:    1 1 2                   logs
 //	S2:    1 1                     logs
-//	Which server can be elected?   around
+//	Which server can be elected?   surrounding
 type layout struct {
-	logs    []row
-	heading *row   // the row with the indexes, or nil
-	warning string // the warning for an ambiguous first row, or ""
-	around  []row  // the lines above the table, then those below it in reverse order
+	logs        []row
+	heading     *row   // the row with the indexes, or nil
+	warning     string // the warning for an ambiguous first row, or ""
+	surrounding []row  // the lines above the table, then those below it in reverse order
 }
 
 // findLayout classifies the rows. It fails if the table doesn't seem to have one row of terms per server.
 func findLayout(rows []row) (layout, error) {
 	above, table, below := trimText(rows)
-	l := layout{logs: table, around: slices.Concat(above, below)}
+	l := layout{logs: table, surrounding: slices.Concat(above, below)}
 
 	first := readFirstRow(table)
 	if first.isHeading {

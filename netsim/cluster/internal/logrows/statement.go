@@ -81,8 +81,8 @@ func (s statement) applyTo(server *serverFacts) {
 	}
 }
 
-// applyStatements updates rows with the statements found in around. It returns the remaining lines, and a warning for
-// each statement that it applied. A statement that contradicts its row's term isn't applied.
+// applyStatements updates rows with the statements found in the surrounding lines. It returns the remaining lines, and
+// a warning for each statement that it applied. A statement that contradicts its row's term isn't applied.
 func applyStatements(around, rows []row) (others []row, remarks []string) {
 	for _, line := range around {
 		s, isStatement := parseStatement(line.trimmed)

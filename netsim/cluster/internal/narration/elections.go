@@ -73,16 +73,16 @@ func stepDownNote(w World, s Server, before *previousState) Note {
 	return note
 }
 
-// leaderMessageTerm returns the term in a leader's message, or own for any other message. The two differ if the server
-// accepts stale appends.
-func leaderMessageTerm(message any, own raft.Term) raft.Term {
+// leaderMessageTerm returns the term in a leader's message, or ownTerm for any other message. The two differ if the
+// server accepts stale appends.
+func leaderMessageTerm(message any, ownTerm raft.Term) raft.Term {
 	switch m := message.(type) {
 	case *raft.AppendEntries:
 		return m.Term
 	case *raft.InstallSnapshot:
 		return m.Term
 	}
-	return own
+	return ownTerm
 }
 
 // votersFor returns the voters that have voted for s, including in this event. A candidate's own vote doesn't count if

@@ -15,9 +15,9 @@ import (
 // Narrator narrates a run. The world calls its methods as events happen, and each adds any notes that the event
 // deserves.
 //
-// Machines don't announce what they've done, so the narrator compares a server's status before and after each step: the
-// world passes the old status to Remember and the new one to Status. For example, a candidate that is now a leader has
-// won its election. One message leads to these calls:
+// Machines (the Raft and service implementations) don't announce what they've done, so the narrator compares a server's
+// status before and after each step: the world passes the old status to Remember and the new one to Status. For
+// example, a candidate that is now a leader has won its election. One message leads to these calls:
 //
 //	Delivery             before the receiver handles it
 //	Save, Performed, …   for its effects
@@ -280,18 +280,18 @@ func (n *Narrator) Save(s Server, sv *raft.Save, last raft.Index) {
 	n.add(note)
 }
 
-// Tear narrates a crash during a write. asked is the number of records in the write, and written is how many were
+// Tear narrates a crash during a write. total is the number of records in the write, and written is how many were
 // completed.
-func (n *Narrator) Tear(id raft.ID, asked, written int) {
+func (n *Narrator) Tear(id raft.ID, total, written int) {
 	note := Note{Server: id}
 	switch {
-	case asked == 0:
+	case total == 0:
 		note.Says = saysNothingTorn
-	case written == asked:
+	case written == total:
 		note.Says = saysWriteUnconfirmed
 	default:
 		note.Says = SaysTornWrite
-		note.records = asked
+		note.records = total
 		note.intact = written
 	}
 	n.add(note)
@@ -372,7 +372,7 @@ func (n *Narrator) Done(c kv.ClientID, op kv.Op, r *kv.Result, outcome string) {
 		note.Index = r.Index
 		note.Line = outcome
 		note.value = r.Value
-		note.tries = int(r.Tries)
+		note.attempts = int(r.Tries)
 	}
 	if op.Kind == kv.CompareAndSwap {
 		note.result = swapResult(r.Swapped)
@@ -454,7 +454,7 @@ func (n *Narrator) FromSession(s Server, r *kv.Reply) {
 	n.add(note)
 }
 
-// The operator's requests.
+// Administrative requests: leadership transfers, membership changes and session expiry.
 
 // Transfer narrates the outcome of a leadership transfer.
 func (n *Narrator) Transfer(s Server, a *raft.Answer) {

@@ -80,7 +80,7 @@ type details struct {
 	// Client operations.
 	role         raft.Role  // the role of a server that replies from its session table
 	result       opResult   // the operation's result; for a duplicate, the original result
-	tries        int        // how many attempts a completed operation took
+	attempts     int        // how many attempts a completed operation took
 	value        []byte     // the result of a Get
 	skippedIndex raft.Index // the duplicate's log index, or 0 if it was never appended
 	leaseEnds    netsim.Time

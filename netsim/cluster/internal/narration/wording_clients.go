@@ -61,8 +61,8 @@ func resultText(n *Note) string {
 		text += " " + resultVerb(n.result)
 	}
 	text += n.Line
-	if n.tries > 1 {
-		text += fmt.Sprintf(", after %d tries", n.tries)
+	if n.attempts > 1 {
+		text += fmt.Sprintf(", after %d tries", n.attempts)
 	}
 	return text
 }

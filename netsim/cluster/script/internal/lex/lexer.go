@@ -228,7 +228,7 @@ func (l *Lexer) skipSpace() {
 	l.pos += len(rest) - len(strings.TrimLeftFunc(rest, unicode.IsSpace))
 }
 
-// commentAt reports whether the # at offset off starts a comment.
+// commentAt reports whether the # at the given offset starts a comment.
 func (l *Lexer) commentAt(off int) bool {
 	r, _ := utf8.DecodeLastRuneInString(l.line[:off])
 	return off == 0 || unicode.IsSpace(r)
@@ -241,8 +241,8 @@ func (l *Lexer) hashStartsWord() bool {
 	return ok && rest != "" && r != '#' && !unicode.IsSpace(r)
 }
 
-// CommentIn returns the offset of the comment that follows the unquoted text starting at from, or len(line) if there is
-// none. A comment starts at a # after whitespace, unless it's part of a number such as #17.
+// CommentIn returns the offset of the comment that follows the unquoted text starting at the given offset, or len(line)
+// if there is none. A comment starts at a # after whitespace, unless it's part of a number such as #17.
 func CommentIn(line string, from int) int {
 	for i := from; i < len(line); i++ {
 		if line[i] != '#' {

@@ -54,8 +54,8 @@ func readUntilQuote(line string, start int, ends string) (text string, n int, ok
 	return "", 0, false
 }
 
-// canEndWord reports whether after may follow a closing quote. It must be empty or start with whitespace, a bar or an
-// arrow.
+// canEndWord reports whether the given text may follow a closing quote. It must be empty or start with whitespace, a
+// bar or an arrow.
 func canEndWord(after string) bool {
 	r, _ := utf8.DecodeRuneInString(after)
 	return after == "" || unicode.IsSpace(r) || r == '|' || strings.HasPrefix(after, "->")

@@ -11,7 +11,7 @@ type Kind uint8
 const (
 	End    Kind = iota // the end of the line, or an error
 	Word               // a bare word
-	Quoted             // a word in double quotes
+	Quoted             // a word in straight or typographic quotes
 	Bar                // |
 	Arrow              // ->
 )
@@ -59,8 +59,8 @@ func SplitList(t Token) []Token {
 	return out
 }
 
-// Locate returns the column of the nth occurrence of word, searching from byte offset from, or 0 if there is none. It
-// also looks inside comma-separated lists.
+// Locate returns the column of the nth occurrence of word, searching from the given byte offset, or 0 if there is none.
+// It also looks inside comma-separated lists.
 func Locate(line string, from int, word string, nth int) int {
 	if word == "" {
 		return 0

@@ -11,9 +11,9 @@ import (
 // Form is a line that has been rewritten into standard form. It remembers where each byte came from, so that errors can
 // point at a column in the original line.
 type Form struct {
-	typed string
-	text  []byte
-	from  []int // for each byte of text, its offset in typed
+	typed        string
+	text         []byte
+	typedOffsets []int // for each byte of text, its offset in typed
 }
 
 // Text returns the rewritten line.
@@ -44,14 +44,16 @@ func (f *Form) TypedColumn(col int) int {
 		_, n := utf8.DecodeRune(f.text[off:])
 		off += n
 	}
-	if off < len(f.from) {
-		return lex.Column(f.typed, f.from[off])
+	if off < len(f.typedOffsets) {
+		return lex.Column(f.typed, f.typedOffsets[off])
 	}
 	return lex.Column(f.typed, len(f.typed))
 }
 
 // reset clears f for a new line, reusing its buffers.
-func (f *Form) reset(typed string) { *f = Form{typed: typed, text: f.text[:0], from: f.from[:0]} }
+func (f *Form) reset(typed string) {
+	*f = Form{typed: typed, text: f.text[:0], typedOffsets: f.typedOffsets[:0]}
+}
 
 // writeWord appends s, preceded by a space unless it's the first word. at is its offset in the typed line.
 func (f *Form) writeWord(s string, at int) {
@@ -65,7 +67,7 @@ func (f *Form) writeWord(s string, at int) {
 func (f *Form) add(s string, at int) {
 	f.text = append(f.text, s...)
 	for range len(s) {
-		f.from = append(f.from, at)
+		f.typedOffsets = append(f.typedOffsets, at)
 	}
 }
 
@@ -81,7 +83,7 @@ func (f *Form) writeVerbatim(chars []char) {
 }
 
 // writeText appends user text, trimming whitespace and invisible characters. If any remain inside, as they do in many
-// emoji, it adds quotes.
+// emoji, it adds quotes unless the text already has them.
 func (f *Form) writeText(typed []char) {
 	typed = trimmed(typed)
 	if text := textOf(f.typed, typed); strings.ContainsFunc(text, lex.IsGap) && !lex.StartsWithQuote(text) {

@@ -26,7 +26,7 @@ func (l *typedLine) reset(text string) {
 	l.chars = stripMarkup(l.all)
 }
 
-// from returns the characters starting at byte offset at.
+// from returns the characters starting at the given byte offset.
 func (l *typedLine) from(at int) []char {
 	i := slices.IndexFunc(l.chars, func(c char) bool { return c.at >= at })
 	if i < 0 {
