@@ -18,7 +18,7 @@ type mark struct{ vertex, index int }
 // end returns the position at which the next shape will begin.
 func (m *mesh) end() mark { return mark{len(m.vertices), len(m.indices)} }
 
-// truncate discards everything after at, keeping the capacity.
+// truncate discards everything after the given mark, keeping the capacity.
 func (m *mesh) truncate(at mark) {
 	m.vertices = m.vertices[:at.vertex]
 	m.indices = m.indices[:at.index]

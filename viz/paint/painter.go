@@ -1,9 +1,9 @@
 // Package paint renders a draw.List with Ebitengine. A [Painter] converts the whole list into a single batch of
 // triangles that all sample one texture, the atlas.
 //
-// The GPU doesn't anti-alias edges, so each shape gets a fringe: a band one device pixel wide, straddling the edge,
-// that fades from opaque to transparent. Its two rows of vertices lie half a pixel inside and outside the edge. In the
-// code, the outer row's colour appears as 0, 0, 0, 0 or color{}.
+// The GPU doesn't anti-alias edges, so curved and slanted edges get a fringe: a band one device pixel wide, straddling
+// the edge, that fades from opaque to transparent. Its two rows of vertices lie half a pixel inside and outside the
+// edge. In the code, the outer row's colour appears as 0, 0, 0, 0 or color{}.
 //
 // Start reading at the builder (build.go). It converts each command from points to device pixels and hands it to these
 // parts, none of which depends on the builder:
@@ -52,8 +52,8 @@ func (p *Painter) Paint(dst *ebiten.Image, l *draw.List, scale float64) {
 		p.reset(initialAtlasSize)
 	}
 
-	at := dst.Bounds().Min
-	view := pixelRect{float32(at.X), float32(at.Y), float32(dst.Bounds().Max.X), float32(dst.Bounds().Max.Y)}
+	origin := dst.Bounds().Min
+	view := pixelRect{float32(origin.X), float32(origin.Y), float32(dst.Bounds().Max.X), float32(dst.Bounds().Max.Y)}
 	p.builder.build(l, s, view, p.atlas)
 	if p.atlas.packer.full {
 		// Some glyphs didn't fit. The atlas never evicts, so retry with a larger, empty one. If that fills up too, this

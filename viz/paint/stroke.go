@@ -49,8 +49,8 @@ func (st *stroker) drawDashes(m *mesh, path []pathPoint, s strokeStyle) {
 	}
 	if s.closed {
 		k := max(round(total/period), 1)
-		f := total / k / period
-		s.dash, period = s.dash*f, period*f
+		stretch := total / k / period
+		s.dash, period = s.dash*stretch, period*stretch
 	}
 	// Fast path for thin lines with flat caps. drawThinDashes skips dashes of a pixel or less, so those take the
 	// general path below.

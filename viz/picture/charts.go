@@ -175,7 +175,7 @@ func latestPartition(events chart.Range, now netsim.Time) chart.Sides {
 	return chart.Sides{}
 }
 
-// drawHistories draws the history of a non-linearizable key, or else the first key's latest operations.
+// drawHistories draws one key's history, preferring a non-linearizable key, then an undecided one, then the first.
 func drawHistories(ctx context.Context, s *Subject) (*Picture, error) {
 	p, _, err := drawHistoriesWithAnswer(ctx, s)
 	return p, err
@@ -183,7 +183,7 @@ func drawHistories(ctx context.Context, s *Subject) (*Picture, error) {
 
 // drawHistoriesWithAnswer is like drawHistories, but also reports whether the drawn history is linearizable.
 func drawHistoriesWithAnswer(ctx context.Context, s *Subject) (*Picture, check.Answer, error) {
-	// An empty key lets Load choose. It prefers a non-linearizable key, then an undecided one, then the first.
+	// An empty key lets Load choose.
 	var h chart.Histories
 	if err := repeatUntil(ctx, func() bool { return h.Load(s.Run, s.Run.Now(), "", eventsPerStep) }); err != nil {
 		return nil, check.Unknown, err

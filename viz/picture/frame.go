@@ -31,16 +31,16 @@ const posterFormat = `<!doctype html><style>body{margin:0;background:#%06x;font:
 	`b{align-self:center;margin:0 0 12px;padding:11px 28px;border-radius:8px;background:#%06x;color:#%06x}</style>` +
 	`<a href="%s" target="_self"><p dir="%s">%s</p>%s<b>&#9658; Play</b></a>`
 
-// Frame returns an HTML iframe that shows the caption in sentence, an image of v and a Play button. Clicking it loads
-// the URL in address. title names the iframe for screen readers. Only the Theme, Asking and Hidden options are used.
-func Frame(v *cluster.View, o scene.Options, title, sentence, address string) string {
+// Frame returns an HTML iframe that shows the caption, an image of v and a Play button. Clicking it loads url. title
+// names the iframe for screen readers. Only the Theme, Asking and Hidden options are used, and Theme must be set.
+func Frame(v *cluster.View, o scene.Options, title, caption, url string) string {
 	theme := o.Theme
 	options := scene.Options{Theme: theme, Asking: o.Asking, Hidden: o.Hidden}
 	svg := Slide(v, options, "", frameWidth, posterHeight, posterFontSize).Inline(`aria-hidden="true"`)
 
 	// Colours are 0xRRGGBBAA, so shift out the alpha.
 	page := fmt.Sprintf(posterFormat, theme.Background>>8, theme.Text>>8, theme.Accent>>8, theme.OnAccent>>8,
-		escape(address), Direction(sentence), escape(sentence), svg)
+		escape(url), Direction(caption), escape(caption), svg)
 
 	// Single-quote srcdoc so that the SVG's many double quotes don't need escaping.
 	return fmt.Sprintf(`<iframe title="%s" width="%d" height="%d" style="border:0;max-width:100%%" srcdoc='%s'></iframe>`,

@@ -18,7 +18,8 @@ import (
 // Whole may stop earlier: at the time that the scenario file suggests for a picture, or else at the stop (note or
 // question) that [lecture.PictureAt] picks.
 //
-// If there's a stop at that position, its text becomes the caption.
+// If there's a stop at that position, its text becomes the caption, unless a violation follows it or the picture shows
+// the whole run.
 func (v View) Open(ctx context.Context, code cluster.Code, sc *script.Scenario, end travel.Moment, timed bool) (*Subject, error) {
 	run, err := travel.Open(code, sc, travel.Options{})
 	if err != nil {

@@ -83,10 +83,10 @@ const slideFontSize = 16
 // size to use.
 func Slide(v *cluster.View, o scene.Options, caption string, w, h, size float32) *Picture {
 	p, f, r := captionedPage(v, o, caption, w, h, size)
-	stage, logs := f.Options.Split(r, len(v.Servers))
-	f.Stage(stage)
-	if !logs.Empty() {
-		f.Logs(logs, scene.LogScroll{Follow: true})
+	clusterArea, logsArea := f.Options.Split(r, len(v.Servers))
+	f.Stage(clusterArea)
+	if !logsArea.Empty() {
+		f.Logs(logsArea, scene.LogScroll{Follow: true})
 	}
 	return p
 }

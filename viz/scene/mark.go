@@ -6,5 +6,5 @@ package scene
 // These outlines replace the marks for Options.Subject. The Subject still determines the layout, so opening a card
 // doesn't move anything.
 //
-// Mark isn't a field of Frame because released programs can reach that type, so the field could never change.
+// Mark isn't a field of Frame because that type is reachable from the public API, so the field could never change.
 func Mark(f *Frame, things []Thing) { f.marked = things }

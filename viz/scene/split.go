@@ -8,8 +8,8 @@ import (
 // Lengths in this file go through Pt, which applies the user's text size. Fractions and the aspect ratio aren't scaled.
 
 // Split divides area between the cluster view and the logs of n servers. The logs go on the right, or below the cluster
-// if the area is narrow or portrait. With LogsFirst, the cluster keeps only enough space to stay legible. Hidden logs
-// get no space.
+// if the area is narrow, portrait or nearly square. With LogsFirst, the cluster keeps only enough space to stay
+// legible. Hidden logs get no space.
 func (o *Options) Split(area draw.Rect, n int) (cluster, logs draw.Rect) {
 	const minAspect, minWidth = 1.2, 520 // needed to put the logs on the right
 	if o.hidden().Logs() {

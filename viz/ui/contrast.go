@@ -28,11 +28,11 @@ func contrast(a, b draw.Color) float64 {
 // minTextContrast is the ratio that WCAG 2 level AA requires for text.
 const minTextContrast = 4.5
 
-// Readable blends ink towards the theme's text colour until it's readable against on, an opaque background.
-func (t *Theme) Readable(ink, on draw.Color) draw.Color {
+// Readable blends ink towards the theme's text colour until it's readable against background, which must be opaque.
+func (t *Theme) Readable(ink, background draw.Color) draw.Color {
 	// On the last step f exceeds 1, giving the pure text colour.
 	mixed := ink
-	for f := float32(0.15); contrast(mixed, on) < minTextContrast && f < 1.1; f += 0.15 {
+	for f := float32(0.15); contrast(mixed, background) < minTextContrast && f < 1.1; f += 0.15 {
 		mixed = ink.Mix(t.Text, f)
 	}
 	return mixed

@@ -113,10 +113,10 @@ func (s *focusSearch) focusable(i int) bool {
 	return i > s.modal && s.t.Nodes[s.modal].Rect.Contains(n.Rect.Center())
 }
 
-// enterPanel returns the node to focus on entering the panel that contains position at: its most recently focused node,
-// or else its first. In a dialog, it returns the node at that position.
-func (s *focusSearch) enterPanel(at int) string {
-	i := s.order[at]
+// enterPanel returns the node to focus on entering the panel that contains the given position: its most recently
+// focused node, or else its first. In a dialog or menu, it returns the node at that position.
+func (s *focusSearch) enterPanel(pos int) string {
+	i := s.order[pos]
 	if s.modal >= 0 {
 		return s.t.Nodes[i].ID
 	}

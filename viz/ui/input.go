@@ -25,8 +25,10 @@ type Input struct {
 	// Start is the position at which the current or last press began.
 	Start draw.Point
 	// Dragging is true once the press has moved more than a few points, up to and including the tick in which it ends.
+	// A long press doesn't become a drag.
 	Dragging bool
-	// Click is true if a press just ended where it began. Double is also true if that completed a double click.
+	// Click is true if a press just ended without becoming a drag or a long press. Double is also true if that
+	// completed a double click.
 	Click, Double bool
 	// Menu is true on a right click or half-second long press, which request a context menu.
 	Menu bool

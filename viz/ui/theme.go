@@ -5,8 +5,8 @@ import (
 	"raftarium/viz/draw"
 )
 
-// Theme is a colour palette. Hues identify terms, red is reserved for violations and cut links, and grey marks crashed
-// servers.
+// Theme is a colour palette. Hues identify terms, red marks violations, cut links, errors and destructive actions, and
+// grey marks crashed servers.
 type Theme struct {
 	Name string // "dark" or "light"
 	// Background, Panel and Raised are the backgrounds of the window, panels and buttons respectively. Line is for
@@ -47,8 +47,8 @@ var termColors = [8]draw.Color{
 // darkYellow replaces termColors' yellow in the light theme, whose background is nearly as bright.
 var darkYellow = draw.RGB(0xbdb200)
 
-// Term returns term's colour. Colours repeat every eight terms, so the number is always shown too. Term 0, before the
-// first election, is Dim.
+// Term returns term's colour. Colours repeat every eight terms, so show the number too where it fits. Term 0, before
+// the first election, is Dim.
 func (t *Theme) Term(term raft.Term) draw.Color {
 	if term == 0 {
 		return t.Dim

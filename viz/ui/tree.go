@@ -98,7 +98,7 @@ func (t *Tree) Add(n Node) *Node {
 	return &t.Nodes[len(t.Nodes)-1]
 }
 
-// At returns the topmost node at p that is a control, a status or an image, or nil.
+// At returns the topmost node at p that is a control, status, image, dialog or menu, or nil.
 func (t *Tree) At(p draw.Point) *Node {
 	for i := len(t.Nodes) - 1; i >= 0; i-- {
 		n := &t.Nodes[i]

@@ -244,7 +244,7 @@ func (c *captioner) isRelevant(n *cluster.Note) bool {
 	case cluster.SaysCommentary:
 		return false
 	case cluster.SaysGivenUp:
-		return c.options.Hidden.Has(script.PartTerms) // the introduction is about such a refusal
+		return c.options.Hidden.Has(script.PartTerms) // the introductory lesson is about such a refusal
 	case cluster.SaysCommit: // a no-op is invisible while the logs are hidden
 		return !c.options.Hidden.Has(script.PartLogs) || !c.commitsNoOp(n)
 	case cluster.SaysAppendRefused:

@@ -93,7 +93,7 @@ func luma(c draw.Color) float32 {
 	return (0.2126*float32(c>>24) + 0.7152*float32(c>>16&0xff) + 0.0722*float32(c>>8&0xff)) / 255
 }
 
-// Unscaled font sizes. No text is smaller than 12 pixels.
+// Unscaled font sizes. No text is smaller than 12 unscaled points.
 const (
 	Body  = 13
 	Small = 12
@@ -206,8 +206,8 @@ func (cv *Canvas) FitEnds(s string, font draw.Font, size, w float32) string {
 func (cv *Canvas) CutMiddle(s string, font draw.Font, size, w float32) string {
 	const keptBytes = 4
 	suffix := viewtext.LastBytes(s, keptBytes)
-	room := w - cv.Width(suffix, font, size) - text.Advance(font, cv.Pt(size), '…')
-	prefixLen, _ := text.Fit(font, cv.Pt(size), s, room)
+	available := w - cv.Width(suffix, font, size) - text.Advance(font, cv.Pt(size), '…')
+	prefixLen, _ := text.Fit(font, cv.Pt(size), s, available)
 	// Give up if no prefix fits, or if the prefix and suffix meet and leave nothing to elide.
 	if prefixLen == 0 || prefixLen+len(suffix) >= len(s) {
 		return ""
@@ -215,8 +215,8 @@ func (cv *Canvas) CutMiddle(s string, font draw.Font, size, w float32) string {
 	return cv.Texts.Begin().Str(s[:prefixLen]).Str(text.Ellipsis).Str(suffix).End()
 }
 
-// ValueEnd returns the longest suffix of value that fits in width w in the small font. It keeps the end because that's
-// what an Append changes.
+// ValueEnd returns the longest suffix of value that fits in width w in the small font. A truncated value starts with an
+// ellipsis, at a word boundary if possible. It keeps the end because that's what an Append changes.
 func (cv *Canvas) ValueEnd(value []byte, font draw.Font, w float32) string {
 	size := cv.Pt(Small)
 	ellipsis := text.Advance(font, size, '…')
@@ -379,9 +379,9 @@ func (cv *Canvas) AddClient(c *cluster.ClientView, r draw.Rect) {
 	})
 }
 
-// AddInstant adds n to the tree as a button that jumps to the given position in the run.
+// AddLink adds n to the tree as a button that jumps to the given position in the run.
 func (cv *Canvas) AddInstant(to Instant, n ui.Node) {
-	cv.instants = append(cv.instants, instantNode{id: n.ID, to: to})
+	cv.links = append(cv.links, linkNode{id: n.ID, to: to})
 	n.Role = ui.RoleButton
 	n.Focusable = true
 	cv.Tree.Add(n)
@@ -393,7 +393,8 @@ func (cv *Canvas) AddSymbol(s Symbol) {
 	cv.symbols = append(cv.symbols, s)
 }
 
-// DrawStar draws a leader's star with radius r. whole is the symbol's Whole rectangle, and may be empty.
+// DrawStar draws a leader's star with radius r. whole bounds the server that the star belongs to (see Symbol.Whole),
+// and may be empty.
 func (cv *Canvas) DrawStar(at draw.Point, r float32, color draw.Color, whole draw.Rect) {
 	draw.Star(cv.List, at, r, color)
 	cv.AddSymbol(Symbol{Kind: LeaderStar, Rect: plane.Square(at, r), Whole: whole})

@@ -15,10 +15,10 @@ import (
 // represents: a thing, such as a server, or a link to a position in the run. Click handlers can then look that up
 // instead of parsing the ID.
 type hitMap struct {
-	things   []thingNode
-	parts    []part
-	instants []instantNode
-	symbols  []Symbol
+	things  []thingNode
+	parts   []part
+	links   []linkNode
+	symbols []Symbol
 }
 
 // thingNode associates a tree node with a thing.
@@ -33,14 +33,14 @@ type part struct {
 	rect  draw.Rect
 }
 
-// Instant is a position in the run that a link jumps to.
+// Position is a place in the run that a link jumps to.
 type Instant struct {
 	Event netsim.EventID // 0 if only the time is known
 	At    netsim.Time
 }
 
-// instantNode associates a tree node with its link target.
-type instantNode struct {
+// linkNode associates a tree node with its link target.
+type linkNode struct {
 	id string
 	to Instant
 }
@@ -49,7 +49,7 @@ type instantNode struct {
 func (m *hitMap) ForgetNodes() {
 	m.things = m.things[:0]
 	m.parts = m.parts[:0]
-	m.instants = m.instants[:0]
+	m.links = m.links[:0]
 	m.symbols = m.symbols[:0]
 }
 
@@ -83,9 +83,9 @@ func (m *hitMap) PartAt(p draw.Point) (owner thing.Thing) {
 	return owner
 }
 
-// InstantOf returns a node's link target. ok is false if the node wasn't added with AddInstant.
+// LinkTarget returns the position that a node links to. ok is false if the node wasn't added with AddLink.
 func (m *hitMap) InstantOf(nodeID string) (to Instant, ok bool) {
-	for _, n := range m.instants {
+	for _, n := range m.links {
 		if n.id == nodeID {
 			return n.to, true
 		}

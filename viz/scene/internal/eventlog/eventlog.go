@@ -1,8 +1,8 @@
 // Package eventlog draws the event log and the lines of an explanation.
 //
-// The event log ([DrawEvents]) lists a run's notable events, newest first. An explanation ([DrawStoryLine]) lists the
-// events that led to one result. In both, a line consists of a timestamp, a small icon called its mark, and text that
-// may wrap onto several rows.
+// The event log ([DrawEvents]) lists a run's notable events, newest first. An explanation ([DrawStoryLine], after
+// package story) lists the events that led to one result. In both, a line consists of a timestamp, a small icon called
+// its mark, and text that may wrap onto several rows.
 package eventlog
 
 import (

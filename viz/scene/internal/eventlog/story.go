@@ -30,8 +30,8 @@ func DrawPlayhead(cv *canvas.Canvas, now netsim.Time, r draw.Rect) {
 	cv.List.Rect(draw.Rect{X: x, Y: y - 1, W: r.X + r.W - margin - x, H: 2}, 1, cv.Theme.Text)
 }
 
-// storyLayout is a measured explanation line. Canvas.Lines holds its text rows, followed by its detail rows.
-type storyLayout struct {
+// explanationLayout is a measured explanation line. Canvas.Lines holds its text rows, followed by its detail rows.
+type explanationLayout struct {
 	clock, text  string
 	ahead        string // time until the event, or "" if it has happened
 	textRows     int
@@ -41,9 +41,9 @@ type storyLayout struct {
 // detailRowHeight is the unscaled height of a row of small text.
 const detailRowHeight = 15
 
-// layOutStory measures line and leaves its wrapped rows in cv.Lines.
-func layOutStory(cv *canvas.Canvas, v *cluster.View, width float32, line *story.Line) storyLayout {
-	l := storyLayout{clock: cv.Texts.Begin().Clock(line.At).End(), text: withEventNumber(&cv.Texts, v, line.String(), line.Event)}
+// layOutExplanation measures line and leaves its wrapped rows in cv.Lines.
+func layOutExplanation(cv *canvas.Canvas, v *cluster.View, width float32, line *story.Line) explanationLayout {
+	l := explanationLayout{clock: cv.Texts.Begin().Clock(line.At).End(), text: withEventNumber(&cv.Texts, v, line.String(), line.Event)}
 	l.left = textIndent(cv, l.clock)
 	textWidth := width - cv.Pt(sidePadding) - l.left
 	cv.Lines = text.AppendWrap(cv.Lines[:0], draw.Sans, cv.Pt(canvas.Body), l.text, textWidth)
@@ -75,14 +75,14 @@ func fromNow(d time.Duration) string {
 
 // StoryLineHeight returns the height of line in an explanation of the given width.
 func StoryLineHeight(cv *canvas.Canvas, v *cluster.View, width float32, line *story.Line) float32 {
-	return layOutStory(cv, v, width, line).height
+	return layOutExplanation(cv, v, width, line).height
 }
 
-type storyColors struct{ text, detail, dot, dotFill draw.Color }
+type explanationColors struct{ text, detail, dot, dotFill draw.Color }
 
 // colorsOf picks colours by the line's kind. A line ahead of the playhead gets dim text and a hollow dot.
-func colorsOf(th *ui.Theme, line *story.Line, ahead bool) storyColors {
-	c := storyColors{text: th.Text, detail: th.Warning, dot: th.Dim}
+func colorsOf(th *ui.Theme, line *story.Line, ahead bool) explanationColors {
+	c := explanationColors{text: th.Text, detail: th.Warning, dot: th.Dim}
 	switch line.Kind {
 	case story.Proposed, story.Stored, story.Voted:
 		c.dot = th.Accent
@@ -96,7 +96,7 @@ func colorsOf(th *ui.Theme, line *story.Line, ahead bool) storyColors {
 		c.dot, c.text = th.Danger, th.Danger
 	}
 	if ahead {
-		return storyColors{text: th.Dim, detail: th.Dim, dot: c.dot, dotFill: th.Panel}
+		return explanationColors{text: th.Dim, detail: th.Dim, dot: c.dot, dotFill: th.Panel}
 	}
 	c.dotFill = c.dot
 	return c
@@ -105,7 +105,7 @@ func colorsOf(th *ui.Theme, line *story.Line, ahead bool) storyColors {
 // DrawStoryLine draws one line of an explanation, dimmed if it's after the playhead. It returns the line's time and
 // text for screen readers.
 func DrawStoryLine(cv *canvas.Canvas, v *cluster.View, r draw.Rect, line *story.Line) (clock, spoken string) {
-	l := layOutStory(cv, v, r.W, line)
+	l := layOutExplanation(cv, v, r.W, line)
 	c := colorsOf(cv.Theme, line, l.ahead != "")
 	at := draw.Point{X: r.X + l.left, Y: r.Y + cv.Pt(topPadding+rowHeight/2.0)}
 	dot := draw.Point{X: at.X - cv.Pt(markOffset), Y: at.Y}

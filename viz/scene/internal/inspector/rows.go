@@ -88,7 +88,7 @@ func (t *table) addEntry(e *raft.Entry) {
 	t.add(label, t.texts.Begin().Str(t.entries.Text(e)).Str(", term ").Num(uint64(e.Term)).End())
 }
 
-// maxListed is the maximum length of a list in the inspector.
+// maxListed is the maximum number of waiting requests, pending Gets or sessions to list.
 const maxListed = 16
 
 // addOmittedCount adds an "and 3 more" row if a list of n items was truncated.

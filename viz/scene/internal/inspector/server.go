@@ -9,7 +9,7 @@ import (
 	"raftarium/viz/internal/facts"
 )
 
-// describeServer adds the state common to all servers, a section for s's role, and sections for its key-value service.
+// describeServer adds the state that every server has, a section for s's role, and sections for its key-value service.
 func describeServer(rows *table, v *cluster.View, s *cluster.ServerView, lastEvent *netsim.Record) {
 	t := rows.texts
 	rows.addHeading(t.Begin().Str("SERVER ").Server(s.ID).Str(" · ").Str(strings.ToUpper(facts.Role(s))).End())
@@ -122,8 +122,8 @@ func addSnapshotRows(rows *table, s *cluster.ServerView) {
 	}
 }
 
-// addQuorumRow lists the voters that s can reach in both directions, including itself. Non-voters don't count towards a
-// quorum.
+// addQuorumRow lists the voters that s can reach in both directions, including itself if it's a voter. Non-voters don't
+// count towards a quorum.
 func addQuorumRow(rows *table, v *cluster.View, s *cluster.ServerView) {
 	if !s.Up {
 		return

@@ -66,7 +66,7 @@ func addSessionsSection(rows *table, s *cluster.ServerView) {
 	rows.addOmittedCount(len(list))
 }
 
-// leastRecentlyUsed returns an index into list.
+// leastRecentlyUsed returns the index in list of the session that has been idle the longest.
 func leastRecentlyUsed(list []kv.Session) (oldest int) {
 	for i := range list {
 		if list[i].Used < list[oldest].Used {

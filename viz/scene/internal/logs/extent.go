@@ -7,8 +7,8 @@ import (
 	"raftarium/raft"
 )
 
-// maxWholeLog is the longest log that the cells will narrow to show in full.
-const maxWholeLog = 16
+// maxFullyShownLog is the length of the longest log that the cells will narrow to show in full.
+const maxFullyShownLog = 16
 
 // extent is the range of indexes that need a column, from folded+1 through last.
 type extent struct {

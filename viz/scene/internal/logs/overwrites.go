@@ -32,7 +32,7 @@ type groupRank uint8
 
 const (
 	rankOther   groupRank = iota
-	rankCaption           // the caption is about one of its entries
+	rankCaption           // the caption or the lesson is about one of its entries
 	rankCard              // the open card is about one of its entries
 )
 
@@ -149,9 +149,9 @@ func rankOf(g *overwriteGroup, in *In) groupRank {
 	return rankOther
 }
 
-// stillShown reports whether to keep showing the entries that s lost. The subject's entries always stay, as do the most
-// recent, unless a task has started since. Others disappear at a lesson's next stop, or once the log has grown well
-// past them.
+// stillShown reports whether to keep showing the entries that s lost. Entries that the caption, the lesson or an open
+// card refers to always stay, as do the most recent, unless a task has started since. Others disappear at a lesson's
+// next stop, or once the log has grown well past them.
 func (o *overwrites) stillShown(g *overwriteGroup, s *cluster.ServerView, in *In) bool {
 	const maxGrowth = 8 // in entries
 
@@ -215,7 +215,7 @@ func (o *overwrites) keptInView(v *cluster.View, in *In) raft.Index {
 }
 
 // rowsWanted returns how many rows to set aside below the logs. spareRows is how many the table can afford to leave
-// empty.
+// empty. In free play, overwrites claim at most one row unless more are reserved.
 func (o *overwrites) rowsWanted(in *In, spareRows int) int {
 	reserved := 0
 	switch {

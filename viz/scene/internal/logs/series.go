@@ -64,7 +64,7 @@ func (s *Series) Add(cv *canvas.Canvas, v *cluster.View, area draw.Rect, in In) 
 // steadyExtent widens one image's extent to cover the whole series, unless the logs are long enough to scroll. s may be
 // nil, here and in badgeSpace.
 func (s *Series) steadyExtent(e extent) extent {
-	if s != nil && s.last-s.foldedEntries <= maxWholeLog {
+	if s != nil && s.last-s.foldedEntries <= maxFullyShownLog {
 		e.last = s.last
 		e.folded = s.foldedEntries
 	}

@@ -41,8 +41,8 @@ func placeSubjectColumn(cv *canvas.Canvas, v *cluster.View, in *In, g *geometry,
 	// Voters is 0 if the caption doesn't count copies. A violation named in the legend takes over the badge's space.
 	top := cellsEnd + min(cv.Pt(7), max(rowGap, cv.Pt(4))/2)
 	hasCount := subject.Voters != 0 && !otherEntryIsCommitted(v, subject)
-	hasRoom := bottom-top >= cv.Pt(minBadgeHeight) && len(namedViolations(v, in)) == 0
-	if !hasCount || !hasRoom {
+	badgeFits := bottom-top >= cv.Pt(minBadgeHeight) && len(namedViolations(v, in)) == 0
+	if !hasCount || !badgeFits {
 		return c
 	}
 

@@ -21,9 +21,8 @@ type visibleRow struct {
 	y      float32
 }
 
-// chooseRows returns the visible rows. If they don't all fit, the table scrolls, but two servers stay in view. It
-// scrolls to show kept, unless that's raft.None, and a leader that would be out of view replaces the first or last row,
-// whichever is nearer.
+// chooseRows returns the visible rows. If they don't all fit, the table scrolls far enough to show the server kept,
+// which may be raft.None. A leader that would be out of view replaces the first or last row, whichever is nearer.
 func chooseRows(v *cluster.View, in *In, g *geometry, kept raft.ID) (rows visibleRows) {
 	if in.Series != nil { // each server keeps its row throughout, left empty while it's absent
 		for i, id := range in.Series.servers[:g.rows] {

@@ -25,11 +25,11 @@ type Sample struct {
 	Done                   []uint32 // completed operations, indexed by client ID minus 1
 }
 
-// Samples are at least sampleTime or sampleEvents apart. A run has at most maxSamples.
+// Samples are at least minSampleInterval or minSampleEvents apart. A run has at most maxSamples.
 const (
-	sampleTime   = netsim.Time(100 * time.Millisecond)
-	sampleEvents = 512
-	maxSamples   = 4096
+	minSampleInterval = netsim.Time(100 * time.Millisecond)
+	minSampleEvents   = 512
+	maxSamples        = 4096
 )
 
 // observe samples v, unless it's close to the last sample in both time and event count.
@@ -38,7 +38,7 @@ func (t *traffic) observe(v *cluster.View) {
 	var last Sample
 	if n := len(t.samples); n > 0 {
 		last = t.samples[n-1]
-		if v.Now-last.At < sampleTime && uint64(v.Events)-last.Events < sampleEvents {
+		if v.Now-last.At < minSampleInterval && uint64(v.Events)-last.Events < minSampleEvents {
 			return
 		}
 	}

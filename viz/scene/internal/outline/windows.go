@@ -69,7 +69,7 @@ func (t *Timeline) legibleAround(v *cluster.View, at netsim.Time, width float32)
 		length *= 2
 	}
 
-	// Shrink by a quarter each time, keeping three fifths of the window before at.
+	// Shrink by a quarter each time, keeping the given time three fifths of the way through the window.
 	for {
 		w := plot.Window{From: at - length*3/5, To: at + length*2/5}.Within(t.lastViewAt)
 		length = length * 3 / 4

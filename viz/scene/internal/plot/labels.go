@@ -51,7 +51,8 @@ func (pl *Plotter) DrawLabel(p *Plot, at draw.Point, s string, font draw.Font, c
 // tipPadding is a tooltip's unscaled padding.
 const tipPadding = 8
 
-// DrawTip draws a tooltip below and to the right of the given point.
+// DrawTip draws a tooltip below and to the right of the given point, or above it if there's no space below. On a phone,
+// only the title is shown, over the time axis.
 func (pl *Plotter) DrawTip(p *Plot, at draw.Point, title, detail string) {
 	const maxWidth, maxLines = 270, 4
 	if pl.Narrow {

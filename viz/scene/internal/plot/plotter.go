@@ -16,7 +16,7 @@ import (
 // left, a scrollbar on the right, and a vertical line for the playhead. A lane is the row for one server or client.
 
 // Plotter draws the axes, headings and labels of the whole-run views. Call Begin before any other method that takes a
-// Plot.
+// Plot, unless you fill in the Plot yourself.
 type Plotter struct {
 	*canvas.Canvas
 	Now netsim.Time // the playhead
@@ -152,5 +152,6 @@ func (pl *Plotter) AddListed(p *Plot, about story.Subject, id, label, value stri
 	pl.Tree.Add(ui.Node{ID: id, Role: ui.RoleImage, Label: label, Value: value, Rect: r, Focusable: true})
 }
 
-// MaxListed is the maximum number of elements that a view adds with AddListed.
+// MaxListed limits the number of elements that a view adds with AddListed. A history's contradictory operations are
+// exempt.
 const MaxListed = 30

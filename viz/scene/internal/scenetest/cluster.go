@@ -159,7 +159,7 @@ func (f *Cluster) Cut(since netsim.Time, a, b []int) {
 // Endpoint parses a server or client name, such as "s1".
 func Endpoint(name string) script.Endpoint { return thing.Parse("link/" + name + "/s1").From }
 
-// Send adds a message in flight that is done percent of the way there.
+// Send adds a message in flight. done is the percentage of the distance that it has travelled.
 func (f *Cluster) Send(from, to string, done int, payload any) *cluster.MessageView {
 	f.lastID += 3
 	f.View.InFlight = append(f.View.InFlight, cluster.MessageView{
@@ -169,7 +169,7 @@ func (f *Cluster) Send(from, to string, done int, payload any) *cluster.MessageV
 	return &f.View.InFlight[len(f.View.InFlight)-1]
 }
 
-// Lose adds a message that was lost age milliseconds ago, done percent of the way there.
+// Lose adds a message that was lost age milliseconds ago. done is as for Send.
 func (f *Cluster) Lose(from, to string, done, age int, why string, payload any) {
 	f.lastID += 3
 	at := f.View.Now - netsim.Time(age)*Ms

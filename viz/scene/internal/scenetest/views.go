@@ -214,8 +214,8 @@ func JointView() *Cluster {
 	return f
 }
 
-// FoldedView returns a run after a partition. Three servers have compacted eight entries. S4 lacks these entries and is
-// receiving a snapshot, of which two fifths have arrived.
+// FoldedView returns a run after a partition has healed. Three servers have compacted eight entries. S4 lacks these
+// entries and is receiving a snapshot, of which two fifths have arrived.
 func FoldedView() *Cluster {
 	f := PartitionView()
 	snap := raft.SnapshotStatus{Index: 8, Term: 4, Size: 320}
@@ -264,7 +264,7 @@ func Split(n int, sides ...[]int) *Cluster {
 }
 
 // Divided returns a cluster partitioned into sides of the given sizes. Client i is on side i%len(sizes), except that
-// the last few clients (as many as shared) reach every side.
+// the last few clients reach every side; shared says how many.
 func Divided(clients, shared int, sizes ...int) *Cluster {
 	var sides [][]int
 	n := 0

@@ -17,7 +17,7 @@ type cardGrid struct {
 	columns      int
 	aboveServers bool    // above the servers rather than beside them
 	score        float32 // the chosen cardSize.score, or overflowScore
-	buttonRoom   float32 // the free height below each card
+	buttonSpace  float32 // the free height below each card
 }
 
 // cardSize is a range of unscaled card sizes.
@@ -118,13 +118,13 @@ func (grid *cardGrid) card(i int) (r draw.Rect, overflows bool) {
 
 // spread centres the cards vertically, leaving space for buttons below each. It does nothing unless the cards form a
 // single column and box is tall enough.
-func (grid *cardGrid) spread(style canvas.Style, box draw.Rect, buttonRoom float32) {
-	step := grid.size.Y + buttonRoom + style.Pt(12)
+func (grid *cardGrid) spread(style canvas.Style, box draw.Rect, buttonSpace float32) {
+	step := grid.size.Y + buttonSpace + style.Pt(12)
 	if grid.aboveServers || grid.columns != 1 || step*float32(grid.clients) > box.H {
 		return
 	}
 
 	grid.step.Y = step
-	grid.rect.Y = box.Y + (box.H-step*float32(grid.clients)+buttonRoom)/2
-	grid.buttonRoom = buttonRoom
+	grid.rect.Y = box.Y + (box.H-step*float32(grid.clients)+buttonSpace)/2
+	grid.buttonSpace = buttonSpace
 }

@@ -33,7 +33,7 @@ type In struct {
 	Key string
 	// Fade is how long a lost message stays visible, in virtual time. It defaults to 300 ms.
 	Fade time.Duration
-	// ButtonRoom is the height to leave free below each server. See [Geometry.ButtonArea].
+	// ButtonRoom is the height to leave free below each server, for its buttons. See [Geometry.ButtonArea].
 	ButtonRoom float32
 	// Places, if not empty, maps each server to its slot on a figure's ring. See pinsServers.
 	Places map[raft.ID]int

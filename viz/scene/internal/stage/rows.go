@@ -29,23 +29,23 @@ func ButtonGrid(v *cluster.View) Grid {
 
 // placeInRows places the servers in box and returns their radius. From top to bottom, each cell holds aboveDisc, the
 // disc, belowDisc and the buttons.
-func placeInRows(style canvas.Style, servers serverPlaces, box draw.Rect, buttonRoom float32) (radius float32) {
+func placeInRows(style canvas.Style, servers serverPlaces, box draw.Rect, buttonSpace float32) (radius float32) {
 	const radiusShare = 0.3 // fraction of the cell width
 	rows := rowGrid{box: box, servers: len(servers), gap: style.Pt(rowGap)}
 	rows.height = (box.H - rows.gap*(rowCount-1)) / rowCount
 	above := style.Pt(aboveDisc)
 	below := style.Pt(belowDisc)
 
-	radius = max(min((rows.height-above-below-buttonRoom)/2, style.Pt(maxRowDisc)), 1)
+	radius = max(min((rows.height-above-below-buttonSpace)/2, style.Pt(maxRowDisc)), 1)
 	for i := range servers {
 		radius = min(radius, rows.cell(i).W*radiusShare)
 	}
 	for i := range servers {
 		cell := rows.cell(i)
 		p := &servers[i]
-		p.home = draw.Point{X: cell.Center().X, Y: cell.Y + (above+rows.height-below-buttonRoom)/2}
+		p.home = draw.Point{X: cell.Center().X, Y: cell.Y + (above+rows.height-below-buttonSpace)/2}
 		p.at = p.home
-		p.buttons = draw.Rect{X: cell.X, Y: p.at.Y + radius + below, W: cell.W, H: buttonRoom}
+		p.buttons = draw.Rect{X: cell.X, Y: p.at.Y + radius + below, W: cell.W, H: buttonSpace}
 	}
 	return radius
 }

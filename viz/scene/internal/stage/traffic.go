@@ -61,7 +61,8 @@ func isHeartbeat(m *cluster.MessageView) bool {
 	return ok && len(payload.Entries) == 0
 }
 
-// isRoutine reports whether a message is a heartbeat, or a reply that tells the leader nothing new.
+// isRoutine reports whether a message is a heartbeat, or a successful AppendEntries reply that tells the leader nothing
+// new.
 func isRoutine(v *cluster.View, m *cluster.MessageView) bool {
 	switch payload := m.Payload.(type) {
 	case *raft.AppendEntries:

@@ -162,7 +162,8 @@ func (lc *laneChart) drawRoles(row int) {
 	}
 }
 
-// drawCommits draws a tick on the leader's lane wherever the commit index advanced.
+// drawCommits draws a tick on the leader's lane wherever the commit index advanced, skipping ticks that would be too
+// close together.
 func (lc *laneChart) drawCommits() {
 	s := &lc.strip
 	ticks := newSpacer(lc.Pt(commitDistance))
@@ -177,7 +178,7 @@ func (lc *laneChart) drawCommits() {
 	}
 }
 
-// drawStars marks a server's election wins. The stars cover the first commit ticks.
+// drawStars marks a server's election wins with stars, where they fit. The stars cover the first commit ticks.
 func (lc *laneChart) drawStars(row int) {
 	const minRadius = 3.5
 	s := &lc.strip

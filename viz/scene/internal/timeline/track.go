@@ -12,7 +12,7 @@ import (
 // and don't grow with the text.
 func DrawTrack(cv *canvas.Canvas, now netsim.Time, area draw.Rect, run *outline.Timeline, end netsim.Time) TimeStrip {
 	const margin, height = 12, 6
-	const knob = 8 // the radius of the playhead
+	const playheadRadius = 8
 	th := cv.Theme
 	y := area.Center().Y
 	s := TimeStrip{
@@ -34,7 +34,7 @@ func DrawTrack(cv *canvas.Canvas, now netsim.Time, area draw.Rect, run *outline.
 	tc := timeChart{Canvas: cv, run: run, strip: s, now: now}
 	tc.drawDiamonds(outline.Actions(run), y-12, actions)
 	tc.drawDiamonds(outline.Violations(run), y-13, violations)
-	cv.List.Circle(draw.Point{X: s.X(now), Y: y}, knob, th.Text, 0, 0)
+	cv.List.Circle(draw.Point{X: s.X(now), Y: y}, playheadRadius, th.Text, 0, 0)
 	tc.addSlider(TrackID, area)
 	return s
 }

@@ -55,7 +55,7 @@ func Draw(cv *canvas.Canvas, area draw.Rect, in WrittenHistory) {
 
 // drawAxis draws a vertical line at each start and end time, labelled if there's space.
 func (p *writtenPlot) drawAxis() {
-	taken := p.area.X // the right edge of the last label
+	lastLabelEnd := p.area.X
 	for _, t := range p.times {
 		if t == history.Never { // the end of an operation without a reply
 			break
@@ -65,9 +65,9 @@ func (p *writtenPlot) drawAxis() {
 		belowLabel := p.Pt(axisHeight - 4)
 		p.List.Rect(draw.Rect{X: at.X - 0.5, Y: p.area.Y + belowLabel, W: 1, H: p.height() - belowLabel}, 0, p.Theme.Line)
 		half := p.Width(label, draw.Sans, canvas.Small)/2 + 2
-		if at.X-half >= taken && at.X+half <= p.area.X+p.area.W {
+		if at.X-half >= lastLabelEnd && at.X+half <= p.area.X+p.area.W {
 			p.Text(at, label, draw.Sans, canvas.Small, draw.Center, p.Theme.Dim)
-			taken = at.X + half
+			lastLabelEnd = at.X + half
 		}
 	}
 }
@@ -82,8 +82,8 @@ func (p *writtenPlot) drawClientNames() {
 	}
 }
 
-// drawBar draws the i-th operation with its label, and adds its node. A Get is hollow, and an operation without a
-// reply is dashed.
+// drawBar draws the i-th operation with its label, and adds its node. A Get is hollow unless it's part of the
+// contradiction, and an operation without a reply is dashed.
 func (p *writtenPlot) drawBar(i int) {
 	o := &p.Ops[i]
 	b := &p.bars[i]
