@@ -43,8 +43,8 @@ func (f *stateFile) write(g *game) {
 	}
 }
 
-// replaceFile atomically replaces a file, making it readable only by this user. Even after a crash, readers see either
-// the old or the new version.
+// replaceFile atomically replaces a file, making it readable only by this user. Readers see either the old or the new
+// version, even if this process crashes. The data isn't synced to disk.
 func replaceFile(name string, data []byte) error {
 	tmp := name + "." + strconv.Itoa(os.Getpid()) // another window may be writing too
 	err := os.WriteFile(tmp, data, 0o600)

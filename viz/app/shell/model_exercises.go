@@ -73,8 +73,8 @@ func (m *model) showsExamAnswer() bool {
 		return false
 	}
 	hasSelection := m.selected.Kind != scene.Nothing && m.selectedFor != forMenu // a menu's selection is only temporary
-	hasRoom := m.screen.Tab() == onscreen.TabCluster && m.screen.Drawer() == onscreen.NoDrawer
-	return hasRoom && !hasSelection && !m.explanation.IsOpen() && !m.toolArmed()
+	stageIsFree := m.screen.Tab() == onscreen.TabCluster && m.screen.Drawer() == onscreen.NoDrawer
+	return stageIsFree && !hasSelection && !m.explanation.IsOpen() && !m.toolArmed()
 }
 
 // askAbout replaces the open answer with one about another server or cell, if there's a question for it.
@@ -132,6 +132,7 @@ func (m *model) nextPracticeQuestion() {
 	showDialog{onscreen.DialogPractice}.apply(m)
 }
 
+// openPracticeRun opens the current practice question's scenario, paused.
 func (m *model) openPracticeRun() {
 	title := m.practiceQuiz.Title()
 	if !m.openInNewEntry(Open{Name: title, Text: m.practiceQuiz.Logs.Scenario}, onscreen.FromFile) {

@@ -152,7 +152,7 @@ type positionState struct {
 // Futures returns the names, parents and fork points of all futures as JSON.
 func (s *Shell) Futures() string {
 	all := s.model.travel.Futures()
-	moment := func(m travel.Moment) positionState { return positionState{Time: float64(m.At) / 1e9, Events: m.Events} }
+	stateOf := func(m travel.Moment) positionState { return positionState{Time: float64(m.At) / 1e9, Events: m.Events} }
 	list := make([]futureState, len(all))
 	for i, f := range all {
 		list[i] = futureState{
@@ -160,8 +160,8 @@ func (s *Shell) Futures() string {
 			Name:    s.model.travel.Name(f),
 			Parent:  slices.Index(all, f.Parent()) + 1,
 			Current: f == s.model.travel.Current(),
-			Fork:    moment(f.Fork()),
-			End:     moment(f.End()),
+			Fork:    stateOf(f.Fork()),
+			End:     stateOf(f.End()),
 		}
 	}
 	return jsonText(list, nil)

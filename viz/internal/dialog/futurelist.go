@@ -16,9 +16,9 @@ const futuresHelp = "An action in the past starts a new future and keeps the old
 
 // Future list dimensions, in points.
 const (
-	futuresWidth  = 560
-	futuresRowGap = 10
-	originIndent  = 11 // aligns the second line with the button label above
+	futuresWidth    = 560
+	futuresRowGap   = 10
+	forkLabelIndent = 11 // aligns the second line with the button label above
 )
 
 // DrawFutures lists a run's futures, with buttons to switch to, rename and delete each one.
@@ -38,13 +38,13 @@ func DrawFutures(c widget.Surface, d *widget.Dialog, run *travel.Run) {
 func drawFuture(c widget.Surface, r draw.Rect, run *travel.Run, i int) {
 	f, number := run.Futures()[i], strconv.Itoa(i+1)
 	name, current := run.Name(f), f == run.Current()
-	origin := "current"
+	forkLabel := "current"
 	if !current {
-		origin = "from " + names.Clock(run.Parting(f, run.Current()).At.Duration())
+		forkLabel = "from " + names.Clock(run.Parting(f, run.Current()).At.Duration())
 	}
 	// A button's Value is only for screen readers.
 	switchTo := widget.Closing{Intent: widget.SwitchFuture{Future: f}}
-	enter := ui.Button{ID: c.On("switch/"+number, switchTo), Label: number + "  " + name, Value: origin, Selected: current}
+	enter := ui.Button{ID: c.On("switch/"+number, switchTo), Label: number + "  " + name, Value: forkLabel, Selected: current}
 	c.Button(widget.CutTop(&r, c.ControlHeight()), enter)
 
 	r.H = c.ControlHeight()
@@ -55,6 +55,6 @@ func drawFuture(c widget.Surface, r draw.Rect, run *travel.Run, i int) {
 	} {
 		c.Button(widget.CutRight(&r, c.ButtonWidth(b)), b)
 	}
-	at := draw.Point{X: r.X + originIndent, Y: r.Y + r.H/2}
-	c.Text(at, origin, draw.Sans, ui.SizeSmall, draw.Left, r.W-originIndent, c.Theme.Dim)
+	at := draw.Point{X: r.X + forkLabelIndent, Y: r.Y + r.H/2}
+	c.Text(at, forkLabel, draw.Sans, ui.SizeSmall, draw.Left, r.W-forkLabelIndent, c.Theme.Dim)
 }

@@ -71,15 +71,15 @@ func (l *keyList) countRows() int {
 }
 
 // chooseRowHeight shrinks the rows to fit a short window, because tight rows are better than scrolling two columns.
-func (l *keyList) chooseRowHeight(window float32) float32 {
+func (l *keyList) chooseRowHeight(windowHeight float32) float32 {
 	if l.c.Touch {
 		return ui.TouchLeast
 	}
-	fit := (window - widget.DialogChromeWithFoot) / float32(l.rowsPerColumn+1)
+	fit := (windowHeight - widget.DialogChromeWithFoot) / float32(l.rowsPerColumn+1)
 	return min(max(fit, minRowHeight), l.c.Size(rowHeight))
 }
 
-// draw draws all the rows across r, starting at y coordinate top, which is above r if the list is scrolled.
+// draw draws all the rows across r. top is the first row's y coordinate, which is above r if the list is scrolled.
 func (l *keyList) draw(r draw.Rect, top float32) {
 	c := l.c
 	width := (r.W - scrollbarGutter - float32(l.columns-1)*columnGap) / float32(l.columns)

@@ -34,13 +34,13 @@ var (
 // actionHints returns the syntax of each verb that matches the first word of line. While that word is still being
 // typed, it matches as a prefix. If just one verb matches, its help text is included.
 func actionHints(line string) (lines []string) {
-	word, _, isWhole := strings.Cut(strings.ToLower(strings.TrimLeft(line, " ")), " ")
+	word, _, wordIsComplete := strings.Cut(strings.ToLower(strings.TrimLeft(line, " ")), " ")
 	if word == "" {
 		return nil
 	}
 	help := ""
 	for _, v := range script.Verbs() {
-		completes := !isWhole && strings.HasPrefix(v.Name, word)
+		completes := !wordIsComplete && strings.HasPrefix(v.Name, word)
 		if v.Name == word || completes {
 			lines = append(lines, v.Usage)
 			help = v.Help

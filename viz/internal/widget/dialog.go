@@ -8,7 +8,7 @@ import (
 // Dialog holds the open dialog's bounds and scroll position. All dialogs share a single instance.
 type Dialog struct {
 	Window draw.Rect // the whole window, which the dialog covers
-	Top    float32   // scroll position
+	Top    float32   // scroll position, in points
 }
 
 // Dialog dimensions, in points.
@@ -35,8 +35,8 @@ func (d *Dialog) ListHeight(want float32) float32 { return min(want, d.Window.H-
 // Scroll implements [Scroller]. The next call to Content or List clamps the position.
 func (d *Dialog) Scroll(by draw.Point) { d.Top += by.Y }
 
-// Content draws a scrollable area in r for content of the given height. body draws the content, starting at y
-// coordinate top.
+// Content draws a scrollable area in r for content of the given height. body draws the content, starting at the y
+// coordinate that it's given.
 func (d *Dialog) Content(c Surface, r draw.Rect, height float32, body func(top float32)) {
 	const gapBelow = 10 // between the content and the dialog's buttons
 	r.H = max(r.H-gapBelow, 0)

@@ -10,7 +10,7 @@ import (
 	"raftarium/viz/ui"
 )
 
-// FieldBytes is the maximum length of a [Field]'s text.
+// FieldBytes is the maximum length of a [Field]'s text, in bytes.
 const FieldBytes = 400
 
 // Field holds the state of a single-line text field. Editing the text clears the error and the selection.
@@ -113,11 +113,11 @@ func (f *Field) destination(key string) int {
 	return len(f.Text)
 }
 
-// boundariesAround returns the nearest grapheme cluster boundaries on either side of byte offset at, stopping at the
-// ends of the text. A cluster is what a reader sees as one character, such as a flag or an accented letter.
-func boundariesAround(text string, at int) (before, after int) {
-	for after < len(text) && after <= at {
-		if after < at {
+// boundariesAround returns the nearest grapheme cluster boundaries on either side of the given byte offset, stopping at
+// the ends of the text. A cluster is what a reader sees as one character, such as a flag or an accented letter.
+func boundariesAround(text string, offset int) (before, after int) {
+	for after < len(text) && after <= offset {
+		if after < offset {
 			before = after
 		}
 		after += firstClusterSize(text[after:])

@@ -9,7 +9,7 @@ import (
 
 // Intent describes something that the user wants done. It is either nil, for nothing, or one of these:
 //
-//   - a value of a type declared in intents.go, here or in a panel's package
+//   - a value of a type declared in intents.go, here or in another package under viz/internal
 //   - a [Message]
 //   - a script.Action, which the shell performs
 //   - a func() that updates the panel's own state
@@ -27,14 +27,14 @@ type (
 	Command string
 	// ShowExplanation opens an explanation. The zero value closes it.
 	ShowExplanation struct{ About story.Subject }
-	// Visit jumps to Event, or to time At if Event is 0.
+	// Visit jumps to Event or, if that is 0, to the time in At.
 	Visit struct {
 		Event netsim.EventID
 		At    netsim.Time
 	}
-	// Scrub moves the playhead to a time within the recorded part of the run.
+	// Scrub moves the playhead to a time within the part of the run that has been simulated.
 	Scrub netsim.Time
-	// SwitchFuture makes a future the current one.
+	// SwitchFuture switches to another future, that is, another branch of the run.
 	SwitchFuture struct{ Future *travel.Future }
 	// OpenManual opens a manual page such as "exercises.html", or tells the user where to find it.
 	OpenManual struct{ Page string }
@@ -46,6 +46,6 @@ type (
 	CloseDialog struct{}
 	// Closing closes the open dialog, then applies Intent.
 	Closing struct{ Intent Intent }
-	// Submit submits the open dialog's text field, if any, and closes the dialog.
+	// Submit submits the open dialog's text field, if any, and closes the dialog unless the input is invalid.
 	Submit struct{}
 )

@@ -34,7 +34,7 @@ type Binding struct {
 	Intent Intent
 	// Command is the ID of the command that supplies the tooltip, or "".
 	Command string
-	// Help is the tooltip to show if there is no command.
+	// Help is the node's own tooltip, or "". It takes priority over the command's.
 	Help string
 }
 

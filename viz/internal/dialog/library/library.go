@@ -198,7 +198,8 @@ func (l *Library) LoadProgress(store widget.Store) Progress {
 		return p
 	}
 
-	// Earlier releases saved every course under the built-in course's key. Migrate this course's bookmarks from there.
+	// Earlier releases of raftarium saved every course's progress under the built-in course's key. Migrate this
+	// course's bookmarks from there.
 	shared := parseProgress(store.Load(progressKey))
 	for name, b := range shared.Lessons {
 		if _, builtIn := scenarios.Find(name); builtIn {

@@ -116,7 +116,7 @@ func (p *page) drawTopBar(r draw.Rect) {
 	manual := ui.Button{ID: c.On("library/manual", widget.OpenManual{Page: "index.html"}), Label: "Manual", Kind: ui.Link}
 	widget.CutRight(&r, widget.Gap)
 	manualAt := widget.CutRight(&r, c.ButtonWidth(manual))
-	r.W = min(r.W-8, 420) // the search field gets the rest, leaving a gap before Manual
+	r.W = min(r.W-8, 420) // the search field gets the rest, up to a limit, leaving a gap before Manual
 
 	const label = "Search scenarios"
 	if p.Field.ID != "" {
@@ -408,11 +408,11 @@ func (p *page) topicRows(number int, t *Topic, width float32) []widget.Row {
 
 	rows = append(rows, answerRows(p.c, t.Answers, width)...)
 	for list := range slices.Chunk(t.Scenarios, columns) {
-		summary := float32(0) // the height of the longest summary in this row
+		summaryHeight := float32(0) // the height of the longest summary in this row
 		for i := range list {
-			summary = max(summary, p.c.ParagraphHeight(tileWidth-2*tilePad, list[i].Summary(), draw.Sans, ui.SizeBody))
+			summaryHeight = max(summaryHeight, p.c.ParagraphHeight(tileWidth-2*tilePad, list[i].Summary(), draw.Sans, ui.SizeBody))
 		}
-		rows = append(rows, widget.Row{Height: thumbnailHeight + titleHeight + min(summary, maxSummaryHeight) + tileGap, Draw: func(r draw.Rect) {
+		rows = append(rows, widget.Row{Height: thumbnailHeight + titleHeight + min(summaryHeight, maxSummaryHeight) + tileGap, Draw: func(r draw.Rect) {
 			for i := range list {
 				p.drawTile(draw.Rect{X: r.X + float32(i)*(tileWidth+tileGap), Y: r.Y, W: tileWidth, H: r.H - tileGap}, &list[i])
 			}

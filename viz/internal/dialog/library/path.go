@@ -47,7 +47,7 @@ type planner struct {
 	open     string // the name of the open scenario
 }
 
-// entryOf returns the entry that opens sc. Lessons resume at their bookmark.
+// entryOf returns the entry that opens sc. The introduction and the course's lessons resume at their bookmarks.
 func (p *planner) entryOf(sc *scenarios.Scenario) entry {
 	l := p.library
 	e := entry{heading: sc.Heading(), summary: sc.Summary(), bookmark: p.progress.Lessons[sc.Name]}
@@ -145,22 +145,22 @@ func (p *planner) continueButton(id string, lesson *scenarios.Scenario) ui.Butto
 func (p *planner) introSection() section {
 	intro := p.library.intro
 	e := p.entryOf(intro)
-	about := "Two minutes, no prior knowledge"
+	subtitle := "Two minutes, no prior knowledge"
 	next := p.continueButton("library/intro", intro)
 	switch {
 	case e.bookmark.Done:
-		about = "Done"
+		subtitle = "Done"
 	case e.bookmark.Step > 1:
-		about = "At " + e.progressText
+		subtitle = "At " + e.progressText
 		next.Label = "Continue the introduction" // the card is too narrow for the step number
 	}
-	return section{title: "Introduction", subtitle: about, entries: []entry{e}, next: next, intro: intro}
+	return section{title: "Introduction", subtitle: subtitle, entries: []entry{e}, next: next, intro: intro}
 }
 
 func (p *planner) puzzlesSection() section {
 	l := p.library
 	unsolved := slices.IndexFunc(l.Puzzles, func(sc scenarios.Scenario) bool { return !p.progress.Lessons[sc.Name].Done })
-	due := max(unsolved, 0) // start over if all are solved
+	next := max(unsolved, 0) // start over if all are solved
 	verb := "Continue with"
 	switch {
 	case unsolved < 0:
@@ -172,7 +172,7 @@ func (p *planner) puzzlesSection() section {
 		title:    scenarios.Puzzles,
 		subtitle: "Each puzzle lacks one rule. " + l.solvedText(p.progress),
 		entries:  p.entriesOf(l.Puzzles),
-		next:     ui.Button{ID: p.c.On("library/puzzle", Open{&l.Puzzles[due]}), Label: fmt.Sprintf("%s puzzle %d", verb, due+1)},
+		next:     ui.Button{ID: p.c.On("library/puzzle", Open{&l.Puzzles[next]}), Label: fmt.Sprintf("%s puzzle %d", verb, next+1)},
 	}
 }
 
@@ -183,12 +183,12 @@ func (p *planner) courseSection() section {
 		subtitle: fmt.Sprintf("%d of %d done", p.progress.countDone(l.Lessons), len(l.Lessons)),
 		entries:  p.entriesOf(l.Lessons),
 	}
-	due := l.NextLesson(p.progress)
+	next := l.NextLesson(p.progress)
 	// Fall back to the first lesson if all are done, or if the introduction is next, since that has its own button.
-	if due == nil || due == l.intro {
-		due = &l.Lessons[0]
+	if next == nil || next == l.intro {
+		next = &l.Lessons[0]
 	}
-	course.next = p.continueButton("library/course", due)
+	course.next = p.continueButton("library/course", next)
 	if !l.Custom {
 		course.subtitle = "Lessons that go with the paper. " + course.subtitle
 		course.link = p.c.Link("library/link/2", widget.Item{Label: "The Raft paper", Intent: widget.OpenPaper{}})

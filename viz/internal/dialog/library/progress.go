@@ -59,6 +59,7 @@ type Bookmark struct {
 	Moves int `json:"moves,omitempty"`
 }
 
+// withAchievementsOf returns b, marked as done if either bookmark is, and with the lower non-zero move count.
 func (b Bookmark) withAchievementsOf(earlier Bookmark) Bookmark {
 	b.Done = b.Done || earlier.Done
 	if earlier.Moves > 0 && (b.Moves == 0 || earlier.Moves < b.Moves) {

@@ -39,7 +39,7 @@ func (e *Editor) Draw(c widget.Surface, d *widget.Dialog) {
 	const atBottom = 0.98 // vertical position, from 0 (top) to 1 (bottom)
 	width := d.Width(c.Size(dialogWidth))
 	narrow := width < narrowBelow
-	button := c.ControlHeight()
+	buttonHeight := c.ControlHeight()
 	text, ink := e.status(c)
 
 	// The status message needs more lines in a narrow dialog.
@@ -52,25 +52,25 @@ func (e *Editor) Draw(c widget.Surface, d *widget.Dialog) {
 		statusHeight = 116
 		keyRows *= 2
 	}
-	keypad := float32(keyRows) * (button + buttonGap)
+	keypadHeight := float32(keyRows) * (buttonHeight + buttonGap)
 	gridRows := max(len(e.Logs), minServers) + 2 // plus the index row and the new-server row
-	// The last two terms cover the footer, title and margins.
-	height := c.Size(rowHeight)*float32(gridRows) + statusHeight + keypad + 2*button + c.Size(58)
+	// The last two summands cover the footer, title and margins.
+	height := c.Size(rowHeight)*float32(gridRows) + statusHeight + keypadHeight + 2*buttonHeight + c.Size(58)
 
 	body := c.DialogAt(d.Window, atBottom, "dialog", "Edit the logs", width, height)
 	c.On("dialog/backdrop", nil) // a stray click must not discard the draft
-	footer := widget.CutBottom(&body, button)
-	keys := widget.CutBottom(&body, keypad+buttonGap)
+	footer := widget.CutBottom(&body, buttonHeight)
+	keys := widget.CutBottom(&body, keypadHeight+buttonGap)
 	status := widget.CutBottom(&body, c.ParagraphHeight(body.W, text, draw.Sans, ui.SizeBody)+4)
 
 	// "Show me" plays a run that produces these logs. It normally sits to the left of Start.
 	if e.origin.Possible && len(e.origin.Run) > 0 {
 		at := draw.Rect{X: footer.X + footer.W - 2*c.Size(buttonWidth) - buttonGap, Y: footer.Y}
 		if narrow { // the footer is full, so go above it
-			at = widget.CutBottom(&body, button+buttonGap)
+			at = widget.CutBottom(&body, buttonHeight+buttonGap)
 		}
 		show := ui.Button{ID: c.On("editor/show", ShowOrigin{}), Label: "Show me", Centered: true}
-		c.Button(draw.Rect{X: at.X, Y: at.Y, W: c.Size(buttonWidth), H: button}, show)
+		c.Button(draw.Rect{X: at.X, Y: at.Y, W: c.Size(buttonWidth), H: buttonHeight}, show)
 	}
 
 	e.drawGrid(c, d, body)
@@ -187,7 +187,7 @@ func (e *Editor) drawGrid(c widget.Surface, d *widget.Dialog, r draw.Rect) {
 	g.pitch = float32(int(min(max(available/float32(longest+1), c.Size(minCellWidth)), c.Size(maxCellWidth))))
 	columns := max(int(available/g.pitch), 3) // at least the cursor and its two neighbours
 
-	// e.firstColumn scrolls horizontally, in columns. d.Top scrolls vertically, in points, and d.List clamps it.
+	// e.firstColumn scrolls horizontally, in columns. d.ScrollY scrolls vertically, in points, and d.List clamps it.
 	if e.revealCursor { // scroll so that the cursor and its neighbours are visible
 		e.firstColumn = min(max(e.firstColumn, e.column+2-columns), e.column-1)
 		d.Top = min(max(d.Top, float32(e.row+2)*height-r.H), float32(e.row-1)*height)

@@ -61,8 +61,8 @@ func (e *Editor) replace(g script.Given, servers int) {
 	}
 }
 
-// LogsOf extracts the logs from v, without current terms. The result is empty if any log is compacted or exceeds the
-// limits for given logs.
+// LogsOf extracts the logs from v, without current terms. The result is empty if any log is compacted, or if a log or
+// current term exceeds the limits for given logs.
 func LogsOf(v *cluster.View) script.Given {
 	g := script.Given{Logs: make([][]raft.Term, len(v.Servers))}
 	for i := range v.Servers {
@@ -221,7 +221,7 @@ func (e *Editor) PasteLogs(g script.Given, remark string) {
 	e.remark = remark // after moveCursor, which clears it
 }
 
-// Empty removes all entries and current terms.
+// Empty removes all entries and current terms, and clears the commit index.
 func (e *Editor) Empty() {
 	e.replace(script.Given{}, len(e.Logs))
 	e.changed()
@@ -286,7 +286,7 @@ type version struct {
 	typedSeparator bool
 }
 
-// record pushes the current draft onto the undo history. If isNew is false, the logs haven't changed and it overwrites
+// record pushes the current draft onto the undo history. If isNew is false, the draft hasn't changed and it overwrites
 // the latest version instead, so that cursor movements don't become undo steps.
 func (e *Editor) record(isNew bool) {
 	v := version{row: e.row, column: e.column, typedSeparator: e.typedSeparator}

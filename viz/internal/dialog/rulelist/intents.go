@@ -11,7 +11,7 @@ type (
 	Watch struct{ Rule string }
 	// OpenPuzzle opens a rule's puzzle.
 	OpenPuzzle struct{ Puzzle *scenarios.Scenario }
-	// Preset switches several rules as one action, which Text describes.
+	// Preset switches several rules as a single undo step, which Text describes.
 	Preset struct {
 		Actions []script.Action
 		Text    string

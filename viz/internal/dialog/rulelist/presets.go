@@ -60,7 +60,7 @@ func (l *list) presetButtons() []ui.Button {
 
 // presetButton returns a button that disables the rules in off and enables the rest. text describes the result.
 func (l *list) presetButton(id, label, text string, off []string) ui.Button {
-	// Diff off against the currently disabled rules. If nothing needs to change, this preset is already active.
+	// Compare the preset with the rules that are disabled now. If nothing needs to change, it's already active.
 	var actions []script.Action
 	if enable := rule.Except(l.in.View.Without, off); len(enable) > 0 {
 		actions = append(actions, script.With{Rules: enable})

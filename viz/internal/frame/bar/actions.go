@@ -71,12 +71,12 @@ func (in *In) slots(c widget.Surface, short bool) []slot {
 
 // stopSlots returns the navigation buttons and the stop counter.
 func (in *In) stopSlots(c widget.Surface) []slot {
-	now := in.Stops.Guide.Caption()
-	buttons := in.Stops.Buttons(c, &now)
+	caption := in.Stops.Guide.Caption()
+	buttons := in.Stops.Buttons(c, &caption)
 	// Buttons returns a different list during an unsolved task or an experiment, but the caller's OnlyReading check
 	// rules out both.
 	next, back := buttons[0], buttons[1]
-	counter := ui.Button{ID: CounterID, Label: in.Stops.Count(now.Stop)}
+	counter := ui.Button{ID: CounterID, Label: in.Stops.Count(caption.Stop)}
 	slots := []slot{{next, nextWidth}, {back, backWidth}, {counter, counterWidth}}
 	switch {
 	case !in.Stops.HidesTools:

@@ -54,7 +54,7 @@ const (
 	minGroupGap    = 8   // between the actions and the playback controls
 )
 
-// The maximum fraction of a single-row bar that the actions can occupy.
+// These are the maximum fractions of a single-row bar that the actions can occupy.
 const (
 	phoneShare = 0.55
 	wideShare  = 0.5
@@ -76,7 +76,7 @@ func (p *Panel) FireLabel(targets choices.In) string {
 }
 
 // Draw draws the actions and playback controls in r. It returns the space left for the timeline, which may be empty.
-func (p *Panel) Draw(c widget.Surface, r draw.Rect, in *In) (track draw.Rect) {
+func (p *Panel) Draw(c widget.Surface, r draw.Rect, in *In) (timeline draw.Rect) {
 	*p = Panel{short: IsShort(r)}
 	c.List.Rect(r, 0, c.Theme.Panel)
 	slots := in.slots(c, p.short)
@@ -84,10 +84,10 @@ func (p *Panel) Draw(c widget.Surface, r draw.Rect, in *In) (track draw.Rect) {
 
 	p.drawSlots(c, actions, slots, in)
 	if !in.Stops.HidesTools {
-		track = in.drawTransport(c, transport)
+		timeline = in.drawTransport(c, transport)
 	}
 	c.Type = 0 // undo drawSlots's text scaling
-	return track
+	return timeline
 }
 
 // split divides r between the actions and the transport (playback) controls. want is the actions' preferred width. On a

@@ -11,15 +11,15 @@ import (
 )
 
 // The presentation bar has no actions, just navigation buttons on the right, the clock on the left and a note in
-// between. Each element cuts its space from slideBar.rest, so in a narrow window, whatever is drawn first wins.
+// between. Each element cuts its space from presentationBar.rest, so in a narrow window, whatever is drawn first wins.
 
 const (
 	maxFontShare = 0.75 // maximum font size, as a fraction of the row height
 	clockEms     = 11   // clock width, in ems
 )
 
-// slideBar draws the presentation bar.
-type slideBar struct {
+// presentationBar draws the bottom bar in presentation mode.
+type presentationBar struct {
 	*In
 	c        widget.Surface
 	rest     draw.Rect // unused space
@@ -30,7 +30,7 @@ type slideBar struct {
 // caption's.
 func DrawForPresentation(c widget.Surface, r draw.Rect, in *In, margin, scale float32) {
 	c.Add(ui.Node{ID: "transport", Role: ui.RoleGroup, Label: "Presentation", Rect: r})
-	b := slideBar{In: in, c: c, rest: widget.MiddleRow(r, c.ControlHeight(), margin)}
+	b := presentationBar{In: in, c: c, rest: widget.MiddleRow(r, c.ControlHeight(), margin)}
 	b.fontSize = min(ui.SizeSmall*scale, b.rest.H*maxFontShare)
 
 	if in.Stops.Embedded {
@@ -46,11 +46,11 @@ func DrawForPresentation(c widget.Surface, r draw.Rect, in *In, margin, scale fl
 }
 
 // drawAtRight draws button at the right end of the unused space.
-func (b *slideBar) drawAtRight(button ui.Button) {
+func (b *presentationBar) drawAtRight(button ui.Button) {
 	b.c.Button(widget.CutRight(&b.rest, b.c.ButtonWidth(button)), button)
 }
 
-func (b *slideBar) playButton() ui.Button {
+func (b *presentationBar) playButton() ui.Button {
 	play := b.Commands.IconButton("play", draw.IconPlay)
 	play.Label = "Play"
 	if b.Playing {
@@ -64,7 +64,7 @@ func (b *slideBar) playButton() ui.Button {
 }
 
 // drawButtons draws the lecturer's buttons, from right to left.
-func (b *slideBar) drawButtons() {
+func (b *presentationBar) drawButtons() {
 	end := b.Commands.IconButton("present", draw.IconCross)
 	end.Label = "End the presentation"
 	b.drawAtRight(end)
@@ -79,7 +79,7 @@ func (b *slideBar) drawButtons() {
 }
 
 // drawEmbeddedButtons draws the buttons for an embedded presentation, where Play advances through the stops.
-func (b *slideBar) drawEmbeddedButtons() {
+func (b *presentationBar) drawEmbeddedButtons() {
 	play := b.playButton()
 	play.IconOnly = false
 	play.Key = ""
@@ -101,7 +101,7 @@ func (b *slideBar) drawEmbeddedButtons() {
 
 // drawLargeButton draws a button labelled in the bar's font size. Hints refer to this button, so the audience has to be
 // able to read it.
-func (b *slideBar) drawLargeButton(button ui.Button) {
+func (b *presentationBar) drawLargeButton(button ui.Button) {
 	c := b.c
 	button.IconOnly = true // we draw a larger label ourselves
 	r := widget.CutRight(&b.rest, c.Width(draw.Sans, b.fontSize, button.Label)+2*b.fontSize)
@@ -114,7 +114,7 @@ func (b *slideBar) drawLargeButton(button ui.Button) {
 }
 
 // drawClock draws the time, plus the stop counter if it fits.
-func (b *slideBar) drawClock() {
+func (b *presentationBar) drawClock() {
 	c, text := b.c, ""
 	if !b.Stops.HidesTools {
 		text = names.Clock(b.Targets.View.Now.Duration())
@@ -130,7 +130,7 @@ func (b *slideBar) drawClock() {
 }
 
 // drawNote names the first violation, or else says how to work on a task.
-func (b *slideBar) drawNote() {
+func (b *presentationBar) drawNote() {
 	c := b.c
 	text, color := b.Stops.TaskNote(), c.Theme.Dim
 	if violations := b.Targets.View.Verdict.Violations; len(violations) > 0 && !b.Stops.HidesTools {

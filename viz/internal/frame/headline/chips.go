@@ -204,10 +204,10 @@ func (p chipText) draw(c *ui.Context, r draw.Rect, ink draw.Color) {
 	}
 }
 
-// drawChip draws a chip, starting its left margin at at.X and centring it on at.Y.
-func (p chipText) drawChip(c *ui.Context, chip Chip, at draw.Point) {
+// drawChip draws a chip, with its left margin starting at pos.X, centred vertically on pos.Y.
+func (p chipText) drawChip(c *ui.Context, chip Chip, pos draw.Point) {
 	margin, height := chipMargin*p.size, chipHeight*p.size
-	r := draw.Rect{X: at.X + margin, Y: at.Y - height/2, W: p.chipWidth(chip) - 2*margin, H: height}
+	r := draw.Rect{X: pos.X + margin, Y: pos.Y - height/2, W: p.chipWidth(chip) - 2*margin, H: height}
 	fill, border, ink := chip.colors(c.Theme)
 	borderWidth := max(p.size*0.115, 2)
 	inner := r.Inset(borderWidth / 2)

@@ -1,8 +1,8 @@
 // Package headline draws the text above the cluster: the caption, or a card that replaces it.
 //
 // A [Source] builds a [Card] from the automatic caption or from a scenario's stops, and a [Ruler] measures the space it
-// needs. Source only reads from the guide, so all navigation between stops goes through intents. A [Panel] draws any
-// card, with no access to the run. [DrawWelcome] draws the welcome strip.
+// needs. Source only reads from the guide, which tracks the current stop, so all navigation between stops goes through
+// intents. A [Panel] draws any card, with no access to the run. [DrawWelcome] draws the welcome strip.
 //
 // This package uses the following terms:
 //
@@ -36,30 +36,30 @@ func (p *Panel) ScrollTo(top float32) { p.scrollY = top }
 
 // Draw draws the panel in r. If r is shorter than [In.Height], the text scrolls.
 func (p *Panel) Draw(c widget.Surface, r draw.Rect, in In) {
-	k := in.metrics()
+	m := in.metrics()
 	in.drawBackground(c, r)
 	if in.part == buttonsOnly {
-		in.drawNotice(c, in.drawButtons(c, widget.MiddleRow(r, c.ControlHeight(), k.margin)))
+		in.drawNotice(c, in.drawButtons(c, widget.MiddleRow(r, c.ControlHeight(), m.margin)))
 		return
 	}
 
-	// The font size is normally at most k.big. If the card is squeezed or has height to spare, use the largest size
-	// between k.fitMin and k.fitMax that fits r instead. k.fitMax is 0 in layouts that never enlarge the text.
-	mayEnlarge := k.fitMax > k.big && !in.Grows
+	// The font size is normally at most m.big. If the card is squeezed or has height to spare, use the largest size
+	// between m.fitMin and m.fitMax that fits r instead. m.fitMax is 0 in layouts that never enlarge the text.
+	mayEnlarge := m.fitMax > m.big && !in.Grows
 	fitToArea := in.part == squeezed
 	if !fitToArea && mayEnlarge {
 		fitToArea = r.H > in.Height(c, r.W)
 	}
 
 	// Carve the button row and the footer out of the text area.
-	text := draw.Rect{X: r.X + k.margin, Y: r.Y + 2*k.gap, W: r.W - 2*k.margin, H: r.H - 2*k.gap}
+	text := draw.Rect{X: r.X + m.margin, Y: r.Y + 2*m.gap, W: r.W - 2*m.margin, H: r.H - 2*m.gap}
 	buttonsHeight, footerHeight := in.rowsBelow(c)
 	buttons := widget.CutBottom(&text, buttonsHeight)
 	buttons = widget.CutTop(&buttons, c.ControlHeight())
 	footer := widget.CutBottom(&text, footerHeight)
 	if !in.hasButtonsBelow() {
 		beside := widget.CutRight(&text, in.widthBeside(c))
-		buttons = widget.MiddleRow(widget.CutTop(&beside, k.textHeight+k.body), max(c.ControlHeight(), minButtonHeight), 0)
+		buttons = widget.MiddleRow(widget.CutTop(&beside, m.textHeight+m.body), max(c.ControlHeight(), minButtonHeight), 0)
 	}
 
 	// fitFontSize sets in.fontSize for both passes below. in is a copy, so the caller isn't affected.
@@ -73,7 +73,7 @@ func (p *Panel) Draw(c widget.Surface, r draw.Rect, in In) {
 		in.Links = nil // their hit areas would cover the buttons
 	}
 	// The scroll area extends 2 points above and below the text, and includes the side margins.
-	c.ScrollContent(draw.Rect{X: r.X, Y: text.Y - 2, W: text.W + 2*k.margin, H: text.H + 4}, height, p.scrollY, func(top float32) {
+	c.ScrollContent(draw.Rect{X: r.X, Y: text.Y - 2, W: text.W + 2*m.margin, H: text.H + 4}, height, p.scrollY, func(top float32) {
 		in.layOutText(c, draw.Rect{X: text.X, Y: top + 2, W: text.W}, drawing)
 	})
 

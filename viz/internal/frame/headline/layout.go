@@ -48,15 +48,15 @@ type metrics struct {
 // metrics returns the dimensions for the panel's current contents. Text is never enlarged in the cases that omit
 // fitMax. Squeezed cards omit big and textHeight, because fitFontSize chooses their font size.
 func (in *In) metrics() metrics {
-	k := in.Scale                // at least 1
-	phone := in.Narrow && k == 1 // a narrow window with enlarged text uses the other cases
+	scale := in.Scale                // at least 1
+	phone := in.Narrow && scale == 1 // a narrow window with enlarged text uses the other cases
 	switch {
 	case in.part == withoutLead && in.Presenting:
-		return metrics{margin: 8 * k, gap: 3 * k, big: 16 * k, small: 14 * k, textHeight: 44 * k, body: 13 * k}
+		return metrics{margin: 8 * scale, gap: 3 * scale, big: 16 * scale, small: 14 * scale, textHeight: 44 * scale, body: 13 * scale}
 	case in.part == withoutLead && phone:
 		return metrics{margin: 10, gap: 2, big: 15, small: 13, textHeight: 42, body: 13}
 	case in.part == withoutLead:
-		return metrics{margin: 14, gap: 4 * k, big: 18 * k, small: 16 * k, textHeight: 49 * k, body: 15 * k}
+		return metrics{margin: 14, gap: 4 * scale, big: 18 * scale, small: 16 * scale, textHeight: 49 * scale, body: 15 * scale}
 	case phone && in.isPlainCaption() && in.Landscape:
 		return metrics{margin: 14, gap: 3, big: 16, small: 13, textHeight: 44, body: 13, footer: 16}
 	case phone && in.isPlainCaption():
@@ -70,15 +70,15 @@ func (in *In) metrics() metrics {
 	case phone:
 		return metrics{margin: 14, gap: 3, big: 15, small: 13, fitMax: 19, fitMin: 13, textHeight: 62, body: 13, footer: 16}
 	case in.part == squeezed:
-		return metrics{margin: 24, gap: 3 * k, small: 16 * k, fitMax: 21 * k, fitMin: 14 * k, body: 15 * k}
+		return metrics{margin: 24, gap: 3 * scale, small: 16 * scale, fitMax: 21 * scale, fitMin: 14 * scale, body: 15 * scale}
 	case in.Presenting:
-		return metrics{margin: 16 * k, gap: 3 * k, big: 22 * k, small: 14 * k, textHeight: 63 * k, body: 13 * k, footer: 14 * k}
+		return metrics{margin: 16 * scale, gap: 3 * scale, big: 22 * scale, small: 14 * scale, textHeight: 63 * scale, body: 13 * scale, footer: 14 * scale}
 	case in.HidesTitle:
-		return metrics{margin: 24, gap: 9 * k, big: 26 * k, small: 16 * k, textHeight: 76 * k, body: 15 * k, footer: 16}
+		return metrics{margin: 24, gap: 9 * scale, big: 26 * scale, small: 16 * scale, textHeight: 76 * scale, body: 15 * scale, footer: 16}
 	case in.isPlainCaption():
-		return metrics{margin: 24, gap: 4 * k, big: 24 * k, small: 16 * k, textHeight: 45 * k, body: 15 * k, footer: 16}
+		return metrics{margin: 24, gap: 4 * scale, big: 24 * scale, small: 16 * scale, textHeight: 45 * scale, body: 15 * scale, footer: 16}
 	}
-	return metrics{margin: 24, gap: 4 * k, big: 21 * k, small: 16 * k, textHeight: 54 * k, body: 15 * k, footer: 16}
+	return metrics{margin: 24, gap: 4 * scale, big: 21 * scale, small: 16 * scale, textHeight: 54 * scale, body: 15 * scale, footer: 16}
 }
 
 // Margin returns the text's side margin, in points.
@@ -87,26 +87,26 @@ func (in *In) Margin() float32 { return in.metrics().margin }
 // Height returns the height that the contents need at the given width. A squeezed card is measured at its smallest font
 // size, without its extra paragraphs.
 func (in *In) Height(c widget.Surface, width float32) float32 {
-	k := in.metrics()
+	m := in.metrics()
 	needed := *in
 	switch in.part {
 	case buttonsOnly:
 		return c.ControlHeight() + 2 // a margin of one point above and below
 	case squeezed:
-		needed.fontSize = k.fitMin
+		needed.fontSize = m.fitMin
 		needed.More = nil
 	}
 	buttons, footer := in.rowsBelow(c)
-	text := needed.layOutText(c, draw.Rect{W: width - 2*k.margin - in.widthBeside(c)}, measuring)
-	return float32(int(2*k.gap + text + buttons + footer))
+	text := needed.layOutText(c, draw.Rect{W: width - 2*m.margin - in.widthBeside(c)}, measuring)
+	return float32(int(2*m.gap + text + buttons + footer))
 }
 
 // PlainCaptionHeight returns how tall the panel would be if it showed a plain caption instead of its card.
 func (in *In) PlainCaptionHeight() float32 {
-	sentence := *in
-	sentence.ID = PlainCaptionID
-	k := sentence.metrics()
-	return float32(int(2*k.gap + k.textHeight + k.footer))
+	plain := *in
+	plain.ID = PlainCaptionID
+	m := plain.metrics()
+	return float32(int(2*m.gap + m.textHeight + m.footer))
 }
 
 // isPlainCaption reports whether the panel shows a single paragraph: either a plain caption or a split card's lead.
@@ -129,7 +129,7 @@ func (in *In) widthBeside(c widget.Surface) (width float32) {
 	return width
 }
 
-// rowsBelow returns the heights of the button row and the footer. Free play always reserves a footer, so that the
+// rowsBelow returns the heights of the button row and the footer. A plain caption always reserves a footer, so that the
 // cluster doesn't move.
 func (in *In) rowsBelow(c widget.Surface) (buttons, footer float32) {
 	if in.hasButtonsBelow() && len(in.Buttons) > 0 {
@@ -233,10 +233,10 @@ func (in *In) drawButtons(c widget.Surface, row draw.Rect) draw.Rect {
 // for fitMin if none does. At metrics.small and below it ignores the extra paragraphs, which can scroll. Like
 // Panel.Draw, it tolerates one point of overflow.
 func (in *In) fitFontSize(c widget.Surface, r draw.Rect) {
-	k := in.metrics()
-	for in.fontSize = k.fitMax; in.fontSize > k.fitMin; in.fontSize = max(in.fontSize-1, k.fitMin) {
+	m := in.metrics()
+	for in.fontSize = m.fitMax; in.fontSize > m.fitMin; in.fontSize = max(in.fontSize-1, m.fitMin) {
 		fitting := *in
-		if in.fontSize <= k.small {
+		if in.fontSize <= m.small {
 			fitting.More = nil
 		}
 		if fitting.layOutText(c, r, measuring) <= r.H+1 {
@@ -267,7 +267,7 @@ const maxUntitledWidth = 1100
 // layOutText returns the height of the text and choices at r's width. In the drawing pass it also draws them, starting
 // at the top of r.
 func (in *In) layOutText(c widget.Surface, r draw.Rect, pass layoutPass) float32 {
-	k := in.metrics()
+	m := in.metrics()
 	top := r.Y
 	if in.HidesTitle && !in.Presenting {
 		r.W = min(r.W, maxUntitledWidth*in.Scale)
@@ -284,18 +284,19 @@ func (in *In) layOutText(c widget.Surface, r draw.Rect, pass layoutPass) float32
 	}
 	more := func() {
 		for i, text := range in.More {
-			paragraph(in.ID+"/more/"+strconv.Itoa(i+1), text, draw.Sans, k.body, c.Theme.Text)
-			r.Y += k.gap
+			paragraph(in.ID+"/more/"+strconv.Itoa(i+1), text, draw.Sans, m.body, c.Theme.Text)
+			r.Y += m.gap
 		}
 	}
 	firstLine := func(id, text string, font draw.Font, color draw.Color) {
 		width := r.W
-		r.W -= in.layOutLinks(c, draw.Rect{X: r.X, Y: r.Y, W: r.W, H: 1.4 * k.body}, pass)
-		paragraph(id, text, font, k.body, color)
+		r.W -= in.layOutLinks(c, draw.Rect{X: r.X, Y: r.Y, W: r.W, H: 1.4 * m.body}, pass)
+		paragraph(id, text, font, m.body, color)
 		r.W = width
 	}
 
-	// The first line. A toast replaces it, or replaces the main text if there is no first line.
+	// Lay out the first line. A toast replaces a plain caption's main text. On any other card it becomes the first
+	// line, even if the card otherwise has none.
 	id := in.ID + "/text"
 	ink := in.ink(c.Theme)
 	mainText := chipText{text: in.Text, chips: in.Chips, bySentence: !in.isPlainCaption()}
@@ -322,16 +323,16 @@ func (in *In) layOutText(c widget.Surface, r draw.Rect, pass layoutPass) float32
 
 	// The main text shrinks until it fits, unless fitFontSize or Height has fixed its size. chipText doesn't scale its
 	// font, so apply c.Size here.
-	size := cmp.Or(in.fontSize, k.big)
-	roomTop := r.Y
+	size := cmp.Or(in.fontSize, m.big)
+	reservedTop := r.Y
 	mainText.size = c.Size(size)
-	for in.fontSize == 0 && size > k.small && mainText.height(r.W) > k.textHeight {
-		size = max(size-1, k.small)
+	for in.fontSize == 0 && size > m.small && mainText.height(r.W) > m.textHeight {
+		size = max(size-1, m.small)
 		mainText.size = c.Size(size)
 	}
 	r.H = mainText.height(r.W)
 	if in.isPlainCaption() && !in.Presenting {
-		r.Y += max(k.textHeight-r.H, 0) * textDrop
+		r.Y += max(m.textHeight-r.H, 0) * textDrop
 	}
 	if pass == drawing {
 		mainText.draw(c.Context, r, ink)
@@ -351,7 +352,7 @@ func (in *In) layOutText(c widget.Surface, r draw.Rect, pass layoutPass) float32
 
 	// Extra paragraphs and choices.
 	if len(in.More) > 0 || len(in.Options) > 0 {
-		r.Y += k.gap
+		r.Y += m.gap
 	}
 	if !in.Replies {
 		more()
@@ -359,7 +360,7 @@ func (in *In) layOutText(c widget.Surface, r draw.Rect, pass layoutPass) float32
 	r.Y += in.layOutChoices(c, r, pass)
 	if in.fontSize == 0 {
 		// Short text still takes up the full height, so that the cluster doesn't move.
-		r.Y = max(r.Y, roomTop+k.textHeight)
+		r.Y = max(r.Y, reservedTop+m.textHeight)
 	}
 	return r.Y - top
 }

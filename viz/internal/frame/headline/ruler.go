@@ -26,7 +26,7 @@ type Ruler struct {
 	Width   float32    // headline width
 }
 
-// RoomFor returns a height that fits either a plain caption or card.
+// HeightFor returns a height that fits both the given card and a plain caption.
 func (r *Ruler) RoomFor(card Card) float32 {
 	return max(r.Shown.PlainCaptionHeight(), r.heightOf(card, ui.Node{}))
 }
@@ -54,8 +54,9 @@ type HeightCache struct {
 	height   float32
 }
 
-// heightKey holds everything that affects a stop card's height. If variantHeight starts to depend on another setting,
-// add it here, or the cache will go stale.
+// heightKey holds the settings that invalidate the cached height when they change. The height also depends on Scale and
+// Narrow, which follow from window and presenting, and on the title, which isn't tracked. If variantHeight starts to
+// depend on another setting, add it here, or the cache will go stale.
 type heightKey struct {
 	first                                          *lecture.Stop // identifies the list of stops
 	window                                         draw.Point
@@ -74,12 +75,12 @@ func (cache *HeightCache) Height(r *Ruler) float32 {
 // tallestStop returns the height of the tallest stop card. It requires at least one stop, which ShowsStops guarantees.
 func (cache *HeightCache) tallestStop(r *Ruler) float32 {
 	stops := r.Guide.Stops()
-	now := heightKey{
+	key := heightKey{
 		first: &stops[0], window: r.Window, width: r.Width,
 		presenting: r.Presenting, touch: r.Touch, navigationInBar: r.navigationInBar(), hidesTools: r.HidesTools,
 	}
-	if now != cache.key {
-		*cache = HeightCache{key: now}
+	if key != cache.key {
+		*cache = HeightCache{key: key}
 	}
 
 	// A card is taller while the user can act, because it gains buttons and a notice. Two layouts don't reserve space

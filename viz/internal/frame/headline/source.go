@@ -54,7 +54,7 @@ func (in *Source) ForDevice(text string) string {
 	return text
 }
 
-// OnDevice applies [Source.ForDevice] to a card's text. In a presentation, it also removes the card's buttons.
+// AdaptCard applies [Source.ForDevice] to a card's text. In a presentation, it also removes the card's buttons.
 func (in *Source) OnDevice(card Card) Card {
 	card.Text = in.ForDevice(card.Text)
 	card.More = slices.Clone(card.More)
@@ -85,11 +85,11 @@ var captionTones = [...]widget.Tone{
 // CaptionCard returns a plain card showing the automatic caption. It links to an explanation only if the user has acted
 // in this run.
 func (in *Source) CaptionCard(c widget.Surface, acted bool) Card {
-	now := &in.Sentence
-	card := Card{ID: PlainCaptionID, Caption: widget.Caption{Title: "Now", Text: now.Text, Tone: captionTones[now.Tone]}}
+	caption := &in.Sentence
+	card := Card{ID: PlainCaptionID, Caption: widget.Caption{Title: "Now", Text: caption.Text, Tone: captionTones[caption.Tone]}}
 	in.annotateFromCaption(&card)
-	if now.Link != "" && !in.Narrow && acted {
-		card.Inline = ui.Button{ID: c.On("sentence/story", widget.ShowExplanation{About: now.About}), Label: now.Link, Kind: ui.Link}
+	if caption.Link != "" && !in.Narrow && acted {
+		card.Inline = ui.Button{ID: c.On("sentence/story", widget.ShowExplanation{About: caption.About}), Label: caption.Link, Kind: ui.Link}
 	}
 	return card
 }
@@ -158,28 +158,28 @@ func (in *Source) CurrentCount() string {
 
 // StopCard returns the card for the current stop, with its caption, any choices and the navigation buttons.
 func (in *Source) StopCard(c widget.Surface) Card {
-	now := in.shownCaption()
-	card := Card{ID: "caption", Caption: now.Caption}
+	caption := in.shownCaption()
+	card := Card{ID: "caption", Caption: caption.Caption}
 	// Keep the font size constant as hints appear below the text.
 	card.Grows = in.Guide.TaskOpen() && len(in.File.Hints()) > 0
 	if in.inExperiment() { // experiments show the automatic caption
 		in.annotateFromCaption(&card)
 	} else {
-		in.annotateFromText(&card, &now)
+		in.annotateFromText(&card, &caption)
 	}
 
 	card.Title = in.Title
 	barHasCount := in.OnlyReading() || in.Presenting
-	if now.Stop != guide.NoStop && !barHasCount {
-		card.Title += " · " + in.Count(now.Stop)
+	if caption.Stop != guide.NoStop && !barHasCount {
+		card.Title += " · " + in.Count(caption.Stop)
 	}
 
-	card.Options = choiceButtons(now.Choices)
+	card.Options = choiceButtons(caption.Choices)
 	for i, option := range card.Options {
 		c.On(option.ID, Predict(i))
 	}
 	if !in.OnlyReading() {
-		card.Buttons = append([]ui.Button{LeaveButton(c)}, in.Buttons(c, &now)...)
+		card.Buttons = append([]ui.Button{LeaveButton(c)}, in.Buttons(c, &caption)...)
 	}
 	return card
 }
@@ -214,17 +214,17 @@ func (in *Source) annotateFromText(card *Card, caption *guide.Caption) {
 }
 
 // shownCaption returns the caption for this screen.
-func (in *Source) shownCaption() (now guide.Caption) {
+func (in *Source) shownCaption() (caption guide.Caption) {
 	if in.Presenting {
-		now = in.SlideCaption()
+		caption = in.SlideCaption()
 	} else {
-		now = in.Guide.Caption()
+		caption = in.Guide.Caption()
 	}
-	hasRoomForOneHint := in.Presenting || in.Narrow
-	if in.Guide.TaskOpen() && hasRoomForOneHint {
-		now.More = now.More[max(len(now.More)-1, 0):] // keep only the latest hint
+	showsOneHint := in.Presenting || in.Narrow
+	if in.Guide.TaskOpen() && showsOneHint {
+		caption.More = caption.More[max(len(caption.More)-1, 0):] // keep only the latest hint
 	}
-	return now
+	return caption
 }
 
 // In a presentation the card has no buttons, because the lecturer uses a remote control or the bar. The methods below
@@ -238,12 +238,12 @@ func (in *Source) SlideCaption() guide.Caption {
 	if !in.Guide.Active() {
 		return guide.Caption{Stop: guide.NoStop, Caption: widget.Caption{Text: in.Sentence.Text}}
 	}
-	now := in.Guide.Caption()
+	caption := in.Guide.Caption()
 	if in.inExperiment() {
-		now.More = []string{in.backToLecture()}
+		caption.More = []string{in.backToLecture()}
 	}
-	now.Lead = cmp.Or(in.backToAttempt(), now.Lead)
-	return now
+	caption.Lead = cmp.Or(in.backToAttempt(), caption.Lead)
+	return caption
 }
 
 // backToLecture tells the lecturer how to resume after an experiment.
@@ -317,10 +317,10 @@ func (in *Source) TaskNote() string {
 
 // Buttons returns the navigation buttons, most important first. These are usually Next and Back. An unsolved task may
 // put Hint before them, and an experiment has only "Back to the scenario".
-func (in *Source) Buttons(c widget.Surface, now *guide.Caption) []ui.Button {
+func (in *Source) Buttons(c widget.Surface, caption *guide.Caption) []ui.Button {
 	g := in.Guide
 	next := ui.Button{ID: c.OnFor(nextID, Next{}, "later"), Label: "Next", Kind: ui.Primary, Icon: draw.IconChevronRight, IconAfter: true}
-	back := in.backButton(c, now)
+	back := in.backButton(c, caption)
 	// A lesson that hides the tools wants the user to watch the run between stops, so it doesn't offer Skip.
 	runIsSubject := g.PlaysToStop() && in.HidesTools
 	isLastStop := g.Following() == guide.NoStop
@@ -343,10 +343,10 @@ func (in *Source) Buttons(c widget.Surface, now *guide.Caption) []ui.Button {
 		c.On(next.ID, in.Onward.Intent)
 	}
 
-	praise, task := g.Task()     // praise is "" until the task is solved
-	if task && !g.At(now.Stop) { // the playhead has left the start of the task
+	praise, task := g.Task()         // praise is "" until the task is solved
+	if task && !g.At(caption.Stop) { // the playhead has left the start of the task
 		back.Label = TryAgainLabel
-		c.On(back.ID, GoToStop(now.Stop))
+		c.On(back.ID, GoToStop(caption.Stop))
 	}
 	if task && praise == "" {
 		return in.taskButtons(c, next, back)
@@ -355,13 +355,13 @@ func (in *Source) Buttons(c widget.Surface, now *guide.Caption) []ui.Button {
 }
 
 // backButton returns the Back button or, after an answer, a button that rewinds to the question.
-func (in *Source) backButton(c widget.Surface, now *guide.Caption) ui.Button {
+func (in *Source) backButton(c widget.Surface, caption *guide.Caption) ui.Button {
 	const id = "stops/back"
-	if now.Replies { // now.Asked is the stop whose question was just answered
-		return ui.Button{ID: c.On(id, GoToStop(now.Asked)), Label: "Look again"}
+	if caption.Replies { // caption.Asked is the stop whose question was just answered
+		return ui.Button{ID: c.On(id, GoToStop(caption.Asked)), Label: "Look again"}
 	}
-	atFirst := now.Stop == 0 && in.Guide.At(0)
-	return ui.Button{ID: c.OnFor(id, Previous{}, "earlier"), Label: "Back", Disabled: atFirst || now.Stop == guide.NoStop}
+	atFirst := caption.Stop == 0 && in.Guide.At(0)
+	return ui.Button{ID: c.OnFor(id, Previous{}, "earlier"), Label: "Back", Disabled: atFirst || caption.Stop == guide.NoStop}
 }
 
 // taskButtons returns the buttons for an unsolved task.

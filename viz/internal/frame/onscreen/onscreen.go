@@ -18,7 +18,7 @@ type State struct {
 // Tab selects the main view.
 type Tab uint8
 
-// The tabs. TabSpace and later tabs show a whole run.
+// The tabs. TabSpaceTime and later tabs show a whole run.
 const (
 	TabCluster   Tab = iota // the servers, their messages and their logs
 	TabKeys                 // the Service view: each server's values and sessions
@@ -93,7 +93,7 @@ const (
 	DialogCommand            // asks for an action line
 	DialogMessage            // a message, such as a long error
 	DialogBugs               // the list of seeded bugs
-	DialogAnswer             // asks for a seeded bug's first wrong event and missing rule
+	DialogAnswer             // the answer form for a seeded bug
 	DialogOpen               // the scenario file picker
 	DialogTime               // asks for a time or an event to go to
 	DialogFutures            // the list of the run's futures
@@ -121,8 +121,8 @@ func (s *State) ShowDialog(d Dialog) {
 // CloseDialog closes the dialog, but not a menu that its last action opened.
 func (s *State) CloseDialog() { s.dialog = NoDialog }
 
-// Drawer identifies the side panel. On a phone it replaces the logs, or the cluster view if it's showing an explanation
-// or the event log.
+// Drawer identifies the side panel. On a phone in portrait it replaces the logs, except that an explanation or the
+// event log replaces the cluster view instead.
 type Drawer uint8
 
 // The drawers.

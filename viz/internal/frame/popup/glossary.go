@@ -30,8 +30,8 @@ func Define(name string) Word {
 	return Word{Name: entry.Word, Definition: entry.Definition}
 }
 
-// WordAt returns the nearest visible word within reach points of p. It doesn't allocate.
-func WordAt(cmds []draw.Cmd, p draw.Point, reach float32) (nearest Word) {
+// WordAt returns the visible word nearest to p, if it's no more than tolerance points away. It doesn't allocate.
+func WordAt(cmds []draw.Cmd, p draw.Point, tolerance float32) (nearest Word) {
 	var clip draw.Rect
 	for i := range cmds {
 		cmd := &cmds[i]
@@ -47,10 +47,10 @@ func WordAt(cmds []draw.Cmd, p draw.Point, reach float32) (nearest Word) {
 		switch {
 		case covers(cmd, p): // hides any word found so far
 			nearest = Word{}
-		case cmd.Op == draw.OpText && gap(p.Y, cmd.Center.Y-cmd.Size, 2*cmd.Size) <= reach:
+		case cmd.Op == draw.OpText && gap(p.Y, cmd.Center.Y-cmd.Size, 2*cmd.Size) <= tolerance:
 			eachWord(cmd, func(w Word) {
 				d := distance(p, w.Rect)
-				if d <= reach && (nearest == Word{} || d <= distance(p, nearest.Rect)) {
+				if d <= tolerance && (nearest == Word{} || d <= distance(p, nearest.Rect)) {
 					nearest = w
 				}
 			})
@@ -74,7 +74,7 @@ func EachVisibleWord(cmds []draw.Cmd, visit func(Word)) {
 	}
 }
 
-// Covered reports whether any command in above hides what was previously drawn at p.
+// Covered reports whether any of the given commands hides what was drawn at p before them.
 func Covered(above []draw.Cmd, p draw.Point) bool {
 	var clip draw.Rect
 	for i := range above {
@@ -97,8 +97,8 @@ func covers(cmd *draw.Cmd, p draw.Point) bool {
 	return cmd.Op == draw.OpRect && alpha >= halfOpaque && cmd.Rect.Contains(p)
 }
 
-// gap returns how far at lies outside the given range, or 0 if it's inside.
-func gap(at, from, length float32) float32 { return max(from-at, at-from-length, 0) }
+// gap returns how far x lies outside the given range, or 0 if it's inside.
+func gap(x, from, length float32) float32 { return max(from-x, x-from-length, 0) }
 
 // distance returns the larger of the horizontal and the vertical distance between p and r.
 func distance(p draw.Point, r draw.Rect) float32 {

@@ -19,7 +19,8 @@ import (
 type Menu struct {
 	Of scene.Thing // the context menu's target, or the zero value
 	At draw.Point  // pointer position when the menu was opened
-	// Centered anchors the menu to its target or button instead of At. It's set when a key or button opens the menu.
+	// Anchored places the menu next to its target or button instead of at the pointer. It's set when a key or button
+	// opens the menu.
 	Centered bool
 	Title    string // defaults to the target's name
 	Button   string // node ID of the button that opened the menu, or ""
@@ -45,7 +46,7 @@ type Placer interface {
 type MenuIn struct {
 	Entries []Entry
 	Areas   *window.Areas
-	// Card positions the target's card, and may be nil. A Centered menu appears where that card would.
+	// Card positions the target's card, and may be nil. An Anchored menu appears where that card would.
 	Card Placer
 }
 

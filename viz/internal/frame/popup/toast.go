@@ -20,7 +20,7 @@ type Toast struct {
 	age int // in ticks
 }
 
-// How long a toast and its text stay visible, in ticks.
+// These are the lifetimes of a toast and of its text, in ticks.
 const (
 	toastTicks = 6 * playback.TicksPerSecond
 	textTicks  = toastTicks / 2

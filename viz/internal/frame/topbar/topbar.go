@@ -46,7 +46,7 @@ type In struct {
 	Offered int // only Views[:Offered] currently have tabs
 	Current int // the index of the open view
 
-	// HidesTools leaves only the title, the menu and the link to free play.
+	// HidesTools leaves only the title, the menu, any puzzle progress and the link to free play.
 	HidesTools bool
 	SkipsStops bool // the link to free play skips stops that the user has not seen
 	Dots       Dots // nil outside a puzzle
@@ -219,8 +219,8 @@ func (p *painter) drawTitle(r draw.Rect) {
 	c := p.c
 
 	// The program's name gives way to the title, but the custom code badge always shows.
-	titleNeedsRoom := r.W <= titleAndName || (p.Narrow && p.HasTurns)
-	if p.Code.IsCustom() || !titleNeedsRoom {
+	titleNeedsSpace := r.W <= titleAndName || (p.Narrow && p.HasTurns)
+	if p.Code.IsCustom() || !titleNeedsSpace {
 		widget.CutLeft(&r, p.Code.draw(c, r))
 	}
 	if r.W < c.ControlHeight() {

@@ -26,15 +26,15 @@ type Headroom struct {
 	MaySqueeze bool
 }
 
-// KeepServersInPlace lays out the window with the headline fixed at room.Height. If the card doesn't fit, it stores a
-// squeezed or split version in parts. Otherwise parts is unchanged, so the caller must initialise parts[0] to the whole
-// card.
+// KeepServersInPlace lays out the window with the headline fixed at headroom.Height. If the card doesn't fit, it stores
+// a squeezed or split version in parts. Otherwise parts is unchanged, so the caller must initialise parts[0] to the
+// whole card.
 //
 // grown is the result of [Divide], where the headline is as tall as the card. It's the fallback if the card can't be
 // made to fit or the logs would become illegible.
-func KeepServersInPlace(c widget.Surface, n *Needs, grown Areas, room Headroom, parts *CardParts) Areas {
+func KeepServersInPlace(c widget.Surface, n *Needs, grown Areas, headroom Headroom, parts *CardParts) Areas {
 	l := beginLayout(n)
-	a := l.finish(room.Height)
+	a := l.finish(headroom.Height)
 	if grown.Headline.H <= a.Headline.H {
 		return a
 	}
@@ -43,7 +43,7 @@ func KeepServersInPlace(c widget.Surface, n *Needs, grown Areas, room Headroom, 
 	}
 
 	logsBeside := !a.Logs.Empty() && a.Logs.X > a.Stage.X // rather than below the cluster
-	if room.MaySqueeze && !logsBeside {
+	if headroom.MaySqueeze && !logsBeside {
 		squeezed := n.Card.Squeezed()
 		if a.fitsHeadline(c, &squeezed) {
 			parts[0] = squeezed

@@ -7,9 +7,9 @@ import (
 
 // Intents produced by cards.
 type (
-	// Perform applies a button's intent and closes the card.
+	// Perform closes the card and applies a button's intent.
 	Perform struct{ Intent widget.Intent }
-	// Send starts the operation that [Panel.Submit] returns, and closes the card.
+	// Send starts the operation that [Panel.Submit] returns and closes the card, unless a field is invalid.
 	Send struct{ Kind kv.Kind }
 	// OpenOtherActions replaces the card with a menu of the remaining actions.
 	OpenOtherActions struct{}

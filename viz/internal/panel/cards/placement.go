@@ -76,8 +76,8 @@ func moveInto(r, area draw.Rect) draw.Rect {
 // subject's rim.
 func (p Placement) accepts(card draw.Rect) bool {
 	const rounding = 0.5
-	onStage := !card.Empty() && card.Y >= p.Stage.Y-rounding && card.Y+card.H <= p.Stage.Y+p.Stage.H+rounding
-	return onStage && card.Intersect(p.Subject.Inset(p.Rim)).Empty()
+	withinView := !card.Empty() && card.Y >= p.Stage.Y-rounding && card.Y+card.H <= p.Stage.Y+p.Stage.H+rounding
+	return withinView && card.Intersect(p.Subject.Inset(p.Rim)).Empty()
 }
 
 // widthBeside returns the width available within Stage on the subject's roomier side.

@@ -22,7 +22,7 @@ type Panel struct {
 	rows     widget.RowCounter // converts scroll distances to whole lines
 
 	// Buffers reused by each layout pass.
-	folder folder
+	folder noteFolder
 	visits []Visit // intents for the visible lines; bindings point into this slice
 }
 
@@ -31,7 +31,7 @@ type In struct {
 	Past, Ahead []cluster.Note // up to the playhead and after it, oldest first
 }
 
-// linesAhead is how many notes after the playhead are previewed.
+// linesAhead is the number of notes to preview beyond the playhead.
 const linesAhead = 1
 
 // Draw draws the event log in r, the newest line first.

@@ -61,8 +61,8 @@ func isVote(n *cluster.Note) bool {
 // minFolded is the smallest number of notes in a folded line.
 const minFolded = 3
 
-// folder folds related notes, reusing its buffers from frame to frame.
-type folder struct {
+// noteFolder folds related notes, reusing its buffers from frame to frame.
+type noteFolder struct {
 	// byOperation and byText map keys to indexes in groups. A single map keyed by foldKey would be simpler, but the
 	// hashing would take a tenth of a busy frame.
 	byOperation map[uint64]int // keyed by client and seq; a term's votes use client 0
@@ -76,7 +76,7 @@ type folder struct {
 const neverFolded = 0
 
 // groupNotes assigns each note to a group, and counts those that pass the filter.
-func (f *folder) groupNotes(notes []cluster.Note, filter *Filter) {
+func (f *noteFolder) groupNotes(notes []cluster.Note, filter *Filter) {
 	if f.byOperation == nil {
 		f.byOperation = map[uint64]int{}
 		f.byText = map[string]int{}
@@ -88,19 +88,19 @@ func (f *folder) groupNotes(notes []cluster.Note, filter *Filter) {
 
 	for i := range notes {
 		n := &notes[i]
-		k := neverFolded
+		groupIndex := neverFolded
 		if key := foldKeyOf(n); key.client != 0 || key.votes {
 			// The client goes into the upper 16 bits, which no seq reaches.
-			k = groupOf(f, f.byOperation, uint64(key.client)<<48^key.seq)
+			groupIndex = groupOf(f, f.byOperation, uint64(key.client)<<48^key.seq)
 		} else if key.text != "" {
-			k = groupOf(f, f.byText, key.text)
+			groupIndex = groupOf(f, f.byText, key.text)
 		}
-		f.groupOfNote = append(f.groupOfNote, k)
-		if k == neverFolded {
+		f.groupOfNote = append(f.groupOfNote, groupIndex)
+		if groupIndex == neverFolded {
 			continue
 		}
 
-		g := &f.groups[k]
+		g := &f.groups[groupIndex]
 		if n.Try > 0 { // show the latest attempt, even if the filter hides its note
 			g.lastAttempt = n
 			g.until = n.At
@@ -118,7 +118,7 @@ func (f *folder) groupNotes(notes []cluster.Note, filter *Filter) {
 // fold returns lines for the notes that pass filter, oldest first. A folded line appears at its oldest note's position,
 // so that repetitions don't bury later events, but shows its newest note's time. The very last note always gets its own
 // line. The result is valid until the next call.
-func (f *folder) fold(notes []cluster.Note, filter *Filter, expanded []foldKey) []scene.FeedLine {
+func (f *noteFolder) fold(notes []cluster.Note, filter *Filter, expanded []foldKey) []scene.FeedLine {
 	f.groupNotes(notes, filter)
 	f.lines = slices.Grow(f.lines[:0], len(notes)+linesAhead+1)
 	for i := range notes {
@@ -145,7 +145,7 @@ func (f *folder) fold(notes []cluster.Note, filter *Filter, expanded []foldKey) 
 }
 
 // addInnerLines expands the group that starts at notes[first], adding a line for each note that passes filter.
-func (f *folder) addInnerLines(notes []cluster.Note, first int, filter *Filter) {
+func (f *noteFolder) addInnerLines(notes []cluster.Note, first int, filter *Filter) {
 	for i := first; i < len(notes); i++ {
 		if f.groupOfNote[i] == f.groupOfNote[first] && filter.passes(&notes[i]) {
 			f.lines = append(f.lines, scene.FeedLine{Note: notes[i], Inner: true})
@@ -158,7 +158,8 @@ type group struct {
 	notes       int           // how many pass the filter
 	first       int           // the index of the oldest of those
 	lastAttempt *cluster.Note // the operation's latest request, or nil
-	until       netsim.Time   // time of the newest note counted
+	// until is the time of the newest note that passes the filter, or of lastAttempt if that's later.
+	until netsim.Time
 }
 
 // foldedLine returns the group's summary line. For an operation, it uses the latest attempt's text.
@@ -186,7 +187,7 @@ func (g *group) folds(notes []cluster.Note) bool {
 }
 
 // groupOf returns the group index for key, creating the group if necessary.
-func groupOf[K comparable](f *folder, index map[K]int, key K) int {
+func groupOf[K comparable](f *noteFolder, index map[K]int, key K) int {
 	k, ok := index[key]
 	if !ok {
 		k = len(f.groups)

@@ -176,7 +176,7 @@ func (p *AnswerPanel) Mark(options *scene.Options) {
 }
 
 // AskAbout returns the intent that asks about another cell or server, or nil if there's nothing to ask. For a cell, it
-// repeats the question asked about the current entry.
+// asks whether the entry can be committed if that was the last question, and otherwise whether it can be lost.
 func (p *AnswerPanel) AskAbout(v *cluster.View, t scene.Thing) widget.Intent {
 	questions := Questions(v, t)
 	switch {

@@ -34,32 +34,32 @@ func newCard(c widget.Surface, narrow bool, scale float32) *card {
 }
 
 // addLead adds a bold sentence, such as a question or a verdict.
-func (k *card) addLead(id, text string, color draw.Color) {
-	k.paragraphs = append(k.paragraphs, paragraph{id: id, text: text, font: draw.SansBold, size: k.leadSize, color: color})
+func (cd *card) addLead(id, text string, color draw.Color) {
+	cd.paragraphs = append(cd.paragraphs, paragraph{id: id, text: text, font: draw.SansBold, size: cd.leadSize, color: color})
 }
 
-func (k *card) addText(id, text string, color draw.Color) {
-	k.paragraphs = append(k.paragraphs, paragraph{id: id, text: text, font: draw.Sans, size: k.bodySize, color: color})
+func (cd *card) addText(id, text string, color draw.Color) {
+	cd.paragraphs = append(cd.paragraphs, paragraph{id: id, text: text, font: draw.Sans, size: cd.bodySize, color: color})
 }
 
-func (k *card) addButton(b ui.Button) {
+func (cd *card) addButton(b ui.Button) {
 	b.Centered = true
-	k.buttons = append(k.buttons, b)
+	cd.buttons = append(cd.buttons, b)
 }
 
 // addLaterVotes lists the votes in an election that happens only after the logs change. If the answer has a Candidate,
 // the votes apply to the current logs, and package scene shows them in the log rows instead.
-func (k *card) addLaterVotes(a *cluster.Answer) {
+func (cd *card) addLaterVotes(a *cluster.Answer) {
 	if a.Candidate != raft.None || len(a.Votes) == 0 {
 		return
 	}
-	k.addText("outlook/later", "The logs change before this election. Then:", k.c.Theme.Text)
+	cd.addText("outlook/later", "The logs change before this election. Then:", cd.c.Theme.Text)
 	for _, v := range a.Votes {
-		color := k.c.Theme.Warning
+		color := cd.c.Theme.Warning
 		if v.Granted {
-			color = k.c.Theme.OK
+			color = cd.c.Theme.OK
 		}
-		k.addText("outlook/vote/"+strconv.Itoa(int(v.Server)), v.String(), color)
+		cd.addText("outlook/vote/"+strconv.Itoa(int(v.Server)), v.String(), color)
 	}
 }
 
@@ -67,25 +67,25 @@ func (k *card) addLaterVotes(a *cluster.Answer) {
 const scrollbarGutter = 10
 
 // gap returns the space below a paragraph.
-func (k *card) gap() float32 { return k.bodySize * 0.6 }
+func (cd *card) gap() float32 { return cd.bodySize * 0.6 }
 
-func (k *card) textHeight(width float32) (height float32) {
-	for _, p := range k.paragraphs {
-		height += k.c.ParagraphHeight(width-scrollbarGutter, p.text, p.font, p.size) + k.gap()
+func (cd *card) textHeight(width float32) (height float32) {
+	for _, p := range cd.paragraphs {
+		height += cd.c.ParagraphHeight(width-scrollbarGutter, p.text, p.font, p.size) + cd.gap()
 	}
 	return height
 }
 
 // placeButtons wraps the buttons into rows of the given width. It returns their bounds, relative to the first button,
 // and the total height.
-func (k *card) placeButtons(width float32) (places []draw.Rect, height float32) {
-	next := draw.Rect{H: k.c.ControlHeight()}
+func (cd *card) placeButtons(width float32) (places []draw.Rect, height float32) {
+	next := draw.Rect{H: cd.c.ControlHeight()}
 	minWidth := float32(88)
-	if len(k.buttons) > 2 && width < 400 { // on a phone, three buttons must share one row
+	if len(cd.buttons) > 2 && width < 400 { // on a phone, three buttons must share one row
 		minWidth = 0
 	}
-	for _, b := range k.buttons {
-		next.W = min(max(k.c.ButtonWidth(b), minWidth), width)
+	for _, b := range cd.buttons {
+		next.W = min(max(cd.c.ButtonWidth(b), minWidth), width)
 		if next.X+next.W > width {
 			next.X = 0
 			next.Y += next.H + widget.Gap
@@ -97,32 +97,32 @@ func (k *card) placeButtons(width float32) (places []draw.Rect, height float32) 
 }
 
 // height returns the height that the contents need at the given width.
-func (k *card) height(width float32) float32 {
-	_, buttons := k.placeButtons(width)
-	return k.textHeight(width) + widget.Gap + buttons
+func (cd *card) height(width float32) float32 {
+	_, buttons := cd.placeButtons(width)
+	return cd.textHeight(width) + widget.Gap + buttons
 }
 
-// draw draws the card in r, and clamps the scroll position *top.
-func (k *card) draw(r draw.Rect, top *float32) {
-	c := k.c
-	places, buttonsHeight := k.placeButtons(r.W)
+// draw draws the card in r, and clamps *scrollY.
+func (cd *card) draw(r draw.Rect, scrollY *float32) {
+	c := cd.c
+	places, buttonsHeight := cd.placeButtons(r.W)
 	footer := widget.CutBottom(&r, buttonsHeight)
 	widget.CutBottom(&r, widget.Gap)
 
-	maxTop := c.ScrollContent(r, k.textHeight(r.W)-k.gap(), *top, func(y float32) {
-		for _, p := range k.paragraphs {
+	maxScrollY := c.ScrollContent(r, cd.textHeight(r.W)-cd.gap(), *scrollY, func(y float32) {
+		for _, p := range cd.paragraphs {
 			at := draw.Rect{X: r.X, Y: y, W: r.W - scrollbarGutter}
 			at.H = c.Paragraph(at, p.text, p.font, p.size, p.color)
 			c.Add(ui.Node{ID: p.id, Role: ui.RoleText, Label: p.text, Rect: at})
-			y += at.H + k.gap()
+			y += at.H + cd.gap()
 		}
 	})
-	*top = min(max(*top, 0), maxTop)
+	*scrollY = min(max(*scrollY, 0), maxScrollY)
 
 	for i, at := range places {
 		at.X += footer.X
 		at.Y += footer.Y
-		c.Button(at, k.buttons[i])
+		c.Button(at, cd.buttons[i])
 	}
 }
 

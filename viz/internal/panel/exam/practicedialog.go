@@ -24,9 +24,11 @@ import (
 // Draw draws the current question and, once the user has chosen, its answer. The diagram stays fixed while the answer
 // scrolls.
 func (q *Practice) Draw(c widget.Surface, d *widget.Dialog, narrow bool) {
-	const diagramWidthShare = 0.58                       // when the diagram is beside the card
-	const diagramHeightShare, cardHeightShare = 0.6, 0.6 // a history's maximum; the card's preferred share below logs
-	const logsMargin = 10                                // the logs' own side margin, which duplicates the dialog's
+	const diagramWidthShare = 0.58 // when the diagram is beside the card
+	// When they're stacked, these are the maximum share for a history's diagram, and the preferred share for a card
+	// below logs.
+	const diagramHeightShare, cardHeightShare = 0.6, 0.6
+	const logsMargin = 10 // the logs' own side margin, which duplicates the dialog's
 	size := draw.Point{X: 1120, Y: 500}
 	if !fitsSideBySide(d.Window) {
 		size = draw.Point{X: 640, Y: 720}
@@ -87,7 +89,7 @@ func (q *Practice) card(c widget.Surface, narrow bool) *card {
 	card.addButton(ui.Button{ID: c.On("practice/next", NextQuestion{}), Label: "Next question", Kind: ui.Primary})
 	if q.History == nil && q.Logs.Scenario != "" { // impossible logs have no scenario
 		show := ui.Button{ID: c.On("practice/show", OpenQuestionRun{}), Label: "Show me"}
-		if q.Solution() == cluster.No { // no run demonstrates a Yes, but the user can try to find one
+		if q.Solution() == cluster.No { // there's no run to show, but the user can look for a counterexample
 			show.Label = "Try it"
 		}
 		card.addButton(show)

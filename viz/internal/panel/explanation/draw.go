@@ -52,9 +52,9 @@ func drawNextViolation(c widget.Surface, r *draw.Rect, play widget.Intent) {
 
 	row.W -= widget.Gap
 	height := c.ParagraphHeight(row.W, text, draw.SansBold, ui.SizeSmall)
-	words := draw.Rect{X: row.X, Y: row.Center().Y - height/2, W: row.W, H: height}
-	c.Paragraph(words, text, draw.SansBold, ui.SizeSmall, c.Theme.Danger)
-	c.Add(ui.Node{ID: "story/next", Role: ui.RoleText, Label: text, Rect: words})
+	textArea := draw.Rect{X: row.X, Y: row.Center().Y - height/2, W: row.W, H: height}
+	c.Paragraph(textArea, text, draw.SansBold, ui.SizeSmall, c.Theme.Danger)
+	c.Add(ui.Node{ID: "story/next", Role: ui.RoleText, Label: text, Rect: textArea})
 	c.Button(at, button)
 }
 
@@ -62,24 +62,24 @@ func drawNextViolation(c widget.Surface, r *draw.Rect, play widget.Intent) {
 // to the selected entry's exam question, its operation's attempts, and the charts. The first two share a row if they
 // fit. Links get a row only if r is several rows tall, so that they don't crowd out the explanation.
 func (p *Panel) drawLinks(c widget.Surface, f *scene.Frame, r draw.Rect, in In) draw.Rect {
-	about, row := p.job.About, c.ControlHeight()
+	about, rowHeight := p.job.About, c.ControlHeight()
 	aboutSelection := about.Index != 0 && about.Index == f.Options.Selected.Index
 	var besideQuestion draw.Rect // empty if there is no question
-	if in.Question.Intent != nil && aboutSelection && r.H > 2*row {
+	if in.Question.Intent != nil && aboutSelection && r.H > 2*rowHeight {
 		question := c.Link("steps/outlook", in.Question)
-		besideQuestion = widget.CutBottom(&r, row)
+		besideQuestion = widget.CutBottom(&r, rowHeight)
 		c.Button(widget.CutLeft(&besideQuestion, min(c.ButtonWidth(question), besideQuestion.W)), question)
 	}
 	if p.operation != (story.Subject{}) {
 		attempts := c.Link("steps/operation", widget.Item{Label: "All tries of its operation", Intent: widget.ShowExplanation{About: p.operation}})
 		if c.ButtonWidth(attempts) <= besideQuestion.W {
 			c.Button(besideQuestion, attempts)
-		} else if r.H > 4*row {
-			c.Button(widget.CutBottom(&r, row), attempts)
+		} else if r.H > 4*rowHeight {
+			c.Button(widget.CutBottom(&r, rowHeight), attempts)
 		}
 	}
-	if len(in.Causes) > 0 && r.H > 3*row {
-		line := widget.CutBottom(&r, row)
+	if len(in.Causes) > 0 && r.H > 3*rowHeight {
+		line := widget.CutBottom(&r, rowHeight)
 		for _, b := range in.Causes {
 			c.Button(widget.CutLeft(&line, c.ButtonWidth(b)), b)
 		}
@@ -157,8 +157,8 @@ func (p *Panel) drawSteps(c widget.Surface, f *scene.Frame, r draw.Rect) {
 			if c.Hover == id {
 				c.List.Rect(at, 0, c.Theme.Raised)
 			}
-			clock, words := f.StoryLine(at, line)
-			c.Add(ui.Node{ID: id, Role: ui.RoleButton, Label: clock, Value: words, Rect: at, Focusable: true})
+			clock, description := f.StoryLine(at, line)
+			c.Add(ui.Node{ID: id, Role: ui.RoleButton, Label: clock, Value: description, Rect: at, Focusable: true})
 		}
 	})
 

@@ -29,7 +29,7 @@ type Panel struct {
 	// These fields control when followPlayhead scrolls. It sets the first two and clears the third.
 	positioned bool // the initial scroll position is set; Work clears this to reposition
 	pastLines  int  // lines up to the playhead, as of the last layout pass
-	linesAdded bool // Work has added lines since, so that count can change without the playhead moving
+	linesAdded bool // Work has added lines since then, so pastLines can change without the playhead moving
 }
 
 // In holds the inputs to [Panel.Draw], other than the frame.

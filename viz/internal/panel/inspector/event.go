@@ -7,8 +7,8 @@ import (
 	"raftarium/viz/scene"
 )
 
-// The inspector shows the selection's last event: the last one that a server or client handled, or a message's loss.
-// Users need these event numbers to identify a seeded bug.
+// The inspector shows the selection's last event: the last one that a server, a log cell's server or a client handled,
+// or a message's loss. Users need these event numbers to identify a seeded bug.
 
 // lastEvent caches the selection's latest event, so that each frame searches only new events.
 type lastEvent struct {
@@ -23,7 +23,8 @@ type query struct {
 	thing scene.Thing
 }
 
-// find returns t's latest event. It returns the zero value if there is none or if the trace no longer contains it.
+// find returns t's latest event. It returns the zero value if there is none, or if the event left the trace before it
+// was cached.
 func (l *lastEvent) find(trace Trace, v *cluster.View, t scene.Thing) netsim.Record {
 	q := query{trace: trace, thing: t}
 	var matches func(r *netsim.Record) bool

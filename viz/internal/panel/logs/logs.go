@@ -23,7 +23,7 @@ type Panel struct {
 	rows   widget.RowCounter // converts scroll distances to whole rows or columns
 	// awaitsEntry is set after a user action, so that the next new entry resumes following.
 	awaitsEntry  bool
-	totalEntries raft.Index // total length of all logs at the last layout pass
+	totalEntries raft.Index // sum of the logs' last indexes at the last layout pass
 
 	// Draw saves these for the gestures, because input refers to what's currently on screen.
 	grid    scene.LogGrid

@@ -9,8 +9,8 @@ import (
 // passes. But someone who holds a slider still while the run is playing wants to see the effect, so after RestTicks the
 // held value is applied as a separate action.
 //
-// That describes atRest sliders. An atRelease slider starts a new run, so it always waits for release. An atOnce slider
-// adds no actions, so it applies every movement.
+// That's the default mode, applyWhenStill. An applyOnRelease slider starts a new run, so it always waits for release.
+// An applyImmediately slider adds no actions, so it applies every movement.
 
 // heldSlider is a slider being dragged, with its pending value.
 type heldSlider struct {
@@ -28,16 +28,16 @@ func (p *Panel) Grab(in widget.Input, n *ui.Node) widget.Gesture {
 	if s == nil || n.Disabled {
 		return widget.Scrolling(p, in.Start)
 	}
-	track := *n // copied, because the gesture outlives this layout pass
+	node := *n // copied, because the gesture outlives this layout pass
 	move := func(in widget.Input) widget.Intent {
-		return p.hold(s, s.nearest(ui.SliderValue(&track, in.Pointer.X)), in.Released)
+		return p.hold(s, s.nearest(ui.SliderValue(&node, in.Pointer.X)), in.Released)
 	}
 	return widget.Gesture{Holds: true, Move: move, End: func() { p.held = nil }}
 }
 
 // hold drags s to value. It returns a [Move] if the value should apply now, and nil otherwise.
 func (p *Panel) hold(s *Slider, value int64, released bool) widget.Intent {
-	if s.apply == atOnce {
+	if s.apply == applyImmediately {
 		return s.MoveTo(value)
 	}
 	if p.held == nil || p.held.value != value {
@@ -46,7 +46,7 @@ func (p *Panel) hold(s *Slider, value int64, released bool) widget.Intent {
 	switch {
 	case !released:
 		return nil
-	case s.apply == atRelease:
+	case s.apply == applyOnRelease:
 		// MoveTo would ignore the value that the slider already shows, but the scenario's own value may differ. Let
 		// s.change decide whether to start a new run.
 		return Move(func(r Run) widget.Intent { return s.change(r, value) })
@@ -63,7 +63,7 @@ func (p *Panel) Tick(timePasses bool) widget.Intent {
 	}
 	h.idleTicks++
 	// Testing for equality means that a stationary slider fires only once.
-	if h.idleTicks != RestTicks || h.slider.apply != atRest {
+	if h.idleTicks != RestTicks || h.slider.apply != applyWhenStill {
 		return nil
 	}
 	return h.slider.MoveTo(h.value)

@@ -69,7 +69,7 @@ func (p *Panel) Draw(c widget.Surface, r draw.Rect, in *In) (again bool) {
 	c.Panel(r, "panel", "More")
 
 	// ScrollContent needs the height up front, so it gets the previous pass's value. The callback updates the height
-	// and may scroll. Comparing against before detects both.
+	// and may scroll. Comparing the panel with this copy detects both.
 	before := *p
 	maxTop := c.ScrollContent(r, p.contentHeight, p.Top, func(top float32) {
 		col := column{c: c, x: r.X + sideMargin, y: top + topMargin, w: r.W - 2*sideMargin}

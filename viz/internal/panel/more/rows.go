@@ -27,37 +27,37 @@ type controls struct {
 }
 
 // rows returns the top rows and the sections below them, with the most commonly used controls first.
-func (k *controls) rows() (first []row, sections []section) {
-	if k.Recorded {
-		return nil, []section{{name: "file", title: "This recording", rows: k.fileRows()}}
+func (ctl *controls) rows() (first []row, sections []section) {
+	if ctl.Recorded {
+		return nil, []section{{name: "file", title: "This recording", rows: ctl.fileRows()}}
 	}
-	first = slices.Concat(k.suggestedRows(), k.sliderRows("servers", "clients"), k.algorithmRows())
+	first = slices.Concat(ctl.suggestedRows(), ctl.sliderRows("servers", "clients"), ctl.algorithmRows())
 	return first, []section{
-		{name: "network", title: "Network and disks", rows: k.sliderRows("latency", "jitter", "loss", "duplicate", "reorder", "disk")},
-		{name: "faults", title: "Faults", note: "cut links, undo", rows: k.faultRows()},
-		{name: "clients", title: "Clients", note: "load, key, reads", rows: k.clientRows()},
-		{name: "run", title: "This run", note: "reset, seed, save", rows: k.runRows()},
-		{name: "settings", title: "Settings of a new run", rows: k.sliderRows("election", "spread", "snapshot", "sessions", "window", "uncommitted")},
+		{name: "network", title: "Network and disks", rows: ctl.sliderRows("latency", "jitter", "loss", "duplicate", "reorder", "disk")},
+		{name: "faults", title: "Faults", note: "cut links, undo", rows: ctl.faultRows()},
+		{name: "clients", title: "Clients", note: "load, key, reads", rows: ctl.clientRows()},
+		{name: "run", title: "This run", note: "reset, seed, save", rows: ctl.runRows()},
+		{name: "settings", title: "Settings of a new run", rows: ctl.sliderRows("election", "spread", "snapshot", "sessions", "window", "uncommitted")},
 	}
 }
 
 // button returns a command's button. label defaults to the command's own label.
-func (k *controls) button(command, label string) ui.Button {
-	b := k.Commands.Button(command, label)
-	b.Armed = command == k.Armed
+func (ctl *controls) button(command, label string) ui.Button {
+	b := ctl.Commands.Button(command, label)
+	b.Armed = command == ctl.Armed
 	return b
 }
 
 func buttonRow(label string, buttons ...ui.Button) row { return row{label: label, buttons: buttons} }
 
 // sliderRows returns a row for each slider ID, all of which must exist. A slider being dragged shows its pending value.
-func (k *controls) sliderRows(ids ...string) []row {
+func (ctl *controls) sliderRows(ids ...string) []row {
 	rows := make([]row, len(ids))
 	for i, id := range ids {
 		s := FindSlider(id)
-		value := s.Value(k.Run)
-		if k.held != nil && k.held.slider == s {
-			value = k.held.value
+		value := s.Value(ctl.Run)
+		if ctl.held != nil && ctl.held.slider == s {
+			value = ctl.held.value
 		}
 
 		// Value is the display text. Now and Max are stop indexes, not slider values.
@@ -67,19 +67,19 @@ func (k *controls) sliderRows(ids ...string) []row {
 }
 
 // loseButtons returns the "Lose a reply" button, unless it's already in the bar.
-func (k *controls) loseButtons() []ui.Button {
-	if !k.OffersLoseReply {
+func (ctl *controls) loseButtons() []ui.Button {
+	if !ctl.OffersLoseReply {
 		return nil
 	}
-	return []ui.Button{choices.LoseButton(k.Commands, k.View)}
+	return []ui.Button{choices.LoseButton(ctl.Commands, ctl.View)}
 }
 
 // suggestedRows returns the button that the caption suggests, for the top of the panel. Only "Lose a reply" and the
 // typed action button can move there, and faultRows must pass the same two to rowWithoutSuggested.
-func (k *controls) suggestedRows() []row {
-	for _, b := range append(k.loseButtons(), k.button("command", "")) {
-		if b.ID == k.Proposed {
-			widget.Highlight(&b, k.Highlighted)
+func (ctl *controls) suggestedRows() []row {
+	for _, b := range append(ctl.loseButtons(), ctl.button("command", "")) {
+		if b.ID == ctl.Proposed {
+			widget.Highlight(&b, ctl.Highlighted)
 			return []row{buttonRow("", b)}
 		}
 	}
@@ -87,30 +87,30 @@ func (k *controls) suggestedRows() []row {
 }
 
 // rowWithoutSuggested returns a row of buttons, omitting the one that moved to the top of the panel.
-func (k *controls) rowWithoutSuggested(buttons ...ui.Button) row {
-	return row{buttons: slices.DeleteFunc(buttons, func(b ui.Button) bool { return b.ID == k.Proposed })}
+func (ctl *controls) rowWithoutSuggested(buttons ...ui.Button) row {
+	return row{buttons: slices.DeleteFunc(buttons, func(b ui.Button) bool { return b.ID == ctl.Proposed })}
 }
 
 // algorithmRows returns the Rules button and, if there are seeded bugs, the button that lists them.
-func (k *controls) algorithmRows() []row {
-	rules := k.button("rules", "Rules")
-	rules.Selected = k.ModifiedRules
-	if k.Commands.Find("bugs") == nil {
+func (ctl *controls) algorithmRows() []row {
+	rules := ctl.button("rules", "Rules")
+	rules.Selected = ctl.ModifiedRules
+	if ctl.Commands.Find("bugs") == nil {
 		return []row{buttonRow("", rules)}
 	}
-	return []row{buttonRow("", rules, k.button("bugs", ""))}
+	return []row{buttonRow("", rules, ctl.button("bugs", ""))}
 }
 
-func (k *controls) faultRows() []row {
-	restart := k.button("restart", "Restart all")
-	restart.Disabled = !slices.ContainsFunc(k.View.Servers, func(s cluster.ServerView) bool { return !s.Up })
-	actions := k.rowWithoutSuggested(k.button("command", ""))
-	actions.buttons = append(actions.buttons, k.button("undo", ""))
+func (ctl *controls) faultRows() []row {
+	restart := ctl.button("restart", "Restart all")
+	restart.Disabled = !slices.ContainsFunc(ctl.View.Servers, func(s cluster.ServerView) bool { return !s.Up })
+	actions := ctl.rowWithoutSuggested(ctl.button("command", ""))
+	actions.buttons = append(actions.buttons, ctl.button("undo", ""))
 	return []row{
-		k.rowWithoutSuggested(k.loseButtons()...),
-		buttonRow("", k.button("slice", "Cut links"), k.button("oneway", "Cut one way")),
-		buttonRow("", k.button("lasso", "Isolate a group"), k.button("drop", "Drop a message")),
-		buttonRow("", restart, k.button("add", k.AddLabel)),
+		ctl.rowWithoutSuggested(ctl.loseButtons()...),
+		buttonRow("", ctl.button("slice", "Cut links"), ctl.button("oneway", "Cut one way")),
+		buttonRow("", ctl.button("lasso", "Isolate a group"), ctl.button("drop", "Drop a message")),
+		buttonRow("", restart, ctl.button("add", ctl.AddLabel)),
 		actions,
 	}
 }
@@ -145,44 +145,44 @@ func readsLabel(by kv.Reads) string {
 	return "Through the log"
 }
 
-func (k *controls) clientRows() []row {
+func (ctl *controls) clientRows() []row {
 	loadRow := row{label: "Load"}
 	for _, load := range loads {
 		loadRow.buttons = append(loadRow.buttons, ui.Button{
-			ID:       k.c.OnFor(load.node, choices.Load(load.workload), "load"),
+			ID:       ctl.c.OnFor(load.node, choices.Load(load.workload), "load"),
 			Label:    load.label,
 			Value:    "continuous load",
-			Selected: k.View.Load.Workload == load.workload,
-			Disabled: k.View.Active == 0,
+			Selected: ctl.View.Load.Workload == load.workload,
+			Disabled: ctl.View.Active == 0,
 		})
 	}
 	rows := []row{
 		loadRow,
-		k.settingRow("Key", "key", k.Key),
-		k.settingRow("Reads", "reads", readsLabel(k.View.Reads)),
+		ctl.settingRow("Key", "key", ctl.Key),
+		ctl.settingRow("Reads", "reads", readsLabel(ctl.View.Reads)),
 	}
-	return append(rows, k.sliderRows("fire")...)
+	return append(rows, ctl.sliderRows("fire")...)
 }
 
 // settingRow returns a labelled button that shows a setting's value and runs command to change it.
-func (k *controls) settingRow(label, command, value string) row {
-	b := k.button(command, value)
-	b.Value = k.Commands.Find(command).Label // b.Label shows the setting, so this says what the button does
+func (ctl *controls) settingRow(label, command, value string) row {
+	b := ctl.button(command, value)
+	b.Value = ctl.Commands.Find(command).Label // b.Label shows the setting, so this says what the button does
 	b.Icon = draw.IconChevronRight
 	b.IconAfter = true
 	return buttonRow(label, b)
 }
 
-func (k *controls) runRows() []row {
-	start := buttonRow("Start", k.button("rewind", "Reset"), k.button("logs", "Edit logs"))
-	seed := k.settingRow("Seed", "seed", strconv.FormatUint(k.View.Seed, 10))
-	seed.buttons = append(seed.buttons, k.button("dice", "New seed"))
-	return append([]row{start, seed}, k.fileRows()...)
+func (ctl *controls) runRows() []row {
+	start := buttonRow("Start", ctl.button("rewind", "Reset"), ctl.button("logs", "Edit logs"))
+	seed := ctl.settingRow("Seed", "seed", strconv.FormatUint(ctl.View.Seed, 10))
+	seed.buttons = append(seed.buttons, ctl.button("dice", "New seed"))
+	return append([]row{start, seed}, ctl.fileRows()...)
 }
 
-func (k *controls) fileRows() []row {
+func (ctl *controls) fileRows() []row {
 	return []row{
-		buttonRow("File", k.button("save", "Save"), k.button("open", "Open")),
-		buttonRow("Time", k.button("time", "Go to"), k.button("futures", "Futures")),
+		buttonRow("File", ctl.button("save", "Save"), ctl.button("open", "Open")),
+		buttonRow("Time", ctl.button("time", "Go to"), ctl.button("futures", "Futures")),
 	}
 }

@@ -27,9 +27,9 @@ type Slider struct {
 type applyMode uint8
 
 const (
-	atRest    applyMode = iota // when held still or released, because each change adds an action
-	atRelease                  // only on release, because a change starts a new run
-	atOnce                     // on every movement, because it only affects the interface
+	applyWhenStill   applyMode = iota // when held still or released, because each change adds an action
+	applyOnRelease                    // only on release, because a change starts a new run
+	applyImmediately                  // on every movement, because it only affects the interface
 )
 
 // Precompute the node IDs to avoid allocating them every frame.

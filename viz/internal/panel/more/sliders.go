@@ -12,7 +12,7 @@ import (
 // This file defines the sliders. To add one, add an entry here and list its ID in a section in rows.go. All values are
 // int64: nanoseconds for durations, a [netsim.Ratio] for percentages, and otherwise a count or a size in bytes.
 //
-// stops must be in ascending order. apply defaults to atRest.
+// stops must be in ascending order. apply defaults to applyWhenStill.
 
 const (
 	us = int64(time.Microsecond)
@@ -73,7 +73,7 @@ var Sliders = []*Slider{
 		value:  func(r Run) int64 { return int64(len(r.View.Servers)) },
 		format: formatInt,
 		change: func(r Run, v int64) widget.Intent { return r.WithServers(int(v)) },
-		apply:  atRelease,
+		apply:  applyOnRelease,
 	},
 	{
 		ID: "election", Label: "Timeout", Help: "the shortest election timeout; starts a new run",
@@ -81,7 +81,7 @@ var Sliders = []*Slider{
 		value:  shortestTimeout,
 		format: formatTimeout,
 		change: func(r Run, v int64) widget.Intent { return setElection(r, v, timeoutSpread(r)) },
-		apply:  atRelease,
+		apply:  applyOnRelease,
 	},
 	{
 		ID: "spread", Label: "Random", Help: "the most that chance adds to an election timeout; starts a new run",
@@ -89,7 +89,7 @@ var Sliders = []*Slider{
 		value:  timeoutSpread,
 		format: func(v int64) string { return "+" + formatTimeout(v) },
 		change: func(r Run, v int64) widget.Intent { return setElection(r, shortestTimeout(r), v) },
-		apply:  atRelease,
+		apply:  applyOnRelease,
 	},
 	forHeader(setup.Snapshot, Slider{
 		Label: "Snapshot", Help: "the log size at which a server compacts; starts a new run",
@@ -124,7 +124,7 @@ var Sliders = []*Slider{
 		value:  func(r Run) int64 { return int64(r.Appends) },
 		format: formatInt,
 		change: func(_ Run, v int64) widget.Intent { return SetAppends(v) },
-		apply:  atOnce,
+		apply:  applyImmediately,
 	},
 }
 
@@ -135,7 +135,7 @@ func forHeader(h setup.Header, s Slider) *Slider {
 	s.ID = h.Word
 	s.value = func(r Run) int64 { return max(int64(h.In(r.World.Config())), s.stops[0]) }
 	s.change = func(r Run, v int64) widget.Intent { return r.WithHeader(h, int(v)) }
-	s.apply = atRelease
+	s.apply = applyOnRelease
 	return &s
 }
 

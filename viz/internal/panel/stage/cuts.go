@@ -58,8 +58,8 @@ func sliceIntent(v *cluster.View, crossed [][2]raft.ID) widget.Intent {
 	return cuts
 }
 
-// moveAction returns an action that moves server or client e to sides[to], or nil if e is already there or to is out of
-// range. If e is the last server on its side, that side's clients move with it.
+// moveAction returns an action that moves server or client e to sides[to], or nil if e is already there or that side
+// doesn't exist. If e is the last server on its side, that side's clients move with it.
 //
 // Each side must list its servers before its clients. moveAction modifies sides.
 func moveAction(sides [][]script.Endpoint, e script.Endpoint, to int) script.Action {

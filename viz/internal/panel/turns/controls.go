@@ -30,20 +30,20 @@ type controls struct {
 }
 
 // bar builds the bottom bar. width excludes the margins.
-func (k *controls) bar(c *canvas, width float32) *bar {
+func (ctl *controls) bar(c *canvas, width float32) *bar {
 	switch {
-	case k.Over() && c.narrow:
-		return spillingBar(c, k.nextSteps(), k.links(), width)
-	case k.Over():
-		return &bar{main: k.nextSteps(), links: k.links()}
-	case k.pause != nil:
-		return &bar{main: pauseButtons(k.pause), links: k.links()}
-	case k.Replay != nil:
+	case ctl.Over() && c.narrow:
+		return spillingBar(c, ctl.nextSteps(), ctl.links(), width)
+	case ctl.Over():
+		return &bar{main: ctl.nextSteps(), links: ctl.links()}
+	case ctl.pause != nil:
+		return &bar{main: pauseButtons(ctl.pause), links: ctl.links()}
+	case ctl.Replay != nil:
 		next := newButton(finishID, "Next move", FinishTurn{})
 		again := newButton(againID, startAgainLabel, StartAgain{})
-		return &bar{main: []button{next, again}, links: k.links()}
+		return &bar{main: []button{next, again}, links: ctl.links()}
 	}
-	return &bar{fixed: k.playButtons(c, width), links: k.links()}
+	return &bar{fixed: ctl.playButtons(c, width), links: ctl.links()}
 }
 
 // The second button has one of these labels, and is wide enough for both.
@@ -51,18 +51,18 @@ const startAgainLabel, readAgainLabel = "Start again", "Read again"
 
 // playButtons returns Undo, Start again and Hint. Undo sits where Next was before the task, and starts out disabled, so
 // an extra click on Next is harmless.
-func (k *controls) playButtons(c *canvas, width float32) []fixedButton {
+func (ctl *controls) playButtons(c *canvas, width float32) []fixedButton {
 	undo := newButton(undoID, "Undo", widget.Command("undo"))
-	if k.DeadEnd != "" { // the only way forward is to undo
+	if ctl.DeadEnd != "" { // the only way forward is to undo
 		undo.Kind = ui.Primary
 	}
 
 	// Before the first move there is nothing to restart, so the second button returns to the previous stop.
 	again := newButton(againID, startAgainLabel, StartAgain{})
-	if len(k.Moves) == 0 {
+	if len(ctl.Moves) == 0 {
 		undo.Disabled = true
 		again = newButton(againID, readAgainLabel, Back{})
-		again.Disabled = k.isFirstStop
+		again.Disabled = ctl.isFirstStop
 	}
 
 	solutionLabel := "Show a solution"
@@ -70,7 +70,7 @@ func (k *controls) playButtons(c *canvas, width float32) []fixedButton {
 		solutionLabel = "Solution"
 	}
 	hint := newButton(hintID, "Hint", Hint{})
-	if !k.hasMoreHints {
+	if !ctl.hasMoreHints {
 		hint = newButton(hintID, solutionLabel, PlaySolution{})
 	}
 	return []fixedButton{
@@ -92,21 +92,21 @@ func pauseButtons(p *pause) []button {
 }
 
 // nextSteps returns the main buttons for a finished attempt. The first is highlighted and gets focus.
-func (k *controls) nextSteps() (list []button) {
-	if playsSolution(k.Attempt) {
+func (ctl *controls) nextSteps() (list []button) {
+	if playsSolution(ctl.Attempt) {
 		list = append(list, newButton(againID, "Try it yourself", StartAgain{}))
 	}
-	if k.offeredFollowUp != nil {
-		list = append(list, newButton(followUpID, k.offeredFollowUp.Label, ShowFollowUp{}))
+	if ctl.offeredFollowUp != nil {
+		list = append(list, newButton(followUpID, ctl.offeredFollowUp.Label, ShowFollowUp{}))
 	}
 	switch {
-	case k.BrokeRaft() && playsSolution(k.Attempt):
+	case ctl.BrokeRaft() && playsSolution(ctl.Attempt):
 		list = append(list, newButton(realID, "See it on real Raft", PlayOnRealRaft{}))
-	case k.BrokeRaft():
+	case ctl.BrokeRaft():
 		list = append(list, newButton(realID, "Try your moves on real Raft", PlayOnRealRaft{}))
 	}
-	if k.onward.Intent != nil {
-		list = append(list, newButton(onwardID, k.onward.Label, k.onward.Intent))
+	if ctl.onward.Intent != nil {
+		list = append(list, newButton(onwardID, ctl.onward.Label, ctl.onward.Intent))
 	}
 	if len(list) > 0 {
 		list[0].Kind = ui.Primary
@@ -115,7 +115,7 @@ func (k *controls) nextSteps() (list []button) {
 }
 
 // links returns the secondary buttons on the right of the bar, most important first.
-func (k *controls) links() (list []button) {
+func (ctl *controls) links() (list []button) {
 	add := func(id string, item *widget.Item) {
 		if item.Intent != nil {
 			b := newButton(id, item.Label, item.Intent)
@@ -123,18 +123,18 @@ func (k *controls) links() (list []button) {
 			list = append(list, b)
 		}
 	}
-	if k.Over() {
-		if k.Real {
-			add("task/lesson", k.lesson)
+	if ctl.Over() {
+		if ctl.Real {
+			add("task/lesson", ctl.lesson)
 		}
-		if !playsSolution(k.Attempt) {
+		if !playsSolution(ctl.Attempt) {
 			add(againID, &widget.Item{Label: "Play again", Intent: StartAgain{}})
 		}
-		add("task/chapter", k.chapter)
-		add("task/share", k.share)
+		add("task/chapter", ctl.chapter)
+		add("task/share", ctl.share)
 	} else {
-		add(onwardID, &widget.Item{Label: "Skip", Intent: k.onward.Intent})
+		add(onwardID, &widget.Item{Label: "Skip", Intent: ctl.onward.Intent})
 	}
-	add(exitID, k.exit)
+	add(exitID, ctl.exit)
 	return list
 }

@@ -18,21 +18,21 @@ import (
 // it as a short dialogue, such as "S2: Vote for me in term 3?" and "S1: No, your log is behind". In the run without the
 // rule, the reply is "Yes".
 type exchange struct {
-	asker, decider   raft.ID
-	question, answer string
+	asker, decider raft.ID
+	request, reply string
 }
 
 // An exchange's unscaled font size and line height.
 const exchangeFontSize, exchangeLine = 12.5, 17
 
 // lines returns the request and reply, each prefixed with its speaker's name.
-func (x *exchange) lines() (question, answer string) {
-	return words.Name(x.asker) + ": " + x.question, words.Name(x.decider) + ": " + x.answer
+func (x *exchange) lines() (request, reply string) {
+	return words.Name(x.asker) + ": " + x.request, words.Name(x.decider) + ": " + x.reply
 }
 
 func (x *exchange) size(c *canvas) draw.Point {
-	question, answer := x.lines()
-	width := max(c.Width(draw.Sans, exchangeFontSize, question), c.Width(draw.SansBold, exchangeFontSize, answer))
+	request, reply := x.lines()
+	width := max(c.Width(draw.Sans, exchangeFontSize, request), c.Width(draw.SansBold, exchangeFontSize, reply))
 	return draw.Point{X: width + c.Size(12), Y: 2*c.Size(exchangeLine) + c.Size(4)}
 }
 
@@ -53,14 +53,14 @@ func (x *exchange) drawInCluster(c *canvas, g *scene.Geometry, v *cluster.View) 
 }
 
 func (x *exchange) drawBox(c *canvas, r draw.Rect) {
-	question, answer := x.lines()
+	request, reply := x.lines()
 	line := c.Size(exchangeLine)
-	c.Add(ui.Node{ID: "moment/exchange", Role: ui.RoleText, Label: question, Value: answer, Rect: r})
+	c.Add(ui.Node{ID: "moment/exchange", Role: ui.RoleText, Label: request, Value: reply, Rect: r})
 	c.List.Box(r, 6, c.Theme.Panel, c.Theme.Accent, 1.5)
 	at := draw.Point{X: r.X + c.Size(6), Y: r.Center().Y - line/2}
-	c.Text(at, question, draw.Sans, exchangeFontSize, draw.Left, 0, c.Theme.Text)
+	c.Text(at, request, draw.Sans, exchangeFontSize, draw.Left, 0, c.Theme.Text)
 	at.Y += line
-	c.Text(at, answer, draw.SansBold, exchangeFontSize, draw.Left, 0, c.Theme.Text)
+	c.Text(at, reply, draw.SansBold, exchangeFontSize, draw.Left, 0, c.Theme.Text)
 }
 
 // ringRadius returns a server's radius, including its highlight rings, in points.
@@ -84,14 +84,14 @@ func occupiedRects(c *canvas, g *scene.Geometry, v *cluster.View) []draw.Rect {
 }
 
 // findFreeRect returns the rectangle of the given size that lies within area, overlaps nothing in taken, and is closest
-// to near.
-func findFreeRect(area draw.Rect, taken []draw.Rect, size, near draw.Point) (best draw.Rect, found bool) {
+// to target.
+func findFreeRect(area draw.Rect, taken []draw.Rect, size, target draw.Point) (best draw.Rect, found bool) {
 	// Search a grid with this spacing, in points.
 	const step = 5
 	for y := area.Y; y+size.Y <= area.Y+area.H; y += step {
 		for x := area.X + 2; x+size.X <= area.X+area.W; x += step {
 			r := draw.Rect{X: x, Y: y, W: size.X, H: size.Y}
-			nearer := !found || plane.Distance(r.Center(), near) < plane.Distance(best.Center(), near)
+			nearer := !found || plane.Distance(r.Center(), target) < plane.Distance(best.Center(), target)
 			if nearer && !slices.ContainsFunc(taken, func(t draw.Rect) bool { return plane.Overlap(t, r) }) {
 				best = r
 				found = true

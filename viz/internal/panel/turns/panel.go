@@ -22,8 +22,8 @@ type listFingerprint struct {
 	height  float32
 }
 
-// Draw draws everything except the heading, cluster and logs. a must come from [In.Divide] on the same in, and g holds
-// the servers' positions.
+// Draw draws everything except the heading, cluster and logs. The areas must come from calling [In.Divide] on the same
+// inputs, and g holds the servers' positions.
 func (p *Panel) Draw(s widget.Surface, a *Areas, g *scene.Geometry, in *In) {
 	c := in.canvas(s)
 	l := a.layout

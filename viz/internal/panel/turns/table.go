@@ -14,10 +14,10 @@ import (
 
 // table replaces the logs in a puzzle about votes or disks. It has a row for each server.
 type table struct {
-	title   string
-	columns []column
-	servers []cluster.ServerView
-	framed  raft.ID // the deciding server during the pause, or None
+	title    string
+	columns  []column
+	servers  []cluster.ServerView
+	outlined raft.ID // the deciding server during the pause, or None
 }
 
 type column struct {
@@ -74,7 +74,7 @@ func (t *table) draw(c *canvas, r draw.Rect) {
 		s := &t.servers[i]
 		row := widget.CutTop(&r, height)
 		node := ui.Node{ID: fmt.Sprint("state/", int(s.ID)), Role: ui.RoleText, Label: words.Name(s.ID), Rect: row}
-		if s.ID == t.framed {
+		if s.ID == t.outlined {
 			c.List.Box(draw.Rect{X: row.X - 6, Y: row.Y, W: row.W + 10, H: row.H}, 6, c.Theme.Accent.Fade(0.08), c.Theme.Accent, 1.5)
 		}
 
@@ -109,7 +109,7 @@ func (t *table) fill(c *canvas, col column, cell draw.Point) filledColumn {
 	// columnGap is a cell's right margin, in points. maxChipHeight is unscaled.
 	const columnGap, maxChipHeight = 8, 52
 	f := filledColumn{column: col, width: cell.X, chipHeight: min(cell.Y-chipGap, c.Size(maxChipHeight))}
-	var texts []float32 // the width of the widest text at each position
+	var labelWidths []float32 // the width of the widest text at each position
 	for i := range t.servers {
 		chips := col.cell(&t.servers[i])
 		if chips == nil && !col.optional {
@@ -117,14 +117,14 @@ func (t *table) fill(c *canvas, col column, cell draw.Point) filledColumn {
 		}
 		f.cells = append(f.cells, chips)
 		for k, ch := range chips {
-			if k == len(texts) {
-				texts = append(texts, 0)
+			if k == len(labelWidths) {
+				labelWidths = append(labelWidths, 0)
 			}
-			texts[k] = max(texts[k], c.Width(draw.SansBold, tableFontSize, ch.text))
+			labelWidths[k] = max(labelWidths[k], c.Width(draw.SansBold, tableFontSize, ch.text))
 		}
 	}
 
-	f.chipWidths = chipWidths(c, texts, draw.Point{X: cell.X - columnGap - chipGap*float32(len(texts)), Y: f.chipHeight})
+	f.chipWidths = chipWidths(c, labelWidths, draw.Point{X: cell.X - columnGap - chipGap*float32(len(labelWidths)), Y: f.chipHeight})
 	return f
 }
 
@@ -149,17 +149,17 @@ const tallChip = 40
 
 // chipWidths divides space.X among chips with the given label widths. space.Y is the chip height. If they don't fit,
 // the chips lose their padding before their labels are truncated.
-func chipWidths(c *canvas, texts []float32, space draw.Point) (widths []float32) {
+func chipWidths(c *canvas, labelWidths []float32, space draw.Point) (widths []float32) {
 	// Both are unscaled. Tall chips are padded to at least tallWidth, to fit their second line.
 	const usualPadding, tallWidth = 14, 78
-	total := sum(texts)
+	total := sum(labelWidths)
 
-	for _, width := range texts {
+	for _, width := range labelWidths {
 		padding := c.Size(usualPadding)
 		if space.Y >= c.Size(tallChip) {
 			padding = max(padding, c.Size(tallWidth)-width)
 		}
-		maxPadding := max(space.X-total, 0) / float32(len(texts))
+		maxPadding := max(space.X-total, 0) / float32(len(labelWidths))
 		share := min(space.X/total, 1)
 		widths = append(widths, share*width+min(padding, maxPadding))
 	}

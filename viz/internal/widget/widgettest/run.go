@@ -11,8 +11,8 @@ import (
 	"raftarium/netsim/cluster/travel"
 )
 
-// Led is a five-server scenario. By 500 ms, S1 is the leader and has committed C1's Append at index 2. No other server
-// times out for several seconds. Tests can append more steps.
+// LeaderScenario is a five-server scenario. By 500 ms, S1 is the leader and has committed C1's Append at index 2. No
+// other server times out for several seconds. Tests can append more steps.
 const Led = `servers 5
 clients 2
 workload none
