@@ -56,8 +56,8 @@ func (p *Painter) Paint(dst *ebiten.Image, l *draw.List, scale float64) {
 	view := pixelRect{float32(origin.X), float32(origin.Y), float32(dst.Bounds().Max.X), float32(dst.Bounds().Max.Y)}
 	p.builder.build(l, s, view, p.atlas)
 	if p.atlas.packer.full {
-		// Some glyphs didn't fit. The atlas never evicts, so retry with a larger, empty one. If that fills up too, this
-		// frame goes without them.
+		// Some glyphs didn't fit. The atlas never evicts, so retry with an empty one, which is larger unless it has
+		// reached the size limit. If that fills up too, this frame goes without them.
 		p.reset(min(2*p.atlas.packer.size, maxAtlasSize, ebiten.MaxImageSize()))
 		p.builder.build(l, s, view, p.atlas)
 		p.atlas.packer.full = false

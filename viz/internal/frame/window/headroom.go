@@ -6,8 +6,9 @@ import (
 )
 
 // The headline's height must not depend on the current card, because every change moves and rescales the servers. If a
-// card exceeds the reserved height, we first shrink its font. Failing that, we split it and take space from the logs
-// for the second part. Moving the servers is the last resort.
+// card exceeds the reserved height, we first shrink its font, provided that MaySqueeze is set and the logs aren't
+// beside the cluster. Failing that, we split it and take space from the logs for the second part. Moving the servers is
+// the last resort.
 
 // Minimum legible heights for the logs' heading and rows, in points at scale 1.
 const (
@@ -30,8 +31,8 @@ type Headroom struct {
 // a squeezed or split version in parts. Otherwise parts is unchanged, so the caller must initialise parts[0] to the
 // whole card.
 //
-// grown is the result of [Divide], where the headline is as tall as the card. It's the fallback if the card can't be
-// made to fit or the logs would become illegible.
+// grown is the result of [Divide], where the headline grows with the card. It's the fallback if the card can't be made
+// to fit or the logs would become illegible.
 func KeepServersInPlace(c widget.Surface, n *Needs, grown Areas, headroom Headroom, parts *CardParts) Areas {
 	l := beginLayout(n)
 	a := l.finish(headroom.Height)

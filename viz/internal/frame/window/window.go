@@ -22,7 +22,7 @@ type Areas struct {
 	Welcome         draw.Rect // the welcome strip
 	Headline        draw.Rect // the caption or card
 	CardRest        draw.Rect // the part of a card that doesn't fit in Headline
-	Stage, Logs     draw.Rect // only the cluster view has logs
+	Stage, Logs     draw.Rect // there are logs only with the cluster view or an exam answer
 	Answer          draw.Rect // an exam answer, which replaces Stage
 	More            draw.Rect // the More drawer
 	Inspector       draw.Rect // in the Details drawer; also used for explanations
@@ -182,8 +182,8 @@ func (l *layout) listReplacesCluster() bool {
 	return l.portrait && n.Details && (n.ShowsExplanation || listsEvents) && n.Cluster && n.Answer == nil
 }
 
-// replaceClusterWithList gives the cluster's area to the drawer. The logs stay in place below an explanation, shrinking
-// if it needs the space.
+// replaceClusterWithList gives the cluster's area to the drawer. The logs stay in place below an explanation, but get
+// at most logsBelowShare of the height.
 func (l *layout) replaceClusterWithList() {
 	var logs float32
 	if l.needs.ShowsExplanation {
