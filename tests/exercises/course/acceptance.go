@@ -27,8 +27,8 @@ func rejectionReason(dir, exercise string, sources []string) string {
 // graderWarning explains why the grader's score could differ from the local one, or returns "". The text is wrapped to
 // fit destination.
 func (c studentCode) graderWarning(destination io.Writer) string {
-	if c.refused != "" {
-		return failure.Paragraph(destination, "", "The grader gives no points for this code: "+c.refused)
+	if c.rejection != "" {
+		return failure.Paragraph(destination, "", "The grader gives no points for this code: "+c.rejection)
 	}
 	if len(c.edited) > 0 {
 		text := fmt.Sprintf("you have changed %s. The grader uses the course's files instead, so your code must work with those", strings.Join(c.edited, ", "))

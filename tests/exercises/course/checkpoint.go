@@ -107,7 +107,8 @@ type regression struct {
 	changes  []string // changed locations; never empty
 }
 
-// changesSince returns nil if the code has not changed.
+// changesSince compares now with before, a version that had finished the given number of steps. It returns nil if the
+// code hasn't changed.
 func changesSince(finished int, before, now version) *regression {
 	changes := changedPlaces(before, now)
 	if len(changes) == 0 {

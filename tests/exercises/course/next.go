@@ -148,7 +148,7 @@ func (s *stepper) runOnce(ctx context.Context) error {
 	}
 	s.compareWithCheckpoint(files, v)
 	s.print(v)
-	if v.failure != nil || v.refused != "" {
+	if v.failure != nil || v.rejection != "" {
 		return bare.Status(1)
 	}
 	return nil

@@ -25,10 +25,10 @@ func withoutPrints(dir string, diag io.Writer) func(context.Context, string) (st
 	}
 }
 
-// rebuild builds the exercise in dir, overlaying the student's files with those in the from folder. It writes the
-// executable there too, and returns its path.
-func rebuild(ctx context.Context, dir, from string) (string, error) {
-	files, err := lab.StudentFiles(from)
+// rebuild builds the exercise in dir, replacing the student's files with those in overlayDir. It writes the executable
+// there too, and returns its path.
+func rebuild(ctx context.Context, dir, overlayDir string) (string, error) {
+	files, err := lab.StudentFiles(overlayDir)
 	if err != nil {
 		return "", err
 	}
@@ -47,12 +47,12 @@ func rebuild(ctx context.Context, dir, from string) (string, error) {
 	if err != nil {
 		return "", err
 	}
-	overlay := filepath.Join(from, "overlay.json")
+	overlay := filepath.Join(overlayDir, "overlay.json")
 	if err := os.WriteFile(overlay, text, 0o666); err != nil {
 		return "", err
 	}
 
-	program := filepath.Join(from, "program.exe")
+	program := filepath.Join(overlayDir, "program.exe")
 	build, err := buildCommand(ctx, dir, "-overlay", overlay, "-o", program)
 	if err != nil {
 		return "", err

@@ -45,13 +45,13 @@ func (s screen) page(top string, reports []string, bottom string) string {
 		return whole
 	}
 
-	room := max(usable-s.height(top+bottom+shortenedLine), minReportRows)
+	space := max(usable-s.height(top+bottom+shortenedLine), minReportRows)
 	for _, report := range reports {
-		if s.height(report) <= room {
+		if s.height(report) <= space {
 			return top + report + bottom + shortenedLine
 		}
 	}
-	return top + s.firstRows(reports[len(reports)-1], room) + bottom + shortenedLine
+	return top + s.firstRows(reports[len(reports)-1], space) + bottom + shortenedLine
 }
 
 // firstRows truncates text to the whole lines that fit in rows.

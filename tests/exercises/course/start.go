@@ -136,7 +136,8 @@ func writeFiles(to string, files map[string][]byte, w io.Writer) error {
 	return nil
 }
 
-// isSkeleton reports whether a file is an unchanged skeleton.
+// isSkeleton reports whether a file is a skeleton. It must either match a released skeleton's checksum or, even if
+// edited, still contain a placeholder's marker sentence.
 func isSkeleton(name string, text []byte) bool {
 	dir, file, _ := strings.Cut(folderAndName(name), "/")
 	return strings.Contains(string(text), "This file is the skeleton.") || slices.Contains(syllabus.Named(dir).Skeletons[file], checksum(unixText(text)))
@@ -162,7 +163,8 @@ func checksum(text []byte) uint64 {
 	return h.Sum64()
 }
 
-// requireSkeletons returns an error if overwriting files would destroy a student's work.
+// requireSkeletons returns an error unless each file is a skeleton or the given raft.go, so that `start` doesn't
+// overwrite a student's work.
 func requireSkeletons(files []string) error {
 	for _, name := range files {
 		text, err := os.ReadFile(name)

@@ -31,9 +31,9 @@ func refuseForSubmission(command string, e *lab.Exercise) error {
 
 // studentCode describes the student's files that this program was built from.
 type studentCode struct {
-	sources []string // their paths
-	refused string   // why the grader would reject them, or ""
-	edited  []string // course files that the student has changed
+	sources   []string // their paths
+	rejection string   // why the grader would reject them, or ""
+	edited    []string // course files that the student has changed
 }
 
 // examineCode inspects the student's files for the exercise in dir. The result is empty if dir is "".
@@ -50,5 +50,5 @@ func examineCode(dir, exercise string) (studentCode, error) {
 	if err != nil {
 		return studentCode{}, err
 	}
-	return studentCode{sources: sources, refused: rejectionReason(dir, exercise, sources), edited: editedGivenFiles(dir)}, nil
+	return studentCode{sources: sources, rejection: rejectionReason(dir, exercise, sources), edited: editedGivenFiles(dir)}, nil
 }

@@ -8,8 +8,8 @@
 // [Supervise] runs the student's code in a separate process, the [Worker]. If the code hangs, exits, prints endlessly
 // or uses too much memory, the current test fails and a new worker takes over.
 //
-// A probe tests a single machine outside the cluster, by feeding it events directly. A step is either a section of an
-// exercise ([Step]) or a machine's handling of one event.
+// A machine is a Raft node, a key-value server or a client. A probe tests a single machine outside the cluster, by
+// feeding it events directly. A step is either a section of an exercise ([Step]) or a machine's handling of one event.
 //
 // # Structure
 //
@@ -79,8 +79,9 @@ type Step struct {
 
 // Listed returns e with folder as its name, and the number and title that package syllabus lists for it.
 //
-// As the course README promises, waits in a listed exercise continue as long as the cluster makes progress: the timeout
-// is at least 2 s, and is measured from the latest progress. Only [T.Within] keeps a fixed limit.
+// As the course README promises, waits in a listed exercise continue as long as the cluster makes progress, up to
+// [CatchUp]: the timeout is at least 2 s, and is measured from the latest progress. Only [T.Within] keeps a fixed
+// limit.
 func Listed(folder string, e Exercise) Exercise {
 	entry := syllabus.Named(folder)
 	e.Number, e.Name, e.Title = entry.Number(), folder, entry.Title

@@ -38,7 +38,7 @@ type failedTest struct {
 	finding   *Finding
 	probe     *spy.Failure
 
-	// scenario reproduces the run, failing at time at.
+	// scenario reproduces the run, and at is the time of its failure.
 	scenario *script.Scenario
 	at       time.Duration
 	reduced  bool // scenario is a reduced version of the test's run
@@ -89,7 +89,7 @@ func (f *failedTest) property() check.Property {
 // diagnose sets the cause and advice by searching the student's files and replaying the run.
 func (f *failedTest) diagnose(sources []string) {
 	if f.unsound != nil {
-		f.advice = Suspects(sources, f.unsound.kind)
+		f.advice = Suspects(sources, f.unsound.symptom)
 	} else {
 		f.advice = Forbidden(sources)
 	}

@@ -16,22 +16,22 @@ type field struct {
 	kind string // "map" or "slice", "" for other types
 }
 
-// fieldSuspects describes the fields that Clone probably fails to copy or, if state is set, that AppendState omits. A
-// field is suspect if it's written somewhere but the method doesn't handle it.
-func fieldSuspects(set *token.FileSet, files []*ast.File, state bool) (found []string) {
+// fieldSuspects describes the fields that Clone probably fails to copy or, if forAppendState is set, that AppendState
+// omits. A field is suspect if it's written somewhere but the method doesn't handle it.
+func fieldSuspects(set *token.FileSet, files []*ast.File, forAppendState bool) (found []string) {
 	method, format := "clone", "%s:%d %s, a %s that is written and that Clone copies by assignment"
-	if state {
+	if forAppendState {
 		method, format = "appendstate", "%s:%d %s, which changes and which AppendState does not name"
 	}
 	written, handled := writtenNames(files), map[string]bool{}
-	forEachMethod(files, method, func(f *ast.FuncDecl) { markHandled(f, state, handled) })
+	forEachMethod(files, method, func(f *ast.FuncDecl) { markHandled(f, forAppendState, handled) })
 	for _, f := range clonedFields(files) {
-		if handled[f.name] || !written[f.name] || f.kind == "" && !state {
+		if handled[f.name] || !written[f.name] || f.kind == "" && !forAppendState {
 			continue
 		}
 		p := set.Position(f.pos)
 		args := []any{filepath.Base(p.Filename), p.Line, f.name}
-		if !state {
+		if !forAppendState {
 			args = append(args, f.kind)
 		}
 		found = append(found, fmt.Sprintf(format, args...))
@@ -50,13 +50,13 @@ func forEachMethod(files []*ast.File, name string, visit func(*ast.FuncDecl)) {
 	}
 }
 
-// markHandled adds the fields that method f handles to handled. If state is set, any mention counts. Otherwise f must
-// pass the field to a function, call a method on it, or range over it.
-func markHandled(f *ast.FuncDecl, state bool, handled map[string]bool) {
+// markHandled adds the fields that method f handles to handled. If forAppendState is set, any mention counts. Otherwise
+// f must pass the field to a function, call a method on it, or range over it.
+func markHandled(f *ast.FuncDecl, forAppendState bool, handled map[string]bool) {
 	ast.Inspect(f.Body, func(n ast.Node) bool {
 		switch n := n.(type) {
 		case *ast.SelectorExpr:
-			if state {
+			if forAppendState {
 				handled[n.Sel.Name] = true
 			}
 		case *ast.CallExpr:

@@ -18,7 +18,8 @@ var (
 	Everything = append([]check.Property{check.ExactlyOnce, check.Linearizability}, Raft...)
 )
 
-// propertyDefinitions explains the property names, which the course doesn't teach until its last exercise.
+// propertyDefinitions explains the main safety properties, whose names the course doesn't teach until its last
+// exercise.
 var propertyDefinitions = map[check.Property]string{
 	check.ElectionSafety:     "Election safety means that a term has at most one leader, and that a server votes only once in it",
 	check.LeaderAppendOnly:   "Leader append-only means that a leader never removes or replaces its own entries",

@@ -30,8 +30,8 @@ func reduceScenario(sc *script.Scenario, judge hunt.Judge, budget *hunt.Effort) 
 		*budget -= min(hunt.Effort(events)+1000, *budget)
 		return at, events, wrong
 	}
-	// The journal pins each action to an event number. Removing steps shifts those numbers, so first try with times
-	// alone.
+	// A recorded scenario pins each action to an event number. Removing steps shifts those numbers, so first try with
+	// times alone.
 	timesOnly := &script.Scenario{Config: sc.Config, Steps: slices.Clone(sc.Steps)}
 	for i := range timesOnly.Steps {
 		timesOnly.Steps[i].Event = 0

@@ -95,7 +95,7 @@ func (r *Run) Server(id raft.ID) *cluster.ServerView { return serverIn(r.See(), 
 func (r *Run) Leader() raft.ID { return leaderIn(r.See()) }
 
 // Others returns all servers except the given ones, in order.
-func (r *Run) Others(but ...raft.ID) []raft.ID { return serversExcept(r.See(), but...) }
+func (r *Run) Others(except ...raft.ID) []raft.ID { return serversExcept(r.See(), except...) }
 
 // Value returns the value of a key on a server.
 func (r *Run) Value(id raft.ID, key string) string { return valueOn(r.Server(id), key) }
@@ -117,8 +117,8 @@ func (r *Run) Counts(p check.Property) bool { return r.monitor.rules.counts(p) }
 // Owed returns an error if a node's answer to a proposal is overdue or gave the wrong index. It requires [Test.Ledger].
 func (r *Run) Owed() error { return r.ledger.overdue() }
 
-// Draw returns a pseudo-random number in [0, n). It depends only on the run's seed and the what values, which identify
-// the draw's purpose.
+// Draw returns a pseudo-random number in [0, n). It depends only on n, the run's seed and the remaining arguments,
+// which identify the draw's purpose.
 func (r *Run) Draw(n int, what ...uint64) int {
 	u := r.Config().Seed
 	for _, w := range what {
@@ -246,8 +246,8 @@ func (r *Run) Ask(c kv.ClientID, within time.Duration, verb, rest string) error 
 	return r.Answered(within, c)
 }
 
-// Appends makes client 1 append n numbers to x, starting with from. Each append must complete
-// within the given time.
+// Appends makes client 1 append n consecutive numbers to x; from is the first. Each append must complete within the
+// given time.
 func (r *Run) Appends(within time.Duration, from, n int) error {
 	for i := range n {
 		if err := r.Ask(1, within, "append", fmt.Sprintf("x %d.", from+i)); err != nil {

@@ -178,7 +178,8 @@ func sorts(f *ast.FuncDecl) bool {
 	return false
 }
 
-// mapNames returns the names of all fields and variables that are maps.
+// mapNames returns the names of the fields and variables that are declared with a literal map type, or given a new map
+// in an assignment.
 func mapNames(files []*ast.File) map[string]bool {
 	names := map[string]bool{}
 	for _, f := range files {

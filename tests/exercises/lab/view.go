@@ -50,10 +50,10 @@ func followedLeader(v *cluster.View) raft.ID {
 	return l.ID
 }
 
-func serversExcept(v *cluster.View, but ...raft.ID) []raft.ID {
+func serversExcept(v *cluster.View, except ...raft.ID) []raft.ID {
 	var others []raft.ID
 	for i := range v.Servers {
-		if id := v.Servers[i].ID; !slices.Contains(but, id) {
+		if id := v.Servers[i].ID; !slices.Contains(except, id) {
 			others = append(others, id)
 		}
 	}

@@ -11,8 +11,8 @@ import (
 	"raftarium/raft"
 )
 
-// automaton is the interface common to nodes, servers and clients.
-type automaton[M, Event, Out, Status any] interface {
+// anyMachine is the interface common to nodes, servers and clients.
+type anyMachine[M, Event, Out, Status any] interface {
 	Step(Event, *Out)
 	Clone() M
 	AppendState([]byte) []byte
@@ -30,7 +30,7 @@ func (v *firstFault) add(kind Symptom, format string, args ...any) {
 
 // watched wraps a machine and checks that it's deterministic. One clone repeats each step and must get the same result.
 // Another is given a modified event, which must not affect the original.
-type watched[M automaton[M, Event, Out, Status], Event, Out, Status any] struct {
+type watched[M anyMachine[M, Event, Out, Status], Event, Out, Status any] struct {
 	m     M
 	what  string            // the kind of machine, such as "node"
 	other func(Event) Event // returns a variant of the event with different contents
@@ -161,10 +161,10 @@ func (w watchedClient) Clone() kv.Client { return watchedClient{w.clone()} }
 func watch(code cluster.Code, found *firstFault) cluster.Code {
 	node, server, client := code.Raft.New, code.Server.New, code.Client.New
 	code.Raft.New = func() raft.Machine {
-		return watchedNode{&watched[raft.Machine, raft.Event, raft.Effects, raft.Status]{node(), "node", otherEvent, found}}
+		return watchedNode{&watched[raft.Machine, raft.Event, raft.Effects, raft.Status]{node(), "node", variantEvent, found}}
 	}
 	code.Server.New = func() kv.Server {
-		return watchedServer{&watched[kv.Server, kv.ServerEvent, kv.ServerEffects, kv.ServerStatus]{server(), "service's server", otherServerEvent, found}}
+		return watchedServer{&watched[kv.Server, kv.ServerEvent, kv.ServerEffects, kv.ServerStatus]{server(), "service's server", variantServerEvent, found}}
 	}
 	code.Client.New = func() kv.Client {
 		return watchedClient{&watched[kv.Client, kv.ClientEvent, kv.ClientEffects, kv.ClientStatus]{client(), "client", func(ev kv.ClientEvent) kv.ClientEvent { return ev }, found}}
@@ -172,8 +172,8 @@ func watch(code cluster.Code, found *firstFault) cluster.Code {
 	return code
 }
 
-// otherEvent returns a variant of ev with different commands, as might occur in another run.
-func otherEvent(ev raft.Event) raft.Event {
+// variantEvent returns a variant of ev with different commands, as might occur in another run.
+func variantEvent(ev raft.Event) raft.Event {
 	switch ev := ev.(type) {
 	case *raft.Propose:
 		c := *ev
@@ -185,7 +185,7 @@ func otherEvent(ev raft.Event) raft.Event {
 	case *raft.Deliver:
 		if m, ok := ev.Msg.(*raft.AppendEntries); ok {
 			c, d := *ev, *m
-			d.Entries = otherEntries(m.Entries)
+			d.Entries = variantEntries(m.Entries)
 			c.Msg = &d
 			return &c
 		}
@@ -193,7 +193,7 @@ func otherEvent(ev raft.Event) raft.Event {
 	return ev
 }
 
-func otherEntries(list []raft.Entry) []raft.Entry {
+func variantEntries(list []raft.Entry) []raft.Entry {
 	list = slices.Clone(list)
 	for i := range list {
 		if list[i].Kind == raft.EntryCommand {
@@ -203,8 +203,8 @@ func otherEntries(list []raft.Entry) []raft.Entry {
 	return list
 }
 
-// otherServerEvent returns a variant of ev with different values in its committed commands.
-func otherServerEvent(ev kv.ServerEvent) kv.ServerEvent {
+// variantServerEvent returns a variant of ev with different values in its committed commands.
+func variantServerEvent(ev kv.ServerEvent) kv.ServerEvent {
 	a, ok := ev.(*kv.Applied)
 	if !ok {
 		return ev

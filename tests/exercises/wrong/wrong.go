@@ -145,8 +145,8 @@ func (p *parser) addToEdit(s *Solution, line string) error {
 	return nil
 }
 
-// Files applies the edits and returns the resulting files as package pkg. If exercise number is syllabus.Given, it
-// edits hello, the provided node.go, instead of the reference.
+// Files applies the edits and returns the resulting files as package pkg. If the numbered exercise is of kind
+// [syllabus.Given], it edits hello, the provided node.go, instead of the reference solution.
 func (s *Solution) Files(number int, pkg string, hello []byte) (map[string][]byte, error) {
 	files := map[string][]byte{"node.go": []byte(strings.Replace(string(hello), "package main\n", "package "+pkg+"\n", 1))}
 	if syllabus.Numbered(number).Kind != syllabus.Given {

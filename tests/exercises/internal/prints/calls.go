@@ -85,7 +85,7 @@ func isLogger(e ast.Expr) bool {
 	return false
 }
 
-// isPrint reports whether a call does nothing but print.
+// isPrint reports whether the called function does nothing but print. It doesn't check the arguments for side effects.
 func (c *classifier) isPrint(call *ast.CallExpr) bool {
 	name := lastName(call.Fun)
 	if c.helpers[name] {

@@ -47,8 +47,8 @@ type change struct {
 	configs []raft.Config
 }
 
-// allChanges returns every kind of single-server change, in clusters that either started at full size or grew from one
-// server.
+// allChanges returns the changes to test on two to five servers: removing or demoting S1 or the last server, and adding
+// or promoting a learner. Promotion and S1's removal are also tested in a cluster that grew from one server.
 func allChanges() (changes []change) {
 	grown := []raft.Config{{Voters: firstIDs(1)}}
 	for size := 2; size <= 5; size++ {
@@ -128,6 +128,6 @@ func (c change) play(r *readRun, stage changeStage, group []raft.ID) bool {
 	if !r.replaceLeader(group) {
 		return false
 	}
-	r.offerOldEvidence(whilePending)
+	r.tryStaleReads(whilePending)
 	return true
 }

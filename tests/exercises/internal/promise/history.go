@@ -9,7 +9,7 @@ type plannedTerm struct {
 	parent raft.Term // the term whose leader supplied the older entries
 }
 
-// plannedTerms lists the possible leaders by term; a trial uses a subset. Each server leads again with a log that
+// plannedTerms lists the possible leaders by term; a trial uses a subset. S2 and S3 each lead again with a log that
 // conflicts with its earlier log or with S1's, so a late request from its earlier term can do harm.
 var plannedTerms = [...]plannedTerm{
 	1: {leader: 3, log: "111"},

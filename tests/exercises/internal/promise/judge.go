@@ -136,7 +136,7 @@ func (c *checker) checkStep(st *raft.Status, snapshotIndex raft.Index, entries [
 		}
 	}
 	if c.history.level == Elections {
-		return c.followOwnLog(st)
+		return c.trackOwnLog(st)
 	}
 
 	if b := c.checkSnapshotIndex(snapshotIndex); b != nil {
@@ -146,7 +146,7 @@ func (c *checker) checkStep(st *raft.Status, snapshotIndex raft.Index, entries [
 	if record := c.record(c.newestLeader); record.followed && termBefore <= c.newestLeader {
 		record.matched = max(record.matched, c.memory.commonPrefix(c.history.forTerm(c.newestLeader).log).last())
 	}
-	return cmp.Or(c.followOwnLog(st), c.checkLog(c.memory, "in its memory"))
+	return cmp.Or(c.trackOwnLog(st), c.checkLog(c.memory, "in its memory"))
 }
 
 func (c *checker) checkLeadership(term raft.Term) *breach {
@@ -156,8 +156,8 @@ func (c *checker) checkLeadership(term raft.Term) *breach {
 	return nil
 }
 
-// followOwnLog adds S1's log to the history if S1 has won its term.
-func (c *checker) followOwnLog(st *raft.Status) *breach {
+// trackOwnLog adds S1's log to the history if S1 has won its term.
+func (c *checker) trackOwnLog(st *raft.Status) *breach {
 	if c.countVotes(st.Term) < majority {
 		return nil
 	}

@@ -43,18 +43,18 @@ func without(id raft.ID) filter {
 	return func(e envelope) bool { return e.from != id && e.to != id }
 }
 
-// maxMessages cuts off delivery if the servers never stop replying to each other.
+// maxMessages caps a run's messages, so that delivery ends even if the servers never stop replying to each other.
 const maxMessages = 5000
 
 // firstIDs returns the IDs from 1 to count.
 func firstIDs(count int) []raft.ID { return slices.Clip(allServers()[:count]) }
 
-// runNetwork starts size servers and plays one combination on them. Servers 1 to founders are the initial voters.
-func runNetwork(code raft.Implementation, size, founders int, combination func(*network)) {
+// runNetwork starts size servers and plays one combination on them. The first initialVoters of them start as voters.
+func runNetwork(code raft.Implementation, size, initialVoters int, combination func(*network)) {
 	replayIfFailed(func(useJournal bool) {
 		n := &network{servers: make([]server, size), check: func(*server) *breach { return nil }}
 		for _, id := range firstIDs(size) {
-			*n.server(id) = server{code: code, id: id, founders: firstIDs(founders), skipsJournal: !useJournal}
+			*n.server(id) = server{code: code, id: id, initialVoters: firstIDs(initialVoters), skipsJournal: !useJournal}
 			n.restart(id)
 		}
 		combination(n)
@@ -191,8 +191,8 @@ func (n *network) nextHandle() raft.Handle {
 
 func (n *network) propose(id raft.ID) { n.step(id, spy.Commands(n.nextHandle())) }
 
-// write proposes a command and returns its index once the leader has applied it, or 0 if the messages that pass the
-// filter don't get it that far.
+// write proposes a command and returns its index once the leader has applied it. It returns 0 if the proposal doesn't
+// leave a command at the end of the log, or if the messages that pass the filter don't get it applied.
 func (n *network) write(leader raft.ID, arrives filter) raft.Index {
 	n.propose(leader)
 	snapshotIndex, entries := n.server(leader).memory()

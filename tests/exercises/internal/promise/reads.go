@@ -20,7 +20,7 @@ func CheckReads(code raft.Implementation) (combinations int) {
 					setup.play(r)
 					r.leavePending(pending)
 					if r.replaceLeader(n.ids()[size/2:]) {
-						r.offerOldEvidence(func() {})
+						r.tryStaleReads(func() {})
 						combinations++
 					}
 				})
@@ -64,10 +64,10 @@ var pendingRequests = []requestMix{
 // readRun is a run in which no read may miss a write that was complete when the read arrived.
 type readRun struct {
 	*network
-	promise *promise    // the promise that a stale read breaks
-	side    []raft.ID   // S1's side of the partition
-	written raft.Index  // index of the successor's write, or 0 until it completes
-	lastOld raft.Handle // the last request made before that write completed
+	promise       *promise    // the promise that a stale read breaks
+	side          []raft.ID   // S1's side of the partition
+	writeIndex    raft.Index  // index of the successor's write, or 0 until it completes
+	lastOldHandle raft.Handle // the last request made before that write completed
 }
 
 func newReadRun(n *network, p *promise) *readRun {
@@ -76,13 +76,15 @@ func newReadRun(n *network, p *promise) *readRun {
 	return r
 }
 
+// checkAnswers reports a stale read: a Read that arrived after the successor's write, but is Done while both its index
+// and the server's commit index are below that write.
 func (r *readRun) checkAnswers(s *server) *breach {
 	for _, a := range s.out.Answers {
-		isLaterRead := a.Handle > r.lastOld && a.Handle <= r.handle
-		if isLaterRead && a.Outcome == raft.Done && max(a.Index, s.status.Commit) < r.written {
+		isLaterRead := a.Handle > r.lastOldHandle && a.Handle <= r.handle
+		if isLaterRead && a.Outcome == raft.Done && max(a.Index, s.status.Commit) < r.writeIndex {
 			r.describe(fmt.Sprintf("then S%d got a Read as request %d", s.id, a.Handle))
 			return r.promise.broken(
-				fmt.Sprintf("no Done below index %d for a Read that arrived after that write", r.written),
+				fmt.Sprintf("no Done below index %d for a Read that arrived after that write", r.writeIndex),
 				fmt.Sprintf("Done with index %d from S%d for request %d", a.Index, s.id, a.Handle))
 		}
 	}
@@ -103,6 +105,7 @@ func (r *readRun) lead(id raft.ID, reads int) {
 
 func (r *readRun) lastServer() raft.ID { return raft.ID(len(r.servers)) }
 
+// takeOver elects S1 after S2 has committed a write that the last server missed.
 func (r *readRun) takeOver() {
 	r.lead(2, 3)
 	r.write(2, without(r.lastServer()))
@@ -158,16 +161,16 @@ func (r *readRun) replaceLeader(group []raft.ID) bool {
 	if !r.leads(self) || !r.elect(successor, group...) {
 		return false
 	}
-	r.written = r.write(successor, among(group...))
-	r.lastOld = r.handle
+	r.writeIndex = r.write(successor, among(group...))
+	r.lastOldHandle = r.handle
 	r.side = slices.DeleteFunc(r.ids(), func(id raft.ID) bool { return slices.Contains(group, id) })
-	r.describe(fmt.Sprintf("then S%d won a term without S1, and completed a write at index %d", successor, r.written))
-	return r.written > 0
+	r.describe(fmt.Sprintf("then S%d won a term without S1, and completed a write at index %d", successor, r.writeIndex))
+	return r.writeIndex > 0
 }
 
-// offerOldEvidence sends reads to S1 and its remaining followers, followed by everything they might mistake for
+// tryStaleReads sends reads to S1 and its remaining followers, followed by everything they might mistake for
 // confirmation. It calls whilePending once the first reads have arrived.
-func (r *readRun) offerOldEvidence(whilePending func()) {
+func (r *readRun) tryStaleReads(whilePending func()) {
 	term := r.server(self).status.Term
 	earlier := r.sent
 	isLate := func(e envelope) bool { return e.to == self && e.msg.MessageTerm() <= term }

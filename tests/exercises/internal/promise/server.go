@@ -10,14 +10,14 @@ import (
 // server drives the node under test. Unlike a [spy.Probe], it holds each effect back until the save it depends on is
 // durable. It also reuses its buffers, because the tables run hundreds of thousands of steps.
 type server struct {
-	code         raft.Implementation
-	id           raft.ID
-	founders     []raft.ID // the initial voters
-	skipsJournal bool      // see [replayIfFailed]
-	machine      raft.Machine
-	out          raft.Effects
-	status       raft.Status // as of the last step
-	timers       []raft.TimerKey
+	code          raft.Implementation
+	id            raft.ID
+	initialVoters []raft.ID
+	skipsJournal  bool // see [replayIfFailed]
+	machine       raft.Machine
+	out           raft.Effects
+	status        raft.Status // as of the last step
+	timers        []raft.TimerKey
 
 	disk    storage
 	writes  []raft.Save // not yet durable
@@ -84,7 +84,7 @@ func (s *server) boot() *raft.Start {
 	s.sends = s.sends[:0]
 	s.applies = s.applies[:0]
 	return &raft.Start{
-		ID: s.id, Servers: slices.Clone(s.founders), Timing: raft.DefaultTiming,
+		ID: s.id, Servers: slices.Clone(s.initialVoters), Timing: raft.DefaultTiming,
 		State: s.disk.state, Snapshot: s.disk.snapshot, Log: slices.Clone(s.disk.entries), Extra: s.disk.extra,
 	}
 }

@@ -41,8 +41,8 @@ func CheckTransfers(code raft.Implementation) (combinations int) {
 	return combinations
 }
 
-// chooseSize returns a snapshot size that the code splits into at least four chunks, along with their number. If
-// there is none up to 400 kB, it falls back to the smallest size tried.
+// chooseSize returns a snapshot size that the code splits into at least four chunks, and the chunk count. If no size up
+// to 400 kB gives that many, it falls back to the smallest size tried.
 func chooseSize(code raft.Implementation) (size, chunks int) {
 	const smallest, largest = 6000, 400_000
 	for size = smallest; size <= largest; size *= 2 {
@@ -240,6 +240,8 @@ func (t *transfer) finish(fault chunkFault) {
 	t.restart(receiver)
 }
 
+// checkApplies checks that each applied snapshot has exactly the bytes that some server got in a Compact for that
+// index.
 func (t *transfer) checkApplies(s *server) *breach {
 	for _, apply := range s.out.Applies {
 		got := apply.Snapshot

@@ -31,7 +31,7 @@ type trial struct {
 }
 
 func newTrial(code raft.Implementation, level Level) *trial {
-	return &trial{level: level, server: server{code: code, id: self, founders: allServers()}}
+	return &trial{level: level, server: server{code: code, id: self, initialVoters: allServers()}}
 }
 
 // replayIfFailed runs one combination without a [spy.Journal], and reruns it with the journal if it fails. Recording

@@ -141,7 +141,8 @@ func (r *interludeRun) catchUp() {
 	}
 }
 
-// compact prompts an offer and saves it. It adds no write, which could repair a stale session table.
+// compact prompts an offer and saves it. It avoids adding a write, because that could repair a stale session table and
+// hide the bug.
 func (r *interludeRun) compact() {
 	r.server.Offers = nil
 	r.addNoOp()
@@ -153,6 +154,7 @@ func (r *interludeRun) compact() {
 	r.saveOffer(r.server, r.saved.Index)
 }
 
+// install has a second server apply the whole log, and restores its latest offer if that is ahead of r.server.
 func (r *interludeRun) install() {
 	r.addNoOp()
 	leader := spy.FreshService(r.code, r.logLimit)
@@ -162,7 +164,7 @@ func (r *interludeRun) install() {
 	}
 }
 
-// saveOffer saves the latest offer of s if it lies beyond the given index, and reports whether it did.
+// saveOffer saves the latest offer from s if its index is greater than after, and reports whether it did.
 func (r *interludeRun) saveOffer(s *spy.Service, after raft.Index) bool {
 	if len(s.Offers) == 0 || s.Offers[len(s.Offers)-1].Index <= after {
 		return false

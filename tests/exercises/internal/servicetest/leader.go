@@ -32,8 +32,8 @@ func (l *fakeLeader) step(ev kv.ServerEvent) {
 	}
 }
 
-func (l *fakeLeader) request(command kv.Command, try uint32) {
-	l.step(&kv.ServerDeliver{Req: &kv.Request{Command: command, Try: try}})
+func (l *fakeLeader) request(command kv.Command, attempt uint32) {
+	l.step(&kv.ServerDeliver{Req: &kv.Request{Command: command, Try: attempt}})
 }
 
 // apply passes the entries, if any, to the server in one event.

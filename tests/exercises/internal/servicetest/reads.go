@@ -72,7 +72,8 @@ func (g pendingGet) applyOlder(newer ...raft.Entry) {
 	g.apply(slices.Concat(g.older[g.applied:], newer)...)
 }
 
-// restoreOlder restores a snapshot that ends with the next leader's no-op, at the Get's index.
+// restoreOlder restores a snapshot of the older entries and the next leader's no-op, which takes the Get's index. It
+// does nothing if the code offers no snapshot beyond the applied entries.
 func (g pendingGet) restoreOlder() {
 	other := pendingGet{fakeLeader: &fakeLeader{Service: spy.FreshService(g.code, 1), term: g.term}, older: g.older}
 	other.applyOlder(raft.Entry{Kind: raft.EntryNoOp})
@@ -101,6 +102,8 @@ var staleUpdates = []staleUpdate{
 	{"a snapshot that doesn't contain that Get", pendingGet.restoreOlder},
 }
 
+// expectFreshGet tests one case. applied is how many of the earlier requests' entries the server applies before the Get
+// arrives.
 func expectFreshGet(code kv.ServerImplementation, earlier []kv.Command, applied int, update staleUpdate) {
 	l := &fakeLeader{Service: spy.FreshService(code, 0), term: 1}
 	get := kv.Command{Client: reader, Seq: 1, Op: getX}

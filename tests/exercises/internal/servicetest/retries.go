@@ -71,8 +71,8 @@ var gaps = []gap{
 	{description: "a few operations and writes from 4,200 other clients", writes: 4200, firstClient: 20, clients: 4200, logLimit: 20_000},
 }
 
-// commands returns the first operations, with one client for each sequence of one or two kinds, and the gap's writes.
-// All use key x, and each value identifies its operation.
+// commands returns the first operations and the gap's writes. In first, each possible sequence of one or two operation
+// kinds has its own client. All commands use key x, and each written value identifies its operation.
 func (g gap) commands() (first, later []kv.Command) {
 	seqs := map[kv.ClientID]uint64{}
 	next := func(client kv.ClientID, kind kv.Kind) kv.Command {

@@ -176,11 +176,11 @@ func (p *Probe) diskAfter(seq raft.SaveSeq) raft.Start {
 	return disk
 }
 
-// maxWrites caps the chain of writes that one event may trigger.
+// maxWrites caps the chain of writes that one event may trigger, and the messages that [Probe.Elect] handles.
 const maxWrites = 100
 
-// Step gives the node an event, and then reports each of its writes as durable. It returns the effects
-// of all these steps, because a node may delay an effect until it gets Saved.
+// Step gives the node an event and then, unless [Probe.SlowDisk] is set, reports its writes as durable. It returns the
+// effects of all these steps, because a node may delay an effect until it gets Saved.
 func (p *Probe) Step(ev raft.Event) *Effects {
 	all := new(Effects)
 	for range maxWrites {

@@ -1,4 +1,5 @@
-// Package spy lets the exercises' tests observe and drive a student's machines one step at a time.
+// Package spy lets the exercises' tests observe and drive a student's machines one step at a time. A machine is a Raft
+// node, key-value server or client; in each step it turns one event into effects.
 //
 // A [Tap] observes the machines in a simulated run. [Probe], [Service] and [Client] instead feed scripted events to a
 // single Raft node, key-value server or client outside any run. Start reading in probe.go.

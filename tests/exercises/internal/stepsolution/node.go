@@ -8,7 +8,7 @@ import (
 	"raftarium/raft"
 )
 
-// node is a Raft server. Its methods are grouped into files by exercise.
+// node is a Raft server. Its methods are grouped into files by topic.
 type node struct {
 	at      stage
 	id      raft.ID

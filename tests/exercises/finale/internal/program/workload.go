@@ -14,8 +14,9 @@ import (
 )
 
 const (
-	testClients   = 8
-	appendsPerKey = 100 // then switch keys, because long values would slow the cluster
+	testClients = 8
+	// appendsPerKey is how often a client appends before switching keys, because long values would slow the cluster.
+	appendsPerKey = 100
 )
 
 // workload runs the `test` command's clients. Each appends 1, 2, 3 and so on to its own keys.
