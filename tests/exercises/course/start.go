@@ -7,6 +7,9 @@ import (
 	"cmp"
 	"errors"
 	"fmt"
+	"go/ast"
+	"go/parser"
+	"go/token"
 	"hash/fnv"
 	"io"
 	"maps"
@@ -136,11 +139,36 @@ func writeFiles(to string, files map[string][]byte, w io.Writer) error {
 	return nil
 }
 
-// isSkeleton reports whether a file is a skeleton. It must either match a released skeleton's checksum or, even if
-// edited, still contain a placeholder's marker sentence.
+// isSkeleton reports whether a file is a skeleton. It must either match a released skeleton's checksum, or be a
+// placeholder. Teachers copy and adapt placeholders, so those have a marker sentence instead of a checksum.
 func isSkeleton(name string, text []byte) bool {
 	dir, file, _ := strings.Cut(folderAndName(name), "/")
-	return strings.Contains(string(text), "This file is the skeleton.") || slices.Contains(syllabus.Named(dir).Skeletons[file], checksum(unixText(text)))
+	isPlaceholder := strings.Contains(string(text), "This file is the skeleton.") && hasOnlyStubs(text)
+	return isPlaceholder || slices.Contains(syllabus.Named(dir).Skeletons[file], checksum(unixText(text)))
+}
+
+// hasOnlyStubs reports whether a file is valid Go with no struct fields, no branches and no function longer than one
+// statement. Anything more is a student's work, even if they left the marker sentence in.
+func hasOnlyStubs(text []byte) bool {
+	file, err := parser.ParseFile(token.NewFileSet(), "", text, parser.SkipObjectResolution)
+	if err != nil {
+		return false
+	}
+	for node := range ast.Preorder(file) {
+		switch node := node.(type) {
+		case *ast.IfStmt, *ast.CaseClause, *ast.ForStmt, *ast.RangeStmt:
+			return false
+		case *ast.BlockStmt:
+			if len(node.List) > 1 {
+				return false
+			}
+		case *ast.StructType:
+			if node.Fields.NumFields() > 0 {
+				return false
+			}
+		}
+	}
+	return true
 }
 
 // unixText removes the byte order mark and the carriage returns that an editor or Git may add on Windows.

@@ -142,3 +142,33 @@ func TestStartHasNoReferenceForAnExerciseThatContinuesNone(t *testing.T) {
 		}
 	}
 }
+
+func TestStartKeepsWorkThatWasWrittenIntoAPlaceholder(t *testing.T) {
+	classroom(t, nil, "01-election", "02-replication")
+	if err := os.WriteFile(filepath.Join("01-election", "node.go"), []byte("package main\n"), 0o666); err != nil {
+		t.Fatal(err)
+	}
+	file := filepath.Join("02-replication", "node.go")
+	placeholder, err := os.ReadFile(file)
+	if err != nil {
+		t.Fatal(err)
+	}
+
+	for addition, isWork := range map[string]bool{
+		"type node struct{ term int }":    true,
+		"func vote() { save(); reply() }": true,
+		"func vote() { if ok { yes() } }": true,
+		"func unfinished( {":              true,
+		"// a remark":                     false,
+	} {
+		edited := string(placeholder) + addition
+		if err := os.WriteFile(file, []byte(edited), 0o666); err != nil {
+			t.Fatal(err)
+		}
+		err := start(&lab.Exercise{Number: 2, Name: "02-replication"}, startOptions{}, io.Discard)
+		after, _ := os.ReadFile(file)
+		if kept := string(after) == edited; kept != isWork || (err != nil) != isWork {
+			t.Errorf("%q: got error %v and kept %t, want kept %t", addition, err, kept, isWork)
+		}
+	}
+}
