@@ -30,9 +30,9 @@ func rpcBytes(r *run) {
 	for range commands {
 		r.commitPadded(u, strings.Repeat("z", size), r.test.Servers)
 	}
-	sent, most := r.traffic.bytes-before, r.test.Servers*commands*size+50_000
-	if sent > most {
-		failf("servers sent %d bytes to agree on %d commands of %d bytes, more than %d", sent, commands, size, most)
+	sent, limit := r.traffic.bytes-before, r.test.Servers*commands*size+50_000
+	if sent > limit {
+		failf("servers sent %d bytes to agree on %d commands of %d bytes, more than %d", sent, commands, size, limit)
 	}
 	r.healAndVerify()
 }
@@ -80,13 +80,13 @@ func failAgree(r *run) {
 
 // failNoAgree implements [FailNoAgree].
 func failNoAgree(r *run) {
-	u, waits := r.users[0], r.users[1]
+	u, blocked := r.users[0], r.users[1]
 	r.commit(u, 5)
-	r.findLeader(waits)
+	r.findLeader(blocked)
 	leader := r.oneLeader()
 	gone := []raft.ID{r.serverAfter(leader, 1), r.serverAfter(leader, 2), r.serverAfter(leader, 3)}
 	r.disconnect(gone...)
-	r.expectNoCommit(2*electionTimeout, waits)
+	r.expectNoCommit(2*electionTimeout, blocked)
 	r.connect(gone...)
 	r.oneLeader()
 	r.commit(u, 5)
@@ -129,7 +129,7 @@ func rejoin(r *run) {
 	r.healAndVerify()
 }
 
-// backup implements [Backup]. Leaders with fifty uncommitted entries return one after another, and the logs must be
+// backup implements [Backup]. Leaders with 49 uncommitted entries return one after another, and the logs must be
 // repaired quickly each time.
 func backup(r *run) {
 	const many = 49

@@ -8,8 +8,8 @@ import (
 	"raftarium/netsim/cluster/script"
 )
 
-// longReordering adds a long delay to two out of three round trips. Unlike the course, it delays requests as well as
-// replies.
+// longReordering adds a long delay to two out of three round trips (42% in each direction). Unlike the course, it
+// delays requests as well as replies.
 var longReordering = script.Reorder{
 	Ratio: netsim.Percent(42), Detour: netsim.Range{Min: 200 * time.Millisecond, Max: 2200 * time.Millisecond},
 }
@@ -58,7 +58,7 @@ func RaftSnapshotTests() []Test {
 		{Name: "TestSnapshotInit", What: "snapshot initialization after crash", play: snapshotInit},
 	}
 	for i := range tests {
-		tests[i].Servers, tests[i].Snapshot = 3, installLimit
+		tests[i].Servers, tests[i].Snapshot = 3, raftSnapshotLimit
 	}
 	prepareRaftTests(tests)
 	return tests

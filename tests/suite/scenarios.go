@@ -31,7 +31,7 @@ func BasicAgree(t T, code cluster.Code, seed uint64) {
 	runNamed(t, "TestBasicAgree", code, seed)
 }
 
-// RPCBytes checks that each command is sent only once to each other server (section 5.3).
+// RPCBytes checks that each command is sent roughly once to each follower, by limiting the total bytes (section 5.3).
 func RPCBytes(t T, code cluster.Code, seed uint64) {
 	t.Helper()
 	runNamed(t, "TestRPCBytes", code, seed)
@@ -72,7 +72,7 @@ func ConcurrentStarts(t T, code cluster.Code, seed uint64) {
 // Rejoin checks that returning leaders discard their uncommitted entries (section 5.3).
 func Rejoin(t T, code cluster.Code, seed uint64) { t.Helper(); runNamed(t, "TestRejoin", code, seed) }
 
-// Backup checks that logs which differ in fifty entries are repaired quickly (end of section 5.3).
+// Backup checks that logs which differ in about fifty entries are repaired quickly (end of section 5.3).
 func Backup(t T, code cluster.Code, seed uint64) { t.Helper(); runNamed(t, "TestBackup", code, seed) }
 
 // Count checks that elections, agreement and idle periods need few messages (sections 5.2, 5.3).

@@ -9,17 +9,17 @@ import (
 	"raftarium/raft"
 )
 
-// speed checks that sequential Puts take less than a heartbeat interval on average.
+// speed checks that sequential Puts take at most 33 ms on average.
 func speed(r *run) {
-	const puts, most = 1000, 33 * time.Millisecond
+	const puts, limit = 1000, 33 * time.Millisecond
 	u := r.newUsers(1)[0]
 	u.get("x") // wait for a leader
 	start := r.s.Now()
 	for i := range puts {
 		u.put("x", "x 0 "+strconv.Itoa(i)+" y")
 	}
-	if each := time.Duration(r.s.Now()-start) / puts; each > most {
-		failf("a Put takes %v, more than %v", each, most)
+	if each := time.Duration(r.s.Now()-start) / puts; each > limit {
+		failf("a Put takes %v, more than %v", each, limit)
 	}
 	u.expect("x", "x 0 "+strconv.Itoa(puts-1)+" y")
 }
@@ -90,7 +90,7 @@ func snapshotRPC(r *run) {
 // snapshotSize checks that the snapshot of a store with one key is small, and that the log is
 // short.
 func snapshotSize(r *run) {
-	const most = 500
+	const limit = 500
 	u := r.newUsers(1)[0]
 	for range 200 {
 		for _, value := range [...]string{"0", "1"} {
@@ -101,8 +101,8 @@ func snapshotSize(r *run) {
 	r.wait(electionTimeout)
 	r.expectSnapshots()
 	for s := range r.reachable {
-		if n := s.Raft.Snapshot.Size; n > most {
-			failf("the snapshot of %s takes %d bytes, more than %d", s.ID, n, most)
+		if n := s.Raft.Snapshot.Size; n > limit {
+			failf("the snapshot of %s takes %d bytes, more than %d", s.ID, n, limit)
 		}
 	}
 	r.expectShortLogs()

@@ -3,11 +3,12 @@ package suite
 // commandsPerSnapshot is the approximate snapshot interval in the Raft-only tests.
 const commandsPerSnapshot = 10
 
-// installLimit is the corresponding log size in bytes.
-const installLimit = 25 * commandsPerSnapshot
+// raftSnapshotLimit is the corresponding log size in bytes.
+const raftSnapshotLimit = 25 * commandsPerSnapshot
 
-// installSnapshotTest returns the course's shared Raft snapshot test, in which a server misses so many commands that it
-// needs a snapshot when it returns. If both parameters are false, servers take snapshots but none needs to be sent one.
+// installSnapshotTest returns the course's shared Raft snapshot test, in which servers repeatedly miss commands, and at
+// least one must be sent a snapshot when it returns. If both parameters are false, servers take snapshots but none
+// needs to be sent one.
 func installSnapshotTest(disconnect, crash bool) func(*run) {
 	return func(r *run) {
 		u := r.users[0]

@@ -140,7 +140,7 @@ func (t *Test) faultTime() time.Duration {
 	return d
 }
 
-// Named returns the test with the given name, such as "TestBasic". ok is false if there is none.
+// Named returns the test with the given name, such as "TestBasic", and reports whether it exists.
 func Named(name string) (Test, bool) {
 	for _, t := range slices.Concat(Tests(), ServiceTests(), SnapshotTests(), RaftTests(), RaftSnapshotTests()) {
 		if t.Name == name {

@@ -1,7 +1,5 @@
 package exam
 
-// Each test in this file checks one README rule.
-
 import (
 	"fmt"
 
@@ -19,7 +17,8 @@ func fixedLatency(n int) func(*script.Config) {
 // narrowTimeouts makes election timeouts predictable.
 var narrowTimeouts = lab.Settings("servers 3", "latency 5ms", "election 200ms..210ms")
 
-// electionTimer checks the timer's range, and that S2 resets it on granting a vote that never reaches the candidate.
+// electionTimer checks the timer's range, and that S2 resets it on granting a vote that never reaches the candidate. It
+// also runs keepsTimer.
 func electionTimer(r *lab.T) {
 	timing := r.Config().Timing
 	r.Wait(lab.Millis(140))
@@ -42,14 +41,14 @@ func electionTimer(r *lab.T) {
 	})
 	r.Do("heal")
 	r.Timeout(1)
-	r.Elected(soon)
+	r.Elected(waitLimit)
 	if !voted { // a server may ignore candidates right after starting
 		resetsTimerOnVote(r)
 	}
 	keepsTimer(r)
 }
 
-// resetsTimerOnVote requests a vote after a long silence.
+// resetsTimerOnVote checks that granting a vote after a long silence resets the timer.
 func resetsTimerOnVote(r *lab.T) {
 	p := spy.Fresh(r.Code.Raft)
 	p.Silence()
@@ -109,7 +108,8 @@ func keepsTimer(r *lab.T) {
 	}
 }
 
-// countsOnce duplicates the only vote that a candidate receives in a five-server cluster.
+// countsOnce checks that duplicates of one vote can't win a five-server election. It also runs votesOnce,
+// countsOwnTerm, keepsVote, needsMajority and keepsPromises.
 func countsOnce(r *lab.T) {
 	r.Do("partition s1 s2 | s3 s4 s5")
 	r.Timeout(1)
@@ -123,7 +123,7 @@ func countsOnce(r *lab.T) {
 		}
 	}
 	r.Do("heal")
-	r.Elected(soon)
+	r.Elected(waitLimit)
 	votesOnce(r)
 	countsOwnTerm(r)
 	keepsVote(r)
@@ -131,7 +131,7 @@ func countsOnce(r *lab.T) {
 	keepsPromises(r)
 }
 
-// votesOnce asks for a second vote in a term, before and after the winner's first heartbeat.
+// votesOnce checks that a server refuses a second candidate, both before and after the winner's first heartbeat.
 func votesOnce(r *lab.T) {
 	voter := spy.Fresh(r.Code.Raft)
 	if !voter.Deliver(2, &raft.RequestVote{Term: 1}).Granted(2) {
@@ -194,9 +194,11 @@ func countsOwnTerm(r *lab.T) {
 	}
 }
 
+// knowsLeader checks that followers learn of a leader promptly, and forget it when the term changes. It also runs
+// yieldsToLeader.
 func knowsLeader(r *lab.T) {
 	r.Timeout(1)
-	r.Until(soon, "s1, the only candidate, should become leader", func() bool { return r.Leader() == 1 })
+	r.Until(waitLimit, "s1, the only candidate, should become leader", func() bool { return r.Leader() == 1 })
 	r.Hint("A new leader sends its first heartbeat at once, and a server that gets one records the sender as the leader").
 		Within(lab.Millis(15), "s2 and s3 should follow s1, which has just won", func() bool {
 			return r.Server(2).Raft.Leader == 1 && r.Server(3).Raft.Leader == 1
@@ -226,7 +228,7 @@ func knowsLeader(r *lab.T) {
 	yieldsToLeader(r)
 }
 
-// yieldsToLeader gives a candidate a heartbeat from the winner of its election.
+// yieldsToLeader checks that a candidate becomes a follower on the winner's heartbeat.
 func yieldsToLeader(r *lab.T) {
 	p := spy.Fresh(r.Code.Raft)
 	p.Step(&raft.TimerFired{Key: raft.TimerElection})
@@ -243,7 +245,7 @@ func yieldsToLeader(r *lab.T) {
 	}
 }
 
-// oldTerms sends term 6 requests to a follower that hasn't voted in term 7.
+// oldTerms checks that a follower refuses requests from older terms, even if it hasn't voted. It also runs newerTerms.
 func oldTerms(r *lab.T) {
 	oneLeader(r)
 	const term = 7

@@ -10,6 +10,7 @@ import (
 	"raftarium/tests/exercises/lab"
 )
 
+// needsMajority checks that no minority elects a leader, in clusters of two to seven.
 func needsMajority(r *lab.T) {
 	for _, minority := range spy.Minorities(r.Code.Raft, 2, 3, 4, 5, 6, 7) {
 		minority.ExpectNoLeader()
@@ -36,6 +37,7 @@ func keepsVote(r *lab.T) {
 	m.Require(!p.Deliver(3, &raft.RequestVote{Term: 1}).Granted(3), "no vote for S3", "a granted vote")
 }
 
+// keepsPromises runs package promise's request and reply combinations for elections.
 func keepsPromises(r *lab.T) {
 	r.Seedless(func() {
 		promise.CheckRequests(r.Code.Raft, promise.Elections)

@@ -1,6 +1,6 @@
 package exam
 
-// These checks cover terms and majorities in each role. They carry no points of their own.
+// These checks cover terms and majorities in each role.
 
 import (
 	"fmt"
@@ -18,6 +18,7 @@ func newCandidate(r *lab.T, size raft.ID) *spy.Probe {
 	return p
 }
 
+// adoptsTerms checks that a newer term makes a candidate step down and clear its vote.
 func adoptsTerms(r *lab.T) {
 	const term = 5
 	for _, message := range []raft.Message{&raft.RequestVoteReply{Term: term}, &raft.AppendEntries{Term: term}, &raft.AppendEntriesReply{Term: term}} {
@@ -35,6 +36,7 @@ func adoptsTerms(r *lab.T) {
 	}
 }
 
+// oldRequestsKeepRole checks that a request from an older term changes nothing, in any role.
 func oldRequestsKeepRole(r *lab.T) {
 	for _, request := range []raft.Message{&raft.AppendEntries{Term: 1}, &raft.RequestVote{Term: 1}} {
 		for _, role := range []raft.Role{raft.Follower, raft.Candidate, raft.Leader} {
@@ -62,7 +64,7 @@ func oldRequestsKeepRole(r *lab.T) {
 	}
 }
 
-// exactMajority delivers votes one at a time in a candidate's second election.
+// exactMajority checks that a candidate wins on exactly a majority. It uses a second election to expose leftover votes.
 func exactMajority(r *lab.T) {
 	for size := raft.ID(2); size <= 5; size++ {
 		p := newCandidate(r, size)
@@ -103,6 +105,7 @@ func expectReportedVotes(p *spy.Probe, voters []raft.ID, m spy.Mismatch) {
 	}
 }
 
+// onlyCandidatesCount checks that a former candidate ignores a late vote.
 func onlyCandidatesCount(r *lab.T) {
 	p := newCandidate(r, 3)
 	p.Deliver(3, &raft.RequestVote{Term: 2})

@@ -1,6 +1,6 @@
 package exam
 
-// These checks cover timers. They carry no points of their own.
+// These checks cover timers.
 
 import (
 	"fmt"
@@ -10,6 +10,7 @@ import (
 	"raftarium/tests/exercises/lab"
 )
 
+// timerLimits checks that election timeouts are within range, and are random or differ between servers.
 func timerLimits(r *lab.T) {
 	timing := raft.DefaultTiming
 	m := spy.Mismatch{
@@ -33,7 +34,8 @@ func timerLimits(r *lab.T) {
 
 func describeLimits(t raft.Timer) string { return fmt.Sprintf("Min %v and Max %v", t.Min, t.Max) }
 
-// timerAtVotes asks a candidate, because a follower may ignore requests right after starting.
+// timerAtVotes checks that granting a vote resets the timer, but refusing doesn't. It asks a candidate, because a
+// follower may ignore requests right after starting.
 func timerAtVotes(r *lab.T) {
 	m := spy.Mismatch{Rule: "A server restarts its election timer when it grants a vote. It does not restart it when it refuses, or when it only learns of a newer term."}
 	p := newCandidate(r, 3)
@@ -52,6 +54,7 @@ func timerAtVotes(r *lab.T) {
 	}
 }
 
+// repeatsHeartbeats checks that a leader keeps sending heartbeats and doesn't campaign against itself.
 func repeatsHeartbeats(r *lab.T) {
 	p := spy.Fresh(r.Code.Raft)
 	p.Elect()
@@ -88,6 +91,7 @@ func expectHeartbeatTimer(p *spy.Probe, m spy.Mismatch) {
 	m.Require(isInTime, fmt.Sprintf("the time %v", raft.DefaultTiming.Heartbeat), describeLimits(t))
 }
 
+// onlyLeadersSendHeartbeats checks that a deposed leader stops sending heartbeats.
 func onlyLeadersSendHeartbeats(r *lab.T) {
 	p := spy.Fresh(r.Code.Raft)
 	p.Elect()

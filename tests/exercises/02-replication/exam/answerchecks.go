@@ -1,6 +1,6 @@
 package exam
 
-// These checks cover the answers to proposals. They carry no points of their own.
+// These checks cover the answers to proposals.
 
 import (
 	"raftarium/raft"
@@ -8,6 +8,7 @@ import (
 	"raftarium/tests/exercises/lab"
 )
 
+// refusesCommands checks that followers and candidates answer each proposal with NotLeader and append nothing.
 func refusesCommands(r *lab.T) {
 	const first, second = spy.Handle, spy.Handle + 1
 	m := spy.Mismatch{

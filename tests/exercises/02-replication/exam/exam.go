@@ -1,5 +1,10 @@
-// Package exam tests exercise 2, log replication. [Exercise] lists the graded tests, and steps.go assigns them and the
-// checks to the README's steps.
+// Package exam tests exercise 2, log replication.
+//
+// [Exercise] lists the graded tests, most of which run a simulated cluster. steps.go maps README steps to tests and to
+// checks, which have no points of their own and mostly feed events to a probe (one isolated machine).
+//
+// The tests are in exam.go, rules.go (narrower cases), safety.go, match.go (matchIndex) and oldtail.go (long but
+// outdated logs). The checks are in *checks.go.
 package exam
 
 import (
@@ -12,8 +17,8 @@ import (
 	"raftarium/tests/exercises/lab"
 )
 
-// soon is how long to wait without progress. It allows for several elections.
-const soon = 2 * time.Second
+// waitLimit is how long to wait without progress. It allows for several elections.
+const waitLimit = 2 * time.Second
 
 // Exercise returns exercise 2: log replication.
 func Exercise() lab.Exercise {
@@ -50,7 +55,7 @@ func Exercise() lab.Exercise {
 			{
 				Name: "restriction", Points: 2, Section: "§5.4.1", Config: size(5, 1), Seeds: 5,
 				What: "a server that lacks a committed entry is not elected, and does not delay the others",
-				Play: lab.Steps(restriction),
+				Play: lab.Steps(electionRestriction),
 			},
 			{
 				Name: "only-one", Points: 2, Section: "§5.2, §5.4.1", Config: size(3, 1),
@@ -105,7 +110,7 @@ func Exercise() lab.Exercise {
 			{
 				Name: "alone", Points: 1, Section: "§5.3", Config: size(1, 1), Seeds: 1,
 				What: "a single server is a majority of its cluster, and commits its entries",
-				Play: lab.Steps(alone),
+				Play: lab.Steps(commitsAlone),
 			},
 			{
 				Name: "half", Points: 1, Section: "§5.3", Config: size(4, 1), Seeds: 1,
@@ -113,7 +118,7 @@ func Exercise() lab.Exercise {
 				Play: lab.Steps(halfIsNotMajority),
 			},
 			lab.Sound(2, size(3, 3), "fire 3 x", "isolate leader", "fire 3 x", "heal"),
-			lab.Hunt(3, size(3, 1), func(r *lab.T) { r.Appends(soon, 0, 3) }),
+			lab.Hunt(3, size(3, 1), func(r *lab.T) { r.Appends(waitLimit, 0, 3) }),
 		},
 	})
 }
@@ -124,39 +129,43 @@ func size(servers, clients int) func(*script.Config) {
 
 var unreliable = lab.Settings("servers 5", "clients 5", "keys 3", "latency 1ms..27ms", "duplicate 10%", "reorder 10%", "loss 10%")
 
+// agreement checks that every server applies a client's Appends in order.
 func agreement(r *lab.T) {
-	r.Appends(soon, 0, 10)
-	r.Everywhere(soon, "x", lab.Numbers(10))
+	r.Appends(waitLimit, 0, 10)
+	r.Everywhere(waitLimit, "x", lab.Numbers(10))
 	// The value alone doesn't prove that everything was applied, because the last entry may be a retry.
-	leader := r.Elected(soon)
-	r.Until(soon, "the leader should apply all entries up to its commit index", func() bool {
+	leader := r.Elected(waitLimit)
+	r.Until(waitLimit, "the leader should apply all entries up to its commit index", func() bool {
 		s := r.Server(leader)
 		return s.KV.Applied >= s.Raft.Commit
 	})
 }
 
+// concurrentClients checks that eight simultaneous clients all get replies and the servers converge.
 func concurrentClients(r *lab.T) {
-	r.Elected(soon)
+	r.Elected(waitLimit)
 	for range 5 {
 		r.Do("fire 8 x")
-		r.Answered(soon)
+		r.Answered(waitLimit)
 	}
-	r.Alike(soon)
+	r.Alike(waitLimit)
 }
 
+// oneCutOff checks that two of three servers make progress, and the third catches up later.
 func oneCutOff(r *lab.T) {
-	r.Appends(soon, 0, 2)
+	r.Appends(waitLimit, 0, 2)
 	out := r.Others(r.Leader())[r.Draw(2)]
 	r.Do("isolate %v", out)
-	r.Prefix("with %v cut off: ", out).Appends(soon, 2, 8)
+	r.Prefix("with %v cut off: ", out).Appends(waitLimit, 2, 8)
 	r.Do("heal")
-	r.Appends(soon, 10, 2)
-	r.Everywhere(soon, "x", lab.Numbers(12))
+	r.Appends(waitLimit, 10, 2)
+	r.Everywhere(waitLimit, "x", lab.Numbers(12))
 }
 
+// noMajority checks that an isolated leader commits nothing, and the write completes after healing.
 func noMajority(r *lab.T) {
-	r.Appends(soon, 0, 2)
-	leader := r.Elected(soon)
+	r.Appends(waitLimit, 0, 2)
+	leader := r.Elected(waitLimit)
 	commit := r.Server(leader).Raft.Commit
 	r.Do("isolate %v", leader)
 	r.Do("cut c1 %v", r.Others(leader)[0])
@@ -173,30 +182,32 @@ func noMajority(r *lab.T) {
 		return nil
 	})
 	r.Do("heal")
-	r.Prefix("after the heal: ").Answered(soon, 1)
-	r.Everywhere(soon, "x", lab.Numbers(3))
+	r.Prefix("after the heal: ").Answered(waitLimit, 1)
+	r.Everywhere(waitLimit, "x", lab.Numbers(3))
 }
 
+// nextLeader checks that committed entries survive three leader changes. It also runs [lab.T.OlderTerm].
 func nextLeader(r *lab.T) {
 	for i := range 3 {
-		r.Prefix("under leader number %d: ", i+1).Appends(soon, 3*i, 3)
-		leader := r.Elected(soon)
+		r.Prefix("under leader number %d: ", i+1).Appends(waitLimit, 3*i, 3)
+		leader := r.Elected(waitLimit)
 		r.Do("isolate %v", leader)
-		r.Another(soon, leader)
+		r.Another(waitLimit, leader)
 		r.Do("heal")
 	}
-	r.Appends(soon, 9, 1)
-	r.Everywhere(soon, "x", lab.Numbers(10))
+	r.Appends(waitLimit, 9, 1)
+	r.Everywhere(waitLimit, "x", lab.Numbers(10))
 	r.OlderTerm(1)
 }
 
-// restriction makes two servers fall behind and then time out before the others (§5.4.1).
-func restriction(r *lab.T) {
-	r.Appends(soon, 0, 1)
-	leader := r.Elected(soon)
+// electionRestriction checks that two servers that lack committed entries can't win, even if they time out first
+// (§5.4.1). It also runs comparesLogs.
+func electionRestriction(r *lab.T) {
+	r.Appends(waitLimit, 0, 1)
+	leader := r.Elected(waitLimit)
 	behind := r.Others(leader)[:2]
 	r.Do("isolate %s", lab.Names(behind...))
-	r.Appends(soon, 1, 4)
+	r.Appends(waitLimit, 1, 4)
 	// Failed elections push the two servers' terms above everyone else's.
 	r.Wait(time.Second)
 	// Two of the remaining servers have the whole log. The other two do not.
@@ -211,59 +222,61 @@ func restriction(r *lab.T) {
 		}
 	}
 	r.Do("heal")
-	r.Appends(soon, 5, 1)
-	r.Everywhere(soon, "x", lab.Numbers(6))
+	r.Appends(waitLimit, 5, 1)
+	r.Everywhere(waitLimit, "x", lab.Numbers(6))
 	comparesLogs(r)
 }
 
 // onlyOneCanWin pairs the old leader with a server that lacks a committed entry. That server's vote request deposes the
 // leader, which refuses it. Refusing doesn't set the election timer, so the leader must set it when stepping down.
 func onlyOneCanWin(r *lab.T) {
-	r.Appends(soon, 0, 1)
-	old := r.Elected(soon)
+	r.Appends(waitLimit, 0, 1)
+	old := r.Elected(waitLimit)
 	behind, other := r.Others(old)[0], r.Others(old)[1]
 	r.Do("isolate %v", behind)
-	r.Appends(soon, 1, 3)
+	r.Appends(waitLimit, 1, 3)
 	term := r.Server(old).Raft.Term
-	r.Until(soon, fmt.Sprintf("%v, which is cut off, should start an election", behind), func() bool {
+	r.Until(waitLimit, fmt.Sprintf("%v, which is cut off, should start an election", behind), func() bool {
 		return r.Server(behind).Raft.Term > term
 	})
 	r.Do("partition %v %v c1 | %v", old, behind, other)
-	r.Until(soon, fmt.Sprintf("%v, which leads term %d, should step down, now that it hears of a later term", old, term), func() bool {
+	r.Until(waitLimit, fmt.Sprintf("%v, which leads term %d, should step down, now that it hears of a later term", old, term), func() bool {
 		return r.Server(old).Raft.Term > term
 	})
 	r.Hint("%v has all committed entries and %v does not, so the new leader must be %v, which stepped down", old, behind, old).
-		Elected(2 * soon)
-	r.Appends(soon, 4, 1)
+		Elected(2 * waitLimit)
+	r.Appends(waitLimit, 4, 1)
 	r.Do("heal")
-	r.Everywhere(soon, "x", lab.Numbers(5))
+	r.Everywhere(waitLimit, "x", lab.Numbers(5))
 }
 
+// rejoin checks that an old leader's uncommitted entry is overwritten, and its client's retry succeeds.
 func rejoin(r *lab.T) {
-	r.Ask(1, soon, "append", "x a.")
-	old := r.Elected(soon)
+	r.Ask(1, waitLimit, "append", "x a.")
+	old := r.Elected(waitLimit)
 	others := r.Others(old)
 	r.Do("partition %v c1 | %s c2", old, lab.Names(others...))
 	// Only the old leader gets this entry.
 	r.Do("append c1 x b.")
-	r.Prefix("in the majority, ").Ask(2, soon, "append", "x c.")
-	r.Everywhere(soon, "x", "a.c.", others...)
+	r.Prefix("in the majority, ").Ask(2, waitLimit, "append", "x c.")
+	r.Everywhere(waitLimit, "x", "a.c.", others...)
 	if got := r.Value(old, "x"); got != "a." && got != "" { // a follower may have committed "a." first
 		r.Fatalf("%v, which is cut off, has %q at x: it has applied an entry that no majority has", old, got)
 	}
 	r.Do("heal")
-	r.Prefix("after the heal: ").Answered(soon, 1)
+	r.Prefix("after the heal: ").Answered(waitLimit, 1)
 	r.Prefix("after the heal, when the old leader's log should be repaired and its client should retry: ").
-		Everywhere(soon, "x", "a.c.b.")
+		Everywhere(waitLimit, "x", "a.c.b.")
 }
 
-// rejoinAndReelect runs rejoin, and then re-elects leaders whose earlier entries were overwritten on other servers.
+// rejoinAndReelect runs rejoin, and then re-elects leaders whose earlier entries were overwritten on other servers. It
+// also runs repairsAfterReelection, ignoresOldReplies, onlyLeadersRetry and survivesLateReplies.
 func rejoinAndReelect(r *lab.T) {
 	rejoin(r)
 	for _, late := range []bool{false, true} {
 		r.LeadAgain(late)
 	}
-	forgetsMatch(r)
+	repairsAfterReelection(r)
 	ignoresOldReplies(r)
 	onlyLeadersRetry(r)
 	survivesLateReplies(r)
@@ -284,30 +297,32 @@ func lostProposals(r *lab.Run) error {
 // longTimeouts keeps a slow network from deposing the leader.
 var longTimeouts = lab.Settings("servers 3", "clients 1", "election 400ms..800ms")
 
-// farBehind slows the network so that the leader sends several heartbeats before the first refusal arrives.
+// farBehind checks that a follower catches up despite repeated refusals. It slows the network so that the leader sends
+// several heartbeats before the first refusal arrives.
 func farBehind(r *lab.T) {
 	const n = 6
-	leader := r.Elected(2 * soon)
+	leader := r.Elected(2 * waitLimit)
 	behind := r.Others(leader)[r.Draw(2)]
 	r.Do("isolate %v", behind)
-	r.Appends(soon, 0, n)
+	r.Appends(waitLimit, 0, n)
 	// The isolated server's higher term will force an election when it returns.
 	term := r.Server(leader).Raft.Term
-	r.Until(soon, fmt.Sprintf("%v, which is cut off, should start an election", behind), func() bool {
+	r.Until(waitLimit, fmt.Sprintf("%v, which is cut off, should start an election", behind), func() bool {
 		return r.Server(behind).Raft.Term > term
 	})
 	r.DoAll("latency 60ms..80ms", "heal")
 	r.Prefix("while refusals of %v come late, and several for the same index: ", behind).
-		Everywhere(3*soon, "x", lab.Numbers(n))
-	r.Alike(soon)
+		Everywhere(3*waitLimit, "x", lab.Numbers(n))
+	r.Alike(waitLimit)
 }
 
+// messageCount checks that operations average at most 20 messages, not counting heartbeats.
 func messageCount(r *lab.T) {
-	r.Appends(soon, 0, 1)
-	r.Elected(soon)
+	r.Appends(waitLimit, 0, 1)
+	r.Elected(waitLimit)
 	before, start := r.Words(), r.Now()
 	const operations = 20
-	r.Appends(soon, 1, operations)
+	r.Appends(waitLimit, 1, operations)
 	sent := r.Words() - before
 	beats := int(r.Now().Sub(start)/r.Config().Timing.Heartbeat) + 1
 	// Each operation needs an append to two followers with its reply, perhaps a second one that
@@ -317,6 +332,7 @@ func messageCount(r *lab.T) {
 	}
 }
 
+// unreliableNetwork checks that the servers converge after partitions under load.
 func unreliableNetwork(r *lab.T) {
 	r.Do("load append 3")
 	for round := range 4 {

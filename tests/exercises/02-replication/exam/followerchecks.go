@@ -1,6 +1,6 @@
 package exam
 
-// These checks test followers in steps that have no suitable graded test. They carry no points of their own.
+// These checks test followers.
 
 import (
 	"fmt"
@@ -16,6 +16,7 @@ func followerUpTo(lesson spy.Lesson) func(*lab.T) {
 	return func(r *lab.T) { spy.ExpectFollower(spy.WithoutSnapshot(r.Code.Raft), lesson) }
 }
 
+// storesEntries checks that a follower stores overlapping entries once and acknowledges the right index.
 func storesEntries(r *lab.T) {
 	log := spy.Log(1, 1, 1)
 	p := spy.Fresh(r.Code.Raft)
@@ -52,6 +53,7 @@ func storesEntries(r *lab.T) {
 	}
 }
 
+// learnsCommit checks that a follower adopts the leader's commit index, capped at its own last index.
 func learnsCommit(r *lab.T) {
 	p := spy.Fresh(r.Code.Raft)
 	p.Deliver(2, &raft.AppendEntries{Term: 1, Entries: spy.Log(1, 1, 1), Commit: 2})
@@ -82,6 +84,7 @@ func learnsCommit(r *lab.T) {
 	}
 }
 
+// repliesToGap checks that a follower replies even if PrevIndex is beyond its log.
 func repliesToGap(r *lab.T) {
 	p := spy.Fresh(r.Code.Raft)
 	out := p.DeliverAndWait(2, &raft.AppendEntries{Term: 1, PrevIndex: 2, PrevTerm: 1})
@@ -97,6 +100,8 @@ func repliesToGap(r *lab.T) {
 	}
 }
 
+// replacesConflicts checks that a follower replaces conflicting entries, but doesn't truncate its log for a late
+// message.
 func replacesConflicts(r *lab.T) {
 	p := spy.Fresh(r.Code.Raft)
 	p.Deliver(2, &raft.AppendEntries{Term: 1, Entries: spy.Log(1, 1, 1)})
@@ -153,7 +158,8 @@ func clipsLog(r *lab.T) {
 	}
 }
 
-// equalLogs uses the student's own RequestVote, so it works whichever fields the voter compares.
+// equalLogs checks that an equal log earns a vote. It uses the student's own RequestVote, so it works whichever fields
+// the voter compares.
 func equalLogs(r *lab.T) {
 	withLog := func() *spy.Probe {
 		p := spy.Fresh(r.Code.Raft)
@@ -178,6 +184,7 @@ func equalLogs(r *lab.T) {
 	}
 }
 
+// describesLog checks that a candidate sends its last index, and a voter refuses a shorter log but adopts the term.
 func describesLog(r *lab.T) {
 	p := spy.WithoutSnapshot(r.Code.Raft).Begin()
 	m := spy.Mismatch{
@@ -199,7 +206,8 @@ func describesLog(r *lab.T) {
 	m.Compare("", spy.Is("st.Term", p.Status().Term, term), spy.Is("st.Vote", p.Status().Vote, raft.None))
 }
 
-// claimsOwnLog tolerates unset fields, because the next check shows the harm they cause.
+// claimsOwnLog checks that RequestVote describes the candidate's last entry. It tolerates unset fields, because later
+// checks expose them.
 func claimsOwnLog(r *lab.T) {
 	p := spy.WithoutSnapshot(r.Code.Raft).Begin()
 	m := spy.Mismatch{

@@ -1,6 +1,6 @@
 package exam
 
-// These checks test leaders in steps that have no suitable graded test. They carry no points of their own.
+// These checks test leaders.
 
 import (
 	"fmt"
@@ -16,6 +16,7 @@ var (
 	heartbeatTimeout = &raft.TimerFired{Key: raft.TimerHeartbeat}
 )
 
+// firstEntry checks that a new leader appends exactly one no-op.
 func firstEntry(r *lab.T) {
 	p := spy.Fresh(r.Code.Raft)
 	p.Elect()
@@ -36,6 +37,7 @@ func firstEntry(r *lab.T) {
 	}
 }
 
+// acceptsCommands checks that a follower refuses proposals, while a leader appends and accepts each one.
 func acceptsCommands(r *lab.T) {
 	p := spy.Fresh(r.Code.Raft)
 	p.Step(proposal(spy.Handle))
@@ -86,7 +88,8 @@ func acceptsCommands(r *lab.T) {
 	}
 }
 
-// appliesAlone fires a few heartbeats, because a server may defer applying its entries.
+// appliesAlone checks that a single server applies each entry once, in order. It fires a few heartbeats, because a
+// server may defer applying its entries.
 func appliesAlone(r *lab.T) {
 	p := spy.Alone(r.Code.Raft)
 	out := p.Step(electionTimeout)
@@ -131,6 +134,7 @@ func leaderWithCommand(r *lab.T) (*spy.Probe, *spy.Effects) {
 	return p, sent
 }
 
+// sendsEntries checks that a leader sends its whole log to an empty follower.
 func sendsEntries(r *lab.T) {
 	p, sent := leaderWithCommand(r)
 	m := spy.Mismatch{Had: "two entries, as the leader of term 1", Got: "timeouts of its heartbeat timer, and the replies of S2"}
@@ -170,7 +174,8 @@ func countsCopies(r *lab.T) {
 	}
 }
 
-// countsLongerLogs drops the first message to S2, so that the two followers acknowledge different indices.
+// countsLongerLogs checks that acknowledging an entry also counts for earlier ones. With five servers, a commit needs
+// two followers, which acknowledge different indices here.
 func countsLongerLogs(r *lab.T) {
 	p := spy.FreshOfFive(r.Code.Raft)
 	hasFirst := p.Replicate(3, 0, p.Elect(), spy.UpTo(1))
@@ -188,12 +193,13 @@ func countsLongerLogs(r *lab.T) {
 	}
 }
 
+// sendsProgress checks that heartbeats carry the commit index and omit acknowledged entries.
 func sendsProgress(r *lab.T) {
 	p, sent := leaderWithCommand(r)
 	p.Replicate(2, 0, sent, spy.UpTo(2))
 	p.Step(heartbeatTimeout) // some leaders only count copies on a heartbeat
 	if p.Status().Commit != 2 {
-		return // countsCopies reports this
+		return // countsCopies checks that a leader of three commits after one follower's acknowledgement, and no sooner.
 	}
 
 	m := spy.Mismatch{Had: "two committed entries, which S2 has acknowledged", Got: "TimerFired for TimerHeartbeat"}
@@ -215,6 +221,7 @@ func sendsProgress(r *lab.T) {
 	}
 }
 
+// onlyLeadersCount checks that a deposed leader commits nothing on a late acknowledgement.
 func onlyLeadersCount(r *lab.T) {
 	p, _ := leaderWithCommand(r)
 	p.Depose(3)
@@ -231,8 +238,8 @@ func onlyLeadersCount(r *lab.T) {
 	}
 }
 
-// onlyLeadersRetry deposes two different leaders with a refusal. A stale-term refusal has Index 0, which the second
-// leader could mistake for a reply to its latest attempt.
+// onlyLeadersRetry checks that a leader deposed by a refusal doesn't retry. A stale-term refusal has Index 0, which
+// leaderWithCommand could mistake for a reply to its latest attempt.
 func onlyLeadersRetry(r *lab.T) {
 	for _, begin := range []func(*lab.T) (*spy.Probe, *spy.Effects){leaderWithOldEntries, leaderWithCommand} {
 		p, _ := begin(r)
@@ -275,9 +282,10 @@ func leaderWithOldEntries(r *lab.T) (*spy.Probe, *spy.Effects) {
 	return p, p.Elect()
 }
 
-func goesBack(r *lab.T) {
+// backsUp checks that a leader retries from earlier entries until a short log is repaired.
+func backsUp(r *lab.T) {
 	p, sent := leaderWithOldEntries(r)
-	if !repairs(p, sent, 1) {
+	if !repairsFollower(p, sent, 1) {
 		spy.Fail(spy.Mismatch{
 			Mistake:  "a leader did not repair a short log",
 			Had:      p.LogInWords() + ", as a new leader",
@@ -306,7 +314,8 @@ func afterRepair(check func(*lab.T)) func(*lab.T) {
 	}
 }
 
-// lateRefusals repeats the first refusal more often than the leader has entries.
+// lateRefusals checks that duplicate refusals don't prevent a repair. It repeats the first refusal more often than the
+// leader has entries.
 func lateRefusals(r *lab.T) {
 	p, sent := leaderWithOldEntries(r)
 	sent.Add(p.Step(heartbeatTimeout))
@@ -326,7 +335,7 @@ func lateRefusals(r *lab.T) {
 	for range copies {
 		retries.Add(p.Deliver(2, refusal))
 	}
-	if !repairs(p, retries, 1) {
+	if !repairsFollower(p, retries, 1) {
 		spy.Fail(spy.Mismatch{
 			Mistake:  "repeated refusals kept a leader from repairing a log",
 			Had:      p.LogInWords() + ", as a new leader",
@@ -338,8 +347,8 @@ func lateRefusals(r *lab.T) {
 	}
 }
 
-// stopsAtStart delivers a refusal with Index 0 while the leader is trying PrevIndex 0. Followers send such refusals for
-// late messages from the leader's earlier term.
+// stopsAtStart checks that nextIndex stays above 0. It delivers a refusal with Index 0 while the leader is trying
+// PrevIndex 0. Followers send such refusals for late messages from the leader's earlier term.
 func stopsAtStart(r *lab.T) {
 	p, sent := leaderWithOldEntries(r)
 	p.Replicate(2, 0, sent, func(out *spy.Effects, _ raft.Index) bool {
@@ -349,7 +358,7 @@ func stopsAtStart(r *lab.T) {
 	const rule = "A follower also refuses a late message from the leader's earlier term, and that refusal has the Index 0. So nextIndex never goes below matchIndex plus 1."
 	p.Situation = "as a leader that has gone back to PrevIndex 0 for S2"
 	p.PanicRule = rule
-	if !repairs(p, p.Deliver(2, &raft.AppendEntriesReply{Term: p.Status().Term}), 0) {
+	if !repairsFollower(p, p.Deliver(2, &raft.AppendEntriesReply{Term: p.Status().Term}), 0) {
 		spy.Fail(spy.Mismatch{
 			Mistake:  "a leader did not repair an empty log",
 			Had:      "gone back to PrevIndex 0 for S2",
@@ -361,6 +370,7 @@ func stopsAtStart(r *lab.T) {
 	}
 }
 
+// keepsPendingProposals checks that a proposal still gets Lost after earlier entries were applied.
 func keepsPendingProposals(r *lab.T) {
 	p := spy.Fresh(r.Code.Raft)
 	sent := p.Elect()

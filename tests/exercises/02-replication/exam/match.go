@@ -12,8 +12,8 @@ func proposal(h raft.Handle) *raft.Propose {
 	return &raft.Propose{Proposals: []raft.Proposal{{Handle: h, Data: []byte("command")}}}
 }
 
-// matchFromReply replays the followers' last replies after an idle leader's log has grown.
-func matchFromReply(p *spy.Probe, followers []raft.ID) {
+// expectNoCommitOnReplay replays the followers' last replies after an idle leader's log has grown.
+func expectNoCommitOnReplay(p *spy.Probe, followers []raft.ID) {
 	term := p.Status().Term
 	acknowledged := p.Status().Last()
 	p.Step(proposal(spy.Handle))
@@ -32,19 +32,20 @@ func matchFromReply(p *spy.Probe, followers []raft.ID) {
 	}
 }
 
-// forgetsMatch re-elects a leader after a follower has lost entries it had acknowledged.
-func forgetsMatch(r *lab.T) {
+// repairsAfterReelection checks that a re-elected leader repairs a follower that has lost acknowledged entries. With
+// three servers, those entries would have been committed.
+func repairsAfterReelection(r *lab.T) {
 	p := spy.FreshOfFive(r.Code.Raft)
 	sent := p.Elect()
 	for i := range raft.Handle(3) {
 		sent.Add(p.Step(proposal(spy.Handle + i)))
 	}
-	if !repairs(p, sent, 0) {
+	if !repairsFollower(p, sent, 0) {
 		p.Fatalf("the test cannot prepare its situation: a server gets all votes and three proposals, but does not send all its entries to s2")
 	}
 	acknowledged := p.Status().Last()
 	p.Deliver(3, &raft.AppendEntries{Term: 2, Entries: spy.Log(2, 2, 2, 2, 2, 2)})
-	if !repairs(p, p.Elect(), 1) {
+	if !repairsFollower(p, p.Elect(), 1) {
 		spy.Fail(spy.Mismatch{
 			Mistake:  "a leader did not repair the log of a follower after it was elected again",
 			Had:      fmt.Sprintf("led term 1, in which s2 acknowledged index %d. The leader of term 2 replaced these entries, and left s2 with one entry", acknowledged),
@@ -56,7 +57,7 @@ func forgetsMatch(r *lab.T) {
 	}
 }
 
-// repairs reports whether the leader brings S2, whose log ends at last, up to date.
-func repairs(p *spy.Probe, sent *spy.Effects, last raft.Index) bool {
+// repairsFollower reports whether the leader brings S2, whose log ends at last, up to date.
+func repairsFollower(p *spy.Probe, sent *spy.Effects, last raft.Index) bool {
 	return p.Replicate(2, last, sent, spy.UpTo(p.Status().Last()))
 }

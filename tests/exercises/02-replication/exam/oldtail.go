@@ -45,18 +45,19 @@ func forbidOldTails(r *lab.T) {
 	}
 }
 
-// oldTail leaves an old leader with so many uncommitted entries that its log is the longest.
+// oldTail checks that an old leader's uncommitted entries win it no election, even though its log is the longest. It
+// also runs newerWins.
 func oldTail(r *lab.T) {
 	const last = 6 // the majority's client
 	forbidOldTails(r)
-	r.Ask(last, soon, "append", "x a.")
-	old := r.Elected(soon)
+	r.Ask(last, waitLimit, "append", "x a.")
+	old := r.Elected(waitLimit)
 	others, term := r.Others(old), r.Server(old).Raft.Term
 	r.Do("partition %v c1 c2 c3 c4 c5 | %s c6", old, lab.Names(others...))
 	for c := range last - 1 {
 		r.Do("append c%d y b.", c+1)
 	}
-	r.Prefix("in the majority, ").Ask(last, soon, "append", "x c.")
+	r.Prefix("in the majority, ").Ask(last, waitLimit, "append", "x c.")
 	committed := lastCommitted(r, others)
 	// Disconnect the old leader's clients, so that the result depends only on the logs.
 	r.Do("partition %v %s c6 | c1 c2 c3 c4 c5", old, lab.Names(others...))
@@ -74,10 +75,10 @@ func oldTail(r *lab.T) {
 			r.AtEntry(old, s.Raft.Last()).Fatalf("%v leads term %d with a log that ends at index %d, but its last entry has an older term than a committed entry: the log that ends in the later term is the newer one; length decides only if the last terms are equal", old, s.Raft.Term, s.Raft.Last())
 		}
 	}
-	r.Elected(soon)
-	r.Everywhere(soon, "x", "a.c.")
+	r.Elected(waitLimit)
+	r.Everywhere(waitLimit, "x", "a.c.")
 	r.Do("heal")
-	r.Answered(soon)
+	r.Answered(waitLimit)
 	r.Alike(lab.CatchUp)
 	newerWins(r)
 }
@@ -86,22 +87,22 @@ func oldTail(r *lab.T) {
 // win.
 func newerWins(r *lab.T) {
 	const last = 6 // the majority's client
-	old := r.Elected(soon)
+	old := r.Elected(waitLimit)
 	r.Do("partition %s c%d", lab.Names(r.Others(old)...), last)
 	for c := range last - 1 {
 		r.Do("append c%d y d.", c+1)
 	}
-	r.Prefix("in the majority, ").Ask(last, soon, "append", "x e.")
-	next := r.Another(soon, old)
+	r.Prefix("in the majority, ").Ask(last, waitLimit, "append", "x e.")
+	next := r.Another(waitLimit, old)
 	newer := r.Others(old, next)[0]
-	r.Everywhere(soon, "x", "a.c.e.", newer)
+	r.Everywhere(waitLimit, "x", "a.c.e.", newer)
 	r.DoAll("latency 10ms", fmt.Sprintf("partition %v %v | c1 c2 c3 c4 c5 c6", old, newer))
 	long, short := describeLogEnd(r, old), describeLogEnd(r, newer)
 	term := r.Server(newer).Raft.Term
 	winner := raft.None
 	why := fmt.Sprintf("the log of %v ends at %s, that of %v at %s: the log that ends in the later term is the newer one; length decides only if the last terms are equal", newer, short, old, long)
 	r.Hint("%s", strings.ToUpper(why[:1])+why[1:]).
-		Until(2*soon, fmt.Sprintf("%v should become leader: it forms a majority with %v, now that %v is cut off", newer, old, next), func() bool {
+		Until(2*waitLimit, fmt.Sprintf("%v should become leader: it forms a majority with %v, now that %v is cut off", newer, old, next), func() bool {
 			for _, id := range []raft.ID{old, newer} {
 				if s := &r.Server(id).Raft; s.Role == raft.Leader && s.Term > term {
 					winner = id
@@ -113,7 +114,7 @@ func newerWins(r *lab.T) {
 		r.Fatalf("%v leads term %d, elected by %v, but %s", old, r.Server(old).Raft.Term, newer, why)
 	}
 	r.DoAll("latency 1ms..10ms", "heal")
-	r.Answered(soon)
+	r.Answered(waitLimit)
 	r.Alike(lab.CatchUp)
 }
 

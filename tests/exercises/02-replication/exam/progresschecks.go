@@ -1,6 +1,6 @@
 package exam
 
-// These checks cover what a leader knows about its followers and sends to them. They carry no points of their own.
+// These checks cover what a leader knows about its followers and sends to them.
 
 import (
 	"fmt"
@@ -10,6 +10,7 @@ import (
 	"raftarium/tests/exercises/lab"
 )
 
+// commitsNoOp checks that a leader commits without replies if, and only if, it is the sole server.
 func commitsNoOp(r *lab.T) {
 	for size := raft.ID(1); size <= 3; size++ {
 		p := spy.FreshOf(r.Code.Raft, size)
@@ -37,7 +38,8 @@ func commitsNoOp(r *lab.T) {
 	}
 }
 
-// fillsRequests has the leader build a multi-term log itself, so no follower code is needed.
+// fillsRequests checks that each AppendEntries agrees with the leader's state. It has the leader build a multi-term log
+// itself, so no follower code is needed.
 func fillsRequests(r *lab.T) {
 	p := spy.Fresh(r.Code.Raft)
 	for _, events := range [][]raft.Event{{proposal(spy.Handle), heartbeatTimeout}, {heartbeatTimeout}, {proposal(spy.Handle + 1), heartbeatTimeout}} {
@@ -52,6 +54,7 @@ func fillsRequests(r *lab.T) {
 	}
 }
 
+// countsRepliesOnce checks that a duplicate reply doesn't advance matchIndex.
 func countsRepliesOnce(r *lab.T) {
 	p := spy.Fresh(r.Code.Raft)
 	p.Replicate(2, 0, p.Elect(), spy.UpTo(1))
@@ -68,6 +71,8 @@ func countsRepliesOnce(r *lab.T) {
 	m.Compare("", spy.Is("the commit index", p.Status().Commit, 1))
 }
 
+// keepsProgress checks that a late reply lowers neither matchIndex nor nextIndex. With five servers, the commit needs a
+// second follower, which exposes a lowered matchIndex.
 func keepsProgress(r *lab.T) {
 	p := spy.FreshOfFive(r.Code.Raft)
 	p.Replicate(2, 0, p.Elect(), spy.UpTo(1))
@@ -116,6 +121,7 @@ func listsFollowers(r *lab.T) {
 	m.Require(false, "an element of st.Peers with the ID 2", "no such element")
 }
 
+// ignoresRepeatedRefusal checks that a duplicate refusal neither triggers a retry nor moves nextIndex.
 func ignoresRepeatedRefusal(r *lab.T) {
 	p, sent := leaderWithOldEntries(r)
 	first := p.NextRequest(2, sent)
@@ -141,10 +147,12 @@ func ignoresRepeatedRefusal(r *lab.T) {
 	}
 }
 
+// repairsAndCommits checks that a new leader can commit with a lagging follower.
 func repairsAndCommits(r *lab.T) { spy.ExpectLeader(spy.WithoutSnapshot(r.Code.Raft), spy.Refusals) }
 
-// resetsMatch tests a rule from step 3 that only becomes observable once replies raise matchIndex.
-func resetsMatch(r *lab.T) {
+// matchStartsAtZero checks that each election resets matchIndex. Step 3 teaches this, but it only becomes observable
+// once replies raise matchIndex.
+func matchStartsAtZero(r *lab.T) {
 	p := spy.FreshOfFive(r.Code.Raft)
 	p.Replicate(2, 0, p.Elect(), spy.UpTo(1))
 	p.Depose(3)

@@ -1,7 +1,5 @@
 package exam
 
-// Each test in this file checks one README rule.
-
 import (
 	"fmt"
 
@@ -13,12 +11,14 @@ import (
 
 // idleLeader waits until all servers have applied one operation, and returns the leader.
 func idleLeader(r *lab.T) raft.ID {
-	r.Appends(soon, 0, 1)
-	r.Everywhere(soon, "x", lab.Numbers(1))
+	r.Appends(waitLimit, 0, 1)
+	r.Everywhere(waitLimit, "x", lab.Numbers(1))
 	r.Wait(lab.Millis(100))
-	return r.Elected(soon)
+	return r.Elected(waitLimit)
 }
 
+// answersProposals checks the answers NotLeader, Accepted and Lost on clones of running servers. It also runs
+// onlyLeadersAppend.
 func answersProposals(r *lab.T) {
 	leader := idleLeader(r)
 	follower := r.Others(leader)[0]
@@ -86,15 +86,16 @@ func strand(r *lab.T) raft.ID {
 	for c := range kv.ClientID(stranded) {
 		r.Do("append %v y %v. via %v", c+1, c+1, old)
 	}
-	r.Until(soon, fmt.Sprintf("%v, the leader until now, should accept its clients' requests", old), func() bool {
+	r.Until(waitLimit, fmt.Sprintf("%v, the leader until now, should accept its clients' requests", old), func() bool {
 		return r.Server(old).Raft.Last() >= last+stranded
 	})
 	r.Wait(lab.Millis(5)) // allow for disk writes in later exercises
 	return old
 }
 
-// oldEntries re-elects a leader that has many uncommitted entries. If it sends them in several messages, a majority has
-// some of them before it has an entry of the new term.
+// oldEntries checks that entries from earlier terms aren't committed by counting replicas (§5.4.2). It re-elects a
+// leader that has many uncommitted entries. If it sends them in several messages, a majority has some of them before it
+// has an entry of the new term.
 func oldEntries(r *lab.T) {
 	old := strand(r)
 	before := r.Server(old).Raft
@@ -114,14 +115,15 @@ func oldEntries(r *lab.T) {
 	r.Timeout(partner)
 	r.Wait(lab.Millis(20))
 	r.Do("mend %v -> %v", old, partner)
-	r.Explain(r.Stands).Until(2*soon, fmt.Sprintf("%v, which has the longest log, should lead again and commit it", old), func() bool {
+	r.Explain(r.Stands).Until(2*waitLimit, fmt.Sprintf("%v, which has the longest log, should lead again and commit it", old), func() bool {
 		return r.Server(old).Raft.Commit >= last
 	})
 	spy.ExpectNoOldCommit(r.Code.Raft)
 }
 
-// lastNewEntry gives a server with uncommitted entries a message that ends before them. A leader sends
-// such a message if it limits the number of entries, or if it has gone back too far.
+// lastNewEntry checks that a follower neither commits nor truncates past the end of a message, and never lowers its
+// commit index. A leader sends such short messages if it limits its batches or has backed up too far. It also runs
+// consistencyCheck, removesTail, refusalRestartsTimer, [spy.ExpectHonestFollower] and survivesAllRequests.
 func lastNewEntry(r *lab.T) {
 	old := strand(r)
 	p := r.Tap.Copy(old)
@@ -177,7 +179,7 @@ func lastNewEntry(r *lab.T) {
 	survivesAllRequests(r)
 }
 
-// removesTail gives a follower an entry that conflicts with the second of its four entries.
+// removesTail checks that a conflict also removes all later entries.
 func removesTail(r *lab.T) {
 	p := spy.FreshOfFive(r.Code.Raft)
 	p.Deliver(2, &raft.AppendEntries{Term: 1, Entries: spy.Log(1, 1, 1, 1)})
@@ -194,8 +196,8 @@ func removesTail(r *lab.T) {
 	}
 }
 
-// refusalRestartsTimer sends a follower requests that fail the consistency check. In a full run, fast backup would mask
-// a missing timer reset by finishing the repair before the timer fires.
+// refusalRestartsTimer checks that a request resets the timer even if it fails the consistency check. In a full run,
+// fast backup would mask this bug by finishing the repair before the timer fires.
 func refusalRestartsTimer(r *lab.T) {
 	leaderLog := spy.Log(1, 1, 2, 2, 2)
 	for _, previous := range leaderLog[2:4] { // the follower has a different term there, or no entry
@@ -223,7 +225,8 @@ func refusalRestartsTimer(r *lab.T) {
 	}
 }
 
-// consistencyCheck gives messages with and without entries to a follower with three entries of term 1.
+// consistencyCheck checks that a follower accepts a request, even an empty one, only if PrevIndex and PrevTerm match,
+// and replies with the right Index.
 func consistencyCheck(r *lab.T) {
 	const had = "a log with the terms 1 1 1"
 	leaderLog := spy.Log(1, 1, 2, 2, 2)
@@ -263,7 +266,8 @@ func consistencyCheck(r *lab.T) {
 	}
 }
 
-// comparesLogs tries the election restriction on a server whose last entry is not committed.
+// comparesLogs tries the election restriction on a server whose last entry is not committed. It also runs
+// refusalKeepsTimer and refusesOutdated.
 func comparesLogs(r *lab.T) {
 	p := spy.Fresh(r.Code.Raft)
 	p.Situation = "with the terms 1 2 2"
@@ -295,15 +299,18 @@ func refusalKeepsTimer(r *lab.T) {
 	}
 }
 
-func alone(r *lab.T) {
+// commitsAlone checks that a single server commits its entries.
+func commitsAlone(r *lab.T) {
 	r.Rule("A single server is a majority by itself and gets no replies, so it counts votes when it starts an election, and copies when it appends an entry").
-		Appends(soon, 0, 2)
+		Appends(waitLimit, 0, 2)
 }
 
+// halfIsNotMajority checks that two of four servers can't commit. It also runs expectNoCommitOnReplay, matchFromReply
+// and needsMajority.
 func halfIsNotMajority(r *lab.T) {
 	leader := idleLeader(r)
 	commit, others := r.Server(leader).Raft.Commit, r.Others(leader)
-	matchFromReply(r.Tap.Copy(leader), others)
+	expectNoCommitOnReplay(r.Tap.Copy(leader), others)
 	r.Do("isolate %v %v", others[0], others[1])
 	r.Do("append c1 x 1. via %v", leader)
 	r.Rule("A majority is more than half of all servers").Always(lab.Millis(100), func() error {
@@ -312,6 +319,6 @@ func halfIsNotMajority(r *lab.T) {
 		}
 		return nil
 	})
-	countsOnlyAcknowledged(r)
+	matchFromReply(r)
 	needsMajority(r)
 }

@@ -12,12 +12,14 @@ import (
 	"raftarium/tests/exercises/lab"
 )
 
+// needsMajority checks that no minority commits, in clusters of two to seven.
 func needsMajority(r *lab.T) {
 	for _, minority := range spy.Minorities(r.Code.Raft, 2, 3, 4, 5, 6, 7) {
 		minority.ExpectNoCommit()
 	}
 }
 
+// onlyLeadersAppend checks that a candidate doesn't append a proposal.
 func onlyLeadersAppend(r *lab.T) {
 	p := spy.Fresh(r.Code.Raft)
 	p.Step(electionTimeout)
@@ -31,8 +33,8 @@ func onlyLeadersAppend(r *lab.T) {
 	m.Require(p.Status().Last() == 0, "an empty log", p.LogInWords())
 }
 
-// countsOnlyAcknowledged grows the leader's log between its first request and the reply.
-func countsOnlyAcknowledged(r *lab.T) {
+// matchFromReply checks that matchIndex comes from the reply, even if the leader's log has grown since the request.
+func matchFromReply(r *lab.T) {
 	p := spy.Fresh(r.Code.Raft)
 	request := p.NextRequest(2, p.Elect())
 	if request == nil {
@@ -90,7 +92,8 @@ func ignoresOldReplies(r *lab.T) {
 	m.Compare("", spy.Is("the commit index", p.Status().Commit, 0))
 }
 
-// refusesOutdated asks a follower and a leader twice each, to cover requests with and without a term change.
+// refusesOutdated checks that an outdated log gets no vote. It asks a follower and a leader twice each, to cover
+// requests with and without a term change.
 func refusesOutdated(r *lab.T) {
 	for _, role := range []raft.Role{raft.Follower, raft.Leader} {
 		for _, last := range []raft.Entry{{}, {Index: 5, Term: spy.SampleTerm}, {Index: 6, Term: 3}, {Index: 9, Term: 3}} {
@@ -112,10 +115,12 @@ func refusesOutdated(r *lab.T) {
 	}
 }
 
+// survivesAllRequests runs package promise's request combinations for logs.
 func survivesAllRequests(r *lab.T) {
 	r.Seedless(func() { promise.CheckRequests(r.Code.Raft, promise.Logs) })
 }
 
+// survivesLateReplies runs package promise's late-reply combinations for logs.
 func survivesLateReplies(r *lab.T) {
 	r.Seedless(func() { promise.CheckReplies(r.Code.Raft, promise.Logs) })
 }

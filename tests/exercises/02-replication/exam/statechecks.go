@@ -1,6 +1,6 @@
 package exam
 
-// These checks test Clone and AppendState whenever a step adds a field. They carry no points of their own.
+// These checks test Clone and AppendState whenever a step adds a field.
 
 import (
 	"raftarium/raft"
@@ -14,7 +14,8 @@ func voteOf(term raft.Term) raft.Event {
 	return spy.From(2, &raft.RequestVoteReply{Term: term, Granted: true})
 }
 
-// logInState begins with three entries, because a slice of that length usually has spare capacity.
+// logInState checks that Clone and AppendState cover the log. It begins with three entries, because a slice of that
+// length usually has spare capacity.
 func logInState(r *lab.T) {
 	spy.NodeTwins{
 		Begin: func() *spy.Probe {
@@ -30,13 +31,15 @@ func logInState(r *lab.T) {
 	}.Check()
 }
 
-func ownMaps(r *lab.T) {
+// clonesMaps checks that a leader doesn't share its maps with its clone.
+func clonesMaps(r *lab.T) {
 	fresh := spy.Fresh(r.Code.Raft)
 	p, _ := leaderWithCommand(r)
 	p.ExpectOwnMaps("the lead of three servers", fresh)
 }
 
-// progressInState lets a follower acknowledge old entries, which changes its matchIndex but not its nextIndex.
+// progressInState checks that Clone and AppendState cover matchIndex and the commit index. Acknowledging old entries
+// changes matchIndex but not nextIndex.
 func progressInState(r *lab.T) {
 	acknowledgement := &raft.AppendEntriesReply{Term: 3, Success: true, Index: 1, ConflictIndex: 3} // it is still writing entry 2
 	spy.NodeTwins{
@@ -58,6 +61,7 @@ func progressInState(r *lab.T) {
 	}.Check()
 }
 
+// nextIndexInState checks that Clone and AppendState cover nextIndex.
 func nextIndexInState(r *lab.T) {
 	leader, sent := leaderWithOldEntries(r)
 	request := leader.NextRequest(2, sent)
@@ -75,6 +79,7 @@ func nextIndexInState(r *lab.T) {
 	}.Check()
 }
 
+// proposalsInState checks that Clone and AppendState cover pending proposals.
 func proposalsInState(r *lab.T) {
 	spy.NodeTwins{
 		Begin: func() *spy.Probe {

@@ -1,7 +1,5 @@
 package exam
 
-// These checks cover steps that have no suitable graded test. They carry no points of their own.
-
 import (
 	"fmt"
 	"slices"
@@ -13,6 +11,7 @@ import (
 
 var electionTimeout = &raft.TimerFired{Key: raft.TimerElection}
 
+// savesOwnAndGrantedVote checks that both kinds of vote are saved, with saves numbered from 1.
 func savesOwnAndGrantedVote(r *lab.T) {
 	p := spy.Fresh(r.Code.Raft)
 	own := p.Step(electionTimeout)
@@ -49,6 +48,7 @@ func expectSaved(out *spy.Effects, want raft.HardState, m spy.Mismatch) {
 	spy.Fail(m)
 }
 
+// voteWaits checks that vote requests and granted votes wait for the disk.
 func voteWaits(r *lab.T) {
 	const rule = "A save takes time, and a crash can come first. So the After of a message has the number of the last Save, including a Save of the same step."
 	p := spy.Fresh(r.Code.Raft)
@@ -80,6 +80,7 @@ func voteWaits(r *lab.T) {
 	}
 }
 
+// savesLog checks that a follower saves appends and truncations.
 func savesLog(r *lab.T) {
 	p := spy.Fresh(r.Code.Raft)
 	var disk []raft.Term
@@ -119,10 +120,10 @@ func applySave(disk []raft.Term, s raft.Save) []raft.Term {
 	return disk
 }
 
-// restoresLog uses a minimal run to show the harm of not restoring the log.
+// restoresLog checks that a confirmed write survives a whole-cluster crash.
 func restoresLog(r *lab.T) {
 	r.Timeout(1)
-	r.Ask(1, soon, "put", "x paid")
+	r.Ask(1, waitLimit, "put", "x paid")
 	index := r.See().Clients[0].Last.Index
 	leader := r.Leader()
 	r.DoAll("crash all", "restart all")
@@ -133,6 +134,7 @@ func restoresLog(r *lab.T) {
 	}
 }
 
+// appliesWhenDurable checks that a single server doesn't apply an unsaved command.
 func appliesWhenDurable(r *lab.T) {
 	p := spy.Alone(r.Code.Raft)
 	lastSave := raft.SaveSeq(len(p.Step(electionTimeout).Saves))
@@ -153,7 +155,8 @@ func appliesWhenDurable(r *lab.T) {
 	}
 }
 
-// leadsWhenDurable gives a single server a disk that is slower than its election timer.
+// leadsWhenDurable checks that a single server wins only once its current vote is durable, even if its timer outpaces
+// its disk.
 func leadsWhenDurable(r *lab.T) {
 	p := spy.Alone(r.Code.Raft)
 	expectCandidate := func(got string) {

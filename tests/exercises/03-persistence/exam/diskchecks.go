@@ -1,6 +1,6 @@
 package exam
 
-// These checks compare a server's disk with its memory. They carry no points of their own.
+// These checks compare a server's disk with its memory.
 
 import (
 	"fmt"
@@ -10,13 +10,14 @@ import (
 	"raftarium/tests/exercises/lab"
 )
 
+// stopsSavingAfterVote checks that Saved doesn't trigger endless further saves.
 func stopsSavingAfterVote(r *lab.T) {
 	p := spy.Fresh(r.Code.Raft)
 	p.StepAndExpectRest(spy.Mismatch{Had: "the term 0, as a follower", Got: "TimerFired for TimerElection"}, electionTimeout)
 	p.StepAndExpectRest(spy.Mismatch{Had: "the term 1, as a candidate", Got: "a RequestVote of term 2"}, spy.From(2, &raft.RequestVote{Term: 2}))
 }
 
-// savesInState lets two servers reach the same term with different numbers of saves.
+// savesInState checks that Clone and AppendState cover the save counter.
 func savesInState(r *lab.T) {
 	spy.NodeTwins{
 		Begin: func() *spy.Probe { return spy.Fresh(r.Code.Raft) },
@@ -49,6 +50,7 @@ func namesLastSave(r *lab.T) {
 	}
 }
 
+// savesLogInEachRole checks that followers' and leaders' disks match their logs.
 func savesLogInEachRole(r *lab.T) {
 	origin := spy.WithoutSnapshot(r.Code.Raft)
 	spy.ExpectFollower(origin, spy.Saving)
@@ -61,6 +63,7 @@ func savesLogInEachRole(r *lab.T) {
 	p.ExpectSavedLog(m)
 }
 
+// startsFromDisk checks that a restarted server recovers its term, vote and log, and can lead.
 func startsFromDisk(r *lab.T) {
 	origin := spy.Origin{
 		Had: "which it has read from its disk",
@@ -88,9 +91,11 @@ func startsFromDisk(r *lab.T) {
 	spy.ExpectLeader(origin, spy.Saving)
 }
 
+// savesEachTerm checks that a newer term is saved, whichever message brings it.
 func savesEachTerm(r *lab.T) { spy.ExpectSavedTerms(spy.WithoutSnapshot(r.Code.Raft)) }
 
-// writesInState needs a single server, whose commit index shows which of its writes it counts.
+// writesInState checks that Clone and AppendState cover saves in progress. It needs a single server, whose commit index
+// shows which of its writes it counts.
 func writesInState(r *lab.T) {
 	var savesBefore raft.SaveSeq
 	begin := func() *spy.Probe {

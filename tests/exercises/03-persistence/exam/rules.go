@@ -1,7 +1,5 @@
 package exam
 
-// Each test in this file checks one README rule.
-
 import (
 	"fmt"
 	"slices"
@@ -14,11 +12,12 @@ import (
 // longTimeouts keeps a slow disk from deposing the leader.
 var longTimeouts = lab.Settings("servers 3", "clients 1", "election 600ms..900ms")
 
-// ownCopy gives the leader a slow disk and only one follower. A commit then needs the leader's copy.
+// ownCopy checks that a leader counts its copy only once it is durable, using a slow disk and one reachable follower.
+// It also runs ownCopyOfSecondTerm and countsOnlyDurable.
 func ownCopy(r *lab.T) {
-	r.Ask(1, 2*soon, "put", "x a")
-	r.Everywhere(soon, "x", "a")
-	leader := r.Elected(soon)
+	r.Ask(1, 2*waitLimit, "put", "x a")
+	r.Everywhere(waitLimit, "x", "a")
+	leader := r.Elected(waitLimit)
 	follower := r.Others(leader)[0]
 	r.Do("isolate %v", r.Others(leader)[1])
 	r.Do("disk %v 200ms", leader)
@@ -30,16 +29,17 @@ func ownCopy(r *lab.T) {
 		return nil
 	})
 	r.Do("disk %v 1ms", leader) // lets a server that saves more than necessary catch up
-	r.Everywhere(soon, "x", "b", leader, follower)
+	r.Everywhere(waitLimit, "x", "b", leader, follower)
 	ownCopyOfSecondTerm(r)
 	countsOnlyDurable(r)
 }
 
-func alone(r *lab.T) {
+// commitsAlone checks that a single server commits entries once they are durable, and recovers them.
+func commitsAlone(r *lab.T) {
 	counting := r.Rule("A single server is a majority by itself and gets no replies, so it counts its own copies when Saved reports them")
-	counting.Appends(soon, 0, 2)
+	counting.Appends(waitLimit, 0, 2)
 	r.DoAll("crash s1", "restart s1")
-	counting.Everywhere(soon, "x", lab.Numbers(2))
+	counting.Everywhere(waitLimit, "x", lab.Numbers(2))
 
 	// The second entry arrives while the first is being written. The checkers catch a premature commit.
 	r.Do("disk 20ms")
@@ -47,9 +47,10 @@ func alone(r *lab.T) {
 	r.Do("put c1 y a")
 	r.Wait(lab.Millis(10))
 	r.Do("put c2 y b")
-	r.Rule("Saved reports only the saves up to its number, and an entry of a later save does not count yet").Answered(soon)
+	r.Rule("Saved reports only the saves up to its number, and an entry of a later save does not count yet").Answered(waitLimit)
 }
 
+// restoresVote checks that a restarted server honours its saved vote.
 func restoresVote(r *lab.T) {
 	p := spy.Restarted(r.Code.Raft, raft.HardState{Term: 5, Vote: 2}, nil)
 	for _, reply := range spy.Sent[*raft.RequestVoteReply](p.Deliver(3, &raft.RequestVote{Term: 5}), 3) {
@@ -103,8 +104,8 @@ func waitsForTheDisk(r *lab.T) {
 	}
 }
 
-// savesVote requests a vote from a server that has already saved the term.
-func savesVote(r *lab.T) {
+// savesVoteInSameTerm checks that a vote is saved even if the term is unchanged.
+func savesVoteInSameTerm(r *lab.T) {
 	p := spy.Restarted(r.Code.Raft, raft.HardState{Term: 5}, nil)
 	out := p.Deliver(2, &raft.RequestVote{Term: 5})
 	hasVote := func(s raft.Save) bool { return s.State.Vote == 2 }

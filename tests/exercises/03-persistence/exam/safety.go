@@ -80,6 +80,7 @@ func expectDurableCommits(p *spy.Probe, had string) {
 	}
 }
 
+// honestFollower runs [spy.ExpectHonestFollower] with the persistence rules.
 func honestFollower(r *lab.T) {
 	spy.ExpectHonestFollower(spy.WithoutSnapshotOf(r.Code.Raft, 5), spy.Saving)
 }
@@ -127,6 +128,7 @@ func remembersLeadersTerm(r *lab.T) {
 	}
 }
 
+// keepsPromises runs package promise's request and reply combinations for disks.
 func keepsPromises(r *lab.T) {
 	r.Seedless(func() {
 		promise.CheckRequests(r.Code.Raft, promise.Disks)

@@ -1,6 +1,6 @@
 package exam
 
-// These checks trigger two writes but send Saved only for the second. They carry no points of their own.
+// These checks trigger two writes but send Saved only for the second.
 
 import (
 	"fmt"
@@ -30,6 +30,7 @@ func afterOneSaved(p *spy.Probe, had, got string, events ...raft.Event) spy.Mism
 	}
 }
 
+// countsAllSaved checks that a single server treats Saved as covering all earlier saves.
 func countsAllSaved(r *lab.T) {
 	const got = "Propose twice"
 	proposals := []raft.Event{spy.Commands(spy.Handle), spy.Commands(spy.Handle + 1)}
@@ -49,7 +50,8 @@ func countsAllSaved(r *lab.T) {
 	expectCommit(p, m)
 }
 
-// sendsAllSaved targets servers that hold messages back themselves instead of setting After.
+// sendsAllSaved checks that Saved releases messages waiting for earlier saves. It targets servers that hold messages
+// back themselves instead of setting After.
 func sendsAllSaved(r *lab.T) {
 	const had = "the term 0, as a follower"
 	sent := func(p *spy.Probe) *spy.Effects {

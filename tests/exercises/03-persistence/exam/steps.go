@@ -45,7 +45,7 @@ func checks() []lab.Test {
 
 		// These parts of graded tests double as checks, so that earlier steps can use them and later exercises rerun
 		// them.
-		ladder.Check("saves-each-vote", "a server saves a vote even if its term stays the same", savesVote),
+		ladder.Check("saves-each-vote", "a server saves a vote even if its term stays the same", savesVoteInSameTerm),
 		ladder.Check("waits-for-disk", "a reply waits for the saves of earlier steps too", waitsForTheDisk),
 		ladder.Check("restores-vote", "a restarted server knows its vote", restoresVote),
 	}

@@ -1,7 +1,5 @@
 package exam
 
-// These checks cover steps that have no suitable graded test. They carry no points of their own.
-
 import (
 	"fmt"
 
@@ -10,13 +8,14 @@ import (
 	"raftarium/tests/exercises/lab"
 )
 
-func namesEnd(r *lab.T) {
+// reportsLogEnd checks that a follower whose log is too short refuses with ConflictTerm 0 and its last index plus 1.
+func reportsLogEnd(r *lab.T) {
 	for _, prevIndex := range []raft.Index{9, 4} {
-		expectEndNamed(r, prevIndex)
+		expectLogEndReported(r, prevIndex)
 	}
 }
 
-func expectEndNamed(r *lab.T, prevIndex raft.Index) {
+func expectLogEndReported(r *lab.T, prevIndex raft.Index) {
 	p := spy.Fresh(r.Code.Raft)
 	p.Deliver(3, &raft.AppendEntries{Term: 2, Entries: spy.Log(1, 1, 2)})
 	m := spy.Mismatch{
@@ -37,9 +36,10 @@ func expectEndNamed(r *lab.T, prevIndex raft.Index) {
 	m.Compare("a refusal", spy.Is("ConflictTerm", got.ConflictTerm, 0), spy.Is("ConflictIndex", got.ConflictIndex, 4), spy.Is("Index", got.Index, prevIndex))
 }
 
+// followerHints rechecks the follower's rules, now including the conflict fields.
 func followerHints(r *lab.T) { spy.ExpectFollower(spy.WithoutSnapshot(r.Code.Raft), spy.Backup) }
 
-// jumpsBack avoids refusals whose handling changes in step 4.
+// jumpsBack checks that a leader resumes at ConflictIndex. It avoids refusals whose handling changes in step 4.
 func jumpsBack(r *lab.T) {
 	for _, log := range []terms{{1, 1, 2}, {1, 1, 2, 2, 2, 3, 4, 4, 4, 4, 4, 4}} {
 		p, first := newLeader(r)

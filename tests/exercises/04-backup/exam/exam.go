@@ -1,5 +1,10 @@
-// Package exam tests exercise 4, fast backup. [Exercise] lists the graded tests, and steps.go assigns them and the
-// checks to the README's steps.
+// Package exam tests exercise 4, fast backup.
+//
+// [Exercise] lists the graded tests, most of which run a simulated cluster. steps.go maps README steps to tests and to
+// checks, which have no points of their own and mostly feed events to a probe (one isolated machine).
+//
+// exam.go holds the cluster tests, and checks.go the checks. rules.go tests follower and leader separately, because in
+// a cluster one can compensate for the other.
 package exam
 
 import (
@@ -13,8 +18,8 @@ import (
 	"raftarium/tests/exercises/lab"
 )
 
-// soon is how long to wait without progress. It allows for several elections.
-const soon = 2 * time.Second
+// waitLimit is how long to wait without progress. It allows for several elections.
+const waitLimit = 2 * time.Second
 
 // Exercise returns exercise 4: quickly finding where two logs diverge.
 func Exercise() lab.Exercise {
@@ -46,12 +51,12 @@ func Exercise() lab.Exercise {
 			{
 				Name: "hints", Points: 3, Section: "§5.3", Seeds: 1,
 				What: "a refusal names the conflicting term and its first index, or the end of a short log",
-				Play: lab.Steps(hints),
+				Play: lab.Steps(reportsConflict),
 			},
 			{
 				Name: "next-index", Points: 1, Section: "§5.3", Seeds: 1,
 				What: "a leader continues at the index that follows from a refusal",
-				Play: lab.Steps(nextIndex),
+				Play: lab.Steps(choosesNextIndex),
 			},
 			{
 				Name: "late-refusal", Points: 1, Section: "§5.3", Seeds: 1,
@@ -59,7 +64,7 @@ func Exercise() lab.Exercise {
 				Play: lab.Steps(lateRefusal),
 			},
 			lab.Sound(2, func(c *script.Config) { c.Servers, c.Clients = 3, 6 }, "fire 6 x", "isolate leader", "fire 6 x", "heal"),
-			lab.Hunt(2, lab.Settings("clients 1"), func(r *lab.T) { r.Appends(soon, 0, 3) }),
+			lab.Hunt(2, lab.Settings("clients 1"), func(r *lab.T) { r.Appends(waitLimit, 0, 3) }),
 		},
 	})
 }
@@ -84,15 +89,15 @@ func clientNames(from, to int) (s string) {
 	return s
 }
 
-// oneLongTerm leaves fifty uncommitted entries on an old leader.
+// oneLongTerm checks that an old leader's fifty conflicting entries are repaired quickly.
 func oneLongTerm(r *lab.T) {
 	last := kv.ClientID(strandedClients + 1)
-	r.Ask(last, soon, "append", "x a")
-	old := r.Elected(soon)
+	r.Ask(last, waitLimit, "append", "x a")
+	old := r.Elected(waitLimit)
 	others := r.Others(old)
 	r.Do("partition %v %s| %s %v", old, clientNames(1, strandedClients), lab.Names(others...), last)
 	r.Do("fire %d y", strandedClients)
-	r.Until(soon, fmt.Sprintf("%v should accept its clients' requests", old), func() bool {
+	r.Until(waitLimit, fmt.Sprintf("%v should accept its clients' requests", old), func() bool {
 		return len(r.Server(old).Raft.Log) > strandedClients
 	})
 	advanceWithout(r, old, last, 30)
@@ -105,7 +110,7 @@ func oneLongTerm(r *lab.T) {
 // where out's log ends.
 func advanceWithout(r *lab.T, out raft.ID, c kv.ClientID, n int) {
 	for range n {
-		r.Prefix("in the majority, ").Ask(c, soon, "append", "x b")
+		r.Prefix("in the majority, ").Ask(c, waitLimit, "append", "x b")
 	}
 	leader := r.Leader()
 	if leader == raft.None || leader == out {
@@ -113,7 +118,7 @@ func advanceWithout(r *lab.T, out raft.ID, c kv.ClientID, n int) {
 	}
 	term := r.Server(leader).Raft.Term
 	r.DoAll(fmt.Sprintf("crash %v", leader), fmt.Sprintf("restart %v", leader))
-	r.Until(soon, "a new leader should commit an entry of its term", func() bool {
+	r.Until(waitLimit, "a new leader should commit an entry of its term", func() bool {
 		l := r.Leader()
 		if l == raft.None || l == out {
 			return false
@@ -130,7 +135,7 @@ func expectFastRepair(r *lab.T, id raft.ID) {
 	start := r.Now()
 	shared := sharedUpTo(r, id)
 	what := fmt.Sprintf("the log of %v should be the leader's", id)
-	r.Explain(r.Stands).Until(soon, what, func() bool {
+	r.Explain(r.Stands).Until(waitLimit, what, func() bool {
 		if r.Leader() == raft.None { // the follower's return may cause an election
 			start = r.Now()
 		}
@@ -161,27 +166,28 @@ func sharedUpTo(r *lab.T, id raft.ID) raft.Index {
 	return 0
 }
 
+// shortLog checks that a follower that missed fifty entries is repaired quickly.
 func shortLog(r *lab.T) {
 	last := kv.ClientID(strandedClients + 1)
-	r.Ask(last, soon, "append", "x a")
-	leader := r.Elected(soon)
+	r.Ask(last, waitLimit, "append", "x a")
+	leader := r.Elected(waitLimit)
 	out := r.Others(leader)[0]
 	// Crash the server so that it can't start elections. It returns to a new leader that doesn't know where its log
 	// ends.
 	r.Do("crash %v", out)
 	r.Do("fire %d y", strandedClients)
-	r.Answered(soon)
+	r.Answered(waitLimit)
 	advanceWithout(r, out, last, 1)
 	r.Do("restart %v", out)
 	expectFastRepair(r, out)
 }
 
-// manyTerms repeatedly leaves uncommitted entries on a leader that loses and regains its
-// leadership. The logs then contain many terms.
+// manyTerms checks that repair stays fast when the same server is left with uncommitted entries in three different
+// terms.
 func manyTerms(r *lab.T) {
 	last := kv.ClientID(strandedClients + 1)
-	r.Ask(last, soon, "append", "x a")
-	old := r.Elected(soon)
+	r.Ask(last, waitLimit, "append", "x a")
+	old := r.Elected(waitLimit)
 	// The old leader crashes three times with uncommitted entries, each time as the leader of a
 	// later term.
 	for round := range 3 {
@@ -191,7 +197,7 @@ func manyTerms(r *lab.T) {
 		r.Do("partition %v %s| %s %v", old, clientNames(1, strandedClients), lab.Names(r.Others(old)...), last)
 		before := len(r.Server(old).Raft.Log)
 		r.Do("fire %d y", strandedClients)
-		r.Until(soon, fmt.Sprintf("%v should accept its clients' requests", old), func() bool {
+		r.Until(waitLimit, fmt.Sprintf("%v should accept its clients' requests", old), func() bool {
 			return len(r.Server(old).Raft.Log) >= before+10
 		})
 		r.Do("crash %v", old)
@@ -214,6 +220,8 @@ func reelect(r *lab.T, id raft.ID) {
 	r.Fatalf("the test cannot prepare its situation: %v does not lead, though it has all committed entries and has started twenty elections", id)
 }
 
+// churn checks that the servers converge despite leader changes and duplicated or reordered messages. It also runs
+// repeatRefusal.
 func churn(r *lab.T) {
 	r.Do("load append 2")
 	for round := range 10 {
@@ -233,10 +241,10 @@ func churn(r *lab.T) {
 // after the repair. The follower returns before the election, because a leader that gets no reply may fall back on
 // sending its whole log, which always matches.
 func repeatRefusal(r *lab.T) {
-	behind := r.Others(r.Elected(soon))[0]
+	behind := r.Others(r.Elected(waitLimit))[0]
 	r.Do("crash %v", behind)
-	r.Appends(soon, 0, 2)
-	r.Do("crash %v", r.Elected(soon))
+	r.Appends(waitLimit, 0, 2)
+	r.Do("crash %v", r.Elected(waitLimit))
 	r.Wait(lab.Millis(20)) // drain the leader's last messages, which carry the missed entries
 
 	var leader raft.ID
@@ -253,6 +261,6 @@ func repeatRefusal(r *lab.T) {
 	r.Alike(lab.CatchUp)
 
 	r.Do("resend %v -> %v", behind, leader)
-	r.Appends(soon, 2, 1)
+	r.Appends(waitLimit, 2, 1)
 	r.Alike(lab.CatchUp)
 }

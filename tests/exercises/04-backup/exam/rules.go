@@ -1,8 +1,5 @@
 package exam
 
-// Each test in this file checks one README rule. Follower and leader are tested separately, because in a cluster one
-// can compensate for the other.
-
 import (
 	"fmt"
 	"slices"
@@ -48,7 +45,9 @@ func newFollower(r *lab.T, log terms) *spy.Probe {
 	return p
 }
 
-func hints(r *lab.T) {
+// reportsConflict checks that a refusal gives the conflicting term and its first index, or the end of a short log. It
+// also runs [spy.ExpectHonestFollower].
+func reportsConflict(r *lab.T) {
 	log := terms{1, 1, 2, 2, 2, 4, 4, 4}
 	for _, previous := range []raft.Index{7, 8, 6, 4, 2, 9, 12} {
 		p := newFollower(r, log)
@@ -129,7 +128,9 @@ func nextAttempt(p *spy.Probe, out *spy.Effects) *raft.AppendEntries {
 	return nil
 }
 
-func nextIndex(r *lab.T) {
+// choosesNextIndex checks that a leader resumes after its last entry from ConflictTerm, or at ConflictIndex if it has
+// none.
+func choosesNextIndex(r *lab.T) {
 	for _, c := range []struct {
 		log  terms
 		next raft.Index
@@ -179,7 +180,7 @@ func nextIndex(r *lab.T) {
 	}
 }
 
-// lateRefusal repairs a short log, and then repeats the refusals.
+// lateRefusal checks that replaying refusals after a repair doesn't make the leader resend acknowledged entries.
 func lateRefusal(r *lab.T) {
 	p, m := newLeader(r)
 	log := terms{1, 1, 2}

@@ -1,7 +1,5 @@
 package exam
 
-// These checks cover steps that have no suitable graded test. They carry no points of their own.
-
 import (
 	"fmt"
 	"slices"
@@ -57,6 +55,7 @@ func appliedSnapshot(out *spy.Effects) *raft.Snapshot {
 	return out.Applies[0].Snapshot
 }
 
+// compacts checks that Compact replaces a log prefix with a snapshot, and appends still work.
 func compacts(r *lab.T) {
 	p, _ := compactedFollower(r)
 	m := atCompact
@@ -95,6 +94,7 @@ func expectCompacted(p *spy.Probe, m spy.Mismatch) {
 		spy.Is("st.Snapshot.Size", st.Snapshot.Size, len(serviceState)))
 }
 
+// compactsOnce checks that a server ignores a Compact that its snapshot already covers.
 func compactsOnce(r *lab.T) {
 	const rule = "A server ignores a Compact for an index that its snapshot already covers."
 	p, _ := compactedFollower(r)
@@ -111,7 +111,7 @@ func compactsOnce(r *lab.T) {
 	}
 }
 
-// searchesStop drives both fast backup searches from exercise 4 to the start of a compacted log.
+// searchesStop checks that both fast backup searches from exercise 4 stop at the snapshot.
 func searchesStop(r *lab.T) {
 	p := spy.Fresh(r.Code.Raft)
 	p.Deliver(2, &raft.AppendEntries{Term: 3, Entries: spy.Log(1, 1, 1, 3), Commit: 2})
@@ -154,6 +154,7 @@ func savesSnapshot(r *lab.T) {
 	}
 }
 
+// restoresSnapshot checks that a restarted server applies its snapshot first and treats it as committed.
 func restoresSnapshot(r *lab.T) {
 	stored := &raft.Snapshot{Index: 3, Term: 2, Config: raft.Config{Voters: []raft.ID{1, 2, 3}}, Data: []byte(serviceState)}
 	p := spy.Fresh(r.Code.Raft)
@@ -181,7 +182,8 @@ func restoresSnapshot(r *lab.T) {
 	spy.Fail(m)
 }
 
-// lateEntries sends entries that overlap the snapshot. Any reply will do, because a leader can recover from a refusal.
+// lateEntries checks that a follower skips entries that its snapshot covers. Any reply will do, because a leader can
+// recover from a refusal.
 func lateEntries(r *lab.T) {
 	p, _ := compactedFollower(r)
 	p.Situation = "with a snapshot up to index 3, and the entries 4 and 5"
@@ -199,7 +201,8 @@ func lateEntries(r *lab.T) {
 	}
 }
 
-// sendsSnapshot tests the easiest case to miss: a follower that lacks only the snapshot's last entry.
+// sendsSnapshot checks that a leader sends its snapshot in place of compacted entries. It tests the easiest case to
+// miss: a follower that lacks only the snapshot's last entry.
 func sendsSnapshot(r *lab.T) {
 	p, _ := compactedFollower(r)
 	p.Situation = "as a leader with a snapshot up to index 3, whose follower S2 has the entries 1 and 2"
@@ -241,6 +244,7 @@ func expectSnapshotData(sent *raft.InstallSnapshot, m spy.Mismatch) {
 	m.Compare("an InstallSnapshot", spy.Is("Data", string(sent.Data), want), spy.IsOrUnset("Size", sent.Size, uint64(len(serviceState))))
 }
 
+// sendsEntriesAfterSnapshot checks that a leader still sends entries to a follower that is past the snapshot.
 func sendsEntriesAfterSnapshot(r *lab.T) {
 	p, _ := compactedFollower(r)
 	if !p.Replicate(2, 4, p.Elect(), spy.UpTo(6)) {
@@ -255,10 +259,11 @@ func sendsEntriesAfterSnapshot(r *lab.T) {
 	}
 }
 
-func installs(r *lab.T) {
+// installsSnapshot checks that a follower adopts, saves, applies and acknowledges a snapshot.
+func installsSnapshot(r *lab.T) {
 	p := spy.Fresh(r.Code.Raft)
 	p.Deliver(2, &raft.AppendEntries{Term: 1, Entries: spy.Log(1, 1)})
-	request := installSnapshot(1, 5)
+	request := snapshotRequest(1, 5)
 	want := &raft.Snapshot{Index: 5, Term: 1, Data: request.Data}
 	out := p.DeliverAndWait(2, request)
 
@@ -295,10 +300,11 @@ func installs(r *lab.T) {
 	spy.Fail(m)
 }
 
+// discardsLog checks that a conflicting snapshot clears the log, both in memory and on disk.
 func discardsLog(r *lab.T) {
 	p := spy.Fresh(r.Code.Raft)
 	p.Deliver(2, &raft.AppendEntries{Term: 1, Entries: spy.Log(1, 1, 1, 1, 1)})
-	request := installSnapshot(2, 3)
+	request := snapshotRequest(2, 3)
 	request.LastTerm = 2
 	out := p.Deliver(3, request)
 

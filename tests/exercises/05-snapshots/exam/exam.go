@@ -1,5 +1,11 @@
-// Package exam tests exercise 5, snapshots. [Exercise] lists the graded tests, and steps.go assigns them and the checks
-// to the README's steps.
+// Package exam tests exercise 5, snapshots.
+//
+// [Exercise] lists the graded tests, most of which run a simulated cluster. steps.go maps README steps to tests and to
+// checks, which have no points of their own and mostly feed events to a probe (one isolated machine).
+//
+// The tests are in exam.go, rules.go (narrower cases) and safety.go, and the checks in *checks.go. transfer.go forces
+// snapshots. An origin ([spy.Origin]) is a recipe for a follower with the sample log; here origins differ in how it got
+// its snapshot.
 package exam
 
 import (
@@ -11,8 +17,8 @@ import (
 	"raftarium/tests/exercises/lab"
 )
 
-// soon is how long to wait without progress. It allows for several elections.
-const soon = 2 * time.Second
+// waitLimit is how long to wait without progress. It allows for several elections.
+const waitLimit = 2 * time.Second
 
 // logLimit is the log size in bytes at which the service compacts the log.
 const logLimit = 500
@@ -32,12 +38,12 @@ func Exercise() lab.Exercise {
 			{
 				Name: "restart", Points: 4, Section: "§7", Config: size(3, 2),
 				What: "a server restarts from its snapshot and the log after it",
-				Play: lab.Steps(restart),
+				Play: lab.Steps(restartFromSnapshot),
 			},
 			{
 				Name: "install", Points: 4, Section: "Figure 13", Config: size(3, 2),
 				What: "a follower gets a snapshot if it lacks entries that the leader has compacted",
-				Play: lab.Steps(install),
+				Play: lab.Steps(catchUpFromSnapshot),
 			},
 			{
 				Name: "install-and-crash", Points: 3, Section: "Figure 13", Config: size(3, 2), Seeds: 4,
@@ -90,7 +96,7 @@ var unreliable = lab.Settings("servers 5", "clients 4", fmt.Sprint("snapshot ", 
 // grows.
 func puts(r *lab.T, n int) {
 	for i := range n {
-		r.Ask(1, soon, "put", fmt.Sprintf("x value-number-%d", i))
+		r.Ask(1, waitLimit, "put", fmt.Sprintf("x value-number-%d", i))
 	}
 }
 
@@ -108,6 +114,7 @@ func expectShortLogs(r *lab.T) {
 	}
 }
 
+// shortLogs checks that compaction keeps the logs bounded.
 func shortLogs(r *lab.T) {
 	for range 6 {
 		puts(r, 15)
@@ -117,7 +124,8 @@ func shortLogs(r *lab.T) {
 	r.Alike(lab.CatchUp)
 }
 
-func restart(r *lab.T) {
+// restartFromSnapshot checks that restarted servers apply their snapshots immediately and lose no writes.
+func restartFromSnapshot(r *lab.T) {
 	puts(r, 40)
 	r.Alike(lab.CatchUp)
 	for round := range 3 {
@@ -127,15 +135,16 @@ func restart(r *lab.T) {
 				r.AtEntry(id+1, s.Raft.Snapshot.Index).Fatalf("%v has started from a disk with a snapshot, but its service has applied no more than index %d, and Inspect shows a snapshot of index %d: a node that starts should Apply its snapshot first", id+1, s.KV.Applied, s.Raft.Snapshot.Index)
 			}
 		}
-		r.Prefix("after crash number %d: ", round+1).Ask(2, soon, "append", fmt.Sprintf("y %d.", round))
+		r.Prefix("after crash number %d: ", round+1).Ask(2, waitLimit, "append", fmt.Sprintf("y %d.", round))
 	}
-	r.Everywhere(soon, "y", "0.1.2.")
-	r.Everywhere(soon, "x", "value-number-39")
+	r.Everywhere(waitLimit, "y", "0.1.2.")
+	r.Everywhere(waitLimit, "x", "value-number-39")
 }
 
-func install(r *lab.T) {
+// catchUpFromSnapshot checks that a follower that missed compacted entries receives and saves a snapshot.
+func catchUpFromSnapshot(r *lab.T) {
 	puts(r, 3)
-	leader := r.Elected(soon)
+	leader := r.Elected(waitLimit)
 	out := r.Others(leader)[r.Draw(2)]
 	r.Do("isolate %v", out)
 	puts(r, manyPuts)
@@ -145,15 +154,16 @@ func install(r *lab.T) {
 	transfer := watchTransfer(r, out)
 	r.Do("heal")
 	r.Prefix("after the heal, when %v lacks entries that the leader has compacted: ", out).
-		Everywhere(soon, "x", "value-number-59")
+		Everywhere(waitLimit, "x", "value-number-59")
 	transfer.await(r)
 	r.Alike(lab.CatchUp)
 }
 
+// installAndCrash checks that a follower recovers from a crash while saving a snapshot.
 func installAndCrash(r *lab.T) {
 	for round := range 4 {
 		puts(r, 3)
-		leader := r.Elected(soon)
+		leader := r.Elected(waitLimit)
 		out := r.Others(leader)[r.Draw(2, uint64(round))]
 		r.Do("crash %v", out)
 		puts(r, 40)
@@ -162,7 +172,7 @@ func installAndCrash(r *lab.T) {
 		r.Do("tear %v", out)
 		r.Do("restart %v", out)
 	}
-	r.Everywhere(soon, "x", "value-number-39")
+	r.Everywhere(waitLimit, "x", "value-number-39")
 	r.Alike(lab.CatchUp)
 
 	// The crashes above may all have missed the snapshot write.
@@ -174,6 +184,7 @@ func installAndCrash(r *lab.T) {
 	r.Alike(lab.CatchUp)
 }
 
+// oldSnapshots checks that replayed snapshots and appends don't roll a follower back. It also runs keepsPromises.
 func oldSnapshots(r *lab.T) {
 	injectFaults(r, "isolate")
 
@@ -188,6 +199,7 @@ func oldSnapshots(r *lab.T) {
 	keepsPromises(r)
 }
 
+// churn checks that the servers converge after crashes under load, and after a forced transfer.
 func churn(r *lab.T) {
 	injectFaults(r, "crash")
 	restartAndInstall(r, crashAndCompact(r))

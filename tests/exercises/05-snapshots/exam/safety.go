@@ -25,6 +25,7 @@ func snapshotOrigins(r *lab.T) []spy.Origin {
 	return []spy.Origin{matchedOrigin(r), compacted, restarted, installed}
 }
 
+// honestFollower runs [spy.ExpectHonestFollower] with and without compaction.
 func honestFollower(r *lab.T) {
 	matchedOrigin(r).Begin() // gives a simpler report for the commonest mistake
 	spy.ExpectHonestFollower(spy.WithoutSnapshotOf(r.Code.Raft, 5), spy.Snapshots)
@@ -74,8 +75,8 @@ func keepsVote(r *lab.T) {
 		&raft.Compact{Index: 3, State: []byte(serviceState)})
 }
 
-// compactsAtOffer compacts at an index below the node's applied index.
-func compactsAtOffer(r *lab.T) {
+// compactsAtGivenIndex checks that a snapshot takes Compact's index, even if the node has applied more.
+func compactsAtGivenIndex(r *lab.T) {
 	p := spy.WithoutSnapshot(r.Code.Raft).Begin()
 	if p.Applied() < 2 {
 		return // not applied yet, so no service could request compaction
@@ -91,6 +92,7 @@ func compactsAtOffer(r *lab.T) {
 	m.Compare("a disk", spy.Is("a snapshot up to index", disk.Snapshot.Index, 1), spy.Is("a log of the length", len(disk.Log), 5))
 }
 
+// keepsPromises runs package promise's request, reply and transfer combinations.
 func keepsPromises(r *lab.T) {
 	r.Seedless(func() {
 		promise.CheckRequests(r.Code.Raft, promise.Snapshots)

@@ -37,7 +37,7 @@ func checks() []lab.Test {
 		ladder.Check("restores-snapshot", "a restarted server applies its snapshot first", restoresSnapshot),
 		ladder.Check("late-entries", "a follower survives entries that begin inside its snapshot", lateEntries),
 		ladder.Check("sends-snapshot", "a leader sends its snapshot in place of removed entries", sendsSnapshot),
-		ladder.Check("installs", "a follower saves, applies and acknowledges a snapshot", installs),
+		ladder.Check("installs", "a follower saves, applies and acknowledges a snapshot", installsSnapshot),
 		ladder.Check("compacts-once", "a server ignores a Compact that its snapshot covers", compactsOnce),
 		ladder.Check("searches", "the searches for a conflicting term stop at the snapshot", searchesStop),
 		ladder.Check("sends-entries", "a leader sends entries to a follower that needs nothing of its snapshot", sendsEntriesAfterSnapshot),

@@ -54,7 +54,7 @@ func (t *transfer) await(r *lab.T) {
 // crashAndCompact crashes a follower, and lets the other servers compact entries that it lacks. It returns the
 // follower. Client 1 must be idle.
 func crashAndCompact(r *lab.T) raft.ID {
-	follower := r.Others(r.Elected(soon))[0]
+	follower := r.Others(r.Elected(waitLimit))[0]
 	r.Do("crash %v", follower)
 	puts(r, manyPuts)
 	awaitCompaction(r)
@@ -80,7 +80,7 @@ func hasSnapshot(r *lab.T) bool {
 
 func awaitCompaction(r *lab.T) {
 	what := fmt.Sprintf("after %d operations, a server should have replaced the beginning of its log with a snapshot", manyPuts)
-	r.Wants(soon, what, func() string {
+	r.Wants(waitLimit, what, func() string {
 		if hasSnapshot(r) {
 			return ""
 		}

@@ -1,6 +1,6 @@
 package exam
 
-// These checks test clients in steps that have no suitable graded test. They carry no points of their own.
+// These checks test clients.
 
 import (
 	"fmt"
@@ -31,6 +31,7 @@ func invoke(c *spy.Client) kv.ClientSend {
 	return c.Requests[before]
 }
 
+// clientAsks checks that a client sends its operation, reports the result and advances Seq.
 func clientAsks(r *lab.T) {
 	c := spy.FreshClient(r.Code.Client)
 	first := invoke(c)
@@ -81,6 +82,7 @@ func clientAsks(r *lab.T) {
 	}
 }
 
+// waitsForOK checks that Lost doesn't complete an operation.
 func waitsForOK(r *lab.T) {
 	c := spy.FreshClient(r.Code.Client)
 	c.Reply(invoke(c), kv.Lost, "")
@@ -93,7 +95,8 @@ func waitsForOK(r *lab.T) {
 	m.Require(len(c.Results) == 0, "nothing in Done", "an element in Done")
 }
 
-// repeatsRequest cycles two operations through the servers twice, alternating timeouts and refusals.
+// repeatsRequest checks that retries carry the same command. It cycles two operations through the servers twice,
+// alternating timeouts and refusals.
 func repeatsRequest(r *lab.T) {
 	const tries = 7
 	c := spy.FreshClient(r.Code.Client)
@@ -139,6 +142,7 @@ func expectAttempts(c *spy.Client, first kv.ClientSend, requests []kv.ClientSend
 	}
 }
 
+// clientRetries checks that timeouts or refusals lead a client to try every server.
 func clientRetries(r *lab.T) {
 	for _, refused := range []bool{false, true} {
 		m := spy.Mismatch{Had: "an outstanding Get of x, and three servers", Got: "no reply to any request"}
@@ -181,6 +185,7 @@ func clientRetries(r *lab.T) {
 	}
 }
 
+// keepsSeq checks that retries keep their sequence number.
 func keepsSeq(r *lab.T) {
 	c := spy.FreshClient(r.Code.Client)
 	first := invoke(c).Req.Seq
@@ -201,6 +206,7 @@ func keepsSeq(r *lab.T) {
 	}
 }
 
+// clientStops checks that a finished operation isn't resent or reported again.
 func clientStops(r *lab.T) {
 	c := spy.FreshClient(r.Code.Client)
 	request := invoke(c)

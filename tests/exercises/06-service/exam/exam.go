@@ -1,5 +1,10 @@
-// Package exam tests exercise 6, the key-value service. [Exercise] lists the graded tests, and steps.go assigns them
-// and the checks to the README's steps.
+// Package exam tests exercise 6, the key-value service.
+//
+// [Exercise] lists the graded tests, most of which run a simulated cluster. steps.go maps README steps to tests and to
+// checks, which have no points of their own and mostly feed events to a probe (one isolated machine).
+//
+// The tests are in exam.go and rules.go (narrower cases), and the checks in *checks.go. repeats.go allows for repeated
+// writes. An offer is the encoded state that a server hands to Raft for compaction.
 package exam
 
 import (
@@ -16,8 +21,8 @@ import (
 	"raftarium/tests/internal/driver"
 )
 
-// soon is how long to wait without progress. It allows for several elections.
-const soon = 2 * time.Second
+// waitLimit is how long to wait without progress. It allows for several elections.
+const waitLimit = 2 * time.Second
 
 // Exercise returns exercise 6: the key-value service.
 func Exercise() lab.Exercise {
@@ -50,7 +55,7 @@ func Exercise() lab.Exercise {
 			{
 				Name: "another-entry", Points: 3, Config: size(3, 2), Section: "§8",
 				What: "a client gets no success reply for an entry that another leader replaced",
-				Play: lab.Steps(anotherEntry),
+				Play: lab.Steps(overwrittenGet),
 			},
 			{
 				Name: "snapshots", Points: 2, Config: compacting, Section: "§7", Machine: "server",
@@ -68,7 +73,7 @@ func Exercise() lab.Exercise {
 			{
 				Name: "performed", Points: 1, Section: "§8", Config: size(3, 1), Seeds: 1, Machine: "server",
 				What: "a server reports each applied write in Performed",
-				Play: lab.Steps(performed),
+				Play: lab.Steps(reportsPerformed),
 			},
 			{
 				Name: "log-limit", Points: 1, Section: "§7", Config: compacting, Seeds: 1, Machine: "server",
@@ -117,18 +122,19 @@ func runLoad(r *lab.T, length time.Duration) {
 	loaded := r.Now()
 
 	r.Do("load none")
-	r.Answered(soon)
+	r.Answered(waitLimit)
 	if st := r.Stats(); !enough() {
 		r.Fatalf("only %d Gets, %d Puts and %d Appends have been done, in %v; there should be ten of each, and many more%s", st.Gets, st.Puts, st.Appends, loaded, run.ExcessivePause())
 	}
-	r.Alike(soon)
+	r.Alike(waitLimit)
 }
 
+// putAppendGet checks that a client reads what it wrote.
 func putAppendGet(r *lab.T) {
 	log := replayLog(r)
 	for i, ask := range []string{"append x a", "append x b", "put y c", "put x d", "append x e"} {
 		verb, rest := ask[:len(ask)-4], ask[len(ask)-3:]
-		r.Prefix("operation %d, %q: ", i+1, ask).Ask(1, soon, verb, rest)
+		r.Prefix("operation %d, %q: ", i+1, ask).Ask(1, waitLimit, verb, rest)
 	}
 	read := func(key, once string) string {
 		got, want := log.read(r, 1, key, once)
@@ -140,26 +146,28 @@ func putAppendGet(r *lab.T) {
 	x := read("x", "de")
 	read("y", "c")
 	read("z", "")
-	r.Everywhere(soon, "x", x)
+	r.Everywhere(waitLimit, "x", x)
 }
 
+// findsLeader checks that clients find the new leader after each crash.
 func findsLeader(r *lab.T) {
 	const hint = "A client tries another server after a timeout or a refusal, until one replies with the result"
 	for round := range 3 {
 		r.Do("fire 3 x")
-		r.Prefix("round %d: ", round+1).Hint(hint).Answered(soon)
-		leader := r.Elected(soon)
+		r.Prefix("round %d: ", round+1).Hint(hint).Answered(waitLimit)
+		leader := r.Elected(waitLimit)
 		r.Do("crash %v", leader)
-		r.Elected(soon)
+		r.Elected(waitLimit)
 		r.Do("fire 3 y")
-		r.Prefix("round %d, with %v down: ", round+1, leader).Hint(hint).Answered(soon)
+		r.Prefix("round %d, with %v down: ", round+1, leader).Hint(hint).Answered(waitLimit)
 		r.Do("restart %v", leader)
 	}
 }
 
+// notBeforeCommit checks that an isolated leader neither applies nor confirms a write.
 func notBeforeCommit(r *lab.T) {
-	r.Ask(1, soon, "put", "x a")
-	leader := r.Elected(soon)
+	r.Ask(1, waitLimit, "put", "x a")
+	leader := r.Elected(waitLimit)
 	others := r.Others(leader)
 	r.Do("partition %v c1 | %s c2", leader, lab.Names(others...))
 	r.Do("put c1 x b")
@@ -177,22 +185,23 @@ func notBeforeCommit(r *lab.T) {
 	})
 }
 
-// anotherEntry overwrites an old leader's uncommitted entry.
-func anotherEntry(r *lab.T) {
-	r.Ask(1, soon, "put", "x a")
-	old := r.Elected(soon)
+// overwrittenGet checks that a Get whose entry is overwritten still returns a written value. If it never got an entry,
+// similarEntry runs too.
+func overwrittenGet(r *lab.T) {
+	r.Ask(1, waitLimit, "put", "x a")
+	old := r.Elected(waitLimit)
 	others := r.Others(old)
 	r.Do("partition %v c1 | %s c2", old, lab.Names(others...))
 	last := r.Server(old).Raft.Last()
 	// Use a read, because repeating it is harmless.
 	r.Do("get c1 x")
-	r.Another(soon, old)
+	r.Another(waitLimit, old)
 	for _, v := range []string{"b", "c"} {
-		r.Ask(2, soon, "put", "x "+v)
+		r.Ask(2, waitLimit, "put", "x "+v)
 	}
 	hasEntry := r.Server(old).Raft.Last() > last
 	r.Do("heal")
-	r.Prefix("after the heal, when c1's entry has been replaced by another: ").Answered(soon, 1)
+	r.Prefix("after the heal, when c1's entry has been replaced by another: ").Answered(waitLimit, 1)
 	if got := string(r.See().Clients[0].Last.Value); got != "c" && got != "a" && got != "b" {
 		r.Fatalf("c1 reads %q at x, where there have only been \"a\", \"b\" and \"c\"", got)
 	}
@@ -201,20 +210,22 @@ func anotherEntry(r *lab.T) {
 	}
 }
 
+// snapshots checks that values survive a restart from snapshots, and equal states encode identically. It also runs
+// offersAtItsIndex.
 func snapshots(r *lab.T) {
 	log := replayLog(r)
 	offers := servicetest.CountOffers(r)
 	for i := range 40 {
-		r.Ask(1, soon, "append", fmt.Sprintf("x %d.", i%10))
+		r.Ask(1, waitLimit, "append", fmt.Sprintf("x %d.", i%10))
 	}
 	offers.ExpectSnapshot(r, 40)
 	_, want := log.read(r, 1, "x", strings.Repeat("0.1.2.3.4.5.6.7.8.9.", 4))
 
 	r.DoAll("crash all", "restart all")
-	r.Ask(2, soon, "put", "y z")
+	r.Ask(2, waitLimit, "put", "y z")
 	r.Prefix("after a crash of all: ").Hint("After a restart, a server gets its last snapshot in Restored and the later entries in Applied, and then has all its values again").
-		Everywhere(soon, "x", want)
-	r.Alike(soon)
+		Everywhere(waitLimit, "x", want)
+	r.Alike(waitLimit)
 	servicetest.ExpectEqualBytes(r)
 	offersAtItsIndex(r)
 }

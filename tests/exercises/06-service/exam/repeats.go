@@ -50,7 +50,7 @@ func (l *replay) apply(e *raft.Entry) {
 // value if no write is duplicated.
 func (l *replay) read(r *lab.T, c kv.ClientID, key, once string) (got, want string) {
 	r.Wait(lab.Millis(20)) // a duplicate write may still be in flight
-	r.Ask(c, soon, "get", key)
+	r.Ask(c, waitLimit, "get", key)
 	got = string(r.See().Clients[c-1].Last.Value)
 
 	verdict := r.Judge().Quick()

@@ -1,7 +1,5 @@
 package exam
 
-// Each test in this file checks one README rule.
-
 import (
 	"fmt"
 	"slices"
@@ -13,10 +11,11 @@ import (
 	"raftarium/tests/exercises/lab"
 )
 
-// lostRequest overwrites a request's entry and waits for the server's refusal.
+// lostRequest checks that a server refuses a request whose entry was overwritten. It also runs similarEntry and checks
+// for early replies and stale Gets.
 func lostRequest(r *lab.T) {
-	r.Ask(2, soon, "put", "x a")
-	old := r.Elected(soon)
+	r.Ask(2, waitLimit, "put", "x a")
+	old := r.Elected(waitLimit)
 	refused := false
 	r.Tap.Server = func(id raft.ID, _ kv.ServerEvent, out *kv.ServerEffects) error {
 		for _, reply := range out.Replies {
@@ -26,11 +25,11 @@ func lostRequest(r *lab.T) {
 	}
 	r.Do("partition %v c1 | %s c2", old, lab.Names(r.Others(old)...))
 	r.Do("get c1 x via %v", old)
-	r.Another(soon, old)
-	r.Ask(2, soon, "put", "x b")
+	r.Another(waitLimit, old)
+	r.Ask(2, waitLimit, "put", "x b")
 	r.Do("heal")
 	r.Hint("If the node answers Lost, or applies another entry at that index, the server replies Lost").
-		Until(soon, fmt.Sprintf("%v, whose entry for a request of c1 is replaced, should refuse that request", old), func() bool { return refused })
+		Until(waitLimit, fmt.Sprintf("%v, whose entry for a request of c1 is replaced, should refuse that request", old), func() bool { return refused })
 	similarEntry(r)
 	servicetest.ExpectNoEarlySuccess(r)
 	r.Seedless(func() { servicetest.ExpectFreshGets(r) })
@@ -74,7 +73,8 @@ func similarEntry(r *lab.T) {
 	}
 }
 
-func performed(r *lab.T) {
+// reportsPerformed runs putAppendGet and requires applied writes to appear in Performed.
+func reportsPerformed(r *lab.T) {
 	servicetest.RequirePerformed(r, "Performed has an element for each applied command")
 	putAppendGet(r)
 }
@@ -101,10 +101,10 @@ func logLimit(r *lab.T) {
 	}
 	log := replayLog(r)
 	for i := range 40 {
-		r.Ask(1, soon, "put", fmt.Sprintf("x %d", i))
+		r.Ask(1, waitLimit, "put", fmt.Sprintf("x %d", i))
 	}
 	_, want := log.read(r, 1, "x", "39")
-	r.Everywhere(soon, "x", want)
+	r.Everywhere(waitLimit, "x", want)
 	r.Wait(lab.Millis(20)) // let the write finish
 	if offers == 0 {
 		r.Fatalf("s1 has not offered its state (Compacts) after %d bytes of log, though LogLimit is %d", bytes, limit)
@@ -119,14 +119,14 @@ func logLimit(r *lab.T) {
 // concurrent is the number of simultaneous requests in ownResult.
 const concurrent = 8
 
-// ownResult sends requests to a stable leader, which applies the first ones while later ones wait. The
-// last client has a higher sequence number than the others.
+// ownResult checks that a stable leader replies OK to each of several overlapping requests. The last client has a
+// higher sequence number than the others.
 func ownResult(r *lab.T) {
-	r.Ask(concurrent, soon, "put", "x a")
-	r.Ask(concurrent, soon, "get", "x")
+	r.Ask(concurrent, waitLimit, "put", "x a")
+	r.Ask(concurrent, waitLimit, "get", "x")
 	r.Do("latency 1ms")
 	r.Wait(lab.Millis(100))
-	leader := r.Elected(soon)
+	leader := r.Elected(waitLimit)
 	r.Do("disk %v 3ms", leader) // keeps some requests waiting for their index
 	replied := map[kv.ClientID]bool{}
 	r.Tap.Server = func(id raft.ID, _ kv.ServerEvent, out *kv.ServerEffects) error {
@@ -148,30 +148,31 @@ func ownResult(r *lab.T) {
 			r.Wait(lab.Millis(2))
 		}
 		r.Hint("A server keeps each request until its index is applied, whatever other clients ask").
-			Until(soon, fmt.Sprintf("%v should reply to each of the %d clients", leader, concurrent), func() bool { return len(replied) == concurrent })
+			Until(waitLimit, fmt.Sprintf("%v should reply to each of the %d clients", leader, concurrent), func() bool { return len(replied) == concurrent })
 	}
 
 	last := r.Server(leader).Raft.Last()
 	askTogether("get", "x")
 	if r.Server(leader).Raft.Last() == last { // Gets bypassed the log, so none had to wait
-		r.Answered(soon)
+		r.Answered(waitLimit)
 		askTogether("put", "x a")
 	}
 }
 
-// lateReply repeats the reply to a Get: first while its client is idle, and then during its next Get.
+// lateReply checks that a client ignores a duplicate reply, both while idle and during its next Get. It also runs
+// waitsForOK and ignoresEarlierResult.
 func lateReply(r *lab.T) {
-	r.Ask(2, soon, "put", "x old")
-	r.Ask(1, soon, "get", "x")
-	leader := r.Elected(soon)
+	r.Ask(2, waitLimit, "put", "x old")
+	r.Ask(1, waitLimit, "get", "x")
+	leader := r.Elected(waitLimit)
 	ignoring := r.Rule("A client reports each operation once, and ignores a reply with the sequence number of an earlier one")
 	ignoring.Do("resend %v -> c1", leader)
 	ignoring.Wait(lab.Millis(20))
-	r.Ask(2, soon, "put", "x new")
+	r.Ask(2, waitLimit, "put", "x new")
 	r.Do("latency 10ms")
 	r.Do("get c1 x")
 	ignoring.Do("resend %v -> c1", leader)
-	ignoring.Answered(soon)
+	ignoring.Answered(waitLimit)
 	if value := r.See().Clients[0].Last.Value; string(value) != "new" {
 		ignoring.Fatalf("c1 reads %q at x, though c2 had put \"new\" before this Get began", value)
 	}

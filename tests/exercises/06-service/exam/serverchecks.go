@@ -1,6 +1,6 @@
 package exam
 
-// These checks test servers in steps that have no suitable graded test. They carry no points of their own.
+// These checks test servers.
 
 import (
 	"bytes"
@@ -47,7 +47,8 @@ func proposeCommand(s *spy.Service, command kv.Command) raft.Proposal {
 	return proposals[0]
 }
 
-func proposes(r *lab.T) {
+// proposesRequests checks that a server proposes Puts and Gets, using distinct handles.
+func proposesRequests(r *lab.T) {
 	s := spy.FreshService(r.Code.Server, 0)
 	first := propose(s, 1)
 	if second := propose(s, 2); second.Handle == first.Handle {
@@ -63,7 +64,8 @@ func proposes(r *lab.T) {
 	proposeCommand(s, kv.Command{Client: 3, Seq: 1, Op: getX})
 }
 
-func applies(r *lab.T) {
+// appliesEntries checks that a server skips no-ops and applies commands in order.
+func appliesEntries(r *lab.T) {
 	s := spy.FreshService(r.Code.Server, 0)
 	entries := spy.Log(1, 1, 1)
 	for i, op := range []kv.Op{putA, {Kind: kv.Append, Key: "x", Value: "b"}} {
@@ -85,6 +87,7 @@ func applies(r *lab.T) {
 	}
 }
 
+// performsEachKind checks Put, Append and Get, and what Inspect reports afterwards.
 func performsEachKind(r *lab.T) {
 	s := spy.FreshService(r.Code.Server, 0)
 	for i, c := range []struct {
@@ -111,7 +114,8 @@ func performsEachKind(r *lab.T) {
 	}
 }
 
-func replies(r *lab.T) {
+// repliesWhenApplied checks that a server replies on applying the entry, and no sooner.
+func repliesWhenApplied(r *lab.T) {
 	s := spy.FreshService(r.Code.Server, 0)
 	s.Apply(2, 1, putA)
 	s.Replies = nil
@@ -142,6 +146,7 @@ func replies(r *lab.T) {
 	spy.Fail(m)
 }
 
+// reportsCommands checks that Performed lists commands but not no-ops.
 func reportsCommands(r *lab.T) {
 	s := spy.FreshService(r.Code.Server, 0)
 	if len(s.Step(noOp).Performed) > 0 {
@@ -166,7 +171,8 @@ func reportsCommands(r *lab.T) {
 	}
 }
 
-func refuses(r *lab.T) {
+// forwardsRefusal checks that a server tells the client when Raft refuses.
+func forwardsRefusal(r *lab.T) {
 	s := spy.FreshService(r.Code.Server, 0)
 	handle := propose(s, 1).Handle
 	s.Step(&kv.Answered{Answer: raft.Answer{Handle: handle, Outcome: raft.NotLeader, Leader: 2}})
@@ -184,6 +190,7 @@ func refuses(r *lab.T) {
 	spy.Fail(m)
 }
 
+// clonesRequests checks that clones don't share pending requests.
 func clonesRequests(r *lab.T) {
 	const had = "requests that wait for their entries"
 	s := spy.FreshService(r.Code.Server, 0)
@@ -219,8 +226,8 @@ func offersState(r *lab.T) {
 	}
 }
 
-// countsBytes uses a limit that the entries reach exactly, and one that is a byte higher. It also accepts a server
-// that counts only the Data of its entries.
+// countsBytes checks that offers come exactly at LogLimit. It uses a limit that the entries reach exactly, and one that
+// is a byte higher. It also accepts a server that counts only the Data of its entries.
 func countsBytes(r *lab.T) {
 	sample := servicetest.Applied(1, kv.Command{Client: 1, Seq: 1, Op: putA}).Entries[0]
 	size := sample.Size()
@@ -267,6 +274,7 @@ func applyUntilOffer(s *spy.Service, maxPuts int) int {
 	return 0
 }
 
+// noLimit checks that a LogLimit of 0 disables offers.
 func noLimit(r *lab.T) {
 	s := spy.FreshService(r.Code.Server, 0)
 	applyPuts(s)
@@ -282,11 +290,12 @@ func noLimit(r *lab.T) {
 	}
 }
 
+// restoresState checks that Restored replaces all values and the applied index.
 func restoresState(r *lab.T) {
 	leader := spy.FreshService(r.Code.Server, smallLimit)
 	applyPuts(leader)
 	if len(leader.Offers) == 0 {
-		return // offersState reports this
+		return // offersState checks that exceeding LogLimit triggers an offer.
 	}
 
 	s := spy.FreshService(r.Code.Server, smallLimit)
@@ -304,4 +313,5 @@ func restoresState(r *lab.T) {
 	m.Compare("", spy.Is("st.Applied", s.Status().Applied, offer.Index))
 }
 
+// offersAtItsIndex checks that each offer's state matches its index.
 func offersAtItsIndex(r *lab.T) { servicetest.ExpectTrueOffers(r, servicetest.Appends(18)) }

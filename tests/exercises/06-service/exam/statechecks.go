@@ -1,6 +1,6 @@
 package exam
 
-// These checks test Clone and AppendState whenever a step adds a field. They carry no points of their own.
+// These checks test Clone and AppendState whenever a step adds a field.
 
 import (
 	"raftarium/kv"
@@ -20,6 +20,7 @@ func firstResult(r *lab.T) *kv.ClientDeliver {
 	return &kv.ClientDeliver{From: request.To, Reply: &kv.Reply{Client: 1, Seq: request.Req.Seq, Status: kv.OK}}
 }
 
+// seqInState covers the client's sequence number.
 func seqInState(r *lab.T) {
 	get := &kv.Invoke{Op: getX}
 	twins := newClientTwins(r)
@@ -29,6 +30,7 @@ func seqInState(r *lab.T) {
 	twins.Check()
 }
 
+// retryInState covers the client's operation and retry state.
 func retryInState(r *lab.T) {
 	timeout := &kv.ClientTimerFired{}
 	twins := newClientTwins(r)
@@ -43,6 +45,7 @@ func retryInState(r *lab.T) {
 	}
 }
 
+// outstandingInState covers whether an operation is outstanding.
 func outstandingInState(r *lab.T) {
 	twins := newClientTwins(r)
 	twins.One = []kv.ClientEvent{&kv.Invoke{Op: getX}}
@@ -55,6 +58,7 @@ func requestOf(client kv.ClientID) *kv.ServerDeliver {
 	return &kv.ServerDeliver{Req: &kv.Request{Command: kv.Command{Client: client, Seq: 1, Op: putA}, Try: 1}}
 }
 
+// handleInState covers the server's handle counter.
 func handleInState(r *lab.T) {
 	twins := servicetest.NewServerTwins(r, 0)
 	twins.One = []kv.ServerEvent{requestOf(1)}
@@ -62,6 +66,7 @@ func handleInState(r *lab.T) {
 	twins.Check()
 }
 
+// valuesInState covers the stored values.
 func valuesInState(r *lab.T) {
 	twins := servicetest.NewServerTwins(r, 0)
 	twins.One = []kv.ServerEvent{servicetest.Applied(1, kv.Command{Client: 1, Seq: 1, Op: putA})}
@@ -69,6 +74,7 @@ func valuesInState(r *lab.T) {
 	twins.Check()
 }
 
+// requestsInState covers pending requests.
 func requestsInState(r *lab.T) {
 	handle := propose(spy.FreshService(r.Code.Server, 0), 1).Handle
 	twins := servicetest.NewServerTwins(r, 0)
@@ -78,7 +84,7 @@ func requestsInState(r *lab.T) {
 	twins.Check()
 }
 
-// sizeInState applies two Gets whose entries differ in size.
+// sizeInState covers the byte count that triggers offers.
 func sizeInState(r *lab.T) {
 	get := func(index raft.Index, key string) []kv.ServerEvent {
 		return []kv.ServerEvent{servicetest.Applied(index, kv.Command{Client: 1, Seq: uint64(index), Op: kv.Op{Kind: kv.Get, Key: key}})}

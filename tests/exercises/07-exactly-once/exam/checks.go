@@ -1,6 +1,6 @@
 package exam
 
-// These checks expose in a few events what would take a run many. They carry no points of their own.
+// These checks expose in a few events what would take a run many.
 
 import (
 	"fmt"
@@ -37,10 +37,12 @@ func appendOf(client kv.ClientID, seq uint64) kv.Command {
 	return kv.Command{Client: client, Seq: seq, Op: appendA}
 }
 
+// performsNewCommands checks that new commands aren't mistaken for duplicates.
 func performsNewCommands(r *lab.T) {
 	expectAppends(r, "a server took a new command for a repetition", appendOf(1, 1), appendOf(2, 1), appendOf(1, 2))
 }
 
+// skipsDuplicate checks that a duplicate is skipped and reported, but still gets OK.
 func skipsDuplicate(r *lab.T) {
 	expectAppends(r, "a server did not skip exactly the repeated commands", appendOf(1, 1), appendOf(2, 3), appendOf(1, 1), appendOf(2, 3), appendOf(1, 2))
 
@@ -59,6 +61,7 @@ func skipsDuplicate(r *lab.T) {
 	m.Compare("a reply", spy.Is("Status", s.Replies[0].Status, kv.OK))
 }
 
+// tableInState checks that Clone and AppendState cover the session table.
 func tableInState(r *lab.T) {
 	twins := servicetest.NewServerTwins(r, 0)
 	twins.One = []kv.ServerEvent{servicetest.Applied(1, appendOf(1, 1))}
@@ -67,6 +70,7 @@ func tableInState(r *lab.T) {
 	twins.Check()
 }
 
+// restoresTable checks that snapshots include the session table.
 func restoresTable(r *lab.T) {
 	const logLimit = 100
 	leader := spy.FreshService(r.Code.Server, logLimit)

@@ -1,5 +1,10 @@
-// Package exam tests exercise 7, exactly-once operations. [Exercise] lists the graded tests, and steps.go assigns them
-// and the checks to the README's steps.
+// Package exam tests exercise 7, exactly-once operations.
+//
+// [Exercise] lists the graded tests, most of which run a simulated cluster. steps.go maps README steps to tests and to
+// checks, which have no points of their own and mostly feed events to a probe (one isolated machine).
+//
+// The tests are in exam.go and rules.go (narrower cases), and the checks in checks.go. An offer is the state that a
+// server hands to Raft for compaction.
 package exam
 
 import (
@@ -16,8 +21,8 @@ import (
 	"raftarium/tests/exercises/lab"
 )
 
-// soon is how long to wait without progress. It allows for several elections.
-const soon = 2 * time.Second
+// waitLimit is how long to wait without progress. It allows for several elections.
+const waitLimit = 2 * time.Second
 
 // Exercise returns exercise 7: exactly once.
 func Exercise() lab.Exercise {
@@ -67,10 +72,10 @@ func Exercise() lab.Exercise {
 			{
 				Name: "duplicate", Points: 1, Section: "§8", Config: size(3, 1), Seeds: 1, Machine: "server",
 				What: "a server reports a repeated operation in Performed",
-				Play: lab.Steps(duplicate),
+				Play: lab.Steps(overlappingRetry),
 			},
 			lab.Sound(1, size(5, 4), "load append 1", "loss 20%", "crash leader", "restart all"),
-			lab.Hunt(3, size(3, 1), func(r *lab.T) { r.Appends(soon, 0, 3) }),
+			lab.Hunt(3, size(3, 1), func(r *lab.T) { r.Appends(waitLimit, 0, 3) }),
 		},
 	})
 }
@@ -90,12 +95,12 @@ func runLoad(r *lab.T, length time.Duration) {
 	r.Do("load append 2")
 	r.Wait(length)
 	r.Do("load none")
-	r.Answered(soon)
-	r.Alike(soon)
+	r.Answered(waitLimit)
+	r.Alike(waitLimit)
 }
 
 // expectOnce checks that x holds n numbers on every server, each once and in order.
-func expectOnce(r *lab.T, n int) { r.Everywhere(soon, "x", lab.Numbers(n)) }
+func expectOnce(r *lab.T, n int) { r.Everywhere(waitLimit, "x", lab.Numbers(n)) }
 
 // setReplyLinks applies verb, "cut" or "mend", to every link into client c.
 func setReplyLinks(r *lab.T, verb string, c kv.ClientID) {
@@ -104,11 +109,13 @@ func setReplyLinks(r *lab.T, verb string, c kv.ClientID) {
 	}
 }
 
+// lostReply checks that an Append whose reply is lost takes effect once, and retries keep their Seq. It also runs
+// retryAfterLost and forceRetry.
 func lostReply(r *lab.T) {
 	requireSameSeq(r) // otherwise a client bug would be blamed on the server
 	for i := range 6 {
 		if i%2 == 0 {
-			r.Ask(1, soon, "append", fmt.Sprintf("x %d.", i))
+			r.Ask(1, waitLimit, "append", fmt.Sprintf("x %d.", i))
 			continue
 		}
 		setReplyLinks(r, "cut", 1)
@@ -118,7 +125,7 @@ func lostReply(r *lab.T) {
 			r.Fatalf("c1 has its answer, though none can have reached it")
 		}
 		setReplyLinks(r, "mend", 1)
-		r.Prefix("when c1, whose answer was lost, asks again: ").Answered(soon, 1)
+		r.Prefix("when c1, whose answer was lost, asks again: ").Answered(waitLimit, 1)
 	}
 	expectOnce(r, 6)
 	retryAfterLost(r)
@@ -133,13 +140,14 @@ func forceRetry(r *lab.T, disturb func()) {
 	r.Do("lose reply c1")
 	r.Do("append c1 z %s", value)
 	hasValue := func(id raft.ID) bool { return r.Value(id, "z") != "" }
-	r.Until(soon, "a server should apply the Append of c1", func() bool { return slices.ContainsFunc(r.Others(), hasValue) })
+	r.Until(waitLimit, "a server should apply the Append of c1", func() bool { return slices.ContainsFunc(r.Others(), hasValue) })
 
 	disturb()
-	r.Prefix("when c1, whose answer was lost, asks again: ").Answered(soon, 1)
-	r.Everywhere(soon, "z", value)
+	r.Prefix("when c1, whose answer was lost, asks again: ").Answered(waitLimit, 1)
+	r.Everywhere(waitLimit, "z", value)
 }
 
+// twoLeaders checks that a retry under a new leader takes effect once.
 func twoLeaders(r *lab.T) {
 	r.Do("load append 2")
 	for round := range 6 {
@@ -152,17 +160,18 @@ func twoLeaders(r *lab.T) {
 		r.Do("%s", line)
 	}
 	r.DoAll("heal", "load none")
-	r.Answered(soon)
-	r.Alike(soon)
+	r.Answered(waitLimit)
+	r.Alike(waitLimit)
 
 	forceRetry(r, func() {
-		leader := r.Elected(soon)
+		leader := r.Elected(waitLimit)
 		r.Do("crash %v", leader)
-		r.Another(soon, leader)
+		r.Another(waitLimit, leader)
 		r.Do("restart %v", leader)
 	})
 }
 
+// afterACrash checks that retries are recognised after a whole-cluster crash.
 func afterACrash(r *lab.T) {
 	for i := range 4 {
 		setReplyLinks(r, "cut", 1)
@@ -171,21 +180,21 @@ func afterACrash(r *lab.T) {
 		r.Do("crash all")
 		setReplyLinks(r, "mend", 1)
 		r.Do("restart all")
-		r.Answered(soon, 1)
+		r.Answered(waitLimit, 1)
 	}
 	expectOnce(r, 4)
 	forceRetry(r, func() { r.DoAll("crash all", "restart all") })
 }
 
-// inSnapshots repeats a request whose entry has already been applied and compacted.
+// inSnapshots checks that a retry is recognised after compaction and a restart. It then checks the offers' contents.
 func inSnapshots(r *lab.T) {
 	offers := servicetest.CountOffers(r)
-	r.Ask(1, soon, "append", "x 0.")
+	r.Ask(1, waitLimit, "append", "x 0.")
 	setReplyLinks(r, "cut", 1)
 	r.Do("append c1 x 1.")
 	r.Wait(lab.Millis(300))
 	for i := range 40 {
-		r.Ask(2, soon, "put", fmt.Sprintf("y another-value-%d", i))
+		r.Ask(2, waitLimit, "put", fmt.Sprintf("y another-value-%d", i))
 	}
 	offers.ExpectSnapshot(r, 40)
 	r.DoAll("crash all", "restart all")
@@ -193,7 +202,7 @@ func inSnapshots(r *lab.T) {
 		r.AtEntry(1, first).Fatalf("the log of s1 still begins at index %d after 40 operations: it should have been compacted", first)
 	}
 	setReplyLinks(r, "mend", 1)
-	r.Answered(soon, 1)
+	r.Answered(waitLimit, 1)
 	expectOnce(r, 2)
 	servicetest.ExpectEqualBytes(r)
 
@@ -202,6 +211,7 @@ func inSnapshots(r *lab.T) {
 	r.Seedless(func() { servicetest.ExpectNoSecondEffectAfterRestore(r) })
 }
 
+// churn checks that the servers converge after random faults and a restart from snapshots.
 func churn(r *lab.T) {
 	offers := servicetest.CountOffers(r)
 	r.Do("load append 2")
@@ -219,17 +229,17 @@ func churn(r *lab.T) {
 		}
 		r.Do("%s", line)
 	}
-	r.Settle(2 * soon)
-	r.Alike(soon)
+	r.Settle(2 * waitLimit)
+	r.Alike(waitLimit)
 
 	// Slow clients may not have filled the log, but these large values will.
 	const operations = 4
 	for range operations {
-		r.Ask(1, soon, "put", "x "+strings.Repeat("v", r.Config().Snapshot))
+		r.Ask(1, waitLimit, "put", "x "+strings.Repeat("v", r.Config().Snapshot))
 	}
 	st := r.Stats()
 	offers.ExpectSnapshot(r, int(st.Puts+st.Appends))
 	r.DoAll("crash all", "restart all")
-	r.Ask(1, soon, "put", "x v")
-	r.Alike(soon)
+	r.Ask(1, waitLimit, "put", "x v")
+	r.Alike(waitLimit)
 }

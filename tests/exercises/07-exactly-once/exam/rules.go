@@ -1,7 +1,5 @@
 package exam
 
-// Each test in this file checks one README rule.
-
 import (
 	"fmt"
 	"slices"
@@ -15,18 +13,18 @@ import (
 const skipsOldWrites = "A server skips every write whose sequence number is not higher than that of the client's last applied operation, and that number never decreases"
 
 // oldRequests replays all of a client's requests twice. The first is a Get, which a service may perform again, but
-// which must not lower the client's sequence number.
+// which must not lower the client's sequence number. It also runs oldEntries.
 func oldRequests(r *lab.T) {
-	r.Ask(1, soon, "get", "x")
-	r.Appends(soon, 0, 4)
-	r.Ask(1, soon, "get", "x")
-	leader := r.Elected(soon)
+	r.Ask(1, waitLimit, "get", "x")
+	r.Appends(waitLimit, 0, 4)
+	r.Ask(1, waitLimit, "get", "x")
+	leader := r.Elected(waitLimit)
 	repeating := r.Rule(skipsOldWrites)
 	for range 2 {
 		repeating.Do("resend c1 -> %v", leader)
 		repeating.Wait(lab.Millis(100))
 	}
-	repeating.Everywhere(soon, "x", lab.Numbers(4))
+	repeating.Everywhere(waitLimit, "x", lab.Numbers(4))
 	oldEntries(r)
 	r.Seedless(func() { servicetest.ExpectNoSecondEffect(r) })
 }
@@ -57,11 +55,12 @@ func oldEntries(r *lab.T) {
 	}
 }
 
-// duplicate puts a request into the log a second time, before the server has applied the first copy.
-func duplicate(r *lab.T) {
+// overlappingRetry checks that a request resent before it is applied takes effect once. It also runs repeatedGet and
+// reportsDuplicate, and checks for early replies and stale Gets.
+func overlappingRetry(r *lab.T) {
 	servicetest.RequirePerformed(r, "a repeated operation has an element too, with Duplicate")
-	r.Appends(soon, 0, 1)
-	leader := r.Elected(soon)
+	r.Appends(waitLimit, 0, 1)
+	leader := r.Elected(waitLimit)
 	r.Do("latency 10ms")
 	for _, id := range r.Others(leader) {
 		r.Do("latency %v %v 40ms", leader, id)
@@ -96,7 +95,7 @@ func reportsDuplicate(r *lab.T) {
 	}
 }
 
-// repeatedGet retries a Get, as if the reply had been lost.
+// repeatedGet checks that a retried Get still returns the value.
 func repeatedGet(r *lab.T) {
 	get := kv.Op{Kind: kv.Get, Key: "x"}
 	s := spy.FreshService(r.Code.Server, 0)
@@ -139,14 +138,14 @@ func requireSameSeq(r *lab.T) {
 
 // retryAfterLost makes an attempt end in Lost, by isolating and deposing the leader while the client is waiting.
 func retryAfterLost(r *lab.T) {
-	r.Ask(1, soon, "put", "y a")
-	leader := r.Elected(soon)
+	r.Ask(1, waitLimit, "put", "y a")
+	leader := r.Elected(waitLimit)
 	follower := r.Others(leader)[0]
 	r.Do("isolate %v", leader)
 	r.Do("put c1 y b")
 	r.Wait(lab.Millis(20))
 	r.Do("mend %v -> %v", follower, leader)
 	r.Campaign(follower)
-	r.Answered(soon)
+	r.Answered(waitLimit)
 	r.Do("heal")
 }

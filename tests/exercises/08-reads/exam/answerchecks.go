@@ -1,6 +1,6 @@
 package exam
 
-// These checks cover the answers to reads. They carry no points of their own.
+// These checks cover the answers to reads.
 
 import (
 	"fmt"
@@ -33,7 +33,8 @@ func startRead(p *spy.Probe, h raft.Handle) *raft.AppendEntriesReply {
 	return spy.Reply(request, p.Status().Last())
 }
 
-// answersRead is valid from step 1 onwards, so it gives a short report if a later step blocks all reads.
+// answersRead checks that a leader answers a read once, with its commit index. It is valid from step 1 onwards, so it
+// gives a short report if a later step blocks all reads.
 func answersRead(r *lab.T) {
 	m := spy.Mismatch{
 		Mistake: "a leader did not answer a read once, with its commit index",
@@ -48,7 +49,8 @@ func answersRead(r *lab.T) {
 	m.Compare("an Answer", spy.Is("Index", p.ExpectAnswers(m, spy.Handle, raft.Done).Index, 2))
 }
 
-// confirmsEachRead has two reads pending at once, and keeps replying after they're answered.
+// confirmsEachRead checks that two pending reads are each answered once, when three of four servers have confirmed
+// them.
 func confirmsEachRead(r *lab.T) {
 	const first, second = spy.Handle, spy.Handle + 1
 	m := spy.Mismatch{
@@ -92,6 +94,7 @@ func readsAfterNoOp(r *lab.T) {
 	}, spy.Handle, raft.Done)
 }
 
+// losesReadsOnce checks that each pending read is refused once, even if the leader steps down twice.
 func losesReadsOnce(r *lab.T) {
 	const first, second = spy.Handle, spy.Handle + 1
 	p := idleLeader(r, 3)
@@ -115,6 +118,7 @@ func losesReadsOnce(r *lab.T) {
 	}
 }
 
+// numbersRounds checks that each read starts a new round, which earlier replies can't confirm.
 func numbersRounds(r *lab.T) {
 	p := idleLeader(r, 3)
 	first := startRead(p, spy.Handle)
@@ -137,6 +141,7 @@ func numbersRounds(r *lab.T) {
 	p.ExpectAnswers(m, spy.Handle+1)
 }
 
+// echoesRound checks that a follower echoes Round even if the consistency check fails.
 func echoesRound(r *lab.T) {
 	const round = 7
 	for _, prevIndex := range []raft.Index{0, 3} {
@@ -154,6 +159,7 @@ func echoesRound(r *lab.T) {
 	}
 }
 
+// readsInState checks that Clone and AppendState cover pending reads.
 func readsInState(r *lab.T) {
 	reply := startRead(idleLeader(r, 3), 1)
 	if reply == nil {
@@ -169,7 +175,7 @@ func readsInState(r *lab.T) {
 	twins.Check()
 }
 
-// roundInState completes a read on one twin, so that only the round counters differ.
+// roundInState checks that Clone and AppendState cover the round counter.
 func roundInState(r *lab.T) {
 	reply := startRead(idleLeader(r, 3), 1)
 	if reply == nil {

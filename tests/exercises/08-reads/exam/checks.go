@@ -1,7 +1,5 @@
 package exam
 
-// These checks cover steps that have no suitable graded test. They carry no points of their own.
-
 import (
 	"fmt"
 
@@ -10,6 +8,7 @@ import (
 	"raftarium/tests/exercises/lab"
 )
 
+// refusesRead checks that non-leaders refuse reads as they do proposals.
 func refusesRead(r *lab.T) {
 	spy.ExpectRefusalLikeProposal(r.Code.Raft, &raft.Read{Handle: spy.Handle}, spy.Mismatch{
 		Mistake: "a follower did not refuse a read",
@@ -36,6 +35,7 @@ func pendingRead(r *lab.T, size raft.ID) (*spy.Probe, *raft.AppendEntriesReply) 
 	return p, spy.Reply(requests[len(requests)-1], 1)
 }
 
+// confirmsOnce checks that a duplicate reply counts once. With three servers, the first copy would already suffice.
 func confirmsOnce(r *lab.T) {
 	p, reply := pendingRead(r, 5)
 	if reply == nil {
@@ -55,7 +55,8 @@ func confirmsOnce(r *lab.T) {
 	}
 }
 
-// clonesReads needs a large cluster, because a short slice may have no spare capacity for two appends to share.
+// clonesReads checks that clones don't share confirmations. It needs a large cluster, because a short slice may have no
+// spare capacity for two appends to share.
 func clonesReads(r *lab.T) {
 	const size = 9
 	p, reply := pendingRead(r, size)

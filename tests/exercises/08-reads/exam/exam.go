@@ -1,5 +1,10 @@
-// Package exam tests exercise 8, linearizable reads. [Exercise] lists the graded tests, and steps.go assigns them and
-// the checks to the README's steps.
+// Package exam tests exercise 8, linearizable reads.
+//
+// [Exercise] lists the graded tests, most of which run a simulated cluster. steps.go maps README steps to tests and to
+// checks, which have no points of their own and mostly feed events to a probe (one isolated machine).
+//
+// The tests are in exam.go, rules.go (narrower cases) and safety.go, and the checks in *checks.go. A follower confirms
+// a read by echoing the Round of a request sent after the read arrived.
 package exam
 
 import (
@@ -13,8 +18,8 @@ import (
 	"raftarium/tests/exercises/lab"
 )
 
-// soon is how long to wait without progress. It allows for several elections.
-const soon = 2 * time.Second
+// waitLimit is how long to wait without progress. It allows for several elections.
+const waitLimit = 2 * time.Second
 
 // Exercise returns exercise 8: linearizable reads without a log entry.
 func Exercise() lab.Exercise {
@@ -67,17 +72,17 @@ func Exercise() lab.Exercise {
 			{
 				Name: "answers", Points: 1, Section: "§8", Config: fixedLatency, Seeds: 1,
 				What: "a follower refuses a read, and so does a leader that steps down before it can confirm the read",
-				Play: lab.Steps(answers),
+				Play: lab.Steps(refusesUnlessLeader),
 			},
 			{
 				Name: "confirmed", Points: 1, Section: "dissertation 6.4", Config: fixedLatency, Seeds: 1,
 				What: "a leader answers a read when a majority has confirmed it",
-				Play: lab.Steps(confirmed),
+				Play: lab.Steps(answersWhenConfirmed),
 			},
 			{
 				Name: "alone", Points: 1, Section: "dissertation 6.4", Config: size(1, 1), Seeds: 1,
 				What: "a single server confirms a read by itself",
-				Play: lab.Steps(confirmed),
+				Play: lab.Steps(answersWhenConfirmed),
 			},
 			lab.Sound(1, size(5, 4), "load mixed 2", "isolate leader", "heal"),
 			lab.Hunt(3, size(3, 1), noEntry),
@@ -96,14 +101,15 @@ var unreliable = lab.Settings("servers 5", "clients 5", "keys 2", "reads index",
 // lastRead returns the value that client c last read.
 func lastRead(r *lab.T, c kv.ClientID) string { return string(r.See().Clients[c-1].Last.Value) }
 
+// noEntry checks that Gets return the latest value without growing the log.
 func noEntry(r *lab.T) {
 	for i := range 5 {
 		want := fmt.Sprintf("v%d", i)
-		r.Ask(1, soon, "put", "x "+want)
-		leader := r.Elected(soon)
+		r.Ask(1, waitLimit, "put", "x "+want)
+		leader := r.Elected(waitLimit)
 		last := r.Server(leader).Raft.Last()
 		for range 3 {
-			r.Hint("A Get ends when the leader answers its Read with Done and an Index").Ask(1, soon, "get", "x")
+			r.Hint("A Get ends when the leader answers its Read with Done and an Index").Ask(1, waitLimit, "get", "x")
 			if v := lastRead(r, 1); v != want {
 				r.Fatalf("c1 reads %q at x, where it has put %q", v, want)
 			}
@@ -114,13 +120,14 @@ func noEntry(r *lab.T) {
 	}
 }
 
+// oldLeader checks that a replaced leader in a minority serves no reads. It also runs needsMajority.
 func oldLeader(r *lab.T) {
-	r.Ask(1, soon, "put", "x old")
-	old := r.Elected(soon)
+	r.Ask(1, waitLimit, "put", "x old")
+	old := r.Elected(waitLimit)
 	others := r.Others(old)
 	// One server still follows the old leader, but two of five are not a majority.
 	r.Do("partition %v %v c1 | %s c2", old, others[0], lab.Names(others[1:]...))
-	r.Ask(2, soon, "put", "x new")
+	r.Ask(2, waitLimit, "put", "x new")
 	r.Do("get c1 x")
 	r.Always(time.Second, func() error {
 		if len(r.Busy(1)) == 0 {
@@ -129,21 +136,22 @@ func oldLeader(r *lab.T) {
 		return nil
 	})
 	r.Do("heal")
-	r.Answered(soon, 1)
+	r.Answered(waitLimit, 1)
 	if v := lastRead(r, 1); v != "new" {
 		r.Fatalf("c1 reads %q at x after the heal, where \"new\" was put before", v)
 	}
 	needsMajority(r)
 }
 
-// newLeader reads from a new leader as early as possible, when its commit index may still trail its predecessor's.
+// newLeader checks that a new leader returns the latest value, though its commit index may trail its predecessor's. It
+// also runs waitsForCommit.
 func newLeader(r *lab.T) {
 	for round := range 5 {
 		for c := kv.ClientID(1); c <= 2; c++ {
 			r.Do("append %v x %v.%d,", c, c, round)
 		}
-		r.Answered(soon)
-		leader := r.Elected(soon)
+		r.Answered(waitLimit)
+		leader := r.Elected(waitLimit)
 		var want string
 		for _, id := range r.Others() { // in some designs, a follower applies an entry before its leader
 			if value := r.Value(id, "x"); len(value) > len(want) {
@@ -152,8 +160,8 @@ func newLeader(r *lab.T) {
 		}
 		// The followers do not know yet that the entry is committed.
 		r.Do("crash %v", leader)
-		r.Until(soon, "another server should lead", func() bool { return r.Leader() != raft.None })
-		r.Ask(3, soon, "get", "x")
+		r.Until(waitLimit, "another server should lead", func() bool { return r.Leader() != raft.None })
+		r.Ask(3, waitLimit, "get", "x")
 		if v := lastRead(r, 3); v != want {
 			r.Fatalf("c3 reads %q at x from a new leader, but %q was committed", v, want)
 		}
@@ -162,27 +170,29 @@ func newLeader(r *lab.T) {
 	waitsForCommit(r) // in a run, the first commit often beats the client
 }
 
+// lostRead checks that a deposed leader drops pending reads, and the client's retry succeeds. It also runs givesUpRead.
 func lostRead(r *lab.T) {
-	r.Ask(1, soon, "put", "x a")
-	old := r.Elected(soon)
+	r.Ask(1, waitLimit, "put", "x a")
+	old := r.Elected(waitLimit)
 	r.Do("partition %v c1 | %s", old, lab.Names(r.Others(old)...))
 	r.Do("get c1 x")
-	r.Another(soon, old)
+	r.Another(waitLimit, old)
 	// The old leader learns about the new one. Its client still uses the old leader.
 	r.Do("heal")
-	r.Until(soon, fmt.Sprintf("%v, which led before, should step down", old), func() bool {
+	r.Until(waitLimit, fmt.Sprintf("%v, which led before, should step down", old), func() bool {
 		return r.Server(old).Raft.Role != raft.Leader
 	})
 	if n := r.Server(old).Raft.Reads; n != 0 {
 		r.Fatalf("%v does not lead any more, and still keeps %d of the reads that it was asked for: it should answer them with Lost", old, n)
 	}
-	r.Answered(soon, 1)
+	r.Answered(waitLimit, 1)
 	if v := lastRead(r, 1); v != "a" {
 		r.Fatalf("c1 reads %q at x, where \"a\" was put", v)
 	}
 	givesUpRead(r, awaitIdle(r)) // the run above would pass even if the read was never pending
 }
 
+// churn isolates leaders under a mixed workload, which must stay linearizable.
 func churn(r *lab.T) {
 	r.Do("load mixed 2")
 	for round := range 8 {

@@ -1,7 +1,5 @@
 package exam
 
-// Each test in this file checks one README rule.
-
 import (
 	"fmt"
 	"slices"
@@ -17,10 +15,10 @@ var fixedLatency = lab.Settings("servers 3", "clients 3", "reads index", "latenc
 
 // awaitIdle waits until all servers have applied one Put, and returns the leader.
 func awaitIdle(r *lab.T) raft.ID {
-	r.Ask(1, soon, "put", "x old")
-	r.Everywhere(soon, "x", "old")
+	r.Ask(1, waitLimit, "put", "x old")
+	r.Everywhere(waitLimit, "x", "old")
 	r.Wait(lab.Millis(100))
-	return r.Elected(soon)
+	return r.Elected(waitLimit)
 }
 
 // forbidStaleReads fails the run if reader serves any future read from a state that lacks writer's last operation.
@@ -44,22 +42,23 @@ func forbidStaleReads(r *lab.T, writer kv.ClientID, reader raft.ID, rule string)
 	}
 }
 
-// ownTerm elects a leader that does not know the last commit. Its only follower lacks that entry, so
-// the follower's refusal confirms the leader before anything is committed.
+// ownTerm checks that reads wait for a commit in the leader's term. It elects a leader that does not know the last
+// commit. Its only follower lacks that entry, so the follower's refusal confirms the leader before anything is
+// committed. It also runs waitsForCommit, waitsInEachTerm and readsAloneAfterRestart.
 func ownTerm(r *lab.T) {
 	old := awaitIdle(r)
 	next, lagging := r.Others(old)[0], r.Others(old)[1]
 	r.Do("crash %v", lagging)
 	r.Do("latency c1 %v 1ms", old)
 	r.Do("latency c3 %v 1ms", next)
-	r.Ask(1, soon, "put", "x new")
+	r.Ask(1, waitLimit, "put", "x new")
 	r.Do("isolate %v", old) // this also drops the messages with the new commit index
 	r.Do("restart %v", lagging)
 	forbidStaleReads(r, 1, next, "a leader must have committed an entry of its own term, because its commit index may be too low before that")
-	r.Until(2*soon, fmt.Sprintf("%v, which has the longer log, should lead", next), func() bool { return r.Leader() == next })
+	r.Until(2*waitLimit, fmt.Sprintf("%v, which has the longer log, should lead", next), func() bool { return r.Leader() == next })
 	r.Do("get c3 x via %v", next)
 	r.Wait(lab.Millis(200))
-	r.Ask(2, soon, "get", "x")
+	r.Ask(2, waitLimit, "get", "x")
 	waitsForCommit(r)
 	waitsInEachTerm(r)
 	readsAloneAfterRestart(r)
@@ -89,7 +88,7 @@ func waitsForCommit(r *lab.T) {
 	}
 }
 
-// earlierMessages delivers a read between a heartbeat and its reply.
+// earlierMessages checks that a heartbeat sent before a read can't confirm it.
 func earlierMessages(r *lab.T) {
 	p := spy.Fresh(r.Code.Raft)
 	p.Replicate(2, 0, p.Elect(), spy.UpTo(1))
@@ -110,8 +109,10 @@ func earlierMessages(r *lab.T) {
 	}
 }
 
-// confirmsAgain replays one read's confirmations after a second read arrives. Between the two, a new leader commits a
-// Put. In the first round the replies are duplicates; in the second, the first read is still waiting for them.
+// confirmsAgain checks that confirmations can't be reused. It replays one read's confirmations after a second read
+// arrives. Between the two, a new leader commits a Put. In the first round the replies are duplicates; in the second,
+// the first read is still waiting for them. It also runs earlierMessages, ignoresOldConfirmations, commitConfirmsNoRead
+// and [promise.CheckReads].
 func confirmsAgain(r *lab.T) {
 	for round, repliesArrive := range []bool{true, false} {
 		old := awaitIdle(r)
@@ -123,7 +124,7 @@ func confirmsAgain(r *lab.T) {
 		r.Do("get c1 x via %v", old)
 		r.Wait(lab.Millis(100)) // longer than a heartbeat interval and a round trip
 		r.Do("partition %v c1 c3 | %s c2", old, lab.Names(others...))
-		r.Ask(2, soon, "put", fmt.Sprintf("x new%d", round))
+		r.Ask(2, waitLimit, "put", fmt.Sprintf("x new%d", round))
 		forbidStaleReads(r, 2, old, "a read needs a majority of replies to messages that were sent after it arrived, so the confirmation of an earlier read does not count")
 		r.Do("get c3 x via %v", old)
 		r.Wait(lab.Millis(15))
@@ -131,18 +132,20 @@ func confirmsAgain(r *lab.T) {
 		r.Wait(lab.Millis(50))
 		r.Tap.Node = nil
 		r.Do("heal")
-		r.Answered(soon)
+		r.Answered(waitLimit)
 	}
 	earlierMessages(r)
-	r.Rule("A leader that answers no read confirms none wrongly, so this test also needs an answer").Ask(1, soon, "get", "x")
+	r.Rule("A leader that answers no read confirms none wrongly, so this test also needs an answer").Ask(1, waitLimit, "get", "x")
 	ignoresOldConfirmations(r)
 	commitConfirmsNoRead(r)
 	r.Seedless(func() { promise.CheckReads(r.Code.Raft) })
 }
 
+// oldRound checks that a follower refuses an older term's request without echoing its Round. It also runs
+// inventsNoRound.
 func oldRound(r *lab.T) {
 	awaitIdle(r)
-	r.Ask(1, soon, "get", "x")
+	r.Ask(1, waitLimit, "get", "x")
 	const round = 5
 	p := spy.Fresh(r.Code.Raft)
 	p.Follow(2, &raft.AppendEntries{Term: 3})
@@ -172,7 +175,8 @@ func oldRound(r *lab.T) {
 	inventsNoRound(r)
 }
 
-func answers(r *lab.T) {
+// refusesUnlessLeader checks that a running follower refuses a read. It also runs givesUpRead.
+func refusesUnlessLeader(r *lab.T) {
 	leader := awaitIdle(r)
 	follower := r.Others(leader)[0]
 	read := &raft.Read{Handle: spy.Handle}
@@ -192,7 +196,7 @@ func answers(r *lab.T) {
 	givesUpRead(r, leader)
 }
 
-// givesUpRead deposes a clone of an idle leader while a read is pending.
+// givesUpRead checks that a clone of leader keeps a read pending, and refuses it when deposed.
 func givesUpRead(r *lab.T, leader raft.ID) {
 	p := r.Tap.Copy(leader)
 	if out := p.Step(&raft.Read{Handle: spy.Handle}); out.Answer(spy.Handle) != nil {
@@ -217,8 +221,8 @@ func givesUpRead(r *lab.T, leader raft.ID) {
 	}
 }
 
-// confirmed reads from an idle leader, so that no commit can release the read.
-func confirmed(r *lab.T) {
+// answersWhenConfirmed checks that confirmation alone releases a read. The leader is idle, so no commit can.
+func answersWhenConfirmed(r *lab.T) {
 	leader := awaitIdle(r)
 	done := false
 	r.Tap.Node = func(_ raft.ID, _ raft.Event, out *raft.Effects) error {
@@ -227,5 +231,5 @@ func confirmed(r *lab.T) {
 	}
 	r.Do("get c1 x via %v", leader)
 	r.Hint("A leader answers Done when a majority, including itself, has confirmed the read. It checks that when the read arrives, and after each reply").
-		Until(soon, fmt.Sprintf("%v should answer the read of c1", leader), func() bool { return done })
+		Until(waitLimit, fmt.Sprintf("%v should answer the read of c1", leader), func() bool { return done })
 }

@@ -11,8 +11,8 @@ import (
 	"raftarium/tests/exercises/lab"
 )
 
-// needsMajority tries only odd sizes: if half of a fixed cluster confirms a read, the other half can't have elected a
-// leader.
+// needsMajority checks that no minority confirms a read. It tries only odd sizes: if half of a fixed cluster confirms a
+// read, the other half can't have elected a leader.
 func needsMajority(r *lab.T) {
 	for _, minority := range spy.Minorities(r.Code.Raft, 3, 5, 7) {
 		minority.ExpectNoRead()

@@ -40,7 +40,7 @@ func checks() []lab.Test {
 		ladder.Check("state-round", "Clone and AppendState cover the counter of rounds", roundInState),
 
 		// These parts of graded tests double as checks, so that the next exercise reruns them.
-		ladder.Check("read-lost", "a leader that steps down answers its open reads with Lost", answers, cluster...),
+		ladder.Check("read-lost", "a leader that steps down answers its open reads with Lost", refusesUnlessLeader, cluster...),
 		ladder.Check("later-messages", "the reply to an earlier message confirms no read", earlierMessages),
 		ladder.Check("no-old-round", "the refusal of an older term does not repeat its Round", oldRound, cluster...),
 		ladder.Check("waits-for-commit", "a new leader answers no read before a commit in its term", waitsForCommit),

@@ -1,6 +1,6 @@
 package exam
 
-// These checks cover the answers to membership changes. They carry no points of their own.
+// These checks cover the answers to membership changes.
 
 import (
 	"fmt"
@@ -25,7 +25,7 @@ func commitChange(p *spy.Probe, h raft.Handle, config raft.Config) *spy.Effects 
 	return sent
 }
 
-// addsServerAgain removes a caught-up server and re-adds it with an empty log.
+// addsServerAgain checks that a leader resets its progress for a removed server that rejoins with an empty log.
 func addsServerAgain(r *lab.T) {
 	p := committedLeader(r)
 	p.Replicate(4, 0, commitChange(p, spy.Handle, withS4), spy.UpTo(2))
@@ -44,6 +44,7 @@ func addsServerAgain(r *lab.T) {
 	m.Require(p.Replicate(4, 0, sent, spy.UpTo(4)), "AppendEntries that bring S4 all four entries", "no such messages")
 }
 
+// endsChangeOnce checks that an accepted change gets exactly one of Done and Lost.
 func endsChangeOnce(r *lab.T) {
 	m := spy.Mismatch{
 		Mistake: "an accepted change got the wrong answers",
@@ -66,6 +67,7 @@ func endsChangeOnce(r *lab.T) {
 	p.ExpectAnswers(m, spy.Handle, raft.Accepted, raft.Lost)
 }
 
+// changeInState checks that Clone and AppendState cover the pending change.
 func changeInState(r *lab.T) {
 	spy.NodeTwins{
 		Begin: func() *spy.Probe { return committedLeader(r) },
@@ -93,6 +95,7 @@ func expectFirstAnswer(p *spy.Probe, m spy.Mismatch, config raft.Config, want ra
 
 const idleFounders = "the voters S1, S2 and S3, as a leader that has committed its whole log"
 
+// changesOneVoter checks that a leader may remove one voter, but not two.
 func changesOneVoter(r *lab.T) {
 	m := spy.Mismatch{
 		Had:  idleFounders,
@@ -103,6 +106,7 @@ func changesOneVoter(r *lab.T) {
 	expectFirstAnswer(p, m, raft.Config{Voters: ids(1, 2)}, raft.Accepted)
 }
 
+// postponesChanges checks that a leader answers Busy until its no-op and the previous change are committed.
 func postponesChanges(r *lab.T) {
 	m := spy.Mismatch{
 		Had:  "the lead, but no committed entry of its term",
@@ -124,6 +128,7 @@ func postponesChanges(r *lab.T) {
 	expectFirstAnswer(p, m, founders, raft.Accepted)
 }
 
+// promotesLearners checks that only a learner with all committed entries is promoted.
 func promotesLearners(r *lab.T) {
 	promoted := raft.Config{Voters: ids(1, 2, 3, 4)}
 	m := spy.Mismatch{

@@ -1,7 +1,5 @@
 package exam
 
-// These checks cover steps that have no suitable graded test. They carry no points of their own.
-
 import (
 	"fmt"
 
@@ -33,6 +31,7 @@ func expectConfig(p *spy.Probe, want raft.Config, index raft.Index, m spy.Mismat
 	spy.Fail(m)
 }
 
+// readsConfig checks that a configuration applies once appended, and is reverted if overwritten.
 func readsConfig(r *lab.T) {
 	p := spy.Fresh(r.Code.Raft)
 	expectConfig(p, founders, 0, spy.Mismatch{Had: "no state yet", Got: "Start with the servers S1, S2 and S3"})
@@ -71,6 +70,7 @@ func requestChange(p *spy.Probe, to raft.Config) *spy.Effects {
 	return out
 }
 
+// appendsChange checks that a leader accepts a change, uses it immediately and replicates to the new learner.
 func appendsChange(r *lab.T) {
 	p := committedLeader(r)
 	sent := requestChange(p, withS4)
@@ -91,6 +91,7 @@ func appendsChange(r *lab.T) {
 	}
 }
 
+// refusesChange checks that non-leaders refuse changes as they do proposals.
 func refusesChange(r *lab.T) {
 	spy.ExpectRefusalLikeProposal(r.Code.Raft, changeTo(spy.Handle, withS4), spy.Mismatch{
 		Mistake: "a follower did not refuse a change",
@@ -106,7 +107,8 @@ func followerIn(r *lab.T, config raft.Config) *spy.Probe {
 	return p
 }
 
-// countsVoters has two servers agree: a majority of the three founders, but not of the four voters.
+// countsVoters checks that elections, commits and reads use the current voters. It has two servers agree: a majority of
+// the three founders, but not of the four voters.
 func countsVoters(r *lab.T) {
 	fail := func(mistake, got, expected, found string) {
 		spy.Fail(spy.Mismatch{
@@ -138,6 +140,7 @@ func countsVoters(r *lab.T) {
 	}
 }
 
+// leadsAllMembers checks that a leader replicates to a learner that its predecessor added.
 func leadsAllMembers(r *lab.T) {
 	const rule = "A new leader needs a nextIndex for each member of its configuration, and sends its log to each of them."
 	p := followerIn(r, withS4)
@@ -173,6 +176,7 @@ func acknowledgeChange(p *spy.Probe, sent *spy.Effects) *spy.Effects {
 	return all
 }
 
+// secondAnswer checks that a change gets Done on commit, or Lost if the leader steps down.
 func secondAnswer(r *lab.T) {
 	m := spy.Mismatch{Mistake: "an accepted change got no second answer", Had: "accepted a change that adds the learner S4"}
 
@@ -196,6 +200,7 @@ func secondAnswer(r *lab.T) {
 	}
 }
 
+// removedLeaderStepsDown checks that a leader answers Done and steps down once its removal commits.
 func removedLeaderStepsDown(r *lab.T) {
 	p := committedLeader(r)
 	acknowledgeChange(p, requestChange(p, withoutS1))

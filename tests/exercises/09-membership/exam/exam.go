@@ -1,5 +1,10 @@
-// Package exam tests exercise 9, membership changes. [Exercise] lists the graded tests, and steps.go assigns them and
-// the checks to the README's steps.
+// Package exam tests exercise 9, membership changes.
+//
+// [Exercise] lists the graded tests, most of which run a simulated cluster. steps.go maps README steps to tests and to
+// checks, which have no points of their own and mostly feed events to a probe (one isolated machine).
+//
+// The tests are in exam.go, rules.go (narrower cases), safety.go and stalereads.go, and the checks in *checks.go. The
+// founders are the initial voters, S1 to S3.
 package exam
 
 import (
@@ -14,8 +19,8 @@ import (
 	"raftarium/tests/exercises/lab"
 )
 
-// soon is how long to wait without progress. It allows for several elections.
-const soon = 2 * time.Second
+// waitLimit is how long to wait without progress. It allows for several elections.
+const waitLimit = 2 * time.Second
 
 // Exercise returns exercise 9: membership changes, one server at a time.
 func Exercise() lab.Exercise {
@@ -27,7 +32,7 @@ func Exercise() lab.Exercise {
 			{
 				Name: "learner", Points: 3, Config: size(3, 1), Section: "dissertation 4.2.1",
 				What: "a new server receives the log, but has no vote yet",
-				Play: lab.Steps(learner),
+				Play: lab.Steps(addLearner),
 			},
 			{
 				Name: "promote", Points: 3, Config: size(3, 1), Section: "dissertation 4.1",
@@ -37,7 +42,7 @@ func Exercise() lab.Exercise {
 			{
 				Name: "remove", Points: 3, Config: size(3, 1), Section: "dissertation 4.1",
 				What: "a server that was removed does not count any more",
-				Play: lab.Steps(remove),
+				Play: lab.Steps(removeFollower),
 			},
 			{
 				Name: "remove-leader", Points: 3, Config: size(3, 1), Section: "dissertation 4.2.2",
@@ -62,7 +67,7 @@ func Exercise() lab.Exercise {
 			{
 				Name: "one-voter", Points: 2, Section: "dissertation 4.1", Config: size(3, 1), Seeds: 1,
 				What: "a request that changes more than one voter is invalid",
-				Play: lab.Steps(oneVoter),
+				Play: lab.Steps(rejectsTwoVoterChanges),
 			},
 			{
 				Name: "new-voter", Points: 1, Section: "dissertation 4.2.1", Config: size(3, 1), Seeds: 1,
@@ -72,12 +77,12 @@ func Exercise() lab.Exercise {
 			{
 				Name: "learners-elect", Points: 1, Section: "dissertation 4.2.1", Config: size(3, 1), Seeds: 1,
 				What: "the votes of learners elect no leader, but every server answers a request for its vote",
-				Play: lab.Steps(learnersElect),
+				Play: lab.Steps(learnersCannotElect),
 			},
 			{
 				Name: "answers", Points: 1, Section: "dissertation 4.1", Config: size(3, 1), Seeds: 1,
 				What: "a change is answered with NotLeader, Busy, or Accepted and then Done or Lost",
-				Play: lab.Steps(answers),
+				Play: lab.Steps(answersChanges),
 			},
 			{
 				Name: "returns", Points: 1, Section: "dissertation 4.1", Config: size(3, 1), Seeds: 1,
@@ -90,7 +95,7 @@ func Exercise() lab.Exercise {
 				Play: lab.Steps(inSnapshots),
 			},
 			lab.Sound(1, size(3, 2), "add s4", "load append 1", "promote s4", "remove s1"),
-			lab.Hunt(3, size(3, 1), addLearners),
+			lab.Hunt(3, size(3, 1), setUpLearners),
 		},
 	})
 }
@@ -107,7 +112,7 @@ var unreliable = lab.Settings("servers 3", "clients 3", "keys 2", "latency 1ms..
 func awaitConfig(r *lab.T, voters, learners []raft.ID) {
 	want := raft.Config{Voters: voters, Learners: learners}
 	r = r.Hint("The test waits for the answers to ChangeMembership, and for the new configuration in st.Config and st.ConfigIndex")
-	r.Explain(r.Stands).Wants(2*soon, fmt.Sprintf("the configuration %q should be committed", want.String()), func() string {
+	r.Explain(r.Stands).Wants(2*waitLimit, fmt.Sprintf("the configuration %q should be committed", want.String()), func() string {
 		l := r.Leader()
 		if l == raft.None {
 			return "nobody leads"
@@ -124,13 +129,15 @@ func awaitConfig(r *lab.T, voters, learners []raft.ID) {
 
 func ids(list ...raft.ID) []raft.ID { return list }
 
-func learner(r *lab.T) {
-	r.Appends(soon, 0, 5)
+// addLearner checks that a learner receives the log, but neither counts towards commits nor campaigns. It also runs
+// learnerConfirmsNoRead.
+func addLearner(r *lab.T) {
+	r.Appends(waitLimit, 0, 5)
 	r.Do("add s4")
 	awaitConfig(r, ids(1, 2, 3), ids(4))
-	r.Prefix("when s4 has joined: ").Everywhere(soon, "x", "0.1.2.3.4.", 4)
+	r.Prefix("when s4 has joined: ").Everywhere(waitLimit, "x", "0.1.2.3.4.", 4)
 	// Cut off the other two voters. The leader can then commit only by wrongly counting the learner.
-	leader := r.Elected(soon)
+	leader := r.Elected(waitLimit)
 	var out []raft.ID
 	for _, id := range ids(1, 2, 3) {
 		if id != leader {
@@ -155,26 +162,30 @@ func learner(r *lab.T) {
 	learnerConfirmsNoRead(r)
 }
 
+// promote checks that promoted learners count towards a majority. It also runs foundersConfirmNoRead and
+// countsFourVoters.
 func promote(r *lab.T) {
-	r.Appends(soon, 0, 3)
+	r.Appends(waitLimit, 0, 3)
 	r.DoAll("add s4", "add s5")
 	awaitConfig(r, ids(1, 2, 3), ids(4, 5))
 	r.Wait(lab.Millis(300)) // let the learners catch up
 	r.DoAll("promote s4", "promote s5")
 	awaitConfig(r, ids(1, 2, 3, 4, 5), nil)
 	// With five voters, two may crash.
-	leader := r.Elected(soon)
+	leader := r.Elected(waitLimit)
 	other := leader%3 + 1
 	r.Do("crash %v %v", leader, other)
-	r.Prefix("with %v and %v of five down: ", leader, other).Ask(1, 2*soon, "append", "x more")
-	r.Everywhere(soon, "x", "0.1.2.more", 4, 5)
+	r.Prefix("with %v and %v of five down: ", leader, other).Ask(1, 2*waitLimit, "append", "x more")
+	r.Everywhere(waitLimit, "x", "0.1.2.more", 4, 5)
 	foundersConfirmNoRead(r)
 	countsFourVoters(r, logSources())
 }
 
-func remove(r *lab.T) {
-	r.Appends(soon, 0, 3)
-	leader := r.Elected(soon)
+// removeFollower checks that a removed server no longer counts. It also runs removedLeaderConfirmsNoRead and
+// countsNewVoters.
+func removeFollower(r *lab.T) {
+	r.Appends(waitLimit, 0, 3)
+	leader := r.Elected(waitLimit)
 	others := r.Others(leader)
 	r.Do("remove %v", others[0])
 	left := ids(leader, others[1])
@@ -195,16 +206,18 @@ func remove(r *lab.T) {
 	countsNewVoters(r)
 }
 
+// removeLeader checks that the remaining voters replace a removed leader. It also runs removedButNeeded, ignoresOwnVote
+// and package promise's read checks.
 func removeLeader(r *lab.T) {
-	r.Appends(soon, 0, 3)
-	leader := r.Elected(soon)
+	r.Appends(waitLimit, 0, 3)
+	leader := r.Elected(waitLimit)
 	left := r.Others(leader)
 	r.Do("remove %v", leader)
-	r.Until(2*soon, fmt.Sprintf("one of %s should lead without %v, which was removed", lab.Names(left...), leader), func() bool {
+	r.Until(2*waitLimit, fmt.Sprintf("one of %s should lead without %v, which was removed", lab.Names(left...), leader), func() bool {
 		l := r.Leader()
 		return slices.Contains(left, l) && slices.Equal(r.Server(l).Raft.Config.Voters, left)
 	})
-	r.Ask(1, 2*soon, "append", "x more")
+	r.Ask(1, 2*waitLimit, "append", "x more")
 	removedButNeeded(r)
 	ignoresOwnVote(r)
 	r.Seedless(func() {
@@ -213,10 +226,11 @@ func removeLeader(r *lab.T) {
 	})
 }
 
-// removedButNeeded removes the leader from a cluster of two. Its entry reaches no other server
-// before the leader restarts. The other server has a shorter log, so it cannot win an election.
+// removedButNeeded checks that a server still campaigns while its removal is uncommitted. It removes the leader from a
+// cluster of two. Its entry reaches no other server before the leader restarts. The other server has a shorter log, so
+// it cannot win an election.
 func removedButNeeded(r *lab.T) {
-	leader := r.Elected(soon)
+	leader := r.Elected(waitLimit)
 	left := slices.DeleteFunc(slices.Clone(r.Server(leader).Raft.Config.Voters), func(id raft.ID) bool { return id == leader })
 	before := r.Server(leader).Raft.Last()
 	r.DoAll(fmt.Sprintf("cut %v -> %s", leader, lab.Names(left...)), fmt.Sprintf("remove %v", leader))
@@ -227,15 +241,16 @@ func removedButNeeded(r *lab.T) {
 	r.DoAll(fmt.Sprintf("crash %v", leader), "heal", fmt.Sprintf("restart %v", leader))
 	r.Hint("Only the removed server has a log that can win. So a server still starts elections until the entry that removes it is committed").
 		Prefix("%v has the entry that removes it, which is not committed, and %s has not: ", leader, lab.Names(left...)).
-		Ask(1, 2*soon, "append", "x end")
+		Ask(1, 2*waitLimit, "append", "x end")
 	awaitConfig(r, left, nil)
 }
 
-// oneAtATime requests several changes at once, and disconnects the leader during the changes.
+// oneAtATime checks that a voter can be removed while the leader is cut off, and then added back. It also runs
+// tooEarly.
 func oneAtATime(r *lab.T) {
-	r.Appends(soon, 0, 3)
+	r.Appends(waitLimit, 0, 3)
 	for round := range 3 {
-		leader := r.Elected(soon)
+		leader := r.Elected(waitLimit)
 		others := r.Others(leader)
 		out := others[r.Draw(len(others), uint64(round))]
 		lines := []string{fmt.Sprintf("isolate %v", leader), fmt.Sprintf("remove %v", out)}
@@ -245,7 +260,7 @@ func oneAtATime(r *lab.T) {
 		r.DoAll(lines...)
 		r.Wait(lab.Millis(400 + r.Draw(400, uint64(round), 1)))
 		r.Do("heal")
-		r.Until(2*soon, fmt.Sprintf("somebody should lead the cluster without %v, and that configuration be committed", out), func() bool {
+		r.Until(2*waitLimit, fmt.Sprintf("somebody should lead the cluster without %v, and that configuration be committed", out), func() bool {
 			l := r.Leader()
 			if l == raft.None {
 				return false
@@ -259,16 +274,16 @@ func oneAtATime(r *lab.T) {
 		r.DoAll(fmt.Sprintf("add %v", out), fmt.Sprintf("promote %v", out))
 		awaitConfig(r.Prefix("round %d: ", round+1), ids(1, 2, 3, 4), nil)
 	}
-	r.Ask(1, soon, "append", "x end")
+	r.Ask(1, waitLimit, "append", "x end")
 	tooEarly(r)
 }
 
 // tooEarly requests changes that a leader must refuse for the moment: before it has committed an
 // entry of its term, and while another change is uncommitted.
 func tooEarly(r *lab.T) {
-	before := r.Elected(soon)
+	before := r.Elected(waitLimit)
 	r.Do("isolate %v", before)
-	r.Another(2*soon, before)
+	r.Another(2*waitLimit, before)
 	leader := r.Leader()
 	s := &r.Server(leader).Raft
 	if e := s.Entry(s.Commit); e == nil || e.Term < s.Term {
@@ -282,7 +297,7 @@ func tooEarly(r *lab.T) {
 	}
 	r.Do("heal")
 	r.Wait(lab.Millis(300))
-	leader = r.Elected(2 * soon)
+	leader = r.Elected(2 * waitLimit)
 	voters := r.Server(leader).Raft.Config.Voters
 	r.Do("isolate %v", leader)
 	for _, id := range voters {
@@ -296,15 +311,17 @@ func tooEarly(r *lab.T) {
 	}
 }
 
+// recoversConfig checks that the configuration survives a crash, first in the log and then in a snapshot. It also runs
+// restartsWithFourVoters.
 func recoversConfig(r *lab.T) {
-	r.Appends(soon, 0, 3)
+	r.Appends(waitLimit, 0, 3)
 	r.DoAll("add s4", "promote s4")
 	want := ids(1, 2, 3, 4)
 	for round := range 2 {
 		awaitConfig(r, want, nil)
 		if round == 1 { // compact the configuration entry
 			for i := range 30 {
-				r.Ask(1, soon, "put", fmt.Sprintf("y value-%d", i))
+				r.Ask(1, waitLimit, "put", fmt.Sprintf("y value-%d", i))
 			}
 			if s := r.Server(r.Leader()); s.Raft.FirstIndex() < 8 {
 				r.AtEntry(s.ID, s.Raft.FirstIndex()).Fatalf("the log of %v still begins at index %d after 30 operations: it should have been compacted", s.ID, s.Raft.FirstIndex())
@@ -318,10 +335,11 @@ func recoversConfig(r *lab.T) {
 			}
 		}
 	}
-	r.Ask(1, soon, "append", "x end")
+	r.Ask(1, waitLimit, "append", "x end")
 	restartsWithFourVoters(r, logSources())
 }
 
+// churn checks that additions and removals commit despite load, crashes and partitions.
 func churn(r *lab.T) {
 	joined := appliedConfig(r, func(members []raft.ID) bool { return slices.Contains(members, 4) })
 	left := appliedConfig(r, func(members []raft.ID) bool {
@@ -339,7 +357,7 @@ func churn(r *lab.T) {
 		// Skip the action if its server has already left or if there is no leader.
 		_, _ = r.Session.Do(line)
 	}
-	r.Settle(3 * soon)
+	r.Settle(3 * waitLimit)
 	joined.Await(r, "a configuration with s4, which the operator has added, should be committed")
 	left.Await(r, "a configuration without s1, which the operator has removed, should be committed")
 }

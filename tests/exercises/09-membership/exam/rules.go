@@ -1,7 +1,5 @@
 package exam
 
-// Each test in this file checks one README rule.
-
 import (
 	"fmt"
 	"slices"
@@ -13,18 +11,18 @@ import (
 	"raftarium/tests/exercises/lab"
 )
 
-// addLearners adds s4 and s5, and waits until they have caught up and the cluster is idle.
-func addLearners(r *lab.T) {
-	r.Appends(soon, 0, 3)
+// setUpLearners adds s4 and s5, and waits until they have caught up and the cluster is idle.
+func setUpLearners(r *lab.T) {
+	r.Appends(waitLimit, 0, 3)
 	r.DoAll("add s4", "add s5")
 	awaitConfig(r, ids(1, 2, 3), ids(4, 5))
-	r.Everywhere(soon, "x", lab.Numbers(3), 4, 5)
+	r.Everywhere(waitLimit, "x", lab.Numbers(3), 4, 5)
 	awaitCatchUp(r)
 }
 
 // awaitCatchUp waits until all servers have the leader's log, and the leader has had time to learn that.
 func awaitCatchUp(r *lab.T) {
-	r.Explain(r.Stands).Until(soon, "all servers should have the whole log of the leader", func() bool {
+	r.Explain(r.Stands).Until(waitLimit, "all servers should have the whole log of the leader", func() bool {
 		leader := r.Leader()
 		lags := func(id raft.ID) bool { return r.Server(id).Raft.Last() < r.Server(leader).Raft.Last() }
 		return leader != raft.None && !slices.ContainsFunc(r.Others(), lags)
@@ -39,9 +37,10 @@ func changeRequest(voters, learners []raft.ID) *raft.ChangeMembership {
 // accepted reports whether the request with [spy.Handle] was appended to the log.
 func accepted(out *spy.Effects) bool { return out.Answered(spy.Handle, raft.Accepted, raft.Done) }
 
-func oneVoter(r *lab.T) {
-	addLearners(r)
-	leader := r.Elected(soon)
+// rejectsTwoVoterChanges checks that changing two voters at once is Invalid.
+func rejectsTwoVoterChanges(r *lab.T) {
+	setUpLearners(r)
+	leader := r.Elected(waitLimit)
 	other := leader%3 + 1
 	for _, c := range []struct {
 		what    string
@@ -66,13 +65,14 @@ func oneVoter(r *lab.T) {
 	}
 }
 
+// newVoter checks that neither a lagging learner nor a non-member can become a voter.
 func newVoter(r *lab.T) {
 	const rule = "A server without the log cannot help to commit. So a new voter must be a learner that has caught up."
-	r.Appends(soon, 0, 20)
+	r.Appends(waitLimit, 0, 20)
 	r.DoAll("add s4", "pause s4")
 	awaitConfig(r, ids(1, 2, 3), ids(4))
 	r.Wait(lab.Millis(100))
-	leader := r.Elected(soon)
+	leader := r.Elected(waitLimit)
 	p := r.Tap.Copy(leader)
 	if out := p.Step(changeRequest(ids(1, 2, 3, 4), nil)); !out.Answered(spy.Handle, raft.Busy) {
 		spy.Fail(spy.Mismatch{
@@ -97,14 +97,15 @@ func newVoter(r *lab.T) {
 	}
 }
 
-// learnersElect isolates one voter with both learners, making three of the five servers.
-func learnersElect(r *lab.T) {
-	addLearners(r)
-	leader := r.Elected(soon)
+// learnersCannotElect checks that one voter and two learners can't elect a leader, despite being three of five servers.
+// It also runs votesAnyway.
+func learnersCannotElect(r *lab.T) {
+	setUpLearners(r)
+	leader := r.Elected(waitLimit)
 	voter := leader%3 + 1
 	term := r.Server(voter).Raft.Term
 	r.Do("isolate %v s4 s5", voter)
-	r.Rule("Learners have no vote: a candidate needs a majority of the voters").Always(soon/2, func() error {
+	r.Rule("Learners have no vote: a candidate needs a majority of the voters").Always(waitLimit/2, func() error {
 		if r.Server(voter).Raft.Role == raft.Leader {
 			return fmt.Errorf("%v leads, but it reaches only the learners s4 and s5", voter)
 		}
@@ -114,7 +115,7 @@ func learnersElect(r *lab.T) {
 	votesAnyway(r)
 }
 
-// votesAnyway requests votes from servers that lack the candidate's latest configuration.
+// votesAnyway checks that a server votes regardless of its configuration, which may be outdated.
 func votesAnyway(r *lab.T) {
 	const rule = "A server answers a request for its vote without looking at its configuration, because the candidate may have a newer one."
 	withLearner := raft.Config{Voters: ids(1, 2, 3), Learners: ids(4)}
@@ -149,19 +150,21 @@ func votesAnyway(r *lab.T) {
 	}
 }
 
-func answers(r *lab.T) {
+// answersChanges checks the answers NotLeader, Busy, Accepted, Done and Lost. It also runs waitsForChange and
+// waitsInEachTerm.
+func answersChanges(r *lab.T) {
 	done := false
 	r.Tap.Node = func(_ raft.ID, _ raft.Event, out *raft.Effects) error {
 		done = done || slices.ContainsFunc(out.Answers, func(a raft.Answer) bool { return a.Outcome == raft.Done })
 		return nil
 	}
-	r.Appends(soon, 0, 3)
+	r.Appends(waitLimit, 0, 3)
 	r.Do("add s4")
 	awaitConfig(r, ids(1, 2, 3), ids(4))
 	r.Hint("When the entry of a change is committed, the leader answers Done").
-		Until(soon, "the request to add s4 should get its second answer", func() bool { return done })
+		Until(waitLimit, "the request to add s4 should get its second answer", func() bool { return done })
 	awaitCatchUp(r)
-	leader := r.Elected(soon)
+	leader := r.Elected(waitLimit)
 	follower := leader%3 + 1
 	promotion := changeRequest(ids(1, 2, 3, 4), nil)
 
@@ -256,10 +259,10 @@ func appendPromotion(p *spy.Probe) {
 	}
 }
 
-// revertsConfig has the next leader overwrite an uncommitted configuration.
+// revertsConfig checks that a server drops a configuration that the next leader overwrites.
 func revertsConfig(r *lab.T) {
-	addLearners(r)
-	leader := r.Elected(soon)
+	setUpLearners(r)
+	leader := r.Elected(waitLimit)
 	before := r.Server(leader).Raft
 	last, term := before.Last(), before.Term
 	p := r.Tap.Copy(leader)
@@ -292,18 +295,19 @@ func revertsConfig(r *lab.T) {
 	}
 }
 
-// inSnapshots lets a follower miss changes whose entries are then compacted.
+// inSnapshots checks that a snapshot holds the configuration at its index and passes it to followers. It also runs
+// sendsSnapshotConfig, countsFourVoters, restartsWithFourVoters and [promise.CheckTransfers].
 func inSnapshots(r *lab.T) {
-	r.Appends(soon, 0, 3)
-	absent := r.Elected(soon)%3 + 1
+	r.Appends(waitLimit, 0, 3)
+	absent := r.Elected(waitLimit)%3 + 1
 	r.Do("crash %v", absent)
 	r.DoAll("add s4", "add s5")
 	awaitConfig(r, ids(1, 2, 3), ids(4, 5))
 	for i := range 30 {
-		r.Ask(1, soon, "put", fmt.Sprintf("y value-%d", i))
+		r.Ask(1, waitLimit, "put", fmt.Sprintf("y value-%d", i))
 	}
 	r.Do("restart %v", absent)
-	r.Everywhere(soon, "y", "value-29", absent)
+	r.Everywhere(waitLimit, "y", "value-29", absent)
 	for _, when := range []string{"has installed a snapshot", "has installed a snapshot and restarted"} {
 		r.Wait(lab.Millis(5)) // let the write finish
 		if c := r.Server(absent).Raft.Config; !slices.Equal(c.Learners, ids(4, 5)) {
@@ -313,12 +317,12 @@ func inSnapshots(r *lab.T) {
 	}
 
 	// A compaction during a change must store the configuration before that change.
-	leader := r.Elected(soon)
+	leader := r.Elected(waitLimit)
 	for tries := 0; tries < 3 && r.Server(leader).Raft.Snapshot.Index == r.Server(leader).KV.Applied; tries++ {
-		r.Ask(1, soon, "put", "y v")
+		r.Ask(1, waitLimit, "put", "y v")
 	}
 	awaitCatchUp(r)
-	leader = r.Elected(soon)
+	leader = r.Elected(waitLimit)
 	p := r.Tap.Copy(leader)
 	appendPromotion(p)
 	compact := &raft.Compact{Index: r.Server(leader).KV.Applied, State: []byte("state")}
@@ -346,7 +350,8 @@ func inSnapshots(r *lab.T) {
 	r.Seedless(func() { promise.CheckTransfers(r.Code.Raft) })
 }
 
-// sendsSnapshotConfig lets a leader send its snapshot after it has appended a newer configuration.
+// sendsSnapshotConfig checks that InstallSnapshot carries the snapshot's configuration, even if the log has a newer
+// one.
 func sendsSnapshotConfig(r *lab.T) {
 	const last = 5
 	stored := raft.Config{Voters: ids(1, 2, 3)}

@@ -76,6 +76,7 @@ func (s configSource) minority(r *lab.T) spy.Minority {
 	return spy.Minority{Begin: begin, Had: "the voters S1 to S4 and two learners " + s.had, Others: ids(2, 3, 4, 5, 6), Reached: ids(2, 5, 6)}
 }
 
+// countsFourVoters checks that two of four voters can't elect or commit, for each source.
 func countsFourVoters(r *lab.T, sources []configSource) {
 	for _, s := range sources {
 		s.minority(r).ExpectNoLeader()
@@ -83,6 +84,7 @@ func countsFourVoters(r *lab.T, sources []configSource) {
 	}
 }
 
+// restartsWithFourVoters checks that two of four voters can't elect a leader after a restart.
 func restartsWithFourVoters(r *lab.T, sources []configSource) {
 	for _, s := range sources {
 		minority := s.minority(r)
@@ -143,7 +145,7 @@ func ignoresOwnVote(r *lab.T) {
 	}.ExpectNoLeader()
 }
 
-// waitsForChange commits the command that precedes a change, but not the change itself.
+// waitsForChange checks that committing the preceding command doesn't complete a change.
 func waitsForChange(r *lab.T) {
 	p, _ := leaderOf(r, growth[:2])
 	last := p.Status().Last()
@@ -167,7 +169,7 @@ func waitsForChange(r *lab.T) {
 	m.Require(!out.Answered(spy.Handle+1, raft.Accepted, raft.Done), "the answer Busy", out.Outcome(spy.Handle+1))
 }
 
-// waitsInEachTerm asks for a change at the beginning of a leader's second term.
+// waitsInEachTerm checks that a re-elected leader refuses changes before committing in its new term.
 func waitsInEachTerm(r *lab.T) {
 	p, _ := leaderOf(r, growth[:2])
 	p.Depose(3)

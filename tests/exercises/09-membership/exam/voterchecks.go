@@ -1,7 +1,6 @@
 package exam
 
-// These checks cover which servers count towards a majority and which may start elections. They carry no points of
-// their own.
+// These checks cover which servers count towards a majority and which may start elections.
 
 import (
 	"fmt"
@@ -26,6 +25,7 @@ func configLog(configs ...raft.Config) []raft.Entry {
 	return log
 }
 
+// searchesConfig checks that a server finds its latest configuration at startup and after truncation.
 func searchesConfig(r *lab.T) {
 	withS5 := raft.Config{Voters: ids(1, 2, 3), Learners: ids(4, 5)}
 	log := append(configLog(withS4, withS5), raft.Entry{Index: 4, Term: 1, Kind: raft.EntryNoOp})
@@ -78,6 +78,7 @@ func ignoresLearners(r *lab.T) {
 	p.ExpectAnswers(m, spy.Handle, raft.Done)
 }
 
+// ignoresOwnCopy checks that a leader removing itself keeps leading, but doesn't count its own copy.
 func ignoresOwnCopy(r *lab.T) {
 	p := committedLeader(r)
 	p.Replicate(2, 1, requestChange(p, withoutS1), spy.UpTo(2))
@@ -111,12 +112,14 @@ func newLearner(r *lab.T, commit raft.Index) *spy.Probe {
 	return p
 }
 
+// onlyVotersCampaign checks that learners and joining servers start no elections.
 func onlyVotersCampaign(r *lab.T) {
 	const rule = "A server that is no voter starts no election. When its timer fires, it only sets the timer again."
 	expectNoElection(spy.Joining(r.Code.Raft), spy.Mismatch{Had: "just started as S4, with the servers S1, S2 and S3", Rule: rule})
 	expectNoElection(newLearner(r, 2), spy.Mismatch{Had: "a configuration in which it is a learner", Rule: rule})
 }
 
+// learnerKeepsLeader checks that a learner remembers its leader.
 func learnerKeepsLeader(r *lab.T) {
 	m := spy.Mismatch{
 		Mistake: "a learner forgot its leader",
@@ -127,6 +130,8 @@ func learnerKeepsLeader(r *lab.T) {
 	m.Compare("", spy.Is("st.Leader", newLearner(r, 2).Status().Leader, 2))
 }
 
+// campaignsUntilRemoved checks that a non-voter campaigns only while its removal is uncommitted, without counting its
+// own vote.
 func campaignsUntilRemoved(r *lab.T) {
 	const rule = "A server that is no voter may start an election only if its latest configuration is not committed, and if it is a voter in the one before. Its own vote does not count."
 	expectNoElection(followerIn(r, withoutS1), spy.Mismatch{Had: "a committed configuration that removes it", Rule: rule})
@@ -145,8 +150,8 @@ func campaignsUntilRemoved(r *lab.T) {
 	m.Compare("", spy.Is("st.Role", p.Status().Role, raft.Candidate))
 }
 
-// startsFromSnapshot accepts either 0 or the snapshot's index as ConfigIndex, because both mark the configuration as
-// committed.
+// startsFromSnapshot checks that a restarted server uses its snapshot's configuration. It accepts either 0 or the
+// snapshot's index as ConfigIndex, because both mark the configuration as committed.
 func startsFromSnapshot(r *lab.T) {
 	const last = 5
 	p := spy.Restarted(r.Code.Raft, raft.HardState{Term: 1}, &raft.Snapshot{Index: last, Term: 1, Config: withS4, Data: []byte("state")})

@@ -1,7 +1,7 @@
 package exam
 
 // Each of these checks uses a minimal run to show the harm that a missing rule does. If unusual code departs from the
-// script, the check passes, leaving the verdict to the graded tests. They carry no points of their own.
+// script, the check passes, leaving the verdict to the graded tests.
 
 import (
 	"fmt"
@@ -69,8 +69,8 @@ func (w *confirmedWrite) expectSurvival(r *lab.T, candidate, voter raft.ID, how 
 	})
 }
 
-// shortLogWins runs a candidate that missed a write.
-func shortLogWins(r *lab.T) {
+// writeSurvivesShortLog checks that a candidate that missed a confirmed write can't overwrite it.
+func writeSurvivesShortLog(r *lab.T) {
 	if !elect(r, 1) {
 		return
 	}
@@ -81,8 +81,8 @@ func shortLogWins(r *lab.T) {
 	}
 }
 
-// longLogWins runs an old leader as a candidate, after it piled up entries while the others committed a write.
-func longLogWins(r *lab.T) {
+// writeSurvivesLongLog checks that an old leader can't overwrite a confirmed write just because its log is longer.
+func writeSurvivesLongLog(r *lab.T) {
 	if !elect(r, 1) {
 		return
 	}
@@ -97,9 +97,9 @@ func longLogWins(r *lab.T) {
 	}
 }
 
-// lateReplyCounts elects S1 twice, and delivers S2's first-term replies in the second term. It needs five servers,
-// because with three, entries on S1 and S2 couldn't be overwritten.
-func lateReplyCounts(r *lab.T) {
+// lateReplyCommitsNothing elects S1 twice, and delivers S2's first-term replies in the second term. It needs five
+// servers, because with three, entries on S1 and S2 couldn't be overwritten.
+func lateReplyCommitsNothing(r *lab.T) {
 	if !elect(r, 1) {
 		return
 	}

@@ -1,7 +1,6 @@
 package exam
 
-// These checks retest the earlier follower and leader rules for each way of getting a snapshot. They carry no points of
-// their own.
+// These checks retest the earlier follower and leader rules for each way of getting a snapshot.
 
 import (
 	"raftarium/raft"
@@ -38,8 +37,10 @@ func expectEarlierRules(origin spy.Origin) {
 	spy.ExpectLeader(origin, spy.Backup)
 }
 
+// rulesAfterCompact retests a server that compacted its own log.
 func rulesAfterCompact(r *lab.T) { expectEarlierRules(compactedOrigin(r)) }
 
+// rulesAfterRestart retests a server that restarted from a snapshot.
 func rulesAfterRestart(r *lab.T) {
 	expectEarlierRules(spy.Origin{Had: "of which the first two were a snapshot at its restart", Begin: func() *spy.Probe {
 		s := sampleSnapshot()
@@ -54,6 +55,7 @@ func rulesAfterRestart(r *lab.T) {
 // rulesAfterSkipping retests the follower's rules, because step 4 changes its consistency check.
 func rulesAfterSkipping(r *lab.T) { spy.ExpectFollower(compactedOrigin(r), spy.Backup) }
 
+// rulesAfterInstall retests a server that installed a snapshot over an empty log.
 func rulesAfterInstall(r *lab.T) {
 	expectEarlierRules(spy.Origin{Had: "of which it got the first two in a snapshot", Begin: func() *spy.Probe {
 		p := spy.Fresh(r.Code.Raft)
@@ -80,6 +82,7 @@ func matchedOrigin(r *lab.T) spy.Origin {
 	}}
 }
 
+// rulesAfterMatch retests a server that received a snapshot matching its log.
 func rulesAfterMatch(r *lab.T) { expectEarlierRules(matchedOrigin(r)) }
 
 func expectSampleSnapshot(p *spy.Probe, m spy.Mismatch) {
@@ -96,7 +99,7 @@ func expectSampleSnapshot(p *spy.Probe, m spy.Mismatch) {
 		spy.Is("st.Snapshot.Size", st.Snapshot.Size, len(serviceState)))
 }
 
-// jumpsAfterCompact gives a leader a refusal from a follower with terms 1 2 3 3 3 3 3.
+// jumpsAfterCompact checks that fast backup works on a compacted log. The follower has terms 1 2 3 3 3 3 3.
 func jumpsAfterCompact(r *lab.T) {
 	p := compactedOrigin(r).Begin()
 	first := p.NextRequest(2, p.Elect())
@@ -127,7 +130,7 @@ func electsWithEmptyLog(r *lab.T) {
 	p.ExpectLogEnd(3, 2, "If the log is empty, the last index and term are those of the snapshot.")
 }
 
-// snapshotInState compacts two whole logs that differ in their last term.
+// snapshotInState checks that Clone and AppendState cover the snapshot's term.
 func snapshotInState(r *lab.T) {
 	compacted := func(terms ...raft.Term) []raft.Event {
 		return []raft.Event{
@@ -149,7 +152,7 @@ func savesAroundSnapshot(r *lab.T) {
 
 	first := savedSnapshot(p.Total())
 	p.Step(&raft.Compact{Index: 2, State: []byte(serviceState)})
-	if first != nil { // savesSnapshot catches a missing snapshot
+	if first != nil { // savesSnapshot checks that Compact saves the right index, term and state.
 		m.Mistake = "a server changed the snapshot of an earlier Save"
 		m.Got += ", and then for index 2"
 		m.Rule = "The disk may still be writing the earlier snapshot, so a Save points to a copy."
@@ -161,10 +164,11 @@ func savesAroundSnapshot(r *lab.T) {
 	spy.ExpectLeader(origin, spy.Backup)
 }
 
+// refusesOldSnapshot checks that a snapshot from an older term changes nothing.
 func refusesOldSnapshot(r *lab.T) {
 	p := spy.Fresh(r.Code.Raft)
 	p.Follow(2, &raft.AppendEntries{Term: 3})
-	out := p.Deliver(3, installSnapshot(2, 5))
+	out := p.Deliver(3, snapshotRequest(2, 5))
 	m := spy.Mismatch{
 		Mistake: "a follower mishandled the snapshot of an older term",
 		Had:     "the term 3, in which it follows S2",
@@ -177,10 +181,11 @@ func refusesOldSnapshot(r *lab.T) {
 	m.Require(!out.SetsTimer(raft.TimerElection), "no change of the timer", "a restart of TimerElection")
 }
 
+// yieldsToSnapshot checks that a candidate follows a snapshot's sender.
 func yieldsToSnapshot(r *lab.T) {
 	p := spy.Fresh(r.Code.Raft)
 	p.Step(&raft.TimerFired{Key: raft.TimerElection})
-	p.Deliver(2, installSnapshot(1, 3))
+	p.Deliver(2, snapshotRequest(1, 3))
 	m := spy.Mismatch{
 		Mistake: "a candidate did not follow the sender of a snapshot",
 		Had:     "the role of a candidate in term 1",
