@@ -188,7 +188,7 @@ func countsOwnTerm(r *lab.T) {
 				Got:      c.got,
 				Expected: "a candidate",
 				Found:    "a leader",
-				Rule:     "A candidate counts only the granted votes of its present term.",
+				Rule:     "A candidate counts only the granted votes of its current term.",
 			})
 		}
 	}

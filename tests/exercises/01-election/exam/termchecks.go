@@ -28,7 +28,7 @@ func adoptsTerms(r *lab.T) {
 			Mistake: "a server did not begin a newer term as a follower without a vote",
 			Had:     "the term 1, as a candidate that has voted for itself",
 			Got:     fmt.Sprintf("%v of term %d from S2", message.Kind(), term),
-			Rule:    "At each message with a newer term, also at a reply, a server takes that term, becomes a follower and forgets its vote.",
+			Rule:    "At each message with a newer term, even a reply, a server takes that term, becomes a follower and forgets its vote.",
 		}
 		st := p.Status()
 		m.Compare("", spy.Is("st.Role", st.Role, raft.Follower), spy.Is("st.Term", st.Term, term))
@@ -100,7 +100,7 @@ func exactMajority(r *lab.T) {
 func expectReportedVotes(p *spy.Probe, voters []raft.ID, m spy.Mismatch) {
 	if reported := p.Status().Votes; len(reported) > 0 {
 		m.Mistake = "a candidate reported the wrong voters"
-		m.Rule = "The list of voters begins anew in each election, with the candidate's own ID, and has each voter once."
+		m.Rule = "The list of voters starts over in each election, with the candidate's own ID, and has each voter once."
 		m.Compare("", spy.Are("st.Votes", slices.Sorted(slices.Values(reported)), voters))
 	}
 }

@@ -67,7 +67,7 @@ func repeatsHeartbeats(r *lab.T) {
 
 	out := p.Step(&raft.TimerFired{Key: raft.TimerHeartbeat})
 	m.Mistake = "a leader did not repeat its heartbeats"
-	m.Had = "the lead of term 1"
+	m.Had = "won term 1"
 	m.Got = "TimerFired for TimerHeartbeat"
 	expectHeartbeats(out, m)
 	expectHeartbeatTimer(p, m)

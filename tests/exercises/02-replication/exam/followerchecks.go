@@ -59,7 +59,7 @@ func learnsCommit(r *lab.T) {
 	p.Deliver(2, &raft.AppendEntries{Term: 1, Entries: spy.Log(1, 1, 1), Commit: 2})
 	if commit := p.Status().Commit; commit != 2 {
 		spy.Fail(spy.Mismatch{
-			Mistake:  "a follower did not take over the leader's commit index",
+			Mistake:  "a follower did not adopt the leader's commit index",
 			Had:      "an empty log",
 			Got:      "AppendEntries with the entries 1 to 3, and Commit 2",
 			Expected: "the commit index 2",
@@ -133,7 +133,7 @@ func replacesConflicts(r *lab.T) {
 		m.Mistake = "a follower did not replace its last entry"
 		m.Expected = "a log with the terms 1 2 3"
 		m.Found = p.LogInWords()
-		m.Rule = "Each entry of a log can conflict with the leader's, also the last one."
+		m.Rule = "Each entry of a log can conflict with the leader's, even the last one."
 		spy.Fail(m)
 	}
 }
@@ -201,7 +201,7 @@ func describesLog(r *lab.T) {
 	out := p.Deliver(3, &raft.RequestVote{Term: term, LastIndex: 5, LastTerm: spy.SampleTerm})
 	m.Mistake = "a server mishandled a candidate with a shorter log"
 	m.Got = "a RequestVote of a newer term, with LastIndex 5"
-	m.Rule = "A server refuses its vote if the candidate's log is shorter than its own. It still takes over the candidate's term."
+	m.Rule = "A server refuses its vote if the candidate's log is shorter than its own. It still adopts the candidate's term."
 	m.Require(!out.Granted(3), "no vote", "a granted vote")
 	m.Compare("", spy.Is("st.Term", p.Status().Term, term), spy.Is("st.Vote", p.Status().Vote, raft.None))
 }

@@ -121,7 +121,7 @@ func appliesAlone(r *lab.T) {
 		m.Mistake = "a server did not apply each committed entry once"
 		m.Expected = "the indices [1 2] in Applies"
 		m.Found = fmt.Sprintf("the indices %v", applied)
-		m.Rule = "A server passes each committed entry to its service once and in order, also the empty entry."
+		m.Rule = "A server passes each committed entry to its service once and in order, even the empty entry."
 		spy.Fail(m)
 	}
 }
@@ -246,9 +246,9 @@ func onlyLeadersRetry(r *lab.T) {
 		term := p.Status().Term
 		m := spy.Mismatch{
 			Mistake: "a former leader sent entries",
-			Had:     fmt.Sprintf("the lead of term %d", term),
+			Had:     fmt.Sprintf("won term %d", term),
 			Got:     fmt.Sprintf("a refusal from S2, with the newer term %d", term+1),
-			Rule:    "The newer term ends the lead, and S2 would take the sender for the leader of that term. So only a leader handles an AppendEntriesReply.",
+			Rule:    "The newer term deposes it, and S2 would take the sender for the leader of that term. So only a leader handles an AppendEntriesReply.",
 		}
 		p.PanicRule = m.Rule
 		out := p.Deliver(2, &raft.AppendEntriesReply{Term: term + 1})
@@ -259,7 +259,7 @@ func onlyLeadersRetry(r *lab.T) {
 // clonesProgress gives a leader and its clone different commands and replies. Later steps add more state that
 // these events change, and the check covers that too.
 func clonesProgress(r *lab.T) {
-	const had = "the lead of three servers"
+	const had = "been leading 3 servers"
 	p := spy.Fresh(r.Code.Raft)
 	sent := p.Elect()
 	for i := range raft.Handle(3) {

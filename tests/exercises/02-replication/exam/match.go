@@ -23,7 +23,7 @@ func expectNoCommitOnReplay(p *spy.Probe, followers []raft.ID) {
 	if commit := p.Status().Commit; commit > acknowledged {
 		spy.Fail(spy.Mismatch{
 			Mistake:  "a leader committed an entry that no follower has",
-			Had:      fmt.Sprintf("the lead, and a new entry at index %d", acknowledged+1),
+			Had:      fmt.Sprintf("a new entry at index %d, as leader", acknowledged+1),
 			Got:      fmt.Sprintf("late replies that acknowledge only index %d", acknowledged),
 			Expected: fmt.Sprintf("the commit index %d", acknowledged),
 			Found:    fmt.Sprintf("the commit index %d", commit),

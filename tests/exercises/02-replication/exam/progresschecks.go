@@ -18,7 +18,7 @@ func commitsNoOp(r *lab.T) {
 			Mistake: "a leader did not commit exactly the entries that a majority has",
 			Had:     fmt.Sprintf("an empty log, in a cluster of %d", size),
 			Got:     "an election timeout, all votes, and no other reply",
-			Rule:    "A leader counts the copies whenever it has appended an entry, also its no-op. Its own copy is a majority only in a cluster of one.",
+			Rule:    "A leader counts the copies whenever it has appended an entry, even its no-op. Its own copy is a majority only in a cluster of one.",
 		}
 		expectCommit := func() {
 			p.Step(heartbeatTimeout) // some leaders only count copies on a heartbeat
@@ -81,7 +81,7 @@ func keepsProgress(r *lab.T) {
 
 	m := spy.Mismatch{
 		Mistake: "a late reply lowered the numbers of a follower",
-		Had:     "the lead of five servers, and three entries, which S2 has acknowledged",
+		Had:     "been leading 5 servers, with three entries that S2 has acknowledged",
 		Got:     "a late reply of S2 with Success true and Index 1",
 		Rule:    "After a reply with Success, matchIndex is at least its Index, and nextIndex at least 1 more. Replies can overtake each other, so a leader never lowers these numbers there.",
 	}

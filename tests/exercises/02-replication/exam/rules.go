@@ -38,7 +38,7 @@ func answersProposals(r *lab.T) {
 
 	p = r.Tap.Copy(leader)
 	index, term := p.Status().Last()+1, p.Status().Term
-	had := fmt.Sprintf("the lead of term %d, and a log that ends at index %d", term, index-1)
+	had := fmt.Sprintf("won term %d, and had a log that ends at index %d", term, index-1)
 	out := p.Step(propose)
 	if !out.Answered(spy.Handle, raft.Accepted) {
 		spy.Fail(spy.Mismatch{
@@ -63,7 +63,7 @@ func answersProposals(r *lab.T) {
 	if out := p.Depose(follower); !out.Answered(spy.Handle, raft.Lost) {
 		spy.Fail(spy.Mismatch{
 			Mistake:  "a leader stepped down and did not give up its proposal",
-			Had:      fmt.Sprintf("the lead of term %d, and an accepted proposal that it has not applied yet", term),
+			Had:      fmt.Sprintf("won term %d, and had an accepted proposal that it has not applied yet", term),
 			Got:      fmt.Sprintf("an AppendEntries of term %d", term+1),
 			Expected: "the answer Lost",
 			Found:    out.Outcome(spy.Handle),
@@ -213,12 +213,12 @@ func refusalRestartsTimer(r *lab.T) {
 			m := &raft.AppendEntries{Term: 2, PrevIndex: previous.Index, PrevTerm: previous.Term, Entries: leaderLog[previous.Index:end:end]}
 			if !p.Deliver(3, m).SetsTimer(raft.TimerElection) {
 				spy.Fail(spy.Mismatch{
-					Mistake:  "a follower did not restart its election timer at a message of its leader",
+					Mistake:  "a follower did not restart its election timer on its leader's message",
 					Had:      "a log with the terms 1 1 1, and the leader s3",
 					Got:      fmt.Sprintf("AppendEntries of s3, which it must refuse: PrevIndex %d, PrevTerm %d", m.PrevIndex, m.PrevTerm),
 					Expected: "a restart of TimerElection",
 					Found:    "no restart",
-					Rule:     "The timer must not fire while the leader repairs the log. So every AppendEntries of the current leader restarts it, also a refused one.",
+					Rule:     "The timer must not fire while the leader repairs the log. So every AppendEntries of the current leader restarts it, even a refused one.",
 				})
 			}
 		}
@@ -248,7 +248,7 @@ func consistencyCheck(r *lab.T) {
 						Got:      request,
 						Expected: spy.Reaction(want.Success),
 						Found:    spy.Reaction(got.Success),
-						Rule:     "A follower refuses unless it has the entry at PrevIndex with PrevTerm, also if the message has no entries.",
+						Rule:     "A follower refuses unless it has the entry at PrevIndex with PrevTerm, even if the message has no entries.",
 					})
 				}
 				if got.Index != want.Index {
@@ -315,7 +315,7 @@ func halfIsNotMajority(r *lab.T) {
 	r.Do("append c1 x 1. via %v", leader)
 	r.Rule("A majority is more than half of all servers").Always(lab.Millis(100), func() error {
 		if now := r.Server(leader).Raft.Commit; now > commit {
-			return lab.AtEntry(leader, now, fmt.Errorf("%v reaches only %v, and has committed index %d: two of four servers are no majority", leader, others[2], now))
+			return lab.AtEntry(leader, now, fmt.Errorf("%v reaches only %v, and has committed index %d: two of four are not a majority", leader, others[2], now))
 		}
 		return nil
 	})

@@ -75,7 +75,7 @@ func ignoresOldReplies(r *lab.T) {
 	peers.Follow(4)
 	m := spy.Mismatch{
 		Mistake: "a leader counted a matchIndex of an earlier term",
-		Had:     "the lead of term 3 among five servers, and other entries than S2 acknowledged in term 1",
+		Had:     "won term 3 among five servers, after losing the entries S2 acknowledged in term 1",
 		Got:     "the acknowledgement of S4 for its no-op",
 		Rule:    "Only two servers have this entry. A leader begins each term with a matchIndex of 0 for everyone.",
 	}

@@ -93,7 +93,7 @@ func checks() []lab.Test {
 		ladder.Check("clones-next", "a leader and its clone do not share the map of nextIndex", clonesMaps),
 		ladder.Check("match-from-reply", "a leader counts only the entries that a reply acknowledges", matchFromReply),
 		ladder.Check("match-anew", "a leader begins each term with a matchIndex of 0", matchStartsAtZero),
-		ladder.Check("claims-own-log", "a candidate claims no other last entry than its own", claimsOwnLog),
+		ladder.Check("claims-own-log", "a candidate reports only its own last entry", claimsOwnLog),
 		ladder.Check("state-log", "Clone and AppendState cover the log", logInState),
 		ladder.Check("state-progress", "Clone and AppendState cover matchIndex and the commit index", progressInState),
 		ladder.Check("state-next", "Clone and AppendState cover nextIndex", nextIndexInState),

@@ -145,7 +145,7 @@ func appliesWhenDurable(r *lab.T) {
 		if a.After <= lastSave && slices.ContainsFunc(a.Entries, isCommand) {
 			spy.Fail(spy.Mismatch{
 				Mistake:  "a leader applied a command that no disk has",
-				Had:      "the lead of a cluster of one server",
+				Had:      "been leading a one-server cluster",
 				Got:      "Propose with one command, and no Saved yet",
 				Expected: "nothing in Applies",
 				Found:    "the command in Applies",

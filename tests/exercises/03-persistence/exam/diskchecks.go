@@ -37,7 +37,7 @@ func namesLastSave(r *lab.T) {
 			Mistake: "a message waits for the wrong Save",
 			Had:     "a disk that has not completed any write",
 			Got:     spy.DescribeEvent(ev),
-			Rule:    "The After of each message is the number of the last Save, also in a step that has saved nothing.",
+			Rule:    "The After of each message is the number of the last Save, even in a step that has saved nothing.",
 		}
 		out := p.StepWithoutDisk(ev)
 		last := raft.SaveSeq(len(p.Total().Saves))
@@ -58,7 +58,7 @@ func savesLogInEachRole(r *lab.T) {
 
 	p := spy.Fresh(r.Code.Raft)
 	p.Elect()
-	m := spy.Mismatch{Had: "the lead, and its no-op", Got: "Propose with two commands"}
+	m := spy.Mismatch{Had: "its no-op, as leader", Got: "Propose with two commands"}
 	p.StepAndExpectRest(m, spy.Commands(spy.Handle, spy.Handle+1))
 	p.ExpectSavedLog(m)
 }
@@ -110,7 +110,7 @@ func writesInState(r *lab.T) {
 	}
 	twins := spy.NodeTwins{
 		Begin: begin,
-		Had:   "the lead of a cluster of one, and three saves in progress",
+		Had:   "been leading alone, with three saves in progress",
 		One:   []raft.Event{spy.Commands(4), spy.Commands(5, 6)},
 		Other: []raft.Event{spy.Commands(4, 5), spy.Commands(6)},
 	}

@@ -61,7 +61,7 @@ func restoresVote(r *lab.T) {
 				Got:      "Start, and then a RequestVote of term 5 from s3",
 				Expected: "no vote for s3",
 				Found:    "a granted vote",
-				Rule:     "A server votes only once in a term, also if it crashes in between. Start.State has the term and the vote that it has saved.",
+				Rule:     "A server votes only once in a term, even if it crashes in between. Start.State has the term and the vote that it has saved.",
 			})
 		}
 	}
@@ -70,7 +70,7 @@ func restoresVote(r *lab.T) {
 // waitsForTheDisk duplicates requests during a write. The duplicate changes nothing, but its reply must still wait for
 // that write.
 func waitsForTheDisk(r *lab.T) {
-	const rule = "A message that depends on unsaved state waits for its save, also if an earlier step has requested that save."
+	const rule = "A message that depends on unsaved state waits for its save, even if an earlier step has requested that save."
 	for _, request := range []raft.Message{&raft.RequestVote{Term: 1}, &raft.AppendEntries{Term: 1, Entries: spy.Log(1)}} {
 		p := spy.Fresh(r.Code.Raft)
 		for _, copies := range []string{"once", "twice"} {

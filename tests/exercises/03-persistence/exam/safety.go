@@ -24,7 +24,7 @@ func ownCopyOfSecondTerm(r *lab.T) {
 	r.Rule(ownCopyRule).Try("partition s1 s2 c5 | s3 c1 c2 c3 c4", "disk s1 500ms", "put c5 y paid via s1")
 }
 
-const ownCopyRule = "A leader counts its own copy of an entry only when Saved has reported it, and begins that count anew in each term"
+const ownCopyRule = "A leader counts its own copy of an entry only when Saved has reported it, and restarts that count in each term"
 
 // countsOnlyDurable has one follower acknowledge entries while the leader's saves complete one at a time. The leader
 // previously had a longer log, which was overwritten.
@@ -60,7 +60,7 @@ func expectDurableCommits(p *spy.Probe, had string) {
 	m := spy.Mismatch{
 		Mistake: "a leader committed an entry that only one disk of three has",
 		Had:     had,
-		Got:     "the lead of term 5, commands, and the acknowledgements of S2, while its own disk was slow",
+		Got:     "a win in term 5, commands, and the acknowledgements of S2, while its own disk was slow",
 		Rule:    ownCopyRule + ".",
 	}
 	peers := p.Campaign()
@@ -97,7 +97,7 @@ func keepsVoteOnDisk(r *lab.T) {
 			Mistake: "a server voted twice in one term, before and after a restart",
 			Had:     fmt.Sprintf("a disk with a vote for S%d in term 2", vote),
 			Got:     "Start, and then a RequestVote of term 2 from S3",
-			Rule:    "A server takes its vote from Start, also a vote for itself.",
+			Rule:    "A server takes its vote from Start, even a vote for itself.",
 		}
 		m.Require(!p.Deliver(3, &raft.RequestVote{Term: 2, LastIndex: 1, LastTerm: 1}).Granted(3), "no vote for S3", "a granted vote")
 	}
@@ -120,9 +120,9 @@ func remembersLeadersTerm(r *lab.T) {
 		p.DeliverAndWait(2, heartbeat)
 		m := spy.Mismatch{
 			Mistake: "a server follows a leader whose term it would forget in a crash",
-			Had:     "the lead of term 1",
+			Had:     "won term 1",
 			Got:     spy.DescribeEvent(spy.From(2, news)) + ", and then a heartbeat of that term",
-			Rule:    "After a crash, it would follow a leader that it knew to be replaced. So a server saves each new term, also one in which it does not vote.",
+			Rule:    "After a crash, it would follow a leader that it knew to be replaced. So a server saves each new term, even one in which it does not vote.",
 		}
 		m.Compare("a disk", spy.Is("Term", p.Disk().State.Term, term))
 	}

@@ -42,7 +42,7 @@ func countsAllSaved(r *lab.T) {
 
 	p := spy.Alone(r.Code.Raft)
 	p.Step(electionTimeout)
-	expectCommit(p, afterOneSaved(p, "the lead of a cluster of one server", got, proposals...))
+	expectCommit(p, afterOneSaved(p, "been leading a one-server cluster", got, proposals...))
 
 	p = spy.Alone(r.Code.Raft)
 	m := afterOneSaved(p, "no other server in its cluster", "TimerFired for TimerElection twice", electionTimeout, electionTimeout)
@@ -79,7 +79,7 @@ func sendsAllSaved(r *lab.T) {
 
 	p = spy.Fresh(r.Code.Raft)
 	p.Elect()
-	m = afterOneSaved(p, "the lead of three servers", "Propose twice", spy.Commands(spy.Handle), spy.Commands(spy.Handle+1))
+	m = afterOneSaved(p, "been leading 3 servers", "Propose twice", spy.Commands(spy.Handle), spy.Commands(spy.Handle+1))
 	m.Got += ". S2 acknowledges each request"
 	last := p.Status().Last()
 	isCommitted := func(*spy.Effects, raft.Index) bool { return p.Status().Commit == last }

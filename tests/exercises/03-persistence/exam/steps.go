@@ -26,7 +26,7 @@ func steps() []lab.Step {
 
 func checks() []lab.Test {
 	return []lab.Test{
-		ladder.Check("saves-vote", "a server saves its vote, also a vote for itself", savesOwnAndGrantedVote),
+		ladder.Check("saves-vote", "a server saves its vote, even a vote for itself", savesOwnAndGrantedVote),
 		ladder.Check("vote-waits", "a vote leaves a server only when it is durable", voteWaits),
 		ladder.Check("saves-log", "a server saves each change of its log", savesLog),
 		ladder.Check("restores-log", "a confirmed write survives a crash of all servers", restoresLog, "clients 1"),

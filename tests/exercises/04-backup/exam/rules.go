@@ -225,7 +225,7 @@ func lateRefusal(r *lab.T) {
 		if m != nil && m.PrevIndex < match && len(m.Entries) > 0 {
 			spy.Fail(spy.Mismatch{
 				Mistake:  "a leader went back because of a late refusal",
-				Had:      fmt.Sprintf("the lead, and a follower that has acknowledged index %d", match),
+				Had:      fmt.Sprintf("been leading, with index %d acknowledged by a follower", match),
 				Got:      fmt.Sprintf("that follower's earlier refusal of PrevIndex %d again", refusal.Index),
 				Expected: fmt.Sprintf("no entries up to index %d", match),
 				Found:    fmt.Sprintf("the entries from index %d on once more", m.PrevIndex+1),

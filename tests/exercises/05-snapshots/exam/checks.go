@@ -315,7 +315,7 @@ func discardsLog(r *lab.T) {
 		m.Mistake = "a follower kept entries that conflict with a snapshot"
 		m.Expected = "an empty log"
 		m.Found = p.LogInWords()
-		m.Rule = "Its entry 3 has another term than the snapshot, so the entries after it are wrong too."
+		m.Rule = "Its entry 3 and the snapshot differ in term, so the entries after it are wrong too."
 	case !slices.ContainsFunc(out.Saves, removesTail):
 		m.Mistake = "a follower left discarded entries on its disk"
 		m.Expected = "a Save with From 4, and without entries"

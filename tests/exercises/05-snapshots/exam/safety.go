@@ -36,7 +36,7 @@ func honestFollower(r *lab.T) {
 func passesSnapshotOn(r *lab.T) {
 	for _, origin := range snapshotOrigins(r) {
 		m := spy.Mismatch{
-			Mistake: "a leader sent another snapshot than it had got",
+			Mistake: "a leader sent a snapshot other than its own",
 			Had:     "six entries, " + origin.Had,
 			Got:     "the votes of a majority, and a refusal from S2, whose log is empty",
 			Rule:    "The follower takes this snapshot for its whole state. So a server keeps the index, the term and the Data of its snapshot, wherever it came from.",
@@ -89,7 +89,7 @@ func compactsAtGivenIndex(r *lab.T) {
 	m := spy.Mismatch{Had: "six entries, of which it has applied two", Got: "Compact for index 1"}
 	m.Mistake = "a server would restart with a wrong state after a Compact"
 	m.Rule = "The state belongs to the index of the Compact. The snapshot has that index, and all later entries stay on the disk."
-	m.Compare("a disk", spy.Is("a snapshot up to index", disk.Snapshot.Index, 1), spy.Is("a log of the length", len(disk.Log), 5))
+	m.Compare("a disk", spy.Is("a snapshot up to index", disk.Snapshot.Index, 1), spy.Is("a log of length", len(disk.Log), 5))
 }
 
 // keepsPromises runs package promise's request, reply and transfer combinations.

@@ -45,9 +45,9 @@ func (t *transfer) await(r *lab.T) {
 		case t.saved.Happened():
 			return ""
 		case t.sender == raft.None:
-			return "it has got no InstallSnapshot"
+			return "it got no InstallSnapshot"
 		}
-		return "it has got an InstallSnapshot, and saved no snapshot"
+		return "it got an InstallSnapshot, but saved no snapshot"
 	})
 }
 

@@ -303,7 +303,7 @@ func restoresState(r *lab.T) {
 	offer := leader.Offers[0]
 	s.Restore(offer)
 	m := spy.Mismatch{
-		Mistake: "a server did not take over a restored state",
+		Mistake: "a server did not adopt a restored state",
 		Had:     `the value "b" at y`,
 		Got:     `Restored with a state that your server has offered, which has only "a" at x`,
 		Rule:    "An offered state has all values. At Restored, a server replaces all its values with them, and sets its applied index.",

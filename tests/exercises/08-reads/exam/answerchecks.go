@@ -38,7 +38,7 @@ func startRead(p *spy.Probe, h raft.Handle) *raft.AppendEntriesReply {
 func answersRead(r *lab.T) {
 	m := spy.Mismatch{
 		Mistake: "a leader did not answer a read once, with its commit index",
-		Had:     "the lead of three servers, and the commit index 2",
+		Had:     "been leading 3 servers, with the commit index 2",
 		Got:     "a Read, and the reply of S2 to its next AppendEntries",
 		Rule:    "A leader answers a read once, with Done and its commit index. From step 2 on, it waits for the replies of a majority. From step 4 on, a reply counts only if it repeats a Round that is at least the number of the read.",
 	}
@@ -55,7 +55,7 @@ func confirmsEachRead(r *lab.T) {
 	const first, second = spy.Handle, spy.Handle + 1
 	m := spy.Mismatch{
 		Mistake: "a leader did not answer each read once, when a majority had confirmed it",
-		Had:     "the lead of four servers, and the commit index 2",
+		Had:     "been leading 4 servers, with the commit index 2",
 		Rule:    "A leader answers each read that a majority has confirmed, with Done and its commit index, and then removes it. It counts itself.",
 	}
 	p := idleLeader(r, 4)
@@ -88,9 +88,9 @@ func readsAfterNoOp(r *lab.T) {
 	}
 	p.ExpectAnswers(spy.Mismatch{
 		Mistake: "a leader did not answer a read after the commit of its no-op",
-		Had:     "the lead of three servers, and its committed no-op",
+		Had:     "been leading 3 servers, with its committed no-op",
 		Got:     "a Read, and the reply of S2 to its next AppendEntries",
-		Rule:    "A leader answers a confirmed read as soon as the entry at its commit index has its present term.",
+		Rule:    "A leader answers a confirmed read as soon as the entry at its commit index has its current term.",
 	}, spy.Handle, raft.Done)
 }
 
@@ -105,7 +105,7 @@ func losesReadsOnce(r *lab.T) {
 
 	m := spy.Mismatch{
 		Mistake: "a leader that stepped down gave a read the wrong answers",
-		Had:     "the lead of term 1, and two open reads",
+		Had:     "won term 1, and had two open reads",
 		Got:     "a heartbeat of term 2. Then it won term 3, and stepped down again",
 		Rule:    "A leader that steps down answers each open read with Lost, and empties its list.",
 	}
@@ -129,7 +129,7 @@ func numbersRounds(r *lab.T) {
 
 	m := spy.Mismatch{
 		Mistake: "a leader did not keep the rounds of two reads apart",
-		Had:     "the lead of three servers",
+		Had:     "been leading 3 servers",
 		Got:     "two reads, one after the other",
 		Rule:    "A leader adds 1 to its counter when a read arrives, and puts the counter into the Round of each AppendEntries. A reply confirms only the reads whose number is not greater than its Round.",
 	}
@@ -151,7 +151,7 @@ func echoesRound(r *lab.T) {
 			Mistake: "a follower did not repeat the Round of a request",
 			Had:     "an empty log",
 			Got:     fmt.Sprintf("AppendEntries with PrevIndex %d and Round %d", prevIndex, round),
-			Rule:    "A follower copies Round into its reply, also if the consistency check fails.",
+			Rule:    "A follower copies Round into its reply, even if the consistency check fails.",
 		}
 		for _, reply := range spy.Sent[*raft.AppendEntriesReply](out, 2) {
 			m.Compare("a reply", spy.Is("Round", reply.Round, round))
@@ -167,7 +167,7 @@ func readsInState(r *lab.T) {
 	}
 	twins := spy.NodeTwins{
 		Begin: func() *spy.Probe { return idleLeader(r, 3) },
-		Had:   "the lead of three servers",
+		Had:   "been leading 3 servers",
 		One:   []raft.Event{&raft.Read{Handle: 1}, heartbeatTimeout},
 		Other: []raft.Event{&raft.Read{Handle: 2}, heartbeatTimeout},
 		Then:  []raft.Event{spy.From(2, reply)},
@@ -183,7 +183,7 @@ func roundInState(r *lab.T) {
 	}
 	spy.NodeTwins{
 		Begin: func() *spy.Probe { return idleLeader(r, 3) },
-		Had:   "the lead of three servers",
+		Had:   "been leading 3 servers",
 		One:   []raft.Event{&raft.Read{Handle: 1}, heartbeatTimeout, spy.From(2, reply)},
 		Other: []raft.Event{heartbeatTimeout},
 		Then:  []raft.Event{heartbeatTimeout},

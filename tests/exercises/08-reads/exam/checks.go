@@ -46,7 +46,7 @@ func confirmsOnce(r *lab.T) {
 	if out.Answered(spy.Handle, raft.Done) {
 		spy.Fail(spy.Mismatch{
 			Mistake:  "a leader answered a read that only two of five servers have confirmed",
-			Had:      "the lead of five servers, and an open read",
+			Had:      "been leading 5 servers, with an open read",
 			Got:      "two replies of S2, and none of any other follower",
 			Expected: "no answer yet",
 			Found:    "the answer Done",
@@ -65,6 +65,6 @@ func clonesReads(r *lab.T) {
 	}
 	for id := raft.ID(2); id <= 5; id++ {
 		got := fmt.Sprintf("a reply of S%d, while the clone got one of S%d", id, size)
-		p.Fork("the lead of nine servers, and an open read", got, &raft.Deliver{From: id, Msg: reply}, &raft.Deliver{From: size, Msg: reply})
+		p.Fork("been leading 9 servers, with an open read", got, &raft.Deliver{From: id, Msg: reply}, &raft.Deliver{From: size, Msg: reply})
 	}
 }

@@ -76,7 +76,7 @@ func waitsForCommit(r *lab.T) {
 			if a != nil && a.Outcome == raft.Done && max(a.Index, p.Applied()) < 2 {
 				spy.Fail(spy.Mismatch{
 					Mistake:  "a new leader allowed a read on a state that may be stale",
-					Had:      "the lead of a new term, and two older entries, of which it knows only the first to be committed",
+					Had:      "won a new term, and had two older entries, of which it knows only the first to be committed",
 					Got:      "a Read, and then the replies of a follower",
 					Expected: "Done with an index of at least 2",
 					Found:    fmt.Sprintf("Done with index %d", a.Index),
@@ -100,7 +100,7 @@ func earlierMessages(r *lab.T) {
 	if out.Answered(spy.Handle, raft.Done) {
 		spy.Fail(spy.Mismatch{
 			Mistake:  "a leader confirmed a read with a reply to an earlier message",
-			Had:      "the lead, and a heartbeat in flight",
+			Had:      "a heartbeat in flight, as leader",
 			Got:      "a Read, and then only the reply to that heartbeat",
 			Expected: "no answer yet",
 			Found:    "the answer Done",
@@ -212,7 +212,7 @@ func givesUpRead(r *lab.T, leader raft.ID) {
 	if out := p.Depose(r.Others(leader)[0]); !out.Answered(spy.Handle, raft.Lost, raft.NotLeader) {
 		spy.Fail(spy.Mismatch{
 			Mistake:  "a leader stepped down and did not give up its read",
-			Had:      "the lead, and a read that no follower has confirmed",
+			Had:      "a read that no follower has confirmed, as leader",
 			Got:      "an AppendEntries of the next term",
 			Expected: "the answer Lost",
 			Found:    out.Outcome(spy.Handle),

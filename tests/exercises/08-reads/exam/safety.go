@@ -39,7 +39,7 @@ func ignoresOldConfirmations(r *lab.T) {
 			Mistake: "a leader answered a read that no follower has confirmed",
 			Had:     "answered reads in term 1, and then won term 3",
 			Got:     "a Read",
-			Rule:    "A new leader may have committed a write that this read misses. So only a reply of the present term counts, to a message that was sent after the read arrived.",
+			Rule:    "A new leader may have committed a write that this read misses. So only a reply of the current term counts, to a message that was sent after the read arrived.",
 		}
 		p := spy.Fresh(r.Code.Raft)
 		late := leadAndRead(p, 1, 2, 3)
@@ -72,7 +72,7 @@ func commitConfirmsNoRead(r *lab.T) {
 	p.Step(&raft.Read{Handle: spy.Handle})
 	m := spy.Mismatch{
 		Mistake: "a leader confirmed a read with a reply to an earlier message",
-		Had:     "the lead, and its no-op in flight",
+		Had:     "its no-op in flight, as leader",
 		Got:     "a Read, and then only the late acknowledgement of that no-op",
 		Rule:    "A new leader may have been elected since S2 replied. So even after a commit, a read needs a majority of replies to later messages.",
 	}

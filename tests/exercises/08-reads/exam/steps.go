@@ -34,7 +34,7 @@ func checks() []lab.Test {
 		ladder.Check("confirms-each-read", "each open read is answered once, when exactly a majority has confirmed it", confirmsEachRead),
 		ladder.Check("loses-reads-once", "each open read gets the answer Lost only once", losesReadsOnce),
 		ladder.Check("numbers-rounds", "each read begins a new round, and a reply confirms the reads up to its round", numbersRounds),
-		ladder.Check("repeats-round", "a follower repeats the Round of a request, also in a refusal", echoesRound),
+		ladder.Check("repeats-round", "a follower repeats the Round of a request, even in a refusal", echoesRound),
 		ladder.Check("after-no-op", "the commit of its no-op lets a leader answer reads", readsAfterNoOp),
 		ladder.Check("state-reads", "Clone and AppendState cover the open reads", readsInState),
 		ladder.Check("state-round", "Clone and AppendState cover the counter of rounds", roundInState),

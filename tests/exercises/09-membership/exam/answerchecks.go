@@ -71,7 +71,7 @@ func endsChangeOnce(r *lab.T) {
 func changeInState(r *lab.T) {
 	spy.NodeTwins{
 		Begin: func() *spy.Probe { return committedLeader(r) },
-		Had:   "the lead of three servers",
+		Had:   "been leading 3 servers",
 		One:   []raft.Event{changeTo(1, withS4)},
 		Other: []raft.Event{changeTo(2, withS4)},
 		Then:  []raft.Event{spy.From(2, &raft.AppendEntries{Term: 2})},
@@ -109,7 +109,7 @@ func changesOneVoter(r *lab.T) {
 // postponesChanges checks that a leader answers Busy until its no-op and the previous change are committed.
 func postponesChanges(r *lab.T) {
 	m := spy.Mismatch{
-		Had:  "the lead, but no committed entry of its term",
+		Had:  "no committed entry of its term, as leader",
 		Rule: "A leader answers Busy, and appends nothing, until it has committed an entry of its term, and while its latest configuration is not committed.",
 	}
 	p := spy.Fresh(r.Code.Raft)
@@ -119,12 +119,12 @@ func postponesChanges(r *lab.T) {
 	p = committedLeader(r)
 	m.Had = idleFounders
 	expectFirstAnswer(p, m, withS4, raft.Accepted)
-	m.Had = "the lead, and a change that is not committed"
+	m.Had = "a change that is not committed, as leader"
 	expectFirstAnswer(p, m, founders, raft.Busy)
 
 	p = committedLeader(r)
 	commitChange(p, spy.Handle, withS4)
-	m.Had = "the lead, and a committed change as its last entry"
+	m.Had = "a committed change as its last entry, as leader"
 	expectFirstAnswer(p, m, founders, raft.Accepted)
 }
 
@@ -140,13 +140,13 @@ func promotesLearners(r *lab.T) {
 
 	p = committedLeader(r)
 	p.Replicate(4, 0, commitChange(p, spy.Handle, withS4), spy.UpTo(2))
-	m.Had = "the lead, and the learner S4, which has acknowledged all entries"
+	m.Had = "been leading, with all entries acknowledged by learner S4"
 	expectFirstAnswer(p, m, promoted, raft.Accepted)
 
 	p = committedLeader(r)
 	p.Replicate(4, 0, commitChange(p, spy.Handle, withS4), spy.UpTo(2))
 	p.Replicate(2, 2, p.Step(spy.Commands(spy.Handle-1)), spy.UpTo(3))
 	p.Step(heartbeatTimeout) // some leaders only count copies on a heartbeat
-	m.Had = "the lead, and the learner S4, which lacks the last committed entry"
+	m.Had = "been leading, with learner S4 missing the last committed entry"
 	expectFirstAnswer(p, m, promoted, raft.Busy)
 }

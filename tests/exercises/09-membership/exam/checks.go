@@ -117,7 +117,7 @@ func countsVoters(r *lab.T) {
 			Got:      got,
 			Expected: expected,
 			Found:    found,
-			Rule:     "Votes, commits and reads each need a majority of the present voters, and two of four are no majority.",
+			Rule:     "Votes, commits and reads each need a majority of the current voters; two of four are not a majority.",
 		})
 	}
 	p := followerIn(r, raft.Config{Voters: ids(1, 2, 3, 4)})

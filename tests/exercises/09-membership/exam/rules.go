@@ -55,7 +55,7 @@ func rejectsTwoVoterChanges(r *lab.T) {
 		if out := p.Step(c.request); !out.Answered(spy.Handle, raft.Invalid) {
 			spy.Fail(spy.Mismatch{
 				Mistake:  "a leader did not refuse a change of several voters",
-				Had:      "the lead of three voters, and the learners s4 and s5",
+				Had:      "been leading three voters, with learners s4 and s5",
 				Got:      fmt.Sprintf("a request to %s at once", c.what),
 				Expected: "the answer Invalid",
 				Found:    out.Outcome(spy.Handle),
@@ -77,7 +77,7 @@ func newVoter(r *lab.T) {
 	if out := p.Step(changeRequest(ids(1, 2, 3, 4), nil)); !out.Answered(spy.Handle, raft.Busy) {
 		spy.Fail(spy.Mismatch{
 			Mistake:  "a leader did not postpone the promotion of a learner that is behind",
-			Had:      "the lead, more than 20 entries, and the learner s4, which has none of them",
+			Had:      "been leading with over 20 entries, none of them on learner s4",
 			Got:      "a request to promote s4",
 			Expected: "the answer Busy",
 			Found:    out.Outcome(spy.Handle),
@@ -87,8 +87,8 @@ func newVoter(r *lab.T) {
 	p = r.Tap.Copy(leader)
 	if accepted(p.Step(changeRequest(ids(1, 2, 3, 5), ids(4)))) {
 		spy.Fail(spy.Mismatch{
-			Mistake:  "a leader accepted a new voter that is no learner",
-			Had:      "the lead of s1, s2 and s3, and the learner s4",
+			Mistake:  "a leader accepted a non-learner as a new voter",
+			Had:      "been leading s1, s2 and s3, with learner s4",
 			Got:      "a request to make s5 a voter",
 			Expected: "a refusal",
 			Found:    "an accepted change",
@@ -183,7 +183,7 @@ func answersChanges(r *lab.T) {
 	if out := p.Step(changeRequest(ids(1, 2, 3), nil)); !out.Answered(spy.Handle, raft.Busy) {
 		spy.Fail(spy.Mismatch{
 			Mistake:  "a new leader did not postpone a change",
-			Had:      "the lead, but no committed entry of its term",
+			Had:      "no committed entry of its term, as leader",
 			Got:      "ChangeMembership",
 			Expected: "the answer Busy",
 			Found:    out.Outcome(spy.Handle),
@@ -195,7 +195,7 @@ func answersChanges(r *lab.T) {
 	if out := p.Step(promotion); !out.Answered(spy.Handle, raft.Accepted) {
 		spy.Fail(spy.Mismatch{
 			Mistake:  "a leader gave the wrong first answer to a change",
-			Had:      "the lead, and the learner s4, which has caught up",
+			Had:      "been leading, with learner s4 caught up",
 			Got:      "a request to promote s4, and no reply of a follower yet",
 			Expected: "the answer Accepted",
 			Found:    out.Outcome(spy.Handle),
@@ -207,7 +207,7 @@ func answersChanges(r *lab.T) {
 	if out := p.Step(second); !out.Answered(second.Handle, raft.Busy) {
 		spy.Fail(spy.Mismatch{
 			Mistake:  "a leader did not postpone a second change",
-			Had:      "the lead, and a change that is not committed",
+			Had:      "a change that is not committed, as leader",
 			Got:      "a request for another change",
 			Expected: "the answer Busy",
 			Found:    out.Outcome(second.Handle),
@@ -217,7 +217,7 @@ func answersChanges(r *lab.T) {
 	if out := p.Depose(follower); !out.Answered(spy.Handle, raft.Lost) {
 		spy.Fail(spy.Mismatch{
 			Mistake:  "a leader stepped down and did not give up its change",
-			Had:      "the lead, and an accepted change that is not committed",
+			Had:      "an accepted change that is not committed, as leader",
 			Got:      "an AppendEntries of the next term",
 			Expected: "the answer Lost",
 			Found:    out.Outcome(spy.Handle),
@@ -230,7 +230,7 @@ func answersChanges(r *lab.T) {
 
 // appendPromotion has a cloned leader append S4's promotion without replicating it.
 func appendPromotion(p *spy.Probe) {
-	had := "the lead, and the learner s4, which has caught up"
+	had := "been leading, with learner s4 caught up"
 	if p.Situation != "" {
 		had += ", " + p.Situation
 	}
@@ -330,7 +330,7 @@ func inSnapshots(r *lab.T) {
 		if s.Snapshot != nil && !slices.Equal(s.Snapshot.Config.Voters, ids(1, 2, 3)) {
 			spy.Fail(spy.Mismatch{
 				Mistake:  "a leader saved a later configuration in its snapshot",
-				Had:      "the lead, and the uncommitted promotion of s4 at the end of its log",
+				Had:      "the uncommitted promotion of s4 at the end of its log, as leader",
 				Got:      "Compact of an index before that promotion",
 				Expected: "a snapshot with the voters [s1 s2 s3]",
 				Found:    fmt.Sprintf("the voters %v", s.Snapshot.Config.Voters),
@@ -363,7 +363,7 @@ func sendsSnapshotConfig(r *lab.T) {
 			if len(m.Config.Learners) > 0 {
 				spy.Fail(spy.Mismatch{
 					Mistake:  "a leader sent its snapshot with a later configuration",
-					Had:      "the lead, a snapshot without learners, and a later entry that adds the learner s4",
+					Had:      "been leading, with a learner-free snapshot and a later entry adding learner s4",
 					Got:      "the refusal of a follower with an empty log",
 					Expected: fmt.Sprintf("InstallSnapshot with the configuration %q", stored.String()),
 					Found:    fmt.Sprintf("the configuration %q", m.Config.String()),

@@ -158,7 +158,7 @@ func waitsForChange(r *lab.T) {
 		p.Deliver(2, spy.Reply(request, last+1))
 	}
 	m := spy.Mismatch{
-		Mistake: "a leader took a change for complete that no follower has",
+		Mistake: "a leader treated an unreplicated change as complete",
 		Had:     "appended a command, and then the removal of S3",
 		Got:     "an acknowledgement only for the command",
 		Rule:    "The next leader may overwrite this change. So until the commit index reaches its index, a leader neither answers Done nor accepts another change.",

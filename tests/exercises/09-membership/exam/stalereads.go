@@ -41,11 +41,11 @@ func learnerConfirmsNoRead(r *lab.T) {
 // foundersConfirmNoRead checks that two founders can't confirm a read among five voters.
 func foundersConfirmNoRead(r *lab.T) {
 	expectNoStaleRead(r, 3, []string{"add s4", "promote s4", "add s5", "promote s5"}, "s1 s2 c1 | s3 s4 s5 c2",
-		"S1 reaches only S2. A read needs a majority of the present voters, which are five")
+		"S1 reaches only S2. A read needs a majority of the current voters, which are five")
 }
 
 // removedLeaderConfirmsNoRead checks that a leader removing itself doesn't count its own confirmation.
 func removedLeaderConfirmsNoRead(r *lab.T) {
 	expectNoStaleRead(r, 4, []string{"cut s3 -> s1", "cut s4 -> s1", "remove s1 force"}, "s1 s2 c1 | s3 s4 c2",
-		"S1 has appended its own removal, and reaches only S2. A leader that is no voter does not count itself, also for a read")
+		"S1 has appended its own removal, and reaches only S2. A non-voting leader does not count itself, even for a read")
 }

@@ -59,7 +59,7 @@ func ignoresLearners(r *lab.T) {
 	}{{4, 2}, {2, 3}} {
 		p.Replicate(c.follower, 2, sent, spy.UpTo(3))
 		p.Step(heartbeatTimeout) // some leaders only count copies on a heartbeat
-		m.Got = fmt.Sprintf("the lead, and the acknowledgement of S%d for its no-op at index 3", c.follower)
+		m.Got = fmt.Sprintf("a majority, and S%d's acknowledgement for its no-op at index 3", c.follower)
 		m.Compare("", spy.Is("the commit index", p.Status().Commit, c.commit))
 	}
 
@@ -87,7 +87,7 @@ func ignoresOwnCopy(r *lab.T) {
 		Mistake: "a leader that removes itself did not wait for a majority of the voters",
 		Had:     "appended a configuration with the voters S2 and S3 at index 2, as the leader S1",
 		Got:     "the acknowledgement of S2 only",
-		Rule:    "A leader that is no voter goes on leading until that change is committed, but its own copy does not count.",
+		Rule:    "A non-voting leader goes on leading until that change is committed, but its own copy does not count.",
 	}
 	m.Compare("", spy.Is("the commit index", p.Status().Commit, 1), spy.Is("st.Role", p.Status().Role, raft.Leader))
 }
@@ -99,7 +99,7 @@ func expectNoElection(p *spy.Probe, m spy.Mismatch) {
 		return
 	}
 	p.Step(electionTimeout)
-	m.Mistake = "a server that is no voter mishandled its election timer"
+	m.Mistake = "a non-voting server mishandled its election timer"
 	m.Got = "TimerFired for TimerElection"
 	m.Compare("", spy.Is("st.Role", p.Status().Role, raft.Follower), spy.Is("st.Term", p.Status().Term, term))
 	m.Require(p.Runs(raft.TimerElection), "a running TimerElection", "no such timer")
@@ -114,7 +114,7 @@ func newLearner(r *lab.T, commit raft.Index) *spy.Probe {
 
 // onlyVotersCampaign checks that learners and joining servers start no elections.
 func onlyVotersCampaign(r *lab.T) {
-	const rule = "A server that is no voter starts no election. When its timer fires, it only sets the timer again."
+	const rule = "A non-voting server starts no election. When its timer fires, it only sets the timer again."
 	expectNoElection(spy.Joining(r.Code.Raft), spy.Mismatch{Had: "just started as S4, with the servers S1, S2 and S3", Rule: rule})
 	expectNoElection(newLearner(r, 2), spy.Mismatch{Had: "a configuration in which it is a learner", Rule: rule})
 }
@@ -125,7 +125,7 @@ func learnerKeepsLeader(r *lab.T) {
 		Mistake: "a learner forgot its leader",
 		Had:     "an empty log, as S4",
 		Got:     "AppendEntries of S2 with a committed configuration in which it is a learner",
-		Rule:    "Only a leader steps down when it is no voter. A follower records the sender of each AppendEntries as its leader.",
+		Rule:    "Only a leader steps down as a non-voter. A follower records the sender of each AppendEntries as its leader.",
 	}
 	m.Compare("", spy.Is("st.Leader", newLearner(r, 2).Status().Leader, 2))
 }
@@ -133,7 +133,7 @@ func learnerKeepsLeader(r *lab.T) {
 // campaignsUntilRemoved checks that a non-voter campaigns only while its removal is uncommitted, without counting its
 // own vote.
 func campaignsUntilRemoved(r *lab.T) {
-	const rule = "A server that is no voter may start an election only if its latest configuration is not committed, and if it is a voter in the one before. Its own vote does not count."
+	const rule = "A non-voting server may start an election only if its latest configuration is not committed, and if it is a voter in the one before. Its own vote does not count."
 	expectNoElection(followerIn(r, withoutS1), spy.Mismatch{Had: "a committed configuration that removes it", Rule: rule})
 	expectNoElection(newLearner(r, 1), spy.Mismatch{Had: "a configuration that adds it as a learner, and is not committed", Rule: rule})
 
