@@ -1,6 +1,6 @@
 package exam
 
-// These checks compare a server's disk with its memory. They carry no points of their own.
+// These checks compare a server's disk with its memory.
 
 import (
 	"fmt"
@@ -10,13 +10,14 @@ import (
 	"raftarium/tests/exercises/lab"
 )
 
+// stopsSavingAfterVote checks that Saved doesn't trigger endless further saves.
 func stopsSavingAfterVote(r *lab.T) {
 	p := spy.Fresh(r.Code.Raft)
 	p.StepAndExpectRest(spy.Mismatch{Had: "the term 0, as a follower", Got: "TimerFired for TimerElection"}, electionTimeout)
 	p.StepAndExpectRest(spy.Mismatch{Had: "the term 1, as a candidate", Got: "a RequestVote of term 2"}, spy.From(2, &raft.RequestVote{Term: 2}))
 }
 
-// savesInState lets two servers reach the same term with different numbers of saves.
+// savesInState checks that Clone and AppendState cover the save counter.
 func savesInState(r *lab.T) {
 	spy.NodeTwins{
 		Begin: func() *spy.Probe { return spy.Fresh(r.Code.Raft) },
@@ -36,7 +37,7 @@ func namesLastSave(r *lab.T) {
 			Mistake: "a message waits for the wrong Save",
 			Had:     "a disk that has not completed any write",
 			Got:     spy.DescribeEvent(ev),
-			Rule:    "The After of each message is the number of the last Save, also in a step that has saved nothing.",
+			Rule:    "The After of each message is the number of the last Save, even in a step that has saved nothing.",
 		}
 		out := p.StepWithoutDisk(ev)
 		last := raft.SaveSeq(len(p.Total().Saves))
@@ -49,6 +50,7 @@ func namesLastSave(r *lab.T) {
 	}
 }
 
+// savesLogInEachRole checks that followers' and leaders' disks match their logs.
 func savesLogInEachRole(r *lab.T) {
 	origin := spy.WithoutSnapshot(r.Code.Raft)
 	spy.ExpectFollower(origin, spy.Saving)
@@ -56,11 +58,12 @@ func savesLogInEachRole(r *lab.T) {
 
 	p := spy.Fresh(r.Code.Raft)
 	p.Elect()
-	m := spy.Mismatch{Had: "the lead, and its no-op", Got: "Propose with two commands"}
+	m := spy.Mismatch{Had: "its no-op, as leader", Got: "Propose with two commands"}
 	p.StepAndExpectRest(m, spy.Commands(spy.Handle, spy.Handle+1))
 	p.ExpectSavedLog(m)
 }
 
+// startsFromDisk checks that a restarted server recovers its term, vote and log, and can lead.
 func startsFromDisk(r *lab.T) {
 	origin := spy.Origin{
 		Had: "which it has read from its disk",
@@ -88,9 +91,11 @@ func startsFromDisk(r *lab.T) {
 	spy.ExpectLeader(origin, spy.Saving)
 }
 
+// savesEachTerm checks that a newer term is saved, whichever message brings it.
 func savesEachTerm(r *lab.T) { spy.ExpectSavedTerms(spy.WithoutSnapshot(r.Code.Raft)) }
 
-// writesInState needs a single server, whose commit index shows which of its writes it counts.
+// writesInState checks that Clone and AppendState cover saves in progress. It needs a single server, whose commit index
+// shows which of its writes it counts.
 func writesInState(r *lab.T) {
 	var savesBefore raft.SaveSeq
 	begin := func() *spy.Probe {
@@ -105,7 +110,7 @@ func writesInState(r *lab.T) {
 	}
 	twins := spy.NodeTwins{
 		Begin: begin,
-		Had:   "the lead of a cluster of one, and three saves in progress",
+		Had:   "been leading alone, with three saves in progress",
 		One:   []raft.Event{spy.Commands(4), spy.Commands(5, 6)},
 		Other: []raft.Event{spy.Commands(4, 5), spy.Commands(6)},
 	}

@@ -1,6 +1,6 @@
 package exam
 
-// These checks trigger two writes but send Saved only for the second. They carry no points of their own.
+// These checks trigger two writes but send Saved only for the second.
 
 import (
 	"fmt"
@@ -30,6 +30,7 @@ func afterOneSaved(p *spy.Probe, had, got string, events ...raft.Event) spy.Mism
 	}
 }
 
+// countsAllSaved checks that a single server treats Saved as covering all earlier saves.
 func countsAllSaved(r *lab.T) {
 	const got = "Propose twice"
 	proposals := []raft.Event{spy.Commands(spy.Handle), spy.Commands(spy.Handle + 1)}
@@ -41,7 +42,7 @@ func countsAllSaved(r *lab.T) {
 
 	p := spy.Alone(r.Code.Raft)
 	p.Step(electionTimeout)
-	expectCommit(p, afterOneSaved(p, "the lead of a cluster of one server", got, proposals...))
+	expectCommit(p, afterOneSaved(p, "been leading a one-server cluster", got, proposals...))
 
 	p = spy.Alone(r.Code.Raft)
 	m := afterOneSaved(p, "no other server in its cluster", "TimerFired for TimerElection twice", electionTimeout, electionTimeout)
@@ -49,7 +50,8 @@ func countsAllSaved(r *lab.T) {
 	expectCommit(p, m)
 }
 
-// sendsAllSaved targets servers that hold messages back themselves instead of setting After.
+// sendsAllSaved checks that Saved releases messages waiting for earlier saves. It targets servers that hold messages
+// back themselves instead of setting After.
 func sendsAllSaved(r *lab.T) {
 	const had = "the term 0, as a follower"
 	sent := func(p *spy.Probe) *spy.Effects {
@@ -77,7 +79,7 @@ func sendsAllSaved(r *lab.T) {
 
 	p = spy.Fresh(r.Code.Raft)
 	p.Elect()
-	m = afterOneSaved(p, "the lead of three servers", "Propose twice", spy.Commands(spy.Handle), spy.Commands(spy.Handle+1))
+	m = afterOneSaved(p, "been leading 3 servers", "Propose twice", spy.Commands(spy.Handle), spy.Commands(spy.Handle+1))
 	m.Got += ". S2 acknowledges each request"
 	last := p.Status().Last()
 	isCommitted := func(*spy.Effects, raft.Index) bool { return p.Status().Commit == last }

@@ -26,7 +26,7 @@ func steps() []lab.Step {
 
 func checks() []lab.Test {
 	return []lab.Test{
-		ladder.Check("saves-vote", "a server saves its vote, also a vote for itself", savesOwnAndGrantedVote),
+		ladder.Check("saves-vote", "a server saves its vote, even a vote for itself", savesOwnAndGrantedVote),
 		ladder.Check("vote-waits", "a vote leaves a server only when it is durable", voteWaits),
 		ladder.Check("saves-log", "a server saves each change of its log", savesLog),
 		ladder.Check("restores-log", "a confirmed write survives a crash of all servers", restoresLog, "clients 1"),
@@ -45,7 +45,7 @@ func checks() []lab.Test {
 
 		// These parts of graded tests double as checks, so that earlier steps can use them and later exercises rerun
 		// them.
-		ladder.Check("saves-each-vote", "a server saves a vote even if its term stays the same", savesVote),
+		ladder.Check("saves-each-vote", "a server saves a vote even if its term stays the same", savesVoteInSameTerm),
 		ladder.Check("waits-for-disk", "a reply waits for the saves of earlier steps too", waitsForTheDisk),
 		ladder.Check("restores-vote", "a restarted server knows its vote", restoresVote),
 	}

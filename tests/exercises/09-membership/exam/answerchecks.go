@@ -1,6 +1,6 @@
 package exam
 
-// These checks cover the answers to membership changes. They carry no points of their own.
+// These checks cover the answers to membership changes.
 
 import (
 	"fmt"
@@ -25,7 +25,7 @@ func commitChange(p *spy.Probe, h raft.Handle, config raft.Config) *spy.Effects 
 	return sent
 }
 
-// addsServerAgain removes a caught-up server and re-adds it with an empty log.
+// addsServerAgain checks that a leader resets its progress for a removed server that rejoins with an empty log.
 func addsServerAgain(r *lab.T) {
 	p := committedLeader(r)
 	p.Replicate(4, 0, commitChange(p, spy.Handle, withS4), spy.UpTo(2))
@@ -44,6 +44,7 @@ func addsServerAgain(r *lab.T) {
 	m.Require(p.Replicate(4, 0, sent, spy.UpTo(4)), "AppendEntries that bring S4 all four entries", "no such messages")
 }
 
+// endsChangeOnce checks that an accepted change gets exactly one of Done and Lost.
 func endsChangeOnce(r *lab.T) {
 	m := spy.Mismatch{
 		Mistake: "an accepted change got the wrong answers",
@@ -66,10 +67,11 @@ func endsChangeOnce(r *lab.T) {
 	p.ExpectAnswers(m, spy.Handle, raft.Accepted, raft.Lost)
 }
 
+// changeInState checks that Clone and AppendState cover the pending change.
 func changeInState(r *lab.T) {
 	spy.NodeTwins{
 		Begin: func() *spy.Probe { return committedLeader(r) },
-		Had:   "the lead of three servers",
+		Had:   "been leading 3 servers",
 		One:   []raft.Event{changeTo(1, withS4)},
 		Other: []raft.Event{changeTo(2, withS4)},
 		Then:  []raft.Event{spy.From(2, &raft.AppendEntries{Term: 2})},
@@ -93,6 +95,7 @@ func expectFirstAnswer(p *spy.Probe, m spy.Mismatch, config raft.Config, want ra
 
 const idleFounders = "the voters S1, S2 and S3, as a leader that has committed its whole log"
 
+// changesOneVoter checks that a leader may remove one voter, but not two.
 func changesOneVoter(r *lab.T) {
 	m := spy.Mismatch{
 		Had:  idleFounders,
@@ -103,9 +106,10 @@ func changesOneVoter(r *lab.T) {
 	expectFirstAnswer(p, m, raft.Config{Voters: ids(1, 2)}, raft.Accepted)
 }
 
+// postponesChanges checks that a leader answers Busy until its no-op and the previous change are committed.
 func postponesChanges(r *lab.T) {
 	m := spy.Mismatch{
-		Had:  "the lead, but no committed entry of its term",
+		Had:  "no committed entry of its term, as leader",
 		Rule: "A leader answers Busy, and appends nothing, until it has committed an entry of its term, and while its latest configuration is not committed.",
 	}
 	p := spy.Fresh(r.Code.Raft)
@@ -115,15 +119,16 @@ func postponesChanges(r *lab.T) {
 	p = committedLeader(r)
 	m.Had = idleFounders
 	expectFirstAnswer(p, m, withS4, raft.Accepted)
-	m.Had = "the lead, and a change that is not committed"
+	m.Had = "a change that is not committed, as leader"
 	expectFirstAnswer(p, m, founders, raft.Busy)
 
 	p = committedLeader(r)
 	commitChange(p, spy.Handle, withS4)
-	m.Had = "the lead, and a committed change as its last entry"
+	m.Had = "a committed change as its last entry, as leader"
 	expectFirstAnswer(p, m, founders, raft.Accepted)
 }
 
+// promotesLearners checks that only a learner with all committed entries is promoted.
 func promotesLearners(r *lab.T) {
 	promoted := raft.Config{Voters: ids(1, 2, 3, 4)}
 	m := spy.Mismatch{
@@ -135,13 +140,13 @@ func promotesLearners(r *lab.T) {
 
 	p = committedLeader(r)
 	p.Replicate(4, 0, commitChange(p, spy.Handle, withS4), spy.UpTo(2))
-	m.Had = "the lead, and the learner S4, which has acknowledged all entries"
+	m.Had = "been leading, with all entries acknowledged by learner S4"
 	expectFirstAnswer(p, m, promoted, raft.Accepted)
 
 	p = committedLeader(r)
 	p.Replicate(4, 0, commitChange(p, spy.Handle, withS4), spy.UpTo(2))
 	p.Replicate(2, 2, p.Step(spy.Commands(spy.Handle-1)), spy.UpTo(3))
 	p.Step(heartbeatTimeout) // some leaders only count copies on a heartbeat
-	m.Had = "the lead, and the learner S4, which lacks the last committed entry"
+	m.Had = "been leading, with learner S4 missing the last committed entry"
 	expectFirstAnswer(p, m, promoted, raft.Busy)
 }
