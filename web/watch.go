@@ -146,7 +146,7 @@ func (o Options) sourceFolders(ctx context.Context) (folders []string) {
 		return nil
 	}
 	const editable = `{{if .Module}}{{if or .Module.Main .Module.Replace}}{{.Dir}}{{end}}{{end}}`
-	list, _ := goCommand{dir: dir}.run(ctx, webstart.WasmSettings, "list", "-e", "-deps", "-tags="+o.Tags, "-f", editable, o.Package)
+	list, _ := goCommand{dir: dir}.run(ctx, webstart.WasmEnv, "list", "-e", "-deps", "-tags="+o.Tags, "-f", editable, o.Package)
 	folders = strings.FieldsFunc(list, func(r rune) bool { return r == '\n' || r == '\r' })
 
 	var overlay struct{ Replace map[string]string }

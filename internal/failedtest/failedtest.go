@@ -143,7 +143,7 @@ func oneLine(text string) string {
 
 // Matches reports whether v shows the failure's position in the same run that the test saw. If the code has changed,
 // the same scenario may produce a different run.
-func (f *Failure) IsIn(v *cluster.View) bool {
+func (f *Failure) Matches(v *cluster.View) bool {
 	return v.Now == f.At && v.Events == f.Events && StateOf(v) == f.State
 }
 

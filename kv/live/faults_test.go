@@ -46,7 +46,7 @@ func TestKills(t *testing.T) {
 		if c.rate.Store(100e6); rounds%7 == 3 {
 			c.rate.Store(10e6)
 		}
-		h.Progress(t, 20)
+		h.AwaitWrites(t, 20)
 		at := slices.Index(c.members, c.leader())
 		if rand.N(3) == 0 {
 			at = rand.N(3)
@@ -66,7 +66,7 @@ func TestKills(t *testing.T) {
 			c.start(c.members...)
 		case 2:
 			livetest.Must(t, c.servers[victim].cmd.Process.Signal(syscall.SIGSTOP))
-			h.Progress(t, 20)
+			h.AwaitWrites(t, 20)
 			kill(other)
 			livetest.Must(t, c.servers[victim].cmd.Process.Signal(syscall.SIGCONT))
 			c.start(other)
@@ -79,7 +79,7 @@ func TestKills(t *testing.T) {
 			}
 			directions := rand.N(3)
 			isolate(directions != 0, directions != 1)
-			h.Progress(t, 20)
+			h.AwaitWrites(t, 20)
 			kill(other)
 			isolate(false, false)
 			c.start(other)
@@ -91,7 +91,7 @@ func TestKills(t *testing.T) {
 			c.replace(victim)
 		}
 	}
-	h.Progress(t, 20)
+	h.AwaitWrites(t, 20)
 	t.Logf("%d kills in %d rounds, %d replacements, %d snapshots", killed, rounds, len(c.servers)-3, strings.Count(c.log.String(), "wrote a snapshot"))
 	livetest.Must(t, h.Check(t))
 }
@@ -115,7 +115,7 @@ func TestFullDisksStopServersAndLoseNothing(t *testing.T) {
 	}
 	c.kill(3) // the data must come from the disks that were full
 	c.start(1, 2)
-	h.Progress(t, 20)
+	h.AwaitWrites(t, 20)
 	livetest.Must(t, h.Check(t))
 }
 
@@ -153,7 +153,7 @@ func TestDamagedServerIsRefusedAndReplaced(t *testing.T) {
 		t.Fatal(id, err)
 	}
 	c.kill(1) // now each commit needs s4
-	h.Progress(t, 20)
+	h.AwaitWrites(t, 20)
 	livetest.Must(t, h.Check(t))
 	if value, err := c.Get(ctx, "k"); value != "precious" {
 		t.Fatal(value, err)
@@ -168,11 +168,11 @@ func TestRecordsOfKilledServersExplainEachMessage(t *testing.T) {
 	}
 	c.start(founders...)
 	h := livetest.Run(t, 4, c.do)
-	h.Progress(t, 50)
+	h.AwaitWrites(t, 50)
 	leader := c.leader()
 	c.kill(leader)
 	c.start(leader)
-	h.Progress(t, 50)
+	h.AwaitWrites(t, 50)
 	livetest.Await(t, "all servers", func() bool {
 		s := c.Status(t.Context())
 		return len(s) == 3 && min(s[0].Commit, s[1].Commit, s[2].Commit) > 0

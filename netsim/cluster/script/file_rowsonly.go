@@ -41,7 +41,7 @@ func mayBeRowsOnly(text string) bool {
 }
 
 // parseRowsOnly parses a rows-only file. ok is false if text isn't one.
-func parseRowsOnly(text string) (p logrows.Picture, ok bool, err error) {
+func parseRowsOnly(text string) (p logrows.LogSet, ok bool, err error) {
 	if !mayBeRowsOnly(text) {
 		return p, false, nil
 	}

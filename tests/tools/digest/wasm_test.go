@@ -19,6 +19,6 @@ func TestWebAssemblyGivesTheSameDigests(t *testing.T) {
 	starter := filepath.Join(strings.TrimSpace(root), "lib", "wasm", "wasm_exec_node.js")
 
 	// With the flags of the page, this tests the code that visitors run, and Go compiles it only once.
-	program := build(t, webstart.WasmSettings, webstart.WasmFlags("")...)
+	program := build(t, webstart.WasmEnv, webstart.WasmFlags("")...)
 	wantNativeDigests(t, node, starter, program)
 }

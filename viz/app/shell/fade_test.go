@@ -20,7 +20,7 @@ func TestLossesFadeInRealTime(t *testing.T) {
 		{playback.Fastest - 1, 2 * time.Second},
 		{playback.Fastest, 2 * time.Second},
 	} {
-		if got := c.speed.Lasting(lostMessageTime); got != c.want {
+		if got := c.speed.VirtualDuration(lostMessageTime); got != c.want {
 			t.Errorf("at %v losses fade in %v, want %v", c.speed, got, c.want)
 		}
 	}

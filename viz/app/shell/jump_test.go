@@ -64,7 +64,7 @@ func TestBusyRunsAdvanceByEvents(t *testing.T) {
 	slow.Test(t, "needs a large run")
 	r := openWith(t, wide, Options{Scenario: busy(t)})
 	const most = 20_000
-	ended := r.player.PassTo(netsim.Time(24*time.Hour), most)
+	ended := r.player.AdvanceTo(netsim.Time(24*time.Hour), most)
 	if got := r.player.World.Events(); ended || got < most || got > most+most/2 {
 		t.Errorf("%d events later it is %v, and that is the end: %v; want about %d", got, r.player.World.Now().Duration(), ended, most)
 	}
@@ -72,7 +72,7 @@ func TestBusyRunsAdvanceByEvents(t *testing.T) {
 		t.Errorf("it is %v, and the picture says %v", r.player.World.Now(), r.view.Now)
 	}
 	// A jump to a given time ends exactly there.
-	if at := r.player.World.Now().Add(time.Millisecond + 1); !r.player.PassTo(at, most) || r.player.World.Now() != at {
+	if at := r.player.World.Now().Add(time.Millisecond + 1); !r.player.AdvanceTo(at, most) || r.player.World.Now() != at {
 		t.Errorf("it is %v, want %v", r.player.World.Now(), at)
 	}
 }

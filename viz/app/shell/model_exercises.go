@@ -168,7 +168,7 @@ func (m *model) openEditor(g script.Given, n int) {
 // clearLogs empties the draft.
 func (m *model) clearLogs() {
 	m.editor.Empty()
-	m.dialogFrame.Top = 0
+	m.dialogFrame.ScrollY = 0
 }
 
 // startFromLogs starts a paused run from the draft.
@@ -289,6 +289,6 @@ func (m *model) openBugAnswer() {
 		m.sayProblem("This run has no seeded bug.")
 		return
 	}
-	showDialog{onscreen.DialogAnswer}.apply(m)
+	showDialog{onscreen.DialogBugAnswer}.apply(m)
 	m.bugAnswer.Begin(&m.code, m.view.Bug)
 }

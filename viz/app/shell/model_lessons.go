@@ -186,7 +186,7 @@ func (m *model) openRuleLesson(l *rulelesson.Lesson, off bool) error {
 	m.beginRuleLesson(l)
 	m.guide.Leave() // ignore the scenario's stops
 	m.screen.DismissToast()
-	m.player.PassTo(l.From, playback.MaxEvents) // skip the lead-in
+	m.player.AdvanceTo(l.From, playback.MaxEvents) // skip the lead-in
 	m.player.Playing = true
 	return nil
 }

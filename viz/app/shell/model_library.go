@@ -318,7 +318,7 @@ func (i sharePuzzle) apply(m *model) {
 		}
 		l = link.Start{Name: m.name, Scenario: text}
 	}
-	m.perform(address.CopyAddress(i.host.Address(l), "Copied the link to this puzzle, without your moves."))
+	m.perform(address.CopyURL(i.host.Address(l), "Copied the link to this puzzle, without your moves."))
 }
 
 // New users see a welcome strip that offers the introduction, the course's first scenario. Their first action hides it

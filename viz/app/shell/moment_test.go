@@ -17,8 +17,8 @@ import (
 // checkMoment checks both pictures of the moment at which the replay on real Raft waits.
 func (r *rig) checkMoment() {
 	r.t.Helper()
-	m := r.guide.Turns.Moment()
-	if !r.guide.Turns.AtMoment() || r.view.Now != m.At {
+	m := r.guide.Turns.DecisiveMoment()
+	if !r.guide.Turns.AtDecisiveMoment() || r.view.Now != m.At {
 		r.t.Fatalf("the replay waits at %v, and its moment is %v", r.view.Now, m)
 	}
 	for i, title := range []string{"shows real Raft.", "shows your run"} {

@@ -77,7 +77,7 @@ func (r *rig) offeredActions() (intents []intent) {
 			intents = append(intents, c.intent(r.model))
 		}
 	}
-	for _, item := range append(r.choices().Menu(r.selected, nil), r.choices().ActionLines(r.selected.Server)...) {
+	for _, item := range append(r.choices().Menu(r.selected, nil), r.choices().MoreActions(r.selected.Server)...) {
 		intents = append(intents, item.Intent)
 	}
 	return intents

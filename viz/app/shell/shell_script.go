@@ -60,7 +60,7 @@ func (s *Shell) pass(d time.Duration, events int) error {
 	}
 
 	to := m.player.World.Now().Add(d)
-	if !m.player.PassTo(to, events) {
+	if !m.player.AdvanceTo(to, events) {
 		return errors.New(playback.Unreached(to, m.player.World.Now()))
 	}
 	if m.player.AtQuestion() && m.view.Now < to {

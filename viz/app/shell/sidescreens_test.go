@@ -19,7 +19,7 @@ func TestMoreActionsOffersOnlyPossibleActions(t *testing.T) {
 			r.perform(before, "append c1 x A", "300ms")
 			return r
 		}
-		for _, item := range prepare().choices().ActionLines(2) {
+		for _, item := range prepare().choices().MoreActions(2) {
 			if err := prepare().Do(item.Intent.(script.Action).String()); err != nil {
 				t.Errorf("after %s, %q fails: %v", before, item.Label, err)
 			}
@@ -41,7 +41,7 @@ func TestSpaceTimeOpensOnTheLastOperation(t *testing.T) {
 		sent := r.view.Now
 		r.perform("append c1 x A", "3s")
 		r.player.Playing = playing
-		r.Apply(showTab{onscreen.TabSpace})
+		r.Apply(showTab{onscreen.TabSpaceTime})
 		r.tick(30)
 		if w := r.charts.Window(); !w.Contains(sent) {
 			t.Errorf("playing %v: the window is %v, want it around %v", playing, w, sent)
@@ -65,7 +65,7 @@ func TestSpaceTimeOpensWithFiveAppendsAcrossItsWidth(t *testing.T) {
 				r := open(t, size).lead()
 				r.perform("fire 5 x", wait)
 				r.player.Playing = playing
-				r.Apply(showTab{onscreen.TabSpace})
+				r.Apply(showTab{onscreen.TabSpaceTime})
 				r.tick(30)
 				if w := r.charts.Window(); !w.Contains(fired) || !w.Contains(done) || w.Length() > 2*(done-fired) {
 					t.Errorf("%v after %s, playing %v: got %v, want %v to %v in at least half of it", size, wait, playing, w, fired, done)

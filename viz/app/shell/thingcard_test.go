@@ -171,7 +171,7 @@ func TestTheCardOfAServerFitsItsState(t *testing.T) {
 
 func TestCardsMoveNothingAndCoverNeitherTheirSubjectNorTheLogs(t *testing.T) {
 	for _, size := range []draw.Point{laptop, handset, {X: 1920, Y: 1080}, {X: 844, Y: 390}} {
-		for _, view := range []onscreen.Tab{onscreen.TabCluster, onscreen.TabKeys} {
+		for _, view := range []onscreen.Tab{onscreen.TabCluster, onscreen.TabService} {
 			r := open(t, size).lead()
 			r.Apply(showTab{view})
 			r.tick(1)

@@ -46,7 +46,7 @@ func openService(t *testing.T, size draw.Point, settings string) *rig {
 		t.Fatalf("the settings %q do not open", settings)
 	}
 	r.player.Playing = false
-	r.Apply(showTab{onscreen.TabKeys})
+	r.Apply(showTab{onscreen.TabService})
 	r.perform("timeout s1", "100ms", "append c2 x A", "200ms")
 	return r
 }
@@ -152,13 +152,13 @@ func TestLesson8ShowsASkippedEntryInTheServiceView(t *testing.T) {
 		if r.screen.Tab() != onscreen.TabCluster {
 			t.Errorf("the lesson opens in view %d, want the cluster", r.screen.Tab())
 		}
-		r.Apply(showTab{onscreen.TabKeys})
+		r.Apply(showTab{onscreen.TabService})
 		r.settle()
 		r.wantValues("cell/2/2", "committed", "cell/2/3", "skipped: a duplicate of entry 2", "piece/2/2", "entry 2")
 		if r.tree.Find("piece/2/3") != nil {
 			t.Error("the skipped entry has a piece")
 		}
-		for _, want := range []onscreen.Tab{onscreen.TabCluster, onscreen.TabKeys} {
+		for _, want := range []onscreen.Tab{onscreen.TabCluster, onscreen.TabService} {
 			r.screen.ShowTab(want)
 			if r.openView(r.viewLink()); r.screen.Tab() != want {
 				t.Errorf("the link to view %d opens view %d", want, r.screen.Tab())
@@ -186,7 +186,7 @@ func TestScrollingReachesEverySessionOfALargeService(t *testing.T) {
 	for _, size := range pageSizes {
 		r := open(t, size)
 		r.Apply(SetServers{N: 9})
-		r.lead().Apply(showTab{onscreen.TabKeys})
+		r.lead().Apply(showTab{onscreen.TabService})
 		r.perform("clients 100", "fire 100 x from A", "500ms", "append c1 x "+strings.Repeat("long", 200), "200ms")
 		seen := map[string]bool{}
 		for last := float32(-1); r.values.scrollY > last; r.Layout() {
@@ -246,7 +246,7 @@ func TestServiceAlignsEachServerWithItsLog(t *testing.T) {
 	for servers := 1; servers <= 9; servers++ {
 		r := open(t, laptop)
 		r.Apply(SetServers{N: servers})
-		r.lead().Apply(showTab{onscreen.TabKeys})
+		r.lead().Apply(showTab{onscreen.TabService})
 		r.perform("append c1 x A", "500ms")
 		for id := 1; id <= servers; id++ {
 			want := r.node(fmt.Sprint("server/", id)).Rect.Center().Y

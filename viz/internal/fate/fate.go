@@ -53,7 +53,7 @@ func (f Fate) IsDoomed() bool { return f == WillBeOverwritten || f == NeverCommi
 
 // Of returns the fate of e, an entry that s holds or has overwritten.
 func Of(v *cluster.View, s *cluster.ServerView, e *raft.Entry) Fate {
-	entry := PositionOf(e)
+	entry := IDOf(e)
 	if DoubtIn(v) != NoDoubt {
 		return withoutGuarantees(v, s, entry)
 	}
@@ -61,7 +61,7 @@ func Of(v *cluster.View, s *cluster.ServerView, e *raft.Entry) Fate {
 	switch {
 	case IsCommitted(v, entry):
 		return Safe
-	case rivalOf(v, entry) != Position{}:
+	case rivalOf(v, entry) != EntryID{}:
 		return doomedFate(v, s, entry)
 	case isProvedSafe(v, entry):
 		return Safe
@@ -72,7 +72,7 @@ func Of(v *cluster.View, s *cluster.ServerView, e *raft.Entry) Fate {
 }
 
 // withoutGuarantees implements Of for a run with a Doubt.
-func withoutGuarantees(v *cluster.View, s *cluster.ServerView, entry Position) Fate {
+func withoutGuarantees(v *cluster.View, s *cluster.ServerView, entry EntryID) Fate {
 	conflict := FirstCommittedConflict(v, s)
 	switch {
 	case Has(s, entry) && conflict > 0 && conflict <= entry.Index:
@@ -84,7 +84,7 @@ func withoutGuarantees(v *cluster.View, s *cluster.ServerView, entry Position) F
 }
 
 // doomedFate returns what becomes of a doomed entry on s.
-func doomedFate(v *cluster.View, s *cluster.ServerView, entry Position) Fate {
+func doomedFate(v *cluster.View, s *cluster.ServerView, entry EntryID) Fate {
 	// Leaders don't repair a server that is outside the configuration or whose code has failed.
 	getsRepairs := s.Standing != cluster.Outside && s.Failed == "" && rule.GuaranteesHold(v)
 	switch {
@@ -139,7 +139,7 @@ func FirstConflict(v *cluster.View, s *cluster.ServerView) raft.Index {
 
 	// An entry can also lose to a rival that isn't committed yet. If any entry in a log is doomed then so is the last,
 	// so check that before searching.
-	isDoomed := func(e *raft.Entry) bool { return rivalOf(v, PositionOf(e)) != Position{} }
+	isDoomed := func(e *raft.Entry) bool { return rivalOf(v, IDOf(e)) != EntryID{} }
 	if last := s.Raft.Entry(s.Raft.Last()); last == nil || !isDoomed(last) {
 		return 0
 	}
@@ -148,7 +148,7 @@ func FirstConflict(v *cluster.View, s *cluster.ServerView) raft.Index {
 
 // FirstCommittedConflict returns the first index at which s's entry differs from the committed entry, or 0.
 func FirstCommittedConflict(v *cluster.View, s *cluster.ServerView) raft.Index {
-	e := firstEntry(s, func(e *raft.Entry) bool { return !IsCommitted(v, PositionOf(e)) })
+	e := firstEntry(s, func(e *raft.Entry) bool { return !IsCommitted(v, IDOf(e)) })
 	// Term 0 means that nothing is committed at that index yet.
 	if e == nil || facts.CommittedTerm(v, e.Index) == 0 {
 		return 0
@@ -157,12 +157,12 @@ func FirstCommittedConflict(v *cluster.View, s *cluster.ServerView) raft.Index {
 }
 
 // rivalOf returns a safe entry that can't share a log with entry, or the zero value.
-func rivalOf(v *cluster.View, entry Position) Position {
+func rivalOf(v *cluster.View, entry EntryID) EntryID {
 	// First try the last committed entry at or before entry.Index. The search is 0-based and log indexes are 1-based,
 	// so its result is that entry's index.
 	isAfterCommitted := func(i int) bool { return facts.CommittedTerm(v, raft.Index(i+1)) == 0 }
 	lastCommitted := raft.Index(sort.Search(int(entry.Index), isAfterCommitted))
-	committed := Position{Index: lastCommitted, Term: facts.CommittedTerm(v, lastCommitted)}
+	committed := EntryID{Index: lastCommitted, Term: facts.CommittedTerm(v, lastCommitted)}
 	if committed.excludes(entry) {
 		return committed
 	}
@@ -170,14 +170,14 @@ func rivalOf(v *cluster.View, entry Position) Position {
 	// An uncommitted entry may be safe too. To see whether a log excludes entry, it's enough to check its last entry at
 	// or before entry.Index.
 	// Remember the last rival that couldn't be proved safe. The proof is slow, and most logs have the same rival.
-	var unproved Position
+	var unproved EntryID
 	for i := range v.Servers {
 		s := &v.Servers[i]
-		if last := s.Raft.Entry(min(s.Raft.Last(), entry.Index)); last == nil || !PositionOf(last).excludes(entry) {
+		if last := s.Raft.Entry(min(s.Raft.Last(), entry.Index)); last == nil || !IDOf(last).excludes(entry) {
 			continue
 		}
 		// Take the first entry that excludes ours, because later ones can't be any safer.
-		rival := PositionOf(firstEntry(s, func(e *raft.Entry) bool { return e.Index >= entry.Index || e.Term > entry.Term }))
+		rival := IDOf(firstEntry(s, func(e *raft.Entry) bool { return e.Index >= entry.Index || e.Term > entry.Term }))
 		if rival == unproved {
 			continue
 		}
@@ -186,5 +186,5 @@ func rivalOf(v *cluster.View, entry Position) Position {
 		}
 		unproved = rival
 	}
-	return Position{}
+	return EntryID{}
 }

@@ -11,23 +11,23 @@ import (
 // This file compares logs and works out who could win an election under the rule in section 5.4.1. Only entries on disk
 // count, because any server could crash and lose the rest.
 
-// Position is an entry's index and term, which identify it uniquely unless the run has a violation.
-type Position struct {
+// EntryID is an entry's index and term, which identify it uniquely unless the run has a violation.
+type EntryID struct {
 	Index raft.Index
 	Term  raft.Term
 }
 
-// PositionOf returns e's index and term.
-func PositionOf(e *raft.Entry) Position { return Position{e.Index, e.Term} }
+// IDOf returns e's index and term.
+func IDOf(e *raft.Entry) EntryID { return EntryID{e.Index, e.Term} }
 
 // isAfter reports whether a log that ends at p is more up-to-date than one that ends at q (section 5.4.1).
-func (p Position) isAfter(q Position) bool {
+func (p EntryID) isAfter(q EntryID) bool {
 	return p.Term > q.Term || (p.Term == q.Term && p.Index > q.Index)
 }
 
 // excludes reports whether p is at or before entry's index and no log can contain both. Terms never decrease within a
 // log, so this includes a p with a lower index and a higher term.
-func (p Position) excludes(entry Position) bool {
+func (p EntryID) excludes(entry EntryID) bool {
 	if p.Index == entry.Index {
 		return p.Term != entry.Term
 	}
@@ -35,31 +35,31 @@ func (p Position) excludes(entry Position) bool {
 }
 
 // IsCommitted reports whether the cluster has committed entry.
-func IsCommitted(v *cluster.View, entry Position) bool {
+func IsCommitted(v *cluster.View, entry EntryID) bool {
 	return facts.CommittedTerm(v, entry.Index) == entry.Term
 }
 
 // Has reports whether s's log contains entry. Entries compacted into a snapshot don't count.
-func Has(s *cluster.ServerView, entry Position) bool {
+func Has(s *cluster.ServerView, entry EntryID) bool {
 	return facts.Stores(s, &raft.Entry{Index: entry.Index, Term: entry.Term})
 }
 
-func hasOnDisk(v *cluster.View, id raft.ID, entry Position) bool {
+func hasOnDisk(v *cluster.View, id raft.ID, entry EntryID) bool {
 	return v.DurableTerm(id, entry.Index) == entry.Term
 }
 
 // isProvedSafe reports whether View.IsSafe proves that an uncommitted entry can't be lost. The proof costs as much as a
 // whole frame, so it's skipped if a majority lacks the entry.
-func isProvedSafe(v *cluster.View, entry Position) bool {
+func isProvedSafe(v *cluster.View, entry EntryID) bool {
 	lacking := facts.Count(v.Config.Voters, func(id raft.ID) bool { return !hasOnDisk(v, id, entry) })
 	return lacking < raft.Quorum(len(v.Config.Voters)) && v.IsSafe(entry.Index, entry.Term)
 }
 
-func endOfLog(s *cluster.ServerView) Position { return Position{s.Raft.Last(), facts.LastTerm(s)} }
+func endOfLog(s *cluster.ServerView) EntryID { return EntryID{s.Raft.Last(), facts.LastTerm(s)} }
 
 // endOnDisk returns the last entry in s's log that would survive a crash.
-func endOnDisk(v *cluster.View, s *cluster.ServerView) Position {
-	return Position{s.Durable, v.DurableTerm(s.ID, s.Durable)}
+func endOnDisk(v *cluster.View, s *cluster.ServerView) EntryID {
+	return EntryID{s.Durable, v.DurableTerm(s.ID, s.Durable)}
 }
 
 // firstEntry binary-searches s's log for the first entry that satisfies match, or returns nil. All later entries must
@@ -97,7 +97,7 @@ func membershipIsChanging(v *cluster.View) bool {
 
 // electableWithout returns a server that doesn't have entry on disk and could win an election if all servers restarted
 // now, or nil. Such a server could impose its log on the cluster. The leader is preferred, then a server that is up.
-func electableWithout(v *cluster.View, entry Position) (best *cluster.ServerView) {
+func electableWithout(v *cluster.View, entry EntryID) (best *cluster.ServerView) {
 	changing := membershipIsChanging(v)
 	for i := range v.Servers {
 		s := &v.Servers[i]

@@ -12,7 +12,7 @@ import (
 type Reason struct {
 	Kind    ReasonKind
 	Servers []raft.ID // the servers involved; see ReasonKind
-	Entry   Position  // the deciding entry, or zero
+	Entry   EntryID   // the deciding entry, or zero
 	Winner  raft.ID
 	// OfEarlierTerm means that a later term has had a leader, so a majority of copies proves nothing (section 5.4.2).
 	OfEarlierTerm bool
@@ -44,7 +44,7 @@ const (
 // Why explains f, the fate that [Of] returned for e. The kind is NoReason if no short explanation is certain to be
 // true, as during a membership change.
 func Why(v *cluster.View, e *raft.Entry, f Fate) Reason {
-	entry := PositionOf(e)
+	entry := IDOf(e)
 	var r Reason
 	switch {
 	case f.IsDoomed():
@@ -67,10 +67,10 @@ func Why(v *cluster.View, e *raft.Entry, f Fate) Reason {
 //
 // An entry's anchor is the entry whose copies protect it. In Figure 8 (e), the term 2 entry is safe only because the
 // term 4 entry after it is on a majority, so the term 4 entry is its anchor.
-func whySafe(v *cluster.View, entry Position) Reason {
+func whySafe(v *cluster.View, entry EntryID) Reason {
 	voters := v.Config.Voters
 	anchor := anchorOf(v, entry)
-	holders := func(p Position) []raft.ID {
+	holders := func(p EntryID) []raft.ID {
 		return filter(voters, func(id raft.ID) bool { return hasOnDisk(v, id, p) })
 	}
 	othersAreMajority := len(voters)-len(holders(anchor)) >= raft.Quorum(len(voters))
@@ -88,14 +88,14 @@ func whySafe(v *cluster.View, entry Position) Reason {
 
 // anchorOf returns a safe entry's anchor: the first entry of the highest later term that has a safe entry, or else
 // entry itself. Entries from terms in between may themselves depend on the anchor.
-func anchorOf(v *cluster.View, entry Position) Position {
+func anchorOf(v *cluster.View, entry EntryID) EntryID {
 	anchor := entry
 	for i := range v.Servers {
 		s := &v.Servers[i]
 		// Walk back through this log term by term. All safe entries belong to a single log, so any safe entry from a
 		// later term comes after ours.
 		for last := s.Raft.Entry(s.Raft.Last()); last != nil && last.Term > anchor.Term; {
-			first := PositionOf(firstEntry(s, func(e *raft.Entry) bool { return e.Term >= last.Term }))
+			first := IDOf(firstEntry(s, func(e *raft.Entry) bool { return e.Term >= last.Term }))
 			if IsCommitted(v, first) || isProvedSafe(v, first) {
 				anchor = first
 			}
@@ -107,7 +107,7 @@ func anchorOf(v *cluster.View, entry Position) Position {
 
 // someLogOvertakes reports whether some log, in memory or on disk, lacks entry but is more up-to-date than anchor. A
 // server holding the anchor might then vote for that log's owner.
-func someLogOvertakes(v *cluster.View, entry, anchor Position) bool {
+func someLogOvertakes(v *cluster.View, entry, anchor EntryID) bool {
 	return slices.ContainsFunc(v.Servers, func(s cluster.ServerView) bool {
 		inMemory := Has(&s, entry) || entry.Index <= s.Raft.Snapshot.Index
 		overtakesInMemory := !inMemory && endOfLog(&s).isAfter(anchor)
@@ -117,7 +117,7 @@ func someLogOvertakes(v *cluster.View, entry, anchor Position) bool {
 }
 
 // whyAtRisk explains the fate CanBeLost.
-func whyAtRisk(v *cluster.View, entry Position) Reason {
+func whyAtRisk(v *cluster.View, entry EntryID) Reason {
 	voters := v.Config.Voters
 	winner := electableWithout(v, entry) // non-nil by the definition of CanBeLost
 	lacking := filter(voters, func(id raft.ID) bool { return v.Server(id) != nil && !hasOnDisk(v, id, entry) })

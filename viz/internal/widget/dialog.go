@@ -7,8 +7,8 @@ import (
 
 // Dialog holds the open dialog's bounds and scroll position. All dialogs share a single instance.
 type Dialog struct {
-	Window draw.Rect // the whole window, which the dialog covers
-	Top    float32   // scroll position, in points
+	Window  draw.Rect // the whole window, which the dialog covers
+	ScrollY float32   // scroll position, in points
 }
 
 // Dialog dimensions, in points.
@@ -33,21 +33,21 @@ func (d *Dialog) Width(want float32) float32 { return min(want, d.Window.W-dialo
 func (d *Dialog) ListHeight(want float32) float32 { return min(want, d.Window.H-tallDialogMargins) }
 
 // Scroll implements [Scroller]. The next call to Content or List clamps the position.
-func (d *Dialog) Scroll(by draw.Point) { d.Top += by.Y }
+func (d *Dialog) Scroll(by draw.Point) { d.ScrollY += by.Y }
 
 // Content draws a scrollable area in r for content of the given height. body draws the content, starting at the y
 // coordinate that it's given.
 func (d *Dialog) Content(c Surface, r draw.Rect, height float32, body func(top float32)) {
 	const gapBelow = 10 // between the content and the dialog's buttons
 	r.H = max(r.H-gapBelow, 0)
-	maxScroll := c.ScrollContent(r, height, d.Top, body)
-	d.Top = min(max(d.Top, 0), maxScroll)
+	maxScroll := c.ScrollContent(r, height, d.ScrollY, body)
+	d.ScrollY = min(max(d.ScrollY, 0), maxScroll)
 }
 
 // List draws rows of the given heights in a scrollable area. It calls row for each visible row.
 func (d *Dialog) List(c Surface, r draw.Rect, id, label string, heights []float32, row func(i int, r draw.Rect)) {
-	maxScroll := c.Scroll(r, ui.ScrollArea{ID: id, Label: label, Offset: d.Top, Heights: heights}, row)
-	d.Top = min(max(d.Top, 0), maxScroll)
+	maxScroll := c.Scroll(r, ui.ScrollArea{ID: id, Label: label, Offset: d.ScrollY, Heights: heights}, row)
+	d.ScrollY = min(max(d.ScrollY, 0), maxScroll)
 }
 
 // SubmitButton draws a dialog's main button at the right end of its footer.

@@ -37,7 +37,7 @@ func TestADragScrollsAgainstThePointer(t *testing.T) {
 	for _, y := range []float32{80, 70} {
 		g.Move(Input{Input: &ui.Input{Pointer: draw.Point{Y: y}}})
 	}
-	if d.Top != 30 {
-		t.Errorf("a drag of 30 points upwards scrolls to %v", d.Top)
+	if d.ScrollY != 30 {
+		t.Errorf("a drag of 30 points upwards scrolls to %v", d.ScrollY)
 	}
 }

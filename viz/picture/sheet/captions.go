@@ -82,11 +82,11 @@ func (c *captioner) caption(s *cluster.Session) string {
 
 	// There are three candidates: a refusal, the voice's sentence and majorityText. oldEntryCaption is stateful, so
 	// call it even if its text goes unused.
-	before := c.voice.Sentence().Text
+	before := c.voice.Caption().Text
 	c.updateVoice(s, newNotes)
 	refusal := slices.IndexFunc(newNotes, c.isRefusal)
 	majorityText := c.oldEntryCaption()
-	sentence := c.voice.Sentence()
+	sentence := c.voice.Caption()
 
 	// If we're quoting a refused vote but the election has moved on, go back to the voice's sentence even if that
 	// hasn't changed.
@@ -141,15 +141,15 @@ func (c *captioner) updateVoice(s *cluster.Session, newNotes []cluster.Note) {
 	if c.repeatsPut(newNotes) {
 		// Skip the start of this Put. Its result's sentence names the value anyway, and two sentences per Put would
 		// double the film's length.
-		c.said[next.Sentence().Text] = true
+		c.said[next.Caption().Text] = true
 	}
-	isNew := isEvent && !c.said[next.Sentence().Text]
+	isNew := isEvent && !c.said[next.Caption().Text]
 	if !isNew {
 		// Look for a warning based on the state alone, such as a leader being unable to commit.
 		state := *in
 		state.Notes = nil
 		next.Arrive(&state)
-		isNew = next.Sentence().Tone == voice.Warning && !c.said[next.Sentence().Text]
+		isNew = next.Caption().Tone == voice.Warning && !c.said[next.Caption().Text]
 	}
 
 	if isNew {
@@ -157,7 +157,7 @@ func (c *captioner) updateVoice(s *cluster.Session, newNotes []cluster.Note) {
 	} else {
 		c.voice.Play(in, 0) // replace the sentence if it's no longer true; 0 is the elapsed real time
 	}
-	c.said[c.voice.Sentence().Text] = true
+	c.said[c.voice.Caption().Text] = true
 }
 
 // repeatsPut reports whether newNotes starts a Put whose client has already started one on the same key.
@@ -285,7 +285,7 @@ func (c *captioner) mayQuote(n *cluster.Note) bool {
 func (c *captioner) quote(n *cluster.Note) string {
 	// Allow 16 characters more than the voice's longest sentence. n.Brief is the note's text without reasons or
 	// details, or "" if there's no short form.
-	const maxRunes = voice.Longest + 16
+	const maxRunes = voice.MaxCaptionLength + 16
 	namesTerms := n.Kind == cluster.NoteCommit && c.options.Hidden.Has(script.PartTerms)
 	if n.Brief != "" && (namesTerms || utf8.RuneCountInString(n.Text) > maxRunes) {
 		return n.Brief + "."

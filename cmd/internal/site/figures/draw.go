@@ -68,14 +68,14 @@ func drawRingNotes(frame scene.Frame, g *scene.Geometry, area draw.Rect, notes [
 			if !isServer {
 				continue
 			}
-			box := draw.Rect{Y: at.Y - g.Radius - distance - height, W: rows.NoteWidth(m.Words), H: height}
+			box := draw.Rect{Y: at.Y - g.Radius - distance - height, W: rows.NoteWidth(m.Label), H: height}
 			tip := draw.Point{X: at.X, Y: at.Y - g.Radius - distance/2}
 			if box.Y < area.Y {
 				box.Y = at.Y + g.Radius + distance
 				tip.Y = at.Y + g.Radius + distance/2
 			}
 			box.X = max(min(at.X-box.W/2, area.X+area.W-box.W), area.X)
-			rows.DrawNote(frame.List, theme, m.Words, box, tip, colour)
+			rows.DrawNote(frame.List, theme, m.Label, box, tip, colour)
 		}
 	}
 }

@@ -36,7 +36,7 @@ func (f *frame) markNodes(m article.Mark) {
 	} else {
 		f.marked = append(f.marked, thingsOf(m.Nodes)...)
 	}
-	if m.Words != "" {
+	if m.Label != "" {
 		f.notes = append(f.notes, m)
 	}
 }

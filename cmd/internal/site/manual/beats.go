@@ -120,7 +120,7 @@ var nodeName = regexp.MustCompile(`([SC])(\d+)`)
 
 func parseMark(text string) (m article.Mark, ok bool) {
 	m.Text = text
-	text, m.Words, _ = strings.Cut(text, ": ")
+	text, m.Label, _ = strings.Cut(text, ": ")
 	text, m.Wrong = strings.CutPrefix(text, "wrong ")
 
 	for kind, form := range markPatterns { // at most one matches

@@ -182,7 +182,7 @@ func TestMarksAreRead(t *testing.T) {
 		"S1 C1":                            {Nodes: []article.Node{s(1), c1}},
 		"crashed S12":                      {Nodes: []article.Node{s(12)}, Role: "crashed"},
 		"wrong C1":                         {Wrong: true, Nodes: []article.Node{c1}},
-		"wrong disk of S3: no S1":          {Kind: article.MarkPart, Part: article.PartDisk, Wrong: true, Words: "no S1", Nodes: []article.Node{s(3)}},
+		"wrong disk of S3: no S1":          {Kind: article.MarkPart, Part: article.PartDisk, Wrong: true, Label: "no S1", Nodes: []article.Node{s(3)}},
 		"entry 3":                          {Kind: article.MarkColumn, First: 3, Last: 3},
 		"copies of entry 3 of S2":          {Kind: article.MarkCopies, Nodes: []article.Node{s(2)}, First: 3, Last: 3},
 		"entries 4 to 10 of S7":            {Kind: article.MarkCells, Nodes: []article.Node{s(7)}, First: 4, Last: 10},

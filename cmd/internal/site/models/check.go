@@ -14,11 +14,11 @@ var check = model{
 	wrongLabel: "No check",
 	raftLabel:  "Check the entry before",
 	tour: []sim.Position{
-		sim.CheckPosition{Rule: sim.WrongRule, Named: 3, Shared: 4},
-		sim.CheckPosition{Rule: sim.WrongRule, Named: 6, Shared: 4},
-		sim.CheckPosition{Rule: sim.RaftRule, Named: 6, Shared: 4},
-		sim.CheckPosition{Rule: sim.RaftRule, Named: 5, Shared: 4},
-		sim.CheckPosition{Rule: sim.RaftRule, Named: 4, Shared: 4},
+		sim.CheckPosition{Rule: sim.WrongRule, PrevIndex: 3, Shared: 4},
+		sim.CheckPosition{Rule: sim.WrongRule, PrevIndex: 6, Shared: 4},
+		sim.CheckPosition{Rule: sim.RaftRule, PrevIndex: 6, Shared: 4},
+		sim.CheckPosition{Rule: sim.RaftRule, PrevIndex: 5, Shared: 4},
+		sim.CheckPosition{Rule: sim.RaftRule, PrevIndex: 4, Shared: 4},
 	},
 }
 
@@ -38,7 +38,7 @@ func drawCheck(o sim.CheckOutcome, s screen) view {
 	p := &picture{screen: s}
 	logs := newLogTable(p, sim.CheckEntries, 0)
 
-	sent := logs.columns(o.At.Named+1, sim.CheckEntries).grown(-1)
+	sent := logs.columns(o.At.PrevIndex+1, sim.CheckEntries).grown(-1)
 	sentY := span{checkGripY, checkLeaderY - cellHeight/2}.middle()
 	p.box("message", "band accent", sent, span{checkGripY, checkLeaderY + frameHeight/2}, "")
 	p.text("sent", "small accent", point{sent.middle(), sentY}, "sent")
@@ -78,8 +78,8 @@ func drawCheckedLogs(p *picture, logs logTable, o sim.CheckOutcome) {
 
 		// By accepting, the follower claims that the logs match up to the named entry. The signs show whether they
 		// really do.
-		isClaimed := o.Accepted && index < o.At.Named
-		if isClaimed || index == o.At.Named {
+		isClaimed := o.Accepted && index < o.At.PrevIndex
+		if isClaimed || index == o.At.PrevIndex {
 			sign := label{"sign bad", "≠"}
 			if o.Leader.Log.Has(old) {
 				sign = label{"sign good", "="}
@@ -91,7 +91,7 @@ func drawCheckedLogs(p *picture, logs logTable, o sim.CheckOutcome) {
 
 // drawNamedEntry outlines the entry that the leader names, and returns the slider that moves the outline.
 func drawNamedEntry(p *picture, logs logTable, at sim.CheckPosition) slider {
-	x := logs.column(at.Named)
+	x := logs.column(at.PrevIndex)
 	frame := span{checkLeaderY, checkFollowerY}.grown(frameHeight / 2)
 	grip := point{x.middle(), checkGripY}
 	p.box("check", "frame accent", x, frame, "")
@@ -99,17 +99,17 @@ func drawNamedEntry(p *picture, logs logTable, at sim.CheckPosition) slider {
 
 	return slider{
 		id:       1,
-		value:    at.Named,
+		value:    at.PrevIndex,
 		minValue: 1,
 		maxValue: sim.CheckEntries - 1,
 		to: func(index int) sim.Position {
-			return sim.CheckPosition{Rule: at.Rule, Named: index, Shared: at.Shared}
+			return sim.CheckPosition{Rule: at.Rule, PrevIndex: index, Shared: at.Shared}
 		},
 		grid:      logs.grid,
 		lane:      span{0, frame.to},
 		grip:      grip,
 		name:      "Entry that the leader names",
-		valueText: entriesText(at.Named, at.Named),
+		valueText: entriesText(at.PrevIndex, at.PrevIndex),
 	}
 }
 
@@ -133,7 +133,7 @@ func drawDivergence(p *picture, logs logTable, at sim.CheckPosition) slider {
 		minValue: 1,
 		maxValue: sim.CheckEntries - 1,
 		to: func(index int) sim.Position {
-			return sim.CheckPosition{Rule: at.Rule, Named: at.Named, Shared: index}
+			return sim.CheckPosition{Rule: at.Rule, PrevIndex: at.PrevIndex, Shared: index}
 		},
 		grid:      logs.grid,
 		lane:      around(grip.y, minTouchSize),
@@ -154,7 +154,7 @@ func checkReply(o sim.CheckOutcome) label {
 }
 
 func checkCaption(o sim.CheckOutcome) string {
-	named := o.At.Named
+	named := o.At.PrevIndex
 	shared := o.At.Shared
 	term := o.Leader.Log.At(named).Term
 

@@ -79,7 +79,7 @@ func count(conditions ...bool) int {
 func TestTheCheckFollowsThePaper(t *testing.T) {
 	leader := []int{1, 1, 1, 3, 3, 5, 5, 7}
 	eachPosition(t, check, 2*7*7, func(c claims, at sim.CheckPosition, isRaft bool) {
-		named, shared := at.Named, at.Shared
+		named, shared := at.PrevIndex, at.Shared
 		before := slices.Concat(leader[:shared], slices.Repeat([]int{leader[shared-1] + 1}, 8-shared))
 		accepts := !isRaft || before[named-1] == leader[named-1]
 		after := before

@@ -52,7 +52,7 @@ func failPower(t *testing.T, rounds int, config Config) error {
 	c := startCluster(t, 3, config)
 	h := livetest.Run(t, 8, c.do)
 	for range rounds {
-		h.Progress(t, 50)
+		h.AwaitWrites(t, 50)
 		lost := disks.lost.Load()
 		cut := disks.stall(t)
 		livetest.Await(t, "an unsynced write", func() bool { return disks.lost.Load() > lost })
@@ -68,7 +68,7 @@ func failPower(t *testing.T, rounds int, config Config) error {
 			c.start(id)
 		}
 	}
-	h.Progress(t, 20)
+	h.AwaitWrites(t, 20)
 	err := h.Check(t)
 	if config.Record {
 		c.checkReplay()

@@ -396,7 +396,7 @@ func (s *server) learnBindings(members map[raft.ID]identity.Member) {
 	s.identityMu.Lock()
 	defer s.identityMu.Unlock()
 	me := s.identity.Load()
-	if next := me.With(members); next != me {
+	if next := me.WithMembers(members); next != me {
 		if err := s.setIdentity(next); err != nil {
 			s.stop(err)
 		}

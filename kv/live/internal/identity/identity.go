@@ -90,7 +90,7 @@ func (me *Identity) CheckFolder() error {
 
 // WithMembers returns a copy of me with new committed bindings and newer addresses merged in, or me itself if nothing
 // changed. An ID is never rebound.
-func (me *Identity) With(members map[raft.ID]Member) *Identity {
+func (me *Identity) WithMembers(members map[raft.ID]Member) *Identity {
 	next := *me
 	next.Members = map[raft.ID]Member{}
 	maps.Copy(next.Members, me.Members)
@@ -118,7 +118,7 @@ func (me *Identity) StartedAt(address string) *Identity {
 	}
 	moved := me.Members[me.Server]
 	moved.Address, moved.Moves = address, moved.Moves+1
-	return next.With(map[raft.ID]Member{me.Server: moved})
+	return next.WithMembers(map[raft.ID]Member{me.Server: moved})
 }
 
 // Join tries to join or form a cluster, given the greetings of the peers that replied. It returns the new identity, a

@@ -35,7 +35,7 @@ func TestFoundersAgreeInAnyOrder(t *testing.T) {
 			t.Errorf("%+v and %+v: %v", first, other, err)
 		}
 	}
-	if first.With(map[raft.ID]identity.Member{1: {ID: 1, Disk: "other"}}) != first {
+	if first.WithMembers(map[raft.ID]identity.Member{1: {ID: 1, Disk: "other"}}) != first {
 		t.Error("a binding changed")
 	}
 }
@@ -65,7 +65,7 @@ func TestLaterServerAdoptsTheCluster(t *testing.T) {
 	if joined, wait, _ := join(late, member); joined != nil || !strings.Contains(wait, "member add") {
 		t.Errorf("before its binding: %+v, %q", joined, wait)
 	}
-	member = member.With(map[raft.ID]identity.Member{4: {ID: 4, Disk: late.Disk}})
+	member = member.WithMembers(map[raft.ID]identity.Member{4: {ID: 4, Disk: late.Disk}})
 	want := *member
 	want.Server, want.Disk = 4, late.Disk
 	if joined, _, err := join(late, member); !reflect.DeepEqual(joined, &want) {

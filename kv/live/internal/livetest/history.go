@@ -130,7 +130,7 @@ func (h *History) add(key string, done porcupine.Operation) {
 }
 
 // AwaitWrites waits for n more acknowledged writes.
-func (h *History) Progress(t testing.TB, n int64) {
+func (h *History) AwaitWrites(t testing.TB, n int64) {
 	t.Helper()
 	goal := h.Acknowledged.Load() + n
 	Await(t, "acknowledged writes", func() bool { return h.Acknowledged.Load() >= goal })

@@ -70,7 +70,7 @@ func Loopback(host string) bool {
 }
 
 // WrapTLS wraps l to require mutual TLS, if TLS is configured.
-func (s Security) Protect(l net.Listener) net.Listener {
+func (s Security) WrapTLS(l net.Listener) net.Listener {
 	if s.TLS == nil {
 		return l
 	}

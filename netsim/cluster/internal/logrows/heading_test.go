@@ -10,7 +10,7 @@ import (
 	"raftarium/internal/testutil/slow"
 )
 
-func hasFirstRowNote(p Picture) bool {
+func hasFirstRowNote(p LogSet) bool {
 	return slices.ContainsFunc(p.Remarks, func(remark string) bool { return strings.HasPrefix(remark, "The first row") })
 }
 

@@ -47,7 +47,7 @@ const (
 )
 
 // Blocker is a reason why nothing commits. The zero value means that none was found.
-type Obstacle struct {
+type Blocker struct {
 	Kind   Kind
 	Remedy Remedy
 	Leader raft.ID   // None if it's elections that are blocked
@@ -67,4 +67,4 @@ type Obstacle struct {
 }
 
 // Exists reports whether a blocker was found.
-func (b Obstacle) Exists() bool { return b.Kind != None }
+func (b Blocker) Exists() bool { return b.Kind != None }

@@ -9,7 +9,7 @@ import (
 )
 
 func TestObstacleNamesTheFaultAndItsRemedy(t *testing.T) {
-	const led = widgettest.Led + "at 500ms "
+	const led = widgettest.LeaderScenario + "at 500ms "
 	for _, c := range []struct {
 		scenario string
 		kind     Kind
@@ -30,7 +30,7 @@ func TestObstacleNamesTheFaultAndItsRemedy(t *testing.T) {
 	} {
 		_, view := widgettest.Run(t, builtin.Code(), c.scenario, time.Second)
 		run := Run{View: view}
-		got := run.Obstacle()
+		got := run.Blocker()
 		if got.Kind != c.kind || got.Remedy != c.remedy {
 			t.Errorf("%s: got %+v, want the kind %d and the remedy %d", c.scenario, got, c.kind, c.remedy)
 		}

@@ -10,21 +10,21 @@ import (
 	"raftarium/viz/internal/rule"
 )
 
-// ElectionObstacle returns the reason why no server can expect to win an election: a missing majority, full disks, or a
+// ElectionBlocker returns the reason why no server can expect to win an election: a missing majority, full disks, or a
 // network or timer setting. It finds nothing in a recording, which doesn't show the causes of a stall.
-func (r *Run) ElectionObstacle() Obstacle {
+func (r *Run) ElectionBlocker() Blocker {
 	if !facts.CoversFaults(r.View) {
-		return Obstacle{}
+		return Blocker{}
 	}
 	candidates := r.possibleCandidates()
 	if len(candidates) == 0 {
 		return r.missingMajority()
 	}
 	if !slices.ContainsFunc(candidates, r.majorityHasDiskSpace) {
-		return Obstacle{Kind: FullDisks, Remedy: FreeDisks}
+		return Blocker{Kind: FullDisks, Remedy: FreeDisks}
 	}
 	if len(r.Voters(candidates[0])) == 1 {
-		return Obstacle{} // a single voter elects itself without a message
+		return Blocker{} // a single voter elects itself without a message
 	}
 
 	// The candidate with the slowest clock waits longest for its votes, and so has the best chance.
@@ -36,11 +36,11 @@ func (r *Run) ElectionObstacle() Obstacle {
 	case loss.Exists():
 		return loss
 	case roundTrip > timeout && !r.Network.Uneven: // if links have their own latencies, some may be quick enough
-		return Obstacle{Kind: SlowVotes, Remedy: RepairNetwork, Delay: roundTrip, Timeout: timeout}
+		return Blocker{Kind: SlowVotes, Remedy: RepairNetwork, Delay: roundTrip, Timeout: timeout}
 	case len(candidates) > 1 && r.hasEqualTimeouts() && r.electionsKeepFailing(candidates):
-		return Obstacle{Kind: EqualTimeouts}
+		return Blocker{Kind: EqualTimeouts}
 	}
-	return Obstacle{}
+	return Blocker{}
 }
 
 // hasEqualTimeouts reports whether all election timeouts are identical, with no randomization or clock drift.
@@ -49,12 +49,12 @@ func (r *Run) hasEqualTimeouts() bool {
 	return r.Timing.ElectionMin == r.Timing.ElectionMax && !hasDrift
 }
 
-// missingMajority implements ElectionObstacle when no voter is connected to a majority.
-func (r *Run) missingMajority() Obstacle {
+// missingMajority implements ElectionBlocker when no voter is connected to a majority.
+func (r *Run) missingMajority() Blocker {
 	voters := r.Config.Voters
 	up := facts.Count(voters, func(id raft.ID) bool { return facts.IsUp(r.Server(id)) })
 	running := facts.Count(voters, func(id raft.ID) bool { return facts.IsRunning(r.Server(id)) })
-	b := Obstacle{Remedy: cmp.Or(r.QuorumRemedy(voters), r.QuorumRemedy(r.Config.Outgoing))}
+	b := Blocker{Remedy: cmp.Or(r.QuorumRemedy(voters), r.QuorumRemedy(r.Config.Outgoing))}
 	switch {
 	case !slices.ContainsFunc(r.Servers, func(s cluster.ServerView) bool { return s.Up }):
 		b.Kind = AllDown

@@ -16,26 +16,26 @@ import (
 // Challenger asks whether a timer is certain to expire, so it assumes the best case. HeartbeatsAreInTime asks whether
 // no timer can expire, so it assumes the worst case. Neither is the negation of the other.
 
-// HasObstacle reports whether something is known to keep leader from committing.
-func (r *Run) HasObstacle(leader *cluster.ServerView) bool { return r.LeaderObstacle(leader).Exists() }
+// HasBlocker reports whether something is known to keep leader from committing.
+func (r *Run) HasBlocker(leader *cluster.ServerView) bool { return r.LeaderBlocker(leader).Exists() }
 
-// LeaderObstacle returns what keeps leader from committing, or the zero value. It finds nothing in a recording.
-func (r *Run) LeaderObstacle(leader *cluster.ServerView) (b Obstacle) {
+// LeaderBlocker returns what keeps leader from committing, or the zero value. It finds nothing in a recording.
+func (r *Run) LeaderBlocker(leader *cluster.ServerView) (b Blocker) {
 	if !facts.CoversFaults(r.View) {
-		return Obstacle{} // a recording does not show the causes
+		return Blocker{} // a recording does not show the causes
 	}
 
 	loss := r.lossBlocker()
 	switch {
 	case leader.Paused:
-		b = Obstacle{Kind: PausedLeader, Remedy: Resume}
+		b = Blocker{Kind: PausedLeader, Remedy: Resume}
 	// If every message is lost, the loss is the better explanation, so the next case reports it.
 	case !leader.Quorum && !r.LosesEverything():
-		b = Obstacle{Kind: MinorityLeader, Remedy: r.QuorumRemedy(r.Voters(leader)), Reach: r.Reach(leader)}
+		b = Blocker{Kind: MinorityLeader, Remedy: r.QuorumRemedy(r.Voters(leader)), Reach: r.Reach(leader)}
 	case loss.Exists():
 		b = loss
 	case !r.majorityHasDiskSpace(leader):
-		b = Obstacle{Kind: FullDisks, Remedy: FreeDisks}
+		b = Blocker{Kind: FullDisks, Remedy: FreeDisks}
 	default:
 		b = r.challengerBlocker(leader)
 	}
@@ -47,10 +47,10 @@ func (r *Run) LeaderObstacle(leader *cluster.ServerView) (b Obstacle) {
 }
 
 // challengerBlocker returns the blocker, if any, that results from a challenger to leader.
-func (r *Run) challengerBlocker(leader *cluster.ServerView) Obstacle {
+func (r *Run) challengerBlocker(leader *cluster.ServerView) Blocker {
 	s := r.Challenger(leader)
 	if s == nil {
-		return Obstacle{}
+		return Blocker{}
 	}
 
 	// The challenger is too far away if a round trip exceeds its maximum timeout, and a one-way trip takes at least its
@@ -61,13 +61,13 @@ func (r *Run) challengerBlocker(leader *cluster.ServerView) Obstacle {
 	// Some links have their own latency, so name the server. Offer no remedy, because RepairNetwork applies to all
 	// links.
 	case isDistant && r.Network.Uneven:
-		return Obstacle{Kind: SlowHeartbeats, Delay: latency.Min, Server: s.ID}
+		return Blocker{Kind: SlowHeartbeats, Delay: latency.Min, Server: s.ID}
 	case isDistant:
-		return Obstacle{Kind: SlowHeartbeats, Delay: latency.Min, Remedy: RepairNetwork}
+		return Blocker{Kind: SlowHeartbeats, Delay: latency.Min, Remedy: RepairNetwork}
 	case s.Raft.Term > leader.Raft.Term:
-		return Obstacle{Kind: LaterTerm, Server: s.ID, ServerTerm: s.Raft.Term}
+		return Blocker{Kind: LaterTerm, Server: s.ID, ServerTerm: s.Raft.Term}
 	}
-	return Obstacle{}
+	return Blocker{}
 }
 
 // Challenger returns a server that is about to depose leader, or nil. Either the server has a later term, or its

@@ -19,7 +19,7 @@ type deafLeader struct {
 // update reports a problem once check-quorum would have made the leader step down, which takes at most two election
 // timeouts.
 func (d *deafLeader) update(v *cluster.View) (p Problem, found bool) {
-	l := Blocker(v)
+	l := BlockingLeader(v)
 	switch {
 	case l == nil:
 		*d = deafLeader{}
@@ -31,13 +31,13 @@ func (d *deafLeader) update(v *cluster.View) (p Problem, found bool) {
 	return Problem{}, false
 }
 
-// Blocker returns the leader if it lacks a majority, yet its heartbeats reach every server in a majority that could
+// BlockingLeader returns the leader if it lacks a majority, yet its heartbeats reach every server in a majority that could
 // work without it. Otherwise it returns nil. This happens, for example, when only the links to the leader are cut.
 //
 // ServerView.Quorum means that a server has two-way links to a majority, and InQuorum marks one group that could elect
 // a leader and commit. View.Settled means that the configuration is committed and not joint, so a single majority is
 // enough.
-func Blocker(v *cluster.View) *cluster.ServerView {
+func BlockingLeader(v *cluster.View) *cluster.ServerView {
 	l := v.Leader()
 	if !facts.IsRunning(l) || l.Quorum || !v.Settled {
 		return nil

@@ -88,7 +88,7 @@ func wantedCheck(st *raft.Status, m *raft.AppendEntries) string {
 
 func (a *auditor) card(m *cluster.MessageView) (got arrival, text entrytext.Text) {
 	text = entrytext.DescribeMessage(entrytext.In{View: &a.view}, m)
-	if text.Picture.Shape != entrytext.Glyph && text.Picture.Label == "" {
+	if text.Icon.Shape != entrytext.Glyph && text.Icon.Label == "" {
 		a.Fatalf("%q has a blank picture", text)
 	}
 	c := text.Comparison

@@ -34,11 +34,11 @@ func Describe(in In, subject Subject) Text {
 	d.command = facts.CommandOf(d.entry)
 
 	t := Text{Title: fmt.Sprintf("Entry %d of %s", d.entry.Index, d.serverName()), Marks: d.marks()}
-	t.Picture = Picture{Shape: d.shape(), Label: labelOf(d.entry), Term: d.entry.Term}
+	t.Icon = Icon{Shape: d.shape(), Label: labelOf(d.entry), Term: d.entry.Term}
 	t.Verdict, t.Reason = d.sentences()
 	t.Comparison = d.ackCount()
-	if t.Picture.Label == "" && !in.HidesTerms { // match the log table
-		t.Picture.Label = fmt.Sprint(d.entry.Term)
+	if t.Icon.Label == "" && !in.HidesTerms { // match the log table
+		t.Icon.Label = fmt.Sprint(d.entry.Term)
 	}
 	return t
 }
@@ -135,7 +135,7 @@ func (d *describer) marks() []scene.Thing {
 func (d *describer) isGiven() bool { return d.command.Client == cluster.GivenClient }
 
 // isCommitted reports whether the cluster has committed the entry. The row's server may not know that yet.
-func (d *describer) isCommitted() bool  { return fate.IsCommitted(d.View, fate.PositionOf(d.entry)) }
+func (d *describer) isCommitted() bool  { return fate.IsCommitted(d.View, fate.IDOf(d.entry)) }
 func (d *describer) serverName() string { return words.Name(d.server.ID) }
 
 // isStoredOn reports whether s's log contains the entry, whether or not it has reached the disk.
@@ -244,7 +244,7 @@ func (d *describer) describeOverwrite(f fate.Fate) (verdict, reason string) {
 	index := d.entry.Index
 	// committed is what the cluster committed at this index instead, with Term 0 if nothing was. replacement is what
 	// this server now has there.
-	committed := fate.Position{Index: index, Term: d.View.Ledger.CommittedTerm(index)}
+	committed := fate.EntryID{Index: index, Term: d.View.Ledger.CommittedTerm(index)}
 	replacement := d.server.Raft.Entry(index)
 	isLost := f.IsDoomed() || committed.Term != 0
 	switch {
@@ -273,12 +273,12 @@ func (d *describer) describeOverwrite(f fate.Fate) (verdict, reason string) {
 
 // hasOtherCopy reports whether another entry carries the same request.
 func (d *describer) hasOtherCopy() bool {
-	own := fate.PositionOf(d.entry)
+	own := fate.IDOf(d.entry)
 	applied := d.View.Service.Find(d.command.Client, d.command.Seq)
-	if applied != nil && (fate.Position{Index: applied.Index, Term: applied.Term}) != own {
+	if applied != nil && (fate.EntryID{Index: applied.Index, Term: applied.Term}) != own {
 		return true
 	}
-	return d.someLogHasCopy(func(e *raft.Entry) bool { return fate.PositionOf(e) != own })
+	return d.someLogHasCopy(func(e *raft.Entry) bool { return fate.IDOf(e) != own })
 }
 
 // someLogHasCopy reports whether an entry near the end of some log carries the same request and satisfies match. That's
@@ -428,7 +428,7 @@ func (d *describer) holdersSentence() string {
 }
 
 // rivalSentence describes rival, a committed or safe entry that can't share a log with this one.
-func (d *describer) rivalSentence(rival fate.Position) string {
+func (d *describer) rivalSentence(rival fate.EntryID) string {
 	e := d.find(rival)
 	sentence := d.committedSentence(e)
 	if !fate.IsCommitted(d.View, rival) {
@@ -445,7 +445,7 @@ func (d *describer) rivalSentence(rival fate.Position) string {
 }
 
 // find returns the entry at p. If it only survives in snapshots, the result has no command.
-func (d *describer) find(p fate.Position) *raft.Entry {
+func (d *describer) find(p fate.EntryID) *raft.Entry {
 	for i := range d.View.Servers {
 		if s := &d.View.Servers[i]; fate.Has(s, p) {
 			return s.Raft.Entry(p.Index)

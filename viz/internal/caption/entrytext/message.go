@@ -18,22 +18,22 @@ import (
 func DescribeMessage(in In, m *cluster.MessageView) Text {
 	from, to := names.Endpoint(m.From), names.Endpoint(m.To)
 	t := Text{Title: "Message from " + from + " to " + to, Marks: []scene.Thing{scene.ThingMessage(m.ID)}}
-	t.Picture = Picture{Shape: Glyph, Message: m}
+	t.Icon = Icon{Shape: Glyph, Message: m}
 
 	sentence := from + " sends " + to + " a message"
 	switch q := m.Payload.(type) {
 	case *kv.Request:
 		sentence = fmt.Sprintf("%s sends %s to %s in a request", from, Name(&q.Op), to)
-		t.Picture = RequestPicture(&q.Op, q.Seq)
+		t.Icon = RequestIcon(&q.Op, q.Seq)
 	case *kv.Reply:
 		sentence = fmt.Sprintf(replyFormat(q), from, to)
-		t.Picture = replyIcon(in.View, q)
+		t.Icon = replyIcon(in.View, q)
 	case *raft.AppendEntries:
 		sentence = fmt.Sprintf("%s sends %s a heartbeat, an AppendEntries without entries", from, to)
 		if len(q.Entries) > 0 {
 			sentence = fmt.Sprintf("%s sends %s to %s in an AppendEntries", from, in.nouns(q.Entries), to)
 			if label := labelOf(&q.Entries[0]); label != "" {
-				t.Picture = Picture{Shape: Disc, Label: label}
+				t.Icon = Icon{Shape: Disc, Label: label}
 			}
 		}
 	case raft.Message:
@@ -45,7 +45,7 @@ func DescribeMessage(in In, m *cluster.MessageView) Text {
 	t.Verdict = sentence + "."
 
 	if q, ok := m.Payload.(raft.Message); ok {
-		t.Picture.Term = q.MessageTerm()
+		t.Icon.Term = q.MessageTerm()
 	}
 	if facts.CoversMessageFields(in.View) && !in.HidesTerms {
 		t.Reason = scene.MessageFields(m)
@@ -82,21 +82,21 @@ func (t *Text) addDecision(v *cluster.View, m *cluster.MessageView) {
 	}
 }
 
-// RequestPicture returns the icon for a client request, labelled with its letter or else its sequence number.
-func RequestPicture(op *kv.Op, seq uint64) Picture {
+// RequestIcon returns the icon for a client request, labelled with its letter or else its sequence number.
+func RequestIcon(op *kv.Op, seq uint64) Icon {
 	const longestNumber = 99
-	return Picture{Shape: Disc, Label: cmp.Or(Label(op), either(seq <= longestNumber, fmt.Sprint("#", seq), "#"))}
+	return Icon{Shape: Disc, Label: cmp.Or(Label(op), either(seq <= longestNumber, fmt.Sprint("#", seq), "#"))}
 }
 
 // replyIcon returns the icon for a reply. Replies don't include the operation, so the letter comes from the client.
-func replyIcon(v *cluster.View, q *kv.Reply) Picture {
+func replyIcon(v *cluster.View, q *kv.Reply) Icon {
 	op := new(kv.Op)
 	if c := v.Client(q.Client); c != nil {
 		if id, own := facts.OperationOf(c); id.Seq == q.Seq && own != nil {
 			op = own
 		}
 	}
-	p := RequestPicture(op, q.Seq)
+	p := RequestIcon(op, q.Seq)
 	p.Shape = HollowDisc
 	if q.Status == kv.OK {
 		p.Shape = ResultDisc

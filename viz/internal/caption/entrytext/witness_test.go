@@ -307,7 +307,7 @@ func (w *witness) readCards(s *cluster.ServerView) {
 func (w *witness) readCaption() {
 	var v voice.Voice
 	v.Arrive(&voice.RunState{Run: diagnosis.Run{View: &w.view}})
-	caption := v.Sentence()
+	caption := v.Caption()
 	neverCommits := strings.Contains(caption.Text, "can never commit")
 	mayCommit := strings.Contains(caption.Text, "To commit it")
 	if !neverCommits && !mayCommit {

@@ -30,7 +30,7 @@ func TestOnlyTheFirstMentionOfAServerCounts(t *testing.T) {
 }
 
 func TestWordsPointOnlyAtWhatTheRunHas(t *testing.T) {
-	_, v := widgettest.Run(t, builtin.Code(), widgettest.Led+"at 300ms crash s4 s5\nat 310ms append c1 x B\n", 500*time.Millisecond)
+	_, v := widgettest.Run(t, builtin.Code(), widgettest.LeaderScenario+"at 300ms crash s4 s5\nat 310ms append c1 x B\n", 500*time.Millisecond)
 	for text, want := range map[string]scene.Subject{
 		"S9 and S4 are gone, but S2 and S1 run.":     {Server: 2},
 		"Entry 2 precedes entry 3.":                  {Index: 2},

@@ -27,26 +27,26 @@ func (*quietOwner) ExplainsViolations() bool { return false }
 // led returns a paused player whose cluster has a leader.
 func led(t *testing.T) *playback.Player {
 	t.Helper()
-	run, err := playback.Open(builtin.Code(), widgettest.Parse(t, widgettest.Led), travel.Options{})
+	run, err := playback.Open(builtin.Code(), widgettest.Parse(t, widgettest.LeaderScenario), travel.Options{})
 	if err != nil {
 		t.Fatal(err)
 	}
 	p := playback.NewPlayer(new(quietOwner), 1000)
 	p.Load(run)
-	p.PassTo(netsim.Time(500*time.Millisecond), playback.MaxEvents)
+	p.AdvanceTo(netsim.Time(500*time.Millisecond), playback.MaxEvents)
 	return p
 }
 
 func TestTheSentenceFollowsAJump(t *testing.T) {
 	var s speaker.Speaker
 	in := speaker.In{Player: led(t)}
-	first, end := s.Sentence(in), in.Player.View.Now
+	first, end := s.Caption(in), in.Player.View.Now
 	in.Player.JumpToEvent(1, playback.Arrival{})
-	if got := s.Sentence(in); got.Text == first.Text || got.Text == "" {
+	if got := s.Caption(in); got.Text == first.Text || got.Text == "" {
 		t.Errorf("the start has the sentence %q", got.Text)
 	}
 	in.Player.JumpToTime(end, playback.Arrival{})
-	if got := s.Sentence(in); got.Text != first.Text {
+	if got := s.Caption(in); got.Text != first.Text {
 		t.Errorf("the same instant has %q and %q", first.Text, got.Text)
 	}
 }

@@ -6,8 +6,8 @@ import (
 	"raftarium/raft"
 )
 
-// Longest is the maximum length of a caption, in characters.
-const Longest = 104
+// MaxCaptionLength is the maximum length of a caption, in characters.
+const MaxCaptionLength = 104
 
 // Tone says whether a caption is good or bad news, which determines its colour.
 type Tone uint8
@@ -21,7 +21,7 @@ const (
 )
 
 // Caption is the text above the cluster view, with its styling and highlights.
-type Sentence struct {
+type Caption struct {
 	Text    string
 	Tone    Tone
 	Marks   []Mark        // sorted and non-overlapping; callers must not modify them
@@ -61,10 +61,10 @@ type Subject struct {
 
 // withProposal returns c with its text replaced by the first combination of wording and proposal that fits. It tries
 // every wording before moving on to the next proposal.
-func (c Sentence) withProposal(wordings []phrase, proposals []phrase) (_ Sentence, fits bool) {
+func (c Caption) withProposal(wordings []phrase, proposals []phrase) (_ Caption, fits bool) {
 	for _, proposal := range proposals {
 		for _, wording := range wordings {
-			if whole := compose("%v %v", wording, proposal); whole.length() <= Longest {
+			if whole := compose("%v %v", wording, proposal); whole.length() <= MaxCaptionLength {
 				c.Text, c.Marks = whole.text, whole.marks
 				return c, true
 			}

@@ -42,7 +42,7 @@
 //     doesn't show every fault.
 //   - Connected: the link works both ways and the second server is running. ServerView.Quorum means that a server is
 //     running and connected to a majority. Reach.TwoWay counts the connected voters, including the server itself.
-//   - HasObstacle: something is known to keep a leader from committing. We call that a "blocker".
+//   - HasBlocker: something is known to keep a leader from committing. We call that a "blocker".
 //   - IsBlocked: a blocker prevents both commits and elections. This is reported immediately.
 //   - IsStalled: clients have waited for three election timeouts and at least a second, whatever the reason.
 //   - HasWorkload: clients start operations by themselves. HasBusyClient: some client is waiting for a result.

@@ -22,7 +22,7 @@ type phrase struct {
 // letter, and a phrase keeps its marks. It only supports %v, and doesn't check the number of arguments. Mark offsets
 // are in bytes, whereas length and truncated count characters.
 func compose(format string, args ...any) phrase {
-	text := make([]byte, 0, 2*Longest)
+	text := make([]byte, 0, 2*MaxCaptionLength)
 	var marks []Mark
 	for _, arg := range args {
 		before, after, _ := strings.Cut(format, "%v")

@@ -57,7 +57,7 @@ type player struct {
 	held          map[raft.ID][]raft.Entry      // all that the log of each server has had after a tick
 	committedIn   map[raft.Index]netsim.EventID // the first event in which a leader has committed each index
 
-	sentence  voice.Sentence
+	sentence  voice.Caption
 	statement string      // the text of the sentence, without its proposal
 	shownAt   netsim.Time // when it appeared
 	proposal  string      // the text after the statement, which may be empty
@@ -280,7 +280,7 @@ func (p *player) check() {
 		p.entries, p.held[s.ID] = withEntries(p.entries, tail), withEntries(p.held[s.ID], tail)
 	}
 	before := p.sentence
-	p.sentence = p.voice.Sentence()
+	p.sentence = p.voice.Caption()
 	if p.sentence.Text != before.Text {
 		p.proposal = proposalPattern.FindString(p.sentence.Text)
 	}
@@ -295,7 +295,7 @@ func (p *player) check() {
 		if p.claim == nil && p.scope == checksStalls {
 			p.claim = &claim{}
 		}
-		if p.claim == nil || len([]rune(p.sentence.Text)) > voice.Longest {
+		if p.claim == nil || len([]rune(p.sentence.Text)) > voice.MaxCaptionLength {
 			p.fail("the sentence is too long, or no claim covers it")
 		}
 		// A proposal can need a shorter wording, and the number of copies can grow.

@@ -30,12 +30,12 @@ type proposalWriter struct {
 
 // withStep returns f's caption followed by a proposal for step: "S1 leads term 2. Press Heal." If that doesn't fit,
 // nothing is proposed. For the Play step, use withPlay.
-func (w proposalWriter) withStep(f *fact, step Step) Sentence {
+func (w proposalWriter) withStep(f *fact, step Step) Caption {
 	// Without text, a step just highlights its button. That's all routine news gets, or a workload would repeat the
 	// proposal forever.
 	wantsWords := w.proposesSteps || w.waitsAfterPartition || step == TimeOut
 	if step == NoStep || !wantsWords || f.rank == rankRoutine {
-		c := f.Sentence
+		c := f.Caption
 		c.Next = step
 		return c
 	}
@@ -47,7 +47,7 @@ func (w proposalWriter) withStep(f *fact, step Step) Sentence {
 		wordings = wordings[:1]
 	}
 	proposals, target := w.proposal(step, f.Subject.Server)
-	c, fits := f.Sentence.withProposal(wordings, proposals)
+	c, fits := f.Caption.withProposal(wordings, proposals)
 	if fits {
 		c.Next = step
 		c.Target = target
@@ -111,12 +111,12 @@ func (w proposalWriter) untargetedProposal(step Step) []string {
 
 // withPlay returns f's caption followed by a prompt to press Play. No other caption will follow while the run is
 // paused, so it shortens f if necessary.
-func withPlay(f *fact) Sentence {
+func withPlay(f *fact) Caption {
 	const brief = "Press Play."
-	c, fits := f.Sentence.withProposal(f.wordings[:1], []phrase{{text: "Press Play to see the effect."}})
+	c, fits := f.Caption.withProposal(f.wordings[:1], []phrase{{text: "Press Play to see the effect."}})
 	if !fits {
 		// Leave space for a space and the brief proposal. Clip keeps append from writing into the fact's own slice.
-		shortest := f.wordings[len(f.wordings)-1].truncated(Longest - len(brief) - 1)
+		shortest := f.wordings[len(f.wordings)-1].truncated(MaxCaptionLength - len(brief) - 1)
 		c, _ = c.withProposal(append(slices.Clip(f.wordings), shortest), []phrase{{text: brief}})
 	}
 	c.Next = Play

@@ -17,7 +17,7 @@ import (
 // describeBlocker explains why the leader can't commit, or why the cluster can't elect one. It applies whenever a
 // blocker is known, even if no client is waiting.
 func describeBlocker(run *diagnosis.Run) fact {
-	b := run.Obstacle()
+	b := run.Blocker()
 	switch {
 	case !b.Exists():
 		return fact{}
@@ -33,7 +33,7 @@ func describeBlocker(run *diagnosis.Run) fact {
 
 // blockerClause describes b in a clause. It's empty for the kinds that describeBlocker and failingElections phrase
 // themselves.
-func blockerClause(b diagnosis.Obstacle) phrase {
+func blockerClause(b diagnosis.Blocker) phrase {
 	switch b.Kind {
 	case diagnosis.Loss:
 		if b.Loss >= netsim.Always {
@@ -58,7 +58,7 @@ func blockerClause(b diagnosis.Obstacle) phrase {
 }
 
 // failingElections returns the wordings for blocked elections, longest first.
-func failingElections(run *diagnosis.Run, b diagnosis.Obstacle) (wordings []phrase) {
+func failingElections(run *diagnosis.Run, b diagnosis.Blocker) (wordings []phrase) {
 	switch b.Kind {
 	case diagnosis.AllDown:
 		return []phrase{compose("All servers are down.")}
@@ -110,7 +110,7 @@ func hasRunningLeader(run *diagnosis.Run) bool {
 
 // missingMajority returns the wordings for a missing majority, with its causes: "2 of 5 servers are down, 1 is paused
 // and links are cut."
-func missingMajority(run *diagnosis.Run, b diagnosis.Obstacle) (wordings []phrase) {
+func missingMajority(run *diagnosis.Run, b diagnosis.Blocker) (wordings []phrase) {
 	var causes []phrase
 	addVoters := func(n int, state string) {
 		if n == 0 {

@@ -149,7 +149,7 @@ func describeSplitVote(run *diagnosis.Run) fact {
 
 	// isUndecided also keeps the fact true. The other two conditions only decide when it first appears.
 	isUndecided := func(run *diagnosis.Run) bool {
-		return !query.HasLeaderSince(run, term) && !run.ElectionObstacle().Exists()
+		return !query.HasLeaderSince(run, term) && !run.ElectionBlocker().Exists()
 	}
 	mayWinNow := func(s cluster.ServerView) bool { return mayWin(run, &s, term, run.Connected) }
 	if !isUndecided(run) || query.VotesArePending(run, term) || slices.ContainsFunc(run.Servers, mayWinNow) {

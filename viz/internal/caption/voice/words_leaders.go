@@ -54,7 +54,7 @@ func describeCutOffCandidate(run *diagnosis.Run) fact {
 		s := &run.Servers[i]
 		isAhead := facts.IsRunning(s) && leader.Raft.Config.IsVoter(s.ID) && !s.Quorum && s.Raft.Term > leader.Raft.Term
 		// The caption says "cut off", so both directions must be cut.
-		if isAhead && !run.LinkWorks(leader.ID, s.ID) && !run.LinkWorks(s.ID, leader.ID) && !run.HasObstacle(leader) {
+		if isAhead && !run.LinkWorks(leader.ID, s.ID) && !run.LinkWorks(s.ID, leader.ID) && !run.HasBlocker(leader) {
 			text := compose("%v leads term %v, but %v is cut off from it, and is already in a later term.", leader.ID, leader.Raft.Term, s.ID)
 			return stateFact(text).aboutServer(s.ID).dependsOn(leader.ID, leader.Raft.Term, s.ID)
 		}
@@ -116,7 +116,7 @@ func beforeFirstElection(run *diagnosis.Run) bool {
 // describeWorkingLeader describes a leader that isn't blocked.
 func describeWorkingLeader(run *diagnosis.Run) fact {
 	leader := run.Leader()
-	if leader == nil || run.HasObstacle(leader) {
+	if leader == nil || run.HasBlocker(leader) {
 		return fact{}
 	}
 	id, term := leader.ID, leader.Raft.Term

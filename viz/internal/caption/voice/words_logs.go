@@ -84,7 +84,7 @@ func committedWith(e *raft.Entry, leader *cluster.ServerView, before beforeNote)
 	// e.Index-before.committed is the number of entries in this commit. To be listed, each needs a distinct name, and
 	// half the caption must be left for the commit itself.
 	namesAll := len(names) == int(e.Index-before.committed)
-	if !namesAll || named.length() > Longest/2 {
+	if !namesAll || named.length() > MaxCaptionLength/2 {
 		return compose("All earlier entries are now committed too.")
 	}
 	return named
@@ -126,7 +126,7 @@ func (c commitEvent) fact(run *diagnosis.Run) fact {
 
 	// The badge below the logs repeats the caption's numbers, and mustn't contradict the cells above it. With
 	// olderCommands, the caption only has numbers if the first wording fits.
-	hasNumbers := c.olderCommands.text == "" || wordings[0].length() <= Longest
+	hasNumbers := c.olderCommands.text == "" || wordings[0].length() <= MaxCaptionLength
 	copies := facts.Count(c.voters, func(id raft.ID) bool { return storesDurably(run.Server(id), &c.entry) })
 	if hasNumbers && copies == c.confirmed {
 		f = f.withBadge(c.confirmed, len(c.voters))

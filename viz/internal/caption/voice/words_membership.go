@@ -112,7 +112,7 @@ func describeChangeWait(run *diagnosis.Run, c *cluster.ChangeView) fact {
 	if c.Waits == cluster.WaitsForLeader && leader == nil {
 		return stateFact(compose("The %v waits for a leader.", changeName(c))).dependsOn(c.Verb, slices.Clone(c.Servers))
 	}
-	if leader == nil || c.Taken || run.HasObstacle(leader) {
+	if leader == nil || c.Taken || run.HasBlocker(leader) {
 		return fact{}
 	}
 

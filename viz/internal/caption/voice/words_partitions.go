@@ -184,7 +184,7 @@ func tellNewSide(run *diagnosis.Run, clients []kv.ClientID, fallback fact) fact 
 	if len(side) == 0 {
 		text = compose("%v now cut off from all servers.", are)
 	}
-	if text.length() > Longest {
+	if text.length() > MaxCaptionLength {
 		return fallback
 	}
 	return newsFact(rankMajor, actionTopic, text).trueWhile(areTogether)

@@ -90,7 +90,7 @@ func hasForgottenCommits(run *diagnosis.Run, id raft.ID) bool {
 // sendsHeartbeatsTo reports whether leader is working and connected to another voter with the given id. leader may be
 // nil.
 func sendsHeartbeatsTo(run *diagnosis.Run, leader *cluster.ServerView, id raft.ID) bool {
-	if leader == nil || leader.ID == id || run.HasObstacle(leader) {
+	if leader == nil || leader.ID == id || run.HasBlocker(leader) {
 		return false
 	}
 	return slices.Contains(query.ReachedVoters(run, leader), id)

@@ -22,10 +22,10 @@ func bestToTimeOut(run *diagnosis.Run) (best *cluster.ServerView) {
 		return nil
 	}
 	leader := run.Leader()
-	leaderWorks := leader != nil && !run.HasObstacle(leader)
+	leaderWorks := leader != nil && !run.HasBlocker(leader)
 	// A timeout does not help if the leader can commit, if no server could win (as without a majority), or if an
 	// election is already under way.
-	if leaderWorks || run.ElectionObstacle().Exists() || query.ElectionIsRunning(run) {
+	if leaderWorks || run.ElectionBlocker().Exists() || query.ElectionIsRunning(run) {
 		return nil
 	}
 

@@ -120,7 +120,7 @@ func describeOldEntries(run *diagnosis.Run, omit bool) fact {
 	leader := run.Leader()
 	hasUncommitted := leader != nil && leader.Raft.Commit < leader.Raft.Last()
 	// FollowsRaft would be too strict here, because this wait is typical of a Raft without the no-op.
-	if !hasUncommitted || !lacksOwnEntry(run, leader) || !run.FollowsFigure2() || run.HasObstacle(leader) {
+	if !hasUncommitted || !lacksOwnEntry(run, leader) || !run.FollowsFigure2() || run.HasBlocker(leader) {
 		return fact{}
 	}
 
@@ -195,7 +195,7 @@ func describeConflict(run *diagnosis.Run) fact {
 // majority's clients to finish, because their operations are more interesting.
 func describeDoomedEntry(run *diagnosis.Run) fact {
 	leader := run.Leader()
-	if !run.FollowsRaft() || leader == nil || run.HasObstacle(leader) {
+	if !run.FollowsRaft() || leader == nil || run.HasBlocker(leader) {
 		return fact{}
 	}
 	// If there is no such entry, s and e are nil and cutOff is false, so fate.Of isn't called.

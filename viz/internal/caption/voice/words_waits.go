@@ -45,7 +45,7 @@ func describeUnexplainedStall(run *diagnosis.Run) fact {
 	since := c.Since
 	stillWaits := func(run *diagnosis.Run) bool {
 		c := run.Client(client)
-		return c != nil && c.Busy && c.Seq == seq && c.Since == since && run.IsStalled() && !run.Obstacle().Exists()
+		return c != nil && c.Busy && c.Seq == seq && c.Since == since && run.IsStalled() && !run.Blocker().Exists()
 	}
 	seconds := int64((run.Now.Sub(since) - time.Nanosecond) / time.Second) // exactly 2 s counts as "over 1 s"
 	wait := compose("%v has waited over %v s for %v", client, seconds, operationNoun(client, seq, c.Op).possessive())

@@ -190,7 +190,7 @@ func (e *Editor) drawGrid(c widget.Surface, d *widget.Dialog, r draw.Rect) {
 	// e.firstColumn scrolls horizontally, in columns. d.ScrollY scrolls vertically, in points, and d.List clamps it.
 	if e.revealCursor { // scroll so that the cursor and its neighbours are visible
 		e.firstColumn = min(max(e.firstColumn, e.column+2-columns), e.column-1)
-		d.Top = min(max(d.Top, float32(e.row+2)*height-r.H), float32(e.row-1)*height)
+		d.ScrollY = min(max(d.ScrollY, float32(e.row+2)*height-r.H), float32(e.row-1)*height)
 	}
 	e.firstColumn = max(min(e.firstColumn, longest+1-columns), 0) // don't scroll past the longest log's empty cell
 	e.revealCursor = false

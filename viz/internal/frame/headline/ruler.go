@@ -27,7 +27,7 @@ type Ruler struct {
 }
 
 // HeightFor returns a height that fits both the given card and a plain caption.
-func (r *Ruler) RoomFor(card Card) float32 {
+func (r *Ruler) HeightFor(card Card) float32 {
 	return max(r.Shown.PlainCaptionHeight(), r.heightOf(card, ui.Node{}))
 }
 
@@ -37,7 +37,7 @@ var rulesLink = []ui.Button{{Label: "Rules", Kind: ui.Link}}
 // heightOf returns card's height, ignoring toasts and transient links.
 func (r *Ruler) heightOf(card Card, notice ui.Node) float32 {
 	in := *r.Shown
-	in.Card = r.OnDevice(card)
+	in.Card = r.AdaptCard(card)
 	in.Toast = Toast{}
 	in.Links = nil
 	if card.Replies && r.Narrow && r.Guide.InLesson() {
@@ -89,7 +89,7 @@ func (cache *HeightCache) tallestStop(r *Ruler) float32 {
 	includesActions := !r.Narrow && !r.HidesTools
 	for ; cache.measured < len(stops); cache.measured++ {
 		for _, v := range r.Guide.Variants(cache.measured) {
-			if includesActions || !v.Acts {
+			if includesActions || !v.AllowsActions {
 				cache.height = max(cache.height, r.variantHeight(&v))
 			}
 		}
@@ -116,7 +116,7 @@ func (r *Ruler) taskHeight() float32 {
 		return 0
 	}
 
-	task := guide.Variant{Acts: true}
+	task := guide.Variant{AllowsActions: true}
 	task.Stop = from + stopsToTask
 	task.Text = stops[task.Stop].Text
 	height := r.variantHeight(&task)
@@ -137,15 +137,15 @@ func (r *Ruler) variantHeight(v *guide.Variant) float32 {
 	for _, m := range pointing.Mentions(r.ForDevice(card.Text)) { // any of these servers may exist by then
 		card.Chips = append(card.Chips, Chip{From: m.From, To: m.To, Shape: Follower})
 	}
-	if v.Acts || !r.navigationInBar() {
+	if v.AllowsActions || !r.navigationInBar() {
 		card.Buttons = widestButtons
 	}
 
 	// While the user can act, the card gains a line: a paragraph in a presentation, or the footer notice otherwise.
 	var notice ui.Node
-	if v.Acts && r.Presenting {
+	if v.AllowsActions && r.Presenting {
 		card.More = []string{r.backToLecture()} // or a hint
-	} else if v.Acts {
+	} else if v.AllowsActions {
 		notice.ID = "past" // any ID reserves the footer
 	}
 	return r.heightOf(card, notice)

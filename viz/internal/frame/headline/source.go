@@ -25,7 +25,7 @@ type Source struct {
 	World    *cluster.Session
 	Base     *script.Scenario    // the run without the user's actions
 	File     *scenarios.Scenario // supplies the hints
-	Sentence voice.Sentence      // the automatic caption, which describes the run at the playhead
+	Sentence voice.Caption       // the automatic caption, which describes the run at the playhead
 	Title    string              // the stop card's title
 	Onward   widget.Item         // where to go after the last stop
 	Chapter  widget.Item         // optional link to the book, shown at the last stop
@@ -55,7 +55,7 @@ func (in *Source) ForDevice(text string) string {
 }
 
 // AdaptCard applies [Source.ForDevice] to a card's text. In a presentation, it also removes the card's buttons.
-func (in *Source) OnDevice(card Card) Card {
+func (in *Source) AdaptCard(card Card) Card {
 	card.Text = in.ForDevice(card.Text)
 	card.More = slices.Clone(card.More)
 	for i := range card.More {
@@ -256,7 +256,7 @@ func (in *Source) backToLecture() string {
 
 // backToAttempt returns a heading that says how to get back to the attempt that the lecturer just left, or "".
 func (in *Source) backToAttempt() string {
-	direction := in.Guide.WayToAttempt()
+	direction := in.Guide.DirectionToAttempt()
 	switch {
 	case direction == guide.NoDirection:
 		return ""

@@ -21,8 +21,8 @@ type Tab uint8
 // The tabs. TabSpaceTime and later tabs show a whole run.
 const (
 	TabCluster   Tab = iota // the servers, their messages and their logs
-	TabKeys                 // the Service view: each server's values and sessions
-	TabSpace                // the space-time diagram
+	TabService              // the Service view: each server's values and sessions
+	TabSpaceTime            // the space-time diagram
 	TabHistories            // the clients' operations
 	TabFutures              // two futures side by side
 )
@@ -93,7 +93,7 @@ const (
 	DialogCommand            // asks for an action line
 	DialogMessage            // a message, such as a long error
 	DialogBugs               // the list of seeded bugs
-	DialogAnswer             // the answer form for a seeded bug
+	DialogBugAnswer          // the answer form for a seeded bug
 	DialogOpen               // the scenario file picker
 	DialogTime               // asks for a time or an event to go to
 	DialogFutures            // the list of the run's futures

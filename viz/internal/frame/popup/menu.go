@@ -21,7 +21,7 @@ type Menu struct {
 	At draw.Point  // pointer position when the menu was opened
 	// Anchored places the menu next to its target or button instead of at the pointer. It's set when a key or button
 	// opens the menu.
-	Centered bool
+	Anchored bool
 	Title    string // defaults to the target's name
 	Button   string // node ID of the button that opened the menu, or ""
 }
@@ -87,7 +87,7 @@ func (m *Menu) Draw(c widget.Surface, in MenuIn) {
 // be, beside the target, or at the menu's button. It looks up the target and button in c.Tree, so they must be drawn
 // first.
 func (m *Menu) corner(c widget.Surface, box ui.Menu, in MenuIn) draw.Point {
-	if !m.Centered {
+	if !m.Anchored {
 		return m.At
 	}
 	if in.Card != nil {

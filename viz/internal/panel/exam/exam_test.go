@@ -45,7 +45,7 @@ func TestThePracticeCountsAnswersAndContinuesOnALaterVisit(t *testing.T) {
 }
 
 func TestTheAnswerAboutAnEntryLeadsToItsSecondQuestion(t *testing.T) {
-	run, v := widgettest.Run(t, builtin.Code(), widgettest.Led, 500*time.Millisecond)
+	run, v := widgettest.Run(t, builtin.Code(), widgettest.LeaderScenario, 500*time.Millisecond)
 	questions := exam.Questions(v, scene.ThingCell(1, 2))
 	o := exam.AnswerPanel{Asked: questions[0].Intent.(exam.Ask)}
 	var err error

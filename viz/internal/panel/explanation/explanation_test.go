@@ -13,7 +13,7 @@ import (
 )
 
 func TestALineOfAStoryLeadsToItsEvent(t *testing.T) {
-	run, v := widgettest.Run(t, builtin.Code(), widgettest.Led, 500*time.Millisecond)
+	run, v := widgettest.Run(t, builtin.Code(), widgettest.LeaderScenario, 500*time.Millisecond)
 	var p explanation.Panel
 	p.Show(story.Subject{Index: 2})
 	s := widgettest.New(t, v, func(s *widgettest.Screen) { p.Draw(s.Surface, s.Frame, s.Area, explanation.In{}) })

@@ -12,7 +12,7 @@ import (
 )
 
 func TestTheInspectorLinksToTheStoryAndTheQuestion(t *testing.T) {
-	run, v := widgettest.Run(t, builtin.Code(), widgettest.Led, 500*time.Millisecond)
+	run, v := widgettest.Run(t, builtin.Code(), widgettest.LeaderScenario, 500*time.Millisecond)
 	in := In{Trace: run.Session(), Question: widget.Item{Label: "Why?", Intent: widget.Say{Text: "Because."}}}
 	s := widgettest.New(t, v, func(s *widgettest.Screen) {
 		s.Frame.Options.Selected = scene.ThingCell(3, 2)
@@ -28,7 +28,7 @@ func TestTheInspectorLinksToTheStoryAndTheQuestion(t *testing.T) {
 
 func TestTheCacheOfEventsFindsTheSameAsANewSearch(t *testing.T) {
 	for _, thing := range []scene.Thing{scene.ThingServer(2), scene.ThingClient(1), scene.ThingCell(3, 2)} {
-		run, v := widgettest.Run(t, builtin.Code(), widgettest.Led, 0)
+		run, v := widgettest.Run(t, builtin.Code(), widgettest.LeaderScenario, 0)
 		var cache lastEvent
 		for range 200 {
 			run.Step()

@@ -32,17 +32,17 @@ type Panel struct {
 
 // In holds the inputs to [Panel.Draw], other than the frame.
 type In struct {
-	Whole    bool // narrow the cells, so that short logs show from index 1
-	Lesson   bool // a lesson is running, so the logs show more detail: see scene.Options.Lesson
-	Progress bool // show the leader's matchIndex and nextIndex
-	Sessions bool // show the session tables
+	FromFirstIndex bool // narrow the cells, so that short logs show from index 1
+	Lesson         bool // a lesson is running, so the logs show more detail: see scene.Options.Lesson
+	Progress       bool // show the leader's matchIndex and nextIndex
+	Sessions       bool // show the session tables
 }
 
 // Draw draws the logs in r.
 func (p *Panel) Draw(f *scene.Frame, r draw.Rect, in In) {
 	p.followNewEntries(f.View)
 	frame := *f // copied, because other panels share f's options
-	frame.Options.Whole = frame.Options.Whole || frame.Options.LogsFirst || in.Whole
+	frame.Options.Whole = frame.Options.Whole || frame.Options.LogsFirst || in.FromFirstIndex
 	frame.Options.Progress = frame.Options.Progress || in.Progress
 	frame.Options.Sessions = in.Sessions
 	frame.Options.Lesson = in.Lesson

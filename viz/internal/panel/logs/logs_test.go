@@ -11,7 +11,7 @@ import (
 )
 
 func TestTheLogsFollowTheNewestEntryUntilTheUserScrolls(t *testing.T) {
-	_, v := widgettest.Run(t, builtin.Code(), widgettest.Led+"at 200ms load append\n", time.Second)
+	_, v := widgettest.Run(t, builtin.Code(), widgettest.LeaderScenario+"at 200ms load append\n", time.Second)
 	var p logs.Panel
 	p.Follow()
 	s := widgettest.New(t, v, func(s *widgettest.Screen) { p.Draw(s.Frame, draw.Rect{W: 400, H: 300}, logs.In{}) })

@@ -12,7 +12,7 @@ import (
 
 // Panel holds the scroll position and the state of any slider drag.
 type Panel struct {
-	Top           float32 // the scroll position, in points
+	ScrollY       float32 // the scroll position, in points
 	contentHeight float32
 	pendingReveal string      // section to scroll into view on the next layout pass, or ""
 	held          *heldSlider // nil unless a slider is being dragged
@@ -39,7 +39,7 @@ type In struct {
 	Recorded        bool   // the run is a recording, which has no actions
 	ModifiedRules   bool   // the code has a seeded bug, or its rules don't match a preset
 	OffersLoseReply bool   // show "Lose a reply" here, because it doesn't fit in the bar
-	Proposed        string // node ID of the button that the caption suggests, or ""
+	Suggested       string // node ID of the button that the caption suggests, or ""
 	Highlighted     string // node ID of the primary button, or ""
 	Armed           string // the active tool's command, such as "lasso", or ""
 	AddLabel        string // label for the button that adds a server
@@ -55,7 +55,7 @@ const (
 )
 
 // Scroll implements [widget.Scroller].
-func (p *Panel) Scroll(by draw.Point) { p.Top += by.Y }
+func (p *Panel) Scroll(by draw.Point) { p.ScrollY += by.Y }
 
 // Reveal makes the next layout pass scroll as much of section into view as possible.
 func (p *Panel) Reveal(section string) { p.pendingReveal = section }
@@ -71,7 +71,7 @@ func (p *Panel) Draw(c widget.Surface, r draw.Rect, in *In) (again bool) {
 	// ScrollContent needs the height up front, so it gets the previous pass's value. The callback updates the height
 	// and may scroll. Comparing the panel with this copy detects both.
 	before := *p
-	maxTop := c.ScrollContent(r, p.contentHeight, p.Top, func(top float32) {
+	maxTop := c.ScrollContent(r, p.contentHeight, p.ScrollY, func(top float32) {
 		col := column{c: c, x: r.X + sideMargin, y: top + topMargin, w: r.W - 2*sideMargin}
 		col.drawRows(first)
 		for i := range sections {
@@ -80,7 +80,7 @@ func (p *Panel) Draw(c widget.Surface, r draw.Rect, in *In) (again bool) {
 			col.drawSection(s, in.Folds.Folded(s.name))
 			if p.pendingReveal == s.name {
 				// Scroll down to the end of the section, but keep its heading in view.
-				p.Top = max(p.Top, min(col.y-top-r.H+revealMargin, from-top))
+				p.ScrollY = max(p.ScrollY, min(col.y-top-r.H+revealMargin, from-top))
 				p.pendingReveal = ""
 			}
 		}
@@ -90,6 +90,6 @@ func (p *Panel) Draw(c widget.Surface, r draw.Rect, in *In) (again bool) {
 	if *p != before {
 		return true
 	}
-	p.Top = min(max(p.Top, 0), maxTop)
+	p.ScrollY = min(max(p.ScrollY, 0), maxTop)
 	return false
 }

@@ -78,7 +78,7 @@ func (ctl *controls) loseButtons() []ui.Button {
 // typed action button can move there, and faultRows must pass the same two to rowWithoutSuggested.
 func (ctl *controls) suggestedRows() []row {
 	for _, b := range append(ctl.loseButtons(), ctl.button("command", "")) {
-		if b.ID == ctl.Proposed {
+		if b.ID == ctl.Suggested {
 			widget.Highlight(&b, ctl.Highlighted)
 			return []row{buttonRow("", b)}
 		}
@@ -88,7 +88,7 @@ func (ctl *controls) suggestedRows() []row {
 
 // rowWithoutSuggested returns a row of buttons, omitting the one that moved to the top of the panel.
 func (ctl *controls) rowWithoutSuggested(buttons ...ui.Button) row {
-	return row{buttons: slices.DeleteFunc(buttons, func(b ui.Button) bool { return b.ID == ctl.Proposed })}
+	return row{buttons: slices.DeleteFunc(buttons, func(b ui.Button) bool { return b.ID == ctl.Suggested })}
 }
 
 // algorithmRows returns the Rules button and, if there are seeded bugs, the button that lists them.

@@ -47,10 +47,10 @@ type Panel struct {
 
 // In holds the inputs to [Panel.Draw], other than the frame.
 type In struct {
-	ShowsMessageLabels bool          // playback is slow enough to read message labels
-	Fade               time.Duration // how long a lost message stays visible, in virtual time
-	Recorded           bool          // the run is a recording
-	KeepsClientRoom    bool          // reserve space for the scenario's clients, even while there are none
+	ShowsMessageLabels  bool          // playback is slow enough to read message labels
+	Fade                time.Duration // how long a lost message stays visible, in virtual time
+	Recorded            bool          // the run is a recording
+	ReservesClientSpace bool          // reserve space for the scenario's clients, even while there are none
 }
 
 // Draw draws the cluster in r.
@@ -59,7 +59,7 @@ func (p *Panel) Draw(c widget.Surface, f *scene.Frame, r draw.Rect, in In) {
 	p.scratch = f.Scratch
 	p.tree = f.Tree
 	p.glide.Instant = c.ReducedMotion
-	p.glide.KeepClientRoom = in.KeepsClientRoom
+	p.glide.KeepClientRoom = in.ReservesClientSpace
 
 	f.Options.Glide = &p.glide
 	f.Options.Hint = p.hint(in)

@@ -28,7 +28,7 @@ func TestOnlyALineAcrossAllLinksOfAGroupIsAPartition(t *testing.T) {
 }
 
 func TestALassoIsolatesTheServerInIt(t *testing.T) {
-	_, v := widgettest.Run(t, builtin.Code(), widgettest.Led, 500*time.Millisecond)
+	_, v := widgettest.Run(t, builtin.Code(), widgettest.LeaderScenario, 500*time.Millisecond)
 	var p Panel
 	s := widgettest.New(t, v, func(s *widgettest.Screen) { p.Draw(s.Surface, s.Frame, s.Area, In{}) })
 	p.Toggle(Lasso, scene.Thing{})

@@ -47,10 +47,10 @@ func Resolve(l link.Start, library Library) (Target, error) {
 	return own, nil
 }
 
-// Bare returns the default run for a link that names none, given the implementation's rules. The seed is always 42, so
+// DefaultScenario returns the default run for a link that names none, given the implementation's rules. The seed is always 42, so
 // that the link keeps producing the same events. If l specifies a position, all rules are on, as in a file. Otherwise
 // extensions such as pre-vote are off, as in free play.
-func Bare(l link.Start, rules []raft.Rule) *script.Scenario {
+func DefaultScenario(l link.Start, rules []raft.Rule) *script.Scenario {
 	sc := setup.Initial()
 	if l.At == 0 && l.Events == 0 {
 		sc.Config.Without = rule.Extensions(rules)

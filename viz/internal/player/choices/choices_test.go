@@ -14,7 +14,7 @@ import (
 )
 
 func TestACommandPrefersTheSelectionToThePointerAndTheLeader(t *testing.T) {
-	_, v := widgettest.Run(t, builtin.Code(), widgettest.Led, 500*time.Millisecond)
+	_, v := widgettest.Run(t, builtin.Code(), widgettest.LeaderScenario, 500*time.Millisecond)
 	for want, in := range map[raft.ID]choices.In{
 		1: {View: v},
 		2: {View: v, Hover: scene.ThingServer(2), Selected: scene.ThingClient(1)},
@@ -27,14 +27,14 @@ func TestACommandPrefersTheSelectionToThePointerAndTheLeader(t *testing.T) {
 }
 
 func TestThePartitionLeavesTheLeaderInAMinorityWithAClient(t *testing.T) {
-	_, v := widgettest.Run(t, builtin.Code(), widgettest.Led, 500*time.Millisecond)
+	_, v := widgettest.Run(t, builtin.Code(), widgettest.LeaderScenario, 500*time.Millisecond)
 	if got, want := fmt.Sprint(choices.In{View: v}.Partition()), "partition s1 s5 c1 | s2 s3 s4 c2"; got != want {
 		t.Errorf("got %s, want %s", got, want)
 	}
 }
 
 func TestTheClusterAcceptsEveryActionOfAMenu(t *testing.T) {
-	run, v := widgettest.Run(t, builtin.Code(), widgettest.Led+"at 300ms crash s5\nat 300ms pause s4\n", 500*time.Millisecond)
+	run, v := widgettest.Run(t, builtin.Code(), widgettest.LeaderScenario+"at 300ms crash s5\nat 300ms pause s4\n", 500*time.Millisecond)
 	link := scene.ThingLink(script.Endpoint{Server: 1}, script.Endpoint{Server: 2})
 	for _, thing := range []scene.Thing{scene.ThingServer(1), scene.ThingServer(4), scene.ThingServer(5), scene.ThingClient(1), scene.ThingCell(2, 2), link} {
 		actions := 0

@@ -10,8 +10,8 @@ import (
 type (
 	// Freeze pauses the run and opens a message's card.
 	Freeze struct{ Message scene.Thing }
-	// OpenActionLines opens a server's menu of less common actions; see [In.ActionLines].
-	OpenActionLines struct{ Server raft.ID }
+	// OpenMoreActions opens a server's menu of less common actions; see [In.MoreActions].
+	OpenMoreActions struct{ Server raft.ID }
 	// StartOperations starts client operations.
 	StartOperations struct{ Action script.Action }
 )

@@ -49,8 +49,8 @@ func actionItem(label, command string, a script.Action) widget.Item {
 	return widget.Item{Label: label, Command: command, Intent: a}
 }
 
-// ActionLines lists the less common actions that currently apply to a server. They aren't in its main menu.
-func (in In) ActionLines(id raft.ID) []widget.Item {
+// MoreActions lists the less common actions that currently apply to a server. They aren't in its main menu.
+func (in In) MoreActions(id raft.ID) []widget.Item {
 	s := in.View.Server(id)
 	if s == nil {
 		return nil
@@ -124,7 +124,7 @@ func (in In) serverItems(id raft.ID) []widget.Item {
 		items = append(items, widget.Item{Command: "oneway", Label: "Cut its messages to one server…"})
 	}
 	items = append(items, in.memberItems(s)...)
-	return append(items, widget.Item{Label: "More actions…", Intent: OpenActionLines{id}})
+	return append(items, widget.Item{Label: "More actions…", Intent: OpenMoreActions{id}})
 }
 
 func (in In) clientItems(id kv.ClientID) []widget.Item {

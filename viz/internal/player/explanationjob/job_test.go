@@ -23,7 +23,7 @@ func finish(j *explanationjob.Job, run *travel.Run, budget int) (ticks int) {
 }
 
 func TestTheBudgetChangesTheTicksButNotTheStory(t *testing.T) {
-	run, v := widgettest.Run(t, builtin.Code(), widgettest.Led, 500*time.Millisecond)
+	run, v := widgettest.Run(t, builtin.Code(), widgettest.LeaderScenario, 500*time.Millisecond)
 	about := explanationjob.SubjectOf(v, scene.ThingCell(1, 2))
 	fast, slow := explanationjob.Job{About: about}, explanationjob.Job{About: about}
 	few, many := finish(&fast, run, 100_000), finish(&slow, run, 5)
@@ -33,7 +33,7 @@ func TestTheBudgetChangesTheTicksButNotTheStory(t *testing.T) {
 }
 
 func TestAStoryIsToldAgainWhenTheRunGrows(t *testing.T) {
-	run, _ := widgettest.Run(t, builtin.Code(), widgettest.Led, 100*time.Millisecond)
+	run, _ := widgettest.Run(t, builtin.Code(), widgettest.LeaderScenario, 100*time.Millisecond)
 	j := explanationjob.Job{About: story.Subject{Client: 1, Seq: 1}}
 	finish(&j, run, 1000)
 	if len(j.Lines) > 0 || j.Searching() {

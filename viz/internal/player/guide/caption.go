@@ -32,5 +32,5 @@ const (
 // the largest, so that the cluster view doesn't jump.
 type Variant struct {
 	Caption
-	Acts bool // the user can act on the run while this caption is shown
+	AllowsActions bool // the user can act on the run while this caption is shown
 }

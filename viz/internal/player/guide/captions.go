@@ -105,7 +105,7 @@ func (cs *Captions) taskLead(task int) (string, widget.Tone) {
 	case p.View.Now.Sub(acted) >= settleTime:
 		return "Not solved yet. Go on, or try again.", widget.Wrong
 	// The user acted while paused, and the action changed something.
-	case cs.pos.InUnscriptedFuture() && !p.Playing && !cs.owner.Setting().ActedInVain:
+	case cs.pos.InUnscriptedFuture() && !p.Playing && !cs.owner.Setting().ActionHadNoEffect:
 		return "Your turn: press Play to see the effect", widget.Neutral
 	}
 	return "Your turn", widget.Neutral
@@ -238,7 +238,7 @@ func isNotableAction(n *cluster.Note) bool {
 func (cs *Captions) Variants(stop int) []Variant {
 	plain := Caption{Stop: stop, Caption: widget.Caption{Text: cs.stops.all[stop].Text}}
 	experiment := Caption{Stop: stop, Caption: widget.Caption{Lead: experimentLead}}
-	all := []Variant{{Caption: plain}, {Caption: experiment, Acts: true}}
+	all := []Variant{{Caption: plain}, {Caption: experiment, AllowsActions: true}}
 	if cs.stops.all[stop].Turns != nil {
 		return all // a turn-based task has its own screen
 	}
@@ -255,7 +255,7 @@ func (cs *Captions) Variants(stop int) []Variant {
 	case cs.stops.all[stop].Task:
 		task := plain
 		task.Lead = taskRulesLead
-		all = append(all, Variant{Caption: task, Acts: true})
+		all = append(all, Variant{Caption: task, AllowsActions: true})
 	case question != nil:
 		open := plain
 		open.Lead = questionLead

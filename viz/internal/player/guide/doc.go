@@ -37,7 +37,7 @@
 //
 // Suppose stop 1 is a question, and stop 2 is a note giving the result. The run is paused at stop 1, and Questions
 // won't let the player go further. [Guide.Answer] records the user's choice, which lifts that limit, and makes stop 2
-// the Position's destination. On each tick the shell calls [Guide.Pass], and stopPlayer advances the run while Captions
+// the Position's destination. On each tick the shell calls [Guide.Advance], and stopPlayer advances the run while Captions
 // keeps the question on screen. At stop 2's event, stopPlayer pauses and clears the destination. [Position.Current] now
 // finds stop 2 among the stops that the run has passed, so Captions shows it, along with feedback on the answer.
 package guide

@@ -137,9 +137,9 @@ func (g *Guide) PlayTo(stop int) {
 	p.JumpTo(from, playback.Arrival{Arrived: depart})
 }
 
-// Pass advances the run by one tick of virtual length d, pausing at the next stop or when a task is solved. If no stop
+// Advance advances the run by one tick of virtual length d, pausing at the next stop or when a task is solved. If no stop
 // is ahead, it returns false and the caller must advance the run itself.
-func (g *Guide) Pass(d time.Duration, speed playback.Speed) bool {
+func (g *Guide) Advance(d time.Duration, speed playback.Speed) bool {
 	switch {
 	case g.PlaysToStop():
 		g.stopPlayer.advance(g.Position.destination, d, speed)
@@ -163,7 +163,7 @@ func (g *Guide) Pass(d time.Duration, speed playback.Speed) bool {
 func (g *Guide) advanceInTask(d time.Duration) {
 	p := g.player
 	known := len(p.World.Stops())
-	p.PassTo(p.View.Now.Add(d), p.Budget)
+	p.AdvanceTo(p.View.Now.Add(d), p.Budget)
 	if praise, _ := g.Task(); praise != "" {
 		// The tick may have overshot, so go back to the first stop that it added.
 		p.JumpToEvent(p.World.Stops()[known].Event, g.pauseOnArrival())
@@ -190,12 +190,12 @@ func (g *Guide) Next() bool {
 	case g.PlaysToStop():
 		g.JumpTo(g.Position.destination)
 	// The presenter left an attempt with Back, and Next undoes that.
-	case g.WayToAttempt() == Forward:
+	case g.DirectionToAttempt() == Forward:
 		g.returnToAttempt()
 	case returnsToStop:
 		g.leaveAttempt(Backward)
 	case g.player.AtQuestion() && !presenting:
-		g.player.Refuses() // prompts for an answer
+		g.player.RefusesToAdvance() // prompts for an answer
 	case g.player.AtQuestion() && !g.Questions.ChoicesShown():
 		g.Questions.listChoices(true)
 	case g.player.AtQuestion():
@@ -222,7 +222,7 @@ func (g *Guide) Back() bool {
 	// The user has made a move in a turn-based task.
 	case g.Turns.Attempt() != nil && g.InUnscriptedFuture():
 		g.TurnPlayer.UndoMove()
-	case g.WayToAttempt() == Backward:
+	case g.DirectionToAttempt() == Backward:
 		g.returnToAttempt()
 	case stop == NoStop:
 		return false
@@ -246,8 +246,8 @@ func (g *Guide) leaveAttempt(returnKey Direction) {
 	}
 }
 
-// WayToAttempt returns the key that would bring back the saved attempt, or NoDirection.
-func (g *Guide) WayToAttempt() Direction {
+// DirectionToAttempt returns the key that would bring back the saved attempt, or NoDirection.
+func (g *Guide) DirectionToAttempt() Direction {
 	a := &g.savedAttempt
 	// That's only possible while the presentation is still at the start of the task, and the user hasn't acted again or
 	// deleted the attempt's future.

@@ -85,7 +85,7 @@ func quizAt(t *testing.T, stop int) guided {
 func play(g guided) {
 	for range 1000 {
 		if !g.player.ContinueSeek() && g.player.Playing {
-			g.Pass(time.Millisecond, playback.Fastest)
+			g.Advance(time.Millisecond, playback.Fastest)
 		}
 	}
 }

@@ -14,8 +14,8 @@ type Setting struct {
 	BuiltIn bool
 	// Presenting is set in presentation mode, and Embedded if the visualizer is inside another page.
 	Presenting, Embedded bool
-	// ActedInVain means that the user has just acted, but nothing changed.
-	ActedInVain bool
+	// ActionHadNoEffect means that the user has just acted, but nothing changed.
+	ActionHadNoEffect bool
 }
 
 // Owner connects a guide to the rest of the interface. Its methods are called synchronously.

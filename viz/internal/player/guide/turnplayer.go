@@ -138,7 +138,7 @@ func (t *TurnPlayer) PlayOnRealRaft() {
 func (t *TurnPlayer) Tick() bool {
 	a, p := t.turns.Attempt(), t.player
 	p.Alarm = false
-	p.Playing = a.Running() && !p.Full() && !t.turns.AtMoment()
+	p.Playing = a.Running() && !p.Full() && !t.turns.AtDecisiveMoment()
 	switch {
 	case !p.Playing:
 		return false
@@ -172,7 +172,7 @@ func (t *TurnPlayer) playTurnTick(a *lecture.Attempt) {
 				break
 			}
 			t.advanceUpToMoment(next)
-			if hasSignificantMessage(&p.View) || t.turns.AtMoment() {
+			if hasSignificantMessage(&p.View) || t.turns.AtDecisiveMoment() {
 				return
 			}
 		}
@@ -207,7 +207,7 @@ func (t *TurnPlayer) advanceTurn(to netsim.Time) {
 // FinishTurn skips to the end of the current turn or, between a replay's moves, the next turn. It stops early at the
 // decisive moment, and the next call continues from there.
 func (t *TurnPlayer) FinishTurn() {
-	if t.turns.AtMoment() {
+	if t.turns.AtDecisiveMoment() {
 		t.turns.showRealRaft()
 		t.advanceTurn(t.player.View.Now + 1) // step just past the decisive moment, so that the replay resumes
 		return

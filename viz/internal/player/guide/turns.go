@@ -97,8 +97,8 @@ func (t *Turns) updateEffects(a *lecture.Attempt) *effectCache {
 	return &t.effects
 }
 
-// Moment returns the decisive moment of a won puzzle or its replay on real Raft. For any other attempt it returns nil.
-func (t *Turns) Moment() *lecture.Moment { return t.momentOf(t.Attempt()) }
+// DecisiveMoment returns the decisive moment of a won puzzle or its replay on real Raft. For any other attempt it returns nil.
+func (t *Turns) DecisiveMoment() *lecture.Moment { return t.momentOf(t.Attempt()) }
 
 func (t *Turns) momentOf(a *lecture.Attempt) *lecture.Moment {
 	if a == nil || (!a.Real && !a.BrokeRaft()) {
@@ -130,8 +130,8 @@ func (t *Turns) momentOfTurn(a *lecture.Attempt) (at netsim.Time, ok bool) {
 	return m.At, true
 }
 
-// AtMoment reports whether the replay on real Raft is paused at its decisive moment.
-func (t *Turns) AtMoment() bool { return t.waitsAtMoment(t.Attempt()) }
+// AtDecisiveMoment reports whether the replay on real Raft is paused at its decisive moment.
+func (t *Turns) AtDecisiveMoment() bool { return t.waitsAtMoment(t.Attempt()) }
 
 func (t *Turns) waitsAtMoment(a *lecture.Attempt) bool {
 	at, ok := t.momentOfTurn(a)
@@ -144,10 +144,10 @@ func (t *Turns) waitsAtMoment(a *lecture.Attempt) bool {
 }
 
 // ShowsRunWithoutRule reports whether the decisive moment is being shown without the rule.
-func (t *Turns) ShowsRunWithoutRule() bool { return t.showsWithoutRule && t.AtMoment() }
+func (t *Turns) ShowsRunWithoutRule() bool { return t.showsWithoutRule && t.AtDecisiveMoment() }
 
-// SwitchPicture toggles between showing the decisive moment with and without the rule.
-func (t *Turns) SwitchPicture() { t.showsWithoutRule = !t.showsWithoutRule }
+// ToggleRule toggles between showing the decisive moment with and without the rule.
+func (t *Turns) ToggleRule() { t.showsWithoutRule = !t.showsWithoutRule }
 
 // showRealRaft makes the next decisive moment start out showing real Raft.
 func (t *Turns) showRealRaft() { t.showsWithoutRule = false }

@@ -82,7 +82,7 @@ func TestAnExplainedViolationRaisesNoAlarm(t *testing.T) {
 	p, owner := load(t, twoLeaders, 100)
 	owner.explains = true
 	p.Toggle()
-	p.PassTo(2*second, MaxEvents)
+	p.AdvanceTo(2*second, MaxEvents)
 	if p.Violations == 0 || p.Alarm || !p.Playing {
 		t.Errorf("%d violations, alarm %v, playing %v", p.Violations, p.Alarm, p.Playing)
 	}
@@ -90,7 +90,7 @@ func TestAnExplainedViolationRaisesNoAlarm(t *testing.T) {
 
 func TestALongJumpEitherArrivesOrIsCancelled(t *testing.T) {
 	for _, want := range []string{"arrived", "cancelled"} {
-		p, _ := load(t, widgettest.Led, 20)
+		p, _ := load(t, widgettest.LeaderScenario, 20)
 		got := ""
 		p.JumpToTime(2*second, Arrival{Arrived: func() { got += "arrived" }, Cancelled: func() { got += "cancelled" }})
 		if !p.Jumping() {
@@ -107,7 +107,7 @@ func TestALongJumpEitherArrivesOrIsCancelled(t *testing.T) {
 }
 
 func TestAFastForwardStopsAtTheEventLimit(t *testing.T) {
-	p, owner := load(t, widgettest.Led, 100)
+	p, owner := load(t, widgettest.LeaderScenario, 100)
 	p.FastForward(netsim.Time(24*time.Hour), false)
 	p.seek.lastEvent = 2000
 	finishSeek(p)
@@ -117,7 +117,7 @@ func TestAFastForwardStopsAtTheEventLimit(t *testing.T) {
 }
 
 func TestALessonGetsItsVerdictAtItsEndOnly(t *testing.T) {
-	p, _ := load(t, widgettest.Led, 1000)
+	p, _ := load(t, widgettest.LeaderScenario, 1000)
 	p.BeginLesson(second)
 	for _, at := range []netsim.Time{second / 2, second, second / 2} {
 		p.JumpToTime(at, Arrival{})

@@ -60,9 +60,9 @@ func (s Speed) PerTick() time.Duration {
 	return time.Duration(int64(time.Second) * v.virtual / (TicksPerSecond * v.real))
 }
 
-// Lasting converts a real display time to virtual time at speed s. The result is clamped from below because single
+// VirtualDuration converts a real display time to virtual time at speed s. The result is clamped from below because single
 // steps take no real time, and from above because at high speeds too many things would be visible at once.
-func (s Speed) Lasting(real time.Duration) time.Duration {
+func (s Speed) VirtualDuration(real time.Duration) time.Duration {
 	const least, most = 2 * time.Millisecond, 2 * time.Second
 	if s == Auto {
 		s = InitialSpeed - 1 // 1/50, between Auto's slow and idle rates

@@ -13,7 +13,7 @@ import (
 
 // LeaderScenario is a five-server scenario. By 500 ms, S1 is the leader and has committed C1's Append at index 2. No
 // other server times out for several seconds. Tests can append more steps.
-const Led = `servers 5
+const LeaderScenario = `servers 5
 clients 2
 workload none
 election 5s..6s

@@ -380,7 +380,7 @@ func (cv *Canvas) AddClient(c *cluster.ClientView, r draw.Rect) {
 }
 
 // AddLink adds n to the tree as a button that jumps to the given position in the run.
-func (cv *Canvas) AddInstant(to Instant, n ui.Node) {
+func (cv *Canvas) AddLink(to Position, n ui.Node) {
 	cv.links = append(cv.links, linkNode{id: n.ID, to: to})
 	n.Role = ui.RoleButton
 	n.Focusable = true

@@ -34,7 +34,7 @@ type part struct {
 }
 
 // Position is a place in the run that a link jumps to.
-type Instant struct {
+type Position struct {
 	Event netsim.EventID // 0 if only the time is known
 	At    netsim.Time
 }
@@ -42,7 +42,7 @@ type Instant struct {
 // linkNode associates a tree node with its link target.
 type linkNode struct {
 	id string
-	to Instant
+	to Position
 }
 
 // ForgetNodes clears everything recorded for the previous frame.
@@ -84,13 +84,13 @@ func (m *hitMap) PartAt(p draw.Point) (owner thing.Thing) {
 }
 
 // LinkTarget returns the position that a node links to. ok is false if the node wasn't added with AddLink.
-func (m *hitMap) InstantOf(nodeID string) (to Instant, ok bool) {
+func (m *hitMap) LinkTarget(nodeID string) (to Position, ok bool) {
 	for _, n := range m.links {
 		if n.id == nodeID {
 			return n.to, true
 		}
 	}
-	return Instant{}, false
+	return Position{}, false
 }
 
 // SymbolAt returns the topmost symbol within reach of p, or the zero Symbol.

@@ -90,7 +90,7 @@ func (p *painter) drawValue(i int, y float32) {
 	rect := draw.Rect{X: l.x, Y: y, W: l.w, H: b.height}.Intersect(p.area)
 	n := ui.Node{ID: p.rowID(i), Role: ui.RoleText, Label: b.label, Value: b.value, Rect: rect}
 	if b.kind == linkRow {
-		p.AddInstant(b.to, n)
+		p.AddLink(b.to, n)
 	} else {
 		p.Tree.Add(n)
 	}

@@ -33,7 +33,7 @@ func addEventRow(rows *table, v *cluster.View, label string, r *netsim.Record) {
 	default:
 		t.Str(cluster.Describe(r))
 	}
-	rows.addLink(label, t.End(), normal, canvas.Instant{Event: r.ID, At: r.At})
+	rows.addLink(label, t.End(), normal, canvas.Position{Event: r.ID, At: r.At})
 }
 
 // writeTimer appends a description of a timer event to the string being built in t.

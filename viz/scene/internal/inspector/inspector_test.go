@@ -118,7 +118,7 @@ func TestTimesInTheInspectorAreLinks(t *testing.T) {
 	f.Send("s2", "s3", 50, &raft.AppendEntries{Term: 1})
 	m := &f.View.InFlight[0]
 	m.Cause = 70
-	for thing, want := range map[scene.Thing][]canvas.Instant{
+	for thing, want := range map[scene.Thing][]canvas.Position{
 		{}:                       nil,
 		scene.ThingMessage(m.ID): {{Event: 70, At: m.Sent}, {At: m.Due}},
 		scene.ThingServer(2):     {{Event: 77, At: 950 * scenetest.Ms}},
@@ -126,12 +126,12 @@ func TestTimesInTheInspectorAreLinks(t *testing.T) {
 	} {
 		fr := f.Frame(scene.Options{Selected: thing, Event: netsim.Record{ID: 77, At: 950 * scenetest.Ms, Kind: netsim.Written}})
 		fr.Inspector(draw.Rect{W: 316, H: 900}, 0)
-		var got []canvas.Instant
+		var got []canvas.Position
 		for _, n := range fr.Tree.Nodes {
 			if event, at, ok := fr.Scratch.Instant(n.ID); ok != (n.Role == ui.RoleButton) {
 				t.Errorf("%q is a %s; link: %v", n.Label, n.Role, ok)
 			} else if ok {
-				got = append(got, canvas.Instant{Event: event, At: at})
+				got = append(got, canvas.Position{Event: event, At: at})
 			}
 		}
 		if !slices.Equal(got, want) {

@@ -31,7 +31,7 @@ func addFollowersSection(rows *table, v *cluster.View, s *cluster.ServerView) {
 		case cuts.CutBothWays(s.ID, p.ID):
 			since := cuts.Since(v, s.ID, p.ID)
 			t.Str(" · cut for ").Duration(v.Now.Sub(since))
-			rows.addLink(name, t.End(), danger, canvas.Instant{At: since})
+			rows.addLink(name, t.End(), danger, canvas.Position{At: since})
 		case p.State == raft.PeerProbe:
 			rows.addColored(name, t.Str(" · probing, one at a time").End(), warning)
 		case p.InFlight > 0:

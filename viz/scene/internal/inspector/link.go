@@ -24,7 +24,7 @@ func addDirectionRows(rows *table, v *cluster.View, from, to script.Endpoint) {
 	if i := slices.IndexFunc(v.Network.Cuts, isThisCut); i >= 0 {
 		since := v.Network.Cuts[i].Since
 		t.Begin().Str("cut for ").Duration(v.Now.Sub(since))
-		rows.addLink(label, t.End(), danger, canvas.Instant{At: since})
+		rows.addLink(label, t.End(), danger, canvas.Position{At: since})
 	} else {
 		rows.add(label, "open")
 	}

@@ -103,8 +103,8 @@ func (h *History) CheckMajority(m article.Mark) error {
 	return nil
 }
 
-// Moment is the input for one frame.
-type Moment struct {
+// FrameInput is the input for one frame.
+type FrameInput struct {
 	View *cluster.View
 	// Messages lists the messages to draw as arrows. They must already have been sent.
 	Messages []*Message
@@ -116,7 +116,7 @@ type Moment struct {
 }
 
 // Describe builds the table for one frame.
-func (h *History) Describe(m Moment) *Table {
+func (h *History) Describe(m FrameInput) *Table {
 	v := m.View
 	t := &Table{columns: h.columns, moving: m.Moving}
 	for _, node := range h.nodes {
@@ -145,7 +145,7 @@ func (h *History) Describe(m Moment) *Table {
 
 // DescribeWithNews is like Describe, but picks the latest non-routine messages in flight itself. A lost message keeps
 // its arrow for the duration lossTime.
-func (h *History) DescribeWithNews(m Moment, lossTime time.Duration) *Table {
+func (h *History) DescribeWithNews(m FrameInput, lossTime time.Duration) *Table {
 	const maxBundles = 3 // there's no space for more labels
 
 	t := h.Describe(m)
@@ -203,7 +203,7 @@ func (h *History) serverRow(v *cluster.View, node script.Endpoint) row {
 	return r
 }
 
-func (h *History) addMessage(t *Table, message *Message, m Moment) {
+func (h *History) addMessage(t *Table, message *Message, m FrameInput) {
 	// A beat just before a message arrives already shows the receiver's decision, so treat the message as delivered.
 	const almost = 100 * time.Microsecond
 
@@ -220,8 +220,8 @@ func (h *History) addMessage(t *Table, message *Message, m Moment) {
 	}
 	for _, mark := range m.Marks {
 		isAbout := mark.Kind == article.MarkMessages && Endpoint(mark.Nodes[0]) == message.From
-		if isAbout && mark.Words != "" {
-			a.label.detail = mark.Words
+		if isAbout && mark.Label != "" {
+			a.label.detail = mark.Label
 		}
 		if isAbout && mark.Wrong {
 			a.tone = toneHarm

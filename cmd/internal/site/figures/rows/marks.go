@@ -28,14 +28,14 @@ const (
 )
 
 // addMarks converts the author's marks and adds them to t.
-func addMarks(t *Table, o *Options, m Moment) {
+func addMarks(t *Table, o *Options, m FrameInput) {
 	for _, authored := range m.Marks {
 		base := mark{
 			first: raft.Index(authored.First),
 			last:  raft.Index(max(authored.First, authored.Last)),
 			part:  authored.Part,
 			tone:  toneMarked,
-			note:  authored.Words,
+			note:  authored.Label,
 		}
 		if authored.Wrong {
 			base.tone = toneHarm

@@ -39,7 +39,7 @@ func TestEachOverwrittenEntryStandsOnceBelowItsColumn(t *testing.T) {
 		s := open(t, scenario+fmt.Sprintf("at 170ms timeout s%d\nat 250ms partition %s | c1 c2 c3", servers, strings.Join(names, " ")))
 		h := Record(s.Clone(), after(400), onlyLogs)
 		v := viewAt(s, ms(400))
-		table := h.Describe(Moment{View: v})
+		table := h.Describe(FrameInput{View: v})
 
 		for narrow, width := range map[bool]float32{false: 720, true: 347} {
 			var list draw.List
@@ -92,7 +92,7 @@ func TestOnlyTheLatestOverwriteAndTheSubjectsStay(t *testing.T) {
 		for i := range v.Servers {
 			v.Servers[i].Raft.Log = make([]raft.Entry, 9)
 		}
-		table := Record(s.Clone(), after(100), Options{}).Describe(Moment{View: v})
+		table := Record(s.Clone(), after(100), Options{}).Describe(FrameInput{View: v})
 		overwrites := []overwrite{{1, 1, lost(2), c.logEnd}, {2, 2, lost(3), c.logEnd}, {3, 1, lost(c.lastIndex), c.logEnd}}
 		got := ""
 		for _, g := range groupsAt(table, v, overwrites, &c.options) {
@@ -108,11 +108,11 @@ func TestAnOldEntryIsStruckAndSlidesDownBeforeTheNewOneArrives(t *testing.T) {
 	for _, disk := range []string{"", "at 250ms disk s1 30ms"} {
 		s := open(t, fmt.Sprintf(quietCluster, "")+lostWrite+disk)
 		h := Record(s.Clone(), after(400), onlyLogs)
-		before := h.Describe(Moment{View: viewAt(s, ms(250))})
+		before := h.Describe(FrameInput{View: viewAt(s, ms(250))})
 		then := before
 		for at := 251; at < 400 && then.rows[0].cellAt(2).term == 1; at++ { // a slow disk does not have the new entry yet
 			before = then
-			then = h.Describe(Moment{View: viewAt(s, ms(at))})
+			then = h.Describe(FrameInput{View: viewAt(s, ms(at))})
 		}
 		l := Arrange(onlyLogs, []*Table{before, then}, 720, false)
 

@@ -209,7 +209,7 @@ at 320ms timeout s2 s4
 	} {
 		s := open(t, fmt.Sprintf(quietCluster, c.without)+c.actions)
 		h := Record(s.Clone(), after(c.at), c.options)
-		list := drawn(c.options, h.Describe(Moment{View: viewAt(s, ms(c.at))}))
+		list := drawn(c.options, h.Describe(FrameInput{View: viewAt(s, ms(c.at))}))
 		for text, want := range c.want {
 			if got := len(placesOf(list, text)); got != want {
 				t.Errorf("%s: the picture has %q %d times, want %d", c.name, text, got, want)
@@ -224,7 +224,7 @@ func TestTheCellsOfADiskShowNeitherACommitNorACrash(t *testing.T) {
 	h := Record(s.Clone(), after(220), o)
 	var first []draw.Cmd
 	for _, at := range []int{75, 150, 205, 220} { // saved, committed, crashed and restarted
-		table := h.Describe(Moment{View: viewAt(s, ms(at))})
+		table := h.Describe(FrameInput{View: viewAt(s, ms(at))})
 		var list draw.List
 		p := cellPainter{pen: pen{list: &list, theme: &ui.Light}, style: &Arrange(o, []*Table{table}, 720, false).style}
 		p.cell(*table.rows[0].cellAt(2), draw.Rect{W: 80, H: 36}, table.rows[0].up)
@@ -244,7 +244,7 @@ func TestTheMarkOfAnUncommittedEntryHasDashes(t *testing.T) {
 	both := article.Mark{Kind: article.MarkCells, Nodes: []article.Node{{ID: 1}}, First: 1, Last: 2}
 
 	var got []bool
-	for _, c := range drawn(o, h.Describe(Moment{View: viewAt(s, ms(75)), Marks: []article.Mark{both}})).Cmds {
+	for _, c := range drawn(o, h.Describe(FrameInput{View: viewAt(s, ms(75)), Marks: []article.Mark{both}})).Cmds {
 		if c.Stroke == ui.Light.Accent && c.Width == markWidth {
 			got = append(got, c.Dash > 0)
 		}
@@ -298,7 +298,7 @@ func TestAnEntrySlidesFromItsSenderToItsReceiver(t *testing.T) {
 
 	var heights []float32
 	for _, at := range []int{72, 75, 78, 81} {
-		places := placesOf(drawn(o, h.Describe(Moment{View: viewAt(s, ms(at)), Messages: sent, Moving: true})), "x=a")
+		places := placesOf(drawn(o, h.Describe(FrameInput{View: viewAt(s, ms(at)), Messages: sent, Moving: true})), "x=a")
 		if len(places) != 2 {
 			t.Fatalf("at %d ms, the entry is at %v, want the original and one copy", at, places)
 		}
@@ -349,7 +349,7 @@ func TestAnyRunCanBeDrawnWithAnyDetails(t *testing.T) {
 		for at := 1; at < 800; at += 37 {
 			v := viewAt(s, ms(at))
 			inFlight := slices.DeleteFunc(h.Traffic.News(v.Now, ms(800)), func(m *Message) bool { return m.Sent > v.Now })
-			table := h.Describe(Moment{View: v, Messages: inFlight, Moving: true})
+			table := h.Describe(FrameInput{View: v, Messages: inFlight, Moving: true})
 			checkLogs(t, seed, &o, table, v)
 			tables = append(tables, table)
 		}

@@ -11,13 +11,13 @@ const CheckEntries = 8
 
 // CheckPosition is a position in the consistency check model.
 type CheckPosition struct {
-	Rule   Rule
-	Named  int // prevLogIndex in the leader's request
-	Shared int // the last index at which the logs agree
+	Rule      Rule
+	PrevIndex int // prevLogIndex in the leader's request
+	Shared    int // the last index at which the logs agree
 }
 
 // Knobs implements [Position].
-func (at CheckPosition) Knobs() []int { return []int{int(at.Rule), at.Named, at.Shared} }
+func (at CheckPosition) Knobs() []int { return []int{int(at.Rule), at.PrevIndex, at.Shared} }
 
 // WithRule implements [Switchable].
 func (at CheckPosition) WithRule(rule Rule) Position {
@@ -48,12 +48,12 @@ func Check(at CheckPosition) CheckOutcome {
 	leader := c.server(1)
 	before := c.log(2)
 
-	named := leader.Log.At(at.Named)
+	named := leader.Log.At(at.PrevIndex)
 	request := &raft.AppendEntries{
 		Term:      leader.Term,
 		PrevIndex: named.Index,
 		PrevTerm:  named.Term,
-		Entries:   leader.Log[at.Named:],
+		Entries:   leader.Log[at.PrevIndex:],
 	}
 	c.restartWithout(2, at.Rule.rulesOff("append-consistency-check"))
 	reply := c.exchange(message{from: 1, to: 2, body: request}).(*raft.AppendEntriesReply)

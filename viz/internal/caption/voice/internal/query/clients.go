@@ -41,7 +41,7 @@ func HasWaitingClient(run *diagnosis.Run, s *cluster.ServerView) bool {
 // isServing reports whether the leader has clients and can commit their operations.
 func isServing(run *diagnosis.Run) bool {
 	leader := run.Leader()
-	return leader != nil && HasWaitingClient(run, leader) && !run.HasObstacle(leader)
+	return leader != nil && HasWaitingClient(run, leader) && !run.HasBlocker(leader)
 }
 
 // Outstanding returns the client's operation numbered seq. ok is false unless the client is still waiting for its

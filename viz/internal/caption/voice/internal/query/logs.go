@@ -98,7 +98,7 @@ func FollowersCatchUp(run *diagnosis.Run) bool {
 	catchesUp := func(s cluster.ServerView) bool {
 		return LacksCommands(run, s) && s.Standing != cluster.Outside && !s.DiskFull && run.Connected(leader, &s)
 	}
-	return slices.ContainsFunc(run.Servers, catchesUp) && !run.HasObstacle(leader)
+	return slices.ContainsFunc(run.Servers, catchesUp) && !run.HasBlocker(leader)
 }
 
 // LogsWillChange reports whether the leader is about to commit, overwrite an entry, or update a follower.
