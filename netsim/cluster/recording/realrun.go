@@ -19,7 +19,7 @@ type realRun struct {
 	executions map[executionKey][]*tape.Operation // replayed by service
 }
 
-// add handles a processEvent. Events that use memory are charged to the budget.
+// add handles a processEvent. Most events that use memory are charged to the budget.
 func (r *realRun) add(s *server, e *tape.Event) error {
 	switch e.Kind {
 	case tape.Transmit:

@@ -10,8 +10,9 @@ import (
 
 // timeline groups the tape's events into server steps and scenario actions.
 //
-// Consecutive events with the same server and timestamp share a step. Each step and action gets a unique time, which
-// fixes their order in the simulation. For example, if all these events happen at 5 ms:
+// Consecutive events with the same server and timestamp share a step, but each input, such as a message or a timeout,
+// starts a new one. Each step and action gets a unique time, which fixes their order in the simulation. For example, if
+// all these events happen at 5 ms:
 //
 //	S2 receives a request   new S2 step at 5.000 ms
 //	S2 changes its vote     same step

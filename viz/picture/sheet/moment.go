@@ -54,9 +54,8 @@ func Walk(ctx context.Context, code cluster.Code, sc *script.Scenario, visit fun
 		}
 		run.Session().View(&view)
 
-		// Asking omits remarks about quorums and logs. Set it for every stop on the front of a handout: questions,
-		// tasks, and notes before the first question (firstQuestion is -1 if there is none). Lesson widens the cells
-		// while some parts are still hidden.
+		// Asking omits remarks about quorums and logs. Set it for questions, tasks, and notes before the first question
+		// (firstQuestion is -1 if there is none). Lesson widens the cells while some parts are still hidden.
 		options := scene.Options{
 			Asking:   stop.Ask != nil || stop.Task || i < firstQuestion,
 			Progress: scene.AboutProgress(sc),

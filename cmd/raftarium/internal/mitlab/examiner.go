@@ -108,7 +108,7 @@ func (e examiner) newFailure(o *outcome) *Failure {
 	f.index = shown.Index
 	f.namesServer = shown.UsesNames()
 
-	// Students may share the report, so remove local paths and account names.
+	// Students may share the report, so scrub it. scrubber.finding says where an account name can remain.
 	clean := e.folder.scrubber
 	f.Finding = *clean.finding(shown.Format())
 	f.facts = leadingFacts(&shown, clean)

@@ -13,8 +13,8 @@ import (
 // noLayer omits the report's "layer" row, whereas judge.UnknownLayer prints that lab can't tell.
 const noLayer = ""
 
-// layerFinder decides which layer of the student's code to blame for a failure: the Raft, the service or the lock. When
-// in doubt, it blames none.
+// layerFinder decides which layer of the student's code to blame for a failure: the Raft, the service or the lock. If
+// it can't tell Raft from the service, it blames neither. Between the server and the lock, it defaults to the server.
 type layerFinder struct {
 	target        target
 	raft          string // the Raft package

@@ -217,7 +217,7 @@ func truncatePrints(events []tape.Event) {
 	for i := range events {
 		if e := &events[i]; e.Kind == tape.Print {
 			e.Text = e.Text[:min(len(e.Text), maxRecordedLine)]
-			e.N = 0 // recordings don't say who printed a line
+			e.N = 0 // recordings don't distinguish the student's prints from the tester's
 		}
 	}
 }

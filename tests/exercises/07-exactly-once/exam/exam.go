@@ -3,7 +3,7 @@
 // [Exercise] lists the graded tests, most of which run a simulated cluster. steps.go maps README steps to tests and to
 // checks, which have no points of their own and mostly feed events to a probe (one isolated machine).
 //
-// The tests are in exam.go and rules.go (narrower cases), and the checks in checks.go. An offer is the state that a
+// The tests are in exam.go and rules.go (narrower cases), and most checks in checks.go. An offer is the state that a
 // server hands to Raft for compaction.
 package exam
 

@@ -14,7 +14,8 @@ import (
 )
 
 // This file decides which controls appear in which section. Most buttons refer to a shell command by ID, such as
-// "undo", and sliders refer to an ID in sliders.go. If the caption suggests a button, it moves to the top of the panel.
+// "undo", and sliders refer to an ID in sliders.go. Some buttons move to the top of the panel when the caption suggests
+// them.
 //
 // A few IDs aren't obvious: "command" opens the dialog for typing an action, "slice" is the tool that cuts links, and
 // the "fire" slider sets the Appends per click.

@@ -19,7 +19,7 @@ type Form struct {
 // Text returns the rewritten line.
 func (f *Form) Text() string { return string(f.text) }
 
-// Changed reports whether the form differs from the typed line in more than whitespace.
+// Changed reports whether the form's words differ from those of the typed line.
 func (f *Form) Changed() bool {
 	rest := f.text
 	for word := range strings.FieldsSeq(f.typed) {
