@@ -10,7 +10,7 @@ import (
 // This file draws a plot's heading, labels and tooltip. Labels never overlap: each reserves its bounds on the canvas,
 // and a later label that would collide is dropped.
 //
-// Lengths that go through Pt grow with the user's text size. Other numbers are font sizes, or fixed margins and radii
+// Lengths that go through Pt grow with the user's text size. Other lengths are font sizes, or fixed margins and radii
 // in points. Theme.Down, the grey used for crashed servers, doubles as the tooltip's outline.
 
 // DrawHeading draws title at the top of area in colour c, with a matching bar on its left, followed by detail if the

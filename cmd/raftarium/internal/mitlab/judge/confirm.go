@@ -12,8 +12,8 @@ import (
 // The probe finds a Raft's fields by name, but a name doesn't reveal the student's conventions: an index may count from
 // 0, from 1, or from the snapshot. Messages are more reliable, because the servers must agree on them. Before any check
 // runs, this file therefore compares each message with its sender's state. For example, a request's leaderCommit should
-// equal the field that the probe believes is commitIndex. A doubtful field is erased from all states, and the checks
-// that need it are skipped.
+// equal the field that the probe believes is commitIndex. A doubtful field is erased from the states that it affects,
+// and the checks that need it are skipped.
 //
 // Conventions vary most for indexes, so those need positive evidence. Other fields are trusted unless contradicted:
 //

@@ -9,7 +9,7 @@ import (
 	"raftarium/netsim/cluster/recording/tape"
 )
 
-// This file holds the steps of CheckService, which write to the Verdict. The code that they call only returns results.
+// This file holds the steps of CheckService, which write to the Verdict.
 
 // The service properties. A result that violates ExactlyOnce also violates Linearizability. We report ExactlyOnce if we
 // can identify the operation that took effect twice.
