@@ -133,7 +133,10 @@ func recordRun(run []tape.Event, firstPrint int, facts map[*tape.Event][]tape.Ev
 		case isClusterEvent(e.Kind):
 			events = append(events, e)
 		}
-		events = append(events, facts[&run[i]]...)
+		for _, fact := range facts[&run[i]] {
+			fact.Text = clean.withoutPaths(fact.Text)
+			events = append(events, fact)
+		}
 	}
 	dropKnownLatencies(events)
 

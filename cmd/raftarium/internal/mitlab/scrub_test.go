@@ -1,6 +1,10 @@
 package mitlab
 
-import "testing"
+import (
+	"testing"
+
+	"raftarium/netsim/cluster/recording/tape"
+)
 
 func TestOutputLosesPathsAndTheAccountName(t *testing.T) {
 	s := newScrubber("/Users/Ann Lee/src", "/Users/Ann Lee", "ann")
@@ -32,5 +36,14 @@ func TestOutputLosesWindowsPathsInEverySpelling(t *testing.T) {
 		if got := s.text(text); got != want {
 			t.Errorf("%q becomes %q, want %q", text, got, want)
 		}
+	}
+}
+
+func TestEvidenceInARecordingLosesItsPaths(t *testing.T) {
+	run := []tape.Event{{Kind: tape.Remark}}
+	facts := map[*tape.Event][]tape.Event{&run[0]: {{Kind: tape.Evidence, Text: `C1 puts "/home/ann/notes"`}}}
+	events := recordRun(run, 0, facts, newScrubber("/home/ann/src", "/home/ann", "ann"))
+	if got, want := events[len(events)-1].Text, `C1 puts "<path>"`; got != want {
+		t.Errorf("got %q, want %q", got, want)
 	}
 }
