@@ -8,17 +8,33 @@ import (
 	"raftarium/tests/exercises/internal/spy"
 )
 
+// maxMembers is the size of the largest cluster whose membership changes.
+const maxMembers = 5
+
 // CheckReadsDuringChanges is like [CheckReads], but cuts the leader off at each stage of a membership change.
 func CheckReadsDuringChanges(code raft.Implementation) (combinations int) {
+	run := func(c change, stage changeStage, electorates ...raft.Config) {
+		for _, group := range majorities(electorates) {
+			runNetwork(code, c.size, c.configs[0].Voters, func(n *network) {
+				if c.play(newReadRun(n, readsWithVoters), stage, group) {
+					combinations++
+				}
+			})
+		}
+	}
+
 	for _, c := range allChanges() {
 		for stage := range changeStage(len(stagePhrases)) {
-			for _, group := range c.majorities() {
-				runNetwork(code, c.size, len(c.configs[0].Voters), func(n *network) {
-					if c.play(newReadRun(n, readsWithVoters), stage, group) {
-						combinations++
-					}
-				})
-			}
+			run(c, stage, c.configs[len(c.configs)-2:]...)
+		}
+	}
+	for _, config := range splittableConfigs() {
+		var setup []raft.Config
+		for count := range len(config.Learners) + 1 {
+			setup = append(setup, raft.Config{Voters: config.Voters, Learners: config.Learners[:count]})
+		}
+		for _, next := range singleChanges(config) {
+			run(change{size: maxMembers, configs: append(slices.Clip(setup), next)}, changeAfterRead, config)
 		}
 	}
 	return combinations
@@ -51,7 +67,7 @@ type change struct {
 // or promoting a learner. Promotion and S1's removal are also tested in a cluster that grew from one server.
 func allChanges() (changes []change) {
 	grown := []raft.Config{{Voters: firstIDs(1)}}
-	for size := 2; size <= 5; size++ {
+	for size := 2; size <= maxMembers; size++ {
 		ids := firstIDs(size)
 		all := raft.Config{Voters: ids}
 		lastRemoved := raft.Config{Voters: ids[:size-1]}
@@ -76,13 +92,59 @@ func allChanges() (changes []change) {
 	return changes
 }
 
-// majorities returns minimal majorities that exclude S1, for the configurations before and after the last change. That
-// change only affects S1 or the last server, so taking the first and the last voters covers all other choices by
-// symmetry.
-func (c change) majorities() (groups [][]raft.ID) {
-	for _, config := range c.configs[len(c.configs)-2:] {
+// splittableConfigs returns every configuration in which a majority can replace the voter S1 while another member still
+// confirms S1's reads. It includes all orders of IDs, because a design may track confirmations by position.
+func splittableConfigs() []raft.Config {
+	configs := []raft.Config{{Voters: firstIDs(1)}}
+	for _, id := range firstIDs(maxMembers)[1:] {
+		for _, c := range configs {
+			configs = append(configs, withVoter(c, id), withLearner(c, id))
+		}
+	}
+	return slices.DeleteFunc(configs, func(c raft.Config) bool {
+		quorum := raft.Quorum(len(c.Voters))
+		return len(c.Voters)-1 < quorum || len(c.Members())-2 < quorum
+	})
+}
+
+// singleChanges returns every configuration that results from adding, promoting, demoting or removing one server.
+func singleChanges(c raft.Config) (configs []raft.Config) {
+	for _, id := range firstIDs(maxMembers) {
+		rest := raft.Config{Voters: omit(c.Voters, id), Learners: omit(c.Learners, id)}
+		switch {
+		case slices.Contains(c.Voters, id):
+			configs = append(configs, rest, withLearner(rest, id))
+		case slices.Contains(c.Learners, id):
+			configs = append(configs, rest, withVoter(rest, id))
+		default:
+			configs = append(configs, withLearner(rest, id))
+		}
+	}
+	return configs
+}
+
+func withVoter(c raft.Config, id raft.ID) raft.Config {
+	return raft.Config{Voters: insertSorted(c.Voters, id), Learners: c.Learners}
+}
+
+func withLearner(c raft.Config, id raft.ID) raft.Config {
+	return raft.Config{Voters: c.Voters, Learners: insertSorted(c.Learners, id)}
+}
+
+func insertSorted(ids []raft.ID, id raft.ID) []raft.ID {
+	i, _ := slices.BinarySearch(ids, id)
+	return slices.Insert(slices.Clone(ids), i, id)
+}
+
+func omit(ids []raft.ID, id raft.ID) []raft.ID {
+	return slices.DeleteFunc(slices.Clone(ids), func(other raft.ID) bool { return other == id })
+}
+
+// majorities returns minimal majorities that exclude S1: the first and the last voters of each configuration.
+func majorities(configs []raft.Config) (groups [][]raft.ID) {
+	for _, config := range configs {
 		quorum := raft.Quorum(len(config.Voters))
-		others := slices.DeleteFunc(slices.Clone(config.Voters), func(id raft.ID) bool { return id == self })
+		others := omit(config.Voters, self)
 		if len(others) >= quorum {
 			groups = append(groups, others[:quorum], others[len(others)-quorum:])
 		}

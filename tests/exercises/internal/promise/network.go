@@ -23,6 +23,7 @@ type network struct {
 	check  func(*server) *breach
 	setup  []string   // the run so far, for failure reports
 	latest raft.Event // the event being handled
+	active *server    // the server handling it
 }
 
 type envelope struct {
@@ -49,12 +50,12 @@ const maxMessages = 5000
 // firstIDs returns the IDs from 1 to count.
 func firstIDs(count int) []raft.ID { return slices.Clip(allServers()[:count]) }
 
-// runNetwork starts size servers and plays one combination on them. The first initialVoters of them start as voters.
-func runNetwork(code raft.Implementation, size, initialVoters int, combination func(*network)) {
+// runNetwork starts size servers and plays one combination on them.
+func runNetwork(code raft.Implementation, size int, initialVoters []raft.ID, combination func(*network)) {
 	replayIfFailed(func(useJournal bool) {
 		n := &network{servers: make([]server, size), check: func(*server) *breach { return nil }}
 		for _, id := range firstIDs(size) {
-			*n.server(id) = server{code: code, id: id, initialVoters: firstIDs(initialVoters), skipsJournal: !useJournal}
+			*n.server(id) = server{code: code, id: id, initialVoters: initialVoters, skipsJournal: !useJournal}
 			n.restart(id)
 		}
 		combination(n)
@@ -79,6 +80,7 @@ func (n *network) restart(id raft.ID) {
 func (n *network) step(id raft.ID, ev raft.Event) {
 	s := n.server(id)
 	n.latest = ev
+	n.active = s
 	n.stepAndCheck(s, ev)
 	for i := 0; i < maxWrites && len(s.writes) > 0; i++ {
 		if save := s.completeWrite(); !save.Quiet {
@@ -219,5 +221,5 @@ func (n *network) describe(phrase string) {
 }
 
 func (n *network) situation() spy.Mismatch {
-	return spy.Mismatch{Had: strings.Join(n.setup, "; "), Got: spy.DescribeEvent(n.latest)}
+	return spy.Mismatch{Had: strings.Join(n.setup, "; "), Got: spy.DescribeEventAfter(n.active.handles, n.latest)}
 }

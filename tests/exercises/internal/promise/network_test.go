@@ -16,8 +16,8 @@ func TestSafeClustersReachTheCombinationsAndPass(t *testing.T) {
 		code raft.Implementation
 		want [3]int
 	}{
-		{reference.Node(), [3]int{84, 109, 49}},
-		{core.Implementation(), [3]int{84, 109, 196}},
+		{reference.Node(), [3]int{84, 337, 76}},
+		{core.Implementation(), [3]int{84, 337, 304}},
 	} {
 		var got [3]int
 		err := driver.Catch(func() {

@@ -115,7 +115,7 @@ var (
 var (
 	installsRealSnapshots = &promise{
 		mistake:  "a server installed a snapshot that no server has taken",
-		rule:     "Its service gets a corrupt state. So a follower installs exactly the bytes of one snapshot, even if its chunks are lost, repeated, or mixed with those of another. Raft treats the state as opaque, so two leaders may have different bytes for the same index.",
+		rule:     "Its service gets a corrupt state. So a follower installs exactly the bytes of one snapshot, even if its chunks are lost, repeated, or mixed with those of another. Raft treats the state as opaque, so two leaders may have different bytes for the same index. An installed snapshot is shared with the disk and the service, so the next transfer needs a new buffer.",
 		exercise: 5, step: 6,
 	}
 	readsOnNewEvidence = &promise{

@@ -14,7 +14,7 @@ func CheckReads(code raft.Implementation) (combinations int) {
 	for _, size := range []int{3, 5} {
 		for _, setup := range leaderSetups {
 			for _, pending := range pendingRequests {
-				runNetwork(code, size, size, func(n *network) {
+				runNetwork(code, size, firstIDs(size), func(n *network) {
 					r := newReadRun(n, readsOnNewEvidence)
 					n.describe(fmt.Sprintf("a cluster of %d servers, in which %s", size, setup.had))
 					setup.play(r)
@@ -82,10 +82,11 @@ func (r *readRun) checkAnswers(s *server) *breach {
 	for _, a := range s.out.Answers {
 		isLaterRead := a.Handle > r.lastOldHandle && a.Handle <= r.handle
 		if isLaterRead && a.Outcome == raft.Done && max(a.Index, s.status.Commit) < r.writeIndex {
-			r.describe(fmt.Sprintf("then S%d got a Read as request %d", s.id, a.Handle))
+			number := slices.Index(s.handles, a.Handle) + 1
+			r.describe(fmt.Sprintf("then S%d got a Read as request %d", s.id, number))
 			return r.promise.broken(
 				fmt.Sprintf("no Done below index %d for a Read that arrived after that write", r.writeIndex),
-				fmt.Sprintf("Done with index %d from S%d for request %d", a.Index, s.id, a.Handle))
+				fmt.Sprintf("Done with index %d from S%d for request %d", a.Index, s.id, number))
 		}
 	}
 	return nil

@@ -18,6 +18,7 @@ type server struct {
 	out           raft.Effects
 	status        raft.Status // as of the last step
 	timers        []raft.TimerKey
+	handles       []raft.Handle // the requests since the last boot, which reports number from 1
 
 	disk    storage
 	writes  []raft.Save // not yet durable
@@ -79,6 +80,7 @@ func (s *server) boot() *raft.Start {
 	}
 	s.status.Reset()
 	s.timers = s.timers[:0]
+	s.handles = s.handles[:0]
 	s.writes = s.writes[:0]
 	s.durable = 0
 	s.sends = s.sends[:0]
@@ -91,9 +93,19 @@ func (s *server) boot() *raft.Start {
 
 // step gives the node an event. If the node panics, situation supplies the context for the report.
 func (s *server) step(ev raft.Event, situation func() spy.Mismatch) {
-	if timer, ok := ev.(*raft.TimerFired); ok {
-		s.stopTimer(timer.Key)
+	switch ev := ev.(type) {
+	case *raft.TimerFired:
+		s.stopTimer(ev.Key)
+	case *raft.Read:
+		s.handles = append(s.handles, ev.Handle)
+	case *raft.ChangeMembership:
+		s.handles = append(s.handles, ev.Handle)
+	case *raft.Propose:
+		for _, p := range ev.Proposals {
+			s.handles = append(s.handles, p.Handle)
+		}
 	}
+
 	s.out.Reset()
 	spy.Perform(s.id, func() { s.machine.Step(ev, &s.out) }, situation)
 	s.machine.Inspect(&s.status)

@@ -23,19 +23,26 @@ func CheckTransfers(code raft.Implementation) (combinations int) {
 	size, chunks := chooseSize(code)
 	cuts := []int{1, min(2, chunks), max(chunks-1, 1), chunks}
 	slices.Sort(cuts)
+	run := func(cut int, between interruption, faults []chunkFault) {
+		for _, fault := range faults {
+			runNetwork(code, 3, firstIDs(3), func(n *network) {
+				t := beginTransfer(n, size, cut)
+				n.describe(between.had)
+				between.play(t)
+				t.finish(fault)
+				if n.applied(receiver) > 0 {
+					combinations++
+				}
+			})
+		}
+	}
+
 	for _, cut := range slices.Compact(cuts) {
 		for _, between := range interruptions {
-			for _, fault := range chunkFaults {
-				runNetwork(code, 3, 3, func(n *network) {
-					t := beginTransfer(n, size, cut)
-					n.describe(between.had)
-					between.play(t)
-					t.finish(fault)
-					if n.applied(receiver) > 0 {
-						combinations++
-					}
-				})
-			}
+			run(cut, between, chunkFaults)
+		}
+		for _, between := range termChanges() {
+			run(cut, between, []chunkFault{losesArrivedParts})
 		}
 	}
 	return combinations
@@ -54,25 +61,70 @@ func chooseSize(code raft.Implementation) (size, chunks int) {
 }
 
 func countChunks(code raft.Implementation, size int) (chunks int) {
-	runNetwork(code, 3, 3, func(n *network) { chunks = len(beginTransfer(n, size, math.MaxInt).oldChunks) })
+	runNetwork(code, 3, firstIDs(3), func(n *network) { chunks = len(beginTransfer(n, size, math.MaxInt).oldChunks) })
 	return max(chunks, 1)
 }
 
-// interruptions lists what can happen between the two transfers.
-var interruptions = []struct {
+// interruption is something that can happen between the two transfers.
+type interruption struct {
 	had  string
 	play func(*transfer)
-}{
+}
+
+var interruptions = []interruption{
 	{"", func(*transfer) {}},
 	{"then S1 took a newer snapshot of the same size", func(t *transfer) { t.takeSnapshot(t.size) }},
 	{"then S1 took a larger snapshot", func(t *transfer) { t.takeSnapshot(t.size + t.size/4) }},
 	{"then S1 took a smaller snapshot", func(t *transfer) { t.takeSnapshot(t.size - t.size/4) }},
 	{"then S3 restarted", func(t *transfer) { t.restart(receiver) }},
-	{"then S2 became the leader", (*transfer).changeLeader},
+	{"then S1 sent a newer snapshot, and S3 restarted after its first chunk", func(t *transfer) {
+		t.takeSnapshot(t.size)
+		t.sendChunks(1)
+		t.restart(receiver)
+	}},
+	{"then S2 became the leader", func(t *transfer) { t.changeLeader(2) }},
 	{"then S2 became the leader and took a newer snapshot", func(t *transfer) {
-		t.changeLeader()
+		t.changeLeader(2)
 		t.takeSnapshot(t.size)
 	}},
+}
+
+// elections lists the receiver's possible parts in an election. Each takes it into the new term by a different path, and
+// any of those paths might keep the old chunks.
+var elections = []struct {
+	had  string
+	play func(t *transfer, winner raft.ID)
+}{
+	{"without S3", func(t *transfer, winner raft.ID) { t.changeLeader(winner) }},
+	{"in which it asked S3 for a vote", func(t *transfer, winner raft.ID) { t.changeLeader(winner, receiver) }},
+	{"after S3's election timer had fired", func(t *transfer, winner raft.ID) {
+		t.fire(receiver, raft.TimerElection)
+		t.changeLeader(winner)
+	}},
+	{"while S3 restarted", func(t *transfer, winner raft.ID) {
+		t.restart(receiver)
+		t.changeLeader(winner)
+	}},
+	{"and sent S3 a heartbeat", func(t *transfer, winner raft.ID) {
+		t.changeLeader(winner)
+		t.exchange(func(e envelope) bool { return e.from != receiver && chunkOf(e) == nil })
+	}},
+}
+
+// termChanges combines each election with either winner, which then sends its old snapshot or a newer one.
+func termChanges() (all []interruption) {
+	for _, election := range elections {
+		for _, winner := range firstIDs(2) {
+			had := fmt.Sprintf("then S%d won a new term %s", winner, election.had)
+			all = append(all,
+				interruption{had, func(t *transfer) { election.play(t, winner) }},
+				interruption{had + "; then the leader took a newer snapshot", func(t *transfer) {
+					election.play(t, winner)
+					t.takeSnapshot(t.size)
+				}})
+		}
+	}
+	return all
 }
 
 // chunkFault is a network fault during the second transfer. It affects only the first copy of each chunk.
@@ -82,14 +134,17 @@ type chunkFault struct {
 	arrivals func(t *transfer, e envelope) []envelope
 }
 
+// losesArrivedParts tempts the receiver to fill the gaps with old chunks.
+var losesArrivedParts = chunkFault{"the next transfer lost the parts that had arrived before", func(t *transfer, e envelope) []envelope {
+	if t.hasArrived(chunkOf(e).Offset) {
+		return nil
+	}
+	return []envelope{e}
+}}
+
 var chunkFaults = []chunkFault{
 	{"", func(_ *transfer, e envelope) []envelope { return []envelope{e} }},
-	{"the next transfer lost the parts that had arrived before", func(t *transfer, e envelope) []envelope {
-		if t.hasArrived(chunkOf(e).Offset) {
-			return nil
-		}
-		return []envelope{e}
-	}},
+	losesArrivedParts,
 	{"the next transfer lost its second chunk, and the others arrived twice", func(t *transfer, e envelope) []envelope {
 		if len(t.newChunks) == 2 {
 			return nil
@@ -148,7 +203,7 @@ type transfer struct {
 
 // beginTransfer makes S1 send the receiver a snapshot, but stops after cut chunks, in whatever order S1 sends them.
 func beginTransfer(n *network, size, cut int) *transfer {
-	t := &transfer{network: n, leader: self, size: size, taken: map[raft.Index][][]byte{}, oldChunks: map[uint64]envelope{}}
+	t := &transfer{network: n, leader: self, size: size, taken: map[raft.Index][][]byte{}}
 	n.check = t.checkApplies
 	n.describe(fmt.Sprintf("a cluster in which S1 sent S3 a snapshot of %d bytes", size))
 	n.elect(self, self, 2)
@@ -159,9 +214,18 @@ func beginTransfer(n *network, size, cut int) *transfer {
 	n.restart(2)
 	n.elect(self, self, 2)
 
-	isCut := false
+	if t.sendChunks(cut) {
+		n.describe(fmt.Sprintf("the transfer stopped after %d of its chunks", cut))
+	}
+	return t
+}
+
+// sendChunks delivers at most cut chunks and records them as the first transfer. It reports whether it held any back.
+func (t *transfer) sendChunks(cut int) (isCut bool) {
+	t.arrived = nil
+	t.oldChunks = map[uint64]envelope{}
 	for i := 0; i < maxHeartbeats && !isCut && !t.isOver(); i++ {
-		n.exchange(func(e envelope) bool {
+		t.exchange(func(e envelope) bool {
 			m := chunkOf(e)
 			if m == nil {
 				return true
@@ -174,10 +238,7 @@ func beginTransfer(n *network, size, cut int) *transfer {
 			return !isCut
 		})
 	}
-	if isCut {
-		n.describe(fmt.Sprintf("the transfer stopped after %d of its chunks", cut))
-	}
-	return t
+	return isCut
 }
 
 // hasArrived reports whether the first transfer delivered the byte at offset.
@@ -210,10 +271,11 @@ func (t *transfer) takeSnapshot(size int) {
 	}
 }
 
-func (t *transfer) changeLeader() {
+// changeLeader restarts S1 and elects winner in an election among S1, S2 and the guests.
+func (t *transfer) changeLeader(winner raft.ID, guests ...raft.ID) {
 	t.restart(self)
-	t.leader = 2
-	t.elect(t.leader, self, t.leader)
+	t.leader = winner
+	t.elect(winner, append(firstIDs(2), guests...)...)
 }
 
 // finish runs the second transfer, and then restarts the receiver to expose the snapshot on its disk.

@@ -294,9 +294,9 @@ func (t *trial) must(b *breach) {
 
 // situation describes the state and the events for a report.
 func (t *trial) situation() spy.Mismatch {
-	m := spy.Mismatch{Had: strings.Join(t.setup, ", "), Got: spy.DescribeEvent(t.latest)}
+	m := spy.Mismatch{Had: strings.Join(t.setup, ", "), Got: spy.DescribeEventAfter(t.server.handles, t.latest)}
 	if t.subject != nil && t.subject != t.latest {
-		first := spy.DescribeEvent(t.subject)
+		first := spy.DescribeEventAfter(t.server.handles, t.subject)
 		if first == m.Got {
 			m.Got += ", twice"
 		} else {

@@ -16,11 +16,11 @@ type interlude struct {
 	play        func(*interludeRun)
 }
 
-// retriedOps holds the writes of clients 1 to 3.
-var retriedOps = [...]kv.Op{put("x", ""), put("x", "p"), {Kind: kv.Append, Key: "x", Value: "a"}}
+// retriedOps holds the writes of clients 1 to 4. The third changes nothing at first, but would if it ran again later.
+var retriedOps = [...]kv.Op{put("x", ""), put("x", "p"), put("x", "p"), {Kind: kv.Append, Key: "x", Value: "a"}}
 
 // bystander is a client that never retries.
-const bystander kv.ClientID = 4
+const bystander kv.ClientID = 5
 
 func put(key, value string) kv.Op { return kv.Op{Kind: kv.Put, Key: key, Value: value} }
 
@@ -44,11 +44,11 @@ var snapshotInterludes = []interlude{
 }
 
 func byBystander(what string, op kv.Op) interlude {
-	return interlude{what + " from C4", func(r *interludeRun) { r.addOp(bystander, op) }}
+	return interlude{what + " from C5", func(r *interludeRun) { r.addOp(bystander, op) }}
 }
 
 func byWriters(what string, op kv.Op) interlude {
-	return interlude{what + " from each of C1 to C3", func(r *interludeRun) {
+	return interlude{what + " from each of C1 to C4", func(r *interludeRun) {
 		for i := range retriedOps {
 			r.addOp(kv.ClientID(i+1), op)
 		}
@@ -98,7 +98,7 @@ func (r *interludeRun) play(sequence []interlude) {
 	for i, op := range retriedOps {
 		writes = append(writes, r.addOp(kv.ClientID(i+1), op))
 	}
-	had = append(had, "committed writes to x from C1 to C3")
+	had = append(had, "committed writes to x from C1 to C4")
 	for _, between := range sequence {
 		between.play(r)
 		had = append(had, between.description)

@@ -16,6 +16,16 @@ import (
 // DescribeEvent describes a node's event, as in "Saved with Seq 3".
 func DescribeEvent(ev raft.Event) string { return newNarrator().describeEvent(ev) }
 
+// DescribeEventAfter is like [DescribeEvent], but numbers requests as a [Journal] does for a node that got the given
+// handles since it started.
+func DescribeEventAfter(handles []raft.Handle, ev raft.Event) string {
+	n := newNarrator()
+	for _, h := range handles {
+		n.number(h)
+	}
+	return n.describeEvent(ev)
+}
+
 // DescribeEffects returns one phrase for each effect of a step.
 func DescribeEffects(out *raft.Effects) []string { return newNarrator().describeEffects(out) }
 
