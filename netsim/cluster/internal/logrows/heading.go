@@ -186,15 +186,17 @@ func sharesStem(head, next *row) bool {
 
 // standsApart reports whether the row would be invalid as a log, or the other rows seem to be the whole cluster.
 func standsApart(head *row, rest []row) bool {
+	othersAreServers := !slices.ContainsFunc(rest, func(r row) bool { return !r.suggestsServer() })
 	switch {
 	case rest[0].kind == unlabelled, !head.delimited:
 		return true
 	case !spansColumns(head, rest):
 		return false
+	case othersAreServers && csvLabel.MatchString(strings.TrimSpace(head.text)): // CSV files usually have a heading
+		return true
 	case allOfKind(rest, numbered), allOfKind(rest, lettered):
 		return slices.ContainsFunc(rest, func(r row) bool { return r.number == 1 })
 	}
-	othersAreServers := !slices.ContainsFunc(rest, func(r row) bool { return !r.suggestsServer() })
 	return (head.aboveTableRule || othersAreServers) && hasOddSize(rest)
 }
 

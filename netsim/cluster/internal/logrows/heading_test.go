@@ -231,3 +231,15 @@ func TestTheAdviceOfANoteGivesTheOtherReading(t *testing.T) {
 		t.Error("no table has had a note")
 	}
 }
+
+func TestAnUnknownCornerAboveServersInACSVFileIsAHeading(t *testing.T) {
+	for _, servers := range []string{"Leader,1,1\nF1,1", "I,1,2\nJ,2,3", "S1,1\nS2,1,2"} {
+		for _, separator := range []string{",", ", ", ";"} {
+			text := strings.ReplaceAll("Rang,1,2,3\n"+servers, ",", separator)
+			got, err := Read(text)
+			if err != nil || len(got.Logs) != 2 || !strings.Contains(fmt.Sprint(got.Remarks), "read as a heading") {
+				t.Errorf("%q: got %v, %q, %v; want two logs and a warning", text, got.Logs, got.Remarks, err)
+			}
+		}
+	}
+}
