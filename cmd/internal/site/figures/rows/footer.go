@@ -59,7 +59,7 @@ func legendText(o *Options, t *Table, s shape) string {
 	case s == tick && o.Ticks:
 		return "a leader has committed it"
 	case s == redCorner && len(t.groups) > 0:
-		return "an entry was removed here"
+		return "entry removed here"
 	case s == skippedCell && hasCommits && slices.ContainsFunc(t.rows, hasSkippedCell):
 		return "committed, but skipped as a duplicate"
 	case s == progressMarker:
