@@ -97,7 +97,7 @@ func TestTheFinaleKeepsTheGivenRaftBelowAnOwnService(t *testing.T) {
 		t.Fatal(err)
 	}
 
-	wantInFile(t, "finale/node/membership.go", "func (n *node) change(")
+	wantInFile(t, "finale/node/membership.go", "func (n *node) handleChange(")
 	wantInFile(t, "finale/service/server.go", "func Client() {}")
 	if !strings.Contains(out.String(), "the Raft from the reference solution") {
 		t.Errorf("got %q, want the origin of the Raft", &out)
@@ -113,7 +113,7 @@ func TestTheFinaleReplacesItsCopiesOnlyWithForce(t *testing.T) {
 	if err := join(startOptions{from: "reference"}); err != nil {
 		t.Fatal(err)
 	}
-	wantInFile(t, "finale/node/membership.go", "func (n *node) change(")
+	wantInFile(t, "finale/node/membership.go", "func (n *node) handleChange(")
 	wantInFile(t, "finale/service/sessions.go", "package service\n")
 
 	if err := join(startOptions{from: "02-replication"}); err == nil || !strings.Contains(err.Error(), "--force") {

@@ -229,9 +229,9 @@ func TestAPageOffersOnlyARunThatExists(t *testing.T) {
 func TestThePagesOfTypicalMistakes(t *testing.T) {
 	slow.Test(t, "builds two programs")
 	const replication = "02-replication"
-	const accept = "func (n *node) accept(m *raft.AppendEntries) {\n"
+	const accept = "func (n *node) acceptEntries(m *raft.AppendEntries) {\n"
 	in := map[string]int{replication: 2}
-	truncates := submit(t, "truncates", in, replace(t, "replication.go", accept, accept+"if m.PrevIndex < n.last() { n.truncate(m.PrevIndex + 1) }\n"))
+	truncates := submit(t, "truncates", in, replace(t, "replication.go", accept, accept+"if m.PrevIndex < n.lastIndex() { n.truncate(m.PrevIndex + 1) }\n"))
 	panics := submit(t, "panics", in, replace(t, "election.go", stand, stand+"panic(1)\n"))
 	all := grade(t, Options{Dirs: []string{truncates, panics}, Exercises: []string{replication}, Feedback: true})
 

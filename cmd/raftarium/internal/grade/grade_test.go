@@ -80,7 +80,7 @@ var module = strings.TrimSuffix(reflect.TypeFor[hostile]().PkgPath(), "cmd/rafta
 
 // stand is the beginning of a function that the reference solution for exercise 1 calls in each
 // run.
-const stand = "func (n *node) stand(out *raft.Effects) {\n"
+const stand = "func (n *node) startElection(out *raft.Effects) {\n"
 
 // hostile is a submission that must pass no test: the reference solution with a text replaced.
 type hostile struct{ name, file, old, by, want string }

@@ -14,7 +14,7 @@ import (
 func TestAPageNamesTheStepOfNext(t *testing.T) {
 	slow.Test(t, "builds two programs")
 	const exercise = "05-snapshots"
-	const compacted = "if p.next < n.first() {"
+	const compacted = "if p.next < n.firstIndex() {"
 	all := grade(t, Options{Exercises: []string{exercise}, Feedback: true, Dirs: []string{
 		submit(t, "idle", map[string]int{exercise: 4}, nil),
 		submit(t, "never-sends", map[string]int{exercise: 5}, replace(t, "replication.go", compacted, "if false {")),
@@ -31,7 +31,7 @@ const otherStep = "the cause may be in another step"
 func TestAPageNamesTheStepOfAnEarlierExercise(t *testing.T) {
 	slow.Test(t, "builds a program")
 	const exercise = "03-persistence"
-	const comparesLogs = "m.LastTerm > lastTerm || m.LastTerm == lastTerm && m.LastIndex >= n.last()"
+	const comparesLogs = "m.LastTerm > lastTerm || (m.LastTerm == lastTerm && m.LastIndex >= n.lastIndex())"
 	comparesWithCommit := replace(t, "election.go", comparesLogs, "m.LastTerm > lastTerm || m.LastTerm == lastTerm && m.LastIndex >= n.commit")
 	all := grade(t, Options{Exercises: []string{exercise}, Feedback: true, Dirs: []string{
 		submit(t, "ann", map[string]int{exercise: 3}, comparesWithCommit),

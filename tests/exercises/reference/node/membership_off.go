@@ -9,39 +9,38 @@ import (
 	"raftarium/raft"
 )
 
-// members contains the servers of the cluster. They never change; membership changes are exercise
-// 9.
+// members lists the cluster's servers. They never change until exercise 9.
 type members struct {
-	servers []raft.ID // sorted by ID; never written
+	servers []raft.ID // sorted by ID; never modified
 }
 
-// found sets the initial configuration.
-func (n *node) found(servers []raft.ID) { n.servers = slices.Clone(servers) }
+// setInitialConfig records the servers that the cluster started with.
+func (n *node) setInitialConfig(servers []raft.ID) { n.servers = slices.Clone(servers) }
 
 // others returns all servers except this one.
 func (n *node) others() []raft.ID {
 	return slices.DeleteFunc(slices.Clone(n.servers), func(id raft.ID) bool { return id == n.id })
 }
 
-// mayStand reports whether the server may start an election.
-func (n *node) mayStand() bool { return slices.Contains(n.servers, n.id) }
+// mayLead reports whether the server may start an election.
+func (n *node) mayLead() bool { return slices.Contains(n.servers, n.id) }
 
-// majority reports whether do returns true for more than half of the servers.
-func (n *node) majority(do func(raft.ID) bool) bool {
+// hasMajority reports whether agrees returns true for more than half of the servers.
+func (n *node) hasMajority(agrees func(raft.ID) bool) bool {
 	count := 0
 	for _, id := range n.servers {
-		if do(id) {
+		if agrees(id) {
 			count++
 		}
 	}
 	return count >= raft.Quorum(len(n.servers))
 }
 
-func (n *node) configChanged()                               {}
-func (n *node) configAt(raft.Index) raft.Config              { return raft.Config{} }
-func (n *node) change(*raft.ChangeMembership, *raft.Effects) {}
-func (n *node) changeCommitted(*raft.Effects)                {}
-func (n *node) changeLost(raft.ID, *raft.Effects)            {}
+func (n *node) updateConfig()                                      {}
+func (n *node) configAt(raft.Index) raft.Config                    { return raft.Config{} }
+func (n *node) handleChange(*raft.ChangeMembership, *raft.Effects) {}
+func (n *node) finishChanges(*raft.Effects)                        {}
+func (n *node) failChanges(raft.ID, *raft.Effects)                 {}
 
 func (m members) clone() members               { return m }
 func (m *members) appendState(b []byte) []byte { return fmt.Appendf(b, "%v|", m.servers) }

@@ -9,14 +9,14 @@ import (
 	"raftarium/raft"
 )
 
-// replication contains the state of Figure 2 for replicated logs.
+// replication holds the state that Figure 2 needs to replicate the log.
 type replication struct {
-	log     []raft.Entry // log[0] has the index first(); entries are never overwritten
+	log     []raft.Entry // log[0] has index firstIndex(); entries are never modified in place
 	commit  raft.Index
 	applied raft.Index
 
-	peers   []peer    // the leader's state for each other server
-	waiting []waiting // proposals that are in the leader's log but not applied yet
+	peers   []peer         // the leader's state for each other server
+	waiting []openProposal // in the leader's log, but not applied yet
 }
 
 // peer is the leader's state for another server.
@@ -26,27 +26,27 @@ type peer struct {
 	match raft.Index // matchIndex: the last entry that is known to be replicated
 }
 
-// waiting is a proposal and the index of its entry.
-type waiting struct {
+// openProposal is an accepted proposal, with its entry's index.
+type openProposal struct {
 	handle raft.Handle
 	index  raft.Index
 }
 
-// beginTerm initialises a new leader. It appends an entry of the new term, which allows entries of
-// earlier terms to be committed (§5.4.2 and §8).
-func (n *node) beginTerm() {
+// initLeader sets up a new leader's state. It also appends a no-op, because a leader can commit entries from earlier
+// terms only by committing one from its own term (§5.4.2 and §8).
+func (n *node) initLeader() {
 	n.peers = nil
 	for _, id := range n.others() {
-		n.peers = append(n.peers, peer{id: id, next: n.last() + 1})
+		n.peers = append(n.peers, peer{id: id, next: n.lastIndex() + 1})
 	}
-	n.add(raft.EntryNoOp, nil)
+	n.appendNewEntry(raft.EntryNoOp, nil)
 	n.advanceCommit()
 }
 
-// add appends an entry of the present term to the leader's log and returns its index.
-func (n *node) add(kind raft.EntryKind, data []byte) raft.Index {
-	n.put(raft.Entry{Term: n.term, Index: n.last() + 1, Kind: kind, Data: data})
-	return n.last()
+// appendNewEntry appends an entry from the current term to the leader's log, and returns its index.
+func (n *node) appendNewEntry(kind raft.EntryKind, data []byte) raft.Index {
+	n.appendToLog(raft.Entry{Term: n.term, Index: n.lastIndex() + 1, Kind: kind, Data: data})
+	return n.lastIndex()
 }
 
 // propose handles commands from the service.
@@ -54,8 +54,8 @@ func (n *node) propose(proposals []raft.Proposal, out *raft.Effects) {
 	for _, p := range proposals {
 		a := raft.Answer{Handle: p.Handle, Outcome: raft.NotLeader, Leader: n.leader}
 		if n.role == raft.Leader {
-			a = raft.Answer{Handle: p.Handle, Outcome: raft.Accepted, Term: n.term, Index: n.add(raft.EntryCommand, p.Data)}
-			n.waiting = append(n.waiting, waiting{p.Handle, a.Index})
+			a = raft.Answer{Handle: p.Handle, Outcome: raft.Accepted, Term: n.term, Index: n.appendNewEntry(raft.EntryCommand, p.Data)}
+			n.waiting = append(n.waiting, openProposal{p.Handle, a.Index})
 		}
 		out.Answers = append(out.Answers, a)
 	}
@@ -65,8 +65,8 @@ func (n *node) propose(proposals []raft.Proposal, out *raft.Effects) {
 	}
 }
 
-// proposalsLost answers all waiting proposals after this server has lost its leadership.
-func (n *node) proposalsLost(leader raft.ID, out *raft.Effects) {
+// failProposals answers every open proposal with Lost, because this server is no longer the leader.
+func (n *node) failProposals(leader raft.ID, out *raft.Effects) {
 	for _, w := range n.waiting {
 		out.Answers = append(out.Answers, raft.Answer{Handle: w.handle, Outcome: raft.Lost, Leader: leader})
 	}
@@ -81,7 +81,7 @@ func (n *node) heartbeat(out *raft.Effects) {
 	}
 }
 
-// replicate sends each other server all entries from its nextIndex on.
+// replicate sends every follower all the entries from its nextIndex on.
 func (n *node) replicate(out *raft.Effects) {
 	for i := range n.peers {
 		n.sendTo(&n.peers[i], out)
@@ -89,29 +89,30 @@ func (n *node) replicate(out *raft.Effects) {
 }
 
 func (n *node) sendTo(p *peer, out *raft.Effects) {
-	if p.next < n.first() {
+	if p.next < n.firstIndex() {
 		n.sendSnapshot(p.id, out)
 		return
 	}
 	out.SendAppendEntries(p.id, 0, raft.AppendEntries{
-		Term: n.term, PrevIndex: p.next - 1, PrevTerm: n.termAt(p.next - 1), Entries: n.from(p.next),
-		Commit: n.commit, Round: n.round(),
+		Term: n.term, PrevIndex: p.next - 1, PrevTerm: n.termAt(p.next - 1), Entries: n.entriesFrom(p.next),
+		Commit: n.commit, Round: n.currentRound(),
 	})
 }
 
-// appendEntries handles AppendEntries (receiver implementation, Figure 2).
-func (n *node) appendEntries(from raft.ID, m *raft.AppendEntries, out *raft.Effects) {
-	// The refusal of an old term has nothing from the request: its sender may lead this term by now.
+// handleAppendEntries checks a leader's request and stores its entries (receiver implementation, Figure 2).
+func (n *node) handleAppendEntries(from raft.ID, m *raft.AppendEntries, out *raft.Effects) {
+	// When it refuses a request from an old term, the server doesn't echo the index or the round. The sender may be
+	// the leader of the current term by now, and would mistake them for the reply to a new request.
 	reply := raft.AppendEntriesReply{Term: n.term}
 	if m.Term == n.term {
 		reply.Index, reply.Round = m.PrevIndex, m.Round
-		n.follow(m.Term, from, out)
+		n.becomeFollower(m.Term, from, out)
 		n.resetElectionTimer(out)
 		if n.matches(m) {
-			n.accept(m)
+			n.acceptEntries(m)
 			reply.Success, reply.Index = true, m.PrevIndex+raft.Index(len(m.Entries))
 		} else {
-			reply.ConflictTerm, reply.ConflictIndex = n.conflict(m.PrevIndex)
+			reply.ConflictTerm, reply.ConflictIndex = n.describeConflict(m.PrevIndex)
 		}
 	}
 	out.SendAppendEntriesReply(from, 0, reply)
@@ -120,38 +121,38 @@ func (n *node) appendEntries(from raft.ID, m *raft.AppendEntries, out *raft.Effe
 // matches is the consistency check (step 2 of the receiver implementation, Figure 2). Entries
 // before the snapshot's end are committed, so they always match.
 func (n *node) matches(m *raft.AppendEntries) bool {
-	if m.PrevIndex < n.first() {
-		return m.PrevIndex < n.first()-1 || m.PrevTerm == n.termBefore()
+	if m.PrevIndex < n.firstIndex() {
+		return m.PrevIndex < n.firstIndex()-1 || m.PrevTerm == n.snapshotTerm()
 	}
-	return m.PrevIndex <= n.last() && n.termAt(m.PrevIndex) == m.PrevTerm
+	return m.PrevIndex <= n.lastIndex() && n.termAt(m.PrevIndex) == m.PrevTerm
 }
 
-// accept adds new entries (steps 3 to 5 of the receiver implementation, Figure 2). A delayed
-// message may contain fewer entries than the log. Only a conflict removes entries.
-func (n *node) accept(m *raft.AppendEntries) {
+// acceptEntries stores the new entries (steps 3 to 5 of the receiver implementation, Figure 2). A delayed message may
+// end before the log does, so only a conflict removes entries.
+func (n *node) acceptEntries(m *raft.AppendEntries) {
 	for i := range m.Entries {
 		e := &m.Entries[i]
-		if e.Index < n.first() || e.Index <= n.last() && n.termAt(e.Index) == e.Term {
+		if e.Index < n.firstIndex() || (e.Index <= n.lastIndex() && n.termAt(e.Index) == e.Term) {
 			continue
 		}
-		if e.Index <= n.last() {
+		if e.Index <= n.lastIndex() {
 			n.truncate(e.Index)
 		}
-		n.put(m.Entries[i:]...)
+		n.appendToLog(m.Entries[i:]...)
 		break
 	}
-	// "index of last new entry": the entries after it may differ from the leader's.
+	// Commit no further than the "index of last new entry", because later entries may differ from the leader's.
 	n.commit = max(n.commit, min(m.Commit, m.PrevIndex+raft.Index(len(m.Entries))))
 }
 
-// appendEntriesReply handles a follower's reply.
-func (n *node) appendEntriesReply(from raft.ID, m *raft.AppendEntriesReply, out *raft.Effects) {
+// handleAppendEntriesReply updates a follower's nextIndex and matchIndex. After a refusal, it retries further back.
+func (n *node) handleAppendEntriesReply(from raft.ID, m *raft.AppendEntriesReply, out *raft.Effects) {
 	i := slices.IndexFunc(n.peers, func(p peer) bool { return p.id == from })
 	if n.role != raft.Leader || m.Term != n.term || i < 0 {
 		return
 	}
 	p := &n.peers[i]
-	n.heard(from, m.Round, out)
+	n.recordReply(from, m.Round, out)
 	if !m.Success {
 		if m.Index == p.next-1 { // otherwise it answers an earlier attempt
 			p.next = max(p.match+1, n.backUp(p.next, m))
@@ -164,18 +165,18 @@ func (n *node) appendEntriesReply(from raft.ID, m *raft.AppendEntriesReply, out 
 	n.advanceCommit()
 }
 
-// advanceCommit commits the last entry of the present term that a majority has, and all entries
-// before it ("If there exists an N", Figure 2; §5.4.2).
+// advanceCommit commits the last entry from the current term that a majority has stored, and so all the entries before
+// it ("If there exists an N", Figure 2; §5.4.2).
 func (n *node) advanceCommit() {
-	for i := n.last(); n.role == raft.Leader && i > n.commit && n.termAt(i) == n.term; i-- {
-		if n.majority(func(id raft.ID) bool { return n.has(id, i) }) {
+	for i := n.lastIndex(); n.role == raft.Leader && i > n.commit && n.termAt(i) == n.term; i-- {
+		if n.hasMajority(func(id raft.ID) bool { return n.isStoredOn(id, i) }) {
 			n.commit = i
 		}
 	}
 }
 
-// has reports whether a server is known to have a durable copy of the entry at i.
-func (n *node) has(id raft.ID, i raft.Index) bool {
+// isStoredOn reports whether the leader knows that server id has entry i on its disk.
+func (n *node) isStoredOn(id raft.ID, i raft.Index) bool {
 	if id == n.id {
 		return n.isDurable(i)
 	}
@@ -188,17 +189,16 @@ func (n *node) apply(out *raft.Effects) {
 	if n.commit <= n.applied {
 		return
 	}
-	from, to := n.applied+1-n.first(), n.commit+1-n.first()
+	from, to := n.applied+1-n.firstIndex(), n.commit+1-n.firstIndex()
 	out.Applies = append(out.Applies, raft.Apply{Entries: n.log[from:to:to]})
 	n.applied = n.commit
-	n.waiting = slices.DeleteFunc(n.waiting, func(w waiting) bool { return w.index <= n.applied })
-	n.committed(out)
-	n.changeCommitted(out)
+	n.waiting = slices.DeleteFunc(n.waiting, func(w openProposal) bool { return w.index <= n.applied })
+	n.commitAdvanced(out)
+	n.finishChanges(out)
 }
 
 func (r replication) clone() replication {
-	// Clip makes an append in the copy allocate new memory, because the original uses the memory
-	// after the log.
+	// The original may append to the shared array, so Clip makes the copy allocate its own when it appends.
 	r.log = slices.Clip(r.log)
 	r.peers, r.waiting = slices.Clone(r.peers), slices.Clone(r.waiting)
 	return r
@@ -213,7 +213,8 @@ func (r *replication) appendState(b []byte) []byte {
 }
 
 func (r *replication) inspect(st *raft.Status) {
-	st.Log, st.Commit, st.Applied = r.log, r.commit, r.applied
+	st.Log = r.log
+	st.Commit, st.Applied = r.commit, r.applied
 	for _, p := range r.peers {
 		if st.Role == raft.Leader {
 			st.Peers = append(st.Peers, raft.PeerStatus{ID: p.id, Match: p.match, Next: p.next})

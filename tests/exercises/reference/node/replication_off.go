@@ -7,12 +7,12 @@ import "raftarium/raft"
 // replication is exercise 2. Without it, the log stays empty, and a leader only sends heartbeats.
 type replication struct{}
 
-func (n *node) last() raft.Index                     { return 0 }
+func (n *node) lastIndex() raft.Index                { return 0 }
 func (n *node) termAt(raft.Index) raft.Term          { return 0 }
-func (n *node) beginTerm()                           {}
+func (n *node) initLeader()                          {}
 func (n *node) apply(*raft.Effects)                  {}
 func (n *node) advanceCommit()                       {}
-func (n *node) proposalsLost(raft.ID, *raft.Effects) {}
+func (n *node) failProposals(raft.ID, *raft.Effects) {}
 
 // heartbeat sends a heartbeat to all other servers and sets the timer for the next one.
 func (n *node) heartbeat(out *raft.Effects) {
@@ -25,17 +25,17 @@ func (n *node) heartbeat(out *raft.Effects) {
 	}
 }
 
-// appendEntries handles a heartbeat.
-func (n *node) appendEntries(from raft.ID, m *raft.AppendEntries, out *raft.Effects) {
+// handleAppendEntries accepts a heartbeat, unless it's from an old term.
+func (n *node) handleAppendEntries(from raft.ID, m *raft.AppendEntries, out *raft.Effects) {
 	if m.Term == n.term {
-		n.follow(m.Term, from, out)
+		n.becomeFollower(m.Term, from, out)
 		n.resetElectionTimer(out)
 	}
 	out.SendAppendEntriesReply(from, 0, raft.AppendEntriesReply{Term: n.term, Success: m.Term == n.term})
 }
 
-// appendEntriesReply does nothing: deliver has already handled a newer term.
-func (n *node) appendEntriesReply(raft.ID, *raft.AppendEntriesReply, *raft.Effects) {}
+// handleAppendEntriesReply does nothing: deliver has already handled a newer term.
+func (n *node) handleAppendEntriesReply(raft.ID, *raft.AppendEntriesReply, *raft.Effects) {}
 
 // propose refuses all commands, because there is no log.
 func (n *node) propose(proposals []raft.Proposal, out *raft.Effects) {

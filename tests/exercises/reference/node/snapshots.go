@@ -9,23 +9,23 @@ import (
 	"raftarium/raft"
 )
 
-// snapshots contains the snapshot that replaces the beginning of the log (section 7).
+// snapshots holds the snapshot that replaces the start of the log (§7).
 type snapshots struct {
-	snapshot *raft.Snapshot // nil if there is none; never written
-	unsaved  bool           // it must be saved with the next write
+	snapshot *raft.Snapshot // nil if there is none; never modified
+	unsaved  bool           // the next Save must include the snapshot
 }
 
-// first returns the index of the first entry in memory. If the log is empty, it is the index of the
+// firstIndex returns the index of the first entry in memory. If the log is empty, it is the index of the
 // next entry.
-func (n *node) first() raft.Index {
+func (n *node) firstIndex() raft.Index {
 	if n.snapshot == nil {
 		return 1
 	}
 	return n.snapshot.Index + 1
 }
 
-// termBefore returns the term of the entry before the first one in memory.
-func (n *node) termBefore() raft.Term {
+// snapshotTerm returns the term of the last entry that the snapshot covers, or 0 if there's no snapshot.
+func (n *node) snapshotTerm() raft.Term {
 	if n.snapshot == nil {
 		return 0
 	}
@@ -36,35 +36,38 @@ func (n *node) termBefore() raft.Term {
 // entries.
 func (n *node) restoreSnapshot(s *raft.Snapshot, out *raft.Effects) {
 	if s != nil {
-		n.snapshot, n.commit, n.applied = s, s.Index, s.Index
+		n.snapshot = s
+		n.commit, n.applied = s.Index, s.Index
 		out.Applies = append(out.Applies, raft.Apply{Snapshot: s})
 	}
 }
 
-// compact replaces the log up to an index with the state of the service.
+// compact replaces the log up to ev.Index with a snapshot of the service's state.
 func (n *node) compact(ev *raft.Compact) {
-	if ev.Index > n.applied || ev.Index < n.first() {
+	if ev.Index > n.applied || ev.Index < n.firstIndex() {
 		return
 	}
-	n.keep(&raft.Snapshot{Index: ev.Index, Term: n.termAt(ev.Index), Config: n.configAt(ev.Index), Data: ev.State})
+	n.storeSnapshot(&raft.Snapshot{Index: ev.Index, Term: n.termAt(ev.Index), Config: n.configAt(ev.Index), Data: ev.State})
 }
 
-// keep stores a snapshot and removes the log up to its index.
-func (n *node) keep(s *raft.Snapshot) {
+// storeSnapshot makes s the server's snapshot, and discards the entries that it covers.
+func (n *node) storeSnapshot(s *raft.Snapshot) {
 	var rest []raft.Entry
-	if s.Index < n.last() {
+	if s.Index < n.lastIndex() {
 		// Copy the rest, so that the memory of the removed entries can be freed.
-		rest = slices.Clone(n.from(s.Index + 1))
+		rest = slices.Clone(n.entriesFrom(s.Index + 1))
 	}
-	n.snapshot, n.unsaved, n.log = s, true, rest
+	n.log = rest
+	n.snapshot = s
+	n.unsaved = true
 	if n.changedFrom != 0 {
-		n.changedFrom = max(n.changedFrom, n.first())
+		n.changedFrom = max(n.changedFrom, n.firstIndex())
 	}
 	n.stateChanged()
 }
 
-// unsavedSnapshot returns the snapshot if it is not saved yet.
-func (n *node) unsavedSnapshot() *raft.Snapshot {
+// takeUnsavedSnapshot returns the snapshot if no Save has included it yet, or else nil. The caller must save it.
+func (n *node) takeUnsavedSnapshot() *raft.Snapshot {
 	if !n.unsaved {
 		return nil
 	}
@@ -72,8 +75,8 @@ func (n *node) unsavedSnapshot() *raft.Snapshot {
 	return n.snapshot
 }
 
-// sendSnapshot sends the snapshot to a follower that needs removed entries. The whole snapshot is
-// in one message.
+// sendSnapshot sends the whole snapshot, in one message, to a follower that needs entries which the leader has
+// discarded.
 func (n *node) sendSnapshot(to raft.ID, out *raft.Effects) {
 	s := n.snapshot
 	out.Send(to, 0, &raft.InstallSnapshot{
@@ -81,31 +84,31 @@ func (n *node) sendSnapshot(to raft.ID, out *raft.Effects) {
 	})
 }
 
-// installSnapshot handles InstallSnapshot (receiver implementation, Figure 13). Its reply contains
-// the index up to which the logs match.
-func (n *node) installSnapshot(from raft.ID, m *raft.InstallSnapshot, out *raft.Effects) {
+// handleInstallSnapshot installs a leader's snapshot (receiver implementation, Figure 13). It acknowledges the snapshot
+// with an AppendEntriesReply, which tells the leader how far their logs now match.
+func (n *node) handleInstallSnapshot(from raft.ID, m *raft.InstallSnapshot, out *raft.Effects) {
 	if m.Term != n.term {
 		out.Send(from, 0, &raft.InstallSnapshotReply{Term: n.term})
 		return
 	}
-	n.follow(m.Term, from, out)
+	n.becomeFollower(m.Term, from, out)
 	n.resetElectionTimer(out)
 	if m.Size != uint64(len(m.Data)) {
 		out.Send(from, 0, &raft.InstallSnapshotReply{Term: n.term, LastIndex: m.LastIndex, Offset: m.Offset})
 		return
 	}
-	// Ignore an old snapshot, because the service must not return to an earlier state.
+	// Acknowledge an old snapshot without installing it, because the service must not return to an earlier state.
 	if m.LastIndex > n.commit {
-		if m.LastIndex > n.last() || n.termAt(m.LastIndex) != m.LastTerm {
+		if m.LastIndex > n.lastIndex() || n.termAt(m.LastIndex) != m.LastTerm {
 			n.log = nil // the remaining entries belong to a different log
 			n.changedFrom = 0
 		}
-		n.keep(&raft.Snapshot{Index: m.LastIndex, Term: m.LastTerm, Config: m.Config, Data: m.Data})
+		n.storeSnapshot(&raft.Snapshot{Index: m.LastIndex, Term: m.LastTerm, Config: m.Config, Data: m.Data})
 		if len(n.log) == 0 {
-			n.logChanged(n.first())
+			n.logChanged(n.firstIndex())
 		}
 		n.commit, n.applied = m.LastIndex, m.LastIndex
-		n.configChanged()
+		n.updateConfig()
 		out.Applies = append(out.Applies, raft.Apply{Snapshot: n.snapshot})
 	}
 	out.SendAppendEntriesReply(from, 0, raft.AppendEntriesReply{Term: n.term, Success: true, Index: m.LastIndex})

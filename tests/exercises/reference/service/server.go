@@ -13,7 +13,7 @@ func Server() kv.ServerImplementation {
 	return kv.ServerImplementation{Name: "reference", New: func() kv.Server { return new(server) }}
 }
 
-// server is the service on one server.
+// server is one server's part of the key-value service.
 type server struct {
 	id       raft.ID
 	limit    int // maximum log size in bytes, 0 for no limit
@@ -41,11 +41,11 @@ func (s *server) Step(ev kv.ServerEvent, out *kv.ServerEffects) {
 	switch ev := ev.(type) {
 	case *kv.ServerStart:
 		*s = server{id: ev.ID, limit: ev.LogLimit}
-		s.readBy(ev.Reads)
+		s.setReadMode(ev.Reads)
 	case *kv.ServerDeliver:
-		s.request(ev.Req, out)
+		s.handleRequest(ev.Req, out)
 	case *kv.Answered:
-		s.answered(&ev.Answer, out)
+		s.handleAnswer(&ev.Answer, out)
 	case *kv.Applied:
 		for i := range ev.Entries {
 			s.apply(&ev.Entries[i], out)
@@ -55,38 +55,38 @@ func (s *server) Step(ev kv.ServerEvent, out *kv.ServerEffects) {
 	case *kv.Restored:
 		s.restore(ev, out)
 	case *kv.SetReads:
-		s.readBy(ev.Reads)
+		s.setReadMode(ev.Reads)
 	}
 }
 
-// request proposes the command of a client's request. The reply is sent only after the entry is
-// applied.
-func (s *server) request(req *kv.Request, out *kv.ServerEffects) {
-	// A client that starts a new operation no longer waits for its earlier ones. Earlier tries of
-	// this operation stay: if retries came faster than commits, none would get a reply.
+// handleRequest proposes a client's command. The server replies with a result only after it has applied the entry.
+func (s *server) handleRequest(req *kv.Request, out *kv.ServerEffects) {
+	// A client that starts a new operation no longer waits for its earlier ones. But keep the earlier attempts at this
+	// operation. Otherwise, if retries came faster than commits, none of them would get a reply.
 	s.waiting = slices.DeleteFunc(s.waiting, func(r request) bool { return r.client == req.Client && r.seq < req.Seq })
 	s.handle++
-	if s.read(req, out) {
+	if s.tryRead(req, out) {
 		return
 	}
 	s.waiting = append(s.waiting, request{handle: s.handle, client: req.Client, seq: req.Seq})
 	out.Proposals = append(out.Proposals, raft.Proposal{Handle: s.handle, Data: req.Command.AppendTo(nil)})
 }
 
-// answered handles the node's answer to a proposal.
-func (s *server) answered(a *raft.Answer, out *kv.ServerEffects) {
+// handleAnswer handles the node's answer to a proposal.
+func (s *server) handleAnswer(a *raft.Answer, out *kv.ServerEffects) {
 	i := slices.IndexFunc(s.waiting, func(r request) bool { return r.handle == a.Handle })
 	if i < 0 {
-		s.readAnswered(a, out)
+		s.handleReadAnswer(a, out)
 		return
 	}
 	r := &s.waiting[i]
 	switch a.Outcome {
 	case raft.Accepted:
-		if r.index, r.term = a.Index, a.Term; r.index > s.applied {
+		r.index, r.term = a.Index, a.Term
+		if r.index > s.applied {
 			return
 		}
-		// Something else was applied there.
+		// The server has already applied another entry at that index.
 		out.Reply(kv.Reply{Client: r.client, Seq: r.seq, Status: kv.Lost})
 	case raft.NotLeader, raft.Busy:
 		out.Reply(kv.Reply{Client: r.client, Seq: r.seq, Status: kv.NotLeader, Leader: a.Leader})
@@ -107,11 +107,11 @@ func (s *server) apply(e *raft.Entry, out *kv.ServerEffects) {
 		if c, err = kv.DecodeCommand(e.Data); err != nil {
 			c = kv.Command{} // no server can decode it, so all ignore it
 		} else {
-			value = s.perform(&c, e.Index, out)
+			value = s.executeOnce(&c, e.Index, out)
 		}
 	}
 	s.waiting = slices.DeleteFunc(s.waiting, func(r request) bool {
-		// A single server without a disk applies a command before it answers Accepted.
+		// A single server without a disk can apply a command before the node's Accepted arrives.
 		if r.index == 0 && r.client == c.Client && r.seq == c.Seq {
 			out.Reply(kv.Reply{Client: r.client, Seq: r.seq, Value: value, Index: e.Index})
 			return true
@@ -130,8 +130,8 @@ func (s *server) apply(e *raft.Entry, out *kv.ServerEffects) {
 	})
 }
 
-// do performs a command on the store and records it.
-func (s *server) do(c *kv.Command, at raft.Index, out *kv.ServerEffects) []byte {
+// execute performs a command on the store, and reports that in out.Performed. It returns the key's value afterwards.
+func (s *server) execute(c *kv.Command, at raft.Index, out *kv.ServerEffects) []byte {
 	out.Performed = append(out.Performed, kv.Performed{Index: at, Client: c.Client, Seq: c.Seq, Kind: c.Op.Kind})
 	switch c.Op.Kind {
 	case kv.Put:
@@ -142,7 +142,7 @@ func (s *server) do(c *kv.Command, at raft.Index, out *kv.ServerEffects) []byte 
 	return s.get(c.Op.Key)
 }
 
-// compact offers the state as a replacement for a log that is too long (§7).
+// compact offers the node a snapshot once the log has reached its limit (§7).
 func (s *server) compact(out *kv.ServerEffects) {
 	if s.limit > 0 && s.logBytes >= s.limit {
 		s.logBytes = 0
@@ -150,25 +150,38 @@ func (s *server) compact(out *kv.ServerEffects) {
 	}
 }
 
-// restore restores a state that compact produced on this or another server.
+// restore replaces the state with a snapshot that compact made on this or another server.
 func (s *server) restore(ev *kv.Restored, out *kv.ServerEffects) {
-	st, rest, err := readStore(ev.State)
-	if err == nil {
-		var ss sessions
-		if ss, rest, err = readSessions(rest); err == nil && len(rest) == 0 {
-			s.store, s.sessions, s.applied, s.logBytes = st, ss, ev.Index, 0
-			s.waiting = nil // the clients will retry
-			s.answerReads(out)
-			return
-		}
+	values, table, err := readState(ev.State)
+	if err != nil {
+		out.Refused = fmt.Sprintf("a snapshot of %d bytes isn't in this service's format: %v", len(ev.State), err)
+		return
 	}
-	out.Refused = fmt.Sprintf("a state of %d bytes is not in the format of this service: %v", len(ev.State), err)
+	s.store, s.sessions = values, table
+	s.applied = ev.Index
+	s.logBytes = 0
+	s.waiting = nil // the clients will retry
+	s.answerReads(out)
+}
+
+// readState decodes a snapshot that compact made.
+func readState(b []byte) (values store, table sessions, err error) {
+	values, b, err = readStore(b)
+	if err == nil {
+		table, b, err = readSessions(b)
+	}
+	if err == nil && len(b) > 0 {
+		err = fmt.Errorf("%d bytes are left over", len(b))
+	}
+	return values, table, err
 }
 
 // Clone returns an independent copy of the server.
 func (s *server) Clone() kv.Server {
 	c := *s
-	c.store, c.sessions, c.reads = s.store.clone(), s.sessions.clone(), s.reads.clone()
+	c.store = s.store.clone()
+	c.sessions = s.sessions.clone()
+	c.reads = s.reads.clone()
 	c.waiting = slices.Clone(s.waiting)
 	return &c
 }
@@ -179,11 +192,12 @@ func (s *server) AppendState(b []byte) []byte {
 	return s.sessions.appendState(s.store.appendState(s.reads.appendState(b)))
 }
 
-// Inspect reports the state of the server.
+// Inspect reports the server's state.
 func (s *server) Inspect(st *kv.ServerStatus) {
 	st.Reset()
-	st.Applied, st.LogBytes, st.LogLimit = s.applied, s.logBytes, s.limit
-	for _, c := range s.cells {
+	st.Applied = s.applied
+	st.LogBytes, st.LogLimit = s.logBytes, s.limit
+	for _, c := range s.pairs {
 		st.Keys = append(st.Keys, kv.KeyValue{Key: c.key, Value: c.value})
 	}
 	s.sessions.inspect(st)

@@ -10,8 +10,8 @@ import (
 // sessions is exercise 7. Without it, a repeated request takes effect again.
 type sessions struct{}
 
-func (s *server) perform(c *kv.Command, at raft.Index, out *kv.ServerEffects) []byte {
-	return s.do(c, at, out)
+func (s *server) executeOnce(c *kv.Command, at raft.Index, out *kv.ServerEffects) []byte {
+	return s.execute(c, at, out)
 }
 
 func readSessions(b []byte) (sessions, []byte, error) { return sessions{}, b, nil }
