@@ -12,7 +12,7 @@ import (
 	"raftarium/netsim"
 	"raftarium/netsim/cluster/story"
 	"raftarium/viz/draw"
-	"raftarium/viz/internal/frame/headline"
+	"raftarium/viz/internal/frame/navigation"
 	"raftarium/viz/internal/frame/onscreen"
 	"raftarium/viz/internal/panel/charts"
 	"raftarium/viz/internal/widget"
@@ -27,7 +27,7 @@ func charted(t testing.TB, size draw.Point, name, at, key string) *rig {
 		text = file.Text
 	}
 	r.Apply(Open{"test", text})
-	r.Apply(headline.Leave{})
+	r.Apply(navigation.Leave{})
 	r.must(r.Seek(at))
 	r.screen.DismissToast()
 	return r.shows(key)

@@ -12,7 +12,7 @@ import (
 	"raftarium/internal/testutil/slow"
 	"raftarium/netsim/cluster"
 	"raftarium/viz/draw"
-	"raftarium/viz/internal/frame/headline"
+	"raftarium/viz/internal/frame/navigation"
 	"raftarium/viz/internal/panel/cards"
 	"raftarium/viz/scene"
 )
@@ -107,7 +107,7 @@ func TestTheStopsOfLessonsDrawTheirDecisions(t *testing.T) {
 	} {
 		r := lessonStop(t, laptop, lesson, 1)
 		for i := range r.guide.Stops() {
-			r.Apply(headline.GoToStop(i))
+			r.Apply(navigation.GoToStop(i))
 			r.settle()
 			got, want := "", wants[i+1]
 			if n := r.tree.Find("lesson/comparison"); n != nil && len(r.textsIn(n.Rect)) > 0 {

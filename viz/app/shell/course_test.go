@@ -9,7 +9,7 @@ import (
 	"raftarium/docs/scenarios"
 	"raftarium/internal/testutil/slow"
 	"raftarium/viz/draw"
-	"raftarium/viz/internal/frame/headline"
+	"raftarium/viz/internal/frame/navigation"
 	"raftarium/viz/internal/frame/onscreen"
 	"raftarium/viz/internal/player/playback"
 )
@@ -70,7 +70,7 @@ func (r *rig) solve(task int) {
 	r.t.Helper()
 	text := readTestdata(r.t, r.origin.file.Name+".solution")
 	for solution := range strings.SplitSeq(strings.TrimSpace(text), "\n\n") {
-		r.Apply(headline.GoToStop(task))
+		r.Apply(navigation.GoToStop(task))
 		r.restsAt(task)
 		for line := range strings.Lines(solution) {
 			if strings.HasPrefix(line, "#") {
@@ -99,9 +99,9 @@ func TestEveryStopIsLegibleInALectureHall(t *testing.T) {
 		r.Apply(setPresenting{true})
 		r.Apply(openFromLibrary{Scenario: &sc})
 		for i, stop := range r.guide.Stops() {
-			r.Apply(headline.GoToStop(i))
+			r.Apply(navigation.GoToStop(i))
 			if r.restsAt(i); r.player.AtQuestion() {
-				r.Apply(headline.Next{}) // it lists the choices
+				r.Apply(navigation.Next{}) // it lists the choices
 				r.restsAt(i)
 			}
 			sentence := ""

@@ -11,7 +11,8 @@ import (
 	"raftarium/internal/testutil/slow"
 	"raftarium/netsim/cluster/lecture"
 	"raftarium/viz/draw"
-	"raftarium/viz/internal/frame/headline"
+	"raftarium/viz/internal/frame/headline/content"
+	"raftarium/viz/internal/frame/navigation"
 	"raftarium/viz/internal/panel/cards"
 	"raftarium/viz/internal/widget"
 	"raftarium/viz/ui"
@@ -94,7 +95,7 @@ func checkLabelsOfHints(t *testing.T, presenting bool) {
 		r := open(t, laptop)
 		r.Apply(openFromLibrary{Scenario: &sc})
 		r.Apply(setPresenting{presenting})
-		r.Apply(headline.GoToStop(slices.IndexFunc(r.guide.Stops(), func(s lecture.Stop) bool { return s.Task })))
+		r.Apply(navigation.GoToStop(slices.IndexFunc(r.guide.Stops(), func(s lecture.Stop) bool { return s.Task })))
 		r.settle()
 		solution, _, _ := strings.Cut(strings.TrimSpace(readTestdata(t, sc.Name+".solution")), "\n\n")
 		for line := range strings.Lines(solution) {
@@ -122,13 +123,13 @@ func TestAPhoneShowsTheTaskAndItsNewestHint(t *testing.T) {
 	for _, sc := range timedLessons(t) {
 		r := open(t, handset)
 		r.Apply(openFromLibrary{Scenario: &sc})
-		r.Apply(headline.GoToStop(slices.IndexFunc(r.guide.Stops(), func(s lecture.Stop) bool { return s.Task })))
+		r.Apply(navigation.GoToStop(slices.IndexFunc(r.guide.Stops(), func(s lecture.Stop) bool { return s.Task })))
 		r.settle()
 		r.must(r.Do("isolate s1"))
 		for _, hint := range sc.Hints() {
 			r.pressNodes("stops/hint")
 			r.tick(1)
-			r.find("caption/more/1", r.head.source.ForDevice(hint))
+			r.find("caption/more/1", strings.ReplaceAll(hint, "Click ", "Tap "))
 			for _, id := range []string{"caption/lead", "caption/text", "caption/more/1"} {
 				r.headline.ScrollTo(0)
 				r.Layout()
@@ -149,7 +150,7 @@ func TestAPhoneStartsTheHintsAgainAfterTheLast(t *testing.T) {
 	for _, hint := range slices.Concat(hints, hints) {
 		r.click("stops/hint")
 		r.tick(1)
-		r.find("caption/more/1", r.head.source.ForDevice(hint))
+		r.find("caption/more/1", strings.ReplaceAll(hint, "Click ", "Tap "))
 	}
 }
 
@@ -199,7 +200,7 @@ func TestOnAPhoneAHintStaysVisibleAndKeepsTheSizeOfTheTask(t *testing.T) {
 				r.tapOn(id)
 				r.tick(1)
 				card := r.node(cards.ID).Rect
-				for _, part := range []string{"caption/text", headline.HintID} {
+				for _, part := range []string{"caption/text", content.HintID} {
 					if !card.Intersect(r.node(part).Rect).Empty() {
 						t.Errorf("%s: with hint %d, the card of %s covers %s", sc.Name, i+1, id, part)
 					}

@@ -12,8 +12,9 @@ import (
 	"raftarium/netsim/cluster/script"
 	"raftarium/viz/draw"
 	"raftarium/viz/internal/dialog/library"
-	"raftarium/viz/internal/frame/headline"
+	"raftarium/viz/internal/frame/navigation"
 	"raftarium/viz/internal/frame/rulelesson"
+	"raftarium/viz/internal/frame/welcome"
 	"raftarium/viz/ui"
 	"raftarium/web/link"
 )
@@ -123,7 +124,7 @@ func TestThePresentationOfTheIntroductionHidesTheSameParts(t *testing.T) {
 	r := open(t, projector)
 	r.OpenAddress("open=intro&present", true)
 	for i := range r.guide.Stops() {
-		r.Apply(headline.GoToStop(i))
+		r.Apply(navigation.GoToStop(i))
 		r.restsAt(i)
 		r.endGlide()
 		r.checkHidden(fmt.Sprint("stop ", i+1))
@@ -201,7 +202,7 @@ func TestAnExperimentShowsEverythingUntilTheWayBack(t *testing.T) {
 func TestACueIsTheOnlyHighlightInAnyFileAndInAnEmbed(t *testing.T) {
 	own := open(t, laptop)
 	own.Apply(Open{"own.txt", "workload none\nat 1s note One\nat 1.1s press Stop it\nat 1.1s crash s2\nat 1.2s note Two\n"})
-	own.Apply(headline.GoToStop(0))
+	own.Apply(navigation.GoToStop(0))
 	own.restsAt(0)
 	embed := open(t, laptop)
 	embed.OpenAddress("open=intro&embed", true)
@@ -217,7 +218,7 @@ func TestALinkKeepsHideAndPress(t *testing.T) {
 	const file = "servers 3\nworkload none\nat 0s hide logs tools\nat 1s note One\nat 1.1s press Stop it\nat 1.1s crash s2\nat 1.2s note Two\n"
 	r := open(t, laptop)
 	r.Apply(Open{"own.txt", file})
-	r.Apply(headline.GoToStop(0))
+	r.Apply(navigation.GoToStop(0))
 	r.restsAt(0)
 	again := open(t, handset)
 	again.OpenAddress(r.copied(), true)
@@ -273,7 +274,7 @@ func TestTheLogsGetTheRoomOfTheOfferWithoutAJump(t *testing.T) {
 	const longestStep = 3 // in points per tick
 	for _, id := range []string{"button/fire", "button/partition", closeWelcomeID} {
 		r := open(t, laptop).lead()
-		wantHeight := r.areas.Logs.H + headline.WelcomeHeight
+		wantHeight := r.areas.Logs.H + welcome.Height
 		top := r.areas.Logs.Y
 		r.afterTick = func() {
 			if step := top - r.areas.Logs.Y; step < 0 || step > longestStep {
@@ -303,7 +304,7 @@ func TestTheKeyJOpensTheIntroductionUntilTheCourseHasBegun(t *testing.T) {
 		return r
 	}
 	r := lessons(scenarios.Intro, 0)
-	r.Apply(headline.GoToStop(3))
+	r.Apply(navigation.GoToStop(3))
 	r.restsAt(3)
 	r.click("stops/free")
 	if r.name != freePlay || r.hiddenParts() != 0 {

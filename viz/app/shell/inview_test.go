@@ -12,7 +12,7 @@ import (
 	"raftarium/internal/words"
 	"raftarium/raft"
 	"raftarium/viz/draw"
-	"raftarium/viz/internal/frame/headline"
+	"raftarium/viz/internal/frame/navigation"
 	"raftarium/viz/internal/frame/onscreen"
 	"raftarium/viz/internal/frame/popup"
 	"raftarium/viz/internal/panel/cards"
@@ -54,7 +54,7 @@ func eachScene(t *testing.T, size draw.Point, look func(r *rig)) {
 	})
 	eachLesson(t, size, func(r *rig) {
 		for i := range r.guide.Stops() {
-			r.Apply(headline.GoToStop(i))
+			r.Apply(navigation.GoToStop(i))
 			r.playOn()
 			r.endGlide()
 			if !r.inTurnBasedTask() {
@@ -325,7 +325,7 @@ func TestTheHeadingOfAnIslandWaitsForItsServers(t *testing.T) {
 
 		eachLesson(t, size, func(r *rig) {
 			for i := range r.guide.Stops() {
-				r.Apply(headline.GoToStop(i))
+				r.Apply(navigation.GoToStop(i))
 				r.playOn()
 				for moves := true; moves && !r.inTurnBasedTask(); moves = r.stage.Tick() {
 					r.Layout()

@@ -11,7 +11,7 @@ import (
 	"raftarium/internal/testutil/slow"
 	"raftarium/netsim"
 	"raftarium/viz/draw"
-	"raftarium/viz/internal/frame/headline"
+	"raftarium/viz/internal/frame/navigation"
 )
 
 // openAt opens a scenario of the library at a time.
@@ -94,7 +94,7 @@ func checkRepliesToActions(t *testing.T, name string) (replies int) {
 	r.settle()
 	for stop := range r.guide.Stops() {
 		for _, line := range []string{"pause s1", "partition s1"} {
-			r.Apply(headline.GoToStop(stop))
+			r.Apply(navigation.GoToStop(stop))
 			r.settle()
 			if r.Do(line) != nil { // a question is open, or S1 is down
 				continue

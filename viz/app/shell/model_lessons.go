@@ -5,7 +5,7 @@ import (
 
 	"raftarium/netsim/cluster/script"
 	"raftarium/raft"
-	"raftarium/viz/internal/frame/headline"
+	"raftarium/viz/internal/frame/navigation"
 	"raftarium/viz/internal/frame/onscreen"
 	"raftarium/viz/internal/frame/popup"
 	"raftarium/viz/internal/frame/rulelesson"
@@ -66,13 +66,13 @@ func pageKey(name string) func(*model) intent {
 		atTask := m.guide.TaskOpen() && !m.guide.PlaysToStop() && !m.presenting
 		switch {
 		case forward && m.inTurnBasedTask() && m.guide.Turns.Attempt().Running(): // a move is still playing
-			return headline.Next{}
+			return navigation.Next{}
 		case forward && atTask:
 			return widget.Say{Text: "This is a task. Solve it, or press Skip."}
 		case m.guide.Active() && forward:
-			return headline.Next{}
+			return navigation.Next{}
 		case m.guide.Active():
-			return headline.Previous{}
+			return navigation.Previous{}
 		case m.presenting:
 			return toNotable{forward}
 		case forward:
@@ -134,9 +134,9 @@ func (m *model) keyIntent(c *Command) intent {
 		case m.inTurnBasedTask() && forward:
 			return pageKey("PageDown")(m)
 		case forward:
-			return headline.Next{}
+			return navigation.Next{}
 		case c.ID == "stepback":
-			return headline.Previous{}
+			return navigation.Previous{}
 		}
 	}
 

@@ -12,7 +12,7 @@ import (
 	"raftarium/internal/words"
 	"raftarium/viz/draw"
 	"raftarium/viz/internal/caption/pointing"
-	"raftarium/viz/internal/frame/headline"
+	"raftarium/viz/internal/frame/navigation"
 	"raftarium/viz/internal/player/guide"
 )
 
@@ -25,7 +25,7 @@ func eachCourseStop(t *testing.T, check func(r *rig, stop int)) {
 		t.Run(file.Name, func(t *testing.T) {
 			r := lessonStop(t, laptop, file.Name, 1)
 			for stop := range r.guide.Stops() {
-				r.Apply(headline.GoToStop(stop))
+				r.Apply(navigation.GoToStop(stop))
 				r.settle()
 				check(r, stop)
 			}
@@ -75,11 +75,11 @@ func (r *rig) checkWrongChoices(question int) {
 		if choice.Right {
 			continue
 		}
-		r.Apply(headline.GoToStop(question))
+		r.Apply(navigation.GoToStop(question))
 		r.settle()
 		room := r.areas.Headline
-		r.Apply(headline.Predict(k))
-		r.Apply(headline.Next{}) // skips to the result
+		r.Apply(navigation.Predict(k))
+		r.Apply(navigation.Next{}) // skips to the result
 		r.settle()
 
 		reason := r.find("caption/more/1", choice.Reply).Rect

@@ -12,7 +12,7 @@ import (
 	"raftarium/internal/testutil/slow"
 	"raftarium/viz/draw"
 	"raftarium/viz/internal/facts"
-	"raftarium/viz/internal/frame/headline"
+	"raftarium/viz/internal/frame/navigation"
 	"raftarium/viz/internal/frame/onscreen"
 	"raftarium/viz/internal/panel/cards"
 	"raftarium/viz/internal/player/settings"
@@ -93,7 +93,7 @@ func TestALessonShowsTheSameOverwritesOnAPhone(t *testing.T) {
 			}
 		}
 		for i := range large.guide.Stops() {
-			compareAfter(fmt.Sprint("step ", i+1), func(r *rig) { r.Apply(headline.GoToStop(i)) })
+			compareAfter(fmt.Sprint("step ", i+1), func(r *rig) { r.Apply(navigation.GoToStop(i)) })
 		}
 		if large.inTurnBasedTask() {
 			compareAfter("solved", func(r *rig) { r.playMoves(r.guide.Turns.Attempt().Task.Solution...) })

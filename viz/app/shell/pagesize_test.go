@@ -7,7 +7,7 @@ import (
 	"raftarium/docs/scenarios"
 	"raftarium/internal/testutil/slow"
 	"raftarium/viz/draw"
-	"raftarium/viz/internal/frame/headline"
+	"raftarium/viz/internal/frame/navigation"
 )
 
 func TestTwoFuturesAppearsWithTheSecondFuture(t *testing.T) {
@@ -30,7 +30,7 @@ func TestNoChoiceIsAtThePlaceOfNext(t *testing.T) {
 			r.Apply(openFromLibrary{Scenario: &r.library.Lessons[i]})
 			var next draw.Rect
 			for stop := range r.guide.Stops() {
-				r.Apply(headline.GoToStop(stop))
+				r.Apply(navigation.GoToStop(stop))
 				r.settle()
 				for _, n := range r.tree.Nodes {
 					if strings.HasPrefix(n.ID, "choice/") && !n.Rect.Intersect(next).Empty() {

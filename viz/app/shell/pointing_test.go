@@ -9,7 +9,7 @@ import (
 	"raftarium/internal/testutil/slow"
 	"raftarium/netsim"
 	"raftarium/viz/draw"
-	"raftarium/viz/internal/frame/headline"
+	"raftarium/viz/internal/frame/navigation"
 	"raftarium/viz/internal/player/guide"
 	"raftarium/viz/internal/player/playback"
 	"raftarium/viz/internal/widget"
@@ -43,9 +43,9 @@ func TestNoFrameBetweenTwoStopsShowsTheEarlierNote(t *testing.T) {
 			if stop.Ask != nil {
 				continue
 			}
-			r.Apply(headline.GoToStop(i))
+			r.Apply(navigation.GoToStop(i))
 			r.settle()
-			r.Apply(headline.Next{})
+			r.Apply(navigation.Next{})
 			for r.guide.PlaysToStop() || r.Arriving() {
 				if c := r.guide.Caption(); r.guide.PlaysToStop() && c.Text == stop.Text {
 					t.Fatalf("lesson %d shows %q at %v", lesson, c.Text, r.view.Now)

@@ -11,7 +11,7 @@ import (
 	"raftarium/internal/testutil/slow"
 	"raftarium/viz/draw"
 	"raftarium/viz/internal/caption/voice"
-	"raftarium/viz/internal/frame/headline"
+	"raftarium/viz/internal/frame/navigation"
 	"raftarium/viz/internal/frame/window"
 	"raftarium/viz/ui"
 )
@@ -98,9 +98,9 @@ func TestTheWayBackToALectureExists(t *testing.T) {
 		enter(r)
 		r.must(r.Do("timeout s2"))
 		r.checkProposal("in an attempt")
-		r.Apply(headline.Previous{})
+		r.Apply(navigation.Previous{})
 		r.checkProposal("after an attempt")
-		r.Apply(headline.GoToStop(0))
+		r.Apply(navigation.GoToStop(0))
 		r.must(r.Do("isolate s2"))
 		r.checkProposal("in an experiment")
 	})

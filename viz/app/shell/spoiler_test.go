@@ -6,7 +6,7 @@ import (
 
 	"raftarium/docs/scenarios"
 	"raftarium/internal/testutil/slow"
-	"raftarium/viz/internal/frame/headline"
+	"raftarium/viz/internal/frame/navigation"
 )
 
 // pictureText returns all texts of the cluster and the logs.
@@ -24,7 +24,7 @@ func TestNoLessonPredictsAnOverwriteBeforeItsLastQuestion(t *testing.T) {
 		for _, suffix := range []string{"", "# a teacher's copy\n"} {
 			r := open(t, laptop)
 			r.Apply(Open{Name: file.File(), Text: file.Text + suffix})
-			r.Apply(headline.GoToStop(0))
+			r.Apply(navigation.GoToStop(0))
 			r.settle()
 			r.followLesson(func() {}, func() {
 				if text := r.pictureText(); r.guide.Questions.HasOpen() && strings.Contains(text, "will be overwritten") {

@@ -13,7 +13,7 @@ import (
 	"raftarium/internal/testutil/slow"
 	"raftarium/netsim"
 	"raftarium/viz/internal/dialog/library"
-	"raftarium/viz/internal/frame/headline"
+	"raftarium/viz/internal/frame/navigation"
 	"raftarium/web/link"
 )
 
@@ -101,7 +101,7 @@ func TestNoInputPassesAnOpenQuestion(t *testing.T) {
 		rng, r := rand.New(rand.NewPCG(seed, 1)), open(t, wide).quizAt(quizAnswer)
 		r.explainCell(1, 2) // a story that knows later events
 		r.settle()
-		r.Apply(headline.GoToStop(quizAsk))
+		r.Apply(navigation.GoToStop(quizAsk))
 		for range 40 {
 			switch rng.IntN(8) {
 			case 0:
@@ -146,7 +146,7 @@ func TestAChangedRunHasNoneOfTheTexts(t *testing.T) {
 func TestAFailedExpectationWithdrawsTheQuestion(t *testing.T) {
 	r := open(t, wide)
 	r.Apply(Open{"quiz.txt", strings.Replace(quiz, "crash s2 s3", "crash s2", 1)})
-	r.Apply(headline.GoToStop(quizAsk))
+	r.Apply(navigation.GoToStop(quizAsk))
 	r.restsAt(quizAsk)
 	if r.find("caption/text", "expects: c1 waits"); r.tree.Find("choice/1") != nil {
 		t.Error("the lesson asks a question whose answer is wrong in this run")
@@ -227,7 +227,7 @@ func TestTenThousandNotes(t *testing.T) {
 	}
 	r := open(t, wide)
 	r.Apply(Open{"many.txt", text.String()})
-	r.Apply(headline.GoToStop(9_998))
+	r.Apply(navigation.GoToStop(9_998))
 	r.playOn()
 	r.key("PageDown")
 	r.restsAt(9_999)
@@ -328,7 +328,7 @@ at 5ms note One is down.
 func TestAQuestionBeforeATaskHasItsReply(t *testing.T) {
 	r := open(t, wide)
 	r.Apply(Open{"quiz.txt", strings.Replace(quiz, "at 300ms note Nothing commits.\n", "", 1)})
-	r.Apply(headline.GoToStop(quizAsk))
+	r.Apply(navigation.GoToStop(quizAsk))
 	r.restsAt(quizAsk)
 	r.key("1")
 	r.playOn()

@@ -9,7 +9,7 @@ import (
 
 	"raftarium/internal/testutil/slow"
 	"raftarium/viz/draw"
-	"raftarium/viz/internal/frame/headline"
+	"raftarium/viz/internal/frame/navigation"
 	"raftarium/viz/internal/frame/window"
 	"raftarium/viz/internal/player/settings"
 	"raftarium/viz/internal/widget"
@@ -115,7 +115,7 @@ func TestNoTextOverlapsOrIsCut(t *testing.T) {
 		for i := range slow.OneIn(6, r.library.Lessons) {
 			r.Apply(openFromLibrary{Scenario: &r.library.Lessons[i]})
 			for stop := range r.guide.Stops() {
-				r.Apply(headline.GoToStop(stop))
+				r.Apply(navigation.GoToStop(stop))
 				r.checkText(fmt.Sprintf("lesson %d, stop %d", i+1, stop+1))
 			}
 		}

@@ -8,7 +8,7 @@ import (
 
 	"raftarium/docs/scenarios"
 	"raftarium/viz/draw"
-	"raftarium/viz/internal/frame/headline"
+	"raftarium/viz/internal/frame/navigation"
 )
 
 // timedLessons returns two lessons whose tasks have no moves, as a teacher may write them. The user acts
@@ -42,7 +42,7 @@ func openTimed(t *testing.T, size draw.Point, address string) *rig {
 func openTask(t *testing.T, size draw.Point, address string) *rig {
 	t.Helper()
 	r := openTimed(t, size, address)
-	r.Apply(headline.GoToStop(len(r.guide.Stops()) - 1))
+	r.Apply(navigation.GoToStop(len(r.guide.Stops()) - 1))
 	r.settle()
 	return r
 }

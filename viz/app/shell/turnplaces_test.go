@@ -9,7 +9,7 @@ import (
 	"raftarium/docs/scenarios"
 	"raftarium/internal/testutil/slow"
 	"raftarium/viz/draw"
-	"raftarium/viz/internal/frame/headline"
+	"raftarium/viz/internal/frame/navigation"
 	"raftarium/viz/ui"
 )
 
@@ -69,7 +69,7 @@ func TestOneClickTooManyOnNextDoesNothingInATask(t *testing.T) {
 		for _, size := range laptopAndPhone {
 			r := openTurns(t, size, name)
 			task := r.guide.Current()
-			r.Apply(headline.GoToStop(task - 1))
+			r.Apply(navigation.GoToStop(task - 1))
 			r.settle()
 			next := r.tree.Find("stops/next")
 			if next == nil { // a question precedes the task
@@ -77,7 +77,7 @@ func TestOneClickTooManyOnNextDoesNothingInATask(t *testing.T) {
 			}
 			place := next.Rect
 
-			r.Apply(headline.GoToStop(task))
+			r.Apply(navigation.GoToStop(task))
 			r.settle()
 			for _, n := range r.tree.Nodes {
 				if n.Role == ui.RoleButton && !n.Disabled && overlaps(n.Rect, place) {

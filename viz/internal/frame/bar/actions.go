@@ -3,7 +3,7 @@ package bar
 import (
 	"raftarium/internal/words"
 	"raftarium/raft"
-	"raftarium/viz/internal/frame/headline"
+	"raftarium/viz/internal/frame/navigation"
 	"raftarium/viz/internal/player/choices"
 	"raftarium/viz/internal/widget"
 	"raftarium/viz/ui"
@@ -80,7 +80,7 @@ func (in *In) stopSlots(c widget.Surface) []slot {
 	slots := []slot{{next, nextWidth}, {back, backWidth}, {counter, counterWidth}}
 	switch {
 	case !in.Stops.HidesTools:
-		return append(slots, slot{headline.LeaveButton(c), leaveWidth})
+		return append(slots, slot{navigation.LeaveButton(c), leaveWidth})
 	case in.Stops.Chapter.Intent == nil: // no book link, and Leave isn't needed because the top bar offers free play
 		return slots
 	}

@@ -9,7 +9,7 @@ import (
 
 	"raftarium/netsim/cluster/recording"
 	"raftarium/viz/draw"
-	"raftarium/viz/internal/frame/headline"
+	"raftarium/viz/internal/frame/navigation"
 	"raftarium/viz/internal/player/choices"
 	"raftarium/viz/internal/widget"
 	"raftarium/viz/ui"
@@ -27,7 +27,7 @@ type In struct {
 	Commands *widget.Commands
 	Targets  choices.In // the view and selection, which determine each action's target
 	// Stops is the state of the lesson's stops. It also says whether the screen is a phone or an embed.
-	Stops       *headline.Source
+	Stops       *navigation.State
 	Recording   *recording.Recording // nil for a live run
 	Speed       string               // label for the current speed
 	Highlighted string               // the ID of the button that the caption suggests, or ""

@@ -4,7 +4,7 @@ import (
 	"strings"
 
 	"raftarium/viz/draw"
-	"raftarium/viz/internal/frame/headline"
+	"raftarium/viz/internal/frame/navigation"
 	"raftarium/viz/internal/names"
 	"raftarium/viz/internal/widget"
 	"raftarium/viz/ui"
@@ -95,7 +95,7 @@ func (b *presentationBar) drawEmbeddedButtons() {
 
 	b.drawAtRight(b.Commands.IconButton("earlier", draw.IconStepBack))
 	if b.Stops.Guide.HasMoreHints() {
-		b.drawAtRight(headline.HintButton(b.c))
+		b.drawAtRight(navigation.HintButton(b.c))
 	}
 }
 

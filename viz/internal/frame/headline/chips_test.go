@@ -38,7 +38,7 @@ func randomSentence(rng *rand.Rand) Card {
 func TestChipsWrapWithTheirSentence(t *testing.T) {
 	for seed := range uint64(300) {
 		rng := rand.New(rand.NewPCG(seed, 1))
-		in, width := In{Card: randomSentence(rng), Scale: 1}, float32(1366)
+		in, width := In{Card: randomSentence(rng), Screen: Screen{Scale: 1}}, float32(1366)
 		switch seed % 3 {
 		case 1:
 			in.Narrow = true
@@ -85,7 +85,7 @@ func TestChipsWrapWithTheirSentence(t *testing.T) {
 
 func TestAWordThatIsLongerThanALineTakesTheChipsAway(t *testing.T) {
 	caption := widget.Caption{Text: "S1 stores " + strings.Repeat("x", 90)}
-	in := In{Card: Card{ID: PlainCaptionID, Caption: caption, Chips: []Chip{{To: 2, Shape: Leader, Term: 1}}}, Narrow: true, Scale: 1}
+	in := In{Card: Card{ID: PlainCaptionID, Caption: caption, Chips: []Chip{{To: 2, Shape: Leader, Term: 1}}}, Screen: Screen{Narrow: true, Scale: 1}}
 	s := widgettest.New(t, nil, func(s *widgettest.Screen) {
 		new(Panel).Draw(s.Surface, draw.Rect{W: 390, H: in.Height(s.Surface, 390)}, in)
 	})

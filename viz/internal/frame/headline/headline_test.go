@@ -12,7 +12,7 @@ import (
 
 func TestAToastReplacesTheSentenceButOnlyTheFirstLineOfACard(t *testing.T) {
 	for id, keepsText := range map[string]bool{PlainCaptionID: false, "tip": true} {
-		in := In{Card: Card{ID: id, Caption: widget.Caption{Lead: "Lead", Text: "Text"}}, Toast: Toast{Text: "Saved"}, Scale: 1}
+		in := In{Card: Card{ID: id, Caption: widget.Caption{Lead: "Lead", Text: "Text"}}, Toast: Toast{Text: "Saved"}, Screen: Screen{Scale: 1}}
 		s := widgettest.New(t, nil, func(s *widgettest.Screen) { new(Panel).Draw(s.Surface, s.Area, in) })
 		if s.Node("toast").Label != "Saved" || s.Has(id+"/lead") || s.Has(id+"/text") != keepsText {
 			t.Errorf("%s has the nodes:\n%s", id, s.Text())
@@ -23,7 +23,7 @@ func TestAToastReplacesTheSentenceButOnlyTheFirstLineOfACard(t *testing.T) {
 func TestTheHeightHasRoomForAllParts(t *testing.T) {
 	long := strings.Repeat("A long text. ", 12)
 	for _, width := range []float32{320, 700, 1280} {
-		in := In{Narrow: width < 800, Scale: 1, Card: Card{
+		in := In{Screen: Screen{Narrow: width < 800, Scale: 1}, Card: Card{
 			ID: "question", Caption: widget.Caption{Title: "Title", Text: long, More: []string{long}},
 			Options: []ui.Button{{ID: "yes", Label: long}, {ID: "no", Label: "No"}},
 			Buttons: []ui.Button{{ID: "next", Label: "Next"}},

@@ -12,6 +12,7 @@ import (
 	"raftarium/netsim/cluster/script"
 	"raftarium/viz/draw"
 	"raftarium/viz/internal/frame/headline"
+	"raftarium/viz/internal/frame/welcome"
 	"raftarium/viz/internal/widget"
 	"raftarium/viz/scene"
 )
@@ -158,7 +159,7 @@ func (l *layout) cutDrawerBeside() {
 // cutHeadline places the card and, in a wide window, the welcome strip above it.
 func (l *layout) cutHeadline(height float32) {
 	if l.needs.Welcome > 0 && !l.Narrow {
-		l.Welcome = widget.CutTop(&l.rest, l.needs.Welcome*headline.WelcomeHeight)
+		l.Welcome = widget.CutTop(&l.rest, l.needs.Welcome*welcome.Height)
 	}
 	l.Headline = widget.CutTop(&l.rest, min(height, l.rest.H*headlineShare))
 }
@@ -168,8 +169,8 @@ func (l *layout) cutHeadline(height float32) {
 func (l *layout) cutWelcomeBelowLogs() {
 	const heading, row = 19, 14 // minimum heights for showing every log row
 	spare := l.Logs.H - heading - row*float32(l.needs.Servers)
-	if spare >= headline.MinWelcomeHeight && !l.needs.LogsFirst {
-		l.Welcome = widget.CutBottom(&l.Logs, min(spare, headline.WelcomeHeight))
+	if spare >= welcome.MinHeight && !l.needs.LogsFirst {
+		l.Welcome = widget.CutBottom(&l.Logs, min(spare, welcome.Height))
 	}
 }
 

@@ -34,7 +34,7 @@ func TestLargeTypeFitsTheWindow(t *testing.T) {
 
 func TestNoTwoAreasOverlap(t *testing.T) {
 	const rounding = 0.01
-	card := &headline.In{Scale: 1, Card: headline.Card{ID: headline.PlainCaptionID, Caption: widget.Caption{Text: "S1 is the leader."}}}
+	card := &headline.In{Screen: headline.Screen{Scale: 1}, Card: headline.Card{ID: headline.PlainCaptionID, Caption: widget.Caption{Text: "S1 is the leader."}}}
 	c := widgettest.New(t, nil, func(*widgettest.Screen) {}).Surface
 	for _, size := range append(sizes, draw.Point{X: 740, Y: 340}) {
 		for _, n := range []Needs{{}, {More: true}, {Details: true}, {Details: true, HasInspectorSubject: true}, {Presenting: true}, {LogsFirst: true},

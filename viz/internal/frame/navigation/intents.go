@@ -1,4 +1,4 @@
-package headline
+package navigation
 
 // Intents for navigating a scenario's stops.
 type (

@@ -1,4 +1,4 @@
-package headline
+package content
 
 import (
 	"cmp"
@@ -8,6 +8,7 @@ import (
 	"raftarium/raft"
 	"raftarium/viz/internal/caption/pointing"
 	"raftarium/viz/internal/caption/voice"
+	"raftarium/viz/internal/frame/headline"
 	"raftarium/viz/scene"
 )
 
@@ -17,20 +18,21 @@ import (
 //
 // A "letter" is a client operation, which the cluster view shows as a short label.
 
-// captionSubject returns what to highlight for the automatic caption.
-func captionSubject(v *cluster.View, of voice.Subject) scene.Subject {
-	subject := scene.Subject{Server: of.Server, Index: of.Index, Copies: of.Copies, Voters: of.Voters}
+// annotateFromCaption sets card's chips and subject from the automatic caption.
+func annotateFromCaption(card *headline.Card, v *cluster.View, caption *voice.Caption) {
+	card.Chips = captionChips(v, caption.Marks)
+	of := caption.Subject
+	card.Subject = scene.Subject{Server: of.Server, Index: of.Index, Copies: of.Copies, Voters: of.Voters}
 
 	// If the caption names no term and the logs differ at its index, DisputedTerm chooses which entry is marked.
-	subject.Term = cmp.Or(of.Term, pointing.DisputedTerm(v, of.Index, of.Server))
+	card.Subject.Term = cmp.Or(of.Term, pointing.DisputedTerm(v, of.Index, of.Server))
 	if of.Operation.Client != 0 {
-		subject.Operation = scene.ThingOperation(of.Operation.Client, of.Operation.Seq)
+		card.Subject.Operation = scene.ThingOperation(of.Operation.Client, of.Operation.Seq)
 	}
-	return subject
 }
 
 // captionChips returns the automatic caption's chips. Only the first mention of each server or letter gets one.
-func captionChips(v *cluster.View, marks []voice.Mark) (chips []Chip) {
+func captionChips(v *cluster.View, marks []voice.Mark) (chips []headline.Chip) {
 	for i, mark := range marks {
 		same := func(m voice.Mark) bool { return m.Server == mark.Server && m.Operation == mark.Operation }
 		if slices.ContainsFunc(marks[:i], same) {
@@ -40,24 +42,24 @@ func captionChips(v *cluster.View, marks []voice.Mark) (chips []Chip) {
 		switch {
 		// A mark with no server refers to a letter.
 		case mark.Server == raft.None:
-			chips = append(chips, Chip{From: mark.From, To: mark.To, Shape: Letter, Term: mark.Term})
+			chips = append(chips, headline.Chip{From: mark.From, To: mark.To, Shape: headline.Letter, Term: mark.Term})
 		case server != nil:
-			chips = append(chips, Chip{From: mark.From, To: mark.To, Shape: shapeOf(server), Term: server.Raft.Term})
+			chips = append(chips, headline.Chip{From: mark.From, To: mark.To, Shape: shapeOf(server), Term: server.Raft.Term})
 		}
 	}
 	return chips
 }
 
 // serverChips returns chips for the servers mentioned in text, skipping any that aren't in the run.
-func serverChips(v *cluster.View, text string, hidesRoles bool) (chips []Chip) {
+func serverChips(v *cluster.View, text string, hidesRoles bool) (chips []headline.Chip) {
 	for _, m := range pointing.Mentions(text) {
 		server := v.Server(m.Server)
 		if server == nil {
 			continue
 		}
-		chip := Chip{From: m.From, To: m.To, Shape: shapeOf(server), Term: server.Raft.Term}
+		chip := headline.Chip{From: m.From, To: m.To, Shape: shapeOf(server), Term: server.Raft.Term}
 		if server.Up && hidesRoles { // the chip must reveal neither the role nor the term
-			chip.Shape = Follower
+			chip.Shape = headline.Follower
 			chip.Term = 0
 		}
 		chips = append(chips, chip)
@@ -67,15 +69,15 @@ func serverChips(v *cluster.View, text string, hidesRoles bool) (chips []Chip) {
 
 // shapeOf returns s's shape in the cluster view. A follower outside any configuration, such as a removed server, is
 // drawn as if crashed.
-func shapeOf(s *cluster.ServerView) Shape {
+func shapeOf(s *cluster.ServerView) headline.Shape {
 	isOutsider := s.Standing == cluster.Outside && s.Raft.Role == raft.Follower
 	switch {
 	case !s.Up || isOutsider:
-		return Crashed
+		return headline.Crashed
 	case s.Raft.Role == raft.Leader:
-		return Leader
+		return headline.Leader
 	case s.Raft.Role == raft.Candidate:
-		return Candidate
+		return headline.Candidate
 	}
-	return Follower
+	return headline.Follower
 }

@@ -1,4 +1,7 @@
-package headline
+// Package welcome draws the strip that invites new users to take the introduction. It's a single row with a sentence
+// about Raft, a start button, a link to the book and a close button. The buttons are placed first, and the longest
+// sentence that still fits is used.
+package welcome
 
 import (
 	"raftarium/viz/draw"
@@ -6,49 +9,45 @@ import (
 	"raftarium/viz/ui"
 )
 
-// The welcome strip invites new users to take the introduction. It's a single row with a sentence about Raft, a start
-// button, a link to the book and a close button. The buttons are placed first, and the longest sentence that still fits
-// is used.
-
-// The welcome strip's normal and minimum heights, in points. Button hit areas are always WelcomeHeight tall, so they
+// The strip's normal and minimum heights, in points. Button hit areas are always Height tall, so they
 // extend above a shorter strip.
 const (
-	WelcomeHeight    = 44
-	MinWelcomeHeight = 32
+	Height    = 44
+	MinHeight = 32
 )
 
-// welcomeTexts introduce Raft, longest first.
-var welcomeTexts = [...]string{
+// sentences introduce Raft, longest first.
+var sentences = [...]string{
 	"Raft keeps servers in agreement, even when some of them crash.",
 	"Raft keeps servers in agreement.",
 	"Raft makes servers agree.",
 	"New to Raft?",
 }
 
-// welcomeExitTicks is how long the strip takes to collapse. It matches the time servers take to glide into a partition.
-const welcomeExitTicks = 26
+// exitTicks is how long the strip takes to collapse. It matches the time servers take to glide into a partition.
+const exitTicks = 26
 
-// WelcomeExit animates the strip's collapse, so that the content below doesn't jump. The zero value is fully collapsed.
-type WelcomeExit struct {
+// Exit animates the strip's collapse, so that the content below doesn't jump. The zero value is fully collapsed.
+type Exit struct {
 	stays     bool
 	ticksLeft int
 }
 
 // Share returns the strip's current height as a fraction of its full height. wanted says whether the strip should be
 // shown. If not, gradual says whether to animate its removal.
-func (e *WelcomeExit) Share(wanted, gradual bool) float32 {
+func (e *Exit) Share(wanted, gradual bool) float32 {
 	e.stays = wanted
 	if wanted {
-		e.ticksLeft = welcomeExitTicks
+		e.ticksLeft = exitTicks
 	} else if !gradual {
 		e.ticksLeft = 0
 	}
-	left := float32(e.ticksLeft) / welcomeExitTicks
+	left := float32(e.ticksLeft) / exitTicks
 	return left * left * (3 - 2*left) // ease in and out
 }
 
 // Tick advances the animation and reports whether a redraw is needed.
-func (e *WelcomeExit) Tick() bool {
+func (e *Exit) Tick() bool {
 	shrinks := !e.stays && e.ticksLeft > 0
 	if shrinks {
 		e.ticksLeft--
@@ -56,16 +55,16 @@ func (e *WelcomeExit) Tick() bool {
 	return shrinks
 }
 
-// WelcomeIn holds the inputs to [DrawWelcome].
-type WelcomeIn struct {
+// In holds the inputs to [Draw].
+type In struct {
 	Start, Close string // button IDs, bound by the shell
 	Book         string // likewise, or "" if the site has no book
 	Narrow       bool   // use the phone layout
 	Leaving      bool   // draw only the background
 }
 
-// DrawWelcome draws the strip that tells new users what Raft is, and links to the introduction and the book.
-func DrawWelcome(c widget.Surface, r draw.Rect, in WelcomeIn) {
+// Draw draws the strip in r.
+func Draw(c widget.Surface, r draw.Rect, in In) {
 	c.List.Rect(r, 0, c.Theme.Panel.Mix(c.Theme.Accent, 0.12))
 	if in.Leaving {
 		return
@@ -82,14 +81,14 @@ func DrawWelcome(c widget.Surface, r draw.Rect, in WelcomeIn) {
 
 	c.Add(ui.Node{ID: "welcome", Role: ui.RoleGroup, Label: "Welcome", Rect: r})
 	widget.CutLeft(&r, margin)
-	closeArea := widget.CutRight(&r, WelcomeHeight)
+	closeArea := widget.CutRight(&r, Height)
 	startWidth := c.ButtonWidth(start) + widget.Gap
 	var bookWidth float32
 	if in.Book != "" {
 		bookWidth = c.ButtonWidth(book) + widget.Gap
 	}
 
-	for _, sentence := range welcomeTexts {
+	for _, sentence := range sentences {
 		if w := c.Width(draw.Sans, fontSize, sentence) + margin; w <= r.W-startWidth-bookWidth {
 			text := widget.CutLeft(&r, w)
 			c.Text(draw.Point{X: text.X, Y: text.Center().Y}, sentence, draw.Sans, fontSize, draw.Left, 0, c.Theme.Text)
@@ -98,12 +97,12 @@ func DrawWelcome(c widget.Surface, r draw.Rect, in WelcomeIn) {
 		}
 	}
 
-	face := drawWelcomeButton(c, widget.CutLeft(&r, startWidth), start)
+	face := drawButton(c, widget.CutLeft(&r, startWidth), start)
 	c.List.Box(face, 6, 0, c.Theme.Accent, 1.5)
 	if in.Book != "" {
 		place := widget.CutLeft(&r, bookWidth)
 		widget.CutLeft(&place, widget.Gap)
-		drawWelcomeButton(c, place, book)
+		drawButton(c, place, book)
 	}
 
 	// In a wide window, keep the close button next to the others. At the right edge, it would move whenever a drawer
@@ -111,16 +110,16 @@ func DrawWelcome(c widget.Surface, r draw.Rect, in WelcomeIn) {
 	if !in.Narrow {
 		closeArea.X = r.X
 	}
-	drawWelcomeButton(c, closeArea, ui.Button{ID: in.Close, Label: "Close the offer", Icon: draw.IconCross, IconOnly: true, Kind: ui.Link})
+	drawButton(c, closeArea, ui.Button{ID: in.Close, Label: "Close the offer", Icon: draw.IconCross, IconOnly: true, Kind: ui.Link})
 }
 
-// drawWelcomeButton draws b with a finger-sized hit area, and returns its visible bounds.
-func drawWelcomeButton(c widget.Surface, r draw.Rect, b ui.Button) draw.Rect {
+// drawButton draws b with a finger-sized hit area, and returns its visible bounds.
+func drawButton(c widget.Surface, r draw.Rect, b ui.Button) draw.Rect {
 	const faceHeight, minMargin = 32, 3
 	face := widget.MiddleRow(r, min(r.H-2*minMargin, faceHeight), 0)
 	c.Button(face, b)
 	if n := c.Tree.Find(b.ID); n != nil {
-		n.Rect = draw.Rect{X: r.X, Y: r.Y + r.H - WelcomeHeight, W: r.W, H: WelcomeHeight}
+		n.Rect = draw.Rect{X: r.X, Y: r.Y + r.H - Height, W: r.W, H: Height}
 	}
 	return face
 }

@@ -1,0 +1,62 @@
+// Package headline draws the text above the cluster: the caption, or a card that replaces it. It has no access to the
+// run, so package content builds most of its cards.
+//
+// An [In] is a [Card] together with its footer and its [Screen]. It measures its own height, and a [Panel] draws it.
+// From top to bottom, a card has these parts:
+//
+//   - The first line is a toast, the lead (such as the verdict on a prediction) or the title.
+//   - The main text follows, and then any extra paragraphs and a question's choices. See text.go and choices.go.
+//   - The footer has the Notice on the left, and the Links and Note on the right.
+//   - The buttons are beside the text, or below the footer.
+//
+// layout.go has the margins and font sizes for each kind of screen and card.
+package headline
+
+import (
+	"raftarium/viz/draw"
+	"raftarium/viz/internal/widget"
+	"raftarium/viz/scene"
+	"raftarium/viz/ui"
+)
+
+// Card is a caption together with its buttons.
+type Card struct {
+	ID string // node ID, and the ID prefix for its text nodes
+	widget.Caption
+	Options []ui.Button   // a question's choices
+	Buttons []ui.Button   // from right to left
+	Inline  ui.Button     // a link after the text, shown if it fits
+	Chips   []Chip        // in text order, not overlapping
+	Subject scene.Subject // what to highlight in the cluster view
+	// Grows is true if more paragraphs may appear later. The text then isn't enlarged to fill spare space, so that its
+	// size stays constant.
+	Grows bool
+}
+
+// ink returns the colour of the card's main text. If there is a lead, the lead shows the tone instead.
+func (c *Card) ink(th *ui.Theme) draw.Color {
+	switch {
+	case c.Stale: // the text describes an earlier point in the run
+		return th.Dim
+	case c.Lead == "" && c.Tone >= widget.Wrong: // Wrong or Violated
+		return c.Tone.Color(th)
+	}
+	return th.Text
+}
+
+// PlainCaptionID identifies the plain caption, a card with just its main text and no lead or buttons. It usually shows
+// the automatic caption.
+const PlainCaptionID = "sentence"
+
+// Toast is feedback on the user's last command.
+type Toast struct {
+	Text string
+	Bad  bool // Text reports an error
+}
+
+func (t Toast) ink(th *ui.Theme) draw.Color {
+	if t.Bad {
+		return th.Warning
+	}
+	return th.Text
+}
