@@ -7,6 +7,8 @@
 package main
 
 import (
+	"github.com/spf13/cobra"
+
 	"raftarium"
 	"raftarium/cmd/internal/article"
 	"raftarium/cmd/internal/site/manual"
@@ -29,9 +31,13 @@ func main() {
 		Pictures: command.Pictures(),
 		Bundle:   cli.NewBundle(raftarium.Source, cli.Manual{Files: manualFiles, Sections: manualSections}),
 	}
+	bare.Main(program, ownCommands()...)
+}
 
-	// Package cli provides the shared commands, such as run, hunt and web. Only raftarium itself adds these.
-	bare.Main(program,
+// ownCommands returns the commands that only raftarium itself has. Package cli provides the shared ones, such as run,
+// hunt and web.
+func ownCommands() []*cobra.Command {
+	return []*cobra.Command{
 		mitlab.Command(),
 		grade.Command(),
 		grade.TryCommand(),
@@ -39,7 +45,7 @@ func main() {
 		serve.Command(),
 		serve.KVCommand(),
 		serve.ReplayCommand(),
-	)
+	}
 }
 
 func manualFiles(o cli.ManualOptions) (map[string]func() ([]byte, error), error) {

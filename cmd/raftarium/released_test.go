@@ -1,0 +1,44 @@
+//go:build !js
+
+package main
+
+import (
+	"io"
+	"testing"
+
+	"github.com/spf13/cobra"
+
+	"raftarium"
+	"raftarium/cmd/raftarium/command"
+	"raftarium/cmd/raftarium/internal/cli"
+	"raftarium/internal/testutil/released"
+)
+
+func TestReleasedCommandsAndFlagsStay(t *testing.T) {
+	// Only a running command can reach the root, so add one that does the comparison.
+	probe := &cobra.Command{Use: "probe", Run: func(cmd *cobra.Command, _ []string) {
+		root := cmd.Root()
+		root.RemoveCommand(cmd)
+		root.InitDefaultVersionFlag()
+		released.CheckCommands(t, "raftarium", root)
+	}}
+	program := cli.Program{
+		Code:     ourCode(),
+		Package:  "./cmd/raftarium",
+		Pictures: command.Pictures(),
+		Bundle:   cli.NewBundle(raftarium.Source, cli.Manual{Files: manualFiles, Sections: manualSections}),
+		More:     append(ownCommands(), probe),
+	}
+	if status := cli.Main(t.Context(), program, []string{"probe"}, cli.Streams{Out: io.Discard, Err: t.Output()}); status != 0 {
+		t.Errorf("got status %d, want 0", status)
+	}
+}
+
+// released.txtar provokes the other statuses. These three need a student's lab or real servers, and the tests of lab
+// and kv compare them only by name.
+func TestReleasedStatusesOfLabAndKVStay(t *testing.T) {
+	got := [...]int{cli.StatusCourseTest, cli.StatusMaybe, cli.StatusMismatch}
+	if want := [...]int{8, 9, 10}; got != want {
+		t.Errorf("got the statuses %v, but %v were released", got, want)
+	}
+}
