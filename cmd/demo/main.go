@@ -30,7 +30,7 @@ const (
 	statusMisuse = 2
 )
 
-const usage = `demo builds the page of raftarium, serves it and opens a browser.
+const usage = `demo builds raftarium's web page, serves it and opens it in a browser.
 
 Usage:
   go run ./cmd/demo [--addr ADDRESS] [--no-open]

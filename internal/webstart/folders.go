@@ -11,7 +11,7 @@ import (
 )
 
 // ErrNoSource reports that [ModuleDir] couldn't find this program's module.
-var ErrNoSource = errors.New("the source of this program was not found from here: run this inside the module that it was built from")
+var ErrNoSource = errors.New("cannot find this program's source code: run the command inside the module that the program was built from")
 
 // ModuleDir returns the named module's directory, or "". It searches upwards from the working directory, the
 // executable, and the directory where this program was compiled.

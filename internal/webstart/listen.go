@@ -35,7 +35,7 @@ func Listen(ctx context.Context, addr string) (net.Listener, error) {
 		return nil, &AddrError{addr, "is not an address: write host:port, as in " + DefaultAddr}
 	}
 	if host == "" {
-		return nil, &AddrError{addr, fmt.Sprintf("would serve to every network: write 127.0.0.1:%s, or 0.0.0.0:%s if that is what you want", port, port)}
+		return nil, &AddrError{addr, fmt.Sprintf("would serve the page to every network: write 127.0.0.1:%s for this computer only, or 0.0.0.0:%s to allow other computers", port, port)}
 	}
 	if _, err := strconv.ParseUint(port, 10, 16); err != nil {
 		return nil, &AddrError{addr, fmt.Sprintf("has no port: %q is not a number from 0 to 65535", port)}
@@ -73,7 +73,7 @@ func explainListenError(addr, free string, err error) error {
 	}
 	switch {
 	case slices.ContainsFunc(inUseErrors, is):
-		return fmt.Errorf("the address %s is in use, perhaps by another raftarium web: end that program, or %s", addr, remedy)
+		return fmt.Errorf("the address %s is in use, perhaps by another raftarium web: stop that program, or %s", addr, remedy)
 	case slices.ContainsFunc(reservedErrors, is):
 		return fmt.Errorf("the system reserves the port of %s: %s", addr, remedy)
 	case slices.ContainsFunc(notLocalErrors, is):

@@ -14,7 +14,7 @@ func basicAgree(r *run) {
 	for range 3 {
 		index := r.commit(u, r.test.Servers)
 		if last != 0 && index != last+1 {
-			failf("an operation went to index %d, right after the one at %d", index, last)
+			failf("an operation was committed at index %d, but it should directly follow the previous operation, at index %d", index, last)
 		}
 		last = index
 	}
@@ -32,7 +32,7 @@ func rpcBytes(r *run) {
 	}
 	sent, limit := r.traffic.bytes-before, r.test.Servers*commands*size+50_000
 	if sent > limit {
-		failf("servers sent %d bytes to agree on %d commands of %d bytes, more than %d", sent, commands, size, limit)
+		failf("the servers sent %d bytes to agree on %d commands of %d bytes, but the limit is %d bytes", sent, commands, size, limit)
 	}
 	r.healAndVerify()
 }
@@ -104,7 +104,7 @@ func concurrentStarts(r *run) {
 	taken := map[raft.Index]*user{}
 	for _, u := range r.users {
 		if other := taken[u.index]; other != nil {
-			failf("both %q of %s and %q of %s are at index %d", other.op, other.id, u.op, u.id, u.index)
+			failf("two operations, %q from %s and %q from %s, are both at index %d", other.op, other.id, u.op, u.id, u.index)
 		}
 		taken[u.index] = u
 	}
@@ -167,7 +167,7 @@ func backup(r *run) {
 	r.connect(others...)
 	r.commit(u, 5)
 	if n := r.traffic.refusals - before; n > maxRefusals {
-		failf("servers refused %d appends until their logs were in line, more than %d: they went back entry by entry", n, maxRefusals)
+		failf("the followers refused %d AppendEntries requests before their logs matched, but the limit is %d; a leader should back up by a whole term at a time", n, maxRefusals)
 	}
 	r.healAndVerify()
 }
@@ -181,7 +181,7 @@ func count(r *run) {
 	const commands = 10
 	r.oneLeader()
 	if n := r.traffic.requests; n < 1 || n > 30 {
-		failf("servers sent %d requests for the first election, want 1 to 30", n)
+		failf("the servers sent %d requests for the first election, but the test expects 1 to 30", n)
 	}
 	r.findLeader(r.users...)
 	term := r.term()
@@ -190,16 +190,16 @@ func count(r *run) {
 		r.commit(u, 1)
 	}
 	if after := r.term(); after != term {
-		failf("the term went from %d to %d, though nothing failed", term, after)
+		failf("the term went from %d to %d, although there was no fault", term, after)
 	}
 	if n, most := r.traffic.requests-before, (commands+1+3)*3; n > most {
-		failf("servers sent %d requests for %d commands, more than %d", n, commands, most)
+		failf("the servers sent %d requests for %d commands, but the limit is %d", n, commands, most)
 	}
 	r.wait(electionTimeout)
 	before = r.traffic.requests
 	r.wait(electionTimeout)
 	if n := r.traffic.requests - before; n > 3*20 {
-		failf("servers sent %d requests in one second of peace, more than %d", n, 3*20)
+		failf("the servers sent %d requests in one idle second, but the limit is %d", n, 3*20)
 	}
 	r.healAndVerify()
 }

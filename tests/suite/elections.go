@@ -9,12 +9,12 @@ func initialElection(r *run) {
 	r.wait(50 * time.Millisecond)
 	first := r.term()
 	if first == 0 {
-		failf("the servers are in term 0, though somebody was elected")
+		failf("the servers are still in term 0, although a leader was elected")
 	}
 	r.wait(2 * electionTimeout)
 	second := r.term()
 	if second != first {
-		failf("the term went from %d to %d, though nothing failed", first, second)
+		failf("the term went from %d to %d, although there was no fault", first, second)
 	}
 	r.oneLeader()
 }

@@ -34,7 +34,7 @@ func (in *inspector) reachable(yield func(*cluster.ServerView) bool) {
 func (in *inspector) leader() raft.ID {
 	l := in.currentView().Leader()
 	if l == nil {
-		failf("nobody leads")
+		failf("there is no leader")
 	}
 	return l.ID
 }
@@ -79,7 +79,7 @@ func (in *inspector) appliedBy(i raft.Index) int {
 func (in *inspector) expectNoLeader() {
 	for s := range in.reachable {
 		if s.Raft.Role == raft.Leader {
-			failf("%s leads term %d without a majority", s.ID, s.Raft.Term)
+			failf("%s is the leader of term %d without a majority", s.ID, s.Raft.Term)
 		}
 	}
 }
@@ -88,7 +88,7 @@ func (in *inspector) expectNoLeader() {
 func (in *inspector) expectSnapshots() {
 	for s := range in.reachable {
 		if s.Raft.Snapshot.Index == 0 {
-			failf("%s has made no snapshot up to index %d", s.ID, s.Raft.Applied)
+			failf("%s has applied the log up to index %d, but has taken no snapshot", s.ID, s.Raft.Applied)
 		}
 	}
 }

@@ -44,7 +44,7 @@ func generic(r *run) {
 		for _, u := range users {
 			got := reader.get(u.key)
 			if err := checkAppends(got, u.number, u.appends); err != nil {
-				u.failAppends(got, "after the appends of %s to %s: %w", u.id, u.key, err)
+				u.failAppends(got, "after %s's Appends to %s: %w", u.id, u.key, err)
 			}
 			if string(got) != string(u.want) {
 				u.failAppends(got, "%s holds %q, but %s wrote %q", u.key, shorten(got), u.id, shorten(u.want))
@@ -78,7 +78,7 @@ func oneKey(r *run) {
 	length := 0
 	for _, u := range users {
 		if err := checkAppends(got, u.number, each); err != nil {
-			u.failAppends(got, "the appends of %s: %w", u.id, err)
+			u.failAppends(got, "%s's Appends: %w", u.id, err)
 		}
 		for j := range each {
 			length += len(appendValue(u.number, j))
@@ -139,7 +139,7 @@ func onePartition(r *run) {
 func expectNoReply(users ...*user) {
 	for _, u := range users {
 		if !u.busy {
-			failf("%s has its answer to %q, though it reaches only a minority, which can commit nothing", u.id, u.op)
+			failf("%s got a result for %q, though it reaches only a minority, which must not commit anything", u.id, u.op)
 		}
 	}
 }

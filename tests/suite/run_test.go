@@ -35,7 +35,7 @@ func TestAStallNamesTheMissingEntryOfTheLeadersTerm(t *testing.T) {
 		"the test finds the stall": {
 			without: []string{"leader-noop"},
 			then:    func(r *run, index raft.Index) { r.awaitApplied(index, 3, time.Millisecond) },
-			says:    "is applied by 0 servers", blames: true,
+			says:    "was applied by 0 servers", blames: true,
 		},
 		"the failure is no stall": {
 			without: []string{"leader-noop"},
@@ -44,7 +44,7 @@ func TestAStallNamesTheMissingEntryOfTheLeadersTerm(t *testing.T) {
 		},
 		"the leader has an entry of its term": {
 			then: func(r *run, index raft.Index) { r.awaitApplied(index+100, 3, time.Millisecond) },
-			says: "is applied by 0 servers",
+			says: "was applied by 0 servers",
 		},
 	} {
 		test := Test{Servers: 3, Without: c.without, play: func(r *run) { c.then(r, restartWithAnEntry(r)) }}

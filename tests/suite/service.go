@@ -19,7 +19,7 @@ func speed(r *run) {
 		u.put("x", "x 0 "+strconv.Itoa(i)+" y")
 	}
 	if each := time.Duration(r.s.Now()-start) / puts; each > limit {
-		failf("a Put takes %v, more than %v", each, limit)
+		failf("a Put takes %v on average, but the limit is %v", each, limit)
 	}
 	u.expect("x", "x 0 "+strconv.Itoa(puts-1)+" y")
 }
@@ -102,7 +102,7 @@ func snapshotSize(r *run) {
 	r.expectSnapshots()
 	for s := range r.reachable {
 		if n := s.Raft.Snapshot.Size; n > limit {
-			failf("the snapshot of %s takes %d bytes, more than %d", s.ID, n, limit)
+			failf("%s's snapshot takes %d bytes, but the limit is %d", s.ID, n, limit)
 		}
 	}
 	r.expectShortLogs()

@@ -42,7 +42,7 @@ func installSnapshotTest(disconnect, crash bool) func(*run) {
 			leader = r.oneLeader()
 		}
 		if (disconnect || crash) && r.traffic.chunks == 0 {
-			failf("nobody who came back was sent a snapshot")
+			failf("no returning server was sent a snapshot")
 		}
 		r.expectSnapshots()
 		r.healAndVerify()
@@ -60,7 +60,7 @@ func allCrash(r *run) {
 		r.reboot(1, 2, 3)
 		after := r.commit(u, 3)
 		if after <= before {
-			failf("after the restart an operation went to index %d, but before it one had %d", after, before)
+			failf("after the restart, an operation was committed at index %d, but an earlier operation was already at index %d", after, before)
 		}
 	}
 	r.expectSnapshots()

@@ -68,7 +68,7 @@ func (u *user) get(key string) []byte {
 // expect reads key and checks its value.
 func (u *user) expect(key, want string) {
 	if got := u.get(key); string(got) != want && !u.run.isRepeatedPut(key, got) {
-		failf("%s reads %q at %s, want %q", u.id, shorten(got), key, want)
+		failf("%s read %q from the key %s, but the test expects %q", u.id, shorten(got), key, want)
 	}
 }
 
@@ -80,7 +80,7 @@ func (u *user) nextMixedOp() {
 		u.want = append(u.want, u.op.Value...)
 	case kv.Get:
 		if !bytes.Equal(u.got, u.want) {
-			u.failAppends(u.got, "%s reads %q at %s, but its own history predicts %q", u.id, shorten(u.got), u.key, shorten(u.want))
+			u.failAppends(u.got, "%s read %q from the key %s, but its own writes should give %q", u.id, shorten(u.got), u.key, shorten(u.want))
 		}
 	}
 	if u.stop {
@@ -116,9 +116,9 @@ func checkAppends(value []byte, i, appends int) error {
 		case k < 0 && bytes.Contains(value, want):
 			return fmt.Errorf("%q is out of order in %q", want, shorten(value))
 		case k < 0:
-			return fmt.Errorf("%q is missing in %q", want, shorten(value))
+			return fmt.Errorf("%q is missing from %q", want, shorten(value))
 		case bytes.Contains(value[at+k+1:], want):
-			return fmt.Errorf("%q is there twice in %q", want, shorten(value))
+			return fmt.Errorf("%q appears twice in %q", want, shorten(value))
 		}
 		at += k + len(want)
 	}
@@ -145,7 +145,7 @@ func (u *user) failAppends(value []byte, format string, args ...any) {
 		want := appendValue(u.number, j)
 		var found bool
 		if _, rest, found = bytes.Cut(rest, []byte(want)); !found {
-			failf("%s has appended %q to %s, but a later Get returns %q: a write may take effect twice, but it must take effect, and in the order of its client",
+			failf("%s appended %q to %s, but a later Get returned %q; here a write may take effect twice, but each client's writes must all take effect, in order",
 				u.id, want, u.key, shorten(value))
 		}
 	}

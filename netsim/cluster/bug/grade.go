@@ -110,7 +110,7 @@ func checkProperty(p check.Property) error {
 	if near := script.Nearest(string(p), names); near != "" {
 		return fmt.Errorf("found %q, but no property has that name; did you mean %q?", p, near)
 	}
-	return fmt.Errorf("found %q, but no property has that name; there are %s", p, strings.Join(names, ", "))
+	return fmt.Errorf("found %q, but no property has that name; the properties are %s", p, strings.Join(names, ", "))
 }
 
 func checkRule(rule string, names []string) error {
@@ -163,22 +163,22 @@ func (s *Solution) gradeEvent(p *Part, given netsim.EventID) {
 	case given == 0:
 		p.Hint = "no event was named: follow the causes of the violation back, and check each event against the rules of Raft"
 	case given > s.Violation.Event:
-		p.Hint = fmt.Sprintf("that is after the violation, which shows in event %d", s.Violation.Event)
+		p.Hint = fmt.Sprintf("that event comes after the violation, which is in event %d", s.Violation.Event)
 	case afterFaulty || (late && isFaulty):
 		p.Points = p.Of / 2
 		p.Hint = "an earlier event is already wrong: look earlier"
 		if s.Caused {
-			p.Hint = "an earlier event is already wrong: look earlier in the chains of causes"
+			p.Hint = "an earlier event is already wrong: look further back among the violation's causes"
 		}
 	case s.Caused && !inChain:
-		p.Hint = "that did not lead to the violation: it is not in its chain of causes"
+		p.Hint = "that event didn't lead to the violation: it isn't among the violation's causes"
 		if s.Violation.Against.Event != 0 {
-			p.Hint += fmt.Sprintf(", nor in that of event %d, which the violation contradicts", s.Violation.Against.Event)
+			p.Hint += fmt.Sprintf(", or among the causes of event %d, which the violation contradicts", s.Violation.Against.Event)
 		}
 	case late:
 		p.Hint = "that event follows the rules of Raft, but an earlier one does not"
 	case s.Caused:
-		p.Hint = "that event follows the rules of Raft: look later in the chains of causes"
+		p.Hint = "that event follows the rules of Raft: look at the violation's later causes"
 	default:
 		p.Hint = "that event follows the rules of Raft: look later"
 	}
@@ -229,13 +229,13 @@ func (s *Solution) gradeRule(p *Part, code cluster.Code, given string) error {
 	violations := runToViolation(other, netsim.Time(sc.Config.For))
 	switch {
 	case len(violations) == 0:
-		p.Hint = fmt.Sprintf("without %s this scenario runs differently, and nothing is violated", given)
+		p.Hint = fmt.Sprintf("without the rule %s, this scenario runs differently, and nothing is violated", given)
 	case other.Digest() == s.digest && violations[0] == s.Violation:
 		p.markRight() // both rules give the same run
 	case violations[0].Property == s.Violation.Property:
-		p.Hint = fmt.Sprintf("without %s the same property is violated, but differently: in event %d", given, violations[0].Event)
+		p.Hint = fmt.Sprintf("without the rule %s, the same property is violated, but in a different way (in event %d)", given, violations[0].Event)
 	default:
-		p.Hint = fmt.Sprintf("without %s this scenario violates %s", given, violations[0].Property)
+		p.Hint = fmt.Sprintf("without the rule %s, this scenario violates %s", given, violations[0].Property)
 	}
 	return nil
 }

@@ -112,12 +112,12 @@ func (r *Report) Words() []Told {
 
 	where := "the first wrong event among its causes"
 	if !s.Caused {
-		where = "the first wrong event of the run"
+		where = "the first wrong event in the run"
 	}
 	addLine(0, "%s: %d", where, s.Event)
 	addLine(4, "%s", s.Happened)
 	if r.Event.Right && r.answer.Event != s.Event {
-		addLine(4, "Your event %d is right too: it is the first wrong one of another chain of causes, or of the run.", r.answer.Event)
+		addLine(4, "Your event %d is right too: it's the first wrong event in another chain of causes, or in the whole run.", r.answer.Event)
 	}
 
 	addLine(0, "missing: %s, %s", s.Rule, s.Section)
