@@ -5,4 +5,6 @@ const (
 	MaxSpans      = maxSpans
 	MaxMarks      = maxMarks
 	MaxViolations = maxViolations
+
+	LaneResolution = laneResolution
 )

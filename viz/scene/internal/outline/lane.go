@@ -10,7 +10,6 @@ import (
 // loses or regains contact with a majority.
 type Lane struct {
 	Spans []Span
-	wonAt netsim.Time // when it last won an election; set by Timeline.Add
 }
 
 // Span is a period during which a server's state didn't change. It ends where the next span begins.
@@ -89,6 +88,29 @@ func (l *Lane) add(s Span) {
 	}
 	l.Spans = append(l.Spans, s)
 	if len(l.Spans) > maxSpans {
-		l.Spans = thinOut(l.Spans, s.From, spanTime)
+		l.mergeShortSpans(s.From/laneResolution + 1)
 	}
+}
+
+// mergeShortSpans merges adjacent spans that together last less than limit, and keeps the state of the longer one. A
+// span of at least that length is never moved or extended, because it's long enough to be seen.
+//
+// Afterwards, any two adjacent spans last at least limit, not counting the last span, which hasn't ended yet.
+func (l *Lane) mergeShortSpans(limit netsim.Time) {
+	last := len(l.Spans) - 1
+	kept := l.Spans[:1]
+	for i := 1; i < last; i++ {
+		previous := &kept[len(kept)-1]
+		next := l.Spans[i]
+		end := l.Spans[i+1].From
+
+		switch {
+		case end-previous.From >= limit:
+			kept = append(kept, next)
+		case end-next.From > next.From-previous.From:
+			next.From = previous.From
+			*previous = next
+		}
+	}
+	l.Spans = append(kept, l.Spans[last])
 }
