@@ -1,7 +1,6 @@
 package more
 
 import (
-	"math"
 	"slices"
 
 	"raftarium/viz/internal/widget"
@@ -100,11 +99,14 @@ func (s *Slider) stop(i int) int64 { return s.stops[min(max(i, 0), len(s.stops)-
 func (s *Slider) nearest(position float64) int64 { return s.stop(int(position + 0.5)) }
 
 // step returns the value that is the given number of stops above v, or below it if by is negative. If v is between
-// stops, reaching the adjacent one counts as a step.
+// stops, reaching the adjacent one counts as a step. If v is beyond the last stop in that direction, it stays.
 func (s *Slider) step(v int64, by int) int64 {
-	from := math.Floor(s.position(v))
+	next, isStop := slices.BinarySearch(s.stops, v) // the first stop at or above v
 	if by < 0 {
-		from = math.Ceil(s.position(v))
+		return min(v, s.stop(next+by))
 	}
-	return s.stop(int(from) + by)
+	if !isStop {
+		next--
+	}
+	return max(v, s.stop(next+by))
 }

@@ -26,3 +26,18 @@ func TestTheSnapshotSliderWordsItsValues(t *testing.T) {
 		}
 	}
 }
+
+// A scenario may set a value beyond a slider's ends, such as a lesson's one-hour timeout.
+func TestAnArrowKeyNeverMovesASliderTheOtherWay(t *testing.T) {
+	for _, s := range Sliders {
+		first, last := s.stops[0], s.stops[len(s.stops)-1]
+		for _, c := range []struct{ from, left, right int64 }{
+			{from: first - 1, left: first - 1, right: first},
+			{from: last + 1, left: last, right: last + 1},
+		} {
+			if left, right := s.step(c.from, -1), s.step(c.from, 1); left != c.left || right != c.right {
+				t.Errorf("%s at %d: got %d and %d, want %d and %d", s.ID, c.from, left, right, c.left, c.right)
+			}
+		}
+	}
+}

@@ -82,14 +82,16 @@ func (in In) cellItems(t scene.Thing) []widget.Item {
 	return append([]widget.Item{get}, in.serverItems(t.Server)...)
 }
 
-// keyOf returns the key of the command in a log cell. ok is false if the cell has no command.
+// keyOf returns the key of the command in a log cell. ok is false if the cell has no command, or if the command
+// opens or ends a session.
 func (in In) keyOf(cell scene.Thing) (key string, ok bool) {
 	e := facts.EntryAt(in.View, cell.Server, cell.Index)
 	if e == nil || e.Kind != raft.EntryCommand {
 		return "", false
 	}
 	cmd, err := kv.DecodeCommand(e.Data)
-	return cmd.Op.Key, err == nil
+	hasKey := cmd.Op.Kind == kv.Get || cmd.Op.Kind.Writes()
+	return cmd.Op.Key, err == nil && hasKey
 }
 
 func (in In) serverItems(id raft.ID) []widget.Item {
