@@ -1,0 +1,99 @@
+package shell
+
+import (
+	"fmt"
+	"slices"
+	"testing"
+	"time"
+
+	"raftarium/viz/draw"
+	"raftarium/viz/internal/frame/onscreen"
+)
+
+// timesWritten returns how often the window shows exactly this text.
+func (r *rig) timesWritten(text string) (n int) {
+	for i := range r.List().Cmds {
+		if c := &r.List().Cmds[i]; c.Op == draw.OpText && c.Text == text {
+			n++
+		}
+	}
+	return n
+}
+
+// withRemovedServer fills the logs until their cells are narrow, and then removes a follower.
+func withRemovedServer(t *testing.T, size draw.Point) *rig {
+	r := open(t, size).lead().withoutOffer()
+	for range 2 {
+		r.Apply(fire(r.model))
+		r.Pass(300 * time.Millisecond)
+	}
+	r.must(r.Do(fmt.Sprintf("remove s%d", r.leader()%5+1)))
+	r.Pass(100 * time.Millisecond)
+	r.tick(60)
+	return r
+}
+
+func TestANarrowConfigurationEntryHasASignAndALegend(t *testing.T) {
+	for _, size := range []draw.Point{laptop, handset} {
+		r := withRemovedServer(t, size)
+		if got := r.timesWritten("±"); got < 4+1 {
+			t.Errorf("%v: got %d signs, want one for each remaining server and one in the legend", size, got)
+		}
+		if got := r.timesWritten("membership change"); got != 1 {
+			t.Errorf("%v: the legend explains the sign %d times, want once", size, got)
+		}
+	}
+}
+
+// withOverwriteInSpaceTime gives F to a leader in the minority, heals the partition, and opens Space-time.
+func withOverwriteInSpaceTime(t *testing.T, size draw.Point) *rig {
+	r := open(t, size).lead().withoutOffer()
+	r.must(r.Do("partition s4 s5 c1 | s1 s2 s3 c2 c3 c4 c5"))
+	r.must(r.Do("append c1 x F via s4"))
+	r.Pass(600 * time.Millisecond)
+	r.must(r.Do("heal"))
+	r.Pass(400 * time.Millisecond)
+	r.Apply(showTab{onscreen.TabSpaceTime})
+	r.tick(60)
+	return r
+}
+
+func TestSpaceTimeNamesARemovedEntryAndAPartition(t *testing.T) {
+	for _, size := range []draw.Point{laptop, handset} {
+		r := withOverwriteInSpaceTime(t, size)
+		if r.timesWritten("removes from index 2 (x+=F)") == 0 {
+			t.Errorf("%v: no label names the removed entry", size)
+		}
+		if r.timesWritten("partition")+r.timesWritten("cut") == 0 {
+			t.Errorf("%v: nothing explains the partition's band", size)
+		}
+	}
+}
+
+// inLesson9 opens lesson 9 at the stop after its question.
+func inLesson9(t *testing.T, size draw.Point) *rig {
+	r := open(t, size)
+	r.OpenAddress("open=lesson-9", false)
+	r.settle()
+	r.guide.Questions.SkipBefore(4)
+	r.guide.JumpTo(4)
+	r.settle()
+	return r
+}
+
+func TestTwoFuturesLeavesOutATaskUntilItIsPlayed(t *testing.T) {
+	r := inLesson9(t, laptop)
+	if r.tree.Find("tab/futures") != nil || len(r.otherFutures()) > 0 {
+		t.Errorf("before the task, got %d futures to compare, want none and no tab", len(r.otherFutures()))
+	}
+
+	r.guide.JumpTo(len(r.guide.Stops()) - 1)
+	r.settle()
+	r.must(r.Do("isolate s1"))
+	attempt := r.travel.Current()
+	r.guide.JumpTo(4)
+	r.settle()
+	if got := r.otherFutures(); len(got) != 1 || !slices.Contains(got, attempt) {
+		t.Errorf("after a move, got %d futures to compare, want only the attempt", len(got))
+	}
+}
