@@ -67,13 +67,25 @@ func TestARefusalShowsItsComparison(t *testing.T) {
 }
 
 func TestARefusedVoteNamesTheOwnerOfTheLaterLog(t *testing.T) {
-	f := equalLogs("1:x+=a 3:x+=b")
-	refusal := &f.Server(2).Refusal
-	refusal.From = 3
-	refusal.Vote.Reason = "its log ends in a later term (3 > 1)"
-	fr, _ := logsOf(f, scene.Options{Lesson: true, LogsFirst: true}, laptopLogs)
-	if row := strings.Join(textsInRow(fr, 2), " "); !strings.Contains(row, "No vote for S3 S2's log ends in a later term") {
-		t.Errorf("the row says %q", row)
+	for _, c := range []struct {
+		lastIndex raft.Index // the candidate's; the voter's log ends with entry 2 of term 3
+		lastTerm  raft.Term
+		without   []string
+		want      string
+	}{
+		{lastIndex: 1, lastTerm: 1, want: "S2's log ends in a later term (3 > 1)"},
+		{lastIndex: 4, lastTerm: 1, want: "S2's log ends in a later term (3 > 1)"},
+		{lastIndex: 1, lastTerm: 3, want: "Same last term, but S2's log is longer (2 > 1)"},
+		{lastIndex: 1, lastTerm: 1, without: []string{"compare-last-terms"}, want: "S2's log is longer (2 > 1)"},
+		{want: "S3's log is empty"},
+	} {
+		f := equalLogs("1:x+=a 3:x+=b")
+		f.View.Without = c.without
+		f.Server(2).Refusal = cluster.Refusal{From: 3, LastIndex: c.lastIndex, LastTerm: c.lastTerm, OwnLastIndex: 2, OwnLastTerm: 3}
+		fr, _ := logsOf(f, scene.Options{Lesson: true, LogsFirst: true}, laptopLogs)
+		if row := strings.Join(textsInRow(fr, 2), " "); !strings.Contains(row, "No vote for S3 "+c.want) {
+			t.Errorf("got the row %q, want %q", row, c.want)
+		}
 	}
 }
 

@@ -2,7 +2,6 @@ package logs
 
 import (
 	"slices"
-	"strings"
 
 	"raftarium/netsim/cluster"
 	"raftarium/raft"
@@ -86,7 +85,7 @@ func (rc *reasonChooser) refusedVote(s *cluster.ServerView) reason {
 		why.brief = "log is behind"
 		return why
 	}
-	why.full = rc.withVoterName(s.ID, r.Vote.Reason)
+	why.full = rc.whyNoVote(s.ID, r)
 	why.brief = r.Vote.Brief
 	return why
 }
@@ -134,14 +133,25 @@ func (rc *reasonChooser) voteContext(s *cluster.ServerView) reason {
 	return reason{title: "Candidate", full: t.Begin().Str("It has ").Str(votes).End(), brief: votes}
 }
 
-// withVoterName replaces the "its" at the start of a reason with the voter's name. Below "No vote for S7",
-// the pronoun would seem to mean S7.
-func (rc *reasonChooser) withVoterName(voter raft.ID, reason string) string {
-	rest, found := strings.CutPrefix(reason, "its ")
-	if !found {
-		return reason
+// whyNoVote says why voter's log is more up to date than the candidate's (section 5.4.1). It names the voter, because
+// below "No vote for S7", "its log" would seem to mean S7's.
+func (rc *reasonChooser) whyNoVote(voter raft.ID, r *cluster.Refusal) string {
+	isLonger := r.OwnLastIndex > r.LastIndex
+	hasLaterTerm := r.OwnLastTerm > r.LastTerm
+	comparesTerms := !slices.Contains(rc.view.Without, "compare-last-terms")
+
+	t := rc.texts.Begin()
+	switch {
+	case r.LastIndex == 0:
+		return t.Server(r.From).Str("'s log is empty").End()
+	case !isLonger, hasLaterTerm && comparesTerms:
+		t.Server(voter).Str("'s log ends in a later term (")
+		return t.Num(uint64(r.OwnLastTerm)).Str(" > ").Num(uint64(r.LastTerm)).Str(")").End()
+	case comparesTerms:
+		t.Str("Same last term, but ")
 	}
-	return rc.texts.Begin().Server(voter).Str("'s ").Str(rest).End()
+	t.Server(voter).Str("'s log is longer (")
+	return t.Num(uint64(r.OwnLastIndex)).Str(" > ").Num(uint64(r.LastIndex)).Str(")").End()
 }
 
 // requestContext gives context for a refused AppendEntries: the prevLogIndex and prevLogTerm that the leader sent. It
