@@ -29,6 +29,8 @@ func Advice(p check.Property) string {
 		return "No order of the operations explains these answers."
 	case check.Progress:
 		return "A connected majority committed nothing new in time, or somebody in it did not keep up."
+	case check.ChangeEnds:
+		return "A membership change didn't get past joint consensus in time. Look at the last configuration in the leader's log."
 	case check.LeaderTruth:
 		return "A leader believes that a follower has what it has not."
 	}
