@@ -77,7 +77,7 @@ func TestEachHostSendsOneCompressedProgram(t *testing.T) {
 		{name: "a page in place of .gz", want: ".gz .wasm", host: forGzip(func(w http.ResponseWriter, _ *http.Request) {
 			_, _ = w.Write(site.Find(indexName).Data)
 		})},
-		{name: "a truncated .gz", error: "did not arrive whole", host: forGzip(func(w http.ResponseWriter, r *http.Request) {
+		{name: "a truncated .gz", error: "download was incomplete", host: forGzip(func(w http.ResponseWriter, r *http.Request) {
 			_, _ = w.Write(site.Find(strings.TrimSuffix(path.Base(r.URL.Path), ".gz")).Gzip[:1000])
 		})},
 	} {

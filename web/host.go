@@ -63,7 +63,7 @@ func (h *allowedHosts) accepts(host string) bool {
 func (h *allowedHosts) guard(next http.Handler) http.Handler {
 	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		if !h.accepts(r.Host) {
-			http.Error(w, fmt.Sprintf("%q is not the name of what is served here: open http://localhost with the port that raftarium web printed, or start it with --addr NAME:PORT", r.Host), http.StatusMisdirectedRequest)
+			http.Error(w, fmt.Sprintf("this server doesn't answer to the host name %q: open http://localhost with the port that raftarium web printed, or start it with --addr NAME:PORT", r.Host), http.StatusMisdirectedRequest)
 			return
 		}
 		next.ServeHTTP(w, r)

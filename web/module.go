@@ -20,7 +20,7 @@ func FindModule(name string) (string, error) {
 		return dir, nil
 	}
 	if name != moduleName {
-		return "", fmt.Errorf("the source of the module %s was not found from here: run this inside it", name)
+		return "", fmt.Errorf("the source of the module %s was not found: run this command inside that module's folder", name)
 	}
 	return "", ErrNoSource
 }

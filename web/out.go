@@ -53,7 +53,7 @@ func CheckOut(dir string) (err error) {
 		return nil
 	}
 	if err == nil && !info.IsDir() {
-		err = errors.New(dir + " is a file: name a new or an empty directory")
+		err = errors.New(dir + " is a file: choose a new or empty directory")
 	}
 	if err != nil {
 		return cannotWrite(err)
@@ -71,7 +71,7 @@ func CheckOut(dir string) (err error) {
 func existingSiteIn(root *os.Root, dir string) (manifest, error) {
 	old, err := readExistingSite(root.FS())
 	if err != nil {
-		return old, fmt.Errorf("%s is not overwritten: %w", dir, err)
+		return old, fmt.Errorf("refusing to overwrite %s: %w", dir, err)
 	}
 	return old, nil
 }
@@ -199,7 +199,7 @@ func readExistingSite(dir fs.FS) (manifest, error) {
 	if !hasUnfinished && !written {
 		for _, e := range entries {
 			if !strings.HasPrefix(e.Name(), unfinishedManifestName) {
-				return m, fmt.Errorf("it holds %s, and no site of raftarium: name a new or an empty directory", e.Name())
+				return m, fmt.Errorf("it contains %s, and isn't a raftarium site: choose a new or empty directory", e.Name())
 			}
 		}
 	}
@@ -220,7 +220,7 @@ func readManifest(dir fs.FS, name string) (m manifest, found bool, err error) {
 		return m, false, err
 	}
 	if err := json.Unmarshal(text, &m); err != nil {
-		return m, true, fmt.Errorf("its %s is damaged (%w): name a new or an empty directory", name, err)
+		return m, true, fmt.Errorf("its %s is damaged (%w): choose a new or empty directory", name, err)
 	}
 	for _, f := range m.Files {
 		// Write removes the listed files, so a damaged manifest must not name any outside the site.
@@ -286,7 +286,7 @@ func loadFile(dir fs.FS, listed manifestFile) (f *File, err error) {
 	f = &File{Name: listed.Name, Fixed: listed.Fixed}
 	f.Data, err = fs.ReadFile(dir, path.Clean(listed.Name))
 	if err != nil {
-		return nil, fmt.Errorf("the site is not complete: %w", err)
+		return nil, fmt.Errorf("the site is incomplete: %w", err)
 	}
 	f.Brotli, err = readOptional(dir, listed.Name+brotliSuffix)
 	if err != nil {

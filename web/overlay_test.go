@@ -50,7 +50,7 @@ func TestAToolchainThatRefusesTheModuleIsQuoted(t *testing.T) {
 	}
 	t.Setenv("GOTOOLCHAIN", "local")
 	_, err := Build(t.Context(), Options{Dir: dir, Package: "./program", Cache: t.TempDir()})
-	if err == nil || !strings.Contains(err.Error(), "of ./program could not be built") || !strings.Contains(err.Error(), "1.999") {
+	if err == nil || !strings.Contains(err.Error(), "./program could not be compiled") || !strings.Contains(err.Error(), "1.999") {
 		t.Errorf("the error is %v", err)
 	}
 }

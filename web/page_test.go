@@ -311,10 +311,10 @@ func TestPageReportsErrors(t *testing.T) {
 		want     string
 	}{
 		{name: "the program is missing", h: instead(http.NotFound), want: "answered 404"},
-		{name: "the loader is missing", h: script("loader", http.NotFound), want: "script of the page is missing"},
-		{name: "a page stands in for the loader", h: script("loader", otherPage), want: "script of the page is missing"},
+		{name: "the loader is missing", h: script("loader", http.NotFound), want: "scripts is missing"},
+		{name: "a page stands in for the loader", h: script("loader", otherPage), want: "scripts is missing"},
 		{name: "wasm_exec is missing", h: script("wasm_exec", http.NotFound), want: "(wasm_exec) is missing"},
-		{name: "the program is cut short", want: "did not arrive whole", h: instead(func(w http.ResponseWriter, _ *http.Request) {
+		{name: "the program is cut short", want: "download was incomplete", h: instead(func(w http.ResponseWriter, _ *http.Request) {
 			w.Header().Set("Content-Type", "application/wasm")
 			_, _ = w.Write(good.Find(wasmPath[1:]).Data[:1000])
 		})},
@@ -369,7 +369,7 @@ func TestAFolderLoadsOnAHostThatDropsItsLastSlash(t *testing.T) {
 	t.Cleanup(srv.Close)
 
 	broken.Store(true)
-	if msg := open(t, ctx, srv, ""); !strings.Contains(msg, "script of the page is missing") {
+	if msg := open(t, ctx, srv, ""); !strings.Contains(msg, "scripts is missing") {
 		t.Errorf("without the scripts, the promise says %q", msg)
 	}
 	broken.Store(false)

@@ -39,7 +39,7 @@ func keyName(k ebiten.Key, ctrl bool) string {
 // maxFileBytes limits the size of a dropped or chosen file. The scenario parser has its own limit.
 const maxFileBytes = 64 << 20
 
-var errTooLarge = errors.New("it is larger than 64 MB: a scenario is a short text")
+var errTooLarge = errors.New("the file is larger than 64 MB, but a scenario is a short text file")
 
 // droppedFiles reads the first file that was dropped in this tick.
 func droppedFiles() []shell.File {

@@ -199,7 +199,7 @@ func drawFutures(ctx context.Context, s *Subject) (*Picture, error) {
 	other := chart.Other(s.Run, nil)
 	in := new(scene.Futures)
 	if other == nil {
-		return nil, errors.New("the view futures needs two futures, but this scenario has one: try figure-8, or act in the past of a run and save it")
+		return nil, errors.New("the view \"futures\" needs two futures, but this scenario has only one: try figure-8, or rewind a run in the visualizer, do something there, and save it")
 	}
 	v, o := s.state()
 	// Survey must run every future to its end before Load can compare them.

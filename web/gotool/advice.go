@@ -15,7 +15,7 @@ var networkErrors = []string{
 // other failures it returns "".
 func Advice(output string) string {
 	if strings.Contains(output, "GOMODCACHE ()") || strings.Contains(output, "nor $HOME are defined") {
-		return "the go command has no folder for its caches: set HOME to a folder that it can write to"
+		return "the go command has no folder for its caches: set HOME to a writable folder"
 	}
 	for line := range strings.Lines(output) {
 		if isFailedDownload(line) {

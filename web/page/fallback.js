@@ -16,7 +16,7 @@
 
   function giveUp() {
     const title = 'raftarium cannot be loaded.';
-    const text = 'A script of the page is missing or damaged. The site may be incomplete. Reload the page to try again.';
+    const text = 'One of the scripts is missing or damaged. The site may be incomplete. Reload the page to try again.';
     document.getElementById('loader').className = 'failed';
     document.getElementById('loader-title').textContent = title;
     const box = document.getElementById('loader-text');

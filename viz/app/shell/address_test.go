@@ -72,7 +72,7 @@ func TestLinkOfAnotherVersionOpensAtItsTime(t *testing.T) {
 			if got := r.currentLink(); got.At != want.At || got.View != want.View || got.Select != want.Select || got.View == "" || got.Select == "" {
 				t.Errorf("got %+v\nwant %+v", got, want)
 			}
-			if !strings.Contains(r.message.Text, "another version") {
+			if !strings.Contains(r.message.Text, "different version") {
 				t.Errorf("the message is %q", r.message.Text)
 			}
 			if r.click("dialog/ok"); (r.travel == before) == first {

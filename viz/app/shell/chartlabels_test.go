@@ -41,7 +41,7 @@ func TestSpaceTimeNamesVotesAndCutLinks(t *testing.T) {
 func TestATipCoversNoLaneOfAPhone(t *testing.T) {
 	r := charted(t, draw.Point{X: 360, Y: 740}, "election", "125ms", "#")
 	r.move(r.find("space/event/", "S3 gets from S2").Rect.Center())
-	r.written("past, future")
+	r.written("causes, effects")
 	if at := r.written(" · S"); at.Y > r.charts.Plot().Area.Y {
 		t.Errorf("the tip is at %v, in %v", at, r.charts.Plot().Area)
 	}
@@ -50,13 +50,13 @@ func TestATipCoversNoLaneOfAPhone(t *testing.T) {
 func TestHistoriesStateTheirTimeAndTheOperationsWithoutANumber(t *testing.T) {
 	r := charted(t, wide, "workload none\nfor 2s\nat 1s put c1 x a\nat 1.5s crash all\nat 1.6s put c2 x b", "2s", "$")
 	r.find("history/finding", "is linearizable up to 2.000 s")
-	r.find("history/finding", "has 1 of 2 operations")
+	r.find("history/finding", "includes 1 of the 2 operations")
 
 	r = charted(t, wide, "stale-read", "1s", "$")
 	r.written("ms later")
 	r.find("history/finding", "began (at 0.")
 	r.must(r.Seek("0s"))
-	r.shows("Escape").find("history/finding", "s on, after the playhead")
+	r.shows("Escape").find("history/finding", "s on, later in this run")
 }
 
 func TestTheChainOfABrokenLeaseHasItsEvents(t *testing.T) {
@@ -71,7 +71,7 @@ func TestSpaceTimeNamesACutLinkToAnyClient(t *testing.T) {
 }
 
 func TestTwoFuturesArePresentedOnALargeScreen(t *testing.T) {
-	charted(t, draw.Point{X: 3840, Y: 2160}, "figure-8", "2s", "F2").shows("%").written("A lacks that event")
+	charted(t, draw.Point{X: 3840, Y: 2160}, "figure-8", "2s", "F2").shows("%").written("A doesn't have that event")
 }
 
 func TestTwoFuturesClaimNoEqualityBeforeTheComparison(t *testing.T) {

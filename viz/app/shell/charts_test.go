@@ -169,7 +169,7 @@ at 1010ms without session-table
 
 func TestFigure8SideBySide(t *testing.T) {
 	r := charted(t, wide, "figure-8", "2s", "%")
-	r.find("pair/A/first", "A lacks that event, and continues at 1.6")
+	r.find("pair/A/first", "A doesn't have that event. Its next is at 1.6")
 	r.find("pair/B/first", "1.620")
 	r.find("pair/A/fact/", "Entry 2 x=b, term 3, no commit yet")
 	r.find("pair/B/fact/", `Value of x "a"`)
@@ -182,7 +182,7 @@ func TestFigure8SideBySide(t *testing.T) {
 	if !slices.ContainsFunc(r.explanation.Job().Lines, func(l story.Line) bool { return l.Kind == story.Committed }) {
 		t.Errorf("the story of entry 2 in (e) is %v", r.explanation.Job().Lines)
 	}
-	r.shows("$").find("history/operation/", `no result, number 2 in the order, then the value is "a"`)
+	r.shows("$").find("history/operation/", `no result, number 2 in the order, after which the value is "a"`)
 }
 
 // The views of a run that continues after a question equal those of a run that continues in another way.
@@ -260,7 +260,7 @@ func TestTheDetailFollowsTheZoom(t *testing.T) {
 			}
 		}
 	}
-	r.find("history/finding", "keeps only its first 200")
+	r.find("history/finding", "keeps only this key's first 200")
 	r.find("history/operation/", "in the order")
 	r.shows("#").find("space/event/", "AppendEntries with entr")
 }

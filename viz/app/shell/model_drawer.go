@@ -116,7 +116,7 @@ func (m *model) explainIn(future *travel.Future, about story.Subject) {
 	m.switchFuture(future)
 	m.showExplanation(about)
 	if other && about != (story.Subject{}) {
-		m.say("This explanation belongs to the other future, which is now the current one.")
+		m.say("Switched to the other future, because this explanation belongs to it.")
 	}
 }
 

@@ -92,7 +92,7 @@ func (m *model) invitesExamQuestions() bool {
 // showDemo starts the future that demonstrates the answer. Its notes replace the scenario's stops.
 func (m *model) showDemo() {
 	if !m.showsExamAnswer() {
-		m.sayProblem("The run has moved on. Ask again.")
+		m.sayProblem("The run has changed since that answer. Ask again.")
 		return
 	}
 	demo := m.examAnswer.Answer.Demo
@@ -180,7 +180,7 @@ func (m *model) startFromLogs() {
 		scenario: m.setup().WithLogs(m.editor.Complete(), len(m.editor.Logs), m.rules),
 		name:     freePlay,
 		from:     onscreen.FromLogEditor,
-		toast:    popup.Toast{Text: "A new run from your logs.", Silent: true}, // the caption introduces the questions
+		toast:    popup.Toast{Text: "Started a new run from your logs.", Silent: true}, // the caption introduces the questions
 	}
 	if err := m.inNewHistoryEntry(func() error { return m.open(o) }); err != nil {
 		m.sayError(err)
@@ -201,7 +201,7 @@ func (m *model) showRunWarnings() {
 func (m *model) showOriginOfLogs() {
 	a, err := cluster.Possible(m.code, m.editor.Scenario())
 	if err != nil || a.Demo == nil {
-		m.editor.ShowProblem("The logs are possible, but their run cannot be shown.")
+		m.editor.ShowProblem("These logs are possible, but raftarium can't show a run that produces them.")
 		return
 	}
 	o := openRequest{
@@ -265,7 +265,7 @@ type closeBugReport struct{}
 
 func (m *model) showBugList() {
 	if len(m.code.Bugs) == 0 {
-		m.say("This program has no seeded bugs: they are in the code of raftarium itself.")
+		m.say("This program has no seeded bugs. Only raftarium's own Raft has them.")
 		return
 	}
 	showDialog{onscreen.DialogBugs}.apply(m)

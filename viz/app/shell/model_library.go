@@ -127,7 +127,7 @@ func (m *model) startAtStep(step int) {
 
 // startFreePlay opens the default run, as on first launch.
 func (m *model) startFreePlay() {
-	o := openRequest{scenario: setup.FreePlay(m.rules), name: freePlay, toast: popup.Toast{Text: "A new run with five servers."}}
+	o := openRequest{scenario: setup.FreePlay(m.rules), name: freePlay, toast: popup.Toast{Text: "Started a new run with five servers."}}
 	m.sayError(m.inNewHistoryEntry(func() error { return m.open(o) }))
 	m.player.Playing = true
 }
@@ -141,7 +141,7 @@ var searchForm = form{
 			found = m.library.Search(text)[0].Scenarios
 		}
 		if len(found) == 0 {
-			return "No scenario fits. Type a question, or a word such as vote."
+			return "No scenario matches. Type a question, or a word such as “vote”."
 		}
 		openFromLibrary{Scenario: &found[0]}.apply(m)
 		return ""
@@ -313,7 +313,7 @@ func (i sharePuzzle) apply(m *model) {
 	if !m.hasAddressName() {
 		text, err := m.addressRun().Annotated(m.guide.WithoutAttempts(*m.player.Base), false)
 		if err != nil {
-			m.sayProblem("The puzzle cannot be written: " + err.Error())
+			m.sayProblem("The puzzle cannot be shared: " + err.Error())
 			return
 		}
 		l = link.Start{Name: m.name, Scenario: text}

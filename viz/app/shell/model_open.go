@@ -83,7 +83,7 @@ func (m *model) load(o openRequest) (run, error) {
 	if rec == nil && recording.Is(o.scenario.Source.Text) { // restarting the open recording
 		rec = m.player.Recording
 		if rec == nil || o.scenario != rec.Scenario {
-			return run{}, errors.New("a recording has fixed settings: `raftarium lab` records another run")
+			return run{}, errors.New("you can't change a recording's settings: record a new run with `raftarium lab`")
 		}
 	}
 	if rec != nil {
@@ -116,7 +116,7 @@ func (i restoreRun) apply(m *model) {
 	m.replaceRun(*i.old)
 	// As after a jump, the next client operation resumes playback; see resumeAfterRewind.
 	m.pause.restored(m.played)
-	m.say("The run from before is back.")
+	m.say("The previous run is back.")
 }
 
 // newRun returns the initial UI state for played.

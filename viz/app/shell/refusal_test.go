@@ -86,7 +86,7 @@ func (r *rig) offeredActions() (intents []intent) {
 func TestTheKeyForATransferSaysHowToChooseAServer(t *testing.T) {
 	r := open(t, laptop).lead()
 	r.key("F")
-	r.find("toast", "S4 leads already. To transfer the leadership, select another server first.")
+	r.find("toast", "S4 is already the leader. To transfer leadership, select another server first.")
 	r.key("1")
 	r.key("F")
 	r.did("transfer s1")

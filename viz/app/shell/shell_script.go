@@ -52,7 +52,7 @@ func (s *Shell) Pass(d time.Duration) error { return s.pass(d, playback.MaxEvent
 func (s *Shell) pass(d time.Duration, events int) error {
 	m := &s.model
 	if d > maxPassDuration {
-		return fmt.Errorf("%v is too much at once: at most %v", d, maxPassDuration)
+		return fmt.Errorf("%v is too long for one call: the limit is %v", d, maxPassDuration)
 	}
 	s.dirty = true
 	if m.player.Jumping() {
@@ -108,7 +108,7 @@ func (s *Shell) Seek(text string) error {
 func (s *Shell) SeekEvent(n float64) error {
 	// A float64 only represents integers exactly up to 2^53. The negation also rejects NaN.
 	if !(n >= 0 && n <= 1<<53) || n != math.Trunc(n) {
-		return fmt.Errorf("%v is not a number of events: write a whole number such as 1820, or a time such as \"2.1s\"", n)
+		return fmt.Errorf("%v is not an event number: write a whole number such as 1820, or a time such as \"2.1s\"", n)
 	}
 	return s.seekNow(widget.Visit{Event: netsim.EventID(max(n, 1))}) // Event 0 would mean a time
 }
@@ -128,7 +128,7 @@ func (s *Shell) seekNow(to widget.Visit) error {
 		if m.player.AtQuestion() {
 			return errQuestion
 		}
-		return fmt.Errorf("the instant is too far ahead: the run came to %v, event %d", m.view.Now.Duration(), m.view.Events)
+		return fmt.Errorf("that instant is too far ahead: the run only reached %v, event %d", m.view.Now.Duration(), m.view.Events)
 	}
 	return nil
 }

@@ -101,8 +101,8 @@ func TestAnyTextIsAKeyAndAValue(t *testing.T) {
 func TestAnInvalidFieldKeepsTheCardOpenWithTheReason(t *testing.T) {
 	for _, c := range []struct{ key, value, want, focus string }{
 		{"", "v", "The key is empty", cards.KeyID},
-		{strings.Repeat("k", 65), "v", "The key is too long: at most 64 bytes", cards.KeyID},
-		{"k", strings.Repeat("é", 129), "The value is too long: at most 256 bytes", cards.ValueID},
+		{strings.Repeat("k", 65), "v", "The key is too long: the limit is 64 bytes", cards.KeyID},
+		{"k", strings.Repeat("é", 129), "The value is too long: the limit is 256 bytes", cards.ValueID},
 	} {
 		r := open(t, laptop).lead()
 		r.fill("client/1", c.key, c.value)

@@ -12,7 +12,7 @@ import (
 // paperURL points to the extended version of the Raft paper, which all our section numbers refer to.
 const paperURL = "https://raft.github.io/raft.pdf"
 
-const aboutText = `Raft is a consensus algorithm. It keeps the copies of a service on several servers in agreement, so that the service works while a majority of them is up and connected.
+const aboutText = `Raft is a consensus algorithm. It keeps several servers in agreement, so that their service works as long as a majority of them are running and connected.
 
 raftarium runs complete Raft servers, and a key-value store on top of them, in a simulated network. Checkers watch every event. Nothing that you do here leaves your device.
 
@@ -55,7 +55,7 @@ func OpenPaper(host any) widget.Intent {
 	if browse(host, paperURL) {
 		return nil
 	}
-	return widget.Message{Title: "The Raft paper", Text: "No browser can be opened from here. The paper is at\n\n" + paperURL}
+	return widget.Message{Title: "The Raft paper", Text: "raftarium can't open a browser here. The paper is at\n\n" + paperURL}
 }
 
 // OpenManual is like [OpenPaper], but opens a manual page such as "exercises.html".
@@ -63,6 +63,6 @@ func OpenManual(host any, page string) widget.Intent {
 	if HasManual(host) && browse(host, manualURL(host)+page) {
 		return nil
 	}
-	const hint = "The manual is part of the web site. If you have the complete raftarium, run \"raftarium web\", and open\n\n"
+	const hint = "The manual is part of the website. If you have the full raftarium program, run \"raftarium web\", and open\n\n"
 	return widget.Message{Title: "The manual", Text: hint + link.DefaultPage + "manual/" + page}
 }

@@ -47,7 +47,7 @@ func (p *FileList) Draw(c widget.Surface, d *widget.Dialog) {
 func (p *FileList) help() string {
 	const drop = " You can also drop a file on the window."
 	if len(p.Names) == 0 {
-		return "There is no scenario file in " + p.Folder + ". Save writes one." + drop
+		return "There is no scenario file in " + p.Folder + ". Press Save to create one." + drop
 	}
 	return "Scenario files in " + p.Folder + "." + drop
 }

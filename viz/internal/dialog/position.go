@@ -29,7 +29,7 @@ const eventBits = 53
 // ("#1820", "event 1820").
 func ParsePosition(text string) (Position, error) {
 	compact := strings.ToLower(strings.Join(strings.Fields(text), ""))
-	invalid := fmt.Errorf("%s is not an instant: write a time such as 2.1s or 1:30.5, or an event such as #1820", names.QuoteShort(text))
+	invalid := fmt.Errorf("%s is not a time or an event: write a time such as 2.1s or 1:30.5, or an event such as #1820", names.QuoteShort(text))
 
 	if number := strings.TrimPrefix(strings.TrimPrefix(compact, "event"), "#"); number != compact {
 		n, err := strconv.ParseUint(number, 10, eventBits)

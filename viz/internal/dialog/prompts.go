@@ -10,12 +10,12 @@ import (
 var (
 	SeedPrompt = Prompt{
 		Title: "Seed",
-		Help:  "The seed determines all random draws. The same seed gives the same run.",
+		Help:  "The seed decides every random choice. The same seed and actions give the same run.",
 		OK:    "Start a new run",
 	}
 	ActionPrompt = Prompt{
 		Title: "Type an action",
-		Help:  "As in a scenario file: crash leader, partition s1 s2 | s3 s4 s5, latency s1 s2 80ms.",
+		Help:  "For example: “crash leader”, “partition s1 s2 | s3 s4 s5” or “latency s1 s2 80ms”.",
 		OK:    "Do it",
 		hints: actionHints,
 	}
@@ -25,8 +25,8 @@ var (
 		OK:    "Go",
 	}
 	FutureNamePrompt = Prompt{
-		Title: "Name of the future",
-		Help:  "Without a name, a future is called after its difference from the current one.",
+		Title: "Name this future",
+		Help:  "If you leave this empty, the name says how this future differs from the current one.",
 		OK:    "Rename",
 	}
 )

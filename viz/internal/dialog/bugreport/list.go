@@ -81,10 +81,10 @@ func (in ListIn) ordered() []*cluster.Bug {
 
 // Help text for the bug list.
 const (
-	listHelp = "Each is a whole Raft and service with one rule off, and has the report of a user. " +
-		"Open one, and find the property that is violated first, the first wrong event, and the missing rule."
-	openBugHelp = "This run has the bug that is first in the list. Inspect servers, messages and log entries: " +
-		"each says the number of its last event."
+	listHelp = "Each bug switches off one rule of Raft or of the service, and comes with a user's report. " +
+		"Open one, and find the first violated property, the first wrong event, and the missing rule."
+	openBugHelp = "This run has the first bug in the list. Inspect the servers, messages and log entries: " +
+		"each shows the number of its last event."
 )
 
 // drawBug draws a bug's name, report and buttons. The current run's bug also gets an Answer button.

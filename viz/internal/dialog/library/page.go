@@ -462,7 +462,7 @@ func (p *page) drawTile(r draw.Rect, sc *scenarios.Scenario) {
 
 // noMatchRow returns the placeholder for a search with no results.
 func noMatchRow(c widget.Surface, width float32) widget.Row {
-	const hint = "No scenario fits. Try fewer words, or one word such as vote, partition or snapshot."
+	const hint = "No scenario matches. Try fewer words, or one word such as “vote”, “partition” or “snapshot”."
 	return widget.Row{Height: c.ParagraphHeight(width, hint, draw.Sans, ui.SizeBody), Draw: func(r draw.Rect) {
 		c.Add(ui.Node{ID: "library/none", Role: ui.RoleStatus, Label: hint, Rect: r})
 		c.Paragraph(r, hint, draw.Sans, ui.SizeBody, c.Theme.Dim)

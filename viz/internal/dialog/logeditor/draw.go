@@ -98,9 +98,9 @@ func (e *Editor) drawButtons(c widget.Surface, footer draw.Rect) {
 // status returns the message below the grid, which says whether Raft can produce the logs and may add help.
 func (e *Editor) status(c widget.Surface) (text string, ink draw.Color) {
 	th := c.Theme
-	help := "Type the term of each entry and Enter for the next server, or paste rows of numbers. Click an index to mark the entries up to it as committed."
+	help := "Type each entry's term, and press Enter for the next server. Or paste rows of numbers. Click an index to mark the entries up to it as committed."
 	if c.Touch {
-		help = "Enter the term of each entry. Tap an index to mark the entries up to it as committed."
+		help = "Enter each entry's term. Tap an index to mark the entries up to it as committed."
 	}
 
 	// The answer combines two checks. origin says whether Raft can reach the draft from empty logs, and may be
@@ -114,7 +114,7 @@ func (e *Editor) status(c widget.Surface) (text string, ink draw.Color) {
 	case e.contradiction != nil:
 		text, ink = "Impossible with these current terms. "+e.contradiction.String(), th.Danger
 	case o.Possible && e.inferred != 0:
-		text, ink = fmt.Sprintf("Raft can produce these logs, with the current term %d at the left.", e.inferred), th.Dim
+		text, ink = fmt.Sprintf("Raft can produce these logs, with current term %d (shown on the left).", e.inferred), th.Dim
 	case o.Possible:
 		return "Raft can produce these logs. " + cmp.Or(e.remark, help), th.Dim
 	default:
@@ -242,7 +242,7 @@ func (e *Editor) drawRow(c widget.Surface, g grid, row int, r draw.Rect, committ
 		if e.row == row {
 			addCell(0, g.cell(r, 0), "New log", "")
 			at := draw.Point{X: g.cell(r, 1).X + 8, Y: r.Center().Y}
-			c.Text(at, "A number adds "+name+". Enter starts.", draw.Sans, ui.SizeSmall, draw.Left, r.X+r.W-at.X, th.Dim)
+			c.Text(at, "Type a term to add "+name+", or Enter to start.", draw.Sans, ui.SizeSmall, draw.Left, r.X+r.W-at.X, th.Dim)
 		}
 		return
 	}

@@ -17,9 +17,9 @@ var kinds = [...]struct {
 	kind        raft.RuleKind
 	name, about string
 }{
-	{raft.Safety, "Safety", "without one of these, committed state can be lost or differ"},
-	{raft.Liveness, "Liveness", "without one of these, progress can stop"},
-	{raft.Cost, "Cost", "without one of these, the same takes more time or messages"},
+	{raft.Safety, "Safety", "without one of these, data can be lost or inconsistent"},
+	{raft.Liveness, "Liveness", "without one of these, the cluster can get stuck"},
+	{raft.Cost, "Cost", "without one of these, Raft needs more time or messages"},
 	{otherKind, "Others", ""},
 }
 

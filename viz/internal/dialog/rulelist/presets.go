@@ -30,7 +30,7 @@ func (l *list) drawPresets(r *draw.Rect) {
 	}
 
 	about := rule.Basic + " follows Figure 2 of the paper. " + rule.Paper + " adds the no-op, a new leader's empty entry. " +
-		"All rules also has the extensions: pre-vote, leader stickiness and check-quorum."
+		"“All rules” also adds the extensions: pre-vote, leader stickiness and check-quorum."
 	if l.in.Narrow { // leave more space for the list on a phone
 		about = rule.Basic + " lacks the extensions and the no-op."
 	}

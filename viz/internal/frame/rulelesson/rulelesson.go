@@ -104,17 +104,17 @@ func (l *Lesson) result(in In) (string, widget.Tone) {
 	off := l.IsOff(in.View)
 	switch {
 	case in.Violation != nil && off:
-		return "It broke: " + string(in.Violation.Property) + ".", widget.Violated
+		return "Without the rule, " + string(in.Violation.Property) + " was violated.", widget.Violated
 	case in.Violation != nil:
-		return "It broke with the rule on: something else was changed.", widget.Violated
+		return "The rule is on, but another change led to a violation.", widget.Violated
 	case in.Ended && off:
-		return "Nothing broke: something else was changed.", widget.Neutral
+		return "Nothing was violated, because something else in the run was changed.", widget.Neutral
 	case in.Ended:
-		return "It held: the same servers, seed and faults, and nothing was violated.", widget.Right
+		return "With the rule, the same servers, seed and faults caused no violation.", widget.Right
 	case off:
-		return "The rule is off. Watch: " + l.Rule.Defends + " is about to break.", widget.Neutral
+		return "The rule is off. Watch: " + l.Rule.Defends + " is about to be violated.", widget.Neutral
 	}
-	return "The rule is on, and all else is as it was.", widget.Neutral
+	return "The rule is on, and everything else is the same.", widget.Neutral
 }
 
 // SwitchButton returns the button that toggles the rule.

@@ -73,7 +73,7 @@ func (code Code) draw(c widget.Surface, r draw.Rect) float32 {
 	// Leave at least a square button's width for the run's title.
 	end := r.X + max(r.W-c.ControlHeight()-titleGap, ui.TouchLeast)
 	// If the label has to be shortened, the full text moves to Value.
-	badge := ui.Badge{ID: "whose", Label: code.All, Value: "the code that runs", Color: c.Theme.Accent}
+	badge := ui.Badge{ID: "whose", Label: code.All, Value: "the code that is running", Color: c.Theme.Accent}
 	nameWidth := c.Width(draw.SansBold, ui.SizeTitle, Program)
 	badgeWidth := min(c.BadgeWidth(badge), maxBadgeWidth)
 

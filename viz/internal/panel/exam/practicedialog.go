@@ -73,9 +73,9 @@ func (q *Practice) historyDiagram() scene.WrittenHistory {
 // card builds the question card, which shows the setup at first and the answer afterwards.
 func (q *Practice) card(c widget.Surface, narrow bool) *card {
 	card := newCard(c, narrow, 1)
-	question, setting := history.Question, "The key x starts empty. A bar reaches from the call to the reply, and a dashed one has no reply."
+	question, setting := history.Question, "The key x starts empty. Each bar runs from a request to its reply. A dashed bar got no reply."
 	if q.History == nil {
-		question, setting = q.Logs.Answer.Question, "A cell shows the term of its entry. "+q.Logs.Setting
+		question, setting = q.Logs.Answer.Question, "Each cell shows its entry's term. "+q.Logs.Setting
 	}
 	card.addLead("practice/question", question, c.Theme.Text)
 	if q.chosen == "" {

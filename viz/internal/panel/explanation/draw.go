@@ -36,7 +36,7 @@ func (p *Panel) Draw(c widget.Surface, f *scene.Frame, r draw.Rect, in In) {
 	}
 
 	// There are no lines, and no violation is about to happen.
-	text := "It has not happened in this future."
+	text := "This has not happened in the current future."
 	if p.job.Searching() {
 		text = "Searching the run…"
 	}
@@ -71,7 +71,7 @@ func (p *Panel) drawLinks(c widget.Surface, f *scene.Frame, r draw.Rect, in In) 
 		c.Button(widget.CutLeft(&besideQuestion, min(c.ButtonWidth(question), besideQuestion.W)), question)
 	}
 	if p.operation != (story.Subject{}) {
-		attempts := c.Link("steps/operation", widget.Item{Label: "All tries of its operation", Intent: widget.ShowExplanation{About: p.operation}})
+		attempts := c.Link("steps/operation", widget.Item{Label: "All attempts at this operation", Intent: widget.ShowExplanation{About: p.operation}})
 		if c.ButtonWidth(attempts) <= besideQuestion.W {
 			c.Button(besideQuestion, attempts)
 		} else if r.H > 4*rowHeight {

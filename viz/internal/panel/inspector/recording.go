@@ -84,10 +84,10 @@ func (col *column) drawFailure(rec *recording.Recording) {
 func (col *column) drawRemarks(rec *recording.Recording) {
 	dim := col.c.Theme.Dim
 	if rec.Code.Playback.Lab() {
-		col.drawParagraph(dim, "Terms, roles and logs are inferred from your fields. They show the memory, not the Persister. S1 is your server 0.")
+		col.drawParagraph(dim, "Terms, roles and logs are inferred from your fields. They show what is in memory, not what is in the Persister. S1 is your server 0.")
 	}
 	if unread := rec.Code.Playback.Unread; len(unread) > 0 {
-		col.drawParagraph(dim, "Not readable, and not judged: "+strings.Join(unread, ", ")+". The visualizer shows only their values in messages.")
+		col.drawParagraph(dim, "Could not be read, and so not judged: "+strings.Join(unread, ", ")+". The visualizer shows their values only when a message carries them.")
 	}
 	for _, text := range rec.Remarks[:min(len(rec.Remarks), maxRemarks)] {
 		col.drawParagraph(dim, text)

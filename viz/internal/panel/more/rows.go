@@ -38,7 +38,7 @@ func (ctl *controls) rows() (first []row, sections []section) {
 		{name: "faults", title: "Faults", note: "cut links, undo", rows: ctl.faultRows()},
 		{name: "clients", title: "Clients", note: "load, key, reads", rows: ctl.clientRows()},
 		{name: "run", title: "This run", note: "reset, seed, save", rows: ctl.runRows()},
-		{name: "settings", title: "Settings of a new run", rows: ctl.sliderRows("election", "spread", "snapshot", "sessions", "window", "uncommitted")},
+		{name: "settings", title: "Settings for a new run", rows: ctl.sliderRows("election", "spread", "snapshot", "sessions", "window", "uncommitted")},
 	}
 }
 

@@ -30,7 +30,7 @@ func isolateAction(ids []raft.ID, servers int) script.Action {
 // as Geometry.CrossedLinks returns them.
 func sliceIntent(v *cluster.View, crossed [][2]raft.ID) widget.Intent {
 	if len(crossed) == 0 {
-		return widget.Say{Text: "The line crosses no link between servers."}
+		return widget.Say{Text: "Your line didn't cross any link between servers."}
 	}
 
 	// The first server is on one side, and the servers across the line from it are on the other.

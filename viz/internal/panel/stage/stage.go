@@ -103,16 +103,16 @@ func (p *Panel) hint(in In) string {
 	case p.tool == OneWay && len(p.chosen) > 0:
 		return "Choose the server that " + chosen + " will not reach"
 	case p.tool == OneWay:
-		return "Choose the server that sends"
+		return "Choose the sending server"
 	case p.tool != NoTool && len(p.chosen) > 0:
-		return "Enter isolates " + chosen
+		return "Press Enter to isolate " + chosen
 	case p.tool == Slice:
-		return "Drag from empty ground, or choose servers and press Enter"
+		return "Drag across links, or choose servers and press Enter"
 	case p.tool == Lasso:
 		return "Draw around servers, or choose them and press Enter"
 	// This case catches recordings of real servers, leaving students' lab recordings for the next.
 	case !facts.CoversWholeRun(p.view):
-		return "From the records of the servers"
+		return "From the servers' records"
 	case in.Recorded:
 		return "Inferred from your fields"
 	}

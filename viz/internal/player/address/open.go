@@ -66,9 +66,9 @@ const digestBytes = 16
 
 // Mismatch returns the message to show when this program computes a different run from the link's.
 func Mismatch(l link.Start, v *cluster.View) widget.Message {
-	text := fmt.Sprintf("At %s, the link has the digest %s, but this program computes %s. "+
-		"The link comes from another version or from other code, or it was edited.\n\n"+
-		"The visualizer shows the run of this program, with the same actions and at the same time.",
+	text := fmt.Sprintf("At %s, the link expects the run's digest (a checksum) to be %s, but this program computes %s. "+
+		"The link was edited, or it comes from a different version or different code.\n\n"+
+		"You are seeing this program's run, with the same actions and at the same time.",
 		names.Clock(l.At), names.Printable(l.Digest, digestBytes), Digest(v))
 	return widget.Message{Title: "The link describes a different run", Text: text}
 }

@@ -58,10 +58,10 @@ func (in In) MoreActions(id raft.ID) []widget.Item {
 
 	items := []widget.Item{actionItem("Fill its disk, so that writes wait", noKey, script.Fill{Servers: Only(id)})}
 	if s.DiskFull {
-		items[0] = actionItem("Make room on its disk", noKey, script.Free{Servers: Only(id)})
+		items[0] = actionItem("Free space on its disk", noKey, script.Free{Servers: Only(id)})
 	}
 	if s.Up && s.Writing > 0 {
-		items = append(items, actionItem("Crash it in the middle of its write", noKey, script.Tear{Servers: Only(id)}))
+		items = append(items, actionItem("Crash it during its disk write", noKey, script.Tear{Servers: Only(id)}))
 	}
 
 	items = append(items, actionItem("Crash it and erase its disk", noKey, script.Wipe{Servers: Only(id)}))
@@ -145,7 +145,7 @@ func (in In) clientItems(id kv.ClientID) []widget.Item {
 	if leader := in.Leader(); leader != raft.None {
 		client, server := script.Endpoint{Client: id}, script.Endpoint{Server: leader}
 		if in.View.IsCut(client, server) || in.View.IsCut(server, client) {
-			items = append(items, actionItem("Mend the link to "+words.Name(leader), noKey, script.Mend{From: client, To: server}))
+			items = append(items, actionItem("Repair the link to "+words.Name(leader), noKey, script.Mend{From: client, To: server}))
 		} else {
 			items = append(items, actionItem("Cut off from "+words.Name(leader)+", the leader", noKey, script.Cut{From: client, To: server}))
 		}
@@ -167,7 +167,7 @@ func (in In) messageItems(t scene.Thing) []widget.Item {
 	link := scene.ThingLink(msg.From, msg.To)
 	items := []widget.Item{
 		actionItem("Drop this message", "drop", script.Drop{Message: t.Message}),
-		{Label: "Stop time and look at it", Intent: Freeze{t}},
+		{Label: "Pause and inspect it", Intent: Freeze{t}},
 	}
 	return append(items, in.linkItems(link)...)
 }
@@ -178,12 +178,12 @@ func (in In) linkItems(t scene.Thing) []widget.Item {
 	name := names.Link(t.From, t.To)
 	var items []widget.Item
 	if isCut {
-		items = append(items, actionItem("Mend "+name, noKey, script.Mend{From: t.From, To: t.To, OneWay: true}))
+		items = append(items, actionItem("Repair "+name, noKey, script.Mend{From: t.From, To: t.To, OneWay: true}))
 	} else {
 		items = append(items, actionItem("Cut "+name, "oneway", script.Cut{From: t.From, To: t.To, OneWay: true}))
 	}
 	if isCut && isCutBack {
-		return append(items, actionItem("Mend both ways", noKey, script.Mend{From: t.From, To: t.To}))
+		return append(items, actionItem("Repair both ways", noKey, script.Mend{From: t.From, To: t.To}))
 	}
 	return append(items, actionItem("Cut both ways", noKey, script.Cut{From: t.From, To: t.To}))
 }

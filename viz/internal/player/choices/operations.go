@@ -12,7 +12,7 @@ import (
 // Tokens are unique within a future, so the user can follow one letter through the messages and logs.
 
 // NoClients is the message shown if the user requests an operation when there are no clients.
-const NoClients = "There are no clients: add some with the slider Clients."
+const NoClients = "There are no clients. Add some with the Clients slider, under More."
 
 // keys lists the keys that the operation buttons can use.
 var keys = [...]string{"x", "y", "z"}
@@ -75,7 +75,7 @@ func (in OperationIn) LoseReply() widget.Intent {
 	case in.Targets.View.Active == 0:
 		return widget.Say{Text: NoClients}
 	case in.World.LosesReply():
-		return widget.Say{Text: "The next reply will be lost already."}
+		return widget.Say{Text: "The next reply is already going to be lost."}
 	}
 	return script.LoseReply{}
 }

@@ -32,7 +32,7 @@ func findingOf(cv *canvas.Canvas, v *cluster.View, h *History) finding {
 		return finding{title: "Searching for an order…", color: th.Dim}
 	case len(k.Calls) == 0:
 		f := finding{title: "No operations yet", color: th.Dim}
-		f.detail = "Each Put, Append and Get of a key appears here as a bar, from its invocation to its return."
+		f.detail = "Each Put, Append and Get on a key appears here as a bar, from its request to its reply."
 		if v.Active == 0 { // Active counts the clients
 			f.title = "This run has no clients"
 		}
@@ -45,14 +45,14 @@ func findingOf(cv *canvas.Canvas, v *cluster.View, h *History) finding {
 	case k.Linearizable == check.No:
 		t.Str(" is not linearizable from ").Clock(h.refutedAt()).Str(" s on")
 		if v.Now < h.refutedAt() {
-			t.Str(", after the playhead")
+			t.Str(", later in this run")
 		}
 		return finding{title: t.End(), detail: k.Reason, color: th.Danger}
 	case k.Linearizable == check.Unknown && k.Reason != "": // a recording told the checker to skip its search
-		t.Str(": ").Str(itsOperations(k)).Str(", without an order")
+		t.Str(": ").Str(itsOperations(k)).Str(", not put in order")
 		return finding{title: t.End(), detail: k.Reason, color: th.Text}
 	case k.Linearizable == check.Unknown:
-		detail := "Too many of " + itsOperations(k) + " overlap. The search found neither an order nor a proof that there is none."
+		detail := "Too many of " + itsOperations(k) + " overlap. The search found no valid order, but couldn't prove that none exists."
 		return finding{title: t.Str(": the checker gave up").End(), detail: detail, color: th.Warning}
 	}
 
@@ -88,12 +88,12 @@ func itsOperations(k *check.KeyHistory) string {
 func explainOrder(k *check.KeyHistory) string {
 	switch {
 	case k.Truncated:
-		return fmt.Sprintf("The checker keeps only its first %d operations. Each takes effect at its point.", len(k.Calls))
+		return fmt.Sprintf("The checker keeps only this key's first %d operations. A dot marks when each takes effect.", len(k.Calls))
 	case len(k.Order) < len(k.Calls):
-		return fmt.Sprintf("The numbered order has %d of %d operations, and explains all results. "+
-			"A dashed bar has no result: it may take effect later or never, even if its client gave up.", len(k.Order), len(k.Calls))
+		return fmt.Sprintf("The numbered order includes %d of the %d operations, and explains every result. "+
+			"A dashed operation has no result. It may take effect later or never, even if its client gave up.", len(k.Order), len(k.Calls))
 	}
-	return "The numbered order explains " + itsOperations(k) + ". Each point lies between an invocation and its return."
+	return "The numbered order explains " + itsOperations(k) + ". Each takes effect at its dot, between its request and its reply."
 }
 
 // refutedAt returns when the history stopped being linearizable, which is when the last result in the proof was

@@ -18,7 +18,7 @@ func describeCluster(rows *table, v *cluster.View) {
 	case facts.CoversWholeRun(v):
 		rows.addColored("leader", "none", warning)
 	default: // the leader may be a server whose records are missing
-		rows.addColored("leader", "none in the records", warning)
+		rows.addColored("leader", "none recorded", warning)
 	}
 
 	rows.add("committed", t.Begin().Str("index ").Num(uint64(v.Stats.Committed)).End())

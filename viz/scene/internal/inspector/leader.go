@@ -72,7 +72,7 @@ func addReadRows(rows *table, v *cluster.View, s *cluster.ServerView) {
 	case s.Lease.Running:
 		rows.addTimer("lease", s.Lease)
 	case v.Reads == kv.ReadsByLease:
-		rows.addColored("lease", "none: a Get asks a majority", dim)
+		rows.addColored("lease", "none, so a Get needs a majority", dim)
 	}
 	if n := s.Raft.Reads; n > 0 {
 		rows.addColored("reads", t.Begin().Plural(n, "waits", "wait").Str(" for a majority").End(), warning)

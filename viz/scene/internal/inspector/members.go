@@ -21,7 +21,7 @@ func addMemberRows(rows *table, s *cluster.ServerView) {
 	if s.Raft.ConfigIndex > 0 { // 0 means that no log entry has set the configuration
 		t.Begin().Str("entry ").Num(uint64(s.Raft.ConfigIndex))
 		if s.Raft.ConfigIndex > s.Raft.Commit {
-			t.Str(", commit unknown")
+			t.Str(", not known to be committed")
 		}
 		rows.add("since", t.End())
 	}
@@ -33,7 +33,7 @@ func standingText(s cluster.Standing) string {
 	case cluster.Learner:
 		return "learner: no vote yet"
 	case cluster.Leaving:
-		return "votes in C-old only"
+		return "a voter in the old configuration only"
 	case cluster.Outside:
 		return "not a member"
 	}

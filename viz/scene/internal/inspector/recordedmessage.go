@@ -19,7 +19,7 @@ import (
 // false.
 func describeRecordedMessage(rows *table, v *cluster.View, m *cluster.MessageView) bool {
 	if q, ok := m.Payload.(*kv.Request); ok && !facts.CoversInternals(v) {
-		rows.add("type", "request of a client")
+		rows.add("type", "client request")
 		rows.add("operation", rows.texts.Begin().Str("#").Num(q.Seq).Str(" ").Op(&q.Op).End())
 		rows.addNumber("try", uint64(q.Try))
 		addRecordedFields(rows, facts.OwnText(v, q))

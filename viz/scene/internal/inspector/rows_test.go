@@ -75,7 +75,7 @@ func TestReadsWithoutTheLogAreExplained(t *testing.T) {
 		t.Errorf("the answer says %q", words)
 	}
 	leader.Lease = cluster.TimerView{}
-	wants(scene.ThingServer(2), "none: a Get asks a majority")
+	wants(scene.ThingServer(2), "none, so a Get needs a majority")
 	f.View.Reads, leader.Raft.Reads, leader.KV.Reading = kv.ReadsByLog, 0, nil
 	fr := &scene.Frame{View: &f.View, List: new(draw.List), Tree: new(ui.Tree), Options: scene.Options{Selected: scene.ThingServer(2)}}
 	fr.Inspector(draw.Rect{W: 316, H: 2000}, 0)

@@ -13,7 +13,7 @@ func addWaitingSection(rows *table, list []kv.Waiter) {
 	if len(list) == 0 {
 		return
 	}
-	rows.addHeading("WAITING FOR THEIR INDEX")
+	rows.addHeading("REQUESTS WAITING TO BE APPLIED")
 	for i := range min(len(list), maxListed) {
 		w := &list[i]
 		name := t.Begin().Client(w.Client).Str(" #").Num(w.Seq).End()
@@ -105,10 +105,10 @@ func addSessionRow(rows *table, s *kv.Session, evictedNext bool) {
 	}
 
 	if s.Used != 0 {
-		t.Str(" · used by ").Num(uint64(s.Used))
+		t.Str(" · last used at index ").Num(uint64(s.Used))
 	}
 	if evictedNext {
-		rows.addColored(label, t.Str(" · ends next").End(), warning)
+		rows.addColored(label, t.Str(" · next to expire").End(), warning)
 	} else {
 		rows.add(label, t.End())
 	}

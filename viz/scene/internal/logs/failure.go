@@ -33,6 +33,6 @@ func drawFailedCell(cv *canvas.Canvas, g *geometry, rows *visibleRows, cell thin
 		cv.List.Line(cv.Theme.Danger, cv.Pt(2), leftFoot, tip, rightFoot)
 	}
 
-	label := cv.Texts.Begin().Str("The test names entry ").Num(uint64(cell.Index)).Str(" of ").Server(cell.Server).End()
+	label := cv.Texts.Begin().Str("The failed test points to entry ").Num(uint64(cell.Index)).Str(" of ").Server(cell.Server).End()
 	cv.Tree.Add(ui.Node{ID: "logs/failure", Role: ui.RoleText, Label: label, Rect: caretArea})
 }

@@ -23,7 +23,7 @@ func TestFoldedEntriesAreOneBlock(t *testing.T) {
 	if block == nil || cell == nil || fr.Tree.Find("cell/2/8") != nil {
 		t.Fatal("S2 shows no block, no entry 9, or an entry 8")
 	}
-	if block.Value != "stands for entries 1 to 8, 320 bytes" {
+	if block.Value != "replaces entries 1 to 8, 320 bytes" {
 		t.Errorf("the block says %q", block.Value)
 	}
 	if block.Rect.X != g.Cells.X || block.Rect.X+block.Rect.W > cell.Rect.X || cell.Rect.X-block.Rect.X != 8*g.Pitch {

@@ -119,7 +119,7 @@ func TestAnOpenQuestionHidesTheKnowledgeOfTheCluster(t *testing.T) {
 			t.Errorf("a warning: %+v", c)
 		}
 	}
-	if a, b := fr.Tree.Find("cell/5/7").Value, fr.Tree.Find("cell/3/7").Value; !strings.HasSuffix(a, "2, beyond its commit index") || !strings.HasSuffix(b, "1, beyond its commit index") {
+	if a, b := fr.Tree.Find("cell/5/7").Value, fr.Tree.Find("cell/3/7").Value; !strings.HasSuffix(a, "2, beyond this server's commit index") || !strings.HasSuffix(b, "1, beyond this server's commit index") {
 		t.Errorf("the cells say %q and %q", a, b)
 	}
 }

@@ -15,7 +15,7 @@ func ClientState(t *Builder, c *cluster.ClientView) string {
 	}
 
 	if c.Last.Expired {
-		t.Str(", the session of the last operation had ended: it may or may not have happened")
+		t.Str(", its session had ended, so its last operation may or may not have happened")
 	}
 	if c.Swallowed { // the session table recognized a retry
 		t.Str(", a duplicate of the last operation was ignored")
@@ -34,9 +34,9 @@ func writeOutstanding(t *Builder, c *cluster.ClientView) {
 	case c.Registration.Seq != 0 && c.Try == 0: // still waiting for a session, so the operation hasn't been sent
 		t.Str(", registers a session first")
 	case c.Resting && c.Refused: // Resting is the wait after any refusal; Refused means that its status was Busy
-		t.Str(", backs off because the leader is busy")
+		t.Str(", waits because the leader is busy")
 	case c.Resting:
-		t.Str(", backs off before its next try")
+		t.Str(", waits before it retries")
 	default:
 		t.Str(", asks ").Server(c.Server)
 	}
