@@ -41,7 +41,7 @@ func TestSpaceTimeNamesVotesAndCutLinks(t *testing.T) {
 func TestATipCoversNoLaneOfAPhone(t *testing.T) {
 	r := charted(t, draw.Point{X: 360, Y: 740}, "election", "125ms", "#")
 	r.move(r.find("space/event/", "S3 gets from S2").Rect.Center())
-	r.written("causes, effects")
+	r.written("may be related")
 	if at := r.written(" · S"); at.Y > r.charts.Plot().Area.Y {
 		t.Errorf("the tip is at %v, in %v", at, r.charts.Plot().Area)
 	}

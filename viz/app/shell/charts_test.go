@@ -169,7 +169,7 @@ at 1010ms without session-table
 
 func TestFigure8SideBySide(t *testing.T) {
 	r := charted(t, wide, "figure-8", "2s", "%")
-	r.find("pair/A/first", "A doesn't have that event. Its next is at 1.6")
+	r.find("pair/A/first", "A doesn't have that event. Its next event is at 1.6")
 	r.find("pair/B/first", "1.620")
 	r.find("pair/A/fact/", "Entry 2 x=b, term 3, no commit yet")
 	r.find("pair/B/fact/", `Value of x "a"`)

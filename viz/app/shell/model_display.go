@@ -65,6 +65,6 @@ func (i setLarge) apply(m *model) {
 	m.settings.Large = i.On
 	m.settings.Save(m.host)
 	if i.On && m.tooSmallToZoom && !m.presenting {
-		m.say("The window is too small for larger type. Enlarge it, or start the presentation.")
+		m.say("The window is too small for larger text. Enlarge the window, or start the presentation.")
 	}
 }

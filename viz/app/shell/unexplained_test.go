@@ -61,7 +61,7 @@ func withOverwriteInSpaceTime(t *testing.T, size draw.Point) *rig {
 func TestSpaceTimeNamesARemovedEntryAndAPartition(t *testing.T) {
 	for _, size := range []draw.Point{laptop, handset} {
 		r := withOverwriteInSpaceTime(t, size)
-		if r.timesWritten("removes from index 2 (x+=F)") == 0 {
+		if r.timesWritten("removes entry 2 (x+=F) onwards") == 0 {
 			t.Errorf("%v: no label names the removed entry", size)
 		}
 		if r.timesWritten("partition")+r.timesWritten("cut") == 0 {

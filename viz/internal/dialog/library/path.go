@@ -170,7 +170,7 @@ func (p *planner) puzzlesSection() section {
 	}
 	return section{
 		title:    scenarios.Puzzles,
-		subtitle: "Each puzzle lacks one rule. " + l.solvedText(p.progress),
+		subtitle: "One rule is off in each. " + l.solvedText(p.progress),
 		entries:  p.entriesOf(l.Puzzles),
 		next:     ui.Button{ID: p.c.On("library/puzzle", Open{&l.Puzzles[next]}), Label: fmt.Sprintf("%s puzzle %d", verb, next+1)},
 	}

@@ -17,9 +17,9 @@ var kinds = [...]struct {
 	kind        raft.RuleKind
 	name, about string
 }{
-	{raft.Safety, "Safety", "without one of these, data can be lost or inconsistent"},
-	{raft.Liveness, "Liveness", "without one of these, the cluster can get stuck"},
-	{raft.Cost, "Cost", "without one of these, Raft needs more time or messages"},
+	{raft.Safety, "Safety", "if one is off, committed data can be lost or inconsistent"},
+	{raft.Liveness, "Liveness", "if one is off, the cluster can get stuck"},
+	{raft.Cost, "Cost", "if one is off, Raft needs more time or messages"},
 	{otherKind, "Others", ""},
 }
 

@@ -106,9 +106,9 @@ func (l *Lesson) result(in In) (string, widget.Tone) {
 	case in.Violation != nil && off:
 		return "Without the rule, " + string(in.Violation.Property) + " was violated.", widget.Violated
 	case in.Violation != nil:
-		return "The rule is on, but another change led to a violation.", widget.Violated
+		return "There was a violation even with the rule on. Did you change something else?", widget.Violated
 	case in.Ended && off:
-		return "Nothing was violated, because something else in the run was changed.", widget.Neutral
+		return "There was no violation, although the rule is off. Did you change something else?", widget.Neutral
 	case in.Ended:
 		return "With the rule, the same servers, seed and faults caused no violation.", widget.Right
 	case off:

@@ -87,7 +87,7 @@ func (col *column) drawRemarks(rec *recording.Recording) {
 		col.drawParagraph(dim, "Terms, roles and logs are inferred from your fields. They show what is in memory, not what is in the Persister. S1 is your server 0.")
 	}
 	if unread := rec.Code.Playback.Unread; len(unread) > 0 {
-		col.drawParagraph(dim, "Could not be read, and so not judged: "+strings.Join(unread, ", ")+". The visualizer shows their values only when a message carries them.")
+		col.drawParagraph(dim, "raftarium could not read these fields, so it did not judge them: "+strings.Join(unread, ", ")+". The visualizer shows their values only when a message carries them.")
 	}
 	for _, text := range rec.Remarks[:min(len(rec.Remarks), maxRemarks)] {
 		col.drawParagraph(dim, text)

@@ -54,7 +54,7 @@ var Sliders = []*Slider{
 		change: func(_ Run, v int64) widget.Intent { return set("duplicate", script.Duplicate{Ratio: netsim.Ratio(v)}) },
 	},
 	{
-		ID: "reorder", Label: "Reorder", Help: "the percentage of messages that are delayed, so that later ones overtake them",
+		ID: "reorder", Label: "Reorder", Help: "the percentage of messages that are delayed, so that later ones can overtake them",
 		stops:  percents,
 		value:  func(r Run) int64 { return int64(r.View.Network.Reorder) },
 		format: formatPercent,

@@ -107,7 +107,7 @@ func (p *Panel) hint(in In) string {
 	case p.tool != NoTool && len(p.chosen) > 0:
 		return "Press Enter to isolate " + chosen
 	case p.tool == Slice:
-		return "Drag across links, or choose servers and press Enter"
+		return "Drag from empty space, or choose servers and press Enter"
 	case p.tool == Lasso:
 		return "Draw around servers, or choose them and press Enter"
 	// This case catches recordings of real servers, leaving students' lab recordings for the next.

@@ -167,7 +167,7 @@ func (in In) messageItems(t scene.Thing) []widget.Item {
 	link := scene.ThingLink(msg.From, msg.To)
 	items := []widget.Item{
 		actionItem("Drop this message", "drop", script.Drop{Message: t.Message}),
-		{Label: "Pause and inspect it", Intent: Freeze{t}},
+		{Label: "Pause the run and inspect it", Intent: Freeze{t}},
 	}
 	return append(items, in.linkItems(link)...)
 }

@@ -49,7 +49,7 @@ func findingOf(cv *canvas.Canvas, v *cluster.View, h *History) finding {
 		}
 		return finding{title: t.End(), detail: k.Reason, color: th.Danger}
 	case k.Linearizable == check.Unknown && k.Reason != "": // a recording told the checker to skip its search
-		t.Str(": ").Str(itsOperations(k)).Str(", not put in order")
+		t.Str(": no order is shown for ").Str(itsOperations(k))
 		return finding{title: t.End(), detail: k.Reason, color: th.Text}
 	case k.Linearizable == check.Unknown:
 		detail := "Too many of " + itsOperations(k) + " overlap. The search found no valid order, but couldn't prove that none exists."
@@ -66,7 +66,7 @@ func findingOf(cv *canvas.Canvas, v *cluster.View, h *History) finding {
 	// A truncated history is missing its later operations, so it can't prove that no client was affected.
 	if slices.ContainsFunc(violations, isSafetyViolation) && !k.Truncated {
 		f.detail = f.title + ". " + f.detail
-		f.title = "No client has seen the damage in key " + key + " yet"
+		f.title = "No client has seen a wrong result for key " + key + " yet"
 	}
 	return f
 }

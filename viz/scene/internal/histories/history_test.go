@@ -73,9 +73,9 @@ func TestALinearizableKeyIsGreenOnlyWithoutAViolation(t *testing.T) {
 	}
 
 	for property, want := range map[check.Property]string{
-		check.ExactlyOnce:        "No client has seen the damage in key x yet",
-		check.LeaderCompleteness: "No client has seen the damage in key x yet",
-		check.Linearizability:    "No client has seen the damage in key x yet", // it is that of another key
+		check.ExactlyOnce:        "No client has seen a wrong result for key x yet",
+		check.LeaderCompleteness: "No client has seen a wrong result for key x yet",
+		check.Linearizability:    "No client has seen a wrong result for key x yet", // it is that of another key
 		check.Progress:           "Key x is linearizable",
 	} {
 		f := historyOf(j, check.Violation{Property: property})

@@ -56,7 +56,7 @@ func addOperationsSection(rows *table, v *cluster.View) {
 		rows.addColored("expired", t.End(), warning)
 	}
 	if stats.Busy > 0 {
-		rows.add("refused", t.Begin().Num(stats.Busy).Str(" as busy").End())
+		rows.add("refused", t.Begin().Num(stats.Busy).Str(" (leader was busy)").End())
 	}
 }
 

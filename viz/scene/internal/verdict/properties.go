@@ -10,15 +10,15 @@ import (
 func Advice(p check.Property) string {
 	switch p {
 	case check.ElectionSafety:
-		return "Two servers led the same term, or a server voted twice in one term. Check who voted for whom."
+		return "A term must have at most one leader, elected by a majority. Each server has one vote. Check who voted for whom."
 	case check.LeaderAppendOnly:
-		return "A leader changed or removed an entry in its own log, but it may only append. Look at its row."
+		return "A leader changed or removed an entry in its own log. A leader must only append. Look at its row."
 	case check.LogMatching:
-		return "Two logs have the same term at one index, so they must match up to there, but they don't. Compare the rows."
+		return "Two logs have an entry with the same index and term, but they differ at or before that index. Compare the rows."
 	case check.LeaderCompleteness:
 		return "A leader is missing a committed entry. Look at its row, and check who voted for it."
 	case check.StateMachineSafety:
-		return "Two servers applied different commands at the same index. Compare their cells there."
+		return "All servers must apply the same entries in order, and snapshots must match them. Compare the logs at that index."
 	case check.CommitMonotonic:
 		return "A server's commit index decreased. Look at that server's row."
 	case check.AckDurable:
@@ -28,7 +28,7 @@ func Advice(p check.Property) string {
 	case check.Linearizability:
 		return "No order of the operations explains the results that the clients got."
 	case check.Progress:
-		return "A majority was connected, but it committed nothing new in time, or one of its members fell behind."
+		return "A majority was connected, but the cluster, one server or one client was stuck for too long."
 	case check.ChangeEnds:
 		return "A membership change didn't get past joint consensus in time. Look at the last configuration in the leader's log."
 	case check.LeaderTruth:
@@ -36,7 +36,7 @@ func Advice(p check.Property) string {
 	}
 
 	if !slices.Contains(check.Properties(), p) { // a rule that only recordings have
-		return "Open Details to see the lines of your code."
+		return "Open Details to see which lines of your code were involved."
 	}
 	return "A server's or client's code broke the contract of its interface." // check.Contract; a machine is a server's or client's code
 }
