@@ -40,8 +40,8 @@ func TestForeignDirectoryIsRefusedBeforeTheBuild(t *testing.T) {
 	p := program()
 	p.Package = "raftarium/nowhere"
 	for out, want := range map[string]string{
-		dir:  "is not overwritten: it holds thesis.txt",
-		file: "thesis.txt is a file: name a new or an empty directory",
+		dir:  "it contains thesis.txt, and isn't a raftarium site",
+		file: "thesis.txt is a file: choose a new or empty directory",
 	} {
 		status, stdout, stderr := command(t.Context(), p, "", false, "web", "--out", out)
 		if status != StatusFailed || stdout != "" || !strings.Contains(stderr, want) {
