@@ -88,7 +88,7 @@ func addRaft(from, to string, force bool, w io.Writer) error {
 	}
 
 	if _, isOwn := service[raftFile]; !isOwn {
-		if err := os.Remove(filepath.Join(to, raftFile)); err != nil && !errors.Is(err, fs.ErrNotExist) {
+		if err := removeOrKeep(filepath.Join(to, raftFile), w); err != nil && !errors.Is(err, fs.ErrNotExist) {
 			return err
 		}
 	}

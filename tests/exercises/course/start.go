@@ -119,11 +119,43 @@ func start(e *lab.Exercise, o startOptions, w io.Writer) error {
 		files[raftFile] = []byte(givenRaft)
 	}
 	for _, name := range old {
-		if err := os.Remove(name); err != nil {
+		if err := removeOrKeep(name, w); err != nil {
 			return err
 		}
 	}
 	return writeFiles(to, files, w)
+}
+
+// removeOrKeep removes a file that `start` replaces. An edited placeholder may hold a student's notes or commented-out
+// code, so it's renamed instead, and its new name is reported on w.
+func removeOrKeep(name string, w io.Writer) error {
+	text, err := os.ReadFile(name)
+	if err != nil {
+		return err
+	}
+	isEditedPlaceholder := isPlaceholder(text) && !isReleasedSkeleton(name, text)
+	isEditedRaft := isGivenRaft(text) && string(unixText(text)) != givenRaft
+	if !isEditedPlaceholder && !isEditedRaft {
+		return os.Remove(name)
+	}
+
+	kept := unusedCopyName(name)
+	if err := os.Rename(name, kept); err != nil {
+		return err
+	}
+	fmt.Fprintf(w, "In case you wrote something in %s, a copy of it is in %s\n", filepath.Base(name), kept)
+	return nil
+}
+
+// unusedCopyName returns a path such as node.go.old or node.go.old2, which neither Go nor the grader treats as code.
+func unusedCopyName(name string) string {
+	candidate := name + ".old"
+	for number := 2; ; number++ {
+		if _, err := os.Lstat(candidate); err != nil {
+			return candidate
+		}
+		candidate = fmt.Sprintf("%s.old%d", name, number)
+	}
 }
 
 // writeFiles writes an exercise's starting files, resets its checkpoint, and lists the files on w.
@@ -140,11 +172,18 @@ func writeFiles(to string, files map[string][]byte, w io.Writer) error {
 }
 
 // isSkeleton reports whether a file is a skeleton. It must either match a released skeleton's checksum, or be a
-// placeholder. Teachers copy and adapt placeholders, so those have a marker sentence instead of a checksum.
+// placeholder. Teachers copy and adapt placeholders, so those are also recognised by a marker sentence.
 func isSkeleton(name string, text []byte) bool {
+	return isPlaceholder(text) || isReleasedSkeleton(name, text)
+}
+
+func isPlaceholder(text []byte) bool {
+	return bytes.Contains(text, []byte("This file is the skeleton.")) && hasOnlyStubs(text)
+}
+
+func isReleasedSkeleton(name string, text []byte) bool {
 	dir, file, _ := strings.Cut(folderAndName(name), "/")
-	isPlaceholder := strings.Contains(string(text), "This file is the skeleton.") && hasOnlyStubs(text)
-	return isPlaceholder || slices.Contains(syllabus.Named(dir).Skeletons[file], checksum(unixText(text)))
+	return slices.Contains(syllabus.Named(dir).Skeletons[file], checksum(unixText(text)))
 }
 
 // hasOnlyStubs reports whether a file is valid Go with no struct fields, no branches and no function longer than one

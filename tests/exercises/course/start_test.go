@@ -5,6 +5,7 @@ import (
 	"io"
 	"os"
 	"path/filepath"
+	"slices"
 	"strings"
 	"testing"
 
@@ -171,4 +172,85 @@ func TestStartKeepsWorkThatWasWrittenIntoAPlaceholder(t *testing.T) {
 			t.Errorf("%q: got error %v and kept %t, want kept %t", addition, err, kept, isWork)
 		}
 	}
+}
+
+// Notes and commented-out code don't make a placeholder a solution, so start replaces the file. It must keep a copy of
+// each edited version, and none of a released one.
+func TestStartKeepsACopyOfAnEditedPlaceholder(t *testing.T) {
+	for _, c := range []struct{ exercise, file string }{
+		{"02-replication", "node.go"},
+		{"03-persistence", "node.go"},
+		{"04-backup", "node.go"},
+		{"05-snapshots", "node.go"},
+		{"06-service", raftFile},
+		{"07-exactly-once", "server.go"},
+		{"07-exactly-once", raftFile},
+		{"08-reads", "node.go"},
+		{"09-membership", "node.go"},
+	} {
+		t.Run(c.exercise+"/"+c.file, func(t *testing.T) {
+			folder, err := filepath.Abs(filepath.Join("..", c.exercise))
+			if err != nil {
+				t.Fatal(err)
+			}
+			classroom(t, map[string]string{"mine.go": ownRaft}, c.exercise)
+
+			var want []string
+			for _, note := range []string{"", "// Ask about terms.\n", "/*\nfunc vote() { save(); reply() }\n*/\n"} {
+				edited, said := startWithNote(t, folder, c.file, note)
+				if note != "" {
+					want = append(want, edited)
+				}
+				copies, _ := filepath.Glob(filepath.Join(c.exercise, "*.old*"))
+				if got := readAll(t, copies); !slices.Equal(got, want) {
+					t.Fatalf("after the note %q, got the copies %q, want %q", note, got, want)
+				}
+				if note != "" && !strings.Contains(said, copies[len(copies)-1]) {
+					t.Errorf("start said %q, want the name %s", said, copies[len(copies)-1])
+				}
+			}
+		})
+	}
+}
+
+// startWithNote resets the classroom's copy of the exercise in folder, appends note to one file, and runs start. It
+// returns that file's text and start's output.
+func startWithNote(t *testing.T, folder, file, note string) (edited, said string) {
+	t.Helper()
+	e := lab.Listed(filepath.Base(folder), lab.Exercise{})
+	if err := os.RemoveAll(filepath.Join(e.Name, "mine.go")); err != nil {
+		t.Fatal(err)
+	}
+	originals, err := lab.StudentFiles(folder)
+	if err != nil {
+		t.Fatal(err)
+	}
+	for i, text := range readAll(t, originals) {
+		name := filepath.Base(originals[i])
+		if name == file {
+			text += note
+			edited = text
+		}
+		if err := os.WriteFile(filepath.Join(e.Name, name), []byte(text), 0o666); err != nil {
+			t.Fatal(err)
+		}
+	}
+
+	var out strings.Builder
+	if err := start(&e, startOptions{from: "."}, &out); err != nil {
+		t.Fatal(err)
+	}
+	return edited, out.String()
+}
+
+func readAll(t *testing.T, files []string) (texts []string) {
+	t.Helper()
+	for _, name := range files {
+		text, err := os.ReadFile(name)
+		if err != nil {
+			t.Fatal(err)
+		}
+		texts = append(texts, string(text))
+	}
+	return texts
 }
