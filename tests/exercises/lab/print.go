@@ -162,8 +162,10 @@ func (res *Result) replayParts() (program, file string) {
 	if !ok {
 		return "", ""
 	}
-	if program, file, ok = cutLast(shown, " '"); ok && strings.HasSuffix(file, "'") {
-		return program, "'" + file // a quoted name may contain spaces
+	for _, quote := range []string{"'", `"`} { // a quoted name may contain spaces; Windows uses double quotes
+		if program, file, ok = cutLast(shown, " "+quote); ok && strings.HasSuffix(file, quote) {
+			return program, quote + file
+		}
 	}
 	program, file, _ = cutLast(shown, " ")
 	return program, file

@@ -20,3 +20,17 @@ func TestAFailureIsPrintedWithTheCommandsThatShowIt(t *testing.T) {
 		t.Errorf("it prints\n%s\nand not\n%s", b.String(), want)
 	}
 }
+
+// On Windows, the temporary folder is below the user's, whose name often has a space, and commands use double quotes.
+func TestTheCommandsKeepAQuotedFileWhole(t *testing.T) {
+	for _, program := range []string{"go run ./tests/exercises/01-election", `raftarium try 'Ann Lee' 1`, `raftarium try "Ann Lee" 1`} {
+		for _, file := range []string{"/tmp/a.raft", `'/home/Ann Lee/a.raft'`, `"C:\Users\Ann Lee\a.raft"`, `"C:\Users\Gerard 't Hooft\a.raft"`} {
+			res := Result{Name: "stays", Reason: "it did not", Replay: program + " " + file + " --at 1s", At: "1s"}
+			var b strings.Builder
+			Print(&b, &res)
+			if want := program + " run " + file + " --explain"; !strings.Contains(b.String(), want) || res.Program() != program {
+				t.Errorf("got the program %q and\n%s\nwant %q and %s", res.Program(), &b, program, want)
+			}
+		}
+	}
+}
