@@ -31,7 +31,7 @@ func (c studentCode) graderWarning(destination io.Writer) string {
 		return failure.Paragraph(destination, "", "The grader gives no points for this code: "+c.rejection)
 	}
 	if len(c.edited) > 0 {
-		text := fmt.Sprintf("you have changed %s. The grader uses the course's files instead, so your code must work with those", strings.Join(c.edited, ", "))
+		text := fmt.Sprintf("you have changed %s. The grader uses the course's original files instead, so your code must work with those", strings.Join(c.edited, ", "))
 		return failure.Paragraph(destination, "warning: ", text)
 	}
 	return ""

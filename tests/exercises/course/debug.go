@@ -21,9 +21,10 @@ func debugCommand(e *lab.Exercise, code cluster.Code) *cobra.Command {
 	var marks bool
 	cmd := &cobra.Command{
 		Use:   "debug TEST",
-		Short: "Run one test on one seed in this process, for a debugger",
-		Long: `debug runs one test on one seed, in this process and without a time limit, so
-that a debugger can stop at your breakpoints. It does not replay a failure.`,
+		Short: "Run one test with one seed, for use with a debugger",
+		Long: `debug runs one test with one seed, in this process and without a time limit, so
+that a debugger can stop at your breakpoints. It plays the seed's full run, not
+the shortened run that a failure report may show.`,
 		Example: fmt.Sprintf("  dlv debug ./tests/exercises/%s -- debug %s --seed 2", e.Name, e.Tests[0].Name),
 		Args: func(_ *cobra.Command, args []string) error {
 			if len(args) != 1 {
@@ -33,7 +34,7 @@ that a debugger can stop at your breakpoints. It does not replay a failure.`,
 				return bare.Misuse(err)
 			}
 			if o.Seed == 0 {
-				return bare.Misuse(errors.New("--seed: found 0, but seeds are numbers from 1 on"))
+				return bare.Misuse(errors.New("--seed: found 0, but seeds start at 1"))
 			}
 			return nil
 		},

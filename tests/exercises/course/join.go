@@ -26,13 +26,13 @@ func joinCommand(e *lab.Exercise) *cobra.Command {
 	cmd := &cobra.Command{
 		Use:   "start",
 		Short: "Copy your Raft and your service into the finale",
-		Long: `start copies your service from exercise 7, and your latest Raft that gets all
-points in exercise 5, 7, 8 or 9. If you have none, and your service runs on the
-Raft that your course provides, it takes that one.
+		Long: `start copies your service from exercise 7. It also copies your Raft from exercise
+9, 8, 7 or 5, choosing the first of these that gets full points. If none does,
+and your service runs on the course's Raft, start copies that Raft instead.
 
---from names another folder. If that has only a Raft or only a service, the other
-part is chosen as usual. --from reference uses the solutions that your course
-provides.
+Use --from to copy from another folder. If that folder has only a Raft or only a
+service, start chooses the other part as usual. --from reference copies the
+solutions that your course provides.
 
 start replaces its earlier copies only with --force.`,
 		Args: func(_ *cobra.Command, args []string) error {
@@ -45,7 +45,7 @@ start replaces its earlier copies only with --force.`,
 		RunE: func(cmd *cobra.Command, _ []string) error {
 			dir := lab.Folder(finaleFolder)
 			if dir == "" {
-				return fmt.Errorf("the folder %s was not found from here: run this inside the course's module", finaleFolder)
+				return fmt.Errorf("cannot find the folder %s: run this command in the course's folder, which contains go.mod", finaleFolder)
 			}
 			j := joiner{dir: dir, out: cmd.OutOrStdout(), grade: gradeFolder}
 			if err := j.join(cmd.Context(), o); err != nil {
@@ -55,8 +55,8 @@ start replaces its earlier copies only with --force.`,
 			return err
 		},
 	}
-	cmd.Flags().StringVar(&o.from, "from", "", "the `folder` with a Raft, a service or both, or \"reference\"")
-	cmd.Flags().BoolVar(&o.force, "force", false, "replace the earlier copies, with any changes that you have made in them")
+	cmd.Flags().StringVar(&o.from, "from", "", "the `folder` to copy a Raft, a service or both from, or \"reference\"")
+	cmd.Flags().BoolVar(&o.force, "force", false, "replace the earlier copies, discarding any changes that you made to them")
 	return cmd
 }
 
@@ -96,8 +96,8 @@ func (j *joiner) join(ctx context.Context, o startOptions) error {
 	if err := writeCopies(j.dir, j.node.files, j.service.files); err != nil {
 		return err
 	}
-	fmt.Fprintf(j.out, "%s/%s has the Raft from %s.\n", finaleFolder, nodePackage, j.node.name)
-	fmt.Fprintf(j.out, "%s/%s has the service from %s.\n", finaleFolder, servicePackage, j.service.name)
+	fmt.Fprintf(j.out, "%s/%s now has the Raft from %s.\n", finaleFolder, nodePackage, j.node.name)
+	fmt.Fprintf(j.out, "%s/%s now has the service from %s.\n", finaleFolder, servicePackage, j.service.name)
 	return nil
 }
 
@@ -110,7 +110,7 @@ func (j *joiner) chooseFrom(from string) error {
 		j.node = referenceOf(referenceRaft())
 		j.service = referenceOf(finaleService)
 		if j.node == nil && j.service == nil {
-			return errors.New("no reference for the finale was handed out: without --from, start copies your own solutions")
+			return errors.New("your course provides no reference solution for the finale: leave out --from to copy your own solutions")
 		}
 		return nil
 	}
@@ -173,7 +173,7 @@ func (j *joiner) chooseOwnRaft(ctx context.Context) error {
 	if j.node != nil {
 		return nil
 	}
-	return errors.New("you have no Raft that gets all points in exercise 5, 7, 8 or 9: finish one of them first")
+	return errors.New("none of your Rafts from exercises 5, 7, 8 and 9 gets full points: finish one of them first")
 }
 
 // usesGivenRaft reports whether the exercise 7 service runs on the course's Raft.
@@ -244,7 +244,7 @@ func gradeFolder(ctx context.Context, dir string) (points, of int, err error) {
 	output, checkErr := check.Output() // check also exits non-zero when points are lost
 	var results []lab.Result
 	if err := json.Unmarshal(output, &results); err != nil {
-		return 0, 0, fmt.Errorf("its check has no result: %w", cmp.Or(checkErr, err))
+		return 0, 0, fmt.Errorf("its tests could not be run: %w", cmp.Or(checkErr, err))
 	}
 	points, of = lab.Sum(results)
 	return points, of, nil

@@ -58,17 +58,17 @@ func nextCommand(steps *ladder.Ladder, code cluster.Code) *cobra.Command {
 
 	cmd := &cobra.Command{
 		Use:   "next",
-		Short: "Show the next step of the exercise, and why it is not done yet",
-		Long: `next runs the tests of the steps in the README, in their order. It stops at the
-first step that is not done, and shows where to read about it and how your code
-fails it. A step is done whenever its tests pass.
+		Short: "Show the exercise's next step, and why it isn't done yet",
+		Long: `next tests the README's steps in order, and stops at the first one that isn't
+done. It shows where to read about that step, and how your code fails it. A step
+is done when its tests pass.
 
-next remembers the version of your code that got furthest, in your user's cache.
-If a change breaks a finished step, it names the lines that you have changed.
+next keeps a copy of your code that got furthest, in your user cache folder.
+If you break a finished step, it lists the lines that you have changed since.
 
-The steps have checks in addition to the graded tests. If one of them blocks you,
-go on with --step, which checks a single step. A check can only add points: code
-that passes all graded tests gets them all. The command check gives your points.
+Besides the graded tests, most steps have small checks. If a check blocks you,
+move on with --step, which tests a single step. Checks can only add points: code
+that passes all graded tests gets full points. To see your points, run check.
 
 The exit status is 0 if the steps are done, 1 if not, and 2 for invalid arguments.`,
 		Example: fmt.Sprintf("  %[1]s next --watch\n  %[1]s next --step 1", e.Command()),
@@ -117,7 +117,7 @@ func (s *stepper) checkStepNumber() error {
 	case count == 0:
 		return bare.Misuse(fmt.Errorf("--step: exercise %d has no steps; to run one test: check --tests %s", s.exercise.Number, s.exercise.Tests[0].Name))
 	case s.onlyStep < 1 || s.onlyStep > count:
-		return bare.Misuse(fmt.Errorf("--step: found %d, but exercise %d has the steps 1 to %d", s.onlyStep, s.exercise.Number, count))
+		return bare.Misuse(fmt.Errorf("--step: found %d, but exercise %d has steps 1 to %d", s.onlyStep, s.exercise.Number, count))
 	}
 	return nil
 }
@@ -160,7 +160,7 @@ func (s *stepper) watch(ctx context.Context) error {
 		return err
 	}
 	if s.dir == "" {
-		return fmt.Errorf("the folder %s was not found from here: run this inside the course's module", s.exercise.Name)
+		return fmt.Errorf("cannot find the folder %s: run this command in the course's folder, which contains go.mod", s.exercise.Name)
 	}
 	temp, err := os.MkdirTemp("", "raftarium-next")
 	if err != nil {
@@ -186,7 +186,7 @@ func (s *stepper) watch(ctx context.Context) error {
 		if ctx.Err() != nil {
 			return context.Cause(ctx)
 		}
-		fmt.Fprintf(s.out, "\n==== You have saved %s ====\n\n", strings.Join(now.changedSince(files), ", "))
+		fmt.Fprintf(s.out, "\n==== You saved %s ====\n\n", strings.Join(now.changedSince(files), ", "))
 		files = now
 	}
 }

@@ -32,7 +32,7 @@ func collectPrints(ctx context.Context, program, dir string, e *lab.Exercise, o 
 	test := &e.Tests[slices.IndexFunc(e.Tests, func(t lab.Test) bool { return t.Name == res.Name })]
 	seed := cmp.Or(res.Seed, o.FirstSeed(test))
 	if res.Name == lab.HuntName && !res.Passed && res.Scenario == "" { // any of its runs may have failed
-		return fmt.Sprintf("The failing run is unknown. For the prints of all runs up to it, use\n  %s debug %s --seed %d\n", e.Command(), res.Name, seed)
+		return fmt.Sprintf("It's unknown which run failed. To see what your code printed in all runs up to the failure, use\n  %s debug %s --seed %d\n", e.Command(), res.Name, seed)
 	}
 	args := []string{"debug", res.Name, "--marks", "--seed", fmt.Sprint(seed)}
 	if res.Scenario != "" { // replay the run that the report describes, which may be reduced
@@ -51,10 +51,10 @@ func collectPrints(ctx context.Context, program, dir string, e *lab.Exercise, o 
 	cmd.Stderr = &output
 	cmd.WaitDelay = time.Second
 	if err := cmd.Run(); cmd.ProcessState == nil { // the process didn't start; res already covers other failures
-		return fmt.Sprintf("The prints could not be collected: %v\n", err)
+		return fmt.Sprintf("Could not collect what your code printed: %v\n", err)
 	}
 	if output.Total == 0 {
-		return fmt.Sprintf("No Step printed anything in this run of %s, seed %d.\n", res.Name, seed)
+		return fmt.Sprintf("Your Step methods printed nothing in this run of %s, seed %d.\n", res.Name, seed)
 	}
 
 	file := filepath.Join(dir, fmt.Sprintf("%s-seed%d.txt", res.Name, seed))
@@ -72,7 +72,7 @@ func collectPrints(ctx context.Context, program, dir string, e *lab.Exercise, o 
 	if res.Passed {
 		shown = printsAlone
 	}
-	return fmt.Sprintf("The last printed lines of %s; %s\n%s", res.Name, where, lastRows(output.Lines, shown))
+	return fmt.Sprintf("The last lines that your code printed in %s; %s\n%s", res.Name, where, lastRows(output.Lines, shown))
 }
 
 // lastRows returns the last n lines, indented. It truncates each to fit 80 columns, because a printed struct would fill

@@ -20,7 +20,7 @@ import (
 // rebuilding.
 func withoutPrints(dir string, diag io.Writer) func(context.Context, string) (string, error) {
 	return func(ctx context.Context, from string) (string, error) {
-		fmt.Fprintln(diag, "note: a test took too long, perhaps because of your prints; it runs again without them")
+		fmt.Fprintln(diag, "note: a test took too long, perhaps because your code prints a lot; running it again without the printing")
 		return rebuild(ctx, dir, from)
 	}
 }

@@ -29,8 +29,8 @@ func screenOf(w io.Writer) screen {
 
 // Closing lines for a round of `next --watch`.
 const (
-	waitingLine   = "Waiting until you save a file. Ctrl+C ends this command.\n"
-	shortenedLine = "Waiting until you save a file. For the whole report, run next without --watch.\n"
+	waitingLine   = "Waiting for you to save a file. Press Ctrl+C to stop.\n"
+	shortenedLine = "Waiting for you to save a file. For the full report, run next without --watch.\n"
 )
 
 // minReportRows is the space a report gets even in a tiny terminal, enough for its message.

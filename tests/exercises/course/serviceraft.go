@@ -80,10 +80,10 @@ func addRaft(from, to string, force bool, w io.Writer) error {
 		return err
 	}
 	if declares(service, "Node") {
-		return bare.Misuse(fmt.Errorf("%s already has a Raft of yours: --force replaces those of its files that %s has too", to, from))
+		return bare.Misuse(fmt.Errorf("%s already has your own Raft: --force overwrites the files that are also in %s", to, from))
 	}
 	if list := clashes(node, service); len(list) > 0 {
-		return fmt.Errorf("your Raft in %s and the service must become one Go package, but both have:\n  %s\n"+
+		return fmt.Errorf("your Raft in %s and your service must share one Go package, but both have:\n  %s\n"+
 			"Rename one of each pair, and run start again. Nothing was changed", filepath.Base(from), strings.Join(list, "\n  "))
 	}
 

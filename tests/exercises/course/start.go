@@ -33,10 +33,10 @@ type startOptions struct {
 
 func startCommand(e *lab.Exercise) *cobra.Command {
 	var o startOptions
-	from, orReference := "the `folder` to begin with", ""
+	from, orReference := "the `folder` to copy from", ""
 	if hasReference(e.Number) {
 		from += `, or "reference"`
-		orReference = "\n--from reference uses the reference solution of the previous exercise."
+		orReference = "\n--from reference copies the previous exercise's reference solution."
 	}
 	entry := syllabus.Numbered(e.Number)
 	cmd := &cobra.Command{
@@ -45,7 +45,7 @@ func startCommand(e *lab.Exercise) *cobra.Command {
 		Use:    "start",
 		Short:  fmt.Sprintf("Begin exercise %d with your files from the previous exercise", e.Number),
 		Long: `start replaces the skeleton with your Go files from the previous exercise.
---from names another folder.` + orReference + `
+Use --from to copy from another folder.` + orReference + `
 
 start overwrites your own work only with --force.`,
 		Args: func(_ *cobra.Command, args []string) error {
@@ -64,12 +64,13 @@ start overwrites your own work only with --force.`,
 		},
 	}
 	if entry.Below != "" {
-		cmd.Short = "Put your own Raft below the service"
-		cmd.Long = fmt.Sprintf(`start copies the Go files of your Raft from %s into this exercise, and
-removes raft.go, which selects the Raft of the course. --from names another folder.
+		cmd.Short = "Run the service on your own Raft"
+		cmd.Long = fmt.Sprintf(`start copies your Raft's Go files from %s into this exercise, and
+removes raft.go, which selects the course's Raft. Use --from to copy from another
+folder.
 
-It keeps your server and your client. If they use a name that your Raft uses too,
-start lists these names and changes nothing.`, entry.Below)
+start keeps your server and your client. If they declare a name that your Raft
+also declares, it lists the clashes and changes nothing.`, entry.Below)
 	}
 	cmd.Flags().StringVar(&o.from, "from", "", from+"; the default is your previous exercise")
 	cmd.Flags().BoolVar(&o.force, "force", false, "replace files that you have written")
@@ -82,14 +83,14 @@ func start(e *lab.Exercise, o startOptions, w io.Writer) error {
 	}
 	to := lab.Folder(e.Name)
 	if to == "" {
-		return fmt.Errorf("the folder %s was not found from here: run this inside the course's module", e.Name)
+		return fmt.Errorf("cannot find the folder %s: run this command in the course's folder, which contains go.mod", e.Name)
 	}
 	entry := syllabus.Numbered(e.Number)
 	if entry.Below != "" && !hasService(o.from) {
 		return addRaft(cmp.Or(o.from, filepath.Join(filepath.Dir(to), entry.Below)), to, o.force, w)
 	}
 	if entry.Continues == "" && o.from == "" {
-		return bare.Misuse(fmt.Errorf("exercise %d begins with the files in its folder: write there", e.Number))
+		return bare.Misuse(fmt.Errorf("exercise %d doesn't need start: edit the files that are already in its folder", e.Number))
 	}
 	old, err := lab.StudentFiles(to)
 	if err != nil {
@@ -167,7 +168,7 @@ func writeFiles(to string, files map[string][]byte, w io.Writer) error {
 		}
 	}
 	rememberStart(to)
-	fmt.Fprintf(w, "%s has %s now\n", to, strings.Join(names, ", "))
+	fmt.Fprintf(w, "%s now has %s\n", to, strings.Join(names, ", "))
 	return nil
 }
 
@@ -239,7 +240,7 @@ func requireSkeletons(files []string) error {
 			return err
 		}
 		if !isSkeleton(name, text) && !isGivenRaft(text) {
-			return bare.Misuse(fmt.Errorf("%s is no longer the skeleton: --force replaces it, and keeps no copy", name))
+			return bare.Misuse(fmt.Errorf("%s is no longer the skeleton, so it may hold your work: --force replaces it without keeping a copy", name))
 		}
 	}
 	return nil

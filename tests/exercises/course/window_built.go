@@ -51,7 +51,7 @@ func window(e *lab.Exercise, _ cluster.Code) func(context.Context, bare.Opening)
 func buildWindow(ctx context.Context, e *lab.Exercise, program string) error {
 	dir := lab.Folder(e.Name)
 	if dir == "" {
-		return fmt.Errorf("the window is built when it is first opened, but the folder %s was not found from here: run this inside the course's module", e.Name)
+		return fmt.Errorf("cannot build the window without the folder %s: run this command in the course's folder, which contains go.mod", e.Name)
 	}
 	build, err := buildCommand(ctx, dir, "-tags=window", "-o", program)
 	if err != nil {

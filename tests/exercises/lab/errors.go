@@ -35,7 +35,7 @@ func violationOf(err error) *violation {
 }
 
 // stillNotSo is the fallback description of an unmet condition.
-const stillNotSo = "that is still not so"
+const stillNotSo = "that still isn't the case"
 
 // timeoutError reports that a condition wasn't met in time.
 type timeoutError struct {
@@ -59,12 +59,12 @@ func (e *timeoutError) Error() string {
 		when = fmt.Sprintf("%s, at %v", e.waited(), e.at)
 	}
 	actual := cmp.Or(e.actual, stillNotSo)
-	return fmt.Sprintf("%s; %s, %s%s", e.expected, when, actual, e.detail)
+	return fmt.Sprintf("%s. But %s, %s%s", e.expected, when, actual, e.detail)
 }
 
 func (e *timeoutError) waited() string {
 	if e.extended {
-		return fmt.Sprintf("%v after the last progress", e.within+e.pauses)
+		return fmt.Sprintf("after %v without progress", e.within+e.pauses)
 	}
 	return fmt.Sprintf("%v later", e.within+e.pauses)
 }
@@ -73,9 +73,9 @@ func (e *timeoutError) waited() string {
 func (e *timeoutError) brief() string {
 	actual := cmp.Or(e.actual, stillNotSo)
 	if e.within == 0 {
-		return e.expected + "; " + actual + e.stall.text
+		return e.expected + ". But " + actual + e.stall.text
 	}
-	return fmt.Sprintf("%s; %s, %s%s", e.expected, e.waited(), actual, e.stall.text)
+	return fmt.Sprintf("%s. But %s, %s%s", e.expected, e.waited(), actual, e.stall.text)
 }
 
 // hintedError wraps an error with a sentence of advice.

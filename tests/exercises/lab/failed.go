@@ -94,7 +94,7 @@ func (f *failedTest) diagnose(sources []string) {
 		f.advice = Forbidden(sources)
 	}
 	if f.standIn != "" {
-		note := fmt.Sprintf("In this run, a simple %s of the course replaces yours, so your program cannot open it", f.standIn)
+		note := fmt.Sprintf("This run uses the course's simple %s instead of yours, so your program can't open it", f.standIn)
 		f.advice = joinSentences(f.advice, note)
 	}
 	if f.finding != nil { // findings aren't about machines
@@ -141,7 +141,7 @@ func (f *failedTest) reason() string {
 	case f.causeOnly:
 		return f.cause
 	}
-	return f.cause + ". Without that, this test finds: " + found
+	return f.cause + ". Until you do, the test reports: " + found
 }
 
 // criterion returns the check that a reduced run must satisfy. It returns nil unless the failure is a violation or a

@@ -19,9 +19,9 @@ type field struct {
 // fieldSuspects describes the fields that Clone probably fails to copy or, if forAppendState is set, that AppendState
 // omits. A field is suspect if it's written somewhere but the method doesn't handle it.
 func fieldSuspects(set *token.FileSet, files []*ast.File, forAppendState bool) (found []string) {
-	method, format := "clone", "%s:%d %s, a %s that is written and that Clone copies by assignment"
+	method, format := "clone", "%s:%d declares %s, a %s that changes, but Clone doesn't copy its contents"
 	if forAppendState {
-		method, format = "appendstate", "%s:%d %s, which changes and which AppendState does not name"
+		method, format = "appendstate", "%s:%d declares %s, which changes, but AppendState doesn't mention it"
 	}
 	written, handled := writtenNames(files), map[string]bool{}
 	forEachMethod(files, method, func(f *ast.FuncDecl) { markHandled(f, forAppendState, handled) })

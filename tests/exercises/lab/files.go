@@ -72,7 +72,7 @@ const (
 // limits and rejects symlinks, because the grader may be able to read files that the student must not see.
 func Irregular(folder, exercise string) string {
 	if info, err := os.Lstat(folder); err == nil && info.Mode()&os.ModeSymlink != 0 {
-		return exercise + " is a link, and links are not followed: hand in the folder itself"
+		return exercise + " is a symbolic link, which the grader doesn't follow: hand in the folder itself"
 	}
 	list, err := os.ReadDir(folder)
 	if err != nil {
@@ -83,7 +83,7 @@ func Irregular(folder, exercise string) string {
 		switch name := f.Name(); {
 		case Given(name):
 		case f.Type()&os.ModeSymlink != 0:
-			return name + " is a link, and links are not followed: hand in the file itself"
+			return name + " is a symbolic link, which the grader doesn't follow: hand in the file itself"
 		case !f.Type().IsRegular():
 			return name + " is not a regular file"
 		default:
@@ -168,11 +168,11 @@ func Keep(dir string, show func(file string) string, results []Result) error {
 			continue
 		}
 		if err := os.MkdirAll(dir, 0o777); err != nil {
-			return fmt.Errorf("cannot create the folder for the scenarios of failures: %w", err)
+			return fmt.Errorf("cannot create a folder for the failed tests' scenarios: %w", err)
 		}
 		file := filepath.Join(dir, fmt.Sprintf("%s-seed%d.raft", res.Name, res.Seed))
 		if err := os.WriteFile(file, []byte(res.Scenario), 0o666); err != nil {
-			return fmt.Errorf("the scenario of a failure: %w", err)
+			return fmt.Errorf("cannot save a failed test's scenario: %w", err)
 		}
 		res.Replay = fmt.Sprintf("%s --at %s", show(file), res.At)
 		drawn, err := res.Pictures.Keep(file)

@@ -68,12 +68,12 @@ func (t *traffic) count(rec *netsim.Record) {
 	switch {
 	case t.flood != nil:
 	case t.clientMessages > floodMessages:
-		t.flood = fmt.Errorf("at %v, the clients flood the network: more than %d requests and replies arrive within %v. "+
-			"The network duplicates messages, so they multiply unless a client retries at most once for each try",
+		t.flood = fmt.Errorf("at %v, the clients flood the network: more than %d requests and replies arrived within %v. "+
+			"The network duplicates messages, so a client must retry at most once for each request that it sent. Otherwise the messages multiply",
 			at, floodMessages, floodInterval)
 	case t.serverMessages > floodMessages:
-		t.flood = fmt.Errorf("at %v, the servers flood the network: more than %d messages arrive within %v, most often %v to %v. "+
-			"The network duplicates messages, so they multiply unless a server ignores a reply that brings no news",
+		t.flood = fmt.Errorf("at %v, the servers flood the network: more than %d messages arrived within %v, most often %v to %v. "+
+			"The network duplicates messages, so a server must not send again after a reply that tells it nothing new. Otherwise the messages multiply",
 			at, floodMessages, floodInterval, t.commonest.kind, t.commonest.to)
 	}
 }

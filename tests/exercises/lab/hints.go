@@ -27,7 +27,7 @@ func describeRole(s *cluster.ServerView) string {
 	case !s.Up:
 		return "is down"
 	case s.Raft.Role == raft.Leader:
-		return fmt.Sprintf("leads in term %d", s.Raft.Term)
+		return fmt.Sprintf("leads term %d", s.Raft.Term)
 	case s.Raft.Role == raft.Follower && s.Raft.Leader == raft.None:
 		return fmt.Sprintf("follows nobody in term %d", s.Raft.Term)
 	case s.Raft.Role == raft.Follower:
@@ -39,7 +39,7 @@ func describeRole(s *cluster.ServerView) string {
 // withElectionHint adds a hint to err if the timers explain why no leader was elected.
 func withElectionHint(err error, v *cluster.View, r rules) error {
 	if v.Stats.Elections == 0 {
-		return Hint(err, "No server ever started an election. A server sets TimerElection at Start, and becomes a candidate when that timer fires")
+		return Hint(err, "No server ever started an election. A server must set TimerElection at Start, and become a candidate when that timer fires")
 	}
 	for i := range v.Servers {
 		if s := &v.Servers[i]; s.Up && s.Raft.Role != raft.Leader && !s.Election.Running {
@@ -47,7 +47,7 @@ func withElectionHint(err error, v *cluster.View, r rules) error {
 		}
 	}
 	if timeout := commonTimeout(v); timeout > 0 {
-		return Hint(err, "All election timers run equally long, for %v: the simulation draws a time between the Min and the Max of a timer, so these are Timing.ElectionMin and Timing.ElectionMax", timeout)
+		return Hint(err, "All the election timers have the same duration, %v, but it must be random. Set the timer's Min to Timing.ElectionMin and its Max to Timing.ElectionMax, and the simulation picks a duration between them", timeout)
 	}
 	return err
 }
@@ -76,9 +76,9 @@ func commonTimeout(v *cluster.View) time.Duration {
 // server may be waiting on a Save that it never requested.
 func missingTimerHint(s *cluster.ServerView, r rules) string {
 	if r.counts(check.AckDurable) && s.Raft.Term > 0 && s.Raft.LastSave == 0 && s.Writing == 0 {
-		return fmt.Sprintf("%v, a %v in term %d, has asked for no Save (its LastSave is 0), and has no election timer that runs. Saved comes only after a Save", s.ID, s.Raft.Role, s.Raft.Term)
+		return fmt.Sprintf("%v, a %v in term %d, has no running election timer, and has never requested a Save (its LastSave is 0). If it is waiting for Saved, that event comes only after a Save", s.ID, s.Raft.Role, s.Raft.Term)
 	}
-	return fmt.Sprintf("%v, a %v, has no election timer that runs: a server sets TimerElection when it starts, becomes a candidate, grants its vote, hears from the leader of its term, or steps down", s.ID, s.Raft.Role)
+	return fmt.Sprintf("%v, a %v, has no running election timer. A server must set TimerElection when it starts, becomes a candidate, grants its vote, hears from its current leader, or steps down as leader", s.ID, s.Raft.Role)
 }
 
 // falseLeaderHint returns a hint if v was caused by a non-leader sending AppendEntries, and "" otherwise.
@@ -87,7 +87,7 @@ func falseLeaderHint(view *cluster.View, v *check.Violation) string {
 	if v.Property != check.ElectionSafety || !s.Up || s.Raft.Role == raft.Leader || !sentAppendEntries(view, v.Event) {
 		return ""
 	}
-	return fmt.Sprintf(". It is a %v, and only a leader sends AppendEntries", s.Raft.Role)
+	return fmt.Sprintf(". It is a %v, but only a leader may send AppendEntries", s.Raft.Role)
 }
 
 // sentAppendEntries reports whether event sent an AppendEntries that is still in flight.

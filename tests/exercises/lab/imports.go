@@ -40,11 +40,11 @@ func MayNotImport(f *ast.File, exercise string) string {
 		}
 		for _, o := range systemPackages {
 			if name == o || strings.HasPrefix(name, o+"/") {
-				return "imports " + name + ", but your code may not use files, processes or the network, or get around the checks of the compiler"
+				return "imports " + name + ", but your code may not use files, processes or the network, or bypass the compiler's checks"
 			}
 		}
 		if first, _, _ := strings.Cut(name, "/"); name == module || strings.HasPrefix(name, module+"/") || strings.Contains(first, ".") {
-			return fmt.Sprintf("imports %s: an exercise may import the contracts %[2]s/raft and %[2]s/kv, and the standard library", name, module)
+			return fmt.Sprintf("imports %s, but your code may import only %[2]s/raft, %[2]s/kv and the standard library", name, module)
 		}
 	}
 	return ""
@@ -77,7 +77,7 @@ func checkCourseImport(f *ast.File, imp *ast.ImportSpec, exercise string) string
 	}
 	other := ""
 	if name == "." {
-		other = "all of it"
+		other = "a dot import"
 	}
 	ast.Inspect(f, func(n ast.Node) bool {
 		if s, ok := n.(*ast.SelectorExpr); ok && s.Sel.Name != "Raft" {
@@ -88,7 +88,7 @@ func checkCourseImport(f *ast.File, imp *ast.ImportSpec, exercise string) string
 		return true
 	})
 	if other != "" {
-		return "uses " + other + ", but of package course an exercise about a service may use Raft only"
+		return "uses " + other + ", but a service exercise may use only course.Raft from that package"
 	}
 	return ""
 }

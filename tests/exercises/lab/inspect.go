@@ -161,7 +161,7 @@ func missingFields(code cluster.Code, sc *script.Scenario) (ofNode, ofServer []s
 	for !s.AdvanceTo(end) {
 	}
 	if nodes.misleads {
-		misled = "Inspect of your node begins st.Log with an entry of index 0 and term 0, so the tests misread all indices: st.Log has only real entries, without a dummy"
+		misled = "your node's Inspect starts st.Log with a dummy entry (index 0, term 0), so the tests misread every index. st.Log must hold only real entries"
 	} else if servers.misleads {
 		misled = spy.ErrEncoding.Error()
 	}
@@ -177,15 +177,15 @@ func inspectFault(code cluster.Code, sc *script.Scenario) (fault string, suffici
 	}
 	machine, fields := "node", ofNode
 	if len(fields) == 0 {
-		machine, fields = "service's server", ofServer
+		machine, fields = "key-value server", ofServer
 	}
 	if len(fields) == 0 {
 		return "", false
 	}
-	cause := fmt.Sprintf("Inspect of your %s never sets %s, although its steps show that it should. The tests see the state only through Inspect",
+	cause := fmt.Sprintf("your %s's Inspect never sets %s, although its behaviour shows that it should. The tests can see your state only through Inspect",
 		machine, strings.Join(fields, ", "))
 	if slices.Contains(fields, roleField) { // the reason would claim that there was no election
-		return cause + ", so they find no candidate and no leader", true
+		return cause + ", so they can't find a candidate or a leader", true
 	}
-	return cause + ", so complete it first", false
+	return cause + ", so fix Inspect first", false
 }

@@ -148,9 +148,9 @@ func (t *leadAgainTest) expectNoCommitOfTwoCopies() {
 		if now.Commit <= before.Commit {
 			return nil
 		}
-		err := fmt.Errorf("%v leads term %d and has committed index %d, which of 5 servers only it and %v can have. "+
-			"%v had that index in term %d, with an entry that it has since lost: "+
-			"a leader resets matchIndex in each term, and answers of older terms tell nothing",
+		err := fmt.Errorf("%v, the leader of term %d, committed index %d, although only it and %v can have that entry (2 of 5 servers). "+
+			"%v had a different entry at that index in term %d, but has since lost it. "+
+			"A leader must reset matchIndex each time it wins, and ignore replies from earlier terms",
 			t.leader, now.Term, now.Commit, reachable, t.follower, t.firstTerm)
 		return AtEntry(t.leader, now.Commit, err)
 	})

@@ -36,12 +36,12 @@ func (l *ledger) overdue() error {
 	for i := range l.pending {
 		switch p := &l.pending[i]; {
 		case !p.accepted:
-			return fmt.Errorf("%v has not answered a command that it was handed: each proposal gets an Answer at once, Accepted or NotLeader", p.server)
+			return fmt.Errorf("%v never answered a proposal. A server must give each proposal an Answer at once: Accepted or NotLeader", p.server)
 		case p.wrongIndex:
-			err := fmt.Errorf("%v had accepted a command at index %d in term %d, but what it has applied there is not that command: Accepted tells the index of the command's own entry", p.server, p.index, p.term)
+			err := fmt.Errorf("%v answered Accepted with Index %d and Term %d, but applied something else at that index. Accepted must carry the index of the command's own entry", p.server, p.index, p.term)
 			return AtEntry(p.server, p.index, err)
 		case p.replacedByTerm != 0:
-			err := fmt.Errorf("%v had accepted a command at index %d in term %d, and has applied an entry of term %d there instead, but has never answered Lost: a proposal that loses its place gets a second Answer", p.server, p.index, p.term, p.replacedByTerm)
+			err := fmt.Errorf("%v accepted a command at index %d in term %d, and then applied an entry from term %d there instead, but never answered Lost. A proposal whose entry is replaced must get Lost as a second Answer", p.server, p.index, p.term, p.replacedByTerm)
 			return AtEntry(p.server, p.index, err)
 		}
 	}

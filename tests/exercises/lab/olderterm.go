@@ -40,7 +40,7 @@ func (t *olderTermTest) play() {
 
 	t.appendUncommitted(key + " b.")
 	t.endTerm()
-	t.Explain(t.explainUncommitted).Until(2*stallTimeout, "a new leader should commit what is in its log, though no client asks for anything", t.newLeaderHasCommitted)
+	t.Explain(t.explainUncommitted).Until(2*stallTimeout, "a new leader should commit the entries in its log, even if no client sends a request", t.newLeaderHasCommitted)
 
 	t.DoAll("latency 1ms..10ms", "heal")
 	t.Answered(stallTimeout, t.client)
@@ -95,8 +95,8 @@ func (t *olderTermTest) newLeaderHasCommitted() bool {
 	}
 
 	if entry := state.Entry(state.Commit); entry != nil && entry.Term < state.Term {
-		t.AtEntry(leader, entry.Index).Fatalf("%v leads term %d and has committed index %d, which is of term %d: "+
-			"by counting, a leader commits only entries of its own term, and with them all before (§5.4.2)",
+		t.AtEntry(leader, entry.Index).Fatalf("%v, the leader of term %d, raised its commit index to %d, but that entry is from term %d. "+
+			"A leader must count copies only for entries from its own term; earlier entries are committed along with them (§5.4.2)",
 			leader, state.Term, entry.Index, entry.Term)
 	}
 	return state.Commit == state.Last()

@@ -17,7 +17,7 @@ func PrintLine(w io.Writer, res *Result) {
 	}
 	if res.notRun {
 		label := fmt.Sprintf("FAIL  %2d/%-2d  ", res.Points, res.Of)
-		fmt.Fprint(w, failure.Paragraph(w, label, res.Name+" was not run: first fix the tests that ended the process"))
+		fmt.Fprint(w, failure.Paragraph(w, label, res.Name+" was not run: first fix the earlier tests that stopped the test process"))
 		return
 	}
 	if res.BlockedBy != "" {
@@ -44,7 +44,7 @@ func PrintNotRun(w io.Writer, results []Result) {
 		}
 	}
 	if len(names) > 0 {
-		text := "Not run, because earlier tests have reached a limit: " + strings.Join(names, ", ") + "."
+		text := "Not run, because earlier tests hit a time or memory limit: " + strings.Join(names, ", ") + "."
 		fmt.Fprint(w, failure.Paragraph(w, "", text))
 	}
 }
@@ -65,7 +65,7 @@ func Print(w io.Writer, res *Result) {
 		report.Indent = len(indent)
 	}
 	if res.Small != "" {
-		report.Hint = "the commands below show a shortened run. There, " + res.Small
+		report.Hint = "the commands below show a shortened run, in which " + res.Small
 	}
 	res.addCommands(&report)
 	link, body, _ := strings.Cut("\n"+report.Format(w), "\n\n") // in a list, the reason comes first

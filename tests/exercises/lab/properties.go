@@ -21,10 +21,10 @@ var (
 // propertyDefinitions explains the main safety properties, whose names the course doesn't teach until its last
 // exercise.
 var propertyDefinitions = map[check.Property]string{
-	check.ElectionSafety:     "Election safety means that a term has at most one leader, and that a server votes only once in it",
+	check.ElectionSafety:     "Election safety means that each term has at most one leader. For that, a server must vote only once per term",
 	check.LeaderAppendOnly:   "Leader append-only means that a leader never removes or replaces its own entries",
-	check.LogMatching:        "Log matching means that two logs with the same index and term are equal up to there",
+	check.LogMatching:        "Log matching means that if two logs have an entry with the same index and term, they are identical up to that entry",
 	check.LeaderCompleteness: "Leader completeness means that each new leader has all committed entries",
 	check.StateMachineSafety: "State machine safety means that all servers apply the same entries, in the same order",
-	check.AckDurable:         "This guarantee means that a server has all entries that it acknowledges, exactly as the leader has them, and that no crash loses them or its vote",
+	check.AckDurable:         "This property means that a server must really have each entry that it acknowledges, exactly as the leader has it, and that a crash must not erase those entries or its vote",
 }

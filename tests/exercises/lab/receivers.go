@@ -20,7 +20,7 @@ func valueReceivers(sources []string) string {
 				continue
 			}
 			at := set.Position(m.Pos())
-			found = append(found, fmt.Sprintf("The method %s (%s:%d) has a value receiver, so it changes only a copy of its %s, and the change is lost when it returns. Write func (%s *%[4]s) %[1]s",
+			found = append(found, fmt.Sprintf("The method %s (%s:%d) has a value receiver, so it changes only a copy of the %s, and the change is lost when it returns. Use a pointer receiver: func (%s *%[4]s) %[1]s",
 				m.Name.Name, filepath.Base(at.Filename), at.Line, machine.name, m.receiver))
 		}
 	}

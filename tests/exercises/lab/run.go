@@ -133,7 +133,7 @@ func (r *Run) Draw(n int, what ...uint64) int {
 func (r *Run) Do(format string, args ...any) error {
 	line := fmt.Sprintf(format, args...)
 	if _, err := r.Session.Do(line); err != nil {
-		return r.Wrong("`%s` cannot be done: %w", line, err)
+		return r.Wrong("the test could not perform `%s`: %w", line, err)
 	}
 	return r.monitor.check(r.Session)
 }
@@ -210,7 +210,7 @@ func (r *Run) Elected(within time.Duration) (leader raft.ID, err error) {
 
 // Another waits for a leader other than before.
 func (r *Run) Another(within time.Duration, before raft.ID) (leader raft.ID, err error) {
-	err = r.Until(within, fmt.Sprintf("another server than %v should lead", before), func() bool {
+	err = r.Until(within, fmt.Sprintf("a server other than %v should become leader", before), func() bool {
 		leader = r.Leader()
 		return leader != raft.None && leader != before
 	})

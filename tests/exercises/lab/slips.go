@@ -46,14 +46,14 @@ func missingIndex(code cluster.Code, sc *script.Scenario) string {
 	if found == nil {
 		return ""
 	}
-	return fmt.Sprintf("the index of an entry is missing: your node has created %s of term %d whose field Index is 0. "+
-		"Go sets an omitted field to 0, so give each new raft.Entry its Index: that of the last entry plus 1", entryKinds[found.Kind], found.Term)
+	return fmt.Sprintf("an entry's index is missing: your node created %s in term %d with Index 0. "+
+		"Go sets an omitted field to 0, so set Index in each new raft.Entry, to the last index plus 1", entryKinds[found.Kind], found.Term)
 }
 
 var entryKinds = map[raft.EntryKind]string{
-	raft.EntryCommand: "an entry for a command",
+	raft.EntryCommand: "a command entry",
 	raft.EntryNoOp:    "a no-op",
-	raft.EntryConfig:  "an entry for a configuration",
+	raft.EntryConfig:  "a configuration entry",
 }
 
 // indexAudit wraps a node and records the first entry without an index. It doesn't support cloning.

@@ -82,7 +82,7 @@ type diagnosis struct {
 // stall describes the leader's log, and any waiting client that isn't contacting the leader.
 func (d *diagnosis) stall() stall {
 	if d.leader == raft.None {
-		return stall{text: ", and nobody leads"}
+		return stall{text: ", and there is no leader"}
 	}
 	state := &serverIn(d.view, d.leader).Raft
 	log := fmt.Sprintf(". %v leads term %d, and its log ends at index %d", d.leader, state.Term, state.Last())
@@ -104,26 +104,26 @@ func (d *diagnosis) unfinished() stall {
 	switch {
 	case tail != nil:
 		index := firstDifference(&s.Raft, &serverIn(d.view, tail.Server).Raft)
-		text := fmt.Sprintf("; the log of %v differs from index %d on. %v", tail.Server, index, tail)
+		text := fmt.Sprintf(". The log of %v differs from the leader's, starting at index %d. %v", tail.Server, index, tail)
 		return stall{text: text, server: tail.Server, index: index}
 	case commit < last:
 		found := stall{server: d.leader, index: commit + 1}
 		if len(behind) > 0 && d.isRecent(d.progress.followers[behind[0]].reachedAt) {
 			found = d.stuckAt(behind[0])
 		}
-		found.text = fmt.Sprintf(", but it has committed no more than index %d", commit)
+		found.text = fmt.Sprintf(", but its commit index is only %d", commit)
 		for _, id := range behind {
 			found.text += d.describeReplication(id)
 		}
 		return found
 	case applied < commit:
-		text := fmt.Sprintf(", all committed, but the service was handed no more than index %d (Applies)", applied)
+		text := fmt.Sprintf(". All of it is committed, but Applies has passed entries to the service only up to index %d", applied)
 		return stall{text: text, server: d.leader, index: applied + 1}
 	case len(behind) > 0:
 		id := behind[0]
 		found := d.stuckAt(id)
 		if end := serverIn(d.view, id).Raft.Last(); end < last {
-			found.text = fmt.Sprintf(", but that of %v ends at index %d", id, end)
+			found.text = fmt.Sprintf(", but %v's log ends at index %d", id, end)
 		}
 		found.text += d.describeReplication(id)
 		return found
@@ -193,17 +193,17 @@ func (d *diagnosis) stuckAt(id raft.ID) stall {
 func (d *diagnosis) describeReplication(id raft.ID) string {
 	for _, p := range serverIn(d.view, d.leader).Raft.Peers {
 		if p.ID == id {
-			return fmt.Sprintf("; it knows %v to have index %d, and tries from %d on", id, p.Match, p.Next)
+			return fmt.Sprintf(". For %v, matchIndex is %d and nextIndex is %d", id, p.Match, p.Next)
 		}
 	}
 	f := &d.progress.followers[id]
 	switch {
 	case !d.isRecent(f.reachedAt):
-		return fmt.Sprintf("; no AppendEntries has reached %v in the last %v", id, recentWindow)
+		return fmt.Sprintf(". No AppendEntries has reached %v in the last %v", id, recentWindow)
 	case f.refuses:
-		return fmt.Sprintf("; %v refuses, and the leader tries from %d on", id, f.prevIndex+1)
+		return fmt.Sprintf(". %v is refusing AppendEntries, and the latest had PrevIndex %d", id, f.prevIndex)
 	}
-	return fmt.Sprintf("; %v has acknowledged index %d, and the leader tries from %d on", id, f.steps.Acknowledged(), f.prevIndex+1)
+	return fmt.Sprintf(". %v has acknowledged index %d, and its latest AppendEntries had PrevIndex %d", id, f.steps.Acknowledged(), f.prevIndex)
 }
 
 // misdirected returns a sentence about a waiting client that has not asked the leader recently, or "".
@@ -216,7 +216,7 @@ func (d *diagnosis) misdirected() string {
 		}
 		asked := slices.DeleteFunc(serversExcept(d.view), func(id raft.ID) bool { return sent[id] == 0 || d.view.Now.Sub(sent[id]) > window })
 		if len(asked) == 0 {
-			return fmt.Sprintf(". In the last %v, no request of %v has arrived or been lost", window, client)
+			return fmt.Sprintf(". In the last %v, the test has seen no request from %v, neither delivered nor lost", window, client)
 		}
 		if !slices.Contains(asked, d.leader) {
 			return fmt.Sprintf(". In the last %v, %v has asked only %s, and not the leader", window, client, Names(asked...))

@@ -146,7 +146,7 @@ func (t *T) Campaign(id raft.ID) {
 	t.Timeout(id)
 	t.Wait(time.Millisecond) // the timer fires as a separate event
 	if t.Server(id).Raft.Term <= term {
-		t.Fatalf("the test cannot prepare its situation: it fired the election timer of %v, but %v is still in term %d. When TimerElection fires, a server increments its term at once (exercise 1)", id, id, term)
+		t.Fatalf("the test could not finish its setup: it fired %v's election timer, but %v stayed in term %d. When TimerElection fires, a server must increment its term at once (exercise 1)", id, id, term)
 	}
 }
 
@@ -183,13 +183,13 @@ func (t *T) setLinks(verb string, id raft.ID, others []raft.ID) {
 
 // awaitEntry waits until leader's log reaches index. requests says what it should accept, for the error message.
 func (t *T) awaitEntry(leader raft.ID, index raft.Index, requests string) {
-	expectation := fmt.Sprintf("%v, the leader until now, should accept %s", leader, requests)
+	expectation := fmt.Sprintf("%v should still consider itself the leader, so it should accept %s", leader, requests)
 	t.Until(stallTimeout, expectation, func() bool { return t.Server(leader).Raft.Last() >= index })
 }
 
 // awaitCommittedLogs waits until servers have stored and committed the leader's entire log.
 func (t *T) awaitCommittedLogs(servers []raft.ID) {
-	expectation := fmt.Sprintf("%s should come to hold, and commit, all of the log of a leader", Names(servers...))
+	expectation := fmt.Sprintf("%s should store and commit the leader's whole log", Names(servers...))
 	t.Explain(t.explainUncommitted).Until(CatchUp, expectation, func() bool {
 		leader := followedLeader(t.See())
 		if leader == raft.None {
@@ -221,7 +221,7 @@ func (t *T) elect(id raft.ID) {
 		t.Campaign(id) // unlike Timeout, this reports a server that fails to start an election
 	}
 
-	expectation := fmt.Sprintf("%v, a candidate with all committed entries, should win and commit its whole log", id)
+	expectation := fmt.Sprintf("%v has all committed entries, so it should win its election and commit its whole log", id)
 	t.Explain(t.explainUncommitted).Until(stallTimeout, expectation, func() bool {
 		state := &t.Server(id).Raft
 		return followedLeader(t.See()) == id && state.Commit == state.Last()

@@ -27,7 +27,7 @@ func Suspects(files []string, kind Symptom) string {
 	}
 
 	if found := s.scan(parsed); found != "" {
-		return "A search of your files finds these places, which may also be harmless: " + found
+		return "Check these places in your code, though they may be harmless: " + found
 	}
 	return ""
 }
@@ -38,7 +38,7 @@ func Forbidden(files []string) string {
 	set, parsed := parseFiles(files)
 	s := search{set: set}
 	if found := s.scan(parsed); found != "" {
-		return "A machine reads no clock, draws no random numbers and starts no goroutine, but " + found
+		return "A machine must not use clocks, random numbers, goroutines, channels or locks, but " + found
 	}
 	return ""
 }
@@ -106,7 +106,7 @@ func (s *search) checkPackageVariables(f *ast.File) {
 	}
 	for _, decl := range f.Decls {
 		if general, ok := decl.(*ast.GenDecl); ok && isVariable(general) {
-			s.add(general, "has a package variable")
+			s.add(general, "declares a package variable")
 		}
 	}
 }
@@ -130,7 +130,7 @@ func (s *search) checkNode(node ast.Node) {
 		}
 		iteratesMap := qualifier(node) == "maps" && slices.Contains(mapIterators, node.Sel.Name)
 		if iteratesMap && s.suspectsMapOrder() {
-			s.add(node, "takes the elements of a map in its order")
+			s.add(node, "iterates over a map, whose order is random")
 		}
 	}
 }

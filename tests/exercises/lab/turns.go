@@ -63,9 +63,9 @@ func repetition(turns []spy.Turn, start int) (period, length int) {
 func repetitionPassage(start, period, length int) passage {
 	earlier := fmt.Sprintf("event %d", start)
 	if period > 1 {
-		earlier = fmt.Sprintf("the events %d to %d", start-period+1, start)
+		earlier = fmt.Sprintf("events %d to %d", start-period+1, start)
 	}
-	return passage{{Label: "then", Text: fmt.Sprintf("%s again and again up to event %d, and it did the same", earlier, start+length)}}
+	return passage{{Label: "then", Text: fmt.Sprintf("%s repeated up to event %d, with the same effects", earlier, start+length)}}
 }
 
 func turnPassage(index int, turn spy.Turn) passage {

@@ -49,7 +49,7 @@ func (w waiter) within(d time.Duration, what string, unmet func() string) error 
 // await is like within, but lets progress and client pauses extend the wait if the rules allow.
 //
 // For example, a 1 s wait starting at 10 s is raised to 2 s, so its deadline is 12 s. If a follower catches up by one
-// entry at 11.5 s, the deadline moves to 13.5 s, and the error says "2s after the last progress".
+// entry at 11.5 s, the deadline moves to 13.5 s, and the error says "after 2s without progress".
 func (w waiter) await(d time.Duration, what string, unmet func() string) error {
 	if w.monitor.rules.waitsForProgress {
 		d = max(d, stallTimeout)

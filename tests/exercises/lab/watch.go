@@ -43,7 +43,7 @@ func (w *watched[M, Event, Out, Status]) blame(kind Symptom, format string, args
 	first := w.m.AppendState(nil)
 	for range 100 { // a two-key map iterates in the other order about one time in eight
 		if !bytes.Equal(w.m.AppendState(nil), first) {
-			w.found.add(RunsPart, "AppendState of a %s gives other bytes each time, though nothing happened in between", w.what)
+			w.found.add(RunsPart, "a %s's AppendState returned different bytes from call to call, although nothing happened in between", w.what)
 		}
 	}
 	w.found.add(kind, format, args...)
@@ -58,12 +58,12 @@ func (w *watched[M, Event, Out, Status]) Step(ev Event, out *Out) {
 	before := w.m.AppendState(nil)
 	previous, variant := w.m.Clone(), w.m.Clone()
 	if !bytes.Equal(previous.AppendState(nil), before) {
-		w.blame(ClonesPart, "a clone of a %s differs from its original: AppendState returns different bytes", w.what)
+		w.blame(ClonesPart, "a clone of a %s differed from its original: AppendState returned different bytes for them", w.what)
 	}
 	w.m.Step(ev, out)
 	after := w.m.AppendState(nil)
 	if !bytes.Equal(previous.AppendState(nil), before) {
-		w.blame(ClonesPart, "what a %s did at %T changed a clone that was made of it before", w.what, ev)
+		w.blame(ClonesPart, "when a %s handled %T, it also changed a clone that had been made earlier", w.what, ev)
 	}
 	var first, variantOut Out
 	state := w.stepClone(previous, ev, &first)
@@ -71,21 +71,21 @@ func (w *watched[M, Event, Out, Status]) Step(ev Event, out *Out) {
 		for range 16 {
 			var second Out
 			if again := w.stepClone(previous, ev, &second); stepDifference(&first, state, &second, again) != "" {
-				w.blame(RunsPart, "given the same event twice (%T), a %s does not do the same: it differs in %s, or in their order", ev, w.what, field)
+				w.blame(RunsPart, "two copies of a %s got the same event (%T), but the results differed in %s (in content or in order)", w.what, ev, field)
 			}
 		}
-		w.blame(ClonesPart, "a clone and its original, given the same input (%T), do not do the same: they differ in %s", ev, field)
+		w.blame(ClonesPart, "a clone and its original got the same event (%T), but the results differed in %s", ev, field)
 	}
 	variant.Step(w.other(ev), &variantOut)
 	if !bytes.Equal(w.m.AppendState(nil), after) {
-		w.blame(ClonesPart, "what a clone of a %s did at %T changed its original", w.what, ev)
+		w.blame(ClonesPart, "when a clone of a %s handled %T, it also changed the original", w.what, ev)
 	}
 	if bytes.Equal(before, after) {
 		var a, b Status
 		previous.Inspect(&a)
 		w.m.Inspect(&b)
 		if field := differingField(&a, &b); field != "" {
-			w.blame(StateHides, "at %T, what Inspect says of a %s changed (%s), but AppendState gave the same bytes: it leaves out something that matters for later steps", ev, w.what, field)
+			w.blame(StateHides, "a %s handled %T, and the state that Inspect reports changed (%s), but AppendState gave the same bytes. AppendState must include everything that can affect a later step", w.what, ev, field)
 		}
 	}
 }
@@ -115,7 +115,7 @@ func stepDifference(a any, stateA []byte, b any, stateB []byte) string {
 		return field
 	}
 	if !bytes.Equal(stateA, stateB) {
-		return "their state (AppendState)"
+		return "the bytes from AppendState"
 	}
 	return ""
 }
@@ -164,7 +164,7 @@ func watch(code cluster.Code, found *firstFault) cluster.Code {
 		return watchedNode{&watched[raft.Machine, raft.Event, raft.Effects, raft.Status]{node(), "node", variantEvent, found}}
 	}
 	code.Server.New = func() kv.Server {
-		return watchedServer{&watched[kv.Server, kv.ServerEvent, kv.ServerEffects, kv.ServerStatus]{server(), "service's server", variantServerEvent, found}}
+		return watchedServer{&watched[kv.Server, kv.ServerEvent, kv.ServerEffects, kv.ServerStatus]{server(), "key-value server", variantServerEvent, found}}
 	}
 	code.Client.New = func() kv.Client {
 		return watchedClient{&watched[kv.Client, kv.ClientEvent, kv.ClientEffects, kv.ClientStatus]{client(), "client", func(ev kv.ClientEvent) kv.ClientEvent { return ev }, found}}

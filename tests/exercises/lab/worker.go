@@ -52,7 +52,7 @@ func (w *Worker) Run(e *Exercise, code cluster.Code, o Options) error {
 	total := worker.Begin()
 	f, err := os.OpenFile(w.Report, os.O_WRONLY|os.O_CREATE|os.O_APPEND, 0o600)
 	if err != nil {
-		return fmt.Errorf("the report of the tests: %w", err)
+		return fmt.Errorf("cannot write the test report: %w", err)
 	}
 	defer f.Close()
 	if w.Memory > 0 { // uncollected garbage must not affect the grade
@@ -136,7 +136,7 @@ func (w *Worker) enforceLimits(r *reporter, total time.Duration, stop <-chan str
 }
 
 func tooMuchMemory(limit uint64) string {
-	return fmt.Sprintf("it took more than %d MB of memory", limit>>20)
+	return fmt.Sprintf("the test used more than %d MB of memory", limit>>20)
 }
 
 // printingInStep matches a goroutine's stack trace if it shows Step calling into fmt, log or slog.
@@ -144,12 +144,12 @@ var printingInStep = regexp.MustCompile(`(?m)^(fmt|log|log/slog)\..*\n(.+\n)*?.*
 
 // tooSlow returns the report line for a test that timed out. It blames printing if most stack samples show it.
 func tooSlow(limit time.Duration, samples []string) reportLine {
-	reason := fmt.Sprintf("it did not come to an end within %v", limit)
+	reason := fmt.Sprintf("the test did not finish within %v", limit)
 	printing := slices.DeleteFunc(slices.Clone(samples), func(s string) bool { return !printingInStep.MatchString(s) })
 	if 2*len(printing) <= len(samples) {
 		return reportLine{Limit: timeLimit, Dies: reason + "." + cmp.Or(lastSeen(samples), " None of your functions was running when the time ran out")}
 	}
-	reason += ", and was busy with prints or the formatting of text: remove them, or end the loop around them."
+	reason += ", and spent most of its time printing or formatting text. Remove those calls, or check for an endless loop around them."
 	return reportLine{Limit: timeLimit, Printing: true, Dies: reason + lastSeen(printing[:1])} // a single sample locates the print statement
 }
 

@@ -41,7 +41,7 @@ func Exercise() lab.Exercise {
 					r.DoAll("crash s1", "restart s1")
 					r.Elected(lab.Millis(500))
 					if now := r.Server(1).Raft.Term; now <= term {
-						r.Fatalf("s1 leads term %d after a crash, but it had led term %d before: it should recover its term, and start an election in a later one", now, term)
+						r.Fatalf("s1 became the leader of term %d after a crash, but it had already led term %d. A server must recover its term from its disk, so that its next election has a later term", now, term)
 					}
 					r.Everywhere(lab.Millis(500), "x", "kept", raft.ID(1))
 				}),

@@ -53,7 +53,7 @@ func findCauses(r *lab.Run) (c causes) {
 			case *raft.AppendEntriesReply:
 				s := &v.Servers[from-1].Raft
 				if m.Success && s.Term == m.Term && s.Leader == raft.None {
-					c.noLeader = fmt.Sprintf("%v has accepted an AppendEntries in term %d, but its st.Leader is empty. A follower records the sender as its leader", from, m.Term)
+					c.noLeader = fmt.Sprintf("%v accepted an AppendEntries in term %d, but did not set st.Leader. A follower must record the sender as its leader", from, m.Term)
 				}
 			}
 		}
@@ -63,7 +63,7 @@ func findCauses(r *lab.Run) (c causes) {
 			before[id] = now
 			sameVote := now.vote != raft.None && now.vote == old.vote
 			if now.term > old.term && sameVote && s.Role == raft.Follower && !requested[now] {
-				c.keptVote = fmt.Sprintf("If the run continues, %v moves from term %d to term %d and keeps its vote for %v. A server forgets its vote when its term changes", id, old.term, now.term, now.vote)
+				c.keptVote = fmt.Sprintf("When the test let the run continue, %v moved from term %d to term %d and kept its vote for %v. A server must clear its vote when its term changes", id, old.term, now.term, now.vote)
 				return c
 			}
 			led = led || s.Role == raft.Leader
@@ -73,7 +73,7 @@ func findCauses(r *lab.Run) (c causes) {
 		}
 	}
 	if led && !heartbeats {
-		c.noHeartbeats = "There is a leader, but no AppendEntries is on its way. A leader sends heartbeats at once, and then every Timing.Heartbeat"
+		c.noHeartbeats = "A server became leader, but the test saw no AppendEntries in flight. A new leader must send heartbeats at once, and then every Timing.Heartbeat"
 	}
 	return c
 }

@@ -24,7 +24,7 @@ func electionTimer(r *lab.T) {
 	r.Wait(lab.Millis(140))
 	for _, id := range r.Others() {
 		if e := r.Server(id).Election; e.Running && (e.Total < timing.ElectionMin || e.Total > timing.ElectionMax) {
-			r.Fatalf("the election timer of %v runs for %v: its Min and Max must be between Timing.ElectionMin and ElectionMax, here %v and %v",
+			r.Fatalf("%v's election timer was set to run for %v. The timer's Min and Max must be between Timing.ElectionMin and Timing.ElectionMax, which are %v and %v in this test",
 				id, e.Total.Round(lab.Millis(1)), timing.ElectionMin, timing.ElectionMax)
 		}
 	}
@@ -35,7 +35,7 @@ func electionTimer(r *lab.T) {
 		s2 := &r.Server(2).Raft
 		voted = voted || s2.Vote == 1
 		if voted && s2.Role != raft.Follower {
-			return fmt.Errorf("s2 starts an election less than %v after it voted for s1: a server that grants a vote restarts its election timer", timing.ElectionMin)
+			return fmt.Errorf("s2 started an election less than %v after it voted for s1. A server must restart its election timer when it grants a vote", timing.ElectionMin)
 		}
 		return nil
 	})
@@ -55,17 +55,17 @@ func resetsTimerOnVote(r *lab.T) {
 	out := p.Deliver(2, &raft.RequestVote{Term: p.Status().Term + 1})
 
 	m := spy.Mismatch{
-		Had:      "no leader for a long time",
-		Got:      "a RequestVote of a new term from s2",
+		Had:      "heard from no leader for a long time",
+		Got:      "a RequestVote with a newer term from S2",
 		Expected: "a granted vote, and a restart of TimerElection",
-		Rule:     "A server grants its first vote of a term, and then restarts its election timer.",
+		Rule:     "A server must vote for the first candidate that asks in a term, and then restart its election timer.",
 	}
 	switch {
 	case !out.Granted(2):
 		m.Mistake = "a server did not grant its vote"
 		m.Found = "no vote"
 	case !out.SetsTimer(raft.TimerElection):
-		m.Mistake = "a server granted its vote, and did not restart its election timer"
+		m.Mistake = "a server granted its vote, but did not restart its election timer"
 		m.Found = "no restart"
 	default:
 		return
@@ -76,7 +76,7 @@ func resetsTimerOnVote(r *lab.T) {
 // keepsTimer sends a follower messages that must not reset its timer. Otherwise, once there are logs, hopeless
 // candidates could keep delaying the only server that can win.
 func keepsTimer(r *lab.T) {
-	const rule = "A follower restarts its election timer only when it grants a vote or hears from the leader of its term."
+	const rule = "A follower may restart its election timer only when it grants a vote or hears from the leader of its current term."
 	p := spy.FreshOfFive(r.Code.Raft)
 	p.Step(&raft.TimerFired{Key: raft.TimerElection})
 	p.Deliver(2, &raft.AppendEntries{Term: 1})
@@ -89,19 +89,19 @@ func keepsTimer(r *lab.T) {
 	if !granted && out.SetsTimer(raft.TimerElection) {
 		spy.Fail(spy.Mismatch{
 			Mistake:  "a follower restarted its election timer without granting a vote",
-			Had:      "the term 1, in which it has voted for itself and follows s2",
-			Got:      "a RequestVote of term 1 from s3",
-			Expected: "no change of the timer",
+			Had:      "voted for itself in term 1, and then become a follower of S2",
+			Got:      "a RequestVote with Term 1 from S3",
+			Expected: "no change to the timer",
 			Found:    "a restart of TimerElection",
 			Rule:     rule,
 		})
 	}
 	if p.Deliver(3, &raft.RequestVoteReply{Term: 2}).SetsTimer(raft.TimerElection) {
 		spy.Fail(spy.Mismatch{
-			Mistake:  "a follower that only learns of a newer term restarted its election timer",
-			Had:      "the term 1, in which it follows s2",
-			Got:      "a late RequestVoteReply of term 2",
-			Expected: "no change of the timer",
+			Mistake:  "a follower restarted its election timer just because it saw a newer term",
+			Had:      "been following S2 in term 1",
+			Got:      "a late RequestVoteReply with Term 2",
+			Expected: "no change to the timer",
 			Found:    "a restart of TimerElection",
 			Rule:     rule,
 		})
@@ -114,12 +114,12 @@ func countsOnce(r *lab.T) {
 	r.Do("partition s1 s2 | s3 s4 s5")
 	r.Timeout(1)
 	r.Wait(lab.Millis(20))
-	counting := r.Rule("A candidate counts the vote of each server once, because the network may repeat a reply")
+	counting := r.Rule("The network may duplicate a reply, so a candidate must count each server's vote only once")
 	for range 3 {
 		_, _ = r.Session.Do("resend s2 -> s1") // other tests catch a missing reply
 		counting.Wait(lab.Millis(10))
 		if r.Server(1).Raft.Role == raft.Leader {
-			counting.Fatalf("s1 leads, but of five servers only s2 has voted for it")
+			counting.Fatalf("s1 became the leader of five servers with only two votes: its own and s2's")
 		}
 	}
 	r.Do("heal")
@@ -145,10 +145,10 @@ func votesOnce(r *lab.T) {
 			spy.Fail(spy.Mismatch{
 				Mistake:  "a server voted twice in one term",
 				Had:      had,
-				Got:      "a RequestVote of term 1 from s3",
-				Expected: "no vote for s3",
+				Got:      "a RequestVote with Term 1 from S3",
+				Expected: "no vote for S3",
 				Found:    "a granted vote",
-				Rule:     "A server votes for at most one candidate in each term, and forgets its vote only in a new term.",
+				Rule:     "A server must vote for at most one candidate in each term, so it may clear its vote only when its term changes.",
 			})
 		}
 	}
@@ -156,12 +156,12 @@ func votesOnce(r *lab.T) {
 		probe *spy.Probe
 		had   string
 	}{
-		{voter, "voted for s2 in term 1"},
+		{voter, "voted for S2 in term 1"},
 		{candidate, "voted for itself in term 1"},
 	} {
 		expectRefusal(c.probe, c.had)
 		c.probe.Deliver(2, &raft.AppendEntries{Term: 1})
-		expectRefusal(c.probe, c.had+", and then received a heartbeat of s2")
+		expectRefusal(c.probe, c.had+", and then received a heartbeat from S2")
 	}
 }
 
@@ -176,19 +176,19 @@ func countsOwnTerm(r *lab.T) {
 		from     raft.ID
 		reply    *raft.RequestVoteReply
 	}{
-		{"its own vote of term 2, and that of s2 in term 1", "the vote of s3 in term 2", 3, &raft.RequestVoteReply{Term: 2, Granted: true}},
-		{"its own vote and that of s3 in term 2", "a late vote of term 1 from s4", 4, &raft.RequestVoteReply{Term: 1, Granted: true}},
-		{"its own vote and that of s3 in term 2", "a refusal of term 2 from s5", 5, &raft.RequestVoteReply{Term: 2}},
+		{"received S2's vote in term 1, and then started an election in term 2", "S3's vote for term 2", 3, &raft.RequestVoteReply{Term: 2, Granted: true}},
+		{"votes from itself and S3 in term 2", "a late vote from S4, for term 1", 4, &raft.RequestVoteReply{Term: 1, Granted: true}},
+		{"votes from itself and S3 in term 2", "a refusal from S5, for term 2", 5, &raft.RequestVoteReply{Term: 2}},
 	} {
 		p.Deliver(c.from, c.reply)
 		if p.Status().Role == raft.Leader {
 			spy.Fail(spy.Mismatch{
-				Mistake:  "a candidate won with two votes of five",
+				Mistake:  "a candidate won with only two votes out of five",
 				Had:      c.had,
 				Got:      c.got,
 				Expected: "a candidate",
 				Found:    "a leader",
-				Rule:     "A candidate counts only the granted votes of its current term.",
+				Rule:     "A candidate must count a reply only if Granted is true and the reply has the candidate's current term.",
 			})
 		}
 	}
@@ -199,7 +199,7 @@ func countsOwnTerm(r *lab.T) {
 func knowsLeader(r *lab.T) {
 	r.Timeout(1)
 	r.Until(waitLimit, "s1, the only candidate, should become leader", func() bool { return r.Leader() == 1 })
-	r.Hint("A new leader sends its first heartbeat at once, and a server that gets one records the sender as the leader").
+	r.Hint("A new leader must send its first heartbeats at once, and each receiver must record the sender as the leader").
 		Within(lab.Millis(15), "s2 and s3 should follow s1, which has just won", func() bool {
 			return r.Server(2).Raft.Leader == 1 && r.Server(3).Raft.Leader == 1
 		})
@@ -209,19 +209,19 @@ func knowsLeader(r *lab.T) {
 		what  string
 		event raft.Event
 	}{
-		{"a RequestVote of the next term", &raft.Deliver{From: 3, Msg: &raft.RequestVote{Term: term + 1}}},
-		{"TimerFired of its election timer", &raft.TimerFired{Key: raft.TimerElection}},
+		{"a RequestVote for the next term", &raft.Deliver{From: 3, Msg: &raft.RequestVote{Term: term + 1}}},
+		{"TimerFired for TimerElection", &raft.TimerFired{Key: raft.TimerElection}},
 	} {
 		p := r.Tap.Copy(2)
 		p.Step(c.event)
 		if st := p.Status(); st.Term > term && st.Leader != raft.None {
 			spy.Fail(spy.Mismatch{
 				Mistake:  "a server still reported a leader after its term had changed",
-				Had:      fmt.Sprintf("the term %d, in which it follows s1", term),
+				Had:      fmt.Sprintf("been following S1 in term %d", term),
 				Got:      c.what,
 				Expected: fmt.Sprintf("no leader in term %d", st.Term),
 				Found:    fmt.Sprintf("%v as the leader", st.Leader),
-				Rule:     "A server forgets the leader when its term changes.",
+				Rule:     "A server must forget the old leader whenever its term changes.",
 			})
 		}
 	}
@@ -235,12 +235,12 @@ func yieldsToLeader(r *lab.T) {
 	p.Deliver(2, &raft.AppendEntries{Term: 1})
 	if role := p.Status().Role; role != raft.Follower {
 		spy.Fail(spy.Mismatch{
-			Mistake:  "a candidate did not accept the winner of its election",
+			Mistake:  "a candidate did not become a follower when another server won",
 			Had:      "the role of a candidate in term 1",
-			Got:      "an AppendEntries of term 1 from s2",
+			Got:      "an AppendEntries with Term 1 from S2",
 			Expected: "a follower",
 			Found:    fmt.Sprintf("a %v", role),
-			Rule:     "A candidate that hears from the leader of its own term has lost the election, and becomes a follower.",
+			Rule:     "A candidate that hears from the leader of its own term has lost the election, so it must become a follower.",
 		})
 	}
 }
@@ -255,12 +255,12 @@ func oldTerms(r *lab.T) {
 		out := p.Deliver(3, request)
 		fail := func(expected, found string) {
 			spy.Fail(spy.Mismatch{
-				Mistake:  "a follower mishandled a request of an older term",
-				Had:      fmt.Sprintf("the term %d, in which it follows s2", term),
-				Got:      fmt.Sprintf("%v of term %d from s3", request.Kind(), term-1),
+				Mistake:  "a follower mishandled a request from an older term",
+				Had:      fmt.Sprintf("been following S2 in term %d", term),
+				Got:      fmt.Sprintf("%v with Term %d from S3", request.Kind(), term-1),
 				Expected: expected,
 				Found:    found,
-				Rule:     "A request of an older term changes nothing, and its reply refuses it with the newer term.",
+				Rule:     "A server must refuse a request from an older term, in a reply that carries its own term. The request must change nothing.",
 			})
 		}
 		votes, appends := spy.Sent[*raft.RequestVoteReply](out, 3), spy.Sent[*raft.AppendEntriesReply](out, 3)
@@ -272,11 +272,11 @@ func oldTerms(r *lab.T) {
 		case len(appends) > 0 && appends[0].Success:
 			fail("a refusal", "a reply with Success")
 		case len(votes) > 0 && votes[0].Term != term, len(appends) > 0 && appends[0].Term != term:
-			fail(fmt.Sprintf("a refusal with the term %d", term), "a refusal with another term")
+			fail(fmt.Sprintf("a refusal with Term %d", term), "a refusal with another term")
 		case st.Term != term || st.Leader != 2:
-			fail("the same term and leader", fmt.Sprintf("the term %d, and the leader %v", st.Term, st.Leader))
+			fail("the same term and leader", fmt.Sprintf("term %d and leader %v", st.Term, st.Leader))
 		case out.SetsTimer(raft.TimerElection):
-			fail("no change of its election timer", "a restart of TimerElection")
+			fail("no change to the timer", "a restart of TimerElection")
 		}
 	}
 	newerTerms(r)
@@ -299,12 +299,12 @@ func newerTerms(r *lab.T) {
 			p.Deliver(2, m)
 			if st := p.Status(); st.Role != raft.Follower || st.Term != term {
 				spy.Fail(spy.Mismatch{
-					Mistake:  "a server did not give way to a newer term",
+					Mistake:  "a server did not become a follower in a newer term",
 					Had:      had,
-					Got:      fmt.Sprintf("%v of term %d", m.Kind(), term),
+					Got:      fmt.Sprintf("%v with Term %d", m.Kind(), term),
 					Expected: fmt.Sprintf("a follower in term %d", term),
 					Found:    fmt.Sprintf("a %v in term %d", st.Role, st.Term),
-					Rule:     "A request or reply with a newer term makes every server a follower in that term.",
+					Rule:     "A server that sees a newer term, in a request or a reply, must adopt that term and become a follower.",
 				})
 			}
 		}

@@ -31,8 +31,8 @@ func keepsVote(r *lab.T) {
 	m := spy.Mismatch{
 		Mistake: "a server voted twice in one term",
 		Had:     "won term 1 with its own vote",
-		Got:     "a RequestVote of term 1 from S3",
-		Rule:    "With two votes from one server, a term can get two leaders. So a leader keeps its vote too.",
+		Got:     "a RequestVote with Term 1 from S3",
+		Rule:    "A leader must keep its vote for the whole term, like any other server. If a server votes twice, the term can get two leaders.",
 	}
 	m.Require(!p.Deliver(3, &raft.RequestVote{Term: 1}).Granted(3), "no vote for S3", "a granted vote")
 }

@@ -25,14 +25,14 @@ func adoptsTerms(r *lab.T) {
 		p := newCandidate(r, 3)
 		p.Deliver(2, message)
 		m := spy.Mismatch{
-			Mistake: "a server did not begin a newer term as a follower without a vote",
-			Had:     "the term 1, as a candidate that has voted for itself",
-			Got:     fmt.Sprintf("%v of term %d from S2", message.Kind(), term),
-			Rule:    "At each message with a newer term, even a reply, a server takes that term, becomes a follower and forgets its vote.",
+			Mistake: "a server saw a newer term, but did not enter it as a follower with no vote",
+			Had:     "become a candidate in term 1, and voted for itself",
+			Got:     fmt.Sprintf("%v with Term %d from S2", message.Kind(), term),
+			Rule:    "When any message has a newer term, even a reply, a server must adopt that term, become a follower and clear its vote.",
 		}
 		st := p.Status()
 		m.Compare("", spy.Is("st.Role", st.Role, raft.Follower), spy.Is("st.Term", st.Term, term))
-		m.Require(st.Vote != 1, "no vote", "still the vote for itself")
+		m.Require(st.Vote != 1, "no vote", "its old vote for itself")
 	}
 }
 
@@ -51,15 +51,15 @@ func oldRequestsKeepRole(r *lab.T) {
 
 			before := *p.Status()
 			m := spy.Mismatch{
-				Mistake: "a request of an older term changed a server",
+				Mistake: "a request from an older term changed a server's state",
 				Had:     "the role of " + roleAndTerm(p),
-				Got:     fmt.Sprintf("%v of term 1 from S3", request.Kind()),
-				Rule:    "A request of an older term changes nothing: not the vote, the role, the leader or the timer.",
+				Got:     fmt.Sprintf("%v with Term 1 from S3", request.Kind()),
+				Rule:    "A request from an older term must not change the server's vote, role, leader or timer.",
 			}
 			out := p.Deliver(3, request)
 			st := p.Status()
 			m.Compare("", spy.Is("st.Role", st.Role, before.Role), spy.Is("st.Vote", st.Vote, before.Vote), spy.Is("st.Leader", st.Leader, before.Leader))
-			m.Require(!out.SetsTimer(raft.TimerElection), "no change of the timer", "a restart of TimerElection")
+			m.Require(!out.SetsTimer(raft.TimerElection), "no change to the timer", "a restart of TimerElection")
 		}
 	}
 }
@@ -75,13 +75,13 @@ func exactMajority(r *lab.T) {
 
 		majority := raft.Quorum(int(size))
 		m := spy.Mismatch{
-			Mistake: "a candidate ended its election before it had a majority",
+			Mistake: "a candidate gave up its election before it had a majority",
 			Had:     fmt.Sprintf("started its second election, in a cluster of %d", size),
-			Rule:    fmt.Sprintf("Each election begins with the candidate's own vote, and no other. It is won with %d of %d votes.", majority, size),
+			Rule:    fmt.Sprintf("A candidate must start each election with only its own vote. In this cluster, it wins with %d votes out of %d.", majority, size),
 		}
 		voters := []raft.ID{1}
 		for id := raft.ID(2); len(voters) < majority; id++ {
-			m.Got = fmt.Sprintf("the votes of %v, which include its own", voters)
+			m.Got = fmt.Sprintf("votes from %v, including its own", voters)
 			if p.Status().Role == raft.Leader {
 				m.Mistake = "a candidate won with too few votes"
 			}
@@ -90,7 +90,7 @@ func exactMajority(r *lab.T) {
 			p.Deliver(id, &raft.RequestVoteReply{Term: 2, Granted: true})
 			voters = append(voters, id)
 		}
-		m.Got = fmt.Sprintf("the votes of %v, which include its own", voters)
+		m.Got = fmt.Sprintf("votes from %v, including its own", voters)
 		m.Mistake = "a candidate with a majority did not become leader"
 		m.Require(p.Status().Role == raft.Leader, "a leader in term 2", roleAndTerm(p))
 	}
@@ -100,7 +100,7 @@ func exactMajority(r *lab.T) {
 func expectReportedVotes(p *spy.Probe, voters []raft.ID, m spy.Mismatch) {
 	if reported := p.Status().Votes; len(reported) > 0 {
 		m.Mistake = "a candidate reported the wrong voters"
-		m.Rule = "The list of voters starts over in each election, with the candidate's own ID, and has each voter once."
+		m.Rule = "In each election, st.Votes must start over with just the candidate's own ID, and must list each voter only once."
 		m.Compare("", spy.Are("st.Votes", slices.Sorted(slices.Values(reported)), voters))
 	}
 }
@@ -111,10 +111,10 @@ func onlyCandidatesCount(r *lab.T) {
 	p.Deliver(3, &raft.RequestVote{Term: 2})
 	p.Step(voteFrom(2))
 	m := spy.Mismatch{
-		Mistake: "a follower counted a vote",
+		Mistake: "a late vote changed a follower's role",
 		Had:     "been a candidate in term 1, and then become a follower in term 2",
-		Got:     "a late vote of term 1 from S2",
-		Rule:    "A server counts votes only while it is a candidate.",
+		Got:     "a late vote from S2, for term 1",
+		Rule:    "A server must count votes only while it is a candidate.",
 	}
 	m.Require(p.Status().Role == raft.Follower, "a follower in term 2", roleAndTerm(p))
 }

@@ -12,9 +12,9 @@ import (
 func refusesCommands(r *lab.T) {
 	const first, second = spy.Handle, spy.Handle + 1
 	m := spy.Mismatch{
-		Mistake: "a server that does not lead mishandled a command",
+		Mistake: "a server that isn't the leader mishandled a command",
 		Got:     "Propose with two commands",
-		Rule:    "Only a leader adds entries. Every other server answers each proposal with NotLeader, and names the leader that it knows.",
+		Rule:    "Only a leader may add entries. Any other server must answer each proposal with NotLeader, and name the leader if it knows one.",
 	}
 	for _, c := range []struct {
 		had    string
@@ -49,8 +49,8 @@ func losesOnce(r *lab.T) {
 		m := spy.Mismatch{
 			Mistake: "a leader that stepped down gave a proposal the wrong answers",
 			Had:     "accepted three proposals in term 1, and applied the first of them",
-			Got:     "an " + newer.Kind().String() + " of term 2",
-			Rule:    "A leader removes a proposal from its list when it applies its index. When it steps down, it answers each remaining proposal with Lost, and empties the list.",
+			Got:     "an " + newer.Kind().String() + " with Term 2",
+			Rule:    "A leader must remove a proposal from its list when it applies the proposal's entry. When it steps down, it must answer each remaining proposal with Lost, and clear the list.",
 		}
 		expectAnswers := func() {
 			p.ExpectAnswers(m, applied, raft.Accepted)

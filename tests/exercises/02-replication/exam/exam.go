@@ -34,22 +34,22 @@ func Exercise() lab.Exercise {
 			},
 			{
 				Name: "together", Points: 2, Section: "§5.3", Config: size(5, 8),
-				What: "clients that append at once all get their answers",
+				What: "clients that append at the same time all get replies",
 				Play: lab.Steps(concurrentClients),
 			},
 			{
 				Name: "one-cut-off", Points: 2, Section: "§5.3", Config: size(3, 1),
-				What: "two of three servers go on, and the third catches up when it is back",
+				What: "two of three servers keep working, and the third catches up when it returns",
 				Play: lab.Steps(oneCutOff),
 			},
 			{
 				Name: "no-majority", Points: 2, Section: "§5.3", Config: size(3, 1),
-				What: "a leader commits nothing while it is cut off, and commits resume after the heal",
+				What: "a leader commits nothing while it is cut off, and commits resume when the network heals",
 				Play: lab.Steps(noMajority),
 			},
 			{
 				Name: "next-leader", Points: 2, Section: "§5.4", Config: size(3, 1),
-				What: "a new leader has all committed entries, and commits entries of earlier terms only with one of its own term",
+				What: "a new leader has all committed entries, and commits entries from earlier terms only together with one from its own term",
 				Play: lab.Steps(nextLeader),
 			},
 			{
@@ -84,7 +84,7 @@ func Exercise() lab.Exercise {
 			},
 			{
 				Name: "economy", Points: 2, Section: "§5.3", Config: size(3, 1),
-				What: "an operation takes a few messages, not many",
+				What: "an operation needs only a few messages",
 				Play: lab.Steps(messageCount),
 			},
 			{
@@ -94,12 +94,12 @@ func Exercise() lab.Exercise {
 			},
 			{
 				Name: "answers", Points: 1, Section: "§5.3", Config: size(3, 1), Seeds: 1,
-				What: "a proposal is accepted only by a leader, and is lost when that leader steps down",
+				What: "only a leader accepts a proposal, and it answers Lost if it steps down before applying it",
 				Play: lab.Steps(answersProposals),
 			},
 			{
 				Name: "old-entries", Points: 1, Section: "§5.4.2", Config: stranding, Seeds: 1,
-				What: "a leader commits no entry of an earlier term by counting its copies",
+				What: "a leader never commits an entry from an earlier term by counting its copies",
 				Play: lab.Steps(oldEntries),
 			},
 			{
@@ -114,7 +114,7 @@ func Exercise() lab.Exercise {
 			},
 			{
 				Name: "half", Points: 1, Section: "§5.3", Config: size(4, 1), Seeds: 1,
-				What: "a leader of four servers commits nothing until two followers have acknowledged it",
+				What: "in a cluster of four, a leader commits an entry only when two followers have acknowledged it",
 				Play: lab.Steps(halfIsNotMajority),
 			},
 			lab.Sound(2, size(3, 3), "fire 3 x", "isolate leader", "fire 3 x", "heal"),
@@ -173,16 +173,16 @@ func noMajority(r *lab.T) {
 	r.Do("append c1 x 2.")
 	r.Always(time.Second, func() error {
 		if now := r.Server(leader).Raft.Commit; now > commit {
-			err := fmt.Errorf("%v reaches no other server, but has committed index %d: it takes a majority to commit", leader, now)
+			err := fmt.Errorf("%v committed index %d while it was cut off from all other servers. A leader may commit an entry only when a majority has it", leader, now)
 			return lab.AtEntry(leader, now, err)
 		}
 		if len(r.Busy(1)) == 0 {
-			return errors.New("c1 has its answer, though no majority has its entry")
+			return errors.New("c1 got its result, although its entry had not reached a majority")
 		}
 		return nil
 	})
 	r.Do("heal")
-	r.Prefix("after the heal: ").Answered(waitLimit, 1)
+	r.Prefix("after the network healed: ").Answered(waitLimit, 1)
 	r.Everywhere(waitLimit, "x", lab.Numbers(3))
 }
 
@@ -217,7 +217,7 @@ func electionRestriction(r *lab.T) {
 		r.Wait(lab.Millis(60))
 		for _, id := range behind {
 			if s := r.Server(id); s.Raft.Role == raft.Leader {
-				r.AtEntry(id, s.Raft.Last()).Fatalf("%v leads term %d, but it lacks entries that are committed: its log ends at index %d", id, s.Raft.Term, s.Raft.Last())
+				r.AtEntry(id, s.Raft.Last()).Fatalf("%v became the leader of term %d, although it lacks committed entries: its log ends at index %d. A server must not vote for a candidate whose log is less up to date than its own (§5.4.1)", id, s.Raft.Term, s.Raft.Last())
 			}
 		}
 	}
@@ -240,10 +240,10 @@ func onlyOneCanWin(r *lab.T) {
 		return r.Server(behind).Raft.Term > term
 	})
 	r.Do("partition %v %v c1 | %v", old, behind, other)
-	r.Until(waitLimit, fmt.Sprintf("%v, which leads term %d, should step down, now that it hears of a later term", old, term), func() bool {
+	r.Until(waitLimit, fmt.Sprintf("%v, the leader of term %d, can now reach a server in a newer term, so it should step down", old, term), func() bool {
 		return r.Server(old).Raft.Term > term
 	})
-	r.Hint("%v has all committed entries and %v does not, so the new leader must be %v, which stepped down", old, behind, old).
+	r.Hint("%v has all committed entries and %v does not. So only %v can win, and it must start an election even though it has just stepped down", old, behind, old).
 		Elected(2 * waitLimit)
 	r.Appends(waitLimit, 4, 1)
 	r.Do("heal")
@@ -261,11 +261,11 @@ func rejoin(r *lab.T) {
 	r.Prefix("in the majority, ").Ask(2, waitLimit, "append", "x c.")
 	r.Everywhere(waitLimit, "x", "a.c.", others...)
 	if got := r.Value(old, "x"); got != "a." && got != "" { // a follower may have committed "a." first
-		r.Fatalf("%v, which is cut off, has %q at x: it has applied an entry that no majority has", old, got)
+		r.Fatalf("%v applied an entry while it was cut off, although no majority had that entry: its value for key x is %q", old, got)
 	}
 	r.Do("heal")
-	r.Prefix("after the heal: ").Answered(waitLimit, 1)
-	r.Prefix("after the heal, when the old leader's log should be repaired and its client should retry: ").
+	r.Prefix("after the network healed: ").Answered(waitLimit, 1)
+	r.Prefix("after the network healed (so the old leader's log should be repaired, and its client should retry): ").
 		Everywhere(waitLimit, "x", "a.c.b.")
 }
 
@@ -311,7 +311,7 @@ func farBehind(r *lab.T) {
 		return r.Server(behind).Raft.Term > term
 	})
 	r.DoAll("latency 60ms..80ms", "heal")
-	r.Prefix("while refusals of %v come late, and several for the same index: ", behind).
+	r.Prefix("while %v's refusals arrive late, with several for the same index: ", behind).
 		Everywhere(3*waitLimit, "x", lab.Numbers(n))
 	r.Alike(waitLimit)
 }
@@ -328,7 +328,7 @@ func messageCount(r *lab.T) {
 	// Each operation needs an append to two followers with its reply, perhaps a second one that
 	// reports the commit index, and heartbeats. The README allows more than twice as many.
 	if limit := operations*20 + beats*4; sent > limit {
-		r.Fatalf("the servers have sent %d messages for %d operations, one after another; the limit is %d: 20 for each operation, and the heartbeats. A leader sends a message only if it has news for a follower, or its heartbeat is due", sent, operations, limit)
+		r.Fatalf("the servers sent %d messages for %d operations in a row. The limit is %d: 20 for each operation, plus the heartbeats. A leader should send a message only when it has something new for the follower, or a heartbeat is due", sent, operations, limit)
 	}
 }
 

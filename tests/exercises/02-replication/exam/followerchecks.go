@@ -25,17 +25,17 @@ func storesEntries(r *lab.T) {
 		request *raft.AppendEntries
 		want    []raft.Term
 	}{
-		{"AppendEntries with PrevIndex 0 and the entries 1 and 2", &raft.AppendEntries{Term: 1, Entries: log[:2:2]}, []raft.Term{1, 1}},
-		{"the same AppendEntries again, with the entries 1 and 2", &raft.AppendEntries{Term: 1, Entries: log[:2:2]}, []raft.Term{1, 1}},
-		{"AppendEntries with PrevIndex 1 and the entries 2 and 3", &raft.AppendEntries{Term: 1, PrevIndex: 1, PrevTerm: 1, Entries: log[1:]}, []raft.Term{1, 1, 1}},
+		{"AppendEntries with PrevIndex 0 and entries 1 and 2", &raft.AppendEntries{Term: 1, Entries: log[:2:2]}, []raft.Term{1, 1}},
+		{"the same AppendEntries again, with entries 1 and 2", &raft.AppendEntries{Term: 1, Entries: log[:2:2]}, []raft.Term{1, 1}},
+		{"AppendEntries with PrevIndex 1 and entries 2 and 3", &raft.AppendEntries{Term: 1, PrevIndex: 1, PrevTerm: 1, Entries: log[1:]}, []raft.Term{1, 1, 1}},
 	} {
 		m := spy.Mismatch{Had: p.LogInWords(), Got: c.got}
 		out := p.DeliverAndWait(2, c.request)
 		if !p.HasLog(c.want...) {
-			m.Mistake = "a follower did not store each entry once"
+			m.Mistake = "a follower did not store each entry exactly once"
 			m.Expected = fmt.Sprintf("a log with %d entries", len(c.want))
 			m.Found = p.LogInWords()
-			m.Rule = "A follower appends the entries that it lacks. It skips those that it has, because a leader sends an entry until it is acknowledged."
+			m.Rule = "A follower must append the entries that it lacks, and skip those that it already has. A leader resends an entry until the follower acknowledges it."
 			spy.Fail(m)
 		}
 		last := raft.Index(len(c.want))
@@ -47,7 +47,7 @@ func storesEntries(r *lab.T) {
 			}
 			m.Expected = fmt.Sprintf("a reply with Success true and Index %d", last)
 			m.Found = out.ReplyInWords(2)
-			m.Rule = "The Index of a successful reply is PrevIndex plus the number of entries in the request."
+			m.Rule = "In a reply with Success, Index must be PrevIndex plus the number of entries in the request."
 			spy.Fail(m)
 		}
 	}
@@ -61,24 +61,24 @@ func learnsCommit(r *lab.T) {
 		spy.Fail(spy.Mismatch{
 			Mistake:  "a follower did not adopt the leader's commit index",
 			Had:      "an empty log",
-			Got:      "AppendEntries with the entries 1 to 3, and Commit 2",
-			Expected: "the commit index 2",
-			Found:    fmt.Sprintf("the commit index %d", commit),
-			Rule:     "A follower cannot count copies, so it learns from the leader which entries are committed.",
+			Got:      "AppendEntries with entries 1 to 3, and Commit 2",
+			Expected: "commit index 2",
+			Found:    fmt.Sprintf("commit index %d", commit),
+			Rule:     "A follower can't count copies itself, so it must learn from the leader's Commit field which entries are committed.",
 		})
 	}
 
-	const rule = "A follower can commit and apply only entries that it has, so its commit index stops at its last index."
-	p.Situation = "with the entries 1 to 3"
+	const rule = "A follower can commit and apply only entries that it has, so its commit index must not pass its last index."
+	p.Situation = "with entries 1 to 3"
 	p.PanicRule = rule
 	p.Deliver(2, &raft.AppendEntries{Term: 1, PrevIndex: 3, PrevTerm: 1, Commit: 9})
 	if commit := p.Status().Commit; commit > 3 {
 		spy.Fail(spy.Mismatch{
 			Mistake:  "a follower committed entries that it does not have",
-			Had:      "the entries 1 to 3",
-			Got:      "AppendEntries without entries, and with Commit 9",
+			Had:      "entries 1 to 3",
+			Got:      "AppendEntries with no entries, and Commit 9",
 			Expected: "a commit index of at most 3",
-			Found:    fmt.Sprintf("the commit index %d", commit),
+			Found:    fmt.Sprintf("commit index %d", commit),
 			Rule:     rule,
 		})
 	}
@@ -90,12 +90,12 @@ func repliesToGap(r *lab.T) {
 	out := p.DeliverAndWait(2, &raft.AppendEntries{Term: 1, PrevIndex: 2, PrevTerm: 1})
 	if len(spy.Sent[*raft.AppendEntriesReply](out, 2)) == 0 {
 		spy.Fail(spy.Mismatch{
-			Mistake:  "a follower did not tell its leader of a gap",
+			Mistake:  "a follower did not reply when PrevIndex was beyond the end of its log",
 			Had:      "an empty log",
 			Got:      "AppendEntries with PrevIndex 2",
 			Expected: "a reply with Success false and Index 2",
 			Found:    "no reply",
-			Rule:     "The leader tries an earlier place only when it gets a refusal.",
+			Rule:     "A follower must reply with a refusal, because only a refusal makes the leader try an earlier index.",
 		})
 	}
 }
@@ -106,24 +106,24 @@ func replacesConflicts(r *lab.T) {
 	p := spy.Fresh(r.Code.Raft)
 	p.Deliver(2, &raft.AppendEntries{Term: 1, Entries: spy.Log(1, 1, 1)})
 
-	m := spy.Mismatch{Had: p.LogInWords(), Got: "AppendEntries with PrevIndex 1, and the entries 2 and 3 of term 2"}
+	m := spy.Mismatch{Had: p.LogInWords(), Got: "AppendEntries with PrevIndex 1, and entries 2 and 3 of term 2"}
 	leaderLog := spy.Log(1, 2, 2)
 	p.Deliver(3, &raft.AppendEntries{Term: 2, PrevIndex: 1, PrevTerm: 1, Entries: leaderLog[1:]})
 	if !p.HasLog(1, 2, 2) {
 		m.Mistake = "a follower did not replace entries that conflict with the leader's"
 		m.Expected = "a log with the terms 1 2 2"
 		m.Found = p.LogInWords()
-		m.Rule = "Two entries conflict if they have the same index and different terms. The follower removes its own entry and all after it, and appends the leader's."
+		m.Rule = "Two entries conflict if they have the same index but different terms. The follower must remove its own entry and all later ones, and then append the leader's entries."
 		spy.Fail(m)
 	}
 
 	m = spy.Mismatch{Had: p.LogInWords(), Got: "a late AppendEntries with PrevIndex 1, and only entry 2 of term 2"}
 	p.Deliver(3, &raft.AppendEntries{Term: 2, PrevIndex: 1, PrevTerm: 1, Entries: leaderLog[1:2:2]})
 	if !p.HasLog(1, 2, 2) {
-		m.Mistake = "a late message changed the log of a follower"
+		m.Mistake = "a late message changed a follower's log"
 		m.Expected = "a log with the terms 1 2 2"
 		m.Found = p.LogInWords()
-		m.Rule = "A follower removes entries only at a conflict. It has acknowledged entry 3, and the leader may have committed it."
+		m.Rule = "A follower may remove entries only when it finds a conflict. This follower has acknowledged entry 3, so the leader may have committed it."
 		spy.Fail(m)
 	}
 
@@ -133,7 +133,7 @@ func replacesConflicts(r *lab.T) {
 		m.Mistake = "a follower did not replace its last entry"
 		m.Expected = "a log with the terms 1 2 3"
 		m.Found = p.LogInWords()
-		m.Rule = "Each entry of a log can conflict with the leader's, even the last one."
+		m.Rule = "A follower must check every entry for a conflict with the leader's, including the last one in its log."
 		spy.Fail(m)
 	}
 }
@@ -149,10 +149,10 @@ func clipsLog(r *lab.T) {
 			spy.Fail(spy.Mismatch{
 				Mistake:  "a server changed a message that is still in flight",
 				Had:      "sent its two entries of term 1 to S2, as the leader",
-				Got:      "AppendEntries of the next leader, with an entry of term 2 for index 2",
+				Got:      "AppendEntries from the next leader, with an entry of term 2 at index 2",
 				Expected: "only entries of term 1 in the old message to S2",
 				Found:    "the entry of term 2 in that message",
-				Rule:     "A message shares its entries with the log. So clip the log with slices.Clip when you shorten it, and the next append gets new memory.",
+				Rule:     "A message's entries share memory with the log. When you shorten the log, clip it with slices.Clip, so that the next append uses new memory.",
 			})
 		}
 	}
@@ -174,12 +174,12 @@ func equalLogs(r *lab.T) {
 	request := requests[0]
 	if !withLog().Grants(3, request.LastIndex, request.LastTerm) {
 		spy.Fail(spy.Mismatch{
-			Mistake:  "a server refused a candidate with the same log",
+			Mistake:  "a server refused to vote for a candidate whose log equals its own",
 			Had:      "a log with the terms 1 1 1",
 			Got:      fmt.Sprintf("the RequestVote that your code sends for this log: LastIndex %d, LastTerm %d", request.LastIndex, request.LastTerm),
 			Expected: "a granted vote",
 			Found:    "no vote",
-			Rule:     "A candidate fills in each field that a voter compares: LastIndex, and from step 11 on also LastTerm. An equal log is good enough for a vote.",
+			Rule:     "A candidate with an equal log is up to date, so it must get the vote. It must fill in every field that the voter compares: LastIndex, and from step 11 on also LastTerm.",
 		})
 	}
 }
@@ -188,10 +188,10 @@ func equalLogs(r *lab.T) {
 func describesLog(r *lab.T) {
 	p := spy.WithoutSnapshot(r.Code.Raft).Begin()
 	m := spy.Mismatch{
-		Mistake: "a candidate described the end of its log wrongly",
+		Mistake: "a candidate's RequestVote did not match the end of its log",
 		Had:     "six entries",
 		Got:     "TimerFired for TimerElection",
-		Rule:    "A RequestVote has the index of the candidate's last entry in LastIndex.",
+		Rule:    "A candidate must put the index of its last entry in LastIndex.",
 	}
 	for _, request := range spy.Sent[*raft.RequestVote](p.Silence(), 2) {
 		m.Compare("a RequestVote", spy.Is("LastIndex", request.LastIndex, 6))
@@ -200,8 +200,8 @@ func describesLog(r *lab.T) {
 	term := p.Status().Term + 1
 	out := p.Deliver(3, &raft.RequestVote{Term: term, LastIndex: 5, LastTerm: spy.SampleTerm})
 	m.Mistake = "a server mishandled a candidate with a shorter log"
-	m.Got = "a RequestVote of a newer term, with LastIndex 5"
-	m.Rule = "A server refuses its vote if the candidate's log is shorter than its own. It still adopts the candidate's term."
+	m.Got = "a RequestVote with a newer term and LastIndex 5"
+	m.Rule = "If the last terms are equal and the candidate's log is shorter, a server must refuse its vote. It must still adopt the candidate's newer term."
 	m.Require(!out.Granted(3), "no vote", "a granted vote")
 	m.Compare("", spy.Is("st.Term", p.Status().Term, term), spy.Is("st.Vote", p.Status().Vote, raft.None))
 }
@@ -211,10 +211,10 @@ func describesLog(r *lab.T) {
 func claimsOwnLog(r *lab.T) {
 	p := spy.WithoutSnapshot(r.Code.Raft).Begin()
 	m := spy.Mismatch{
-		Mistake: "a candidate described the end of its log wrongly",
+		Mistake: "a candidate's RequestVote did not match the end of its log",
 		Had:     p.LogInWords(),
 		Got:     "TimerFired for TimerElection",
-		Rule:    "A RequestVote has the index of the candidate's last entry in LastIndex, and from step 11 on the term of that entry in LastTerm.",
+		Rule:    "A candidate must put the index of its last entry in LastIndex. From step 11 on, it must also put that entry's term in LastTerm.",
 	}
 	for range 2 { // the second time, the last entry isn't from the previous term
 		for _, request := range spy.Sent[*raft.RequestVote](p.Step(electionTimeout), 2) {

@@ -22,17 +22,17 @@ func firstEntry(r *lab.T) {
 	p.Elect()
 	m := spy.Mismatch{Had: "an empty log, as a candidate in term 1", Got: "the votes of a majority"}
 	if !p.HasLog(1) {
-		m.Mistake = "a new leader did not begin its term with one entry"
+		m.Mistake = "a new leader did not begin its term with exactly one entry"
 		m.Expected = "a log with one entry, of term 1"
 		m.Found = p.LogInWords()
-		m.Rule = "A new leader first appends an empty entry. Inspect reports the log in st.Log, without a dummy entry at the start."
+		m.Rule = "A new leader must first append an empty entry, the no-op. Inspect must report the log in st.Log, without a dummy entry at the start."
 		spy.Fail(m)
 	}
 	if e := p.Status().Log[0]; e.Index != 1 || e.Kind != raft.EntryNoOp {
-		m.Mistake = "the first entry of a leader has a wrong field"
-		m.Expected = fmt.Sprintf("Index 1 and the Kind %q", raft.EntryNoOp)
-		m.Found = fmt.Sprintf("Index %d and the Kind %q", e.Index, e.Kind)
-		m.Rule = "Each entry carries its own index, from 1 on. The empty entry has the Kind raft.EntryNoOp, so that the service skips it."
+		m.Mistake = "a leader's first entry has the wrong Index or Kind"
+		m.Expected = fmt.Sprintf("Index 1 and Kind %q", raft.EntryNoOp)
+		m.Found = fmt.Sprintf("Index %d and Kind %q", e.Index, e.Kind)
+		m.Rule = "Each entry must carry its own index, starting at 1. The no-op must have the Kind raft.EntryNoOp, so that the service skips it."
 		spy.Fail(m)
 	}
 }
@@ -42,17 +42,17 @@ func acceptsCommands(r *lab.T) {
 	p := spy.Fresh(r.Code.Raft)
 	p.Step(proposal(spy.Handle))
 	p.ExpectAnswers(spy.Mismatch{
-		Mistake: "a follower did not answer a command with one refusal",
+		Mistake: "a follower did not answer a command with exactly one NotLeader",
 		Had:     "the role of a follower",
 		Got:     "Propose with one command",
-		Rule:    "Only a leader adds entries. Every other server says so at once, so that the client can try another one.",
+		Rule:    "Only a leader may add entries. Any other server must answer NotLeader at once, so that the client can try a different server.",
 	}, spy.Handle, raft.NotLeader)
 
 	p.Elect()
 	first := raft.Proposal{Handle: spy.Handle + 1, Data: []byte("first")}
 	second := raft.Proposal{Handle: spy.Handle + 2, Data: []byte("second")}
 	out := p.Step(&raft.Propose{Proposals: []raft.Proposal{first, second}})
-	m := spy.Mismatch{Had: "its empty entry at index 1, as the leader of term 1", Got: "Propose with two commands"}
+	m := spy.Mismatch{Had: "only its no-op at index 1, as the leader of term 1", Got: "Propose with two commands"}
 	for i, command := range []raft.Proposal{first, second} {
 		index := raft.Index(i + 2)
 		entry := p.Status().Entry(index)
@@ -62,25 +62,25 @@ func acceptsCommands(r *lab.T) {
 			m.Mistake = "a leader did not append a command"
 			m.Expected = "a log with the terms 1 1 1"
 			m.Found = p.LogInWords()
-			m.Rule = "A leader appends one entry for each proposal, in their order."
+			m.Rule = "A leader must append one entry for each proposal, in order."
 		case entry.Index != index || entry.Term != 1 || entry.Kind != raft.EntryCommand || !slices.Equal(entry.Data, command.Data):
-			m.Mistake = "the entry of a command has a wrong field"
-			m.Expected = fmt.Sprintf("Index %d, Term 1, the Kind %q and the Data %q", index, raft.EntryCommand, command.Data)
-			m.Found = fmt.Sprintf("Index %d, Term %d, the Kind %q and the Data %q", entry.Index, entry.Term, entry.Kind, entry.Data)
-			m.Rule = "An entry has its own index, the leader's term, and the data of its proposal."
+			m.Mistake = "a command's entry has a wrong field"
+			m.Expected = fmt.Sprintf("Index %d, Term 1, Kind %q and Data %q", index, raft.EntryCommand, command.Data)
+			m.Found = fmt.Sprintf("Index %d, Term %d, Kind %q and Data %q", entry.Index, entry.Term, entry.Kind, entry.Data)
+			m.Rule = "An entry must carry its own index, the leader's term, the Kind raft.EntryCommand and the proposal's data."
 		case !out.Answered(command.Handle, raft.Accepted):
 			m.Mistake = "a leader did not accept a command"
 			m.Expected = "an Answer for each proposal, with its Handle and the Outcome Accepted"
 			m.Found = out.Outcome(command.Handle)
-			m.Rule = "A leader answers at once, so that the service knows for which entry it must wait."
+			m.Rule = "A leader must answer Accepted at once, so that the service knows which entry to wait for."
 		case answer.Index != index || answer.Term != 1:
 			m.Mistake = "a leader named the wrong entry in its answer"
 			m.Expected = fmt.Sprintf("Accepted with Index %d and Term 1", index)
 			m.Found = fmt.Sprintf("Accepted with Index %d and Term %d", answer.Index, answer.Term)
-			m.Rule = "The answer has the index and the term of the new entry."
+			m.Rule = "The answer must carry the new entry's index and term."
 		default:
 			m.Mistake = "a leader gave a command several answers"
-			m.Rule = "A leader answers each proposal once, when it appends its entry."
+			m.Rule = "A leader must answer Accepted exactly once for each proposal, when it appends the entry."
 			p.ExpectAnswers(m, command.Handle, raft.Accepted)
 			continue
 		}
@@ -101,12 +101,12 @@ func appliesAlone(r *lab.T) {
 	m := spy.Mismatch{Had: "no other server in its cluster", Got: "an election timeout, and Propose with one command"}
 	if commit := p.Status().Commit; commit != 2 {
 		m.Mistake = "a single server did not commit its entries"
-		m.Expected = "the commit index 2"
-		m.Found = fmt.Sprintf("the commit index %d", commit)
-		m.Rule = "Its own copy is a majority of one, so a leader counts the copies whenever it appends. Inspect reports the commit index in st.Commit."
+		m.Expected = "commit index 2"
+		m.Found = fmt.Sprintf("commit index %d", commit)
+		m.Rule = "A single server's own copy is a majority, so a leader must count the copies whenever it appends an entry. Inspect must report the commit index in st.Commit."
 		if len(out.Saves) > 0 { // a later exercise is rerunning this check
 			m.Got += ", and Saved for each save"
-			m.Rule = "Its own copy is a majority of one. From step 6 of exercise 3 on, a leader counts the copies again after each Saved."
+			m.Rule = "A single server's own copy is a majority. From step 6 of exercise 3 on, a leader must count the copies again after each Saved."
 		}
 		spy.Fail(m)
 	}
@@ -118,10 +118,10 @@ func appliesAlone(r *lab.T) {
 		}
 	}
 	if !slices.Equal(applied, []raft.Index{1, 2}) {
-		m.Mistake = "a server did not apply each committed entry once"
-		m.Expected = "the indices [1 2] in Applies"
-		m.Found = fmt.Sprintf("the indices %v", applied)
-		m.Rule = "A server passes each committed entry to its service once and in order, even the empty entry."
+		m.Mistake = "a server did not apply each committed entry exactly once, in order"
+		m.Expected = "indices [1 2] in Applies"
+		m.Found = fmt.Sprintf("indices %v", applied)
+		m.Rule = "A server must pass each committed entry to its service exactly once and in order, including the no-op."
 		spy.Fail(m)
 	}
 }
@@ -137,13 +137,13 @@ func leaderWithCommand(r *lab.T) (*spy.Probe, *spy.Effects) {
 // sendsEntries checks that a leader sends its whole log to an empty follower.
 func sendsEntries(r *lab.T) {
 	p, sent := leaderWithCommand(r)
-	m := spy.Mismatch{Had: "two entries, as the leader of term 1", Got: "timeouts of its heartbeat timer, and the replies of S2"}
+	m := spy.Mismatch{Had: "two entries, as the leader of term 1", Got: "TimerFired for TimerHeartbeat several times, and S2's replies"}
 	hasSentAll := p.Replicate(2, 0, sent, spy.UpTo(2))
 	if !hasSentAll {
 		m.Mistake = "a leader did not send its entries"
-		m.Expected = "AppendEntries with the entries 1 and 2"
-		m.Found = "no messages that bring S2 both entries"
-		m.Rule = "A leader sends each follower the entries from its nextIndex on. At first, nextIndex is the index of the leader's empty entry."
+		m.Expected = "AppendEntries with entries 1 and 2"
+		m.Found = "that S2 never got both entries"
+		m.Rule = "A leader must send each follower the entries from that follower's nextIndex on. At first, nextIndex is the index of the leader's no-op."
 		spy.Fail(m)
 	}
 }
@@ -152,12 +152,12 @@ func countsCopies(r *lab.T) {
 	p, sent := leaderWithCommand(r)
 	if commit := p.Status().Commit; commit > 0 {
 		spy.Fail(spy.Mismatch{
-			Mistake:  "a leader committed an entry that only it has",
+			Mistake:  "a leader committed an entry that no other server has",
 			Had:      "two entries, as the leader of three servers",
 			Got:      "no reply",
-			Expected: "the commit index 0",
-			Found:    fmt.Sprintf("the commit index %d", commit),
-			Rule:     "An entry is committed only when a majority of the servers has it.",
+			Expected: "commit index 0",
+			Found:    fmt.Sprintf("commit index %d", commit),
+			Rule:     "A leader may commit an entry only when a majority of the servers has it.",
 		})
 	}
 
@@ -166,10 +166,10 @@ func countsCopies(r *lab.T) {
 		spy.Fail(spy.Mismatch{
 			Mistake:  "a leader did not commit entries that a majority has",
 			Had:      "two entries, as the leader of three servers",
-			Got:      "a reply of S2 with Success true and Index 2",
-			Expected: "the commit index 2",
-			Found:    fmt.Sprintf("the commit index %d", p.Status().Commit),
-			Rule:     "A leader takes matchIndex from the Index of a reply, and then counts the copies again. Its own copy counts too.",
+			Got:      "a reply from S2 with Success true and Index 2",
+			Expected: "commit index 2",
+			Found:    fmt.Sprintf("commit index %d", p.Status().Commit),
+			Rule:     "After a reply with Success, a leader must raise matchIndex to the reply's Index, and count the copies again. Its own copy counts too.",
 		})
 	}
 }
@@ -183,12 +183,12 @@ func countsLongerLogs(r *lab.T) {
 	p.Step(heartbeatTimeout) // some leaders only count copies on a heartbeat
 	if commit := p.Status().Commit; hasFirst && hasSecond && commit != 1 {
 		spy.Fail(spy.Mismatch{
-			Mistake:  "a leader did not commit exactly the entries that a majority has",
+			Mistake:  "a leader's commit index did not match what a majority has",
 			Had:      "two entries, as the leader of five servers",
 			Got:      "replies with Success: from S3 with Index 1, and from S2 with Index 2",
-			Expected: "the commit index 1",
-			Found:    fmt.Sprintf("the commit index %d", commit),
-			Rule:     "Three servers have entry 1, and only two have entry 2. A server counts for each index up to its matchIndex.",
+			Expected: "commit index 1",
+			Found:    fmt.Sprintf("commit index %d", commit),
+			Rule:     "Three servers have entry 1, but only two have entry 2. A follower counts as a copy of every entry up to its matchIndex.",
 		})
 	}
 }
@@ -209,13 +209,13 @@ func sendsProgress(r *lab.T) {
 			m.Mistake = "a leader did not send its commit index"
 			m.Expected = "AppendEntries with Commit 2"
 			m.Found = fmt.Sprintf("Commit %d", request.Commit)
-			m.Rule = "A follower learns only from the field Commit which entries it may apply."
+			m.Rule = "A leader must put its commit index in the Commit field, because that is how followers learn which entries they may apply."
 			spy.Fail(m)
 		case len(request.Entries) > 0:
 			m.Mistake = "a leader sent acknowledged entries again"
 			m.Expected = "AppendEntries without entries"
 			m.Found = fmt.Sprintf("the entries from index %d on", request.PrevIndex+1)
-			m.Rule = "After a reply with Success, a leader raises nextIndex to the Index of that reply plus 1."
+			m.Rule = "After a reply with Success, a leader must raise nextIndex to the reply's Index plus 1."
 			spy.Fail(m)
 		}
 	}
@@ -228,12 +228,12 @@ func onlyLeadersCount(r *lab.T) {
 	p.Deliver(2, &raft.AppendEntriesReply{Term: 1, Success: true, Index: 2})
 	if commit := p.Status().Commit; commit > 0 {
 		spy.Fail(spy.Mismatch{
-			Mistake:  "a follower counted copies",
+			Mistake:  "a former leader committed entries because of a late reply",
 			Had:      "led term 1 with two entries, and then become a follower in term 2",
-			Got:      "a late AppendEntriesReply of S2, with Success true and Index 2",
-			Expected: "the commit index 0",
-			Found:    fmt.Sprintf("the commit index %d", commit),
-			Rule:     "A reply can arrive after its receiver has stepped down, and the new leader may have changed the logs since. So only a leader handles an AppendEntriesReply.",
+			Got:      "a late AppendEntriesReply from S2, with Success true and Index 2",
+			Expected: "commit index 0",
+			Found:    fmt.Sprintf("commit index %d", commit),
+			Rule:     "Only a leader may act on an AppendEntriesReply. A reply can arrive after the leader has stepped down, and a new leader may have changed the logs by then.",
 		})
 	}
 }
@@ -245,10 +245,10 @@ func onlyLeadersRetry(r *lab.T) {
 		p, _ := begin(r)
 		term := p.Status().Term
 		m := spy.Mismatch{
-			Mistake: "a former leader sent entries",
+			Mistake: "a former leader sent an AppendEntries",
 			Had:     fmt.Sprintf("won term %d", term),
-			Got:     fmt.Sprintf("a refusal from S2, with the newer term %d", term+1),
-			Rule:    "The newer term deposes it, and S2 would take the sender for the leader of that term. So only a leader handles an AppendEntriesReply.",
+			Got:     fmt.Sprintf("a refusal from S2, with the newer Term %d", term+1),
+			Rule:    "A leader that sees a newer term must step down, and only a leader may retry after a refusal. Otherwise S2 would mistake the sender for the leader of the newer term.",
 		}
 		p.PanicRule = m.Rule
 		out := p.Deliver(2, &raft.AppendEntriesReply{Term: term + 1})
@@ -259,17 +259,17 @@ func onlyLeadersRetry(r *lab.T) {
 // clonesProgress gives a leader and its clone different commands and replies. Later steps add more state that
 // these events change, and the check covers that too.
 func clonesProgress(r *lab.T) {
-	const had = "been leading 3 servers"
+	const had = "been leading a cluster of three"
 	p := spy.Fresh(r.Code.Raft)
 	sent := p.Elect()
 	for i := range raft.Handle(3) {
 		other := &raft.Propose{Proposals: []raft.Proposal{{Handle: spy.Handle - 1, Data: []byte("other")}}}
-		sent.Add(p.Fork(had, "a command, while the clone got another one", proposal(spy.Handle+i), other))
+		sent.Add(p.Fork(had, "a command, while the clone got a different command", proposal(spy.Handle+i), other))
 	}
 
 	for _, request := range spy.Sent[*raft.AppendEntries](sent, 2) {
 		reply := &raft.Deliver{From: 2, Msg: spy.Reply(request, p.Status().Last())}
-		p.Fork(had, "a reply of S2 with Success", reply, heartbeatTimeout)
+		p.Fork(had, "a reply from S2 with Success", reply, heartbeatTimeout)
 	}
 }
 
@@ -287,12 +287,12 @@ func backsUp(r *lab.T) {
 	p, sent := leaderWithOldEntries(r)
 	if !repairsFollower(p, sent, 1) {
 		spy.Fail(spy.Mismatch{
-			Mistake:  "a leader did not repair a short log",
+			Mistake:  "a leader did not repair a follower's short log",
 			Had:      p.LogInWords() + ", as a new leader",
 			Got:      "a refusal from S2 for each PrevIndex above 1, because S2 has only entry 1",
 			Expected: "an AppendEntries with PrevIndex 1, and then all later entries",
-			Found:    "no messages that bring S2 all entries",
-			Rule:     "After a refusal, the leader lowers nextIndex and tries again.",
+			Found:    "that S2 never got all the entries",
+			Rule:     "After a refusal, a leader must lower nextIndex and try again.",
 		})
 	}
 }
@@ -304,12 +304,12 @@ func afterRepair(check func(*lab.T)) func(*lab.T) {
 		p, sent := leaderWithOldEntries(r)
 		p.Replicate(2, 1, sent, func(*spy.Effects, raft.Index) bool { return p.Status().Commit == 4 })
 		m := spy.Mismatch{
-			Mistake: "a leader did not commit its log, so the check of this step cannot begin",
-			Had:     "got two commands as the leader of term 1, and then won term 3",
-			Got:     "the replies of S2, which has only entry 1",
-			Rule:    "A leader repairs the log of a follower. When a majority has its no-op, it commits that entry and all before it.",
+			Mistake: "a leader did not commit its log, which this step's check needs before it can begin",
+			Had:     "accepted two commands as the leader of term 1, and later won term 3",
+			Got:     "replies from S2, which has only entry 1",
+			Rule:    "A leader must repair its follower's log. Once a majority has the leader's no-op, the leader must commit that entry and all earlier ones.",
 		}
-		m.Compare("", spy.Is("the commit index", p.Status().Commit, 4))
+		m.Compare("", spy.Is("commit index", p.Status().Commit, 4))
 		check(r)
 	}
 }
@@ -329,8 +329,8 @@ func lateRefusals(r *lab.T) {
 	if refusal.Success {
 		return // the leader starts so far back that S2 has nothing to refuse
 	}
-	p.Situation = fmt.Sprintf("as a new leader with 4 entries, while the network delivers the same refusal %d times", copies)
-	p.PanicRule = "A leader goes back only if a refusal answers its latest attempt, so that nextIndex never falls below 1."
+	p.Situation = fmt.Sprintf("as a new leader with 4 entries, while the network delivered the same refusal %d times", copies)
+	p.PanicRule = "A leader must lower nextIndex only if the refusal answers its latest attempt, so that nextIndex never falls below 1."
 	retries := new(spy.Effects)
 	for range copies {
 		retries.Add(p.Deliver(2, refusal))
@@ -341,8 +341,8 @@ func lateRefusals(r *lab.T) {
 			Had:      p.LogInWords() + ", as a new leader",
 			Got:      fmt.Sprintf("the same refusal from S2, %d times", copies),
 			Expected: "an AppendEntries with PrevIndex 1, and then all later entries",
-			Found:    "no messages that bring S2 all entries",
-			Rule:     "A leader ignores a refusal that does not answer its latest attempt, and keeps nextIndex above matchIndex.",
+			Found:    "that S2 never got all the entries",
+			Rule:     "A leader must ignore a refusal that doesn't answer its latest attempt, and must keep nextIndex above matchIndex.",
 		})
 	}
 }
@@ -355,16 +355,16 @@ func stopsAtStart(r *lab.T) {
 		return slices.ContainsFunc(spy.Sent[*raft.AppendEntries](out, 2), func(m *raft.AppendEntries) bool { return m.PrevIndex == 0 })
 	})
 
-	const rule = "A follower also refuses a late message from the leader's earlier term, and that refusal has the Index 0. So nextIndex never goes below matchIndex plus 1."
+	const rule = "A leader must never lower nextIndex below matchIndex plus 1. It can get a refusal even at PrevIndex 0, because a follower refuses a late message from an earlier term with Index 0."
 	p.Situation = "as a leader that has gone back to PrevIndex 0 for S2"
 	p.PanicRule = rule
 	if !repairsFollower(p, p.Deliver(2, &raft.AppendEntriesReply{Term: p.Status().Term}), 0) {
 		spy.Fail(spy.Mismatch{
-			Mistake:  "a leader did not repair an empty log",
+			Mistake:  "a leader did not repair a follower's empty log",
 			Had:      "gone back to PrevIndex 0 for S2",
-			Got:      "a refusal from S2 with the Index 0",
+			Got:      "a refusal from S2 with Index 0",
 			Expected: "an AppendEntries with PrevIndex 0, and all entries",
-			Found:    "no messages that bring S2 all entries",
+			Found:    "that S2 never got all the entries",
 			Rule:     rule,
 		})
 	}
@@ -383,12 +383,12 @@ func keepsPendingProposals(r *lab.T) {
 	p.Deliver(2, spy.Reply(requests[0], 0))
 	if out := p.Depose(3); !out.Answered(spy.Handle, raft.Lost) {
 		spy.Fail(spy.Mismatch{
-			Mistake:  "a leader forgot a proposal that it had not applied",
-			Had:      "accepted a proposal at index 2, of which no follower has a copy",
-			Got:      "the reply of S2 to its first message, and then a heartbeat of the next term",
+			Mistake:  "a leader stepped down without answering Lost for a proposal that it had not applied",
+			Had:      "accepted a proposal at index 2, which no follower has",
+			Got:      "S2's reply to its first message, and then a heartbeat from the next term",
 			Expected: "the answer Lost",
 			Found:    out.Outcome(spy.Handle),
-			Rule:     "A leader removes a proposal from its list only when it applies the index of that proposal.",
+			Rule:     "A leader must keep a proposal in its list until it applies that proposal's own entry. If it steps down first, it must answer Lost.",
 		})
 	}
 }

@@ -62,7 +62,7 @@ func (w *confirmedWrite) expectSurvival(r *lab.T, candidate, voter raft.ID, how 
 		if winner.Role != raft.Leader || entry == nil || entry.Term == w.Term {
 			return nil
 		}
-		err := fmt.Errorf(`a confirmed write is lost. S%d committed entry %d of term %d, and C1 heard "done". Then S%d won term %d %s, and now overwrites it`,
+		err := fmt.Errorf(`a confirmed write was lost. S%d committed entry %d of term %d, and C1 heard "done". Then S%d won term %d %s, and overwrote it`,
 			w.committer, w.Index, w.Term, candidate, winner.Term, how)
 		remark := fmt.Sprintf("this was the committed entry of term %d", w.Term)
 		return lab.AtEntry(voter, w.Index, &spy.Remarked{Err: err, Remark: remark})
@@ -120,7 +120,7 @@ func lateReplyCommitsNothing(r *lab.T) {
 		if id != 1 || !isLate || st.Commit <= beforeWrite {
 			return nil
 		}
-		err := fmt.Errorf(`a write is committed that can still be lost. Only S1 and S3 have entry %d of term %d. S1 also counted S2, whose late reply of term %d says "I have everything up to index %d", but means other entries`,
+		err := fmt.Errorf(`S1 committed a write that can still be lost. Only S1 and S3 have entry %d of term %d. S1 also counted S2, whose late reply from term %d says "I have everything up to index %d". But that reply was about different entries`,
 			st.Commit, st.Term, reply.Term, reply.Index)
 		return lab.AtEntry(id, st.Commit, &spy.Remarked{Err: err, Remark: "committed with only 2 of 5 copies"})
 	}

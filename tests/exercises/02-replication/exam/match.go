@@ -23,11 +23,11 @@ func expectNoCommitOnReplay(p *spy.Probe, followers []raft.ID) {
 	if commit := p.Status().Commit; commit > acknowledged {
 		spy.Fail(spy.Mismatch{
 			Mistake:  "a leader committed an entry that no follower has",
-			Had:      fmt.Sprintf("a new entry at index %d, as leader", acknowledged+1),
+			Had:      fmt.Sprintf("appended a new entry at index %d, as the leader", acknowledged+1),
 			Got:      fmt.Sprintf("late replies that acknowledge only index %d", acknowledged),
-			Expected: fmt.Sprintf("the commit index %d", acknowledged),
-			Found:    fmt.Sprintf("the commit index %d", commit),
-			Rule:     "The log of the leader may have grown since it sent the request. So matchIndex is the Index of the reply.",
+			Expected: fmt.Sprintf("commit index %d", acknowledged),
+			Found:    fmt.Sprintf("commit index %d", commit),
+			Rule:     "A leader must take matchIndex from the reply's Index, because its own log may have grown since it sent the request.",
 		})
 	}
 }
@@ -41,18 +41,18 @@ func repairsAfterReelection(r *lab.T) {
 		sent.Add(p.Step(proposal(spy.Handle + i)))
 	}
 	if !repairsFollower(p, sent, 0) {
-		p.Fatalf("the test cannot prepare its situation: a server gets all votes and three proposals, but does not send all its entries to s2")
+		p.Fatalf("the test could not finish its setup: a server got all the votes and three proposals, but did not send all its entries to S2")
 	}
 	acknowledged := p.Status().Last()
 	p.Deliver(3, &raft.AppendEntries{Term: 2, Entries: spy.Log(2, 2, 2, 2, 2, 2)})
 	if !repairsFollower(p, p.Elect(), 1) {
 		spy.Fail(spy.Mismatch{
-			Mistake:  "a leader did not repair the log of a follower after it was elected again",
-			Had:      fmt.Sprintf("led term 1, in which s2 acknowledged index %d. The leader of term 2 replaced these entries, and left s2 with one entry", acknowledged),
-			Got:      "all votes in term 3, and then the replies of s2",
-			Expected: "all its entries on s2",
-			Found:    "that s2 never gets them",
-			Rule:     "A follower may lose entries that it has acknowledged in an earlier term. So a new leader begins again with nextIndex and matchIndex.",
+			Mistake:  "a re-elected leader did not repair a follower's log",
+			Had:      fmt.Sprintf("led term 1, in which S2 acknowledged index %d. The leader of term 2 then replaced those entries, leaving S2 with one entry", acknowledged),
+			Got:      "all the votes in term 3, and then S2's replies",
+			Expected: "all the leader's entries on S2",
+			Found:    "that S2 never got them all",
+			Rule:     "A leader must reset nextIndex and matchIndex each time it wins, because another leader may have replaced entries that a follower acknowledged earlier.",
 		})
 	}
 }

@@ -2,7 +2,6 @@ package exam
 
 import (
 	"fmt"
-	"strings"
 
 	"raftarium/raft"
 	"raftarium/tests/exercises/internal/spy"
@@ -72,7 +71,7 @@ func oldTail(r *lab.T) {
 		}
 		r.Wait(lab.Millis(15))
 		if s := r.Server(old); s.Raft.Role == raft.Leader && s.Raft.Term > term && electedWithOlderLog(&s.Raft, committed) {
-			r.AtEntry(old, s.Raft.Last()).Fatalf("%v leads term %d with a log that ends at index %d, but its last entry has an older term than a committed entry: the log that ends in the later term is the newer one; length decides only if the last terms are equal", old, s.Raft.Term, s.Raft.Last())
+			r.AtEntry(old, s.Raft.Last()).Fatalf("%v became the leader of term %d. Its log ends at index %d, but when it won, its last entry was from an older term than a committed entry. A voter must compare the last terms first, and the lengths only if those terms are equal", old, s.Raft.Term, s.Raft.Last())
 		}
 	}
 	r.Elected(waitLimit)
@@ -100,9 +99,9 @@ func newerWins(r *lab.T) {
 	long, short := describeLogEnd(r, old), describeLogEnd(r, newer)
 	term := r.Server(newer).Raft.Term
 	winner := raft.None
-	why := fmt.Sprintf("the log of %v ends at %s, that of %v at %s: the log that ends in the later term is the newer one; length decides only if the last terms are equal", newer, short, old, long)
-	r.Hint("%s", strings.ToUpper(why[:1])+why[1:]).
-		Until(2*waitLimit, fmt.Sprintf("%v should become leader: it forms a majority with %v, now that %v is cut off", newer, old, next), func() bool {
+	why := fmt.Sprintf("The log of %v ends at %s, and the log of %v ends at %s. A voter must compare the last terms first, and the lengths only if those terms are equal", newer, short, old, long)
+	r.Hint("%s", why).
+		Until(2*waitLimit, fmt.Sprintf("%v should become leader, because it forms a majority with %v now that %v is cut off", newer, old, next), func() bool {
 			for _, id := range []raft.ID{old, newer} {
 				if s := &r.Server(id).Raft; s.Role == raft.Leader && s.Term > term {
 					winner = id
@@ -111,7 +110,7 @@ func newerWins(r *lab.T) {
 			return winner != raft.None
 		})
 	if winner == old {
-		r.Fatalf("%v leads term %d, elected by %v, but %s", old, r.Server(old).Raft.Term, newer, why)
+		r.Fatalf("%v became the leader of term %d with %v's vote. %s", old, r.Server(old).Raft.Term, newer, why)
 	}
 	r.DoAll("latency 1ms..10ms", "heal")
 	r.Answered(waitLimit)

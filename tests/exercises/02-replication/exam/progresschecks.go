@@ -15,10 +15,10 @@ func commitsNoOp(r *lab.T) {
 	for size := raft.ID(1); size <= 3; size++ {
 		p := spy.FreshOf(r.Code.Raft, size)
 		m := spy.Mismatch{
-			Mistake: "a leader did not commit exactly the entries that a majority has",
+			Mistake: "a leader's commit index did not match what a majority has",
 			Had:     fmt.Sprintf("an empty log, in a cluster of %d", size),
-			Got:     "an election timeout, all votes, and no other reply",
-			Rule:    "A leader counts the copies whenever it has appended an entry, even its no-op. Its own copy is a majority only in a cluster of one.",
+			Got:     "an election timeout and all the votes, but no other reply",
+			Rule:    "A leader must count the copies whenever it appends an entry, including its no-op. Its own copy is a majority only in a one-server cluster.",
 		}
 		expectCommit := func() {
 			p.Step(heartbeatTimeout) // some leaders only count copies on a heartbeat
@@ -26,7 +26,7 @@ func commitsNoOp(r *lab.T) {
 			if size == 1 {
 				want = p.Status().Last()
 			}
-			m.Compare("", spy.Is("the commit index", p.Status().Commit, want))
+			m.Compare("", spy.Is("commit index", p.Status().Commit, want))
 			p.ExpectApplied(m)
 		}
 
@@ -63,12 +63,12 @@ func countsRepliesOnce(r *lab.T) {
 	p.Step(heartbeatTimeout) // some leaders only count copies on a heartbeat
 
 	m := spy.Mismatch{
-		Mistake: "a leader did not commit exactly the entries that a majority has",
-		Had:     "two entries, of which S2 has acknowledged the first",
+		Mistake: "a leader's commit index did not match what a majority has",
+		Had:     "two entries, and S2's reply that acknowledges the first",
 		Got:     "a second copy of that reply, with Index 1",
-		Rule:    "A leader raises a follower's matchIndex to the Index of its reply, and no further.",
+		Rule:    "A leader must raise a follower's matchIndex to the reply's Index, and no further.",
 	}
-	m.Compare("", spy.Is("the commit index", p.Status().Commit, 1))
+	m.Compare("", spy.Is("commit index", p.Status().Commit, 1))
 }
 
 // keepsProgress checks that a late reply lowers neither matchIndex nor nextIndex. With five servers, the commit needs a
@@ -80,10 +80,10 @@ func keepsProgress(r *lab.T) {
 	p.Replicate(2, 1, sent, spy.UpTo(3))
 
 	m := spy.Mismatch{
-		Mistake: "a late reply lowered the numbers of a follower",
-		Had:     "been leading 5 servers, with three entries that S2 has acknowledged",
-		Got:     "a late reply of S2 with Success true and Index 1",
-		Rule:    "After a reply with Success, matchIndex is at least its Index, and nextIndex at least 1 more. Replies can overtake each other, so a leader never lowers these numbers there.",
+		Mistake: "a leader lost track of a follower's progress after a late reply",
+		Had:     "been leading a cluster of five, with three entries that S2 has acknowledged",
+		Got:     "a late reply from S2 with Success true and Index 1",
+		Rule:    "A reply with Success raises matchIndex to its Index, and nextIndex to its Index plus 1. Replies can arrive out of order, so such a reply must never lower either number.",
 	}
 	p.Deliver(2, &raft.AppendEntriesReply{Term: 1, Success: true, Index: 1})
 	for _, request := range spy.Sent[*raft.AppendEntries](p.Step(heartbeatTimeout), 2) {
@@ -92,8 +92,8 @@ func keepsProgress(r *lab.T) {
 
 	p.Replicate(3, 0, sent, spy.UpTo(3))
 	p.Step(heartbeatTimeout) // some leaders only count copies on a heartbeat
-	m.Got += ", and then the acknowledgement of S3 for all entries"
-	m.Compare("", spy.Is("the commit index", p.Status().Commit, 3))
+	m.Got += ", and then S3's acknowledgement of all entries"
+	m.Compare("", spy.Is("commit index", p.Status().Commit, 3))
 	p.ExpectApplied(m)
 }
 
@@ -107,10 +107,10 @@ func listsFollowers(r *lab.T) {
 	}
 
 	m := spy.Mismatch{
-		Mistake: "a leader reported the wrong numbers of a follower",
+		Mistake: "a leader did not report a follower's nextIndex and matchIndex correctly",
 		Had:     "two entries, as the leader of three servers",
-		Got:     "the acknowledgement of S2 for both entries",
-		Rule:    "An element of st.Peers has the ID of a follower, its nextIndex in Next, and its matchIndex in Match.",
+		Got:     "S2's acknowledgement of both entries",
+		Rule:    "Each element of st.Peers must hold a follower's ID, its nextIndex in Next, and its matchIndex in Match.",
 	}
 	for _, peer := range peers {
 		if peer.ID == 2 {
@@ -138,12 +138,12 @@ func ignoresRepeatedRefusal(r *lab.T) {
 		Mistake: "a leader did not ignore a late refusal",
 		Had:     fmt.Sprintf("gone back from PrevIndex %d to PrevIndex %d for S2", first.PrevIndex, second.PrevIndex),
 		Got:     fmt.Sprintf("a second copy of the refusal with Index %d", refusal.Index),
-		Rule:    "A leader goes back only if the Index of a refusal is the PrevIndex of its latest attempt, and ignores every other refusal.",
+		Rule:    "A leader must lower nextIndex only if the refusal's Index equals the PrevIndex of its latest attempt. It must ignore every other refusal.",
 	}
 	out := p.Deliver(2, refusal)
 	m.Require(len(spy.Sent[*raft.AppendEntries](out, 2)) == 0, "no reaction", "another AppendEntries to S2")
 	if third := p.NextRequest(2, out); third != nil && len(third.Entries) > 0 {
-		m.Compare("a next heartbeat", spy.Is("PrevIndex", third.PrevIndex, second.PrevIndex))
+		m.Compare("the next heartbeat", spy.Is("PrevIndex", third.PrevIndex, second.PrevIndex))
 	}
 }
 
@@ -158,10 +158,10 @@ func matchStartsAtZero(r *lab.T) {
 	p.Depose(3)
 	sent := p.Elect()
 	m := spy.Mismatch{
-		Mistake: "a new leader kept a matchIndex of its earlier term",
+		Mistake: "a re-elected leader kept a matchIndex from its earlier term",
 		Had:     "led five servers in term 1, in which S2 acknowledged entry 1",
 		Got:     "the votes of a majority in term 3",
-		Rule:    "Another leader may have replaced the entries of S2 since. So each time that a server becomes the leader, it begins with a matchIndex of 0 for everyone (step 3).",
+		Rule:    "Each time a server becomes leader, it must reset every matchIndex to 0 (step 3), because another leader may have replaced S2's entries in the meantime.",
 	}
 	for _, peer := range p.Status().Peers {
 		if peer.ID == 2 {
@@ -169,6 +169,6 @@ func matchStartsAtZero(r *lab.T) {
 		}
 	}
 	p.Replicate(4, 1, sent, spy.UpTo(2))
-	m.Got += ", and the acknowledgement of S4 only"
-	m.Compare("", spy.Is("the commit index", p.Status().Commit, 0))
+	m.Got += ", and an acknowledgement from S4 only"
+	m.Compare("", spy.Is("commit index", p.Status().Commit, 0))
 }

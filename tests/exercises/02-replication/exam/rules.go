@@ -32,13 +32,13 @@ func answersProposals(r *lab.T) {
 			Got:      "Propose with one command",
 			Expected: "the answer NotLeader",
 			Found:    out.Outcome(spy.Handle),
-			Rule:     "A server that does not lead answers NotLeader at once.",
+			Rule:     "A server that isn't the leader must answer NotLeader at once.",
 		})
 	}
 
 	p = r.Tap.Copy(leader)
 	index, term := p.Status().Last()+1, p.Status().Term
-	had := fmt.Sprintf("won term %d, and had a log that ends at index %d", term, index-1)
+	had := fmt.Sprintf("won term %d, with a log that ends at index %d", term, index-1)
 	out := p.Step(propose)
 	if !out.Answered(spy.Handle, raft.Accepted) {
 		spy.Fail(spy.Mismatch{
@@ -47,27 +47,27 @@ func answersProposals(r *lab.T) {
 			Got:      "Propose with one command",
 			Expected: "the answer Accepted",
 			Found:    out.Outcome(spy.Handle),
-			Rule:     "A leader answers Accepted at once.",
+			Rule:     "A leader must answer Accepted at once.",
 		})
 	}
 	if a := out.Answer(spy.Handle); a.Index != index || a.Term != term {
 		spy.Fail(spy.Mismatch{
-			Mistake:  "a leader named another entry in its answer to a proposal",
+			Mistake:  "a leader named the wrong entry in its answer to a proposal",
 			Had:      had,
 			Got:      "Propose with one command",
-			Expected: fmt.Sprintf("Accepted with index %d and term %d", index, term),
-			Found:    fmt.Sprintf("index %d and term %d", a.Index, a.Term),
-			Rule:     "Accepted has the index and the term of the new entry.",
+			Expected: fmt.Sprintf("Accepted with Index %d and Term %d", index, term),
+			Found:    fmt.Sprintf("Index %d and Term %d", a.Index, a.Term),
+			Rule:     "An Accepted answer must carry the new entry's index and term.",
 		})
 	}
 	if out := p.Depose(follower); !out.Answered(spy.Handle, raft.Lost) {
 		spy.Fail(spy.Mismatch{
-			Mistake:  "a leader stepped down and did not give up its proposal",
-			Had:      fmt.Sprintf("won term %d, and had an accepted proposal that it has not applied yet", term),
-			Got:      fmt.Sprintf("an AppendEntries of term %d", term+1),
+			Mistake:  "a leader stepped down without answering Lost for a pending proposal",
+			Had:      fmt.Sprintf("accepted a proposal as the leader of term %d, but not yet applied it", term),
+			Got:      fmt.Sprintf("an AppendEntries with Term %d", term+1),
 			Expected: "the answer Lost",
 			Found:    out.Outcome(spy.Handle),
-			Rule:     "Another leader may replace the entry, and the service waits for it. So it needs a second answer, Lost.",
+			Rule:     "When a leader steps down, it must give each pending proposal a second answer, Lost. The next leader may overwrite the entry, and the service would wait forever.",
 		})
 	}
 	onlyLeadersAppend(r)
@@ -86,7 +86,7 @@ func strand(r *lab.T) raft.ID {
 	for c := range kv.ClientID(stranded) {
 		r.Do("append %v y %v. via %v", c+1, c+1, old)
 	}
-	r.Until(waitLimit, fmt.Sprintf("%v, the leader until now, should accept its clients' requests", old), func() bool {
+	r.Until(waitLimit, fmt.Sprintf("%v was just cut off and should still consider itself the leader, so it should accept its clients' requests", old), func() bool {
 		return r.Server(old).Raft.Last() >= last+stranded
 	})
 	r.Wait(lab.Millis(5)) // allow for disk writes in later exercises
@@ -104,7 +104,7 @@ func oldEntries(r *lab.T) {
 	r.Tap.Node = func(id raft.ID, _ raft.Event, _ *raft.Effects) error {
 		st := r.Tap.Status(id)
 		if e := st.Entry(st.Commit); st.Role == raft.Leader && st.Commit > commit && e != nil && e.Term < st.Term {
-			err := fmt.Errorf("%v leads term %d and has committed index %d, which is of term %d: by counting, a leader commits only entries of its own term, and with them all before (§5.4.2)", id, st.Term, e.Index, e.Term)
+			err := fmt.Errorf("%v, the leader of term %d, raised its commit index to %d, but that entry is from term %d. A leader must count copies only for entries from its own term; earlier entries are committed along with them (§5.4.2)", id, st.Term, e.Index, e.Term)
 			return lab.AtEntry(id, e.Index, err)
 		}
 		return nil
@@ -115,7 +115,7 @@ func oldEntries(r *lab.T) {
 	r.Timeout(partner)
 	r.Wait(lab.Millis(20))
 	r.Do("mend %v -> %v", old, partner)
-	r.Explain(r.Stands).Until(2*waitLimit, fmt.Sprintf("%v, which has the longest log, should lead again and commit it", old), func() bool {
+	r.Explain(r.Stands).Until(2*waitLimit, fmt.Sprintf("%v has the longest log, so it should become leader again and commit its entries", old), func() bool {
 		return r.Server(old).Raft.Commit >= last
 	})
 	spy.ExpectNoOldCommit(r.Code.Raft)
@@ -131,21 +131,21 @@ func lastNewEntry(r *lab.T) {
 	end, last := st.Commit, st.Last()
 	previous, entry := st.Entry(end-1), st.Entry(end)
 	if previous == nil || entry == nil {
-		r.AtEntry(old, end).Fatalf("%v has committed index %d, but should have committed the first entry of its term and an operation", old, end)
+		r.AtEntry(old, end).Fatalf("%v's commit index is %d, but it should have committed both the first entry of its term and a client's operation", old, end)
 	}
 	m := &raft.AppendEntries{Term: st.Term + 1, PrevIndex: previous.Index, PrevTerm: previous.Term, Entries: []raft.Entry{*entry}, Commit: end + 2}
 	p.Deliver(r.Others(old)[0], m)
-	had := fmt.Sprintf("the entries 1 to %d, and the commit index %d", last, end)
-	got := fmt.Sprintf("AppendEntries of a new leader: PrevIndex %d, entry %d, Commit %d", m.PrevIndex, end, m.Commit)
+	had := fmt.Sprintf("entries 1 to %d, and commit index %d", last, end)
+	got := fmt.Sprintf("AppendEntries from a new leader: PrevIndex %d, entry %d, Commit %d", m.PrevIndex, end, m.Commit)
 	switch st := p.Status(); {
 	case st.Commit > end:
 		spy.Fail(spy.Mismatch{
-			Mistake:  "a follower committed an entry that may be wrong",
+			Mistake:  "a follower committed an entry that may differ from the leader's",
 			Had:      had,
 			Got:      got,
-			Expected: fmt.Sprintf("the commit index %d", end),
-			Found:    fmt.Sprintf("the commit index %d", st.Commit),
-			Rule:     fmt.Sprintf("The message shows only that the logs agree up to entry %d. So a follower raises its commit index at most to the last entry in the message.", end),
+			Expected: fmt.Sprintf("commit index %d", end),
+			Found:    fmt.Sprintf("commit index %d", st.Commit),
+			Rule:     fmt.Sprintf("This message proves only that the logs agree up to entry %d. So a follower must not raise its commit index beyond the last entry in the message.", end),
 		})
 	case st.Last() < last:
 		spy.Fail(spy.Mismatch{
@@ -154,7 +154,7 @@ func lastNewEntry(r *lab.T) {
 			Got:      got,
 			Expected: fmt.Sprintf("a log that still ends at index %d", last),
 			Found:    fmt.Sprintf("a log that ends at index %d", st.Last()),
-			Rule:     "A message may be late, or have only some of the leader's entries. So a follower removes entries only if one conflicts with the leader's.",
+			Rule:     "A message may be late, or carry only some of the leader's entries. So a follower may remove entries only when one of them conflicts with the leader's.",
 		})
 	}
 
@@ -165,11 +165,11 @@ func lastNewEntry(r *lab.T) {
 	if now := p.Status().Commit; now < before {
 		spy.Fail(spy.Mismatch{
 			Mistake:  "a follower lowered its commit index",
-			Had:      fmt.Sprintf("the entries 1 to 4, and the commit index %d", before),
-			Got:      "AppendEntries: PrevIndex 0, the entries 1 and 2 again, Commit 4",
-			Expected: fmt.Sprintf("the commit index %d", before),
-			Found:    fmt.Sprintf("the commit index %d", now),
-			Rule:     "A committed entry stays committed. So a commit index never decreases, even if the minimum of Figure 2 is lower.",
+			Had:      fmt.Sprintf("entries 1 to 4, and commit index %d", before),
+			Got:      "AppendEntries: PrevIndex 0, entries 1 and 2 again, Commit 4",
+			Expected: fmt.Sprintf("commit index %d", before),
+			Found:    fmt.Sprintf("commit index %d", now),
+			Rule:     "A committed entry stays committed. So a follower must never lower its commit index, even if Figure 2's min(leaderCommit, index of last new entry) is lower.",
 		})
 	}
 	consistencyCheck(r)
@@ -191,7 +191,7 @@ func removesTail(r *lab.T) {
 			Got:      "AppendEntries: PrevIndex 1, PrevTerm 1, and an entry of term 2 for index 2",
 			Expected: "a log that ends at index 2",
 			Found:    fmt.Sprintf("a log that ends at index %d", last),
-			Rule:     "The entries after a wrong one are wrong too. So " + spy.TruncationRule + ".",
+			Rule:     "The entries after a conflicting entry can't match the leader's log either. So " + spy.TruncationRule + ".",
 		})
 	}
 }
@@ -213,12 +213,12 @@ func refusalRestartsTimer(r *lab.T) {
 			m := &raft.AppendEntries{Term: 2, PrevIndex: previous.Index, PrevTerm: previous.Term, Entries: leaderLog[previous.Index:end:end]}
 			if !p.Deliver(3, m).SetsTimer(raft.TimerElection) {
 				spy.Fail(spy.Mismatch{
-					Mistake:  "a follower did not restart its election timer on its leader's message",
-					Had:      "a log with the terms 1 1 1, and the leader s3",
-					Got:      fmt.Sprintf("AppendEntries of s3, which it must refuse: PrevIndex %d, PrevTerm %d", m.PrevIndex, m.PrevTerm),
+					Mistake:  "a follower did not restart its election timer when it heard from its leader",
+					Had:      "a log with the terms 1 1 1, as a follower of S3",
+					Got:      fmt.Sprintf("an AppendEntries from S3 that it must refuse: PrevIndex %d, PrevTerm %d", m.PrevIndex, m.PrevTerm),
 					Expected: "a restart of TimerElection",
 					Found:    "no restart",
-					Rule:     "The timer must not fire while the leader repairs the log. So every AppendEntries of the current leader restarts it, even a refused one.",
+					Rule:     "Every AppendEntries from the current leader must restart the timer, even one that the follower refuses. Otherwise the timer could fire while the leader is repairing the log.",
 				})
 			}
 		}
@@ -248,7 +248,7 @@ func consistencyCheck(r *lab.T) {
 						Got:      request,
 						Expected: spy.Reaction(want.Success),
 						Found:    spy.Reaction(got.Success),
-						Rule:     "A follower refuses unless it has the entry at PrevIndex with PrevTerm, even if the message has no entries.",
+						Rule:     "A follower must accept an AppendEntries if its log has the term PrevTerm at PrevIndex, and refuse it otherwise. This applies even if the message has no entries.",
 					})
 				}
 				if got.Index != want.Index {
@@ -258,7 +258,7 @@ func consistencyCheck(r *lab.T) {
 						Got:      request,
 						Expected: fmt.Sprintf("%s, and Index %d", spy.Reaction(want.Success), want.Index),
 						Found:    fmt.Sprintf("Index %d", got.Index),
-						Rule:     "The Index of a reply is PrevIndex plus the number of entries, or PrevIndex in a refusal.",
+						Rule:     "With Success, a reply's Index must be PrevIndex plus the number of entries. In a refusal, it must be PrevIndex.",
 					})
 				}
 			}
@@ -270,9 +270,9 @@ func consistencyCheck(r *lab.T) {
 // refusalKeepsTimer and refusesOutdated.
 func comparesLogs(r *lab.T) {
 	p := spy.Fresh(r.Code.Raft)
-	p.Situation = "with the terms 1 2 2"
+	p.Situation = "with the terms 1 2 2 in its log"
 	p.Deliver(2, &raft.AppendEntries{Term: 3, Entries: spy.Log(1, 2, 2), Commit: 1})
-	p.ExpectLogEnd(3, 2, "The log with the later last term is more up to date, and with equal terms the longer one (§5.4.1).")
+	p.ExpectLogEnd(3, 2, "Voters must compare logs by their last entries: the later term is more up to date, and if the terms are equal, the longer log is. A candidate needs a log that is at least as up to date as the voter's (§5.4.1).")
 	refusalKeepsTimer(r)
 	refusesOutdated(r)
 }
@@ -290,10 +290,10 @@ func refusalKeepsTimer(r *lab.T) {
 			spy.Fail(spy.Mismatch{
 				Mistake:  "a follower refused a candidate, but restarted its election timer",
 				Had:      "a log with the terms 1 1 1, and no vote in term 2",
-				Got:      fmt.Sprintf("RequestVote of term %d: LastIndex 2, LastTerm 1", term),
+				Got:      fmt.Sprintf("RequestVote with Term %d: LastIndex 2, LastTerm 1", term),
 				Expected: "no change of the timer",
 				Found:    "a restart of TimerElection",
-				Rule:     "A voter restarts its timer only when it grants its vote. Otherwise a candidate that cannot win holds back the servers that can (Figure 2).",
+				Rule:     "A voter must not restart its timer when it refuses a candidate. Otherwise a candidate that can't win keeps delaying the servers that can (Figure 2).",
 			})
 		}
 	}
@@ -301,7 +301,7 @@ func refusalKeepsTimer(r *lab.T) {
 
 // commitsAlone checks that a single server commits its entries.
 func commitsAlone(r *lab.T) {
-	r.Rule("A single server is a majority by itself and gets no replies, so it counts votes when it starts an election, and copies when it appends an entry").
+	r.Rule("A single server is a majority by itself and never gets a reply. So it must count votes when it starts an election, and count copies when it appends an entry").
 		Appends(waitLimit, 0, 2)
 }
 
@@ -313,9 +313,9 @@ func halfIsNotMajority(r *lab.T) {
 	expectNoCommitOnReplay(r.Tap.Copy(leader), others)
 	r.Do("isolate %v %v", others[0], others[1])
 	r.Do("append c1 x 1. via %v", leader)
-	r.Rule("A majority is more than half of all servers").Always(lab.Millis(100), func() error {
+	r.Rule("A leader may commit an entry only when more than half of all servers have it").Always(lab.Millis(100), func() error {
 		if now := r.Server(leader).Raft.Commit; now > commit {
-			return lab.AtEntry(leader, now, fmt.Errorf("%v reaches only %v, and has committed index %d: two of four are not a majority", leader, others[2], now))
+			return lab.AtEntry(leader, now, fmt.Errorf("%v could reach only %v, but committed index %d. Two servers out of four are not a majority", leader, others[2], now))
 		}
 		return nil
 	})

@@ -28,7 +28,7 @@ func onlyLeadersAppend(r *lab.T) {
 		Mistake: "a candidate added an entry to its log",
 		Had:     "the role of a candidate",
 		Got:     "Propose with one command",
-		Rule:    "The winner of the election may write another entry with the same index and term. So only a leader adds entries.",
+		Rule:    "Only a leader may add entries. The winner of this election could write a different entry with the same index and term.",
 	}
 	m.Require(p.Status().Last() == 0, "an empty log", p.LogInWords())
 }
@@ -46,12 +46,12 @@ func matchFromReply(r *lab.T) {
 		Mistake: "a leader committed an entry that no follower has",
 		Had:     "sent its first request to S2, and then appended entry 2",
 		Got:     fmt.Sprintf("the reply to that request, with Index %d", reply.Index),
-		Rule:    "The log of the leader may have grown since it sent the request. So matchIndex is the Index of the reply.",
+		Rule:    "A leader must take matchIndex from the reply's Index, because its own log may have grown since it sent the request.",
 	}
 	for _, ev := range []raft.Event{spy.From(2, reply), heartbeatTimeout} { // some leaders only count copies on a heartbeat
 		p.Step(ev)
 		commit := p.Status().Commit
-		m.Require(commit <= reply.Index, fmt.Sprintf("a commit index of at most %d", reply.Index), fmt.Sprintf("the commit index %d", commit))
+		m.Require(commit <= reply.Index, fmt.Sprintf("a commit index of at most %d", reply.Index), fmt.Sprintf("commit index %d", commit))
 	}
 }
 
@@ -74,22 +74,22 @@ func ignoresOldReplies(r *lab.T) {
 	p, peers, oldReplies := reelectedLeader(r)
 	peers.Follow(4)
 	m := spy.Mismatch{
-		Mistake: "a leader counted a matchIndex of an earlier term",
-		Had:     "won term 3 among five servers, after losing the entries S2 acknowledged in term 1",
-		Got:     "the acknowledgement of S4 for its no-op",
-		Rule:    "Only two servers have this entry. A leader begins each term with a matchIndex of 0 for everyone.",
+		Mistake: "a leader counted a matchIndex from an earlier term",
+		Had:     "won term 3 in a cluster of five, after losing the entries that S2 acknowledged in term 1",
+		Got:     "S4's acknowledgement of its no-op",
+		Rule:    "Only two of the five servers have this entry. A leader must reset every matchIndex to 0 each time it wins.",
 	}
-	m.Compare("", spy.Is("the commit index", p.Status().Commit, 0))
+	m.Compare("", spy.Is("commit index", p.Status().Commit, 0))
 
-	m.Mistake = "a leader counted replies of an earlier term"
-	m.Got += ", and a late reply of S2 from term 1"
-	m.Rule = "That reply acknowledges entries that the leader has replaced since. So it ignores replies of earlier terms."
+	m.Mistake = "a leader counted replies from an earlier term"
+	m.Got += ", and a late reply that S2 sent in term 1"
+	m.Rule = "A leader must ignore replies from earlier terms. This reply acknowledges entries that have since been replaced in the leader's log."
 	for _, reply := range oldReplies {
 		p.Step(reply)
-		m.Compare("", spy.Is("the commit index", p.Status().Commit, 0))
+		m.Compare("", spy.Is("commit index", p.Status().Commit, 0))
 	}
 	peers.Follow(4) // some leaders only count copies on a heartbeat
-	m.Compare("", spy.Is("the commit index", p.Status().Commit, 0))
+	m.Compare("", spy.Is("commit index", p.Status().Commit, 0))
 }
 
 // refusesOutdated checks that an outdated log gets no vote. It asks a follower and a leader twice each, to cover
@@ -106,7 +106,7 @@ func refusesOutdated(r *lab.T) {
 				Mistake: "a server voted for a candidate whose log is less up to date",
 				Had:     fmt.Sprintf("%s, as a %v", p.LogInWords(), role),
 				Got:     spy.DescribeEvent(request),
-				Rule:    "This candidate could overwrite a committed entry. So a server compares the logs before each vote.",
+				Rule:    "A server must compare the logs before every vote. If this candidate won, it could overwrite a committed entry.",
 			}
 			m.Require(!p.Step(request).Granted(3), "no vote", "a granted vote")
 			m.Got += ", twice"

@@ -35,7 +35,7 @@ func logInState(r *lab.T) {
 func clonesMaps(r *lab.T) {
 	fresh := spy.Fresh(r.Code.Raft)
 	p, _ := leaderWithCommand(r)
-	p.ExpectOwnMaps("been leading 3 servers", fresh)
+	p.ExpectOwnMaps("been leading a cluster of three", fresh)
 }
 
 // progressInState checks that Clone and AppendState cover matchIndex and the commit index. Acknowledging old entries
@@ -49,7 +49,7 @@ func progressInState(r *lab.T) {
 			p.Elect()
 			return p
 		},
-		Had:  "won term 3 among five servers, with an entry from term 1",
+		Had:  "won term 3 in a cluster of five, with an entry from term 1",
 		One:  []raft.Event{spy.From(2, acknowledgement)},
 		Then: []raft.Event{spy.From(3, acknowledgement), heartbeatTimeout},
 	}.Check()
@@ -73,7 +73,7 @@ func nextIndexInState(r *lab.T) {
 			p, _ := leaderWithOldEntries(r)
 			return p
 		},
-		Had:  "won term 3, and had three entries of term 1",
+		Had:  "won term 3, with three entries from term 1",
 		One:  []raft.Event{spy.From(2, spy.Reply(request, 2))},
 		Then: []raft.Event{heartbeatTimeout},
 	}.Check()
@@ -88,7 +88,7 @@ func proposalsInState(r *lab.T) {
 			p.Step(spy.Commands(1, 2, 3))
 			return p
 		},
-		Had:   "three open proposals, as leader",
+		Had:   "three pending proposals, as the leader",
 		One:   []raft.Event{spy.Commands(4)},
 		Other: []raft.Event{spy.Commands(5)},
 		Then:  []raft.Event{heartbeatOf(2)},

@@ -15,10 +15,10 @@ var electionTimeout = &raft.TimerFired{Key: raft.TimerElection}
 func savesOwnAndGrantedVote(r *lab.T) {
 	p := spy.Fresh(r.Code.Raft)
 	own := p.Step(electionTimeout)
-	expectSaved(own, raft.HardState{Term: 1, Vote: 1}, spy.Mismatch{Had: "the term 0, as the follower S1", Got: "TimerFired for TimerElection"})
+	expectSaved(own, raft.HardState{Term: 1, Vote: 1}, spy.Mismatch{Had: "just started as S1, a follower in term 0", Got: "TimerFired for TimerElection"})
 
 	granted := p.Deliver(2, &raft.RequestVote{Term: 2})
-	m := spy.Mismatch{Had: "the term 1, as a candidate", Got: "a RequestVote of term 2 from S2"}
+	m := spy.Mismatch{Had: "become a candidate in term 1", Got: "a RequestVote with Term 2 from S2"}
 	expectSaved(granted, raft.HardState{Term: 2, Vote: 2}, m)
 
 	for i, s := range slices.Concat(own.Saves, granted.Saves) {
@@ -26,7 +26,7 @@ func savesOwnAndGrantedVote(r *lab.T) {
 			m.Mistake = "a server gave a Save the wrong number"
 			m.Expected = fmt.Sprintf("Seq %d", want)
 			m.Found = fmt.Sprintf("Seq %d", s.Seq)
-			m.Rule = "A server numbers its saves 1, 2, 3 and so on, from its Start on."
+			m.Rule = "After each Start, a server must number its saves 1, 2, 3 and so on."
 			spy.Fail(m)
 		}
 	}
@@ -44,13 +44,13 @@ func expectSaved(out *spy.Effects, want raft.HardState, m spy.Mismatch) {
 	}
 	m.Mistake = "a server did not save its vote"
 	m.Expected = fmt.Sprintf("a Save with Term %d and Vote %d", want.Term, want.Vote)
-	m.Rule = "A server that forgets its vote in a crash can vote a second time in the same term."
+	m.Rule = "A server must save its term and its vote whenever it votes. If a crash made it forget the vote, it could vote again in the same term."
 	spy.Fail(m)
 }
 
 // voteWaits checks that vote requests and granted votes wait for the disk.
 func voteWaits(r *lab.T) {
-	const rule = "A save takes time, and a crash can come first. So the After of a message has the number of the last Save, including a Save of the same step."
+	const rule = "The server can crash before a Save is durable. So a message must wait: set its After to the number of the latest Save, including any Save from the same call to Step."
 	p := spy.Fresh(r.Code.Raft)
 
 	out := p.StepWithoutDisk(electionTimeout)
@@ -58,10 +58,10 @@ func voteWaits(r *lab.T) {
 	if len(spy.Sent[*raft.RequestVote](out, 2)) > 0 {
 		spy.Fail(spy.Mismatch{
 			Mistake:  "a candidate asked for votes before its own vote was durable",
-			Had:      "the term 0, as a follower",
+			Had:      "just started, as a follower in term 0",
 			Got:      "TimerFired for TimerElection",
 			Expected: "a RequestVote that waits for the Save",
-			Found:    "a RequestVote that leaves at once",
+			Found:    "a RequestVote that is sent at once",
 			Rule:     rule,
 		})
 	}
@@ -71,10 +71,10 @@ func voteWaits(r *lab.T) {
 	if out.Granted(2) {
 		spy.Fail(spy.Mismatch{
 			Mistake:  "a server granted its vote before that vote was durable",
-			Had:      "the term 1, as a candidate",
-			Got:      "a RequestVote of term 2 from S2",
+			Had:      "become a candidate in term 1",
+			Got:      "a RequestVote with Term 2 from S2",
 			Expected: "a reply that waits for the Save",
-			Found:    "a reply that leaves at once",
+			Found:    "a reply that is sent at once",
 			Rule:     rule,
 		})
 	}
@@ -90,7 +90,7 @@ func savesLog(r *lab.T) {
 		request *raft.AppendEntries
 		want    []raft.Term
 	}{
-		{"the entries 1 to 3 of term 1", 2, &raft.AppendEntries{Term: 1, Entries: spy.Log(1, 1, 1)}, []raft.Term{1, 1, 1}},
+		{"entries 1 to 3 of term 1", 2, &raft.AppendEntries{Term: 1, Entries: spy.Log(1, 1, 1)}, []raft.Term{1, 1, 1}},
 		{"entry 4 of term 1", 2, &raft.AppendEntries{Term: 1, PrevIndex: 3, PrevTerm: 1, Entries: spy.Log(1, 1, 1, 1)[3:]}, []raft.Term{1, 1, 1, 1}},
 		{"entry 2 of term 2", 3, &raft.AppendEntries{Term: 2, PrevIndex: 1, PrevTerm: 1, Entries: spy.Log(1, 2)[1:]}, []raft.Term{1, 2}},
 	} {
@@ -99,10 +99,10 @@ func savesLog(r *lab.T) {
 			disk = applySave(disk, s)
 		}
 		if !slices.Equal(disk, c.want) {
-			m.Mistake = "a follower did not save a change of its log"
+			m.Mistake = "a follower did not save a change to its log correctly"
 			m.Expected = fmt.Sprintf("the terms %v on its disk", c.want)
 			m.Found = fmt.Sprintf("the terms %v on its disk", disk)
-			m.Rule = "The From of a Save is the first index that has changed, and its Entries are the log from that index on."
+			m.Rule = "A server must save every change to its log. In the Save, From is the first index that changed, and Entries is the log from that index on."
 			spy.Fail(m)
 		}
 	}
@@ -130,7 +130,7 @@ func restoresLog(r *lab.T) {
 
 	hasWrite := func(id raft.ID) bool { return r.Server(id).Raft.Last() >= index }
 	if !slices.ContainsFunc(r.Others(), hasWrite) {
-		r.AtEntry(leader, index).Fatalf(`a confirmed write is lost. S%d committed entry %d, and C1 heard "done". Then all servers crashed and restarted, and now no log has that entry`, leader, index)
+		r.AtEntry(leader, index).Fatalf(`a confirmed write was lost. S%d committed entry %d, and C1 heard "done". Then all servers crashed and restarted, and now no log has that entry`, leader, index)
 	}
 }
 
@@ -144,12 +144,12 @@ func appliesWhenDurable(r *lab.T) {
 	for _, a := range out.Applies {
 		if a.After <= lastSave && slices.ContainsFunc(a.Entries, isCommand) {
 			spy.Fail(spy.Mismatch{
-				Mistake:  "a leader applied a command that no disk has",
+				Mistake:  "a leader applied a command that was not yet on any disk",
 				Had:      "been leading a one-server cluster",
 				Got:      "Propose with one command, and no Saved yet",
 				Expected: "nothing in Applies",
 				Found:    "the command in Applies",
-				Rule:     `The client now hears "done", and a crash would lose its write. So a leader counts its own copy only when Saved has reported it.`,
+				Rule:     `A leader must count its own copy only after Saved reports that it is durable. Otherwise the client hears "done" for a write that a crash can still erase.`,
 			})
 		}
 	}
@@ -167,7 +167,7 @@ func leadsWhenDurable(r *lab.T) {
 				Got:      got,
 				Expected: "a candidate",
 				Found:    fmt.Sprintf("the leader of term %d", st.Term),
-				Rule:     "After a crash now, it would lead the same term again, and could write other entries with the same index and term. So it wins only when Saved reports the save of its vote.",
+				Rule:     "A server must not win until Saved reports that its own vote is durable. If it crashed now, it would lead the same term again, and could write different entries with the same index and term.",
 			})
 		}
 	}
@@ -180,6 +180,6 @@ func leadsWhenDurable(r *lab.T) {
 	p.StepWithoutDisk(electionTimeout)
 	p.StepWithoutDisk(&raft.Saved{Seq: first.Saves[0].Seq})
 	if p.Status().Term > 1 {
-		expectCandidate("TimerFired for TimerElection twice, and then Saved only for its vote of term 1")
+		expectCandidate("TimerFired for TimerElection twice, and then Saved only for its vote in term 1")
 	}
 }

@@ -13,8 +13,8 @@ import (
 // stopsSavingAfterVote checks that Saved doesn't trigger endless further saves.
 func stopsSavingAfterVote(r *lab.T) {
 	p := spy.Fresh(r.Code.Raft)
-	p.StepAndExpectRest(spy.Mismatch{Had: "the term 0, as a follower", Got: "TimerFired for TimerElection"}, electionTimeout)
-	p.StepAndExpectRest(spy.Mismatch{Had: "the term 1, as a candidate", Got: "a RequestVote of term 2"}, spy.From(2, &raft.RequestVote{Term: 2}))
+	p.StepAndExpectRest(spy.Mismatch{Had: "just started, as a follower in term 0", Got: "TimerFired for TimerElection"}, electionTimeout)
+	p.StepAndExpectRest(spy.Mismatch{Had: "become a candidate in term 1", Got: "a RequestVote with Term 2"}, spy.From(2, &raft.RequestVote{Term: 2}))
 }
 
 // savesInState checks that Clone and AppendState cover the save counter.
@@ -34,10 +34,10 @@ func namesLastSave(r *lab.T) {
 	p := spy.Fresh(r.Code.Raft)
 	for _, ev := range []raft.Event{electionTimeout, request, request} {
 		m := spy.Mismatch{
-			Mistake: "a message waits for the wrong Save",
+			Mistake: "a server sent a message that does not wait for its latest Save",
 			Had:     "a disk that has not completed any write",
 			Got:     spy.DescribeEvent(ev),
-			Rule:    "The After of each message is the number of the last Save, even in a step that has saved nothing.",
+			Rule:    "Each message's After must be the number of the latest Save, even if this call to Step saved nothing.",
 		}
 		out := p.StepWithoutDisk(ev)
 		last := raft.SaveSeq(len(p.Total().Saves))
@@ -58,7 +58,7 @@ func savesLogInEachRole(r *lab.T) {
 
 	p := spy.Fresh(r.Code.Raft)
 	p.Elect()
-	m := spy.Mismatch{Had: "its no-op, as leader", Got: "Propose with two commands"}
+	m := spy.Mismatch{Had: "only its no-op, as the leader", Got: "Propose with two commands"}
 	p.StepAndExpectRest(m, spy.Commands(spy.Handle, spy.Handle+1))
 	p.ExpectSavedLog(m)
 }
@@ -66,7 +66,7 @@ func savesLogInEachRole(r *lab.T) {
 // startsFromDisk checks that a restarted server recovers its term, vote and log, and can lead.
 func startsFromDisk(r *lab.T) {
 	origin := spy.Origin{
-		Had: "which it has read from its disk",
+		Had: "read from its disk",
 		Begin: func() *spy.Probe {
 			start := raft.Start{ID: 1, Servers: []raft.ID{1, 2, 3}, State: raft.HardState{Term: spy.SampleTerm, Vote: 2}, Log: spy.SampleLog()}
 			p := spy.Started(r.Code.Raft, start)
@@ -74,13 +74,13 @@ func startsFromDisk(r *lab.T) {
 				Mistake: "a restarted server did not begin with the contents of its disk",
 				Had:     "crashed",
 				Got:     "Start with Term 4, Vote 2 and six entries",
-				Rule:    "A server takes its term, its vote and its log from Start. Everything else begins as in a new server.",
+				Rule:    "A server must restore its term, its vote and its log from Start. Everything else starts out as on a new server.",
 			}
 			st := p.Status()
 			m.Compare("",
 				spy.Is("st.Term", st.Term, spy.SampleTerm),
 				spy.Is("st.Vote", st.Vote, 2),
-				spy.Is("the last index", st.Last(), 6),
+				spy.Is("last index", st.Last(), 6),
 				spy.Is("st.Role", st.Role, raft.Follower),
 				spy.Is("st.Commit", st.Commit, 0))
 

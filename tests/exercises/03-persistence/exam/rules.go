@@ -22,9 +22,9 @@ func ownCopy(r *lab.T) {
 	r.Do("isolate %v", r.Others(leader)[1])
 	r.Do("disk %v 200ms", leader)
 	r.Do("put c1 x b via %v", leader)
-	r.Rule("A leader counts its own copy of an entry only when Saved has reported it").Always(lab.Millis(190), func() error {
+	r.Rule("A leader must count its own copy of an entry only after Saved reports that it is durable").Always(lab.Millis(190), func() error {
 		if r.Value(leader, "x") == "b" || r.Value(follower, "x") == "b" {
-			return fmt.Errorf("a Put is applied, but of three disks at most that of %v has it", follower)
+			return fmt.Errorf("a server applied a Put, although at most one of the three disks had its entry (%v's)", follower)
 		}
 		return nil
 	})
@@ -36,7 +36,7 @@ func ownCopy(r *lab.T) {
 
 // commitsAlone checks that a single server commits entries once they are durable, and recovers them.
 func commitsAlone(r *lab.T) {
-	counting := r.Rule("A single server is a majority by itself and gets no replies, so it counts its own copies when Saved reports them")
+	counting := r.Rule("A single server is a majority by itself and never gets a reply. So it must count its own copy of an entry when Saved reports that it is durable, and not before")
 	counting.Appends(waitLimit, 0, 2)
 	r.DoAll("crash s1", "restart s1")
 	counting.Everywhere(waitLimit, "x", lab.Numbers(2))
@@ -47,7 +47,7 @@ func commitsAlone(r *lab.T) {
 	r.Do("put c1 y a")
 	r.Wait(lab.Millis(10))
 	r.Do("put c2 y b")
-	r.Rule("Saved reports only the saves up to its number, and an entry of a later save does not count yet").Answered(waitLimit)
+	r.Rule("Saved covers only the saves up to its Seq, so an entry in a later save must not count yet").Answered(waitLimit)
 }
 
 // restoresVote checks that a restarted server honours its saved vote.
@@ -57,11 +57,11 @@ func restoresVote(r *lab.T) {
 		if reply.Granted {
 			spy.Fail(spy.Mismatch{
 				Mistake:  "a server voted twice in one term, before and after a restart",
-				Had:      "a disk with a vote for s2 in term 5",
-				Got:      "Start, and then a RequestVote of term 5 from s3",
-				Expected: "no vote for s3",
+				Had:      "a disk with a vote for S2 in term 5",
+				Got:      "Start, and then a RequestVote with Term 5 from S3",
+				Expected: "no vote for S3",
 				Found:    "a granted vote",
-				Rule:     "A server votes only once in a term, even if it crashes in between. Start.State has the term and the vote that it has saved.",
+				Rule:     "A server must vote only once per term, even if it crashes in between. Start.State holds the term and the vote that it saved.",
 			})
 		}
 	}
@@ -70,7 +70,7 @@ func restoresVote(r *lab.T) {
 // waitsForTheDisk duplicates requests during a write. The duplicate changes nothing, but its reply must still wait for
 // that write.
 func waitsForTheDisk(r *lab.T) {
-	const rule = "A message that depends on unsaved state waits for its save, even if an earlier step has requested that save."
+	const rule = "A message that depends on a change must wait until that change is durable, even if an earlier call to Step requested the Save."
 	for _, request := range []raft.Message{&raft.RequestVote{Term: 1}, &raft.AppendEntries{Term: 1, Entries: spy.Log(1)}} {
 		p := spy.Fresh(r.Code.Raft)
 		for _, copies := range []string{"once", "twice"} {
@@ -78,11 +78,11 @@ func waitsForTheDisk(r *lab.T) {
 			out.Sends = slices.DeleteFunc(out.Sends, p.Waits)
 			if out.Granted(2) || out.Acknowledged(2, 1) {
 				spy.Fail(spy.Mismatch{
-					Mistake:  "a server agreed before its disk had the change",
-					Had:      "an empty disk, which completes no write",
-					Got:      fmt.Sprintf("%v of term 1, %s", request.Kind(), copies),
-					Expected: "a reply that waits for the save",
-					Found:    "a reply that leaves at once",
+					Mistake:  "a server granted a vote or acknowledged an entry before that change was durable",
+					Had:      "an empty disk that never completes a write",
+					Got:      fmt.Sprintf("%v with Term 1, %s", request.Kind(), copies),
+					Expected: "a reply that waits for the Save",
+					Found:    "a reply that is sent at once",
 					Rule:     rule,
 				})
 			}
@@ -95,10 +95,10 @@ func waitsForTheDisk(r *lab.T) {
 	if len(spy.Sent[*raft.RequestVote](out, 2)) > 0 {
 		spy.Fail(spy.Mismatch{
 			Mistake:  "a candidate asked for votes before its own vote was durable",
-			Had:      "an empty disk, which completes no write",
-			Got:      "TimerFired of its election timer",
-			Expected: "a RequestVote that waits for the save",
-			Found:    "a RequestVote that leaves at once",
+			Had:      "an empty disk that never completes a write",
+			Got:      "TimerFired for TimerElection",
+			Expected: "a RequestVote that waits for the Save",
+			Found:    "a RequestVote that is sent at once",
 			Rule:     rule,
 		})
 	}
@@ -111,12 +111,12 @@ func savesVoteInSameTerm(r *lab.T) {
 	hasVote := func(s raft.Save) bool { return s.State.Vote == 2 }
 	if out.Granted(2) && !slices.ContainsFunc(out.Saves, hasVote) {
 		spy.Fail(spy.Mismatch{
-			Mistake:  "a server voted and did not save its vote",
-			Had:      "the term 5 on its disk, and no vote",
-			Got:      "a RequestVote of term 5 from s2",
-			Expected: "a Save with the vote for s2",
+			Mistake:  "a server granted its vote without saving it",
+			Had:      "term 5 and no vote on its disk",
+			Got:      "a RequestVote with Term 5 from S2",
+			Expected: "a Save with the vote for S2",
 			Found:    "a granted vote without such a Save",
-			Rule:     "A vote must be durable even if the term stays the same.",
+			Rule:     "A server must save its vote even if its term hasn't changed.",
 		})
 	}
 }

@@ -24,7 +24,7 @@ func ownCopyOfSecondTerm(r *lab.T) {
 	r.Rule(ownCopyRule).Try("partition s1 s2 c5 | s3 c1 c2 c3 c4", "disk s1 500ms", "put c5 y paid via s1")
 }
 
-const ownCopyRule = "A leader counts its own copy of an entry only when Saved has reported it, and restarts that count in each term"
+const ownCopyRule = "A leader must count its own copy of an entry only after Saved reports that it is durable, and must reset its own matchIndex each time it wins"
 
 // countsOnlyDurable has one follower acknowledge entries while the leader's saves complete one at a time. The leader
 // previously had a longer log, which was overwritten.
@@ -58,9 +58,9 @@ func countsOnlyDurable(r *lab.T) {
 
 func expectDurableCommits(p *spy.Probe, had string) {
 	m := spy.Mismatch{
-		Mistake: "a leader committed an entry that only one disk of three has",
+		Mistake: "a leader committed an entry that was on only one of the three disks",
 		Had:     had,
-		Got:     "a win in term 5, commands, and the acknowledgements of S2, while its own disk was slow",
+		Got:     "the votes to win term 5, some commands, and S2's acknowledgements, while its own disk was slow",
 		Rule:    ownCopyRule + ".",
 	}
 	peers := p.Campaign()
@@ -96,8 +96,8 @@ func keepsVoteOnDisk(r *lab.T) {
 		m := spy.Mismatch{
 			Mistake: "a server voted twice in one term, before and after a restart",
 			Had:     fmt.Sprintf("a disk with a vote for S%d in term 2", vote),
-			Got:     "Start, and then a RequestVote of term 2 from S3",
-			Rule:    "A server takes its vote from Start, even a vote for itself.",
+			Got:     "Start, and then a RequestVote with Term 2 from S3",
+			Rule:    "A server must restore its vote from Start, even a vote for itself.",
 		}
 		m.Require(!p.Deliver(3, &raft.RequestVote{Term: 2, LastIndex: 1, LastTerm: 1}).Granted(3), "no vote for S3", "a granted vote")
 	}
@@ -119,10 +119,10 @@ func remembersLeadersTerm(r *lab.T) {
 		p.Deliver(2, news)
 		p.DeliverAndWait(2, heartbeat)
 		m := spy.Mismatch{
-			Mistake: "a server follows a leader whose term it would forget in a crash",
+			Mistake: "a server followed a leader without saving that leader's term",
 			Had:     "won term 1",
-			Got:     spy.DescribeEvent(spy.From(2, news)) + ", and then a heartbeat of that term",
-			Rule:    "After a crash, it would follow a leader that it knew to be replaced. So a server saves each new term, even one in which it does not vote.",
+			Got:     spy.DescribeEvent(spy.From(2, news)) + ", and then a heartbeat from that term",
+			Rule:    "A server must save every new term, even one in which it doesn't vote. Otherwise, after a crash, it could follow a leader that it knew had been replaced.",
 		}
 		m.Compare("a disk", spy.Is("Term", p.Disk().State.Term, term))
 	}

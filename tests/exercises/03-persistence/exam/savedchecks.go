@@ -23,10 +23,10 @@ func afterOneSaved(p *spy.Probe, had, got string, events ...raft.Event) spy.Mism
 	p.FinishWrites()
 
 	return spy.Mismatch{
-		Mistake: "a server still waits for a save that is durable",
+		Mistake: "a server kept waiting for a save that was already durable",
 		Had:     had,
 		Got:     got + ", and then Saved only for its last Save",
-		Rule:    "A Saved reports all saves up to its Seq. The earlier ones may never get a Saved of their own.",
+		Rule:    "A Saved event means that all saves up to its Seq are durable. The earlier saves may never get a Saved of their own.",
 	}
 }
 
@@ -37,7 +37,7 @@ func countsAllSaved(r *lab.T) {
 	expectCommit := func(p *spy.Probe, m spy.Mismatch) {
 		p.FireOtherTimers() // some leaders only count copies on a heartbeat
 		st := p.Status()
-		m.Require(st.Commit == st.Last(), fmt.Sprintf("the commit index %d", st.Last()), fmt.Sprintf("the commit index %d", st.Commit))
+		m.Require(st.Commit == st.Last(), fmt.Sprintf("commit index %d", st.Last()), fmt.Sprintf("commit index %d", st.Commit))
 	}
 
 	p := spy.Alone(r.Code.Raft)
@@ -53,7 +53,7 @@ func countsAllSaved(r *lab.T) {
 // sendsAllSaved checks that Saved releases messages waiting for earlier saves. It targets servers that hold messages
 // back themselves instead of setting After.
 func sendsAllSaved(r *lab.T) {
-	const had = "the term 0, as a follower"
+	const had = "just started, as a follower in term 0"
 	sent := func(p *spy.Probe) *spy.Effects {
 		out := new(spy.Effects)
 		out.Sends = slices.DeleteFunc(slices.Clone(p.Total().Sends), p.Waits)
@@ -64,23 +64,23 @@ func sendsAllSaved(r *lab.T) {
 	m := afterOneSaved(p, had, "TimerFired for TimerElection twice", electionTimeout, electionTimeout)
 	term := p.Status().Term
 	asks := slices.ContainsFunc(spy.Sent[*raft.RequestVote](sent(p), 2), func(m *raft.RequestVote) bool { return m.Term == term })
-	m.Require(asks, fmt.Sprintf("a RequestVote of term %d to S2", term), "no such request that can leave")
+	m.Require(asks, fmt.Sprintf("a RequestVote with Term %d to S2", term), "no such request that is ready to be sent")
 
 	p = spy.Fresh(r.Code.Raft)
-	m = afterOneSaved(p, had, "TimerFired for TimerElection, a RequestVote of term 2", electionTimeout, spy.From(2, &raft.RequestVote{Term: 2}))
-	m.Require(sent(p).Granted(2), "a vote for S2", "no such reply that can leave")
+	m = afterOneSaved(p, had, "TimerFired for TimerElection, a RequestVote with Term 2", electionTimeout, spy.From(2, &raft.RequestVote{Term: 2}))
+	m.Require(sent(p).Granted(2), "a vote for S2", "no such reply that is ready to be sent")
 
 	p = spy.Fresh(r.Code.Raft)
 	first := &raft.AppendEntries{Term: 1, Entries: spy.Log(1)}
 	second := &raft.AppendEntries{Term: 1, PrevIndex: 1, PrevTerm: 1, Entries: spy.Log(1, 1)[1:]}
 	m = afterOneSaved(p, had, "AppendEntries with entry 1, another with entry 2", spy.From(2, first), spy.From(2, second))
 	p.FireOtherTimers() // a follower may batch its replies
-	m.Require(sent(p).Acknowledged(2, 2), "a reply with Success and Index 2", "no such reply that can leave")
+	m.Require(sent(p).Acknowledged(2, 2), "a reply with Success and Index 2", "no such reply that is ready to be sent")
 
 	p = spy.Fresh(r.Code.Raft)
 	p.Elect()
-	m = afterOneSaved(p, "been leading 3 servers", "Propose twice", spy.Commands(spy.Handle), spy.Commands(spy.Handle+1))
-	m.Got += ". S2 acknowledges each request"
+	m = afterOneSaved(p, "been leading a cluster of three", "Propose twice", spy.Commands(spy.Handle), spy.Commands(spy.Handle+1))
+	m.Got += ". S2 acknowledged each request"
 	last := p.Status().Last()
 	isCommitted := func(*spy.Effects, raft.Index) bool { return p.Status().Commit == last }
 	p.Replicate(2, 0, sent(p), isCommitted)

@@ -27,26 +27,26 @@ func steps() []lab.Step {
 func checks() []lab.Test {
 	return []lab.Test{
 		ladder.Check("saves-vote", "a server saves its vote, even a vote for itself", savesOwnAndGrantedVote),
-		ladder.Check("vote-waits", "a vote leaves a server only when it is durable", voteWaits),
-		ladder.Check("saves-log", "a server saves each change of its log", savesLog),
+		ladder.Check("vote-waits", "a server sends a vote only when it is durable", voteWaits),
+		ladder.Check("saves-log", "a server saves every change to its log", savesLog),
 		ladder.Check("restores-log", "a confirmed write survives a crash of all servers", restoresLog, "clients 1"),
 		ladder.Check("applies-durable", "a single server applies an entry only when it is durable", appliesWhenDurable),
 		ladder.Check("leads-durable", "a single server leads only when its vote is durable", leadsWhenDurable),
 		ladder.Check("counts-all-saved", "a single server counts all saves that one Saved reports", countsAllSaved),
-		ladder.Check("sends-all-saved", "no message and no commit waits for a save that a later Saved has reported", sendsAllSaved),
+		ladder.Check("sends-all-saved", "a Saved also releases the messages and commits that wait for earlier saves", sendsAllSaved),
 		ladder.Check("rests", "a Saved that changes nothing causes no further Save", stopsSavingAfterVote),
 		ladder.Check("names-last-save", "each message waits for exactly the last Save", namesLastSave),
-		ladder.Check("saves-each-change", "the disk has the log of a follower and of a leader after each event", savesLogInEachRole),
+		ladder.Check("saves-each-change", "after each event, a follower's or leader's log on disk matches its log in memory", savesLogInEachRole),
 		ladder.Check("starts-from-disk", "a restarted server begins with its term, its vote and its log, and can lead", startsFromDisk),
-		ladder.Check("saves-each-term", "a server saves a newer term from each kind of message", savesEachTerm),
-		ladder.Check("own-match-anew", "a leader counts only its durable entries, also in its second term", countsOnlyDurable),
+		ladder.Check("saves-each-term", "a server saves a newer term, whichever message brings it", savesEachTerm),
+		ladder.Check("own-match-anew", "a leader counts only its durable entries, even when it is re-elected", countsOnlyDurable),
 		ladder.Check("state-saves", "Clone and AppendState cover the number of saves", savesInState),
 		ladder.Check("state-writes", "Clone and AppendState cover the saves in progress", writesInState),
 
 		// These parts of graded tests double as checks, so that earlier steps can use them and later exercises rerun
 		// them.
 		ladder.Check("saves-each-vote", "a server saves a vote even if its term stays the same", savesVoteInSameTerm),
-		ladder.Check("waits-for-disk", "a reply waits for the saves of earlier steps too", waitsForTheDisk),
+		ladder.Check("waits-for-disk", "a reply also waits for saves from earlier calls to Step", waitsForTheDisk),
 		ladder.Check("restores-vote", "a restarted server knows its vote", restoresVote),
 	}
 }

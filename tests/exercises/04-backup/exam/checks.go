@@ -19,11 +19,11 @@ func expectLogEndReported(r *lab.T, prevIndex raft.Index) {
 	p := spy.Fresh(r.Code.Raft)
 	p.Deliver(3, &raft.AppendEntries{Term: 2, Entries: spy.Log(1, 1, 2)})
 	m := spy.Mismatch{
-		Mistake:  "a follower did not say where its log ends",
+		Mistake:  "a follower's refusal did not say correctly where its log ends",
 		Had:      p.LogInWords(),
 		Got:      fmt.Sprintf("AppendEntries with PrevIndex %d", prevIndex),
 		Expected: "a refusal with ConflictTerm 0 and ConflictIndex 4",
-		Rule:     "If the log is too short, a refusal has the term 0 and the last index plus 1, where the leader can continue. Its Index still repeats PrevIndex.",
+		Rule:     "If its log is too short, a follower must refuse with ConflictTerm 0, and with its last index plus 1 as ConflictIndex. The reply's Index must still repeat PrevIndex.",
 	}
 
 	out := p.Deliver(2, &raft.AppendEntries{Term: 3, PrevIndex: prevIndex, PrevTerm: 3})
@@ -53,7 +53,7 @@ func jumpsBack(r *lab.T) {
 			Mistake: "a leader continued at the wrong index after a refusal",
 			Had:     fmt.Sprintf("a log with the terms %v", leaderLog),
 			Got:     fmt.Sprintf("a refusal with ConflictTerm %d and ConflictIndex %d", refusal.ConflictTerm, refusal.ConflictIndex),
-			Rule:    "A leader sets nextIndex to the ConflictIndex of a refusal, and sends again.",
+			Rule:    "After this refusal, a leader must set nextIndex to ConflictIndex, and send again.",
 		}
 		m.Require(second != nil, "another AppendEntries", "no such message")
 		m.Compare("an AppendEntries", spy.Is("PrevIndex", second.PrevIndex, refusal.ConflictIndex-1))

@@ -55,7 +55,7 @@ func Exercise() lab.Exercise {
 			},
 			{
 				Name: "next-index", Points: 1, Section: "§5.3", Seeds: 1,
-				What: "a leader continues at the index that follows from a refusal",
+				What: "after a refusal, a leader continues at the right index",
 				Play: lab.Steps(choosesNextIndex),
 			},
 			{
@@ -114,11 +114,11 @@ func advanceWithout(r *lab.T, out raft.ID, c kv.ClientID, n int) {
 	}
 	leader := r.Leader()
 	if leader == raft.None || leader == out {
-		r.Fatalf("nobody leads the majority without %v, which has just committed", out)
+		r.Fatalf("the servers other than %v have no leader, although they have just committed entries", out)
 	}
 	term := r.Server(leader).Raft.Term
 	r.DoAll(fmt.Sprintf("crash %v", leader), fmt.Sprintf("restart %v", leader))
-	r.Until(waitLimit, "a new leader should commit an entry of its term", func() bool {
+	r.Until(waitLimit, "a new leader should commit an entry from its own term", func() bool {
 		l := r.Leader()
 		if l == raft.None || l == out {
 			return false
@@ -134,7 +134,7 @@ func advanceWithout(r *lab.T, out raft.ID, c kv.ClientID, n int) {
 func expectFastRepair(r *lab.T, id raft.ID) {
 	start := r.Now()
 	shared := sharedUpTo(r, id)
-	what := fmt.Sprintf("the log of %v should be the leader's", id)
+	what := fmt.Sprintf("%v's log should match the leader's", id)
 	r.Explain(r.Stands).Until(waitLimit, what, func() bool {
 		if r.Leader() == raft.None { // the follower's return may cause an election
 			start = r.Now()
@@ -143,7 +143,7 @@ func expectFastRepair(r *lab.T, id raft.ID) {
 	})
 	// The time starts with the follower's return, or after an election, and includes the wait for a heartbeat.
 	if took := r.Now().Sub(start); took > backupLimit {
-		r.Fatalf("%v gets the first entry that it lacks only %v after a leader can reach it; the limit is %v, and a round trip takes 10ms. After a refusal, a leader skips a whole term, and tries again at once", id, took, backupLimit)
+		r.Fatalf("%v got its first missing entry %v after a leader could reach it. The limit is %v, and a round trip takes 10ms. After a refusal, a leader must use ConflictTerm and ConflictIndex to jump back, and try again at once", id, took, backupLimit)
 	}
 	r.Explain(r.Stands).Until(lab.CatchUp, what, func() bool {
 		last := sharedUpTo(r, id)
@@ -217,7 +217,7 @@ func reelect(r *lab.T, id raft.ID) {
 		r.Campaign(id)
 		r.Wait(lab.Millis(100))
 	}
-	r.Fatalf("the test cannot prepare its situation: %v does not lead, though it has all committed entries and has started twenty elections", id)
+	r.Fatalf("the test could not finish its setup: %v did not become leader in twenty elections, although it has all committed entries", id)
 }
 
 // churn checks that the servers converge despite leader changes and duplicated or reordered messages. It also runs
@@ -256,7 +256,7 @@ func repeatRefusal(r *lab.T) {
 		return refuses
 	})
 	r.Do("restart %v", behind)
-	refusal.Await(r, fmt.Sprintf("%v, which lacks entries, should refuse an AppendEntries of the new leader", behind))
+	refusal.Await(r, fmt.Sprintf("%v lacks entries, so it should refuse an AppendEntries from the new leader", behind))
 	r.Do("restart all")
 	r.Alike(lab.CatchUp)
 

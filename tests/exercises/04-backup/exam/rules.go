@@ -61,18 +61,18 @@ func reportsConflict(r *lab.T) {
 				Had:      had,
 				Got:      request,
 				Expected: "a refusal",
-				Found:    "none",
-				Rule:     "A follower refuses unless it has the entry at PrevIndex with PrevTerm.",
+				Found:    "no such message",
+				Rule:     "A follower must refuse an AppendEntries unless its log has the term PrevTerm at PrevIndex.",
 			})
 		}
 		got, want := replies[0], log.reply(m)
-		rule := "A refusal contains the follower's term at PrevIndex and the first index of that term."
+		rule := "In a refusal, ConflictTerm must be the term of the follower's entry at PrevIndex, and ConflictIndex must be the first index with that term in the follower's log."
 		if want.ConflictTerm == 0 {
-			rule = "If the log is too short, a refusal contains the term 0 and the last index plus 1."
+			rule = "If its log is too short, a follower must refuse with ConflictTerm 0, and with its last index plus 1 as ConflictIndex."
 		}
 		if got.ConflictTerm != want.ConflictTerm || got.ConflictIndex != want.ConflictIndex {
 			spy.Fail(spy.Mismatch{
-				Mistake:  "a follower described its log wrongly in a refusal",
+				Mistake:  "a follower's refusal has the wrong ConflictTerm or ConflictIndex",
 				Had:      had,
 				Got:      request,
 				Expected: fmt.Sprintf("ConflictTerm %d and ConflictIndex %d", want.ConflictTerm, want.ConflictIndex),
@@ -87,7 +87,7 @@ func reportsConflict(r *lab.T) {
 				Got:      request,
 				Expected: fmt.Sprintf("Index %d", want.Index),
 				Found:    fmt.Sprintf("Index %d", got.Index),
-				Rule:     "In a refusal, Index repeats PrevIndex, and so identifies the attempt.",
+				Rule:     "In a refusal, Index must repeat PrevIndex, so that the leader knows which attempt was refused.",
 			})
 		}
 	}
@@ -103,12 +103,12 @@ func newLeader(r *lab.T) (*spy.Probe, *raft.AppendEntries) {
 	m := nextAttempt(p, p.Elect())
 	if m == nil {
 		spy.Fail(spy.Mismatch{
-			Mistake:  "a new leader sent nothing to a follower",
+			Mistake:  "a new leader did not start sending its log to a follower",
 			Had:      fmt.Sprintf("a log with the terms %v", leaderLog),
-			Got:      "all votes, and then TimerFired of its heartbeat timer",
-			Expected: "an AppendEntries for s2 with entries or a PrevIndex",
-			Found:    "none",
-			Rule:     "A leader sends each follower the entries from its nextIndex on.",
+			Got:      "all the votes, and then TimerFired for TimerHeartbeat",
+			Expected: "an AppendEntries to S2 with entries, or with a PrevIndex above 0",
+			Found:    "no such message",
+			Rule:     "A leader must send each follower the entries from that follower's nextIndex on.",
 		})
 	}
 	return p, m
@@ -136,10 +136,10 @@ func choosesNextIndex(r *lab.T) {
 		next raft.Index
 		rule string
 	}{
-		{terms{1, 1, 2, 2, 2, 2, 2, 2, 2, 2, 2, 2}, 6, "A leader that has entries of ConflictTerm continues after the last of them."},
-		{terms{1, 1, 2, 2, 2, 3, 3, 3, 3, 3, 3, 3}, 7, "A leader that has entries of ConflictTerm continues after the last of them."},
-		{terms{1, 1, 2, 2, 2, 3, 4, 4, 4, 4, 4, 4}, 7, "A leader without entries of ConflictTerm continues at ConflictIndex."},
-		{terms{1, 1, 2}, 4, "If the follower's log is too short, a leader continues at ConflictIndex."},
+		{terms{1, 1, 2, 2, 2, 2, 2, 2, 2, 2, 2, 2}, 6, "If the leader has entries from ConflictTerm, it must set nextIndex to the index after the last of them."},
+		{terms{1, 1, 2, 2, 2, 3, 3, 3, 3, 3, 3, 3}, 7, "If the leader has entries from ConflictTerm, it must set nextIndex to the index after the last of them."},
+		{terms{1, 1, 2, 2, 2, 3, 4, 4, 4, 4, 4, 4}, 7, "If the leader has no entries from ConflictTerm, it must set nextIndex to ConflictIndex."},
+		{terms{1, 1, 2}, 4, "If the follower's log is too short, the leader must set nextIndex to ConflictIndex."},
 	} {
 		p, first := newLeader(r)
 		refusal := c.log.reply(first)
@@ -148,12 +148,12 @@ func choosesNextIndex(r *lab.T) {
 		expected := fmt.Sprintf("another attempt, from index %d on", c.next)
 		if refusal.Success {
 			spy.Fail(spy.Mismatch{
-				Mistake:  "a new leader began too early in its log",
+				Mistake:  "a new leader started with a nextIndex that is too low",
 				Had:      had,
-				Got:      "all votes",
+				Got:      "all the votes",
 				Expected: fmt.Sprintf("a first attempt from index %d on", len(leaderLog)+1),
 				Found:    fmt.Sprintf("an attempt from index %d on", first.PrevIndex+1),
-				Rule:     "In a new term, nextIndex begins after the leader's last entry (Figure 2).",
+				Rule:     "A new leader must set each nextIndex to its last index plus 1 (Figure 2).",
 			})
 		}
 		second := nextAttempt(p, p.Deliver(2, refusal))
@@ -189,12 +189,12 @@ func lateRefusal(r *lab.T) {
 	for tries := 0; int(match) <= len(leaderLog); tries++ {
 		if m == nil || tries == 50 {
 			spy.Fail(spy.Mismatch{
-				Mistake:  "a new leader did not repair a short log",
+				Mistake:  "a new leader did not repair a follower's short log",
 				Had:      fmt.Sprintf("a log with the terms %v", leaderLog),
-				Got:      "all votes, and then the replies of a follower with the terms 1 1 2",
-				Expected: "all its entries on the follower",
-				Found:    "that the follower never gets them",
-				Rule:     "After a refusal, a leader lowers nextIndex and tries again, until the follower has its whole log.",
+				Got:      "all the votes, and then replies from a follower whose log has the terms 1 1 2",
+				Expected: "all the leader's entries on the follower",
+				Found:    "that the follower never got them all",
+				Rule:     "After each refusal, a leader must lower nextIndex and try again, until the follower has the leader's whole log.",
 			})
 		}
 		reply := log.reply(m)
@@ -212,24 +212,24 @@ func lateRefusal(r *lab.T) {
 	}
 	if len(refusals) == 0 {
 		spy.Fail(spy.Mismatch{
-			Mistake:  "a new leader began so early in its log that the test has no refusal to repeat",
+			Mistake:  "a new leader started with such a low nextIndex that the test had no refusal to repeat",
 			Had:      fmt.Sprintf("a log with the terms %v", leaderLog),
-			Got:      "all votes, and then the replies of a follower with the terms 1 1 2",
+			Got:      "all the votes, and then replies from a follower whose log has the terms 1 1 2",
 			Expected: "a first attempt that this follower must refuse",
 			Found:    "only attempts that match its log",
-			Rule:     "In a new term, nextIndex begins after the leader's last entry (Figure 2).",
+			Rule:     "A new leader must set each nextIndex to its last index plus 1 (Figure 2).",
 		})
 	}
 	for _, refusal := range refusals {
 		m := nextAttempt(p, p.Deliver(2, refusal))
 		if m != nil && m.PrevIndex < match && len(m.Entries) > 0 {
 			spy.Fail(spy.Mismatch{
-				Mistake:  "a leader went back because of a late refusal",
+				Mistake:  "a leader resent acknowledged entries because of a late refusal",
 				Had:      fmt.Sprintf("been leading, with index %d acknowledged by a follower", match),
 				Got:      fmt.Sprintf("that follower's earlier refusal of PrevIndex %d again", refusal.Index),
-				Expected: fmt.Sprintf("no entries up to index %d", match),
-				Found:    fmt.Sprintf("the entries from index %d on once more", m.PrevIndex+1),
-				Rule:     "A leader knows that the follower has these entries. So it ignores late refusals, and nextIndex stays greater than matchIndex.",
+				Expected: fmt.Sprintf("only entries after index %d", match),
+				Found:    fmt.Sprintf("the entries from index %d on, sent again", m.PrevIndex+1),
+				Rule:     "The leader knows that the follower has these entries. So it must ignore late refusals, and keep nextIndex above matchIndex.",
 			})
 		}
 	}

@@ -21,13 +21,13 @@ func steps() []lab.Step {
 
 func checks() []lab.Test {
 	return []lab.Test{
-		ladder.Check("names-end", "the refusal of a short log names the index after its end", reportsLogEnd),
+		ladder.Check("names-end", "a follower whose log is too short refuses with its last index plus 1", reportsLogEnd),
 		ladder.Check("follower-hints", "a follower refuses, stores and commits as before, and describes each conflict", followerHints),
-		ladder.Check("jumps", "a leader without entries of the conflicting term continues at ConflictIndex", jumpsBack),
+		ladder.Check("jumps", "a leader with no entries from the conflicting term continues at ConflictIndex", jumpsBack),
 
 		// These graded tests double as checks, so that later exercises rerun them.
 		ladder.Check("names-term", "a refusal names the conflicting term and its first index", reportsConflict),
-		ladder.Check("continues", "a leader continues at the index that follows from a refusal", choosesNextIndex),
+		ladder.Check("continues", "after a refusal, a leader continues at the right index", choosesNextIndex),
 		ladder.Check("keeps-match", "a late refusal does not move nextIndex below entries that the follower has", lateRefusal),
 	}
 }

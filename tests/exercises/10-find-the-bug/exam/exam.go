@@ -35,9 +35,9 @@ func Exercise(answers map[string]bug.Answer, judge Judge) lab.Exercise {
 		}
 	}
 
-	points, what := bug.Points, "the violated property, the first wrong event and the missing rule are named"
+	points, what := bug.Points, "the answer names the violated property, the first wrong event and the missing rule"
 	if _, ok := judge.(formJudge); ok {
-		points, what = 0, "there is an answer in the right form"
+		points, what = 0, "the answer has the right format"
 	}
 	for _, name := range judge.Bugs() {
 		e.Tests = append(e.Tests, lab.Test{
@@ -48,7 +48,7 @@ func Exercise(answers map[string]bug.Answer, judge Judge) lab.Exercise {
 					return err
 				}
 				if answers[name] == (bug.Answer{}) && len(unknown) > 0 {
-					why += "; no bug has the name " + strings.Join(unknown, ", nor ") + ", which one of your answers uses"
+					why += "; check the names in your answers, because no bug is called " + strings.Join(unknown, " or ")
 				}
 				return &lab.Finding{Points: points, Reason: why, Scenario: sc, At: at}
 			},

@@ -104,9 +104,9 @@ func (s nodeStep) tallyChange() string {
 	case len(votes) == 0 || (isSame && !s.hasNewTerm()):
 		return ""
 	case len(votes) == 1:
-		return "count the vote of " + serverName(votes[0])
+		return "count a vote from " + serverName(votes[0])
 	}
-	return "count the votes of " + serverNames(votes)
+	return "count votes from " + serverNames(votes)
 }
 
 func (s nodeStep) logChanges() (did []string) {
@@ -115,7 +115,7 @@ func (s nodeStep) logChanges() (did []string) {
 	case snapshot == raft.SnapshotStatus{}:
 		did = append(did, "drop its snapshot")
 	default:
-		did = append(did, fmt.Sprintf("set its snapshot to one up to entry %d of term %d", snapshot.Index, snapshot.Term))
+		did = append(did, fmt.Sprintf("switch to a snapshot up to entry %d of term %d", snapshot.Index, snapshot.Term))
 	}
 
 	if removed := missingFrom(s.after.Log, s.before.Log); len(removed) > 0 {

@@ -7,7 +7,7 @@ import (
 )
 
 // ErrEncoding means that a service uses its own command encoding.
-var ErrEncoding = errors.New("a server proposes data that kv.DecodeCommand cannot read. The checkers read the commands in the log, so the data of a proposal must be Command.AppendTo(nil) (exercise 6)")
+var ErrEncoding = errors.New("a server proposed data that kv.DecodeCommand cannot read. The checkers read the commands in the log, so a proposal's data must be Command.AppendTo(nil) (exercise 6)")
 
 // CheckEncoding returns [ErrEncoding] if the checkers can't decode a proposal in out.
 func CheckEncoding(out *kv.ServerEffects) error {

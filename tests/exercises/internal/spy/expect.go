@@ -41,8 +41,8 @@ func describeOutcomes(outcomes []raft.Outcome) string {
 
 // ExpectApplied checks that the node has applied each committed entry once, in order.
 func (p *Probe) ExpectApplied(m Mismatch) {
-	m.Mistake = "a server did not apply each committed entry once"
-	m.Rule = "Whenever the commit index is ahead of the applied index, a server passes the entries in between to its service, each once and in order. Inspect reports the applied index in st.Applied."
+	m.Mistake = "a server did not apply each committed entry exactly once, in order"
+	m.Rule = "Whenever the commit index is ahead of the applied index, a server must pass the entries in between to its service, once each and in order. Inspect must report the applied index in st.Applied."
 	for range 3 { // some nodes apply entries on a timer
 		if p.applied < p.Status().Commit {
 			p.FireOtherTimers()
@@ -66,8 +66,8 @@ func (p *Probe) ExpectApplied(m Mismatch) {
 
 // ExpectSavedLog checks that the saved log matches the log in memory.
 func (p *Probe) ExpectSavedLog(m Mismatch) {
-	m.Mistake = "the log on the disk of a server differs from that in its memory"
-	m.Rule = "A server saves each change of its log, as a follower and as a leader. The From of a Save is the first index that has changed, and its Entries are the log from that index on."
+	m.Mistake = "a server's log on disk differs from its log in memory"
+	m.Rule = "Followers and leaders must save every change to their logs. In a Save, From is the first index that changed, and Entries is the log from that index on."
 
 	disk := slices.Clone(p.start.Log)
 	for _, s := range p.total.Saves {
@@ -92,7 +92,7 @@ func equalEntries(a, b raft.Entry) bool {
 // ExpectSavedState checks that the node has saved its current term and vote.
 func (p *Probe) ExpectSavedState(m Mismatch) {
 	m.Mistake = "a server did not save its term and its vote"
-	m.Rule = "A server saves whenever its term or its vote changes, because it must still know both after a crash."
+	m.Rule = "A server must save whenever its term or its vote changes, because it must still know both after a crash."
 
 	disk := p.start.State
 	for _, s := range p.total.Saves {
@@ -117,7 +117,7 @@ func (p *Probe) ExpectOnlyDurableCommits(m Mismatch) {
 		}
 	}
 	durable := logOnDisk(p.diskAfter(p.durable)).commonPrefix(p.Status().Log)
-	m.Require(announced <= durable, fmt.Sprintf("no commit beyond index %d, where its disk ends", durable), fmt.Sprintf("a commit of index %d", announced))
+	m.Require(announced <= durable, fmt.Sprintf("no commit beyond index %d, its last durable entry", durable), fmt.Sprintf("a commit of index %d", announced))
 }
 
 // StepAndExpectRest delivers ev, completes its writes, and checks that Saved doesn't trigger another Save. Use it only
@@ -131,15 +131,15 @@ func (p *Probe) StepAndExpectRest(m Mismatch, ev raft.Event) {
 
 	m.Mistake = "a server saved although nothing had changed"
 	m.Got += ", and then Saved"
-	m.Rule = "A server saves only in a step that has changed something. Each Save causes a Saved, so a server that saves at each Saved never stops."
+	m.Rule = "A server must save only when something has changed. Each Save leads to a Saved, so a server that saves after every Saved never stops."
 	m.Require(len(further) == 0, "no Save after Saved", "another Save")
 }
 
 // ExpectTrueRequests checks each AppendEntries in sent, the latest step's effects, against the leader's state. A leader
 // may send fewer entries than it has, and a lower commit index.
 func (p *Probe) ExpectTrueRequests(m Mismatch, sent *Effects) {
-	m.Mistake = "an AppendEntries does not agree with the state of its leader"
-	m.Rule = "An AppendEntries has the leader's term and its commit index. PrevIndex is nextIndex minus 1, PrevTerm is the term of the entry there, and Entries has the log from nextIndex on."
+	m.Mistake = "a leader sent an AppendEntries that does not match its own state"
+	m.Rule = "An AppendEntries must carry the leader's term and commit index. PrevIndex is nextIndex minus 1, PrevTerm is the term of the entry at PrevIndex, and Entries holds the log from nextIndex on."
 	st := p.Status()
 	for _, s := range sent.Sends {
 		request, ok := s.Msg.(*raft.AppendEntries)
@@ -155,7 +155,7 @@ func (p *Probe) ExpectTrueRequests(m Mismatch, sent *Effects) {
 			}
 		}
 		m.Require(slices.EqualFunc(request.Entries, want, equalEntries),
-			"Entries that begin directly after PrevIndex, and equal those of its log",
+			"Entries that start right after PrevIndex and match the leader's log",
 			fmt.Sprintf("PrevIndex %d with %s", request.PrevIndex, describeEntries(request.Entries)))
 
 		prevTerm := st.Snapshot.Term
@@ -180,9 +180,9 @@ func (p *Probe) ExpectLogEnd(index raft.Index, term raft.Term, rule string) {
 	for _, m := range Sent[*raft.RequestVote](p.Silence(), 2) {
 		if m.LastIndex != index || m.LastTerm != term {
 			Fail(Mismatch{
-				Mistake:  "a candidate described the end of its log wrongly",
+				Mistake:  "a candidate's RequestVote did not match the end of its log",
 				Had:      had,
-				Got:      "TimerFired of its election timer",
+				Got:      "TimerFired for TimerElection",
 				Expected: fmt.Sprintf("a RequestVote with LastIndex %d and LastTerm %d", index, term),
 				Found:    fmt.Sprintf("LastIndex %d and LastTerm %d", m.LastIndex, m.LastTerm),
 				Rule:     rule,
@@ -201,7 +201,7 @@ func (p *Probe) ExpectLogEnd(index raft.Index, term raft.Term, rule string) {
 		{index - 1, term + 1, true},
 		{index + 1, term - 1, false},
 	} {
-		got := fmt.Sprintf("a RequestVote of a new term, with LastIndex %d and LastTerm %d", c.index, c.term)
+		got := fmt.Sprintf("a RequestVote for a newer term, with LastIndex %d and LastTerm %d", c.index, c.term)
 		switch granted := p.Grants(3, c.index, c.term); {
 		case granted && !c.upToDate:
 			Fail(Mismatch{
@@ -247,8 +247,8 @@ func (p *Probe) ExpectOwnMaps(had string, fresh *Probe) {
 	m := Mismatch{
 		Mistake: "a server and its clone share memory",
 		Had:     had,
-		Got:     "a call of Clone",
-		Rule:    "Clone gives the copy its own maps, with maps.Clone.",
+		Got:     "a call to Clone",
+		Rule:    "Clone must give the copy its own maps. Use maps.Clone.",
 	}
-	m.Require(name == "", "two servers that share no map", "that both have the same map in the field "+name)
+	m.Require(name == "", "two servers that share no map", "that both use the same map in the field "+name)
 }

@@ -101,11 +101,11 @@ var followerCases = []followerCase{
 
 // followerRules holds each lesson's rule, as worded in reports.
 var followerRules = map[Lesson]string{
-	Storing:   "A follower appends the entries that it lacks, and skips those that it has.",
-	Commits:   "A follower stores the entries, and then raises its commit index to Commit, but not beyond its last index. It never lowers its commit index.",
-	Refusals:  "Unless its log has the term PrevTerm at PrevIndex, a follower stores nothing and commits nothing.",
-	Conflicts: "At a conflict, a follower removes its own entry and all entries after it, and appends the leader's. The entries before the conflict stay.",
-	Confirmed: "A follower raises its commit index to Commit, but at most to PrevIndex plus the number of entries.",
+	Storing:   "A follower must append the entries that it lacks, and skip those that it already has.",
+	Commits:   "After storing the entries, a follower must raise its commit index to Commit, but not beyond its last index. It must never lower its commit index.",
+	Refusals:  "Unless its log has the term PrevTerm at PrevIndex, a follower must store nothing and commit nothing.",
+	Conflicts: "When it finds a conflict, a follower must remove its own entry and all later ones, and append the leader's entries. It must keep the entries before the conflict.",
+	Confirmed: "A follower must raise its commit index to Commit, but not beyond PrevIndex plus the number of entries in the message.",
 }
 
 // ExpectFollower checks how a follower handles AppendEntries, up to and including the given lesson.
@@ -137,7 +137,7 @@ func (c followerCase) check(origin Origin, taught Lesson) {
 	c.checkLog(p, m)
 	c.checkReply(out, m, taught)
 	m.Mistake = "a follower did not record the sender of an AppendEntries as its leader"
-	m.Rule = "Each AppendEntries of the present term names the leader, also one that the follower refuses."
+	m.Rule = "A follower must record the sender of every AppendEntries from the current term as its leader, even if it refuses the entries."
 	m.Compare("", Is("st.Leader", p.Status().Leader, 3))
 
 	if taught >= Commits {
@@ -146,7 +146,7 @@ func (c followerCase) check(origin Origin, taught Lesson) {
 		if c.lesson == Refusals || c.lesson == Confirmed {
 			m.Rule = followerRules[c.lesson]
 		}
-		m.Compare("", Is("the commit index", p.Status().Commit, c.wantCommit))
+		m.Compare("", Is("commit index", p.Status().Commit, c.wantCommit))
 		p.ExpectApplied(m)
 	}
 	if taught >= Saving {
@@ -178,14 +178,14 @@ func (c followerCase) checkReply(out *Effects, m Mismatch, taught Lesson) {
 	}
 
 	m.Mistake = "a follower gave the wrong reply to an AppendEntries"
-	m.Rule = "A reply has the follower's term. With Success, its Index is PrevIndex plus the number of entries. A follower that lacks the entry at PrevIndex refuses, with PrevIndex as the Index."
+	m.Rule = "A follower must send one reply, with its own term. With Success, Index must be PrevIndex plus the number of entries. If the follower has no matching entry at PrevIndex, it must refuse, with Index equal to PrevIndex."
 	replies := Sent[*raft.AppendEntriesReply](out, 3)
 	m.Require(len(replies) == 1, "one reply", fmt.Sprintf("%d replies", len(replies)))
 	reply := replies[0]
 	m.Compare("a reply", Is("Term", reply.Term, 6), Is("Success", reply.Success, accepts), Is("Index", reply.Index, index))
 
 	if taught >= Backup && !accepts {
-		m.Rule = "A refusal has the follower's term at PrevIndex, and the first index of that term in its log. If the log is too short, it has the term 0 and the last index plus 1."
+		m.Rule = "In a refusal, ConflictTerm must be the follower's term at PrevIndex, and ConflictIndex the first index with that term. If the follower's log is too short, they must be 0 and its last index plus 1."
 		m.Compare("a refusal", Is("ConflictTerm", reply.ConflictTerm, c.wantConflictTerm), Is("ConflictIndex", reply.ConflictIndex, c.wantConflictIndex))
 	}
 }

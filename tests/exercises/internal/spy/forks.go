@@ -18,16 +18,16 @@ func expectIndependent(had, got string, original, clone branch) {
 	m := Mismatch{
 		Mistake:  "a server and its clone share memory",
 		Had:      had,
-		Got:      "a call of Clone, and then " + got,
+		Got:      "a call to Clone, and then " + got,
 		Expected: "two servers that do not affect each other",
-		Rule:     "Clone must copy each slice and map that a step writes to, also those inside the elements of a slice. Use slices.Clone and maps.Clone.",
+		Rule:     "Clone must copy every slice and map that Step writes to, including those inside a slice's elements. Use slices.Clone and maps.Clone.",
 	}
 	if clone.changesDuring(original.step) {
-		m.Found = "that a step of the server changed the clone"
+		m.Found = "that the original's Step changed the clone"
 		Fail(m)
 	}
 	if original.changesDuring(clone.step) {
-		m.Found = "that a step of the clone changed the server"
+		m.Found = "that the clone's Step changed the original"
 		Fail(m)
 	}
 }

@@ -29,8 +29,8 @@ func ExpectLeader(origin Origin, taught Lesson) {
 
 	p.ExpectTrueRequests(m, p.Elect())
 	p.ExpectTrueRequests(m, p.Step(Commands(Handle)))
-	m.Mistake = "a leader did not append its new entries to its log"
-	m.Rule = "A new leader appends its no-op after its last entry, and then each command. The answer has the index and the term of the command's entry."
+	m.Mistake = "a leader did not append its new entries to its log correctly"
+	m.Rule = "A new leader must append its no-op after its last entry, and then one entry for each command. Its answer must carry the index and term of the command's entry."
 	st := p.Status()
 	want := []raft.Entry{
 		{Index: noOp, Term: st.Term, Kind: raft.EntryNoOp},
@@ -42,14 +42,14 @@ func ExpectLeader(origin Origin, taught Lesson) {
 	m.Compare("an Answer", Is("Index", answer.Index, command), Is("Term", answer.Term, p.Status().Term))
 
 	// Drop the messages sent so far, because handling repeated refusals is only taught in a later step.
-	m.Got = "the votes of a majority, a command, and the replies of S2, whose log ends at index 2"
+	m.Got = "the votes of a majority, a command, and replies from S2, whose log ends at index 2"
 	hasCommitted := p.Replicate(2, 2, new(Effects), func(out *Effects, _ raft.Index) bool {
 		p.ExpectTrueRequests(m, out)
 		return p.Status().Commit == command
 	})
-	m.Mistake = "a leader did not commit its entries with a follower that was behind"
-	m.Rule = "After a refusal, a leader tries an earlier place. It commits an entry when a majority has acknowledged it."
-	m.Require(hasCommitted, fmt.Sprintf("the commit index %d", command), fmt.Sprintf("the commit index %d", p.Status().Commit))
+	m.Mistake = "a leader did not commit its entries when it had to repair a follower's log first"
+	m.Rule = "After a refusal, a leader must try an earlier index. It must commit an entry from its own term once a majority has it."
+	m.Require(hasCommitted, fmt.Sprintf("commit index %d", command), fmt.Sprintf("commit index %d", p.Status().Commit))
 
 	p.ExpectApplied(m)
 	if taught >= Saving {

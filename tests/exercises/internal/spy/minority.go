@@ -32,13 +32,13 @@ func Minorities(code raft.Implementation, sizes ...raft.ID) (all []Minority) {
 func (c Minority) mismatch(mistake, got, harm string) Mismatch {
 	replies := "no reply"
 	if len(c.Reached) > 0 {
-		replies = "replies only from " + serverNames(c.Reached) + ", which the network repeats"
+		replies = "replies only from " + serverNames(c.Reached) + ", duplicated by the network"
 	}
 	return Mismatch{
 		Mistake: mistake,
 		Had:     c.Had,
 		Got:     got + ", and then " + replies,
-		Rule:    harm + " A majority is more than half of the voters. Each voter counts once, and no other server counts.",
+		Rule:    harm + " A majority is more than half of the voters. Each voter must count only once, and servers that aren't voters must not count.",
 	}
 }
 
@@ -46,7 +46,7 @@ func (c Minority) mismatch(mistake, got, harm string) Mismatch {
 func (c Minority) ExpectNoLeader() {
 	p := c.Begin()
 	p.Campaign().Vote(c.Reached...)
-	m := c.mismatch("a candidate won without a majority", "an election timeout", "Only a majority rules out a second leader in the term.")
+	m := c.mismatch("a candidate won without a majority", "an election timeout", "A candidate needs a majority, or the term could get a second leader.")
 	m.Require(p.Status().Role != raft.Leader, "no victory", "a leader")
 }
 
@@ -64,8 +64,8 @@ func (c Minority) ExpectNoCommitAfter(last raft.Index, peers *Peers) {
 	peers.probe.Step(Commands(Handle - 1))
 	peers.Follow(c.Reached...)
 	commit := peers.probe.Status().Commit
-	m := c.mismatch("a leader committed an entry without a majority", "a command as the leader", "A majority makes sure that each later leader has the entry.")
-	m.Require(commit <= last, fmt.Sprintf("a commit index of at most %d", last), fmt.Sprintf("the commit index %d", commit))
+	m := c.mismatch("a leader committed an entry without a majority", "a command while it was the leader", "A leader needs a majority to commit, or a later leader could lack the entry.")
+	m.Require(commit <= last, fmt.Sprintf("a commit index of at most %d", last), fmt.Sprintf("commit index %d", commit))
 }
 
 // ExpectNoRead fails if the minority confirms a read after all servers have followed S1.
@@ -81,6 +81,6 @@ func (c Minority) ExpectNoReadWith(peers *Peers) {
 	const read = Handle - 2
 	peers.probe.Step(&raft.Read{Handle: read})
 	peers.Follow(c.Reached...)
-	m := c.mismatch("a leader answered a read without a majority", "a Read as the leader", "A new leader may have committed a write that this read misses.")
+	m := c.mismatch("a leader answered a read without a majority", "a Read while it was the leader", "A leader needs a majority to confirm a read, because a newer leader may have committed a write that the read would miss.")
 	m.Require(!peers.probe.total.Answered(read, raft.Done), "no answer yet", "the answer Done")
 }

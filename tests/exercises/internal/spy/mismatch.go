@@ -38,9 +38,9 @@ func Fail(m Mismatch) {
 // failOnPanic aborts the test after a machine panics. Call it from the function that recovers. m.Rule is optional.
 func failOnPanic(m Mismatch, cause any) {
 	m.Mistake = "a server panicked"
-	m.Expected = "a step that returns"
+	m.Expected = "Step to return normally"
 	m.Found = fmt.Sprintf("panic: %v (%s)", cause, cluster.PanicPlaces())
-	m.Rule = cmp.Or(m.Rule, "A server must handle this event too, because it can occur in a correct cluster.")
+	m.Rule = cmp.Or(m.Rule, "A server must handle this event without panicking, because it can happen in a correct cluster.")
 	Fail(m)
 }
 

@@ -26,10 +26,10 @@ func FindOldTail(id raft.ID, st *raft.Status) *OldTail {
 }
 
 // TruncationRule is step 3 of AppendEntries in Figure 2.
-const TruncationRule = "if an entry conflicts with the leader's, a follower removes it and all entries after it (§5.3)"
+const TruncationRule = "when an entry conflicts with the leader's, a follower must remove that entry and all later ones (§5.3)"
 
 // Error describes the entry and the rule.
 func (t *OldTail) Error() string {
-	return fmt.Sprintf("%v has an entry of term %d at index %d, after one of term %d, and its log ends at index %d: %s",
+	return fmt.Sprintf("%v kept an entry from term %d at index %d, after an entry from the later term %d (its log ends at index %d). But %s",
 		t.Server, t.Entry.Term, t.Entry.Index, t.After, t.Last, TruncationRule)
 }

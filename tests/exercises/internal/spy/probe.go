@@ -302,11 +302,11 @@ func (p *Probe) Follow(leader raft.ID, m raft.Message) *Effects {
 	if term := p.Status().Term; term < m.MessageTerm() {
 		Fail(Mismatch{
 			Mistake:  "a server did not adopt a newer term",
-			Had:      fmt.Sprintf("the term %d", before),
-			Got:      fmt.Sprintf("%v of the newer term %d from %v", m.Kind(), m.MessageTerm(), leader),
-			Expected: fmt.Sprintf("the term %d", m.MessageTerm()),
-			Found:    fmt.Sprintf("the term %d", term),
-			Rule:     "A request with a newer term makes every server a follower in that term.",
+			Had:      fmt.Sprintf("term %d", before),
+			Got:      fmt.Sprintf("%v with the newer Term %d from %v", m.Kind(), m.MessageTerm(), leader),
+			Expected: fmt.Sprintf("term %d", m.MessageTerm()),
+			Found:    fmt.Sprintf("term %d", term),
+			Rule:     "A server that sees a newer term in a request must adopt that term and become a follower.",
 		})
 	}
 	return out

@@ -69,7 +69,7 @@ func (c repairCase) play(request raft.Message, end int) {
 	p.SlowDisk = c.taught >= Saving
 
 	c.check(p, m, func() { p.Deliver(3, request) })
-	m.Got += ". Then the same request again"
+	m.Got += ". Then it got the same request again"
 	c.check(p, m, func() { p.Deliver(3, request) })
 	m.Got += fmt.Sprintf(", and a heartbeat with PrevIndex %d", end)
 	c.check(p, m, func() { p.Deliver(3, c.entries(end, end)) })
@@ -93,8 +93,8 @@ func (c repairCase) check(p *Probe, m Mismatch, step func()) {
 	shared := memory.commonPrefix(c.log)
 	if committed := max(st.Commit, p.applied); committed > shared {
 		m.Mistake = "a follower committed an entry that differs from the leader's"
-		m.Rule = "Its service would perform other commands than the leader's. So a follower commits only as far as a request has shown that both logs agree."
-		m.Require(false, fmt.Sprintf("a commit index of at most %d", shared), fmt.Sprintf("the commit index %d", committed))
+		m.Rule = "A follower may commit only up to the index at which the request proves that both logs agree. Otherwise its service applies different commands than the leader's."
+		m.Require(false, fmt.Sprintf("a commit index of at most %d", shared), fmt.Sprintf("commit index %d", committed))
 	}
 
 	for _, s := range p.total.Sends[sends:] {
@@ -103,14 +103,14 @@ func (c repairCase) check(p *Probe, m Mismatch, step func()) {
 			continue
 		}
 		if reply.Index > shared {
-			m.Mistake = "a follower acknowledged entries of the leader that it does not have"
-			m.Rule = "The leader would count copies that do not exist. So a reply acknowledges only the index up to which the request shows that both logs agree."
+			m.Mistake = "a follower acknowledged entries that it does not have"
+			m.Rule = "A follower may acknowledge only up to the index at which the request proves that both logs agree. Otherwise the leader counts copies that don't exist."
 			m.Require(false, fmt.Sprintf("an Index of at most %d", shared), fmt.Sprintf("Success with Index %d", reply.Index))
 		}
 		if c.taught >= Saving && reply.Index > logOnDisk(p.diskAfter(max(s.After, p.durable))).commonPrefix(c.log) {
 			m.Mistake = "a follower acknowledged entries that a crash would lose"
-			m.Rule = "The leader counts this copy. So an acknowledgement waits for the save of all that it covers, also if an earlier step has requested that save."
-			m.Require(false, fmt.Sprintf("a reply that leaves when the disk has index %d", reply.Index), "a reply that leaves before that")
+			m.Rule = "The leader will count this copy. So an acknowledgement must wait until every entry that it covers is durable, even if an earlier call to Step requested the Save."
+			m.Require(false, fmt.Sprintf("a reply that waits until index %d is on the disk", reply.Index), "a reply that is sent earlier")
 		}
 	}
 }
@@ -119,13 +119,13 @@ func (c repairCase) checkLog(log storedLog, place string, m Mismatch) {
 	own := SampleLog()
 	if kept := (storedLog{entries: own}).commonPrefix(c.log); log.commonPrefix(c.log) < kept {
 		m.Mistake = "a follower lost entries that it had acknowledged"
-		m.Rule = "These entries may be committed. So a follower removes an entry only if it, or one before it, conflicts with the leader's log."
+		m.Rule = "These entries may be committed. So a follower may remove an entry only if that entry, or an earlier one, conflicts with the leader's log."
 		m.Require(false, fmt.Sprintf("everything up to index %d still %s", kept, place), log.String())
 	}
 	if !log.isPrefixOf(own) && !log.isPrefixOf(c.log) {
 		m.Mistake = "a follower mixed two logs that conflict"
-		m.Rule = "The consistency check relies on equal entries having equal logs before them. So at a conflict, a follower removes all later entries too."
-		m.Require(false, "a beginning of either its old log or the leader's "+place, log.String())
+		m.Rule = "When it finds a conflict, a follower must remove all later entries too. The consistency check assumes that if two logs share an entry, they also share all earlier ones."
+		m.Require(false, "a prefix of either its old log or the leader's log "+place, log.String())
 	}
 }
 
@@ -145,7 +145,7 @@ func ExpectOneVote(code raft.Implementation, taught Lesson, events ...raft.Event
 
 		m := Mismatch{
 			Had:  "voted in term 2",
-			Rule: "With two votes from one server, a term can get two leaders. So a server keeps its vote until its term changes.",
+			Rule: "A server must keep its vote until its term changes. If it votes twice, the term can get two leaders.",
 		}
 		for _, ev := range events {
 			p.react(ev)
@@ -153,10 +153,10 @@ func ExpectOneVote(code raft.Implementation, taught Lesson, events ...raft.Event
 			if taught >= Saving {
 				disk := p.Disk().State
 				m.Mistake = "a server would forget its vote in a crash"
-				m.Require(disk.Term == 2 && disk.Vote != raft.None, "a disk with its vote of term 2", fmt.Sprintf("Term %d and Vote %d", disk.Term, disk.Vote))
+				m.Require(disk.Term == 2 && disk.Vote != raft.None, "a disk with its vote in term 2", fmt.Sprintf("Term %d and Vote %d", disk.Term, disk.Vote))
 			}
 			m.Mistake = "a server voted twice in one term"
-			m.Got += ", and then a RequestVote of term 2 from S3"
+			m.Got += ", and then a RequestVote with Term 2 from S3"
 			m.Require(!p.Deliver(3, request).Granted(3), "no vote for S3", "a granted vote")
 		}
 	}

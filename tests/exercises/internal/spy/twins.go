@@ -87,10 +87,10 @@ func (t Twins[P, E]) checkAppendState() {
 	Fail(Mismatch{
 		Mistake:  "AppendState gave the same bytes for two different states",
 		Had:      t.Had,
-		Got:      fmt.Sprintf("%s. A second machine got %s", describeAll(one, t.Other), describeAll(one, t.One)),
+		Got:      fmt.Sprintf("%s. A second machine, starting from the same state, got %s", describeAll(one, t.Other), describeAll(one, t.One)),
 		Expected: "different bytes from AppendState",
-		Found:    fmt.Sprintf("equal bytes, although %sonly one of the two has this result: %s", when, firstDifference(ofOther, ofOne)),
-		Rule:     "Machines with equal bytes must behave alike. So AppendState appends each field that can affect a later step.",
+		Found:    fmt.Sprintf("the same bytes, although %sthe machines differ. Only one of them shows this: %s", when, firstDifference(ofOther, ofOne)),
+		Rule:     "If AppendState gives the same bytes for two machines, they must behave the same. So AppendState must include every field that can affect a later step.",
 	})
 }
 

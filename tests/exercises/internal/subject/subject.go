@@ -62,7 +62,7 @@ func AwaitElection(r *lab.T, id raft.ID, after raft.Term) {
 	preVote := Step(r, func(sender raft.ID, _ raft.Event, out *raft.Effects) bool {
 		return sender == id && slices.ContainsFunc(out.Sends, isPreVote)
 	})
-	r.Until(progressTimeout, id.String()+", which hears no leader, should start an election", func() bool {
+	r.Until(progressTimeout, id.String()+" can't hear from any leader, so it should start an election", func() bool {
 		return r.Server(id).Raft.Term > after || preVote.Happened()
 	})
 }

@@ -20,7 +20,7 @@ const (
 )
 
 // ErrWrongServer means that an unexpected server is listening on the port.
-var ErrWrongServer = errors.New("another server has this port")
+var ErrWrongServer = errors.New("a different server is using this port")
 
 // packet carries one Raft message, client request or reply over a connection.
 type packet struct {

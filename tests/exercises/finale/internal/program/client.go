@@ -34,9 +34,9 @@ func clientCommand(code cluster.Code, kind kv.Kind, use, short string) *cobra.Co
 	cmd := &cobra.Command{
 		Use:   use,
 		Short: short,
-		Long: fmt.Sprintf(`%v gives one operation to your client, and waits up to %v for its result.
+		Long: fmt.Sprintf(`%v asks your client to perform one operation, and waits up to %v for the result.
 
-The exit status is 0 with a result, 1 without one, and 2 for invalid arguments.`, kind, operationTimeout),
+The exit status is 0 if a result arrives, 1 if not, and 2 for invalid arguments.`, kind, operationTimeout),
 		Args:              takesArguments(example...),
 		ValidArgsFunction: cobra.NoFileCompletions,
 		RunE: func(cmd *cobra.Command, args []string) error {
@@ -69,7 +69,7 @@ The exit status is 0 with a result, 1 without one, and 2 for invalid arguments.`
 func parseOperation(kind kv.Kind, args []string) (kv.Op, error) {
 	for _, arg := range args {
 		if !utf8.ValidString(arg) {
-			return kv.Op{}, bare.Misuse(fmt.Errorf("found %q, but keys and values must be text in UTF-8", arg))
+			return kv.Op{}, bare.Misuse(fmt.Errorf("found %q, but keys and values must be valid UTF-8", arg))
 		}
 	}
 	op := kv.Op{Kind: kind, Key: args[0]}
@@ -112,7 +112,7 @@ func perform(ctx context.Context, code cluster.Code, c driver.Cluster, op kv.Op,
 	<-watched
 
 	if err != nil && invoked && op.Kind.Writes() {
-		return "", fmt.Errorf("%w\nIf the %v has reached a server, it may still take effect", err, op.Kind)
+		return "", fmt.Errorf("%w\nIf the %v reached a server, it may still take effect", err, op.Kind)
 	}
 	return value, err
 }

@@ -29,13 +29,13 @@ func testCommand(code cluster.Code) *cobra.Command {
 	return &cobra.Command{
 		Use:   "test",
 		Short: "Kill the servers of a real cluster, and check that nothing is lost",
-		Long: `test starts three servers as processes, and has several clients append. It kills
-and restarts the leader, and then all the servers. It also drops the first "done"
-reply to each client. At the end, it checks that each confirmed Append has taken
+		Long: `test starts three server processes, and several clients that keep appending. It
+kills and restarts the leader, and then all the servers. It also drops the first
+"done" reply to each client. At the end, it checks that each confirmed Append took
 effect exactly once.
 
-It takes about ten seconds. It uses a temporary folder and free ports, so it does
-not disturb a cluster of your own. On a slow disk, it makes all timers longer.
+The test takes about ten seconds. It uses a temporary folder and free ports, so it
+doesn't disturb your own cluster. On a slow disk, it makes all timers longer.
 
 The exit status is 0 if the cluster passes, 1 if not, and 2 for invalid arguments.`,
 		Args:              takesArguments(),
@@ -154,7 +154,7 @@ func (t *crashTest) check(ctx context.Context, duration time.Duration) error {
 
 	confirmed := t.clients.confirmed.Load()
 	fmt.Fprintf(t.out, "\nok: each of the %d confirmed Appends is there exactly once.\n", confirmed)
-	fmt.Fprintf(t.out, "Your cluster made %.0f Appends in a second, including its elections.\n", float64(confirmed)/duration.Seconds())
+	fmt.Fprintf(t.out, "Your cluster averaged %.0f Appends per second, including the time for elections.\n", float64(confirmed)/duration.Seconds())
 	return nil
 }
 
@@ -193,7 +193,7 @@ func (t *crashTest) kill(servers ...raft.ID) {
 func (t *crashTest) letClientsWork(ctx context.Context) error {
 	earlier := t.clients.confirmed.Load() + testClients // each client may already have a reply in flight
 	isWorking := func() bool { return t.clients.confirmed.Load() > earlier }
-	if err := t.await(ctx, "the cluster confirms no Appends", isWorking); err != nil {
+	if err := t.await(ctx, "the cluster isn't confirming any Appends", isWorking); err != nil {
 		return err
 	}
 	return sleep(ctx, t.phase)

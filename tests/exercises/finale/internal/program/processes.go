@@ -46,7 +46,7 @@ func startProcess(c driver.Cluster, id raft.ID, stretch int, failed func(error))
 		defer close(p.ended)
 		_ = p.cmd.Wait() // the message below includes the exit status
 		if !p.killed.Load() {
-			failed(fmt.Errorf("%v has ended by itself (%v). Its last output was:\n%s", id, p.cmd.ProcessState, output.lines()))
+			failed(fmt.Errorf("%v exited unexpectedly (%v). Its last output was:\n%s", id, p.cmd.ProcessState, output.lines()))
 		}
 	}()
 	return p, nil

@@ -21,7 +21,7 @@ func statusCommand() *cobra.Command {
 	var flags clusterFlags
 	cmd := &cobra.Command{
 		Use:   "status",
-		Short: "Show the role of each server of the real cluster",
+		Short: "Show the role of each server in the real cluster",
 		Long: `status shows each server's role, term and commit index.
 
 The exit status is 0 if a majority answers, 1 if not, and 2 for invalid arguments.`,
@@ -108,11 +108,11 @@ func (s survey) blocker() string {
 	isForeign := func(reply statusReply) bool { return errors.Is(reply.err, driver.ErrWrongServer) }
 	switch {
 	case !s.hasMajority() && slices.ContainsFunc(s, isForeign):
-		return "other servers have its ports, so give all commands the same --data and --port"
+		return "different servers are using this cluster's ports, so give every command the same --data and --port"
 	case len(running) == 0:
 		return "no server answers, so start the servers, or check --port"
 	case !s.hasMajority():
-		return fmt.Sprintf("only %v answers, but a majority is %d of the %d servers", running[0].id, raft.Quorum(len(s)), len(s))
+		return fmt.Sprintf("only %v answers, but a majority needs %d of the %d servers", running[0].id, raft.Quorum(len(s)), len(s))
 	case s.leader().ID == raft.None:
 		return "a majority answers, but there is no leader"
 	}
