@@ -52,7 +52,7 @@ func TestCheckNamesWhatTheGraderRefuses(t *testing.T) {
 	t.Run("link", func(t *testing.T) {
 		classroom(t, nil, folder)
 		testdir.Link(t, "node.go", folder+"/log.go")
-		if got, want := refusalOf(t, folder), "log.go is a link"; !strings.HasPrefix(got, want) {
+		if got, want := refusalOf(t, folder), "log.go is a symbolic link"; !strings.HasPrefix(got, want) {
 			t.Errorf("got %q, want %q", got, want)
 		}
 	})

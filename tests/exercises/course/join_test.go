@@ -73,8 +73,8 @@ func TestTheFinaleTakesTheLatestRaftWithAllPoints(t *testing.T) {
 
 func TestTheFinaleNeedsFinishedWorkOfTheStudent(t *testing.T) {
 	for want, files := range map[string]map[string]string{
-		"is still the skeleton":        {"05-snapshots/node.go": raftOf("5")},
-		"no Raft that gets all points": {finaleService + "/server.go": ownService, finaleService + "/node.go": raftOf("7")},
+		"is still the skeleton": {"05-snapshots/node.go": raftOf("5")},
+		"none of your Rafts":    {finaleService + "/server.go": ownService, finaleService + "/node.go": raftOf("7")},
 	} {
 		t.Run(want, func(t *testing.T) {
 			err := finaleRoom(t, files, "05-snapshots").join(t.Context(), startOptions{})

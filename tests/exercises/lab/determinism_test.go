@@ -93,14 +93,14 @@ func TestUnsoundMachinesAreReported(t *testing.T) {
 				}
 				break
 			}
-		}}, "given the same event twice"},
+		}}, "two copies of a node got the same event"},
 		"clock": {spoilt{state: func(_ *spoilt, b []byte) []byte {
 			clock++
 			return fmt.Append(b, clock)
-		}}, "AppendState of a node gives other bytes each time"},
+		}}, "a node's AppendState returned different bytes from call to call"},
 		"package variable": {spoilt{state: func(s *spoilt, b []byte) []byte {
 			return fmt.Append(b, shared)
-		}, step: func(*spoilt, raft.Event, *raft.Effects) { shared++ }}, "package variables"},
+		}, step: func(*spoilt, raft.Event, *raft.Effects) { shared++ }}, "Package variables must never change"},
 		"a message written later": {spoilt{step: func(s *spoilt, ev raft.Event, out *raft.Effects) {
 			for _, e := range s.list {
 				if len(e.Data) > 0 {
@@ -119,13 +119,13 @@ func TestUnsoundMachinesAreReported(t *testing.T) {
 		}}, "was modified after it was sent"},
 		"a clone that forgets": {spoilt{clone: func(_, c *spoilt) { c.steps = 0 }, state: func(s *spoilt, b []byte) []byte {
 			return fmt.Append(b, s.steps)
-		}}, "AppendState returns different bytes"},
+		}}, "AppendState returned different bytes for them"},
 		"a clone that shares": {spoilt{clone: func(s, c *spoilt) { c.Machine = s.Machine }}, "clone"},
 		"a forgotten field": {spoilt{clone: func(_, c *spoilt) { c.steps = 0 }, step: func(s *spoilt, ev raft.Event, out *raft.Effects) {
 			if s.steps%5 == 0 {
 				out.Timers = append(out.Timers, raft.Timer{Key: 50, Min: time.Millisecond, Max: time.Millisecond})
 			}
-		}}, "a clone and its original, given the same input"},
+		}}, "a clone and its original got the same event"},
 	} {
 		t.Run(name, func(t *testing.T) {
 			res := play(t, c.sp)
@@ -165,7 +165,7 @@ func (n *node) f() {
 	}
 	got := lab.Suspects([]string{file}, lab.RunsPart)
 	for _, want := range []string{
-		"node.go:4 imports math/rand", "node.go:8 has a package variable", "node.go:13 ranges over a map",
+		"node.go:4 imports math/rand", "node.go:8 declares a package variable", "node.go:13 ranges over a map",
 		"node.go:15 starts a goroutine", "node.go:16 uses time.Now",
 	} {
 		if !strings.Contains(got, want) {

@@ -57,7 +57,7 @@ func TestReportHasTheHintsInTheirOwnRow(t *testing.T) {
 	var b strings.Builder
 	PrintReport(&b, &res)
 	const want = `
-FAIL never, seed 1, at 0.010s: it should happen; 10ms later, that is still not so
+FAIL never, seed 1, at 0.010s: it should happen. But 10ms later, that still isn't the case
 
      S1  empty log   follower, term 0
      S2  empty log   follower, term 0

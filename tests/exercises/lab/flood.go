@@ -69,11 +69,11 @@ func (t *traffic) count(rec *netsim.Record) {
 	case t.flood != nil:
 	case t.clientMessages > floodMessages:
 		t.flood = fmt.Errorf("at %v, the clients flood the network: more than %d requests and replies arrived within %v. "+
-			"The network duplicates messages, so a client must retry at most once for each request that it sent. Otherwise the messages multiply",
+			"The network duplicates messages, so a client must retry at most once for each request that it sent. Otherwise the number of messages keeps growing",
 			at, floodMessages, floodInterval)
 	case t.serverMessages > floodMessages:
 		t.flood = fmt.Errorf("at %v, the servers flood the network: more than %d messages arrived within %v, most often %v to %v. "+
-			"The network duplicates messages, so a server must not send again after a reply that tells it nothing new. Otherwise the messages multiply",
+			"The network duplicates messages, so a server must not send again after a reply that tells it nothing new. Otherwise the number of messages keeps growing",
 			at, floodMessages, floodInterval, t.commonest.kind, t.commonest.to)
 	}
 }

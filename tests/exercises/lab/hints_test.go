@@ -46,12 +46,12 @@ func TestWhoWaitsForALeaderIsToldWhatShows(t *testing.T) {
 					tm.Min, tm.Max = 150*time.Millisecond, 150*time.Millisecond
 				}
 			}
-		}, want: []string{"that is still not so: s1 is a candidate in term ", "All election timers run equally long, for 150ms:"}},
+		}, want: []string{"that still isn't the case: s1 is a candidate in term ", "All the election timers have the same duration, 150ms,"}},
 		"no save": {step: func(ev raft.Event, out *raft.Effects) {
 			if _, ok := ev.(*raft.TimerFired); ok {
 				*out = raft.Effects{}
 			}
-		}, inspect: func(st *raft.Status) { st.LastSave = 0 }, want: []string{"s1, a candidate in term 1, has asked for no Save"}},
+		}, inspect: func(st *raft.Status) { st.LastSave = 0 }, want: []string{"s1, a candidate in term 1, has no running election timer, and has never requested a Save"}},
 		"an index below 0": {step: func(ev raft.Event, _ *raft.Effects) {
 			if _, ok := ev.(*raft.TimerFired); ok {
 				var next raft.Index

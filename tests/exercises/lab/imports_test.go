@@ -15,14 +15,14 @@ func TestAllowedImports(t *testing.T) {
 		{"06-service", `import ("raftarium/kv"; "raftarium/raft"; "raftarium/tests/exercises/course"); func Node() raft.Implementation { return course.Raft() }`, ""},
 		{"07-exactly-once", `import c "raftarium/tests/exercises/course"; var _ = c.Raft`, ""},
 		{"07-exactly-once", `import c "raftarium/tests/exercises/course"; var server, _ = c.Service()`, "uses c.Service, but"},
-		{"06-service", `import . "raftarium/tests/exercises/course"; var server, _ = Service()`, "uses all of it, but"},
+		{"06-service", `import . "raftarium/tests/exercises/course"; var server, _ = Service()`, "uses a dot import, but"},
 		{"02-replication", `import "raftarium/tests/exercises/course"`, "contains the solution of 02-replication"},
 		{"01-election", `import "os/exec"`, "imports os/exec, but your code may not use files"},
 		{"01-election", `import "net"`, "imports net, but"},
 		{"01-election", `import "runtime/debug"`, "imports runtime/debug, but"},
 		{"01-election", `import "C"`, "imports C, but"},
-		{"01-election", `import "github.com/somebody/raft"`, "imports github.com/somebody/raft: an exercise may import"},
-		{"01-election", `import "raftarium/raft/core"`, "imports raftarium/raft/core: an exercise may import"},
+		{"01-election", `import "github.com/somebody/raft"`, "imports github.com/somebody/raft, but your code may import"},
+		{"01-election", `import "raftarium/raft/core"`, "imports raftarium/raft/core, but your code may import"},
 	} {
 		f, err := parser.ParseFile(token.NewFileSet(), "node.go", "package main\n"+c.text+"\n", parser.SkipObjectResolution)
 		if err != nil {

@@ -46,7 +46,7 @@ func (c omission) expectCause(t *testing.T) {
 	e := catalog.All()[c.exercise]
 	results := e.Run(code, lab.Options{Seeds: []uint64{1}, Whole: true, Skip: []string{lab.HuntName}}, nil, nil)
 	for _, res := range results {
-		namesFields := strings.HasPrefix(res.Reason, "Inspect of your") && strings.Contains(res.Reason, "never sets "+c.fields)
+		namesFields := strings.HasPrefix(res.Reason, "your ") && strings.Contains(res.Reason, "Inspect never sets "+c.fields)
 		if !res.Passed && (!namesFields || strings.Contains(res.Reason, "started an election")) {
 			t.Errorf("%s without %s, %s: %s", e.Name, c.fields, res.Name, res.Reason)
 		}

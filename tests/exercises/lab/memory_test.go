@@ -22,7 +22,7 @@ func TestThreeWorkersAtTheMemoryLimitEndAnExercise(t *testing.T) {
 		if res.Limit != memoryLimit || !strings.HasSuffix(res.Reason, "more than 1 MB of memory") {
 			t.Errorf("got %+v, want the memory limit", res)
 		}
-		if abandoned := strings.HasPrefix(res.Reason, "it was not run"); abandoned != (res.Name == "d") {
+		if abandoned := strings.HasPrefix(res.Reason, "this test was not run"); abandoned != (res.Name == "d") {
 			t.Errorf("%s: got %q, want only d not run", res.Name, res.Reason)
 		}
 		var line strings.Builder
@@ -48,7 +48,7 @@ func TestAnEarlyStopNamesTheTestsThatWereNotRun(t *testing.T) {
 	var got strings.Builder
 	PrintNotRun(&got, results[:2])
 	PrintNotRun(&got, results)
-	if want := "Not run, because earlier tests have reached a limit: c, d.\n"; got.String() != want {
+	if want := "Not run, because earlier tests hit a time or memory limit: c, d.\n"; got.String() != want {
 		t.Errorf("got %q, want %q", &got, want)
 	}
 }

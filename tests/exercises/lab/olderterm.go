@@ -96,7 +96,7 @@ func (t *olderTermTest) newLeaderHasCommitted() bool {
 
 	if entry := state.Entry(state.Commit); entry != nil && entry.Term < state.Term {
 		t.AtEntry(leader, entry.Index).Fatalf("%v, the leader of term %d, raised its commit index to %d, but that entry is from term %d. "+
-			"A leader must count copies only for entries from its own term; earlier entries are committed along with them (§5.4.2)",
+			"A leader may count copies only for entries from its own term; earlier entries are committed along with them (§5.4.2)",
 			leader, state.Term, entry.Index, entry.Term)
 	}
 	return state.Commit == state.Last()

@@ -44,7 +44,7 @@ type helper struct{ count int }
 		}
 		e := Exercise{Tests: []Test{{Name: "a", Points: 1, Play: Steps(func(r *T) { r.Rule("Set the timer").Fatalf("no leader") })}}}
 		reason := e.Run(builtin.Code(), Options{Sources: []string{file}}, nil, nil)[0].Reason
-		named := strings.HasPrefix(reason, "the method stand (node.go:8) has a value receiver") && strings.HasSuffix(reason, "Write func (n *node) stand")
+		named := strings.HasPrefix(reason, "the method stand (node.go:8) has a value receiver") && strings.HasSuffix(reason, "Use a pointer receiver: func (n *node) stand")
 		if named != loses || strings.Contains(reason, "timer") == loses {
 			t.Errorf("%s: got %q; want the method in place of the hint: %t", method, reason, loses)
 		}
@@ -78,7 +78,7 @@ func TestAnEntryWithoutItsIndexIsNamed(t *testing.T) {
 	for _, res := range e.Run(slipping, Options{Whole: true}, nil, nil) {
 		var report strings.Builder
 		PrintReport(&report, &res)
-		if text := report.String(); !strings.Contains(text, "the index of an entry is missing") || strings.Contains(text, "Raft") || strings.Contains(text, "nextIndex") {
+		if text := report.String(); !strings.Contains(text, "an entry's index is missing") || strings.Contains(text, "Raft") || strings.Contains(text, "nextIndex") {
 			t.Errorf("got the report %s\nwant only the missing index", text)
 		}
 	}

@@ -21,7 +21,7 @@ func TestOnlyPrintsInAStepAreBlamedForATimeLimit(t *testing.T) {
 		{[]string{frame("fmt.Println") + "\n" + step}, false}, // another goroutine
 	} {
 		got := tooSlow(time.Second, c.samples)
-		if got.Printing != c.want || strings.Contains(got.Dies, "prints") != c.want {
+		if got.Printing != c.want || strings.Contains(got.Dies, "printing") != c.want {
 			t.Errorf("got %+v, want prints blamed: %t, for\n%s", got, c.want, c.samples)
 		}
 	}

@@ -203,7 +203,7 @@ func (d *diagnosis) describeReplication(id raft.ID) string {
 	case f.refuses:
 		return fmt.Sprintf(". %v is refusing AppendEntries, and the latest had PrevIndex %d", id, f.prevIndex)
 	}
-	return fmt.Sprintf(". %v has acknowledged index %d, and its latest AppendEntries had PrevIndex %d", id, f.steps.Acknowledged(), f.prevIndex)
+	return fmt.Sprintf(". %v has acknowledged index %d, and the latest AppendEntries to reach it had PrevIndex %d", id, f.steps.Acknowledged(), f.prevIndex)
 }
 
 // misdirected returns a sentence about a waiting client that has not asked the leader recently, or "".

@@ -88,7 +88,7 @@ func TestALoopAndABlockedTestLoseOnlyTheirPoints(t *testing.T) {
 	for _, behaviour := range []string{"loop", "block"} {
 		results := supervised(t, behaviour, Process{Limits: Limits{Patience: shortLimit}})
 		got := results[1]
-		if got.Limit != timeLimit || got.NotGraded != 0 || !strings.Contains(got.Reason, "did not come to an end within 300ms") {
+		if got.Limit != timeLimit || got.NotGraded != 0 || !strings.Contains(got.Reason, "did not finish within 300ms") {
 			t.Errorf("%s: got %+v, want the time limit", behaviour, got)
 		}
 		if points, _ := Sum(results); points != 5 {
@@ -101,7 +101,7 @@ func TestTheLimitOfAnExerciseEndsAllItsTests(t *testing.T) {
 	slow.Test(t, "waits for a time limit")
 	results := supervised(t, "block", Process{Limits: Limits{Time: shortLimit}})
 	for _, got := range results[1:] {
-		if got.Limit != timeLimit || got.NotGraded != 0 || !strings.Contains(got.Reason, "longer than 300ms in all") {
+		if got.Limit != timeLimit || got.NotGraded != 0 || !strings.Contains(got.Reason, "longer than 300ms in total") {
 			t.Errorf("got %+v, want the limit of the exercise", got)
 		}
 	}
@@ -129,8 +129,8 @@ func TestASlowStartIsNoTestThatHangs(t *testing.T) {
 		limits Limits
 		want   string
 	}{
-		{"begin", Limits{Patience: time.Nanosecond}, "it exited with status 0, before the tests were done"},
-		{"hang", Limits{Start: time.Nanosecond}, "it did not begin with the tests within 1ns"},
+		{"begin", Limits{Patience: time.Nanosecond}, "it exited with status 0 before the tests were done"},
+		{"hang", Limits{Start: time.Nanosecond}, "did not reach its first test within 1ns"},
 	} {
 		results, err := Supervise(t.Context(), &e, Process{Program: self, Args: []string{c.what}, Limits: c.limits}, Options{})
 		if err != nil {

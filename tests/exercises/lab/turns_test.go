@@ -75,7 +75,7 @@ func TestAReportShowsAllThatTheMachineDid(t *testing.T) {
 				p.Step(propose)
 				p.Step(&raft.TimerFired{Key: raft.TimerHeartbeat})
 			}
-		}, []string{"event 2 TimerFired for TimerHeartbeat (no visible effect) then the events 1 to 2 again and again up to event 200"}},
+		}, []string{"event 2 TimerFired for TimerHeartbeat (no visible effect) then events 1 to 2 repeated up to event 200"}},
 	} {
 		var report strings.Builder
 		PrintReport(&report, failedProbe(c.events))

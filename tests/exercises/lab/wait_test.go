@@ -19,10 +19,10 @@ func TestTimeoutErrorsAreSentences(t *testing.T) {
 		err  error
 		want string
 	}{
-		{waited, "s1 should follow; 2s later, at 2.632s, that is still not so"},
-		{&timeoutError{expected: "s1 should follow", at: at, actual: "s1 leads", detail: ". It is alone"}, "s1 should follow; at 2.632s, s1 leads. It is alone"},
-		{Hint(waited, "Does it hear of %v?", "s2"), "s1 should follow; 2s later, at 2.632s, that is still not so. Does it hear of s2?"},
-		{Hint(fmt.Errorf("round 1: %w", Hint(waited, "Why?")), "How?"), "round 1: s1 should follow; 2s later, at 2.632s, that is still not so. Why? How?"},
+		{waited, "s1 should follow. But 2s later, at 2.632s, that still isn't the case"},
+		{&timeoutError{expected: "s1 should follow", at: at, actual: "s1 leads", detail: ". It is alone"}, "s1 should follow. But at 2.632s, s1 leads. It is alone"},
+		{Hint(waited, "Does it hear of %v?", "s2"), "s1 should follow. But 2s later, at 2.632s, that still isn't the case. Does it hear of s2?"},
+		{Hint(fmt.Errorf("round 1: %w", Hint(waited, "Why?")), "How?"), "round 1: s1 should follow. But 2s later, at 2.632s, that still isn't the case. Why? How?"},
 		{Hint(broken, "Does it hear of s2?"), "election safety is violated at 234ms: S2 leads"},
 		{Hint(errors.New("no"), "Why?"), "no"},
 	} {
@@ -38,7 +38,7 @@ func TestTimeoutErrorsAreSentences(t *testing.T) {
 func TestFailedStepIsNoPanic(t *testing.T) {
 	for want, scenario := range map[string]func(*T){
 		"round 1: at 0s, wrong": func(r *T) { r.Prefix("round %d: ", 1).Fatalf("wrong"); t.Error("the test continued") },
-		"the test could not go on, because the machines report an impossible state: nonsense": func(*T) { panic(errors.New("nonsense")) },
+		"the test could not continue, because your code reported an impossible state: nonsense": func(*T) { panic(errors.New("nonsense")) },
 	} {
 		e := Exercise{Tests: []Test{{Play: Steps(scenario)}}}
 		if got := e.Run(builtin.Code(), Options{Whole: true}, nil, nil)[0].Reason; got != want {

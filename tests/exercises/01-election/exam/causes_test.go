@@ -36,7 +36,7 @@ func (a altered) Inspect(st *raft.Status) {
 }
 
 func TestHintsNameOnlyTheTrueCause(t *testing.T) {
-	const vote, leader, heartbeats = "forgets its vote", "records the sender as its leader", "A leader sends heartbeats at once"
+	const vote, leader, heartbeats = "must clear its vote", "must record the sender as its leader", "A new leader must send heartbeats at once"
 	for silent, want := range map[bool]string{false: leader, true: heartbeats} {
 		code := cluster.Code{
 			Raft:   raft.Implementation{Name: "altered", New: func() raft.Machine { return altered{node.Node().New(), silent} }},

@@ -188,7 +188,7 @@ func countsOwnTerm(r *lab.T) {
 				Got:      c.got,
 				Expected: "a candidate",
 				Found:    "a leader",
-				Rule:     "A candidate must count a reply only if Granted is true and the reply has the candidate's current term.",
+				Rule:     "A candidate may count a reply only if Granted is true and the reply has the candidate's current term.",
 			})
 		}
 	}

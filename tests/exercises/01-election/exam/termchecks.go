@@ -114,7 +114,7 @@ func onlyCandidatesCount(r *lab.T) {
 		Mistake: "a late vote changed a follower's role",
 		Had:     "been a candidate in term 1, and then become a follower in term 2",
 		Got:     "a late vote from S2, for term 1",
-		Rule:    "A server must count votes only while it is a candidate.",
+		Rule:    "A server may count votes only while it is a candidate.",
 	}
 	m.Require(p.Status().Role == raft.Follower, "a follower in term 2", roleAndTerm(p))
 }

@@ -105,7 +105,7 @@ func onlyLeadersSendHeartbeats(r *lab.T) {
 		Mistake: "a former leader sent heartbeats",
 		Had:     "led term 1, and then become a follower in term 2",
 		Got:     "TimerFired for TimerHeartbeat",
-		Rule:    "A server must send heartbeats only while it is the leader. The receivers would mistake this server for the leader of term 2.",
+		Rule:    "A server may send heartbeats only while it is the leader. The receivers would mistake this server for the leader of term 2.",
 	}
 	m.Require(len(spy.Sent[*raft.AppendEntries](out, 2)) == 0, "no AppendEntries", "an AppendEntries to S2")
 }

@@ -233,7 +233,7 @@ func onlyLeadersCount(r *lab.T) {
 			Got:      "a late AppendEntriesReply from S2, with Success true and Index 2",
 			Expected: "commit index 0",
 			Found:    fmt.Sprintf("commit index %d", commit),
-			Rule:     "Only a leader may act on an AppendEntriesReply. A reply can arrive after the leader has stepped down, and a new leader may have changed the logs by then.",
+			Rule:     "Only a leader may count an acknowledgement as a copy. A reply can arrive after the leader has stepped down, and a new leader may have changed the logs by then.",
 		})
 	}
 }
@@ -330,7 +330,7 @@ func lateRefusals(r *lab.T) {
 		return // the leader starts so far back that S2 has nothing to refuse
 	}
 	p.Situation = fmt.Sprintf("as a new leader with 4 entries, while the network delivered the same refusal %d times", copies)
-	p.PanicRule = "A leader must lower nextIndex only if the refusal answers its latest attempt, so that nextIndex never falls below 1."
+	p.PanicRule = "A leader may lower nextIndex only if the refusal answers its latest attempt, so that nextIndex never falls below 1."
 	retries := new(spy.Effects)
 	for range copies {
 		retries.Add(p.Deliver(2, refusal))

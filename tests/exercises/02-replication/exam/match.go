@@ -48,7 +48,7 @@ func repairsAfterReelection(r *lab.T) {
 	if !repairsFollower(p, p.Elect(), 1) {
 		spy.Fail(spy.Mismatch{
 			Mistake:  "a re-elected leader did not repair a follower's log",
-			Had:      fmt.Sprintf("led term 1, in which S2 acknowledged index %d. The leader of term 2 then replaced those entries, leaving S2 with one entry", acknowledged),
+			Had:      fmt.Sprintf("led term 1, in which S2 acknowledged index %d, before the leader of term 2 replaced those entries and left S2 with one entry", acknowledged),
 			Got:      "all the votes in term 3, and then S2's replies",
 			Expected: "all the leader's entries on S2",
 			Found:    "that S2 never got them all",

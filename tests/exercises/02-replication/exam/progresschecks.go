@@ -138,7 +138,7 @@ func ignoresRepeatedRefusal(r *lab.T) {
 		Mistake: "a leader did not ignore a late refusal",
 		Had:     fmt.Sprintf("gone back from PrevIndex %d to PrevIndex %d for S2", first.PrevIndex, second.PrevIndex),
 		Got:     fmt.Sprintf("a second copy of the refusal with Index %d", refusal.Index),
-		Rule:    "A leader must lower nextIndex only if the refusal's Index equals the PrevIndex of its latest attempt. It must ignore every other refusal.",
+		Rule:    "A leader may lower nextIndex only if the refusal's Index equals the PrevIndex of its latest attempt. It must ignore every other refusal.",
 	}
 	out := p.Deliver(2, refusal)
 	m.Require(len(spy.Sent[*raft.AppendEntries](out, 2)) == 0, "no reaction", "another AppendEntries to S2")

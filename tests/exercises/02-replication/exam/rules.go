@@ -104,7 +104,7 @@ func oldEntries(r *lab.T) {
 	r.Tap.Node = func(id raft.ID, _ raft.Event, _ *raft.Effects) error {
 		st := r.Tap.Status(id)
 		if e := st.Entry(st.Commit); st.Role == raft.Leader && st.Commit > commit && e != nil && e.Term < st.Term {
-			err := fmt.Errorf("%v, the leader of term %d, raised its commit index to %d, but that entry is from term %d. A leader must count copies only for entries from its own term; earlier entries are committed along with them (§5.4.2)", id, st.Term, e.Index, e.Term)
+			err := fmt.Errorf("%v, the leader of term %d, raised its commit index to %d, but that entry is from term %d. A leader may count copies only for entries from its own term; earlier entries are committed along with them (§5.4.2)", id, st.Term, e.Index, e.Term)
 			return lab.AtEntry(id, e.Index, err)
 		}
 		return nil
@@ -248,7 +248,7 @@ func consistencyCheck(r *lab.T) {
 						Got:      request,
 						Expected: spy.Reaction(want.Success),
 						Found:    spy.Reaction(got.Success),
-						Rule:     "A follower must accept an AppendEntries if its log has the term PrevTerm at PrevIndex, and refuse it otherwise. This applies even if the message has no entries.",
+						Rule:     "A follower must accept its leader's AppendEntries if its own log has the term PrevTerm at PrevIndex, and refuse otherwise. This applies even if the message has no entries.",
 					})
 				}
 				if got.Index != want.Index {
@@ -272,7 +272,7 @@ func comparesLogs(r *lab.T) {
 	p := spy.Fresh(r.Code.Raft)
 	p.Situation = "with the terms 1 2 2 in its log"
 	p.Deliver(2, &raft.AppendEntries{Term: 3, Entries: spy.Log(1, 2, 2), Commit: 1})
-	p.ExpectLogEnd(3, 2, "Voters must compare logs by their last entries: the later term is more up to date, and if the terms are equal, the longer log is. A candidate needs a log that is at least as up to date as the voter's (§5.4.1).")
+	p.ExpectLogEnd(3, 2, "A candidate's log must be at least as up to date as the voter's. The log whose last entry has the later term is more up to date. If those terms are equal, the longer log is more up to date (§5.4.1).")
 	refusalKeepsTimer(r)
 	refusesOutdated(r)
 }

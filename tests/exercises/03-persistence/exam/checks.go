@@ -149,7 +149,7 @@ func appliesWhenDurable(r *lab.T) {
 				Got:      "Propose with one command, and no Saved yet",
 				Expected: "nothing in Applies",
 				Found:    "the command in Applies",
-				Rule:     `A leader must count its own copy only after Saved reports that it is durable. Otherwise the client hears "done" for a write that a crash can still erase.`,
+				Rule:     `A leader may count its own copy only after Saved reports that it is durable. Otherwise the client hears "done" for a write that a crash can still erase.`,
 			})
 		}
 	}

@@ -22,7 +22,7 @@ func ownCopy(r *lab.T) {
 	r.Do("isolate %v", r.Others(leader)[1])
 	r.Do("disk %v 200ms", leader)
 	r.Do("put c1 x b via %v", leader)
-	r.Rule("A leader must count its own copy of an entry only after Saved reports that it is durable").Always(lab.Millis(190), func() error {
+	r.Rule("A leader may count its own copy of an entry only after Saved reports that it is durable").Always(lab.Millis(190), func() error {
 		if r.Value(leader, "x") == "b" || r.Value(follower, "x") == "b" {
 			return fmt.Errorf("a server applied a Put, although at most one of the three disks had its entry (%v's)", follower)
 		}

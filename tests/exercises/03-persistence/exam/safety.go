@@ -24,7 +24,7 @@ func ownCopyOfSecondTerm(r *lab.T) {
 	r.Rule(ownCopyRule).Try("partition s1 s2 c5 | s3 c1 c2 c3 c4", "disk s1 500ms", "put c5 y paid via s1")
 }
 
-const ownCopyRule = "A leader must count its own copy of an entry only after Saved reports that it is durable, and must reset its own matchIndex each time it wins"
+const ownCopyRule = "A leader may count its own copy of an entry only after Saved reports that it is durable, and must reset its own matchIndex each time it wins"
 
 // countsOnlyDurable has one follower acknowledge entries while the leader's saves complete one at a time. The leader
 // previously had a longer log, which was overwritten.

@@ -29,7 +29,7 @@ type Mismatch struct {
 func Fail(m Mismatch) {
 	events := "It got " + m.Got
 	if m.Had != "" {
-		events = fmt.Sprintf("It had %s, and got %s", m.Had, m.Got)
+		events = fmt.Sprintf("It had %s. It got %s", m.Had, m.Got)
 	}
 	text := fmt.Sprintf("%s. %s. Expected %s, but found %s. %s", m.Mistake, events, m.Expected, m.Found, m.Rule)
 	driver.Must(&Failure{text: text, mismatch: &m})

@@ -200,7 +200,7 @@ func (p *Probe) StepWithoutDisk(ev raft.Event) *Effects {
 		if cause := recover(); cause != nil {
 			had := ""
 			if p.Situation != "" {
-				had = "its state " + p.Situation
+				had = "been running " + p.Situation
 			}
 			failOnPanic(Mismatch{Had: had, Got: DescribeEvent(ev), Rule: p.PanicRule}, cause)
 		}

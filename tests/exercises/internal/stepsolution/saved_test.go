@@ -77,11 +77,11 @@ func TestAStepNoticesANodeThatNeedsEachSaved(t *testing.T) {
 		wrap  wrapper
 		want  string // "" if the node is right
 	}{
-		{"counts-all-saved", oneByOne(raft.Leader), "Expected the commit index 3, but found the commit index 1"},
+		{"counts-all-saved", oneByOne(raft.Leader), "Expected commit index 3, but found commit index 1"},
 		{"counts-all-saved", oneByOne(raft.Candidate), "Expected a leader, but found a candidate"},
 		{"counts-all-saved", holding(""), ""},
 		{"sends-all-saved", oneByOne(raft.Leader), "st.Commit 3"},
-		{"sends-all-saved", holding(new(raft.RequestVote).Kind().String()), "Expected a RequestVote of term 2"},
+		{"sends-all-saved", holding(new(raft.RequestVote).Kind().String()), "Expected a RequestVote with Term 2"},
 		{"sends-all-saved", holding(new(raft.RequestVoteReply).Kind().String()), "Expected a vote for S2"},
 		{"sends-all-saved", holding(new(raft.AppendEntriesReply).Kind().String()), "Expected a reply with Success"},
 		{"sends-all-saved", holding(new(raft.AppendEntries).Kind().String()), "st.Commit 3"},

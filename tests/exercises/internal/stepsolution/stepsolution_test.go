@@ -131,10 +131,10 @@ func TestAStepShowsItsDamageInASmallRun(t *testing.T) {
 		exercise, step int
 		want           []string
 	}{
-		{2, 10, []string{"a confirmed write is lost", "^^^ this was the committed entry of term 1", "S1 commits entry 2", "S3 wins term 2"}},
-		{2, 11, []string{"a confirmed write is lost", "^^^ this was the committed entry of term 2", "S2 commits entry 3", "S1 wins term 3"}},
-		{2, 15, []string{"late reply of term 1", "^^^ committed with only 2 of 5 copies", "earlier messages from S2 to S1"}},
-		{3, 4, []string{"a confirmed write is lost", "S1, S2 and S3 restart"}},
+		{2, 10, []string{"a confirmed write was lost", "^^^ this was the committed entry of term 1", "S1 commits entry 2", "S3 wins term 2"}},
+		{2, 11, []string{"a confirmed write was lost", "^^^ this was the committed entry of term 2", "S2 commits entry 3", "S1 wins term 3"}},
+		{2, 15, []string{"late reply from term 1", "^^^ committed with only 2 of 5 copies", "earlier messages from S2 to S1"}},
+		{3, 4, []string{"a confirmed write was lost", "S1, S2 and S3 restart"}},
 	} {
 		l := ladder.Of(&exercises[c.exercise])
 		failure, _ := firstFailure(l, c.step-1, lab.Options{Only: l.TestsOf(c.step)})

@@ -43,7 +43,7 @@ func TestTheCrashTestFindsRepeatedAppends(t *testing.T) {
 }
 
 func TestTheCrashTestShowsThePanicOfAServer(t *testing.T) {
-	wantError(t, runCrashTest(t.Context(), t, "panics", io.Discard), `(?s)has ended by itself.*at program/program_test.go:\d+`)
+	wantError(t, runCrashTest(t.Context(), t, "panics", io.Discard), `(?s)exited unexpectedly.*at program/program_test.go:\d+`)
 }
 
 // interrupter is an output that interrupts the crash test when that kills the leader.

@@ -96,8 +96,8 @@ func TestBadArgumentsAreRefused(t *testing.T) {
 		"server 4":              `found "4", but the servers are 1, 2 and 3`,
 		"server 1 --port 65533": "from 0 to 65532",
 		"put x":                 "expected put KEY VALUE, as in: finale put x hello",
-		"append x \xff":         "must be text in UTF-8",
-		"get \xff":              "must be text in UTF-8",
+		"append x \xff":         "must be valid UTF-8",
+		"get \xff":              "must be valid UTF-8",
 		"get x":                 "there is no cluster in .*finale-data",
 		"status now":            "status takes no arguments",
 	} {
@@ -144,10 +144,10 @@ func TestAWriteWithoutAResultMayTakeEffect(t *testing.T) {
 func TestAServerDescribesItsDisk(t *testing.T) {
 	term := raft.HardState{Term: 2}
 	for want, disk := range map[string]*driver.Disk{
-		"s3 starts with an empty disk\n":               {},
-		"s3 starts from its disk: term 2, 1 entry\n":   {Saved: raft.Save{State: term, Entries: make([]raft.Entry, 1)}},
-		"a snapshot up to index 9, and then 0":         {Saved: raft.Save{State: term, Snapshot: &raft.Snapshot{Index: 9}}},
-		"the last write on its disk, which is cut off": {CutOff: true},
+		"s3 starts with an empty disk\n":                        {},
+		"s3 starts from its disk: term 2, 1 entry\n":            {Saved: raft.Save{State: term, Entries: make([]raft.Entry, 1)}},
+		"a snapshot up to index 9, and then 0":                  {Saved: raft.Save{State: term, Snapshot: &raft.Snapshot{Index: 9}}},
+		"the last write on its disk, because it was incomplete": {CutOff: true},
 	} {
 		if got := describeDisk(3, disk); !strings.Contains(got, want) {
 			t.Errorf("got %q, want it to contain %q", got, want)
@@ -180,11 +180,11 @@ func TestTheReasonWhyAClusterGivesNoResult(t *testing.T) {
 		return statusReply{id: id, status: driver.Status{ID: id, Role: raft.Leader, Term: term}}
 	}
 	for want, answers := range map[string]survey{
-		"no server answers":                    {down, down, down},
-		"only s2 answers, but a majority is 2": {down, follower, down},
-		"the same --data and --port":           {foreign, follower, down},
-		"there is no leader":                   {foreign, follower, follower},
-		"s1 leads":                             {leader(1, 5), follower, leader(3, 4)},
+		"no server answers":                       {down, down, down},
+		"only s2 answers, but a majority needs 2": {down, follower, down},
+		"the same --data and --port":              {foreign, follower, down},
+		"there is no leader":                      {foreign, follower, follower},
+		"s1 leads":                                {leader(1, 5), follower, leader(3, 4)},
 	} {
 		if got := answers.blocker(); !strings.Contains(got, want) {
 			t.Errorf("got %q, want it to contain %q", got, want)
@@ -195,12 +195,12 @@ func TestTheReasonWhyAClusterGivesNoResult(t *testing.T) {
 func TestOnlyTheExactAppendsAreNoDamage(t *testing.T) {
 	appended := strings.Fields("1 2 3")
 	for found, want := range map[string]string{
-		"":        "3 confirmed Appends are lost. For example, the key a0 lacks the number 1",
-		"1 3":     "1 confirmed Append is lost. For example, the key a0 lacks the number 2",
-		"1 2 2 3": "1 Append has taken effect more than once. For example, the key a0 repeats the number 2",
+		"":        "3 confirmed Appends are lost. For example, the number 1 is missing from key a0",
+		"1 3":     "1 confirmed Append is lost. For example, the number 2 is missing from key a0",
+		"1 2 2 3": "1 Append has taken effect more than once. For example, the number 2 is repeated in key a0",
 		"1 1 3":   "(?s)lost.*more than once",
-		"1 3 2":   "another order",
-		"1 2 3 4": "text that no client has appended",
+		"1 3 2":   "the wrong order",
+		"1 2 3 4": "text that no client appended",
 	} {
 		var d discrepancies
 		d.add("a0", appended, strings.Fields(found))

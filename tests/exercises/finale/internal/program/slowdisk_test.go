@@ -38,7 +38,7 @@ func TestOnlyDamagedDataIsToBeDeleted(t *testing.T) {
 	if err := os.MkdirAll(file+".new", 0o777); err != nil { // like a full disk, it keeps the server from writing
 		t.Fatal(err)
 	}
-	wantError(t, serve(t.Context(), codeWith(""), c, 1, io.Discard), "(?s)s1 cannot start.*delete none of it")
+	wantError(t, serve(t.Context(), codeWith(""), c, 1, io.Discard), "(?s)s1 cannot start.*don't delete any of it")
 
 	if err := os.WriteFile(file, []byte("garbage\n"), 0o666); err != nil {
 		t.Fatal(err)
