@@ -63,7 +63,7 @@ func nextCommand(steps *ladder.Ladder, code cluster.Code) *cobra.Command {
 done. It shows where to read about that step, and how your code fails it. A step
 is done when its tests pass.
 
-next keeps a copy of your code that got furthest, in your user cache folder.
+next saves the version of your code that got furthest, in your cache folder.
 If you break a finished step, it lists the lines that you have changed since.
 
 Besides the graded tests, most steps have small checks. If a check blocks you,

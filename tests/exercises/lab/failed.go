@@ -94,7 +94,7 @@ func (f *failedTest) diagnose(sources []string) {
 		f.advice = Forbidden(sources)
 	}
 	if f.standIn != "" {
-		note := fmt.Sprintf("This run uses the course's simple %s instead of yours, so your program can't open it", f.standIn)
+		note := fmt.Sprintf("This run uses the course's simple %s instead of yours, so your program can't replay the run", f.standIn)
 		f.advice = joinSentences(f.advice, note)
 	}
 	if f.finding != nil { // findings aren't about machines

@@ -47,7 +47,7 @@ func withElectionHint(err error, v *cluster.View, r rules) error {
 		}
 	}
 	if timeout := commonTimeout(v); timeout > 0 {
-		return Hint(err, "All the election timers have the same duration, %v, but it must be random. Set the timer's Min to Timing.ElectionMin and its Max to Timing.ElectionMax, and the simulation picks a duration between them", timeout)
+		return Hint(err, "All the election timers have the same duration, %v, but the duration must be random. Set the timer's Min to Timing.ElectionMin and its Max to Timing.ElectionMax, and the simulation picks a duration between them", timeout)
 	}
 	return err
 }

@@ -88,7 +88,7 @@ func checkCourseImport(f *ast.File, imp *ast.ImportSpec, exercise string) string
 		return true
 	})
 	if other != "" {
-		return "uses " + other + ", but a service exercise may use only course.Raft from that package"
+		return "uses " + other + ", but a service exercise may use only course.Raft from the course package"
 	}
 	return ""
 }

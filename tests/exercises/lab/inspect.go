@@ -182,7 +182,7 @@ func inspectFault(code cluster.Code, sc *script.Scenario) (fault string, suffici
 	if len(fields) == 0 {
 		return "", false
 	}
-	cause := fmt.Sprintf("your %s's Inspect never sets %s, although its behaviour shows that it should. The tests can see your state only through Inspect",
+	cause := fmt.Sprintf("your %s's Inspect never sets %s, although the run shows that your code has this state. The tests can see your state only through Inspect",
 		machine, strings.Join(fields, ", "))
 	if slices.Contains(fields, roleField) { // the reason would claim that there was no election
 		return cause + ", so they can't find a candidate or a leader", true

@@ -105,7 +105,7 @@ func (t *leadAgainTest) replaceEntries() {
 	if !t.lateReplies { // a cut would drop the replies in flight
 		t.Do("cut %v -> %v", t.follower, t.leader)
 	}
-	t.Prefix("in the majority, ").Ask(1, stallTimeout, "append", t.key+" c.")
+	t.Prefix("in the partition that has the majority: ").Ask(1, stallTimeout, "append", t.key+" c.")
 
 	connected := slices.Clone(t.majority)
 	for _, id := range []raft.ID{t.follower, t.leader} {

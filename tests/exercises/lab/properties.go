@@ -21,7 +21,7 @@ var (
 // propertyDefinitions explains the main safety properties, whose names the course doesn't teach until its last
 // exercise.
 var propertyDefinitions = map[check.Property]string{
-	check.ElectionSafety:     "Election safety means that each term has at most one leader. For that, a server must vote only once per term",
+	check.ElectionSafety:     "Election safety means that each term has at most one leader. So a server must not vote for two candidates in one term",
 	check.LeaderAppendOnly:   "Leader append-only means that a leader never removes or replaces its own entries",
 	check.LogMatching:        "Log matching means that if two logs have an entry with the same index and term, they are identical up to that entry",
 	check.LeaderCompleteness: "Leader completeness means that each new leader has all committed entries",

@@ -117,7 +117,7 @@ func (d *diagnosis) unfinished() stall {
 		}
 		return found
 	case applied < commit:
-		text := fmt.Sprintf(". All of it is committed, but Applies has passed entries to the service only up to index %d", applied)
+		text := fmt.Sprintf(". All of it is committed, but the service has applied entries only up to index %d. The service gets its entries through Applies", applied)
 		return stall{text: text, server: d.leader, index: applied + 1}
 	case len(behind) > 0:
 		id := behind[0]
@@ -216,7 +216,7 @@ func (d *diagnosis) misdirected() string {
 		}
 		asked := slices.DeleteFunc(serversExcept(d.view), func(id raft.ID) bool { return sent[id] == 0 || d.view.Now.Sub(sent[id]) > window })
 		if len(asked) == 0 {
-			return fmt.Sprintf(". In the last %v, the test has seen no request from %v, neither delivered nor lost", window, client)
+			return fmt.Sprintf(". In the last %v, no request from %v has reached a server or been lost on the way", window, client)
 		}
 		if !slices.Contains(asked, d.leader) {
 			return fmt.Sprintf(". In the last %v, %v has asked only %s, and not the leader", window, client, Names(asked...))

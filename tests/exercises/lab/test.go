@@ -92,7 +92,7 @@ func (t *Test) perform(e *Exercise, code cluster.Code, seed uint64, begin func(*
 func catchPanic(play func() error) (err error) {
 	defer func() {
 		if p := recover(); p != nil {
-			err = fmt.Errorf("the test could not continue, because your code reported an impossible state: %v", p)
+			err = fmt.Errorf("the test could not continue, probably because your code reported an impossible state: %v", p)
 		}
 	}()
 	return play()

@@ -38,7 +38,7 @@ func TestTimeoutErrorsAreSentences(t *testing.T) {
 func TestFailedStepIsNoPanic(t *testing.T) {
 	for want, scenario := range map[string]func(*T){
 		"round 1: at 0s, wrong": func(r *T) { r.Prefix("round %d: ", 1).Fatalf("wrong"); t.Error("the test continued") },
-		"the test could not continue, because your code reported an impossible state: nonsense": func(*T) { panic(errors.New("nonsense")) },
+		"the test could not continue, probably because your code reported an impossible state: nonsense": func(*T) { panic(errors.New("nonsense")) },
 	} {
 		e := Exercise{Tests: []Test{{Play: Steps(scenario)}}}
 		if got := e.Run(builtin.Code(), Options{Whole: true}, nil, nil)[0].Reason; got != want {

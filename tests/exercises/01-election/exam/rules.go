@@ -58,7 +58,7 @@ func resetsTimerOnVote(r *lab.T) {
 		Had:      "heard from no leader for a long time",
 		Got:      "a RequestVote with a newer term from S2",
 		Expected: "a granted vote, and a restart of TimerElection",
-		Rule:     "A server must vote for the first candidate that asks in a term, and then restart its election timer.",
+		Rule:     "This server had not voted in the new term, so it must grant its vote. It must then restart its election timer.",
 	}
 	switch {
 	case !out.Granted(2):
@@ -260,7 +260,7 @@ func oldTerms(r *lab.T) {
 				Got:      fmt.Sprintf("%v with Term %d from S3", request.Kind(), term-1),
 				Expected: expected,
 				Found:    found,
-				Rule:     "A server must refuse a request from an older term, in a reply that carries its own term. The request must change nothing.",
+				Rule:     "If a request has an older term, a server must refuse it, and put its own current term in the reply. Such a request must not change the server's state.",
 			})
 		}
 		votes, appends := spy.Sent[*raft.RequestVoteReply](out, 3), spy.Sent[*raft.AppendEntriesReply](out, 3)

@@ -37,7 +37,7 @@ func describeLimits(t raft.Timer) string { return fmt.Sprintf("Min %v and Max %v
 // timerAtVotes checks that granting a vote resets the timer, but refusing doesn't. It asks a candidate, because a
 // follower may ignore requests right after starting.
 func timerAtVotes(r *lab.T) {
-	m := spy.Mismatch{Rule: "A server must restart its election timer when it grants a vote. It must not restart the timer when it refuses a vote, or when it only learns of a newer term."}
+	m := spy.Mismatch{Rule: "A server must restart its election timer when it grants a vote. A follower must not restart the timer when it refuses a vote, or when it only learns of a newer term."}
 	p := newCandidate(r, 3)
 
 	out := p.Deliver(2, &raft.RequestVote{Term: 2})

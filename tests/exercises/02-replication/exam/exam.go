@@ -74,7 +74,7 @@ func Exercise() lab.Exercise {
 			},
 			{
 				Name: "old-tail", Points: 2, Section: "§5.4.1", Config: size(3, 6),
-				What: "a longer log that ends in an older term wins no election, and is overwritten",
+				What: "a candidate with a longer log but an older last term does not win, and its log is repaired",
 				Play: lab.Steps(oldTail),
 			},
 			{
@@ -104,7 +104,7 @@ func Exercise() lab.Exercise {
 			},
 			{
 				Name: "last-new-entry", Points: 1, Section: "Figure 2", Config: stranding, Seeds: 1,
-				What: "a follower handles single AppendEntries messages correctly: the consistency check, its log, its commit index and its timer",
+				What: "a follower handles individual AppendEntries messages correctly: the consistency check, its log, its commit index and its timer",
 				Play: lab.Steps(lastNewEntry),
 			},
 			{
@@ -258,7 +258,7 @@ func rejoin(r *lab.T) {
 	r.Do("partition %v c1 | %s c2", old, lab.Names(others...))
 	// Only the old leader gets this entry.
 	r.Do("append c1 x b.")
-	r.Prefix("in the majority, ").Ask(2, waitLimit, "append", "x c.")
+	r.Prefix("in the partition that has the majority: ").Ask(2, waitLimit, "append", "x c.")
 	r.Everywhere(waitLimit, "x", "a.c.", others...)
 	if got := r.Value(old, "x"); got != "a." && got != "" { // a follower may have committed "a." first
 		r.Fatalf("%v applied an entry while it was cut off, although no majority had that entry: its value for key x is %q", old, got)

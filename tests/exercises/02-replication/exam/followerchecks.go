@@ -179,7 +179,7 @@ func equalLogs(r *lab.T) {
 			Got:      fmt.Sprintf("the RequestVote that your code sends for this log: LastIndex %d, LastTerm %d", request.LastIndex, request.LastTerm),
 			Expected: "a granted vote",
 			Found:    "no vote",
-			Rule:     "A candidate with an equal log is up to date, so it must get the vote. It must fill in every field that the voter compares: LastIndex, and from step 11 on also LastTerm.",
+			Rule:     "An equal log is up to date, so it is no reason to refuse a vote. Also, a candidate must fill in every field that the voter compares: LastIndex, and from step 11 on also LastTerm.",
 		})
 	}
 }

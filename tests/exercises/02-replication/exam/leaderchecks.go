@@ -183,12 +183,12 @@ func countsLongerLogs(r *lab.T) {
 	p.Step(heartbeatTimeout) // some leaders only count copies on a heartbeat
 	if commit := p.Status().Commit; hasFirst && hasSecond && commit != 1 {
 		spy.Fail(spy.Mismatch{
-			Mistake:  "a leader's commit index did not match what a majority has",
+			Mistake:  "a leader has the wrong commit index",
 			Had:      "two entries, as the leader of five servers",
 			Got:      "replies with Success: from S3 with Index 1, and from S2 with Index 2",
 			Expected: "commit index 1",
 			Found:    fmt.Sprintf("commit index %d", commit),
-			Rule:     "Three servers have entry 1, but only two have entry 2. A follower counts as a copy of every entry up to its matchIndex.",
+			Rule:     "Three servers have entry 1, but only two have entry 2. A follower has every entry up to its matchIndex, so the leader must count it for each of those entries.",
 		})
 	}
 }
@@ -307,7 +307,7 @@ func afterRepair(check func(*lab.T)) func(*lab.T) {
 			Mistake: "a leader did not commit its log, which this step's check needs before it can begin",
 			Had:     "accepted two commands as the leader of term 1, and later won term 3",
 			Got:     "replies from S2, which has only entry 1",
-			Rule:    "A leader must repair its follower's log. Once a majority has the leader's no-op, the leader must commit that entry and all earlier ones.",
+			Rule:    "A leader must repair its follower's log. Once the leader learns that a majority has stored its no-op, it must commit that entry and all earlier ones.",
 		}
 		m.Compare("", spy.Is("commit index", p.Status().Commit, 4))
 		check(r)
@@ -355,7 +355,7 @@ func stopsAtStart(r *lab.T) {
 		return slices.ContainsFunc(spy.Sent[*raft.AppendEntries](out, 2), func(m *raft.AppendEntries) bool { return m.PrevIndex == 0 })
 	})
 
-	const rule = "A leader must never lower nextIndex below matchIndex plus 1. It can get a refusal even at PrevIndex 0, because a follower refuses a late message from an earlier term with Index 0."
+	const rule = "A leader must never lower nextIndex below matchIndex plus 1. Even a refusal with Index 0 can arrive: a follower sends it in reply to a late message from the leader's earlier term."
 	p.Situation = "as a leader that has gone back to PrevIndex 0 for S2"
 	p.PanicRule = rule
 	if !repairsFollower(p, p.Deliver(2, &raft.AppendEntriesReply{Term: p.Status().Term}), 0) {

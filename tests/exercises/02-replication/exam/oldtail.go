@@ -56,7 +56,7 @@ func oldTail(r *lab.T) {
 	for c := range last - 1 {
 		r.Do("append c%d y b.", c+1)
 	}
-	r.Prefix("in the majority, ").Ask(last, waitLimit, "append", "x c.")
+	r.Prefix("in the partition that has the majority: ").Ask(last, waitLimit, "append", "x c.")
 	committed := lastCommitted(r, others)
 	// Disconnect the old leader's clients, so that the result depends only on the logs.
 	r.Do("partition %v %s c6 | c1 c2 c3 c4 c5", old, lab.Names(others...))
@@ -91,7 +91,7 @@ func newerWins(r *lab.T) {
 	for c := range last - 1 {
 		r.Do("append c%d y d.", c+1)
 	}
-	r.Prefix("in the majority, ").Ask(last, waitLimit, "append", "x e.")
+	r.Prefix("in the partition that has the majority: ").Ask(last, waitLimit, "append", "x e.")
 	next := r.Another(waitLimit, old)
 	newer := r.Others(old, next)[0]
 	r.Everywhere(waitLimit, "x", "a.c.e.", newer)

@@ -15,7 +15,7 @@ func commitsNoOp(r *lab.T) {
 	for size := raft.ID(1); size <= 3; size++ {
 		p := spy.FreshOf(r.Code.Raft, size)
 		m := spy.Mismatch{
-			Mistake: "a leader's commit index did not match what a majority has",
+			Mistake: "a leader has the wrong commit index",
 			Had:     fmt.Sprintf("an empty log, in a cluster of %d", size),
 			Got:     "an election timeout and all the votes, but no other reply",
 			Rule:    "A leader must count the copies whenever it appends an entry, including its no-op. Its own copy is a majority only in a one-server cluster.",
@@ -63,7 +63,7 @@ func countsRepliesOnce(r *lab.T) {
 	p.Step(heartbeatTimeout) // some leaders only count copies on a heartbeat
 
 	m := spy.Mismatch{
-		Mistake: "a leader's commit index did not match what a majority has",
+		Mistake: "a leader has the wrong commit index",
 		Had:     "two entries, and S2's reply that acknowledges the first",
 		Got:     "a second copy of that reply, with Index 1",
 		Rule:    "A leader must raise a follower's matchIndex to the reply's Index, and no further.",

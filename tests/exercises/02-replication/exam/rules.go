@@ -67,7 +67,7 @@ func answersProposals(r *lab.T) {
 			Got:      fmt.Sprintf("an AppendEntries with Term %d", term+1),
 			Expected: "the answer Lost",
 			Found:    out.Outcome(spy.Handle),
-			Rule:     "When a leader steps down, it must give each pending proposal a second answer, Lost. The next leader may overwrite the entry, and the service would wait forever.",
+			Rule:     "When a leader steps down, it must give each pending proposal a second answer, Lost. Otherwise the service could wait forever, because the next leader may overwrite the entry.",
 		})
 	}
 	onlyLeadersAppend(r)
@@ -272,7 +272,7 @@ func comparesLogs(r *lab.T) {
 	p := spy.Fresh(r.Code.Raft)
 	p.Situation = "with the terms 1 2 2 in its log"
 	p.Deliver(2, &raft.AppendEntries{Term: 3, Entries: spy.Log(1, 2, 2), Commit: 1})
-	p.ExpectLogEnd(3, 2, "A candidate's log must be at least as up to date as the voter's. The log whose last entry has the later term is more up to date. If those terms are equal, the longer log is more up to date (§5.4.1).")
+	p.ExpectLogEnd(3, 2, "A RequestVote must describe the candidate's last entry, so that the voter can check that the candidate's log is at least as up to date as its own. The log whose last entry has the later term is more up to date. If those terms are equal, the longer log is more up to date (§5.4.1).")
 	refusalKeepsTimer(r)
 	refusesOutdated(r)
 }
@@ -291,9 +291,9 @@ func refusalKeepsTimer(r *lab.T) {
 				Mistake:  "a follower refused a candidate, but restarted its election timer",
 				Had:      "a log with the terms 1 1 1, and no vote in term 2",
 				Got:      fmt.Sprintf("RequestVote with Term %d: LastIndex 2, LastTerm 1", term),
-				Expected: "no change of the timer",
+				Expected: "no change to the timer",
 				Found:    "a restart of TimerElection",
-				Rule:     "A voter must not restart its timer when it refuses a candidate. Otherwise a candidate that can't win keeps delaying the servers that can (Figure 2).",
+				Rule:     "A follower must not restart its election timer when it refuses a candidate. Otherwise a candidate that can't win keeps delaying the servers that can (Figure 2).",
 			})
 		}
 	}

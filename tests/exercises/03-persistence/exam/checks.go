@@ -167,7 +167,7 @@ func leadsWhenDurable(r *lab.T) {
 				Got:      got,
 				Expected: "a candidate",
 				Found:    fmt.Sprintf("the leader of term %d", st.Term),
-				Rule:     "A server must not win until Saved reports that its own vote is durable. If it crashed now, it would lead the same term again, and could write different entries with the same index and term.",
+				Rule:     "A server must not win until Saved reports that its own vote is durable. If it crashed now, it could lead the same term again, and write different entries with the same index and term.",
 			})
 		}
 	}

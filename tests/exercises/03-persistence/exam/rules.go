@@ -24,7 +24,7 @@ func ownCopy(r *lab.T) {
 	r.Do("put c1 x b via %v", leader)
 	r.Rule("A leader may count its own copy of an entry only after Saved reports that it is durable").Always(lab.Millis(190), func() error {
 		if r.Value(leader, "x") == "b" || r.Value(follower, "x") == "b" {
-			return fmt.Errorf("a server applied a Put, although at most one of the three disks had its entry (%v's)", follower)
+			return fmt.Errorf("a server applied a Put, although only %v could have its entry on disk, and one of three servers is not a majority", follower)
 		}
 		return nil
 	})
@@ -61,7 +61,7 @@ func restoresVote(r *lab.T) {
 				Got:      "Start, and then a RequestVote with Term 5 from S3",
 				Expected: "no vote for S3",
 				Found:    "a granted vote",
-				Rule:     "A server must vote only once per term, even if it crashes in between. Start.State holds the term and the vote that it saved.",
+				Rule:     "A server must not vote for two candidates in one term, even if it crashes in between. Start.State holds the saved term and vote.",
 			})
 		}
 	}

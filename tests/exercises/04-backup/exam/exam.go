@@ -110,7 +110,7 @@ func oneLongTerm(r *lab.T) {
 // where out's log ends.
 func advanceWithout(r *lab.T, out raft.ID, c kv.ClientID, n int) {
 	for range n {
-		r.Prefix("in the majority, ").Ask(c, waitLimit, "append", "x b")
+		r.Prefix("in the partition that has the majority: ").Ask(c, waitLimit, "append", "x b")
 	}
 	leader := r.Leader()
 	if leader == raft.None || leader == out {

@@ -153,7 +153,7 @@ func choosesNextIndex(r *lab.T) {
 				Got:      "all the votes",
 				Expected: fmt.Sprintf("a first attempt from index %d on", len(leaderLog)+1),
 				Found:    fmt.Sprintf("an attempt from index %d on", first.PrevIndex+1),
-				Rule:     "A new leader must set each nextIndex to its last index plus 1 (Figure 2).",
+				Rule:     "A new leader must set each follower's nextIndex to the leader's last index plus 1 (Figure 2).",
 			})
 		}
 		second := nextAttempt(p, p.Deliver(2, refusal))
@@ -194,7 +194,7 @@ func lateRefusal(r *lab.T) {
 				Got:      "all the votes, and then replies from a follower whose log has the terms 1 1 2",
 				Expected: "all the leader's entries on the follower",
 				Found:    "that the follower never got them all",
-				Rule:     "After each refusal, a leader must lower nextIndex and try again, until the follower has the leader's whole log.",
+				Rule:     "Whenever a follower refuses the latest attempt, the leader must lower nextIndex and try again, until the follower has the leader's whole log.",
 			})
 		}
 		reply := log.reply(m)
@@ -217,7 +217,7 @@ func lateRefusal(r *lab.T) {
 			Got:      "all the votes, and then replies from a follower whose log has the terms 1 1 2",
 			Expected: "a first attempt that this follower must refuse",
 			Found:    "only attempts that match its log",
-			Rule:     "A new leader must set each nextIndex to its last index plus 1 (Figure 2).",
+			Rule:     "A new leader must set each follower's nextIndex to the leader's last index plus 1 (Figure 2).",
 		})
 	}
 	for _, refusal := range refusals {

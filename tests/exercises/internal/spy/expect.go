@@ -131,7 +131,7 @@ func (p *Probe) StepAndExpectRest(m Mismatch, ev raft.Event) {
 
 	m.Mistake = "a server saved although nothing had changed"
 	m.Got += ", and then Saved"
-	m.Rule = "A server must save only when something has changed. Each Save leads to a Saved, so a server that saves after every Saved never stops."
+	m.Rule = "A server may save only when something has changed. Each Save leads to a Saved, so a server that saves after every Saved never stops."
 	m.Require(len(further) == 0, "no Save after Saved", "another Save")
 }
 

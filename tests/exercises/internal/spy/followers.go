@@ -102,7 +102,7 @@ var followerCases = []followerCase{
 // followerRules holds each lesson's rule, as worded in reports.
 var followerRules = map[Lesson]string{
 	Storing:   "A follower must append the entries that it lacks, and skip those that it already has.",
-	Commits:   "After storing the entries, a follower must raise its commit index to Commit, but not beyond its last index. It must never lower its commit index.",
+	Commits:   "After storing the entries, a follower must update its commit index from Commit. Its commit index must never go beyond its last index, and must never decrease.",
 	Refusals:  "Unless its log has the term PrevTerm at PrevIndex, a follower must store nothing and commit nothing.",
 	Conflicts: "When it finds a conflict, a follower must remove its own entry and all later ones, and append the leader's entries. It must keep the entries before the conflict.",
 	Confirmed: "A follower must raise its commit index to Commit, but not beyond PrevIndex plus the number of entries in the message.",

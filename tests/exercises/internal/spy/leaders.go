@@ -48,7 +48,7 @@ func ExpectLeader(origin Origin, taught Lesson) {
 		return p.Status().Commit == command
 	})
 	m.Mistake = "a leader did not commit its entries when it had to repair a follower's log first"
-	m.Rule = "After a refusal, a leader must try an earlier index. It must commit an entry from its own term once a majority has it."
+	m.Rule = "After a refusal, a leader must try an earlier index. It must commit an entry from its own term once it learns that a majority has stored that entry."
 	m.Require(hasCommitted, fmt.Sprintf("commit index %d", command), fmt.Sprintf("commit index %d", p.Status().Commit))
 
 	p.ExpectApplied(m)

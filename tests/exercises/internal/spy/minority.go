@@ -21,7 +21,7 @@ func Minorities(code raft.Implementation, sizes ...raft.ID) (all []Minority) {
 	for _, size := range sizes {
 		all = append(all, Minority{
 			Begin:   func() *Probe { return FreshOf(code, size) },
-			Had:     fmt.Sprintf("a cluster of %d servers", size),
+			Had:     fmt.Sprintf("just started, in a cluster of %d servers", size),
 			Others:  others[:size-1],
 			Reached: others[:raft.Quorum(int(size))-2],
 		})
@@ -38,7 +38,7 @@ func (c Minority) mismatch(mistake, got, harm string) Mismatch {
 		Mistake: mistake,
 		Had:     c.Had,
 		Got:     got + ", and then " + replies,
-		Rule:    harm + " A majority is more than half of the voters. Each voter must count only once, and servers that aren't voters must not count.",
+		Rule:    harm + " A majority is more than half of the voters. Count each voter only once, and don't count any other server.",
 	}
 }
 
@@ -47,7 +47,7 @@ func (c Minority) ExpectNoLeader() {
 	p := c.Begin()
 	p.Campaign().Vote(c.Reached...)
 	m := c.mismatch("a candidate won without a majority", "an election timeout", "A candidate needs a majority, or the term could get a second leader.")
-	m.Require(p.Status().Role != raft.Leader, "no victory", "a leader")
+	m.Require(p.Status().Role != raft.Leader, "a server that isn't the leader", "a leader")
 }
 
 // ExpectNoCommit fails if the minority commits an entry after all servers have elected S1.

@@ -30,6 +30,6 @@ const TruncationRule = "when an entry conflicts with the leader's, a follower mu
 
 // Error describes the entry and the rule.
 func (t *OldTail) Error() string {
-	return fmt.Sprintf("%v kept an entry from term %d at index %d, after an entry from the later term %d (its log ends at index %d). But %s",
+	return fmt.Sprintf("%v kept an entry from term %d at index %d, after an entry from the later term %d (its log ends at index %d). Terms in a log must never decrease: %s",
 		t.Server, t.Entry.Term, t.Entry.Index, t.After, t.Last, TruncationRule)
 }

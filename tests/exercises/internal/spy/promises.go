@@ -93,7 +93,7 @@ func (c repairCase) check(p *Probe, m Mismatch, step func()) {
 	shared := memory.commonPrefix(c.log)
 	if committed := max(st.Commit, p.applied); committed > shared {
 		m.Mistake = "a follower committed an entry that differs from the leader's"
-		m.Rule = "A follower may commit only up to the index at which the request proves that both logs agree. Otherwise its service applies different commands than the leader's."
+		m.Rule = "A follower may commit an entry only if a request proves that its log matches the leader's up to that entry. Otherwise its service could apply different commands than the leader's service."
 		m.Require(false, fmt.Sprintf("a commit index of at most %d", shared), fmt.Sprintf("commit index %d", committed))
 	}
 
@@ -104,7 +104,7 @@ func (c repairCase) check(p *Probe, m Mismatch, step func()) {
 		}
 		if reply.Index > shared {
 			m.Mistake = "a follower acknowledged entries that it does not have"
-			m.Rule = "A follower may acknowledge only up to the index at which the request proves that both logs agree. Otherwise the leader counts copies that don't exist."
+			m.Rule = "A follower may acknowledge an entry only if the request proves that its log matches the leader's up to that entry. Otherwise the leader counts copies that don't exist."
 			m.Require(false, fmt.Sprintf("an Index of at most %d", shared), fmt.Sprintf("Success with Index %d", reply.Index))
 		}
 		if c.taught >= Saving && reply.Index > logOnDisk(p.diskAfter(max(s.After, p.durable))).commonPrefix(c.log) {

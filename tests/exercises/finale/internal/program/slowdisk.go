@@ -51,7 +51,7 @@ func slowDiskAdvice(sync time.Duration) string {
 	if sync < slowSync {
 		return ""
 	}
-	return fmt.Sprintf("An fsync in %s takes %v, which is slow enough to stall even a correct Raft. To use another disk, set TMPDIR (on Windows, TMP).",
+	return fmt.Sprintf("An fsync in %s takes %v, which can stall even a correct Raft. To use another disk, set TMPDIR (on Windows, TMP).",
 		os.TempDir(), sync.Round(time.Millisecond))
 }
 
