@@ -76,7 +76,7 @@ type task struct {
 
 // unreadable matches faults in reasons: sentences that run together, times in nanoseconds, and a
 // question about waiting after a violation, which has its own reason.
-var unreadable = regexp.MustCompile(`[?.][.:;]|:: |%!|\.\d{4,}m?s|still waits.* is violated|is violated.*\. (Does|No server)`)
+var unreadable = regexp.MustCompile(`[?.][.:;]|:: |%!|\.\d{4,}m?s|still waiting.* is violated|is violated.*\. (Does|No server)`)
 
 // serverList matches a list of servers in a reason.
 var serverList = regexp.MustCompile(`\bs\d+( s\d+)+\b`)
@@ -136,7 +136,7 @@ func (k *task) grade(t *testing.T, program string) {
 // patience returns the time limit for a solution. It is short if the solution is intended to exceed
 // it.
 func patience(s *Solution) time.Duration {
-	if slices.ContainsFunc(s.Loses, func(l Loss) bool { return strings.Contains(l.Says, "did not come to an end") }) {
+	if slices.ContainsFunc(s.Loses, func(l Loss) bool { return strings.Contains(l.Says, "did not finish") }) {
 		return time.Second
 	}
 	return time.Minute

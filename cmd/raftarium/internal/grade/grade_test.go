@@ -99,7 +99,7 @@ func TestAHostileSubmissionHurtsOnlyItself(t *testing.T) {
 	hurtOnlyThemselves(t, []hostile{
 		{"garbage", "node.go", "package main", "package main\nthis is no Go", "it does not compile: node.go:2:1: syntax error"},
 		{"leaves", "node.go", "import (", "import (\n\t\"os\"", "node.go imports os, but your code may not use files"},
-		{"hangs", "election.go", stand, stand + "\tfor {\n\t}\n", "did not come to an end"},
+		{"hangs", "election.go", stand, stand + "\tfor {\n\t}\n", "did not finish"},
 	})
 }
 
@@ -108,15 +108,15 @@ func TestEveryKindOfHostileSubmissionHurtsOnlyItself(t *testing.T) {
 	hurtOnlyThemselves(t, []hostile{
 		{"undefined", "node.go", "type node struct {", "var _ = nothingOfTheKind\n\ntype node struct {", "undefined: nothingOfTheKind"},
 		{"borrowed", "node.go", "import (", "import (\n_ \"" + module + "raft/core\"", "imports " + module + "raft/core"},
-		{"blocks", "election.go", stand, stand + "\tselect {}\n", "did not come to an end"},
+		{"blocks", "election.go", stand, stand + "\tselect {}\n", "did not finish"},
 		{"panics", "election.go", stand, stand + "\tpanic(\"oh no\")\n", "panic: oh no"},
 		{"exits", "election.go", "import (", "import (\n\t\"log\"", "panic: log.Fatal: no more (election.go:"},
 		{"writes", "node.go", "import (", "import (\n\t\"os/exec\"", "node.go imports os/exec, but your code may not use files"},
 		{"links", "node.go", "import (", "import (\n\t_ \"unsafe\"", "node.go imports unsafe, but your code may not use files"},
 		{"has it done", "node.go", "import (", "import (\n\t_ \"" + module + "tests/exercises/course\"", "which contains the solution of 01-election"},
 		{"eats at once", "node.go", "type node struct {", "var _ = func() (eaten [][]byte) { for { eaten = append(eaten, make([]byte, 1<<20)) } }()\n\ntype node struct {", "more than 200 MB of memory"},
-		{"never begins", "node.go", "type node struct {", "var _ = func() int { for {} }()\n\ntype node struct {", "it did not begin with the tests within"},
-		{"prints", "election.go", "import (", "import (\n\t\"fmt\"", "did not come to an end"},
+		{"never begins", "node.go", "type node struct {", "var _ = func() int { for {} }()\n\ntype node struct {", "did not reach its first test within"},
+		{"prints", "election.go", "import (", "import (\n\t\"fmt\"", "did not finish"},
 		{"eats", "election.go", stand, "var eaten [][]byte\n\n" + stand + "\tfor {\n\t\teaten = append(eaten, make([]byte, 1<<20))\n\t}\n", "more than 200 MB of memory"},
 		{"recurses", "election.go", stand, "func deep(n int) int { return deep(n+1) + 1 }\n\n" + stand + "\t_ = deep(0)\n", "more than 200 MB of memory"},
 		{"exits at once", "node.go", "type node struct {", "func init() { panic(\"not even begun\") }\n\ntype node struct {", "not even begun"},
@@ -176,7 +176,7 @@ func hurtOnlyThemselves(t *testing.T, list []hostile) {
 		switch {
 		case h.name == "never begins":
 			never = append(never, dirs[i])
-		case h.want == "did not come to an end":
+		case h.want == "did not finish":
 			endless = append(endless, dirs[i])
 		default:
 			ends = append(ends, dirs[i])
@@ -227,9 +227,9 @@ func TestLinksAreRefused(t *testing.T) {
 	testdir.Link(t, "nowhere", filepath.Join(gone, name))
 	all := grade(t, Options{Dirs: []string{file, folder, gone}, Exercises: []string{name}})
 	for i, want := range []string{
-		"node.go is a link, and links are not followed: hand in the file itself",
-		name + " is a link, and links are not followed: hand in the folder itself",
-		name + " is a link, and links are not followed: hand in the folder itself",
+		"node.go is a symbolic link, which the grader doesn't follow: hand in the file itself",
+		name + " is a symbolic link, which the grader doesn't follow: hand in the folder itself",
+		name + " is a symbolic link, which the grader doesn't follow: hand in the folder itself",
 	} {
 		for _, test := range all[i].Tests {
 			if test.Passed || test.Reason != want {
@@ -382,7 +382,7 @@ func TestAnswersAreGradedInParts(t *testing.T) {
 		t.Errorf("the right answers have %d of %d points: %+v", all[0].Points, all[0].Of, all[0].Tests)
 	}
 	for name, want := range map[string]string{
-		"anchovy": `nothing was answered; no bug has the name "anchovi", which one of your answers uses`,
+		"anchovy": `nothing was answered; check the names in your answers, because no bug is called "anchovi"`,
 		"barbel":  `the property is not right: found "log matchin", but no property has that name; did you mean "log matching"?`,
 	} {
 		if i := slices.IndexFunc(all[2].Tests, func(r Test) bool { return r.Name == name }); i < 0 || !strings.Contains(all[2].Tests[i].Reason, want) {

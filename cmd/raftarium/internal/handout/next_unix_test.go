@@ -41,7 +41,7 @@ func (w *watching) until(text string) string {
 // wantVerdict reads the output of the next round that comes to an end.
 func (w *watching) wantVerdict(texts ...string) {
 	w.t.Helper()
-	got := w.until("Waiting until you save a file")
+	got := w.until("Waiting for you to save a file")
 	for _, want := range texts {
 		if !strings.Contains(got, want) {
 			w.t.Fatalf("got\n%s\nwant it to contain %q", got, want)
@@ -55,7 +55,7 @@ func TestNextWatchesAStudentsMistakesAndEndsWithoutLeavingAProcess(t *testing.T)
 	s.build("01-election")
 	s.fails("01-election", 1, "0 of 12 steps done", "next")
 	s.fails("01-election", 1, "step 3 is not done", "next", "--step", "3")
-	s.fails("01-election", 2, "has the steps 1 to 12", "next", "--step", "13")
+	s.fails("01-election", 2, "has steps 1 to 12", "next", "--step", "13")
 
 	node := filepath.Join(s.folder("01-election"), "node.go")
 	skeleton, err := os.ReadFile(node)
@@ -106,7 +106,7 @@ func TestNextWatchesAStudentsMistakesAndEndsWithoutLeavingAProcess(t *testing.T)
 	w.wantVerdict("0 of 12 steps done", "Step 1. Set the election timer", "tests/exercises/01-election/README.md:")
 
 	saveStep1("out.SetTimer(")
-	w.wantVerdict("You have saved node.go", "does not compile", "tests/exercises/01-election/node.go:")
+	w.wantVerdict("You saved node.go", "does not compile", "tests/exercises/01-election/node.go:")
 
 	awaitEnd := startLoop()
 	saveStep1("out.SetTimer(raft.TimerElection, n.timing.ElectionMin, n.timing.ElectionMax)")

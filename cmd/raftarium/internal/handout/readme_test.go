@@ -106,7 +106,7 @@ func (s *student) follow(e syllabus.Entry) {
 			s.fails(name, 1, "nothing was answered", args...)
 		case e.Kind == syllabus.Bugs: // see TestTheHandoutChecksTheFormOfAnswers
 		case args[0] == "start" && e.Continues != "":
-			s.fails(name, 1, "not begun", "next")
+			s.fails(name, 1, "not started", "next")
 			s.passes(name, args...)
 			s.fails(name, cli.StatusMisuse, "--force", "start", "--from", "reference") // start has replaced the skeleton
 			s.fails(name, cli.StatusFailed, "was not handed out", "start", "--from", "reference", "--force")
