@@ -5,11 +5,9 @@
 // From top to bottom, a card has these parts:
 //
 //   - The first line is a toast, the lead (such as the verdict on a prediction) or the title.
-//   - The main text follows, and then any extra paragraphs and a question's choices. See text.go and choices.go.
+//   - The main text follows, and then any extra paragraphs and a question's choices.
 //   - The footer has the Notice on the left, and the Links and Note on the right.
 //   - The buttons are beside the text, or below the footer.
-//
-// layout.go has the margins and font sizes for each kind of screen and card.
 package headline
 
 import (

@@ -23,7 +23,7 @@ type Chip struct {
 // Shape determines how a chip is drawn.
 type Shape uint8
 
-// The shapes match the cluster view's.
+// The chip shapes.
 const (
 	Letter Shape = iota
 	Leader

@@ -46,13 +46,7 @@ func (s *State) ClusterHasPrimaryButton() bool { return s.ShowsCue || s.Suggests
 // OnlyReading reports whether the user is just following the stops. If so, the navigation buttons replace the bar's
 // actions. That keeps them far from the choices, so a second click on Next can't answer a question. During a task or an
 // experiment the bar is needed for actions, so they move onto the card.
-func (s *State) OnlyReading() bool {
-	onlyReads := !s.Guide.InUnscriptedFuture()
-	if praise, inTask := s.Guide.Task(); inTask {
-		onlyReads = praise != "" // only a solved task has praise
-	}
-	return onlyReads && s.UsesBar()
-}
+func (s *State) OnlyReading() bool { return s.UsesBar() && !s.Guide.TaskOpen() && !s.InExperiment() }
 
 // UsesBar reports whether the navigation buttons go in the bar while the user is just reading. Unlike
 // OnlyReading, it depends only on the scenario and the screen. In a wide window with tools, scenarios other than
@@ -74,14 +68,14 @@ func (s *State) Count(stop int) string {
 
 // CurrentCount returns Count for the stop on the card, or "" if there is none.
 func (s *State) CurrentCount() string {
-	if !s.Guide.Active() {
+	if !s.Guide.Active() || s.Guide.Caption().Stop == guide.NoStop {
 		return ""
 	}
-	if stop := s.Guide.Caption().Stop; stop != guide.NoStop {
-		return s.Count(stop)
-	}
-	return ""
+	return s.Count(s.Guide.Caption().Stop)
 }
+
+// WidestButtons stands in for a card's buttons when the card is measured, so keep it as wide as [State.Buttons] can get.
+var WidestButtons = []ui.Button{widget.CloseButton(""), {Label: "Next lesson", Icon: draw.IconChevronRight}, {Label: "Look again"}}
 
 // Buttons returns the navigation buttons, most important first. These are usually Next and Back. An unsolved task may
 // put Hint before them, and an experiment has only "Back to the scenario". Next always has the same ID, and calling c.On
@@ -112,12 +106,11 @@ func (s *State) Buttons(c widget.Surface, caption *guide.Caption) []ui.Button {
 		c.On(next.ID, s.Onward.Intent)
 	}
 
-	praise, task := g.Task()         // praise is "" until the task is solved
-	if task && !g.At(caption.Stop) { // the playhead has left the start of the task
+	if _, inTask := g.Task(); inTask && !g.At(caption.Stop) { // the playhead has left the start of the task
 		back.Label = tryAgainLabel
 		c.On(back.ID, GoToStop(caption.Stop))
 	}
-	if task && praise == "" {
+	if g.TaskOpen() {
 		return s.taskButtons(c, next, back)
 	}
 	return []ui.Button{next, back}
@@ -142,8 +135,7 @@ func (s *State) taskButtons(c widget.Surface, next, back ui.Button) []ui.Button 
 		return []ui.Button{next, back}
 	}
 	hint := HintButton(c)
-	repeats := s.Narrow && s.Guide.TaskOpen() // a phone shows one hint at a time
-	hint.Disabled = !s.Guide.HasMoreHints() && !repeats
+	hint.Disabled = !s.Guide.HasMoreHints() && !s.Narrow // a phone shows one hint at a time, and then starts over
 	return []ui.Button{hint, next, back}
 }
 
@@ -162,9 +154,7 @@ func (s *State) BackToLecture() string {
 func (s *State) BackToAttempt() string {
 	direction := s.Guide.DirectionToAttempt()
 	switch {
-	case direction == guide.NoDirection:
-		return ""
-	case s.Touch && s.Embedded: // embeds have no forward button
+	case direction == guide.NoDirection, s.Touch && s.Embedded: // embeds have no forward button
 		return ""
 	case s.Touch && direction == guide.Forward:
 		return "Step forward to return to your attempt."
@@ -207,9 +197,8 @@ func (s *State) TryAgainButton(c widget.Surface) (b ui.Button, ok bool) {
 
 // TaskNote tells the lecturer how to work on an unsolved task. It returns "" if there is none.
 func (s *State) TaskNote() string {
-	praise, inTask := s.Guide.Task()
 	switch {
-	case !inTask || praise != "": // only a solved task has praise
+	case !s.Guide.TaskOpen():
 		return ""
 	case s.Touch:
 		return "Tap a server for its actions."

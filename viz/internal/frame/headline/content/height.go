@@ -4,9 +4,9 @@ import (
 	"slices"
 
 	"raftarium/netsim/cluster/lecture"
-	"raftarium/viz/draw"
 	"raftarium/viz/internal/caption/pointing"
 	"raftarium/viz/internal/frame/headline"
+	"raftarium/viz/internal/frame/navigation"
 	"raftarium/viz/internal/player/guide"
 	"raftarium/viz/internal/widget"
 	"raftarium/viz/ui"
@@ -92,12 +92,8 @@ type ruler struct {
 	touch, inLesson, navigationInBar bool
 }
 
-// Placeholders for a card's buttons, and for the link beside a lesson's verdict, which can make the verdict wrap on a
-// phone. They must be at least as wide as the real ones.
-var (
-	widestButtons = []ui.Button{widget.CloseButton(""), {Label: "Next lesson", Icon: draw.IconChevronRight}, {Label: "Look again"}}
-	rulesLink     = []ui.Button{{Label: "Rules", Kind: ui.Link}}
-)
+// rulesLink stands in for the link beside a lesson's verdict, which can make the verdict wrap on a phone.
+var rulesLink = []ui.Button{{Label: "Rules", Kind: ui.Link}}
 
 // height measures one variant of a stop's card, such as the feedback on one answer. count is the stop's position, as in
 // "3 of 8". Toasts and transient links don't count.
@@ -112,7 +108,7 @@ func (r ruler) height(c widget.Surface, v *guide.Variant, count string) float32 
 
 	hasButtons := v.AllowsActions || !r.navigationInBar
 	if hasButtons && !r.screen.Presenting {
-		in.Buttons = widestButtons
+		in.Buttons = navigation.WidestButtons
 	}
 	if in.Replies && r.screen.Narrow && r.inLesson {
 		in.Links = rulesLink

@@ -14,9 +14,7 @@ import (
 
 // A card is linked to the cluster view in two ways: the servers and letters that it names become chips, and its Subject
 // is highlighted in the view. The automatic caption already knows where its names are. Lesson text is free-form prose,
-// so package pointing has to scan it.
-//
-// A "letter" is a client operation, which the cluster view shows as a short label.
+// so package pointing has to scan it. A "letter" is a client operation, which the cluster view shows as a short label.
 
 // annotateFromCaption sets card's chips and subject from the automatic caption.
 func annotateFromCaption(card *headline.Card, v *cluster.View, caption *voice.Caption) {

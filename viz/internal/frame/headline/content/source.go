@@ -6,6 +6,7 @@ package content
 
 import (
 	"cmp"
+	"slices"
 	"strconv"
 	"strings"
 
@@ -159,14 +160,12 @@ var touchWords = strings.NewReplacer(
 // forDevice rewords a stop's text and hints for a touch screen, so that "Click" becomes "Tap". A teacher writes them
 // once for all devices. The program's own sentences choose their words when they're built.
 func forDevice(caption widget.Caption, touch bool) widget.Caption {
-	if !touch {
-		return caption
+	if touch {
+		caption.Text = touchWords.Replace(caption.Text)
+		caption.More = slices.Clone(caption.More)
+		for i := range caption.More {
+			caption.More[i] = touchWords.Replace(caption.More[i])
+		}
 	}
-	reworded := caption
-	reworded.Text = touchWords.Replace(caption.Text)
-	reworded.More = nil
-	for _, paragraph := range caption.More {
-		reworded.More = append(reworded.More, touchWords.Replace(paragraph))
-	}
-	return reworded
+	return caption
 }
