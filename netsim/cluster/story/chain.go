@@ -25,12 +25,14 @@ const (
 type Marks map[netsim.EventID][]string
 
 // Mark converts a run's differences to marks, returning all of them and the first for each rule. If cfg disables any
-// rules, those disabled only by actions are ignored, because a hunt switches off extra rules when shrinking a run.
+// rules, the optimisations that only actions disable are ignored, because a hunt switches those off to vary its runs.
 func Mark(cfg script.Config, found []cluster.Difference) (all, first Marks) {
 	all, first = Marks{}, Marks{}
 	seen := map[string]bool{}
 	for _, d := range found {
-		if len(cfg.Without) > 0 && !slices.Contains(cfg.Without, d.Rule) {
+		isEssential := d.Kind == raft.Safety || d.Kind == raft.Liveness
+		onlyActionsDisableIt := len(cfg.Without) > 0 && !slices.Contains(cfg.Without, d.Rule)
+		if onlyActionsDisableIt && !isEssential {
 			continue
 		}
 		all[d.Event] = append(all[d.Event], d.Rule)

@@ -7,6 +7,7 @@ import (
 	"slices"
 	"strings"
 
+	"raftarium/internal/blame"
 	"raftarium/netsim"
 	"raftarium/netsim/cluster"
 	"raftarium/netsim/cluster/check"
@@ -45,7 +46,8 @@ func (vt *violationTracer) lines(s *cluster.Session) (lines []Line) {
 // causes returns the violation's causes, followed by the contradicted event's. cut means that the violation's earliest
 // causes were dropped.
 func (vt *violationTracer) causes(s *cluster.Session) (causes []Cause, cut bool) {
-	marks, firstOfEachRule := Mark(s.Config(), s.Differences())
+	blamed := blame.Select(vt.checkpoints[0], &vt.violation, s.Differences())
+	marks, firstOfEachRule := Mark(s.Config(), blamed)
 	causes, cut = Chain(vt.chain, marks) // merges repeats, and keeps only the latest causes
 
 	// The two chains may share a prefix, which should appear only once.
