@@ -54,7 +54,11 @@ func (r *Run) missingMajority() Blocker {
 	voters := r.Config.Voters
 	up := facts.Count(voters, func(id raft.ID) bool { return facts.IsUp(r.Server(id)) })
 	running := facts.Count(voters, func(id raft.ID) bool { return facts.IsRunning(r.Server(id)) })
-	b := Blocker{Remedy: cmp.Or(r.QuorumRemedy(voters), r.QuorumRemedy(r.Config.Outgoing))}
+	b := Blocker{Remedy: r.QuorumRemedy(voters)}
+	// Heal is only a guess, so in joint consensus, any remedy for the old voters comes first.
+	if b.Remedy == NoRemedy || b.Remedy == Heal {
+		b.Remedy = cmp.Or(r.QuorumRemedy(r.Config.Outgoing), b.Remedy)
+	}
 	switch {
 	case !slices.ContainsFunc(r.Servers, func(s cluster.ServerView) bool { return s.Up }):
 		b.Kind = AllDown

@@ -57,9 +57,11 @@ func TestAStallNamesItsOwnObstacle(t *testing.T) {
 		{figure2, "pause s1; loss 100%", "No running server leads, and the network loses every message. Press More"},
 		{"", "pause s1; loss 100%", "No running server leads, and the network loses every message. Press More"},
 		{figure2, "pause s1; partition s4 s5 | s1 s2 s3", "a majority: 1 of 5 servers is paused and links are cut. Press Heal."},
-		{figure2, "pause s1; crash s4 s5", "a majority: 2 of 5 servers are down and 1 is paused. Resume a server."},
+		{figure2, "pause s1; crash s4 s5", "a majority: 2 of 5 servers are down and 1 is paused. Resume S1."},
 		{"election 150ms\n" + figure2, "crash s1; timeout s2 s3 s4 s5", "all election timeouts are equal, so ties are likely."},
 		{"", "latency 10ms; demote s2 joint; 15ms; crash s1 s2 s3", " has a majority of both the old and the new voters. Restart a server."},
+		// Only the old voters lack a majority, and the cut makes no difference.
+		{"", "latency 10ms; cut c1 s2; demote s4 s5 joint; 15ms; crash s1 s4 s5", "the new voters. Restart a server."},
 		{figure2, "remove s4 s5 joint; crash s2 s3", "it reaches only 1 of the 3 new voters"},
 		{figure2, "remove s4 s5 joint; crash s3 s4 s5", "it reaches only 2 of the 5 old voters"},
 	} {
