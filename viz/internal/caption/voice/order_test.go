@@ -135,6 +135,22 @@ func TestACrashLeadsToItsRestart(t *testing.T) {
 	}
 }
 
+func TestTheProposalFollowsTheLastFault(t *testing.T) {
+	for steps, want := range map[string]string{
+		"pause s1":    "Resume S1.",
+		"pause s3":    "Resume S3.",
+		"pause s2 s3": "Resume a server.",
+		"remove s3":   "Press Fire 3 Appends.",
+	} {
+		p := newPlayer(t, figure2)
+		p.do("timeout s1; 1s; fire 3 x from A; 1s; " + steps)
+		p.rest()
+		if !strings.HasSuffix(p.sentence.Text, want) {
+			p.fail("after %q, want %q", steps, want)
+		}
+	}
+}
+
 func TestARestartExplainsItsDashedCells(t *testing.T) {
 	const willTell, knows = "The leader will tell it how much is committed.", "It now knows how much is committed."
 	for _, c := range []struct{ steps, first, later string }{

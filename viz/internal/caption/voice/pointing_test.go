@@ -121,7 +121,7 @@ var proposals = map[voice.Step]struct {
 	voice.Restart: {"Restart ", func(p *player) bool {
 		return slices.ContainsFunc(p.view.Servers, func(s cluster.ServerView) bool { return !s.Up })
 	}},
-	voice.Resume: {"Resume a server", func(p *player) bool {
+	voice.Resume: {"Resume ", func(p *player) bool {
 		return slices.ContainsFunc(p.view.Servers, func(s cluster.ServerView) bool { return s.Paused })
 	}},
 	voice.RepairNetwork: {"Press More", func(p *player) bool {
@@ -157,11 +157,16 @@ func (p *player) followRemedy() (followed bool) {
 	return followed
 }
 
-var proposalPattern = regexp.MustCompile(` (?:Press [^."]*|Restart a server|Restart S\d+|Resume a server)\.$`)
+var proposalPattern = regexp.MustCompile(` (?:Press [^."]*|(?:Restart|Resume) (?:a server|S\d+))\.$`)
 
 // checkProposal checks that the words of a proposal are those of the highlighted step.
 func (p *player) checkProposal(words string) {
 	step, ok := proposals[p.sentence.Next]
+	isNewFault := slices.Contains([]voice.Step{voice.Partition, voice.Crash, voice.LoseReply}, p.sentence.Next)
+	isPausedMember := func(s *cluster.ServerView) bool { return s.Up && s.Paused && s.Standing != cluster.Outside }
+	isRemovedCandidate := func(s *cluster.ServerView) bool {
+		return running(s) && s.Standing == cluster.Outside && s.Raft.Role == raft.Candidate
+	}
 	switch {
 	case ok && !step.helps(p):
 		p.fail("the step %q is of no use", step.words)
@@ -171,6 +176,12 @@ func (p *player) checkProposal(words string) {
 		p.fail("the proposal does not name its target %v", p.sentence.Target)
 	case p.sentence.Next == voice.Restart && p.sentence.Target != raft.None && p.server(p.sentence.Target).Up:
 		p.fail("the server to restart is up")
+	case p.sentence.Next == voice.Resume && p.sentence.Target != raft.None && !p.server(p.sentence.Target).Paused:
+		p.fail("the server to resume is not paused")
+	case p.invite && isNewFault && p.count(isPausedMember) > 0:
+		p.fail("the sentence proposes another fault while a server is paused")
+	case isNewFault && p.count(isRemovedCandidate) > 0:
+		p.fail("the sentence proposes another fault while a removed server campaigns")
 	case !ok || (!p.invite && p.sentence.Next != voice.TimeOut):
 		if words != "" {
 			p.fail("the sentence must not propose a step")

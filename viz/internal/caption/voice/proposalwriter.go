@@ -65,6 +65,10 @@ func (w proposalWriter) proposal(step Step, subject raft.ID) (proposals []phrase
 		if crashed := query.CrashedMembers(w.run); len(crashed) == 1 {
 			return []phrase{compose("Restart %v.", crashed[0])}, crashed[0]
 		}
+	case Resume:
+		if paused := query.PausedMembers(w.run); len(paused) == 1 {
+			return []phrase{compose("Resume %v.", paused[0])}, paused[0]
+		}
 	}
 	for _, text := range w.untargetedProposal(step) {
 		proposals = append(proposals, phrase{text: text})

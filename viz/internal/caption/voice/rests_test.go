@@ -112,7 +112,7 @@ func TestTheSentenceAtRest(t *testing.T) {
 		{figure2, "crash s3 s4 s5; add s6", "S1 still leads term 1, but it reaches only 2 of 5 voters. Restart a server."},
 		{figure2, "crash s3 s4 s5; pause s1", "No server reaches a majority: 3 of 5 servers are down and 1 is paused. Restart a server."},
 		{figure2, "pause s1 s4; crash s2 s3", ": 2 of 5 servers are down and 2 are paused. Resume a server."},
-		{figure2, "pause s1; 1s", "and the paused S1 still leads term 1. Press Fire 3 Appends."},
+		{figure2, "pause s1; 1s", "and the paused S1 still leads term 1. Resume S1."},
 		{figure2, "add s6; 1s; isolate s6; 1s; promote s6", "S6 is not promoted yet: it is cut off from the leader, S1. Press Heal."},
 		{figure2Only, "crash all; restart all", "commits an entry of its own term 2 (section 5.4.2). Press Fire 3 Appends."},
 		{figure2Only, "crash all; restart all; 2s", "without a no-op, the old entries wait for a client."},

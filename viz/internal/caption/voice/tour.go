@@ -38,9 +38,11 @@ func (t tour) nextStep(run *diagnosis.Run, leader *cluster.ServerView) Step {
 		return Heal
 	case t.fullTour && !hasNetworkFault && len(query.CrashedMembers(run)) > 0:
 		return Restart
+	case t.fullTour && !hasNetworkFault && len(query.PausedMembers(run)) > 0:
+		return Resume
 	case !hasClients: // only the repairs above make sense without requests
 		return NoStep
-	case hasNetworkFault:
+	case hasNetworkFault || query.HasDisruptiveServer(run): // a second fault would hide the effect of the first
 		return Fire
 	}
 	return t.newExperiment(run, leader)

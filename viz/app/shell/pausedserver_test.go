@@ -1,0 +1,37 @@
+package shell
+
+import (
+	"strings"
+	"testing"
+	"time"
+
+	"raftarium/viz/scene"
+)
+
+func TestAPausedServerHasAResumeButton(t *testing.T) {
+	r := parted(t, "pause s2")
+	r.click("resume/2")
+	r.did("pause s2", "resume s2")
+	if r.tree.Find("resume/2") != nil {
+		t.Error("the button stays after the server has resumed")
+	}
+}
+
+func TestTheCaptionSuggestsResumeAfterAPause(t *testing.T) {
+	r := open(t, wide).lead()
+	id := r.leader()
+	r.Apply(fire(r.model))
+	r.Pass(time.Second)
+	r.must(r.Do("pause " + id.String()))
+	r.Pass(time.Second)
+	r.key("Space")
+	r.tick(2)
+
+	want := "Resume " + strings.ToUpper(id.String()) + "."
+	if got := r.currentCaption().Text; !strings.HasSuffix(got, want) {
+		t.Errorf("got the caption %q, want it to end with %q", got, want)
+	}
+	if got := r.proposedNode(r.currentCaption()); got != scene.ResumeID(id) {
+		t.Errorf("got the highlighted button %q, want %q", got, scene.ResumeID(id))
+	}
+}
