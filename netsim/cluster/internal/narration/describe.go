@@ -35,7 +35,7 @@ func Describe(r *netsim.Record) string {
 	case netsim.Timer:
 		return describeTimer(r, to)
 	case netsim.Written:
-		return fmt.Sprintf("%s's disk has made save %d durable", to, r.Key)
+		return fmt.Sprintf("%s's disk completes write %d", to, r.Key)
 	}
 	return r.Kind.String()
 }
@@ -46,7 +46,7 @@ func describeTimer(r *netsim.Record, owner string) string {
 	_, isBackoff := r.Payload.(mark.Pause)
 	switch {
 	case r.Node == mark.Operator:
-		return "the operator checks a change of membership"
+		return "the operator checks a membership change"
 	case isClient && r.Key == mark.TimerClientPlayback:
 		return owner + " continues"
 	case isBackoff:
@@ -80,14 +80,14 @@ func DescribeMessage(payload any) string {
 		if m.Granted {
 			return fmt.Sprintf("you have my vote in term %d", m.Term)
 		}
-		return fmt.Sprintf("no vote for you; my term is %d", m.Term)
+		return fmt.Sprintf("I do not vote for you; my term is %d", m.Term)
 	case *raft.PreVote:
 		return fmt.Sprintf("could I win term %d? my log ends at %d, term %d", m.Term+1, m.LastIndex, m.LastTerm)
 	case *raft.PreVoteReply:
 		if m.Granted {
-			return fmt.Sprintf("you could have my vote in term %d; my term is %d", m.Asked+1, m.Term)
+			return fmt.Sprintf("I would vote for you in term %d; my term is %d", m.Asked+1, m.Term)
 		}
-		return fmt.Sprintf("you could not have my vote in term %d; my term is %d", m.Asked+1, m.Term)
+		return fmt.Sprintf("I would not vote for you in term %d; my term is %d", m.Asked+1, m.Term)
 	case *raft.TimeoutNow:
 		return fmt.Sprintf("I lead term %d: start an election now", m.Term)
 	case *raft.AppendEntries:
@@ -107,15 +107,15 @@ func DescribeMessage(payload any) string {
 	case *raft.InstallSnapshotReply:
 		return describeSnapshotReply(m)
 	case *kv.Request:
-		return fmt.Sprintf("%s (number %d, try %d)", OpText(m.Op), m.Seq, m.Try)
+		return fmt.Sprintf("%s (request %d, try %d)", OpText(m.Op), m.Seq, m.Try)
 	case *kv.Reply:
-		text := fmt.Sprintf("%s (number %d)", m.Status, m.Seq)
+		text := fmt.Sprintf("%s (request %d)", m.Status, m.Seq)
 		if m.Swapped {
 			text += ", " + words.SwapResult(true)
 		}
 		switch {
 		case m.Status == mark.Uninterpreted:
-			return fmt.Sprintf("{%s} (number %d)", m.Value, m.Seq)
+			return fmt.Sprintf("{%s} (request %d)", m.Value, m.Seq)
 		case m.Status == kv.OK && m.Duplicate:
 			text += ", a duplicate that was not applied again"
 		case m.Status == kv.OK && m.By == kv.ReadsByLease:
@@ -146,16 +146,16 @@ func describeAppendReply(m *raft.AppendEntriesReply) string {
 	case m.Round == mark.Recorded, lacksHint: // the reply gives no reason
 		return fmt.Sprintf("refused the AppendEntries after %d, my term is %d", m.Index, m.Term)
 	case m.RefusesTerm() && m.Round != 0: // show the round, because it can cause a stale read
-		return fmt.Sprintf("refused: the request of round %d is of an earlier term, my term is %d", m.Round, m.Term)
+		return fmt.Sprintf("refused: the request of round %d is from an earlier term, my term is %d", m.Round, m.Term)
 	case m.RefusesTerm():
-		return fmt.Sprintf("refused: the request is of an earlier term, my term is %d", m.Term)
+		return fmt.Sprintf("refused: the request is from an earlier term, my term is %d", m.Term)
 	}
 	from := ""
 	if m.ConflictIndex != 0 {
 		from = fmt.Sprintf(" (try from %d)", m.ConflictIndex)
 	}
 	if m.ConflictTerm != 0 {
-		return fmt.Sprintf("refused: my entry %d is of term %d%s, my term is %d", m.Index, m.ConflictTerm, from, m.Term)
+		return fmt.Sprintf("refused: my entry %d is from term %d%s, my term is %d", m.Index, m.ConflictTerm, from, m.Term)
 	}
 	return fmt.Sprintf("refused: I have no entry %d%s, my term is %d", m.Index, from, m.Term)
 }

@@ -44,25 +44,25 @@ var statements = map[cluster.Statement]string{
 	cluster.SaysRestart:            ` restarts?$`,
 	cluster.SaysPreVote:            `^SERVER .* pre-vote for term NEXT$`,
 	cluster.SaysCandidacy:          `^SERVER .* asks for votes in term TERM$`,
-	cluster.SaysVote:               `^(SERVER receives the vote of PEER in term TERM|PEER would vote for SERVER in term NEXT)$`,
-	cluster.SaysVoteRefused:        `^PEER (has refused SERVER its vote in term TERM|would not vote for SERVER in term NEXT)\b`,
-	cluster.SaysVoteIgnored:        `^SERVER .* ignores the (pre-)?vote request of PEER$`,
+	cluster.SaysVote:               `^(SERVER receives PEER's vote in term TERM|PEER would vote for SERVER in term NEXT)$`,
+	cluster.SaysVoteRefused:        `^PEER (has refused to vote for SERVER in term TERM|would not vote for SERVER in term NEXT)\b`,
+	cluster.SaysVoteIgnored:        `^SERVER .* ignores PEER's (pre-)?vote request$`,
 	cluster.SaysWin:                `^SERVER wins term TERM `,
 	cluster.SaysLeaderStepsDown:    `^SERVER (steps down as leader .* term TERM$|has not heard from a majority|steps down[: ][^a])`,
 	cluster.SaysCandidateStepsDown: `^SERVER steps down (as candidate .*|and follows PEER, the leader of) term TERM$`,
 	cluster.SaysCommit:             `^SERVER commits entry INDEX\b`,
-	cluster.SaysAppendRefused:      `^PEER has refused an AppendEntries of SERVER: .* goes back(, and sends entry INDEX next| to entry INDEX, which is in its snapshot)$`,
+	cluster.SaysAppendRefused:      `^PEER has refused SERVER's AppendEntries: .* goes back(, and sends entry INDEX next| to entry INDEX, which is in its snapshot)$`,
 	cluster.SaysEntriesRemoved:     `^SERVER removes entr(y|ies) INDEX\b`,
 	cluster.SaysCompaction:         `^SERVER compacts entr.*\bINDEX into`,
 	cluster.SaysSnapshotBegins:     `^SERVER is too far behind: PEER sends it a snapshot up to entry INDEX,`,
 	cluster.SaysSnapshotInstalled:  `^SERVER installs a snapshot of .*\bINDEX$`,
 	cluster.SaysMembershipChange:   `^(Adding|Promoting|Demoting|Removing) S`,
-	cluster.SaysRequest:            `^CLIENT (asks|tries again, at) SERVER: OP \(number SEQ\b`,
-	cluster.SaysRedirect:           `^SERVER (is not the leader and sends CLIENT to PEER$|is handing over to PEER )`,
+	cluster.SaysRequest:            `^CLIENT (asks|tries again with) SERVER: OP \(request SEQ\b`,
+	cluster.SaysRedirect:           `^SERVER (is not the leader and redirects CLIENT to PEER$|is handing over to PEER )`,
 	cluster.SaysRequestRefused:     `^SERVER .* CLIENT will try again$`,
-	cluster.SaysReplyLost:          `^SERVER's reply to CLIENT is lost: .* OP \(number SEQ\)$`,
+	cluster.SaysReplyLost:          `^SERVER's reply to CLIENT is lost: .* OP \(request SEQ\)$`,
 	cluster.SaysRead:               `^SERVER answers CLIENT's Get as of entry INDEX `,
-	cluster.SaysDuplicate:          `session table.* CLIENT\b.*number SEQ\b.* (in entry INDEX|before|or a later one)$|^SERVER\b.* CLIENT from its session table: request number SEQ `,
+	cluster.SaysDuplicate:          `session table.* CLIENT\b.*request SEQ\b.* (in entry INDEX|before|or a later one)$|^SERVER\b.* CLIENT from its session table: request SEQ `,
 	cluster.SaysResult:             `^CLIENT( is done: |'s session has expired: )OP`,
 	cluster.SaysGivenUp:            `^SERVER .* CLIENT does not retry: OP has no result$`,
 }
@@ -100,7 +100,7 @@ func contradiction(n *cluster.Note, patterns map[string]*regexp.Regexp) string {
 			return "Because"
 		}
 	}
-	if n.PreVote != strings.Contains(n.Text, "ignores the pre-vote request") {
+	if n.PreVote != strings.Contains(n.Text, "'s pre-vote request") {
 		return "PreVote"
 	}
 	if (n.Action != "") != (n.Kind == cluster.NoteAction) {
@@ -156,9 +156,9 @@ at 4s cas c1 x old new
 func TestRetryOfASwapStatesItsResult(t *testing.T) {
 	const scenario = "servers 3\nclients 1\nworkload none\nfor 2s\nat 0s timeout s1\nat 500ms lose reply c1\nat 500ms %s\n"
 	for action, want := range map[string]string{
-		"cas c1 x other new": "request number 1 failed in entry 2,",
-		`cas c1 x "" new`:    "request number 1 succeeded in entry 2,",
-		"put c1 x new":       "request number 1 took effect in entry 2,",
+		"cas c1 x other new": "request 1 failed in entry 2,",
+		`cas c1 x "" new`:    "request 1 succeeded in entry 2,",
+		"put c1 x new":       "request 1 took effect in entry 2,",
 	} {
 		var retry string
 		for _, n := range narrate(t, fmt.Sprintf(scenario, action)) {
@@ -238,7 +238,7 @@ at 122ms timeout s1
 `
 	for _, n := range narrate(t, scenario) {
 		if n.Says == cluster.SaysWin && n.Term == 2 {
-			if n.Text != "S1 wins term 2 with the vote of S2" || fmt.Sprint(n.Named.Servers()) != "[s2]" {
+			if n.Text != "S1 wins term 2 with a vote from S2" || fmt.Sprint(n.Named.Servers()) != "[s2]" {
 				t.Errorf("got %q with the voters %v", n.Text, n.Named.Servers())
 			}
 			return

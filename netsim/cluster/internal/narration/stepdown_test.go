@@ -60,7 +60,7 @@ func TestAStepDownHasOnlyAnObservedReason(t *testing.T) {
 		"a higher term":              {raft.Leader, message(&raft.RequestVote{Term: 2}), false, 2, 0, "S1 steps down as leader of term 1: it has seen term 2"},
 		"check-quorum":               {raft.Leader, timer(raft.TimerQuorum), false, 1, 0, "S1 has not heard from a majority in the last 300 ms and steps down"},
 		"check-quorum in heartbeats": {raft.Leader, timer(raft.TimerHeartbeat), false, 1, 0, "S1 has not heard from a majority and steps down"},
-		"a leader's full disk":       {raft.Leader, timer(raft.TimerQuorum), true, 1, 0, "S1 steps down: its disk is full, and the servers that reply are no majority"},
+		"a leader's full disk":       {raft.Leader, timer(raft.TimerQuorum), true, 1, 0, "S1 steps down: its disk is full, and the servers that reply are not a majority"},
 	} {
 		book := new(lastNote)
 		n := New(&oneEvent{event: c.event, diskFull: c.diskFull}, Run{}, book)

@@ -14,7 +14,7 @@ func TestAWinNamesAllItsVotesOrNone(t *testing.T) {
 		reported []raft.ID
 		want     string
 	}{
-		{[]raft.ID{1, 2}, "S1 wins term 1 with its own vote and those of S2 and S3"},
+		{[]raft.ID{1, 2}, "S1 wins term 1 with votes from itself, S2 and S3"},
 		{nil, "S1 wins term 1"},
 	} {
 		book := new(lastNote)

@@ -13,9 +13,9 @@ import (
 
 func requestText(n *Note) string {
 	if n.Try > 1 {
-		return fmt.Sprintf("%s tries again, at %s: %s (number %d, try %d)", n.client(), n.server(), OpText(n.Op), n.Seq, n.Try)
+		return fmt.Sprintf("%s tries again with %s: %s (request %d, try %d)", n.client(), n.server(), OpText(n.Op), n.Seq, n.Try)
 	}
-	return n.client() + " asks " + n.server() + ": " + OpText(n.Op) + " (number " + words.Digits(n.Seq) + ")"
+	return n.client() + " asks " + n.server() + ": " + OpText(n.Op) + " (request " + words.Digits(n.Seq) + ")"
 }
 
 func replyText(n *Note) string {
@@ -27,18 +27,18 @@ func replyText(n *Note) string {
 
 func redirectText(n *Note) string {
 	if n.Because == BecauseLeading {
-		return fmt.Sprintf("%s is handing over to %s and sends %s there", n.server(), n.peer(), n.client())
+		return fmt.Sprintf("%s is handing over to %s and redirects %s there", n.server(), n.peer(), n.client())
 	}
-	return fmt.Sprintf("%s is not the leader and sends %s to %s", n.server(), n.client(), n.peer())
+	return fmt.Sprintf("%s is not the leader and redirects %s to %s", n.server(), n.client(), n.peer())
 }
 
 func requestRefusedText(n *Note) string {
 	var why string
 	switch n.Because {
 	case becauseBusy:
-		why = "refuses " + n.client() + " as busy"
+		why = "is too busy for " + n.client() + "'s request"
 	case becauseNotLeader:
-		why = "is not the leader and knows none"
+		why = "is not the leader and does not know who is"
 	case becauseLostTrack:
 		why = "lost track of " + n.client() + "'s operation"
 	}
@@ -46,7 +46,7 @@ func requestRefusedText(n *Note) string {
 }
 
 func replyLostText(n *Note) string {
-	return fmt.Sprintf("%s's reply to %s is lost: %[2]s still waits for %s (number %d)", n.server(), n.client(), OpText(n.Op), n.Seq)
+	return fmt.Sprintf("%s's reply to %s is lost: %[2]s still waits for %s (request %d)", n.server(), n.client(), OpText(n.Op), n.Seq)
 }
 
 func resultText(n *Note) string {
@@ -56,7 +56,7 @@ func resultText(n *Note) string {
 	text := n.client() + " is done: " + OpText(n.Op)
 	switch n.Op.Kind {
 	case kv.Get:
-		text += " is " + quotedEnd(n.value)
+		text += " returned " + quotedEnd(n.value)
 	case kv.CompareAndSwap:
 		text += " " + resultVerb(n.result)
 	}

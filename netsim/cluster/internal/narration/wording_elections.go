@@ -51,7 +51,7 @@ func voteText(n *Note) string {
 	if n.nonBinding {
 		return fmt.Sprintf("%s would vote for %s in term %d", n.peer(), n.server(), n.Term+1)
 	}
-	return fmt.Sprintf("%s receives the vote of %s in term %d", n.server(), n.peer(), n.Term)
+	return fmt.Sprintf("%s receives %s's vote in term %d", n.server(), n.peer(), n.Term)
 }
 
 func voteRefusedText(n *Note) string {
@@ -59,7 +59,7 @@ func voteRefusedText(n *Note) string {
 	if n.nonBinding {
 		return fmt.Sprintf("%s would not vote for %s in term %d%s", n.peer(), n.server(), n.Term+1, why)
 	}
-	return fmt.Sprintf("%s has refused %s its vote in term %d%s", n.peer(), n.server(), n.Term, why)
+	return fmt.Sprintf("%s has refused to vote for %s in term %d%s", n.peer(), n.server(), n.Term, why)
 }
 
 // refusalClause returns the reason for a refused vote with a leading colon, or "". Without a reason,
@@ -94,15 +94,15 @@ func newerLogReason(index raft.Index, term raft.Term, candidateIndex raft.Index,
 }
 
 func voteIgnoredText(n *Note) string {
-	request := "the vote request of " + n.peer()
+	request := n.peer() + "'s vote request"
 	if n.PreVote {
-		request = "the pre-vote request of " + n.peer()
+		request = n.peer() + "'s pre-vote request"
 	}
 	switch n.Because {
 	case BecauseLeading:
 		return fmt.Sprintf("%s leads term %d and ignores %s", n.server(), n.Term, request)
 	case becauseLeaderHeard:
-		return fmt.Sprintf("%s recently got a message from %s as leader, and ignores %s", n.server(), words.Name(n.heardLeader), request)
+		return fmt.Sprintf("%s recently heard from a leader, %s, and ignores %s", n.server(), words.Name(n.heardLeader), request)
 	}
 	return fmt.Sprintf("%s may have heard from a leader recently and ignores %s", n.server(), request)
 }
@@ -123,21 +123,21 @@ func winText(n *Note) string {
 // votesText names the votes with which a server wins, including its own.
 func votesText(winner raft.ID, voters []raft.ID) string {
 	others := slices.DeleteFunc(slices.Clone(voters), func(id raft.ID) bool { return id == winner })
-	those := "those of "
-	if len(others) == 1 {
-		those = "that of "
-	}
 	switch own := len(others) < len(voters); {
 	case len(voters) == 0:
 		return ""
 	case len(others) == 0:
 		return " with its own vote"
 	case own:
-		return " with its own vote and " + those + words.Names(others)
+		voterNames := []string{"itself"}
+		for _, id := range others {
+			voterNames = append(voterNames, words.Name(id))
+		}
+		return " with votes from " + words.List(voterNames)
 	case len(others) == 1:
-		return " with the vote of " + words.Names(others)
+		return " with a vote from " + words.Names(others)
 	}
-	return " with the votes of " + words.Names(others)
+	return " with votes from " + words.Names(others)
 }
 
 func stepDownText(n *Note) string {
@@ -151,7 +151,7 @@ func stepDownText(n *Note) string {
 	case becauseRemoved:
 		return n.server() + " steps down because it is no longer a voter"
 	case becauseDiskFull:
-		return n.server() + " steps down: its disk is full, and the servers that reply are no majority"
+		return n.server() + " steps down: its disk is full, and the servers that reply are not a majority"
 	case BecauseNoQuorum:
 		if n.waited == 0 {
 			return n.server() + " has not heard from a majority and steps down"
@@ -168,13 +168,13 @@ func termIgnoredText(n *Note) string {
 }
 
 func yieldText(n *Note) string {
-	return n.server() + " stops its heartbeats: it cannot commit while disks hang, and another leader might"
+	return n.server() + " stops its heartbeats: stalled disks keep it from committing, and another leader might do better"
 }
 
 func yieldEndsText(n *Note) string { return n.server() + " sends heartbeats again" }
 
 func transferDoneText(n *Note) string {
-	return fmt.Sprintf("%s has handed over: %s has started an election", n.server(), n.peer())
+	return fmt.Sprintf("%s has handed over leadership: %s has started an election", n.server(), n.peer())
 }
 
 func transferAbortedText(n *Note) string {

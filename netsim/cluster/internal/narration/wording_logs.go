@@ -38,7 +38,7 @@ func majorityClause(n *Note) string {
 }
 
 func appendRefusedBrief(n *Note) string {
-	return n.peer() + " has refused an AppendEntries of " + n.server()
+	return n.peer() + " has refused " + n.server() + "'s AppendEntries"
 }
 
 // appendRefusedText gives the reason in the past tense, because the follower's log may have changed
@@ -51,7 +51,7 @@ func appendRefusedText(n *Note) string {
 	case becauseEntryMissing:
 		why = fmt.Sprintf("it had no entry %d", n.prevLogIndex)
 	case becauseEntryConflicts:
-		why = fmt.Sprintf("its entry %d was of term %d, which conflicts with the leader's", n.prevLogIndex, n.entryTerm)
+		why = fmt.Sprintf("its entry %d was from term %d, which conflicts with the leader's", n.prevLogIndex, n.entryTerm)
 	default:
 		why = fmt.Sprintf("prevLogIndex was %d", n.prevLogIndex)
 	}
@@ -69,19 +69,19 @@ func entriesRemovedText(n *Note) string {
 	return text
 }
 
-func tornWriteBrief(n *Note) string { return "The disk of " + n.server() + " is torn" }
+func tornWriteBrief(n *Note) string { return n.server() + "'s last disk write is torn" }
 
 func tornWriteText(n *Note) string {
-	return fmt.Sprintf("%s: of %s %d %s intact, and the next is dropped because its checksum is wrong",
+	return fmt.Sprintf("%s: of %s, %d %s intact, and the next is dropped because its checksum is wrong",
 		tornWriteBrief(n), words.Count(n.records, "record"), n.intact, words.ByCount(n.intact, "is", "are"))
 }
 
 func nothingTornText(n *Note) string {
-	return fmt.Sprintf("The disk of %s was not writing: nothing is torn", n.server())
+	return fmt.Sprintf("%s's disk was not writing, so nothing is torn", n.server())
 }
 
 func writeUnconfirmedText(n *Note) string {
-	return fmt.Sprintf("The disk of %s completed its write, but %[1]s crashed before the confirmation", n.server())
+	return fmt.Sprintf("%s's disk completed its write, but %[1]s crashed before the confirmation", n.server())
 }
 
 func compactionText(n *Note) string {

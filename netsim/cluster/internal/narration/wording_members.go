@@ -35,7 +35,7 @@ func stageText(n *Note) string {
 	case Blocked:
 		return "has to wait: " + n.Line
 	case Appended:
-		return fmt.Sprintf("is in the log of %s as entry %d", n.server(), n.change.entry)
+		return fmt.Sprintf("is in %s's log as entry %d", n.server(), n.change.entry)
 	case Uncertain:
 		return "is uncertain because " + n.server() + " is no longer the leader; the operator will retry"
 	case Impossible:
@@ -57,9 +57,9 @@ func configText(c *configDetails) string {
 	var text string
 	switch {
 	case len(c.Outgoing) == 0:
-		text = words.Names(c.Voters) + words.ByCount(len(c.Voters), " votes", " vote")
+		text = words.Names(c.Voters) + words.ByCount(len(c.Voters), " is the only voter", " are the voters")
 	case c.bothMajorities:
-		text = "decisions need a majority of " + words.Names(c.Outgoing) + " and one of " + words.Names(c.Voters)
+		text = "decisions need a majority of " + words.Names(c.Outgoing) + " and a majority of " + words.Names(c.Voters)
 	default:
 		text = "the old voters are " + words.Names(c.Outgoing) + ", and the new ones " + words.Names(c.Voters)
 	}
@@ -70,5 +70,5 @@ func configText(c *configDetails) string {
 }
 
 func serverLeavesText(n *Note) string {
-	return n.server() + " is down and belongs to no configuration: it leaves"
+	return n.server() + " is down and belongs to no configuration, so it leaves the network"
 }

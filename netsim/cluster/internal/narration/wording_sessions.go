@@ -10,15 +10,15 @@ import (
 func duplicateText(n *Note) string {
 	switch skipped := n.skippedIndex; {
 	case n.Because == becauseNotNewer:
-		return fmt.Sprintf("The session table skips entry %d: it has %s's request (number %d) or a later one", skipped, n.client(), n.Seq)
+		return fmt.Sprintf("The session table skips entry %d: it has %s's request %d or a later one", skipped, n.client(), n.Seq)
 	case skipped != 0:
-		return fmt.Sprintf("The session table skips duplicate entry %d: %s's request (number %d) %s", skipped, n.client(), n.Seq, firstExecution(n))
+		return fmt.Sprintf("The session table skips duplicate entry %d: %s's request %d %s", skipped, n.client(), n.Seq, firstExecution(n))
 	}
 	who := n.server()
 	if n.role != raft.Leader {
 		who += ", a " + n.role.String() + ","
 	}
-	return fmt.Sprintf("%s answers %s from its session table: request number %d %s, and gets no new entry", who, n.client(), n.Seq, firstExecution(n))
+	return fmt.Sprintf("%s answers %s from its session table: request %d %s, and gets no new entry", who, n.client(), n.Seq, firstExecution(n))
 }
 
 // firstExecution describes a duplicate's original execution, as in "took effect in entry 2".
@@ -50,7 +50,7 @@ func sessionEvictedText(n *Note) string {
 }
 
 func sessionMissingText(n *Note) string {
-	return fmt.Sprintf("Entry %d changes nothing: the session of C%d's request (number %d) has ended on %s",
+	return fmt.Sprintf("Entry %d changes nothing: the session for C%d's request %d has ended on %s",
 		n.Index, n.session.client, n.session.seq, n.server())
 }
 
