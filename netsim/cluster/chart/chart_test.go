@@ -230,8 +230,8 @@ func TestTheFactsOfAFutureWithoutServers(t *testing.T) {
 			t.Errorf("%s is not %q: %v", what, want, p.Differences)
 		}
 	}
-	expect(3*second, "C1", "gave up x=b")
-	expect(3*second, "Value of x", "no server runs")
+	expect(3*second, "C1", "gave up on x=b")
+	expect(3*second, "Value of x", "no server is up")
 }
 
 func TestAnUndecidedKeyDoesNotHideAViolation(t *testing.T) {

@@ -16,7 +16,7 @@ import (
 // first, there are three:
 //
 //	applied on S1
-//	applied on all 4 servers that run
+//	applied on all 4 running servers
 //	stored and applied on S5
 type applies struct {
 	entry  *entryInfo // read-only
@@ -109,7 +109,7 @@ func (a *applies) watch(t *Teller, r *netsim.Record, before counters) {
 	case a.toldAll || isAlone:
 		t.tell(r, Applied, finisher.ID, a.entry.label+verb+" on "+words.Upper(finisher.ID))
 	case behind == 0:
-		t.tell(r, Applied, finisher.ID, fmt.Sprintf("%s%s on all %d servers that run", a.entry.label, verb, done))
+		t.tell(r, Applied, finisher.ID, fmt.Sprintf("%s%s on all %d running servers", a.entry.label, verb, done))
 	}
 	if behind == 0 {
 		a.toldAll = true

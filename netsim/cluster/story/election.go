@@ -128,7 +128,7 @@ func (e *electionWatcher) tellRoleChange(t *Teller, r *netsim.Record, s *cluster
 func (e *electionWatcher) tellWin(t *Teller, r *netsim.Record, winner raft.ID) {
 	l := t.tell(r, Elected, winner, fmt.Sprintf("%s wins term %d", words.Upper(winner), e.term))
 	if votes := e.votes[winner]; len(votes) > 0 {
-		l.Detail = "It has the votes of " + words.List(append([]string{"itself"}, votes...)) + "."
+		l.Detail = "It has votes from " + words.List(append([]string{"itself"}, votes...)) + "."
 	}
 
 	m, isVote := r.Payload.(*raft.RequestVoteReply)

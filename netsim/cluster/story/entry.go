@@ -83,7 +83,7 @@ func (e *entry) explainProposal(v *cluster.View, l *Line, leader raft.ID, kind r
 	case kind == raft.EntryConfig:
 		l.explain("It is a new configuration.")
 	case kind != raft.EntryCommand:
-		l.explain("It is the new leader's no-op: its commit also commits the entries of earlier terms.")
+		l.explain("It is the new leader's no-op, an empty entry. Committing it also commits the entries from earlier terms.")
 	case e.Client == 0: // not a client operation
 		if c, _ := kv.DecodeCommand(e.data); c.Op.Kind == kv.Expire {
 			l.explain("It ends a session.")
@@ -219,10 +219,10 @@ func (e *entry) tellCommit(t *Teller, r *netsim.Record, s *cluster.ServerView) {
 func commitCause(r *netsim.Record) string {
 	switch r.Payload.(type) {
 	case *raft.AppendEntriesReply, *raft.InstallSnapshotReply:
-		return fmt.Sprintf(" by %s's reply", words.Upper(raft.ID(r.Peer)))
+		return fmt.Sprintf(" when %s's reply arrives", words.Upper(raft.ID(r.Peer)))
 	}
 	if r.Kind == netsim.Written {
-		return fmt.Sprintf(" by a write to %s's disk", words.Upper(raft.ID(r.Node)))
+		return fmt.Sprintf(" when %s's disk write completes", words.Upper(raft.ID(r.Node)))
 	}
 	return ""
 }

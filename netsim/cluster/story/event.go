@@ -121,7 +121,7 @@ func (w *eventWatcher) tellCauses(t *Teller) {
 
 	slices.Reverse(t.lines)
 	if id != 0 {
-		t.lines[0].explain("Its earlier causes are left out.")
+		t.lines[0].explain("Earlier causes are not shown.")
 	}
 	w.past = nil
 }
@@ -129,7 +129,7 @@ func (w *eventWatcher) tellCauses(t *Teller) {
 func (e *narratedEvent) tell(t *Teller, prefix string) *Line {
 	text := cluster.Describe(&e.Record)
 	if Commentary(&e.Record) {
-		text = "a comment of the scenario"
+		text = "a comment in the scenario"
 	}
 	l := t.tell(&e.Record, Other, actor(&e.Record), prefix+text)
 	if e.Kind == netsim.Lost {

@@ -26,7 +26,7 @@ func TestTheStoryOfAnEntryTellsCommandsOfOneTermApart(t *testing.T) {
 		events       []tape.Event
 		want, untrue string
 	}{
-		{[]tape.Event{has(0, "a"), has(1, "a"), has(1, "b")}, "S2 replaces it by another entry of the same term. Its command is b, not a.", "committed"},
+		{[]tape.Event{has(0, "a"), has(1, "a"), has(1, "b")}, "S2 replaces it with another entry of the same term. Its command is b, not a.", "committed"},
 		{[]tape.Event{has(0, "a"), has(1, "b")}, "S2 has another entry with the same index and term", "stored on S2"},
 		{[]tape.Event{has(0, "a"), has(1, "b"), applies(1, "b")}, "Raft can never commit it, because S2 commits the other entry", "applied"},
 		{[]tape.Event{has(0, "a"), has(1, "b"), has(1, "a")}, "stored on S2 (2 of 2)", "replaces"},

@@ -72,14 +72,14 @@ func (rs *replicas) watch(t *Teller, r *netsim.Record, s *cluster.ServerView) {
 	case old.stored && !now.stored:
 		text := " removes it"
 		if disk.term != 0 {
-			text = fmt.Sprintf(" replaces it by an entry of term %d", disk.term)
+			text = fmt.Sprintf(" replaces it with an entry of term %d", disk.term)
 		}
 		l := t.tell(r, Dropped, s.ID, rs.entry.label+words.Upper(s.ID)+text)
 		if rs.fate.committed {
 			l.explain("The entry was committed.")
 		}
 	case old.logged && !now.logged && !now.stored:
-		t.tell(r, Dropped, s.ID, rs.entry.label+words.Upper(s.ID)+" loses it before its disk has it")
+		t.tell(r, Dropped, s.ID, rs.entry.label+words.Upper(s.ID)+" loses it before it reaches the disk")
 	}
 }
 
@@ -118,7 +118,7 @@ func (rs *replicas) belongsInSnapshot(v *cluster.View, old entryCopy) bool {
 func (rs *replicas) tellOtherCommand(t *Teller, r *netsim.Record, s *cluster.ServerView, replaces bool) {
 	text := " has another entry with the same index and term"
 	if replaces {
-		text = " replaces it by another entry of the same term"
+		text = " replaces it with another entry of the same term"
 	}
 	l := t.tell(r, Dropped, s.ID, rs.entry.label+words.Upper(s.ID)+text)
 	if other, ok := cluster.Label(s.Raft.Entry(rs.entry.index).Data); ok {
@@ -157,6 +157,6 @@ func (rs *replicas) tellStored(t *Teller, r *netsim.Record, s *cluster.ServerVie
 	leader := v.Leader()
 	hasLaterLeader := leader != nil && leader.Raft.Term > rs.entry.term
 	if !rs.fate.committed && hasLaterLeader && !slices.Contains(v.Without, rulename.CurrentTermCommit) {
-		l.explain(fmt.Sprintf("A majority has the entry, but that does not commit it: it is of term %d, and %s leads term %d.", rs.entry.term, words.Upper(leader.ID), leader.Raft.Term))
+		l.explain(fmt.Sprintf("A majority has the entry, but that does not commit it: it is from term %d, and %s leads term %d.", rs.entry.term, words.Upper(leader.ID), leader.Raft.Term))
 	}
 }

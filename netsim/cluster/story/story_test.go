@@ -119,17 +119,17 @@ S1 restarts
 action: cut s1 s4
 S1 wins term 4
 stored on S3 (3 of 5)
-  A majority has the entry, but that does not commit it: it is of term 2, and S1 leads term 4.
+  A majority has the entry, but that does not commit it: it is from term 2, and S1 leads term 4.
 action: partition s1 c6 | s2 s3 s4 s5 | c1 c2 c3 c4 c5
 S1 crashes
 action: partition c1 c2 c3 c4 c5 c6 | s1 s2 s3 s4 s5
 S5 restarts
 S5 wins term 5
-S2 replaces it by an entry of term 3
-S3 replaces it by an entry of term 3
+S2 replaces it with an entry of term 3
+S3 replaces it with an entry of term 3
 S1 restarts
 the network heals
-S1 replaces it by an entry of term 3
+S1 replaces it with an entry of term 3
 C1 retries, and S5 proposes the operation again, as entry 3 of term 5
 Raft can never commit it, because an entry of term 3 is committed at index 2
 the operation is committed as entry 3 of term 5
@@ -146,7 +146,7 @@ the copy for S3 is lost: the link is cut
 the copy for S4 is lost: the link is cut
 the copy for S5 is lost: the link is cut
 C6 times out and tries again (6 times)
-  The last time is at 2.183 s.
+  The last of these is at 2.183 s.
 C6's request to S2 is lost: the link is cut
 C6's request to S3 is lost: the link is cut
 S1 crashes
@@ -160,7 +160,7 @@ S1 restarts
 the network heals
 S1 removes it
 Raft can never commit it, because an entry of term 5 is committed at index 3
-S2 refuses and sends C6 to S5
+S2 refuses and redirects C6 to S5
 C6 asks S5, leader of term 5
 S5 proposes entry 4 in term 5
 entry 4 of term 5: stored on S5 (1 of 5)
@@ -168,12 +168,12 @@ entry 4 of term 5: stored on S1 (2 of 5)
 entry 4 of term 5: stored on S2 (3 of 5)
 entry 4 of term 5: stored on S3 (4 of 5)
 entry 4 of term 5: stored on S4 (5 of 5)
-entry 4 of term 5: committed by S2's reply
+entry 4 of term 5: committed when S2's reply arrives
   Entry 4 commits because it is from S5's current term, and a majority (S1, S2 and S5) has acknowledged it.
 entry 4 of term 5: applied on S5: x = "bac"
 S5 answers C6
   It took 0.985 s and 8 tries.
-entry 4 of term 5: applied on all 5 servers that run`},
+entry 4 of term 5: applied on all 5 running servers`},
 		{"an election", figure8, "term:4", `
 S1 times out and starts an election in term 4
 S1's vote request to S4 is lost: the link is cut
@@ -181,7 +181,7 @@ S2 votes for S1
 S3 votes for S1
 S1's vote request to S5 is lost: the server is down
 S1 wins term 4
-  It has the votes of itself, S2 and S3.
+  It has votes from itself, S2 and S3.
 S1 crashes
 S5 times out and starts an election in term 4
 S5's vote request to S1 is lost: the server is down
@@ -194,40 +194,40 @@ C1 begins: append x a
 C1 asks S1, leader of term 1
 S1 proposes entry 2 in term 1
 stored on S1 (1 of 1)
-committed by a write to S1's disk
+committed when S1's disk write completes
   Entry 2 commits because it is from S1's current term, and a majority (S1) has acknowledged it.
 applied on S1: x = "a"
 S1 answers C1`},
 		{"a no-op", one, "entry:1", `
 S1 proposes entry 1 in term 1
-  It is the new leader's no-op: its commit also commits the entries of earlier terms.
+  It is the new leader's no-op, an empty entry. Committing it also commits the entries from earlier terms.
 stored on S1 (1 of 1)
-committed by a write to S1's disk
+committed when S1's disk write completes
   Entry 1 commits because it is from S1's current term, and a majority (S1) has acknowledged it.
 applied on S1`},
 		{"an Append that is applied only at 4 s", three + "at 1s partition s1 s2 s3 | c1\nat 1.1s append c1 x a\nat 3.9s heal\n", "entry:2", `
 C1 begins: append x a
 C1's request to S1 is lost: the link is cut (6 times)
-  The last time is at 3.621 s.
+  The last of these is at 3.621 s.
 C1 times out and tries again (17 times)
-  The last time is at 3.957 s.
+  The last of these is at 3.957 s.
 C1's request to S2 is lost: the link is cut (6 times)
-  The last time is at 3.787 s.
+  The last of these is at 3.787 s.
 C1's request to S3 is lost: the link is cut (5 times)
-  The last time is at 3.454 s.
+  The last of these is at 3.454 s.
 the network heals
-S3 refuses and sends C1 to S1
+S3 refuses and redirects C1 to S1
 C1 asks S1, leader of term 1
 S1 proposes entry 2 in term 1
 stored on S1 (1 of 3)
 stored on S2 (2 of 3)
 stored on S3 (3 of 3)
-committed by S2's reply
+committed when S2's reply arrives
   Entry 2 commits because it is from S1's current term, and a majority (S1 and S2) has acknowledged it.
 applied on S1: x = "a"
 S1 answers C1
   It took 2.869 s and 19 tries.
-applied on all 3 servers that run`},
+applied on all 3 running servers`},
 		{"an entry that never leaves the leader", three + "at 1s disk s1 1s\nat 1s partition s1 c1 | s2 s3\nat 1.1s append c1 x a\nat 1.2s crash s1\nat 2s timeout s2\n", "entry:2:1", `
 C1 begins: append x a
 C1 asks S1, leader of term 1
@@ -236,20 +236,20 @@ S1 proposes entry 2 in term 1
 the copy for S2 is lost: the link is cut
 the copy for S3 is lost: the link is cut
 S1 crashes
-S1 loses it before its disk has it
+S1 loses it before it reaches the disk
 S2 wins term 2
 Raft can never commit it, because an entry of term 2 is committed at index 2`},
 		{"a slow disk that replaces an entry", three + "at 1s partition s1 c1 | s2 s3\nat 1.1s append c1 x a\nat 1.2s timeout s2\nat 1.2s disk s1 1s\nat 1.3s heal\nat 1.5s crash s1\nat 2s restart s1\n", "entry:2:2", `
 S2 proposes entry 2 in term 2
-  It is the new leader's no-op: its commit also commits the entries of earlier terms.
+  It is the new leader's no-op, an empty entry. Committing it also commits the entries from earlier terms.
 stored on S2 (1 of 3)
 the copy for S1 is lost: the link is cut
 stored on S3 (2 of 3)
-committed by S3's reply
+committed when S3's reply arrives
   Entry 2 commits because it is from S2's current term, and a majority (S2 and S3) has acknowledged it.
 applied on S2
 stored on S1 (3 of 3)
-stored and applied on all 3 servers that run`},
+stored and applied on all 3 running servers`},
 		{"an entry that a later leader commits", three + "at 1s append c1 x a\nat 1003ms cut s2 -> s1\nat 1003ms cut s3 -> s1\nat 1010ms crash s1\nat 1.1s disk s3 100ms\nat 1.1s timeout s2\n", "operation:c1:1", `
 C1 begins: append x a
 C1 asks S1, leader of term 1
@@ -264,24 +264,24 @@ S3's acknowledgement is lost: the link is cut
 S1 crashes
 action: disk s3 100ms
 C1 times out and tries again (2 times)
-  The last time is at 1.354 s.
+  The last of these is at 1.354 s.
 S2 refuses and names no leader
 S3 refuses and names no leader
 C1's request to S1 is lost: the server is down
 S2 wins term 2
-committed by S3's reply
+committed when S3's reply arrives
   S2 commits entry 3 of term 2, and with it all earlier entries. Entry 3 commits because it is from S2's current term, and a majority (S2 and S3) has acknowledged it.
 applied on S2
-S2 finds C1's number 1 in its session table
+S2 finds C1's request 1 in its session table
   It sends the saved reply and adds no entry.
-applied on all 2 servers that run
+applied on all 2 running servers
 S2 answers C1
-  It took 0.358 s and 5 tries. The operation had already taken effect. The request did not repeat it.`},
+  It took 0.358 s and 5 tries. The operation had already taken effect. This request did not apply it again.`},
 		{"a read without an entry", three + "at 1s reads index\nat 1s get c1 x\n", "operation:c1:1", `
 C1 begins: get x
 C1 asks S1, leader of term 1
 S1 answers C1: x = ""
-  The read is as of entry 1, by read index, and has no entry.`},
+  The read is as of entry 1, by read index. It has no log entry of its own.`},
 		{"a split vote", three + "at 100ms crash s3\nat 100ms timeout s2\nat 1s timeout s2\n", "term:1", `
 S1 times out and starts an election in term 1
 S2 times out and starts an election in term 1
@@ -306,7 +306,7 @@ Term 1 ends without a leader
 // A story that begins late in a run is found by copies, and has the same lines.
 func TestTheStoryOfALateEntryIsComplete(t *testing.T) {
 	lines := tell(t, "servers 3\nclients 2\nseed 5\nworkload append\n", "entry:2000", 1<<20)
-	if len(lines) < 6 || !strings.Contains(lines[0], " begins: ") || !strings.Contains(strings.Join(lines, "\n"), "committed by ") {
+	if len(lines) < 6 || !strings.Contains(lines[0], " begins: ") || !strings.Contains(strings.Join(lines, "\n"), "committed when ") {
 		t.Errorf("%q", lines)
 	}
 }
@@ -341,7 +341,7 @@ at 1100ms timeout s2
 at 1104ms disk s3 100ms
 `
 	got := strings.Join(tell(t, text, "operation:c1:1", 2000), "\n")
-	for _, want := range []string{"S1 proposes entry 2 in term 1", "S2 proposes entry 4 in term 2", "entry 2 of term 1: committed by S3's reply",
+	for _, want := range []string{"S1 proposes entry 2 in term 1", "S2 proposes entry 4 in term 2", "entry 2 of term 1: committed when S3's reply arrives",
 		"entry 4 of term 2: applied on S2: x = \"a\"\n  The entry is a duplicate of entry 2 and changes nothing."} {
 		if !strings.Contains(got, want) {
 			t.Errorf("%q is missing in\n%s", want, got)
@@ -361,10 +361,10 @@ func TestStoriesOfRareCases(t *testing.T) {
 	for _, c := range []struct{ name, scenario, about, want string }{
 		{"a win after a later term began", five + "at 1ms isolate s5\nat 10ms timeout s5\nat 20ms timeout s5\nat 1s timeout s1\n", "term:1", "S1 wins term 1"},
 		{"a transfer", led + "at 1s transfer s2\n", "term:2", "S2 is asked to take over and starts"},
-		{"duplicated votes", five + "duplicate 100%\nat 1ms crash s4 s5\nat 1ms disk s3 50ms\nat 1s timeout s1\n", "term:1", "the votes of itself, S2 and S3."},
+		{"duplicated votes", five + "duplicate 100%\nat 1ms crash s4 s5\nat 1ms disk s3 50ms\nat 1s timeout s1\n", "term:1", "votes from itself, S2 and S3."},
 		{"a learner", led + "at 1s demote s5\nat 2s append c1 x a\n", "operation:c1:1", "stored on S4 (4 of 4)\nstored on S5 (not a voter)"},
-		{"a late overwrite", led + "at 1s partition s1 c1 | s2 s3 s4 s5\nat 1s append c1 x a\nat 1.1s timeout s2\nat 2s heal\n", "entry:2", "committed at index 2\nS1 replaces it by an entry of term 2"},
-		{"Figure 8 without its rule", strings.Replace(figure8, "without ", "without current-term-commit ", 1), "entry:2", "S2 replaces it by an entry of term 3\n  The entry was committed."},
+		{"a late overwrite", led + "at 1s partition s1 c1 | s2 s3 s4 s5\nat 1s append c1 x a\nat 1.1s timeout s2\nat 2s heal\n", "entry:2", "committed at index 2\nS1 replaces it with an entry of term 2"},
+		{"Figure 8 without its rule", strings.Replace(figure8, "without ", "without current-term-commit ", 1), "entry:2", "S2 replaces it with an entry of term 3\n  The entry was committed."},
 	} {
 		if got := strings.Join(tell(t, c.scenario, c.about, 3000), "\n"); !strings.Contains(got, c.want) {
 			t.Errorf("%s: %q is missing in\n%s", c.name, c.want, got)

@@ -43,7 +43,7 @@ func (s Subject) Title() string {
 	case s.Event != 0:
 		return fmt.Sprintf("Explanation of event %d", s.Event)
 	case s.Client != 0:
-		return fmt.Sprintf("Explanation of %s's request (number %d)", words.Upper(s.Client), s.Seq)
+		return fmt.Sprintf("Explanation of %s's request %d", words.Upper(s.Client), s.Seq)
 	case s.Elected != 0:
 		return fmt.Sprintf("Explanation of term %d", s.Elected)
 	}
@@ -115,7 +115,7 @@ func (s Subject) String() string {
 	return fmt.Sprintf("entry:%d", s.Index)
 }
 
-const subjectSyntax = "write `entry:4` for the entry at index 4, `entry:4:2` for the one of term 2, `operation:c1:3` for the third operation of C1, `term:5` for the elections of term 5, `event:120` for one event, or `violation:1` for the first violation"
+const subjectSyntax = "write `entry:4` for the entry at index 4, `entry:4:2` for the entry at index 4 from term 2, `operation:c1:3` for C1's third operation, `term:5` for the election in term 5, `event:120` for one event, or `violation:1` for the first violation"
 
 // ParseSubject parses a subject, ignoring case: "entry:4", "entry:4:2" (index 4, term 2), "operation:c1:3" (C1's
 // sequence number 3), "term:5", "event:120" or "violation:1".
@@ -155,7 +155,7 @@ func ParseSubject(text string) (Subject, error) {
 	}
 
 	if s == (Subject{}) {
-		return s, fmt.Errorf("%q names nothing to tell about: %s", text, subjectSyntax)
+		return s, fmt.Errorf("%q is not something that can be explained: %s", text, subjectSyntax)
 	}
 	return s, nil
 }

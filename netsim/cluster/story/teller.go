@@ -184,7 +184,7 @@ func (t *Teller) tellRepeated(r *netsim.Record, kind Kind, server raft.ID, text 
 
 // lastTime returns the Detail for a repeated line, whose own timestamp shows only the first occurrence.
 func lastTime(r *netsim.Record) string {
-	return "The last time is at " + words.InSeconds(r.At.Duration()) + "."
+	return "The last of these is at " + words.InSeconds(r.At.Duration()) + "."
 }
 
 func leads(s *cluster.ServerView) bool { return s.Up && s.Raft.Role == raft.Leader }

@@ -15,10 +15,10 @@ func TestARepeatedCauseHasTheTimesOfItsFirstAndLastEvent(t *testing.T) {
 		want  string
 	}{
 		{Cause{Records: records[:1]}, ""},
-		{Cause{Records: records}, "The last time is at 3.000 s."},
+		{Cause{Records: records}, "The last of these is at 3.000 s."},
 		{
 			Cause{Records: records[:2], Without: []string{"pre-vote"}},
-			"The last time is at 2.000 s. With pre-vote on, this event would have had another result.",
+			"The last of these is at 2.000 s. With pre-vote on, this event would have had a different result.",
 		},
 	} {
 		if got := c.cause.line(); got.At != second || got.Detail != c.want {

@@ -23,7 +23,7 @@ func (vt *violationTracer) lines(s *cluster.Session) (lines []Line) {
 		lines = append(lines, c.line())
 	}
 	if cut {
-		lines[0].explain("Its earlier causes are left out.")
+		lines[0].explain("Earlier causes are not shown.")
 	}
 
 	v := &vt.violation
@@ -91,7 +91,7 @@ func (c *Cause) line() Line {
 	}
 	if len(c.Without) > 0 {
 		l.Kind = Departed
-		l.explain(fmt.Sprintf("With %s on, this event would have had another result.", strings.Join(c.Without, " or ")))
+		l.explain(fmt.Sprintf("With %s on, this event would have had a different result.", strings.Join(c.Without, " or ")))
 	}
 	return l
 }
