@@ -66,7 +66,7 @@ var claims = map[string]func(c card, m []string) bool{
 		countIsRight := m[1] == "more than once" || copies == cmp.Or(number(digits.FindString(m[1])), 2)
 		return c.names(m[0], c.own) && c.isCommitted() && copies > 1 && countIsRight && c.wasApplied(m[2])
 	},
-	`This entry is in the log of <s>`: func(c card, m []string) bool { return c.isRow(m[0]) && has(c.server, c.entry) },
+	`This entry is in <s>'s log`: func(c card, m []string) bool { return c.isRow(m[0]) && has(c.server, c.entry) },
 	`<s> has (not )?marked this entry as committed`: func(c card, m []string) bool {
 		return c.isRow(m[0]) && has(c.server, c.entry) && (m[1] == "") == (c.server.Raft.Commit >= c.entry.index)
 	},
@@ -75,12 +75,12 @@ var claims = map[string]func(c card, m []string) bool{
 	`Every (?:server|voter) has it on disk, so every new leader has it too`: func(c card, _ []string) bool {
 		return c.allStore(c.view.Config.Voters, c.entry)
 	},
-	`Every new leader needs a vote from <list>, (?:and they refuse|which refuses) a candidate that lacks it`: func(c card, m []string) bool {
+	`Every new leader needs a vote from <list>, (?:and they refuse|which refuses) a candidate without this entry`: func(c card, m []string) bool {
 		leader := c.view.Leader()
 		isOfLatestTerm := leader == nil || leader.Raft.Term <= c.entry.term
 		return isOfLatestTerm && c.protect(ids(m[0]), c.entry)
 	},
-	`Every new leader needs a vote from <list>, and no log without it ends in a later term`: func(c card, m []string) bool {
+	`Every new leader needs a vote from <list>, and no log without this entry ends in a later term`: func(c card, m []string) bool {
 		return c.protect(ids(m[0]), c.entry) && !slices.ContainsFunc(c.endsWithout(), func(end position) bool { return end.term > c.entry.term })
 	},
 	`<list> ha(?:s|ve) entry # of the later term #, so no server without it can win an election`: func(c card, m []string) bool {
@@ -167,8 +167,8 @@ var claims = map[string]func(c card, m []string) bool{
 	},
 
 	// The reasons why there is no prediction.
-	`Even a committed entry may be lost, because a rule of Raft was switched off`: func(c card, _ []string) bool { return c.unsound },
-	`Even a committed entry may be lost, because this run breaks an assumption of Raft, for example by wiping a disk`: func(c card, _ []string) bool {
+	`Even a committed entry may be lost, because one of Raft's rules was switched off`: func(c card, _ []string) bool { return c.unsound },
+	`Even a committed entry may be lost, because this run breaks one of Raft's assumptions, for example by wiping a disk`: func(c card, _ []string) bool {
 		return c.run.Judge().BrokenAssumptions() != ""
 	},
 }

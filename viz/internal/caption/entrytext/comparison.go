@@ -126,7 +126,7 @@ func (c *Comparison) addTerms(d *cluster.RequestDecision) finding {
 	from, server := words.Name(d.From), words.Name(d.Server)
 	c.Sides = []Side{termSide(from+"'s request", "request", d.Term), termSide(server+"'s term", server, d.OwnTerm)}
 	c.Signs = []string{"<"}
-	return finding{fmt.Sprint(server, " was already in term ", d.OwnTerm), "a server refuses a request of an old term", Yes}
+	return finding{fmt.Sprint(server, " was already in term ", d.OwnTerm), "a server refuses a request from an old term", Yes}
 }
 
 // addOtherVote fills in c for a server that already voted for someone else (§5.2).
@@ -187,7 +187,7 @@ func compareLogs(d *cluster.RequestDecision) finding {
 	case d.OwnIndex < d.Index:
 		return finding{log + " ended in the same term, but was shorter", longerWins, No}
 	}
-	return finding{log + " ended in the same term, and was as long", "an equal log is up to date enough for a vote", No}
+	return finding{log + " had the same last term and length", "an equal log is up to date enough for a vote", No}
 }
 
 // addPreviousEntries fills in c for the consistency check (§5.3).
@@ -207,7 +207,7 @@ func (c *Comparison) addPreviousEntries(v *cluster.View, d *cluster.RequestDecis
 	server := words.Name(d.Server)
 	if d.Compacted { // the paper does not say how a follower replies here
 		c.Sides[1].Lines[0] = "snapshot"
-		return finding{fact: fmt.Sprint(server, "'s snapshot covered entry ", d.Index), rule: "a snapshot has only committed entries"}
+		return finding{fact: fmt.Sprint(server, "'s snapshot covered entry ", d.Index), rule: "a snapshot contains only committed entries"}
 	}
 	c.Signs = []string{either(d.LogTerm == d.OwnLogTerm, "=", "≠")}
 

@@ -136,7 +136,7 @@ func (a *auditor) step() {
 		a.checkReply(&w.message, got)
 		return
 	}
-	ignored := strings.Contains(text.Reason, "ignores") || strings.Contains(text.Reason, "no reply")
+	ignored := strings.Contains(text.Reason, "ignores") || strings.Contains(text.Reason, "did not reply")
 	if got.facts != w.facts && !ignored {
 		a.Fatalf("event %d: got %q in %q, want %q", a.event.ID, got, text, w.facts)
 	}

@@ -77,7 +77,7 @@ func (d *describer) sentences() (verdict, reason string) {
 	mayBeAsked := slices.Contains(d.AskedLater, d.entry.Index) || (d.HidesConflicts && inConflict)
 	rowShowsFate := d.isCommitted() || f == fate.Gone
 	if mayBeAsked && !rowShowsFate {
-		return d.stateInRow(), "A question may be about this entry, so the verdict comes after your answer."
+		return d.stateInRow(), "A later question may be about this entry, so this card says more after you answer."
 	}
 
 	// Stick to what the row shows if the commit status is unreliable. After a violation, index and term no longer
@@ -343,7 +343,7 @@ func (d *describer) stateInRow() string {
 	case d.overwritten:
 		return d.overwrittenInRow()
 	case !s.Up || !facts.CoversField(d.View, "commitIndex"):
-		return "This entry is in the log of " + d.serverName() + "."
+		return "This entry is in " + d.serverName() + "'s log."
 	case d.entry.Index <= s.Raft.Commit:
 		return d.serverName() + " has marked this entry as committed."
 	}
@@ -380,9 +380,9 @@ func (d *describer) reason(f fate.Fate) string {
 		return "Every " + d.voterNoun() + " has it on disk, so every new leader has it too."
 	case fate.VotersRefuse:
 		if r.OfEarlierTerm {
-			return needsVote + oneOf + ", and no log without it ends in a later term."
+			return needsVote + oneOf + ", and no log without this entry ends in a later term."
 		}
-		return needsVote + oneOf + byCount(r.Servers, ", which refuses", ", and they refuse") + " a candidate that lacks it."
+		return needsVote + oneOf + byCount(r.Servers, ", which refuses", ", and they refuse") + " a candidate without this entry."
 	case fate.LaterEntry:
 		return fmt.Sprintf("%s %s entry %d of the later term %d, so no server without it can win an election.",
 			all, byCount(r.Servers, "has", "have"), r.Entry.Index, r.Entry.Term)

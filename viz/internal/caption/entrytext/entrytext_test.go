@@ -50,7 +50,7 @@ func TestTheTextOfEachKindOfEntry(t *testing.T) {
 		{
 			name: "on a majority, before the replies arrive", scenario: led + "at 205ms partition s1 s2 s3 | s4 s5\n", at: 225, subject: entry(2, 2, 1),
 			want: "A can no longer be lost, but no server knows that yet. " +
-				"Every new leader needs a vote from S1, S2 or S3, and they refuse a candidate that lacks it.",
+				"Every new leader needs a vote from S1, S2 or S3, and they refuse a candidate without this entry.",
 		},
 		{
 			name: "acknowledgements in flight", scenario: led, at: 225, subject: entry(2, 2, 1),
@@ -102,7 +102,7 @@ func TestTheTextOfEachKindOfEntry(t *testing.T) {
 		},
 		{
 			name: "an earlier term without a rival", scenario: "workload none\nlog s1 1 2\nlog s2 1 1\nlog s3 1\nservers 4\n", subject: entry(3, 1, 1),
-			want: "Entry 1 of term 1 can no longer be lost, but no server knows that yet. Every new leader needs a vote from S1, S2 or S3, and no log without it ends in a later term.",
+			want: "Entry 1 of term 1 can no longer be lost, but no server knows that yet. Every new leader needs a vote from S1, S2 or S3, and no log without this entry ends in a later term.",
 		},
 		{
 			name: "a change of membership", scenario: led + "at 300ms isolate s1\nat 300ms remove s5\n", at: 400, subject: entry(1, 3, 1),
@@ -110,11 +110,11 @@ func TestTheTextOfEachKindOfEntry(t *testing.T) {
 		},
 		{
 			name: "a rule that was off", scenario: led + "at 300ms without persistent-log\nat 310ms with persistent-log\n", at: 400, subject: entry(2, 2, 1),
-			want: "A is committed at index 2. Even a committed entry may be lost, because a rule of Raft was switched off.",
+			want: "A is committed at index 2. Even a committed entry may be lost, because one of Raft's rules was switched off.",
 		},
 		{
 			name: "a rule that is off from the start", scenario: "without election-restriction\nlog s1 1\n", subject: entry(1, 1, 1),
-			want: "Entry 1 of term 1 is not known to be committed. Even a committed entry may be lost, because a rule of Raft was switched off.",
+			want: "Entry 1 of term 1 is not known to be committed. Even a committed entry may be lost, because one of Raft's rules was switched off.",
 		},
 		{
 			name: "a rule of the service that is off", scenario: led + "at 300ms without session-table\n", at: 400, subject: entry(2, 2, 1),
@@ -122,7 +122,7 @@ func TestTheTextOfEachKindOfEntry(t *testing.T) {
 		},
 		{
 			name: "a second copy", scenario: retried, at: 495, subject: entry(2, 5, 2),
-			want: "This copy of B can no longer be lost, but no server knows that yet. Every new leader needs a vote from S2, S3, S4 or S5, and they refuse a candidate that lacks it.",
+			want: "This copy of B can no longer be lost, but no server knows that yet. Every new leader needs a vote from S2, S3, S4 or S5, and they refuse a candidate without this entry.",
 		},
 		{
 			name: "an applied second copy", scenario: retried, at: 600, subject: entry(2, 5, 2),
@@ -143,11 +143,11 @@ func TestTheTextOfEachKindOfEntry(t *testing.T) {
 		},
 		{
 			name: "a lost disk", scenario: split + "at 900ms wipe s5\n", at: 950, subject: entry(1, 4, 1),
-			want: "F conflicts with a commit. Even a committed entry may be lost, because this run breaks an assumption of Raft, for example by wiping a disk.",
+			want: "F conflicts with a commit. Even a committed entry may be lost, because this run breaks one of Raft's assumptions, for example by wiping a disk.",
 		},
 		{
 			name: "before a question about it", scenario: split, at: 790, subject: entry(1, 4, 1), in: entrytext.In{AskedLater: []raft.Index{4}},
-			want: "S1 has not marked this entry as committed. A question may be about this entry, so the verdict comes after your answer.",
+			want: "S1 has not marked this entry as committed. A later question may be about this entry, so this card says more after you answer.",
 		},
 		{
 			name: "committed before a question about it", scenario: led, at: 400, subject: entry(2, 2, 1), in: entrytext.In{AskedLater: []raft.Index{2}},
@@ -155,7 +155,7 @@ func TestTheTextOfEachKindOfEntry(t *testing.T) {
 		},
 		{
 			name: "in conflict before a question", scenario: split, at: 860, subject: entry(1, 4, 1), in: entrytext.In{HidesConflicts: true},
-			want: "S1 has not marked this entry as committed. A question may be about this entry, so the verdict comes after your answer.",
+			want: "S1 has not marked this entry as committed. A later question may be about this entry, so this card says more after you answer.",
 		},
 		{
 			name: "hidden terms", scenario: figure8, subject: entry(2, 2, 2), in: entrytext.In{HidesTerms: true},

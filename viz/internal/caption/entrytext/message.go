@@ -69,7 +69,7 @@ func (t *Text) addDecision(v *cluster.View, m *cluster.MessageView) {
 	case d.Sticky && !d.Yes:
 		t.Reason = words.Name(d.Server) + " ignores vote requests while it believes that a leader may be alive."
 	case d.Event != 0 && !d.Replied:
-		t.Reason = words.Name(d.Server) + " made no reply when this request arrived."
+		t.Reason = words.Name(d.Server) + " did not reply when this request arrived."
 	default:
 		c, reason := CompareRequest(v, &d)
 		if c == nil {
@@ -123,11 +123,11 @@ func replyFormat(q *kv.Reply) string {
 func raftFormat(m raft.Message) string {
 	switch q := m.(type) {
 	case *raft.AppendEntriesReply:
-		return either(q.Success, "%s accepts an AppendEntries of %s", "%s refuses an AppendEntries of %s")
+		return either(q.Success, "%s accepts %s's AppendEntries", "%s refuses %s's AppendEntries")
 	case *raft.RequestVote:
 		return "%s asks %s for its vote in a RequestVote"
 	case *raft.RequestVoteReply:
-		return either(q.Granted, "%s gives %s its vote", "%s refuses %s its vote")
+		return either(q.Granted, "%s votes for %s", "%s refuses to vote for %s")
 	case *raft.PreVote:
 		return "%s asks whether %s would vote for it"
 	case *raft.PreVoteReply:
@@ -137,7 +137,7 @@ func raftFormat(m raft.Message) string {
 	case *raft.InstallSnapshot:
 		return "%s sends %s a chunk of its snapshot in an InstallSnapshot"
 	case *raft.InstallSnapshotReply:
-		return "%s replies to an InstallSnapshot of %s"
+		return "%s replies to %s's InstallSnapshot"
 	}
 	return "%s sends %s a message"
 }

@@ -86,7 +86,7 @@ var reasonClaims = map[string]func(r receiver, n []int) bool{
 	"'s log ended in an earlier term.":                func(r receiver, _ []int) bool { return r.lastTerm < r.logTerm },
 	"'s log ended in the same term, but was longer.":  func(r receiver, _ []int) bool { return r.lastTerm == r.logTerm && r.last > r.index },
 	"'s log ended in the same term, but was shorter.": func(r receiver, _ []int) bool { return r.lastTerm == r.logTerm && r.last < r.index },
-	"'s log ended in the same term, and was as long.": func(r receiver, _ []int) bool { return r.lastTerm == r.logTerm && r.last == r.index },
+	"'s log had the same last term and length.":       func(r receiver, _ []int) bool { return r.lastTerm == r.logTerm && r.last == r.index },
 
 	" had no previous entry to check.": func(r receiver, _ []int) bool { return r.index == 0 },
 	" had no entry #.":                 func(r receiver, n []int) bool { return int(r.index) == n[0] && r.last < r.index },
