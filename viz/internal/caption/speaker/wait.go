@@ -6,9 +6,9 @@ import (
 	"raftarium/viz/internal/player/playback"
 )
 
-// When the user partitions the network and check-quorum is on, Auto pauses with the caption "Time waits." That gives
-// the user a chance to send a request to the old leader. The wait is tied to one position, so moving the playhead ends
-// it.
+// When the user partitions the network and check-quorum is on, Auto pauses with the caption "The run is paused."
+// That gives the user a chance to send a request to the old leader. The wait is tied to one position, so moving the
+// playhead ends it.
 
 // Waits reports whether Auto has paused the run until the user acts or presses Play.
 func (s *Speaker) Waits(p *playback.Player) bool {

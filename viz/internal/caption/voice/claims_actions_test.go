@@ -15,7 +15,7 @@ import (
 const otherSide = `(?:(. The others miss its heartbeats)|. SERVERS asks? for (votes|pre-votes))?`
 
 var actionClaims = []claim{
-	{name: "crash", pattern: `S# crashes. It keeps only its disk: its term, its vote and its log`,
+	{name: "crash", pattern: `S# crashes. It keeps only what is on its disk: its term, vote and log`,
 		holds: func(p *player, m match) bool {
 			_, ok := did[script.Crash](p)
 			return ok && p.action.before[m.server(1)].Up && !p.server(m.server(1)).Up
@@ -110,7 +110,7 @@ var actionClaims = []claim{
 			a, ok := did[script.Fire](p)
 			return ok && a.N == m.number(1) && a.Key == m[2]
 		}},
-	{name: "fire while busy", pattern: `The clients get new Appends. A busy client finishes its present operation first`,
+	{name: "fire while busy", pattern: `The clients get new Appends. A busy client finishes its current operation first`,
 		holds: func(p *player, _ match) bool {
 			a, ok := did[script.Fire](p)
 			return ok && slices.Contains(p.action.busy[:a.N], true)

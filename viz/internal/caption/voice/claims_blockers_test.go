@@ -39,7 +39,7 @@ func (p *player) causesAre(text string) bool {
 }
 
 var obstacleClaims = []claim{
-	{name: "cannot commit", pattern: `S# cannot commit NOUN: it LINKS(?:, which is no majority)?`, obstacle: true, count: 4,
+	{name: "cannot commit", pattern: `S# cannot commit NOUN: it LINKS(?:, not a majority)?`, obstacle: true, count: 4,
 		holds: func(p *player, m match) bool {
 			return isStuck(p, m.server(1), m[2], m.number(4)) && p.isMinority(m.server(1), m, 3)
 		}},
@@ -64,7 +64,7 @@ var obstacleClaims = []claim{
 		holds: func(p *player, m match) bool {
 			return leadsItsTerm(p, m) && p.server(m.server(3)).Raft.Term == m.term(4) && m.term(4) > m.term(2)
 		}},
-	{name: "cut-off client", pattern: `C# still waits for the result of NOUN: it is cut off from the leader, S#`, obstacle: true,
+	{name: "cut-off client", pattern: `C# is still waiting for the result of NOUN: it is cut off from the leader, S#`, obstacle: true,
 		holds: func(p *player, m match) bool {
 			cut := p.view.IsCut(script.Endpoint{Client: m.client(1)}, script.Endpoint{Server: m.server(3)})
 			return cut && p.isWaiting(m.client(1), m[2]) && leading(p.server(m.server(3)))

@@ -52,7 +52,7 @@ var electionClaims = []claim{
 			s := p.server(m.server(1))
 			return running(s) && s.Raft.Role == raft.Candidate && s.Raft.Term == m.term(2) && !s.DiskFull
 		}},
-	{name: "failed election", pattern: `S# got no majority of the votes in term #, so it tries again after its random timeout`,
+	{name: "failed election", pattern: `S# did not win a majority in term #, so it tries again after its random timeout`,
 		happened: func(p *player, m match) bool {
 			id, timeout := m.server(1), p.electionTimeout(m.server(1))
 			_, forcing := did[script.Timeout](p)
@@ -87,16 +87,18 @@ var electionClaims = []claim{
 		holds: func(p *player, m match) bool {
 			return running(p.server(m.server(1))) && p.isMinority(m.server(1), m, 2)
 		}},
-	{name: "win", pattern: `S# wins term #(?: once it has # of # votes)?`, holds: isUnchallenged,
+	{name: "win", pattern: `S# wins term #(?: (?:once it has|with) # of # votes(. It adds a no-op, an empty entry)?)?`, holds: isUnchallenged,
 		happened: func(p *player, m match) bool {
 			id, won := m.server(1), p.lastLeadership(m.server(1)).won
 			votes := p.count(func(s *cluster.ServerView) bool {
 				return s.ID == id || p.hasVote(id, s.ID, m.term(2), won.ID)
 			})
 			countIsTrue := votes == m.number(3) && p.size() == m.number(4) && p.isMajority(votes)
-			return p.hasJustWon(id, m.term(2)) && (m[3] == "" || countIsTrue)
+			first := p.server(id).Raft.Entry(1)
+			addsNoOp := first != nil && first.Kind == raft.EntryNoOp && first.Term == m.term(2)
+			return p.hasJustWon(id, m.term(2)) && (m[3] == "" || countIsTrue) && (m[5] == "" || addsNoOp)
 		}},
-	{name: "win beside an old leader", pattern: `COUNT leaders: S# wins term #, (?:and SERVERS (?:does|do) not know it|but (?:the paused )?SERVERS still leads? (?:term #|too))`,
+	{name: "win beside an old leader", pattern: `COUNT leaders: S# wins term #, (?:but SERVERS (?:does|do) not know that|but (?:the paused )?SERVERS still leads? (?:term #|too))`,
 		happened: func(p *player, m match) bool { return p.hasJustWon(m.server(2), m.term(3)) },
 		holds: func(p *player, m match) bool {
 			named := serversIn(m[4] + m[5])
@@ -112,7 +114,7 @@ var electionClaims = []claim{
 			winner, old := p.lastLeadership(m.server(1)), p.lastLeadership(m.server(3))
 			return p.hasJustWon(m.server(1), m.term(2)) && old.term == m.term(4) && old.ended.ID > winner.won.ID
 		}},
-	{name: "win after a step-down", pattern: `S# wins term #. The leaders did not overlap: S# heard from no majority, and stepped down first`, holds: isUnchallenged,
+	{name: "win after a step-down", pattern: `S# wins term #. S# had already stepped down, because it did not hear from a majority`, holds: isUnchallenged,
 		happened: func(p *player, m match) bool {
 			i := slices.Index(p.leaderships, p.lastLeadership(m.server(1)))
 			if i < 1 || !p.hasJustWon(m.server(1), m.term(2)) {
@@ -130,7 +132,7 @@ var electionClaims = []claim{
 			}
 			return p.isRecent(l.ended) && l.lostQuorum() && !p.isMajority(p.heardFrom(l, timeout))
 		}},
-	{name: "step-down with a full disk", pattern: `S# steps down: its disk is full, and the servers that reply are no majority`, quoted: true, holds: doesNotLead,
+	{name: "step-down with a full disk", pattern: `S# steps down: its disk is full, and the servers that reply are not a majority`, quoted: true, holds: doesNotLead,
 		happened: func(p *player, m match) bool { return p.lastLeadership(m.server(1)).lostQuorum() }},
 	{name: "step-down for a later term", pattern: `S# hears of term #, so it steps down`, holds: doesNotLead,
 		happened: func(p *player, m match) bool {
@@ -138,7 +140,7 @@ var electionClaims = []claim{
 			message, ok := l.ended.Payload.(raft.Message)
 			return ok && p.isRecent(l.ended) && l.term < m.term(2) && message.MessageTerm() == m.term(2)
 		}},
-	{name: "ignored vote request", pattern: `S# (?:leads term #|recently got a message from S# as leader|may have heard from a leader recently), and ignores the (pre-)?vote request of S#`,
+	{name: "ignored vote request", pattern: `S# (?:leads term #|recently heard from a leader, S#|may have heard from a leader recently), and ignores S#'s (pre-)?vote request`,
 		happened: func(p *player, m match) bool {
 			id, from := m.server(1), m.server(5)
 			vote := delivered(p, from, id, func(*raft.RequestVote) bool { return true })

@@ -72,7 +72,7 @@ var logClaims = []claim{
 			s, e := p.server(m.server(1)), p.subjectEntry(m[2])
 			return leading(s) && e != nil && e.Index == m.index(3) && s.Raft.Commit >= e.Index
 		}},
-	{name: "refused AppendEntries", pattern: `S# has refused an AppendEntries, so S# went back to index # for it`,
+	{name: "refused AppendEntries", pattern: `S# refused an AppendEntries, so S# went back to index # to try again`,
 		happened: func(p *player, m match) bool {
 			return p.isRecent(delivered(p, m.server(1), m.server(2), func(r *raft.AppendEntriesReply) bool { return !r.Success && m.index(3) <= r.Index }))
 		},
@@ -101,7 +101,7 @@ var logClaims = []claim{
 			canNeverCommit := len(row) > 0 && p.isSuperseded(&row[0]) && !slices.ContainsFunc(row, isCommitted)
 			return len(row) == m.number(2) && (m[4] == "" || canNeverCommit)
 		}},
-	{name: "removal", pattern: `S# removes the entries of its log from index # on`,
+	{name: "removal", pattern: `S# removes its log entries from index # onward`,
 		happened: func(p *player, m match) bool {
 			return p.isRecent(delivered(p, 0, m.server(1), func(a *raft.AppendEntries) bool { return a.PrevIndex < m.index(2) && len(a.Entries) > 0 }))
 		}},

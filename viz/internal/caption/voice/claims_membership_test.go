@@ -42,7 +42,7 @@ var waitClaims = []claim{
 		happened: func(p *player, m match) bool { return p.namedChange(m, 1) != nil }},
 	{name: "change without a leader", pattern: `The CHANGE waits for a leader`,
 		holds: func(p *player, m match) bool { return p.hasNoLeader() && p.namedChange(m, 1) != nil }},
-	{name: "waiting change", pattern: `S# waits with the CHANGE`,
+	{name: "waiting change", pattern: `S# delays the CHANGE`,
 		holds: func(p *player, m match) bool {
 			c := p.namedChange(m, 2)
 			return leading(p.server(m.server(1))) && c != nil && !c.Taken
@@ -52,7 +52,7 @@ var waitClaims = []claim{
 			s := p.server(m.server(1))
 			return isPending(p, match{2: m[1]}) && leading(p.server(m.server(2))) && running(s) && !p.connected(m.server(2), s)
 		}},
-	{name: "old entries", pattern: `The old entries wait until S# commits an entry of its own term #(?: \(section 5.4.2\))?`, obstacle: true,
+	{name: "old entries", pattern: `The old entries wait until S# commits an entry from its current term #(?: \(§5.4.2\))?`, obstacle: true,
 		holds: func(p *player, m match) bool {
 			st := &p.server(m.server(1)).Raft
 			return leadsItsTerm(p, m) && st.Commit < st.Last() && st.Entry(st.Last()).Term < st.Term
@@ -70,14 +70,14 @@ var membershipClaims = []claim{
 		holds: func(p *player, m match) bool { return (p.hasNoLeader() || p.view.Leader().Paused) && isPending(p, m) }},
 	{name: "change that is given up", pattern: change + `(?:is given up after 10s: .*|has timed out(?:, but its entry may still commit)?)`, quoted: true,
 		happened: func(p *player, m match) bool { return !isPending(p, m) }},
-	{name: "change in the log", pattern: change + `is in the log of S# as entry #`, quoted: true,
+	{name: "change in the log", pattern: change + `is in S#'s log as entry #`, quoted: true,
 		holds: func(p *player, m match) bool {
 			e := p.server(m.server(3)).Raft.Entry(m.index(4))
 			return e != nil && e.Kind == raft.EntryConfig
 		}},
 	{name: "uncertain change", pattern: change + `is uncertain(?: because S# is no longer the leader; the operator will retry)?`, quoted: true,
 		happened: func(p *player, m match) bool { return m[3] == "" || !leading(p.server(m.server(3))) }, holds: isPending},
-	{name: "completed change", pattern: change + `is done(?:: (.*?) votes?(?:, and .* learners?)?)?`, quoted: true,
+	{name: "completed change", pattern: change + `is done(?:: (.*?) (?:are the voters|is the only voter)(?:, and .* learners?)?)?`, quoted: true,
 		holds: func(p *player, m match) bool {
 			// The only leader can be a paused one of an earlier term, which knows nothing of the change.
 			newest := slices.MaxFunc(p.view.Servers, func(a, b cluster.ServerView) int { return cmp.Compare(a.Raft.Commit, b.Raft.Commit) })

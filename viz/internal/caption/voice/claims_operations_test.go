@@ -56,7 +56,7 @@ func (p *player) hasExecutedAll(nouns string) bool {
 }
 
 var operationClaims = []claim{
-	{name: "redirect", pattern: `S# is not the leader, so it redirects C# with NOUN to S#`, holds: doesNotLead,
+	{name: "redirect", pattern: `S# is not the leader, so it tells C# to send NOUN to S#`, holds: doesNotLead,
 		happened: func(p *player, m match) bool {
 			return p.isRecent(delivered(p, m.server(1), 0, func(r *kv.Reply) bool {
 				return r.Client == m.client(2) && r.Status == kv.NotLeader && r.Leader == m.server(4)
@@ -171,7 +171,7 @@ var resultClaims = []claim{
 		holds: func(p *player, m match) bool {
 			return m[4] == "" || spells(m[4], p.valueOf(p.operation(p.sentence.Subject.Operation).Key))
 		}},
-	{name: "unconfirmed result", pattern: `C# is told that its (Put|Append) of KEY is done`,
+	{name: "unconfirmed result", pattern: `C# is told that its (Put|Append) to KEY is done`,
 		happened: func(p *player, m match) bool {
 			op, reply := p.completed(m.client(1))
 			return reply != nil && names("its "+m[2], m.client(1), op) && spells(m[3], op.Key)

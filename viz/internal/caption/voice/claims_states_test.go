@@ -25,7 +25,7 @@ var stateClaims = []claim{
 		holds: func(p *player, m match) bool { return m.number(1) == len(p.view.Servers) && p.hasNoLeader() }},
 	{name: "start alone", pattern: `One server keeps a key-value store. It must first elect itself`,
 		holds: func(p *player, _ match) bool { return len(p.view.Servers) == 1 && p.hasNoLeader() }},
-	{name: "no leader", pattern: `No server leads. A server that hears no heartbeat until its timer runs out starts an election`,
+	{name: "no leader", pattern: `No server leads. A server starts an election if its timer runs out before a heartbeat arrives`,
 		holds: func(p *player, _ match) bool {
 			return p.hasNoLeader() && p.count(p.hasQuorum) > 0 && p.view.Timing.ElectionMin < time.Hour
 		}},
@@ -35,7 +35,7 @@ var stateClaims = []claim{
 			return p.hasNoLeader() && running(s) && s.Raft.Role == raft.Candidate && s.Raft.Term == m.term(2)
 		}},
 	{name: "leader", pattern: `S# leads term #`, holds: leadsItsTerm},
-	{name: "heartbeats", pattern: `S# leads term #. Its heartbeats restart the timers of the others`,
+	{name: "heartbeats", pattern: `S# leads term #. Its heartbeats reset the other servers' timers`,
 		holds: func(p *player, m match) bool {
 			p.timersRestart = true // the player verifies that no timer runs out
 			dissents := func(s *cluster.ServerView) bool { return s.Raft.Role == raft.Candidate || s.Raft.Term > m.term(2) }

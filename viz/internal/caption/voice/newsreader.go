@@ -26,7 +26,7 @@ func (r *newsReader) isPlaying() bool { return r.event != 0 }
 // caption on screen.
 func (r *newsReader) update(in *RunState, q *newsQueue, shown topic) (superseded bool) {
 	q.limitSeen()
-	writer := newsWriter{run: &in.Run, notes: in.Notes, history: &in.History, waitsAfterPartition: in.WaitsAfterPartition}
+	writer := newsWriter{run: &in.Run, notes: in.Notes, history: &in.History, waitsAfterPartition: in.WaitsAfterPartition, inFreePlay: in.ProposesSteps}
 	first := len(in.Notes)
 	for first > 0 && in.Notes[first-1].ID > r.event {
 		first--

@@ -15,6 +15,8 @@ type newsWriter struct {
 	history *History
 	// waitsAfterPartition means that Auto has paused. The caption must say so, whatever the action was.
 	waitsAfterPartition bool
+	// inFreePlay means that no lesson or chapter has introduced Raft's words.
+	inFreePlay bool
 }
 
 // beforeNote holds state from just before a note's event, which the view no longer shows. It's zero after a jump.
@@ -61,7 +63,7 @@ func (w newsWriter) tellServerEvent(i int, before beforeNote) fact {
 	case cluster.SaysVoteIgnored:
 		return tellIgnoredVote(n)
 	case cluster.SaysWin:
-		return tellWin(w.run, w.notes, i)
+		return tellWin(w.run, w.notes, i, w.inFreePlay)
 	case cluster.SaysLeaderStepsDown:
 		return tellStepDown(w.run, n)
 	case cluster.SaysCommit:

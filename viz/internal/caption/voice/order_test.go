@@ -151,6 +151,17 @@ func TestTheProposalFollowsTheLastFault(t *testing.T) {
 	}
 }
 
+func TestTheFirstWinSaysWhatANoOpIs(t *testing.T) {
+	for header, want := range map[string]bool{figure2: true, figure2Only: false} {
+		p := newPlayer(t, header)
+		p.do("timeout s1")
+		p.rest()
+		if got := strings.Contains(strings.Join(p.protocol, "\n"), "a no-op, an empty entry"); got != want {
+			p.fail("explains the no-op: got %v, want %v", got, want)
+		}
+	}
+}
+
 func TestARestartExplainsItsDashedCells(t *testing.T) {
 	const willTell, knows = "The leader will tell it how much is committed.", "It now knows how much is committed."
 	for _, c := range []struct{ steps, first, later string }{

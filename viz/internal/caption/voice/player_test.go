@@ -172,7 +172,7 @@ func (p *player) observe() {
 			p.fail("S%d leads or keeps its term, although a sentence has said that the terms rise", id)
 		}
 		if p.timersRestart && timesOut && now.Up {
-			p.fail("the timer of S%d runs out, although a sentence has said that heartbeats restart it", id)
+			p.fail("the timer of S%d runs out, although a sentence has said that heartbeats reset it", id)
 		}
 		if leads && now.Term == p.splitTerm {
 			p.fail("S%d wins, although a sentence has said that the votes are split", id)

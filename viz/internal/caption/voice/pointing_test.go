@@ -127,7 +127,7 @@ var proposals = map[voice.Step]struct {
 	voice.RepairNetwork: {"Press More", func(p *player) bool {
 		return p.view.Network.Loss >= netsim.Always/2 || p.count(func(s *cluster.ServerView) bool { return 2*p.view.Network.Latency.Max > p.longestTimeout(s) }) > 0
 	}},
-	voice.FreeDisks: {"Press / and enter free all", func(p *player) bool {
+	voice.FreeDisks: {"Press / and enter “free all”", func(p *player) bool {
 		return slices.ContainsFunc(p.view.Servers, func(s cluster.ServerView) bool { return s.DiskFull })
 	}},
 }

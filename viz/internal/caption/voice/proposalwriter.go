@@ -106,9 +106,9 @@ func (w proposalWriter) untargetedProposal(step Step) []string {
 		return []string{"Press More to repair the network.", "Press More to change that.", "Press More."}
 	case FreeDisks:
 		if w.controls.NoKeys {
-			return []string{"Press More, then Type an action, and enter free all.", "Under More, type the action free all."}
+			return []string{"Press More, then Type an action, and enter “free all”.", "Under More, type the action “free all”."}
 		}
-		return []string{"Press / and enter free all."}
+		return []string{"Press / and enter “free all”."}
 	}
 	return nil
 }

@@ -108,13 +108,13 @@ func TestSentencesOfSeveralLeadersAndCopies(t *testing.T) {
 func TestTheSentenceAtRest(t *testing.T) {
 	for _, c := range []struct{ header, steps, want string }{
 		{figure2, "isolate s1; 1s; isolate leader", "still lead too. Press Fire 3 Appends."},
-		{figure2, "crash s4 s5; remove s3", "S1 waits with the removal of S3."},
+		{figure2, "crash s4 s5; remove s3", "S1 delays the removal of S3."},
 		{figure2, "crash s3 s4 s5; add s6", "S1 still leads term 1, but it reaches only 2 of 5 voters. Restart a server."},
 		{figure2, "crash s3 s4 s5; pause s1", "No server reaches a majority: 3 of 5 servers are down and 1 is paused. Restart a server."},
 		{figure2, "pause s1 s4; crash s2 s3", ": 2 of 5 servers are down and 2 are paused. Resume a server."},
 		{figure2, "pause s1; 1s", "and the paused S1 still leads term 1. Resume S1."},
 		{figure2, "add s6; 1s; isolate s6; 1s; promote s6", "S6 is not promoted yet: it is cut off from the leader, S1. Press Heal."},
-		{figure2Only, "crash all; restart all", "commits an entry of its own term 2 (section 5.4.2). Press Fire 3 Appends."},
+		{figure2Only, "crash all; restart all", "commits an entry from its current term 2 (§5.4.2). Press Fire 3 Appends."},
 		{figure2Only, "crash all; restart all; 2s", "without a no-op, the old entries wait for a client."},
 	} {
 		t.Run(c.steps, func(t *testing.T) {
@@ -162,7 +162,7 @@ func TestASentenceOnTheWay(t *testing.T) {
 		{figure2, "fill s2; transfer s2", "is asked to transfer", "asks the other"},
 		{figure2, "disk s2 400ms; transfer s2", "is asked to transfer", "S2 asks the other"},
 		{figure2, "pause s4 s5; timeout s2 s3; crash s1; restart s1", "split the available votes", "none can win"},
-		{"", "latency 120ms; 600ms; transfer s2", "so it starts a pre-vote for term 3", "got no majority"},
+		{"", "latency 120ms; 600ms; transfer s2", "so it starts a pre-vote for term 3", "did not win a majority"},
 		{"", "disk 200ms; crash s1", "S2's timer ran out", "a vote takes"},
 		{figure2, "crash s3 s4 s5; add s6; 9900ms", "Adding S6 has timed out, but its entry may still commit.", "timed out."},
 		{figure2, "add s6; 100ms; fill s6; append c1 x B; 1s; promote s6; 9900ms", "given up after 10s: S6 has a full disk.", "does not reply"},

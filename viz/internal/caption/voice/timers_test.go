@@ -13,7 +13,7 @@ import (
 
 // This file checks the sentences of a scenario whose timers take an hour.
 
-const byHand = `In this scenario, timers run out only by hand`
+const byHand = `Here, servers time out only when you tell them to`
 
 func timersTakeAnHour(p *player) bool {
 	runsOutSoon := func(s *cluster.ServerView) bool { return s.Election.Running && s.Election.Left < 10*time.Minute }

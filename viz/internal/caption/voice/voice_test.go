@@ -299,7 +299,7 @@ func TestSentencesOfActions(t *testing.T) {
 		"partition s1 | s2 | s3":         "A partition cuts the network into 4 parts: S1; S2; S3; S4 and S5.",
 		"cut s1 s2; heal":                "The network heals.",
 		"append c1 x A; append c1 x B":   "C1 is busy, so its new operation waits.",
-		"append c1 x A; fire 2 x from B": "The clients get new Appends. A busy client finishes its present operation first.",
+		"append c1 x A; fire 2 x from B": "The clients get new Appends. A busy client finishes its current operation first.",
 	} {
 		p := newPlayer(t, "")
 		p.do("1s; " + steps)
@@ -337,8 +337,8 @@ func TestSentenceNamesTheObstacle(t *testing.T) {
 		{figure2, "crash s1 s2 s3", "With 2 of 5 servers up, no candidate gets a majority. Each timeout raises the term. Restart a server."},
 		{"", "crash s1 s2 s3", "No server leads, and none reaches a majority: 3 of 5 servers are down. Restart a server."},
 		{figure2, "fill s2 s3 s4", "S1 still leads term 1, but too many disks are full."},
-		{figure2, "fill s2 s3 s4; cut c1 s2", "S1 still leads term 1, but too many disks are full. Press / and enter free all."},
-		{"", "crash s1; fill s2 s3", "No server leads, and too many disks are full. Press / and enter free all."},
+		{figure2, "fill s2 s3 s4; cut c1 s2", "S1 still leads term 1, but too many disks are full. Press / and enter “free all”."},
+		{"", "crash s1; fill s2 s3", "No server leads, and too many disks are full. Press / and enter “free all”."},
 		{"", "crash all", "All servers are down."},
 	} {
 		p := newPlayer(t, c.header)

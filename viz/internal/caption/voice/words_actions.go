@@ -55,7 +55,7 @@ func tellAction(run *diagnosis.Run, n *cluster.Note, partitions []script.Partiti
 	case script.Crash{}.Verb():
 		if single && run.FollowsRaft() { // otherwise the claim about its disk may be false
 			crashes := compose("%v crashes.", servers[0])
-			text := compose("%v It keeps only its disk: its term, its vote and its log.", crashes)
+			text := compose("%v It keeps only what is on its disk: its term, vote and log.", crashes)
 			return newsFact(rankMajor, actionTopic, text, crashes).aboutServer(servers[0])
 		}
 	case script.Restart{}.Verb():
@@ -106,7 +106,7 @@ func droppedSince(run *diagnosis.Run, at netsim.Time) bool {
 // action names no client.
 func tellConcurrentAppends(run *diagnosis.Run, n *cluster.Note, fallback fact) fact {
 	if n.Says == cluster.SaysOperationWaits {
-		return newsFact(rankMajor, actionTopic, compose("The clients get new Appends. A busy client finishes its present operation first."))
+		return newsFact(rankMajor, actionTopic, compose("The clients get new Appends. A busy client finishes its current operation first."))
 	}
 
 	key := keyText(n.Op.Key)

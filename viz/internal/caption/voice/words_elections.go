@@ -42,7 +42,7 @@ func tellElection(run *diagnosis.Run, n *cluster.Note, s *cluster.ServerView) fa
 	// blocker forever.
 	if n.Because == cluster.BecauseElectionFailed {
 		failed := term - 1
-		text := compose("%v got no majority of the votes in term %v, so it tries again after its random timeout.", id, failed)
+		text := compose("%v did not win a majority in term %v, so it tries again after its random timeout.", id, failed)
 		if n.Says == cluster.SaysPreVote { // it stays in its term, so late votes still count
 			text = compose("%v's timer ran out before it had a majority in term %v, so it starts a pre-vote for term %v.", id, failed, term)
 		}
@@ -196,8 +196,8 @@ func isCampaigning(run *diagnosis.Run, id raft.ID, term raft.Term) bool {
 	return inPreVote || inElection
 }
 
-// tellWin announces the election win in notes[i].
-func tellWin(run *diagnosis.Run, notes noteList, i int) fact {
+// tellWin announces the election win in notes[i]. With explainsNoOp, the first leader's win also says what a no-op is.
+func tellWin(run *diagnosis.Run, notes noteList, i int, explainsNoOp bool) fact {
 	n := &notes[i]
 	id, term := n.Server, n.Term
 	t := topic{kind: topicWin, event: n.ID, server: n.Server}
@@ -221,9 +221,14 @@ func tellWin(run *diagnosis.Run, notes noteList, i int) fact {
 	if down := notes.stepDownJustAfter(i); down != nil {
 		text = compose("Two leaders for a moment: %v, just before %v gives up term %v.", wins, down.Server, down.Term)
 	} else if down := notes.predecessorsStepDown(i); down != nil {
-		text = compose("%v. The leaders did not overlap: %v heard from no majority, and stepped down first.", wins, down.Server)
+		text = compose("%v. %v had already stepped down, because it did not hear from a majority.", wins, down.Server)
 	} else if votes, voters := winningVotes(run, n); votes > 0 {
 		text = compose("%v once it has %v of %v votes.", wins, votes, voters)
+		first := run.Server(id).Raft.Entry(1)
+		addsFirstNoOp := first != nil && first.Kind == raft.EntryNoOp && first.Term == term
+		if explainsNoOp && addsFirstNoOp {
+			text = compose("%v with %v of %v votes. It adds a no-op, an empty entry.", wins, votes, voters)
+		}
 	}
 	return newsFact(rankMajor, t, text, compose("%v.", wins)).aboutServer(id).aboutTerm(term).trueWhile(unchallenged)
 }
@@ -231,12 +236,12 @@ func tellWin(run *diagnosis.Run, notes noteList, i int) fact {
 // winWithStaleLeaders phrases a win while other servers still lead earlier terms.
 func winWithStaleLeaders(run *diagnosis.Run, wins phrase, old []raft.ID) phrase {
 	leaders := compose("%v leaders: %v", names.OpeningNumber(len(old)+1), wins)
-	text := compose("%v, and %v do not know it.", leaders, list(old))
+	text := compose("%v, but %v do not know that.", leaders, list(old))
 	switch {
 	case !run.FollowsFigure2(): // a faulty leader may have heard of the new term and ignored it
 		text = compose("%v, but %v.", leaders, stillLead(run, old))
 	case len(old) == 1:
-		text = compose("%v, and %v does not know it.", leaders, old[0])
+		text = compose("%v, but %v does not know that.", leaders, old[0])
 	}
 	return text
 }
@@ -297,15 +302,15 @@ func tellStepDown(run *diagnosis.Run, n *cluster.Note) fact {
 func tellIgnoredVote(n *cluster.Note) fact {
 	id, term := n.Server, n.Term
 	wasLeader := n.Because == cluster.BecauseLeading
-	request := compose("the vote request of %v", n.Peer)
+	request := compose("%v's vote request", n.Peer)
 	if n.PreVote {
-		request = compose("the pre-vote request of %v", n.Peer)
+		request = compose("%v's pre-vote request", n.Peer)
 	}
 
 	text := compose("%v may have heard from a leader recently, and ignores %v.", id, request)
 	// The note names the leader that the server heard from, if known.
 	if leader := n.Named.Servers(); len(leader) == 1 {
-		text = compose("%v recently got a message from %v as leader, and ignores %v.", id, leader[0], request)
+		text = compose("%v recently heard from a leader, %v, and ignores %v.", id, leader[0], request)
 	} else if wasLeader {
 		text = compose("%v leads term %v, and ignores %v.", id, term, request)
 	}

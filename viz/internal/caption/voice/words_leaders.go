@@ -81,7 +81,7 @@ func describeNoLeader(run *diagnosis.Run) fact {
 		// The value just distinguishes this caption from the one below.
 		return stateFact(compose("No server leads.")).dependsOn("manual timers")
 	}
-	return stateFact(compose("No server leads. A server that hears no heartbeat until its timer runs out starts an election."))
+	return stateFact(compose("No server leads. A server starts an election if its timer runs out before a heartbeat arrives."))
 }
 
 // onlyCandidate returns the candidate that reaches a majority, or nil if there are none or several.
@@ -141,7 +141,7 @@ func describeWorkingLeader(run *diagnosis.Run) fact {
 		text := compose("%v It %v %v of %v, which is a majority.", leads, reachVerb(reach), reach.TwoWay, voterTotal(reach.Voters))
 		return stateFact(text, leads).aboutServer(id).dependsOn(id, term, reach)
 	case isIntact && run.Network.Loss == 0 && len(run.Servers) > 1 && run.FollowsRaft() && run.HeartbeatsAreInTime(leader):
-		text := compose("%v Its heartbeats restart the timers of the others.", leads)
+		text := compose("%v Its heartbeats reset the other servers' timers.", leads)
 		return stateFact(text, leads).aboutServer(id).dependsOn(id, term, isIntact)
 	}
 	return stateFact(leads).aboutServer(id).dependsOn(id, term)

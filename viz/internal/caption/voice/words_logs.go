@@ -142,7 +142,7 @@ func tellRefusedEntries(run *diagnosis.Run, n *cluster.Note) fact {
 	if run.HasBusyClient() && !run.HasWorkload() { // the clients' commits matter more
 		importance = rankSilent
 	}
-	text := compose("%v has refused an AppendEntries, so %v went back to index %v for it.", n.Peer, leader, n.Index)
+	text := compose("%v refused an AppendEntries, so %v went back to index %v to try again.", n.Peer, leader, n.Index)
 	return newsFact(importance, topic{kind: topicAppendRefused}, text).aboutServer(n.Peer).inColumn(noun{index: n.Index}).
 		trueWhile(func(run *diagnosis.Run) bool { return facts.Leads(run.Server(leader)) })
 }
@@ -173,7 +173,7 @@ func tellOverwrite(run *diagnosis.Run, n *cluster.Note, s *cluster.ServerView, b
 	}
 	isSeveral := max(count, len(row)) > 1
 	if i < 0 || (isSeveral && count != len(row)) {
-		text := compose("%v removes the entries of its log from index %v on.", s.ID, n.Index)
+		text := compose("%v removes its log entries from index %v onward.", s.ID, n.Index)
 		return newsFact(rankMajor, t, text).aboutServer(s.ID).inColumn(noun{index: n.Index}).withTone(Warning)
 	}
 

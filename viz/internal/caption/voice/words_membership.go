@@ -125,7 +125,7 @@ func describeChangeWait(run *diagnosis.Run, c *cluster.ChangeView) fact {
 		}
 	}
 	if c.Waits == cluster.WaitsForLearner || c.Waits == cluster.WaitsForQuorum {
-		text := compose("%v waits with the %v.", leader.ID, changeName(c))
+		text := compose("%v delays the %v.", leader.ID, changeName(c))
 		return stateFact(text).aboutServer(leader.ID).dependsOn(leader.ID, c.Verb, slices.Clone(c.Servers))
 	}
 	return fact{}

@@ -88,7 +88,7 @@ func reachedVotersPhrase(run *diagnosis.Run, r diagnosis.Reach, others []raft.ID
 
 // tellWaitAfterPartition announces that Auto has paused so that the user can send a request.
 func tellWaitAfterPartition(run *diagnosis.Run) fact {
-	const waits = "Time waits."
+	const waits = "The run is paused."
 	f := newsFact(rankMajor, actionTopic, compose("The network is partitioned. %v", waits))
 	if leader := run.Leader(); query.IsCutOff(run, leader) {
 		cutOff := tellCutOffLeader(run, leader).wordings // the last one is the shortest

@@ -52,7 +52,7 @@ func describeManualElection(run *diagnosis.Run, s *cluster.ServerView, hasButton
 	if s == nil {
 		return fact{}
 	}
-	const byHand = "In this scenario, timers run out only by hand."
+	const byHand = "Here, servers time out only when you tell them to."
 	f := stateFact(compose("No server leads. %v", byHand)).dependsOn(s.ID)
 	if leader := run.Leader(); leader != nil {
 		f = stateFact(compose("%v gets no heartbeats from %v. %v", s.ID, leader.ID, byHand)).dependsOn(s.ID, leader.ID)

@@ -46,7 +46,7 @@ func describeStuckEntry(run *diagnosis.Run, leader *cluster.ServerView, e *raft.
 	wordings := []phrase{compose("%v has %v in its log, but %v.", id, entry, reason)}
 	switch {
 	case certain && copies == reach.TwoWay: // one number serves for both counts
-		wordings = []phrase{compose("%v: %v, which is no majority.", cannot, reason), compose("%v: %v.", cannot, reason)}
+		wordings = []phrase{compose("%v: %v, not a majority.", cannot, reason), compose("%v: %v.", cannot, reason)}
 	case certain:
 		stored := compose("%v, which is in %v of %v logs", cannot, copies, reach.Voters.Size)
 		wordings = []phrase{compose("%v: %v.", stored, reason), compose("%v: it %v only %v.", stored, reachVerb(reach), reach.TwoWay)}
@@ -124,8 +124,8 @@ func describeOldEntries(run *diagnosis.Run, omit bool) fact {
 		return fact{}
 	}
 
-	text := compose("The old entries wait until %v commits an entry of its own term %v", leader.ID, leader.Raft.Term)
-	f := stateFact(compose("%v (section 5.4.2).", text), compose("%v.", text))
+	text := compose("The old entries wait until %v commits an entry from its current term %v", leader.ID, leader.Raft.Term)
+	f := stateFact(compose("%v (§5.4.2).", text), compose("%v.", text))
 	return f.aboutServer(leader.ID).withRemedy(ownTermRemedy(run, leader)).dependsOn(leader.ID, leader.Raft.Term)
 }
 

@@ -1,0 +1,20 @@
+package voice
+
+import (
+	"strings"
+	"testing"
+
+	"raftarium/netsim/cluster"
+	"raftarium/netsim/cluster/check"
+	"raftarium/viz/internal/caption/diagnosis"
+)
+
+func TestEachRequirementFitsIntoItsCaption(t *testing.T) {
+	for property, want := range requirements {
+		var v cluster.View
+		v.Verdict.Violations = []check.Violation{{Property: property}}
+		if got := describeViolation(&diagnosis.Run{View: &v}, false).Text; !strings.Contains(got, want) {
+			t.Errorf("got the caption %q, want it to contain %q", got, want)
+		}
+	}
+}
