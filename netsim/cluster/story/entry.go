@@ -83,7 +83,7 @@ func (e *entry) explainProposal(v *cluster.View, l *Line, leader raft.ID, kind r
 	case kind == raft.EntryConfig:
 		l.explain("It is a new configuration.")
 	case kind != raft.EntryCommand:
-		l.explain("It is the new leader's no-op, an empty entry. Committing it also commits the entries from earlier terms.")
+		l.explain("It is the new leader's no-op, an empty entry. Committing it also commits any older entries in the leader's log.")
 	case e.Client == 0: // not a client operation
 		if c, _ := kv.DecodeCommand(e.data); c.Op.Kind == kv.Expire {
 			l.explain("It ends a session.")

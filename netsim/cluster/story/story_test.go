@@ -200,7 +200,7 @@ applied on S1: x = "a"
 S1 answers C1`},
 		{"a no-op", one, "entry:1", `
 S1 proposes entry 1 in term 1
-  It is the new leader's no-op, an empty entry. Committing it also commits the entries from earlier terms.
+  It is the new leader's no-op, an empty entry. Committing it also commits any older entries in the leader's log.
 stored on S1 (1 of 1)
 committed when S1's disk write completes
   Entry 1 commits because it is from S1's current term, and a majority (S1) has acknowledged it.
@@ -241,7 +241,7 @@ S2 wins term 2
 Raft can never commit it, because an entry of term 2 is committed at index 2`},
 		{"a slow disk that replaces an entry", three + "at 1s partition s1 c1 | s2 s3\nat 1.1s append c1 x a\nat 1.2s timeout s2\nat 1.2s disk s1 1s\nat 1.3s heal\nat 1.5s crash s1\nat 2s restart s1\n", "entry:2:2", `
 S2 proposes entry 2 in term 2
-  It is the new leader's no-op, an empty entry. Committing it also commits the entries from earlier terms.
+  It is the new leader's no-op, an empty entry. Committing it also commits any older entries in the leader's log.
 stored on S2 (1 of 3)
 the copy for S1 is lost: the link is cut
 stored on S3 (2 of 3)
@@ -281,7 +281,7 @@ S2 answers C1
 C1 begins: get x
 C1 asks S1, leader of term 1
 S1 answers C1: x = ""
-  The read is as of entry 1, by read index. It has no log entry of its own.`},
+  The read returns the value as of entry 1, by read index. It has no log entry of its own.`},
 		{"a split vote", three + "at 100ms crash s3\nat 100ms timeout s2\nat 1s timeout s2\n", "term:1", `
 S1 times out and starts an election in term 1
 S2 times out and starts an election in term 1

@@ -10,7 +10,7 @@ import (
 func duplicateText(n *Note) string {
 	switch skipped := n.skippedIndex; {
 	case n.Because == becauseNotNewer:
-		return fmt.Sprintf("The session table skips entry %d: it has %s's request %d or a later one", skipped, n.client(), n.Seq)
+		return fmt.Sprintf("The session table skips entry %d: the table already has %s's request %d or a later one", skipped, n.client(), n.Seq)
 	case skipped != 0:
 		return fmt.Sprintf("The session table skips duplicate entry %d: %s's request %d %s", skipped, n.client(), n.Seq, firstExecution(n))
 	}

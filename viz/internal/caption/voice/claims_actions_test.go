@@ -15,7 +15,7 @@ import (
 const otherSide = `(?:(. The others miss its heartbeats)|. SERVERS asks? for (votes|pre-votes))?`
 
 var actionClaims = []claim{
-	{name: "crash", pattern: `S# crashes. It keeps only what is on its disk: its term, vote and log`,
+	{name: "crash", pattern: `S# crashes. It keeps only the term, vote and log on its disk`,
 		holds: func(p *player, m match) bool {
 			_, ok := did[script.Crash](p)
 			return ok && p.action.before[m.server(1)].Up && !p.server(m.server(1)).Up

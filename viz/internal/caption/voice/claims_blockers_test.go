@@ -64,7 +64,7 @@ var obstacleClaims = []claim{
 		holds: func(p *player, m match) bool {
 			return leadsItsTerm(p, m) && p.server(m.server(3)).Raft.Term == m.term(4) && m.term(4) > m.term(2)
 		}},
-	{name: "cut-off client", pattern: `C# is still waiting for the result of NOUN: it is cut off from the leader, S#`, obstacle: true,
+	{name: "cut-off client", pattern: `C# is waiting for the result of NOUN: it is cut off from the leader, S#`, obstacle: true,
 		holds: func(p *player, m match) bool {
 			cut := p.view.IsCut(script.Endpoint{Client: m.client(1)}, script.Endpoint{Server: m.server(3)})
 			return cut && p.isWaiting(m.client(1), m[2]) && leading(p.server(m.server(3)))

@@ -46,7 +46,7 @@ var electionClaims = []claim{
 			s := p.server(m.server(1))
 			return running(s) && s.Raft.Role == raft.Candidate && s.Raft.Term == m.term(2) && !s.DiskFull
 		}},
-	{name: "timeout and candidacy", pattern: `S#'s timer runs out, so it asks the other(?:s| voters) for votes in term #`,
+	{name: "timeout and candidacy", pattern: `S#'s timer runs out, so it asks for votes in term #`,
 		happened: func(p *player, m match) bool { return p.isRecent(p.electionTimeout(m.server(1))) },
 		holds: func(p *player, m match) bool {
 			s := p.server(m.server(1))
@@ -87,7 +87,7 @@ var electionClaims = []claim{
 		holds: func(p *player, m match) bool {
 			return running(p.server(m.server(1))) && p.isMinority(m.server(1), m, 2)
 		}},
-	{name: "win", pattern: `S# wins term #(?: (?:once it has|with) # of # votes(. It adds a no-op, an empty entry)?)?`, holds: isUnchallenged,
+	{name: "win", pattern: `S# wins term #(?: (?:once it has|with) # of # votes(, and adds a no-op, an empty entry)?)?`, holds: isUnchallenged,
 		happened: func(p *player, m match) bool {
 			id, won := m.server(1), p.lastLeadership(m.server(1)).won
 			votes := p.count(func(s *cluster.ServerView) bool {
@@ -98,7 +98,7 @@ var electionClaims = []claim{
 			addsNoOp := first != nil && first.Kind == raft.EntryNoOp && first.Term == m.term(2)
 			return p.hasJustWon(id, m.term(2)) && (m[3] == "" || countIsTrue) && (m[5] == "" || addsNoOp)
 		}},
-	{name: "win beside an old leader", pattern: `COUNT leaders: S# wins term #, (?:but SERVERS (?:does|do) not know that|but (?:the paused )?SERVERS still leads? (?:term #|too))`,
+	{name: "win beside an old leader", pattern: `COUNT leaders: S# wins term #, (?:but SERVERS (?:does|do) not know it|but (?:the paused )?SERVERS still leads? (?:term #|too))`,
 		happened: func(p *player, m match) bool { return p.hasJustWon(m.server(2), m.term(3)) },
 		holds: func(p *player, m match) bool {
 			named := serversIn(m[4] + m[5])

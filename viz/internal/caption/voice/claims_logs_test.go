@@ -47,7 +47,7 @@ func confirms(r *netsim.Record, follower, leader raft.ID, e *raft.Entry) bool {
 }
 
 var logClaims = []claim{
-	{name: "commit", pattern: `S# committed NOUN once # of # UNIT(?:, a majority,)? had confirmed it(?:. ` + olderEntries + `)?`, count: 3,
+	{name: "commit", pattern: `S# committed NOUN when # of # UNIT(?:, a majority,)? had confirmed it(?:. ` + olderEntries + `)?`, count: 3,
 		happened: func(p *player, m match) bool {
 			leader, e := p.server(m.server(1)), p.subjectEntry(m[2])
 			if e == nil || leader.Raft.Commit < e.Index || e.Term != leader.Raft.Term {
@@ -72,7 +72,7 @@ var logClaims = []claim{
 			s, e := p.server(m.server(1)), p.subjectEntry(m[2])
 			return leading(s) && e != nil && e.Index == m.index(3) && s.Raft.Commit >= e.Index
 		}},
-	{name: "refused AppendEntries", pattern: `S# refused an AppendEntries, so S# went back to index # to try again`,
+	{name: "refused AppendEntries", pattern: `S# refused an AppendEntries, so S# went back to index # to retry`,
 		happened: func(p *player, m match) bool {
 			return p.isRecent(delivered(p, m.server(1), m.server(2), func(r *raft.AppendEntriesReply) bool { return !r.Success && m.index(3) <= r.Index }))
 		},

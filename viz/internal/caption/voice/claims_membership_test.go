@@ -52,7 +52,7 @@ var waitClaims = []claim{
 			s := p.server(m.server(1))
 			return isPending(p, match{2: m[1]}) && leading(p.server(m.server(2))) && running(s) && !p.connected(m.server(2), s)
 		}},
-	{name: "old entries", pattern: `The old entries wait until S# commits an entry from its current term #(?: \(§5.4.2\))?`, obstacle: true,
+	{name: "old entries", pattern: `The old entries wait until S# commits an entry from its own term #(?: \(§5.4.2\))?`, obstacle: true,
 		holds: func(p *player, m match) bool {
 			st := &p.server(m.server(1)).Raft
 			return leadsItsTerm(p, m) && st.Commit < st.Last() && st.Entry(st.Last()).Term < st.Term

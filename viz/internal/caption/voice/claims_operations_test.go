@@ -134,7 +134,7 @@ var operationClaims = []claim{
 			})
 			return p.isRecent(request) && (m[4] == "" || p.wroteOnce(p.lastExecution(m[3])))
 		}},
-	{name: "successful retry", pattern: `C# has retried, and NOUN takes effect once(?:, at index #)?`,
+	{name: "successful retry", pattern: `C# retried: NOUN takes effect once(?:, at index #)?`,
 		happened: func(p *player, m match) bool {
 			i := slices.IndexFunc(p.view.Service.Executions, func(e *cluster.Execution) bool { return e.Index == p.sentence.Subject.Index })
 			if i < 0 {

@@ -61,7 +61,7 @@ var stateClaims = []claim{
 			other := m.server(2)
 			return p.leads(m.server(1), m.term(3)) && p.leads(other, m.term(3)) && p.otherLeadersAre(m.server(1), []raft.ID{other})
 		}},
-	{name: "done", pattern: `The clients are done: KEY is VALUE(?:, in the order of the log)?`,
+	{name: "done", pattern: `The clients are done: KEY is VALUE(?:, in log order)?`,
 		holds: func(p *player, m match) bool {
 			showsAnotherValue := func(s cluster.ServerView) bool {
 				return s.Up && (len(s.KV.Keys) != 1 || !spells(m[2], string(s.KV.Keys[0].Value)))

@@ -114,7 +114,7 @@ func TestTheSentenceAtRest(t *testing.T) {
 		{figure2, "pause s1 s4; crash s2 s3", ": 2 of 5 servers are down and 2 are paused. Resume a server."},
 		{figure2, "pause s1; 1s", "and the paused S1 still leads term 1. Resume S1."},
 		{figure2, "add s6; 1s; isolate s6; 1s; promote s6", "S6 is not promoted yet: it is cut off from the leader, S1. Press Heal."},
-		{figure2Only, "crash all; restart all", "commits an entry from its current term 2 (§5.4.2). Press Fire 3 Appends."},
+		{figure2Only, "crash all; restart all", "commits an entry from its own term 2 (§5.4.2). Press Fire 3 Appends."},
 		{figure2Only, "crash all; restart all; 2s", "without a no-op, the old entries wait for a client."},
 	} {
 		t.Run(c.steps, func(t *testing.T) {
@@ -159,7 +159,7 @@ func TestAPromotionThatIsGivenUpNamesOnlyItsLearner(t *testing.T) {
 // S1 leads in each case, before the steps.
 func TestASentenceOnTheWay(t *testing.T) {
 	for _, c := range []struct{ header, steps, want, never string }{
-		{figure2, "fill s2; transfer s2", "is asked to transfer", "asks the other"},
+		{figure2, "fill s2; transfer s2", "is asked to transfer", "votes in term"},
 		{figure2, "disk s2 400ms; transfer s2", "is asked to transfer", "S2 asks the other"},
 		{figure2, "pause s4 s5; timeout s2 s3; crash s1; restart s1", "split the available votes", "none can win"},
 		{"", "latency 120ms; 600ms; transfer s2", "so it starts a pre-vote for term 3", "did not win a majority"},

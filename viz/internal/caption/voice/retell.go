@@ -68,7 +68,7 @@ func retellOperation(run *diagnosis.Run, n *cluster.Note) phrase {
 		if c := run.Client(n.Client); c != nil && c.Last.Seq == n.Seq {
 			return lastReply(c, op)
 		}
-		return compose("%v has received the reply for %v.", n.Client, op.possessive())
+		return compose("%v received the reply for %v.", n.Client, op.possessive())
 	}
 	return phrase{}
 }

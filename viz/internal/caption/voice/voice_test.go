@@ -241,7 +241,7 @@ func TestAnOlderEntryHasTheLongerReason(t *testing.T) {
 	p := newPlayer(t, "latency 10ms\n"+figure2)
 	p.do("timeout s1; 1s; append c1 x A; 25ms; crash s1; timeout s2")
 	p.play(100*time.Millisecond, 0)
-	if !p.said("S2 committed its no-op once 3 of 5 servers had confirmed it. A, from term 1, committed with it.") {
+	if !p.said("S2 committed its no-op when 3 of 5 servers had confirmed it. A, from term 1, committed with it.") {
 		p.fail("no sentence tells the commit of A")
 	}
 }
@@ -268,7 +268,7 @@ func TestACommitThatIncludesAnOldNoOpNamesNoEntry(t *testing.T) {
 	p := newPlayer(t, "latency 10ms\n"+figure2)
 	p.do("timeout s1; 25ms; cut s3 -> s1; cut s4 -> s1; cut s5 -> s1; append c1 x A; 50ms; crash s1; heal; timeout s2")
 	p.play(100*time.Millisecond, 0)
-	if !p.said("S2 committed its no-op once 3 of 5 servers had confirmed it. All earlier entries are now committed too.") {
+	if !p.said("S2 committed its no-op when 3 of 5 servers had confirmed it. All earlier entries are now committed too.") {
 		p.fail("no sentence tells the commit of the earlier entries")
 	}
 }
@@ -423,10 +423,10 @@ func TestMajoritiesOfEachClusterSize(t *testing.T) {
 					p.play(200*time.Millisecond, 0)
 					p.do("crash " + strings.Join(others, " ") + "; append c1 x B")
 					p.play(time.Second, 0)
-					want := []string{fmt.Sprintf("once %d of %d servers, a majority,", servers/2+1, servers)}
+					want := []string{fmt.Sprintf("when %d of %d servers, a majority,", servers/2+1, servers)}
 					switch {
 					case 2*side > servers:
-						want = append(want, fmt.Sprintf("S1 committed B once %d of %d", servers/2+1, servers))
+						want = append(want, fmt.Sprintf("S1 committed B when %d of %d", servers/2+1, servers))
 					case setting == figure2:
 						want = append(want, fmt.Sprintf("S1 cannot commit B: it reaches only %d of %d servers", side, servers))
 					default:

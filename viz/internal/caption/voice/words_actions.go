@@ -55,7 +55,7 @@ func tellAction(run *diagnosis.Run, n *cluster.Note, partitions []script.Partiti
 	case script.Crash{}.Verb():
 		if single && run.FollowsRaft() { // otherwise the claim about its disk may be false
 			crashes := compose("%v crashes.", servers[0])
-			text := compose("%v It keeps only what is on its disk: its term, vote and log.", crashes)
+			text := compose("%v It keeps only the term, vote and log on its disk.", crashes)
 			return newsFact(rankMajor, actionTopic, text, crashes).aboutServer(servers[0])
 		}
 	case script.Restart{}.Verb():

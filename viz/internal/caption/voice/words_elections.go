@@ -81,9 +81,9 @@ func tellElectionInMinority(run *diagnosis.Run, s *cluster.ServerView, term raft
 }
 
 func electionWording(run *diagnosis.Run, n *cluster.Note, s *cluster.ServerView, term raft.Term) phrase {
-	asked, askedBriefly := "the other servers", "the others"
+	asked := "the other servers"
 	if len(run.Voters(s)) != len(run.Servers) { // learners aren't asked
-		asked, askedBriefly = "the other voters", "the other voters"
+		asked = "the other voters"
 	}
 	switch {
 	case n.Says == cluster.SaysPreVote: // a pre-vote is over too quickly, so this also covers the election
@@ -91,7 +91,7 @@ func electionWording(run *diagnosis.Run, n *cluster.Note, s *cluster.ServerView,
 	case query.HasMissedItsRemoval(run, s):
 		return compose("%v was removed, but does not know it. It asks for votes in term %v.", s.ID, term)
 	case n.Because == cluster.BecauseNoLeader:
-		return compose("%v's timer runs out, so it asks %v for votes in term %v.", s.ID, askedBriefly, term)
+		return compose("%v's timer runs out, so it asks for votes in term %v.", s.ID, term)
 	}
 	return compose("%v asks %v for their votes in term %v.", s.ID, asked, term)
 }
@@ -227,7 +227,7 @@ func tellWin(run *diagnosis.Run, notes noteList, i int, explainsNoOp bool) fact 
 		first := run.Server(id).Raft.Entry(1)
 		addsFirstNoOp := first != nil && first.Kind == raft.EntryNoOp && first.Term == term
 		if explainsNoOp && addsFirstNoOp {
-			text = compose("%v with %v of %v votes. It adds a no-op, an empty entry.", wins, votes, voters)
+			text = compose("%v with %v of %v votes, and adds a no-op, an empty entry.", wins, votes, voters)
 		}
 	}
 	return newsFact(rankMajor, t, text, compose("%v.", wins)).aboutServer(id).aboutTerm(term).trueWhile(unchallenged)
@@ -236,12 +236,12 @@ func tellWin(run *diagnosis.Run, notes noteList, i int, explainsNoOp bool) fact 
 // winWithStaleLeaders phrases a win while other servers still lead earlier terms.
 func winWithStaleLeaders(run *diagnosis.Run, wins phrase, old []raft.ID) phrase {
 	leaders := compose("%v leaders: %v", names.OpeningNumber(len(old)+1), wins)
-	text := compose("%v, but %v do not know that.", leaders, list(old))
+	text := compose("%v, but %v do not know it.", leaders, list(old))
 	switch {
 	case !run.FollowsFigure2(): // a faulty leader may have heard of the new term and ignored it
 		text = compose("%v, but %v.", leaders, stillLead(run, old))
 	case len(old) == 1:
-		text = compose("%v, but %v does not know that.", leaders, old[0])
+		text = compose("%v, but %v does not know it.", leaders, old[0])
 	}
 	return text
 }

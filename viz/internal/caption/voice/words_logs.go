@@ -116,9 +116,9 @@ func (c commitEvent) fact(run *diagnosis.Run) fact {
 		return stateFact(compose("%v at index %v.", commits, entry.index)).aboutServer(c.leader).about(entry)
 	}
 
-	once := compose("%v once %v of %v", commits, c.confirmed, voterTotal(run.Group(c.voters)))
-	brief := compose("%v had confirmed it.", once)
-	wordings := []phrase{compose("%v, a majority, had confirmed it.", once), brief}
+	when := compose("%v when %v of %v", commits, c.confirmed, voterTotal(run.Group(c.voters)))
+	brief := compose("%v had confirmed it.", when)
+	wordings := []phrase{compose("%v, a majority, had confirmed it.", when), brief}
 	if c.olderCommands.text != "" { // their own copies would not be enough (§5.4.2)
 		wordings = []phrase{compose("%v %v", brief, c.olderCommands), compose("%v. %v", commits, c.olderCommands), brief}
 	}
@@ -142,7 +142,7 @@ func tellRefusedEntries(run *diagnosis.Run, n *cluster.Note) fact {
 	if run.HasBusyClient() && !run.HasWorkload() { // the clients' commits matter more
 		importance = rankSilent
 	}
-	text := compose("%v refused an AppendEntries, so %v went back to index %v to try again.", n.Peer, leader, n.Index)
+	text := compose("%v refused an AppendEntries, so %v went back to index %v to retry.", n.Peer, leader, n.Index)
 	return newsFact(importance, topic{kind: topicAppendRefused}, text).aboutServer(n.Peer).inColumn(noun{index: n.Index}).
 		trueWhile(func(run *diagnosis.Run) bool { return facts.Leads(run.Server(leader)) })
 }

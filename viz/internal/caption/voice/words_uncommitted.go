@@ -124,7 +124,7 @@ func describeOldEntries(run *diagnosis.Run, omit bool) fact {
 		return fact{}
 	}
 
-	text := compose("The old entries wait until %v commits an entry from its current term %v", leader.ID, leader.Raft.Term)
+	text := compose("The old entries wait until %v commits an entry from its own term %v", leader.ID, leader.Raft.Term)
 	f := stateFact(compose("%v (§5.4.2).", text), compose("%v.", text))
 	return f.aboutServer(leader.ID).withRemedy(ownTermRemedy(run, leader)).dependsOn(leader.ID, leader.Raft.Term)
 }

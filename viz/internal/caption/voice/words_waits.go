@@ -73,7 +73,7 @@ func describeCutOffClient(run *diagnosis.Run) fact {
 	}
 	c := &run.Clients[i]
 	op := operationNoun(c.ID, c.Seq, c.Op)
-	text := compose("%v is still waiting for the result of %v: it is cut off from the leader, %v.", c.ID, op.possessive(), leader.ID)
+	text := compose("%v is waiting for the result of %v: it is cut off from the leader, %v.", c.ID, op.possessive(), leader.ID)
 	return stateFact(text).aboutServer(leader.ID).about(op).dependsOn(c.ID, c.Seq, leader.ID)
 }
 
