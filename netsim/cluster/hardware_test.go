@@ -38,9 +38,9 @@ func TestATornDiskHoldsWholeRecordsOfTheWriteOnly(t *testing.T) {
 		if n < 1 || n > 4 || start.State.Term != raft.Term(n) {
 			t.Fatalf("seed %d: S1 starts with %d entries in term %d", seed, n, start.State.Term)
 		}
-		want := fmt.Sprintf("The disk of S1 is torn: of 3 records %s intact, and the next is dropped because its checksum is wrong", words.Plural(n-1, "is", "are"))
+		want := fmt.Sprintf("S1's last disk write is torn: of 3 records, %s intact, and the next is dropped because its checksum is wrong", words.Plural(n-1, "is", "are"))
 		if n == 4 {
-			want = "The disk of S1 completed its write, but S1 crashed before the confirmation"
+			want = "S1's disk completed its write, but S1 crashed before the confirmation"
 		}
 		if text, _ := told(s, 0); !strings.Contains(text, want) || !strings.Contains(text, "S1 crashes during a write") {
 			t.Fatalf("seed %d: nothing is told of %q in\n%s", seed, want, text)
@@ -58,7 +58,7 @@ func TestATearOfAnIdleDiskIsACrash(t *testing.T) {
 	s := openCode(t, writer(1, logs), config(slowDisk), cluster.Options{Narrate: true})
 	pass(s, 20)
 	do(t, s, "tear s1")
-	if text, _ := told(s, 0); !strings.Contains(text, "The disk of S1 was not writing: nothing is torn") {
+	if text, _ := told(s, 0); !strings.Contains(text, "S1's disk was not writing, so nothing is torn") {
 		t.Error(text)
 	}
 	refuses(t, s, "tear s1", "s1 is down already")

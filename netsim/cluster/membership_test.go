@@ -57,9 +57,9 @@ func TestAServerJoinsLearnsAndIsPromoted(t *testing.T) {
 	pass(s, 900)
 	belongs(t, s, "s1 s2 s3 s4 s5 s6")
 	tells(t, s, "The operator adds S6 to the cluster",
-		"Adding S6 is in the log of S1 as entry 3",
-		"S1 uses the configuration of entry 3 from now on: S1, S2, S3, S4 and S5 vote, and S6 is a learner",
-		"Adding S6 is done: S1, S2, S3, S4 and S5 vote, and S6 is a learner", "The operator asks that S6 become a voter", "Promoting S6 is done: S1, S2, S3, S4, S5 and S6 vote")
+		"Adding S6 is in S1's log as entry 3",
+		"S1 uses the configuration of entry 3 from now on: S1, S2, S3, S4 and S5 are the voters, and S6 is a learner",
+		"Adding S6 is done: S1, S2, S3, S4 and S5 are the voters, and S6 is a learner", "The operator asks that S6 become a voter", "Promoting S6 is done: S1, S2, S3, S4, S5 and S6 are the voters")
 	var v cluster.View
 	s.View(&v)
 	if s6 := &v.Servers[5]; s6.Raft.Commit != v.Servers[0].Raft.Commit || len(s6.KV.Keys) != 1 || len(v.Changes) != 0 || !v.Settled {
@@ -90,7 +90,7 @@ func TestServersAreRemovedAndLeaveOnceTheyAreDown(t *testing.T) {
 	if got := onStage(s); got != "s1 voter, s3 outside, s4 voter, s5 voter" {
 		t.Errorf("on stage: %s", got)
 	}
-	tells(t, s, "S2 is down and belongs to no configuration: it leaves")
+	tells(t, s, "S2 is down and belongs to no configuration, so it leaves the network")
 	do(t, s, "crash s3")
 	if got := onStage(s); got != "s1 voter, s4 voter, s5 voter" {
 		t.Errorf("on stage: %s", got)

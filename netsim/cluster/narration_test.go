@@ -50,21 +50,21 @@ func TestNarrationDescribesEvents(t *testing.T) {
 	// With this seed, S4 times out first.
 	hear(500, "S4 has not heard from a leader for 166 ms and starts a pre-vote for term 1", " would vote for S4 in term 1",
 		"S4 wins its pre-vote and asks for votes in term 1",
-		"S4 receives the vote of S", "S4 wins term 1 with its own vote and those of S", " and S",
+		"S4 receives S", "'s vote in term 1", "S4 wins term 1 with votes from itself, S", " and S",
 		"S4 commits entry 1: it is from S4's current term, and a majority (")
 	do(t, s, "append c1 x a")
-	hear(700, "C1 begins: append x a", "C1 asks S1: append x a (number 1)", "S1 is not the leader and sends C1 to S4",
-		"C1 tries again, at S4: append x a (number 1, try 2)", "S4 commits entry 2: it is from S4's current term, and a majority (S1, S2 and S4) has acknowledged it",
+	hear(700, "C1 begins: append x a", "C1 asks S1: append x a (request 1)", "S1 is not the leader and redirects C1 to S4",
+		"C1 tries again with S4: append x a (request 1, try 2)", "S4 commits entry 2: it is from S4's current term, and a majority (S1, S2 and S4) has acknowledged it",
 		"C1 is done: append x a, after 2 tries")
 	do(t, s, "isolate leader", "append c1 x lost", "append c2 y b")
-	hear(2000, "S4 is isolated", "C1 asks S4: append x lost", "asks for votes in term 2", " wins term 2 with its own vote and those of S", "C1 tries again", "C2 is done: append y b, after 4 tries",
+	hear(2000, "S4 is isolated", "C1 asks S4: append x lost", "asks for votes in term 2", " wins term 2 with votes from itself, S", "C1 tries again", "C2 is done: append y b, after 4 tries",
 		"S4 has not heard from a majority in the last 300 ms and steps down", "S4 did not get a majority within 216 ms and starts another pre-vote for term 2")
 	do(t, s, "heal")
 	hear(2500, "The network heals", "S4 removes ", " from its log and stores ", " instead")
 	do(t, s, "crash s1 s2", "restart s1", "timeout s3")
 	hear(3000, "S1 and S2 crash", "S1 restarts", "The election timer of S3 is made to run out", "S3 times out early", " and starts a pre-vote for term 3")
 	do(t, s, "get c2 y")
-	hear(3500, "C2 is done: get y is \"b\"")
+	hear(3500, "C2 is done: get y returned \"b\"")
 }
 
 func TestOnlyDeliveredVotesCount(t *testing.T) {
@@ -72,7 +72,7 @@ func TestOnlyDeliveredVotesCount(t *testing.T) {
 	s := open(t, config(func(c *script.Config) { c.Workload = script.NoWorkload }), cluster.Options{Narrate: true})
 	do(t, s, "cut s4 -> s3", "cut s5 -> s3", "timeout s3")
 	pass(s, 100)
-	if text, _ := told(s, 0); !strings.Contains(text, "S3 wins term 1 with its own vote and those of S1 and S2\n") {
+	if text, _ := told(s, 0); !strings.Contains(text, "S3 wins term 1 with votes from itself, S1 and S2\n") {
 		t.Error(text)
 	}
 }
@@ -95,7 +95,7 @@ func TestARefusedVoteSaysWhy(t *testing.T) {
 		s := open(t, quiet, cluster.Options{Narrate: true})
 		do(t, s, "timeout s1 s2")
 		pass(s, 40)
-		tell(t, s, "S4 has refused S2 its vote in term 1: it has voted for S1", "S1 has refused S2 its vote in term 1: it has voted for itself")
+		tell(t, s, "S4 has refused to vote for S2 in term 1: it has voted for S1", "S1 has refused to vote for S2 in term 1: it has voted for itself")
 	})
 	t.Run("its log is more up to date", func(t *testing.T) {
 		s := open(t, quiet, cluster.Options{Narrate: true})
@@ -105,7 +105,7 @@ func TestARefusedVoteSaysWhy(t *testing.T) {
 		pass(s, 140)
 		do(t, s, "heal", "timeout s5")
 		pass(s, 160)
-		tell(t, s, "S2 has refused S5 its vote in term 2: both logs end in term 1, but its own is longer (2 > 1)")
+		tell(t, s, "S2 has refused to vote for S5 in term 2: both logs end in term 1, but its own is longer (2 > 1)")
 	})
 	t.Run("it votes for another before its refusal arrives", func(t *testing.T) {
 		s := open(t, quiet, cluster.Options{Narrate: true})
@@ -115,8 +115,8 @@ func TestARefusedVoteSaysWhy(t *testing.T) {
 		pass(s, 140)
 		do(t, s, "heal", "latency s3 s2 7ms", "cut s3 s1", "cut s3 s4", "cut s3 s5", "timeout s5 s3")
 		pass(s, 160)
-		tell(t, s, "S3 receives the vote of S2 in term 2",
-			"S2 has refused S5 its vote in term 2: both logs end in term 1, but its own is longer (2 > 1)")
+		tell(t, s, "S3 receives S2's vote in term 2",
+			"S2 has refused to vote for S5 in term 2: both logs end in term 1, but its own is longer (2 > 1)")
 	})
 	t.Run("it would not vote", func(t *testing.T) {
 		s := open(t, quiet, cluster.Options{Narrate: true})
@@ -149,9 +149,9 @@ func TestARefusedAppendSaysWhy(t *testing.T) {
 	}{
 		{raft.AppendEntriesReply{Term: 7, Index: 9, ConflictIndex: 4}, "refused: I have no entry 9 (try from 4), my term is 7"},
 		{raft.AppendEntriesReply{Term: 7, Index: 9}, "refused the AppendEntries after 9, my term is 7"},
-		{raft.AppendEntriesReply{Term: 7}, "refused: the request is of an earlier term, my term is 7"},
-		{raft.AppendEntriesReply{Term: 7, Round: 3}, "refused: the request of round 3 is of an earlier term, my term is 7"},
-		{raft.AppendEntriesReply{Term: 7, Index: 9, ConflictIndex: 4, ConflictTerm: 2}, "refused: my entry 9 is of term 2 (try from 4), my term is 7"},
+		{raft.AppendEntriesReply{Term: 7}, "refused: the request is from an earlier term, my term is 7"},
+		{raft.AppendEntriesReply{Term: 7, Round: 3}, "refused: the request of round 3 is from an earlier term, my term is 7"},
+		{raft.AppendEntriesReply{Term: 7, Index: 9, ConflictIndex: 4, ConflictTerm: 2}, "refused: my entry 9 is from term 2 (try from 4), my term is 7"},
 	} {
 		if got := cluster.DescribeMessage(&c.reply); got != c.want {
 			t.Errorf("got %q, want %q", got, c.want)
@@ -284,7 +284,7 @@ func TestALongValueIsShortenedBetweenItsLetters(t *testing.T) {
 		s.Advance(time.Second)
 	}
 	text, _ := told(s, 0)
-	if !utf8.ValidString(text) || strings.Contains(text, `\x`) || strings.Count(text, `C1 is done: get x is "...`) != 2 {
+	if !utf8.ValidString(text) || strings.Contains(text, `\x`) || strings.Count(text, `C1 is done: get x returned "...`) != 2 {
 		t.Errorf("letters are cut through, or nothing is shortened:\n%s", text)
 	}
 }

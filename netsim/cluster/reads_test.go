@@ -78,7 +78,7 @@ func TestIndexReadIsNarratedAndShown(t *testing.T) {
 	for _, want := range []string{
 		"S1 asks a majority whether it still leads, before it answers C1's Get of x",
 		"S1 answers C1's Get as of entry 2 by read index",
-		`C1 is done: get x is "a"`,
+		`C1 is done: get x returned "a"`,
 	} {
 		if !strings.Contains(text, want) {
 			t.Errorf("nothing is told of %q in\n%s", want, text)

@@ -98,7 +98,7 @@ at 1.05s crash all
 at 1.05s without leader-noop leader-stickiness
 at 1.05s restart all
 at 1.05s timeout s2`), 0)
-	commit, skip := strings.Index(got, "S2 commits entry 3"), strings.Index(got, "skips duplicate entry 3: C1's request (number 1) took effect in entry 2")
+	commit, skip := strings.Index(got, "S2 commits entry 3"), strings.Index(got, "skips duplicate entry 3: C1's request 1 took effect in entry 2")
 	if commit < 0 || skip < commit {
 		t.Errorf("the entry is applied before it is committed:\n%s", got)
 	}

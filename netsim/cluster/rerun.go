@@ -59,6 +59,11 @@ func (r *ruleRerun) record(sys *system, rule string) {
 
 	// An event can span several steps, but gets at most one difference per rule, so only the tail can hold a duplicate.
 	d := Difference{Event: sys.event, Rule: rule}
+	for declared := range sys.code.effectiveRules {
+		if declared.Name == rule {
+			d.Kind = declared.Kind
+		}
+	}
 	recent := r.differences[max(0, len(r.differences)-len(sys.rules.without)):]
 	if !slices.Contains(recent, d) {
 		r.differences = append(r.differences, d)

@@ -52,7 +52,7 @@ func TestALeaderHandsOver(t *testing.T) {
 	leads(t, s, 3, 2)
 	tells(t, s, "S1 is asked to transfer leadership to S3",
 		"S3 gets a leadership transfer from S1 and asks for votes in term 2",
-		"S1 has handed over: S3 has started an election")
+		"S1 has handed over leadership: S3 has started an election")
 }
 
 func TestTransferToAnUnreachableServerIsAborted(t *testing.T) {
@@ -65,7 +65,7 @@ func TestTransferToAnUnreachableServerIsAborted(t *testing.T) {
 	}
 	do(t, s, "append c1 x a")
 	pass(s, 590)
-	tells(t, s, "S1 is handing over to S3 and sends C1 there")
+	tells(t, s, "S1 is handing over to S3 and redirects C1 there")
 	pass(s, 1500)
 	leads(t, s, 1, 1)
 	tells(t, s, "S1 aborts the transfer to S3 and stays leader")
@@ -124,8 +124,8 @@ func TestStickyFollowerRejectsCandidates(t *testing.T) {
 	do(t, s, "timeout s5")
 	pass(s, 320)
 	leads(t, s, 1, 1)
-	tells(t, s, "S2 recently got a message from S1 as leader, and ignores the pre-vote request of S5",
-		"S1 leads term 1 and ignores the pre-vote request of S5")
+	tells(t, s, "S2 recently heard from a leader, S1, and ignores S5's pre-vote request",
+		"S1 leads term 1 and ignores S5's pre-vote request")
 	s = led(t, "leader-stickiness")
 	do(t, s, "timeout s5")
 	pass(s, 350)

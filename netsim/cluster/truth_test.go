@@ -24,12 +24,12 @@ var claims = []struct {
 	// holds gets the numbers in the sentence.
 	holds func(before, after *cluster.View, n []int) bool
 }{
-	{"a leader goes back", regexp.MustCompile(`^S(\d+) has refused an AppendEntries of S(\d+).* goes back, and sends entry (\d+) next$`),
+	{"a leader goes back", regexp.MustCompile(`^S(\d+) has refused S(\d+)'s AppendEntries.* goes back, and sends entry (\d+) next$`),
 		func(before, after *cluster.View, n []int) bool {
 			now := nextFor(after, n[1], n[0])
 			return now == raft.Index(n[2]) && now < nextFor(before, n[1], n[0])
 		}},
-	{"the leader has another entry there", regexp.MustCompile(`has refused an AppendEntries of S(\d+): its entry (\d+) was of term (\d+), which conflicts with the leader's`),
+	{"the leader has another entry there", regexp.MustCompile(`has refused S(\d+)'s AppendEntries: its entry (\d+) was from term (\d+), which conflicts with the leader's`),
 		func(before, _ *cluster.View, n []int) bool {
 			log := before.Servers[n[0]-1].Raft.Log
 			return n[1] > len(log) || log[n[1]-1].Term != raft.Term(n[2])
@@ -49,7 +49,7 @@ var claims = []struct {
 			}
 			return leader.Commit == i && leader.Entry(i).Term == leader.Term
 		}},
-	{"a session table has the request", regexp.MustCompile(`^S(\d+).* answers C(\d+) from its session table: request number (\d+) took effect in entry (\d+)`),
+	{"a session table has the request", regexp.MustCompile(`^S(\d+).* answers C(\d+) from its session table: request (\d+) took effect in entry (\d+)`),
 		func(before, after *cluster.View, n []int) bool {
 			s := &after.Servers[n[0]-1].Raft
 			c, _ := kv.DecodeCommand(s.Entry(raft.Index(n[3])).Data)

@@ -92,7 +92,7 @@ func TestALabRecordingShowsTheDoubledAppend(t *testing.T) {
 
 func TestARealRecordingShowsAFailoverAndANewMember(t *testing.T) {
 	start, end := playAll(t, sample(t, "real"))
-	wantInOrder(t, feed(end), "S1 starts", "starts a pre-vote", "S1 crashes", "becomes leader", "from its session table", "S1 restarts", "S4 starts", `is "a!bc"`, "is stopped")
+	wantInOrder(t, feed(end), "S1 starts", "starts a pre-vote", "S1 crashes", "becomes leader", "from its session table", "S1 restarts", "S4 starts", `returned "a!bc"`, "is stopped")
 	wantInOrder(t, storyOf(start, end, story.Subject{Client: 1, Seq: 2}), "proposes entry", "(2 of 3)", "committed", `x = "a"`, "answers C1")
 	if strings.Contains(feed(end), "removes") {
 		t.Error("a restart is told as a change of the log")
@@ -108,7 +108,7 @@ func TestVersion3HasCompareAndSwap(t *testing.T) {
 		t.Fatal(err)
 	}
 	_, end := playAll(t, string(text))
-	wantInOrder(t, feed(end), `cas x "" a succeeded`, `is "a!bc"`, "cas x a z failed")
+	wantInOrder(t, feed(end), `cas x "" a succeeded`, `returned "a!bc"`, "cas x a z failed")
 	if h := history(end, "x"); h.Linearizable != check.Yes || h.ValueAfter(len(h.Order)) != "a!bc" || len(h.Order) != 7 {
 		t.Errorf("the history is %+v", h)
 	}

@@ -263,7 +263,7 @@ func TestALessonWithholdsAVerdictOnlyForItsQuestion(t *testing.T) {
 		r.click("cell/2/1")
 		r.wantCard("v=0 is committed at index 1.")
 		r.click("cell/2/2")
-		r.wantCard("S2 has not marked this entry as committed. A question may be about this entry")
+		r.wantCard("S2 has not marked this entry as committed. A later question may be about this entry")
 		r.click(cards.CloseID)
 		if r.settle(); r.node("caption/text").Label != note {
 			t.Errorf("after the card, got the note %q, want %q", r.node("caption/text").Label, note)

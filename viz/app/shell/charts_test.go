@@ -138,7 +138,7 @@ func TestAViolationOpensOnItsCauses(t *testing.T) {
 	r.click("steps/space-time")
 	r.settle()
 	r.find("space/violation", "linearizability")
-	r.find("space/violation", "would have had another result")
+	r.find("space/violation", "would have had a different result")
 	if v := r.view.Verdict.Violations[0]; !r.charts.Window().Contains(v.At) || !r.charts.Window().Contains(v.Against.At) {
 		t.Errorf("the window %v lacks a part of %+v", r.charts.Window(), v)
 	}

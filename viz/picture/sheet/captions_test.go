@@ -90,17 +90,17 @@ func TestCaptionsTellTheEventsAndNothingThatAFigureHides(t *testing.T) {
 		want, absent []string
 	}{
 		"all": {
-			want:   []string{"S1 wins term 1 once it has 2 of 3 votes.", "S1 committed C1's Put", "S2 has refused S3 its vote in term 2: both logs", "S2 wins term 3", "S2 crashes"},
+			want:   []string{"S1 wins term 1 once it has 2 of 3 votes.", "S1 committed C1's Put", "S2 has refused to vote for S3 in term 2: both logs", "S2 wins term 3", "S2 crashes"},
 			absent: []string{"author", "violat", "Press", "rule", "times out early"},
 		},
 		"before a question": {
 			options: scene.Options{Asking: true},
-			want:    []string{"S1 wins term 1", "S2 has refused S3", "S2 crashes"},
-			absent:  []string{"author", "iolat", "It keeps only its disk", "cannot"},
+			want:    []string{"S1 wins term 1", "S2 has refused to vote for S3", "S2 crashes"},
+			absent:  []string{"author", "iolat", "It keeps only the term, vote and log", "cannot"},
 		},
 		"without terms": {
 			options: scene.Options{Hidden: script.PartTerms},
-			want:    []string{"S3 crashes", `C1 has asked to set x to "a".`, "S1 commits entry 2.", "C1 is told that its Put of x is done."},
+			want:    []string{"S3 crashes", `C1 has asked to set x to "a".`, "S1 commits entry 2.", "C1 is told that its Put to x is done."},
 			absent:  []string{"wins", "term"},
 		},
 	} {
@@ -123,7 +123,7 @@ func TestCaptionsTellTheEventsAndNothingThatAFigureHides(t *testing.T) {
 
 // The narration spells an operation as a line of a scenario, which a reader of a film has never seen.
 func TestNoCaptionOfALessonHasTheNotationOfAnOperation(t *testing.T) {
-	notation := regexp.MustCompile(`\b(put|get|append|cas) (v|x|y|month)\b|begins: |\(number \d+, try`)
+	notation := regexp.MustCompile(`\b(put|get|append|cas) (v|x|y|month)\b|begins: |\(request \d+, try`)
 	for _, lesson := range scenarios.Library() {
 		if !lesson.Lesson() {
 			continue

@@ -10,7 +10,7 @@ const oneAppend = "servers 3\nclients 1\nseed 3\nworkload none\nfor 3s\nat 1s ap
 
 func TestRunTellsTheStoryOfAnEntry(t *testing.T) {
 	status, stdout, stderr := command(t.Context(), program(), oneAppend, false, "run", "-", "--explain", "--about", "entry:2")
-	if status != StatusOK || !strings.Contains(stdout, "C1 asks S") || !strings.Contains(stdout, "committed by S") || strings.Contains(stdout, "timer") {
+	if status != StatusOK || !strings.Contains(stdout, "C1 asks S") || !strings.Contains(stdout, "committed when S") || strings.Contains(stdout, "timer") {
 		t.Errorf("status %d, %s\n%s", status, stderr, stdout)
 	}
 	status, stdout, _ = command(t.Context(), program(), oneAppend, false, "run", "-", "--explain", "--about", "operation:c1:1", "--json")
@@ -32,7 +32,7 @@ func TestRunTellsTheStoryOfAnEntry(t *testing.T) {
 func TestWrongSubjectsOfAStory(t *testing.T) {
 	for want, args := range map[string][]string{
 		"add --explain":                     {"--about", "entry:2"},
-		`"leader" names nothing`:            {"--explain", "--about", "leader"},
+		`"leader" is not something`:         {"--explain", "--about", "leader"},
 		"nothing happened to entry:99 here": {"--explain", "--about", "entry:99"},
 	} {
 		status, stdout, stderr := command(t.Context(), program(), oneAppend, false, append([]string{"run", "-"}, args...)...)

@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strings"
 
+	"raftarium/internal/blame"
 	"raftarium/netsim"
 	"raftarium/netsim/cluster"
 	"raftarium/netsim/cluster/check"
@@ -12,9 +13,9 @@ import (
 	"raftarium/netsim/cluster/story"
 )
 
-// findMarks replays sc to find which events in the causal chains a disabled rule would have changed. It returns nil if
-// no rule is disabled or the chains are empty.
-func findMarks(code cluster.Code, sc *script.Scenario, chains ...[]netsim.Record) story.Marks {
+// findDifferences replays sc to find which events in the causal chains a disabled rule would have changed. It returns
+// nil if no rule is disabled or the chains are empty.
+func findDifferences(code cluster.Code, sc *script.Scenario, chains ...[]netsim.Record) []cluster.Difference {
 	if !disablesRule(sc) {
 		return nil
 	}
@@ -32,8 +33,19 @@ func findMarks(code cluster.Code, sc *script.Scenario, chains ...[]netsim.Record
 	if err != nil {
 		return nil // unreachable: this scenario has already run once
 	}
-	m, _ = story.Mark(sc.Config, found)
-	return m
+	return found
+}
+
+// marksFor is like [story.Mark], but marks only the rules that led to v.
+func marksFor(code cluster.Code, sc *script.Scenario, v *check.Violation, found []cluster.Difference) (all, first story.Marks) {
+	if len(found) == 0 {
+		return nil, nil
+	}
+	start, err := cluster.Open(code, sc, cluster.Options{})
+	if err != nil {
+		return nil, nil // unreachable: this scenario has already run once
+	}
+	return story.Mark(sc.Config, blame.Select(start, v, found))
 }
 
 // withSuspects prepends v's suspects (see [story.Suspects]) to its causal chain. It adds nothing if the run is too
@@ -46,7 +58,7 @@ func withSuspects(causes []chainLine, code cluster.Code, sc *script.Scenario, v 
 	if err != nil {
 		return causes // unreachable: this scenario has already run once
 	}
-	all, first := story.Mark(sc.Config, found)
+	all, first := marksFor(code, sc, v, found)
 	var records []netsim.Record
 	observe := func(r *netsim.Record) {
 		if len(all[r.ID]) > 0 {

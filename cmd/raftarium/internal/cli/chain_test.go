@@ -192,7 +192,7 @@ func TestTheStoryAndTheChainMarkTheServerOfTheViolation(t *testing.T) {
 	Main(t.Context(), program(), []string{"run", file, "--explain", "--about", "violation:1"}, Streams{Out: &out, Err: &out})
 	const event = `S2 gets from S1: AppendEntries .* term 3 \(event .*\)`
 	for _, want := range []string{
-		event + `\s+With keep-vote-within-term on, this event would have had another result`,
+		event + `\s+With keep-vote-within-term on, this event would have had a different result`,
 		event + ` <- without keep-vote-within-term(?s:.*)the chain of causes:`,
 	} {
 		if !regexp.MustCompile(want).MatchString(out.String()) {

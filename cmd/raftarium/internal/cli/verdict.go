@@ -114,15 +114,20 @@ func (c savedCauses) save(s *cluster.Session) {
 // prepends suspects, which are marked events from elsewhere in the run. Marks and suspects need replays, so they're
 // skipped after an interrupt.
 func (c savedCauses) addTo(ctx context.Context, played *playedRun, lines []violationJSON, violations []check.Violation) (err error) {
-	var marks story.Marks
+	var marks map[int]story.Marks // by index in violations
 	if len(c) > 0 && !played.interrupted() {
 		chains := slices.Collect(maps.Values(c))
-		marks, err = awaitGuarded(ctx, func(context.Context) (story.Marks, error) {
-			return findMarks(played.code, played.scenario, chains...), nil
+		marks, err = awaitGuarded(ctx, func(context.Context) (map[int]story.Marks, error) {
+			found := findDifferences(played.code, played.scenario, chains...)
+			marks := map[int]story.Marks{}
+			for i := range violations {
+				marks[i], _ = marksFor(played.code, played.scenario, &violations[i], found)
+			}
+			return marks, nil
 		})
 	}
 	for i, v := range violations {
-		lines[i].setCauses(c[v.Event], c[v.Against.Event], marks)
+		lines[i].setCauses(c[v.Event], c[v.Against.Event], marks[i])
 	}
 
 	needsSuspects := len(lines) > 0 && !lines[0].hasMark()
@@ -155,7 +160,8 @@ func causesOf(code cluster.Code, sc *script.Scenario) ([]chainLine, *againstJSON
 
 	line := violationsToJSON(list)[0]
 	own, against := s.Causes(list[0].Event, story.ChainReach), s.Causes(list[0].Against.Event, story.ChainReach)
-	line.setCauses(own, against, findMarks(code, sc, own, against))
+	marks, _ := marksFor(code, sc, &list[0], findDifferences(code, sc, own, against))
+	line.setCauses(own, against, marks)
 	if !line.hasMark() {
 		line.Causes = withSuspects(line.Causes, code, sc, &list[0])
 	}

@@ -316,8 +316,8 @@ func TestRejectionNamesItsReason(t *testing.T) {
 		want           string
 	}{
 		{5, 4, 2, 3, "I have no entry 5 (try from 3)"},
-		{2, 2, 1, 1, "my entry 2 is of term 3 (try from 2)"},
-		{2, 4, 2, 3, "my entry 2 is of term 3 (try from 2)"},
+		{2, 2, 1, 1, "my entry 2 is from term 3 (try from 2)"},
+		{2, 4, 2, 3, "my entry 2 is from term 3 (try from 2)"},
 	} {
 		var n node
 		var out raft.Effects

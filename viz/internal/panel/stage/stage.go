@@ -70,10 +70,12 @@ func (p *Panel) Draw(c widget.Surface, f *scene.Frame, r draw.Rect, in In) {
 	f.Options.Labels = in.ShowsMessageLabels
 	f.Options.Fade = in.Fade
 
-	// The scene draws the Restart buttons, but we have to bind them.
+	// The scene draws the Restart and Resume buttons, but we have to bind them.
 	for i := range f.View.Servers {
 		if s := &f.View.Servers[i]; !s.Up {
 			c.On(scene.RestartID(s.ID), script.Restart{Servers: script.Target{IDs: []raft.ID{s.ID}}})
+		} else if s.Paused {
+			c.On(scene.ResumeID(s.ID), script.Resume{Servers: script.Target{IDs: []raft.ID{s.ID}}})
 		}
 	}
 
