@@ -135,6 +135,33 @@ func TestACrashLeadsToItsRestart(t *testing.T) {
 	}
 }
 
+func TestTheProposalFollowsTheLastFault(t *testing.T) {
+	for steps, want := range map[string]string{
+		"pause s1":    "Resume S1.",
+		"pause s3":    "Resume S3.",
+		"pause s2 s3": "Resume a server.",
+		"remove s3":   "Press Fire 3 Appends.",
+	} {
+		p := newPlayer(t, figure2)
+		p.do("timeout s1; 1s; fire 3 x from A; 1s; " + steps)
+		p.rest()
+		if !strings.HasSuffix(p.sentence.Text, want) {
+			p.fail("after %q, want %q", steps, want)
+		}
+	}
+}
+
+func TestTheFirstWinSaysWhatANoOpIs(t *testing.T) {
+	for header, want := range map[string]bool{figure2: true, figure2Only: false} {
+		p := newPlayer(t, header)
+		p.do("timeout s1")
+		p.rest()
+		if got := strings.Contains(strings.Join(p.protocol, "\n"), "a no-op, an empty entry"); got != want {
+			p.fail("explains the no-op: got %v, want %v", got, want)
+		}
+	}
+}
+
 func TestARestartExplainsItsDashedCells(t *testing.T) {
 	const willTell, knows = "The leader will tell it how much is committed.", "It now knows how much is committed."
 	for _, c := range []struct{ steps, first, later string }{

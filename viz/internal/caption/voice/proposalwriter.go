@@ -65,6 +65,10 @@ func (w proposalWriter) proposal(step Step, subject raft.ID) (proposals []phrase
 		if crashed := query.CrashedMembers(w.run); len(crashed) == 1 {
 			return []phrase{compose("Restart %v.", crashed[0])}, crashed[0]
 		}
+	case Resume:
+		if paused := query.PausedMembers(w.run); len(paused) == 1 {
+			return []phrase{compose("Resume %v.", paused[0])}, paused[0]
+		}
 	}
 	for _, text := range w.untargetedProposal(step) {
 		proposals = append(proposals, phrase{text: text})
@@ -102,9 +106,9 @@ func (w proposalWriter) untargetedProposal(step Step) []string {
 		return []string{"Press More to repair the network.", "Press More to change that.", "Press More."}
 	case FreeDisks:
 		if w.controls.NoKeys {
-			return []string{"Press More, then Type an action, and enter free all.", "Under More, type the action free all."}
+			return []string{"Press More, then Type an action, and enter “free all”.", "Under More, type the action “free all”."}
 		}
-		return []string{"Press / and enter free all."}
+		return []string{"Press / and enter “free all”."}
 	}
 	return nil
 }
