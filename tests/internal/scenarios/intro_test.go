@@ -19,7 +19,7 @@ func TestTheIntroductionTellsTheSameStoryOnEverySeed(t *testing.T) {
 		}
 		sc.Config.Seed = uint64(seed + 1)
 		stops, err := lecture.Stops(code, sc)
-		if err != nil || len(stops) != 13 {
+		if err != nil || len(stops) != 19 {
 			t.Fatalf("seed %d: %d stops, %v", sc.Config.Seed, len(stops), err)
 		}
 		for i, stop := range stops {

@@ -9,6 +9,7 @@ import (
 	"raftarium/raft"
 	"raftarium/viz/internal/player/playback"
 	"raftarium/viz/scene"
+	"raftarium/viz/ui"
 )
 
 // Picture simplifies the cluster view and logs for a lesson, according to [lessonStyles]. Whereas free play shows
@@ -60,6 +61,24 @@ func (p *Picture) Focus() scene.Focus {
 		f.Places = ringPlaces(&p.player.View, p.player.Base.Config.Servers)
 	}
 	return f
+}
+
+// Palette returns theme, or its one-colour variant while the user follows a lesson that never explains terms. An
+// experiment shows the terms, so it gets their colours too.
+func (p *Picture) Palette(theme *ui.Theme) *ui.Theme {
+	style, _ := p.pos.lessonStyle()
+	if style.hasOneColor && !p.pos.InUnscriptedFuture() {
+		return oneColorThemes[theme]
+	}
+	return theme
+}
+
+// oneColorThemes maps each theme to its variant. The variants are shared, because callers compare themes by pointer.
+var oneColorThemes = map[*ui.Theme]*ui.Theme{&ui.Dark: withOneTermColor(ui.Dark), &ui.Light: withOneTermColor(ui.Light)}
+
+func withOneTermColor(theme ui.Theme) *ui.Theme {
+	theme.OneTermColor = true
+	return &theme
 }
 
 // styledStop returns the stop whose style applies: the one at the playhead, or else the one being approached, or
