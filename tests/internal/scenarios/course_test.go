@@ -247,7 +247,7 @@ func TestAllShortAttemptsAtTheLessons(t *testing.T) {
 func TestLesson6IsHopelessOnceS5Leads(t *testing.T) {
 	file, _ := shipped.Find("lesson-6")
 	lost := follow(t, firstPosition(t, taskIn(t, file), false), "Time out S5", "Time out S5")
-	if !strings.HasPrefix(lost.DeadEnd, "S5 has overwritten v=a") {
+	if !strings.HasPrefix(lost.DeadEnd, "S5 overwrote v=a") {
 		t.Fatalf("%v has the dead end %q, want that of S5", lost, lost.DeadEnd)
 	}
 	search(t, lost, slow.Count(3, 5), func(p solve.Position) { checkAttempt(t, file.Name, p) })
@@ -267,7 +267,7 @@ func TestATaskThatNeedsAWriteInPlaceOfTheNoOpSaysSo(t *testing.T) {
 		lacksNoOp := slices.Contains(futures(t, file, 0)[0].Config.Without, "leader-noop")
 		needsClient := slices.ContainsFunc(taskIn(t, file).Solution, func(move string) bool { return strings.HasPrefix(move, "C1 ") })
 		task := stops[len(stops)-1].Text
-		if want := lacksNoOp && needsClient; strings.Contains(task, "adds no entry here until a client writes") != want {
+		if want := lacksNoOp && needsClient; strings.Contains(task, "doesn't add an entry until a client writes") != want {
 			t.Errorf("%s has the task %q; want a word on the missing no-op: %v", file.Name, task, want)
 		}
 	}

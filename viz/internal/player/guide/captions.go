@@ -32,7 +32,7 @@ const (
 	experimentLead = "Your experiment"
 	questionLead   = "Predict"
 	watchLead      = "Watch the run"
-	taskRulesLead  = "The task needs its own rules. Try again."
+	taskRulesLead  = "This task doesn't allow switching rules. Try again."
 )
 
 // Caption returns the caption at the playhead. The guide must be active.
@@ -77,7 +77,7 @@ func (cs *Captions) Caption() Caption {
 	// One of the scenario's expectations fails between this stop and the next.
 	case cs.stops.all[stop].Failed != "":
 		c.Caption = widget.Caption{Lead: "This run differs from its scenario", Tone: widget.Wrong, Text: cs.stops.all[stop].Failed}
-		c.More = []string{"The notes of the scenario may be false with these settings or this code."}
+		c.More = []string{"The scenario's notes may be wrong with these settings or this code."}
 	case cs.hasPassed(stop):
 		c.Text = cmp.Or(cs.latestAction(stop), cs.watchCaption(stop), watchServers)
 		c.Stale = true
@@ -103,7 +103,7 @@ func (cs *Captions) taskLead(task int) (string, widget.Tone) {
 	case cs.tasks.switchedRule(cs.stops.all[task].Event, p.View.Events):
 		return taskRulesLead, widget.Wrong
 	case p.View.Now.Sub(acted) >= settleTime:
-		return "Not solved yet. Go on, or try again.", widget.Wrong
+		return "Not solved yet. Keep going, or try again.", widget.Wrong
 	// The user acted while paused, and the action changed something.
 	case cs.pos.InUnscriptedFuture() && !p.Playing && !cs.owner.Setting().ActionHadNoEffect:
 		return "Your turn: press Play to see the effect", widget.Neutral
@@ -167,7 +167,7 @@ func (cs *Captions) addFeedback(c *Caption, asked, choice int) {
 	case choices[choice].Right:
 		c.Lead = "Correct: " + answer
 	default:
-		c.Lead = "Not correct. The answer is “" + answer + "”."
+		c.Lead = "Not correct. Answer: " + answer
 		c.Tone = widget.Wrong
 		reply = "You chose “" + script.Caption(choices[choice].Text) + "”. " + script.Caption(choices[choice].Reply)
 	}

@@ -106,7 +106,7 @@ func TestAnOpenQuestionStopsEveryWayThroughTime(t *testing.T) {
 }
 
 func TestAnAnswerPlaysToItsExplanation(t *testing.T) {
-	for choice, want := range []string{"Not correct. The answer is “No”.", "Correct: No"} {
+	for choice, want := range []string{"Not correct. Answer: No", "Correct: No"} {
 		g := quizAt(t, 1)
 		g.Answer(choice)
 		play(g)
