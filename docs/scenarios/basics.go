@@ -52,7 +52,7 @@ var basicQuestions = []Question{
 		Subject: aboutMajorities,
 		Text:    "What is a majority, and why is it enough?",
 		Answer: "A majority is more than half of all voting servers, whether they are up or down. " +
-			"Any two majorities share a server, so two candidates cannot win the same term, and every winner needs a vote from a server that stores a given committed entry.",
+			"Any two majorities share a server, so two candidates cannot win the same term, and each committed entry is stored by at least one of a winner's voters.",
 		Scenario: "lesson-1",
 		keywords: "quorum, overlap, intersect, wait for all servers, unanimous",
 	},
@@ -80,8 +80,8 @@ var basicQuestions = []Question{
 	{
 		Subject: aboutElections,
 		Text:    "How does a leader answer a RequestVote?",
-		Answer: "It refuses a request from its own or an earlier term; for a later term, it steps down and then votes like any follower. " +
-			"With leader stickiness, an extension, it ignores the request instead.",
+		Answer: "It refuses a request from its own term or an earlier one, and steps down and votes like any follower if the term is later. " +
+			"With an extension called leader stickiness, it ignores the request instead.",
 		Scenario: "term-and-vote",
 		keywords: "current leader receives a vote request",
 	},
@@ -112,7 +112,7 @@ var basicQuestions = []Question{
 	{
 		Subject: aboutReplication,
 		Text:    "When is an entry committed, and when does the client get its reply?",
-		Answer: "An entry is committed once the leader that created it has stored it on a majority, and this also commits all entries before it. " +
+		Answer: "A leader commits an entry from its own term when it learns that a majority has stored it, and this also commits all entries before it. " +
 			"The leader then applies it and replies to the client.",
 		Scenario: "lesson-1",
 		keywords: "commit rule, definition, log replication, steps of a write, acknowledge",
@@ -160,7 +160,7 @@ var basicQuestions = []Question{
 	{
 		Subject: aboutCrashes,
 		Text:    "What if the leader commits an entry and crashes before the others know?",
-		Answer: "The entry is safe, because a majority stores it and only a server that has it can win an election. " +
+		Answer: "The entry can't be lost, because a majority stores it and only a server that has it can win an election. " +
 			"The new leader commits it again, together with the first entry from its own term.",
 		Scenario: "election-restriction",
 		keywords: "followers have not learned the commit index",
@@ -169,7 +169,7 @@ var basicQuestions = []Question{
 		Subject: aboutSafety,
 		Text:    "What is Election Safety?",
 		Answer: "At most one leader is elected in a term. " +
-			"This holds because a leader needs the votes of a majority, and each server votes only once in a term, even across a crash.",
+			"This holds because a leader needs votes from a majority, and each server votes only once in a term, even across a crash.",
 		Scenario: "persistent-vote",
 		keywords: "Figure 3, safety property, guarantee, invariant, two leaders in the same term",
 	},

@@ -45,8 +45,8 @@ var entries = []Entry{
 		Word:    "commit",
 		Forms:   []string{"commits", "committed", "committing", "commitment"},
 		Chapter: "lesson-1",
-		Definition: "A command is committed when it is final: no crash or change of leader can undo it. " +
-			"That takes copies on more than half of the servers, and the leader finds out a little later, from their replies.",
+		Definition: "A leader commits a new command, and all commands before it, when it learns that more than half of the servers have stored it. " +
+			"A committed command is final: no crash or change of leader can undo it.",
 	},
 	{
 		Word:    "commit index",
@@ -114,8 +114,8 @@ var entries = []Entry{
 		Word:    "learner",
 		Forms:   []string{"learners"},
 		Chapter: "lesson-10",
-		Definition: "A learner is a server that receives a copy of the log but has no say in any decision. " +
-			"A new server is a learner until it has caught up.",
+		Definition: "A learner is a server that receives a copy of the log, but doesn't count towards a majority until it has caught up and become a voter. " +
+			"It still grants votes, which count only if the candidate already lists it as a voter.",
 	},
 	{
 		Word:    "linearizable",
@@ -143,7 +143,7 @@ var entries = []Entry{
 		Forms:   []string{"no-ops", "noop"},
 		Chapter: "lesson-6",
 		Definition: "A no-op is a command that does nothing. " +
-			"A new leader adds one to its log, because it can confirm commands from earlier terms only together with one from its own term.",
+			"A new leader adds one to its log, because it can commit commands from earlier terms only together with one from its own term.",
 	},
 	{
 		Word:    "partition",
