@@ -63,8 +63,8 @@ var advancedQuestions = []Question{
 	{
 		Subject: aboutElections,
 		Text:    "Why are timeouts random, and what if they are too short?",
-		Answer: "Random timeouts make repeated split votes unlikely. A timeout that is not well above a round trip " +
-			"causes needless or failing elections.",
+		Answer: "Random timeouts make repeated split votes unlikely. A timeout that isn't much longer than a round trip " +
+			"causes elections that are unnecessary or that fail.",
 		Scenario: "lesson-2",
 		keywords: "election timeout, same fixed timeout, candidates at the same time, tie, choose the value, range, 150 300 ms, heartbeat interval, latency",
 	},
@@ -101,7 +101,7 @@ var advancedQuestions = []Question{
 	{
 		Subject: aboutPartitions,
 		Text:    "What if only the link between the leader and one follower fails?",
-		Answer: "The leader can still commit with the others, but the follower times out and its later term deposes the leader, " +
+		Answer: "The leader can still commit with the others, but the follower times out, and its later term makes the leader step down, " +
 			"unless pre-vote and leader stickiness prevent this.",
 		Scenario: "broken-link",
 		keywords: "partial partition, cannot reach the leader, reaches the others, single connection, leadership flaps",
@@ -204,7 +204,7 @@ var advancedQuestions = []Question{
 	{
 		Subject: aboutClients,
 		Text:    "Why do leases depend on clocks?",
-		Answer: "A leader with a lease answers reads alone for as long as no other leader can be elected. " +
+		Answer: "A leader with a lease answers reads without asking the others, during the time in which no other leader can be elected. " +
 			"If its clock is slow, it trusts the lease for too long, so its reads can be stale.",
 		Scenario: "lease-broken",
 		keywords: "lease read, clock drift, pause, expire",
@@ -244,7 +244,7 @@ var advancedQuestions = []Question{
 	{
 		Subject: aboutElections,
 		Text:    "Can I choose the leader?",
-		Answer: "Yes, with a leadership transfer, an extension: the leader brings your server up to date and tells it to start an election at once. " +
+		Answer: "Yes, with an extension called leadership transfer: the leader brings your server up to date and tells it to start an election at once. " +
 			"It still needs a majority, and a later election can replace it.",
 		Scenario: "rolling-restart",
 		keywords: "preferred, priority, force",
