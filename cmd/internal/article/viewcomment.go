@@ -50,7 +50,7 @@ func checkViewWords(words []string) error {
 		isDetail := slices.Contains(RowDetails, word)
 		switch {
 		case hasRows && !isDetail && word != "rows":
-			return fmt.Errorf("rows cannot show %q; choose from %s, as in %s", word, strings.Join(RowDetails, ", "), viewExample)
+			return fmt.Errorf("rows can't show %q; choose from %s, as in %s", word, strings.Join(RowDetails, ", "), viewExample)
 		case hasRows || slices.Contains(plainViews, word):
 		case isDetail || word == "row":
 			return fmt.Errorf(`the view %q needs the word "rows", as in %s`, word, viewExample)

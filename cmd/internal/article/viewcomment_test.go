@@ -10,8 +10,8 @@ import (
 func TestAWrongViewGetsANote(t *testing.T) {
 	const wrongKey = `must begin with "view:"`
 	for comment, want := range map[string]string{
-		"# view: rows, disc":         `rows cannot show "disc"; choose from logs, `,
-		"# view: rows, log":          `rows cannot show "log"`,
+		"# view: rows, disc":         `rows can't show "disc"; choose from logs, `,
+		"# view: rows, log":          `rows can't show "log"`,
 		"# view: disk":               `the view "disk" needs the word "rows"`,
 		"# view: row":                `the view "row" needs the word "rows"`,
 		"# view: servise":            `there is no view "servise"`,

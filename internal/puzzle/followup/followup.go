@@ -54,7 +54,7 @@ func TwoLeaders(code cluster.Code, task *lecture.Task, moves []string) *Run {
 		return nil
 	}
 
-	const text = "Both clients got an OK, but %s has cat and %s has dog. Index and term are equal, so a follower confirms dog but keeps cat."
+	const text = "Both clients got an OK, but %s has cat and %s has dog. The entries have the same index and term, so a follower confirms dog but keeps cat."
 	return r.finish(Run{
 		Label: "Write at both leaders",
 		Title: fmt.Sprintf("Two different writes are committed as entry %d.", index),
@@ -96,10 +96,10 @@ func OwnTerm(code cluster.Code, task *lecture.Task, moves []string, m *lecture.M
 	}
 	r.replay(moves[m.Move+1:])
 
-	const text = "A majority stores fox, which is of %s's own term %d. That commits entry %d too, because this majority elects no server that lacks fox."
+	const text = "A majority stores fox, from %s's own term %d. Committing fox commits entry %d too, because this majority won't vote for a server that lacks fox."
 	return r.finish(Run{
 		Label: "Protect the old entry",
-		Title: "An entry of the leader's own term protects the old one.",
+		Title: "An entry from the leader's own term protects the old entry.",
 		Text:  fmt.Sprintf(text, words.Name(leader.ID), leader.Raft.Term, old.Index),
 	})
 }

@@ -78,11 +78,11 @@ func newHistory(code cluster.Code, r *random, servers int) (*history, error) {
 	}
 
 	h := &history{session: s, random: r}
-	h.do("note All logs start empty. In this run, leaders append no no-op entry.")
+	h.do("note All logs start empty. In this run, a new leader doesn't append a no-op.")
 	for range 3 + r.below(3) {
 		h.playTerm(servers)
 	}
-	h.do("note These are the logs of the question.")
+	h.do("note These are the logs in the question.")
 	return h, h.err
 }
 
@@ -162,7 +162,7 @@ func (h *history) elect(servers int) group {
 	h.do("timeout %v", g.leader)
 	h.session.Advance(electionWait)
 	if h.session.Glance(g.leader).Role != raft.Leader {
-		h.err = cmp.Or(h.err, fmt.Errorf("this Raft does not elect S%d, although a majority should vote for it", g.leader))
+		h.err = cmp.Or(h.err, fmt.Errorf("this Raft didn't elect S%d, even though a majority should vote for it", g.leader))
 	}
 	return g
 }
@@ -185,7 +185,7 @@ func (h *history) appendEntry(g group, term raft.Term) string {
 	for waited := time.Duration(0); waited < maxReplyWait && h.session.Busy(1); waited += latency {
 		h.session.Advance(latency)
 	}
-	return fmt.Sprintf(" It appends entry %d, and sends its log up to there to %s.", h.session.Glance(g.leader).Stored, g.followerNames())
+	return fmt.Sprintf(" It appends entry %d, and sends its log up to that entry to %s.", h.session.Glance(g.leader).Stored, g.followerNames())
 }
 
 // logsOf returns each server's log on disk, as a list of terms.

@@ -32,7 +32,7 @@ func dotsFigure(outages []outage) article.Figure {
 }
 
 func describeAverage(outages []outage) string {
-	words := "On average, the leader is missing for "
+	words := "On average, there is no leader for "
 	if anyTimedOut(outages) {
 		words += "over "
 	}

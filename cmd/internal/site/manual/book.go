@@ -22,13 +22,13 @@ type part struct {
 
 // bookParts returns the book's parts in reading order, with one chapter per lesson.
 var bookParts = sync.OnceValue(func() []part {
-	parts := []part{{document: document{"docs/book/README.md", "The way through the chapters, and the whole algorithm on one screen."}, stem: "book"}}
+	parts := []part{{document: document{"docs/book/README.md", "A guide to the chapters, and the whole algorithm on one screen."}, stem: "book"}}
 	for _, s := range scenarios.Library() {
 		if s.Lesson() {
 			parts = append(parts, part{document: document{"docs/book/" + s.Name + ".md", s.Teaches()}, stem: s.Name, lesson: s})
 		}
 	}
-	return append(parts, part{document: document{"docs/reference/glossary.md", "The words of Raft, each in a sentence or two."}, stem: "glossary"})
+	return append(parts, part{document: document{"docs/reference/glossary.md", "Raft's vocabulary, with each word explained in a sentence or two."}, stem: "glossary"})
 })
 
 // partStem returns file's stem, or "" if the file isn't part of the book.

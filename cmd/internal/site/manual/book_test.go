@@ -146,8 +146,8 @@ func TestWrongFiguresAreErrors(t *testing.T) {
 		"[Experiment](../scenarios/lesson-6.txt#step=1)\n": "an experiment needs a table",
 
 		beats("soon | A |"):                                `found the time "soon"`,
-		beats("2 ms | A |", "1 ms | B |"):                  "in the order of time",
-		beats("2 ms | A |", "before 2 ms | B |"):           "in the order of time",
+		beats("2 ms | A |", "1 ms | B |"):                  "sort the beats by time",
+		beats("2 ms | A |", "before 2 ms | B |"):           "sort the beats by time",
 		beats("1 ms | A | S1, cell 2"):                     `found the mark "cell 2"`,
 		beats(slices.Repeat([]string{"1 ms | A |"}, 7)...): "has 7 beats",
 

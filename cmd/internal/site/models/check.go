@@ -125,7 +125,7 @@ func drawDivergence(p *picture, logs logTable, at sim.CheckPosition) slider {
 		align = "end"
 		offset = -offset
 	}
-	p.text("parted", "small dim "+align, point{grip.x + offset, grip.y}, "the logs part here")
+	p.text("parted", "small dim "+align, point{grip.x + offset, grip.y}, "the logs diverge here")
 
 	return slider{
 		id:       2,
@@ -160,13 +160,13 @@ func checkCaption(o sim.CheckOutcome) string {
 
 	switch {
 	case o.Won():
-		return fmt.Sprintf("S2 accepts without looking, and keeps the wrong %s. S1 believes that the logs are equal.",
+		return fmt.Sprintf("S2 accepts without checking, and keeps the wrong %s. S1 believes that the logs are equal.",
 			entriesText(shared+1, named))
 	case !o.Accepted:
-		return fmt.Sprintf("S1 names entry %d, from term %d. That of S2 is from term %d, so S2 refuses, and S1 must try further back.",
+		return fmt.Sprintf("S1 names entry %d, from term %d. S2's entry there is from term %d, so S2 refuses, and S1 must try an earlier entry.",
 			named, term, o.Before.At(named).Term)
 	case o.At.Rule == sim.WrongRule:
-		return fmt.Sprintf("S2 accepts without looking, and is lucky: the logs agreed up to entry %d, and the message replaces everything after that.",
+		return fmt.Sprintf("S2 accepts without checking, but is lucky: the logs agreed up to entry %d, and the message replaces everything after that.",
 			shared)
 	}
 	return fmt.Sprintf("Entry %d is from term %d in both logs, so all entries up to it agree. S2 accepts, and replaces its %s.",

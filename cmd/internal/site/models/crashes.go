@@ -202,27 +202,27 @@ func crashesCaption(o sim.CrashesOutcome) string {
 
 	switch o.State {
 	case sim.CatchingUp:
-		return fmt.Sprintf("The leader S%d finds a log that is behind, and sends the missing words.", leader)
+		return fmt.Sprintf("The leader, S%d, finds a log that is behind and sends the missing words.", leader)
 	case sim.LeaderAlone:
-		return fmt.Sprintf("S%d is alone, and one of three is no majority. So C1 waits until you restart a second server.", leader)
+		return fmt.Sprintf("S%d is alone, and one of three isn't a majority. So C1 waits until you restart a second server.", leader)
 	case sim.AllDown:
 		return "All three servers are down, but their words are on their disks. Restart any of them."
 	case sim.AwaitingTimer:
-		return "No leader is heard, so the timers run down."
+		return "No heartbeats arrive from a leader, so the timers run down."
 	case sim.CandidateWins:
 		return fmt.Sprintf("S%d has timed out. It asks for votes, and gets a majority.", candidate)
 	case sim.CandidateAlone:
-		return fmt.Sprintf("S%d asks for votes, but nobody answers, and its own vote is no majority. "+
+		return fmt.Sprintf("S%d asks for votes, but nobody answers, and its own vote isn't a majority. "+
 			"So C1 waits until you restart a second server.", candidate)
 	case sim.CandidateLoses:
-		return fmt.Sprintf("S%d asks for votes, but it cannot win, because it has missed the confirmed word `%s`.",
+		return fmt.Sprintf("S%d asks for votes, but it can't win, because it missed the confirmed word `%s`.",
 			candidate, o.At.LatestWord())
 	}
 
 	if len(o.At.Running()) == len(o.Servers) {
-		return fmt.Sprintf("Three servers keep a word for the client C1. Their leader S%d answers with the latest one, `%s`.",
+		return fmt.Sprintf("Three servers keep a word for the client C1. Their leader, S%d, answers with the latest one, `%s`.",
 			leader, o.Answer)
 	}
-	return fmt.Sprintf("One server is down, but two of three are enough. C1 gets its latest word, `%s`, from the leader S%d.",
+	return fmt.Sprintf("One server is down, but two of three are enough. C1 gets its latest word, `%s`, from the leader, S%d.",
 		o.Answer, leader)
 }

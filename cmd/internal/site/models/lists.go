@@ -62,22 +62,22 @@ func listsCaption(o sim.RivalsOutcome) string {
 
 	switch {
 	case o.Won():
-		return "S2 has a majority of the old list, and S5 a majority of the new. Nobody has voted twice, yet both lead."
+		return "S2 has a majority of the old list, and S5 has a majority of the new list. Nobody has voted twice, yet both lead."
 	case s5.Leads() && o.At.Rule == sim.RaftRule:
 		return "S5 leads with a majority of each list. That takes two of the three old voters, so too few are left for S2."
 	case s5.Leads() && s3.VotesFor(s5.ID):
-		return "S5 leads, and has also taken the vote of S3, which S2 needed. Start again, and let S5 reach fewer voters."
+		return "S5 leads, and also got S3's vote, which S2 needed. Start again, and let S5 reach fewer voters."
 	case s5.Leads():
 		return "S5 leads with a majority of the new list. S2 knows only the old list, in which two votes are enough."
 	case len(s3.Refused) > 0:
 		return "S1 will not vote for S2, whose log lacks entry 3. So both candidates need S3 as their second old voter, " +
 			"and S3 votes only once."
 	case sim.CountVotes(s5.ID, o.Row) >= raft.Quorum(len(o.Row)):
-		return "S5 has a majority of the new list. But the joint list also demands two of the old voters, and S5 has only S1."
+		return "S5 has a majority of the new list. But the joint list also requires two of the old voters, and S5 has only S1."
 	case len(s1.Refused) > 0:
 		return "S1 refuses S2, whose log lacks entry 3. But two old voters are enough, so S2 leads."
 	case s2.Leads():
 		return "S2 knows only the old list, and leads with two of its three voters. S5 has no majority yet."
 	}
-	return "Nobody leads yet. S2 needs two voters of the old list, and S5 has fewer than three of the new list."
+	return "Nobody leads yet. S2 needs two votes from the old list, and S5 has fewer than three from the new list."
 }

@@ -94,7 +94,7 @@ func (t logTable) endSlider(row logRow, log sim.Log, shortest int, to func(lengt
 		grid:      t.grid,
 		lane:      around(row.y, frameHeight),
 		grip:      point{t.column(length).to + t.picture.gripRadius()/2, row.y},
-		name:      "End of the log of " + serverName(row.id),
+		name:      "End of " + serverName(row.id) + "'s log",
 		valueText: entriesText(length, length),
 	}
 }

@@ -108,7 +108,7 @@ func TestListsFollowThePaper(t *testing.T) {
 		c.shows(key("server", 2), "leader", s3ForS2)
 		c.shows(key("server", 5), "leader", s5Wins)
 		c.shows(key("tally", 5), fmt.Sprintf("%d of 5", newForS5), true)
-		c.says("taken the vote of S3", !isRaft && s3ForS5)
+		c.says("also got S3's vote", !isRaft && s3ForS5)
 		c.wins(s3ForS2 && s5Wins)
 	})
 }

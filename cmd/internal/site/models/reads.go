@@ -168,7 +168,7 @@ func readSlider(l readsLayout, read bar, id, start int, to func(start int) sim.P
 		grid:      l.starts,
 		lane:      around(read.y, 2*barHeight),
 		grip:      point{read.x.middle(), read.y},
-		name:      "Start of the read of " + read.client,
+		name:      "Start of " + read.client + "'s read",
 		valueText: fmt.Sprint("time ", start),
 	}
 }
@@ -185,5 +185,5 @@ func readsCaption(o sim.ReadsOutcome) string {
 	case o.OldReadIsLate():
 		return "You have found a stale read. C1 asks after C2 has heard “done”, so a correct service must not answer `old`."
 	}
-	return "You have found a stale read, although C2 still waits when C1 asks. C3 has already read `new`, so the write has taken effect."
+	return "You have found a stale read, even though C2 is still waiting when C1 asks. C3 has already read `new`, so the write has taken effect."
 }

@@ -130,10 +130,10 @@ func comparisonClause(o sim.RestrictionOutcome) string {
 	candidate, voter := o.Candidate.Log, o.Voter.Log
 	if lastTermsDecide(o) {
 		age := byOrder(candidate.LastTerm(), voter.LastTerm(), "an earlier", "the same", "a later")
-		return "The log of S3 ends in " + age + " term"
+		return "S3's log ends in " + age + " term"
 	}
 
-	clause := "The log of S3 is " + byOrder(len(candidate), len(voter), "shorter", "just as long", "longer")
+	clause := "S3's log is " + byOrder(len(candidate), len(voter), "shorter", "just as long", "longer")
 	if o.At.Rule == sim.RaftRule {
 		clause += " and ends in the same term"
 	}

@@ -92,7 +92,7 @@ func reachSliders(o sim.RivalsOutcome, s screen, leftLimit int) []slider {
 		grid:      g,
 		lane:      around(leftBand.requestY, 2*minTouchSize),
 		grip:      point{g.column(o.At.Left).to, leftBand.requestY},
-		name:      "Reach of the request of " + serverName(o.Left().ID),
+		name:      "Reach of " + serverName(o.Left().ID) + "'s request",
 		valueText: "as far as " + serverName(o.Column(o.At.Left).ID),
 	}
 	right := slider{
@@ -104,7 +104,7 @@ func reachSliders(o sim.RivalsOutcome, s screen, leftLimit int) []slider {
 		grid:      g,
 		lane:      around(rightBand.requestY, 2*minTouchSize),
 		grip:      point{g.column(o.At.Right).from, rightBand.requestY},
-		name:      "Reach of the request of " + serverName(o.Right().ID),
+		name:      "Reach of " + serverName(o.Right().ID) + "'s request",
 		valueText: "as far as " + serverName(o.Column(o.At.Right).ID),
 	}
 	return []slider{left, right}

@@ -12,7 +12,7 @@ var votes = model{
 	view:       simulateAndDraw(sim.Votes, drawVotes),
 	height:     rivalsHeight,
 	wrongLabel: "Several votes",
-	raftLabel:  "One vote in a term",
+	raftLabel:  "One vote per term",
 	tour: []sim.Position{
 		sim.RivalsPosition{Rule: sim.WrongRule, Left: 2, Right: 4},
 		sim.RivalsPosition{Rule: sim.WrongRule, Left: 3, Right: 4},

@@ -53,7 +53,7 @@ func stateColumns(task *lecture.Task, v *cluster.View, h runHistory) (title stri
 			{title: "on disk", cell: voteOnDisk, share: 1.0 / 3},
 		}
 	case isOff(rule.OneVotePerTerm) && longest == 0:
-		return "Votes", []column{{title: "in its term, it has voted for", cell: h.votesCast, share: 1}}
+		return "Votes", []column{{title: "in its current term, voted for", cell: h.votesCast, share: 1}}
 	}
 	return "", nil
 }

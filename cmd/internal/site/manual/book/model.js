@@ -106,7 +106,7 @@
         if (!piece.matches('[aria-hidden], :has([role])')) piece.setAttribute('aria-hidden', true);
       }
 
-      const sentence = (row.won ? '<b>You have done it.</b> ' : '') + pool[row.sentence];
+      const sentence = (row.won ? '<b>You did it.</b> ' : '') + pool[row.sentence];
       if (this.sentence.innerHTML !== sentence) this.sentence.innerHTML = sentence;
       this.figure.dataset.position = position;
       this.figure.classList.toggle('won', Boolean(row.won));
