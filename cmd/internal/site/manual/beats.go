@@ -55,7 +55,7 @@ func readBeats(table ast.Node, source []byte) (beats []beat, err error) {
 			return nil, err
 		}
 		if n := len(beats); n > 0 && b.isBefore(beats[n-1]) {
-			return nil, fmt.Errorf("the beat at %v comes after that at %v: sort the beats by time", b.At, beats[n-1].At)
+			return nil, fmt.Errorf("the beat at %v is below the one at %v: sort the beats by time", b.At, beats[n-1].At)
 		}
 		if b.Marks, err = parseMarks(plainText(cells[2], source)); err != nil {
 			return nil, err

@@ -101,7 +101,7 @@ func commitCaption(o sim.CommitOutcome) string {
 			"That same majority refuses S5."
 	case copies >= raft.Quorum(len(o.Now)):
 		return fmt.Sprintf("`v=a` is on %d of 5, but it is from an earlier term, so S1 doesn't commit it. "+
-			"That's right, because S5 could still win.", copies)
+			"That's wise, because S5 could still win.", copies)
 	}
 	return fmt.Sprintf("`v=a` is on %d of 5, which isn't a majority, so S1 doesn't commit it. "+
 		"If S5 wins and overwrites it, no promise is broken.", copies)
