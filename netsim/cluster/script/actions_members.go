@@ -12,7 +12,7 @@ import (
 var memberVerbs = []VerbInfo{
 	{
 		Name: "add", Usage: "add SERVER... [joint]",
-		Help:     "Have servers join the cluster as learners: they get the log and have no vote.",
+		Help:     "Have servers join the cluster as learners: they get the log, but don't count towards a majority.",
 		Examples: []string{"add s6", "add s6 s7"},
 		synonyms: []string{"enlarge", "grow", "learner"},
 		read:     readAdd,

@@ -83,12 +83,12 @@ func TestTheIntroductionByKeyboardAndScreenReader(t *testing.T) {
 	}
 
 	r.press("sentence/intro")
-	atStop(1, `give it a word to keep. Press Save "hello".`, false)
+	atStop(1, `ask a single server to save a word. Press Save “hello”.`, false)
 	r.ok(r.Key(kb.Enter))
-	atStop(2, "Go on, crash it. Press Crash S1.", false)
+	atStop(2, "every machine fails one day. Press Crash S1.", false)
 
-	r.js(`location.hash = 'open=intro&step=13'`)
-	atStop(13, "Still hello!", true)
+	r.js(`location.hash = 'open=intro&step=19'`)
+	atStop(19, "Now try to break it.", true)
 	r.ok(r.Key(kb.Enter))
 	r.saying("button/library", "Puzzle 1")
 }

@@ -59,7 +59,7 @@ func useModelsInAWindow(w *window) {
 	w.pointAt("index[6]") // half a column from each end of that entry
 	w.xdotool("mousemove_relative", "--", "-20", "0", "mouseup", "1")
 	untilPosition("0 5 5")
-	w.until("the sentence of a win", func(r report) bool { return r.announced("You have done it.") })
+	w.until("the sentence of a win", func(r report) bool { return r.announced("You did it.") })
 
 	w.click("cell[3 3]")
 	untilPosition("0 5 3")

@@ -104,7 +104,7 @@ func crashTheLeader(t *testing.T, r *rig) {
 }
 
 func useAModel(t *testing.T, r *rig) {
-	hasWon := element(".outcome [role=status]") + `.textContent.startsWith('You have done it.')`
+	hasWon := element(".outcome [role=status]") + `.textContent.startsWith('You did it.')`
 	r.readModel("lesson-4.html")
 	r.untilIs(element(".answer")+`.open`, "false")
 	fromX, y := r.placeOfPiece("grip[1]")

@@ -58,7 +58,7 @@ func TestPlayLeadsAnEmbeddedPuzzleThroughItsNotes(t *testing.T) {
 		r.restsAt(stop)
 	}
 	r.tick(2)
-	r.wantTaskTitle("Make one server apply cat")
+	r.wantTaskTitle("Make one server apply “cat”")
 }
 
 // checkLatestMove checks that the list shows all of the latest move, and paints nothing over it.

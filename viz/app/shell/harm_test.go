@@ -106,7 +106,7 @@ func TestAReplaySkipsAMoveThatIsNotPossible(t *testing.T) {
 	reloaded.settle()
 	for _, r := range []*rig{r, reloaded} {
 		r.wantTaskTitle("Real Raft holds")
-		r.find("task/move/6", "Skipped: S1 leads already.")
+		r.find("task/move/6", "Skipped: S1 is already a leader.")
 		r.find("task/move/7", `C2 reads "paid"`)
 	}
 }

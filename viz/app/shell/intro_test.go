@@ -76,7 +76,10 @@ func (r *rig) checkCue(when string) {
 
 func TestANewVisitorFollowsTheHighlightThroughTheIntroduction(t *testing.T) {
 	slow.Test(t, "plays whole lessons frame by frame")
-	cues := map[int]string{1: `Save "hello"`, 2: "Crash S1", 4: "Cut the network", 6: "Time out S1", 7: "Cut and save", 10: "Crash S1", 12: "Read the word"}
+	cues := map[int]string{
+		1: "Save “hello”", 2: "Crash S1", 4: "Cut the network", 5: "Save “cat” and “dog”", 7: "Time out S1", 9: "Cut off S3",
+		10: "Save “hello”", 12: "Save “dog” at S3", 13: "Crash S1", 14: "Repair", 17: "Read your word",
+	}
 	for _, size := range []draw.Point{laptop, handset} {
 		r := open(t, size)
 		r.click(introID)
@@ -113,7 +116,7 @@ func TestANewVisitorFollowsTheHighlightThroughTheIntroduction(t *testing.T) {
 			}
 			r.click(want)
 		}
-		if len(stops) != 13 || r.puzzleNumber() != 1 || r.screen.HasToast() || r.tree.Find(introID) != nil || !r.progress.Lessons[scenarios.Intro].Done {
+		if len(stops) != 19 || r.puzzleNumber() != 1 || r.screen.HasToast() || r.tree.Find(introID) != nil || !r.progress.Lessons[scenarios.Intro].Done {
 			t.Errorf("%v: after %d stops, the run is %q with the toast %v and the progress %+v", size, len(stops), r.name, r.screen.Toast(), r.progress)
 		}
 	}
@@ -144,10 +147,10 @@ func TestEveryWayToDoTheCuedActionCountsAsNext(t *testing.T) {
 		"Page Down":      {2, func(r *rig) { r.key("PageDown") }},
 		"the focus":      {2, func(r *rig) { r.focus = cueID; r.key("Enter") }},
 		"the key C":      {2, func(r *rig) { r.key("C") }},
-		"the keys 1, T":  {6, func(r *rig) { r.key("1"); r.key("T") }},
-		"the card":       {10, func(r *rig) { r.click("server/1"); r.click(r.find("card/", "Crash").ID) }},
-		"crash leader":   {10, func(r *rig) { r.must(r.Do("crash leader")) }},
-		"a Get, any way": {12, func(r *rig) { r.must(r.Do("get c1 x")) }},
+		"the keys 1, T":  {7, func(r *rig) { r.key("1"); r.key("T") }},
+		"the card":       {13, func(r *rig) { r.click("server/1"); r.click(r.find("card/", "Crash").ID) }},
+		"crash leader":   {13, func(r *rig) { r.must(r.Do("crash leader")) }},
+		"a Get, any way": {17, func(r *rig) { r.must(r.Do("get c1 x")) }},
 	} {
 		r := introAt(t, laptop, c.step)
 		futures := len(r.travel.Futures())
@@ -159,10 +162,10 @@ func TestEveryWayToDoTheCuedActionCountsAsNext(t *testing.T) {
 }
 
 func TestWithoutRolesNoInputLeavesTheScript(t *testing.T) {
-	r := introAt(t, laptop, 5)
+	r := introAt(t, laptop, 6)
 	stays := func(input string) {
 		t.Helper()
-		if !r.guide.At(4) || r.guide.InUnscriptedFuture() || r.screen.Modal() || r.card != nil || r.toolArmed() {
+		if !r.guide.At(5) || r.guide.InUnscriptedFuture() || r.screen.Modal() || r.card != nil || r.toolArmed() {
 			t.Fatalf("%s leaves the stop", input)
 		}
 		r.checkHidden(input)
@@ -185,14 +188,14 @@ func TestWithoutRolesNoInputLeavesTheScript(t *testing.T) {
 }
 
 func TestAnExperimentShowsEverythingUntilTheWayBack(t *testing.T) {
-	r := introAt(t, laptop, 7)
+	r := introAt(t, laptop, 9)
 	r.must(r.Do("crash s2"))
 	r.tick(1)
 	r.node("logs")
 	r.node("tab/cluster")
 	r.find("server/1", "currentTerm 1")
 	r.click("stops/next")
-	r.restsAt(6)
+	r.restsAt(8)
 	if r.checkHidden("back at the stop"); r.hiddenParts() != script.PartTerms|script.PartLogs|script.PartTools {
 		t.Errorf("%v are hidden", r.hiddenParts())
 	}

@@ -13,6 +13,7 @@ import (
 	"raftarium/viz/internal/player/playback"
 	"raftarium/viz/internal/widget"
 	"raftarium/viz/scene"
+	"raftarium/viz/ui"
 )
 
 // This file handles both kinds of lesson: scenarios with stops, and rule lessons.
@@ -101,6 +102,15 @@ func (m *model) hiddenParts() script.Parts {
 		return 0
 	}
 	return m.guide.Staging.Hidden()
+}
+
+// palette returns the theme to draw with. A lesson may simplify its colours, but not those of the library's thumbnails.
+func (m *model) palette() *ui.Theme {
+	theme := m.settings.Palette(m.host)
+	if m.screen.ShowsLibrary() {
+		return theme
+	}
+	return m.guide.Picture.Palette(theme)
 }
 
 // hidesTools reports whether the bars omit the actions and playback controls, leaving only navigation between stops.

@@ -101,7 +101,7 @@ func TestAServerThatReturnsHearsOfTheTerm(t *testing.T) {
 	r.playMoves("Cut off S3", "Time out S1")
 	r.find("move/cut-off-s1", "Cut off S1 instead")
 	r.playMoves("Reconnect S3")
-	r.find("task/move/3", "S3 has now heard of term 1")
+	r.find("task/move/3", "S3 has now seen term 1")
 	r.playMoves("Cut off S3", "Time out S2", "Cut off S2", "Time out S3")
 	r.wantTaskTitle("You broke it in 7 moves")
 }

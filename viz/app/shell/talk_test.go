@@ -85,7 +85,7 @@ func TestAPredictionHasItsOwnReply(t *testing.T) {
 		t.Error("the verdict comes before the run has shown it")
 	}
 	r.restsAt(quizAnswer)
-	r.find("caption/lead", "Not correct. The answer is “No”.")
+	r.find("caption/lead", "Not correct. Answer: No")
 	r.find("caption/more/", "You chose “Yes”. It is alone.")
 	r.click(r.find("stops/", "Look again").ID)
 	r.restsAt(quizAsk)
@@ -301,7 +301,7 @@ func TestATaskReportsItsState(t *testing.T) {
 	r.tick(1)
 	r.click("stops/leave")
 	r.key("J")
-	r.find("caption/lead", "needs its own rules")
+	r.find("caption/lead", "doesn't allow switching rules")
 }
 
 func TestFuturesMayHaveTheSameNote(t *testing.T) {
@@ -339,7 +339,7 @@ func TestATriggeredSwitchOfARuleCompletesNoTask(t *testing.T) {
 	r := open(t, wide).quizAt(quizTask)
 	r.must(errors.Join(r.Do("when s1 leads without persistent-vote"), r.Do("restart s2"), r.Pass(time.Second)))
 	r.tick(1)
-	r.find("caption/lead", "needs its own rules")
+	r.find("caption/lead", "doesn't allow switching rules")
 }
 
 func TestALessonKeepsItsHeaderInEveryEncoding(t *testing.T) {

@@ -209,7 +209,7 @@ func TestLesson8ShowsNothingStaleOnTheWayToItsTask(t *testing.T) {
 	r := open(t, pageSizes[0])
 	r.Apply(openFromLibrary{&file, 7})
 	r.settle()
-	r.find("caption/text", "x is abb")
+	r.find("caption/text", "x is “abb”")
 	r.key("PageDown")
 	for r.tick(1); r.guide.PlaysToStop(); r.tick(1) {
 		if text := r.guide.Caption().Text; strings.Contains(text, "abb") {

@@ -120,7 +120,7 @@ func TestTheHandoutOfTheIntroductionRevealsItsPartsInSteps(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	for word, want := range map[string]int{"follower": 6, ">Logs<": 8, "term ": 12, ">commit<": 0, "Violation": 0} {
+	for word, want := range map[string]int{"follower": 7, ">Logs<": 11, "term ": 0, ">commit<": 0, "Violation": 0} {
 		first := 1 + slices.IndexFunc(s.Front, func(p sheet.Panel) bool { return strings.Contains(string(p.Picture), word) })
 		if first != want {
 			t.Errorf("%q is first in picture %d, want %d", word, first, want)
@@ -153,7 +153,7 @@ at 1s solution Crash S2, Wait
 at 1s note Break it.
 `
 	front, back := pages(t, puzzle)
-	moves := "<ul><li>Cut off S1, S2 or S3, which heals an earlier cut</li><li>Reconnect S1, S2 or S3</li><li>Crash S1, S2 or S3</li>" +
+	moves := "<ul><li>Cut off S1, S2 or S3, which also repairs any earlier cut</li><li>Reconnect S1, S2 or S3</li><li>Crash S1, S2 or S3</li>" +
 		"<li>Restart S1, S2 or S3</li><li>Wait</li><li>C1 pays at a leader</li></ul>"
 	for _, want := range []string{"Servers vote &lt;twice&gt;.", moves} {
 		if !strings.Contains(front, want) {

@@ -31,7 +31,7 @@ func TestRunPlaysTheSolutionOfATask(t *testing.T) {
 		{"at 200ms  solution", "at 200ms goal c2 unanswered \"No.\"\nat 200ms solution", 7, "also wins with reads-through-log on"},
 		{"at 200ms  goal", "#", 7, "needs a goal, like"},
 		{"at 200ms  without", "#", 7, "must switch the rule off"},
-		{"at 200ms  note", "at 300ms note", 7, "`flaw` at 200ms belongs to no task"},
+		{"at 200ms  note", "at 300ms note", 7, "`flaw` at 200ms isn't part of any task"},
 		{"isolate timeout", "isolate timeot", 2, ":19:24: found \"timeot\", but no standard move has that name; did you mean `move timeout`?"},
 		{"get c2 x via leader", "get c3 x via leader", 2, "this run has the clients c1 to c2"},
 		{"get c2 x via leader", "note Hello", 2, "a move is a fault, a repair or an operation"},
@@ -93,7 +93,7 @@ func TestATaskHasOneSolutionBeforeItsNote(t *testing.T) {
 	wantRun(t, oldLeader(t, "at 0s ", "future 1\nat 0s ")+replay, "", 0, "wins in 4 moves")
 
 	noteFirst := oldLeader(t, "at 200ms  note", "#", "at 200ms  without", "at 200ms note Play.\nat 200ms without")
-	wantRun(t, noteFirst, "", 7, "(line 17): `flaw` at 200ms belongs to no task", "Move this note below them.")
+	wantRun(t, noteFirst, "", 7, "(line 17): `flaw` at 200ms isn't part of any task", "Move this note below them.")
 }
 
 func TestExplainNarratesTheSolution(t *testing.T) {
