@@ -6,7 +6,7 @@ import (
 	"raftarium/netsim/cluster/script/internal/lex"
 )
 
-// This file defines the membership changes. A server joins as a learner, which gets the log but does not vote ("add"),
+// This file defines the membership changes. A server joins as a learner, which gets the log but isn't a voter ("add"),
 // and then becomes a voter ("promote"). "demote" and "remove" undo these steps.
 
 var memberVerbs = []VerbInfo{

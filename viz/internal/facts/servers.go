@@ -77,7 +77,7 @@ func MostApplied(v *cluster.View) *cluster.ServerView {
 	return best
 }
 
-// RoleOrLearner is like [Role], but returns "learner" for a follower that can't vote yet.
+// RoleOrLearner is like [Role], but returns "learner" for a follower that isn't a voter yet.
 func RoleOrLearner(s *cluster.ServerView) string {
 	follows := IsRunning(s) && s.Raft.Role == raft.Follower
 	if follows && s.Standing == cluster.Learner && !Promoted(s) {

@@ -145,7 +145,7 @@ func (p *planner) continueButton(id string, lesson *scenarios.Scenario) ui.Butto
 func (p *planner) introSection() section {
 	intro := p.library.intro
 	e := p.entryOf(intro)
-	subtitle := "Two minutes, for beginners"
+	subtitle := "A few minutes, for beginners"
 	next := p.continueButton("library/intro", intro)
 	switch {
 	case e.bookmark.Done:

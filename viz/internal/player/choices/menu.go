@@ -66,7 +66,7 @@ func (in In) MoreActions(id raft.ID) []widget.Item {
 
 	items = append(items, actionItem("Crash it and erase its disk", noKey, script.Wipe{Servers: Only(id)}))
 	if voters := in.View.Config.Voters; len(voters) > 1 && slices.Contains(voters, id) {
-		items = append(items, actionItem("Make it a learner, without a vote", noKey, script.Demote{Servers: Only(id)}))
+		items = append(items, actionItem("Make it a learner instead of a voter", noKey, script.Demote{Servers: Only(id)}))
 	}
 	return items
 }

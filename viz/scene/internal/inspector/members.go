@@ -31,7 +31,7 @@ func addMemberRows(rows *table, s *cluster.ServerView) {
 func standingText(s cluster.Standing) string {
 	switch s {
 	case cluster.Learner:
-		return "learner: no vote yet"
+		return "learner: not a voter yet"
 	case cluster.Leaving:
 		return "a voter in the old configuration only"
 	case cluster.Outside:

@@ -26,7 +26,7 @@ func TestMembershipRolesAreLabelled(t *testing.T) {
 	for _, x := range scenetest.TextsOf(&p.List) {
 		said[x.Text] = true
 	}
-	for _, want := range []string{"5 voters +1", "old 5, new 5", "learner: no vote yet", "S1 S2 S4–S6 & S4–S8 +S9", "entry 4, not known to be committed"} {
+	for _, want := range []string{"5 voters +1", "old 5, new 5", "learner: not a voter yet", "S1 S2 S4–S6 & S4–S8 +S9", "entry 4, not known to be committed"} {
 		if !said[want] {
 			t.Errorf("nothing says %q", want)
 		}
