@@ -1,6 +1,7 @@
 package cluster
 
 import (
+	"fmt"
 	"slices"
 	"time"
 
@@ -25,6 +26,44 @@ const (
 	forLinks   = 32 // likewise, with 64 numbers for each link
 )
 
+// faultKind implements one of the kinds of random fault in package keywords.
+type faultKind struct {
+	name script.Fault
+	// draw returns the actions that start and end one fault. They may be empty.
+	draw func(cfg *script.Config, draw faultDraw) (on, off []script.Action)
+	// repair returns the actions that the final healing needs in addition to Heal, Resume and Restart. It may be nil.
+	repair func(cfg *script.Config) []script.Action
+}
+
+// faultKinds is in the order of the final repairs, on which saved runs depend.
+var faultKinds = []faultKind{
+	{name: script.FaultCrash, draw: drawCrash},
+	{name: script.FaultPartition, draw: drawPartition},
+	{name: script.FaultPause, draw: drawPause},
+	{name: script.FaultDisk, draw: drawDiskFault, repair: repairDisks},
+	{name: script.FaultClock, draw: drawDrift, repair: repairClocks},
+}
+
+// findFaultKind returns the named kind, or nil.
+func findFaultKind(name script.Fault) *faultKind {
+	for i := range faultKinds {
+		if faultKinds[i].name == name {
+			return &faultKinds[i]
+		}
+	}
+	return nil
+}
+
+// checkFaultKinds returns an error if Schedule can't draw one of the named kinds.
+func checkFaultKinds(names []script.Fault) error {
+	for _, name := range names {
+		if findFaultKind(name) == nil {
+			return fmt.Errorf("random faults of kind %q are not implemented: add the kind to faultKinds in netsim/cluster/schedule.go", name)
+		}
+	}
+	return nil
+}
+
 // HealAt returns the time at which random faults and message loss end in a run of the given length. The last fifth of
 // the run, and at least the last 2 s, is free of both.
 func HealAt(length time.Duration) time.Duration {
@@ -33,6 +72,7 @@ func HealAt(length time.Duration) time.Duration {
 
 // Schedule returns the steps that inject cfg's random faults and heal them at the end. They depend only on cfg. Message
 // loss is healed even if there are no faults. The schedule is empty if the run has neither, or has no set length.
+// An unknown kind of fault, which [Open] rejects, gets no steps.
 func Schedule(cfg script.Config) []script.Step {
 	faultless := len(cfg.Faults) == 0 && cfg.Loss == 0
 	if cfg.For <= 0 || faultless {
@@ -41,23 +81,24 @@ func Schedule(cfg script.Config) []script.Step {
 
 	heal := netsim.Time(HealAt(cfg.For))
 	var steps []script.Step
-	for i, f := range cfg.Faults {
-		steps = append(steps, drawFamily(cfg, f, uint64(i), heal)...)
+	for i, name := range cfg.Faults {
+		if kind := findFaultKind(name); kind != nil {
+			steps = append(steps, drawFamily(&cfg, kind, uint64(i), heal)...)
+		}
 	}
 
-	all := script.Target{All: true}
-	add := func(a script.Action) { steps = append(steps, script.Step{At: heal, Action: a}) }
+	add := func(actions ...script.Action) {
+		for _, a := range actions {
+			steps = append(steps, script.Step{At: heal, Action: a})
+		}
+	}
 	if len(cfg.Faults) > 0 {
-		add(script.Heal{})
-		add(script.Resume{Servers: all})
-		add(script.Restart{Servers: all})
+		add(script.Heal{}, script.Resume{Servers: everyServer}, script.Restart{Servers: everyServer})
 	}
-	if slices.Contains(cfg.Faults, script.FaultDisk) {
-		add(script.Free{Servers: all})
-		add(script.Disk{Write: cfg.Disk})
-	}
-	if slices.Contains(cfg.Faults, script.FaultClock) {
-		add(script.Clock{Servers: all})
+	for _, kind := range faultKinds {
+		if kind.repair != nil && slices.Contains(cfg.Faults, kind.name) {
+			add(kind.repair(&cfg)...)
+		}
 	}
 	if cfg.Loss > 0 {
 		add(script.Loss{})
@@ -67,12 +108,12 @@ func Schedule(cfg script.Config) []script.Step {
 
 // drawFamily draws one family of faults, such as crashes, up to time end. position is the family's index in
 // Config.Faults. Short gaps separate the faults.
-func drawFamily(cfg script.Config, f script.Fault, position uint64, end netsim.Time) []script.Step {
+func drawFamily(cfg *script.Config, kind *faultKind, position uint64, end netsim.Time) []script.Step {
 	var steps []script.Step
 	var at netsim.Time
 	for i := uint64(0); ; i++ {
 		draw := func(purpose uint64) uint64 {
-			return netsim.Draw(cfg.Seed, domainSchedule, position<<32|i, purpose, uint64(len(f)))
+			return netsim.Draw(cfg.Seed, domainSchedule, position<<32|i, purpose, uint64(len(kind.name)))
 		}
 		// A gap of 0.2 to 2 s, then a fault that lasts 0.1 to 2 s.
 		at = at.Add(200*time.Millisecond + time.Duration(netsim.Below(draw(forGap), uint64(1800*time.Millisecond))))
@@ -80,7 +121,7 @@ func drawFamily(cfg script.Config, f script.Fault, position uint64, end netsim.T
 		if until >= end {
 			return steps
 		}
-		on, off := drawFault(cfg, f, draw)
+		on, off := kind.draw(cfg, draw)
 		for _, a := range on {
 			steps = append(steps, script.Step{At: at, Action: a})
 		}
@@ -125,57 +166,68 @@ func (draw faultDraw) leaderOrUpToHalf(servers int) script.Target {
 	return draw.upToHalf(servers)
 }
 
-// drawFault returns the actions that start and end one random fault.
-func drawFault(cfg script.Config, f script.Fault, draw faultDraw) (on, off []script.Action) {
-	all := script.Target{All: true}
-	pair := func(start, end script.Action) (on, off []script.Action) {
-		return []script.Action{start}, []script.Action{end}
+var everyServer = script.Target{All: true}
+
+// startAndEnd returns the result of faultKind.draw for a fault that takes one action each way.
+func startAndEnd(start, end script.Action) (on, off []script.Action) {
+	return []script.Action{start}, []script.Action{end}
+}
+
+func drawCrash(cfg *script.Config, draw faultDraw) (on, off []script.Action) {
+	var t script.Target
+	switch draw.below(forVariant, 4) {
+	case 0:
+		t = script.Target{Leader: true}
+	case 1:
+		t = everyServer
+	default:
+		t = draw.upToHalf(cfg.Servers)
 	}
+	return startAndEnd(script.Crash{Servers: t}, script.Restart{Servers: everyServer})
+}
 
-	switch f {
-	case script.FaultCrash:
-		var t script.Target
-		switch draw.below(forVariant, 4) {
-		case 0:
-			t = script.Target{Leader: true}
-		case 1:
-			t = all
-		default:
-			t = draw.upToHalf(cfg.Servers)
-		}
-		return pair(script.Crash{Servers: t}, script.Restart{Servers: all})
+func drawPause(cfg *script.Config, draw faultDraw) (on, off []script.Action) {
+	return startAndEnd(script.Pause{Servers: draw.leaderOrUpToHalf(cfg.Servers)}, script.Resume{Servers: everyServer})
+}
 
-	case script.FaultPause:
-		return pair(script.Pause{Servers: draw.leaderOrUpToHalf(cfg.Servers)}, script.Resume{Servers: all})
-
-	case script.FaultDisk:
-		t := draw.leaderOrUpToHalf(cfg.Servers)
-		switch draw.below(forDetail, 3) {
-		case 0: // a crash during a write
-			return pair(script.Tear{Servers: t}, script.Restart{Servers: all})
-		case 1:
-			return pair(script.Fill{Servers: t}, script.Free{Servers: all})
-		}
-		slow := time.Millisecond * time.Duration(1+draw.below(forAmount, 100))
-		return pair(script.SlowDisk{Servers: t, Write: slow}, script.Disk{Write: cfg.Disk})
-
-	case script.FaultClock:
-		drift := netsim.Drift(netsim.Percent(1 + draw.below(forDetail, 25)))
-		if draw(forAmount)&1 == 0 {
-			drift = -drift
-		}
-		return pair(script.Clock{Servers: draw.upToHalf(cfg.Servers), Drift: drift}, script.Clock{Servers: all})
+func drawDiskFault(cfg *script.Config, draw faultDraw) (on, off []script.Action) {
+	t := draw.leaderOrUpToHalf(cfg.Servers)
+	switch draw.below(forDetail, 3) {
+	case 0: // a crash during a write
+		return startAndEnd(script.Tear{Servers: t}, script.Restart{Servers: everyServer})
+	case 1:
+		return startAndEnd(script.Fill{Servers: t}, script.Free{Servers: everyServer})
 	}
+	slow := time.Millisecond * time.Duration(1+draw.below(forAmount, 100))
+	return startAndEnd(script.SlowDisk{Servers: t, Write: slow}, script.Disk{Write: cfg.Disk})
+}
 
-	on = drawPartition(cfg.Servers, draw)
+func repairDisks(cfg *script.Config) []script.Action {
+	return []script.Action{script.Free{Servers: everyServer}, script.Disk{Write: cfg.Disk}}
+}
+
+func drawDrift(cfg *script.Config, draw faultDraw) (on, off []script.Action) {
+	drift := netsim.Drift(netsim.Percent(1 + draw.below(forDetail, 25)))
+	if draw(forAmount)&1 == 0 {
+		drift = -drift
+	}
+	return startAndEnd(script.Clock{Servers: draw.upToHalf(cfg.Servers), Drift: drift}, script.Clock{Servers: everyServer})
+}
+
+func repairClocks(*script.Config) []script.Action {
+	return []script.Action{script.Clock{Servers: everyServer}}
+}
+
+func drawPartition(cfg *script.Config, draw faultDraw) (on, off []script.Action) {
+	on = drawCuts(cfg.Servers, draw)
 	if on == nil {
 		return nil, nil
 	}
 	return on, []script.Action{script.Heal{}}
 }
 
-// drawPartition returns the actions that cut links in one of several ways, or nil if it cuts none.
-func drawPartition(servers int, draw faultDraw) (cuts []script.Action) {
+// drawCuts returns the actions that cut links in one of several ways, or nil if it cuts none.
+func drawCuts(servers int, draw faultDraw) (cuts []script.Action) {
 	if servers == 1 {
 		return nil
 	}

@@ -1,11 +1,13 @@
 package cluster_test
 
 import (
+	"fmt"
 	"slices"
 	"strings"
 	"testing"
 	"time"
 
+	"raftarium/internal/keywords"
 	"raftarium/netsim"
 	"raftarium/netsim/cluster"
 	"raftarium/netsim/cluster/script"
@@ -90,5 +92,42 @@ func TestOnlyEndingFaultsAreHealed(t *testing.T) {
 	pass(s, 1000)
 	if got := len(s.Scenario().Steps); got != 4 {
 		t.Errorf("%v", s.Scenario().Steps)
+	}
+}
+
+// A kind that is only declared fails here. Saved runs depend on the schedules, so their digests must never change.
+func TestEveryKindOfFaultHasItsOwnSchedule(t *testing.T) {
+	digests := map[string]uint64{
+		"crash":     0xed38c50d9ede1bbf,
+		"partition": 0xbb0afb0615fe4862,
+		"pause":     0xbedba2d734642141,
+		"disk":      0x8a17304563605c9c,
+		"clock":     0x4552cc4e74e4e4c,
+	}
+	for _, kind := range keywords.Faults {
+		cfg := config(func(c *script.Config) { c.Faults, c.For = []script.Fault{script.Fault(kind)}, time.Minute })
+		if _, err := cluster.Open(ours(), &script.Scenario{Config: cfg}, cluster.Options{}); err != nil {
+			t.Errorf("faults %s: %v", kind, err)
+			continue
+		}
+
+		var steps []byte
+		for cfg.Seed = 1; cfg.Seed <= 20; cfg.Seed++ {
+			cfg.Servers = int(cfg.Seed)
+			steps = fmt.Appendln(steps, cluster.Schedule(cfg))
+		}
+		if got := netsim.Digest(steps); got != digests[kind] {
+			t.Errorf("faults %s: the schedules have the digest %#x, want %#x", kind, got, digests[kind])
+		}
+	}
+}
+
+func TestAnUnknownKindOfFaultIsAnError(t *testing.T) {
+	cfg := config(func(c *script.Config) { c.Faults, c.For = []script.Fault{"flood"}, time.Minute })
+	if _, err := cluster.Open(ours(), &script.Scenario{Config: cfg}, cluster.Options{}); err == nil {
+		t.Error("Open accepted the kind, want an error")
+	}
+	if first := cluster.Schedule(cfg)[0]; first.At.Duration() < cluster.HealAt(cfg.For) {
+		t.Errorf("the schedule begins with %v, want no faults", first)
 	}
 }

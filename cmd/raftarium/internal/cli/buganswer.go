@@ -58,21 +58,16 @@ error.`,
 	f.StringVar(&o.rule, "rule", "", "the `rule` that is missing; 'raftarium rules' lists them, with the effect of each")
 	f.BoolVar(&o.solution, "solution", false, "explain the bug, whatever the answer")
 	f.BoolVar(&o.json, "json", false, "print one JSON object instead of text")
-	complete := func(flag string, words []string) {
-		if err := cmd.RegisterFlagCompletionFunc(flag, cobra.FixedCompletions(words, cobra.ShellCompDirectiveNoFileComp)); err != nil {
-			panic(err) // unreachable: the flag is defined above
-		}
-	}
 	var rules []string
 	for _, r := range p.Code.Rules() {
 		rules = append(rules, cobra.CompletionWithDesc(r.Name, r.Summary))
 	}
-	complete("rule", rules)
+	completeFlag(cmd, "rule", completeWord(rules))
 	var properties []string
 	for _, x := range check.Properties() {
 		properties = append(properties, string(x))
 	}
-	complete("property", properties)
+	completeFlag(cmd, "property", completeWord(properties))
 	return cmd
 }
 

@@ -9,6 +9,8 @@ import (
 	"github.com/spf13/cobra"
 	"github.com/spf13/pflag"
 
+	"raftarium/internal/keywords"
+	"raftarium/internal/words"
 	"raftarium/kv"
 	"raftarium/netsim/cluster/script"
 )
@@ -134,18 +136,18 @@ fifth of the run (at least 2 s), so that the cluster can recover.`,
 
 // replayCommand returns the command that repeats the run.
 func replayCommand(name string, f *pflag.FlagSet, o runOptions) string {
-	words := []string{name, "run"}
+	args := []string{name, "run"}
 	if o.scenario != "" {
-		words = append(words, Quote(o.scenario))
+		args = append(args, Quote(o.scenario))
 	} else if seed := f.Lookup("seed"); !seed.Changed {
-		words = append(words, "--seed", seed.Value.String())
+		args = append(args, "--seed", seed.Value.String())
 	}
 	f.VisitAll(func(flag *pflag.Flag) {
 		if _, ok := o.headerFlags[flag.Name]; ok && flag.Changed {
-			words = append(words, "--"+flag.Name, Quote(flag.Value.String()))
+			args = append(args, "--"+flag.Name, Quote(flag.Value.String()))
 		}
 	})
-	return strings.Join(words, " ")
+	return strings.Join(args, " ")
 }
 
 // headerFlag is the pflag.Value for a header flag. Repeating the flag appends to a list, and replaces any other kind of
@@ -173,9 +175,9 @@ var headerFlagHelp = map[string]struct{ placeholder, usage string }{
 	"clients":     {"N", "number of clients, 0 to 100"},
 	"seed":        {"N", "seed of all random numbers"},
 	"for":         {"DURATION", "length of the run"},
-	"workload":    {"KIND", "what the clients do: append, mixed or none"},
+	"workload":    {"KIND", "what the clients do: " + words.Join(keywords.Workloads, "or")},
 	"keys":        {"N", "keys in the workload, 1 to 10000"},
-	"faults":      {"KIND,...", "crash, partition, pause, disk, clock, or none"},
+	"faults":      {"KIND,...", strings.Join(keywords.Faults, ", ") + ", or none"},
 	"loss":        {"PERCENT", "messages that are lost"},
 	"duplicate":   {"PERCENT", "messages that arrive twice"},
 	"reorder":     {"PERCENT", "messages that are overtaken"},
@@ -186,7 +188,7 @@ var headerFlagHelp = map[string]struct{ placeholder, usage string }{
 	"bug":         {"NAME", "run with this seeded bug"},
 	"heartbeat":   {"DURATION", "interval between heartbeats"},
 	"election":    {"RANGE", "election timeout"},
-	"reads":       {"KIND", "how a Get is served: log (the default), index or lease"},
+	"reads":       {"KIND", "how a Get is served: " + words.Join(keywords.Reads, "or") + " (default " + kv.ReadsByLog.String() + ")"},
 	"snapshot":    {"BYTES", "log size that triggers a snapshot, or none"},
 	"sessions":    {"KIND", "how servers remember clients: implicit, registered, or N to keep only the N most recent"},
 	"window":      {"N", "operations in flight per client, 1 to 16"},
@@ -207,15 +209,10 @@ func addHeaderFlag(f *pflag.FlagSet, name, value string) *headerFlag {
 
 // completeHeaderFlags registers shell completions for the values of --without, --faults, --reads and --workload.
 func completeHeaderFlags(cmd *cobra.Command, p *Program) {
-	complete := func(flag string, words ...string) {
-		if err := cmd.RegisterFlagCompletionFunc(flag, completeList(words)); err != nil {
-			panic(err) // unreachable: addHeaderFlag defined the flag
-		}
-	}
 	if p.supports("without") {
-		complete("without", p.Code.RuleNames()...)
+		completeFlag(cmd, "without", completeList(p.Code.RuleNames()))
 	}
-	complete("faults", string(script.FaultCrash), string(script.FaultPartition), string(script.FaultPause))
-	complete("reads", kv.ReadsByLog.String(), kv.ReadsByIndex.String(), kv.ReadsByLease.String())
-	complete("workload", string(script.Mixed), string(script.Appends), string(script.NoWorkload))
+	completeFlag(cmd, "faults", completeList(keywords.Faults))
+	completeFlag(cmd, "reads", completeWord(keywords.Reads))
+	completeFlag(cmd, "workload", completeWord(keywords.Workloads))
 }
