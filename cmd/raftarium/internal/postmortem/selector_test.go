@@ -1,0 +1,21 @@
+package postmortem
+
+import (
+	"cmp"
+	"strings"
+	"testing"
+
+	"raftarium/raft"
+	"raftarium/tests/builtin"
+)
+
+// A report introduces this text as what happens with the rule on, so it must not describe the opposite.
+func TestRulesInAReportSayOnlyWhatTheyDo(t *testing.T) {
+	code := builtin.Code()
+	for _, rule := range code.Rules() {
+		text := cmp.Or(rule.Brief, rule.Summary)
+		if rule.Kind != raft.Cost && strings.Contains(strings.ToLower(text), "without the rule") {
+			t.Errorf("%s: a report would print %q, want a Brief with the rule alone", rule.Name, text)
+		}
+	}
+}
