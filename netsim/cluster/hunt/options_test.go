@@ -19,7 +19,7 @@ func TestTryRefusesAClusterWithoutServers(t *testing.T) {
 	}
 }
 
-func TestTryRefusesSizesOutOfRange(t *testing.T) {
+func TestSizesOutOfRangeAreRefused(t *testing.T) {
 	for _, c := range []struct {
 		options Options
 		want    string
@@ -33,6 +33,10 @@ func TestTryRefusesSizesOutOfRange(t *testing.T) {
 		for seed := range uint64(30) {
 			if _, err := Try(cluster.Code{}, c.options, seed); err == nil || !strings.Contains(err.Error(), c.want) {
 				t.Fatalf("%+v, seed %d: got %v, want %q", c.options, seed, err, c.want)
+			}
+			sc := Scenario(c.options, seed)
+			if err := sc.Check(nil); len(sc.Steps) > 0 || err == nil || !strings.Contains(err.Error(), c.want) {
+				t.Fatalf("%+v, seed %d: Scenario has %d steps and the error %v, want none and %q", c.options, seed, len(sc.Steps), err, c.want)
 			}
 		}
 	}

@@ -16,10 +16,14 @@ func Recovery(length time.Duration) time.Duration {
 	return min(max(length/4, cluster.ProgressBound+time.Second), length)
 }
 
-// Scenario returns the long run for a seed, with every fault as an explicit step.
+// Scenario returns the long run for a seed, with every fault as an explicit step. If a size in o is out of range, the
+// scenario has no steps, and [Run] rejects it.
 func Scenario(o Options, seed uint64) *script.Scenario {
 	d := &dice{seed: seed}
 	cfg := &setup{Config: drawConfig(d, &o), supportsMembership: o.supports(raft.NeedsMembership)}
+	if o.checkSizes() != nil {
+		return &script.Scenario{Config: cfg.Config}
+	}
 
 	// Each of these functions also adapts cfg to its run.
 	var t timeline
