@@ -145,6 +145,15 @@ func grantedTerm(m *message) raft.Term {
 
 func termOf(m *message) raft.Term { return m.Payload.(raft.Message).MessageTerm() }
 
+// logMayHaveChanged reports whether the candidate may have stored entries since its latest request. A correct request
+// could then differ from the log.
+func (c *campaign) logMayHaveChanged() bool {
+	asked := c.rounds[len(c.rounds)-1].Sent
+	hasGrown := c.evidence.servers[c.server.ID].grewAt > asked
+	hasNewLeader := slices.ContainsFunc(c.evidence.leaderships, func(l leadership) bool { return l.won > asked })
+	return hasGrown || hasNewLeader
+}
+
 // describeLastRequest compares the last index and term in the candidate's latest request with its actual log. Voters
 // only see the request.
 func (c *campaign) describeLastRequest() Row {

@@ -62,7 +62,7 @@ func (el elections) attempts(from netsim.Time, intro, period string) Section {
 			intro, words.Upper(candidate.ID), c.noun(), times(len(c.rounds)), period, describeQuorum(c.config)),
 		Rows: rows(el.view, statements),
 	}
-	if wasRefused {
+	if wasRefused && !c.logMayHaveChanged() {
 		section.Rows = append(section.Rows, c.describeLastRequest())
 	}
 	if c.hasMajority(grants) { // otherwise the rows already show who is missing

@@ -1,6 +1,7 @@
 package stall
 
 import (
+	"fmt"
 	"slices"
 	"strings"
 	"testing"
@@ -177,6 +178,16 @@ func TestAFollowersStallCountsFromTheStepOfTheVerdict(t *testing.T) {
 	}
 	if got := r.judge.Violations(); len(got) == 0 || got[0].Server != 3 || got[0].At.Sub(lastStep) < check.DefaultBound {
 		t.Errorf("got the violations %+v, want a stall of S3 a bound after %v", got, lastStep)
+	}
+}
+
+// On slow links, a candidate often wins or follows a leader after its last request, and its log then grows.
+func TestACorrectVoteRequestIsNotContrastedWithALaterLog(t *testing.T) {
+	for seed := range 20 {
+		sc := fmt.Sprintf("servers 3\nlatency 200ms\nfor 5s\nseed %d\n", seed)
+		if got := play(t, noBug, sc, check.Violation{Property: check.Progress}).text(); strings.Contains(got, "but its log ends") {
+			t.Errorf("seed %d: got\n%swant no doubt about a correct request", seed, got)
+		}
 	}
 }
 
