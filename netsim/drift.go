@@ -46,7 +46,7 @@ func ParseDrift(s string) (Drift, error) {
 	case err != nil && !errors.Is(err, strconv.ErrRange):
 		return 0, malformed
 	case err != nil || perMillion < int64(MinDrift) || perMillion > int64(MaxDrift):
-		return 0, fmt.Errorf("%q is out of range: a clock's drift is from %v to %v", s, MinDrift, MaxDrift)
+		return 0, fmt.Errorf("%q is out of range: a clock's drift must be from %v to %v", s, MinDrift, MaxDrift)
 	}
 	return Drift(perMillion), nil
 }

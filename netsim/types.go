@@ -82,7 +82,7 @@ func ParseDuration(s string) (time.Duration, error) {
 		return 0, fmt.Errorf("%q is not a duration: write it like 10ms or 1.5s", s)
 	}
 	if d < 0 {
-		return 0, fmt.Errorf("%q is negative: a duration is 0 or more", s)
+		return 0, fmt.Errorf("%q is negative: a duration must be 0 or more", s)
 	}
 	return d, nil
 }

@@ -35,22 +35,22 @@ func planTear(sys *system, a script.Tear) (actionFunc, error) {
 			w.obs.writeTorn(s.id, records, intact)
 		})
 		if len(ids) == 0 {
-			return "Every server is down already"
+			return "Every server is already down"
 		}
 		return words.Names(ids) + words.ByCount(len(ids), " crashes", " crash") + " during a write"
 	}, err
 }
 
 func planFill(sys *system, a script.Fill) (actionFunc, error) {
-	ids, err := resolveTargets(sys, a.Servers, func(s *server) string { return reasonUnless(!sys.sim.Full(s.node), "has a full disk already") })
+	ids, err := resolveTargets(sys, a.Servers, func(s *server) string { return reasonUnless(!sys.sim.Full(s.node), "already has a full disk") })
 	return func(w *World) string {
 		w.forEachTarget(ids, func(s *server) { w.sim.SetFull(s.node, true) })
-		return actionText("The disk of %s is full", "The disks of %s are full", ids, "Every disk is full already")
+		return actionText("The disk of %s is full", "The disks of %s are full", ids, "Every disk is already full")
 	}, err
 }
 
 func planFree(sys *system, a script.Free) (actionFunc, error) {
-	ids, err := resolveTargets(sys, a.Servers, func(s *server) string { return reasonUnless(sys.sim.Full(s.node), "has room on its disk") })
+	ids, err := resolveTargets(sys, a.Servers, func(s *server) string { return reasonUnless(sys.sim.Full(s.node), "does not have a full disk") })
 	return func(w *World) string {
 		w.forEachTarget(ids, func(s *server) { w.sim.SetFull(s.node, false) })
 		return actionText("The disk of %s has room again", "The disks of %s have room again", ids, "No disk is full")

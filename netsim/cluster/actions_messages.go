@@ -61,7 +61,7 @@ func planLatency(_ *system, a script.Latency) (actionFunc, error) {
 		w.obs.latencySet(true)
 		w.sim.SetLatency(from, to, a.Range)
 		w.sim.SetLatency(to, from, a.Range)
-		return fmt.Sprintf("On the %s messages take %v", linkText(a.From, a.To, false), a.Range)
+		return fmt.Sprintf("On the %s, messages take %v", linkText(a.From, a.To, false), a.Range)
 	}, nil
 }
 

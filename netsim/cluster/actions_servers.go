@@ -23,14 +23,14 @@ func planCrash(sys *system, a script.Crash) (actionFunc, error) {
 		if p := w.code.Playback; p.Real() && len(ids) == 1 {
 			return words.Names(ids) + " " + p.Transition(ids[0], w.Now(), false)
 		}
-		return actionText("%s crashes", "%s crash", ids, "Every server is down already")
+		return actionText("%s crashes", "%s crash", ids, "Every server is already down")
 	}, err
 }
 
-func mustBeUp(s *server) string { return reasonUnless(s.up, "is down already: restart it first") }
+func mustBeUp(s *server) string { return reasonUnless(s.up, "is already down: restart it first") }
 
 func planRestart(sys *system, a script.Restart) (actionFunc, error) {
-	ids, err := resolveTargets(sys, a.Servers, func(s *server) string { return reasonUnless(!s.up, "is up already: crash it first") })
+	ids, err := resolveTargets(sys, a.Servers, func(s *server) string { return reasonUnless(!s.up, "is already up: crash it first") })
 	return func(w *World) string {
 		anyRejoins := false
 		w.forEachTarget(ids, func(s *server) {
@@ -45,7 +45,7 @@ func planRestart(sys *system, a script.Restart) (actionFunc, error) {
 		if p := w.code.Playback; p.Real() && len(ids) == 1 {
 			return words.Names(ids) + " " + p.Transition(ids[0], w.Now(), true)
 		}
-		return actionText("%s restarts", "%s restart", ids, "Every server is up already")
+		return actionText("%s restarts", "%s restart", ids, "Every server is already up")
 	}, err
 }
 
@@ -53,11 +53,11 @@ func planPause(sys *system, a script.Pause) (actionFunc, error) {
 	ids, err := resolveTargets(sys, a.Servers, func(s *server) string {
 		return cmp.Or(
 			reasonUnless(s.up, "is down: a crashed server cannot be paused"),
-			reasonUnless(!sys.sim.Paused(s.node), "is paused already: resume it first"))
+			reasonUnless(!sys.sim.Paused(s.node), "is already paused: resume it first"))
 	})
 	return func(w *World) string {
 		w.forEachTarget(ids, func(s *server) { w.sim.Pause(s.node) })
-		return actionText("%s is paused", "%s are paused", ids, "Every server is down or paused already")
+		return actionText("%s is paused", "%s are paused", ids, "Every server is already down or paused")
 	}, err
 }
 
@@ -85,7 +85,7 @@ func planTimeout(sys *system, a script.Timeout) (actionFunc, error) {
 		if len(ids) == 0 {
 			return "No server has a running election timer"
 		}
-		return "The election " + words.ByCount(len(ids), "timer", "timers") + " of " + words.Names(ids) + words.ByCount(len(ids), " is", " are") + " made to run out"
+		return words.Names(ids) + words.ByCount(len(ids), " is", " are") + " forced to time out"
 	}, err
 }
 
@@ -109,17 +109,17 @@ func checkTransfer(sys *system, to raft.ID) error {
 	case leader == nil:
 		return fmt.Errorf("there is no leader at %v: wait for an election", sys.sim.Now())
 	case leader == target:
-		return fmt.Errorf("%s leads already: name another server", to)
+		return fmt.Errorf("%s is already the leader: name another server", to)
 	case standing(sys.config(), to) != Voter:
-		return fmt.Errorf("%s has no vote, so it cannot lead: name a voter", to)
+		return fmt.Errorf("%s is not a voter, so it cannot lead: name a voter", to)
 	case !target.up:
 		return fmt.Errorf("%s is down: restart it first", to)
 	case sys.sim.Paused(target.node):
 		return fmt.Errorf("%s is paused: resume it first", to)
 	case sys.sim.Paused(leader.node):
-		return fmt.Errorf("%s, which leads, is paused: resume it first", leader.id)
+		return fmt.Errorf("the leader %s is paused: resume it first", leader.id)
 	case leader.status.Transferee != raft.None:
-		return fmt.Errorf("%s is handing over to %s: wait until it completes or times out", leader.id, leader.status.Transferee)
+		return fmt.Errorf("%s is transferring leadership to %s: wait until the transfer completes or times out", leader.id, leader.status.Transferee)
 	}
 	return nil
 }

@@ -162,7 +162,7 @@ func (r *changeRequest) handleAnswer(obs *observer, s *server, a *raft.Answer) {
 // giveUp closes a request that has used all its attempts. leader may be nil.
 func (r *changeRequest) giveUp(sys *system, obs *observer, leader *server) {
 	why := changeBlocker(sys, leader, r)
-	r.timeoutReason = fmt.Sprintf("is given up after %v: %s", operatorRetryInterval*operatorMaxAttempts, why)
+	r.timeoutReason = fmt.Sprintf("was abandoned after %v: %s", operatorRetryInterval*operatorMaxAttempts, why)
 	sys.judge.ChangeGivenUp(r.at, why)
 	r.close(obs, nil, narration.TimedOut)
 }

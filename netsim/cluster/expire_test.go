@@ -34,7 +34,7 @@ func TestASessionThatIsEndedLeavesTheOperationOpen(t *testing.T) {
 	pass(s, 450)
 	do(t, s, "expire c1")
 	pass(s, 500)
-	tells(t, s, "S1 is asked to propose that session 2, of C1, ends", "Entry 5 ends session 2 of C1")
+	tells(t, s, "S1 is asked to propose the end of session 2, which belongs to C1", "Entry 5 ends session 2 of C1")
 	do(t, s, "heal")
 	pass(s, 2000)
 	var v cluster.View
@@ -79,7 +79,7 @@ func TestTheEndOfASessionIsReplayed(t *testing.T) {
 
 func TestASessionThatIsNotThereIsNotEnded(t *testing.T) {
 	s := registered(t)
-	refuses(t, s, "expire c1", "c1 has no session at s1")
+	refuses(t, s, "expire c1", "c1 has no session at the leader s1")
 	refuses(t, s, "expire c3", "c1 to c2")
 	do(t, s, "put c1 x a")
 	pass(s, 400)

@@ -83,7 +83,7 @@ func leadersText(servers serverList) string {
 		}
 	}
 	if parts == nil {
-		return "no server leads"
+		return "no server is the leader"
 	}
 	return strings.Join(parts, ", ")
 }

@@ -17,7 +17,7 @@ import (
 // TestANodeThatFloodsTheNetworkIsStopped uses a node that replies to each message with two. Without
 // a limit, the run would use up the memory.
 func TestANodeThatFloodsTheNetworkIsStopped(t *testing.T) {
-	slow.Test(t, "floods the network")
+	slow.Test(t, "flooded the network")
 	// A node may delay its messages until a save is durable.
 	for name, held := range map[string]bool{"at once": false, "behind a save": true} {
 		t.Run(name, func(t *testing.T) { floods(t, held) })
@@ -52,7 +52,7 @@ func floods(t *testing.T, held bool) {
 		t.Fatalf("two nodes flood the network, but the judge says %+v", verdict.Violations)
 	}
 	for i, v := range verdict.Violations {
-		if v.Property != check.Contract || !strings.Contains(v.Text, "floods the network") {
+		if v.Property != check.Contract || !strings.Contains(v.Text, "flooded the network") {
 			t.Errorf("violation %d: %+v", i, v)
 		}
 		if want := fmt.Sprintf("in flight are TimeoutNow to S%d", 3-v.Server); !strings.HasSuffix(v.Text, want) {

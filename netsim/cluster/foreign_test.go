@@ -49,44 +49,44 @@ func TestAServerThatBreaksTheContractIsStopped(t *testing.T) {
 		"a panic at the start": {onStart(func(raft.ID, *raft.Effects) { panic("ouch") }), "panic: ouch (foreign_test.go:"},
 		"a panic later":        {onTimer(func(*raft.Effects) { panic("ouch") }), "panic: ouch"},
 		"no machine":           {none, "panic: runtime error: invalid memory address"},
-		"no message":           {onStart(func(_ raft.ID, out *raft.Effects) { out.Sends = append(out.Sends, raft.Send{To: 2}) }), "sends no message"},
+		"no message":           {onStart(func(_ raft.ID, out *raft.Effects) { out.Sends = append(out.Sends, raft.Send{To: 2}) }), "sent a nil message"},
 		"a message that is nil": {onTimer(func(out *raft.Effects) {
 			out.Sends = append(out.Sends, raft.Send{To: 2, Msg: (*raft.RequestVote)(nil)})
 		}), "panic: runtime error"},
-		"a message to itself":     {onStart(func(id raft.ID, out *raft.Effects) { out.SendRequestVote(id, 0, raft.RequestVote{}) }), "sends a RequestVote to s"},
-		"a message to nobody":     {onTimer(func(out *raft.Effects) { out.SendRequestVote(0, 0, raft.RequestVote{}) }), "sends a RequestVote to nobody, which is not"},
-		"a message to a stranger": {onTimer(func(out *raft.Effects) { out.SendRequestVote(99, 0, raft.RequestVote{}) }), "sends a RequestVote to s99"},
-		"a wrong save number":     {save(raft.Save{Seq: 3}), "numbers a save 3; the next one is 1"},
-		"a gap":                   {save(raft.Save{Seq: 1, From: 5, Entries: []raft.Entry{{Index: 5}}}), "saves entries from 5, but its log ends at 0"},
-		"entries from nowhere":    {save(raft.Save{Seq: 1, Entries: []raft.Entry{{Index: 1}}}), "without saying from where"},
-		"an entry out of place":   {save(raft.Save{Seq: 1, From: 1, Entries: []raft.Entry{{Index: 2}}}), "saves an entry of index 2 in place 1"},
-		"a save never asked for":  {onStart(func(_ raft.ID, out *raft.Effects) { out.SendRequestVote(2, 9, raft.RequestVote{}) }), "waits for save 9, which it never asked for"},
-		"an apply for no save":    {onStart(func(_ raft.ID, out *raft.Effects) { out.Applies = append(out.Applies, raft.Apply{After: 9}) }), "waits for save 9"},
-		"an answer for no save":   {onStart(func(_ raft.ID, out *raft.Effects) { out.Answers = append(out.Answers, raft.Answer{After: 9}) }), "waits for save 9"},
-		"a negative timer":        {timer(-time.Second, time.Second), "asks for the timer timer 7 within -1s..1s"},
+		"a message to itself":     {onStart(func(id raft.ID, out *raft.Effects) { out.SendRequestVote(id, 0, raft.RequestVote{}) }), "sent a RequestVote to s"},
+		"a message to nobody":     {onTimer(func(out *raft.Effects) { out.SendRequestVote(0, 0, raft.RequestVote{}) }), "sent a RequestVote to nobody, which is not"},
+		"a message to a stranger": {onTimer(func(out *raft.Effects) { out.SendRequestVote(99, 0, raft.RequestVote{}) }), "sent a RequestVote to s99"},
+		"a wrong save number":     {save(raft.Save{Seq: 3}), "gave a save the number 3, but the next number must be 1"},
+		"a gap":                   {save(raft.Save{Seq: 1, From: 5, Entries: []raft.Entry{{Index: 5}}}), "saved entries from index 5 on, but its log ends at 0"},
+		"entries from nowhere":    {save(raft.Save{Seq: 1, Entries: []raft.Entry{{Index: 1}}}), "with Save.From set to 0"},
+		"an entry out of place":   {save(raft.Save{Seq: 1, From: 1, Entries: []raft.Entry{{Index: 2}}}), "saved an entry with Index 2 at position 1 in its log"},
+		"a save never asked for":  {onStart(func(_ raft.ID, out *raft.Effects) { out.SendRequestVote(2, 9, raft.RequestVote{}) }), "waited for save 9, which it never asked for"},
+		"an apply for no save":    {onStart(func(_ raft.ID, out *raft.Effects) { out.Applies = append(out.Applies, raft.Apply{After: 9}) }), "waited for save 9"},
+		"an answer for no save":   {onStart(func(_ raft.ID, out *raft.Effects) { out.Answers = append(out.Answers, raft.Answer{After: 9}) }), "waited for save 9"},
+		"a negative timer":        {timer(-time.Second, time.Second), "asked for the timer timer 7 within -1s..1s"},
 		"a timer run backwards":   {timer(2*time.Second, time.Second), "within 2s..1s"},
 		"a timer of no time":      {timer(0, 0), "within 0s..0s"},
 		"replies to nobody": {oddServers(func(ev kv.ServerEvent, out *kv.ServerEffects) {
 			if _, ok := ev.(*kv.Applied); ok {
 				out.Reply(kv.Reply{Client: 99})
 			}
-		}), "answers a client that does not exist"},
+		}), "answered a client that does not exist"},
 		// A number that does not fit into an int of 32 bits.
 		"replies to nobody by far": {oddServers(func(ev kv.ServerEvent, out *kv.ServerEffects) {
 			if _, ok := ev.(*kv.Applied); ok {
 				out.Reply(kv.Reply{Client: 1<<31 + 5})
 			}
-		}), "answers a client that does not exist"},
+		}), "answered a client that does not exist"},
 		"a reply that is nil": {oddServers(func(ev kv.ServerEvent, out *kv.ServerEffects) {
 			if _, ok := ev.(*kv.Applied); ok {
 				out.Replies = append(out.Replies, nil)
 			}
-		}), "answers a client that does not exist"},
+		}), "answered a client that does not exist"},
 		"proposals without end": {oddServers(func(ev kv.ServerEvent, out *kv.ServerEffects) {
 			if _, ok := ev.(*kv.Answered); ok {
 				out.Proposals = append(out.Proposals, raft.Proposal{Handle: 77})
 			}
-		}), "the service proposes without end"},
+		}), "the service kept proposing forever"},
 		"a service that panics": {oddServers(func(ev kv.ServerEvent, _ *kv.ServerEffects) {
 			if _, ok := ev.(*kv.Answered); ok {
 				panic("ouch")
@@ -179,7 +179,7 @@ func TestReleasedEffectStopsAServerOnce(t *testing.T) {
 	}).Server.New
 	s := openCode(t, code, config(func(c *script.Config) { c.Servers = 1 }), cluster.Options{})
 	pass(s, 100)
-	if got := broken(s, check.Contract); got != "S1: answers a client that does not exist" {
+	if got := broken(s, check.Contract); got != "S1: answered a client that does not exist" {
 		t.Errorf("%q", got)
 	}
 }
@@ -220,8 +220,8 @@ func TestAClientThatBreaksTheContractIsStopped(t *testing.T) {
 		"no machine":          {none, "panic: runtime error: invalid memory address"},
 		"a negative timer":    {on(func(out *kv.ClientEffects) { out.Timers = append(out.Timers, kv.ClientTimer{Min: -1, Max: 1e9}) }), "within -1ns..1s"},
 		"a timer of no time":  {on(func(out *kv.ClientEffects) { out.Timers = append(out.Timers, kv.ClientTimer{}) }), "within 0s..0s"},
-		"done without asking": {on(func(out *kv.ClientEffects) { out.Done = append(out.Done, kv.Result{Seq: 1}) }), "finishes operations without end"},
-		"done twice":          {on(func(out *kv.ClientEffects) { out.Done = append(out.Done, kv.Result{Seq: 1}, kv.Result{Seq: 1}) }), "finishes an operation that is not outstanding"},
+		"done without asking": {on(func(out *kv.ClientEffects) { out.Done = append(out.Done, kv.Result{Seq: 1}) }), "kept finishing operations forever"},
+		"done twice":          {on(func(out *kv.ClientEffects) { out.Done = append(out.Done, kv.Result{Seq: 1}, kv.Result{Seq: 1}) }), "finished an operation that was not outstanding"},
 	} {
 		s := openCode(t, c.code, config(nil), cluster.Options{Narrate: true})
 		pass(s, 2000)

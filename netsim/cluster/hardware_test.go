@@ -61,7 +61,7 @@ func TestATearOfAnIdleDiskIsACrash(t *testing.T) {
 	if text, _ := told(s, 0); !strings.Contains(text, "The disk of S1 was not writing: nothing is torn") {
 		t.Error(text)
 	}
-	refuses(t, s, "tear s1", "s1 is down already")
+	refuses(t, s, "tear s1", "s1 is already down")
 	do(t, s, "restart s1")
 	if n := len(logs[1].starts[1].Log); n != 1 {
 		t.Errorf("its disk has %d entries", n)
@@ -81,7 +81,7 @@ func TestFullDiskHoldsDependentEffects(t *testing.T) {
 	s := openCode(t, writer(2, logs), config(slowDisk), cluster.Options{Narrate: true})
 	pass(s, 1)
 	do(t, s, "fill s1")
-	refuses(t, s, "fill s1", "s1 has a full disk already")
+	refuses(t, s, "fill s1", "s1 already has a full disk")
 	pass(s, 500)
 	if n := len(logs[1].saved); n != 1 {
 		t.Errorf("the write under way and %d more were written", n-1)
@@ -89,7 +89,7 @@ func TestFullDiskHoldsDependentEffects(t *testing.T) {
 	c := s.Clone()
 	for _, s := range []*cluster.Session{c, s} {
 		do(t, s, "free all")
-		refuses(t, s, "free s1", "s1 has room on its disk")
+		refuses(t, s, "free s1", "s1 does not have a full disk")
 	}
 	before := len(logs[1].saved)
 	pass(s, 510)

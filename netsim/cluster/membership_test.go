@@ -166,7 +166,7 @@ func TestAChangeWaitsForALeaderAndIsGivenUpInTheEnd(t *testing.T) {
 	do(t, s, "without learners-catch-up", "crash s2 s3 s4", "promote s7")
 	pass(s, 40000)
 	text, _ := told(s, 0)
-	if !strings.Contains(text, "Promoting S7 is given up after 10s") {
+	if !strings.Contains(text, "Promoting S7 was abandoned after 10s") {
 		t.Error(text)
 	}
 	var v cluster.View
@@ -229,15 +229,15 @@ func text(s *cluster.Session, from int) string {
 
 func TestChangesOfMembershipThatCannotBeAreRefused(t *testing.T) {
 	for _, c := range []struct{ before, line, want string }{
-		{"", "add s2", "s2 votes already"},
-		{"add s6|pass", "add s6", "s6 is a learner already: promote it"},
+		{"", "add s2", "s2 is already a voter"},
+		{"add s6|pass", "add s6", "s6 is already a learner: promote it"},
 		{"crash all|add s6", "add s6", "s6 already has this change in progress: wait until it completes or times out"},
-		{"", "promote s2", "s2 votes already"},
+		{"", "promote s2", "s2 is already a voter"},
 		{"", "promote s9", "s9 is not a learner: add it first"},
 		{"", "remove s9", "s9 is not a member: name a voter or a learner"},
 		{"", "remove s1 s2 s3 s4 s5", "no voter would remain without S1, S2, S3, S4 and S5: keep at least one voter"},
 		{"crash s2 s3 s4 s5 leader", "remove leader", "there is no leader at 300ms: name a server, or wait for an election"},
-		{"add s6|pass", "transfer s6", "s6 has no vote, so it cannot lead: name a voter"},
+		{"add s6|pass", "transfer s6", "s6 is not a voter, so it cannot lead: name a voter"},
 	} {
 		s := led(t)
 		for before := range strings.SplitSeq(c.before, "|") {
@@ -343,7 +343,7 @@ func TestAChangeThatCostsTheQuorumIsRefusedUnlessForced(t *testing.T) {
 	do(t, s, "remove s2")
 	pass(s, 100)
 	text, _ := told(s, 0)
-	if want := "Removing S2 has to wait: S3 does not reply, and S1 and S3 would vote"; !strings.Contains(text, want) {
+	if want := "Removing S2 has to wait: S3 does not reply, and the new voters would be S1 and S3"; !strings.Contains(text, want) {
 		t.Errorf("the narration lacks %q:\n%s", want, text)
 	}
 	left := s.Unfinished()
@@ -351,7 +351,7 @@ func TestAChangeThatCostsTheQuorumIsRefusedUnlessForced(t *testing.T) {
 		t.Errorf("unfinished: %+v", left)
 	}
 	pass(s, 11_000)
-	if left = s.Unfinished(); len(left) != 1 || !strings.Contains(left[0].Err.Error(), "given up after 10s") {
+	if left = s.Unfinished(); len(left) != 1 || !strings.Contains(left[0].Err.Error(), "abandoned after 10s") {
 		t.Errorf("after 11 s, unfinished: %+v", left)
 	}
 	do(t, s, "remove s2 force")

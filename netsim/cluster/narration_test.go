@@ -62,7 +62,7 @@ func TestNarrationDescribesEvents(t *testing.T) {
 	do(t, s, "heal")
 	hear(2500, "The network heals", "S4 removes ", " from its log and stores ", " instead")
 	do(t, s, "crash s1 s2", "restart s1", "timeout s3")
-	hear(3000, "S1 and S2 crash", "S1 restarts", "The election timer of S3 is made to run out", "S3 times out early", " and starts a pre-vote for term 3")
+	hear(3000, "S1 and S2 crash", "S1 restarts", "S3 is forced to time out", "S3 times out early", " and starts a pre-vote for term 3")
 	do(t, s, "get c2 y")
 	hear(3500, "C2 is done: get y is \"b\"")
 }

@@ -41,7 +41,7 @@ at 10ms timeout s1 s2
 `
 	_, v := play(t, split)
 	explains := func(x check.Violation) bool {
-		return strings.Contains(x.Text, "fewer than a majority; the vote of S2 does not count, because it had voted for S2")
+		return strings.Contains(x.Text, "fewer than a majority; S2's vote does not count, because it had already voted for S2")
 	}
 	if !slices.ContainsFunc(v.Violations, explains) {
 		t.Errorf("no violation explains the count: %+v", v.Violations)

@@ -132,8 +132,8 @@ func (m *badSaves) Clone() raft.Machine { return &badSaves{Machine: m.Machine.Cl
 
 func TestASnapshotThatCannotBeSavedStopsTheServer(t *testing.T) {
 	for want, save := range map[string]raft.Save{
-		"snapshot of index 0":               {Snapshot: &raft.Snapshot{}},
-		"leaves a gap behind it":            {Snapshot: &raft.Snapshot{Index: 1}},
+		"snapshot at index 0":               {Snapshot: &raft.Snapshot{}},
+		"leaves a gap in its log":           {Snapshot: &raft.Snapshot{Index: 1}},
 		"its snapshot covers the log up to": {From: 2},
 		"but its log ends at":               {From: 900},
 	} {

@@ -80,14 +80,14 @@ func TestTimeoutsThatCannotWorkAreNotTheRaftsFault(t *testing.T) {
 		}
 	}
 	_, v := play(t, "latency 1ms\ndisk 0s\nelection 300ms..300ms\nfor 10s\n")
-	if len(v.Violations) != 1 || !strings.Contains(v.Violations[0].Text, "too much alike") {
+	if len(v.Violations) != 1 || !strings.Contains(v.Violations[0].Text, "range is too narrow") {
 		t.Errorf("equal timers: %+v", v)
 	}
 }
 
 func TestTheAdviceOnTimeoutsGivesTheFiguresThatApply(t *testing.T) {
 	for scenario, want := range map[string]string{
-		"servers 1\nfor 20s\ndisk 400ms\n": "A sole voter waits up to 400ms for the write of its vote",
+		"servers 1\nfor 20s\ndisk 400ms\n": "A sole voter waits up to 400ms for its vote to be saved",
 		"servers 3\nclients 1\nfor 20s\nat 0s timeout s1\nat 1s clock s1 +900%\nat 1s latency 30ms\n": "which last 15ms..30ms on the fastest clock",
 	} {
 		if _, v := play(t, scenario); len(v.Violations) != 1 || !strings.Contains(v.Violations[0].Text, want) {
@@ -103,7 +103,7 @@ func TestTheTimeoutsThatHelpDo(t *testing.T) {
 	if len(v.Violations) != 1 {
 		t.Fatalf("%+v", v)
 	}
-	_, help, _ := strings.Cut(v.Violations[0].Text, "longer ones help: ")
+	_, help, _ := strings.Cut(v.Violations[0].Text, "try longer timeouts: ")
 	if s, v := play(t, slow+help+"\n"); s.Stats().Committed == 0 {
 		t.Errorf("%s does not help: %+v", help, v)
 	}

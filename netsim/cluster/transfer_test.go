@@ -79,11 +79,11 @@ func TestATransferThatCannotBeIsRefused(t *testing.T) {
 		before, line, want string
 	}{
 		{"crash leader", "transfer s3", "there is no leader at 300ms: wait for an election"},
-		{"note", "transfer s1", "s1 leads already: name another server"},
+		{"note", "transfer s1", "s1 is already the leader: name another server"},
 		{"crash s3", "transfer s3", "s3 is down: restart it first"},
 		{"pause s3", "transfer s3", "s3 is paused: resume it first"},
-		{"pause s1", "transfer s3", "s1, which leads, is paused: resume it first"},
-		{"isolate s2|transfer s2", "transfer s3", "s1 is handing over to s2: wait until it completes or times out"},
+		{"pause s1", "transfer s3", "the leader s1 is paused: resume it first"},
+		{"isolate s2|transfer s2", "transfer s3", "s1 is transferring leadership to s2: wait until the transfer completes or times out"},
 	} {
 		s := led(t)
 		for before := range strings.SplitSeq(c.before, "|") {

@@ -114,7 +114,7 @@ func (w *World) setClientTimers(c *client, out *kv.ClientEffects) bool {
 	for i := range out.Timers {
 		t := &out.Timers[i]
 		if t.Key < 0 || t.Key > w.window() {
-			w.failClient(c, "asks for its timer %d: they are numbered from 0 to its window, %d", t.Key, w.window())
+			w.failClient(c, "asked for timer %d, but its timers must be numbered from 0 to its window size, %d", t.Key, w.window())
 			return false
 		}
 		if t.Cancel {
@@ -123,7 +123,7 @@ func (w *World) setClientTimers(c *client, out *kv.ClientEffects) bool {
 		}
 		timeout := netsim.Range{Min: t.Min, Max: t.Max}
 		if !isValidTimeout(timeout) {
-			w.failClient(c, "asks for a timer within %v..%v: the minimum must not be negative, and the maximum must be at least the minimum and at least %v",
+			w.failClient(c, "asked for a timer within %v..%v: the minimum must not be negative, and the maximum must be at least the minimum and at least %v",
 				t.Min, t.Max, minTimer)
 			return false
 		}
@@ -209,7 +209,7 @@ const maxOpsPerEvent = 1000
 func (w *World) startOperations(c *client) {
 	for round := 0; len(c.outstanding) < w.window() && c.failed == ""; round++ {
 		if round == maxOpsPerEvent {
-			w.failClient(c, "finishes operations without end within one event")
+			w.failClient(c, "kept finishing operations forever within one event")
 			return
 		}
 		queued := len(c.queue) > 0
@@ -238,7 +238,7 @@ func (w *World) startOperations(c *client) {
 func (w *World) finishOperation(c *client, r *kv.Result) {
 	o, ok := c.takeFinished(r.Seq, w.window())
 	if !ok {
-		w.failClient(c, "finishes an operation that is not outstanding")
+		w.failClient(c, "finished an operation that was not outstanding")
 		return
 	}
 	if o.givenUp {

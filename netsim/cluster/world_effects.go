@@ -75,7 +75,7 @@ func (w *World) setTimer(s *server, t *raft.Timer) bool {
 //
 //go:noinline
 func (w *World) refuseTimer(s *server, t *raft.Timer) {
-	w.fail(s, "asks for the timer %s within %v..%v: the minimum must not be negative, and the maximum must be at least the minimum and at least %v",
+	w.fail(s, "asked for the timer %s within %v..%v: the minimum must not be negative, and the maximum must be at least the minimum and at least %v",
 		t.Key, t.Min, t.Max, minTimer)
 }
 
@@ -120,7 +120,7 @@ func (w *World) passToService(s *server, out *raft.Effects) bool {
 // whether the server is up.
 func (w *World) checkSaveRequested(s *server, after raft.SaveSeq) bool {
 	if s.up && after > s.lastSave {
-		w.fail(s, "waits for save %d, which it never asked for; the last one is %d", after, s.lastSave)
+		w.fail(s, "waited for save %d, which it never asked for; its last save is %d", after, s.lastSave)
 	}
 	return s.up
 }
@@ -156,10 +156,10 @@ func (w *World) refuseSend(s *server, snd *raft.Send) {
 		return
 	}
 	if snd.Msg == nil {
-		w.fail(s, "sends no message (Send.Msg is nil) to %s", snd.To)
+		w.fail(s, "sent a nil message (Send.Msg) to %s", snd.To)
 		return
 	}
-	w.fail(s, "sends a %s to %s, which is not another server of the cluster", snd.Msg.Kind(), snd.To)
+	w.fail(s, "sent a %s to %s, which is not another server in the cluster", snd.Msg.Kind(), snd.To)
 }
 
 // send reports a node's message to the checkers and puts it on the network.
@@ -193,7 +193,7 @@ func (w *World) sendLimited(s *server, to raft.ID, m raft.Message, cause netsim.
 func (w *World) limitFlood(s *server) bool {
 	window := min(max(w.cfg.Timing.Heartbeat, time.Millisecond), 100*time.Millisecond)
 	if sent := s.flood.count(w.sim.Now(), window); sent > maxFloodMessages {
-		w.fail(s, "floods the network: it sent more than %d messages within %v%s", maxFloodMessages, window, describeFlood(w.sim, s))
+		w.fail(s, "flooded the network: it sent more than %d messages within %v%s", maxFloodMessages, window, describeFlood(w.sim, s))
 		return false
 	}
 	if w.sim.Pending() <= networkCapacity {
@@ -244,22 +244,22 @@ func (w *World) save(s *server, sv *raft.Save) bool {
 func checkSave(code *Code, s *server, sv *raft.Save, base, last raft.Index) error {
 	switch {
 	case sv.Seq != s.lastSave+1:
-		return fmt.Errorf("numbers a save %d; the next one is %d", sv.Seq, s.lastSave+1)
+		return fmt.Errorf("gave a save the number %d, but the next number must be %d", sv.Seq, s.lastSave+1)
 	case sv.From == 0 && len(sv.Entries) > 0:
-		return errors.New("saves entries without saying from where (Save.From is 0)")
+		return errors.New("saved entries with Save.From set to 0, but From must be the first entry's index")
 	case sv.Snapshot != nil && base == 0 && code.Playback == nil: // a recorded server can lose its snapshot
-		return errors.New("saves a snapshot of index 0, but a snapshot covers at least entry 1")
+		return errors.New("saved a snapshot at index 0, but a snapshot must cover at least entry 1")
 	case base < s.lastBase && sv.From != base+1:
-		return fmt.Errorf("saves a snapshot of index %d in place of one of index %d, and leaves a gap behind it", base, s.lastBase)
+		return fmt.Errorf("saved a snapshot at index %d to replace one at index %d, which leaves a gap in its log", base, s.lastBase)
 	case sv.From > last+1:
-		return fmt.Errorf("saves entries from %d, but its log ends at %d", sv.From, last)
+		return fmt.Errorf("saved entries from index %d on, but its log ends at %d", sv.From, last)
 	case sv.From > 0 && sv.From <= base:
-		return fmt.Errorf("saves entries from %d, but its snapshot covers the log up to %d", sv.From, base)
+		return fmt.Errorf("saved entries from index %d on, but its snapshot covers the log up to %d", sv.From, base)
 	}
 
 	for i := range sv.Entries {
 		if want := sv.From + raft.Index(i); sv.Entries[i].Index != want {
-			return fmt.Errorf("saves an entry of index %d in place %d", sv.Entries[i].Index, want)
+			return fmt.Errorf("saved an entry with Index %d at position %d in its log", sv.Entries[i].Index, want)
 		}
 	}
 	return nil

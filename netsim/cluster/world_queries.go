@@ -269,7 +269,7 @@ func (w *World) Full() error {
 
 // FullReason returns the explanation in Full's error, without the ErrFull prefix or the advice.
 func (w *World) FullReason() string {
-	return fmt.Sprintf("with %d committed entries it takes %d MB of memory, its limit", w.committed, w.memory.limit>>20)
+	return fmt.Sprintf("with %d committed entries it has reached its memory limit of %d MB", w.committed, w.memory.limit>>20)
 }
 
 // Evidence returns the evidence so far for a recording's failure. The slice is read-only.

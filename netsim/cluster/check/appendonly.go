@@ -22,7 +22,7 @@ func checkAppendOnly(f *findings, committed *committedLog, s *server, r logRewri
 		return
 	}
 	if s.requested.len() < r.oldLast || committed.chainOf(&s.requested, r.oldLast) != r.oldChain {
-		f.fail(LeaderAppendOnly, s.id, "%v, which leads term %d, changed its own log from index %d on, where it ended at index %d",
+		f.fail(LeaderAppendOnly, s.id, "%v, leader of term %d, changed its own log from index %d on; the log had ended at index %d",
 			s.id, s.term, r.from, r.oldLast).locate(r.from)
 	}
 }

@@ -97,7 +97,7 @@ func TestViolationHasTimeServerAndProperty(t *testing.T) {
 	p.send(2, 3, &raft.AppendEntries{Term: 1})
 	want := Violation{
 		Property: ElectionSafety, At: p.now, Event: p.event, Server: 2,
-		Text:    "S2 sent AppendEntries in term 1, which S1 leads already",
+		Text:    "S2 sent AppendEntries in term 1, but S1 was already that term's leader",
 		Against: Against{led, "S1 began to lead term 1"},
 	}
 	if got := p.j.Violations(); len(got) != 1 || got[0] != want {

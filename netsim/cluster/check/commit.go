@@ -19,5 +19,5 @@ func checkCommit(f *findings, s *server, commit raft.Index) {
 //
 //go:noinline
 func failRegression(f *findings, s *server, to raft.Index) {
-	f.fail(CommitMonotonic, s.id, "the commit index of %v went back from %d to %d", s.id, s.commit, to).locate(s.commit)
+	f.fail(CommitMonotonic, s.id, "%v's commit index went back from %d to %d", s.id, s.commit, to).locate(s.commit)
 }

@@ -84,6 +84,6 @@ func (cfg *configuration) countText(set uint32) string {
 	if cfg.outgoing == 0 {
 		return fmt.Sprintf("%d of %s", bits.OnesCount32(set&cfg.voters), words.Count(bits.OnesCount32(cfg.voters), "server"))
 	}
-	return fmt.Sprintf("%d of %s of the old configuration and %d of %d of the new",
+	return fmt.Sprintf("%d of %s in the old configuration and %d of %d in the new",
 		bits.OnesCount32(set&cfg.outgoing), words.Count(bits.OnesCount32(cfg.outgoing), "server"), bits.OnesCount32(set&cfg.voters), bits.OnesCount32(cfg.voters))
 }

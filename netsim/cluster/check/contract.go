@@ -19,7 +19,7 @@ import (
 // checkSaveNumber checks that a server numbers its Saves consecutively.
 func checkSaveNumber(f *findings, s *server, seq raft.SaveSeq) {
 	if seq != s.lastSeq+1 {
-		f.fail(Contract, s.id, "%v asked for save %d after save %d: they are numbered 1, 2, 3 and so on", s.id, seq, s.lastSeq)
+		f.fail(Contract, s.id, "%v asked for save %d after save %d, but saves must be numbered 1, 2, 3 and so on", s.id, seq, s.lastSeq)
 	}
 }
 
@@ -28,7 +28,7 @@ func checkFrom(f *findings, s *server, save *raft.Save) int {
 	switch log := &s.requested; {
 	case save.From == 0:
 		if len(save.Entries) > 0 {
-			f.fail(Contract, s.id, "%v asked to save %s from index 0: a save with entries names the index of the first",
+			f.fail(Contract, s.id, "%v asked to save %s from index 0, but Save.From must be the first entry's index",
 				s.id, words.Plural(len(save.Entries), "entry", "entries"))
 		}
 	case save.From > raft.Index(log.len())+1:
@@ -45,7 +45,7 @@ func checkFrom(f *findings, s *server, save *raft.Save) int {
 
 //go:noinline
 func failMisplacedEntry(f *findings, id raft.ID, says raft.Index, at int) {
-	f.fail(Contract, id, "%v asked to save an entry that says index %d at index %d", id, says, at)
+	f.fail(Contract, id, "%v asked to save an entry with Index %d at position %d in its log", id, says, at)
 }
 
 // lastProposal is the last proposal that a server has accepted since it started.

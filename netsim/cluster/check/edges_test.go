@@ -71,21 +71,21 @@ func TestMisbehavingClientsAreNamed(t *testing.T) {
 		want string
 		do   func(p *play)
 	}{
-		{"C1 sent a request in the name of C2", func(p *play) {
+		{"C1 sent a request with C2's client ID", func(p *play) {
 			p.invoke(1, get("x"))
 			p.j.Requested(1, 1, &kv.Request{Command: kv.Command{Client: 2, Seq: 1, Op: get("x")}})
 		}},
-		{"before it was asked for anything", func(p *play) { p.request(1, 1, get("x")) }},
+		{"before it was given any operation", func(p *play) { p.request(1, 1, get("x")) }},
 		{"with no operation outstanding", func(p *play) {
 			p.do(1, 1, get("x"), "")
 			p.request(1, 2, get("x"))
 		}},
 		{"reported a result with no operation outstanding", func(p *play) { p.result(1, "") }},
-		{"while \"get x\" is outstanding", func(p *play) {
+		{"while \"get x\" was still outstanding", func(p *play) {
 			p.invoke(1, get("x"))
 			p.invoke(1, get("y"))
 		}},
-		{"C99999 cannot be followed", func(p *play) { p.j.Invoked(99999, get("x")) }},
+		{"there is no client C99999", func(p *play) { p.j.Invoked(99999, get("x")) }},
 		{"unknown kind 9", func(p *play) { p.j.Invoked(1, kv.Op{Kind: 9}) }},
 		{"there is no server S7", func(p *play) { p.j.Crashed(7) }},
 	} {
@@ -126,7 +126,7 @@ func TestLinearizabilityViolationShortensLongValues(t *testing.T) {
 	}
 	for _, want := range []string{
 		`key "x"`, `C1's get "x"`, `returned 60 bytes that end in "678901234567890123456789"`,
-		`at the same time: C2's append "x" "0123456789012345678901234567890123456789"... (100 bytes)`,
+		`concurrent writes: C2's append "x" "0123456789012345678901234567890123456789"... (100 bytes)`,
 	} {
 		if !strings.Contains(vs[0].Text, want) {
 			t.Errorf("%q does not say %q", vs[0].Text, want)

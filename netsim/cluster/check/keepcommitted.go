@@ -33,10 +33,10 @@ func checkDiskKeepsCommitted(f *findings, rec *clusterRecord, s *server, held in
 
 	var v *Violation
 	if inEarlierTerm {
-		v = f.fail(AckDurable, s.id, "%v %s the committed entries from index %d on, on its disk, and index %d is left on %s, fewer than a majority",
+		v = f.fail(AckDurable, s.id, "%v %s committed entries on its disk from index %d on, which left index %d on %s, fewer than a majority",
 			s.id, verb, missing, held, config.countText(holders))
 	} else {
-		v = f.fail(AckDurable, s.id, "%v %s the committed entry at index %d (applied first: %v) on its disk",
+		v = f.fail(AckDurable, s.id, "%v %s the committed entry at index %d (%v) on its disk",
 			s.id, verb, missing, rec.committed.firstApplier(missing))
 	}
 	v.locate(raft.Index(missing))

@@ -100,7 +100,7 @@ func guesses(r *rand.Rand) *Judge {
 // A proof must hold without the other Gets, and if each other Append may happen late or never. That of a
 // reduction must also hold if each other Put may.
 func TestAnswersAndProofsAgreeWithPorcupine(t *testing.T) {
-	rules := map[string]int{"must see it": 0, "first value": 0, "cannot make": 0, "twice": 0, "opposite": 0, "unmarked": 0}
+	rules := map[string]int{"must see it": 0, "first value": 0, "cannot produce": 0, "twice": 0, "opposite": 0, "unmarked": 0}
 	for seed := range uint64(slow.Count(300, 800)) {
 		j := guesses(rand.New(rand.NewPCG(seed, 2)))
 		h := keyHistory(j, "x")
@@ -127,7 +127,7 @@ func TestAnswersAndProofsAgreeWithPorcupine(t *testing.T) {
 			}
 			relaxed = append(relaxed, &r)
 		}
-		if got, _ := linearize(relaxed, finalSteps); strings.Contains(h.Reason, "tried every") || got != porcupine.Illegal || len(h.Proof) > most {
+		if got, _ := linearize(relaxed, finalSteps); strings.Contains(h.Reason, "nearest operations are marked") || got != porcupine.Illegal || len(h.Proof) > most {
 			t.Fatalf("seed %d: %v is no proof: %s", seed, h.Proof, h.Reason)
 		}
 	}

@@ -61,10 +61,10 @@ func checkMatchIndex(f *findings, rec *clusterRecord, leader *server, peer *raft
 
 	switch {
 	case peer.Match > raft.Index(follower.durable.len()):
-		f.fail(LeaderTruth, leader.id, "%v, leader of term %d, believes that %v has entries up to index %d, but its durable log ends at index %d",
+		f.fail(LeaderTruth, leader.id, "%v, leader of term %d, believes that %v has entries up to index %d, but the log on that follower's disk ends at index %d",
 			leader.id, term, peer.ID, peer.Match, follower.durable.len()).locate(peer.Match)
 	case !matchesLeaderLog(&rec.committed, leader, int(peer.Match), &follower.durable):
-		f.fail(LeaderTruth, leader.id, "%v, leader of term %d, believes that the log of %v equals its own up to index %d, but it differs",
+		f.fail(LeaderTruth, leader.id, "%v, leader of term %d, believes that %v's log matches its own up to index %d, but the logs differ",
 			leader.id, term, peer.ID, peer.Match).locate(peer.Match)
 	}
 }

@@ -63,7 +63,7 @@ func lostWrites(all []client, committed *committedLog, limit int) (found []Viola
 // describe returns the violation message. It ends with usualEnding unless some server's execution diverged from the
 // committed log.
 func (w *unappliedWrite) describe(committed *committedLog, usualEnding string) string {
-	const lacks = "but it has no effect in the entries that were applied first"
+	const lacks = "but the write has no effect in the committed log"
 	told := fmt.Sprintf("%v was told that %s is done, ", displayName(w.client), opText(w.op))
 	switch {
 	case w.appliedBy != 0:

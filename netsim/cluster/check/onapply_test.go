@@ -75,25 +75,25 @@ func TestMajoritiesOfConfigOnApply(t *testing.T) {
 			change(p, voters(5), 2)
 			p.apply(3, 1)
 		}},
-		{"the new majority alone ends joint consensus", "1 of 3 servers of the old configuration", func(p *play) {
+		{"the new majority alone ends joint consensus", "1 of 3 servers in the old configuration", func(p *play) {
 			change(p, both, 2)
 			p.apply(2, 1)
 			change(p, newThree, 4, 5)
 			p.apply(3, 1)
 		}},
-		{"a minority elects", "votes of 1 of 3", func(p *play) {
+		{"a minority elects", "votes from 1 of 3", func(p *play) {
 			p.elect(2, 2, 4, 5)
 		}},
-		{"the new majority elects before the change is applied", "votes of 1 of 3", func(p *play) {
+		{"the new majority elects before the change is applied", "votes from 1 of 3", func(p *play) {
 			change(p, newThree, 4, 5)
 			p.elect(1, 2, 4, 5)
 		}},
-		{"the old majority elects after the change is applied", "votes of 2 of 4", func(p *play) {
+		{"the old majority elects after the change is applied", "votes from 2 of 4", func(p *play) {
 			change(p, voters(4), 2)
 			p.apply(2, 1, 2)
 			p.elect(2, 2, 3)
 		}},
-		{"a restarted server is two changes behind", "votes of 2 of 4", func(p *play) {
+		{"a restarted server is two changes behind", "votes from 2 of 4", func(p *play) {
 			change(p, voters(4), 2)
 			p.apply(2, 1, 2)
 			change(p, voters(5), 2)

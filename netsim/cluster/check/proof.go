@@ -96,7 +96,7 @@ func (pr prover) proveStale(get int, result string) *proof {
 		return nil
 	}
 	return newProof([]int{lastPut, earlierGet, get},
-		"%s. %s began after that (%s) and %s. No write can lead from the first value to the second.",
+		"%s. %s began after that (%s) and %s. No write can turn the first value into the second.",
 		pr.outcome(earlierGet), pr.name(get), pr.gapText(earlierGet, get), stale.result())
 }
 
@@ -129,7 +129,7 @@ func (pr prover) proveGarbled(get int, result string) *proof {
 	for rest := result; rest != ""; {
 		candidates := writes.atStartOf(rest)
 		if len(candidates) == 0 {
-			return newProof([]int{get}, "%s. The writes that began before its return cannot make this value.", pr.outcome(get))
+			return newProof([]int{get}, "%s. The writes that began before it returned cannot produce this value.", pr.outcome(get))
 		}
 		if len(candidates) > 1 {
 			return nil
@@ -138,10 +138,10 @@ func (pr prover) proveGarbled(get int, result string) *proof {
 		i := candidates[0]
 		write := &pr.calls[i]
 		if used[i] {
-			return newProof([]int{i, get}, "%s. This contains %s twice, but an operation takes effect once.", pr.outcome(get), pr.name(i))
+			return newProof([]int{i, get}, "%s. That value contains %s twice, but a write must take effect only once.", pr.outcome(get), pr.name(i))
 		}
 		if latest != noCall && write.Precedes(&pr.calls[latest]) {
-			return newProof([]int{i, latest, get}, "%s returned before %s began (%s). But the result of %s has them in the opposite order.",
+			return newProof([]int{i, latest, get}, "%s returned before %s began (%s). But the result of %s shows them in the opposite order.",
 				pr.name(i), pr.name(latest), pr.gapText(i, latest), pr.name(get))
 		}
 
@@ -181,7 +181,7 @@ func (pr prover) describeNeighbors(failed int) *proof {
 		}
 	}
 	return newProof(append(neighbors, failed),
-		"%s. The search tried every order of the operations up to there, and none explains this. The nearest ones are marked.", pr.outcome(failed))
+		"%s. No order of the operations up to that point explains this. The nearest operations are marked.", pr.outcome(failed))
 }
 
 // name describes an operation: `C1's Append of "a"`.

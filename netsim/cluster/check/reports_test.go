@@ -69,15 +69,15 @@ func TestReportsOfElections(t *testing.T) {
 	}
 	checkReports(t, led, []reportCase{
 		{"a leader in term 0", func(p *play) { p.send(1, 3, &raft.AppendEntries{}) },
-			lines("election safety: S1 sent AppendEntries in term 0, in which there is no leader")},
+			lines("election safety: S1 sent AppendEntries in term 0, but term 0 has no leader")},
 		{"a leader that was no candidate", func(p *play) { p.send(2, 3, &raft.AppendEntries{Term: 2}) },
-			lines("election safety: S2 sent * with the votes of 0 of 3 servers, fewer than a majority")},
+			lines("election safety: S2 sent * had votes from 0 of 3 servers, fewer than a majority")},
 		{"a second vote does not count", func(p *play) {
 			p.vote(3, 1, 2)
 			p.elect(2, 2, 3)
 		}, lines(
-			"election safety: S3 voted for S2 in term 2, in which it had voted for S1 <- S3 voted for S1 in term 2",
-			"election safety: S2 * 1 of 3 servers, fewer than a majority; the vote of S3 does not count, because it had voted for S1")},
+			"election safety: S3 voted for S2 in term 2 after already voting for S1 <- S3 voted for S1 in term 2",
+			"election safety: S2 * 1 of 3 servers, fewer than a majority; S3's vote does not count, because it had already voted for S1")},
 		{"a further vote is one violation", func(p *play) {
 			p.vote(3, 1, 2)
 			p.vote(3, 2, 2)
@@ -90,7 +90,7 @@ func TestReportsOfElections(t *testing.T) {
 			grant(p, 3, 1, 0)
 			p.send(2, 3, &raft.AppendEntries{Term: 2})
 		}, lines(
-			"election safety: S3 sent votes for S2 and for S1 with Term 0: *",
+			"election safety: S3 sent votes for S2 and for S1 with Term 0, *",
 			"election safety: S2 sent *; S3 sent its vote with Term 0")},
 		{"a leader leads its term again without its entries", func(p *play) {
 			p.crash(1)
@@ -163,15 +163,15 @@ func TestReportsOfSavesAndDisks(t *testing.T) {
 	}
 	checkReports(t, led, []reportCase{
 		{"a Save with a wrong number", func(p *play) { p.j.Saving(2, &raft.Save{Seq: 9, State: term1}) },
-			lines("machine contract: S2 asked for save 9 after save 2: *")},
+			lines("machine contract: S2 asked for save 9 after save 2, *")},
 		{"entries without an index", func(p *play) { p.ask(2, term1, 0, noop(1, 2)) },
-			lines("machine contract: S2 asked to save 1 entry from index 0: *")},
+			lines("machine contract: S2 asked to save 1 entry from index 0, *")},
 		{"an entry at a wrong index", func(p *play) { p.ask(2, term1, 2, noop(1, 7)) },
-			lines("machine contract: S2 asked to save an entry that says index 7 at index 2")},
+			lines("machine contract: S2 asked to save an entry with Index 7 at position 2 in its log")},
 		{"the same on a disk", func(p *play) { restartWith(p, 2, noop(1, 1), noop(1, 7)) },
-			lines("machine contract: the disk of S2 holds an entry that says index 7 at index 2")},
+			lines("machine contract: S2's disk holds an entry with Index 7 at position 2 in the log")},
 		{"an acknowledgement beyond the disk", func(p *play) { p.send(2, 1, &raft.AppendEntriesReply{Term: 1, Success: true, Index: 2}) },
-			lines("acknowledged means durable @2: S2 acknowledged index 2 in term 1, but its durable log ends at index 1")},
+			lines("acknowledged means durable @2: S2 acknowledged index 2 in term 1, but the log on its disk ends at index 1")},
 		{"the same from an old term", func(p *play) {
 			p.vote(2, 3, 2)
 			p.send(2, 1, &raft.AppendEntriesReply{Term: 1, Success: true, Index: 2})
@@ -237,11 +237,11 @@ func TestReportsOfSavesAndDisks(t *testing.T) {
 			p.crash(1)
 			p.save(3, term1, 2, noop(2, 2), noop(2, 3))
 			p.apply(3, 3)
-		}, lines("state machine safety @2: *", "acknowledged means durable @3: S3 applied index 3 (term 2), but the committed log up to there is complete on 0 of 3 *")},
+		}, lines("state machine safety @2: *", "acknowledged means durable @3: S3 applied index 3 (term 2), but the whole committed log up to that index is durable on 0 of 3 *")},
 		{"a wrong match index is one violation", func(p *play) {
 			p.reportMatch(1, 1, 2, 5)
 			p.reportMatch(1, 1, 2, 5)
-		}, lines("match index is true @5: S1, leader of term 1, believes that S2 has entries up to index 5, but its durable log ends at index 1")},
+		}, lines("match index is true @5: S1, leader of term 1, believes that S2 has entries up to index 5, but the log on that follower's disk ends at index 1")},
 		{"and another in the next term", func(p *play) {
 			p.reportMatch(1, 1, 2, 5)
 			p.reportMatch(1, 2, 2, 5)
@@ -266,35 +266,35 @@ func TestReportsOfClientsAndStores(t *testing.T) {
 			p.invoke(1, put("x", "a"))
 			p.request(1, 1, put("x", "a"))
 			p.request(1, 1, put("x", "b"))
-		}, lines("exactly once: C1 sent * under sequence number 1, which stands for *")},
+		}, lines("exactly once: C1 sent * with sequence number 1, but it had already used that number for *")},
 		{"a request for another operation", func(p *play) {
 			p.j.Invoked(1, put("x", "a"))
 			p.request(1, 1, put("x", "b"))
-		}, lines("exactly once: C1 sent *, but it was asked for *")},
+		}, lines("exactly once: C1 sent *, but it was asked to send *")},
 		{"a server performs what nobody sent", func(p *play) {
 			p.invoke(1, put("x", "a"))
 			p.performed(2, 1, 7, kv.Put, false)
-		}, lines("exactly once @1: S2 performed, at index 1, a command of C1 with sequence number 7, which it never sent")},
+		}, lines("exactly once @1: S2 executed a command at index 1 that C1 never sent (sequence number 7)")},
 		{"a server calls a repeated write a Get", func(p *play) {
 			p.do(1, 1, put("x", "a"), "")
 			p.performed(2, 1, 1, kv.Get, false)
-		}, lines(`exactly once @2: S2 performed C1's put "x" "a" again at index 2 <- S1 was the first *`)},
+		}, lines(`exactly once @2: S2 executed C1's put "x" "a" again at index 2 <- S1 was the first *`)},
 		{"an earlier operation has its name", func(p *play) {
 			p.do(1, 1, put("x", "a"), "")
 			p.do(1, 1, put("x", "b"), "")
 			p.performed(2, 1, 1, kv.Put, false)
-		}, lines(`exactly once @3: S2 performed C1's put "x" "a" at index 3, after C1's put "x" "b" <- *`)},
+		}, lines(`exactly once @3: S2 executed C1's put "x" "a" at index 3, although it had already executed a later operation, C1's put "x" "b" <- *`)},
 		{"a repeated entry has no effect on the model", func(p *play) {
 			p.do(1, 1, app("x", "a"), "")
 			p.commitCommand(encode(1, 1, app("x", "a")))
 			compareStore(p, "x", "aa")
-		}, lines(`exactly once: S1 holds "aa" for key "x" at index 3; performing each operation of the log once gives "a"`)},
+		}, lines(`exactly once: S1 holds "aa" for key "x" after applying index 3, but executing each operation in the log once gives "a"`)},
 		{"a key that nobody wrote", func(p *play) { compareStore(p, "z", "a") },
-			lines(`exactly once: S1 holds "a" for key "z" at index 1, which nobody wrote`)},
+			lines(`exactly once: S1 holds "a" for key "z" after applying index 1, but no client wrote to that key`)},
 		{"long values with the same end", func(p *play) {
 			p.do(1, 1, put("x", "a"+long), "")
 			compareStore(p, "x", "b"+long)
-		}, lines(`exactly once: S1 holds a value of 51 bytes that ends in * gives another value of this length and end`)},
+		}, lines(`exactly once: S1 holds a value of 51 bytes that ends in * gives a different value with the same length and ending`)},
 		{"after an unreadable command, stores and lost writes are not judged", func(p *play) {
 			p.commitCommand([]byte("?"))
 			compareStore(p, "z", "a")
@@ -305,25 +305,25 @@ func TestReportsOfClientsAndStores(t *testing.T) {
 			p.invoke(1, put("x", "a"))
 			p.commitCommand(encode(1, 7, put("z", "a")))
 			compareStore(p, "z", "a")
-		}, lines("exactly once @2: index 2 holds a command of C1 with sequence number 7, which it never sent")},
+		}, lines("exactly once @2: index 2 holds a command that C1 never sent (sequence number 7)")},
 		{"nor after a changed one", func(p *play) {
 			p.invoke(1, put("x", "a"))
 			p.commitCommand(encode(1, 1, put("z", "a")))
 			compareStore(p, "z", "a")
-		}, lines("exactly once @2: index 2 holds * under sequence number 1 of C1, which asked for *")},
+		}, lines("exactly once @2: index 2 holds * with sequence number 1, but C1 used that number for *")},
 		{"a write is done on a log that has diverged", func(p *play) {
 			p.j.Applied(2, []raft.Entry{noop(1, 9)})
 			p.invoke(1, put("x", "a"))
 			p.result(1, "")
 		}, lines("state machine safety @9: *",
-			"acknowledged means durable: C1 was told that * is done, but it has no effect in the entries that were applied first",
-			"exactly once: *, but it has no effect in the entries that were applied first")},
+			"acknowledged means durable: C1 was told that * is done, but the write has no effect in the committed log",
+			"exactly once: *, but the write has no effect in the committed log")},
 		{"the same after another entry at an index", func(p *play) {
 			p.j.Joined(4)
 			p.j.Applied(4, []raft.Entry{noop(2, 1)})
 			p.invoke(1, put("x", "a"))
 			p.result(1, "")
-		}, lines("state machine safety @1: *", "acknowledged means durable: * but it has no effect *", "exactly once: *")},
+		}, lines("state machine safety @1: *", "acknowledged means durable: * but the write has no effect *", "exactly once: *")},
 		{"a registration is no operation", func(p *play) {
 			p.j.Invoked(1, put("x", "a"))
 			p.request(1, 1, kv.Op{Kind: kv.Register})
@@ -333,14 +333,14 @@ func TestReportsOfClientsAndStores(t *testing.T) {
 			p.invoke(1, put("x", "a"))
 			p.performed(2, 1, 1, kv.Put, false)
 			p.result(1, "")
-		}, lines("acknowledged means durable: * is done, and S2 applied it, but it has no effect *", "exactly once: *")},
+		}, lines("acknowledged means durable: * is done, and S2 applied it, but the write has no effect *", "exactly once: *")},
 		{"a stale read names a few overlapping writes", func(p *play) {
 			for c := kv.ClientID(2); c <= 7; c++ {
 				p.invoke(c, put("x", "a"))
 			}
 			p.invoke(1, get("x"))
 			p.result(1, "b")
-		}, lines(`linearizability: * at the same time: C2's put "x" "a", C3's put "x" "a", C4's put "x" "a", and others`)},
+		}, lines(`linearizability: * concurrent writes: C2's put "x" "a", C3's put "x" "a", C4's put "x" "a", and others`)},
 	})
 }
 
@@ -459,7 +459,7 @@ func TestAFloodOfViolationsKeepsTheFirstOnes(t *testing.T) {
 		p.invoke(2, put("y", "lost"))
 		p.result(2, "")
 	}
-	if got := reportOf(p.j); len(got) != MaxViolations || !matches(got[0], "exactly once @2: S2 performed * again *") {
+	if got := reportOf(p.j); len(got) != MaxViolations || !matches(got[0], "exactly once @2: S2 executed * again *") {
 		t.Errorf("there are %d violations, from %q on, want %d, from the repetition on", len(got), got[0], MaxViolations)
 	}
 }

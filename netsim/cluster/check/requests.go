@@ -27,9 +27,9 @@ type requestCheck struct {
 func (rc *requestCheck) check(f *findings, c *client, to raft.ID, r *kv.Request) {
 	switch {
 	case r.Client != c.id:
-		f.fail(Contract, raft.None, "%v sent a request in the name of %v", c.id, r.Client)
+		f.fail(Contract, raft.None, "%v sent a request with %v's client ID", c.id, r.Client)
 	case c.operations == 0:
-		f.fail(Contract, raft.None, "%v sent a request to %v before it was asked for anything", c.id, to)
+		f.fail(Contract, raft.None, "%v sent a request to %v before it was given any operation", c.id, to)
 	case isFirstRequest(c, r): // fast path for checkNewSeq
 		c.seqs.addHighest(r.Seq, c.ops[0].number)
 		rc.record(&c.ops[0], r)
@@ -73,7 +73,7 @@ func (rc *requestCheck) checkKnownSeq(f *findings, c *client, number uint32, r *
 	if o == nil {
 		// That operation has finished. A late retry is harmless, but a new operation would be mistaken for a duplicate.
 		if newer := c.matchingOperation(&r.Op); newer != nil {
-			f.fail(ExactlyOnce, raft.None, "%v uses sequence number %d of an earlier operation again for %s",
+			f.fail(ExactlyOnce, raft.None, "%v reused an earlier operation's sequence number, %d, for %s",
 				c.id, r.Seq, opText(newer.op))
 		}
 		return
@@ -87,14 +87,14 @@ func (rc *requestCheck) checkKnownSeq(f *findings, c *client, number uint32, r *
 	case sameOperation:
 		rc.record(o, r)
 	case isLatestSeq:
-		f.fail(ExactlyOnce, raft.None, "%v sent %q under sequence number %d, which stands for %q", c.id, r.Op, r.Seq, o.op)
+		f.fail(ExactlyOnce, raft.None, "%v sent %q with sequence number %d, but it had already used that number for %q", c.id, r.Op, r.Seq, o.op)
 	default:
 		failWrongOperation(f, r, o)
 	}
 }
 
 func failWrongOperation(f *findings, r *kv.Request, asked *operation) {
-	f.fail(ExactlyOnce, raft.None, "%v sent %q, but it was asked for %q", r.Client, r.Op, asked.op)
+	f.fail(ExactlyOnce, raft.None, "%v sent %q, but it was asked to send %q", r.Client, r.Op, asked.op)
 }
 
 // record stores r as o's latest request.

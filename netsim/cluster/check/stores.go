@@ -30,7 +30,7 @@ func checkStore(f *findings, m *model, s *server, st *kv.ServerStatus) {
 		}
 	}
 	if missingKeys > 0 {
-		f.fail(ExactlyOnce, s.id, "%v lacks %s at index %d that the committed operations wrote", s.id, words.Count(missingKeys, "key"), st.Applied)
+		f.fail(ExactlyOnce, s.id, "%v's store lacks %s that committed operations wrote, although it has applied index %d", s.id, words.Count(missingKeys, "key"), st.Applied)
 	}
 }
 
@@ -38,7 +38,7 @@ func checkStore(f *findings, m *model, s *server, st *kv.ServerStatus) {
 func checkValue(f *findings, m *model, s *server, stored *kv.KeyValue) {
 	position, known := m.names[stored.Key]
 	if !known {
-		f.fail(ExactlyOnce, s.id, "%v holds %s for key %q at index %d, which nobody wrote",
+		f.fail(ExactlyOnce, s.id, "%v holds %s for key %q after applying index %d, but no client wrote to that key",
 			s.id, valueText(stored.Value, uint64(len(stored.Value))), stored.Key, s.applied)
 		return
 	}
@@ -50,9 +50,9 @@ func checkValue(f *findings, m *model, s *server, stored *kv.KeyValue) {
 
 	gotText, wantText := valueText(stored.Value, got.n), valueText([]byte(key.last), want.n)
 	if gotText == wantText {
-		wantText = "another value of this length and end"
+		wantText = "a different value with the same length and ending"
 	}
-	f.fail(ExactlyOnce, s.id, "%v holds %s for key %q at index %d; performing each operation of the log once gives %s",
+	f.fail(ExactlyOnce, s.id, "%v holds %s for key %q after applying index %d, but executing each operation in the log once gives %s",
 		s.id, gotText, stored.Key, s.applied, wantText)
 }
 

@@ -43,7 +43,7 @@ func TestSearchesAgreeOnCompareAndSwap(t *testing.T) {
 			checkOrder(t, h)
 			continue
 		}
-		if strings.Contains(h.Reason, "tried every") {
+		if strings.Contains(h.Reason, "nearest operations are marked") {
 			t.Fatalf("seed %d has no small proof: %s", seed, h.Reason)
 		}
 		if !strings.Contains(h.Reason, "unmarked") {

@@ -107,9 +107,9 @@ func (c *Cluster) connectedMajority(links *Topology, candidates Set) Set {
 func (c *Cluster) starvationObstacle() string {
 	switch {
 	case c.Config.Sessions != 0 && c.Config.Sessions < len(c.Clients):
-		return "there are more clients than sessions, so that they can evict each other"
+		return "there are more clients than sessions, so clients can evict each other's sessions"
 	case c.Config.Uncommitted != 0:
-		return "the leader has a limit of uncommitted bytes, and keeps no queue"
+		return "the leader limits its uncommitted bytes, and keeps no queue for the requests that it refuses"
 	}
 	return ""
 }

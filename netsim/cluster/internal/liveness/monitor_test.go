@@ -127,13 +127,13 @@ func TestIrreplaceableLeaderMustStay(t *testing.T) {
 
 func TestClientWithoutABoundHasAnObstacle(t *testing.T) {
 	for want, fault := range map[string]func(*rig){
-		"it does not reach S2, which may lead":          func(r *rig) { r.cut(clientNode, 2) },
-		"it reaches no healthy, connected majority":     func(r *rig) { r.cut(clientNode, 1); r.cut(clientNode, 2) },
+		"it cannot reach S2, which may be the leader":   func(r *rig) { r.cut(clientNode, 2) },
+		"it cannot reach a healthy, connected majority": func(r *rig) { r.cut(clientNode, 1); r.cut(clientNode, 2) },
 		"the disk of S2 is full":                        func(r *rig) { r.crash(1); r.sim.SetFull(2, true) },
-		"other servers can disturb or block a majority": func(r *rig) { r.cut(1, 3); r.ResistsDisruption = false },
+		"other servers can disrupt or block a majority": func(r *rig) { r.cut(1, 3); r.ResistsDisruption = false },
 		"too tight while messages take up to 1s":        func(r *rig) { r.setLatency(1, 2, time.Second) },
-		"heartbeats every 1s are too rare":              func(r *rig) { r.Config.Timing.Heartbeat = time.Second },
-		"limit of uncommitted bytes":                    func(r *rig) { r.Config.Uncommitted = 100 },
+		"heartbeats every 1s are too infrequent":        func(r *rig) { r.Config.Timing.Heartbeat = time.Second },
+		"limits its uncommitted bytes":                  func(r *rig) { r.Config.Uncommitted = 100 },
 	} {
 		r := newRig(3)
 		fault(r)

@@ -18,7 +18,7 @@ func (o *observation) majorityObstacle() string {
 		return ""
 	}
 	if o.hasSimpleMajority() {
-		return "the healthy and connected servers may not suffice to finish a change of membership"
+		return "the healthy and connected servers may be too few to finish a membership change"
 	}
 	text := "no majority is healthy and connected"
 	full := o.Up.where(o.hasFullDisk)

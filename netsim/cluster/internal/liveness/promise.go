@@ -64,11 +64,11 @@ func (in *promiseInputs) promiseWithElections(o *observation, c linkedClient) pr
 	switch {
 	case p.majority.isEmpty():
 		p.majority = o.majorityAmong(c.reached.intersect(o.healthy))
-		p.obstacle = cmp.Or(o.majorityObstacle(), "it reaches no healthy, connected majority")
+		p.obstacle = cmp.Or(o.majorityObstacle(), "it cannot reach a healthy, connected majority")
 	case !unreachedLeaders.isEmpty():
-		p.obstacle = "it does not reach " + unreachedLeaders.String() + ", which may lead"
+		p.obstacle = "it cannot reach " + unreachedLeaders.String() + ", which may be the leader"
 	case o.isolatedMajority.isEmpty() && !o.ResistsDisruption:
-		p.obstacle = "unless pre-vote, leader-stickiness and check-quorum are all on, other servers can disturb or block a majority"
+		p.obstacle = "unless pre-vote, leader-stickiness and check-quorum are all on, other servers can disrupt or block a majority"
 	case in.obstacle != "":
 		p.obstacle = in.obstacle
 	case o.isReliable():

@@ -242,12 +242,12 @@ func (t timing) timeoutAdvice(voters int) string {
 	case t.electionsFit(voteTime): // so the heartbeats are at fault
 		cause = fmt.Sprintf("%s are too short for heartbeats every %v", timeouts, t.Heartbeat)
 	case voters == 1:
-		cause = fmt.Sprintf("A sole voter waits up to %v for the write of its vote. %s are too short for that", t.disk, timeouts)
+		cause = fmt.Sprintf("A sole voter waits up to %v for its vote to be saved. %s are too short for that", t.disk, timeouts)
 	default:
-		cause = fmt.Sprintf("A candidate or a leader waits up to %v for a reply: a round trip and two durable writes. %s are too short, or too much alike, for that",
+		cause = fmt.Sprintf("A candidate or a leader waits up to %v for a reply: a round trip and two durable writes. %s are too short for that, or their range is too narrow",
 			voteTime, timeouts)
 	}
-	return fmt.Sprintf("%v. %s (section 5.6); longer ones help: election %v..%v", t, cause, suggested, 2*suggested)
+	return fmt.Sprintf("%v. %s (§5.6); try longer timeouts: election %v..%v", t, cause, suggested, 2*suggested)
 }
 
 // slowClockObstacle describes a timing that would fit if all clocks were equally slow. It quotes the figures without
@@ -262,7 +262,7 @@ func (t timing) heartbeatObstacle() string {
 	if t.withAllClocksSlow().heartbeatsFit() {
 		return t.slowClockObstacle()
 	}
-	return fmt.Sprintf("heartbeats every %v are too rare for election timeouts from %v%s (§5.6)", t.Heartbeat, t.ElectionMin, t.describeClocks())
+	return fmt.Sprintf("heartbeats every %v are too infrequent for a minimum election timeout of %v%s (§5.6)", t.Heartbeat, t.ElectionMin, t.describeClocks())
 }
 
 // leaderObstacle describes what delays or threatens a leader with this timing, or returns "".

@@ -97,5 +97,5 @@ func (w clientWait) describe(waiting *client, allRestartedAt, now netsim.Time) s
 	case w.length < waiting.Bound:
 		return fmt.Sprintf("%s: with these settings it may wait %v after the last fault", text, waiting.Bound)
 	}
-	return fmt.Sprintf("%s: its bound of %v counts only from %v", text, waiting.Bound, rounded(waiting.lastRestart(allRestartedAt)))
+	return fmt.Sprintf("%s: its time limit of %v only started at %v", text, waiting.Bound, rounded(waiting.lastRestart(allRestartedAt)))
 }
