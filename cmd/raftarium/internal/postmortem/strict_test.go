@@ -61,7 +61,7 @@ func TestReportSaysIfTheStrictBoundsHaveDecided(t *testing.T) {
 					got.WriteString(row.Text + "\n")
 				}
 			}
-			hasNote := strings.Contains(got.String(), "The bounds are strict")
+			hasNote := strings.Contains(got.String(), "The time limits are strict")
 			if got.Len() == 0 || hasNote != (c.want != "") || !strings.Contains(got.String(), c.want) {
 				t.Errorf("got\n%swant a note only with %q", &got, c.want)
 			}

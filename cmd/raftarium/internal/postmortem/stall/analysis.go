@@ -90,7 +90,7 @@ func (a *analysis) betweenLeaders() (sections []Section) {
 	case len(stepDowns) > 1:
 		sections = append(sections, turnover(a.view, from, stepDowns))
 	case leaderless >= longWait:
-		intro := fmt.Sprintf("No leader was running for %v of the time since %s.", leaderless.Round(time.Millisecond), Time(from))
+		intro := fmt.Sprintf("There was no running leader for a total of %v since %s.", leaderless.Round(time.Millisecond), Time(from))
 		sections = append(sections, a.elections.attempts(from, intro, ""))
 	case a.leader == nil && len(stepDowns) == 0:
 		sections = append(sections, a.elections.noLeader())

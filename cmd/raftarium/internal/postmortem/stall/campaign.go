@@ -171,7 +171,7 @@ func (c *campaign) describeLastRequest() Row {
 	if !agrees {
 		conjunction = ", but its"
 	}
-	text := fmt.Sprintf("The last request of %s had lastLogIndex %d and lastLogTerm %d%s log ends at index %d, with term %d",
+	text := fmt.Sprintf("%s's last request had lastLogIndex %d and lastLogTerm %d%s log ends at index %d, with term %d",
 		words.Upper(c.server.ID), index, term, conjunction, st.Last(), lastTerm(st))
 	return Row{Text: text, Optional: agrees}
 }

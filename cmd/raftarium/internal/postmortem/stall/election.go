@@ -78,7 +78,7 @@ func (el elections) outsiders(candidate *cluster.ServerView, from netsim.Time) (
 		s := &el.view.Servers[i]
 		if isRunning(s) && !el.config(candidate).IsVoter(s.ID) && compareLogs(s, candidate) > 0 {
 			st := statement{server: s.ID}
-			st.add("is no voter for %s", words.Upper(candidate.ID))
+			st.add("is not a voter in %s's configuration", words.Upper(candidate.ID))
 			st.add("its log is more up to date")
 			el.addOwnAttempts(&st, s, from)
 			statements = append(statements, st)
@@ -98,7 +98,7 @@ func (el elections) candidateState(c *campaign) statement {
 		el.addElectionTimer(&st, s, last)
 	}
 	if !el.config(s).IsVoter(s.ID) {
-		st.add("is no voter in its own configuration")
+		st.add("is not a voter in its own configuration")
 	}
 	st.addDisk(s)
 	return st
@@ -126,7 +126,7 @@ func (el elections) voter(c *campaign, id raft.ID, e *exchange) statement {
 	case e.hasRefusal():
 		explainRefusal(&st, s, c)
 	case s.Raft.Role == raft.Follower && s.Raft.Leader != raft.None:
-		st.add("takes %s for the leader", words.Upper(s.Raft.Leader))
+		st.add("thinks that %s is the leader", words.Upper(s.Raft.Leader))
 	case s.Raft.Sticky && s.Raft.Role != raft.Leader:
 		st.add("reports that it ignores requests for votes")
 	}
@@ -142,11 +142,11 @@ func explainRefusal(st *statement, s *cluster.ServerView, c *campaign) {
 	case compareLogs(s, c.server) > 0:
 		st.add("its log is more up to date")
 	case len(sharedTerms) == 1:
-		st.add("was a candidate too in term %d", sharedTerms[0])
+		st.add("was also a candidate in term %d", sharedTerms[0])
 	case len(sharedTerms) > 1:
-		st.add("was a candidate too in %s of these terms", st.count(len(sharedTerms)))
+		st.add("was also a candidate in %s of these terms", st.count(len(sharedTerms)))
 	case c.preVote && voter.Term > candidate.Term:
-		st.add("is in term %d, and %s in term %d", voter.Term, words.Upper(c.server.ID), candidate.Term)
+		st.add("is in term %d, while %s is in term %d", voter.Term, words.Upper(c.server.ID), candidate.Term)
 	default:
 		st.add("its log is not more up to date")
 	}
@@ -160,7 +160,7 @@ func (el elections) addOwnAttempts(st *statement, s *cluster.ServerView, from ne
 		st.add("leads term %d", s.Raft.Term)
 		return
 	case !el.config(s).IsVoter(s.ID):
-		st.add("is no voter in its own configuration")
+		st.add("is not a voter in its own configuration")
 	case len(own.rounds) > 0:
 		st.add("asked for %ss %s", own.noun(), st.times(len(own.rounds)))
 	case s.Raft.Role == raft.Candidate:
@@ -198,11 +198,11 @@ func (el elections) addElectionTimer(st *statement, s *cluster.ServerView, after
 func (el elections) describeWins(c *campaign, won int) string {
 	candidate := c.server.ID
 	if won == 0 {
-		return fmt.Sprintf("%s never got enough grants for a term before it asked again", words.Upper(candidate))
+		return fmt.Sprintf("%s never got a majority within one round of requests", words.Upper(candidate))
 	}
-	text := "The grants were enough " + times(won)
+	text := fmt.Sprintf("%s got a majority of %ss %s", words.Upper(candidate), c.noun(), times(won))
 	if c.config.IsVoter(candidate) {
-		text = fmt.Sprintf("With its own %s, the grants were enough %s", c.noun(), times(won))
+		text += " (counting its own)"
 	}
 
 	hasLed := slices.ContainsFunc(el.leaderships, func(l leadership) bool { return l.server == candidate && l.from >= c.rounds[0].Sent })
@@ -210,7 +210,7 @@ func (el elections) describeWins(c *campaign, won int) string {
 	case hasLed:
 		return text
 	case c.preVote && c.elections == 0:
-		return fmt.Sprintf("%s, but %s asked for no real vote", text, words.Upper(candidate))
+		return text + ", but never asked for real votes"
 	}
-	return fmt.Sprintf("%s, but %s did not become leader", text, words.Upper(candidate))
+	return text + ", but did not become leader"
 }

@@ -121,7 +121,7 @@ func whyMissing(missing []message) string {
 	reasons, _ := tally(missing, func(m *message) string {
 		switch {
 		case m.Kind != netsim.Lost:
-			return "still on the way"
+			return "still in flight"
 		case m.Why == netsim.LostCut:
 			return "link cut"
 		case m.Why == netsim.LostDown:

@@ -63,7 +63,7 @@ func (f followers) lagging(s *cluster.ServerView) Section {
 		section.remark(fmt.Sprintf("%s has entry %d only in its snapshot", words.Upper(l.server), next))
 	}
 	if own, leaders := s.Raft.Entry(s.Raft.Last()), leader.Entry(s.Raft.Last()); own != nil && leaders != nil && own.Term != leaders.Term {
-		section.remark(fmt.Sprintf("Entry %d has term %d at %s, and term %d at %s", own.Index, own.Term, words.Upper(s.ID), leaders.Term, words.Upper(l.server)))
+		section.remark(fmt.Sprintf("Entry %d has term %d on %s, but term %d on %s", own.Index, own.Term, words.Upper(s.ID), leaders.Term, words.Upper(l.server)))
 	}
 	f.addOtherStuckFollowers(&section, s.ID)
 	return section

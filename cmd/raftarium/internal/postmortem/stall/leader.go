@@ -48,7 +48,7 @@ func (c currentLeader) uncommitted() Section {
 	since := c.pendingSince()
 	from := c.countFrom(since)
 	section := replication{c.evidence, c.leadership(), from}.section(c.otherVoters(c.leader))
-	section.Heading = fmt.Sprintf("%s leads term %d, and has committed nothing since %s. For %s it needs %s%s",
+	section.Heading = fmt.Sprintf("%s leads term %d, and has committed nothing since %s. To commit %s, it needs %s%s",
 		words.Upper(c.leader.ID), st.Term, Time(since), entryRange(st.Commit+1, st.Last()), describeQuorum(c.config(c.leader)), repliesSince(from, since))
 
 	if index := c.acknowledgedByMajority(); index > st.Commit {
@@ -100,7 +100,7 @@ func (c currentLeader) idle() Section {
 
 	section.Heading = fmt.Sprintf("%s has led term %d since %s. Its log ends at %d, and its commitIndex is %d", words.Upper(l.server), l.term, Time(l.won), st.Last(), st.Commit)
 	if idle {
-		section.Heading = fmt.Sprintf("%s leads term %d, has committed its log, and has added no entry since %s", words.Upper(l.server), l.term, Time(since))
+		section.Heading = fmt.Sprintf("%s leads term %d, has committed its whole log, and has added no entry since %s", words.Upper(l.server), l.term, Time(since))
 	}
 	if len(section.Rows) > 0 {
 		section.Heading += repliesSince(from, since)
@@ -153,6 +153,6 @@ func (c currentLeader) majorityReplies(from netsim.Time) bool {
 func unapplied(view *cluster.View, s *cluster.ServerView) Section {
 	st := statement{server: s.ID}
 	st.addDisk(s)
-	heading := fmt.Sprintf("%s has the commitIndex %d, but has not applied %s", words.Upper(s.ID), s.Raft.Commit, entryRange(applied(s)+1, s.Raft.Commit))
+	heading := fmt.Sprintf("%s has commitIndex %d, but has not applied %s", words.Upper(s.ID), s.Raft.Commit, entryRange(applied(s)+1, s.Raft.Commit))
 	return Section{Heading: heading, Rows: rows(view, []statement{st})}
 }

@@ -64,11 +64,11 @@ func TestDescriptionShowsTheBug(t *testing.T) {
 	}{
 		"a learner has missed its promotion": {
 			bug: learnersDoNotVote, scenario: "at 10ms add s4\nat 50ms crash s4\nat 50ms promote s4 force\nat 60ms crash s1\nat 60ms restart s4\n",
-			want: []string{"No leader since 0.060s", "needs 3 of S1, S2, S3 and S4", "and never replied; is no voter in its own configuration", "S1: down"},
+			want: []string{"No leader since 0.060s", "needs 3 of S1, S2, S3 and S4", "and never replied; is not a voter in its own configuration", "S1: down"},
 		},
 		"grants are ignored in joint consensus": {
 			bug: ignoringMessages(1, raft.KindPreVoteReply), scenario: "without pre-vote\nat 10ms add s4\nat 50ms with pre-vote\nat 100ms promote s4 joint\nat 101500us crash s1\n",
-			want: []string{"needs 2 of S1, S2 and S3 (old) and 3 of S1, S2, S3 and S4 (new)", "the grants were enough", "asked for no real vote"},
+			want: []string{"needs 2 of S1, S2 and S3 (old) and 3 of S1, S2, S3 and S4 (new)", "got a majority of pre-votes", "never asked for real votes"},
 		},
 		"only a new server has the last entries": {
 			bug: ignoring(func(st *raft.Status, ev raft.Event) bool {
@@ -76,7 +76,7 @@ func TestDescriptionShowsTheBug(t *testing.T) {
 				return ok && fired.Key == raft.TimerElection && st.ID == 4
 			}),
 			scenario: "at 10ms add s4\nat 50ms crash s3\nat 50ms cut s1 s2\nat 50ms promote s4 force\nat 60ms crash s1\n",
-			want:     []string{"S2 has asked", "S4: is no voter for S2; its log is more up to date; timed out once without sending a request"},
+			want:     []string{"S2 has asked", "S4: is not a voter in S2's configuration; its log is more up to date; timed out once without sending a request"},
 		},
 		"nobody campaigns": {
 			bug: ignoringTimer(raft.TimerElection, 1), scenario: "at 100ms crash s1\n",
@@ -88,7 +88,7 @@ func TestDescriptionShowsTheBug(t *testing.T) {
 		},
 		"a leader sends no entries": {
 			bug: noEntries, scenario: "at 100ms put c1 x a\n",
-			want: []string{"S1 leads term 1, and has committed nothing since 0.101s. For entry 2 it needs 2 of S1, S2 and S3", "heartbeats but no entry"},
+			want: []string{"S1 leads term 1, and has committed nothing since 0.101s. To commit entry 2, it needs 2 of S1, S2 and S3", "heartbeats but no entry"},
 		},
 		"a leader hears nothing": {
 			bug: noBug, scenario: "without check-quorum\nat 100ms cut s2 -> s1\nat 100ms cut s3 -> s1\nat 110ms put c1 x a via s1\n",
@@ -96,7 +96,7 @@ func TestDescriptionShowsTheBug(t *testing.T) {
 		},
 		"a snapshot never ends": {
 			bug: noLaterChunks, scenario: needsSnapshot, server: 3,
-			want: []string{"S3 has not advanced since", "of the snapshot up to", "that it has ", "The last chunk at S3 had offset 0", "S1 has entry 2 only in its snapshot"},
+			want: []string{"S3 has not advanced since", "of the snapshot up to", "that it has ", "The last chunk that S3 got had offset 0", "S1 has entry 2 only in its snapshot"},
 		},
 		"a request for votes has a wrong term": {
 			bug: lastTermZero, scenario: "at 100ms crash s1\n",
@@ -120,7 +120,7 @@ func TestDescriptionShowsTheBug(t *testing.T) {
 		},
 		"a client never retries": {
 			bug: clientIgnoring[*kv.ClientTimerFired], scenario: "at 0s put c1 x a\n",
-			want: []string{"It has sent 1 request", `as "not leader", naming nobody`, "C1 has had 1 timer run out since, and has not retried"},
+			want: []string{"It has sent 1 request", `as "not leader", naming no leader`, "C1 has had 1 timeout since, and has not retried"},
 		},
 		"a client ignores its result": {
 			bug: clientIgnoring[*kv.ClientDeliver], scenario: "at 100ms put c1 x a\n",
@@ -128,7 +128,7 @@ func TestDescriptionShowsTheBug(t *testing.T) {
 		},
 		"a client sends nothing": {
 			bug: clientIgnoring[*kv.Invoke], scenario: "at 100ms put c1 x a\n",
-			want: []string{"It has sent no request", "C1 has had no timer run out since 0.100s"},
+			want: []string{"It has sent no request", "C1 has had no timeout since 0.100s"},
 		},
 		"copies of messages do not count": {
 			bug: noEntries, scenario: "duplicate 100%\nat 100ms put c1 x a\nat 2500ms resend s1 -> s2\n",
@@ -194,7 +194,7 @@ func TestACorrectVoteRequestIsNotContrastedWithALaterLog(t *testing.T) {
 func TestTheClientOfTheViolationIsDescribed(t *testing.T) {
 	const lines = "at 100ms put c1 x a\nat 200ms put c2 x b\n"
 	got := play(t, withoutResults, scenario(lines), check.Violation{Property: check.Progress, Client: 2}).text()
-	if !strings.Contains(got, "C2 has waited") || !strings.Contains(got, "C1 waits too") {
+	if !strings.Contains(got, "C2 has waited") || !strings.Contains(got, "C1 is waiting too") {
 		t.Errorf("got\n%swant the wait of C2", got)
 	}
 }
