@@ -59,7 +59,7 @@ func writePicture(ctx context.Context, w io.Writer, d cli.Drawing) (warning stri
 		return "", p.WriteSVG(w)
 	}
 	if line := p.Undrawable(); line != "" {
-		warning = fmt.Sprintf("no installed font has the letters of %q: install one, or write an SVG file", line)
+		warning = fmt.Sprintf("no installed font has the characters in %q: install one, or write an SVG file", line)
 	}
 	return warning, p.WritePNG(w, pngScale)
 }

@@ -42,7 +42,7 @@ func Violations(ctx context.Context, code cluster.Code, sc *script.Scenario, eno
 }
 
 func interruptedError(s *cluster.Session) error {
-	return fmt.Errorf("interrupted at %s, on the way to the violation", s.Now())
+	return fmt.Errorf("interrupted at %s, before the replay reached the violation", s.Now())
 }
 
 // After replays sc and returns the session just after the given event.
@@ -126,5 +126,5 @@ func Offer(program, address string) string {
 	if address == "" {
 		return "the run is too long for a link: share its file"
 	}
-	return fmt.Sprintf("link, while `%s web` runs: %s", program, address)
+	return fmt.Sprintf("link, which works while `%s web` runs: %s", program, address)
 }

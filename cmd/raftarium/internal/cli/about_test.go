@@ -31,7 +31,7 @@ func TestRunTellsTheStoryOfAnEntry(t *testing.T) {
 
 func TestWrongSubjectsOfAStory(t *testing.T) {
 	for want, args := range map[string][]string{
-		"add --explain":                     {"--about", "entry:2"},
+		"needs --explain":                   {"--about", "entry:2"},
 		`"leader" names nothing`:            {"--explain", "--about", "leader"},
 		"nothing happened to entry:99 here": {"--explain", "--about", "entry:99"},
 	} {

@@ -141,7 +141,7 @@ func TestQuestionsOnGivenLogs(t *testing.T) {
 		{"Leader: 1 1\nFollower: 1\n", "--at 0s --about electable:s1 --json", 0, `"Leader is S1, Follower is S2."`},
 		{figure8c, "--about possible", 0, "show me: "},
 		{figure8c, "--about possible --at 1s", 2, "leave out --at"},
-		{"servers 3\n", "--about possible", 2, "needs a file with given logs"},
+		{"servers 3\n", "--about possible", 2, "needs a file that lists the logs"},
 		{"servers 1\nlog s2 1\n", "--about possible", 2, "`servers 2`"},
 		{impossible, "--about possible", 0, "No. The leader of term 4 cannot have been elected."},
 		{impossible, "--at 0s --about electable:s1 --json", 0, `"Raft cannot produce these logs.`},

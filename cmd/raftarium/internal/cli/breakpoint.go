@@ -26,9 +26,9 @@ func parseBreakpoint(o runOptions) (breakpoint, error) {
 	case o.at == "" && o.until == "":
 		return breakpoint{kind: noBreakpoint}, nil
 	case o.at != "" && o.until != "":
-		return breakpoint{}, usageErrorf("--at and --until both name the instant of the state: give one of the two")
+		return breakpoint{}, usageErrorf("--at and --until both say when to stop: use only one of them")
 	case len(o.about) > 0 && !o.asksQuestions():
-		return breakpoint{}, usageErrorf("this --about explains the whole run: leave out --at and --until")
+		return breakpoint{}, usageErrorf("this value of --about needs the whole run: leave out --at and --until")
 	case o.until != "":
 		n, err := parseViolation("--until", o.until)
 		if n == 0 && err == nil {
@@ -37,7 +37,7 @@ func parseBreakpoint(o runOptions) (breakpoint, error) {
 		return breakpoint{kind: breakAtViolation, violation: n}, err
 	}
 	if n, _ := parseViolation("--at", o.at); n > 0 {
-		return breakpoint{}, usageErrorf("--at: found %q, but run takes a time, like 2.1s; write --until %[1]s", o.at)
+		return breakpoint{}, usageErrorf("--at: found %q, but --at takes a time here, like 2.1s; write --until %[1]s", o.at)
 	}
 	at, err := parseAt(o.at)
 	return breakpoint{kind: breakAtTime, at: netsim.Time(at)}, err

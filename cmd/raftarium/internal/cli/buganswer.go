@@ -29,8 +29,8 @@ func newBugAnswer(p Program, s Streams) *cobra.Command {
 		Short: "Check your answer for a bug",
 		Long: fmt.Sprintf(`answer grades your answer and gives a hint for each part that is wrong. The points are
 %d for the guarantee that breaks first, %d for the first wrong event, and %d for
-the missing rule. A later event earns half the points if it is wrong too, or if it
-comes after a wrong one among the causes of the violation.
+the missing rule. A later event earns half of the event's points if it is also
+wrong, or if it is a cause of the violation and comes after a wrong one.
 
 After a correct answer, or with --solution, it explains the bug and repeats the run
 with the rule on. The exit status is 0 if you are right, 1 if not, and 2 for a usage
@@ -56,7 +56,7 @@ error.`,
 	f.StringVar(&o.property, "property", "", "the `property` that is violated first, as the checkers name it")
 	f.Uint64Var(&o.event, "event", 0, "the `number` of the first wrong event")
 	f.StringVar(&o.rule, "rule", "", "the `rule` that is missing; 'raftarium rules' lists them, with the effect of each")
-	f.BoolVar(&o.solution, "solution", false, "explain the bug, whatever the answer")
+	f.BoolVar(&o.solution, "solution", false, "explain the bug, even if your answer is wrong")
 	f.BoolVar(&o.json, "json", false, "print one JSON object instead of text")
 	var rules []string
 	for _, r := range p.Code.Rules() {

@@ -59,7 +59,7 @@ func withSuspects(causes []chainLine, code cluster.Code, sc *script.Scenario, v 
 	}
 	for s.Events() < v.Event && s.Step() {
 	}
-	lines := []chainLine{{text: "(the first and the last events that a missing rule would have changed:)"}}
+	lines := []chainLine{{text: "(the first and last events that would have gone differently with the rules on:)"}}
 	for _, r := range story.Suspects(records, first, v.Server) {
 		r.Cause = 0 // its causes are not needed
 		lines = append(lines, chainLines([]netsim.Record{r}, all)...)

@@ -93,7 +93,7 @@ func TestContradictedEventIsNarrated(t *testing.T) {
 	}
 	var b strings.Builder
 	against.print(func(format string, args ...any) { fmt.Fprintf(&b, format+"\n", args...) }, causes, nil)
-	if text := b.String(); !strings.HasPrefix(text, fmt.Sprintf("this contradicts the event at %v, number %d: S", against.at, against.Event)) || !strings.Contains(text, " was the first to apply the entry at index 2, of term 1\n") {
+	if text := b.String(); !strings.HasPrefix(text, fmt.Sprintf("this contradicts the event at %v (event %d): S", against.at, against.Event)) || !strings.Contains(text, " was the first to apply the entry at index 2, of term 1\n") {
 		t.Error(text)
 	}
 }

@@ -38,7 +38,7 @@ func TestRunReportsExpectations(t *testing.T) {
 		{start + "at 1s when s2 leads note Good\n# hint: Crash\nat 1s note Elect", "", 0, "\n\nthe task at 1s waits for the student: Elect\n1 stop, 0 questions, 1 task, 1 hint\n"},
 		{start + "at 1s when s2 leads note Good\nat 1s note Elect", "--json", 0, `"triggered"`},
 		{start + "at 1s when s1 leads note Good\nat 1s note Elect", "", 0, "`when s1 leads` at 1s holds at once"},
-		{start + "at 0s when s1 leads note Good\nat 0s note Elect", "", 0, "without the student"},
+		{start + "at 0s when s1 leads note Good\nat 0s note Elect", "", 0, "before the student does anything"},
 		{"future 1\nat 0s note A\nfuture 2 from 1 at 0.1s\nat 1s ask \"B?\" right \"Yes\" \"Good\" | \"No\" \"Bad\"", "", 0, "2 stops, 1 question, 0 tasks, 0 hints"},
 		{"future 1\nat 0s note A\nat 0s crash s1\nat 0.1s crash s2\nat 0.1s note B\nfuture 2 from 1 at 50ms\nat 0.1s crash s3\nat 0.1s note B\nat 1s expect leaders 0", "", 0, "3 stops"},
 		{fork + broken, "", 3, "future 2: violation of"},

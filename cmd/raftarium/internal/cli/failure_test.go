@@ -147,7 +147,7 @@ func TestOnlyCapturedOutputHasTheLinesForScripts(t *testing.T) {
 	} {
 		captured, _ := styled(t, postmortem.Style{}, "", strings.Fields(args)...)
 		screen, _ := styled(t, onScreen, "", strings.Fields(args)...)
-		for _, line := range []string{`link, while .*http`, `run it again: raftarium`, `violation of .* at .*: S\d applied .* a majority$`} {
+		for _, line := range []string{`link, which works while .*http`, `run it again: raftarium`, `violation of .* at .*: S\d applied .* a majority$`} {
 			pattern := regexp.MustCompile("(?m)^" + line)
 			if !pattern.MatchString(captured) || pattern.MatchString(screen) {
 				t.Errorf("%s: only the first output must have %q:\n%s\n%s", args, line, captured, screen)

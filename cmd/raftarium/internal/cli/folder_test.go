@@ -42,7 +42,7 @@ func TestMistakesInAFolder(t *testing.T) {
 	for want, files := range map[string]map[string]string{
 		"has no scenario files":  nil,
 		`b.txt:2:13: found "s9"`: {"a.txt": "wrong", "b.txt": "seed 1\nat 1s crash s9"},
-		"the same address":       {"a.txt": "seed 1", "a.raft": "seed 1"},
+		"the same web address":   {"a.txt": "seed 1", "a.raft": "seed 1"},
 		"at most 2 MB":           {"a.txt": strings.Repeat("#", web.MaxCourseSize+1)},
 		"at most 200":            many,
 	} {

@@ -10,9 +10,9 @@ import (
 
 func TestHuntReportNamesLaterViolationsAndRemainingSteps(t *testing.T) {
 	for stepsLeft, heading := range []string{
-		"small: it fails without any steps, with only these settings (found in 9 runs)",
-		"small: 1 of its 81 steps is left after 9 runs",
-		"small: 2 of its 81 steps are left after 9 runs",
+		"minimised: these settings alone make it fail, with no steps (tried 9 runs)",
+		"minimised from 81 steps to 1 (tried 9 runs)",
+		"minimised from 81 steps to 2 (tried 9 runs)",
 	} {
 		f := &huntFailure{
 			Property:   check.ExactlyOnce,
@@ -23,7 +23,7 @@ func TestHuntReportNamesLaterViolationsAndRemainingSteps(t *testing.T) {
 		}
 		var got strings.Builder
 		f.print(&got, []string{"session-table"}, postmortem.Style{})
-		want := "\nlater, the whole run also violates linearizability\n\n" + heading + "\n"
+		want := "\nlater on, the original run also violates linearizability\n\n" + heading + "\n"
 		if !strings.Contains(got.String(), want) {
 			t.Errorf("got\n%s\nwant it to contain%s", &got, want)
 		}

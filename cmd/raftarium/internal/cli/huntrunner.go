@@ -230,7 +230,7 @@ func (hr *huntRunner) saveUndecided() error {
 	if err != nil || hr.flags.json {
 		return err
 	}
-	_, err = fmt.Fprintf(hr.streams.Out, "look at seed %d in the view Histories: %s %s --at %v\n", hr.undecided.Seed, hr.program, Quote(file), hr.undecided.Scenario.Config.For)
+	_, err = fmt.Fprintf(hr.streams.Out, "look at seed %d in the Histories view: %s %s --at %v\n", hr.undecided.Seed, hr.program, Quote(file), hr.undecided.Scenario.Config.For)
 	return err
 }
 
@@ -292,9 +292,9 @@ func formatRate(done uint64, elapsed time.Duration) string {
 	case done == 0:
 		return ""
 	case perSecond < 0.95:
-		return fmt.Sprintf(", %.1f seconds a seed", 1/perSecond)
+		return fmt.Sprintf(", %.1f seconds per seed", 1/perSecond)
 	}
-	return fmt.Sprintf(", %s a second", count(uint64(perSecond+0.5), "seed"))
+	return fmt.Sprintf(", %s per second", count(uint64(perSecond+0.5), "seed"))
 }
 
 // showProgress prints text as the progress line, unless the last update was too recent.

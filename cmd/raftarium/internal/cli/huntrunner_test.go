@@ -20,9 +20,9 @@ func TestASlowHuntCountsSecondsForEachSeed(t *testing.T) {
 		want string
 	}{
 		{0, time.Minute, ""},
-		{10, 25 * time.Second, ", 2.5 seconds a seed"},
-		{100, 50 * time.Second, ", 2 seeds a second"},
-		{96, 98 * time.Second, ", 1 seed a second"},
+		{10, 25 * time.Second, ", 2.5 seconds per seed"},
+		{100, 50 * time.Second, ", 2 seeds per second"},
+		{96, 98 * time.Second, ", 1 seed per second"},
 	} {
 		if got := formatRate(c.done, c.in); got != c.want {
 			t.Errorf("%d in %v: %q, want %q", c.done, c.in, got, c.want)

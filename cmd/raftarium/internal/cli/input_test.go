@@ -44,7 +44,7 @@ func TestShardsAreMergedAsWindowsSavesThem(t *testing.T) {
 		t.Errorf("status %d\n%s%s", status, stdout, stderr)
 	}
 	status, _, stderr = command(t.Context(), program(), "", false, "hunt", "--merge", filepath.Join(dir, "part-*.jsonl"))
-	if status != StatusMisuse || !strings.Contains(stderr, "no file has such a name") {
+	if status != StatusMisuse || !strings.Contains(stderr, "no file matches it") {
 		t.Errorf("no file fits: status %d, %s", status, stderr)
 	}
 }

@@ -60,7 +60,7 @@ func TestInterruptedHuntKeepsItsFindings(t *testing.T) {
 		t.Errorf("merged: status %d, %s", status, stdout)
 	}
 	status, stdout, stderr = hunt(" violates ", "--without", "majority-to-commit")
-	if status != StatusUnsafe || !strings.Contains(stdout, "the whole scenario, not reduced:") || !strings.HasPrefix(stderr, "raftarium: interrupted after ") {
+	if status != StatusUnsafe || !strings.Contains(stdout, "the whole scenario, not minimised:") || !strings.HasPrefix(stderr, "raftarium: interrupted after ") {
 		t.Errorf("status %d\n%s%s", status, stdout, stderr)
 	}
 	// Without findings, an interrupted hunt has no verdict.

@@ -71,7 +71,7 @@ func writeTopics(w io.Writer, p *Program) error {
 		}
 		rows = append(rows, [2]string{topic, strings.Join(names, ", ")})
 	}
-	_, err := fmt.Fprintf(w, "%s\nOpen one: %s NAME. Titles: %[2]s %s TOPIC\n", twoColumns(rows), p.name(), scenariosCommand)
+	_, err := fmt.Fprintf(w, "%s\nOpen one: %s NAME. See their titles: %[2]s %s TOPIC\n", twoColumns(rows), p.name(), scenariosCommand)
 	return err
 }
 

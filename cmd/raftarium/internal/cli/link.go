@@ -35,7 +35,7 @@ func checkLink(ctx context.Context, p Program, arg string, s Streams) (differs b
 	}
 	if got != l.Digest {
 		fmt.Fprintf(s.Err, "warning: the link describes a different run: at %v it has the digest %.16s, but this program computes %s. "+
-			"It comes from another version or from other code, or it was edited\n", l.At, script.Visible(l.Digest), got)
+			"The link was made by another version or with other code, or it was edited\n", l.At, script.Visible(l.Digest), got)
 	}
 	return got != l.Digest, nil
 }

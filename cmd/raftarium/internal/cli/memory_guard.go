@@ -130,12 +130,12 @@ func (g *memoryGuard) checkFaultPlan(length time.Duration, bytesPerSecond uint64
 	if bytes < largeAllocBytes || g.checkAlloc(bytes) == nil {
 		return nil
 	}
-	return fmt.Errorf("random faults are planned in advance, and %s of them need too much memory (%s allows %s): "+
+	return fmt.Errorf("random faults are planned in advance, and the faults for %s need too much memory (%s allows %s): "+
 		"shorten the run, like `for 10m` or --for 10m", length, g.limit.cause, megabytes(g.limit.bytes))
 }
 
 func (g *memoryGuard) limitError(bytes uint64) error {
-	return memoryError{fmt.Errorf("the run takes %s of memory, and %s allows %s: give it more memory, or end it earlier with --for",
+	return memoryError{fmt.Errorf("the run needs %s of memory, but %s allows %s: give it more memory, or end it earlier with --for",
 		megabytes(bytes), g.limit.cause, megabytes(g.limit.bytes))}
 }
 

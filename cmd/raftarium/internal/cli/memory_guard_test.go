@@ -33,7 +33,7 @@ func TestARunEndsBeforeTheMemoryDoes(t *testing.T) {
 	if status != StatusFailed || !got.Interrupted || got.Events < 8*memoryCheckEvents || got.Events > 9*memoryCheckEvents+chunkEvents {
 		t.Errorf("status %d after %d events, interrupted: %v", status, got.Events, got.Interrupted)
 	}
-	if !strings.Contains(stderr, "of 10h0m0s: the run takes 800 MB of memory, and the test allows 1000 MB") {
+	if !strings.Contains(stderr, "of 10h0m0s: the run needs 800 MB of memory, but the test allows 1000 MB") {
 		t.Errorf("it says %q", stderr)
 	}
 }
@@ -82,7 +82,7 @@ func TestAHuntEndsBeforeTheMemoryDoes(t *testing.T) {
 	if err := json.Unmarshal([]byte(lines[len(lines)-1]), &sum); err != nil || !sum.Summary || sum.Tried != uint64(len(lines)-1) {
 		t.Errorf("%v, the summary is %s", err, lines[len(lines)-1])
 	}
-	if status != StatusFailed || !strings.Contains(stderr, "of 1000000 seeds: the run takes 800 MB") {
+	if status != StatusFailed || !strings.Contains(stderr, "of 1000000 seeds: the run needs 800 MB") {
 		t.Errorf("status %d, %s", status, stderr)
 	}
 }

@@ -29,7 +29,7 @@ func systemLimits() []memoryLimit {
 	}
 	if info, err := os.ReadFile("/proc/meminfo"); err == nil {
 		if n := memoryLeft(string(info)); n > 0 {
-			limits = append(limits, memoryLimit{n, "the free memory of this machine"})
+			limits = append(limits, memoryLimit{n, "this computer's free memory"})
 		}
 	}
 	return limits

@@ -25,10 +25,10 @@ func TestSeveralShardsInOneFileAreMerged(t *testing.T) {
 		!strings.Contains(stdout, "seed 3 leaves linearizability undecided: h --from 3 --seeds 1") {
 		t.Errorf("status %d\n%s%s", status, stdout, stderr)
 	}
-	if status, stdout, stderr := merge(one + lines); status != StatusFailed || !strings.Contains(stderr, "- has no summary at its end: the shard has not ended") {
+	if status, stdout, stderr := merge(one + lines); status != StatusFailed || !strings.Contains(stderr, "- does not end with a summary: the shard has not finished") {
 		t.Errorf("with the second cut off: status %d\n%s%s", status, stdout, stderr)
 	}
-	if status, stdout, stderr := merge(strings.Replace(one+other, `"failed":[2]`, `"failed":[]`, 1)); status != StatusFailed || !strings.Contains(stderr, "its lines report that [2] failed") {
+	if status, stdout, stderr := merge(strings.Replace(one+other, `"failed":[2]`, `"failed":[]`, 1)); status != StatusFailed || !strings.Contains(stderr, "its lines say that [2] failed") {
 		t.Errorf("with the second edited: status %d\n%s%s", status, stdout, stderr)
 	}
 }

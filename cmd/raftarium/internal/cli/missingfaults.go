@@ -29,7 +29,7 @@ func missingFaultNotes(cfg script.Config) (notes []string) {
 		missing = append(missing, "random faults")
 	}
 	if cfg.Loss > 0 && recovery < minLossDuration {
-		missing = append(missing, "the loss of messages")
+		missing = append(missing, "message loss")
 	}
 	if len(missing) == 0 {
 		return notes

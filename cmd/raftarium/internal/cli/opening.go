@@ -19,7 +19,7 @@ import (
 )
 
 // atUsage is the --at help text for commands that open the visualizer.
-const atUsage = "open at this `time` of the run, like 1.5s; \"violation\" is one event before the first violation"
+const atUsage = "open the run at this `time`, like 1.5s; \"violation\" is one event before the first violation"
 
 // isLink reports whether arg is a link or just its fragment (the part after "#"). An existing file with that name takes
 // precedence.
@@ -45,7 +45,7 @@ func parseLink(arg string) (link.Start, error) {
 		return start, usageError{err}
 	}
 	if start.History != "" {
-		return start, usageErrorf("the address contains a history, not a run: give it to the command `history`, or open it in a browser")
+		return start, usageErrorf("the address contains a history, not a run: pass it to the `history` command, or open it in a browser")
 	}
 	if start.Scenario == "" && start.Open == "" {
 		return start, usageErrorf(`the address contains no run: copy all of it, and put it in double quotes, like "%s#s=..."`, link.DefaultPage)
@@ -149,7 +149,7 @@ func beforeViolation(ctx context.Context, p Program, sc *script.Scenario, n int)
 		return link.Start{}, err
 	}
 	if len(list) < n {
-		return link.Start{}, usageErrorf("--at %s: with the code of this program, %s has %s in %s; name a time, like --at %[4]s",
+		return link.Start{}, usageErrorf("--at %s: with this program's code, %s has %s in %s; name a time, like --at %[4]s",
 			failure.At(n), sc.Source.Name, count(len(list), "violation"), sc.Config.For)
 	}
 	start, err := failure.Before(ctx, p.Code, sc, n, list[n-1])

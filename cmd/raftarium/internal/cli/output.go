@@ -25,7 +25,7 @@ func checkOutputs(o runOptions, out io.Writer) error {
 		case isStdoutFile(f.name, out):
 			return usageErrorf("%s: %s already receives the verdict on standard output: name another file", f.flag, f.name)
 		case SameFile(f.name, o.scenario):
-			return usageErrorf("%s: %s is the scenario, which it would replace: name another file", f.flag, f.name)
+			return usageErrorf("%s: %s is the scenario, and would be overwritten: name another file", f.flag, f.name)
 		}
 		for _, other := range files[:i] {
 			if SameFile(other.name, f.name) {

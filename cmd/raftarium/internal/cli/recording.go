@@ -68,7 +68,7 @@ func ShowRecording(cmd *cobra.Command, file string, atFailure bool) error {
 		}
 		if viewer == web {
 			reason, _, _ := strings.Cut(err.Error(), "\n")
-			fmt.Fprintf(cmd.ErrOrStderr(), "note: %s\nThe page is built for a browser instead. Its address follows; Ctrl+C ends it.\n", reason)
+			fmt.Fprintf(cmd.ErrOrStderr(), "note: %s\nBuilding the page for a browser instead. Its address follows; press Ctrl+C to stop.\n", reason)
 		}
 		viewer.SetContext(cmd.Context())
 		if err = viewer.RunE(viewer, []string{file}); err == nil || cmd.Context().Err() != nil {

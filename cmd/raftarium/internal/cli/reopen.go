@@ -44,7 +44,7 @@ func reopenCommands(o runOptions, sc *script.Scenario, n int, url string) (open,
 		file, err = saveTempScenario("run", sc.Config.Seed, text.Bytes())
 	}
 	if err != nil {
-		return "", o.replay, fmt.Errorf("cannot write the scenario of the run: %w", err)
+		return "", o.replay, fmt.Errorf("cannot write the run's scenario: %w", err)
 	}
 	replay = o.replay
 	if o.scenario != "" && !canReopen(o.scenario) {

@@ -28,12 +28,12 @@ const aboutValues = `  With --explain:
     term:5            the election of term 5
     event:120         the causes and effects of event 120
     violation:1       the causes of the first violation
-  With --at, which selects the instant:
+  With --at, which sets the time:
     electable:s3      Can S3 win an election?
     safe:4:2          Can the entry at index 4, of term 2, still be lost?
     committable:4:2   Can that entry still be committed?
     electable         the same question for every server
-    safe              the same question for every entry; also committable
+    safe              the same question for every entry (likewise committable)
   For a file with an exam question's logs:
     possible          Can Raft produce these logs?
   Repeat --about to ask several questions.`
@@ -173,17 +173,17 @@ func (s *headerFlag) Set(text string) error {
 var headerFlagHelp = map[string]struct{ placeholder, usage string }{
 	"servers":     {"N", "number of servers, 1 to 25"},
 	"clients":     {"N", "number of clients, 0 to 100"},
-	"seed":        {"N", "seed of all random numbers"},
+	"seed":        {"N", "random seed"},
 	"for":         {"DURATION", "length of the run"},
 	"workload":    {"KIND", "what the clients do: " + words.Join(keywords.Workloads, "or")},
 	"keys":        {"N", "keys in the workload, 1 to 10000"},
 	"faults":      {"KIND,...", strings.Join(keywords.Faults, ", ") + ", or none"},
-	"loss":        {"PERCENT", "messages that are lost"},
-	"duplicate":   {"PERCENT", "messages that arrive twice"},
-	"reorder":     {"PERCENT", "messages that are overtaken"},
+	"loss":        {"PERCENT", "share of messages that are lost"},
+	"duplicate":   {"PERCENT", "share of messages that arrive twice"},
+	"reorder":     {"PERCENT", "share of messages that are overtaken"},
 	"latency":     {"RANGE", "travel time of a message"},
 	"bandwidth":   {"RATE", "speed of each link between servers, like 10Mbit"},
-	"disk":        {"DURATION", "time of a durable write"},
+	"disk":        {"DURATION", "time that a durable write takes"},
 	"without":     {"RULE,...", "switch off these rules of Raft"},
 	"bug":         {"NAME", "run with this seeded bug"},
 	"heartbeat":   {"DURATION", "interval between heartbeats"},
@@ -192,7 +192,7 @@ var headerFlagHelp = map[string]struct{ placeholder, usage string }{
 	"snapshot":    {"BYTES", "log size that triggers a snapshot, or none"},
 	"sessions":    {"KIND", "how servers remember clients: implicit, registered, or N to keep only the N most recent"},
 	"window":      {"N", "operations in flight per client, 1 to 16"},
-	"uncommitted": {"BYTES", "a leader with more uncommitted bytes refuses clients"},
+	"uncommitted": {"BYTES", "a leader refuses clients while more than this many bytes are uncommitted"},
 }
 
 // addHeaderFlag defines a header flag with the given default value.

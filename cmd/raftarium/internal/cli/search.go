@@ -96,9 +96,9 @@ func searchResults(program, query string, pages []scenarios.Page) (heading strin
 	}
 
 	if len(matches) == 0 {
-		heading = fmt.Sprintf("No scenario, question, command or page fits these words. `%s search` lists the questions.\n", program)
+		heading = fmt.Sprintf("No scenario, question, command or page matches these words. `%s search` lists the questions.\n", program)
 	} else if matches[0].Partial {
-		heading = "No direct answer. Closest:\n\n"
+		heading = "No direct answer. The closest matches are:\n\n"
 	}
 	return heading, results
 }
@@ -110,7 +110,7 @@ func resultText(program, heading, answer, scenario string) string {
 		text += "  " + answer + "\n"
 	}
 	if scenario == "" {
-		return text + "  This lies outside the simulation, so no scenario shows it.\n"
+		return text + "  This is outside the simulation, so no scenario shows it.\n"
 	}
 	return text + "  watch it: " + program + " " + scenario + "\n"
 }

@@ -13,9 +13,9 @@ func TestSearchPrintsAnswersWithTheirScenarios(t *testing.T) {
 		"why an odd number of nodes?": {"Why do clusters have an odd number of servers?\n  An even number", "watch it: raftarium four-servers\n"},
 		"paxos":                       {"How does Raft differ from Paxos?\n", "outside the simulation"},
 		"torn":                        {"A torn write: ", "raftarium torn-write"},
-		"banana":                      {"No scenario, question, command or page fits"},
+		"banana":                      {"No scenario, question, command or page matches"},
 		"":                            {"What is Raft?", "Byzantine"},
-		"leader metrics in Grafana":   {"No direct answer. Closest:\n\n", "watch it: "},
+		"leader metrics in Grafana":   {"No direct answer. The closest matches are:\n\n", "watch it: "},
 	} {
 		status, out, stderr := command(t.Context(), program(), "", false, append([]string{"search"}, strings.Fields(query)...)...)
 		if status != 0 || !strings.HasPrefix(out, want[0]) || !strings.Contains(out, want[len(want)-1]) {

@@ -43,13 +43,13 @@ func chooseShard(flag string, env func(string) string) (shard, error) {
 			continue
 		}
 		if n == "" {
-			return shard{}, fmt.Errorf("%s is set, as by %s, but %s is not: set it to the number of parts, or use --shard i/n", v.index, v.who, v.of)
+			return shard{}, fmt.Errorf("%s is set, as in %s, but %s is not: set it to the number of parts, or use --shard i/n", v.index, v.who, v.of)
 		}
 		s, err := parseShard(i, n, v.first)
 		if err != nil {
 			return s, fmt.Errorf("%s is %q and %s is %q, but they should be a shard index, counted from %d, and the number of shards", v.index, i, v.of, n, v.first)
 		}
-		s.origin = fmt.Sprintf(", as %s and %s say", v.index, v.of)
+		s.origin = fmt.Sprintf(", chosen by %s and %s", v.index, v.of)
 		return s, nil
 	}
 	return shard{index: 1, total: 1}, nil

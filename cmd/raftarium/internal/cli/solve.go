@@ -49,7 +49,7 @@ func (s *searchJSON) failed() bool { return s.AfterDeadEnd != nil || s.OnRealRaf
 // checkSolve rejects --solve if sc has no task.
 func checkSolve(o runOptions, sc *script.Scenario) error {
 	if o.solve && !hasTask(sc) {
-		return usageErrorf("--solve: the scenario has no task in turns, which needs `move` and `goal` lines; try `%s run puzzle-1 --solve`", o.program)
+		return usageErrorf("--solve: the scenario has no turn-based task, which needs `move` and `goal` lines; try `%s run puzzle-1 --solve`", o.program)
 	}
 	return nil
 }
@@ -152,7 +152,7 @@ func (s *searchJSON) lines(future int) []string {
 	case s.Line == "":
 		lines = append(lines, "  no win within "+count(uint64(s.Depth), "move")+ifElse(s.AfterDeadEnd == nil, "", " avoids the dead ends"))
 	case len(s.Shortest) < s.stored:
-		lines = append(lines, fmt.Sprintf("  a shortest win has %s, and the stored solution %d:", count(len(s.Shortest), "move"), s.stored), s.Line)
+		lines = append(lines, fmt.Sprintf("  a shortest win has %s, but the stored solution has %d:", count(len(s.Shortest), "move"), s.stored), s.Line)
 	default:
 		lines = append(lines, "  a shortest win has "+count(len(s.Shortest), "move")+":", s.Line)
 	}
@@ -163,11 +163,11 @@ func (s *searchJSON) lines(future int) []string {
 	if s.RealRaft == nil {
 		return lines
 	}
-	lines = append(lines, "on real Raft, it "+s.RealRaft.extent())
+	lines = append(lines, "on real Raft, the search "+s.RealRaft.extent())
 	if s.OnRealRaft != nil {
 		return append(lines, "  ✗ the task FAILED: these moves win without the flaw: "+strings.Join(s.OnRealRaft, ", "))
 	}
-	return append(lines, "  ✓ none wins")
+	return append(lines, "  ✓ no sequence wins")
 }
 
 func (s *searchExtentJSON) extent() string {

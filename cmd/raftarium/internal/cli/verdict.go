@@ -150,7 +150,7 @@ func causesOf(code cluster.Code, sc *script.Scenario) ([]chainLine, *againstJSON
 	s.AdvanceTo(netsim.Time(sc.Config.For))
 	list := s.Final().Violations
 	if len(list) == 0 {
-		return nil, nil, errors.New("the run does not fail again: something in it is not deterministic")
+		return nil, nil, errors.New("the run did not fail when it was replayed: the code is not deterministic")
 	}
 
 	line := violationsToJSON(list)[0]

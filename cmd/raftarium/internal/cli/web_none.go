@@ -14,8 +14,8 @@ func addWeb(root *cobra.Command, _ Program, _ Streams) {
 	root.AddCommand(&cobra.Command{
 		Use: "web", Short: "Not in this build", Hidden: true, DisableFlagParsing: true,
 		RunE: func(*cobra.Command, []string) error {
-			return errors.New("this build, for Node.js or for tests only, does not build or serve the page: " +
-				"`raftarium web` of the native program does (go run ./cmd/raftarium web)")
+			return errors.New("this build is only for Node.js or for tests, and cannot build or serve the page: " +
+				"use `raftarium web` in the native program (go run ./cmd/raftarium web)")
 		},
 	})
 }
