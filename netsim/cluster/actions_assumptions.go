@@ -28,7 +28,7 @@ func planForget(sys *system, a script.Forget) (actionFunc, error) {
 	s := &sys.servers[a.Server-1]
 	length := s.disk.log.len()
 	if a.Entries > length {
-		return nil, fmt.Errorf("%s has only %s on its disk: name at most that many, or use `wipe %[1]s`", s.id, words.Plural(length, "entry", "entries"))
+		return nil, fmt.Errorf("%s has only %s on its disk: name at most that many, or use `wipe %[1]s`", s.id, words.Plural(length, "log entry", "log entries"))
 	}
 	return func(w *World) string {
 		s.disk.log.truncate(length - a.Entries)
@@ -50,7 +50,7 @@ func planCorrupt(sys *system, a script.Corrupt) (actionFunc, error) {
 	}
 	node, ok := leader.raft.(corruptible)
 	if !ok {
-		return nil, errors.New("raftarium cannot overwrite this Raft's indexes: it needs the method CorruptProgress(follower raft.ID, match, next raft.Index)")
+		return nil, errors.New("raftarium cannot overwrite this Raft's indexes: your node needs the method CorruptProgress(follower raft.ID, match, next raft.Index)")
 	}
 
 	st := leader.readStatus()

@@ -55,7 +55,7 @@ func planLatency(_ *system, a script.Latency) (actionFunc, error) {
 				w.obs.latencySet(false)
 			}
 			setNetwork(w.sim, func(n *netsim.Network) { n.Latency = a.Range })
-			return "Every link takes " + a.Range.String()
+			return "On every link, messages take " + a.Range.String()
 		}
 		from, to := nodeOf(a.From), nodeOf(a.To)
 		w.obs.latencySet(true)

@@ -21,5 +21,5 @@ func planHide(_ *system, a script.Hide) (actionFunc, error) {
 }
 
 func planPress(_ *system, a script.Press) (actionFunc, error) {
-	return func(*World) string { return "The learner presses " + script.Caption(a.Label) }, nil
+	return func(*World) string { return "The student presses " + script.Caption(a.Label) }, nil
 }

@@ -53,9 +53,9 @@ func TestAServerThatBreaksTheContractIsStopped(t *testing.T) {
 		"a message that is nil": {onTimer(func(out *raft.Effects) {
 			out.Sends = append(out.Sends, raft.Send{To: 2, Msg: (*raft.RequestVote)(nil)})
 		}), "panic: runtime error"},
-		"a message to itself":     {onStart(func(id raft.ID, out *raft.Effects) { out.SendRequestVote(id, 0, raft.RequestVote{}) }), "sent a RequestVote to s"},
-		"a message to nobody":     {onTimer(func(out *raft.Effects) { out.SendRequestVote(0, 0, raft.RequestVote{}) }), "sent a RequestVote to nobody, which is not"},
-		"a message to a stranger": {onTimer(func(out *raft.Effects) { out.SendRequestVote(99, 0, raft.RequestVote{}) }), "sent a RequestVote to s99"},
+		"a message to itself":     {onStart(func(id raft.ID, out *raft.Effects) { out.SendRequestVote(id, 0, raft.RequestVote{}) }), "sent RequestVote to s"},
+		"a message to nobody":     {onTimer(func(out *raft.Effects) { out.SendRequestVote(0, 0, raft.RequestVote{}) }), "sent RequestVote to nobody, which is not"},
+		"a message to a stranger": {onTimer(func(out *raft.Effects) { out.SendRequestVote(99, 0, raft.RequestVote{}) }), "sent RequestVote to s99"},
 		"a wrong save number":     {save(raft.Save{Seq: 3}), "gave a save the number 3, but the next number must be 1"},
 		"a gap":                   {save(raft.Save{Seq: 1, From: 5, Entries: []raft.Entry{{Index: 5}}}), "saved entries from index 5 on, but its log ends at 0"},
 		"entries from nowhere":    {save(raft.Save{Seq: 1, Entries: []raft.Entry{{Index: 1}}}), "with Save.From set to 0"},
@@ -63,9 +63,9 @@ func TestAServerThatBreaksTheContractIsStopped(t *testing.T) {
 		"a save never asked for":  {onStart(func(_ raft.ID, out *raft.Effects) { out.SendRequestVote(2, 9, raft.RequestVote{}) }), "waited for save 9, which it never asked for"},
 		"an apply for no save":    {onStart(func(_ raft.ID, out *raft.Effects) { out.Applies = append(out.Applies, raft.Apply{After: 9}) }), "waited for save 9"},
 		"an answer for no save":   {onStart(func(_ raft.ID, out *raft.Effects) { out.Answers = append(out.Answers, raft.Answer{After: 9}) }), "waited for save 9"},
-		"a negative timer":        {timer(-time.Second, time.Second), "asked for the timer timer 7 within -1s..1s"},
-		"a timer run backwards":   {timer(2*time.Second, time.Second), "within 2s..1s"},
-		"a timer of no time":      {timer(0, 0), "within 0s..0s"},
+		"a negative timer":        {timer(-time.Second, time.Second), `set the timer "timer 7" to -1s..1s`},
+		"a timer run backwards":   {timer(2*time.Second, time.Second), "to 2s..1s"},
+		"a timer of no time":      {timer(0, 0), "to 0s..0s"},
 		"replies to nobody": {oddServers(func(ev kv.ServerEvent, out *kv.ServerEffects) {
 			if _, ok := ev.(*kv.Applied); ok {
 				out.Reply(kv.Reply{Client: 99})
@@ -86,7 +86,7 @@ func TestAServerThatBreaksTheContractIsStopped(t *testing.T) {
 			if _, ok := ev.(*kv.Answered); ok {
 				out.Proposals = append(out.Proposals, raft.Proposal{Handle: 77})
 			}
-		}), "the service kept proposing forever"},
+		}), "endless loop: it kept proposing"},
 		"a service that panics": {oddServers(func(ev kv.ServerEvent, _ *kv.ServerEffects) {
 			if _, ok := ev.(*kv.Answered); ok {
 				panic("ouch")
@@ -218,9 +218,9 @@ func TestAClientThatBreaksTheContractIsStopped(t *testing.T) {
 			}
 		}), "panic: ouch"},
 		"no machine":          {none, "panic: runtime error: invalid memory address"},
-		"a negative timer":    {on(func(out *kv.ClientEffects) { out.Timers = append(out.Timers, kv.ClientTimer{Min: -1, Max: 1e9}) }), "within -1ns..1s"},
-		"a timer of no time":  {on(func(out *kv.ClientEffects) { out.Timers = append(out.Timers, kv.ClientTimer{}) }), "within 0s..0s"},
-		"done without asking": {on(func(out *kv.ClientEffects) { out.Done = append(out.Done, kv.Result{Seq: 1}) }), "kept finishing operations forever"},
+		"a negative timer":    {on(func(out *kv.ClientEffects) { out.Timers = append(out.Timers, kv.ClientTimer{Min: -1, Max: 1e9}) }), "to -1ns..1s"},
+		"a timer of no time":  {on(func(out *kv.ClientEffects) { out.Timers = append(out.Timers, kv.ClientTimer{}) }), "to 0s..0s"},
+		"done without asking": {on(func(out *kv.ClientEffects) { out.Done = append(out.Done, kv.Result{Seq: 1}) }), "endless loop: it finished 1000 operations"},
 		"done twice":          {on(func(out *kv.ClientEffects) { out.Done = append(out.Done, kv.Result{Seq: 1}, kv.Result{Seq: 1}) }), "finished an operation that was not outstanding"},
 	} {
 		s := openCode(t, c.code, config(nil), cluster.Options{Narrate: true})

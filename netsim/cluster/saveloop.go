@@ -42,7 +42,7 @@ func (loop *saveLoop) count(sys *system, s *server, saves uint64) error {
 
 	s.loopedEntries += s.lastLog - min(loop.lastIndex, s.lastLog)
 	last := &s.saves[len(s.saves)-1]
-	return fmt.Errorf("kept saving forever: it answered Saved with another Save %d times, and no time has passed. "+
+	return fmt.Errorf("seems to be in an endless loop of saves: it answered Saved with another Save %d times, and no time has passed. "+
 		"The last Save has %s", loop.saves, saveContents(last))
 }
 

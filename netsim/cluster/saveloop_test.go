@@ -56,7 +56,7 @@ func TestOnlyEndlessSavesAtOneInstantStopANode(t *testing.T) {
 
 		stopped := false
 		for _, v := range s.Judge().Violations() {
-			stopped = stopped || (v.Property == check.Contract && strings.Contains(v.Text, "kept saving forever"))
+			stopped = stopped || (v.Property == check.Contract && strings.Contains(v.Text, "endless loop of saves"))
 		}
 		if finished := seq == maxSaves; stopped != c.stopped || finished == c.stopped {
 			t.Errorf("%s: got %d Saves and the violations %+v; want stopped = %t", c.name, seq, s.Judge().Violations(), c.stopped)

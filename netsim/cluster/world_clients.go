@@ -123,7 +123,7 @@ func (w *World) setClientTimers(c *client, out *kv.ClientEffects) bool {
 		}
 		timeout := netsim.Range{Min: t.Min, Max: t.Max}
 		if !isValidTimeout(timeout) {
-			w.failClient(c, "asked for a timer within %v..%v: the minimum must not be negative, and the maximum must be at least the minimum and at least %v",
+			w.failClient(c, "set a timer to %v..%v, but the minimum must not be negative, and the maximum must be at least the minimum and at least %v",
 				t.Min, t.Max, minTimer)
 			return false
 		}
@@ -209,7 +209,7 @@ const maxOpsPerEvent = 1000
 func (w *World) startOperations(c *client) {
 	for round := 0; len(c.outstanding) < w.window() && c.failed == ""; round++ {
 		if round == maxOpsPerEvent {
-			w.failClient(c, "kept finishing operations forever within one event")
+			w.failClient(c, "seems to be in an endless loop: it finished %d operations within one event", maxOpsPerEvent)
 			return
 		}
 		queued := len(c.queue) > 0

@@ -75,7 +75,7 @@ func (w *World) setTimer(s *server, t *raft.Timer) bool {
 //
 //go:noinline
 func (w *World) refuseTimer(s *server, t *raft.Timer) {
-	w.fail(s, "asked for the timer %s within %v..%v: the minimum must not be negative, and the maximum must be at least the minimum and at least %v",
+	w.fail(s, "set the timer %q to %v..%v, but the minimum must not be negative, and the maximum must be at least the minimum and at least %v",
 		t.Key, t.Min, t.Max, minTimer)
 }
 
@@ -159,7 +159,7 @@ func (w *World) refuseSend(s *server, snd *raft.Send) {
 		w.fail(s, "sent a nil message (Send.Msg) to %s", snd.To)
 		return
 	}
-	w.fail(s, "sent a %s to %s, which is not another server in the cluster", snd.Msg.Kind(), snd.To)
+	w.fail(s, "sent %s to %s, which is not another server in the cluster", snd.Msg.Kind(), snd.To)
 }
 
 // send reports a node's message to the checkers and puts it on the network.

@@ -58,7 +58,7 @@ type lastProposal struct {
 func (last *lastProposal) check(f *findings, id raft.ID, a *raft.Answer) {
 	reusesIndex := a.Term == last.term && a.Index <= last.index
 	if reusesIndex || a.Term < last.term {
-		f.fail(Contract, id, "%v accepted a proposal at index %d of term %d after one at index %d of term %d",
+		f.fail(Contract, id, "%v accepted a proposal at index %d of term %d after one at index %d of term %d, but each proposal needs a later term, or a higher index in the same term",
 			id, a.Index, a.Term, last.index, last.term)
 	}
 	*last = lastProposal{term: a.Term, index: a.Index}

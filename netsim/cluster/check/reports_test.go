@@ -290,7 +290,7 @@ func TestReportsOfClientsAndStores(t *testing.T) {
 			compareStore(p, "x", "aa")
 		}, lines(`exactly once: S1 holds "aa" for key "x" after applying index 3, but executing each operation in the log once gives "a"`)},
 		{"a key that nobody wrote", func(p *play) { compareStore(p, "z", "a") },
-			lines(`exactly once: S1 holds "a" for key "z" after applying index 1, but no client wrote to that key`)},
+			lines(`exactly once: S1 holds "a" for key "z" after applying index 1, but no committed operation wrote to that key`)},
 		{"long values with the same end", func(p *play) {
 			p.do(1, 1, put("x", "a"+long), "")
 			compareStore(p, "x", "b"+long)

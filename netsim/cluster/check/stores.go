@@ -38,7 +38,7 @@ func checkStore(f *findings, m *model, s *server, st *kv.ServerStatus) {
 func checkValue(f *findings, m *model, s *server, stored *kv.KeyValue) {
 	position, known := m.names[stored.Key]
 	if !known {
-		f.fail(ExactlyOnce, s.id, "%v holds %s for key %q after applying index %d, but no client wrote to that key",
+		f.fail(ExactlyOnce, s.id, "%v holds %s for key %q after applying index %d, but no committed operation wrote to that key",
 			s.id, valueText(stored.Value, uint64(len(stored.Value))), stored.Key, s.applied)
 		return
 	}

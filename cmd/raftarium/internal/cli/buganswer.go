@@ -30,7 +30,7 @@ func newBugAnswer(p Program, s Streams) *cobra.Command {
 		Long: fmt.Sprintf(`answer grades your answer and gives a hint for each part that is wrong. The points are
 %d for the guarantee that breaks first, %d for the first wrong event, and %d for
 the missing rule. A later event earns half of the event's points if it is also
-wrong, or if it is a cause of the violation and comes after a wrong one.
+wrong, or if it is a cause of the violation and comes after a wrong cause.
 
 After a correct answer, or with --solution, it explains the bug and repeats the run
 with the rule on. The exit status is 0 if you are right, 1 if not, and 2 for a usage

@@ -33,7 +33,7 @@ func TestARunEndsBeforeTheMemoryDoes(t *testing.T) {
 	if status != StatusFailed || !got.Interrupted || got.Events < 8*memoryCheckEvents || got.Events > 9*memoryCheckEvents+chunkEvents {
 		t.Errorf("status %d after %d events, interrupted: %v", status, got.Events, got.Interrupted)
 	}
-	if !strings.Contains(stderr, "of 10h0m0s: the run needs 800 MB of memory, but the test allows 1000 MB") {
+	if !strings.Contains(stderr, "of 10h0m0s: the run needs 800 MB of memory, which leaves too little to spare (the test allows 1000 MB)") {
 		t.Errorf("it says %q", stderr)
 	}
 }

@@ -25,7 +25,7 @@ func systemLimits() []memoryLimit {
 		limits = append(limits, memoryLimit{n, "the container (cgroup)"})
 	}
 	if left, reserved, limited := addressSpace(); limited {
-		limits = append(limits, memoryLimit{left, "ulimit -v, less the " + megabytes(reserved) + " of addresses that Go reserves,"})
+		limits = append(limits, memoryLimit{left, "ulimit -v, minus the " + megabytes(reserved) + " of address space that Go reserves,"})
 	}
 	if info, err := os.ReadFile("/proc/meminfo"); err == nil {
 		if n := memoryLeft(string(info)); n > 0 {

@@ -32,8 +32,9 @@ const aboutValues = `  With --explain:
     electable:s3      Can S3 win an election?
     safe:4:2          Can the entry at index 4, of term 2, still be lost?
     committable:4:2   Can that entry still be committed?
-    electable         the same question for every server
-    safe              the same question for every entry (likewise committable)
+    electable         Which servers can win an election?
+    safe              Which entries can still be lost?
+    committable       Which entries can still be committed?
   For a file with an exam question's logs:
     possible          Can Raft produce these logs?
   Repeat --about to ask several questions.`
@@ -178,9 +179,9 @@ var headerFlagHelp = map[string]struct{ placeholder, usage string }{
 	"workload":    {"KIND", "what the clients do: " + words.Join(keywords.Workloads, "or")},
 	"keys":        {"N", "keys in the workload, 1 to 10000"},
 	"faults":      {"KIND,...", strings.Join(keywords.Faults, ", ") + ", or none"},
-	"loss":        {"PERCENT", "share of messages that are lost"},
-	"duplicate":   {"PERCENT", "share of messages that arrive twice"},
-	"reorder":     {"PERCENT", "share of messages that are overtaken"},
+	"loss":        {"PERCENT", "percentage of messages that are lost"},
+	"duplicate":   {"PERCENT", "percentage of messages that arrive twice"},
+	"reorder":     {"PERCENT", "percentage of messages that are overtaken"},
 	"latency":     {"RANGE", "travel time of a message"},
 	"bandwidth":   {"RATE", "speed of each link between servers, like 10Mbit"},
 	"disk":        {"DURATION", "time that a durable write takes"},
@@ -192,7 +193,7 @@ var headerFlagHelp = map[string]struct{ placeholder, usage string }{
 	"snapshot":    {"BYTES", "log size that triggers a snapshot, or none"},
 	"sessions":    {"KIND", "how servers remember clients: implicit, registered, or N to keep only the N most recent"},
 	"window":      {"N", "operations in flight per client, 1 to 16"},
-	"uncommitted": {"BYTES", "a leader refuses clients while more than this many bytes are uncommitted"},
+	"uncommitted": {"BYTES", "a leader refuses clients once this many bytes are uncommitted"},
 }
 
 // addHeaderFlag defines a header flag with the given default value.

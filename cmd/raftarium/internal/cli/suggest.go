@@ -64,7 +64,7 @@ var flagSuggestions = map[string]string{
 	"log":         "`--trace`, a file for all events",
 	"minimize":    "`--minimise`",
 	"open":        "`--no-open=false`",
-	"browser":     "`--no-open`, to open no browser",
+	"browser":     "`--no-open`, to print the address without opening a browser",
 	"start":       "`--at`, the time at which a run is opened",
 	"time":        "`--at`, the time at which a run is opened",
 }

@@ -198,7 +198,7 @@ func (el elections) addElectionTimer(st *statement, s *cluster.ServerView, after
 func (el elections) describeWins(c *campaign, won int) string {
 	candidate := c.server.ID
 	if won == 0 {
-		return fmt.Sprintf("%s never got a majority within one round of requests", words.Upper(candidate))
+		return fmt.Sprintf("%s did not get a majority in any single round of requests", words.Upper(candidate))
 	}
 	text := fmt.Sprintf("%s got a majority of %ss %s", words.Upper(candidate), c.noun(), times(won))
 	if c.config.IsVoter(candidate) {

@@ -57,11 +57,11 @@ func lastRequest(e *exchange, follower raft.ID) string {
 	}
 	if chunks := filter(arrived, is[*raft.InstallSnapshot]); len(chunks) > 0 {
 		chunk := slices.MaxFunc(chunks, byArrival).Payload.(*raft.InstallSnapshot)
-		return fmt.Sprintf("The last chunk that %s got had offset %d", words.Upper(follower), chunk.Offset)
+		return fmt.Sprintf("The last chunk to reach %s had offset %d", words.Upper(follower), chunk.Offset)
 	}
 
 	request := slices.MaxFunc(arrived, byArrival).Payload.(*raft.AppendEntries)
-	text := fmt.Sprintf("The last AppendEntries that %s got had prevLogIndex %d and leaderCommit %d", words.Upper(follower), request.PrevIndex, request.Commit)
+	text := fmt.Sprintf("The last AppendEntries to reach %s had prevLogIndex %d and leaderCommit %d", words.Upper(follower), request.PrevIndex, request.Commit)
 	if n := len(e.replies); n > 0 && isRefusal(&e.replies[n-1]) {
 		if hint := e.replies[n-1].Payload.(*raft.AppendEntriesReply).ConflictIndex; hint != 0 {
 			text += fmt.Sprintf(". The last refusal suggested index %d", hint)

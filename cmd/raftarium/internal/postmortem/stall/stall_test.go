@@ -96,7 +96,7 @@ func TestDescriptionShowsTheBug(t *testing.T) {
 		},
 		"a snapshot never ends": {
 			bug: noLaterChunks, scenario: needsSnapshot, server: 3,
-			want: []string{"S3 has not advanced since", "of the snapshot up to", "that it has ", "The last chunk that S3 got had offset 0", "S1 has entry 2 only in its snapshot"},
+			want: []string{"S3 has not advanced since", "of the snapshot up to", "that it has ", "The last chunk to reach S3 had offset 0", "S1 has entry 2 only in its snapshot"},
 		},
 		"a request for votes has a wrong term": {
 			bug: lastTermZero, scenario: "at 100ms crash s1\n",
