@@ -25,6 +25,8 @@ type Rule struct {
 	Defends string   // the property that the rule protects; a run without it may violate a dependent property first
 	Section string   // where the paper or dissertation states it, such as "§5.4.1"
 	Summary string   // the rule in one sentence
+	// Brief optionally replaces Summary in a failure report. Set it if Summary also says what happens without the rule.
+	Brief string
 	// Needs is the feature that the rule depends on, if any. A driver offers the rule only if it uses that feature.
 	Needs Feature
 	// Site optionally says where the code consults the rule, as a module-relative path and a function name:

@@ -24,7 +24,7 @@ var guilty = map[string]struct {
 }{
 	"a node that panics":                  {check.Contract, "out of ideas", func(m raft.Machine) raft.Machine { return &panics{Machine: m} }},
 	"a node that writes what it has sent": {check.Contract, "was modified after it was sent", func(m raft.Machine) raft.Machine { return &scribbles{Machine: m} }},
-	"a node that skips a save's number":   {check.Contract, "numbers a save", func(m raft.Machine) raft.Machine { return &miscounts{Machine: m} }},
+	"a node that skips a save's number":   {check.Contract, "gave a save the number", func(m raft.Machine) raft.Machine { return &miscounts{Machine: m} }},
 	"a node whose commit index goes back": {check.CommitMonotonic, "went back", func(m raft.Machine) raft.Machine { return &forgets{Machine: m} }},
 	"a leader that rewrites its log":      {check.LeaderAppendOnly, "changed its own log", func(m raft.Machine) raft.Machine { return &rewrites{Machine: m} }},
 }

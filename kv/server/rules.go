@@ -56,11 +56,13 @@ var (
 	})
 	keepAnswers = table.Add(raft.Rule{
 		Name: "keep-answers", Kind: raft.Safety, Site: "kv/server/window.go:recordInWindow",
+		Brief:   "For a client with several outstanding operations, the session table records each executed operation, back to the oldest unanswered one.",
 		Defends: "exactly once", Section: "dissertation §6.3", Needs: raft.NeedsSessions,
 		Summary: "For a client with several outstanding operations, the session table records each executed operation, back to the oldest unanswered one; without the rule, it records only the last.",
 	})
 	keepSwapResult = table.Add(raft.Rule{
 		Name: "keep-swap-result", Kind: raft.Safety, Site: "kv/server/server.go:repeatedResult",
+		Brief:   "A server answers a retried compare-and-swap with its first result from the session table.",
 		Defends: "linearizability", Section: "§8; dissertation §6.3", Needs: raft.NeedsCompareAndSwap,
 		Summary: "A server answers a retried compare-and-swap with its first result from the session table; without the rule, it compares again.",
 	})

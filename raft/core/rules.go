@@ -45,11 +45,13 @@ var (
 	})
 	majorityToWin = table.Add(raft.Rule{
 		Name: "majority-to-win", Kind: raft.Safety, Site: "raft/core/quorum.go:wins",
+		Brief:   "A candidate needs the votes of a majority.",
 		Defends: "election safety", Section: "§5.2",
 		Summary: "A candidate needs the votes of a majority; without the rule, half of the servers is enough.",
 	})
 	stepDownOnHigherTerm = table.Add(raft.Rule{
 		Name: "step-down-on-higher-term", Kind: raft.Safety, Site: "raft/core/node.go:enterTerm",
+		Brief:   "A leader or candidate that receives a higher term becomes a follower.",
 		Defends: "election safety", Section: "§5.1",
 		Summary: "A leader or candidate that receives a higher term becomes a follower; without the rule, it keeps its role in that term.",
 	})
@@ -120,6 +122,7 @@ var (
 	})
 	majorityToCommit = table.Add(raft.Rule{
 		Name: "majority-to-commit", Kind: raft.Safety, Site: "raft/core/commit.go:advanceCommit",
+		Brief:   "A leader commits an entry from its own term when a majority has acknowledged it.",
 		Defends: "acknowledged means durable", Section: "§5.3",
 		Summary: "A leader commits an entry from its own term when a majority has acknowledged it; without the rule, half of the servers is enough.",
 	})
@@ -234,6 +237,7 @@ var (
 	})
 	leaseShorterThanTimeout = table.Add(raft.Rule{
 		Name: "lease-shorter-than-timeout", Kind: raft.Safety, Site: "raft/core/read.go:leaseLength",
+		Brief:   "A lease is shorter than the minimum election timeout, to allow for clock drift.",
 		Defends: "linearizability", Section: "dissertation §6.4.1", Needs: raft.NeedsReads,
 		Summary: "A lease is shorter than the minimum election timeout, to allow for clock drift; without the rule, it is as long as the maximum election timeout.",
 	})
@@ -259,6 +263,7 @@ var (
 	})
 	repeatOnlyLostChunks = table.Add(raft.Rule{
 		Name: "repeat-only-lost-chunks", Kind: raft.Liveness, Site: "raft/core/replication.go:heartbeat",
+		Brief:   "A leader resends a snapshot chunk only if it was lost.",
 		Defends: "progress", Section: "follows from §7", Needs: raft.NeedsBandwidth,
 		Summary: "A leader resends a snapshot chunk only if it was lost; without the rule, it resends at every heartbeat, which clogs a slow link.",
 	})

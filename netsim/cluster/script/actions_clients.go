@@ -4,7 +4,9 @@ import (
 	"fmt"
 	"slices"
 	"strconv"
+	"strings"
 
+	"raftarium/internal/keywords"
 	"raftarium/internal/words"
 	"raftarium/kv"
 	"raftarium/netsim/cluster/script/internal/lex"
@@ -55,7 +57,7 @@ var clientVerbs = []VerbInfo{
 		style:    spelling.CountAndKey,
 	},
 	{
-		Name: "load", Usage: "load append|mixed|none [KEYS]",
+		Name: "load", Usage: "load " + strings.Join(keywords.Workloads, "|") + " [KEYS]",
 		Help:     "Set the workload of idle clients, and its number of keys.",
 		Examples: []string{"load mixed 16", "load append 1", "load none"},
 		synonyms: []string{"workload"},
@@ -251,8 +253,8 @@ func (a Load) String() string {
 }
 
 func (a Load) check(limits) *Error {
-	if !slices.Contains(workloads, a.Workload) {
-		return errorAt(string(a.Workload), "a workload is `append`, `mixed` or `none`")
+	if !slices.Contains(keywords.Workloads, string(a.Workload)) {
+		return errorAt(string(a.Workload), "a workload is %s", keywords.Quoted(keywords.Workloads, "or"))
 	}
 	if a.Keys < 0 || a.Keys > MaxKeys {
 		return errorAt(fmt.Sprint(a.Keys), "a load goes over 1 to %d keys", MaxKeys)
@@ -272,8 +274,8 @@ func readLoad(args arguments) action {
 func readWorkload(args arguments) Workload {
 	t := args.next()
 	w := Workload(t.Lower())
-	if !slices.Contains(workloads, w) {
-		args.failExpected(t, "`append`, `mixed` or `none`")
+	if !slices.Contains(keywords.Workloads, string(w)) {
+		args.failExpected(t, keywords.Quoted(keywords.Workloads, "or"))
 	}
 	return w
 }

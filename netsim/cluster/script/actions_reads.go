@@ -1,13 +1,18 @@
 package script
 
-import "raftarium/kv"
+import (
+	"strings"
+
+	"raftarium/internal/keywords"
+	"raftarium/kv"
+)
 
 // Servers can handle a Get in three ways: through a log entry, by confirming leadership with a majority (ReadIndex), or
 // under a lease. The "reads" action selects one.
 
 var readVerbs = []VerbInfo{
 	{
-		Name: "reads", Usage: "reads log|index|lease",
+		Name: "reads", Usage: "reads " + strings.Join(keywords.Reads, "|"),
 		Help:     "Set how servers answer a Get: by an entry in the log, by asking a majority, or by a lease.",
 		Examples: []string{"reads index", "reads lease", "reads log"},
 		read:     func(args arguments) action { return Reads{readGetMethod(args)} },
@@ -30,14 +35,14 @@ func readGetMethod(args arguments) kv.Reads {
 	t := args.next()
 	method, ok := kv.ParseReads(t.Lower())
 	if !ok {
-		args.failExpected(t, "`log`, `index` or `lease`")
+		args.failExpected(t, keywords.Quoted(keywords.Reads, "or"))
 	}
 	return method
 }
 
 func checkReads(r kv.Reads) *Error {
 	if _, ok := kv.ParseReads(r.String()); !ok {
-		return &Error{Want: "Gets are answered by `log`, `index` or `lease`"}
+		return &Error{Want: "Gets are answered by " + keywords.Quoted(keywords.Reads, "or")}
 	}
 	return nil
 }

@@ -7,6 +7,7 @@ import (
 	"strings"
 	"time"
 
+	"raftarium/internal/keywords"
 	"raftarium/kv"
 	"raftarium/netsim"
 	"raftarium/netsim/cluster/script/internal/lex"
@@ -100,11 +101,6 @@ const (
 	FaultClock     Fault = "clock" // clocks that run fast or slow
 )
 
-var (
-	workloads = []Workload{NoWorkload, Appends, Mixed}
-	faults    = []Fault{FaultCrash, FaultPartition, FaultPause, FaultDisk, FaultClock}
-)
-
 // Set parses a header or flag value into c, as in Set("latency", "1ms..10ms"). On failure it returns an *[Error] and
 // leaves c unchanged.
 func (c *Config) Set(name, value string) error {
@@ -193,8 +189,8 @@ func (c *Config) checkSettings(known *Known) errorList {
 	if c.Bug != "" {
 		errs.add("bug", checkBug(c.Bug, known))
 	}
-	if !slices.Contains(workloads, c.Workload) {
-		errs.add("workload", errorAt(string(c.Workload), "a workload is `append`, `mixed` or `none`"))
+	if !slices.Contains(keywords.Workloads, string(c.Workload)) {
+		errs.add("workload", errorAt(string(c.Workload), "a workload is %s", keywords.Quoted(keywords.Workloads, "or")))
 	}
 	errs.add("keys", checkCount("keys", c.Keys, 1, MaxKeys))
 	errs.add("faults", checkFaults(c.Faults))

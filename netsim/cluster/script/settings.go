@@ -8,6 +8,7 @@ import (
 	"strings"
 	"time"
 
+	"raftarium/internal/keywords"
 	"raftarium/kv"
 	"raftarium/netsim"
 	"raftarium/netsim/cluster/script/internal/lex"
@@ -56,13 +57,13 @@ var settings = []VerbInfo{
 	{Name: "bug", Usage: "bug NAME|none", Help: "Which seeded bug the code has: one rule is off, and nothing says which.",
 		Examples: []string{"bug perch", "bug none"}, synonyms: []string{"mistake"},
 		field: field(func(c *Config) *string { return &c.Bug }, readBug, sprint)},
-	{Name: "workload", Usage: "workload append|mixed|none", Help: "The operations that idle clients start.",
+	{Name: "workload", Usage: "workload " + strings.Join(keywords.Workloads, "|"), Help: "The operations that idle clients start.",
 		Examples: []string{"workload mixed"}, synonyms: []string{"load"},
 		field: field(func(c *Config) *Workload { return &c.Workload }, readWorkload, sprint)},
 	{Name: "keys", Usage: "keys N", Help: "The number of keys in the workload, 1 to 10000.",
 		Examples: []string{"keys 16"}, style: spelling.Number,
 		field: field(func(c *Config) *int { return &c.Keys }, numberReader(1, MaxKeys), strconv.Itoa)},
-	{Name: "faults", Usage: "faults crash,partition,pause,disk,clock", Help: "Which random faults happen; or none.",
+	{Name: "faults", Usage: "faults " + strings.Join(keywords.Faults, ","), Help: "Which random faults happen; or none.",
 		Examples: []string{"faults crash,partition", "faults none"}, synonyms: []string{"chaos", "nemesis"},
 		field: field(func(c *Config) *[]Fault { return &c.Faults }, readFaults, faultsString).orElse("none")},
 	{Name: "heartbeat", Usage: "heartbeat DURATION", Help: "The interval between a leader's heartbeats.",
@@ -83,7 +84,7 @@ var settings = []VerbInfo{
 	{Name: "uncommitted", Usage: "uncommitted BYTES|default", Help: "The limit of a leader's uncommitted bytes; above it, the leader refuses clients as busy.",
 		Examples: []string{"uncommitted 200", "uncommitted default"}, synonyms: []string{"busy", "backpressure"}, style: spelling.Number,
 		field: field(func(c *Config) *int { return &c.Uncommitted }, readUncommitted, unlessZero).orElse("default")},
-	{Name: "reads", Usage: "reads log|index|lease", Help: "How servers answer a Get: by an entry in the log, by asking a majority, or by a lease.",
+	{Name: "reads", Usage: "reads " + strings.Join(keywords.Reads, "|"), Help: "How servers answer a Get: by an entry in the log, by asking a majority, or by a lease.",
 		Examples: []string{"reads index", "reads lease"}, synonyms: []string{"readindex", "lease"},
 		field: field(func(c *Config) *kv.Reads { return &c.Reads }, readGetMethod, unlessZero).orElse("log")},
 }
@@ -222,7 +223,7 @@ func readSessions(args arguments) int {
 
 // readFaults reads fault kinds, or "none", up to the end of the line.
 func readFaults(args arguments) (list []Fault) {
-	const known = "`crash`, `partition`, `pause`, `disk` and `clock`, or `none`"
+	known := keywords.Quoted(keywords.Faults, "and") + ", or `none`"
 	none := false
 	t := args.next()
 	for ; t.Kind != lex.End; t = args.next() {
@@ -232,7 +233,7 @@ func readFaults(args arguments) (list []Fault) {
 				none = true
 			case none || f == "none":
 				args.fail(part, "`none` stands alone")
-			case !slices.Contains(faults, f):
+			case !slices.Contains(keywords.Faults, string(f)):
 				args.failExpected(part, known)
 			default:
 				list = append(list, f)

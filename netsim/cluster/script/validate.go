@@ -6,6 +6,7 @@ import (
 	"slices"
 	"time"
 
+	"raftarium/internal/keywords"
 	"raftarium/internal/words"
 	"raftarium/netsim"
 	"raftarium/raft"
@@ -101,8 +102,8 @@ const minTimer = 100 * time.Microsecond
 
 func checkFaults(list []Fault) *Error {
 	for i, f := range list {
-		if !slices.Contains(faults, f) {
-			return errorAt(string(f), "a random fault is `crash`, `partition`, `pause`, `disk` or `clock`")
+		if !slices.Contains(keywords.Faults, string(f)) {
+			return errorAt(string(f), "a random fault is %s", keywords.Quoted(keywords.Faults, "or"))
 		}
 		if slices.Contains(list[:i], f) {
 			return errorAtSecond(string(f), "that fault is named already")

@@ -45,7 +45,7 @@ func TestUnjudgedWaitNamesOnlyABoundThatApplied(t *testing.T) {
 		"for 3s\nelection 2s..4s\n" + start + "at 1s crash s1\nat 1s put c1 x b":                      "with these settings it may wait 43s after the last fault",
 		"for 7.1s\n" + start + "at 1s crash s1 s2 s3 s4 s5\nat 1s put c1 x b\nat 7s restart all":      "from 1s to 7.1s: no majority is healthy and connected",
 
-		"for 7s\nwithout retry-elsewhere\n" + start + "at 1s crash all\nat 1s put c1 x b\nat 3s restart s2 s3 s4 s5\nat 4.5s cut s1 s2\nat 6s cut s1 s3": "from 1s to 7s: its bound of 5.5s counts only from 6",
+		"for 7s\nwithout retry-elsewhere\n" + start + "at 1s crash all\nat 1s put c1 x b\nat 3s restart s2 s3 s4 s5\nat 4.5s cut s1 s2\nat 6s cut s1 s3": "from 1s to 7s: its time limit of 5.5s only started at 6",
 	} {
 		v := play(t, builtin.Code(), parse(t, scenario)).Final()
 		if v.Progress != check.Unknown || !strings.Contains(v.Stall, want) {
@@ -232,7 +232,7 @@ func TestReasonDescribesTheWait(t *testing.T) {
 		"disks-recover-at-the-end.txt":    "durable writes up to 30s",
 		"all-clocks-slow.txt":             "a slow clock stretches",
 		"harmless-slow-clock.txt":         "are too tight",
-		"follower-that-disrupts.txt":      "an election restarted the bound",
+		"follower-that-disrupts.txt":      "an election restarted the time limit",
 		"slow-link-to-the-leader.txt":     "its link to the leader S1 takes up to 5s",
 		"total-loss-beside-a-clock.txt":   "100% of messages are lost",
 		"loss-beside-a-slow-link.txt":     "60% of messages are lost, and ",

@@ -55,7 +55,7 @@ func TestDoneForAnEarlierConfigurationNeedsANewCommit(t *testing.T) {
 			continue
 		}
 		lies++
-		if len(got) == 0 || !strings.Contains(got[0].Text, "says that a change of membership is done") {
+		if len(got) == 0 || !strings.Contains(got[0].Text, "reported a membership change as done") {
 			t.Errorf("got %+v, want a false Done in\n%s", got, text)
 		}
 	}

@@ -55,7 +55,7 @@ func TestVerdictNamesALongPause(t *testing.T) {
 	}{
 		{"4s", []change{client}, "C1 waited for a result from 1s to 4s, and sent no request for 3s of this time: the run ended while its timer was running, and a client may pause for up to 20s"},
 		{"9s", []change{client}, "and sent no request for 5s of this time"},
-		{"60s", []change{client, staysWithS2}, "it had 45s more, because C1 paused for 5s before a retry"},
+		{"60s", []change{client, staysWithS2}, "the time limit was extended by 45s, because C1 paused for 5s before a retry"},
 	} {
 		v := play(t, changed(reference(), c.changes...), parse(t, "for "+c.length+"\n"+firstServerDown)).Final()
 		got := v.Stall
@@ -104,7 +104,7 @@ func TestALongPauseOfAnEarlierOperationEarnsNoTime(t *testing.T) {
 		}
 	})
 	v := play(t, changed(reference(), client), parse(t, "for 14s\n"+firstServerDown+"at 8s put c1 y last\n")).Final()
-	const want = "it had 2.7s more, because C1 paused for 300ms before a retry"
+	const want = "the time limit was extended by 2.7s, because C1 paused for 300ms before a retry"
 	if got := stallOf(t, &v); !strings.HasSuffix(got, want) {
 		t.Errorf("got the stall %q, want %q", got, want)
 	}

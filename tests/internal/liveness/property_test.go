@@ -256,7 +256,7 @@ func TestCorrectCodePassesUnevenRuns(t *testing.T) {
 			for seed := range uint64(slow.Count(3, 300)) {
 				text := unevenRun(rand.New(rand.NewPCG(seed, 0)), name == "builtin")
 				v := play(t, code, parse(t, text)).Final()
-				if !v.OK() && !strings.Contains(v.Violations[0].Text, "longer ones help") {
+				if !v.OK() && !strings.Contains(v.Violations[0].Text, "try longer timeouts") {
 					t.Errorf("%s%v", text, v.Violations[0])
 				}
 			}
@@ -269,7 +269,7 @@ func TestCorrectCodePassesOnSlowLinks(t *testing.T) {
 		r := rand.New(rand.NewPCG(seed, 1))
 		text := "bandwidth " + pick(r, "1kbit", "5kbit", "20kbit", "100kbit") + "\nheartbeat " + pick(r, "5ms", "50ms", "50ms") + "\n" + unevenRun(r, true)
 		v := play(t, builtin.Code(), parse(t, text)).Final()
-		if !v.OK() && !strings.Contains(v.Violations[0].Text, "longer ones help") {
+		if !v.OK() && !strings.Contains(v.Violations[0].Text, "try longer timeouts") {
 			t.Errorf("%s%v", text, v.Violations[0])
 		}
 	}
@@ -283,7 +283,7 @@ func TestOverdueDutyIsNotJudged(t *testing.T) {
 	const faults = "at 4.5s heal\nat 6s heal\nat 7.5s heal\n"
 	for scenario, want := range map[string]string{
 		"for 9s\n" + behind + "at 3s loss 1%":                              "S3 did not catch up from 3",
-		"for 9s\n" + behind + faults:                                       "restarted the bound",
+		"for 9s\n" + behind + faults:                                       "restarted the time limit",
 		"for 9s\n" + behind + faults + "at 8s with send-snapshot":          "S3 did not catch up from 3",
 		"for 6s\n" + joint + "at 2.5s loss 1%":                             "the cluster stayed in joint consensus from 2",
 		"for 6s\n" + uncommitted + "at 600ms loss 1%":                      "1% of messages are lost",

@@ -129,7 +129,7 @@ func TestLegalRunsHaveNoViolation(t *testing.T) {
 			s.AdvanceTo(min(end, s.Now().Add(sc.Config.Timing.Heartbeat)))
 		}
 		// Reordering and a low bandwidth can break the timing requirement, and the verdict says so.
-		if v := s.Final(); !v.OK() && !strings.Contains(v.Violations[0].Text, "longer ones help") {
+		if v := s.Final(); !v.OK() && !strings.Contains(v.Violations[0].Text, "try longer timeouts") {
 			t.Errorf("run %d:\n%s%v", seed, text, v.Violations[0])
 		}
 	}

@@ -27,7 +27,7 @@ func TestUndecidedRunsNameTheirReason(t *testing.T) {
 		idle     = three + "for 13s\nworkload none\n"
 		written  = "at 0s timeout s1\nat 500ms put c1 x 1\n"
 		transfer = idle + "without give-up-transfer\n" + written + "at 1s cut s1 s3\nat 1s transfer s3\n"
-		handover = "S1 was handing over to S3 from 1s"
+		handover = "S1 was transferring leadership to S3 from 1s"
 		queue    = "messages queue up on a link with a bandwidth of "
 	)
 	transfers := repeated(1500*time.Millisecond, "transfer s2", "transfer s1")
@@ -53,10 +53,10 @@ func TestUndecidedRunsNameTheirReason(t *testing.T) {
 		"endless transfer":               {transfer, handover},
 		"endless transfer, and reads":    {"reads index\n" + transfer + "at 2s add s4\nat 9s get c1 x", handover},
 		"endless transfer, and refusals": {transfer + repeated(time.Second, "put c1 x 2 via s1"), handover},
-		"change still waits":             {idle + "without leader-noop\n" + written + "at 1s transfer s2\nat 9s add s4", "a change of membership waited from 9s to 13s"},
+		"change still waits":             {idle + "without leader-noop\n" + written + "at 1s transfer s2\nat 9s add s4", "a membership change was waiting from 9s to 13s"},
 		"change never starts": {
 			idle + "without leader-noop\n" + written + "at 1s transfer s2\nat 2s add s4",
-			"a change of membership waited from 2s to 12s: S2 has not committed an entry of its current term",
+			"a membership change was waiting from 2s to 12s: S2 has not committed an entry of its current term",
 		},
 	} {
 		t.Run(name, func(t *testing.T) {
@@ -83,11 +83,11 @@ func TestAbsenceIsNoDelay(t *testing.T) {
 func TestUnfinishedChangeNamesItsReason(t *testing.T) {
 	const start = "servers 3\nclients 1\nat 0s timeout s1\n"
 	for scenario, want := range map[string]string{
-		"for 16s\n" + start + "at 1s disk s2 1h\nat 5s remove s3":                                              "S2 completes no write, and S1 and S2 would vote",
-		"for 16s\n" + start + "at 1s disk s1 1h\nat 5s remove s3":                                              "S1 completes no write, and S1 and S2 would vote",
+		"for 16s\n" + start + "at 1s disk s2 1h\nat 5s remove s3":                                              "S2 completes no writes, and the new voters would be S1 and S2",
+		"for 16s\n" + start + "at 1s disk s1 1h\nat 5s remove s3":                                              "S1 completes no writes, and the new voters would be S1 and S2",
 		"for 12s\nwithout leave-joint-consensus\n" + start + "at 1s remove s3 joint":                           "its joint configuration is committed, but S1 has not appended the new one",
 		"for 12s\n" + start + "at 1s disk s2 1h\nat 1.5s remove s3":                                            "it is in the log",
-		"for 12s\nwithout check-quorum yield-when-stalled\n" + start + "at 1s crash s2\nat 1s remove s3 force": "it is in the log and is not committed; S2 has not acknowledged it",
+		"for 12s\nwithout check-quorum yield-when-stalled\n" + start + "at 1s crash s2\nat 1s remove s3 force": "it is in the log, but S1 has not committed it yet; S2 has not acknowledged it",
 	} {
 		left := play(t, builtin.Code(), parse(t, scenario)).Unfinished()
 		if len(left) != 1 || !strings.Contains(left[0].Err.Error(), want) {

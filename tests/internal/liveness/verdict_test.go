@@ -172,14 +172,14 @@ func TestUnjudgedStallNamesItsCause(t *testing.T) {
 	const served = "clients 1\nworkload none\nfor 20s\nat 0s timeout s1\nat 500ms put c1 x a\n"
 	const get = "\nat 1s get c1 x\n"
 	for scenario, want := range map[string]string{
-		served + "at 1s cut c1 s1" + get + "at 10s heal":     "C1 waited for a result from 1s to 10.153s: it does not reach S1, which may lead",
+		served + "at 1s cut c1 s1" + get + "at 10s heal":     "C1 waited for a result from 1s to 10.153s: it cannot reach S1, which may be the leader",
 		served + "at 1s loss 100%" + get + "at 10s loss 0%":  "100% of messages are lost",
 		served + "at 1s crash s1 s2 s3" + get:                "from 1s to 20s: no majority is healthy and connected",
-		served + "at 1s partition s1 s2 s3 | s4 s5 c1" + get: "it reaches no healthy, connected majority",
+		served + "at 1s partition s1 s2 s3 | s4 s5 c1" + get: "it cannot reach a healthy, connected majority",
 		served + "at 1s crash s4 s5\nat 1s disk s1 1m" + get: "durable writes up to 1m0s",
 		"election 10s..20s\nfor 5s":                          "from 0s to 5s: with these settings it may wait 3m30s after the last fault",
 		"heartbeat 1s\nclients 1\nfor 5s\nat 1s loss 100%":   "heartbeats every 1s",
-		"uncommitted 1\nclients 30\nfor 5s":                  "limit of uncommitted bytes",
+		"uncommitted 1\nclients 30\nfor 5s":                  "limits its uncommitted bytes",
 		"clients 0\nfor 3s":                                  "",
 	} {
 		v := play(t, builtin.Code(), parse(t, scenario)).Final()
@@ -196,7 +196,7 @@ func TestSuggestedTimeoutsEndAStall(t *testing.T) {
 		if v.Progress != check.No {
 			t.Fatalf("%s: got %+v", text, v)
 		}
-		_, timeouts, _ := strings.Cut(v.Violations[0].Text, "longer ones help: election ")
+		_, timeouts, _ := strings.Cut(v.Violations[0].Text, "try longer timeouts: election ")
 		if err := sc.Config.Set("election", timeouts); err != nil {
 			t.Fatal(err)
 		}
@@ -227,7 +227,7 @@ func TestLostWriteAgreesWithTheRun(t *testing.T) {
 	for _, v := range play(t, builtin.Code(), load(t, "faults/false-message.txt")).Final().Violations {
 		text += v.Text + "\n"
 	}
-	for _, want := range []string{`put "x" "Y" is done, and S3 applied it`, `S2 holds "Y" for key "x" at index 1; performing each operation of the log once gives "X"`} {
+	for _, want := range []string{`put "x" "Y" is done, and S3 applied it`, `S2 holds "Y" for key "x" after applying index 1, but executing each operation in the log once gives "X"`} {
 		if !strings.Contains(text, want) || strings.Contains(text, "no server") {
 			t.Errorf("want %q, and no claim that no server applied it:\n%s", want, text)
 		}
@@ -249,7 +249,7 @@ func TestALearnerExcusesAStallOnlyIfItsLogIsAhead(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	if v := play(t, builtin.Code(), parse(t, string(ahead))).Final(); !strings.Contains(v.Stall, "change of membership") {
+	if v := play(t, builtin.Code(), parse(t, string(ahead))).Final(); !strings.Contains(v.Stall, "membership change") {
 		t.Errorf("got the stall %q, want the change of membership as its cause", v.Stall)
 	}
 

@@ -179,8 +179,8 @@ func TestAPageOrdersAndFoldsFailures(t *testing.T) {
 		"a; b": failing(
 			lab.Result{Name: "a", Reason: "s1 should lead; that is still not so"}, lab.Result{Name: "b", Reason: "c1 should end; that is still not so"}),
 		"a, 1 more test fails because your code panics: c; b, 1 more test fails in a similar way: d": failing(
-			contract("a", "S1: panic: oh no"), contract("b", "S1: saves entries from 5, but its log ends at 2"),
-			contract("c", "C2: panic in Inspect: nil"), contract("d", "S3: saves entries from 9, but its log ends at 4")),
+			contract("a", "S1: panic: oh no"), contract("b", "S1: saved entries from index 5 on, but its log ends at 2"),
+			contract("c", "C2: panic in Inspect: nil"), contract("d", "S3: saved entries from index 9 on, but its log ends at 4")),
 	} {
 		if got := outline(s); got != want {
 			t.Errorf("got %q, want %q", got, want)

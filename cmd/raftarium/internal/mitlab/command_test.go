@@ -33,7 +33,7 @@ func TestMisuseIsReportedBeforeTheBuild(t *testing.T) {
 		"counter has TestCount4A":  {smallLab + "/counter", "--run", "9Z"},
 		"--run selects tests":      {smallLab, "--test", "3B"},
 		"either it or --run":       {smallLab, "--run", "4A", "--loss", "5%"},
-		"crash, partition and":     {smallLab, "--faults", "disk"},
+		"from crash, partition":    {smallLab, "--faults", "disk"},
 		"runs with 3 to 25":        {smallLab, "--servers", "1"},
 		"--seeds: found 0":         {smallLab, "--seeds", "0"},
 		"but the findings are":     {smallLab, "--warn", "time-limit"},

@@ -58,7 +58,7 @@ func TestTheLogsAreDrawnWithoutAReadableRole(t *testing.T) {
 	dir := edited(t, "roleFollower", "modeA", "roleCandidate", "modeB", "roleLeader", "modeC")
 	r := variant(t, dir, "raft", "agreement")
 	t.Setenv("BUG", "always-truncate")
-	report := expectReport(t, r, cli.StatusUnsafe, "is up to the commitIndex", "   term ")
+	report := expectReport(t, r, cli.StatusUnsafe, "covered by commitIndex", "   term ")
 	if text := plainText(t, report); strings.Contains(text, "follower, term") {
 		t.Errorf("want no guessed role in:\n%s", text)
 	}

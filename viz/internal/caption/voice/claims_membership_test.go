@@ -68,7 +68,7 @@ var membershipClaims = []claim{
 		}},
 	{name: "appended change without a leader", pattern: change + `waits for a leader`, quoted: true,
 		holds: func(p *player, m match) bool { return (p.hasNoLeader() || p.view.Leader().Paused) && isPending(p, m) }},
-	{name: "change that is given up", pattern: change + `(?:is given up after 10s: .*|has timed out(?:, but its entry may still commit)?)`, quoted: true,
+	{name: "change that is given up", pattern: change + `(?:was abandoned after 10s: .*|has timed out(?:, but its entry may still commit)?)`, quoted: true,
 		happened: func(p *player, m match) bool { return !isPending(p, m) }},
 	{name: "change in the log", pattern: change + `is in the log of S# as entry #`, quoted: true,
 		holds: func(p *player, m match) bool {

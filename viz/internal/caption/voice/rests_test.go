@@ -151,7 +151,7 @@ func TestOldEntriesLeadToFire(t *testing.T) {
 func TestAPromotionThatIsGivenUpNamesOnlyItsLearner(t *testing.T) {
 	p := newPlayer(t, figure2)
 	p.do("timeout s1; 1s; add s6; 1s; isolate s6; 1s; promote s6; 11s")
-	if !p.said("Promoting S6 is given up after 10s: S6 does not reply.") {
+	if !p.said("Promoting S6 was abandoned after 10s: S6 does not reply.") {
 		p.fail("no sentence has the reason")
 	}
 }
@@ -165,7 +165,7 @@ func TestASentenceOnTheWay(t *testing.T) {
 		{"", "latency 120ms; 600ms; transfer s2", "so it starts a pre-vote for term 3", "got no majority"},
 		{"", "disk 200ms; crash s1", "S2's timer ran out", "a vote takes"},
 		{figure2, "crash s3 s4 s5; add s6; 9900ms", "Adding S6 has timed out, but its entry may still commit.", "timed out."},
-		{figure2, "add s6; 100ms; fill s6; append c1 x B; 1s; promote s6; 9900ms", "given up after 10s: S6 has a full disk.", "does not reply"},
+		{figure2, "add s6; 100ms; fill s6; append c1 x B; 1s; promote s6; 9900ms", "abandoned after 10s: S6 has a full disk.", "does not reply"},
 	} {
 		t.Run(c.steps, func(t *testing.T) {
 			p := newPlayer(t, c.header)
