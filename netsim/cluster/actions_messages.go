@@ -55,13 +55,13 @@ func planLatency(_ *system, a script.Latency) (actionFunc, error) {
 				w.obs.latencySet(false)
 			}
 			setNetwork(w.sim, func(n *netsim.Network) { n.Latency = a.Range })
-			return "Every link takes " + a.Range.String()
+			return "On every link, messages take " + a.Range.String()
 		}
 		from, to := nodeOf(a.From), nodeOf(a.To)
 		w.obs.latencySet(true)
 		w.sim.SetLatency(from, to, a.Range)
 		w.sim.SetLatency(to, from, a.Range)
-		return fmt.Sprintf("On the %s messages take %v", linkText(a.From, a.To, false), a.Range)
+		return fmt.Sprintf("On the %s, messages take %v", linkText(a.From, a.To, false), a.Range)
 	}, nil
 }
 

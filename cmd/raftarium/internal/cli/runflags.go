@@ -9,6 +9,8 @@ import (
 	"github.com/spf13/cobra"
 	"github.com/spf13/pflag"
 
+	"raftarium/internal/keywords"
+	"raftarium/internal/words"
 	"raftarium/kv"
 	"raftarium/netsim/cluster/script"
 )
@@ -26,12 +28,13 @@ const aboutValues = `  With --explain:
     term:5            the election of term 5
     event:120         the causes and effects of event 120
     violation:1       the causes of the first violation
-  With --at, which selects the instant:
+  With --at, which sets the time:
     electable:s3      Can S3 win an election?
     safe:4:2          Can the entry at index 4, of term 2, still be lost?
     committable:4:2   Can that entry still be committed?
-    electable         the same question for every server
-    safe              the same question for every entry; also committable
+    electable         Which servers can win an election?
+    safe              Which entries can still be lost?
+    committable       Which entries can still be committed?
   For a file with an exam question's logs:
     possible          Can Raft produce these logs?
   Repeat --about to ask several questions.`
@@ -134,18 +137,18 @@ fifth of the run (at least 2 s), so that the cluster can recover.`,
 
 // replayCommand returns the command that repeats the run.
 func replayCommand(name string, f *pflag.FlagSet, o runOptions) string {
-	words := []string{name, "run"}
+	args := []string{name, "run"}
 	if o.scenario != "" {
-		words = append(words, Quote(o.scenario))
+		args = append(args, Quote(o.scenario))
 	} else if seed := f.Lookup("seed"); !seed.Changed {
-		words = append(words, "--seed", seed.Value.String())
+		args = append(args, "--seed", seed.Value.String())
 	}
 	f.VisitAll(func(flag *pflag.Flag) {
 		if _, ok := o.headerFlags[flag.Name]; ok && flag.Changed {
-			words = append(words, "--"+flag.Name, Quote(flag.Value.String()))
+			args = append(args, "--"+flag.Name, Quote(flag.Value.String()))
 		}
 	})
-	return strings.Join(words, " ")
+	return strings.Join(args, " ")
 }
 
 // headerFlag is the pflag.Value for a header flag. Repeating the flag appends to a list, and replaces any other kind of
@@ -171,26 +174,26 @@ func (s *headerFlag) Set(text string) error {
 var headerFlagHelp = map[string]struct{ placeholder, usage string }{
 	"servers":     {"N", "number of servers, 1 to 25"},
 	"clients":     {"N", "number of clients, 0 to 100"},
-	"seed":        {"N", "seed of all random numbers"},
+	"seed":        {"N", "random seed"},
 	"for":         {"DURATION", "length of the run"},
-	"workload":    {"KIND", "what the clients do: append, mixed or none"},
+	"workload":    {"KIND", "what the clients do: " + words.Join(keywords.Workloads, "or")},
 	"keys":        {"N", "keys in the workload, 1 to 10000"},
-	"faults":      {"KIND,...", "crash, partition, pause, disk, clock, or none"},
-	"loss":        {"PERCENT", "messages that are lost"},
-	"duplicate":   {"PERCENT", "messages that arrive twice"},
-	"reorder":     {"PERCENT", "messages that are overtaken"},
+	"faults":      {"KIND,...", strings.Join(keywords.Faults, ", ") + ", or none"},
+	"loss":        {"PERCENT", "percentage of messages that are lost"},
+	"duplicate":   {"PERCENT", "percentage of messages that arrive twice"},
+	"reorder":     {"PERCENT", "percentage of messages that are overtaken"},
 	"latency":     {"RANGE", "travel time of a message"},
 	"bandwidth":   {"RATE", "speed of each link between servers, like 10Mbit"},
-	"disk":        {"DURATION", "time of a durable write"},
+	"disk":        {"DURATION", "time that a durable write takes"},
 	"without":     {"RULE,...", "switch off these rules of Raft"},
 	"bug":         {"NAME", "run with this seeded bug"},
 	"heartbeat":   {"DURATION", "interval between heartbeats"},
 	"election":    {"RANGE", "election timeout"},
-	"reads":       {"KIND", "how a Get is served: log (the default), index or lease"},
+	"reads":       {"KIND", "how a Get is served: " + words.Join(keywords.Reads, "or") + " (default " + kv.ReadsByLog.String() + ")"},
 	"snapshot":    {"BYTES", "log size that triggers a snapshot, or none"},
 	"sessions":    {"KIND", "how servers remember clients: implicit, registered, or N to keep only the N most recent"},
 	"window":      {"N", "operations in flight per client, 1 to 16"},
-	"uncommitted": {"BYTES", "a leader with more uncommitted bytes refuses clients"},
+	"uncommitted": {"BYTES", "a leader refuses clients once this many bytes are uncommitted"},
 }
 
 // addHeaderFlag defines a header flag with the given default value.
@@ -207,15 +210,10 @@ func addHeaderFlag(f *pflag.FlagSet, name, value string) *headerFlag {
 
 // completeHeaderFlags registers shell completions for the values of --without, --faults, --reads and --workload.
 func completeHeaderFlags(cmd *cobra.Command, p *Program) {
-	complete := func(flag string, words ...string) {
-		if err := cmd.RegisterFlagCompletionFunc(flag, completeList(words)); err != nil {
-			panic(err) // unreachable: addHeaderFlag defined the flag
-		}
-	}
 	if p.supports("without") {
-		complete("without", p.Code.RuleNames()...)
+		completeFlag(cmd, "without", completeList(p.Code.RuleNames()))
 	}
-	complete("faults", string(script.FaultCrash), string(script.FaultPartition), string(script.FaultPause))
-	complete("reads", kv.ReadsByLog.String(), kv.ReadsByIndex.String(), kv.ReadsByLease.String())
-	complete("workload", string(script.Mixed), string(script.Appends), string(script.NoWorkload))
+	completeFlag(cmd, "faults", completeList(keywords.Faults))
+	completeFlag(cmd, "reads", completeWord(keywords.Reads))
+	completeFlag(cmd, "workload", completeWord(keywords.Workloads))
 }

@@ -145,6 +145,15 @@ func grantedTerm(m *message) raft.Term {
 
 func termOf(m *message) raft.Term { return m.Payload.(raft.Message).MessageTerm() }
 
+// logMayHaveChanged reports whether the candidate may have stored entries since its latest request. A correct request
+// could then differ from the log.
+func (c *campaign) logMayHaveChanged() bool {
+	asked := c.rounds[len(c.rounds)-1].Sent
+	hasGrown := c.evidence.servers[c.server.ID].grewAt > asked
+	hasNewLeader := slices.ContainsFunc(c.evidence.leaderships, func(l leadership) bool { return l.won > asked })
+	return hasGrown || hasNewLeader
+}
+
 // describeLastRequest compares the last index and term in the candidate's latest request with its actual log. Voters
 // only see the request.
 func (c *campaign) describeLastRequest() Row {
@@ -162,7 +171,7 @@ func (c *campaign) describeLastRequest() Row {
 	if !agrees {
 		conjunction = ", but its"
 	}
-	text := fmt.Sprintf("The last request of %s had lastLogIndex %d and lastLogTerm %d%s log ends at index %d, with term %d",
+	text := fmt.Sprintf("%s's last request had lastLogIndex %d and lastLogTerm %d%s log ends at index %d, with term %d",
 		words.Upper(c.server.ID), index, term, conjunction, st.Last(), lastTerm(st))
 	return Row{Text: text, Optional: agrees}
 }
