@@ -14,7 +14,7 @@ func basicAgree(r *run) {
 	for range 3 {
 		index := r.commit(u, r.test.Servers)
 		if last != 0 && index != last+1 {
-			failf("an operation was committed at index %d, but it should directly follow the previous operation, at index %d", index, last)
+			failf("an operation was committed at index %d, but it should directly follow the previous operation, which is at index %d", index, last)
 		}
 		last = index
 	}

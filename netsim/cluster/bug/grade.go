@@ -168,7 +168,7 @@ func (s *Solution) gradeEvent(p *Part, given netsim.EventID) {
 		p.Points = p.Of / 2
 		p.Hint = "an earlier event is already wrong: look earlier"
 		if s.Caused {
-			p.Hint = "an earlier event is already wrong: look further back among the violation's causes"
+			p.Hint = "an earlier event is already wrong: look earlier in the chains of causes"
 		}
 	case s.Caused && !inChain:
 		p.Hint = "that event didn't lead to the violation: it isn't among the violation's causes"
@@ -178,7 +178,7 @@ func (s *Solution) gradeEvent(p *Part, given netsim.EventID) {
 	case late:
 		p.Hint = "that event follows the rules of Raft, but an earlier one does not"
 	case s.Caused:
-		p.Hint = "that event follows the rules of Raft: look at the violation's later causes"
+		p.Hint = "that event follows the rules of Raft: look later in the chains of causes"
 	default:
 		p.Hint = "that event follows the rules of Raft: look later"
 	}

@@ -59,7 +59,8 @@ func (s *server) Step(ev kv.ServerEvent, out *kv.ServerEffects) {
 	}
 }
 
-// handleRequest proposes a client's command. The server replies with a result only after it has applied the entry.
+// handleRequest proposes a client's command, unless it's a Get that needs no log entry. The server replies with a
+// proposal's result only after it has applied the entry.
 func (s *server) handleRequest(req *kv.Request, out *kv.ServerEffects) {
 	// A client that starts a new operation no longer waits for its earlier ones. But keep the earlier attempts at this
 	// operation. Otherwise, if retries came faster than commits, none of them would get a reply.
