@@ -211,7 +211,7 @@ func overwrittenGet(r *lab.T) {
 }
 
 // snapshots checks that values survive a restart from snapshots, and equal states encode identically. It also runs
-// offersAtItsIndex.
+// offersAtItsIndex, and checks that snapshots keep any text and any saved results.
 func snapshots(r *lab.T) {
 	log := replayLog(r)
 	offers := servicetest.CountOffers(r)
@@ -226,6 +226,12 @@ func snapshots(r *lab.T) {
 	r.Prefix("after a crash of all: ").Hint("After a restart, a server gets its last snapshot in Restored and the later entries in Applied, and then has all its values again").
 		Everywhere(waitLimit, "x", want)
 	r.Alike(waitLimit)
-	servicetest.ExpectEqualBytes(r)
-	offersAtItsIndex(r)
+
+	r.Seedless(func() {
+		const maxInterludes = 2 // exercise 7 tries more
+		servicetest.ExpectEqualBytes(r)
+		offersAtItsIndex(r)
+		servicetest.ExpectTrueResultsAfterRestore(r, maxInterludes)
+		servicetest.ExpectAnyText(r)
+	})
 }

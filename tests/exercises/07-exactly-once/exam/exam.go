@@ -204,11 +204,16 @@ func inSnapshots(r *lab.T) {
 	setReplyLinks(r, "mend", 1)
 	r.Answered(waitLimit, 1)
 	expectOnce(r, 2)
-	servicetest.ExpectEqualBytes(r)
 
-	commands := servicetest.Appends(12)
-	servicetest.ExpectTrueOffers(r, slices.Concat(commands, commands))
-	r.Seedless(func() { servicetest.ExpectNoSecondEffectAfterRestore(r) })
+	r.Seedless(func() {
+		const maxInterludes = 3
+		commands := servicetest.Appends(12)
+		servicetest.ExpectEqualBytes(r)
+		servicetest.ExpectTrueOffers(r, slices.Concat(commands, commands))
+		servicetest.ExpectNoSecondEffectAfterRestore(r)
+		servicetest.ExpectTrueResultsAfterRestore(r, maxInterludes)
+		servicetest.ExpectAnyText(r)
+	})
 }
 
 // churn checks that the servers converge after random faults and a restart from snapshots.

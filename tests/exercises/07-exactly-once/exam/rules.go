@@ -26,7 +26,10 @@ func oldRequests(r *lab.T) {
 	}
 	repeating.Everywhere(waitLimit, "x", lab.Numbers(4))
 	oldEntries(r)
-	r.Seedless(func() { servicetest.ExpectNoSecondEffect(r) })
+	r.Seedless(func() {
+		servicetest.ExpectNoSecondEffect(r)
+		servicetest.ExpectTrueResults(r)
+	})
 }
 
 // oldEntries puts old operations straight into the log. In a run, a server that filters requests on arrival would keep

@@ -2,6 +2,7 @@ package servicetest
 
 import (
 	"fmt"
+	"slices"
 
 	"raftarium/kv"
 	"raftarium/raft"
@@ -13,6 +14,9 @@ import (
 func Applied(index raft.Index, command kv.Command) *kv.Applied {
 	return &kv.Applied{Entries: []raft.Entry{{Term: 1, Index: index, Kind: raft.EntryCommand, Data: command.AppendTo(nil)}}}
 }
+
+// encode is like AppendTo(nil), but allocates only once for a short command. The tables encode tens of thousands.
+func encode(command kv.Command) []byte { return slices.Clip(command.AppendTo(make([]byte, 0, 32))) }
 
 // NewServerTwins returns twins that start as fresh servers with the given log limit.
 func NewServerTwins(r *lab.T, logLimit int) spy.ServerTwins {

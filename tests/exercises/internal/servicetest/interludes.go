@@ -10,10 +10,11 @@ import (
 	"raftarium/tests/exercises/internal/spy"
 )
 
-// interlude is something that can happen between a write and its retry.
+// interlude is something that can happen between an operation and its retry.
 type interlude struct {
 	description string
 	play        func(*interludeRun)
+	restores    bool // the server restores a snapshot
 }
 
 // retriedOps holds the writes of clients 1 to 4. The third changes nothing at first, but would if it ran again later.
@@ -27,7 +28,7 @@ func put(key, value string) kv.Op { return kv.Op{Kind: kv.Put, Key: key, Value: 
 var getOfX = kv.Op{Kind: kv.Get, Key: "x"}
 
 var logInterludes = []interlude{
-	{"a new leader's no-op", (*interludeRun).addNoOp},
+	{description: "a new leader's no-op", play: (*interludeRun).addNoOp},
 	byBystander("a Get of x", getOfX),
 	byBystander(`a Put of "b" at x`, put("x", "b")),
 	byBystander(`a Put of "" at x`, put("x", "")),
@@ -38,83 +39,101 @@ var logInterludes = []interlude{
 }
 
 var snapshotInterludes = []interlude{
-	{"a snapshot of its own", (*interludeRun).compact},
-	{"another server's snapshot in place of the new entries", (*interludeRun).install},
-	{"a restart from the last of these snapshots", (*interludeRun).restart},
+	{description: "a snapshot of its own", play: (*interludeRun).compact},
+	{description: "another server's snapshot in place of the new entries", play: (*interludeRun).install, restores: true},
+	{description: "a restart from its latest snapshot", play: (*interludeRun).restart, restores: true},
 }
 
 func byBystander(what string, op kv.Op) interlude {
-	return interlude{what + " from C5", func(r *interludeRun) { r.addOp(bystander, op) }}
+	return interlude{description: what + " from C5", play: func(r *interludeRun) { r.addOp(bystander, op) }}
 }
 
 func byWriters(what string, op kv.Op) interlude {
-	return interlude{what + " from each of C1 to C4", func(r *interludeRun) {
+	return interlude{description: what + " from each of C1 to C4", play: func(r *interludeRun) {
 		for i := range retriedOps {
 			r.addOp(kv.ClientID(i+1), op)
 		}
 	}}
 }
 
-// playInterludes retries writes after every sequence of up to maxLength choices. Shorter sequences come first, because
-// they make simpler reports.
-func playInterludes(code kv.ServerImplementation, logLimit int, choices []interlude, maxLength int) {
-	queue := [][]interlude{nil}
-	for i := 0; i < len(queue); i++ {
-		run := interludeRun{code: code, logLimit: logLimit, term: 1}
-		run.play(queue[i])
-		if len(queue[i]) < maxLength {
-			for _, next := range choices {
-				queue = append(queue, append(slices.Clip(queue[i]), next))
-			}
+// Log limits.
+const (
+	noLogLimit = 0
+	everyEntry = 1 // any entry prompts an offer
+)
+
+// sequences returns every sequence of up to maxLength choices. Shorter sequences come first, because they make simpler
+// reports.
+func sequences(choices []interlude, maxLength int) [][]interlude {
+	all := [][]interlude{nil}
+	for i := 0; len(all[i]) < maxLength; i++ {
+		for _, next := range choices {
+			all = append(all, append(slices.Clip(all[i]), next))
+		}
+	}
+	return all
+}
+
+// retryWrites commits retriedOps, plays the interludes, and checks that a retry of each write has no effect.
+func retryWrites(r *interludeRun, sequence []interlude) {
+	r.addOp(2, put("x", "old"))
+	r.had = []string{"a Put at x from C2"}
+	if r.logLimit > 0 {
+		r.compact()
+		r.had = append(r.had, "a snapshot of its own")
+	}
+
+	for i, op := range retriedOps {
+		r.outstanding = append(r.outstanding, r.addOp(kv.ClientID(i+1), op))
+	}
+	r.had = append(r.had, "committed writes to x from C1 to C4")
+	r.play(sequence)
+
+	r.catchUp()
+	want := r.server.Value("x")
+	for _, write := range r.outstanding {
+		r.addCopies(write)
+		r.catchUp()
+		if got := r.server.Value("x"); got != want {
+			m := secondEffect(r.describe(), fmt.Sprintf("a retry of operation %d of C%d in its log", write.Seq, write.Client))
+			m.Compare("the key x", spy.Is("the value", got, want))
 		}
 	}
 }
 
 // interludeRun tests one sequence of interludes. The server applies entries as late as possible, so that an installed
-// snapshot covers writes that it has never seen.
+// snapshot covers writes that it has never seen. Its replies to Gets are checked throughout.
 type interludeRun struct {
 	code     kv.ServerImplementation
 	logLimit int
 
-	log  []raft.Entry
-	term raft.Term
-	seqs [bystander + 1]uint64 // each client's latest sequence number
+	log     []raft.Entry
+	term    raft.Term
+	history history
+	// The commands that the test retries, and those that their clients had finished before.
+	outstanding, finished []kv.Command
 
 	server  *spy.Service
 	applied raft.Index
 	saved   raft.Compact // the snapshot on the server's disk, if Index isn't 0
+
+	had []string // the run so far, for failure reports
+}
+
+func newInterludeRun(code kv.ServerImplementation, logLimit int) *interludeRun {
+	r := &interludeRun{code: code, logLimit: logLimit, term: 1, history: newHistory()}
+	r.restart()
+	return r
 }
 
 func (r *interludeRun) play(sequence []interlude) {
-	r.restart()
-	r.addOp(2, put("x", "old"))
-	had := []string{"a Put at x from C2"}
-	if r.logLimit > 0 {
-		r.compact()
-		had = append(had, "a snapshot of its own")
-	}
-
-	var writes []kv.Command
-	for i, op := range retriedOps {
-		writes = append(writes, r.addOp(kv.ClientID(i+1), op))
-	}
-	had = append(had, "committed writes to x from C1 to C4")
 	for _, between := range sequence {
+		r.had = append(r.had, between.description)
 		between.play(r)
-		had = append(had, between.description)
-	}
-
-	r.catchUp()
-	want := r.server.Value("x")
-	for _, write := range writes {
-		r.addEntry(raft.EntryCommand, write.AppendTo(nil))
-		r.catchUp()
-		if got := r.server.Value("x"); got != want {
-			m := secondEffect(strings.Join(had, "; then "), fmt.Sprintf("a retry of operation %d of C%d in its log", write.Seq, write.Client))
-			m.Compare("the key x", spy.Is("the value", got, want))
-		}
 	}
 }
+
+func (r *interludeRun) describe() string { return strings.Join(r.had, "; then ") }
 
 func (r *interludeRun) lastIndex() raft.Index { return raft.Index(len(r.log)) }
 
@@ -127,17 +146,49 @@ func (r *interludeRun) addNoOp() {
 	r.addEntry(raft.EntryNoOp, nil)
 }
 
-func (r *interludeRun) addOp(client kv.ClientID, op kv.Op) kv.Command {
-	r.seqs[client]++
-	command := kv.Command{Client: client, Seq: r.seqs[client], Op: op}
-	r.addEntry(raft.EntryCommand, command.AppendTo(nil))
+// begin starts a client's next operation, without adding it to the log.
+func (r *interludeRun) begin(client kv.ClientID, op kv.Op) kv.Command {
+	command := kv.Command{Client: client, Seq: r.history.latest[client].Seq + 1, Op: op}
+	r.history.begin(command)
 	return command
+}
+
+func (r *interludeRun) addOp(client kv.ClientID, op kv.Op) kv.Command {
+	command := r.begin(client, op)
+	r.addCopies(command)
+	return command
+}
+
+// addCopies adds an entry for each command, which another leader has proposed.
+func (r *interludeRun) addCopies(commands ...kv.Command) {
+	for _, command := range commands {
+		r.addEntry(raft.EntryCommand, encode(command))
+	}
+}
+
+// request makes the server the leader for one term, in which it gets a retry of each command. The next leader keeps
+// whatever it proposes.
+func (r *interludeRun) request(commands ...kv.Command) {
+	r.addNoOp()
+	l := &fakeLeader{Service: r.server, term: r.term, last: r.lastIndex()}
+	for _, command := range commands {
+		l.request(command, 2)
+		r.checkReplies()
+	}
+	r.log = append(r.log, l.proposed...)
+	r.addNoOp()
+}
+
+func (r *interludeRun) checkReplies() {
+	r.history.expectTrueReplies(r.server.Replies, r.describe)
+	r.server.Replies = r.server.Replies[:0]
 }
 
 func (r *interludeRun) catchUp() {
 	if r.applied < r.lastIndex() {
 		r.server.Step(&kv.Applied{Entries: slices.Clip(r.log[r.applied:])})
 		r.applied = r.lastIndex()
+		r.checkReplies()
 	}
 }
 
@@ -182,5 +233,6 @@ func (r *interludeRun) restore() {
 	r.applied = r.saved.Index
 	if r.applied > 0 {
 		r.server.Restore(r.saved)
+		r.checkReplies()
 	}
 }

@@ -14,24 +14,34 @@ import (
 func ExpectNoSecondEffect(r *lab.T) {
 	expectNoSecondEffect(r, keepsRunning)
 
-	const noLogLimit, maxLength = 0, 2
-	playInterludes(r.Code.Server, noLogLimit, logInterludes, maxLength)
+	const maxLength = 2
+	for _, sequence := range sequences(logInterludes, maxLength) {
+		retryWrites(newInterludeRun(r.Code.Server, noLogLimit), sequence)
+	}
 }
 
 // ExpectNoSecondEffectAfterRestore is like [ExpectNoSecondEffect], but passes the server's state through a series of
 // snapshots.
 func ExpectNoSecondEffectAfterRestore(r *lab.T) {
-	expectNoSecondEffect(r, restarts)
-	expectNoSecondEffect(r, catchesUp)
+	expectNoSecondEffect(r, restarts, catchesUp)
 
-	const logLimit, maxLength = 1, 3 // any entry prompts an offer
-	playInterludes(r.Code.Server, logLimit, slices.Concat(logInterludes, snapshotInterludes), maxLength)
+	const maxLength = 3
+	for _, sequence := range sequences(slices.Concat(logInterludes, snapshotInterludes), maxLength) {
+		retryWrites(newInterludeRun(r.Code.Server, everyEntry), sequence)
+	}
 }
 
-func expectNoSecondEffect(r *lab.T, mode recoveryMode) {
+func expectNoSecondEffect(r *lab.T, modes ...recoveryMode) {
 	for _, g := range gaps {
-		run := retryRun{code: r.Code.Server, mode: mode, gap: g}
-		run.play()
+		first, later := g.commands()
+		h := newHistory()
+		for _, command := range slices.Concat(first, later, []kv.Command{lastWrite}) {
+			h.begin(command)
+		}
+		for _, mode := range modes {
+			run := retryRun{code: r.Code.Server, mode: mode, gap: g, history: h}
+			run.play(first, later)
+		}
 	}
 }
 
@@ -63,6 +73,8 @@ const (
 	lastWriter kv.ClientID = 13
 	lastValue              = "last"
 )
+
+var lastWrite = kv.Command{Client: lastWriter, Seq: 1, Op: put("x", lastValue)}
 
 var gaps = []gap{
 	{description: "a few operations", logLimit: 100},
@@ -106,17 +118,18 @@ type retryRun struct {
 	mode recoveryMode
 	gap  gap
 
+	history history // of all the gap's commands
+
 	server *spy.Service
 	log    []raft.Entry
 	term   raft.Term
 }
 
-func (r *retryRun) play() {
-	first, later := r.gap.commands()
+func (r *retryRun) play(first, later []kv.Command) {
 	r.server = spy.FreshService(r.code, r.gap.logLimit)
 	r.commit(first...)
 	r.commit(later...)
-	r.commit(kv.Command{Client: lastWriter, Seq: 1, Op: kv.Op{Kind: kv.Put, Key: "x", Value: lastValue}})
+	r.commit(lastWrite)
 	m := spy.Mismatch{
 		Mistake: "a server did not perform a new operation",
 		Had:     "applied " + r.gap.description + recoveryPhrases[r.mode],
@@ -137,12 +150,14 @@ func (r *retryRun) play() {
 	l := &fakeLeader{Service: r.server, term: r.term, last: raft.Index(len(r.log))}
 	for _, command := range first {
 		l.request(command, 2)
+		r.history.expectTrueReplies(r.server.Replies, r.describe)
 	}
 	for _, h := range l.handles {
 		l.step(&kv.Answered{Answer: raft.Answer{Handle: h, Outcome: raft.Lost}})
 	}
 	l.apply(l.proposed...)
 	r.expectNoEffect("retries of the first operations as requests, the answer Lost to each proposal, and then its entry after all")
+	r.history.expectTrueReplies(r.server.Replies, r.describe)
 }
 
 // commit applies commands in batches, each starting with a new leader's no-op.
@@ -154,7 +169,7 @@ func (r *retryRun) commit(commands ...kv.Command) {
 		before := len(r.log)
 		r.addEntry(raft.EntryNoOp, nil)
 		for _, command := range batch {
-			r.addEntry(raft.EntryCommand, command.AppendTo(nil))
+			r.addEntry(raft.EntryCommand, encode(command))
 		}
 		r.applyAfter(before)
 		r.restoreOffer()
@@ -190,9 +205,12 @@ func (r *retryRun) restoreOffer() {
 	r.applyAfter(int(offer.Index))
 }
 
+func (r *retryRun) describe() string {
+	return fmt.Sprintf("applied %s, and then a Put of %q at x%s", r.gap.description, lastValue, recoveryPhrases[r.mode])
+}
+
 func (r *retryRun) expectNoEffect(got string) {
-	had := fmt.Sprintf("applied %s, and then a Put of %q at x%s", r.gap.description, lastValue, recoveryPhrases[r.mode])
-	m := secondEffect(had, got)
+	m := secondEffect(r.describe(), got)
 	m.Compare("the key x", spy.Is("the value", r.server.Value("x"), lastValue))
 }
 
