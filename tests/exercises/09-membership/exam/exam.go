@@ -3,8 +3,8 @@
 // [Exercise] lists the graded tests, most of which run a simulated cluster. steps.go maps README steps to tests and to
 // checks, which have no points of their own and mostly feed events to a probe (one isolated machine).
 //
-// The tests are in exam.go, rules.go (narrower cases), safety.go and stalereads.go, and the checks in *checks.go. The
-// founders are the initial voters, S1 to S3.
+// The tests are in exam.go, rules.go (narrower cases), safety.go, sequences.go and stalereads.go, and the checks in
+// *checks.go. The founders are the initial voters, S1 to S3.
 package exam
 
 import (
@@ -178,7 +178,7 @@ func promote(r *lab.T) {
 	r.Prefix("with %v and %v of five down: ", leader, other).Ask(1, 2*waitLimit, "append", "x more")
 	r.Everywhere(waitLimit, "x", "0.1.2.more", 4, 5)
 	foundersConfirmNoRead(r)
-	countsFourVoters(r, logSources())
+	r.Seedless(func() { countsFourVoters(r, logSources()) })
 }
 
 // removeFollower checks that a removed server no longer counts. It also runs removedLeaderConfirmsNoRead and
@@ -203,7 +203,7 @@ func removeFollower(r *lab.T) {
 		return nil
 	})
 	removedLeaderConfirmsNoRead(r)
-	countsNewVoters(r)
+	r.Seedless(func() { countsNewVoters(r) })
 }
 
 // removeLeader checks that the remaining voters replace a removed leader. It also runs removedButNeeded, ignoresOwnVote
@@ -312,7 +312,7 @@ func tooEarly(r *lab.T) {
 }
 
 // recoversConfig checks that the configuration survives a crash, first in the log and then in a snapshot. It also runs
-// restartsWithFourVoters.
+// restartsWithFourVoters and countsByItsLog.
 func recoversConfig(r *lab.T) {
 	r.Appends(waitLimit, 0, 3)
 	r.DoAll("add s4", "promote s4")
@@ -336,7 +336,10 @@ func recoversConfig(r *lab.T) {
 		}
 	}
 	r.Ask(1, waitLimit, "append", "x end")
-	restartsWithFourVoters(r, logSources())
+	r.Seedless(func() {
+		restartsWithFourVoters(r, logSources())
+		countsByItsLog(r)
+	})
 }
 
 // churn checks that additions and removals commit despite load, crashes and partitions.

@@ -296,7 +296,7 @@ func revertsConfig(r *lab.T) {
 }
 
 // inSnapshots checks that a snapshot holds the configuration at its index and passes it to followers. It also runs
-// sendsSnapshotConfig, countsFourVoters, restartsWithFourVoters and [promise.CheckTransfers].
+// sendsSnapshotConfig, countsFourVoters, restartsWithFourVoters, countsByItsSnapshot and [promise.CheckTransfers].
 func inSnapshots(r *lab.T) {
 	r.Appends(waitLimit, 0, 3)
 	absent := r.Elected(waitLimit)%3 + 1
@@ -344,10 +344,13 @@ func inSnapshots(r *lab.T) {
 	p.Step(compact)
 	p.Situation = "after it has compacted its whole log"
 	appendPromotion(p)
-	sendsSnapshotConfig(r)
-	countsFourVoters(r, snapshotSources())
-	restartsWithFourVoters(r, snapshotSources())
-	r.Seedless(func() { promise.CheckTransfers(r.Code.Raft) })
+	r.Seedless(func() {
+		sendsSnapshotConfig(r)
+		countsFourVoters(r, snapshotSources())
+		restartsWithFourVoters(r, snapshotSources())
+		countsByItsSnapshot(r)
+		promise.CheckTransfers(r.Code.Raft)
+	})
 }
 
 // sendsSnapshotConfig checks that InstallSnapshot carries the snapshot's configuration, even if the log has a newer
