@@ -116,7 +116,12 @@ var (
 	installsRealSnapshots = &promise{
 		mistake:  "a server installed a snapshot that no server has taken",
 		rule:     "Its service gets a corrupt state. So a follower installs exactly the bytes of one snapshot, even if its chunks are lost, repeated, or mixed with those of another. Raft treats the state as opaque, so two leaders may have different bytes for the same index. An installed snapshot is shared with the disk and the service, so the next transfer needs a new buffer.",
-		exercise: 5, step: 6,
+		exercise: 5, step: 5,
+	}
+	sendsRealChunks = &promise{
+		mistake:  "a leader sent a chunk that isn't part of the snapshot that its message names",
+		rule:     "Later in this test, the follower installed a corrupt snapshot. All chunks of a transfer must come from the same snapshot, even if the leader compacts its log in between.",
+		exercise: 5, step: 5,
 	}
 	readsOnNewEvidence = &promise{
 		mistake:  "a server allowed a stale read",

@@ -2,12 +2,14 @@ package promise
 
 import (
 	"bytes"
+	"cmp"
 	"fmt"
 	"math"
 	"math/rand/v2"
 	"slices"
 
 	"raftarium/raft"
+	"raftarium/tests/internal/driver"
 )
 
 // receiver is the follower that needs a snapshot. S1 and S2 are the other two servers.
@@ -25,12 +27,12 @@ func CheckTransfers(code raft.Implementation) (combinations int) {
 	slices.Sort(cuts)
 	run := func(cut int, between interruption, faults []chunkFault) {
 		for _, fault := range faults {
-			runNetwork(code, 3, firstIDs(3), func(n *network) {
-				t := beginTransfer(n, size, cut)
-				n.describe(between.had)
+			runTransfer(code, func(t *transfer) {
+				t.begin(size, cut)
+				t.describe(between.had)
 				between.play(t)
 				t.finish(fault)
-				if n.applied(receiver) > 0 {
+				if t.applied(receiver) > 0 {
 					combinations++
 				}
 			})
@@ -61,7 +63,10 @@ func chooseSize(code raft.Implementation) (size, chunks int) {
 }
 
 func countChunks(code raft.Implementation, size int) (chunks int) {
-	runNetwork(code, 3, firstIDs(3), func(n *network) { chunks = len(beginTransfer(n, size, math.MaxInt).oldChunks) })
+	runTransfer(code, func(t *transfer) {
+		t.begin(size, math.MaxInt)
+		chunks = len(t.oldChunks)
+	})
 	return max(chunks, 1)
 }
 
@@ -201,23 +206,37 @@ type transfer struct {
 	newChunks []envelope              // the second transfer's chunks, without retransmissions
 }
 
-// beginTransfer makes S1 send the receiver a snapshot, but stops after cut chunks, in whatever order S1 sends them.
-func beginTransfer(n *network, size, cut int) *transfer {
-	t := &transfer{network: n, leader: self, size: size, taken: map[raft.Index][][]byte{}}
-	n.check = t.checkApplies
-	n.describe(fmt.Sprintf("a cluster in which S1 sent S3 a snapshot of %d bytes", size))
-	n.elect(self, self, 2)
+// runTransfer plays one combination. Only a corrupt snapshot fails it, and that shows on the follower. But the bug may be
+// in the leader, so a failed combination runs again, and then stops at the first wrong chunk, if there is one.
+func runTransfer(code raft.Implementation, combination func(*transfer)) {
+	run := func(check func(*transfer, *server) *breach) {
+		runNetwork(code, 3, firstIDs(3), func(n *network) {
+			t := &transfer{network: n, leader: self, taken: map[raft.Index][][]byte{}}
+			n.check = func(s *server) *breach { return check(t, s) }
+			combination(t)
+		})
+	}
+	if err := driver.Catch(func() { run((*transfer).checkApplies) }); err != nil {
+		run(func(t *transfer, s *server) *breach { return cmp.Or(t.checkChunks(s), t.checkApplies(s)) })
+		driver.Must(err)
+	}
+}
+
+// begin makes S1 send the receiver a snapshot, but stops after cut chunks, in whatever order S1 sends them.
+func (t *transfer) begin(size, cut int) {
+	t.size = size
+	t.describe(fmt.Sprintf("a cluster in which S1 sent S3 a snapshot of %d bytes", size))
+	t.elect(self, self, 2)
 	t.takeSnapshot(size)
 
 	// Some designs keep compacted entries in memory for slow followers, and would send those instead.
-	n.restart(self)
-	n.restart(2)
-	n.elect(self, self, 2)
+	t.restart(self)
+	t.restart(2)
+	t.elect(self, self, 2)
 
 	if t.sendChunks(cut) {
-		n.describe(fmt.Sprintf("the transfer stopped after %d of its chunks", cut))
+		t.describe(fmt.Sprintf("the transfer stopped after %d of its chunks", cut))
 	}
-	return t
 }
 
 // sendChunks delivers at most cut chunks and records them as the first transfer. It reports whether it held any back.
@@ -300,6 +319,26 @@ func (t *transfer) finish(fault chunkFault) {
 		t.exchange(arrives)
 	}
 	t.restart(receiver)
+}
+
+// checkChunks checks that each chunk that s sends is a part of the snapshot that it names.
+func (t *transfer) checkChunks(s *server) *breach {
+	for _, send := range s.out.Sends {
+		m, ok := send.Msg.(*raft.InstallSnapshot)
+		if !ok || len(m.Data) == 0 {
+			continue
+		}
+		hasChunk := func(state []byte) bool {
+			hasSize := m.Size == 0 || m.Size == uint64(len(state))
+			return hasSize && bytes.HasPrefix(state[min(m.Offset, uint64(len(state))):], m.Data)
+		}
+		if !slices.ContainsFunc(t.taken[m.LastIndex], hasChunk) {
+			return sendsRealChunks.broken(
+				fmt.Sprintf("an InstallSnapshot whose Data and Size belong to the snapshot up to its LastIndex, %d", m.LastIndex),
+				fmt.Sprintf("one from S%d with Offset %d and Size %d that doesn't match that snapshot", s.id, m.Offset, m.Size))
+		}
+	}
+	return nil
 }
 
 // checkApplies checks that each applied snapshot has exactly the bytes that some server got in a Compact for that
