@@ -63,23 +63,23 @@ func compacts(r *lab.T) {
 		m.Mistake = "a server did not remove the entries that its snapshot covers"
 		m.Expected = "a log with the terms 2 3"
 		m.Found = p.LogInWords()
-		m.Rule = "The snapshot replaces all entries up to its index, including the entry at that index."
+		m.Rule = "A server must remove all entries up to and including the snapshot's index."
 		spy.Fail(m)
 	}
-	m.Mistake = "a server did not report the snapshot of a Compact"
-	m.Rule = "The snapshot has the index of the Compact, the term of the entry there, and the state. Inspect reports it, and the index of the first entry after it."
+	m.Mistake = "a server did not report the right snapshot after a Compact"
+	m.Rule = "The snapshot must have the Compact's index and state, and the term of the entry at that index. Inspect must report it in st.Snapshot, and the next index in st.First."
 	expectCompacted(p, m)
 
-	p.Situation = "after it has compacted the entries 1 to 3 of 5"
+	p.Situation = "after compacting entries 1 to 3 of its 5 entries"
 	out := p.DeliverAndWait(2, &raft.AppendEntries{Term: 3, PrevIndex: 3, PrevTerm: 2, Entries: spy.Log(1, 1, 2, 2, 3, 3)[3:], Commit: 6})
 	if !p.HasLog(2, 3, 3) || !out.Acknowledged(2, 6) {
 		spy.Fail(spy.Mismatch{
-			Mistake:  "a follower did not continue its log after a snapshot",
-			Had:      "a snapshot up to index 3 of term 2, and the entries 4 and 5",
-			Got:      "AppendEntries with PrevIndex 3, PrevTerm 2 and the entries 4 to 6",
+			Mistake:  "a follower with a snapshot did not store and acknowledge new entries",
+			Had:      "a snapshot up to index 3 (term 2), and entries 4 and 5",
+			Got:      "AppendEntries with PrevIndex 3, PrevTerm 2 and entries 4 to 6",
 			Expected: "a log with the terms 2 3 3, and a reply with Success true and Index 6",
 			Found:    p.LogInWords() + ", and " + out.ReplyInWords(2),
-			Rule:     "A follower with a snapshot stores and acknowledges entries as before. In the consistency check, the snapshot stands for its last entry.",
+			Rule:     "A follower with a snapshot must store and acknowledge entries as before. If PrevIndex is the snapshot's index, the consistency check must use the snapshot's term.",
 		})
 	}
 }
@@ -96,14 +96,14 @@ func expectCompacted(p *spy.Probe, m spy.Mismatch) {
 
 // compactsOnce checks that a server ignores a Compact that its snapshot already covers.
 func compactsOnce(r *lab.T) {
-	const rule = "A server ignores a Compact for an index that its snapshot already covers."
+	const rule = "A server must ignore a Compact for an index that its snapshot already covers."
 	p, _ := compactedFollower(r)
 	p.Situation = "with a snapshot up to index 3"
 	p.PanicRule = rule
 	for _, index := range []raft.Index{2, 3} {
 		p.Step(&raft.Compact{Index: index, State: []byte("another state")})
 		expectCompacted(p, spy.Mismatch{
-			Mistake: "a late Compact replaced the snapshot of a server",
+			Mistake: "a server replaced its snapshot after a late Compact",
 			Had:     "a snapshot up to index 3",
 			Got:     fmt.Sprintf("a Compact for index %d", index),
 			Rule:    rule,
@@ -119,8 +119,8 @@ func searchesStop(r *lab.T) {
 		return // not applied yet, so no service could request compaction
 	}
 	p.Step(&raft.Compact{Index: 2, State: []byte(serviceState)})
-	p.Situation = "with a snapshot up to index 2 of term 1, and the entries 3 and 4 of the terms 1 and 3"
-	p.PanicRule = "The entries of the snapshot are gone, so a search for a conflicting term must stop before it reaches them."
+	p.Situation = "with a snapshot up to index 2 (term 1), entry 3 from term 1 and entry 4 from term 3"
+	p.PanicRule = "The entries in the snapshot are no longer in the log, so a search for a conflicting term must stop before it reaches them."
 	if first := p.NextRequest(2, p.Elect()); first != nil && first.PrevIndex >= 4 { // S2 has the terms 1 1 1 2 2
 		p.Deliver(2, &raft.AppendEntriesReply{Term: first.Term, Index: first.PrevIndex, ConflictTerm: 2, ConflictIndex: 4})
 	}
@@ -128,14 +128,14 @@ func searchesStop(r *lab.T) {
 	out := p.Deliver(3, &raft.AppendEntries{Term: p.Status().Term + 1, PrevIndex: 3, PrevTerm: 2})
 	m := spy.Mismatch{
 		Mistake: "a follower with a snapshot skipped the consistency check",
-		Had:     "a snapshot up to index 2, and an entry of term 1 at index 3",
+		Had:     "a snapshot up to index 2, and an entry from term 1 at index 3",
 		Got:     "AppendEntries with PrevIndex 3 and PrevTerm 2",
-		Rule:    "The consistency check still applies to each PrevIndex after the snapshot.",
+		Rule:    "A follower must still run the consistency check for every PrevIndex after its snapshot.",
 	}
 	m.Require(!out.Acknowledged(3, 0), spy.Reaction(false), spy.Reaction(true))
 
 	m.Mistake = "a follower with a snapshot described its log wrongly in a refusal"
-	m.Rule = "The search for the first index of a conflicting term looks only at the entries after the snapshot."
+	m.Rule = "The search for the first index of a conflicting term must look only at the entries after the snapshot."
 	for _, refusal := range spy.Sent[*raft.AppendEntriesReply](out, 3) {
 		m.Compare("a refusal", spy.Is("ConflictTerm", refusal.ConflictTerm, 1), spy.Is("ConflictIndex", refusal.ConflictIndex, 3))
 	}
@@ -146,10 +146,10 @@ func savesSnapshot(r *lab.T) {
 	want := &raft.Snapshot{Index: 3, Term: 2, Data: []byte(serviceState)}
 	if got := savedSnapshot(out); !sameSnapshot(got, want) {
 		m := atCompact
-		m.Mistake = "a server did not save its snapshot"
+		m.Mistake = "a server did not save the right snapshot"
 		m.Expected = "a Save of " + describeSnapshot(want)
 		m.Found = describeSnapshot(got)
-		m.Rule = "The disk drops its old entries only when a Save has a Snapshot. That snapshot has the term of its last entry, and the state of the service."
+		m.Rule = "After a Compact, a server must issue a Save with the Snapshot, or the disk keeps the old entries. The snapshot must have the term of its last entry, and the service's state."
 		spy.Fail(m)
 	}
 }
@@ -158,24 +158,24 @@ func savesSnapshot(r *lab.T) {
 func restoresSnapshot(r *lab.T) {
 	stored := &raft.Snapshot{Index: 3, Term: 2, Config: raft.Config{Voters: []raft.ID{1, 2, 3}}, Data: []byte(serviceState)}
 	p := spy.Fresh(r.Code.Raft)
-	p.Situation = "with a snapshot up to index 3 and the entry 4 on its disk"
+	p.Situation = "with a snapshot up to index 3 and entry 4 on its disk"
 	out := p.Step(&raft.Start{
 		ID: 1, Servers: stored.Config.Voters, Timing: raft.DefaultTiming,
 		State: raft.HardState{Term: 2}, Snapshot: stored, Log: spy.Log(1, 1, 2, 2)[3:],
 	})
 
-	m := spy.Mismatch{Had: "crashed", Got: "Start with a snapshot up to index 3, and the entry 4"}
+	m := spy.Mismatch{Had: "crashed", Got: "Start with a snapshot up to index 3, and entry 4"}
 	switch st := p.Status(); {
 	case !sameSnapshot(appliedSnapshot(out), stored):
 		m.Mistake = "a restarted server did not give its snapshot to the service"
 		m.Expected = "an Apply of " + describeSnapshot(stored)
 		m.Found = describeSnapshot(appliedSnapshot(out))
-		m.Rule = "The service has lost its state in the crash, and the entries that made it are gone. So the first Apply after a Start has the snapshot."
+		m.Rule = "The service lost its state in the crash, and the entries that built that state are gone. So the first Apply after Start must carry the snapshot."
 	case st.Last() != 4 || st.Commit < 3:
-		m.Mistake = "a restarted server did not continue after its snapshot"
-		m.Expected = "the last index 4, and the commit index 3"
-		m.Found = fmt.Sprintf("the last index %d, and the commit index %d", st.Last(), st.Commit)
-		m.Rule = "The log in Start begins after the snapshot. Everything in a snapshot is committed and applied."
+		m.Mistake = "a restarted server had the wrong last index or commit index"
+		m.Expected = "last index 4 and commit index 3"
+		m.Found = fmt.Sprintf("last index %d and commit index %d", st.Last(), st.Commit)
+		m.Rule = "The log in Start begins after the snapshot. A server must treat everything in its snapshot as committed and applied."
 	default:
 		return
 	}
@@ -186,17 +186,17 @@ func restoresSnapshot(r *lab.T) {
 // recover from a refusal.
 func lateEntries(r *lab.T) {
 	p, _ := compactedFollower(r)
-	p.Situation = "with a snapshot up to index 3, and the entries 4 and 5"
-	p.PanicRule = "The entries up to index 3 are gone, so the follower cannot look up their terms. They are committed, so it lets the consistency check pass, and skips them."
+	p.Situation = "with a snapshot up to index 3, and entries 4 and 5"
+	p.PanicRule = "The entries up to index 3 are gone, so the follower can't look up their terms. They are committed, so the follower must let the consistency check pass, and skip them."
 	p.Deliver(2, &raft.AppendEntries{Term: 3, PrevIndex: 1, PrevTerm: 1, Entries: spy.Log(1, 1, 2, 2, 3)[1:], Commit: 4})
 	if !p.HasLog(2, 3) {
 		spy.Fail(spy.Mismatch{
-			Mistake:  "entries from before a snapshot changed the log of a follower",
-			Had:      "a snapshot up to index 3, and the entries 4 and 5",
-			Got:      "a late AppendEntries with PrevIndex 1, and the entries 2 to 5",
+			Mistake:  "a follower changed its log because of entries that it already had",
+			Had:      "a snapshot up to index 3, and entries 4 and 5",
+			Got:      "a late AppendEntries with PrevIndex 1 and entries 2 to 5",
 			Expected: "a log with the terms 2 3",
 			Found:    p.LogInWords(),
-			Rule:     "The entries in a snapshot are committed, so they equal the leader's. A follower skips them.",
+			Rule:     "The entries in a snapshot are committed, so they match the leader's. A follower must skip them.",
 		})
 	}
 }
@@ -205,27 +205,27 @@ func lateEntries(r *lab.T) {
 // miss: a follower that lacks only the snapshot's last entry.
 func sendsSnapshot(r *lab.T) {
 	p, _ := compactedFollower(r)
-	p.Situation = "as a leader with a snapshot up to index 3, whose follower S2 has the entries 1 and 2"
-	p.PanicRule = "S2 needs entry 3, which the leader has removed. If the entry at a follower's nextIndex is gone, the leader sends its snapshot instead."
+	p.Situation = "as a leader with a snapshot up to index 3, whose follower S2 has only entries 1 and 2"
+	p.PanicRule = "S2 needs entry 3, which the leader has removed. If the entry at a follower's nextIndex has been compacted, the leader must send its snapshot instead."
 	var sent []*raft.InstallSnapshot
 	p.Replicate(2, 2, p.Elect(), func(out *spy.Effects, _ raft.Index) bool {
 		sent = spy.Sent[*raft.InstallSnapshot](out, 2)
 		return len(sent) > 0
 	})
 
-	m := spy.Mismatch{Had: "a snapshot up to index 3 of term 2, as a new leader", Got: "a refusal from S2, whose log ends at index 2"}
+	m := spy.Mismatch{Had: "just become leader, with a snapshot up to index 3 (term 2)", Got: "a refusal from S2, whose log ends at index 2"}
 	term := p.Status().Term
 	switch {
 	case len(sent) == 0:
 		m.Mistake = "a leader did not send its snapshot"
 		m.Expected = "an InstallSnapshot to S2"
 		m.Found = "no such message"
-		m.Rule = "If the entry at a follower's nextIndex is gone, the leader sends its snapshot instead."
+		m.Rule = "If the entry at a follower's nextIndex has been compacted, the leader must send its snapshot instead."
 	case sent[0].Term != term || sent[0].LastIndex != 3 || sent[0].LastTerm != 2:
-		m.Mistake = "an InstallSnapshot has a wrong field"
+		m.Mistake = "a leader sent an InstallSnapshot with a wrong field"
 		m.Expected = fmt.Sprintf("Term %d, LastIndex 3 and LastTerm 2", term)
 		m.Found = fmt.Sprintf("Term %d, LastIndex %d and LastTerm %d", sent[0].Term, sent[0].LastIndex, sent[0].LastTerm)
-		m.Rule = "Term is the leader's own term. LastIndex and LastTerm belong to the last entry that the snapshot covers."
+		m.Rule = "Term must be the leader's current term. LastIndex and LastTerm must describe the last entry that the snapshot covers."
 	default:
 		expectSnapshotData(sent[0], m)
 		return
@@ -235,8 +235,8 @@ func sendsSnapshot(r *lab.T) {
 
 // expectSnapshotData accepts any chunk that has data, and a whole snapshot without a Size.
 func expectSnapshotData(sent *raft.InstallSnapshot, m spy.Mismatch) {
-	m.Mistake = "an InstallSnapshot has a wrong field"
-	m.Rule = "An InstallSnapshot has the state of the snapshot in Data, and its length in Size."
+	m.Mistake = "a leader sent an InstallSnapshot with a wrong field"
+	m.Rule = "An InstallSnapshot must carry the snapshot's state in Data, and the state's length in Size."
 	want := serviceState
 	if len(sent.Data) > 0 {
 		want = expectedData(sent)
@@ -250,11 +250,11 @@ func sendsEntriesAfterSnapshot(r *lab.T) {
 	if !p.Replicate(2, 4, p.Elect(), spy.UpTo(6)) {
 		spy.Fail(spy.Mismatch{
 			Mistake:  "a leader did not send entries that it still has",
-			Had:      "a snapshot up to index 3, and the entries 4 to 6, as a new leader",
+			Had:      "just become leader, with a snapshot up to index 3 and entries 4 to 6",
 			Got:      "a refusal from S2, whose log ends at index 4",
-			Expected: "AppendEntries with the entries 5 and 6",
+			Expected: "AppendEntries with entries 5 and 6",
 			Found:    "no such message",
-			Rule:     "A leader sends its snapshot only if nextIndex is at most the index of that snapshot.",
+			Rule:     "If a follower's nextIndex is greater than the snapshot's index, the leader must send entries instead of its snapshot.",
 		})
 	}
 }
@@ -267,31 +267,31 @@ func installsSnapshot(r *lab.T) {
 	want := &raft.Snapshot{Index: 5, Term: 1, Data: request.Data}
 	out := p.DeliverAndWait(2, request)
 
-	m := spy.Mismatch{Had: "the entries 1 and 2", Got: "InstallSnapshot with LastIndex 5 and LastTerm 1"}
+	m := spy.Mismatch{Had: "entries 1 and 2", Got: "InstallSnapshot with LastIndex 5 and LastTerm 1"}
 	switch st := p.Status(); {
 	case st.Last() != 5 || len(st.Log) > 0:
 		m.Mistake = "a follower did not replace its log with a snapshot"
 		m.Expected = "an empty log that begins at index 6"
 		m.Found = fmt.Sprintf("%s that begins at index %d", p.LogInWords(), st.FirstIndex())
-		m.Rule = "The snapshot takes the place of all entries up to LastIndex."
+		m.Rule = "A follower must replace all entries up to LastIndex with the snapshot."
 	case !sameSnapshot(savedSnapshot(out), want):
 		m.Mistake = "a follower did not save the leader's snapshot"
 		m.Expected = "a Save of " + describeSnapshot(want)
 		m.Found = describeSnapshot(savedSnapshot(out))
-		m.Rule = "The follower acknowledges the snapshot, so it must still have it after a crash."
+		m.Rule = "A follower must save a snapshot that it installs, because the leader relies on the acknowledgement even if the follower crashes."
 	case !sameSnapshot(appliedSnapshot(out), want):
 		m.Mistake = "a follower did not give the leader's snapshot to its service"
 		m.Expected = "an Apply of " + describeSnapshot(want)
 		m.Found = describeSnapshot(appliedSnapshot(out))
-		m.Rule = "The service will never get the entries up to LastIndex, so it needs their result."
+		m.Rule = "The service will never get the entries up to LastIndex, so a follower must pass it the snapshot in an Apply."
 	case !out.Acknowledged(2, 5):
 		m.Mistake = "a follower did not acknowledge a snapshot"
 		m.Expected = "an AppendEntriesReply with Success true and Index 5"
 		m.Found = out.ReplyInWords(2)
-		m.Rule = "The reply tells the leader that both logs agree up to LastIndex."
+		m.Rule = "A follower must acknowledge a snapshot, so that the leader learns that both logs agree up to LastIndex."
 	default:
 		m.Mistake = "a follower gave the wrong reply to a snapshot"
-		m.Rule = "The reply has the follower's term, Success, and LastIndex as its Index."
+		m.Rule = "The reply must have the follower's term, Success set to true, and the snapshot's LastIndex as its Index."
 		replies := spy.Sent[*raft.AppendEntriesReply](out, 2)
 		last := replies[len(replies)-1] // earlier replies may be batched with it
 		m.Compare("a reply", spy.Is("Term", last.Term, 1), spy.Is("Index", last.Index, 5))
@@ -315,12 +315,12 @@ func discardsLog(r *lab.T) {
 		m.Mistake = "a follower kept entries that conflict with a snapshot"
 		m.Expected = "an empty log"
 		m.Found = p.LogInWords()
-		m.Rule = "Its entry 3 and the snapshot differ in term, so the entries after it are wrong too."
+		m.Rule = "The follower's entry 3 has a different term than the snapshot's last entry, so the entries after it are wrong too. The follower must discard its whole log."
 	case !slices.ContainsFunc(out.Saves, removesTail):
 		m.Mistake = "a follower left discarded entries on its disk"
-		m.Expected = "a Save with From 4, and without entries"
-		m.Found = "no Save that removes the entries 4 and 5"
-		m.Rule = "With a snapshot, the disk removes only the entries that it covers. The others would come back after a crash."
+		m.Expected = "a Save with From 4 and no entries"
+		m.Found = "no Save that removes entries 4 and 5"
+		m.Rule = "Saving a snapshot removes only the entries that it covers. A follower must remove the later entries with the Save's From, or they come back after a crash."
 	default:
 		return
 	}

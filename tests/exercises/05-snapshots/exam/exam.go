@@ -47,22 +47,22 @@ func Exercise() lab.Exercise {
 			},
 			{
 				Name: "install-and-crash", Points: 3, Section: "Figure 13", Config: size(3, 2), Seeds: 4,
-				What: "a follower that crashes while it gets a snapshot has the old one or the new one, and its log with it",
+				What: "a follower that crashes while installing a snapshot keeps the old or the new snapshot, with the matching log",
 				Play: lab.Steps(installAndCrash),
 			},
 			{
 				Name: "old-snapshots", Points: 3, Section: "Figure 13", Config: unreliable, Seeds: 4,
-				What: "late or duplicate snapshots and appends do not return a server to an earlier state",
+				What: "late or duplicate snapshots and appends don't take a server back to an earlier state",
 				Play: lab.Steps(oldSnapshots),
 			},
 			{
 				Name: "churn", Points: 3, Config: unreliable, Seeds: 4,
-				What: "crashes under load, over a bad network, with snapshots all the time",
+				What: "the servers agree despite crashes, load, a bad network and frequent snapshots",
 				Play: lab.Steps(churn),
 			},
 			{
 				Name: "conflicting-log", Points: 3, Section: "Figure 13", Config: size(3, stranded+1),
-				What: "a follower discards a log that conflicts with a snapshot, also on its disk",
+				What: "a follower discards a log that conflicts with a snapshot, in memory and on disk",
 				Play: lab.Steps(conflictingLog),
 			},
 			{
@@ -77,7 +77,7 @@ func Exercise() lab.Exercise {
 			},
 			{
 				Name: "older-state", Points: 1, Section: "Figure 13", Seeds: 1,
-				What: "a server ignores a snapshot that is older than its applied state, also after a restart",
+				What: "a server ignores a snapshot that is older than its applied state, even after a restart",
 				Play: lab.Steps(olderState),
 			},
 			withSnapshot(lab.Sound(2, size(3, 3), "load append 2", "isolate leader", "heal", "crash leader", "restart all")),
@@ -109,7 +109,7 @@ func expectShortLogs(r *lab.T) {
 			bytes += v.Servers[i].Raft.Log[k].Size()
 		}
 		if v.Servers[i].Up && bytes > 2*logLimit {
-			r.Fatalf("the log of %v takes %d bytes, more than %d, which is twice the limit at which it is compacted. After Compact, a server keeps no entries up to that index", v.Servers[i].ID, bytes, 2*logLimit)
+			r.Fatalf("%v's log grew to %d bytes. The test allows %d, which is twice the limit for compacting. After a Compact, a server must remove all entries up to that index", v.Servers[i].ID, bytes, 2*logLimit)
 		}
 	}
 }
@@ -132,10 +132,10 @@ func restartFromSnapshot(r *lab.T) {
 		r.DoAll("crash all", "restart all")
 		for id := range raft.ID(3) {
 			if s := r.Server(id + 1); s.KV.Applied < s.Raft.Snapshot.Index || s.Raft.Snapshot.Index == 0 {
-				r.AtEntry(id+1, s.Raft.Snapshot.Index).Fatalf("%v has started from a disk with a snapshot, but its service has applied no more than index %d, and Inspect shows a snapshot of index %d: a node that starts should Apply its snapshot first", id+1, s.KV.Applied, s.Raft.Snapshot.Index)
+				r.AtEntry(id+1, s.Raft.Snapshot.Index).Fatalf("%v restarted with a snapshot on its disk, but its service has applied only up to index %d, and Inspect reports a snapshot up to index %d. When a server starts, it must keep its saved snapshot and pass it to the service in an Apply", id+1, s.KV.Applied, s.Raft.Snapshot.Index)
 			}
 		}
-		r.Prefix("after crash number %d: ", round+1).Ask(2, waitLimit, "append", fmt.Sprintf("y %d.", round))
+		r.Prefix("after crash %d: ", round+1).Ask(2, waitLimit, "append", fmt.Sprintf("y %d.", round))
 	}
 	r.Everywhere(waitLimit, "y", "0.1.2.")
 	r.Everywhere(waitLimit, "x", "value-number-39")
@@ -149,11 +149,11 @@ func catchUpFromSnapshot(r *lab.T) {
 	r.Do("isolate %v", out)
 	puts(r, manyPuts)
 	if first := r.Server(leader).Raft.FirstIndex(); first < 20 {
-		r.AtEntry(leader, first).Fatalf("the log of %v still begins at index %d after 60 operations: it should have been compacted", leader, first)
+		r.AtEntry(leader, first).Fatalf("%v's log still begins at index %d after 60 operations. A server must remove the entries that a Compact covers", leader, first)
 	}
 	transfer := watchTransfer(r, out)
 	r.Do("heal")
-	r.Prefix("after the heal, when %v lacks entries that the leader has compacted: ", out).
+	r.Prefix("after the network healed, %v needed entries that the leader had compacted: ", out).
 		Everywhere(waitLimit, "x", "value-number-59")
 	transfer.await(r)
 	r.Alike(lab.CatchUp)

@@ -23,7 +23,7 @@ func sendSampleSnapshot(p *spy.Probe) {
 func compactedOrigin(r *lab.T) spy.Origin { return afterCompaction(spy.WithoutSnapshot(r.Code.Raft)) }
 
 func afterCompaction(origin spy.Origin) spy.Origin {
-	return spy.Origin{Had: "of which it has compacted the first two", Begin: func() *spy.Probe {
+	return spy.Origin{Had: "with the first two compacted into a snapshot", Begin: func() *spy.Probe {
 		p := origin.Begin()
 		if p.Applied() == 2 { // a service can only compact applied entries
 			p.Step(&raft.Compact{Index: 2, State: []byte(serviceState)})
@@ -42,12 +42,12 @@ func rulesAfterCompact(r *lab.T) { expectEarlierRules(compactedOrigin(r)) }
 
 // rulesAfterRestart retests a server that restarted from a snapshot.
 func rulesAfterRestart(r *lab.T) {
-	expectEarlierRules(spy.Origin{Had: "of which the first two were a snapshot at its restart", Begin: func() *spy.Probe {
+	expectEarlierRules(spy.Origin{Had: "with the first two restored from a snapshot after a restart", Begin: func() *spy.Probe {
 		s := sampleSnapshot()
 		p := spy.Started(r.Code.Raft, raft.Start{
 			ID: 1, Servers: s.Config.Voters, State: raft.HardState{Term: spy.SampleTerm}, Snapshot: s, Log: spy.SampleLog()[2:],
 		})
-		expectSampleSnapshot(p, spy.Mismatch{Had: "crashed", Got: "Start with a snapshot up to index 2 of term 2"})
+		expectSampleSnapshot(p, spy.Mismatch{Had: "crashed", Got: "Start with a snapshot up to index 2 (term 2)"})
 		return p
 	}})
 }
@@ -57,7 +57,7 @@ func rulesAfterSkipping(r *lab.T) { spy.ExpectFollower(compactedOrigin(r), spy.B
 
 // rulesAfterInstall retests a server that installed a snapshot over an empty log.
 func rulesAfterInstall(r *lab.T) {
-	expectEarlierRules(spy.Origin{Had: "of which it got the first two in a snapshot", Begin: func() *spy.Probe {
+	expectEarlierRules(spy.Origin{Had: "with the first two received as a snapshot", Begin: func() *spy.Probe {
 		p := spy.Fresh(r.Code.Raft)
 		sendSampleSnapshot(p)
 		expectSampleSnapshot(p, spy.Mismatch{Had: "an empty log", Got: "InstallSnapshot with LastIndex 2 and LastTerm 2"})
@@ -74,8 +74,8 @@ func matchedOrigin(r *lab.T) spy.Origin {
 		m := spy.Mismatch{
 			Mistake: "a follower discarded acknowledged entries",
 			Had:     "six entries with the terms 1 2 3 3 4 4",
-			Got:     "InstallSnapshot of term 4, with LastIndex 2 and LastTerm 2",
-			Rule:    "If its entry at LastIndex has the term LastTerm, a follower keeps the entries after it, because they may be committed.",
+			Got:     "InstallSnapshot with Term 4, LastIndex 2 and LastTerm 2",
+			Rule:    "If a follower's entry at LastIndex has the term LastTerm, the follower must keep the entries after it, because they may be committed.",
 		}
 		m.Compare("", spy.Is("the last index", p.LastIndex(), 6))
 		return p
@@ -86,13 +86,13 @@ func matchedOrigin(r *lab.T) spy.Origin {
 func rulesAfterMatch(r *lab.T) { expectEarlierRules(matchedOrigin(r)) }
 
 func expectSampleSnapshot(p *spy.Probe, m spy.Mismatch) {
-	m.Mistake = "a server did not continue at the end of its new snapshot"
-	m.Rule = "Everything in a snapshot is committed and applied, so a server sets both its commit index and its applied index to the index of the snapshot."
+	m.Mistake = "a server did not move its commit index and applied index to its new snapshot"
+	m.Rule = "Everything in a snapshot is committed. So a server must set both its commit index and its applied index to the snapshot's index."
 	st := p.Status()
 	m.Compare("", spy.Is("st.Commit", st.Commit, 2), spy.IsOrUnset("st.Applied", st.Applied, 2))
 
 	m.Mistake = "a server did not keep its new snapshot"
-	m.Rule = "A server keeps the whole snapshot, with its Data, because as a leader it may have to send it. Inspect reports it in st.Snapshot."
+	m.Rule = "A server must keep the whole snapshot, including its Data, because it may have to send it as a leader. Inspect must report it in st.Snapshot."
 	m.Compare("",
 		spy.Is("st.Snapshot.Index", st.Snapshot.Index, 2),
 		spy.Is("st.Snapshot.Term", st.Snapshot.Term, 2),
@@ -109,10 +109,10 @@ func jumpsAfterCompact(r *lab.T) {
 
 	second := p.NextRequest(2, p.Deliver(2, &raft.AppendEntriesReply{Term: first.Term, Index: first.PrevIndex, ConflictTerm: 3, ConflictIndex: 3}))
 	m := spy.Mismatch{
-		Mistake: "a leader with a snapshot continued at the wrong index after a refusal",
+		Mistake: "a leader with a snapshot backed up to the wrong index after a refusal",
 		Had:     "a snapshot up to index 2, and then entries with the terms 3 3 4 4",
 		Got:     "the votes of a majority, and a refusal with ConflictTerm 3 and ConflictIndex 3",
-		Rule:    "A leader that has entries of ConflictTerm continues after the last of them.",
+		Rule:    "If the leader has entries from ConflictTerm, it must set nextIndex to the index after the last of them.",
 	}
 	m.Require(second != nil, "another AppendEntries", "no such message")
 	m.Compare("an AppendEntries", spy.Is("PrevIndex", second.PrevIndex, 4))
@@ -126,8 +126,8 @@ func electsWithEmptyLog(r *lab.T) {
 		return // not applied yet, so no service could request compaction
 	}
 	p.Step(&raft.Compact{Index: 3, State: []byte(serviceState)})
-	p.Situation = "after it has compacted all its entries"
-	p.ExpectLogEnd(3, 2, "If the log is empty, the last index and term are those of the snapshot.")
+	p.Situation = "after compacting all its entries"
+	p.ExpectLogEnd(3, 2, "If a server's log is empty, it must use the snapshot's index and term as its last index and term.")
 }
 
 // snapshotInState checks that Clone and AppendState cover the snapshot's term.
@@ -147,15 +147,15 @@ func savesAroundSnapshot(r *lab.T) {
 	if p.Applied() < 2 {
 		return // not applied yet, so no service could request compaction
 	}
-	m := spy.Mismatch{Had: "six entries, of which it has applied two", Got: "Compact for index 1"}
+	m := spy.Mismatch{Had: "six entries, with the first two applied", Got: "Compact for index 1"}
 	p.StepAndExpectRest(m, &raft.Compact{Index: 1, State: []byte(serviceState)})
 
 	first := savedSnapshot(p.Total())
 	p.Step(&raft.Compact{Index: 2, State: []byte(serviceState)})
 	if first != nil { // savesSnapshot checks that Compact saves the right index, term and state.
-		m.Mistake = "a server changed the snapshot of an earlier Save"
+		m.Mistake = "a server changed the snapshot in a Save that it had already issued"
 		m.Got += ", and then for index 2"
-		m.Rule = "The disk may still be writing the earlier snapshot, so a Save points to a copy."
+		m.Rule = "The disk may still be writing the earlier snapshot, so each Save must point to its own copy."
 		m.Compare("the earlier Save's snapshot", spy.Is("Index", first.Index, 1))
 	}
 
@@ -170,15 +170,15 @@ func refusesOldSnapshot(r *lab.T) {
 	p.Follow(2, &raft.AppendEntries{Term: 3})
 	out := p.Deliver(3, snapshotRequest(2, 5))
 	m := spy.Mismatch{
-		Mistake: "a follower mishandled the snapshot of an older term",
-		Had:     "the term 3, in which it follows S2",
-		Got:     "InstallSnapshot of term 2 from S3",
-		Rule:    "A request of an older term changes nothing, and its reply refuses it with the newer term.",
+		Mistake: "a follower did not simply refuse a snapshot from an older term",
+		Had:     "been following S2 in term 3",
+		Got:     "InstallSnapshot with Term 2 from S3",
+		Rule:    "A server must refuse a request from an older term and change nothing. Its reply must carry its own, newer term.",
 	}
 	st := p.Status()
 	m.Compare("", spy.Is("st.Leader", st.Leader, 2), spy.Is("the last index", st.Last(), 0))
 	m.Require(!out.Acknowledged(3, 0), spy.Reaction(false), spy.Reaction(true))
-	m.Require(!out.SetsTimer(raft.TimerElection), "no change of the timer", "a restart of TimerElection")
+	m.Require(!out.SetsTimer(raft.TimerElection), "no change to the election timer", "a restart of TimerElection")
 }
 
 // yieldsToSnapshot checks that a candidate follows a snapshot's sender.
@@ -188,9 +188,9 @@ func yieldsToSnapshot(r *lab.T) {
 	p.Deliver(2, snapshotRequest(1, 3))
 	m := spy.Mismatch{
 		Mistake: "a candidate did not follow the sender of a snapshot",
-		Had:     "the role of a candidate in term 1",
-		Got:     "InstallSnapshot of term 1 from S2",
-		Rule:    "InstallSnapshot is a message from the leader, like AppendEntries. Its receiver becomes a follower, and records the leader.",
+		Had:     "become a candidate in term 1",
+		Got:     "InstallSnapshot with Term 1 from S2",
+		Rule:    "Like AppendEntries, InstallSnapshot comes from the leader. So the receiver must become a follower, and record the sender as its leader.",
 	}
 	m.Compare("", spy.Is("st.Role", p.Status().Role, raft.Follower), spy.Is("st.Leader", p.Status().Leader, 2))
 }

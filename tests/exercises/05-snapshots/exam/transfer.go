@@ -39,15 +39,15 @@ func watchTransfer(r *lab.T, follower raft.ID) *transfer {
 
 // await waits until the follower starts saving the leader's snapshot.
 func (t *transfer) await(r *lab.T) {
-	what := fmt.Sprintf("%v, which has missed %d operations, should get a snapshot from the leader and save it", t.follower, manyPuts)
+	what := fmt.Sprintf("%v missed %d operations, so it should receive the leader's snapshot and save it", t.follower, manyPuts)
 	r.Wants(lab.CatchUp, what, func() string {
 		switch {
 		case t.saved.Happened():
 			return ""
 		case t.sender == raft.None:
-			return "it got no InstallSnapshot"
+			return "it has received no InstallSnapshot"
 		}
-		return "it got an InstallSnapshot, but saved no snapshot"
+		return "it has received an InstallSnapshot without saving a snapshot"
 	})
 }
 

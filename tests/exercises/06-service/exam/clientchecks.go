@@ -25,7 +25,7 @@ func invoke(c *spy.Client) kv.ClientSend {
 			Got:      "Invoke with a Get of x",
 			Expected: "a request to one server",
 			Found:    "no request",
-			Rule:     "A client sends each new operation to the server that it believes to be the leader. At first, any server will do.",
+			Rule:     "A client must send each new operation to the server that it thinks is the leader. At first, any server will do.",
 		})
 	}
 	return c.Requests[before]
@@ -37,12 +37,12 @@ func clientAsks(r *lab.T) {
 	first := invoke(c)
 	if req := first.Req; req.Client != 1 || req.Op != getX {
 		spy.Fail(spy.Mismatch{
-			Mistake:  "a request has a wrong field",
-			Had:      "the ID 1",
+			Mistake:  "a client sent a request with a wrong field",
+			Had:      "client ID 1",
 			Got:      "Invoke with a Get of x",
-			Expected: fmt.Sprintf("Client 1, and the Op %+v", getX),
-			Found:    fmt.Sprintf("Client %d, and the Op %+v", req.Client, req.Op),
-			Rule:     "The command of a request has the client's ID, the number of the operation, and the operation.",
+			Expected: fmt.Sprintf(`Client 1 and the Op "%+v"`, getX),
+			Found:    fmt.Sprintf(`Client %d and the Op "%+v"`, req.Client, req.Op),
+			Rule:     "A request's Command must hold the client's ID, the operation's sequence number, and the operation.",
 		})
 	}
 
@@ -54,7 +54,7 @@ func clientAsks(r *lab.T) {
 			Got:      `a reply with the Status OK and the Value "a"`,
 			Expected: `one element in Done, with the Value "a"`,
 			Found:    fmt.Sprintf("%d elements in Done", len(c.Results)),
-			Rule:     "An operation ends when the client reports its result in out.Done.",
+			Rule:     "When a client gets an OK reply, it must report the result once in out.Done.",
 		}
 		if len(c.Results) == 1 {
 			m.Found = fmt.Sprintf("the Value %q", c.Results[0].Value)
@@ -63,21 +63,21 @@ func clientAsks(r *lab.T) {
 	}
 
 	m := spy.Mismatch{
-		Mistake: "a client reported the wrong number with a result",
+		Mistake: "a client reported a result with the wrong sequence number",
 		Had:     fmt.Sprintf("sent a Get of x with Seq %d", first.Req.Seq),
 		Got:     "a reply with the Status OK",
-		Rule:    "The request and the result of an operation both have its sequence number.",
+		Rule:    "An operation's result must have the same Seq as its request.",
 	}
 	m.Compare("an element in Done", spy.Is("Seq", c.Results[0].Seq, first.Req.Seq))
 
 	if second := invoke(c); second.Req.Seq <= first.Req.Seq {
 		spy.Fail(spy.Mismatch{
-			Mistake:  "a client did not give its next operation a higher number",
+			Mistake:  "a client did not give its next operation a higher sequence number",
 			Had:      fmt.Sprintf("finished an operation with Seq %d", first.Req.Seq),
 			Got:      "another Invoke",
 			Expected: fmt.Sprintf("a request with Seq %d", first.Req.Seq+1),
 			Found:    fmt.Sprintf("a request with Seq %d", second.Req.Seq),
-			Rule:     "A client numbers its operations, so that each reply can name its operation.",
+			Rule:     "A client must give each new operation a higher sequence number, so that a reply can say which operation it answers.",
 		})
 	}
 }
@@ -87,10 +87,10 @@ func waitsForOK(r *lab.T) {
 	c := spy.FreshClient(r.Code.Client)
 	c.Reply(invoke(c), kv.Lost, "")
 	m := spy.Mismatch{
-		Mistake: "a client reported a result that it does not have",
+		Mistake: "a client reported a result without getting an OK reply",
 		Had:     "an outstanding Get of x",
 		Got:     "a reply with the Status Lost",
-		Rule:    "Only a reply with the Status OK ends an operation.",
+		Rule:    "A client may finish an operation only when it gets a reply with the Status OK.",
 	}
 	m.Require(len(c.Results) == 0, "nothing in Done", "an element in Done")
 }
@@ -120,10 +120,10 @@ func repeatsRequest(r *lab.T) {
 // expectAttempts checks the outstanding operation's requests, and all timers so far.
 func expectAttempts(c *spy.Client, first kv.ClientSend, requests []kv.ClientSend) {
 	m := spy.Mismatch{
-		Mistake: "a request has a wrong field",
+		Mistake: "a client sent a request with a wrong field",
 		Had:     "an outstanding Get of x, and three servers",
 		Got:     "timeouts and refusals",
-		Rule:    "Each try of an operation has the same command. If a client counts its tries, Try is 1, 2, 3 and so on, anew for each operation.",
+		Rule:    "Every try of an operation must have the same command. If a client counts its tries, Try must be 1, 2, 3 and so on, starting again for each operation.",
 	}
 	countsTries := slices.ContainsFunc(c.Requests, func(s kv.ClientSend) bool { return s.Req.Try > 0 })
 	for i, request := range requests {
@@ -134,11 +134,11 @@ func expectAttempts(c *spy.Client, first kv.ClientSend, requests []kv.ClientSend
 		}
 	}
 
-	m.Mistake = "a client set its timer to a wrong time"
-	m.Rule = "A client sets both Min and Max of its timer: to Timing.Timeout with a request, and to Timing.Backoff after a refusal."
+	m.Mistake = "a client set its timer with an invalid Min or Max"
+	m.Rule = "A client must set both Min and Max. Use Timing.Timeout when sending a request, and Timing.Backoff after a refusal."
 	for _, t := range c.Timers {
 		isValid := t.Cancel || (0 < t.Min && t.Min <= t.Max)
-		m.Require(isValid, "a Min above 0, and a Max that is not below it", fmt.Sprintf("Min %v and Max %v", t.Min, t.Max))
+		m.Require(isValid, "a Min above 0, and a Max of at least Min", fmt.Sprintf("Min %v and Max %v", t.Min, t.Max))
 	}
 }
 
@@ -147,7 +147,7 @@ func clientRetries(r *lab.T) {
 	for _, refused := range []bool{false, true} {
 		m := spy.Mismatch{Had: "an outstanding Get of x, and three servers", Got: "no reply to any request"}
 		if refused {
-			m.Got = "the Status NotLeader in the reply to each request"
+			m.Got = "a reply with the Status NotLeader to each request"
 		}
 		c := spy.FreshClient(r.Code.Client)
 		asked := map[raft.ID]bool{invoke(c).To: true}
@@ -159,17 +159,17 @@ func clientRetries(r *lab.T) {
 				c.Reply(c.Requests[before-1], kv.NotLeader, "")
 			}
 			if len(c.Results) > 0 {
-				m.Mistake = "a client reported a result that it does not have"
+				m.Mistake = "a client reported a result without getting an OK reply"
 				m.Expected = "another request"
 				m.Found = "an element in Done"
-				m.Rule = "Only a reply with the Status OK ends an operation."
+				m.Rule = "A client may finish an operation only when it gets a reply with the Status OK."
 				spy.Fail(m)
 			}
 			if len(c.Requests) == before && !c.Wait() {
 				m.Mistake = "a client did not try again"
-				m.Expected = "another request, when its timer fires"
+				m.Expected = "another request when its timer fires"
 				m.Found = "no request, and no running timer"
-				m.Rule = "A request or its reply can get lost. So a client sets its timer with each request, and tries again when it fires."
+				m.Rule = "A request or its reply can get lost. So a client must set its timer with each request, and try again when the timer fires."
 				spy.Fail(m)
 			}
 			asked[c.Requests[len(c.Requests)-1].To] = true
@@ -178,8 +178,8 @@ func clientRetries(r *lab.T) {
 		if len(asked) < 3 {
 			m.Mistake = "a client did not try all servers"
 			m.Expected = "requests to all three servers"
-			m.Found = fmt.Sprintf("requests to only %d", len(asked))
-			m.Rule = "Any of the servers can be the leader, so a client goes on to the next one after a timeout or a refusal."
+			m.Found = fmt.Sprintf("requests to only %d of them", len(asked))
+			m.Rule = "Any server can be the leader, so a client must move on to the next server after a timeout or a refusal."
 			spy.Fail(m)
 		}
 	}
@@ -195,12 +195,12 @@ func keepsSeq(r *lab.T) {
 	for _, retry := range c.Requests {
 		if retry.Req.Seq != first {
 			spy.Fail(spy.Mismatch{
-				Mistake:  "a client gave a retry a new number",
+				Mistake:  "a client gave a retry a new sequence number",
 				Had:      fmt.Sprintf("an outstanding Get of x with Seq %d", first),
 				Got:      "a timeout, and then a refusal",
 				Expected: fmt.Sprintf("Seq %d in each request", first),
 				Found:    fmt.Sprintf("a request with Seq %d", retry.Req.Seq),
-				Rule:     "The number belongs to the operation, and not to the try. In exercise 7, a server recognises a retry by that number.",
+				Rule:     "All tries of an operation must have the same sequence number. In exercise 7, servers use that number to recognise a retry.",
 			})
 		}
 	}
@@ -218,7 +218,7 @@ func clientStops(r *lab.T) {
 			Got:      "ClientTimerFired",
 			Expected: "no request",
 			Found:    "another request",
-			Rule:     "Each request becomes an entry of the log. So a client cancels its timer when it has the result.",
+			Rule:     "Each request can add an entry to the log. So a client must stop retrying once it has the result: cancel the timer.",
 		})
 	}
 
@@ -230,7 +230,7 @@ func clientStops(r *lab.T) {
 			Got:      "a second copy of the reply",
 			Expected: "nothing in Done",
 			Found:    "another element in Done",
-			Rule:     "The network can repeat a reply. A client ignores all replies while it has no outstanding operation.",
+			Rule:     "The network can duplicate a reply. So a client must ignore all replies while it has no outstanding operation.",
 		})
 	}
 }

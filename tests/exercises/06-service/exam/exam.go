@@ -44,12 +44,12 @@ func Exercise() lab.Exercise {
 			},
 			{
 				Name: "who-leads", Points: 2, Config: size(5, 3), Section: "§8", Machine: "client",
-				What: "a client finds the leader, and the next one when it is gone",
+				What: "a client finds the leader, and finds the next leader after a crash",
 				Play: lab.Steps(findsLeader),
 			},
 			{
 				Name: "not-before-commit", Points: 3, Config: size(3, 2), Section: "§8", Machine: "server",
-				What: "a leader that has no majority answers nobody",
+				What: "a leader that can't reach a majority confirms no write",
 				Play: lab.Steps(notBeforeCommit),
 			},
 			{
@@ -63,7 +63,7 @@ func Exercise() lab.Exercise {
 				Play: lab.Steps(snapshots),
 			},
 			lab.Course(2, "TestBasic", "the course's first test: one client, for three rounds"),
-			lab.Course(2, "TestOnePartition", "the course's test of progress in the majority, and none in the minority"),
+			lab.Course(2, "TestOnePartition", "the course's test that only the majority side of a partition makes progress"),
 			servicetest.OneServer(3),
 			{
 				Name: "lost", Points: 1, Section: "§8", Config: size(3, 2), Seeds: 1, Machine: "server",
@@ -77,12 +77,12 @@ func Exercise() lab.Exercise {
 			},
 			{
 				Name: "log-limit", Points: 1, Section: "§7", Config: compacting, Seeds: 1, Machine: "server",
-				What: "a server offers its state once for each LogLimit bytes, and knows the index of a restored state",
+				What: "a server offers its state once every LogLimit bytes, and knows the index of a restored state",
 				Play: lab.Steps(logLimit),
 			},
 			{
 				Name: "own-result", Points: 1, Section: "§8", Config: size(3, concurrent), Seeds: 1, Machine: "server",
-				What: "a server replies with the result to each of several waiting requests",
+				What: "a server gives each of several waiting requests its own result",
 				Play: lab.Steps(ownResult),
 			},
 			{
@@ -124,7 +124,7 @@ func runLoad(r *lab.T, length time.Duration) {
 	r.Do("load none")
 	r.Answered(waitLimit)
 	if st := r.Stats(); !enough() {
-		r.Fatalf("only %d Gets, %d Puts and %d Appends have been done, in %v; there should be ten of each, and many more%s", st.Gets, st.Puts, st.Appends, loaded, run.ExcessivePause())
+		r.Fatalf("the clients completed only %d Gets, %d Puts and %d Appends in %v. They must complete at least ten of each kind%s", st.Gets, st.Puts, st.Appends, loaded, run.ExcessivePause())
 	}
 	r.Alike(waitLimit)
 }
@@ -139,7 +139,7 @@ func putAppendGet(r *lab.T) {
 	read := func(key, once string) string {
 		got, want := log.read(r, 1, key, once)
 		if got != want {
-			r.Fatalf("c1 reads %q at %s, where it has written %q", got, key, want)
+			r.Fatalf("c1 read %q from key %s, but its writes should have left %q there", got, key, want)
 		}
 		return got
 	}
@@ -151,7 +151,7 @@ func putAppendGet(r *lab.T) {
 
 // findsLeader checks that clients find the new leader after each crash.
 func findsLeader(r *lab.T) {
-	const hint = "A client tries another server after a timeout or a refusal, until one replies with the result"
+	const hint = "After a timeout or a refusal, a client must try another server, until it gets a result"
 	for round := range 3 {
 		r.Do("fire 3 x")
 		r.Prefix("round %d: ", round+1).Hint(hint).Answered(waitLimit)
@@ -173,13 +173,13 @@ func notBeforeCommit(r *lab.T) {
 	r.Do("put c1 x b")
 	r.Always(time.Second, func() error {
 		if len(r.Busy(1)) == 0 {
-			return errors.New("c1 has the answer to its Put, but its server reaches no majority: a client should be answered when the entry is applied, not when it is accepted")
+			return errors.New("c1's Put completed, although its server can't reach a majority. A server must reply when it applies the entry, not when Raft accepts the proposal")
 		}
 		if r.Value(leader, "x") == "" {
-			return fmt.Errorf("c1 has the answer to its first Put, but %v has not applied it: a client should be answered when the entry is applied, not when it is accepted", leader)
+			return fmt.Errorf("c1's first Put completed, although %v hasn't applied it. A server must reply when it applies the entry, not when Raft accepts the proposal", leader)
 		}
 		if r.Value(leader, "x") != "a" {
-			return fmt.Errorf("%v has %q at x, but nothing more than the first Put is committed", leader, r.Value(leader, "x"))
+			return fmt.Errorf("%v has the value %q for key x, although only the first Put is committed. A server must change its values only when it applies an entry", leader, r.Value(leader, "x"))
 		}
 		return nil
 	})
@@ -201,9 +201,9 @@ func overwrittenGet(r *lab.T) {
 	}
 	hasEntry := r.Server(old).Raft.Last() > last
 	r.Do("heal")
-	r.Prefix("after the heal, when c1's entry has been replaced by another: ").Answered(waitLimit, 1)
+	r.Prefix("after the network healed and a new leader replaced c1's entry: ").Answered(waitLimit, 1)
 	if got := string(r.See().Clients[0].Last.Value); got != "c" && got != "a" && got != "b" {
-		r.Fatalf("c1 reads %q at x, where there have only been \"a\", \"b\" and \"c\"", got)
+		r.Fatalf(`c1 read %q from key x, but x has only had the values "a", "b" and "c"`, got)
 	}
 	if !hasEntry { // the client may have tried other servers first
 		similarEntry(r)
@@ -223,7 +223,7 @@ func snapshots(r *lab.T) {
 
 	r.DoAll("crash all", "restart all")
 	r.Ask(2, waitLimit, "put", "y z")
-	r.Prefix("after a crash of all: ").Hint("After a restart, a server gets its last snapshot in Restored and the later entries in Applied, and then has all its values again").
+	r.Prefix("after all servers crashed and restarted: ").Hint("After a restart, a server must rebuild all its values from the snapshot in Restored and the later entries in Applied").
 		Everywhere(waitLimit, "x", want)
 	r.Alike(waitLimit)
 

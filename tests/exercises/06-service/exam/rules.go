@@ -28,8 +28,8 @@ func lostRequest(r *lab.T) {
 	r.Another(waitLimit, old)
 	r.Ask(2, waitLimit, "put", "x b")
 	r.Do("heal")
-	r.Hint("If the node answers Lost, or applies another entry at that index, the server replies Lost").
-		Until(waitLimit, fmt.Sprintf("%v, whose entry for a request of c1 is replaced, should refuse that request", old), func() bool { return refused })
+	r.Hint("A server must reply Lost if its node answers Lost, or if a different entry is applied at the request's index").
+		Until(waitLimit, fmt.Sprintf("%v's entry for c1's request was replaced, so it should refuse that request", old), func() bool { return refused })
 	similarEntry(r)
 	servicetest.ExpectNoEarlySuccess(r)
 	r.Seedless(func() { servicetest.ExpectFreshGets(r) })
@@ -41,8 +41,8 @@ func similarEntry(r *lab.T) {
 	for _, other := range []kv.Command{{Client: 1, Seq: 1}, {Client: 2, Seq: 2}} {
 		s := spy.FreshService(r.Code.Server, 0)
 		proposed := s.Request(1, 2, kv.Op{Kind: kv.Put, Key: "x", Value: "a"})
-		const had = "a request with operation 2 of c1, which waits for its index"
-		got := fmt.Sprintf("Applied with operation %d of %v at that index", other.Seq, other.Client)
+		const had = "a request with operation 2 from C1, waiting for its index"
+		got := fmt.Sprintf("Applied with operation %d from C%d at that index", other.Seq, other.Client)
 		s.NextTerm()
 		s.Apply(other.Client, other.Seq, kv.Op{Kind: kv.Get, Key: "x"})
 		for _, reply := range s.Replies {
@@ -51,9 +51,9 @@ func similarEntry(r *lab.T) {
 					Mistake:  "a server reported success for an operation that it never applied",
 					Had:      had,
 					Got:      got,
-					Expected: "no result for the request",
-					Found:    "the reply OK",
-					Rule:     "Another leader may replace an entry. So a server replies with a result only if the applied entry is the proposed one.",
+					Expected: "no OK reply to the request",
+					Found:    "an OK reply",
+					Rule:     "Another leader may replace an entry. So a server may reply OK only if the applied entry holds the command that it proposed.",
 				})
 			}
 		}
@@ -66,8 +66,8 @@ func similarEntry(r *lab.T) {
 				Had:      had,
 				Got:      got + ", and then the answer Lost",
 				Expected: "a refusal",
-				Found:    "none",
-				Rule:     "The client must learn that it should try again, so the reply is Lost.",
+				Found:    "no refusal",
+				Rule:     "A server must reply with the Status Lost, so that the client knows to try again.",
 			})
 		}
 	}
@@ -75,7 +75,7 @@ func similarEntry(r *lab.T) {
 
 // reportsPerformed runs putAppendGet and requires applied writes to appear in Performed.
 func reportsPerformed(r *lab.T) {
-	servicetest.RequirePerformed(r, "Performed has an element for each applied command")
+	servicetest.RequirePerformed(r, "Performed must have an element for each applied command")
 	putAppendGet(r)
 }
 
@@ -95,7 +95,7 @@ func logLimit(r *lab.T) {
 		}
 		offers += len(out.Compacts)
 		if offers > 2*bytes/limit+1 {
-			return fmt.Errorf("s1 has offered its state %d times for %d bytes of log: a server offers it after LogLimit bytes, here %d, and then counts from 0 again", offers, bytes, limit)
+			return fmt.Errorf("s1 offered its state %d times for %d bytes of log. A server must offer its state only after LogLimit bytes (%d here), and then count from 0 again", offers, bytes, limit)
 		}
 		return nil
 	}
@@ -107,12 +107,12 @@ func logLimit(r *lab.T) {
 	r.Everywhere(waitLimit, "x", want)
 	r.Wait(lab.Millis(20)) // let the write finish
 	if offers == 0 {
-		r.Fatalf("s1 has not offered its state (Compacts) after %d bytes of log, though LogLimit is %d", bytes, limit)
+		r.Fatalf("s1 applied %d bytes of log, but never offered its state in Compacts. A server must offer its state after LogLimit bytes (%d here)", bytes, limit)
 	}
 	r.DoAll("crash s1", "restart s1")
 	r.Wait(lab.Millis(1))
 	if s := r.Server(1); s.KV.Applied < s.Raft.Snapshot.Index {
-		r.AtEntry(1, s.Raft.Snapshot.Index).Fatalf("s1 has restored the state at index %d, but reports the applied index %d: Restored also sets the applied index", s.Raft.Snapshot.Index, s.KV.Applied)
+		r.AtEntry(1, s.Raft.Snapshot.Index).Fatalf("s1 restored a snapshot up to index %d, but reports %d as its applied index. On Restored, a server must also set its applied index", s.Raft.Snapshot.Index, s.KV.Applied)
 	}
 }
 
@@ -135,7 +135,7 @@ func ownResult(r *lab.T) {
 				continue
 			}
 			if reply.Status != kv.OK {
-				return fmt.Errorf("%v leads all the time, but refuses a request of %v: a request waits until its own index is applied, and is lost only if another entry is there", id, reply.Client)
+				return fmt.Errorf("%v refused a request from %v, although it was the leader the whole time. A request must wait until its own index is applied, and is lost only if a different entry is at that index", id, reply.Client)
 			}
 			replied[reply.Client] = true
 		}
@@ -147,7 +147,7 @@ func ownResult(r *lab.T) {
 			r.Do("%s %v %s via %v", verb, c+1, rest, leader)
 			r.Wait(lab.Millis(2))
 		}
-		r.Hint("A server keeps each request until its index is applied, whatever other clients ask").
+		r.Hint("A server must keep each request until its index is applied, even if other clients send requests").
 			Until(waitLimit, fmt.Sprintf("%v should reply to each of the %d clients", leader, concurrent), func() bool { return len(replied) == concurrent })
 	}
 
@@ -165,7 +165,7 @@ func lateReply(r *lab.T) {
 	r.Ask(2, waitLimit, "put", "x old")
 	r.Ask(1, waitLimit, "get", "x")
 	leader := r.Elected(waitLimit)
-	ignoring := r.Rule("A client reports each operation once, and ignores a reply with the sequence number of an earlier one")
+	ignoring := r.Rule("A client must report each operation only once, and must ignore a reply that has an earlier operation's sequence number")
 	ignoring.Do("resend %v -> c1", leader)
 	ignoring.Wait(lab.Millis(20))
 	r.Ask(2, waitLimit, "put", "x new")
@@ -174,7 +174,7 @@ func lateReply(r *lab.T) {
 	ignoring.Do("resend %v -> c1", leader)
 	ignoring.Answered(waitLimit)
 	if value := r.See().Clients[0].Last.Value; string(value) != "new" {
-		ignoring.Fatalf("c1 reads %q at x, though c2 had put \"new\" before this Get began", value)
+		ignoring.Fatalf(`c1 read %q from key x, although c2 had set x to "new" before this Get began`, value)
 	}
 	waitsForOK(r)
 	ignoresEarlierResult(r)
@@ -188,10 +188,10 @@ func ignoresEarlierResult(r *lab.T) {
 	c.Step(&kv.Invoke{Op: putA})
 	c.Reply(first, kv.OK, "")
 	m := spy.Mismatch{
-		Mistake: "a client reported a write as done that no server has confirmed",
-		Had:     "finished a Get, and begun a Put",
+		Mistake: "a client reported a write as done before any server confirmed it",
+		Had:     "finished a Get and started a Put",
 		Got:     "a second copy of the reply to the Get",
-		Rule:    "A client ignores each reply whose Seq is not the number of its outstanding operation.",
+		Rule:    "A client must ignore any reply whose Seq differs from its outstanding operation's sequence number.",
 	}
 	m.Require(len(c.Results) <= 1, "nothing in Done", "an element in Done")
 }

@@ -29,19 +29,19 @@ func propose(s *spy.Service, client kv.ClientID) raft.Proposal {
 func proposeCommand(s *spy.Service, command kv.Command) raft.Proposal {
 	proposals := s.Step(&kv.ServerDeliver{Req: &kv.Request{Command: command, Try: 1}}).Proposals
 
-	m := spy.Mismatch{Got: fmt.Sprintf("a new request of C%d with a %v", command.Client, command.Op.Kind)}
+	m := spy.Mismatch{Got: fmt.Sprintf(`a new request from C%d with the operation "%v"`, command.Client, command.Op)}
 	switch {
 	case len(proposals) == 0:
-		m.Mistake = "a server did not propose the command of a request"
+		m.Mistake = "a server did not propose a request's command"
 		m.Expected = "one element in Proposals"
 		m.Found = "no proposal"
-		m.Rule = "A server does not perform a request itself. It proposes the command, so that all servers perform it in the order of the log."
+		m.Rule = "A server must propose each command instead of performing it right away, so that all servers perform the commands in log order."
 		spy.Fail(m)
 	case !bytes.Equal(proposals[0].Data, command.AppendTo(nil)):
-		m.Mistake = "a server encoded a command in its own way"
-		m.Expected = "the Data ev.Req.Command.AppendTo(nil)"
+		m.Mistake = "a server proposed Data that isn't the standard encoding of the request's command"
+		m.Expected = "Data equal to ev.Req.Command.AppendTo(nil)"
 		m.Found = fmt.Sprintf("the Data %q", proposals[0].Data)
-		m.Rule = "The checkers and the visualizer read the commands in the log with kv.DecodeCommand."
+		m.Rule = "A server must use exactly this encoding, because the checkers and the visualizer read the log's commands with kv.DecodeCommand."
 		spy.Fail(m)
 	}
 	return proposals[0]
@@ -54,11 +54,11 @@ func proposesRequests(r *lab.T) {
 	if second := propose(s, 2); second.Handle == first.Handle {
 		spy.Fail(spy.Mismatch{
 			Mistake:  "a server gave two proposals the same handle",
-			Had:      fmt.Sprintf("an open proposal with the Handle %d", first.Handle),
-			Got:      "a request of another client",
-			Expected: "a proposal with another Handle",
-			Found:    fmt.Sprintf("the Handle %d again", second.Handle),
-			Rule:     "The answer of the node names only the handle, so each proposal needs its own.",
+			Had:      fmt.Sprintf("a pending proposal with Handle %d", first.Handle),
+			Got:      "a request from another client",
+			Expected: "a proposal with a different Handle",
+			Found:    fmt.Sprintf("Handle %d again", second.Handle),
+			Rule:     "The node's answer identifies a proposal only by its handle, so each proposal must have a different handle.",
 		})
 	}
 	proposeCommand(s, kv.Command{Client: 3, Seq: 1, Op: getX})
@@ -77,12 +77,12 @@ func appliesEntries(r *lab.T) {
 	s.Step(&kv.Applied{Entries: entries})
 	if value := s.Value("x"); value != "ab" {
 		spy.Fail(spy.Mismatch{
-			Mistake:  "a server did not apply its entries",
+			Mistake:  "a server had the wrong value after applying its entries",
 			Had:      "no keys",
-			Got:      `Applied with an empty entry, a Put of "a" at x, and an Append of "b" at x`,
-			Expected: `the value "ab" at x`,
+			Got:      `Applied with a no-op, a Put that sets x to "a", and an Append of "b" to x`,
+			Expected: `the value "ab" for key x`,
 			Found:    fmt.Sprintf("the value %q", value),
-			Rule:     "A server performs each command in the order of the log. Inspect reports the values in st.Keys.",
+			Rule:     "A server must perform each command in log order, and Inspect must report the values in st.Keys.",
 		})
 	}
 }
@@ -101,16 +101,16 @@ func performsEachKind(r *lab.T) {
 		{kv.Op{Kind: kv.Append, Key: "x", Value: "d"}, "bd"},
 	} {
 		m := spy.Mismatch{
-			Mistake: "a server performed a command wrongly",
-			Had:     fmt.Sprintf("the value %q at %s", s.Value(c.op.Key), c.op.Key),
-			Got:     fmt.Sprintf("Applied with a %v for that key, at index %d", c.op.Kind, i+1),
-			Rule:    "A Put replaces a value, an Append adds to its end, and a Get changes nothing. Inspect reports the values in the order of their keys, and the applied index.",
+			Mistake: "a server reported the wrong state after applying a command",
+			Had:     fmt.Sprintf("the value %q for key %s", s.Value(c.op.Key), c.op.Key),
+			Got:     fmt.Sprintf(`Applied with the operation "%v" at index %d`, c.op, i+1),
+			Rule:    "A Put must replace the value, an Append must add to its end, and a Get must change nothing. Inspect must report the values sorted by key, and the applied index.",
 		}
 		s.Apply(1, uint64(i+1), c.op)
 		st := s.Status()
 		m.Compare("", spy.Is("the value", s.Value(c.op.Key), c.want), spy.Is("st.Applied", st.Applied, raft.Index(i+1)))
 		isSorted := slices.IsSortedFunc(st.Keys, func(a, b kv.KeyValue) int { return cmp.Compare(a.Key, b.Key) })
-		m.Require(isSorted, "st.Keys in the order of the keys", "another order")
+		m.Require(isSorted, "st.Keys sorted by key", "a different order")
 	}
 }
 
@@ -121,12 +121,12 @@ func repliesWhenApplied(r *lab.T) {
 	s.Replies = nil
 
 	s.Request(1, 1, getX)
-	m := spy.Mismatch{Had: `the value "a" at x`, Got: "a Get of x with Seq 1 from C1, and the answer Accepted"}
+	m := spy.Mismatch{Had: `the value "a" for key x`, Got: "a Get of x with Seq 1 from C1, and the answer Accepted"}
 	if len(s.Replies) > 0 {
 		m.Mistake = "a server replied before the entry was committed"
 		m.Expected = "no reply yet"
 		m.Found = fmt.Sprintf("a reply with the Status %q", s.Replies[0].Status)
-		m.Rule = "An accepted entry can still be overwritten. So a server replies only when it applies the entry."
+		m.Rule = "An accepted entry can still be overwritten. So a server must wait until it applies the entry before it replies."
 		spy.Fail(m)
 	}
 
@@ -142,7 +142,7 @@ func repliesWhenApplied(r *lab.T) {
 	}
 	m.Mistake = "a server did not reply with the result"
 	m.Expected = fmt.Sprintf(`a reply with Client 1, Seq 1, the Status %q and the Value "a"`, kv.OK)
-	m.Rule = "A server remembers each request with the index of its entry, and replies when it applies that index."
+	m.Rule = "A server must remember the index of each request's entry, and reply when it applies that index."
 	spy.Fail(m)
 }
 
@@ -151,12 +151,12 @@ func reportsCommands(r *lab.T) {
 	s := spy.FreshService(r.Code.Server, 0)
 	if len(s.Step(noOp).Performed) > 0 {
 		spy.Fail(spy.Mismatch{
-			Mistake:  "a server reported an empty entry as a command",
+			Mistake:  "a server reported a no-op as a command",
 			Had:      "applied nothing",
-			Got:      "Applied with a leader's empty entry",
+			Got:      "Applied with a leader's no-op",
 			Expected: "nothing in Performed",
 			Found:    "an element in Performed",
-			Rule:     "Only an entry of the Kind raft.EntryCommand has a command. Any other entry only raises the applied index.",
+			Rule:     "Only an entry whose Kind is raft.EntryCommand holds a command. For any other entry, a server must raise its applied index and report nothing in Performed.",
 		})
 	}
 
@@ -164,9 +164,9 @@ func reportsCommands(r *lab.T) {
 		index := raft.Index(i + 2)
 		command := kv.Command{Client: 3, Seq: uint64(i + 5), Op: op}
 		servicetest.ExpectPerformed(s, spy.Mismatch{
-			Mistake: "a server did not report a command that it has applied",
+			Mistake: "a server did not correctly report a command that it applied",
 			Had:     fmt.Sprintf("applied the entries before index %d", index),
-			Rule:    "The checkers learn only from Performed which operations have taken effect. So a server reports each command, with the index of its entry.",
+			Rule:    "The checkers use Performed to learn which operations took effect. So a server must report each command, with its entry's index.",
 		}, index, command, false)
 	}
 }
@@ -177,7 +177,7 @@ func forwardsRefusal(r *lab.T) {
 	handle := propose(s, 1).Handle
 	s.Step(&kv.Answered{Answer: raft.Answer{Handle: handle, Outcome: raft.NotLeader, Leader: 2}})
 
-	m := spy.Mismatch{Had: "proposed operation 1 of C1", Got: "the answer NotLeader", Found: "no reply"}
+	m := spy.Mismatch{Had: "proposed operation 1 from C1", Got: "the answer NotLeader", Found: "no reply"}
 	for _, reply := range s.Replies {
 		if reply.Client == 1 && reply.Seq == 1 && reply.Status != kv.OK {
 			return
@@ -186,18 +186,18 @@ func forwardsRefusal(r *lab.T) {
 	}
 	m.Mistake = "a server did not pass a refusal on to its client"
 	m.Expected = fmt.Sprintf("a reply with Client 1, Seq 1 and the Status %q", kv.NotLeader)
-	m.Rule = "Without a refusal, the client loses a whole timeout at each server that does not lead."
+	m.Rule = "A server must pass the refusal on. Otherwise the client waits for a full timeout at every server that isn't the leader."
 	spy.Fail(m)
 }
 
 // clonesRequests checks that clones don't share pending requests.
 func clonesRequests(r *lab.T) {
-	const had = "requests that wait for their entries"
+	const had = "requests that were waiting for their entries"
 	s := spy.FreshService(r.Code.Server, 0)
 	accepted := &kv.Answered{Answer: raft.Answer{Handle: propose(s, 1).Handle, Outcome: raft.Accepted, Index: 1, Term: 1}}
 	s.Fork(had, "the answer Accepted", accepted, accepted)
 	for client := kv.ClientID(2); client <= 4; client++ {
-		s.Fork(had, "a request, while the clone got another one", requestOf(client), requestOf(9))
+		s.Fork(had, "a request, while the clone got a different request", requestOf(client), requestOf(9))
 	}
 }
 
@@ -218,10 +218,10 @@ func offersState(r *lab.T) {
 		spy.Fail(spy.Mismatch{
 			Mistake:  "a server did not offer its state",
 			Had:      fmt.Sprintf("a LogLimit of %d bytes", smallLimit),
-			Got:      "40 entries, which have several times that size",
+			Got:      "40 entries, whose total size is several times that limit",
 			Expected: "an element in Compacts",
 			Found:    "nothing in Compacts",
-			Rule:     "Raft can shorten its log only if the service offers its state. So a server adds up the sizes of the entries that it applies.",
+			Rule:     "Raft can shorten its log only if the service offers its state. So a server must add up the sizes of the entries that it applies, and offer its state when the sum reaches LogLimit.",
 		})
 	}
 }
@@ -238,10 +238,10 @@ func countsBytes(r *lab.T) {
 		s := spy.FreshService(r.Code.Server, limit)
 		expectOffer := func(had string) {
 			m := spy.Mismatch{
-				Mistake: "a server offered its state at the wrong entry",
+				Mistake: "a server did not offer its state at the right entry",
 				Had:     fmt.Sprintf("a LogLimit of %d bytes, and %s", limit, had),
 				Got:     fmt.Sprintf("entries of %d bytes each", size),
-				Rule:    "A server offers its state at its applied index when the sizes of the applied entries have reached the limit. It counts from 0 again after an offer, and after Restored.",
+				Rule:    "When the sizes of the applied entries add up to LogLimit, a server must offer its state, with its applied index. It must count from 0 again after an offer, and after Restored.",
 			}
 			expected := fmt.Sprintf("an offer after %d entries", dataSize+excess)
 			count := applyUntilOffer(s, 2*size)
@@ -252,13 +252,13 @@ func countsBytes(r *lab.T) {
 
 		expectOffer("no entries")
 		if excess == 0 { // otherwise a server may carry over the excess bytes
-			expectOffer("just offered its state")
+			expectOffer("had just offered its state")
 		}
 		offer := s.Offers[len(s.Offers)-1]
 		s = spy.FreshService(r.Code.Server, limit)
 		s.Apply(1, 1, putA)
 		s.Restore(offer)
-		expectOffer("just restored a state")
+		expectOffer("had just restored a state")
 	}
 }
 
@@ -285,7 +285,7 @@ func noLimit(r *lab.T) {
 			Got:      "Applied",
 			Expected: "nothing in Compacts",
 			Found:    fmt.Sprintf("a state for index %d in Compacts", s.Offers[0].Index),
-			Rule:     `A LogLimit of 0 means "never".`,
+			Rule:     "If LogLimit is 0, a server must never offer its state.",
 		})
 	}
 }
@@ -303,13 +303,13 @@ func restoresState(r *lab.T) {
 	offer := leader.Offers[0]
 	s.Restore(offer)
 	m := spy.Mismatch{
-		Mistake: "a server did not adopt a restored state",
-		Had:     `the value "b" at y`,
-		Got:     `Restored with a state that your server has offered, which has only "a" at x`,
-		Rule:    "An offered state has all values. At Restored, a server replaces all its values with them, and sets its applied index.",
+		Mistake: "a server did not replace its state with the restored state",
+		Had:     `the value "b" for key y`,
+		Got:     `Restored with a state that your server offered, whose only key is x, with the value "a"`,
+		Rule:    "An offered state must include all values. On Restored, a server must replace all its values with the restored ones, and set its applied index.",
 	}
-	m.Compare("the key x", spy.Is("the value", s.Value("x"), "a"))
-	m.Require(s.Value("y") == "", "no value at y", fmt.Sprintf("the value %q", s.Value("y")))
+	m.Compare("key x", spy.Is("the value", s.Value("x"), "a"))
+	m.Require(s.Value("y") == "", "no value for key y", fmt.Sprintf("the value %q", s.Value("y")))
 	m.Compare("", spy.Is("st.Applied", s.Status().Applied, offer.Index))
 }
 

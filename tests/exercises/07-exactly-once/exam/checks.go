@@ -15,7 +15,7 @@ import (
 
 var appendA = kv.Op{Kind: kv.Append, Key: "x", Value: "a"}
 
-const duplicateRule = "A write is a repetition only if the table had its sequence number for its client before this entry. A server skips it and sets Duplicate, and performs every other write."
+const duplicateRule = "A write is a duplicate only if the session table already has its sequence number, or a higher one, for its client. A server must skip a duplicate and set Duplicate. It must perform every other write."
 
 // expectAppends applies commands, which must each append "a", and checks that only exact duplicates are skipped.
 func expectAppends(r *lab.T, mistake string, commands ...kv.Command) {
@@ -23,12 +23,12 @@ func expectAppends(r *lab.T, mistake string, commands ...kv.Command) {
 	want := ""
 	for i, command := range commands {
 		isRepeated := slices.Contains(commands[:i], command)
-		m := spy.Mismatch{Mistake: mistake, Had: fmt.Sprintf("the value %q at x", want), Rule: duplicateRule}
+		m := spy.Mismatch{Mistake: mistake, Had: fmt.Sprintf("the value %q for key x", want), Rule: duplicateRule}
 		if !isRepeated {
 			want += "a"
 		}
 		servicetest.ExpectPerformed(s, m, raft.Index(i+1), command, isRepeated)
-		m.Got = fmt.Sprintf(`Applied with an Append of "a" at x, as operation %d of C%d`, command.Seq, command.Client)
+		m.Got = fmt.Sprintf(`Applied with an Append of "a" to x (operation %d from C%d)`, command.Seq, command.Client)
 		m.Compare("", spy.Is("the value", s.Value("x"), want))
 	}
 }
@@ -39,12 +39,12 @@ func appendOf(client kv.ClientID, seq uint64) kv.Command {
 
 // performsNewCommands checks that new commands aren't mistaken for duplicates.
 func performsNewCommands(r *lab.T) {
-	expectAppends(r, "a server took a new command for a repetition", appendOf(1, 1), appendOf(2, 1), appendOf(1, 2))
+	expectAppends(r, "a server did not treat a new command as new", appendOf(1, 1), appendOf(2, 1), appendOf(1, 2))
 }
 
 // skipsDuplicate checks that a duplicate is skipped and reported, but still gets OK.
 func skipsDuplicate(r *lab.T) {
-	expectAppends(r, "a server did not skip exactly the repeated commands", appendOf(1, 1), appendOf(2, 3), appendOf(1, 1), appendOf(2, 3), appendOf(1, 2))
+	expectAppends(r, "a server mishandled a series of new and duplicate commands", appendOf(1, 1), appendOf(2, 3), appendOf(1, 1), appendOf(2, 3), appendOf(1, 2))
 
 	s := spy.FreshService(r.Code.Server, 0)
 	s.Apply(1, 1, appendA)
@@ -52,10 +52,10 @@ func skipsDuplicate(r *lab.T) {
 		s.Apply(1, 1, appendA)
 	}
 	m := spy.Mismatch{
-		Mistake: "a server did not reply to a repetition",
-		Had:     "applied operation 1 of C1",
+		Mistake: "a server did not reply OK once to a duplicate",
+		Had:     "applied operation 1 from C1",
 		Got:     "a retry of that operation, the answer Accepted, and its entry",
-		Rule:    `The client is still waiting for the "done" that got lost, so a server replies to a repetition as to any other command.`,
+		Rule:    "The client is still waiting, because the first reply was lost. So a server must reply to a duplicate just as it replies to any other command.",
 	}
 	m.Require(len(s.Replies) == 1, "one reply", fmt.Sprintf("%d replies", len(s.Replies)))
 	m.Compare("a reply", spy.Is("Status", s.Replies[0].Status, kv.OK))
@@ -82,7 +82,7 @@ func restoresTable(r *lab.T) {
 		return // exercise 6 reports this
 	}
 
-	const rule = "The session table is a part of the state, so a server encodes it with its values, and replaces both at Restored."
+	const rule = "The session table is part of the state. So a server must encode it along with its values, and replace both on Restored."
 	s := spy.FreshService(r.Code.Server, logLimit)
 	s.Restore(leader.Offers[len(leader.Offers)-1])
 	s.PanicRule = "The server has just restored its state. " + rule
@@ -90,9 +90,9 @@ func restoresTable(r *lab.T) {
 	if value := s.Value("x"); value != "a" {
 		spy.Fail(spy.Mismatch{
 			Mistake:  "a server that started from a snapshot did not skip a retry",
-			Had:      `restored a state in which C1 has appended "a" to x`,
+			Had:      `restored a state in which C1 had appended "a" to x`,
 			Got:      "Applied with a retry of that Append",
-			Expected: `the value "a" at x, as on all other servers`,
+			Expected: `the value "a" for key x, as on all other servers`,
 			Found:    fmt.Sprintf("the value %q", value),
 			Rule:     rule,
 		})

@@ -58,15 +58,15 @@ func Exercise() lab.Exercise {
 			},
 			{
 				Name: "churn", Points: 2, Config: unreliable, Seeds: 3,
-				What: "crashes, partitions, loss and snapshots together",
+				What: "the servers agree despite crashes, partitions, lost messages and snapshots",
 				Play: lab.Steps(churn),
 			},
-			lab.Course(2, "TestUnreliableOneKey", "the course's test of clients that append to one key, unreliable"),
-			lab.Course(2, "TestPersistConcurrentUnreliable", "the course's test with crashes, several clients, unreliable"),
+			lab.Course(2, "TestUnreliableOneKey", "the course's test in which clients append to one key over an unreliable network"),
+			lab.Course(2, "TestPersistConcurrentUnreliable", "the course's test with crashes, several clients and an unreliable network"),
 			servicetest.OneServer(3),
 			{
 				Name: "old-requests", Points: 2, Section: "§8", Config: size(3, 1), Seeds: 1, Machine: "server",
-				What: "a request that arrives again after later operations of its client has no effect",
+				What: "a request has no effect if it arrives again after its client's later operations",
 				Play: lab.Steps(oldRequests),
 			},
 			{
@@ -122,10 +122,10 @@ func lostReply(r *lab.T) {
 		r.Do("append c1 x %d.", i)
 		r.Wait(lab.Millis(700))
 		if len(r.Busy(1)) == 0 {
-			r.Fatalf("c1 has its answer, though none can have reached it")
+			r.Fatalf("c1 reported a result, although no reply could have reached it")
 		}
 		setReplyLinks(r, "mend", 1)
-		r.Prefix("when c1, whose answer was lost, asks again: ").Answered(waitLimit, 1)
+		r.Prefix("after c1's reply was lost, so that it had to retry: ").Answered(waitLimit, 1)
 	}
 	expectOnce(r, 6)
 	retryAfterLost(r)
@@ -140,10 +140,10 @@ func forceRetry(r *lab.T, disturb func()) {
 	r.Do("lose reply c1")
 	r.Do("append c1 z %s", value)
 	hasValue := func(id raft.ID) bool { return r.Value(id, "z") != "" }
-	r.Until(waitLimit, "a server should apply the Append of c1", func() bool { return slices.ContainsFunc(r.Others(), hasValue) })
+	r.Until(waitLimit, "some server should apply c1's Append", func() bool { return slices.ContainsFunc(r.Others(), hasValue) })
 
 	disturb()
-	r.Prefix("when c1, whose answer was lost, asks again: ").Answered(waitLimit, 1)
+	r.Prefix("after c1's reply was lost, so that it had to retry: ").Answered(waitLimit, 1)
 	r.Everywhere(waitLimit, "z", value)
 }
 
@@ -199,7 +199,7 @@ func inSnapshots(r *lab.T) {
 	offers.ExpectSnapshot(r, 40)
 	r.DoAll("crash all", "restart all")
 	if first := r.Server(1).Raft.FirstIndex(); first < 10 {
-		r.AtEntry(1, first).Fatalf("the log of s1 still begins at index %d after 40 operations: it should have been compacted", first)
+		r.AtEntry(1, first).Fatalf("s1's log still begins at index %d after 40 operations. It should have been compacted by now", first)
 	}
 	setReplyLinks(r, "mend", 1)
 	r.Answered(waitLimit, 1)

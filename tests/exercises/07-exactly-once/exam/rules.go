@@ -10,7 +10,7 @@ import (
 	"raftarium/tests/exercises/lab"
 )
 
-const skipsOldWrites = "A server skips every write whose sequence number is not higher than that of the client's last applied operation, and that number never decreases"
+const skipsOldWrites = "A server must skip a write unless its sequence number is higher than the number stored for its client. The stored number must never decrease"
 
 // oldRequests replays all of a client's requests twice. The first is a Get, which a service may perform again, but
 // which must not lower the client's sequence number. It also runs oldEntries.
@@ -48,10 +48,10 @@ func oldEntries(r *lab.T) {
 		if value := s.Value("x"); i >= len(operations) && value != "abc" {
 			spy.Fail(spy.Mismatch{
 				Mistake:  "a server performed an old operation again",
-				Had:      `the operations 1 to 4 of a client: it reads x, puts "a", and appends "b" and "c"`,
-				Got:      fmt.Sprintf("these operations in its log in the order %v", log[:i+1]),
-				Expected: `"abc" at x`,
-				Found:    fmt.Sprintf("%q at x", value),
+				Had:      `a client whose operations 1 to 4 are: Get x, Put "a", Append "b" and Append "c"`,
+				Got:      fmt.Sprintf("entries with these operations, in the order %v", log[:i+1]),
+				Expected: `the value "abc" for key x`,
+				Found:    fmt.Sprintf("the value %q", value),
 				Rule:     skipsOldWrites + ".",
 			})
 		}
@@ -61,7 +61,7 @@ func oldEntries(r *lab.T) {
 // overlappingRetry checks that a request resent before it is applied takes effect once. It also runs repeatedGet and
 // reportsDuplicate, and checks for early replies and stale Gets.
 func overlappingRetry(r *lab.T) {
-	servicetest.RequirePerformed(r, "a repeated operation has an element too, with Duplicate")
+	servicetest.RequirePerformed(r, "A server must report a duplicate too, with Duplicate set")
 	r.Appends(waitLimit, 0, 1)
 	leader := r.Elected(waitLimit)
 	r.Do("latency 10ms")
@@ -89,11 +89,11 @@ func reportsDuplicate(r *lab.T) {
 	if !slices.ContainsFunc(performed, func(p kv.Performed) bool { return p.Duplicate }) {
 		spy.Fail(spy.Mismatch{
 			Mistake:  "a server did not report a repeated operation",
-			Had:      "applied operation 1 of c1, an Append",
+			Had:      "applied an Append (operation 1 from C1)",
 			Got:      "the same operation in the next entry",
-			Expected: "an element of Performed with Duplicate",
+			Expected: "an element in Performed with Duplicate set",
 			Found:    "no such element",
-			Rule:     "A server skips a repeated write, and reports it in Performed with Duplicate.",
+			Rule:     "A server must skip a repeated write, and report it in Performed with Duplicate set.",
 		})
 	}
 }
@@ -112,11 +112,11 @@ func repeatedGet(r *lab.T) {
 		if reply.Seq == 2 && reply.Status == kv.OK && string(reply.Value) != "a" {
 			spy.Fail(spy.Mismatch{
 				Mistake:  "a server answered a repeated Get with the wrong value",
-				Had:      `"a" at x`,
+				Had:      `the value "a" for key x`,
 				Got:      "the same Get of x twice",
 				Expected: `the value "a" in each reply`,
 				Found:    fmt.Sprintf("the value %q", reply.Value),
-				Rule:     "The first reply may be lost, so a repeated Get needs its value too.",
+				Rule:     "The first reply may be lost, so the reply to a repeated Get must carry the value too.",
 			})
 		}
 	}
@@ -131,7 +131,7 @@ func requireSameSeq(r *lab.T) {
 		}
 		for _, s := range out.Sends {
 			if seq, ok := first[id]; ok && s.Req.Seq != seq {
-				return fmt.Errorf("%v sends an operation with the sequence number %d, and then again with %d: all attempts of an operation have the same number, so that a server can recognize a retry", id, seq, s.Req.Seq)
+				return fmt.Errorf("%v sent an operation with sequence number %d, and retried it with number %d. All tries of an operation must have the same sequence number, so that servers can recognise a retry", id, seq, s.Req.Seq)
 			}
 			first[id] = s.Req.Seq
 		}

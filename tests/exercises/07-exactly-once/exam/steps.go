@@ -25,12 +25,12 @@ func checks() []lab.Test {
 	return []lab.Test{
 		ladder.Check("clones-table", "a server and its clone do not share their session table", servicetest.ExpectIndependentState),
 		ladder.Check("restores-table", "a server that starts from a snapshot skips a retry", restoresTable),
-		ladder.Check("new-commands", "a server performs each new command of each client", performsNewCommands),
+		ladder.Check("new-commands", "a server performs each new command from each client", performsNewCommands),
 		ladder.Check("skips-repetition", "a server skips a repeated write, reports it, and still replies", skipsDuplicate),
 		ladder.Check("state-table", "Clone and AppendState cover the session table", tableInState),
 
 		// These are parts of graded tests.
-		ladder.Check("repeated-get", "a repeated Get has its value", repeatedGet),
+		ladder.Check("repeated-get", "the reply to a repeated Get carries the value", repeatedGet),
 		ladder.Check("old-entries", "a server skips each write that is not newer than its client's last operation", oldEntries),
 	}
 }

@@ -37,10 +37,10 @@ func startRead(p *spy.Probe, h raft.Handle) *raft.AppendEntriesReply {
 // gives a short report if a later step blocks all reads.
 func answersRead(r *lab.T) {
 	m := spy.Mismatch{
-		Mistake: "a leader did not answer a read once, with its commit index",
-		Had:     "been leading 3 servers, with the commit index 2",
-		Got:     "a Read, and the reply of S2 to its next AppendEntries",
-		Rule:    "A leader answers a read once, with Done and its commit index. From step 2 on, it waits for the replies of a majority. From step 4 on, a reply counts only if it repeats a Round that is at least the number of the read.",
+		Mistake: "a leader did not answer a read exactly once with its commit index",
+		Had:     "been the leader of 3 servers, with commit index 2",
+		Got:     "a Read, and S2's reply to the next AppendEntries",
+		Rule:    "A leader must answer a read once, with Done and its commit index. From step 2 on, it must first wait for replies from a majority. From step 4 on, a reply counts only if its Round is at least the read's number.",
 	}
 	p := idleLeader(r, 3)
 	if reply := startRead(p, spy.Handle); reply != nil {
@@ -54,9 +54,9 @@ func answersRead(r *lab.T) {
 func confirmsEachRead(r *lab.T) {
 	const first, second = spy.Handle, spy.Handle + 1
 	m := spy.Mismatch{
-		Mistake: "a leader did not answer each read once, when a majority had confirmed it",
-		Had:     "been leading 4 servers, with the commit index 2",
-		Rule:    "A leader answers each read that a majority has confirmed, with Done and its commit index, and then removes it. It counts itself.",
+		Mistake: "a leader did not answer each read exactly once, at the moment when a majority had confirmed it",
+		Had:     "been the leader of 4 servers, with commit index 2",
+		Rule:    "Once a majority has confirmed a read, the leader must answer it with Done and its commit index, and then remove it. The leader counts as one of that majority.",
 	}
 	p := idleLeader(r, 4)
 	startRead(p, first)
@@ -67,7 +67,7 @@ func confirmsEachRead(r *lab.T) {
 
 	for id := raft.ID(2); id <= 4; id++ {
 		p.Deliver(id, reply)
-		m.Got = fmt.Sprintf("two reads, and then a reply to its latest request from each of the followers up to S%d", id)
+		m.Got = fmt.Sprintf("two reads, and then replies to its latest request from each follower up to S%d", id)
 		for _, h := range []raft.Handle{first, second} {
 			if id == 2 {
 				p.ExpectAnswers(m, h)
@@ -87,10 +87,10 @@ func readsAfterNoOp(r *lab.T) {
 		p.Deliver(2, reply)
 	}
 	p.ExpectAnswers(spy.Mismatch{
-		Mistake: "a leader did not answer a read after the commit of its no-op",
-		Had:     "been leading 3 servers, with its committed no-op",
-		Got:     "a Read, and the reply of S2 to its next AppendEntries",
-		Rule:    "A leader answers a confirmed read as soon as the entry at its commit index has its current term.",
+		Mistake: "a leader did not answer a read, although its no-op was committed",
+		Had:     "been the leader of 3 servers, and had committed its no-op",
+		Got:     "a Read, and S2's reply to the next AppendEntries",
+		Rule:    "A leader must answer a confirmed read as soon as the entry at its commit index is from its current term.",
 	}, spy.Handle, raft.Done)
 }
 
@@ -105,9 +105,9 @@ func losesReadsOnce(r *lab.T) {
 
 	m := spy.Mismatch{
 		Mistake: "a leader that stepped down gave a read the wrong answers",
-		Had:     "won term 1, and had two open reads",
-		Got:     "a heartbeat of term 2. Then it won term 3, and stepped down again",
-		Rule:    "A leader that steps down answers each open read with Lost, and empties its list.",
+		Had:     "won term 1, and had two pending reads",
+		Got:     "a heartbeat from term 2, after which it won term 3 and stepped down again",
+		Rule:    "A leader that steps down must answer each pending read with Lost, and then clear its list of reads.",
 	}
 	for _, h := range []raft.Handle{first, second} {
 		want := raft.Lost
@@ -128,15 +128,15 @@ func numbersRounds(r *lab.T) {
 	}
 
 	m := spy.Mismatch{
-		Mistake: "a leader did not keep the rounds of two reads apart",
-		Had:     "been leading 3 servers",
+		Mistake: "a leader did not give two reads separate rounds",
+		Had:     "been the leader of 3 servers",
 		Got:     "two reads, one after the other",
-		Rule:    "A leader adds 1 to its counter when a read arrives, and puts the counter into the Round of each AppendEntries. A reply confirms only the reads whose number is not greater than its Round.",
+		Rule:    "A leader must add 1 to its counter when a read arrives, and put the counter into the Round of each AppendEntries. A reply confirms only the reads whose number is less than or equal to the reply's Round.",
 	}
 	m.Require(second.Round > first.Round, "a higher Round in the AppendEntries after the second read", fmt.Sprintf("Round %d, and then Round %d", first.Round, second.Round))
 
 	p.Deliver(2, first)
-	m.Got += ", and the reply of S2 to the AppendEntries between them"
+	m.Got += ", and S2's reply to the AppendEntries that it sent between them"
 	p.ExpectAnswers(m, spy.Handle, raft.Done)
 	p.ExpectAnswers(m, spy.Handle+1)
 }
@@ -148,10 +148,10 @@ func echoesRound(r *lab.T) {
 		p := spy.Fresh(r.Code.Raft)
 		out := p.DeliverAndWait(2, &raft.AppendEntries{Term: 1, PrevIndex: prevIndex, PrevTerm: raft.Term(min(prevIndex, 1)), Round: round})
 		m := spy.Mismatch{
-			Mistake: "a follower did not repeat the Round of a request",
+			Mistake: "a follower did not copy a request's Round into its reply",
 			Had:     "an empty log",
 			Got:     fmt.Sprintf("AppendEntries with PrevIndex %d and Round %d", prevIndex, round),
-			Rule:    "A follower copies Round into its reply, even if the consistency check fails.",
+			Rule:    "A follower must copy Round into its reply, even if the consistency check fails.",
 		}
 		for _, reply := range spy.Sent[*raft.AppendEntriesReply](out, 2) {
 			m.Compare("a reply", spy.Is("Round", reply.Round, round))
@@ -167,7 +167,7 @@ func readsInState(r *lab.T) {
 	}
 	twins := spy.NodeTwins{
 		Begin: func() *spy.Probe { return idleLeader(r, 3) },
-		Had:   "been leading 3 servers",
+		Had:   "been the leader of 3 servers",
 		One:   []raft.Event{&raft.Read{Handle: 1}, heartbeatTimeout},
 		Other: []raft.Event{&raft.Read{Handle: 2}, heartbeatTimeout},
 		Then:  []raft.Event{spy.From(2, reply)},
@@ -183,7 +183,7 @@ func roundInState(r *lab.T) {
 	}
 	spy.NodeTwins{
 		Begin: func() *spy.Probe { return idleLeader(r, 3) },
-		Had:   "been leading 3 servers",
+		Had:   "been the leader of 3 servers",
 		One:   []raft.Event{&raft.Read{Handle: 1}, heartbeatTimeout, spy.From(2, reply)},
 		Other: []raft.Event{heartbeatTimeout},
 		Then:  []raft.Event{heartbeatTimeout},

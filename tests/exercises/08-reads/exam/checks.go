@@ -13,7 +13,7 @@ func refusesRead(r *lab.T) {
 	spy.ExpectRefusalLikeProposal(r.Code.Raft, &raft.Read{Handle: spy.Handle}, spy.Mismatch{
 		Mistake: "a follower did not refuse a read",
 		Got:     "Read",
-		Rule:    "A follower may lack the latest writes, so only a leader answers reads. Any other server answers NotLeader, as it does for a proposal.",
+		Rule:    "A follower may lack the latest writes, so only a leader may answer a read with Done. Any other server must answer NotLeader, as it does for a proposal.",
 	})
 }
 
@@ -45,12 +45,12 @@ func confirmsOnce(r *lab.T) {
 	out.Add(p.Deliver(2, reply))
 	if out.Answered(spy.Handle, raft.Done) {
 		spy.Fail(spy.Mismatch{
-			Mistake:  "a leader answered a read that only two of five servers have confirmed",
-			Had:      "been leading 5 servers, with an open read",
-			Got:      "two replies of S2, and none of any other follower",
+			Mistake:  "a leader answered a read that only two of five servers had confirmed",
+			Had:      "been the leader of 5 servers, with a pending read",
+			Got:      "two replies from S2, and none from any other follower",
 			Expected: "no answer yet",
 			Found:    "the answer Done",
-			Rule:     "The other three servers may have a new leader. So each server confirms a read only once, however often it replies.",
+			Rule:     "The other three servers may have elected a new leader. So a leader must count each server only once per read, however often that server replies.",
 		})
 	}
 }
@@ -64,7 +64,7 @@ func clonesReads(r *lab.T) {
 		return
 	}
 	for id := raft.ID(2); id <= 5; id++ {
-		got := fmt.Sprintf("a reply of S%d, while the clone got one of S%d", id, size)
-		p.Fork("been leading 9 servers, with an open read", got, &raft.Deliver{From: id, Msg: reply}, &raft.Deliver{From: size, Msg: reply})
+		got := fmt.Sprintf("a reply from S%d, while the clone got a reply from S%d", id, size)
+		p.Fork("been the leader of 9 servers, with a pending read", got, &raft.Deliver{From: id, Msg: reply}, &raft.Deliver{From: size, Msg: reply})
 	}
 }

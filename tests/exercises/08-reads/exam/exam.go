@@ -31,17 +31,17 @@ func Exercise() lab.Exercise {
 		Tests: []lab.Test{
 			{
 				Name: "no-entry", Points: 3, Config: size(3, 1), Section: "§8",
-				What: "a Get is answered with the newest value, and leaves no entry in the log",
+				What: "a Get returns the latest value without adding an entry to the log",
 				Play: lab.Steps(noEntry),
 			},
 			{
 				Name: "old-leader", Points: 3, Config: size(5, 2), Section: "§8",
-				What: "a leader that was replaced, and does not know it, answers no Get",
+				What: "a replaced leader answers no Get, even before it learns that it was replaced",
 				Play: lab.Steps(oldLeader),
 			},
 			{
 				Name: "new-leader", Points: 3, Config: size(3, 3), Section: "§8", Seeds: 6,
-				What: "a leader answers no Get before it has committed an entry of its term",
+				What: "a leader answers no Get before it has committed an entry from its own term",
 				Play: lab.Steps(newLeader),
 			},
 			{
@@ -56,7 +56,7 @@ func Exercise() lab.Exercise {
 			},
 			{
 				Name: "own-term", Points: 2, Section: "§8", Config: fixedLatency,
-				What: "a new leader that a lagging follower confirms still waits for a commit in its term",
+				What: "a new leader waits for a commit in its term, even if a lagging follower has confirmed the read",
 				Play: lab.Steps(ownTerm),
 			},
 			{
@@ -66,7 +66,7 @@ func Exercise() lab.Exercise {
 			},
 			{
 				Name: "old-round", Points: 1, Section: "dissertation 6.4", Config: fixedLatency, Seeds: 1,
-				What: "the refusal of a request of an earlier term does not repeat its Round",
+				What: "a follower doesn't copy Round when it refuses a request from an earlier term",
 				Play: lab.Steps(oldRound),
 			},
 			{
@@ -109,13 +109,13 @@ func noEntry(r *lab.T) {
 		leader := r.Elected(waitLimit)
 		last := r.Server(leader).Raft.Last()
 		for range 3 {
-			r.Hint("A Get ends when the leader answers its Read with Done and an Index").Ask(1, waitLimit, "get", "x")
+			r.Hint("A Get can finish only if the leader answers its Read with Done and an Index").Ask(1, waitLimit, "get", "x")
 			if v := lastRead(r, 1); v != want {
-				r.Fatalf("c1 reads %q at x, where it has put %q", v, want)
+				r.Fatalf("c1 read %q from key x, although it had just set x to %q", v, want)
 			}
 		}
 		if now := r.Server(leader).Raft.Last(); now != last {
-			r.AtEntry(leader, now).Fatalf("the log of %v ends at index %d, and ended at index %d before three Gets: a Get should leave no entry", leader, now, last)
+			r.AtEntry(leader, now).Fatalf("%v's log ends at index %d after three Gets, but it ended at index %d before them. A Get must not add an entry", leader, now, last)
 		}
 	}
 }
@@ -131,14 +131,14 @@ func oldLeader(r *lab.T) {
 	r.Do("get c1 x")
 	r.Always(time.Second, func() error {
 		if len(r.Busy(1)) == 0 {
-			return fmt.Errorf("%v, which reaches no majority, has let c1 read %q at x, which is \"new\" by now: a leader should confirm its leadership with a majority", old, lastRead(r, 1))
+			return fmt.Errorf(`%v can't reach a majority, but it let c1 read %q from key x after x was set to "new". Before it answers a read, a leader must confirm with a majority that it is still the leader`, old, lastRead(r, 1))
 		}
 		return nil
 	})
 	r.Do("heal")
 	r.Answered(waitLimit, 1)
 	if v := lastRead(r, 1); v != "new" {
-		r.Fatalf("c1 reads %q at x after the heal, where \"new\" was put before", v)
+		r.Fatalf(`c1 read %q from key x after the network healed, although x was set to "new" before this Get began`, v)
 	}
 	needsMajority(r)
 }
@@ -160,10 +160,10 @@ func newLeader(r *lab.T) {
 		}
 		// The followers do not know yet that the entry is committed.
 		r.Do("crash %v", leader)
-		r.Until(waitLimit, "another server should lead", func() bool { return r.Leader() != raft.None })
+		r.Until(waitLimit, "another server should become leader", func() bool { return r.Leader() != raft.None })
 		r.Ask(3, waitLimit, "get", "x")
 		if v := lastRead(r, 3); v != want {
-			r.Fatalf("c3 reads %q at x from a new leader, but %q was committed", v, want)
+			r.Fatalf("c3 read %q from key x under a new leader, although %q was already committed", v, want)
 		}
 		r.Do("restart all")
 	}
@@ -179,15 +179,15 @@ func lostRead(r *lab.T) {
 	r.Another(waitLimit, old)
 	// The old leader learns about the new one. Its client still uses the old leader.
 	r.Do("heal")
-	r.Until(waitLimit, fmt.Sprintf("%v, which led before, should step down", old), func() bool {
+	r.Until(waitLimit, fmt.Sprintf("the old leader %v should step down", old), func() bool {
 		return r.Server(old).Raft.Role != raft.Leader
 	})
 	if n := r.Server(old).Raft.Reads; n != 0 {
-		r.Fatalf("%v does not lead any more, and still keeps %d of the reads that it was asked for: it should answer them with Lost", old, n)
+		r.Fatalf("%v stepped down, but its number of pending reads is still %d. A leader that steps down must answer its pending reads with Lost", old, n)
 	}
 	r.Answered(waitLimit, 1)
 	if v := lastRead(r, 1); v != "a" {
-		r.Fatalf("c1 reads %q at x, where \"a\" was put", v)
+		r.Fatalf(`c1 read %q from key x, although x was set to "a"`, v)
 	}
 	givesUpRead(r, awaitIdle(r)) // the run above would pass even if the read was never pending
 }

@@ -34,7 +34,7 @@ func forbidStaleReads(r *lab.T, writer kv.ClientID, reader raft.ID, rule string)
 		}
 		for _, a := range out.Answers {
 			if later[a.Handle] && a.Outcome == raft.Done && max(a.Index, r.Tap.Status(id).Commit) < written {
-				err := fmt.Errorf("%v answers a read with index %d, but the Put at index %d had completed before the read arrived: %s", id, a.Index, written, rule)
+				err := fmt.Errorf("%v answered a read with index %d, although a Put at index %d had completed before the read arrived. %s", id, a.Index, written, rule)
 				return lab.AtEntry(id, written, err)
 			}
 		}
@@ -54,8 +54,8 @@ func ownTerm(r *lab.T) {
 	r.Ask(1, waitLimit, "put", "x new")
 	r.Do("isolate %v", old) // this also drops the messages with the new commit index
 	r.Do("restart %v", lagging)
-	forbidStaleReads(r, 1, next, "a leader must have committed an entry of its own term, because its commit index may be too low before that")
-	r.Until(2*waitLimit, fmt.Sprintf("%v, which has the longer log, should lead", next), func() bool { return r.Leader() == next })
+	forbidStaleReads(r, 1, next, "A new leader's commit index may be too low, so it must commit an entry from its own term before it answers reads")
+	r.Until(2*waitLimit, fmt.Sprintf("%v has the longer log, so it should become leader", next), func() bool { return r.Leader() == next })
 	r.Do("get c3 x via %v", next)
 	r.Wait(lab.Millis(200))
 	r.Ask(2, waitLimit, "get", "x")
@@ -76,11 +76,11 @@ func waitsForCommit(r *lab.T) {
 			if a != nil && a.Outcome == raft.Done && max(a.Index, p.Applied()) < 2 {
 				spy.Fail(spy.Mismatch{
 					Mistake:  "a new leader allowed a read on a state that may be stale",
-					Had:      "won a new term, and had two older entries, of which it knows only the first to be committed",
-					Got:      "a Read, and then the replies of a follower",
+					Had:      "just become leader, with two entries from an earlier term and commit index 1",
+					Got:      "a Read, and then replies from a follower",
 					Expected: "Done with an index of at least 2",
 					Found:    fmt.Sprintf("Done with index %d", a.Index),
-					Rule:     "The old leader may have committed both entries. So a leader must have committed an entry of its own term, and answers with its commit index after that.",
+					Rule:     "The old leader may have committed both entries. So a new leader must first commit an entry from its own term, and then answer with its commit index.",
 				})
 			}
 			return a != nil
@@ -100,11 +100,11 @@ func earlierMessages(r *lab.T) {
 	if out.Answered(spy.Handle, raft.Done) {
 		spy.Fail(spy.Mismatch{
 			Mistake:  "a leader confirmed a read with a reply to an earlier message",
-			Had:      "a heartbeat in flight, as leader",
+			Had:      "sent a heartbeat as the leader",
 			Got:      "a Read, and then only the reply to that heartbeat",
 			Expected: "no answer yet",
 			Found:    "the answer Done",
-			Rule:     "A read needs a majority of replies to messages that were sent after it arrived.",
+			Rule:     "A leader may answer a read only after a majority has replied to messages that it sent after the read arrived.",
 		})
 	}
 }
@@ -125,7 +125,7 @@ func confirmsAgain(r *lab.T) {
 		r.Wait(lab.Millis(100)) // longer than a heartbeat interval and a round trip
 		r.Do("partition %v c1 c3 | %s c2", old, lab.Names(others...))
 		r.Ask(2, waitLimit, "put", fmt.Sprintf("x new%d", round))
-		forbidStaleReads(r, 2, old, "a read needs a majority of replies to messages that were sent after it arrived, so the confirmation of an earlier read does not count")
+		forbidStaleReads(r, 2, old, "A leader may answer a read only after a majority has replied to messages that it sent after the read arrived. A reply that confirmed an earlier read doesn't count")
 		r.Do("get c3 x via %v", old)
 		r.Wait(lab.Millis(15))
 		r.Do("resend %v -> %v", others[0], old)
@@ -135,7 +135,7 @@ func confirmsAgain(r *lab.T) {
 		r.Answered(waitLimit)
 	}
 	earlierMessages(r)
-	r.Rule("A leader that answers no read confirms none wrongly, so this test also needs an answer").Ask(1, waitLimit, "get", "x")
+	r.Rule("This test also requires the leader to answer a read, because a leader that never answers would otherwise pass").Ask(1, waitLimit, "get", "x")
 	ignoresOldConfirmations(r)
 	commitConfirmsNoRead(r)
 	r.Seedless(func() { promise.CheckReads(r.Code.Raft) })
@@ -152,23 +152,23 @@ func oldRound(r *lab.T) {
 	replies := spy.Sent[*raft.AppendEntriesReply](p.DeliverAndWait(2, &raft.AppendEntries{Term: 1, Round: round}), 2)
 	if len(replies) == 0 {
 		spy.Fail(spy.Mismatch{
-			Mistake:  "a follower did not refuse a message from an older term",
-			Had:      "the term 3",
-			Got:      fmt.Sprintf("a late AppendEntries of term 1, with Round %d", round),
+			Mistake:  "a follower did not reply to a request from an older term",
+			Had:      "term 3",
+			Got:      fmt.Sprintf("a late AppendEntries with Term 1 and Round %d", round),
 			Expected: "a refusal without that Round",
 			Found:    "no reply",
-			Rule:     "A request of an older term changes nothing, and its reply refuses it with the newer term.",
+			Rule:     "A server must refuse a request from an older term and change nothing. Its reply must carry its own, newer term.",
 		})
 	}
 	for _, reply := range replies {
 		if reply.Round == round {
 			spy.Fail(spy.Mismatch{
-				Mistake:  "a follower repeated the Round of a message from an older term",
-				Had:      "the term 3",
-				Got:      fmt.Sprintf("a late AppendEntries of term 1, with Round %d", round),
+				Mistake:  "a follower copied the Round of a request from an older term",
+				Had:      "term 3",
+				Got:      fmt.Sprintf("a late AppendEntries with Term 1 and Round %d", round),
 				Expected: "a refusal without that Round",
 				Found:    fmt.Sprintf("a refusal with Round %d", round),
-				Rule:     "The sender leads term 3 by now, and would take the Round for a confirmation. So such a refusal has only the term.",
+				Rule:     "The sender is now the leader of term 3. If its counter has started again, as it does after a restart, it could mistake the old Round for a confirmation of a new read. So this refusal must not copy Round.",
 			})
 		}
 	}
@@ -185,11 +185,11 @@ func refusesUnlessLeader(r *lab.T) {
 	if out := p.Step(read); !out.Answered(spy.Handle, raft.NotLeader, raft.Lost) {
 		spy.Fail(spy.Mismatch{
 			Mistake:  "a follower did not refuse a read",
-			Had:      "the role of a follower",
+			Had:      "been a follower",
 			Got:      "a Read",
 			Expected: "the answer NotLeader",
 			Found:    out.Outcome(spy.Handle),
-			Rule:     "A server that does not lead answers NotLeader.",
+			Rule:     "A server that isn't the leader must answer NotLeader.",
 		})
 	}
 
@@ -202,21 +202,21 @@ func givesUpRead(r *lab.T, leader raft.ID) {
 	if out := p.Step(&raft.Read{Handle: spy.Handle}); out.Answer(spy.Handle) != nil {
 		spy.Fail(spy.Mismatch{
 			Mistake:  "a leader answered a read before any follower had replied",
-			Had:      "the role of a leader",
+			Had:      "been the leader",
 			Got:      "a Read",
 			Expected: "no answer yet",
 			Found:    out.Outcome(spy.Handle),
-			Rule:     "Another server may lead by now. So a leader first confirms its leadership with a majority.",
+			Rule:     "Another server may have become leader. So before it answers a read, a leader must confirm with a majority that it is still the leader.",
 		})
 	}
 	if out := p.Depose(r.Others(leader)[0]); !out.Answered(spy.Handle, raft.Lost, raft.NotLeader) {
 		spy.Fail(spy.Mismatch{
-			Mistake:  "a leader stepped down and did not give up its read",
-			Had:      "a read that no follower has confirmed, as leader",
-			Got:      "an AppendEntries of the next term",
+			Mistake:  "a leader stepped down without refusing its pending read",
+			Had:      "been the leader, with a read that no follower had confirmed",
+			Got:      "an AppendEntries from the next term",
 			Expected: "the answer Lost",
 			Found:    out.Outcome(spy.Handle),
-			Rule:     "A former leader can no longer confirm the read, so the answer is Lost.",
+			Rule:     "A former leader can no longer get the read confirmed, so it must answer Lost.",
 		})
 	}
 }
@@ -230,6 +230,6 @@ func answersWhenConfirmed(r *lab.T) {
 		return nil
 	}
 	r.Do("get c1 x via %v", leader)
-	r.Hint("A leader answers Done when a majority, including itself, has confirmed the read. It checks that when the read arrives, and after each reply").
-		Until(waitLimit, fmt.Sprintf("%v should answer the read of c1", leader), func() bool { return done })
+	r.Hint("A leader must answer Done once a majority, including itself, has confirmed the read. It must check for that majority when the read arrives, and after each reply").
+		Until(waitLimit, fmt.Sprintf("%v should answer c1's read", leader), func() bool { return done })
 }

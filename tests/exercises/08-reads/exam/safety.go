@@ -36,10 +36,10 @@ func leadAndRead(p *spy.Probe, reads ...raft.Handle) []raft.Event {
 func ignoresOldConfirmations(r *lab.T) {
 	for _, restarts := range []bool{false, true} {
 		m := spy.Mismatch{
-			Mistake: "a leader answered a read that no follower has confirmed",
+			Mistake: "a leader answered a read that no follower had confirmed",
 			Had:     "answered reads in term 1, and then won term 3",
 			Got:     "a Read",
-			Rule:    "A new leader may have committed a write that this read misses. So only a reply of the current term counts, to a message that was sent after the read arrived.",
+			Rule:    "A newer leader may have committed a write that this read would miss. So a reply may count only if it has the current term, and answers a message that was sent after the read arrived.",
 		}
 		p := spy.Fresh(r.Code.Raft)
 		late := leadAndRead(p, 1, 2, 3)
@@ -56,8 +56,8 @@ func ignoresOldConfirmations(r *lab.T) {
 
 		m.Require(!p.Step(&raft.Read{Handle: spy.Handle}).Answered(spy.Handle, raft.Done), "no answer yet", "the answer Done")
 		for _, ev := range late {
-			m.Got = "a Read, and then replies to earlier messages. The last is " + spy.DescribeEvent(ev)
-			m.Require(!p.Step(ev).Answered(spy.Handle, raft.Done), "no answer Done", "the answer Done")
+			m.Got = "a Read, and then replies to earlier messages, ending with " + spy.DescribeEvent(ev)
+			m.Require(!p.Step(ev).Answered(spy.Handle, raft.Done), "no answer with the Outcome Done", "the answer Done")
 		}
 	}
 }
@@ -72,9 +72,9 @@ func commitConfirmsNoRead(r *lab.T) {
 	p.Step(&raft.Read{Handle: spy.Handle})
 	m := spy.Mismatch{
 		Mistake: "a leader confirmed a read with a reply to an earlier message",
-		Had:     "its no-op in flight, as leader",
+		Had:     "just become leader, and sent its no-op",
 		Got:     "a Read, and then only the late acknowledgement of that no-op",
-		Rule:    "A new leader may have been elected since S2 replied. So even after a commit, a read needs a majority of replies to later messages.",
+		Rule:    "A newer leader may have been elected since S2 replied. So even if a reply commits an entry, it may confirm a read only if it answers a message that was sent after the read arrived.",
 	}
 	m.Require(!p.Deliver(2, spy.Reply(request, 0)).Answered(spy.Handle, raft.Done), "no answer yet", "the answer Done")
 }
@@ -86,10 +86,10 @@ func inventsNoRound(r *lab.T) {
 	leadAndRead(p, 1, 2, 3)
 	p.DeliverAndWait(2, &raft.AppendEntries{Term: 2, Round: 9})
 	m := spy.Mismatch{
-		Mistake: "a follower confirmed a round that its leader has not begun",
-		Had:     "seen higher rounds in the terms 1 and 2",
-		Got:     "AppendEntries of term 3, with Round 1",
-		Rule:    "This reply would confirm reads that arrive after it was sent. So a follower copies the Round of the request.",
+		Mistake: "a follower confirmed a round that its leader had not started",
+		Had:     "seen higher rounds in terms 1 and 2",
+		Got:     "AppendEntries with Term 3 and Round 1",
+		Rule:    "This reply could confirm reads that arrive after it was sent. So a follower must copy Round from the request that it is answering.",
 	}
 	for _, reply := range spy.Sent[*raft.AppendEntriesReply](p.DeliverAndWait(3, &raft.AppendEntries{Term: 3, Round: 1}), 3) {
 		m.Require(reply.Round <= 1, "a reply with Round 1", fmt.Sprintf("Round %d", reply.Round))
@@ -104,10 +104,10 @@ func readsAloneAfterRestart(r *lab.T) {
 	completed := len(p.Total().Saves)
 	p.SlowDisk = true
 	m := spy.Mismatch{
-		Mistake: "a single server allowed a read on a stale state",
-		Had:     "restarted with two entries, which it had committed before",
+		Mistake: "the only server of a cluster allowed a read on a stale state",
+		Had:     "restarted with two entries that it had committed before the crash",
 		Got:     "an election timeout, and reads while its disk was writing",
-		Rule:    "The commit index of a restarted server is too low. So even a single server answers no read before it has committed an entry of its term.",
+		Rule:    "After a restart, the commit index may be too low. So even a single server must commit an entry from its current term before it answers reads.",
 	}
 	step := func(ev raft.Event) {
 		for _, a := range p.Step(ev).Answers {
@@ -135,9 +135,9 @@ func waitsInEachTerm(r *lab.T) {
 	p.Elect()
 	m := spy.Mismatch{
 		Mistake: "a new leader allowed a read on a state that may be stale",
-		Had:     "led term 1, got entry 2 from the leader of term 2, and won term 3",
-		Got:     "a Read, and then the replies of a follower",
-		Rule:    "The leader of term 2 may have committed entry 2. So in each of its terms, a leader answers no read before it has committed an entry of that term.",
+		Had:     "been the leader in term 1, received entry 2 from the leader of term 2, and won term 3",
+		Got:     "a Read, and then replies from a follower",
+		Rule:    "The leader of term 2 may have committed entry 2. So each time a server becomes leader, it must commit an entry from its new term before it answers reads.",
 	}
 	p.Replicate(2, 1, p.Step(&raft.Read{Handle: spy.Handle}), func(out *spy.Effects, _ raft.Index) bool {
 		a := out.Answer(spy.Handle)

@@ -29,20 +29,20 @@ func checks() []lab.Test {
 	return []lab.Test{
 		ladder.Check("refuses-read", "a follower refuses a read", refusesRead),
 		ladder.Check("confirms-once", "each server confirms a read only once", confirmsOnce),
-		ladder.Check("clones-reads", "a leader and its clone do not share the confirmations of a read", clonesReads),
+		ladder.Check("clones-reads", "a leader and its clone do not share a read's confirmations", clonesReads),
 		ladder.Check("answers-read", "a leader answers a read once, with its commit index", answersRead),
-		ladder.Check("confirms-each-read", "each open read is answered once, when exactly a majority has confirmed it", confirmsEachRead),
-		ladder.Check("loses-reads-once", "each open read gets the answer Lost only once", losesReadsOnce),
+		ladder.Check("confirms-each-read", "each pending read is answered once, as soon as a majority has confirmed it", confirmsEachRead),
+		ladder.Check("loses-reads-once", "each pending read gets the answer Lost only once", losesReadsOnce),
 		ladder.Check("numbers-rounds", "each read begins a new round, and a reply confirms the reads up to its round", numbersRounds),
-		ladder.Check("repeats-round", "a follower repeats the Round of a request, even in a refusal", echoesRound),
-		ladder.Check("after-no-op", "the commit of its no-op lets a leader answer reads", readsAfterNoOp),
-		ladder.Check("state-reads", "Clone and AppendState cover the open reads", readsInState),
-		ladder.Check("state-round", "Clone and AppendState cover the counter of rounds", roundInState),
+		ladder.Check("repeats-round", "a follower copies a request's Round, even if the consistency check fails", echoesRound),
+		ladder.Check("after-no-op", "a leader answers reads once its no-op is committed", readsAfterNoOp),
+		ladder.Check("state-reads", "Clone and AppendState cover the pending reads", readsInState),
+		ladder.Check("state-round", "Clone and AppendState cover the round counter", roundInState),
 
 		// These parts of graded tests double as checks, so that the next exercise reruns them.
-		ladder.Check("read-lost", "a leader that steps down answers its open reads with Lost", refusesUnlessLeader, cluster...),
-		ladder.Check("later-messages", "the reply to an earlier message confirms no read", earlierMessages),
-		ladder.Check("no-old-round", "the refusal of an older term does not repeat its Round", oldRound, cluster...),
+		ladder.Check("read-lost", "a leader that steps down answers its pending reads with Lost", refusesUnlessLeader, cluster...),
+		ladder.Check("later-messages", "a reply to a message sent before a read doesn't confirm that read", earlierMessages),
+		ladder.Check("no-old-round", "a follower doesn't copy Round when it refuses a request from an earlier term", oldRound, cluster...),
 		ladder.Check("waits-for-commit", "a new leader answers no read before a commit in its term", waitsForCommit),
 	}
 }

@@ -32,30 +32,30 @@ func addsServerAgain(r *lab.T) {
 	commitChange(p, spy.Handle+1, founders)
 
 	m := spy.Mismatch{
-		Mistake: "a leader did not send its log to a server that has joined again",
+		Mistake: "a leader mishandled a server that was removed and then added again",
 		Had:     "added the learner S4, which acknowledged two entries, and then removed it",
-		Got:     "a request to add S4 again, and the replies of an S4 with an empty log",
-		Rule:    "Each server that a change adds gets a matchIndex of 0, and the index of the new entry as its nextIndex.",
+		Got:     "a request to add S4 again, and replies from S4, whose log is now empty",
+		Rule:    "For each server that a change adds, the leader must set matchIndex to 0, and nextIndex to the new entry's index.",
 	}
 	sent := p.Step(changeTo(spy.Handle+2, withS4))
 	if first := p.NextRequest(4, sent); first != nil {
 		m.Require(first.PrevIndex >= 3, "a first AppendEntries with PrevIndex 3", fmt.Sprintf("PrevIndex %d", first.PrevIndex))
 	}
-	m.Require(p.Replicate(4, 0, sent, spy.UpTo(4)), "AppendEntries that bring S4 all four entries", "no such messages")
+	m.Require(p.Replicate(4, 0, sent, spy.UpTo(4)), "AppendEntries messages that give S4 all four entries", "no such messages")
 }
 
 // endsChangeOnce checks that an accepted change gets exactly one of Done and Lost.
 func endsChangeOnce(r *lab.T) {
 	m := spy.Mismatch{
-		Mistake: "an accepted change got the wrong answers",
+		Mistake: "a leader gave an accepted change the wrong answers",
 		Had:     "accepted a change that adds the learner S4",
-		Rule:    "An accepted change gets one second answer: Done when the commit index reaches its index, or Lost if the leader steps down first.",
+		Rule:    "After Accepted, a leader must answer a change exactly once more: Done when the change is committed, or Lost if the leader steps down first.",
 	}
 
 	p := committedLeader(r)
 	commitChange(p, spy.Handle, withS4)
 	p.Depose(2)
-	m.Got = "the acknowledgements of S2 and S3, and then a heartbeat of the next term"
+	m.Got = "acknowledgements from S2 and S3, and then a heartbeat from the next term"
 	p.ExpectAnswers(m, spy.Handle, raft.Accepted, raft.Done)
 
 	p = committedLeader(r)
@@ -63,7 +63,7 @@ func endsChangeOnce(r *lab.T) {
 	p.Depose(2)
 	p.Deliver(2, &raft.AppendEntries{Term: 2, PrevIndex: 2, PrevTerm: 1, Entries: spy.Log(1, 1, 2)[2:], Commit: 3})
 	p.LeadBriefly()
-	m.Got = "the entries of the next leader, which commits the change. Then it won term 3, and stepped down again"
+	m.Got = "entries from the next leader, which committed the change; it then won term 3 and stepped down again"
 	p.ExpectAnswers(m, spy.Handle, raft.Accepted, raft.Lost)
 }
 
@@ -71,7 +71,7 @@ func endsChangeOnce(r *lab.T) {
 func changeInState(r *lab.T) {
 	spy.NodeTwins{
 		Begin: func() *spy.Probe { return committedLeader(r) },
-		Had:   "been leading 3 servers",
+		Had:   "been the leader of 3 servers",
 		One:   []raft.Event{changeTo(1, withS4)},
 		Other: []raft.Event{changeTo(2, withS4)},
 		Then:  []raft.Event{spy.From(2, &raft.AppendEntries{Term: 2})},
@@ -93,13 +93,13 @@ func expectFirstAnswer(p *spy.Probe, m spy.Mismatch, config raft.Config, want ra
 	m.Compare("", spy.Is("the last index", p.Status().Last(), last))
 }
 
-const idleFounders = "the voters S1, S2 and S3, as a leader that has committed its whole log"
+const idleFounders = "been the leader of the voters S1, S2 and S3, with its whole log committed"
 
 // changesOneVoter checks that a leader may remove one voter, but not two.
 func changesOneVoter(r *lab.T) {
 	m := spy.Mismatch{
 		Had:  idleFounders,
-		Rule: "A leader counts the voters that a request adds, and those that it removes. If the sum is more than 1, it answers Invalid, and appends nothing.",
+		Rule: "A leader must count the voters that a request adds, plus those that it removes. If the total is more than 1, it must answer Invalid and append nothing. A change of one voter is valid.",
 	}
 	p := committedLeader(r)
 	expectFirstAnswer(p, m, raft.Config{Voters: ids(1)}, raft.Invalid)
@@ -109,8 +109,8 @@ func changesOneVoter(r *lab.T) {
 // postponesChanges checks that a leader answers Busy until its no-op and the previous change are committed.
 func postponesChanges(r *lab.T) {
 	m := spy.Mismatch{
-		Had:  "no committed entry of its term, as leader",
-		Rule: "A leader answers Busy, and appends nothing, until it has committed an entry of its term, and while its latest configuration is not committed.",
+		Had:  "just become leader, and had committed no entry from its term yet",
+		Rule: "A leader must answer Busy and append nothing if it hasn't yet committed an entry from its own term, or if its latest configuration isn't committed. Otherwise it must accept a valid change.",
 	}
 	p := spy.Fresh(r.Code.Raft)
 	p.Elect()
@@ -119,12 +119,12 @@ func postponesChanges(r *lab.T) {
 	p = committedLeader(r)
 	m.Had = idleFounders
 	expectFirstAnswer(p, m, withS4, raft.Accepted)
-	m.Had = "a change that is not committed, as leader"
+	m.Had = "been the leader, with an uncommitted change"
 	expectFirstAnswer(p, m, founders, raft.Busy)
 
 	p = committedLeader(r)
 	commitChange(p, spy.Handle, withS4)
-	m.Had = "a committed change as its last entry, as leader"
+	m.Had = "been the leader, with a committed change as its last entry"
 	expectFirstAnswer(p, m, founders, raft.Accepted)
 }
 
@@ -133,20 +133,20 @@ func promotesLearners(r *lab.T) {
 	promoted := raft.Config{Voters: ids(1, 2, 3, 4)}
 	m := spy.Mismatch{
 		Had:  idleFounders,
-		Rule: "A new voter must be a learner, or the answer is Invalid. While its matchIndex is below the commit index, the answer is Busy.",
+		Rule: "If a new voter isn't a learner yet, the leader must answer Invalid. If the learner's matchIndex is below the commit index, the leader must answer Busy. Otherwise it must accept the promotion.",
 	}
 	p := committedLeader(r)
 	expectFirstAnswer(p, m, promoted, raft.Invalid)
 
 	p = committedLeader(r)
 	p.Replicate(4, 0, commitChange(p, spy.Handle, withS4), spy.UpTo(2))
-	m.Had = "been leading, with all entries acknowledged by learner S4"
+	m.Had = "been the leader, and the learner S4 had acknowledged all entries"
 	expectFirstAnswer(p, m, promoted, raft.Accepted)
 
 	p = committedLeader(r)
 	p.Replicate(4, 0, commitChange(p, spy.Handle, withS4), spy.UpTo(2))
 	p.Replicate(2, 2, p.Step(spy.Commands(spy.Handle-1)), spy.UpTo(3))
 	p.Step(heartbeatTimeout) // some leaders only count copies on a heartbeat
-	m.Had = "been leading, with learner S4 missing the last committed entry"
+	m.Had = "been the leader, and the learner S4 lacked the last committed entry"
 	expectFirstAnswer(p, m, promoted, raft.Busy)
 }

@@ -24,10 +24,10 @@ func expectConfig(p *spy.Probe, want raft.Config, index raft.Index, m spy.Mismat
 	if st.Config.Equal(&want) && st.ConfigIndex == index {
 		return
 	}
-	m.Mistake = "a server does not use the latest configuration in its log"
+	m.Mistake = "a server did not report the configuration that it should be using"
 	m.Expected = describeConfig(want, index)
 	m.Found = describeConfig(st.Config, st.ConfigIndex)
-	m.Rule = "A configuration counts from the moment at which it is in the log, and only while it is there. Inspect reports it in st.Config and st.ConfigIndex."
+	m.Rule = "A server must use the latest configuration in its log, committed or not, and stop using it if that entry is removed. Inspect must report it in st.Config and st.ConfigIndex."
 	spy.Fail(m)
 }
 
@@ -37,10 +37,10 @@ func readsConfig(r *lab.T) {
 	expectConfig(p, founders, 0, spy.Mismatch{Had: "no state yet", Got: "Start with the servers S1, S2 and S3"})
 
 	p.Deliver(2, &raft.AppendEntries{Term: 1, Entries: configLog(withS4)})
-	expectConfig(p, withS4, 2, spy.Mismatch{Had: "an empty log", Got: "two entries, of which the second adds the learner S4"})
+	expectConfig(p, withS4, 2, spy.Mismatch{Had: "an empty log", Got: "two entries, the second of which adds the learner S4"})
 
 	p.Deliver(3, &raft.AppendEntries{Term: 2, PrevIndex: 1, PrevTerm: 1, Entries: spy.Log(1, 2)[1:]})
-	expectConfig(p, founders, 0, spy.Mismatch{Had: "an entry at index 2 that adds the learner S4", Got: "another entry for index 2"})
+	expectConfig(p, founders, 0, spy.Mismatch{Had: "an entry at index 2 that adds the learner S4", Got: "a different entry for index 2"})
 }
 
 // committedLeader returns a term 1 leader whose no-op both followers have acknowledged.
@@ -64,7 +64,7 @@ func requestChange(p *spy.Probe, to raft.Config) *spy.Effects {
 			Got:      fmt.Sprintf("ChangeMembership with the voters %v and the learners %v", to.Voters, to.Learners),
 			Expected: "an Answer with the request's Handle and the Outcome Accepted",
 			Found:    out.Outcome(spy.Handle),
-			Rule:     "A leader appends the new configuration to its log, and answers at once.",
+			Rule:     "A leader must append the new configuration to its log, and answer at once.",
 		})
 	}
 	return out
@@ -74,19 +74,19 @@ func requestChange(p *spy.Probe, to raft.Config) *spy.Effects {
 func appendsChange(r *lab.T) {
 	p := committedLeader(r)
 	sent := requestChange(p, withS4)
-	m := spy.Mismatch{Had: "one entry, as the leader of S1, S2 and S3", Got: "ChangeMembership that adds the learner S4"}
+	m := spy.Mismatch{Had: "been the leader of S1, S2 and S3, with one entry", Got: "ChangeMembership that adds the learner S4"}
 	expectConfig(p, withS4, 2, m)
 	m.Mistake = "a leader named the wrong entry in its answer"
-	m.Rule = "A leader answers a change with Accepted, and with the index and the term of the new entry."
+	m.Rule = "A leader must answer a change with Accepted, and with the new entry's index and term."
 	answer := p.ExpectAnswers(m, spy.Handle, raft.Accepted)
 	m.Compare("an Answer", spy.Is("Index", answer.Index, 2), spy.Is("Term", answer.Term, 1))
 
 	p.Situation = "as a leader that has just added the learner S4"
 	if !p.Replicate(4, 0, sent, spy.UpTo(2)) {
 		m.Mistake = "a leader did not send its log to a new server"
-		m.Expected = "AppendEntries that bring S4 both entries"
+		m.Expected = "AppendEntries messages that give S4 both entries"
 		m.Found = "no such messages"
-		m.Rule = "A leader sends to all servers of its configuration, also to learners. A new one needs a nextIndex."
+		m.Rule = "A leader must send its log to every member of its configuration, including learners. So it needs a nextIndex for each new member."
 		spy.Fail(m)
 	}
 }
@@ -96,7 +96,7 @@ func refusesChange(r *lab.T) {
 	spy.ExpectRefusalLikeProposal(r.Code.Raft, changeTo(spy.Handle, withS4), spy.Mismatch{
 		Mistake: "a follower did not refuse a change",
 		Got:     "ChangeMembership that adds the learner S4",
-		Rule:    "A change is an entry, and only a leader adds entries. Any other server answers NotLeader, as it does for a proposal.",
+		Rule:    "A change is a log entry, and only a leader may add entries. Any other server must answer NotLeader, as it does for a proposal.",
 	})
 }
 
@@ -117,42 +117,42 @@ func countsVoters(r *lab.T) {
 			Got:      got,
 			Expected: expected,
 			Found:    found,
-			Rule:     "Votes, commits and reads each need a majority of the current voters; two of four are not a majority.",
+			Rule:     "Elections, commits and reads must each have a majority of the current voters. Two of four isn't a majority.",
 		})
 	}
 	p := followerIn(r, raft.Config{Voters: ids(1, 2, 3, 4)})
 	p.Step(&raft.TimerFired{Key: raft.TimerElection})
 	p.Deliver(2, &raft.RequestVoteReply{Term: p.Status().Term, Granted: true})
 	if p.Status().Role == raft.Leader {
-		fail("a candidate won without a majority", "an election timeout, and the vote of S2", "a candidate", "a leader")
+		fail("a candidate won without a majority", "an election timeout, and S2's vote", "a candidate", "a leader")
 	}
 
 	sent := p.Elect()
 	p.Replicate(2, 2, sent, spy.UpTo(3))
 	if commit := p.Status().Commit; commit > 2 {
-		fail("a leader committed an entry without a majority", "all votes, and then only the acknowledgement of S2 for its no-op", "the commit index 2", fmt.Sprintf("the commit index %d", commit))
+		fail("a leader committed an entry without a majority", "all votes, and then an acknowledgement of its no-op from S2 only", "commit index 2", fmt.Sprintf("commit index %d", commit))
 	}
 
 	p.Replicate(3, 2, sent, spy.UpTo(3))
 	isDone := func(out *spy.Effects, _ raft.Index) bool { return out.Answered(spy.Handle, raft.Done) }
 	if p.Replicate(2, 3, p.Step(&raft.Read{Handle: spy.Handle}), isDone) {
-		fail("a leader answered a read without a majority", "a Read, and then only replies of S2", "no answer yet", "the answer Done")
+		fail("a leader answered a read without a majority", "a Read, and then replies from S2 only", "no answer yet", "the answer Done")
 	}
 }
 
 // leadsAllMembers checks that a leader replicates to a learner that its predecessor added.
 func leadsAllMembers(r *lab.T) {
-	const rule = "A new leader needs a nextIndex for each member of its configuration, and sends its log to each of them."
+	const rule = "A new leader must set a nextIndex for each member of its configuration, and send its log to each of them."
 	p := followerIn(r, withS4)
 	p.Situation = "with an entry that adds the learner S4"
 	p.PanicRule = rule
 
 	if !p.Replicate(4, 2, p.Elect(), spy.UpTo(3)) {
 		spy.Fail(spy.Mismatch{
-			Mistake:  "a new leader did not send its entries to a server that has joined earlier",
-			Had:      "an entry of the previous leader that adds the learner S4",
+			Mistake:  "a new leader did not send its entries to a server that joined earlier",
+			Had:      "an entry from the previous leader that adds the learner S4",
 			Got:      "the votes of a majority",
-			Expected: "AppendEntries that bring S4 the new no-op",
+			Expected: "AppendEntries messages that give S4 the new no-op",
 			Found:    "no such messages",
 			Rule:     rule,
 		})
@@ -178,14 +178,14 @@ func acknowledgeChange(p *spy.Probe, sent *spy.Effects) *spy.Effects {
 
 // secondAnswer checks that a change gets Done on commit, or Lost if the leader steps down.
 func secondAnswer(r *lab.T) {
-	m := spy.Mismatch{Mistake: "an accepted change got no second answer", Had: "accepted a change that adds the learner S4"}
+	m := spy.Mismatch{Mistake: "a leader did not give an accepted change the right second answer", Had: "accepted a change that adds the learner S4"}
 
 	p := committedLeader(r)
 	if out := acknowledgeChange(p, requestChange(p, withS4)); !out.Answered(spy.Handle, raft.Done) {
-		m.Got = "the acknowledgements of S2 and S3"
+		m.Got = "acknowledgements from S2 and S3"
 		m.Expected = "an Answer with the request's Handle and the Outcome Done"
 		m.Found = out.Outcome(spy.Handle)
-		m.Rule = "The operator waits until the change is committed, and only the leader can say when it is."
+		m.Rule = "The operator is waiting for the result. So the leader must answer Done when the change is committed."
 		spy.Fail(m)
 	}
 
@@ -195,7 +195,7 @@ func secondAnswer(r *lab.T) {
 		m.Got = "a heartbeat from the leader of the next term"
 		m.Expected = "an Answer with the request's Handle and the Outcome Lost"
 		m.Found = out.Outcome(spy.Handle)
-		m.Rule = "A leader that steps down cannot tell whether the change will be committed, so the operator must ask again."
+		m.Rule = "A leader that steps down can't tell whether the change will be committed. So it must answer Lost, and the operator will ask again."
 		spy.Fail(m)
 	}
 }
@@ -205,10 +205,10 @@ func removedLeaderStepsDown(r *lab.T) {
 	p := committedLeader(r)
 	acknowledgeChange(p, requestChange(p, withoutS1))
 	m := spy.Mismatch{
-		Mistake: "a removed leader did not step down as it should",
+		Mistake: "a leader did not step down correctly after its removal was committed",
 		Had:     "appended its own removal at index 2, in term 1",
-		Got:     "the acknowledgements of both remaining voters",
-		Rule:    "A leader that is no longer a voter answers Done when that change is committed. It then becomes a follower in the same term, and knows no leader.",
+		Got:     "acknowledgements from both remaining voters",
+		Rule:    "When a leader's own removal is committed, it must answer Done. It must then become a follower in the same term, and set its known leader to raft.None.",
 	}
 	st := p.Status()
 	m.Compare("", spy.Is("st.Role", st.Role, raft.Follower), spy.Is("st.Term", st.Term, 1), spy.Is("st.Leader", st.Leader, raft.None))

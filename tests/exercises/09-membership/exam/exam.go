@@ -31,17 +31,17 @@ func Exercise() lab.Exercise {
 		Tests: []lab.Test{
 			{
 				Name: "learner", Points: 3, Config: size(3, 1), Section: "dissertation 4.2.1",
-				What: "a new server receives the log, but has no vote yet",
+				What: "a new server receives the log, but doesn't count toward majorities yet",
 				Play: lab.Steps(addLearner),
 			},
 			{
 				Name: "promote", Points: 3, Config: size(3, 1), Section: "dissertation 4.1",
-				What: "a learner that has caught up becomes a voter, and counts",
+				What: "a learner that has caught up becomes a voter, and counts toward majorities",
 				Play: lab.Steps(promote),
 			},
 			{
 				Name: "remove", Points: 3, Config: size(3, 1), Section: "dissertation 4.1",
-				What: "a server that was removed does not count any more",
+				What: "a removed server no longer counts toward majorities",
 				Play: lab.Steps(removeFollower),
 			},
 			{
@@ -51,7 +51,7 @@ func Exercise() lab.Exercise {
 			},
 			{
 				Name: "one-at-a-time", Points: 3, Config: size(4, 2), Section: "dissertation 4.1", Seeds: 4,
-				What: "a change waits until the previous change and an entry of the leader's term are committed",
+				What: "a change waits until the previous change and an entry from the leader's term are committed",
 				Play: lab.Steps(oneAtATime),
 			},
 			{
@@ -76,7 +76,7 @@ func Exercise() lab.Exercise {
 			},
 			{
 				Name: "learners-elect", Points: 1, Section: "dissertation 4.2.1", Config: size(3, 1), Seeds: 1,
-				What: "the votes of learners elect no leader, but every server answers a request for its vote",
+				What: "learners' votes can't elect a leader, but every server answers vote requests",
 				Play: lab.Steps(learnersCannotElect),
 			},
 			{
@@ -86,12 +86,12 @@ func Exercise() lab.Exercise {
 			},
 			{
 				Name: "returns", Points: 1, Section: "dissertation 4.1", Config: size(3, 1), Seeds: 1,
-				What: "a server whose entry with a configuration is replaced returns to the earlier one",
+				What: "a server returns to the previous configuration if its latest is overwritten",
 				Play: lab.Steps(revertsConfig),
 			},
 			{
 				Name: "in-snapshots", Points: 2, Section: "§7, dissertation 4.1", Config: compacting,
-				What: "a snapshot has the configuration at its index, and brings it to a follower",
+				What: "a snapshot holds the configuration at its index, and passes it on to a follower",
 				Play: lab.Steps(inSnapshots),
 			},
 			lab.Sound(1, size(3, 2), "add s4", "load append 1", "promote s4", "remove s1"),
@@ -111,17 +111,17 @@ var unreliable = lab.Settings("servers 3", "clients 3", "keys 2", "latency 1ms..
 // awaitConfig waits until the leader has committed the given configuration.
 func awaitConfig(r *lab.T, voters, learners []raft.ID) {
 	want := raft.Config{Voters: voters, Learners: learners}
-	r = r.Hint("The test waits for the answers to ChangeMembership, and for the new configuration in st.Config and st.ConfigIndex")
+	r = r.Hint("The leader must answer ChangeMembership, and Inspect must report the new configuration in st.Config and st.ConfigIndex")
 	r.Explain(r.Stands).Wants(2*waitLimit, fmt.Sprintf("the configuration %q should be committed", want.String()), func() string {
 		l := r.Leader()
 		if l == raft.None {
-			return "nobody leads"
+			return "there is no leader"
 		}
 		switch s := &r.Server(l).Raft; {
 		case !slices.Equal(s.Config.Voters, voters) || !slices.Equal(s.Config.Learners, learners):
-			return fmt.Sprintf("%v leads with the configuration %q", l, s.Config.String())
+			return fmt.Sprintf("the leader %v has the configuration %q", l, s.Config.String())
 		case s.ConfigIndex > s.Commit:
-			return fmt.Sprintf("%v leads and has it at index %d, but has committed no more than index %d", l, s.ConfigIndex, s.Commit)
+			return fmt.Sprintf("the leader %v has it at index %d, and its commit index is only %d", l, s.ConfigIndex, s.Commit)
 		}
 		return ""
 	})
@@ -135,7 +135,7 @@ func addLearner(r *lab.T) {
 	r.Appends(waitLimit, 0, 5)
 	r.Do("add s4")
 	awaitConfig(r, ids(1, 2, 3), ids(4))
-	r.Prefix("when s4 has joined: ").Everywhere(waitLimit, "x", "0.1.2.3.4.", 4)
+	r.Prefix("after s4 joined: ").Everywhere(waitLimit, "x", "0.1.2.3.4.", 4)
 	// Cut off the other two voters. The leader can then commit only by wrongly counting the learner.
 	leader := r.Elected(waitLimit)
 	var out []raft.ID
@@ -151,11 +151,11 @@ func addLearner(r *lab.T) {
 	_, _ = r.Session.Do("timeout s4")
 	r.Always(700*time.Millisecond, func() error {
 		if now := r.Server(leader).Raft.Commit; now > before {
-			err := fmt.Errorf("%v has committed index %d, but it reaches no other voter: a learner does not count", leader, now)
+			err := fmt.Errorf("%v committed index %d, although it can't reach any other voter. A leader must not count a learner's copy", leader, now)
 			return lab.AtEntry(leader, now, err)
 		}
 		if s := r.Server(4); s.Raft.Role != raft.Follower {
-			return fmt.Errorf("s4 is a %v, but a learner should not start an election", s.Raft.Role)
+			return fmt.Errorf("the learner s4 became a %v. A learner must not start an election", s.Raft.Role)
 		}
 		return nil
 	})
@@ -175,7 +175,7 @@ func promote(r *lab.T) {
 	leader := r.Elected(waitLimit)
 	other := leader%3 + 1
 	r.Do("crash %v %v", leader, other)
-	r.Prefix("with %v and %v of five down: ", leader, other).Ask(1, 2*waitLimit, "append", "x more")
+	r.Prefix("with five voters, of which %v and %v are down: ", leader, other).Ask(1, 2*waitLimit, "append", "x more")
 	r.Everywhere(waitLimit, "x", "0.1.2.more", 4, 5)
 	foundersConfirmNoRead(r)
 	r.Seedless(func() { countsFourVoters(r, logSources()) })
@@ -197,7 +197,7 @@ func removeFollower(r *lab.T) {
 	r.Do("append c1 x no.")
 	r.Always(700*time.Millisecond, func() error {
 		if l := r.Leader(); l != raft.None && r.Server(l).Raft.Commit > before {
-			err := fmt.Errorf("%v has committed index %d, but of the two voters %v one is down", l, r.Server(l).Raft.Commit, left)
+			err := fmt.Errorf("%v committed index %d, although one of the two voters %v is down. A majority of two voters needs both, and a removed server must not count", l, r.Server(l).Raft.Commit, left)
 			return lab.AtEntry(l, r.Server(l).Raft.Commit, err)
 		}
 		return nil
@@ -213,7 +213,7 @@ func removeLeader(r *lab.T) {
 	leader := r.Elected(waitLimit)
 	left := r.Others(leader)
 	r.Do("remove %v", leader)
-	r.Until(2*waitLimit, fmt.Sprintf("one of %s should lead without %v, which was removed", lab.Names(left...), leader), func() bool {
+	r.Until(2*waitLimit, fmt.Sprintf("one of the remaining voters (%s) should become leader, with a configuration that no longer has the old leader %v", lab.Names(left...), leader), func() bool {
 		l := r.Leader()
 		return slices.Contains(left, l) && slices.Equal(r.Server(l).Raft.Config.Voters, left)
 	})
@@ -236,11 +236,11 @@ func removedButNeeded(r *lab.T) {
 	r.DoAll(fmt.Sprintf("cut %v -> %s", leader, lab.Names(left...)), fmt.Sprintf("remove %v", leader))
 	r.Wait(lab.Millis(50)) // for the disk write
 	if now := r.Server(leader).Raft.Last(); now <= before {
-		r.AtEntry(leader, now).Fatalf("%v leads and was asked to leave, but its log ends at index %d as before", leader, now)
+		r.AtEntry(leader, now).Fatalf("the leader %v was asked to remove itself, but appended no entry: its log still ends at index %d", leader, now)
 	}
 	r.DoAll(fmt.Sprintf("crash %v", leader), "heal", fmt.Sprintf("restart %v", leader))
-	r.Hint("Only the removed server has a log that can win. So a server still starts elections until the entry that removes it is committed").
-		Prefix("%v has the entry that removes it, which is not committed, and %s has not: ", leader, lab.Names(left...)).
+	r.Hint("Only the removed server has a log that can win an election. So a server must keep starting elections until it knows that its removal is committed").
+		Prefix("only %v has the uncommitted entry that removes it, and %s lacks that entry: ", leader, lab.Names(left...)).
 		Ask(1, 2*waitLimit, "append", "x end")
 	awaitConfig(r, left, nil)
 }
@@ -260,7 +260,7 @@ func oneAtATime(r *lab.T) {
 		r.DoAll(lines...)
 		r.Wait(lab.Millis(400 + r.Draw(400, uint64(round), 1)))
 		r.Do("heal")
-		r.Until(2*waitLimit, fmt.Sprintf("somebody should lead the cluster without %v, and that configuration be committed", out), func() bool {
+		r.Until(2*waitLimit, fmt.Sprintf("some leader should commit a configuration in which %v isn't a voter", out), func() bool {
 			l := r.Leader()
 			if l == raft.None {
 				return false
@@ -292,7 +292,7 @@ func tooEarly(r *lab.T) {
 		r.Do("remove %v", before)
 		r.Wait(lab.Millis(40))
 		if s = &r.Server(leader).Raft; s.Role == raft.Leader && s.ConfigIndex != index {
-			r.Fatalf("%v has committed nothing in its term %d yet, but changes the membership already: it should wait, since a change by an earlier leader may not be committed", leader, s.Term)
+			r.Fatalf("%v changed the configuration before it had committed an entry in its term %d. A new leader must wait for that commit, because an earlier leader may have started a different change", leader, s.Term)
 		}
 	}
 	r.Do("heal")
@@ -307,7 +307,7 @@ func tooEarly(r *lab.T) {
 	}
 	r.Wait(lab.Millis(100))
 	if now := r.Server(leader).Raft.Config.Voters; len(now) < len(voters)-1 {
-		r.Fatalf("%v, which reaches nobody, has the voters %v where there were %v: it should make one change at a time, and the next when that is committed", leader, now, voters)
+		r.Fatalf("%v can't reach any other server, but it has the voters %v instead of %v. A leader must wait until one change is committed before it accepts the next", leader, now, voters)
 	}
 }
 
@@ -324,14 +324,14 @@ func recoversConfig(r *lab.T) {
 				r.Ask(1, waitLimit, "put", fmt.Sprintf("y value-%d", i))
 			}
 			if s := r.Server(r.Leader()); s.Raft.FirstIndex() < 8 {
-				r.AtEntry(s.ID, s.Raft.FirstIndex()).Fatalf("the log of %v still begins at index %d after 30 operations: it should have been compacted", s.ID, s.Raft.FirstIndex())
+				r.AtEntry(s.ID, s.Raft.FirstIndex()).Fatalf("%v's log still begins at index %d after 30 operations. It should have been compacted by now", s.ID, s.Raft.FirstIndex())
 			}
 		}
 		awaitCatchUp(r) // a commit shows only that a majority has the configuration on disk
 		r.DoAll("crash all", "restart all")
 		for _, id := range want {
 			if c := r.Server(id).Raft.Config; !slices.Equal(c.Voters, want) {
-				r.Fatalf("%v has the voters %v after a crash, but had %v before: the latest configuration of log and snapshot is in force", id, c.Voters, want)
+				r.Fatalf("%v has the voters %v after a restart, but had %v before. A server must use the last configuration in its log, or its snapshot's configuration if the log has none", id, c.Voters, want)
 			}
 		}
 	}
@@ -361,8 +361,8 @@ func churn(r *lab.T) {
 		_, _ = r.Session.Do(line)
 	}
 	r.Settle(3 * waitLimit)
-	joined.Await(r, "a configuration with s4, which the operator has added, should be committed")
-	left.Await(r, "a configuration without s1, which the operator has removed, should be committed")
+	joined.Await(r, "the operator added s4, so a configuration with s4 should be committed")
+	left.Await(r, "the operator removed s1, so a configuration without s1 should be committed")
 }
 
 // appliedConfig returns an event that happens when a node applies a configuration whose members satisfy matches.

@@ -22,7 +22,7 @@ func setUpLearners(r *lab.T) {
 
 // awaitCatchUp waits until all servers have the leader's log, and the leader has had time to learn that.
 func awaitCatchUp(r *lab.T) {
-	r.Explain(r.Stands).Until(waitLimit, "all servers should have the whole log of the leader", func() bool {
+	r.Explain(r.Stands).Until(waitLimit, "all servers should have the leader's whole log", func() bool {
 		leader := r.Leader()
 		lags := func(id raft.ID) bool { return r.Server(id).Raft.Last() < r.Server(leader).Raft.Last() }
 		return leader != raft.None && !slices.ContainsFunc(r.Others(), lags)
@@ -48,18 +48,18 @@ func rejectsTwoVoterChanges(r *lab.T) {
 	}{
 		{"promote two learners", changeRequest(ids(1, 2, 3, 4, 5), nil)},
 		{"remove two voters", changeRequest(ids(leader), ids(4, 5))},
-		{"make two voters learners", changeRequest(ids(leader), r.Others(leader))},
+		{"turn two voters into learners", changeRequest(ids(leader), r.Others(leader))},
 		{"remove one voter and promote a learner", changeRequest(ids(leader, other, 4), ids(5))},
 	} {
 		p := r.Tap.Copy(leader)
 		if out := p.Step(c.request); !out.Answered(spy.Handle, raft.Invalid) {
 			spy.Fail(spy.Mismatch{
 				Mistake:  "a leader did not refuse a change of several voters",
-				Had:      "been leading three voters, with learners s4 and s5",
+				Had:      "been the leader of three voters and the learners S4 and S5",
 				Got:      fmt.Sprintf("a request to %s at once", c.what),
 				Expected: "the answer Invalid",
 				Found:    out.Outcome(spy.Handle),
-				Rule:     "The old and the new majority would need no server in common. So a change of more than one voter is Invalid.",
+				Rule:     "A majority of the old voters and a majority of the new voters might have no server in common. So a leader must answer Invalid if a request changes more than one voter.",
 			})
 		}
 	}
@@ -67,7 +67,7 @@ func rejectsTwoVoterChanges(r *lab.T) {
 
 // newVoter checks that neither a lagging learner nor a non-member can become a voter.
 func newVoter(r *lab.T) {
-	const rule = "A server without the log cannot help to commit. So a new voter must be a learner that has caught up."
+	const rule = "A server can't help to commit entries until it has the log. So a new voter must be a learner that has caught up."
 	r.Appends(waitLimit, 0, 20)
 	r.DoAll("add s4", "pause s4")
 	awaitConfig(r, ids(1, 2, 3), ids(4))
@@ -77,19 +77,19 @@ func newVoter(r *lab.T) {
 	if out := p.Step(changeRequest(ids(1, 2, 3, 4), nil)); !out.Answered(spy.Handle, raft.Busy) {
 		spy.Fail(spy.Mismatch{
 			Mistake:  "a leader did not postpone the promotion of a learner that is behind",
-			Had:      "been leading with over 20 entries, none of them on learner s4",
-			Got:      "a request to promote s4",
+			Had:      "been the leader, with over 20 entries that the learner S4 lacks",
+			Got:      "a request to promote S4",
 			Expected: "the answer Busy",
 			Found:    out.Outcome(spy.Handle),
-			Rule:     rule + " Until then the answer is Busy, so that the operator asks again.",
+			Rule:     rule + " Until then, the leader must answer Busy, so that the operator asks again.",
 		})
 	}
 	p = r.Tap.Copy(leader)
 	if accepted(p.Step(changeRequest(ids(1, 2, 3, 5), ids(4)))) {
 		spy.Fail(spy.Mismatch{
-			Mistake:  "a leader accepted a non-learner as a new voter",
-			Had:      "been leading s1, s2 and s3, with learner s4",
-			Got:      "a request to make s5 a voter",
+			Mistake:  "a leader accepted a new voter that wasn't a learner",
+			Had:      "been the leader of the voters S1, S2 and S3 and the learner S4",
+			Got:      "a request to make S5 a voter",
 			Expected: "a refusal",
 			Found:    "an accepted change",
 			Rule:     rule,
@@ -105,9 +105,9 @@ func learnersCannotElect(r *lab.T) {
 	voter := leader%3 + 1
 	term := r.Server(voter).Raft.Term
 	r.Do("isolate %v s4 s5", voter)
-	r.Rule("Learners have no vote: a candidate needs a majority of the voters").Always(waitLimit/2, func() error {
+	r.Rule("A candidate needs a majority of the voters, so it must not count learners' votes").Always(waitLimit/2, func() error {
 		if r.Server(voter).Raft.Role == raft.Leader {
-			return fmt.Errorf("%v leads, but it reaches only the learners s4 and s5", voter)
+			return fmt.Errorf("%v became leader, although it can reach only the learners s4 and s5", voter)
 		}
 		return nil
 	})
@@ -117,7 +117,7 @@ func learnersCannotElect(r *lab.T) {
 
 // votesAnyway checks that a server votes regardless of its configuration, which may be outdated.
 func votesAnyway(r *lab.T) {
-	const rule = "A server answers a request for its vote without looking at its configuration, because the candidate may have a newer one."
+	const rule = "A server must answer a RequestVote without checking its own configuration, because the candidate may have a newer one."
 	withLearner := raft.Config{Voters: ids(1, 2, 3), Learners: ids(4)}
 	log := spy.Log(1, 1)
 	log[1].Kind = raft.EntryConfig
@@ -127,9 +127,9 @@ func votesAnyway(r *lab.T) {
 	learner.Deliver(2, &raft.AppendEntries{Term: 1, Entries: log, Commit: 2})
 	if !learner.Grants(3, 3, 1) {
 		spy.Fail(spy.Mismatch{
-			Mistake:  "a learner did not vote for a candidate that may know of its promotion",
+			Mistake:  "a learner did not vote, although it may be a voter in the candidate's configuration",
 			Had:      "a configuration in which it is a learner, and no leader for a long time",
-			Got:      "a RequestVote of a new term from s3, whose log is longer",
+			Got:      "a RequestVote with a newer term from S3, whose log is longer",
 			Expected: "a granted vote",
 			Found:    "no vote",
 			Rule:     rule,
@@ -140,9 +140,9 @@ func votesAnyway(r *lab.T) {
 	voter.Deliver(2, &raft.AppendEntries{Term: 1, Entries: log[:1:1], Commit: 1})
 	if !voter.Grants(4, 3, 1) {
 		spy.Fail(spy.Mismatch{
-			Mistake:  "a voter did not vote for a candidate that may have been promoted",
-			Had:      "a configuration without s4, and no leader for a long time",
-			Got:      "a RequestVote of a new term from s4, whose log is longer",
+			Mistake:  "a voter did not vote for an unknown candidate, which may have joined in a newer configuration",
+			Had:      "a configuration without S4, and no leader for a long time",
+			Got:      "a RequestVote with a newer term from S4, whose log is longer",
 			Expected: "a granted vote",
 			Found:    "no vote",
 			Rule:     rule,
@@ -161,8 +161,8 @@ func answersChanges(r *lab.T) {
 	r.Appends(waitLimit, 0, 3)
 	r.Do("add s4")
 	awaitConfig(r, ids(1, 2, 3), ids(4))
-	r.Hint("When the entry of a change is committed, the leader answers Done").
-		Until(waitLimit, "the request to add s4 should get its second answer", func() bool { return done })
+	r.Hint("When a change's entry is committed, the leader must answer Done").
+		Until(waitLimit, "the request to add s4 should get its second answer, Done", func() bool { return done })
 	awaitCatchUp(r)
 	leader := r.Elected(waitLimit)
 	follower := leader%3 + 1
@@ -172,22 +172,22 @@ func answersChanges(r *lab.T) {
 	if out := p.Step(promotion); !out.Answered(spy.Handle, raft.NotLeader) {
 		spy.Fail(spy.Mismatch{
 			Mistake:  "a follower did not refuse a change",
-			Had:      "the role of a follower",
+			Had:      "been a follower",
 			Got:      "ChangeMembership",
 			Expected: "the answer NotLeader",
 			Found:    out.Outcome(spy.Handle),
-			Rule:     "A server that does not lead answers NotLeader.",
+			Rule:     "A server that isn't the leader must answer NotLeader.",
 		})
 	}
 	p.Elect()
 	if out := p.Step(changeRequest(ids(1, 2, 3), nil)); !out.Answered(spy.Handle, raft.Busy) {
 		spy.Fail(spy.Mismatch{
 			Mistake:  "a new leader did not postpone a change",
-			Had:      "no committed entry of its term, as leader",
+			Had:      "just become leader, and had committed no entry from its term yet",
 			Got:      "ChangeMembership",
 			Expected: "the answer Busy",
 			Found:    out.Outcome(spy.Handle),
-			Rule:     "A leader answers Busy until it has committed an entry of its term.",
+			Rule:     "A leader must answer Busy until it has committed an entry from its own term.",
 		})
 	}
 
@@ -195,11 +195,11 @@ func answersChanges(r *lab.T) {
 	if out := p.Step(promotion); !out.Answered(spy.Handle, raft.Accepted) {
 		spy.Fail(spy.Mismatch{
 			Mistake:  "a leader gave the wrong first answer to a change",
-			Had:      "been leading, with learner s4 caught up",
-			Got:      "a request to promote s4, and no reply of a follower yet",
+			Had:      "been the leader, with a learner S4 that had caught up",
+			Got:      "a request to promote S4, and no reply from a follower yet",
 			Expected: "the answer Accepted",
 			Found:    out.Outcome(spy.Handle),
-			Rule:     "When it appends the entry of a change, the leader answers Accepted.",
+			Rule:     "A leader must append an entry for a valid change, and answer Accepted at once.",
 		})
 	}
 	second := changeRequest(ids(1, 2, 3, 4), ids(5))
@@ -207,21 +207,21 @@ func answersChanges(r *lab.T) {
 	if out := p.Step(second); !out.Answered(second.Handle, raft.Busy) {
 		spy.Fail(spy.Mismatch{
 			Mistake:  "a leader did not postpone a second change",
-			Had:      "a change that is not committed, as leader",
+			Had:      "been the leader, with an uncommitted change",
 			Got:      "a request for another change",
 			Expected: "the answer Busy",
 			Found:    out.Outcome(second.Handle),
-			Rule:     "Until the last change is committed, the answer is Busy.",
+			Rule:     "A leader must answer Busy until the previous change is committed.",
 		})
 	}
 	if out := p.Depose(follower); !out.Answered(spy.Handle, raft.Lost) {
 		spy.Fail(spy.Mismatch{
-			Mistake:  "a leader stepped down and did not give up its change",
-			Had:      "an accepted change that is not committed, as leader",
-			Got:      "an AppendEntries of the next term",
+			Mistake:  "a leader stepped down without answering its pending change with Lost",
+			Had:      "been the leader, with an accepted but uncommitted change",
+			Got:      "an AppendEntries from the next term",
 			Expected: "the answer Lost",
 			Found:    out.Outcome(spy.Handle),
-			Rule:     "Another leader may replace the entry, and the operator waits for it. So it needs a second answer, Lost.",
+			Rule:     "The operator is waiting for the result, and the next leader may replace the entry. So a leader that steps down must give the change a second answer, Lost.",
 		})
 	}
 	waitsForChange(r)
@@ -230,11 +230,11 @@ func answersChanges(r *lab.T) {
 
 // appendPromotion has a cloned leader append S4's promotion without replicating it.
 func appendPromotion(p *spy.Probe) {
-	had := "been leading, with learner s4 caught up"
+	had := "been the leader, with a learner S4 that had caught up"
 	if p.Situation != "" {
 		had += ", " + p.Situation
 	}
-	const got = "a request to promote s4"
+	const got = "a request to promote S4"
 
 	out := p.Step(changeRequest(ids(1, 2, 3, 4), ids(5)))
 	if !accepted(out) {
@@ -244,17 +244,17 @@ func appendPromotion(p *spy.Probe) {
 			Got:      got,
 			Expected: "the answer Accepted",
 			Found:    out.Outcome(spy.Handle),
-			Rule:     "When it appends the entry of a change, the leader answers Accepted.",
+			Rule:     "A leader must append an entry for a valid change, and answer Accepted at once.",
 		})
 	}
 	if c := p.Status().Config; !slices.Equal(c.Voters, ids(1, 2, 3, 4)) {
 		spy.Fail(spy.Mismatch{
-			Mistake:  "a leader did not use the configuration that it has appended",
+			Mistake:  "a leader did not use the configuration that it had just appended",
 			Had:      had,
 			Got:      got,
 			Expected: "the voters [s1 s2 s3 s4]",
 			Found:    fmt.Sprintf("the voters %v", c.Voters),
-			Rule:     "A server uses the latest configuration in its log, committed or not.",
+			Rule:     "A server must use the latest configuration in its log, even if that entry isn't committed.",
 		})
 	}
 }
@@ -267,17 +267,17 @@ func revertsConfig(r *lab.T) {
 	last, term := before.Last(), before.Term
 	p := r.Tap.Copy(leader)
 	appendPromotion(p)
-	had := fmt.Sprintf("the uncommitted promotion of s4 at index %d, in term %d", last+1, term)
+	had := fmt.Sprintf("an uncommitted entry that promotes S4, at index %d in term %d", last+1, term)
 	heartbeat := &raft.AppendEntries{Term: term + 1, PrevIndex: last + 1, PrevTerm: term + 1, Commit: last + 1}
 	p.Deliver(leader%3+1, heartbeat)
 	if commit := p.Status().Commit; commit > last {
 		spy.Fail(spy.Mismatch{
 			Mistake:  "a server committed a configuration that the new leader does not have",
 			Had:      had,
-			Got:      fmt.Sprintf("a heartbeat of a new leader: PrevIndex %d, PrevTerm %d, Commit %d", heartbeat.PrevIndex, heartbeat.PrevTerm, heartbeat.Commit),
+			Got:      fmt.Sprintf("a heartbeat from a new leader, with PrevIndex %d, PrevTerm %d and Commit %d", heartbeat.PrevIndex, heartbeat.PrevTerm, heartbeat.Commit),
 			Expected: fmt.Sprintf("a commit index of at most %d", last),
-			Found:    fmt.Sprintf("the commit index %d", commit),
-			Rule:     "The consistency check also applies to a message without entries (exercise 2).",
+			Found:    fmt.Sprintf("commit index %d", commit),
+			Rule:     "A follower must run the consistency check even if an AppendEntries has no entries (exercise 2).",
 		})
 	}
 
@@ -287,10 +287,10 @@ func revertsConfig(r *lab.T) {
 		spy.Fail(spy.Mismatch{
 			Mistake:  "a server kept a configuration whose entry was replaced",
 			Had:      had,
-			Got:      "AppendEntries of a new leader, with a no-op for that index",
+			Got:      "AppendEntries from a new leader, with a no-op for that index",
 			Expected: "the voters [s1 s2 s3]",
 			Found:    fmt.Sprintf("the voters %v", c.Voters),
-			Rule:     "A server that removes entries returns to the latest configuration in the rest of its log.",
+			Rule:     "When a server removes entries, it must go back to the latest configuration in its remaining log.",
 		})
 	}
 }
@@ -308,10 +308,10 @@ func inSnapshots(r *lab.T) {
 	}
 	r.Do("restart %v", absent)
 	r.Everywhere(waitLimit, "y", "value-29", absent)
-	for _, when := range []string{"has installed a snapshot", "has installed a snapshot and restarted"} {
+	for _, when := range []string{"installed a snapshot", "installed a snapshot and restarted"} {
 		r.Wait(lab.Millis(5)) // let the write finish
 		if c := r.Server(absent).Raft.Config; !slices.Equal(c.Learners, ids(4, 5)) {
-			r.Fatalf("%v %s, but has the configuration %q, without the learners s4 and s5: InstallSnapshot and raft.Snapshot contain the configuration, and a follower adopts it", absent, when, c.String())
+			r.Fatalf("%v %s, but its configuration is %q, without the learners s4 and s5. InstallSnapshot and raft.Snapshot must carry the configuration, and a follower must adopt it", absent, when, c.String())
 		}
 		r.DoAll(fmt.Sprintf("crash %v", absent), fmt.Sprintf("restart %v", absent))
 	}
@@ -329,12 +329,12 @@ func inSnapshots(r *lab.T) {
 	for _, s := range p.Step(compact).Saves {
 		if s.Snapshot != nil && !slices.Equal(s.Snapshot.Config.Voters, ids(1, 2, 3)) {
 			spy.Fail(spy.Mismatch{
-				Mistake:  "a leader saved a later configuration in its snapshot",
-				Had:      "the uncommitted promotion of s4 at the end of its log, as leader",
-				Got:      "Compact of an index before that promotion",
+				Mistake:  "a leader saved the wrong configuration in its snapshot",
+				Had:      "been the leader, with an uncommitted promotion of S4 at the end of its log",
+				Got:      "Compact for an index before that promotion",
 				Expected: "a snapshot with the voters [s1 s2 s3]",
 				Found:    fmt.Sprintf("the voters %v", s.Snapshot.Config.Voters),
-				Rule:     "A snapshot has the configuration at its own index.",
+				Rule:     "A snapshot must hold the configuration that was in effect at the snapshot's index.",
 			})
 		}
 	}
@@ -342,7 +342,7 @@ func inSnapshots(r *lab.T) {
 	// The first entry after a snapshot may be a configuration.
 	p = r.Tap.Copy(leader)
 	p.Step(compact)
-	p.Situation = "after it has compacted its whole log"
+	p.Situation = "after compacting its whole log"
 	appendPromotion(p)
 	r.Seedless(func() {
 		sendsSnapshotConfig(r)
@@ -366,11 +366,11 @@ func sendsSnapshotConfig(r *lab.T) {
 			if len(m.Config.Learners) > 0 {
 				spy.Fail(spy.Mismatch{
 					Mistake:  "a leader sent its snapshot with a later configuration",
-					Had:      "been leading, with a learner-free snapshot and a later entry adding learner s4",
-					Got:      "the refusal of a follower with an empty log",
+					Had:      "been the leader, with a snapshot that has no learners, and a later entry that adds the learner S4",
+					Got:      "a refusal from a follower with an empty log",
 					Expected: fmt.Sprintf("InstallSnapshot with the configuration %q", stored.String()),
 					Found:    fmt.Sprintf("the configuration %q", m.Config.String()),
-					Rule:     "InstallSnapshot has the configuration at the last index of the snapshot.",
+					Rule:     "InstallSnapshot must carry the configuration that was in effect at the snapshot's last index.",
 				})
 			}
 		}

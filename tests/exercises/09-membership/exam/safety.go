@@ -40,9 +40,9 @@ func noOpAfterFourVoters() raft.Event {
 
 func logSources() []configSource {
 	return []configSource{
-		{"from an entry that is not committed", []raft.Event{growthUpTo(fourVoters)}},
-		{"from a committed entry", []raft.Event{growthUpTo(fourVoters), noOpAfterFourVoters()}},
-		{"again, after the removal of S3 was overwritten", []raft.Event{growthUpTo(fourVoters + 1), noOpAfterFourVoters()}},
+		{"(from an uncommitted entry)", []raft.Event{growthUpTo(fourVoters)}},
+		{"(from a committed entry)", []raft.Event{growthUpTo(fourVoters), noOpAfterFourVoters()}},
+		{"(because the removal of S3 was overwritten)", []raft.Event{growthUpTo(fourVoters + 1), noOpAfterFourVoters()}},
 	}
 }
 
@@ -52,13 +52,13 @@ func snapshotSources() []configSource {
 	first := spy.From(2, spy.Snapshot(1, raft.Entry{Index: 2, Term: 1}, growth[0]))
 	uncommitted := spy.From(2, &raft.AppendEntries{Term: 1, Entries: slices.Clip(configLog(growth[:2]...)), Commit: 1})
 	return []configSource{
-		{"from a snapshot", []raft.Event{snapshot}},
-		{"from a snapshot that replaced the removal of S3", []raft.Event{growthUpTo(fourVoters + 1), snapshot}},
-		{"from an entry after a snapshot that came late", []raft.Event{uncommitted, first}},
-		{"from an entry after a snapshot that it did not need", []raft.Event{growthUpTo(fourVoters), first}},
-		{"from an entry after its own snapshot", []raft.Event{growthUpTo(fourVoters), compact(2)}},
-		{"from its snapshot, after the removal of S3 was overwritten", []raft.Event{growthUpTo(fourVoters + 1), compact(fourVoters), noOpAfterFourVoters()}},
-		{"from its second snapshot", []raft.Event{growthUpTo(fourVoters), noOpAfterFourVoters(), compact(fourVoters), compact(fourVoters + 1)}},
+		{"(from an installed snapshot)", []raft.Event{snapshot}},
+		{"(from a snapshot that replaced the removal of S3)", []raft.Event{growthUpTo(fourVoters + 1), snapshot}},
+		{"(from an entry that follows a late snapshot)", []raft.Event{uncommitted, first}},
+		{"(from an entry that follows a snapshot it didn't need)", []raft.Event{growthUpTo(fourVoters), first}},
+		{"(from an entry that follows its own snapshot)", []raft.Event{growthUpTo(fourVoters), compact(2)}},
+		{"(from its own snapshot, because the removal of S3 was overwritten)", []raft.Event{growthUpTo(fourVoters + 1), compact(fourVoters), noOpAfterFourVoters()}},
+		{"(from its second snapshot)", []raft.Event{growthUpTo(fourVoters), noOpAfterFourVoters(), compact(fourVoters), compact(fourVoters + 1)}},
 	}
 }
 
@@ -140,7 +140,7 @@ func ignoresOwnVote(r *lab.T) {
 			p.Deliver(2, &raft.AppendEntries{Term: 1, Entries: log, Commit: fourVoters})
 			return p
 		},
-		Had:     "the voters S2, S3 and S4, from an entry that removes it and is not committed",
+		Had:     "an uncommitted entry that removes it, leaving the voters S2, S3 and S4",
 		Reached: ids(2),
 	}.ExpectNoLeader()
 }
@@ -160,8 +160,8 @@ func waitsForChange(r *lab.T) {
 	m := spy.Mismatch{
 		Mistake: "a leader treated an unreplicated change as complete",
 		Had:     "appended a command, and then the removal of S3",
-		Got:     "an acknowledgement only for the command",
-		Rule:    "The next leader may overwrite this change. So until the commit index reaches its index, a leader neither answers Done nor accepts another change.",
+		Got:     "an acknowledgement that covers only the command",
+		Rule:    "The next leader may overwrite this change. So until the change is committed, a leader must not answer Done or accept another change.",
 	}
 	m.Require(!p.Total().Answered(spy.Handle, raft.Done), "no second answer yet", "the answer Done")
 	m.Got += ", and a request to remove S4"
@@ -176,9 +176,9 @@ func waitsInEachTerm(r *lab.T) {
 	p.Elect()
 	m := spy.Mismatch{
 		Mistake: "a new leader did not postpone a change",
-		Had:     "led term 2, and won term 4, in which it has committed nothing",
+		Had:     "been the leader in term 2, and then won term 4, in which it had committed nothing yet",
 		Got:     "a request to remove S3",
-		Rule:    "The leader of term 3 may have begun another change, and the two majorities need not overlap. So in each of its terms, a leader first commits an entry.",
+		Rule:    "The leader of term 3 may have started a different change, and the majorities of the two configurations might not overlap. So each time a server becomes leader, it must commit an entry from its new term before it accepts a change.",
 	}
 	out := p.Step(changeTo(spy.Handle, growth[2]))
 	m.Require(!accepted(out), "the answer Busy", out.Outcome(spy.Handle))

@@ -30,10 +30,10 @@ func searchesConfig(r *lab.T) {
 	withS5 := raft.Config{Voters: ids(1, 2, 3), Learners: ids(4, 5)}
 	log := append(configLog(withS4, withS5), raft.Entry{Index: 4, Term: 1, Kind: raft.EntryNoOp})
 	p := spy.Started(r.Code.Raft, raft.Start{ID: 1, Servers: founders.Voters, State: raft.HardState{Term: 1}, Log: log})
-	expectConfig(p, withS5, 3, spy.Mismatch{Had: "crashed", Got: "Start with four entries, of which the second adds the learner S4, and the third S5"})
+	expectConfig(p, withS5, 3, spy.Mismatch{Had: "crashed", Got: "Start with four entries: the second adds the learner S4, and the third adds S5"})
 
 	p.Deliver(3, &raft.AppendEntries{Term: 2, PrevIndex: 2, PrevTerm: 1, Entries: spy.Log(1, 1, 2)[2:]})
-	expectConfig(p, withS4, 2, spy.Mismatch{Had: "entries at the indices 2 and 3 that add the learners S4 and S5", Got: "another entry for index 3"})
+	expectConfig(p, withS4, 2, spy.Mismatch{Had: "entries at indices 2 and 3 that add the learners S4 and S5", Got: "a different entry for index 3"})
 
 	expectConfig(spy.Joining(r.Code.Raft), founders, 0, spy.Mismatch{Had: "no state yet", Got: "Start as S4, with the servers S1, S2 and S3"})
 }
@@ -42,15 +42,15 @@ func searchesConfig(r *lab.T) {
 // commit or confirm.
 func ignoresLearners(r *lab.T) {
 	m := spy.Mismatch{
-		Mistake: "a server did not count exactly the voters",
+		Mistake: "a server miscounted a majority of the voters",
 		Had:     "the voters S1, S2 and S3, and the learner S4",
-		Rule:    "Votes, commits and reads each need a majority of the voters, here two of three. A learner does not count.",
+		Rule:    "Elections, commits and reads each need a majority of the voters, which is two of three here. A server must not count a learner.",
 	}
 	p := followerIn(r, withS4)
 	p.Step(electionTimeout)
 	vote := &raft.RequestVoteReply{Term: p.Status().Term, Granted: true}
 	sent := p.Deliver(2, vote)
-	m.Got = "an election timeout, and the vote of S2"
+	m.Got = "an election timeout, and S2's vote"
 	m.Compare("", spy.Is("st.Role", p.Status().Role, raft.Leader))
 
 	for _, c := range []struct {
@@ -59,7 +59,7 @@ func ignoresLearners(r *lab.T) {
 	}{{4, 2}, {2, 3}} {
 		p.Replicate(c.follower, 2, sent, spy.UpTo(3))
 		p.Step(heartbeatTimeout) // some leaders only count copies on a heartbeat
-		m.Got = fmt.Sprintf("a majority, and S%d's acknowledgement for its no-op at index 3", c.follower)
+		m.Got = fmt.Sprintf("the votes of a majority, and S%d's acknowledgement of its no-op at index 3", c.follower)
 		m.Compare("", spy.Is("the commit index", p.Status().Commit, c.commit))
 	}
 
@@ -71,10 +71,10 @@ func ignoresLearners(r *lab.T) {
 	for _, toLearner := range spy.Sent[*raft.AppendEntries](sent, 4) {
 		p.Deliver(4, spy.Reply(toLearner, 3))
 	}
-	m.Got = "a Read, and the reply of S4"
+	m.Got = "a Read, and a reply from S4"
 	p.ExpectAnswers(m, spy.Handle)
 	p.Deliver(2, spy.Reply(request, 3))
-	m.Got = "a Read, and the replies of S4 and S2"
+	m.Got = "a Read, and replies from S4 and S2"
 	p.ExpectAnswers(m, spy.Handle, raft.Done)
 }
 
@@ -84,10 +84,10 @@ func ignoresOwnCopy(r *lab.T) {
 	p.Replicate(2, 1, requestChange(p, withoutS1), spy.UpTo(2))
 	p.Step(heartbeatTimeout) // some leaders only count copies on a heartbeat
 	m := spy.Mismatch{
-		Mistake: "a leader that removes itself did not wait for a majority of the voters",
-		Had:     "appended a configuration with the voters S2 and S3 at index 2, as the leader S1",
-		Got:     "the acknowledgement of S2 only",
-		Rule:    "A non-voting leader goes on leading until that change is committed, but its own copy does not count.",
+		Mistake: "a leader that was removing itself did not wait for a majority of the new voters",
+		Had:     "been the leader S1, and had appended a configuration with the voters S2 and S3 at index 2",
+		Got:     "an acknowledgement from S2 only",
+		Rule:    "A leader that removes itself must keep leading until that change is committed, but it must not count its own copy.",
 	}
 	m.Compare("", spy.Is("the commit index", p.Status().Commit, 1), spy.Is("st.Role", p.Status().Role, raft.Leader))
 }
@@ -114,7 +114,7 @@ func newLearner(r *lab.T, commit raft.Index) *spy.Probe {
 
 // onlyVotersCampaign checks that learners and joining servers start no elections.
 func onlyVotersCampaign(r *lab.T) {
-	const rule = "A non-voting server starts no election. When its timer fires, it only sets the timer again."
+	const rule = "A server that isn't a voter must not start an election. When its election timer fires, it must only set the timer again."
 	expectNoElection(spy.Joining(r.Code.Raft), spy.Mismatch{Had: "just started as S4, with the servers S1, S2 and S3", Rule: rule})
 	expectNoElection(newLearner(r, 2), spy.Mismatch{Had: "a configuration in which it is a learner", Rule: rule})
 }
@@ -124,8 +124,8 @@ func learnerKeepsLeader(r *lab.T) {
 	m := spy.Mismatch{
 		Mistake: "a learner forgot its leader",
 		Had:     "an empty log, as S4",
-		Got:     "AppendEntries of S2 with a committed configuration in which it is a learner",
-		Rule:    "Only a leader steps down as a non-voter. A follower records the sender of each AppendEntries as its leader.",
+		Got:     "AppendEntries from S2, with a committed configuration in which it is a learner",
+		Rule:    "The rule about stepping down applies only to leaders. A follower must record the sender of an AppendEntries from the current term as its leader, even if the follower isn't a voter.",
 	}
 	m.Compare("", spy.Is("st.Leader", newLearner(r, 2).Status().Leader, 2))
 }
@@ -133,18 +133,18 @@ func learnerKeepsLeader(r *lab.T) {
 // campaignsUntilRemoved checks that a non-voter campaigns only while its removal is uncommitted, without counting its
 // own vote.
 func campaignsUntilRemoved(r *lab.T) {
-	const rule = "A non-voting server may start an election only if its latest configuration is not committed, and if it is a voter in the one before. Its own vote does not count."
+	const rule = "A server that isn't a voter must start elections if its latest configuration is uncommitted and it was a voter in the previous one. Otherwise it must not. It must never count its own vote."
 	expectNoElection(followerIn(r, withoutS1), spy.Mismatch{Had: "a committed configuration that removes it", Rule: rule})
-	expectNoElection(newLearner(r, 1), spy.Mismatch{Had: "a configuration that adds it as a learner, and is not committed", Rule: rule})
+	expectNoElection(newLearner(r, 1), spy.Mismatch{Had: "an uncommitted configuration that adds it as a learner", Rule: rule})
 
 	p := spy.Fresh(r.Code.Raft)
 	p.Deliver(2, &raft.AppendEntries{Term: 1, Entries: configLog(withoutS1), Commit: 1})
 	p.Step(electionTimeout)
 	p.Deliver(2, &raft.RequestVoteReply{Term: p.Status().Term, Granted: true})
 	m := spy.Mismatch{
-		Mistake: "a removed server did not run a correct election",
-		Had:     "a configuration with the voters S2 and S3 that removes it, and is not committed",
-		Got:     "an election timeout, and the vote of S2 only",
+		Mistake: "a server whose removal is uncommitted did not run a correct election",
+		Had:     "an uncommitted configuration that removes it, leaving the voters S2 and S3",
+		Got:     "an election timeout, and a vote from S2 only",
 		Rule:    rule,
 	}
 	m.Compare("", spy.Is("st.Role", p.Status().Role, raft.Candidate))

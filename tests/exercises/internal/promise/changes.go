@@ -51,10 +51,10 @@ const (
 )
 
 var stagePhrases = [...]string{
-	changeUnsent:         "but its messages were lost",
-	changeUnacknowledged: "but heard no reply",
-	changeCommitted:      "and all servers replied",
-	changeAfterRead:      "but only at the end, while a read was open",
+	changeUnsent:         "but S1's messages about the change were lost",
+	changeUnacknowledged: "but S1 received no reply to the change",
+	changeCommitted:      "and all servers replied to S1",
+	changeAfterRead:      "but only at the very end, while a read was pending",
 }
 
 // change is a series of configurations, from the initial one to the one under test.
@@ -163,7 +163,7 @@ func (c change) play(r *readRun, stage changeStage, group []raft.ID) bool {
 		})
 	}
 	last := len(c.configs) - 1
-	r.describe(fmt.Sprintf("a cluster whose leader S1 was asked to change from %q to %q, %s",
+	r.describe(fmt.Sprintf("been in a cluster whose leader S1 was asked to change the configuration from %q to %q, %s",
 		c.configs[last-1].String(), c.configs[last].String(), stagePhrases[stage]))
 
 	r.lead(self, 1)

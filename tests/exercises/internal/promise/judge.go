@@ -127,7 +127,7 @@ func (c *checker) countVotes(term raft.Term) int {
 func (c *checker) checkStep(st *raft.Status, snapshotIndex raft.Index, entries []raft.Entry) *breach {
 	termBefore := c.term
 	if st.Term < termBefore {
-		return keepsTerm.broken(fmt.Sprintf("a term of at least %d", termBefore), fmt.Sprintf("the term %d", st.Term))
+		return keepsTerm.broken(fmt.Sprintf("term %d or higher", termBefore), fmt.Sprintf("term %d", st.Term))
 	}
 	c.term = st.Term
 	if st.Role == raft.Leader {
@@ -146,12 +146,12 @@ func (c *checker) checkStep(st *raft.Status, snapshotIndex raft.Index, entries [
 	if record := c.record(c.newestLeader); record.followed && termBefore <= c.newestLeader {
 		record.matched = max(record.matched, c.memory.commonPrefix(c.history.forTerm(c.newestLeader).log).last())
 	}
-	return cmp.Or(c.trackOwnLog(st), c.checkLog(c.memory, "in its memory"))
+	return cmp.Or(c.trackOwnLog(st), c.checkLog(c.memory, "in memory"))
 }
 
 func (c *checker) checkLeadership(term raft.Term) *breach {
 	if votes := c.countVotes(term); votes < majority {
-		return leadsWithMajority.broken(fmt.Sprintf("no lead of term %d, with %d of %d votes", term, votes, clusterSize), "a leader")
+		return leadsWithMajority.broken(fmt.Sprintf("no leader in term %d, because it had only %d of %d votes", term, votes, clusterSize), "a leader")
 	}
 	return nil
 }
@@ -167,7 +167,7 @@ func (c *checker) trackOwnLog(st *raft.Status) *breach {
 		c.history.recordOwnLog(st.Term, c.memory)
 		c.newestLeader = st.Term
 	} else if st.Role == raft.Leader && earlier != "" {
-		return holdsOneLog.broken(fmt.Sprintf("a leader that only appends to %v", earlier), c.memory.String())
+		return holdsOneLog.broken(fmt.Sprintf("a leader that keeps %v, and only appends to it", earlier), c.memory.String())
 	}
 	return nil
 }
@@ -185,10 +185,10 @@ func (c *checker) toLog(previous log, snapshotIndex raft.Index, entries []raft.E
 
 func (c *checker) checkLog(l log, place string) *breach {
 	if !l.hasPrefix(c.kept) {
-		return keepsEntries.broken(fmt.Sprintf("everything up to index %d still %s", c.kept.last(), place), l.String())
+		return keepsEntries.broken(fmt.Sprintf("the entries up to index %d to remain %s", c.kept.last(), place), l.String())
 	}
 	if !c.history.isLeadersLog(l) {
-		return holdsOneLog.broken("the beginning of one leader's log "+place, l.String())
+		return holdsOneLog.broken("all or the first part of some leader's log "+place, l.String())
 	}
 	return nil
 }
@@ -207,7 +207,7 @@ func (c *checker) checkSnapshot(index raft.Index, term raft.Term) *breach {
 	}
 	if want := c.history.committed.termAt(index); term != want {
 		return labelsSnapshots.broken(
-			fmt.Sprintf("the term %d in a snapshot up to index %d", want, index), fmt.Sprintf("the term %d", term))
+			fmt.Sprintf("term %d in a snapshot up to index %d", want, index), fmt.Sprintf("term %d", term))
 	}
 	return nil
 }
@@ -225,7 +225,7 @@ func (c *checker) checkDisk(disk storage) *breach {
 	c.diskState = disk.state
 	c.disk = c.toLog(c.disk, disk.snapshotIndex(), disk.entries)
 	c.countCopies(c.newestLeader)
-	return cmp.Or(c.checkLog(c.disk, "on its disk"), c.checkSavedVote())
+	return cmp.Or(c.checkLog(c.disk, "on disk"), c.checkSavedVote())
 }
 
 func (c *checker) checkSavedVote() *breach {
@@ -308,7 +308,7 @@ func (c *checker) checkBallot(candidate raft.ID, term raft.Term) *breach {
 }
 
 func secondVote(first, second raft.ID, term raft.Term) *breach {
-	return votesOnce.broken(fmt.Sprintf("no vote besides the one for S%d", first), describeVote(second, term))
+	return votesOnce.broken(fmt.Sprintf("no second vote after its vote for S%d", first), describeVote(second, term))
 }
 
 func describeVote(candidate raft.ID, term raft.Term) string {
@@ -345,7 +345,7 @@ func (c *checker) checkAcknowledgement(to raft.ID, m *raft.AppendEntriesReply) *
 	entries := t.log.upTo(m.Index)
 	isDurable := c.disk.hasPrefix(entries) || c.diskState.Term > m.Term
 	if c.history.level >= Disks && !isDurable {
-		return savesEntries.broken(fmt.Sprintf("a reply that leaves when the disk has index %d", m.Index), "a reply that leaves before that")
+		return savesEntries.broken(fmt.Sprintf("a reply that waits until index %d is on disk", m.Index), "a reply that was sent earlier")
 	}
 	if m.Term == c.newestLeader {
 		c.kept = longer(c.kept, entries)
@@ -372,7 +372,7 @@ func (c *checker) checkEntries(m *raft.AppendEntries) *breach {
 	agrees := m.PrevTerm == own.termAt(m.PrevIndex) && string(own.upTo(raft.Index(len(c.digits)))) == string(c.digits)
 	if !agrees && !isRefused {
 		return sendsOwnLog.broken(
-			"a request that agrees with "+own.String(),
+			"a request that matches its own log, which is "+own.String(),
 			fmt.Sprintf("PrevIndex %d, PrevTerm %d, and entries up to index %d", m.PrevIndex, m.PrevTerm, m.PrevIndex+raft.Index(len(m.Entries))))
 	}
 	if known := c.history.committed.last(); m.Commit > known {
@@ -412,7 +412,7 @@ func (c *checker) checkAppliedSnapshot(s *raft.Snapshot) *breach {
 		return b
 	}
 	if want := c.history.committed.upTo(s.Index).state(); !slices.Equal(s.Data, want) {
-		return labelsSnapshots.broken(fmt.Sprintf("the Data that it got for index %d", s.Index), "an Apply with other Data")
+		return labelsSnapshots.broken(fmt.Sprintf("the same Data that it received for index %d", s.Index), "an Apply with different Data")
 	}
 	return nil
 }

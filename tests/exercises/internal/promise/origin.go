@@ -30,7 +30,7 @@ func (o origin) withSnapshots(level Level) []origin {
 		o.description = "an empty log"
 		return []origin{o}
 	case level == Elections:
-		o.description = fmt.Sprintf("followed S%d in term %d", plannedTerms[o.term].leader, o.term)
+		o.description = fmt.Sprintf("been following S%d in term %d", plannedTerms[o.term].leader, o.term)
 		return []origin{o}
 	}
 
@@ -39,7 +39,7 @@ func (o origin) withSnapshots(level Level) []origin {
 	if level < Snapshots {
 		return []origin{o}
 	}
-	return []origin{o, o.with(compacted, " and compacted up to there"), o.with(installed, " by a snapshot")}
+	return []origin{o, o.with(compacted, " and compacted up to that index"), o.with(installed, ", with the committed part received as a snapshot")}
 }
 
 func (o origin) with(source snapshotSource, phrase string) origin {

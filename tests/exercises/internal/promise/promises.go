@@ -18,22 +18,22 @@ type promise struct {
 var (
 	keepsTerm = &promise{
 		mistake:  "a server went back to an earlier term",
-		rule:     "It could then vote again in a term that is decided. So a server's term never decreases.",
+		rule:     "The server could then vote a second time in that term. So a server's term must never decrease.",
 		exercise: 1, step: 9,
 	}
 	refusesOldCandidates = &promise{
-		mistake:  "a server granted a vote that nobody had asked for in that term",
-		rule:     "The candidate may count this vote in another election. So a server refuses each RequestVote from an earlier term.",
+		mistake:  "a server granted a vote that the candidate had not asked for in that term",
+		rule:     "The candidate could count this vote in a different election. So a server must refuse every RequestVote from an earlier term.",
 		exercise: 1, step: 9,
 	}
 	votesOnce = &promise{
 		mistake:  "a server voted twice in one term",
-		rule:     "With two votes from one server, a term can get two leaders. So a server keeps its vote until its term changes.",
+		rule:     "If a server votes twice, the term can get two leaders. So a server must keep its vote until its term changes.",
 		exercise: 1, step: 4,
 	}
 	leadsWithMajority = &promise{
-		mistake:  "a server led a term in which no majority had voted for it",
-		rule:     "The term could have a second leader. So a candidate counts each server once, and only for a vote granted in its present term.",
+		mistake:  "a server acted as leader without the votes of a majority",
+		rule:     "The term could get a second leader. So a candidate must count each server only once, and only for a vote granted in the candidate's current term.",
 		exercise: 1, step: 12,
 	}
 )
@@ -42,47 +42,47 @@ var (
 var (
 	refusesOldLeaders = &promise{
 		mistake:  "a server acknowledged an uncommitted entry in reply to a request from an earlier term",
-		rule:     "The sender may lead again with another log, and count a copy that doesn't exist. So a server checks a request's term first, even if it already has the entries.",
+		rule:     "The sender may have become leader again with a different log, and would count a copy that doesn't exist. So a server must check a request's term first, even if it already has the entries.",
 		exercise: 1, step: 9,
 	}
 	acknowledgesOnlyMatches = &promise{
-		mistake:  "a follower acknowledged entries of the leader that it does not have",
-		rule:     "The leader would count copies that do not exist. So a reply acknowledges only the index up to which the request shows that both logs agree.",
+		mistake:  "a follower acknowledged entries that it does not have",
+		rule:     "The leader would count copies that don't exist. So a follower may acknowledge only up to the index at which the request proves that both logs agree.",
 		exercise: 2, step: 7,
 	}
 	keepsEntries = &promise{
 		mistake:  "a server lost entries that it had acknowledged",
-		rule:     "These entries may be committed. So a server removes an entry only if it, or one before it, conflicts with the log of the present leader.",
+		rule:     "These entries may be committed. So a server may remove an entry only if that entry, or an earlier one, conflicts with the current leader's log.",
 		exercise: 2, step: 9,
 	}
 	holdsOneLog = &promise{
-		mistake:  "a server has a log that no leader has had",
-		rule:     "The consistency check relies on equal entries having equal logs before them. So only a leader creates entries, and a follower stores them only behind those that the leader has.",
+		mistake:  "a server built a log that no leader ever had",
+		rule:     "The consistency check assumes that if two logs share an entry, they also share all earlier ones. So only a leader may create entries, and a follower may store an entry only if its log matches the leader's before that entry.",
 		exercise: 2, step: 7,
 	}
 	votesForCompleteLogs = &promise{
-		mistake:  "a server voted for a candidate whose log is less up to date",
-		rule:     "This candidate could overwrite a committed entry. So a server compares the logs before each vote.",
+		mistake:  "a server voted for a candidate whose log is less up to date than its own",
+		rule:     "This candidate could overwrite a committed entry. So a server must compare the candidate's log with its own before every vote.",
 		exercise: 2, step: 11,
 	}
 	claimsOwnLog = &promise{
-		mistake:  "a candidate claimed a more up-to-date log than it has",
-		rule:     "It could win without a committed entry. So a RequestVote has the index and the term of the candidate's last entry.",
+		mistake:  "a candidate claimed that its log is more up to date than it really is",
+		rule:     "The candidate could win although it lacks a committed entry. So a RequestVote must carry the index and term of the candidate's last entry.",
 		exercise: 2, step: 11,
 	}
 	sendsOwnLog = &promise{
-		mistake:  "a leader sent a request that does not agree with its log",
-		rule:     "A follower could put the entries behind others than the leader has. So PrevTerm and Entries come from the leader's log.",
+		mistake:  "a leader sent an AppendEntries that doesn't match its own log",
+		rule:     "A follower could end up with a log that differs from the leader's. So PrevTerm and Entries must come from the leader's log.",
 		exercise: 2, step: 4,
 	}
 	followsCommits = &promise{
 		mistake:  "a server applied something other than the next committed entry",
-		rule:     "Its service would perform other commands than the leader's. So a follower commits only as far as a request has shown that both logs agree, and applies its entries in order.",
+		rule:     "Its service would perform different commands than the leader's. So a follower may commit only up to the index at which a request has proved that both logs agree, and it must apply entries in order.",
 		exercise: 2, step: 13,
 	}
 	commitsWithMajority = &promise{
-		mistake:  "a leader committed an entry that no majority had stored in its term",
-		rule:     "A later leader could overwrite this entry. So a leader counts only what was acknowledged in its present term, and commits by counting only an entry of that term.",
+		mistake:  "a leader committed an entry too early",
+		rule:     "A later leader could still overwrite this entry. So a leader must wait until a majority has stored an entry from the leader's current term, and must count only acknowledgements from that term.",
 		exercise: 2, step: 15,
 	}
 )
@@ -91,22 +91,22 @@ var (
 var (
 	savesVotes = &promise{
 		mistake:  "a server would forget its vote in a crash",
-		rule:     "It could then vote again in this term. So a vote is on the disk before anyone hears of it, and stays there until the term changes.",
+		rule:     "The server could then vote again in this term. So a vote must be on disk before any other server hears of it, and must stay there until the term changes.",
 		exercise: 3, step: 2,
 	}
 	savesEntries = &promise{
 		mistake:  "a follower acknowledged entries that a crash would lose",
-		rule:     "The leader counts this copy. So an acknowledgement waits for the save of all that it covers, even if an earlier step has requested that save.",
+		rule:     "The leader will count this copy. So an acknowledgement must wait until every entry that it covers is durable, even if an earlier call to Step requested the Save.",
 		exercise: 3, step: 3,
 	}
 	labelsSnapshots = &promise{
-		mistake:  "a server has a snapshot that does not match the committed entries",
-		rule:     "The snapshot stands in for these entries. So it keeps the index, the term and the state of its last entry together.",
+		mistake:  "a server's snapshot didn't match the committed entries",
+		rule:     "A snapshot replaces committed entries. So its index, its term and its state must all belong to the last entry that it replaces.",
 		exercise: 5, step: 1,
 	}
 	keepsState = &promise{
 		mistake:  "a server passed an older state to its service",
-		rule:     "The service would lose writes that it has performed. So a server ignores a snapshot that is older than its applied state.",
+		rule:     "The service would lose writes that it has already performed. So a server must not install a snapshot that is older than its applied state.",
 		exercise: 5, step: 8,
 	}
 )
@@ -114,8 +114,8 @@ var (
 // Promises checked on a [network]. These fail only on actual harm.
 var (
 	installsRealSnapshots = &promise{
-		mistake:  "a server installed a snapshot that no server has taken",
-		rule:     "Its service gets a corrupt state. So a follower installs exactly the bytes of one snapshot, even if its chunks are lost, repeated, or mixed with those of another. Raft treats the state as opaque, so two leaders may have different bytes for the same index. An installed snapshot is shared with the disk and the service, so the next transfer needs a new buffer.",
+		mistake:  "a server installed a corrupt snapshot",
+		rule:     "A follower must install exactly the bytes of one snapshot, even if chunks are lost, repeated, or mixed with another snapshot's chunks. Two leaders may have different bytes for the same index. Each transfer also needs a new buffer, because the disk and the service keep using an installed snapshot's bytes.",
 		exercise: 5, step: 5,
 	}
 	sendsRealChunks = &promise{
@@ -125,12 +125,12 @@ var (
 	}
 	readsOnNewEvidence = &promise{
 		mistake:  "a server allowed a stale read",
-		rule:     "The read misses a completed write. So a read needs a majority of replies to messages that were sent after it arrived.",
+		rule:     "The read would miss a completed write. So a leader may answer a read only after a majority has replied to messages that it sent after the read arrived.",
 		exercise: 8, step: 4,
 	}
 	readsWithVoters = &promise{
-		mistake:  "a server allowed a stale read around a membership change",
-		rule:     "The read misses a completed write. So a majority of the current voters must confirm a read after it arrives, and a leader counts itself only if it is one of them.",
+		mistake:  "a server allowed a stale read during or after a membership change",
+		rule:     "The read would miss a completed write. So a majority of the current voters must confirm a read after it arrives. A leader may count itself only if it is one of those voters.",
 		exercise: 9, step: 4,
 	}
 )

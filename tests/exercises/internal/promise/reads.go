@@ -16,7 +16,7 @@ func CheckReads(code raft.Implementation) (combinations int) {
 			for _, pending := range pendingRequests {
 				runNetwork(code, size, firstIDs(size), func(n *network) {
 					r := newReadRun(n, readsOnNewEvidence)
-					n.describe(fmt.Sprintf("a cluster of %d servers, in which %s", size, setup.had))
+					n.describe(fmt.Sprintf("been in a cluster of %d servers, where %s", size, setup.had))
 					setup.play(r)
 					r.leavePending(pending)
 					if r.replaceLeader(n.ids()[size/2:]) {
@@ -35,13 +35,13 @@ var leaderSetups = []struct {
 	had  string
 	play func(*readRun)
 }{
-	{"S1 led and committed a write", func(r *readRun) { r.lead(self, 0) }},
-	{"S1 led and served reads", func(r *readRun) { r.lead(self, 2) }},
-	{"S1 had just won its first term", func(r *readRun) { r.elect(self, r.ids()...) }},
+	{"S1 was the leader and committed a write", func(r *readRun) { r.lead(self, 0) }},
+	{"S1 was the leader and answered reads", func(r *readRun) { r.lead(self, 2) }},
+	{"S1 had just won its first election", func(r *readRun) { r.elect(self, r.ids()...) }},
 	{"S1 had just taken over from S2, and one follower was behind", (*readRun).takeOver},
-	{"S1 served reads, lost its lead, and won again", func(r *readRun) { r.leadTwice(func() { r.lead(2, 0) }) }},
-	{"S1 served reads, restarted, and won again", func(r *readRun) { r.leadTwice(func() { r.restart(self) }) }},
-	{"S1 led and sent a snapshot", (*readRun).sendSnapshot},
+	{"S1 answered reads, lost its leadership, and won again", func(r *readRun) { r.leadTwice(func() { r.lead(2, 0) }) }},
+	{"S1 answered reads, restarted, and won again", func(r *readRun) { r.leadTwice(func() { r.restart(self) }) }},
+	{"S1 was the leader and sent a snapshot", (*readRun).sendSnapshot},
 }
 
 // requestMix is a sequence of requests that S1 gets shortly before it is cut off.
@@ -53,7 +53,7 @@ type requestMix struct {
 var oneRead = requestMix{"a read", "r"}
 
 var pendingRequests = []requestMix{
-	{"a heartbeat", ""},
+	{"its heartbeat timer", ""},
 	oneRead,
 	{"a write", "w"},
 	{"a write and a read", "wr"},
@@ -85,8 +85,8 @@ func (r *readRun) checkAnswers(s *server) *breach {
 			number := slices.Index(s.handles, a.Handle) + 1
 			r.describe(fmt.Sprintf("then S%d got a Read as request %d", s.id, number))
 			return r.promise.broken(
-				fmt.Sprintf("no Done below index %d for a Read that arrived after that write", r.writeIndex),
-				fmt.Sprintf("Done with index %d from S%d for request %d", a.Index, s.id, number))
+				fmt.Sprintf("no answer Done with an index below %d, because the Read arrived after that write", r.writeIndex),
+				fmt.Sprintf("Done with index %d, from S%d for request %d", a.Index, s.id, number))
 		}
 	}
 	return nil
@@ -144,7 +144,7 @@ func notToSelf(e envelope) bool { return e.to != self }
 
 // leavePending gives S1 requests and lets it send a heartbeat, but holds back the followers' replies.
 func (r *readRun) leavePending(requests requestMix) {
-	r.describe("the replies for " + requests.description + " were delayed")
+	r.describe("S1 handled " + requests.description + ", and the followers' replies were delayed")
 	for _, kind := range requests.kinds {
 		if kind == 'r' {
 			r.read(self)
@@ -165,7 +165,7 @@ func (r *readRun) replaceLeader(group []raft.ID) bool {
 	r.writeIndex = r.write(successor, among(group...))
 	r.lastOldHandle = r.handle
 	r.side = slices.DeleteFunc(r.ids(), func(id raft.ID) bool { return slices.Contains(group, id) })
-	r.describe(fmt.Sprintf("then S%d won a term without S1, and completed a write at index %d", successor, r.writeIndex))
+	r.describe(fmt.Sprintf("then S%d won an election without S1, and completed a write at index %d", successor, r.writeIndex))
 	return r.writeIndex > 0
 }
 

@@ -37,10 +37,10 @@ type firstTerm struct {
 }
 
 var firstTerms = []firstTerm{
-	{description: "then ran for term 2 and heard nothing"},
-	{description: "then ran for term 2 and got two more votes", votes: 2},
-	{description: "then led term 2, and S2 stored its entries", votes: 3},
-	{description: "then led term 2, and S2 acknowledged its entries", votes: 3, getsAcks: true},
+	{description: "then started an election in term 2 and received no reply"},
+	{description: "then started an election in term 2 and received votes from two servers", votes: 2},
+	{description: "then won term 2 and sent entries to S2, whose acknowledgements were delayed", votes: 3},
+	{description: "then won term 2 and sent entries to S2, which acknowledged them", votes: 3, getsAcks: true},
 }
 
 func (f firstTerm) wins() bool { return f.votes == len(voters) }
@@ -93,12 +93,12 @@ type ending struct {
 
 var endings = []ending{
 	{level: Elections, play: func(*trial) {}},
-	{level: Elections, description: "then a RequestVote of term 3", play: func(t *trial) { t.deliver(voteRequest(rival, 3, "")) }},
-	{level: Elections, description: "then the log of the leader of term 3", play: replaceUpTo(4)},
-	{level: Logs, description: "then a part of the log of the leader of term 3", play: replaceUpTo(3)},
+	{level: Elections, description: "then a RequestVote with Term 3", play: func(t *trial) { t.deliver(voteRequest(rival, 3, "")) }},
+	{level: Elections, description: "then all entries from the leader of term 3", play: replaceUpTo(4)},
+	{level: Logs, description: "then some entries from the leader of term 3", play: replaceUpTo(3)},
 	{level: Disks, description: "then a restart", play: (*trial).restart},
-	{level: Disks, description: "then a crash while it was writing", slowDisk: true, play: (*trial).restart},
-	{level: Disks, description: "then the log of the leader of term 3, and a restart", play: func(t *trial) {
+	{level: Disks, description: "then a crash during a disk write", slowDisk: true, play: (*trial).restart},
+	{level: Disks, description: "then all entries from the leader of term 3, then a restart", play: func(t *trial) {
 		replaceUpTo(4)(t)
 		t.restart()
 	}},
@@ -128,9 +128,9 @@ const (
 )
 
 var arrivalPhrases = [...]string{
-	beforeVotes:  "then ran again",
-	afterVictory: "won",
-	oneCopyShort: "and got two of the three copies that it needs",
+	beforeVotes:  "then started another election",
+	afterVictory: "won it",
+	oneCopyShort: "and received acknowledgements from two of the three followers that it needs",
 }
 
 // twoTerms is one combination tested by [CheckReplies].

@@ -87,8 +87,8 @@ var interruptions = []interruption{
 		t.sendChunks(1)
 		t.restart(receiver)
 	}},
-	{"then S2 became the leader", func(t *transfer) { t.changeLeader(2) }},
-	{"then S2 became the leader and took a newer snapshot", func(t *transfer) {
+	{"then S2 became leader", func(t *transfer) { t.changeLeader(2) }},
+	{"then S2 became leader and took a newer snapshot", func(t *transfer) {
 		t.changeLeader(2)
 		t.takeSnapshot(t.size)
 	}},
@@ -100,8 +100,8 @@ var elections = []struct {
 	had  string
 	play func(t *transfer, winner raft.ID)
 }{
-	{"without S3", func(t *transfer, winner raft.ID) { t.changeLeader(winner) }},
-	{"in which it asked S3 for a vote", func(t *transfer, winner raft.ID) { t.changeLeader(winner, receiver) }},
+	{"without S3's knowledge", func(t *transfer, winner raft.ID) { t.changeLeader(winner) }},
+	{"after asking S3 for its vote", func(t *transfer, winner raft.ID) { t.changeLeader(winner, receiver) }},
 	{"after S3's election timer had fired", func(t *transfer, winner raft.ID) {
 		t.fire(receiver, raft.TimerElection)
 		t.changeLeader(winner)
@@ -140,7 +140,7 @@ type chunkFault struct {
 }
 
 // losesArrivedParts tempts the receiver to fill the gaps with old chunks.
-var losesArrivedParts = chunkFault{"the next transfer lost the parts that had arrived before", func(t *transfer, e envelope) []envelope {
+var losesArrivedParts = chunkFault{"the next transfer lost every chunk whose offset S3 had already received", func(t *transfer, e envelope) []envelope {
 	if t.hasArrived(chunkOf(e).Offset) {
 		return nil
 	}
@@ -150,13 +150,13 @@ var losesArrivedParts = chunkFault{"the next transfer lost the parts that had ar
 var chunkFaults = []chunkFault{
 	{"", func(_ *transfer, e envelope) []envelope { return []envelope{e} }},
 	losesArrivedParts,
-	{"the next transfer lost its second chunk, and the others arrived twice", func(t *transfer, e envelope) []envelope {
+	{"in the next transfer, the second chunk was lost, and the others arrived twice", func(t *transfer, e envelope) []envelope {
 		if len(t.newChunks) == 2 {
 			return nil
 		}
 		return []envelope{e, e}
 	}},
-	{"in the next transfer, the third chunk overtook the second", func(t *transfer, e envelope) []envelope {
+	{"in the next transfer, the third chunk arrived before the second", func(t *transfer, e envelope) []envelope {
 		switch len(t.newChunks) {
 		case 2:
 			return nil
@@ -165,19 +165,19 @@ var chunkFaults = []chunkFault{
 		}
 		return []envelope{e}
 	}},
-	{"in the next transfer, the second chunk arrived again in place of the third", func(t *transfer, e envelope) []envelope {
+	{"in the next transfer, the second chunk arrived twice, and the third was lost", func(t *transfer, e envelope) []envelope {
 		if len(t.newChunks) == 3 {
 			return []envelope{t.newChunks[1]}
 		}
 		return []envelope{e}
 	}},
-	{"a late chunk of the first transfer preceded each new one", func(t *transfer, e envelope) []envelope {
+	{"in the next transfer, a late chunk from the first transfer arrived before each new chunk", func(t *transfer, e envelope) []envelope {
 		if old, ok := t.oldChunks[chunkOf(e).Offset]; ok {
 			return []envelope{old, e}
 		}
 		return []envelope{e}
 	}},
-	{"a late chunk of the first transfer followed each new one", func(t *transfer, e envelope) []envelope {
+	{"in the next transfer, a late chunk from the first transfer arrived after each new chunk", func(t *transfer, e envelope) []envelope {
 		if old, ok := t.oldChunks[chunkOf(e).Offset]; ok {
 			return []envelope{e, old}
 		}
@@ -225,7 +225,7 @@ func runTransfer(code raft.Implementation, combination func(*transfer)) {
 // begin makes S1 send the receiver a snapshot, but stops after cut chunks, in whatever order S1 sends them.
 func (t *transfer) begin(size, cut int) {
 	t.size = size
-	t.describe(fmt.Sprintf("a cluster in which S1 sent S3 a snapshot of %d bytes", size))
+	t.describe(fmt.Sprintf("been in a cluster where S1 sent S3 a snapshot of %d bytes", size))
 	t.elect(self, self, 2)
 	t.takeSnapshot(size)
 
@@ -335,7 +335,7 @@ func (t *transfer) checkChunks(s *server) *breach {
 		if !slices.ContainsFunc(t.taken[m.LastIndex], hasChunk) {
 			return sendsRealChunks.broken(
 				fmt.Sprintf("an InstallSnapshot whose Data and Size belong to the snapshot up to its LastIndex, %d", m.LastIndex),
-				fmt.Sprintf("one from S%d with Offset %d and Size %d that doesn't match that snapshot", s.id, m.Offset, m.Size))
+				fmt.Sprintf("an InstallSnapshot from S%d, with Offset %d and Size %d, that doesn't match that snapshot", s.id, m.Offset, m.Size))
 		}
 	}
 	return nil
@@ -352,13 +352,13 @@ func (t *transfer) checkApplies(s *server) *breach {
 		states, ok := t.taken[got.Index]
 		if !ok {
 			return installsRealSnapshots.broken(
-				"a snapshot with the index of a Compact", fmt.Sprintf("an Apply on S%d of a snapshot up to index %d", s.id, got.Index))
+				"a snapshot that some server has taken", fmt.Sprintf("that S%d applied a snapshot up to index %d, where no server took one", s.id, got.Index))
 		}
 		if !slices.ContainsFunc(states, func(state []byte) bool { return bytes.Equal(got.Data, state) }) {
 			want := slices.MaxFunc(states, func(a, b []byte) int { return firstDifference(got.Data, a) - firstDifference(got.Data, b) })
 			return installsRealSnapshots.broken(
-				fmt.Sprintf("the %d bytes of one server's snapshot up to index %d", len(want), got.Index),
-				fmt.Sprintf("an Apply on S%d with %d bytes, which differ from offset %d on", s.id, len(got.Data), firstDifference(got.Data, want)))
+				fmt.Sprintf("the %d bytes of a snapshot that some server took at index %d", len(want), got.Index),
+				fmt.Sprintf("that S%d applied %d bytes, which differ from that snapshot starting at offset %d", s.id, len(got.Data), firstDifference(got.Data, want)))
 		}
 	}
 	return nil

@@ -286,7 +286,7 @@ func (t *trial) must(b *breach) {
 	if b != nil {
 		m := b.report(t.situation())
 		if t.latest == t.oldRequest && !b.promise.isAboutOldTerms() {
-			m.Rule += " This request comes from an earlier term, so it should change nothing."
+			m.Rule += " This request is from an earlier term, so the server must not act on it."
 		}
 		spy.Fail(m)
 	}
@@ -300,7 +300,7 @@ func (t *trial) situation() spy.Mismatch {
 		if first == m.Got {
 			m.Got += ", twice"
 		} else {
-			m.Got = first + ". Later, " + m.Got
+			m.Got = first + ", and later " + m.Got
 		}
 	}
 	return m

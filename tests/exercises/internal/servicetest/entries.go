@@ -27,8 +27,8 @@ func NewServerTwins(r *lab.T, logLimit int) spy.ServerTwins {
 // failure.
 func ExpectPerformed(s *spy.Service, m spy.Mismatch, index raft.Index, command kv.Command, duplicate bool) {
 	performed := s.Step(Applied(index, command)).Performed
-	m.Got = fmt.Sprintf("Applied with operation %d of C%d at index %d", command.Seq, command.Client, index)
-	m.Require(len(performed) == 1, "one element in Performed", fmt.Sprintf("%d elements", len(performed)))
+	m.Got = fmt.Sprintf("Applied with operation %d from C%d at index %d", command.Seq, command.Client, index)
+	m.Require(len(performed) == 1, "exactly one element in Performed", fmt.Sprintf("%d elements", len(performed)))
 
 	got := performed[0]
 	m.Compare("an element of Performed",

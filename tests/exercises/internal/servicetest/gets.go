@@ -50,7 +50,7 @@ var getInterludes = []interlude{
 		r.addOp(bystander, kv.Op{Kind: kv.Append, Key: "y", Value: "c"})
 		r.addOp(bystander, getOfY)
 	}},
-	{description: "entries with late copies of those clients' older requests", play: func(r *interludeRun) { r.addCopies(r.finished...) }},
+	{description: "entries with late copies of those clients' older operations", play: func(r *interludeRun) { r.addCopies(r.finished...) }},
 	{description: "late copies of those clients' older requests", play: func(r *interludeRun) {
 		r.catchUp()
 		r.request(r.finished...)
@@ -81,7 +81,7 @@ func retryGets(r *interludeRun, sequence []interlude) {
 			r.addCopies(get)
 		}
 	}
-	r.had = append(r.had, "new values for x and y, and a Get from each client, whose reply was lost")
+	r.had = append(r.had, "new values for x and y, and a Get from each of those clients, whose replies were lost")
 	r.play(sequence)
 
 	// Catch up first. A lagging server would propose the retries, and their entries could repair a wrong saved result.

@@ -30,17 +30,17 @@ var getOfX = kv.Op{Kind: kv.Get, Key: "x"}
 var logInterludes = []interlude{
 	{description: "a new leader's no-op", play: (*interludeRun).addNoOp},
 	byBystander("a Get of x", getOfX),
-	byBystander(`a Put of "b" at x`, put("x", "b")),
-	byBystander(`a Put of "" at x`, put("x", "")),
-	byBystander("a Put at y", put("y", "b")),
+	byBystander(`a Put that sets x to "b"`, put("x", "b")),
+	byBystander(`a Put that sets x to ""`, put("x", "")),
+	byBystander("a Put of y", put("y", "b")),
 	byWriters("a Get of x", getOfX),
-	byWriters(`a Put of "" at x`, put("x", "")),
+	byWriters(`a Put that sets x to ""`, put("x", "")),
 	byWriters("an Append to y", kv.Op{Kind: kv.Append, Key: "y", Value: "c"}),
 }
 
 var snapshotInterludes = []interlude{
-	{description: "a snapshot of its own", play: (*interludeRun).compact},
-	{description: "another server's snapshot in place of the new entries", play: (*interludeRun).install, restores: true},
+	{description: "a snapshot of its own state", play: (*interludeRun).compact},
+	{description: "another server's snapshot instead of the new entries", play: (*interludeRun).install, restores: true},
 	{description: "a restart from its latest snapshot", play: (*interludeRun).restart, restores: true},
 }
 
@@ -77,16 +77,16 @@ func sequences(choices []interlude, maxLength int) [][]interlude {
 // retryWrites commits retriedOps, plays the interludes, and checks that a retry of each write has no effect.
 func retryWrites(r *interludeRun, sequence []interlude) {
 	r.addOp(2, put("x", "old"))
-	r.had = []string{"a Put at x from C2"}
+	r.had = []string{"applied a Put of x from C2"}
 	if r.logLimit > 0 {
 		r.compact()
-		r.had = append(r.had, "a snapshot of its own")
+		r.had = append(r.had, "a snapshot of its own state")
 	}
 
 	for i, op := range retriedOps {
 		r.outstanding = append(r.outstanding, r.addOp(kv.ClientID(i+1), op))
 	}
-	r.had = append(r.had, "committed writes to x from C1 to C4")
+	r.had = append(r.had, "one committed write to x from each of C1 to C4")
 	r.play(sequence)
 
 	r.catchUp()
@@ -95,8 +95,8 @@ func retryWrites(r *interludeRun, sequence []interlude) {
 		r.addCopies(write)
 		r.catchUp()
 		if got := r.server.Value("x"); got != want {
-			m := secondEffect(r.describe(), fmt.Sprintf("a retry of operation %d of C%d in its log", write.Seq, write.Client))
-			m.Compare("the key x", spy.Is("the value", got, want))
+			m := secondEffect(r.describe(), fmt.Sprintf("an entry with a retry of operation %d from C%d", write.Seq, write.Client))
+			m.Compare("key x", spy.Is("the value", got, want))
 		}
 	}
 }

@@ -32,18 +32,18 @@ func ExpectTrueOffers(r *lab.T, commands []kv.Command) {
 		want := after(index).Value("x")
 		for _, behind := range []int{0, index / 2} {
 			m := spy.Mismatch{
-				Mistake: "a restored state does not belong to the index of its offer",
+				Mistake: "a server offered a state that doesn't match the offer's index, or restored it wrongly",
 				Had:     fmt.Sprintf("applied %d entries", behind),
-				Got:     fmt.Sprintf("Restored with the state that your server has offered for index %d, when it got three entries in each Applied", offer.Index),
-				Rule:    "The Index of an offer is that of the last entry in its State, and Restored replaces the whole state. Otherwise a server performs a command twice, or never.",
+				Got:     fmt.Sprintf("Restored with the state that your server offered for index %d (in a run with three entries in each Applied)", offer.Index),
+				Rule:    "An offer's Index must be the index of the last entry that its State includes, and Restored must replace the whole state. Otherwise a server performs a command twice, or never.",
 			}
 			s := after(behind)
 			s.Restore(offer)
-			m.Compare("the key x", spy.Is("the value", s.Value("x"), want))
+			m.Compare("key x", spy.Is("the value", s.Value("x"), want))
 
-			m.Mistake = "two servers have different values after the same log"
+			m.Mistake = "two servers had different values after the same log"
 			m.Got += ", and then the rest of the log"
-			m.Compare("the key x", spy.Is("the value", apply(s, log[index:]).Value("x"), leader.Value("x")))
+			m.Compare("key x", spy.Is("the value", apply(s, log[index:]).Value("x"), leader.Value("x")))
 		}
 	}
 }

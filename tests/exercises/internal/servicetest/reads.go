@@ -95,11 +95,11 @@ var staleUpdates = []staleUpdate{
 		}
 	}},
 	{"the earlier entries and the next leader's no-op", func(g pendingGet) { g.applyOlder(raft.Entry{Kind: raft.EntryNoOp}) }},
-	{"the earlier entries and another client's Get from the next leader", func(g pendingGet) {
+	{"the earlier entries, and an entry from the next leader with another client's Get", func(g pendingGet) {
 		other := kv.Command{Client: 30, Seq: 1, Op: getX}
 		g.applyOlder(raft.Entry{Kind: raft.EntryCommand, Data: other.AppendTo(nil)})
 	}},
-	{"a snapshot that doesn't contain that Get", pendingGet.restoreOlder},
+	{"a snapshot that doesn't include that Get", pendingGet.restoreOlder},
 }
 
 // expectFreshGet tests one case. applied is how many of the earlier requests' entries the server applies before the Get
@@ -132,12 +132,12 @@ func expectFreshGet(code kv.ServerImplementation, earlier []kv.Command, applied 
 	}
 	if slices.ContainsFunc(l.Replies, isResult) {
 		spy.Fail(spy.Mismatch{
-			Mistake:  "a server answered a Get on evidence that may be older than the Get",
+			Mistake:  "a server answered a Get too early, so the value may be stale",
 			Had:      describeRequests(earlier, applied),
-			Got:      fmt.Sprintf("a Get of x as operation %d of C%d, and then %s", get.Seq, reader, update.description),
-			Expected: "no result for that Get yet",
-			Found:    "the reply OK",
-			Rule:     "News of a commit can arrive late, so a new leader may have completed a write before this Get began. A server therefore answers a Get only with an entry that was proposed after the Get began.",
+			Got:      fmt.Sprintf("a Get of x (operation %d from C%d), and then %s", get.Seq, reader, update.description),
+			Expected: "no OK reply to that Get yet",
+			Found:    "an OK reply",
+			Rule:     "A new leader may have completed a write before this Get began, without this server knowing. So a server may answer a Get only after it has applied an entry that was proposed after the Get began.",
 		})
 	}
 }
@@ -150,5 +150,5 @@ func describeRequests(commands []kv.Command, applied int) string {
 	for _, c := range commands {
 		phrases = append(phrases, fmt.Sprintf("%v from C%d", c.Op, c.Client))
 	}
-	return fmt.Sprintf("earlier requests (%s), of which it had applied %d", strings.Join(phrases, ", "), applied)
+	return fmt.Sprintf("received earlier requests (%s), and applied %d of them", strings.Join(phrases, ", "), applied)
 }

@@ -26,8 +26,8 @@ func ExpectNoEarlySuccess(r *lab.T) {
 		{"a retry of that request", func(s *spy.Service) {
 			s.Step(&kv.ServerDeliver{Req: &kv.Request{Command: kv.Command{Client: client, Seq: 1, Op: write}, Try: 2}})
 		}},
-		{"Applied with the no-op of the next leader at that index", func(s *spy.Service) { s.Step(&kv.Applied{Entries: spy.Log(2)}) }},
-		{"Restored with a state that lacks this Put, and then an entry of another client", func(s *spy.Service) {
+		{"Applied with the next leader's no-op at that index", func(s *spy.Service) { s.Step(&kv.Applied{Entries: spy.Log(2)}) }},
+		{"Restored with a state that lacks this Put, and then an entry from another client", func(s *spy.Service) {
 			if len(leader.Offers) > 0 {
 				s.Restore(leader.Offers[0])
 				s.NextTerm()
@@ -40,11 +40,11 @@ func ExpectNoEarlySuccess(r *lab.T) {
 		c.play(s)
 		m := spy.Mismatch{
 			Mistake: "a server reported success for an operation that it never applied",
-			Had:     "a request with a Put, which waits for index 1",
+			Had:     "a Put request that was waiting for index 1",
 			Got:     c.got,
-			Rule:    `The client would hear "done" for a write that may never happen. So a server replies OK only when it has applied that very command.`,
+			Rule:    "The client would be told that its write is done, although the write may never happen. So a server may reply OK only after it has applied that same command.",
 		}
 		isSuccess := func(reply kv.Reply) bool { return reply.Client == client && reply.Status == kv.OK }
-		m.Require(!slices.ContainsFunc(s.Replies, isSuccess), "no result for the request", "the reply OK")
+		m.Require(!slices.ContainsFunc(s.Replies, isSuccess), "no OK reply to the request", "an OK reply")
 	}
 }

@@ -55,8 +55,8 @@ const (
 )
 
 var recoveryPhrases = [...]string{
-	restarts:  ", with a restart from each of its snapshots",
-	catchesUp: ", partly by installing another server's snapshots",
+	restarts:  ", restarting from each of its snapshots along the way",
+	catchesUp: ", receiving some of these in another server's snapshots",
 }
 
 // gap is a series of writes between the first operations and their retries.
@@ -133,19 +133,19 @@ func (r *retryRun) play(first, later []kv.Command) {
 	m := spy.Mismatch{
 		Mistake: "a server did not perform a new operation",
 		Had:     "applied " + r.gap.description + recoveryPhrases[r.mode],
-		Got:     "a Put of x from a new client",
-		Rule:    "Each client has its own session, however many clients there are.",
+		Got:     "an entry with a Put of x from a new client",
+		Rule:    "A server must keep a separate sequence number for each client, however many clients there are.",
 	}
-	m.Compare("the key x", spy.Is("the value", r.server.Value("x"), lastValue))
+	m.Compare("key x", spy.Is("the value", r.server.Value("x"), lastValue))
 
 	r.commit(first...)
-	r.expectNoEffect("retries of the first operations in its log")
+	r.expectNoEffect("entries with retries of the first operations")
 	var sample []kv.Command
 	for part := range slices.Chunk(later, 25) {
 		sample = append(sample, part[len(part)-1])
 	}
 	r.commit(sample...)
-	r.expectNoEffect("retries of some of the later operations in its log")
+	r.expectNoEffect("entries with retries of some of the later operations")
 
 	l := &fakeLeader{Service: r.server, term: r.term, last: raft.Index(len(r.log))}
 	for _, command := range first {
@@ -156,7 +156,7 @@ func (r *retryRun) play(first, later []kv.Command) {
 		l.step(&kv.Answered{Answer: raft.Answer{Handle: h, Outcome: raft.Lost}})
 	}
 	l.apply(l.proposed...)
-	r.expectNoEffect("retries of the first operations as requests, the answer Lost to each proposal, and then its entry after all")
+	r.expectNoEffect("requests that retry the first operations, the answer Lost to each proposal, and then the proposed entries anyway")
 	r.history.expectTrueReplies(r.server.Replies, r.describe)
 }
 
@@ -206,12 +206,12 @@ func (r *retryRun) restoreOffer() {
 }
 
 func (r *retryRun) describe() string {
-	return fmt.Sprintf("applied %s, and then a Put of %q at x%s", r.gap.description, lastValue, recoveryPhrases[r.mode])
+	return fmt.Sprintf("applied %s, and then a Put that sets x to %q%s", r.gap.description, lastValue, recoveryPhrases[r.mode])
 }
 
 func (r *retryRun) expectNoEffect(got string) {
 	m := secondEffect(r.describe(), got)
-	m.Compare("the key x", spy.Is("the value", r.server.Value("x"), lastValue))
+	m.Compare("key x", spy.Is("the value", r.server.Value("x"), lastValue))
 }
 
 func secondEffect(had, got string) spy.Mismatch {
@@ -219,7 +219,7 @@ func secondEffect(had, got string) spy.Mismatch {
 		Mistake: "a server performed an old operation again",
 		Had:     had,
 		Got:     got,
-		Rule:    "A retry can arrive at any later time, and sessions never expire in this exercise. So a server keeps every client's highest sequence number, in its snapshots too, and skips each write up to that number.",
+		Rule:    "A retry can arrive at any time, and sessions never expire in this exercise. So a server must keep every client's highest sequence number, in its snapshots too. It must skip any write whose number isn't higher than that.",
 	}
 }
 
@@ -235,14 +235,14 @@ func ExpectOneNumber(r *lab.T) {
 		play func(*spy.Client)
 	}{
 		{"no reply", func(*spy.Client) {}},
-		{"the reply Lost", refuse(kv.Lost)},
-		{"the reply NotLeader", refuse(kv.NotLeader)},
+		{"a reply with Status Lost", refuse(kv.Lost)},
+		{"a reply with Status NotLeader", refuse(kv.NotLeader)},
 	} {
 		m := spy.Mismatch{
 			Mistake: "a client changed the sequence number of an operation",
-			Had:     "an outstanding Append, whose first try got no reply",
-			Got:     failure.got + " to each further try",
-			Rule:    "The first try may have taken effect. So all tries have the same number, however many there are.",
+			Had:     "an outstanding Append whose first try got no reply",
+			Got:     failure.got + " after each later try",
+			Rule:    "The first try may have taken effect. So all tries of an operation must have the same sequence number, however many there are.",
 		}
 		c := spy.FreshClient(r.Code.Client)
 		c.Step(&kv.Invoke{Op: kv.Op{Kind: kv.Append, Key: "x", Value: "a"}})

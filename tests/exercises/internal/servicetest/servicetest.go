@@ -33,7 +33,7 @@ func oneServer(r *lab.T) {
 	r.Tap.Client = func(id kv.ClientID, _ kv.ClientEvent, out *kv.ClientEffects) error {
 		for _, s := range out.Sends {
 			if first := out.Sends[0].To; s.To != first {
-				return fmt.Errorf("%v sends its request to %v and %v at once: a client sends it to one server, and tries another only after a refusal or a timeout", id, first, s.To)
+				return fmt.Errorf("%v sent its request to both %v and %v at once. A client must send each request to one server, and try another server only after a refusal or a timeout", id, first, s.To)
 			}
 		}
 		return nil
@@ -61,7 +61,7 @@ func RequirePerformed(r *lab.T, rule string) {
 			isWrite := e.Kind == raft.EntryCommand && err == nil && c.Op.Kind != kv.Get
 			reports := func(p kv.Performed) bool { return p.Client == c.Client && p.Seq == c.Seq }
 			if isWrite && !slices.ContainsFunc(out.Performed, reports) {
-				err := fmt.Errorf("%v has applied index %d, which has operation %d of %v, but Performed does not report it: %s", id, e.Index, c.Seq, c.Client, rule)
+				err := fmt.Errorf("%v applied index %d, which holds operation %d from %v, but didn't report it in Performed. %s", id, e.Index, c.Seq, c.Client, rule)
 				return lab.AtEntry(id, e.Index, err)
 			}
 		}
@@ -89,10 +89,10 @@ func (o *Offers) ExpectSnapshot(r *lab.T, operations int) {
 	switch {
 	case slices.ContainsFunc(r.Others(), hasSnapshot):
 	case o.count == 0:
-		r.Fatalf("no server has offered its state for a snapshot (Compacts) after %d operations, though the limit on the log, ServerStart.LogLimit, is %d bytes", operations, r.Config().Snapshot)
+		r.Fatalf("no server offered its state in Compacts during %d operations. A server must offer its state once the applied entries reach ServerStart.LogLimit, which is %d bytes here", operations, r.Config().Snapshot)
 	default:
-		r.Fatalf("your Raft has made no snapshot, though the servers of the service have offered their state (Compacts): "+
-			"it must handle raft.Compact as in exercise 5, and report the snapshot in st.Snapshot. The log has %d operations, and its limit is %d bytes", operations, r.Config().Snapshot)
+		r.Fatalf("your Raft made no snapshot, although the service offered its state in Compacts. "+
+			"Your Raft must handle raft.Compact as in exercise 5, and report the snapshot in st.Snapshot. The test ran %d operations, with a log limit of %d bytes", operations, r.Config().Snapshot)
 	}
 }
 
@@ -114,11 +114,11 @@ func ExpectEqualBytes(r *lab.T) {
 			if offer.Index == first[k].Index && !bytes.Equal(offer.State, first[k].State) {
 				spy.Fail(spy.Mismatch{
 					Mistake:  "two servers offered different bytes for the same state",
-					Had:      "an empty store, like another server",
-					Got:      fmt.Sprintf("the same %d entries as that server", offer.Index),
-					Expected: "the same bytes in Compacts",
-					Found:    "other bytes",
-					Rule:     "Equal states must have equal bytes. So an encoding must not depend on the order of a map, which is random in a range loop and in encoding/gob.",
+					Had:      "just started, and so had a second server",
+					Got:      fmt.Sprintf("the same %d entries as that second server", offer.Index),
+					Expected: "the same State in both servers' Compacts",
+					Found:    "different bytes",
+					Rule:     "Equal states must be encoded as equal bytes. So the encoding must not depend on the order of a map, which is random in a range loop and in encoding/gob.",
 				})
 			}
 		}
@@ -130,6 +130,6 @@ func ExpectIndependentState(r *lab.T) {
 	s := spy.FreshService(r.Code.Server, 0)
 	for seq := range uint64(3) {
 		applied := s.NextEntry(1, seq+1, kv.Op{Kind: kv.Append, Key: "x", Value: "a"})
-		s.Fork(fmt.Sprintf("the value %q at x", s.Value("x")), "Applied with an Append of C1", applied, applied)
+		s.Fork(fmt.Sprintf("the value %q for key x", s.Value("x")), "Applied with an Append from C1", applied, applied)
 	}
 }
