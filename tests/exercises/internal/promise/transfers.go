@@ -206,8 +206,8 @@ type transfer struct {
 	newChunks []envelope              // the second transfer's chunks, without retransmissions
 }
 
-// runTransfer plays one combination. Only a corrupt snapshot fails it, and that shows on the follower. But the bug may be
-// in the leader, so a failed combination runs again, and then stops at the first wrong chunk, if there is one.
+// runTransfer plays one combination. Only a corrupt snapshot fails it, and that shows on the follower. But the bug may
+// be in the leader, so a failed combination runs again, and then stops at the first wrong chunk, if there is one.
 func runTransfer(code raft.Implementation, combination func(*transfer)) {
 	run := func(check func(*transfer, *server) *breach) {
 		runNetwork(code, 3, firstIDs(3), func(n *network) {
