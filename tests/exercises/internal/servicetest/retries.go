@@ -14,24 +14,34 @@ import (
 func ExpectNoSecondEffect(r *lab.T) {
 	expectNoSecondEffect(r, keepsRunning)
 
-	const noLogLimit, maxLength = 0, 2
-	playInterludes(r.Code.Server, noLogLimit, logInterludes, maxLength)
+	const maxLength = 2
+	for _, sequence := range sequences(logInterludes, maxLength) {
+		retryWrites(newInterludeRun(r.Code.Server, noLogLimit), sequence)
+	}
 }
 
 // ExpectNoSecondEffectAfterRestore is like [ExpectNoSecondEffect], but passes the server's state through a series of
 // snapshots.
 func ExpectNoSecondEffectAfterRestore(r *lab.T) {
-	expectNoSecondEffect(r, restarts)
-	expectNoSecondEffect(r, catchesUp)
+	expectNoSecondEffect(r, restarts, catchesUp)
 
-	const logLimit, maxLength = 1, 3 // any entry prompts an offer
-	playInterludes(r.Code.Server, logLimit, slices.Concat(logInterludes, snapshotInterludes), maxLength)
+	const maxLength = 3
+	for _, sequence := range sequences(slices.Concat(logInterludes, snapshotInterludes), maxLength) {
+		retryWrites(newInterludeRun(r.Code.Server, everyEntry), sequence)
+	}
 }
 
-func expectNoSecondEffect(r *lab.T, mode recoveryMode) {
+func expectNoSecondEffect(r *lab.T, modes ...recoveryMode) {
 	for _, g := range gaps {
-		run := retryRun{code: r.Code.Server, mode: mode, gap: g}
-		run.play()
+		first, later := g.commands()
+		h := newHistory()
+		for _, command := range slices.Concat(first, later, []kv.Command{lastWrite}) {
+			h.begin(command)
+		}
+		for _, mode := range modes {
+			run := retryRun{code: r.Code.Server, mode: mode, gap: g, history: h}
+			run.play(first, later)
+		}
 	}
 }
 
@@ -45,8 +55,8 @@ const (
 )
 
 var recoveryPhrases = [...]string{
-	restarts:  ", with a restart from each of its snapshots",
-	catchesUp: ", partly by installing another server's snapshots",
+	restarts:  ", restarting from each of its snapshots along the way",
+	catchesUp: ", receiving some of these in another server's snapshots",
 }
 
 // gap is a series of writes between the first operations and their retries.
@@ -63,6 +73,8 @@ const (
 	lastWriter kv.ClientID = 13
 	lastValue              = "last"
 )
+
+var lastWrite = kv.Command{Client: lastWriter, Seq: 1, Op: put("x", lastValue)}
 
 var gaps = []gap{
 	{description: "a few operations", logLimit: 100},
@@ -106,43 +118,46 @@ type retryRun struct {
 	mode recoveryMode
 	gap  gap
 
+	history history // of all the gap's commands
+
 	server *spy.Service
 	log    []raft.Entry
 	term   raft.Term
 }
 
-func (r *retryRun) play() {
-	first, later := r.gap.commands()
+func (r *retryRun) play(first, later []kv.Command) {
 	r.server = spy.FreshService(r.code, r.gap.logLimit)
 	r.commit(first...)
 	r.commit(later...)
-	r.commit(kv.Command{Client: lastWriter, Seq: 1, Op: kv.Op{Kind: kv.Put, Key: "x", Value: lastValue}})
+	r.commit(lastWrite)
 	m := spy.Mismatch{
 		Mistake: "a server did not perform a new operation",
 		Had:     "applied " + r.gap.description + recoveryPhrases[r.mode],
-		Got:     "a Put of x from a new client",
-		Rule:    "Each client has its own session, however many clients there are.",
+		Got:     "an entry with a Put of x from a new client",
+		Rule:    "A server must keep a separate sequence number for each client, however many clients there are.",
 	}
-	m.Compare("the key x", spy.Is("the value", r.server.Value("x"), lastValue))
+	m.Compare("key x", spy.Is("the value", r.server.Value("x"), lastValue))
 
 	r.commit(first...)
-	r.expectNoEffect("retries of the first operations in its log")
+	r.expectNoEffect("entries with retries of the first operations")
 	var sample []kv.Command
 	for part := range slices.Chunk(later, 25) {
 		sample = append(sample, part[len(part)-1])
 	}
 	r.commit(sample...)
-	r.expectNoEffect("retries of some of the later operations in its log")
+	r.expectNoEffect("entries with retries of some of the later operations")
 
 	l := &fakeLeader{Service: r.server, term: r.term, last: raft.Index(len(r.log))}
 	for _, command := range first {
 		l.request(command, 2)
+		r.history.expectTrueReplies(r.server.Replies, r.describe)
 	}
 	for _, h := range l.handles {
 		l.step(&kv.Answered{Answer: raft.Answer{Handle: h, Outcome: raft.Lost}})
 	}
 	l.apply(l.proposed...)
-	r.expectNoEffect("retries of the first operations as requests, the answer Lost to each proposal, and then its entry after all")
+	r.expectNoEffect("requests that retry the first operations, the answer Lost to each proposal, and then the proposed entries anyway")
+	r.history.expectTrueReplies(r.server.Replies, r.describe)
 }
 
 // commit applies commands in batches, each starting with a new leader's no-op.
@@ -154,7 +169,7 @@ func (r *retryRun) commit(commands ...kv.Command) {
 		before := len(r.log)
 		r.addEntry(raft.EntryNoOp, nil)
 		for _, command := range batch {
-			r.addEntry(raft.EntryCommand, command.AppendTo(nil))
+			r.addEntry(raft.EntryCommand, encode(command))
 		}
 		r.applyAfter(before)
 		r.restoreOffer()
@@ -190,10 +205,13 @@ func (r *retryRun) restoreOffer() {
 	r.applyAfter(int(offer.Index))
 }
 
+func (r *retryRun) describe() string {
+	return fmt.Sprintf("applied %s, and then a Put that sets x to %q%s", r.gap.description, lastValue, recoveryPhrases[r.mode])
+}
+
 func (r *retryRun) expectNoEffect(got string) {
-	had := fmt.Sprintf("applied %s, and then a Put of %q at x%s", r.gap.description, lastValue, recoveryPhrases[r.mode])
-	m := secondEffect(had, got)
-	m.Compare("the key x", spy.Is("the value", r.server.Value("x"), lastValue))
+	m := secondEffect(r.describe(), got)
+	m.Compare("key x", spy.Is("the value", r.server.Value("x"), lastValue))
 }
 
 func secondEffect(had, got string) spy.Mismatch {
@@ -201,7 +219,7 @@ func secondEffect(had, got string) spy.Mismatch {
 		Mistake: "a server performed an old operation again",
 		Had:     had,
 		Got:     got,
-		Rule:    "A retry can arrive at any later time, and sessions never expire in this exercise. So a server keeps every client's highest sequence number, in its snapshots too, and skips each write up to that number.",
+		Rule:    "A retry can arrive at any time, and sessions never expire in this exercise. So a server must keep every client's highest sequence number, in its snapshots too. It must skip any write whose number isn't higher than that.",
 	}
 }
 
@@ -217,14 +235,14 @@ func ExpectOneNumber(r *lab.T) {
 		play func(*spy.Client)
 	}{
 		{"no reply", func(*spy.Client) {}},
-		{"the reply Lost", refuse(kv.Lost)},
-		{"the reply NotLeader", refuse(kv.NotLeader)},
+		{"a reply with Status Lost", refuse(kv.Lost)},
+		{"a reply with Status NotLeader", refuse(kv.NotLeader)},
 	} {
 		m := spy.Mismatch{
 			Mistake: "a client changed the sequence number of an operation",
-			Had:     "an outstanding Append, whose first try got no reply",
-			Got:     failure.got + " to each further try",
-			Rule:    "The first try may have taken effect. So all tries have the same number, however many there are.",
+			Had:     "an outstanding Append whose first try got no reply",
+			Got:     failure.got + " after each later try",
+			Rule:    "The first try may have taken effect. So all tries of an operation must have the same sequence number, however many there are.",
 		}
 		c := spy.FreshClient(r.Code.Client)
 		c.Step(&kv.Invoke{Op: kv.Op{Kind: kv.Append, Key: "x", Value: "a"}})
