@@ -2,6 +2,8 @@ package history
 
 import (
 	"fmt"
+	"math/rand/v2"
+	"slices"
 	"strings"
 	"testing"
 
@@ -69,9 +71,9 @@ func TestAPartOfAHardHistoryDecidesIt(t *testing.T) {
 		name, text string
 		want       check.Answer
 	}{
-		{"early stale read of a repeated value", rounds(400, 10, 5), check.No},
+		{"early stale read of a repeated value", overlapping(2, "put") + rounds(400, 10, 5), check.No},
 		{"late stale read after many overlaps", overlapping(30, "put") + rounds(400, 390, 400), check.No},
-		{"valid with repeated values", rounds(400, -1, 5), check.Unknown},
+		{"valid with repeated values", overlapping(2, "put") + rounds(400, -1, 5), check.Unknown},
 		{"valid with many overlaps", overlapping(30, "put") + rounds(400, -1, 400), check.Unknown},
 	} {
 		h, err := ReadLong(c.text)
@@ -81,6 +83,55 @@ func TestAPartOfAHardHistoryDecidesIt(t *testing.T) {
 		a := h.checkWithin(limit)
 		if a.Linearizable != c.want || (c.want == check.No) != (len(a.Proof) == 1) {
 			t.Errorf("%s: got %s with the proof %v, want %s", c.name, a.Linearizable, a.Proof, c.want)
+		}
+	}
+}
+
+// sequential returns a history without overlaps, in which each write is followed by a Get of its key. The Get after
+// write number wrong returns a value that the key doesn't have.
+func sequential(random *rand.Rand, writes, keys, wrong int) string {
+	var text strings.Builder
+	values := make([]string, keys)
+	for i := range writes {
+		key := random.IntN(keys)
+		value := fmt.Sprint(1 + random.IntN(3))
+		write := fmt.Sprintf("put k%d %s", key, value)
+		switch random.IntN(3) {
+		case 0:
+			write = fmt.Sprintf("append k%d %s", key, value)
+			value = values[key] + value
+		case 1:
+			write = fmt.Sprintf("cas k%d %q %s -> ok", key, values[key], value)
+		}
+		values[key] = value
+
+		if i == wrong {
+			value += "1"
+		} else if random.IntN(100) == 0 {
+			value = "?"
+		}
+		fmt.Fprintf(&text, "c1 %d %d %s\nc1 %[2]d %[4]d get k%d -> %s\n", 2*i, 2*i+1, write, 2*i+2, key, value)
+	}
+	return text.String()
+}
+
+// The rule: the work for a history without overlaps is proportional to its length, whatever its keys and its verdict.
+func TestAHistoryWithoutOverlapsAlwaysGetsItsAnswer(t *testing.T) {
+	random := rand.New(rand.NewPCG(5, 5))
+	writes := slow.Count(200, maxLongOps/2)
+	limit := fullBudget / maxLongOps * budget(2*writes)
+	for _, keys := range []int{1, 4, 50} {
+		for wrong, want := range map[int]check.Answer{-1: check.Yes, writes - 2: check.No} {
+			h, err := ReadLong(sequential(random, writes, keys, wrong))
+			if err != nil {
+				t.Fatal(err)
+			}
+			a := h.checkWithin(limit)
+			hasFinals := !slices.ContainsFunc(a.Finals, func(o Outcomes) bool { return !o.Complete })
+			hasReason := len(a.Proof) == 1 && a.Minimal && strings.Contains(a.Reason, "can return only")
+			if a.Linearizable != want || !a.Decided() || !hasFinals || hasReason != (want == check.No) {
+				t.Errorf("%d keys: got %s, %d results and %q; want a complete %s", keys, a.Linearizable, len(a.Proof), a.Reason, want)
+			}
 		}
 	}
 }

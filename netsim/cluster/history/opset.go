@@ -9,10 +9,10 @@ type opSet string
 // wordSize is in bytes.
 const wordSize = 8
 
-// setOf returns the indexes below n for which member is true.
-func setOf(n int, member func(i int) bool) opSet {
+// setOf returns the indexes in [first, n) for which member is true.
+func setOf(first, n int, member func(i int) bool) opSet {
 	var bits []byte
-	for i := range n {
+	for i := first; i < n; i++ {
 		if member(i) {
 			bits = setBit(bits, i)
 		}

@@ -124,7 +124,7 @@ func (r refuter) firstContradiction(ops []Op, remaining budget) []Op {
 // For example, the sequence Wx1 Rx1 Wx2 Rx1 becomes Wx1 Rx? Wx2 Rx1. At least one result remains. minimal is false if a
 // search ran out of budget, which may leave unnecessary results.
 func (r refuter) minimize(ops []Op, remaining budget) (reduced []Op, minimal bool) {
-	reduced = slices.Clone(ops)
+	reduced = r.withoutForcedResults(ops, &remaining)
 	minimal = true
 	for i := range slices.Backward(reduced) {
 		o := &reduced[i]
@@ -141,15 +141,38 @@ func (r refuter) minimize(ops []Op, remaining budget) (reduced []Op, minimal boo
 	return reduced, minimal
 }
 
+// withoutForcedResults returns a copy that hides the results of the forced operations, except for the last result of
+// all, if the contradiction provably remains. That saves minimize a search for each of them.
+func (r refuter) withoutForcedResults(ops []Op, remaining *budget) []Op {
+	reduced := slices.Clone(ops)
+	earlier := reduced[:min(countForced(ops), lastResult(ops))]
+	if !slices.ContainsFunc(earlier, func(o Op) bool { return o.hasStatedResult() }) {
+		return reduced
+	}
+	hideResults(earlier)
+	if s, complete := searchKey(r.history, r.key, reduced, firstOrder, remaining); s.found || !complete {
+		return slices.Clone(ops)
+	}
+	return reduced
+}
+
+// lastResult returns the index of the last operation with a stated result, or 0 if there is none.
+func lastResult(ops []Op) int {
+	for i := range slices.Backward(ops) {
+		if ops[i].hasStatedResult() {
+			return i
+		}
+	}
+	return 0
+}
+
 // validLastResults lists the replacements for the last stated result that would make ops linearizable. ok is false if
 // there are none or the budget runs out.
 func (r refuter) validLastResults(ops []Op, remaining budget) (results []string, ok bool) {
 	ops = slices.Clone(upToLastResult(ops))
-	last := 0
+	last := lastResult(ops)
 	for i := range ops {
-		if ops[i].hasStatedResult() {
-			last = i
-		} else if ops[i].Kind == Get {
+		if ops[i].Kind == Get && !ops[i].hasStatedResult() {
 			ops[i].End = Never // the search skips a pending Get, but would branch on a "?"
 		}
 	}

@@ -26,6 +26,9 @@ func (b budget) shareOfKey(keysLeft int) budget { return b / budget(min(keysLeft
 
 const (
 	nodeCost = 64
+	// A forced operation needs no node. It costs forcedCost, and an Append also pays for copying the value.
+	forcedCost   = 4
+	bytesPerUnit = 16
 	// fullBudget allows about 100,000 nodes of a short history.
 	fullBudget budget = 10_000_000
 )
@@ -47,6 +50,9 @@ type search struct {
 	goal        searchGoal
 	constraints constraints
 	budget      *budget
+
+	// ops[:first] are forced, and placed before the search begins. No opSet contains them.
+	first int
 
 	versioned    bool
 	wanted       *outcome // constraints.wanted with an index in ops, or nil if it is for another key
@@ -99,12 +105,24 @@ func searchKey(h *History, key string, ops []Op, goal searchGoal, remaining *bud
 func (s *search) run() (complete bool) {
 	n := len(s.ops)
 	s.results = make([][]string, n)
-	*s.budget -= budget(n * n / 8) // for relateOperations
 	if *s.budget < 0 {
 		return false
 	}
 
 	s.versioned = s.history.versioned(s.key)
+	if s.constraints.edges == nil && s.constraints.wanted == nil {
+		s.first = countForced(s.ops)
+	}
+	start, asked, ok := s.placeForced()
+	if !ok {
+		return *s.budget >= 0
+	}
+
+	open := n - s.first
+	*s.budget -= budget(open * open / 8) // for relateOperations
+	if *s.budget < 0 {
+		return false
+	}
 	s.solvable = map[node]bool{}
 	s.recorded = map[outcome]bool{}
 	s.relateOperations()
@@ -114,7 +132,11 @@ func (s *search) run() (complete bool) {
 		*s.budget -= budget(len(s.unknownValues) * nodeCost)
 	}
 
-	s.visit(node{state: s.history.initial[s.key]})
+	if s.visit(node{state: start}) {
+		for _, o := range asked {
+			s.record(&s.results[o.op], o)
+		}
+	}
 	for _, list := range append(s.results, s.finalValues) {
 		slices.Sort(list)
 	}
@@ -122,19 +144,67 @@ func (s *search) run() (complete bool) {
 	return reachedGoal || *s.budget >= 0
 }
 
+// countForced returns how many operations at the start of ops leave the search no choice: each returns before all later
+// ones begin, and its effect is known. A pending Get counts too, because the search ignores it. In a history without
+// overlaps, all operations are forced. ops must be sorted by start time.
+func countForced(ops []Op) int {
+	for i := range ops {
+		o := &ops[i]
+		if o.Kind == Get && o.Pending() {
+			continue
+		}
+		if o.Pending() || o.writesUnknown {
+			return i
+		}
+		for k := i + 1; k < len(ops) && ops[k].Start <= o.End; k++ {
+			if !o.precedes(&ops[k]) {
+				return i
+			}
+		}
+	}
+	return len(ops)
+}
+
+// placeForced puts ops[:first] on the path, in linear time. It returns the state after them, and the result of each "?"
+// among them. ok is false if one of them contradicts its stated result, or if the budget runs out.
+func (s *search) placeForced() (current state, asked []outcome, ok bool) {
+	current = s.history.initial[s.key]
+	for i := range s.first {
+		o := &s.ops[i]
+		*s.budget -= forcedCost
+		if o.Kind == Append {
+			*s.budget -= budget(len(current.value) / bytesPerUnit)
+		}
+		if *s.budget < 0 || !o.matchesResult(current) {
+			return state{}, nil, false
+		}
+		if o.Pending() {
+			continue
+		}
+
+		next, reply := o.apply(current)
+		if o.Asked && s.goal == allOutcomes {
+			asked = append(asked, outcome{i, o.replyText(current, reply, s.versioned)})
+		}
+		s.path = append(s.path, move{i, o.Value})
+		current = next
+	}
+	return current, asked, true
+}
+
 // relateOperations computes required, predecessors and overwrites.
 func (s *search) relateOperations() {
 	n := len(s.ops)
 	s.predecessors = make([]opSet, n)
 	s.overwrites = make([]opSet, n)
-	s.required = setOf(n, func(i int) bool { return !s.ops[i].Pending() })
-	for i := range s.ops {
+	s.required = setOf(s.first, n, func(i int) bool { return !s.ops[i].Pending() })
+	for i := s.first; i < len(s.ops); i++ {
 		o := &s.ops[i]
-		s.predecessors[i] = setOf(n, func(k int) bool { return s.ops[k].precedes(o) })
+		s.predecessors[i] = setOf(s.first, n, func(k int) bool { return s.ops[k].precedes(o) })
 		if o.Kind != Get {
 			continue
 		}
-		s.overwrites[i] = setOf(n, func(k int) bool {
+		s.overwrites[i] = setOf(s.first, n, func(k int) bool {
 			other := &s.ops[k]
 			replacesValue := other.Kind != Get && other.Kind != Append
 			fitsResult := other.writesUnknown || strings.HasPrefix(o.Result, other.Value)
@@ -171,7 +241,8 @@ func (s *search) visit(n node) (solvable bool) {
 	if known, visited := s.solvable[n]; visited {
 		return known
 	}
-	*s.budget -= budget(nodeCost + len(s.ops) + len(n.value))
+	const opsPerByte = 8 // the forced operations only take up room in n.linearized
+	*s.budget -= budget(nodeCost + len(s.ops) - s.first + s.first/opsPerByte + len(n.value))
 	if *s.budget < 0 {
 		return false
 	}
@@ -253,7 +324,7 @@ func (s *search) record(list *[]string, o outcome) {
 // only Appends can help, so the value must already be a prefix of the result. Without this pruning, the search would
 // try every order of concurrent Appends before reaching the Get.
 func (s *search) isDeadEnd(n node) bool {
-	for i := range s.ops {
+	for i := s.first; i < len(s.ops); i++ {
 		o := &s.ops[i]
 		remainingGet := !n.linearized.has(i) && o.Kind == Get && o.hasStatedResult()
 		if remainingGet && !strings.HasPrefix(o.Result, n.value) && n.linearized.contains(s.overwrites[i]) {
@@ -270,7 +341,7 @@ func (s *search) candidates(n node) []int {
 		return nil
 	}
 	var replied, pending []int
-	for i := range s.ops {
+	for i := s.first; i < len(s.ops); i++ {
 		o := &s.ops[i]
 		ready := !n.linearized.has(i) && n.linearized.contains(s.predecessors[i])
 		irrelevant := o.Kind == Get && o.Pending() // it has neither an effect nor a result
