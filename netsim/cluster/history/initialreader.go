@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"maps"
 	"slices"
+	"strconv"
 	"strings"
 )
 
@@ -21,14 +22,31 @@ type initialReader struct {
 	keyless bool
 }
 
-const initialWords = "initial initially init"
+const (
+	initialWords = "initial initially init"
+	fillerWords  = "is and value values of state"
+)
+
+// initialLine returns the line that gives a key its initial value, in backticks.
+func initialLine(key, value string) string {
+	quote := func(text string) string {
+		if oneOf(text, fillerWords+" the") {
+			return strconv.Quote(text)
+		}
+		return quoteIfNeeded(text)
+	}
+	if key == noKey {
+		return "`initial " + quote(value) + "`"
+	}
+	return "`initial " + quote(key) + " " + quote(value) + "`"
+}
 
 // readInitial parses the words after "initial": keys, each with a value and an optional version.
 func (r initialReader) readInitial(words []word) error {
 	if n := len(words); n > 0 && !words[n-1].quoted { // drop a closing full stop
 		words[n-1].text = strings.TrimSuffix(words[n-1].text, ".")
 	}
-	words = slices.DeleteFunc(words, func(w word) bool { return w.isAnyOf("is and value values of state") || w == word{} })
+	words = slices.DeleteFunc(words, func(w word) bool { return w.isAnyOf(fillerWords) || w == word{} })
 	if r.keyless {
 		return r.readKeylessInitial(words)
 	}

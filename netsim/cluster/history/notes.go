@@ -48,7 +48,7 @@ func (a *Answer) addNotes(limit budget) {
 	}
 	if slices.ContainsFunc(a.Ops, func(o Op) bool { return o.Kind == VersionedPut && (o.Asked || o.Result == errMaybe) }) {
 		add("as in the MIT labs, ErrMaybe hides the reply to a Put that ran before its end, and wrote if its version matched. " +
-			"For a Put that may be lost or late, write the end -.")
+			"If the Put may be lost or late, remove its result and write - as its end.")
 	}
 	if i, k := overlapOfOneClient(a.Ops); i != k {
 		add("%s and %s overlap, although they have one client.", a.describe(i), a.describe(k))
@@ -81,11 +81,7 @@ func guessInitial(h *History) (lines []string, guessed *History) {
 			continue
 		}
 		guessed.initial[get.Key] = state{value: get.Result}
-		line := "`initial "
-		if get.Key != noKey {
-			line += quoteIfNeeded(get.Key) + " "
-		}
-		lines = append(lines, line+quoteIfNeeded(get.Result)+"`")
+		lines = append(lines, initialLine(get.Key, get.Result))
 	}
 	return lines, guessed
 }

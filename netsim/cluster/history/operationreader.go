@@ -3,6 +3,7 @@ package history
 import (
 	"errors"
 	"fmt"
+	"regexp"
 	"slices"
 	"strings"
 )
@@ -18,6 +19,7 @@ type operationReader struct {
 	history       *History // receives the operations and notes
 	options       reading
 	wordlikeForms []wordlikeForm
+	errorResults  []int // the Gets whose unquoted result is the name of an error, as indexes in Ops
 }
 
 // addOperation calls readOperation, and wraps the error for a one-word operation in a shortFormError.
@@ -61,6 +63,9 @@ func (r *operationReader) readOperation(o Op, words []word) error {
 	}
 	if err := r.readResult(&o, rest); err != nil {
 		return err
+	}
+	if o.Kind == Get && o.Result != "" && namesError(rest[0]) {
+		r.errorResults = append(r.errorResults, len(r.history.Ops))
 	}
 	r.history.Ops = append(r.history.Ops, o)
 	return nil
@@ -122,6 +127,9 @@ func (r *operationReader) readResult(o *Op, words []word) error {
 	switch {
 	case len(words) == 0 && (!hasResult || o.Pending()):
 		return nil
+	case len(words) == 0 && o.Kind == VersionedPut: // "put x 1,300"
+		return fmt.Errorf("%s has a version, so it needs a result: write it like %s. If its value has spaces or commas, put the value in quotes",
+			o.invocation(), r.example(o.Kind))
 	case len(words) == 0:
 		return fmt.Errorf("%s has a reply, but no result: write it like %s", o.invocation(), r.example(o.Kind))
 	case o.Pending():
@@ -146,7 +154,7 @@ func (r *operationReader) readGetResult(o *Op, result word, rest []word) ([]word
 		return rest, nil
 	}
 	isValue := result.quoted || result.value() == "" || strings.ContainsFunc(result.text, alphanumeric)
-	if !isValue || result.isAnyOf(errorWords) {
+	if !isValue {
 		return nil, r.impossibleResult(o, result)
 	}
 
@@ -189,8 +197,43 @@ func (r *operationReader) readWriteResult(o *Op, result word, rest []word) ([]wo
 }
 
 func (r *operationReader) impossibleResult(o *Op, result word) error {
-	return fmt.Errorf("%s cannot have the result %s: write it like %s. Without a reply, %s",
+	return fmt.Errorf("%s cannot have the result %s: write it like %s. If it failed or got no reply, remove the result, and %s",
 		o.invocation(), quoteExcerpt(result.text), r.example(o.Kind), r.noReplyAdvice())
+}
+
+// errorName matches the usual names of error constants, such as ErrWrongLeader and ERR_NOT_LEADER.
+var errorName = regexp.MustCompile(`^(Err\p{Lu}|ERR_)`)
+
+func namesError(w word) bool {
+	w.text = trimPunctuation(w.text)
+	return w.isAnyOf(errorWords) || (!w.quoted && errorName.MatchString(w.text))
+}
+
+// checkErrorResults rejects a Get that returns an error such as ErrWrongLeader, unless the history writes that word as
+// a value. Call it after parsing all operations and initial values.
+func (r *operationReader) checkErrorResults() error {
+	for _, get := range r.errorResults {
+		if o := &r.history.Ops[get]; !isWritten(r.history, get) {
+			return fmt.Errorf("line %d: %w", o.Line, r.impossibleResult(o, word{text: o.Result}))
+		}
+	}
+	return nil
+}
+
+// isWritten reports whether a Get's result is an initial or written value, or is made of such values.
+func isWritten(h *History, get int) bool {
+	o := &h.Ops[get]
+	value := trimPunctuation(o.Result)
+	writesValue := func(write Op) bool { return trimPunctuation(write.Value) == value }
+	if h.initial[o.Key].value == value || slices.ContainsFunc(h.Ops, writesValue) {
+		return true
+	}
+	e := newExplainer(h, o.Key)
+	if e == nil {
+		return false
+	}
+	chains, _ := chainSearch{explainer: e, mayRepeat: true}.run(get)
+	return len(chains) > 0
 }
 
 // example returns valid syntax for the given kind, for use in error messages.
@@ -210,9 +253,9 @@ func (r *operationReader) example(kind Kind) string {
 // noReplyAdvice explains how to write a pending operation in this history's format.
 func (r *operationReader) noReplyAdvice() string {
 	if r.history.Diagram {
-		return "it ends in ... instead of a bar, like `|--Wx1--...`"
+		return "replace its closing bar with ..., like `|--Wx1--...`"
 	}
-	return "its end is -"
+	return "write - as its end"
 }
 
 // expandShortForm replaces words[0] with its parts if it's a short form. words must not be empty.

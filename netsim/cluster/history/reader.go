@@ -1,6 +1,7 @@
 package history
 
 import (
+	"cmp"
 	"errors"
 	"fmt"
 	"strings"
@@ -70,7 +71,7 @@ func (r *reader) readAll(all []string) (*History, error) {
 		}
 	}
 	r.history.lateAssignment = r.initials.readAssignments(all, r.options.acceptsLateInitial)
-	return r.history, r.operations.checkWordlikeForms()
+	return r.history, cmp.Or(r.operations.checkWordlikeForms(), r.operations.checkErrorResults())
 }
 
 // textBelowFirstOperation returns the number of the last ignored line, if an operation precedes it.
@@ -99,9 +100,8 @@ func (r *reader) readLine(number int, line string) error {
 	if err := checkCharacters(line, words); err != nil {
 		return err
 	}
-	if text := isoTimeOfRow(line); text != "" {
-		return fmt.Errorf("the time %s is in ISO format, which isn't supported: write each time as one number, "+
-			"such as a Unix time, like `c1 1735729200 1735729200.5 put x 1`", quoteExcerpt(text))
+	if err := checkTimeNotation(line); err != nil {
+		return err
 	}
 
 	saysInitial := wordAt(words, 0).isAnyOf(initialWords)
@@ -146,7 +146,7 @@ func (r *reader) readTableRow(number int, line string, words []word) error {
 	client := words[clientColumn].text
 	if isTime(wordAt(words, operationColumn)) {
 		return fmt.Errorf("found more than two numbers after the client %s, but expected a start and an end, like `c1 0 4.5 put x 1`: "+
-			"remove other columns, and blanks in a name", quoteExcerpt(client))
+			"remove other columns, and any spaces inside a name or a number", quoteExcerpt(client))
 	}
 
 	times, err := readInterval(words[startColumn], words[endColumn])
@@ -171,7 +171,7 @@ func checkCharacters(line string, words []word) error {
 		return fmt.Errorf("%s has a control character: save the file as plain text", quoteExcerpt(line))
 	}
 	if isHalfOpen(line) && isTableRow(words) {
-		return errors.New("an interval must include both ends: write [0,2) like `c1 0 1.9 put x 1`")
+		return errors.New("an interval must include both ends: move the open end inwards, but not past any other time, like `c1 0 1.999 put x 1` for [0,2)")
 	}
 	return nil
 }

@@ -80,7 +80,7 @@ func joinClientName(words []word) []word {
 		return words
 	}
 	joined := append([]word{{text: words[0].text + " " + words[1].text}}, words[2:]...)
-	if len(joined) > operationColumn && isTime(joined[startColumn]) && isEnd(joined[endColumn]) {
+	if len(joined) > operationColumn && hasTimes(joined) {
 		return joined
 	}
 	return words
@@ -119,24 +119,61 @@ func isHalfOpen(line string) bool {
 // isoTime matches a date and time such as "2025-01-01T11:00:00Z" or "2025-01-01 11:00:00,250+01:00".
 var isoTime = regexp.MustCompile(`\d{4}-\d\d-\d\d[T ]\d\d:\d\d(:\d\d(\.\d+|,\d{3}\b)?)?(Z| ?[+-]\d\d:?\d\d|[+-]\d\d)?( UTC)?`)
 
-// isoTimeOfRow returns the first ISO time in a line that would be a table row if its times were numbers. For any other
-// line, such as a dated title or a row that writes a date, it returns "".
-func isoTimeOfRow(line string) string {
-	first := isoTime.FindString(line)
-	if first == "" {
-		return ""
+// commaTime matches a number with commas that fills a cell, such as "1,300" or "0,5", and captures the number.
+var commaTime = regexp.MustCompile(`[\s;|"]\b(\d+(?:,\d+)+(?:\.\d+)?)\b`)
+
+// thousands matches a number whose commas can separate thousands.
+var thousands = regexp.MustCompile(`^[1-9]\d{0,2}(,\d{3})+(\.\d+)?$`)
+
+// checkTimeNotation rejects a row whose times are dates, or numbers with commas. It accepts any other line, such as a
+// dated title, a row that writes a date, or "c1 100,200 put x 1", where the comma separates the start from the end.
+func checkTimeNotation(line string) error {
+	date := isoTime.FindString(line)
+	number := commaTime.FindStringSubmatch(line)
+	if date == "" && number == nil {
+		return nil
 	}
 	original, _ := cells(line)
-	if isTime(wordAt(original, startColumn)) && isEnd(wordAt(original, endColumn)) {
-		return ""
+	hasSurplusTime := isEnd(wordAt(original, operationColumn))
+	if hasTimes(original) && !hasSurplusTime {
+		return nil
 	}
-	replaced, _ := cells(isoTime.ReplaceAllString(line, "0"))
-	operation := wordAt(replaced, operationColumn)
-	hasTimes := isTime(wordAt(replaced, startColumn)) && isEnd(wordAt(replaced, endColumn))
-	if hasTimes && (isVerb(operation) || isKeylessShortForm(operation)) {
-		return first
+
+	if date != "" && isValidRow(isoTime.ReplaceAllString(line, "0")) {
+		return fmt.Errorf("the time %s is in ISO format, which isn't supported: write each time as one number, "+
+			"such as a Unix time, like `c1 1735729200 1735729200.5 put x 1`", quoteExcerpt(date))
 	}
-	return ""
+	withoutCommas := commaTime.ReplaceAllStringFunc(line, func(match string) string { return strings.ReplaceAll(match, ",", "") })
+	if number != nil && isValidRow(withoutCommas) {
+		return commaError(number[1])
+	}
+	return nil
+}
+
+func hasTimes(words []word) bool {
+	return isTime(wordAt(words, startColumn)) && isEnd(wordAt(words, endColumn))
+}
+
+// isValidRow reports whether a line begins with a client, two times and an operation.
+func isValidRow(line string) bool {
+	words, _ := cells(line)
+	operation := wordAt(words, operationColumn)
+	return hasTimes(words) && (isVerb(operation) || isKeylessShortForm(operation))
+}
+
+// commaError explains how to write a time without its commas. "1,300" can mean two things, and the wrong one would
+// change the order of the operations, so the user must choose.
+func commaError(number string) error {
+	whole := strings.ReplaceAll(number, ",", "")
+	withPoint := strings.ReplaceAll(number, ",", ".")
+	switch {
+	case !isTime(word{text: withPoint}): // "1,300,000"
+		return fmt.Errorf("the time %s has a thousands separator: remove it from every time, like %s", quoteExcerpt(number), whole)
+	case thousands.MatchString(number):
+		return fmt.Errorf("the time %s has a comma. If it separates thousands, remove it from every time, like %s. "+
+			"If it is a decimal comma, write %s", quoteExcerpt(number), whole, withPoint)
+	}
+	return fmt.Errorf("the time %s has a decimal comma: write a point, like %s", quoteExcerpt(number), withPoint)
 }
 
 // checkTimeFormat rejects clock times and decimal commas. The tokenizer splits both in two, which pushes a time into
@@ -162,7 +199,7 @@ func checkTimeFormat(line string, words []word) error {
 		case strings.Contains(line, clock):
 			return fmt.Errorf("%s is a clock time: write each time as one number in any unit, like `c1 0 5 put x 1`", quoteExcerpt(clock))
 		case strings.Contains(line, decimal) && !commasSeparate && !isInterval:
-			return fmt.Errorf("%s has a decimal comma: write a point, like `c1 0.5 1.5 put x 1`", quoteExcerpt(decimal))
+			return commaError(decimal)
 		}
 	}
 	return nil

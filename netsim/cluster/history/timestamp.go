@@ -83,10 +83,10 @@ func readInterval(start, end word) (times interval, err error) {
 		}
 	}
 	if !isTime(start) {
-		return times, fmt.Errorf("the start is %s, but expected a number without a unit, like 4 or 4.5", quoteExcerpt(start.text))
+		return times, fmt.Errorf("the start is %s, but expected a number without a unit or separators, like 1300 or 4.5", quoteExcerpt(start.text))
 	}
 	if !isEnd(end) {
-		return times, fmt.Errorf("the end is %s, but expected a number like 4 or 4.5, or - for no reply", quoteExcerpt(end.text))
+		return times, fmt.Errorf("the end is %s, but expected a number without a unit or separators, like 1300 or 4.5, or - for no reply", quoteExcerpt(end.text))
 	}
 	if !isTime(end) {
 		times.pending = true

@@ -30,7 +30,7 @@ func completeInitial(h *History) error {
 		s := h.initial[key]
 		switch {
 		case !slices.Contains(h.Keys, key):
-			return fmt.Errorf("no operation uses the key %s, which has an initial value: write it like `initial %s 0`", quoteIfNeeded(key), quoteIfNeeded(h.Keys[0]))
+			return fmt.Errorf("no operation uses the key %s: give initial values only to keys that are used, like %s", quoteIfNeeded(key), initialLine(h.Keys[0], "0"))
 		case s.version != noVersion:
 		case s.value != "" && h.versioned(key):
 			return fmt.Errorf("the key %[1]s has versions, so its initial value needs one: write it like `initial %[1]s %s v1`", quoteIfNeeded(key), quoteIfNeeded(s.value))

@@ -23,7 +23,7 @@ const (
 	emptyWords  = "nil null none empty ⊥ ∅ ε errnokey"
 	neverWords  = "- -- – — − ∞ inf never ... …"
 	clientWords = "client process thread user node"
-	errorWords  = "timeout error errmaybe errversion - – — ... …"
+	errorWords  = "timeout timedout error errmaybe errversion errtimeout errwrongleader wrongleader notleader"
 )
 
 // oneOf reports whether s is in the space-separated list, ignoring case.
