@@ -9,7 +9,7 @@ import (
 )
 
 func TestDigitsThatAreReadAsOneTermGetANote(t *testing.T) {
-	const note = "S1 has one entry, of term 112. For 3 entries, write `log s1 1 1 2`."
+	const note = "S1 has one entry, of term 112. For 3 entries, write `1 1 2`."
 	for text, want := range map[string]bool{
 		"log s1 112\nlog s2 11\nlog s3 1": true,
 		"servers 1\nlog s1 112":           true,

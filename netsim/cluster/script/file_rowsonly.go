@@ -2,6 +2,10 @@ package script
 
 import (
 	"errors"
+	"fmt"
+	"maps"
+	"regexp"
+	"slices"
 	"strings"
 
 	"raftarium/netsim/cluster/internal/logrows"
@@ -14,65 +18,158 @@ import (
 //	S1 (leader): 1 1 2
 //	S2:          1 1
 //
+// It may also have the header lines that complete such a table: "term", "committed" and "servers".
+//
 // This file detects that format and converts it to a scenario, using package logrows to parse the rows.
 
-// maxRowsOnlyLines allows for table borders and an accompanying question.
-const maxRowsOnlyLines = 4 * MaxServers
+// maxRowsOnlyLines allows for table borders, an accompanying question and the header lines.
+const maxRowsOnlyLines = 6 * MaxServers
 
-// mayBeRowsOnly reports whether text could be a rows-only file: it's short enough, and no line starts like a scenario
-// line.
-func mayBeRowsOnly(text string) bool {
+// rowsOnlyFile is a parsed rows-only file.
+type rowsOnlyFile struct {
+	logrows.LogSet
+	headers *Scenario // what the header lines say
+}
+
+// splitRowsOnly separates a table from its header lines, keeping the line numbers of both. ok is false if text is too
+// long for a rows-only file, or if any other line starts like a scenario line.
+func splitRowsOnly(text string) (table, headers string, ok bool) {
 	if len(text) > logrows.MaxText || strings.Count(text, "\n") > maxRowsOnlyLines {
-		return false
+		return "", "", false
 	}
 	for line := range strings.Lines(text) {
 		line = strings.TrimRight(line, "\n")
-		l := lex.New(line)
-		first, second := l.Next().Lower(), l.Next().Lower()
-		setting := lookup(headers, first) != nil && (first != "log" || lex.IsName(second))
-		if first == "at" || setting || isHeader(line) {
-			return false
+		switch name := headerName(line); {
+		case name == "term", name == "committed", name == "servers":
+			table += "#\n" // an empty line could be an empty log
+			headers += line + "\n"
+		case name != "" || startsLikeScenarioLine(line):
+			return "", "", false
+		default:
+			table += line + "\n"
+			headers += "\n"
 		}
-		if _, err := ParseStep(line); err == nil {
+	}
+	return table, headers, true
+}
+
+// sentenceStart matches the beginning of "At the end of the run" or "Servers and their logs".
+var sentenceStart = regexp.MustCompile(`^\p{Lu}\p{Ll}+ \pL+,? \S`)
+
+// startsLikeScenarioLine reports whether a line is a step, or seems to be a mistyped step or header.
+func startsLikeScenarioLine(line string) bool {
+	if _, err := ParseStep(line); err == nil {
+		return true
+	}
+	l := lex.New(line)
+	first, second := l.Next().Lower(), l.Next().Lower()
+	setting := lookup(headers, first) != nil && (first != "log" || lex.IsName(second))
+	return (first == "at" || setting) && !sentenceStart.MatchString(line)
+}
+
+// parseRowsOnly parses a rows-only file. ok is false if text isn't one.
+func parseRowsOnly(text string) (f rowsOnlyFile, ok bool, err error) {
+	table, headers, ok := splitRowsOnly(text)
+	if !ok {
+		return f, false, nil
+	}
+	f.LogSet, err = logrows.Read(table)
+	ok = len(f.Logs) > 1
+	if err != nil || f.Named { // a scenario line with a misspelt keyword can also look like a row
+		ok = logrows.Resembles(table)
+	}
+
+	// A scenario can have header lines and rows too, and its rows may skip servers. That reading comes first.
+	if ok && strings.TrimSpace(headers) != "" {
+		_, scenarioErr := readLines(Source{Text: text}, nil)
+		ok = scenarioErr != nil && (err == nil || !hasOnlyScenarioRows(table))
+	}
+	if !ok || err != nil {
+		return f, ok, err
+	}
+	f.headers, err = readLines(Source{Text: headers}, nil)
+	return f, true, err
+}
+
+// hasOnlyScenarioRows reports whether each line of a table, apart from comments, has a label like "S1".
+func hasOnlyScenarioRows(table string) bool {
+	for line := range strings.Lines(table) {
+		content, _, _ := strings.Cut(line, "#")
+		if row, _ := logrows.Line(line); row.ID == raft.None && strings.TrimSpace(content) != "" {
 			return false
 		}
 	}
 	return true
 }
 
-// parseRowsOnly parses a rows-only file. ok is false if text isn't one.
-func parseRowsOnly(text string) (p logrows.LogSet, ok bool, err error) {
-	if !mayBeRowsOnly(text) {
-		return p, false, nil
+// remarks returns the notes on how the table was interpreted.
+func (f rowsOnlyFile) remarks() []string {
+	if f.headers == nil || f.headers.Set["servers"] {
+		return f.Remarks
 	}
-	p, err = logrows.Read(text)
-	if err != nil || p.Named { // a scenario line with a misspelt keyword can also look like a row
-		return p, logrows.Resembles(text), err
+	return slices.Concat(f.Remarks, sizeRemarks(len(f.Logs)))
+}
+
+// sizeRemarks warns about an even number of rows. Most clusters have an odd size, so a row may be missing, which could
+// change the majority.
+func sizeRemarks(rows int) []string {
+	if rows%2 == 1 {
+		return nil
 	}
-	return p, len(p.Logs) > 1, nil
+	return []string{fmt.Sprintf("This assumes a cluster of %d servers, one for each row. If it has more, add their rows.", rows)}
 }
 
 // readRowsOnlyFile converts a rows-only file to a scenario with one server per row. For any other file, it returns nil,
 // nil.
 func readRowsOnlyFile(s Source) (*Scenario, error) {
-	p, ok, err := parseRowsOnly(s.Text)
+	f, ok, err := parseRowsOnly(s.Text)
 	if !ok {
 		return nil, nil
 	}
-	if e, placed := errors.AsType[*logrows.Error](err); placed {
-		return nil, &Errors{List: []*Error{{File: s.Name, Line: e.Line, Column: 1, Want: e.Err.Error()}}}
-	} else if err != nil {
-		return nil, &Errors{List: []*Error{{File: s.Name, Line: 1, Column: 1, Want: err.Error()}}}
+	if err != nil {
+		return nil, inFile(s.Name, err)
 	}
 
-	s.Text = strings.ToValidUTF8(s.Text, "\ufffd")
-	sc := &Scenario{Config: DefaultConfig(), Set: map[string]bool{"servers": true, "log": true, "term": p.Terms != nil}, Source: s}
-	sc.Config.Servers = len(p.Logs)
-	sc.Config.Given = Given{Logs: p.Logs, Terms: p.Terms}
-	if len(p.Down) > 0 {
-		sc.Steps = []Step{{Action: crashOf(p.Down)}}
+	sc := f.headers
+	sc.Source = Source{Name: s.Name, Text: strings.ToValidUTF8(s.Text, "\ufffd")}
+	given := &sc.Config.Given
+	given.Logs = f.Logs
+	for _, id := range slices.Sorted(maps.Keys(f.Terms)) {
+		if term, stated := given.Terms[id]; stated && term != f.Terms[id] {
+			conflict := errorAt(id.String(), "the row of S%d gives it term %d: state its term only once", id, f.Terms[id])
+			conflict.header = "term"
+			s.locateInHeader(conflict)
+			return nil, &Errors{List: []*Error{conflict}}
+		}
+	}
+	if given.Terms == nil {
+		given.Terms = f.Terms
+	} else {
+		maps.Copy(given.Terms, f.Terms)
+	}
+
+	if !sc.Set["servers"] {
+		sc.Config.Servers = len(f.Logs)
+	}
+	maps.Copy(sc.Set, map[string]bool{"servers": true, "log": true, "term": given.Terms != nil})
+	if len(f.Down) > 0 {
+		sc.Steps = []Step{{Action: crashOf(f.Down)}}
 	}
 	return sc, nil
+}
+
+// inFile converts an error from parseRowsOnly to an error in the named file.
+func inFile(name string, err error) *Errors {
+	errs := &Errors{List: []*Error{{Line: 1, Column: 1, Want: err.Error()}}}
+	if inHeaders, ok := errors.AsType[*Errors](err); ok {
+		errs = inHeaders
+	} else if inRow, ok := errors.AsType[*logrows.Error](err); ok {
+		errs.List[0] = &Error{Line: inRow.Line, Column: 1, Want: inRow.Err.Error()}
+	}
+	for _, e := range errs.List {
+		e.File = name
+	}
+	return errs
 }
 
 func crashOf(servers []raft.ID) Action { return Crash{Target{IDs: servers}} }

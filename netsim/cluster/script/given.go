@@ -176,7 +176,7 @@ func (g Given) check(n int) (header string, err *Error) {
 	if hint := digitsHint(g); hint != "" {
 		err.Want += "\n  " + hint
 	} else if term := (originSearch{g, n}).betterTerm(c); term != 0 {
-		err.Want += "\n  " + termAdvice(term)
+		err.Want += "\n  " + termAdvice(g, term)
 	}
 
 	if c.Rule == ruleCompleteness {

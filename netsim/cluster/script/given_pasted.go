@@ -85,7 +85,7 @@ func readPastedRows(text string) (PastedLogs, error) {
 		return PastedLogs{}, err
 	}
 	g := Given{Logs: p.Logs, Terms: p.Terms}
-	remarks := slices.Concat(conflictWarnings(p.Conflict), downRemarks(p.Down), p.Remarks)
+	remarks := slices.Concat(conflictWarnings(p.Conflict), downRemarks(p.Down), p.Remarks, sizeRemarks(len(p.Logs)))
 	if len(p.Logs) > 1 { // a single row is only a part of the cluster
 		remarks = slices.Concat(leaderWarnings(g, len(p.Logs), p.Leaders), remarks, leaderRemarks(g, p.Leaders))
 	}

@@ -113,7 +113,7 @@ func TestFilesWithAmbiguousRowsGetOneErrorWithItsLine(t *testing.T) {
 		{"committed 1\nS1: 1 1 1\nS2: 1   1", "3", "index 2 is empty"},
 		{"S1: 1\nS3: 1\nat 0s crash s1", "2", "leave out server 2"},
 		{"S1: 11\nS2: 1\nat 0s crash s1", "2", "one term or several"},
-		{"Leader: 1 1\n(a) 1\nat 0s crash s1", "1", "each row names one server"},
+		{"Leader: 1 1\n(a) 1\nat 0s crash s1", "1", "each row must name one server"},
 		{"| Index | S1 | S2 |\n|---|---|---|\n| 1 | 1 | 1 |\n| 2 | 2 | |", "1", "in columns"},
 		{"S1 S2\n1 1\n2 2", "1", "in columns"},
 	} {

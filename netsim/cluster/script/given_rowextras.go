@@ -27,7 +27,7 @@ func readRowExtras(source Source, g Given) rowExtras {
 		return headerRowExtras(source.Text, g)
 	}
 
-	remarks := p.Remarks
+	remarks := p.remarks()
 	if len(p.Down) > 0 {
 		remarks = append(remarks, fmt.Sprintf("The run begins with `%v`.", crashOf(p.Down)))
 	}

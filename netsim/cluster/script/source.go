@@ -72,7 +72,7 @@ func (s Source) appendRowRemarks(err *Error) {
 		return
 	}
 	if p, rowsOnly, _ := parseRowsOnly(s.Text); rowsOnly {
-		for _, remark := range p.Remarks {
+		for _, remark := range p.remarks() {
 			err.Want += "\n  " + remark
 		}
 	}

@@ -22,26 +22,30 @@ func logWarnings(source Source, g Given, n int) []string {
 	warnings = append(warnings, conflictWarnings(extras.conflict)...)
 	search := originSearch{g, n}
 	if o := search.decideForCurrentTerms(); o.Impossible {
-		warnings = append(warnings, impossibleWarning(o.Reason, search.decideForAnyTerms()))
+		warnings = append(warnings, impossibleWarning(g, o.Reason, search.decideForAnyTerms()))
 	}
 	return append(warnings, leaderWarnings(g, n, extras.leaders)...)
 }
 
 // impossibleWarning says whether the logs are impossible outright, or perhaps only with these current terms. reason
 // applies to these terms, and anyTerms is the result when terms are unconstrained.
-func impossibleWarning(reason string, anyTerms Origin) string {
+func impossibleWarning(g Given, reason string, anyTerms Origin) string {
 	const notWithTheseTerms = "Raft cannot produce these logs with these current terms. "
 	switch {
 	case anyTerms.Impossible:
 		return "Raft cannot produce these logs. " + reason
 	case anyTerms.Possible && anyTerms.Terms[0] <= MaxGivenTerm:
-		return notWithTheseTerms + termAdvice(anyTerms.Terms[0])
+		return notWithTheseTerms + termAdvice(g, anyTerms.Terms[0])
 	}
 	return notWithTheseTerms + reason
 }
 
-func termAdvice(term raft.Term) string {
-	return fmt.Sprintf("The logs are possible if the current terms are %d: write a line like `term s1 %[1]d` for each server.", term)
+func termAdvice(g Given, term raft.Term) string {
+	advice := fmt.Sprintf("The logs are possible if the current terms are %d: write a line like `term s1 %[1]d` for each server", term)
+	if len(g.Terms) > 0 {
+		return advice + ", and remove the terms that you stated before."
+	}
+	return advice + "."
 }
 
 // conflictWarnings returns the warning for commands that contradict Log Matching, or nil.
@@ -61,8 +65,7 @@ func digitsHint(g Given) string {
 			continue
 		}
 		if digits := strings.Split(fmt.Sprint(log[0]), ""); len(digits) > 1 && slices.IsSorted(digits) {
-			line := fmt.Sprintf("log s%d %s", id, strings.Join(digits, " "))
-			return fmt.Sprintf("S%d has one entry, of term %d. For %d entries, write `%s`.", id, log[0], len(digits), line)
+			return fmt.Sprintf("S%d has one entry, of term %d. For %d entries, write `%s`.", id, log[0], len(digits), strings.Join(digits, " "))
 		}
 	}
 	return ""

@@ -36,18 +36,28 @@ func checkHeading(head, firstLog *row) error {
 // sharesDelimiter reports whether head uses the same cell delimiter as firstLog and isn't a sentence.
 func sharesDelimiter(head, firstLog *row) bool {
 	at := strings.IndexAny(head.text, tableDelimiters)
-	isSentence := containsAny(head.text, ".", "?", ":")
+	isSentence := containsAny(head.text, ".", "?", ":") || anyInList(tokens(head.text), "is are has have these their")
 	return at >= 0 && strings.Contains(firstLog.text, head.text[at:at+1]) && !isSentence
 }
 
 // checkTitle checks the text directly above the logs, if it seems to name columns, as "Server  Term  Log" does.
 func checkTitle(title, firstLog *row) error {
+	// A comma doesn't make a heading of "Homework, 3" or "Raft, spring 2024".
+	words := slices.DeleteFunc(tokens(title.text), hasTitleWord)
+	hasNumber := slices.ContainsFunc(words, func(word string) bool { return !hasLetter(word) })
+	namesColumn := slices.ContainsFunc(words, func(word string) bool {
+		name, _ := cutDigits(word)
+		return namesVariable(word) || inList(name, entryNames+" server node")
+	})
+	if !namesColumn && (hasNumber || hasTitleWord(title.text)) {
+		return nil
+	}
 	if sharesDelimiter(title, firstLog) {
 		return checkHeading(title, firstLog)
 	}
 
 	const maxNames = 6 // a longer line is a sentence
-	words := tokens(title.text)
+	words = tokens(title.text)
 	if len(words) > maxNames || !anyInList(words, "server node log") {
 		return nil
 	}

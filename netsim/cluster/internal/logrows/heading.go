@@ -192,7 +192,7 @@ func standsApart(head *row, rest []row) bool {
 		return true
 	case !spansColumns(head, rest):
 		return false
-	case othersAreServers && csvLabel.MatchString(strings.TrimSpace(head.text)): // CSV files usually have a heading
+	case othersAreServers && head.hasCSVLabel(): // CSV files usually have a heading
 		return true
 	case allOfKind(rest, numbered), allOfKind(rest, lettered):
 		return slices.ContainsFunc(rest, func(r row) bool { return r.number == 1 })

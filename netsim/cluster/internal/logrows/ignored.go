@@ -27,7 +27,11 @@ func ignoredTextWarnings(around, rows []row) (remarks []string) {
 		remarks = append(remarks, fmt.Sprintf("Ignored: %.40q and %d more.", texts[0], len(texts)-1))
 	}
 	for _, r := range around {
-		if mayBeServer(r) {
+		switch {
+		case !mayBeServer(r):
+		case rows[0].kind == unlabelled:
+			remarks = append(remarks, fmt.Sprintf("If line %d is a server's log, label all rows, like `S1: 1 2`.", r.line))
+		default:
 			remarks = append(remarks, fmt.Sprintf("If line %d is a server's log, write it like `Name: 1 2`, or `Name: -` for an empty log.", r.line))
 		}
 	}
@@ -46,7 +50,7 @@ func mayBeServer(r row) bool {
 	const longestLabel = 3 // in words
 	words := tokens(r.trimmed)
 	label := slices.DeleteFunc(slices.Clone(words), func(word string) bool { return !hasLetter(word) })
-	isTitle := anyInList(words, titleWords+" logs") || isNonServerLabel(r.name)
+	isTitle := r.isCaption || hasTitleWord(r.trimmed) || slices.Contains(words, "logs") || isNonServerLabel(r.name)
 	if r.kind != freeform || isTitle || len(words) == 0 || len(label) > longestLabel {
 		return false
 	}
@@ -57,13 +61,21 @@ func mayBeServer(r row) bool {
 // checkSkipped rejects ignored text that implies a different cluster size or states a current term. rows must not be
 // empty.
 func checkSkipped(skipped, rows []row) error {
+	// The examples match the rows, because all or none must have a label.
+	label := func(server int) string {
+		if rows[0].kind == unlabelled {
+			return ""
+		}
+		return fmt.Sprintf("S%d: ", server)
+	}
+
 	for _, r := range skipped {
 		text := strings.Map(normalize, r.trimmed)
 		if hasDigit(text) && containsAny(text, "currentterm", "current term", "in term", "at term") && !strings.Contains(text, "?") {
 			return r.errorf("%.30q seems to state a current term: write it in each row, %s, or begin the line with #", r.trimmed, termExample)
 		}
 		if n := statedSize(tokens(text)); n != 0 && n != len(rows) {
-			return r.errorf("%.30q seems to state %d servers: write a row for each, like `S%d: -` for an empty log", r.trimmed, n, n)
+			return r.errorf("%.30q seems to state %d servers: write a row for each, like `%s-` for an empty log, or begin the line with #", r.trimmed, n, label(n))
 		}
 	}
 
@@ -71,7 +83,7 @@ func checkSkipped(skipped, rows []row) error {
 	lastServer := max(len(rows), rows[0].number)
 	for _, r := range slices.Concat(skipped, rows) {
 		if n := highestServer(r.trimmed); n > lastServer {
-			return r.errorf("S%d has no row of its own: write one like `S%[1]d: 1 1`, or `S%[1]d: -` for an empty log", n)
+			return r.errorf("S%d has no row of its own: write one like `%s1 1`, or `%[2]s-` for an empty log", n, label(n))
 		}
 	}
 	return nil

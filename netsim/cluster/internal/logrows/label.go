@@ -58,7 +58,7 @@ func cutLabel(line string) (l label, rest string) {
 }
 
 // csvLabel matches "server, 1, 2" and "alice,1,", but not a title such as "midterm, 2024".
-var csvLabel = regexp.MustCompile(`^(\pL+\d*)[,;] *(\d\d?|-)? *([,;]\PL*)?$`)
+var csvLabel = regexp.MustCompile(`^(\pL+\d*) *[,;] *(\d\d?|-)? *([,;]\PL*)?$`)
 
 // labelWithTerm matches "leader for term 8  1 1" and "s1, current term 2: 1 1".
 var labelWithTerm = regexp.MustCompile(`^(?P<name>.*?)(?P<preposition> for| of| in| at)? *(?:current *)?` +

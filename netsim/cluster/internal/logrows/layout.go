@@ -3,6 +3,7 @@ package logrows
 import (
 	"cmp"
 	"slices"
+	"strings"
 )
 
 // Every line is parsed as a row, even a sentence, whose first word becomes its label:
@@ -53,8 +54,14 @@ func trimText(rows []row) (above, table, below []row) {
 	// If all labels are free-form, we can't tell a title from a log such as "Alice 3".
 	hasUsualLabels := slices.ContainsFunc(rows, func(r row) bool { return r.kind != freeform && !r.isProse() })
 	isText := func(r row) bool {
-		_, isStatement := parseStatement(r.trimmed) // "S1 leads"
-		return isStatement || r.isProse() || r.isListOfServers() || (hasUsualLabels && r.isTitle())
+		if _, isStatement := parseStatement(r.trimmed); isStatement { // "S1 leads"
+			return true
+		}
+		if r.isCaption || r.isProse() || r.isListOfServers() || r.isNumberedTitle() || isTitleWithComma(r, rows) {
+			return true
+		}
+		isPhrase := !r.delimited && hasLetter(r.cells) // "Raft logs"
+		return r.isTitle() && (hasUsualLabels || isPhrase || hasTitleWord(r.name))
 	}
 
 	start, end := 0, len(rows)
@@ -66,6 +73,24 @@ func trimText(rows []row) (above, table, below []row) {
 		below = append(below, rows[end])
 	}
 	return rows[:start], rows[start:end], below
+}
+
+// isTitleWithComma reports whether r is like "Übung, 3". In a CSV file, that could also be a name and a short log. It's
+// a title if no other row is CSV, or if the other rows number the servers from S1.
+func isTitleWithComma(r row, rows []row) bool {
+	hasOneNumber := len(r.words()) == 1 && r.isNumeric()
+	namesOther := describesServer(r.name) || r.hasAbbreviatedRole() || namesColumns(r.name) || namesIndexes(r.name)
+	if r.kind != freeform || !r.hasCSVLabel() || !hasOneNumber || namesOther {
+		return false
+	}
+
+	hasOtherCSV := slices.ContainsFunc(rows, func(other row) bool {
+		afterLabel := strings.TrimLeft(strings.TrimPrefix(strings.TrimSpace(other.text), other.name), " ")
+		return other.line != r.line && other.name != "" && strings.IndexAny(afterLabel, ",;") == 0 && !hasLetter(afterLabel)
+	})
+	servers := lowestUnusedNumber(rows) - 1
+	hasGap := slices.ContainsFunc(rows, func(other row) bool { return other.kind == numbered && other.number > servers })
+	return !hasOtherCSV || (servers > 1 && !hasGap)
 }
 
 // checkUnlabelled rejects unlabelled logs if the servers seem to be identified in head or in the first column.

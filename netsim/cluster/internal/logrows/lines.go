@@ -2,6 +2,7 @@ package logrows
 
 import (
 	"fmt"
+	"regexp"
 	"slices"
 	"strings"
 )
@@ -11,20 +12,26 @@ import (
 
 // splitRows returns the text's rows and, separately, its empty lines. It drops comments and horizontal rules.
 func splitRows(text string) (rows, empty []row, err error) {
-	if beginTabular.MatchString(text) {
-		return latexRows(text), nil, nil
+	if beginsEnvironment.MatchString(text) {
+		rows, err = latexRows(text)
+		return rows, nil, err
 	}
-	oneLine := strings.Join(strings.Fields(strings.Map(normalize, text)), " ")
+	oneLine := strings.Join(strings.Fields(strings.Map(normalize, hashComment.ReplaceAllString(text, ""))), " ")
 	if inner, ok := strings.CutPrefix(oneLine, "["); ok && strings.HasPrefix(strings.TrimSpace(inner), "[") {
 		rows, err = nestedListRows(strings.TrimSuffix(inner, "]"))
 		return rows, nil, err
 	}
 
 	hasHashHeading := false
+	titles := 0 // the rows above the first one with a bar, which can't belong to a Markdown table
 	for i, line := range slices.Collect(strings.Lines(text)) {
 		r := newRow(line)
 		r.line = i + 1
 		r.belowHashHeading = hasHashHeading
+		if titles == len(rows)-1 && !strings.Contains(rows[titles].text, "|") {
+			titles++
+		}
+		tableRows := len(rows) - titles
 		onlyComment := r.trimmed == "" && !isEmpty(line) // r.trimmed excludes the comment
 		switch {
 		case onlyComment, strings.HasPrefix(r.trimmed, "```"): // skip comments and Markdown fences
@@ -33,9 +40,9 @@ func splitRows(text string) (rows, empty []row, err error) {
 			hasHashHeading = hasHashHeading || (len(numbers) > 1 && countsUp(numbers)) // "#1" may number a question
 		case isEmpty(r.trimmed):
 			empty = append(empty, r)
-		case isTableRule(r.trimmed, len(rows)): // "|---|---|" marks the first row as a possible heading
-			if len(rows) == 1 && strings.ContainsAny(r.trimmed, "|│") {
-				rows[0].aboveTableRule = true
+		case isTableRule(r.trimmed, tableRows): // "|---|---|" marks the first row as a possible heading
+			if tableRows == 1 && strings.ContainsAny(r.trimmed, "|│") {
+				rows[len(rows)-1].aboveTableRule = true
 			}
 		default:
 			rows = append(rows, r)
@@ -43,6 +50,8 @@ func splitRows(text string) (rows, empty []row, err error) {
 	}
 	return rows, empty, nil
 }
+
+var hashComment = regexp.MustCompile(`#.*`)
 
 // nestedListRows parses a list of lists whose outer brackets have been removed.
 func nestedListRows(text string) (rows []row, err error) {

@@ -36,7 +36,7 @@ func TestReadGivesTheLogsAndStatesItsAssumptions(t *testing.T) {
 		{"1 2 (index)\n1 2\n1 1\n1", "[[1 2] [1 1] [1]]", ""},
 		{"(a) 1 2 (behind)\n(b) 1 2 2\n(c) 1", "[[1 2] [1 2 2] [1]]", `Ignored: "(behind)"`},
 		{"Leader: 1 2 3 (commit index 2)\n(a) 1\n(b) 1", "[[1 2 3] [1] [1]]", "Leader is S1"},
-		{"Leader: 1 1\n(a) 1", "[[1 1] [1]]", "a cluster of 2 servers"},
+		{"Leader: 1 1\n(a) 1", "[[1 1] [1]]", "Leader is S1"},
 		{"S1 (old leader): 1\nS2: 1\nS3: 1", "[[1] [1] [1]]", `Ignored: "(old leader)"`},
 	} {
 		p, err := Read(c.text)

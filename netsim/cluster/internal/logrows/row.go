@@ -22,6 +22,7 @@ type row struct {
 	serverFacts           // from the label and the remarks
 	delimited        bool // a colon, delimiter or stated term clearly ends the label
 	aboveTableRule   bool // a horizontal rule follows, as after a Markdown header
+	isCaption        bool // LaTeX marks the line as a title
 	belowHashHeading bool // an earlier line, such as "# 1 2 3", is both a comment and a heading
 
 	// Text that has no effect on the logs.
@@ -182,17 +183,41 @@ func (r *row) isListOfServers() bool {
 }
 
 // titleWords identify exam text such as "Points: 5", which would otherwise look like a log.
-const titleWords = "question questions exercise problem task figure table example exam quiz points marks answer"
+const titleWords = "question questions exercise problem task figure table example exam quiz points marks answer " +
+	"homework hw assignment midterm final test lab tutorial worksheet sheet lecture week chapter section part page"
+
+// hasTitleWord reports whether text has one of titleWords, with or without a number, as in "hw3".
+func hasTitleWord(text string) bool {
+	return slices.ContainsFunc(tokens(text), func(word string) bool {
+		name, _ := cutDigits(word)
+		return inList(name, titleWords)
+	})
+}
+
+// hasCSVLabel reports whether a comma or a semicolon ends a one-word label, as in "Alice,1,2" and "Homework, 3".
+func (r *row) hasCSVLabel() bool { return csvLabel.MatchString(strings.TrimSpace(r.text)) }
+
+// isNumberedTitle reports whether a row is like "3. Raft logs" or "6.5840 Quiz 1".
+func (r *row) isNumberedTitle() bool {
+	namesNoServer := r.kind == lettered || !hasLetter(r.name)
+	return namesNoServer && (hasTitleWord(r.cells) || anyInList(tokens(r.cells), "raft logs"))
+}
 
 // isTitle reports whether a row is like "Raft logs", "Question 3" or "Points: 5".
 func (r *row) isTitle() bool {
-	hasTitleWord := anyInList(tokens(r.name), titleWords) || containsAny(r.name, "commit", "question")
+	saysTitle := hasTitleWord(r.name) && !anyInList(tokens(r.name), serverNouns) // unlike "Final leader"
+	isRemark := saysTitle || containsAny(r.name, "commit", "question")
+	_, countsUp := firstIndex(r)
+	hasYear := slices.ContainsFunc(r.words(), year.MatchString)
+	numbersNameTitle := (saysTitle || hasYear) && !countsUp && (!r.delimited || r.hasCSVLabel()) // "Exam 2, 2024"
 	hasEntries := r.isNumeric() || r.saysEmpty()
 
-	mayBeLog := r.delimited && hasEntries && !hasTitleWord    // "Others: 1"
-	mayBeHeading := len(r.words()) > 1 && !hasLetter(r.cells) // "index 1 2"
+	mayBeLog := r.delimited && hasEntries && !isRemark                             // "Others: 1"
+	mayBeHeading := len(r.words()) > 1 && !hasLetter(r.cells) && !numbersNameTitle // "index 1 2"
 	return r.kind == freeform && !mayBeLog && !r.hasAbbreviatedRole() && !mayBeHeading
 }
+
+var year = regexp.MustCompile(`^(19|20)\d\d\b`)
 
 // isProse reports whether a row is like "Which server can win?". Its first word counts as a label.
 func (r *row) isProse() bool {

@@ -23,8 +23,8 @@ import (
 func Resembles(text string) bool {
 	rows, _, err := splitRows(text)
 	logs := slices.DeleteFunc(rows, func(r row) bool { return !r.isNumeric() && !isCertainLog(r) })
-	isBrokenList := err != nil // such as "[[1,1],[1"
-	return isBrokenList || (len(logs) > 1 && slices.ContainsFunc(logs, isCertainLog))
+	isBroken := err != nil // such as "[[1,1],[1", or LaTeX with an unknown command
+	return isBroken || (len(logs) > 1 && slices.ContainsFunc(logs, isCertainLog))
 }
 
 func isCertainLog(r row) bool {
@@ -46,7 +46,7 @@ type Row struct {
 }
 
 // ErrLabel is returned by [Line] for a table row that has no server number.
-var ErrLabel = errors.New("beside the lines of a scenario, logs have no heading, and each row names one server, like `S1: 1 1 2`")
+var ErrLabel = errors.New("in a file with steps or settings, the logs can't have a heading, and each row must name one server, like `S1: 1 1 2`")
 
 // Line parses a row that names its server, such as "S2: [1, 1]" or "log s2 1 1". For any other line, the result's ID is
 // raft.None.

@@ -87,8 +87,8 @@ func countsUp(words []string) bool {
 }
 
 // csvCell matches an optionally quoted CSV cell. It excludes cells that contain a delimiter, such as "1,2", because
-// unquoting would split them.
-const csvCell = `(?: *"[^"` + csvDelimiters + `]*" *|[^"` + csvDelimiters + `]*)`
+// unquoting would split them. A delimiter in a remark, as in "S1 (leader, term 3)", is harmless.
+const csvCell = `(?: *"(?:\(\pL[^"()]*\)|[^"` + csvDelimiters + `])*" *|[^"` + csvDelimiters + `]*)`
 
 // csvRow matches a row of at least two such cells.
 var csvRow = regexp.MustCompile("^\ufeff?" + csvCell + "(?:[" + csvDelimiters + "]" + csvCell + ")+$")

@@ -1,0 +1,111 @@
+package logrows
+
+import (
+	"regexp"
+	"slices"
+	"strings"
+)
+
+// latexCommand describes some LaTeX commands that only affect a table's appearance, or stand for a character.
+type latexCommand struct {
+	names string // separated by spaces
+	// skipped lists the arguments that aren't part of the text, as keys of argumentPatterns. Any later argument is
+	// ordinary text, so \textcolor{red}{2} is 2.
+	skipped string
+	text    string // replaces the command
+}
+
+var latexCommands = []latexCommand{
+	// Rules and spacing.
+	{names: "toprule bottomrule addlinespace", skipped: "["},
+	{names: "cline hhline noalign vspace Xhline", skipped: "{"},
+	{names: "cmidrule", skipped: "[({"},
+	{names: "specialrule", skipped: "{{{"},
+	{names: "rule", skipped: "[{{"},
+	{names: "vline hdashline morecmidrules strut smallskip medskip bigskip noindent par newpage clearpage relax protect !"},
+	{names: "hspace phantom hphantom vphantom", skipped: "{", text: " "},
+	{names: "quad qquad enspace thinspace hfill newline , ; :", text: " "},
+	{names: "tabcolsep arrayrulewidth extrarowheight vskip hskip", skipped: "="},
+
+	// Alignment, sizes and boxes.
+	{names: "centering centerline raggedright raggedleft arraybackslash mbox fbox boxed ensuremath ( ) [ ]"},
+	{names: "makebox framebox makecell thead shortstack", skipped: "[["},
+	{names: "scalebox raisebox adjustbox", skipped: "{["},
+	{names: "rotatebox parbox", skipped: "[{"},
+	{names: "resizebox", skipped: "{{"},
+	{names: "diagbox backslashbox slashbox", skipped: "["},
+
+	// Colours.
+	{names: "color textcolor colorbox cellcolor rowcolor arrayrulecolor", skipped: "[{"},
+	{names: "fcolorbox", skipped: "[{{"},
+	{names: "rowcolors definecolor", skipped: "[{{{"},
+	{names: "colorlet", skipped: "{{"},
+
+	// Fonts.
+	{names: "textbf textit texttt textsf textrm textsc textsl textup textmd textnormal text emph underline uline " +
+		"mathbf mathit mathtt mathsf mathrm mathcal boldsymbol bm " +
+		"bf it tt sf rm sc sl em bfseries itshape ttfamily sffamily rmfamily scshape slshape normalfont boldmath selectfont " +
+		"tiny scriptsize footnotesize small normalsize large Large LARGE huge Huge"},
+	{names: "fontsize", skipped: "{{"},
+
+	// Settings. A definition changes nothing by itself, and using a new command is an error.
+	{names: "documentclass usepackage captionsetup pagestyle thispagestyle label", skipped: "[{"},
+	{names: "setlength addtolength def", skipped: "{{"},
+	{names: "newcommand renewcommand providecommand newcolumntype", skipped: "{[[{"},
+
+	// Characters.
+	{names: "textendash textemdash emptyset varnothing", text: "-"},
+	{names: "textsubscript _", text: "_"},
+	{names: "textbackslash backslash slash", text: "/"},
+	{names: "#", text: "#"},
+	{names: "%", text: "%"},
+	{names: "&", text: "&"},
+	{names: "{ } $"},
+}
+
+func findLatexCommand(name string) (c latexCommand, found bool) {
+	i := slices.IndexFunc(latexCommands, func(c latexCommand) bool { return inList(name, c.names) })
+	if i < 0 {
+		return latexCommand{}, false
+	}
+	return latexCommands[i], true
+}
+
+// tableArguments maps each kind of table to the arguments of its \begin.
+var tableArguments = map[string]string{"tabular": "[{", "tabular*": "{[{", "tabularx": "{[{"}
+
+const latexLength = `\s*-?[\d.]*\s*\\?[a-zA-Z]+` // "1.5ex" or "2\baselineskip"
+
+// argumentPatterns match the arguments that have no nested braces, at the start of a text.
+var argumentPatterns = map[rune]*regexp.Regexp{
+	'{': regexp.MustCompile(`^\s*(\\[a-zA-Z]+|[^\s{])`),       // a required argument, if it lacks its braces
+	'[': regexp.MustCompile(`^ *\[[^\]]*\]`),                  // an optional argument
+	'(': regexp.MustCompile(`^\([a-z]*\)`),                    // the trimming of a rule
+	'=': regexp.MustCompile(`^\s*=?` + latexLength),           // a length
+	'+': regexp.MustCompile(`^\s*\[` + latexLength + `\s*\]`), // the space below a row
+}
+
+// cutArgument removes one argument of the given kind from the start of text, if it's there.
+func cutArgument(text string, kind rune) (argument, rest string) {
+	trimmed := strings.TrimLeft(text, " \t\r\n")
+	if kind != '{' || !strings.HasPrefix(trimmed, "{") {
+		argument = argumentPatterns[kind].FindString(text)
+		return argument, text[len(argument):]
+	}
+
+	depth := 0
+	for i := 0; i < len(trimmed); i++ {
+		switch trimmed[i] {
+		case '\\':
+			i++
+		case '{':
+			depth++
+		case '}':
+			depth--
+		}
+		if depth == 0 {
+			return trimmed[1:i], trimmed[i+1:]
+		}
+	}
+	return trimmed[1:], ""
+}
