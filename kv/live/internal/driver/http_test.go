@@ -163,11 +163,55 @@ func TestConnectionsAreLimited(t *testing.T) {
 	for range 2 {
 		dial()
 		first := <-accepted
-		if text, err := io.ReadAll(dial()); !strings.Contains(string(text), "limit of 1 connections") {
+		second := dial()
+		fmt.Fprint(second, "GET / HTTP/1.0\r\n\r\n")
+		if text, err := io.ReadAll(second); !strings.Contains(string(text), "limit of 1 connections") {
 			t.Fatalf("%q %v", text, err)
 		}
 		first.Close()
 	}
+}
+
+func TestAFullServerAnswersEveryPutWith503(t *testing.T) {
+	security := wire.Security{TLS: selfSigned(t)}
+	for name, config := range map[string]*tls.Config{"without TLS": nil, "with TLS and a plain client": security.ServerTLS()} {
+		inner, err := net.Listen("tcp", livetest.Address(t))
+		must(t, err)
+		defer inner.Close()
+		go newLimitedListener(inner, 0, config).Accept()
+
+		for i := range 100 {
+			size := []int{1, 10_000, wire.MaxValue}[i%3]
+			request, err := http.NewRequest("PUT", "http://"+inner.Addr().String()+"/kv/x", strings.NewReader(strings.Repeat("v", size)))
+			must(t, err)
+			response, err := new(http.Transport).RoundTrip(request)
+			must(t, err)
+			text, err := io.ReadAll(response.Body)
+			response.Body.Close()
+			if err != nil || response.StatusCode != http.StatusServiceUnavailable {
+				t.Fatalf("%s, %d bytes: got status %d, %q, %v; want 503", name, size, response.StatusCode, text, err)
+			}
+		}
+	}
+}
+
+func TestAnAcceptedConnectionCanCloseOnlyItsSendingSide(t *testing.T) {
+	inner, err := net.Listen("tcp", livetest.Address(t))
+	must(t, err)
+	defer inner.Close()
+	client, err := net.Dial("tcp", inner.Addr().String())
+	must(t, err)
+	defer client.Close()
+	server, err := newLimitedListener(inner, 1, nil).Accept()
+	must(t, err)
+	defer server.Close()
+
+	must(t, closeWrite(server))
+	_, err = io.ReadAll(client)
+	must(t, err)
+	fmt.Fprint(client, "x")
+	_, err = server.Read(make([]byte, 1))
+	must(t, err)
 }
 
 func selfSigned(t *testing.T) *tls.Config {

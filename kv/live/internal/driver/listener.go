@@ -12,11 +12,13 @@ import (
 	"time"
 )
 
-// Refusing a TLS connection takes a handshake, which holds a socket open. These limits keep such sockets well within
+// Refusing a connection means reading its request, which holds a socket open. These limits keep such sockets well within
 // reservedFiles.
 const (
 	maxRefusals    = 16
 	refusalTimeout = 5 * time.Second
+	// refusalWait is how long a connection waits for its turn if maxRefusals are in progress, as in a burst of requests.
+	refusalWait = 100 * time.Millisecond
 )
 
 // limitedListener refuses connections beyond the capacity of slots. It sits below TLS, because net/http needs to see
@@ -25,7 +27,7 @@ type limitedListener struct {
 	net.Listener
 	tls      *tls.Config   // only for refusals; nil without TLS
 	slots    chan struct{} // one element per accepted connection
-	refusals chan struct{} // one element per running refuseOverTLS
+	refusals chan struct{} // one element per running refuse
 }
 
 func newLimitedListener(inner net.Listener, limit int, config *tls.Config) *limitedListener {
@@ -43,50 +45,57 @@ func (l *limitedListener) Accept() (net.Conn, error) {
 		if err != nil {
 			return nil, err
 		}
-		select {
-		case l.slots <- struct{}{}:
+		if l.admit(conn) {
 			return &limitedConn{conn, sync.OnceFunc(func() { <-l.slots })}, nil
-		default:
-			l.refuse(conn)
 		}
 	}
 }
 
-// refuse replies with status 503 and closes the connection, without blocking. If too many TLS refusals are in progress,
-// it sends nothing, because a plaintext reply would suggest that the server doesn't use TLS.
-func (l *limitedListener) refuse(conn net.Conn) {
-	if l.tls == nil {
-		l.writeRefusal(conn) // fits in a new socket's buffer
-		conn.Close()
-		return
-	}
+// admit takes a slot for the connection, or else refuses it and returns false. It blocks for at most refusalWait.
+func (l *limitedListener) admit(conn net.Conn) bool {
 	select {
+	case l.slots <- struct{}{}:
+		return true
+	default:
+	}
+
+	select {
+	case l.slots <- struct{}{}:
+		return true
 	case l.refusals <- struct{}{}:
 		go func() {
-			l.refuseOverTLS(conn)
+			l.refuse(conn)
 			conn.Close()
 			<-l.refusals
 		}()
-	default:
+	case <-time.After(refusalWait):
+		// With TLS, send nothing, because a plaintext reply would suggest that the server doesn't use TLS.
+		if l.tls == nil {
+			l.writeRefusal(conn) // fits in a new socket's buffer
+		}
 		conn.Close()
 	}
+	return false
 }
 
-// refuseOverTLS waits for the start of a request and replies. It ignores errors, since the connection ends anyway.
-func (l *limitedListener) refuseOverTLS(conn net.Conn) {
+// refuse waits for the start of a request, replies with status 503, and reads the rest of the request. It ignores
+// errors, since the connection ends anyway.
+func (l *limitedListener) refuse(conn net.Conn) {
 	_ = conn.SetDeadline(time.Now().Add(refusalTimeout))
-	secure := tls.Server(conn, l.tls)
-	_, err := secure.Read(make([]byte, 1))
-	if _, plainClient := errors.AsType[tls.RecordHeaderError](err); plainClient {
-		l.writeRefusal(conn)
+	client := conn
+	if l.tls != nil {
+		client = tls.Server(conn, l.tls)
 	}
-	if err != nil {
+	_, err := client.Read(make([]byte, 1))
+	if _, plainClient := errors.AsType[tls.RecordHeaderError](err); plainClient {
+		client = conn
+	} else if err != nil {
 		return
 	}
 
-	l.writeRefusal(secure)
-	_ = secure.CloseWrite()
-	_, _ = io.Copy(io.Discard, conn) // closing with unread data would reset the connection, and could lose the reply
+	l.writeRefusal(client)
+	_ = closeWrite(client)
+	_, _ = io.CopyN(io.Discard, conn, maxDrained) // closing with unread data would reset the connection, and could lose the reply
 }
 
 func (l *limitedListener) writeRefusal(w io.Writer) {
@@ -101,4 +110,15 @@ type limitedConn struct {
 func (c *limitedConn) Close() error {
 	c.release()
 	return c.Conn.Close()
+}
+
+// CloseWrite lets net/http end its reply to a request whose body it hasn't read.
+func (c *limitedConn) CloseWrite() error { return closeWrite(c.Conn) }
+
+// closeWrite shuts down the sending side of a connection, if it has such a method.
+func closeWrite(conn net.Conn) error {
+	if c, ok := conn.(interface{ CloseWrite() error }); ok {
+		return c.CloseWrite()
+	}
+	return errors.ErrUnsupported
 }
