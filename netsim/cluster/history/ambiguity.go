@@ -52,7 +52,7 @@ func readWithOrWithoutKeys(lines []string, opLimit int) attempt {
 		return withKeys // keep the error: `put x` more likely lacks its value than its key
 	}
 	h := keyless.history
-	h.noteReading("the operations are read without keys, so all use one value. The first is %s.", &h.Ops[0])
+	h.noteReading("the operations are read without keys, so they all use the same value. For example, the first is read as %s.", &h.Ops[0])
 	return keyless
 }
 
@@ -66,7 +66,7 @@ func likelyMistake(lines []string, withKeys, keyless attempt) error {
 	lacksKey := withKeys.failedFormValidIn(keyless.options)
 	hasKey := keyless.failedFormValidIn(withKeys.options)
 	if lacksKey != nil && hasKey != nil {
-		return fmt.Errorf("line %d: %s has a key, but %s in line %d lacks a key or a value: write a key in all operations, like `Ax1` and `Rx?`, or in none, like `Ax` and `R?`",
+		return fmt.Errorf("line %d: %s has a key, but %s in line %d lacks a key or a value: write a key in every operation, like `Ax1` and `Rx?`, or in none, like `Ax` and `R?`",
 			hasKey.op.Line, quoteExcerpt(hasKey.form.text), quoteExcerpt(lacksKey.form.text), lacksKey.op.Line)
 	}
 
@@ -97,9 +97,9 @@ func addKeylessAlternative(h *History, keyless *History) {
 	}
 	h.alternatives = append(h.alternatives, alternative{
 		history: keyless,
-		difference: fmt.Sprintf("this answer takes %s for %s, as in %s. With one value and no keys, as in %s,",
+		difference: fmt.Sprintf("this answer treats %s as %s, as in %s. If there is just one value and no keys, as in %s,",
 			joinWords(keys, "and", 6), noun, &h.Ops[0], &keyless.Ops[0]),
-		advice: "For that reading, add the line `keys none`.",
+		advice: "If that's what you meant, add the line `keys none`.",
 	})
 }
 
@@ -119,7 +119,7 @@ func resolvePunctuation(h *History, lines []string, options reading) *History {
 	}
 	h.noteReading("%s in line %d is read with its punctuation. If that is intended, put it in quotes.", quoteExcerpt(place.text), place.line)
 	if err == nil {
-		h.alternatives = append(h.alternatives, alternative{without, "without such punctuation,", "For that reading, remove it."})
+		h.alternatives = append(h.alternatives, alternative{without, "without such punctuation,", "If that's what you meant, remove the punctuation."})
 	}
 	return h
 }

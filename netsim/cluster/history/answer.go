@@ -109,11 +109,11 @@ func (a *Answer) Explanation(maxValues int) (lines []string) {
 	case len(a.Proof) == 1:
 		add("No order of the writes explains this result:")
 	case a.Minimal:
-		add("No order of the writes explains these results together. Each of them is needed for the contradiction:")
+		add("No order of the writes explains all of these results. Each of them is needed for the contradiction:")
 	case a.Proof != nil:
-		add("No order of the writes explains these results together. The search for a smaller set reached its limit:")
+		add("No order of the writes explains all of these results. A smaller set may be enough, but the search reached its limit:")
 	case a.Order != nil:
-		add("This order explains all results:")
+		add("This order explains all the results:")
 	}
 	shown := a.Proof
 	if len(shown) > maxListedResults+1 {
@@ -128,7 +128,7 @@ func (a *Answer) Explanation(maxValues int) (lines []string) {
 	for n, s := range a.Order {
 		o, effect := &a.Ops[s.Op], ""
 		if s.Result != "" {
-			effect = ", here " + s.Result
+			effect = ", which returns " + s.Result + " in this order"
 		}
 		if o.Kind != Get {
 			effect += fmt.Sprintf(": %s is %s", valueName(o.Key), s.Value)

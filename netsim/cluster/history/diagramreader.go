@@ -42,7 +42,7 @@ func (r diagramReader) readRow(number int, line string) error {
 func (r diagramReader) readLabel(text string) (client string, err error) {
 	client = strings.TrimSpace(strings.TrimSuffix(strings.TrimSpace(text), ":"))
 	if i := slices.IndexFunc(r.history.Ops, func(o Op) bool { return o.Client == client }); i >= 0 && client != "" {
-		return "", fmt.Errorf("%s already has line %d: give each client one row, and each history its own file", quoteExcerpt(client), r.history.Ops[i].Line)
+		return "", fmt.Errorf("%s already has a row in line %d: give each client one row, and each history its own file", quoteExcerpt(client), r.history.Ops[i].Line)
 	}
 
 	// Don't mistake an operation without its opening bar for a name.
@@ -61,7 +61,7 @@ func (r diagramReader) skipRemark(number int, text string, laterBars []bar) erro
 	}
 	inParentheses := strings.HasPrefix(text, "(") && strings.HasSuffix(text, ")")
 	if len(laterBars) > 0 || !inParentheses || looksLikeOperation(text) {
-		return errors.New("found " + quoteExcerpt(text) + " outside an operation: give each one its own two bars, like `|-Wx1-||-Rx1-|`, and begin a remark with #")
+		return errors.New("found " + quoteExcerpt(text) + " outside an operation: give each operation its own two bars, like `|-Wx1-||-Rx1-|`, or begin a comment with #")
 	}
 	r.history.noteReading("the remark %s in line %d was ignored.", quoteExcerpt(text), number)
 	return nil
@@ -107,6 +107,6 @@ func (r diagramReader) addBetweenBars(o Op, text string) error {
 	if err := r.operations.addOperation(o, words); err != nil {
 		return err
 	}
-	r.history.noteReading("%s in line %d is read with its strokes. If that is intended, put it in quotes.", quoteExcerpt(words[joined].text), o.Line)
+	r.history.noteReading("%s in line %d is read with its dashes. If that is intended, put it in quotes.", quoteExcerpt(words[joined].text), o.Line)
 	return nil
 }

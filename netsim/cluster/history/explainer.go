@@ -87,7 +87,7 @@ func (e *explainer) refutesAlone(get int) bool {
 // explain returns an argument against the given results on key, or "" if it finds none.
 func explain(h *History, key string, results []int) (string, anomaly) {
 	if version, found := versionUsedTwice(h.Ops, results); found {
-		return fmt.Sprintf("Only one Put can succeed with version %d, because it raises the version.", version), otherAnomaly
+		return fmt.Sprintf("Only one Put can succeed with version %d, because a successful Put increases the version.", version), otherAnomaly
 	}
 	e := newExplainer(h, key)
 	if e == nil {
@@ -146,7 +146,7 @@ func (e *explainer) explainImpossibleValue(get int) (string, anomaly) {
 		}
 	}
 	if complete {
-		return fmt.Sprintf("No sequence of the writes produces the value of %s.", e.describe(get)), otherAnomaly
+		return fmt.Sprintf("No sequence of the writes produces the result of %s.", e.describe(get)), otherAnomaly
 	}
 	return "", otherAnomaly
 }
@@ -174,7 +174,7 @@ func (e *explainer) explainMisplacedWrite(get int, c chain, witnesses []witness)
 		}
 		for _, later := range c[k+1:] {
 			if why := e.whyBefore(later, w, witnesses); why.exists() {
-				return fmt.Sprintf("%s But %s has these writes in the opposite order.", e.sentence(why), e.describe(get)), wrongOrder
+				return fmt.Sprintf("%s But %s shows these writes in the opposite order.", e.sentence(why), e.describe(get)), wrongOrder
 			}
 		}
 	}
@@ -206,9 +206,9 @@ func (e *explainer) explainMissingWrite(get int, c chain, witnesses []witness) (
 			kind = staleAfterNewer
 		}
 		if c[0] == initialWrite {
-			return e.sentence(beforeGet) + " So the later Get must see this write, but its value lacks it.", kind
+			return e.sentence(beforeGet) + " So the later Get must see this write, but its result doesn't show it.", kind
 		}
-		return fmt.Sprintf("%s %s So %s takes effect between %s and this Get, but the Get's value lacks it.",
+		return fmt.Sprintf("%s %s So %s takes effect between %s and this Get, but the Get's result doesn't show it.",
 			e.sentence(afterPut), e.sentence(beforeGet), e.describe(w), e.describe(c[0])), kind
 	}
 	return "", otherAnomaly

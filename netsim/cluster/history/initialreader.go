@@ -80,7 +80,7 @@ func (r initialReader) readKeylessInitial(words []word) error {
 		words = words[1:]
 	}
 	if len(words) != 1 || len(r.history.initial) > 0 {
-		return errors.New("a history without keys has one initial value: write it like `initial 0`")
+		return errors.New("a history without keys can have only one initial value: write it like `initial 0`")
 	}
 	r.history.initial[noKey] = state{words[0].value(), noVersion}
 	return nil
@@ -109,9 +109,9 @@ func (r initialReader) readAssignments(all []string, acceptLate bool) (skippedLa
 		stillIgnored = append(stillIgnored, number)
 		if len(states) > 0 {
 			skippedLate = number
-			r.history.noteReading("line %d is below the operations, so it is not read as the initial state. If it is one, move it above them.", number)
+			r.history.noteReading("line %d is below the operations, so it is not read as the initial state. If it is the initial state, move it above them.", number)
 		} else if r.assignsToKey(line) {
-			r.history.noteReading("line %d is not read as the initial state. If it is one, write it like `initial x 0`.", number)
+			r.history.noteReading("line %d is not read as the initial state. If you meant it to be, write it like `initial x 0`.", number)
 		}
 	}
 	r.history.ignoredLines = stillIgnored

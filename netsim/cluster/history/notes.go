@@ -41,17 +41,17 @@ func (a *Answer) addNotes(limit budget) {
 	}
 	if slices.ContainsFunc(a.Ops, func(o Op) bool { return o.writesUnknown }) {
 		add("a Put with ? writes an unknown value, which need not depend on an earlier Get. The history is linearizable if any value makes it so. "+
-			"%s stands for that value where no stated result shows it.", unknownText)
+			"%s stands for that value when no result reveals it.", unknownText)
 	}
 	if len(a.Results) > 1 {
-		add("each ? is answered alone. To test a combination, write the results in.")
+		add("each ? is answered separately, so some combinations may be impossible. To test one, replace each ? with a result.")
 	}
 	if slices.ContainsFunc(a.Ops, func(o Op) bool { return o.Kind == VersionedPut && (o.Asked || o.Result == errMaybe) }) {
-		add("as in the MIT labs, ErrMaybe hides the reply to a Put that ran before its end, and wrote if its version matched. " +
+		add("as in the MIT labs, a Put that returns ErrMaybe was tried between its start and its end, and wrote its value only if its version matched. " +
 			"If the Put may be lost or late, remove its result and write - as its end.")
 	}
 	if i, k := overlapOfOneClient(a.Ops); i != k {
-		add("%s and %s overlap, although they have one client.", a.describe(i), a.describe(k))
+		add("%s and %s overlap, although they come from the same client.", a.describe(i), a.describe(k))
 	}
 	var numbers []string
 	for _, n := range a.ignoredLines {
@@ -60,7 +60,7 @@ func (a *Answer) addNotes(limit budget) {
 	if len(numbers) == 1 {
 		add("line %s has no operation, and was ignored.", numbers[0])
 	} else if numbers != nil {
-		add("lines %s have no operation, and were ignored.", joinWords(numbers, "and", 8))
+		add("lines %s have no operations, and were ignored.", joinWords(numbers, "and", 8))
 	}
 }
 

@@ -106,7 +106,7 @@ func (r *operationReader) cutArguments(kind Kind, words []word) (args, rest []wo
 func (r *operationReader) readArguments(o *Op, key word, values []word) error {
 	hasUnknownValue := slices.ContainsFunc(values, func(w word) bool { return w.is("?") })
 	if key.is("?") || (hasUnknownValue && o.Kind != Put) {
-		return fmt.Errorf("only a result, or the value of a Put without a version, can be ?: write it like %s", r.example(o.Kind))
+		return fmt.Errorf("only a result, or the value of a Put without a version, can be `?`: write it like %s", r.example(o.Kind))
 	}
 
 	o.Key = key.text
@@ -133,7 +133,7 @@ func (r *operationReader) readResult(o *Op, words []word) error {
 	case len(words) == 0:
 		return fmt.Errorf("%s has a reply, but no result: write it like %s", o.invocation(), r.example(o.Kind))
 	case o.Pending():
-		return fmt.Errorf("%s has no end, so it cannot have the result %s: give it an end, or remove the result", o.invocation(), quoteExcerpt(words[0].text))
+		return fmt.Errorf("%s got no reply, so it cannot have the result %s: give it an end, or remove the result", o.invocation(), quoteExcerpt(words[0].text))
 	}
 
 	read := r.readWriteResult
@@ -142,7 +142,7 @@ func (r *operationReader) readResult(o *Op, words []word) error {
 	}
 	rest, err := read(o, words[0], words[1:])
 	if err == nil && len(rest) > 0 {
-		return fmt.Errorf("found %s after %s: put a value with blanks or commas in quotes, and begin a remark with #", quoteExcerpt(rest[0].text), o)
+		return fmt.Errorf("found %s after %s: if a value has spaces or commas, put it in quotes; if this is a comment, begin it with #", quoteExcerpt(rest[0].text), o)
 	}
 	return err
 }
@@ -189,7 +189,7 @@ func (r *operationReader) readWriteResult(o *Op, result word, rest []word) ([]wo
 			}
 		}
 	case o.Kind == Put && result.isAnyOf("errversion errnokey errmaybe"):
-		return nil, fmt.Errorf("%s needs the version of the Put: write it like %s", result.text, r.example(VersionedPut))
+		return nil, fmt.Errorf("only a Put with a version can return %s: write it like %s", result.text, r.example(VersionedPut))
 	default:
 		return nil, r.impossibleResult(o, result)
 	}
@@ -306,7 +306,7 @@ func (r *operationReader) checkWordlikeForms() error {
 			return fmt.Errorf("line %d: %w", o.Line, unknownVerb(form.text))
 		}
 		if i == 0 {
-			r.history.noteReading("a key in a short form has one letter, so %s is %s.", form.text, o)
+			r.history.noteReading("in the short notation, a key has one letter, so %s is read as %s.", form.text, o)
 		}
 	}
 	return nil
@@ -326,7 +326,7 @@ func isVerb(w word) bool {
 func unknownVerb(text string) error {
 	end := strings.IndexFunc(text, func(r rune) bool { return !alphanumeric(r) && r != '?' })
 	if end > 0 && isUnmistakableShortForm(word{text: text[:end]}) {
-		return fmt.Errorf("found %s after %s: write a value with signs like `put x \"1.5\"`. In a diagram, an operation ends with |, or with ... if it has no reply",
+		return fmt.Errorf("found %s after %s: if the value has punctuation, write it like `put x \"1.5\"`. In a diagram, an operation must end with |, or with ... if it has no reply",
 			quoteExcerpt(text[end:]), text[:end])
 	}
 	return fmt.Errorf("found %s, but the operations are get, put, append and cas, or short forms like Wx1, Rx1 and Ax1", quoteExcerpt(text))

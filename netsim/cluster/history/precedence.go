@@ -102,7 +102,7 @@ func (e *explainer) explainOppositeOrders(witnesses []witness) string {
 		}
 		for _, b := range orders[i+1:] {
 			if a.firstWrite == b.laterWrite && a.laterWrite == b.firstWrite {
-				return "The readers need opposite orders of the writes. " + because(a) + " But " + because(b)
+				return "The Gets need the same two writes in opposite orders. " + because(a) + " But " + because(b)
 			}
 		}
 	}

@@ -45,7 +45,7 @@ func (r *reader) readAll(all []string) (*History, error) {
 			return nil, fmt.Errorf("line %d: %w", i+1, err)
 		}
 		if len(r.history.Ops) > r.options.opLimit {
-			return nil, fmt.Errorf("line %d: a history has at most %d operations", i+1, r.options.opLimit)
+			return nil, fmt.Errorf("line %d: a history can have at most %d operations", i+1, r.options.opLimit)
 		}
 		if n, found := r.textBelowFirstOperation(); found && len(r.history.Ops) > before {
 			// Text between operations may be a malformed operation, or the title of a second history.
@@ -53,7 +53,7 @@ func (r *reader) readAll(all []string) (*History, error) {
 		}
 	}
 	if len(r.history.Ops) == 0 {
-		return nil, errors.New("there is no operation: write each like " + syntaxExamples)
+		return nil, errors.New("no operations were found: write each one like " + syntaxExamples)
 	}
 
 	if !r.history.Diagram {
@@ -84,13 +84,13 @@ func (r *reader) textBelowFirstOperation() (number int, found bool) {
 }
 
 func notAnOperation(line string) error {
-	return fmt.Errorf("found %s, but expected an operation like %s. Begin a remark with #", quoteExcerpt(strings.TrimSpace(line)), syntaxExamples)
+	return fmt.Errorf("found %s, but expected an operation like %s. If this is a comment, begin it with #", quoteExcerpt(strings.TrimSpace(line)), syntaxExamples)
 }
 
 // readLine adds a line's operations or initial values, or records it in ignoredLines.
 func (r *reader) readLine(number int, line string) error {
 	if len(line) > maxLine {
-		return fmt.Errorf("a line has at most %d bytes", maxLine)
+		return fmt.Errorf("a line can have at most %d bytes", maxLine)
 	}
 	words, quotesClosed := cells(line)
 	onlyComment := (len(words) == 0 && quotesClosed) || strings.HasPrefix(strings.TrimSpace(line), "//")
@@ -162,7 +162,7 @@ func (r *reader) readTableRow(number int, line string, words []word) error {
 	return r.operations.addOperation(o, words[operationColumn:])
 }
 
-var errTableAndDiagram = errors.New("a history is either a table or a diagram, because their times have different units")
+var errTableAndDiagram = errors.New("a history must be either a table or a diagram, not both, because their times have different units")
 
 // checkCharacters rejects control characters, and half-open intervals, whose brackets the tokenizer would silently
 // drop.

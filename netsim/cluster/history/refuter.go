@@ -105,7 +105,7 @@ func (r refuter) refute(ops []Op, limit budget) *Answer {
 	if results, ok := r.validLastResults(ops, limit/4); ok {
 		a.Reason += correctionSentence(r.history, a.Proof, results)
 	}
-	a.Reason = strings.TrimSpace(cmp.Or(a.Reason, "No order of the writes explains these results together."))
+	a.Reason = strings.TrimSpace(cmp.Or(a.Reason, "No order of the writes explains all of these results."))
 	return a
 }
 

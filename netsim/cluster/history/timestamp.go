@@ -55,7 +55,7 @@ func parseTimestamp(w word) (timestamp, error) {
 	whole, fraction, _ := strings.Cut(w.text, ".")
 	fraction = strings.TrimRight(fraction, "0")
 	if len(strings.TrimLeft(whole, "0")) > maxWholeDigits {
-		return timestamp{}, fmt.Errorf("the time %s has more than %d digits: subtract the earliest time from all, like `c1 0 4 put x 1`",
+		return timestamp{}, fmt.Errorf("the time %s has more than %d digits: subtract the earliest time from every time, like `c1 0 4 put x 1`",
 			quoteExcerpt(w.text), maxWholeDigits)
 	}
 	if len(fraction) > maxDecimals {
@@ -130,7 +130,7 @@ func setTimes(h *History, intervals map[int]interval) error {
 	}
 	if limit := uint64(maxSpan / h.timeUnit()); latest.whole-h.origin > limit {
 		return fmt.Errorf("line %d: the time %v is too long after %v in line %d. Times are never rounded, so they can span at most "+
-			"%d units: check that all have the same unit, or use a larger one",
+			"%d units: check that they all have the same unit, or use a larger one",
 			lastLine, latest, earliest, firstLine, limit)
 	}
 
@@ -170,7 +170,7 @@ func checkUnixUnits(ops []Op, intervals map[int]interval) error {
 	if !hasTenDigits || !jumpsByThousand {
 		return nil
 	}
-	return fmt.Errorf("line %d: the time %v looks like Unix seconds, but %v in line %d like milliseconds. "+
+	return fmt.Errorf("line %d: the time %v looks like Unix seconds, but %v in line %d looks like milliseconds. "+
 		"Mixed units would put the operations in the wrong order: write all times in one unit, like %d000 for %[5]d",
 		secondsLine, seconds, millis, millisLine, seconds.whole)
 }

@@ -18,7 +18,7 @@ func checkKeys(h *History) error {
 		// In `get x -> 1,2`, the 2 is a version only if the history has versions elsewhere.
 		readsVersion := o.Kind == Get && o.Version != noVersion && o.Result != ""
 		if readsVersion && !hasVersionedPut && h.initial[o.Key].version <= 0 {
-			return fmt.Errorf("line %d: the result has two parts, but no Put has a version: put a value with blanks or commas in quotes", o.Line)
+			return fmt.Errorf("line %d: the result looks like a value and a version, but no Put has a version: if the value has spaces or commas, put it in quotes", o.Line)
 		}
 	}
 	return nil

@@ -114,7 +114,7 @@ func readQuoted(text []rune) (content string, length int, closed bool) {
 	return "", 0, false
 }
 
-var errQuote = errors.New("a quote is not closed")
+var errQuote = errors.New("a closing quote is missing")
 
 func isDigits(s string) bool { return s != "" && strings.Trim(s, "0123456789") == "" }
 

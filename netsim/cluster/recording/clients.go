@@ -123,11 +123,11 @@ func (c *clients) call(id operationID, o *tape.Operation) {
 		c.histories = append(c.histories, clientHistory{{}})
 	}
 	if op.Client > script.MaxClients || len(c.history(op).last().open) == script.MaxWindow {
-		c.playback.Unordered = fmt.Sprintf("Operations are missing: the visualizer shows %d clients, each with %d operations at once.", script.MaxClients, script.MaxWindow)
+		c.playback.Unordered = fmt.Sprintf("Some operations are missing, because the visualizer shows at most %d clients, each with up to %d operations at once.", script.MaxClients, script.MaxWindow)
 		return
 	}
 	if o.Method == tape.PutIf && c.playback.Unordered == "" {
-		c.playback.Unordered = "This view does not order Puts with versions. The verdict covers them."
+		c.playback.Unordered = "This view can't show an order for Puts with versions, but the verdict includes them."
 	}
 
 	s := c.history(op).addTimerStep(c.timeline.nextTime())

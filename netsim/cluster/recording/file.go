@@ -103,7 +103,7 @@ func versionOf(text string) string {
 func unpack(text string) ([]byte, error) {
 	_, body, _ := strings.Cut(text, "\n")
 	if v := versionOf(text); v != "1" && v != "2" && v != "3" {
-		return nil, fmt.Errorf("it has version %.10q, but this raftarium reads the versions 1 to 3", v)
+		return nil, fmt.Errorf("it has version %.10q, but this raftarium reads only versions 1 to 3", v)
 	}
 
 	packed, err := base64.StdEncoding.DecodeString(strings.TrimSpace(body))

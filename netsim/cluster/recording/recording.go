@@ -31,7 +31,7 @@ func Read(text, name string) (*Recording, error) {
 		rec, err = build(data, script.Source{Name: name, Text: text})
 	}
 	if err != nil {
-		return nil, fmt.Errorf("cannot read the recording: %w; `raftarium lab` or `raftarium replay` writes a new one", err)
+		return nil, fmt.Errorf("cannot read the recording: %w; make a new one with `raftarium lab` or `raftarium replay`", err)
 	}
 	return rec, nil
 }

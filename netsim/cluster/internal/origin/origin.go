@@ -80,7 +80,7 @@ func Decide(p Target) Result {
 			}
 		}
 	}
-	return Result{Reason: "No rule of Raft was found that excludes these logs, and the limited search found no run that produces them."}
+	return Result{Reason: "raftarium found no rule that these logs break, but its search is limited, and found no run that produces them."}
 }
 
 // withCurrentTerms returns just p if it specifies current terms. Otherwise it returns several copies, each giving all

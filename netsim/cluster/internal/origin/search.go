@@ -192,16 +192,16 @@ func (s *search) impossible() Result {
 	r := Result{Impossible: true}
 	switch {
 	case s.matchedLogs: // some run ends with these logs, but without the commit
-		r.Reason = fmt.Sprintf("No leader can have committed index %d. No run that ends with these logs has an entry at or after "+
-			"this index on a majority during the entry's own term (§5.4.2).", len(s.Committed))
+		r.Reason = fmt.Sprintf("No leader can have committed index %d. In no run that ends with these logs does an entry at or after "+
+			"this index reach a majority during the entry's own term (§5.4.2).", len(s.Committed))
 	case s.furthest < len(s.spans): // no run gets past this term
 		span := s.spans[s.furthest]
 		r.Unelected = span.term
 		r.Reason = fmt.Sprintf("The leader of term %d cannot have been elected. It needed %s, and %d of %d votes from servers whose logs were "+
-			"not more up-to-date (§5.4.1). No run allows this and also keeps the entries of the earlier terms.",
+			"not more up-to-date (§5.4.1). No run allows that and also ends with the earlier terms' entries in these logs.",
 			span.term, Describe(s.tree[span.electedWith].log), raft.Quorum(len(s.Logs)), len(s.Logs))
 	default:
-		r.Reason = "Each term can have had its leader, but no order of elections and AppendEntries leaves exactly these logs. " +
+		r.Reason = "Each term's leader could have been elected, but no sequence of elections and AppendEntries ends with exactly these logs. " +
 			"A leader keeps its entries until a later leader overwrites them, and each later leader needs a majority (§5.3, §5.4.1)."
 	}
 	return r

@@ -24,7 +24,7 @@ func (a anchorCandidate) proofFor(e Position) string {
 	}
 	if a.onlyHalf() {
 		return fmt.Sprintf("%s is on half of the voters (%s), and no log without it ends in a later term. "+
-			"They refuse every candidate that lacks it, and the others are no majority (§5.4.1)", subject, words.Names(a.keepers))
+			"Those voters refuse every candidate that lacks it, and the others aren't a majority (§5.4.1)", subject, words.Names(a.keepers))
 	}
 	return fmt.Sprintf("%s is on a majority (%s), and no log without it ends in a later term. "+
 		"So this majority refuses every candidate that lacks it (election restriction, §5.4.1)", subject, words.Names(a.keepers))

@@ -39,7 +39,7 @@ func (c *Cluster) ballot(candidate raft.ID, down []raft.ID) Ballot {
 	campaignsAsNonvoter := slices.Contains(c.Without, rulename.OnlyVotersStand) && s.Joined
 	mayCampaign := config.IsVoter(s.ID) || campaignsAsNonvoter
 	if !mayCampaign && !s.wasVoter(c.Founders) && s.Status.Role != raft.Candidate {
-		return Ballot{Text: words.Name(s.ID) + " is not a voter in its configuration, so it starts no election (§6)"}
+		return Ballot{Text: words.Name(s.ID) + " is not a voter in its own configuration, so it doesn't start elections (§6)"}
 	}
 
 	b := Ballot{Votes: c.votesFor(s, config, down)}
@@ -132,7 +132,7 @@ func describeTallies(candidate raft.ID, tallies []tally) string {
 // BallotDoubt explains why a server might win even though its ballot fails, or returns "".
 func (c *Cluster) BallotDoubt(id raft.ID) string {
 	if c.configsApplyLate() {
-		return "this Raft can change its configuration without a new entry"
+		return "in this Raft, a server's configuration can change while its log stays the same"
 	}
 
 	// A fault outside Raft's model, such as a wiped disk, invalidates most proofs, but not a ballot, because voters

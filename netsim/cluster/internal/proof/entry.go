@@ -37,7 +37,7 @@ func (c *Cluster) Safe(e Position) (proved bool, text string) {
 		return false, fmt.Sprintf("%v is committed in its place", Position{e.Index, committedTerm})
 	}
 	if c.membershipIsChanging() {
-		return false, "a change of membership is not complete"
+		return false, "a membership change is still in progress"
 	}
 
 	// Any anchor will do. If every candidate fails, report why the last one did.
@@ -94,7 +94,7 @@ func (c *Cluster) whyNotAnchor(a anchorCandidate) string {
 	}
 
 	if a.onlyHalf() && c.mayReconfigureWithout(a.entry) {
-		return fmt.Sprintf("%v is on only half of the voters, and a change of membership could make the others a majority", a.entry)
+		return fmt.Sprintf("%v is on only half of the voters, and a membership change could make the others a majority", a.entry)
 	}
 	return ""
 }
@@ -178,7 +178,7 @@ func (c *Cluster) conflictsWithSafeEntry(e Position, holder raft.ID) (proved boo
 
 		rival := Position{i, other.TermAt(i)}
 		if safe, why := c.Safe(rival); safe {
-			return true, fmt.Sprintf("no log can have both this entry and %v, which cannot be lost: %s", rival, why)
+			return true, fmt.Sprintf("no log can have both this entry and %v. That entry can't be lost: %s", rival, why)
 		}
 	}
 	return false, ""
@@ -213,7 +213,7 @@ func (c *Cluster) holdersCannotWin(e Position, holders []raft.ID) (proved bool, 
 			return false, "entries are on their way to a server or a disk"
 		}
 		if !slices.Contains(ahead, id) && c.server(id).leadsOrCampaigns() {
-			return false, words.Name(id) + " leads or is a candidate"
+			return false, words.Name(id) + " is a leader or a candidate"
 		}
 	}
 
@@ -222,8 +222,8 @@ func (c *Cluster) holdersCannotWin(e Position, holders []raft.ID) (proved bool, 
 			return false, "no server with the entry can win now, but a later leader may replace a voter's log with a less up-to-date one"
 		}
 	}
-	return true, fmt.Sprintf("no server with %v can win an election: %s %s a more up-to-date log, and the others are no majority "+
-		"(election restriction, §5.4.1). No later leader can change that, and a leader commits only entries of its own log",
+	return true, fmt.Sprintf("no server with %v can win an election: %s %s a more up-to-date log, and the others aren't a majority "+
+		"(election restriction, §5.4.1). No later leader can change that, and a leader commits only entries that are in its log",
 		e, words.Names(ahead), words.ByCount(len(ahead), "has", "have"))
 }
 

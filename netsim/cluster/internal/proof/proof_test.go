@@ -115,8 +115,8 @@ func TestDoomedCountsDisksWritesAndMessages(t *testing.T) {
 		{"a rival only on a disk", func(c *instant) { c.memory[1] = "1" }, "may get a majority"},
 		{"a write", func(c *instant) { c.Servers[1].Saves = []raft.Save{{From: 2}} }, onTheirWay},
 		{"entries in flight", func(c *instant) { c.send(appendOf(3)) }, onTheirWay},
-		{"a candidate with the entry", func(c *instant) { c.set(1, raft.Candidate, 4, 1) }, "leads or is a candidate"},
-		{"a leader with the entry", func(c *instant) { c.set(1, raft.Leader, 1, 1) }, "leads or is a candidate"},
+		{"a candidate with the entry", func(c *instant) { c.set(1, raft.Candidate, 4, 1) }, "is a leader or a candidate"},
+		{"a leader with the entry", func(c *instant) { c.set(1, raft.Leader, 1, 1) }, "is a leader or a candidate"},
 	})
 }
 
