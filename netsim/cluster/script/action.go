@@ -57,7 +57,7 @@ func check(a Action, run limits) *Error {
 	if a, ok := ownAction(a); ok {
 		return a.check(run)
 	}
-	return &Error{Want: fmt.Sprintf("%T is no action that this language knows", a)}
+	return &Error{Want: fmt.Sprintf("%T is not an action of the scenario language", a)}
 }
 
 // limits specifies which servers, clients and rules an action may name at a given point in a run.

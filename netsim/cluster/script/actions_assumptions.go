@@ -14,7 +14,7 @@ import (
 var assumptionVerbs = []VerbInfo{
 	{
 		Name: "wipe", Usage: "wipe SERVER... | leader | all",
-		Help:     "Stop servers and empty their disks; Raft does not tolerate this.",
+		Help:     "Crash servers and erase their disks. Raft isn't designed to survive this.",
 		Examples: []string{"wipe s2", "wipe leader"},
 		synonyms: []string{"erase", "amnesia"},
 		read:     targetReader(Wipe{}),
@@ -22,7 +22,7 @@ var assumptionVerbs = []VerbInfo{
 	},
 	{
 		Name: "forget", Usage: "forget SERVER N",
-		Help:     "Stop a server and delete the last N entries from its disk; Raft does not tolerate this.",
+		Help:     "Crash a server and delete the last N entries from its disk. Raft isn't designed to survive this.",
 		Examples: []string{"forget s2 1"},
 		synonyms: []string{"truncate"},
 		read:     readForget,
@@ -72,7 +72,7 @@ func (a Forget) String() string { return fmt.Sprintf("forget %v %d", a.Server, a
 
 func (Forget) format() int { return formatWithLogs }
 
-const forgetUsage = "`forget` takes a server and the number of lost entries, at least 1, like `forget s2 1`"
+const forgetUsage = "`forget` takes a server and the number of entries to delete (at least 1), like `forget s2 1`"
 
 func (a Forget) check(run limits) *Error {
 	if a.Entries < 1 || a.Entries > maxIndex {
@@ -109,7 +109,7 @@ func (a Corrupt) String() string {
 
 func (Corrupt) format() int { return formatWithLogs }
 
-const corruptUsage = "`corrupt` takes a follower and a nextIndex from 1 or a matchIndex from 0, like `corrupt s2 nextIndex 1`"
+const corruptUsage = "`corrupt` takes a follower, and then a nextIndex (at least 1) or a matchIndex (at least 0), like `corrupt s2 nextIndex 1`"
 
 func (a Corrupt) check(run limits) *Error {
 	nextIndexZero := a.Index == 0 && !a.Match

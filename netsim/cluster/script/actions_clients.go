@@ -18,14 +18,14 @@ import (
 var clientVerbs = []VerbInfo{
 	{
 		Name: "append", Usage: "append CLIENT KEY VALUE [via SERVER]",
-		Help:     "Have a client append a value to a key's value.",
+		Help:     "Make a client append text to a key's value.",
 		Examples: []string{"append c1 x hello", `append c1 x "two words"`},
 		read:     operationReader(kv.Append),
 		style:    spelling.ClientKeyValue,
 	},
 	{
 		Name: "put", Usage: "put CLIENT KEY VALUE [via SERVER]",
-		Help:     "Have a client set a key's value.",
+		Help:     "Make a client set a key's value.",
 		Examples: []string{"put c1 x 1", `put c1 x ""`},
 		synonyms: []string{"set", "write"},
 		read:     operationReader(kv.Put),
@@ -33,7 +33,7 @@ var clientVerbs = []VerbInfo{
 	},
 	{
 		Name: "get", Usage: "get CLIENT KEY [via SERVER]",
-		Help:     "Have a client read a key's value.",
+		Help:     "Make a client read a key's value.",
 		Examples: []string{"get c1 x"},
 		synonyms: []string{"read"},
 		read:     operationReader(kv.Get),
@@ -41,7 +41,7 @@ var clientVerbs = []VerbInfo{
 	},
 	{
 		Name: "cas", Usage: "cas CLIENT KEY OLD NEW [via SERVER]",
-		Help:     `Have a client set a key's value to NEW if it is OLD (compare-and-swap). A missing key has the value "".`,
+		Help:     `Make a client set a key to NEW if its value is OLD (compare-and-swap). A missing key has the value "".`,
 		Examples: []string{`cas c1 lock "" c1`, "cas c1 x 1 2"},
 		synonyms: []string{"swap", "compare-and-swap"},
 		read:     operationReader(kv.CompareAndSwap),
@@ -49,7 +49,7 @@ var clientVerbs = []VerbInfo{
 	},
 	{
 		Name: "fire", Usage: "fire N [KEY [from TOKEN]]",
-		Help:     `Have N clients append to a key ("x" if none is given) at the same instant: numbers, or successive tokens (A to Z, Aa, Ab).`,
+		Help:     "Make N clients append to a key (\"x\" by default) at the same instant. They append numbers, or successive letters (A to Z, Aa, Ab) if you add `from`.",
 		Examples: []string{"fire 5", "fire 5 y", "fire 5 x from A"},
 		read:     readFire,
 		style:    spelling.CountAndKey,
@@ -69,7 +69,7 @@ var clientVerbs = []VerbInfo{
 	},
 	{
 		Name: "expire", Usage: "expire CLIENT",
-		Help:     "Have the leader propose that a client's session ends; for runs with `sessions`.",
+		Help:     "Make the leader propose ending a client's session. This needs the `sessions` setting.",
 		Examples: []string{"expire c1"},
 		synonyms: []string{"forget", "logout"},
 		read:     readExpire,
@@ -123,7 +123,7 @@ func (a Do) clause() (subject, participle string) {
 
 func (a Do) check(run limits) *Error {
 	if a.Op.Kind != kv.Get && !a.Op.Kind.Writes() {
-		return &Error{Want: "an operation is one of get, put, append and cas, not " + a.Op.Kind.String()}
+		return &Error{Want: "an operation must be get, put, append or cas, not " + a.Op.Kind.String()}
 	}
 	if a.Op.Kind != kv.CompareAndSwap && a.Op.Old != "" {
 		return errorAt(a.Op.Old, "only a cas has an old value")
@@ -161,7 +161,7 @@ func (a Fire) Token(client int) string {
 	return Token(tokenNumber(a.From) + client)
 }
 
-const wantToken = "`from` takes a capital letter and up to five small ones, like `fire 5 x from A`"
+const wantToken = "`from` takes a capital letter followed by up to five lowercase letters, like `fire 5 x from A`"
 
 // Verb returns the first word of the action's line.
 func (Fire) Verb() string { return "fire" }
@@ -186,7 +186,7 @@ func (Fire) clause() (subject, participle string) { return "the clients", "appen
 
 func (a Fire) check(run limits) *Error {
 	if a.N < 1 {
-		return errorAt(fmt.Sprint(a.N), "at least 1 client has to fire")
+		return errorAt(fmt.Sprint(a.N), "`fire` needs at least 1 client")
 	}
 	if a.N > run.clients {
 		return errorAt(fmt.Sprint(a.N), "%s", describeClients(run))
@@ -217,7 +217,7 @@ func readFire(args arguments) action {
 	f := Fire{N: args.number(1, MaxClients), Key: "x"}
 	switch t := args.next(); t.Kind {
 	case lex.Bar, lex.Arrow:
-		args.fail(t, "a key with `|` or `->` in it is written in quotes, like \"a|b\"")
+		args.fail(t, "a key that contains `|` or `->` must be in quotes, like \"a|b\"")
 	case lex.Word, lex.Quoted:
 		f.Key = t.Text
 	}
@@ -255,7 +255,7 @@ func (a Load) check(limits) *Error {
 		return errorAt(string(a.Workload), "a workload is `append`, `mixed` or `none`")
 	}
 	if a.Keys < 0 || a.Keys > MaxKeys {
-		return errorAt(fmt.Sprint(a.Keys), "a load goes over 1 to %d keys", MaxKeys)
+		return errorAt(fmt.Sprint(a.Keys), "a workload must use 1 to %d keys", MaxKeys)
 	}
 	return nil
 }
@@ -312,7 +312,7 @@ func (a Expire) endpoints() []Endpoint { return []Endpoint{{Client: a.Client}} }
 
 // readExpire reads "c1".
 func readExpire(args arguments) action {
-	e := args.endpoint(args.next(), "the client whose session is to end")
+	e := args.endpoint(args.next(), "the client whose session should end")
 	if e.Server != raft.None {
 		args.failAtWord(errorAt(e.String(), "only a client has a session, %s", args.verb.likeExamples()))
 	}

@@ -62,7 +62,7 @@ type When struct {
 // maxFacts is the maximum number of facts on one line.
 const maxFacts = 16
 
-var tooManyWhens = fmt.Sprintf("a line has `when` at most %d times", maxFacts)
+var tooManyWhens = fmt.Sprintf("a line can use `when` at most %d times", maxFacts)
 
 // Verb returns the first word of the action's line.
 func (When) Verb() string { return "when" }
@@ -106,7 +106,7 @@ func checkCanWait(a Action) *Error {
 		return errorAt("press", pressAfterWhen)
 	}
 	if TaskLine(a) {
-		return errorAt(a.Verb(), "a line of a task cannot wait for a fact: write it without `when`, like `move timeout`")
+		return errorAt(a.Verb(), "a line that defines a task can't wait for a fact: write it without `when`, like `move timeout`")
 	}
 	return nil
 }

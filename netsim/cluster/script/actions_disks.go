@@ -13,14 +13,14 @@ import (
 var diskVerbs = []VerbInfo{
 	{
 		Name: "disk", Usage: "disk [SERVER...|leader|all] DURATION",
-		Help:     "Set how long a durable write takes, on every disk or on some.",
+		Help:     "Set how long a disk write takes, on all servers or only the named ones.",
 		Examples: []string{"disk 5ms", "disk s1 20ms"},
 		synonyms: []string{"fsync"},
 		read:     readDisk,
 	},
 	{
 		Name: "tear", Usage: "tear SERVER... | leader | all",
-		Help:     "Stop servers during a write, of which the disk holds a part.",
+		Help:     "Crash servers in the middle of a write, so that only part of it reaches the disk.",
 		Examples: []string{"tear s1", "tear leader"},
 		synonyms: []string{"torn", "rip"},
 		read:     targetReader(Tear{}),
@@ -28,14 +28,14 @@ var diskVerbs = []VerbInfo{
 	},
 	{
 		Name: "fill", Usage: "fill SERVER... | leader | all",
-		Help:     "Fill disks, so that writes wait.",
+		Help:     "Fill the servers' disks, so that their writes have to wait.",
 		Examples: []string{"fill s1", "fill leader"},
 		synonyms: []string{"full"},
 		read:     targetReader(Fill{}),
 	},
 	{
 		Name: "free", Usage: "free SERVER... | leader | all",
-		Help:     "Undo fill: make room on disks.",
+		Help:     "Make room on full disks, which undoes `fill`.",
 		Examples: []string{"free s1", "free all"},
 		synonyms: []string{"empty", "room"},
 		read:     targetReader(Free{}),

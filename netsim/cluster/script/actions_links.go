@@ -16,7 +16,7 @@ import (
 var linkVerbs = []VerbInfo{
 	{
 		Name: "partition", Usage: "partition ENDPOINT... | ENDPOINT...",
-		Help:     "Cut all links between groups of servers. Those not named form one more group.",
+		Help:     "Cut all links between groups of servers. Any servers that you don't name form one more group.",
 		Examples: []string{"partition s1 s2 | s3 s4 s5", "partition s1"},
 		synonyms: []string{"split", "slice"},
 		read:     readPartition,
@@ -25,7 +25,7 @@ var linkVerbs = []VerbInfo{
 	},
 	{
 		Name: "isolate", Usage: "isolate SERVER... | leader",
-		Help:     "Cut servers, as one group, from all other servers.",
+		Help:     "Cut a group of servers off from all other servers.",
 		Examples: []string{"isolate s1 s2", "isolate leader"},
 		synonyms: []string{"disconnect"},
 		read:     targetReader(Isolate{}),
@@ -33,14 +33,14 @@ var linkVerbs = []VerbInfo{
 	},
 	{
 		Name: "bridge", Usage: "bridge SERVER",
-		Help:     "Split the other servers into two halves that are joined through this one only.",
+		Help:     "Split the other servers into two halves. Only this server can reach both halves.",
 		Examples: []string{"bridge s3"},
 		read:     readBridge,
 		traits:   Traits{Cuts: true, Mends: true},
 	},
 	{
 		Name: "cut", Usage: "cut FROM [->] TO",
-		Help:     "Cut the link between two endpoints; with -> one way only.",
+		Help:     "Cut the link between two servers, or a client and a server. With ->, cut only that direction.",
 		Examples: []string{"cut s1 s2", "cut s1 -> s2", "cut c1 s2"},
 		synonyms: []string{"break", "sever", "unlink"},
 		read:     readCut,
@@ -48,7 +48,7 @@ var linkVerbs = []VerbInfo{
 	},
 	{
 		Name: "mend", Usage: "mend FROM [->] TO",
-		Help:     "Undo cut: join two endpoints again; with -> one way only.",
+		Help:     "Repair a link that was cut. With ->, repair only that direction.",
 		Examples: []string{"mend s1 s2", "mend s1 -> s2"},
 		synonyms: []string{"connect", "reconnect", "join", "uncut"},
 		read:     readMend,
@@ -97,11 +97,11 @@ func (a Partition) check(run limits) *Error {
 	seen := make(map[Endpoint]bool)
 	for _, group := range a.Groups {
 		if len(group) == 0 {
-			return &Error{Want: "a group of a partition names at least one server or client"}
+			return &Error{Want: "each group in a partition needs at least one server or client"}
 		}
 		for _, e := range group {
 			if seen[e] {
-				return errorAtSecond(e.String(), "it is in a group already: an endpoint is on one side only")
+				return errorAtSecond(e.String(), "it is already in a group: name each server or client only once")
 			}
 			seen[e] = true
 			if err := checkEndpoint(e, run); err != nil {
@@ -165,9 +165,9 @@ func readPartition(args arguments) action {
 			}
 			group = nil
 		case t.Lower() == "leader":
-			args.fail(t, "a partition names its servers; write `isolate leader` to cut it off")
+			args.fail(t, "a partition needs server names; to cut off the leader, write `isolate leader`")
 		default:
-			group = append(group, args.endpoint(t, "servers and perhaps clients"))
+			group = append(group, args.endpoint(t, "servers, and optionally clients"))
 		}
 	}
 }
@@ -208,7 +208,7 @@ func (a Bridge) clause() (string, string) { return words.Name(a.Server), "been t
 
 func (a Bridge) check(run limits) *Error {
 	if len(run.servers) < 3 {
-		return errorAt(a.Server.String(), "a bridge needs a server on each side, and this run has %d", len(run.servers))
+		return errorAt(a.Server.String(), "a bridge needs at least 3 servers, and this run has %d", len(run.servers))
 	}
 	return checkEndpoint(Endpoint{Server: a.Server}, run)
 }
@@ -286,7 +286,7 @@ func (Heal) check(limits) *Error { return nil }
 
 // readLink reads "s1 s2" or "s1 -> s2".
 func readLink(args arguments) (from, to Endpoint, oneWay bool) {
-	const what = "two ends of a link"
+	const what = "the two ends of a link"
 	from = args.endpoint(args.next(), what)
 	t := args.next()
 	oneWay = t.Kind == lex.Arrow
@@ -301,13 +301,13 @@ func checkLink(from, to Endpoint, run limits) *Error {
 		return err
 	}
 	if from == to {
-		return errorAtSecond(to.String(), "a link has two different ends")
+		return errorAtSecond(to.String(), "the two ends of a link must be different")
 	}
 	if err := checkEndpoint(to, run); err != nil {
 		return err
 	}
 	if from.Client != 0 && to.Client != 0 {
-		return errorAt(to.String(), "there is no link between two clients: one end is a server")
+		return errorAt(to.String(), "clients have no links to each other: one end must be a server")
 	}
 	return nil
 }

@@ -12,28 +12,28 @@ import (
 var memberVerbs = []VerbInfo{
 	{
 		Name: "add", Usage: "add SERVER... [joint]",
-		Help:     "Have servers join the cluster as learners: they get the log and have no vote.",
+		Help:     "Add servers to the cluster as learners, which receive the log but don't count towards a majority.",
 		Examples: []string{"add s6", "add s6 s7"},
 		synonyms: []string{"enlarge", "grow", "learner"},
 		read:     readAdd,
 	},
 	{
 		Name: "promote", Usage: "promote SERVER... | all [joint] [force]",
-		Help:     "Make learners voters, once they have caught up; all selects every learner. With force, even if a learner has not caught up.",
+		Help:     "Turn learners into voters once they have caught up. `all` selects every learner, and `force` promotes even those that are behind.",
 		Examples: []string{"promote s6", "promote s6 joint", "promote s6 force"},
 		synonyms: []string{"upgrade", "voter"},
 		read:     membershipReader(func(t Target, joint, force bool) action { return Promote{t, joint, force} }),
 	},
 	{
 		Name: "demote", Usage: "demote SERVER... | leader [joint] [force]",
-		Help:     "Turn voters into learners. With force, even if too few of the remaining voters reply.",
+		Help:     "Turn voters into learners. `force` does so even if too few of the remaining voters reply.",
 		Examples: []string{"demote s2", "demote leader", "demote s2 force"},
 		synonyms: []string{"downgrade"},
 		read:     membershipReader(func(t Target, joint, force bool) action { return Demote{t, joint, force} }),
 	},
 	{
 		Name: "remove", Usage: "remove SERVER... | leader [joint] [force]",
-		Help:     "Take servers out of the cluster; they keep running until you crash them. With force, even if too few of the remaining voters answer.",
+		Help:     "Remove servers from the cluster. They keep running until you crash them. `force` removes them even if too few of the remaining voters reply.",
 		Examples: []string{"remove s2", "remove leader", "remove s2 force"},
 		synonyms: []string{"delete", "evict", "expel", "leave", "shrink"},
 		read:     membershipReader(func(t Target, joint, force bool) action { return Remove{t, joint, force} }),
@@ -95,7 +95,7 @@ func (a Promote) clause() (string, string) { return a.Servers.subject(), "been p
 
 func (a Promote) check(limits) *Error {
 	if a.Servers.Leader {
-		return errorAt("leader", "a leader votes already: name a learner, like `promote s6`, or write `promote all`")
+		return errorAt("leader", "`promote` is for learners, not the leader: name a learner, like `promote s6`, or write `promote all`")
 	}
 	return checkTarget(a.Servers, anyRun)
 }
@@ -168,7 +168,7 @@ func (a Remove) withTarget(at Target) action { return Remove{at, a.Joint, a.Forc
 func readAdd(args arguments) action {
 	target, after := readServers(args)
 	if name := after.Lower(); isClientName(name) {
-		args.fail(after, "`add` adds servers, like `add s6`; a client appends by `append "+name+" x hello`")
+		args.fail(after, "`add` adds servers, like `add s6`; to make a client append, write `append "+name+" x hello`")
 	}
 	requireServers(args, target, after)
 	joint, _ := readChangeOptions(args, after, false)
@@ -193,13 +193,13 @@ func readChangeOptions(args arguments, t lex.Token, forcible bool) (joint, force
 		case word == "force" && forcible && !force:
 			force = true
 		case word == "joint", word == "force" && forcible:
-			args.fail(t, "that word is there already")
+			args.fail(t, "that word is already in this line")
 		case joint || force:
 			args.fail(t, nothingFitsAfter(args.typedBefore(t)))
 		case forcible:
-			failExpectedServer(args, t, "servers, and perhaps `joint` or `force`")
+			failExpectedServer(args, t, "servers, and optionally `joint` or `force`")
 		default:
-			failExpectedServer(args, t, "servers, and perhaps `joint`")
+			failExpectedServer(args, t, "servers, and optionally `joint`")
 		}
 	}
 	return joint, force

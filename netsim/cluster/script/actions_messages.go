@@ -18,19 +18,19 @@ import (
 var messageVerbs = []VerbInfo{
 	{
 		Name: "drop", Usage: "drop MESSAGE [checksum N]",
-		Help:     "Lose a message that is in flight, by its number, which `--explain` and `--trace` show. With a checksum, as in a saved run, it loses no other message of that number.",
+		Help:     "Drop a message in flight. `--explain` and `--trace` show each message's number. A saved run adds a checksum, so that a different message with that number isn't dropped.",
 		Examples: []string{"drop 1234"},
 		read:     readDrop,
 	},
 	{
 		Name: "lose", Usage: "lose reply [CLIENT]",
-		Help:     "Lose the next reply that would complete an operation, of any client or of one.",
+		Help:     "Drop the next reply that would complete an operation, for the named client or else for any client.",
 		Examples: []string{"lose reply", "lose reply c1"},
 		read:     readLoseReply,
 	},
 	{
 		Name: "resend", Usage: "resend FROM -> TO",
-		Help:     "Deliver the last " + strconv.Itoa(netsim.ResendLimit) + " distinct messages of a link again, in their order: also lost ones, and also through a cut.",
+		Help:     "Deliver the last " + strconv.Itoa(netsim.ResendLimit) + " distinct messages on a link again, in order. This includes lost messages, and works even if the link is cut.",
 		Examples: []string{"resend s2 -> s3", "resend c1 -> s1"},
 		synonyms: []string{"redeliver", "repeat", "retransmit"},
 		read:     readResend,
@@ -38,28 +38,28 @@ var messageVerbs = []VerbInfo{
 	},
 	{
 		Name: "latency", Usage: "latency [FROM TO] RANGE",
-		Help:     "Set how long messages travel, on every link or on one.",
+		Help:     "Set how long messages take to arrive, on all links or on one link.",
 		Examples: []string{"latency 1ms..10ms", "latency s1 s2 80ms"},
 		synonyms: []string{"delay", "jitter"},
 		read:     readLatency,
 	},
 	{
 		Name: "loss", Usage: "loss PERCENT",
-		Help:     "Set how many messages are lost.",
+		Help:     "Set the percentage of messages that are lost.",
 		Examples: []string{"loss 5%"},
 		synonyms: []string{"unreliable"},
 		read:     readLoss,
 	},
 	{
 		Name: "duplicate", Usage: "duplicate PERCENT",
-		Help:     "Set how many messages arrive twice.",
+		Help:     "Set the percentage of messages that arrive twice.",
 		Examples: []string{"duplicate 1%"},
 		synonyms: []string{"dup", "duplication"},
 		read:     readDuplicate,
 	},
 	{
 		Name: "reorder", Usage: "reorder PERCENT [RANGE]",
-		Help:     "Set how many messages are delayed and overtaken, and the delay.",
+		Help:     "Set the percentage of messages that are delayed so that later ones overtake them, and optionally the delay.",
 		Examples: []string{"reorder 1%", "reorder 1% 200ms..2s"},
 		synonyms: []string{"reordering"},
 		read:     readReorder,
@@ -97,7 +97,7 @@ func (a Drop) clause() (string, string) { return "message " + words.Digits(a.Mes
 
 func (a Drop) check(limits) *Error {
 	if a.Message == 0 {
-		return errorAt("0", "events are counted from 1")
+		return errorAt("0", "event numbers start at 1")
 	}
 	return nil
 }
@@ -108,7 +108,7 @@ func readDrop(args arguments) action {
 		t := args.next()
 		sum, err := strconv.ParseUint(t.Lower(), 10, 32)
 		if err != nil || sum == 0 {
-			args.fail(t, "a checksum is the number that Save wrote, like `drop 1234 checksum 56789`")
+			args.fail(t, "the checksum must be the number from the saved file, like `drop 1234 checksum 56789`")
 		}
 		a.Checksum = uint32(sum)
 	}
@@ -162,7 +162,7 @@ func readLoseReply(args arguments) action {
 	}
 	client := args.endpoint(t, "a client").Client
 	if client == 0 {
-		args.failWithExamples(t, "the reply goes to a client")
+		args.failWithExamples(t, "only a client can follow `lose reply`")
 	}
 	return LoseReply{client}
 }
@@ -258,7 +258,7 @@ func readLatency(args arguments) action {
 		a.From = args.endpoint(t, what)
 		t = args.next()
 		if t.Kind == lex.Arrow {
-			args.failWithExamples(t, "a latency is for both ways of a link")
+			args.failWithExamples(t, "a latency applies to both directions of a link")
 		}
 		a.To = args.endpoint(t, what)
 		t = args.next()

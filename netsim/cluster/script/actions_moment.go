@@ -19,7 +19,7 @@ const momentExample = `moment "{server} votes again." "{server} refuses, because
 
 var momentVerb = VerbInfo{
 	Name: "moment", Usage: "moment TEXT TEXT",
-	Help:     "Say what a server does when the rule of a puzzle acts: without the rule, and with it. `{server}` becomes its name.",
+	Help:     "Describe the moment when a puzzle's rule matters: what a server does without the rule, and then with it. `{server}` becomes the server's name.",
 	Examples: []string{momentExample},
 	read:     readMoment,
 	style:    spelling.Sentences,

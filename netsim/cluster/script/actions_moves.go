@@ -68,12 +68,12 @@ func (a Move) check(run limits) *Error {
 	do, isOperation := a.Action.(Do)
 	canGoViaLeader := isOperation && do.Via == raft.None
 	if a.ViaLeader && !canGoViaLeader {
-		return &Error{Want: "`via leader` belongs to an operation, like " + moveExample}
+		return &Error{Want: "`via leader` can only follow a client's operation, like " + moveExample}
 	}
 	return check(a.Action, run)
 }
 
-const wantMove = "a move is a fault, a repair or an operation, like " + moveExample
+const wantMove = "a move must be a fault, a repair or an operation, like " + moveExample
 
 // isMove reports whether verb can be used in a move.
 func isMove(verb string) bool {
@@ -102,7 +102,7 @@ func unknownMove(word string) string {
 	if near := Nearest(word, standardMoves); near != "" {
 		return "no standard move has that name; did you mean `move " + near + "`?"
 	}
-	return "the standard moves are " + words.Join(standardMoves, "and") + "; any other needs a label, like " + moveExample
+	return "the standard moves are " + words.Join(standardMoves, "and") + "; any other move needs a label, like " + moveExample
 }
 
 func checkMoveLabel(label string) *Error {
@@ -110,9 +110,9 @@ func checkMoveLabel(label string) *Error {
 	case isBlank(label):
 		return &Error{Want: "a move needs a label, like " + moveExample}
 	case n > maxMoveLabel:
-		return errorAt(label, "a label has at most %d characters, like %s", maxMoveLabel, moveExample)
+		return errorAt(label, "a label can have at most %d characters, like %s", maxMoveLabel, moveExample)
 	case strings.ContainsAny(label, moveSeparators):
-		return errorAt(label, "a label has no comma or semicolon, like %s", moveExample)
+		return errorAt(label, "a label can't contain a comma or a semicolon, like %s", moveExample)
 	}
 	return nil
 }
@@ -172,7 +172,7 @@ func (a Solution) check(limits) *Error {
 	isInvalid := func(name string) bool { return isBlank(name) || strings.ContainsAny(name, moveSeparators) }
 	if len(a.Moves) == 0 || len(a.Moves) > MaxMoves || slices.ContainsFunc(a.Moves, isInvalid) {
 		const example = "`solution Cut off S1, Time out S2`"
-		return &Error{Want: fmt.Sprintf("a solution has 1 to %d moves with commas between them, like %s", MaxMoves, example), word: "solution"}
+		return &Error{Want: fmt.Sprintf("a solution needs 1 to %d moves, separated by commas, like %s", MaxMoves, example), word: "solution"}
 	}
 	return nil
 }

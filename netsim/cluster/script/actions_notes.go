@@ -12,7 +12,7 @@ import (
 var noteVerbs = []VerbInfo{
 	{
 		Name: "note", Usage: "note TEXT",
-		Help:     "Add a sentence to the narration; a lecture stops there.",
+		Help:     "Show a note to the viewer. A lesson stops at each note.",
 		Examples: []string{"note S1 cannot reach anybody"},
 		synonyms: []string{"comment", "say", "echo", "print"},
 		read:     readNote,
@@ -20,7 +20,7 @@ var noteVerbs = []VerbInfo{
 	},
 	{
 		Name: "ask", Usage: "ask QUESTION CHOICE REPLY | right CHOICE REPLY ...",
-		Help:     "Ask a question with two to five choices, of which one is right.",
+		Help:     "Ask a question with two to five choices. Exactly one must be right.",
 		Examples: []string{`ask "Can entry 2 be lost?" "No" "It is of term 2." | right "Yes" "S5 can win."`},
 		synonyms: []string{"question", "quiz"},
 		read:     readAsk,
@@ -39,7 +39,7 @@ func (a Note) String() string { return "note " + freeTextString(a.Text) }
 
 func (Note) check(limits) *Error { return nil }
 
-func readNote(args arguments) action { return Note{args.freeText("a text")} }
+func readNote(args arguments) action { return Note{args.freeText("some text")} }
 
 // Commentary reports whether a merely describes or presents a run. That covers notes, questions, expectations, [Hide],
 // [Press] and the lines of a turn-based task.

@@ -26,7 +26,7 @@ var presentationVerbs = []VerbInfo{
 	},
 	{
 		Name: "press", Usage: "press LABEL",
-		Help:     "Give the next action a button, which the learner presses at the stop before it.",
+		Help:     "Give the next action a button, which the student presses at the preceding `note` or `ask`.",
 		Examples: []string{"press Crash S1"},
 		synonyms: []string{"button", "click"},
 		read:     readPress,
@@ -96,7 +96,7 @@ func readHide(args arguments) action {
 			i := slices.Index(partNames, name)
 			switch {
 			case none, name == "none" && a.Parts != 0:
-				args.fail(word, "`none` stands alone")
+				args.fail(word, "`none` can't be combined with anything else")
 			case name == "none":
 				none = true
 			case i < 0:
@@ -117,7 +117,7 @@ func unknownPart(word string) string {
 	if near := Nearest(word, partNames); near != "" {
 		return "no part has that name; did you mean `" + near + "`?"
 	}
-	return "a lesson can hide " + words.Join(partNames, "and") + ", like `hide terms logs`; `hide none` shows all"
+	return "a lesson can hide " + words.Join(partNames, "and") + ", like `hide terms logs`; `hide none` shows everything"
 }
 
 // Press lets the learner trigger the next action: "press Crash S1". The preceding stop (a pause in the lesson) shows a

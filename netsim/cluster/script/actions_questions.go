@@ -17,9 +17,9 @@ const (
 	MaxChoices = 5
 )
 
-var choicesRule = fmt.Sprintf("a question has %d to %d choices, with `|` between them", MinChoices, MaxChoices)
+var choicesRule = fmt.Sprintf("a question needs %d to %d choices, separated by `|`", MinChoices, MaxChoices)
 
-const wantOneRight = "exactly one choice has `right` in front, like `right \"Yes\" \"S5 can win.\"`"
+const wantOneRight = "exactly one choice must start with `right`, like `right \"Yes\" \"S5 can win.\"`"
 
 // Ask asks the user a question, without affecting the cluster:
 //
@@ -64,13 +64,13 @@ func (a Ask) check(limits) *Error {
 		}
 		for _, earlier := range a.Choices[:i] {
 			if earlier.Text == c.Text {
-				return errorAtSecond(c.Text, "the question has that choice already")
+				return errorAtSecond(c.Text, "the question already has that choice")
 			}
 		}
 	}
 	switch {
 	case hasBlankText:
-		return &Error{Want: "a question, its choices and their replies each need a text"}
+		return &Error{Want: "the question, its choices and their replies can't be empty"}
 	case rightChoices == 0:
 		return &Error{Found: "no right choice", Want: wantOneRight, word: "ask"}
 	case rightChoices > 1:

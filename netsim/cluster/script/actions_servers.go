@@ -15,7 +15,7 @@ import (
 var serverVerbs = []VerbInfo{
 	{
 		Name: "crash", Usage: "crash SERVER... | leader | all",
-		Help:     "Stop servers; they keep only their durable state.",
+		Help:     "Crash servers. They keep only what is on their disks.",
 		Examples: []string{"crash s1", "crash leader", "crash all"},
 		synonyms: []string{"kill", "stop", "down", "fail"},
 		read:     targetReader(Crash{}),
@@ -23,7 +23,7 @@ var serverVerbs = []VerbInfo{
 	},
 	{
 		Name: "restart", Usage: "restart SERVER... | all",
-		Help:     "Start crashed servers again from their disks.",
+		Help:     "Restart crashed servers with what is on their disks.",
 		Examples: []string{"restart s1", "restart all"},
 		synonyms: []string{"start", "up", "boot", "recover", "revive"},
 		read:     targetReader(Restart{}),
@@ -31,28 +31,28 @@ var serverVerbs = []VerbInfo{
 	},
 	{
 		Name: "pause", Usage: "pause SERVER... | leader | all",
-		Help:     "Freeze servers; incoming messages wait.",
+		Help:     "Freeze servers. Messages to them wait until they resume.",
 		Examples: []string{"pause s1", "pause leader"},
 		synonyms: []string{"freeze", "suspend"},
 		read:     targetReader(Pause{}),
 	},
 	{
 		Name: "resume", Usage: "resume SERVER... | leader | all",
-		Help:     "Undo pause.",
+		Help:     "Let paused servers continue.",
 		Examples: []string{"resume s1", "resume all"},
 		synonyms: []string{"unpause", "continue", "thaw"},
 		read:     targetReader(Resume{}),
 	},
 	{
 		Name: "timeout", Usage: "timeout SERVER...",
-		Help:     "Make election timers expire now, all at once.",
+		Help:     "Make the servers' election timers run out now, at the same instant.",
 		Examples: []string{"timeout s1 s2"},
 		synonyms: []string{"elect", "campaign"},
 		read:     targetReader(Timeout{}),
 	},
 	{
 		Name: "transfer", Usage: "transfer SERVER",
-		Help:     "Have the leader hand its leadership to a server.",
+		Help:     "Make the leader transfer its leadership to a server.",
 		Examples: []string{"transfer s3"},
 		synonyms: []string{"handover", "yield", "abdicate"},
 		read:     readTransfer,
@@ -97,7 +97,7 @@ func (a Restart) clause() (string, string) { return a.Servers.subject(), "restar
 
 func (a Restart) check(run limits) *Error {
 	if a.Servers.Leader {
-		return errorAt("leader", "a crashed server does not lead: name it, like `restart s1`, or write `restart all`")
+		return errorAt("leader", "a crashed server is never the leader: name the server, like `restart s1`, or write `restart all`")
 	}
 	return checkTarget(a.Servers, run)
 }
@@ -179,7 +179,7 @@ func (a Transfer) endpoints() []Endpoint { return []Endpoint{{Server: a.To}} }
 
 // readTransfer reads "s3".
 func readTransfer(args arguments) action {
-	e := args.endpoint(args.next(), "the server that is to lead")
+	e := args.endpoint(args.next(), "the server that should lead")
 	if e.Client != 0 {
 		args.failAtWord(errorAt(e.String(), "only a server can lead, %s", args.verb.likeExamples()))
 	}
@@ -203,7 +203,7 @@ func (a Clock) clause() (string, string) { return lineClause(a) }
 
 func (a Clock) check(run limits) *Error {
 	if a.Drift < netsim.MinDrift || a.Drift > netsim.MaxDrift {
-		return errorAt(a.Drift.String(), "a drift is from %v to %v", netsim.MinDrift, netsim.MaxDrift)
+		return errorAt(a.Drift.String(), "a clock's drift must be from %v to %v", netsim.MinDrift, netsim.MaxDrift)
 	}
 	return checkTarget(a.Servers, run)
 }
@@ -219,9 +219,9 @@ func readClock(args arguments) action {
 	isPercentage := strings.ContainsAny(t.Lower(), "0123456789") && strings.HasSuffix(t.Lower(), "%")
 	switch {
 	case err != nil && isPercentage:
-		args.fail(t, fmt.Sprintf("a drift is from %v to %v, with at most four decimals", netsim.MinDrift, netsim.MaxDrift))
+		args.fail(t, fmt.Sprintf("a clock's drift must be from %v to %v, with at most four decimals", netsim.MinDrift, netsim.MaxDrift))
 	case err != nil:
-		args.failExpected(t, "servers and by how much their clocks run fast or slow")
+		args.failExpected(t, "servers, and then how much faster or slower their clocks run")
 	}
 	return Clock{target, drift}
 }

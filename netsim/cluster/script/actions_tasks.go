@@ -18,7 +18,7 @@ import (
 var taskVerbs = []VerbInfo{
 	{
 		Name: "move", Usage: "move NAME...|LABEL ACTION",
-		Help:     "Offer standard moves, or one with your own label, in a task in turns.",
+		Help:     "Offer the player some standard moves, or an action with your own label.",
 		Examples: []string{"move isolate timeout", `move "C1 pays" put c1 x paid via leader`},
 		synonyms: []string{"offer"},
 		read:     readMove,
@@ -26,13 +26,13 @@ var taskVerbs = []VerbInfo{
 	},
 	{
 		Name: "turn", Usage: "turn DURATION",
-		Help:     "Set the time for which the cluster runs after each move; the default is 200ms.",
+		Help:     "Set how long the cluster runs after each of the player's moves. The default is 200ms.",
 		Examples: []string{"turn 500ms"},
 		read:     readTurn,
 	},
 	{
 		Name: "goal", Usage: "goal FACT [and FACT...] TEXT",
-		Help:     "End a task in turns with this text, if the facts hold after a turn.",
+		Help:     "End the task with this text if the facts hold after the player's turn.",
 		Examples: []string{`goal c1 done and copies paid 0 "The payment is in no log."`},
 		synonyms: []string{"win"},
 		read:     func(args arguments) action { return Goal(readOutcome(args)) },
@@ -48,7 +48,7 @@ var taskVerbs = []VerbInfo{
 	},
 	{
 		Name: "solution", Usage: "solution MOVE, MOVE...",
-		Help:     "List moves that reach the goal of a task in turns.",
+		Help:     "List a sequence of moves that reaches the task's goal.",
 		Examples: []string{"solution Cut off S1, Time out S2, C1 pays at S2"},
 		synonyms: []string{"solve"},
 		read:     readSolution,
@@ -56,7 +56,7 @@ var taskVerbs = []VerbInfo{
 	},
 	{
 		Name: "flaw", Usage: "flaw TEXT TEXT",
-		Help:     "Make a task a puzzle: describe the flaw of its `without` line, and then the real rule.",
+		Help:     "Turn a task into a puzzle. Describe the flaw that its `without` line causes, and then the real rule.",
 		Examples: []string{`flaw "A server may vote twice." "A server votes once in each term."`},
 		read:     readFlaw,
 		style:    spelling.Sentences,
@@ -91,7 +91,7 @@ func (Turn) format() int { return formatWithTasks }
 
 func (a Turn) check(limits) *Error {
 	if a.Length < shortestTurn || a.Length > longestTurn {
-		return errorAt(durationString(a.Length), "a turn takes %v to %v, like `turn 500ms`", shortestTurn, longestTurn)
+		return errorAt(durationString(a.Length), "a turn must last from %v to %v, like `turn 500ms`", shortestTurn, longestTurn)
 	}
 	return nil
 }
@@ -140,7 +140,7 @@ func (o outcome) String() string {
 
 func (o outcome) check(run limits) *Error {
 	if len(o.Facts) == 0 || len(o.Facts) > maxFacts || isBlank(o.Text) {
-		return &Error{Want: fmt.Sprintf("1 to %d facts and a text belong here, like `goal s2 leads \"S2 has won.\"`", maxFacts)}
+		return &Error{Want: fmt.Sprintf("expected 1 to %d facts and a sentence, like `goal s2 leads \"S2 has won.\"`", maxFacts)}
 	}
 	for _, f := range o.Facts {
 		if err := f.check(run); err != nil {
@@ -176,7 +176,7 @@ func (Flaw) format() int { return formatWithTasks }
 
 func (a Flaw) check(limits) *Error {
 	if isBlank(a.Text) || isBlank(a.Rule) {
-		return &Error{Want: "the flaw and the real rule each need a text"}
+		return &Error{Want: "the flaw and the real rule each need a description"}
 	}
 	return nil
 }

@@ -93,7 +93,7 @@ func (args arguments) interval(t lex.Token) netsim.Range {
 	high := args.duration(lex.Token{Kind: lex.Word, Text: hi, Offset: t.Offset + len(lo) + len("..")})
 	args.lastDuration = t
 	if high < low {
-		args.fail(t, fmt.Sprintf("the shorter duration comes first: `%s..%s`", hi, lo))
+		args.fail(t, fmt.Sprintf("the shorter duration must come first: `%s..%s`", hi, lo))
 	}
 	return netsim.Range{Min: low, Max: high}
 }
@@ -127,7 +127,7 @@ func (args arguments) text(what string) lex.Token {
 	case lex.End:
 		args.failExpected(t, what)
 	case lex.Bar, lex.Arrow:
-		args.fail(t, "keys and values with `|` or `->` in them are written in quotes, like \"a|b\"")
+		args.fail(t, "a key or value that contains `|` or `->` must be in quotes, like \"a|b\"")
 	}
 	return t
 }
@@ -145,7 +145,7 @@ func (args arguments) freeText(what string) string {
 func (args arguments) sentence(what string) string {
 	t := args.next()
 	if t.Kind != lex.Quoted || isBlank(t.Text) {
-		args.failExpected(t, what+" as a text in quotes")
+		args.failExpected(t, what+" in quotes")
 	}
 	return t.Text
 }

@@ -183,7 +183,7 @@ func (c *Config) checkSettings(known *Known) errorList {
 	errs.add("duplicate", checkRatio(c.Duplicate))
 	errs.add("reorder", checkRatio(c.Reorder))
 	if b := c.Bandwidth; b != 0 && (b < netsim.MinBandwidth || b > netsim.MaxBandwidth) {
-		errs.add("bandwidth", errorAt(b.String(), "a link carries %s", validBandwidths))
+		errs.add("bandwidth", errorAt(b.String(), "the bandwidth must be in %s", validBandwidths))
 	}
 	errs.add("disk", checkDuration(c.Disk, 0))
 	errs.add("for", checkDuration(c.For, 0))
@@ -201,7 +201,7 @@ func (c *Config) checkSettings(known *Known) errorList {
 	errs.add("heartbeat", checkDuration(c.Timing.Heartbeat, minTimer))
 	errs.add("election", checkRange(netsim.Range{Min: c.Timing.ElectionMin, Max: c.Timing.ElectionMax}, minTimer))
 	if n := c.Snapshot; n != 0 && (n < MinSnapshot || n > MaxSnapshot) {
-		errs.add("snapshot", errorAt(fmt.Sprint(n), "a log is compacted at %d to %d bytes, or never (0)", MinSnapshot, MaxSnapshot))
+		errs.add("snapshot", errorAt(fmt.Sprint(n), "the log size for a snapshot must be %d to %d bytes, or 0 for no snapshots", MinSnapshot, MaxSnapshot))
 	}
 	errs.add("reads", checkReads(c.Reads))
 	errs.add("sessions", checkCount("sessions", c.Sessions, 0, MaxSessions))

@@ -36,7 +36,7 @@ func ExampleParse_mistakes() {
 	// Output:
 	// cut.txt:1:9: found "30", but `servers` takes a number from 1 to 25, like `servers 5`
 	// cut.txt:2:7: found "crahs", but no action has that name; did you mean `crash`?
-	// cut.txt:3:4: found "1s", but line 2 is at 2s already, and times never go back
+	// cut.txt:3:4: found "1s", but line 2 is already at 2s, and steps must be in order of time
 }
 
 func ExampleScenario_Check() {

@@ -76,7 +76,7 @@ func (entryArgument) check(f Fact) *Error {
 // entryUsage returns the usage message for a fact that names an entry.
 func entryUsage(kind FactKind) string {
 	example := Fact{Kind: kind, Server: 1, N: 3, Term: 2}
-	return fmt.Sprintf("`%s` takes the index and the term of an entry, both from 1, like `%v`", kind, example)
+	return fmt.Sprintf("`%s` takes an entry's index and term, both at least 1, like `%v`", kind, example)
 }
 
 // logArgument handles Fact.Terms.

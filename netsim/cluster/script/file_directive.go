@@ -74,7 +74,7 @@ type futureLine struct {
 // number of any earlier "current", or 0.
 func readFutureLine(s *scanner, earlier, currentAt int) (line futureLine) {
 	if t := s.next(); t.Lower() != strconv.Itoa(earlier+1) {
-		s.fail(t, fmt.Sprintf("futures are numbered in order: this is `future %d`", earlier+1))
+		s.fail(t, fmt.Sprintf("futures must be numbered in order: write `future %d`", earlier+1))
 	}
 	if s.peek().Kind == lex.Quoted {
 		t := s.next()
@@ -96,10 +96,10 @@ func readFutureLine(s *scanner, earlier, currentAt int) (line futureLine) {
 	t := s.peek()
 	line.isCurrent = s.accept("current")
 	if line.isCurrent && currentAt != 0 {
-		s.fail(t, fmt.Sprintf("the future in line %d is the current one already", currentAt))
+		s.fail(t, fmt.Sprintf("the future in line %d is already the current one", currentAt))
 	}
 	if t := s.next(); !s.isEnd(t) {
-		s.fail(t, "the line of a future is like `future 1 until 4s` or "+futureExample)
+		s.fail(t, "a future's line looks like `future 1 until 4s` or "+futureExample)
 	}
 	return line
 }
@@ -107,15 +107,15 @@ func readFutureLine(s *scanner, earlier, currentAt int) (line futureLine) {
 // readForkPoint reads "from N at TIME", and returns the parent's index. futures is the number of futures so far.
 func readForkPoint(s *scanner, futures int) (parent int, from netsim.Time) {
 	if t := s.next(); t.Lower() != "from" {
-		s.fail(t, "`from` and the number of the parent belong here, like "+futureExample)
+		s.fail(t, "expected `from` and the number of an earlier future, like "+futureExample)
 	}
 	t := s.next()
 	number, err := strconv.Atoi(t.Lower())
 	if err != nil || number < 1 || number > futures {
-		s.fail(t, fmt.Sprintf("a future branches from an earlier one, like `from %d`", futures))
+		s.fail(t, fmt.Sprintf("a future must branch from an earlier one, like `from %d`", futures))
 	}
 	if t := s.next(); t.Lower() != "at" {
-		s.fail(t, "`at` and the time of the branching belong here, like "+futureExample)
+		s.fail(t, "expected `at` and the time when the future branches off, like "+futureExample)
 	}
 	return number - 1, s.time(s.next())
 }

@@ -19,7 +19,7 @@ type headerLines struct {
 // add applies a header line, or returns an error if it's a duplicate.
 func (h *headerLines) add(l *parsedLine, number int) *Error {
 	if before := h.lineOf[l.header]; before != 0 {
-		return l.errorAt(l.first, "line %d says that already", before)
+		return l.errorAt(l.first, "line %d already sets that", before)
 	}
 	h.lineOf[l.header] = number
 	h.set[l.header.name] = true
@@ -69,7 +69,7 @@ func (h *headerLines) finishRows() *Error {
 	for _, id := range FirstServers(len(h.config.Given.Logs)) {
 		if h.lineOf[headerKey{"log", id}] == 0 {
 			return &Error{Line: h.rows.lastLine, Column: 1,
-				Want: fmt.Sprintf("the labels leave out server %d: for an empty log, write a row like `S%[1]d: -`", id)}
+				Want: fmt.Sprintf("server %d has no row: if its log is empty, write a row like `S%[1]d: -`", id)}
 		}
 	}
 	h.set["servers"] = true

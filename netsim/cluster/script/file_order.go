@@ -28,7 +28,7 @@ func (o *stepOrder) add(s Step, l *parsedLine) *Error {
 	before := o.previous
 	o.previous = s
 	if s.At < before.At {
-		return l.errorAt(l.time.atToken, "line %d is at %s already, and times never go back", before.Line, durationString(before.At.Duration()))
+		return l.errorAt(l.time.atToken, "line %d is already at %s, and steps must be in order of time", before.Line, durationString(before.At.Duration()))
 	}
 	o.now = s.At
 	if s.Event == 0 {
@@ -38,7 +38,7 @@ func (o *stepOrder) add(s Step, l *parsedLine) *Error {
 	before = o.numbered
 	o.numbered = s
 	if s.At == before.At && s.Event < before.Event {
-		return l.errorAt(l.time.eventToken, "line %d is at event %d already, and events never go back", before.Line, before.Event)
+		return l.errorAt(l.time.eventToken, "line %d is already at event %d, and event numbers must not decrease", before.Line, before.Event)
 	}
 	return nil
 }

@@ -63,7 +63,7 @@ func (r *rowLines) check() *Error {
 	}
 	if table.Digits {
 		return &Error{Line: r.lastLine, Column: 1,
-			Want: "digits without blanks can be one term or several: write `S1: 1 2`, or `S1: [12]`"}
+			Want: "digits without spaces could be one term or several: write `S1: 1 2`, or `S1: [12]`"}
 	}
 	return nil
 }

@@ -93,8 +93,8 @@ func (s sheet) lostSemicolon() (first *Error) {
 			return
 		}
 		if value := unquotedValueAtEnd(row.text); value != "" {
-			first = &Error{Line: row.line, Column: 1, Found: "a value in a table that a spreadsheet saved",
-				Want: "a `;` at its end may be lost: put the value in quotes, like " + strconv.Quote(shorten(value))}
+			first = &Error{Line: row.line, Column: 1, Found: "an unquoted value in a file saved by a spreadsheet",
+				Want: "a `;` at its end may have been lost: put the value in quotes, like " + strconv.Quote(shorten(value))}
 		}
 	})
 	return first

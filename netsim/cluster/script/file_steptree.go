@@ -58,11 +58,11 @@ func (t *stepTree) readFormat(d *directive, stepsAt int) *Error {
 	number, overflow := strconv.Atoi(version)
 	switch {
 	case !lex.IsDigits(version) || version[0] == '0':
-		return d.refuse("a format has a number, like " + formatLine)
+		return d.refuse("the format needs a number, like " + formatLine)
 	case overflow != nil || number > newestFormat:
 		return d.refuse(fmt.Sprintf("this raftarium reads formats 1 to %d: open the file with a newer version", newestFormat))
 	case t.allowsFutures || stepsAt != 0:
-		return d.refuse("a file names its format once, in the first line")
+		return d.refuse("the format must be stated only once, in the first line")
 	}
 	t.allowsFutures = version != "1"
 	d.rest.expectEnd(0)
@@ -75,11 +75,11 @@ func (t *stepTree) readFuture(d *directive, lineNumber, stepsAt int) (order step
 	earlier := len(t.futures)
 	switch {
 	case !t.allowsFutures:
-		return order, d.refuse("a file with futures starts with the line " + formatLine)
+		return order, d.refuse("a file with futures must start with the line " + formatLine)
 	case earlier == MaxFutures:
 		return order, d.refuse(tooManyFutures)
 	case earlier == 0 && stepsAt != 0:
-		return order, d.refuse(fmt.Sprintf("the line `future 1` belongs above line %d, where the steps begin", stepsAt))
+		return order, d.refuse(fmt.Sprintf("the line `future 1` must be above line %d, where the steps begin", stepsAt))
 	}
 	line := readFutureLine(d.rest, earlier, t.currentAt)
 	if d.rest.failed() {
@@ -105,5 +105,5 @@ func (t *stepTree) readFuture(d *directive, lineNumber, stepsAt int) (order step
 }
 
 func tooManySteps(line string, at lex.Token) *Error {
-	return &Error{Column: lex.Column(line, at.Offset), Want: fmt.Sprintf("the futures of a run have at most %d actions together, and these have more", MaxSteps)}
+	return &Error{Column: lex.Column(line, at.Offset), Want: fmt.Sprintf("all futures together can have at most %d actions, and this file has more", MaxSteps)}
 }

@@ -31,8 +31,8 @@ type Future struct {
 }
 
 var (
-	nameRule       = fmt.Sprintf(`the name of a future is one line of at most %d characters, like "S1 stays up"`, MaxName)
-	tooManyFutures = fmt.Sprintf("a run has at most %d futures", MaxFutures)
+	nameRule       = fmt.Sprintf(`a future's name must be one line of at most %d characters, like "S1 stays up"`, MaxName)
+	tooManyFutures = fmt.Sprintf("a run can have at most %d futures", MaxFutures)
 )
 
 // CheckName returns an error if name isn't valid for a future.

@@ -33,9 +33,9 @@ const (
 )
 
 var givenHeaders = []VerbInfo{
-	{Name: "log", Usage: "log SERVER TERM...", Help: "The log of a server at the start, as the term of each entry.",
+	{Name: "log", Usage: "log SERVER TERM...", Help: "A server's initial log, written as each entry's term.",
 		Examples: []string{"log s1 1 1 2 4"}, synonyms: []string{"entries"}},
-	{Name: "term", Usage: "term SERVER N", Help: "The current term of a server at the start.",
+	{Name: "term", Usage: "term SERVER N", Help: "A server's current term at the start.",
 		Examples: []string{"term s1 5"}, synonyms: []string{"currentterm"}},
 	{Name: "committed", Usage: "committed INDEX", Help: "The last committed index at the start.",
 		Examples: []string{"committed 2"}, synonyms: []string{"commit", "commitindex"}},
@@ -148,7 +148,7 @@ func (g Given) checkLimits(n int) (header string, err *Error) {
 	for i, log := range g.Logs {
 		badTerm := len(log) > 0 && (slices.Min(log) < 1 || slices.Max(log) > MaxGivenTerm)
 		if len(log) > MaxGivenEntries || badTerm {
-			return "log", errorAt(raft.ID(i+1).String(), "a given log has at most %d entries, with terms from 1 to %d", MaxGivenEntries, MaxGivenTerm)
+			return "log", errorAt(raft.ID(i+1).String(), "a log can have at most %d entries, with terms from 1 to %d", MaxGivenEntries, MaxGivenTerm)
 		}
 	}
 	for _, id := range slices.Sorted(maps.Keys(g.Terms)) {
@@ -156,7 +156,7 @@ func (g Given) checkLimits(n int) (header string, err *Error) {
 			return "term", absent(id)
 		}
 		if g.Terms[id] > MaxGivenTerm {
-			return "term", errorAt(id.String(), "a given term is at most %d", MaxGivenTerm)
+			return "term", errorAt(id.String(), "a term can be at most %d", MaxGivenTerm)
 		}
 	}
 	return "", nil
@@ -227,7 +227,7 @@ func readGivenLog(args arguments) (log []raft.Term) {
 			case !ok:
 				args.failExpected(part, fmt.Sprintf("the term of each entry, from 1 to %d", MaxGivenTerm))
 			case len(log) == MaxGivenEntries:
-				args.fail(part, fmt.Sprintf("a given log has at most %d entries", MaxGivenEntries))
+				args.fail(part, fmt.Sprintf("a log can have at most %d entries", MaxGivenEntries))
 			}
 			log = append(log, raft.Term(term))
 		}

@@ -45,7 +45,7 @@ func explainShortLog(t *logTable, best raft.ID) *Contradiction {
 	if entries := t.entriesAt(t.Committed); len(entries) > 0 {
 		return explainLoss(t, entries, best)
 	}
-	return contradiction(ruleCompleteness, nil, "Index %d is committed, but no log is that long.", t.Committed)
+	return contradiction(ruleCompleteness, nil, "Index %d is marked as committed, but no log is that long.", t.Committed)
 }
 
 // explainMinority handles the case where the most up-to-date log's committed entry isn't on a majority.
@@ -56,7 +56,7 @@ func explainMinority(t *logTable, entry Cell) *Contradiction {
 		}
 	}
 	return contradiction(ruleCompleteness, t.copies(entry),
-		"Index %d is committed, but no entry at this index is on %d of the %d servers. A committed entry stays on a majority, so that every leader has it.",
+		"Index %d is marked as committed, but no entry at that index is on %d of the %d servers. A committed entry stays on a majority, so that every later leader has it.",
 		t.Committed, t.quorum, len(t.servers))
 }
 
@@ -70,13 +70,13 @@ func explainRival(t *logTable, entry, lastOnMajority Cell) *Contradiction {
 	rival := t.rivals(lastOnMajority)[0]
 	return contradiction(ruleCompleteness, append(t.copies(lastOnMajority), t.last(rival)),
 		"No leader can have committed index %d. The last entry on a majority is at index %d, of term %d. "+
-			"The log of S%d shows that the leader of term %d was elected without it.",
+			"S%d's log shows that the leader of term %d was elected without that entry.",
 		t.Committed, lastOnMajority.Index, t.termOf(lastOnMajority), rival, t.termOf(t.last(rival)))
 }
 
 // explainLoss explains that winner can be elected without the committed entry.
 func explainLoss(t *logTable, copies []Cell, winner raft.ID) *Contradiction {
 	return contradiction(ruleCompleteness, append(copies, t.last(winner)),
-		"The committed entry at index %d can be lost. S%d does not have it, and can win an election with the votes of %s.",
+		"The entry at index %d is marked as committed, but it can be lost. S%d doesn't have it, and can win an election with the votes of %s.",
 		t.Committed, winner, words.Names(t.voters(winner)))
 }

@@ -64,12 +64,12 @@ func decreasingTerm(t *logTable) *Contradiction {
 	for c, term := range t.cells {
 		if before := t.termOf(c.previous()); term < before {
 			return contradiction(ruleTerms, []Cell{c.previous(), c},
-				"S%d has term %d at index %d, after term %d. The leader of term %[2]d cannot have had an entry of a later term.",
+				"S%d has an entry from term %d at index %d, after one from term %d. But the leader of term %[2]d can't have had an entry from a later term.",
 				c.Server, term, c.Index, before)
 		}
 		if current := t.current[c.Server-1]; current < term {
 			return contradiction(ruleTerms, []Cell{c},
-				"S%d has an entry of term %d, but its current term is %d. A server adopts the leader's term before it stores an entry.",
+				"S%d has an entry from term %d, but its current term is only %d. A server adopts the leader's term before it stores an entry.",
 				c.Server, term, current)
 		}
 	}
@@ -82,7 +82,7 @@ func logMismatch(t *logTable) *Contradiction {
 		for _, id := range t.servers[a.Server:] { // the servers after a.Server
 			if b := (Cell{id, a.Index}); t.has(id, a) && !t.has(id, a.previous()) {
 				return contradiction(ruleMatching, []Cell{b.previous(), b, a.previous(), a},
-					"S%d and S%d both have term %d at index %d, so their logs must be equal up to there. They differ at index %d.",
+					"S%d and S%d both have term %d at index %d, so their logs must be identical up to that index. But they differ at index %d.",
 					a.Server, id, term, a.Index, a.Index-1)
 			}
 		}
@@ -142,7 +142,7 @@ func explainLostElection(t *logTable, term raft.Term, voters []raft.ID) *Contrad
 		others = fmt.Sprintf(", and %s never reached term %d", words.Names(behind), term)
 	}
 	return contradiction(ruleRestriction, cells,
-		"The leader of term %d needed %d of %d votes with %s. But %s had a more up-to-date log%s.",
+		"The leader of term %d needed %d of %d votes, and as a candidate it had %s. But %s had a more up-to-date log%s.",
 		term, t.quorum, len(t.servers), log, words.Names(refusing), others)
 }
 

@@ -57,7 +57,7 @@ func (c leaderClaim) decide() Origin {
 	if run, ok := c.withoutAddedEntries(search.Run); search.Possible && ok {
 		return c.provedBy(run, search.Terms)
 	}
-	return Origin{Reason: "It is not decided whether " + c.clause() + " with these logs."}
+	return Origin{Reason: "raftarium couldn't decide whether it is possible that " + c.clause() + " with these logs."}
 }
 
 // quickObjection tries to refute the claim without searching. It returns the reason, or "".
@@ -75,8 +75,8 @@ func (c leaderClaim) quickObjection() string {
 		}
 		for entry, entryTerm := range t.cells {
 			if entryTerm == term && !t.has(id, entry) {
-				return fmt.Sprintf("S%d cannot lead term %d, because it lacks the entry of this term that S%d has at index %d. "+
-					"Only the leader creates such entries, and it never deletes one (§5.3).", id, term, entry.Server, entry.Index)
+				return fmt.Sprintf("S%d cannot lead term %d, because it lacks the entry from that term that S%d has at index %d. "+
+					"Only that term's leader creates such entries, and a leader never deletes its entries (§5.3).", id, term, entry.Server, entry.Index)
 			}
 		}
 	}
@@ -144,7 +144,7 @@ func (c leaderClaim) lacksCommittedEntry() Origin {
 func (c leaderClaim) disprovedBy(o Origin) Origin {
 	o.Reason = "It is impossible that " + c.clause() + ". " + o.Reason
 	if len(c.given.Terms) < c.servers {
-		o.Reason += fmt.Sprintf(" This assumes that no server without a stated term is beyond term %d.", c.latest)
+		o.Reason += fmt.Sprintf(" This assumes that servers without a stated term are in term %d or earlier.", c.latest)
 	}
 	isAdded := func(entry Cell) bool { return int(entry.Index) > len(c.given.Log(entry.Server)) }
 	o.Cells = slices.DeleteFunc(o.Cells, isAdded)
@@ -155,7 +155,7 @@ func (c leaderClaim) provedBy(run []Round, terms []raft.Term) Origin {
 	reason := possibleAsGiven
 	keepsTerm := func(id raft.ID) bool { return c.given.hasExplicitTerm(id) || c.given.Term(id) == c.latest }
 	if raised := slices.DeleteFunc(FirstServers(c.servers), keepsTerm); len(raised) > 0 {
-		reason = fmt.Sprintf("The logs are possible if %s %s in term %d. A majority must have reached the term of a leader.",
+		reason = fmt.Sprintf("The logs are possible if %s %s in term %d. A majority must have reached a leader's term, in order to elect it.",
 			words.Names(raised), words.ByCount(len(raised), "is", "are"), c.latest)
 	}
 	reason += " It is also possible that " + c.clause() + "."

@@ -66,14 +66,14 @@ func refuseHoles(source Source) error {
 func pastedRemarks(sc *Scenario, taken Given) (remarks []string) {
 	extras := readRowExtras(sc.Source, sc.Config.Given)
 	if extras.hole != "" {
-		remarks = append(remarks, extras.hole+" The hole is closed.")
+		remarks = append(remarks, extras.hole+" The later entries were moved up to fill the gap.")
 	}
 	remarks = append(remarks, conflictWarnings(extras.conflict)...)
 	remarks = append(remarks, leaderWarnings(taken, len(taken.Logs), extras.leaders)...)
 	remarks = append(remarks, extras.remarks...)
 
 	if len(sc.Steps) > 0 || len(sc.Config.Without) > 0 {
-		remarks = append(remarks, "Only the logs are taken. To keep the rules and the actions, open the text as a file.")
+		remarks = append(remarks, "Only the logs were copied. To keep the rules and the actions, open the text as a file.")
 	}
 	return remarks
 }

@@ -45,7 +45,7 @@ func headerRowExtras(text string, g Given) (extras rowExtras) {
 		}
 		row, err := logrows.Line(strings.TrimRight(line, "\n"))   // the zero Row for other lines
 		if errors.Is(err, logrows.ErrHole) && extras.hole == "" { // Parse reads "log s1 1,,2" as two entries
-			extras.hole = fmt.Sprintf("In the log of S%d, %v.", row.ID, err)
+			extras.hole = fmt.Sprintf("In S%d's log, %v.", row.ID, err)
 		}
 		if row.Leader {
 			extras.leaders = append(extras.leaders, row.ID)
@@ -76,7 +76,7 @@ func leaderRemarks(g Given, leaders []raft.ID) []string {
 		}
 	}
 	if len(leaders) > 0 {
-		return []string{"In a run, a leader starts as a follower of its term."}
+		return []string{"In a run, a server labelled as the leader starts as a follower, in the same term."}
 	}
 	return nil
 }
@@ -87,5 +87,5 @@ func downRemarks(down []raft.ID) []string {
 	if len(down) == 0 {
 		return nil
 	}
-	return []string{fmt.Sprintf("The label does not stop %s: use the action `%v`.", words.Names(down), crashOf(down))}
+	return []string{fmt.Sprintf("The label doesn't crash %s. To do that, use the action `%v`.", words.Names(down), crashOf(down))}
 }

@@ -74,7 +74,7 @@ func scanOneLine(line string) (*scanner, *Error) {
 		return nil, err
 	}
 	if i := strings.IndexByte(line, '\n'); i >= 0 {
-		return nil, &Error{Column: lex.Column(line, i), Found: "the end of a line", Want: "only one line fits here"}
+		return nil, &Error{Column: lex.Column(line, i), Found: "the end of a line", Want: "only one line is allowed here"}
 	}
 	if err := tooLong(line); err != nil {
 		return nil, err
@@ -87,7 +87,7 @@ func tooLong(line string) *Error {
 		return nil
 	}
 	return &Error{Column: lex.Column(line, maxLine), Found: fmt.Sprintf("a line of %d bytes", len(line)),
-		Want: fmt.Sprintf("a line has at most %d", maxLine)}
+		Want: fmt.Sprintf("a line can have at most %d bytes", maxLine)}
 }
 
 // stepTime is a step's prefix, such as "at 1.5s event 80". The tokens are kept for error messages.
@@ -101,7 +101,7 @@ type stepTime struct {
 // readStepTime reads "at 1.5s" or "at 1.5s event 80".
 func readStepTime(s *scanner) stepTime {
 	if t := s.next(); t.Lower() != "at" {
-		s.fail(t, "a step starts with its time, like `at 1.5s crash s1`")
+		s.fail(t, "a step must start with its time, like `at 1.5s crash s1`")
 	}
 	return readTimeAfterAt(s)
 }
@@ -109,7 +109,7 @@ func readStepTime(s *scanner) stepTime {
 func readTimeAfterAt(s *scanner) (prefix stepTime) {
 	prefix.atToken = s.next()
 	if prefix.atToken.Kind == lex.End {
-		s.fail(prefix.atToken, "a time and an action belong after `at`, like `at 1.5s crash s1`")
+		s.fail(prefix.atToken, "`at` must be followed by a time and an action, like `at 1.5s crash s1`")
 	}
 	prefix.at = s.time(prefix.atToken)
 
@@ -131,7 +131,7 @@ func readStep(s *scanner) Step {
 func readAction(s *scanner, within nesting) Action {
 	t := s.next()
 	if t.Kind == lex.End {
-		s.fail(t, "an action belongs here, like `crash s1` or `heal`")
+		s.fail(t, "expected an action, like `crash s1` or `heal`")
 		return nil
 	}
 	verb := lookup(verbs, t.Lower())
@@ -163,7 +163,7 @@ type headerKey struct {
 func readHeader(s *scanner, c *Config) headerKey {
 	t := s.next()
 	if t.Kind == lex.End {
-		s.fail(t, "a header line belongs here, like `servers 5`")
+		s.fail(t, "expected a setting, like `servers 5`")
 		return headerKey{}
 	}
 	header := lookup(headers, t.Lower())

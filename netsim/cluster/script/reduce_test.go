@@ -107,7 +107,7 @@ func TestOnlyTheActionsOfTheLanguageFit(t *testing.T) {
 		t.Error(err)
 	}
 	for _, a := range []Action{nil, &crash, &embedding{crash}} {
-		if err := Check(a, FirstServers(3), 0, nil); err == nil || !strings.Contains(err.Error(), "no action that this language knows") {
+		if err := Check(a, FirstServers(3), 0, nil); err == nil || !strings.Contains(err.Error(), "not an action of the scenario language") {
 			t.Errorf("%T: got %v", a, err)
 		}
 		if got := Smaller(a); got != nil {

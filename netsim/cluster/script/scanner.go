@@ -63,14 +63,14 @@ func (s *scanner) expectEnd(start int) {
 }
 
 func nothingFitsAfter(statement string) string {
-	return "nothing more fits after `" + shorten(statement) + "`"
+	return "the line should end after `" + shorten(statement) + "`"
 }
 
 // time parses t as the time of a step or future.
 func (s *scanner) time(t lex.Token) netsim.Time {
 	d, ok := parseDuration(t)
 	if !ok {
-		s.failLazily(t, func() string { return cmp.Or(diagnoseDuration(t), "a duration belongs here, like 200ms or 1.5s") })
+		s.failLazily(t, func() string { return cmp.Or(diagnoseDuration(t), "expected a duration, like 200ms or 1.5s") })
 	}
 	return netsim.Time(d)
 }
@@ -79,7 +79,7 @@ func (s *scanner) eventID() netsim.EventID {
 	t := s.next()
 	n, err := strconv.ParseUint(t.Lower(), 10, 64)
 	if err != nil || n == 0 {
-		s.fail(t, "the number of an event belongs here, like 1234")
+		s.fail(t, "expected an event number, like 1234")
 	}
 	return netsim.EventID(n)
 }

@@ -114,7 +114,7 @@ func (s *Scenario) AddedServers() string {
 		return ""
 	}
 	added := FirstServers(n)[rows:]
-	effect := words.ByCount(len(added), "starts with an empty log, and votes", "start with empty logs, and vote")
+	effect := words.ByCount(len(added), "starts with an empty log, and can vote", "start with empty logs, and can vote")
 	return fmt.Sprintf("The cluster has %d servers: %s %s. For a cluster of %d, write the line `servers %d`.",
 		n, words.Names(added), effect, rows, rows)
 }

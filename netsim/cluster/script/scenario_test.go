@@ -290,12 +290,12 @@ func TestConfigValuesAreSetAsFlagsAre(t *testing.T) {
 		{"servers", "26", "found \"26\", but `servers` takes a number from 1 to 25, like `servers 5`"},
 		{"latency", "5", "found \"5\", but a duration needs a unit: `5ms` or `5s`"},
 		{"election", "0", "found \"0\", but it must be from 100us to 1000h"},
-		{"without", "", "found the end of the line, but `without` takes names of rules, like `without election-restriction`"},
+		{"without", "", "found the end of the line, but `without` takes rule names, like `without election-restriction`"},
 		{"snapshot", "99", "found \"99\", but `snapshot` takes a number of bytes from 100 to 1073741824, or `none`, like `snapshot 1000` or `snapshot none`"},
 		{"sessions", "0", "found \"0\", but `sessions` takes a number of sessions from 1 to 1000, or `implicit`, like `sessions 3`, `sessions registered` or `sessions implicit`"},
 		{"window", "17", "found \"17\", but `window` takes a number from 1 to 16, like `window 4`"},
 		{"reads", "quorum", "found \"quorum\", but `reads` takes `log`, `index` or `lease`, like `reads index` or `reads lease`"},
-		{"latncy", "5ms", "found \"latncy\", but no header line starts like that; did you mean `latency`?"},
+		{"latncy", "5ms", "found \"latncy\", but no setting has that name; did you mean `latency`?"},
 	} {
 		if err := c.Set(test[0], test[1]); err == nil || err.Error() != test[2] {
 			t.Errorf("%s %s: got %v, want %s", test[0], test[1], err, test[2])
@@ -310,7 +310,7 @@ func TestConfigValuesAreSetAsFlagsAre(t *testing.T) {
 	if _, err := ParseConfigLine(&c, "keys 9\nkeys 8"); err == nil {
 		t.Error("two lines are taken for one")
 	}
-	if _, err := ParseConfigLine(&c, "  "); err == nil || err.Error() != "column 3: found the end of the line, but a header line belongs here, like `servers 5`" {
+	if _, err := ParseConfigLine(&c, "  "); err == nil || err.Error() != "column 3: found the end of the line, but expected a setting, like `servers 5`" {
 		t.Errorf("an empty line: %v", err)
 	}
 }

@@ -19,16 +19,16 @@ import (
 
 // settings lists the single-valued headers, which can also be set by flags.
 var settings = []VerbInfo{
-	{Name: "servers", Usage: "servers N", Help: "How many servers there are, 1 to 25.",
+	{Name: "servers", Usage: "servers N", Help: "The number of servers, 1 to 25.",
 		Examples: []string{"servers 5"}, synonyms: []string{"nodes", "peers", "cluster", "size"},
 		field: field(func(c *Config) *int { return &c.Servers }, numberReader(1, MaxServers), strconv.Itoa)},
-	{Name: "clients", Usage: "clients N", Help: "How many clients there are, 0 to 100.",
+	{Name: "clients", Usage: "clients N", Help: "The number of clients, 0 to 100.",
 		Examples: []string{"clients 3"},
 		field:    field(func(c *Config) *int { return &c.Clients }, numberReader(0, MaxClients), strconv.Itoa)},
-	{Name: "seed", Usage: "seed N", Help: "The seed of all random numbers.",
+	{Name: "seed", Usage: "seed N", Help: "The random seed. The same seed gives the same run.",
 		Examples: []string{"seed 42"}, synonyms: []string{"random"}, style: spelling.Number,
 		field: field(func(c *Config) *uint64 { return &c.Seed }, readSeed, sprint)},
-	{Name: "latency", Usage: "latency RANGE", Help: "How long messages travel.",
+	{Name: "latency", Usage: "latency RANGE", Help: "How long messages take to arrive.",
 		Examples: []string{"latency 1ms..10ms", "latency 5ms"}, synonyms: []string{"delay", "jitter"},
 		field: field(func(c *Config) *netsim.Range { return &c.Latency }, readRange, rangeString)},
 	{Name: "loss", Usage: "loss PERCENT", Help: "The percentage of messages that are lost.",
@@ -37,23 +37,23 @@ var settings = []VerbInfo{
 	{Name: "duplicate", Usage: "duplicate PERCENT", Help: "The percentage of messages that arrive twice.",
 		Examples: []string{"duplicate 1%"}, synonyms: []string{"dup", "duplication"},
 		field: field(func(c *Config) *netsim.Ratio { return &c.Duplicate }, arguments.ratio, sprint)},
-	{Name: "reorder", Usage: "reorder PERCENT", Help: "The percentage of messages that are delayed and overtaken.",
+	{Name: "reorder", Usage: "reorder PERCENT", Help: "The percentage of messages that are delayed so that later ones overtake them.",
 		Examples: []string{"reorder 1%"}, synonyms: []string{"reordering"},
 		field: field(func(c *Config) *netsim.Ratio { return &c.Reorder }, arguments.ratio, sprint)},
-	{Name: "bandwidth", Usage: "bandwidth RATE|unlimited", Help: "The bits per second on each link between servers; further messages queue up.",
+	{Name: "bandwidth", Usage: "bandwidth RATE|unlimited", Help: "The speed of each link between servers, in bits per second. Messages queue if a link is busy.",
 		Examples: []string{"bandwidth 10Mbit", "bandwidth unlimited"}, synonyms: []string{"throughput", "rate"},
 		// Unlimited bandwidth is omitted from files, because the line would require a newer format.
 		field: field(func(c *Config) *netsim.Bandwidth { return &c.Bandwidth }, readBandwidth, unlessZero)},
-	{Name: "disk", Usage: "disk DURATION", Help: "How long a durable write takes.",
+	{Name: "disk", Usage: "disk DURATION", Help: "How long a disk write takes.",
 		Examples: []string{"disk 200us"}, synonyms: []string{"fsync"},
 		field: field(func(c *Config) *time.Duration { return &c.Disk }, readDuration, durationString)},
-	{Name: "for", Usage: "for DURATION", Help: "How long the run lasts; 0 sets no end.",
+	{Name: "for", Usage: "for DURATION", Help: "How long the run lasts; 0 means no limit.",
 		Examples: []string{"for 30s"}, synonyms: []string{"duration", "length", "until", "time"},
 		field: field(func(c *Config) *time.Duration { return &c.For }, readDuration, durationString)},
-	{Name: "without", Usage: "without RULE...", Help: "Which rules of the algorithm are switched off, or none.",
+	{Name: "without", Usage: "without RULE...", Help: "Which of Raft's rules are switched off, or none.",
 		Examples: []string{"without election-restriction"}, synonyms: []string{"disable"},
 		field: field(func(c *Config) *[]string { return &c.Without }, readRulesOrNone, rulesString)},
-	{Name: "bug", Usage: "bug NAME|none", Help: "Which seeded bug the code has: one rule is off, and nothing says which.",
+	{Name: "bug", Usage: "bug NAME|none", Help: "Which seeded bug the code has. It switches off one rule, without telling you which.",
 		Examples: []string{"bug perch", "bug none"}, synonyms: []string{"mistake"},
 		field: field(func(c *Config) *string { return &c.Bug }, readBug, sprint)},
 	{Name: "workload", Usage: "workload append|mixed|none", Help: "The operations that idle clients start.",
@@ -77,10 +77,10 @@ var settings = []VerbInfo{
 	{Name: "sessions", Usage: "sessions N|registered|implicit", Help: "Clients register sessions, and servers keep the N most recently used. Implicit sessions never expire.",
 		Examples: []string{"sessions 3", "sessions registered", "sessions implicit"}, synonyms: []string{"session", "register"},
 		field: field(func(c *Config) *int { return &c.Sessions }, readSessions, unlessZero).orElse("implicit")},
-	{Name: "window", Usage: "window N", Help: "How many operations a client has outstanding at most, 1 to 16.",
+	{Name: "window", Usage: "window N", Help: "How many operations a client may have in progress at once, 1 to 16.",
 		Examples: []string{"window 4"}, synonyms: []string{"outstanding", "pipeline"},
 		field: field(func(c *Config) *int { return &c.Window }, numberReader(1, MaxWindow), windowString).orElse("1")},
-	{Name: "uncommitted", Usage: "uncommitted BYTES|default", Help: "The limit of a leader's uncommitted bytes; above it, the leader refuses clients as busy.",
+	{Name: "uncommitted", Usage: "uncommitted BYTES|default", Help: "The limit on a leader's uncommitted bytes. Above it, the leader tells clients that it's busy.",
 		Examples: []string{"uncommitted 200", "uncommitted default"}, synonyms: []string{"busy", "backpressure"}, style: spelling.Number,
 		field: field(func(c *Config) *int { return &c.Uncommitted }, readUncommitted, unlessZero).orElse("default")},
 	{Name: "reads", Usage: "reads log|index|lease", Help: "How servers answer a Get: by an entry in the log, by asking a majority, or by a lease.",
@@ -231,7 +231,7 @@ func readFaults(args arguments) (list []Fault) {
 			case f == "none" && list == nil:
 				none = true
 			case none || f == "none":
-				args.fail(part, "`none` stands alone")
+				args.fail(part, "`none` can't be combined with anything else")
 			case !slices.Contains(faults, f):
 				args.failExpected(part, known)
 			default:

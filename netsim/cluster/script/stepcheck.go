@@ -16,7 +16,7 @@ func (c *stepChecker) checkAll(steps []Step) {
 	for _, step := range steps {
 		if step.At < before.At {
 			c.errs.add(&Error{File: c.source.Name, Line: step.Line, Found: lex.QuoteShort(durationString(step.At.Duration())),
-				Want: "the step before is at " + durationString(before.At.Duration()) + ", and times never go back"})
+				Want: "the previous step is at " + durationString(before.At.Duration()) + ", and steps must be in order of time"})
 		}
 		before = step
 		c.check(step)

@@ -150,7 +150,7 @@ func TestLabelsAndHolesDecideWhetherLogsArePossible(t *testing.T) {
 		{"leader for term 3: 1 1\n(a) 1 1\n(b) 1 2", true, "if S2 and S3 are in term 3"},
 		{"leader for term 3: 1\n(a) 1 2\n(b) 1 2", false, "S2 and S3 had a more up-to-date log"},
 		{"S1 (leader): 1\nS2: 1 2\nS3: 1 2\nterm s1 3", false, "impossible that S1 leads term 3"},
-		{"S1 (leader, term 2): 1 2\nS2: 1 2 2\nS3: 1", false, "lacks the entry of this term that S2 has at index 3"},
+		{"S1 (leader, term 2): 1 2\nS2: 1 2 2\nS3: 1", false, "lacks the entry from that term that S2 has at index 3"},
 		{"S1 (leader, term 2): 1\nS2 (leader, term 2): 1\nS3: 1", false, "cannot both lead term 2"},
 		{"S1 (leader, term 3): 1\nS2 (term 2): 1\nS3 (term 2): 1", false, "only S1 reached term 3"},
 		{"servers 3\nlog\ts1\t1\t\t2\nlog\ts2\t1\nlog\ts3\t1", false, "index 2 is empty"},

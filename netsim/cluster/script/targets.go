@@ -37,7 +37,7 @@ func isClientName(word string) bool { return lex.IsName(word) && word[0] == 'c' 
 // the word resembles a name.
 func parseEndpoint(name string) (e Endpoint, mistake string) {
 	if lex.IsDigits(name) {
-		return e, fmt.Sprintf("names start with a letter: `s%[1]s` is a server and `c%[1]s` a client", shorten(name))
+		return e, fmt.Sprintf("a name needs a letter: `s%[1]s` is a server, and `c%[1]s` is a client", shorten(name))
 	}
 	if !lex.IsName(name) {
 		return e, ""
@@ -50,7 +50,7 @@ func parseEndpoint(name string) (e Endpoint, mistake string) {
 	case name[0] == 'c' && (err != nil || n < 1 || n > MaxClients):
 		return e, describeClients(anyRun)
 	case name[1] == '0':
-		return e, fmt.Sprintf("that is written `%c%d`", name[0], n)
+		return e, fmt.Sprintf("it must be written `%c%d`", name[0], n)
 	case name[0] == 's':
 		return Endpoint{Server: raft.ID(n)}, ""
 	}
@@ -61,7 +61,7 @@ func parseEndpoint(name string) (e Endpoint, mistake string) {
 func checkEndpoint(e Endpoint, run limits) *Error {
 	switch {
 	case e.Server != 0 && e.Client != 0:
-		return errorAt(e.Server.String()+" and "+e.Client.String(), "an endpoint is a server or a client")
+		return errorAt(e.Server.String()+" and "+e.Client.String(), "an endpoint must be either a server or a client")
 	case e.Client != 0:
 		if int64(e.Client) > int64(run.clients) {
 			return errorAt(e.String(), "%s", describeClients(run))
@@ -174,7 +174,7 @@ func readServers(args arguments) (target Target, after lex.Token) {
 		t := args.next()
 		switch name := t.Lower(); {
 		case name == "leader" && target.Leader:
-			args.fail(t, "the leader is named already")
+			args.fail(t, "the leader is already listed")
 		case name == "leader":
 			target.Leader = true
 		case name == "all":
@@ -185,7 +185,7 @@ func readServers(args arguments) (target Target, after lex.Token) {
 			return target, t
 		}
 		if target.All && (target.Leader || target.IDs != nil) {
-			args.fail(t, "`all` stands alone: it includes every server")
+			args.fail(t, "`all` already includes every server, so write it alone")
 		}
 	}
 }
@@ -211,16 +211,16 @@ func failExpectedServer(args arguments, t lex.Token, what string) {
 func checkTarget(t Target, run limits) *Error {
 	if t.All {
 		if t.Leader || len(t.IDs) > 0 {
-			return errorAt("all", "`all` stands alone: it includes every server")
+			return errorAt("all", "`all` already includes every server, so write it alone")
 		}
 		return nil
 	}
 	if !t.Leader && len(t.IDs) == 0 {
-		return &Error{Want: "servers belong here: s1, or leader, or all"}
+		return &Error{Want: "expected servers, like `s1`, `leader` or `all`"}
 	}
 	for i, id := range t.IDs {
 		if slices.Contains(t.IDs[:i], id) {
-			return errorAtSecond(id.String(), "it is named already")
+			return errorAtSecond(id.String(), "it is already listed")
 		}
 		if err := checkEndpoint(Endpoint{Server: id}, run); err != nil {
 			return err

@@ -25,14 +25,14 @@ func FirstServers(n int) []raft.ID {
 
 func checkCount(what string, n, lo, hi int) *Error {
 	if n < lo || n > hi {
-		return errorAt(fmt.Sprint(n), "a run has %d to %d %s", lo, hi, what)
+		return errorAt(fmt.Sprint(n), "a run must have %d to %d %s", lo, hi, what)
 	}
 	return nil
 }
 
 func checkRatio(r netsim.Ratio) *Error {
 	if r > netsim.Always {
-		return errorAt(r.String(), "no percentage here is more than 100%%")
+		return errorAt(r.String(), "a percentage can be at most 100%%")
 	}
 	return nil
 }
@@ -45,14 +45,14 @@ func checkLatency(r netsim.Range) *Error {
 		return err
 	}
 	if r.Max < minLatency {
-		return errorAt(rangeString(r), "a message takes some time: at least %s", durationString(minLatency))
+		return errorAt(rangeString(r), "the latency must be at least %s", durationString(minLatency))
 	}
 	return nil
 }
 
 func checkRange(r netsim.Range, least time.Duration) *Error {
 	if r.Max < r.Min {
-		return errorAt(rangeString(r), "the shorter duration comes first")
+		return errorAt(rangeString(r), "the shorter duration must come first")
 	}
 	return cmp.Or(checkDuration(r.Min, least), checkDuration(r.Max, least))
 }
@@ -84,16 +84,16 @@ func (k *Known) rules() []string {
 func checkBug(name string, known *Known) *Error {
 	switch {
 	case !isRuleName(name):
-		return errorAt(name, "a bug has a name like perch")
+		return errorAt(name, "a bug's name looks like perch")
 	case known == nil || slices.Contains(known.Bugs, name):
 		return nil
 	case len(known.Bugs) == 0:
-		return errorAt(name, "this program has no seeded bugs: they are in the code of raftarium itself")
+		return errorAt(name, "this program has no seeded bugs: only raftarium's own Raft has them")
 	}
 	if m := Nearest(name, known.Bugs); m != "" {
 		return errorAt(name, "no seeded bug has that name; did you mean `%s`?", m)
 	}
-	return errorAt(name, "no seeded bug has that name; there are %s", words.Join(known.Bugs, "and"))
+	return errorAt(name, "no seeded bug has that name; the bugs are %s", words.Join(known.Bugs, "and"))
 }
 
 // minTimer stops servers from spending all their time handling timers.

@@ -112,31 +112,31 @@ func suggestName(word string, infos []VerbInfo) string {
 // unknownVerb returns the error message for an unrecognized verb.
 func unknownVerb(word string) string {
 	if word == "at" {
-		return "an action belongs here, without a time of its own, like `crash s1`"
+		return "expected an action without `at` and a time, like `crash s1`"
 	}
 	if lookup(headers, word) != nil {
-		return "that setting cannot change during a run: it belongs above the first `at` line"
+		return "that setting cannot change during a run: put it above the first `at` line"
 	}
 	if m := suggestName(word, verbs); m != "" {
 		return "no action has that name; did you mean `" + m + "`?"
 	}
-	return "no action has that name; there are " + words.Join(names(verbs), "and")
+	return "no action has that name; the actions are " + words.Join(names(verbs), "and")
 }
 
 // unknownHeader returns the error message for an unrecognized header name.
 func unknownHeader(word string, line string) string {
 	if lookup(verbs, word) != nil {
-		return "an action needs its time: write `at 1s " + shorten(line) + "`"
+		return "an action needs a time: write `at 1s " + shorten(line) + "`"
 	}
 	if isTime(word) {
-		return "a step starts with `at`: write `at " + shorten(line) + "`"
+		return "a step must start with `at`: write `at " + shorten(line) + "`"
 	}
 	if m := suggestName(word, headers); m != "" {
-		return "no header line starts like that; did you mean `" + m + "`?"
+		return "no setting has that name; did you mean `" + m + "`?"
 	}
 	if m := suggestName(word, verbs); m != "" {
-		return "no line starts like that; did you mean the action `" + m + "`, with its time in front: `at 1s " + m + " ...`?"
+		return "no setting has that name; for the action `" + m + "`, write `at 1s " + m + " ...`"
 	}
-	return "no header line starts like that; there are " + words.Join(names(headers), "and") +
-		", and after them lines like `at 1.5s crash s1`"
+	return "no setting has that name; the settings are " + words.Join(names(headers), "and") +
+		"; an action needs a time, like `at 1.5s crash s1`"
 }

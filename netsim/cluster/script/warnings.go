@@ -17,7 +17,7 @@ func logWarnings(source Source, g Given, n int) []string {
 	extras := readRowExtras(source, g)
 	warnings := extras.remarks
 	if extras.hole != "" {
-		warnings = append(warnings, extras.hole+" The run closes the hole.")
+		warnings = append(warnings, extras.hole+" The run moves the later entries up to fill the gap.")
 	}
 	warnings = append(warnings, conflictWarnings(extras.conflict)...)
 	search := originSearch{g, n}

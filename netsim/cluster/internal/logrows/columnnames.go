@@ -81,7 +81,7 @@ func checkTitle(title, firstLog *row) error {
 //	Server | Role | Log    server            role log      the column "role" has no entries
 //	Server Term Log        server term log                 the column "term" has no entries
 func checkNames(head *row, overLabels, overEntries []string) error {
-	const noEntries = "the column %.20q has no entries: remove it. Write a current term " + termExample
+	const noEntries = "the column %.20q doesn't seem to hold log entries: remove it. A current term goes in the label, " + termExample
 	if i := slices.IndexFunc(overLabels, namesVariable); i >= 0 {
 		return head.errorf(noEntries, overLabels[i])
 	}
@@ -97,7 +97,7 @@ func checkNames(head *row, overLabels, overEntries []string) error {
 		}
 	}
 	if indexes != nil && !countsUp(indexes) {
-		return head.errorf("the indexes count from 1: write whole logs, like `S1: 1 1 2`")
+		return head.errorf("indexes must start at 1: write the whole logs, like `S1: 1 1 2`")
 	}
 	return nil
 }

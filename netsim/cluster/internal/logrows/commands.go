@@ -58,7 +58,7 @@ var (
 // "x=2", and one of the rows has an annotation among its entries. Other texts may be mere notes, as in "1
 // (committed)". If a pair meets only one of the two conditions, doubts describes it instead.
 func CompareCommands(rows []Row) (conflict string, doubts []string) {
-	const rule = "A leader creates only one entry at an index in its term (Log Matching, §5.3)."
+	const rule = "A leader creates at most one entry for each index in its term (Log Matching, §5.3)."
 	for k, b := range rows {
 		for _, a := range rows[:k] {
 			inline := hasInline(a.annotations) || hasInline(b.annotations)

@@ -21,7 +21,7 @@ type notation struct {
 
 // notations are tried in order, starting with the most common.
 var notations = []notation{
-	{"TERM.NUMBER, where the number counts the entries of the term", func(log []dottedEntry, i int) (int, bool) {
+	{"TERM.NUMBER, where NUMBER counts the entries within the term", func(log []dottedEntry, i int) (int, bool) {
 		firstOfTerm := slices.IndexFunc(log, func(e dottedEntry) bool { return e.left == log[i].left })
 		return log[i].left, log[i].right == i-firstOfTerm+1
 	}},

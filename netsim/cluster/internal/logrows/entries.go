@@ -38,26 +38,26 @@ func termsOfPairs(text string) ([]string, error) {
 	return nil, errPairs
 }
 
-var errPairs = errors.New("pairs need indexes that count from 1, like `(1,1) (2,1) (3,2)`")
+var errPairs = errors.New("the indexes in these pairs must count up from 1, like `(1,1) (2,1) (3,2)`")
 
 // checkParentheses accepts parentheses around a whole log, as in "(1 1 2)". It refuses "(1,2)" and "1 1 (2)".
 func checkParentheses(text string) error {
 	words := splitWords(text)
 	mayBePair := strings.Count(text, "(") == 1 && len(words) == 2 && slices.Contains(words, "1")
 	if mayBePair {
-		return errors.New("this can be two terms, or an index and a term: write only the terms, like `1 1`")
+		return errors.New("this could be two terms, or an index and a term: write only the terms, like `1 1`")
 	}
 
 	_, afterOpening, _ := strings.Cut(text, "(")
 	inside, _, _ := strings.Cut(afterOpening, ")")
 	if len(splitWords(inside)) < len(words) {
-		return errors.New("a number in brackets may be no entry: remove it, or write a current term " + termExample)
+		return errors.New("a number in brackets might not be an entry: remove it, or put a current term in the label, " + termExample)
 	}
 	return nil
 }
 
 // ErrHole is the error for an empty cell before an entry.
-var ErrHole = errors.New("a log has no holes (Log Matching, §5.3)")
+var ErrHole = errors.New("a log can't have gaps (Log Matching, §5.3)")
 
 // entriesOfCells parses a plain list of entries. Trailing empty cells are padding, so "1,2,," has two entries, whereas
 // "1,,2" has a hole.
@@ -83,7 +83,7 @@ func entriesOfCells(text string) (words []string, err error) {
 
 	logBesideOtherCells := filledCells > 1 && len(words) > filledCells // "3 | 1 1 2"
 	if logBesideOtherCells && visibleDelimiter.MatchString(text) && !slices.ContainsFunc(words, hasLetter) {
-		return nil, errors.New("a cell with several terms seems to be the log, and the others seem to be no entries: write only the terms, like `S1: 1 1 2`")
+		return nil, errors.New("a cell with several terms seems to be the whole log, so the other cells may not be entries: write only the terms, like `S1: 1 1 2`")
 	}
 	return words, nil
 }
@@ -107,12 +107,12 @@ func isEmptyCell(word string) bool { return strings.Trim(word, "-_") == "" || wo
 // parseTerms converts words to terms, enforcing MaxEntries and MaxTerm.
 func parseTerms(words []string) (log []raft.Term, err error) {
 	if len(words) > MaxEntries {
-		return nil, fmt.Errorf("a given log has at most %d entries", MaxEntries)
+		return nil, fmt.Errorf("a log can have at most %d entries", MaxEntries)
 	}
 	for _, word := range words {
 		n, ok := parseNumber(word)
 		if !ok || n < 1 || n > MaxTerm {
-			return nil, fmt.Errorf("%.20q is no term: terms are numbers from 1 to %d, like `S1: 1 1 2`", word, MaxTerm)
+			return nil, fmt.Errorf("%.20q isn't a term: terms are numbers from 1 to %d, like `S1: 1 1 2`", word, MaxTerm)
 		}
 		log = append(log, raft.Term(n))
 	}

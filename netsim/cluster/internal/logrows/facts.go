@@ -79,7 +79,7 @@ func (f *serverFacts) readTerm(text string) {
 	before, after, _ := strings.Cut(text, "term")
 	qualifiers := tokens(before)
 	if !hasDigit(after) || !allInList(qualifiers, "current for of in at leader follower candidate") {
-		f.err = fmt.Errorf("%.30q may be a current term: write it %s, or remove it", text, termExample)
+		f.err = fmt.Errorf("%.30q may be a current term: if so, write it %s, and otherwise remove it", text, termExample)
 		return
 	}
 	f.setTerm(strings.Trim(after, " :="))
@@ -89,7 +89,7 @@ func (f *serverFacts) readTerm(text string) {
 func (f *serverFacts) setTerm(text string) {
 	n, ok := parseNumber(text)
 	if !ok || n > MaxTerm || f.hasTerm {
-		f.err = fmt.Errorf("a server has one current term, up to %d, %s", MaxTerm, termExample)
+		f.err = fmt.Errorf("a server can have only one current term, a number up to %d, %s", MaxTerm, termExample)
 	}
 	f.term = raft.Term(n)
 	f.hasTerm = true

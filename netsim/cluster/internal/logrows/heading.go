@@ -62,7 +62,7 @@ func readFirstRow(table []row) firstRow {
 // affect whether the logs are possible.
 func (f *firstRow) checkFirstIndex() error {
 	if first, _ := firstIndex(&f.row); first != 1 {
-		return f.row.errorf("this heading starts at index %d, but the indexes count from 1: write whole logs, like `S1: 1 1 2`", first)
+		return f.row.errorf("this heading starts at index %d, but indexes must start at 1: write the whole logs, like `S1: 1 1 2`", first)
 	}
 	return nil
 }
@@ -80,7 +80,7 @@ func (f *firstRow) warning(logs []row) string {
 	case f.isHeading:
 		return subject + fmt.Sprintf(" a heading. If it is a server's log, label it `S%d:`.", lowestUnusedNumber(logs))
 	case first != 1:
-		return subject + " a server's log. If it is a heading, write whole logs, from index 1."
+		return subject + " a server's log. If it is a heading, write the whole logs, from index 1."
 	}
 	return subject + " a server's log. If it is a heading, label it `index:`."
 }

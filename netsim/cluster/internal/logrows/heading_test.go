@@ -110,11 +110,11 @@ func TestLabelsOfSeveralWordsKeepTheirMeaning(t *testing.T) {
 func TestARowThatMayBeNoServerIsRefusedOrGetsANote(t *testing.T) {
 	const rows = "S1: 1 1\nS2: 1\nS3: 1\n"
 	for text, want := range map[string]string{
-		rows + "Index: 1 2":              "is no row of a server",
-		rows + "nextIndex: 3 2 2":        "is no row of a server",
-		rows + "Current term: 3":         "is no row of a server",
-		rows + "The other followers: 1":  "is no row of a server",
-		rows + "Follower 4-5: 1":         "is no row of a server",
+		rows + "Index: 1 2":              "doesn't look like a server's log",
+		rows + "nextIndex: 3 2 2":        "doesn't look like a server's log",
+		rows + "Current term: 3":         "doesn't look like a server's log",
+		rows + "The other followers: 1":  "doesn't look like a server's log",
+		rows + "Follower 4-5: 1":         "doesn't look like a server's log",
 		rows + "Timeout: 5":              "Line 4 is read as a server's log",
 		"Leader: 2\n" + rows:             "Line 1 is read as a server's log",
 		"Ann: 1 1\nBob: 1\nSlot: 1 2":    "Line 3 is read as a server's log",
@@ -123,7 +123,7 @@ func TestARowThatMayBeNoServerIsRefusedOrGetsANote(t *testing.T) {
 		"Slot: 4 5\nAnn: 1 1\nBob: 1":    "label it `S1:`",
 		"Rang: 1 2\nS1: 1 1\nS2: 1 x":    "label it `S3:`",
 		"Slot: 1 2\nAnn: 1 1 1\nBob: 1":  "is read as a heading",
-		"Rang: 0 1\nAnn: 1 1\nBob: 1 1 ": "If it is a heading, write whole logs",
+		"Rang: 0 1\nAnn: 1 1\nBob: 1 1 ": "If it is a heading, write the whole logs",
 	} {
 		p, err := Read(text)
 		if got := fmt.Sprint(p.Remarks, err); !strings.Contains(got, want) {
@@ -219,7 +219,7 @@ func TestTheAdviceOfANoteGivesTheOtherReading(t *testing.T) {
 		_, label, _ := strings.Cut(guessed.Remarks[0], "label it `")
 		table.labels[0] = strings.TrimSuffix(label, ":`.")
 		other, err := Read(table.String())
-		if err != nil && containsAny(err.Error(), "the heading ends at index", "the labels leave out") {
+		if err != nil && containsAny(err.Error(), "the heading ends at index", "has no row: if its log is empty") {
 			continue // the other reading is no valid table
 		}
 		followed++

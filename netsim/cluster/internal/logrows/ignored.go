@@ -37,10 +37,10 @@ func ignoredTextWarnings(around, rows []row) (remarks []string) {
 	}
 	hasCommands := func(r row) bool { return hasInline(r.annotations) }
 	if slices.ContainsFunc(rows, hasCommands) {
-		remarks = append(remarks, "Commands are only compared between the logs, without regard to letter case.")
+		remarks = append(remarks, "Commands are only used to compare the logs, and the comparison ignores upper and lower case.")
 	}
 	if i := slices.IndexFunc(texts, mayNameLeader); i >= 0 {
-		remarks = append(remarks, fmt.Sprintf("The answer does not check %.40q. For a present leader, write a label like `S1 (leader, term 3)`.", texts[i]))
+		remarks = append(remarks, fmt.Sprintf("The answer ignores %.40q. To mark the current leader, write a label like `S1 (leader, term 3)`.", texts[i]))
 	}
 	return remarks
 }

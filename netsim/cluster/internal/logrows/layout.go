@@ -108,7 +108,7 @@ func checkUnlabelled(head *row, logs []row) error {
 	}
 
 	if mayNumberServers(logs) {
-		return logs[0].errorf("the first column can be terms or the numbers of the servers: write labels like `S1:`")
+		return logs[0].errorf("the first column could hold terms or server numbers: write labels like `S1:`")
 	}
 	return nil
 }

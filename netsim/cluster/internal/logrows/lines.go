@@ -60,7 +60,7 @@ func nestedListRows(text string) (rows []row, err error) {
 		cells, rest, closed := strings.Cut(text, "]")
 		r := row{line: 1, cells: cells}
 		if !closed || strings.LastIndex(cells, "[") != 0 {
-			return nil, r.errorf("a list of logs is like `[[1,1,2],[1,1],[1]]`")
+			return nil, r.errorf("write a list of logs like `[[1,1,2],[1,1],[1]]`")
 		}
 		if words := r.words(); len(words) == 2 {
 			firsts = append(firsts, words[0])
@@ -69,7 +69,7 @@ func nestedListRows(text string) (rows []row, err error) {
 	}
 	// [[1,1],[2,1],[3,2]] could also be a single log, with an index before each term.
 	if len(rows) > 1 && len(firsts) == len(rows) && countsUp(firsts) {
-		return nil, rows[0].errorf("these can be logs, or pairs of index and term: write a row of terms for each server, like `S1: 1 1 2`")
+		return nil, rows[0].errorf("these could be logs, or pairs of index and term: write a row of terms for each server, like `S1: 1 1 2`")
 	}
 	return rows, nil
 }
@@ -110,7 +110,7 @@ func placeEmptyRows(rows, empty []row) (all []row, remarks []string) {
 		remarks = append(remarks, fmt.Sprintf("A row of empty cells, as in line %d, is a server with an empty log.", servers[0]))
 	}
 	if gaps != nil {
-		remarks = append(remarks, fmt.Sprintf("The empty line %d is no server: write `-` for an empty log.", gaps[0]))
+		remarks = append(remarks, fmt.Sprintf("Line %d is empty, so it doesn't count as a server. Write `-` for an empty log.", gaps[0]))
 	}
 	return rows, remarks
 }

@@ -62,7 +62,7 @@ func newRow(line string) row {
 		}
 	}
 	if subscript.MatchString(line) {
-		r.err = errors.New("a number with a subscript can be a term or an index: write only the terms, like `S1: 1 1 2`")
+		r.err = errors.New("in a number with a subscript, either part could be the term: write only the terms, like `S1: 1 1 2`")
 	}
 	return r
 }

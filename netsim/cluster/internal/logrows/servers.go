@@ -31,7 +31,7 @@ func sortByLabel(rows []row) error {
 		case r.number < want:
 			return r.errorf("an earlier row has the same label")
 		case r.number > want:
-			return r.errorf("the labels leave out server %d: for an empty log, write a row like `S%[1]d: -`", want)
+			return r.errorf("server %d has no row: if its log is empty, write a row like `S%[1]d: -`", want)
 		}
 	}
 	return nil
@@ -90,11 +90,11 @@ func checkLabel(rows []row, i int) error {
 
 	switch {
 	case (r.kind == unlabelled) != (rows[0].kind == unlabelled):
-		return r.errorf("only some rows have a label: give one to each, like `S1: 1 1 2`")
+		return r.errorf("only some rows have a label: label every row, like `S1: 1 1 2`")
 	case repeatsBareRole:
-		return r.errorf("the first number can be a term or a part of the label: end the label with a colon, like `follower 1: 1 1 2`")
+		return r.errorf("the first number could be a term or part of the label: end the label with a colon, like `follower 1: 1 1 2`")
 	case r.kind == numbered && r.number == 0:
-		return r.errorf("servers count from 1, like `S1: 1 1 2`")
+		return r.errorf("server numbers must start at 1, like `S1: 1 1 2`")
 	}
 	return nil
 }
@@ -109,7 +109,7 @@ func checkName(r *row, rows []row) error {
 	isComplete := r.hasAbbreviatedRole() || (r.delimited && hasCells)
 	isMisfit := !allOfKind(rows, freeform) && isNonServerLabel(r.name)
 	if !isComplete || isMisfit || rows[0].kind == unlabelled {
-		return r.errorf("%.30q is no row of a server, like `S1: 1 1 2` or `S2: -`. Begin a remark with #", r.trimmed)
+		return r.errorf("%.30q doesn't look like a server's log, such as `S1: 1 1 2` or `S2: -`. If it is a comment, begin it with #", r.trimmed)
 	}
 	return nil
 }
@@ -134,13 +134,13 @@ func doubtfulRowWarnings(rows []row, notedLine int) (remarks []string) {
 		isOddName := r.kind == freeform && !r.suggestsServer() && !allOfKind(rows, freeform)
 		isMisfit := r.kind == freeform && isNonServerLabel(r.name)
 		if (mayBeValue || isOddName || isMisfit) && len(rows) > 1 && r.line != notedLine {
-			remarks = append(remarks, fmt.Sprintf("Line %d is read as a server's log. If it is a remark, begin it with #.", r.line))
+			remarks = append(remarks, fmt.Sprintf("Line %d is read as a server's log. If it is a comment, begin it with #.", r.line))
 		}
 	}
 	return remarks
 }
 
-var errOneServer = errors.New("a row has the label of one server: write rows like `S4: 1 1` and `S5: 1 1`")
+var errOneServer = errors.New("each server needs its own row, like `S4: 1 1` and `S5: 1 1`")
 
 // describeNumbering tells the user how unnumbered labels were assigned, as in "Alice is S1, Bob is S2." It returns nil
 // if there is nothing to say.

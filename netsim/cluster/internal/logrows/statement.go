@@ -92,7 +92,7 @@ func applyStatements(around, rows []row) (others []row, remarks []string) {
 			continue
 		}
 		s.applyTo(&rows[i].serverFacts)
-		remarks = append(remarks, fmt.Sprintf("Line %d is read as a label of S%d.", line.line, rows[i].number))
+		remarks = append(remarks, fmt.Sprintf("Line %d is read as part of S%d's label.", line.line, rows[i].number))
 	}
 	return others, remarks
 }

@@ -158,7 +158,7 @@ func (l *Lexer) bareWord() Token {
 		}
 		if r == '"' {
 			return l.fail(l.pos, "a quote inside a word",
-				`a word is quoted as a whole, like "two words", and a quote inside it is \"`)
+				`quotes must surround the whole value, like "two words"; write a quote inside it as \"`)
 		}
 		if !unicode.IsPrint(r) {
 			return l.unprintable(r)
@@ -183,7 +183,7 @@ func (l *Lexer) quotedWord() Token {
 	if rest := l.line[l.pos:]; !canEndWord(rest) {
 		r, _ := utf8.DecodeRuneInString(rest)
 		return l.fail(l.pos, QuoteShort(string(r))+" right after a quote",
-			`a blank belongs between two words, and a quote inside a word is written \"`)
+			`a space must follow a closing quote; write a quote inside a value as \"`)
 	}
 	return Token{Kind: Quoted, Text: text, Offset: start}
 }
@@ -196,17 +196,17 @@ func (l *Lexer) badQuote() Token {
 		_, _, tail, err := strconv.UnquoteChar(rest, '"')
 		if err != nil {
 			return l.fail(off, "an unknown escape sequence",
-				`inside quotes a backslash is written \\, a quote \" and a new line \n`)
+				`inside quotes, you must write \\ for a backslash, \" for a quote and \n for a new line`)
 		}
 		rest = tail
 	}
-	return l.fail(l.pos, "a quote that is never closed", `a quoted word ends with a quote, like "two words"`)
+	return l.fail(l.pos, "a quote that is never closed", `quoted text needs a closing quote, like "two words"`)
 }
 
 func (l *Lexer) unprintable(r rune) Token {
 	escaped := strconv.Quote(string(r))
 	return l.fail(l.pos, fmt.Sprintf("the invisible character %U", r),
-		"it is written inside quotes, as "+escaped)
+		"it isn't allowed here: remove it, or write it inside quotes as "+escaped)
 }
 
 func (l *Lexer) fail(off int, found, want string) Token {

@@ -74,7 +74,7 @@ func standardNumber(t token) (string, *lex.SyntaxError) {
 	whole, decimal := strings.Join(groups, ""), strings.Join(groups, ".")
 	switch {
 	case canBeWhole && canBeDecimal: // "1,500"
-		return "", &lex.SyntaxError{Found: lex.QuoteShort(t.text), Want: fmt.Sprintf("that can be %s or %s: write one of the two", whole, decimal)}
+		return "", &lex.SyntaxError{Found: lex.QuoteShort(t.text), Want: fmt.Sprintf("that could mean %s or %s: write the one you mean", whole, decimal)}
 	case canBeWhole: // "1_500" or "1.500.000"
 		return whole, nil
 	case canBeDecimal: // "1,5"

@@ -45,7 +45,7 @@ func (w wordWriter) rewriteNumber(list []token) *lex.SyntaxError {
 func (w wordWriter) rewriteGroups(list []token) *lex.SyntaxError {
 	if groupedByPunctuation(list) {
 		return &lex.SyntaxError{Column: lex.Column(w.out.typed, list[0].at), Found: "names with different separators",
-			Want: "a bar separates the groups, like `partition s1 s2 | s3 s4 s5`"}
+			Want: "groups must be separated by `|`, like `partition s1 s2 | s3 s4 s5`"}
 	}
 	atGroupStart := true // so an opening bracket needs no bar
 	for i := 0; i < len(list); {
