@@ -140,7 +140,7 @@ func TestDamagedServerIsRefusedAndReplaced(t *testing.T) {
 
 	livetest.Must(t, os.RemoveAll(c.servers[3].Config.Data))
 	c.start(3)
-	c.wantStop(3, "knows s3 with another data folder")
+	c.wantStop(3, "s3 joined the cluster with a different data folder")
 
 	livetest.Must(t, c.RemoveMember(ctx, 3))
 	address := c.add(4)

@@ -155,7 +155,7 @@ func checkOneRun(files []file) error {
 	for i := 1; i < len(files); i++ {
 		a, b := files[i-1], files[i]
 		if a.Cluster != b.Cluster {
-			return fmt.Errorf("%q and %q belong to different clusters: name the folders of one", a.path, b.path)
+			return fmt.Errorf("%q and %q belong to different clusters: name only one cluster's folders", a.path, b.path)
 		}
 		if compareFiles(a, b) == 0 {
 			return fmt.Errorf("%q and %q are both record %d of %s: name each server's folder once", a.path, b.path, b.Number, words.Name(b.Server))

@@ -83,7 +83,7 @@ func TestImportWarnsOfARepeatedKey(t *testing.T) {
 		file := writeFile(t, exampleLine+"\n"+`{"key":"y","value":"b"}`+"\n"+`{"key":"`+last+`","value":"c"}`+"\n"+`{"count":3}`)
 		var errs strings.Builder
 		status := execute(t.Context(), []string{"kv", "import", file, "--timeout", "2m"}, io.Discard, &errs)
-		if status != 0 || strings.Contains(errs.String(), `the key "x" occurs again`) != warns || run(0, "get", last) != "c\n" {
+		if status != 0 || strings.Contains(errs.String(), `the key "x" appears more than once`) != warns || run(0, "get", last) != "c\n" {
 			t.Errorf("last key %s: status %d: %s", last, status, &errs)
 		}
 	}
@@ -128,7 +128,7 @@ func TestInvalidExportsAreRefused(t *testing.T) {
 	}
 	for text, want := range map[string]string{
 		entry + entry + end:                       "keys were added or repeated: the export had 1 (line 3), but the file has 2",
-		entry + end + "\n" + entry:                "line 3 follows the count",
+		entry + end + "\n" + entry:                "line 3 comes after the count",
 		`{"key":"x"}`:                             "line 1 is invalid",
 		`{"key":"x","value":"a","base64":"YQ=="}`: "line 1 is invalid",
 		"{\"key\":\"x\",\"value\":\"\xff\"}":      "line 1 is invalid",

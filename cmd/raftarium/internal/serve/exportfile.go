@@ -36,7 +36,7 @@ func readExport(in io.Reader, visit func(key, value string) error) (keys int, er
 			return keys, fmt.Errorf("line %d %w", objects.startLine, err)
 		}
 		if ended {
-			return keys, fmt.Errorf("line %d follows the count, which must be the last line, or the first one", objects.startLine)
+			return keys, fmt.Errorf("line %d comes after the count, but the count must be the last line or the first", objects.startLine)
 		}
 		if l.isCount() {
 			if count != nil {
@@ -59,7 +59,7 @@ func readExport(in io.Reader, visit func(key, value string) error) (keys int, er
 	}
 	switch err := objects.lines.Err(); {
 	case errors.Is(err, bufio.ErrTooLong):
-		return keys, fmt.Errorf("line %d is too long, with over %d bytes: it may have one key of %d bytes, and one value of %d", objects.linesRead+1, maxLine, live.MaxKey, live.MaxValue)
+		return keys, fmt.Errorf("line %d is too long (over %d bytes): a line can hold one key of up to %d bytes, and one value of up to %d bytes", objects.linesRead+1, maxLine, live.MaxKey, live.MaxValue)
 	case err != nil:
 		return keys, fmt.Errorf("line %d: %w", objects.linesRead+1, err)
 	case count == nil:

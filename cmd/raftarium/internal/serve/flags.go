@@ -31,9 +31,9 @@ type networkFlags struct {
 func (n *networkFlags) register(f *pflag.FlagSet) {
 	f.StringVar(&n.cluster, "cluster", cmp.Or(os.Getenv("RAFTARIUM_CLUSTER"), defaultCluster),
 		"`addresses` of the servers, separated by commas; RAFTARIUM_CLUSTER sets the default")
-	f.StringVar(&n.ca, "ca", "", "mutual TLS: PEM `file` of the cluster's certificate authority")
-	f.StringVar(&n.cert, "cert", "", "mutual TLS: PEM `file` of this program's certificate")
-	f.StringVar(&n.key, "key", "", "mutual TLS: PEM `file` of its private key")
+	f.StringVar(&n.ca, "ca", "", "mutual TLS: PEM `file` with the cluster's CA certificate")
+	f.StringVar(&n.cert, "cert", "", "mutual TLS: PEM `file` with this program's certificate")
+	f.StringVar(&n.key, "key", "", "mutual TLS: PEM `file` with this program's private key")
 	f.BoolVar(&n.insecure, "insecure", false, "allow addresses other than loopback without TLS")
 }
 
@@ -82,7 +82,7 @@ func (n *networkFlags) tls() (*tls.Config, error) {
 	case n.ca == "" || n.cert == "" || n.key == "":
 		return nil, errors.New("mutual TLS needs all of --ca, --cert and --key")
 	case n.insecure:
-		return nil, errors.New("--insecure means no TLS: omit it, or omit --ca, --cert and --key")
+		return nil, errors.New("--insecure turns TLS off: omit either --insecure, or --ca, --cert and --key")
 	}
 	pair, err := tls.LoadX509KeyPair(n.cert, n.key)
 	if err != nil {

@@ -87,7 +87,7 @@ func (p *progress) remaining(timeout time.Duration) (time.Duration, error) {
 	case untilTimeout <= 0:
 		return 0, fmt.Errorf("no progress within %v", timeout)
 	case untilOverall <= 0:
-		return 0, fmt.Errorf("a value takes more than %v on this link, so it needs a longer --timeout", overall)
+		return 0, fmt.Errorf("transferring a value takes more than %v on this link: use a longer --timeout", overall)
 	}
 	return min(untilTimeout, untilOverall), nil
 }

@@ -24,7 +24,7 @@ func TestCommandEndsOnlyWithoutProgressOrAtTheOverallLimit(t *testing.T) {
 		time.Sleep(time.Hour)
 		p.complete()
 	}
-	const tooSlow = "a value takes more than 10m0s on this link, so it needs a longer --timeout"
+	const tooSlow = "transferring a value takes more than 10m0s on this link: use a longer --timeout"
 	for name, test := range map[string]struct {
 		timeout  time.Duration
 		transfer func(*progress)

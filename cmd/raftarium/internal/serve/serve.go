@@ -80,7 +80,7 @@ first start. Any address other than loopback needs mutual TLS or --insecure.`,
 func (o *serveOptions) config() (c live.ServerConfig, err error) {
 	c = live.ServerConfig{Listen: o.listen, Data: o.data, Insecure: o.insecure, Record: o.record}
 	if o.listen != "" && o.id == "" {
-		return c, errors.New("--listen is the address of one server: add its --id")
+		return c, errors.New("--listen applies to a single server: add its --id")
 	}
 	if c.Cluster, err = o.addresses(); err != nil {
 		return c, err
@@ -119,7 +119,7 @@ func serveOne(cmd *cobra.Command, c live.ServerConfig) error {
 	}
 	c.Logger = slog.New(slog.NewTextHandler(cmd.ErrOrStderr(), nil))
 	if err := live.Serve(ctx, c); err != nil {
-		return fmt.Errorf("%v stops: %w", c.ID, err)
+		return fmt.Errorf("%v stopped: %w", c.ID, err)
 	}
 	return nil
 }

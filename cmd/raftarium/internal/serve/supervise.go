@@ -44,7 +44,7 @@ func (o *serveOptions) loadStoredCluster(cmd *cobra.Command) (local []raft.ID) {
 		if folders[id] != "" {
 			local = append(local, id)
 		} else {
-			fmt.Fprintf(cmd.ErrOrStderr(), "note: %v is a member, but does not start: it has no data folder here\n", id)
+			fmt.Fprintf(cmd.ErrOrStderr(), "note: %v is a member, but was not started, because it has no data folder here\n", id)
 		}
 	}
 	if local != nil {
@@ -71,7 +71,7 @@ func serverFolders(data string) map[raft.ID]string {
 // whole cluster.
 func supervise(cmd *cobra.Command, c live.ServerConfig, ids []raft.ID) error {
 	if _, err := os.Stat(filepath.Join(c.Data, "raft.db")); err == nil {
-		return cli.Misuse(fmt.Errorf("%s is the data folder of one server: add its --id", c.Data))
+		return cli.Misuse(fmt.Errorf("%s is a single server's data folder: add its --id", c.Data))
 	}
 	if ids == nil {
 		ids = slices.Sorted(maps.Keys(c.Cluster))
@@ -119,7 +119,7 @@ func supervise(cmd *cobra.Command, c live.ServerConfig, ids []raft.ID) error {
 func warnOfUnlisted(w io.Writer, c live.ServerConfig) {
 	for _, id := range slices.Sorted(maps.Keys(serverFolders(c.Data))) {
 		if c.Cluster[id] == "" {
-			fmt.Fprintf(w, "note: %v has a data folder, but does not start. If it is a member, omit --cluster, or add %d=HOST:PORT\n", id, id)
+			fmt.Fprintf(w, "note: %v has a data folder, but was not started. If it is a member, omit --cluster, or add %d=HOST:PORT\n", id, id)
 		}
 	}
 }

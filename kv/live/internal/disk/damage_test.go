@@ -53,5 +53,5 @@ func TestCloseReturnsAfterAPanicInBbolt(t *testing.T) {
 
 func TestFailedMmapNeedsMemoryAndNotDiskSpace(t *testing.T) {
 	fromBbolt := fmt.Errorf("mmap allocate error: %s", syscall.ENOMEM)
-	livetest.WantError(t, new(Disk).writeError(fromBbolt), "limit of virtual memory")
+	livetest.WantError(t, new(Disk).writeError(fromBbolt), "virtual memory limit")
 }

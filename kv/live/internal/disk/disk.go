@@ -368,13 +368,13 @@ func (d *Disk) writeError(err error) error {
 	case errors.Is(err, errTruncated), errors.Is(err, errInvalidPage):
 		advice = "Restart the server. If it finds the folder damaged, replace it: see `raftarium kv member --help`"
 	case cannotMap(err):
-		advice = "Raise the limit of virtual memory (ulimit -v), then restart the server"
+		advice = "Raise the virtual memory limit (ulimit -v), then restart the server"
 	case errors.Is(err, fs.ErrPermission):
-		advice = "Correct its permissions, then restart the server"
+		advice = "Fix its permissions, then restart the server"
 	case cannotSync(err):
 		advice = "Its file system cannot make writes durable, as on some network shares. Use a folder on a local disk"
 	case lacksResources(err):
-		advice = "Raise the limits of open files and memory, then restart the server"
+		advice = "Raise the limits on open files and memory, then restart the server"
 	}
 	return fmt.Errorf("cannot write to the data folder %s: %w. %s", d.dir, err, advice)
 }

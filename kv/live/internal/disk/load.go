@@ -131,7 +131,7 @@ func readEntries(log *bbolt.Bucket, first, last raft.Index) (entries []raft.Entr
 }
 
 var (
-	errFormat = errors.New("this version of raftarium reads the formats " + oldFormat + " and " + format)
+	errFormat = errors.New("this version of raftarium reads only formats " + oldFormat + " and " + format)
 	errInUse  = errors.New("another server is using the data folder")
 )
 

@@ -236,7 +236,7 @@ func (l *loop) release() {
 	// 2. Start the next write.
 	q.saves.tryWrite(l.now)
 	if q.saves.waitingBytes > maxUnsavedBytes {
-		s.stop(fmt.Errorf("the disk of %s is too slow: %d MiB of entries wait for it", s.Data, q.saves.waitingBytes>>20))
+		s.stop(fmt.Errorf("the disk that holds %s is too slow: %d MiB of entries are waiting to be written", s.Data, q.saves.waitingBytes>>20))
 	}
 
 	// 3. Publish the status. This may replace links, so do it before sending.

@@ -107,7 +107,7 @@ func (h *memberHandler) addMember(m identity.Member, cluster string) (kv.Status,
 	case cluster != "" && cluster != me.Cluster:
 		return wire.Invalid, fmt.Sprintf("the server at %s belongs to another cluster: start it with an empty data folder, and list a running member in its --cluster", m.Address)
 	case known && bound.Disk != m.Disk:
-		return wire.Invalid, fmt.Sprintf("the cluster knows %v with another data folder: give the new server an ID that was never used", m.ID)
+		return wire.Invalid, fmt.Sprintf("the cluster already has a server %v with a different data folder: give the new server an ID that was never used", m.ID)
 	case !known:
 		h.machines.propose(append([]byte(bindingPrefix), wire.JSON(m)...))
 		return kv.Busy, behind
@@ -137,7 +137,7 @@ func (h *memberHandler) unreachable(m identity.Member) (kv.Status, string) {
 		}
 		cluster = append(cluster, fmt.Sprintf("%d=%s", id, address))
 	}
-	return wire.Unfinished, fmt.Sprintf("the others look for %v at %s: restart them, one at a time, with --cluster %s", m.ID, known, strings.Join(cluster, ","))
+	return wire.Unfinished, fmt.Sprintf("the other servers look for %v at %s: restart them, one at a time, with --cluster %s", m.ID, known, strings.Join(cluster, ","))
 }
 
 // reconfigure proposes a configuration, and returns OK if it is already committed. Until then, the client gets
@@ -153,7 +153,7 @@ func (h *memberHandler) reconfigure(voters, learners []raft.ID, busyReason strin
 	case outcome == raft.Done && unchanged:
 		return kv.OK, ""
 	case outcome == raft.NoQuorum:
-		return kv.Busy, fmt.Sprintf("no majority of %v replies, so the change would stop the cluster", voters)
+		return kv.Busy, fmt.Sprintf("no majority of the new voters %v is replying, so the change would stop the cluster", voters)
 	}
 	return kv.Busy, busyReason
 }

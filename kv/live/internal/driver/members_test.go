@@ -27,9 +27,9 @@ func TestServersCheckEachOthersIdentity(t *testing.T) {
 	t.Parallel()
 	c := startCluster(t, 3, Config{})
 	for reason, change := range map[string]func(*identity.Identity){
-		"belongs to cluster":  func(id *identity.Identity) { id.Cluster = "other" },
-		"another data folder": func(id *identity.Identity) { id.Disk = "wiped" },
-		"has the settings":    func(id *identity.Identity) { id.Settings.Sessions++ },
+		"belongs to cluster":    func(id *identity.Identity) { id.Cluster = "other" },
+		"different data folder": func(id *identity.Identity) { id.Disk = "wiped" },
+		"has the settings":      func(id *identity.Identity) { id.Settings.Sessions++ },
 	} {
 		var id identity.Identity
 		conn, err := wire.Security{}.Dial(c.ctx, c.base.Cluster[1], wire.PeerPath, &id)
@@ -51,7 +51,7 @@ func TestServersCheckEachOthersIdentity(t *testing.T) {
 	swapped.ID = 2
 	wantError(t, Run(c.ctx, swapped), "belongs to s3, not to s2")
 	wantError(t, Run(c.ctx, *c.configs[1]), "another server is using")
-	wantError(t, Run(c.ctx, *c.configure(3)), "knows s3 with another data folder")
+	wantError(t, Run(c.ctx, *c.configure(3)), "s3 joined the cluster with a different data folder")
 	different := c.configure(4)
 	different.sessions = 7
 	wantError(t, Run(c.ctx, *different), "their stores would differ")
@@ -200,7 +200,7 @@ func TestRefusalAfterTheFirstStepsOfAChangeAdmitsThem(t *testing.T) {
 		c.restart(id, func(config *Config) { config.Cluster[id] = virtualAddress(9) })
 		time.Sleep(time.Second)
 		_, err := c.AddMember(c.ctx, virtualAddress(9))
-		wantError(t, err, "the others look for")
+		wantError(t, err, "the other servers look for")
 		if _, isLearner := c.leader().Members[id]; !isLearner || !errors.Is(err, kv.ErrMaybe) {
 			t.Errorf("learner: %v; error: %v", isLearner, err)
 		}

@@ -75,8 +75,8 @@ func (me *Identity) checkSettings(peer *Identity) error {
 }
 
 func wrongDiskError(id raft.ID) error {
-	return fmt.Errorf("the cluster knows %v with another data folder, and a server that forgot its votes and entries must not vote. "+
-		"Use the original folder, or replace the server: run `raftarium kv member remove %d`, and add one with a new ID", id, id)
+	return fmt.Errorf("%v joined the cluster with a different data folder, and a server that has forgotten its votes and entries must not vote. "+
+		"Use the original folder, or replace the server: run `raftarium kv member remove %d`, and add a server with a new ID", id, id)
 }
 
 // CheckFolder returns an error if the data folder is outdated.
@@ -85,7 +85,7 @@ func (me *Identity) CheckFolder() error {
 		return nil
 	}
 	return fmt.Errorf("the data folder lacks entries that %v has acknowledged: it is an old copy, or its disk has lost writes. "+
-		"Replace the server: run `raftarium kv member remove %d`, and add one with a new ID", me.Server, me.Server)
+		"Replace the server: run `raftarium kv member remove %d`, and add a server with a new ID", me.Server, me.Server)
 }
 
 // WithMembers returns a copy of me with new committed bindings and newer addresses merged in, or me itself if nothing
@@ -161,7 +161,7 @@ func (me *Identity) Join(addresses map[raft.ID]string, peers map[raft.ID]*Identi
 			return nil, fmt.Sprintf("the first start needs all servers, and %v at %s is missing; to join an existing cluster, name a running member in --cluster", id, addresses[id]), nil
 		}
 		if !slices.Equal(peer.Founders, me.Founders) {
-			return nil, fmt.Sprintf("%v lists the servers %v, not %v: give all the same --cluster", id, peer.Founders, me.Founders), nil
+			return nil, fmt.Sprintf("%v lists the servers %v, not %v: give all servers the same --cluster", id, peer.Founders, me.Founders), nil
 		}
 		if i == 0 {
 			next.Secret = peer.Secret

@@ -123,7 +123,7 @@ func (c *call) handleResponse(from *endpoint, r *wire.Response) (done bool, err 
 		if len(r.Value) > 0 {
 			c.redirect.leader = c.pool.learnLeader(r.Leader, string(r.Value))
 		} else {
-			c.lastRefusal = fmt.Errorf("%s knows no leader; a majority of the servers must be running and connected", from.address)
+			c.lastRefusal = fmt.Errorf("%s doesn't know of a leader; a majority of the servers must be running and connected", from.address)
 		}
 	default:
 		return true, c.fail(r.Status, c.refusalError(from, r))
@@ -242,5 +242,5 @@ func (c *call) refusalError(from *endpoint, r *wire.Response) error {
 	if c.request.Condition != "" {
 		unknown = "conditional writes"
 	}
-	return fmt.Errorf("the leader at %s does not know %s: it needs a newer version of raftarium", from.address, unknown)
+	return fmt.Errorf("the leader at %s does not support %s: it needs a newer version of raftarium", from.address, unknown)
 }

@@ -131,7 +131,7 @@ func TestOlderLeaderIsNamed(t *testing.T) {
 	livetest.Must(t, err)
 	defer c.Abort()
 	_, err = c.Call(livetest.Context(t), wire.Request{Op: kv.Op{Kind: kv.CompareAndSwap, Key: "x"}})
-	livetest.WantError(t, err, "does not know cas: it needs a newer version of raftarium; the operation had no effect")
+	livetest.WantError(t, err, "does not support cas: it needs a newer version of raftarium; the operation had no effect")
 }
 
 func TestWriteThatNeverLeavesHasNoEffect(t *testing.T) {

@@ -56,7 +56,7 @@ func (s Security) Check(address string) error {
 		return errors.New("mutual TLS needs a certificate and the cluster's certificate authority")
 	}
 	if s.TLS == nil && !s.Insecure && !Loopback(host) {
-		return fmt.Errorf("%s is not a loopback address: use mutual TLS (--ca, --cert and --key), or --insecure in a network that you trust", address)
+		return fmt.Errorf("%s is not a loopback address: use mutual TLS (--ca, --cert and --key), or --insecure on a network that you trust", address)
 	}
 	return nil
 }

@@ -215,7 +215,7 @@ func DecodeResponse(b []byte) (Response, error) {
 	flags := in.Number(1)
 	r.Leader = raft.ID(in.Number(2))
 	if in.Short || flags&^knownFlags != 0 {
-		return Response{}, fmt.Errorf("%w: it is no response", ErrFrame)
+		return Response{}, fmt.Errorf("%w: it isn't a response", ErrFrame)
 	}
 
 	r.Duplicate = flags&duplicateFlag != 0
