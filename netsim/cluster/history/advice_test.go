@@ -28,6 +28,7 @@ func TestFollowingTheAdviceGivesTheRightAnswer(t *testing.T) {
 	}{
 		{put + "c2 2,5 3,5 get x -> 1", "like 2.5", []string{",", "."}, check.Yes},
 		{"c1 0,100 0,200 put x 1\nc2 1 2 get x nil", "write a point, like 0.100", []string{",", "."}, check.No},
+		{"c1 900 950 put x 1\nc2 1.300,5 1.400,5 get x -> 1", "like 1300.5", []string{".", "", ",", "."}, check.Yes},
 		{put + "c2 1 300 1 400 get x -> 1", "spaces inside a name or a number", []string{"1 300 1 400", "1300 1400"}, check.Yes},
 		{put + "c2 900 1'300 get x -> 1", "like 1300", []string{"'", ""}, check.Yes},
 		{put + "c2 2ms 3 get x -> 1", "without a unit", []string{"ms", ""}, check.Yes},

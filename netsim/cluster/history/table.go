@@ -164,9 +164,13 @@ func isValidRow(line string) bool {
 // commaError explains how to write a time without its commas. "1,300" can mean two things, and the wrong one would
 // change the order of the operations, so the user must choose.
 func commaError(number string) error {
+	beforeComma, _, _ := strings.Cut(number, ",")
 	whole := strings.ReplaceAll(number, ",", "")
 	withPoint := strings.ReplaceAll(number, ",", ".")
 	switch {
+	case strings.Contains(beforeComma, "."): // "1.300,5"
+		return fmt.Errorf("the time %s has both points and a comma: remove the points, and write a decimal point instead of the comma, like %s",
+			quoteExcerpt(number), strings.NewReplacer(".", "", ",", ".").Replace(number))
 	case !isTime(word{text: withPoint}): // "1,300,000"
 		return fmt.Errorf("the time %s has a thousands separator: remove it from every time, like %s", quoteExcerpt(number), whole)
 	case thousands.MatchString(number):

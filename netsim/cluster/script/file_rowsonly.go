@@ -39,11 +39,15 @@ func splitRowsOnly(text string) (table, headers string, ok bool) {
 	}
 	for line := range strings.Lines(text) {
 		line = strings.TrimRight(line, "\n")
-		switch name := headerName(line); {
+		name := headerName(line)
+		if words := strings.Fields(strings.ToLower(line)); name == "" && len(words) > 1 && resemblesHeader(words[0], words[1]) {
+			name = words[0] // a mistyped header gets its own error
+		}
+		switch {
 		case name == "term", name == "committed", name == "servers":
 			table += "#\n" // an empty line could be an empty log
 			headers += line + "\n"
-		case name != "" || startsLikeScenarioLine(line):
+		case isHeader(line), startsLikeScenarioLine(line):
 			return "", "", false
 		default:
 			table += line + "\n"

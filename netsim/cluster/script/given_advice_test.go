@@ -66,7 +66,7 @@ func TestEveryTableTakesTheLinesThatWeAskFor(t *testing.T) {
 // The rule: a title never changes the logs below it.
 func TestATitleIsNeverAServer(t *testing.T) {
 	titles := []string{
-		"Homework, 3", "Homework,3", "Homework; 3", "**Homework, 3**", "Homework: 3", "Homework 3", "Homework 3, 2024", "Homework, 3, 5", "HW3, 2",
+		"Homework, 3", "Homework,3", "Homework; 3", "**Homework, 3**", "Homework: 3", "Homework 3", "Homework 3, 2024", "Homework, 3, 5", "Lab 1, 2", "Assignment 2, 3", "HW3, 2",
 		"Part A, 3", "Midterm, 2024", "Midterm, spring 2024", "Problem set, 3", "Exercise 2, part 3", "Lab\t3", "Raft logs", "Quiz 1: Raft",
 		"3. Raft logs", "6.5840 Quiz 1", "Servers and their logs", "At the end, the logs are", "Homework, 3\n===========\n",
 	}
@@ -86,7 +86,7 @@ func TestATitleIsNeverAServer(t *testing.T) {
 			}
 		}
 	}
-	for _, text := range []string{"Ann,1\nBob,1,2\nCy,1", "Leader,1,2\nBob,1\nCy,1", "Ann,1\nS2,1,2\nS3,1", "Primary, 1\nS1, 1, 2\nS2, 1", "Final leader: 1\nS1: 1 2\nS2: 1"} {
+	for _, text := range []string{"Raft, 2\nLeader,1\nFollower A,1\nFollower B,1", "Homework, 3\n[[1,1],\n[1],[1]]", "Ann,1\nBob,1,2\nCy,1", "Leader,1,2\nBob,1\nCy,1", "Ann,1\nS2,1,2\nS3,1", "Primary, 1\nS1, 1, 2\nS2, 1", "Final leader: 1\nS1: 1 2\nS2: 1"} {
 		if got := parse(t, text).Config.Servers; got != 3 {
 			t.Errorf("%q: got %d servers, want 3", text, got)
 		}
@@ -130,6 +130,7 @@ func TestFollowingTheAdviceOnLogsWorks(t *testing.T) {
 		{"index 1 2\nS1 (term 2): 1 1\nS2: 1 1\nS3: 1 2\n", "remove the terms that you stated", []string{" (term 2)", "", "S3: 1 2\n", "S3: 1 2\nterm s1 3\nterm s2 3"},
 			"[[1 1] [1 1] [1 2]] map[s1:3 s2:3]"},
 		{"index 1 2\nS1 (term 2): 1 1\nS2: 1\nS3: 1\nterm s1 3", "f:5:6: found \"s1\", but the row of S1 gives it term 2", []string{" (term 2)", ""}, leader},
+		{heading + "term s1 x", "f:5:9: found \"x\"", []string{" x", " 3"}, leader},
 		{"Ann: 1 1\nBob: 1\n", "a cluster of 2 servers", []string{"Bob: 1", "Bob: 1\nCy: 1"}, three},
 	} {
 		if got := advice(c.text); !strings.Contains(got, c.advice) {

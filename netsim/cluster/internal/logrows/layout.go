@@ -76,7 +76,7 @@ func trimText(rows []row) (above, table, below []row) {
 }
 
 // isTitleWithComma reports whether r is like "Übung, 3". In a CSV file, that could also be a name and a short log. It's
-// a title if no other row is CSV, or if the other rows number the servers from S1.
+// a title if no other row is CSV, or if the rows with usual labels seem to be the whole cluster.
 func isTitleWithComma(r row, rows []row) bool {
 	hasOneNumber := len(r.words()) == 1 && r.isNumeric()
 	namesOther := describesServer(r.name) || r.hasAbbreviatedRole() || namesColumns(r.name) || namesIndexes(r.name)
@@ -90,7 +90,9 @@ func isTitleWithComma(r row, rows []row) bool {
 	})
 	servers := lowestUnusedNumber(rows) - 1
 	hasGap := slices.ContainsFunc(rows, func(other row) bool { return other.kind == numbered && other.number > servers })
-	return !hasOtherCSV || (servers > 1 && !hasGap)
+	usual := slices.DeleteFunc(slices.Clone(rows), func(other row) bool { return other.kind == freeform })
+	isWholeCluster := servers > 1 || (len(usual) > 1 && hasOddSize(usual))
+	return !hasOtherCSV || (isWholeCluster && !hasGap)
 }
 
 // checkUnlabelled rejects unlabelled logs if the servers seem to be identified in head or in the first column.

@@ -16,12 +16,27 @@ func splitRows(text string) (rows, empty []row, err error) {
 		rows, err = latexRows(text)
 		return rows, nil, err
 	}
-	oneLine := strings.Join(strings.Fields(strings.Map(normalize, hashComment.ReplaceAllString(text, ""))), " ")
-	if inner, ok := strings.CutPrefix(oneLine, "["); ok && strings.HasPrefix(strings.TrimSpace(inner), "[") {
-		rows, err = nestedListRows(strings.TrimSuffix(inner, "]"))
-		return rows, nil, err
+	var lines []string
+	for line := range strings.Lines(text) {
+		content, _, _ := strings.Cut(line, "#")
+		lines = append(lines, strings.Map(normalize, content))
+	}
+	plain := strings.Join(lines, "\n")
+	at := beginsNestedList.FindStringIndex(plain)
+	if at == nil {
+		rows, empty = lineRows(text)
+		return rows, empty, nil
 	}
 
+	linesAbove := strings.Count(plain[:at[0]], "\n")
+	titles, _ := lineRows(strings.Join(strings.Split(text, "\n")[:linesAbove], "\n"))
+	list := strings.Join(strings.Fields(plain[at[0]:]), " ")
+	rows, err = nestedListRows(strings.TrimSuffix(list[1:], "]"), linesAbove+1)
+	return append(titles, rows...), nil, err
+}
+
+// lineRows is splitRows for a text with one row in each line.
+func lineRows(text string) (rows, empty []row) {
 	hasHashHeading := false
 	titles := 0 // the rows above the first one with a bar, which can't belong to a Markdown table
 	for i, line := range slices.Collect(strings.Lines(text)) {
@@ -48,17 +63,17 @@ func splitRows(text string) (rows, empty []row, err error) {
 			rows = append(rows, r)
 		}
 	}
-	return rows, empty, nil
+	return rows, empty
 }
 
-var hashComment = regexp.MustCompile(`#.*`)
+var beginsNestedList = regexp.MustCompile(`(?m)^[ \t]*\[\s*\[`)
 
-// nestedListRows parses a list of lists whose outer brackets have been removed.
-func nestedListRows(text string) (rows []row, err error) {
+// nestedListRows parses a list of lists whose outer brackets have been removed. It begins in the given line.
+func nestedListRows(text string, line int) (rows []row, err error) {
 	var firsts []string
 	for text = strings.Trim(text, " ,"); text != ""; text = strings.Trim(text, " ,") {
 		cells, rest, closed := strings.Cut(text, "]")
-		r := row{line: 1, cells: cells}
+		r := row{line: line, cells: cells}
 		if !closed || strings.LastIndex(cells, "[") != 0 {
 			return nil, r.errorf("write a list of logs like `[[1,1,2],[1,1],[1]]`")
 		}

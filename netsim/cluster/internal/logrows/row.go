@@ -207,9 +207,10 @@ func (r *row) isNumberedTitle() bool {
 func (r *row) isTitle() bool {
 	saysTitle := hasTitleWord(r.name) && !anyInList(tokens(r.name), serverNouns) // unlike "Final leader"
 	isRemark := saysTitle || containsAny(r.name, "commit", "question")
-	_, countsUp := firstIndex(r)
+	first, _ := firstIndex(r)
+	listsIndexes := first == 1 && (r.delimited || !strings.Contains(r.cells, ",")) // "Table 1 2 3", but not "Lab 1, 2"
 	hasYear := slices.ContainsFunc(r.words(), year.MatchString)
-	numbersNameTitle := (saysTitle || hasYear) && !countsUp && (!r.delimited || r.hasCSVLabel()) // "Exam 2, 2024"
+	numbersNameTitle := (saysTitle || hasYear) && !listsIndexes && (!r.delimited || r.hasCSVLabel()) // "Exam 2, 2024"
 	hasEntries := r.isNumeric() || r.saysEmpty()
 
 	mayBeLog := r.delimited && hasEntries && !isRemark                             // "Others: 1"
