@@ -118,7 +118,7 @@ func sequential(random *rand.Rand, writes, keys, wrong int) string {
 // The rule: the work for a history without overlaps is proportional to its length, whatever its keys and its verdict.
 func TestAHistoryWithoutOverlapsAlwaysGetsItsAnswer(t *testing.T) {
 	random := rand.New(rand.NewPCG(5, 5))
-	writes := slow.Count(200, maxLongOps/2)
+	writes := slow.Count(200, 1500)
 	limit := fullBudget / maxLongOps * budget(2*writes)
 	for _, keys := range []int{1, 4, 50} {
 		for wrong, want := range map[int]check.Answer{-1: check.Yes, writes - 2: check.No} {
