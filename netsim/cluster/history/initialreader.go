@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"maps"
 	"slices"
+	"strconv"
 	"strings"
 )
 
@@ -21,14 +22,31 @@ type initialReader struct {
 	keyless bool
 }
 
-const initialWords = "initial initially init"
+const (
+	initialWords = "initial initially init"
+	fillerWords  = "is and value values of state"
+)
+
+// initialLine returns the line that gives a key its initial value, in backticks.
+func initialLine(key, value string) string {
+	quote := func(text string) string {
+		if oneOf(text, fillerWords+" the") {
+			return strconv.Quote(text)
+		}
+		return quoteIfNeeded(text)
+	}
+	if key == noKey {
+		return "`initial " + quote(value) + "`"
+	}
+	return "`initial " + quote(key) + " " + quote(value) + "`"
+}
 
 // readInitial parses the words after "initial": keys, each with a value and an optional version.
 func (r initialReader) readInitial(words []word) error {
 	if n := len(words); n > 0 && !words[n-1].quoted { // drop a closing full stop
 		words[n-1].text = strings.TrimSuffix(words[n-1].text, ".")
 	}
-	words = slices.DeleteFunc(words, func(w word) bool { return w.isAnyOf("is and value values of state") || w == word{} })
+	words = slices.DeleteFunc(words, func(w word) bool { return w.isAnyOf(fillerWords) || w == word{} })
 	if r.keyless {
 		return r.readKeylessInitial(words)
 	}
@@ -62,7 +80,7 @@ func (r initialReader) readKeylessInitial(words []word) error {
 		words = words[1:]
 	}
 	if len(words) != 1 || len(r.history.initial) > 0 {
-		return errors.New("a history without keys has one initial value: write it like `initial 0`")
+		return errors.New("a history without keys can have only one initial value: write it like `initial 0`")
 	}
 	r.history.initial[noKey] = state{words[0].value(), noVersion}
 	return nil
@@ -91,9 +109,9 @@ func (r initialReader) readAssignments(all []string, acceptLate bool) (skippedLa
 		stillIgnored = append(stillIgnored, number)
 		if len(states) > 0 {
 			skippedLate = number
-			r.history.noteReading("line %d is below the operations, so it is not read as the initial state. If it is one, move it above them.", number)
+			r.history.noteReading("line %d is below the operations, so it is not read as the initial state. If it is the initial state, move it above them.", number)
 		} else if r.assignsToKey(line) {
-			r.history.noteReading("line %d is not read as the initial state. If it is one, write it like `initial x 0`.", number)
+			r.history.noteReading("line %d is not read as the initial state. If you meant it to be, write it like `initial x 0`.", number)
 		}
 	}
 	r.history.ignoredLines = stillIgnored

@@ -3,6 +3,7 @@ package history
 import (
 	"errors"
 	"fmt"
+	"regexp"
 	"slices"
 	"strings"
 )
@@ -18,6 +19,7 @@ type operationReader struct {
 	history       *History // receives the operations and notes
 	options       reading
 	wordlikeForms []wordlikeForm
+	errorResults  []int // the Gets whose unquoted result is the name of an error, as indexes in Ops
 }
 
 // addOperation calls readOperation, and wraps the error for a one-word operation in a shortFormError.
@@ -62,6 +64,9 @@ func (r *operationReader) readOperation(o Op, words []word) error {
 	if err := r.readResult(&o, rest); err != nil {
 		return err
 	}
+	if o.Kind == Get && o.Result != "" && namesError(rest[0]) {
+		r.errorResults = append(r.errorResults, len(r.history.Ops))
+	}
 	r.history.Ops = append(r.history.Ops, o)
 	return nil
 }
@@ -101,7 +106,7 @@ func (r *operationReader) cutArguments(kind Kind, words []word) (args, rest []wo
 func (r *operationReader) readArguments(o *Op, key word, values []word) error {
 	hasUnknownValue := slices.ContainsFunc(values, func(w word) bool { return w.is("?") })
 	if key.is("?") || (hasUnknownValue && o.Kind != Put) {
-		return fmt.Errorf("only a result, or the value of a Put without a version, can be ?: write it like %s", r.example(o.Kind))
+		return fmt.Errorf("only a result, or the value of a Put without a version, can be `?`: write it like %s", r.example(o.Kind))
 	}
 
 	o.Key = key.text
@@ -122,10 +127,13 @@ func (r *operationReader) readResult(o *Op, words []word) error {
 	switch {
 	case len(words) == 0 && (!hasResult || o.Pending()):
 		return nil
+	case len(words) == 0 && o.Kind == VersionedPut: // "put x 1,300"
+		return fmt.Errorf("%s has a version, so it needs a result: write it like %s. If its value has spaces or commas, put the value in quotes",
+			o.invocation(), r.example(o.Kind))
 	case len(words) == 0:
 		return fmt.Errorf("%s has a reply, but no result: write it like %s", o.invocation(), r.example(o.Kind))
 	case o.Pending():
-		return fmt.Errorf("%s has no end, so it cannot have the result %s: give it an end, or remove the result", o.invocation(), quoteExcerpt(words[0].text))
+		return fmt.Errorf("%s got no reply, so it cannot have the result %s: give it an end, or remove the result", o.invocation(), quoteExcerpt(words[0].text))
 	}
 
 	read := r.readWriteResult
@@ -134,7 +142,7 @@ func (r *operationReader) readResult(o *Op, words []word) error {
 	}
 	rest, err := read(o, words[0], words[1:])
 	if err == nil && len(rest) > 0 {
-		return fmt.Errorf("found %s after %s: put a value with blanks or commas in quotes, and begin a remark with #", quoteExcerpt(rest[0].text), o)
+		return fmt.Errorf("found %s after %s: if a value has spaces or commas, put it in quotes; if this is a comment, begin it with #", quoteExcerpt(rest[0].text), o)
 	}
 	return err
 }
@@ -146,7 +154,7 @@ func (r *operationReader) readGetResult(o *Op, result word, rest []word) ([]word
 		return rest, nil
 	}
 	isValue := result.quoted || result.value() == "" || strings.ContainsFunc(result.text, alphanumeric)
-	if !isValue || result.isAnyOf(errorWords) {
+	if !isValue {
 		return nil, r.impossibleResult(o, result)
 	}
 
@@ -181,7 +189,7 @@ func (r *operationReader) readWriteResult(o *Op, result word, rest []word) ([]wo
 			}
 		}
 	case o.Kind == Put && result.isAnyOf("errversion errnokey errmaybe"):
-		return nil, fmt.Errorf("%s needs the version of the Put: write it like %s", result.text, r.example(VersionedPut))
+		return nil, fmt.Errorf("only a Put with a version can return %s: write it like %s", result.text, r.example(VersionedPut))
 	default:
 		return nil, r.impossibleResult(o, result)
 	}
@@ -189,8 +197,43 @@ func (r *operationReader) readWriteResult(o *Op, result word, rest []word) ([]wo
 }
 
 func (r *operationReader) impossibleResult(o *Op, result word) error {
-	return fmt.Errorf("%s cannot have the result %s: write it like %s. Without a reply, %s",
+	return fmt.Errorf("%s cannot have the result %s: write it like %s. If it failed or got no reply, remove the result, and %s",
 		o.invocation(), quoteExcerpt(result.text), r.example(o.Kind), r.noReplyAdvice())
+}
+
+// errorName matches the usual names of error constants, such as ErrWrongLeader and ERR_NOT_LEADER.
+var errorName = regexp.MustCompile(`^(Err\p{Lu}|ERR_)`)
+
+func namesError(w word) bool {
+	w.text = trimPunctuation(w.text)
+	return w.isAnyOf(errorWords) || (!w.quoted && errorName.MatchString(w.text))
+}
+
+// checkErrorResults rejects a Get that returns an error such as ErrWrongLeader, unless the history writes that word as
+// a value. Call it after parsing all operations and initial values.
+func (r *operationReader) checkErrorResults() error {
+	for _, get := range r.errorResults {
+		if o := &r.history.Ops[get]; !isWritten(r.history, get) {
+			return fmt.Errorf("line %d: %w", o.Line, r.impossibleResult(o, word{text: o.Result}))
+		}
+	}
+	return nil
+}
+
+// isWritten reports whether a Get's result is an initial or written value, or is made of such values.
+func isWritten(h *History, get int) bool {
+	o := &h.Ops[get]
+	value := trimPunctuation(o.Result)
+	writesValue := func(write Op) bool { return trimPunctuation(write.Value) == value }
+	if h.initial[o.Key].value == value || slices.ContainsFunc(h.Ops, writesValue) {
+		return true
+	}
+	e := newExplainer(h, o.Key)
+	if e == nil {
+		return false
+	}
+	chains, _ := chainSearch{explainer: e, mayRepeat: true}.run(get)
+	return len(chains) > 0
 }
 
 // example returns valid syntax for the given kind, for use in error messages.
@@ -210,9 +253,9 @@ func (r *operationReader) example(kind Kind) string {
 // noReplyAdvice explains how to write a pending operation in this history's format.
 func (r *operationReader) noReplyAdvice() string {
 	if r.history.Diagram {
-		return "it ends in ... instead of a bar, like `|--Wx1--...`"
+		return "replace its closing bar with ..., like `|--Wx1--...`"
 	}
-	return "its end is -"
+	return "write - as its end"
 }
 
 // expandShortForm replaces words[0] with its parts if it's a short form. words must not be empty.
@@ -263,7 +306,7 @@ func (r *operationReader) checkWordlikeForms() error {
 			return fmt.Errorf("line %d: %w", o.Line, unknownVerb(form.text))
 		}
 		if i == 0 {
-			r.history.noteReading("a key in a short form has one letter, so %s is %s.", form.text, o)
+			r.history.noteReading("in the short notation, a key has one letter, so %s is read as %s.", form.text, o)
 		}
 	}
 	return nil
@@ -283,7 +326,7 @@ func isVerb(w word) bool {
 func unknownVerb(text string) error {
 	end := strings.IndexFunc(text, func(r rune) bool { return !alphanumeric(r) && r != '?' })
 	if end > 0 && isUnmistakableShortForm(word{text: text[:end]}) {
-		return fmt.Errorf("found %s after %s: write a value with signs like `put x \"1.5\"`. In a diagram, an operation ends with |, or with ... if it has no reply",
+		return fmt.Errorf("found %s after %s: if the value has punctuation, write it like `put x \"1.5\"`. In a diagram, an operation must end with |, or with ... if it has no reply",
 			quoteExcerpt(text[end:]), text[:end])
 	}
 	return fmt.Errorf("found %s, but the operations are get, put, append and cas, or short forms like Wx1, Rx1 and Ax1", quoteExcerpt(text))

@@ -1,6 +1,7 @@
 package history
 
 import (
+	"cmp"
 	"errors"
 	"fmt"
 	"strings"
@@ -44,7 +45,7 @@ func (r *reader) readAll(all []string) (*History, error) {
 			return nil, fmt.Errorf("line %d: %w", i+1, err)
 		}
 		if len(r.history.Ops) > r.options.opLimit {
-			return nil, fmt.Errorf("line %d: a history has at most %d operations", i+1, r.options.opLimit)
+			return nil, fmt.Errorf("line %d: a history can have at most %d operations", i+1, r.options.opLimit)
 		}
 		if n, found := r.textBelowFirstOperation(); found && len(r.history.Ops) > before {
 			// Text between operations may be a malformed operation, or the title of a second history.
@@ -52,7 +53,7 @@ func (r *reader) readAll(all []string) (*History, error) {
 		}
 	}
 	if len(r.history.Ops) == 0 {
-		return nil, errors.New("there is no operation: write each like " + syntaxExamples)
+		return nil, errors.New("no operations were found: write each one like " + syntaxExamples)
 	}
 
 	if !r.history.Diagram {
@@ -70,7 +71,7 @@ func (r *reader) readAll(all []string) (*History, error) {
 		}
 	}
 	r.history.lateAssignment = r.initials.readAssignments(all, r.options.acceptsLateInitial)
-	return r.history, r.operations.checkWordlikeForms()
+	return r.history, cmp.Or(r.operations.checkWordlikeForms(), r.operations.checkErrorResults())
 }
 
 // textBelowFirstOperation returns the number of the last ignored line, if an operation precedes it.
@@ -83,13 +84,13 @@ func (r *reader) textBelowFirstOperation() (number int, found bool) {
 }
 
 func notAnOperation(line string) error {
-	return fmt.Errorf("found %s, but expected an operation like %s. Begin a remark with #", quoteExcerpt(strings.TrimSpace(line)), syntaxExamples)
+	return fmt.Errorf("found %s, but expected an operation like %s. If this is a comment, begin it with #", quoteExcerpt(strings.TrimSpace(line)), syntaxExamples)
 }
 
 // readLine adds a line's operations or initial values, or records it in ignoredLines.
 func (r *reader) readLine(number int, line string) error {
 	if len(line) > maxLine {
-		return fmt.Errorf("a line has at most %d bytes", maxLine)
+		return fmt.Errorf("a line can have at most %d bytes", maxLine)
 	}
 	words, quotesClosed := cells(line)
 	onlyComment := (len(words) == 0 && quotesClosed) || strings.HasPrefix(strings.TrimSpace(line), "//")
@@ -99,9 +100,8 @@ func (r *reader) readLine(number int, line string) error {
 	if err := checkCharacters(line, words); err != nil {
 		return err
 	}
-	if text := isoTimeOfRow(line); text != "" {
-		return fmt.Errorf("the time %s is in ISO format, which isn't supported: write each time as one number, "+
-			"such as a Unix time, like `c1 1735729200 1735729200.5 put x 1`", quoteExcerpt(text))
+	if err := checkTimeNotation(line); err != nil {
+		return err
 	}
 
 	saysInitial := wordAt(words, 0).isAnyOf(initialWords)
@@ -146,7 +146,7 @@ func (r *reader) readTableRow(number int, line string, words []word) error {
 	client := words[clientColumn].text
 	if isTime(wordAt(words, operationColumn)) {
 		return fmt.Errorf("found more than two numbers after the client %s, but expected a start and an end, like `c1 0 4.5 put x 1`: "+
-			"remove other columns, and blanks in a name", quoteExcerpt(client))
+			"remove other columns, and any spaces inside a name or a number", quoteExcerpt(client))
 	}
 
 	times, err := readInterval(words[startColumn], words[endColumn])
@@ -162,7 +162,7 @@ func (r *reader) readTableRow(number int, line string, words []word) error {
 	return r.operations.addOperation(o, words[operationColumn:])
 }
 
-var errTableAndDiagram = errors.New("a history is either a table or a diagram, because their times have different units")
+var errTableAndDiagram = errors.New("a history must be either a table or a diagram, not both, because their times have different units")
 
 // checkCharacters rejects control characters, and half-open intervals, whose brackets the tokenizer would silently
 // drop.
@@ -171,7 +171,7 @@ func checkCharacters(line string, words []word) error {
 		return fmt.Errorf("%s has a control character: save the file as plain text", quoteExcerpt(line))
 	}
 	if isHalfOpen(line) && isTableRow(words) {
-		return errors.New("an interval must include both ends: write [0,2) like `c1 0 1.9 put x 1`")
+		return errors.New("an interval must include both ends: move the open end inwards, but not past any other time, like `c1 0 1.999 put x 1` for [0,2)")
 	}
 	return nil
 }

@@ -23,7 +23,7 @@ const (
 	emptyWords  = "nil null none empty ⊥ ∅ ε errnokey"
 	neverWords  = "- -- – — − ∞ inf never ... …"
 	clientWords = "client process thread user node"
-	errorWords  = "timeout error errmaybe errversion - – — ... …"
+	errorWords  = "timeout timedout error errmaybe errversion errtimeout errwrongleader wrongleader notleader"
 )
 
 // oneOf reports whether s is in the space-separated list, ignoring case.
@@ -114,7 +114,7 @@ func readQuoted(text []rune) (content string, length int, closed bool) {
 	return "", 0, false
 }
 
-var errQuote = errors.New("a quote is not closed")
+var errQuote = errors.New("a closing quote is missing")
 
 func isDigits(s string) bool { return s != "" && strings.Trim(s, "0123456789") == "" }
 

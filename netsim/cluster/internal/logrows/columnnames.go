@@ -36,18 +36,28 @@ func checkHeading(head, firstLog *row) error {
 // sharesDelimiter reports whether head uses the same cell delimiter as firstLog and isn't a sentence.
 func sharesDelimiter(head, firstLog *row) bool {
 	at := strings.IndexAny(head.text, tableDelimiters)
-	isSentence := containsAny(head.text, ".", "?", ":")
+	isSentence := containsAny(head.text, ".", "?", ":") || anyInList(tokens(head.text), "is are has have these their")
 	return at >= 0 && strings.Contains(firstLog.text, head.text[at:at+1]) && !isSentence
 }
 
 // checkTitle checks the text directly above the logs, if it seems to name columns, as "Server  Term  Log" does.
 func checkTitle(title, firstLog *row) error {
+	// A comma doesn't make a heading of "Homework, 3" or "Raft, spring 2024".
+	words := slices.DeleteFunc(tokens(title.text), hasTitleWord)
+	hasNumber := slices.ContainsFunc(words, func(word string) bool { return !hasLetter(word) })
+	namesColumn := slices.ContainsFunc(words, func(word string) bool {
+		name, _ := cutDigits(word)
+		return namesVariable(word) || inList(name, entryNames+" server node")
+	})
+	if !namesColumn && (hasNumber || hasTitleWord(title.text)) {
+		return nil
+	}
 	if sharesDelimiter(title, firstLog) {
 		return checkHeading(title, firstLog)
 	}
 
 	const maxNames = 6 // a longer line is a sentence
-	words := tokens(title.text)
+	words = tokens(title.text)
 	if len(words) > maxNames || !anyInList(words, "server node log") {
 		return nil
 	}
@@ -71,7 +81,7 @@ func checkTitle(title, firstLog *row) error {
 //	Server | Role | Log    server            role log      the column "role" has no entries
 //	Server Term Log        server term log                 the column "term" has no entries
 func checkNames(head *row, overLabels, overEntries []string) error {
-	const noEntries = "the column %.20q has no entries: remove it. Write a current term " + termExample
+	const noEntries = "the column %.20q doesn't seem to hold log entries: remove it. A current term goes in the label, " + termExample
 	if i := slices.IndexFunc(overLabels, namesVariable); i >= 0 {
 		return head.errorf(noEntries, overLabels[i])
 	}
@@ -87,7 +97,7 @@ func checkNames(head *row, overLabels, overEntries []string) error {
 		}
 	}
 	if indexes != nil && !countsUp(indexes) {
-		return head.errorf("the indexes count from 1: write whole logs, like `S1: 1 1 2`")
+		return head.errorf("indexes must start at 1: write the whole logs, like `S1: 1 1 2`")
 	}
 	return nil
 }

@@ -62,7 +62,7 @@ func readFirstRow(table []row) firstRow {
 // affect whether the logs are possible.
 func (f *firstRow) checkFirstIndex() error {
 	if first, _ := firstIndex(&f.row); first != 1 {
-		return f.row.errorf("this heading starts at index %d, but the indexes count from 1: write whole logs, like `S1: 1 1 2`", first)
+		return f.row.errorf("this heading starts at index %d, but indexes must start at 1: write the whole logs, like `S1: 1 1 2`", first)
 	}
 	return nil
 }
@@ -80,7 +80,7 @@ func (f *firstRow) warning(logs []row) string {
 	case f.isHeading:
 		return subject + fmt.Sprintf(" a heading. If it is a server's log, label it `S%d:`.", lowestUnusedNumber(logs))
 	case first != 1:
-		return subject + " a server's log. If it is a heading, write whole logs, from index 1."
+		return subject + " a server's log. If it is a heading, write the whole logs, from index 1."
 	}
 	return subject + " a server's log. If it is a heading, label it `index:`."
 }
@@ -192,7 +192,7 @@ func standsApart(head *row, rest []row) bool {
 		return true
 	case !spansColumns(head, rest):
 		return false
-	case othersAreServers && csvLabel.MatchString(strings.TrimSpace(head.text)): // CSV files usually have a heading
+	case othersAreServers && head.hasCSVLabel(): // CSV files usually have a heading
 		return true
 	case allOfKind(rest, numbered), allOfKind(rest, lettered):
 		return slices.ContainsFunc(rest, func(r row) bool { return r.number == 1 })

@@ -2,6 +2,7 @@ package logrows
 
 import (
 	"fmt"
+	"regexp"
 	"slices"
 	"strings"
 )
@@ -11,20 +12,41 @@ import (
 
 // splitRows returns the text's rows and, separately, its empty lines. It drops comments and horizontal rules.
 func splitRows(text string) (rows, empty []row, err error) {
-	if beginTabular.MatchString(text) {
-		return latexRows(text), nil, nil
-	}
-	oneLine := strings.Join(strings.Fields(strings.Map(normalize, text)), " ")
-	if inner, ok := strings.CutPrefix(oneLine, "["); ok && strings.HasPrefix(strings.TrimSpace(inner), "[") {
-		rows, err = nestedListRows(strings.TrimSuffix(inner, "]"))
+	if beginsEnvironment.MatchString(text) {
+		rows, err = latexRows(text)
 		return rows, nil, err
 	}
+	var lines []string
+	for line := range strings.Lines(text) {
+		content, _, _ := strings.Cut(line, "#")
+		lines = append(lines, strings.Map(normalize, content))
+	}
+	plain := strings.Join(lines, "\n")
+	at := beginsNestedList.FindStringIndex(plain)
+	if at == nil {
+		rows, empty = lineRows(text)
+		return rows, empty, nil
+	}
 
+	linesAbove := strings.Count(plain[:at[0]], "\n")
+	titles, _ := lineRows(strings.Join(strings.Split(text, "\n")[:linesAbove], "\n"))
+	list := strings.Join(strings.Fields(plain[at[0]:]), " ")
+	rows, err = nestedListRows(strings.TrimSuffix(list[1:], "]"), linesAbove+1)
+	return append(titles, rows...), nil, err
+}
+
+// lineRows is splitRows for a text with one row in each line.
+func lineRows(text string) (rows, empty []row) {
 	hasHashHeading := false
+	titles := 0 // the rows above the first one with a bar, which can't belong to a Markdown table
 	for i, line := range slices.Collect(strings.Lines(text)) {
 		r := newRow(line)
 		r.line = i + 1
 		r.belowHashHeading = hasHashHeading
+		if titles == len(rows)-1 && !strings.Contains(rows[titles].text, "|") {
+			titles++
+		}
+		tableRows := len(rows) - titles
 		onlyComment := r.trimmed == "" && !isEmpty(line) // r.trimmed excludes the comment
 		switch {
 		case onlyComment, strings.HasPrefix(r.trimmed, "```"): // skip comments and Markdown fences
@@ -33,25 +55,27 @@ func splitRows(text string) (rows, empty []row, err error) {
 			hasHashHeading = hasHashHeading || (len(numbers) > 1 && countsUp(numbers)) // "#1" may number a question
 		case isEmpty(r.trimmed):
 			empty = append(empty, r)
-		case isTableRule(r.trimmed, len(rows)): // "|---|---|" marks the first row as a possible heading
-			if len(rows) == 1 && strings.ContainsAny(r.trimmed, "|│") {
-				rows[0].aboveTableRule = true
+		case isTableRule(r.trimmed, tableRows): // "|---|---|" marks the first row as a possible heading
+			if tableRows == 1 && strings.ContainsAny(r.trimmed, "|│") {
+				rows[len(rows)-1].aboveTableRule = true
 			}
 		default:
 			rows = append(rows, r)
 		}
 	}
-	return rows, empty, nil
+	return rows, empty
 }
 
-// nestedListRows parses a list of lists whose outer brackets have been removed.
-func nestedListRows(text string) (rows []row, err error) {
+var beginsNestedList = regexp.MustCompile(`(?m)^[ \t]*\[\s*\[`)
+
+// nestedListRows parses a list of lists whose outer brackets have been removed. It begins in the given line.
+func nestedListRows(text string, line int) (rows []row, err error) {
 	var firsts []string
 	for text = strings.Trim(text, " ,"); text != ""; text = strings.Trim(text, " ,") {
 		cells, rest, closed := strings.Cut(text, "]")
-		r := row{line: 1, cells: cells}
+		r := row{line: line, cells: cells}
 		if !closed || strings.LastIndex(cells, "[") != 0 {
-			return nil, r.errorf("a list of logs is like `[[1,1,2],[1,1],[1]]`")
+			return nil, r.errorf("write a list of logs like `[[1,1,2],[1,1],[1]]`")
 		}
 		if words := r.words(); len(words) == 2 {
 			firsts = append(firsts, words[0])
@@ -60,7 +84,7 @@ func nestedListRows(text string) (rows []row, err error) {
 	}
 	// [[1,1],[2,1],[3,2]] could also be a single log, with an index before each term.
 	if len(rows) > 1 && len(firsts) == len(rows) && countsUp(firsts) {
-		return nil, rows[0].errorf("these can be logs, or pairs of index and term: write a row of terms for each server, like `S1: 1 1 2`")
+		return nil, rows[0].errorf("these could be logs, or pairs of index and term: write a row of terms for each server, like `S1: 1 1 2`")
 	}
 	return rows, nil
 }
@@ -101,7 +125,7 @@ func placeEmptyRows(rows, empty []row) (all []row, remarks []string) {
 		remarks = append(remarks, fmt.Sprintf("A row of empty cells, as in line %d, is a server with an empty log.", servers[0]))
 	}
 	if gaps != nil {
-		remarks = append(remarks, fmt.Sprintf("The empty line %d is no server: write `-` for an empty log.", gaps[0]))
+		remarks = append(remarks, fmt.Sprintf("Line %d is empty, so it doesn't count as a server. Write `-` for an empty log.", gaps[0]))
 	}
 	return rows, remarks
 }
