@@ -1,6 +1,7 @@
 package judge
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 	"strings"
@@ -27,7 +28,8 @@ import (
 //	matchIndex    nothing; it's only for evidence     together with nextIndex
 //
 // A field can agree with the messages and still be misread, so commitIsAhead and offset.go also compare commitIndex and
-// the log with applyCh. currentTerm is also erased if a restarted server replies with a term that the field has lost.
+// the log with applyCh. currentTerm is also erased if a restarted server replies with a term that the field has lost,
+// and the log if it may end before its slice does (logend.go).
 
 // agreement counts how often the probe's reading of a field agrees with the messages.
 type agreement struct{ agree, differ int }
@@ -259,6 +261,10 @@ func eraseDoubtfulFields(events []tape.Event) erasure {
 		f.commit.add(false)
 		f.relativeCommit.add(false)
 		warnings = append(warnings, notJudged(commitAheadReason))
+	}
+	if doubt := doubtLogEnd(events); doubt != "" {
+		f.logBeforeSnapshot.add(false)
+		f.logConflict = cmp.Or(f.logConflict, doubt)
 	}
 
 	var states []*tape.State
