@@ -22,6 +22,12 @@ const selectingSend = `for sent := false; !sent; {
 				time.Sleep(time.Millisecond)
 			}
 		}
+	case "retry-on-timeout":
+		select {
+		case out <- m:
+			sent = true
+		case <-time.After(100 * time.Millisecond):
+		}
 	case "drop-on-signal", "retry-on-signal":
 		signal := make(chan bool, 1)
 		if m.CommandIndex%5 == 0 {
@@ -47,6 +53,8 @@ func TestASelectOnApplyChIsBlamedOnlyIfItDropsAMessage(t *testing.T) {
 		{"retry-on-signal", "", "", ""},
 		{"retry", "new-sequence", judge.ServiceLayer, ""},
 		{"retry-on-signal", "unsaved-sessions", judge.ServiceLayer, ""},
+		{"retry", "blocked-applier", judge.ServiceLayer, ""},
+		{"retry-on-timeout", "blocked-applier", judge.ServiceLayer, ""},
 		{"drop", "", judge.RaftLayer, "// with a default"},
 		{"drop-on-signal", "", judge.RaftLayer, "// with a signal"},
 	} {
@@ -66,5 +74,30 @@ func TestASelectOnApplyChIsBlamedOnlyIfItDropsAMessage(t *testing.T) {
 		if layer != c.layer || strings.Contains(evidence, blame) != (c.line != "") {
 			t.Errorf("got the layer %q and %s, want %+v", layer, evidence, c)
 		}
+	}
+}
+
+func TestOurRaftTestsNameTheSelectThatDropsAMessage(t *testing.T) {
+	dir := edited(t, "out <- m //", selectingSend)
+	r := variant(t, dir, "raft", "agreement", snapshotTest)
+
+	for design, line := range map[string]string{
+		"retry": "", "retry-on-signal": "", "retry-on-timeout": "", "drop": "// with a default", "drop-on-signal": "// with a signal",
+	} {
+		t.Setenv("SEND", design)
+		_, o := searched(t, r)
+		if (o != nil) != (line != "") {
+			t.Errorf("%s: got a failure %v, want %v", design, o != nil, line != "")
+			continue
+		}
+		if o == nil {
+			continue
+		}
+
+		blame := "its select takes another branch: " + positionOf(t, dir, "raft/raft.go", line)
+		if evidence := fmt.Sprint(o.Failure.Finding.Format()); o.rule() != judge.ApplyOrder || !strings.Contains(evidence, blame) {
+			t.Errorf("%s: got %s, want %q", design, evidence, blame)
+		}
+		expectPlayback(t, r, o)
 	}
 }

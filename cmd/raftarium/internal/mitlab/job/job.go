@@ -153,8 +153,9 @@ const (
 	// SenderRemark says that index N is skipping ahead while several goroutines may be sending on applyCh. The payload
 	// is one sender's go statement.
 	SenderRemark = "sender "
-	// UnsentRemark retracts the server's last Apply or Restore of index N, because its select took another branch.
-	UnsentRemark = "unsent"
+	// UnsentRemark says that a select took another branch instead of sending index N on applyCh. In a service test, it
+	// retracts the server's last Apply or Restore of that index. In our Raft-only tests, the payload is the send's site.
+	UnsentRemark = "unsent "
 	// OutdatedRemark says that the server's state changed under a lock that's still held. The payload is the Lock
 	// call's site.
 	OutdatedRemark = "outdated "

@@ -29,6 +29,19 @@ type applyChannel struct {
 	restored          bool          // the service has received a snapshot
 	senders           []*tape.Event // remarks naming the go statements of competing senders
 	lastAppliedAtBoot int           // lastApplied right after Make, or 0
+	unsent            []*tape.Event // the remarks on messages that a select didn't send
+	followsDrop       bool          // the last command skipped such a message
+}
+
+// droppedBefore returns the remark on the first message before index that a select didn't send and that the service
+// still lacks, or nil.
+func (ch *applyChannel) droppedBefore(index int) *tape.Event {
+	for _, remark := range ch.unsent {
+		if ch.appliedUpTo < remark.N && remark.N < index {
+			return remark
+		}
+	}
+	return nil
 }
 
 func (a *applies) onBoot(e *tape.Event) { a.channels[e.Server] = applyChannel{} }
@@ -39,6 +52,8 @@ func (a *applies) onRemark(e *tape.Event) {
 		a.channels[e.Server].lastAppliedAtBoot = e.N
 	case strings.HasPrefix(e.Text, job.SenderRemark):
 		a.channels[e.Server].senders = append(a.channels[e.Server].senders, e)
+	case strings.HasPrefix(e.Text, job.UnsentRemark):
+		a.channels[e.Server].unsent = append(a.channels[e.Server].unsent, e)
 	}
 }
 
@@ -52,7 +67,9 @@ func (a *applies) onApply(e *tape.Event) {
 		a.first[e.N] = e
 	}
 	ch := &a.channels[e.Server]
+	ch.followsDrop = ch.droppedBefore(e.N) != nil
 	ch.appliedUpTo = max(ch.appliedUpTo, e.N)
+	ch.unsent = filter(ch.unsent, func(remark *tape.Event) bool { return remark.N > ch.appliedUpTo })
 	ch.commands++
 }
 
@@ -81,15 +98,20 @@ func (a *applies) differentCommandsViolation(first, second *tape.Event) *job.Fin
 	return violationAt(second.N, StateMachineSafety, "§5.4.3", text, evidence...)
 }
 
-// checkNoGap checks that e doesn't skip an index. If several goroutines were about to send on applyCh, the evidence
-// cites their go statements.
+// checkNoGap checks that e doesn't skip an index. The evidence cites a select that didn't send a skipped index, and
+// the go statements of any goroutines that were competing to send on applyCh.
 func (a *applies) checkNoGap(e *tape.Event) *job.Finding {
 	ch := &a.channels[e.Server]
 	if !a.inOrder || e.N <= ch.appliedUpTo+1 {
 		return nil
 	}
 
-	evidence := []job.Line{applyFact(e)}
+	var evidence []job.Line
+	if remark := ch.droppedBefore(e.N); remark != nil {
+		const text = "doesn't send index %d on applyCh, because its select takes another branch"
+		evidence = append(evidence, serverFact(remark, siteOfRemark(remark).String(), text, remark.N))
+	}
+	evidence = append(evidence, applyFact(e))
 	for _, remark := range ch.senders {
 		if remark.N == e.N {
 			const text = "several goroutines send on applyCh, and can overtake each other; this go statement starts one"

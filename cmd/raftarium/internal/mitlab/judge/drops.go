@@ -25,7 +25,7 @@ func unsentMessages(events []tape.Event) map[*tape.Event]bool {
 			offered[k] = e
 		case e.Kind == tape.Remark && strings.HasPrefix(e.Text, job.GroupRemark):
 			group = e.N
-		case e.Kind == tape.Remark && e.Text == job.UnsentRemark && offered[k] != nil:
+		case e.Kind == tape.Remark && strings.HasPrefix(e.Text, job.UnsentRemark) && offered[k] != nil:
 			unsent[offered[k]] = true
 		}
 	}

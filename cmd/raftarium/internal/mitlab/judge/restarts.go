@@ -112,6 +112,9 @@ func (r *restarts) cause(failure *tape.Event, rule string) *job.Line {
 	}
 	s := &r.cluster.servers[failure.Server]
 	ch := &r.applies.channels[failure.Server]
+	if rule == ApplyOrder && ch.followsDrop {
+		return nil // the select explains the gap
+	}
 	snapshotEnd := s.logBeforeCrash.Base
 	gapAfterRestart := rule == ApplyOrder && s.stateBeforeCrash != nil && ch.commands == 1
 

@@ -71,17 +71,19 @@ func Offer[T any](ch chan<- T) func(T) T {
 
 func init() { turn.OnUnsent = withdrawOffer }
 
-// withdrawOffer records that a select took another branch instead of sending a message on applyCh. Offer has already
-// put that message on the tape, because it runs before the select chooses. Only a service's diagnosis needs the
-// correction: the Raft checks apply to every message that Raft tried to send.
+// withdrawOffer records that a select took another branch instead of sending a message on applyCh. In a service test,
+// Offer has already put that message on the tape, because it runs before the select chooses. In our Raft-only tests,
+// the remark explains a later gap. The course's Raft tests have no use for it.
 func withdrawOffer(ch, value reflect.Value) {
 	inc := currentServer()
-	if inc == nil || ch.UnsafePointer() != inc.applyCh || !thisJob.Service {
+	isCourseRaftTest := thisJob.Course && !thisJob.Service
+	if inc == nil || ch.UnsafePointer() != inc.applyCh || isCourseRaftTest {
 		return
 	}
 	if m := readApply(value); m.isCommand || m.isSnapshot {
 		mu.Lock()
 		defer mu.Unlock()
-		inc.recordOnApplyCh(tape.Event{Kind: tape.Remark, N: m.index, Text: job.UnsentRemark}, site{})
+		text := job.UnsentRemark + inc.applySites.take(m).String()
+		inc.recordOnApplyCh(tape.Event{Kind: tape.Remark, N: m.index, Text: text}, site{})
 	}
 }
