@@ -185,7 +185,7 @@ func typeFits(f job.Field, t reflect.Type) bool {
 	case job.OK, job.PreVote:
 		return t.Kind() == reflect.Bool
 	case job.Role:
-		return isInteger(t) || t.Kind() == reflect.String
+		return isInteger(t) || t.Kind() == reflect.String || isAtomicValue(t)
 	case job.Command:
 		return t.Kind() == reflect.Interface
 	}

@@ -80,6 +80,12 @@ func (need neededField) advice(t reflect.Type) (text string, mappings []string) 
 	unused := unusedFields(t, need.field)
 	text = fmt.Sprintf("checks that need %s, because ", need.meaning)
 
+	// The student has named a field with --field, so other fields are of no interest.
+	if i := slices.IndexFunc(unused, need.isMappedTo); i >= 0 {
+		return need.adviceOnType(t, unused[i])
+	}
+	namesake := slices.IndexFunc(unused, func(f namedField) bool { return need.field.Matches(f.name()) && !need.accepts(f.typ) })
+
 	// Some fields have the right type, but an unusual name.
 	if candidates := need.candidates(unused); len(candidates) > 0 {
 		listed := candidates[:min(len(candidates), mostCandidates)]
@@ -90,21 +96,40 @@ func (need neededField) advice(t reflect.Type) (text string, mappings []string) 
 		if len(candidates) > mostCandidates {
 			list += fmt.Sprintf(" and %d more", len(candidates)-mostCandidates)
 		}
-		return text + fmt.Sprintf("lab cannot tell which field of %s this is.\n  These could fit: %s.", t.Name(), list), mappings
+
+		text += fmt.Sprintf("lab can't tell which field of %s holds it.", t.Name())
+		if namesake >= 0 {
+			text += "\n  " + need.describeType(t, unused[namesake])
+		}
+		return text + fmt.Sprintf("\n  These could fit: %s.", list), mappings
 	}
 
-	// A field has the right name, but a type that the probe cannot read.
-	for _, f := range unused {
-		if !need.field.Matches(f.name()) {
-			continue
-		}
-		if entry := entryType(f.typ); need.field == job.Log && entry != nil {
-			return needEntryTerm.advice(entry) // the log is fine, but its entries' term field wasn't found
-		}
-		return text + fmt.Sprintf("%s.%s has the type %s.\n  lab can read only %s, so --field does not help.", t.Name(), f.path, f.typ, need.readableTypes), nil
+	if namesake >= 0 {
+		return need.adviceOnType(t, unused[namesake])
 	}
+	return text + fmt.Sprintf("%s has no field that could fit.\n  lab can read only %s, so --field won't help.", t.Name(), need.readableTypes), nil
+}
 
-	return text + fmt.Sprintf("%s has no field that could fit.\n  lab can read only %s, so --field does not help.", t.Name(), need.readableTypes), nil
+// isMappedTo reports whether --field gives f the needed meaning, although the probe can't read its type. The caller
+// holds mu.
+func (need neededField) isMappedTo(f namedField) bool {
+	namesField := func(m job.Mapping) bool {
+		return m.Meaning == need.meaning && strings.HasSuffix("."+f.path, "."+m.Name)
+	}
+	return slices.ContainsFunc(thisJob.Fields, namesField) && !need.accepts(f.typ)
+}
+
+// adviceOnType is advice for when f is the needed field of t, but has a type that the probe can't read. The caller
+// holds mu.
+func (need neededField) adviceOnType(t reflect.Type, f namedField) (text string, mappings []string) {
+	if entry := entryType(f.typ); need.field == job.Log && entry != nil {
+		return needEntryTerm.advice(entry) // the log is fine, but its entries' term field wasn't found
+	}
+	return fmt.Sprintf("checks that need %s, because of the field's type, so --field won't help.\n  %s", need.meaning, need.describeType(t, f)), nil
+}
+
+func (need neededField) describeType(t reflect.Type, f namedField) string {
+	return fmt.Sprintf("%s.%s has the type %s, but lab can read only %s.", t.Name(), f.path, f.typ, need.readableTypes)
 }
 
 // entryType returns the element type if t is a slice of structs, or nil.

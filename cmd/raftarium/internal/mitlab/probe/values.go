@@ -7,6 +7,7 @@ import (
 	"slices"
 	"strconv"
 	"strings"
+	"sync/atomic"
 
 	"raftarium/cmd/raftarium/internal/mitlab/job"
 	"raftarium/netsim/cluster/recording/tape"
@@ -47,6 +48,8 @@ func readInt(v reflect.Value) int {
 
 // isInteger reports whether readInt supports t.
 func isInteger(t reflect.Type) bool { return readInt(reflect.Zero(t)) == 0 }
+
+func isAtomicValue(t reflect.Type) bool { return t == reflect.TypeFor[atomic.Value]() }
 
 func isBytes(v reflect.Value) bool {
 	return v.Kind() == reflect.Slice && v.Type().Elem().Kind() == reflect.Uint8
