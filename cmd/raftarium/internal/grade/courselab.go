@@ -77,7 +77,10 @@ func (b *builder) gradeLab(ctx context.Context, o Options, labTask *task) ([]lab
 	b.cache.fill(ctx, labExercise, func(ctx context.Context) error { return tree.FillCache(ctx, b.temp) })
 	out := filepath.Join(o.Scenarios, filepath.FromSlash(labTask.submission.Name), labTask.name)
 	report, err := b.testLab(ctx, o, tree, mitlab.NamesOf(labTests(labTask.name)), o.Seeds, out)
-	if _, ok := errors.AsType[*build.CompileError](err); ok {
+	if failed, ok := errors.AsType[*build.CompileError](err); ok {
+		if failed.Ours { // the code compiles with go test, so a zero would be wrong
+			labTask.ungradedTests = mitlab.NamesOf(labTests(labTask.name))
+		}
 		return labResults(labTask.name, err.Error()), nil
 	} else if err != nil {
 		return nil, err

@@ -157,3 +157,40 @@ func TestTheStandardPackagesOfALabCompile(t *testing.T) {
 		t.Error(err)
 	}
 }
+
+func TestASubmissionInsideTheTeachersLabIsNotGradedOnTheTeachersRaft(t *testing.T) {
+	teacher := filepath.Join(t.TempDir(), "src")
+	ann := filepath.Join(teacher, "download", "ann")
+	for _, dir := range []string{teacher, filepath.Join(ann, "src")} {
+		if err := os.CopyFS(dir, os.DirFS("../mitlab/testdata/small")); err != nil {
+			t.Fatal(err)
+		}
+	}
+	tree, err := build.Find(open(t, ann).lab)
+	if err != nil || filepath.Base(filepath.Dir(tree.Root)) != "ann" {
+		t.Errorf("got the lab %+v (%v), want Ann's", tree, err)
+	}
+
+	for _, upload := range []string{"report.pdf", "raft/raft.go", "exercises/" + election + "/node.go"} {
+		dir := filepath.Join(teacher, "download", filepath.Base(upload)+"-only")
+		write(t, filepath.Join(dir, upload), nil)
+		if found := open(t, dir); found.lab != "" {
+			t.Errorf("with only %s: got the lab %q, want none", upload, found.lab)
+		}
+	}
+}
+
+func TestALabThatOnlyOurReplacementsBreakGetsNoGrade(t *testing.T) {
+	slow.Test(t, "compiles a lab")
+	dir := copyLab(t, "ann", true)
+	write(t, filepath.Join(dir, "labrpc", "labrpc.go"), []byte(`package labrpc
+type ClientEnd struct{}
+func (*ClientEnd) Call(string, any, any) bool { return false }
+func Trace() {}`))
+	write(t, filepath.Join(dir, "raft", "trace.go"), []byte("package raft\nimport \"course/labrpc\"\nfunc init() { labrpc.Trace() }\n"))
+
+	all, _ := noted(t, Options{Dirs: []string{dir}, Exercises: []string{labExercise}, Limits: lab.DefaultLimits})
+	if s := all[0]; s.NotGraded != s.Of {
+		t.Errorf("got %s because %s, want no grade", s.Score(), s.Exercises[0].Reason)
+	}
+}

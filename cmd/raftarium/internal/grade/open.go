@@ -64,17 +64,15 @@ func (o opener) open(ctx context.Context, name string) layout {
 // 01-election and old.zip, it opens 01-election. A folder with only old.zip and new.zip is unusable.
 func (o opener) openFolder(ctx context.Context, dir string) layout {
 	found := findLayout(dir)
-	archives := archivesIn(dir)
-	hasLoose := len(looseFolders(dir)) > 0
-	// The search for a lab also looks above dir, where it may find the teacher's own.
-	foreignLab := found.lab != "" && len(archives) > 0 && !hasLoose
-	if !found.isEmpty() && !foreignLab {
+	if !found.isEmpty() {
 		if found.exercises != "" {
 			found.copies = newCopyFinder(o.root, dir).findAll(found.exercises)
 		}
 		return found.withInnerArchive(dir)
 	}
 
+	archives := archivesIn(dir)
+	hasLoose := len(looseFolders(dir)) > 0
 	if len(archives) > 1 {
 		return unusable("has %d archives, such as %q and %q", len(archives), archives[0], archives[1]).withAdvice(nameEach)
 	}
