@@ -66,11 +66,12 @@ func skipWrapper(dir string) layout {
 	return layout{exercises: dir}
 }
 
-// exercisesIn returns the exercise names present in dir. A later check reports any that are symlinks.
+// exercisesIn returns the exercise names present in dir. A later check reports any that are symlinks. A regular file
+// doesn't count, because `go build` names its executable after the exercise.
 func exercisesIn(dir string) []string {
 	return slices.DeleteFunc(exerciseNames(), func(name string) bool {
-		_, err := os.Lstat(filepath.Join(dir, name))
-		return err != nil
+		info, err := os.Lstat(filepath.Join(dir, name))
+		return err != nil || info.Mode().IsRegular()
 	})
 }
 

@@ -100,3 +100,15 @@ func TestAnUnusableSubmissionGetsItsOwnRow(t *testing.T) {
 		t.Errorf("the notes are %q", &diag)
 	}
 }
+
+func TestAnExecutableIsNotTakenForTheExercisesFolder(t *testing.T) {
+	for _, code := range []string{"node.go", "tests/exercises/" + election + "/node.go"} {
+		dir := files(t, election, code) // as after `go build`
+		archive := write(t, filepath.Join(t.TempDir(), "work.zip"), zipFolder(t, dir))
+		for _, name := range []string{dir, archive} {
+			if got := graded(t, open(t, name, election), election); got != "node.go" {
+				t.Errorf("%s in %s: got %q, want node.go", code, name, got)
+			}
+		}
+	}
+}
