@@ -90,11 +90,16 @@ func (f copyFinder) sources(folder, exercise string) []string {
 // isSkeleton reports whether a student's files are those that the exercise began with. Exercise 0 has no skeleton,
 // because its given node is a complete solution.
 func isSkeleton(source string, files []string, exercise string) bool {
+	return !strings.HasPrefix(exercise, "00") && isAsHandedOut(source, files, exercise)
+}
+
+// isAsHandedOut reports whether a student has left an exercise's files unchanged, apart from comments and layout.
+func isAsHandedOut(source string, files []string, exercise string) bool {
 	var given []string
 	for _, name := range files {
 		given = append(given, filepath.Join(source, "tests", "exercises", exercise, filepath.Base(name)))
 	}
-	return !strings.HasPrefix(exercise, "00") && sameTokens(files, given)
+	return sameTokens(files, given)
 }
 
 // sameTokens reports whether two lists of files are pairwise equal, apart from comments and layout. Unlike a

@@ -19,6 +19,9 @@ func (t *task) whyUncertain(reason string) string {
 	if reason == unchanged && t.stray != "" {
 		return fmt.Sprintf("the skeleton is unchanged, but %q is outside the exercises: move it into its folder", t.stray)
 	}
+	if reason == nothingIn(t.name) && t.stray != "" {
+		return fmt.Sprintf("there is no Go file in %s, but %q is outside the exercises: move it into its folder", t.name, t.stray)
+	}
 	if t.copies.other != "" {
 		return t.otherCopyAdvice(reason)
 	}
@@ -54,11 +57,17 @@ const solutionInMain = "has a solution in main.go, which the grader replaces: mo
 
 // allowForOtherCopy adjusts the results if points were lost and the student may have worked in another copy. With no
 // points at all, that's likely, so the exercise is left ungraded. Otherwise the copy is probably a backup, and only
-// causes a warning.
+// causes a warning. So does a copy beside exercise 0's given node, which earns full marks unchanged.
 func (t *task) allowForOtherCopy(results []lab.Result) []lab.Result {
 	other := cmp.Or(t.copies.other, t.stray)
 	points, of := lab.Sum(results)
-	if other == "" || points == of {
+	if other == "" {
+		return results
+	}
+	if points == of {
+		if t.isAsHandedOut {
+			t.warnings = append(t.warnings, t.otherCopyAdvice(passesUnchanged(t.name)))
+		}
 		return results
 	}
 	if points == 0 {
@@ -66,6 +75,10 @@ func (t *task) allowForOtherCopy(results []lab.Result) []lab.Result {
 	}
 	t.warnings = append(t.warnings, t.otherCopyAdvice(t.name+" has lost points"))
 	return results
+}
+
+func passesUnchanged(exercise string) string {
+	return exercise + " passes with the handout's unchanged code"
 }
 
 func copyAdvice(problem, other string) string {

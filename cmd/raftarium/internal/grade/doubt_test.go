@@ -131,3 +131,35 @@ func TestTheNoteNamesEachLimitOnce(t *testing.T) {
 		t.Errorf("got %q, want the note %s", row, want)
 	}
 }
+
+func TestTheGivenNodeOfExerciseZeroGetsAWarningBesideOtherCode(t *testing.T) {
+	slow.Test(t, "builds four programs")
+	const hello = "00-hello"
+	const broken = "package main\nfunc Node() {\n"
+	for place, code := range map[string][]byte{
+		"notes.txt":            []byte(broken),
+		"node.go":              []byte(broken),
+		hello + " (1)/node.go": []byte(broken),
+		"work.zip":             zipped(t, "node.go"),
+	} {
+		dir := t.TempDir()
+		write(t, filepath.Join(dir, hello, "node.go"), []byte(givenNode(t, hello)))
+		write(t, filepath.Join(dir, place), code)
+		all, _ := noted(t, Options{Dirs: []string{dir}, Exercises: []string{hello}})
+
+		listed := strings.Join(review{all: all}.lostPoints(), "\n")
+		wantWarning := place != "notes.txt"
+		if s := all[0]; s.Points != s.Of || strings.Contains(listed, passesUnchanged(hello)) != wantWarning {
+			t.Errorf("with %s: got %s and the list %q, want full marks and a warning %v", place, s.Score(), listed, wantWarning)
+		}
+	}
+}
+
+func TestASolutionThatWasMovedOutOfItsFolderGetsNoGrade(t *testing.T) {
+	dir := files(t, "tests/exercises/"+election+"/README.md")
+	write(t, filepath.Join(dir, "node.go"), []byte(finalCode))
+	all, _ := noted(t, Options{Dirs: []string{dir}, Exercises: []string{election}})
+	if reason := all[0].whyNotGraded(); !strings.Contains(reason, `"node.go"`) {
+		t.Errorf("got %s with the reason %q, want no grade because of node.go", all[0].Score(), reason)
+	}
+}

@@ -330,6 +330,7 @@ func (b *builder) gradeExercise(ctx context.Context, o Options, t *task) ([]lab.
 	if err != nil {
 		return nil, err
 	}
+	t.isAsHandedOut = isAsHandedOut(b.root, sources, e.Name)
 	results = t.allowForOtherCopy(results)
 	if t.credit, err = award(ctx, e, process, sources, results); err != nil {
 		return nil, err
