@@ -40,17 +40,17 @@ func TestAReportNamesTheCauseAndNoCopyOfTheState(t *testing.T) {
 	dir := edited(t, habits...)
 	r := variant(t, dir, "raft")
 	at := func(file, text string) string { return positionOf(t, dir, "raft/"+file, text) }
-	const unsent = "none of them appears in the entries of any request"
+	const unsent = "no request carried any of them"
 
 	for _, c := range []struct {
 		bug, test      string
 		want, unwanted string
 	}{
 		{"always-truncate", "agreement", at("replication.go", "blame: always-truncate"), "(save)"},
-		{"clears-vote", "persistence", "without a new term: " + at("replication.go", "blame: clears-vote"), "(save)"},
-		{"keeps-role", snapshotTest, "and stays leader: " + at("election.go", "keeps-role"), "the last vote"},
-		{"no-entries", "agreement", unsent, "votes in a row"},
-		{"no-commit", "agreement", "no new command has reached", unsent},
+		{"clears-vote", "persistence", "its term stays the same: " + at("replication.go", "blame: clears-vote"), "(save)"},
+		{"keeps-role", snapshotTest, "but stays leader: " + at("election.go", "keeps-role"), "the last vote"},
+		{"no-entries", "agreement", unsent, "vote requests in a row"},
+		{"no-commit", "agreement", "no new command reached", unsent},
 		{"keeps-vote", "election", "; its votedFor is ", unsent},
 	} {
 		t.Setenv("BUG", c.bug)
@@ -73,7 +73,7 @@ func TestARunThatWarnCannotContinueIsNotShownAsPassed(t *testing.T) {
 		unchecked       string
 	}{
 		{"erased-snapshot", snapshotTest, judge.StateMachineSafety, cli.StatusUnsafe, "not checked: the rest of snapshots"}, // it fails in its last step
-		{"no-election", "election", job.Progress, cli.StatusNoProgress, " steps of election, with their checks of progress"},
+		{"no-election", "election", job.Progress, cli.StatusNoProgress, " steps in election, which test progress"},
 		{"panic", "election", job.Panic, cli.StatusUnsafe, "not checked: the last "},
 	} {
 		r := small(t, c.bug, 1, c.test)
@@ -83,7 +83,7 @@ func TestARunThatWarnCannotContinueIsNotShownAsPassed(t *testing.T) {
 		}
 
 		r.Warn = []string{c.rule}
-		warned := expectReport(t, r, 0, c.test+"  ENDED EARLY  in 1 of 1 run\n", c.unchecked, "cannot go past this finding: "+c.rule)
+		warned := expectReport(t, r, 0, c.test+"  ENDED EARLY  in 1 of 1 run\n", c.unchecked, "can't continue after this finding: "+c.rule)
 		if text := plainText(t, warned); strings.Contains(text, "passed") || strings.Contains(text, "more seeds") {
 			t.Errorf("%s: want neither a pass nor more seeds in:\n%s", c.bug, text)
 		}
@@ -101,7 +101,7 @@ func TestAnEarlyEndDescribesTheRunThatHasComeFurthest(t *testing.T) {
 		o.config.Seed = uint64(seed)
 		end.add(o, planned)
 	}
-	const want = "not checked: the last 2 of the 4 steps of crashes, with their checks of log size\n  seed 1 ends at "
+	const want = "not checked: the last 2 of the 4 steps in crashes, which test log size\n  the run with seed 1 ended at "
 	if got := end.describe("crashes"); !strings.HasPrefix(got, want) || end.runs != 3 {
 		t.Errorf("got %d runs and %q, want 3 and %q", end.runs, got, want)
 	}

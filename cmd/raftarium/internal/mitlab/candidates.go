@@ -67,14 +67,14 @@ func (s *search) adviseFields(ctx context.Context) error {
 		}
 		if reason == judge.OffsetReason { // the current field may be right, so only suggest a confirmed alternative
 			if len(confirmed) > 0 {
-				s.report.Reasons[i] += fmt.Sprintf("\n  A trial run agrees with another field. Try --field %s", confirmed[0])
+				s.report.Reasons[i] += fmt.Sprintf("\n  In a trial run, a different field matched your messages. Try --field %s", confirmed[0])
 			}
 			continue
 		}
 
-		advice := fmt.Sprintf("If one of them is right, name it: --field %s=NAME", field.candidates[0].Meaning)
+		advice := fmt.Sprintf("If one of them is right, name it with --field %s=NAME", field.candidates[0].Meaning)
 		if len(confirmed) == 1 {
-			advice = fmt.Sprintf("A trial run could read one of them. Try --field %s", confirmed[0])
+			advice = fmt.Sprintf("In a trial run, only one of them matched your messages. Try --field %s", confirmed[0])
 		}
 		s.report.Reasons[i] += "\n  " + advice
 	}

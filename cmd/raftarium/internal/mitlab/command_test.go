@@ -24,21 +24,21 @@ func TestMisuseIsReportedBeforeTheBuild(t *testing.T) {
 	modules := edited(t)
 	os.WriteFile(filepath.Join(modules, "raft", "go.mod"), []byte("module raft\n"), 0o666)
 	for want, args := range map[string][]string{
-		"found no Raft lab":        {t.TempDir()},
-		"is not a folder":          {smallLab + "/go.mod"},
-		"has its own go.mod":       {modules},
-		"raft/election.go:":        {edited(t, "r.votes++", "r.votes+++")},
-		"has the function Make":    {edited(t, "func Make(", "func New(")},
-		"self int, out chan":       {edited(t, "self int, disk *Persister,", "self int,")},
-		"counter has TestCount4A":  {smallLab + "/counter", "--run", "9Z"},
-		"--run selects tests":      {smallLab, "--test", "3B"},
-		"either it or --run":       {smallLab, "--run", "4A", "--loss", "5%"},
-		"crash, partition and":     {smallLab, "--faults", "disk"},
-		"runs with 3 to 25":        {smallLab, "--servers", "1"},
-		"--seeds: found 0":         {smallLab, "--seeds", "0"},
-		"but the findings are":     {smallLab, "--warn", "time-limit"},
-		"--steps needs one test":   {smallLab, "--steps", "1"},
-		"this test has the steps ": {smallLab, "--test", "backup", "--steps", "1-999"},
+		"found no Raft lab":              {t.TempDir()},
+		"is not a folder":                {smallLab + "/go.mod"},
+		"has its own go.mod":             {modules},
+		"raft/election.go:":              {edited(t, "r.votes++", "r.votes+++")},
+		"has the function Make":          {edited(t, "func Make(", "func New(")},
+		"self int, out chan":             {edited(t, "self int, disk *Persister,", "self int,")},
+		"counter has TestCount4A":        {smallLab + "/counter", "--run", "9Z"},
+		"the lab's own tests, use --run": {smallLab, "--test", "3B"},
+		"be combined with --run":         {smallLab, "--run", "4A", "--loss", "5%"},
+		"crash, partition and":           {smallLab, "--faults", "disk"},
+		"expected 3 to 25 servers":       {smallLab, "--servers", "1"},
+		"--seeds: found 0":               {smallLab, "--seeds", "0"},
+		"no finding is called":           {smallLab, "--warn", "time-limit"},
+		"--steps needs exactly one test": {smallLab, "--steps", "1"},
+		"this test has steps ":           {smallLab, "--test", "backup", "--steps", "1-999"},
 	} {
 		if status, out := command(t, args...); status != cli.StatusMisuse || !strings.Contains(out, want) {
 			t.Errorf("%v: status %d, want %q in:\n%s", args, status, want, out)

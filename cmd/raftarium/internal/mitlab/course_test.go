@@ -71,7 +71,7 @@ func TestATesterThatOurFilesDoNotFitIsNotBlamedOnTheStudent(t *testing.T) {
 	writeFiles(t, dir, "tester1/tester.go", strings.ReplaceAll(tester, "SnapshotSize", "SnapshotBytes"))
 
 	status, out := command(t, dir, "--run", "4B")
-	if status != statusNotJudged || !strings.Contains(out, "does not know this version of the course's tester") || strings.Contains(out, "restore") {
+	if status != statusNotJudged || !strings.Contains(out, "doesn't support this version of the lab's tester") || strings.Contains(out, "restore") {
 		t.Errorf("got status %d and\n%s\nwant an unknown tester", status, out)
 	}
 }
@@ -93,7 +93,7 @@ func TestAShardedServiceIsFollowedIntoItsGroups(t *testing.T) {
 		t.Errorf("status %d:\n%s", status, out)
 	}
 	t.Setenv("BUG", "early-copy")
-	expectReport(t, r, 3, judge.LostInMove, `"<late>") is missing in group 7, although group 4 has acknowledged it`)
+	expectReport(t, r, 3, judge.LostInMove, `"<late>") is missing from group 7, although group 4 had acknowledged it`)
 	t.Setenv("BUG", "old-configuration")
 	expectReport(t, r, 8, `C1's Append("key", "<3>") has not returned`, "C1 calls only group 4", "the test stops the last server of group 4")
 }
@@ -152,5 +152,5 @@ func TestOurLatencySparesTheControllerAndIsReported(t *testing.T) {
 	r.setTarget(r.findTarget())
 	expectReport(t, r, 0)
 	t.Setenv("BUG", "hurried-clerk")
-	expectReport(t, r, 8, "the clerk is late", "latency  lab has delayed the requests of clients by up to 20ms")
+	expectReport(t, r, 8, "the clerk is late", "latency  lab delayed the clients' requests by up to 20ms")
 }

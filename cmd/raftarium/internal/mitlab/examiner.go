@@ -44,7 +44,7 @@ func (e examiner) examine(ctx context.Context, original *outcome) (*Failure, err
 	f.endsRun = original.endsAt(original.rule())
 	f.Reduced = fmt.Sprintf("from %s to %s", original.size(), reduced.size())
 	if f.Seed != original.config.Seed {
-		f.Reduced += fmt.Sprintf("; the first failure had seed %d", original.config.Seed)
+		f.Reduced += fmt.Sprintf("; the original run had seed %d", original.config.Seed)
 	}
 	return f, nil
 }

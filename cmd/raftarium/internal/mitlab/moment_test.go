@@ -97,7 +97,7 @@ func TestReportIsTrueOfTheMomentOfItsFailure(t *testing.T) {
 	l := waitingLab{dir, variant(t, dir, "raft")}
 	l.runner.Time = 6 * time.Second // for the endless loop
 	at := func(file, text string) string { return regexp.QuoteMeta(l.at(t, file, text)) }
-	const unrecorded = "the last that lab could record"
+	const unrecorded = "couldn't record the failing step"
 
 	for _, c := range []struct {
 		bug, test, rule string
@@ -105,7 +105,7 @@ func TestReportIsTrueOfTheMomentOfItsFailure(t *testing.T) {
 		unwanted        string
 	}{
 		{"panic-at-win", "election", job.Panic, []string{
-			`empty log leader, term 1`, `gets the positive reply of S\d to a RequestVote of term 1`,
+			`empty log leader, term 1`, `gets a successful reply from S\d, in response to a RequestVote of term 1`,
 			`becomes leader in term 1: ` + at("election.go", "r.role = roleLeader //"), `nextIndex \[1 1 1 1 1\]`,
 		}, unrecorded},
 		{"panic-in-start", "agreement", job.Panic, []string{`at the panic: leader in term 1`}, unrecorded},
@@ -116,12 +116,12 @@ func TestReportIsTrueOfTheMomentOfItsFailure(t *testing.T) {
 		{"voter-leads", "election", judge.ElectionSafety, []string{
 			`at 0\.\d+s: election safety`, `two leaders in one term`, `becomes leader in term 1: ` + at("election.go", "voter-leads"),
 		}, unrecorded},
-		{"always-truncate", "agreement", judge.Acknowledged, []string{`overtaken|has left before it`}, unrecorded},
+		{"always-truncate", "agreement", judge.Acknowledged, []string{`overtake|was sent before this one`}, unrecorded},
 		{"stuck-snapshot", snapshotTest, job.Progress, []string{
-			`the snapshot up to index \d+ again`, `nextIndex for S\d: ` + at("replication.go", "stuck-snapshot"),
+			`the snapshot up to index \d+ again`, `nextIndex for S\d here: ` + at("replication.go", "stuck-snapshot"),
 		}, "has refused"},
 		{"snapshot-keeps-term", snapshotTest, judge.AppendOnly, []string{
-			`its handler keeps term \d+: ` + at("replication.go", "func (r *Raft) TakeSnapshot"), "must first adopt that term",
+			`its handler leaves its own term at \d+: ` + at("replication.go", "func (r *Raft) TakeSnapshot"), "must adopt that term first",
 		}, unrecorded},
 	} {
 		t.Run(c.bug, func(t *testing.T) {

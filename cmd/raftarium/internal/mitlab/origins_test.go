@@ -155,7 +155,7 @@ func TestWaitsAndWrongValuesAreTracedToTheirLines(t *testing.T) {
 }
 
 func (l waitingLab) testDeadlocks(t *testing.T) {
-	secondLock := "waiting for it: " + l.at(t, "waits.go", "a second time")
+	secondLock := "waiting for that lock: " + l.at(t, "waits.go", "a second time")
 	expectTexts(t, findingOf(t, l.with(t, "dead-leader", "election"), job.Deadlock), secondLock)
 	expectTexts(t, findingOf(t, l.with(t, "dead-loop", "election"), job.Deadlock), "(awaitLoop)")
 	expectReport(t, l.with(t, "dead-leader", "TestIdle"), cli.StatusNoProgress, secondLock, "the lab's own test passed")
@@ -192,7 +192,7 @@ func (l waitingLab) testLockedStates(t *testing.T) {
 		}
 	}
 	lines := strings.Join(job.Texts(o.Failure.Finding.Lines), "\n")
-	expectTexts(t, lines, ": leader in term "+lastWin+",", "perhaps half updated, because "+nap)
+	expectTexts(t, lines, ": leader in term "+lastWin+",", "may be half updated, because "+nap)
 	expectPlayback(t, r, o)
 
 	// The judge finds this failure after the run, when no state can be read.
@@ -202,19 +202,19 @@ func (l waitingLab) testLockedStates(t *testing.T) {
 		t.Fatalf("got the failed run %v, want one with outdated states", o != nil)
 	}
 	text := must(newExaminer(r).describe(t.Context(), o)).format(t.Context(), "FAILED", false, postmortem.Style{})
-	expectTexts(t, text, "is shown as it was before 1.", "behind a held lock: "+nap)
+	expectTexts(t, text, "is shown as it was before 1.", "while this lock is held: "+nap)
 }
 
 func (l waitingLab) testWrongValues(t *testing.T) {
 	write := l.at(t, "replication.go", "stuck-next")
-	expectTexts(t, findingOf(t, l.with(t, "stuck-next", "backup"), job.Progress), "to its nextIndex for S", write+" (push)")
+	expectTexts(t, findingOf(t, l.with(t, "stuck-next", "backup"), job.Progress), "last set its nextIndex for S", write+" (push)")
 
 	expectTexts(t, findingOf(t, l.with(t, "stale-image", snapshotTest), judge.StateMachineSafety),
-		"has sent these bytes to S", l.at(t, "raft.go", "stale-image")+" (Snapshot)")
+		"sent these bytes to S", l.at(t, "raft.go", "stale-image")+" (Snapshot)")
 	expectTexts(t, findingOf(t, l.with(t, "erased-snapshot", snapshotTest), judge.StateMachineSafety),
 		l.at(t, "raft.go", "Save(b.Bytes(), nil)")+" (save)")
 
-	const namesGo = "this go statement starts one: "
+	const namesGo = "one of them starts here: "
 	expectTexts(t, findingOf(t, l.with(t, "parallel-apply", "agreement"), judge.ApplyOrder), namesGo+l.at(t, "raft.go", "go send("))
 	if got := findingOf(t, l.with(t, "skip-apply", "agreement"), judge.ApplyOrder); strings.Contains(got, namesGo) {
 		t.Errorf("got\n%s\nwant no go statement for a single applier", got)
@@ -229,7 +229,7 @@ func (l waitingLab) testOpenRequests(t *testing.T) {
 	if report := expectReport(t, l.with(t, "one-append", "election", "agreement", "partitions"), 0); len(report.Warnings) > 0 {
 		t.Errorf("got the warnings %v, want none while the heartbeats go on", report.Warnings)
 	}
-	if text := plainText(t, expectReport(t, l.with(t, "", "TestIdle"), 0)); strings.Contains(text, "own tests demand") {
+	if text := plainText(t, expectReport(t, l.with(t, "", "TestIdle"), 0)); strings.Contains(text, "own tests too") {
 		t.Errorf("got\n%s\nwant no advice to run the tests that have just passed", text)
 	}
 }

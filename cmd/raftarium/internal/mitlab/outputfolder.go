@@ -67,7 +67,7 @@ func (out outputFolder) saveTranscript(o *outcome, f *Failure) (err error) {
 		f.Pages = append(f.Pages, write(fmt.Sprintf("-page%d.html", i+1), page))
 	}
 	if err != nil {
-		return fmt.Errorf("cannot write the output of the test: %w", err)
+		return fmt.Errorf("cannot write the test's output: %w", err)
 	}
 	return nil
 }

@@ -45,7 +45,7 @@ func TestTheLinesOfTheProbeAreNoPrintsOfTheStudent(t *testing.T) {
 
 func TestAReportNamesPrintsThatItCannotShow(t *testing.T) {
 	r := small(t, "hidden-prints", 1, "election")
-	f := expectReport(t, r, cli.StatusUnsafe, "S2: the last words\n", "redirects its log at raft/trouble.go:", "ends with 1 line of yours without a time").Tests[0].Failure
+	f := expectReport(t, r, cli.StatusUnsafe, "S2: the last words\n", "redirects its logger at raft/trouble.go:", "ends with 1 line that you printed without a timestamp").Tests[0].Failure
 	expectBlame(t, "hidden-prints", &job.Finding{Lines: job.ReadLines([]string{f.Redirect})})
 	if file := string(must(os.ReadFile(f.Output))); !strings.Contains(file, "\nthis has no time\n") {
 		t.Errorf("the file lacks the line of println:\n%s", file)

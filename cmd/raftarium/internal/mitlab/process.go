@@ -18,7 +18,7 @@ import (
 	"raftarium/netsim/cluster/recording/tape"
 )
 
-var errInterrupted = errors.New("interrupted: there is no verdict")
+var errInterrupted = errors.New("interrupted before the tests finished")
 
 // process describes a finished execution of the test program.
 type process struct {

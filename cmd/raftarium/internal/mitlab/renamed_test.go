@@ -32,7 +32,7 @@ func TestARenamedPartOfTheInterfaceIsNamedAndNotBlamed(t *testing.T) {
 
 func TestTheOnlyFieldThatFitsIsUsedIfATrialConfirmsIt(t *testing.T) {
 	r := variant(t, edited(t, "Entries", "Entry"), "raft", "persistence")
-	report := expectReport(t, r, 0, allJudged, "inferred from trial runs: entries=Entry")
+	report := expectReport(t, r, 0, allJudged, "fields identified in trial runs: entries=Entry")
 	if len(report.Unread)+len(report.Reasons) > 0 {
 		t.Errorf("unread %q, not judged %q; want neither", report.Unread, report.Reasons)
 	}
@@ -48,7 +48,7 @@ func TestTheOnlyFieldThatFitsIsUsedIfATrialConfirmsIt(t *testing.T) {
 	t.Setenv("BUG", "")
 	dir := edited(t, "PrevTerm, Commit int", "PrevTerm, Spare int; Done float64",
 		"r.commit, append", "-5, float64(r.commit), append", "u.Commit", "int(u.Done)")
-	report = expectReport(t, variant(t, dir, "raft", "persistence"), 0, "could fit: Spare.", "name it: --field leaderCommit=NAME")
+	report = expectReport(t, variant(t, dir, "raft", "persistence"), 0, "could fit: Spare.", "name it with --field leaderCommit=NAME")
 	if slices.Contains(report.Inferred, "leaderCommit=Spare") {
 		t.Errorf("inferred %q, want no field", report.Inferred)
 	}

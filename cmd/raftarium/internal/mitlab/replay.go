@@ -131,7 +131,7 @@ func parseWarn(names []string) (rules []string, err error) {
 	for _, name := range warnNames(names) {
 		i := slices.Index(known, strings.ToLower(name))
 		if i < 0 {
-			return nil, fmt.Errorf("--warn: found %q, but the findings are %s", name, strings.Join(known, ", "))
+			return nil, fmt.Errorf("--warn: no finding is called %q; the findings are %s", name, strings.Join(known, ", "))
 		}
 		rules = union(rules, tolerable[i:i+1])
 	}
@@ -167,7 +167,7 @@ func parseSteps(text string, stepCount int) (list []int, err error) {
 		from, _ := strconv.Atoi(first) // an error yields a value that's rejected below
 		to, _ := strconv.Atoi(last)
 		if from < 1 || to < from || to > stepCount {
-			return nil, fmt.Errorf("--steps: found %q, but this test has the steps 1 to %d: write them like 1-3,7", part, stepCount)
+			return nil, fmt.Errorf("--steps: found %q, but this test has steps 1 to %d: list them like 1-3,7", part, stepCount)
 		}
 		for ; from <= to; from++ {
 			list = append(list, from)

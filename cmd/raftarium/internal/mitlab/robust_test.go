@@ -59,7 +59,7 @@ func TestUnusualTreesAreFound(t *testing.T) {
 			t.Errorf("want %q, got %+v, %v", want, tree, err)
 		}
 	}
-	expectOutput(t, []string{writeFiles(t, t.TempDir(), "a/labrpc/a.go", "", "b/labrpc/a.go", "")}, cli.StatusMisuse, "contains 2 labs: name one, such as a, b")
+	expectOutput(t, []string{writeFiles(t, t.TempDir(), "a/labrpc/a.go", "", "b/labrpc/a.go", "")}, cli.StatusMisuse, "contains 2 labs: pass one of them, such as a, b")
 }
 
 func TestAnOldOrMissingGoIsReported(t *testing.T) {
@@ -119,7 +119,7 @@ func TestAFailedBuildNamesItsCause(t *testing.T) {
 	expectOutput(t, []string{dir}, 2, "run `go mod init lab` and `go get example.com/x` in ")
 	writeFiles(t, dir, "go.mod", "module course\ngo 1.22\nrequire example.com/x v1.0.0", "raft/x.go", "package raft\nimport _ \"example.com/x\"")
 	expectOutput(t, []string{dir}, 1, "raftarium downloads nothing")
-	expectOutput(t, []string{writeFiles(t, dir, "vendor/modules.txt", "")}, 1, "vendor does not match go.mod")
+	expectOutput(t, []string{writeFiles(t, dir, "vendor/modules.txt", "")}, 1, "vendor folder doesn't match go.mod")
 	t.Setenv("CC", "no-such-compiler")
 	expectOutput(t, []string{smallLab, "--race"}, 1, "--race needs a C compiler")
 }
@@ -158,7 +158,7 @@ func TestAChangedRuleForHandlersIsNamed(t *testing.T) {
 	dir := edited(t, "func (r *Raft) Vote(", "func (r *Raft) Vote(b *Ballot, a *Answer) error { r.vote(b, a); return nil }; func (r *Raft) vote(")
 	args := []string{dir, "--test", "election", "--steps", "1-3", "--out", t.TempDir()}
 	writeFiles(t, dir, "labrpc/labrpc.go", changedRPC)
-	expectOutput(t, args, cli.StatusUnsafe, "You have changed the handlers that labrpc accepts", `"Raft.Vote"`)
+	expectOutput(t, args, cli.StatusUnsafe, "You changed which handlers labrpc accepts", `"Raft.Vote"`)
 	writeFiles(t, dir, "labrpc/labrpc.go", changedRPC+"\nfunc skips(t interface{ NumOut() int }) bool { return t.NumOut() != 0 }")
 	expectOutput(t, args, cli.StatusUnsafe, `The RPC "Raft.Vote" has no handler`)
 }
@@ -191,7 +191,7 @@ func TestAnInterruptLeavesNoFiles(t *testing.T) {
 
 func TestRunAnnouncesTheTestsOfAnotherPackage(t *testing.T) {
 	t.Setenv("PATH", "") // the note precedes the build
-	expectOutput(t, []string{smallLab, "--run", "4A"}, cli.StatusFailed, `no test of raft matches "4A"; running those of counter`)
+	expectOutput(t, []string{smallLab, "--run", "4A"}, cli.StatusFailed, `no test in raft matches "4A", so lab is running the matching tests in counter`)
 }
 
 func TestOnlyTheEndOfALongOutputIsKept(t *testing.T) {
@@ -246,23 +246,23 @@ func TestQuery(t *testing.T) { t.Log(Query().Num) }
 func TestOwnPanic(t *testing.T) { panic("of the tester") }`)
 	r := variant(t, dir, "counter", "TestQuery")
 	r.CoursePackage = "counter"
-	expectReport(t, r, cli.StatusCourseTest, "probably one that your code returned", "in the test: counter/query_test.go:3", "always returns nil: counter/query.go:3 (Query)")
+	expectReport(t, r, cli.StatusCourseTest, "which your code probably returned", "in the test: counter/query_test.go:3", "always returns nil: counter/query.go:3 (Query)")
 	r.Tests = []string{"TestOwnPanic"}
-	expectReport(t, r, cli.StatusFailed, "The tester panics outside your code: of the tester", "counter/query_test.go:4")
+	expectReport(t, r, cli.StatusFailed, "The tester panicked outside your code: of the tester", "counter/query_test.go:4")
 }
 
 func TestANilOfTheTesterIsNotBlamedOnTheStudent(t *testing.T) {
 	r := &runner{Options: Options{Tree: must(build.Find(smallLab)), CoursePackage: "counter"}}
 	stack := []job.Frame{{Function: "counter.TestCount", File: jobTree(r.Tree).Root + "/counter/counter_test.go", Line: 7}}
 	f := r.tapeReader().testerPanic("runtime error: invalid memory address or nil pointer dereference", stack)
-	if f.Rule != job.CourseTest || f.Text != "The test panics at a nil pointer, outside your code." || len(f.Lines) != 1 {
+	if f.Rule != job.CourseTest || f.Text != "The test panicked on a nil pointer, outside your code." || len(f.Lines) != 1 {
 		t.Errorf("the finding is %+v", f)
 	}
 }
 
 func TestRSMWithoutAServiceRunsTheTestsOfTheCourse(t *testing.T) {
 	t.Setenv("PATH", "") // the note precedes the build
-	const note = "running the lab's tests of 4A"
+	const note = "running the lab's own 4A tests"
 	dir := writeFiles(t, withVersions(t), "kvraft1/rsm/rsm_test.go", "package rsm\nimport \"testing\"\nfunc TestBasic4A(t *testing.T) {}")
 	if _, out := command(t, dir+"/kvraft1/rsm"); strings.Contains(out, note) {
 		t.Errorf("with a service:\n%s", out)

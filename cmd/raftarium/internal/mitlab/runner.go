@@ -130,7 +130,7 @@ func (r *runner) runOnce(ctx context.Context, s runSpec, memory uint64) (*outcom
 	}
 	used := time.Duration(r.cpuUsed.Add(int64(p.cpu)))
 	if r.Total > 0 && used > r.Total {
-		return nil, fmt.Errorf("the tests take more than %v of processor time: see --time", r.Total)
+		return nil, fmt.Errorf("the tests took more than %v of processor time in total: use --time to raise the limit", r.Total)
 	}
 	reader := r.tapeReader()
 	whole, err := reader.readTape(p)

@@ -57,9 +57,9 @@ func TestAnUnreadFieldIsNotReportedAsALackOfData(t *testing.T) {
 	}
 	const want = `not judged: log matching, persistence (lab cannot read your log)
 not judged: leader completeness (lab cannot read your log, commitIndex)
-not judged: progress (no data in these runs)
-not judged in some or all runs: checks that need your nextIndex (not readable, or not confirmed by messages)
-without your log, lab finds fewer bugs; --field helps only if a field has an unusual name
+not judged: progress (these runs had nothing to check)
+in some or all runs, lab couldn't read or confirm these fields, and skipped the checks that need them: nextIndex
+lab finds fewer bugs when it can't read your Raft log; --field helps only if a field has an unusual name
 `
 	if text := r.text(t.Context(), postmortem.Style{}); !strings.Contains(text, want) {
 		t.Errorf("the report is:\n%s", text)
@@ -73,8 +73,8 @@ func TestTheRaceDetectorIsNamedAsTheReasonForAnUnreadLog(t *testing.T) {
 			Unread: []string{"commitIndex", "log"}, race: true,
 		}
 		text := r.text(t.Context(), postmortem.Style{})
-		blamesCode := strings.Contains(text, "--field") || strings.Contains(text, "cannot read") || strings.Contains(text, "not readable")
-		if blamesCode || !strings.Contains(text, "--race is why lab does not read your log") {
+		blamesCode := strings.Contains(text, "--field") || strings.Contains(text, "cannot read") || strings.Contains(text, "couldn't read")
+		if blamesCode || !strings.Contains(text, "with --race, lab can't read your Raft log") {
 			t.Errorf("status %d: want --race as the only reason in:\n%s", status, text)
 		}
 	}
@@ -82,7 +82,7 @@ func TestTheRaceDetectorIsNamedAsTheReasonForAnUnreadLog(t *testing.T) {
 
 func TestTheCourseTestsOfRSMNameTheirLayer(t *testing.T) {
 	for pkg, want := range map[string]string{
-		"kvraft1/rsm": "tested layers: kvraft1/rsm, which only the lab's tests judge, and Raft under it",
+		"kvraft1/rsm": "tested layers: kvraft1/rsm (checked only by the lab's own tests), and Raft under it",
 		"raft":        "tested layers: only Raft",
 	} {
 		s := newSearch(&runner{Options: Options{Tree: must(build.Find(smallLab)), CoursePackage: pkg}})

@@ -71,7 +71,7 @@ func TestServiceBugsGetTheirCause(t *testing.T) {
 	for _, c := range []struct{ pkg, bug, rule, cause, evidence string }{
 		{"kvraft", "new-sequence", judge.ExactlyOnce, judge.ChangedRetry, "} instead of {Number: "},
 		{"kvraft", "handler-only", judge.ExactlyOnce, judge.BothEntries, `returned "[1][2][2]", not "[1][2]"`},
-		{"kvraft", "repeated-put", judge.ExactlyOnce, judge.BothEntries, "with equal arguments"},
+		{"kvraft", "repeated-put", judge.ExactlyOnce, judge.BothEntries, "with the same arguments"},
 		{"kvraft", "unsaved-sessions", judge.ExactlyOnce, judge.AcrossSnapshot, "restarts from a snapshot"},
 		{"kvraft", "local-get", judge.Linearizability, judge.LocalRead, "no entry from Start"},
 		{"kvraft", "index-only", judge.Linearizability, judge.OtherCommand, "which is C2's Append"},
@@ -90,7 +90,7 @@ func TestServiceBugsGetTheirCause(t *testing.T) {
 		{"kvraft1", "no-restore", judge.Linearizability, judge.LostState, "restarts from a snapshot"},
 		{"kvraft1", "unsaved-versions", judge.Linearizability, judge.LostState, "restarts from a snapshot"},
 		{"kvraft1", "first-versions", judge.Linearizability, judge.LostState, "lacks its version"},
-		{"kvraft1", "hopeful", judge.Linearizability, judge.ClerkSuccess, "has refused it"},
+		{"kvraft1", "hopeful", judge.Linearizability, judge.ClerkSuccess, "had refused it"},
 		{"kvraft1", "fresh-version", judge.ExactlyOnce, judge.ChangedRetry, "} instead of {Version: "},
 		{"kvraft1", "always-maybe", job.Contract, judge.NeedlessMaybe, "requires ErrVersion"},
 		{"kvraft1", "counted-tokens", judge.Linearizability, judge.OldResult, "applies entry 1 again"},
@@ -128,8 +128,8 @@ func TestARaftBugIsNotBlamedOnTheService(t *testing.T) {
 
 func TestTheLayerIsOpenIfBothCanBeAtFault(t *testing.T) {
 	for bug, evidence := range map[string]string{
-		"stale-saved-snapshot":       "Raft uses the snapshot of index",
-		"idle-leader":                "but its applyCh has got",
+		"stale-saved-snapshot":       "treats a snapshot taken at index",
+		"idle-leader":                "but nothing after index",
 		"blocked-applier-under-lock": "sending on a channel: kvraft/",
 		"restore-panics":             "bad snapshot",
 	} {

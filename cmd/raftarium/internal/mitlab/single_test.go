@@ -42,7 +42,7 @@ func TestCorrectSingleServersPass(t *testing.T) {
 
 func TestBugsOfTheSingleServerGetTheirCause(t *testing.T) {
 	for _, c := range []struct{ pkg, bug, layer, rule, cause, evidence string }{
-		{"kvsrv", "no-sessions", judge.ServiceLayer, judge.ExactlyOnce, judge.BothTries, "with equal arguments"},
+		{"kvsrv", "no-sessions", judge.ServiceLayer, judge.ExactlyOnce, judge.BothTries, "with the same arguments"},
 		{"kvsrv", "new-sequence", judge.ServiceLayer, judge.ExactlyOnce, judge.ChangedRetry, "instead of {Number: 1}"},
 		{"kvsrv", "current-value", judge.ServiceLayer, judge.Linearizability, judge.LaterValue, `returned "[1]", not ""`},
 		{"kvsrv", "shared-id", judge.ServiceLayer, judge.Linearizability, judge.LostWrite, "the same identifiers {Clerk: 0, Number: 2}"},
@@ -102,7 +102,7 @@ func TestTheLockIsObservedInTheTestsOfTheCourse(t *testing.T) {
 		r := smallSingle(t, lockPackage, bug)
 		r.Tests, r.CoursePackage, r.Seeds = []string{"TestClients", "TestMemory"}, lockPackage, r.Seeds[:1]
 		if bug == "" {
-			expectReport(t, r, 0, "also measure the memory", "the lock in kvsrv1/lock", judge.MutualExclusion)
+			expectReport(t, r, 0, "also measure raftarium's own memory", "the lock in kvsrv1/lock", judge.MutualExclusion)
 		} else if _, o := searched(t, r); o == nil || o.Cause != cause {
 			t.Errorf("%s does not fail with the cause %q", bug, cause)
 		}
@@ -127,10 +127,10 @@ func TestEachFolderSelectsItsTests(t *testing.T) {
 		}
 	}
 	for want, args := range map[string][]string{
-		"run them separately":  {dir, "--test", "election,lock-basic"},
-		"need a package like":  {smallLab, "--test", "lock-basic"},
-		"server never fails":   {dir + "/kvsrv1", "--faults", "crash"},
-		"lock has TestClients": {dir + "/" + lockPackage, "--run", "9Z"},
+		"run them separately":       {dir, "--test", "election,lock-basic"},
+		"need a package like":       {smallLab, "--test", "lock-basic"},
+		"server that never crashes": {dir + "/kvsrv1", "--faults", "crash"},
+		"lock has TestClients":      {dir + "/" + lockPackage, "--run", "9Z"},
 	} {
 		if status, out := command(t, args...); status != cli.StatusMisuse || !strings.Contains(out, want) {
 			t.Errorf("%v: status %d, want %q in:\n%s", args, status, want, out)
@@ -148,7 +148,7 @@ func TestTheCommandNamesThePartThatItTests(t *testing.T) {
 	}{
 		{[]string{smallLab + "/kvsrv"}, 3, []string{"only the single server", "FAILED single-retry", "1 server and", "--test single-retry --seed 1", "3 of 3 replays"}},
 		{[]string{smallLab + "/kvsrv", "--for", "10s", "--loss", "10%"}, 3, []string{"FAILED random", judge.BothTries}},
-		{[]string{smallLab + "/counter", "--for", "1s"}, 0, []string{"note: our tests do not cover the code in counter; testing only your Raft"}},
+		{[]string{smallLab + "/counter", "--for", "1s"}, 0, []string{"note: raftarium's tests don't cover the code in counter; testing only your Raft"}},
 	} {
 		status, out := command(t, c.args...)
 		if status != c.status || slices.ContainsFunc(c.want, func(s string) bool { return !strings.Contains(out, s) }) {

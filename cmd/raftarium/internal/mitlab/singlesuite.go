@@ -10,17 +10,17 @@ import (
 func singleSuite() []Test {
 	return []Test{
 		{"single-basic", "reads and writes a key without faults", "", singleBasic},
-		{"single-retry", "executes an operation once if a request or a reply is lost", "", singleRetry},
-		{"single-concurrent", "orders the operations of several clerks on one key", "", singleConcurrent},
+		{"single-retry", "executes an operation only once, even if a request or a reply is lost", "", singleRetry},
+		{"single-concurrent", "stays linearizable when several clerks use one key", "", singleConcurrent},
 	}
 }
 
 // lockSuite returns our tests for the lock built on the single server.
 func lockSuite() []Test {
 	return []Test{
-		{"lock-basic", "lets a second client wait for the holder", "", lockBasic},
-		{"lock-retry", "has one holder, and becomes free, if a request or a reply is lost", "", lockRetry},
-		{"lock-concurrent", "has one holder among several clients", "", lockConcurrent},
+		{"lock-basic", "makes a second client wait until the first releases the lock", "", lockBasic},
+		{"lock-retry", "has at most one holder and can be released, even if a request or a reply is lost", "", lockRetry},
+		{"lock-concurrent", "has at most one holder when several clients compete", "", lockConcurrent},
 	}
 }
 

@@ -165,7 +165,7 @@ func TestUnluckyRunsAccuseNoCorrectRaft(t *testing.T) {
 func TestBugsAreFoundWithTheirLines(t *testing.T) {
 	causes := map[string]string{
 		"stale-acknowledgements": "late reply", "old-snapshot": "late InstallSnapshot", "stale-leader": "earlier term",
-		"term-after-unlock": "is leader in term", "parallel-apply": "the test delays", "erased-snapshot": "no snapshot",
+		"term-after-unlock": "(leader in term", "parallel-apply": "the test delays", "erased-snapshot": "no snapshot",
 		"unrecorded-vote": "empty votedFor", "match-from-log": "which is too high for S", "old-term": "has matchIndex [",
 	}
 	for _, c := range []struct{ bug, test, rule string }{

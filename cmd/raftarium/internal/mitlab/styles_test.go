@@ -69,7 +69,7 @@ func TestTheSeedControlsAllOrders(t *testing.T) {
 		previous = a
 	}
 	r.Tests = []string{"TestAddresses"}
-	if expectReport(t, r, 0, "Runs with one seed can differ", "keys of type *int").Repeatable {
+	if expectReport(t, r, 0, "runs with the same seed can differ", "keys of type *int").Repeatable {
 		t.Error("the report calls the run repeatable")
 	}
 }
@@ -117,7 +117,7 @@ func TestAWrappedSnapshotIsNotJudged(t *testing.T) {
 		"r.disk.Save(b.Bytes(), r.image)", `r.disk.Save(b.Bytes(), append([]byte("mine"), r.image...))`,
 		"image: disk.ReadSnapshot()", `image: bytes.TrimPrefix(disk.ReadSnapshot(), []byte("mine"))`,
 		"r.commit = r.Base\n", "r.commit, r.applied = r.Base, r.Base\n"), "raft", snapshotTest)
-	expectReport(t, r, 0, "not judged: the apply order at a restart", "an encoding of your own")
+	expectReport(t, r, 0, "not judged: the apply order after a restart", "your own encoding")
 }
 
 func TestASavedLastAppliedIsNamed(t *testing.T) {
@@ -138,7 +138,7 @@ func TestResultsAreInferredInAGOPATHRepository(t *testing.T) {
 	dir := edited(t, append(withVerdicts("Stored"), "course/labrpc", "example.com/student/labs-2017/labrpc")...)
 	os.Remove(filepath.Join(dir, "go.mod"))
 	r := variant(t, dir, "raft", "persistence")
-	expectReport(t, r, 0, allJudged, "inferred from trial runs: success=Info:stored, voteGranted=Info:granted")
+	expectReport(t, r, 0, allJudged, "fields identified in trial runs: success=Info:stored, voteGranted=Info:granted")
 	for _, bug := range []string{"unsaved-vote", "unsaved-log"} {
 		t.Setenv("BUG", bug)
 		r.inference, r.Seeds = inference{}, []uint64{1, 2, 3}
@@ -153,7 +153,7 @@ func TestResultsAreInferredInAGOPATHRepository(t *testing.T) {
 func TestUncertainFieldsAreNamedAndCanBeMapped(t *testing.T) {
 	edits := withVerdicts(`map[bool]string{true: Stored, false: "alive"}[len(u.Cargo) > 0]`)
 	r := variant(t, edited(t, append(edits, "Log", "Diary", "Entries", "Cargo")...), "raft", "persistence")
-	expectReport(t, r, 0, "inferred from trial runs: entries=Cargo")
+	expectReport(t, r, 0, "fields identified in trial runs: entries=Cargo")
 	mapped := func(texts ...string) *runner {
 		for _, text := range texts {
 			r.Fields = append(r.Fields, must(r.Tree.Mapping(text)))
@@ -162,7 +162,7 @@ func TestUncertainFieldsAreNamedAndCanBeMapped(t *testing.T) {
 		return r
 	}
 	// Only heartbeats get the value "alive", and their success changes no state.
-	expectReport(t, mapped("log=Diary", "entries=Cargo"), 0, "found: election safety, log matching, leader completeness", "not judged: persistence", "Info has this meaning", "--field success=")
+	expectReport(t, mapped("log=Diary", "entries=Cargo"), 0, "found: election safety, log matching, leader completeness", "not judged: persistence", "Info, name the field", "--field success=")
 	expectReport(t, mapped("success=Info:Stored", "success=Info:alive"), 0, allJudged)
 	t.Setenv("BUG", "unsaved-log")
 	expectReport(t, r, 3, "log=Diary", "success=Info:stored")
@@ -222,7 +222,7 @@ func TestOnlyAFieldThatARunConfirmsIsRecommended(t *testing.T) {
 
 	// The log stays unreadable with each candidate, because the requests lack a second field.
 	dir = edited(t, "PrevIndex", "Before", "Entries", "Cargo")
-	report := expectReport(t, variant(t, dir, "raft", "persistence"), 0, "could fit: Cargo", "name it: --field entries=NAME")
+	report := expectReport(t, variant(t, dir, "raft", "persistence"), 0, "could fit: Cargo", "name it with --field entries=NAME")
 	if reasons := strings.Join(report.Reasons, "\n"); strings.Contains(reasons, "Try --field") {
 		t.Errorf("got a recommendation, want none:\n%s", reasons)
 	}
@@ -253,7 +253,7 @@ func TestAStallListsItsBlockedCallsAndGoroutines(t *testing.T) {
 
 func TestAWrongMappingIsRefused(t *testing.T) {
 	for text, want := range map[string]string{
-		"OK": "like log=diary", "colour=OK": "the meanings are", "log=Log:1": "take a value", "log=diary": `has a field "diary"`,
+		"OK": "like log=diary", "colour=OK": "the usual names are", "log=Log:1": "take a value", "log=diary": `has a field "diary"`,
 		"log=Log.Term": `has a field "Log.Term"`, "role=durable.role": `has a field "durable.role"`, "term=Term.": `has a field "Term."`,
 		"success=OK:yes": `never has the value "yes"`, "success=Retry": `never has the value "true"`,
 	} {
@@ -267,7 +267,7 @@ func TestTurnsNeitherCauseNorHideADataRace(t *testing.T) {
 	r := small(t, "", 1, "agreement")
 	r.Race, r.Time = true, 5*time.Minute
 	r.program = must(r.Tree.Build(t.Context(), build.Options{Package: "raft", Race: true, Probe: probeSource, Temp: t.TempDir()}))
-	expectReport(t, r, 0, "--race is why lab does not read your log")
+	expectReport(t, r, 0, "with --race, lab can't read your Raft log")
 	t.Setenv("BUG", "race")
 	_, o := searched(t, r)
 	if o == nil || o.rule() != job.DataRace {
@@ -286,7 +286,7 @@ func TestAnUnreadableLogIsJudgedByTheRequests(t *testing.T) {
 	r := variant(t, edited(t, "Log", "Diary", "[]Item\n}", "[]Item; spare []Item\n}"), "raft", Names()...)
 	for _, correct := range []string{"", "no-op", "slow-backup", "commit-if-everywhere"} {
 		t.Setenv("BUG", correct)
-		expectReport(t, r, 0, "found: election safety, log matching, leader completeness", "lab cannot read your log", "without your log, lab finds fewer bugs")
+		expectReport(t, r, 0, "found: election safety, log matching, leader completeness", "lab cannot read your log", "lab finds fewer bugs when it can't read your Raft log")
 	}
 	r.Seeds = []uint64{1, 2, 3}
 	for _, c := range []struct{ bug, test, rule string }{

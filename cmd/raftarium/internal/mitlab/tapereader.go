@@ -39,7 +39,7 @@ func (w *wholeTape) addFailure(f *job.Finding, output string) {
 	if globalID, ok := job.Labeled(stack); ok && f.Rule == job.Panic {
 		group, server := globalID/tape.MaxServers, globalID%tape.MaxServers
 		e.Server = server
-		f.Text = job.Name(e.Server) + " panics: " + f.Text
+		f.Text = job.Name(e.Server) + " panicked: " + f.Text
 		f.NamesServer = true
 		if slices.ContainsFunc(w.events, isGroupRemark) { // the next event belongs to the group that this remark names
 			w.events = append(w.events, tape.Event{Kind: tape.Remark, Server: tape.None, N: group, Text: job.GroupRemark})
@@ -73,7 +73,7 @@ func (r tapeReader) readTape(p *process) (w wholeTape, err error) {
 // processFailure explains a process that died before its test finished.
 func (r tapeReader) processFailure(events []tape.Event, p *process) *job.Finding {
 	if p.timedOut {
-		const text = "The run has got too little processor time within %v by the clock. The machine may be overloaded or paused."
+		const text = "The run got too little processor time to finish within %v of real time. Your computer may be overloaded, or may have been asleep."
 		return &job.Finding{Rule: job.TimeLimit, Text: fmt.Sprintf(text, cpu.ClockLimit(r.timeLimit))}
 	}
 	f := r.explainDeath(p.output, p.exit)
@@ -87,16 +87,16 @@ func (r tapeReader) probeFailure(found *tape.Event, p *process) (*job.Finding, e
 	f, err := job.DecodeFinding(found)
 	nearlyIdle := p.cpu < r.timeLimit/30 // less than a second, with the default limit
 	if err == nil && f.Rule == job.EndlessLoop && nearlyIdle {
-		f = &job.Finding{Rule: job.Unsupported, Text: "Virtual time has stood still, but not because of a loop: your code waits for something in real time."}
+		f = &job.Finding{Rule: job.Unsupported, Text: "Virtual time stopped advancing, but not because of a loop: your code was waiting for something in real time."}
 	}
 	return f, err
 }
 
 // courseTestFailure quotes a failed course test's messages. It's reported only if the checkers find no earlier failure.
 func (r tapeReader) courseTestFailure(events []tape.Event, p *process) *job.Finding {
-	text := "The test fails. Our checks have found no violation."
+	text := "The test failed, but raftarium's checks found no violation."
 	if r.hasWarnFlag {
-		text = "The test fails. Our checks have found no violation that --warn does not name."
+		text = "The test failed, but raftarium's checks found no violation, apart from any that --warn names."
 	}
 	return &job.Finding{Rule: job.CourseTest, Text: text, FromTest: true, Lines: job.ReadLines(testerMessages(p.output, events))}
 }
@@ -104,13 +104,13 @@ func (r tapeReader) courseTestFailure(events []tape.Event, p *process) *job.Find
 // explainDeath works out from a process's output why it died mid-run.
 func (r tapeReader) explainDeath(output, status string) *job.Finding {
 	if _, report, ok := strings.Cut(output, "WARNING: DATA RACE\n"); ok {
-		f := &job.Finding{Rule: job.Unsupported, Text: "The race detector reports a race outside your code."}
+		f := &job.Finding{Rule: job.Unsupported, Text: "The race detector found a race outside your code."}
 		accesses := strings.Split(report, "\n\n")
 		for _, access := range accesses[:min(2, len(accesses))] {
 			kind, _, _ := strings.Cut(access, " at ")
 			line := job.Line{Text: strings.ToLower(kind), Site: jobTree(r.tree).Site(job.Stack(access), 2)}
 			if len(line.Site) > 0 {
-				f.Rule, f.Text = job.DataRace, "Two goroutines use the same variable without synchronization, and one of them writes it."
+				f.Rule, f.Text = job.DataRace, "Two goroutines used the same variable without synchronization, and at least one of them wrote to it."
 			} else {
 				line.Text += ": in the tester"
 			}
@@ -120,7 +120,7 @@ func (r tapeReader) explainDeath(output, status string) *job.Finding {
 	}
 	message, stack := parseCrash(output)
 	if message == "" {
-		return &job.Finding{Rule: job.Unsupported, Text: "The test program has ended early (" + status + ").", Lines: job.ReadLines(lastLines(output, 3))}
+		return &job.Finding{Rule: job.Unsupported, Text: "The test program ended early (" + status + ").", Lines: job.ReadLines(lastLines(output, 3))}
 	}
 	f := &job.Finding{Rule: job.Panic}
 	f.AddMessage(message)
@@ -136,7 +136,7 @@ func (r tapeReader) explainDeath(output, status string) *job.Finding {
 	case strings.Contains(message, "out of memory") || strings.Contains(message, "cannot allocate"):
 		f.Rule = job.MemoryLimit
 	case strings.Contains(message, "synctest") || strings.Contains(message, "bubble"):
-		f.Rule, f.Text = job.Unsupported, "Virtual time does not support subtests, or goroutines that start in init ("+message+")."
+		f.Rule, f.Text = job.Unsupported, "lab's virtual time doesn't work with subtests, or with goroutines that start in init ("+message+")."
 	case len(site) == 0:
 		return r.testerPanic(message, job.Stack(stack))
 	}
@@ -168,17 +168,17 @@ func (r tapeReader) testerPanic(message string, stack []job.Frame) *job.Finding 
 	}
 	usesNil := strings.Contains(message, "nil pointer dereference")
 	if !usesNil || inProbe || len(courseLines) == 0 || r.coursePackage == "" {
-		f := &job.Finding{Rule: job.Unsupported, Text: "The tester panics outside your code: ", Lines: lines[:min(len(lines), maxLines)]}
+		f := &job.Finding{Rule: job.Unsupported, Text: "The tester panicked outside your code: ", Lines: lines[:min(len(lines), maxLines)]}
 		f.AddMessage(message)
 		return f
 	}
-	f := &job.Finding{Rule: job.CourseTest, Text: "The test panics at a nil pointer, outside your code."}
+	f := &job.Finding{Rule: job.CourseTest, Text: "The test panicked on a nil pointer, outside your code."}
 	for _, line := range courseLines[:min(len(courseLines), maxLines)] {
 		f.Lines = append(f.Lines, job.Line{Text: "in the test", Site: line.Site})
 	}
 	sites := r.tree.NilStubs(r.coursePackage)
 	if len(sites) > 0 {
-		f.Text = "The test has used a nil, probably one that your code returned. A function of the skeleton does so until you write it."
+		f.Text = "The test panicked on a nil pointer, which your code probably returned. Some of the skeleton's functions return nil until you write them."
 	}
 	for _, site := range sites {
 		f.Lines = append(f.Lines, job.Line{Text: "always returns nil", Site: job.Site{site}})

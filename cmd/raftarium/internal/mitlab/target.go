@@ -137,10 +137,10 @@ const memoryTestPrefix = "TestMem"
 func SkipReason(test string) string {
 	switch {
 	case test == restoreTest:
-		return "the service has no code for snapshots"
+		return "your service doesn't take snapshots yet"
 	case strings.HasPrefix(test, memoryTestPrefix):
-		return "it would also measure the memory of our checks: use go test"
+		return "this test would also measure raftarium's own memory, so run it with go test"
 	}
-	return "the method Snapshot is empty, or the Raft lacks the course's interface for snapshots: " +
-		"Snapshot(int, []byte), and SnapshotValid, Snapshot and SnapshotIndex in ApplyMsg"
+	return "your Snapshot method is empty, or your Raft lacks the lab's snapshot interface: " +
+		"the method Snapshot(int, []byte), and the fields SnapshotValid, Snapshot and SnapshotIndex in ApplyMsg"
 }

@@ -74,10 +74,10 @@ func TestAReportSaysWhetherTheTestOfTheCourseFailed(t *testing.T) {
 		bug, test, result, text string
 		status                  int
 	}{
-		{"minority", "TestShards5A", coursePassed, "test     the lab's own test passed; only our checkers object", cli.StatusUnsafe},
+		{"minority", "TestShards5A", coursePassed, "test     the lab's own test passed; only raftarium's checks failed", cli.StatusUnsafe},
 		{"minority", "TestMessages5B", courseFailed, "test     the lab's own test failed too", cli.StatusUnsafe},
-		{"", "TestMessages5B", courseFailed, "The test fails. Our checks have found no violation.", cli.StatusCourseTest},
-		{"panic", "TestShards5A", courseUnfinished, "test     the lab's own test did not reach its end\n", cli.StatusUnsafe},
+		{"", "TestMessages5B", courseFailed, "The test failed, but raftarium's checks found no violation.", cli.StatusCourseTest},
+		{"panic", "TestShards5A", courseUnfinished, "test     the lab's own test didn't finish\n", cli.StatusUnsafe},
 	} {
 		r := small(t, c.bug, 1, c.test)
 		r.CoursePackage = "counter"

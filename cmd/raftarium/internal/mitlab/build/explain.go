@@ -25,7 +25,7 @@ type CompileError struct {
 func (e *CompileError) Error() string {
 	heading := "the code does not compile:\n"
 	if e.unknownTester {
-		heading = "lab does not know this version of the course's tester:\n"
+		heading = "raftarium doesn't support this version of the lab's tester:\n"
 	} else if e.Ours {
 		heading = "your code compiles with go test, but not with the parts that raftarium replaces:\n"
 	}
@@ -50,13 +50,13 @@ func (b failedBuild) explain(compilesUnchanged func() bool) error {
 	case strings.Contains(out, "requires cgo") || strings.Contains(out, "C compiler"):
 		return errors.New("--race needs a C compiler on this system: install gcc, or leave out --race")
 	case strings.Contains(out, "GOPROXY=off") || strings.Contains(out, "missing go.sum entry"):
-		return fmt.Errorf("the lab needs a module that is not on this machine, and raftarium downloads nothing: run `go mod download all` in %s once\n%s", b.tree.Root, text)
+		return fmt.Errorf("your lab needs a module that isn't on this computer, and raftarium downloads nothing: run `go mod download all` in %s once\n%s", b.tree.Root, text)
 	case strings.Contains(out, "no required module provides"):
 		return &CompileError{Messages: text + "\n" + b.downloadAdvice()}
 	case strings.Contains(out, "inconsistent vendoring"):
-		return fmt.Errorf("the folder vendor does not match go.mod: run `go mod vendor` in %s, or remove the folder", b.tree.Root)
+		return fmt.Errorf("the vendor folder doesn't match go.mod: run `go mod vendor` in %s, or remove the folder", b.tree.Root)
 	case len(files) == 0:
-		return fmt.Errorf("the go command fails:\n%s", text)
+		return fmt.Errorf("the go command failed:\n%s", text)
 	}
 
 	// The compiler rejected our files, our edits, or the student's own code.
@@ -69,7 +69,7 @@ func (b failedBuild) explain(compilesUnchanged func() bool) error {
 		}
 		return &CompileError{Messages: text + "\n" + replacementAdvice(out), Ours: true}
 	case all(files, job.OfCourse) || strings.Contains(out, "labrpc."):
-		text += "\nraftarium replaces labrpc, and needs the course's tester. If you changed labrpc, config.go or another file of the course, restore it."
+		text += "\nraftarium uses its own labrpc, and needs the lab's original tester. If you changed labrpc, config.go or another provided file, restore it."
 	}
 	return &CompileError{Messages: text}
 }
@@ -129,11 +129,11 @@ var (
 func replacementAdvice(out string) string {
 	switch {
 	case mentionsTimer.MatchString(out):
-		return "For virtual time, raftarium replaces time.Timer and time.Ticker with types of its own, which a library does not accept. Test a copy of your code without these lines."
+		return "For virtual time, raftarium replaces time.Timer and time.Ticker with its own types, which you can't pass to a library. Test a copy of your code without these lines."
 	case mentionsLock.MatchString(out):
-		return "For virtual time, raftarium replaces the types of package sync with its own, which a library does not accept. Test a copy of your code without these lines."
+		return "For virtual time, raftarium replaces the types of package sync with its own, which you can't pass to a library. Test a copy of your code without these lines."
 	case strings.Contains(out, "labrpc.") || strings.Contains(out, probeAlias+"."):
-		return "raftarium replaces labrpc, so your additions to it are missing. Move them to another package, and restore the course's labrpc."
+		return "raftarium replaces labrpc, so your additions to it are missing. Move them to another package, and restore the lab's original labrpc."
 	}
-	return "raftarium replaces labrpc, the timers and the locks. If you changed labrpc, config.go or another file of the course, restore it."
+	return "raftarium replaces labrpc, the timers and the locks. If you changed labrpc, config.go or another provided file, restore it."
 }

@@ -77,7 +77,7 @@ func all(files []string, meets func(string) bool) bool {
 
 // unknownTester wraps compiler messages in the error for a tester that our files don't fit.
 func unknownTester(messages string) *CompileError {
-	const advice = "These errors are not in your solution. If tester1 and labrpc are as the course has handed them out, " +
-		"use go test for now, and report this message and the date of your handout as a bug of raftarium."
+	const advice = "These errors are not in your solution. If you haven't changed tester1 or labrpc, " +
+		"use go test for now, and report this as a bug in raftarium, with this message and the date when you got the lab's code."
 	return &CompileError{Messages: messages + "\n" + advice, Ours: true, unknownTester: true}
 }

@@ -18,7 +18,7 @@ import (
 
 const (
 	minGoVersion = "go1.26"
-	needsGo      = "virtual time needs Go 1.26 or later (https://go.dev/dl)"
+	needsGo      = "lab needs Go 1.26 or later (https://go.dev/dl)"
 )
 
 // toolchain describes the Go installation for a build. `go env` sets the fields.
@@ -38,7 +38,7 @@ func findToolchain(ctx context.Context, dir string) (c toolchain, err error) {
 	cmd.Stderr = &messages
 	out, err := cmd.Output()
 	if err = cmp.Or(err, json.Unmarshal(out, &c)); err != nil {
-		return c, fmt.Errorf("%s, but `go env` fails: %w\n%s", needsGo, err, strings.TrimSpace(messages.String()))
+		return c, fmt.Errorf("%s, but `go env` failed: %w\n%s", needsGo, err, strings.TrimSpace(messages.String()))
 	}
 	if v := c.release(); version.Compare(v, minGoVersion) < 0 && !c.selectDownloaded() {
 		return c, fmt.Errorf("%s, but the go command is %s; your go.mod can stay as it is", needsGo, cmp.Or(v, "older"))

@@ -34,10 +34,10 @@ func ParseMapping(text string) (Mapping, error) {
 	name, value, hasValue := strings.Cut(rest, ":")
 	switch f, known := meanings[meaning]; {
 	case !known || name == "":
-		return Mapping{}, fmt.Errorf("found %q, but expected a meaning and your field, like log=diary, prevLogIndex=Previous.Index or success=Err:OK; the meanings are %s",
+		return Mapping{}, fmt.Errorf("found %q, but expected the usual name and then your field's name, like log=diary, prevLogIndex=Previous.Index or success=Err:OK; the usual names are %s",
 			text, strings.Join(slices.Sorted(maps.Keys(meanings)), ", "))
 	case f != OK && hasValue:
-		return Mapping{}, fmt.Errorf("found %q, but only %s and %s take a value", text, VoteGranted, Success)
+		return Mapping{}, fmt.Errorf("found %q, but only %s and %s take a value after a colon", text, VoteGranted, Success)
 	case f == OK && !hasValue:
 		value = "true"
 	}

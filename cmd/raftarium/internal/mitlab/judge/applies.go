@@ -86,14 +86,14 @@ func (a *applies) differentCommandsViolation(first, second *tape.Event) *job.Fin
 	evidence := []job.Line{applyFact(first)}
 	if reply := a.acks.despiteMismatch[second.Server]; reply != nil {
 		prevLogIndex := a.cluster.requestOf(reply).Index
-		evidence = append(evidence, serverFact(reply, reply.Site, "replies with success, but its entry %d does not match prevLogTerm", prevLogIndex))
+		evidence = append(evidence, serverFact(reply, reply.Site, "replies with success, although the term of its entry %d isn't prevLogTerm", prevLogIndex))
 	}
 	if hasCommit(s.upToDateState()) {
 		evidence = append(evidence, serverFact(second, s.state.CommitSite, "has commitIndex %d", s.state.Commit))
 	}
 	evidence = append(evidence, applyFact(second))
 
-	text := fmt.Sprintf("%s applies the command %q at index %d, but %s has applied %q there.",
+	text := fmt.Sprintf("%s applied the command %q at index %d, but %s had applied %q there. All servers must apply the same command at each index.",
 		nameOf(second), second.Text, second.N, nameOf(first), first.Text)
 	return violationAt(second.N, StateMachineSafety, "§5.4.3", text, evidence...)
 }
@@ -114,11 +114,12 @@ func (a *applies) checkNoGap(e *tape.Event) *job.Finding {
 	evidence = append(evidence, applyFact(e))
 	for _, remark := range ch.senders {
 		if remark.N == e.N {
-			const text = "several goroutines send on applyCh, and can overtake each other; this go statement starts one"
+			const text = "several goroutines send on applyCh, so they can overtake each other; one of them starts here"
 			evidence = append(evidence, job.Line{Text: text, Site: siteOfRemark(remark)})
 		}
 	}
-	text := fmt.Sprintf("%s applies index %d, but its service has the entries only up to index %d.", nameOf(e), e.N, ch.appliedUpTo)
+	text := fmt.Sprintf("%s sent index %d on applyCh, but its service was waiting for index %d. Raft must send every entry, in order.",
+		nameOf(e), e.N, ch.appliedUpTo+1)
 	return violation(ApplyOrder, "§5.3", text, evidence...)
 }
 
@@ -128,6 +129,6 @@ func (a *applies) checkNoRepeat(e *tape.Event) *tape.Finding {
 	if !a.inOrder || e.N > a.channels[e.Server].appliedUpTo {
 		return nil
 	}
-	const text = "A server applies an index that its service already has. The course's newer snapshot tests fail for this."
+	const text = "A server sent an index on applyCh that its service already had. In newer versions of the lab, this fails the snapshot tests."
 	return newWarning("repeated apply", text, applyFact(e))
 }

@@ -200,25 +200,25 @@ func describeConflict(send *tape.Event, log *tape.Log) string {
 	var text string
 	switch firstTerm := m.Terms[0]; {
 	case !isEntryTerm(firstTerm):
-		text = "sends an entry whose term is not positive"
+		text = "sends an entry whose term is 0 or negative"
 	case m.Index == tape.None: // the probe reads each negative number as None
-		text = "sends a command with a negative prevLogIndex, so your first command has index 0, and lab needs 1"
+		text = "sends a command with a negative prevLogIndex. So your first command has index 0, but lab needs it to have index 1"
 	case first > log.Base && first != m.Index+1:
-		text = fmt.Sprintf("sends entry %d after prevLogIndex %d", first, m.Index)
+		text = fmt.Sprintf("sends entries that start at index %d of its log, but with prevLogIndex %d", first, m.Index)
 	default:
-		text = fmt.Sprintf("sends entries after prevLogIndex %d that lab does not find at this place in its log", m.Index)
+		text = fmt.Sprintf("sends entries with prevLogIndex %d, but lab can't find them after that index in its log", m.Index)
 	}
 
 	fact := newFact(send, send.Site, "%s %s", nameOf(send), text).Untimed()
 	if log.Base > 0 {
-		return fmt.Sprintf("lab assumes that your snapshot ends at index %d, and that your log has a dummy entry now only if it had one at the start. "+
-			"By this reading, %s", log.Base, fact)
+		return fmt.Sprintf("%s.\n  lab assumes that your snapshot ends at index %d; if that's wrong, name the right field with --field lastIncludedIndex=NAME.\n"+
+			"  It also assumes that a snapshot neither adds nor removes a dummy entry at the start of your log.", fact, log.Base)
 	}
 	return fact
 }
 
-const commitAheadReason = "checks that need commitIndex, because yours runs ahead of all logs, and applyCh never reaches it.\n" +
-	"  lab needs the index of the last committed entry, as in Figure 2."
+const commitAheadReason = "checks that need commitIndex, because yours points past the end of every log, and applyCh never reaches it.\n" +
+	"  lab needs commitIndex to be the index of the last committed entry, as in Figure 2."
 
 // commitIsAhead reports whether the student's commitIndex seems to point past the last committed entry, for example at
 // the next one. Messages can't reveal that, because leaderCommit is just a copy of the field. Both of these must hold:

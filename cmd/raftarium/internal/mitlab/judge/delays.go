@@ -103,13 +103,13 @@ func (d *delays) causes(failure *tape.Event, rule string) (causes []job.Line) {
 func stallFact(s stall) job.Line {
 	state := ""
 	if hasRole(s.state) {
-		state = fmt.Sprintf("is %s in term %d, and ", roleNames[s.state.Role], s.state.Term)
+		state = fmt.Sprintf(" (%s in term %d)", roleNames[s.state.Role], s.state.Term)
 	}
 	until := ""
 	if s.end != nil {
-		until = " until " + job.Time(s.end.At)
+		until = ", until " + job.Time(s.end.At)
 	}
-	return serverFact(s.start, s.start.Site, "%shas a goroutine that the test delays%s before a %s", state, until, s.start.Text)
+	return newFact(s.start, s.start.Site, "the test delays a goroutine on %s%s just before a %s%s", nameOf(s.start), state, s.start.Text, until)
 }
 
 // overtakenCause describes a leader's request that was handled out of order: the receiver had already replied to one
@@ -134,18 +134,18 @@ func (d *delays) overtakenCause(delivery *tape.Event, now time.Duration, rule st
 	sentLater, sentEarlier := d.overtakingRequests(delivery)
 	switch {
 	case sentLater != nil && delivery.At < now: // the later request may not even have been sent by the time of delivery
-		order = fmt.Sprintf(". Before its handler finishes, it is overtaken by a later request up to index %d", lastIndex(sentLater))
+		order = fmt.Sprintf(". While its handler is still running, a later request up to index %d overtakes it", lastIndex(sentLater))
 	case sentLater != nil:
-		order = fmt.Sprintf(". A later request up to index %d has overtaken it", lastIndex(sentLater))
+		order = fmt.Sprintf(". A later request up to index %d has overtaken this one", lastIndex(sentLater))
 	case sentEarlier != nil && rule == Acknowledged:
-		order = fmt.Sprintf(". A request up to index %d has left before it", lastIndex(sentEarlier))
+		order = fmt.Sprintf(". A request up to index %d was sent before this one", lastIndex(sentEarlier))
 	default:
 		return nil
 	}
 
 	fact := d.lateMessageCause(delivery)
 	if fact == nil {
-		fact = new(serverFact(delivery, "", "gets %s, which %s has sent at %s", describeRequest(request), nameOf(send), job.Time(send.At)))
+		fact = new(serverFact(delivery, "", "gets %s, which %s sent at %s", describeRequest(request), nameOf(send), job.Time(send.At)))
 	}
 	fact.Text += order
 	return fact
@@ -190,7 +190,7 @@ func (d *delays) lateMessageCause(delivery *tape.Event) *job.Line {
 
 	state := d.cluster.servers[delivery.Server].upToDateState()
 	if isRequest(send.Message) && state != nil && request.Term < state.Term {
-		return new(serverFact(delivery, "", "is in term %d, and gets an %s of the earlier term %d from %s", state.Term, kind, request.Term, nameOf(send)))
+		return new(serverFact(delivery, "", "is in term %d when it gets an %s from %s with the earlier term %d", state.Term, kind, nameOf(send), request.Term))
 	}
 
 	if !hasIndex(request) || delivery.At-send.At < lateThreshold {
@@ -199,6 +199,6 @@ func (d *delays) lateMessageCause(delivery *tape.Event) *job.Line {
 	if !isRequest(send.Message) {
 		kind = "reply to an " + kind
 	}
-	return new(serverFact(delivery, "", "gets a late %s of term %d up to index %d, which %s has sent at %s",
+	return new(serverFact(delivery, "", "gets a late %s of term %d up to index %d, which %s sent at %s",
 		kind, request.Term, lastIndex(request), nameOf(send), job.Time(send.At)))
 }

@@ -105,12 +105,12 @@ func TestOrderOfSendingDecidesWhetherARequestWasOvertaken(t *testing.T) {
 		}
 		r.change(1, tape.State{Term: 1, Keep: short})
 
-		want := fmt.Sprintf("A request up to index %d has left before it", long)
+		want := fmt.Sprintf("A request up to index %d was sent before this one", long)
 		switch {
 		case shortLeavesFirst && stalls:
-			want = fmt.Sprintf("Before its handler finishes, it is overtaken by a later request up to index %d", long)
+			want = fmt.Sprintf("While its handler is still running, a later request up to index %d overtakes it", long)
 		case shortLeavesFirst:
-			want = fmt.Sprintf("A later request up to index %d has overtaken it", long)
+			want = fmt.Sprintf("A later request up to index %d has overtaken this one", long)
 		}
 		if got := r.evidence(); !strings.Contains(got, want) {
 			t.Fatalf("seed %d: got\n%s\nwant %q", seed, got, want)
@@ -119,7 +119,7 @@ func TestOrderOfSendingDecidesWhetherARequestWasOvertaken(t *testing.T) {
 }
 
 func TestOnlyAnAcceptedRequestNamesAHandlerThatKeepsItsTerm(t *testing.T) {
-	const want = "but its handler keeps term 1: a.go:7 (Handle)"
+	const want = "but its handler leaves its own term at 1: a.go:7 (Handle)"
 	for _, rpc := range []tape.RPC{tape.RequestVote, tape.AppendEntries, tape.InstallSnapshot} {
 		for _, c := range []struct{ adopts, accepts bool }{{false, false}, {false, true}, {true, false}, {true, true}} {
 			r := newTimedRun()
@@ -146,7 +146,7 @@ func TestStalledFollowerIsExplainedByTheRequestsThatUseItsNextIndex(t *testing.T
 	const (
 		snapshots = "sends S2 the snapshot up to index 4 again; 6 such requests"
 		refusals  = "AppendEntries in a row"
-		write     = "the last write of S1 to its nextIndex for S2: a.go:3"
+		write     = "S1 last set its nextIndex for S2 here: a.go:3"
 	)
 	for name, c := range map[string]struct {
 		next           []int

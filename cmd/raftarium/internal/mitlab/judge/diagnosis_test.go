@@ -84,7 +84,7 @@ func TestTheWrongResultOfAPutGetsACause(t *testing.T) {
 		"ErrNoKey without a restore":   {func(s *session) { s.putIf("b", 1, 1, tape.NoKey) }, NoEffect, []string{"has the arguments"}},
 		"ErrNoKey after a correct Get": {func(s *session) { s.get("a", 1); s.putIf("b", 1, 1, tape.NoKey) }, NoEffect, []string{"has the arguments"}},
 		"ErrVersion alone decides nothing": {
-			func(s *session) { s.restore(); s.putIf("b", 1, 1, tape.WrongVersion) }, "", []string{"): entry 1", "): entry 2", "from a snapshot up to index 2"},
+			func(s *session) { s.restore(); s.putIf("b", 1, 1, tape.WrongVersion) }, "", []string{") and becomes entry 1", ") and becomes entry 2", "from a snapshot up to index 2"},
 		},
 	} {
 		s := &session{events: []tape.Event{{Kind: tape.Boot, N: 1}}}

@@ -18,10 +18,10 @@ func explainFalseSuccess(s *symptom) *diagnosis {
 	var d *diagnosis
 	switch {
 	case op != nil && op != s.wrong:
-		d = newDiagnosis(s, causeOf(op), fmt.Sprintf("%v returned, but has not taken effect: %s", op, s.wrongResultText()))
+		d = newDiagnosis(s, causeOf(op), fmt.Sprintf("%v returned without having taken effect: %s", op, s.wrongResultText()))
 	case causeOf(s.wrong) != "":
 		op = s.wrong
-		d = newDiagnosis(s, causeOf(op), "An operation has a result that is not from its own entry: "+s.wrongResultText())
+		d = newDiagnosis(s, causeOf(op), "An operation's result didn't come from its own log entry: "+s.wrongResultText())
 		d.addWriteSummary(s.lastWrite())
 	default:
 		return nil
@@ -96,11 +96,11 @@ func explainLocalRead(s *symptom) *diagnosis {
 		return nil
 	}
 
-	d := newDiagnosis(s, LocalRead, "A read is stale: "+s.wrongResultText())
+	d := newDiagnosis(s, LocalRead, "A read returned an outdated value: "+s.wrongResultText())
 	d.addWriteSummary(s.lastWrite())
 	d.addOperation(s.wrong)
 	if applied > 0 {
-		d.add(t.arrival, "", "the last entry that %s has applied is %d", s.history.nameOf(t.reply), applied)
+		d.add(t.arrival, "", "%s has applied entries only up to index %d", s.history.nameOf(t.reply), applied)
 	}
 	return d
 }
@@ -118,10 +118,10 @@ func explainOldResult(s *symptom) *diagnosis {
 				continue
 			}
 			apply := t.incarnation.ownApplies[old.indexIn(t.incarnation)]
-			d := newDiagnosis(s, OldResult, fmt.Sprintf("An operation has the result of %v: %s", op, s.wrongResultText()))
+			d := newDiagnosis(s, OldResult, fmt.Sprintf("An operation got the result that belongs to %v: %s", op, s.wrongResultText()))
 			d.addOperation(op)
 			d.add(t.incarnation.boot, "", "%s restarts", s.history.nameOf(t.start))
-			d.add(apply, "", "%s applies entry %d again: its command is {%s}, and that of entry %d is {%s}",
+			d.add(apply, "", "%s applies entry %d again. Its command is {%s}, and entry %d's command is {%s}",
 				s.history.nameOf(apply), apply.N, apply.Text, t.index(), t.start.Text)
 			d.addOperation(s.wrong)
 			return d

@@ -88,7 +88,7 @@ func TestTheLineThatMadeALeadersTermIsNamedAfterFurtherRaises(t *testing.T) {
 	r.send(0, tape.Message{RPC: tape.AppendEntries, To: 2, Request: tape.None, Term: 3})
 
 	got := strings.Join(job.Texts(Check(r.events, true, nil).Failure.Finding.Lines), "\n")
-	for _, want := range []string{"from 1 to 2, and stays leader: a.go:2", "from 2 to 3, and stays leader: a.go:3"} {
+	for _, want := range []string{"from 1 to 2, but stays leader: a.go:2", "from 2 to 3, but stays leader: a.go:3"} {
 		if !strings.Contains(got, want) || strings.Contains(got, "campaign") {
 			t.Errorf("got\n%s\nwant %q, and no later raise", got, want)
 		}
@@ -107,8 +107,8 @@ func TestAnUnreadLogIsBlamedOnlyOnAnObservation(t *testing.T) {
 	for prevLogIndex, want := range map[int]string{
 		0:            "",
 		tape.Unknown: "",
-		tape.None:    "S1 sends a command with a negative prevLogIndex, so your first command has index 0, and lab needs 1",
-		1:            "S1 sends entry 1 after prevLogIndex 1",
+		tape.None:    "S1 sends a command with a negative prevLogIndex. So your first command has index 0, but lab needs it to have index 1",
+		1:            "S1 sends entries that start at index 1 of its log, but with prevLogIndex 1",
 	} {
 		if got := Check(newRun().state(0, tape.Leader, "a").replicate(0, prevLogIndex).events, true, nil).UnreadLog; got != want {
 			t.Errorf("prevLogIndex %d: got %q, want %q", prevLogIndex, got, want)
@@ -126,8 +126,9 @@ func TestAConflictThatRestsOnTheOffsetIsNotBlamedOnTheRaft(t *testing.T) {
 
 	guessed := newRun().state(0, tape.Leader, "a").replicate(0, 17)
 	guessed.events[3].State.Base = 3
-	const want = "lab assumes that your snapshot ends at index 3, and that your log has a dummy entry now only if it had one at the start. " +
-		"By this reading, S1 sends entry 4 after prevLogIndex 17"
+	const want = "S1 sends entries that start at index 4 of its log, but with prevLogIndex 17.\n" +
+		"  lab assumes that your snapshot ends at index 3; if that's wrong, name the right field with --field lastIncludedIndex=NAME.\n" +
+		"  It also assumes that a snapshot neither adds nor removes a dummy entry at the start of your log."
 	if got := Check(guessed.events, true, nil).UnreadLog; got != want {
 		t.Errorf("got %q, want %q", got, want)
 	}
@@ -206,7 +207,7 @@ func TestTheLastVoteOfAnUnelectedLeaderIsOneFact(t *testing.T) {
 	if failure == nil || len(failure.Finding.Lines) == 0 {
 		t.Fatalf("got %+v, want a failure with evidence", failure)
 	}
-	if got, want := failure.Finding.Lines[0].Text, "in term 0, the last vote that S1 has received"; !strings.HasSuffix(got, want) {
+	if got, want := failure.Finding.Lines[0].Text, "in term 0. This is the last vote that reaches S1, and it must not count in term 1"; !strings.HasSuffix(got, want) {
 		t.Errorf("got %q, want it to end with %q", got, want)
 	}
 }
@@ -260,7 +261,7 @@ func TestALeaderWithoutVotesShowsTheLineThatRaisedItsTerm(t *testing.T) {
 		r := newRun().change(0, tape.Follower, 0, "").change(0, tape.Candidate, 1, "raft.go:1")
 		return r.vote(tape.RequestVote, 2, 0, 1).change(0, tape.Leader, 1, "").heartbeat(0, 1)
 	}
-	const raise = "S1 raises its term from 1 to 2, and stays leader"
+	const raise = "S1 raises its term from 1 to 2, but stays leader"
 	for name, c := range map[string]struct {
 		run  *run
 		want string
@@ -289,7 +290,7 @@ func TestOnlyAServerThatStillRefusesEveryVoteShowsItsVotedFor(t *testing.T) {
 		r.events = append(r.events, tape.Event{Kind: tape.Found, Server: tape.None, Finding: new(tape.Finding)})
 
 		lines := job.Texts(Check(r.events, true, &job.Finding{Rule: job.Progress}).Failure.Finding.Lines)
-		const fact = "0.000s S3 has refused 4 votes in a row, the last to S2 in term 4; its votedFor is 0 (S1) in term 4"
+		const fact = "0.000s S3 has refused 4 vote requests in a row, most recently S2's in term 4; its votedFor is 0 (S1) in term 4"
 		if got := slices.Contains(lines, fact); got == relents {
 			t.Errorf("with a granted vote %v: got %q, want %q only without one", relents, lines, fact)
 		}

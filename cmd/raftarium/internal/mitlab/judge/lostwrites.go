@@ -96,11 +96,11 @@ func explainLostState(s *symptom) *diagnosis {
 
 // missingWriteText returns the headline for a result that doesn't reflect write.
 func missingWriteText(s *symptom, write *operation) string {
-	status := "is committed"
+	status := "was committed"
 	if s.history.single {
-		status = "has returned"
+		status = "returned"
 	}
-	lacking := "it"
+	lacking := "that write"
 	call := write.call.Op
 	if call.Method == tape.PutIf && call.Value != "" && call.Value == s.wrong.result.Op.Value {
 		lacking = "its version"

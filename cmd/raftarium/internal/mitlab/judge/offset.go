@@ -17,7 +17,7 @@ import (
 // confirms the probe's reading, and the checks see the loss.
 
 // OffsetReason is the job.NotJudged warning for a log whose offset is doubtful.
-const OffsetReason = "some checks of your log, because the indexes that lab derives from your lastIncludedIndex disagree with your messages or applyCh."
+const OffsetReason = "some checks of your log, because lab numbers your entries from lastIncludedIndex, and those indexes don't match your messages or applyCh."
 
 // findDoubtfulOffsets returns the states whose logs may be misnumbered, plus a warning if there are any.
 func findDoubtfulOffsets(events []tape.Event) (doubtful map[*tape.State]bool, warnings []tape.Finding) {

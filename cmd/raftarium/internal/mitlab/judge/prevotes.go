@@ -14,8 +14,8 @@ import (
 //   - If every sender had started an election for its request's term, the run has no pre-votes.
 //   - Otherwise, a request is known to be real only if it changes the receiver's votedFor.
 
-const preVoteReason = "some checks of votes, because your RequestVote has more fields than in Figure 2, and may be a pre-vote. " +
-	"A vote then counts only if lab sees it in votedFor."
+const preVoteReason = "some checks of votes, because your RequestVote has fields that Figure 2 doesn't have, so it may be a pre-vote. " +
+	"lab therefore checks only the votes that it sees in votedFor."
 
 // hidePreVotes reclassifies possible pre-votes and their replies as tape.Other. It reports whether the run may have
 // any.

@@ -163,13 +163,13 @@ func (p *progress) lastExchange() []job.Line {
 			continue
 		}
 		request := p.cluster.sent[m.Request]
-		lines := []job.Line{serverFact(request, request.Site, "sends the last request that gets a reply")}
+		lines := []job.Line{serverFact(request, request.Site, "sends a request, and its reply is the last one that gets through")}
 		if m.RPC == tape.RequestVote && !m.OK {
-			lines = append(lines, serverFact(reply, reply.Site, "refuses its vote to %s in term %d", nameOf(request), request.Message.Term))
+			lines = append(lines, serverFact(reply, reply.Site, "refuses to vote for %s in term %d", nameOf(request), request.Message.Term))
 		}
 		return lines
 	}
-	return []job.Line{{Text: "no request has got a reply"}}
+	return []job.Line{{Text: "no request has received a reply"}}
 }
 
 // refusedVotesFact describes a server that keeps refusing votes. It shows votedFor's raw value, because without a
@@ -184,7 +184,7 @@ func (p *progress) refusedVotesFact(s voteStreak) job.Line {
 	default:
 		vote = fmt.Sprintf("; its votedFor is empty in term %d", state.Term)
 	}
-	return serverFact(refusal, refusal.Site, "has refused %d votes in a row, the last to %s in term %d%s",
+	return serverFact(refusal, refusal.Site, "has refused %d vote requests in a row, most recently %s's in term %d%s",
 		s.count, job.Name(refusal.Message.To), p.cluster.requestOf(refusal).Term, vote)
 }
 
@@ -210,6 +210,6 @@ func nextIndexWrite(leader, follower int, site string) []job.Line {
 	if site == "" {
 		return nil
 	}
-	text := fmt.Sprintf("the last write of %s to its nextIndex for %s", job.Name(leader), job.Name(follower))
+	text := fmt.Sprintf("%s last set its nextIndex for %s here", job.Name(leader), job.Name(follower))
 	return []job.Line{{Text: text, Site: job.DecodeSite(site), NamesServer: true}}
 }

@@ -25,7 +25,7 @@ func explainInvalidError(s *symptom) *diagnosis {
 	switch {
 	// If the history is not linearizable, the key should exist, and the real mistake is a lost write.
 	case op.returnsOKForMissingKey() && checkLinearizable(s.accesses) == porcupine.Ok:
-		text = fmt.Sprintf("%v returned OK, but the key does not exist. The lab requires ErrNoKey.", op)
+		text = fmt.Sprintf("%v returned OK, but the key didn't exist. The lab requires ErrNoKey.", op)
 	case s.history.isNeedlessMaybe(op):
 		cause = NeedlessMaybe
 		text = fmt.Sprintf("%v returned ErrMaybe, but its only try got ErrVersion. The lab requires ErrVersion.", op)
@@ -53,7 +53,7 @@ func explainDefiniteError(s *symptom) *diagnosis {
 	if op == nil {
 		return nil
 	}
-	text := fmt.Sprintf("%v returned ErrVersion, which means that it had no effect. But an earlier try took effect.", op)
+	text := fmt.Sprintf("%v returned ErrVersion, which means that it had no effect, but an earlier try had taken effect. The lab requires ErrMaybe.", op)
 	d := newDiagnosis(s, DefiniteError, text)
 	d.addOperation(op)
 	return d
@@ -105,7 +105,7 @@ func explainChangedVersion(s *symptom) *diagnosis {
 	if firstVersion == "" || retryVersion == "" || firstVersion == retryVersion {
 		return nil
 	}
-	d := newDiagnosis(s, ChangedRetry, fmt.Sprintf("%v returned OK, but for a retry with version %s.", op, retryVersion))
+	d := newDiagnosis(s, ChangedRetry, fmt.Sprintf("%v returned OK, but only after a retry changed the version to %s. A retry must send the same version.", op, retryVersion))
 	d.addOperation(op)
 	d.add(first.request, "", "%v has version %s", first, firstVersion)
 	return d
@@ -117,7 +117,7 @@ func explainClerkSuccess(s *symptom) *diagnosis {
 	if op == nil || op.answeredAttempt == nil || !op.answeredAttempt.refused() || op.gotOK() {
 		return nil
 	}
-	text := fmt.Sprintf("%v returned OK, but %s has refused it: the key had version %d.", op, s.history.nameOf(op.answeredAttempt.reply), versionAt(s.log, op))
+	text := fmt.Sprintf("%v returned OK, but %s had refused it, and the key had version %d.", op, s.history.nameOf(op.answeredAttempt.reply), versionAt(s.log, op))
 	d := newDiagnosis(s, ClerkSuccess, text)
 	addPutAndPredecessor(&d.explanation, s.log, op)
 	return d
@@ -129,7 +129,7 @@ func explainIgnoredVersion(s *symptom) *diagnosis {
 	if op == nil {
 		return nil
 	}
-	d := newDiagnosis(s, "", fmt.Sprintf("%v returned OK, but the key had version %d.", op, versionAt(s.log, op)))
+	d := newDiagnosis(s, "", fmt.Sprintf("%v returned OK, but the key had version %d. A Put must fail unless its version matches.", op, versionAt(s.log, op)))
 	predecessor := addPutAndPredecessor(&d.explanation, s.log, op)
 	// If the shard moved, the server may have compared correctly against a version that the move corrupted.
 	moved := predecessor != nil && s.history.mayHaveMovedBetween(op, predecessor, op.acceptedAttempts()[0])

@@ -53,9 +53,9 @@ func TestTheRepliesToAPutDecideItsCause(t *testing.T) {
 		cause, text string // text is "" without a failure
 	}{
 		"the server accepts an old version": {false, func(s *session) { s.put("c", tape.OK, putAttempt{1, "OK"}) }, IgnoredVersion, "had version 2"},
-		"the Clerk hides a refusal":         {false, func(s *session) { s.put("c", tape.OK, putAttempt{1, refusal}) }, ClerkSuccess, "has refused it"},
+		"the Clerk hides a refusal":         {false, func(s *session) { s.put("c", tape.OK, putAttempt{1, refusal}) }, ClerkSuccess, "had refused it"},
 		"only the changed retry succeeds": {
-			false, func(s *session) { s.put("c", tape.OK, putAttempt{1, refusal}, putAttempt{2, "OK"}) }, ChangedRetry, "a retry with version 2",
+			false, func(s *session) { s.put("c", tape.OK, putAttempt{1, refusal}, putAttempt{2, "OK"}) }, ChangedRetry, "a retry changed the version to 2",
 		},
 		"the first and the last try succeed": {false, func(s *session) {
 			s.put("c", tape.OK, putAttempt{2, ""}, putAttempt{2, ""}, putAttempt{3, "OK"})
@@ -78,11 +78,11 @@ func TestTheRepliesToAPutDecideItsCause(t *testing.T) {
 			s.put("c", tape.WrongVersion, putAttempt{0, refusal})
 			s.startGroup(1, 7)
 			s.put("d", tape.OK, putAttempt{1, "OK"})
-		}, LostInMove, `"b", version 1) is missing in group 7, although group 4`},
+		}, LostInMove, `"b", version 1) is missing from group 7, although group 4`},
 		"the Clerk hides ErrWrongGroup": {true, func(s *session) {
 			s.put("c", tape.OK, putAttempt{2, "ErrWrongGroup"})
 			s.get("b", 2)
-		}, ClerkSuccess, "has replied ErrWrongGroup"},
+		}, ClerkSuccess, "had replied ErrWrongGroup"},
 		"no group has checked a version": {true, func(s *session) { s.startGroup(1, 7); s.put("d", tape.OK, putAttempt{1, "OK"}) }, "", "had version 2"},
 	} {
 		s := new(session)

@@ -57,7 +57,7 @@ func (r *reportedFailure) position(foundAt failurePosition) failurePosition {
 		return r.twoLeaders
 	}
 	if r.finding.InUnrecordedStep {
-		foundAt.outdated = append(foundAt.outdated, job.Line{Text: "The time and the states are the last that lab could record before this failure."})
+		foundAt.outdated = append(foundAt.outdated, job.Line{Text: "lab couldn't record the failing step, so the time and the states are from just before it."})
 	}
 	return foundAt
 }
@@ -80,7 +80,7 @@ func (r *reportedFailure) addEvidence(e *tape.Event) (serviceCause string) {
 		return r.explainByReplacedEntry(e)
 	case job.LogSize:
 		if s := &r.cluster.servers[e.Server]; s.state != nil && isReadable(&s.log) {
-			f.Lines = insertFact(f.Lines, serverFact(e, "", "has the entries %d to %d in its log", s.log.Base+1, s.log.Last()))
+			f.Lines = insertFact(f.Lines, serverFact(e, "", "has entries %d to %d in its log", s.log.Base+1, s.log.Last()))
 		}
 	}
 	return ""
@@ -95,10 +95,10 @@ func (r *reportedFailure) explainByReplacedEntry(failure *tape.Event) (cause str
 		return ""
 	}
 	fact := serverFact(remark, siteOfRemark(remark).String(),
-		"returns OK from Submit, but it has applied another command at index %d, which Start had returned to this call", remark.N)
+		"returns OK from Submit. Start gave this call index %d, but the server applied a different command there", remark.N)
 	r.finding.Lines = slices.Insert(r.finding.Lines, 0, fact)
 	if r.finding.FromTest {
-		r.finding.Text = "The test fails. Submit has given a caller the result of another command, which took its index (§5.3)."
+		r.finding.Text = "The test failed. Submit returned the result of a different command, which had replaced the caller's entry (§5.3)."
 	}
 	return OtherCommand
 }
@@ -144,9 +144,9 @@ func (r *reportedFailure) deliveryFact(delivery *tape.Event) job.Line {
 	hasResult := send.Message.RPC == tape.RequestVote || send.Message.RPC == tape.AppendEntries
 	switch {
 	case hasResult && send.Message.OK:
-		reply = "positive reply"
+		reply = "successful reply"
 	case hasResult:
 		reply = "refusal"
 	}
-	return serverFact(delivery, "", "gets the %s of %s to %s", reply, nameOf(send), request)
+	return serverFact(delivery, "", "gets a %s from %s, in response to %s", reply, nameOf(send), request)
 }

@@ -37,7 +37,7 @@ func (r *restarts) onRestart(e *tape.Event) []*job.Finding {
 	s := &r.cluster.servers[e.Server]
 	logIsShorter := hasLog(e.State) && isReadable(&s.logBeforeCrash) && s.log.Last() < s.logBeforeCrash.Last()
 	if logIsShorter {
-		fact := serverFact(s.boot, "", "restarts with a log up to index %d, which reached index %d before its crash", s.log.Last(), s.logBeforeCrash.Last())
+		fact := serverFact(s.boot, "", "restarts with a log that ends at index %d; before the crash, it ended at index %d", s.log.Last(), s.logBeforeCrash.Last())
 		r.lostEntries = &fact
 		results = append(results, r.checkCommittedEntrySaved(e))
 	}
@@ -54,7 +54,7 @@ func (r *restarts) checkTermSaved(e *tape.Event) *job.Finding {
 	replyTerm := r.cluster.requestOf(reply).Term
 	hadTerm := s.stateBeforeCrash.Term >= replyTerm
 	if hadTerm && e.State.Term < replyTerm {
-		text := fmt.Sprintf("%s restarts in term %d, but it has already replied in term %d.", nameOf(e), e.State.Term, replyTerm)
+		text := fmt.Sprintf("%s restarted in term %d, but it had already replied in term %d. A server must save currentTerm before it replies, and restore it after a crash.", nameOf(e), e.State.Term, replyTerm)
 		return violation(Persistence, "Figure 2", text, r.acceptanceFact(reply), s.restartFact())
 	}
 	return nil
@@ -70,7 +70,8 @@ func (r *restarts) checkCommittedEntrySaved(e *tape.Event) *job.Finding {
 	}
 	index := commit.State.Commit
 	if s.log.Last() < index && index <= s.logBeforeCrash.Last() {
-		text := fmt.Sprintf("%s restarts without entry %d, but as leader it has counted its own replica to commit this entry.", nameOf(e), index)
+		text := fmt.Sprintf("%s restarted without entry %d, but as leader it had counted its own copy to commit that entry. "+
+			"A leader must save an entry before it counts its own copy, and restore it after a crash.", nameOf(e), index)
 		commitFact := serverFact(commit, commit.State.CommitSite, "commits entry %d", index)
 		return violationAt(index, Persistence, "Figure 2", text, commitFact, *r.lostEntries)
 	}
@@ -88,7 +89,8 @@ func (r *restarts) checkAcknowledgedEntrySaved(e *tape.Event) *job.Finding {
 	request := r.cluster.requestOf(ack)
 	if hasLastEntry(&s.logBeforeCrash, request) && !hasLastEntry(&s.log, request) {
 		index := lastIndex(request)
-		text := fmt.Sprintf("%s restarts without entry %d, but it has acknowledged this entry to the leader.", nameOf(e), index)
+		text := fmt.Sprintf("%s restarted without entry %d, which it had acknowledged to the leader. "+
+			"A server must save its log before it replies, and restore it after a crash.", nameOf(e), index)
 		return violationAt(index, Persistence, "Figure 2", text, r.acks.fact(ack), s.restartFact())
 	}
 	return nil
@@ -122,19 +124,19 @@ func (r *restarts) cause(failure *tape.Event, rule string) *job.Line {
 	continuesAfterLastApplied := ch.lastAppliedAtBoot == failure.N-1
 	beyondSnapshot := isReadable(&s.logBeforeCrash) && ch.lastAppliedAtBoot > snapshotEnd
 	if gapAfterRestart && continuesAfterLastApplied && beyondSnapshot {
-		return new(serverFact(s.boot, "", "restarts with lastApplied %d from its Persister. lastApplied is volatile (Figure 2): "+
-			"a crash erases the service's state, so it needs these entries again", ch.lastAppliedAtBoot))
+		return new(serverFact(s.boot, "", "restarts with lastApplied %d from its Persister. Don't save lastApplied (Figure 2): "+
+			"a crash erases the service's state, so the service needs those entries again", ch.lastAppliedAtBoot))
 	}
 
 	// The server lost its snapshot, which shows up as a gap or as the probe finding an empty snapshot.
 	snapshotMissing := r.applies.inOrder && snapshotEnd > 0 && !ch.restored
 	if snapshotMissing && (rule == ApplyOrder || failure.Kind == tape.Found) {
-		return new(serverFact(s.boot, "", "restarts, and its service gets no snapshot, although its log was compacted up to index %d", snapshotEnd))
+		return new(serverFact(s.boot, "", "restarts, but its service gets no snapshot, although a snapshot had replaced its log up to index %d", snapshotEnd))
 	}
 
 	// No log lost entries, so the server probably persisted lastApplied under a name that the probe doesn't know.
 	if gapAfterRestart && r.lostEntries == nil {
-		return new(serverFact(s.boot, "", "restarts, and its service loses all entries that are not in a snapshot. lastApplied is volatile (Figure 2)"))
+		return new(serverFact(s.boot, "", "restarts, so its service needs every entry after the snapshot again. lastApplied must not survive a crash (Figure 2)"))
 	}
 	return r.lostEntries
 }

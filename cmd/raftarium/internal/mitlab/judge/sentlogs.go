@@ -148,20 +148,20 @@ func (l *sentLogs) checkSentEntry(index int, entry *sentEntry) *job.Finding {
 
 	switch {
 	case own != nil && own.term != entry.term:
-		text := fmt.Sprintf("%s leads term %d, but it has replaced its entry %d.", leader, leaderTerm, index)
+		text := fmt.Sprintf("%s was leader of term %d when it replaced its entry %d. "+appendOnlyRule, leader, leaderTerm, index)
 		return violation(AppendOnly, "§5.3", text, sentEntryFact(index, own), sentEntryFact(index, entry))
 
 	case isCommitted && committed.leaderTerm < leaderTerm && committed.term != entry.term:
-		text := fmt.Sprintf("%s leads term %d, but its log lacks the committed entry %d of term %d.", leader, leaderTerm, index, committed.term)
+		text := fmt.Sprintf(incompleteLeader, leader, leaderTerm, index, committed.term)
 		return violation(LeaderCompleteness, "§5.4.1", text, applyFact(committed.event), sentEntryFact(index, entry))
 
 	case commandsDiffer(first.command, entry.command):
-		text := fmt.Sprintf("Two requests have an entry %d of term %d, but with different commands, %s and %s.",
+		text := fmt.Sprintf("Two requests carried entry %d with term %d, but with different commands: %q and %q. "+logMatchingRule,
 			index, entry.term, first.command, entry.command)
 		return violation(LogMatching, "§5.3", text, sentEntryFact(index, first), sentEntryFact(index, entry))
 
 	case termsDiffer(first.previousTerm, entry.previousTerm):
-		text := fmt.Sprintf("Two leaders have an entry %d of term %d, but their entries %d are of different terms, %d and %d.",
+		text := fmt.Sprintf("Two leaders sent entry %d with term %d, but entry %d had term %d in one log and term %d in the other. "+logMatchingRule,
 			index, entry.term, index-1, first.previousTerm, entry.previousTerm)
 		return violation(LogMatching, "§5.3", text, sentEntryFact(index, first), sentEntryFact(index, entry))
 	}
@@ -198,7 +198,7 @@ func (l *sentLogs) checkLeaderApply(e *tape.Event, entry *sentEntry, term int) *
 	evidence := []job.Line{sentEntryFact(e.N, entry)}
 	evidence = append(evidence, matchFacts(e, l.cluster.servers[e.Server].state.Match, e.N, holders)...)
 	evidence = append(evidence, applyFact(e))
-	text := fmt.Sprintf("%s applies its entry %d, but it has reached only %d of %d servers (%s).",
+	text := fmt.Sprintf("%s applied entry %d when that entry had reached only %d of %d servers (%s). "+majorityRule,
 		nameOf(e), e.N, holders.count(), l.cluster.size, holders)
 	return violation(CommitRule, "§5.3", text, evidence...)
 }

@@ -47,7 +47,7 @@ func (v *Verdict) noteJudged(wrong *operation, decided bool) {
 	} else if wrong == nil {
 		v.Warnings = append(v.Warnings, tape.Finding{
 			Rule:    "history not judged",
-			Text:    "A run has too many concurrent operations on one key. The search for their order has reached its limit.",
+			Text:    "Too many operations on one key overlapped in a run, so lab gave up checking whether their results are linearizable.",
 			Warning: true,
 		})
 	}
@@ -121,7 +121,7 @@ func (v *Verdict) failMutualExclusion(events []tape.Event) {
 	e := locks.explainSecondHolder()
 	f := &job.Finding{
 		Rule:  MutualExclusion,
-		Text:  fmt.Sprintf("%v returns, but %v holds this lock.", locks.secondHolder, locks.holder.object),
+		Text:  fmt.Sprintf("%v returned while %v still held the lock. At most one client may hold it at a time.", locks.secondHolder, locks.holder.object),
 		Lines: e.lines(),
 	}
 	if v.tolerate(f) {

@@ -18,7 +18,7 @@ func explainHiddenWrongGroup(s *symptom) *diagnosis {
 	if op == nil {
 		return nil
 	}
-	text := fmt.Sprintf("%v returned OK, but %s has replied ErrWrongGroup: %s", op, s.history.nameOf(op.answeredAttempt.reply), s.wrongResultText())
+	text := fmt.Sprintf("%v returned OK, but %s had replied ErrWrongGroup: %s", op, s.history.nameOf(op.answeredAttempt.reply), s.wrongResultText())
 	d := newDiagnosis(s, ClerkSuccess, text)
 	d.addOperation(op)
 	return d
@@ -46,7 +46,7 @@ func explainLostInMove(s *symptom) *diagnosis {
 		if witness.call.Op.Method == tape.PutIf && witness.returned(tape.OK) {
 			result = fmt.Sprintf("%v returned OK, but the key had version %d.", witness, stateAfter(list).version)
 		}
-		text := fmt.Sprintf("%v is missing in %s, although %s has acknowledged it: %s",
+		text := fmt.Sprintf("%v is missing from %s, although %s had acknowledged it: %s",
 			lost.op, s.history.groupName(witness.answeredAttempt.reply), s.history.groupName(lost.attempt.start), result)
 		d := newDiagnosis(s, LostInMove, text)
 		d.addOperation(lost.op)

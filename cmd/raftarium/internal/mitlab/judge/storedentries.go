@@ -7,6 +7,12 @@ import (
 	"raftarium/netsim/cluster/recording/tape"
 )
 
+// The sentences that follow a violation, to say what Raft requires.
+const (
+	logMatchingRule = "Logs with the same term at an index must be identical up to and including that index."
+	appendOnlyRule  = "A leader must only append to its log."
+)
+
 // storedEntries checks log matching (§5.3): if two logs have an entry with the same index and term, they are equal up
 // to that entry.
 type storedEntries struct {
@@ -65,21 +71,21 @@ func (l *storedEntries) holders(entry indexTerm) serverSet {
 func checkLogMatching(key indexTerm, first, second *storedEntry) *job.Finding {
 	switch {
 	case commandsDiffer(first.command, second.command):
-		return logMatchingViolation(key, first, second, fmt.Sprintf("with different commands, %s and %s", first.command, second.command))
+		return logMatchingViolation(key, first, second, fmt.Sprintf("with different commands: %q and %q", first.command, second.command))
 	case termsDiffer(first.previousTerm, second.previousTerm):
 		return logMatchingViolation(key, first, second,
-			fmt.Sprintf("their entries %d are of different terms, %d and %d", key.index-1, first.previousTerm, second.previousTerm))
+			fmt.Sprintf("entry %d had term %d in the first log and term %d in the second", key.index-1, first.previousTerm, second.previousTerm))
 	}
 	return nil
 }
 
 func logMatchingViolation(key indexTerm, first, second *storedEntry, difference string) *job.Finding {
 	a, b := first.change, second.change
-	subject := nameOf(a) + " and " + nameOf(b) + " both store"
+	subject := fmt.Sprintf("%s and %s both stored", nameOf(a), nameOf(b))
 	if a.Server == b.Server {
-		subject = "The old and the new log of " + nameOf(b) + " both have"
+		subject = fmt.Sprintf("%s's earlier log and its current log both had", nameOf(b))
 	}
-	text := fmt.Sprintf("%s an entry %d of term %d, but %s.", subject, key.index, key.term, difference)
+	text := fmt.Sprintf("%s entry %d with term %d, but %s. "+logMatchingRule, subject, key.index, key.term, difference)
 	return violationAt(key.index, LogMatching, "§5.3", text,
 		serverFact(a, a.State.LogSite, "stores entry %d", key.index),
 		serverFact(b, b.State.LogSite, "stores entry %d", key.index))
@@ -89,7 +95,7 @@ func logMatchingViolation(key indexTerm, first, second *storedEntry, difference 
 func checkAppendOnly(e *tape.Event, logBefore *tape.Log) *job.Finding {
 	lastKept := e.State.Base + e.State.Keep
 	if lastKept < logBefore.Last() {
-		text := fmt.Sprintf("%s leads term %d, but it removes or replaces its entry %d.", nameOf(e), e.State.Term, lastKept+1)
+		text := fmt.Sprintf("%s was leader of term %d when it removed or replaced its entry %d. "+appendOnlyRule, nameOf(e), e.State.Term, lastKept+1)
 		return violationAt(lastKept+1, AppendOnly, "§5.3", text, serverFact(e, e.State.LogSite, "changes its log"))
 	}
 	return nil

@@ -69,14 +69,15 @@ func warnOfReuse(reply reflect.Value, at site) {
 	defer mu.Unlock()
 	// Comparing as text ignores harmless differences, such as an empty slice instead of nil.
 	if fieldsText(reply) != fieldsText(reflect.Zero(reply.Type())) {
-		warn("reused reply", "The reply variable of an RPC already has values. A field keeps its old value if the handler sends false, 0 or \"\".", at.String())
+		warn("reused reply", "Your code passed a reply variable that wasn't empty to Call. "+
+			"If the handler replies false, 0 or \"\", that field keeps its old value, so use a new variable for each call.", at.String())
 	}
 }
 
 // Forward exists so that the tester compiles. In the course, it passes an RPC from a server's process to the network.
 // Here the servers use their ends directly, so calling Forward ends the run.
 func (e *ClientEnd) Forward(method string, _ []byte) ([]byte, bool) {
-	Refuse("The tester forwards " + method + " from another process.")
+	Refuse("The tester forwards " + method + " from another process, which lab doesn't support.")
 	return nil, false
 }
 

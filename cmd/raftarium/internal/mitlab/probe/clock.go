@@ -88,5 +88,5 @@ func warnOfBusyLoop(at string) {
 	}
 	mu.Lock()
 	defer mu.Unlock()
-	warn("busy loop", "A loop never sleeps or blocks. It was slowed down, so that virtual time can pass.", at)
+	warn("busy loop", "This loop never sleeps or blocks. lab slowed it down so that virtual time could pass.", at)
 }

@@ -27,9 +27,9 @@ func reportExit(message string) {
 	currentServer().blockIfPausedOrCrashed(true) // a crashed server can no longer end the run
 
 	calls := caller(1).studentCalls()
-	f := job.Finding{Rule: job.Exit, Text: "Your code ends the process with ", Lines: []job.Line{{Site: calls}}}
+	f := job.Finding{Rule: job.Exit, Text: "Your code ended the process with ", Lines: []job.Line{{Site: calls}}}
 	if thisJob.Course && len(calls) == 0 {
-		f = job.Finding{Rule: job.CourseTest, Text: "The tester ends the process with "}
+		f = job.Finding{Rule: job.CourseTest, Text: "The tester ended the process with "}
 	}
 	oneLine := strings.Join(strings.Fields(truncate(message, maxLine)), " ")
 	f.AddMessage(oneLine)

@@ -114,7 +114,7 @@ func (x *expectations) awaitProgress(w *progressWait, goal progressGoal) bool {
 // fail ends the run because the group has made no progress.
 func (w *progressWait) fail() {
 	f := job.Finding{Rule: job.Progress, Section: "§5.2", NamesServer: true}
-	problem := "they have no leader"
+	problem := "they had no leader"
 	suspect := w.group[0]
 	// A leader seen only during the first second may be left over from an earlier term.
 	if w.lastLeader > w.began+time.Second {
@@ -124,15 +124,15 @@ func (w *progressWait) fail() {
 		}
 		suspect.adoptGoroutine() // failAfterStep blames the server of the calling goroutine
 		f.Section = "§5.3"
-		problem = "no new command has reached the applyCh of " + serverNames(lagging)
+		problem = "no new command reached applyCh on " + serverNames(lagging)
 	}
 	waited := (w.deadline - w.began).Round(time.Second)
-	f.Text = fmt.Sprintf("%s have been connected without loss for %v, but %s.", serverNames(w.group), waited, problem)
+	f.Text = fmt.Sprintf("%s could reach each other for %v without losing a message, but %s.", serverNames(w.group), waited, problem)
 
 	mu.Lock()
 	// A single command may have been accepted just now, or by a leader that was deposed before it could send it.
 	if w.accepted > 1 && commands.highestSent <= w.oldCommand {
-		f.Text += fmt.Sprintf(" Start has accepted %d commands in this time, but none of them appears in the entries of any request.", w.accepted)
+		f.Text += fmt.Sprintf(" Start accepted %d commands during that time, but no request carried any of them.", w.accepted)
 	}
 	f.Lines = append(heldLocks(time.Second, tape.None), blockedCalls(suspect.incarnation)...)
 	mu.Unlock()
@@ -157,7 +157,7 @@ func (x *expectations) expectStableLeader(length time.Duration) {
 	}
 	mu.Lock()
 	defer mu.Unlock()
-	warn("unstable leader", "Servers start elections although nothing fails. Heartbeats should prevent this (§5.2).",
+	warn("unstable leader", "Servers started elections although there were no faults. The leader's heartbeats should prevent this (§5.2).",
 		fmt.Sprintf("the term rises from %d to %d between %s and %s", termBefore, x.cluster.highestTerm, job.Time(now()-length), job.Time(now())))
 }
 
@@ -182,7 +182,7 @@ func (x *expectations) expectSmallLogs() {
 			n.fail(job.Finding{
 				Rule:    job.LogSize,
 				Section: "§7",
-				Text: fmt.Sprintf("The saved state of %s has %d bytes, although its service calls Snapshot every %d entries. The course allows %d bytes.",
+				Text: fmt.Sprintf("%s's saved state had %d bytes, although its service called Snapshot every %d entries. The lab allows only %d bytes.",
 					job.Name(id), size, snapshotEvery, largestState),
 				NamesServer: true,
 			})

@@ -50,7 +50,7 @@ func transfer(from, to reflect.Value) (size int) {
 	if err != nil {
 		failAfterStep(job.Finding{
 			Rule:  job.Contract,
-			Text:  fmt.Sprintf("An RPC cannot carry a %v: %v.", t, err),
+			Text:  fmt.Sprintf("An RPC couldn't carry a value of type %v: %v.", t, err),
 			Lines: []job.Line{{Site: thisJob.Tree.Site(job.Stack(string(debug.Stack())), reportedCalls)}},
 		})
 	}
@@ -100,7 +100,7 @@ func warnOfLowerCase(t reflect.Type, depth int) {
 			continue
 		}
 		mu.Lock()
-		warn("lower-case field", "An RPC does not carry fields with lower-case names. They arrive as zero.", t.Name()+"."+f.Name)
+		warn("lower-case field", "An RPC doesn't carry a field whose name starts with a lower-case letter, so the receiver sees its zero value.", t.Name()+"."+f.Name)
 		mu.Unlock()
 	}
 }

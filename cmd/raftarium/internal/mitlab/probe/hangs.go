@@ -36,7 +36,7 @@ func checkForHangs() {
 
 	for _, inc := range servers.running {
 		if inc != nil && inc.serviceCalls > 0 && now()-inc.lastProgress > stuckAfter {
-			failWithDeadlock(inc.globalID, "A call of GetState, Start or Snapshot")
+			failWithDeadlock(inc.globalID, "A call to GetState, Start or Snapshot")
 		}
 	}
 	noteBlockedCalls()
@@ -45,7 +45,7 @@ func checkForHangs() {
 	if now() > courseLimit {
 		failNow(tape.None, job.Finding{
 			Rule:  job.CourseTest,
-			Text:  "The test has not ended after 10 minutes of virtual time.",
+			Text:  "The test was still running after 10 minutes of virtual time.",
 			Lines: append(heldLocks(stuckAfter, tape.None), listGoroutines(blockedGoroutines, tape.None)...),
 		})
 	}
@@ -75,7 +75,7 @@ func deadlockFinding(server int, call string) job.Finding {
 	_, id := splitGlobalID(server)
 	return job.Finding{
 		Rule:        job.Deadlock,
-		Text:        fmt.Sprintf("%s on %s has not returned for %v.", call, job.Name(id), stuckAfter),
+		Text:        fmt.Sprintf("%s on %s didn't return within %v.", call, job.Name(id), stuckAfter),
 		Lines:       slices.Concat(heldLocks(time.Second, server), longCalls, listGoroutines(blockedGoroutines, server)),
 		NamesServer: true,
 	}
@@ -131,7 +131,7 @@ func failWithStuckOperation(op *operation) {
 	if thisJob.Single {
 		reached = "its server"
 	}
-	f.Text = fmt.Sprintf("%s has not returned for %v, although the clerk reaches %s.", call, stuckAfter, reached)
+	f.Text = fmt.Sprintf("%s didn't return within %v, although the clerk could reach %s.", call, stuckAfter, reached)
 
 	server := tape.None
 	if waiting := op.waitingTry(); waiting != nil {

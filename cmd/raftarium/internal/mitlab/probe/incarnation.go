@@ -184,7 +184,7 @@ func (inc *incarnation) noteIfBlocked() {
 	}
 	b := blockedServer{incarnation: inc, call: inc.openCalls[0], since: now()}
 	if b.keepsMutex() || b.answersNoRPC() {
-		b.finding = deadlockFinding(inc.globalID, "A call of "+b.call.name)
+		b.finding = deadlockFinding(inc.globalID, "A call to "+b.call.name)
 		servers.blocked = append(servers.blocked, b)
 	}
 }

@@ -163,7 +163,7 @@ func checkLockCallsForHangs() {
 		c.record(job.LockHangs)
 		failNow(tape.None, job.Finding{
 			Rule:  job.Progress,
-			Text:  fmt.Sprintf("%s(%s) has not returned for %v, although no client holds the lock.", c.method, job.Quote(c.name), stuckAfter),
+			Text:  fmt.Sprintf("%s(%s) didn't return within %v, although no client held the lock.", c.method, job.Quote(c.name), stuckAfter),
 			Lines: listGoroutines(blockedGoroutines, tape.None),
 		})
 	}

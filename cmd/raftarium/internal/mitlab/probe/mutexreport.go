@@ -71,7 +71,7 @@ func (r lockRequest) ofRunningServer() bool {
 func (m *RWMutex) waiters() []job.Line {
 	var lines []job.Line
 	for _, r := range m.queue {
-		lines = append(lines, job.Line{Text: "waiting for it", Site: r.site.studentCalls()})
+		lines = append(lines, job.Line{Text: "waiting for that lock", Site: r.site.studentCalls()})
 	}
 	return mergeEqualLines(lines)
 }
@@ -155,6 +155,6 @@ func warnOfLongHolds() {
 		lines = append(lines, job.Texts(hold.waiters)...)
 	}
 	if len(lines) > 0 {
-		warn("lock held while waiting", "A goroutine holds a lock during an RPC, a sleep or a channel operation.", lines...)
+		warn("lock held while waiting", "A goroutine held a lock while it waited for an RPC, a sleep or a channel. Other goroutines can't take the lock meanwhile.", lines...)
 	}
 }

@@ -72,7 +72,7 @@ func startNode(id int, peers []*ClientEnd, persister reflect.Value) *node {
 	var snapshot []byte
 	if thisJob.Snapshots {
 		if _, readable := persister.Interface().(snapshotReader); !readable { // the service would be unable to restart
-			Refuse("The Persister has no method ReadSnapshot() []byte. Restore the course's persister.go.")
+			Refuse("The Persister has no method ReadSnapshot() []byte. Restore the lab's original persister.go.")
 		}
 		snapshot = savedSnapshot(persister.Interface())
 	}
@@ -88,7 +88,7 @@ func startNode(id int, peers []*ClientEnd, persister reflect.Value) *node {
 		n.raft, _ = student.makeRaft.Call(args)[0].Interface().(labRaft)
 	})
 	if n.raft == nil {
-		Refuse("The result of Make needs the methods GetState() (int, bool) and Start(any) (int, int, bool).")
+		Refuse("The value that Make returns must have the methods GetState() (int, bool) and Start(any) (int, int, bool).")
 	}
 	n.incarnation = peers[id].sender // Boot set it on this goroutine, so no lock is needed
 	n.rpcObjects = []any{n.raft}
@@ -181,9 +181,9 @@ func (n *node) install(m applyMsg) {
 		return
 	}
 
-	content := fmt.Sprintf("its data is the snapshot of index %d", index)
+	content := fmt.Sprintf("its data was a snapshot taken at index %d", index)
 	if !ok {
-		content = fmt.Sprintf("its %d bytes are not a snapshot that the service made", len(m.snapshot))
+		content = fmt.Sprintf("its %d bytes weren't a snapshot that the service had made", len(m.snapshot))
 	}
 	mu.Lock()
 	evidence := append(originOf(m, n.id, n.lastInstall), sentOnApplyCh(m.sentAt)...)
@@ -191,7 +191,7 @@ func (n *node) install(m applyMsg) {
 	n.fail(job.Finding{
 		Rule:        "state machine safety",
 		Section:     "§7",
-		Text:        fmt.Sprintf("%s applies a snapshot with SnapshotIndex %d, but %s.", job.Name(n.id), m.index, content),
+		Text:        fmt.Sprintf("%s sent a snapshot with SnapshotIndex %d on applyCh, but %s. The data must match the index.", job.Name(n.id), m.index, content),
 		Lines:       evidence,
 		NamesServer: true,
 	})
@@ -223,7 +223,7 @@ func (n *node) execute(m applyMsg) {
 	if firstApply && start.index != m.index {
 		n.fail(job.Finding{
 			Rule: job.Contract,
-			Text: fmt.Sprintf("%s applies the command %d at index %d, but Start on %s has returned index %d for it.",
+			Text: fmt.Sprintf("%s applied the command %d at index %d, but Start on %s had returned index %d for it. The two indexes must be equal.",
 				job.Name(n.id), command, m.index, job.Name(start.server), start.index),
 			Lines:       sentOnApplyCh(m.sentAt),
 			NamesServer: true,
@@ -243,8 +243,8 @@ func (n *node) execute(m applyMsg) {
 // restart. The caller holds mu.
 func (n *node) skipUnreadableSnapshot(index int) {
 	if n.unreadableSnapshot && index > 1 {
-		warn(job.NotJudged, "the apply order at a restart, because the Persister has the snapshot in an encoding of your own, "+
-			"and our service cannot read its index. The course's newer testers also need the unchanged bytes.")
+		warn(job.NotJudged, "the apply order after a restart, because you save the snapshot in your own encoding, "+
+			"so raftarium's service can't read its index. Save the bytes unchanged, as newer versions of the lab require.")
 		n.applied = index - 1
 		n.recordOnApplyCh(tape.Event{Kind: tape.Restore, N: n.applied}, site{})
 	}

@@ -76,10 +76,10 @@ func (s *Server) dispatch(method string, args reflect.Value) reflect.Value {
 
 // missingHandler explains why an RPC has no handler.
 func missingHandler(method string) string {
-	const rule = "A handler is an exported method with an argument, a pointer to the reply, and no result."
+	const rule = "A handler must be an exported method that takes the arguments and a pointer to the reply, and returns nothing."
 	if thisJob.ChangedHandlers {
-		return fmt.Sprintf("You have changed the handlers that labrpc accepts, so go test may run your code. But lab replaces labrpc, "+
-			"and its replacement keeps the course's rule, which the RPC %q does not meet. %s", method, rule)
+		return fmt.Sprintf("You changed which handlers labrpc accepts, so your code may work with go test. But lab uses its own labrpc, "+
+			"which follows the original rule and finds no handler for the RPC %q. %s", method, rule)
 	}
 	return fmt.Sprintf("The RPC %q has no handler. %s", method, rule)
 }

@@ -95,7 +95,7 @@ func warnOfLeaks() {
 	leaked := listGoroutines(blockedGoroutines, tape.None)
 	serverRuns := slices.ContainsFunc(servers.incarnations, func(inc *incarnation) bool { return !inc.crashed.Load() })
 	if len(leaked) > 0 && !serverRuns {
-		warn(job.Leak, fmt.Sprintf("These goroutines still exist %v after Kill.", killGracePeriod), job.Texts(leaked)...)
+		warn(job.Leak, fmt.Sprintf("These goroutines still hadn't ended %v after Kill.", killGracePeriod), job.Texts(leaked)...)
 	}
 }
 

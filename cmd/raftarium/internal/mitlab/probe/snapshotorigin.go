@@ -66,7 +66,7 @@ func originOf(m applyMsg, server int, transfer *snapshotTransfer) []job.Line {
 	if !fromLeader {
 		return saves[server].evidenceFor(m.snapshot)
 	}
-	text := fmt.Sprintf("%s has sent these bytes to %s", job.Name(transfer.sender), job.Name(server))
+	text := fmt.Sprintf("%s sent these bytes to %s", job.Name(transfer.sender), job.Name(server))
 	return append(transfer.save.evidenceFor(m.snapshot), job.Line{Text: text, Site: transfer.at.studentCalls(), NamesServer: true})
 }
 
@@ -77,6 +77,6 @@ func (s *snapshotSave) evidenceFor(data []byte) []job.Line {
 	}
 	// The Persister is often called through two helpers, so show every frame.
 	calls := thisJob.Tree.Site(frames(s.at[:]), len(s.at))
-	text := fmt.Sprintf("%s has saved these bytes as its snapshot at %s", job.Name(s.server), job.Time(s.time))
+	text := fmt.Sprintf("%s saved these bytes as its snapshot at %s", job.Name(s.server), job.Time(s.time))
 	return []job.Line{{Text: text, Site: calls, NamesServer: true}}
 }

@@ -75,7 +75,7 @@ func callWith(name string, f reflect.Value, args ...any) []reflect.Value {
 		v := reflect.ValueOf(arg)
 		fits := f.IsValid() && f.Type().NumIn() == len(args) && v.CanConvert(f.Type().In(i))
 		if !fits {
-			Refuse(name + " is missing, or does not have the parameters of the course's skeleton.")
+			Refuse(name + " is missing, or its parameters differ from those in the lab's skeleton.")
 		}
 		converted = append(converted, v.Convert(f.Type().In(i)))
 	}

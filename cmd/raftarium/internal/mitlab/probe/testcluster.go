@@ -92,7 +92,7 @@ func failWithTwoLeaders(first, second, term int) {
 	failAfterStep(job.Finding{
 		Rule:        "election safety",
 		Section:     "§5.2",
-		Text:        fmt.Sprintf("GetState of both %s and %s has reported a leader of term %d.", job.Name(first), job.Name(second), term),
+		Text:        fmt.Sprintf("%s and %s both reported through GetState that they were leader of term %d. A term must have at most one leader.", job.Name(first), job.Name(second), term),
 		NamesServer: true,
 	})
 }
@@ -290,7 +290,7 @@ func copyPersister(persister reflect.Value) reflect.Value {
 			return method.Call(nil)[0]
 		}
 	}
-	Refuse("The Persister has no method Copy or Checkpoint. Restore the course's persister.go.")
+	Refuse("The Persister has no method Copy or Checkpoint. Restore the lab's original persister.go.")
 	return persister
 }
 

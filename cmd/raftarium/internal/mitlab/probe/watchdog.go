@@ -50,11 +50,11 @@ func runWatchdog() {
 
 		switch {
 		case memoryInUse() > thisJob.Memory*3/4:
-			failFromWatchdog(job.MemoryLimit, fmt.Sprintf("The run is about to exceed %d MB of memory. --memory allows more.", thisJob.Memory>>20))
+			failFromWatchdog(job.MemoryLimit, fmt.Sprintf("The run was close to its memory limit of %d MB. Use --memory to raise the limit.", thisJob.Memory>>20))
 		case used-lastAdvance > longestStandstill:
-			failFromWatchdog(job.EndlessLoop, fmt.Sprintf("Virtual time has stood still for %v.", longestStandstill.Round(time.Second)))
+			failFromWatchdog(job.EndlessLoop, fmt.Sprintf("Virtual time didn't advance for %v.", longestStandstill.Round(time.Second)))
 		case used > thisJob.Time:
-			failFromWatchdog(job.TimeLimit, fmt.Sprintf("The run has not ended after %v. --time allows more.", thisJob.Time))
+			failFromWatchdog(job.TimeLimit, fmt.Sprintf("The run didn't end within its time limit of %v. Use --time to raise the limit.", thisJob.Time))
 		}
 	}
 }
@@ -67,7 +67,8 @@ func failFromWatchdog(rule, text string) {
 	lines := listGoroutines(runningGoroutines, tape.None)
 	if rule == job.EndlessLoop && len(lines) == 0 {
 		rule = job.Unsupported
-		text += " None of your code is running. Virtual time stops while a goroutine waits for a file, a socket, or a channel or timer in a package variable."
+		text += " None of your code was running. Virtual time stops while a goroutine waits for a file or a socket, " +
+			"or for a channel or timer in a package variable."
 		lines = listGoroutines(blockedGoroutines, tape.None)
 	}
 	failNow(tape.None, job.Finding{Rule: rule, Text: text, Lines: lines, InUnrecordedStep: true})

@@ -54,7 +54,7 @@ func startService(id int, peers []*ClientEnd, persister reflect.Value) *node {
 		n.raft, _ = n.reader.raft.Interface().(labRaft)
 	}
 	if n.raft == nil {
-		Refuse("StartKVServer does not start a Raft with Make.")
+		Refuse("StartKVServer didn't call Make to start a Raft.")
 	}
 	n.rpcObjects = objectsOf(result)
 	return n
@@ -146,7 +146,7 @@ func (w *workload) connectClerk(id int) (args []any) {
 	}
 	// From 2025 on, a Clerk gets server names, plus a tester client that creates its ends.
 	if MakeClient == nil {
-		Refuse("The tester has no function makeClntTo. Restore the course's tester1/clnts.go.")
+		Refuse("The tester has no function makeClntTo. Restore the lab's original tester1/clnts.go.")
 	}
 	if thisJob.Single {
 		return []any{MakeClient(w.cluster.net), names[0]}
@@ -249,5 +249,5 @@ func (w *workload) expectSnapshot() {
 	}
 	mu.Lock()
 	defer mu.Unlock()
-	warn("no snapshot", fmt.Sprintf("No server has saved a snapshot with a maxraftstate of %d. The restart does not test snapshots.", snapshotThreshold))
+	warn("no snapshot", fmt.Sprintf("No server saved a snapshot, although maxraftstate was %d. So this test's restart didn't check snapshots.", snapshotThreshold))
 }
