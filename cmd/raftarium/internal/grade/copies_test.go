@@ -67,6 +67,6 @@ func TestASkeletonOrNothingAboveTheWorkGivesNoGrade(t *testing.T) {
 		write(t, filepath.Join(dir, top, "node.go"), []byte(givenNode(t, top)))
 		write(t, filepath.Join(dir, "work", election, "node.go"), []byte(finalCode))
 		all, _ := noted(t, Options{Dirs: []string{dir}, Exercises: []string{election}})
-		expectParts(t, all[0].whyNotGraded(), []string{`in "01-election", `, `"work/01-election" may have the solution`}, nil)
+		expectParts(t, all[0].whyNotGraded(), []string{`in "01-election", `, `"work/01-election" may contain the solution`}, nil)
 	}
 }

@@ -134,7 +134,7 @@ func (b *builder) testLab(ctx context.Context, o Options, tree *build.Tree, test
 		seeds = seedRange(1, mitlab.DefaultSeeds)
 	}
 	clockLimit := b.timeout + cpu.ClockLimit(o.Limits.Time)
-	ctx, cancel := context.WithTimeoutCause(ctx, clockLimit, fmt.Errorf("the build and the tests have not ended within %v by the clock", clockLimit))
+	ctx, cancel := context.WithTimeoutCause(ctx, clockLimit, fmt.Errorf("the build and the tests didn't finish within %v of real time", clockLimit))
 	defer cancel()
 	// Leave Dir unset, so that the report's commands work in the student's own copy.
 	return mitlab.Run(ctx, mitlab.Options{

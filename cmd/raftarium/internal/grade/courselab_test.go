@@ -62,7 +62,7 @@ func TestTreesOfTheMITLabsAreGraded(t *testing.T) {
 		t.Fatal(err)
 	}
 	election, persistence := all[0].Tests[0], all[0].Tests[5]
-	if !election.Passed || persistence.Points != 0 || !strings.Contains(persistence.Reason, "without a vote") || !strings.Contains(persistence.Replay, ".rec.txt") {
+	if !election.Passed || persistence.Points != 0 || !strings.Contains(persistence.Reason, "with an empty votedFor") || !strings.Contains(persistence.Replay, ".rec.txt") {
 		t.Errorf("%+v\n%+v", election, persistence)
 	}
 	var text, page strings.Builder

@@ -54,7 +54,7 @@ func (s *Submission) csvRow(exercises []string) []string {
 	row := append([]string{textCell(s.Name)}, points...)
 	notes := append(s.limitNotes(), s.Warnings...)
 	if s.student.Platform != "" && s.student.Doubt != "" {
-		notes = append(notes, "The student is not certain: "+s.student.Doubt)
+		notes = append(notes, "The match to a student is uncertain: "+s.student.Doubt)
 	}
 	if reason := s.whyNotGraded(); reason != "" {
 		return append(row, "", "", textCell(strings.Join(append(notes, reason), ". ")))

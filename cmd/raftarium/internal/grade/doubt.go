@@ -17,10 +17,10 @@ import (
 // anyway. Otherwise it returns "", and the zero stands.
 func (t *task) whyUncertain(reason string) string {
 	if reason == unchanged && t.stray != "" {
-		return fmt.Sprintf("the skeleton is unchanged, but %q is outside the exercises: move it into its folder", t.stray)
+		return fmt.Sprintf("the skeleton is unchanged, but %q is outside the exercises' folders: move it into the right one", t.stray)
 	}
 	if reason == nothingIn(t.name) && t.stray != "" {
-		return fmt.Sprintf("there is no Go file in %s, but %q is outside the exercises: move it into its folder", t.name, t.stray)
+		return fmt.Sprintf("there is no Go file in %s, but %q is outside the exercises' folders: move it into the right one", t.name, t.stray)
 	}
 	if t.copies.other != "" {
 		return t.otherCopyAdvice(reason)
@@ -29,20 +29,20 @@ func (t *task) whyUncertain(reason string) string {
 		return "the submission " + solutionInMain
 	}
 	if t.otherUpload != "" {
-		return fmt.Sprintf("%s, but the student has also uploaded %q, and only one of the two was used", reason, t.otherUpload)
+		return fmt.Sprintf("%s, but the student also uploaded %q, which isn't part of this grade", reason, t.otherUpload)
 	}
 	if t.hasUncertainFiles {
-		return "the names in the download do not show which Go files belong together, and " + reason
+		return "the file names in the download don't show which Go files belong together, and " + reason
 	}
 
 	names := map[string]string{} // keyed by originalName
 	for _, f := range looseFiles(filepath.Join(t.dir, t.name)) {
 		original := originalName(f.name)
 		if lab.Given(original) {
-			return fmt.Sprintf("%q seems to be a copy of the given %s: remove it", f.name, original)
+			return fmt.Sprintf("%q seems to be a copy of the provided %s: remove it", f.name, original)
 		}
 		if f.isExam() {
-			return fmt.Sprintf("%q is a part of the given exam: remove it", f.name)
+			return fmt.Sprintf("%q belongs to the provided tests in the exam folder: remove it", f.name)
 		}
 		if other := names[original]; other != "" {
 			return fmt.Sprintf("%q and %q may be two versions of one file, and %s", other, f.name, reason)
@@ -73,7 +73,7 @@ func (t *task) allowForOtherCopy(results []lab.Result) []lab.Result {
 	if points == 0 {
 		return t.leaveUngraded(t.otherCopyAdvice("no test passes"))
 	}
-	t.warnings = append(t.warnings, t.otherCopyAdvice(t.name+" has lost points"))
+	t.warnings = append(t.warnings, t.otherCopyAdvice(t.name+" lost points"))
 	return results
 }
 
@@ -82,7 +82,7 @@ func passesUnchanged(exercise string) string {
 }
 
 func copyAdvice(problem, other string) string {
-	return fmt.Sprintf("%s, but %q may have the solution: keep only one copy, in the folder of the exercise", problem, other)
+	return fmt.Sprintf("%s, but %q may contain the solution: keep only one copy, in the exercise's folder", problem, other)
 }
 
 // otherCopyAdvice suggests that another copy of the exercise, which must exist, may explain problem.

@@ -65,8 +65,8 @@ func TestAFailedBuildGivesNoGradeIfTheSolutionMayBeElsewhere(t *testing.T) {
 	canvas := files(t, "ida_1_2_node.go", "ida_1_3_rest.zip", "lee_2_4_node.go", "lee_2_5_log.go", "lee_2_6_report.pdf")
 
 	for _, c := range []struct{ dir, upload, want string }{
-		{copied, "", `"01-election (1)" may have the solution`},
-		{withExam, "", `"rules.go" is a part of the given exam`},
+		{copied, "", `"01-election (1)" may contain the solution`},
+		{withExam, "", `"rules.go" belongs to the provided tests`},
 		{alone, "ida_1_2_node.go", `also uploaded "ida_1_3_rest.zip"`},
 		{alone, "ida_1_3_rest.zip", `also uploaded "ida_1_2_node.go"`},
 		{alone, "lee_2_4_node.go", ""},
@@ -97,7 +97,7 @@ func TestLostPointsBesideAnotherCopyAreNeverSilent(t *testing.T) {
 			all, _ := noted(t, Options{Dirs: []string{dir}, Exercises: []string{election}})
 			row := all[0].csvRow([]string{election})
 			graded := row[1] != ""
-			noted := strings.Contains(row[len(row)-1], "may have the solution")
+			noted := strings.Contains(row[len(row)-1], "may contain the solution")
 			if graded != c.graded || noted != c.noted {
 				t.Errorf("with %s, got the row %q, want %+v", place, row, c)
 			}
@@ -125,8 +125,8 @@ func TestTheNoteNamesEachLimitOnce(t *testing.T) {
 		s.Tests = append(s.Tests, Test{Exercise: "e", Result: lab.Result{Limit: limit}})
 	}
 	s.Tests = append(s.Tests, Test{Exercise: "f", Result: lab.Result{Limit: "time", SlowPrints: true}})
-	const want = `"e: a time limit has cost points. e: a memory limit has cost points. ` +
-		`f: a time limit has cost points, because of the code's prints or formatting"`
+	const want = `"e: points were lost to a time limit. e: points were lost to a memory limit. ` +
+		`f: points were lost to a time limit, because of the code's prints or formatting"`
 	if row := s.csvRow(nil); row[len(row)-1] != want {
 		t.Errorf("got %q, want the note %s", row, want)
 	}

@@ -147,7 +147,7 @@ func TestOurSolutionOfALaterExerciseIsListed(t *testing.T) {
 	s := copyOf("ann", election, 30, ownWork)
 	s.Exercises[0].code = fingerprintOf(slices.Collect(maps.Values(files)))
 
-	want := []string{"01-election:\n\"ann\"\nour solution of 05-snapshots"}
+	want := []string{"01-election:\n\"ann\"\nour solution to 05-snapshots"}
 	if got := (review{all: []Submission{s}}).equalCode(); !slices.Equal(got, want) {
 		t.Errorf("got %q, want %q", got, want)
 	}

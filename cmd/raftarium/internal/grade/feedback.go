@@ -197,7 +197,7 @@ func exerciseFeedback(e *Exercise, all []Test, clean func(string) string) feedba
 		shown.FixFirst = fixFirst(shown.Failures, exam, e.undone, clean)
 	}
 	if len(shown.Failures) > 0 && hasKind(e.Name, syllabus.Service) {
-		shown.Note = "If your service runs on the course's Raft, a command below can give another run, because the grader has a more complete Raft than your handout."
+		shown.Note = "If your service runs on the course's Raft, the commands below may give a different run, because the grader's Raft is more complete than your handout's."
 	}
 	return shown
 }

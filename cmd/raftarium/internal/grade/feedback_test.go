@@ -319,7 +319,7 @@ func TestTheFeedbackRepeatsAFailureWithAPublicSeed(t *testing.T) {
 	private := []string{secretDigits, filepath.Dir(filepath.Dir(alice)), "raftarium try", "127.0.0.1"}
 	expectParts(t, pages["alice.html"],
 		[]string{"election safety is violated", "<svg", "because of election safety", checkCommand(election) + " --tests hunt --seeds "}, append(private, "bob"))
-	expectParts(t, pages["alice.html"], []string{"graded with other seeds"}, nil)
+	expectParts(t, pages["alice.html"], []string{"graded with different random seeds"}, nil)
 	expectParts(t, pages["bob.html"], []string{"undefined: missing", checkCommand(election)}, append(private, "alice"))
 }
 
@@ -328,7 +328,7 @@ func TestTheFeedbackOfALabHasACommandOfLab(t *testing.T) {
 	t.Setenv("BUG", "unsaved-vote")
 	dir := copyLab(t, "alice", false)
 	pages := feedbackOf(t, Options{Dirs: []string{dir}, Seeds: []uint64{secretSeed}, Limits: lab.DefaultLimits})
-	expectParts(t, pages["alice.html"], []string{"without a vote", "<pre>raftarium lab --test persistence "}, []string{secretDigits, filepath.Dir(dir), ".rec.txt"})
+	expectParts(t, pages["alice.html"], []string{"with an empty votedFor", "<pre>raftarium lab --test persistence "}, []string{secretDigits, filepath.Dir(dir), ".rec.txt"})
 }
 
 func TestAnAnswerAboutASeededBugHasNoCommand(t *testing.T) {

@@ -70,7 +70,7 @@ func TestTheTeacherAloneHearsOfFreePointsAndEqualCode(t *testing.T) {
 	runErr := cmd.ExecuteContext(t.Context()) // it reports the lost points
 
 	expectParts(t, oneLine(diag.String()), []string{
-		`copying: 07-exactly-once: "cy" our solution of 07-exactly-once only free points`,
+		`copying: 07-exactly-once: "cy" our solution to 07-exactly-once only free points`,
 		`points count: "ann": 07-exactly-once: `, `points "bo": 07-exactly-once: `,
 	}, []string{`"cy":`, "note:"})
 	for _, name := range []string{"ann", "cy"} {

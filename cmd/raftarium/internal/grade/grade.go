@@ -89,7 +89,7 @@ type Options struct {
 func Run(ctx context.Context, o Options) ([]Submission, error) {
 	source, err := checkout.Find()
 	if err != nil {
-		return nil, fmt.Errorf("grading needs the source of raftarium: %w", err)
+		return nil, fmt.Errorf("grading needs raftarium's source code: %w", err)
 	}
 	temp, err := os.MkdirTemp("", "raftarium-grade")
 	if err != nil {
@@ -185,7 +185,7 @@ func Names(dirs []string) ([]string, error) {
 				return nil, fmt.Errorf("the submission %q has no name: it has no parent folder", dirs[i])
 			}
 			if slices.Contains(names, name) {
-				return nil, fmt.Errorf("the submission %q is given twice", dirs[i])
+				return nil, fmt.Errorf("the submission %q is listed twice", dirs[i])
 			}
 			names[i] = name
 			left--
@@ -361,7 +361,7 @@ func (b *builder) gradeExercise(ctx context.Context, o Options, t *task) ([]lab.
 	}
 	if points, of := lab.Sum(results); o.Feedback && points < of && len(e.Steps) > 0 {
 		if t.undone, err = course.FirstUndone(ctx, e, process, sources); err != nil {
-			stepErr = fmt.Errorf("the feedback may name another step than next does: %w", err)
+			stepErr = fmt.Errorf("the feedback may name a different step than the student's next command: %w", err)
 		}
 	}
 	saveErr := lab.Keep(filepath.Join(o.Scenarios, filepath.FromSlash(name), e.Name), show, results)
@@ -405,7 +405,7 @@ func (b *builder) markFreePoints(ctx context.Context, o Options, tasks []task) {
 	for _, name := range slices.Sorted(maps.Keys(byExercise)) {
 		baseline, err := b.baseline(ctx, byExercise[name][0].exercise, o.Seeds)
 		if err != nil && o.OnProblem != nil && ctx.Err() == nil {
-			o.OnProblem("our solution of "+syllabus.Named(name).Continues, name,
+			o.OnProblem("our solution to "+syllabus.Named(name).Continues, name,
 				fmt.Errorf("it %s, so the lists of free points and of equal code may be incomplete: %w", notGraded, err))
 		}
 		for _, t := range byExercise[name] {

@@ -31,7 +31,7 @@ const plainFormat = "text"
 // feedback page. The format can't leave a score blank, so ungraded points are flagged in the text.
 func WriteGradescope(w io.Writer, all []Submission) error {
 	if len(all) != 1 {
-		return fmt.Errorf("found %d submissions, but the file has the results of one", len(all))
+		return fmt.Errorf("found %d submissions, but the file can hold the results of only one", len(all))
 	}
 	s := all[0].forStudent()
 	lines := []string{s.Score()}

@@ -32,7 +32,7 @@ type layout struct {
 }
 
 // nameEach is the advice for a submission with several copies of the work.
-const nameEach = ": name each as a submission of its own"
+const nameEach = ": pass each one as a separate submission"
 
 // findLayout searches dir, such as a clone of the handout, for exercises or a lab. It returns the zero layout if it
 // finds neither.
@@ -128,7 +128,7 @@ func firstArchive(dir string) string {
 // grade it, and the student what went wrong. Either may be empty.
 func noExercisesAdvice(dir string) (forTeacher, forStudent string) {
 	if rename := renameAdvice(dir); rename != "" {
-		return "; " + rename, "; the name of a folder has the wrong letter case"
+		return "; " + rename, "; a folder's name has the wrong upper or lower case"
 	}
 	if name := firstArchive(dir); name != "" {
 		return fmt.Sprintf("; unpack the archive %q", name), fmt.Sprintf("; the grader cannot open the archive %q", name)
@@ -162,7 +162,7 @@ func misplacedAdvice(dir, exercise string) string {
 	folder := filepath.Join(dir, exercise)
 	if _, err := os.Lstat(folder); err != nil {
 		if name := wrongCaseName(dir, exercise); name != "" {
-			return fmt.Sprintf("there is no folder %s: rename %q, because letter case counts", exercise, name)
+			return fmt.Sprintf("there is no folder %s: rename %q, because upper and lower case matter", exercise, name)
 		}
 		for _, name := range archivesIn(dir) {
 			if strings.HasPrefix(strings.ToLower(name), exercise) {
@@ -170,14 +170,14 @@ func misplacedAdvice(dir, exercise string) string {
 			}
 		}
 		if hasLooseFiles(dir) {
-			return fmt.Sprintf("there is no folder %s, but there are Go files beside the other exercises: move them into their folder", exercise)
+			return fmt.Sprintf("there is no folder %s, but there are Go files next to the other exercises' folders: move them into the right folder", exercise)
 		}
 	}
 	if !isFolder(folder) || hasLooseFiles(folder) {
 		return ""
 	}
 	if below := looseFolders(folder); len(below) > 0 {
-		return fmt.Sprintf("there is no Go file in %s itself: move the files of %q into it", exercise, below[0])
+		return fmt.Sprintf("there is no Go file in %s itself: move the files from %q into it", exercise, below[0])
 	}
 	if name := firstArchive(folder); name != "" {
 		return fmt.Sprintf("there is no Go file in %s: unpack the archive %q", exercise, name)

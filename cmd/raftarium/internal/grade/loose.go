@@ -40,13 +40,13 @@ func looseFolders(dir string) []string {
 }
 
 // nameTheExercise is the advice for loose files whose exercise is unknown.
-const nameTheExercise = "to grade its Go files, name their one exercise with --exercise"
+const nameTheExercise = "to grade its Go files, name exactly one exercise with --exercise"
 
 // copyLoose copies loose files into a temporary exercise folder.
 func (o opener) copyLoose(files []looseFile) layout {
 	switch {
 	case o.exercise == "":
-		return unusable("has no folder of an exercise").withAdvice("; " + nameTheExercise)
+		return unusable("has no exercise folder").withAdvice("; " + nameTheExercise)
 	case len(files) == 0:
 		return unusable("is in a folder that cannot be read")
 	case len(files) > maxFiles:

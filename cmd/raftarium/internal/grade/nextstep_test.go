@@ -36,7 +36,7 @@ func TestAPageNamesTheStepOfAnEarlierExercise(t *testing.T) {
 	all := grade(t, Options{Exercises: []string{exercise}, Feedback: true, Dirs: []string{
 		submit(t, "ann", map[string]int{exercise: 3}, comparesWithCommit),
 	}})
-	want := []string{"belongs to step 10 in the README of exercise 2, “Do not elect", "costs points there too", "<span>step 10 of exercise 2</span>"}
+	want := []string{"belongs to step 10 of exercise 2's README, “Do not elect", "costs points there too", "<span>step 10 of exercise 2</span>"}
 	expectParts(t, pageOf(t, &all[0]), want, []string{"belongs to step 5", otherStep})
 }
 
@@ -60,9 +60,9 @@ func TestOnlyADirectFailureBlamesItsStep(t *testing.T) {
 
 		expectParts(t, page, []string{"belongs to step 4 "}, nil)
 		if c.blames {
-			expectParts(t, page, []string{"may be the cause of those below"}, []string{otherStep})
+			expectParts(t, page, []string{"may cause the failures below"}, []string{otherStep})
 		} else {
-			expectParts(t, page, []string{otherStep}, []string{"may be the cause of those below"})
+			expectParts(t, page, []string{otherStep}, []string{"may cause the failures below"})
 		}
 	}
 }

@@ -160,7 +160,7 @@ func (o opener) openLoose(dir string) layout {
 	}
 
 	names := exerciseNames()
-	problem := fmt.Sprintf("has none of the folders %s to %s, and no labrpc of the MIT labs", names[0], names[len(names)-1])
+	problem := fmt.Sprintf("has none of the folders %s to %s, and no labrpc folder from the MIT labs", names[0], names[len(names)-1])
 	forTeacher, forStudent := noExercisesAdvice(dir)
 	if o.exercise != "" {
 		problem = "has no folder " + o.exercise
@@ -179,7 +179,7 @@ func (o opener) openGoFile(name string) layout {
 	for _, other := range looseFiles(dir) {
 		student, _ := o.download.split(other.path)
 		if student == "" && other.name != filepath.Base(name) {
-			found := unusable("may belong together with %q: put the Go files of each student into a folder, and grade those folders", other.name)
+			found := unusable("may belong together with %q: put each student's Go files into a separate folder, and grade those folders", other.name)
 			found.forStudent = "is a single Go file, and the grader cannot tell which other files belong to it"
 			return found
 		}

@@ -61,7 +61,7 @@ func TestAnIgnoredOverlayGivesNoGrade(t *testing.T) {
 	t.Chdir(filepath.Dir(root))
 	b := builder{root: filepath.Base(root), temp: t.TempDir(), timeout: fillTimeout}
 	_, why, err := b.build(t.Context(), folder, election, true)
-	if why != "" || err == nil || !strings.Contains(err.Error(), "in place of the submission") {
+	if why != "" || err == nil || !strings.Contains(err.Error(), "instead of the submission") {
 		t.Errorf("got the reason %q and the error %v, want only an error about the skeleton", why, err)
 	}
 }

@@ -175,7 +175,7 @@ func TestANameWithTwoReadingsNeedsTheTable(t *testing.T) {
 	said, pages := gradeDownload(t, dir)
 	expectPages(t, pages, map[string]string{"for-rossbo_102_2002_feedback.zip": "PK"})
 	expectParts(t, said, []string{
-		"fits the users 2 and 101", `late work: "rossbo_LATE_102_2002_work.zip"`,
+		"could belong to Canvas user 2 or 101", `late work: "rossbo_LATE_102_2002_work.zip"`,
 		"0 of 30 points: 01-election: nothing was handed in for 01-election, but there are Go files in 02-replication",
 	}, nil)
 
@@ -195,12 +195,12 @@ func TestAGroupKeepsItsPageWithAndWithoutTheTable(t *testing.T) {
 
 	said, pages := gradeDownload(t, dir)
 	expectPages(t, pages, want)
-	expectParts(t, said, []string{`add --gradebook: "red_102_2002_01_election.zip": taken for the user 102 points lost`}, nil)
+	expectParts(t, said, []string{`add --gradebook: "red_102_2002_01_election.zip": assumed to be user 102 points lost`}, nil)
 
 	table := write(t, filepath.Join(t.TempDir(), "sheet.csv"), []byte("Student,ID,Section,Election (7)\nPoints Possible,,,30\nLee,101,A,\nRoss,102,A,\n"))
 	said, pages = gradeDownload(t, dir, "--gradebook", table)
 	expectPages(t, pages, want)
-	expectParts(t, said, []string{"wrote 0 grades", "enter the grades of its members by hand"}, []string{"add --gradebook"})
+	expectParts(t, said, []string{"wrote 0 grades", "enter its members' grades by hand"}, []string{"add --gradebook"})
 }
 
 func TestATableWarnsOfEachExerciseThatNobodyHasBegun(t *testing.T) {
@@ -218,9 +218,9 @@ func TestATableWarnsOfEachExerciseThatNobodyHasBegun(t *testing.T) {
 	for _, c := range []struct{ first, second, want string }{
 		{"bu", "ub", ""},
 		{"bn", "bn", ""},
-		{"buu", "ubu", "begun: 02-replication. .* --exercise 00-hello,01-election$"},
-		{"buu", "nnn", "begun: 01-election, 02-replication. .* --exercise 00-hello$"},
-		{"u", "u", "begun: 00-hello. .* with --exercise, and grade again.$"},
+		{"buu", "ubu", "started: 02-replication. .* --exercise 00-hello,01-election$"},
+		{"buu", "nnn", "started: 01-election, 02-replication. .* --exercise 00-hello$"},
+		{"u", "u", "started: 00-hello. .* with --exercise, and grade again.$"},
 	} {
 		look := review{all: []Submission{submission(c.first), submission(c.second)}, hasTable: true}
 		got := oneLine(strings.Join(look.warnings(), " "))
@@ -247,7 +247,7 @@ func TestAWholeDownloadIsRecognized(t *testing.T) {
 	canvas := []string{"leeann_101_2001_work.zip", "rossbo_102_2002_node.go"}
 	for _, names := range [][]string{moodle, canvas} {
 		dir := files(t, names...)
-		expectParts(t, wholeDownloadAdvice([]string{dir}, 2), []string{"Name its submissions as ", "/*"}, nil)
+		expectParts(t, wholeDownloadAdvice([]string{dir}, 2), []string{"Pass its submissions as ", "/*"}, nil)
 		archive := write(t, filepath.Join(t.TempDir(), "submissions.zip"), zipped(t, names...))
 		expectParts(t, wholeDownloadAdvice([]string{archive}, 2), []string{unpack, "download/*"}, nil)
 
@@ -335,7 +335,7 @@ func TestNoPageHasAdviceForTheTeacher(t *testing.T) {
 	loose := []string{files(t, "node.go"), filepath.Join(files(t, "node.go"), "node.go")}
 	all := append(grade(t, Options{Dirs: dirs, Exercises: []string{election}}), grade(t, Options{Dirs: loose})...)
 	for _, s := range all {
-		advice := []string{"name each", "name one", "unpack", "--exercise", "keep only", "rename"}
+		advice := []string{"pass each", "pass one", "unpack", "--exercise", "keep only", "rename"}
 		expectParts(t, readable(pageOf(t, &s)), []string{"could not be graded"}, advice)
 	}
 }

@@ -132,9 +132,9 @@ func TestOnlyFinalAndCertainGradesGoToMoodle(t *testing.T) {
 		"Bo Ross_106" + file + "/feedback.html":     "Result: 30 of 30",
 	})
 	expectParts(t, said, []string{
-		"wrote 3 grades", "30 points give the table's maximum of 100", `"Bo Ross" (106): 27.50 becomes 100`,
+		"wrote 3 grades", "30 points become the table's maximum of 100", `"Bo Ross" (106): 27.50 becomes 100`,
 		`"Team A_103` + file + `", 30 of 30 points: the number 103 belongs to`, `"Pat O'Neil" (104): 2 points could not be graded`,
-		`"Kim van_Dam" (105): The submission is for other exercises`, `Don't enter 0: "José Müller" (103)`,
+		`"Kim van_Dam" (105): The submission isn't for the exercises`, `Don't enter 0: "José Müller" (103)`,
 	}, nil)
 }
 

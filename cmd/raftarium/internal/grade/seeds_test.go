@@ -14,7 +14,7 @@ func TestSeedsAreReadFromAFile(t *testing.T) {
 		seeds      []uint64
 	}{
 		{"\ufeff7\r\n# eight\n\n 9 # nine\n18446744073709551615", "", []uint64{7, 9, 1<<64 - 1}},
-		{"1\n0\n", `:2: found "0", but a line is a number from 1 to 18446744073709551615`, nil},
+		{"1\n0\n", `:2: found "0", but each line must be a number from 1 to 18446744073709551615`, nil},
 		{"-1", `:1: found "-1", but`, nil},
 		{"18446744073709551616", `:1: found "18446744073709551616", but`, nil},
 		{"1 2", `:1: found "1 2", but`, nil},

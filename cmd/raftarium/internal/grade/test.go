@@ -23,7 +23,7 @@ type Test struct {
 func (t *Test) score() string {
 	text := score(t.Points, t.Of, t.NotGraded)
 	if t.Credit > 0 {
-		text += ", as credit for the steps"
+		text += ", as credit for completed steps"
 	}
 	return text
 }
@@ -66,10 +66,10 @@ func (t *Test) feedback(clean func(string) string) feedbackTest {
 		shown.HasRun = t.repro.Scenario != "" || t.repro.Replay != ""
 		shown.Folder = "your handout"
 		if !isExercise(t.Exercise) {
-			shown.Folder = "the folder of your lab"
+			shown.Folder = "your lab's folder"
 		}
 		if t.repro.Limit != "" {
-			shown.Note = "The grader may have had a lower limit of " + t.repro.Limit + " than this command has."
+			shown.Note = "The grader may have used a lower " + t.repro.Limit + " limit than this command does."
 		}
 	case t.Seed != 0 && t.NotGraded == 0 && !hasKind(t.Exercise, syllabus.Bugs):
 		shown.Note = "There is no command for this failure, because it appeared only with one of your teacher's secret seeds."

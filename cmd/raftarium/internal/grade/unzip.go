@@ -73,7 +73,7 @@ func unzip(ctx context.Context, name, dir string) error {
 		case errors.Is(err, fs.ErrExist) && e.isHarmlessCaseClash(entries):
 			continue
 		case errors.Is(err, fs.ErrExist):
-			return fmt.Errorf("has the name %q twice", e.name)
+			return fmt.Errorf("contains %q twice", e.name)
 		case inFileSystem:
 			return fmt.Errorf("cannot be unpacked: %q: %w", e.name, withoutPath(err))
 		case err != nil:
@@ -236,11 +236,11 @@ func (e zipEntry) check() error {
 	hasDrive := strings.Index(e.name, ":/") == 1
 	switch mode := e.file.Mode(); {
 	case hasDrive || !filepath.IsLocal(e.localName()):
-		return fmt.Errorf("has the path %q, which leaves its folder", e.name)
+		return fmt.Errorf("contains the path %q, which points outside the archive", e.name)
 	case e.ignored():
 		return nil
 	case mode&fs.ModeSymlink != 0:
-		return fmt.Errorf("has the link %q, and links are not followed", e.name)
+		return fmt.Errorf("contains the link %q, and links are not followed", e.name)
 	case e.folder:
 		return nil
 	case e.file.Flags&encryptedFlag != 0:

@@ -20,11 +20,11 @@ func wholeDownloadAdvice(args []string, minStudents int) string {
 			continue
 		}
 
-		problem := fmt.Sprintf("%q seems to be the download of a whole class, not one submission.\n", arg)
+		problem := fmt.Sprintf("%q seems to be a whole class's download, not one submission.\n", arg)
 		if isZip(arg) {
-			return problem + fmt.Sprintf("Unpack it with: %s\nThen name its submissions as download/*", unpackCommand(arg))
+			return problem + fmt.Sprintf("Unpack it with: %s\nThen pass its submissions as download/*", unpackCommand(arg))
 		}
-		return problem + "Name its submissions as " + patternFor(filepath.Clean(arg))
+		return problem + "Pass its submissions as " + patternFor(filepath.Clean(arg))
 	}
 	return ""
 }

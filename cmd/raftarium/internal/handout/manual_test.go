@@ -123,7 +123,7 @@ func TestPublishedSolutionsKeepTheStudentsWork(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	expectText(t, out, "only reference, course and README.md", "the version of raftarium that wrote")
+	expectText(t, out, "only reference, course and README.md", "the same version of raftarium")
 	execute(t, outside, strings.Fields(teacher[1])...)
 
 	student := strings.Split(block(t, "teaching.md", "tar -xf"), "\n")
@@ -201,7 +201,7 @@ func TestATeacherAddsAnExercise(t *testing.T) {
 	if strings.Contains(out, "warning") {
 		t.Errorf("got a warning from the new program:\n%s", out)
 	}
-	expectText(t, out, "has no solution of 11-quorum", "these files of 11-quorum", ": README.md, exam/exam.go, main.go, node.go\n")
+	expectText(t, out, "has no solution to 11-quorum", "these files from 11-quorum", ": README.md, exam/exam.go, main.go, node.go\n")
 	election, err := reference.Files(1, "reference")
 	if err != nil {
 		t.Fatal(err)

@@ -109,7 +109,7 @@ func (s *student) follow(e syllabus.Entry) {
 			s.fails(name, 1, "not begun", "next")
 			s.passes(name, args...)
 			s.fails(name, cli.StatusMisuse, "--force", "start", "--from", "reference") // start has replaced the skeleton
-			s.fails(name, cli.StatusFailed, "was not handed out", "start", "--from", "reference", "--force")
+			s.fails(name, cli.StatusFailed, "has no reference solution", "start", "--from", "reference", "--force")
 		case args[0] == "start":
 			s.fails(name, 1, "needs a Raft", "next")
 			s.passes(name, args...)

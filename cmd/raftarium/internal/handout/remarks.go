@@ -17,26 +17,26 @@ import (
 // writeRemarks warns the teacher about anything in the handout that they may not have intended, with the most urgent
 // remark last. root, dir and solutions are as for [Write], and outdated is the result of [checkout.CheckProgram].
 func writeRemarks(w io.Writer, root, dir string, solutions []int, outdated error) {
-	fmt.Fprint(w, "note: write all solutions and updates of a course with the version of raftarium that wrote\n"+
-		"its first handout. The files of another version may not compile in your students' copies.\n")
+	fmt.Fprint(w, "note: use the same version of raftarium for all of a course's handouts, solutions and updates.\n"+
+		"Files from another version may not compile in your students' copies.\n")
 	if len(solutions) > 0 {
 		fmt.Fprint(w, "note: if your students already have a handout, this one would replace their work.\n"+
-			"Give them only reference, course and README.md from its folder tests/exercises.\n")
+			"Give them only reference, course and README.md from its tests/exercises folder.\n")
 	}
 	for _, number := range solutions {
 		if e := syllabus.Numbered(number); e.Continues != "" && e.Part == "" {
-			fmt.Fprintf(w, "note: raftarium has no solution of %s, so reference/%[1]s has only the\n"+
-				"solution of %s. Replace these files with your own solution.\n", e.Name, e.Continues)
+			fmt.Fprintf(w, "note: raftarium has no solution to %s, so reference/%[1]s holds only the\n"+
+				"solution to %s. Replace these files with your own solution.\n", e.Name, e.Continues)
 		}
 	}
 	for _, e := range syllabus.All() {
 		if isTeacherAdded(e) {
-			fmt.Fprintf(w, "note: students get these files of %s as they are, so keep your solution elsewhere: %s\n",
+			fmt.Fprintf(w, "note: students get these files from %s unchanged, so keep your solution elsewhere: %s\n",
 				e.Name, strings.Join(copiedFiles(filepath.Join(dir, "tests", "exercises", e.Name)), ", "))
 		}
 	}
 	if edited := checkout.Edited(root, ""); len(edited) > 0 {
-		fmt.Fprintf(w, "note: files of exercises were edited in this checkout, and were handed out as they are: %s\n",
+		fmt.Fprintf(w, "note: the handout includes your edits to these files: %s\n",
 			strings.Join(edited, ", "))
 	}
 
@@ -44,10 +44,10 @@ func writeRemarks(w io.Writer, root, dir string, solutions []int, outdated error
 		fmt.Fprintf(w, "warning: %v\n", outdated)
 	}
 	if outdated != nil && len(solutions) > 0 {
-		fmt.Fprintln(w, "warning: the solutions of --with come from this program, so they lack any edits of yours.")
+		fmt.Fprintln(w, "warning: the solutions for --with are built into this program, so they don't include your edits.")
 	}
 	for _, name := range checkout.Unlisted(root) {
-		fmt.Fprintf(w, "warning: the handout lacks %s, because this program does not know it.\n"+
+		fmt.Fprintf(w, "warning: the handout lacks %s, because this program was built without it.\n"+
 			"List the exercise in the packages syllabus and catalog, build raftarium again,\n"+
 			"and write a new handout. See docs/own-exercises.md.\n", name)
 	}

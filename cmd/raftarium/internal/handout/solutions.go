@@ -32,7 +32,7 @@ func howToContinue(solved syllabus.Entry) string {
 			sentences = append(sentences, fmt.Sprintf("To begin exercise %d with it, run `go run ./tests/exercises/%s start --from reference`.", e.Number(), e.Name))
 		}
 		if e.Below == solved.Name {
-			sentences = append(sentences, fmt.Sprintf("Exercise %d runs on a given Raft if you leave out its `start`.", e.Number()))
+			sentences = append(sentences, fmt.Sprintf("Exercise %d runs on a provided Raft if you skip its `start` command.", e.Number()))
 		}
 	}
 	if solved.Number() == 7 || solved.Number() == 9 { // the final service and Raft exercises

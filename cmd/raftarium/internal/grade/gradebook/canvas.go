@@ -40,7 +40,7 @@ func hasCanvasHeadings(cells []string) bool {
 
 func readCanvas(t *table, named Columns) (*Book, error) {
 	if named.Group != "" {
-		return nil, errors.New("found a gradebook of Canvas, but --group-column is only for Moodle")
+		return nil, errors.New("found a Canvas gradebook, but --group-column is only for Moodle")
 	}
 	b := &Book{Platform: Canvas, table: t}
 	idColumn := slices.Index(t.header, "ID")
@@ -58,7 +58,7 @@ func readCanvas(t *table, named Columns) (*Book, error) {
 		}
 	}
 	if maxima == nil {
-		return nil, fmt.Errorf("found no row %q, which has the maximum points: export the gradebook again", canvasMaximum)
+		return nil, fmt.Errorf("found no row %q, which should hold the maximum points: export the gradebook again", canvasMaximum)
 	}
 
 	var err error
@@ -85,7 +85,7 @@ func (b *Book) canvasWarnings() (warnings []string) {
 	}
 	if i := slices.IndexFunc(b.Students, hasNoPoints); i >= 0 {
 		warnings = append(warnings, fmt.Sprintf("the column %q has the grade %q. In such a column, Canvas's import may drop partial points.\n"+
-			"Let Canvas display the assignment's grade as points, export the gradebook, and grade again.", b.Column, b.Grade(b.Students[i])))
+			"Set Canvas to display the assignment's grade as points, export the gradebook, and grade again.", b.Column, b.Grade(b.Students[i])))
 	}
 	return warnings
 }
@@ -115,5 +115,5 @@ func findAssignment(t *table, maxima *row, name string) (int, error) {
 	case name == "":
 		return 0, fmt.Errorf("found %d assignments: name one of them with --grade-column. Their headings are:%s", len(found), listHeadings(headings))
 	}
-	return 0, fmt.Errorf("found no single assignment %q for --grade-column. The assignments are:%s", name, listHeadings(headings))
+	return 0, fmt.Errorf("--grade-column %q doesn't match exactly one assignment. The assignments are:%s", name, listHeadings(headings))
 }

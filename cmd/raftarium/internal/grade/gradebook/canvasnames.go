@@ -104,7 +104,7 @@ func mayBeSameUpload(a, b string) bool {
 func (f *canvasFolder) choose(name string, readings []reading) Owner {
 	possible := filter(readings, func(r reading) bool { return f.rival(name, r) == "" })
 	if len(possible) == 0 {
-		return Owner{Doubt: fmt.Sprintf("its name shows no student, because %q has the same numbers", f.rival(name, readings[0]))}
+		return Owner{Doubt: fmt.Sprintf("its file name doesn't identify a student, because %q has the same numbers", f.rival(name, readings[0]))}
 	}
 	if len(readings) == 1 {
 		return f.ownerOf(readings[0])
@@ -151,7 +151,7 @@ func ambiguousOwner(name string, readings, possible []reading) Owner {
 		users = append(users, r.ID)
 	}
 	o := Owner{Platform: Canvas, Prefix: name, File: possible[len(possible)-1].File}
-	o.Doubt = "its name fits the users " + strings.Join(users, " and ") + " of Canvas"
+	o.Doubt = "its file name could belong to Canvas user " + strings.Join(users, " or ")
 	o.IsLate = slices.ContainsFunc(possible, func(r reading) bool { return r.IsLate })
 	if len(possible) == 1 { // keep the files of a group such as Team_2 together
 		o.Prefix = possible[0].Prefix

@@ -49,9 +49,9 @@ func (t *table) encodingWarning(guessed map[rune]bool) string {
 		return ""
 	}
 
-	return fmt.Sprintf("the table is not in UTF-8, so grade has guessed Windows-1252:\n%q\n"+
+	return fmt.Sprintf("the table is not in UTF-8, so grade assumed Windows-1252 and read this cell:\n%q\n"+
 		"If this cell is garbled, the upload would garble your comments too.\n"+
-		"Then save the table as CSV UTF-8, and grade again.", excerpt(example, slices.IndexFunc(example, isGuessed)))
+		"In that case, save the table as CSV UTF-8, and grade again.", excerpt(example, slices.IndexFunc(example, isGuessed)))
 }
 
 // excerpt returns up to 60 characters around position, marking cuts with ellipses.

@@ -47,7 +47,7 @@ func readMoodle(t *table, named Columns) (*Book, error) {
 	}
 	group := t.column(cmp.Or(named.Group, moodleGroup))
 	if group < 0 && named.Group != "" {
-		return nil, fmt.Errorf("found no single column %q for --group-column. The headings are:%s", named.Group, listHeadings(t.header))
+		return nil, fmt.Errorf("--group-column %q doesn't match exactly one column. The headings are:%s", named.Group, listHeadings(t.header))
 	}
 
 	b := &Book{Platform: Moodle, table: t, hasGroups: group >= 0}
@@ -121,11 +121,11 @@ func (b *Book) findStatus(group int) int {
 func (b *Book) findMoodleGrades(heading string) error {
 	t := b.table
 	if t.column(moodleScale) >= 0 {
-		return errors.New(`found the column "Scale", but expected points: set the grade type of the assignment to "Point"`)
+		return errors.New(`found the column "Scale", but expected points: set the assignment's grade type to "Point"`)
 	}
 	b.gradeColumn = t.column(heading)
 	if b.gradeColumn < 0 {
-		return fmt.Errorf("found no single column %q: name the column of the grades with --grade-column. The headings are:%s", heading, listHeadings(t.header))
+		return fmt.Errorf("expected exactly one column called %q: name the grade column with --grade-column. The headings are:%s", heading, listHeadings(t.header))
 	}
 	b.Column = t.header[b.gradeColumn]
 	maximumColumn := t.column(moodleMaximum)
@@ -133,12 +133,12 @@ func (b *Book) findMoodleGrades(heading string) error {
 		maximumColumn = b.gradeColumn + 1
 	}
 	if maximumColumn == b.gradeColumn || maximumColumn == len(t.header) {
-		return fmt.Errorf("found no maximum after the column %q: name the column of the grades with --grade-column. The headings are:%s", b.Column, listHeadings(t.header))
+		return fmt.Errorf("found no maximum after the column %q: name the grade column with --grade-column. The headings are:%s", b.Column, listHeadings(t.header))
 	}
 
 	for _, r := range t.rows {
 		if grade := r.text(b.gradeColumn); strings.ContainsFunc(grade, unicode.IsLetter) {
-			return fmt.Errorf("line %d, column %q: found %q, but the column of the grades has only numbers and empty cells", r.line, b.Column, grade)
+			return fmt.Errorf("line %d, column %q: found %q, but the grade column may hold only numbers and empty cells", r.line, b.Column, grade)
 		}
 
 		maximum, err := t.readMaximum(r, maximumColumn)
@@ -152,7 +152,7 @@ func (b *Book) findMoodleGrades(heading string) error {
 
 		grade, ok := normalizeGrade(r.cells[b.gradeColumn], readNumber(r.text(maximumColumn)))
 		if !ok {
-			return fmt.Errorf("line %d, column %q: found the grade %q, which may have decimals or thousands: write it like 1.5 or 1500", r.line, b.Column, grade)
+			return fmt.Errorf("line %d, column %q: found the grade %q, whose separator could mark decimals or thousands: write it like 1.5 or 1500", r.line, b.Column, grade)
 		}
 		r.cells[b.gradeColumn] = grade
 	}

@@ -49,12 +49,12 @@ func (t *table) readMaximum(r *row, column int) (float64, error) {
 	text := r.text(column)
 	place := fmt.Sprintf("line %d, column %q", r.line, t.header[column])
 	if ambiguous.MatchString(text) {
-		return 0, fmt.Errorf("%s: found the maximum %q, which may have decimals or thousands: write it like 100 or 1000", place, text)
+		return 0, fmt.Errorf("%s: found the maximum %q, whose separator could mark decimals or thousands: write it like 100 or 1000", place, text)
 	}
 
 	maximum := readNumber(text).value()
 	if maximum == 0 {
-		return 0, fmt.Errorf("%s: found %q, but expected the maximum points of the assignment, such as 100", place, text)
+		return 0, fmt.Errorf("%s: found %q, but expected the assignment's maximum points, such as 100", place, text)
 	}
 	return maximum, nil
 }
