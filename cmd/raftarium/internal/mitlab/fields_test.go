@@ -6,6 +6,7 @@ import (
 	"strings"
 	"testing"
 
+	"raftarium/cmd/raftarium/internal/mitlab/job"
 	"raftarium/cmd/raftarium/internal/mitlab/judge"
 	"raftarium/internal/testutil/slow"
 )
@@ -71,11 +72,11 @@ func TestUnusualCodeIsJudgedByItsBehaviour(t *testing.T) {
 	}{
 		{"", "", snapshotTest, "", ""},
 		{"commit-is-next", "", "agreement", "", "applyCh never reaches it"},
-		{"commit-is-next", "minority", "agreement", judge.CommitRule, "applies its entry"},
+		{"commit-is-next", "minority", "agreement", judge.CommitRule, "applied entry"},
 		{"late-apply", "minority", "agreement", judge.CommitRule, "raises commitIndex"},
 		{"stale-after-restart", "", snapshotTest, "", offsetAdvice},
 		{"stale-after-install", "", snapshotTest, "", offsetAdvice},
-		{"unsaved-offset", "", snapshotTest, judge.Persistence, "restarts without entry"},
+		{"unsaved-offset", "", snapshotTest, judge.Persistence, "restarted without entry"},
 		{"term-saved-late", "", "persistence", "", "forgotten vote"},
 		{"term-saved-late", "no-op", "persistence", "", "forgotten vote"},
 		{"term-unsaved", "", "persistence", "", ""},
@@ -129,6 +130,51 @@ func TestUnusualCodeIsJudgedByItsBehaviour(t *testing.T) {
 			if o := must(r.run(t.Context(), s)); o.Failure != nil {
 				t.Errorf("style %q, seed %d, steps %v: got %v, want no failure", style, seed, s.keptSteps, o.Failure.Finding.Format())
 			}
+		}
+	}
+}
+
+// ownEnd has edits of the small lab, whose followers then overwrite entries in place and never shorten the slice. That
+// is correct with STYLE=own-end, where the log ends at a field, and otherwise a bug.
+var ownEnd = []string{
+	"Term, VotedFor, Base int", "Term, VotedFor, Base, End int",
+	"r.Log = append(r.Log, Item{r.Term, value})", "r.put(r.last()+1, Item{r.Term, value})",
+	"r.Log = append(r.Log[:i-r.Base], item)", "r.put(i, item)",
+	"r.Log[index-r.Base+1:]", "r.from(index + 1)",
+	"r.Log[next-r.Base:]", "r.from(next)",
+	"rest, index, image //", "rest, index, image; r.End = index + len(rest) - 1 //",
+	"{ return r.Base + len(r.Log) - 1 }", `{ return r.End }
+	func (r *Raft) from(index int) []Item { return r.Log[index-r.Base : r.End-r.Base+1] }
+	func (r *Raft) put(index int, item Item) {
+		if index-r.Base == len(r.Log) { r.Log = append(r.Log, item) }
+		r.Log[index-r.Base] = item
+		if os.Getenv("STYLE") == "own-end" || index > r.End { r.End = index }
+	}`,
+}
+
+func TestALogMayEndBeforeItsSlice(t *testing.T) {
+	slow.Test(t, "builds a lab")
+	r := variant(t, edited(t, ownEnd...), "raft")
+	r.Seeds = []uint64{1, 2, 3}
+
+	for _, c := range []struct{ style, bug, test, rule string }{
+		{"own-end", "", "backup", ""},
+		{"own-end", "", "figure8", ""},
+		{"own-end", "", snapshotTest, ""},
+		{"own-end", "minority", "agreement", judge.CommitRule},
+		{"own-end", "no-previous-check", "backup", judge.StateMachineSafety},
+		{"own-end", "relative-index", snapshotTest, job.Contract},
+		{"keeps-the-rest", "", "backup", judge.LogMatching},
+	} {
+		t.Setenv("STYLE", c.style)
+		t.Setenv("BUG", c.bug)
+		r.Tests = []string{c.test}
+		rule := ""
+		if _, failed := searched(t, r); failed != nil {
+			rule = failed.rule()
+		}
+		if rule != c.rule {
+			t.Errorf("style %q, bug %q, test %s: got the rule %q, want %q", c.style, c.bug, c.test, rule, c.rule)
 		}
 	}
 }
