@@ -185,7 +185,7 @@ func TestALabThatOnlyOurReplacementsBreakGetsNoGrade(t *testing.T) {
 	dir := copyLab(t, "ann", true)
 	write(t, filepath.Join(dir, "labrpc", "labrpc.go"), []byte(`package labrpc
 type ClientEnd struct{}
-func (*ClientEnd) Call(string, any, any) bool { return false }
+func (*ClientEnd) Call(string, interface{}, interface{}) bool { return false }
 func Trace() {}`))
 	write(t, filepath.Join(dir, "raft", "trace.go"), []byte("package raft\nimport \"course/labrpc\"\nfunc init() { labrpc.Trace() }\n"))
 

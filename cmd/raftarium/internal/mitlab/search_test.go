@@ -59,7 +59,7 @@ func TestAnUnreadFieldIsNotReportedAsALackOfData(t *testing.T) {
 not judged: leader completeness (lab cannot read your log, commitIndex)
 not judged: progress (these runs had nothing to check)
 in some or all runs, lab couldn't read or confirm these fields, and skipped the checks that need them: nextIndex
-lab finds fewer bugs when it can't read your Raft log; --field helps only if a field has an unusual name
+lab finds fewer bugs when it can't read your Raft log; if a field just has an unusual name, tell lab with --field
 `
 	if text := r.text(t.Context(), postmortem.Style{}); !strings.Contains(text, want) {
 		t.Errorf("the report is:\n%s", text)
