@@ -80,7 +80,7 @@ func TestAPanicNamesItsServerInEachFormat(t *testing.T) {
 		message, _ := parseCrash(output)
 		var o wholeTape
 		o.addFailure(&job.Finding{Rule: job.Panic, Text: message}, output)
-		if e := o.events[0]; e.Server != 11 || o.reported.Text != "S12 panics: two lines" || !o.reported.NamesServer {
+		if e := o.events[0]; e.Server != 11 || o.reported.Text != "S12 panicked: two lines" || !o.reported.NamesServer {
 			t.Errorf("%s: server %d, %+v", head, e.Server, o.reported)
 		}
 	}

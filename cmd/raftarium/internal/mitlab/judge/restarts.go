@@ -124,7 +124,7 @@ func (r *restarts) cause(failure *tape.Event, rule string) *job.Line {
 	continuesAfterLastApplied := ch.lastAppliedAtBoot == failure.N-1
 	beyondSnapshot := isReadable(&s.logBeforeCrash) && ch.lastAppliedAtBoot > snapshotEnd
 	if gapAfterRestart && continuesAfterLastApplied && beyondSnapshot {
-		return new(serverFact(s.boot, "", "restarts with lastApplied %d from its Persister. Don't save lastApplied (Figure 2): "+
+		return new(serverFact(s.boot, "", "restarts with lastApplied %d from its Persister. lastApplied is volatile (Figure 2), so don't save it: "+
 			"a crash erases the service's state, so the service needs those entries again", ch.lastAppliedAtBoot))
 	}
 
@@ -136,7 +136,7 @@ func (r *restarts) cause(failure *tape.Event, rule string) *job.Line {
 
 	// No log lost entries, so the server probably persisted lastApplied under a name that the probe doesn't know.
 	if gapAfterRestart && r.lostEntries == nil {
-		return new(serverFact(s.boot, "", "restarts, so its service needs every entry after the snapshot again. lastApplied must not survive a crash (Figure 2)"))
+		return new(serverFact(s.boot, "", "restarts, so its service needs every entry after the snapshot again. lastApplied is volatile (Figure 2), so it must not survive a crash"))
 	}
 	return r.lostEntries
 }
