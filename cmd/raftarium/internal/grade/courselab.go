@@ -77,7 +77,10 @@ func (b *builder) gradeLab(ctx context.Context, o Options, labTask *task) ([]lab
 	b.cache.fill(ctx, labExercise, func(ctx context.Context) error { return tree.FillCache(ctx, b.temp) })
 	out := filepath.Join(o.Scenarios, filepath.FromSlash(labTask.submission.Name), labTask.name)
 	report, err := b.testLab(ctx, o, tree, mitlab.NamesOf(labTests(labTask.name)), o.Seeds, out)
-	if _, ok := errors.AsType[*build.CompileError](err); ok {
+	if failed, ok := errors.AsType[*build.CompileError](err); ok {
+		if failed.Ours { // the code compiles with go test, so a zero would be wrong
+			labTask.ungradedTests = mitlab.NamesOf(labTests(labTask.name))
+		}
 		return labResults(labTask.name, err.Error()), nil
 	} else if err != nil {
 		return nil, err
@@ -131,7 +134,7 @@ func (b *builder) testLab(ctx context.Context, o Options, tree *build.Tree, test
 		seeds = seedRange(1, mitlab.DefaultSeeds)
 	}
 	clockLimit := b.timeout + cpu.ClockLimit(o.Limits.Time)
-	ctx, cancel := context.WithTimeoutCause(ctx, clockLimit, fmt.Errorf("the build and the tests have not ended within %v by the clock", clockLimit))
+	ctx, cancel := context.WithTimeoutCause(ctx, clockLimit, fmt.Errorf("the build and the tests didn't finish within %v of real time", clockLimit))
 	defer cancel()
 	// Leave Dir unset, so that the report's commands work in the student's own copy.
 	return mitlab.Run(ctx, mitlab.Options{

@@ -62,7 +62,7 @@ func TestTreesOfTheMITLabsAreGraded(t *testing.T) {
 		t.Fatal(err)
 	}
 	election, persistence := all[0].Tests[0], all[0].Tests[5]
-	if !election.Passed || persistence.Points != 0 || !strings.Contains(persistence.Reason, "without a vote") || !strings.Contains(persistence.Replay, ".rec.txt") {
+	if !election.Passed || persistence.Points != 0 || !strings.Contains(persistence.Reason, "with an empty votedFor") || !strings.Contains(persistence.Replay, ".rec.txt") {
 		t.Errorf("%+v\n%+v", election, persistence)
 	}
 	var text, page strings.Builder
@@ -155,5 +155,42 @@ func TestTheStandardPackagesOfALabCompile(t *testing.T) {
 	}
 	if err != nil {
 		t.Error(err)
+	}
+}
+
+func TestASubmissionInsideTheTeachersLabIsNotGradedOnTheTeachersRaft(t *testing.T) {
+	teacher := filepath.Join(t.TempDir(), "src")
+	ann := filepath.Join(teacher, "download", "ann")
+	for _, dir := range []string{teacher, filepath.Join(ann, "src")} {
+		if err := os.CopyFS(dir, os.DirFS("../mitlab/testdata/small")); err != nil {
+			t.Fatal(err)
+		}
+	}
+	tree, err := build.Find(open(t, ann).lab)
+	if err != nil || filepath.Base(filepath.Dir(tree.Root)) != "ann" {
+		t.Errorf("got the lab %+v (%v), want Ann's", tree, err)
+	}
+
+	for _, upload := range []string{"report.pdf", "raft/raft.go", "exercises/" + election + "/node.go"} {
+		dir := filepath.Join(teacher, "download", filepath.Base(upload)+"-only")
+		write(t, filepath.Join(dir, upload), nil)
+		if found := open(t, dir); found.lab != "" {
+			t.Errorf("with only %s: got the lab %q, want none", upload, found.lab)
+		}
+	}
+}
+
+func TestALabThatOnlyOurReplacementsBreakGetsNoGrade(t *testing.T) {
+	slow.Test(t, "compiles a lab")
+	dir := copyLab(t, "ann", true)
+	write(t, filepath.Join(dir, "labrpc", "labrpc.go"), []byte(`package labrpc
+type ClientEnd struct{}
+func (*ClientEnd) Call(string, interface{}, interface{}) bool { return false }
+func Trace() {}`))
+	write(t, filepath.Join(dir, "raft", "trace.go"), []byte("package raft\nimport \"course/labrpc\"\nfunc init() { labrpc.Trace() }\n"))
+
+	all, _ := noted(t, Options{Dirs: []string{dir}, Exercises: []string{labExercise}, Limits: lab.DefaultLimits})
+	if s := all[0]; s.NotGraded != s.Of {
+		t.Errorf("got %s because %s, want no grade", s.Score(), s.Exercises[0].Reason)
 	}
 }

@@ -64,17 +64,15 @@ func (o opener) open(ctx context.Context, name string) layout {
 // 01-election and old.zip, it opens 01-election. A folder with only old.zip and new.zip is unusable.
 func (o opener) openFolder(ctx context.Context, dir string) layout {
 	found := findLayout(dir)
-	archives := archivesIn(dir)
-	hasLoose := len(looseFolders(dir)) > 0
-	// The search for a lab also looks above dir, where it may find the teacher's own.
-	foreignLab := found.lab != "" && len(archives) > 0 && !hasLoose
-	if !found.isEmpty() && !foreignLab {
+	if !found.isEmpty() {
 		if found.exercises != "" {
 			found.copies = newCopyFinder(o.root, dir).findAll(found.exercises)
 		}
 		return found.withInnerArchive(dir)
 	}
 
+	archives := archivesIn(dir)
+	hasLoose := len(looseFolders(dir)) > 0
 	if len(archives) > 1 {
 		return unusable("has %d archives, such as %q and %q", len(archives), archives[0], archives[1]).withAdvice(nameEach)
 	}
@@ -162,7 +160,7 @@ func (o opener) openLoose(dir string) layout {
 	}
 
 	names := exerciseNames()
-	problem := fmt.Sprintf("has none of the folders %s to %s, and no labrpc of the MIT labs", names[0], names[len(names)-1])
+	problem := fmt.Sprintf("has none of the folders %s to %s, and no labrpc folder from the MIT labs", names[0], names[len(names)-1])
 	forTeacher, forStudent := noExercisesAdvice(dir)
 	if o.exercise != "" {
 		problem = "has no folder " + o.exercise
@@ -181,7 +179,7 @@ func (o opener) openGoFile(name string) layout {
 	for _, other := range looseFiles(dir) {
 		student, _ := o.download.split(other.path)
 		if student == "" && other.name != filepath.Base(name) {
-			found := unusable("may belong together with %q: put the Go files of each student into a folder, and grade those folders", other.name)
+			found := unusable("may belong together with %q: put each student's Go files into a separate folder, and grade those folders", other.name)
 			found.forStudent = "is a single Go file, and the grader cannot tell which other files belong to it"
 			return found
 		}

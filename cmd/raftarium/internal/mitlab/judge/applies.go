@@ -29,6 +29,19 @@ type applyChannel struct {
 	restored          bool          // the service has received a snapshot
 	senders           []*tape.Event // remarks naming the go statements of competing senders
 	lastAppliedAtBoot int           // lastApplied right after Make, or 0
+	unsent            []*tape.Event // the remarks on messages that a select didn't send
+	followsDrop       bool          // the last command skipped such a message
+}
+
+// droppedBefore returns the remark on the first message before index that a select didn't send and that the service
+// still lacks, or nil.
+func (ch *applyChannel) droppedBefore(index int) *tape.Event {
+	for _, remark := range ch.unsent {
+		if ch.appliedUpTo < remark.N && remark.N < index {
+			return remark
+		}
+	}
+	return nil
 }
 
 func (a *applies) onBoot(e *tape.Event) { a.channels[e.Server] = applyChannel{} }
@@ -39,6 +52,8 @@ func (a *applies) onRemark(e *tape.Event) {
 		a.channels[e.Server].lastAppliedAtBoot = e.N
 	case strings.HasPrefix(e.Text, job.SenderRemark):
 		a.channels[e.Server].senders = append(a.channels[e.Server].senders, e)
+	case strings.HasPrefix(e.Text, job.UnsentRemark):
+		a.channels[e.Server].unsent = append(a.channels[e.Server].unsent, e)
 	}
 }
 
@@ -52,7 +67,9 @@ func (a *applies) onApply(e *tape.Event) {
 		a.first[e.N] = e
 	}
 	ch := &a.channels[e.Server]
+	ch.followsDrop = ch.droppedBefore(e.N) != nil
 	ch.appliedUpTo = max(ch.appliedUpTo, e.N)
+	ch.unsent = filter(ch.unsent, func(remark *tape.Event) bool { return remark.N > ch.appliedUpTo })
 	ch.commands++
 }
 
@@ -69,34 +86,40 @@ func (a *applies) differentCommandsViolation(first, second *tape.Event) *job.Fin
 	evidence := []job.Line{applyFact(first)}
 	if reply := a.acks.despiteMismatch[second.Server]; reply != nil {
 		prevLogIndex := a.cluster.requestOf(reply).Index
-		evidence = append(evidence, serverFact(reply, reply.Site, "replies with success, but its entry %d does not match prevLogTerm", prevLogIndex))
+		evidence = append(evidence, serverFact(reply, reply.Site, "replies with success, although the term of its entry %d isn't prevLogTerm", prevLogIndex))
 	}
 	if hasCommit(s.upToDateState()) {
 		evidence = append(evidence, serverFact(second, s.state.CommitSite, "has commitIndex %d", s.state.Commit))
 	}
 	evidence = append(evidence, applyFact(second))
 
-	text := fmt.Sprintf("%s applies the command %q at index %d, but %s has applied %q there.",
+	text := fmt.Sprintf("%s applied the command %q at index %d, but %s had applied %q there. All servers must apply the same command at each index.",
 		nameOf(second), second.Text, second.N, nameOf(first), first.Text)
 	return violationAt(second.N, StateMachineSafety, "§5.4.3", text, evidence...)
 }
 
-// checkNoGap checks that e doesn't skip an index. If several goroutines were about to send on applyCh, the evidence
-// cites their go statements.
+// checkNoGap checks that e doesn't skip an index. The evidence cites a select that didn't send a skipped index, and
+// the go statements of any goroutines that were competing to send on applyCh.
 func (a *applies) checkNoGap(e *tape.Event) *job.Finding {
 	ch := &a.channels[e.Server]
 	if !a.inOrder || e.N <= ch.appliedUpTo+1 {
 		return nil
 	}
 
-	evidence := []job.Line{applyFact(e)}
+	var evidence []job.Line
+	if remark := ch.droppedBefore(e.N); remark != nil {
+		const text = "doesn't send index %d on applyCh, because its select takes another branch"
+		evidence = append(evidence, serverFact(remark, siteOfRemark(remark).String(), text, remark.N))
+	}
+	evidence = append(evidence, applyFact(e))
 	for _, remark := range ch.senders {
 		if remark.N == e.N {
-			const text = "several goroutines send on applyCh, and can overtake each other; this go statement starts one"
+			const text = "several goroutines send on applyCh, so they can overtake each other; one of them starts here"
 			evidence = append(evidence, job.Line{Text: text, Site: siteOfRemark(remark)})
 		}
 	}
-	text := fmt.Sprintf("%s applies index %d, but its service has the entries only up to index %d.", nameOf(e), e.N, ch.appliedUpTo)
+	text := fmt.Sprintf("%s sent index %d on applyCh, but its service was waiting for index %d. Raft must send every entry, in order.",
+		nameOf(e), e.N, ch.appliedUpTo+1)
 	return violation(ApplyOrder, "§5.3", text, evidence...)
 }
 
@@ -106,6 +129,6 @@ func (a *applies) checkNoRepeat(e *tape.Event) *tape.Finding {
 	if !a.inOrder || e.N > a.channels[e.Server].appliedUpTo {
 		return nil
 	}
-	const text = "A server applies an index that its service already has. The course's newer snapshot tests fail for this."
+	const text = "A server sent an index on applyCh that its service already had. In newer versions of the lab, this fails the snapshot tests."
 	return newWarning("repeated apply", text, applyFact(e))
 }
