@@ -320,7 +320,7 @@ func discardsLog(r *lab.T) {
 		m.Mistake = "a follower left discarded entries on its disk"
 		m.Expected = "a Save with From 4 and no entries"
 		m.Found = "no Save that removes entries 4 and 5"
-		m.Rule = "Saving a snapshot removes only the entries that it covers. A follower must remove the later entries with the Save's From, or they come back after a crash."
+		m.Rule = "Saving a snapshot removes only the entries that it covers. So a follower that discards its log must also set From in the Save, or the later entries come back after a crash."
 	default:
 		return
 	}

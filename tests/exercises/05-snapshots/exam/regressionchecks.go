@@ -86,7 +86,7 @@ func matchedOrigin(r *lab.T) spy.Origin {
 func rulesAfterMatch(r *lab.T) { expectEarlierRules(matchedOrigin(r)) }
 
 func expectSampleSnapshot(p *spy.Probe, m spy.Mismatch) {
-	m.Mistake = "a server did not move its commit index and applied index to its new snapshot"
+	m.Mistake = "a server did not move both its commit index and its applied index to its new snapshot"
 	m.Rule = "Everything in a snapshot is committed. So a server must set both its commit index and its applied index to the snapshot's index."
 	st := p.Status()
 	m.Compare("", spy.Is("st.Commit", st.Commit, 2), spy.IsOrUnset("st.Applied", st.Applied, 2))
@@ -170,7 +170,7 @@ func refusesOldSnapshot(r *lab.T) {
 	p.Follow(2, &raft.AppendEntries{Term: 3})
 	out := p.Deliver(3, snapshotRequest(2, 5))
 	m := spy.Mismatch{
-		Mistake: "a follower did not simply refuse a snapshot from an older term",
+		Mistake: "a follower acted on a snapshot from an older term",
 		Had:     "been following S2 in term 3",
 		Got:     "InstallSnapshot with Term 2 from S3",
 		Rule:    "A server must refuse a request from an older term and change nothing. Its reply must carry its own, newer term.",
@@ -190,7 +190,7 @@ func yieldsToSnapshot(r *lab.T) {
 		Mistake: "a candidate did not follow the sender of a snapshot",
 		Had:     "become a candidate in term 1",
 		Got:     "InstallSnapshot with Term 1 from S2",
-		Rule:    "Like AppendEntries, InstallSnapshot comes from the leader. So the receiver must become a follower, and record the sender as its leader.",
+		Rule:    "Like AppendEntries, InstallSnapshot comes from the leader. So unless the message is from an older term, the receiver must become a follower, and record the sender as its leader.",
 	}
 	m.Compare("", spy.Is("st.Role", p.Status().Role, raft.Follower), spy.Is("st.Leader", p.Status().Leader, 2))
 }

@@ -179,7 +179,7 @@ func clientRetries(r *lab.T) {
 			m.Mistake = "a client did not try all servers"
 			m.Expected = "requests to all three servers"
 			m.Found = fmt.Sprintf("requests to only %d of them", len(asked))
-			m.Rule = "Any server can be the leader, so a client must move on to the next server after a timeout or a refusal."
+			m.Rule = "Any server can be the leader, so a client must try other servers after timeouts and refusals."
 			spy.Fail(m)
 		}
 	}

@@ -29,7 +29,7 @@ func lostRequest(r *lab.T) {
 	r.Ask(2, waitLimit, "put", "x b")
 	r.Do("heal")
 	r.Hint("A server must reply Lost if its node answers Lost, or if a different entry is applied at the request's index").
-		Until(waitLimit, fmt.Sprintf("%v's entry for c1's request was replaced, so it should refuse that request", old), func() bool { return refused })
+		Until(waitLimit, fmt.Sprintf("%[1]v's entry for c1's request was replaced, so %[1]v should refuse that request", old), func() bool { return refused })
 	similarEntry(r)
 	servicetest.ExpectNoEarlySuccess(r)
 	r.Seedless(func() { servicetest.ExpectFreshGets(r) })
@@ -135,7 +135,7 @@ func ownResult(r *lab.T) {
 				continue
 			}
 			if reply.Status != kv.OK {
-				return fmt.Errorf("%v refused a request from %v, although it was the leader the whole time. A request must wait until its own index is applied, and is lost only if a different entry is at that index", id, reply.Client)
+				return fmt.Errorf("%v was the leader the whole time, but refused a request from %v. A request must wait until its own index is applied, and is lost only if a different entry is at that index", id, reply.Client)
 			}
 			replied[reply.Client] = true
 		}

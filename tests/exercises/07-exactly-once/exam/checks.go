@@ -52,10 +52,10 @@ func skipsDuplicate(r *lab.T) {
 		s.Apply(1, 1, appendA)
 	}
 	m := spy.Mismatch{
-		Mistake: "a server did not reply OK once to a duplicate",
+		Mistake: "a server did not send exactly one OK reply to a duplicate",
 		Had:     "applied operation 1 from C1",
 		Got:     "a retry of that operation, the answer Accepted, and its entry",
-		Rule:    "The client is still waiting, because the first reply was lost. So a server must reply to a duplicate just as it replies to any other command.",
+		Rule:    "The first reply may have been lost, and then the client is still waiting. So a server must reply to a duplicate just as it replies to any other command.",
 	}
 	m.Require(len(s.Replies) == 1, "one reply", fmt.Sprintf("%d replies", len(s.Replies)))
 	m.Compare("a reply", spy.Is("Status", s.Replies[0].Status, kv.OK))

@@ -104,7 +104,7 @@ func earlierMessages(r *lab.T) {
 			Got:      "a Read, and then only the reply to that heartbeat",
 			Expected: "no answer yet",
 			Found:    "the answer Done",
-			Rule:     "A leader may answer a read only after a majority has replied to messages that it sent after the read arrived.",
+			Rule:     "A leader may answer a read only after a majority, including itself, has confirmed it. A follower's reply counts only if it answers a message that was sent after the read arrived.",
 		})
 	}
 }
@@ -125,7 +125,7 @@ func confirmsAgain(r *lab.T) {
 		r.Wait(lab.Millis(100)) // longer than a heartbeat interval and a round trip
 		r.Do("partition %v c1 c3 | %s c2", old, lab.Names(others...))
 		r.Ask(2, waitLimit, "put", fmt.Sprintf("x new%d", round))
-		forbidStaleReads(r, 2, old, "A leader may answer a read only after a majority has replied to messages that it sent after the read arrived. A reply that confirmed an earlier read doesn't count")
+		forbidStaleReads(r, 2, old, "A leader may answer a read only after a majority, including itself, has confirmed it. A follower's reply counts only if it answers a message that was sent after the read arrived. A reply that confirmed an earlier read doesn't count")
 		r.Do("get c3 x via %v", old)
 		r.Wait(lab.Millis(15))
 		r.Do("resend %v -> %v", others[0], old)

@@ -99,7 +99,7 @@ const idleFounders = "been the leader of the voters S1, S2 and S3, with its whol
 func changesOneVoter(r *lab.T) {
 	m := spy.Mismatch{
 		Had:  idleFounders,
-		Rule: "A leader must count the voters that a request adds, plus those that it removes. If the total is more than 1, it must answer Invalid and append nothing. A change of one voter is valid.",
+		Rule: "A leader must count the voters that a request adds, plus those that it removes. If the total is more than 1, it must answer Invalid and append nothing. Removing a single voter is allowed.",
 	}
 	p := committedLeader(r)
 	expectFirstAnswer(p, m, raft.Config{Voters: ids(1)}, raft.Invalid)
@@ -110,7 +110,7 @@ func changesOneVoter(r *lab.T) {
 func postponesChanges(r *lab.T) {
 	m := spy.Mismatch{
 		Had:  "just become leader, and had committed no entry from its term yet",
-		Rule: "A leader must answer Busy and append nothing if it hasn't yet committed an entry from its own term, or if its latest configuration isn't committed. Otherwise it must accept a valid change.",
+		Rule: "A leader must answer Busy and append nothing until it has committed both an entry from its own term and its latest configuration. After that, it must accept a request to add or remove a learner.",
 	}
 	p := spy.Fresh(r.Code.Raft)
 	p.Elect()
@@ -133,7 +133,7 @@ func promotesLearners(r *lab.T) {
 	promoted := raft.Config{Voters: ids(1, 2, 3, 4)}
 	m := spy.Mismatch{
 		Had:  idleFounders,
-		Rule: "If a new voter isn't a learner yet, the leader must answer Invalid. If the learner's matchIndex is below the commit index, the leader must answer Busy. Otherwise it must accept the promotion.",
+		Rule: "If a new voter isn't a learner yet, the leader must answer Invalid. If the learner's matchIndex is below the commit index, the leader must answer Busy. Once the learner has caught up and no other change is in progress, the leader must accept the promotion.",
 	}
 	p := committedLeader(r)
 	expectFirstAnswer(p, m, promoted, raft.Invalid)

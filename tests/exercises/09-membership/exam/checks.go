@@ -27,7 +27,7 @@ func expectConfig(p *spy.Probe, want raft.Config, index raft.Index, m spy.Mismat
 	m.Mistake = "a server did not report the configuration that it should be using"
 	m.Expected = describeConfig(want, index)
 	m.Found = describeConfig(st.Config, st.ConfigIndex)
-	m.Rule = "A server must use the latest configuration in its log, committed or not, and stop using it if that entry is removed. Inspect must report it in st.Config and st.ConfigIndex."
+	m.Rule = "A server must use the latest configuration in its log, committed or not, and stop using it if that entry is removed. If the log has none, the snapshot's configuration applies (from step 10 on), or else the original servers. Inspect must report the result in st.Config and st.ConfigIndex."
 	spy.Fail(m)
 }
 

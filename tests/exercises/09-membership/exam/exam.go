@@ -307,7 +307,7 @@ func tooEarly(r *lab.T) {
 	}
 	r.Wait(lab.Millis(100))
 	if now := r.Server(leader).Raft.Config.Voters; len(now) < len(voters)-1 {
-		r.Fatalf("%v can't reach any other server, but it has the voters %v instead of %v. A leader must wait until one change is committed before it accepts the next", leader, now, voters)
+		r.Fatalf("%v can't reach any other server, but it went from the voters %v to %v, which takes more than one change. A leader must wait until one change is committed before it accepts the next", leader, voters, now)
 	}
 }
 

@@ -199,7 +199,7 @@ func answersChanges(r *lab.T) {
 			Got:      "a request to promote S4, and no reply from a follower yet",
 			Expected: "the answer Accepted",
 			Found:    out.Outcome(spy.Handle),
-			Rule:     "A leader must append an entry for a valid change, and answer Accepted at once.",
+			Rule:     "If a change is valid and there is no reason to answer Busy, a leader must append its entry and answer Accepted at once.",
 		})
 	}
 	second := changeRequest(ids(1, 2, 3, 4), ids(5))
@@ -244,7 +244,7 @@ func appendPromotion(p *spy.Probe) {
 			Got:      got,
 			Expected: "the answer Accepted",
 			Found:    out.Outcome(spy.Handle),
-			Rule:     "A leader must append an entry for a valid change, and answer Accepted at once.",
+			Rule:     "If a change is valid and there is no reason to answer Busy, a leader must append its entry and answer Accepted at once.",
 		})
 	}
 	if c := p.Status().Config; !slices.Equal(c.Voters, ids(1, 2, 3, 4)) {

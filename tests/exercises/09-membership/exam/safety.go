@@ -125,7 +125,7 @@ func countsNewVoters(r *lab.T) {
 		if !accepted(p.Step(changeTo(spy.Handle, c.to))) {
 			continue // other tests catch a leader that refuses a valid change
 		}
-		minority := spy.Minority{Had: "appended " + describeConfig(c.to, last+1), Reached: c.reached}
+		minority := spy.Minority{Had: "appended a configuration with " + describeConfig(c.to, last+1), Reached: c.reached}
 		minority.ExpectNoReadWith(peers)
 		minority.ExpectNoCommitAfter(last, peers)
 	}

@@ -28,8 +28,8 @@ type logEvent struct {
 
 var (
 	getsPromotion = logEvent{description: "an entry that promotes a learner", add: func(p *logPlan) bool { return p.sendChange(+1) }}
-	getsDemotion  = logEvent{description: "an entry that demotes a voter", add: func(p *logPlan) bool { return p.sendChange(-1) }}
-	leads         = logEvent{description: "a term as leader, in which it appended a voter's demotion", add: (*logPlan).leadAndDemote}
+	getsDemotion  = logEvent{description: "an entry that turns a voter into a learner", add: func(p *logPlan) bool { return p.sendChange(-1) }}
+	leads         = logEvent{description: "a term as leader, in which it appended an entry that turns a voter into a learner", add: (*logPlan).leadAndDemote}
 )
 
 var laterEvents = []logEvent{
@@ -44,7 +44,7 @@ var laterEvents = []logEvent{
 	{description: "a Compact of its applied entries", add: (*logPlan).compact, isSnapshot: true},
 	{description: "a late snapshot of the committed entries", add: (*logPlan).sendLateSnapshot, isSnapshot: true},
 	{description: "a new leader's snapshot without the last change", add: (*logPlan).sendConflictingSnapshot, isSnapshot: true},
-	{description: "a snapshot in which another voter is demoted", add: (*logPlan).sendNewerSnapshot, isSnapshot: true},
+	{description: "a newer snapshot, in which one more voter has become a learner", add: (*logPlan).sendNewerSnapshot, isSnapshot: true},
 }
 
 // countsByItsLog tries the sequences without snapshots.
@@ -113,8 +113,8 @@ func checkSequence(code raft.Implementation, firstCount int, events []logEvent) 
 	m := spy.Mismatch{
 		Mistake: "a candidate won without a majority of the current voters",
 		Had:     "the voters S1 to S4, after these events: " + strings.Join(had, "; then "),
-		Got:     "an election timeout, and votes only from S2 and from the non-voters S5 to S7",
-		Rule:    "A server must count majorities by the last configuration in its log, or by its snapshot's configuration if the log has none. So it must look up its configuration again whenever its log changes, and after a restart. Steps 1 and 10 teach this.",
+		Got:     "an election timeout, while it could reach only S2 and the learners S5 to S7",
+		Rule:    "A server must count majorities by the last configuration in its log, or by its snapshot's configuration if the log has none. This must still hold after every change to its log, and after a restart. Steps 1 and 10 teach this.",
 	}
 	if p.Status().Role == raft.Leader { // from the first event
 		p.Depose(3)
@@ -123,7 +123,7 @@ func checkSequence(code raft.Implementation, firstCount int, events []logEvent) 
 	last := p.LastIndex()
 	peers := p.Campaign()
 	peers.Vote(minority...)
-	m.Require(p.Status().Role != raft.Leader, "a candidate that waits for a third vote", "a leader")
+	m.Require(p.Status().Role != raft.Leader, "a candidate that waits for a vote from S3 or S4", "a leader")
 
 	const maxLengthForCommit = 2 // a commit takes several times as long as an election
 	if len(events) <= maxLengthForCommit {

@@ -99,7 +99,7 @@ func expectNoElection(p *spy.Probe, m spy.Mismatch) {
 		return
 	}
 	p.Step(electionTimeout)
-	m.Mistake = "a non-voting server mishandled its election timer"
+	m.Mistake = "a server that isn't a voter mishandled its election timer"
 	m.Got = "TimerFired for TimerElection"
 	m.Compare("", spy.Is("st.Role", p.Status().Role, raft.Follower), spy.Is("st.Term", p.Status().Term, term))
 	m.Require(p.Runs(raft.TimerElection), "a running TimerElection", "no such timer")
@@ -114,7 +114,7 @@ func newLearner(r *lab.T, commit raft.Index) *spy.Probe {
 
 // onlyVotersCampaign checks that learners and joining servers start no elections.
 func onlyVotersCampaign(r *lab.T) {
-	const rule = "A server that isn't a voter must not start an election. When its election timer fires, it must only set the timer again."
+	const rule = "A server that isn't a voter must not start an election (step 9 adds an exception for a removed voter). When its election timer fires, it must only set the timer again."
 	expectNoElection(spy.Joining(r.Code.Raft), spy.Mismatch{Had: "just started as S4, with the servers S1, S2 and S3", Rule: rule})
 	expectNoElection(newLearner(r, 2), spy.Mismatch{Had: "a configuration in which it is a learner", Rule: rule})
 }
@@ -133,7 +133,7 @@ func learnerKeepsLeader(r *lab.T) {
 // campaignsUntilRemoved checks that a non-voter campaigns only while its removal is uncommitted, without counting its
 // own vote.
 func campaignsUntilRemoved(r *lab.T) {
-	const rule = "A server that isn't a voter must start elections if its latest configuration is uncommitted and it was a voter in the previous one. Otherwise it must not. It must never count its own vote."
+	const rule = "A server that isn't a voter must start elections in one case only: it was a voter in the previous configuration, and it doesn't yet know that the latest one is committed. Even then, it must not count its own vote."
 	expectNoElection(followerIn(r, withoutS1), spy.Mismatch{Had: "a committed configuration that removes it", Rule: rule})
 	expectNoElection(newLearner(r, 1), spy.Mismatch{Had: "an uncommitted configuration that adds it as a learner", Rule: rule})
 

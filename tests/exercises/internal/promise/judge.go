@@ -151,7 +151,7 @@ func (c *checker) checkStep(st *raft.Status, snapshotIndex raft.Index, entries [
 
 func (c *checker) checkLeadership(term raft.Term) *breach {
 	if votes := c.countVotes(term); votes < majority {
-		return leadsWithMajority.broken(fmt.Sprintf("no leader in term %d, because it had only %d of %d votes", term, votes, clusterSize), "a leader")
+		return leadsWithMajority.broken(fmt.Sprintf("a server that isn't the leader of term %d (it had only %d of %d votes)", term, votes, clusterSize), "a leader")
 	}
 	return nil
 }

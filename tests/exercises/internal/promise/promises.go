@@ -82,7 +82,7 @@ var (
 	}
 	commitsWithMajority = &promise{
 		mistake:  "a leader committed an entry too early",
-		rule:     "A later leader could still overwrite this entry. So a leader must wait until a majority has stored an entry from the leader's current term, and must count only acknowledgements from that term.",
+		rule:     "A later leader could still overwrite this entry. So a leader may commit an entry from its current term only once a majority has stored it, and must count only acknowledgements from that term. Entries from earlier terms are committed only together with such an entry.",
 		exercise: 2, step: 15,
 	}
 )
@@ -120,12 +120,12 @@ var (
 	}
 	sendsRealChunks = &promise{
 		mistake:  "a leader sent a chunk that isn't part of the snapshot that its message names",
-		rule:     "Later in this test, the follower installed a corrupt snapshot. All chunks of a transfer must come from the same snapshot, even if the leader compacts its log in between.",
+		rule:     "A follower could install a corrupt snapshot. So all chunks of a transfer must come from the same snapshot, even if the leader compacts its log in between.",
 		exercise: 5, step: 5,
 	}
 	readsOnNewEvidence = &promise{
 		mistake:  "a server allowed a stale read",
-		rule:     "The read would miss a completed write. So a leader may answer a read only after a majority has replied to messages that it sent after the read arrived.",
+		rule:     "The read would miss a completed write. So a leader may answer a read only after a majority, including itself, has confirmed it. A follower's reply counts only if it answers a message that was sent after the read arrived.",
 		exercise: 8, step: 4,
 	}
 	readsWithVoters = &promise{

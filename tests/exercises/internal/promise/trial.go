@@ -286,7 +286,7 @@ func (t *trial) must(b *breach) {
 	if b != nil {
 		m := b.report(t.situation())
 		if t.latest == t.oldRequest && !b.promise.isAboutOldTerms() {
-			m.Rule += " This request is from an earlier term, so the server must not act on it."
+			m.Rule += " This request is from an earlier term, so the server must refuse it and change nothing."
 		}
 		spy.Fail(m)
 	}

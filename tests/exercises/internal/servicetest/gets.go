@@ -45,7 +45,7 @@ var readers = []struct {
 }
 
 var getInterludes = []interlude{
-	{description: "C5's writes to x and y, and its Get of y", play: func(r *interludeRun) {
+	{description: "writes to x and y and a Get of y, all from C5", play: func(r *interludeRun) {
 		r.addOp(bystander, put("x", "b"))
 		r.addOp(bystander, kv.Op{Kind: kv.Append, Key: "y", Value: "c"})
 		r.addOp(bystander, getOfY)
@@ -68,7 +68,7 @@ func retryGets(r *interludeRun, sequence []interlude) {
 			r.finished = append(r.finished, r.addOp(reader.client, op))
 		}
 	}
-	r.had = []string{"applied older operations from several clients"}
+	r.had = []string{"older operations from several clients"}
 	r.catchUp()
 	r.saveOffer(r.server, 0)
 
@@ -81,7 +81,7 @@ func retryGets(r *interludeRun, sequence []interlude) {
 			r.addCopies(get)
 		}
 	}
-	r.had = append(r.had, "new values for x and y, and a Get from each of those clients, whose replies were lost")
+	r.had = append(r.had, "new values for x and y, and one unanswered Get from each of those clients")
 	r.play(sequence)
 
 	// Catch up first. A lagging server would propose the retries, and their entries could repair a wrong saved result.

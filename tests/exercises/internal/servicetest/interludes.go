@@ -39,7 +39,7 @@ var logInterludes = []interlude{
 }
 
 var snapshotInterludes = []interlude{
-	{description: "a snapshot of its own state", play: (*interludeRun).compact},
+	{description: "a snapshot that it took itself", play: (*interludeRun).compact},
 	{description: "another server's snapshot instead of the new entries", play: (*interludeRun).install, restores: true},
 	{description: "a restart from its latest snapshot", play: (*interludeRun).restart, restores: true},
 }
@@ -77,10 +77,10 @@ func sequences(choices []interlude, maxLength int) [][]interlude {
 // retryWrites commits retriedOps, plays the interludes, and checks that a retry of each write has no effect.
 func retryWrites(r *interludeRun, sequence []interlude) {
 	r.addOp(2, put("x", "old"))
-	r.had = []string{"applied a Put of x from C2"}
+	r.had = []string{"a Put of x from C2"}
 	if r.logLimit > 0 {
 		r.compact()
-		r.had = append(r.had, "a snapshot of its own state")
+		r.had = append(r.had, "a snapshot that it took itself")
 	}
 
 	for i, op := range retriedOps {
@@ -133,7 +133,9 @@ func (r *interludeRun) play(sequence []interlude) {
 	}
 }
 
-func (r *interludeRun) describe() string { return strings.Join(r.had, "; then ") }
+func (r *interludeRun) describe() string {
+	return "been through these events: " + strings.Join(r.had, "; then ")
+}
 
 func (r *interludeRun) lastIndex() raft.Index { return raft.Index(len(r.log)) }
 

@@ -114,7 +114,7 @@ func ExpectEqualBytes(r *lab.T) {
 			if offer.Index == first[k].Index && !bytes.Equal(offer.State, first[k].State) {
 				spy.Fail(spy.Mismatch{
 					Mistake:  "two servers offered different bytes for the same state",
-					Had:      "just started, and so had a second server",
+					Had:      "just started, at the same time as a second server",
 					Got:      fmt.Sprintf("the same %d entries as that second server", offer.Index),
 					Expected: "the same State in both servers' Compacts",
 					Found:    "different bytes",

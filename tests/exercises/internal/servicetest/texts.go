@@ -65,7 +65,7 @@ func expectText(code kv.ServerImplementation, text string) (state []byte) {
 		}
 	}
 
-	run.had = []string{fmt.Sprintf("restarted from a snapshot with the text %s as a key and as a value", quote(text))}
+	run.had = []string{fmt.Sprintf("a restart from a snapshot with the text %s as a key and as a value", quote(text))}
 	run.request(get)
 	run.catchUp()
 	return run.saved.State
