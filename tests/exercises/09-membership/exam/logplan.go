@@ -33,11 +33,12 @@ type logPlan struct {
 	isOutOfRange bool // some configuration has too few or too many voters
 }
 
-// planStep is an event, and the entry with which S1's log then ends. A Start stands for a restart, a Compact for one
-// at the applied index, and a ChangeMembership for leadAndChange.
+// planStep is an event, with S1's last entry and the leader's commit index after it. A Start stands for a restart, a
+// Compact for one at the applied index, and a ChangeMembership for leadAndChange.
 type planStep struct {
-	event raft.Event
-	last  raft.Entry
+	event  raft.Event
+	last   raft.Entry
+	commit raft.Index
 }
 
 var (
@@ -110,7 +111,7 @@ func (p *logPlan) beginMessage() raft.Index {
 }
 
 func (p *logPlan) addStep(ev raft.Event) {
-	p.steps = append(p.steps, planStep{event: ev, last: p.log[len(p.log)-1]})
+	p.steps = append(p.steps, planStep{event: ev, last: p.log[len(p.log)-1], commit: p.commit})
 }
 
 func (p *logPlan) sendEntriesAfter(prev raft.Index) {
@@ -247,6 +248,9 @@ func (p *logPlan) sendNewerSnapshot() bool {
 // play gives a new server the plan's events, and returns it. It returns nil if the plan is out of range, or if the
 // server's log ever ends with another entry than planned. That can happen to a correct server, for example if it
 // restarts before it has saved an entry, and the plan then no longer says which configuration it must use.
+//
+// It also returns nil if the server commits more than its leader has. With three voters, a follower may do so if leaders
+// send only what they have saved, and the plan could then overwrite a committed entry.
 func (p *logPlan) play(code raft.Implementation) *spy.Probe {
 	if p.isOutOfRange {
 		return nil
@@ -265,7 +269,7 @@ func (p *logPlan) play(code raft.Implementation) *spy.Probe {
 		case *raft.Deliver:
 			server.DeliverAndWait(ev.From, ev.Msg)
 		}
-		if !endsWith(server, step.last) {
+		if !endsWith(server, step.last) || server.Status().Commit > step.commit {
 			return nil
 		}
 	}
