@@ -38,6 +38,8 @@ func TestFollowingTheAdviceGivesTheRightAnswer(t *testing.T) {
 		{"c1 1735729200000 1735729200500 Wx1\nc2 1735729201 - Wx2", "like 1735729201000", []string{"201 ", "201000 "}, check.Yes},
 		{put + "c2 2 3 get x -> timeout", "remove the result, and write - as its end", []string{"3 get x -> timeout", "- get x"}, check.Yes},
 		{"c1 0 1 put x 1 -> ErrWrongLeader\nc2 2 3 get x nil", "remove the result", []string{"1 put x 1 -> ErrWrongLeader", "- put x 1"}, check.Yes},
+		{put + "c2 2 3 get x -> timed out", "remove the result, and write - as its end", []string{"3 get x -> timed out", "- get x"}, check.Yes},
+		{"c1 0 1 put x 1 -> failed\nc2 2 3 get x 1", "had no effect, remove the whole operation", []string{"c1 0 1 put x 1 -> failed\n", ""}, check.No},
 		{"|--get x -> error--|", "replace its closing bar with ...", []string{" -> error--|", "--..."}, check.Yes},
 		{"c1 0 1 put x a v0 -> ErrMaybe\nc2 2 3 get x ErrNoKey", "remove its result and write - as its end", []string{"1 put", "- put", " -> ErrMaybe", ""}, check.Yes},
 		{put + "c2 2 - get x -> 2", "give it an end", []string{" - ", " 3 "}, check.No},
@@ -97,7 +99,7 @@ func TestThousandsSeparatorsAreNeverCalledDecimalCommas(t *testing.T) {
 }
 
 func TestTheNameOfAnErrorIsAValueOnlyIfItWasWritten(t *testing.T) {
-	for _, name := range []string{"ErrWrongLeader", "ErrWrongGroup", "ErrTimeout", "ERR_NOT_LEADER", "errwrongleader", "timeout", "error", "ErrMaybe"} {
+	for _, name := range []string{"ErrWrongLeader", "ErrWrongGroup", "ErrTimeout", "ERR_NOT_LEADER", "errwrongleader", "timeout", "error", "ErrMaybe", "failed", "NOT_LEADER"} {
 		get := "\nc2 4 5 get x -> " + name
 		for text, want := range map[string]string{
 			"c1 0 1 put x 4" + get:                                             "line 2: Get(x) cannot have the result",

@@ -136,6 +136,14 @@ func (r *operationReader) readResult(o *Op, words []word) error {
 		return fmt.Errorf("%s got no reply, so it cannot have the result %s: give it an end, or remove the result", o.invocation(), quoteExcerpt(words[0].text))
 	}
 
+	// The advice to quote "timed out" would turn it into a value.
+	if len(words) > 1 && !words[0].quoted {
+		phrase := words[0].text + " " + words[1].text
+		if noReplyRemark.MatchString("(" + phrase + ")") {
+			return r.impossibleResult(o, word{text: phrase})
+		}
+	}
+
 	read := r.readWriteResult
 	if o.Kind == Get {
 		read = r.readGetResult
@@ -197,8 +205,12 @@ func (r *operationReader) readWriteResult(o *Op, result word, rest []word) ([]wo
 }
 
 func (r *operationReader) impossibleResult(o *Op, result word) error {
-	return fmt.Errorf("%s cannot have the result %s: write it like %s. If it failed or got no reply, remove the result, and %s",
-		o.invocation(), quoteExcerpt(result.text), r.example(o.Kind), r.noReplyAdvice())
+	advice := r.noReplyAdvice()
+	if o.Kind != Get { // a write without a reply may still take effect
+		advice += ". If you know that it had no effect, remove the whole operation"
+	}
+	return fmt.Errorf("%s cannot have the result %s: write it like %s. If it got an error or no reply, remove the result, and %s",
+		o.invocation(), quoteExcerpt(result.text), r.example(o.Kind), advice)
 }
 
 // errorName matches the usual names of error constants, such as ErrWrongLeader and ERR_NOT_LEADER.

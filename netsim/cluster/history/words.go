@@ -23,7 +23,8 @@ const (
 	emptyWords  = "nil null none empty ⊥ ∅ ε errnokey"
 	neverWords  = "- -- – — − ∞ inf never ... …"
 	clientWords = "client process thread user node"
-	errorWords  = "timeout timedout error errmaybe errversion errtimeout errwrongleader wrongleader notleader"
+	errorWords  = "timeout timedout timed_out error err fail failed failure unavailable " +
+		"errmaybe errversion errtimeout errwrongleader wrongleader wrong_leader notleader not_leader"
 )
 
 // oneOf reports whether s is in the space-separated list, ignoring case.

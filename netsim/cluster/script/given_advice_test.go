@@ -86,7 +86,8 @@ func TestATitleIsNeverAServer(t *testing.T) {
 			}
 		}
 	}
-	for _, text := range []string{"Raft, 2\nLeader,1\nFollower A,1\nFollower B,1", "Homework, 3\n[[1,1],\n[1],[1]]", "Ann,1\nBob,1,2\nCy,1", "Leader,1,2\nBob,1\nCy,1", "Ann,1\nS2,1,2\nS3,1", "Primary, 1\nS1, 1, 2\nS2, 1", "Final leader: 1\nS1: 1 2\nS2: 1"} {
+	for _, text := range []string{"Raft, 2\nLeader,1\nFollower A,1\nFollower B,1", "Homework, 3\n[[1,1],\n[1],[1]]", "Ann,1\nBob,1,2\nCy,1", "Leader,1,2\nBob,1\nCy,1", "Ann,1\nS2,1,2\nS3,1", "Primary, 1\nS1, 1, 2\nS2, 1", "Final leader: 1\nS1: 1 2\nS2: 1",
+		"Test,1\nProd,1,1,2\nDev,1,1,3", "Lab,1,1,2\nHome,1,1\nOffice,1", "Practice, 1, 2\nS1: 1 1 2\nS2: 1 1\nS3: 1 1 3"} {
 		if got := parse(t, text).Config.Servers; got != 3 {
 			t.Errorf("%q: got %d servers, want 3", text, got)
 		}
@@ -116,6 +117,8 @@ func TestFollowingTheAdviceOnLogsWorks(t *testing.T) {
 		{"(a) 1 1\n(c) 1", "`S2: -`", []string{"(c)", "S2: -\n(c)"}, "[[1 1] [] [1]] map[]"},
 		{"1 1\n1\nCy 1", "label all rows", []string{"1 1\n", "S1: 1 1\nS2: ", "Cy", "S3:"}, three},
 		{"S1: 1 1\nS2: 1\nCy 1", "`Name: 1 2`", []string{"Cy", "Cy:"}, three},
+		{"|S1|1|1 x=1|\n|S2|1||\n|S3|1||", "in parentheses", []string{"x=1", "(x=1)"}, three},
+		{"\\begin{tabular}{cc}\n1 & 2 \\\\ 1 & 1 \\\\ 1 & \\\\ 1 &\n\\end{tabular}", "label it `index:`", []string{"1 & 2", "index: 1 & 2"}, three},
 		{rows + "Timeout: 5", "begin it with #", []string{"Timeout", "# Timeout"}, three},
 		{"\\begin{tabular}{lcc}\nTimeout & 5 \\\\\nS1 & 1 & 1 \\\\ S2 & 1 \\\\ S3 & 1\n\\end{tabular}", "with #", []string{"Timeout", "# Timeout"}, three},
 		{heading + "All are in term 3.", "`S1 (term 2): 1 1 2`", []string{"All are in term 3.", "", "S1", "S1 (term 3):"}, leader},

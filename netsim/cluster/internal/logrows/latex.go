@@ -23,6 +23,7 @@ type latexReader struct {
 	rest   string // the unread suffix of source
 
 	inTable  bool
+	nested   int   // the tables that are open inside a cell, where they only arrange its lines
 	depth    int   // the braces that are open in the table; a double backslash inside them only breaks a cell's line
 	tableTop int   // the index in rows of the latest table's first row, or -1
 	noTable  error // names the first environment, in case none is a table
@@ -109,7 +110,7 @@ func (l *latexReader) readCommand(name string) {
 	switch name {
 	case `\`, "tabularnewline":
 		l.skip("+")
-		if l.inTable && l.depth > 0 {
+		if l.inTable && (l.depth > 0 || l.nested > 0) {
 			l.write(" ")
 		} else {
 			l.endRow()
@@ -163,8 +164,12 @@ func (l *latexReader) unsupported(command string) error {
 func (l *latexReader) beginEnvironment() {
 	name := l.skip("{")
 	if arguments, isTable := tableArguments[name]; isTable {
-		l.endRow()
 		l.skip(arguments)
+		if l.inTable {
+			l.nested++
+			return
+		}
+		l.endRow()
 		l.inTable = true
 		l.depth = 0
 		l.tableTop = len(l.rows)
@@ -184,7 +189,11 @@ func (l *latexReader) beginEnvironment() {
 }
 
 func (l *latexReader) endEnvironment() {
-	if _, isTable := tableArguments[l.skip("{")]; isTable {
+	_, isTable := tableArguments[l.skip("{")]
+	switch {
+	case isTable && l.nested > 0:
+		l.nested--
+	case isTable:
 		l.endRow()
 		l.inTable = false
 	}
@@ -224,7 +233,8 @@ func plainText(source string) string {
 	return strings.Join(strings.Fields(string(l.draft.text)), " ")
 }
 
-// endRow turns the draft into a row. It tolerates an unknown command only in a sentence outside the table.
+// endRow turns the draft into a row. Outside the table, an unknown command can't affect the logs, so its line is
+// ignored like a caption.
 func (l *latexReader) endRow() {
 	draft := l.draft
 	l.draft = latexDraft{}
@@ -234,10 +244,9 @@ func (l *latexReader) endRow() {
 	}
 
 	r := newRow(text)
-	if l.err == nil && (l.inTable || !r.isProse()) {
-		l.err = draft.unknown
-	}
+	r.isCaption = draft.unknown != nil
 	if l.inTable {
+		l.err = cmp.Or(l.err, draft.unknown)
 		r = newRow("|" + text + "|")
 	}
 	if l.inTable && draft.merged && l.tableTop == len(l.rows) && !r.isNumeric() && !r.saysEmpty() {

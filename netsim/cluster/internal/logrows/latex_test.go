@@ -89,18 +89,22 @@ func TestLatexLayoutIsSkippedAndOtherCommandsAreNamed(t *testing.T) {
 func TestUnusualLatex(t *testing.T) {
 	table := func(rows string) string { return "\\begin{tabular}{ccc}\n" + rows + "\n\\end{tabular}" }
 	for text, want := range map[string]string{
-		table(`1 & 2 \\ \midrule 1 & 1 \\ 1 & \\ 1 &`):                          "[[1 1] [1] [1]]",
-		table(`1 & 2 \\ \hline\hline 1 & 1 \\ \hline 1 & \\ \hline 1 &`):        "[[1 1] [1] [1]]",
-		table(`1 & 2 \\ \hline 1 & 1 \\ \hline 1 & \\ \hline`):                  "[[1 2] [1 1] [1]]",
-		table(`S1 & 1 (x $\gets$ 2) \\ S2 & $\emptyset$`):                       "[[1] []]",
-		table(`Ann & \multicolumn{2}{c}{empty} \\ Bob & 1 & 2`):                 "[[] [1 2]]",
-		table(`S1 & 1 \\ S2 & 1 & \multicolumn{2}{c}{}`):                        "[[1] [1]]",
-		table(`S1 & \multicolumn{2}{c}{} & 2 \\ S2 & 1`):                        "index 1 is empty",
-		table(`S1 & \multicolumn{2}{c}{\bf 1} \\ S2 & 1`):                       `line 2: the LaTeX command \multicolumn around a term`,
-		table(`S1 & 1\textsubscript{2} \\ S2 & 1`):                              `"1_2"`,
-		table(`Server & Term & \multicolumn{2}{c}{Log} \\ S1 & 1 & 1`):          `the column "term"`,
-		"\\input{macros}\n" + table(`S1 & 1`):                                   `line 1: the LaTeX command \input`,
-		"\\begin{center}\n\\begin{array}{cc}\n1 & 1\n\\end{array}\\end{center}": `line 2: the LaTeX command \begin{array}`,
+		table(`1 & 2 \\ \midrule 1 & 1 \\ 1 & \\ 1 &`):                                                          "[[1 1] [1] [1]]",
+		table(`1 & 2 \\ \hline\hline 1 & 1 \\ \hline 1 & \\ \hline 1 &`):                                        "[[1 1] [1] [1]]",
+		table(`1 & 2 \\ \hline 1 & 1 \\ \hline 1 & \\ \hline`):                                                  "[[1 2] [1 1] [1]]",
+		table(`S1 & 1 (x $\gets$ 2) \\ S2 & $\emptyset$`):                                                       "[[1] []]",
+		table(`Ann & \multicolumn{2}{c}{empty} \\ Bob & 1 & 2`):                                                 "[[] [1 2]]",
+		table(`S1 & 1 \\ S2 & 1 & \multicolumn{2}{c}{}`):                                                        "[[1] [1]]",
+		table(`S1 & \multicolumn{2}{c}{} & 2 \\ S2 & 1`):                                                        "index 1 is empty",
+		table(`S1 & \multicolumn{2}{c}{\bf 1} \\ S2 & 1`):                                                       `line 2: the LaTeX command \multicolumn around a term`,
+		table(`S1 & 1\textsubscript{2} \\ S2 & 1`):                                                              `"1_2"`,
+		table(`Server & Term & \multicolumn{2}{c}{Log} \\ S1 & 1 & 1`):                                          `the column "term"`,
+		"\\input{macros}\n" + table(`S1 & 1`):                                                                   "[[1]]",
+		"\\item Consider these logs:\n" + table(`S1 & 1`) + "\n\\item Who can win?":                             "[[1]]",
+		"\\author{Lee}\n\\foo{3}\n\\vfill\\hrule\n" + table(`Ann & \hl{1} \\ \cdashline{1-2}[1pt/1pt] Bob & 1`): "[[1] [1]]",
+		table(`Server \#1 & 1 \\ Server \#2 & 1 & 2`):                                                           "[[1] [1 2]]",
+		table(`\begin{tabular}[c]{@{}l@{}}S1\\ (leader)\end{tabular} & 1 & 2 \\ S2 & 1`):                        "[[1 2] [1]]",
+		"\\begin{center}\n\\begin{array}{cc}\n1 & 1\n\\end{array}\\end{center}":                                 `line 2: the LaTeX command \begin{array}`,
 	} {
 		p, err := Read(text)
 		if got := fmt.Sprint(p.Logs, err); !strings.Contains(got, want) {

@@ -17,12 +17,13 @@ type latexCommand struct {
 
 var latexCommands = []latexCommand{
 	// Rules and spacing.
-	{names: "toprule bottomrule addlinespace", skipped: "["},
+	{names: "toprule bottomrule hdashline addlinespace pagebreak linebreak", skipped: "["},
 	{names: "cline hhline noalign vspace Xhline", skipped: "{"},
+	{names: "cdashline", skipped: "{["},
 	{names: "cmidrule", skipped: "[({"},
 	{names: "specialrule", skipped: "{{{"},
 	{names: "rule", skipped: "[{{"},
-	{names: "vline hdashline morecmidrules strut smallskip medskip bigskip noindent par newpage clearpage relax protect !"},
+	{names: "vline hrule morecmidrules strut smallskip medskip bigskip vfill noindent par newpage clearpage relax protect !"},
 	{names: "hspace phantom hphantom vphantom", skipped: "{", text: " "},
 	{names: "quad qquad enspace thinspace hfill newline , ; :", text: " "},
 	{names: "tabcolsep arrayrulewidth extrarowheight vskip hskip", skipped: "="},
@@ -40,6 +41,7 @@ var latexCommands = []latexCommand{
 	{names: "fcolorbox", skipped: "[{{"},
 	{names: "rowcolors definecolor", skipped: "[{{{"},
 	{names: "colorlet", skipped: "{{"},
+	{names: "hl"},
 
 	// Fonts.
 	{names: "textbf textit texttt textsf textrm textsc textsl textup textmd textnormal text emph underline uline " +
@@ -57,10 +59,9 @@ var latexCommands = []latexCommand{
 	{names: "textendash textemdash emptyset varnothing", text: "-"},
 	{names: "textsubscript _", text: "_"},
 	{names: "textbackslash backslash slash", text: "/"},
-	{names: "#", text: "#"},
 	{names: "%", text: "%"},
 	{names: "&", text: "&"},
-	{names: "{ } $"},
+	{names: "{ } $ #"}, // a # would begin a comment
 }
 
 func findLatexCommand(name string) (c latexCommand, found bool) {

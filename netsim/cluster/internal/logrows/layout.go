@@ -76,11 +76,11 @@ func trimText(rows []row) (above, table, below []row) {
 }
 
 // isTitleWithComma reports whether r is like "Übung, 3". In a CSV file, that could also be a name and a short log. It's
-// a title if no other row is CSV, or if the rows with usual labels seem to be the whole cluster.
+// a title if no other row is CSV, or if the rows with usual labels seem to be the whole cluster. With several numbers,
+// both must hold.
 func isTitleWithComma(r row, rows []row) bool {
-	hasOneNumber := len(r.words()) == 1 && r.isNumeric()
 	namesOther := describesServer(r.name) || r.hasAbbreviatedRole() || namesColumns(r.name) || namesIndexes(r.name)
-	if r.kind != freeform || !r.hasCSVLabel() || !hasOneNumber || namesOther {
+	if r.kind != freeform || !r.hasCSVLabel() || !r.isNumeric() || namesOther {
 		return false
 	}
 
@@ -92,6 +92,9 @@ func isTitleWithComma(r row, rows []row) bool {
 	hasGap := slices.ContainsFunc(rows, func(other row) bool { return other.kind == numbered && other.number > servers })
 	usual := slices.DeleteFunc(slices.Clone(rows), func(other row) bool { return other.kind == freeform })
 	isWholeCluster := servers > 1 || (len(usual) > 1 && hasOddSize(usual))
+	if len(r.words()) > 1 {
+		return !hasOtherCSV && servers > 1 && hasOddSize(usual) && !hasGap
+	}
 	return !hasOtherCSV || (isWholeCluster && !hasGap)
 }
 

@@ -184,7 +184,7 @@ func (r *row) isListOfServers() bool {
 
 // titleWords identify exam text such as "Points: 5", which would otherwise look like a log.
 const titleWords = "question questions exercise problem task figure table example exam quiz points marks answer " +
-	"homework hw assignment midterm final test lab tutorial worksheet sheet lecture week chapter section part page"
+	"homework hw assignment midterm final lab tutorial worksheet sheet lecture week chapter section part"
 
 // hasTitleWord reports whether text has one of titleWords, with or without a number, as in "hw3".
 func hasTitleWord(text string) bool {
@@ -210,7 +210,9 @@ func (r *row) isTitle() bool {
 	first, _ := firstIndex(r)
 	listsIndexes := first == 1 && (r.delimited || !strings.Contains(r.cells, ",")) // "Table 1 2 3", but not "Lab 1, 2"
 	hasYear := slices.ContainsFunc(r.words(), year.MatchString)
-	numbersNameTitle := (saysTitle || hasYear) && !listsIndexes && (!r.delimited || r.hasCSVLabel()) // "Exam 2, 2024"
+	hasFewNumbers := len(r.words()) <= 2 // unlike "Lab,1,1,2"
+	numbersFitTitle := hasYear || (saysTitle && hasFewNumbers)
+	numbersNameTitle := numbersFitTitle && !listsIndexes && (!r.delimited || r.hasCSVLabel()) // "Exam 2, 2024"
 	hasEntries := r.isNumeric() || r.saysEmpty()
 
 	mayBeLog := r.delimited && hasEntries && !isRemark                             // "Others: 1"

@@ -99,9 +99,15 @@ func checkLabel(rows []row, i int) error {
 	return nil
 }
 
+// commandAfterTerm matches "s1 | 1 x=1".
+var commandAfterTerm = regexp.MustCompile(`[\s|,]\d+[ ,]+\pL+ *=`)
+
 // checkName validates a free-form label, as in "Alice: 1 1". If the table mixes label kinds, it rejects names that
 // don't seem to refer to a server.
 func checkName(r *row, rows []row) error {
+	if highestServer(r.name) > 0 && commandAfterTerm.MatchString(r.text) { // its = was read as the end of the label
+		return r.errorf("a command must be in parentheses after its term, like `S1: 1 (x=1) 2 (y=3)`")
+	}
 	if highestServer(r.name) > 0 { // "S4 and S5: 1 1"
 		return &Error{r.line, errOneServer}
 	}
