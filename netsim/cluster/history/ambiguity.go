@@ -52,7 +52,7 @@ func readWithOrWithoutKeys(lines []string, opLimit int) attempt {
 		return withKeys // keep the error: `put x` more likely lacks its value than its key
 	}
 	h := keyless.history
-	h.noteReading("the operations are read without keys, so they all use the same value. For example, the first is read as %s.", &h.Ops[0])
+	h.noteReading("the operations are read without keys, so they all read and write one shared variable. For example, the first is read as %s.", &h.Ops[0])
 	return keyless
 }
 
@@ -97,7 +97,7 @@ func addKeylessAlternative(h *History, keyless *History) {
 	}
 	h.alternatives = append(h.alternatives, alternative{
 		history: keyless,
-		difference: fmt.Sprintf("this answer treats %s as %s, as in %s. If there is just one value and no keys, as in %s,",
+		difference: fmt.Sprintf("this answer treats %s as %s, as in %s. If there is just one variable and no keys, as in %s,",
 			joinWords(keys, "and", 6), noun, &h.Ops[0], &keyless.Ops[0]),
 		advice: "If that's what you meant, add the line `keys none`.",
 	})

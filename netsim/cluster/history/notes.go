@@ -47,7 +47,8 @@ func (a *Answer) addNotes(limit budget) {
 		add("each ? is answered separately, so some combinations may be impossible. To test one, replace each ? with a result.")
 	}
 	if slices.ContainsFunc(a.Ops, func(o Op) bool { return o.Kind == VersionedPut && (o.Asked || o.Result == errMaybe) }) {
-		add("as in the MIT labs, a Put that returns ErrMaybe was tried between its start and its end, and wrote its value only if its version matched. " +
+		add("as in the MIT labs, a Put that returns ErrMaybe ran between its start and its end. " +
+			"It wrote its value if its version matched, and otherwise changed nothing. " +
 			"If the Put may be lost or late, remove its result and write - as its end.")
 	}
 	if i, k := overlapOfOneClient(a.Ops); i != k {

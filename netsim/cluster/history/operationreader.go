@@ -197,7 +197,7 @@ func (r *operationReader) readWriteResult(o *Op, result word, rest []word) ([]wo
 			}
 		}
 	case o.Kind == Put && result.isAnyOf("errversion errnokey errmaybe"):
-		return nil, fmt.Errorf("only a Put with a version can return %s: write it like %s", result.text, r.example(VersionedPut))
+		return nil, fmt.Errorf("a Put can return %s only if it has a version: write it like %s", result.text, r.example(VersionedPut))
 	default:
 		return nil, r.impossibleResult(o, result)
 	}
@@ -252,13 +252,13 @@ func isWritten(h *History, get int) bool {
 func (r *operationReader) example(kind Kind) string {
 	if r.options.keyless {
 		return [...]string{
-			Get: "`R1`, `R?` or `read -> \"\"`", Put: "`W1` or `write 1`", Append: "`A1` or `append 1`", CAS: "`cas OLD NEW -> ok`, with ok, fail or ?",
+			Get: "`R1`, `R?` or `read -> \"\"`", Put: "`W1` or `write 1`", Append: "`A1` or `append 1`", CAS: "`cas OLD NEW -> ok`, with ok, fail or ? as its result",
 			VersionedPut: "`put x 1 v0 -> OK`, with a key in each operation",
 		}[kind]
 	}
 	return [...]string{
 		Get: "`get x -> 1`, `get x -> \"\"` or `get x -> ?`", Put: "`put x 1`", Append: "`append x 1`",
-		CAS: "`cas x OLD NEW -> ok`, with ok, fail or ?", VersionedPut: "`put x 1 v0 -> OK`, with OK, ErrVersion, ErrNoKey, ErrMaybe or ?",
+		CAS: "`cas x OLD NEW -> ok`, with ok, fail or ? as its result", VersionedPut: "`put x 1 v0 -> OK`, with OK, ErrVersion, ErrNoKey, ErrMaybe or ? as its result",
 	}[kind]
 }
 

@@ -171,7 +171,8 @@ func checkCharacters(line string, words []word) error {
 		return fmt.Errorf("%s has a control character: save the file as plain text", quoteExcerpt(line))
 	}
 	if isHalfOpen(line) && isTableRow(words) {
-		return errors.New("an interval must include both ends: move the open end inwards, but not past any other time, like `c1 0 1.999 put x 1` for [0,2)")
+		return errors.New("an interval must include both ends: write [0,2) like `c1 0 1.999 put x 1`. " +
+			"No other time may lie between the old time and the new one")
 	}
 	return nil
 }

@@ -162,7 +162,7 @@ func readLoseReply(args arguments) action {
 	}
 	client := args.endpoint(t, "a client").Client
 	if client == 0 {
-		args.failWithExamples(t, "only a client can follow `lose reply`")
+		args.failWithExamples(t, "`lose reply` is only for replies to clients")
 	}
 	return LoseReply{client}
 }

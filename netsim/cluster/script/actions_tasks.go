@@ -18,7 +18,7 @@ import (
 var taskVerbs = []VerbInfo{
 	{
 		Name: "move", Usage: "move NAME...|LABEL ACTION",
-		Help:     "Offer the player some standard moves, or an action with your own label.",
+		Help:     "In a task, offer the player some standard moves, or an action with your own label.",
 		Examples: []string{"move isolate timeout", `move "C1 pays" put c1 x paid via leader`},
 		synonyms: []string{"offer"},
 		read:     readMove,

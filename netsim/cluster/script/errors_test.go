@@ -19,7 +19,7 @@ func TestActionErrorsHavePlaceCauseAndExample(t *testing.T) {
 		{"crahs s1", "column 1: found \"crahs\", but no action has that name; did you mean `crash`?"},
 		{"  KILL s1", "column 3: found \"KILL\", but no action has that name; did you mean `crash`?"},
 		{"frobnicate", "column 1: found \"frobnicate\", but no action has that name; the actions are " + words.List(names(verbs))},
-		{"at 1s crash s1", "column 1: found \"at\", but expected an action without `at` and a time, like `crash s1`"},
+		{"at 1s crash s1", "column 1: found \"at\", but expected only the action, like `crash s1`: remove `at` and the time"},
 		{"servers 5", "column 1: found \"servers\", but that setting cannot change during a run: put it above the first `at` line"},
 		{"disk s1", "column 8: found the end of the line, but `disk` takes a duration, like `disk 5ms` or `disk s1 20ms`"},
 		{"disk s1 5", "column 9: found \"5\", but a duration needs a unit: `5ms` or `5s`"},
@@ -93,7 +93,7 @@ func TestActionErrorsHavePlaceCauseAndExample(t *testing.T) {
 		{"fire 0", "column 6: found \"0\", but `fire` takes a number from 1 to 100, like `fire 5`, `fire 5 y` or `fire 5 x from A`"},
 		{"fire 2 x from 7", "column 15: found \"7\", but " + wantToken},
 		{"resend s1 s2", "column 11: found \"s2\", but `resend` takes one direction of a link, with an arrow, like `resend s2 -> s3` or `resend c1 -> s1`"},
-		{"lose reply s1", "column 12: found \"s1\", but only a client can follow `lose reply`, like `lose reply` or `lose reply c1`"},
+		{"lose reply s1", "column 12: found \"s1\", but `lose reply` is only for replies to clients, like `lose reply` or `lose reply c1`"},
 		{"load lots", "column 6: found \"lots\", but `load` takes `append`, `mixed` or `none`, like `load mixed 16`, `load append 1` or `load none`"},
 		{"load mixed 10001", "column 12: found \"10001\", but `load` takes a number from 1 to 10000, like `load mixed 16`, `load append 1` or `load none`"},
 		{"clients -1", "column 9: found \"-1\", but `clients` takes a number from 0 to 100, like `clients 7`"},
@@ -207,7 +207,7 @@ xyzzy
 latency 5ms
 `, `cut.txt:1:13: found "0", but expected an event number, like 1234
 cut.txt:3:13: found "8", but line 2 is already at event 9, and event numbers must not decrease
-cut.txt:4:7: found "at", but expected an action without |at| and a time, like |crash s1|
+cut.txt:4:7: found "at", but expected only the action, like |crash s1|: remove |at| and the time
 cut.txt:5:7: found "servers", but that setting cannot change during a run: put it above the first |at| line
 cut.txt:6:12: found the end of the line, but expected an event number, like 1234
 cut.txt:7:1: found "xyzzy", but a step must start with its time, like |at 3s crash s1|
@@ -269,7 +269,7 @@ clients: found "101", but a run must have 0 to 100 clients
 latency: found "0s", but the latency must be at least 1us
 loss: found "200%", but a percentage can be at most 100%
 duplicate: found "200%", but a percentage can be at most 100%
-without: found "a b", but a rule's name looks like election-restriction
+without: found "a b", but expected a rule's name, like election-restriction
 workload: found "lots", but a workload is |append|, |mixed| or |none|
 keys: found "0", but a run must have 1 to 10000 keys
 faults: found "pause", but that fault is named already

@@ -140,7 +140,7 @@ func readRowsOnlyFile(s Source) (*Scenario, error) {
 	given.Logs = f.Logs
 	for _, id := range slices.Sorted(maps.Keys(f.Terms)) {
 		if term, stated := given.Terms[id]; stated && term != f.Terms[id] {
-			conflict := errorAt(id.String(), "the row of S%d gives it term %d: state its term only once", id, f.Terms[id])
+			conflict := errorAt(id.String(), "S%d's row already says term %d: state each server's term only once", id, f.Terms[id])
 			conflict.header = "term"
 			s.locateInHeader(conflict)
 			return nil, &Errors{List: []*Error{conflict}}

@@ -132,7 +132,7 @@ func TestFollowingTheAdviceOnLogsWorks(t *testing.T) {
 		{"index 1 2\n" + rows + "at 1s crash s1", "can't have a heading", []string{"index 1 2\n", ""}, three},
 		{"index 1 2\nS1 (term 2): 1 1\nS2: 1 1\nS3: 1 2\n", "remove the terms that you stated", []string{" (term 2)", "", "S3: 1 2\n", "S3: 1 2\nterm s1 3\nterm s2 3"},
 			"[[1 1] [1 1] [1 2]] map[s1:3 s2:3]"},
-		{"index 1 2\nS1 (term 2): 1 1\nS2: 1\nS3: 1\nterm s1 3", "f:5:6: found \"s1\", but the row of S1 gives it term 2", []string{" (term 2)", ""}, leader},
+		{"index 1 2\nS1 (term 2): 1 1\nS2: 1\nS3: 1\nterm s1 3", "f:5:6: found \"s1\", but S1's row already says term 2", []string{" (term 2)", ""}, leader},
 		{heading + "term s1 x", "f:5:9: found \"x\"", []string{" x", " 3"}, leader},
 		{"Ann: 1 1\nBob: 1\n", "a cluster of 2 servers", []string{"Bob: 1", "Bob: 1\nCy: 1"}, three},
 	} {

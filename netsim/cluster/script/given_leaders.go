@@ -155,7 +155,7 @@ func (c leaderClaim) provedBy(run []Round, terms []raft.Term) Origin {
 	reason := possibleAsGiven
 	keepsTerm := func(id raft.ID) bool { return c.given.hasExplicitTerm(id) || c.given.Term(id) == c.latest }
 	if raised := slices.DeleteFunc(FirstServers(c.servers), keepsTerm); len(raised) > 0 {
-		reason = fmt.Sprintf("The logs are possible if %s %s in term %d. A majority must have reached a leader's term, in order to elect it.",
+		reason = fmt.Sprintf("The logs are possible if %s %s in term %d. A leader is elected by a majority, so a majority must have reached its term.",
 			words.Names(raised), words.ByCount(len(raised), "is", "are"), c.latest)
 	}
 	reason += " It is also possible that " + c.clause() + "."

@@ -25,7 +25,7 @@ var settings = []VerbInfo{
 	{Name: "clients", Usage: "clients N", Help: "The number of clients, 0 to 100.",
 		Examples: []string{"clients 3"},
 		field:    field(func(c *Config) *int { return &c.Clients }, numberReader(0, MaxClients), strconv.Itoa)},
-	{Name: "seed", Usage: "seed N", Help: "The random seed. The same seed gives the same run.",
+	{Name: "seed", Usage: "seed N", Help: "The random seed. The same seed and settings give the same run.",
 		Examples: []string{"seed 42"}, synonyms: []string{"random"}, style: spelling.Number,
 		field: field(func(c *Config) *uint64 { return &c.Seed }, readSeed, sprint)},
 	{Name: "latency", Usage: "latency RANGE", Help: "How long messages take to arrive.",

@@ -84,7 +84,7 @@ func (k *Known) rules() []string {
 func checkBug(name string, known *Known) *Error {
 	switch {
 	case !isRuleName(name):
-		return errorAt(name, "a bug's name looks like perch")
+		return errorAt(name, "expected a bug's name, like `perch`")
 	case known == nil || slices.Contains(known.Bugs, name):
 		return nil
 	case len(known.Bugs) == 0:

@@ -112,7 +112,7 @@ func suggestName(word string, infos []VerbInfo) string {
 // unknownVerb returns the error message for an unrecognized verb.
 func unknownVerb(word string) string {
 	if word == "at" {
-		return "expected an action without `at` and a time, like `crash s1`"
+		return "expected only the action, like `crash s1`: remove `at` and the time"
 	}
 	if lookup(headers, word) != nil {
 		return "that setting cannot change during a run: put it above the first `at` line"

@@ -107,7 +107,7 @@ func (h *memberHandler) addMember(m identity.Member, cluster string) (kv.Status,
 	case cluster != "" && cluster != me.Cluster:
 		return wire.Invalid, fmt.Sprintf("the server at %s belongs to another cluster: start it with an empty data folder, and list a running member in its --cluster", m.Address)
 	case known && bound.Disk != m.Disk:
-		return wire.Invalid, fmt.Sprintf("the cluster already has a server %v with a different data folder: give the new server an ID that was never used", m.ID)
+		return wire.Invalid, fmt.Sprintf("the ID %v was already used with a different data folder: give the new server an ID that was never used", m.ID)
 	case !known:
 		h.machines.propose(append([]byte(bindingPrefix), wire.JSON(m)...))
 		return kv.Busy, behind

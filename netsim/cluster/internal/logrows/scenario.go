@@ -46,7 +46,8 @@ type Row struct {
 }
 
 // ErrLabel is returned by [Line] for a table row that has no server number.
-var ErrLabel = errors.New("in a file with steps or settings, the logs can't have a heading, and each row must name one server, like `S1: 1 1 2`")
+var ErrLabel = errors.New("in a file with steps, or with settings other than `servers`, `term` and `committed`, " +
+	"the logs can't have a heading, and each row must name one server, like `S1: 1 1 2`")
 
 // Line parses a row that names its server, such as "S2: [1, 1]" or "log s2 1 1". For any other line, the result's ID is
 // raft.None.

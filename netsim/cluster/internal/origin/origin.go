@@ -80,7 +80,7 @@ func Decide(p Target) Result {
 			}
 		}
 	}
-	return Result{Reason: "raftarium found no rule that these logs break, but its search is limited, and found no run that produces them."}
+	return Result{Reason: "raftarium found no rule that these logs break. It also found no run that produces them, but its search is limited."}
 }
 
 // withCurrentTerms returns just p if it specifies current terms. Otherwise it returns several copies, each giving all

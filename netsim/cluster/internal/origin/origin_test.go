@@ -142,9 +142,9 @@ func TestImpossibleLogsHaveTheirReason(t *testing.T) {
 		unelected raft.Term
 	}{
 		{figure8, "No leader can have committed index 1.", 0},
-		{lowTerms, "The leader of term 2 cannot have been elected. It needed the log 1, and 2 of 3 votes", 2},
+		{lowTerms, "The leader of term 2 cannot have been elected. As a candidate, it must have had the log 1. It needed 2 of 3 votes", 2},
 		{noLaterTerm, "no sequence of elections and AppendEntries", 0},
-		{picture("1 | 2"), "The leader of term 2 cannot have been elected. It needed an empty log, and 2 of 2 votes", 2},
+		{picture("1 | 2"), "The leader of term 2 cannot have been elected. As a candidate, it must have had an empty log. It needed 2 of 2 votes", 2},
 	} {
 		if r := Decide(c.Target); !r.Impossible || r.Possible || !strings.Contains(r.Reason, c.reason) || r.Unelected != c.unelected {
 			t.Errorf("%v: got %+v", c.Target, r)

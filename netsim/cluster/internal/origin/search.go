@@ -192,13 +192,14 @@ func (s *search) impossible() Result {
 	r := Result{Impossible: true}
 	switch {
 	case s.matchedLogs: // some run ends with these logs, but without the commit
-		r.Reason = fmt.Sprintf("No leader can have committed index %d. In no run that ends with these logs does an entry at or after "+
-			"this index reach a majority during the entry's own term (§5.4.2).", len(s.Committed))
+		r.Reason = fmt.Sprintf("No leader can have committed index %d. To commit it, an entry at this index or a later one must reach a majority "+
+			"during that entry's own term (§5.4.2). This doesn't happen in any run that ends with these logs.", len(s.Committed))
 	case s.furthest < len(s.spans): // no run gets past this term
 		span := s.spans[s.furthest]
 		r.Unelected = span.term
-		r.Reason = fmt.Sprintf("The leader of term %d cannot have been elected. It needed %s, and %d of %d votes from servers whose logs were "+
-			"not more up-to-date (§5.4.1). No run allows that and also ends with the earlier terms' entries in these logs.",
+		r.Reason = fmt.Sprintf("The leader of term %d cannot have been elected. As a candidate, it must have had %s. "+
+			"It needed %d of %d votes from servers whose logs were not more up-to-date (§5.4.1). "+
+			"No run has such an election and also leaves the entries from earlier terms as they are in these logs.",
 			span.term, Describe(s.tree[span.electedWith].log), raft.Quorum(len(s.Logs)), len(s.Logs))
 	default:
 		r.Reason = "Each term's leader could have been elected, but no sequence of elections and AppendEntries ends with exactly these logs. " +

@@ -181,7 +181,7 @@ func (c *Cluster) FindEntry(index raft.Index, term raft.Term, question string) (
 	for i, t := range terms {
 		list[i] = fmt.Sprint(t)
 	}
-	return Position{}, fmt.Errorf("the logs have %s %s at index %d: add the term that you mean, like %s:%[3]d:%[5]d",
+	return Position{}, fmt.Errorf("the logs have %s %s at index %d: write the term that you mean, like %s:%[3]d:%[5]d",
 		words.ByCount(len(terms), "only term", "the terms"), words.List(list), index, question, terms[0])
 }
 

@@ -34,7 +34,7 @@ func (c *Cluster) Safe(e Position) (proved bool, text string) {
 		return true, fmt.Sprintf("%v is committed, so every later leader has it (Leader Completeness, §5.4.3)", e)
 	}
 	if committedTerm != 0 {
-		return false, fmt.Sprintf("%v is committed in its place", Position{e.Index, committedTerm})
+		return false, fmt.Sprintf("%v is committed instead", Position{e.Index, committedTerm})
 	}
 	if c.membershipIsChanging() {
 		return false, "a membership change is still in progress"

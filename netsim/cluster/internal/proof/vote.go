@@ -32,17 +32,19 @@ func refuse(reason, brief string) Vote { return Vote{Reason: reason, Brief: brie
 // VoteOn applies the election restriction (§5.4.1) to the last entries of two logs. off lists the disabled rules. The
 // result's Server is left unset.
 func VoteOn(voter, candidate Position, off []string) Vote {
-	// Prefixes for the reason, used if log length breaks the tie.
-	tie, briefTie := "its last entry has the same term", "same term, "
+	// These surround the reason if log length breaks the tie.
+	prefix, suffix := "its log ends in the same term and ", ""
+	briefTie := "same term, "
 	switch {
 	case slices.Contains(off, rulename.ElectionRestriction):
 		return grant("the election restriction is off", "the rule is off")
 	case voter.Index == 0:
 		return grant("its log is empty", "empty log")
 	case candidate.Index == 0:
-		return refuse("it has entries, and the candidate has none", "it has entries")
+		return refuse("its log has entries, but the candidate's is empty", "it has entries")
 	case slices.Contains(off, rulename.CompareLastTerms):
-		tie, briefTie = "terms are not compared", ""
+		prefix, suffix = "its log ", ", and the comparison of terms is off"
+		briefTie = ""
 	case voter.Term > candidate.Term:
 		terms := fmt.Sprintf("%d > %d", voter.Term, candidate.Term)
 		return refuse("its log ends in a later term ("+terms+")", "last term "+terms)
@@ -54,10 +56,10 @@ func VoteOn(voter, candidate Position, off []string) Vote {
 	switch {
 	case voter.Index > candidate.Index:
 		lengths := fmt.Sprintf("%d > %d", voter.Index, candidate.Index)
-		return refuse(tie+", and its log is longer ("+lengths+")", briefTie+"longer")
+		return refuse(prefix+"is longer ("+lengths+")"+suffix, briefTie+"longer")
 	case voter.Index < candidate.Index:
 		lengths := fmt.Sprintf("%d < %d", voter.Index, candidate.Index)
-		return grant(tie+", and its log is shorter ("+lengths+")", briefTie+"shorter")
+		return grant(prefix+"is shorter ("+lengths+")"+suffix, briefTie+"shorter")
 	}
-	return grant(tie+", and its log has the same length", briefTie+"as long")
+	return grant(prefix+"has the same length"+suffix, briefTie+"as long")
 }
