@@ -49,7 +49,7 @@ func TestAnActionThatDoesNotFitChangesNothing(t *testing.T) {
 		"cut c3 s1":                    "this run has the clients c1 to c2",
 		"partition s1 s1":              "",
 		"bridge s9":                    "",
-		"without gravity":              "no rule has that name",
+		"without gravity":              "there is no such rule",
 		"crash":                        "",
 		"isolate all":                  "",
 		"restart leader":               "",

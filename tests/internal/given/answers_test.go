@@ -141,7 +141,7 @@ func TestAnswers(t *testing.T) {
 		{"in flight", rival + "at 25ms latency s4 s5 1s\n" + sent + copied, 200, "safe 2 2", yes, "in flight"},
 		{"waits at a paused server", rival + "at 25ms pause s4\n" + sent + copied, 200, "safe 2 2", open, "in flight"},
 		{"partial overwrite", "servers 3\nlog s1 1 2 2 5\nlog s2 1 2 4\nlog s3 1 3\nterm s1 6\nterm s2 6\nterm s3 6\n", 0, "safe 2 2", open, "later term 3"},
-		{"half, and a stale leader", halves, 150, "safe 2 2", open, "change of membership"},
+		{"half, and a stale leader", halves, 150, "safe 2 2", open, "membership change"},
 		{"half, and no stale leader", halves + "at 140ms crash s4\n", 150, "safe 2 2", no, "half of the voters"},
 		{"wiped server", figure8e + "at 0s wipe s2\n", 10, "s2 electable", no, "1 of 5"},
 		{"wiped voter", figure8e + "at 0s wipe s2\n", 10, "s5 electable", yes, "3 of 5"},
@@ -184,7 +184,7 @@ func TestAStaleLeaderCanTurnHalfIntoAMajority(t *testing.T) {
 }
 
 func TestAnAmbiguousEntryGetsAnExample(t *testing.T) {
-	for f, want := range map[[2]int]string{{2, 0}: "the terms 2 and 3 at index 2: name the term, like safe:2:2", {3, 7}: "only term 4"} {
+	for f, want := range map[[2]int]string{{2, 0}: "the terms 2 and 3 at index 2: write the term that you mean, like safe:2:2", {3, 7}: "only term 4"} {
 		_, err := start(t, parse(t, figure8c)).Answer(script.Fact{Kind: script.FactSafe, N: f[0], Term: raft.Term(f[1])})
 		if err == nil || !strings.Contains(err.Error(), want) {
 			t.Errorf("%v: got %v, want %q", f, err, want)

@@ -49,7 +49,7 @@ func header(rows string) string {
 func TestContradictionsNameTheRuleAndTheCells(t *testing.T) {
 	for _, c := range []struct{ rows, more, says, cells string }{
 		{"132/1/1", "", "Terms never decrease", "[{s1 2} {s1 3}]"},
-		{"13/1/1", "term s1 2", "current term is 2", "[{s1 2}]"},
+		{"13/1/1", "term s1 2", "current term is only 2", "[{s1 2}]"},
 		{"113/123/1", "", "Log Matching", "[{s2 2} {s2 3} {s1 2} {s1 3}]"},
 		{"12/112/1", "", "Election Safety", "[{s2 3} {s1 2}]"},
 		{"12/1/1", "term s2 1\nterm s3 1", "only S1 reached term 2", "[{s1 2}]"},
@@ -57,10 +57,10 @@ func TestContradictionsNameTheRuleAndTheCells(t *testing.T) {
 		{"12/12/12/1/13", "", "Election restriction", "[{s5 2} {s1 2} {s2 2} {s3 2}]"},
 		{"11/11/12", "term s1 3\nterm s2 3", "", ""},
 		{"124/12/12/1/13", "committed 1", "", ""}, // Figure 8 (c)
-		{"124/12/12/1/13", "committed 2", "S5 does not have it, and can win", "[{s1 2} {s2 2} {s3 2} {s5 2}]"},
+		{"124/12/12/1/13", "committed 2", "S5 doesn't have it, and can win", "[{s1 2} {s2 2} {s3 2} {s5 2}]"},
 		{"124/124/124/1/13", "committed 2", "", ""}, // Figure 8 (e)
 		{"1225/124/13", "term s2 6\nterm s3 6\ncommitted 2", "No leader can have committed", "[{s1 2} {s2 2} {s3 2}]"},
-		{"11/1/1", "committed 2", "no entry at this index is on 2 of the 3", "[{s1 2}]"},
+		{"11/1/1", "committed 2", "no entry at that index is on 2 of the 3", "[{s1 2}]"},
 		{"1/1/1", "committed 2", "no log is that long", "[]"},
 	} {
 		cfg := parse(t, header(c.rows)+c.more).Config

@@ -79,11 +79,11 @@ func TestTextBesideTheTermsCountsOrGetsItsOwnNote(t *testing.T) {
 		{"S1: 1 1\nS2: 1 1\nS3 (leader, term 2): 1 1", cluster.Yes, "S3 has not changed any log yet"},
 		{"S1 (leader, term 3): 1\nS2: 1 2\nS3: 1 2\ncommitted 2", cluster.No, "lacks a committed entry"},
 		{"S1 is the leader for term 3.\n" + behind, cluster.No, "impossible that S1 leads term 3"},
-		{behind + "The leader of term 3 is server 1", cluster.No, "Line 4 is read as a label of S1"},
+		{behind + "The leader of term 3 is server 1", cluster.No, "Line 4 is read as part of S1's label"},
 		{"S1 leads T3\n" + behind, cluster.No, "impossible that S1 leads term 3"},
 		{"S1 (leader in T3): 1\nS2: 1 2\nS3: 1 2", cluster.No, "impossible that S1 leads term 3"},
 		{"Leader in T3: 1\n(a) 1 2\n(b) 1 2", cluster.No, "impossible that S1 leads term 3"},
-		{"Suppose that S1 has just been elected.\n" + behind, cluster.Yes, `does not check "Suppose that S1`},
+		{"Suppose that S1 has just been elected.\n" + behind, cluster.Yes, `answer ignores "Suppose that S1`},
 		{"S2 has crashed.\n" + behind, cluster.Yes, "begins with `crash s2`"},
 		{"S1: 1(x=1) 1(x=2)\nS2: 1(x=1) 1(x=3)\nS3: 1(x=1)", cluster.No, `At index 2, in term 1, S1 has "x=2" and S2 has "x=3"`},
 		{"servers 3\nS1: 1 (y←1) 1 (x←2)\nS2: 1 (y←2)\nS3: 1", cluster.No, "At index 1"},
@@ -111,7 +111,7 @@ func TestACrashedLabelStopsItsServerOrGetsARemark(t *testing.T) {
 	}
 	pasted, _ := script.ReadLogs(rows)
 	for _, remarks := range [][]string{pasted.Remarks, parse(t, rows+"at 1s heal").Remarks()} {
-		if !strings.Contains(strings.Join(remarks, " "), "does not stop S1") {
+		if !strings.Contains(strings.Join(remarks, " "), "doesn't crash S1") {
 			t.Errorf("the remarks are %q", remarks)
 		}
 	}

@@ -172,7 +172,7 @@ func TestFlagsOfOtherProgramsLeadToOurs(t *testing.T) {
 		"run --nodes 5":      "use `--servers`",
 		"hunt --workers 2":   "use `--jobs`",
 		"run --sede 5":       "did you mean --seed?",
-		"run --loss 0.05":    "0.05 of all is `5%`",
+		"run --loss 0.05":    "for the fraction 0.05, write `5%`",
 		"hunt --latency 5ms": "chooses that setting randomly for each seed",
 	} {
 		status, _, stderr := command(t.Context(), program(), "", false, strings.Fields(args)...)

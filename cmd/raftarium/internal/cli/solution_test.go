@@ -34,7 +34,7 @@ func TestRunPlaysTheSolutionOfATask(t *testing.T) {
 		{"at 200ms  note", "at 300ms note", 7, "`flaw` at 200ms belongs to no task"},
 		{"isolate timeout", "isolate timeot", 2, ":19:24: found \"timeot\", but no standard move has that name; did you mean `move timeout`?"},
 		{"get c2 x via leader", "get c3 x via leader", 2, "this run has the clients c1 to c2"},
-		{"get c2 x via leader", "note Hello", 2, "a move is a fault, a repair or an operation"},
+		{"get c2 x via leader", "note Hello", 2, "a move must be a fault, a repair or an operation"},
 		{"turn 300ms", "turn 1h", 2, "like `turn 500ms`"},
 	} {
 		status, out, errs := command(t.Context(), program(), strings.Replace(string(file), c.old, c.new, 1), false, "run", "-")
