@@ -136,6 +136,14 @@ func (r *operationReader) readResult(o *Op, words []word) error {
 		return fmt.Errorf("%s got no reply, so it cannot have the result %s: give it an end, or remove the result", o.invocation(), quoteExcerpt(words[0].text))
 	}
 
+	// The advice to quote "timed out" would turn it into a value.
+	if len(words) > 1 && !words[0].quoted {
+		phrase := words[0].text + " " + words[1].text
+		if noReplyRemark.MatchString("(" + phrase + ")") {
+			return r.impossibleResult(o, word{text: phrase})
+		}
+	}
+
 	read := r.readWriteResult
 	if o.Kind == Get {
 		read = r.readGetResult
@@ -189,7 +197,7 @@ func (r *operationReader) readWriteResult(o *Op, result word, rest []word) ([]wo
 			}
 		}
 	case o.Kind == Put && result.isAnyOf("errversion errnokey errmaybe"):
-		return nil, fmt.Errorf("only a Put with a version can return %s: write it like %s", result.text, r.example(VersionedPut))
+		return nil, fmt.Errorf("a Put can return %s only if it has a version: write it like %s", result.text, r.example(VersionedPut))
 	default:
 		return nil, r.impossibleResult(o, result)
 	}
@@ -197,8 +205,12 @@ func (r *operationReader) readWriteResult(o *Op, result word, rest []word) ([]wo
 }
 
 func (r *operationReader) impossibleResult(o *Op, result word) error {
-	return fmt.Errorf("%s cannot have the result %s: write it like %s. If it failed or got no reply, remove the result, and %s",
-		o.invocation(), quoteExcerpt(result.text), r.example(o.Kind), r.noReplyAdvice())
+	advice := r.noReplyAdvice()
+	if o.Kind != Get { // a write without a reply may still take effect
+		advice += ". If you know that it had no effect, remove the whole operation"
+	}
+	return fmt.Errorf("%s cannot have the result %s: write it like %s. If it got an error or no reply, remove the result, and %s",
+		o.invocation(), quoteExcerpt(result.text), r.example(o.Kind), advice)
 }
 
 // errorName matches the usual names of error constants, such as ErrWrongLeader and ERR_NOT_LEADER.
@@ -240,13 +252,13 @@ func isWritten(h *History, get int) bool {
 func (r *operationReader) example(kind Kind) string {
 	if r.options.keyless {
 		return [...]string{
-			Get: "`R1`, `R?` or `read -> \"\"`", Put: "`W1` or `write 1`", Append: "`A1` or `append 1`", CAS: "`cas OLD NEW -> ok`, with ok, fail or ?",
+			Get: "`R1`, `R?` or `read -> \"\"`", Put: "`W1` or `write 1`", Append: "`A1` or `append 1`", CAS: "`cas OLD NEW -> ok`, with ok, fail or ? as its result",
 			VersionedPut: "`put x 1 v0 -> OK`, with a key in each operation",
 		}[kind]
 	}
 	return [...]string{
 		Get: "`get x -> 1`, `get x -> \"\"` or `get x -> ?`", Put: "`put x 1`", Append: "`append x 1`",
-		CAS: "`cas x OLD NEW -> ok`, with ok, fail or ?", VersionedPut: "`put x 1 v0 -> OK`, with OK, ErrVersion, ErrNoKey, ErrMaybe or ?",
+		CAS: "`cas x OLD NEW -> ok`, with ok, fail or ? as its result", VersionedPut: "`put x 1 v0 -> OK`, with OK, ErrVersion, ErrNoKey, ErrMaybe or ? as its result",
 	}[kind]
 }
 
