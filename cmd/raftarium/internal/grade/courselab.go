@@ -13,6 +13,7 @@ import (
 	"raftarium/cmd/raftarium/failure"
 	"raftarium/cmd/raftarium/internal/mitlab"
 	"raftarium/cmd/raftarium/internal/mitlab/build"
+	"raftarium/cmd/raftarium/internal/mitlab/judge"
 	"raftarium/internal/cpu"
 	"raftarium/netsim/cluster/check"
 	"raftarium/netsim/cluster/recording"
@@ -181,7 +182,7 @@ func labReason(exercise string, f *mitlab.Failure) string {
 		reason += " (layer: " + f.Layer + ")"
 	}
 	if f.Cause != "" {
-		reason += " (cause: " + f.Cause + ")"
+		reason += " (cause: " + judge.DescribeCause(f.Cause) + ")"
 	}
 	return reason
 }

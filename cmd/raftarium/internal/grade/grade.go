@@ -361,7 +361,7 @@ func (b *builder) gradeExercise(ctx context.Context, o Options, t *task) ([]lab.
 	}
 	if points, of := lab.Sum(results); o.Feedback && points < of && len(e.Steps) > 0 {
 		if t.undone, err = course.FirstUndone(ctx, e, process, sources); err != nil {
-			stepErr = fmt.Errorf("the feedback may name a different step than the student's next command: %w", err)
+			stepErr = fmt.Errorf("the feedback page and the student's `next` command may name different steps: %w", err)
 		}
 	}
 	saveErr := lab.Keep(filepath.Join(o.Scenarios, filepath.FromSlash(name), e.Name), show, results)

@@ -32,7 +32,7 @@ type layout struct {
 }
 
 // nameEach is the advice for a submission with several copies of the work.
-const nameEach = ": pass each one as a separate submission"
+const nameEach = ": grade each one as a separate submission"
 
 // findLayout searches dir, such as a clone of the handout, for exercises or a lab. It returns the zero layout if it
 // finds neither.

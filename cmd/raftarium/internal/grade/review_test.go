@@ -335,7 +335,7 @@ func TestNoPageHasAdviceForTheTeacher(t *testing.T) {
 	loose := []string{files(t, "node.go"), filepath.Join(files(t, "node.go"), "node.go")}
 	all := append(grade(t, Options{Dirs: dirs, Exercises: []string{election}}), grade(t, Options{Dirs: loose})...)
 	for _, s := range all {
-		advice := []string{"pass each", "pass one", "unpack", "--exercise", "keep only", "rename"}
+		advice := []string{"grade each", "pass one", "unpack", "--exercise", "keep only", "rename"}
 		expectParts(t, readable(pageOf(t, &s)), []string{"could not be graded"}, advice)
 	}
 }

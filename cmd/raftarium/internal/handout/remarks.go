@@ -48,7 +48,7 @@ func writeRemarks(w io.Writer, root, dir string, solutions []int, outdated error
 	}
 	for _, name := range checkout.Unlisted(root) {
 		fmt.Fprintf(w, "warning: the handout lacks %s, because this program was built without it.\n"+
-			"List the exercise in the packages syllabus and catalog, build raftarium again,\n"+
+			"Add the exercise to the syllabus and catalog packages, build raftarium again,\n"+
 			"and write a new handout. See docs/own-exercises.md.\n", name)
 	}
 }

@@ -72,8 +72,8 @@ func TestARunThatWarnCannotContinueIsNotShownAsPassed(t *testing.T) {
 		status          int
 		unchecked       string
 	}{
-		{"erased-snapshot", snapshotTest, judge.StateMachineSafety, cli.StatusUnsafe, "not checked: the rest of snapshots"}, // it fails in its last step
-		{"no-election", "election", job.Progress, cli.StatusNoProgress, " steps in election, which test progress"},
+		{"erased-snapshot", snapshotTest, judge.StateMachineSafety, cli.StatusUnsafe, `not checked: the rest of the test "snapshots"`}, // it fails in its last step
+		{"no-election", "election", job.Progress, cli.StatusNoProgress, ` steps in the test "election", which check progress`},
 		{"panic", "election", job.Panic, cli.StatusUnsafe, "not checked: the last "},
 	} {
 		r := small(t, c.bug, 1, c.test)
@@ -101,7 +101,7 @@ func TestAnEarlyEndDescribesTheRunThatHasComeFurthest(t *testing.T) {
 		o.config.Seed = uint64(seed)
 		end.add(o, planned)
 	}
-	const want = "not checked: the last 2 of the 4 steps in crashes, which test log size\n  the run with seed 1 ended at "
+	const want = "not checked: the last 2 of the 4 steps in the test \"crashes\", which check log size\n  the run with seed 1 ended at "
 	if got := end.describe("crashes"); !strings.HasPrefix(got, want) || end.runs != 3 {
 		t.Errorf("got %d runs and %q, want 3 and %q", end.runs, got, want)
 	}

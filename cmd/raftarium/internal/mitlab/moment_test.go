@@ -121,7 +121,7 @@ func TestReportIsTrueOfTheMomentOfItsFailure(t *testing.T) {
 			`the snapshot up to index \d+ again`, `nextIndex for S\d here: ` + at("replication.go", "stuck-snapshot"),
 		}, "has refused"},
 		{"snapshot-keeps-term", snapshotTest, judge.AppendOnly, []string{
-			`its handler leaves its own term at \d+: ` + at("replication.go", "func (r *Raft) TakeSnapshot"), "must adopt that term first",
+			`the handler leaves currentTerm at \d+: ` + at("replication.go", "func (r *Raft) TakeSnapshot"), "must adopt the newer term first",
 		}, unrecorded},
 	} {
 		t.Run(c.bug, func(t *testing.T) {

@@ -30,7 +30,7 @@ func replaceGo(t *testing.T, text string) {
 func expectOutput(t *testing.T, args []string, want int, texts ...string) {
 	t.Helper()
 	status, out := command(t, args...)
-	if status != want || slices.ContainsFunc(texts, func(s string) bool { return !strings.Contains(out, s) }) {
+	if status != want || slices.ContainsFunc(texts, func(s string) bool { return !containsWrapped(out, s) }) {
 		t.Errorf("status %d, want %d and %q in:\n%s", status, want, texts, out)
 	}
 }

@@ -57,8 +57,8 @@ func TestAnUnreadFieldIsNotReportedAsALackOfData(t *testing.T) {
 	}
 	const want = `not judged: log matching, persistence (lab cannot read your log)
 not judged: leader completeness (lab cannot read your log, commitIndex)
-not judged: progress (these runs had nothing to check)
-in some or all runs, lab couldn't read or confirm these fields, and skipped the checks that need them: nextIndex
+not judged: progress (not tested in these runs)
+in some or all runs, lab skipped the checks that need these fields, because it couldn't read them or confirm them from your messages: nextIndex
 lab finds fewer bugs when it can't read your Raft log; if a field just has an unusual name, tell lab with --field
 `
 	if text := r.text(t.Context(), postmortem.Style{}); !strings.Contains(text, want) {

@@ -28,6 +28,12 @@ func variant(t *testing.T, dir, pkg string, tests ...string) *runner {
 // plainText returns a report as a file gets it.
 func plainText(t *testing.T, r *Report) string { return r.text(t.Context(), postmortem.Style{}) }
 
+// containsWrapped reports whether a report contains want, even if a long line was wrapped in the middle of it.
+func containsWrapped(report, want string) bool {
+	pattern := strings.ReplaceAll(regexp.QuoteMeta(want), " ", `(?: |\n +)`)
+	return regexp.MustCompile(pattern).MatchString(report)
+}
+
 func expectReport(t *testing.T, r *runner, status int, texts ...string) *Report {
 	t.Helper()
 	s, _ := searched(t, r)
@@ -35,8 +41,7 @@ func expectReport(t *testing.T, r *runner, status int, texts ...string) *Report 
 		t.Fatal(err)
 	}
 	text := plainText(t, s.report)
-	unwrapped := regexp.MustCompile(`\n {10,}`).ReplaceAllString(text, " ")
-	if missing := slices.DeleteFunc(slices.Clone(texts), func(s string) bool { return strings.Contains(unwrapped, s) }); s.report.Status != status || len(missing) > 0 {
+	if missing := slices.DeleteFunc(slices.Clone(texts), func(s string) bool { return containsWrapped(text, s) }); s.report.Status != status || len(missing) > 0 {
 		t.Fatalf("status %d, want %d and %q in:\n%s", s.report.Status, status, missing, text)
 	}
 	return s.report
@@ -162,7 +167,7 @@ func TestUncertainFieldsAreNamedAndCanBeMapped(t *testing.T) {
 		return r
 	}
 	// Only heartbeats get the value "alive", and their success changes no state.
-	expectReport(t, mapped("log=Diary", "entries=Cargo"), 0, "found: election safety, log matching, leader completeness", "not judged: persistence", "Info, name the field", "--field success=")
+	expectReport(t, mapped("log=Diary", "entries=Cargo"), 0, "found: election safety, log matching, leader completeness", "not judged: persistence", "Info instead, name the field", "--field success=")
 	expectReport(t, mapped("success=Info:Stored", "success=Info:alive"), 0, allJudged)
 	t.Setenv("BUG", "unsaved-log")
 	expectReport(t, r, 3, "log=Diary", "success=Info:stored")

@@ -63,7 +63,7 @@ func (a *acknowledgements) checkRemoval(e *tape.Event, before *tape.State, ack *
 
 	index := lastIndex(request)
 	text := fmt.Sprintf("%s removed entry %d after acknowledging it to the current leader, which counts on that copy. "+
-		"A follower must keep an entry unless a later leader's entry conflicts with it or with an earlier one.", nameOf(e), index)
+		"While that leader's term lasts, the follower must keep the entry in its log or its snapshot.", nameOf(e), index)
 	return violationAt(index, Acknowledged, "§5.3", text,
 		a.fact(ack),
 		serverFact(e, e.State.LogSite, "changes its log, which then ends at index %d", s.log.Last()))

@@ -118,7 +118,8 @@ func (a *applies) checkNoGap(e *tape.Event) *job.Finding {
 			evidence = append(evidence, job.Line{Text: text, Site: siteOfRemark(remark)})
 		}
 	}
-	text := fmt.Sprintf("%s sent index %d on applyCh, but its service was waiting for index %d. Raft must send every entry, in order.",
+	text := fmt.Sprintf("%s sent index %d on applyCh, but its service was waiting for index %d. "+
+		"Raft must send entries in order, and may skip only those in a snapshot that the service has.",
 		nameOf(e), e.N, ch.appliedUpTo+1)
 	return violation(ApplyOrder, "§5.3", text, evidence...)
 }

@@ -1,5 +1,7 @@
 package judge
 
+import "cmp"
+
 // The layers of a lab: the parts of the student's code that a failure can be blamed on.
 const (
 	RaftLayer    = "Raft"
@@ -29,6 +31,18 @@ const (
 	SameServer     = "the clerk retries only at a server that it cannot reach"
 	DroppedMessage = "Raft skips a message that its select did not send on applyCh"
 )
+
+// causeTexts holds the printed wording of some causes. The constants stay as they are, because scripts find them in the
+// JSON report.
+var causeTexts = map[string]string{
+	LocalRead:      "a Get returned an outdated value without calling Start",
+	NeedlessMaybe:  "the Clerk returned ErrMaybe, although its first try got ErrVersion",
+	DefiniteError:  "the Clerk returned ErrVersion, but it should have returned ErrMaybe",
+	DroppedMessage: "Raft skipped a message on applyCh, because its select took another branch",
+}
+
+// DescribeCause returns the text that a report prints for cause.
+func DescribeCause(cause string) string { return cmp.Or(causeTexts[cause], cause) }
 
 // Causes specific to the single server.
 const (

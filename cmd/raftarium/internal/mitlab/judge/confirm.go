@@ -206,13 +206,13 @@ func describeConflict(send *tape.Event, log *tape.Log) string {
 	case first > log.Base && first != m.Index+1:
 		text = fmt.Sprintf("sends entries that start at index %d of its log, but with prevLogIndex %d", first, m.Index)
 	default:
-		text = fmt.Sprintf("sends entries with prevLogIndex %d, but lab can't find them after that index in its log", m.Index)
+		text = fmt.Sprintf("sends entries with prevLogIndex %d, but lab can't find them after that index in %s's log", m.Index, nameOf(send))
 	}
 
 	fact := newFact(send, send.Site, "%s %s", nameOf(send), text).Untimed()
 	if log.Base > 0 {
 		return fmt.Sprintf("%s.\n  lab assumes that your snapshot ends at index %d; if that's wrong, name the right field with --field lastIncludedIndex=NAME.\n"+
-			"  It also assumes that a snapshot neither adds nor removes a dummy entry at the start of your log.", fact, log.Base)
+			"  lab also assumes that your log either always starts with a dummy entry, or never does.", fact, log.Base)
 	}
 	return fact
 }

@@ -119,7 +119,7 @@ func TestOrderOfSendingDecidesWhetherARequestWasOvertaken(t *testing.T) {
 }
 
 func TestOnlyAnAcceptedRequestNamesAHandlerThatKeepsItsTerm(t *testing.T) {
-	const want = "but its handler leaves its own term at 1: a.go:7 (Handle)"
+	const want = "but the handler leaves currentTerm at 1: a.go:7 (Handle)"
 	for _, rpc := range []tape.RPC{tape.RequestVote, tape.AppendEntries, tape.InstallSnapshot} {
 		for _, c := range []struct{ adopts, accepts bool }{{false, false}, {false, true}, {true, false}, {true, true}} {
 			r := newTimedRun()

@@ -128,7 +128,7 @@ func TestAConflictThatRestsOnTheOffsetIsNotBlamedOnTheRaft(t *testing.T) {
 	guessed.events[3].State.Base = 3
 	const want = "S1 sends entries that start at index 4 of its log, but with prevLogIndex 17.\n" +
 		"  lab assumes that your snapshot ends at index 3; if that's wrong, name the right field with --field lastIncludedIndex=NAME.\n" +
-		"  It also assumes that a snapshot neither adds nor removes a dummy entry at the start of your log."
+		"  lab also assumes that your log either always starts with a dummy entry, or never does."
 	if got := Check(guessed.events, true, nil).UnreadLog; got != want {
 		t.Errorf("got %q, want %q", got, want)
 	}

@@ -81,7 +81,7 @@ func (l *logEnd) onChange(e *tape.Event, previousTerms map[indexTerm]int) (sign 
 			l.leftover = index
 			l.leftoverSince = s.Term
 			sign = fmt.Sprintf("%s overwrote entry %d but kept the later elements of its slice, so lab can't tell where your log ends. "+
-				"That is safe only if your code never uses those elements (§5.3)", nameOf(e), index-1)
+				"Keeping those elements is safe only if your code never treats them as entries (§5.3)", nameOf(e), index-1)
 		}
 	}
 

@@ -163,7 +163,7 @@ func (p *progress) lastExchange() []job.Line {
 			continue
 		}
 		request := p.cluster.sent[m.Request]
-		lines := []job.Line{serverFact(request, request.Site, "sends a request, and its reply is the last one that gets through")}
+		lines := []job.Line{serverFact(request, request.Site, "sends a request. The reply to it is the last reply that any server gets")}
 		if m.RPC == tape.RequestVote && !m.OK {
 			lines = append(lines, serverFact(reply, reply.Site, "refuses to vote for %s in term %d", nameOf(request), request.Message.Term))
 		}

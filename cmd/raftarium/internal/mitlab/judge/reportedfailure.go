@@ -57,7 +57,7 @@ func (r *reportedFailure) position(foundAt failurePosition) failurePosition {
 		return r.twoLeaders
 	}
 	if r.finding.InUnrecordedStep {
-		foundAt.outdated = append(foundAt.outdated, job.Line{Text: "lab couldn't record the failing step, so the time and the states are from just before it."})
+		foundAt.outdated = append(foundAt.outdated, job.Line{Text: "lab couldn't record the failing step, so it shows the last time and server states that it did record."})
 	}
 	return foundAt
 }
@@ -95,7 +95,7 @@ func (r *reportedFailure) explainByReplacedEntry(failure *tape.Event) (cause str
 		return ""
 	}
 	fact := serverFact(remark, siteOfRemark(remark).String(),
-		"returns OK from Submit. Start gave this call index %d, but the server applied a different command there", remark.N)
+		"returns OK from Submit. Start had returned index %d to this call, but the server applied a different command there", remark.N)
 	r.finding.Lines = slices.Insert(r.finding.Lines, 0, fact)
 	if r.finding.FromTest {
 		r.finding.Text = "The test failed. Submit returned the result of a different command, which had replaced the caller's entry (§5.3)."

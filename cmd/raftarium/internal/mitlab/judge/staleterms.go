@@ -73,7 +73,7 @@ func (st *staleTerms) onChange(change *tape.Event, logBefore *tape.Log) {
 func (st *staleTerms) onAcceptance(e *tape.Event, state *tape.State) {
 	send := st.cluster.sent[st.newerRequest[e.Server].N]
 	if hasTerm(state) && state.Term < send.Message.Term {
-		st.last = new(serverFact(e, st.handlerSite[e.Server], "accepts %s from %s, but its handler leaves its own term at %d",
+		st.last = new(serverFact(e, st.handlerSite[e.Server], "accepts %s from %s, but the handler leaves currentTerm at %d",
 			describeRequest(send.Message), nameOf(send), state.Term))
 	}
 }
@@ -86,6 +86,6 @@ func (st *staleTerms) explain(failure *tape.Event, f *job.Finding) {
 	}
 	f.Lines = insertFact(f.Lines, *st.last)
 	if st.last.Event == failure {
-		f.Text += " The server accepted a request from a newer term, but it must adopt that term first (§5.1)."
+		f.Text += " The server accepted a request from a newer term, but stayed in its old term. It must adopt the newer term first (§5.1)."
 	}
 }

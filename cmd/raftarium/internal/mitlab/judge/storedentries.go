@@ -9,8 +9,8 @@ import (
 
 // The sentences that follow a violation, to say what Raft requires.
 const (
-	logMatchingRule = "Logs with the same term at an index must be identical up to and including that index."
-	appendOnlyRule  = "A leader must only append to its log."
+	logMatchingRule = "If two logs have an entry with the same index and term, they must be identical up to and including that entry."
+	appendOnlyRule  = "A leader must never overwrite or delete entries in its own log."
 )
 
 // storedEntries checks log matching (§5.3): if two logs have an entry with the same index and term, they are equal up

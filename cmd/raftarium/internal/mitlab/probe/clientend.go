@@ -69,8 +69,8 @@ func warnOfReuse(reply reflect.Value, at site) {
 	defer mu.Unlock()
 	// Comparing as text ignores harmless differences, such as an empty slice instead of nil.
 	if fieldsText(reply) != fieldsText(reflect.Zero(reply.Type())) {
-		warn("reused reply", "Your code passed a reply variable that wasn't empty to Call. "+
-			"If the handler replies false, 0 or \"\", that field keeps its old value, so use a new variable for each call.", at.String())
+		warn("reused reply", "Your code sent an RPC with a reply variable that already held values. "+
+			"If the handler sets a field to false, 0 or \"\", the field keeps its old value. Use a new variable for each RPC.", at.String())
 	}
 }
 

@@ -114,7 +114,7 @@ func (x *expectations) awaitProgress(w *progressWait, goal progressGoal) bool {
 // fail ends the run because the group has made no progress.
 func (w *progressWait) fail() {
 	f := job.Finding{Rule: job.Progress, Section: "§5.2", NamesServer: true}
-	problem := "they had no leader"
+	problem := "they still had no leader"
 	suspect := w.group[0]
 	// A leader seen only during the first second may be left over from an earlier term.
 	if w.lastLeader > w.began+time.Second {

@@ -77,7 +77,7 @@ func (c *call) noteTiming(at site) {
 // warnOfSilence warns that c's sender waited for the earlier request. The caller holds mu.
 func (c *call) warnOfSilence(earlier *requestTiming) {
 	const text = "A leader sent nothing to a follower while it waited for that follower's reply. A late or lost reply then stops the heartbeats, " +
-		"so the follower may start an election (§5.2). This often fails the lab's TestFigure8Unreliable."
+		"so the follower may start an election (§5.2). Such a Raft often fails the lab's TestFigure8Unreliable."
 	line := job.Line{
 		Text: fmt.Sprintf("%s sends nothing to %s between %s and %s, while it waits for this call",
 			job.Name(c.sender.id), job.Name(c.receiverID), job.Time(earlier.sent), job.Time(earlier.returned)),

@@ -125,7 +125,7 @@ func (need neededField) adviceOnType(t reflect.Type, f namedField) (text string,
 	if entry := entryType(f.typ); need.field == job.Log && entry != nil {
 		return needEntryTerm.advice(entry) // the log is fine, but its entries' term field wasn't found
 	}
-	return fmt.Sprintf("checks that need %s, because of the field's type, so --field won't help.\n  %s", need.meaning, need.describeType(t, f)), nil
+	return fmt.Sprintf("checks that need %s, because your field has a type that lab can't read. --field won't help.\n  %s", need.meaning, need.describeType(t, f)), nil
 }
 
 func (need neededField) describeType(t reflect.Type, f namedField) string {
