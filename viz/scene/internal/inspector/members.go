@@ -1,8 +1,12 @@
 package inspector
 
 import (
+	"slices"
+
 	"raftarium/netsim/cluster"
+	"raftarium/raft"
 	"raftarium/viz/internal/facts"
+	"raftarium/viz/scene/internal/viewtext"
 )
 
 // addMemberRows describes the latest configuration in s's log, which takes effect even before it's committed (section
@@ -38,4 +42,41 @@ func standingText(s cluster.Standing) string {
 		return "not a member"
 	}
 	return ""
+}
+
+// configOf returns the configuration in which s counts majorities, which is the latest one in its own log. For a server
+// that has none, it returns the cluster's.
+func configOf(v *cluster.View, s *cluster.ServerView) raft.Config {
+	if len(s.Raft.Config.Voters) > 0 {
+		return s.Raft.Config
+	}
+	if len(v.Config.Voters) > 0 {
+		return v.Config
+	}
+
+	var config raft.Config
+	for i := range v.Servers {
+		if o := &v.Servers[i]; facts.HasVote(o) {
+			config.Voters = append(config.Voters, o.ID)
+		}
+	}
+	return config
+}
+
+// isVoter reports whether id is among c's old or new voters.
+func isVoter(c *raft.Config, id raft.ID) bool {
+	return slices.Contains(c.Voters, id) || slices.Contains(c.Outgoing, id)
+}
+
+// writeVoterCount writes how many of c's voters pass a test: "2 of 5", or in joint consensus "old 1 of 3, new 3 of 5".
+func writeVoterCount(t *viewtext.Builder, c *raft.Config, passes func(raft.ID) bool) {
+	write := func(voters []raft.ID) {
+		t.Num(uint64(facts.Count(voters, passes))).Str(" of ").Num(uint64(len(voters)))
+	}
+	if len(c.Outgoing) > 0 {
+		t.Str("old ")
+		write(c.Outgoing)
+		t.Str(", new ")
+	}
+	write(c.Voters)
 }

@@ -27,7 +27,7 @@ func describeServer(rows *table, v *cluster.View, s *cluster.ServerView, lastEve
 	addEventRow(rows, v, "last event", lastEvent)
 	rows.addTimer("election", s.Election)
 	rows.addTimer("heartbeat", s.Heartbeat)
-	addElectionRows(rows, s)
+	addElectionRows(rows, v, s)
 	addReadRows(rows, v, s)
 
 	if s.Up {
@@ -128,21 +128,20 @@ func addQuorumRow(rows *table, v *cluster.View, s *cluster.ServerView) {
 	if !s.Up {
 		return
 	}
+	if s.Paused {
+		rows.addColored("reaches", "nobody while it is paused", warning)
+		return
+	}
 	var cuts facts.CutTable
 	cuts.Fill(v)
+	config := configOf(v, s)
+	reaches := func(id raft.ID) bool { return facts.IsRunning(v.Server(id)) && !cuts.CutEitherWay(s.ID, id) }
 
 	t := rows.texts.Begin()
-	reached, voters := 0, 0
+	reached := 0
 	for i := range v.Servers {
-		o := &v.Servers[i]
-		if !facts.HasVote(o) {
-			continue
-		}
-		voters++
-		// A paused server is up, but not running. The server itself counts even while it is paused.
-		reachable := facts.IsRunning(o) && !cuts.CutEitherWay(s.ID, o.ID)
-		if reachable || o.ID == s.ID {
-			t.Server(o.ID).Str(" ")
+		if id := v.Servers[i].ID; isVoter(&config, id) && reaches(id) {
+			t.Server(id).Str(" ")
 			reached++
 		}
 	}
@@ -150,8 +149,7 @@ func addQuorumRow(rows *table, v *cluster.View, s *cluster.ServerView) {
 	if reached == 0 {
 		t.Str("nobody ")
 	}
-	t.Str("· ").Num(uint64(reached)).Str(" of ").Num(uint64(voters))
-	// s.Quorum uses the server's own configuration, whereas the count above uses the cluster's.
+	writeVoterCount(t.Str("· "), &config, reaches)
 	if s.Quorum {
 		rows.add("reaches", t.End())
 	} else {
