@@ -1,0 +1,37 @@
+//go:build !js
+
+package serve
+
+import (
+	"io"
+	"os"
+	"path/filepath"
+	"strings"
+	"testing"
+
+	"github.com/spf13/cobra"
+
+	"raftarium/cmd/raftarium/internal/cli"
+)
+
+func TestVerdictOfAReplayWinsOverAnUnwritableFile(t *testing.T) {
+	folder := t.TempDir()
+	if err := os.CopyFS(folder, os.DirFS("../../../../kv/live/internal/driver/testdata/format2")); err != nil {
+		t.Fatal(err)
+	}
+	wantStatus := func(want int) {
+		t.Helper()
+		var errs strings.Builder
+		args := []string{"replay", folder, "--out", filepath.Join(folder, "missing", "run.rec.txt")}
+		got := cli.Main(t.Context(), cli.Program{More: []*cobra.Command{ReplayCommand()}}, args, cli.Streams{Out: io.Discard, Err: &errs})
+		if got != want || !strings.Contains(errs.String(), "run.rec.txt") {
+			t.Errorf("status %d, want %d and the name of the file: %s", got, want, &errs)
+		}
+	}
+	wantStatus(cli.StatusFailed)
+
+	if err := os.WriteFile(filepath.Join(folder, "records", "00000002.rec"), []byte("damaged"), 0o600); err != nil {
+		t.Fatal(err)
+	}
+	wantStatus(cli.StatusLinearUnsure)
+}
