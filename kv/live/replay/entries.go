@@ -76,7 +76,7 @@ func (t *translator) translateNew(e raft.Entry) entry {
 		return entry{Entry: e, op: op}
 	}
 
-	t.out.cannotFollow(e.Index, "its client has used a sequence number for two writes")
+	t.out.cannotFollow(e.Index, "another write has the same session and sequence number, which can happen when a client retries a conditional write")
 	return labelledNoOp(e, script.Visible(fmt.Sprintf("%.40s", c.Op)))
 }
 

@@ -1,0 +1,97 @@
+//go:build !js
+
+package driver
+
+import (
+	"fmt"
+	"net/http"
+	"strings"
+	"testing"
+	"time"
+
+	"raftarium/kv/live/internal/livetest"
+	"raftarium/kv/live/replay"
+	simulated "raftarium/netsim/cluster"
+	"raftarium/netsim/cluster/recording"
+	"raftarium/raft"
+)
+
+// replayCorrectRun stops the servers, and merges their records. Neither the verdict nor the recording may have a violation.
+func (c *virtualCluster) replayCorrectRun() *replay.Run {
+	time.Sleep(time.Second)
+	var folders []string
+	for id, config := range c.configs {
+		must(c.t, c.stop(id))
+		if config.Record {
+			folders = append(folders, config.Data)
+		}
+	}
+	run, err := replay.Merge(c.ctx, folders...)
+	must(c.t, err)
+	rec, err := recording.Read(string(run.Recording), "test")
+	must(c.t, err)
+	stage, err := simulated.Open(rec.Code, rec.Scenario, simulated.Options{})
+	must(c.t, err)
+	for !stage.AdvanceTo(rec.End.At) {
+	}
+	if shown := stage.Judge().Violations(); !run.Verdict.OK() || len(shown) > 0 {
+		c.t.Errorf("the verdict has the violations %+v, and the recording %+v", run.Verdict.Violations, shown)
+	}
+	return run
+}
+
+func TestReplayAfterAReplacementAccusesNobody(t *testing.T) {
+	t.Parallel()
+	for _, id := range []raft.ID{raft.MaxServers, raft.MaxServers + 1, 7004} {
+		for _, records := range []bool{true, false} {
+			t.Run(fmt.Sprint(id, records), func(t *testing.T) {
+				runVirtual(t, 3, Config{Record: true}, func(t *testing.T, c *virtualCluster) {
+					must(t, c.RemoveMember(c.ctx, c.followers()[0]))
+					c.base.Record = records
+					c.launch(id)
+					_, err := c.AddMember(c.ctx, virtualAddress(id))
+					must(t, err)
+					for old := range c.base.Cluster { // twice, the majority needs the new server
+						must(t, c.stop(old))
+						must(t, c.append("x", "a"))
+						c.start(old)
+					}
+
+					run := c.replayCorrectRun()
+					if complete := records && id <= raft.MaxServers; complete != (len(run.Gaps) == 0) {
+						t.Errorf("the gaps are %q", run.Gaps)
+					}
+				})
+			})
+		}
+	}
+}
+
+// The client follows the manual's recipe for a lock, but two leaders turn its write into different compare-and-swaps.
+func TestReplayDoesNotBlameTheRetryOfAConditionalWrite(t *testing.T) {
+	t.Parallel()
+	runVirtual(t, 3, Config{Record: true}, func(t *testing.T, c *virtualCluster) {
+		old, other := c.leader(), c.followers()[0]
+		_, token := c.request(old.ID, http.MethodPost, "/session", "")
+		take := func(at raft.ID, want int) {
+			status, text := c.request(at, http.MethodPut, "/kv/lock", "alice", sessionHeader, token, seqHeader, "1", "If-None-Match", "*")
+			if status != want {
+				t.Fatalf("got %d %s, want %d", status, text, want)
+			}
+		}
+		c.network.SetRoute(func(from, to string) livetest.Link {
+			betweenServers := from != clientHost && to != clientHost
+			return livetest.Link{Cut: betweenServers && (from == old.Address || to == old.Address)}
+		})
+		take(old.ID, http.StatusGatewayTimeout)
+		must(t, c.put("lock", "bob"))
+		take(other, http.StatusPreconditionFailed)
+		c.network.SetRoute(nil)
+
+		for _, gap := range c.replayCorrectRun().Gaps {
+			if !strings.Contains(gap, "conditional write") {
+				t.Errorf("the gap doesn't name its cause: %s", gap)
+			}
+		}
+	})
+}
