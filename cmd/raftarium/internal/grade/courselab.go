@@ -37,6 +37,15 @@ func hasService(dir string) bool {
 	return err == nil && tree.Service().Written
 }
 
+// borrowsRaft reports whether the tree's Raft is outside the submission. That happens if a student uploads loose Go files
+// without a Raft, and the teacher unpacks them in a folder such as src/download/ann of their own lab.
+func borrowsRaft(tree *build.Tree) bool {
+	// A lab's own packages, such as src/kvraft, are directly beside labrpc.
+	isUpload := strings.Contains(tree.Given, "/")
+	hasOwnRaft := tree.Raft == tree.Given || strings.HasPrefix(tree.Raft, tree.Given+"/")
+	return isUpload && !hasOwnRaft
+}
+
 // labExercises returns the requested lab exercises, defaulting to those that the lab in dir implements.
 func labExercises(dir string, requested []string) []string {
 	both := []string{labExercise, serviceExercise}
@@ -70,6 +79,10 @@ func (b *builder) gradeLab(ctx context.Context, o Options, labTask *task) ([]lab
 	tree, err := build.Find(labTask.dir)
 	if err != nil {
 		return labTask.labNotFound(err), nil
+	}
+	if borrowsRaft(tree) {
+		labTask.ungradedTests = mitlab.NamesOf(labTests(labTask.name))
+		return labResults(labTask.name, "the submission has no Raft with the function Make, and the lab around its folder isn't the student's"), nil
 	}
 	if labTask.name == serviceExercise && !tree.Service().Written {
 		labTask.isUntouched = true

@@ -194,3 +194,17 @@ func Trace() {}`))
 		t.Errorf("got %s because %s, want no grade", s.Score(), s.Exercises[0].Reason)
 	}
 }
+
+func TestLooseFilesInsideTheTeachersLabEarnNoPointsFromTheTeachersRaft(t *testing.T) {
+	teacher := filepath.Join(t.TempDir(), "src")
+	if err := os.CopyFS(teacher, os.DirFS("../mitlab/testdata/small")); err != nil {
+		t.Fatal(err)
+	}
+	ann := filepath.Join(teacher, "download", "ann")
+	write(t, filepath.Join(ann, "util.go"), []byte("package raft\n"))
+
+	all, _ := noted(t, Options{Dirs: []string{ann}, Exercises: []string{labExercise}, Limits: lab.DefaultLimits})
+	if s := all[0]; s.Points != 0 || s.NotGraded != s.Of {
+		t.Errorf("got %s, want no grade", s.Score())
+	}
+}
