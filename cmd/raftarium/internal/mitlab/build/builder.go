@@ -80,6 +80,7 @@ func (b builder) rewrite(pkg string, observed observedCode, f *file) string {
 	// Skip the course's files in the Raft package, or the Persister's raftstate would be mistaken for the role.
 	if r.isStudentFile() && pkg == b.tree.Raft {
 		ast.Inspect(f.ast, raftHooks{r}.visit)
+		ast.Inspect(f.ast, commonHooks{r}.distinguishSeeds)
 	}
 
 	functionHooks{r, observed}.addAll()

@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"go/ast"
 	"go/token"
+	"regexp"
 	"slices"
 	"strings"
 
@@ -20,7 +21,7 @@ const probeAlias = job.Prefix + "probe"
 var (
 	replacedTypes = []string{"sync.Mutex", "sync.RWMutex", "sync.Once"}
 	replacedFuncs = []string{
-		"time.Now", "time.Sleep", "time.AfterFunc", "runtime.GOMAXPROCS", "os.Exit",
+		"time.Now", "time.Since", "time.Until", "time.Sleep", "time.AfterFunc", "runtime.GOMAXPROCS", "os.Exit",
 		"fmt.Print", "fmt.Printf", "fmt.Println", "log.Fatal", "log.Fatalf", "log.Fatalln",
 	}
 )
@@ -101,6 +102,34 @@ func (r commonHooks) distinguishTimestamp(c *ast.CallExpr) {
 			r.insert(method.Sel.Pos(), "Distinct")
 		}
 	}
+}
+
+// distinguishSeeds applies distinguishTimestamp wherever a Raft seeds its random numbers. Otherwise, two servers that
+// reset their timers at the same instant would draw the same timeouts forever, and split every vote.
+func (r commonHooks) distinguishSeeds(n ast.Node) bool {
+	if !r.makesSeed(n) {
+		return true
+	}
+	for inner := range ast.Preorder(n) {
+		if call, ok := inner.(*ast.CallExpr); ok {
+			r.distinguishTimestamp(call)
+		}
+	}
+	return false
+}
+
+// seedName matches the functions that take a seed, and the variables that hold one.
+var seedName = regexp.MustCompile(`(?i)(seed|NewSource|NewPCG)$`)
+
+// makesSeed reports whether n looks like rand.Seed(x) or seed := x.
+func (r commonHooks) makesSeed(n ast.Node) bool {
+	switch n := n.(type) {
+	case *ast.CallExpr:
+		return seedName.MatchString(r.source(n.Fun))
+	case *ast.AssignStmt:
+		return seedName.MatchString(r.source(n.Lhs[0]))
+	}
+	return false
 }
 
 // calledSelector returns x.f if e is x.f(...), or nil.

@@ -1,29 +1,41 @@
 package probe
 
 import (
-	"sync/atomic"
 	"time"
+
+	"raftarium/cmd/raftarium/internal/mitlab/turn"
 )
 
 // This file adapts the student's code to virtual time, which stands still while any goroutine runs.
 
-// Now replaces time.Now. Packages are initialized outside the bubble, so it returns epoch until the run starts.
-func Now() time.Time {
+// Now replaces time.Now.
+func Now() time.Time { return exactNow().Add(turn.Lateness()) }
+
+// Since replaces time.Since.
+func Since(t time.Time) time.Duration { return Now().Sub(t) }
+
+// Until replaces time.Until.
+func Until(t time.Time) time.Duration { return t.Sub(Now()) }
+
+// exactNow returns the virtual time. Packages are initialized outside the bubble, so it's epoch until the run starts.
+func exactNow() time.Time {
 	if !scheduler.started.Load() {
 		return epoch
 	}
 	return time.Now()
 }
 
-// lastStamp is the last result of DistinctNow, in ns.
-var lastStamp atomic.Int64
+// lastStamp is the last result of DistinctNow, in ns. Goroutines take turns, and an atomic would hide data races.
+var lastStamp int64
 
-// DistinctNow replaces time.Now where a service reads its nanoseconds, and never returns the same time twice. Services
-// often use the nanoseconds as an ID, relying on a real clock to advance between readings.
+// DistinctNow replaces time.Now where its nanoseconds may serve as a service's ID or as the seed of an election
+// timeout. It never returns the same time twice, because such code relies on a real clock to advance between readings.
+//
+//go:norace
 func DistinctNow() time.Time {
-	t := Now()
-	lastStamp.Store(max(lastStamp.Load()+1, t.UnixNano()))
-	return time.Unix(0, lastStamp.Load())
+	t := exactNow()
+	lastStamp = max(lastStamp+1, t.UnixNano())
+	return time.Unix(0, lastStamp)
 }
 
 // Sleep replaces time.Sleep. Like a real sleep, it takes a little longer than requested, because code

@@ -65,7 +65,7 @@
 //	mutexes     data for reports on the student's mutexes       its own
 //	watchdog    real-time and memory limits                     mu
 //
-// Atomic fields, channels and sync.Maps need no lock. That covers lastStamp and the streams and knownSites caches. Only
+// Atomic fields, channels and sync.Maps need no lock. That covers the streams and knownSites caches. Only
 // init functions write Programs, Processes and MakeClient. mu also guards the objects reachable from the variables
 // above, such as each Network, ClientEnd, Server, incarnation and clerk. If only one goroutine writes a field, that
 // goroutine may read it without mu.

@@ -28,7 +28,7 @@ var thisJob, tapeFile = openJob()
 var epoch = time.Date(2001, 1, 1, 0, 0, 0, 0, time.UTC).Add(time.Duration(splitMix(thisJob.Seed)%(1<<29)) * time.Second)
 
 // now returns the virtual time since the start of the run.
-func now() time.Duration { return Now().Sub(epoch) }
+func now() time.Duration { return exactNow().Sub(epoch) }
 
 // openJob reads the job from the working directory and creates the tape there. In this package's unit tests there is no
 // job file, so it returns an empty job and a nil tape.

@@ -2,6 +2,7 @@ package turn
 
 import (
 	"sync"
+	"sync/atomic"
 	"time"
 )
 
@@ -11,6 +12,18 @@ func Sleep(d time.Duration) {
 		defer newTicket().await()
 		time.Sleep(d)
 	}
+}
+
+// expiries counts the timers and ticks that have fired.
+var expiries atomic.Int64
+
+// Lateness returns what to add to the virtual time before a program sees it: a nanosecond for each expiry so far. A real
+// timer fires a little late, and code relies on time.Now().After(deadline) afterwards. Delaying the timer itself would
+// change the order of events.
+func Lateness() time.Duration {
+	hide()
+	defer show()
+	return time.Duration(expiries.Load())
 }
 
 // Timer replaces time.Timer. It fires in a turn of its own.
@@ -69,9 +82,12 @@ func (a *alarm) expire(version int) bool {
 		return false
 	}
 	a.pending = nil
+	hide()
+	expiries.Add(1)
+	show()
 	now := time.Now()
 	select {
-	case a.ch <- now:
+	case a.ch <- now.Add(Lateness()):
 		if a.period > 0 {
 			a.arm(a.period)
 		}
@@ -116,7 +132,7 @@ func (a *alarm) set(d, period time.Duration) (active bool) {
 	defer a.mu.Unlock()
 	a.period = period
 	if d <= 0 && a.ch != nil {
-		a.ch <- time.Now()
+		a.ch <- time.Now().Add(Lateness())
 	} else {
 		a.arm(d)
 	}
