@@ -54,7 +54,7 @@ func TwoLeaders(code cluster.Code, task *lecture.Task, moves []string) *Run {
 		return nil
 	}
 
-	const text = "Both clients got an OK, but %s has cat and %s has dog. The entries have the same index and term, so a follower confirms dog but keeps cat."
+	const text = "Both clients got an OK, but %s has “cat” and %s has “dog”. The entries match in index and term, so a follower confirms “dog” but keeps “cat”."
 	return r.finish(Run{
 		Label: "Write at both leaders",
 		Title: fmt.Sprintf("Two different writes are committed as entry %d.", index),
@@ -96,7 +96,7 @@ func OwnTerm(code cluster.Code, task *lecture.Task, moves []string, m *lecture.M
 	}
 	r.replay(moves[m.Move+1:])
 
-	const text = "A majority stores fox, from %s's own term %d. Committing fox commits entry %d too, because this majority won't vote for a server that lacks fox."
+	const text = "A majority stores “fox”, from %s's own term %d. That commits “fox” and entry %d, because this majority won't vote for a server that lacks “fox”."
 	return r.finish(Run{
 		Label: "Protect the old entry",
 		Title: "An entry from the leader's own term protects the old entry.",

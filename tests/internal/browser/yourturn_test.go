@@ -67,7 +67,7 @@ func solveInTheChapter(t *testing.T, r *rig) {
 	r.clickInPuzzle("task/real")
 	r.clickInPuzzle("moment/switch")
 	r.clickInPuzzle("task/finish")
-	r.untilPuzzleSays("Real Raft holds")
+	r.untilPuzzleSays("Real Raft stays safe")
 	if got := r.js(layout); got != before {
 		t.Errorf("the position, the height and the history of the page are %s, want %s", got, before)
 	}

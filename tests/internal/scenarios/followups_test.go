@@ -76,7 +76,7 @@ func commitsTwoWrites(run *followup.Run) bool {
 	var terms []raft.Term
 	for _, value := range []string{"cat", "dog"} {
 		isNamed := func(s cluster.ServerView) bool {
-			return strings.Contains(run.Text, fmt.Sprintf("S%d has %s", s.ID, value))
+			return strings.Contains(run.Text, fmt.Sprintf("S%d has “%s”", s.ID, value))
 		}
 		i := slices.IndexFunc(run.View.Servers, isNamed)
 		if i < 0 {

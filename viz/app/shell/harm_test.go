@@ -105,7 +105,7 @@ func TestAReplaySkipsAMoveThatIsNotPossible(t *testing.T) {
 	reloaded.OpenAddress(r.host.history[len(r.host.history)-1].Encode(), true)
 	reloaded.settle()
 	for _, r := range []*rig{r, reloaded} {
-		r.wantTaskTitle("Real Raft holds")
+		r.wantTaskTitle("Real Raft stays safe")
 		r.find("task/move/6", "Skipped: S1 is already a leader.")
 		r.find("task/move/7", `C2 reads "paid"`)
 	}
@@ -207,7 +207,7 @@ func TestTheLostPaymentStaysVisibleAndRealRaftReadsIt(t *testing.T) {
 		r.awaitTurn()
 		r.click("task/finish")
 		r.awaitTurn()
-		r.wantTaskTitle("Real Raft holds")
+		r.wantTaskTitle("Real Raft stays safe")
 		r.find("task/added/2", `C2 reads "paid"`)
 		r.find("state/3", "in memory: unpaid, paid, read;")
 		r.checkText("after the replay")
@@ -218,7 +218,7 @@ func TestPuzzle8ExplainsARepairWithoutTheCheck(t *testing.T) {
 	r := openTurns(t, laptop, "puzzle-8")
 	r.playMoves("Time out S2", "Save dog at S2", "Reconnect S1")
 	r.find("cell/1/1", "dog")
-	r.find("task/deadend", "a follower replaces an entry when it receives another one for the same index")
+	r.find("task/deadend", "a follower replaces an entry when it gets another one for the same index")
 }
 
 // A dashed cell means that its server does not know of a commit.

@@ -84,7 +84,7 @@ func TestTheMomentWaitsAndItsLinkOpensIt(t *testing.T) {
 	other.checkMoment()
 	other.key("Space")
 	other.awaitTurn()
-	other.wantTaskTitle("Real Raft holds")
+	other.wantTaskTitle("Real Raft stays safe")
 	other.find("task/move/1", "The rule: S2 checks its log")
 }
 
