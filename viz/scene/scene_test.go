@@ -107,7 +107,7 @@ func TestWordsForScreenReaders(t *testing.T) {
 		"server/2":     "leader, currentTerm 7, commitIndex 17, last index 19",
 		"server/4":     "candidate, currentTerm 8, 1 of 3 votes, commitIndex 14, last index 15, without a majority",
 		"server/5":     "crashed, currentTerm 6, commitIndex 11, last index 12",
-		"client/3":     "get x, number 5, try 3, asks S4",
+		"client/3":     "get x, request number 5, try 3, asks S4",
 		"client/4":     "idle, 4 done, a duplicate of the last operation was ignored",
 		"link/s1/s2":   "open",
 		"link/s1/s4":   "cut",

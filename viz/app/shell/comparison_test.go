@@ -37,7 +37,7 @@ func TestTheCardOfARequestShowsTheAnswerAfterItsArrival(t *testing.T) {
 			}
 		}
 		after := r.find("card/comparison", "term 3 is less than term 4. S3 votes for S7? No.")
-		r.wantCard("S7 asks S3 for its vote in a RequestVote. S3's log ended in a later term.")
+		r.wantCard("S7 asks S3 for its vote in a RequestVote. S3 refused. Its log ended in a later term.")
 		if after.Rect != place || !r.node(cards.DropID).Disabled {
 			t.Errorf("got the comparison at %v, want it to stay at %v beside a disabled Drop", after.Rect, place)
 		}

@@ -92,7 +92,7 @@ func (m *model) invitesExamQuestions() bool {
 // showDemo starts the future that demonstrates the answer. Its notes replace the scenario's stops.
 func (m *model) showDemo() {
 	if !m.showsExamAnswer() {
-		m.sayProblem("The run has changed since that answer. Ask again.")
+		m.sayProblem("The run has changed, so that answer is out of date. Ask the question again.")
 		return
 	}
 	demo := m.examAnswer.Answer.Demo

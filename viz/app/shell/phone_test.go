@@ -40,7 +40,8 @@ func TestAPhoneNamesATermOnceForEachRun(t *testing.T) {
 func TestAPhoneSaysWhatADashedCellMeans(t *testing.T) {
 	eachScene(t, handset, func(r *rig) {
 		hasDashes := slices.ContainsFunc(r.cells(), func(n ui.Node) bool {
-			return strings.Contains(n.Value, "not known to be committed") || strings.Contains(n.Value, "beyond this server's commit index")
+			return strings.Contains(n.Value, "not known to be committed") || strings.Contains(n.Value, "beyond this server's commit index") ||
+				strings.Contains(n.Value, "this server does not know that yet")
 		})
 		texts := r.textsIn(r.areas.Logs)
 		explained := slices.Contains(texts, "not known to be committed")

@@ -83,7 +83,7 @@ var claims = map[string]func(c card, m []string) bool{
 	`Every new leader needs a vote from <list>, and no log without this entry ends in a later term`: func(c card, m []string) bool {
 		return c.protect(ids(m[0]), c.entry) && !slices.ContainsFunc(c.endsWithout(), func(end position) bool { return end.term > c.entry.term })
 	},
-	`<list> ha(?:s|ve) entry # of the later term #, so no server without it can win an election`: func(c card, m []string) bool {
+	`<list> ha(?:s|ve) this entry and entry # of the later term #, so every new leader will have both`: func(c card, m []string) bool {
 		later := positionOf(m[1], m[2])
 		follows := later.index > c.entry.index && later.term > c.entry.term
 		return follows && c.allStore(ids(m[0]), c.entry) && c.protect(ids(m[0]), later) && c.promiseSafety(later, "reason")

@@ -77,7 +77,7 @@ func (c *Comparison) String() string {
 // finding puts the two sides of a comparison into words.
 type finding struct {
 	// fact describes the receiver just before the request arrived. It says nothing about the sender's log, which a
-	// faulty request may misstate, and nothing about the reply.
+	// faulty request may misstate. It's only shown after a reply that isn't forbidden, so it may state that reply.
 	fact string
 	// rule states the paper's rule for this case. forbidden is the answer that would break it, or "".
 	rule, forbidden string
@@ -172,22 +172,23 @@ func compareLogs(d *cluster.RequestDecision) finding {
 		laterTermWins = "the log that ends in the later term wins"
 		longerWins    = "the longer log wins if the last terms tie"
 	)
-	log := words.Name(d.Server) + "'s log"
+	agreed := words.Name(d.Server) + " agreed. "
+	refused := words.Name(d.Server) + " refused. "
 	switch {
 	case d.OwnIndex == 0:
-		return finding{log + " was empty", either(d.Index == 0, "two empty logs are equally up to date", emptyLoses), No}
+		return finding{agreed + "Its log was empty", either(d.Index == 0, "two empty logs are equally up to date", emptyLoses), No}
 	case d.Index == 0:
-		return finding{log + " had entries, and the request named none", emptyLoses, Yes}
+		return finding{refused + "Its log had entries, but the request showed none", emptyLoses, Yes}
 	case d.OwnLogTerm > d.LogTerm:
-		return finding{log + " ended in a later term", laterTermWins, Yes}
+		return finding{refused + "Its log ended in a later term", laterTermWins, Yes}
 	case d.OwnLogTerm < d.LogTerm:
-		return finding{log + " ended in an earlier term", laterTermWins, No}
+		return finding{agreed + "Its log ended in an earlier term", laterTermWins, No}
 	case d.OwnIndex > d.Index:
-		return finding{log + " ended in the same term, but was longer", longerWins, Yes}
+		return finding{refused + "Its log was longer, with the same last term", longerWins, Yes}
 	case d.OwnIndex < d.Index:
-		return finding{log + " ended in the same term, but was shorter", longerWins, No}
+		return finding{agreed + "Its log was shorter, with the same last term", longerWins, No}
 	}
-	return finding{log + " had the same last term and length", "an equal log is up to date enough for a vote", No}
+	return finding{agreed + "Its log had the same last term and length", "an equal log is up to date enough for a vote", No}
 }
 
 // addPreviousEntries fills in c for the consistency check (§5.3).
@@ -207,7 +208,7 @@ func (c *Comparison) addPreviousEntries(v *cluster.View, d *cluster.RequestDecis
 	server := words.Name(d.Server)
 	if d.Compacted { // the paper does not say how a follower replies here
 		c.Sides[1].Lines[0] = "snapshot"
-		return finding{fact: fmt.Sprint(server, "'s snapshot covered entry ", d.Index), rule: "a snapshot contains only committed entries"}
+		return finding{fact: fmt.Sprint(server, "'s snapshot already included entry ", d.Index), rule: "a snapshot contains only committed entries"}
 	}
 	c.Signs = []string{either(d.LogTerm == d.OwnLogTerm, "=", "≠")}
 

@@ -384,7 +384,7 @@ func (d *describer) reason(f fate.Fate) string {
 		}
 		return needsVote + oneOf + byCount(r.Servers, ", which refuses", ", and they refuse") + " a candidate without this entry."
 	case fate.LaterEntry:
-		return fmt.Sprintf("%s %s entry %d of the later term %d, so no server without it can win an election.",
+		return fmt.Sprintf("%s %s this entry and entry %d of the later term %d, so every new leader will have both.",
 			all, byCount(r.Servers, "has", "have"), r.Entry.Index, r.Entry.Term)
 	case fate.MajorityLacksIt:
 		return d.lackingMajority(r)

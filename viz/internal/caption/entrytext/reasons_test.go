@@ -80,17 +80,17 @@ var reasonClaims = map[string]func(r receiver, n []int) bool{
 	" had already voted for S#.":     func(r receiver, n []int) bool { return r.hasVotedForAnother() && int(r.vote) == n[0] },
 	" had already voted for itself.": func(r receiver, _ []int) bool { return r.hasVotedForAnother() && r.vote == r.id },
 
-	"'s log was empty.": func(r receiver, _ []int) bool { return r.last == 0 },
-	"'s log had entries, and the request named none.": func(r receiver, _ []int) bool { return r.last > 0 && r.index == 0 },
-	"'s log ended in a later term.":                   func(r receiver, _ []int) bool { return r.lastTerm > r.logTerm },
-	"'s log ended in an earlier term.":                func(r receiver, _ []int) bool { return r.lastTerm < r.logTerm },
-	"'s log ended in the same term, but was longer.":  func(r receiver, _ []int) bool { return r.lastTerm == r.logTerm && r.last > r.index },
-	"'s log ended in the same term, but was shorter.": func(r receiver, _ []int) bool { return r.lastTerm == r.logTerm && r.last < r.index },
-	"'s log had the same last term and length.":       func(r receiver, _ []int) bool { return r.lastTerm == r.logTerm && r.last == r.index },
+	" agreed. Its log was empty.":                                 func(r receiver, _ []int) bool { return r.last == 0 },
+	" refused. Its log had entries, but the request showed none.": func(r receiver, _ []int) bool { return r.last > 0 && r.index == 0 },
+	" refused. Its log ended in a later term.":                    func(r receiver, _ []int) bool { return r.lastTerm > r.logTerm },
+	" agreed. Its log ended in an earlier term.":                  func(r receiver, _ []int) bool { return r.lastTerm < r.logTerm },
+	" refused. Its log was longer, with the same last term.":      func(r receiver, _ []int) bool { return r.lastTerm == r.logTerm && r.last > r.index },
+	" agreed. Its log was shorter, with the same last term.":      func(r receiver, _ []int) bool { return r.lastTerm == r.logTerm && r.last < r.index },
+	" agreed. Its log had the same last term and length.":         func(r receiver, _ []int) bool { return r.lastTerm == r.logTerm && r.last == r.index },
 
-	" had no previous entry to check.": func(r receiver, _ []int) bool { return r.index == 0 },
-	" had no entry #.":                 func(r receiver, n []int) bool { return int(r.index) == n[0] && r.last < r.index },
-	"'s snapshot covered entry #.":     func(r receiver, n []int) bool { return int(r.index) == n[0] && r.snapshot >= r.index },
+	" had no previous entry to check.":      func(r receiver, _ []int) bool { return r.index == 0 },
+	" had no entry #.":                      func(r receiver, n []int) bool { return int(r.index) == n[0] && r.last < r.index },
+	"'s snapshot already included entry #.": func(r receiver, n []int) bool { return int(r.index) == n[0] && r.snapshot >= r.index },
 	"'s entry # was from term # too.": func(r receiver, n []int) bool {
 		return int(r.index) == n[0] && int(r.heldTerm) == n[1] && r.heldTerm == r.logTerm
 	},
@@ -116,6 +116,14 @@ func (a *auditor) checkReason(before receiver, got arrival) {
 		}
 		a.seen[brokenRule]++
 		return
+	}
+
+	opposite := " agreed."
+	if got.answer == entrytext.Yes {
+		opposite = " refused."
+	}
+	if strings.Contains(got.reason, opposite) {
+		a.Fatalf("event %d: got %q, want it to match the answer %q", a.event.ID, got.reason, got.answer)
 	}
 
 	sentence := strings.TrimPrefix(got.reason, "S"+strconv.Itoa(int(before.id)))

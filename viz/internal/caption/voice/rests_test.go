@@ -115,7 +115,7 @@ func TestTheSentenceAtRest(t *testing.T) {
 		{figure2, "pause s1; 1s", "and the paused S1 still leads term 1. Resume S1."},
 		{figure2, "add s6; 1s; isolate s6; 1s; promote s6", "S6 is not promoted yet: it is cut off from the leader, S1. Press Heal."},
 		{figure2Only, "crash all; restart all", "commits an entry from its own term 2 (§5.4.2). Press Fire 3 Appends."},
-		{figure2Only, "crash all; restart all; 2s", "without a no-op, the old entries wait for a client."},
+		{figure2Only, "crash all; restart all; 2s", "without a no-op, only a new entry can commit the old entries."},
 	} {
 		t.Run(c.steps, func(t *testing.T) {
 			p := newPlayer(t, c.header)

@@ -17,9 +17,9 @@ var kinds = [...]struct {
 	kind        raft.RuleKind
 	name, about string
 }{
-	{raft.Safety, "Safety", "if one is off, committed data can be lost or inconsistent"},
-	{raft.Liveness, "Liveness", "if one is off, the cluster can get stuck"},
-	{raft.Cost, "Cost", "if one is off, Raft needs more time or messages"},
+	{raft.Safety, "Safety", "if a rule is off, committed data can be lost or inconsistent"},
+	{raft.Liveness, "Liveness", "if a rule is off, the cluster can get stuck"},
+	{raft.Cost, "Cost", "if a rule is off, Raft needs more time or messages"},
 	{otherKind, "Others", ""},
 }
 

@@ -94,7 +94,7 @@ func (l *Lesson) Card(c widget.Surface, in In) headline.Card {
 	card.Title = "Lesson about a rule"
 	card.Lead = r.Name
 	card.Text, card.Tone = l.result(in)
-	card.More = []string{r.Summary + " It defends " + r.Defends + " (" + r.Section + ")."}
+	card.More = []string{r.Summary + " This rule defends " + r.Defends + " (" + r.Section + ")."}
 	card.Buttons = []ui.Button{widget.CloseButton(c.On("lesson/end", Close{})), l.SwitchButton(c, in.View)}
 	return card
 }

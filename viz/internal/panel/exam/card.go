@@ -53,7 +53,7 @@ func (cd *card) addLaterVotes(a *cluster.Answer) {
 	if a.Candidate != raft.None || len(a.Votes) == 0 {
 		return
 	}
-	cd.addText("outlook/later", "The logs change before this election. The votes are then:", cd.c.Theme.Text)
+	cd.addText("outlook/later", "The logs change before this election. After that, the votes are:", cd.c.Theme.Text)
 	for _, v := range a.Votes {
 		color := cd.c.Theme.Warning
 		if v.Granted {

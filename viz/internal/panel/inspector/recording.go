@@ -84,7 +84,7 @@ func (col *column) drawFailure(rec *recording.Recording) {
 func (col *column) drawRemarks(rec *recording.Recording) {
 	dim := col.c.Theme.Dim
 	if rec.Code.Playback.Lab() {
-		col.drawParagraph(dim, "Terms, roles and logs are inferred from your fields. They show what is in memory, not what is in the Persister. S1 is your server 0.")
+		col.drawParagraph(dim, "Terms, roles and logs are inferred from the fields of your Raft struct. They show what is in memory, not what is in the Persister. S1 is your server 0.")
 	}
 	if unread := rec.Code.Playback.Unread; len(unread) > 0 {
 		col.drawParagraph(dim, "raftarium could not read these fields, so it did not judge them: "+strings.Join(unread, ", ")+". The visualizer shows their values only when a message carries them.")

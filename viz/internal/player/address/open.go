@@ -68,7 +68,7 @@ const digestBytes = 16
 func Mismatch(l link.Start, v *cluster.View) widget.Message {
 	text := fmt.Sprintf("At %s, the link expects the run's digest (a checksum) to be %s, but this program computes %s. "+
 		"The link was edited, or it comes from a different version or different code.\n\n"+
-		"You are seeing this program's run, with the same actions and at the same time.",
+		"This program has replayed the link's actions up to that moment, so you may not see what the link's author saw.",
 		names.Clock(l.At), names.Printable(l.Digest, digestBytes), Digest(v))
 	return widget.Message{Title: "The link describes a different run", Text: text}
 }

@@ -12,11 +12,11 @@ func Advice(p check.Property) string {
 	case check.ElectionSafety:
 		return "A term must have at most one leader, elected by a majority. Each server has one vote. Check who voted for whom."
 	case check.LeaderAppendOnly:
-		return "A leader changed or removed an entry in its own log. A leader must only append. Look at its row."
+		return "A leader changed or removed an entry in its own log. A leader must only append. Look at that leader's row."
 	case check.LogMatching:
 		return "Two logs have an entry with the same index and term, but they differ at or before that index. Compare the rows."
 	case check.LeaderCompleteness:
-		return "A leader is missing a committed entry. Look at its row, and check who voted for it."
+		return "A leader is missing a committed entry. Look at that leader's row, and check which servers elected it."
 	case check.StateMachineSafety:
 		return "All servers must apply the same entries in order, and snapshots must match them. Compare the logs at that index."
 	case check.CommitMonotonic:
@@ -38,5 +38,5 @@ func Advice(p check.Property) string {
 	if !slices.Contains(check.Properties(), p) { // a rule that only recordings have
 		return "Open Details to see which lines of your code were involved."
 	}
-	return "A server's or client's code broke the contract of its interface." // check.Contract; a machine is a server's or client's code
+	return "The code broke a rule of the simulator. For example, a server or client panicked, or changed a sent message." // check.Contract; a machine is a server's or client's code
 }

@@ -29,7 +29,7 @@ func ClientState(t *Builder, c *cluster.ClientView) string {
 
 // writeOutstanding describes c's outstanding operation, and what c is doing about it.
 func writeOutstanding(t *Builder, c *cluster.ClientView) {
-	t.Op(&c.Op).Str(", number ").Num(c.Seq).Str(", try ").Num(uint64(c.Try))
+	t.Op(&c.Op).Str(", request number ").Num(c.Seq).Str(", try ").Num(uint64(c.Try))
 	switch {
 	case c.Registration.Seq != 0 && c.Try == 0: // still waiting for a session, so the operation hasn't been sent
 		t.Str(", registers a session first")
