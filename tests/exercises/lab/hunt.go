@@ -38,7 +38,7 @@ func Hunt(points int, config func(*script.Config), works func(*T)) Test {
 		Play: func(r *Run) error {
 			r.monitor.ignoreStalls()
 			if err := Steps(works)(r); err != nil || r.collectsPrints {
-				return Hint(err, "This happened before the random runs. Code that does nothing would pass those, so your code must first work in a run without faults")
+				return Hint(err, "This happened before the random runs. Code that does nothing would pass the random runs, so your code must first work in a run without faults")
 			}
 
 			code := r.Code

@@ -251,7 +251,7 @@ func (r *Run) Ask(c kv.ClientID, within time.Duration, verb, rest string) error 
 func (r *Run) Appends(within time.Duration, from, n int) error {
 	for i := range n {
 		if err := r.Ask(1, within, "append", fmt.Sprintf("x %d.", from+i)); err != nil {
-			return fmt.Errorf("append number %d: %w", from+i+1, err)
+			return fmt.Errorf("during the client's Append number %d: %w", from+i+1, err)
 		}
 	}
 	return nil

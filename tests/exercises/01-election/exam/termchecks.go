@@ -25,7 +25,7 @@ func adoptsTerms(r *lab.T) {
 		p := newCandidate(r, 3)
 		p.Deliver(2, message)
 		m := spy.Mismatch{
-			Mistake: "a server saw a newer term, but did not enter it as a follower with no vote",
+			Mistake: "a server saw a newer term, but did not adopt it, become a follower and clear its vote",
 			Had:     "become a candidate in term 1, and voted for itself",
 			Got:     fmt.Sprintf("%v with Term %d from S2", message.Kind(), term),
 			Rule:    "When any message has a newer term, even a reply, a server must adopt that term, become a follower and clear its vote.",

@@ -69,7 +69,7 @@ func Exercise() lab.Exercise {
 			},
 			{
 				Name: "lost", Points: 2, Section: "§5.3", Config: size(3, 2), Ledger: true,
-				What: "a proposal gets an answer at once, and a second one, Lost, if its entry is replaced",
+				What: "a proposal is answered at once, and gets the second answer Lost if its entry is replaced",
 				Play: lostProposals,
 			},
 			{
@@ -79,7 +79,7 @@ func Exercise() lab.Exercise {
 			},
 			{
 				Name: "far-behind", Points: 2, Section: "§5.3", Config: longTimeouts,
-				What: "a follower that is far behind catches up, although its refusals are late and repeated",
+				What: "a follower that is far behind catches up, although its refusals arrive late and more than once",
 				Play: lab.Steps(farBehind),
 			},
 			{
@@ -94,7 +94,7 @@ func Exercise() lab.Exercise {
 			},
 			{
 				Name: "answers", Points: 1, Section: "§5.3", Config: size(3, 1), Seeds: 1,
-				What: "only a leader accepts a proposal, and it answers Lost if it steps down before applying it",
+				What: "only a leader accepts a proposal, and the leader answers Lost if it steps down before applying that proposal",
 				Play: lab.Steps(answersProposals),
 			},
 			{

@@ -47,7 +47,7 @@ func storesEntries(r *lab.T) {
 			}
 			m.Expected = fmt.Sprintf("a reply with Success true and Index %d", last)
 			m.Found = out.ReplyInWords(2)
-			m.Rule = "In a reply with Success, Index must be PrevIndex plus the number of entries in the request."
+			m.Rule = "In a reply with Success true, Index must be PrevIndex plus the number of entries in the request."
 			spy.Fail(m)
 		}
 	}
@@ -64,7 +64,7 @@ func learnsCommit(r *lab.T) {
 			Got:      "AppendEntries with entries 1 to 3, and Commit 2",
 			Expected: "commit index 2",
 			Found:    fmt.Sprintf("commit index %d", commit),
-			Rule:     "A follower can't count copies itself, so it must learn from the leader's Commit field which entries are committed.",
+			Rule:     "A follower doesn't know how many servers have an entry, so it must learn from the leader's Commit field which entries are committed.",
 		})
 	}
 
@@ -179,7 +179,7 @@ func equalLogs(r *lab.T) {
 			Got:      fmt.Sprintf("the RequestVote that your code sends for this log: LastIndex %d, LastTerm %d", request.LastIndex, request.LastTerm),
 			Expected: "a granted vote",
 			Found:    "no vote",
-			Rule:     "An equal log is up to date, so it is no reason to refuse a vote. Also, a candidate must fill in every field that the voter compares: LastIndex, and from step 11 on also LastTerm.",
+			Rule:     "A candidate whose log equals the voter's log is up to date, so the voter must not refuse because of the log. Also, a candidate must fill in every field that the voter compares: LastIndex, and from step 11 on also LastTerm.",
 		})
 	}
 }
@@ -201,7 +201,7 @@ func describesLog(r *lab.T) {
 	out := p.Deliver(3, &raft.RequestVote{Term: term, LastIndex: 5, LastTerm: spy.SampleTerm})
 	m.Mistake = "a server mishandled a candidate with a shorter log"
 	m.Got = "a RequestVote with a newer term and LastIndex 5"
-	m.Rule = "If the last terms are equal and the candidate's log is shorter, a server must refuse its vote. It must still adopt the candidate's newer term."
+	m.Rule = "If both logs end in the same term and the candidate's log is shorter, a server must refuse its vote. It must still adopt the candidate's newer term."
 	m.Require(!out.Granted(3), "no vote", "a granted vote")
 	m.Compare("", spy.Is("st.Term", p.Status().Term, term), spy.Is("st.Vote", p.Status().Vote, raft.None))
 }

@@ -74,7 +74,7 @@ func acceptsCommands(r *lab.T) {
 			m.Found = out.Outcome(command.Handle)
 			m.Rule = "A leader must answer Accepted at once, so that the service knows which entry to wait for."
 		case answer.Index != index || answer.Term != 1:
-			m.Mistake = "a leader named the wrong entry in its answer"
+			m.Mistake = "a leader put the wrong index or term in its answer"
 			m.Expected = fmt.Sprintf("Accepted with Index %d and Term 1", index)
 			m.Found = fmt.Sprintf("Accepted with Index %d and Term %d", answer.Index, answer.Term)
 			m.Rule = "The answer must carry the new entry's index and term."
@@ -103,7 +103,7 @@ func appliesAlone(r *lab.T) {
 		m.Mistake = "a single server did not commit its entries"
 		m.Expected = "commit index 2"
 		m.Found = fmt.Sprintf("commit index %d", commit)
-		m.Rule = "A single server's own copy is a majority, so a leader must count the copies whenever it appends an entry. Inspect must report the commit index in st.Commit."
+		m.Rule = "A single server's own copy is a majority, so a leader must count the copies of an entry as soon as it appends that entry. Inspect must report the commit index in st.Commit."
 		if len(out.Saves) > 0 { // a later exercise is rerunning this check
 			m.Got += ", and Saved for each save"
 			m.Rule = "A single server's own copy is a majority. From step 6 of exercise 3 on, a leader must count the copies again after each Saved."
@@ -169,7 +169,7 @@ func countsCopies(r *lab.T) {
 			Got:      "a reply from S2 with Success true and Index 2",
 			Expected: "commit index 2",
 			Found:    fmt.Sprintf("commit index %d", p.Status().Commit),
-			Rule:     "After a reply with Success, a leader must raise matchIndex to the reply's Index, and count the copies again. Its own copy counts too.",
+			Rule:     "After a reply with Success true, a leader must raise matchIndex to the reply's Index. It must then count again how many servers have each entry, including itself.",
 		})
 	}
 }
@@ -188,7 +188,7 @@ func countsLongerLogs(r *lab.T) {
 			Got:      "replies with Success: from S3 with Index 1, and from S2 with Index 2",
 			Expected: "commit index 1",
 			Found:    fmt.Sprintf("commit index %d", commit),
-			Rule:     "Three servers have entry 1, but only two have entry 2. A follower has every entry up to its matchIndex, so the leader must count it for each of those entries.",
+			Rule:     "Three servers have entry 1, but only two have entry 2. A follower has every entry up to its matchIndex, so the leader must count that follower for each of those entries.",
 		})
 	}
 }
@@ -215,7 +215,7 @@ func sendsProgress(r *lab.T) {
 			m.Mistake = "a leader sent acknowledged entries again"
 			m.Expected = "AppendEntries without entries"
 			m.Found = fmt.Sprintf("the entries from index %d on", request.PrevIndex+1)
-			m.Rule = "After a reply with Success, a leader must raise nextIndex to the reply's Index plus 1."
+			m.Rule = "After a reply with Success true, a leader must raise nextIndex to the reply's Index plus 1."
 			spy.Fail(m)
 		}
 	}
@@ -288,7 +288,7 @@ func backsUp(r *lab.T) {
 	if !repairsFollower(p, sent, 1) {
 		spy.Fail(spy.Mismatch{
 			Mistake:  "a leader did not repair a follower's short log",
-			Had:      p.LogInWords() + ", as a new leader",
+			Had:      p.LogInWords() + ", and had just become leader",
 			Got:      "a refusal from S2 for each PrevIndex above 1, because S2 has only entry 1",
 			Expected: "an AppendEntries with PrevIndex 1, and then all later entries",
 			Found:    "that S2 never got all the entries",
@@ -304,7 +304,7 @@ func afterRepair(check func(*lab.T)) func(*lab.T) {
 		p, sent := leaderWithOldEntries(r)
 		p.Replicate(2, 1, sent, func(*spy.Effects, raft.Index) bool { return p.Status().Commit == 4 })
 		m := spy.Mismatch{
-			Mistake: "a leader did not commit its log, which this step's check needs before it can begin",
+			Mistake: "this step's check could not begin, because a leader did not commit its log",
 			Had:     "accepted two commands as the leader of term 1, and later won term 3",
 			Got:     "replies from S2, which has only entry 1",
 			Rule:    "A leader must repair its follower's log. Once the leader learns that a majority has stored its no-op, it must commit that entry and all earlier ones.",
@@ -330,7 +330,7 @@ func lateRefusals(r *lab.T) {
 		return // the leader starts so far back that S2 has nothing to refuse
 	}
 	p.Situation = fmt.Sprintf("as a new leader with 4 entries, while the network delivered the same refusal %d times", copies)
-	p.PanicRule = "A leader may lower nextIndex only if the refusal answers its latest attempt, so that nextIndex never falls below 1."
+	p.PanicRule = "A leader may lower nextIndex only if the refusal's Index equals the PrevIndex that it last sent to that follower. nextIndex must never fall below 1."
 	retries := new(spy.Effects)
 	for range copies {
 		retries.Add(p.Deliver(2, refusal))
@@ -338,11 +338,11 @@ func lateRefusals(r *lab.T) {
 	if !repairsFollower(p, retries, 1) {
 		spy.Fail(spy.Mismatch{
 			Mistake:  "repeated refusals kept a leader from repairing a log",
-			Had:      p.LogInWords() + ", as a new leader",
+			Had:      p.LogInWords() + ", and had just become leader",
 			Got:      fmt.Sprintf("the same refusal from S2, %d times", copies),
 			Expected: "an AppendEntries with PrevIndex 1, and then all later entries",
 			Found:    "that S2 never got all the entries",
-			Rule:     "A leader must ignore a refusal that doesn't answer its latest attempt, and must keep nextIndex above matchIndex.",
+			Rule:     "A leader must ignore a refusal unless the refusal's Index equals the PrevIndex that it last sent to that follower. The leader must also keep nextIndex above matchIndex.",
 		})
 	}
 }

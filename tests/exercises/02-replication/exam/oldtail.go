@@ -71,7 +71,7 @@ func oldTail(r *lab.T) {
 		}
 		r.Wait(lab.Millis(15))
 		if s := r.Server(old); s.Raft.Role == raft.Leader && s.Raft.Term > term && electedWithOlderLog(&s.Raft, committed) {
-			r.AtEntry(old, s.Raft.Last()).Fatalf("%v became the leader of term %d. Its log ends at index %d, but when it won, its last entry was from an older term than a committed entry. A voter must compare the last terms first, and the lengths only if those terms are equal", old, s.Raft.Term, s.Raft.Last())
+			r.AtEntry(old, s.Raft.Last()).Fatalf("%v became the leader of term %d. Its log ends at index %d, but when it won, its last entry was from an older term than a committed entry. A voter must first compare the terms of the logs' last entries. The lengths of the logs matter only if those terms are equal", old, s.Raft.Term, s.Raft.Last())
 		}
 	}
 	r.Elected(waitLimit)
@@ -99,7 +99,7 @@ func newerWins(r *lab.T) {
 	long, short := describeLogEnd(r, old), describeLogEnd(r, newer)
 	term := r.Server(newer).Raft.Term
 	winner := raft.None
-	why := fmt.Sprintf("The log of %v ends at %s, and the log of %v ends at %s. A voter must compare the last terms first, and the lengths only if those terms are equal", newer, short, old, long)
+	why := fmt.Sprintf("The log of %v ends at %s, and the log of %v ends at %s. A voter must first compare the terms of the logs' last entries. The lengths of the logs matter only if those terms are equal", newer, short, old, long)
 	r.Hint("%s", why).
 		Until(2*waitLimit, fmt.Sprintf("%v should become leader, because it forms a majority with %v now that %v is cut off", newer, old, next), func() bool {
 			for _, id := range []raft.ID{old, newer} {

@@ -18,7 +18,7 @@ func commitsNoOp(r *lab.T) {
 			Mistake: "a leader has the wrong commit index",
 			Had:     fmt.Sprintf("an empty log, in a cluster of %d", size),
 			Got:     "an election timeout and all the votes, but no other reply",
-			Rule:    "A leader must count the copies whenever it appends an entry, including its no-op. Its own copy is a majority only in a one-server cluster.",
+			Rule:    "Whenever a leader appends an entry, even its no-op, it must count the servers that have that entry. Its own copy is a majority only in a one-server cluster.",
 		}
 		expectCommit := func() {
 			p.Step(heartbeatTimeout) // some leaders only count copies on a heartbeat
@@ -83,7 +83,7 @@ func keepsProgress(r *lab.T) {
 		Mistake: "a leader lost track of a follower's progress after a late reply",
 		Had:     "been leading a cluster of five, with three entries that S2 has acknowledged",
 		Got:     "a late reply from S2 with Success true and Index 1",
-		Rule:    "A reply with Success raises matchIndex to its Index, and nextIndex to its Index plus 1. Replies can arrive out of order, so such a reply must never lower either number.",
+		Rule:    "A reply with Success true raises matchIndex to its Index, and nextIndex to its Index plus 1. Replies can arrive out of order, so such a reply must never lower either number.",
 	}
 	p.Deliver(2, &raft.AppendEntriesReply{Term: 1, Success: true, Index: 1})
 	for _, request := range spy.Sent[*raft.AppendEntries](p.Step(heartbeatTimeout), 2) {
@@ -138,7 +138,7 @@ func ignoresRepeatedRefusal(r *lab.T) {
 		Mistake: "a leader did not ignore a late refusal",
 		Had:     fmt.Sprintf("gone back from PrevIndex %d to PrevIndex %d for S2", first.PrevIndex, second.PrevIndex),
 		Got:     fmt.Sprintf("a second copy of the refusal with Index %d", refusal.Index),
-		Rule:    "A leader may lower nextIndex only if the refusal's Index equals the PrevIndex of its latest attempt. It must ignore every other refusal.",
+		Rule:    "A leader may lower nextIndex only if the refusal's Index equals the PrevIndex that the leader last sent to that follower. It must ignore every other refusal.",
 	}
 	out := p.Deliver(2, refusal)
 	m.Require(len(spy.Sent[*raft.AppendEntries](out, 2)) == 0, "no reaction", "another AppendEntries to S2")

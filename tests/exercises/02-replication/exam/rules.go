@@ -52,7 +52,7 @@ func answersProposals(r *lab.T) {
 	}
 	if a := out.Answer(spy.Handle); a.Index != index || a.Term != term {
 		spy.Fail(spy.Mismatch{
-			Mistake:  "a leader named the wrong entry in its answer to a proposal",
+			Mistake:  "a leader put the wrong index or term in its answer to a proposal",
 			Had:      had,
 			Got:      "Propose with one command",
 			Expected: fmt.Sprintf("Accepted with Index %d and Term %d", index, term),
@@ -258,7 +258,7 @@ func consistencyCheck(r *lab.T) {
 						Got:      request,
 						Expected: fmt.Sprintf("%s, and Index %d", spy.Reaction(want.Success), want.Index),
 						Found:    fmt.Sprintf("Index %d", got.Index),
-						Rule:     "With Success, a reply's Index must be PrevIndex plus the number of entries. In a refusal, it must be PrevIndex.",
+						Rule:     "If Success is true, a reply's Index must be PrevIndex plus the number of entries. In a refusal, it must be PrevIndex.",
 					})
 				}
 			}
@@ -301,7 +301,7 @@ func refusalKeepsTimer(r *lab.T) {
 
 // commitsAlone checks that a single server commits its entries.
 func commitsAlone(r *lab.T) {
-	r.Rule("A single server is a majority by itself and never gets a reply. So it must count votes when it starts an election, and count copies when it appends an entry").
+	r.Rule("A single server is a majority by itself and never gets a reply. So it must count its own vote when it starts an election, and count its own copy of an entry when it appends that entry").
 		Appends(waitLimit, 0, 2)
 }
 

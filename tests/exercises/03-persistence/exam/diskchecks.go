@@ -74,7 +74,7 @@ func startsFromDisk(r *lab.T) {
 				Mistake: "a restarted server did not begin with the contents of its disk",
 				Had:     "crashed",
 				Got:     "Start with Term 4, Vote 2 and six entries",
-				Rule:    "A server must restore its term, its vote and its log from Start. Everything else starts out as on a new server.",
+				Rule:    "A server must restore its term, its vote and its log from Start. All its other state must be the same as on a new server.",
 			}
 			st := p.Status()
 			m.Compare("",

@@ -47,7 +47,7 @@ func commitsAlone(r *lab.T) {
 	r.Do("put c1 y a")
 	r.Wait(lab.Millis(10))
 	r.Do("put c2 y b")
-	r.Rule("Saved covers only the saves up to its Seq, so an entry in a later save must not count yet").Answered(waitLimit)
+	r.Rule("Saved reports only that the saves up to its Seq are durable. So a leader must not yet count its own copy of an entry in a later save").Answered(waitLimit)
 }
 
 // restoresVote checks that a restarted server honours its saved vote.
@@ -76,10 +76,14 @@ func waitsForTheDisk(r *lab.T) {
 		for _, copies := range []string{"once", "twice"} {
 			out := p.StepWithoutDisk(&raft.Deliver{From: 2, Msg: request})
 			out.Sends = slices.DeleteFunc(out.Sends, p.Waits)
+			mistake := "a server acknowledged an entry before that entry was durable"
+			if out.Granted(2) {
+				mistake = "a server granted its vote before that vote was durable"
+			}
 			if out.Granted(2) || out.Acknowledged(2, 1) {
 				spy.Fail(spy.Mismatch{
-					Mistake:  "a server granted a vote or acknowledged an entry before that change was durable",
-					Had:      "an empty disk that never completes a write",
+					Mistake:  mistake,
+					Had:      "an empty disk, which is so slow that no Save is durable yet",
 					Got:      fmt.Sprintf("%v with Term 1, %s", request.Kind(), copies),
 					Expected: "a reply that waits for the Save",
 					Found:    "a reply that is sent at once",
@@ -95,7 +99,7 @@ func waitsForTheDisk(r *lab.T) {
 	if len(spy.Sent[*raft.RequestVote](out, 2)) > 0 {
 		spy.Fail(spy.Mismatch{
 			Mistake:  "a candidate asked for votes before its own vote was durable",
-			Had:      "an empty disk that never completes a write",
+			Had:      "an empty disk, which is so slow that no Save is durable yet",
 			Got:      "TimerFired for TimerElection",
 			Expected: "a RequestVote that waits for the Save",
 			Found:    "a RequestVote that is sent at once",

@@ -67,13 +67,13 @@ func sendsAllSaved(r *lab.T) {
 	m.Require(asks, fmt.Sprintf("a RequestVote with Term %d to S2", term), "no such request that is ready to be sent")
 
 	p = spy.Fresh(r.Code.Raft)
-	m = afterOneSaved(p, had, "TimerFired for TimerElection, a RequestVote with Term 2", electionTimeout, spy.From(2, &raft.RequestVote{Term: 2}))
+	m = afterOneSaved(p, had, "TimerFired for TimerElection, and a RequestVote with Term 2", electionTimeout, spy.From(2, &raft.RequestVote{Term: 2}))
 	m.Require(sent(p).Granted(2), "a vote for S2", "no such reply that is ready to be sent")
 
 	p = spy.Fresh(r.Code.Raft)
 	first := &raft.AppendEntries{Term: 1, Entries: spy.Log(1)}
 	second := &raft.AppendEntries{Term: 1, PrevIndex: 1, PrevTerm: 1, Entries: spy.Log(1, 1)[1:]}
-	m = afterOneSaved(p, had, "AppendEntries with entry 1, another with entry 2", spy.From(2, first), spy.From(2, second))
+	m = afterOneSaved(p, had, "an AppendEntries with entry 1, and another with entry 2", spy.From(2, first), spy.From(2, second))
 	p.FireOtherTimers() // a follower may batch its replies
 	m.Require(sent(p).Acknowledged(2, 2), "a reply with Success and Index 2", "no such reply that is ready to be sent")
 

@@ -32,16 +32,16 @@ func checks() []lab.Test {
 		ladder.Check("restores-log", "a confirmed write survives a crash of all servers", restoresLog, "clients 1"),
 		ladder.Check("applies-durable", "a single server applies an entry only when it is durable", appliesWhenDurable),
 		ladder.Check("leads-durable", "a single server leads only when its vote is durable", leadsWhenDurable),
-		ladder.Check("counts-all-saved", "a single server counts all saves that one Saved reports", countsAllSaved),
-		ladder.Check("sends-all-saved", "a Saved also releases the messages and commits that wait for earlier saves", sendsAllSaved),
-		ladder.Check("rests", "a Saved that changes nothing causes no further Save", stopsSavingAfterVote),
+		ladder.Check("counts-all-saved", "a single server treats all saves up to a Saved event's Seq as durable", countsAllSaved),
+		ladder.Check("sends-all-saved", "after a Saved, messages and commits no longer wait for earlier saves either", sendsAllSaved),
+		ladder.Check("rests", "a server does not save again after a Saved event that changes nothing", stopsSavingAfterVote),
 		ladder.Check("names-last-save", "each message waits for exactly the last Save", namesLastSave),
 		ladder.Check("saves-each-change", "after each event, a follower's or leader's log on disk matches its log in memory", savesLogInEachRole),
 		ladder.Check("starts-from-disk", "a restarted server begins with its term, its vote and its log, and can lead", startsFromDisk),
-		ladder.Check("saves-each-term", "a server saves a newer term, whichever message brings it", savesEachTerm),
+		ladder.Check("saves-each-term", "a server saves a newer term that it sees in any kind of message", savesEachTerm),
 		ladder.Check("own-match-anew", "a leader counts only its durable entries, even when it is re-elected", countsOnlyDurable),
-		ladder.Check("state-saves", "Clone and AppendState cover the number of saves", savesInState),
-		ladder.Check("state-writes", "Clone and AppendState cover the saves in progress", writesInState),
+		ladder.Check("state-saves", "Clone and AppendState include the number of saves", savesInState),
+		ladder.Check("state-writes", "Clone and AppendState include the saves in progress", writesInState),
 
 		// These parts of graded tests double as checks, so that earlier steps can use them and later exercises rerun
 		// them.

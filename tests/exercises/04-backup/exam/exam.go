@@ -40,7 +40,7 @@ func Exercise() lab.Exercise {
 			},
 			{
 				Name: "many-terms", Points: 4, Section: "§5.3", Config: manyClients,
-				What: "a server that repeatedly leads and leaves uncommitted entries has its log repaired in a few messages each time",
+				What: "a server is left with uncommitted entries each time it leads, and each time a few messages repair its log",
 				Play: lab.Steps(manyTerms),
 			},
 			{
@@ -50,7 +50,7 @@ func Exercise() lab.Exercise {
 			},
 			{
 				Name: "hints", Points: 3, Section: "§5.3", Seeds: 1,
-				What: "a refusal names the conflicting term and its first index, or the end of a short log",
+				What: "a refusal reports the conflicting term and that term's first index, or where a short log ends",
 				Play: lab.Steps(reportsConflict),
 			},
 			{

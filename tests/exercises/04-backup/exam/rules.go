@@ -87,7 +87,7 @@ func reportsConflict(r *lab.T) {
 				Got:      request,
 				Expected: fmt.Sprintf("Index %d", want.Index),
 				Found:    fmt.Sprintf("Index %d", got.Index),
-				Rule:     "In a refusal, Index must repeat PrevIndex, so that the leader knows which attempt was refused.",
+				Rule:     "In a refusal, Index must repeat PrevIndex, so that the leader knows which AppendEntries was refused.",
 			})
 		}
 	}
@@ -194,7 +194,7 @@ func lateRefusal(r *lab.T) {
 				Got:      "all the votes, and then replies from a follower whose log has the terms 1 1 2",
 				Expected: "all the leader's entries on the follower",
 				Found:    "that the follower never got them all",
-				Rule:     "Whenever a follower refuses the latest attempt, the leader must lower nextIndex and try again, until the follower has the leader's whole log.",
+				Rule:     "Whenever a follower refuses the latest AppendEntries, the leader must lower nextIndex and try again, until the follower has the leader's whole log.",
 			})
 		}
 		reply := log.reply(m)

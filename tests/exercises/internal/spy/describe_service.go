@@ -23,7 +23,7 @@ func describeServerEvent(ev kv.ServerEvent) string {
 	case *kv.Restored:
 		return fmt.Sprintf("Restored with Index %d", ev.Index)
 	case *kv.Applied:
-		text := "Applied with " + describeEntries(ev.Entries)
+		text := "an Applied event with " + describeEntries(ev.Entries)
 		if len(ev.Entries) == 1 && ev.Entries[0].Kind == raft.EntryCommand {
 			text += ": " + describeData(ev.Entries[0].Data)
 		}

@@ -102,10 +102,10 @@ var followerCases = []followerCase{
 // followerRules holds each lesson's rule, as worded in reports.
 var followerRules = map[Lesson]string{
 	Storing:   "A follower must append the entries that it lacks, and skip those that it already has.",
-	Commits:   "After storing the entries, a follower must update its commit index from Commit. Its commit index must never go beyond its last index, and must never decrease.",
-	Refusals:  "Unless its log has the term PrevTerm at PrevIndex, a follower must store nothing and commit nothing.",
+	Commits:   "After storing the entries, a follower must update its commit index from the request's Commit field. Its commit index must never go beyond its last index, and must never decrease.",
+	Refusals:  "If a follower's log doesn't have the term PrevTerm at PrevIndex, the follower must not store or commit any entries.",
 	Conflicts: "When it finds a conflict, a follower must remove its own entry and all later ones, and append the leader's entries. It must keep the entries before the conflict.",
-	Confirmed: "A follower must raise its commit index to Commit, but not beyond PrevIndex plus the number of entries in the message.",
+	Confirmed: "A follower must raise its commit index to the request's Commit field, but not beyond PrevIndex plus the number of entries in the message.",
 }
 
 // ExpectFollower checks how a follower handles AppendEntries, up to and including the given lesson.
@@ -178,14 +178,14 @@ func (c followerCase) checkReply(out *Effects, m Mismatch, taught Lesson) {
 	}
 
 	m.Mistake = "a follower gave the wrong reply to an AppendEntries"
-	m.Rule = "A follower must send one reply, with its own term. With Success, Index must be PrevIndex plus the number of entries. If the follower has no matching entry at PrevIndex, it must refuse, with Index equal to PrevIndex."
+	m.Rule = "A follower must send one reply, with its own term. If Success is true, Index must be PrevIndex plus the number of entries. If the follower has no matching entry at PrevIndex, it must refuse, with Index equal to PrevIndex."
 	replies := Sent[*raft.AppendEntriesReply](out, 3)
 	m.Require(len(replies) == 1, "one reply", fmt.Sprintf("%d replies", len(replies)))
 	reply := replies[0]
 	m.Compare("a reply", Is("Term", reply.Term, 6), Is("Success", reply.Success, accepts), Is("Index", reply.Index, index))
 
 	if taught >= Backup && !accepts {
-		m.Rule = "In a refusal, ConflictTerm must be the follower's term at PrevIndex, and ConflictIndex the first index with that term. If the follower's log is too short, they must be 0 and its last index plus 1."
+		m.Rule = "In a refusal, ConflictTerm must be the follower's term at PrevIndex, and ConflictIndex the first index with that term. If the follower's log is too short, ConflictTerm must be 0, and ConflictIndex must be the last index plus 1."
 		m.Compare("a refusal", Is("ConflictTerm", reply.ConflictTerm, c.wantConflictTerm), Is("ConflictIndex", reply.ConflictIndex, c.wantConflictIndex))
 	}
 }

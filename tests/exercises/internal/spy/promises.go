@@ -109,7 +109,7 @@ func (c repairCase) check(p *Probe, m Mismatch, step func()) {
 		}
 		if c.taught >= Saving && reply.Index > logOnDisk(p.diskAfter(max(s.After, p.durable))).commonPrefix(c.log) {
 			m.Mistake = "a follower acknowledged entries that a crash would lose"
-			m.Rule = "The leader will count this copy. So an acknowledgement must wait until every entry that it covers is durable, even if an earlier call to Step requested the Save."
+			m.Rule = "The leader will count this copy. So an acknowledgement must wait until all the acknowledged entries are durable, even if an earlier call to Step requested the Save."
 			m.Require(false, fmt.Sprintf("a reply that waits until index %d is on the disk", reply.Index), "a reply that is sent earlier")
 		}
 	}

@@ -182,7 +182,7 @@ func TestTheReasonWhyAClusterGivesNoResult(t *testing.T) {
 	for want, answers := range map[string]survey{
 		"no server answers":                       {down, down, down},
 		"only s2 answers, but a majority needs 2": {down, follower, down},
-		"the same --data and --port":              {foreign, follower, down},
+		"set --data to their folder":              {foreign, follower, down},
 		"there is no leader":                      {foreign, follower, follower},
 		"s1 leads":                                {leader(1, 5), follower, leader(3, 4)},
 	} {

@@ -108,7 +108,7 @@ func (s survey) blocker() string {
 	isForeign := func(reply statusReply) bool { return errors.Is(reply.err, driver.ErrWrongServer) }
 	switch {
 	case !s.hasMajority() && slices.ContainsFunc(s, isForeign):
-		return "different servers are using this cluster's ports, so give every command the same --data and --port"
+		return "different servers are using this cluster's ports. To use those servers, set --data to their folder. To run a separate cluster, choose another --port"
 	case len(running) == 0:
 		return "no server answers, so start the servers, or check --port"
 	case !s.hasMajority():
