@@ -82,7 +82,7 @@ func (b *builder) gradeLab(ctx context.Context, o Options, labTask *task) ([]lab
 	}
 	if borrowsRaft(tree) {
 		labTask.ungradedTests = mitlab.NamesOf(labTests(labTask.name))
-		return labResults(labTask.name, "the submission has no Raft with the function Make, and the lab around its folder isn't the student's"), nil
+		return labResults(labTask.name, "the submission has no Raft with the function Make, and the lab that contains the submission's folder isn't the student's work"), nil
 	}
 	if labTask.name == serviceExercise && !tree.Service().Written {
 		labTask.isUntouched = true

@@ -104,7 +104,7 @@ func TestACellWithoutASubmissionIsExplained(t *testing.T) {
 	var said strings.Builder
 	review{all: all, roster: rosterOf(t, table, gradebook.Columns{}, all...)}.write(&said)
 	expectParts(t, oneLine(said.String()), []string{
-		"stays blank. Canvas leaves a blank out of the student's total", `must count: "Ross" (102) excused`, `as they are: "Wu" (103): the cell says "EX"`,
+		"stays blank. Canvas ignores a blank cell in the student's total", `must count: "Ross" (102) excused`, `as they are: "Wu" (103): the cell says "EX"`,
 	}, []string{"Lee"})
 }
 

@@ -187,7 +187,7 @@ func restoresSnapshot(r *lab.T) {
 func lateEntries(r *lab.T) {
 	p, _ := compactedFollower(r)
 	p.Situation = "with a snapshot up to index 3, and entries 4 and 5"
-	p.PanicRule = "The entries up to index 3 are gone, so the follower can't look up their terms. They are committed, so the follower must let the consistency check pass, and skip them."
+	p.PanicRule = "The entries up to index 3 are gone, so the follower can't look up their terms. These entries are committed, so the follower must skip them, and let the consistency check pass."
 	p.Deliver(2, &raft.AppendEntries{Term: 3, PrevIndex: 1, PrevTerm: 1, Entries: spy.Log(1, 1, 2, 2, 3)[1:], Commit: 4})
 	if !p.HasLog(2, 3) {
 		spy.Fail(spy.Mismatch{

@@ -52,7 +52,7 @@ func Exercise() lab.Exercise {
 			},
 			{
 				Name: "old-snapshots", Points: 3, Section: "Figure 13", Config: unreliable, Seeds: 4,
-				What: "late or duplicate snapshots and appends don't take a server back to an earlier state",
+				What: "late or duplicate InstallSnapshot and AppendEntries messages don't take a server back to an earlier state",
 				Play: lab.Steps(oldSnapshots),
 			},
 			{
@@ -72,7 +72,7 @@ func Exercise() lab.Exercise {
 			},
 			{
 				Name: "snapshot-terms", Points: 1, Section: "§5.1, Figure 13", Seeds: 1,
-				What: "a snapshot stands for its last entry, counts as a message from the leader, and is refused if its term is old",
+				What: "a snapshot keeps the index and term of its last entry, and a server checks an InstallSnapshot's term and follows its sender, as for AppendEntries",
 				Play: lab.Steps(snapshotTerms),
 			},
 			{

@@ -23,7 +23,7 @@ func sendSampleSnapshot(p *spy.Probe) {
 func compactedOrigin(r *lab.T) spy.Origin { return afterCompaction(spy.WithoutSnapshot(r.Code.Raft)) }
 
 func afterCompaction(origin spy.Origin) spy.Origin {
-	return spy.Origin{Had: "with the first two compacted into a snapshot", Begin: func() *spy.Probe {
+	return spy.Origin{Had: "with the first two entries compacted into a snapshot", Begin: func() *spy.Probe {
 		p := origin.Begin()
 		if p.Applied() == 2 { // a service can only compact applied entries
 			p.Step(&raft.Compact{Index: 2, State: []byte(serviceState)})
@@ -42,7 +42,7 @@ func rulesAfterCompact(r *lab.T) { expectEarlierRules(compactedOrigin(r)) }
 
 // rulesAfterRestart retests a server that restarted from a snapshot.
 func rulesAfterRestart(r *lab.T) {
-	expectEarlierRules(spy.Origin{Had: "with the first two restored from a snapshot after a restart", Begin: func() *spy.Probe {
+	expectEarlierRules(spy.Origin{Had: "with the first two entries restored from a snapshot after a restart", Begin: func() *spy.Probe {
 		s := sampleSnapshot()
 		p := spy.Started(r.Code.Raft, raft.Start{
 			ID: 1, Servers: s.Config.Voters, State: raft.HardState{Term: spy.SampleTerm}, Snapshot: s, Log: spy.SampleLog()[2:],
@@ -57,7 +57,7 @@ func rulesAfterSkipping(r *lab.T) { spy.ExpectFollower(compactedOrigin(r), spy.B
 
 // rulesAfterInstall retests a server that installed a snapshot over an empty log.
 func rulesAfterInstall(r *lab.T) {
-	expectEarlierRules(spy.Origin{Had: "with the first two received as a snapshot", Begin: func() *spy.Probe {
+	expectEarlierRules(spy.Origin{Had: "with the first two entries received as a snapshot", Begin: func() *spy.Probe {
 		p := spy.Fresh(r.Code.Raft)
 		sendSampleSnapshot(p)
 		expectSampleSnapshot(p, spy.Mismatch{Had: "an empty log", Got: "InstallSnapshot with LastIndex 2 and LastTerm 2"})
@@ -67,7 +67,7 @@ func rulesAfterInstall(r *lab.T) {
 }
 
 func matchedOrigin(r *lab.T) spy.Origin {
-	return spy.Origin{Had: "and then a snapshot of the first two", Begin: func() *spy.Probe {
+	return spy.Origin{Had: "and then a snapshot of the first two entries", Begin: func() *spy.Probe {
 		p := spy.Fresh(r.Code.Raft)
 		p.DeliverAndWait(2, &raft.AppendEntries{Term: spy.SampleTerm, Entries: spy.SampleLog()})
 		sendSampleSnapshot(p)

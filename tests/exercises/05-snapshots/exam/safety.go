@@ -13,10 +13,10 @@ import (
 // snapshotOrigins returns a follower for each way of getting a snapshot.
 func snapshotOrigins(r *lab.T) []spy.Origin {
 	compacted := compactedOrigin(r)
-	restarted := spy.Origin{Had: "with the first two restored from a snapshot after a restart", Begin: func() *spy.Probe {
+	restarted := spy.Origin{Had: "with the first two entries restored from a snapshot after a restart", Begin: func() *spy.Probe {
 		return spy.Started(r.Code.Raft, compacted.Begin().Disk())
 	}}
-	installed := spy.Origin{Had: "with the first two received as a snapshot", Begin: func() *spy.Probe {
+	installed := spy.Origin{Had: "with the first two entries received as a snapshot", Begin: func() *spy.Probe {
 		p := spy.Fresh(r.Code.Raft)
 		sendSampleSnapshot(p)
 		p.DeliverAndWait(2, &raft.AppendEntries{Term: spy.SampleTerm, PrevIndex: 2, PrevTerm: 2, Entries: spy.SampleLog()[2:], Commit: 2})
@@ -39,7 +39,7 @@ func passesSnapshotOn(r *lab.T) {
 			Mistake: "a leader sent an InstallSnapshot that doesn't match its snapshot",
 			Had:     "six entries, " + origin.Had,
 			Got:     "the votes of a majority, and a refusal from S2, whose log is empty",
-			Rule:    "The follower will replace its whole state with this snapshot. So a server must keep its snapshot's index, term and Data, however it got that snapshot.",
+			Rule:    "The follower will replace its whole state with this snapshot. So a server must keep its snapshot's index, term and Data, no matter where that snapshot came from.",
 		}
 		p := origin.Begin()
 		p.Replicate(2, 0, p.Elect(), func(out *spy.Effects, acknowledged raft.Index) bool {
@@ -88,7 +88,7 @@ func compactsAtGivenIndex(r *lab.T) {
 	}
 	m := spy.Mismatch{Had: "six entries, with the first two applied", Got: "Compact for index 1"}
 	m.Mistake = "a server would restart with a wrong state after a Compact"
-	m.Rule = "The state in a Compact belongs to the Compact's index. So the snapshot must have that index, and all later entries must stay on disk."
+	m.Rule = "The state in a Compact is the service's state at the Compact's index. So the snapshot must have that index, and all later entries must stay on disk."
 	m.Compare("a disk", spy.Is("a snapshot up to index", disk.Snapshot.Index, 1), spy.Is("a log of length", len(disk.Log), 5))
 }
 

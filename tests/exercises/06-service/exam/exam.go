@@ -49,12 +49,12 @@ func Exercise() lab.Exercise {
 			},
 			{
 				Name: "not-before-commit", Points: 3, Config: size(3, 2), Section: "§8", Machine: "server",
-				What: "a leader that can't reach a majority confirms no write",
+				What: "a leader that can't reach a majority doesn't tell a client that a write succeeded",
 				Play: lab.Steps(notBeforeCommit),
 			},
 			{
 				Name: "another-entry", Points: 3, Config: size(3, 2), Section: "§8",
-				What: "a client gets no success reply for an entry that another leader replaced",
+				What: "a client doesn't get an OK reply if another leader replaced its request's entry",
 				Play: lab.Steps(overwrittenGet),
 			},
 			{
@@ -77,7 +77,7 @@ func Exercise() lab.Exercise {
 			},
 			{
 				Name: "log-limit", Points: 1, Section: "§7", Config: compacting, Seeds: 1, Machine: "server",
-				What: "a server offers its state once every LogLimit bytes, and knows the index of a restored state",
+				What: "a server offers its state each time it has applied LogLimit bytes, and sets its applied index when it restores a state",
 				Play: lab.Steps(logLimit),
 			},
 			{

@@ -186,7 +186,7 @@ func forwardsRefusal(r *lab.T) {
 	}
 	m.Mistake = "a server did not pass a refusal on to its client"
 	m.Expected = fmt.Sprintf("a reply with Client 1, Seq 1 and the Status %q", kv.NotLeader)
-	m.Rule = "A server must pass the refusal on. Otherwise the client waits for a full timeout at every server that isn't the leader."
+	m.Rule = "A server must pass the refusal on to the client. Otherwise the client waits for a full timeout at every server that isn't the leader."
 	spy.Fail(m)
 }
 

@@ -15,7 +15,7 @@ import (
 
 var appendA = kv.Op{Kind: kv.Append, Key: "x", Value: "a"}
 
-const duplicateRule = "A write is a duplicate only if the session table already has its sequence number, or a higher one, for its client. A server must skip a duplicate and set Duplicate. It must perform every other write."
+const duplicateRule = "A write is a duplicate only if its sequence number is less than or equal to its client's number in the session table. A server must skip a duplicate, and set the field Duplicate in Performed. The server must perform all other writes."
 
 // expectAppends applies commands, which must each append "a", and checks that only exact duplicates are skipped.
 func expectAppends(r *lab.T, mistake string, commands ...kv.Command) {
@@ -82,7 +82,7 @@ func restoresTable(r *lab.T) {
 		return // exercise 6 reports this
 	}
 
-	const rule = "The session table is part of the state. So a server must encode it along with its values, and replace both on Restored."
+	const rule = "The session table is part of the state. So a server must encode the table along with the values, and replace the table and the values on Restored."
 	s := spy.FreshService(r.Code.Server, logLimit)
 	s.Restore(leader.Offers[len(leader.Offers)-1])
 	s.PanicRule = "The server has just restored its state. " + rule

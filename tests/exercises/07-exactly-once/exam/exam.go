@@ -48,7 +48,7 @@ func Exercise() lab.Exercise {
 			},
 			{
 				Name: "after-a-crash", Points: 3, Config: size(3, 1), Section: "§8",
-				What: "an operation that took effect before a crash is not repeated after it",
+				What: "an operation that took effect before a crash is not repeated after the restart",
 				Play: lab.Steps(afterACrash),
 			},
 			{

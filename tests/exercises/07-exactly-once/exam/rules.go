@@ -49,7 +49,7 @@ func oldEntries(r *lab.T) {
 			spy.Fail(spy.Mismatch{
 				Mistake:  "a server performed an old operation again",
 				Had:      `a client whose operations 1 to 4 are: Get x, Put "a", Append "b" and Append "c"`,
-				Got:      fmt.Sprintf("entries with these operations, in the order %v", log[:i+1]),
+				Got:      fmt.Sprintf("entries with these operation numbers, in this order: %v", log[:i+1]),
 				Expected: `the value "abc" for key x`,
 				Found:    fmt.Sprintf("the value %q", value),
 				Rule:     skipsOldWrites + ".",

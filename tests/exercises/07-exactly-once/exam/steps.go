@@ -26,8 +26,8 @@ func checks() []lab.Test {
 		ladder.Check("clones-table", "a server and its clone do not share their session table", servicetest.ExpectIndependentState),
 		ladder.Check("restores-table", "a server that starts from a snapshot skips a retry", restoresTable),
 		ladder.Check("new-commands", "a server performs each new command from each client", performsNewCommands),
-		ladder.Check("skips-repetition", "a server skips a repeated write, reports it, and still replies", skipsDuplicate),
-		ladder.Check("state-table", "Clone and AppendState cover the session table", tableInState),
+		ladder.Check("skips-repetition", "a server skips a repeated write, reports it in Performed, and still replies to the client", skipsDuplicate),
+		ladder.Check("state-table", "Clone and AppendState include the session table", tableInState),
 
 		// These are parts of graded tests.
 		ladder.Check("repeated-get", "the reply to a repeated Get carries the value", repeatedGet),

@@ -67,7 +67,7 @@ func confirmsEachRead(r *lab.T) {
 
 	for id := raft.ID(2); id <= 4; id++ {
 		p.Deliver(id, reply)
-		m.Got = fmt.Sprintf("two reads, and then replies to its latest request from each follower up to S%d", id)
+		m.Got = fmt.Sprintf("two reads, and then replies from each follower up to S%d, which answered its latest AppendEntries", id)
 		for _, h := range []raft.Handle{first, second} {
 			if id == 2 {
 				p.ExpectAnswers(m, h)
@@ -104,7 +104,7 @@ func losesReadsOnce(r *lab.T) {
 	p.LeadBriefly()
 
 	m := spy.Mismatch{
-		Mistake: "a leader that stepped down gave a read the wrong answers",
+		Mistake: "a leader that stepped down did not answer each pending read exactly once with Lost",
 		Had:     "won term 1, and had two pending reads",
 		Got:     "a heartbeat from term 2, after which it won term 3 and stepped down again",
 		Rule:    "A leader that steps down must answer each pending read with Lost, and then clear its list of reads.",
@@ -136,7 +136,7 @@ func numbersRounds(r *lab.T) {
 	m.Require(second.Round > first.Round, "a higher Round in the AppendEntries after the second read", fmt.Sprintf("Round %d, and then Round %d", first.Round, second.Round))
 
 	p.Deliver(2, first)
-	m.Got += ", and S2's reply to the AppendEntries that it sent between them"
+	m.Got += ", and S2's reply to the AppendEntries that was sent between the two reads"
 	p.ExpectAnswers(m, spy.Handle, raft.Done)
 	p.ExpectAnswers(m, spy.Handle+1)
 }

@@ -36,12 +36,12 @@ func Exercise() lab.Exercise {
 			},
 			{
 				Name: "old-leader", Points: 3, Config: size(5, 2), Section: "§8",
-				What: "a replaced leader answers no Get, even before it learns that it was replaced",
+				What: "an old leader doesn't return a value for a Get, even if it doesn't know about the new leader yet",
 				Play: lab.Steps(oldLeader),
 			},
 			{
 				Name: "new-leader", Points: 3, Config: size(3, 3), Section: "§8", Seeds: 6,
-				What: "a leader answers no Get before it has committed an entry from its own term",
+				What: "a leader doesn't answer a Get until it has committed an entry from its own term",
 				Play: lab.Steps(newLeader),
 			},
 			{
@@ -56,12 +56,12 @@ func Exercise() lab.Exercise {
 			},
 			{
 				Name: "own-term", Points: 2, Section: "§8", Config: fixedLatency,
-				What: "a new leader waits for a commit in its term, even if a lagging follower has confirmed the read",
+				What: "a new leader commits an entry from its own term before it answers a read, even if a lagging follower has confirmed that read",
 				Play: lab.Steps(ownTerm),
 			},
 			{
 				Name: "confirms-again", Points: 2, Section: "dissertation 6.4", Config: fixedLatency,
-				What: "a reply confirms only the reads that arrived before its request was sent",
+				What: "a follower's reply confirms only the reads that arrived before the leader sent the request",
 				Play: lab.Steps(confirmsAgain),
 			},
 			{

@@ -168,7 +168,7 @@ func oldRound(r *lab.T) {
 				Got:      fmt.Sprintf("a late AppendEntries with Term 1 and Round %d", round),
 				Expected: "a refusal without that Round",
 				Found:    fmt.Sprintf("a refusal with Round %d", round),
-				Rule:     "The sender is now the leader of term 3. If its counter has started again, as it does after a restart, it could mistake the old Round for a confirmation of a new read. So this refusal must not copy Round.",
+				Rule:     "The sender is now the leader of term 3. If its round counter was reset, for example by a restart, the sender could mistake the old Round for a confirmation of a new read. So this refusal must not copy Round.",
 			})
 		}
 	}

@@ -74,7 +74,7 @@ func commitConfirmsNoRead(r *lab.T) {
 		Mistake: "a leader confirmed a read with a reply to an earlier message",
 		Had:     "just become leader, and sent its no-op",
 		Got:     "a Read, and then only the late acknowledgement of that no-op",
-		Rule:    "A newer leader may have been elected since S2 replied. So even if a reply commits an entry, it may confirm a read only if it answers a message that was sent after the read arrived.",
+		Rule:    "A newer leader may have been elected since S2 replied. So a reply may confirm a read only if it answers a message that was sent after the read arrived. This holds even for a reply that lets the leader commit an entry.",
 	}
 	m.Require(!p.Deliver(2, spy.Reply(request, 0)).Answered(spy.Handle, raft.Done), "no answer yet", "the answer Done")
 }
@@ -89,7 +89,7 @@ func inventsNoRound(r *lab.T) {
 		Mistake: "a follower confirmed a round that its leader had not started",
 		Had:     "seen higher rounds in terms 1 and 2",
 		Got:     "AppendEntries with Term 3 and Round 1",
-		Rule:    "This reply could confirm reads that arrive after it was sent. So a follower must copy Round from the request that it is answering.",
+		Rule:    "If Round is too high, the leader may count this reply for a read that arrives later, and return a stale value. So a follower must copy Round from the request that it is answering.",
 	}
 	for _, reply := range spy.Sent[*raft.AppendEntriesReply](p.DeliverAndWait(3, &raft.AppendEntries{Term: 3, Round: 1}), 3) {
 		m.Require(reply.Round <= 1, "a reply with Round 1", fmt.Sprintf("Round %d", reply.Round))

@@ -33,16 +33,16 @@ func checks() []lab.Test {
 		ladder.Check("answers-read", "a leader answers a read once, with its commit index", answersRead),
 		ladder.Check("confirms-each-read", "each pending read is answered once, as soon as a majority has confirmed it", confirmsEachRead),
 		ladder.Check("loses-reads-once", "each pending read gets the answer Lost only once", losesReadsOnce),
-		ladder.Check("numbers-rounds", "each read begins a new round, and a reply confirms the reads up to its round", numbersRounds),
+		ladder.Check("numbers-rounds", "each read begins a new round, and a reply confirms only the reads of its own round and earlier rounds", numbersRounds),
 		ladder.Check("repeats-round", "a follower copies a request's Round, even if the consistency check fails", echoesRound),
 		ladder.Check("after-no-op", "a leader answers reads once its no-op is committed", readsAfterNoOp),
-		ladder.Check("state-reads", "Clone and AppendState cover the pending reads", readsInState),
-		ladder.Check("state-round", "Clone and AppendState cover the round counter", roundInState),
+		ladder.Check("state-reads", "Clone and AppendState include the pending reads", readsInState),
+		ladder.Check("state-round", "Clone and AppendState include the round counter", roundInState),
 
 		// These parts of graded tests double as checks, so that the next exercise reruns them.
 		ladder.Check("read-lost", "a leader that steps down answers its pending reads with Lost", refusesUnlessLeader, cluster...),
 		ladder.Check("later-messages", "a reply to a message sent before a read doesn't confirm that read", earlierMessages),
 		ladder.Check("no-old-round", "a follower doesn't copy Round when it refuses a request from an earlier term", oldRound, cluster...),
-		ladder.Check("waits-for-commit", "a new leader answers no read before a commit in its term", waitsForCommit),
+		ladder.Check("waits-for-commit", "a new leader doesn't answer reads until it has committed an entry from its own term", waitsForCommit),
 	}
 }

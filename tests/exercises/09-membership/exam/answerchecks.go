@@ -47,7 +47,7 @@ func addsServerAgain(r *lab.T) {
 // endsChangeOnce checks that an accepted change gets exactly one of Done and Lost.
 func endsChangeOnce(r *lab.T) {
 	m := spy.Mismatch{
-		Mistake: "a leader gave an accepted change the wrong answers",
+		Mistake: "a leader did not answer an accepted change correctly",
 		Had:     "accepted a change that adds the learner S4",
 		Rule:    "After Accepted, a leader must answer a change exactly once more: Done when the change is committed, or Lost if the leader steps down first.",
 	}
@@ -110,7 +110,7 @@ func changesOneVoter(r *lab.T) {
 func postponesChanges(r *lab.T) {
 	m := spy.Mismatch{
 		Had:  "just become leader, and had committed no entry from its term yet",
-		Rule: "A leader must answer Busy and append nothing until it has committed both an entry from its own term and its latest configuration. After that, it must accept a request to add or remove a learner.",
+		Rule: "A leader must answer Busy and append nothing until it has committed both an entry from its own term and its latest configuration. After these commits, the leader must accept a request to add or remove a learner.",
 	}
 	p := spy.Fresh(r.Code.Raft)
 	p.Elect()

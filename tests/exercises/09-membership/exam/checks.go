@@ -27,7 +27,7 @@ func expectConfig(p *spy.Probe, want raft.Config, index raft.Index, m spy.Mismat
 	m.Mistake = "a server did not report the configuration that it should be using"
 	m.Expected = describeConfig(want, index)
 	m.Found = describeConfig(st.Config, st.ConfigIndex)
-	m.Rule = "A server must use the latest configuration in its log, committed or not, and stop using it if that entry is removed. If the log has none, the snapshot's configuration applies (from step 10 on), or else the original servers. Inspect must report the result in st.Config and st.ConfigIndex."
+	m.Rule = "A server must use the latest configuration in its log, committed or not, and stop using it if that entry is removed. If the log has no configuration, the server must use its snapshot's configuration (from step 10 on). Without a snapshot, the voters are the original servers. Inspect must report the result in st.Config and st.ConfigIndex."
 	spy.Fail(m)
 }
 
@@ -76,7 +76,7 @@ func appendsChange(r *lab.T) {
 	sent := requestChange(p, withS4)
 	m := spy.Mismatch{Had: "been the leader of S1, S2 and S3, with one entry", Got: "ChangeMembership that adds the learner S4"}
 	expectConfig(p, withS4, 2, m)
-	m.Mistake = "a leader named the wrong entry in its answer"
+	m.Mistake = "a leader put the wrong index or term into its answer"
 	m.Rule = "A leader must answer a change with Accepted, and with the new entry's index and term."
 	answer := p.ExpectAnswers(m, spy.Handle, raft.Accepted)
 	m.Compare("an Answer", spy.Is("Index", answer.Index, 2), spy.Is("Term", answer.Term, 1))

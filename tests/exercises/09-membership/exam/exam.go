@@ -51,7 +51,7 @@ func Exercise() lab.Exercise {
 			},
 			{
 				Name: "one-at-a-time", Points: 3, Config: size(4, 2), Section: "dissertation 4.1", Seeds: 4,
-				What: "a change waits until the previous change and an entry from the leader's term are committed",
+				What: "a leader accepts a change only after it has committed the previous change, and an entry from its own term",
 				Play: lab.Steps(oneAtATime),
 			},
 			{
@@ -81,17 +81,17 @@ func Exercise() lab.Exercise {
 			},
 			{
 				Name: "answers", Points: 1, Section: "dissertation 4.1", Config: size(3, 1), Seeds: 1,
-				What: "a change is answered with NotLeader, Busy, or Accepted and then Done or Lost",
+				What: "a server answers a change with NotLeader, Busy or Accepted; after Accepted, it answers again with Done or Lost",
 				Play: lab.Steps(answersChanges),
 			},
 			{
 				Name: "returns", Points: 1, Section: "dissertation 4.1", Config: size(3, 1), Seeds: 1,
-				What: "a server returns to the previous configuration if its latest is overwritten",
+				What: "a server returns to the previous configuration if the latest configuration entry is overwritten",
 				Play: lab.Steps(revertsConfig),
 			},
 			{
 				Name: "in-snapshots", Points: 2, Section: "§7, dissertation 4.1", Config: compacting,
-				What: "a snapshot holds the configuration at its index, and passes it on to a follower",
+				What: "a snapshot holds the configuration that was in effect at its index, and a follower that installs the snapshot uses that configuration",
 				Play: lab.Steps(inSnapshots),
 			},
 			lab.Sound(1, size(3, 2), "add s4", "load append 1", "promote s4", "remove s1"),
@@ -121,7 +121,7 @@ func awaitConfig(r *lab.T, voters, learners []raft.ID) {
 		case !slices.Equal(s.Config.Voters, voters) || !slices.Equal(s.Config.Learners, learners):
 			return fmt.Sprintf("the leader %v has the configuration %q", l, s.Config.String())
 		case s.ConfigIndex > s.Commit:
-			return fmt.Sprintf("the leader %v has it at index %d, and its commit index is only %d", l, s.ConfigIndex, s.Commit)
+			return fmt.Sprintf("the leader %v has that configuration at index %d, and its commit index is only %d", l, s.ConfigIndex, s.Commit)
 		}
 		return ""
 	})
@@ -197,7 +197,7 @@ func removeFollower(r *lab.T) {
 	r.Do("append c1 x no.")
 	r.Always(700*time.Millisecond, func() error {
 		if l := r.Leader(); l != raft.None && r.Server(l).Raft.Commit > before {
-			err := fmt.Errorf("%v committed index %d, although one of the two voters %v is down. A majority of two voters needs both, and a removed server must not count", l, r.Server(l).Raft.Commit, left)
+			err := fmt.Errorf("%v committed index %d, although one of the two voters %v is down. With two voters, a majority needs both voters. A leader must not count a removed server", l, r.Server(l).Raft.Commit, left)
 			return lab.AtEntry(l, r.Server(l).Raft.Commit, err)
 		}
 		return nil
@@ -239,7 +239,7 @@ func removedButNeeded(r *lab.T) {
 		r.AtEntry(leader, now).Fatalf("the leader %v was asked to remove itself, but appended no entry: its log still ends at index %d", leader, now)
 	}
 	r.DoAll(fmt.Sprintf("crash %v", leader), "heal", fmt.Sprintf("restart %v", leader))
-	r.Hint("Only the removed server has a log that can win an election. So a server must keep starting elections until it knows that its removal is committed").
+	r.Hint("Only the removed server can win an election, because its log is the most up to date. So a server must keep starting elections until it knows that its removal is committed").
 		Prefix("only %v has the uncommitted entry that removes it, and %s lacks that entry: ", leader, lab.Names(left...)).
 		Ask(1, 2*waitLimit, "append", "x end")
 	awaitConfig(r, left, nil)

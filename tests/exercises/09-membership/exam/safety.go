@@ -160,7 +160,7 @@ func waitsForChange(r *lab.T) {
 	m := spy.Mismatch{
 		Mistake: "a leader treated an unreplicated change as complete",
 		Had:     "appended a command, and then the removal of S3",
-		Got:     "an acknowledgement that covers only the command",
+		Got:     "an acknowledgement of the command, but not of the removal",
 		Rule:    "The next leader may overwrite this change. So until the change is committed, a leader must not answer Done or accept another change.",
 	}
 	m.Require(!p.Total().Answered(spy.Handle, raft.Done), "no second answer yet", "the answer Done")

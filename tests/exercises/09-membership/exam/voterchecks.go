@@ -87,7 +87,7 @@ func ignoresOwnCopy(r *lab.T) {
 		Mistake: "a leader that was removing itself did not wait for a majority of the new voters",
 		Had:     "been the leader S1, and had appended a configuration with the voters S2 and S3 at index 2",
 		Got:     "an acknowledgement from S2 only",
-		Rule:    "A leader that removes itself must keep leading until that change is committed, but it must not count its own copy.",
+		Rule:    "A leader that removes itself must keep leading until that change is committed, but it must not count its own copy of an entry toward a majority.",
 	}
 	m.Compare("", spy.Is("the commit index", p.Status().Commit, 1), spy.Is("st.Role", p.Status().Role, raft.Leader))
 }
@@ -125,7 +125,7 @@ func learnerKeepsLeader(r *lab.T) {
 		Mistake: "a learner forgot its leader",
 		Had:     "an empty log, as S4",
 		Got:     "AppendEntries from S2, with a committed configuration in which it is a learner",
-		Rule:    "The rule about stepping down applies only to leaders. A follower must record the sender of an AppendEntries from the current term as its leader, even if the follower isn't a voter.",
+		Rule:    "Only a leader steps down when it is no longer a voter. A follower must record the sender of an AppendEntries from the current term as its leader, even if the follower isn't a voter.",
 	}
 	m.Compare("", spy.Is("st.Leader", newLearner(r, 2).Status().Leader, 2))
 }
@@ -133,7 +133,7 @@ func learnerKeepsLeader(r *lab.T) {
 // campaignsUntilRemoved checks that a non-voter campaigns only while its removal is uncommitted, without counting its
 // own vote.
 func campaignsUntilRemoved(r *lab.T) {
-	const rule = "A server that isn't a voter must start elections in one case only: it was a voter in the previous configuration, and it doesn't yet know that the latest one is committed. Even then, it must not count its own vote."
+	const rule = "A server that isn't a voter must start elections in one case only: it was a voter in the previous configuration, and it doesn't yet know that the latest configuration is committed. Even then, it must not count its own vote."
 	expectNoElection(followerIn(r, withoutS1), spy.Mismatch{Had: "a committed configuration that removes it", Rule: rule})
 	expectNoElection(newLearner(r, 1), spy.Mismatch{Had: "an uncommitted configuration that adds it as a learner", Rule: rule})
 

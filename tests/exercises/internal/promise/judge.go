@@ -188,7 +188,7 @@ func (c *checker) checkLog(l log, place string) *breach {
 		return keepsEntries.broken(fmt.Sprintf("the entries up to index %d to remain %s", c.kept.last(), place), l.String())
 	}
 	if !c.history.isLeadersLog(l) {
-		return holdsOneLog.broken("all or the first part of some leader's log "+place, l.String())
+		return holdsOneLog.broken("some leader's log, or the beginning of such a log, "+place, l.String())
 	}
 	return nil
 }

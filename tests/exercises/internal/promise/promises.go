@@ -42,12 +42,12 @@ var (
 var (
 	refusesOldLeaders = &promise{
 		mistake:  "a server acknowledged an uncommitted entry in reply to a request from an earlier term",
-		rule:     "The sender may have become leader again with a different log, and would count a copy that doesn't exist. So a server must check a request's term first, even if it already has the entries.",
+		rule:     "The sender may have become leader again with a different log. It would then count a copy that the follower doesn't have. So a server must check a request's term first, even if it already has the entries.",
 		exercise: 1, step: 9,
 	}
 	acknowledgesOnlyMatches = &promise{
 		mistake:  "a follower acknowledged entries that it does not have",
-		rule:     "The leader would count copies that don't exist. So a follower may acknowledge only up to the index at which the request proves that both logs agree.",
+		rule:     "The leader would count copies that don't exist. So a follower may acknowledge an index only if the request proves that its log matches the leader's up to that index.",
 		exercise: 2, step: 7,
 	}
 	keepsEntries = &promise{
@@ -77,12 +77,12 @@ var (
 	}
 	followsCommits = &promise{
 		mistake:  "a server applied something other than the next committed entry",
-		rule:     "Its service would perform different commands than the leader's. So a follower may commit only up to the index at which a request has proved that both logs agree, and it must apply entries in order.",
+		rule:     "This server's service would perform different commands than the leader's service. So a follower may commit an index only if a request has proved that its log matches the leader's up to that index. It must also apply entries in order.",
 		exercise: 2, step: 13,
 	}
 	commitsWithMajority = &promise{
 		mistake:  "a leader committed an entry too early",
-		rule:     "A later leader could still overwrite this entry. So a leader may commit an entry from its current term only once a majority has stored it, and must count only acknowledgements from that term. Entries from earlier terms are committed only together with such an entry.",
+		rule:     "A later leader could still overwrite this entry. So a leader may commit an entry from its current term only after a majority has stored it. The leader must count only acknowledgements from its current term. Entries from earlier terms are committed only together with an entry from the current term.",
 		exercise: 2, step: 15,
 	}
 )
@@ -96,12 +96,12 @@ var (
 	}
 	savesEntries = &promise{
 		mistake:  "a follower acknowledged entries that a crash would lose",
-		rule:     "The leader will count this copy. So an acknowledgement must wait until every entry that it covers is durable, even if an earlier call to Step requested the Save.",
+		rule:     "The leader will count this copy. So an acknowledgement must wait until all the acknowledged entries are durable, even if an earlier call to Step requested the Save.",
 		exercise: 3, step: 3,
 	}
 	labelsSnapshots = &promise{
 		mistake:  "a server's snapshot didn't match the committed entries",
-		rule:     "A snapshot replaces committed entries. So its index, its term and its state must all belong to the last entry that it replaces.",
+		rule:     "A snapshot replaces committed entries. So it must have the index and term of the last entry that it replaces, and the service's state after that entry.",
 		exercise: 5, step: 1,
 	}
 	keepsState = &promise{
@@ -119,7 +119,7 @@ var (
 		exercise: 5, step: 5,
 	}
 	sendsRealChunks = &promise{
-		mistake:  "a leader sent a chunk that isn't part of the snapshot that its message names",
+		mistake:  "a leader sent a chunk that doesn't belong to the snapshot described in the same message",
 		rule:     "A follower could install a corrupt snapshot. So all chunks of a transfer must come from the same snapshot, even if the leader compacts its log in between.",
 		exercise: 5, step: 5,
 	}

@@ -137,7 +137,7 @@ func expectFreshGet(code kv.ServerImplementation, earlier []kv.Command, applied 
 			Got:      fmt.Sprintf("a Get of x (operation %d from C%d), and then %s", get.Seq, reader, update.description),
 			Expected: "no OK reply to that Get yet",
 			Found:    "an OK reply",
-			Rule:     "A new leader may have completed a write before this Get began, without this server knowing. So a server may answer a Get only after it has applied an entry that was proposed after the Get began.",
+			Rule:     "A new leader may have completed a write before this Get began, and this server may not know about that write. So a server may answer a Get only after it has applied an entry that was proposed after the Get began.",
 		})
 	}
 }

@@ -56,7 +56,7 @@ const (
 
 var recoveryPhrases = [...]string{
 	restarts:  ", restarting from each of its snapshots along the way",
-	catchesUp: ", receiving some of these in another server's snapshots",
+	catchesUp: ", receiving some of these operations in another server's snapshots",
 }
 
 // gap is a series of writes between the first operations and their retries.
@@ -134,7 +134,7 @@ func (r *retryRun) play(first, later []kv.Command) {
 		Mistake: "a server did not perform a new operation",
 		Had:     "applied " + r.gap.description + recoveryPhrases[r.mode],
 		Got:     "an entry with a Put of x from a new client",
-		Rule:    "A server must keep a separate sequence number for each client, however many clients there are.",
+		Rule:    "A server must keep a separate sequence number for each client, no matter how many clients there are.",
 	}
 	m.Compare("key x", spy.Is("the value", r.server.Value("x"), lastValue))
 
@@ -219,7 +219,7 @@ func secondEffect(had, got string) spy.Mismatch {
 		Mistake: "a server performed an old operation again",
 		Had:     had,
 		Got:     got,
-		Rule:    "A retry can arrive at any time, and sessions never expire in this exercise. So a server must keep every client's highest sequence number, in its snapshots too. It must skip any write whose number isn't higher than that.",
+		Rule:    "A retry can arrive at any time, and sessions never expire in this exercise. So a server must keep every client's highest sequence number, in its snapshots too. The server must skip any write whose number isn't higher than its client's stored number.",
 	}
 }
 
@@ -242,7 +242,7 @@ func ExpectOneNumber(r *lab.T) {
 			Mistake: "a client changed the sequence number of an operation",
 			Had:     "an outstanding Append whose first try got no reply",
 			Got:     failure.got + " after each later try",
-			Rule:    "The first try may have taken effect. So all tries of an operation must have the same sequence number, however many there are.",
+			Rule:    "The first try may have taken effect. So all tries of an operation must have the same sequence number, no matter how many tries there are.",
 		}
 		c := spy.FreshClient(r.Code.Client)
 		c.Step(&kv.Invoke{Op: kv.Op{Kind: kv.Append, Key: "x", Value: "a"}})

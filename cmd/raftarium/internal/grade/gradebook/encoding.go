@@ -49,7 +49,7 @@ func (t *table) encodingWarning(guessed map[rune]bool) string {
 		return ""
 	}
 
-	return fmt.Sprintf("the table is not in UTF-8, so grade assumed Windows-1252 and read this cell:\n%q\n"+
+	return fmt.Sprintf("the table is not in UTF-8, so raftarium assumed Windows-1252 and read this cell:\n%q\n"+
 		"If this cell is garbled, the upload would garble your comments too.\n"+
 		"In that case, save the table as CSV UTF-8, and grade again.", excerpt(example, slices.IndexFunc(example, isGuessed)))
 }
