@@ -59,7 +59,7 @@ func TestFollowingTheAdviceGivesTheRightAnswer(t *testing.T) {
 		{"c1 0 1 get state -> value\n", "`initial \"state\" \"value\"`", []string{"\n", "\ninitial \"state\" \"value\""}, check.Yes},
 		{"initial x a\nc1 0 4 put x b v1 -> OK", "`initial x a v1`", []string{"x a", "x a v1"}, check.Yes},
 		{"initial y 0\n" + put, "`initial x 0`", []string{"y 0", "x 0"}, check.Yes},
-		{put + "c2 2 3 get X 1", "one spelling", []string{"X", "x"}, check.Yes},
+		{put + "c2 2 3 get X 1", "spell them the same", []string{"X", "x"}, check.Yes},
 		{"client end start op\nc1 1 0 put x 1", "client, start, end", []string{"end start", "start end", "1 0", "0 1"}, check.Yes},
 	} {
 		if got := response(c.text); !strings.Contains(got, c.advice) {

@@ -117,7 +117,7 @@ func resolvePunctuation(h *History, lines []string, options reading) *History {
 		without.noteReading("%s in line %d is read without its punctuation.", quoteExcerpt(place.text), place.line)
 		return without
 	}
-	h.noteReading("%s in line %d is read with its punctuation. If that is intended, put it in quotes.", quoteExcerpt(place.text), place.line)
+	h.noteReading("%s in line %d is read with its punctuation. If the punctuation is part of the value, put the value in quotes.", quoteExcerpt(place.text), place.line)
 	if err == nil {
 		h.alternatives = append(h.alternatives, alternative{without, "without such punctuation,", "If that's what you meant, remove the punctuation."})
 	}

@@ -170,7 +170,7 @@ func (e *explainer) explainMisplacedWrite(get int, c chain, witnesses []witness)
 			continue
 		}
 		if e.Ops[get].precedes(&e.Ops[w]) {
-			return fmt.Sprintf("%s returned before %s began, so it cannot see that write.", e.describe(get), e.describe(w)), otherAnomaly
+			return fmt.Sprintf("%s returned before %s began, so the Get cannot see that write.", e.describe(get), e.describe(w)), otherAnomaly
 		}
 		for _, later := range c[k+1:] {
 			if why := e.whyBefore(later, w, witnesses); why.exists() {

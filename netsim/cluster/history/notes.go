@@ -40,11 +40,11 @@ func (a *Answer) addNotes(limit budget) {
 			map[check.Answer]string{check.Yes: " The history is then linearizable.", check.No: " The answer is then still no."}[verdict])
 	}
 	if slices.ContainsFunc(a.Ops, func(o Op) bool { return o.writesUnknown }) {
-		add("a Put with ? writes an unknown value, which need not depend on an earlier Get. The history is linearizable if any value makes it so. "+
-			"%s stands for that value when no result reveals it.", unknownText)
+		add("a Put with ? writes an unknown value, which need not depend on an earlier Get. The history is linearizable if some choice of that value explains all the results. "+
+			"If no result shows the value, it is written as %s.", unknownText)
 	}
 	if len(a.Results) > 1 {
-		add("each ? is answered separately, so some combinations may be impossible. To test one, replace each ? with a result.")
+		add("each ? is answered separately, so some combinations of the answers may be impossible. To test a combination, replace each ? with a result.")
 	}
 	if slices.ContainsFunc(a.Ops, func(o Op) bool { return o.Kind == VersionedPut && (o.Asked || o.Result == errMaybe) }) {
 		add("as in the MIT labs, a Put that returns ErrMaybe ran between its start and its end. " +

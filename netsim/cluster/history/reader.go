@@ -172,7 +172,7 @@ func checkCharacters(line string, words []word) error {
 	}
 	if isHalfOpen(line) && isTableRow(words) {
 		return errors.New("an interval must include both ends: write [0,2) like `c1 0 1.999 put x 1`. " +
-			"No other time may lie between the old time and the new one")
+			"Make sure that no other time in the history lies between 1.999 and 2")
 	}
 	return nil
 }

@@ -216,10 +216,13 @@ func correctionSentence(h *History, proof []int, results []string) string {
 	for _, i := range proof[:len(proof)-1] {
 		others = append(others, h.describe(i))
 	}
-	given := "any order"
-	if len(others) > 0 {
-		given = "an order that explains " + joinWords(others, "and", 6)
+	given := "In any order"
+	switch {
+	case len(others) > 2:
+		given = fmt.Sprintf("To agree with the other %d results in this contradiction", len(others))
+	case len(others) > 0:
+		given = "To agree with " + joinWords(others, "and", 2)
 	}
-	return fmt.Sprintf(" In %s, %s can return only %s, not %s.",
+	return fmt.Sprintf(" %s, %s can return only %s, not %s.",
 		given, h.describeAs(last, (*Op).invocation), joinWords(results, "or", 6), h.Ops[last].statedResult())
 }

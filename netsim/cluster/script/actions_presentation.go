@@ -140,7 +140,7 @@ func (a Press) check(limits) *Error {
 	case isBlank(a.Label):
 		return &Error{Want: "a button needs a label, like `press Crash S1`"}
 	case n > maxLabel:
-		return &Error{Found: fmt.Sprintf("a label of %d characters", n), Want: fmt.Sprintf("a button has room for %d, like `press Crash S1`", maxLabel), word: "press"}
+		return &Error{Found: fmt.Sprintf("a label of %d characters", n), Want: fmt.Sprintf("a button has room for %d characters, like `press Crash S1`", maxLabel), word: "press"}
 	}
 	return nil
 }

@@ -15,7 +15,7 @@ func TestWrongHideAndPressSayWhatIsValid(t *testing.T) {
 		"show logs":                        "did you mean `hide`?",
 		"press":                            "a label",
 		`press " "`:                        "a button needs a label",
-		"press " + strings.Repeat("ä", 31): "a label of 31 characters, but a button has room for 30",
+		"press " + strings.Repeat("ä", 31): "a label of 31 characters, but a button has room for 30 characters",
 		"when s1 leads press Crash S1":     "`press` cannot wait for a fact",
 	} {
 		if _, err := ParseAction(line); err == nil || !strings.Contains(err.Error(), want) {

@@ -42,7 +42,7 @@ func readGetMethod(args arguments) kv.Reads {
 
 func checkReads(r kv.Reads) *Error {
 	if _, ok := kv.ParseReads(r.String()); !ok {
-		return &Error{Want: "Gets are answered by " + keywords.Quoted(keywords.Reads, "or")}
+		return &Error{Want: "`reads` takes " + keywords.Quoted(keywords.Reads, "or")}
 	}
 	return nil
 }

@@ -272,7 +272,7 @@ duplicate: found "200%", but a percentage can be at most 100%
 without: found "a b", but expected a rule's name, like election-restriction
 workload: found "lots", but a workload is |append|, |mixed| or |none|
 keys: found "0", but a run must have 1 to 10000 keys
-faults: found "pause", but that fault is named already
+faults: found "pause", but that fault is already listed
 heartbeat: found "0s", but it must be from 100us to 1000h
 and 1 more error`
 	if err := c.Check(nil); err == nil || err.Error() != strings.ReplaceAll(want, "|", "`") {

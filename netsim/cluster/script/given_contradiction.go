@@ -142,7 +142,7 @@ func explainLostElection(t *logTable, term raft.Term, voters []raft.ID) *Contrad
 		others = fmt.Sprintf(", and %s never reached term %d", words.Names(behind), term)
 	}
 	return contradiction(ruleRestriction, cells,
-		"The leader of term %d needed %d of %d votes, and as a candidate it had %s. But %s had a more up-to-date log%s.",
+		"The leader of term %d needed %d of %d votes. As a candidate, it had %s. But %s had a more up-to-date log%s.",
 		term, t.quorum, len(t.servers), log, words.Names(refusing), others)
 }
 

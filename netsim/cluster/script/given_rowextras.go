@@ -87,5 +87,5 @@ func downRemarks(down []raft.ID) []string {
 	if len(down) == 0 {
 		return nil
 	}
-	return []string{fmt.Sprintf("The label doesn't crash %s. To do that, use the action `%v`.", words.Names(down), crashOf(down))}
+	return []string{fmt.Sprintf("A label in a row doesn't crash %s. For a crash, use the action `%v`.", words.Names(down), crashOf(down))}
 }

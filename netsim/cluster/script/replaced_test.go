@@ -38,7 +38,7 @@ func TestALineThatReplacesAnotherOfItsTaskGetsAWarning(t *testing.T) {
 
 			want := ""
 			if replaces && second == "1s" {
-				want = "Line 4 replaces the `" + verb + "` of line 2, because a task has only one. Delete one of the two lines."
+				want = "Line 4 replaces the `" + verb + "` of line 2, because a task can have only one such line. Delete one of the two lines."
 			}
 			if got := strings.Join(sc.Warnings(), "\n"); got != want {
 				t.Errorf("%shas the warnings %q, want %q", text, got, want)

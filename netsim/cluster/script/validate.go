@@ -106,7 +106,7 @@ func checkFaults(list []Fault) *Error {
 			return errorAt(string(f), "a random fault is %s", keywords.Quoted(keywords.Faults, "or"))
 		}
 		if slices.Contains(list[:i], f) {
-			return errorAtSecond(string(f), "that fault is named already")
+			return errorAtSecond(string(f), "that fault is already listed")
 		}
 	}
 	return nil

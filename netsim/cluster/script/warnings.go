@@ -53,7 +53,7 @@ func conflictWarnings(conflict string) []string {
 	if conflict == "" {
 		return nil
 	}
-	return []string{conflict + " The run uses only the terms."}
+	return []string{conflict + " The run ignores the commands, and uses only the entries' terms."}
 }
 
 // digitsHint returns a hint if a log like "112" may have been meant as "1 1 2", or "". An explicit current term of at
@@ -113,7 +113,7 @@ func replacedLines(futures []Future) (warnings []string) {
 				continue
 			}
 
-			warning := fmt.Sprintf("Line %d replaces the `%s` of line %d, because a task has only one. Delete one of the two lines.",
+			warning := fmt.Sprintf("Line %d replaces the `%s` of line %d, because a task can have only one such line. Delete one of the two lines.",
 				step.Line, verb, earlier.Line)
 			if !slices.Contains(warnings, warning) { // futures share their first steps
 				warnings = append(warnings, warning)

@@ -71,7 +71,7 @@ func TestSharedPrefixOfCausesIsPrintedOnce(t *testing.T) {
 	if err := r.print(&b, postmortem.Style{}); err != nil {
 		t.Fatal(err)
 	}
-	if text := b.String(); strings.Count(text, "2s  b") != 1 || !strings.Contains(text, "(as above up to 3.000000s)\n") || !strings.Contains(text, "4s  d2") {
+	if text := b.String(); strings.Count(text, "2s  b") != 1 || !strings.Contains(text, "(the same events as above, up to 3.000000s)\n") || !strings.Contains(text, "4s  d2") {
 		t.Error(text)
 	}
 }

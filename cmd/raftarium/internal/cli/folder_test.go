@@ -131,12 +131,12 @@ at 100ms note Play.
 		status int
 		want   string
 	}{
-		{puzzle, StatusOK, `a.txt:12: The solution also wins with one-vote-per-term on, because the replay on real Raft skips the move "Write at S3"`},
+		{puzzle, StatusOK, `a.txt:12: The solution also wins with one-vote-per-term switched on, because the replay on real Raft skips the move "Write at S3"`},
 		{strings.Replace(puzzle, "Write at S3, ", "", 1), StatusExpectation, "so the goal does not depend on the flaw"},
 	} {
 		dir := folderWith(t, map[string]string{"a.txt": c.text})
 		status, out, diag := command(t.Context(), program(), "", false, "run", filepath.Join(dir, "a.txt"))
-		if status != c.status || !strings.Contains(out+diag, c.want) || strings.Contains(out, "fails on real Raft") {
+		if status != c.status || !strings.Contains(out+diag, c.want) || strings.Contains(out, "the same moves do not win") {
 			t.Errorf("run has the status %d, want %d and %q in\n%s%s", status, c.status, c.want, out, diag)
 		}
 

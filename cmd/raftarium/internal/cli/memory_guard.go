@@ -135,7 +135,7 @@ func (g *memoryGuard) checkFaultPlan(length time.Duration, bytesPerSecond uint64
 }
 
 func (g *memoryGuard) limitError(bytes uint64) error {
-	return memoryError{fmt.Errorf("the run needs %s of memory, which leaves too little to spare (%s allows %s): give it more memory, or end it earlier with --for",
+	return memoryError{fmt.Errorf("the run needs %s of memory, which leaves too little to spare (%s allows %s): make more memory available, or end the run earlier with --for",
 		megabytes(bytes), g.limit.cause, megabytes(g.limit.bytes))}
 }
 

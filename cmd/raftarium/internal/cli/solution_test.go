@@ -21,14 +21,14 @@ func TestRunPlaysTheSolutionOfATask(t *testing.T) {
 		want     string
 	}{
 		{"", "", 0, "3 C1 writes at S2: S2 commits entry 1. C1 gets its OK."},
-		{"", "", 0, "the rule matters in move 4\n    without it: A leader answers reads alone."},
+		{"", "", 0, "the puzzle's missing rule matters in move 4\n    without the rule: A leader answers reads alone."},
 		{"Cut off S1, Time out S2", "cut off s1; timeout S2", 0, "wins in 4 moves"},
 		{"reads at S1", "reads at S2", 7, "(line 25): After the last move, the goal still needs `violation linearizability`"},
 		{"Time out S2", "Time out S1", 7, "The player can choose: Reconnect S1, Cut off S2"},
 		{"reads at S1", "reads at S1, Reconnect S1", 7, "already holds before move 5"},
 		{"deadend c2 done", "deadend c1 done", 7, "The task reaches a dead end before move 4"},
 		{"c2 done and violation linearizability", "c1 done and c2 done", 0, "wins in 4 moves"},
-		{"at 200ms  solution", "at 200ms goal c2 unanswered \"No.\"\nat 200ms solution", 7, "also wins with reads-through-log on"},
+		{"at 200ms  solution", "at 200ms goal c2 unanswered \"No.\"\nat 200ms solution", 7, "also wins with reads-through-log switched on"},
 		{"at 200ms  goal", "#", 7, "needs a goal, like"},
 		{"at 200ms  without", "#", 7, "must switch the rule off"},
 		{"at 200ms  note", "at 300ms note", 7, "`flaw` at 200ms isn't part of any task"},
@@ -87,7 +87,7 @@ func TestASolutionMayHaveOtherSeparatorsAndQuotes(t *testing.T) {
 
 func TestATaskHasOneSolutionBeforeItsNote(t *testing.T) {
 	twoLines := oldLeader(t, ", C1 writes at", "\nat 200ms solution C1 writes at")
-	wantRun(t, twoLines, "", 7, "(line 26): A task has one solution, and line 25 already has it.")
+	wantRun(t, twoLines, "", 7, "(line 26): A task can have only one solution, and line 25 already gives one.")
 
 	const replay = "future 2 from 1 at 200ms\nat 200ms solution Cut off S1\n"
 	wantRun(t, oldLeader(t, "at 0s ", "future 1\nat 0s ")+replay, "", 0, "wins in 4 moves")
@@ -111,7 +111,7 @@ func TestSolveFindsWinsAndFaultsOfATask(t *testing.T) {
 	wantRun(t, oldLeader(t, append(noSolution, "goal c2 done", "goal s3 leads")...), "--solve", 7, "no win within 6 moves")
 
 	short := []string{storedMoves, "Cut off S1, Time out S2", "c2 done and violation linearizability", "s2 leads"}
-	wantRun(t, oldLeader(t, short...), "--solve", 7, "has 1 move, but the stored solution has 2", "win without the flaw: Time out S2")
+	wantRun(t, oldLeader(t, short...), "--solve", 7, "has 1 move, but the stored solution has 2", "win even without the flaw: Time out S2")
 	wantRun(t, oldLeader(t, "deadend c2 done", "deadend s3 leads"), "--solve", 7, line, "win after the dead end", "Time out S3")
 
 	wantRun(t, "servers 3\n", "--solve", 2, "has no turn-based task")

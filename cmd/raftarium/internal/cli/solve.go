@@ -165,7 +165,7 @@ func (s *searchJSON) lines(future int) []string {
 	}
 	lines = append(lines, "on real Raft, the search "+s.RealRaft.extent())
 	if s.OnRealRaft != nil {
-		return append(lines, "  ✗ the task FAILED: these moves win without the flaw: "+strings.Join(s.OnRealRaft, ", "))
+		return append(lines, "  ✗ the task FAILED: these moves win even without the flaw: "+strings.Join(s.OnRealRaft, ", "))
 	}
 	return append(lines, "  ✓ no sequence wins")
 }

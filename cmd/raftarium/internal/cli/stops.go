@@ -64,7 +64,7 @@ func (l *lessonSummary) add(f playedFuture) {
 		l.remarks = append(l.remarks, fmt.Sprintf("%sthe task at %s waits for the student: %s", prefix, note.At, note.Text))
 	}
 	if t := prematureTrigger(f.session, note.At); t != nil {
-		l.remarks = append(l.remarks, fmt.Sprintf("note: %s`when %s` at %s holds %s, before the student does anything: a task needs a fact that stays false until then",
+		l.remarks = append(l.remarks, fmt.Sprintf("note: %s`when %s` at %s holds %s, before the student does anything. In a task, the fact must stay false until the student acts",
 			prefix, t.When.Fact, t.Since, ifElse(t.At == t.Since, "at once", "at "+t.At.String())))
 	}
 }

@@ -87,7 +87,7 @@ func unknownFlag(cmd *cobra.Command, name string) error {
 		return usageErrorf("there is no flag --%s; use %s", script.Visible(name), suggestion)
 	}
 	if cmd.Name() == "hunt" && isRandomizedHeader(name) {
-		return usageErrorf("found --%s, but %s chooses that setting randomly for each seed; `%s run` takes it", name, cmd.CommandPath(), cmd.Root().CommandPath())
+		return usageErrorf("found --%s, but %s chooses that setting randomly for each seed; to set it yourself, use `%s run`", name, cmd.CommandPath(), cmd.Root().CommandPath())
 	}
 	if near := script.Nearest(name, flagNames(cmd)); near != "" {
 		return usageErrorf("there is no flag --%s; did you mean --%s?", script.Visible(name), near)

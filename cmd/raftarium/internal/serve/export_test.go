@@ -128,7 +128,7 @@ func TestInvalidExportsAreRefused(t *testing.T) {
 	}
 	for text, want := range map[string]string{
 		entry + entry + end:                       "keys were added or repeated: the export had 1 (line 3), but the file has 2",
-		entry + end + "\n" + entry:                "line 3 comes after the count",
+		entry + end + "\n" + entry:                `line 3 comes after the "count" line`,
 		`{"key":"x"}`:                             "line 1 is invalid",
 		`{"key":"x","value":"a","base64":"YQ=="}`: "line 1 is invalid",
 		"{\"key\":\"x\",\"value\":\"\xff\"}":      "line 1 is invalid",

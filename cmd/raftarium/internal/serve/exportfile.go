@@ -36,11 +36,11 @@ func readExport(in io.Reader, visit func(key, value string) error) (keys int, er
 			return keys, fmt.Errorf("line %d %w", objects.startLine, err)
 		}
 		if ended {
-			return keys, fmt.Errorf("line %d comes after the count, but the count must be the last line or the first", objects.startLine)
+			return keys, fmt.Errorf(`line %d comes after the "count" line, which must be the last line or the first`, objects.startLine)
 		}
 		if l.isCount() {
 			if count != nil {
-				return keys, fmt.Errorf("line %d has a second count: import each export on its own", objects.startLine)
+				return keys, fmt.Errorf(`line %d is a second "count" line: import each exported file separately`, objects.startLine)
 			}
 			count = l.Count
 			countLine = objects.startLine
