@@ -51,7 +51,7 @@ func TestAReportNamesTheCauseAndNoCopyOfTheState(t *testing.T) {
 		{"keeps-role", snapshotTest, "but stays leader: " + at("election.go", "keeps-role"), "the last vote"},
 		{"no-entries", "agreement", unsent, "vote requests in a row"},
 		{"no-commit", "agreement", "no new command reached", unsent},
-		{"keeps-vote", "election", "; its votedFor is ", unsent},
+		{"keeps-vote", "election", "'s votedFor is ", unsent},
 	} {
 		t.Setenv("BUG", c.bug)
 		r.Tests = []string{c.test}

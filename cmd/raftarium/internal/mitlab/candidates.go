@@ -72,7 +72,7 @@ func (s *search) adviseFields(ctx context.Context) error {
 			continue
 		}
 
-		advice := fmt.Sprintf("If one of them is right, name it with --field %s=NAME", field.candidates[0].Meaning)
+		advice := fmt.Sprintf("If one of these fields is right, name it with --field %s=NAME", field.candidates[0].Meaning)
 		if len(confirmed) == 1 {
 			advice = fmt.Sprintf("In a trial run, only one of them matched your messages. Try --field %s", confirmed[0])
 		}

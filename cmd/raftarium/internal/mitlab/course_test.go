@@ -95,7 +95,7 @@ func TestAShardedServiceIsFollowedIntoItsGroups(t *testing.T) {
 	t.Setenv("BUG", "early-copy")
 	expectReport(t, r, 3, judge.LostInMove, `"<late>") is missing from group 7, although group 4 had acknowledged it`)
 	t.Setenv("BUG", "old-configuration")
-	expectReport(t, r, 8, `C1's Append("key", "<3>") has not returned`, "C1 calls only group 4", "the test stops the last server of group 4")
+	expectReport(t, r, 8, `C1's Append("key", "<3>") has not returned`, "C1 sends requests only to group 4", "the test stops the last server of group 4")
 }
 
 func TestAGroupWithTheGIDOfARemovedOneIsNew(t *testing.T) {
@@ -152,5 +152,5 @@ func TestOurLatencySparesTheControllerAndIsReported(t *testing.T) {
 	r.setTarget(r.findTarget())
 	expectReport(t, r, 0)
 	t.Setenv("BUG", "hurried-clerk")
-	expectReport(t, r, 8, "the clerk is late", "latency  lab delayed the clients' requests by up to 20ms")
+	expectReport(t, r, 8, "the clerk is late", "latency  `lab` delayed the clients' requests by up to 20ms")
 }

@@ -71,7 +71,7 @@ func TestUnusualCodeIsJudgedByItsBehaviour(t *testing.T) {
 		text             string // in the failure, a warning or a reason; with "", the report must have no warning or reason
 	}{
 		{"", "", snapshotTest, "", ""},
-		{"commit-is-next", "", "agreement", "", "applyCh never reaches it"},
+		{"commit-is-next", "", "agreement", "", "no entry with that index arrives on applyCh"},
 		{"commit-is-next", "minority", "agreement", judge.CommitRule, "applied entry"},
 		{"late-apply", "minority", "agreement", judge.CommitRule, "raises commitIndex"},
 		{"stale-after-restart", "", snapshotTest, "", offsetAdvice},

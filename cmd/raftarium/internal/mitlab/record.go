@@ -51,7 +51,7 @@ func header(o *outcome, withoutRaft bool) []tape.Event {
 		events = append(events, note(tape.Remark, "This lab has one server and no Raft, so the server has no log."))
 	}
 	if o.sharded {
-		events = append(events, note(tape.Unordered, "This recording shows one group of a sharded service, but lab checked all the groups."))
+		events = append(events, note(tape.Unordered, "This recording shows one group of a sharded service, but `lab` checked all the groups."))
 	}
 
 	events = append(events, note(tape.Seed, o.config.Value("seed")))
@@ -141,7 +141,7 @@ func recordRun(run []tape.Event, firstPrint int, facts map[*tape.Event][]tape.Ev
 	dropKnownLatencies(events)
 
 	if operations.hasChangedData {
-		const text = "Some keys or values were shortened, or had a path or an account name removed. lab checked the originals."
+		const text = "Some keys or values were shortened, or had a path or an account name removed. `lab` checked the originals."
 		events = append(events, note(tape.Unordered, text))
 	}
 	return events

@@ -21,7 +21,7 @@ func TestARenamedPartOfTheInterfaceIsNamedAndNotBlamed(t *testing.T) {
 		{[]string{"SnapshotTerm", "LastTerm"}, 0, "state machine safety"},
 		{[]string{"SnapshotTerm", "LastTerm", "func (r *Raft) Kill() {", conditionalInstall}, statusNotJudged, "no field `SnapshotTerm int`"},
 		{[]string{"ReadSnapshot", "LoadImage"}, statusNotJudged, "The Persister has no method ReadSnapshot"},
-		{[]string{"snapshot", "picture", "firstBase", "earliest", "Base", "Cut"}, 0, "checks that need lastIncludedIndex"},
+		{[]string{"snapshot", "picture", "firstBase", "earliest", "Base", "Cut"}, 0, `checks that need the field "lastIncludedIndex"`},
 		{[]string{"Term, Retry int", "Epoch, Retry int", "a.Term", "a.Epoch"}, 0, "state machine safety"},
 	} {
 		t.Run(c.edits[1], func(t *testing.T) {

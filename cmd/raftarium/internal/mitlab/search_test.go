@@ -55,12 +55,11 @@ func TestAnUnreadFieldIsNotReportedAsALackOfData(t *testing.T) {
 		NotJudged: []string{judge.LogMatching, judge.LeaderCompleteness, judge.Persistence, job.Progress},
 		Unread:    []string{"commitIndex", "log", "nextIndex"},
 	}
-	const want = `not judged: log matching, persistence (lab cannot read your log)
-not judged: leader completeness (lab cannot read your log, commitIndex)
-not judged: progress (not tested in these runs)
-in some or all runs, lab skipped the checks that need these fields, because it couldn't read them or confirm them from your messages: nextIndex
-lab finds fewer bugs when it can't read your Raft log; if a field just has an unusual name, tell lab with --field
-`
+	const want = "not judged: log matching, persistence (`lab` cannot read your log)\n" +
+		"not judged: leader completeness (`lab` cannot read your log, commitIndex)\n" +
+		"not judged: progress (not tested in these runs)\n" +
+		"in some or all runs, `lab` skipped some checks, because it couldn't read these fields or confirm their values from your messages: nextIndex\n" +
+		"`lab` finds fewer bugs when it can't read your Raft log; if a field just has an unusual name, tell `lab` with --field\n"
 	if text := r.text(t.Context(), postmortem.Style{}); !strings.Contains(text, want) {
 		t.Errorf("the report is:\n%s", text)
 	}
@@ -74,7 +73,7 @@ func TestTheRaceDetectorIsNamedAsTheReasonForAnUnreadLog(t *testing.T) {
 		}
 		text := r.text(t.Context(), postmortem.Style{})
 		blamesCode := strings.Contains(text, "--field") || strings.Contains(text, "cannot read") || strings.Contains(text, "couldn't read")
-		if blamesCode || !strings.Contains(text, "with --race, lab can't read your Raft log") {
+		if blamesCode || !strings.Contains(text, "with --race, `lab` can't read your Raft log") {
 			t.Errorf("status %d: want --race as the only reason in:\n%s", status, text)
 		}
 	}

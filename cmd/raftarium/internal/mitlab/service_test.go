@@ -167,7 +167,7 @@ func TestTheFolderSelectsTheLayers(t *testing.T) {
 	}{
 		{[]string{smallLab + "/kvraft"}, 3, []string{"the service in kvraft, and Raft", "FAILED retry", "layer    service", judge.ChangedRetry, "3 of 3 replays"}},
 		{[]string{smallLab + "/kvraft", "--for", "10s", "--loss", "10%"}, 3, []string{"FAILED random", judge.ExactlyOnce}},
-		{[]string{smallLab + "/raft", "--test", "election", "--seed", "1"}, 0, []string{"only Raft; for the service, run lab in kvraft"}},
+		{[]string{smallLab + "/raft", "--test", "election", "--seed", "1"}, 0, []string{"only Raft; for the service, run `lab` in kvraft"}},
 	} {
 		status, out := command(t, c.args...)
 		if status != c.status || slices.ContainsFunc(c.want, func(s string) bool { return !strings.Contains(out, s) }) {

@@ -347,7 +347,7 @@ func TestAGOPATHTreeWithUnusualNamesIsNotJudgedAndNotChanged(t *testing.T) {
 	files := func() []string { return append(must(filepath.Glob(dir+"/*")), must(filepath.Glob(dir+"/*/*"))...) }
 	before := files()
 	status, out := command(t, filepath.Dir(dir), "--test", "crashes", "--seed", "1")
-	if status != 0 || !strings.Contains(out, "not judged: persistence (lab cannot read your log)") || !slices.Equal(before, files()) {
+	if status != 0 || !strings.Contains(out, "not judged: persistence (`lab` cannot read your log)") || !slices.Equal(before, files()) {
 		t.Errorf("status %d, files %v:\n%s", status, files(), out)
 	}
 	dir = edited(t, "r.votes++", "r.vtoes++")

@@ -184,7 +184,7 @@ func TestNestedFieldsCanBeMapped(t *testing.T) {
 		"commit, applied, unprotected int", "safe *Mark; applied, unprotected int",
 		"r := &Raft{", "r := &Raft{safe: new(Mark), ", "r.commit", "r.safe.Index")
 	r := variant(t, dir, "raft", "persistence")
-	expectReport(t, r, 0, "lab cannot read your log", "Try --field prevLogIndex=Before.Index")
+	expectReport(t, r, 0, "`lab` cannot read your log", "Try --field prevLogIndex=Before.Index")
 
 	for _, text := range []string{
 		"prevLogIndex=Before.Index", "prevLogTerm=Before.Term", "commitIndex=safe.Index", "success=Result.Fine", "voteGranted=Result.Fine",
@@ -207,7 +207,7 @@ func TestNestedFieldsCanBeMapped(t *testing.T) {
 
 func TestTheAdviceForAnUnreadOffsetMakesTheLogReadable(t *testing.T) {
 	r := variant(t, edited(t, "firstBase", "earliest", "Base", "SnapInd"), "raft", snapshotTest)
-	report := expectReport(t, r, 0, "checks that need lastIncludedIndex", "Try --field lastIncludedIndex=durable.SnapInd")
+	report := expectReport(t, r, 0, `checks that need the field "lastIncludedIndex"`, "Try --field lastIncludedIndex=durable.SnapInd")
 	if report.UnreadLog != "" {
 		t.Errorf("got the fact %q, want none", report.UnreadLog)
 	}
@@ -272,7 +272,7 @@ func TestTurnsNeitherCauseNorHideADataRace(t *testing.T) {
 	r := small(t, "", 1, "agreement")
 	r.Race, r.Time = true, 5*time.Minute
 	r.program = must(r.Tree.Build(t.Context(), build.Options{Package: "raft", Race: true, Probe: probeSource, Temp: t.TempDir()}))
-	expectReport(t, r, 0, "with --race, lab can't read your Raft log")
+	expectReport(t, r, 0, "with --race, `lab` can't read your Raft log")
 	t.Setenv("BUG", "race")
 	_, o := searched(t, r)
 	if o == nil || o.rule() != job.DataRace {
@@ -291,7 +291,7 @@ func TestAnUnreadableLogIsJudgedByTheRequests(t *testing.T) {
 	r := variant(t, edited(t, "Log", "Diary", "[]Item\n}", "[]Item; spare []Item\n}"), "raft", Names()...)
 	for _, correct := range []string{"", "no-op", "slow-backup", "commit-if-everywhere"} {
 		t.Setenv("BUG", correct)
-		expectReport(t, r, 0, "found: election safety, log matching, leader completeness", "lab cannot read your log", "lab finds fewer bugs when it can't read your Raft log")
+		expectReport(t, r, 0, "found: election safety, log matching, leader completeness", "`lab` cannot read your log", "`lab` finds fewer bugs when it can't read your Raft log")
 	}
 	r.Seeds = []uint64{1, 2, 3}
 	for _, c := range []struct{ bug, test, rule string }{

@@ -96,7 +96,7 @@ func (r tapeReader) probeFailure(found *tape.Event, p *process) (*job.Finding, e
 func (r tapeReader) courseTestFailure(events []tape.Event, p *process) *job.Finding {
 	text := "The test failed, but raftarium's checks found no violation."
 	if r.hasWarnFlag {
-		text = "The test failed, but raftarium's checks found no violation, apart from any that --warn names."
+		text = "The test failed, but raftarium's checks found no violation, apart from any that you named with --warn."
 	}
 	return &job.Finding{Rule: job.CourseTest, Text: text, FromTest: true, Lines: job.ReadLines(testerMessages(p.output, events))}
 }
@@ -136,7 +136,7 @@ func (r tapeReader) explainDeath(output, status string) *job.Finding {
 	case strings.Contains(message, "out of memory") || strings.Contains(message, "cannot allocate"):
 		f.Rule = job.MemoryLimit
 	case strings.Contains(message, "synctest") || strings.Contains(message, "bubble"):
-		f.Rule, f.Text = job.Unsupported, "lab's virtual time doesn't work with subtests, or with goroutines that start in init ("+message+")."
+		f.Rule, f.Text = job.Unsupported, "raftarium's virtual time doesn't work with subtests, or with goroutines that start in init ("+message+")."
 	case len(site) == 0:
 		return r.testerPanic(message, job.Stack(stack))
 	}

@@ -137,7 +137,7 @@ const memoryTestPrefix = "TestMem"
 func SkipReason(test string) string {
 	switch {
 	case test == restoreTest:
-		return "lab found no snapshot code in your service"
+		return "`lab` found no snapshot code in your service"
 	case strings.HasPrefix(test, memoryTestPrefix):
 		return "this test would also measure raftarium's own memory, so run it with go test"
 	}

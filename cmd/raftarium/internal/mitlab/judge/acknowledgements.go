@@ -62,7 +62,7 @@ func (a *acknowledgements) checkRemoval(e *tape.Event, before *tape.State, ack *
 	}
 
 	index := lastIndex(request)
-	text := fmt.Sprintf("%s removed entry %d after acknowledging it to the current leader, which counts on that copy. "+
+	text := fmt.Sprintf("%s removed entry %d after acknowledging it to the current leader, which relies on that copy. "+
 		"While that leader's term lasts, the follower must keep the entry in its log or its snapshot.", nameOf(e), index)
 	return violationAt(index, Acknowledged, "§5.3", text,
 		a.fact(ack),

@@ -36,6 +36,10 @@ const (
 // JSON report.
 var causeTexts = map[string]string{
 	LocalRead:      "a Get returned an outdated value without calling Start",
+	OtherCommand:   "the operation returned, although another command took its entry's index",
+	EarlyReply:     "the server replied before it had applied the entry",
+	NoEntry:        "a write returned OK without a log entry",
+	IgnoredVersion: "a Put returned OK, although the key had a different version",
 	NeedlessMaybe:  "the Clerk returned ErrMaybe, although its first try got ErrVersion",
 	DefiniteError:  "the Clerk returned ErrVersion, but it should have returned ErrMaybe",
 	DroppedMessage: "Raft skipped a message on applyCh, because its select took another branch",

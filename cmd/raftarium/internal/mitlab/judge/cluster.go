@@ -143,7 +143,7 @@ func (c *cluster) receiversOf(index, term int) (receivers serverSet) {
 func (c *cluster) outdatedStates() (lines []job.Line) {
 	for id := range c.servers {
 		if remark := c.servers[id].outdated; remark != nil {
-			text := fmt.Sprintf("%s is shown as it was before %s, because lab can't read its state while this lock is held", job.Name(id), job.Time(remark.At))
+			text := fmt.Sprintf("%s is shown as it was before %s, because `lab` can't read its state while this lock is held", job.Name(id), job.Time(remark.At))
 			lines = append(lines, job.Line{Text: text, Site: siteOfRemark(remark), NamesServer: true})
 		}
 	}

@@ -202,23 +202,23 @@ func describeConflict(send *tape.Event, log *tape.Log) string {
 	case !isEntryTerm(firstTerm):
 		text = "sends an entry whose term is 0 or negative"
 	case m.Index == tape.None: // the probe reads each negative number as None
-		text = "sends a command with a negative prevLogIndex. So your first command has index 0, but lab needs it to have index 1"
+		text = "sends a command with a negative prevLogIndex. So your first command has index 0, but `lab` needs the first command to have index 1"
 	case first > log.Base && first != m.Index+1:
 		text = fmt.Sprintf("sends entries that start at index %d of its log, but with prevLogIndex %d", first, m.Index)
 	default:
-		text = fmt.Sprintf("sends entries with prevLogIndex %d, but lab can't find them after that index in %s's log", m.Index, nameOf(send))
+		text = fmt.Sprintf("sends entries with prevLogIndex %d, but `lab` can't find them after that index in %s's log", m.Index, nameOf(send))
 	}
 
 	fact := newFact(send, send.Site, "%s %s", nameOf(send), text).Untimed()
 	if log.Base > 0 {
-		return fmt.Sprintf("%s.\n  lab assumes that your snapshot ends at index %d; if that's wrong, name the right field with --field lastIncludedIndex=NAME.\n"+
-			"  lab also assumes that your log either always starts with a dummy entry, or never does.", fact, log.Base)
+		return fmt.Sprintf("%s.\n  `lab` assumes that your snapshot ends at index %d; if that's wrong, name the right field with --field lastIncludedIndex=NAME.\n"+
+			"  `lab` also assumes that your log either always starts with a dummy entry, or never does.", fact, log.Base)
 	}
 	return fact
 }
 
-const commitAheadReason = "checks that need commitIndex, because yours points past the end of every log, and applyCh never reaches it.\n" +
-	"  lab needs commitIndex to be the index of the last committed entry, as in Figure 2."
+const commitAheadReason = "checks that need commitIndex, because your commitIndex points past the end of every log, and no entry with that index arrives on applyCh.\n" +
+	"  `lab` needs commitIndex to be the index of the last committed entry, as in Figure 2."
 
 // commitIsAhead reports whether the student's commitIndex seems to point past the last committed entry, for example at
 // the next one. Messages can't reveal that, because leaderCommit is just a copy of the field. Both of these must hold:

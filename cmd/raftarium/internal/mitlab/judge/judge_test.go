@@ -107,7 +107,7 @@ func TestAnUnreadLogIsBlamedOnlyOnAnObservation(t *testing.T) {
 	for prevLogIndex, want := range map[int]string{
 		0:            "",
 		tape.Unknown: "",
-		tape.None:    "S1 sends a command with a negative prevLogIndex. So your first command has index 0, but lab needs it to have index 1",
+		tape.None:    "S1 sends a command with a negative prevLogIndex. So your first command has index 0, but `lab` needs the first command to have index 1",
 		1:            "S1 sends entries that start at index 1 of its log, but with prevLogIndex 1",
 	} {
 		if got := Check(newRun().state(0, tape.Leader, "a").replicate(0, prevLogIndex).events, true, nil).UnreadLog; got != want {
@@ -127,8 +127,8 @@ func TestAConflictThatRestsOnTheOffsetIsNotBlamedOnTheRaft(t *testing.T) {
 	guessed := newRun().state(0, tape.Leader, "a").replicate(0, 17)
 	guessed.events[3].State.Base = 3
 	const want = "S1 sends entries that start at index 4 of its log, but with prevLogIndex 17.\n" +
-		"  lab assumes that your snapshot ends at index 3; if that's wrong, name the right field with --field lastIncludedIndex=NAME.\n" +
-		"  lab also assumes that your log either always starts with a dummy entry, or never does."
+		"  `lab` assumes that your snapshot ends at index 3; if that's wrong, name the right field with --field lastIncludedIndex=NAME.\n" +
+		"  `lab` also assumes that your log either always starts with a dummy entry, or never does."
 	if got := Check(guessed.events, true, nil).UnreadLog; got != want {
 		t.Errorf("got %q, want %q", got, want)
 	}
@@ -290,7 +290,7 @@ func TestOnlyAServerThatStillRefusesEveryVoteShowsItsVotedFor(t *testing.T) {
 		r.events = append(r.events, tape.Event{Kind: tape.Found, Server: tape.None, Finding: new(tape.Finding)})
 
 		lines := job.Texts(Check(r.events, true, &job.Finding{Rule: job.Progress}).Failure.Finding.Lines)
-		const fact = "0.000s S3 has refused 4 vote requests in a row, most recently S2's in term 4; its votedFor is 0 (S1) in term 4"
+		const fact = "0.000s S3 has refused 4 vote requests in a row. The latest request came from S2 in term 4. S3's votedFor is 0 (S1) in term 4"
 		if got := slices.Contains(lines, fact); got == relents {
 			t.Errorf("with a granted vote %v: got %q, want %q only without one", relents, lines, fact)
 		}

@@ -80,13 +80,13 @@ func (l *logEnd) onChange(e *tape.Event, previousTerms map[indexTerm]int) (sign 
 		if followsOverwrite && termsDiffer(previous.Term, previousTerms[key]) && l.leftover == 0 {
 			l.leftover = index
 			l.leftoverSince = s.Term
-			sign = fmt.Sprintf("%s overwrote entry %d but kept the later elements of its slice, so lab can't tell where your log ends. "+
+			sign = fmt.Sprintf("%s overwrote entry %d but kept the later elements of its slice, so `lab` can't tell where your log ends. "+
 				"Keeping those elements is safe only if your code never treats them as entries (§5.3)", nameOf(e), index-1)
 		}
 	}
 
 	if old, replaced := before.At(firstChanged); replaced && l.wasUnusedInCampaign(s, firstChanged, old) {
-		return fmt.Sprintf("%s sent lastLogIndex %d although its slice was longer, so lab can't tell where your log ends", nameOf(e), l.campaign.Index)
+		return fmt.Sprintf("%s sent lastLogIndex %d although its slice was longer, so `lab` can't tell where your log ends", nameOf(e), l.campaign.Index)
 	}
 	return sign
 }

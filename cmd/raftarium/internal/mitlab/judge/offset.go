@@ -17,7 +17,7 @@ import (
 // confirms the probe's reading, and the checks see the loss.
 
 // OffsetReason is the job.NotJudged warning for a log whose offset is doubtful.
-const OffsetReason = "some checks of your log, because lab numbers your entries from lastIncludedIndex, and those indexes don't match your messages or applyCh."
+const OffsetReason = "some checks of your log, because `lab` computes each entry's index from lastIncludedIndex, and the results don't match the indexes in your messages or on applyCh."
 
 // findDoubtfulOffsets returns the states whose logs may be misnumbered, plus a warning if there are any.
 func findDoubtfulOffsets(events []tape.Event) (doubtful map[*tape.State]bool, warnings []tape.Finding) {

@@ -14,8 +14,9 @@ import (
 //   - If every sender had started an election for its request's term, the run has no pre-votes.
 //   - Otherwise, a request is known to be real only if it changes the receiver's votedFor.
 
-const preVoteReason = "some checks of votes, because your RequestVote has fields that Figure 2 doesn't have, so it may be a pre-vote. " +
-	"lab therefore checks only the votes that it sees in votedFor."
+const preVoteReason = "votes that a server grants without changing its votedFor. " +
+	"Your RequestVote has fields that Figure 2 doesn't have, so a request may be a pre-vote (a trial before an election). " +
+	"`lab` can't tell a pre-vote from a real vote unless votedFor changes."
 
 // hidePreVotes reclassifies possible pre-votes and their replies as tape.Other. It reports whether the run may have
 // any.

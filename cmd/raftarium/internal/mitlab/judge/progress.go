@@ -163,7 +163,7 @@ func (p *progress) lastExchange() []job.Line {
 			continue
 		}
 		request := p.cluster.sent[m.Request]
-		lines := []job.Line{serverFact(request, request.Site, "sends a request. The reply to it is the last reply that any server gets")}
+		lines := []job.Line{serverFact(request, request.Site, "sends a request and gets a reply. After that reply, no server gets any more replies")}
 		if m.RPC == tape.RequestVote && !m.OK {
 			lines = append(lines, serverFact(reply, reply.Site, "refuses to vote for %s in term %d", nameOf(request), request.Message.Term))
 		}
@@ -180,11 +180,11 @@ func (p *progress) refusedVotesFact(s voteStreak) job.Line {
 	switch {
 	case state == nil || state.Vote == tape.Unknown:
 	case hasVoted(state):
-		vote = fmt.Sprintf("; its votedFor is %d (%s) in term %d", state.Vote, job.Name(state.Vote), state.Term)
+		vote = fmt.Sprintf(". %s's votedFor is %d (%s) in term %d", nameOf(refusal), state.Vote, job.Name(state.Vote), state.Term)
 	default:
-		vote = fmt.Sprintf("; its votedFor is empty in term %d", state.Term)
+		vote = fmt.Sprintf(". %s's votedFor is empty in term %d", nameOf(refusal), state.Term)
 	}
-	return serverFact(refusal, refusal.Site, "has refused %d vote requests in a row, most recently %s's in term %d%s",
+	return serverFact(refusal, refusal.Site, "has refused %d vote requests in a row. The latest request came from %s in term %d%s",
 		s.count, job.Name(refusal.Message.To), p.cluster.requestOf(refusal).Term, vote)
 }
 

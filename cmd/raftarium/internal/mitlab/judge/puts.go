@@ -53,7 +53,7 @@ func explainDefiniteError(s *symptom) *diagnosis {
 	if op == nil {
 		return nil
 	}
-	text := fmt.Sprintf("%v returned ErrVersion, which means that it had no effect, but an earlier try had taken effect. The lab requires ErrMaybe.", op)
+	text := fmt.Sprintf("%v returned ErrVersion, although an earlier try had taken effect. ErrVersion means that the Put had no effect, so the lab requires ErrMaybe.", op)
 	d := newDiagnosis(s, DefiniteError, text)
 	d.addOperation(op)
 	return d

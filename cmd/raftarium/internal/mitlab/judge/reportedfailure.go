@@ -57,7 +57,7 @@ func (r *reportedFailure) position(foundAt failurePosition) failurePosition {
 		return r.twoLeaders
 	}
 	if r.finding.InUnrecordedStep {
-		foundAt.outdated = append(foundAt.outdated, job.Line{Text: "lab couldn't record the failing step, so it shows the last time and server states that it did record."})
+		foundAt.outdated = append(foundAt.outdated, job.Line{Text: "`lab` couldn't record the failing step, so the time and the server states shown here are the last ones that it recorded."})
 	}
 	return foundAt
 }

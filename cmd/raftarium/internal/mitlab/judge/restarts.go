@@ -125,7 +125,7 @@ func (r *restarts) cause(failure *tape.Event, rule string) *job.Line {
 	beyondSnapshot := isReadable(&s.logBeforeCrash) && ch.lastAppliedAtBoot > snapshotEnd
 	if gapAfterRestart && continuesAfterLastApplied && beyondSnapshot {
 		return new(serverFact(s.boot, "", "restarts with lastApplied %d from its Persister. lastApplied is volatile (Figure 2), so don't save it: "+
-			"a crash erases the service's state, so the service needs those entries again", ch.lastAppliedAtBoot))
+			"a crash erases the service's state, so Raft must apply the old entries again", ch.lastAppliedAtBoot))
 	}
 
 	// The server lost its snapshot, which shows up as a gap or as the probe finding an empty snapshot.
@@ -136,7 +136,7 @@ func (r *restarts) cause(failure *tape.Event, rule string) *job.Line {
 
 	// No log lost entries, so the server probably persisted lastApplied under a name that the probe doesn't know.
 	if gapAfterRestart && r.lostEntries == nil {
-		return new(serverFact(s.boot, "", "restarts, so its service needs every entry after the snapshot again. lastApplied is volatile (Figure 2), so it must not survive a crash"))
+		return new(serverFact(s.boot, "", "restarts, so its service needs every entry after the snapshot again. lastApplied is volatile (Figure 2), so a server must not restore lastApplied after a crash"))
 	}
 	return r.lostEntries
 }

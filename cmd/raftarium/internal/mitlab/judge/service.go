@@ -47,7 +47,7 @@ func (v *Verdict) noteJudged(wrong *operation, decided bool) {
 	} else if wrong == nil {
 		v.Warnings = append(v.Warnings, tape.Finding{
 			Rule:    "history not judged",
-			Text:    "Too many operations on one key overlapped in a run, so lab gave up checking whether their results are linearizable.",
+			Text:    "Too many operations on one key overlapped in a run, so `lab` gave up checking whether their results are linearizable.",
 			Warning: true,
 		})
 	}

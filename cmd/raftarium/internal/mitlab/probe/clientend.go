@@ -77,7 +77,7 @@ func warnOfReuse(reply reflect.Value, at site) {
 // Forward exists so that the tester compiles. In the course, it passes an RPC from a server's process to the network.
 // Here the servers use their ends directly, so calling Forward ends the run.
 func (e *ClientEnd) Forward(method string, _ []byte) ([]byte, bool) {
-	Refuse("The tester forwards " + method + " from another process, which lab doesn't support.")
+	Refuse("The tester forwards " + method + " from another process, which `lab` doesn't support.")
 	return nil, false
 }
 

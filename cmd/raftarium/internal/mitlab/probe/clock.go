@@ -100,5 +100,5 @@ func warnOfBusyLoop(at string) {
 	}
 	mu.Lock()
 	defer mu.Unlock()
-	warn("busy loop", "This loop never sleeps or blocks. lab slowed it down so that virtual time could pass.", at)
+	warn("busy loop", "This loop never sleeps or blocks. `lab` slowed it down so that virtual time could pass.", at)
 }

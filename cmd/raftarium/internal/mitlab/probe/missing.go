@@ -78,7 +78,7 @@ const mostCandidates = 5
 // for each suggested field. The caller holds mu.
 func (need neededField) advice(t reflect.Type) (text string, mappings []string) {
 	unused := unusedFields(t, need.field)
-	text = fmt.Sprintf("checks that need %s, because ", need.meaning)
+	text = fmt.Sprintf("checks that need the field %q, because ", need.meaning)
 
 	// The student has named a field with --field, so other fields are of no interest.
 	if i := slices.IndexFunc(unused, need.isMappedTo); i >= 0 {
@@ -97,17 +97,17 @@ func (need neededField) advice(t reflect.Type) (text string, mappings []string) 
 			list += fmt.Sprintf(" and %d more", len(candidates)-mostCandidates)
 		}
 
-		text += fmt.Sprintf("lab can't tell which field of %s holds it.", t.Name())
+		text += fmt.Sprintf("`lab` can't tell which field of %s has that meaning.", t.Name())
 		if namesake >= 0 {
 			text += "\n  " + need.describeType(t, unused[namesake])
 		}
-		return text + fmt.Sprintf("\n  These could fit: %s.", list), mappings
+		return text + fmt.Sprintf("\n  These fields could fit: %s.", list), mappings
 	}
 
 	if namesake >= 0 {
 		return need.adviceOnType(t, unused[namesake])
 	}
-	return text + fmt.Sprintf("%s has no field that could fit.\n  lab can read only %s, so --field won't help.", t.Name(), need.readableTypes), nil
+	return text + fmt.Sprintf("%s has no field that could fit.\n  `lab` can read only %s, so --field won't help.", t.Name(), need.readableTypes), nil
 }
 
 // isMappedTo reports whether --field gives f the needed meaning, although the probe can't read its type. The caller
@@ -125,11 +125,11 @@ func (need neededField) adviceOnType(t reflect.Type, f namedField) (text string,
 	if entry := entryType(f.typ); need.field == job.Log && entry != nil {
 		return needEntryTerm.advice(entry) // the log is fine, but its entries' term field wasn't found
 	}
-	return fmt.Sprintf("checks that need %s, because your field has a type that lab can't read. --field won't help.\n  %s", need.meaning, need.describeType(t, f)), nil
+	return fmt.Sprintf("checks that need the field %q, because your field has a type that `lab` can't read. --field won't help.\n  %s", need.meaning, need.describeType(t, f)), nil
 }
 
 func (need neededField) describeType(t reflect.Type, f namedField) string {
-	return fmt.Sprintf("%s.%s has the type %s, but lab can read only %s.", t.Name(), f.path, f.typ, need.readableTypes)
+	return fmt.Sprintf("%s.%s has the type %s, but `lab` can read only %s.", t.Name(), f.path, f.typ, need.readableTypes)
 }
 
 // entryType returns the element type if t is a slice of structs, or nil.

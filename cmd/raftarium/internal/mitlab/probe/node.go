@@ -244,7 +244,7 @@ func (n *node) execute(m applyMsg) {
 func (n *node) skipUnreadableSnapshot(index int) {
 	if n.unreadableSnapshot && index > 1 {
 		warn(job.NotJudged, "the apply order after a restart, because you save the snapshot in your own encoding, "+
-			"so raftarium's service can't read its index. Save the bytes unchanged, as newer versions of the lab require.")
+			"so raftarium's service can't read the snapshot's index. Save the snapshot's bytes unchanged, as newer versions of the lab require.")
 		n.applied = index - 1
 		n.recordOnApplyCh(tape.Event{Kind: tape.Restore, N: n.applied}, site{})
 	}

@@ -35,7 +35,7 @@ func (output) Write(b []byte) (int, error) {
 		return len(b), nil
 	}
 	if recorder.printedBytes > maxOutput {
-		warn("too much output", fmt.Sprintf("lab kept only the first %d MB of a run's output.", maxOutput>>20))
+		warn("too much output", fmt.Sprintf("`lab` kept only the first %d MB of a run's output.", maxOutput>>20))
 		return len(b), nil
 	}
 

@@ -59,7 +59,7 @@ func appendEvent(e tape.Event) {
 	recorder.events++
 
 	if recorder.events == tape.MaxEvents/2 { // leave space for the events that a recording adds
-		failNow(tape.None, job.Finding{Rule: job.EventLimit, Text: fmt.Sprintf("lab stopped the run, because it had more than %d events.", recorder.events)})
+		failNow(tape.None, job.Finding{Rule: job.EventLimit, Text: fmt.Sprintf("`lab` stopped the run, because it had more than %d events.", recorder.events)})
 	}
 }
 

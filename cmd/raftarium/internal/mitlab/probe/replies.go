@@ -48,9 +48,9 @@ func recordUnreadableReply(server int, meaning string, reply reflect.Value) {
 		emit(tape.Event{Kind: tape.Remark, Server: server, Text: job.ReplyRemark + f.String()})
 	}
 
-	text := fmt.Sprintf("checks that need %s, because lab can't find that field in %s.", meaning, pointee(reply.Type()).Name())
+	text := fmt.Sprintf("checks that need the field %q, because `lab` can't find that field in %s.", meaning, pointee(reply.Type()).Name())
 	if len(candidates) > 0 {
-		text += fmt.Sprintf(" If you use %s instead, name the field and the value that means yes: --field %s=NAME:VALUE", strings.Join(candidates, " or "), meaning)
+		text += fmt.Sprintf(" If you use the field %s instead, name the field and the value that means \"yes\": --field %s=NAME:VALUE", strings.Join(candidates, " or "), meaning)
 	}
 	warn(job.NotJudged, text)
 }

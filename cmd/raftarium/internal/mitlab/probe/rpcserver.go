@@ -78,8 +78,8 @@ func (s *Server) dispatch(method string, args reflect.Value) reflect.Value {
 func missingHandler(method string) string {
 	const rule = "A handler must be an exported method that takes the arguments and a pointer to the reply, and returns nothing."
 	if thisJob.ChangedHandlers {
-		return fmt.Sprintf("You changed which handlers labrpc accepts, so your code may work with go test. But lab uses its own labrpc, "+
-			"which follows the original rule and finds no handler for the RPC %q. %s", method, rule)
+		return fmt.Sprintf("You changed which handlers labrpc accepts, so your code may work with go test. But `lab` uses its own labrpc, "+
+			"which accepts only the handlers that the original labrpc accepts. It finds no handler for the RPC %q. %s", method, rule)
 	}
 	return fmt.Sprintf("The RPC %q has no handler. %s", method, rule)
 }

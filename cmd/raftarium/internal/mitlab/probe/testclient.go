@@ -64,7 +64,7 @@ func (c *testClient) call(method string, args ...any) []reflect.Value {
 	before := recorded()
 	results := callWith("The Clerk's "+method, c.studentClerk.MethodByName(method), args...)
 	if recorded() == before {
-		Refuse("lab can't observe " + method + ", because it isn't a method of *Clerk.")
+		Refuse("`lab` can't observe " + method + ", because it isn't a method of *Clerk.")
 	}
 	return results
 }
@@ -91,7 +91,7 @@ func (c *testClient) useLock(acquire bool) {
 func (c *testClient) acquireLock() {
 	callWith(job.AcquireLock, c.lock.MethodByName(job.AcquireLock))
 	if k := lockOf(c.lock.Interface()); k == nil || !k.acquired() {
-		Refuse("lab can't observe Acquire, because it isn't a method of *Lock.")
+		Refuse("`lab` can't observe Acquire, because it isn't a method of *Lock.")
 	}
 	c.setHoldsLock(true)
 	time.Sleep(holdTime)

@@ -52,7 +52,7 @@ func runWatchdog() {
 		case memoryInUse() > thisJob.Memory*3/4:
 			failFromWatchdog(job.MemoryLimit, fmt.Sprintf("The run was close to its memory limit of %d MB. Use --memory to raise the limit.", thisJob.Memory>>20))
 		case used-lastAdvance > longestStandstill:
-			failFromWatchdog(job.EndlessLoop, fmt.Sprintf("lab waited %v, but virtual time didn't advance.", longestStandstill.Round(time.Second)))
+			failFromWatchdog(job.EndlessLoop, fmt.Sprintf("`lab` waited %v, but virtual time didn't advance.", longestStandstill.Round(time.Second)))
 		case used > thisJob.Time:
 			failFromWatchdog(job.TimeLimit, fmt.Sprintf("The run didn't end within its time limit of %v. Use --time to raise the limit.", thisJob.Time))
 		}
