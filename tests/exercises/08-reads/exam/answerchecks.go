@@ -67,7 +67,7 @@ func confirmsEachRead(r *lab.T) {
 
 	for id := raft.ID(2); id <= 4; id++ {
 		p.Deliver(id, reply)
-		m.Got = fmt.Sprintf("two reads, and then replies from each follower up to S%d, which answered its latest AppendEntries", id)
+		m.Got = fmt.Sprintf("two reads, and then a reply to its latest AppendEntries from each follower up to S%d", id)
 		for _, h := range []raft.Handle{first, second} {
 			if id == 2 {
 				p.ExpectAnswers(m, h)
