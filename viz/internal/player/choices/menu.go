@@ -120,7 +120,7 @@ func (in In) serverItems(id raft.ID) []widget.Item {
 	}
 
 	if len(in.View.Servers) > 2 {
-		items = append(items, actionItem("Make it the only link between two halves", "bridge", script.Bridge{Server: id}))
+		items = append(items, actionItem("Split the network, with it on both sides", "bridge", script.Bridge{Server: id}))
 	}
 	if len(in.View.Servers) > 1 {
 		items = append(items, widget.Item{Command: "oneway", Label: "Cut its messages to one server…"})
