@@ -46,7 +46,7 @@ func CheckOut(flag, name, stdout string) error {
 		return fmt.Errorf("%s: found \"-\", but standard output is for %s: name a file", flag, stdout)
 	}
 	if info, err := os.Stat(name); err == nil && info.IsDir() {
-		return fmt.Errorf("%s: %s is a folder: name a file", flag, name)
+		return fmt.Errorf("%s: %s is a folder: give the name of a file", flag, name)
 	}
 	if info, err := os.Stat(filepath.Dir(name)); err != nil || !info.IsDir() {
 		return fmt.Errorf("%s: there is no folder %q for %s", flag, filepath.Dir(name), filepath.Base(name))

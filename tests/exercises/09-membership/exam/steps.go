@@ -47,7 +47,7 @@ func checks() []lab.Test {
 		ladder.Check("postpones", "a leader answers Busy while another change could be in progress, and accepts a change afterwards", postponesChanges),
 		ladder.Check("promotes", "a leader promotes a server only if it is a learner with all committed entries", promotesLearners),
 		ladder.Check("learner-keeps-leader", "a follower that isn't a voter still knows its leader", learnerKeepsLeader),
-		ladder.Check("stands-until-removed", "a removed server starts elections only until its removal is committed", campaignsUntilRemoved),
+		ladder.Check("stands-until-removed", "a server that is being removed may start elections until its removal is committed, but not later", campaignsUntilRemoved),
 		ladder.Check("snapshot-config", "a server with an empty log uses its snapshot's configuration", startsFromSnapshot),
 		ladder.Check("counts-new-voters", "a leader counts the new voters as soon as it has appended a change", countsNewVoters),
 		ladder.Check("state-change", "Clone and AppendState include the pending change", changeInState),

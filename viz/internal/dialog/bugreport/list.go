@@ -83,7 +83,7 @@ func (in ListIn) ordered() []*cluster.Bug {
 const (
 	listHelp = "Each bug switches off one rule of Raft or of the service, and comes with a user's report. " +
 		"Open one, and find the first violated property, the first wrong event, and the missing rule."
-	openBugHelp = "This run has the bug at the top of the list. Inspect the servers, messages and log entries: " +
+	openBugHelp = "The first bug report below belongs to this run. To find the wrong event, inspect a server, message or log entry: " +
 		"each shows the number of its last event."
 )
 
