@@ -68,7 +68,7 @@ var (
 	staleAppendsKeepTimer = table.Add(raft.Rule{
 		Name: "stale-appends-keep-timer", Kind: raft.Liveness, Site: "raft/core/follower.go:handleAppendEntries",
 		Defends: "progress", Section: "§5.2",
-		Summary: "An AppendEntries from an old term doesn't restart the election timer.",
+		Summary: "An old term's AppendEntries doesn't restart the election timer.",
 	})
 	refuseStaleAppends = table.Add(raft.Rule{
 		Name: "refuse-stale-appends", Kind: raft.Safety, Site: "raft/core/follower.go:handleAppendEntries",

@@ -30,7 +30,7 @@ func TestARecordingOpensAndRefusesChanges(t *testing.T) {
 	r.Apply(Open{"a.rec.txt", recordedText()})
 	r.tick(1)
 	r.find("recording/text/", "raft.go:7")
-	r.find("recording/text/", "not judged: votedFor")
+	r.find("recording/text/", "did not judge them: votedFor")
 	r.click("recording/failure")
 	r.settle()
 	if !r.player.Alarm || r.leader() != 1 || r.view.Now.Duration() != 2*time.Second {

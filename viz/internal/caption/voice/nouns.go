@@ -137,8 +137,10 @@ func quoted(s string, maxRunes int) string {
 			_, last := utf8.DecodeLastRuneInString(s[:tail])
 			head, tail = head+first, tail-last
 		}
-		const joiner = "\u200d" // the zero-width joiner, which must not join a character to the ellipsis
-		q := names.Quote(strings.TrimSuffix(s[:head], joiner) + "\u2026" + strings.TrimPrefix(s[tail:], joiner))
+		// A zero-width joiner would join a character to the ellipsis. A space would let the line end at the ellipsis,
+		// which looks as if the caption were cut off.
+		const joiner = "\u200d"
+		q := names.Quote(strings.TrimSuffix(s[:head], joiner) + "\u2026" + strings.TrimLeft(s[tail:], joiner+" "))
 		if fits(q) {
 			return q
 		}
