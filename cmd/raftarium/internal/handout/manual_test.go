@@ -217,7 +217,7 @@ func TestATeacherAddsAnExercise(t *testing.T) {
 	execute(t, dir, strings.Fields(update[1])...)
 	execute(t, student, "tar", "-xf", "../update.tar", "-C", "tests/exercises")
 	out, _ = goTool(t, student, "run", "./tests/exercises/11-quorum", "next")
-	expectText(t, out, "Exercise 11, check quorum: not begun")
+	expectText(t, out, "Exercise 11, check quorum: not started")
 	expectText(t, string(filesBelow(t, filepath.Join(student, "tests", "exercises"))["README.md"]), "(reference/01-election)")
 
 	for line := range strings.Lines(block(t, "own-exercises.md", "11-quorum check")) {
