@@ -13,7 +13,6 @@ import (
 	"raftarium/cmd/raftarium/failure"
 	"raftarium/cmd/raftarium/internal/mitlab"
 	"raftarium/cmd/raftarium/internal/mitlab/build"
-	"raftarium/cmd/raftarium/internal/mitlab/judge"
 	"raftarium/internal/cpu"
 	"raftarium/netsim/cluster/check"
 	"raftarium/netsim/cluster/recording"
@@ -195,7 +194,7 @@ func labReason(exercise string, f *mitlab.Failure) string {
 		reason += " (layer: " + f.Layer + ")"
 	}
 	if f.Cause != "" {
-		reason += " (cause: " + judge.DescribeCause(f.Cause) + ")"
+		reason += " (cause: " + mitlab.DescribeCause(f.Cause) + ")"
 	}
 	return reason
 }
