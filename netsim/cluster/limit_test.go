@@ -24,7 +24,7 @@ func TestARunEndsAtItsLimitOfMemory(t *testing.T) {
 			pass(s, at*1000)
 		}
 		err := s.Full()
-		if err == nil || !strings.Contains(err.Error(), "8 MB of memory") {
+		if err == nil || !strings.Contains(err.Error(), "memory limit of 8 MB") {
 			t.Fatalf("after %d s: %v", at, err)
 		}
 		events := s.Events()

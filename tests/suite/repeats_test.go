@@ -46,8 +46,8 @@ func TestAWriteMayTakeEffectTwiceButMustTakeEffect(t *testing.T) {
 		want string
 	}{
 		"correct":           {unchanged, ""},
-		"Gets have nothing": {func([]byte) []byte { return nil }, "must take effect"},
-		"an Append is lost": {func(value []byte) []byte { return bytes.ReplaceAll(value, []byte(appendValue(2, 7)), nil) }, "must take effect"},
+		"Gets have nothing": {func([]byte) []byte { return nil }, "must all take effect"},
+		"an Append is lost": {func(value []byte) []byte { return bytes.ReplaceAll(value, []byte(appendValue(2, 7)), nil) }, "must all take effect"},
 	} {
 		for seed := range uint64(slow.Count(3, 30)) {
 			_, err := test.Run(repeating(c.edit), seed+1)
@@ -77,7 +77,7 @@ func TestOnlyARepeatedPutExcusesAnOldValue(t *testing.T) {
 	if _, err := test.Run(repeating(unchanged), 1); err != nil {
 		t.Errorf("got %v, want no error", err)
 	}
-	if _, err := test.Run(repeating(func([]byte) []byte { return nil }), 1); err == nil || !strings.Contains(err.Error(), `reads "" at k`) {
+	if _, err := test.Run(repeating(func([]byte) []byte { return nil }), 1); err == nil || !strings.Contains(err.Error(), `read "" from the key k`) {
 		t.Errorf("got %v, want an error for the empty value", err)
 	}
 }

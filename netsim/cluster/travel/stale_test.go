@@ -87,7 +87,7 @@ func TestCompareLimitsItsEvents(t *testing.T) {
 func TestCompareReportsTheMemoryLimit(t *testing.T) {
 	r := openWith(t, ours(), idleAndBusy, Options{Cluster: cluster.Options{Memory: 400_000}})
 	goTo(r, 60*second)
-	if _, err := r.Compare(r.tree.futures[0], r.tree.futures[1]); err == nil || !strings.Contains(err.Error(), "of memory") {
+	if _, err := r.Compare(r.tree.futures[0], r.tree.futures[1]); err == nil || !strings.Contains(err.Error(), "memory limit") {
 		t.Errorf("got %v, want the memory limit", err)
 	}
 }

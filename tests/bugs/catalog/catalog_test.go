@@ -329,7 +329,7 @@ func TestABugThatThereIsNotIsRefused(t *testing.T) {
 		want string
 	}{
 		{func(*cluster.Code) {}, name + "x", "did you mean `" + name + "`?"},
-		{func(*cluster.Code) {}, "nothing-like-it", "there are anchovy, barbel, "},
+		{func(*cluster.Code) {}, "nothing-like-it", "the bugs are anchovy, barbel, "},
 		{func(c *cluster.Code) { c.Bugs = nil }, name, "has no seeded bugs"},
 		{func(c *cluster.Code) { c.Raft.Rules = []raft.Rule{}; c.Server.Rules = nil; c.Client.Rules = nil }, name, "lacks the rule"},
 	} {

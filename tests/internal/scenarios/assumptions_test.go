@@ -79,8 +79,8 @@ func TestViolationsNameTheBrokenAssumption(t *testing.T) {
 func TestImpossibleDamageIsRefused(t *testing.T) {
 	s := playPastViolations(t, twoCopies)
 	for line, want := range map[string]string{
-		"forget s3 2": "has 1 entry", "forget s2 0": "at least 1", "forget c1 1": "takes a server", "forget s4 1": "s1 to s3",
-		"corrupt s1 nextIndex 1": "no follower", "corrupt s2 nextIndex 4": "up to 3", "corrupt s2 matchIndex 3": "up to 2",
+		"forget s3 2": "has only 1 log entry", "forget s2 0": "at least 1", "forget c1 1": "takes a server", "forget s4 1": "s1 to s3",
+		"corrupt s1 nextIndex 1": "is not a follower", "corrupt s2 nextIndex 4": "up to 3", "corrupt s2 matchIndex 3": "up to 2",
 		"corrupt s2 nextIndex 0": "at least 1", "corrupt s2 term 1": "like `corrupt s2 nextIndex 1`",
 	} {
 		if _, err := s.Do(line); err == nil || !strings.Contains(err.Error(), want) {
