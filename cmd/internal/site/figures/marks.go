@@ -79,7 +79,7 @@ func (c *markChecker) checkNode(v *cluster.View, n article.Node, role string) er
 		actual = s.Raft.Role.String()
 	}
 	if role != "" && role != actual {
-		return fmt.Errorf("S%d's state is %q", n.ID, actual)
+		return fmt.Errorf("the state of S%d is %q", n.ID, actual)
 	}
 	return nil
 }
@@ -109,7 +109,7 @@ func (c *markChecker) checkPart(v *cluster.View, m article.Mark) error {
 			return fmt.Errorf("no leader has a %s for S%d", m.Part, n.ID)
 		}
 		if m.Part == article.PartSnapshot && s.Raft.Snapshot.Index == 0 {
-			return fmt.Errorf("S%d's disk has no snapshot", n.ID)
+			return fmt.Errorf("the disk of S%d has no snapshot", n.ID)
 		}
 	}
 	return nil
@@ -149,10 +149,10 @@ func checkComparisons(v *cluster.View, m article.Mark) error {
 		own, err := entryOf(v, follower, i)
 		equal := err == nil && own.Term == named.Term
 		if equal && m.Kind == article.MarkDifferent {
-			return fmt.Errorf("S%d's log has the same entry", follower.ID)
+			return fmt.Errorf("the log of S%d has the same entry", follower.ID)
 		}
 		if !equal && m.Kind == article.MarkEqual {
-			return fmt.Errorf("S%d's log doesn't have the same entry", follower.ID)
+			return fmt.Errorf("the log of S%d doesn't have the same entry", follower.ID)
 		}
 	}
 	return nil
@@ -163,5 +163,5 @@ func entryOf(v *cluster.View, server article.Node, i raft.Index) (*raft.Entry, e
 	if e := v.Server(raft.ID(server.ID)).Raft.Entry(i); e != nil {
 		return e, nil
 	}
-	return nil, fmt.Errorf("S%d's log has no entry %d", server.ID, i)
+	return nil, fmt.Errorf("the log of S%d has no entry %d", server.ID, i)
 }
