@@ -1,8 +1,6 @@
 package stage
 
 import (
-	"slices"
-
 	"raftarium/raft"
 	"raftarium/viz/draw"
 	"raftarium/viz/internal/plane"
@@ -78,22 +76,13 @@ func placeCue(cv *canvas.Canvas, g *Geometry, cue *Cue, tags []tag) (best placed
 			} else {
 				place.rect = clearOfRestart(cv, g.Area, tags, place.rect)
 			}
-			covered := coveredArea(cv, g, place.rect)
-			if !hasTip && overlapsRestart(tags, place.rect) { // a last resort, because a tap could hit the wrong button
-				covered += g.Area.W * g.Area.H
-			}
-			if best.rect.Empty() || covered < leastCovered {
+			if covered := coveredArea(cv, g, place.rect); best.rect.Empty() || covered < leastCovered {
 				best, leastCovered = place, covered
 			}
 		}
 	}
 	cv.Reserve(best.rect)
 	return best
-}
-
-// overlapsRestart reports whether r overlaps the hit area of a Restart button.
-func overlapsRestart(tags []tag, r draw.Rect) bool {
-	return slices.ContainsFunc(tags, func(t tag) bool { return t.kind == restartButton && plane.Overlap(t.hit, r) })
 }
 
 // clearOfRestart moves r up or down to avoid the Restart buttons' hit areas, provided that it stays inside area.
