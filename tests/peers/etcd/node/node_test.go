@@ -261,7 +261,7 @@ func TestOutdatedConfigurationIsReported(t *testing.T) {
 	broken.Raft.New = func() raft.Machine { return demoting{new(node)} }
 	for want, end := range map[string]string{
 		"durable on 2 of 4": "at 700ms crash s3 s4\nat 710ms put c1 x a via s1",
-		"votes of 2 of 4":   "at 700ms crash s1 s4",
+		"votes from 2 of 4": "at 700ms crash s1 s4",
 	} {
 		statuses(t, start+end)
 		if got := play(t, broken, start+end).Final().Violations; len(got) == 0 || !strings.Contains(got[0].Text, want) {
