@@ -49,7 +49,9 @@ func (g *choiceGrid) labelHeight(o ui.Button, columns int) float32 {
 // layOut measures or draws the choices, and returns their height. Each row fits its tallest label plus half an em of
 // padding, and is at least as tall as a touch target. The number (o.Key) and the label are drawn on top of the button.
 func (g *choiceGrid) layOut(columns int, pass layoutPass) (height float32) {
-	c, size, width := g.c, g.fontSize, g.cellWidth(columns)
+	c := g.c
+	size := g.fontSize
+	width := g.cellWidth(columns)
 	for row := range slices.Chunk(g.options, columns) {
 		rowHeight := float32(ui.TouchLeast)
 		for _, o := range row {

@@ -138,7 +138,9 @@ func (col *textColumn) mainText() (id string, text chipText, ink draw.Color) {
 
 // addMainText adds the main text and its inline link.
 func (col *textColumn) addMainText(fontSize float32) {
-	c, in, m := col.c, col.in, &col.layout
+	c := col.c
+	in := col.in
+	m := &col.layout
 	id, text, ink := col.mainText()
 	r := col.next
 
