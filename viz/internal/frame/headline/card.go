@@ -31,17 +31,6 @@ type Card struct {
 	Grows bool
 }
 
-// ink returns the colour of the card's main text. If there is a lead, the lead shows the tone instead.
-func (c *Card) ink(th *ui.Theme) draw.Color {
-	switch {
-	case c.Stale: // the text describes an earlier point in the run
-		return th.Dim
-	case c.Lead == "" && c.Tone >= widget.Wrong: // Wrong or Violated
-		return c.Tone.Color(th)
-	}
-	return th.Text
-}
-
 // PlainCaptionID identifies the plain caption, a card with just its main text and no lead or buttons. It usually shows
 // the automatic caption.
 const PlainCaptionID = "sentence"

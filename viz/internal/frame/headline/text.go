@@ -53,7 +53,9 @@ func layOutText(c widget.Surface, in *In, r draw.Rect, fontSize float32, pass la
 		col.next.W = min(r.W, maxUntitledWidth*in.Scale)
 	}
 
-	col.addFirstLine()
+	if !in.isPlainCaption() && in.part != withoutLead {
+		col.addFirstLine()
+	}
 	if in.Replies { // feedback on an answer comes right after the verdict
 		col.addMore()
 	}
@@ -84,8 +86,7 @@ type textColumn struct {
 	next   draw.Rect // its height is unused
 }
 
-// addFirstLine adds the toast, the lead or the title. A toast gets a line even if the card otherwise has none, except
-// on a plain caption, where it replaces the main text.
+// addFirstLine adds the toast, the lead or the title. A toast gets a line even if the card otherwise has none.
 func (col *textColumn) addFirstLine() {
 	in, theme := col.in, col.c.Theme
 	add := func(id, text string, font draw.Font, color draw.Color) {
@@ -93,15 +94,12 @@ func (col *textColumn) addFirstLine() {
 		line.H = 1.4 * col.layout.body
 		col.addParagraph(id, text, font, color, line.W-layOutLinks(col.c, line, in, col.pass))
 	}
-	hasToast := in.Toast.Text != ""
 	switch {
-	case in.part == withoutLead || in.part == leadOnly: // a split card's first line is the main text of its first part
-	case hasToast && in.isPlainCaption():
-	case hasToast:
+	case in.Toast.Text != "":
 		add("toast", in.Toast.Text, draw.SansBold, in.Toast.ink(theme))
 	case in.Lead != "":
 		add(in.ID+"/lead", in.Lead, draw.SansBold, in.Tone.Color(theme))
-	case !in.isPlainCaption() && !in.HidesTitle:
+	case !in.HidesTitle:
 		add(in.ID+"/title", in.Title, draw.Sans, theme.Dim)
 	}
 }
@@ -132,8 +130,12 @@ func (col *textColumn) mainText() (id string, text chipText, ink draw.Color) {
 		return "toast", chipText{text: in.Toast.Text}, in.Toast.ink(theme)
 	case in.part == leadOnly:
 		return in.ID + "/lead", text, in.Tone.Color(theme)
+	case in.Stale:
+		return in.ID + "/text", text, theme.Dim
+	case in.Lead == "" && in.Tone >= widget.Wrong: // Wrong or Violated, and there is no lead to show it
+		return in.ID + "/text", text, in.Tone.Color(theme)
 	}
-	return in.ID + "/text", text, in.ink(theme)
+	return in.ID + "/text", text, theme.Text
 }
 
 // addMainText adds the main text and its inline link.

@@ -139,12 +139,12 @@ func (s *State) taskButtons(c widget.Surface, next, back ui.Button) []ui.Button 
 	return []ui.Button{hint, next, back}
 }
 
-// In a presentation the card has no buttons, because the lecturer uses a remote control or the bar. The methods below
+// In a presentation the card has no buttons, because the lecturer uses a remote control or the bar. The functions below
 // supply that bar's buttons, and the instructions for getting back after an experiment or an attempt at a task.
 
 // BackToLecture tells the lecturer how to resume after an experiment.
-func (s *State) BackToLecture() string {
-	if s.Touch {
+func BackToLecture(touch bool) string {
+	if touch {
 		return "Step back to return to the lecture." // embeds have no forward button
 	}
 	return "Page Down returns to the lecture."

@@ -118,8 +118,6 @@ func drawButton(c widget.Surface, r draw.Rect, b ui.Button) draw.Rect {
 	const faceHeight, minMargin = 32, 3
 	face := widget.MiddleRow(r, min(r.H-2*minMargin, faceHeight), 0)
 	c.Button(face, b)
-	if n := c.Tree.Find(b.ID); n != nil {
-		n.Rect = draw.Rect{X: r.X, Y: r.Y + r.H - Height, W: r.W, H: Height}
-	}
+	c.Tree.Find(b.ID).Rect = draw.Rect{X: r.X, Y: r.Y + r.H - Height, W: r.W, H: Height}
 	return face
 }

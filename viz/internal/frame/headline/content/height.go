@@ -28,7 +28,7 @@ func (cache *HeightCache) Height(c widget.Surface, in *Source, screen headline.S
 	stops := in.Guide.Stops() // not empty, because they're shown
 	r := ruler{
 		screen: screen, width: width, controlHeight: c.ControlHeight(),
-		firstStop: &stops[0], title: in.Title, backToLecture: in.BackToLecture(),
+		firstStop: &stops[0], title: in.Title,
 		touch: in.Touch, inLesson: in.Guide.InLesson(), navigationInBar: in.UsesBar(),
 	}
 	if r != cache.ruler {
@@ -87,7 +87,6 @@ type ruler struct {
 	controlHeight float32       // larger on a touch screen
 	firstStop     *lecture.Stop // identifies the list of stops
 	title         string
-	backToLecture string
 
 	touch, inLesson, navigationInBar bool
 }
@@ -116,7 +115,7 @@ func (r ruler) height(c widget.Surface, v *guide.Variant, count string) float32 
 
 	// While the user can act, the card gains a line: a paragraph in a presentation, or the footer notice otherwise.
 	if v.AllowsActions && r.screen.Presenting {
-		in.More = []string{r.backToLecture} // or a hint
+		in.More = []string{navigation.BackToLecture(r.touch)} // or a hint
 	} else if v.AllowsActions {
 		in.Notice.ID = "past" // any ID reserves the footer
 	}

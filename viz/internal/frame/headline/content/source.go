@@ -94,17 +94,13 @@ func (in *Source) StopCard(c widget.Surface) headline.Card {
 // annotateFromText derives a stop card's chips and subject from its text. An open question gets chips but no subject,
 // and a caption between stops gets a subject but no chips.
 func (in *Source) annotateFromText(card *headline.Card, caption *guide.Caption) {
-	switch caption.Kind {
-	case guide.Other:
-		return
-	case guide.Between:
-		card.Subject = pointing.BetweenStops(in.View)
-		return
+	if caption.Kind != guide.Other && caption.Kind != guide.Between {
+		card.Chips = serverChips(in.View, card.Text, in.HidesRoles)
 	}
 
-	card.Chips = serverChips(in.View, card.Text, in.HidesRoles)
-	stops := in.World.Stops()
-	switch caption.Kind {
+	switch stops := in.World.Stops(); caption.Kind {
+	case guide.Between:
+		card.Subject = pointing.BetweenStops(in.View)
 	case guide.Note, guide.Task:
 		card.Subject = pointing.AtNote(card.Text, in.View, stops)
 		if caption.Kind == guide.Task && !in.Guide.At(caption.Stop) { // otherwise the highlight would jump to a server that the user restarts
@@ -115,30 +111,20 @@ func (in *Source) annotateFromText(card *headline.Card, caption *guide.Caption) 
 	}
 }
 
-// shownCaption returns the caption for this screen.
+// shownCaption returns the stop's caption for this screen. A presentation has no buttons on its card, so its caption says
+// how to return to the lecture or to an attempt.
 func (in *Source) shownCaption() guide.Caption {
 	caption := in.Guide.Caption()
 	if in.Presenting {
-		caption = in.SlideCaption()
+		caption.Lead = cmp.Or(in.BackToAttempt(), caption.Lead)
+		if in.InExperiment() {
+			caption.More = []string{navigation.BackToLecture(in.Touch)}
+		}
 	}
 	showsOneHint := in.Presenting || in.Narrow
 	if in.Guide.TaskOpen() && showsOneHint {
 		caption.More = caption.More[max(len(caption.More)-1, 0):] // keep only the latest hint
 	}
-	return caption
-}
-
-// SlideCaption returns the caption for a presentation: the stop's caption, plus instructions for returning to the
-// lecture or to an attempt. If the scenario has no stops, or the user has left them, it returns the automatic caption.
-func (in *Source) SlideCaption() guide.Caption {
-	if !in.Guide.Active() {
-		return guide.Caption{Stop: guide.NoStop, Caption: widget.Caption{Text: in.Sentence.Text}}
-	}
-	caption := in.Guide.Caption()
-	if in.InExperiment() {
-		caption.More = []string{in.BackToLecture()}
-	}
-	caption.Lead = cmp.Or(in.BackToAttempt(), caption.Lead)
 	return caption
 }
 
