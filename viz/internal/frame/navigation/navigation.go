@@ -57,8 +57,7 @@ func (s *State) UsesBar() bool {
 
 // InExperiment reports whether the user has left the script outside a task.
 func (s *State) InExperiment() bool {
-	_, inTask := s.Guide.Task()
-	return s.Guide.InUnscriptedFuture() && !inTask
+	return s.Guide.InUnscriptedFuture() && !s.Guide.InTask()
 }
 
 // Count formats a stop's position, as in "3 of 8".
@@ -106,7 +105,7 @@ func (s *State) Buttons(c widget.Surface, caption *guide.Caption) []ui.Button {
 		c.On(next.ID, s.Onward.Intent)
 	}
 
-	if _, inTask := g.Task(); inTask && !g.At(caption.Stop) { // the playhead has left the start of the task
+	if g.InTask() && !g.At(caption.Stop) { // the playhead has left the start of the task
 		back.Label = tryAgainLabel
 		c.On(back.ID, GoToStop(caption.Stop))
 	}
@@ -170,7 +169,7 @@ func (s *State) BackToAttempt() string {
 // which returns to the first. The button is unchanged during a task or an experiment.
 func (s *State) AdaptPlayButton(c widget.Surface, play *ui.Button) {
 	g := s.Guide
-	if _, inTask := g.Task(); inTask || !g.Active() || g.InUnscriptedFuture() {
+	if g.InTask() || !g.Active() || g.InUnscriptedFuture() {
 		return
 	}
 

@@ -239,7 +239,7 @@ func (g *Guide) leaveAttempt(returnKey Direction) {
 	// Capture the attempt before the jump but store it afterwards, because JumpTo moves the playhead and clears
 	// savedAttempt.
 	saved := savedAttempt{playhead: g.player.Playhead(), task: g.Current(), returnKey: returnKey}
-	_, inTask := g.Task()
+	inTask := g.InTask()
 	g.JumpTo(max(saved.task, 0))
 	if inTask && g.owner.Setting().Presenting {
 		g.savedAttempt = saved
@@ -346,17 +346,16 @@ func (g *Guide) ProtectStops() {
 // would otherwise look like its effects. Commentary keeps the steps. So does switching a rule, since they then show
 // what the rule is for. Only the first action can discard them, because the future is unscripted after that.
 func (g *Guide) EndsScript(a script.Action) bool {
-	_, inTask := g.Task()
 	presents := g.Active() && (g.owner.Setting().Presenting || g.Demo() != nil)
 	lectures := g.InLesson() || presents
 	keepsScript := switchesRule(a) || script.Commentary(script.Final(a))
-	return lectures && !inTask && !keepsScript && !g.InUnscriptedFuture()
+	return lectures && !g.InTask() && !keepsScript && !g.InUnscriptedFuture()
 }
 
 // ExplainsViolations reports whether the stops explain violations, so that no alarm is needed. In a task, a violation
 // may be the goal. Elsewhere, the stops can only explain violations in a scripted future.
 func (g *Guide) ExplainsViolations() bool {
-	if _, inTask := g.Task(); inTask {
+	if g.InTask() {
 		return true
 	}
 	return g.Position.inScriptedFuture() && (g.InLesson() || g.owner.Setting().Presenting || g.PlaysToStop())

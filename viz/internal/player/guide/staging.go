@@ -30,7 +30,7 @@ func (s *Staging) Hidden() script.Parts {
 	if !s.stops.staged || !s.pos.inScriptedFuture() {
 		return 0
 	}
-	if _, inTask := s.tasks.Task(); inTask {
+	if s.tasks.InTask() {
 		return 0
 	}
 

@@ -51,6 +51,12 @@ func (t *Tasks) Task() (praise string, ok bool) {
 	return later[i].Text, true
 }
 
+// InTask reports whether the playhead is in a task, solved or not.
+func (t *Tasks) InTask() bool {
+	_, ok := t.Task()
+	return ok
+}
+
 // TaskOpen reports whether the playhead is in an unsolved task.
 func (t *Tasks) TaskOpen() bool {
 	praise, inTask := t.Task()

@@ -53,9 +53,8 @@ func (cache *HeightCache) Height(c widget.Surface, in *Source, screen headline.S
 // that space for the whole lesson, so its servers move once: when the task begins, or earlier when the first client
 // appears, since that moves them anyway.
 func taskHeight(c widget.Surface, in *Source, r ruler) float32 {
-	_, inTask := in.Guide.Task()
 	gainedClients := in.Base.Config.Clients == 0 && len(in.View.Clients) > 0
-	isDue := inTask || gainedClients
+	isDue := in.Guide.InTask() || gainedClients
 	if !in.Narrow || !isDue {
 		return 0
 	}
