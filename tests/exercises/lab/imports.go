@@ -21,7 +21,7 @@ var module = strings.TrimSuffix(reflect.TypeFor[Exercise]().PkgPath(), "/tests/e
 var coursePackage = module + "/tests/exercises/course"
 
 // systemPackages lists standard packages that access the system or bypass the compiler's checks. Students may not
-// import them or their subpackages.
+// import them or their subpackages, except net/url.
 var systemPackages = []string{"os", "syscall", "unsafe", "plugin", "net", "testing", "flag", "io/ioutil", "log/syslog", "runtime/debug", "runtime/pprof", "runtime/trace", "C"}
 
 // MayNotImport checks the imports of a student's file. It describes the first forbidden import in a phrase meant to
@@ -31,6 +31,8 @@ func MayNotImport(f *ast.File, exercise string) string {
 		name, _ := strconv.Unquote(imp.Path.Value)
 		switch name {
 		case module + "/raft", module + "/kv":
+			continue
+		case "net/url": // it only parses and escapes text, which can help to encode a snapshot
 			continue
 		case coursePackage:
 			if why := checkCourseImport(f, imp, exercise); why != "" {

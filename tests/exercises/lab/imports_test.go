@@ -19,6 +19,8 @@ func TestAllowedImports(t *testing.T) {
 		{"02-replication", `import "raftarium/tests/exercises/course"`, "contains the solution of 02-replication"},
 		{"01-election", `import "os/exec"`, "imports os/exec, but your code may not use files"},
 		{"01-election", `import "net"`, "imports net, but"},
+		{"06-service", `import "net/url"`, ""},
+		{"06-service", `import ("net/url"; "net/http")`, "imports net/http, but"},
 		{"01-election", `import "runtime/debug"`, "imports runtime/debug, but"},
 		{"01-election", `import "C"`, "imports C, but"},
 		{"01-election", `import "github.com/somebody/raft"`, "imports github.com/somebody/raft, but your code may import"},
