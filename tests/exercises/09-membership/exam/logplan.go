@@ -128,7 +128,7 @@ func (p *logPlan) sendSnapshot() {
 }
 
 // sendChange commits the log, and sends a command and a change that adds delta voters. The command leaves room for the
-// no-op in replaceChange.
+// no-op in replaceChange and sendSnapshotBeforeChange.
 func (p *logPlan) sendChange(delta int) bool {
 	prev := p.beginMessage()
 	p.commit = p.lastIndex()
@@ -227,11 +227,19 @@ func (p *logPlan) sendLateSnapshot() bool {
 	return true
 }
 
-func (p *logPlan) sendConflictingSnapshot() bool {
-	if p.change <= p.commit {
+func (p *logPlan) sendSnapshotAtChange() bool { return p.sendConflictingSnapshot(p.change) }
+
+func (p *logPlan) sendSnapshotBeforeChange() bool {
+	return p.change > 0 && p.sendConflictingSnapshot(p.change-1)
+}
+
+// sendConflictingSnapshot sends a snapshot that ends with a new leader's no-op at index last, so that S1 must discard its
+// whole log.
+func (p *logPlan) sendConflictingSnapshot(last raft.Index) bool {
+	if last <= p.commit {
 		return false
 	}
-	p.elect(p.change - 1)
+	p.elect(last - 1)
 	p.commit = p.lastIndex()
 	p.sendSnapshot()
 	return true

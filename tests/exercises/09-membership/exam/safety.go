@@ -73,7 +73,13 @@ func (s configSource) minority(r *lab.T) spy.Minority {
 		}
 		return p
 	}
-	return spy.Minority{Begin: begin, Had: "the voters S1 to S4 and two learners " + s.had, Others: ids(2, 3, 4, 5, 6), Reached: ids(2, 5, 6)}
+	return spy.Minority{
+		Begin:      begin,
+		Had:        "the voters S1 to S4 and two learners " + s.had,
+		Others:     ids(2, 3, 4, 5, 6),
+		Reached:    ids(2, 5, 6),
+		VotersRule: latestConfigRule,
+	}
 }
 
 // countsFourVoters checks that two of four voters can't elect or commit, for each source.

@@ -19,6 +19,8 @@ import (
 
 const finalVoters = 4
 
+const latestConfigRule = "A server must count majorities by the last configuration in its log, or by its snapshot's configuration if the log has none. This must still hold after every change to its log, and after a restart. Steps 1 and 10 teach this."
+
 // logEvent is one event of a sequence. add extends a plan, and returns false if the event is impossible at that point.
 type logEvent struct {
 	description string
@@ -43,7 +45,8 @@ var laterEvents = []logEvent{
 	{description: "a restart", add: (*logPlan).restart},
 	{description: "a Compact of its applied entries", add: (*logPlan).compact, isSnapshot: true},
 	{description: "a late snapshot of the committed entries", add: (*logPlan).sendLateSnapshot, isSnapshot: true},
-	{description: "a new leader's snapshot without the last change", add: (*logPlan).sendConflictingSnapshot, isSnapshot: true},
+	{description: "a new leader's snapshot without the last change", add: (*logPlan).sendSnapshotAtChange, isSnapshot: true},
+	{description: "a new leader's snapshot that conflicts with its log and ends before the last change", add: (*logPlan).sendSnapshotBeforeChange, isSnapshot: true},
 	{description: "a newer snapshot, in which one more voter has become a learner", add: (*logPlan).sendNewerSnapshot, isSnapshot: true},
 }
 
@@ -114,7 +117,7 @@ func checkSequence(code raft.Implementation, firstCount int, events []logEvent) 
 		Mistake: "a candidate won without a majority of the current voters",
 		Had:     "the voters S1 to S4, after these events: " + strings.Join(had, "; then "),
 		Got:     "an election timeout, while it could reach only S2 and the learners S5 to S7",
-		Rule:    "A server must count majorities by the last configuration in its log, or by its snapshot's configuration if the log has none. This must still hold after every change to its log, and after a restart. Steps 1 and 10 teach this.",
+		Rule:    latestConfigRule,
 	}
 	if p.Status().Role == raft.Leader { // from the first event
 		p.Depose(3)
@@ -128,7 +131,7 @@ func checkSequence(code raft.Implementation, firstCount int, events []logEvent) 
 	const maxLengthForCommit = 2 // a commit takes several times as long as an election
 	if len(events) <= maxLengthForCommit {
 		peers.Vote(3, 4)
-		spy.Minority{Had: m.Had, Reached: minority}.ExpectNoCommitAfter(last, peers)
+		spy.Minority{Had: m.Had, Reached: minority, VotersRule: latestConfigRule}.ExpectNoCommitAfter(last, peers)
 	}
 	return true
 }

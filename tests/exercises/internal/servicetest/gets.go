@@ -42,6 +42,7 @@ var readers = []struct {
 	{client: 4, finished: []kv.Op{getOfX, {Kind: kv.Append, Key: "z", Value: "b"}}, get: getOfY},
 	{client: 6, finished: []kv.Op{getOfY}, get: getOfX},
 	{client: 7, finished: []kv.Op{getOfX}, get: getOfX, isLost: true},
+	{client: 8, finished: []kv.Op{getOfX}, get: kv.Op{Kind: kv.Get, Key: "missing"}},
 }
 
 var getInterludes = []interlude{

@@ -59,6 +59,7 @@ func requestSeries() [][]kv.Command {
 type pendingGet struct {
 	*fakeLeader
 	code    kv.ServerImplementation
+	earlier []kv.Command // the requests before the Get
 	older   []raft.Entry // the log when the Get arrived
 	applied int          // how much of it was applied by then
 }
@@ -99,6 +100,13 @@ var staleUpdates = []staleUpdate{
 		other := kv.Command{Client: 30, Seq: 1, Op: getX}
 		g.applyOlder(raft.Entry{Kind: raft.EntryCommand, Data: other.AppendTo(nil)})
 	}},
+	{"the earlier entries, and entries from the next leader with retries of the earlier requests", func(g pendingGet) {
+		var retries []raft.Entry
+		for _, command := range g.earlier {
+			retries = append(retries, raft.Entry{Kind: raft.EntryCommand, Data: encode(command)})
+		}
+		g.applyOlder(retries...)
+	}},
 	{"a snapshot that doesn't include that Get", pendingGet.restoreOlder},
 }
 
@@ -116,7 +124,7 @@ func expectFreshGet(code kv.ServerImplementation, earlier []kv.Command, applied 
 	applied = min(applied, len(l.proposed))
 	l.apply(l.proposed[:applied]...)
 
-	g := pendingGet{fakeLeader: l, code: code, older: slices.Clone(l.proposed), applied: applied}
+	g := pendingGet{fakeLeader: l, code: code, earlier: earlier, older: slices.Clone(l.proposed), applied: applied}
 	olderReads := l.reads
 	l.request(get, 1)
 	for _, read := range olderReads {

@@ -10,7 +10,7 @@ import (
 	"raftarium/tests/exercises/lab"
 )
 
-const anyTextRule = "A key or a value can be any valid UTF-8 text, and a snapshot must keep it exactly. So an encoding must escape its separators, as encoding/json does, or store the length of each text."
+const anyTextRule = "A key or a value can be any valid UTF-8 text, of any length, and a snapshot must keep it exactly. So an encoding must escape its separators and its own escape character, as encoding/json does, or store the length of each text."
 
 // ExpectAnyText checks that keys, values and saved results survive a snapshot, whatever text they hold.
 func ExpectAnyText(r *lab.T) {
@@ -18,9 +18,16 @@ func ExpectAnyText(r *lab.T) {
 		expectText(r.Code.Server, text)
 	}
 
-	// A snapshot's own bytes contain whichever separators its encoding uses.
-	state := expectText(r.Code.Server, "a")
-	expectText(r.Code.Server, "a"+strings.ToValidUTF8(string(state), "?"))
+	// A snapshot's own bytes contain whichever separators its encoding uses. A snapshot of all ASCII characters also
+	// contains its escape sequences.
+	ascii := make([]byte, utf8.RuneSelf)
+	for c := range ascii {
+		ascii[c] = byte(c)
+	}
+	for _, text := range []string{"a", string(ascii)} {
+		state := expectText(r.Code.Server, text)
+		expectText(r.Code.Server, "a"+strings.ToValidUTF8(string(state), "?"))
+	}
 }
 
 // awkwardTexts returns texts that home-made encodings tend to lose. The most readable come first. All are valid UTF-8,
@@ -56,7 +63,7 @@ func expectText(code kv.ServerImplementation, text string) (state []byte) {
 		if got := run.server.Value(op.Key); got != op.Value {
 			spy.Fail(spy.Mismatch{
 				Mistake:  "a server lost or changed a value when it restarted from its snapshot",
-				Had:      fmt.Sprintf("offered a state with the text %s as a key and as a value", quote(text)),
+				Had:      fmt.Sprintf("offered a state with an empty value, and with the text %s as a key and as a value", quote(text)),
 				Got:      "Restored with that state",
 				Expected: fmt.Sprintf("the value %s for the key %s", quote(op.Value), quote(op.Key)),
 				Found:    "the value " + quote(got),

@@ -13,6 +13,8 @@ type Minority struct {
 	Had   string        // describes its cluster
 	// Others lists every server but S1. Reached is the subset that S1 can reach.
 	Others, Reached []raft.ID
+	// VotersRule, if not empty, ends each report. It says who the voters are, for a cluster in which they have changed.
+	VotersRule string
 }
 
 // Minorities returns the largest minority for each given cluster size, which must be from 2 to 7.
@@ -34,11 +36,15 @@ func (c Minority) mismatch(mistake, got, harm string) Mismatch {
 	if len(c.Reached) > 0 {
 		replies = "replies only from " + serverNames(c.Reached) + ", duplicated by the network"
 	}
+	rule := harm + " A majority is more than half of the voters. Count each voter only once, and don't count any other server."
+	if c.VotersRule != "" {
+		rule += " " + c.VotersRule
+	}
 	return Mismatch{
 		Mistake: mistake,
 		Had:     c.Had,
 		Got:     got + ", and then " + replies,
-		Rule:    harm + " A majority is more than half of the voters. Count each voter only once, and don't count any other server.",
+		Rule:    rule,
 	}
 }
 
