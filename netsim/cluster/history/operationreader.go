@@ -20,6 +20,7 @@ type operationReader struct {
 	options       reading
 	wordlikeForms []wordlikeForm
 	errorResults  []int // the Gets whose unquoted result is the name of an error, as indexes in Ops
+	notedVersion  bool  // noteBareVersion has added its note
 }
 
 // addOperation calls readOperation, and wraps the error for a one-word operation in a shortFormError.
@@ -50,6 +51,7 @@ func (r *operationReader) readOperation(o Op, words []word) error {
 	o.Kind = kind
 	o.Version = noVersion
 	if kind == Put && !r.options.keyless {
+		r.noteBareVersion(o.Line, args[1], wordAt(rest, 0))
 		if o.Version, rest = parseVersion(rest); o.Version != noVersion {
 			o.Kind = VersionedPut
 		}
@@ -69,6 +71,16 @@ func (r *operationReader) readOperation(o Op, words []word) error {
 	}
 	r.history.Ops = append(r.history.Ops, o)
 	return nil
+}
+
+// noteBareVersion adds a note for the first Put whose value and version could also be one number, as in "put x 1,500".
+func (r *operationReader) noteBareVersion(line int, value, version word) {
+	if r.notedVersion || value.quoted || !isDigits(value.text) || !isDigits(version.text) {
+		return
+	}
+	r.notedVersion = true
+	r.history.noteReading("the Put in line %d is read as the value %s with the version %s. If you mean one number, put it in quotes wherever it appears.",
+		line, value.text, version.text)
 }
 
 // handlePunctuation records the first word with leading or trailing punctuation. It strips such punctuation from the
@@ -149,10 +161,13 @@ func (r *operationReader) readResult(o *Op, words []word) error {
 		read = r.readGetResult
 	}
 	rest, err := read(o, words[0], words[1:])
-	if err == nil && len(rest) > 0 {
-		return fmt.Errorf("found %s after %s: if a value has spaces or commas, put it in quotes; if this is a comment, begin it with #", quoteExcerpt(rest[0].text), o)
+	switch {
+	case err != nil || len(rest) == 0:
+		return err
+	case o.Kind == Get && o.Result == "" && namesError(rest[0]): // a Go function's two results: "", ErrWrongLeader
+		return fmt.Errorf("%s has both a value and the error %s. %s", o.invocation(), quoteExcerpt(rest[0].text), r.errorAdvice(o))
 	}
-	return err
+	return fmt.Errorf("found %s after %s: if a value has spaces or commas, put it in quotes; if this is a comment, begin it with #", quoteExcerpt(rest[0].text), o)
 }
 
 // readGetResult parses "?", or a value with an optional version and "ok". It returns the remaining words.
@@ -197,7 +212,8 @@ func (r *operationReader) readWriteResult(o *Op, result word, rest []word) ([]wo
 			}
 		}
 	case o.Kind == Put && result.isAnyOf("errversion errnokey errmaybe"):
-		return nil, fmt.Errorf("a Put can return %s only if it has a version: write it like %s", result.text, r.example(VersionedPut))
+		return nil, fmt.Errorf("a Put can return %s only if it has a version: write it like %s. "+
+			"If your store has no versions and the Put may have taken effect, remove the result, and %s", result.text, r.example(VersionedPut), r.noReplyAdvice())
 	default:
 		return nil, r.impossibleResult(o, result)
 	}
@@ -205,12 +221,16 @@ func (r *operationReader) readWriteResult(o *Op, result word, rest []word) ([]wo
 }
 
 func (r *operationReader) impossibleResult(o *Op, result word) error {
-	advice := r.noReplyAdvice()
-	if o.Kind != Get { // a write without a reply may still take effect
-		advice += ". If you know that it had no effect, remove the whole operation"
+	return fmt.Errorf("%s cannot have the result %s: write it like %s. %s", o.invocation(), quoteExcerpt(result.text), r.example(o.Kind), r.errorAdvice(o))
+}
+
+// errorAdvice explains how to write an operation that returned an error.
+func (r *operationReader) errorAdvice(o *Op) string {
+	if o.Kind == Get { // a missing key is a result, and removing it could hide a lost write
+		return "If the key was missing, write only ErrNoKey as the result. If the Get got another error or no reply, remove the result, and " + r.noReplyAdvice()
 	}
-	return fmt.Errorf("%s cannot have the result %s: write it like %s. If it got an error or no reply, remove the result, and %s",
-		o.invocation(), quoteExcerpt(result.text), r.example(o.Kind), advice)
+	// A write without a reply may still take effect.
+	return "If it got an error or no reply, remove the result, and " + r.noReplyAdvice() + ". If you know that it had no effect, remove the whole operation"
 }
 
 // errorName matches the usual names of error constants, such as ErrWrongLeader and ERR_NOT_LEADER.

@@ -94,6 +94,27 @@ func TestATitleIsNeverAServer(t *testing.T) {
 	}
 }
 
+// The rule: above labelled rows, a line of words is a title even if it begins with an empty cell or a course number.
+func TestATitleNeedNotBeginWithAWord(t *testing.T) {
+	tables := []string{"S1: 1 1\nS2: 1 1\nS3: 1 2", "Server,1,2\nS1,1,1\nS2,1,1\nS3,1,2", "|Server|1|2|\n|S1|1|1|\n|S2|1|1|\n|S3|1|2|", "S1,1,1\nS2,1,1\nS3,1,2"}
+	for _, table := range tables {
+		for _, title := range []string{",Log index,", ";Index;", "| | Log index | |\n|-|-|-|", "6.824, Spring 2020", "15-440, Fall 2024,,"} {
+			text := title + "\n" + table
+			if got := fmt.Sprint(parse(t, text).Config.Given.Logs); got != fmt.Sprint(logsOfTerm3) {
+				t.Errorf("%q: got the logs %s, want %v", text, got, logsOfTerm3)
+			}
+		}
+	}
+
+	// Skipping these lines would lose a server, or read another kind of column as entries.
+	for _, first := range []string{"1 1 2 Ann", "[Leader] 1 1 2", ",empty", ",currentTerm,Log", ",idx4,idx5", ",currentTerm,Log index\nServer,,1"} {
+		text := first + "\nS1,1,1\nS2,1,1\nS3,1,2"
+		if _, err := script.Parse(strings.NewReader(text), "f"); err == nil {
+			t.Errorf("%q: got no error, want a refusal", text)
+		}
+	}
+}
+
 // Each row has a file, a part of the advice that it gets, the edits that follow this advice, and the resulting disks.
 func TestFollowingTheAdviceOnLogsWorks(t *testing.T) {
 	const (
@@ -126,6 +147,7 @@ func TestFollowingTheAdviceOnLogsWorks(t *testing.T) {
 		{"S1 (leader),1,1\nS2,1\nS3,1", "`S1 (leader, term 3)`", []string{"S1 (leader)", `"S1 (leader, term 3)"`}, leader},
 		{heading + "S1 has just been elected", "`S1 (leader, term 3)`", []string{"S1,", "S1 (leader, term 3),"}, leader},
 		{"Server,1,2\nS1,1*,1\nS2,1\nS3,1\n", "`committed 2`", []string{"S3,1\n", "S3,1\ncommitted 1"}, three},
+		{"\\begin{tabular}{lcc}\nS1$^*$ & 1$^{*}$ & 1 \\\\ S2 & 1 \\\\ S3 & 1\n\\end{tabular}", "`committed 2`", []string{`\begin`, "committed 1\n\\begin"}, three},
 		{"S1: 11\nS2: 1 1\nS3: 1\nterm s1 2", "`1 1`", []string{"11", "1 1"}, "[[1 1] [1 1] [1]] map[s1:2]"},
 		{"Server,Term,Log\nS1,3,1 1\nS2,3,1\nS3,3,1", "remove it", []string{"Term,", "", ",3", ""}, three},
 		{"follower 1 1 1\nfollower 2 1\nfollower 3 1", "with a colon", []string{"r 1", "r 1:", "r 2", "r 2:", "r 3", "r 3:"}, three},

@@ -101,6 +101,7 @@ func (l *latexReader) readToken() {
 		l.endRow()
 	case character == "~":
 		l.write(" ")
+	case character == "^" && strings.HasPrefix(strings.TrimPrefix(l.rest, "{"), "*"): // a raised asterisk is still an asterisk
 	case character != "$":
 		l.write(character)
 	}

@@ -65,7 +65,7 @@ func trimText(rows []row) (above, table, below []row) {
 	}
 
 	start, end := 0, len(rows)
-	for start < end && isText(rows[start]) {
+	for start < end && (isText(rows[start]) || isUnlabelledTitle(rows[start], rows)) {
 		start++
 	}
 	for start < end && isText(rows[end-1]) {
@@ -73,6 +73,17 @@ func trimText(rows []row) (above, table, below []row) {
 		below = append(below, rows[end])
 	}
 	return rows[:start], rows[start:end], below
+}
+
+// isUnlabelledTitle reports whether r is like ",Log index,," or "6.824, Spring 2020". Such a line has no label because it
+// doesn't begin with a letter, so it can't be a log in a table that has labels.
+func isUnlabelledTitle(r row, rows []row) bool {
+	if r.kind != unlabelled || !hasLetter(r.cells) || !hasRowFor(rows, 1) {
+		return false
+	}
+	_, beginsWithTerm := parseNumber(r.words()[0])
+	mayBeMeantAsLog := beginsWithTerm || r.saysEmpty() || anyInList(tokens(r.cells), serverNouns)
+	return !mayBeMeantAsLog
 }
 
 // isTitleWithComma reports whether r is like "Übung, 3". In a CSV file, that could also be a name and a short log. It's
