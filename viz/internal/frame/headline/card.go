@@ -6,7 +6,7 @@
 //
 //   - The first line is a toast, the lead (such as the verdict on a prediction) or the title.
 //   - The main text follows, and then any extra paragraphs and a question's choices.
-//   - The footer has the Notice on the left, and the Links and Note on the right.
+//   - The footer has the Notice on the left. A plain caption also has its Links and Note there, on the right.
 //   - The buttons are beside the text, or below the footer.
 package headline
 

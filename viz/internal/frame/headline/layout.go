@@ -49,7 +49,7 @@ type layout struct {
 	margin float32 // left and right of the text
 	gap    float32 // between paragraphs; doubled at the top of the panel
 	// The main text starts at font.max and shrinks towards font.min until it fits in textHeight, so that a long caption
-	// doesn't push the cluster down. A squeezed card needs only font.min.
+	// doesn't push the cluster down. A squeezed card has no font.max or textHeight, because it uses fitted.
 	font       sizeRange
 	textHeight float32
 	fitted     sizeRange // replaces font when the text has to fill a given area; zero if it never does

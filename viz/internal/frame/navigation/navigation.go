@@ -73,7 +73,7 @@ func (s *State) CurrentCount() string {
 	return s.Count(s.Guide.Caption().Stop)
 }
 
-// WidestButtons stands in for a card's buttons when the card is measured, so keep it as wide as [State.Buttons] can get.
+// WidestButtons stands in for [LeaveButton] and [State.Buttons] when a card is measured, so widen it if you add a button.
 var WidestButtons = []ui.Button{widget.CloseButton(""), {Label: "Next lesson", Icon: draw.IconChevronRight}, {Label: "Look again"}}
 
 // Buttons returns the navigation buttons, most important first. These are usually Next and Back. An unsolved task may

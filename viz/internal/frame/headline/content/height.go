@@ -70,16 +70,17 @@ func taskHeight(c widget.Surface, in *Source, r ruler) float32 {
 	task := guide.Variant{AllowsActions: true}
 	task.Stop = from + stopsToTask
 	task.Text = stops[task.Stop].Text
-	height := r.height(c, &task, in.Count(task.Stop))
+	count := in.Count(task.Stop)
+	height := r.height(c, &task, count)
 	for _, hint := range in.File.Hints() {
 		task.More = []string{hint}
-		height = max(height, r.height(c, &task, in.Count(task.Stop)))
+		height = max(height, r.height(c, &task, count))
 	}
 	return height
 }
 
-// ruler measures stop cards before they're shown. It's also the key of a [HeightCache], so it can see no state beyond
-// its own fields, and a change to any of them discards the cached height.
+// ruler measures stop cards before they're shown. It's also the key of a [HeightCache], so a change to any field
+// discards the cached height. That's why it gets its inputs as fields, and never sees the Source.
 type ruler struct {
 	screen        headline.Screen
 	width         float32

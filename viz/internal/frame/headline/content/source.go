@@ -111,8 +111,8 @@ func (in *Source) annotateFromText(card *headline.Card, caption *guide.Caption) 
 	}
 }
 
-// shownCaption returns the stop's caption for this screen. A presentation has no buttons on its card, so its caption says
-// how to return to the lecture or to an attempt.
+// shownCaption returns the stop's caption for this screen. In a presentation, the shell removes the card's buttons, so
+// the caption says how to return to the lecture or to an attempt.
 func (in *Source) shownCaption() guide.Caption {
 	caption := in.Guide.Caption()
 	if in.Presenting {
