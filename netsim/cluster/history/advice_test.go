@@ -45,6 +45,8 @@ func TestFollowingTheAdviceGivesTheRightAnswer(t *testing.T) {
 		{put + "c2 2 3 get x -> ErrKeyNotFound", "key was missing, write only ErrNoKey", []string{"ErrKeyNotFound", "ErrNoKey"}, check.No},
 		{"c1 0 1 get x -> NotFound\nc1 2 3 put x 1", "write only ErrNoKey", []string{"NotFound", "ErrNoKey"}, check.Yes},
 		{"c1 0 1 read -> NOT_FOUND\nc1 2 3 write 1", "write only ErrNoKey", []string{"NOT_FOUND", "ErrNoKey"}, check.Yes},
+		{"c1 0 1 get x -> not found\nc1 2 3 put x 1", "write only ErrNoKey", []string{"not found", "ErrNoKey"}, check.Yes},
+		{put + "c2 2 3 get x -> wrong leader", "write - as its end", []string{"3 get x -> wrong leader", "- get x"}, check.Yes},
 		{put + `c2 2 3 get x -> "", 0, ErrNoKey`, "write only ErrNoKey", []string{`"", 0, `, ""}, check.No},
 		{put + `c2 2 3 get x -> "", ErrWrongLeader`, "write - as its end", []string{`3 get x -> "", ErrWrongLeader`, "- get x"}, check.Yes},
 		{put + "c2 2 3 put x 2 -> ErrMaybe\nc1 4 5 get x 2", "write - as its end", []string{"3 put x 2 -> ErrMaybe", "- put x 2"}, check.Yes},
@@ -106,7 +108,7 @@ func TestThousandsSeparatorsAreNeverCalledDecimalCommas(t *testing.T) {
 }
 
 func TestTheNameOfAnErrorIsAValueOnlyIfItWasWritten(t *testing.T) {
-	for _, name := range []string{"ErrWrongLeader", "ErrWrongGroup", "ErrTimeout", "ERR_NOT_LEADER", "errwrongleader", "timeout", "error", "ErrMaybe", "failed", "NOT_LEADER"} {
+	for _, name := range []string{"ErrWrongLeader", "ErrWrongGroup", "ErrTimeout", "ERR_NOT_LEADER", "errwrongleader", "timeout", "error", "ErrMaybe", "failed", "NOT_LEADER", "KeyError"} {
 		get := "\nc2 4 5 get x -> " + name
 		for text, want := range map[string]string{
 			"c1 0 1 put x 4" + get:                                             "line 2: Get(x) cannot have the result",

@@ -148,10 +148,10 @@ func (r *operationReader) readResult(o *Op, words []word) error {
 		return fmt.Errorf("%s got no reply, so it cannot have the result %s: give it an end, or remove the result", o.invocation(), quoteExcerpt(words[0].text))
 	}
 
-	// The advice to quote "timed out" would turn it into a value.
+	// The advice to quote "timed out" or "not found" would turn it into a value.
 	if len(words) > 1 && !words[0].quoted {
 		phrase := words[0].text + " " + words[1].text
-		if noReplyRemark.MatchString("(" + phrase + ")") {
+		if noReplyRemark.MatchString("("+phrase+")") || oneOf(words[0].text+words[1].text, errorWords) {
 			return r.impossibleResult(o, word{text: phrase})
 		}
 	}

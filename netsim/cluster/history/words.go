@@ -25,7 +25,7 @@ const (
 	clientWords = "client process thread user node"
 	errorWords  = "timeout timedout timed_out error err fail failed failure unavailable " +
 		"errmaybe errversion errtimeout errwrongleader wrongleader wrong_leader notleader not_leader " +
-		"nokey no_key notfound not_found keynotfound key_not_found"
+		"nokey no_key notfound not_found keynotfound key_not_found keyerror"
 )
 
 // oneOf reports whether s is in the space-separated list, ignoring case.

@@ -96,7 +96,10 @@ func TestATitleIsNeverAServer(t *testing.T) {
 
 // The rule: above labelled rows, a line of words is a title even if it begins with an empty cell or a course number.
 func TestATitleNeedNotBeginWithAWord(t *testing.T) {
-	tables := []string{"S1: 1 1\nS2: 1 1\nS3: 1 2", "Server,1,2\nS1,1,1\nS2,1,1\nS3,1,2", "|Server|1|2|\n|S1|1|1|\n|S2|1|1|\n|S3|1|2|", "S1,1,1\nS2,1,1\nS3,1,2"}
+	tables := []string{
+		"S1: 1 1\nS2: 1 1\nS3: 1 2", "Server,1,2\nS1,1,1\nS2,1,1\nS3,1,2", "|Server|1|2|\n|S1|1|1|\n|S2|1|1|\n|S3|1|2|", "S1,1,1\nS2,1,1\nS3,1,2",
+		",1,2\nAnn,1,1\nBob,1,1\nCy,1,2", "Server,1,2\nA,1,1\nB,1,1\nC,1,2",
+	}
 	for _, table := range tables {
 		for _, title := range []string{",Log index,", ";Index;", "| | Log index | |\n|-|-|-|", "6.824, Spring 2020", "15-440, Fall 2024,,"} {
 			text := title + "\n" + table

@@ -78,12 +78,15 @@ func trimText(rows []row) (above, table, below []row) {
 // isUnlabelledTitle reports whether r is like ",Log index,," or "6.824, Spring 2020". Such a line has no label because it
 // doesn't begin with a letter, so it can't be a log in a table that has labels.
 func isUnlabelledTitle(r row, rows []row) bool {
-	if r.kind != unlabelled || !hasLetter(r.cells) || !hasRowFor(rows, 1) {
+	if r.kind != unlabelled || !hasLetter(r.cells) {
 		return false
 	}
 	_, beginsWithTerm := parseNumber(r.words()[0])
 	mayBeMeantAsLog := beginsWithTerm || r.saysEmpty() || anyInList(tokens(r.cells), serverNouns)
-	return !mayBeMeantAsLog
+	isLabelledLog := func(other row) bool {
+		return other.kind != unlabelled && other.isNumeric() && !other.isTitle() && !isNonServerLabel(other.name)
+	}
+	return !mayBeMeantAsLog && slices.ContainsFunc(rows, isLabelledLog)
 }
 
 // isTitleWithComma reports whether r is like "Übung, 3". In a CSV file, that could also be a name and a short log. It's
