@@ -127,8 +127,8 @@ func (p *logPlan) sendSnapshot() {
 	p.addStep(spy.From(p.leader, spy.Snapshot(p.term, p.log[p.commit-1], p.config(p.votersAt[p.commit-1]))))
 }
 
-// sendChange commits the log, and sends a command and a change that adds delta voters. The command leaves room for the
-// no-op in replaceChange and sendSnapshotBeforeChange.
+// sendChange commits the log, and sends a command and a change that adds delta voters. The command leaves room for a new
+// leader's no-op before the change.
 func (p *logPlan) sendChange(delta int) bool {
 	prev := p.beginMessage()
 	p.commit = p.lastIndex()
@@ -159,13 +159,17 @@ func (p *logPlan) commitAll() bool {
 	return true
 }
 
-func (p *logPlan) overwriteChange() bool {
-	if p.change <= p.commit {
+func (p *logPlan) overwriteAtChange() bool { return p.overwrite(p.change) }
+
+func (p *logPlan) overwriteBeforeChange() bool { return p.change > 0 && p.overwrite(p.change-1) }
+
+// overwrite sends a new leader's no-op, which replaces the entries from index first on.
+func (p *logPlan) overwrite(first raft.Index) bool {
+	if first <= p.commit {
 		return false
 	}
-	prev := p.change - 1
-	p.elect(prev)
-	p.sendEntriesAfter(prev)
+	p.elect(first - 1)
+	p.sendEntriesAfter(first - 1)
 	return true
 }
 
@@ -188,11 +192,7 @@ func (p *logPlan) overwriteCommand() bool {
 	prev := p.beginMessage()
 	p.addCommand()
 	p.sendEntriesAfter(prev)
-
-	prev = p.lastIndex() - 1
-	p.elect(prev)
-	p.sendEntriesAfter(prev)
-	return true
+	return p.overwrite(p.lastIndex())
 }
 
 // repeatMessages delivers all messages again, the oldest last.

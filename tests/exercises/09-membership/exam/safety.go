@@ -39,9 +39,12 @@ func noOpAfterFourVoters() raft.Event {
 }
 
 func logSources() []configSource {
+	entries := []raft.Entry{configLog(growth...)[fourVoters-1], spy.Log(1, 1, 1, 2)[fourVoters]}
+	withNoOp := spy.From(4, &raft.AppendEntries{Term: 2, PrevIndex: fourVoters - 1, PrevTerm: 1, Entries: entries, Commit: fourVoters - 1})
 	return []configSource{
 		{"(from an uncommitted entry)", []raft.Event{growthUpTo(fourVoters)}},
 		{"(from a committed entry)", []raft.Event{growthUpTo(fourVoters), noOpAfterFourVoters()}},
+		{"(from an entry that wasn't the last in its message)", []raft.Event{growthUpTo(fourVoters - 1), withNoOp}},
 		{"(because the removal of S3 was overwritten)", []raft.Event{growthUpTo(fourVoters + 1), noOpAfterFourVoters()}},
 	}
 }

@@ -12,7 +12,7 @@ import (
 // A sequence that a server doesn't follow passes, so the counts show that the table isn't disarmed. Package wrong has
 // the solutions that must fail.
 func TestSafeServersFollowTheSequencesAndPass(t *testing.T) {
-	want := [2]int{462, 1163}
+	want := [2]int{580, 1280}
 	for _, code := range []raft.Implementation{reference.Node(), core.Implementation()} {
 		var got [2]int
 		err := driver.Catch(func() { got = [2]int{checkSequences(code, false), checkSequences(code, true)} })

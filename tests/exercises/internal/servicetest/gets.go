@@ -43,6 +43,7 @@ var readers = []struct {
 	{client: 6, finished: []kv.Op{getOfY}, get: getOfX},
 	{client: 7, finished: []kv.Op{getOfX}, get: getOfX, isLost: true},
 	{client: 8, finished: []kv.Op{getOfX}, get: kv.Op{Kind: kv.Get, Key: "missing"}},
+	{client: 9, get: kv.Op{Kind: kv.Get, Key: "w"}, isLost: true},
 }
 
 var getInterludes = []interlude{
@@ -64,6 +65,7 @@ var getInterludes = []interlude{
 func retryGets(r *interludeRun, sequence []interlude) {
 	r.addOp(bystander, put("x", "old x"))
 	r.addOp(bystander, put("y", "old y"))
+	r.addOp(bystander, put("w", "old w"))
 	for _, reader := range readers {
 		for _, op := range reader.finished {
 			r.finished = append(r.finished, r.addOp(reader.client, op))
@@ -75,6 +77,7 @@ func retryGets(r *interludeRun, sequence []interlude) {
 
 	r.addOp(bystander, put("x", "new x"))
 	r.addOp(bystander, put("y", "new y"))
+	r.addOp(bystander, put("w", ""))
 	for _, reader := range readers {
 		get := r.begin(reader.client, reader.get)
 		r.outstanding = append(r.outstanding, get)
@@ -82,7 +85,7 @@ func retryGets(r *interludeRun, sequence []interlude) {
 			r.addCopies(get)
 		}
 	}
-	r.had = append(r.had, "new values for x and y, and one unanswered Get from each of those clients")
+	r.had = append(r.had, "new values for x and y, an empty value for w, and one unanswered Get from each of those clients")
 	r.play(sequence)
 
 	// Catch up first. A lagging server would propose the retries, and their entries could repair a wrong saved result.

@@ -67,7 +67,7 @@ func (h history) expectTrueReplies(replies []kv.Reply, had func() string) {
 			Got:      fmt.Sprintf("a retry of C%d's Get of %s (operation %d)", get.Client, quote(get.Op.Key), get.Seq),
 			Expected: expected,
 			Found:    "the value " + quote(string(reply.Value)),
-			Rule:     "A Get must return a value that its key had at some moment after the Get began. If a server saves results for retries, it must save empty ones too, and restore them all from its snapshots. A late copy of an older request must not change them.",
+			Rule:     "A Get must return a value that its key had at some moment after the Get began. So a snapshot must replace all values, including empty ones. If a server saves results for retries, it must save every result, and restore it exactly from a snapshot. A late copy of an older request must not change it.",
 		})
 	}
 }

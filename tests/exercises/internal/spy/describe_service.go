@@ -36,12 +36,12 @@ func describeServerEvent(ev kv.ServerEvent) string {
 func describeNewValues(before, after map[string]string) (did []string) {
 	for _, key := range slices.Sorted(maps.Keys(before)) {
 		if _, exists := after[key]; !exists {
-			did = append(did, fmt.Sprintf("remove the key %q", key))
+			did = append(did, "remove the key "+quoted(key))
 		}
 	}
 	for _, key := range slices.Sorted(maps.Keys(after)) {
 		if old, existed := before[key]; !existed || old != after[key] {
-			did = append(did, fmt.Sprintf("store %s at %q", quoted(after[key]), key))
+			did = append(did, fmt.Sprintf("store %s at %s", quoted(after[key]), quoted(key)))
 		}
 	}
 	return did
@@ -121,9 +121,9 @@ func describeCommand(c kv.Command) string {
 
 func describeOp(op kv.Op) string {
 	if op.Kind == kv.Get {
-		return fmt.Sprintf("Get %q", op.Key)
+		return "Get " + quoted(op.Key)
 	}
-	return fmt.Sprintf("%s %s at %q", goName(op.Kind), quoted(op.Value), op.Key)
+	return fmt.Sprintf("%s %s at %s", goName(op.Kind), quoted(op.Value), quoted(op.Key))
 }
 
 func describeReply(r *kv.Reply) string {
