@@ -64,8 +64,11 @@ func trimText(rows []row) (above, table, below []row) {
 		return r.isTitle() && (hasUsualLabels || isPhrase || hasTitleWord(r.name))
 	}
 
+	hasLabels := slices.ContainsFunc(rows, isLabelledLog)
+	isTextAbove := func(r row) bool { return isText(r) || (hasLabels && isUnlabelledTitle(r)) }
+
 	start, end := 0, len(rows)
-	for start < end && (isText(rows[start]) || isUnlabelledTitle(rows[start], rows)) {
+	for start < end && isTextAbove(rows[start]) {
 		start++
 	}
 	for start < end && isText(rows[end-1]) {
@@ -75,18 +78,19 @@ func trimText(rows []row) (above, table, below []row) {
 	return rows[:start], rows[start:end], below
 }
 
+func isLabelledLog(r row) bool {
+	return r.kind != unlabelled && r.isNumeric() && !r.isTitle() && !isNonServerLabel(r.name)
+}
+
 // isUnlabelledTitle reports whether r is like ",Log index,," or "6.824, Spring 2020". Such a line has no label because it
 // doesn't begin with a letter, so it can't be a log in a table that has labels.
-func isUnlabelledTitle(r row, rows []row) bool {
+func isUnlabelledTitle(r row) bool {
 	if r.kind != unlabelled || !hasLetter(r.cells) {
 		return false
 	}
 	_, beginsWithTerm := parseNumber(r.words()[0])
 	mayBeMeantAsLog := beginsWithTerm || r.saysEmpty() || anyInList(tokens(r.cells), serverNouns)
-	isLabelledLog := func(other row) bool {
-		return other.kind != unlabelled && other.isNumeric() && !other.isTitle() && !isNonServerLabel(other.name)
-	}
-	return !mayBeMeantAsLog && slices.ContainsFunc(rows, isLabelledLog)
+	return !mayBeMeantAsLog
 }
 
 // isTitleWithComma reports whether r is like "Übung, 3". In a CSV file, that could also be a name and a short log. It's
