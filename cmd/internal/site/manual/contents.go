@@ -70,7 +70,8 @@ var audiences = []struct {
 		{"docs/reference/page.md", "Addresses, the JavaScript API and static sites."},
 		{"docs/reference/divergences.md", "Where our Raft differs from the paper, and why."},
 		{"docs/reference/benchmarks.md", "Measured figures, each with its command."},
-		{"CHANGELOG.md", "What changed in each version, and how to upgrade."},
+		{"docs/reference/upgrading.md", "What to do when you switch to a later version."},
+		{"CHANGELOG.md", "What changed in each version."},
 	}},
 	{title: "Contribute", documents: []document{
 		{"CONTRIBUTING.md", "Report a bug, run the tests and send a fix."},

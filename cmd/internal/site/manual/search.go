@@ -66,8 +66,8 @@ func searchIndex(pages []*page) ([]byte, error) {
 	return script.Bytes(), err
 }
 
-// Sections returns the sections on using raftarium, for `raftarium search`. It omits the changelog, most contributor
-// pages, and the pages on Raft itself, since the command has its own answers for those questions.
+// Sections returns the sections on using raftarium, for `raftarium search`. It omits the pages on releases, most
+// contributor pages, and the pages on Raft itself, since the command has its own answers for those questions.
 func Sections(source fs.FS) (all []article.Section, err error) {
 	b := builder{source: source, files: map[string][]byte{}}
 	for _, a := range audiences {
@@ -89,13 +89,14 @@ func Sections(source fs.FS) (all []article.Section, err error) {
 	return all, nil
 }
 
-// pageRank returns p's score multiplier, which favours pages that explain Raft and demotes the changelog and most
-// contributor pages.
+// pageRank returns p's score multiplier, which favours pages that explain Raft and demotes the pages on releases and
+// most contributor pages.
 func pageRank(p *page) float64 {
 	switch p.Name {
 	case "glossary.html", "questions.html", "book.html":
 		return 1.25
-	case "contributing.html", "design.html", "packages.html", "recipes.html", "testing.html", "publishing.html", "changelog.html":
+	case "contributing.html", "design.html", "packages.html", "recipes.html", "testing.html", "publishing.html",
+		"changelog.html", "upgrading.html":
 		return 0.6
 	}
 	if _, isChapter := lessonOf(p); isChapter {
