@@ -1,0 +1,198 @@
+package modelcheck
+
+import (
+	"cmp"
+	"fmt"
+
+	"raftarium/raft"
+)
+
+// A fact is something that has happened in an execution, and stays true. It's one of the comparable types below.
+type fact any
+
+type (
+	// sent is a message in the network.
+	sent struct {
+		from, to raft.ID
+		encoded  string
+	}
+	// led says that a server was a term's leader while it had this log.
+	led struct {
+		id   raft.ID
+		term raft.Term
+		log  logTerms
+	}
+	// logged says that some log held an entry, right after an entry of prevTerm.
+	logged struct {
+		entry    entry
+		prevTerm raft.Term
+	}
+	// applied says that a server applied an entry during a term, so the entry was committed in that term or earlier.
+	applied struct {
+		entry  entry
+		during raft.Term
+	}
+	// hadValue is the key's value in some server's store, after it had applied the log up to an index.
+	hadValue struct {
+		index raft.Index
+		value string
+	}
+	// appendConfirmed says that a server has told client 1 that its Append succeeded. It lets client 2's Get begin.
+	appendConfirmed struct{}
+	// appendConfirmedAt is the log index that such a reply named.
+	appendConfirmedAt struct{ index raft.Index }
+	// getReturned is a value that a server has sent to client 2.
+	getReturned struct{ value string }
+	// misapplied says how a server failed to bring its state machine up to date, such as by skipping an index.
+	misapplied struct{ how string }
+)
+
+// entry is a comparable form of [raft.Entry].
+type entry struct {
+	index raft.Index
+	term  raft.Term
+	kind  raft.EntryKind
+	data  string
+}
+
+func entryOf(e raft.Entry) entry { return entry{e.Index, e.Term, e.Kind, string(e.Data)} }
+
+func (e entry) String() string { return fmt.Sprintf("entry %d of term %d", e.index, e.term) }
+
+// Property is a guarantee that the checker tests.
+type Property string
+
+// The first four properties are from Figure 3 of the paper.
+const (
+	ElectionSafety     Property = "election safety"
+	LogMatching        Property = "log matching"
+	LeaderCompleteness Property = "leader completeness"
+	StateMachineSafety Property = "state machine safety"
+	Durability         Property = "durability"
+	ExactlyOnce        Property = "exactly once"
+	FreshReads         Property = "fresh reads"
+)
+
+// Violation says how a property was broken.
+type Violation struct {
+	Property Property
+	Detail   string
+}
+
+func (v *Violation) String() string { return fmt.Sprintf("violation of %s: %s", v.Property, v.Detail) }
+
+func violated(p Property, format string, args ...any) *Violation {
+	return &Violation{p, fmt.Sprintf(format, args...)}
+}
+
+// checkFacts returns a violation if a fact is wrong by itself or contradicts another, and otherwise nil.
+func checkFacts(facts []fact) *Violation {
+	for _, a := range facts {
+		if v := checkFact(a); v != nil {
+			return v
+		}
+		for _, b := range facts {
+			if v := cmp.Or(checkLeaders(a, b), checkEntries(a, b), checkStores(a, b)); v != nil {
+				return v
+			}
+		}
+	}
+	return nil
+}
+
+func checkFact(f fact) *Violation {
+	switch f := f.(type) {
+	case misapplied:
+		return violated(StateMachineSafety, "%s", f.how)
+	case hadValue:
+		if f.value != "" && f.value != appendedValue {
+			return violated(ExactlyOnce, "a store holds %q after one Append of %q", f.value, appendedValue)
+		}
+	case getReturned:
+		if f.value != appendedValue {
+			return violated(FreshReads, "a Get returned %q after the Append of %q was confirmed", f.value, appendedValue)
+		}
+	}
+	return nil
+}
+
+func checkLeaders(a, b fact) *Violation {
+	leader, ok := a.(led)
+	if !ok {
+		return nil
+	}
+	switch b := b.(type) {
+	case led:
+		if b.term == leader.term && b.id != leader.id {
+			return violated(ElectionSafety, "%v and %v both led term %d", leader.id, b.id, b.term)
+		}
+	case applied:
+		if b.during < leader.term && !leader.log.holds(b.entry) {
+			return violated(LeaderCompleteness, "%v led term %d without the committed %v", leader.id, leader.term, b.entry)
+		}
+	}
+	return nil
+}
+
+func checkEntries(a, b fact) *Violation {
+	switch a := a.(type) {
+	case logged:
+		// If an index and a term determine the command and the previous term, then by induction they determine the
+		// whole log up to that index.
+		b, ok := b.(logged)
+		sameIndexAndTerm := ok && a.entry.index == b.entry.index && a.entry.term == b.entry.term
+		if sameIndexAndTerm && a != b {
+			return violated(LogMatching, "two logs held %v, but differed up to that entry", a.entry)
+		}
+	case applied:
+		b, ok := b.(applied)
+		if ok && a.entry.index == b.entry.index && a.entry != b.entry {
+			return violated(StateMachineSafety, "%v was applied, and so was a different %v", a.entry, b.entry)
+		}
+	}
+	return nil
+}
+
+func checkStores(a, b fact) *Violation {
+	store, ok := a.(hadValue)
+	if !ok || store.value == appendedValue {
+		return nil
+	}
+	switch b := b.(type) {
+	case hadValue:
+		if b.value == appendedValue && b.index <= store.index {
+			return violated(ExactlyOnce, "the Append had taken effect by index %d, but a store lacks it at index %d", b.index, store.index)
+		}
+	case appendConfirmedAt:
+		if b.index <= store.index {
+			return violated(ExactlyOnce, "the Append was confirmed at index %d, but a store lacks it at index %d", b.index, store.index)
+		}
+	}
+	return nil
+}
+
+// checkDisks supposes that all servers crash now, and returns a violation if one that lacks an applied entry could win
+// the next election. This finds a loss a whole term before leader completeness does. It counts every server as a voter,
+// so it doesn't apply if the membership can change.
+func checkDisks(m *Model, disks [clusterSize]logTerms, facts []fact) *Violation {
+	if len(m.Configs) > 0 {
+		return nil
+	}
+	for i, candidate := range disks {
+		votes := 0
+		for _, voter := range disks {
+			if candidate.isAsUpToDateAs(voter) {
+				votes++
+			}
+		}
+		if votes < raft.Quorum(clusterSize) {
+			continue
+		}
+		for _, f := range facts {
+			if a, ok := f.(applied); ok && !candidate.holds(a.entry) {
+				return violated(Durability, "%v was applied, but if all servers crashed now, %v could win without it", a.entry, raft.ID(i+1))
+			}
+		}
+	}
+	return nil
+}
