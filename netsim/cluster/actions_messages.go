@@ -55,6 +55,9 @@ func planLatency(_ *system, a script.Latency) (actionFunc, error) {
 				w.obs.latencySet(false)
 			}
 			setNetwork(w.sim, func(n *netsim.Network) { n.Latency = a.Range })
+			if w.obs.unevenLatency {
+				return fmt.Sprintf("Messages still take %v, except on links that have their own latency", a.Range)
+			}
 			return "On every link, messages take " + a.Range.String()
 		}
 		from, to := nodeOf(a.From), nodeOf(a.To)

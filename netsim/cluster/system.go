@@ -31,7 +31,7 @@ type system struct {
 	repliesToLose []script.LoseReply // these actions wait for a reply; shared with clones
 
 	event           netsim.EventID // number of the last event
-	currentEvent    netsim.Event   // the network event in progress; meaningless between events
+	currentEvent    netsim.Event   // the event in progress; meaningless between events
 	committed       raft.Index     // highest index that any server has applied
 	lastKnownConfig raft.Config    // taken from the leader or most up-to-date server at the last change
 

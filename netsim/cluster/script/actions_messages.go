@@ -38,7 +38,7 @@ var messageVerbs = []VerbInfo{
 	},
 	{
 		Name: "latency", Usage: "latency [FROM TO] RANGE",
-		Help:     "Set how long messages take to arrive, on all links or on one link.",
+		Help:     "Set how long messages take to arrive, by default or on one link.",
 		Examples: []string{"latency 1ms..10ms", "latency s1 s2 80ms"},
 		synonyms: []string{"delay", "jitter"},
 		read:     readLatency,

@@ -213,6 +213,12 @@ func (e *entry) tellCommit(t *Teller, r *netsim.Record, s *cluster.ServerView) {
 	if why := t.session.CommitReason(s.ID); why != "" {
 		l.explain(fmt.Sprintf("Entry %d commits because %s.", s.Raft.Commit, why))
 	}
+
+	// A leader that commits its own removal steps down afterwards, but the step-down is already in the lines.
+	last := len(t.lines) - 1
+	if earlier := t.lines[last-1]; earlier.Event == r.ID && earlier.Kind == Stopped && commitCause(r) != "" {
+		t.lines[last-1], t.lines[last] = t.lines[last], earlier
+	}
 }
 
 // commitCause names the reply or the write that led to a commit, or returns "".

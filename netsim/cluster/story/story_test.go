@@ -4,6 +4,7 @@ import (
 	"strings"
 	"testing"
 
+	"raftarium/internal/testutil/expect"
 	"raftarium/netsim"
 	"raftarium/netsim/cluster"
 	"raftarium/netsim/cluster/script"
@@ -309,6 +310,11 @@ func TestTheStoryOfALateEntryIsComplete(t *testing.T) {
 	if len(lines) < 6 || !strings.Contains(lines[0], " begins: ") || !strings.Contains(strings.Join(lines, "\n"), "committed when ") {
 		t.Errorf("%q", lines)
 	}
+}
+
+func TestRemovedLeaderStepsDownAfterTheCommit(t *testing.T) {
+	lines := tell(t, "servers 3\nworkload none\nat 10ms timeout s1\nat 1s remove s1\n", "entry:2", 150)
+	expect.Contains(t, "the explanation", strings.Join(lines, "\n"), "committed when S3's reply arrives\nS1 steps down\n")
 }
 
 func TestSubjectsAreReadAsTheyAreWritten(t *testing.T) {

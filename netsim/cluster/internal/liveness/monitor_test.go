@@ -1,10 +1,12 @@
 package liveness
 
 import (
+	"fmt"
 	"strings"
 	"testing"
 	"time"
 
+	"raftarium/internal/testutil/expect"
 	"raftarium/netsim"
 	"raftarium/raft"
 )
@@ -141,6 +143,29 @@ func TestClientWithoutABoundHasAnObstacle(t *testing.T) {
 		if r.access.Bound != 0 || !strings.Contains(r.access.Obstacle, want) {
 			t.Errorf("got %+v, want the obstacle %q", r.access, want)
 		}
+	}
+}
+
+// S1 reaches all other servers, and each bit of cuts removes one of the six links among them.
+func TestObstacleOfAHubNamesTheMissingLinks(t *testing.T) {
+	links := [][2]netsim.NodeID{{2, 3}, {2, 4}, {2, 5}, {3, 4}, {3, 5}, {4, 5}}
+	const allLinks, linksWithoutS5 = 0b111111, 0b001011
+	for cuts := range allLinks + 1 {
+		r := newRig(5)
+		for i, link := range links {
+			if cuts>>i&1 == 1 {
+				r.cut(link[0], link[1])
+			}
+		}
+		says := func(obstacle string) bool {
+			r.update(Disruption)
+			return r.access.Obstacle == obstacle
+		}
+		what := fmt.Sprintf("with the cuts %06b, the obstacle blames the links", cuts)
+		expect.Equal(t, what, says("no majority has links between all its members"), cuts == allLinks)
+
+		r.crash(5)
+		expect.Equal(t, what+" after S5's crash", says("no healthy majority has links between all its members"), cuts&linksWithoutS5 == linksWithoutS5)
 	}
 }
 

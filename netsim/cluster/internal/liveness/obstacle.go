@@ -20,8 +20,19 @@ func (o *observation) majorityObstacle() string {
 	if o.hasSimpleMajority() {
 		return "the healthy and connected servers may be too few to finish a membership change"
 	}
-	text := "no majority is healthy and connected"
+
+	// If enough servers are healthy, one of them may well reach a majority. That guarantees no progress, because its
+	// log may be too old to win an election.
+	var text string
 	full := o.Up.where(o.hasFullDisk)
+	switch {
+	case !o.isMajority(o.healthy):
+		text = "no majority is healthy and connected"
+	case o.Voters.subsetOf(o.healthy):
+		text = "no majority has links between all its members"
+	default:
+		text = "no healthy majority has links between all its members"
+	}
 	if !full.isEmpty() {
 		text += fmt.Sprintf(words.ByCount(full.size(), "; the disk of %s is full", "; the disks of %s are full"), full)
 	}

@@ -82,7 +82,9 @@ func candidacyNote(w World, s Server, before *previousState, history *timeoutHis
 	note := roleNote(s, before)
 	switch received(w, s).(type) {
 	case nil:
-		history.explain(w, &note, before.role, before.term)
+		if w.Event().Kind == netsim.Timer {
+			history.explain(w, &note, before.role, before.term)
+		}
 	case *raft.TimeoutNow:
 		note.Because = becauseTransfer
 		note.Peer = raft.ID(w.Event().Peer)

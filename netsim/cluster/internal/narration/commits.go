@@ -6,9 +6,46 @@ import (
 	"raftarium/raft"
 )
 
+// committedAsLeader reports whether a server whose commit index has just advanced decided that itself, rather than
+// learning it from another leader. It needn't have led throughout the step.
+func committedAsLeader(w World, s Server, before *previousState, recorded bool) bool {
+	st := s.Status
+	led := before.role == raft.Leader
+	leads := st.Role == raft.Leader
+	switch {
+	case led && leads:
+		return true
+	case led: // a leader steps down as soon as it has committed its own removal
+		followsOther := st.Leader != raft.None && st.Leader != s.ID
+		return st.Term == before.term && !followsOther && isRemoved(s)
+	case leads: // a single voter can win and commit in one step
+		return !recorded && w.TermAt(s.ID, st.Commit) == st.Term
+	}
+	return false
+}
+
+// withLastPeers returns a copy of s, which has just stepped down, with the match indexes that its status no longer
+// shows: those from before the step, plus the acknowledgement that it has just received.
+func withLastPeers(w World, s Server, before *previousState) Server {
+	st := *s.Status
+	st.Peers = slices.Clone(before.peers)
+	reply, isReply := received(w, s).(*raft.AppendEntriesReply)
+	acknowledges := isReply && reply.Success && reply.Term == st.Term
+	for i := range st.Peers {
+		if p := &st.Peers[i]; acknowledges && p.ID == raft.ID(w.Event().Peer) {
+			p.Match = max(p.Match, reply.Index)
+		}
+	}
+	s.Status = &st
+	return s
+}
+
 // commitNote describes a leader's commit, explaining only the last entry. If the commit index moves from 4 to 7, only
 // entry 7 commits by Figure 2's rule; entries 5 and 6 follow from Log Matching (§5.4.2).
 func commitNote(w World, s Server, before *previousState, volatile bool) Note {
+	if s.Status.Role != raft.Leader {
+		s = withLastPeers(w, s, before)
+	}
 	st := s.Status
 	note := Note{Kind: NoteCommit, Says: SaysCommit, Server: s.ID, Term: st.Term, Index: st.Commit}
 	note.firstIndex = before.commit + 1

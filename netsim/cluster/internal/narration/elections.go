@@ -49,14 +49,13 @@ func stepDownNote(w World, s Server, before *previousState) Note {
 	resigns := before.role == raft.Leader && st.Term == before.term
 	quorumTimer := timerExpires(w, s, raft.TimerQuorum)
 	checksQuorum := resigns && (quorumTimer || timerExpires(w, s, raft.TimerHeartbeat)) // etcd counts heartbeats
-	removed := len(st.Config.Voters) > 0 && !st.Config.IsVoter(s.ID) && st.ConfigIndex <= st.Commit
 
 	note := roleNote(s, before)
 	switch {
 	case st.Term > before.term && message != nil:
 		note.Because = BecauseHigherTerm
 		note.previousTerm = before.term
-	case resigns && removed:
+	case resigns && isRemoved(s):
 		note.Because = becauseRemoved
 	case checksQuorum && w.DiskFull(s.ID):
 		note.Because = becauseDiskFull
@@ -71,6 +70,12 @@ func stepDownNote(w World, s Server, before *previousState) Note {
 		note.messageTerm = leaderMessageTerm(message, st.Term)
 	}
 	return note
+}
+
+// isRemoved reports whether s knows that a configuration in which it isn't a voter is committed.
+func isRemoved(s Server) bool {
+	st := s.Status
+	return len(st.Config.Voters) > 0 && !st.Config.IsVoter(s.ID) && st.ConfigIndex <= st.Commit
 }
 
 // leaderMessageTerm returns the term in a leader's message, or ownTerm for any other message. The two differ if the

@@ -53,7 +53,8 @@ type previousState struct {
 	preVoting   bool
 	yielding    bool
 	votes       []raft.ID
-	joint       raft.Config // the configuration, if it was joint
+	joint       raft.Config       // the configuration, if it was joint
+	peers       []raft.PeerStatus // its followers, if it was leading without being a voter
 }
 
 // New returns a Narrator for a new run.
@@ -159,6 +160,10 @@ func (n *Narrator) Remember(st *raft.Status) {
 	if len(previous.joint.Outgoing) > 0 {
 		previous.joint.Voters = append(previous.joint.Voters[:0], st.Config.Voters...)
 	}
+	previous.peers = previous.peers[:0]
+	if st.Role == raft.Leader && !st.Config.IsVoter(st.ID) {
+		previous.peers = append(previous.peers, st.Peers...)
+	}
 }
 
 // Status narrates the differences between a server's status and the remembered one.
@@ -191,9 +196,9 @@ func (n *Narrator) Status(s Server) {
 		n.add(Note{Says: saysYieldEnds, Server: s.ID, Term: st.Term})
 	}
 
-	if led && leads && st.Commit > before.commit {
+	if st.Commit > before.commit && committedAsLeader(n.w, s, before, n.run.Recorded) {
 		n.add(commitNote(n.w, s, before, n.run.Volatile))
-		n.book.PrecedeEffects(n.w.Events(), s.ID) // this step's applies have already been narrated
+		n.book.PrecedeEffects(n.w.Events(), s.ID) // this step's applies and any step-down have already been narrated
 	}
 }
 

@@ -25,7 +25,7 @@ type World interface {
 	Now() netsim.Time
 	// Events returns the ID of the current event.
 	Events() netsim.EventID
-	// Event returns the latest network event, which is the current event except during an action.
+	// Event returns the current event. For an action, only its Kind is set.
 	Event() *netsim.Event
 	// Without returns the rules that the user knows are switched off, which excludes a seeded bug.
 	Without() []string
