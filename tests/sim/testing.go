@@ -89,6 +89,7 @@ func (c *TestCluster) finish() {
 	if err := c.Check(); err != nil && !strings.Contains(c.fatal, err.Error()) {
 		c.t.Errorf("%v", err)
 	}
+	c.logUndone()
 	if !c.t.Failed() {
 		return
 	}
@@ -98,6 +99,22 @@ func (c *TestCluster) finish() {
 	}
 	name := fmt.Sprintf("%.80s", unsafeInFileName.ReplaceAllString(c.t.Name(), "-"))
 	c.t.Logf("%s", driver.Report(program, name, hint, c.code, c.Scenario(), c.run.Final().Violations))
+}
+
+// logUndone logs the actions that were accepted but never took effect, because the test may have passed only for lack
+// of them.
+func (c *TestCluster) logUndone() {
+	c.t.Helper()
+	for _, t := range c.run.Triggers() {
+		if t.Event == 0 {
+			c.t.Logf("never triggered: at %v %v", t.Since, t.When)
+		} else if t.Err != nil {
+			c.t.Logf("not done: at %v %v: %v", t.Since, t.When, t.Err)
+		}
+	}
+	for _, change := range c.run.Unfinished() {
+		c.t.Logf("not done: at %v %v: %v", change.Step.At, change.Step.Action, change.Err)
+	}
 }
 
 // Do performs an action line. See [Cluster.Do].

@@ -6,6 +6,7 @@ import (
 	"strings"
 	"testing"
 
+	"raftarium/internal/testutil/expect"
 	"raftarium/internal/testutil/slow"
 )
 
@@ -48,6 +49,36 @@ func TestRunReportsExpectations(t *testing.T) {
 		if status != c.status || strings.Count(out, c.want) != 1 || json.Valid([]byte(out)) != strings.Contains(c.flags, "json") {
 			t.Errorf("%s\nwant status %d and %q, got %d:\n%s%s", c.lines, c.status, c.want, status, out, diag)
 		}
+	}
+}
+
+func TestFailedExpectationNamesTheExtensionsThatAreOn(t *testing.T) {
+	const (
+		fails = "at 1s expect leaders 2\n"
+		all   = "pre-vote, leader-stickiness, check-quorum"
+		two   = "leader-stickiness, check-quorum"
+	)
+	for _, c := range []struct {
+		name, lines, flags, extensions string
+		suggestsExplain                bool
+	}{
+		{"defaults", fails, "", all, true},
+		{"explained", fails, "--explain", all, false},
+		{"breakpoint", fails, "--at 1s", all, false},
+		{"passed", "at 1s expect leaders 1", "", "", false},
+		{"not checked", "at 2s expect leaders 1", "", "", false},
+		{"all off", fails, "--without pre-vote,leader-stickiness,check-quorum", "", true},
+		{"off by a step", "at 0s without pre-vote\n" + fails, "", two, true},
+		{"off by a when", "at 0s when leaders 1 without pre-vote\n" + fails, "", two, true},
+		{"off in the failed future", "future 1\nat 0s timeout s1\nfuture 2 from 1 at 0.1s\nat 0.1s without pre-vote\n" + fails, "", two, true},
+	} {
+		t.Run(c.name, func(t *testing.T) {
+			_, out, _ := command(t.Context(), program(), lectureHeader+c.lines, false, strings.Fields("run - "+c.flags)...)
+			_, rest, _ := strings.Cut(out, "extensions that are on: ")
+			named, _, _ := strings.Cut(rest, "\n")
+			expect.Equal(t, "the named extensions", named, c.extensions)
+			expect.Equal(t, "suggests --explain", strings.Contains(out, "add --explain"), c.suggestsExplain)
+		})
 	}
 }
 

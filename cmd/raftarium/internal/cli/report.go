@@ -98,7 +98,7 @@ func newReport(played *playedRun, v check.Verdict, o runOptions) *report {
 		Digest:       fmt.Sprintf("%016x", s.Digest()),
 		skippedSteps: newSkippedSteps(slices.Concat(s.Skipped(), s.Unfinished())),
 		Interrupted:  played.interrupted(),
-		outcomes:     outcomes{LinkDiffers: played.linkDiffers},
+		outcomes:     newOutcomes(played),
 		textDetails:  details,
 	}
 }

@@ -110,7 +110,7 @@ func resultText(program, heading, answer, scenario string) string {
 		text += "  " + answer + "\n"
 	}
 	if scenario == "" {
-		return text + "  This is outside the simulation, so no scenario shows it.\n"
+		return text + "  No built-in scenario shows this.\n"
 	}
 	return text + "  watch it: " + program + " " + scenario + "\n"
 }

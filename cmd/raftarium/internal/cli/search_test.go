@@ -11,7 +11,8 @@ import (
 func TestSearchPrintsAnswersWithTheirScenarios(t *testing.T) {
 	for query, want := range map[string][]string{
 		"why an odd number of nodes?": {"Why do clusters have an odd number of servers?\n  An even number", "watch it: raftarium four-servers\n"},
-		"paxos":                       {"How does Raft differ from Paxos?\n", "outside the simulation"},
+		"paxos":                       {"How does Raft differ from Paxos?\n", "No built-in scenario shows this."},
+		"only one server":             {"Can a cluster have only one server?\n", "fails.\n  No built-in scenario shows this."},
 		"torn":                        {"A torn write: ", "raftarium torn-write"},
 		"banana":                      {"No scenario, question, command or page matches"},
 		"":                            {"What is Raft?", "Byzantine"},
