@@ -18,7 +18,7 @@ import (
 
 const (
 	minGoVersion = "go1.26"
-	needsGo      = "`lab` needs Go 1.26 or later (https://go.dev/dl)"
+	needsGo      = "`lab` needs Go from https://go.dev/dl (1.26 or later)"
 )
 
 // toolchain describes the Go installation for a build. `go env` sets the fields.

@@ -1,0 +1,34 @@
+package conventions
+
+import (
+	"go/ast"
+	"go/token"
+	"regexp"
+	"strconv"
+	"testing"
+)
+
+// touchedAddress matches a web address, or the placeholder for the page's address, that ends in punctuation.
+var touchedAddress = regexp.MustCompile(`(https?://\w\S*|(raftarium is at|from other machines:) %[sv])[.,;:!?)](\s|$)`)
+
+var markdownTarget = regexp.MustCompile(`\]\(\S*\)`)
+
+// A user who copies such an address from a terminal gets the punctuation too.
+func TestNoPunctuationTouchesAPrintedAddress(t *testing.T) {
+	_, all := files(t)
+	for _, f := range all {
+		if f.test {
+			continue
+		}
+		for node := range ast.Preorder(f.ast) {
+			literal, ok := node.(*ast.BasicLit)
+			if !ok || literal.Kind != token.STRING {
+				continue
+			}
+			text, _ := strconv.Unquote(literal.Value)
+			if found := touchedAddress.FindString(markdownTarget.ReplaceAllString(text, "")); found != "" {
+				t.Errorf("%s prints %q, want a space or a line break right after the address", f.path, found)
+			}
+		}
+	}
+}
