@@ -45,7 +45,7 @@ var entries = []Entry{
 		Word:    "commit",
 		Forms:   []string{"commits", "committed", "committing", "commitment"},
 		Chapter: "lesson-1",
-		Definition: "A leader commits a new command, and all commands before it, when it learns that more than half of the servers have stored it. " +
+		Definition: "A leader commits a command from its own term, and all commands before it, when it learns that more than half of the servers have stored it. " +
 			"A committed command is final: no crash or change of leader can undo it.",
 	},
 	{
