@@ -42,7 +42,7 @@ jobs:
         with:
           node-version: 22 # this Debian's Node.js 18 is too old for ESLint
       # Caches are immutable, so each commit restores the latest one and saves its own.
-      - uses: actions/cache@v4
+      - uses: actions/cache@v5
         with:
           path: |
             ~/.cache/go-build
