@@ -3,6 +3,7 @@ package modelcheck
 import (
 	"fmt"
 	"slices"
+	"strings"
 
 	"raftarium/raft"
 )
@@ -72,7 +73,7 @@ func (l logTerms) last() raft.Index { return l.base + raft.Index(len(l.terms)) -
 
 func (l logTerms) term(i raft.Index) raft.Term { return raft.Term(l.terms[i-l.base]) }
 
-// holds reports whether the log contains e. The entries that a snapshot covers count as stored.
+// holds reports whether the log contains e. A snapshot's entries count as stored; only its last term can be compared.
 func (l logTerms) holds(e entry) bool {
 	if e.index < l.base {
 		return true
@@ -88,10 +89,7 @@ func (l logTerms) isAsUpToDateAs(other logTerms) bool {
 	return l.last() >= other.last()
 }
 
+// String lists the terms, after a dot for each entry that the snapshot covers.
 func (l logTerms) String() string {
-	terms := fmt.Sprint([]byte(l.terms[1:]))
-	if l.base > 0 {
-		return fmt.Sprintf("%s after a snapshot of index %d", terms, l.base)
-	}
-	return terms
+	return fmt.Sprint(strings.Repeat(".", int(l.base)), []byte(l.terms[1:]))
 }

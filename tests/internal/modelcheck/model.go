@@ -15,7 +15,7 @@ type Model struct {
 	Limits  raft.Limits
 
 	// Service, if it has a New function, runs on every server. Client 1 appends "a" to a key, and once that is
-	// confirmed, client 2 gets the key. Both can retry at any server.
+	// confirmed, client 2 gets the key. The requests can arrive at any server.
 	Service  kv.ServerImplementation
 	Reads    kv.Reads
 	LogLimit int // see [kv.ServerStart]
@@ -58,17 +58,14 @@ func (m *Model) allows(st *raft.Status) bool {
 		return false
 	case len(st.PreVotes) > 0:
 		return m.mayCampaign(st.ID, st.Term+1)
-	case st.Role == raft.Candidate:
+	case st.Role != raft.Follower:
 		return m.mayCampaign(st.ID, st.Term)
 	}
 	return int(st.Term) <= len(m.Candidates)
 }
 
 func (m *Model) mayCampaign(id raft.ID, term raft.Term) bool {
-	if int(term) > len(m.Candidates) {
-		return false
-	}
-	return m.Candidates[term-1] == id || m.Candidates[term-1] == Anyone
+	return int(term) <= len(m.Candidates) && (m.Candidates[term-1] == id || m.Candidates[term-1] == Anyone)
 }
 
 // Budget maps each limited [Kind] to the number of such steps that all servers together may still take.

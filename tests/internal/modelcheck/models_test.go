@@ -24,7 +24,7 @@ var models = []struct {
 	second  bool   // tests/secondnode runs it too
 	catches string // switching off any one of these rules must give a violation
 }{{
-	Model:  Model{Name: "one election", Without: noNoop, Candidates: []raft.ID{Anyone}, Budget: Budget{Restart: 1}},
+	Model:  Model{Name: "one election", Without: noNoop, Candidates: []raft.ID{Anyone}, AsyncWrites: true, Budget: Budget{Restart: 1}},
 	second: true, catches: "one-vote-per-term keep-vote-within-term majority-to-win persistent-term persistent-vote",
 }, {
 	Model: Model{Name: "two elections", Without: basic, Candidates: []raft.ID{Anyone, Anyone}},
@@ -46,11 +46,15 @@ var models = []struct {
 	Model: figure8, slow: true, catches: "current-term-commit compare-last-terms",
 }, {
 	Model:  Model{Name: "service", Without: noNoop, Candidates: []raft.ID{1}, Service: store, Budget: Budget{Append: 2, Get: 1}},
-	second: true, catches: "session-table answer-after-commit reads-through-log",
+	second: true, catches: "session-table answer-after-commit",
 }, {
 	Model: Model{Name: "retry at a new leader", Without: noNoop, Candidates: []raft.ID{1, 2}, Service: store,
 		Prefix: append(elect(1, 2), Step{Server: 1, Kind: Append}), LogLength: 2, Budget: Budget{Append: 1, Get: 1}},
 	slow: true, catches: "dedup-at-apply",
+}, {
+	Model: Model{Name: "retry after a crash", Without: basic, Candidates: []raft.ID{1, 1}, Service: store, LogLimit: 1,
+		Prefix: slices.Concat(elect(1, 2), roundTrip(1, 2), []Step{{Server: 1, Kind: Append}}, roundTrip(1, 2)),
+		Budget: Budget{Append: 1, Restart: 1}}, slow: true, catches: "sessions-in-snapshot",
 }, {
 	Model: Model{Name: "ReadIndex", Without: basic, Candidates: []raft.ID{1, 2}, Service: store, Reads: kv.ReadsByIndex,
 		Prefix: slices.Concat(elect(1, 2), roundTrip(1, 2), roundTrip(1, 3)), Budget: Budget{Append: 1, Get: 1}},
@@ -68,7 +72,7 @@ var models = []struct {
 	Model: Model{Name: "all rules", Candidates: []raft.ID{1, 2}, Budget: Budget{QuorumCheck: 2, Restart: 1}}, slow: true,
 }, {
 	Model: Model{Name: "all rules and the service", Candidates: []raft.ID{1}, Service: store, Reads: kv.ReadsByIndex,
-		AsyncWrites: true, Budget: Budget{Append: 2, Get: 1, Restart: 1}}, slow: true,
+		AsyncWrites: true, Budget: Budget{Append: 2, Get: 1, Restart: 1}}, slow: true, catches: "reads-through-log",
 }}
 
 // figure8 is the paper's Figure 8 with three servers. It begins when s1 has appended an entry in term 1.

@@ -119,7 +119,7 @@ func (s *search) try(from *state, number int) {
 func (s *search) add(next state) {
 	s.saturate(&next)
 	others := slices.DeleteFunc(s.seen[next.servers], func(known *state) bool {
-		known.covered = next.covers(known)
+		known.covered = next.covers(known) // it may still be in the queue
 		return known.covered
 	})
 	s.seen[next.servers] = append(others, &next)
@@ -165,8 +165,7 @@ func (s *search) check(st *state) *Violation {
 	return checkDisks(s.model, disks, facts)
 }
 
-func (s *search) stepsTo(st *state) []Step {
-	var steps []Step
+func (s *search) stepsTo(st *state) (steps []Step) {
 	for p := st.path; p != nil; p = p.before {
 		steps = append(steps, s.cache.steps[p.step])
 	}

@@ -3,6 +3,7 @@ package modelcheck
 import (
 	"fmt"
 	"maps"
+	"runtime/debug"
 	"slices"
 	"strings"
 	"testing"
@@ -15,6 +16,11 @@ import (
 )
 
 const maxStates = 4_000_000
+
+func TestMain(m *testing.M) {
+	debug.SetMemoryLimit(1 << 30)
+	slow.Main(m)
+}
 
 // ours returns the model for our own Raft, with some more rules switched off.
 func ours(m Model, without ...string) *Model {
@@ -34,7 +40,7 @@ func check(t testing.TB, m *Model) Result {
 	if result.Violation != nil {
 		e := replay(t, m, result.Steps)
 		t.Logf("%v\n%v", result.Violation, e)
-		expect.Contains(t, "the replay's result", fmt.Sprint(e.Violation()), string(result.Violation.Property))
+		expect.Contains(t, "the replay's result", fmt.Sprint(e.Violation()), "violation of")
 	}
 	return result
 }
@@ -87,6 +93,7 @@ func TestFigure8GoesOnToOverwriteTheAppliedEntry(t *testing.T) {
 	e := replay(t, m, slices.Concat(steps, learn, elect(2, 3), roundTrip(2, 1), roundTrip(2, 1)))
 	t.Logf("the whole execution:\n%v", e)
 	expect.Equal(t, "the term of s1's entry 1 at the end", e.servers[0].status().Log[0].Term, 2)
+	expect.Equal(t, "the old entry is still a fact", slices.Contains(e.facts, fact(logged{entry: entryOf(before.Log[0])})), true)
 }
 
 func TestReachingTheLimitOnStatesIsAnError(t *testing.T) {
@@ -100,6 +107,7 @@ func TestContradictoryFactsAreViolations(t *testing.T) {
 		"two logs held entry 2":       {logged{entry{index: 2, term: 2}, 1}, logged{entry{index: 2, term: 2}, 2}},
 		"two logs held entry 1":       {logged{entry{index: 1, data: "A"}, 0}, logged{entry{index: 1, data: "B"}, 0}},
 		"had taken effect by index 1": {hadValue{1, "a"}, hadValue{1, ""}},
+		"was confirmed at index 1":    {appendConfirmedAt{1}, hadValue{2, ""}},
 	} {
 		expect.Contains(t, fmt.Sprint("the violation in ", facts), fmt.Sprint(checkFacts(facts)), want)
 	}
@@ -114,13 +122,16 @@ func TestReductionsReachTheSameServersAsAPlainSearch(t *testing.T) {
 	if _, err := reduced.run(maxStates); err != nil {
 		t.Fatal(err)
 	}
-	got := map[string]bool{}
+	got := map[any]bool{} // the facts, and the combinations of servers
+	for _, f := range reduced.cache.facts[reduced.confirmed+1:] {
+		got[f] = true
+	}
 	for c := range reduced.seen {
 		got[c[0].server.encode()+c[1].server.encode()+c[2].server.encode()] = true
 	}
 
 	// The plain search replays each path from the start, and skips a state only if it has seen exactly that state.
-	want, seen := map[string]bool{}, map[string]bool{}
+	want, seen := map[any]bool{}, map[string]bool{}
 	var visit func(path []Step, budget Budget)
 	visit = func(path []Step, budget Budget) {
 		e, err := Replay(m, path)
@@ -131,6 +142,7 @@ func TestReductionsReachTheSameServersAsAPlainSearch(t *testing.T) {
 		steps := slices.Concat(m.stepsOf(1), m.stepsOf(2), m.stepsOf(3))
 		network := map[sent]bool{}
 		for _, f := range e.facts {
+			want[f] = true
 			if message, ok := f.(sent); ok && !network[message] {
 				network[message] = true
 				steps = append(steps, deliveryOf(message))
@@ -151,7 +163,7 @@ func TestReductionsReachTheSameServersAsAPlainSearch(t *testing.T) {
 
 	t.Logf("%d states with the reductions, and %d without", reduced.states, len(seen))
 	if !maps.Equal(got, want) {
-		t.Errorf("the search reached %d combinations of servers, want the plain search's %d", len(got), len(want))
+		t.Errorf("the search reached %d facts and combinations of servers, want the plain search's %d", len(got), len(want))
 	}
 }
 

@@ -23,8 +23,8 @@ type server struct {
 
 	// A crash loses the rest.
 	node        raft.Machine
-	service     kv.Server // nil if the model has none
-	timers      uint64    // bitmask of the running timers, by key
+	service     kv.Server                  // nil if the model has none
+	timers      [raft.TimerLeaseB + 1]bool // which are running
 	writes      []raft.Save
 	durable     raft.SaveSeq
 	lastApplied raft.Index
@@ -63,7 +63,7 @@ func (s *server) encode() string {
 	if s.service != nil {
 		b = s.service.AppendState(b)
 	}
-	b = fmt.Appendf(b, "|%d %d %d %d %v", s.id, s.timers, s.durable, s.lastApplied, s.answers)
+	b = fmt.Appendf(b, "|%d %t %d %d %v", s.id, s.timers, s.durable, s.lastApplied, s.answers)
 	for _, w := range s.writes {
 		b = fmt.Appendf(b, "write %d %d %d %x %t", w.Seq, w.State, w.From, w.Extra, w.Quiet)
 		b = appendLog(b, w.Snapshot, w.Entries)
@@ -88,7 +88,7 @@ func (s *server) status() *raft.Status {
 // canTake reports whether the server is ready for a step. A Deliver or a Get also needs a fact, which the caller checks.
 func (s *server) canTake(step Step) bool {
 	if key, ok := timers[step.Kind]; ok {
-		return s.timers&(1<<key) != 0
+		return s.timers[key]
 	}
 	switch step.Kind {
 	case FinishWrite:
@@ -119,7 +119,7 @@ func (s *server) take(step Step) []fact {
 	case FinishWrite:
 		s.finishWrite()
 	default:
-		s.timers &^= 1 << timers[step.Kind]
+		s.timers[timers[step.Kind]] = false
 		s.stepNode(&raft.TimerFired{Key: timers[step.Kind]})
 	}
 	s.settle()
@@ -175,11 +175,7 @@ func (s *server) stepNode(event raft.Event) {
 
 	s.writes = append(s.writes, out.Saves...)
 	for _, t := range out.Timers {
-		if t.Cancel {
-			s.timers &^= 1 << t.Key
-		} else {
-			s.timers |= 1 << t.Key
-		}
+		s.timers[t.Key] = !t.Cancel
 	}
 	s.applies = append(s.applies, out.Applies...)
 	s.answers = append(s.answers, out.Answers...)

@@ -9,7 +9,7 @@ import (
 // Kind says what happens to a server in a step.
 type Kind uint8
 
-// The kinds of steps. Those before Deliver could produce new states forever, so a [Budget] limits them.
+// The kinds of steps. A [Budget] limits those before Deliver, and [Model.Candidates] limits the elections.
 const (
 	Propose     Kind = iota // a leader gets a command, without the service
 	Append                  // the service gets client 1's request
@@ -17,7 +17,7 @@ const (
 	Reconfigure             // a leader is asked to change the membership
 	Heartbeat
 	QuorumCheck
-	Restart
+	Restart // also a server's first start
 
 	Deliver
 	ElectionTimeout
