@@ -96,7 +96,7 @@ func (t *sessions) check(f *findings, id raft.ID, p *kv.Performed) bool {
 	_, expired := slices.BinarySearch(t.expired, p.Index)
 	switch {
 	case expired && !p.Expired:
-		f.fail(ExactlyOnce, id, "%v executed the command at index %d (from %v, sequence number %d), although the command's session had ended", id, p.Index, p.Client, p.Seq).locate(p.Index)
+		f.fail(ExactlyOnce, id, "%v executed the command at index %d (from %v, sequence number %d), although the log had ended its session or never opened it", id, p.Index, p.Client, p.Seq).locate(p.Index)
 	case !expired && p.Expired:
 		f.fail(ExactlyOnce, id, "%v skipped %v's command with sequence number %d at index %d as if its session had ended, but the session was still open", id, p.Client, p.Seq, p.Index).locate(p.Index)
 	}

@@ -50,11 +50,12 @@ type chunk struct{ offset, size, total uint64 }
 func chunkOf(m *raft.InstallSnapshot) chunk { return chunk{m.Offset, uint64(len(m.Data)), m.Size} }
 
 // chunkNote narrates the arrival of a snapshot chunk.
-func chunkNote(s Server, from raft.ID, m *raft.InstallSnapshot) Note {
+func chunkNote(w World, s Server, from raft.ID, m *raft.InstallSnapshot) Note {
 	note := Note{Says: saysSnapshotChunk, Server: s.ID, Peer: from, Term: m.Term, Index: m.LastIndex}
 	note.chunk = chunkOf(m)
 	if m.Offset == 0 {
 		note.Says = SaysSnapshotBegins
+		note.hasLastEntry = m.LastIndex <= s.Status.Commit || w.TermAt(s.ID, m.LastIndex) == m.LastTerm
 	}
 	return note
 }

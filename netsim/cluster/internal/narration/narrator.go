@@ -240,7 +240,7 @@ func (n *Narrator) Delivery(s Server, from raft.ID, m raft.Message) {
 	case *raft.InstallSnapshot:
 		n.timeouts[s.ID].recordContact(n.w, s, m.Term)
 		if m.Term >= s.Status.Term {
-			n.add(chunkNote(s, from, m))
+			n.add(chunkNote(n.w, s, from, m))
 		}
 	case *raft.AppendEntries:
 		n.timeouts[s.ID].recordContact(n.w, s, m.Term)
@@ -447,6 +447,7 @@ func (n *Narrator) FromSession(s Server, r *kv.Reply) {
 	note.role = s.Status.Role
 	if request, ok := received(n.w, s).(*kv.Request); ok {
 		note.result = firstResult(n.w, r.Client, r.Seq, request.Op.Kind, r.Index)
+		note.replyDiffers = note.result == swapResult(!r.Swapped)
 		if request.Try > 1 {
 			note.Because = BecauseRetry
 		}

@@ -54,7 +54,7 @@ var statements = map[cluster.Statement]string{
 	cluster.SaysAppendRefused:      `^PEER has refused SERVER's AppendEntries: .* goes back(, and sends entry INDEX next| to entry INDEX, which is in its snapshot)$`,
 	cluster.SaysEntriesRemoved:     `^SERVER removes entr(y|ies) INDEX\b`,
 	cluster.SaysCompaction:         `^SERVER compacts entr.*\bINDEX into`,
-	cluster.SaysSnapshotBegins:     `^SERVER is too far behind: PEER sends it a snapshot up to entry INDEX,`,
+	cluster.SaysSnapshotBegins:     `^(SERVER is too far behind: PEER sends it|SERVER already has entry INDEX, but PEER sends it) a snapshot up to entry INDEX,`,
 	cluster.SaysSnapshotInstalled:  `^SERVER installs a snapshot of .*\bINDEX$`,
 	cluster.SaysMembershipChange:   `^(Adding|Promoting|Demoting|Removing) S`,
 	cluster.SaysRequest:            `^CLIENT (asks|tries again with) SERVER: OP \(request SEQ\b`,

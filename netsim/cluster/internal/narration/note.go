@@ -70,6 +70,7 @@ type details struct {
 	outgoing     []raft.ID  // the old voters that have acknowledged a commit in joint consensus
 	snapshotSize int        // in bytes
 	chunk        chunk
+	hasLastEntry bool // Server already has the last entry of the snapshot that it receives
 
 	// Conflicts between logs.
 	prevLogIndex raft.Index // the rejected AppendEntries' PrevIndex
@@ -80,6 +81,7 @@ type details struct {
 	// Client operations.
 	role         raft.Role  // the role of a server that replies from its session table
 	result       opResult   // the operation's result; for a duplicate, the original result
+	replyDiffers bool       // the reply to a repeated compare-and-swap states the opposite of result
 	attempts     int        // how many attempts a completed operation took
 	value        []byte     // the result of a Get
 	skippedIndex raft.Index // the duplicate's log index, or 0 if it was never appended

@@ -89,7 +89,11 @@ func compactionText(n *Note) string {
 }
 
 func snapshotBeginsText(n *Note) string {
-	return fmt.Sprintf("%s is too far behind: %s sends it a snapshot up to entry %d, %s", n.server(), n.peer(), n.Index, chunkText(n.chunk))
+	sends := fmt.Sprintf("%s sends it a snapshot up to entry %d, %s", n.peer(), n.Index, chunkText(n.chunk))
+	if n.hasLastEntry {
+		return fmt.Sprintf("%s already has entry %d, but %s", n.server(), n.Index, sends)
+	}
+	return n.server() + " is too far behind: " + sends
 }
 
 func snapshotChunkText(n *Note) string {

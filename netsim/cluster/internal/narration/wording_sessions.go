@@ -18,6 +18,10 @@ func duplicateText(n *Note) string {
 	if n.role != raft.Leader {
 		who += ", a " + n.role.String() + ","
 	}
+	if n.replyDiffers {
+		replied := words.SwapResult(n.result != resultSwapped)
+		return fmt.Sprintf("%s tells %s that request %d %s, although it %s", who, n.client(), n.Seq, replied, firstExecution(n))
+	}
 	return fmt.Sprintf("%s answers %s from its session table: request %d %s, and gets no new entry", who, n.client(), n.Seq, firstExecution(n))
 }
 

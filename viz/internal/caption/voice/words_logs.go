@@ -222,7 +222,8 @@ func tellSnapshotTransfer(n *cluster.Note) fact {
 	text := compose("%v is too far behind, so %v sends it a snapshot up to index %v.", id, n.Peer, index)
 	return newsFact(rankMajor, topic{kind: topicSnapshot, server: id}, text).aboutServer(id).trueWhile(func(run *diagnosis.Run) bool {
 		s := run.Server(id)
-		return s != nil && s.Up && s.Raft.Incoming.Index == index
+		isReceiving := s != nil && s.Up && s.Raft.Incoming.Index == index
+		return isReceiving && s.Raft.Last() < index
 	})
 }
 

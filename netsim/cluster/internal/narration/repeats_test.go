@@ -1,0 +1,57 @@
+package narration_test
+
+import (
+	"fmt"
+	"strings"
+	"testing"
+
+	"raftarium/netsim/cluster"
+	"raftarium/netsim/cluster/lesson"
+)
+
+// lastText returns the text of the last note with a statement, or "".
+func lastText(notes []cluster.Note, says cluster.Statement) (text string) {
+	for _, n := range notes {
+		if n.Says == says {
+			text = n.Text
+		}
+	}
+	return text
+}
+
+func TestOnlyAServerThatLacksASnapshotsLastEntryIsBehind(t *testing.T) {
+	for rule, want := range map[string]string{
+		"refuse-older-snapshot":        "S3 already has entry 6, but", // in a newer snapshot
+		"snapshot-keeps-later-entries": "S3 already has entry 6, but", // uncommitted, in its log
+		"repeat-only-lost-chunks":      "S3 is too far behind:",
+	} {
+		scenario, _ := lesson.For(rule)
+		got := lastText(narrate(t, scenario), cluster.SaysSnapshotBegins)
+		if !strings.HasPrefix(got, want) {
+			t.Errorf("%s: got %q, want the prefix %q", rule, got, want)
+		}
+	}
+}
+
+func TestRetryOfASwapStatesAReplyThatDiffersFromItsResult(t *testing.T) {
+	const scenario = `servers 3
+clients 2
+workload none
+without keep-swap-result
+for 1s
+at 0s timeout s1
+at 500ms lose reply c1
+at 500ms cas c1 x %q new
+at 550ms put c2 x later via s1
+`
+	for old, want := range map[string]string{
+		"":      "tells C1 that request 1 failed, although it succeeded in entry 2",
+		"later": "tells C1 that request 1 succeeded, although it failed in entry 2",
+		"never": "answers C1 from its session table: request 1 failed in entry 2,",
+	} {
+		got := lastText(narrate(t, fmt.Sprintf(scenario, old)), cluster.SaysDuplicate)
+		if !strings.Contains(got, want) {
+			t.Errorf("swap from %q: got %q, want %q", old, got, want)
+		}
+	}
+}
