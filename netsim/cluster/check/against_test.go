@@ -1,10 +1,14 @@
 package check
 
 import (
+	"math/rand/v2"
 	"slices"
 	"strings"
 	"testing"
 
+	"github.com/anishathalye/porcupine"
+
+	"raftarium/kv"
 	"raftarium/raft"
 )
 
@@ -79,5 +83,52 @@ func TestAClonedJudgeKnowsTheOtherSide(t *testing.T) {
 	}
 	if v := c.Violations(); len(v) != 2 || v[1].Against.Text != "S1 began to lead term 1" {
 		t.Errorf("the clone says %+v", v)
+	}
+}
+
+// A wrong result must lack the cited operation's value. The two must also conflict without the other Gets, and even if
+// each other Append may happen late or never.
+func TestAWrongResultCitesOnlyAnOperationThatConflictsWithIt(t *testing.T) {
+	citations := map[kv.Kind]int{}
+	for seed := range uint64(2000) {
+		j := guesses(rand.New(rand.NewPCG(seed, 3)))
+		violations := j.Final().Violations
+		at := slices.IndexFunc(violations, func(v Violation) bool { return v.Property == Linearizability })
+		if at < 0 || violations[at].Against.Event == 0 {
+			continue
+		}
+		v := violations[at]
+
+		var read, cited *historyOp
+		var relaxed []*historyOp
+		for _, op := range firstKeyOps(j) {
+			r := *op
+			switch {
+			case r.event == v.Event:
+				read = &r
+			case r.event == v.Against.Event:
+				cited = &r
+			case r.kind != kv.Put:
+				r.ret = noReturn
+			}
+			relaxed = append(relaxed, &r)
+		}
+		citations[cited.kind]++
+
+		result := string(read.tail[:read.tailLen])
+		seen := map[kv.Kind]bool{
+			kv.Append: strings.Contains(result, cited.value),
+			kv.Put:    strings.HasPrefix(result, cited.value),
+			kv.Get:    beginsWith(result, cited.resultDigest),
+		}
+		if seen[cited.kind] {
+			t.Fatalf("seed %d: %q cites %q, want an operation that the result lacks", seed, v.Text, v.Against.Text)
+		}
+		if got, _ := linearize(relaxed, finalSteps); got != porcupine.Illegal {
+			t.Fatalf("seed %d: %q cites %q, but some order explains both", seed, v.Text, v.Against.Text)
+		}
+	}
+	if len(citations) != 3 {
+		t.Errorf("got the citations %v, want some of Gets, Puts and Appends", citations)
 	}
 }

@@ -43,7 +43,7 @@ func (list *unappliedWrites) remove(number uint32) bool {
 
 // failEarlyResult reports that a write returned before it was committed.
 func failEarlyResult(f *findings, committed *committedLog, w *unappliedWrite) {
-	f.fail(AckDurable, raft.None, "%s", w.describe(committed, "no server has applied it"))
+	f.fail(AckDurable, raft.None, "%s", w.describe(committed, "no server has applied it")).setKey(w.op.Key)
 }
 
 // lostWrites returns up to limit violations, one for each acknowledged write that was never applied.
@@ -54,7 +54,7 @@ func lostWrites(all []client, committed *committedLog, limit int) (found []Viola
 				return found
 			}
 			text := w.describe(committed, "no server ever applied it")
-			found = append(found, Violation{Property: ExactlyOnce, At: w.returned.At, Event: w.returned.Event, Text: text})
+			found = append(found, Violation{Property: ExactlyOnce, At: w.returned.At, Event: w.returned.Event, Key: w.op.Key, Text: text})
 		}
 	}
 	return found

@@ -21,6 +21,8 @@ import (
 type proof struct {
 	calls  []int // in increasing order
 	reason string
+	// missed is the earlier write or Get whose value a stale result lacks. It's nil in other kinds of proof.
+	missed *historyOp
 }
 
 // newProof builds a proof from the given calls, ignoring any noCall.
@@ -83,9 +85,11 @@ func (pr prover) proveStale(get int, result string) *proof {
 
 		lacksAppend := r.kind == kv.Append && !strings.Contains(result, r.value)
 		if lacksAppend || r.overwrites() {
-			return newProof([]int{lastPut, i, get},
+			p := newProof([]int{lastPut, i, get},
 				"%s returned before %s began (%s), so the Get must see it. But the Get %s, and no later Put explains this.",
 				pr.name(i), pr.name(get), pr.gapText(i, get), stale.result())
+			p.missed = r
+			return p
 		}
 		if r.kind == kv.Get && earlierGet == noCall && !beginsWith(result, r.resultDigest) {
 			earlierGet = i
@@ -95,9 +99,11 @@ func (pr prover) proveStale(get int, result string) *proof {
 	if earlierGet == noCall {
 		return nil
 	}
-	return newProof([]int{lastPut, earlierGet, get},
+	p := newProof([]int{lastPut, earlierGet, get},
 		"%s. %s began after that (%s) and %s. No write can turn the first value into the second.",
 		pr.outcome(earlierGet), pr.name(get), pr.gapText(earlierGet, get), stale.result())
+	p.missed = pr.calls[earlierGet].r
+	return p
 }
 
 // lastMatchingPut returns the last-returning Put that could have written the start of a Get's result, and its return

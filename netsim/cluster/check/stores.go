@@ -39,7 +39,7 @@ func checkValue(f *findings, m *model, s *server, stored *kv.KeyValue) {
 	position, known := m.names[stored.Key]
 	if !known {
 		f.fail(ExactlyOnce, s.id, "%v holds %s for key %q after applying index %d, but no committed operation wrote to that key",
-			s.id, valueText(stored.Value, uint64(len(stored.Value))), stored.Key, s.applied)
+			s.id, valueText(stored.Value, uint64(len(stored.Value))), stored.Key, s.applied).setKey(stored.Key)
 		return
 	}
 	key := &m.keys[position]
@@ -53,7 +53,7 @@ func checkValue(f *findings, m *model, s *server, stored *kv.KeyValue) {
 		wantText = "a different value with the same length and ending"
 	}
 	f.fail(ExactlyOnce, s.id, "%v holds %s for key %q after applying index %d, but executing each operation in the log once gives %s",
-		s.id, gotText, stored.Key, s.applied, wantText)
+		s.id, gotText, stored.Key, s.applied, wantText).setKey(stored.Key)
 }
 
 // valueText describes a value by its size and its last bytes.

@@ -54,6 +54,8 @@ type Violation struct {
 	Client kv.ClientID
 	// Index is the log index concerned, or 0. It may be past the end of Server's log.
 	Index raft.Index
+	// Key is set if the violation is a wrong result or a wrong value for one key, and is "" otherwise.
+	Key string
 	// Against is the earlier event that contradicts this one. Its Event is 0 if there is none, or if the Judge has no
 	// record of it.
 	Against Against
@@ -71,6 +73,13 @@ func (v *Violation) locate(index raft.Index) *Violation {
 		v.Index = index
 	}
 	return v
+}
+
+// setKey sets v's key. It does nothing if v is nil.
+func (v *Violation) setKey(key string) {
+	if v != nil {
+		v.Key = key
+	}
 }
 
 // cite adds the earlier event that contradicts the violation.
