@@ -173,6 +173,9 @@ func (w *World) sendRequests(c *client, sends []kv.ClientSend, timedOut bool) (p
 		}
 
 		w.obs.requested(c, snd)
+		if timedOut {
+			w.judge.Retried(c.id, snd.Req.Seq)
+		}
 		w.judge.Requested(c.id, snd.To, snd.Req)
 		w.sim.Send(c.node, serverNode(snd.To), snd.Req, digestRequest(snd.Req), w.event)
 	}

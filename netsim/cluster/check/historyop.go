@@ -17,6 +17,7 @@ type historyOp struct {
 	key     int32
 	kind    kv.Kind
 	tailLen uint8 // number of bytes used in tail
+	retried bool  // see Judge.Retried
 	// swapped is a CompareAndSwap's result as the client saw it or, if it's pending, as the model computed it.
 	swapped    bool
 	value, old string
@@ -78,6 +79,7 @@ func (r *historyOp) setCall(o *operation) {
 	r.client = o.client
 	r.number = o.number
 	r.kind = o.op.Kind
+	r.retried = o.retried
 	r.key = int32(o.key)
 	r.value = o.op.Value
 	r.call, r.callAt = o.callTick, o.callAt

@@ -258,6 +258,9 @@ func (c *Call) Interval() (from, to netsim.Time) { return c.r.callAt, c.r.retAt 
 // Writes reports whether the operation can change the value. A Get and a failed CompareAndSwap cannot.
 func (c *Call) Writes() bool { return !c.r.isRead() }
 
+// Retried reports whether the client sent the operation again after a timeout. Following a redirect doesn't count.
+func (c *Call) Retried() bool { return c.r.retried }
+
 // Precedes reports whether c returned before next was invoked, even if both happened at the same virtual time.
 func (c *Call) Precedes(next *Call) bool { return c.r.ret < next.r.call }
 
