@@ -60,7 +60,8 @@ func TestEachOverwrittenEntryStandsOnceBelowItsColumn(t *testing.T) {
 			}
 			label := table.groups[0].labels
 			if !slices.ContainsFunc(list.Cmds, func(c draw.Cmd) bool {
-				return slices.Contains(label, c.Text) && c.Fill == ui.Light.Danger && c.Center.X >= 0
+				isLabel := slices.Contains(label, c.Text) || strings.HasPrefix(c.Text, label[0]+" th")
+				return isLabel && c.Fill == ui.Light.Danger && c.Center.X >= 0
 			}) {
 				t.Errorf("seed %d, %v wide: the picture has none of the labels %q", seed, width, label)
 			}
@@ -148,7 +149,7 @@ func TestTheLabelOfOverwrittenEntriesMovesOrShrinksToFit(t *testing.T) {
 		atRight     bool
 	}{
 		{2, 4, 6, "S1 and S2 had", false},
-		{2, 1, 2, "S1 and S2 had", true},
+		{2, 1, 2, "S1 and S2 had these", true},
 		{2, 1, 6, "S1, S2", false},
 		{4, 1, 6, "4 servers", false},
 	} {

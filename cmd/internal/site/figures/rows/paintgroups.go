@@ -32,14 +32,22 @@ func (p *groupPainter) groups(groups []overwrittenGroup) {
 // guarantees that the shortest fits on the left.
 func (p *groupPainter) placeLabel(g overwrittenGroup) (label string, x float32) {
 	cells := p.layout.cellsSpan(g.cells[0].index, g.cells[len(g.cells)-1].index)
-	for _, label = range g.labels {
-		width := regularWidth(label) + groupLabelGap
-		x = cells.x - width
+	pronoun := " these"
+	if len(g.cells) == 1 {
+		pronoun = " this"
+	}
+	for i := range g.labels {
+		label = g.labels[i]
+		x = cells.x - (regularWidth(label) + groupLabelGap)
 		if x >= p.layout.nameX-p.layout.gutter {
 			break
 		}
-		if cells.end()+width <= p.layout.right {
-			return label, cells.end() + groupLabelGap
+		after := label
+		if i == 0 { // after the cells, "S1 had" would look cut off
+			after += pronoun
+		}
+		if cells.end()+groupLabelGap+regularWidth(after) <= p.layout.right {
+			return after, cells.end() + groupLabelGap
 		}
 	}
 	return label, x
