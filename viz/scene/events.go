@@ -15,5 +15,5 @@ type FeedLine = eventlog.Line
 // PlayheadHeight is the height of an explanation's playhead divider, in points.
 const PlayheadHeight = eventlog.PlayheadHeight
 
-// Defence explains what a violation of p means and how to investigate it.
+// Defence says where to look for the cause of a violation of p.
 func Defence(p check.Property) string { return verdict.Advice(p) }

@@ -47,8 +47,8 @@ func TestMainMenuLeadsToThePaper(t *testing.T) {
 func TestVerdictExplainsItsLinesAndCallsNothingUnknown(t *testing.T) {
 	r := open(t, draw.Point{X: 1366, Y: 657}).lead()
 	r.click("verdict")
-	if got := strings.Count(r.message.Text, "\nChecks that "); got != 4 || !strings.Contains(r.message.Text, "Progress: no client is waiting") {
-		t.Errorf("an idle cluster has the verdict:\n%s", r.message.Text)
+	if got := strings.Count(r.node("dialog/text").Label, "\nChecks that "); got != 4 || !strings.Contains(r.node("dialog/text").Label, "Progress: no client is waiting") {
+		t.Errorf("an idle cluster has the verdict:\n%s", r.node("dialog/text").Label)
 	}
 	r.key("Escape")
 	for _, line := range []string{"crash all", "put c1 x a"} {
@@ -56,8 +56,8 @@ func TestVerdictExplainsItsLinesAndCallsNothingUnknown(t *testing.T) {
 	}
 	r.tick(2)
 	r.click("verdict")
-	if !strings.Contains(r.message.Text, "Progress: not decided, because a client is waiting") {
-		t.Errorf("a crashed cluster has the verdict:\n%s", r.message.Text)
+	if !strings.Contains(r.node("dialog/text").Label, "Progress: not decided, because a client is waiting") {
+		t.Errorf("a crashed cluster has the verdict:\n%s", r.node("dialog/text").Label)
 	}
 }
 

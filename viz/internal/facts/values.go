@@ -6,6 +6,7 @@ import (
 
 	"raftarium/kv"
 	"raftarium/netsim/cluster"
+	"raftarium/netsim/cluster/check"
 	"raftarium/raft"
 )
 
@@ -58,6 +59,27 @@ func KeyInUse(v *cluster.View, entries *Entries, s *cluster.ServerView) string {
 		return ""
 	}
 	return buttonKey
+}
+
+// ViolatedKey returns the key that a violation is about, or "". For a violation at a log index, that's the key of the
+// command that was applied there, or else of a command that a server stores there.
+func ViolatedKey(v *cluster.View, violation *check.Violation) string {
+	if violation.Index == 0 {
+		return violation.Key
+	}
+	for _, x := range v.Service.Executions {
+		if x.Index == violation.Index && IsFromClient(&x.Command) {
+			return x.Op.Key
+		}
+	}
+	for i := range v.Servers {
+		if e := v.Servers[i].Raft.Entry(violation.Index); e != nil {
+			if command := CommandOf(e); IsFromClient(&command) {
+				return command.Op.Key
+			}
+		}
+	}
+	return ""
 }
 
 // retriedKey returns the latest operation's key if that operation was a retry, or "" otherwise. A retry may leave no

@@ -9,7 +9,8 @@ import (
 // opens the dialog.
 type Message struct {
 	Title, Text string
-	Prose       bool // use a proportional font; monospace keeps an error's columns aligned
+	Prose       bool      // use a proportional font; monospace keeps an error's columns aligned
+	Findings    []Finding // listed above Text
 	// Remedy is the main button, which also closes the dialog. If its Intent is nil, the dialog just has a Close
 	// button.
 	Remedy Item
@@ -28,14 +29,25 @@ func (m *Message) Draw(c Surface, d *Dialog) {
 		font, size = draw.Sans, ui.SizeBody
 	}
 	width := d.Width(messageWidth)
-	height := c.ParagraphHeight(width-(DialogPadding+scrollbarGutter), m.Text, font, size)
+	textWidth := width - (DialogPadding + scrollbarGutter)
+	height := c.ParagraphHeight(textWidth, m.Text, font, size)
+	spoken := ""
+	for _, f := range m.Findings {
+		height += f.height(c, textWidth)
+		spoken += f.Heading + "\n" + f.Text + "\n\n"
+	}
 	r := c.Dialog(d.Window, "dialog", m.Title, width, height+c.ControlHeight()+DialogChromeWithFoot)
 	footer := CutBottom(&r, c.ControlHeight())
 
 	d.Content(c, r, height, func(top float32) {
+		for _, f := range m.Findings {
+			place := draw.Rect{X: r.X, Y: top, W: textWidth, H: f.height(c, textWidth)}
+			f.draw(c, place)
+			top += place.H
+		}
 		c.Paragraph(draw.Rect{X: r.X, Y: top, W: r.W - scrollbarGutter, H: height}, m.Text, font, size, c.Theme.Text)
 	})
-	c.Add(ui.Node{ID: "dialog/text", Role: ui.RoleStatus, Label: m.Text, Rect: r})
+	c.Add(ui.Node{ID: "dialog/text", Role: ui.RoleStatus, Label: spoken + m.Text, Rect: r})
 	m.drawButtons(c, footer)
 }
 

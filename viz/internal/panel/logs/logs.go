@@ -3,7 +3,7 @@
 //
 // The panel follows the newest entries, keeps the selected entry in view, or stays where the user scrolled it. It
 // resumes following when the user scrolls to the end, or when a new entry appears after an action, since they'll want
-// to see it.
+// to see it. A violation also takes over from the user's position, once, to show its index.
 package logs
 
 import (
@@ -23,7 +23,8 @@ type Panel struct {
 	rows   widget.RowCounter // converts scroll distances to whole rows or columns
 	// awaitsEntry is set after a user action, so that the next new entry resumes following.
 	awaitsEntry  bool
-	totalEntries raft.Index // sum of the logs' last indexes at the last layout pass
+	totalEntries raft.Index    // sum of the logs' last indexes at the last layout pass
+	subject      scene.Subject // as of the last layout pass
 
 	// Draw saves these for the gestures, because input refers to what's currently on screen.
 	grid    scene.LogGrid
@@ -41,6 +42,7 @@ type In struct {
 // Draw draws the logs in r.
 func (p *Panel) Draw(f *scene.Frame, r draw.Rect, in In) {
 	p.followNewEntries(f.View)
+	p.followViolation(f.Options.Subject)
 	frame := *f // copied, because other panels share f's options
 	frame.Options.Whole = frame.Options.Whole || frame.Options.LogsFirst || in.FromFirstIndex
 	frame.Options.Progress = frame.Options.Progress || in.Progress
@@ -50,10 +52,12 @@ func (p *Panel) Draw(f *scene.Frame, r draw.Rect, in In) {
 	p.servers = len(f.View.Servers)
 
 	// Store the clamped scroll position. First is the left edge, in log indexes, and FirstRow is the top row. Scrolling
-	// to the end resumes following.
+	// to the end resumes following, unless that would jump back to a violation's index.
 	p.scroll.First = p.grid.First
 	p.scroll.FirstRow = min(max(p.scroll.FirstRow, 0), p.servers-p.grid.Rows)
-	p.scroll.Follow = p.scroll.Follow || p.scroll.First >= p.grid.MaxFirst()
+	if p.scroll.First >= p.grid.MaxFirst() && !p.subject.Violated {
+		p.scroll.Follow = true
+	}
 }
 
 // followNewEntries resumes following if the logs have grown since an action.
@@ -66,6 +70,14 @@ func (p *Panel) followNewEntries(v *cluster.View) {
 		p.Follow()
 	}
 	p.totalEntries = entries
+}
+
+// followViolation resumes following when a violation becomes the subject, so that the logs scroll to its index.
+func (p *Panel) followViolation(subject scene.Subject) {
+	if subject.Violated && subject != p.subject {
+		p.Follow()
+	}
+	p.subject = subject
 }
 
 // Grid returns the geometry from the last layout pass.

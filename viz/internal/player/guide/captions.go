@@ -85,6 +85,11 @@ func (cs *Captions) Caption() Caption {
 	default:
 		cs.describeStop(&c)
 	}
+
+	// A violation is newer than any stale text. Its property would mean nothing while parts are still hidden.
+	if v := cs.player.PausedAtViolation(); v != nil && c.Stale && cs.staging.Hidden() == 0 {
+		c.Caption = widget.Caption{Text: "Violated: " + string(v.Property), Tone: widget.Violated}
+	}
 	return c
 }
 

@@ -44,7 +44,7 @@ type Run struct {
 	timelines    *timelines
 	notes        noteCache
 	final        finalVerdict
-	next         lookahead      // see ViolationIsNext
+	next         lookahead      // see NextViolation
 	lesson       *lessonVerdict // nil unless the run is a rule's lesson
 	skipped      int            // the number of skipped steps up to the playhead
 	reportedFull bool           // the user was told that the run has ended; see checkFull

@@ -13,7 +13,7 @@ const maxFullyShownLog = 16
 // extent is the range of indexes that need a column, from folded+1 through last.
 type extent struct {
 	// last is the highest index in any log. It also covers overwritten entries, incoming snapshots, the other future in
-	// a pair, and the cell named by a failed test.
+	// a pair, and the cell named by a failed test or a violation.
 	last raft.Index
 	// lastShared is the index up to which a pair's futures agree, or 0. Those entries collapse into one cell.
 	lastShared raft.Index
@@ -25,8 +25,8 @@ type extent struct {
 
 func measureExtent(v *cluster.View, in *In, o *overwrites) extent {
 	const snapshotColumns = 2
-	failed := in.failedCell().Index
-	e := extent{last: max(in.Pair.Last, failed)}
+	evidence := in.evidenceCell().Index
+	e := extent{last: max(in.Pair.Last, evidence)}
 	e.lastShared = min(in.Pair.Shared, max(e.last, 1)-1) // the last entry keeps its own cell
 	for i := range v.Servers {
 		s := &v.Servers[i]
@@ -37,7 +37,7 @@ func measureExtent(v *cluster.View, in *In, o *overwrites) extent {
 		return e
 	}
 
-	inSnapshots := cmp.Or(failed, e.last) // the cell named by a failed test must keep its column
+	inSnapshots := cmp.Or(evidence, e.last) // the evidence must keep its column
 	for i := range v.Servers {
 		inSnapshots = min(inSnapshots, v.Servers[i].Raft.FirstIndex()-1)
 	}

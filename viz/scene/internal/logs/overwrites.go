@@ -208,7 +208,7 @@ func (o *overwrites) lastOccupied(s *cluster.ServerView) raft.Index {
 // test's cell or, under load, the end of the logs.
 func (o *overwrites) keptInView(v *cluster.View, in *In) raft.Index {
 	isRecent := in.OverwritesSince > 0 && o.latest.event >= in.OverwritesSince
-	if !isRecent || in.Answer != nil || in.Subject.Failed || facts.UnderLoad(v) {
+	if !isRecent || in.Answer != nil || in.Subject.Failed || in.evidenceCell().Index > 0 || facts.UnderLoad(v) {
 		return 0
 	}
 	return o.latest.from()
