@@ -79,7 +79,7 @@ func TestEachRuleIsComplete(t *testing.T) {
 				t.Errorf("incomplete: %+v", r)
 			}
 			if _, ok := lesson.For(r.Name); !ok && r.Kind != raft.Cost {
-				t.Errorf("%s has no lesson; make one: go run ./tests/tools/lessons %[1]s", r.Name)
+				t.Errorf("%s has no demonstration: write netsim/cluster/lesson/%[1]s.txt", r.Name)
 			}
 		}
 	}

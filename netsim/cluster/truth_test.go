@@ -1,7 +1,6 @@
 package cluster_test
 
 import (
-	"os"
 	"regexp"
 	"slices"
 	"strconv"
@@ -9,6 +8,7 @@ import (
 	"testing"
 	"time"
 
+	"raftarium/internal/testutil/hunted"
 	"raftarium/kv"
 	"raftarium/netsim"
 	"raftarium/netsim/cluster"
@@ -170,11 +170,7 @@ func TestTheNarrationGivesNoRuleAsAReasonWhileItIsOff(t *testing.T) {
 		{"expire-through-log", "least recently used", "evicts session"},
 		{"votes-count-for-their-term", "", "it also counts the vote"},
 	} {
-		file, err := os.ReadFile("lesson/" + c.rule + ".txt")
-		if err != nil {
-			t.Fatal(err)
-		}
-		if got := text(toEnd(openText(t, string(file))), 0); c.untrue != "" && strings.Contains(got, c.untrue) || !strings.Contains(got, c.want) {
+		if got := text(toEnd(openText(t, hunted.Without(t, c.rule))), 0); c.untrue != "" && strings.Contains(got, c.untrue) || !strings.Contains(got, c.want) {
 			t.Errorf("without %s, the narration has %q or lacks %q", c.rule, c.untrue, c.want)
 		}
 	}

@@ -19,7 +19,6 @@ import (
 	"raftarium/netsim/cluster"
 	"raftarium/netsim/cluster/bug"
 	"raftarium/netsim/cluster/hunt"
-	"raftarium/netsim/cluster/lesson"
 	"raftarium/netsim/cluster/script"
 	"raftarium/tests/bugs/catalog"
 	"raftarium/tests/builtin"
@@ -132,16 +131,7 @@ func (g *generator) validate(e catalog.Entry, text string) (*bug.Solution, error
 	if err == nil && !holds {
 		err = errors.New("it violates something without the bug too")
 	}
-	if lessonText, ok := lesson.For(e.Rule); ok && sameSteps(lessonText, text) {
-		err = errors.Join(err, errors.New("it has the same steps as the rule's lesson"))
-	}
 	return s, err
-}
-
-func sameSteps(a, b string) bool {
-	_, a, _ = strings.Cut(a, "\n\n")
-	_, b, _ = strings.Cut(b, "\n\n")
-	return a == b && a != ""
 }
 
 // goodEnoughCost ends the search early. A scenario with this many lines is easy to read.

@@ -9,10 +9,10 @@ import (
 
 	"raftarium/docs/scenarios"
 	"raftarium/internal/puzzle/solve"
+	"raftarium/internal/testutil/hunted"
 	"raftarium/netsim"
 	"raftarium/netsim/cluster"
 	"raftarium/netsim/cluster/lecture"
-	"raftarium/netsim/cluster/lesson"
 	"raftarium/netsim/cluster/script"
 	"raftarium/netsim/cluster/story"
 	"raftarium/raft"
@@ -51,10 +51,10 @@ func blamedRules(t *testing.T, sc *script.Scenario) (rules []string, hasViolatio
 func TestEachSafetyRuleIsBlamedIfAnActionSwitchesItOff(t *testing.T) {
 	code := builtin.Code()
 	for _, rule := range code.Rules() {
-		if rule.Kind != raft.Safety {
+		if rule.Kind != raft.Safety || !slices.Contains(hunted.Rules(t), rule.Name) {
 			continue
 		}
-		text, _ := lesson.For(rule.Name)
+		text := hunted.Without(t, rule.Name)
 		sc := parse(t, text)
 		// As in free play, the header switches off an optimisation. Choose one that doesn't change the run.
 		sc.Config.Without = []string{"bound-uncommitted"}
@@ -167,11 +167,10 @@ func TestOnlyTheRulesThatLedToAViolationAreBlamed(t *testing.T) {
 	}
 }
 
-// Each lesson is a minimised hunt, whose header switches off one rule, and whose actions may switch off optimisations.
+// A minimised hunt's header switches off one rule, and its actions may switch off optimisations.
 func TestAMinimisedHuntMarksOnlyItsOwnRule(t *testing.T) {
-	for _, rule := range lesson.Names() {
-		text, _ := lesson.For(rule)
-		sc := parse(t, text)
+	for _, rule := range hunted.Rules(t) {
+		sc := parse(t, hunted.Without(t, rule))
 		found, err := cluster.FindDifferences(builtin.Code(), sc, 200, func(netsim.EventID) bool { return true })
 		if err != nil {
 			t.Fatal(err)

@@ -163,10 +163,11 @@ func rules(c *cluster.Code) string {
 		}
 		file, function, _ := strings.Cut(r.Site, ":")
 		sources := fmt.Sprintf("%s; [%s](../../%s)", cell(r.Section), function, file)
+		name := code(r.Name)
 		if _, ok := lesson.For(r.Name); ok {
-			sources += "; [scenario](../../netsim/cluster/lesson/" + r.Name + ".txt)"
+			name = "[" + name + "](../../netsim/cluster/lesson/" + r.Name + ".txt)"
 		}
-		fmt.Fprintf(&b, "| %s | %s | %s: %s | %s |\n", code(r.Name), cell(r.Summary), r.Kind, cell(r.Defends), sources)
+		fmt.Fprintf(&b, "| %s | %s | %s: %s | %s |\n", name, cell(r.Summary), r.Kind, cell(r.Defends), sources)
 	}
 	return b.String()
 }

@@ -9,11 +9,11 @@ import (
 	"testing"
 	"time"
 
+	"raftarium/internal/testutil/hunted"
 	"raftarium/internal/testutil/slow"
 	"raftarium/netsim"
 	"raftarium/netsim/cluster"
 	"raftarium/netsim/cluster/check"
-	"raftarium/netsim/cluster/lesson"
 	"raftarium/netsim/cluster/script"
 	"raftarium/raft"
 	"raftarium/tests/builtin"
@@ -26,8 +26,8 @@ func pick[T any](r *rand.Rand, from ...T) T { return from[r.IntN(len(from))] }
 func stalls(t *testing.T) map[string]*script.Scenario {
 	all, code := map[string]*script.Scenario{}, builtin.Code()
 	for _, r := range code.Rules() {
-		if text, ok := lesson.For(r.Name); ok && r.Kind == raft.Liveness {
-			all[r.Name] = parse(t, text)
+		if r.Kind == raft.Liveness && slices.Contains(hunted.Rules(t), r.Name) {
+			all[r.Name] = parse(t, hunted.Without(t, r.Name))
 		}
 	}
 	files, err := os.ReadDir("testdata/stalls")

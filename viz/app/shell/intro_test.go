@@ -13,7 +13,6 @@ import (
 	"raftarium/viz/draw"
 	"raftarium/viz/internal/dialog/library"
 	"raftarium/viz/internal/frame/navigation"
-	"raftarium/viz/internal/frame/rulelesson"
 	"raftarium/viz/internal/frame/welcome"
 	"raftarium/viz/ui"
 	"raftarium/web/link"
@@ -339,14 +338,13 @@ func TestALecturersFileNamedIntroKeepsItsNumber(t *testing.T) {
 
 func TestTheCourseContinuesWithOnePressAfterWatchItBreak(t *testing.T) {
 	for _, closes := range []bool{false, true} {
-		r := watch(t, "election-restriction")
-		r.through()
+		r := watch(t, wide, "election-restriction")
 		if closes {
-			r.Apply(rulelesson.Close{})
+			r.click("stops/leave")
 		}
 		r.pressNodes("button/tour")
 		r.tick(1)
-		if !r.guide.Active() || r.ruleLesson != nil || r.head.in.ID != "caption" {
+		if !r.guide.Active() || r.demonstratedRule() != nil || r.head.in.ID != "caption" {
 			t.Errorf("closed %v: the run is %q, with the card %q", closes, r.name, r.head.in.ID)
 		}
 	}

@@ -3,20 +3,20 @@ package shell
 import (
 	"slices"
 
+	"raftarium/netsim/cluster/lecture"
 	"raftarium/netsim/cluster/script"
 	"raftarium/raft"
 	"raftarium/viz/internal/frame/navigation"
 	"raftarium/viz/internal/frame/onscreen"
-	"raftarium/viz/internal/frame/popup"
-	"raftarium/viz/internal/frame/rulelesson"
 	"raftarium/viz/internal/player/choices"
-	"raftarium/viz/internal/player/playback"
+	"raftarium/viz/internal/player/rulelesson"
+	"raftarium/viz/internal/rule"
 	"raftarium/viz/internal/widget"
 	"raftarium/viz/scene"
 	"raftarium/viz/ui"
 )
 
-// This file handles both kinds of lesson: scenarios with stops, and rule lessons.
+// This file handles scenarios with stops, such as lessons and the rules' demonstrations.
 
 // The guide moves between a lesson's stops. The functions below handle going past either end, and the PageUp and
 // PageDown keys.
@@ -36,7 +36,7 @@ func (m *model) nextStop() {
 	switch {
 	case m.guide.Demo() != nil: // a demonstration has its own final button
 		m.perform(m.guide.Demo().Last.Intent)
-	case !m.embedded && (m.inIntro() || m.puzzleNumber() > 0 || m.adjacentLesson(1) != nil):
+	case !m.embedded && (m.inIntro() || m.puzzleNumber() > 0 || m.adjacentLesson(1) != nil || m.demonstratedRule() != nil):
 		m.perform(m.onwardButton().Intent)
 	default:
 		m.say("This is the last stop.")
@@ -166,56 +166,45 @@ func (m *model) inspectable(t scene.Thing) bool {
 	return !m.actionsLocked() && (hasFloatingCard(t) || !m.hidesTools())
 }
 
-// The "Watch it break" button in the rule list opens a rule lesson: a scenario that violates a property with the rule
-// off, and that the user can rerun with it on. Rule lessons aren't part of the course and have no stops.
+// The "Watch it break" button in the rule list opens a rule's demonstration. It plays like a lesson and links can name
+// it, but the library doesn't list it, and it isn't part of the course.
 
-// watchRule opens the named rule's lesson with the rule off.
+// watchRule opens the named rule's demonstration.
 func (m *model) watchRule(name string) {
-	at := slices.IndexFunc(m.rules, func(r raft.Rule) bool { return r.Name == name })
-	text, ok := m.lessonOf(name)
-	if at < 0 || !ok {
+	file := m.ruleLessons.Find(rulelesson.FileName(name))
+	if file == nil {
 		m.sayProblem("There is no scenario about " + name + ".")
 		return
 	}
-	l, err := rulelesson.New(m.code, m.rules[at], text)
-	if err != nil {
-		m.showError("The scenario about "+name+" was not opened", err.Error())
-		return
-	}
-	const ruleOff = true
-	m.sayError(m.inNewHistoryEntry(func() error { return m.openRuleLesson(l, ruleOff) }))
+	openFromLibrary{Scenario: file}.apply(m)
 }
 
-// openRuleLesson opens l's scenario with its rule off or on, and starts playback.
-func (m *model) openRuleLesson(l *rulelesson.Lesson, off bool) error {
-	sc, text := l.Run(off)
-	err := m.open(openRequest{scenario: sc, name: l.Rule.Name, from: onscreen.FromRuleList, toast: popup.Toast{Text: text}})
-	if err != nil {
-		return err
+// demonstratedRule returns the rule whose demonstration is open, or nil.
+func (m *model) demonstratedRule() *raft.Rule {
+	if r := m.ruleLessons.Rule(m.origin.file.Name); r != nil && m.isBuiltIn() {
+		return r
 	}
-	m.beginRuleLesson(l)
-	m.guide.Leave() // ignore the scenario's stops
-	m.screen.DismissToast()
-	m.player.AdvanceTo(l.From, playback.MaxEvents) // skip the lead-in
-	m.player.Playing = true
 	return nil
 }
 
-// beginRuleLesson attaches l to the open run.
-func (m *model) beginRuleLesson(l *rulelesson.Lesson) {
-	m.ruleLesson = l
-	m.player.BeginLesson(l.End)
-}
-
-// switchRuleLesson restarts the lesson with its rule toggled.
-func (m *model) switchRuleLesson() {
-	if m.ruleLesson != nil {
-		m.sayError(m.openRuleLesson(m.ruleLesson, !m.ruleLesson.IsOff(m.view)))
+// otherFutureButton returns the button that jumps to the first note in the other future of a rule's demonstration, or
+// the zero value.
+func (m *model) otherFutureButton() widget.Item {
+	r := m.demonstratedRule()
+	withRule := slices.IndexFunc(m.guide.Stops(), func(s lecture.Stop) bool { return s.Future > 0 })
+	switch {
+	case r == nil || withRule < 0:
+		return widget.Item{}
+	case rule.IsOff(m.view, r.Name):
+		return widget.Item{Label: "With the rule", Intent: navigation.GoToStop(withRule)}
 	}
+	return widget.Item{Label: "Without it", Intent: navigation.GoToStop(0)}
 }
 
-// endRuleLesson closes the lesson but keeps its run going.
-func (m *model) endRuleLesson() {
-	m.ruleLesson = nil
-	m.player.EndLesson()
+// showRule opens the rule list at the named rule.
+type showRule struct{ name string }
+
+func (i showRule) apply(m *model) {
+	showDialog{onscreen.DialogRules}.apply(m)
+	m.ruleToShow = i.name
 }

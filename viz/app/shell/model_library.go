@@ -17,6 +17,7 @@ import (
 	"raftarium/viz/internal/player/guide"
 	"raftarium/viz/internal/player/playback"
 	"raftarium/viz/internal/player/setup"
+	"raftarium/viz/internal/rule"
 	"raftarium/viz/internal/widget"
 	"raftarium/web/link"
 )
@@ -200,6 +201,8 @@ func (m *model) onwardButton() widget.Item {
 		return widget.Item{Label: "Next", Intent: func() { m.guide.PlayTo(next) }}
 	case m.embedded:
 		return widget.Item{}
+	case m.demonstratedRule() != nil:
+		return widget.Item{Label: "More rules", Intent: showRule{m.demonstratedRule().Name}}
 	case m.inIntro():
 		return widget.Item{Label: "Break Raft", Intent: openFromLibrary{Scenario: &m.library.Puzzles[0]}}
 	case puzzle > 0 && puzzle < len(m.library.Puzzles):
@@ -232,7 +235,8 @@ func (m *model) chapterLink() widget.Item {
 // the next unfinished lesson. During a lesson, it opens the library.
 func continueCourse(m *model) intent {
 	switch {
-	case m.guide.Left() && m.ruleLesson == nil: // a rule's card would cover the stops
+	case m.demonstratedRule() != nil: // its stops aren't part of the course
+	case m.guide.Left():
 		return (*model).resumeStops
 	case m.guide.InLesson():
 		return showDialog{onscreen.DialogLibrary}
@@ -273,6 +277,9 @@ func (m *model) puzzleNumber() int {
 
 // runTitle returns the title for the top bar.
 func (m *model) runTitle() string {
+	if r := m.demonstratedRule(); r != nil && !rule.IsOff(m.view, r.Name) {
+		return "With " + r.Name
+	}
 	if n := m.puzzleNumber(); n > 0 {
 		return "Puzzle " + strconv.Itoa(n) + ": " + m.name
 	}

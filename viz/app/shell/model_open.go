@@ -301,8 +301,7 @@ func (m *model) openRecording(text, name string) error {
 
 // rewind restarts the run without the user's actions.
 func (m *model) rewind() {
-	// restartWith replaces m.run, so save these three and restore them below.
-	lesson := m.ruleLesson
+	// restartWith replaces m.run, so save these two and restore them below.
 	reportWasOpen := m.showsBugReport
 	testFails := m.failed != nil && !m.failed.differs
 	m.restartWith(setup.Change{
@@ -315,9 +314,6 @@ func (m *model) rewind() {
 	m.showsBugReport = m.showsBugReport && reportWasOpen
 	if testFails {
 		m.readFailedTest()
-	}
-	if lesson != nil {
-		m.beginRuleLesson(lesson)
 	}
 }
 

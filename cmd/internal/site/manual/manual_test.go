@@ -14,6 +14,7 @@ import (
 	"raftarium"
 	"raftarium/docs/scenarios"
 	"raftarium/internal/testutil/slow"
+	demonstrations "raftarium/netsim/cluster/lesson"
 	"raftarium/netsim/cluster/script"
 	"raftarium/web/link"
 )
@@ -106,6 +107,10 @@ func leadsSomewhere(address string, files map[string][]byte, o Options) bool {
 
 func opens(fragment string, o Options) bool {
 	start, err := link.Parse(fragment)
+	if rule, ok := strings.CutPrefix(start.Open, "without-"); ok {
+		_, found := demonstrations.For(rule)
+		return found
+	}
 	if start.Open != "" {
 		_, found := scenarios.Find(start.Open)
 		if len(o.Course) > 0 && !strings.HasPrefix(start.Open, "puzzle-") { // see puzzleStart
@@ -117,6 +122,13 @@ func opens(fragment string, o Options) bool {
 		_, err = script.Parse(strings.NewReader(start.Scenario), "the link")
 	}
 	return err == nil
+}
+
+func TestEachRuleOpensItsDemonstration(t *testing.T) {
+	files := buildOnce(t)
+	for _, rule := range demonstrations.Names() {
+		wantInOrder(t, files, pageName("docs/reference/rules.md"), "#open=without-"+rule+`"`)
+	}
 }
 
 func TestEveryPageListsAllPagesAndLeadsToTheNext(t *testing.T) {

@@ -14,6 +14,7 @@ import (
 
 	"raftarium/cmd/raftarium/internal/postmortem"
 	"raftarium/docs/scenarios"
+	"raftarium/internal/testutil/hunted"
 	"raftarium/internal/testutil/slow"
 	"raftarium/netsim/cluster/lesson"
 	"raftarium/tests/bugs/catalog"
@@ -55,7 +56,7 @@ func useTemporaryFolder(t *testing.T) string {
 
 func TestReportsOfEachKind(t *testing.T) {
 	dir := useTemporaryFolder(t)
-	duplicate, _ := lesson.For("session-table")
+	duplicate := hunted.Without(t, "session-table")
 	const twoLeaders = "servers 4\nclients 0\nfor 1s\nwithout one-vote-per-term pre-vote\nat 1ms timeout s1 s2\n"
 	for name, c := range map[string]struct {
 		style       postmortem.Style

@@ -29,6 +29,9 @@ import (
 
 // Library holds the scenarios that the user can open by name.
 type Library struct {
+	// FindUnlisted, if set, looks up further scenarios that only open by name. It returns nil for an unknown name.
+	FindUnlisted func(name string) *scenarios.Scenario
+
 	All     []scenarios.Scenario
 	Lessons []scenarios.Scenario // the course, in order, excluding the introduction
 	Puzzles []scenarios.Scenario // the built-in puzzles, in order
@@ -137,6 +140,11 @@ func (l *Library) Find(name string) (*scenarios.Scenario, error) {
 	}
 	if builtIn, ok := scenarios.Find(name); ok {
 		return &builtIn, nil
+	}
+	if l.FindUnlisted != nil {
+		if file := l.FindUnlisted(name); file != nil {
+			return file, nil
+		}
 	}
 
 	text := "There is no scenario " + names.QuoteShort(name) + "."

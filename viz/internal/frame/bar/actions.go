@@ -41,6 +41,9 @@ const (
 	counterWidth = 66
 	leaveWidth   = 60
 
+	otherFutureWidth = 130
+	shortBackWidth   = 68
+
 	chapterWidth      = 160
 	shortChapterWidth = 96
 )
@@ -78,6 +81,12 @@ func (in *In) stopSlots(c widget.Surface) []slot {
 	next, back := buttons[0], buttons[1]
 	counter := ui.Button{ID: CounterID, Label: in.Stops.Count(caption.Stop)}
 	slots := []slot{{next, nextWidth}, {back, backWidth}, {counter, counterWidth}}
+	if other := in.Stops.OtherFuture; other.Intent != nil {
+		if in.Stops.Narrow { // replace the counter
+			slots = []slot{{next, nextWidth}, {back, shortBackWidth}}
+		}
+		slots = append(slots, slot{ui.Button{ID: c.On("lesson/switch", other.Intent), Label: other.Label}, otherFutureWidth})
+	}
 	switch {
 	case !in.Stops.HidesTools:
 		return append(slots, slot{navigation.LeaveButton(c), leaveWidth})

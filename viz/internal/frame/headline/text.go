@@ -99,6 +99,8 @@ func (col *textColumn) addFirstLine() {
 		add("toast", in.Toast.Text, draw.SansBold, in.Toast.ink(theme))
 	case in.Lead != "":
 		add(in.ID+"/lead", in.Lead, draw.SansBold, in.Tone.Color(theme))
+	case in.StressesTitle:
+		add(in.ID+"/title", in.Title, draw.Sans, theme.Accent)
 	case !in.HidesTitle:
 		add(in.ID+"/title", in.Title, draw.Sans, theme.Dim)
 	}

@@ -29,6 +29,8 @@ type State struct {
 	File    *scenarios.Scenario // supplies the hints
 	Onward  widget.Item         // where to go after the last stop
 	Chapter widget.Item         // optional link to the book, shown at the last stop
+	// OtherFuture, if set, jumps between the two futures of a rule's demonstration.
+	OtherFuture widget.Item
 
 	Narrow          bool // use the phone layout
 	Touch           bool // there may be no mouse or keyboard

@@ -227,7 +227,6 @@ const (
 	FromRecording                // a file or a link with a recording
 	FromLibrary                  // a lesson, a puzzle or another scenario in the library
 	FromBugList                  // a seeded bug's run
-	FromRuleList                 // a rule's lesson
 	FromLogEditor                // the typed logs
 	FromLogsOrigin               // the run that leads to the typed logs
 )
@@ -258,7 +257,7 @@ func (s *State) OpenRun(from Source, hasStops bool) {
 		s.dialog = NoDialog
 		s.drawer = DrawerIfWide // the user must find the first wrong event in the event log
 		s.tab = TabCluster
-	case FromLibrary, FromRuleList, FromLogEditor:
+	case FromLibrary, FromLogEditor:
 		s.dialog = NoDialog
 		s.drawer = NoDrawer
 		s.tab = TabCluster

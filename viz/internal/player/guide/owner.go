@@ -12,6 +12,8 @@ type Setting struct {
 	Listed bool                // File is in the scenario library, though not necessarily built in
 	// BuiltIn means that the file is one of raftarium's own, and runs with its own settings.
 	BuiltIn bool
+	// ShowsRule means that the file shows why a rule is needed. It plays like a lesson.
+	ShowsRule bool
 	// Presenting is set in presentation mode, and Embedded if the visualizer is inside another page.
 	Presenting, Embedded bool
 	// ActionHadNoEffect means that the user has just acted, but nothing changed.

@@ -66,10 +66,10 @@ func (p *Position) PausesAtStops() bool {
 	return needsUser || s.Listed || s.File.Lesson() || s.Presenting || p.demo != nil
 }
 
-// InLesson reports whether the user is following a course lesson or a scenario with a turn-based task. Unlike
-// PausesAtStops, it's false for other library files and during a demonstration.
+// InLesson reports whether the user is following a course lesson, a rule's lesson or a scenario with a turn-based task.
+// Unlike PausesAtStops, it's false for other library files and during an answer's demonstration.
 func (p *Position) InLesson() bool {
-	return p.Active() && p.demo == nil && (p.stops.hasTurns || p.setting().File.Lesson())
+	return p.Active() && p.demo == nil && (p.stops.hasTurns || p.setting().ShowsRule || p.setting().File.Lesson())
 }
 
 // lessonStyle returns the open lesson's style. ok is false unless the user is following a built-in lesson.

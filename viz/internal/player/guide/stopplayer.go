@@ -29,6 +29,8 @@ const (
 	// maxTicksToStop is the usual limit on how long it takes to play to the next stop. Holds can exceed it, and so can
 	// a lesson that hides parts; see minPace.
 	maxTicksToStop = 5 * playback.TicksPerSecond
+	// maxTicksToRuleNote replaces maxTicksToStop in a rule's lesson, which should take about a minute with its reading.
+	maxTicksToRuleNote = 3 * playback.TicksPerSecond
 	// holdTicks is the minimum time that Auto spends on a lesson's action or drawn decision.
 	holdTicks = playback.TicksPerSecond
 )
@@ -48,9 +50,12 @@ func (s *stopPlayer) depart(stop int) {
 	p.Alarm = false
 	s.pos.headFor(stop)
 	s.pace = s.stops.all[stop].At.Sub(p.View.Now) // get there in a single tick
-	if s.isWorthWatching(stop-1, s.pace) {
+	switch {
+	case s.owner.Setting().ShowsRule:
+		s.pace /= maxTicksToRuleNote
+	case s.isWorthWatching(stop-1, s.pace):
 		s.pace /= maxTicksToStop
-	} else {
+	default:
 		s.holds.drawn = s.picture.Taught().fingerprint(&p.View) // the stop itself shows this decision
 	}
 }

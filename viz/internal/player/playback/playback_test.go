@@ -115,16 +115,3 @@ func TestAFastForwardStopsAtTheEventLimit(t *testing.T) {
 		t.Errorf("at %v, playing %v, and the owner was told %q", p.World.Now(), p.Playing, owner.said)
 	}
 }
-
-func TestALessonGetsItsVerdictAtItsEndOnly(t *testing.T) {
-	p, _ := load(t, widgettest.LeaderScenario, 1000)
-	p.BeginLesson(second)
-	for _, at := range []netsim.Time{second / 2, second, second / 2} {
-		p.JumpToTime(at, Arrival{})
-		finishSeek(p)
-		p.ConcludeLesson()
-		if judged := p.LessonVerdict() != nil; judged != (at == second) {
-			t.Errorf("at %v, there is a verdict: %v", at, judged)
-		}
-	}
-}

@@ -44,11 +44,10 @@ type Run struct {
 	timelines    *timelines
 	notes        noteCache
 	final        finalVerdict
-	next         lookahead      // see ViolationIsNext
-	lesson       *lessonVerdict // nil unless the run is a rule's lesson
-	skipped      int            // the number of skipped steps up to the playhead
-	reportedFull bool           // the user was told that the run has ended; see checkFull
-	trouble      string         // the last problem that reportTrouble showed
+	next         lookahead // see ViolationIsNext
+	skipped      int       // the number of skipped steps up to the playhead
+	reportedFull bool      // the user was told that the run has ended; see checkFull
+	trouble      string    // the last problem that reportTrouble showed
 
 	impossibleLogs bool // caches hasImpossibleLogs, which is too slow to call for each view
 }
@@ -141,41 +140,10 @@ func (r *Run) hideProperties() {
 	r.View.Verdict.Violations = hidden
 }
 
-// lessonVerdict is the verdict at the end of a rule's lesson, the scenario that shows why the rule is needed.
-type lessonVerdict struct {
-	end     netsim.Time
-	verdict *check.Verdict // nil before the end
-}
-
-// BeginLesson arranges for the run to pause at end and get a final verdict.
-func (r *Run) BeginLesson(end netsim.Time) { r.lesson = &lessonVerdict{end: end} }
-
-// EndLesson undoes BeginLesson, so that the run can continue.
-func (r *Run) EndLesson() { r.lesson = nil }
-
-// LessonVerdict returns the lesson's final verdict, or nil if there is no lesson or it hasn't ended.
-func (r *Run) LessonVerdict() *check.Verdict {
-	if r.lesson == nil {
-		return nil
-	}
-	return r.lesson.verdict
-}
-
-// LessonLeft returns the time remaining in the lesson. ok is false if no lesson is in progress.
-func (r *Run) LessonLeft() (left time.Duration, ok bool) {
-	if r.lesson == nil || r.lesson.verdict != nil {
-		return 0, false
-	}
-	return r.lesson.end.Sub(r.World.Now()), true
-}
-
-// Violation returns the violation that last paused the run, or else the first in the lesson's verdict, or nil.
+// Violation returns the violation that last paused the run, or nil.
 func (r *Run) Violation() *check.Violation {
 	if all := r.View.Verdict.Violations; len(all) > 0 {
 		return &all[min(r.AlarmIndex, len(all)-1)]
-	}
-	if verdict := r.LessonVerdict(); verdict != nil && len(verdict.Violations) > 0 {
-		return &verdict.Violations[0]
 	}
 	return nil
 }

@@ -10,9 +10,8 @@ import (
 )
 
 // Some violations can only be found at the end of a run: a stall that lasts until then, or a history that needs the
-// full linearizability search. Two kinds of run therefore get a final verdict. Runs that are expected to fail use
-// finalVerdict, and a rule's lesson, which shows what goes wrong without the rule, uses lessonVerdict. The two share no
-// state. Both check a copy, so that the run itself can continue.
+// full linearizability search. A run that is expected to fail therefore gets a final verdict. It comes from a copy, so
+// that the run itself can continue.
 
 // finalVerdict is the verdict at the end of a failing run.
 type finalVerdict struct {

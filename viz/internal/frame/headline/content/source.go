@@ -25,12 +25,13 @@ import (
 // Source holds the state that cards are built from.
 type Source struct {
 	navigation.State
-	View       *cluster.View
-	World      *cluster.Session
-	Base       *script.Scenario // the run without the user's actions
-	Sentence   voice.Caption    // the automatic caption, which describes the run at the playhead
-	Title      string           // the stop card's title
-	HidesRoles bool             // the lesson has not introduced the servers' roles yet
+	View        *cluster.View
+	World       *cluster.Session
+	Base        *script.Scenario // the run without the user's actions
+	Sentence    voice.Caption    // the automatic caption, which describes the run at the playhead
+	Title       string           // the stop card's title
+	TitleIsRule bool             // Title states the rule that the stops demonstrate
+	HidesRoles  bool             // the lesson has not introduced the servers' roles yet
 }
 
 // captionTones maps the automatic caption's tones to card tones.
@@ -76,6 +77,7 @@ func (in *Source) StopCard(c widget.Surface) headline.Card {
 	}
 
 	card.Title = in.Title
+	card.StressesTitle = in.TitleIsRule
 	barHasCount := in.OnlyReading() || in.Presenting
 	if caption.Stop != guide.NoStop && !barHasCount {
 		card.Title += " · " + in.Count(caption.Stop)

@@ -1,0 +1,158 @@
+package lesson_test
+
+import (
+	"slices"
+	"strings"
+	"testing"
+
+	"raftarium/internal/testutil/expect"
+	"raftarium/netsim"
+	"raftarium/netsim/cluster"
+	"raftarium/netsim/cluster/check"
+	"raftarium/netsim/cluster/lecture"
+	"raftarium/netsim/cluster/lesson"
+	"raftarium/netsim/cluster/script"
+	"raftarium/raft"
+	"raftarium/tests/builtin"
+)
+
+var code = builtin.Code()
+
+// A demonstration's futures.
+const withoutRule, withRule = 0, 1
+
+// forEachDemonstration runs a subtest, named after the rule, for each file.
+func forEachDemonstration(t *testing.T, test func(t *testing.T, rule raft.Rule, text string)) {
+	for _, rule := range code.Rules() {
+		if text, ok := lesson.For(rule.Name); ok {
+			t.Run(rule.Name, func(t *testing.T) { test(t, rule, text) })
+		}
+	}
+}
+
+func parse(t *testing.T, text string) *script.Scenario {
+	t.Helper()
+	sc, err := script.Parse(strings.NewReader(text), "demonstration")
+	if err != nil {
+		t.Fatal(err)
+	}
+	if len(sc.Futures) != 2 {
+		t.Fatalf("got %d futures, want 2", len(sc.Branches()))
+	}
+	return sc
+}
+
+func notes(t *testing.T, sc *script.Scenario) []lecture.Stop {
+	t.Helper()
+	stops, err := lecture.Stops(code, sc)
+	if err != nil {
+		t.Fatal(err)
+	}
+	return stops
+}
+
+// play runs one of sc's futures to its end.
+func play(t *testing.T, sc *script.Scenario, future int) *cluster.Session {
+	t.Helper()
+	s, err := cluster.Open(code, &script.Scenario{Config: sc.Config, Set: sc.Set, Steps: sc.Futures[future].Steps}, cluster.Options{Trace: -1})
+	if err != nil {
+		t.Fatal(err)
+	}
+	for !s.AdvanceTo(netsim.Time(sc.Config.For)) { // it returns early at each violation
+	}
+	return s
+}
+
+func expectNoViolation(t *testing.T, what string, s *cluster.Session) {
+	t.Helper()
+	if verdict := s.Final(); !verdict.OK() {
+		t.Errorf("%s: got the violations %+v, want none", what, verdict.Violations)
+	}
+}
+
+func TestExactlyTheSafetyAndLivenessRulesHaveADemonstration(t *testing.T) {
+	var want []string
+	for _, rule := range code.Rules() {
+		if rule.Kind != raft.Cost {
+			want = append(want, rule.Name)
+		}
+	}
+	slices.Sort(want)
+	expect.DeepEqual(t, "Names", lesson.Names(), want)
+}
+
+func TestADemonstrationHasAFutureWithoutItsRuleAndOneWithIt(t *testing.T) {
+	forEachDemonstration(t, func(t *testing.T, rule raft.Rule, text string) {
+		sc := parse(t, text)
+		without, with := sc.Futures[withoutRule], sc.Futures[withRule]
+		expect.Contains(t, "the header", text, "# Without "+rule.Name+": ", "\nwithout "+rule.Name)
+		expect.Equal(t, "the current future", sc.Current, withoutRule)
+		expect.Equal(t, "the first future's name", without.Name, "without the rule")
+		expect.Equal(t, "the second future's name", with.Name, "with the rule")
+
+		afterFork := with.Steps[script.SharedSteps(with.Steps, without.Steps)].Action
+		expect.DeepEqual[script.Action](t, "the first action after the fork", afterFork, script.With{Rules: []string{rule.Name}})
+	})
+}
+
+func TestADemonstrationHasAFewPlainNotes(t *testing.T) {
+	forEachDemonstration(t, func(t *testing.T, _ raft.Rule, text string) {
+		sc := parse(t, text)
+		var counts [2]int
+		for _, stop := range notes(t, sc) {
+			counts[stop.Future]++
+			expect.Equal(t, stop.Text+" is a question or a task", stop.Ask != nil || stop.Task, false)
+			expect.Equal(t, stop.Text+" comes after the run's end", stop.At.Duration() > sc.Config.For, false)
+		}
+		if got := counts[withoutRule]; got < 3 || got > 6 {
+			t.Errorf("got %d notes without the rule, want 3 to 6", got)
+		}
+		if got := counts[withRule]; got < 1 || got > 2 {
+			t.Errorf("got %d notes with the rule, want 1 or 2", got)
+		}
+	})
+}
+
+func TestTheExpectationsHoldInBothFutures(t *testing.T) {
+	forEachDemonstration(t, func(t *testing.T, _ raft.Rule, text string) {
+		first, second, _ := strings.Cut(text, "\nfuture 2 ")
+		expect.Contains(t, "the first future", first, "\n#? ")
+		expect.Contains(t, "the second future", second, "\n#? ")
+
+		enabled := strings.ReplaceAll(text, "\n#? ", "\n")
+		expect.Equal(t, "malformed expectations", strings.Count(enabled, "#?"), 0)
+		sc := parse(t, enabled)
+		for _, stop := range notes(t, sc) {
+			expect.Equal(t, "the failed expectation near the note "+stop.Text, stop.Failed, "")
+		}
+		for future := range sc.Futures {
+			for _, skipped := range play(t, sc, future).Skipped() {
+				t.Errorf("future %d skips its action at %v: %v", future+1, skipped.Step.At, skipped.Err)
+			}
+		}
+	})
+}
+
+func TestTheFirstFutureViolatesTheRulesProperty(t *testing.T) {
+	forEachDemonstration(t, func(t *testing.T, rule raft.Rule, text string) {
+		var got []check.Property
+		for _, v := range play(t, parse(t, text), withoutRule).Final().Violations {
+			got = append(got, v.Property)
+		}
+		if !slices.Contains(got, check.Property(rule.Defends)) {
+			t.Errorf("got violations of %q, want %q among them", got, rule.Defends)
+		}
+	})
+}
+
+// The header may switch off other rules to simplify the picture. They mustn't be the cause of the damage.
+func TestADemonstrationPassesWithItsRuleOn(t *testing.T) {
+	forEachDemonstration(t, func(t *testing.T, rule raft.Rule, text string) {
+		sc := parse(t, text)
+		expectNoViolation(t, "the second future", play(t, sc, withRule))
+
+		sc.Config.Without = slices.DeleteFunc(sc.Config.Without, func(name string) bool { return name == rule.Name })
+		expectNoViolation(t, "the first future with the rule on in the header", play(t, sc, withoutRule))
+		expectNoViolation(t, "the second future with the rule on in the header", play(t, sc, withRule))
+	})
+}
