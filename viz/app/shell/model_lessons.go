@@ -206,5 +206,5 @@ type showRule struct{ name string }
 
 func (i showRule) apply(m *model) {
 	showDialog{onscreen.DialogRules}.apply(m)
-	m.ruleToShow = i.name
+	m.ruleList.Show(i.name)
 }

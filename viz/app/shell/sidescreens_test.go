@@ -29,7 +29,7 @@ func TestMoreActionsOffersOnlyPossibleActions(t *testing.T) {
 
 func TestARuleLeadsToItsPuzzle(t *testing.T) {
 	r := open(t, laptop)
-	r.pressNodes("button/more", "button/rules", "rules/puzzle/election-restriction")
+	r.pressNodes("button/more", "button/rules", votesTopic, "rules/puzzle/election-restriction")
 	if r.origin.file.Name != "puzzle-6" || r.screen.Modal() {
 		t.Errorf("the run is %q with dialog %v, want puzzle-6 without one", r.origin.file.Name, r.screen.Dialog())
 	}

@@ -9,6 +9,9 @@ import (
 type Dialog struct {
 	Window  draw.Rect // the whole window, which the dialog covers
 	ScrollY float32   // scroll position, in points
+
+	viewport  draw.Rect // the area that scrolls, as last drawn; empty if there is none
+	maxScroll float32
 }
 
 // Dialog dimensions, in points.
@@ -35,18 +38,47 @@ func (d *Dialog) ListHeight(want float32) float32 { return min(want, d.Window.H-
 // Scroll implements [Scroller]. The next call to Content or List clamps the position.
 func (d *Dialog) Scroll(by draw.Point) { d.ScrollY += by.Y }
 
+// SetViewport records the area that scrolls, and its maximum scroll position. Content and List call it.
+func (d *Dialog) SetViewport(r draw.Rect, maxScroll float32) {
+	d.viewport = r
+	d.maxScroll = maxScroll
+}
+
+// Viewport returns the area that scrolls.
+func (d *Dialog) Viewport() draw.Rect { return d.viewport }
+
+// Shows reports whether n, which may be nil, is visible in the area that scrolls.
+func (d *Dialog) Shows(n *ui.Node) bool {
+	return n != nil && !n.Rect.Empty() && d.viewport.Contains(n.Rect.Center())
+}
+
+// CanScroll reports whether there is more content below (direction 1) or above (direction -1).
+func (d *Dialog) CanScroll(direction float32) bool {
+	if direction > 0 {
+		return d.ScrollY < d.maxScroll
+	}
+	return d.ScrollY > 0
+}
+
+// ScrollPage scrolls down (direction 1) or up (direction -1) by one page. The pages overlap, because their edges fade.
+func (d *Dialog) ScrollPage(direction float32) {
+	d.ScrollY += direction * max(d.viewport.H-2*ScrollRow, ScrollRow)
+}
+
 // Content draws a scrollable area in r for content of the given height. body draws the content, starting at the y
 // coordinate that it's given.
 func (d *Dialog) Content(c Surface, r draw.Rect, height float32, body func(top float32)) {
 	const gapBelow = 10 // between the content and the dialog's buttons
 	r.H = max(r.H-gapBelow, 0)
 	maxScroll := c.ScrollContent(r, height, d.ScrollY, body)
+	d.SetViewport(r, maxScroll)
 	d.ScrollY = min(max(d.ScrollY, 0), maxScroll)
 }
 
 // List draws rows of the given heights in a scrollable area. It calls row for each visible row.
 func (d *Dialog) List(c Surface, r draw.Rect, id, label string, heights []float32, row func(i int, r draw.Rect)) {
 	maxScroll := c.Scroll(r, ui.ScrollArea{ID: id, Label: label, Offset: d.ScrollY, Heights: heights}, row)
+	d.SetViewport(r, maxScroll)
 	d.ScrollY = min(max(d.ScrollY, 0), maxScroll)
 }
 

@@ -6,21 +6,21 @@ import (
 	"raftarium/raft"
 )
 
-// Group holds the rules of one kind.
+// Group holds the rules of one kind or topic.
 type Group struct {
-	Name, About string
-	Rules       []*raft.Rule
+	Name  string
+	Rules []*raft.Rule
 }
 
 // kinds lists the group headings in display order.
 var kinds = [...]struct {
-	kind        raft.RuleKind
-	name, about string
+	kind raft.RuleKind
+	name string
 }{
-	{raft.Safety, "Safety", "if a rule is off, committed data can be lost or inconsistent"},
-	{raft.Liveness, "Liveness", "if a rule is off, the cluster can get stuck"},
-	{raft.Cost, "Cost", "if a rule is off, Raft needs more time or messages"},
-	{otherKind, "Others", ""},
+	{raft.Safety, "Safety"},
+	{raft.Liveness, "Liveness"},
+	{raft.Cost, "Cost"},
+	{otherKind, "Others"},
 }
 
 // otherKind is the catch-all for unrecognised kinds.
@@ -34,8 +34,8 @@ func kindOf(r *raft.Rule) raft.RuleKind {
 	return otherKind
 }
 
-// Groups groups rules by kind, preserving their order within each kind. Empty groups are omitted.
-func Groups(rules []raft.Rule) []Group {
+// ByKind groups rules by kind, preserving their order within each kind. Empty groups are omitted.
+func ByKind(rules []raft.Rule) []Group {
 	groups := make([]Group, 0, len(kinds))
 	sorted := make([]*raft.Rule, 0, len(rules))
 	for _, k := range kinds {
@@ -46,7 +46,7 @@ func Groups(rules []raft.Rule) []Group {
 			}
 		}
 		if len(sorted) > from {
-			groups = append(groups, Group{Name: k.name, About: k.about, Rules: slices.Clip(sorted[from:])})
+			groups = append(groups, Group{Name: k.name, Rules: slices.Clip(sorted[from:])})
 		}
 	}
 	return groups

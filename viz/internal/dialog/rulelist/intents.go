@@ -7,7 +7,9 @@ import (
 
 // Intents produced by the rule list.
 type (
-	// Watch starts a rule's lesson.
+	// ToggleTopic opens or closes a group of rules.
+	ToggleTopic struct{ Topic string }
+	// Watch opens a rule's demonstration.
 	Watch struct{ Rule string }
 	// OpenPuzzle opens a rule's puzzle.
 	OpenPuzzle struct{ Puzzle *scenarios.Scenario }

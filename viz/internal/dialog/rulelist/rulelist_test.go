@@ -7,6 +7,7 @@ import (
 	"testing"
 
 	"raftarium/docs/scenarios"
+	"raftarium/internal/testutil/expect"
 	"raftarium/netsim/cluster"
 	"raftarium/netsim/cluster/script"
 	"raftarium/raft"
@@ -20,7 +21,7 @@ func TestEachRuleStandsBelowTheHeadingOfItsKind(t *testing.T) {
 	code := builtin.Code()
 	rules := append(code.Rules(), raft.Rule{Name: "new", Kind: "unheard-of"})
 	listed := 0
-	for _, g := range rulelist.Groups(rules) {
+	for _, g := range rulelist.ByKind(rules) {
 		if len(g.Rules) == 0 {
 			t.Errorf("nothing stands below %s", g.Name)
 		}
@@ -40,20 +41,36 @@ func TestEachRuleStandsBelowTheHeadingOfItsKind(t *testing.T) {
 	}
 }
 
+func TestEachRuleHasOneTopic(t *testing.T) {
+	code := builtin.Code()
+	rules := append(code.Rules(), raft.Rule{Name: "new"})
+	listed := map[string]int{}
+	for _, g := range rulelist.ByTopic(rules) {
+		for _, r := range g.Rules {
+			listed[r.Name]++
+			expect.Equal(t, r.Name+" is missing from topics.go", g.Name == "Other rules", r.Name == "new")
+		}
+	}
+	for _, r := range rules {
+		expect.Equal(t, "the number of topics with "+r.Name, listed[r.Name], 1)
+	}
+}
+
 type emptyLibrary struct{}
 
 func (emptyLibrary) Find(string) (*scenarios.Scenario, error) { return nil, errors.New("not found") }
 
 func TestASwitchAndAPresetChangeOnlyWhatDiffers(t *testing.T) {
 	code := builtin.Code()
-	first := rulelist.Groups(code.Rules())[0].Rules[0].Name
+	first := rulelist.ByTopic(code.Rules())[0].Rules[0].Name
 	in := &rulelist.In{
 		Switches: rule.Switches{Rules: code.Rules(), View: &cluster.View{Without: []string{first}}},
+		State:    new(rulelist.State),
 		Library:  emptyLibrary{},
 		Lesson:   func(string) (string, bool) { return "", false },
 	}
+	in.State.Show(first)
 	s := widgettest.New(t, nil, func(s *widgettest.Screen) { rulelist.Draw(s.Surface, s.Dialog, in) })
-	s.Node("rules/Safety")
 
 	on := script.With{Rules: []string{first}}
 	if got := s.Press("rule/" + first); !reflect.DeepEqual(got, on) {

@@ -102,14 +102,14 @@ func (cd *card) height(width float32) float32 {
 	return cd.textHeight(width) + widget.Gap + buttons
 }
 
-// draw draws the card in r, and clamps *scrollY.
-func (cd *card) draw(r draw.Rect, scrollY *float32) {
+// draw draws the card in r, and clamps *scrollY. It returns the area that scrolls, and its maximum scroll position.
+func (cd *card) draw(r draw.Rect, scrollY *float32) (viewport draw.Rect, maxScrollY float32) {
 	c := cd.c
 	places, buttonsHeight := cd.placeButtons(r.W)
 	footer := widget.CutBottom(&r, buttonsHeight)
 	widget.CutBottom(&r, widget.Gap)
 
-	maxScrollY := c.ScrollContent(r, cd.textHeight(r.W)-cd.gap(), *scrollY, func(y float32) {
+	maxScrollY = c.ScrollContent(r, cd.textHeight(r.W)-cd.gap(), *scrollY, func(y float32) {
 		for _, p := range cd.paragraphs {
 			at := draw.Rect{X: r.X, Y: y, W: r.W - scrollbarGutter}
 			at.H = c.Paragraph(at, p.text, p.font, p.size, p.color)
@@ -124,6 +124,7 @@ func (cd *card) draw(r draw.Rect, scrollY *float32) {
 		at.Y += footer.Y
 		c.Button(at, cd.buttons[i])
 	}
+	return r, maxScrollY
 }
 
 // fitsSideBySide reports whether r is wide enough for a card beside the logs.

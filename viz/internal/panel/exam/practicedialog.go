@@ -63,7 +63,7 @@ func (q *Practice) Draw(c widget.Surface, d *widget.Dialog, narrow bool) {
 	} else {
 		q.drawLogs(c, f, diagram)
 	}
-	card.draw(r, &d.ScrollY)
+	d.SetViewport(card.draw(r, &d.ScrollY))
 }
 
 func (q *Practice) historyDiagram() scene.WrittenHistory {
