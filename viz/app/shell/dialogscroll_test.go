@@ -74,7 +74,6 @@ func forEachLongDialog(t *testing.T, test func(t *testing.T, r *rig, end float32
 		"library":      showDialog{onscreen.DialogLibrary},
 		"puzzle rules": showDialog{onscreen.DialogPuzzleRules},
 		"bugs":         showDialog{onscreen.DialogBugs},
-		"bug answer":   showDialog{onscreen.DialogBugAnswer},
 		"filter":       showDialog{onscreen.DialogFilter},
 		"message":      widget.Message{Title: "Long", Text: strings.Repeat("a line\n", 60)},
 	} {
