@@ -119,13 +119,19 @@ func TestReportsOfTheLibraryFitOnOneScreen(t *testing.T) {
 
 func TestReportOfADisabledRuleFitsAndNamesIt(t *testing.T) {
 	useTemporaryFolder(t)
-	for _, rule := range sample(lesson.Names()) {
-		text, _ := lesson.For(rule)
+	checkReport := func(rule, text string) {
 		out, _ := styled(t, onScreen, text, "run", "-")
 		checkFits(t, rule, lastReport(out))
 		if !strings.Contains(lastReport(out), "^ "+rule+" is off") {
 			t.Errorf("%s is missing in\n%s", rule, lastReport(out))
 		}
+	}
+	for _, rule := range sample(lesson.Names()) {
+		text, _ := lesson.For(rule)
+		checkReport(rule, text)
+	}
+	for _, rule := range sample(hunted.Rules(t)) {
+		checkReport(rule, hunted.Without(t, rule))
 	}
 }
 
