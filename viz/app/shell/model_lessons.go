@@ -187,6 +187,14 @@ func (m *model) demonstratedRule() *raft.Rule {
 	return nil
 }
 
+// expectDamage requests a final verdict for a demonstration's first future. Otherwise the top bar would miss a stale read
+// that only the full search of the history finds.
+func (m *model) expectDamage() {
+	if m.demonstratedRule() != nil && m.travel.Current().Parent() == nil {
+		m.player.ExpectViolation()
+	}
+}
+
 // otherFutureButton returns the button that jumps to the first note in the other future of a rule's demonstration, or
 // the zero value.
 func (m *model) otherFutureButton() widget.Item {

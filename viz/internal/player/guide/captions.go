@@ -72,8 +72,13 @@ func (cs *Captions) Caption() Caption {
 		c.Text = cmp.Or(setting.File.Summary(), setting.Name)
 	// To reach the next stop we went back to a fork before the last note, so that note doesn't apply.
 	case cs.pos.PlaysToStop() && cs.stops.question(stop) == nil && !cs.pos.leadsTo(stop):
+		fork := names.Clock(cs.pos.forkTo(stop).At.Duration())
+		if setting.ShowsRule { // a lead would replace the rule's sentence
+			c.Text = "We go back to " + fork + ", and try again with the rule on."
+			break
+		}
 		c.Lead = "Another future"
-		c.Text = "The run continues from " + names.Clock(cs.pos.forkTo(stop).At.Duration()) + "."
+		c.Text = "The run continues from " + fork + "."
 	// One of the scenario's expectations fails between this stop and the next.
 	case cs.stops.all[stop].Failed != "":
 		c.Caption = widget.Caption{Lead: "This run differs from its scenario", Tone: widget.Wrong, Text: cs.stops.all[stop].Failed}
