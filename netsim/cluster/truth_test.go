@@ -8,7 +8,7 @@ import (
 	"testing"
 	"time"
 
-	"raftarium/internal/testutil/hunted"
+	"raftarium/internal/testutil/testdata/hunted"
 	"raftarium/kv"
 	"raftarium/netsim"
 	"raftarium/netsim/cluster"

@@ -9,7 +9,7 @@ import (
 
 	"raftarium/docs/scenarios"
 	"raftarium/internal/puzzle/solve"
-	"raftarium/internal/testutil/hunted"
+	"raftarium/internal/testutil/testdata/hunted"
 	"raftarium/netsim"
 	"raftarium/netsim/cluster"
 	"raftarium/netsim/cluster/lecture"

@@ -9,8 +9,8 @@ import (
 	"testing"
 	"time"
 
-	"raftarium/internal/testutil/hunted"
 	"raftarium/internal/testutil/slow"
+	"raftarium/internal/testutil/testdata/hunted"
 	"raftarium/netsim"
 	"raftarium/netsim/cluster"
 	"raftarium/netsim/cluster/check"

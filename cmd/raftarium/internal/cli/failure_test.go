@@ -14,8 +14,8 @@ import (
 
 	"raftarium/cmd/raftarium/internal/postmortem"
 	"raftarium/docs/scenarios"
-	"raftarium/internal/testutil/hunted"
 	"raftarium/internal/testutil/slow"
+	"raftarium/internal/testutil/testdata/hunted"
 	"raftarium/netsim/cluster/lesson"
 	"raftarium/tests/bugs/catalog"
 )

@@ -100,7 +100,7 @@ func TestAFailureOpensOneEventBeforeItsViolation(t *testing.T) {
 			for r.SeekTime(netsim.Time(start.Until)); !r.Work(chunkEvents); {
 			}
 			if v.Property == check.Linearizability && len(r.Session().Judge().Violations()) == 0 {
-				wantTime = st.Verdict.Violations[0].Time
+				wantTime = v.Seconds
 			}
 			if stopped < status || st.Verdict.Violations[0].Text != v.Text || st.Time != wantTime {
 				t.Errorf("--until violation: status %d, %+v", stopped, st)

@@ -8,13 +8,13 @@ import (
 	"testing"
 )
 
-//go:embed testdata/*.txt
+//go:embed *.txt
 var files embed.FS
 
 // Rules returns the names of the rules that have a run. A new rule doesn't need one.
 func Rules(t testing.TB) (names []string) {
 	t.Helper()
-	entries, err := files.ReadDir("testdata")
+	entries, err := files.ReadDir(".")
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -27,7 +27,7 @@ func Rules(t testing.TB) (names []string) {
 // Without returns the scenario that fails without the named rule.
 func Without(t testing.TB, rule string) string {
 	t.Helper()
-	text, err := files.ReadFile("testdata/" + rule + ".txt")
+	text, err := files.ReadFile(rule + ".txt")
 	if err != nil {
 		t.Fatal(err)
 	}
