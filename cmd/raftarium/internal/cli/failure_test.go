@@ -15,6 +15,7 @@ import (
 	"raftarium/cmd/raftarium/internal/postmortem"
 	"raftarium/docs/scenarios"
 	"raftarium/internal/testutil/slow"
+	"raftarium/internal/testutil/testdata/hunted"
 	"raftarium/netsim/cluster/lesson"
 	"raftarium/tests/bugs/catalog"
 )
@@ -55,7 +56,7 @@ func useTemporaryFolder(t *testing.T) string {
 
 func TestReportsOfEachKind(t *testing.T) {
 	dir := useTemporaryFolder(t)
-	duplicate, _ := lesson.For("session-table")
+	duplicate := hunted.Without(t, "session-table")
 	const twoLeaders = "servers 4\nclients 0\nfor 1s\nwithout one-vote-per-term pre-vote\nat 1ms timeout s1 s2\n"
 	for name, c := range map[string]struct {
 		style       postmortem.Style
@@ -118,13 +119,19 @@ func TestReportsOfTheLibraryFitOnOneScreen(t *testing.T) {
 
 func TestReportOfADisabledRuleFitsAndNamesIt(t *testing.T) {
 	useTemporaryFolder(t)
-	for _, rule := range sample(lesson.Names()) {
-		text, _ := lesson.For(rule)
+	checkReport := func(rule, text string) {
 		out, _ := styled(t, onScreen, text, "run", "-")
 		checkFits(t, rule, lastReport(out))
 		if !strings.Contains(lastReport(out), "^ "+rule+" is off") {
 			t.Errorf("%s is missing in\n%s", rule, lastReport(out))
 		}
+	}
+	for _, rule := range sample(lesson.Names()) {
+		text, _ := lesson.For(rule)
+		checkReport(rule, text)
+	}
+	for _, rule := range sample(hunted.Rules(t)) {
+		checkReport(rule, hunted.Without(t, rule))
 	}
 }
 
