@@ -80,7 +80,7 @@ func declaredNames(file *ast.File) (names []string) {
 func checkEmbeds(sources []string) string {
 	for _, name := range sources {
 		if text, err := os.ReadFile(name); err == nil && strings.Contains(string(text), "\n//go:embed ") {
-			return filepath.Base(name) + " embeds a file, but the grader takes only your Go files"
+			return filepath.Base(name) + " embeds a file, but the grader takes only your Go files: put its contents into a constant"
 		}
 	}
 	return ""

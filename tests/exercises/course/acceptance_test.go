@@ -7,6 +7,7 @@ import (
 	"strings"
 	"testing"
 
+	"raftarium/internal/testutil/expect"
 	"raftarium/internal/testutil/testdir"
 	"raftarium/tests/exercises/lab"
 	"raftarium/tests/exercises/syllabus"
@@ -37,7 +38,7 @@ func TestCheckNamesWhatTheGraderRefuses(t *testing.T) {
 		{"main.go", start + "func (n *node) vote() {}", "main.go declares vote, but"},
 		{"main.go", start + "const debug = true", "main.go declares debug, but"},
 		{"main.go", start + "type peer struct{}", "main.go declares peer, but"},
-		{"log.go", "package main\nimport \"os\"", "log.go imports os, but"},
+		{"log.go", "package main\nimport \"os\"\nvar a = os.Args", "log.go uses os.Args, but"},
 		{"log.go", "package main\n//go:embed a.txt\nvar a string", "log.go embeds a file, but"},
 		{"log.go", "package main" + strings.Repeat("\n", lab.MaxFileSize), "bytes; the maximum is"},
 	} {
@@ -83,4 +84,14 @@ func TestChangesOfGivenFilesAreNamed(t *testing.T) {
 	if got := editedGivenFiles(dir); !slices.Equal(got, want) {
 		t.Errorf("got %q, want %q", got, want)
 	}
+}
+
+func TestCheckJSONHasTheRefusal(t *testing.T) {
+	results := []lab.Result{{Name: "a", Points: 1, Of: 1, Passed: true}}
+	var accepted, refused strings.Builder
+	expect.Equal(t, "the error for accepted code", printJSON(&accepted, results, ""), nil)
+	expect.Equal(t, "the error for refused code", printJSON(&refused, results, "log.go uses os.Args"), nil)
+
+	expect.Equal(t, "accepted code has a refusal", strings.Contains(accepted.String(), "refused"), false)
+	expect.Contains(t, "refused code's JSON", refused.String(), `"name": "a"`, `"refused": "log.go uses os.Args"`)
 }

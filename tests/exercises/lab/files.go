@@ -85,16 +85,16 @@ func Irregular(folder, exercise string) string {
 		case f.Type()&os.ModeSymlink != 0:
 			return name + " is a symbolic link, which the grader doesn't follow: hand in the file itself"
 		case !f.Type().IsRegular():
-			return name + " is not a regular file"
+			return name + " is not a regular file: rename or remove it"
 		default:
 			files++
 			if info, err := f.Info(); err == nil && info.Size() > MaxFileSize {
-				return fmt.Sprintf("%s has %d bytes; the maximum is %d", name, info.Size(), MaxFileSize)
+				return fmt.Sprintf("%s has %d bytes; the maximum is %d: split the file", name, info.Size(), MaxFileSize)
 			}
 		}
 	}
 	if files > MaxFiles {
-		return fmt.Sprintf("there are %d Go files; the maximum is %d", files, MaxFiles)
+		return fmt.Sprintf("there are %d Go files; the maximum is %d: merge some of them", files, MaxFiles)
 	}
 	return ""
 }

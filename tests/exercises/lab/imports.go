@@ -1,6 +1,7 @@
 package lab
 
 import (
+	"cmp"
 	"fmt"
 	"go/ast"
 	"go/parser"
@@ -8,6 +9,7 @@ import (
 	"path"
 	"path/filepath"
 	"reflect"
+	"slices"
 	"strconv"
 	"strings"
 
@@ -21,36 +23,49 @@ var module = strings.TrimSuffix(reflect.TypeFor[Exercise]().PkgPath(), "/tests/e
 var coursePackage = module + "/tests/exercises/course"
 
 // systemPackages lists standard packages that access the system or bypass the compiler's checks. Students may not
-// import them or their subpackages, except net/url.
+// import them or their subpackages, except net/url and the two output streams in os.
 var systemPackages = []string{"os", "syscall", "unsafe", "plugin", "net", "testing", "flag", "io/ioutil", "log/syslog", "runtime/debug", "runtime/pprof", "runtime/trace", "C"}
 
 // MayNotImport checks the imports of a student's file. It describes the first forbidden import in a phrase meant to
 // follow the file name, or returns "" if all are allowed. The grader rejects files with forbidden imports.
 func MayNotImport(f *ast.File, exercise string) string {
 	for _, imp := range f.Imports {
-		name, _ := strconv.Unquote(imp.Path.Value)
-		switch name {
-		case module + "/raft", module + "/kv":
-			continue
-		case "net/url": // it only parses and escapes text, which can help to encode a snapshot
-			continue
-		case coursePackage:
-			if why := checkCourseImport(f, imp, exercise); why != "" {
-				return why
-			}
-			continue
-		}
-		for _, o := range systemPackages {
-			if name == o || strings.HasPrefix(name, o+"/") {
-				return "imports " + name + ", but your code may not use files, processes or the network, or bypass the compiler's checks"
-			}
-		}
-		if first, _, _ := strings.Cut(name, "/"); name == module || strings.HasPrefix(name, module+"/") || strings.Contains(first, ".") {
-			return fmt.Sprintf("imports %s, but your code may import only %[2]s/raft, %[2]s/kv and the standard library", name, module)
+		if why := checkImport(f, imp, exercise); why != "" {
+			return why
 		}
 	}
 	return ""
 }
+
+// checkImport returns a complaint about one of f's imports, with its remedy, or "".
+func checkImport(f *ast.File, imp *ast.ImportSpec, exercise string) string {
+	name, _ := strconv.Unquote(imp.Path.Value)
+	switch name {
+	case module + "/raft", module + "/kv":
+		return ""
+	case "net/url": // it only parses and escapes text, which can help to encode a snapshot
+		return ""
+	case "os":
+		return checkOSImport(f, imp)
+	case coursePackage:
+		return checkCourseImport(f, imp, exercise)
+	}
+	for _, o := range systemPackages {
+		if name == o || strings.HasPrefix(name, o+"/") {
+			return "imports " + name + ", but your code may not use files, processes or the network, or bypass the compiler's checks: " + removeImport
+		}
+	}
+	if first, _, _ := strings.Cut(name, "/"); name == module || strings.HasPrefix(name, module+"/") || strings.Contains(first, ".") {
+		return fmt.Sprintf("imports %s, but your code may import only %[2]s/raft, %[2]s/kv and the standard library: %s", name, module, removeImport)
+	}
+	return ""
+}
+
+// Remedies that several complaints share.
+const (
+	removeImport = "remove the import and the code that uses it"
+	removeDot    = "import the package without the dot"
+)
 
 // Refused applies [MayNotImport] to files and returns the first complaint, prefixed with the file name, or "". It
 // ignores read and syntax errors.
@@ -71,26 +86,62 @@ func Refused(files []string, exercise string) string {
 // package also exposes the parts that the student must write.
 func checkCourseImport(f *ast.File, imp *ast.ImportSpec, exercise string) string {
 	if syllabus.Named(exercise).Kind != syllabus.Service {
-		return fmt.Sprintf("imports %s, which contains the solution of %s", coursePackage, exercise)
+		return fmt.Sprintf("imports %s, which contains the solution of %s: %s", coursePackage, exercise, removeImport)
 	}
-	name := path.Base(coursePackage)
-	if imp.Name != nil {
-		name = imp.Name.Name
-	}
-	other := ""
+	const rule = "a service exercise may use only course.Raft from the course package"
+	name := localName(imp)
 	if name == "." {
-		other = "a dot import"
+		return fmt.Sprintf("uses a dot import, but %s: %s", rule, removeDot)
 	}
-	ast.Inspect(f, func(n ast.Node) bool {
-		if s, ok := n.(*ast.SelectorExpr); ok && s.Sel.Name != "Raft" {
-			if x, ok := s.X.(*ast.Ident); ok && x.Name == name {
-				other = name + "." + s.Sel.Name
-			}
+	if member := otherMember(f, name, "Raft"); member != "" {
+		return fmt.Sprintf("uses %s.%s, but %s: write that part yourself", name, member, rule)
+	}
+	return ""
+}
+
+// osRemedies maps the members of package os that students use for debugging to their alternatives.
+var osRemedies = map[string]string{
+	"Exit":      "call panic instead",
+	"Getenv":    "use a constant instead",
+	"LookupEnv": "use a constant instead",
+	"Create":    "print to os.Stderr instead",
+	"OpenFile":  "print to os.Stderr instead",
+	"File":      "use io.Writer instead",
+}
+
+// checkOSImport returns a complaint unless f uses package os only for printing. The rest must stay out of reach, because
+// os.Args holds the secret seeds and the token for the worker's report.
+func checkOSImport(f *ast.File, imp *ast.ImportSpec) string {
+	const rule = "your code may use only os.Stdout and os.Stderr from package os"
+	name := localName(imp)
+	if name == "." { // only a type checker could tell which names belong to os
+		return fmt.Sprintf("imports os with a dot, but %s: %s", rule, removeDot)
+	}
+	if member := otherMember(f, name, "Stdout", "Stderr"); member != "" {
+		return fmt.Sprintf("uses %s.%s, but %s: %s", name, member, rule, cmp.Or(osRemedies[member], "remove the code that uses it"))
+	}
+	return ""
+}
+
+// localName returns the name by which a file refers to an imported package.
+func localName(imp *ast.ImportSpec) string {
+	if imp.Name != nil {
+		return imp.Name.Name
+	}
+	name, _ := strconv.Unquote(imp.Path.Value)
+	return path.Base(name)
+}
+
+// otherMember returns the first exported name that f selects from pkg and that isn't allowed, or "".
+func otherMember(f *ast.File, pkg string, allowed ...string) string {
+	for node := range ast.Preorder(f) {
+		s, ok := node.(*ast.SelectorExpr)
+		if !ok || !s.Sel.IsExported() || slices.Contains(allowed, s.Sel.Name) {
+			continue
 		}
-		return true
-	})
-	if other != "" {
-		return "uses " + other + ", but a service exercise may use only course.Raft from the course package"
+		if x, ok := s.X.(*ast.Ident); ok && x.Name == pkg {
+			return s.Sel.Name
+		}
 	}
 	return ""
 }

@@ -7,6 +7,8 @@ import (
 	"path/filepath"
 	"strings"
 	"testing"
+
+	"raftarium/internal/testutil/expect"
 )
 
 func TestAllowedImports(t *testing.T) {
@@ -18,6 +20,8 @@ func TestAllowedImports(t *testing.T) {
 		{"06-service", `import . "raftarium/tests/exercises/course"; var server, _ = Service()`, "uses a dot import, but"},
 		{"02-replication", `import "raftarium/tests/exercises/course"`, "contains the solution of 02-replication"},
 		{"01-election", `import "os/exec"`, "imports os/exec, but your code may not use files"},
+		{"01-election", `import . "os"; var a = Args`, "import the package without the dot"},
+		{"01-election", `import "os"; func f() { os.Exit(1) }`, "call panic instead"},
 		{"01-election", `import "net"`, "imports net, but"},
 		{"06-service", `import "net/url"`, ""},
 		{"06-service", `import ("net/url"; "net/http")`, "imports net/http, but"},
@@ -41,7 +45,7 @@ func TestAFileThatIsRefusedIsNamed(t *testing.T) {
 	dir := t.TempDir()
 	var files []string
 	for name, text := range map[string]string{
-		"broken.go": "this is no Go", "good.go": "package main\nimport \"fmt\"\n", "node.go": "package main\nimport \"os\"\n", "not-there.go": "",
+		"broken.go": "this is no Go", "good.go": "package main\nimport \"fmt\"\n", "node.go": "package main\nimport \"net\"\n", "not-there.go": "",
 	} {
 		name = filepath.Join(dir, name)
 		if files = append(files, name); text == "" {
@@ -51,10 +55,27 @@ func TestAFileThatIsRefusedIsNamed(t *testing.T) {
 			t.Fatal(err)
 		}
 	}
-	if got := Refused(files, "01-election"); !strings.HasPrefix(got, "node.go imports os, but") {
+	if got := Refused(files, "01-election"); !strings.HasPrefix(got, "node.go imports net, but") {
 		t.Errorf("it says %q", got)
 	}
 	if got := Refused([]string{filepath.Join(dir, "good.go")}, "01-election"); got != "" {
 		t.Errorf("of a good file it says %q", got)
+	}
+}
+
+func TestOnlyTheOutputStreamsOfOSAreAllowed(t *testing.T) {
+	imports := map[string]string{"os": `"os"`, "fmt": `fmt "os"`, "second": "(`os`; second `os`)"}
+	uses := []string{"var a = @", "func f() { os.Stderr.WriteString(g(@)) }", "var a = func() any { return (@).Name }"}
+	for name, spec := range imports {
+		for _, member := range strings.Fields("Stdout Stderr Stdin Args Environ ReadFile NewFile Exit") {
+			for _, use := range uses {
+				text := "package main; import " + spec + "; " + strings.ReplaceAll(use, "@", name+"."+member)
+				f, err := parser.ParseFile(token.NewFileSet(), "node.go", text, parser.SkipObjectResolution)
+				if err != nil {
+					t.Fatal(err)
+				}
+				expect.Equal(t, text+" is allowed", MayNotImport(f, "01-election") == "", member == "Stdout" || member == "Stderr")
+			}
+		}
 	}
 }

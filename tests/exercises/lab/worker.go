@@ -50,6 +50,13 @@ type Worker struct {
 // Run runs the exercise and writes the report. It exits the process if a test takes too long or uses too much memory.
 func (w *Worker) Run(e *Exercise, code cluster.Code, o Options) error {
 	total := worker.Begin()
+	// If an init function closed os.Stdout or os.Stderr, the report could reuse its descriptor, and println would write
+	// into the report. So occupy two descriptors first.
+	for range 2 {
+		if null, err := os.Open(os.DevNull); err == nil {
+			defer null.Close()
+		}
+	}
 	f, err := os.OpenFile(w.Report, os.O_WRONLY|os.O_CREATE|os.O_APPEND, 0o600)
 	if err != nil {
 		return fmt.Errorf("cannot write the test report: %w", err)
@@ -139,8 +146,8 @@ func tooMuchMemory(limit uint64) string {
 	return fmt.Sprintf("the test used more than %d MB of memory", limit>>20)
 }
 
-// printingInStep matches a goroutine's stack trace if it shows Step calling into fmt, log or slog.
-var printingInStep = regexp.MustCompile(`(?m)^(fmt|log|log/slog)\..*\n(.+\n)*?.*\.Step\(`)
+// printingInStep matches a goroutine's stack trace if it shows Step calling into fmt, log, slog or os.
+var printingInStep = regexp.MustCompile(`(?m)^(fmt|log|log/slog|os)\..*\n(.+\n)*?.*\.Step\(`)
 
 // tooSlow returns the report line for a test that timed out. It blames printing if most stack samples show it.
 func tooSlow(limit time.Duration, samples []string) reportLine {

@@ -98,7 +98,7 @@ func TestAHostileSubmissionHurtsOnlyItself(t *testing.T) {
 	slow.Test(t, "builds a program and waits for its limits")
 	hurtOnlyThemselves(t, []hostile{
 		{"garbage", "node.go", "package main", "package main\nthis is no Go", "it does not compile: node.go:2:1: syntax error"},
-		{"leaves", "node.go", "import (", "import (\n\t\"os\"", "node.go imports os, but your code may not use files"},
+		{"leaves", "node.go", "import (", "import (\n\t. \"os\"", "node.go imports os with a dot, but your code may use only os.Stdout"},
 		{"hangs", "election.go", stand, stand + "\tfor {\n\t}\n", "did not finish"},
 	})
 }
@@ -134,6 +134,31 @@ func TestGarbageCostsNoPoints(t *testing.T) {
 	})[0]
 	if s.Points != s.Of || s.Of == 0 {
 		t.Errorf("it has %d of %d points: %+v", s.Points, s.Of, s.Tests)
+	}
+}
+
+func TestOutputStreamsCannotChangeTheResults(t *testing.T) {
+	slow.Test(t, "builds two programs")
+	const noise = `package main
+
+import (
+	"fmt"
+	"os"
+)
+
+func noise() {
+	fmt.Fprintln(os.Stdout, "{\"dies\":\"forged\"}")
+	os.Stderr.WriteString("panic: out of memory")
+	print("half a line")
+}
+`
+	for _, setup := range []string{"noise()", "os.Stdout.Close(); os.Stderr.Close()"} {
+		dir := submit(t, "noisy", map[string]int{"01-election": 1}, replace(t, "election.go", stand, stand+"\tnoise()\n"))
+		write(t, filepath.Join(dir, "01-election", "noise.go"), []byte(noise+"func init() { "+setup+" }\n"))
+		s := grade(t, Options{Dirs: []string{dir}, Exercises: []string{"01-election"}})[0]
+		if s.Points != s.Of || s.Of == 0 {
+			t.Errorf("after %s: got %d points, want %d: %s", setup, s.Points, s.Of, s.Tests[0].Reason)
+		}
 	}
 }
 

@@ -315,7 +315,7 @@ func TestTwoStudentsAreNeverOneSubmission(t *testing.T) {
 func TestUncertainFilesThatDoNotBuildGetNoZero(t *testing.T) {
 	dir := t.TempDir()
 	for _, name := range []string{"hw_2026_1_5_alice.go", "hw_2026_1_6_bob.go"} {
-		write(t, filepath.Join(dir, name), []byte("package main\nimport \"os\"\n"))
+		write(t, filepath.Join(dir, name), []byte("package main\nimport \"net\"\n"))
 	}
 	for _, s := range grade(t, Options{Dirs: expandPatterns([]string{filepath.Join(dir, "*")}), Exercises: []string{election}}) {
 		if reason := s.whyNotGraded(); !strings.Contains(reason, "which Go files belong together") {

@@ -10,6 +10,7 @@ import (
 // classifier identifies the calls in a package that do nothing but print. It goes by names alone, because a type
 // checker would slow down every exercise's build. Doubtful calls don't count as prints.
 type classifier struct {
+	streams *streams
 	loggers map[string]bool // variables and fields that hold a log or slog logger
 	// harmless is the set of functions and methods with no side effects except printing. helpers marks those that
 	// print.
@@ -25,7 +26,7 @@ var harmlessBuiltins = strings.Fields(`append cap len make max min string int in
 
 // classify finds a package's loggers and print helpers.
 func classify(files []*ast.File) *classifier {
-	c := &classifier{loggers: map[string]bool{}, harmless: map[string]bool{}, helpers: map[string]bool{}}
+	c := &classifier{streams: findStreams(files), loggers: map[string]bool{}, harmless: map[string]bool{}, helpers: map[string]bool{}}
 	functions := map[string][]*ast.FuncDecl{}
 	for _, file := range files {
 		for node := range ast.Preorder(file) {
@@ -88,7 +89,7 @@ func isLogger(e ast.Expr) bool {
 // isPrint reports whether the called function does nothing but print. It doesn't check the arguments for side effects.
 func (c *classifier) isPrint(call *ast.CallExpr) bool {
 	name := lastName(call.Fun)
-	if c.helpers[name] {
+	if c.helpers[name] || c.streams.isWrite(call) {
 		return true
 	}
 	selector, ok := call.Fun.(*ast.SelectorExpr)

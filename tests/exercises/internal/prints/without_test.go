@@ -10,7 +10,16 @@ import (
 // declarations is a second file of the package under test.
 const declarations = `package main
 
+import (
+	"os"
+	system "os"
+)
+
 var logger = log.Default()
+var sink io.Writer = os.Stderr
+var buffered = bufio.NewWriter(os.Stdout)
+
+func tracef(format string, args ...any) { fmt.Fprintf(os.Stderr, format, args...) }
 
 type node struct {
 	out *slog.Logger
@@ -56,6 +65,13 @@ func TestOnlyPrintStatementsAreSkipped(t *testing.T) {
 		`«logger.Printf("%v", n)»; «n.out.Debug("a")»; «log.Default().Print(1)»`,
 		`«slog.Info("step", "state", *n)»; l := slog.With("a", 1); «l.Warn("b")»`,
 		`«n.debug("%+v", *n)»; «n.dump()»`,
+		`«fmt.Fprintln(os.Stdout, a)»; «fmt.Fprint(system.Stderr, a)»; «tracef("%v", n)»`,
+		`«os.Stderr.WriteString(a)»; «io.WriteString(os.Stdout, a)»; «_, _ = os.Stdout.Write(a)»`,
+		`sink = io.Discard; «fmt.Fprint(sink, a)»; «buffered.WriteString(a)»; «buffered.Flush()»`,
+		`l := log.New(os.Stderr, "", 0); «l.Print(a)»`,
+		`sink = &snapshot; fmt.Fprint(sink, a)`,
+		`encode := func(sink io.Writer) { fmt.Fprint(sink, a) }`,
+		`fmt.Fprint(io.MultiWriter(os.Stderr, &b), a); size, _ := os.Stderr.Write(a)`,
 		`if fmt.Println(1); a {}`,
 		`log.Fatal(1); log.Panicf("a"); logger.Fatal(1)`,
 		`n.log.Print(); fmt.Fprint(&b, 1)`,
