@@ -35,10 +35,6 @@ func writeRemarks(w io.Writer, root, dir string, solutions []int, outdated error
 				e.Name, strings.Join(copiedFiles(filepath.Join(dir, "tests", "exercises", e.Name)), ", "))
 		}
 	}
-	if edited := checkout.Edited(root, ""); len(edited) > 0 {
-		fmt.Fprintf(w, "note: the handout includes your edits to these files: %s\n",
-			strings.Join(edited, ", "))
-	}
 
 	if outdated != nil {
 		fmt.Fprintf(w, "warning: %v\n", outdated)
@@ -50,6 +46,22 @@ func writeRemarks(w io.Writer, root, dir string, solutions []int, outdated error
 		fmt.Fprintf(w, "warning: the handout lacks %s, because this program was built without it.\n"+
 			"Add the exercise to the syllabus and catalog packages, build raftarium again,\n"+
 			"and write a new handout. See docs/own-exercises.md.\n", name)
+	}
+	warnAboutSolutions(w, dir)
+}
+
+// warnAboutSolutions names the files in the handout in dir that may give a solution away. It skips a teacher's own
+// exercises, because writeRemarks lists all their files.
+func warnAboutSolutions(w io.Writer, dir string) {
+	var list strings.Builder
+	for _, e := range slices.DeleteFunc(syllabus.All(), isTeacherAdded) {
+		for _, name := range possibleSolutions(filepath.Join(dir, "tests", "exercises", e.Name), e) {
+			fmt.Fprintf(&list, "  tests/exercises/%s/%s\n", e.Name, name)
+		}
+	}
+	if list.Len() > 0 {
+		fmt.Fprintf(w, "warning: the handout includes these files, which aren't raftarium's skeletons and may hold a solution:\n%s"+
+			"Unless your students should get them, restore or remove them in the source folder, and write a new handout.\n", &list)
 	}
 }
 
