@@ -226,7 +226,7 @@ func (hr *huntRunner) saveUndecided() error {
 	if _, err := hr.undecided.Scenario.WriteTo(&text); err != nil {
 		return err
 	}
-	file, err := saveScenario(hr.flags.out, hr.undecided.Seed, text.Bytes())
+	file, err := saveScenario(hr.flags.out, hr.undecided.Seed, text.Bytes(), hr.streams.Err)
 	if err != nil || hr.flags.json {
 		return err
 	}

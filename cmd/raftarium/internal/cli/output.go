@@ -10,13 +10,26 @@ import (
 	"path/filepath"
 
 	"raftarium/cmd/raftarium/internal/cli/tty"
+	"raftarium/internal/outfile"
 	"raftarium/netsim/cluster/check"
 )
+
+// outputFlag is an output flag with its file name, which is empty if the flag wasn't given.
+type outputFlag struct{ flag, name string }
+
+// noteUnwritten tells the user why the requested files weren't written.
+func noteUnwritten(w io.Writer, reason string, files ...outputFlag) {
+	for _, f := range files {
+		if f.name != "" {
+			fmt.Fprintf(w, "note: %s did not write %s, because %s\n", f.flag, f.name, reason)
+		}
+	}
+}
 
 // checkOutputs validates a run's output paths. Each must pass CheckOut, and must not clash with the scenario, another
 // output file, or redirected standard output.
 func checkOutputs(o runOptions, out io.Writer) error {
-	files := [...]struct{ flag, name string }{{"--trace", o.trace}, {"--history", o.history}, {"--picture", o.picture.file}, {"--sheet", o.picture.sheet}}
+	files := o.outputs()
 	for i, f := range files {
 		if err := CheckOut(f.flag, f.name, "the verdict"); err != nil {
 			return usageError{err}
@@ -108,9 +121,12 @@ func isStdoutFile(name string, out io.Writer) bool {
 	return errA == nil && errB == nil && at.Mode().IsRegular() && os.SameFile(at, named)
 }
 
-// createWriteOnly is like os.Create, but without read access. If name is a pipe, read access would make us a reader
-// too, so writes could block forever once the real reader is gone.
-func createWriteOnly(name string) (*os.File, error) {
+// createTrace creates the --trace file, without read access. If name is a pipe, read access would make us a reader too,
+// so writes could block forever once the real reader is gone.
+func createTrace(name string, notes io.Writer) (*os.File, error) {
+	if err := outfile.Protect(name, isTrace, notes); err != nil {
+		return nil, err
+	}
 	return os.OpenFile(name, os.O_WRONLY|os.O_CREATE|os.O_TRUNC, 0o666)
 }
 
@@ -125,7 +141,7 @@ func IsTerminal(w io.Writer) bool {
 }
 
 // writeHistory writes the client history to the named file as an HTML diagram.
-func writeHistory(ctx context.Context, name string, h *check.History) error {
+func writeHistory(ctx context.Context, name string, h *check.History, notes io.Writer) error {
 	page, err := await(ctx, func() (*bytes.Buffer, error) {
 		b := new(bytes.Buffer)
 		return b, h.WriteHTML(b)
@@ -133,12 +149,7 @@ func writeHistory(ctx context.Context, name string, h *check.History) error {
 	if err != nil {
 		return fmt.Errorf("--history %s: %w", name, err)
 	}
-	f, err := createWriteOnly(name)
-	if err != nil {
-		return fmt.Errorf("--history: %w", err)
-	}
-	_, err = page.WriteTo(f)
-	if err = errors.Join(err, f.Close()); err != nil {
+	if err := outfile.Write(name, page.Bytes(), isHistoryPage, notes); err != nil {
 		return fmt.Errorf("--history %s: %w", name, err)
 	}
 	return nil

@@ -75,6 +75,10 @@ func (o *runOptions) override(c *script.Config) error {
 	return nil
 }
 
+func (o *runOptions) outputs() []outputFlag {
+	return append([]outputFlag{{"--trace", o.trace}, {"--history", o.history}}, o.picture.outputs()...)
+}
+
 // overridesHeader reports whether any header flag, such as --seed, was given.
 func (o *runOptions) overridesHeader() bool {
 	return slices.ContainsFunc(script.Headers(), func(h script.VerbInfo) bool { return o.given(h.Name) })
@@ -105,6 +109,9 @@ fifth of the run (at least 2 s), so that the cluster can recover.`,
 			o.scenario, o.program = first(args), p.name()
 			o.replay = replayCommand(p.name(), cmd.Flags(), o)
 			o.given = cmd.Flags().Changed
+			if err := refuseMisplacedInput(o, cmd.Flags()); err != nil {
+				return err
+			}
 			return run(cmd.Context(), p, o, s)
 		},
 	}

@@ -4,15 +4,18 @@ import (
 	"bytes"
 	"errors"
 	"fmt"
+	"io"
 	"os"
 	"path/filepath"
+
+	"raftarium/internal/outfile"
 )
 
 // saveScenario writes a seed's scenario to out and returns the file name, or "" on error. If out is empty, it uses a
 // temporary file, avoiding those left by earlier hunts.
-func saveScenario(out string, seed uint64, text []byte) (string, error) {
+func saveScenario(out string, seed uint64, text []byte, notes io.Writer) (string, error) {
 	if out != "" {
-		if err := os.WriteFile(out, text, 0o666); err != nil {
+		if err := outfile.Write(out, text, isGeneratedScenario, notes); err != nil {
 			return "", fmt.Errorf("--out: %w", err)
 		}
 		return out, nil

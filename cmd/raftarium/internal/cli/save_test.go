@@ -1,6 +1,7 @@
 package cli
 
 import (
+	"io"
 	"os"
 	"path/filepath"
 	"strings"
@@ -13,10 +14,10 @@ func TestAHuntWritesItsScenarioBesideOneThatItMayNotOverwrite(t *testing.T) {
 	t.Setenv("TMPDIR", dir)
 	t.Setenv("TMP", dir) // for Windows
 	usual := filepath.Join(dir, "hunt-7.raft")
-	if file, err := saveScenario("", 7, []byte("servers 3\n")); err != nil || file != usual {
+	if file, err := saveScenario("", 7, []byte("servers 3\n"), io.Discard); err != nil || file != usual {
 		t.Fatalf("keepScenario = %q, %v, want %q", file, err, usual)
 	}
-	if file, err := saveScenario("", 7, []byte("servers 4\n")); err != nil || file != filepath.Join(dir, "hunt-7-2.raft") {
+	if file, err := saveScenario("", 7, []byte("servers 4\n"), io.Discard); err != nil || file != filepath.Join(dir, "hunt-7-2.raft") {
 		t.Errorf("the scenario of another hunt is in %q, %v", file, err)
 	}
 	if text, err := os.ReadFile(usual); err != nil || string(text) != "servers 3\n" {
@@ -29,14 +30,14 @@ func TestAHuntWritesItsScenarioBesideOneThatItMayNotOverwrite(t *testing.T) {
 	if err := os.Mkdir(usual, 0o700); err != nil {
 		t.Fatal(err)
 	}
-	file, err := saveScenario("", 7, []byte("servers 3\n"))
+	file, err := saveScenario("", 7, []byte("servers 3\n"), io.Discard)
 	if err != nil {
 		t.Fatal(err)
 	}
 	if text, err := os.ReadFile(file); err != nil || string(text) != "servers 3\n" {
 		t.Errorf("%s holds %q, %v", file, text, err)
 	}
-	if _, err := saveScenario(usual, 7, nil); err == nil || !strings.HasPrefix(err.Error(), "--out: ") {
+	if _, err := saveScenario(usual, 7, nil, io.Discard); err == nil || !strings.HasPrefix(err.Error(), "--out: ") {
 		t.Errorf("a file that was asked for: %v, want an error that names --out", err)
 	}
 }

@@ -8,13 +8,12 @@ import (
 	"bytes"
 	"encoding/csv"
 	"encoding/xml"
-	"fmt"
 	"io"
 	"os"
-	"path/filepath"
 	"regexp"
 	"slices"
-	"strings"
+
+	"raftarium/internal/outfile"
 )
 
 // studentReader lists the students in a results file. It returns nil if it doesn't recognize the format, for example
@@ -30,7 +29,7 @@ func replaceResults(name string, write func(io.Writer) error, students studentRe
 	}
 
 	if why := whyBackUp(name, students(results.Bytes()), students); why != "" {
-		kept, err := backUp(name)
+		kept, err := outfile.BackUp(name)
 		if err != nil {
 			return err
 		}
@@ -42,7 +41,7 @@ func replaceResults(name string, write func(io.Writer) error, students studentRe
 // whyBackUp says why the named file needs a backup before it is replaced with results for the current students, or
 // returns "".
 func whyBackUp(name string, current []string, students studentReader) string {
-	if !hasEarlierResults(name) {
+	if !outfile.HasContents(name) {
 		return ""
 	}
 
@@ -56,42 +55,6 @@ func whyBackUp(name string, current []string, students studentReader) string {
 		return "it has students that the new file lacks"
 	}
 	return ""
-}
-
-// backUp copies a regular file to an unused name, such as grades-old-1.csv, and returns that name. It doesn't move the
-// file, which may be a link. It preserves permissions, because grades are private.
-func backUp(name string) (string, error) {
-	info, err := os.Stat(name)
-	if err != nil {
-		return "", err
-	}
-	contents, err := os.ReadFile(name)
-	if err != nil {
-		return "", err
-	}
-
-	extension := filepath.Ext(name)
-	for number := 1; ; number++ {
-		kept := fmt.Sprintf("%s-old-%d%s", strings.TrimSuffix(name, extension), number, extension)
-		if _, err := os.Lstat(kept); err != nil {
-			return kept, os.WriteFile(kept, contents, info.Mode().Perm())
-		}
-	}
-}
-
-// hasEarlierResults reports whether name is a non-empty regular file. This process's own output doesn't count, even
-// though /dev/stdout is a regular file when the shell redirects it to one.
-func hasEarlierResults(name string) bool {
-	info, err := os.Stat(name)
-	if err != nil {
-		return false
-	}
-	for _, stream := range []*os.File{os.Stdout, os.Stderr} {
-		if output, err := stream.Stat(); err == nil && os.SameFile(info, output) {
-			return false
-		}
-	}
-	return info.Mode().IsRegular() && info.Size() > 0
 }
 
 // studentsInCSV reads [WriteCSV]'s output. It prefers the student's name and ID to the submission name, which changes

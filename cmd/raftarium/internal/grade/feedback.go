@@ -17,6 +17,7 @@ import (
 	"golang.org/x/text/unicode/norm"
 
 	"raftarium/cmd/raftarium/internal/grade/gradebook"
+	"raftarium/internal/outfile"
 	"raftarium/tests/exercises/lab"
 	"raftarium/tests/exercises/syllabus"
 )
@@ -81,12 +82,14 @@ type feedbackPicture struct {
 	Source      template.URL
 }
 
+var isFeedbackPage = outfile.Header("<!DOCTYPE html>", "<title>Feedback for ")
+
 // WriteFeedback writes a self-contained page for each submission into dir. The pages reveal nothing about other
 // submissions, local paths or secret seeds.
-func WriteFeedback(dir string, all []Submission) error {
+func WriteFeedback(dir string, all []Submission, diag io.Writer) error {
 	var errs []error
 	for i, name := range feedbackNames(all) {
-		err := writeFile(filepath.Join(dir, name), all[i].writeFeedback)
+		err := replaceFile(filepath.Join(dir, name), all[i].writeFeedback, isFeedbackPage, diag)
 		if err != nil && len(errs) < maxNotes { // on a full disk, the errors are all alike
 			errs = append(errs, err)
 		}

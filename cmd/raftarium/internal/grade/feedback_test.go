@@ -5,6 +5,7 @@ import (
 	"errors"
 	"fmt"
 	"html"
+	"io"
 	"os"
 	"path/filepath"
 	"regexp"
@@ -274,7 +275,7 @@ func feedbackOf(t *testing.T, o Options) map[string]string {
 	o.Pictures = true
 	all, notes := noted(t, o)
 	dir := t.TempDir()
-	if err := WriteFeedback(dir, all); err != nil || len(notes) > 0 {
+	if err := WriteFeedback(dir, all, io.Discard); err != nil || len(notes) > 0 {
 		t.Fatal(err, notes)
 	}
 	entries, err := os.ReadDir(dir)

@@ -5,6 +5,8 @@ import (
 	"fmt"
 	"io"
 	"strings"
+
+	"raftarium/internal/outfile"
 )
 
 // gradescopeResults is a Gradescope autograder's results.json.
@@ -26,6 +28,9 @@ type gradescopeTest struct {
 
 // plainFormat makes Gradescope show output verbatim rather than as HTML.
 const plainFormat = "text"
+
+// isGradescopeFile recognizes [WriteGradescope]'s output.
+var isGradescopeFile = outfile.Header("{\n  \"score\": ", `"output": `)
 
 // WriteGradescope writes one submission's results for Gradescope. Students read them, so they are redacted like a
 // feedback page. The format can't leave a score blank, so ungraded points are flagged in the text.

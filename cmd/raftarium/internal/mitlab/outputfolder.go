@@ -4,12 +4,14 @@ import (
 	"cmp"
 	"fmt"
 	"hash/crc32"
+	"io"
 	"os"
 	"path/filepath"
 	"slices"
 	"strings"
 
 	"raftarium/cmd/raftarium/internal/mitlab/job"
+	"raftarium/internal/outfile"
 	"raftarium/netsim/cluster/recording"
 	"raftarium/netsim/cluster/recording/tape"
 )
@@ -20,6 +22,18 @@ type outputFolder struct {
 	warn        []string // see Options.Warn
 	withoutRaft bool     // the lab has only one server
 	scrubber    scrubber
+	notes       io.Writer // see Options.OutNotes
+}
+
+// write writes one of a run's files, creating the folder if necessary.
+func (out outputFolder) write(name string, data []byte, isOwn outfile.Format) error {
+	if err := os.MkdirAll(out.dir, 0o777); err != nil {
+		return err
+	}
+	if out.notes == nil {
+		return os.WriteFile(name, data, 0o666)
+	}
+	return outfile.Write(name, data, isOwn, out.notes)
 }
 
 // saveRecording writes a recording of o up to its failure and returns the file name. If no server started, the
@@ -27,14 +41,14 @@ type outputFolder struct {
 func (out outputFolder) saveRecording(o *outcome) (string, error) {
 	isBoot := func(e tape.Event) bool { return e.Kind == tape.Boot }
 	if !slices.ContainsFunc(untilFailure(o), isBoot) {
+		if out.notes != nil {
+			fmt.Fprintf(out.notes, "note: --out did not write a recording of %s, because no server started\n", o.test)
+		}
 		return "", nil
 	}
 
-	if err := os.MkdirAll(out.dir, 0o777); err != nil {
-		return "", fmt.Errorf("cannot write the recording: %w", err)
-	}
 	name := out.fileName(o.runSpec, ".rec.txt")
-	if err := os.WriteFile(name, recording.Encode(record(o, out.withoutRaft, out.scrubber)), 0o666); err != nil {
+	if err := out.write(name, recording.Encode(record(o, out.withoutRaft, out.scrubber)), recording.Is); err != nil {
 		return "", fmt.Errorf("cannot write the recording: %w", err)
 	}
 	return name, nil
@@ -42,9 +56,11 @@ func (out outputFolder) saveRecording(o *outcome) (string, error) {
 
 // saveTranscript writes o's transcript next to its recording and adds it to f.
 func (out outputFolder) saveTranscript(o *outcome, f *Failure) (err error) {
+	// A student's prints can look like anything, so recognize an earlier transcript by the recording next to it.
+	isOwn := func(string) bool { return recording.Is(outfile.Peek(out.fileName(o.runSpec, ".rec.txt"))) }
 	write := func(ending string, data []byte) string {
 		name := out.fileName(o.runSpec, ending)
-		err = cmp.Or(err, os.MkdirAll(out.dir, 0o777), os.WriteFile(name, data, 0o666))
+		err = cmp.Or(err, out.write(name, data, isOwn))
 		return name
 	}
 	if found := o.Failure.Finding; o.course && !found.FromTest { // a FromTest finding already contains the messages

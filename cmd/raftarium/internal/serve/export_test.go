@@ -13,8 +13,11 @@ import (
 	"testing"
 	"time"
 
+	"raftarium/internal/outfile"
+	"raftarium/internal/testutil/expect"
 	"raftarium/kv"
 	"raftarium/kv/live"
+	"raftarium/netsim/cluster/recording"
 	"raftarium/raft"
 )
 
@@ -166,11 +169,25 @@ func TestRecordingIsAsPrivateAsTheDataFolders(t *testing.T) {
 		t.Fatal(err)
 	}
 	for _, path := range []string{filepath.Join(data, "new"), writeFile(t, "old")} {
-		if err := writeRecording(path, []byte("secret"), []string{data}); err != nil {
+		if err := writeRecording(path, []byte("secret"), []string{data}, io.Discard); err != nil {
 			t.Fatal(err)
 		}
 		if info, err := os.Stat(path); err != nil || info.Mode() != 0o600 {
 			t.Errorf("%s: %v, %v", path, info.Mode(), err)
 		}
 	}
+}
+
+func TestReplayCopiesAFileThatIsNotARecording(t *testing.T) {
+	dir := t.TempDir()
+	name := filepath.Join(dir, "notes.txt")
+	if err := os.WriteFile(name, []byte("mine"), 0o666); err != nil {
+		t.Fatal(err)
+	}
+
+	for range 2 {
+		expect.Equal(t, "the error", writeRecording(name, recording.Encode(nil), nil, io.Discard), nil)
+	}
+	expect.Equal(t, "the first copy", outfile.Peek(filepath.Join(dir, "notes-old-1.txt")), "mine")
+	expect.Equal(t, "the second copy", outfile.Peek(filepath.Join(dir, "notes-old-2.txt")), "")
 }

@@ -1,0 +1,24 @@
+package mitlab
+
+import (
+	"os"
+	"strings"
+	"testing"
+
+	"raftarium/internal/outfile"
+	"raftarium/internal/testutil/expect"
+	"raftarium/netsim/cluster/recording"
+)
+
+func TestOutKeepsAFileThatIsNotARecording(t *testing.T) {
+	t.Chdir(t.TempDir())
+	if err := os.WriteFile("a.txt", []byte("mine"), 0o666); err != nil {
+		t.Fatal(err)
+	}
+
+	var notes strings.Builder
+	err := outputFolder{dir: ".", notes: &notes}.write("a.txt", recording.Encode(nil), recording.Is)
+	expect.Equal(t, "the error", err, nil)
+	expect.Equal(t, "the copy", outfile.Peek("a-old-1.txt"), "mine")
+	expect.Contains(t, "the notes", notes.String(), "a-old-1.txt")
+}

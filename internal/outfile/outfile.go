@@ -1,0 +1,130 @@
+// Package outfile writes a command's output files without destroying the user's work.
+//
+// A flag may replace its own earlier output, an empty file, a pipe or a device. Any other file is copied first, because
+// the user may have named it by mistake.
+package outfile
+
+import (
+	"errors"
+	"fmt"
+	"io"
+	"io/fs"
+	"os"
+	"path/filepath"
+	"strings"
+)
+
+// Format reports whether a file's contents, as returned by [Peek], look like a flag's own output.
+type Format func(contents string) bool
+
+// Header returns the Format of files that start with prefix and contain mark near their start.
+func Header(prefix, mark string) Format {
+	const headerSize = 4 << 10
+	return func(contents string) bool {
+		return strings.HasPrefix(contents, prefix) && strings.Contains(contents[:min(len(contents), headerSize)], mark)
+	}
+}
+
+// SVG recognizes the images that package draw writes.
+var SVG = Header(`<svg xmlns="http://www.w3.org/2000/svg" width=`, `font-family="Go, `)
+
+// Write is like os.WriteFile, but calls [Protect] first. A file that already holds data needs no copy.
+func Write(name string, data []byte, isOwn Format, notes io.Writer) error {
+	isReplaceable := func(contents string) bool { return contents == string(data) || isOwn(contents) }
+	if err := Protect(name, isReplaceable, notes); err != nil {
+		return err
+	}
+	return os.WriteFile(name, data, 0o666)
+}
+
+// Protect backs up a file that is about to be replaced, unless isOwn recognizes it, and prints the copy's name to
+// notes. After an error, the caller must leave the file alone.
+func Protect(name string, isOwn Format, notes io.Writer) error {
+	if !HasContents(name) || isOwn(Peek(name)) {
+		return nil
+	}
+	kept, err := BackUp(name)
+	if err != nil {
+		return err
+	}
+	fmt.Fprintf(notes, "note: copied the earlier %s to %s, because it may hold your work\n", name, kept)
+	return nil
+}
+
+// HasContents reports whether name is a non-empty regular file. This process's own output doesn't count, even though
+// /dev/stdout is a regular file when the shell redirects it to one.
+func HasContents(name string) bool {
+	info, err := os.Stat(name)
+	if err != nil {
+		return false
+	}
+	for _, stream := range []*os.File{os.Stdout, os.Stderr} {
+		if output, err := stream.Stat(); err == nil && os.SameFile(info, output) {
+			return false
+		}
+	}
+	return info.Mode().IsRegular() && info.Size() > 0
+}
+
+// peekSize is enough for the largest scenario. A trace can take gigabytes.
+const peekSize = 16 << 20
+
+// Peek returns a file's first 16 MB, or "" if it's unreadable or [HasContents] is false. It never reads from a pipe.
+func Peek(name string) string {
+	if !HasContents(name) {
+		return ""
+	}
+	f, err := os.Open(name)
+	if err != nil {
+		return ""
+	}
+	defer f.Close()
+
+	var contents strings.Builder
+	if _, err := io.Copy(&contents, io.LimitReader(f, peekSize)); err != nil {
+		return ""
+	}
+	return contents.String()
+}
+
+// BackUp copies a regular file to an unused name, such as grades-old-1.csv, and returns that name. It doesn't move the
+// file, which may be a link. It preserves permissions, because the contents may be private.
+func BackUp(name string) (string, error) {
+	extension := filepath.Ext(name)
+	if extension == filepath.Base(name) { // as in .profile
+		extension = ""
+	}
+	for number := 1; ; number++ {
+		kept := fmt.Sprintf("%s-old-%d%s", strings.TrimSuffix(name, extension), number, extension)
+		err := copyToNew(name, kept)
+		if err == nil {
+			return kept, nil
+		}
+		if !errors.Is(err, fs.ErrExist) {
+			return "", fmt.Errorf("did not replace %s, because it could not be copied first: %w", name, err)
+		}
+	}
+}
+
+// copyToNew copies a file. It fails with fs.ErrExist if the target exists, and never leaves a partial copy.
+func copyToNew(source, target string) error {
+	from, err := os.Open(source)
+	if err != nil {
+		return err
+	}
+	defer from.Close()
+	info, err := from.Stat()
+	if err != nil {
+		return err
+	}
+
+	to, err := os.OpenFile(target, os.O_WRONLY|os.O_CREATE|os.O_EXCL, info.Mode().Perm())
+	if err != nil {
+		return err
+	}
+	_, err = io.Copy(to, from)
+	if err = errors.Join(err, to.Close()); err != nil {
+		return errors.Join(err, os.Remove(target))
+	}
+	return nil
+}
