@@ -1,6 +1,7 @@
 package logrows
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 	"strings"
@@ -57,9 +58,7 @@ func readDotted(rows []row, logs [][]dottedEntry) (words [][]string, remark stri
 		if misfit == nil {
 			return terms, "Each entry is read as " + n.name + ".", nil
 		}
-		if err == nil {
-			err = misfit
-		}
+		err = cmp.Or(err, misfit)
 	}
 	return nil, "", err
 }

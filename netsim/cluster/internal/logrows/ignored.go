@@ -21,10 +21,18 @@ func ignoredTextWarnings(around, rows []row) (remarks []string) {
 	if slices.ContainsFunc(rows, func(r row) bool { return r.starred }) {
 		remarks = append(remarks, "A * beside an entry is ignored. If it marks committed entries, write a line like `committed 2`.")
 	}
-	if len(texts) == 1 {
-		remarks = append(remarks, fmt.Sprintf("Ignored: %.40q.", texts[0]))
-	} else if len(texts) > 1 {
-		remarks = append(remarks, fmt.Sprintf("Ignored: %.40q and %d more.", texts[0], len(texts)-1))
+	var quoted []string
+	for i, text := range texts {
+		if i < len(around) && (around[i].isNumeric() || around[i].saysEmpty() || mayBeServer(around[i])) {
+			quoted = append(quoted, fmt.Sprintf("%q", text))
+		} else if i == 0 {
+			quoted = append(quoted, fmt.Sprintf("%.40q", text))
+		}
+	}
+	if more := len(texts) - len(quoted); more > 0 {
+		remarks = append(remarks, fmt.Sprintf("Ignored: %s and %d more.", strings.Join(quoted, ", "), more))
+	} else if quoted != nil {
+		remarks = append(remarks, "Ignored: "+strings.Join(quoted, ", ")+".")
 	}
 	for _, r := range around {
 		switch {
@@ -35,8 +43,7 @@ func ignoredTextWarnings(around, rows []row) (remarks []string) {
 			remarks = append(remarks, fmt.Sprintf("If line %d is a server's log, write it like `Name: 1 2`, or `Name: -` for an empty log.", r.line))
 		}
 	}
-	hasCommands := func(r row) bool { return hasInline(r.annotations) }
-	if slices.ContainsFunc(rows, hasCommands) {
+	if slices.ContainsFunc(rows, func(r row) bool { return hasInline(r.annotations) }) {
 		remarks = append(remarks, "Commands are only used to compare the logs, and the comparison ignores upper and lower case.")
 	}
 	if i := slices.IndexFunc(texts, mayNameLeader); i >= 0 {

@@ -96,7 +96,8 @@ func cutMultiwordLabel(text string) (l label, rest string, ok bool) {
 	first, second, _ := strings.Cut(words, " ")
 	isLetteredRole := slices.Contains(roleWords, first) && len(second) == 1
 	hasClearEnd := isLetteredRole || strings.HasSuffix(words, " leader")
-	precedesLog := gap != " " && (describesServer(words) || len(tokens(rest)) > 1)
+	isShortCSVRow := csvLabel.MatchString(first+rest) && !isNonServerLabel(words)
+	precedesLog := gap != " " && (describesServer(words) || len(tokens(rest)) > 1 || isShortCSVRow)
 	return label{text: words, delimited: true}, rest, hasClearEnd || precedesLog
 }
 

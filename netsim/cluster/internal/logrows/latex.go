@@ -139,17 +139,19 @@ func (l *latexReader) readCommand(name string) {
 
 // readLayoutCommand handles a command from latexCommands, or records that it's unknown.
 func (l *latexReader) readLayoutCommand(name string) {
-	c, known := findLatexCommand(name)
+	i := slices.IndexFunc(latexCommands, func(c latexCommand) bool { return inList(name, c.names) })
+	text := string(l.draft.text)
+	followsWord := l.inTable && hasLetter(text[strings.LastIndex(text, "|")+1:])
 	switch {
-	case known:
-		l.skip(c.skipped)
-		l.write(c.text)
-	case strings.TrimSpace(name) == "": // an escaped space
+	case i >= 0:
+		l.skip(latexCommands[i].skipped)
+		l.write(latexCommands[i].text)
+	case strings.TrimSpace(name) == "", followsWord && (name == "to" || strings.HasSuffix(name, "arrow")): // "\ ", or "Index \to"
 		l.write(" ")
 	default:
-		text := string(l.draft.text)
-		inRemark := strings.Count(text, "(") > strings.Count(text, ")") // "1 (x \gets 2)"
-		if l.draft.unknown == nil && !inRemark {
+		inName := followsWord && !strings.Contains(text, "|") && highestServer(text) == 0 // "Leader \star"
+		inRemark := strings.Count(text, "(") > strings.Count(text, ")")                   // "1 (x \gets 2)"
+		if l.draft.unknown == nil && !inRemark && !inName {
 			l.draft.unknown = l.unsupported(`\` + name)
 		}
 		l.write(`\` + name)

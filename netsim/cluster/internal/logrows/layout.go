@@ -4,6 +4,8 @@ import (
 	"cmp"
 	"slices"
 	"strings"
+
+	"raftarium/raft"
 )
 
 // Every line is parsed as a row, even a sentence, whose first word becomes its label:
@@ -49,26 +51,29 @@ func findLayout(rows []row) (layout, error) {
 	return l, cmp.Or(checkUnlabelled(title, table), checkTitle(title, &table[0]))
 }
 
-// trimText cuts the titles and questions from both ends of rows. below is in reverse order.
+// trimText cuts the titles and questions from both ends of rows. below is in reverse order. A row that is written
+// like the others is a server, unless it has a title word of its own (see isTitle) or is like "Raft, 1".
 func trimText(rows []row) (above, table, below []row) {
+	logs := slices.DeleteFunc(slices.Clone(rows), func(r row) bool { return r.isCaption || (hasLetter(r.cells) && !r.saysEmpty()) })
+	logs = logs[:min(len(logs), 2*raft.MaxServers)] // each title is compared with all of these
+
 	// If all labels are free-form, we can't tell a title from a log such as "Alice 3".
 	hasUsualLabels := slices.ContainsFunc(rows, func(r row) bool { return r.kind != freeform && !r.isProse() })
 	isText := func(r row) bool {
-		if _, isStatement := parseStatement(r.trimmed); isStatement { // "S1 leads"
-			return true
-		}
-		if r.isCaption || r.isProse() || r.isListOfServers() || r.isNumberedTitle() || isTitleWithComma(r, rows) {
+		_, isStatement := parseStatement(r.trimmed) // "S1 leads"
+		if isStatement || r.isCaption || r.isProse() || r.isListOfServers() || r.isNumberedTitle() {
 			return true
 		}
 		isPhrase := !r.delimited && hasLetter(r.cells) // "Raft logs"
-		return r.isTitle() && (hasUsualLabels || isPhrase || hasTitleWord(r.name))
+		isTitle := r.isTitle() && (hasUsualLabels || isPhrase || hasTitleWord(r.name))
+		return (isTitle || isTitleWithComma(r, logs)) && !sharesTitleWord(r, logs)
 	}
-
-	hasLabels := slices.ContainsFunc(rows, isLabelledLog)
-	isTextAbove := func(r row) bool { return isText(r) || (hasLabels && isUnlabelledTitle(r)) }
+	hasLabels := slices.ContainsFunc(rows, func(r row) bool {
+		return r.kind != unlabelled && r.isNumeric() && !r.isTitle() && !isNonServerLabel(r.name)
+	})
 
 	start, end := 0, len(rows)
-	for start < end && isTextAbove(rows[start]) {
+	for start < end && (isText(rows[start]) || (hasLabels && isUnlabelledTitle(rows[start]))) {
 		start++
 	}
 	for start < end && isText(rows[end-1]) {
@@ -76,10 +81,6 @@ func trimText(rows []row) (above, table, below []row) {
 		below = append(below, rows[end])
 	}
 	return rows[:start], rows[start:end], below
-}
-
-func isLabelledLog(r row) bool {
-	return r.kind != unlabelled && r.isNumeric() && !r.isTitle() && !isNonServerLabel(r.name)
 }
 
 // isUnlabelledTitle reports whether r is like ",Log index,," or "6.824, Spring 2020". Such a line has no label because it
@@ -93,27 +94,42 @@ func isUnlabelledTitle(r row) bool {
 	return !mayBeMeantAsLog
 }
 
-// isTitleWithComma reports whether r is like "Übung, 3". In a CSV file, that could also be a name and a short log. It's
-// a title if no other row is CSV, or if the rows with usual labels seem to be the whole cluster. With several numbers,
-// both must hold.
+// sharesTitleWord reports whether r is like "lab3: 1" beside "lab1: 1 2". A label of several words needs most of the
+// rows, because "Question 1: 5" and "Question 2: 3" may both follow a table.
+func sharesTitleWord(r row, rows []row) bool {
+	word := findTitleWord(r.name)
+	others := count(rows, func(o row) bool {
+		return o.separator == r.separator && o.name != r.name && findTitleWord(o.name) == word
+	})
+	mayBeLog := !hasLetter(r.cells) || r.saysEmpty()
+	isHostName := r.delimited && !strings.Contains(r.name, " ")
+	return word != "" && mayBeLog && others > 0 && (isHostName || 2*others+1 >= len(rows))
+}
+
+// isTitleWithComma reports whether r is like "Raft, 1". Among rows that are written the same way, it must have one number
+// and be a fact, or above a heading or a whole cluster. Among other rows, one number or a whole cluster is enough.
 func isTitleWithComma(r row, rows []row) bool {
 	namesOther := describesServer(r.name) || r.hasAbbreviatedRole() || namesColumns(r.name) || namesIndexes(r.name)
 	if r.kind != freeform || !r.hasCSVLabel() || !r.isNumeric() || namesOther {
 		return false
 	}
 
-	hasOtherCSV := slices.ContainsFunc(rows, func(other row) bool {
-		afterLabel := strings.TrimLeft(strings.TrimPrefix(strings.TrimSpace(other.text), other.name), " ")
-		return other.line != r.line && other.name != "" && strings.IndexAny(afterLabel, ",;") == 0 && !hasLetter(afterLabel)
-	})
-	servers := lowestUnusedNumber(rows) - 1
-	hasGap := slices.ContainsFunc(rows, func(other row) bool { return other.kind == numbered && other.number > servers })
-	usual := slices.DeleteFunc(slices.Clone(rows), func(other row) bool { return other.kind == freeform })
-	isWholeCluster := servers > 1 || (len(usual) > 1 && hasOddSize(usual))
-	if len(r.words()) > 1 {
-		return !hasOtherCSV && servers > 1 && hasOddSize(usual) && !hasGap
+	rest := slices.DeleteFunc(slices.Clone(rows), func(o row) bool { return o.line == r.line || o.isTitle() })
+	isFirst := len(rest) > 0 && r.line <= rest[0].line
+	first := readFirstRow(rest)
+	if first.isHeading {
+		rest = rest[1:]
 	}
-	return !hasOtherCSV || (isWholeCluster && !hasGap)
+	usual := count(rest, func(o row) bool {
+		return o.kind == role || o.kind == lettered || (o.kind == numbered && o.number <= len(rest))
+	})
+	isWholeCluster := usual == len(rest) && usual > 1 && hasOddSize(rest)
+	if alike := count(rest, func(o row) bool { return o.separator == r.separator }); 2*alike < len(rest) {
+		return len(r.words()) == 1 || isWholeCluster
+	}
+	isFact := usual > 0 && isNonServerLabel(r.name) && (namesVariable(r.name) || inList(r.name, "majority quorum"))
+	hasHeading := first.isHeading && (usual > 0 || !first.isGuess)
+	return len(r.words()) == 1 && (isFact || (isFirst && (isWholeCluster || hasHeading)))
 }
 
 // checkUnlabelled rejects unlabelled logs if the servers seem to be identified in head or in the first column.
@@ -140,9 +156,7 @@ func checkUnlabelled(head *row, logs []row) error {
 func mayNumberServers(logs []row) bool {
 	firstColumn := make([]string, len(logs))
 	for i, r := range logs {
-		if words := r.words(); len(words) > 0 {
-			firstColumn[i] = words[0]
-		}
+		firstColumn[i] = cmp.Or(r.words()...) // the first word, if any
 	}
 	return len(logs) > 1 && logs[0].kind == unlabelled && countsUp(firstColumn)
 }

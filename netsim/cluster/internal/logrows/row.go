@@ -19,11 +19,12 @@ type row struct {
 	text    string // normalized, with blanks for remarks: " s2       : 1, 2 "
 	cells   string // the part of text after the label:               " 1, 2"
 
-	serverFacts           // from the label and the remarks
-	delimited        bool // a colon, delimiter or stated term clearly ends the label
-	aboveTableRule   bool // a horizontal rule follows, as after a Markdown header
-	isCaption        bool // LaTeX marks the line as a title
-	belowHashHeading bool // an earlier line, such as "# 1 2 3", is both a comment and a heading
+	serverFacts             // from the label and the remarks
+	delimited        bool   // a colon, delimiter or stated term clearly ends the label
+	separator        string // the punctuation after the label, such as ":", or ""
+	aboveTableRule   bool   // a horizontal rule follows, as after a Markdown header
+	isCaption        bool   // LaTeX marks the line as a title
+	belowHashHeading bool   // an earlier line, such as "# 1 2 3", is both a comment and a heading
 
 	// Text that has no effect on the logs.
 	remarks     []string
@@ -39,7 +40,7 @@ func newRow(line string) row {
 	text, remarks := cutRemarks(parenthesizeTerm(strings.Map(normalize, line)))
 	label, cells := cutLabel(text)
 	if label.text != "" {
-		cells = trimLeadingDelimiter(cells)
+		cells = leadingDelimiter.ReplaceAllString(cells, "")
 	}
 	// cells is normally a suffix of text, but can be longer because cutLabel expands "leader t3".
 	cellsStart := max(len(strings.TrimRight(text, " "))-len(cells), 0)
@@ -47,6 +48,7 @@ func newRow(line string) row {
 	r := row{raw: line, trimmed: strings.TrimSpace(line), text: text, cells: cells, delimited: label.delimited}
 	r.starred = hasStarredEntry(line, runeCount(text[:cellsStart]))
 	r.readLabel(label)
+	r.separator = strings.Trim(strings.TrimPrefix(strings.TrimLeft(text[:cellsStart], " \t|"), label.text), " ")
 	if isTitle := r.kind == freeform && !r.delimited; !isTitle && endsWithFullStop(cells) {
 		stop := strings.LastIndex(text, ".")
 		r.text = text[:stop] + " " + text[stop+1:]
@@ -111,14 +113,7 @@ func parenthesizeTerm(text string) string {
 	return text
 }
 
-// trimLeadingDelimiter turns " | 1 | 2" into " 1 | 2".
-func trimLeadingDelimiter(cells string) string {
-	trimmed := strings.TrimLeft(cells, " ")
-	if strings.IndexAny(trimmed, tableDelimiters) == 0 {
-		return trimmed[1:]
-	}
-	return cells
-}
+var leadingDelimiter = regexp.MustCompile("^ *[" + tableDelimiters + "]")
 
 // endsWithFullStop matches "1, 1, 2.", but not an ellipsis, which stands for omitted entries.
 func endsWithFullStop(cells string) bool {
@@ -182,20 +177,18 @@ func (r *row) isListOfServers() bool {
 	return r.kind == numbered && len(words) > 0 && highestServer(words[0]) > 0 && !strings.Contains(r.text, ":")
 }
 
-// titleWords identify exam text such as "Points: 5", which would otherwise look like a log.
-const titleWords = "question questions exercise problem task figure table example exam quiz points marks answer " +
-	"homework hw assignment midterm final lab tutorial worksheet sheet lecture week chapter section part"
+// titleWords identify exam text such as "Points: 5" or "hw3: 2", which would otherwise look like a log.
+var titleWords = regexp.MustCompile(`(?:^| )(questions?|exercise|problem|task|figure|table|example|exam|quiz|points|marks|answer|` +
+	`homework|hw|assignment|midterm|final|lab|tutorial|worksheet|sheet|lecture|week|chapter|section|part)\d*(?: |$)`)
 
-// hasTitleWord reports whether text has one of titleWords, with or without a number, as in "hw3".
-func hasTitleWord(text string) bool {
-	return slices.ContainsFunc(tokens(text), func(word string) bool {
-		name, _ := cutDigits(word)
-		return inList(name, titleWords)
-	})
+func findTitleWord(text string) string {
+	return strings.Trim(titleWords.FindString(strings.Join(tokens(text), " ")), " "+digits)
 }
 
-// hasCSVLabel reports whether a comma or a semicolon ends a one-word label, as in "Alice,1,2" and "Homework, 3".
-func (r *row) hasCSVLabel() bool { return csvLabel.MatchString(strings.TrimSpace(r.text)) }
+func hasTitleWord(text string) bool { return findTitleWord(text) != "" }
+
+// hasCSVLabel reports whether a comma or a semicolon ends the label, as in "Alice,1,2" and "Homework, 3".
+func (r *row) hasCSVLabel() bool { return r.delimited && inList(r.separator, ", ;") }
 
 // isNumberedTitle reports whether a row is like "3. Raft logs" or "6.5840 Quiz 1".
 func (r *row) isNumberedTitle() bool {
@@ -205,19 +198,16 @@ func (r *row) isNumberedTitle() bool {
 
 // isTitle reports whether a row is like "Raft logs", "Question 3" or "Points: 5".
 func (r *row) isTitle() bool {
+	if r.kind != freeform || r.hasAbbreviatedRole() {
+		return false
+	}
 	saysTitle := hasTitleWord(r.name) && !anyInList(tokens(r.name), serverNouns) // unlike "Final leader"
-	isRemark := saysTitle || containsAny(r.name, "commit", "question")
-	first, _ := firstIndex(r)
-	listsIndexes := first == 1 && (r.delimited || !strings.Contains(r.cells, ",")) // "Table 1 2 3", but not "Lab 1, 2"
-	hasYear := slices.ContainsFunc(r.words(), year.MatchString)
-	hasFewNumbers := len(r.words()) <= 2 // unlike "Lab,1,1,2"
-	numbersFitTitle := hasYear || (saysTitle && hasFewNumbers)
-	numbersNameTitle := numbersFitTitle && !listsIndexes && (!r.delimited || r.hasCSVLabel()) // "Exam 2, 2024"
-	hasEntries := r.isNumeric() || r.saysEmpty()
-
-	mayBeLog := r.delimited && hasEntries && !isRemark                             // "Others: 1"
-	mayBeHeading := len(r.words()) > 1 && !hasLetter(r.cells) && !numbersNameTitle // "index 1 2"
-	return r.kind == freeform && !mayBeLog && !r.hasAbbreviatedRole() && !mayBeHeading
+	if words := r.words(); len(words) > 1 && !hasLetter(r.cells) {
+		hasYear := slices.ContainsFunc(words, year.MatchString) && (!r.delimited || r.hasCSVLabel()) // "CS 244, 2024"
+		return hasYear || (saysTitle && len(words) == 2 && !hasDigit(r.name))                        // "Lab 1, 2", but not "lab3: 1 2"
+	}
+	mayBeLog := r.delimited && (r.isNumeric() || r.saysEmpty()) // "Others: 1"
+	return !mayBeLog || saysTitle || containsAny(r.name, "commit", "question")
 }
 
 var year = regexp.MustCompile(`^(19|20)\d\d\b`)

@@ -47,16 +47,12 @@ func lettersCountServers(rows []row) bool {
 
 // numberOtherRows assigns the unused server numbers to the unnumbered rows.
 func numberOtherRows(rows []row) {
-	next := 1
+	last := 0
 	for i := range rows {
-		if rows[i].kind == numbered {
-			continue
+		if rows[i].kind != numbered {
+			last = nextUnusedNumber(rows, last)
+			rows[i].number = last
 		}
-		for hasRowFor(rows, next) {
-			next++
-		}
-		rows[i].number = next
-		next++
 	}
 }
 
@@ -65,12 +61,16 @@ func hasRowFor(rows []row, server int) bool {
 	return slices.ContainsFunc(rows, func(r row) bool { return r.kind == numbered && r.number == server })
 }
 
-func lowestUnusedNumber(rows []row) int {
-	server := 1
+func nextUnusedNumber(rows []row, after int) int {
+	server := after + 1
 	for hasRowFor(rows, server) {
 		server++
 	}
 	return server
+}
+
+func count(rows []row, fits func(row) bool) int {
+	return len(rows) - len(slices.DeleteFunc(slices.Clone(rows), fits))
 }
 
 func allOfKind(rows []row, k labelKind) bool {

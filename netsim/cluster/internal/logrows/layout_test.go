@@ -1,0 +1,71 @@
+package logrows
+
+import (
+	"fmt"
+	"math/rand/v2"
+	"strings"
+	"testing"
+
+	"raftarium/internal/testutil/expect"
+	"raftarium/internal/testutil/slow"
+)
+
+// The rule: a row that is written like the others is a server, however short its log and wherever it stands.
+func TestARowThatIsWrittenLikeTheOthersIsAServer(t *testing.T) {
+	forms := [][2]string{{"%s: %s", " "}, {"%s\t%s", "\t"}, {"| %s | %s |", " | "}, {"%s = [%s]", ", "}, {"%s,%s,,", ","}, {"%s, %s", ", "}, {"%s;%s", ";"}}
+	clusters := []string{
+		"S1/S2/Spare", "S1/S2/S3/S4/Witness", "S1/S2/S3/Spare/Extra", "Leader/Follower A/Spare host", "A/B/Final leader", "Ann/Bob/Cy/Dee",
+		"lab1/lab2/lab3", "Lab A/Lab B/Lab C", "Leader/part1/part2", "task1/task2/web1/web2/web3",
+	}
+	random := rand.New(rand.NewPCG(3, 3))
+	for range slow.Count(500, 5000) {
+		form := forms[random.IntN(len(forms))]
+		labels := strings.Split(clusters[random.IntN(len(clusters))], "/")
+		table := labelledTable{format: form[0], border: form[1]}
+		for _, i := range random.Perm(len(labels)) {
+			table.labels = append(table.labels, labels[i])
+			table.logs = append(table.logs, []string{"2", "2", "3"}[:1+random.IntN(3)]) // no heading has these numbers
+		}
+		p, err := Read(table.String())
+		if err != nil || len(p.Logs) != len(labels) {
+			t.Fatalf("got %v, %v; want %d logs for\n%v", p.Logs, err, len(labels), table)
+		}
+	}
+}
+
+func TestTheTwoKindsOfTitleThatLookLikeALog(t *testing.T) {
+	const (
+		colons = "S1: 1 1 2\nS2: 1 1\nS3: 1\n"
+		commas = "S1,1,1,2\nS2,1,1\nS3,1\n"
+	)
+	for text, want := range map[string]int{
+		colons + "Lab: 1":                       3,
+		colons + "Lab: 1 1":                     3,
+		colons + "Lab: 1 1 2":                   4,
+		colons + "Lab leader: 1":                4,
+		colons + "Question 1: 5\nQuestion 2: 3": 3,
+		"Lab 3\nlab1: 1 1\nlab2: 1\nlab3: -":    3,
+		"Exam,3\nlab1,1,1\nlab2,1,\nlab3,,":     3,
+		"Raft, 1\n" + commas:                    3,
+		"Raft, 1\n" + commas + "S1 leads":       3,
+		"Raft, 1\n" + commas + "S4,1":           5,
+		"Raft, 1\n" + colons + "S4: 1":          4,
+		"Raft, 1\n,1,2,3\n" + commas + "S4,1":   4,
+		"Raft, 1, 1\n" + commas:                 4,
+		commas + "Majority,2":                   3,
+		commas + "Commit index, 2":              3,
+		commas + "Raft, 1":                      4,
+		"Raft, 1\nAnn,1,1,2\nBob,1,1\nCy,1":     4,
+	} {
+		p, err := Read(text)
+		expect.Equal(t, fmt.Sprintf("error for %q", text), err, nil)
+		expect.Equal(t, fmt.Sprintf("servers in %q", text), len(p.Logs), want)
+	}
+}
+
+func TestEveryIgnoredLineThatCouldBeALogIsQuotedInFull(t *testing.T) {
+	const long = "The old machine in the corner of our lab upstairs: 1"
+	p, err := Read("Raft logs\nWeek: 2\nS1: 1 1\nS2: 1\n" + long + "\nWho can be elected?")
+	expect.Equal(t, "error", err, nil)
+	expect.DeepEqual(t, "remarks", p.Remarks, []string{`Ignored: "Raft logs", "Week: 2", "` + long + `" and 1 more.`})
+}
