@@ -21,6 +21,7 @@ var splitPages = map[string][]string{
 var movedSections = map[string]string{
 	"00-hello.html#hints":                                 "00-hello.html#run-it",
 	"00-hello.html#what-to-do":                            "00-hello.html#run-it",
+	"06-service.html#two-questions":                       "06-service.html#a-question",
 	"benchmarks.html#raft-beside-a-peer":                  "benchmarks.html#comparing-the-raft-libraries",
 	"benchmarks.html#slow-frames":                         "troubleshooting.html#the-page",
 	"benchmarks.html#the-checks":                          "contributing.html#run-the-tests",

@@ -1,7 +1,10 @@
 package manual
 
 import (
+	"flag"
+	"maps"
 	"os"
+	"regexp"
 	"slices"
 	"strings"
 	"testing"
@@ -41,8 +44,41 @@ func releasedInWholeBook(pageName, anchor string) (string, bool) {
 	return anchorInWholeBook(stem, anchor), isPart && !onlyOnItsPage
 }
 
+const releasedAnchors = "testdata/released-anchors.txt"
+
+var release = flag.Bool("release", false, "add the manual's current anchors to "+releasedAnchors)
+
+// linkTarget matches the anchor of a heading, a term, a figure, a question or a moved section.
+var linkTarget = regexp.MustCompile(`<(?:h[1-6]|dt|figure|\w+ class="(?:question|moved)")[^>]* id="([^"]+)"`)
+
+// withCurrentAnchors returns the list of released anchors, extended by those in files. It leaves out the whole book,
+// whose anchors follow from its chapters'.
+func withCurrentAnchors(list string, files map[string][]byte) string {
+	lines := map[string][]string{} // by their first word, so the comment stays at the top
+	for line := range strings.Lines(list) {
+		words := strings.Fields(line)
+		lines[words[0]] = words[1:]
+	}
+	for name, data := range files {
+		if !strings.HasSuffix(name, ".html") || name == wholeBookPage {
+			continue
+		}
+		for _, match := range linkTarget.FindAllStringSubmatch(string(data), -1) {
+			if !slices.Contains(lines[name], match[1]) {
+				lines[name] = append(lines[name], match[1])
+			}
+		}
+	}
+
+	var b strings.Builder
+	for _, name := range slices.Sorted(maps.Keys(lines)) {
+		b.WriteString(name + " " + strings.Join(lines[name], " ") + "\n")
+	}
+	return b.String()
+}
+
 func TestEveryReleasedAnchorLeadsToASection(t *testing.T) {
-	list, err := os.ReadFile("testdata/released-anchors.txt")
+	list, err := os.ReadFile(releasedAnchors)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -53,6 +89,13 @@ func TestEveryReleasedAnchorLeadsToASection(t *testing.T) {
 		}
 		return article.Article{Stops: played[s.Name], Figures: make([]article.Figure, len(requests))}, err
 	}})
+
+	if *release {
+		list = []byte(withCurrentAnchors(string(list), files))
+		if err := os.WriteFile(releasedAnchors, list, 0o644); err != nil {
+			t.Fatal(err)
+		}
+	}
 
 	wholeBook := string(files[wholeBookPage])
 	for line := range strings.Lines(string(list)) {
