@@ -6,6 +6,7 @@ import (
 	"strings"
 	"testing"
 
+	"raftarium/internal/testutil/expect"
 	"raftarium/web/link"
 )
 
@@ -97,4 +98,23 @@ func lateCopy(t *testing.T, r *rig) {
 	ask()
 	r.js(`asked.allow()`)
 	r.until("the report of the copy", saysCopied)
+}
+
+func TestStartAgainAfterAReloadDropsTheUsersActions(t *testing.T) {
+	r := open(t, desk, start("servers 3\nworkload none\nfor 0\nat 100ms crash s1\n"))
+	r.ok(r.Call("seek", "1s"))
+	r.ok(r.Call("do", "crash s3"))
+	r.until("the action in the address", func() bool { return strings.Contains(r.address().Scenario, "crash s3") })
+
+	r.ok(r.Reload())
+	r.state("the crash after the reload", func(s State) bool { return !s.Servers[2].Up })
+	r.drawer("button/more", "panel")
+	r.ok(r.Frames(settleFrames))
+	r.click("button/rewind")
+	r.state("the new run", func(s State) bool { return s.Servers[2].Up })
+	r.ok(r.Call("seek", "2s"))
+
+	s := r.paused()
+	expect.Equal(t, "S1, which the scenario crashes, is up", s.Servers[0].Up, false)
+	expect.Equal(t, "S3, which the user crashed, is up", s.Servers[2].Up, true)
 }

@@ -8,6 +8,7 @@ import (
 	"strings"
 
 	"raftarium/docs/scenarios"
+	"raftarium/internal/reload"
 	"raftarium/netsim/cluster/recording"
 	"raftarium/netsim/cluster/script"
 	"raftarium/netsim/cluster/travel"
@@ -34,6 +35,7 @@ import (
 // openRequest describes a run to open.
 type openRequest struct {
 	scenario  *script.Scenario
+	base      *script.Scenario // scenario without the user's changes before a reload, or nil
 	name      string
 	recording *recording.Recording // if not nil, overrides scenario and name
 	from      onscreen.Source
@@ -57,6 +59,9 @@ func (m *model) open(o openRequest) error {
 	old := m.run
 	m.replaceRun(next)
 	m.guide.Begin(m.code)
+	if o.base != nil { // only now, because the guide looks for stops in the futures that the run really has
+		m.played.Base = o.base
+	}
 	if m.player.Recording != nil {
 		o.from = onscreen.FromRecording
 		m.screen.PreferTab(m.firstTab())
@@ -95,6 +100,7 @@ func (m *model) load(o openRequest) (run, error) {
 	}
 
 	options := travel.Options{Clock: m.realTime}
+	*reload.In(&options) = o.base
 	bug := o.scenario.Config.Bug
 	if bug != "" {
 		options.Cluster.Trace = bugTraceEvents
@@ -305,12 +311,7 @@ func (m *model) rewind() {
 	lesson := m.ruleLesson
 	reportWasOpen := m.showsBugReport
 	testFails := m.failed != nil && !m.failed.differs
-	m.restartWith(setup.Change{
-		Scenario: m.player.Base,
-		Name:     m.name,
-		Text:     "The same run starts again, without your actions.",
-		Line:     setup.SeedLine(m.player.Base),
-	})
+	m.restartWith(m.setup().Again())
 
 	m.showsBugReport = m.showsBugReport && reportWasOpen
 	if testFails {

@@ -32,12 +32,13 @@ func (ctl *controls) rows() (first []row, sections []section) {
 	if ctl.Recorded {
 		return nil, []section{{name: "file", title: "This recording", rows: ctl.fileRows()}}
 	}
-	first = slices.Concat(ctl.suggestedRows(), ctl.sliderRows("servers", "clients"), ctl.algorithmRows())
+	startAgain := []row{buttonRow("", ctl.button("rewind", ""))}
+	first = slices.Concat(startAgain, ctl.suggestedRows(), ctl.sliderRows("servers", "clients"), ctl.algorithmRows())
 	return first, []section{
 		{name: "network", title: "Network and disks", rows: ctl.sliderRows("latency", "jitter", "loss", "duplicate", "reorder", "disk")},
 		{name: "faults", title: "Faults", note: "cut links, undo", rows: ctl.faultRows()},
 		{name: "clients", title: "Clients", note: "load, key, reads", rows: ctl.clientRows()},
-		{name: "run", title: "This run", note: "reset, seed, save", rows: ctl.runRows()},
+		{name: "run", title: "This run", note: "logs, seed, save", rows: ctl.runRows()},
 		{name: "settings", title: "Settings for a new run", rows: ctl.sliderRows("election", "spread", "snapshot", "sessions", "window", "uncommitted")},
 	}
 }
@@ -175,7 +176,7 @@ func (ctl *controls) settingRow(label, command, value string) row {
 }
 
 func (ctl *controls) runRows() []row {
-	start := buttonRow("Start", ctl.button("rewind", "Reset"), ctl.button("logs", "Edit logs"))
+	start := buttonRow("Start", ctl.button("logs", "Edit logs"))
 	seed := ctl.settingRow("Seed", "seed", strconv.FormatUint(ctl.View.Seed, 10))
 	seed.buttons = append(seed.buttons, ctl.button("dice", "New seed"))
 	return append([]row{start, seed}, ctl.fileRows()...)

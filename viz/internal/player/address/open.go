@@ -3,9 +3,11 @@ package address
 import (
 	"cmp"
 	"fmt"
+	"reflect"
 	"strings"
 
 	"raftarium/docs/scenarios"
+	"raftarium/internal/reload"
 	"raftarium/netsim/cluster"
 	"raftarium/netsim/cluster/history"
 	"raftarium/netsim/cluster/recording"
@@ -45,6 +47,45 @@ func Resolve(l link.Start, library Library) (Target, error) {
 		return Target{}, err
 	}
 	return own, nil
+}
+
+// Base returns the scenario from which the user made run, the scenario in l. It returns nil if l doesn't say, as in a
+// shared link, or if someone has edited the run's settings in the address.
+func Base(l link.Start, run *script.Scenario) *script.Scenario {
+	text := reload.In(&l).Base
+	if text == "" || l.Scenario == "" {
+		return nil
+	}
+	base, err := script.Parse(strings.NewReader(text), run.Source.Name)
+	if err != nil || !reflect.DeepEqual(base.Config, run.Config) {
+		return nil
+	}
+	base.Source = run.Source // its comments hold the title, the hints and any test failure
+	return base
+}
+
+// FollowsFile reports whether base is still the scenario in file, and run still has all of its futures. Only then do
+// the run's stops have the same numbers as the file's, on which a lesson's drawings depend.
+func FollowsFile(run, base *script.Scenario, file *scenarios.Scenario) bool {
+	if base == nil {
+		return false
+	}
+	current, err := script.Parse(strings.NewReader(file.Text), file.Name)
+	if err != nil {
+		return false
+	}
+	currentText, _ := write(current)
+	if baseText, err := write(base); err != nil || baseText != currentText {
+		return false
+	}
+
+	futures := run.Branches()
+	for i, f := range base.Branches() {
+		if i == len(futures) || script.SharedSteps(f.Steps, futures[i].Steps) < len(f.Steps) {
+			return false
+		}
+	}
+	return true
 }
 
 // DefaultScenario returns the default run for a link that names none, given the implementation's rules. The seed is always 42, so

@@ -147,8 +147,10 @@ func (l *StopList) hasResultNote(stop int) bool {
 
 // WithoutAttempts returns sc with the user's futures removed and its first future selected.
 func (l *StopList) WithoutAttempts(sc script.Scenario) *script.Scenario {
-	// The stops are sorted by future, so the last stop is in the last scripted future.
-	sc.Futures = sc.Branches()[:l.all[l.last()].Future+1]
+	// The stops are sorted by future, so the last stop is in the last scripted future. After a reload, it can also
+	// be a note that the user added, in a future that sc lacks.
+	futures := sc.Branches()
+	sc.Futures = futures[:min(l.all[l.last()].Future+1, len(futures))]
 	sc.Current = 0
 	sc.Steps = sc.Futures[0].Steps
 	if len(sc.Futures) == 1 {

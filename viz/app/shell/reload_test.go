@@ -1,0 +1,216 @@
+package shell
+
+import (
+	"fmt"
+	"maps"
+	"strings"
+	"testing"
+	"time"
+
+	"raftarium/internal/reload"
+	"raftarium/internal/testutil/expect"
+	"raftarium/web/link"
+)
+
+// addressBar returns the page's own address.
+func (r *rig) addressBar() link.Start {
+	r.settle()
+	r.updateAddress()
+	return r.host.history[len(r.host.history)-1]
+}
+
+// inNewTab opens l in a new shell with the same stored values.
+func (r *rig) inNewTab(l link.Start) *rig {
+	again := openWith(r.t, r.size, Options{Host: &memory{values: maps.Clone(r.host.values)}})
+	again.OpenAddress(l.Encode(), true)
+	again.settle()
+	return again
+}
+
+// afterReload returns the shell that F5 leads to.
+func (r *rig) afterReload() *rig { return r.inNewTab(r.addressBar()) }
+
+// sameAfterReload checks that next has the same result whether or not the page is reloaded first.
+func (r *rig) sameAfterReload(next func(*rig) string) {
+	r.t.Helper()
+	reloaded := r.afterReload()
+	r.tick(addressInterval)
+	reloaded.tick(addressInterval)
+	if got, want := next(reloaded), next(r); got != want {
+		r.t.Errorf("\nafter a reload: %s\nwithout one:    %s", got, want)
+	}
+}
+
+// freePlayWithACrash returns free play at 2s, in which the user has crashed S1 at 1s.
+func freePlayWithACrash(t *testing.T) *rig {
+	r := open(t, wide).lead()
+	r.must(r.Do("crash s1"))
+	r.Pass(time.Second)
+	return r
+}
+
+// lessonWithACrash returns a lesson in which the user has crashed S2 at the given step.
+func lessonWithACrash(t *testing.T, name string, step int) *rig {
+	r := open(t, wide)
+	r.OpenAddress(fmt.Sprintf("open=%s&step=%d", name, step), true)
+	r.settle()
+	r.must(r.Do("crash s2"))
+	r.Pass(50 * time.Millisecond)
+	return r
+}
+
+// actionsPlayed plays on, and lists the run's actions.
+func (r *rig) actionsPlayed() string {
+	r.Pass(3 * time.Second)
+	return fmt.Sprintf("the actions are %q", r.lines())
+}
+
+func TestAfterAReloadStartAgainDropsMyActions(t *testing.T) {
+	freePlayWithACrash(t).sameAfterReload(func(r *rig) string {
+		r.key("Shift+Home")
+		return r.actionsPlayed()
+	})
+}
+
+func TestAfterAReloadNewSeedDropsMyActions(t *testing.T) {
+	freePlayWithACrash(t).sameAfterReload(func(r *rig) string {
+		r.key("N")
+		return r.actionsPlayed()
+	})
+}
+
+func TestAfterAReloadNewSeedKeepsTheSliders(t *testing.T) {
+	freePlayWithACrash(t).sameAfterReload(func(r *rig) string {
+		r.must(r.Do("loss 20%"))
+		r.key("N")
+		return "the loss is " + r.view.Network.Loss.String()
+	})
+}
+
+// docs/stage.md: "The new future leaves out your own later actions".
+func TestAfterAReloadANewFutureOmitsMyLaterActions(t *testing.T) {
+	freePlayWithACrash(t).sameAfterReload(func(r *rig) string {
+		r.must(r.Seek("0.5s"))
+		r.must(r.Do("crash s2"))
+		return r.actionsPlayed()
+	})
+}
+
+func TestAfterAReloadALessonShelvesMyRun(t *testing.T) {
+	freePlayWithACrash(t).sameAfterReload(func(r *rig) string {
+		r.OpenAddress("open=lesson-1", false)
+		return fmt.Sprintf("%d on the shelf", len(r.shelf))
+	})
+}
+
+func TestAfterAReloadFreePlayStillMakesProposals(t *testing.T) {
+	freePlayWithACrash(t).sameAfterReload(func(r *rig) string { return r.currentCaption().Text })
+}
+
+func TestAfterAReloadALessonKeepsItsStyle(t *testing.T) {
+	lessonWithACrash(t, "lesson-5", 1).sameAfterReload(func(r *rig) string {
+		r.guide.JumpTo(3)
+		r.settle()
+		compares := r.lessonComparison() != nil
+		r.key("PageDown")
+		return fmt.Sprintf("comparison drawn: %v, next caption: %q", compares, r.guide.Caption().Text)
+	})
+}
+
+func TestAfterAReloadUndoReturnsToTheLesson(t *testing.T) {
+	lessonWithACrash(t, "lesson-1", 2).sameAfterReload(func(r *rig) string {
+		r.key("Backspace")
+		r.settle()
+		return fmt.Sprintf("%d futures, in an experiment: %v", len(r.travel.Futures()), r.guide.InUnscriptedFuture())
+	})
+}
+
+// If a reload lengthened the experiment to the scenario's end, the next action would be in the past.
+func TestAfterAReloadAnActionContinuesTheExperiment(t *testing.T) {
+	lessonWithACrash(t, "lesson-1", 2).sameAfterReload(func(r *rig) string {
+		end := r.travel.Current().Until()
+		r.must(r.Do("crash s3"))
+		return fmt.Sprintf("the experiment ended at %v, and there are now %d futures", end, len(r.travel.Futures()))
+	})
+}
+
+func TestAfterAReloadALessonStaysLeft(t *testing.T) {
+	r := open(t, wide)
+	r.OpenAddress("open=lesson-3&step=1", true)
+	r.settle()
+	r.guide.Leave()
+	r.Pass(10 * time.Millisecond)
+	r.sameAfterReload(func(r *rig) string {
+		r.Pass(2 * time.Second)
+		return fmt.Sprintf("at %v, in the lesson: %v, held by a question: %v", r.view.Now, r.guide.Active(), r.player.AtQuestion())
+	})
+}
+
+func TestNewSeedIgnoresTheRecoveryAtTheEndOfARun(t *testing.T) {
+	for action, want := range map[string]string{"crash s1": "20% 2ms", "loss 5%": "5% 2ms", "loss 0%": "0% 2ms", "disk 7ms": "20% 7ms"} {
+		for _, played := range []time.Duration{time.Second, 5 * time.Second} {
+			r := open(t, wide)
+			r.do(Tick{Files: []File{{Name: "lossy.txt", Text: "loss 20%\ndisk 2ms\nfaults disk\nworkload none\nfor 5s\n"}}})
+			r.must(r.Do(action))
+			r.Pass(played)
+			r.key("N")
+			what := fmt.Sprintf("loss and disk after %q and a new seed at %v", action, played)
+			expect.Equal(t, what, fmt.Sprint(r.view.Network.Loss, r.view.Network.Disk), want)
+		}
+	}
+}
+
+func TestABookmarkOutlivesItsLibraryFile(t *testing.T) {
+	// To a bookmark of lesson 1, lesson 5 is a file that has changed completely.
+	for _, file := range []string{"lesson-5", "deleted"} {
+		r := lessonWithACrash(t, "lesson-1", 2)
+		bookmark := r.addressBar()
+		bookmark.Open = file
+		later := r.inNewTab(bookmark)
+		expect.Equal(t, file+": digest", later.view.Digest, r.view.Digest)
+		expect.Equal(t, file+": uses the file's drawings", owner{later.model}.Setting().BuiltIn, false)
+
+		r.key("Shift+Home")
+		later.key("Shift+Home")
+		expect.Equal(t, file+": steps after Start again", later.stepsOfFutures(), r.stepsOfFutures())
+	}
+}
+
+func TestAfterAReloadTheSendersActionsStayInTheScenario(t *testing.T) {
+	sender := freePlayWithACrash(t)
+	sender.copyLink()
+	_, fragment, _ := strings.Cut(sender.host.copied, "#")
+	shared, err := link.Parse(fragment)
+	sender.must(err)
+	expect.Equal(t, "the shared link's state for a reload", *reload.In(&shared), reload.State{})
+
+	r := sender.inNewTab(shared)
+	r.must(r.Do("crash s2"))
+	r = r.afterReload()
+	r.pressNodes("button/more")
+	r.settle()
+	r.click("button/rewind")
+	expect.Contains(t, "the toast", r.screen.Toast().Text, "with the actions saved in its link")
+	expect.Equal(t, "after Start again", r.actionsPlayed(), `the actions are ["crash s1"]`)
+}
+
+func TestAnAddressWithAnUnusableBaseOpensLikeASharedLink(t *testing.T) {
+	r := freePlayWithACrash(t)
+	for _, base := range []string{"", "nonsense", "servers 1"} {
+		l := r.addressBar()
+		reload.In(&l).Base = base
+		opened := r.inNewTab(l)
+		expect.Equal(t, "digest with the base "+base, opened.view.Digest, r.view.Digest)
+		expect.Equal(t, "the scenario's steps with the base "+base, len(opened.player.Base.Steps), 1)
+	}
+}
+
+func TestABookmarkOfADifferentRunStaysInTheAddressBar(t *testing.T) {
+	r := freePlayWithACrash(t)
+	l := r.addressBar()
+	l.Digest = "00000000"
+	opened := r.inNewTab(l)
+	before := opened.host.writes
+	opened.tick(addressInterval + 1)
+	expect.Equal(t, "changes of the address", opened.host.writes, before)
+}
