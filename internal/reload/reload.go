@@ -8,6 +8,7 @@ package reload
 type State struct {
 	Changes    int    // how many times the user has changed actions or futures
 	Base       string // the scenario before those changes, or "" if the link's own scenario will do
+	Passed     int    // how many stops, from the first, have no question left to answer; 0 without a Base
 	LeftLesson bool
 }
 

@@ -73,7 +73,7 @@ func (m *model) open(o openRequest) error {
 
 	if o.name == old.name { // restarting the same file, perhaps with a different seed or settings
 		m.origin = old.origin
-		m.origin.modified = old.origin.modified || o.scenario != old.played.Base
+		m.origin.modified = old.origin.modified || !reflect.DeepEqual(o.scenario, old.played.Base)
 	}
 	if old.isWorthKeeping() {
 		o.toast.Restore = restoreRun{&old}

@@ -146,6 +146,12 @@ func TestAfterAReloadALessonStaysLeft(t *testing.T) {
 	})
 }
 
+func TestAfterAReloadAPassedQuestionStaysClosed(t *testing.T) {
+	r := lessonWithACrash(t, "lesson-5", 6)
+	r.must(r.Seek("100ms"))
+	r.sameAfterReload(func(r *rig) string { return "the open question is " + r.guide.Questions.OpenText() })
+}
+
 func TestNewSeedIgnoresTheRecoveryAtTheEndOfARun(t *testing.T) {
 	for action, want := range map[string]string{"crash s1": "20% 2ms", "loss 5%": "5% 2ms", "loss 0%": "0% 2ms", "disk 7ms": "20% 7ms"} {
 		for _, played := range []time.Duration{time.Second, 5 * time.Second} {

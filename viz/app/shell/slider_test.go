@@ -106,7 +106,7 @@ func TestControlsForANewRunShowTheirLine(t *testing.T) {
 		"servers 3":      func(r *rig) { r.Apply(SetServers{3}) },
 		"seed 7":         func(r *rig) { r.Apply(newSeed{7}) },
 		"seed 53":        func(r *rig) { r.key("Shift+Home") },
-		"snapshot 50000": func(r *rig) { r.hold("slider/snapshot", 1).release(1) },
+		"snapshot 50000": func(r *rig) { r.hold(r.more("slider/snapshot"), 1).release(1) },
 	} {
 		r := open(t, wide).lead().unfold()
 		do(r)

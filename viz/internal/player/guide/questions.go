@@ -97,6 +97,19 @@ func (q *Questions) restartAt(stop int) {
 	q.SkipBefore(stop)
 }
 
+// Passed returns the number of stops up to the last closed question that no pending one precedes.
+func (q *Questions) Passed() (stops int) {
+	for stop := range q.stops.all {
+		if q.awaitsAnswer(stop) {
+			break
+		}
+		if _, closed := q.answers[stop]; closed {
+			stops = stop + 1
+		}
+	}
+	return stops
+}
+
 // SkipBefore skips the questions whose stop index is less than end.
 func (q *Questions) SkipBefore(end int) {
 	q.skip(func(stop int) bool { return stop < end })
