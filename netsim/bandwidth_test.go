@@ -4,6 +4,8 @@ import (
 	"slices"
 	"testing"
 	"time"
+
+	"raftarium/internal/testutil/expect"
 )
 
 // arrivals returns the times and the payloads of all deliveries.
@@ -18,7 +20,7 @@ func arrivals(s *Sim) (times []time.Duration, payloads []int) {
 
 func TestBandwidthInBits(t *testing.T) {
 	if b, err := ParseBandwidth("9600bit"); err != nil || b.String() != "9.6kbit" {
-		t.Errorf("got %v, %v", b, err)
+		t.Errorf("ParseBandwidth(\"9600bit\") = %v, %v; want 9.6kbit", b, err)
 	}
 }
 
@@ -31,13 +33,10 @@ func TestMessagesQueueUpOnTheirOwnLink(t *testing.T) {
 		s.SendSized(1, 2, 1, 1, 1000, 0)
 		s.SendSized(2, 1, 2, 2, 1000, 0)
 		s.SendSized(1, 3, 3, 3, 2000, 0)
-		if got, _ := arrivals(s); !slices.Equal(got, []time.Duration{6 * ms, 7 * ms, 15 * ms, 16 * ms}) {
-			t.Errorf("the messages arrive at %v", got)
-		}
+		got, _ := arrivals(s)
+		expect.DeepEqual(t, "arrival times", got, []time.Duration{6 * ms, 7 * ms, 15 * ms, 16 * ms})
 	}
-	if got := s.MaxLatency(); got != 15*ms {
-		t.Errorf("the longest latency is %v", got)
-	}
+	expect.Equal(t, "MaxLatency()", s.MaxLatency(), 15*ms)
 }
 
 func TestLinkWithABandwidthKeepsTheOrder(t *testing.T) {
@@ -46,7 +45,7 @@ func TestLinkWithABandwidthKeepsTheOrder(t *testing.T) {
 		s.SendSized(1, 2, i, uint64(i), 10, 0)
 	}
 	if _, got := arrivals(s); len(got) != 100 || !slices.IsSorted(got) {
-		t.Errorf("the order is %v", got)
+		t.Errorf("the order is %v, want 0 to 99", got)
 	}
 }
 
@@ -57,20 +56,20 @@ func TestCutEmptiesTheQueue(t *testing.T) {
 	s.SendSized(1, 2, 1, 1, 1_000_000, 0)
 	s.MendAll()
 	s.SendSized(1, 2, 2, 2, 1000, 0)
-	if got, _ := arrivals(s); !slices.Equal(got, []time.Duration{time.Second}) {
-		t.Errorf("the messages arrive at %v", got)
-	}
+	got, _ := arrivals(s)
+	expect.DeepEqual(t, "arrival times after the link was mended", got, []time.Duration{time.Second})
 }
 
 func TestParseBandwidth(t *testing.T) {
 	for text, want := range map[string]Bandwidth{"unlimited": 0, "1kbit": 1e3, "10Mbit": 1e7, "1.5Mbit": 15e5, "1.001kbit": 1001, "1000Gbit": 1e12} {
-		if got, err := ParseBandwidth(text); got != want || err != nil || want.String() != text {
-			t.Errorf("%s: got %d, %v; it prints as %v", text, got, err, want)
+		if got, err := ParseBandwidth(text); got != want || err != nil {
+			t.Errorf("ParseBandwidth(%q) = %d, %v; want %d", text, got, err, want)
 		}
+		expect.Equal(t, "formatted bandwidth", want.String(), text)
 	}
 	for _, text := range []string{"", "10", "10MB", "0Mbit", "-1Mbit", "+1Mbit", ".5Mbit", "0.9kbit", "999bit", "9600.5bit", "1.0001kbit", "1001Gbit", "99999999999999999999Gbit"} {
 		if got, err := ParseBandwidth(text); err == nil {
-			t.Errorf("%q is read as %v", text, got)
+			t.Errorf("%q is read as %v, want an error", text, got)
 		}
 	}
 }

@@ -1,10 +1,11 @@
 package netsim
 
 import (
-	"reflect"
 	"slices"
 	"testing"
 	"time"
+
+	"raftarium/internal/testutil/expect"
 )
 
 func TestLookingAtChoicesChangesNothing(t *testing.T) {
@@ -21,8 +22,14 @@ func TestLookingAtChoicesChangesNothing(t *testing.T) {
 		return drain(s, far)
 	}
 	a, b := run(false), run(true)
-	if len(a) != 2 || len(b) != 2 || a[0].Node != b[0].Node {
-		t.Errorf("%+v\n%+v", a, b)
+	if len(a) != 2 {
+		t.Fatalf("got %d events without a call of Choices, want 2: %+v", len(a), a)
+	}
+	if len(b) != 2 {
+		t.Fatalf("got %d events after a call of Choices, want 2: %+v", len(b), b)
+	}
+	if a[0].Node != b[0].Node {
+		t.Errorf("the first event is on node %d, but on node %d after a call of Choices; want the same", a[0].Node, b[0].Node)
 	}
 }
 
@@ -32,7 +39,7 @@ func TestTheDiskOfAPausedNodeIsAmongTheChoices(t *testing.T) {
 	s.Send(2, 1, nil, 77, 0)
 	s.Pause(1)
 	if c := s.Choices(nil); len(c) != 1 || c[0].Kind != Written {
-		t.Errorf("%+v", c)
+		t.Errorf("got the choices %+v, want only the write", c)
 	}
 }
 
@@ -56,23 +63,23 @@ func TestStateEncodingCoversRelevantFields(t *testing.T) {
 		prepare(s)
 		b := string(s.AppendState(nil))
 		if other, ok := seen[b]; ok {
-			t.Errorf("%s looks like %s", name, other)
+			t.Errorf("%q and %q have the same encoding, want different ones", name, other)
 		}
 		seen[b] = name
 		// The state does not include the time, and whether a message for a paused node is
 		// already due.
 		if s.AdvanceTo(4); string(s.AppendState(nil)) != b {
-			t.Errorf("%s looks different a moment later", name)
+			t.Errorf("%s: the encoding changed, although only time passed", name)
 		}
 		if name == "paused, on its way" {
 			if s.AdvanceTo(100); string(s.AppendState(nil)) != b {
-				t.Errorf("%s looks different when it has come up", name)
+				t.Errorf("%s: the encoding changed when the message became due", name)
 			}
 		}
 	}
 }
 
-func TestACloneGoesOnAloneAndAlike(t *testing.T) {
+func TestClonesAreIndependentAndDeterministic(t *testing.T) {
 	s := New(4, 4, Network{Latency: Range{0, 5 * time.Millisecond}, Loss: Percent(20), Duplicate: Percent(20), Disk: time.Millisecond})
 	play := func(s *Sim, n int) (h uint64) {
 		var ev Event
@@ -103,12 +110,13 @@ func TestACloneGoesOnAloneAndAlike(t *testing.T) {
 		t.Fatal("running the clone moved the original")
 	}
 	c, d := s.Clone(), s.Clone()
-	if play(c, 2000) != play(d, 2000) || play(s, 2000) == 0 {
-		t.Error("two clones went different ways")
+	expect.Equal(t, "hash of a clone's events, compared with a second clone's", play(c, 2000), play(d, 2000))
+	if play(s, 2000) == 0 {
+		t.Error("the original has no more events after it was cloned")
 	}
 }
 
-func TestAnyChoiceCanBeMadeToHappenNow(t *testing.T) {
+func TestTakeExecutesAnyChoiceWithoutAdvancingTime(t *testing.T) {
 	s := New(1, 3, calm(Range{time.Millisecond, 9 * time.Millisecond}))
 	s.Send(1, 2, "a", 1, 0)
 	s.Send(1, 3, "b", 2, 0)
@@ -116,7 +124,7 @@ func TestAnyChoiceCanBeMadeToHappenNow(t *testing.T) {
 	s.Write(3, 1, 0)
 	choices := s.Choices(nil)
 	if len(choices) != 4 {
-		t.Fatalf("%d choices", len(choices))
+		t.Fatalf("got %d choices, want 4", len(choices))
 	}
 	var ev Event
 	seen := map[Kind]int{}
@@ -124,13 +132,11 @@ func TestAnyChoiceCanBeMadeToHappenNow(t *testing.T) {
 		s.Take(choices[len(choices)-1], &ev)
 		seen[ev.Kind]++
 		if s.Now() != 0 {
-			t.Fatal("a choice moved time")
+			t.Fatalf("Take moved the time to %v, want 0", s.Now())
 		}
 		choices = s.Choices(nil)
 	}
-	if !reflect.DeepEqual(seen, map[Kind]int{Delivery: 2, Timer: 1, Written: 1}) {
-		t.Errorf("happened: %v", seen)
-	}
+	expect.DeepEqual(t, "events by kind", seen, map[Kind]int{Delivery: 2, Timer: 1, Written: 1})
 	if all := drain(s, far); len(all) != 0 {
 		t.Errorf("something happened twice: %+v", all)
 	}

@@ -3,9 +3,11 @@ package netsim
 import (
 	"testing"
 	"time"
+
+	"raftarium/internal/testutil/expect"
 )
 
-func TestADriftIsReadAndWritten(t *testing.T) {
+func TestDriftRoundTrips(t *testing.T) {
 	for text, want := range map[string]Drift{
 		"+10%": 100_000, "-0.5%": -5000, "0%": 0, "0": 0, "25%": 250_000, "-90%": MinDrift, "+900%": MaxDrift, "+0.0001%": 1,
 	} {
@@ -15,12 +17,12 @@ func TestADriftIsReadAndWritten(t *testing.T) {
 			continue
 		}
 		if again, err := ParseDrift(d.String()); err != nil || again != d {
-			t.Errorf("%q is written %q, which is %d, %v", text, d, again, err)
+			t.Errorf("%q is written %q, which is %d, %v, want %d", text, d, again, err, d)
 		}
 	}
 	for _, text := range []string{"", "10", "%", "+%", "-91%", "901%", "1.23456%", "a%", "--1%", "+-1%", "99999999999%"} {
 		if d, err := ParseDrift(text); err == nil {
-			t.Errorf("%q is taken for %v", text, d)
+			t.Errorf("ParseDrift(%q) = %v, want an error", text, d)
 		}
 	}
 }
@@ -31,12 +33,8 @@ func TestAFastClockCountsInLessTime(t *testing.T) {
 			t.Errorf("a clock that is %v off counts 1s in %v, want %v", d, got, want)
 		}
 	}
-	if got := MaxDrift.True(1); got != 1 {
-		t.Errorf("a nanosecond takes %v", got)
-	}
-	if got := MinDrift.True(time.Duration(never)); got != time.Duration(never) {
-		t.Errorf("for ever takes %v", got)
-	}
+	expect.Equal(t, "true length of 1ns on the fastest clock", MaxDrift.True(1), 1)
+	expect.Equal(t, "true length of forever on the slowest clock", MinDrift.True(time.Duration(never)), time.Duration(never))
 }
 
 // fired runs a Sim to its end and returns the times at which timers of the node expired.
@@ -57,12 +55,11 @@ func TestTimersRunByTheClockOfTheirNode(t *testing.T) {
 		s.SetTimer(n, 0, Exactly(100*time.Millisecond), 0)
 	}
 	c := s.Clone()
-	if a, b := fired(s, 1), fired(c, 2); len(a) != 1 || a[0] != Time(50*time.Millisecond) || len(b) != 1 || b[0] != Time(100*time.Millisecond) {
-		t.Errorf("twice as fast: %v; true: %v", a, b)
-	}
+	expect.DeepEqual(t, "timeouts at double speed", fired(s, 1), []Time{Time(50 * time.Millisecond)})
+	expect.DeepEqual(t, "timeouts without drift", fired(c, 2), []Time{Time(100 * time.Millisecond)})
 }
 
-func TestAClockThatChangesTakesRunningTimersWithIt(t *testing.T) {
+func TestSetClockRescalesRunningTimers(t *testing.T) {
 	for drift, want := range map[Drift]time.Duration{
 		1_000_000: 70 * time.Millisecond, -500_000: 160 * time.Millisecond,
 	} {
@@ -79,27 +76,25 @@ func TestAClockThatChangesTakesRunningTimersWithIt(t *testing.T) {
 		// After another change back, the timer is the same as without any change.
 		s.SetClock(1, 0)
 		if got := fired(s, 1); len(got) != 1 || got[0] != Time(100*time.Millisecond) {
-			t.Errorf("true again, it ran out at %v", got)
+			t.Errorf("after a drift of %v was undone, the timer fired at %v, want once at 100ms", drift, got)
 		}
 	}
 }
 
-func TestEachDiskHasATimeOfItsOwnUntilAllAreReset(t *testing.T) {
+func TestSetDiskAffectsOneDiskUntilReset(t *testing.T) {
 	s := New(1, 2, Network{Disk: time.Millisecond})
 	s.SetDisk(1, 20*time.Millisecond)
 	s.Crash(1) // does not change the disk
-	if a, b, most := s.DiskTime(1), s.DiskTime(2), s.MaxDisk(); a != 20*time.Millisecond || b != time.Millisecond || most != a {
-		t.Errorf("disks take %v and %v, at most %v", a, b, most)
-	}
+	expect.Equal(t, "DiskTime(1)", s.DiskTime(1), 20*time.Millisecond)
+	expect.Equal(t, "DiskTime(2)", s.DiskTime(2), time.Millisecond)
+	expect.Equal(t, "MaxDisk()", s.MaxDisk(), 20*time.Millisecond)
 	s.Write(1, 1, 0)
 	var ev Event
-	if !s.Next(Time(time.Second), &ev) || ev.Kind != Written || s.Now() != Time(20*time.Millisecond) {
-		t.Errorf("%v at %v", ev.Kind, s.Now())
-	}
+	expect.Equal(t, "an event follows the write", s.Next(Time(time.Second), &ev), true)
+	expect.Equal(t, "the event's kind", ev.Kind, Written)
+	expect.Equal(t, "time of the write", s.Now(), Time(20*time.Millisecond))
 	s.ResetDisks()
-	if got := s.DiskTime(1); got != time.Millisecond {
-		t.Errorf("after the reset: %v", got)
-	}
+	expect.Equal(t, "DiskTime(1) after the reset", s.DiskTime(1), time.Millisecond)
 }
 
 func TestOnAFullDiskWritesWaitInOrder(t *testing.T) {
@@ -109,7 +104,7 @@ func TestOnAFullDiskWritesWaitInOrder(t *testing.T) {
 	s.SetFull(1, true)
 	s.Write(1, 2, 0)
 	if !s.Next(Time(time.Second), &ev) || ev.Key != 1 {
-		t.Fatalf("the write under way has its room, but %+v", ev)
+		t.Fatalf("got %+v, want write 1, which began before the disk was full", ev)
 	}
 	s.Write(1, 3, 0)
 	if s.Next(Time(time.Second), &ev) {
@@ -122,22 +117,21 @@ func TestOnAFullDiskWritesWaitInOrder(t *testing.T) {
 		t.Error("whether the disk is full is not part of the state")
 	}
 	if seq, busy := s.Writing(1); seq != 3 || !busy {
-		t.Errorf("with room it writes up to %d, %t", seq, busy)
+		t.Errorf("with free space, Writing(1) = %d, %t; want 3, true", seq, busy)
 	}
-	if !s.Next(Time(2*time.Second), &ev) || ev.Key != 3 || s.Now() != Time(1010*time.Millisecond) {
-		t.Errorf("%+v at %v", ev, s.Now())
-	}
+	expect.Equal(t, "a write finishes once there is space", s.Next(Time(2*time.Second), &ev), true)
+	expect.Equal(t, "the finished write", ev.Key, 3)
+	expect.Equal(t, "time of the write", s.Now(), Time(1010*time.Millisecond))
 
 	// A crash discards the waiting writes, but frees no space.
 	s.SetFull(1, true)
 	s.Write(1, 4, 0)
 	s.Crash(1)
 	s.Write(1, 1, 0)
-	if !s.Full(1) || s.Next(Time(time.Hour), &ev) {
-		t.Errorf("after a crash: full %t, %+v", s.Full(1), ev)
-	}
+	expect.Equal(t, "the disk is full after a crash", s.Full(1), true)
+	expect.Equal(t, "a write finishes on the full disk", s.Next(Time(time.Hour), &ev), false)
 	s.SetFull(1, false)
 	if !s.Next(Time(time.Hour), &ev) || ev.Key != 1 {
-		t.Errorf("after the crash it writes %+v", ev)
+		t.Errorf("after the crash it writes %+v, want write 1", ev)
 	}
 }

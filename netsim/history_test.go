@@ -6,6 +6,7 @@ import (
 	"testing"
 	"time"
 
+	"raftarium/internal/testutil/expect"
 	"raftarium/internal/testutil/slow"
 )
 
@@ -62,15 +63,19 @@ func TestResendRepeatsTheLastDistinctMessagesOfEachClone(t *testing.T) {
 	}
 }
 
-func TestResendLimitIsThatOfSavedRuns(t *testing.T) {
+func TestResendRepeatsAtMost64Messages(t *testing.T) {
 	s := New(1, 2, Network{Latency: Exactly(time.Millisecond)})
 	for m := range 100 {
 		s.Send(1, 2, m, uint64(m)<<8, 0) // all digests compete for one slot
 	}
-	if got := resent(s, 1, 2); len(got) != 64 || got[0] != 36 || !slices.IsSorted(got) {
-		t.Errorf("got %v, want 36 to 99", got)
+	got := resent(s, 1, 2)
+	if len(got) != 64 {
+		t.Fatalf("got %d resent messages, want 64: %+v", len(got), got)
 	}
-	if s.HasSent(2, 1) || s.Resend(2, 1, 0) != 0 {
-		t.Error("the link back has messages")
+	expect.Equal(t, "first resent message", got[0], 36)
+	if !slices.IsSorted(got) {
+		t.Errorf("resent %v, want ascending order", got)
 	}
+	expect.Equal(t, "HasSent on the reverse link", s.HasSent(2, 1), false)
+	expect.Equal(t, "messages resent on the reverse link", s.Resend(2, 1, 0), 0)
 }

@@ -6,6 +6,8 @@ import (
 	"slices"
 	"testing"
 	"time"
+
+	"raftarium/internal/testutil/expect"
 )
 
 const ms = time.Millisecond
@@ -32,7 +34,7 @@ func delayOf(s *Sim, from, to NodeID) time.Duration {
 	return timeline(s)[0].at - sent
 }
 
-func TestCutsAreThoseThatWereNotMended(t *testing.T) {
+func TestCutsListsUnmendedLinks(t *testing.T) {
 	type link struct{ from, to NodeID }
 	random := rand.New(rand.NewPCG(1, 1))
 	nodes := []NodeID{1, 2, 63, 64, MaxNodes}
@@ -68,7 +70,7 @@ func TestCutsAreThoseThatWereNotMended(t *testing.T) {
 	}
 }
 
-func TestALinkKeepsItsLatencyUntilThatOfTheNetworkChanges(t *testing.T) {
+func TestLinkLatencyLastsUntilNetworkLatencyChanges(t *testing.T) {
 	s := New(1, 3, calm(Exactly(ms)))
 	for _, step := range []struct {
 		name               string
@@ -156,16 +158,13 @@ func TestEachWayOfSendingNumbersAndDescribesItsMessage(t *testing.T) {
 			Copy: i == 1 || i == 4, Cause: EventID(11 + i), Payload: payload,
 		})
 	}
-	if got := s.InFlight(nil); !slices.Equal(got, want) || s.Messages() != 7 {
-		t.Errorf("%d messages, in flight are\n%+v, want 7 and\n%+v", s.Messages(), got, want)
-	}
+	expect.DeepEqual(t, "messages in flight", s.InFlight(nil), want)
+	expect.Equal(t, "Messages()", s.Messages(), 7)
 	var arrived []Flight
 	for _, ev := range drain(s, far) {
 		arrived = append(arrived, ev.Flight())
 	}
-	if !slices.Equal(arrived, want) {
-		t.Errorf("arrived are\n%+v, want\n%+v", arrived, want)
-	}
+	expect.DeepEqual(t, "delivered messages", arrived, want)
 }
 
 func TestDropOnTheWayLosesAllMessagesWithThePayload(t *testing.T) {
@@ -214,7 +213,7 @@ func TestUndeliveredHasTheMessagesThatCanStillArrive(t *testing.T) {
 	calls := 0
 	s.Flights(func(Flight) bool { calls++; return false })
 	if calls != 1 {
-		t.Errorf("Flights yields %d messages to a loop that ends at the first", calls)
+		t.Errorf("Flights yields %d messages to a loop that ends at the first, want 1", calls)
 	}
 }
 
@@ -247,9 +246,10 @@ func TestACallerCanLoseADelivery(t *testing.T) {
 	s.Send(1, 2, "m", 1, 0)
 	ev := drain(s, far)[0]
 	ev.Lose(LostDown, 5)
-	if f := ev.Flight(); ev.Kind != Lost || f.Lost != LostDown || f.LostAt != 5 {
-		t.Errorf("the event is a %v of %+v, want a loss at 5ns, because the receiver is down", ev.Kind, f)
-	}
+	f := ev.Flight()
+	expect.Equal(t, "the event's kind", ev.Kind, Lost)
+	expect.Equal(t, "reason for the loss", f.Lost, LostDown)
+	expect.Equal(t, "time of the loss", f.LostAt, 5)
 }
 
 func TestBacklogIsTheTimeToTransmitTheQueue(t *testing.T) {

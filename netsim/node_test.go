@@ -1,9 +1,12 @@
 package netsim
 
 import (
+	"fmt"
 	"slices"
 	"testing"
 	"time"
+
+	"raftarium/internal/testutil/expect"
 )
 
 func TestACrashEndsAPauseAndDiscardsTheHeldEvents(t *testing.T) {
@@ -32,12 +35,14 @@ func TestNextOverwritesAnEventOfAnotherKind(t *testing.T) {
 	s.Write(1, 9, 0)
 	all := timeline(s) // with one Event for all three
 
-	if ev := all[1]; ev.Key != 0 || ev.Sent != 1 || ev.Number != 1 {
-		t.Errorf("the delivery is %+v, want message 1, sent at 1ns, without a key", ev)
-	}
-	if ev := all[2]; ev.Key != 9 || ev.Sent != 0 || ev.Number != 0 || ev.Payload != nil {
-		t.Errorf("the write is %+v, want key 9 and no field of a message", ev)
-	}
+	expect.Equal(t, "the delivery's Key", all[1].Key, 0)
+	expect.Equal(t, "the delivery's Sent", all[1].Sent, 1)
+	expect.Equal(t, "the delivery's Number", all[1].Number, 1)
+	ev := all[2]
+	expect.Equal(t, "the write's Key", ev.Key, 9)
+	expect.Equal(t, "the write's Sent", ev.Sent, 0)
+	expect.Equal(t, "the write's Number", ev.Number, 0)
+	expect.Equal(t, "the write's Payload", ev.Payload, nil)
 }
 
 func TestEachSettingOfATimerDrawsItsOwnDuration(t *testing.T) {
@@ -54,9 +59,10 @@ func TestEachSettingOfATimerDrawsItsOwnDuration(t *testing.T) {
 
 	drain(s, far)
 	for key := range 2 { // one has expired, and the other was never set
-		if left, total, running := s.TimerLeft(1, key); running || left != 0 || total != 0 {
-			t.Errorf("timer %d runs for %v of %v, want it stopped", key, left, total)
-		}
+		left, total, running := s.TimerLeft(1, key)
+		expect.Equal(t, fmt.Sprintf("timer %d: running", key), running, false)
+		expect.Equal(t, fmt.Sprintf("timer %d: time left", key), left, 0)
+		expect.Equal(t, fmt.Sprintf("timer %d: total time", key), total, 0)
 	}
 }
 
@@ -107,8 +113,9 @@ func TestASteadyRunNeedsNoMoreMemory(t *testing.T) {
 	before := size()
 	run()
 	run()
-	if got := size(); !slices.Equal(got, before) || s.Pending() > 20 {
-		t.Errorf("%d events are pending in lists of the sizes %v, want a few in %v as before", s.Pending(), got, before)
+	expect.DeepEqual(t, "capacities after two more rounds", size(), before)
+	if s.Pending() > 20 {
+		t.Errorf("pending events: got %v, want at most 20", s.Pending())
 	}
 }
 

@@ -1,10 +1,13 @@
 package netsim
 
 import (
+	"fmt"
 	"math"
 	"slices"
 	"testing"
 	"time"
+
+	"raftarium/internal/testutil/expect"
 )
 
 func TestATimerFiresOnceAtItsLastSetting(t *testing.T) {
@@ -37,29 +40,24 @@ func TestACancelledTimerDoesNotFireAndCanBeSetAgain(t *testing.T) {
 	s.SetTimer(1, 0, Exactly(5*time.Millisecond), 0)
 	s.CancelTimer(1, 0)
 	if all := drain(s, far); len(all) != 0 {
-		t.Fatalf("%+v", all)
+		t.Fatalf("events after CancelTimer: got %+v, want none", all)
 	}
 	s.SetTimer(1, 0, Exactly(5*time.Millisecond), 0)
 	s.CancelTimer(1, 0)
 	s.SetTimer(1, 0, Exactly(50*time.Millisecond), 9)
 	if all := drain(s, far); len(all) != 1 || all[0].Cause != 9 {
-		t.Fatalf("%+v", all)
+		t.Fatalf("got the events %+v, want only the last timer, with cause 9", all)
 	}
 	s.CancelTimer(1, 7) // does not exist
 }
 
-func TestExpireLetsARunningTimerRunOutNow(t *testing.T) {
+func TestExpireFiresARunningTimerImmediately(t *testing.T) {
 	s := New(1, 1, calm(Exactly(time.Millisecond)))
-	if s.Expire(1, 0) {
-		t.Error("no timer runs yet")
-	}
+	expect.Equal(t, "Expire of a stopped timer", s.Expire(1, 0), false)
 	s.SetTimer(1, 0, Exactly(time.Second), 0)
-	if !s.Expire(1, 0) {
-		t.Error("the timer runs")
-	}
-	if all := drain(s, far); len(all) != 1 || s.Now() != 0 {
-		t.Errorf("%+v at %v", all, s.Now())
-	}
+	expect.Equal(t, "Expire of a running timer", s.Expire(1, 0), true)
+	expect.Equal(t, "number of events", len(drain(s, far)), 1)
+	expect.Equal(t, "time of the timeout", s.Now(), 0)
 }
 
 func TestATimerThatExpiresSaysHowLongItWaited(t *testing.T) {
@@ -68,26 +66,29 @@ func TestATimerThatExpiresSaysHowLongItWaited(t *testing.T) {
 	s.AdvanceTo(Time(300 * time.Millisecond))
 	s.Expire(1, 0)
 	if all := drain(s, far); len(all) != 1 || all[0].Waited != 300*time.Millisecond {
-		t.Errorf("%+v", all)
+		t.Errorf("got the events %+v, want one timer that waited 300ms", all)
 	}
 }
 
-func TestATimerBeyondAllTimeNeverRunsOut(t *testing.T) {
+func TestTimerWithOverflowingDeadlineNeverFires(t *testing.T) {
 	s := New(1, 1, calm(Exactly(time.Millisecond)))
 	s.AdvanceTo(Time(time.Hour))
 	s.SetTimer(1, 0, Exactly(time.Minute), 0)
 	s.SetTimer(1, 0, Exactly(math.MaxInt64), 0)
 	s.SetTimer(1, 1, Range{Min: 0, Max: math.MaxInt64}, 0)
 	s.SetTimer(1, 2, Exactly(time.Second), 0)
-	if all := drain(s, far); len(all) != 1 || all[0].Key != 2 || s.Now() != Time(time.Hour+time.Second) {
-		t.Errorf("%+v at %v", all, s.Now())
+	all := drain(s, far)
+	if len(all) != 1 {
+		t.Fatalf("got %d events, want 1: %+v", len(all), all)
 	}
+	expect.Equal(t, "key of the timer that fired", all[0].Key, 2)
+	expect.Equal(t, "time of the timeout", s.Now(), Time(time.Hour+time.Second))
 	if _, _, running := s.TimerLeft(1, 0); !running {
-		t.Error("it runs all the same")
+		t.Error("the endless timer is stopped, want it running")
 	}
 	s.SetTimer(1, 0, Exactly(time.Second), 0)
 	if all := drain(s, far); len(all) != 1 || all[0].Key != 0 {
-		t.Errorf("set again, it gives %+v", all)
+		t.Errorf("after resetting timer 0 to 1s: got the events %+v, want only that timer", all)
 	}
 }
 
@@ -104,9 +105,12 @@ func TestDeferredEventsKeepTimeMonotonic(t *testing.T) {
 		}
 		s.Resume(2)
 		all := drain(s, far)
-		if len(all) != 2 || all[0].Kind != Timer || all[1].Kind != Delivery || s.Now() != 6 {
-			t.Errorf("steps %v: %+v at %v", steps, all, s.Now())
+		if len(all) != 2 {
+			t.Fatalf("steps %v: got %d events, want 2: %+v", steps, len(all), all)
 		}
+		expect.Equal(t, fmt.Sprintf("steps %v: first event", steps), all[0].Kind, Timer)
+		expect.Equal(t, fmt.Sprintf("steps %v: second event", steps), all[1].Kind, Delivery)
+		expect.Equal(t, fmt.Sprintf("steps %v: time", steps), s.Now(), 6)
 	}
 }
 
@@ -116,12 +120,9 @@ func TestAdvanceToStopsAtAnEvent(t *testing.T) {
 	s.SetTimer(2, 0, Exactly(2), 0)
 	s.SetTimer(2, 0, Exactly(8), 0) // moved: nothing happens at 2
 	s.AdvanceTo(100)
-	if s.Now() != 5 {
-		t.Errorf("it is %v", s.Now())
-	}
-	if all := drain(s, far); len(all) != 2 || s.Now() != 8 {
-		t.Errorf("%+v at %v", all, s.Now())
-	}
+	expect.Equal(t, "time after AdvanceTo(100)", s.Now(), 5)
+	expect.Equal(t, "number of events", len(drain(s, far)), 2)
+	expect.Equal(t, "time of the last event", s.Now(), 8)
 }
 
 func TestResumeDeliversDeferredEventsInOrder(t *testing.T) {
@@ -133,12 +134,16 @@ func TestResumeDeliversDeferredEventsInOrder(t *testing.T) {
 	s.Write(1, 1, 0)
 	// The disk continues without its process.
 	if all := drain(s, Time(time.Second)); len(all) != 1 || all[0].Kind != Written {
-		t.Fatalf("while paused: %+v", all)
+		t.Fatalf("while paused: %+v, want only the write", all)
 	}
 	s.AdvanceTo(Time(time.Second))
 	s.Resume(1)
 	all := drain(s, far)
-	if len(all) != 3 || all[0].Payload != "first" || all[1].Key != 0 || all[2].Key != 1 || s.Now() != Time(time.Second) {
-		t.Errorf("on resume: %+v at %v", all, s.Now())
+	if len(all) != 3 {
+		t.Fatalf("got %d events after Resume, want 3: %+v", len(all), all)
 	}
+	expect.Equal(t, "the first event's payload", all[0].Payload, "first")
+	expect.Equal(t, "the second event's timer", all[1].Key, 0)
+	expect.Equal(t, "the third event's timer", all[2].Key, 1)
+	expect.Equal(t, "time of the events", s.Now(), Time(time.Second))
 }

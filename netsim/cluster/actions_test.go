@@ -1,11 +1,13 @@
 package cluster_test
 
 import (
+	"fmt"
 	"slices"
 	"strings"
 	"testing"
 	"time"
 
+	"raftarium/internal/testutil/expect"
 	"raftarium/kv"
 	"raftarium/netsim/cluster"
 	"raftarium/netsim/cluster/check"
@@ -14,12 +16,12 @@ import (
 
 func idle(c *script.Config) { c.Workload = script.NoWorkload }
 
-func TestAnActionThatDoesNotFitChangesNothing(t *testing.T) {
+func TestRefusedActionChangesNothing(t *testing.T) {
 	s := open(t, config(func(c *script.Config) { c.Clients = 3 }), cluster.Options{})
 	do(t, s, "clients 2")
 	for _, line := range []string{"crash leader", "pause leader", "isolate leader", "timeout leader"} {
 		if _, err := s.Do(line); err == nil || !strings.HasPrefix(err.Error(), "there is no leader at 0s: name a server, or wait for an election") {
-			t.Errorf("%s without a leader: %v", line, err)
+			t.Errorf("%s without a leader: %v, want an error that there is no leader", line, err)
 		}
 	}
 	pass(s, 1000)
@@ -64,9 +66,12 @@ func TestAnActionThatDoesNotFitChangesNothing(t *testing.T) {
 		if err == nil || !strings.Contains(err.Error(), want) {
 			t.Errorf("%s: the error is %v, want %q", line, err, want)
 		}
-		if s.Digest() != digest || s.Events() != events || !slices.Equal(s.AppendState(nil), state) || len(s.Scenario().Steps) != steps {
-			t.Errorf("%s changed something", line)
+		expect.Equal(t, fmt.Sprintf("after the refused %q: digest", line), s.Digest(), digest)
+		expect.Equal(t, fmt.Sprintf("after the refused %q: events", line), s.Events(), events)
+		if !slices.Equal(s.AppendState(nil), state) {
+			t.Errorf("after the refused %q: the state changed", line)
 		}
+		expect.Equal(t, fmt.Sprintf("after the refused %q: steps in the journal", line), len(s.Scenario().Steps), steps)
 	}
 }
 
@@ -105,7 +110,7 @@ func cuts(s *cluster.Session) string {
 	return strings.Join(words, " ")
 }
 
-func TestCutsAreThoseThatWereAskedFor(t *testing.T) {
+func TestNetworkActionsCutTheRightLinks(t *testing.T) {
 	for line, want := range map[string]string{
 		"partition s1 | s2 | s3 c1": "s1s2 s1s3 s1c1 s2s1 s2s3 s2c1 s3s1 s3s2 c1s1 c1s2",
 		"partition s2":              "s1s2 s2s1 s2s3 s3s2",
@@ -121,19 +126,15 @@ func TestCutsAreThoseThatWereAskedFor(t *testing.T) {
 			t.Errorf("%s cuts %s, want %s", line, got, want)
 		}
 		do(t, s, "heal")
-		if got := cuts(s); got != "" {
-			t.Errorf("after healing, %s are cut", got)
-		}
+		expect.Equal(t, line+": cuts after healing", cuts(s), "")
 	}
 	// A partition replaces an earlier one. The links of other clients do not change.
 	s := open(t, config(func(c *script.Config) { c.Servers, c.Clients = 3, 2 }), cluster.Options{})
 	do(t, s, "cut c2 s1", "partition s1 | s2 s3", "partition s1 s2 | s3", "mend s3 -> s1")
-	if got := cuts(s); got != "s1s3 s1c2 s2s3 s3s2 c2s1" {
-		t.Errorf("in the end %s are cut", got)
-	}
+	expect.Equal(t, "cuts after a second partition and a mend", cuts(s), "s1s3 s1c2 s2s3 s3s2 c2s1")
 }
 
-func TestClientsComeAndGoAndComeBack(t *testing.T) {
+func TestClientsCanBeRemovedAndAddedAgain(t *testing.T) {
 	s := open(t, config(func(c *script.Config) { c.Clients = 2 }), cluster.Options{Completions: true})
 	pass(s, 1000)
 	done := func(until int) map[kv.ClientID]int {
@@ -147,33 +148,33 @@ func TestClientsComeAndGoAndComeBack(t *testing.T) {
 	}
 	do(t, s, "clients 5")
 	if n := done(2000); len(n) != 5 {
-		t.Errorf("with 5 clients, these are served: %v", n)
+		t.Errorf("with 5 clients, these are served: %v, want all 5", n)
 	}
 	do(t, s, "append c5 x one", "append c5 x two", "clients 1")
 	pass(s, 2200) // removed clients finish their operations
 	for c := range kv.ClientID(5) {
 		if busy := s.Busy(c + 1); busy != (c == 0) {
-			t.Errorf("client %d is busy: %v", c+1, busy)
+			t.Errorf("client %d is busy: %v, want %v", c+1, busy, c == 0)
 		}
 	}
 	if n := done(3000); len(n) != 1 || n[1] == 0 {
-		t.Errorf("with 1 client, these are served: %v", n)
+		t.Errorf("with 1 client, these are served: %v, want only c1", n)
 	}
 	do(t, s, "clients 0")
 	pass(s, 3200)
 	if n := done(4000); len(n) != 0 {
-		t.Errorf("with no client, these are served: %v", n)
+		t.Errorf("with no client, these are served: %v, want none", n)
 	}
 	do(t, s, "clients 4")
 	if n := done(5000); len(n) != 4 {
-		t.Errorf("with 4 clients, these are served: %v", n)
+		t.Errorf("with 4 clients, these are served: %v, want all 4", n)
 	}
 	if v := s.Final(); !v.OK() || v.Linearizable != check.Yes {
-		t.Errorf("verdict %+v", v)
+		t.Errorf("verdict %+v, want OK and linearizable", v)
 	}
 }
 
-func TestRulesGoOffAndOnWhileTheRunGoesOn(t *testing.T) {
+func TestRulesCanBeSwitchedDuringARun(t *testing.T) {
 	s := open(t, config(nil), cluster.Options{})
 	off := func() []string {
 		var v cluster.View
@@ -187,46 +188,40 @@ func TestRulesGoOffAndOnWhileTheRunGoesOn(t *testing.T) {
 	}
 	pass(s, 500)
 	do(t, s, "crash s1", "pause s2", "without one-vote-per-term")
-	if got := off(); !slices.Equal(got, []string{"one-vote-per-term"}) {
-		t.Errorf("without %q", got)
-	}
+	expect.DeepEqual(t, "disabled rules after the first `without`", off(), []string{"one-vote-per-term"})
 	do(t, s, "restart s1", "resume s2", "without one-vote-per-term persistent-vote")
-	if got := off(); !slices.Equal(got, []string{"one-vote-per-term", "persistent-vote"}) {
-		t.Errorf("without %q", got)
-	}
+	expect.DeepEqual(t, "disabled rules after the second `without`", off(), []string{"one-vote-per-term", "persistent-vote"})
 	other := s.Clone()
 	do(t, s, "with one-vote-per-term", "with persistent-vote")
 	if got := off(); len(got) != 0 {
-		t.Errorf("without %q", got)
+		t.Errorf("disabled rules after `with`: got %q, want none", got)
 	}
 	var v cluster.View
 	if other.View(&v); len(v.Without) != 2 {
-		t.Errorf("a clone is without %q", v.Without)
+		t.Errorf("the earlier clone's disabled rules: got %q, want both", v.Without)
 	}
 }
 
-func TestProgressIsAskedOnlyWhenItIsDue(t *testing.T) {
+func TestFaultsThatExcuseAStallCauseNoViolation(t *testing.T) {
 	for name, lines := range map[string][]string{
-		"a minority":             {"crash s1 s2 s3"},
-		"halves":                 {"partition s1 s2 | s3 s4"},
-		"loss":                   {"loss 90%"},
-		"a client that is cut":   {"cut c1 s1"},
-		"slow links":             {"latency 200ms..400ms"},
-		"one slow link":          {"latency s1 s2 900ms"},
-		"slow disks":             {"disk 3s"},
-		"a bridge":               {"bridge s3"},
-		"a one-way cut":          {"cut s1 -> s2"},
-		"nothing asked":          {"load none"},
-		"nobody there":           {"clients 0"},
-		"a majority of sleepers": {"pause s1 s2 s3"},
+		"a minority":           {"crash s1 s2 s3"},
+		"halves":               {"partition s1 s2 | s3 s4"},
+		"loss":                 {"loss 90%"},
+		"a client that is cut": {"cut c1 s1"},
+		"slow links":           {"latency 200ms..400ms"},
+		"one slow link":        {"latency s1 s2 900ms"},
+		"slow disks":           {"disk 3s"},
+		"a bridge":             {"bridge s3"},
+		"a one-way cut":        {"cut s1 -> s2"},
+		"no workload":          {"load none"},
+		"no clients":           {"clients 0"},
+		"a paused majority":    {"pause s1 s2 s3"},
 	} {
 		s := open(t, config(nil), cluster.Options{})
 		pass(s, 1000)
 		do(t, s, lines...)
 		pass(s, 9000)
-		if got := broken(s, check.Progress); got != "" {
-			t.Errorf("%s: %s", name, got)
-		}
+		expect.Equal(t, name+": progress violations", violationsOf(s, check.Progress), "")
 	}
 	// Progress is required again 2 s after the last fault. Timers that expire constantly let no
 	// election finish, although all links work.
@@ -236,16 +231,14 @@ func TestProgressIsAskedOnlyWhenItIsDue(t *testing.T) {
 		pass(s, at)
 		do(t, s, "timeout all")
 	}
-	if got := broken(s, check.Progress); got != "" {
-		t.Errorf("while it is disturbed again and again: %s", got)
-	}
+	expect.Equal(t, "progress violations during constant timeouts", violationsOf(s, check.Progress), "")
 	pass(s, 13_000)
 	if v := s.Final(); !v.OK() || v.Progress != check.Yes {
-		t.Errorf("left alone: %+v", v)
+		t.Errorf("after the timeouts ended: got the verdict %+v, want OK with progress", v)
 	}
 }
 
-func TestFireGivesEachClientSomethingOfItsOwn(t *testing.T) {
+func TestFireAppendsDistinctValues(t *testing.T) {
 	s := open(t, config(idle), cluster.Options{Completions: true})
 	pass(s, 1000)
 	do(t, s, "fire 5", "fire 3 y")
@@ -254,9 +247,9 @@ func TestFireGivesEachClientSomethingOfItsOwn(t *testing.T) {
 	for _, c := range s.TakeCompleted() {
 		values[c.Op.Value] = c.Op.Key
 	}
-	if len(values) != 8 || values["1 "] != "x" || values["8 "] != "y" {
-		t.Errorf("%v", values)
-	}
+	expect.Equal(t, "distinct values", len(values), 8)
+	expect.Equal(t, "key of the first value", values["1 "], "x")
+	expect.Equal(t, "key of the last value", values["8 "], "y")
 }
 
 func TestALinkCanBeSlowerThanTheOthers(t *testing.T) {
@@ -272,7 +265,7 @@ func TestALinkCanBeSlowerThanTheOthers(t *testing.T) {
 			takes := m.Due.Sub(m.Sent)
 			between := m.From.Server+m.To.Server == 3
 			if between != (takes == 40*time.Millisecond) {
-				t.Fatalf("%v to %v takes %v", m.From, m.To, takes)
+				t.Fatalf("%v to %v takes %v, want 40ms exactly for the link between s1 and s2", m.From, m.To, takes)
 			}
 			seen++
 		}
@@ -283,6 +276,6 @@ func TestALinkCanBeSlowerThanTheOthers(t *testing.T) {
 	do(t, s, "latency 2ms")
 	pass(s, 2000)
 	if s.View(&v); slices.ContainsFunc(v.InFlight, func(m cluster.MessageView) bool { return m.Due.Sub(m.Sent) != 2*time.Millisecond }) {
-		t.Errorf("the general latency wins over older ones: %+v", v.InFlight)
+		t.Errorf("after `latency 2ms`: got the messages %+v, want each to take 2ms", v.InFlight)
 	}
 }

@@ -8,6 +8,7 @@ import (
 	"testing"
 	"time"
 
+	"raftarium/internal/testutil/expect"
 	"raftarium/internal/testutil/slow"
 	"raftarium/netsim/cluster"
 	"raftarium/netsim/cluster/script"
@@ -85,16 +86,19 @@ func checkVotes(t *testing.T, a *cluster.Answer, v *cluster.View) {
 		if !voter.Up && a.WhileDown == cluster.Yes {
 			want, reason = false, "down"
 		}
-		if vote.Server != voter.ID || vote.Granted != want || vote.Brief != reason {
-			t.Fatalf("%s S%d gets %+v, want %v: %s", a.Question, a.Candidate, vote, want, reason)
-		}
+		expect.Equal(t, fmt.Sprintf("%s S%d's vote for S%d: voter", a.Question, voter.ID, a.Candidate), vote.Server, voter.ID)
+		expect.Equal(t, fmt.Sprintf("%s S%d's vote for S%d: granted", a.Question, voter.ID, a.Candidate), vote.Granted, want)
+		expect.Equal(t, fmt.Sprintf("%s S%d's vote for S%d: reason", a.Question, voter.ID, a.Candidate), vote.Brief, reason)
 		if want {
 			granted++
 		}
 	}
 	wins := 2*granted > len(v.Servers)
-	if len(a.Votes) != len(v.Servers) || a.Decision == cluster.Yes && !wins || a.Decision == cluster.No && wins {
-		t.Fatalf("%s %s, with %d of %d votes", a.Question, a.Decision, granted, len(a.Votes))
+	if len(a.Votes) != len(v.Servers) {
+		t.Fatalf("%s: got %d votes, want %v: %+v", a.Question, len(a.Votes), len(v.Servers), a.Votes)
+	}
+	if a.Decision == cluster.Yes && !wins || a.Decision == cluster.No && wins {
+		t.Fatalf("%s: the decision %s contradicts %d of %d granted votes", a.Question, a.Decision, granted, len(a.Votes))
 	}
 }
 
@@ -130,7 +134,7 @@ func TestTheVotesForACandidateFollowFromThePresentLogs(t *testing.T) {
 		}
 	}
 	if 4*ballots < 25*allRuns {
-		t.Errorf("only %d answers have votes", ballots)
+		t.Errorf("only %d answers have votes, want at least 25 for every 4 of the %d runs", ballots, allRuns)
 	}
 }
 
@@ -156,10 +160,16 @@ at 50ms append c1 x a via s1
 	}
 	s.Advance(55 * time.Millisecond)
 	a, err := s.Answer(script.Fact{Kind: script.FactSafe, N: 2, Term: 1})
-	if err != nil || a.Decision != cluster.Yes || len(a.Votes) == 0 {
-		t.Fatalf("the answer is %v with %v: %v", a.String(), a.Votes, err)
+	if err != nil {
+		t.Fatal(err)
+	}
+	if a.Decision != cluster.Yes {
+		t.Fatalf("decision: got %v, want %v", a.Decision, cluster.Yes)
+	}
+	if len(a.Votes) == 0 {
+		t.Fatal("got no votes, want some")
 	}
 	if a.Candidate != raft.None {
-		t.Errorf("the present logs do not give S%d the votes %v", a.Candidate, a.Votes)
+		t.Errorf("got the candidate S%d, want none, because the present logs don't give the votes %v", a.Candidate, a.Votes)
 	}
 }

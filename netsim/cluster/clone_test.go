@@ -5,13 +5,14 @@ import (
 	"sync"
 	"testing"
 
+	"raftarium/internal/testutil/expect"
 	"raftarium/internal/testutil/slow"
 	"raftarium/netsim"
 	"raftarium/netsim/cluster"
 	"raftarium/netsim/cluster/script"
 )
 
-func rough(seed uint64) script.Config {
+func faultyConfig(seed uint64) script.Config {
 	return config(func(c *script.Config) {
 		c.Seed = seed
 		c.Loss, c.Duplicate, c.Reorder = netsim.Percent(5), netsim.Percent(5), netsim.Percent(5)
@@ -22,11 +23,11 @@ func rough(seed uint64) script.Config {
 	})
 }
 
-// TestClonesGoOnAlikeAtTheSameTime detects mutable memory that clones share. Run it with -race.
-func TestClonesGoOnAlikeAtTheSameTime(t *testing.T) {
+// TestConcurrentClonesContinueIdentically detects mutable memory that clones share. Run it with -race.
+func TestConcurrentClonesContinueIdentically(t *testing.T) {
 	for seed := uint64(1); seed <= uint64(slow.Count(1, 4)); seed++ {
 		opt := cluster.Options{Narrate: true, VerifyMessages: true, Completions: true}
-		s := open(t, rough(seed), opt)
+		s := open(t, faultyConfig(seed), opt)
 		var all []*cluster.Session
 		for at := 500; at <= 5000; at += 500 {
 			pass(s, at)
@@ -52,32 +53,32 @@ func TestClonesGoOnAlikeAtTheSameTime(t *testing.T) {
 		wg.Wait()
 		completed := len(s.Clone().TakeCompleted())
 		for _, c := range all {
-			same(t, "clone", s, c)
+			wantSameRun(t, "clone", s, c)
 			notes, next := c.Notes(0)
 			want, wantNext := s.Notes(0)
-			if next != wantNext || notes[len(notes)-1] != want[len(want)-1] {
-				t.Errorf("told %d, want %d", next, wantNext)
-			}
-			if a, b := c.Stats(), s.Stats(); a != b {
-				t.Errorf("counted %+v, want %+v", a, b)
-			}
+			expect.Equal(t, "the clone's number of notes", next, wantNext)
+			expect.Equal(t, "the clone's last note", notes[len(notes)-1], want[len(want)-1])
+			expect.Equal(t, "the clone's statistics", c.Stats(), s.Stats())
 			if n := len(c.TakeCompleted()); n != completed {
 				t.Errorf("%d operations are completed, want %d", n, completed)
 			}
 			r, ok := c.Trace(c.Events())
-			if q, _ := s.Trace(s.Events()); !ok || r.ID != q.ID || r.Cause != q.Cause {
-				t.Errorf("the last event is %+v, want %+v", r, q)
+			q, _ := s.Trace(s.Events())
+			if !ok {
+				t.Fatal("the clone has no record of its last event")
 			}
-			same(t, "journal of a clone", c, replay(t, c))
+			expect.Equal(t, "ID of the clone's last event", r.ID, q.ID)
+			expect.Equal(t, "cause of the clone's last event", r.Cause, q.Cause)
+			wantSameRun(t, "journal of a clone", c, replay(t, c))
 			if v := c.Final(); !v.OK() {
-				t.Errorf("%+v", v)
+				t.Errorf("the clone's verdict is %+v, want OK", v)
 			}
 		}
 	}
 }
 
 func TestCloneDoesNotChangeTheOriginal(t *testing.T) {
-	s := open(t, rough(9), cluster.Options{Narrate: true})
+	s := open(t, faultyConfig(9), cluster.Options{Narrate: true})
 	pass(s, 2000)
 	want := s.Clone()
 	pass(want, 4000)
@@ -87,16 +88,13 @@ func TestCloneDoesNotChangeTheOriginal(t *testing.T) {
 	pass(c, 5000)
 	before := s.Now()
 	pass(s, 4000)
-	if before != ms(2000) {
-		t.Errorf("it was moved to %v", before)
-	}
-	same(t, "original", want, s)
-	if s.Config().Clients != 5 || len(s.Scenario().Steps) != len(want.Scenario().Steps) {
-		t.Error("the clone's actions stand in the original's journal")
-	}
+	expect.Equal(t, "the original's time after the clone ran", before, ms(2000))
+	wantSameRun(t, "original", want, s)
+	expect.Equal(t, "the original's clients", s.Config().Clients, 5)
+	expect.Equal(t, "steps in the original's journal", len(s.Scenario().Steps), len(want.Scenario().Steps))
 }
 
-func TestAnyChoiceLeadsOnFromAClone(t *testing.T) {
+func TestSameChoicesGiveClonesTheSameState(t *testing.T) {
 	s := open(t, config(func(c *script.Config) { c.Servers, c.Clients = 3, 1 }), cluster.Options{})
 	pass(s, 400)
 	// The same choices lead to the same state, even if one clone is inspected in between.
@@ -106,17 +104,15 @@ func TestAnyChoiceLeadsOnFromAClone(t *testing.T) {
 		b.AppendState(nil)
 		cb := b.Choices(nil)
 		if len(ca) == 0 || len(ca) != len(cb) {
-			t.Fatalf("%d choices and %d", len(ca), len(cb))
+			t.Fatalf("the clones have %d and %d choices, want the same number above 0", len(ca), len(cb))
 		}
 		a.Take(ca[len(ca)/2])
 		b.Take(cb[len(cb)/2])
-		same(t, "by choice", a, b)
+		wantSameRun(t, "by choice", a, b)
 	}
-	if a.Now() != s.Now() {
-		t.Error("choices move no time")
-	}
+	expect.Equal(t, "time after 200 choices", a.Now(), s.Now())
 	if got := a.Judge().Violations(); len(got) != 0 {
-		t.Errorf("%v", got)
+		t.Errorf("got the violations %v, want none", got)
 	}
 }
 
@@ -128,45 +124,46 @@ func TestClonesShareRecordsAndNotes(t *testing.T) {
 	before, _ := cluster.Copied(s.World)
 	c := s.Clone()
 	if records, notes := cluster.Copied(c.World); records+notes != 0 {
-		t.Errorf("a clone copied %d records and %d notes", records, notes)
+		t.Errorf("a clone copied %d records and %d notes, want none", records, notes)
 	}
 	c.Step()
 	if records, _ := cluster.Copied(c.World); records >= 256 {
-		t.Errorf("the first event of a clone copied %d records", records)
+		t.Errorf("the first event of a clone copied %d records, want fewer than 256", records)
 	}
 	pass(s, 10_000)
 	if after, _ := cluster.Copied(s.World); after != before {
-		t.Errorf("a world with a clone copied %d of its records", after-before)
+		t.Errorf("a world with a clone copied %d of its records, want none", after-before)
 	}
 	if _, ok := c.Trace(c.Events() - 1<<13); !ok {
 		t.Error("a clone lacks old records")
 	}
 }
 
-func TestAWorldThatKeepsItsLastEventsGoesOnAlike(t *testing.T) {
-	s := open(t, rough(2), cluster.Options{Narrate: true})
+func TestKeepLastDropsOnlyOldRecordsAndNotes(t *testing.T) {
+	s := open(t, faultyConfig(2), cluster.Options{Narrate: true})
 	pass(s, 3000)
 	all, next := s.Notes(0)
 	c := s.Clone()
 	c.KeepLast(100)
 	first := c.Events() - 99
 	if _, ok := c.Trace(first); !ok {
-		t.Errorf("event %d of %d is lost", first, c.Events())
+		t.Errorf("KeepLast(100) dropped event %d of %d", first, c.Events())
 	}
 	if _, ok := c.Trace(first - 1); ok {
-		t.Errorf("event %d of %d is kept", first-1, c.Events())
+		t.Errorf("KeepLast(100) kept event %d of %d", first-1, c.Events())
 	}
 	kept, nextKept := c.Notes(0)
 	want := slices.DeleteFunc(slices.Clone(all), func(n cluster.Note) bool { return n.ID < first })
-	if !slices.Equal(kept, want) || len(want) == 0 || nextKept != next {
-		t.Errorf("%d notes are kept up to %d, want %d up to %d", len(kept), nextKept, len(want), next)
+	expect.DeepEqual(t, "kept notes", kept, want)
+	if len(want) == 0 {
+		t.Error("notes of the last 100 events: got 0, want at least 1")
 	}
+	expect.Equal(t, "number of the next note", nextKept, next)
 	pass(s, 6000)
 	pass(c, 6000)
-	same(t, "a clone with little history", s, c)
+	wantSameRun(t, "a clone with little history", s, c)
 	told, end := s.Notes(next)
 	again, endAgain := c.Notes(next)
-	if !slices.Equal(told, again) || end != endAgain {
-		t.Errorf("it tells %d notes up to %d, want %d up to %d", len(again), endAgain, len(told), end)
-	}
+	expect.DeepEqual(t, "the clone's later notes", again, told)
+	expect.Equal(t, "the clone's final number of notes", endAgain, end)
 }

@@ -3,11 +3,11 @@ package cluster_test
 import (
 	"fmt"
 	"math/rand/v2"
-	"reflect"
 	"strings"
 	"testing"
 	"time"
 
+	"raftarium/internal/testutil/expect"
 	"raftarium/internal/testutil/slow"
 	"raftarium/netsim"
 	"raftarium/netsim/cluster"
@@ -33,8 +33,8 @@ func toEnd(s *cluster.Session) *cluster.Session {
 	return s
 }
 
-// meets plays a scenario, whose expectations must all be checked and hold.
-func meets(t *testing.T, lines string) *cluster.Session {
+// playAndCheck plays a scenario, whose expectations must all be checked and hold.
+func playAndCheck(t *testing.T, lines string) *cluster.Session {
 	t.Helper()
 	s := toEnd(openText(t, lines))
 	for _, e := range s.Expectations() {
@@ -49,7 +49,7 @@ func meets(t *testing.T, lines string) *cluster.Session {
 }
 
 func TestFactsFollowTheRun(t *testing.T) {
-	s := meets(t, staged+`
+	s := playAndCheck(t, staged+`
 at 0s expect leaders 0
 at 0s expect s1 log empty
 at 0s expect value x ""
@@ -83,14 +83,14 @@ at 300ms expect not violation "log matching"`)
 }
 
 func TestALogIncludesItsSnapshot(t *testing.T) {
-	s := meets(t, staged+"snapshot 100\nat 0s timeout s1\nat 1s fire 5\nat 2s fire 5\nat 3s expect s2 log"+strings.Repeat(" 1", 11))
+	s := playAndCheck(t, staged+"snapshot 100\nat 0s timeout s1\nat 1s fire 5\nat 2s fire 5\nat 3s expect s2 log"+strings.Repeat(" 1", 11))
 	if _, compacted := s.OnDisk(2, 1); !compacted {
 		t.Error("S2 has no snapshot")
 	}
 }
 
-func TestAValueIsThatOfTheServiceEvenIfItIsWrong(t *testing.T) {
-	meets(t, staged+`without session-table
+func TestValueFactReportsTheServicesValueEvenIfWrong(t *testing.T) {
+	playAndCheck(t, staged+`without session-table
 at 0s timeout s1
 at 1s cut s1 -> c1
 at 1s append c1 x b
@@ -105,7 +105,7 @@ func TestTheLanguageKnowsEveryProperty(t *testing.T) {
 	for _, p := range check.Properties() {
 		a, err := script.ParseAction(fmt.Sprintf("expect violation %q", p))
 		if err != nil || a.(script.Expect).Fact.Property != string(p) {
-			t.Errorf("%s: got %v, %v", p, a, err)
+			t.Errorf("parsing `expect violation %q`: got %v and the error %v, want that property", p, a, err)
 		}
 	}
 }
@@ -124,31 +124,38 @@ at 1s ask "Who?" "S1" "secret" | right "No server" "secret"`
 	for !s.Triggering() && s.Step() {
 	}
 	won, at, copied := s.Events(), s.Now(), s.Checkpoint()
-	whole := meets(t, lines)
+	whole := playAndCheck(t, lines)
 	saved := whole.Scenario()
 	for name, run := range map[string]*cluster.Session{"steps": s, "checkpoint": copied, "journal": open(t, saved.Config, cluster.Options{}, saved.Steps...)} {
-		if toEnd(run).Digest() != whole.Digest() || !reflect.DeepEqual(run.Stops(), whole.Stops()) {
-			t.Errorf("%s: the run differs", name)
-		}
+		expect.Equal(t, fmt.Sprintf("continuing from the %s: digest", name), toEnd(run).Digest(), whole.Digest())
+		expect.DeepEqual(t, fmt.Sprintf("continuing from the %s: stops", name), run.Stops(), whole.Stops())
 	}
 	for i, tr := range whole.Triggers()[:4] {
-		if tr.At != at || tr.Event != won+netsim.EventID(i+1) || (tr.Err != nil) != (i == 2) {
-			t.Errorf("S1 wins in event %d, and trigger %d is %+v", won, i, tr)
+		expect.Equal(t, fmt.Sprintf("trigger %d: time", i), tr.At, at)
+		expect.Equal(t, fmt.Sprintf("trigger %d: event", i), tr.Event, won+netsim.EventID(i+1))
+		if (tr.Err != nil) != (i == 2) {
+			t.Errorf("trigger %d: got the error %v, want one only for trigger 2, the second crash", i, tr.Err)
 		}
 	}
-	if stops := whole.Stops(); len(stops) != 2 || stops[0] != (cluster.Stop{Event: won + 4, At: at, Text: "gone", Triggered: true}) || stops[1].Ask == nil || stops[1].Triggered {
-		t.Errorf("stops: %+v", stops)
+	stops := whole.Stops()
+	if len(stops) != 2 {
+		t.Fatalf("got %d stops, want 2: %+v", len(stops), stops)
 	}
-	if got := fmt.Sprint(whole.Waiting()); got != "[when s2 leads note secret]" {
-		t.Errorf("waiting: %s", got)
+	expect.Equal(t, "the first stop", stops[0], cluster.Stop{Event: won + 4, At: at, Text: "gone", Triggered: true})
+	if stops[1].Ask == nil {
+		t.Error("the second stop has no question, want one")
 	}
-	if got := text(whole, 0); strings.Contains(got, "secret") || !strings.Contains(got, "`crash s1` is skipped") {
-		t.Error(got)
+	expect.Equal(t, "the second stop is triggered", stops[1].Triggered, false)
+	expect.Equal(t, "waiting triggers", fmt.Sprint(whole.Waiting()), "[when s2 leads note secret]")
+	got := text(whole, 0)
+	if strings.Contains(got, "secret") {
+		t.Errorf("the narration reveals \"secret\":\n%s", got)
 	}
+	expect.Contains(t, "narration", got, "`crash s1` is skipped")
 }
 
 func TestViaSendsOneRequest(t *testing.T) {
-	s := meets(t, staged+`
+	s := playAndCheck(t, staged+`
 at 0s timeout s2
 at 100ms append c1 x a via s2
 at 120ms expect not c1 waits
@@ -163,12 +170,16 @@ at 600ms heal
 at 1s expect value x ab
 at 1s expect s1 log 1 1 1`)
 	var view cluster.View
-	if s.View(&view); !view.Clients[0].GaveUp || view.Clients[1].GaveUp {
-		t.Errorf("clients: %+v", view.Clients[:2])
+	s.View(&view)
+	expect.Equal(t, "C1 gave up", view.Clients[0].GaveUp, true)
+	expect.Equal(t, "C2 gave up", view.Clients[1].GaveUp, false)
+	st, v := s.Stats(), s.Final()
+	expect.Equal(t, "retries", st.Retries, 0)
+	expect.Equal(t, "finished Appends", st.Appends, 1)
+	if !v.OK() {
+		t.Errorf("got the verdict %+v, want OK", v)
 	}
-	if st, v := s.Stats(), s.Final(); st.Retries != 0 || st.Appends != 1 || !v.OK() || strings.Count(text(s, 0), "C1 asks") != 3 {
-		t.Errorf("%+v, %+v\n%s", st, v, text(s, 0))
-	}
+	expect.Equal(t, "requests in the narration", strings.Count(text(s, 0), "C1 asks"), 3)
 }
 
 // A late request of an abandoned operation may reach the log after later operations.
@@ -184,19 +195,22 @@ func TestViaNeverMakesACorrectClusterLookWrong(t *testing.T) {
 		}
 		do(t, s, "reorder 0%")
 		s.AdvanceTo(ms(16000))
-		if list := s.Judge().Violations(); len(list) > 0 || s.Judge().Quick().Linearizable != check.Yes || s.Busy(1) || s.Busy(2) {
-			t.Fatalf("seed %d: %+v, busy: %v %v", seed, s.Judge().Quick(), s.Busy(1), s.Busy(2))
+		if list := s.Judge().Violations(); len(list) > 0 {
+			t.Fatalf("seed %d: got the violations %+v, want none", seed, list)
 		}
+		expect.Equal(t, fmt.Sprintf("seed %d: linearizable", seed), s.Judge().Quick().Linearizable, check.Yes)
+		expect.Equal(t, fmt.Sprintf("seed %d: C1 is busy", seed), s.Busy(1), false)
+		expect.Equal(t, fmt.Sprintf("seed %d: C2 is busy", seed), s.Busy(2), false)
 	}
 }
 
 func TestViaDoesNotCallARefusalATimeout(t *testing.T) {
-	s := meets(t, staged+`sessions 4
+	s := playAndCheck(t, staged+`sessions 4
 without give-up-expired
 at 0s timeout s1
 at 100ms put c1 x a
 at 200ms expire c1
 at 300ms put c1 x b via s1
 at 350ms expect not c1 waits`)
-	tells(t, s, "S1 has refused the request, and C1 does not retry: put x b has no result")
+	wantNotes(t, s, "S1 has refused the request, and C1 does not retry: put x b has no result")
 }

@@ -3,6 +3,7 @@ package cluster_test
 import (
 	"testing"
 
+	"raftarium/internal/testutil/expect"
 	"raftarium/netsim/cluster"
 	"raftarium/netsim/cluster/script"
 	"raftarium/raft"
@@ -16,9 +17,12 @@ func TestZeroSettingsGiveAnIdleClusterThatKeepsResults(t *testing.T) {
 	}
 	do(t, s, "get c1 x")
 	pass(s, 10_000)
-	if done := s.TakeCompleted(); len(done) != 100 || string(done[99].Result.Value) != "a" || s.Stats().Gets != 1 {
-		t.Errorf("after %d Gets, the results are %v", s.Stats().Gets, done)
+	done := s.TakeCompleted()
+	if len(done) != 100 {
+		t.Fatalf("got %d kept results, want 100: %+v", len(done), done)
 	}
+	expect.Equal(t, "the last result", string(done[99].Result.Value), "a")
+	expect.Equal(t, "Gets", s.Stats().Gets, 1)
 }
 
 // thrifty wraps our node and reuses the slices of its status, as the contract allows. Each call
@@ -52,7 +56,7 @@ func TestAWorldKeepsAConfigurationOfItsOwn(t *testing.T) {
 	pass(s, 400)
 	do(t, s, "promote s6")
 	pass(s, 700)
-	belongs(t, s, "s1 s2 s3 s4 s5 s6")
+	wantMembers(t, s, "s1 s2 s3 s4 s5 s6")
 	do(t, s, "crash all")
 	clone := s.Clone()
 	for _, m := range nodes {
@@ -61,8 +65,6 @@ func TestAWorldKeepsAConfigurationOfItsOwn(t *testing.T) {
 		}
 	}
 	for _, world := range []*cluster.Session{s, clone} {
-		if got := of(world); got != "s1 s2 s3 s4 s5 s6" {
-			t.Errorf("with all servers down, %s belong to the cluster", got)
-		}
+		expect.Equal(t, "members with all servers down", membersOf(world), "s1 s2 s3 s4 s5 s6")
 	}
 }

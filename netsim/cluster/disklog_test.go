@@ -5,6 +5,7 @@ import (
 	"slices"
 	"testing"
 
+	"raftarium/internal/testutil/expect"
 	"raftarium/internal/testutil/slow"
 	"raftarium/raft"
 )
@@ -62,12 +63,18 @@ func TestDiskLogsAreIndependent(t *testing.T) {
 			}
 			for i := range logs {
 				all := logs[i].all()
-				if !slices.EqualFunc(all, models[i], equal) || logs[i].len() != len(models[i]) || cap(all) != len(all) {
-					t.Fatalf("seed %d: log %d is not what was written to it", seed, i)
+				if !slices.EqualFunc(all, models[i], equal) {
+					t.Fatalf("seed %d, log %d: got the entries %v, want %v", seed, i, all, models[i])
+				}
+				if logs[i].len() != len(models[i]) {
+					t.Fatalf("seed %d, log %d: len(): got %v, want %v", seed, i, logs[i].len(), len(models[i]))
+				}
+				if cap(all) != len(all) {
+					t.Fatalf("seed %d, log %d: capacity of all(): got %v, want %v", seed, i, cap(all), len(all))
 				}
 				if n := len(models[i]); n > 0 {
 					if at := rng.IntN(n); !equal(*logs[i].at(at), models[i][at]) {
-						t.Fatalf("seed %d: log %d has another entry at %d", seed, i, at)
+						t.Fatalf("seed %d, log %d: at(%d) = %v, want %v", seed, i, at, *logs[i].at(at), models[i][at])
 					}
 				}
 			}
@@ -86,12 +93,11 @@ func TestDisksShareEqualRecords(t *testing.T) {
 	}
 	for k := range logs {
 		if !slices.Equal(logs[k].chunks, logs[0].chunks) {
-			t.Errorf("disk %d has chunks of its own", k)
+			t.Errorf("disk %d has chunks of its own, want those of disk 0", k)
 		}
 	}
 	logs[1].truncate(10)
 	logs[1].append(sh, []raft.Entry{{Term: 2, Index: 11}})
-	if logs[1].at(10).Term != 2 || logs[0].at(10).Term != 1 {
-		t.Errorf("what one disk writes anew the other one has: terms %d and %d", logs[1].at(10).Term, logs[0].at(10).Term)
-	}
+	expect.Equal(t, "term of entry 11 on the disk that replaced it", logs[1].at(10).Term, 2)
+	expect.Equal(t, "term of entry 11 on another disk", logs[0].at(10).Term, 1)
 }

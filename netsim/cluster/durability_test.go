@@ -1,10 +1,10 @@
 package cluster_test
 
 import (
-	"slices"
 	"testing"
 	"time"
 
+	"raftarium/internal/testutil/expect"
 	"raftarium/netsim"
 	"raftarium/netsim/cluster"
 	"raftarium/netsim/cluster/script"
@@ -60,26 +60,20 @@ func TestAnEffectLeavesWhenItsSaveIsDurable(t *testing.T) {
 	logs := map[raft.ID]*seen{}
 	s := openCode(t, writer(1, logs), config(slowDisk), cluster.Options{})
 	pass(s, 5)
-	if got := logs[2].got; !slices.Equal(got, []raft.Term{100}) || !slices.Equal(logs[1].saved, []raft.SaveSeq{1}) {
-		t.Errorf("after 5 ms S2 has %v, S1 knows of %v", got, logs[1].saved)
-	}
+	expect.DeepEqual(t, "terms received by S2 after 5 ms", logs[2].got, []raft.Term{100})
+	expect.DeepEqual(t, "saves confirmed to S1 after 5 ms", logs[1].saved, []raft.SaveSeq{1})
 	pass(s, 6)
-	if got := logs[2].got; !slices.Equal(got, []raft.Term{100, 1}) {
-		t.Errorf("after 6 ms S2 has %v", got)
-	}
+	expect.DeepEqual(t, "terms received by S2 after 6 ms", logs[2].got, []raft.Term{100, 1})
 }
 
-func TestWritesOfOneDiskGoTogether(t *testing.T) {
+func TestQueuedSavesShareOneWrite(t *testing.T) {
 	logs := map[raft.ID]*seen{}
 	s := openCode(t, writer(3, logs), config(slowDisk), cluster.Options{})
 	pass(s, 9)
-	if !slices.Equal(logs[1].saved, []raft.SaveSeq{1}) {
-		t.Errorf("after 9 ms S1 knows of %v", logs[1].saved)
-	}
+	expect.DeepEqual(t, "saves confirmed to S1 after 9 ms", logs[1].saved, []raft.SaveSeq{1})
 	pass(s, 11)
-	if !slices.Equal(logs[1].saved, []raft.SaveSeq{1, 3}) || !slices.Equal(logs[2].got, []raft.Term{100, 1, 2, 3}) {
-		t.Errorf("after 11 ms S1 knows of %v, S2 has %v", logs[1].saved, logs[2].got)
-	}
+	expect.DeepEqual(t, "saves confirmed to S1 after 11 ms", logs[1].saved, []raft.SaveSeq{1, 3})
+	expect.DeepEqual(t, "terms received by S2 after 11 ms", logs[2].got, []raft.Term{100, 1, 2, 3})
 }
 
 func TestCrashLosesPendingSavesAndTheirEffects(t *testing.T) {
@@ -88,24 +82,19 @@ func TestCrashLosesPendingSavesAndTheirEffects(t *testing.T) {
 	pass(s, 7) // one of three saves is durable
 	do(t, s, "crash s1")
 	pass(s, 30)
-	if got := logs[2].got; !slices.Equal(got, []raft.Term{100, 1}) {
-		t.Errorf("S2 has %v", got)
-	}
+	expect.DeepEqual(t, "terms received by S2 after the crash", logs[2].got, []raft.Term{100, 1})
 	do(t, s, "restart s1")
 	pass(s, 31)
 	st := logs[1].starts[1]
-	if st.State.Term != 1 || len(st.Log) != 1 {
-		t.Errorf("it comes back with term %d and %d entries", st.State.Term, len(st.Log))
-	}
+	expect.Equal(t, "S1's term at the restart", st.State.Term, 1)
+	expect.Equal(t, "S1's entries at the restart", len(st.Log), 1)
 	// After a restart, saves are numbered from 1 again, and no earlier save is pending.
 	pass(s, 60)
-	if got := logs[2].got; !slices.Equal(got, []raft.Term{100, 1, 100, 1, 2, 3}) {
-		t.Errorf("in the end S2 has %v", got)
-	}
+	expect.DeepEqual(t, "terms received by S2 after the restart", logs[2].got, []raft.Term{100, 1, 100, 1, 2, 3})
 	var v cluster.View
-	if s.View(&v); v.Servers[0].Failed != "" || v.Servers[0].Durable != 3 {
-		t.Errorf("%+v", v.Servers[0])
-	}
+	s.View(&v)
+	expect.Equal(t, "S1's failure", v.Servers[0].Failed, "")
+	expect.Equal(t, "S1's durable index", v.Servers[0].Durable, 3)
 }
 
 func TestPausedServerLearnsOfSavesOnResume(t *testing.T) {
@@ -114,32 +103,27 @@ func TestPausedServerLearnsOfSavesOnResume(t *testing.T) {
 	pass(s, 1)
 	do(t, s, "pause s1")
 	pass(s, 20)
-	if len(logs[1].saved) != 0 || !slices.Equal(logs[2].got, []raft.Term{100}) {
-		t.Errorf("paused, it knows of %v and S2 has %v", logs[1].saved, logs[2].got)
-	}
+	expect.Equal(t, "saves confirmed to the paused S1", len(logs[1].saved), 0)
+	expect.DeepEqual(t, "terms received by S2 during the pause", logs[2].got, []raft.Term{100})
 	other := s.Clone()
 	do(t, s, "resume s1")
 	pass(s, 21)
-	if !slices.Equal(logs[1].saved, []raft.SaveSeq{3}) || !slices.Equal(logs[2].got, []raft.Term{100, 1, 2, 3}) {
-		t.Errorf("resumed, it knows of %v and S2 has %v", logs[1].saved, logs[2].got)
-	}
+	expect.DeepEqual(t, "saves confirmed to the resumed S1", logs[1].saved, []raft.SaveSeq{3})
+	expect.DeepEqual(t, "terms received by S2 after the pause", logs[2].got, []raft.Term{100, 1, 2, 3})
 	// If it crashes instead, it restarts with all completed writes.
 	do(t, other, "crash s1", "restart s1")
-	if st := logs[1].starts[1]; st.State.Term != 3 || len(st.Log) != 3 {
-		t.Errorf("it comes back with term %d and %d entries", st.State.Term, len(st.Log))
-	}
+	st := logs[1].starts[1]
+	expect.Equal(t, "S1's term at the restart", st.State.Term, 3)
+	expect.Equal(t, "S1's entries at the restart", len(st.Log), 3)
 	var v cluster.View
-	if other.View(&v); v.Servers[0].Paused {
-		t.Error("a crash ends a pause")
-	}
+	other.View(&v)
+	expect.Equal(t, "S1 is paused after a crash and restart", v.Servers[0].Paused, false)
 }
 
-func TestMessagesOfAnEarlierLifeStillArrive(t *testing.T) {
+func TestMessagesSentBeforeACrashStillArrive(t *testing.T) {
 	logs := map[raft.ID]*seen{}
 	s := openCode(t, writer(1, logs), config(slowDisk), cluster.Options{})
 	do(t, s, "crash s1", "crash s2", "restart s2")
 	pass(s, 1)
-	if got := logs[2].got; !slices.Equal(got, []raft.Term{100}) {
-		t.Errorf("S2 has %v", got)
-	}
+	expect.DeepEqual(t, "terms received by S2", logs[2].got, []raft.Term{100})
 }

@@ -5,6 +5,7 @@ import (
 	"testing"
 	"time"
 
+	"raftarium/internal/testutil/expect"
 	"raftarium/netsim"
 	"raftarium/netsim/cluster"
 	"raftarium/netsim/cluster/check"
@@ -20,13 +21,13 @@ func registered(t *testing.T) *cluster.Session {
 	}), cluster.Options{Narrate: true})
 	do(t, s, "timeout s1")
 	pass(s, 300)
-	leads(t, s, 1, 1)
+	wantLeader(t, s, 1, 1)
 	return s
 }
 
 // The reply to an Append is lost, and the session expires. The client reports an unknown outcome
 // and does not retry.
-func TestASessionThatIsEndedLeavesTheOperationOpen(t *testing.T) {
+func TestExpiredSessionLeavesTheOutcomeUnknown(t *testing.T) {
 	s := registered(t)
 	do(t, s, "append c1 x a")
 	pass(s, 400)
@@ -34,18 +35,18 @@ func TestASessionThatIsEndedLeavesTheOperationOpen(t *testing.T) {
 	pass(s, 450)
 	do(t, s, "expire c1")
 	pass(s, 500)
-	tells(t, s, "S1 is asked to propose the end of session 2, which belongs to C1", "Entry 5 ends session 2 of C1")
+	wantNotes(t, s, "S1 is asked to propose the end of session 2, which belongs to C1", "Entry 5 ends session 2 of C1")
 	do(t, s, "heal")
 	pass(s, 2000)
 	var v cluster.View
 	s.View(&v)
 	c := &v.Clients[0]
-	if !c.Last.Expired || c.Busy || v.Stats.Expired != 1 {
-		t.Errorf("c1 is %+v, want it told that %v has expired", c, c.LastOp)
-	}
+	expect.Equal(t, "C1's last operation expired", c.Last.Expired, true)
+	expect.Equal(t, "C1 is busy", c.Busy, false)
+	expect.Equal(t, "expired operations", v.Stats.Expired, 1)
 	for i := range v.Servers {
 		if k := v.Servers[i].KV.Sessions; len(k) != 0 {
-			t.Errorf("S%d keeps the sessions %+v", i+1, k)
+			t.Errorf("S%d keeps the sessions %+v, want none", i+1, k)
 		}
 	}
 	do(t, s, "get c1 x")
@@ -55,12 +56,12 @@ func TestASessionThatIsEndedLeavesTheOperationOpen(t *testing.T) {
 		t.Errorf("x is %q, want each Append in it once", got)
 	}
 	if verdict := s.Final(); !verdict.OK() || verdict.Linearizable != check.Yes {
-		t.Errorf("verdict %+v", verdict)
+		t.Errorf("verdict %+v, want OK and linearizable", verdict)
 	}
 }
 
 // A clone that is made while a session expires continues identically, and so does a replay.
-func TestTheEndOfASessionIsReplayed(t *testing.T) {
+func TestExpireIsClonedAndJournaled(t *testing.T) {
 	s := registered(t)
 	do(t, s, "put c1 x a")
 	pass(s, 400)
@@ -68,24 +69,23 @@ func TestTheEndOfASessionIsReplayed(t *testing.T) {
 	copied := s.Clone()
 	pass(s, 1000)
 	pass(copied, 1000)
-	if a, b := s.Digest(), copied.Digest(); a != b {
-		t.Errorf("the copy goes another way: %x and %x", a, b)
-	}
+	expect.Equal(t, "the clone's digest", copied.Digest(), s.Digest())
 	var text strings.Builder
-	if _, err := s.Scenario().WriteTo(&text); err != nil || !strings.Contains(text.String(), "expire c1") {
-		t.Errorf("the journal is\n%s(%v)", text.String(), err)
+	if _, err := s.Scenario().WriteTo(&text); err != nil {
+		t.Fatal(err)
 	}
+	expect.Contains(t, "journal", text.String(), "expire c1")
 }
 
-func TestASessionThatIsNotThereIsNotEnded(t *testing.T) {
+func TestExpireNeedsASessionAndARunningLeader(t *testing.T) {
 	s := registered(t)
-	refuses(t, s, "expire c1", "c1 has no session at the leader s1")
-	refuses(t, s, "expire c3", "c1 to c2")
+	wantRefusal(t, s, "expire c1", "c1 has no session at the leader s1")
+	wantRefusal(t, s, "expire c3", "c1 to c2")
 	do(t, s, "put c1 x a")
 	pass(s, 400)
 	do(t, s, "pause s1")
-	refuses(t, s, "expire c1", "paused")
+	wantRefusal(t, s, "expire c1", "paused")
 	do(t, s, "crash all")
-	refuses(t, s, "expire c1", "no leader")
-	refuses(t, led(t), "expire c1", "sessions registered")
+	wantRefusal(t, s, "expire c1", "no leader")
+	wantRefusal(t, led(t), "expire c1", "sessions registered")
 }

@@ -6,6 +6,7 @@ import (
 	"testing"
 	"time"
 
+	"raftarium/internal/testutil/expect"
 	"raftarium/internal/testutil/slow"
 	"raftarium/netsim"
 	"raftarium/netsim/cluster"
@@ -49,24 +50,23 @@ func floods(t *testing.T, held bool) {
 	}
 	verdict := s.Final()
 	if len(verdict.Violations) != 2 {
-		t.Fatalf("two nodes flood the network, but the judge says %+v", verdict.Violations)
+		t.Fatalf("got the violations %+v, want one for each of the two flooding nodes", verdict.Violations)
 	}
 	for i, v := range verdict.Violations {
-		if v.Property != check.Contract || !strings.Contains(v.Text, "flooded the network") {
-			t.Errorf("violation %d: %+v", i, v)
-		}
+		expect.Equal(t, fmt.Sprintf("violation %d: property", i), v.Property, check.Contract)
+		expect.Contains(t, fmt.Sprintf("violation %d: text", i), v.Text, "flooded the network")
 		if want := fmt.Sprintf("in flight are TimeoutNow to S%d", 3-v.Server); !strings.HasSuffix(v.Text, want) {
 			t.Errorf("violation %d: got %q, want %q", i, v.Text, want)
 		}
 	}
 	if s.Events() > 3_000_000 {
-		t.Errorf("that took %d events", s.Events())
+		t.Errorf("events until the nodes were stopped: got %v, want at most %v", s.Events(), 3_000_000)
 	}
 }
 
-// TestALoadOfTheWorldIsNotANodesFault combines high latency, short timeouts and duplication. Any
+// TestHighLatencyIsNotBlamedAsAFlood combines high latency, short timeouts and duplication. Any
 // Raft then has many messages in flight.
-func TestALoadOfTheWorldIsNotANodesFault(t *testing.T) {
+func TestHighLatencyIsNotBlamedAsAFlood(t *testing.T) {
 	slow.Test(t, "runs until it reaches a limit")
 	s := open(t, config(func(cfg *script.Config) {
 		cfg.Servers, cfg.Clients, cfg.For = 25, 3, 250*time.Millisecond
@@ -77,10 +77,10 @@ func TestALoadOfTheWorldIsNotANodesFault(t *testing.T) {
 	for !s.AdvanceTo(netsim.Time(250 * time.Millisecond)) {
 	}
 	if n := s.Stats().Messages; n < 1<<17+1000 {
-		t.Errorf("only %d messages are under way", n)
+		t.Errorf("messages sent: got %v, want at least %v", n, 1<<17+1000)
 	}
 	if v := s.Final(); !v.Safety || len(v.Violations) > 0 {
-		t.Errorf("it is accused of %+v", v.Violations)
+		t.Errorf("got the violations %+v, want none", v.Violations)
 	}
 }
 
@@ -106,9 +106,11 @@ func TestAFullNetworkLosesMessages(t *testing.T) {
 	for !s.AdvanceTo(netsim.Time(time.Second)) {
 	}
 	if lost := s.Stats().Lost; lost < 900_000 {
-		t.Errorf("%d messages were lost", lost)
+		t.Errorf("lost messages: got %v, want at least %v", lost, 900_000)
 	}
-	if v := s.Final(); len(v.Violations) > 0 || v.Progress != check.Unknown {
-		t.Errorf("%+v", v)
+	v := s.Final()
+	if len(v.Violations) > 0 {
+		t.Errorf("got the violations %+v, want none", v.Violations)
 	}
+	expect.Equal(t, "progress", v.Progress, check.Unknown)
 }

@@ -6,6 +6,7 @@ import (
 	"testing"
 	"time"
 
+	"raftarium/internal/testutil/expect"
 	"raftarium/kv"
 	"raftarium/netsim/cluster"
 	"raftarium/netsim/cluster/check"
@@ -53,26 +54,26 @@ func TestAServerThatBreaksTheContractIsStopped(t *testing.T) {
 		"a message that is nil": {onTimer(func(out *raft.Effects) {
 			out.Sends = append(out.Sends, raft.Send{To: 2, Msg: (*raft.RequestVote)(nil)})
 		}), "panic: runtime error"},
-		"a message to itself":     {onStart(func(id raft.ID, out *raft.Effects) { out.SendRequestVote(id, 0, raft.RequestVote{}) }), "sent RequestVote to s"},
-		"a message to nobody":     {onTimer(func(out *raft.Effects) { out.SendRequestVote(0, 0, raft.RequestVote{}) }), "sent RequestVote to nobody, which is not"},
-		"a message to a stranger": {onTimer(func(out *raft.Effects) { out.SendRequestVote(99, 0, raft.RequestVote{}) }), "sent RequestVote to s99"},
-		"a wrong save number":     {save(raft.Save{Seq: 3}), "gave a save the number 3, but the next number must be 1"},
-		"a gap":                   {save(raft.Save{Seq: 1, From: 5, Entries: []raft.Entry{{Index: 5}}}), "saved entries from index 5 on, but its log ends at 0"},
-		"entries from nowhere":    {save(raft.Save{Seq: 1, Entries: []raft.Entry{{Index: 1}}}), "with Save.From set to 0"},
-		"an entry out of place":   {save(raft.Save{Seq: 1, From: 1, Entries: []raft.Entry{{Index: 2}}}), "saved an entry with Index 2 at position 1 in its log"},
-		"a save never asked for":  {onStart(func(_ raft.ID, out *raft.Effects) { out.SendRequestVote(2, 9, raft.RequestVote{}) }), "waited for save 9, which it never asked for"},
-		"an apply for no save":    {onStart(func(_ raft.ID, out *raft.Effects) { out.Applies = append(out.Applies, raft.Apply{After: 9}) }), "waited for save 9"},
-		"an answer for no save":   {onStart(func(_ raft.ID, out *raft.Effects) { out.Answers = append(out.Answers, raft.Answer{After: 9}) }), "waited for save 9"},
-		"a negative timer":        {timer(-time.Second, time.Second), `set the timer "timer 7" to -1s..1s`},
-		"a timer run backwards":   {timer(2*time.Second, time.Second), "to 2s..1s"},
-		"a timer of no time":      {timer(0, 0), "to 0s..0s"},
+		"a message to itself":        {onStart(func(id raft.ID, out *raft.Effects) { out.SendRequestVote(id, 0, raft.RequestVote{}) }), "sent RequestVote to s"},
+		"a message to nobody":        {onTimer(func(out *raft.Effects) { out.SendRequestVote(0, 0, raft.RequestVote{}) }), "sent RequestVote to nobody, which is not"},
+		"a message to a stranger":    {onTimer(func(out *raft.Effects) { out.SendRequestVote(99, 0, raft.RequestVote{}) }), "sent RequestVote to s99"},
+		"a wrong save number":        {save(raft.Save{Seq: 3}), "gave a save the number 3, but the next number must be 1"},
+		"a gap":                      {save(raft.Save{Seq: 1, From: 5, Entries: []raft.Entry{{Index: 5}}}), "saved entries from index 5 on, but its log ends at 0"},
+		"entries without Save.From":  {save(raft.Save{Seq: 1, Entries: []raft.Entry{{Index: 1}}}), "with Save.From set to 0"},
+		"an entry out of place":      {save(raft.Save{Seq: 1, From: 1, Entries: []raft.Entry{{Index: 2}}}), "saved an entry with Index 2 at position 1 in its log"},
+		"a save never asked for":     {onStart(func(_ raft.ID, out *raft.Effects) { out.SendRequestVote(2, 9, raft.RequestVote{}) }), "waited for save 9, which it never asked for"},
+		"an apply for no save":       {onStart(func(_ raft.ID, out *raft.Effects) { out.Applies = append(out.Applies, raft.Apply{After: 9}) }), "waited for save 9"},
+		"an answer for no save":      {onStart(func(_ raft.ID, out *raft.Effects) { out.Answers = append(out.Answers, raft.Answer{After: 9}) }), "waited for save 9"},
+		"a negative timer":           {timer(-time.Second, time.Second), `set the timer "timer 7" to -1s..1s`},
+		"a timer with Min above Max": {timer(2*time.Second, time.Second), "to 2s..1s"},
+		"a timer of zero length":     {timer(0, 0), "to 0s..0s"},
 		"replies to nobody": {oddServers(func(ev kv.ServerEvent, out *kv.ServerEffects) {
 			if _, ok := ev.(*kv.Applied); ok {
 				out.Reply(kv.Reply{Client: 99})
 			}
 		}), "answered a client that does not exist"},
 		// A number that does not fit into an int of 32 bits.
-		"replies to nobody by far": {oddServers(func(ev kv.ServerEvent, out *kv.ServerEffects) {
+		"replies to a client beyond 32 bits": {oddServers(func(ev kv.ServerEvent, out *kv.ServerEffects) {
 			if _, ok := ev.(*kv.Applied); ok {
 				out.Reply(kv.Reply{Client: 1<<31 + 5})
 			}
@@ -95,7 +96,7 @@ func TestAServerThatBreaksTheContractIsStopped(t *testing.T) {
 	} {
 		s := openCode(t, c.code, config(nil), cluster.Options{Narrate: true, VerifyMessages: true})
 		pass(s, 2000)
-		if got := broken(s, check.Contract); !strings.Contains(got, c.want) {
+		if got := violationsOf(s, check.Contract); !strings.Contains(got, c.want) {
 			t.Errorf("%s: the violations are %q, want %q", name, got, c.want)
 		}
 		var v cluster.View
@@ -126,12 +127,14 @@ func TestTheOthersGoOnWithoutAServerThatPanics(t *testing.T) {
 	s := openCode(t, code, config(nil), cluster.Options{})
 	pass(s, 5000)
 	v := s.Final()
-	if len(v.Violations) != 1 || v.Violations[0].Server != 2 || v.Progress != check.Yes {
-		t.Errorf("verdict %+v", v)
+	if len(v.Violations) != 1 {
+		t.Fatalf("got %d violations, want 1: %+v", len(v.Violations), v.Violations)
 	}
+	expect.Equal(t, "blamed server", v.Violations[0].Server, 2)
+	expect.Equal(t, "progress", v.Progress, check.Yes)
 }
 
-func TestNoProgressIsAskedOfAClusterWhoseServersWereStopped(t *testing.T) {
+func TestStoppedMajorityCausesNoProgressViolation(t *testing.T) {
 	code := spoilt(func(id raft.ID, ev raft.Event, _ *raft.Effects) {
 		if _, ok := ev.(*raft.Deliver); ok && id <= 3 {
 			panic("ouch")
@@ -139,12 +142,10 @@ func TestNoProgressIsAskedOfAClusterWhoseServersWereStopped(t *testing.T) {
 	})
 	s := openCode(t, code, config(nil), cluster.Options{})
 	pass(s, 8000)
-	if got := broken(s, check.Progress); got != "" {
-		t.Error(got)
-	}
+	expect.Equal(t, "progress violations", violationsOf(s, check.Progress), "")
 }
 
-func TestNothingOfAStoppedServerReachesItsNextLife(t *testing.T) {
+func TestStoppedServerRestartsWithoutItsPendingEffects(t *testing.T) {
 	// The service panics while it applies entries after a completed save.
 	panics := 0
 	code := oddServers(func(ev kv.ServerEvent, _ *kv.ServerEffects) {
@@ -158,9 +159,12 @@ func TestNothingOfAStoppedServerReachesItsNextLife(t *testing.T) {
 	do(t, s, "restart s1")
 	pass(s, 6000)
 	v := s.Final()
-	if panics != 1 || len(v.Violations) != 1 || v.Violations[0].Property != check.Contract || v.Linearizable != check.Yes {
-		t.Errorf("%d panics, verdict %+v", panics, v)
+	expect.Equal(t, "panics", panics, 1)
+	if len(v.Violations) != 1 {
+		t.Fatalf("got %d violations, want 1: %+v", len(v.Violations), v.Violations)
 	}
+	expect.Equal(t, "violated property", v.Violations[0].Property, check.Contract)
+	expect.Equal(t, "linearizable", v.Linearizable, check.Yes)
 }
 
 func TestReleasedEffectStopsAServerOnce(t *testing.T) {
@@ -179,17 +183,16 @@ func TestReleasedEffectStopsAServerOnce(t *testing.T) {
 	}).Server.New
 	s := openCode(t, code, config(func(c *script.Config) { c.Servers = 1 }), cluster.Options{})
 	pass(s, 100)
-	if got := broken(s, check.Contract); got != "S1: answered a client that does not exist" {
-		t.Errorf("%q", got)
-	}
+	expect.Equal(t, "contract violations", violationsOf(s, check.Contract), "S1: answered a client that does not exist")
 }
 
-func TestATimerForEverIsNoHarm(t *testing.T) {
+func TestEndlessTimerIsNoViolation(t *testing.T) {
 	s := openCode(t, timer(math.MaxInt64, math.MaxInt64), config(nil), cluster.Options{})
 	pass(s, 2000)
-	if v := s.Final(); !v.OK() || s.Now() != ms(2000) {
-		t.Errorf("%v: %+v", s.Now(), v)
+	if v := s.Final(); !v.OK() {
+		t.Errorf("got the verdict %+v, want OK", v)
 	}
+	expect.Equal(t, "time", s.Now(), ms(2000))
 }
 
 func TestAClientThatBreaksTheContractIsStopped(t *testing.T) {
@@ -217,36 +220,34 @@ func TestAClientThatBreaksTheContractIsStopped(t *testing.T) {
 				panic("ouch")
 			}
 		}), "panic: ouch"},
-		"no machine":          {none, "panic: runtime error: invalid memory address"},
-		"a negative timer":    {on(func(out *kv.ClientEffects) { out.Timers = append(out.Timers, kv.ClientTimer{Min: -1, Max: 1e9}) }), "to -1ns..1s"},
-		"a timer of no time":  {on(func(out *kv.ClientEffects) { out.Timers = append(out.Timers, kv.ClientTimer{}) }), "to 0s..0s"},
-		"done without asking": {on(func(out *kv.ClientEffects) { out.Done = append(out.Done, kv.Result{Seq: 1}) }), "endless loop: it finished 1000 operations"},
-		"done twice":          {on(func(out *kv.ClientEffects) { out.Done = append(out.Done, kv.Result{Seq: 1}, kv.Result{Seq: 1}) }), "finished an operation that was not outstanding"},
+		"no machine":             {none, "panic: runtime error: invalid memory address"},
+		"a negative timer":       {on(func(out *kv.ClientEffects) { out.Timers = append(out.Timers, kv.ClientTimer{Min: -1, Max: 1e9}) }), "to -1ns..1s"},
+		"a timer of zero length": {on(func(out *kv.ClientEffects) { out.Timers = append(out.Timers, kv.ClientTimer{}) }), "to 0s..0s"},
+		"done without asking":    {on(func(out *kv.ClientEffects) { out.Done = append(out.Done, kv.Result{Seq: 1}) }), "endless loop: it finished 1000 operations"},
+		"done twice":             {on(func(out *kv.ClientEffects) { out.Done = append(out.Done, kv.Result{Seq: 1}, kv.Result{Seq: 1}) }), "finished an operation that was not outstanding"},
 	} {
 		s := openCode(t, c.code, config(nil), cluster.Options{Narrate: true})
 		pass(s, 2000)
-		if got := broken(s, check.Contract); !strings.Contains(got, c.want) {
+		if got := violationsOf(s, check.Contract); !strings.Contains(got, c.want) {
 			t.Errorf("%s: the violations are %q, want %q", name, got, c.want)
 		}
 		var v cluster.View
 		if s.View(&v); len(v.Clients) == 0 || !strings.Contains(v.Clients[0].Failed, c.want) {
-			t.Errorf("%s: the client is shown as %+v", name, v.Clients)
+			t.Errorf("%s: the client is shown as %+v, want the failure %q", name, v.Clients, c.want)
 		}
 		if _, err := s.Do("append c1 x 1"); err == nil || !strings.Contains(err.Error(), "c1 was stopped: ") {
-			t.Errorf("%s: told to go on, it says %v", name, err)
+			t.Errorf("%s: a further Append gets the error %v, want \"c1 was stopped\"", name, err)
 		}
 		if text, err := s.Do("fire 2 x"); err != nil || text != "0 clients append to x at once" {
-			t.Errorf("%s: fire says %q, %v", name, text, err)
+			t.Errorf("%s: fire says %q, %v; want \"0 clients append to x at once\"", name, text, err)
 		}
 		before := s.Stats().Events
 		pass(s.Clone(), 2500)
 		pass(s, 2500)
 		if s.Final(); s.Stats().Events == before {
-			t.Errorf("%s: the servers do not go on", name)
+			t.Errorf("%s: no event happens after the clients stopped, want the servers to continue", name)
 		}
-		if got := broken(s, check.Progress); got != "" {
-			t.Errorf("%s: %s", name, got)
-		}
+		expect.Equal(t, name+": progress violations", violationsOf(s, check.Progress), "")
 	}
 }
 
@@ -284,13 +285,13 @@ func TestAPanicOutsideStepDoesNotEndTheProgram(t *testing.T) {
 		pass(s, 500)
 		s.AppendState(nil)
 		c := s.Clone()
-		if got := broken(c, check.Contract); (method == "Clone") != strings.Contains(got, "panic in Clone: no copies") {
-			t.Errorf("%s: the clone says %q", method, got)
+		if got := violationsOf(c, check.Contract); (method == "Clone") != strings.Contains(got, "panic in Clone: no copies") {
+			t.Errorf("with a panic in %s, the clone has the violations %q, want one exactly for a panic in Clone", method, got)
 		}
 		pass(c, 600)
 		pass(s, 600)
 		if v := s.Final(); !v.OK() {
-			t.Errorf("%s: the original suffers: %+v", method, v)
+			t.Errorf("with a panic in %s, the original's verdict is %+v, want OK", method, v)
 		}
 	}
 	code := ours()
@@ -299,10 +300,9 @@ func TestAPanicOutsideStepDoesNotEndTheProgram(t *testing.T) {
 	s := openCode(t, code, config(nil), cluster.Options{})
 	pass(s, 500)
 	var v cluster.View
-	if s.View(&v); v.Servers[0].Failed != "panic in Inspect: no comment" {
-		t.Errorf("the view says %q", v.Servers[0].Failed)
-	}
-	if verdict := s.Final(); verdict.OK() || !strings.Contains(broken(s, check.Contract), "panic in Inspect: no comment") {
-		t.Errorf("verdict %+v", verdict)
-	}
+	s.View(&v)
+	expect.Equal(t, "S1's failure in the view", v.Servers[0].Failed, "panic in Inspect: no comment")
+	verdict := s.Final()
+	expect.Equal(t, "the verdict is OK after a panic in Inspect", verdict.OK(), false)
+	expect.Contains(t, "contract violations", violationsOf(s, check.Contract), "panic in Inspect: no comment")
 }

@@ -46,7 +46,7 @@ func TestTheSampleOfEachFormatRuns(t *testing.T) {
 			t.Fatal(err)
 		}
 		if want := fmt.Sprintf("format%d-", sc.Format()); !strings.HasPrefix(filepath.Base(file), want) {
-			t.Errorf("%s needs format %d", file, sc.Format())
+			t.Errorf("%s needs format %d, want the format in its name", file, sc.Format())
 		}
 
 		s, err := cluster.Open(ours(), sc, cluster.Options{})

@@ -3,7 +3,7 @@ package cluster_test
 import "testing"
 
 func TestFactsAboutResultsWritesAndTerms(t *testing.T) {
-	meets(t, `servers 3
+	playAndCheck(t, `servers 3
 clients 2
 election 1h..2h
 without leader-noop pre-vote leader-stickiness check-quorum session-table

@@ -7,6 +7,7 @@ import (
 	"testing"
 	"time"
 
+	"raftarium/internal/testutil/expect"
 	"raftarium/internal/testutil/slow"
 	"raftarium/internal/words"
 	"raftarium/netsim"
@@ -16,7 +17,7 @@ import (
 	"raftarium/raft"
 )
 
-func TestATornDiskHoldsWholeRecordsOfTheWriteOnly(t *testing.T) {
+func TestTornWriteKeepsOnlyWholeRecords(t *testing.T) {
 	// S1 requests four saves. The disk writes the first alone and the others together. A crash
 	// tears the second write.
 	got := map[int]int{}
@@ -29,22 +30,23 @@ func TestATornDiskHoldsWholeRecordsOfTheWriteOnly(t *testing.T) {
 		do(t, s, "tear s1")
 		// No message depends on the torn write, whichever part of it is on disk.
 		if pass(s, 30); !slices.Equal(logs[2].got, []raft.Term{100, 1}) {
-			t.Fatalf("seed %d: S2 received the terms %v", seed, logs[2].got)
+			t.Fatalf("seed %d: S2 received the terms %v, want [100 1]", seed, logs[2].got)
 		}
 		do(t, s, "restart s1")
 		start := logs[1].starts[1]
 		n := len(start.Log)
 		got[n]++
-		if n < 1 || n > 4 || start.State.Term != raft.Term(n) {
-			t.Fatalf("seed %d: S1 starts with %d entries in term %d", seed, n, start.State.Term)
+		if n < 1 || n > 4 {
+			t.Fatalf("seed %d: S1 restarts with %d entries, want 1 to 4", seed, n)
+		}
+		if start.State.Term != raft.Term(n) {
+			t.Fatalf("seed %d: S1's term at the restart: got %v, want %v", seed, start.State.Term, raft.Term(n))
 		}
 		want := fmt.Sprintf("S1's last disk write is torn: of 3 records, %s intact, and the next is dropped because its checksum is wrong", words.Plural(n-1, "is", "are"))
 		if n == 4 {
 			want = "S1's disk completed its write, but S1 crashed before the confirmation"
 		}
-		if text, _ := told(s, 0); !strings.Contains(text, want) || !strings.Contains(text, "S1 crashes during a write") {
-			t.Fatalf("seed %d: nothing is told of %q in\n%s", seed, want, text)
-		}
+		expect.Contains(t, fmt.Sprintf("seed %d: narration", seed), text(s, 0), want, "S1 crashes during a write")
 	}
 	for n := 1; n <= 4; n++ {
 		if got[n] == 0 {
@@ -58,21 +60,17 @@ func TestATearOfAnIdleDiskIsACrash(t *testing.T) {
 	s := openCode(t, writer(1, logs), config(slowDisk), cluster.Options{Narrate: true})
 	pass(s, 20)
 	do(t, s, "tear s1")
-	if text, _ := told(s, 0); !strings.Contains(text, "S1's disk was not writing, so nothing is torn") {
-		t.Error(text)
-	}
-	refuses(t, s, "tear s1", "s1 is already down")
+	expect.Contains(t, "narration", text(s, 0), "S1's disk was not writing, so nothing is torn")
+	wantRefusal(t, s, "tear s1", "s1 is already down")
 	do(t, s, "restart s1")
-	if n := len(logs[1].starts[1].Log); n != 1 {
-		t.Errorf("its disk has %d entries", n)
-	}
+	expect.Equal(t, "S1's entries at the restart", len(logs[1].starts[1].Log), 1)
 }
 
-// refuses checks that an action is refused and why.
-func refuses(t *testing.T, s *cluster.Session, line, why string) {
+// wantRefusal checks that an action is refused and why.
+func wantRefusal(t *testing.T, s *cluster.Session, line, why string) {
 	t.Helper()
 	if _, err := s.Do(line); err == nil || !strings.Contains(err.Error(), why) {
-		t.Errorf("%s: %v, want %q", line, err, why)
+		t.Errorf("action %q: got the error %v, want one containing %q", line, err, why)
 	}
 }
 
@@ -81,21 +79,17 @@ func TestFullDiskHoldsDependentEffects(t *testing.T) {
 	s := openCode(t, writer(2, logs), config(slowDisk), cluster.Options{Narrate: true})
 	pass(s, 1)
 	do(t, s, "fill s1")
-	refuses(t, s, "fill s1", "s1 already has a full disk")
+	wantRefusal(t, s, "fill s1", "s1 already has a full disk")
 	pass(s, 500)
-	if n := len(logs[1].saved); n != 1 {
-		t.Errorf("the write under way and %d more were written", n-1)
-	}
+	expect.Equal(t, "writes finished while the disk is full", len(logs[1].saved), 1)
 	c := s.Clone()
 	for _, s := range []*cluster.Session{c, s} {
 		do(t, s, "free all")
-		refuses(t, s, "free s1", "s1 does not have a full disk")
+		wantRefusal(t, s, "free s1", "s1 does not have a full disk")
 	}
 	before := len(logs[1].saved)
 	pass(s, 510)
-	if len(logs[1].saved) != before+1 {
-		t.Error("with room again nothing is written")
-	}
+	expect.Equal(t, "writes finished after the disk was freed", len(logs[1].saved), before+1)
 }
 
 func TestProgressIsDueOnlyWithDisksAndClocksThatAllowIt(t *testing.T) {
@@ -130,7 +124,7 @@ func TestProgressIsDueOnlyWithDisksAndClocksThatAllowIt(t *testing.T) {
 	do(t, s, "partition s1 | s2 s3 c1 c2 c3 c4 c5")
 	pass(s, 5000)
 	if v := s.Final(); v.Progress != check.Yes {
-		t.Errorf("cut in two, progress is %s: %+v", v.Progress, v.Violations)
+		t.Errorf("with S1 cut off, progress is %s with the violations %+v, want yes", v.Progress, v.Violations)
 	}
 }
 
@@ -143,7 +137,7 @@ func TestDiskAndClockFaultsAreSafeAndHeal(t *testing.T) {
 			})
 			s, v := run(t, cfg)
 			if !v.OK() || v.Progress != check.Yes {
-				t.Errorf("%s, seed %d: %+v", family, seed, v)
+				t.Errorf("%s, seed %d: got the verdict %+v, want OK with progress", family, seed, v)
 			}
 			for _, st := range s.Scenario().Steps {
 				verbs[st.Action.Verb()]++
@@ -151,7 +145,7 @@ func TestDiskAndClockFaultsAreSafeAndHeal(t *testing.T) {
 		}
 		for _, verb := range map[script.Fault][]string{script.FaultDisk: {"tear", "fill", "free", "disk"}, script.FaultClock: {"clock"}}[family] {
 			if verbs[verb] == 0 {
-				t.Errorf("%s: nothing is done to %s: %v", family, verb, verbs)
+				t.Errorf("faults %s: want a %q action, got only %v", family, verb, verbs)
 			}
 		}
 	}
@@ -170,16 +164,20 @@ func TestASlowDiskSlowsItsServerAlone(t *testing.T) {
 	do(t, s, "disk leader 30ms")
 	// A leader need not wait for its own disk (dissertation, 10.2.1).
 	if n := second(3000); n < usual*9/10 {
-		t.Errorf("%d entries in a second with a slow leader, %d before", n, usual)
+		t.Errorf("commits per second with a slow leader's disk: got %v, want at least %v", n, usual*9/10)
 	}
 	do(t, s, "disk all 30ms")
 	slow := second(4000)
 	do(t, s, "disk 200us")
-	if n := second(5000); slow == 0 || slow > usual/2 || n < usual*9/10 {
-		t.Errorf("%d entries in a second with slow disks, %d before, %d afterwards", slow, usual, n)
+	n := second(5000)
+	if slow == 0 || slow > usual/2 {
+		t.Errorf("got %d commits per second with slow disks, want 1 to %d", slow, usual/2)
+	}
+	if n < usual*9/10 {
+		t.Errorf("commits per second after the disks recovered: got %v, want at least %v", n, usual*9/10)
 	}
 	if v := s.Final(); !v.OK() {
-		t.Errorf("%+v", v.Violations)
+		t.Errorf("got the violations %+v, want none", v.Violations)
 	}
 }
 
@@ -201,7 +199,7 @@ func TestDigestCoversDisks(t *testing.T) {
 	}
 }
 
-func TestADigestTellsWhatIsWrong(t *testing.T) {
+func TestDigestCoversViolations(t *testing.T) {
 	s := open(t, config(nil), cluster.Options{})
 	s.Advance(100 * time.Millisecond)
 	before := s.Digest()

@@ -3,11 +3,11 @@ package cluster_test
 import (
 	"bytes"
 	"fmt"
-	"slices"
 	"strings"
 	"testing"
 	"time"
 
+	"raftarium/internal/testutil/expect"
 	"raftarium/internal/testutil/slow"
 	"raftarium/netsim"
 	"raftarium/netsim/cluster"
@@ -24,26 +24,26 @@ func replay(t testing.TB, s *cluster.Session) *cluster.Session {
 	text := file.String()
 	sc, err := script.Parse(&file, "journal")
 	if err != nil {
-		t.Fatalf("%v in\n%s", err, text)
+		t.Fatalf("the journal doesn't parse: %v in\n%s", err, text)
 	}
 	again, err := cluster.Open(ours(), sc, cluster.Options{})
 	if err != nil {
-		t.Fatalf("%v in\n%s", err, text)
+		t.Fatalf("the journal doesn't open: %v in\n%s", err, text)
 	}
 	for !again.AdvanceTo(s.Now()) {
 	}
 	return again
 }
 
-func same(t testing.TB, what string, a, b *cluster.Session) {
+func wantSameRun(t testing.TB, what string, a, b *cluster.Session) {
 	t.Helper()
-	if a.Digest() != b.Digest() || a.Events() != b.Events() || a.Now() != b.Now() || !bytes.Equal(a.AppendState(nil), b.AppendState(nil)) {
-		t.Errorf("%s: event %d at %v, digest %x; want event %d at %v, digest %x",
-			what, b.Events(), b.Now(), b.Digest(), a.Events(), a.Now(), a.Digest())
-	}
+	expect.Equal(t, what+": digest", b.Digest(), a.Digest())
+	expect.Equal(t, what+": events", b.Events(), a.Events())
+	expect.Equal(t, what+": time", b.Now(), a.Now())
+	expect.Equal(t, what+": the states are equal", bytes.Equal(a.AppendState(nil), b.AppendState(nil)), true)
 }
 
-func TestAJournalMakesTheRunAgain(t *testing.T) {
+func TestJournalReplaysTheRun(t *testing.T) {
 	lines := []string{
 		"crash leader", "pause s1", "append c1 x hello", "partition s1 s2 | s3 s4 s5", "resume all", "timeout all", "restart all",
 		"fire 3 k", "pause s3 s4", "loss 20%", "cut c1 s1", "resume all", "heal", "clients 7", "append c7 x last", "clients 2",
@@ -78,9 +78,9 @@ func TestAJournalMakesTheRunAgain(t *testing.T) {
 		}
 		pass(s, 9500)
 		again := replay(t, s)
-		same(t, fmt.Sprint("seed ", seed), s, again)
+		wantSameRun(t, fmt.Sprint("seed ", seed), s, again)
 		if len(again.Skipped()) != 0 {
-			t.Errorf("seed %d: skipped %v", seed, again.Skipped())
+			t.Errorf("seed %d: the replay skipped %v, want nothing skipped", seed, again.Skipped())
 		}
 		// The journal of the replay is the same journal.
 		if a, b := s.Scenario(), again.Scenario(); len(a.Steps) != len(b.Steps) {
@@ -106,7 +106,7 @@ func TestAJournalKnowsTheOrderWithinAnInstant(t *testing.T) {
 		s.Advance(time.Duration(after) * 100 * time.Microsecond)
 		do(t, s, "resume s2", "timeout all", "append c2 x b")
 		pass(s, 1000)
-		same(t, fmt.Sprint("after ", after), s, replay(t, s))
+		wantSameRun(t, fmt.Sprintf("replay with a pause of %d events", after), s, replay(t, s))
 	}
 }
 
@@ -118,13 +118,12 @@ func TestARunThatIsHealedFromLossReplays(t *testing.T) {
 	pass(s, 10_000)
 	do(t, s, "append c1 x after")
 	pass(s, 10_500)
-	same(t, "the whole", s, replay(t, s))
+	wantSameRun(t, "replay", s, replay(t, s))
 	// A journal that was saved before the final heal still heals at the scheduled time.
 	pass(early, 10_500)
 	var v cluster.View
-	if early.View(&v); v.Network.Loss != 0 {
-		t.Error("the loss goes on")
-	}
+	early.View(&v)
+	expect.Equal(t, "loss at the end of a run that was saved early", v.Network.Loss, 0)
 }
 
 // A run that is saved early lists its pending steps, and its configuration schedules the same
@@ -140,10 +139,10 @@ func TestPendingStepsOfASavedRunHappenOnce(t *testing.T) {
 	}
 	pass(s, 10_000)
 	pass(again, 10_000)
-	same(t, "the whole", s, again)
+	wantSameRun(t, "replay", s, again)
 }
 
-func TestAFinderOfViolationsStopsAndGoesOnWithoutHarm(t *testing.T) {
+func TestRunThatStopsAtViolationsReplays(t *testing.T) {
 	cfg := config(func(c *script.Config) {
 		c.Without = []string{"majority-to-commit", "majority-to-win"}
 		c.Faults = []script.Fault{script.FaultPartition}
@@ -155,12 +154,12 @@ func TestAFinderOfViolationsStopsAndGoesOnWithoutHarm(t *testing.T) {
 		do(t, s, "note stopped")
 	}
 	if stops == 0 {
-		t.Fatal("nothing was found")
+		t.Fatal("the run has no violation, want at least one")
 	}
-	same(t, "after stops", s, replay(t, s))
+	wantSameRun(t, "after stops", s, replay(t, s))
 }
 
-func TestAStepThatIsOutOfPlaceDoesNotTurnTimeBack(t *testing.T) {
+func TestWrongEventNumberDoesNotMoveAStep(t *testing.T) {
 	// In the journal of another run, the event numbers do not match the times.
 	for _, event := range []netsim.EventID{5, 1 << 40} {
 		var last netsim.Time
@@ -178,9 +177,9 @@ func TestAStepThatIsOutOfPlaceDoesNotTurnTimeBack(t *testing.T) {
 		pass(s, 1500)
 		j := s.Scenario().Steps
 		if len(j) != 1 || j[0].At != ms(700) {
-			t.Errorf("event %d: %+v", event, j)
+			t.Errorf("with the event number %d: got the journal %+v, want one step at 700ms", event, j)
 		}
-		same(t, "the corrected journal", s, replay(t, s))
+		wantSameRun(t, "the corrected journal", s, replay(t, s))
 	}
 }
 
@@ -195,13 +194,11 @@ func TestStepsOfOneTimeKeepTheirOrder(t *testing.T) {
 	for i, st := range s.Scenario().Steps {
 		got = append(got, st.Action.String())
 		if st.At != steps[i].At || st.Event == 0 {
-			t.Errorf("step %d is written down as %v", i, st)
+			t.Errorf("step %d is written down as %v, want the time %v and an event number", i, st, steps[i].At)
 		}
 	}
-	if want := []string{"note 0", "note 1", "note 2", "note 3", "note 4"}; !slices.Equal(got, want) {
-		t.Errorf("%q", got)
-	}
-	same(t, "replayed", s, replay(t, s))
+	expect.DeepEqual(t, "journal", got, []string{"note 0", "note 1", "note 2", "note 3", "note 4"})
+	wantSameRun(t, "replayed", s, replay(t, s))
 }
 
 func TestInvalidStepIsSkippedAndReported(t *testing.T) {
@@ -210,9 +207,8 @@ func TestInvalidStepIsSkippedAndReported(t *testing.T) {
 		script.Step{At: ms(10), Action: script.Note{Text: "still here"}})
 	pass(s, 100)
 	if sk := s.Skipped(); len(sk) != 1 || !strings.Contains(sk[0].Err.Error(), "there is no leader") {
-		t.Errorf("skipped %+v", sk)
+		t.Errorf("skipped %+v, want only the crash, because there is no leader", sk)
 	}
-	if len(s.Scenario().Steps) != 1 || len(s.Ahead()) != 0 {
-		t.Errorf("done %v, ahead %v", s.Scenario().Steps, s.Ahead())
-	}
+	expect.Equal(t, "performed steps", len(s.Scenario().Steps), 1)
+	expect.Equal(t, "pending steps", len(s.Ahead()), 0)
 }

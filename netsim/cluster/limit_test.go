@@ -7,6 +7,7 @@ import (
 	"testing"
 	"time"
 
+	"raftarium/internal/testutil/expect"
 	"raftarium/internal/testutil/slow"
 	"raftarium/netsim/cluster"
 	"raftarium/netsim/cluster/script"
@@ -25,31 +26,33 @@ func TestARunEndsAtItsLimitOfMemory(t *testing.T) {
 		}
 		err := s.Full()
 		if err == nil || !strings.Contains(err.Error(), "memory limit of 8 MB") {
-			t.Fatalf("after %d s: %v", at, err)
+			t.Fatalf("after %d s: %v, want an error about the memory limit of 8 MB", at, err)
 		}
 		events := s.Events()
-		if pass(s, at*1000+5000); s.Events() != events || s.Step() {
-			t.Error("something happens after the end")
-		}
+		pass(s, at*1000+5000)
+		expect.Equal(t, "events 5 s after the limit", s.Events(), events)
+		expect.Equal(t, "Step succeeds after the limit", s.Step(), false)
 		if _, did := s.Do("crash s1"); did == nil || did.Error() != err.Error() {
-			t.Errorf("an action is answered with %v", did)
+			t.Errorf("an action is answered with %v, want %v", did, err)
 		}
 		notes, _ := s.Notes(0)
 		if !slices.ContainsFunc(notes, func(n cluster.Note) bool { return n.ID == s.Events() && n.Text == err.Error() }) {
-			t.Errorf("no note says so: %+v", notes[len(notes)-1])
+			t.Errorf("no note reports the memory limit; the last is %+v", notes[len(notes)-1])
 		}
-		if c := s.Clone(); c.Full() == nil || c.Digest() != s.Digest() {
-			t.Error("a clone goes on")
+		c := s.Clone()
+		if c.Full() == nil {
+			t.Error("the clone isn't full, want it stopped too")
 		}
+		expect.Equal(t, "the clone's digest", c.Digest(), s.Digest())
 		ends = append(ends, s.Digest())
 	}
 	if ends[0] != ends[1] {
-		t.Errorf("two runs end at different places: %x", ends)
+		t.Errorf("two runs end with the digests %x, want the same", ends)
 	}
 }
 
 // The estimate is close to the measured heap size for all kinds of runs.
-func TestTheEstimateOfMemoryIsNearTheTruth(t *testing.T) {
+func TestMemoryEstimateIsNearTheHeapSize(t *testing.T) {
 	slow.Test(t, "makes long runs")
 	for name, c := range map[string]struct {
 		change func(*script.Config)
@@ -75,7 +78,7 @@ func TestTheEstimateOfMemoryIsNearTheTruth(t *testing.T) {
 			const always = 4 << 20
 			took, size := heap()-before, cluster.Size(s.World)+always
 			if size < took*3/4 || size > 2*took {
-				t.Errorf("%d MB after %d entries, estimated as %d MB", took>>20, s.Stats().Committed, size>>20)
+				t.Errorf("%d MB after %d entries, estimated as %d MB, want 75%% to 200%% of the heap", took>>20, s.Stats().Committed, size>>20)
 			}
 			t.Logf("%d KB after %d entries, estimated as %d KB", took>>10, s.Stats().Committed, size>>10)
 			runtime.KeepAlive(s)

@@ -36,6 +36,6 @@ func TestInspectionHidesNoStateChange(t *testing.T) {
 		}
 	}
 	if !told {
-		t.Errorf("nobody tells that %v stepped down", l)
+		t.Errorf("no note says that %v steps down:\n%s", l, text(s, 0))
 	}
 }

@@ -7,6 +7,7 @@ import (
 	"testing"
 	"time"
 
+	"raftarium/internal/testutil/expect"
 	"raftarium/internal/testutil/slow"
 	"raftarium/netsim/cluster"
 	"raftarium/netsim/cluster/script"
@@ -21,7 +22,7 @@ func threeLedByS1(t *testing.T) *cluster.Session {
 	return s
 }
 
-func TestDemote(t *testing.T) {
+func TestDemoteMakesAVoterALearnerIfAQuorumRemains(t *testing.T) {
 	for _, c := range []struct {
 		lines, standings, sentence string
 		serves                     bool
@@ -46,17 +47,12 @@ func TestDemote(t *testing.T) {
 			}
 			before := s.Stats().Committed
 			s.Advance(3 * time.Second)
-			if got := onStage(s); got != c.standings {
-				t.Errorf("got %s, want %s", got, c.standings)
-			}
-			if !strings.Contains(text(s, 0), c.sentence) {
-				t.Errorf("the narration lacks %q", c.sentence)
-			}
-			if serves := s.Stats().Committed > before; serves != c.serves || len(s.Unfinished()) != c.unfinished {
-				t.Errorf("commits: %v, unfinished: %v", serves, s.Unfinished())
-			}
+			expect.Equal(t, "servers", onStage(s), c.standings)
+			expect.Contains(t, "narration", text(s, 0), c.sentence)
+			expect.Equal(t, "the cluster still commits", s.Stats().Committed > before, c.serves)
+			expect.Equal(t, "unfinished changes", len(s.Unfinished()), c.unfinished)
 			if v := s.Final(); !v.OK() {
-				t.Errorf("%+v", v.Violations)
+				t.Errorf("got the violations %+v, want none", v.Violations)
 			}
 		})
 	}
@@ -93,11 +89,11 @@ func TestTheJudgeAcceptsDemotionsDuringFaults(t *testing.T) {
 		}
 		s.Advance(4 * time.Second)
 		if v := s.Final(); !v.OK() {
-			t.Errorf("seed %d: %+v", seed, v.Violations)
+			t.Errorf("seed %d: got the violations %+v, want none", seed, v.Violations)
 		}
 		demoted += strings.Count(onStage(s), "learner")
 	}
 	if demoted < seeds {
-		t.Errorf("only %d servers were demoted", demoted)
+		t.Errorf("demoted servers: got %v, want at least %v", demoted, seeds)
 	}
 }

@@ -6,6 +6,7 @@ import (
 	"testing"
 	"time"
 
+	"raftarium/internal/testutil/expect"
 	"raftarium/netsim"
 	"raftarium/netsim/cluster"
 	"raftarium/netsim/cluster/check"
@@ -13,8 +14,8 @@ import (
 	"raftarium/raft"
 )
 
-// of returns the membership that the view shows.
-func of(s *cluster.Session) string {
+// membersOf returns the membership that the view shows.
+func membersOf(s *cluster.Session) string {
 	var v cluster.View
 	s.View(&v)
 	return v.Config.String()
@@ -31,15 +32,15 @@ func onStage(s *cluster.Session) string {
 	return strings.Join(words, ", ")
 }
 
-// belongs checks that the cluster has the given members.
-func belongs(t *testing.T, s *cluster.Session, want string) {
+// wantMembers checks that the cluster has the given members.
+func wantMembers(t *testing.T, s *cluster.Session, want string) {
 	t.Helper()
-	if got := of(s); got != want {
+	if got := membersOf(s); got != want {
 		text, _ := told(s, 0)
-		t.Fatalf("%s belong to the cluster, want %s:\n%s", got, want, text)
+		t.Fatalf("the members are %s, want %s:\n%s", got, want, text)
 	}
 	if v := s.Judge().Quick(); !v.OK() {
-		t.Fatalf("%+v", v.Violations)
+		t.Fatalf("got the violations %+v, want none", v.Violations)
 	}
 }
 
@@ -49,25 +50,27 @@ func TestAServerJoinsLearnsAndIsPromoted(t *testing.T) {
 	pass(s, 400)
 	do(t, s, "add s6")
 	if got := onStage(s); !strings.HasSuffix(got, ", s6 learner") {
-		t.Errorf("on stage: %s", got)
+		t.Errorf("got the servers %s, want s6 as a learner at the end", got)
 	}
 	pass(s, 600)
-	belongs(t, s, "s1 s2 s3 s4 s5 + s6")
+	wantMembers(t, s, "s1 s2 s3 s4 s5 + s6")
 	do(t, s, "promote s6")
 	pass(s, 900)
-	belongs(t, s, "s1 s2 s3 s4 s5 s6")
-	tells(t, s, "The operator adds S6 to the cluster",
+	wantMembers(t, s, "s1 s2 s3 s4 s5 s6")
+	wantNotes(t, s, "The operator adds S6 to the cluster",
 		"Adding S6 is in S1's log as entry 3",
 		"S1 uses the configuration of entry 3 from now on: S1, S2, S3, S4 and S5 are the voters, and S6 is a learner",
 		"Adding S6 is done: S1, S2, S3, S4 and S5 are the voters, and S6 is a learner", "The operator asks that S6 become a voter", "Promoting S6 is done: S1, S2, S3, S4, S5 and S6 are the voters")
 	var v cluster.View
 	s.View(&v)
-	if s6 := &v.Servers[5]; s6.Raft.Commit != v.Servers[0].Raft.Commit || len(s6.KV.Keys) != 1 || len(v.Changes) != 0 || !v.Settled {
-		t.Errorf("S6 has %+v, changes %+v", s6.KV, v.Changes)
-	}
+	s6 := &v.Servers[5]
+	expect.Equal(t, "S6's commit index", s6.Raft.Commit, v.Servers[0].Raft.Commit)
+	expect.Equal(t, "S6's keys", len(s6.KV.Keys), 1)
+	expect.Equal(t, "pending changes", len(v.Changes), 0)
+	expect.Equal(t, "the membership is settled", v.Settled, true)
 	do(t, s, "transfer s6")
 	pass(s, 1200)
-	leads(t, s, 6, 2)
+	wantLeader(t, s, 6, 2)
 }
 
 func TestThreeGrowToFiveByJointConsensus(t *testing.T) {
@@ -75,103 +78,91 @@ func TestThreeGrowToFiveByJointConsensus(t *testing.T) {
 	pass(s, 1000)
 	do(t, s, "add s4 s5", "promote s4 s5")
 	pass(s, 3000)
-	belongs(t, s, "s1 s2 s3 s4 s5")
+	wantMembers(t, s, "s1 s2 s3 s4 s5")
 	text, _ := told(s, 0)
-	if !strings.Contains(text, "majorities of the old voters (") {
-		t.Errorf("nothing was committed by two majorities:\n%s", text)
-	}
+	expect.Contains(t, "narration", text, "majorities of the old voters (")
 }
 
 func TestServersAreRemovedAndLeaveOnceTheyAreDown(t *testing.T) {
 	s := led(t)
 	do(t, s, "crash s2", "remove s2 s3")
 	pass(s, 1000)
-	belongs(t, s, "s1 s4 s5")
-	if got := onStage(s); got != "s1 voter, s3 outside, s4 voter, s5 voter" {
-		t.Errorf("on stage: %s", got)
-	}
-	tells(t, s, "S2 is down and belongs to no configuration, so it leaves the network")
+	wantMembers(t, s, "s1 s4 s5")
+	expect.Equal(t, "servers after the removal", onStage(s), "s1 voter, s3 outside, s4 voter, s5 voter")
+	wantNotes(t, s, "S2 is down and belongs to no configuration, so it leaves the network")
 	do(t, s, "crash s3")
-	if got := onStage(s); got != "s1 voter, s4 voter, s5 voter" {
-		t.Errorf("on stage: %s", got)
-	}
+	expect.Equal(t, "servers after S3 crashed", onStage(s), "s1 voter, s4 voter, s5 voter")
 	for line, want := range map[string]string{
 		"restart s6": `found "s6", but this run has s1 to s5`,
 		"crash s2":   `found "s2", but this run has s1, s4 and s5`,
 	} {
 		if _, err := s.Do(line); err == nil || err.Error() != want {
-			t.Errorf("%s: %v", line, err)
+			t.Errorf("%s: got the error %v, want %q", line, err, want)
 		}
 	}
 	do(t, s, "restart s3")
-	if got := onStage(s); got != "s1 voter, s3 outside, s4 voter, s5 voter" {
-		t.Errorf("on stage: %s", got)
-	}
+	expect.Equal(t, "servers after S3 restarted", onStage(s), "s1 voter, s3 outside, s4 voter, s5 voter")
 	do(t, s, "crash s3", "add s2")
 	pass(s, 1500)
-	belongs(t, s, "s1 s4 s5 + s2")
+	wantMembers(t, s, "s1 s4 s5 + s2")
 	var v cluster.View
 	s.View(&v)
-	if v.Servers[1].Durable != v.Servers[0].Durable {
-		t.Errorf("S2 came back with %d entries of %d", v.Servers[1].Durable, v.Servers[0].Durable)
-	}
+	expect.Equal(t, "S2's durable index after it was added again", v.Servers[1].Durable, v.Servers[0].Durable)
 }
 
 func TestARemovedLeaderStepsDownAndTheOthersGoOn(t *testing.T) {
 	s := led(t)
 	do(t, s, "load mixed 4", "remove leader")
 	pass(s, 3000)
-	belongs(t, s, "s2 s3 s4 s5")
+	wantMembers(t, s, "s2 s3 s4 s5")
 	var v cluster.View
 	s.View(&v)
-	if l := v.Leader(); l == nil || l.ID == 1 || v.Servers[0].Raft.Role == raft.Leader {
-		t.Errorf("S1 is %v, and %+v leads", v.Servers[0].Raft.Role, l)
+	if l := v.Leader(); l == nil || l.ID == 1 {
+		t.Errorf("the leader is %+v, want a server other than S1", l)
 	}
-	if v.Verdict.Progress != check.Yes {
-		t.Errorf("%+v", v.Verdict)
+	if v.Servers[0].Raft.Role == raft.Leader {
+		t.Error("S1 still leads after its removal, want it to step down")
 	}
+	expect.Equal(t, "progress", v.Verdict.Progress, check.Yes)
 }
 
-func TestAChangeThatTheLeaderCannotCommitIsAskedOfTheNext(t *testing.T) {
+func TestUncommittedChangeIsRetriedAtTheNextLeader(t *testing.T) {
 	s := led(t)
 	do(t, s, "partition s1 | s2 s3 s4 s5", "remove s5")
 	pass(s, 5000)
-	belongs(t, s, "s1 s2 s3 s4")
+	wantMembers(t, s, "s1 s2 s3 s4")
 	var v cluster.View
 	s.View(&v)
 	if v.Leader().ID == 1 {
-		t.Error("S1 leads still")
+		t.Error("S1 still leads after it was cut off, want another leader")
 	}
 	do(t, s, "heal")
 	pass(s, 6000)
-	if got := v.Servers[0].Raft.Config.String(); got != "s1 s2 s3 s4" {
-		t.Errorf("S1 uses %s", got)
-	}
-	belongs(t, s, "s1 s2 s3 s4")
+	s.View(&v)
+	expect.Equal(t, "S1's configuration after healing", v.Servers[0].Raft.Config.String(), "s1 s2 s3 s4")
+	wantMembers(t, s, "s1 s2 s3 s4")
 }
 
 func TestAChangeWaitsForALeaderAndIsGivenUpInTheEnd(t *testing.T) {
 	s := led(t)
 	do(t, s, "crash s1 s2 s3", "add s6")
 	pass(s, 5000)
-	tells(t, s, "Adding S6 waits for a leader")
+	wantNotes(t, s, "Adding S6 waits for a leader")
 	do(t, s, "restart all")
 	pass(s, 7000)
-	belongs(t, s, "s1 s2 s3 s4 s5 + s6")
+	wantMembers(t, s, "s1 s2 s3 s4 s5 + s6")
 	do(t, s, "crash s6", "append c1 x a", "promote s6")
 	pass(s, 20000)
-	belongs(t, s, "s1 s2 s3 s4 s5 s6") // it lacks one entry only
+	wantMembers(t, s, "s1 s2 s3 s4 s5 s6") // it lacks one entry only
 	do(t, s, "add s7", "crash s7")
 	pass(s, 21000)
 	do(t, s, "without learners-catch-up", "crash s2 s3 s4", "promote s7")
 	pass(s, 40000)
 	text, _ := told(s, 0)
-	if !strings.Contains(text, "Promoting S7 was abandoned after 10s") {
-		t.Error(text)
-	}
+	expect.Contains(t, "narration", text, "Promoting S7 was abandoned after 10s")
 	var v cluster.View
 	if s.View(&v); len(v.Changes) != 0 {
-		t.Errorf("%+v", v.Changes)
+		t.Errorf("got the pending changes %+v, want none", v.Changes)
 	}
 }
 
@@ -181,15 +172,15 @@ func TestChangeWithoutNoOpNamesTheMissingCommit(t *testing.T) {
 	pass(s, 3000)
 	do(t, s, "add s6")
 	pass(s, 4000)
-	tells(t, s, "has not committed an entry of its current term")
+	wantNotes(t, s, "has not committed an entry of its current term")
 }
 
-func TestLaterWishesTakeBackEarlierOnes(t *testing.T) {
+func TestRemoveCancelsAPendingAdd(t *testing.T) {
 	s := led(t)
 	do(t, s, "crash s1 s2 s3", "add s6 s7", "remove s6", "restart all")
 	pass(s, 2000)
-	if got := of(s); !strings.HasSuffix(got, "+ s7") {
-		t.Error(got)
+	if got := membersOf(s); !strings.HasSuffix(got, "+ s7") {
+		t.Errorf("the members are %s, want s7 as the only learner", got)
 	}
 }
 
@@ -203,7 +194,7 @@ func TestLaterRequestKeepsCompletedChanges(t *testing.T) {
 		t.Helper()
 		for at := int(s.Now() / netTime(time.Millisecond)); !strings.Contains(text(s, from), what); at++ {
 			if at == 9000 {
-				t.Fatalf("nobody tells that %q", what)
+				t.Fatalf("after 9 s, the narration still lacks %q", what)
 			}
 			pass(s, at)
 		}
@@ -216,9 +207,9 @@ func TestLaterRequestKeepsCompletedChanges(t *testing.T) {
 	do(t, s, "crash leader", "restart all", "remove s5")
 	pass(s, 10000)
 	if v := s.Judge().Violations(); len(v) > 0 {
-		t.Errorf("%v", v)
+		t.Errorf("got the violations %v, want none", v)
 	}
-	belongs(t, s, "s1 s2 s3 s4")
+	wantMembers(t, s, "s1 s2 s3 s4")
 }
 
 // text returns the narration, starting at a note.
@@ -227,7 +218,7 @@ func text(s *cluster.Session, from int) string {
 	return t
 }
 
-func TestChangesOfMembershipThatCannotBeAreRefused(t *testing.T) {
+func TestInvalidMembershipChangesAreRefused(t *testing.T) {
 	for _, c := range []struct{ before, line, want string }{
 		{"", "add s2", "s2 is already a voter"},
 		{"add s6|pass", "add s6", "s6 is already a learner: promote it"},
@@ -252,7 +243,7 @@ func TestChangesOfMembershipThatCannotBeAreRefused(t *testing.T) {
 		}
 	}
 	if text, err := led(t).Do("promote all"); text != "There is no learner" {
-		t.Error(text, err)
+		t.Errorf("promote all: got %q and the error %v, want \"There is no learner\"", text, err)
 	}
 }
 
@@ -273,11 +264,10 @@ func TestChangesOfMembershipReplay(t *testing.T) {
 	pass(s, 6000)
 	again := open(t, s.Scenario().Config, cluster.Options{}, s.Scenario().Steps...)
 	pass(again, 6000)
-	if s.Digest() != again.Digest() || len(again.Skipped()) > 0 {
-		t.Errorf("digest %x, again %x, skipped %v", s.Digest(), again.Digest(), again.Skipped())
-	}
+	expect.Equal(t, "the replay's digest", again.Digest(), s.Digest())
+	expect.Equal(t, "steps that the replay skipped", len(again.Skipped()), 0)
 	if string(s.AppendState(nil)) != string(again.AppendState(nil)) {
-		t.Error("the states differ")
+		t.Error("the replay's state differs from the original's")
 	}
 	for _, st := range s.Scenario().Steps[3:] {
 		clone.AdvanceTo(st.At)
@@ -289,37 +279,40 @@ func TestChangesOfMembershipReplay(t *testing.T) {
 		}
 	}
 	pass(clone, 6000)
-	if s.Digest() != clone.Digest() {
-		t.Errorf("digest %x, of the clone %x", s.Digest(), clone.Digest())
-	}
+	expect.Equal(t, "the clone's digest", clone.Digest(), s.Digest())
 	if v := s.Final(); !v.OK() {
-		t.Errorf("%+v", v.Violations)
+		t.Errorf("got the violations %+v, want none", v.Violations)
 	}
 }
 
 // The only remaining server commits in its term without sending messages. The removed leader of the
 // previous term need not have these entries.
-func TestALeaderWithoutFollowersFollowsOnARemovedOne(t *testing.T) {
+func TestSoleVoterSucceedsARemovedLeader(t *testing.T) {
 	cfg := script.DefaultConfig()
 	cfg.Servers, cfg.Clients, cfg.Seed = 2, 0, 1
 	cfg.Workload = script.NoWorkload
 	s := open(t, cfg, cluster.Options{Narrate: true})
 	do(t, s, "remove s2")
 	pass(s, 2000)
-	belongs(t, s, "s1")
+	wantMembers(t, s, "s1")
 	var v cluster.View
 	s.View(&v)
-	if l := v.Leader(); l == nil || l.ID != 1 || l.Raft.Commit < 3 {
-		t.Errorf("the leader is %+v", l)
+	l := v.Leader()
+	if l == nil {
+		t.Fatal("there is no leader, want S1")
+	}
+	expect.Equal(t, "leader", l.ID, 1)
+	if l.Raft.Commit < 3 {
+		t.Errorf("the leader's commit index: got %v, want at least 3", l.Raft.Commit)
 	}
 	if verdict := s.Final(); !verdict.OK() {
-		t.Errorf("%+v", verdict.Violations)
+		t.Errorf("got the violations %+v, want none", verdict.Violations)
 	}
 }
 
 // The removed server is the last one that sent messages as a leader. The remaining server sends
 // nothing, so only its status shows that it leads.
-func TestNothingIsDueOfALeaderThatWasRemoved(t *testing.T) {
+func TestRemovedLeaderCausesNoProgressViolation(t *testing.T) {
 	cfg := script.DefaultConfig()
 	cfg.Servers, cfg.Clients, cfg.Seed = 2, 0, 6
 	cfg.Latency, cfg.Workload = netsim.Exactly(time.Millisecond), script.NoWorkload
@@ -328,9 +321,9 @@ func TestNothingIsDueOfALeaderThatWasRemoved(t *testing.T) {
 	pass(s, 100)
 	do(t, s, "remove s1 joint")
 	pass(s, 5000)
-	belongs(t, s, "s2")
+	wantMembers(t, s, "s2")
 	if verdict := s.Final(); !verdict.OK() {
-		t.Errorf("%+v", verdict.Violations)
+		t.Errorf("got the violations %+v, want none", verdict.Violations)
 	}
 }
 
@@ -341,24 +334,22 @@ func TestAChangeThatCostsTheQuorumIsRefusedUnlessForced(t *testing.T) {
 	do(t, s, "crash s3")
 	pass(s, 1000)
 	do(t, s, "remove s2")
-	pass(s, 100)
+	pass(s, 1100)
 	text, _ := told(s, 0)
-	if want := "Removing S2 has to wait: S3 does not reply, and the new voters would be S1 and S3"; !strings.Contains(text, want) {
-		t.Errorf("the narration lacks %q:\n%s", want, text)
-	}
+	expect.Contains(t, "narration", text, "Removing S2 has to wait: S3 does not reply, and the new voters would be S1 and S3")
 	left := s.Unfinished()
-	if len(left) != 1 || left[0].Step.Action.Verb() != "remove" || !strings.Contains(left[0].Err.Error(), "S3 does not reply") {
-		t.Errorf("unfinished: %+v", left)
+	if len(left) != 1 {
+		t.Fatalf("got %d unfinished changes, want 1: %+v", len(left), left)
 	}
+	expect.Equal(t, "the unfinished action", left[0].Step.Action.Verb(), "remove")
+	expect.Contains(t, "its reason", left[0].Err.Error(), "S3 does not reply")
 	pass(s, 11_000)
 	if left = s.Unfinished(); len(left) != 1 || !strings.Contains(left[0].Err.Error(), "abandoned after 10s") {
-		t.Errorf("after 11 s, unfinished: %+v", left)
+		t.Errorf("after 11 s, unfinished: %+v, want one change that was abandoned after 10s", left)
 	}
 	do(t, s, "remove s2 force")
-	pass(s, 1000)
+	pass(s, 11_100)
 	var v cluster.View
 	s.View(&v)
-	if got := fmt.Sprint(v.Config.Voters); got != "[s1 s3]" {
-		t.Errorf("after the forced removal %s vote", got)
-	}
+	expect.Equal(t, "voters after the forced removal", fmt.Sprint(v.Config.Voters), "[s1 s3]")
 }

@@ -2,12 +2,12 @@ package cluster_test
 
 import (
 	"fmt"
-	"slices"
 	"strings"
 	"testing"
 	"time"
 	"unicode/utf8"
 
+	"raftarium/internal/testutil/expect"
 	"raftarium/netsim"
 	"raftarium/netsim/cluster"
 	"raftarium/netsim/cluster/check"
@@ -41,7 +41,7 @@ func TestNarrationDescribesEvents(t *testing.T) {
 		for _, w := range want {
 			i := strings.Index(text[at:], w)
 			if i < 0 {
-				t.Errorf("nothing is told of %q after the first %d bytes of\n%s", w, at, text)
+				t.Errorf("the narration lacks %q after the first %d bytes of\n%s", w, at, text)
 				return
 			}
 			at += i + len(w)
@@ -72,9 +72,7 @@ func TestOnlyDeliveredVotesCount(t *testing.T) {
 	s := open(t, config(func(c *script.Config) { c.Workload = script.NoWorkload }), cluster.Options{Narrate: true})
 	do(t, s, "cut s4 -> s3", "cut s5 -> s3", "timeout s3")
 	pass(s, 100)
-	if text, _ := told(s, 0); !strings.Contains(text, "S3 wins term 1 with votes from itself, S1 and S2\n") {
-		t.Error(text)
-	}
+	expect.Contains(t, "narration", text(s, 0), "S3 wins term 1 with votes from itself, S1 and S2\n")
 }
 
 func TestARefusedVoteSaysWhy(t *testing.T) {
@@ -86,9 +84,7 @@ func TestARefusedVoteSaysWhy(t *testing.T) {
 		t.Helper()
 		text, _ := told(s, 0)
 		for _, w := range want {
-			if !strings.Contains(text, w+"\n") {
-				t.Errorf("nothing is told of %q in\n%s", w, text)
-			}
+			expect.Contains(t, "narration", text, w+"\n")
 		}
 	}
 	t.Run("it voted for another", func(t *testing.T) {
@@ -135,11 +131,7 @@ func TestMultiwayPartitionIsNarrated(t *testing.T) {
 	do(t, s, "partition s1 s2 | s3 s4 s5 c2 | c1", `put c1 x ""`)
 	pass(s, 10)
 	text, _ := told(s, 0)
-	for _, want := range []string{"A partition cuts the network into 3 parts: S1 and S2; S3, S4, S5 and C2; C1\n", `C1 begins: put x ""`} {
-		if !strings.Contains(text, want) {
-			t.Errorf("nothing is told of %q in\n%s", want, text)
-		}
-	}
+	expect.Contains(t, "narration", text, "A partition cuts the network into 3 parts: S1 and S2; S3, S4, S5 and C2; C1\n", `C1 begins: put x ""`)
 }
 
 func TestARefusedAppendSaysWhy(t *testing.T) {
@@ -153,9 +145,7 @@ func TestARefusedAppendSaysWhy(t *testing.T) {
 		{raft.AppendEntriesReply{Term: 7, Round: 3}, "refused: the request of round 3 is from an earlier term, my term is 7"},
 		{raft.AppendEntriesReply{Term: 7, Index: 9, ConflictIndex: 4, ConflictTerm: 2}, "refused: my entry 9 is from term 2 (try from 4), my term is 7"},
 	} {
-		if got := cluster.DescribeMessage(&c.reply); got != c.want {
-			t.Errorf("got %q, want %q", got, c.want)
-		}
+		expect.Equal(t, fmt.Sprintf("DescribeMessage(%+v)", c.reply), cluster.DescribeMessage(&c.reply), c.want)
 	}
 }
 
@@ -170,9 +160,8 @@ func TestCommitsHaveNoReasonIfDurabilityIsNotJudged(t *testing.T) {
 		}
 		pass(s, 1000)
 		text, _ := told(s, 0)
-		if !strings.Contains(text, " commits entry 1") || strings.Contains(text, "acknowledged") != (judged == nil) {
-			t.Errorf("judged by %v, it is told:\n%s", judged, text)
-		}
+		expect.Contains(t, fmt.Sprintf("judging %v: narration", judged), text, " commits entry 1")
+		expect.Equal(t, fmt.Sprintf("judging %v: a commit gives its reason", judged), strings.Contains(text, "acknowledged"), judged == nil)
 	}
 }
 
@@ -183,17 +172,27 @@ func TestOldNotesAreDroppedAndNumbersStay(t *testing.T) {
 		pass(s, at)
 		notes, n := s.Notes(next)
 		if n != next+len(notes) {
-			t.Fatalf("%d notes from %d on, and then %d", len(notes), next, n)
+			t.Fatalf("got %d notes from number %d on and the next number %d, want their sum", len(notes), next, n)
 		}
 		heard, next = heard+len(notes), n
 	}
 	all, n := s.Notes(0)
-	if len(all) == n || len(all) > 4096 || heard != n {
-		t.Errorf("%d notes are kept, %d were heard of %d", len(all), heard, n)
+	if len(all) == n {
+		t.Errorf("all %d notes are kept, want the old ones dropped", n)
 	}
+	if len(all) > 4096 {
+		t.Errorf("kept notes: got %v, want at most 4096", len(all))
+	}
+	expect.Equal(t, "notes read during the run", heard, n)
 	for i, note := range all {
-		if note.Text == "" || note.At > s.Now() || i > 0 && note.ID < all[i-1].ID {
-			t.Fatalf("note %d is %+v", i, note)
+		if note.Text == "" {
+			t.Fatalf("note %+v: it has no text", note)
+		}
+		if note.At > s.Now() {
+			t.Fatalf("note %+v: time: got %v, want at most %v", note, note.At, s.Now())
+		}
+		if i > 0 && note.ID < all[i-1].ID {
+			t.Fatalf("note %+v: it follows a note of the later event %d", note, all[i-1].ID)
 		}
 	}
 }
@@ -212,7 +211,7 @@ func TestCausesLeadToAViolation(t *testing.T) {
 		}
 		chain := s.Causes(v.Event, 12)
 		if len(chain) < 2 || chain[len(chain)-1].ID != v.Event {
-			t.Fatalf("the chain of event %d is %+v", v.Event, chain)
+			t.Fatalf("the chain of event %d is %+v, want at least two events that end with it", v.Event, chain)
 		}
 		var words []string
 		for i := range chain {
@@ -222,21 +221,19 @@ func TestCausesLeadToAViolation(t *testing.T) {
 			}
 		}
 		t.Logf("%s\n%s", v.Text, strings.Join(words, "\n"))
-		if text := strings.Join(words, "\n"); !strings.Contains(text, "election timer runs out") {
-			t.Errorf("no election in\n%s", text)
-		}
+		expect.Contains(t, "chain of causes", strings.Join(words, "\n"), "election timer runs out")
 		if got := s.Causes(v.Event, 1); len(got) != 1 || got[0].ID != v.Event {
-			t.Errorf("%+v", got)
+			t.Errorf("Causes with a limit of 1 = %+v, want only event %d", got, v.Event)
 		}
 		if got := s.Causes(0, 5); len(got) != 0 {
-			t.Errorf("%+v", got)
+			t.Errorf("Causes of event 0 = %+v, want none", got)
 		}
 		return
 	}
 	t.Error("no seed shows two leaders in a term")
 }
 
-func TestAPauseAfterARefusalIsNoTimeout(t *testing.T) {
+func TestPauseBeforeARetryIsNotDescribedAsATimeout(t *testing.T) {
 	sc, err := script.Parse(strings.NewReader("servers 3\nclients 1\nelection 10s..20s\nat 0s crash s2"), "")
 	if err != nil {
 		t.Fatal(err)
@@ -253,9 +250,7 @@ func TestAPauseAfterARefusalIsNoTimeout(t *testing.T) {
 	for len(got) < 3 && s.Step() {
 	}
 	// S1 and S3 refuse, and S2 does not reply.
-	if want := []string{"C1's pause before a retry ends", "C1's request times out", "C1's pause before a retry ends"}; !slices.Equal(got, want) {
-		t.Errorf("got %q, want %q", got, want)
-	}
+	expect.DeepEqual(t, "descriptions of the timers", got, []string{"C1's pause before a retry ends", "C1's request times out", "C1's pause before a retry ends"})
 }
 
 func TestAMessageToAServerThatIsDownIsLost(t *testing.T) {
@@ -263,19 +258,20 @@ func TestAMessageToAServerThatIsDownIsLost(t *testing.T) {
 	s := open(t, config(nil), cluster.Options{Observe: func(r *netsim.Record) {
 		if r.Why == netsim.LostDown {
 			if down++; r.Kind != netsim.Lost || !strings.Contains(cluster.Describe(r), "to S1 (down): ") {
-				t.Errorf("%s: %+v", cluster.Describe(r), r)
+				t.Errorf("got %q for %+v, want a message lost on its way \"to S1 (down)\"", cluster.Describe(r), r)
 			}
 		}
 	}})
 	pass(s, 1000)
 	do(t, s, "crash s1")
 	pass(s, 2000)
-	if down == 0 || s.Stats().Lost != uint64(down) {
-		t.Errorf("%d messages came to a server that is down, %d were lost", down, s.Stats().Lost)
+	if down == 0 {
+		t.Error("messages sent to the crashed server: got 0, want at least 1")
 	}
+	expect.Equal(t, "lost messages", s.Stats().Lost, uint64(down))
 }
 
-func TestALongValueIsShortenedBetweenItsLetters(t *testing.T) {
+func TestLongValueIsShortenedAtACharacterBoundary(t *testing.T) {
 	s := open(t, config(func(c *script.Config) { c.Clients, c.Workload = 1, script.NoWorkload }), cluster.Options{Narrate: true})
 	pass(s, 1000)
 	// Two-byte characters, at even and odd offsets.
@@ -284,7 +280,8 @@ func TestALongValueIsShortenedBetweenItsLetters(t *testing.T) {
 		s.Advance(time.Second)
 	}
 	text, _ := told(s, 0)
-	if !utf8.ValidString(text) || strings.Contains(text, `\x`) || strings.Count(text, `C1 is done: get x returned "...`) != 2 {
-		t.Errorf("letters are cut through, or nothing is shortened:\n%s", text)
+	if !utf8.ValidString(text) || strings.Contains(text, `\x`) {
+		t.Errorf("the narration splits a character:\n%s", text)
 	}
+	expect.Equal(t, "shortened results in the narration", strings.Count(text, `C1 is done: get x returned "...`), 2)
 }

@@ -43,13 +43,13 @@ func TestStoredTextIsTheWordingOfTheFacts(t *testing.T) {
 			checkStatementAndReason(t, seed, facts)
 			worded := cluster.PublicNote(&facts)
 			if stored[worded] == 0 {
-				t.Fatalf("seed %d: no stored note is %+v", seed, worded)
+				t.Fatalf("seed %d: the facts give the note %+v, which wasn't stored", seed, worded)
 			}
 			stored[worded]--
 		}
 		for n, left := range stored {
 			if left > 0 {
-				t.Fatalf("seed %d: no facts give %+v", seed, n)
+				t.Fatalf("seed %d: the stored note %+v matches none of the facts", seed, n)
 			}
 		}
 	}

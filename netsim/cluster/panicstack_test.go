@@ -1,6 +1,11 @@
 package cluster
 
-import "testing"
+import (
+	"fmt"
+	"testing"
+
+	"raftarium/internal/testutil/expect"
+)
 
 // The report of a panic names a function of the machine, not its caller or a library function.
 func TestMachineFunctionsAreRecognized(t *testing.T) {
@@ -19,11 +24,7 @@ func TestMachineFunctionsAreRecognized(t *testing.T) {
 		"nonsense": false,
 		"":         false,
 	} {
-		if OfMachine(name) != want {
-			t.Errorf("%q is that of a machine: %v", name, !want)
-		}
+		expect.Equal(t, fmt.Sprintf("OfMachine(%q)", name), OfMachine(name), want)
 	}
-	if got := Place(module+"/tests/exercises/wrong/program/01-election/a.(*node).stand", "/x/y/node.go", 12); got != "node.go:12, in (*node).stand" {
-		t.Errorf("the place is %q", got)
-	}
+	expect.Equal(t, "Place", Place(module+"/tests/exercises/wrong/program/01-election/a.(*node).stand", "/x/y/node.go", 12), "node.go:12, in (*node).stand")
 }

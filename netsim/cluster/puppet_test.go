@@ -121,13 +121,13 @@ func do(t testing.TB, s *cluster.Session, lines ...string) {
 	t.Helper()
 	for _, line := range lines {
 		if _, err := s.Do(line); err != nil {
-			t.Fatalf("%s: %v", line, err)
+			t.Fatalf("action %q failed: %v", line, err)
 		}
 	}
 }
 
-// broken lists the texts of the violations of a property.
-func broken(s *cluster.Session, p check.Property) string {
+// violationsOf lists the texts of the violations of a property.
+func violationsOf(s *cluster.Session, p check.Property) string {
 	var texts []string
 	for _, v := range s.Judge().Violations() {
 		if v.Property == p {

@@ -2,10 +2,10 @@ package cluster_test
 
 import (
 	"fmt"
-	"strings"
 	"testing"
 	"time"
 
+	"raftarium/internal/testutil/expect"
 	"raftarium/internal/testutil/slow"
 	"raftarium/kv"
 	"raftarium/netsim"
@@ -26,8 +26,12 @@ func TestEveryReadModeIsLinearizable(t *testing.T) {
 					c.Loss, c.Duplicate, c.Reorder = netsim.Percent(2), netsim.Percent(1), netsim.Percent(1)
 					c.Faults = []script.Fault{script.FaultCrash, script.FaultPartition, script.FaultPause, script.FaultDisk}
 				})
-				if s, v := run(t, cfg); !v.OK() || v.Linearizable != check.Yes || s.Stats().Gets == 0 {
-					t.Errorf("seed %d: %d gets, %+v", seed, s.Stats().Gets, v)
+				s, v := run(t, cfg)
+				if !v.OK() || v.Linearizable != check.Yes {
+					t.Errorf("seed %d: got the verdict %+v, want OK and linearizable", seed, v)
+				}
+				if s.Stats().Gets == 0 {
+					t.Errorf("seed %d: Gets: got 0, want at least 1", seed)
 				}
 			}
 		})
@@ -40,11 +44,18 @@ func TestGetsWithoutTheLogLeaveNoEntries(t *testing.T) {
 		s, v := run(t, config(func(c *script.Config) { c.Reads = by }))
 		st := s.Stats()
 		writes := st.Puts + st.Appends
-		if !v.OK() || v.Linearizable != check.Yes || st.Gets < 500 {
-			t.Errorf("%v: %d gets, %+v", by, st.Gets, v)
+		if !v.OK() || v.Linearizable != check.Yes {
+			t.Errorf("reads %v: got the verdict %+v, want OK and linearizable", by, v)
 		}
-		if extra := uint64(st.Committed) - writes; by == kv.ReadsByLog && extra < st.Gets || by != kv.ReadsByLog && extra > 10 {
-			t.Errorf("%v: %d entries, %d writes and %d gets", by, st.Committed, writes, st.Gets)
+		if st.Gets < 500 {
+			t.Errorf("reads %v: Gets: got %v, want at least 500", by, st.Gets)
+		}
+		extra := uint64(st.Committed) - writes
+		if by == kv.ReadsByLog && extra < st.Gets {
+			t.Errorf("reads %v: got %d entries besides the writes, want one for each of %d Gets", by, extra, st.Gets)
+		}
+		if by != kv.ReadsByLog && extra > 10 {
+			t.Errorf("reads %v: got %d entries besides the writes, want at most 10", by, extra)
 		}
 	}
 }
@@ -70,20 +81,20 @@ func TestIndexReadIsNarratedAndShown(t *testing.T) {
 	var v cluster.View
 	s.View(&v)
 	l := v.Leader()
-	if v.Reads != kv.ReadsByIndex || l.Raft.Reads != 1 || len(l.KV.Reading) != 1 || l.KV.Reading[0].Confirmed || l.Lease.Running {
-		t.Errorf("reads by %v, the leader waits for %d, %+v", v.Reads, l.Raft.Reads, l.KV.Reading)
+	expect.Equal(t, "read mode", v.Reads, kv.ReadsByIndex)
+	expect.Equal(t, "reads pending in Raft", l.Raft.Reads, 1)
+	if len(l.KV.Reading) != 1 {
+		t.Fatalf("got %d reads pending in the service, want 1: %+v", len(l.KV.Reading), l.KV.Reading)
 	}
+	expect.Equal(t, "the read is confirmed", l.KV.Reading[0].Confirmed, false)
+	expect.Equal(t, "the lease timer is running", l.Lease.Running, false)
 	wait(s, 50)
 	text, _ := told(s, 0)
-	for _, want := range []string{
+	expect.Contains(t, "narration", text,
 		"S1 asks a majority whether it still leads, before it answers C1's Get of x",
 		"S1 answers C1's Get as of entry 2 by read index",
 		`C1 is done: get x returned "a"`,
-	} {
-		if !strings.Contains(text, want) {
-			t.Errorf("nothing is told of %q in\n%s", want, text)
-		}
-	}
+	)
 }
 
 func TestLeaseReadIsNarratedAndShown(t *testing.T) {
@@ -93,29 +104,31 @@ func TestLeaseReadIsNarratedAndShown(t *testing.T) {
 	var v cluster.View
 	s.View(&v)
 	l := v.Leader()
-	if !l.Raft.Lease || !l.Lease.Running || l.Lease.Left <= 0 || l.Lease.Left > l.Lease.Total || l.Lease.Total != 135*time.Millisecond {
-		t.Errorf("the lease is %v, %+v", l.Raft.Lease, l.Lease)
+	expect.Equal(t, "the leader has a lease", l.Raft.Lease, true)
+	expect.Equal(t, "the lease timer is running", l.Lease.Running, true)
+	if l.Lease.Left <= 0 || l.Lease.Left > l.Lease.Total {
+		t.Errorf("%v of the lease is left, want more than 0 and at most %v", l.Lease.Left, l.Lease.Total)
 	}
+	expect.Equal(t, "length of the lease", l.Lease.Total, 135*time.Millisecond)
 	_, from := s.Notes(0)
 	messages := s.Stats().Messages
 	do(t, s, "get c1 x")
 	wait(s, 11)
-	if text, _ := told(s, from); !strings.Contains(text, "S1 answers C1's Get as of entry 2 under its lease, until 0.") {
-		t.Errorf("told is\n%s", text)
-	}
+	expect.Contains(t, "narration", text(s, from), "S1 answers C1's Get as of entry 2 under its lease, until 0.")
 	if sent := s.Stats().Messages - messages; sent > 2+8 {
-		t.Errorf("%d messages were sent: the request, its answer, and at most one round of heartbeats were due", sent)
+		t.Errorf("%d messages were sent, want at most 10: the request, its reply and one round of heartbeats", sent)
 	}
 	do(t, s, "isolate leader")
 	wait(s, 140)
 	s.View(&v)
-	if l := &v.Servers[0]; l.Raft.Role != raft.Leader || l.Raft.Lease || l.Lease.Running {
-		t.Errorf("140 ms after it was cut off S1 is %v, its lease %v", l.Raft.Role, l.Raft.Lease)
-	}
+	l = &v.Servers[0]
+	expect.Equal(t, "S1's role 140 ms after it was cut off", l.Raft.Role, raft.Leader)
+	expect.Equal(t, "S1 still has a lease", l.Raft.Lease, false)
+	expect.Equal(t, "S1's lease timer is running", l.Lease.Running, false)
 }
 
 // A pending Get is lost with its server, and the client retries at another one.
-func TestAReadIsLostWithItsServerAndAskedForAgain(t *testing.T) {
+func TestPendingReadIsRetriedAtAnotherServer(t *testing.T) {
 	for _, line := range []string{"crash s1", "isolate s1", "pause s1"} {
 		s := reading(t, kv.ReadsByIndex)
 		do(t, s, "get c1 x")
@@ -130,12 +143,12 @@ func TestAReadIsLostWithItsServerAndAskedForAgain(t *testing.T) {
 		}
 		wait(s, 500)
 		if v := s.Final(); !v.OK() || v.Linearizable != check.Yes {
-			t.Errorf("%s: %+v", line, v)
+			t.Errorf("%s: got the verdict %+v, want OK and linearizable", line, v)
 		}
 	}
 }
 
-func TestReadsChangeWhileTheRunGoesOnAndStandInTheJournal(t *testing.T) {
+func TestReadModeChangesAreClonedAndReplayed(t *testing.T) {
 	s := open(t, config(nil), cluster.Options{})
 	wait(s, 500)
 	for _, line := range []string{"reads lease", "crash s2", "reads index", "restart s2", "reads log", "reads lease"} {
@@ -144,25 +157,26 @@ func TestReadsChangeWhileTheRunGoesOnAndStandInTheJournal(t *testing.T) {
 		c := s.Clone()
 		wait(c, 200)
 		wait(s, 200)
-		if c.Digest() != s.Digest() || string(c.AppendState(nil)) != string(s.AppendState(nil)) {
-			t.Fatalf("after %q a clone goes another way", line)
+		if c.Digest() != s.Digest() {
+			t.Fatalf("after %q: the clone's digest: got %v, want %v", line, c.Digest(), s.Digest())
+		}
+		if string(c.AppendState(nil)) != string(s.AppendState(nil)) {
+			t.Fatalf("after %q: the clone's state differs from the original's", line)
 		}
 	}
 	var v cluster.View
 	s.View(&v)
 	for i := range v.Servers {
 		if v.Servers[i].KV.Reads != kv.ReadsByLease || v.Reads != kv.ReadsByLease {
-			t.Errorf("S%d reads by %v, the run by %v", i+1, v.Servers[i].KV.Reads, v.Reads)
+			t.Errorf("S%d reads by %v, the run by %v, want lease for both", i+1, v.Servers[i].KV.Reads, v.Reads)
 		}
 	}
 	if v := s.Final(); !v.OK() || v.Linearizable != check.Yes {
-		t.Errorf("%+v", v)
+		t.Errorf("got the verdict %+v, want OK and linearizable", v)
 	}
 	again := open(t, s.Scenario().Config, cluster.Options{}, s.Scenario().Steps...)
 	again.AdvanceTo(s.Now())
-	if again.Digest() != s.Digest() {
-		t.Errorf("the journal gives digest %x, the run %x", again.Digest(), s.Digest())
-	}
+	expect.Equal(t, "the replay's digest", again.Digest(), s.Digest())
 }
 
 // deaf is a Raft that ignores Read events, as a student's may.
@@ -176,7 +190,7 @@ func (d deaf) Step(ev raft.Event, out *raft.Effects) {
 
 func (d deaf) Clone() raft.Machine { return deaf{d.Machine.Clone()} }
 
-func TestARaftThatKnowsNoReadsAnswersNone(t *testing.T) {
+func TestRaftWithoutReadIndexAnswersGetsOnlyThroughTheLog(t *testing.T) {
 	code := ours()
 	code.Raft.New = func() raft.Machine { return deaf{ours().Raft.New()} }
 	cfg := config(func(c *script.Config) { c.Reads, c.Workload, c.Clients = kv.ReadsByIndex, script.NoWorkload, 2 })
@@ -189,20 +203,15 @@ func TestARaftThatKnowsNoReadsAnswersNone(t *testing.T) {
 	wait(s, 1000)
 	do(t, s, "put c2 x a")
 	wait(s, 300)
-	if !s.Busy(1) || s.Busy(2) {
-		t.Errorf("the Get waits: %v; the Put waits: %v", s.Busy(1), s.Busy(2))
-	}
+	expect.Equal(t, "the Get is waiting", s.Busy(1), true)
+	expect.Equal(t, "the Put is waiting", s.Busy(2), false)
 	if st := s.Stats(); st.Retries < 4 {
-		t.Errorf("%d retries", st.Retries)
+		t.Errorf("retries: got %v, want at least 4", st.Retries)
 	}
 	do(t, s, "reads log")
 	wait(s, 500)
-	if s.Busy(1) {
-		t.Error("by the log it is not answered either")
-	}
-	if vs := fmt.Sprint(s.Judge().Violations()); vs != "[]" {
-		t.Errorf("%s", vs)
-	}
+	expect.Equal(t, "the Get is waiting after `reads log`", s.Busy(1), false)
+	expect.Equal(t, "violations", fmt.Sprint(s.Judge().Violations()), "[]")
 }
 
 func wait(s *cluster.Session, ms time.Duration) { s.Advance(ms * time.Millisecond) }

@@ -7,9 +7,9 @@ import (
 	"raftarium/netsim"
 )
 
-// TestRecordsAreThoseOfATrace compares the records of worlds and their clones with netsim.Trace,
+// TestRecordsAgreeWithNetsimTrace compares the records of worlds and their clones with netsim.Trace,
 // which shares nothing.
-func TestRecordsAreThoseOfATrace(t *testing.T) {
+func TestRecordsAgreeWithNetsimTrace(t *testing.T) {
 	type pair struct {
 		got  records
 		want netsim.Trace

@@ -25,7 +25,7 @@ at 201ms timeout s%[2]d
 at 360ms timeout s%[2]d
 `, servers, winner)
 			if _, v := play(t, scenario); v.Safety {
-				t.Errorf("%sgot %+v", scenario, v)
+				t.Errorf("%sgot the verdict %+v, want a safety violation", scenario, v)
 			}
 		}
 	}

@@ -64,7 +64,7 @@ func TestEachRefusalIsTrue(t *testing.T) {
 		}
 	}
 	if len(kinds) != 3 {
-		t.Errorf("the runs have only the refusals %v", kinds)
+		t.Errorf("the runs have only the refusals %v, want all three kinds", kinds)
 	}
 }
 
@@ -81,7 +81,7 @@ func checkNewRefusal(t *testing.T, s *cluster.ServerView, event *netsim.Record) 
 	t.Helper()
 	r := s.Refusal
 	if raft.ID(event.Node) != s.ID || raft.ID(event.Peer) != r.From {
-		t.Fatalf("S%d has %+v after %+v", s.ID, r, event)
+		t.Fatalf("S%d has the refusal %+v, whose servers don't match the event %+v", s.ID, r, event)
 	}
 	switch m := event.Payload.(type) {
 	case *raft.AppendEntries:
@@ -96,6 +96,6 @@ func checkNewRefusal(t *testing.T, s *cluster.ServerView, event *netsim.Record) 
 			return "vote"
 		}
 	}
-	t.Fatalf("S%d has %+v after the request %+v", s.ID, r, event.Payload)
+	t.Fatalf("S%d has the refusal %+v, which the request %+v doesn't justify", s.ID, r, event.Payload)
 	return ""
 }

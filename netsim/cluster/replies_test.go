@@ -5,6 +5,8 @@ import (
 	"os"
 	"strings"
 	"testing"
+
+	"raftarium/internal/testutil/expect"
 )
 
 func TestALostReplyIsAnsweredFromTheSessionTable(t *testing.T) {
@@ -18,35 +20,39 @@ func TestALostReplyIsAnsweredFromTheSessionTable(t *testing.T) {
 		"after a registration":     {"sessions 5\n", "at 1s lose reply\nat 1s fire 3 x from Y", 1},
 	} {
 		t.Run(name, func(t *testing.T) {
-			s := meets(t, fmt.Sprintf("%s%sat 0s timeout s1\n%s\nat 1.1s expect c%d waits\nat 2s expect value x YZAa", staged, c.header, c.steps, c.client))
+			s := playAndCheck(t, fmt.Sprintf("%s%sat 0s timeout s1\n%s\nat 1.1s expect c%d waits\nat 2s expect value x YZAa", staged, c.header, c.steps, c.client))
 			st, l := s.Stats(), s.LostReply()
-			if st.Lost != 1 || st.AnsweredFromSession != 1 || st.DuplicatesSuppressed != 0 || st.Appends != 3 {
-				t.Errorf("%+v", st)
+			expect.Equal(t, "lost messages", st.Lost, 1)
+			expect.Equal(t, "replies from the session table", st.AnsweredFromSession, 1)
+			expect.Equal(t, "suppressed duplicates", st.DuplicatesSuppressed, 0)
+			expect.Equal(t, "finished Appends", st.Appends, 3)
+			expect.Equal(t, "the lost reply's client", int(l.Client), c.client)
+			if l.Recognized <= l.Event {
+				t.Errorf("event that recognized the retry: got %v, want more than %v", l.Recognized, l.Event)
 			}
-			if int(l.Client) != c.client || l.Recognized <= l.Event || l.Repeated != 0 || l.Waits || s.LosesReply() {
-				t.Errorf("%+v", l)
-			}
+			expect.Equal(t, "event that repeated the write", l.Repeated, 0)
+			expect.Equal(t, "the client still waits", l.Waits, false)
+			expect.Equal(t, "another reply is to be lost", s.LosesReply(), false)
 			for _, want := range []string{"S1's reply to C%d is lost", ", a follower, answers C%d from its session table"} {
-				if got := text(s, 0); !strings.Contains(got, fmt.Sprintf(want, c.client)) {
-					t.Errorf("%q is not in\n%s", want, got)
-				}
+				expect.Contains(t, "narration", text(s, 0), fmt.Sprintf(want, c.client))
 			}
 		})
 	}
 }
 
 func TestALostReplyDoublesAnAppendWithoutTheSessionTable(t *testing.T) {
-	s := meets(t, staged+"without session-table\nat 0s timeout s1\nat 1s lose reply\nat 1s fire 3 x from A\nat 2s expect value x ABCA")
-	if s.Stats().AnsweredFromSession != 0 || s.LostReply().Recognized != 0 || s.LostReply().Repeated != s.Judge().Violations()[0].Event {
-		t.Errorf("%+v %+v", s.Stats(), s.LostReply())
-	}
+	s := playAndCheck(t, staged+"without session-table\nat 0s timeout s1\nat 1s lose reply\nat 1s fire 3 x from A\nat 2s expect value x ABCA")
+	expect.Equal(t, "replies from the session table", s.Stats().AnsweredFromSession, 0)
+	expect.Equal(t, "event that recognized the retry", s.LostReply().Recognized, 0)
+	expect.Equal(t, "event that repeated the write", s.LostReply().Repeated, s.Judge().Violations()[0].Event)
 }
 
 func TestManyLostRepliesAreNoViolationOfProgress(t *testing.T) {
-	s := meets(t, "workload none\nfor 60s\n"+strings.Repeat("at 1s lose reply\n", 20)+"at 1s append c1 x a\nat 59s expect not c1 waits")
-	if v := s.Final(); len(v.Violations) > 0 || s.Stats().AnsweredFromSession != 20 {
-		t.Errorf("%v %+v", v.Violations, s.Stats())
+	s := playAndCheck(t, "workload none\nfor 60s\n"+strings.Repeat("at 1s lose reply\n", 20)+"at 1s append c1 x a\nat 59s expect not c1 waits")
+	if v := s.Final(); len(v.Violations) > 0 {
+		t.Errorf("got the violations %v, want none", v.Violations)
 	}
+	expect.Equal(t, "replies from the session table", s.Stats().AnsweredFromSession, 20)
 }
 
 func TestACloneLosesTheSameReply(t *testing.T) {
@@ -56,13 +62,13 @@ func TestACloneLosesTheSameReply(t *testing.T) {
 	if before == string(s.AppendState(nil)) {
 		t.Error("the state omits the waiting actions")
 	}
-	if c := s.Clone(); toEnd(s).Digest() != toEnd(c).Digest() || c.Stats().Lost != 2 {
-		t.Errorf("the clone differs: %+v", c.Stats())
-	}
+	c := s.Clone()
+	expect.Equal(t, "the original's digest, compared with the clone's", toEnd(s).Digest(), toEnd(c).Digest())
+	expect.Equal(t, "messages that the clone lost", c.Stats().Lost, 2)
 }
 
 func TestACommitNamesItsMajorityAndTheEarlierEntries(t *testing.T) {
-	got := text(meets(t, staged+`at 0s timeout s1
+	got := text(playAndCheck(t, staged+`at 0s timeout s1
 at 1s append c1 x a
 at 1.1s crash all
 at 1.2s restart all
@@ -70,14 +76,10 @@ at 1.2s without leader-stickiness
 at 1.3s timeout s2
 at 2s add s4 s5
 at 3s promote s4 s5`), 0)
-	for _, want := range []string{
+	expect.Contains(t, "narration", got,
 		"S2 commits entry 3: it is from S2's current term, and a majority (S1 and S2) has acknowledged it. The earlier entries 1-2 commit with it",
 		"majorities of the old voters (S1, S2 and S3) and the new (S1, S2 and S3) have acknowledged it",
-	} {
-		if !strings.Contains(got, want) {
-			t.Errorf("%q is not in\n%s", want, got)
-		}
-	}
+	)
 }
 
 func TestAStoredFileWithLostRepliesKeepsItsMeaning(t *testing.T) {
@@ -85,13 +87,13 @@ func TestAStoredFileWithLostRepliesKeepsItsMeaning(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	if s := meets(t, string(file)); s.Scenario().Format() != 4 || s.Stats().AnsweredFromSession != 2 {
-		t.Errorf("format %d, %+v", s.Scenario().Format(), s.Stats())
-	}
+	s := playAndCheck(t, string(file))
+	expect.Equal(t, "format", s.Scenario().Format(), 4)
+	expect.Equal(t, "replies from the session table", s.Stats().AnsweredFromSession, 2)
 }
 
 func TestACommitIsNarratedBeforeItsEffects(t *testing.T) {
-	got := text(meets(t, staged+`at 0s timeout s1
+	got := text(playAndCheck(t, staged+`at 0s timeout s1
 at 1s lose reply
 at 1s append c1 x a
 at 1.05s crash all
@@ -100,6 +102,6 @@ at 1.05s restart all
 at 1.05s timeout s2`), 0)
 	commit, skip := strings.Index(got, "S2 commits entry 3"), strings.Index(got, "skips duplicate entry 3: C1's request 1 took effect in entry 2")
 	if commit < 0 || skip < commit {
-		t.Errorf("the entry is applied before it is committed:\n%s", got)
+		t.Errorf("want S2's commit of entry 3 and then the skipped duplicate, got:\n%s", got)
 	}
 }

@@ -1,12 +1,14 @@
 package cluster_test
 
 import (
+	"fmt"
 	"math/rand/v2"
 	"os"
 	"strings"
 	"testing"
 	"time"
 
+	"raftarium/internal/testutil/expect"
 	"raftarium/internal/testutil/slow"
 	"raftarium/netsim/cluster"
 	"raftarium/netsim/cluster/script"
@@ -17,26 +19,23 @@ func TestSampleOfFormat6ResendsOldMessages(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	s := meets(t, string(file))
-	if v := s.Final(); !v.OK() || s.Scenario().Format() != 6 || len(s.Skipped()) > 0 {
-		t.Errorf("format %d, skipped %v, verdict %+v", s.Scenario().Format(), s.Skipped(), v)
+	s := playAndCheck(t, string(file))
+	if v := s.Final(); !v.OK() {
+		t.Errorf("got the verdict %+v, want OK", v)
 	}
-	if n := s.Stats().AnsweredFromSession; n != 1 {
-		t.Errorf("the session table answered %d requests, want the second copy", n)
+	expect.Equal(t, "format", s.Scenario().Format(), 6)
+	if len(s.Skipped()) > 0 {
+		t.Errorf("skipped the steps %v, want none", s.Skipped())
 	}
-	for _, want := range []string{"The network sends a copy of the only message from C1 to S1", " earlier messages from S1 to S3"} {
-		if got := text(s, 0); !strings.Contains(got, want) {
-			t.Errorf("the narration lacks %q:\n%s", want, got)
-		}
-	}
+	expect.Equal(t, "replies from the session table", s.Stats().AnsweredFromSession, 1)
+	expect.Contains(t, "narration", text(s, 0), "The network sends a copy of the only message from C1 to S1", " earlier messages from S1 to S3")
 }
 
 func TestResendOnAnUnusedLinkIsRefused(t *testing.T) {
 	s := open(t, config(nil), cluster.Options{})
 	digest := s.Digest()
-	if _, err := s.Do("resend s1 -> s2"); err == nil || !strings.Contains(err.Error(), "s1 has sent no message to s2") || s.Digest() != digest {
-		t.Errorf("got %v", err)
-	}
+	wantRefusal(t, s, "resend s1 -> s2", "s1 has sent no message to s2")
+	expect.Equal(t, "digest after the refusal", s.Digest(), digest)
 }
 
 // A user can resend at any moment, also in a run that was restored from a checkpoint.
@@ -65,8 +64,13 @@ func TestResendGivesTheSameRunInClonesAndSavedFiles(t *testing.T) {
 		}
 		replay := openText(t, file.String())
 		replay.AdvanceTo(s.Now())
-		if v := replay.Final(); replay.Digest() != s.Digest() || !v.OK() || strings.Count(file.String(), "resend") < 5 {
-			t.Errorf("seed %d: digests %x and %x, verdict %+v:\n%s", seed, s.Digest(), replay.Digest(), v, &file)
+		v := replay.Final()
+		expect.Equal(t, fmt.Sprintf("seed %d: the replay's digest", seed), replay.Digest(), s.Digest())
+		if !v.OK() {
+			t.Errorf("seed %d: got the verdict %+v, want OK for\n%s", seed, v, &file)
+		}
+		if strings.Count(file.String(), "resend") < 5 {
+			t.Errorf("seed %d: resends in the file: got %v, want at least 5", seed, strings.Count(file.String(), "resend"))
 		}
 	}
 }

@@ -1,11 +1,11 @@
 package cluster_test
 
 import (
-	"fmt"
 	"reflect"
 	"testing"
 	"time"
 
+	"raftarium/internal/testutil/expect"
 	"raftarium/internal/testutil/slow"
 	"raftarium/kv"
 	"raftarium/kv/server"
@@ -35,27 +35,30 @@ func plain() cluster.Code {
 
 // Sharing data at a restart only saves work. The state, the digest and the verdict equal those of
 // servers that apply their whole logs again.
-func TestARestartThatSharesIsLikeOneThatDoesNot(t *testing.T) {
+func TestSharingDataAtARestartDoesNotChangeTheRun(t *testing.T) {
 	slow.Test(t, "compares many long runs")
-	for i, change := range []func(*script.Config){
-		func(*script.Config) {},
-		func(c *script.Config) { c.Loss, c.Workload, c.Keys = 0, script.Appends, 2 },
-		func(c *script.Config) { c.Window, c.Clients = 4, 3 },
-		func(c *script.Config) { c.Sessions = 3 },
-		func(c *script.Config) { c.Sessions, c.Without = 3, []string{"expire-through-log"} },
-		func(c *script.Config) { c.Sessions, c.Without = 3, []string{"register-through-log"} },
-		func(c *script.Config) { c.Without = []string{"session-table"} },
-		func(c *script.Config) { c.Without = []string{"check-applied-entry"} },
-		func(c *script.Config) { c.Without = []string{"election-restriction"} },
-		func(c *script.Config) { c.Reads = kv.ReadsByLease },
-		func(c *script.Config) { c.Snapshot = 20_000 },
+	for i, variant := range []struct {
+		name   string
+		change func(*script.Config)
+	}{
+		{"defaults", func(*script.Config) {}},
+		{"appends", func(c *script.Config) { c.Loss, c.Workload, c.Keys = 0, script.Appends, 2 }},
+		{"window", func(c *script.Config) { c.Window, c.Clients = 4, 3 }},
+		{"sessions", func(c *script.Config) { c.Sessions = 3 }},
+		{"without expire-through-log", func(c *script.Config) { c.Sessions, c.Without = 3, []string{"expire-through-log"} }},
+		{"without register-through-log", func(c *script.Config) { c.Sessions, c.Without = 3, []string{"register-through-log"} }},
+		{"without session-table", func(c *script.Config) { c.Without = []string{"session-table"} }},
+		{"without check-applied-entry", func(c *script.Config) { c.Without = []string{"check-applied-entry"} }},
+		{"without election-restriction", func(c *script.Config) { c.Without = []string{"election-restriction"} }},
+		{"leases", func(c *script.Config) { c.Reads = kv.ReadsByLease }},
+		{"snapshots", func(c *script.Config) { c.Snapshot = 20_000 }},
 	} {
-		t.Run(fmt.Sprint(i), func(t *testing.T) {
+		t.Run(variant.name, func(t *testing.T) {
 			t.Parallel()
 			cfg := config(func(c *script.Config) {
 				c.Seed, c.For, c.Latency.Max = uint64(i+1), 30*time.Second, 4*time.Millisecond
 				c.Faults = []script.Fault{script.FaultCrash, script.FaultPartition}
-				change(c)
+				variant.change(c)
 			})
 			// After a rule is switched during a run, applying the log again may give a different
 			// state.
@@ -76,14 +79,15 @@ func TestARestartThatSharesIsLikeOneThatDoesNot(t *testing.T) {
 			var x, y cluster.View
 			a.View(&x)
 			b.View(&y)
-			if a.Digest() != b.Digest() || !reflect.DeepEqual(x, y) {
-				t.Errorf("after %d entries the states differ", a.Stats().Committed)
+			expect.Equal(t, "digest with sharing", a.Digest(), b.Digest())
+			if !reflect.DeepEqual(x, y) {
+				t.Errorf("after %d entries, the view with sharing differs from the one without", a.Stats().Committed)
 			}
 			if x, y := a.Final(), b.Final(); !reflect.DeepEqual(x, y) {
 				t.Errorf("the verdict is %+v\nwant %+v", x, y)
 			}
 			if less, all := applied(a), applied(b); len(cfg.Without) == 0 && cfg.Snapshot == 0 && less >= all {
-				t.Errorf("the services applied %d entries, no fewer than %d", less, all)
+				t.Errorf("with sharing, the services applied %d entries, want fewer than the %d without", less, all)
 			}
 		})
 	}
@@ -111,10 +115,10 @@ func TestTheCostOfRestartsDoesNotGrowWithTheLog(t *testing.T) {
 	few, _, _ := work(60 * time.Second)
 	many, copied, committed := work(600 * time.Second)
 	if many > 12*few {
-		t.Errorf("services applied %d entries in one minute and %d in ten", few, many)
+		t.Errorf("services applied %d entries in one minute and %d in ten, want at most 12 times as many", few, many)
 	}
 	if copied > 4*committed {
-		t.Errorf("%d entries were copied for a log of %d", copied, committed)
+		t.Errorf("%d entries were copied for a log of %d, want at most 4 times as many", copied, committed)
 	}
 	t.Logf("%d, %d, %d of %d", few, many, copied, committed)
 }

@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"raftarium/internal/keywords"
+	"raftarium/internal/testutil/expect"
 	"raftarium/netsim"
 	"raftarium/netsim/cluster"
 	"raftarium/netsim/cluster/script"
@@ -30,25 +31,29 @@ func TestScheduledFaultsHappenAndAreHealed(t *testing.T) {
 				}
 			}
 			if hurt < 30 && (servers > 1 || family != script.FaultPartition) {
-				t.Errorf("%s, %d servers: hurt at %d of 159 moments", family, servers, hurt)
+				t.Errorf("%s, %d servers: a fault is active at %d of 159 moments, want at least 30", family, servers, hurt)
 			}
 			if n := len(s.Skipped()); n > len(s.Scenario().Steps)/3 {
-				t.Errorf("%s, %d servers: %d steps were skipped, %d done", family, servers, n, len(s.Scenario().Steps))
+				t.Errorf("%s, %d servers: %d steps were skipped, %d done, want at most a third as many skipped", family, servers, n, len(s.Scenario().Steps))
 			}
 			pass(s, 16_000)
 			s.View(&v)
-			if len(v.Network.Cuts) > 0 || v.Network.Loss != 0 || slices.ContainsFunc(v.Servers, func(sv cluster.ServerView) bool { return !sv.Up || sv.Paused }) {
-				t.Errorf("%s, %d servers: not healed: %+v", family, servers, v.Network)
+			if len(v.Network.Cuts) > 0 {
+				t.Errorf("%s, %d servers, after healing: got the cuts %v, want none", family, servers, v.Network.Cuts)
+			}
+			expect.Equal(t, fmt.Sprintf("%s, %d servers, after healing: loss", family, servers), v.Network.Loss, 0)
+			if slices.ContainsFunc(v.Servers, func(sv cluster.ServerView) bool { return !sv.Up || sv.Paused }) {
+				t.Errorf("%s, %d servers, after healing: a server is still down or paused", family, servers)
 			}
 			if len(s.Ahead()) != 0 {
-				t.Errorf("%s, %d servers: after the healing comes %v", family, servers, s.Ahead())
+				t.Errorf("%s, %d servers: got the steps %v after healing, want none", family, servers, s.Ahead())
 			}
 		}
 	}
 }
 
-func TestAScheduleIsAFunctionOfTheConfiguration(t *testing.T) {
-	cfg := rough(3)
+func TestScheduleDependsOnTheSeedButNotOnClientsOrLinks(t *testing.T) {
+	cfg := faultyConfig(3)
 	words := func(steps []script.Step) string {
 		var b strings.Builder
 		for _, st := range steps {
@@ -58,16 +63,14 @@ func TestAScheduleIsAFunctionOfTheConfiguration(t *testing.T) {
 	}
 	want := words(cluster.Schedule(cfg))
 	cfg.Clients, cfg.Keys, cfg.Latency.Max = 1, 1, time.Second
-	if got := words(cluster.Schedule(cfg)); got != want {
-		t.Errorf("other clients and links change it to\n%s\nfrom\n%s", got, want)
-	}
+	expect.Equal(t, "schedule with other clients and links", words(cluster.Schedule(cfg)), want)
 	cfg.Seed++
 	if got := words(cluster.Schedule(cfg)); got == want {
-		t.Error("the seed does not matter")
+		t.Error("another seed gives the same schedule, want a different one")
 	}
 }
 
-func TestOnlyEndingFaultsAreHealed(t *testing.T) {
+func TestOnlyFiniteRunsWithFaultsAreHealed(t *testing.T) {
 	for name, change := range map[string]func(*script.Config){
 		"no faults": nil,
 		"no end": func(c *script.Config) {
@@ -75,7 +78,7 @@ func TestOnlyEndingFaultsAreHealed(t *testing.T) {
 		},
 	} {
 		if got := cluster.Schedule(config(change)); len(got) != 0 {
-			t.Errorf("%s: %v", name, got)
+			t.Errorf("%s: got the schedule %v, want none", name, got)
 		}
 	}
 	for length, want := range map[time.Duration]time.Duration{
@@ -91,7 +94,7 @@ func TestOnlyEndingFaultsAreHealed(t *testing.T) {
 	}), cluster.Options{})
 	pass(s, 1000)
 	if got := len(s.Scenario().Steps); got != 4 {
-		t.Errorf("%v", s.Scenario().Steps)
+		t.Errorf("a run of 1s has the steps %v, want only the 4 that heal it", s.Scenario().Steps)
 	}
 }
 

@@ -6,6 +6,7 @@ import (
 	"testing"
 	"time"
 
+	"raftarium/internal/testutil/expect"
 	"raftarium/netsim"
 	"raftarium/netsim/cluster"
 	"raftarium/netsim/cluster/check"
@@ -13,9 +14,9 @@ import (
 	"raftarium/raft"
 )
 
-// foldedAway returns a cluster with leader S1 in which S5 has just restarted. The others have
+// behindSnapshot returns a cluster with leader S1 in which S5 has just restarted. The others have
 // compacted the entries that S5 lacks.
-func foldedAway(t *testing.T) *cluster.Session {
+func behindSnapshot(t *testing.T) *cluster.Session {
 	t.Helper()
 	s := open(t, config(func(c *script.Config) {
 		c.Clients, c.Workload, c.Snapshot = 1, script.NoWorkload, 400
@@ -33,7 +34,7 @@ func foldedAway(t *testing.T) *cluster.Session {
 }
 
 func TestSnapshotInFlightIsNarratedAndShown(t *testing.T) {
-	s := foldedAway(t)
+	s := behindSnapshot(t)
 	var v cluster.View
 	var chunk cluster.MessageView
 	for end := s.Now() + netTime(2*time.Second); chunk.Payload == nil && s.Now() < end; {
@@ -49,9 +50,7 @@ func TestSnapshotInFlightIsNarratedAndShown(t *testing.T) {
 		t.Fatal("no chunk is in flight after the first has arrived")
 	}
 	m := chunk.Payload.(*raft.InstallSnapshot)
-	if words := cluster.DescribeMessage(m); !strings.Contains(words, "chunk ") || !strings.Contains(words, fmt.Sprintf("snapshot up to %d", m.LastIndex)) {
-		t.Errorf("the chunk is described as %q", words)
-	}
+	expect.Contains(t, "the chunk's description", cluster.DescribeMessage(m), "chunk ", fmt.Sprintf("snapshot up to %d", m.LastIndex))
 	var from *raft.PeerStatus
 	for i := range v.Leader().Raft.Peers {
 		if p := &v.Leader().Raft.Peers[i]; p.ID == 5 {
@@ -59,56 +58,63 @@ func TestSnapshotInFlightIsNarratedAndShown(t *testing.T) {
 		}
 	}
 	late := &v.Servers[4].Raft
-	if from.State != raft.PeerSnapshot || from.Snapshot.Index != m.LastIndex || late.Incoming.Index != m.LastIndex || late.Have == 0 {
-		t.Errorf("the leader sees %+v, S5 has %d bytes of %+v", from, late.Have, late.Incoming)
+	expect.Equal(t, "S5's state at the leader", from.State, raft.PeerSnapshot)
+	expect.Equal(t, "index of the snapshot being sent", from.Snapshot.Index, m.LastIndex)
+	expect.Equal(t, "index of the snapshot being received", late.Incoming.Index, m.LastIndex)
+	if late.Have == 0 {
+		t.Error("bytes that S5 has: got 0, want at least 1")
 	}
-	if l := &v.Leader().Raft; l.Snapshot.Index == 0 || l.First != l.Snapshot.Index+1 || l.Entry(l.First-1) != nil || l.Last() < l.Commit {
-		t.Errorf("the leader's log begins at %d behind a snapshot of index %d", l.First, l.Snapshot.Index)
+	l := &v.Leader().Raft
+	if l.Snapshot.Index == 0 {
+		t.Error("the leader's snapshot index: got 0, want at least 1")
+	}
+	expect.Equal(t, "the leader's first index", l.First, l.Snapshot.Index+1)
+	expect.Equal(t, "the leader's last compacted entry", l.Entry(l.First-1), nil)
+	if l.Last() < l.Commit {
+		t.Errorf("the leader's last index: got %v, want at least %v", l.Last(), l.Commit)
 	}
 	s.Advance(2 * time.Second)
 	s.View(&v)
 	a, b := &v.Servers[0], &v.Servers[4]
-	if b.Raft.Applied != a.Raft.Applied || fmt.Sprint(a.KV.Keys) != fmt.Sprint(b.KV.Keys) || fmt.Sprint(a.KV.Sessions) != fmt.Sprint(b.KV.Sessions) {
-		t.Errorf("S5 has applied %d and holds %v; S1 %d and %v", b.Raft.Applied, b.KV, a.Raft.Applied, a.KV)
-	}
+	expect.Equal(t, "S5's applied index", b.Raft.Applied, a.Raft.Applied)
+	expect.Equal(t, "S5's keys", fmt.Sprint(b.KV.Keys), fmt.Sprint(a.KV.Keys))
+	expect.Equal(t, "S5's sessions", fmt.Sprint(b.KV.Sessions), fmt.Sprint(a.KV.Sessions))
 	text, _ := told(s, 0)
-	for _, want := range []string{
+	expect.Contains(t, "narration", text,
 		"S1 compacts entries 1-", " into a snapshot of ",
 		"S5 is too far behind: S1 sends it a snapshot up to entry ", ", chunk 1 of ",
 		"S5 gets chunk 2 of ", "S5 gets the last chunk of the snapshot",
 		"S5 installs a snapshot of entries 1-",
-	} {
-		if !strings.Contains(text, want) {
-			t.Errorf("nothing is told of %q in\n%s", want, text)
-		}
-	}
+	)
 	if v := s.Final(); !v.OK() {
-		t.Errorf("%+v", v)
+		t.Errorf("got the verdict %+v, want OK", v)
 	}
 }
 
 func TestAServerComesBackWithItsSnapshot(t *testing.T) {
-	s := foldedAway(t)
+	s := behindSnapshot(t)
 	do(t, s, "crash s2")
 	var v cluster.View
 	s.View(&v)
 	down := v.Servers[1]
-	if down.Raft.Snapshot.Index == 0 || down.Raft.First != down.Raft.Snapshot.Index+1 || down.Durable != down.Raft.Last() {
-		t.Errorf("the disk of S2 holds %+v, durable up to %d", down.Raft, down.Durable)
+	if down.Raft.Snapshot.Index == 0 {
+		t.Error("the crashed S2's snapshot index: got 0, want at least 1")
 	}
+	expect.Equal(t, "the crashed S2's first index", down.Raft.First, down.Raft.Snapshot.Index+1)
+	expect.Equal(t, "the crashed S2's durable index", down.Durable, down.Raft.Last())
 	index := down.Raft.Snapshot.Index
 	do(t, s, "restart s2")
 	s.View(&v)
-	if up := &v.Servers[1]; up.KV.Applied != index || len(up.KV.Keys) == 0 {
-		t.Errorf("S2 comes back with %+v", up.KV)
+	up := &v.Servers[1]
+	expect.Equal(t, "the restarted S2's applied index", up.KV.Applied, index)
+	if len(up.KV.Keys) == 0 {
+		t.Error("the restarted S2's keys: got 0, want at least 1")
 	}
 	text, _ := told(s, 0)
-	if want := fmt.Sprintf("S2 starts from its snapshot, which covers entries 1-%d", index); !strings.Contains(text, want) {
-		t.Errorf("nothing is told of %q", want)
-	}
+	expect.Contains(t, "narration", text, fmt.Sprintf("S2 starts from its snapshot, which covers entries 1-%d", index))
 	s.Advance(time.Second)
 	if v := s.Final(); !v.OK() {
-		t.Errorf("%+v", v)
+		t.Errorf("got the verdict %+v, want OK", v)
 	}
 }
 
@@ -146,9 +152,11 @@ func TestASnapshotThatCannotBeSavedStopsTheServer(t *testing.T) {
 		}
 		s.Advance(3 * time.Second)
 		vs := s.Judge().Violations()
-		if len(vs) == 0 || vs[0].Property != check.Contract || !strings.Contains(vs[0].Text, want) {
-			t.Errorf("want a violation that says %q, got %v", want, vs)
+		if len(vs) == 0 {
+			t.Fatalf("save %+v: got no violations, want some", save)
 		}
+		expect.Equal(t, fmt.Sprintf("save %+v: violated property", save), vs[0].Property, check.Contract)
+		expect.Contains(t, fmt.Sprintf("save %+v: the violation", save), vs[0].Text, want)
 	}
 }
 
@@ -165,7 +173,7 @@ func TestSnapshotIsNarratedAfterItsCommit(t *testing.T) {
 	text, _ := told(s, 0)
 	commit, fold := strings.Index(text, "S1 commits entry 2:"), strings.Index(text, "S1 compacts entries 1-2 into")
 	if commit < 0 || fold < commit {
-		t.Errorf("S1 commits entry 2 and then folds it, but told is\n%s", text)
+		t.Errorf("want S1's commit of entry 2 and then its compaction, got:\n%s", text)
 	}
 	do(t, s, "isolate s3")
 	do(t, s, "append c1 x b")
@@ -178,7 +186,5 @@ func TestSnapshotIsNarratedAfterItsCommit(t *testing.T) {
 	do(t, s, "timeout s3")
 	pass(s, 930)
 	text, _ = told(s, 0)
-	if want := "both logs end in term 1, but its own is longer (3 > 2)"; !strings.Contains(text, want) {
-		t.Errorf("nothing is told of %q in\n%s", want, text)
-	}
+	expect.Contains(t, "narration", text, "both logs end in term 1, but its own is longer (3 > 2)")
 }

@@ -5,9 +5,9 @@ import (
 	"os"
 	"reflect"
 	"regexp"
-	"slices"
 	"testing"
 
+	"raftarium/internal/testutil/expect"
 	"raftarium/netsim/cluster"
 	"raftarium/netsim/cluster/script"
 )
@@ -23,14 +23,16 @@ func format7(t *testing.T) string {
 }
 
 func TestEachStopOfFormat7HasItsHiddenParts(t *testing.T) {
-	s := meets(t, format7(t))
+	s := playAndCheck(t, format7(t))
 	var hidden []script.Parts
 	for _, stop := range s.Stops() {
 		hidden = append(hidden, stop.Hidden)
 	}
 	want := []script.Parts{script.PartTerms | script.PartLogs | script.PartTools, script.PartTools, 0}
-	if !slices.Equal(hidden, want) || s.Scenario().Format() != 7 || len(s.Skipped()) > 0 {
-		t.Errorf("hidden %v, format %d, skipped %v", hidden, s.Scenario().Format(), s.Skipped())
+	expect.DeepEqual(t, "hidden parts by stop", hidden, want)
+	expect.Equal(t, "format", s.Scenario().Format(), 7)
+	if len(s.Skipped()) > 0 {
+		t.Errorf("skipped the steps %v, want none", s.Skipped())
 	}
 }
 
@@ -57,7 +59,7 @@ func TestHideAndPressChangeNeitherTheRunNorItsStops(t *testing.T) {
 	plain := regexp.MustCompile(`(?m)^at \S+ +(hide|press) .*$`).ReplaceAllString(staged, "")
 	for seed := range 10 {
 		if with, without := play(staged, seed), play(plain, seed); !reflect.DeepEqual(with, without) {
-			t.Errorf("seed %d: with the lines\n%+v\nwithout\n%+v", seed, with, without)
+			t.Errorf("seed %d: with hide and press, got\n%+v\nwant the same as without them\n%+v", seed, with, without)
 		}
 	}
 }

@@ -6,6 +6,7 @@ import (
 	"testing"
 	"time"
 
+	"raftarium/internal/testutil/expect"
 	"raftarium/internal/testutil/slow"
 	"raftarium/netsim"
 	"raftarium/netsim/cluster"
@@ -24,8 +25,9 @@ func TestARunThatNeverServesHasNoProgress(t *testing.T) {
 		if s.Stats().Committed > 0 {
 			t.Errorf("%s: something was committed, so this proves nothing", name)
 		}
-		if v.Progress != check.No || len(v.Violations) == 0 || v.Violations[len(v.Violations)-1].Property != check.Progress {
-			t.Errorf("%s: verdict %+v", name, v)
+		expect.Equal(t, name+": progress", v.Progress, check.No)
+		if len(v.Violations) == 0 || v.Violations[len(v.Violations)-1].Property != check.Progress {
+			t.Errorf("%s: got the violations %+v, want a stall as the last", name, v.Violations)
 		}
 	}
 }
@@ -35,7 +37,7 @@ func TestNoProgressIsDueWithoutRequests(t *testing.T) {
 		c.Latency, c.Workload = netsim.Exactly(400*time.Millisecond), script.NoWorkload
 	}))
 	if v.Progress == check.No {
-		t.Errorf("verdict %+v", v)
+		t.Errorf("verdict %+v, want no stall", v)
 	}
 }
 
@@ -45,8 +47,12 @@ func TestAStallAfterProgressCounts(t *testing.T) {
 	for slow, cause := range map[string]string{"latency 400ms": "messages take up to 400ms", "disk 3s": "durable writes up to 3s"} {
 		s, v := play(t, "for 20s\nat 1s "+slow+"\nat 1s crash leader\n")
 		last := len(v.Violations) - 1
-		if s.Stats().Committed == 0 || v.Progress != check.No || last < 0 || !strings.Contains(v.Violations[last].Text, cause) {
-			t.Errorf("%s: %d committed, verdict %+v", slow, s.Stats().Committed, v)
+		if s.Stats().Committed == 0 {
+			t.Errorf("%s: committed entries: got 0, want at least 1", slow)
+		}
+		expect.Equal(t, slow+": progress", v.Progress, check.No)
+		if last < 0 || !strings.Contains(v.Violations[last].Text, cause) {
+			t.Errorf("%s: got the violations %+v, want %q in the last", slow, v.Violations, cause)
 		}
 	}
 }
@@ -63,7 +69,7 @@ func TestASlowClusterThatServesIsNotStalled(t *testing.T) {
 		"workload none\nlatency 400ms\nfor 20s\nat 10s append c1 x a\nat 19995ms latency 5ms\n",
 	} {
 		if _, v := play(t, what); v.Progress == check.No {
-			t.Errorf("%s: verdict %+v", what, v)
+			t.Errorf("%s: verdict %+v, want no stall", what, v)
 		}
 	}
 }
@@ -75,13 +81,13 @@ func TestTimeoutsThatCannotWorkAreNotTheRaftsFault(t *testing.T) {
 		_, v := play(t, fmt.Sprintf("seed %d\nservers 7\nlatency 5ms..30ms\nreorder 100%%\nfor 3s\n", seed+1))
 		for _, x := range v.Violations {
 			if !strings.Contains(x.Text, "section 5.6") {
-				t.Errorf("seed %d, detours: %v", seed+1, x.Text)
+				t.Errorf("seed %d, with reordering: got the violation %q, want one that cites section 5.6", seed+1, x.Text)
 			}
 		}
 	}
 	_, v := play(t, "latency 1ms\ndisk 0s\nelection 300ms..300ms\nfor 10s\n")
 	if len(v.Violations) != 1 || !strings.Contains(v.Violations[0].Text, "range is too narrow") {
-		t.Errorf("equal timers: %+v", v)
+		t.Errorf("with equal timeouts: got the verdict %+v, want one violation that says the range is too narrow", v)
 	}
 }
 
@@ -97,15 +103,15 @@ func TestTheAdviceOnTimeoutsGivesTheFiguresThatApply(t *testing.T) {
 }
 
 // A violation that blames the timeouts suggests timeouts that work.
-func TestTheTimeoutsThatHelpDo(t *testing.T) {
+func TestSuggestedTimeoutsEndTheStall(t *testing.T) {
 	slow := "disk 500ms\nfor 20s\n"
 	_, v := play(t, slow)
 	if len(v.Violations) != 1 {
-		t.Fatalf("%+v", v)
+		t.Fatalf("got the verdict %+v, want one violation", v)
 	}
 	_, help, _ := strings.Cut(v.Violations[0].Text, "try longer timeouts: ")
 	if s, v := play(t, slow+help+"\n"); s.Stats().Committed == 0 {
-		t.Errorf("%s does not help: %+v", help, v)
+		t.Errorf("with the suggested %q, nothing is committed: %+v", help, v)
 	}
 }
 
@@ -126,7 +132,7 @@ func play(t *testing.T, scenario string) (*cluster.Session, check.Verdict) {
 }
 
 // One-way links excuse a stall. If the stall lasts to the end, the verdict on progress is Unknown.
-func TestAStandstillBehindOneWayLinksIsNotPassed(t *testing.T) {
+func TestStallBehindOneWayLinksMakesProgressUnknown(t *testing.T) {
 	deaf := "servers 5\nclients 2\nseed 5\nlatency 5ms..10ms\nworkload append\nkeys 3\nfor 10s\n%s" +
 		"at 50ms timeout s1\nat 1s cut s2 -> s1\nat 1s cut s3 -> s1\nat 1s cut s4 -> s1\nat 1s cut s5 -> s1\n"
 	for without, want := range map[string]check.Answer{"": check.Yes, "without check-quorum\n": check.Unknown} {
@@ -137,6 +143,6 @@ func TestAStandstillBehindOneWayLinksIsNotPassed(t *testing.T) {
 	}
 	// Progress is not required without a majority, but earlier progress must not cover the stall.
 	if _, v := play(t, "servers 3\nclients 1\nseed 1\nworkload append\nkeys 1\nfor 6s\nat 2s crash s1 s2\n"); v.Progress != check.Unknown {
-		t.Errorf("without a majority progress is %v", v.Progress)
+		t.Errorf("without a majority progress is %v, want unknown", v.Progress)
 	}
 }

@@ -5,6 +5,7 @@ import (
 	"strings"
 	"testing"
 
+	"raftarium/internal/testutil/expect"
 	"raftarium/netsim/cluster"
 	"raftarium/netsim/cluster/check"
 	"raftarium/netsim/cluster/script"
@@ -20,8 +21,11 @@ func playLock(t *testing.T, without ...string) (s *cluster.Session, notes, told 
 		t.Fatal(err)
 	}
 	sc, err := script.Parse(strings.NewReader(string(text)), "sample")
-	if err != nil || sc.Format() != 5 {
-		t.Fatalf("%+v, %v", sc, err)
+	if err != nil {
+		t.Fatal(err)
+	}
+	if sc.Format() != 5 {
+		t.Fatalf("the sample's format: got %v, want 5", sc.Format())
 	}
 	sc.Config.Without = without
 	if s, err = cluster.Open(builtin.Code(), sc, cluster.Options{Narrate: true}); err != nil {
@@ -42,37 +46,37 @@ func playLock(t *testing.T, without ...string) (s *cluster.Session, notes, told 
 	return s, notes, told
 }
 
-func wantParts(t *testing.T, text string, parts ...string) {
-	t.Helper()
-	for _, part := range parts {
-		if !strings.Contains(text, part) {
-			t.Errorf("%q is missing in:\n%s", part, text)
-		}
-	}
-}
-
 func TestRetriedSwapGetsItsFirstResult(t *testing.T) {
 	s, notes, told := playLock(t)
-	wantParts(t, notes, `C2 is done: cas lock "" client 2 failed`, `C1 is done: cas lock "" client 1 succeeded, after`)
-	wantParts(t, told, `C1 begins: cas lock "" client 1`, "the compare-and-swap succeeded", "repeats its first result")
-	if v := s.Final(); len(v.Violations) > 0 || v.Linearizable != check.Yes || !s.Expectations()[0].OK {
-		t.Errorf("the verdict is %+v; %+v", v, s.Expectations())
+	expect.Contains(t, "narration", notes, `C2 is done: cas lock "" client 2 failed`, `C1 is done: cas lock "" client 1 succeeded, after`)
+	expect.Contains(t, "explanation", told, `C1 begins: cas lock "" client 1`, "the compare-and-swap succeeded", "repeats its first result")
+	v := s.Final()
+	if len(v.Violations) > 0 {
+		t.Errorf("got the violations %+v, want none", v.Violations)
+	}
+	expect.Equal(t, "linearizable", v.Linearizable, check.Yes)
+	if !s.Expectations()[0].OK {
+		t.Errorf("the file's expectation failed: %+v", s.Expectations()[0])
 	}
 	h := s.Judge().KeyHistory("lock")
-	if h.Work(1 << 20); len(h.Order) != 3 || h.ValueAfter(2) != "client 1" || h.ValueAfter(3) != "free" || h.Operation(1).Swapped {
-		t.Errorf("the history is %+v", h)
+	h.Work(1 << 20)
+	if len(h.Order) != 3 {
+		t.Fatalf("got %d operations in the order, want 3: %+v", len(h.Order), h.Order)
 	}
+	expect.Equal(t, "value after two operations", h.ValueAfter(2), "client 1")
+	expect.Equal(t, "value after three operations", h.ValueAfter(3), "free")
+	expect.Equal(t, "the second operation swapped", h.Operation(1).Swapped, false)
 }
 
 func TestSecondComparisonViolatesLinearizabilityAtOnce(t *testing.T) {
 	s, _, told := playLock(t, "keep-swap-result")
-	wantParts(t, told, "the compare-and-swap failed", "compares again")
+	expect.Contains(t, "explanation", told, "the compare-and-swap failed", "compares again")
 	v := s.Judge().Quick().Violations
 	if len(v) != 1 || v[0].Property != check.Linearizability {
-		t.Fatalf("the violations are %+v", v)
+		t.Fatalf("the violations are %+v, want one of linearizability", v)
 	}
-	wantParts(t, v[0].Text, `C1's cas "lock" "" "client 1", which failed`)
+	expect.Contains(t, "the violation", v[0].Text, `C1's cas "lock" "" "client 1", which failed`)
 	h := s.Judge().KeyHistory("lock")
 	h.Work(1 << 20)
-	wantParts(t, h.Reason, `C1's compare-and-swap from "" to "client 1" failed`)
+	expect.Contains(t, "the proof's reason", h.Reason, `C1's compare-and-swap from "" to "client 1" failed`)
 }

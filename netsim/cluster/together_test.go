@@ -8,6 +8,7 @@ import (
 	"testing"
 	"time"
 
+	"raftarium/internal/testutil/expect"
 	"raftarium/internal/testutil/slow"
 	"raftarium/netsim"
 	"raftarium/netsim/cluster"
@@ -55,7 +56,7 @@ func storm(t *testing.T, seed uint64, until int) (steps []script.Step) {
 		}
 		st, err := script.ParseStep(fmt.Sprintf("at %dms %s", at, line))
 		if err != nil {
-			t.Fatal(line, err)
+			t.Fatalf("action %q doesn't parse: %v", line, err)
 		}
 		steps = append(steps, st)
 	}
@@ -66,7 +67,7 @@ func storm(t *testing.T, seed uint64, until int) (steps []script.Step) {
 // goroutines. They share entries, chunks and messages. Each must end in the same state as a world
 // that was never cloned.
 func TestClonesThatRunAtTheSameTimeStayApart(t *testing.T) {
-	// The first seed has snapshots and a missing rule. TestClonesGoOnAlikeAtTheSameTime has narration.
+	// The first seed has snapshots and a missing rule. TestConcurrentClonesContinueIdentically has narration.
 	for _, seed := range []uint64{6, 5, 4, 3, 2, 1}[:slow.Count(1, 6)] {
 		cfg := config(func(c *script.Config) {
 			c.Seed, c.For, c.Clients = seed, 20*time.Second, 12
@@ -109,8 +110,9 @@ func TestClonesThatRunAtTheSameTimeStayApart(t *testing.T) {
 		wg.Wait()
 		want := straight.AppendState(nil)
 		for i, c := range append(done, s) {
-			if c.Digest() != straight.Digest() || !bytes.Equal(c.AppendState(nil), want) {
-				t.Errorf("seed %d %v: copy %d has digest %x, want %x", seed, cfg.Without, i, c.Digest(), straight.Digest())
+			expect.Equal(t, fmt.Sprintf("seed %d, without %v, clone %d: digest", seed, cfg.Without, i), c.Digest(), straight.Digest())
+			if !bytes.Equal(c.AppendState(nil), want) {
+				t.Errorf("seed %d, without %v, clone %d: its state differs from the uncloned run's", seed, cfg.Without, i)
 			}
 		}
 	}

@@ -1,10 +1,12 @@
 package cluster_test
 
 import (
+	"fmt"
 	"strings"
 	"testing"
 	"time"
 
+	"raftarium/internal/testutil/expect"
 	"raftarium/netsim"
 	"raftarium/netsim/cluster"
 	"raftarium/netsim/cluster/script"
@@ -20,28 +22,27 @@ func led(t *testing.T, without ...string) *cluster.Session {
 	}), cluster.Options{Narrate: true})
 	do(t, s, "timeout s1")
 	pass(s, 300)
-	leads(t, s, 1, 1)
+	wantLeader(t, s, 1, 1)
 	return s
 }
 
-// leads checks the leader and its term.
-func leads(t *testing.T, s *cluster.Session, id raft.ID, term raft.Term) {
+// wantLeader checks the leader and its term.
+func wantLeader(t *testing.T, s *cluster.Session, id raft.ID, term raft.Term) {
 	t.Helper()
 	var v cluster.View
 	s.View(&v)
-	if l := v.Leader(); l == nil || l.ID != id || l.Raft.Term != term {
-		text, _ := told(s, 0)
-		t.Fatalf("%s should lead term %d, not %+v:\n%s", id, term, l, text)
+	if l := v.Leader(); l == nil {
+		t.Fatalf("there is no leader, want %s in term %d:\n%s", id, term, text(s, 0))
+	} else if l.ID != id || l.Raft.Term != term {
+		t.Fatalf("%s leads term %d, want %s in term %d:\n%s", l.ID, l.Raft.Term, id, term, text(s, 0))
 	}
 }
 
-func tells(t *testing.T, s *cluster.Session, want ...string) {
+func wantNotes(t *testing.T, s *cluster.Session, want ...string) {
 	t.Helper()
 	text, _ := told(s, 0)
 	for _, w := range want {
-		if !strings.Contains(text, w+"\n") {
-			t.Errorf("nothing is told of %q in\n%s", w, text)
-		}
+		expect.Contains(t, "narration", text, w+"\n")
 	}
 }
 
@@ -49,8 +50,8 @@ func TestALeaderHandsOver(t *testing.T) {
 	s := led(t)
 	do(t, s, "transfer s3")
 	pass(s, 330)
-	leads(t, s, 3, 2)
-	tells(t, s, "S1 is asked to transfer leadership to S3",
+	wantLeader(t, s, 3, 2)
+	wantNotes(t, s, "S1 is asked to transfer leadership to S3",
 		"S3 gets a leadership transfer from S1 and asks for votes in term 2",
 		"S1 has handed over leadership: S3 has started an election")
 }
@@ -60,21 +61,18 @@ func TestTransferToAnUnreachableServerIsAborted(t *testing.T) {
 	do(t, s, "isolate s3", "transfer s3")
 	var v cluster.View
 	s.View(&v)
-	if v.Servers[0].Raft.Transferee != 3 || !v.Servers[0].Transfer.Running {
-		t.Errorf("%+v", v.Servers[0])
-	}
+	expect.Equal(t, "S1's transferee", v.Servers[0].Raft.Transferee, 3)
+	expect.Equal(t, "S1's transfer timer is running", v.Servers[0].Transfer.Running, true)
 	do(t, s, "append c1 x a")
 	pass(s, 590)
-	tells(t, s, "S1 is handing over to S3 and redirects C1 there")
+	wantNotes(t, s, "S1 is handing over to S3 and redirects C1 there")
 	pass(s, 1500)
-	leads(t, s, 1, 1)
-	tells(t, s, "S1 aborts the transfer to S3 and stays leader")
-	if text, _ := told(s, 0); !strings.Contains(text, "C1 is done: append x a") {
-		t.Error(text)
-	}
+	wantLeader(t, s, 1, 1)
+	wantNotes(t, s, "S1 aborts the transfer to S3 and stays leader")
+	expect.Contains(t, "narration", text(s, 0), "C1 is done: append x a")
 }
 
-func TestATransferThatCannotBeIsRefused(t *testing.T) {
+func TestInvalidTransfersAreRefused(t *testing.T) {
 	for _, c := range []struct {
 		before, line, want string
 	}{
@@ -108,13 +106,13 @@ func TestRejoiningServerDoesNotDeposeTheLeader(t *testing.T) {
 		do(t, s, "heal")
 		pass(s, 2600)
 		if term != 0 {
-			leads(t, s, 1, term)
+			wantLeader(t, s, 1, term)
 			continue
 		}
 		var v cluster.View
 		s.View(&v)
 		if s1 := &v.Servers[0].Raft; s1.Term < 3 {
-			t.Errorf("without %s S1 goes on in term %d", without, s1.Term)
+			t.Errorf("without %s, S1 is in term %d, want at least 3", without, s1.Term)
 		}
 	}
 }
@@ -123,13 +121,13 @@ func TestStickyFollowerRejectsCandidates(t *testing.T) {
 	s := led(t)
 	do(t, s, "timeout s5")
 	pass(s, 320)
-	leads(t, s, 1, 1)
-	tells(t, s, "S2 recently heard from a leader, S1, and ignores S5's pre-vote request",
+	wantLeader(t, s, 1, 1)
+	wantNotes(t, s, "S2 recently heard from a leader, S1, and ignores S5's pre-vote request",
 		"S1 leads term 1 and ignores S5's pre-vote request")
 	s = led(t, "leader-stickiness")
 	do(t, s, "timeout s5")
 	pass(s, 350)
-	leads(t, s, 5, 2)
+	wantLeader(t, s, 5, 2)
 }
 
 func TestALeaderWithoutAQuorumStepsDown(t *testing.T) {
@@ -144,27 +142,27 @@ func TestALeaderWithoutAQuorumStepsDown(t *testing.T) {
 	if role(s) == raft.Leader {
 		t.Error("S1 still leads after two election timeouts without a majority")
 	}
-	tells(t, s, "S1 has not heard from a majority in the last 300 ms and steps down")
+	wantNotes(t, s, "S1 has not heard from a majority in the last 300 ms and steps down")
 	s = led(t, "check-quorum")
 	do(t, s, "partition s1 s2 | s3 s4 s5")
 	if pass(s, 5000); role(s) != raft.Leader {
-		t.Error("S1 is no longer the leader")
+		t.Errorf("without check-quorum, S1 is a %v, want it still leading", role(s))
 	}
 }
 
-func TestRulesThatTheWorldHasNoUseForAreNotOffered(t *testing.T) {
+func TestRulesOfUnsupportedFeaturesAreNotOffered(t *testing.T) {
 	code := ours()
 	code.Raft.Rules = append(code.Raft.Rules, raft.Rule{Name: "idle", Needs: "something that no world asks for"})
 	names, rules := code.RuleNames(), code.Rules()
-	if len(rules) != len(names) || len(rules) != len(code.Raft.Rules)+len(code.Server.Rules)+len(code.Client.Rules)-1 {
-		t.Errorf("%d rules, %d names", len(rules), len(names))
-	}
+	expect.Equal(t, "number of rules, compared with their names", len(rules), len(names))
+	expect.Equal(t, "number of offered rules", len(rules), len(code.Raft.Rules)+len(code.Server.Rules)+len(code.Client.Rules)-1)
 	for i, r := range rules {
-		if r.Name != names[i] || r.Name == "idle" {
-			t.Errorf("%+v is offered, with the name %s", r, names[i])
+		expect.Equal(t, fmt.Sprintf("rule %d: name", i), r.Name, names[i])
+		if r.Name == "idle" {
+			t.Errorf("rule %d: the unsupported rule \"idle\" is offered", i)
 		}
 	}
 	if _, err := cluster.Open(code, &script.Scenario{Config: config(func(c *script.Config) { c.Without = []string{"idle"} })}, cluster.Options{}); err == nil {
-		t.Error("a rule that makes no difference may be switched off")
+		t.Error("Open accepts `without idle`, want an error")
 	}
 }

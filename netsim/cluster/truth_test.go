@@ -62,9 +62,9 @@ var claims = []struct {
 		}},
 }
 
-// TestTheNarrationClaimsNothingThatIsNotSo delays and duplicates messages, so that their contents
+// TestNarrationMakesOnlyTrueClaims delays and duplicates messages, so that their contents
 // may be out of date on arrival.
-func TestTheNarrationClaimsNothingThatIsNotSo(t *testing.T) {
+func TestNarrationMakesOnlyTrueClaims(t *testing.T) {
 	seen := make([]int, len(claims))
 	for seed := uint64(1); seed <= 10; seed++ {
 		s := open(t, config(func(c *script.Config) {
@@ -93,7 +93,7 @@ func TestTheNarrationClaimsNothingThatIsNotSo(t *testing.T) {
 						n = append(n, k)
 					}
 					if seen[i]++; !c.holds(&before, &after, n) {
-						t.Fatalf("seed %d, %v: %q is not so (%s)", seed, notes[0].At, notes[0].Text, c.name)
+						t.Fatalf("seed %d, %v: the note %q is false (claim: %s)", seed, notes[0].At, notes[0].Text, c.name)
 					}
 				}
 			}
@@ -101,7 +101,7 @@ func TestTheNarrationClaimsNothingThatIsNotSo(t *testing.T) {
 	}
 	for i, n := range seen {
 		if n == 0 {
-			t.Errorf("nothing was told of this: %s", claims[i].name)
+			t.Errorf("no note in any run makes the claim %q", claims[i].name)
 		}
 	}
 }
@@ -141,8 +141,11 @@ func TestAReadWithoutConfirmationIsNarratedAsSuch(t *testing.T) {
 		do(t, s, "get c1 x")
 		s.Advance(500 * time.Millisecond)
 		got, confirms := text(s, from), without == nil
-		if strings.Contains(got+events.String(), "majority") != confirms || strings.Contains(got, "without asking another server") == confirms {
-			t.Errorf("without %v:\n%s", without, got)
+		if mentions := strings.Contains(got+events.String(), "majority"); mentions != confirms {
+			t.Errorf("without %v: a majority is mentioned: got %t, want %t:\n%s", without, mentions, confirms, got)
+		}
+		if strings.Contains(got, "without asking another server") == confirms {
+			t.Errorf("without %v: want \"without asking another server\" exactly if the rule is off, got:\n%s", without, got)
 		}
 	}
 }
@@ -155,8 +158,12 @@ func TestACandidateThatOnlyAdoptsATermStartsNoElection(t *testing.T) {
 		do(t, s, line)
 		s.Advance(30 * time.Millisecond)
 	}
-	if got := text(s, 0); !strings.Contains(got, "S1 sees term 2 but does not step down") || strings.Contains(got, "pre-vote") {
-		t.Error(got)
+	got := text(s, 0)
+	if want := "S1 sees term 2 but does not step down"; !strings.Contains(got, want) {
+		t.Errorf("the narration lacks %q:\n%s", want, got)
+	}
+	if strings.Contains(got, "pre-vote") {
+		t.Errorf("want no pre-vote in the narration, got:\n%s", got)
 	}
 }
 

@@ -26,7 +26,7 @@ func TestAJoinedLogEqualsItsPiecesAfterAnyOtherLog(t *testing.T) {
 			log = append(log, pool[4*rng.IntN(3):][:rng.IntN(4)])
 		}
 		if got, want := j.join(log), slices.Concat(log...); !reflect.DeepEqual(got, want) {
-			t.Fatalf("got %v, want %v", got, want)
+			t.Fatalf("join(%v) = %v, want %v", log, got, want)
 		}
 	}
 }

@@ -8,6 +8,7 @@ import (
 	"testing"
 	"time"
 
+	"raftarium/internal/testutil/expect"
 	"raftarium/internal/testutil/slow"
 	"raftarium/kv"
 	"raftarium/netsim"
@@ -68,13 +69,21 @@ func straight(run *travel.Run) (records []netsim.Record, sender []netsim.EventID
 
 func checkRange(t *testing.T, r Range, records []netsim.Record, from, to netsim.Time) {
 	t.Helper()
+	type identity struct {
+		ID, Cause netsim.EventID
+		At        netsim.Time
+		Node      netsim.NodeID
+	}
 	for _, want := range records[1:] {
 		e := r.Event(want.ID)
 		if e == nil && (want.At < from || want.At > to || want.ID > r.End.Events) {
 			continue
 		}
-		if e == nil || e.ID != want.ID || e.At != want.At || e.Cause != want.Cause || e.Node != want.Node || e.ID > r.End.Events {
-			t.Fatalf("from %v to %v: got %+v, want %+v", from, to, e, want)
+		if e == nil || e.ID > r.End.Events {
+			t.Fatalf("from %v to %v: event %d is %+v, want it present and no later than event %d", from, to, want.ID, e, r.End.Events)
+		}
+		if got, want := (identity{e.ID, e.Cause, e.At, e.Node}), (identity{want.ID, want.Cause, want.At, want.Node}); got != want {
+			t.Fatalf("from %v to %v: got the event %+v, want %+v", from, to, got, want)
 		}
 	}
 }
@@ -89,7 +98,7 @@ func TestATapeHasTheEventsOfAnyRangeInBoundedMemory(t *testing.T) {
 		from, to := netsim.Time(i)*3*second, netsim.Time(i+1)*3*second
 		checkRange(t, load(t, &tape, run, run.End(), from, to), records, from, to)
 		if full = full || len(tape.pages) == maxPages; len(tape.pages) > maxPages {
-			t.Fatalf("the tape keeps %d pages", len(tape.pages))
+			t.Fatalf("the tape keeps %d pages, want at most %d", len(tape.pages), maxPages)
 		}
 	}
 	if !full {
@@ -120,8 +129,11 @@ func TestViewsStayWithinARecording(t *testing.T) {
 	load(t, &tape, run, run.End(), 3*second, 9*second)
 	for !h.Load(run, run.End(), "", 500) {
 	}
-	if tape.replay.Events() != end.Events || h.replay.Events() != end.Events || h.Shown.Linearizable != check.Yes || len(h.Shown.Order) == 0 {
-		t.Errorf("the replays end at %d and %d of %d, with %+v", tape.replay.Events(), h.replay.Events(), end.Events, h.Shown)
+	expect.Equal(t, "last event of the tape's replay", tape.replay.Events(), end.Events)
+	expect.Equal(t, "last event of the histories' replay", h.replay.Events(), end.Events)
+	expect.Equal(t, "linearizable", h.Shown.Linearizable, check.Yes)
+	if len(h.Shown.Order) == 0 {
+		t.Error("operations in the order: got 0, want at least 1")
 	}
 }
 
@@ -153,8 +165,12 @@ func TestAConeIsTheRelationHappenedBefore(t *testing.T) {
 		}
 		c.Find(&r, netsim.EventID(of))
 		for id := 1; id < len(records); id++ {
-			if got := c.Relation(netsim.EventID(id)); (got != Concurrent) != related[id] || got == Past && id > of || got == Future && id < of {
-				t.Fatalf("seen from %+v, %+v has the relation %d", records[of], records[id], got)
+			got := c.Relation(netsim.EventID(id))
+			if (got != Concurrent) != related[id] {
+				t.Fatalf("seen from event %d: %+v has the relation %d, want causally related = %t", of, records[id], got, related[id])
+			}
+			if got == Past && id > of || got == Future && id < of {
+				t.Fatalf("seen from event %d: event %d has the relation %d, want the opposite direction in time", of, id, got)
 			}
 		}
 	}
@@ -163,12 +179,16 @@ func TestAConeIsTheRelationHappenedBefore(t *testing.T) {
 func TestAnOperationWithoutAResultHasItsBar(t *testing.T) {
 	run := open("workload none\nat 1s put c1 x a\nat 2s crash s1\nat 2s put c2 x b via s1", 3*second, travel.Options{})
 	r := load(t, new(Tape), run, run.End(), 0, 3*second)
-	if done := r.Last().Done; len(done) != 2 || done[0].Result.Expired || !done[1].Result.Expired || done[1].Invoked != 2*second {
-		t.Errorf("the operations are %+v", done)
+	done := r.Last().Done
+	if len(done) != 2 {
+		t.Fatalf("got %d finished operations, want 2: %+v", len(done), done)
 	}
+	expect.Equal(t, "c1's Put expired", done[0].Result.Expired, false)
+	expect.Equal(t, "c2's Put expired", done[1].Result.Expired, true)
+	expect.Equal(t, "start of c2's Put", done[1].Invoked, 2*second)
 }
 
-func TestSides(t *testing.T) {
+func TestSidesOfGroupsNodesByPartition(t *testing.T) {
 	for line, want := range map[string]string{
 		"partition s1 s4 c2 | s2 s3 s5 c1": "[1 2 2 1 2] [2 1]",
 		"isolate s3":                       "[1 1 3 1 1] [0 0]",
@@ -182,7 +202,7 @@ func TestSides(t *testing.T) {
 	}
 }
 
-func TestAPairThatDiffersInItsFirstEvent(t *testing.T) {
+func TestPairComparesFuturesThatForkAtTheFirstEvent(t *testing.T) {
 	run := open("clients 1\nfor 0", second, travel.Options{})
 	first := run.Scenario()
 	run.SeekEvent(1)
@@ -193,16 +213,18 @@ func TestAPairThatDiffersInItsFirstEvent(t *testing.T) {
 		for goTo(run, at).Session().View(&v); !p.Load(run, &v, Other(run, nil), 100); {
 		}
 		s := must(cluster.Open(code, first, cluster.Options{}))
-		if s.AdvanceTo(at); p.Views[0].Digest != s.Digest() || p.Views[0].Now != at {
-			t.Errorf("at %v, the other future has event %d, want %d", at, p.Views[0].Events, s.Events())
-		}
+		s.AdvanceTo(at)
+		expect.Equal(t, fmt.Sprintf("the other future at %v: digest", at), p.Views[0].Digest, s.Digest())
+		expect.Equal(t, fmt.Sprintf("the other future at %v: time", at), p.Views[0].Now, at)
 	}
-	if h := p.First[1]; p.Current != 1 || h.Event != 2 || !strings.Contains(h.Text, "crash") || p.Shared != 0 {
-		t.Errorf("the futures share %d entries and part at %+v", p.Shared, p.First)
-	}
+	h := p.First[1]
+	expect.Equal(t, "current future", p.Current, 1)
+	expect.Equal(t, "first differing event", h.Event, 2)
+	expect.Contains(t, "text of the first differing event", h.Text, "crash")
+	expect.Equal(t, "shared entries", p.Shared, 0)
 	for what, want := range map[string]string{"Leader": "none", "Committed": "nothing", "Terms": "0 on all", "Crashed": "S1 S2 S3", "Answered": "0 operations"} {
 		if !slices.ContainsFunc(p.Differences, func(d Difference) bool { return d.What == what && d.Values[1].Text == want }) {
-			t.Errorf("%s is not %q: %v", what, want, p.Differences)
+			t.Errorf("want %q to be %q in the second future, got the differences %v", what, want, p.Differences)
 		}
 	}
 }
@@ -210,28 +232,29 @@ func TestAPairThatDiffersInItsFirstEvent(t *testing.T) {
 func TestASplitHasTheCutLinksOfEveryClient(t *testing.T) {
 	for _, id := range []kv.ClientID{1, 7, script.MaxClients} {
 		s := splitOf(open(fmt.Sprintf("clients %d\nworkload none\nat 0s cut s1 -> c%[1]d", id), 1, travel.Options{}).Session().World)
-		if n := ClientNode(id); !s.Cut(1, n) || s.Cut(n, 1) || s.Cut(1, n-1) {
-			t.Errorf("the link from S1 to C%d is not the only cut", id)
-		}
+		n := ClientNode(id)
+		expect.Equal(t, fmt.Sprintf("cut s1 -> c%d: the link is cut", id), s.Cut(1, n), true)
+		expect.Equal(t, fmt.Sprintf("cut s1 -> c%d: the reverse link is cut", id), s.Cut(n, 1), false)
+		expect.Equal(t, fmt.Sprintf("cut s1 -> c%d: the link to the previous node is cut", id), s.Cut(1, n-1), false)
 	}
 }
 
-func TestTheFactsOfAFutureWithoutServers(t *testing.T) {
+func TestPairDescribesAFutureWithAllServersDown(t *testing.T) {
 	run := goTo(open("workload none\nat 1s put c1 x a", 3*second, travel.Options{}), 2*second)
 	act(run, "crash all")
 	act(run, "put c1 x b via s1")
 	var p Pair
 	var v cluster.View
-	expect := func(at netsim.Time, what, want string) {
+	wantDifference := func(at netsim.Time, what, want string) {
 		t.Helper()
 		for goTo(run, at).Session().View(&v); !p.Load(run, &v, Other(run, nil), 100); {
 		}
 		if !slices.ContainsFunc(p.Differences, func(d Difference) bool { return d.What == what && d.Values[1].Text == want }) {
-			t.Errorf("%s is not %q: %v", what, want, p.Differences)
+			t.Errorf("want %q to be %q in the second future, got the differences %v", what, want, p.Differences)
 		}
 	}
-	expect(3*second, "C1", "gave up on x=b")
-	expect(3*second, "Value of x", "no server is up")
+	wantDifference(3*second, "C1", "gave up on x=b")
+	wantDifference(3*second, "Value of x", "no server is up")
 }
 
 func TestAnUndecidedKeyDoesNotHideAViolation(t *testing.T) {
@@ -257,7 +280,7 @@ at 4s get c1 bad`
 		h.search = &keySearch{judge: h.replay.Judge(), current: h.Shown, remaining: []string{key}}
 		h.Shown = nil
 		if finish(); h.Shown.Linearizable != want {
-			t.Errorf("before the key %q: %s, want %s", key, h.Shown.Linearizable, want)
+			t.Errorf("an undecided key followed by the key %q: linearizable is %s, want %s", key, h.Shown.Linearizable, want)
 		}
 	}
 }

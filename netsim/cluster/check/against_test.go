@@ -16,7 +16,7 @@ import (
 // judge reports.
 func firstViolation(t *testing.T, name string) Violation {
 	t.Helper()
-	at := slices.IndexFunc(cases, func(c crime) bool { return c.name == name })
+	at := slices.IndexFunc(cases, func(c violationCase) bool { return c.name == name })
 	if at < 0 {
 		t.Fatalf("no case is named %q", name)
 	}
@@ -50,27 +50,31 @@ func TestViolationNamesTheContradictedEvent(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			v := firstViolation(t, name)
 			if !strings.Contains(v.Against.Text, want) {
-				t.Errorf("%q is at odds with %q, want %q", v.Text, v.Against.Text, want)
+				t.Errorf("%q cites %q, want %q", v.Text, v.Against.Text, want)
 			}
-			if a := v.Against; a.Event == 0 || a.Event > v.Event || a.At == 0 || a.At > v.At {
-				t.Errorf("a violation at %v in event %d is at odds with something at %v in event %d", v.At, v.Event, a.At, a.Event)
+			a := v.Against
+			if a.Event == 0 || a.Event > v.Event {
+				t.Errorf("the violation cites event %d, want 1 to %d", a.Event, v.Event)
+			}
+			if a.At == 0 || a.At > v.At {
+				t.Errorf("the violation cites the time %v, want one after 0 and up to %v", a.At, v.At)
 			}
 		})
 	}
 }
 
 // A fault of a single server contradicts no earlier event.
-func TestAViolationOfOneServerIsAtOddsWithNothing(t *testing.T) {
+func TestSingleServerViolationCitesNoEarlierEvent(t *testing.T) {
 	for _, name := range []string{"a vote that is not durable", "the commit index goes back", "a leader rewrites its log"} {
 		if v := firstViolation(t, name); v.Against != (Against{}) {
-			t.Errorf("%s: %q is at odds with %+v", name, v.Text, v.Against)
+			t.Errorf("%s: %q cites %+v, want no earlier event", name, v.Text, v.Against)
 		}
 	}
 }
 
 // A clone keeps the earlier events of its original. Later events of the clone do not
 // affect the original.
-func TestAClonedJudgeKnowsTheOtherSide(t *testing.T) {
+func TestClonedJudgeCitesEventsFromBeforeTheClone(t *testing.T) {
 	p := led()
 	c := p.j.Clone()
 	c.At(p.now+5, p.event+5)
@@ -79,10 +83,10 @@ func TestAClonedJudgeKnowsTheOtherSide(t *testing.T) {
 	c.At(p.now+9, p.event+9)
 	c.Sent(2, 3, &raft.AppendEntries{Term: 1})
 	if v := p.j.Violations(); len(v) != 1 || v[0].Against.Text != "S1 began to lead term 1" {
-		t.Errorf("the original says %+v", v)
+		t.Errorf("the original says %+v, want one violation that cites S1's leadership", v)
 	}
 	if v := c.Violations(); len(v) != 2 || v[1].Against.Text != "S1 began to lead term 1" {
-		t.Errorf("the clone says %+v", v)
+		t.Errorf("the clone says %+v, want two violations, the second citing S1's leadership", v)
 	}
 }
 

@@ -16,9 +16,9 @@ func noop(term raft.Term, index int) raft.Entry {
 	return raft.Entry{Term: term, Index: raft.Index(index), Kind: raft.EntryNoOp}
 }
 
-// crime is a run with a fault that a checker must detect, and a similar one without a
+// violationCase is a run with a fault that a checker must detect, and a similar one without a
 // fault.
-type crime struct {
+type violationCase struct {
 	name   string
 	want   []Property
 	broken func(p *play)
@@ -34,13 +34,13 @@ func TestEachCheckerCatchesItsViolationAndNoLegalRun(t *testing.T) {
 			c.broken(p)
 			wantOnly(t, p.j, c.want...)
 			if v := p.j.Final(); v.OK() {
-				t.Error("the verdict says that all is well")
+				t.Errorf("the verdict on the broken run is OK, want a violation of %q", c.want)
 			}
 			p = led()
 			c.legal(p)
 			wantOnly(t, p.j)
 			if v := p.j.Final(); !v.OK() {
-				t.Errorf("the verdict on the legal run is %+v", v)
+				t.Errorf("the verdict on the legal run is %+v, want OK", v)
 			}
 		})
 	}
@@ -85,7 +85,7 @@ func TestPropertiesListsAllThatAreDeclared(t *testing.T) {
 	slices.Sort(declared)
 	slices.Sort(listed)
 	if len(declared) == 0 || !slices.Equal(declared, listed) {
-		t.Errorf("declared are %q, listed %q", declared, listed)
+		t.Errorf("types.go declares %q, but Properties() lists %q", declared, listed)
 	}
 }
 

@@ -7,9 +7,9 @@ import (
 	"raftarium/raft"
 )
 
-// TestACloneKeepsTheSnapshotsThatWereMade adds a snapshot between existing ones to the
+// TestCloneIgnoresLaterSnapshotsOfTheOriginal adds a snapshot between existing ones to the
 // original. The clone must not change.
-func TestACloneKeepsTheSnapshotsThatWereMade(t *testing.T) {
+func TestCloneIgnoresLaterSnapshotsOfTheOriginal(t *testing.T) {
 	j := check.New(check.Config{Servers: 3})
 	apply := func(id raft.ID, from, to raft.Index) {
 		for i := from; i <= to; i++ {
@@ -28,6 +28,6 @@ func TestACloneKeepsTheSnapshotsThatWereMade(t *testing.T) {
 	known := len(c.Violations())
 	c.Installed(3, &raft.Snapshot{Index: 12, Term: 1, Data: []byte("state"), Config: raft.Config{Voters: []raft.ID{1, 2, 3}}})
 	for _, v := range c.Violations()[known:] {
-		t.Error("the clone accuses:", v.Text)
+		t.Errorf("installing a valid snapshot on the clone: got the violation %q, want none", v.Text)
 	}
 }

@@ -6,11 +6,12 @@ import (
 	"strings"
 	"testing"
 
+	"raftarium/internal/testutil/expect"
 	"raftarium/kv"
 	"raftarium/raft"
 )
 
-func TestWriteThatComesAfterALaterOneOfItsClientFitsNoLog(t *testing.T) {
+func TestWriteAppliedAfterItsClientsNextWriteIsUndecided(t *testing.T) {
 	p := led()
 	early := p.invoke(1, put("x", "a"))
 	p.result(1, "") // too early: no server has applied the command
@@ -18,16 +19,14 @@ func TestWriteThatComesAfterALaterOneOfItsClientFitsNoLog(t *testing.T) {
 	p.propose(1, 1, raft.EntryCommand, early)
 	p.replicate(1, 1, 2, 3)
 	p.apply(len(p.logs[1]), 1)
-	if got := p.j.Quick().Linearizable; got != Unknown {
-		t.Errorf("the witness says %q", got)
-	}
+	expect.Equal(t, "Quick().Linearizable", p.j.Quick().Linearizable, Unknown)
 	// Each server decides whether its session table skips the command, so the judge can
 	// no longer check their stores.
 	p.j.Store(1, &kv.ServerStatus{Applied: raft.Index(len(p.logs[1])), Keys: []kv.KeyValue{{Key: "x", Value: []byte("a")}}})
 	wantOnly(t, p.j, AckDurable)
 }
 
-func TestReadRepeatedOftenMayReturnTheLastThatItFound(t *testing.T) {
+func TestRetriedReadMayReturnTheValueAtItsLastEntry(t *testing.T) {
 	p := led()
 	read := p.invoke(1, get("x"))
 	sum := ""
@@ -40,9 +39,7 @@ func TestReadRepeatedOftenMayReturnTheLastThatItFound(t *testing.T) {
 	}
 	p.do(1, 2, app("x", "more"), "")
 	p.result(1, sum)
-	if got := p.j.Quick().Linearizable; got != Yes {
-		t.Errorf("the witness says %q", got)
-	}
+	expect.Equal(t, "Quick().Linearizable", p.j.Quick().Linearizable, Yes)
 }
 
 func TestSequenceNumbersMayComeInAnyOrder(t *testing.T) {
@@ -57,13 +54,9 @@ func TestSequenceNumbersMayComeInAnyOrder(t *testing.T) {
 			t.Errorf("sequence number %d belongs to operation %d, want %d", seq, got, k+1)
 		}
 	}
-	if got := c.seqs.numberOf(41); got != 0 {
-		t.Errorf("an unknown sequence number belongs to operation %d", got)
-	}
+	expect.Equal(t, "operation of the unused sequence number 41", c.seqs.numberOf(41), 0)
 	wantOnly(t, p.j)
-	if got := p.j.Quick().Linearizable; got != Yes {
-		t.Errorf("the witness says %q", got)
-	}
+	expect.Equal(t, "Quick().Linearizable", p.j.Quick().Linearizable, Yes)
 }
 
 func TestMisbehavingClientsAreNamed(t *testing.T) {
@@ -105,14 +98,10 @@ func TestTooManyOperationsOfAKeyAreNotSearched(t *testing.T) {
 		p.j.Invoked(2, get("x"))
 		p.j.Returned(2, &kv.Result{Value: []byte("a")})
 	}
-	if got := p.j.Final().Linearizable; got != Yes {
-		t.Errorf("Final says %q of what the witness accepts", got)
-	}
+	expect.Equal(t, "Final().Linearizable with only correct reads", p.j.Final().Linearizable, Yes)
 	p.j.Invoked(2, get("x"))
 	p.j.Returned(2, &kv.Result{Value: []byte("b")})
-	if got := p.j.Final().Linearizable; got != Unknown {
-		t.Errorf("Final says %q, want %q", got, Unknown)
-	}
+	expect.Equal(t, "Final().Linearizable after a wrong read", p.j.Final().Linearizable, Unknown)
 }
 
 func TestLinearizabilityViolationShortensLongValues(t *testing.T) {
@@ -122,21 +111,17 @@ func TestLinearizabilityViolationShortensLongValues(t *testing.T) {
 	p.do(1, 1, get("x"), long[:60])
 	vs := p.j.Final().Violations
 	if len(vs) != 1 {
-		t.Fatalf("violations are %+v", vs)
+		t.Fatalf("violations are %+v, want exactly one", vs)
 	}
-	for _, want := range []string{
+	expect.Contains(t, "the violation", vs[0].Text,
 		`key "x"`, `C1's get "x"`, `returned 60 bytes that end in "678901234567890123456789"`,
 		`concurrent writes: C2's append "x" "0123456789012345678901234567890123456789"... (100 bytes)`,
-	} {
-		if !strings.Contains(vs[0].Text, want) {
-			t.Errorf("%q does not say %q", vs[0].Text, want)
-		}
-	}
+	)
 }
 
 // If a machine modifies data that logs share, servers have different entries. The judge
 // must hash the bytes each time, and not recognize data by its address.
-func TestDataThatIsWrittenInPlaceIsNoticed(t *testing.T) {
+func TestEntryDataModifiedInPlaceIsAViolation(t *testing.T) {
 	for _, c := range []struct {
 		name string
 		want Property
@@ -171,7 +156,7 @@ func TestDataThatIsWrittenInPlaceIsNoticed(t *testing.T) {
 					}
 				})
 				if has := slices.ContainsFunc(p.j.Violations(), func(v Violation) bool { return v.Property == c.want }); has != written {
-					t.Errorf("written %v, %v broken: %v; violations %v", written, c.want, has, p.j.Violations())
+					t.Errorf("data modified = %t: %v violated = %t, want %t; the violations are %v", written, c.want, has, written, p.j.Violations())
 				}
 			}
 		})

@@ -9,6 +9,7 @@ import (
 
 	"github.com/anishathalye/porcupine"
 
+	"raftarium/internal/testutil/expect"
 	"raftarium/internal/testutil/slow"
 	"raftarium/kv"
 )
@@ -34,9 +35,26 @@ func checkOrder(t *testing.T, h *KeyHistory) {
 			state += r.value
 		}
 		latest = max(latest, r.call)
-		if r.ret < latest || compares && !r.pending() && equal != r.swapped || r.kind == kv.Get && valueOf(state).digest() != r.resultDigest || h.ValueAfter(k+1) != tailOf(state) ||
-			c.Rank != k+1 || c.Point < r.callAt || c.Point > r.retAt || k > 0 && c.Point < h.Calls[h.Order[k-1]].Point {
-			t.Fatalf("number %d is %+v at %v, with the value %q", k+1, h.Operation(i), c.Point, state)
+		if r.ret < latest {
+			t.Fatalf("operation %d of the order, %+v: it returned before an earlier one began", k+1, h.Operation(i))
+		}
+		if compares && !r.pending() && equal != r.swapped {
+			t.Fatalf("operation %d of the order, %+v: swapped is %t, want %t", k+1, h.Operation(i), r.swapped, equal)
+		}
+		if r.kind == kv.Get && valueOf(state).digest() != r.resultDigest {
+			t.Fatalf("operation %d of the order, %+v: want the result %q", k+1, h.Operation(i), state)
+		}
+		if h.ValueAfter(k+1) != tailOf(state) {
+			t.Fatalf("operation %d of the order, %+v: value after it: got %v, want %v", k+1, h.Operation(i), h.ValueAfter(k+1), tailOf(state))
+		}
+		if c.Rank != k+1 {
+			t.Fatalf("operation %d of the order, %+v: rank: got %v, want %v", k+1, h.Operation(i), c.Rank, k+1)
+		}
+		if c.Point < r.callAt || c.Point > r.retAt {
+			t.Fatalf("operation %d of the order, %+v: its point %v is outside the operation", k+1, h.Operation(i), c.Point)
+		}
+		if k > 0 && c.Point < h.Calls[h.Order[k-1]].Point {
+			t.Fatalf("operation %d of the order, %+v: its point %v is before the previous operation's", k+1, h.Operation(i), c.Point)
 		}
 	}
 	if i := slices.IndexFunc(h.Calls, func(c Call) bool { return c.Rank == 0 && !c.r.pending() }); i >= 0 {
@@ -48,13 +66,13 @@ func TestTheOrderOfAKeyExplainsItsResults(t *testing.T) {
 	for seed := range uint64(30) {
 		h := keyHistory(register(rand.New(rand.NewPCG(seed, 1)), 4, 2, 80, seed%2 == 0, false), "key0")
 		if h.Linearizable != Yes {
-			t.Fatalf("seed %d: %s %s", seed, h.Linearizable, h.Reason)
+			t.Fatalf("seed %d: linearizable is %s (%s), want yes", seed, h.Linearizable, h.Reason)
 		}
 		checkOrder(t, h)
 	}
 }
 
-func TestALongKeyIsOrderedAsFarAsItIsKept(t *testing.T) {
+func TestTruncatedKeyHistoryIsStillOrdered(t *testing.T) {
 	p := led()
 	for i := range maxKeyOperations/3 + 10 { // the last kept Get sees a Put that is not kept
 		p.invoke(1, get("x"))
@@ -68,8 +86,12 @@ func TestALongKeyIsOrderedAsFarAsItIsKept(t *testing.T) {
 		}
 	}
 	h := keyHistory(p.j, "x")
-	if h.Linearizable != Yes || !h.Truncated || len(h.Calls) < maxKeyOperations {
-		t.Fatalf("%s, %d operations, truncated: %t", h.Linearizable, len(h.Calls), h.Truncated)
+	if h.Linearizable != Yes {
+		t.Fatalf("linearizable: got %v, want %v", h.Linearizable, Yes)
+	}
+	expect.Equal(t, "truncated", h.Truncated, true)
+	if len(h.Calls) < maxKeyOperations {
+		t.Errorf("operations kept: got %v, want at least %v", len(h.Calls), maxKeyOperations)
 	}
 	checkOrder(t, h)
 }
@@ -127,8 +149,15 @@ func TestAnswersAndProofsAgreeWithPorcupine(t *testing.T) {
 			}
 			relaxed = append(relaxed, &r)
 		}
-		if got, _ := linearize(relaxed, finalSteps); strings.Contains(h.Reason, "nearest operations are marked") || got != porcupine.Illegal || len(h.Proof) > most {
-			t.Fatalf("seed %d: %v is no proof: %s", seed, h.Proof, h.Reason)
+		got, _ := linearize(relaxed, finalSteps)
+		if strings.Contains(h.Reason, "nearest operations are marked") {
+			t.Fatalf("seed %d, proof %v (%s): it only marks the nearest operations, want a counterexample", seed, h.Proof, h.Reason)
+		}
+		if got != porcupine.Illegal {
+			t.Fatalf("seed %d, proof %v (%s): Porcupine's verdict on the proof alone: got %v, want %v", seed, h.Proof, h.Reason, got, porcupine.Illegal)
+		}
+		if len(h.Proof) > most {
+			t.Fatalf("seed %d, proof %v (%s): got %d operations, want at most %v: %+v", seed, h.Proof, h.Reason, len(h.Proof), most, h.Proof)
 		}
 	}
 	for words, n := range rules {
@@ -151,13 +180,13 @@ func TestAProofInALongHistoryIsReduced(t *testing.T) {
 			p.invoke(3, get("x"))
 			p.result(3, prefix+v)
 		}
-		if h := keyHistory(p.j, "x"); h.Linearizable != No || !slices.Equal(h.Proof, []int{303, 305, 306}) {
-			t.Errorf("%s, proof %v: %s", h.Linearizable, h.Proof, h.Reason)
-		}
+		h := keyHistory(p.j, "x")
+		expect.Equal(t, fmt.Sprintf("prefix %q: linearizable", prefix), h.Linearizable, No)
+		expect.DeepEqual(t, fmt.Sprintf("prefix %q: proof", prefix), h.Proof, []int{303, 305, 306})
 	}
 }
 
-func TestTheSearchOfAKeyGivesUp(t *testing.T) {
+func TestKeySearchGivesUpOnManyConcurrentAppends(t *testing.T) {
 	p, result := led(), ""
 	for c := kv.ClientID(1); c <= 16; c++ {
 		p.invoke(c, app("x", fmt.Sprint(c, " ")))
@@ -168,7 +197,8 @@ func TestTheSearchOfAKeyGivesUp(t *testing.T) {
 	}
 	p.invoke(1, get("x"))
 	p.result(1, result)
-	if h := keyHistory(p.j, "x"); h.Linearizable != Unknown || h.Order != nil || h.Proof != nil {
-		t.Errorf("%s, order %v, proof %v", h.Linearizable, h.Order, h.Proof)
-	}
+	h := keyHistory(p.j, "x")
+	expect.Equal(t, "linearizable", h.Linearizable, Unknown)
+	expect.DeepEqual(t, "order", h.Order, nil)
+	expect.DeepEqual(t, "proof", h.Proof, nil)
 }

@@ -30,24 +30,24 @@ func TestMajorityNeedsAServerThatCanWin(t *testing.T) {
 		{"a learner votes before it knows of its promotion", false, func(p *play) {
 			change(p, voters(4), 3)
 		}, ids(2, 3, 4), true},
-		{"a later leader has not reached that learner", false, func(p *play) {
+		{"a later leader has not reached the promoted learner", false, func(p *play) {
 			overtake(p, 3)
 		}, ids(1, 3, 4), true},
-		{"that learner has the entry of a later leader", false, func(p *play) {
+		{"the promoted learner has the entry of a later leader", false, func(p *play) {
 			overtake(p, 4)
 		}, ids(1, 3, 4), false},
-		{"the set does not need that learner", false, func(p *play) {
+		{"the set does not need the promoted learner", false, func(p *play) {
 			overtake(p, 4)
 		}, ids(1, 2, 3, 4), true},
 		{"a server waits for the old majority", true, func(p *play) {
 			change(p, withoutS1, 2)
 			p.apply(2, 1)
 		}, ids(2, 4), false},
-		{"that server has applied the change", true, func(p *play) {
+		{"a server has applied the change", true, func(p *play) {
 			change(p, withoutS1, 2)
 			p.apply(2, 1, 2)
 		}, ids(2, 4), true},
-		{"that server uses the change at once", false, func(p *play) {
+		{"a server uses the change before applying it", false, func(p *play) {
 			change(p, withoutS1, 2, 3)
 			p.apply(2, 1)
 		}, ids(2, 4), true},

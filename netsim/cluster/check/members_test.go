@@ -34,7 +34,7 @@ func (p *play) configure(id raft.ID, term raft.Term, c raft.Config) {
 }
 
 // memberCases start with the result of enlarged. Only the first violated property counts.
-var memberCases = []crime{
+var memberCases = []violationCase{
 	{
 		name: "learners count for a commit", want: []Property{AckDurable},
 		broken: func(p *play) {
@@ -119,7 +119,7 @@ var memberCases = []crime{
 		},
 	},
 	{
-		name: "joint consensus for good", want: []Property{ChangeEnds},
+		name: "joint consensus never ends", want: []Property{ChangeEnds},
 		broken: func(p *play) {
 			p.j.Calm(p.j.now.At, 0)
 			p.configure(1, 1, both)
@@ -140,13 +140,13 @@ var memberCases = []crime{
 	},
 }
 
-func TestMajoritiesAreThoseOfTheConfiguration(t *testing.T) {
+func TestMajoritiesFollowTheConfiguration(t *testing.T) {
 	for _, c := range memberCases {
 		t.Run(c.name, func(t *testing.T) {
 			p := enlarged()
 			c.broken(p)
-			if got := found(p.j.Clone()); len(got) == 0 || got[0] != c.want[0] {
-				t.Errorf("found %q, want %q first", got, c.want[0])
+			if got := violatedProperties(p.j.Clone()); len(got) == 0 || got[0] != c.want[0] {
+				t.Errorf("the violated properties are %q, want %q first", got, c.want[0])
 			}
 			p = enlarged()
 			c.legal(p)
@@ -169,9 +169,9 @@ func TestAConfigurationBehindASnapshotIsInForce(t *testing.T) {
 	}{
 		{"the latest, which is committed", 3, oldThree, 3, nil},
 		{"the latest, which is not committed", 2, oldThree, 3, nil},
-		{"that of the snapshot, as long as the latest is not committed", 2, first, 2, nil},
-		{"that of the snapshot, by its entry", 2, first, 0, nil},
-		{"that of the snapshot, though a later one is committed", 3, first, 2, []Property{Contract}},
+		{"the snapshot's, while the latest is not committed", 2, first, 2, nil},
+		{"the snapshot's, by its entry's index", 2, first, 0, nil},
+		{"the snapshot's, although a later one is committed", 3, first, 2, []Property{Contract}},
 		{"another one for that entry", 3, newThree, 3, []Property{Contract}},
 		{"nothing, by a machine that knows no change", 3, raft.Config{}, 0, nil},
 	} {
@@ -195,7 +195,7 @@ func TestProgressNeedsAMajorityOfEveryPossibleConfig(t *testing.T) {
 	is := func(set uint32, want bool) {
 		t.Helper()
 		if got := p.j.Majority(set); got != want {
-			t.Errorf("%05b is a majority: %t", set, got)
+			t.Errorf("Majority(%05b) = %t, want %t", set, got, want)
 		}
 	}
 	is(s1|s2, true)
@@ -203,13 +203,13 @@ func TestProgressNeedsAMajorityOfEveryPossibleConfig(t *testing.T) {
 	before := p.j.Reconfigured()
 	p.configure(1, 1, both)
 	if p.j.Reconfigured() == before {
-		t.Error("nobody is told of a configuration in a log")
+		t.Error("Reconfigured() didn't change after a configuration was appended")
 	}
 	is(s1|s2, false)
 	is(s1|s2|s4, true)
 	is(s2|s3, true) // they have not received it
 	if p.j.Members() != s1|s2|s3|s4|s5 {
-		t.Errorf("members %05b", p.j.Members())
+		t.Errorf("in joint consensus, Members() = %05b, want 11111", p.j.Members())
 	}
 	p.replicate(1, 1, 2, 4)
 	p.apply(2, 1)
@@ -220,19 +220,20 @@ func TestProgressNeedsAMajorityOfEveryPossibleConfig(t *testing.T) {
 	is(s1|s4, true)
 	is(s2|s3, false)
 	if p.j.Members() != s1|s4|s5 {
-		t.Errorf("members %05b", p.j.Members())
+		t.Errorf("after the change, Members() = %05b, want 11001", p.j.Members())
 	}
 	wantOnly(t, p.j)
 }
 
 func TestASnapshotNamesTheConfigurationThatWasCommitted(t *testing.T) {
 	for _, c := range []struct {
+		name  string
 		names raft.Config
 		want  []Property
 	}{
-		{oldThree, nil},
-		{newThree, []Property{StateMachineSafety}},
-		{raft.Config{Voters: oldThree.Voters}, []Property{StateMachineSafety}}, // other learners
+		{"the committed configuration", oldThree, nil},
+		{"other voters", newThree, []Property{StateMachineSafety}},
+		{"other learners", raft.Config{Voters: oldThree.Voters}, []Property{StateMachineSafety}},
 	} {
 		p := enlarged()
 		p.configure(1, 1, oldThree)
@@ -240,6 +241,6 @@ func TestASnapshotNamesTheConfigurationThatWasCommitted(t *testing.T) {
 		p.apply(2, 1)
 		p.j.Compacted(1, 2, []byte("state"))
 		p.j.Installed(4, &raft.Snapshot{Index: 2, Term: 1, Config: c.names, Data: []byte("state")})
-		wantOnly(t, p.j, c.want...)
+		t.Run(c.name, func(t *testing.T) { wantOnly(t, p.j, c.want...) })
 	}
 }

@@ -108,14 +108,14 @@ func TestMajoritiesOfConfigOnApply(t *testing.T) {
 			c.run(p)
 			if got := p.j.Violations(); c.want != "" {
 				if len(got) == 0 || !strings.Contains(got[0].Text, c.want) {
-					t.Errorf("got %v, want %q", got, c.want)
+					t.Errorf("got the violations %v, want the first to contain %q", got, c.want)
 				}
 				return
 			}
 			wantOnly(t, p.j)
 			p = enlarged()
 			if c.run(p); len(p.j.Violations()) == 0 {
-				t.Error("the run also passes without the declaration")
+				t.Error("the same run without ConfigOnApply has no violation, want one")
 			}
 		})
 	}

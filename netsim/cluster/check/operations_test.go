@@ -2,10 +2,12 @@ package check
 
 import (
 	"bytes"
+	"fmt"
 	"slices"
 	"strings"
 	"testing"
 
+	"raftarium/internal/testutil/expect"
 	"raftarium/kv"
 )
 
@@ -18,10 +20,10 @@ func TestAnAbandonedOperationTakesEffectUntilItsClientMovesOn(t *testing.T) {
 			want   string
 		}{
 			{"the next command ends it", 1, 0, "b"},
-			{"so does a window that starts after it", 2, 3, "b"},
-			{"a window that still has it does not", 2, 2, "ba"},
+			{"a window that starts after it ends it", 2, 3, "b"},
+			{"a window that contains it keeps it open", 2, 2, "ba"},
 		} {
-			s := newSitting(t, sessions, c.window)
+			s := newSessionRig(t, sessions, c.window)
 			session := s.register(1, 1)
 			abandoned := s.asks(1, 2, session, "a")
 			s.j.Abandoned(1, 2)
@@ -34,18 +36,15 @@ func TestAnAbandonedOperationTakesEffectUntilItsClientMovesOn(t *testing.T) {
 
 			s.want("")
 			h := keyHistory(s.j, "x")
-			if got := s.j.Quick().Linearizable; got != Yes || !h.Operation(0).Pending {
-				t.Errorf("%s, %d sessions: the witness says %s of %+v, want yes, and no result", c.name, sessions, got, h.Operation(0))
-			}
-			if ranked := h.Calls[0].Rank > 0; ranked != (c.want == "ba") {
-				t.Errorf("%s, %d sessions: the order is %v", c.name, sessions, h.Order)
-			}
+			expect.Equal(t, fmt.Sprintf("%s, %d sessions: Quick().Linearizable", c.name, sessions), s.j.Quick().Linearizable, Yes)
+			expect.Equal(t, fmt.Sprintf("%s, %d sessions: the abandoned write is pending", c.name, sessions), h.Operation(0).Pending, true)
+			expect.Equal(t, fmt.Sprintf("%s, %d sessions: the abandoned write is in the order", c.name, sessions), h.Calls[0].Rank > 0, c.want == "ba")
 		}
 	}
 }
 
-func TestAnUnseenLateWriteHasThePlaceOfItsEntry(t *testing.T) {
-	s := newSitting(t, 0, 1)
+func TestAbandonedWriteTakesEffectWhenItsEntryIsApplied(t *testing.T) {
+	s := newSessionRig(t, 0, 1)
 	abandoned := s.asks(1, 1, 0, "a")
 	s.j.Abandoned(1, 1)
 	s.j.At(5, 1)
@@ -55,7 +54,7 @@ func TestAnUnseenLateWriteHasThePlaceOfItsEntry(t *testing.T) {
 	}
 }
 
-func TestAnAbandonedOperationOwesNoProgress(t *testing.T) {
+func TestAbandonedOperationCausesNoStall(t *testing.T) {
 	checkLiveness(t, Config{}, []livenessCase{{"nothing else is outstanding", func(p *play) {
 		p.invoke(2, put("x", "a"))
 		p.j.Abandoned(2, 1)
@@ -64,13 +63,13 @@ func TestAnAbandonedOperationOwesNoProgress(t *testing.T) {
 }
 
 func TestEachCommandKeepsItsSessionAlive(t *testing.T) {
-	for name, use := range map[string]func(s *sitting, old kv.Command){
-		"a new operation":         func(s *sitting, _ kv.Command) { s.reads(1, 4, 1, "b") },
-		"an obsolete one":         func(s *sitting, old kv.Command) { s.applies(old, kv.Performed{Duplicate: true}) },
-		"a repeated registration": func(s *sitting, _ kv.Command) { s.applies(registration(1), kv.Performed{}) },
+	for name, use := range map[string]func(s *sessionRig, old kv.Command){
+		"a new operation":         func(s *sessionRig, _ kv.Command) { s.reads(1, 4, 1, "b") },
+		"an obsolete one":         func(s *sessionRig, old kv.Command) { s.applies(old, kv.Performed{Duplicate: true}) },
+		"a repeated registration": func(s *sessionRig, _ kv.Command) { s.applies(registration(1), kv.Performed{}) },
 	} {
 		t.Run(name, func(t *testing.T) {
-			s := newSitting(t, 2, 1)
+			s := newSessionRig(t, 2, 1)
 			s.j.ReusesSessions()
 			session := s.applies(registration(1), kv.Performed{})
 			old := s.asks(1, 2, session, "a")
@@ -93,7 +92,7 @@ func registration(c kv.ClientID) kv.Command {
 }
 
 func TestAnOldCommandOfAnEndedSessionHasNoEffect(t *testing.T) {
-	s := newSitting(t, 1, 1)
+	s := newSessionRig(t, 1, 1)
 	old := s.asks(1, 2, s.register(1, 1), "a")
 	s.register(2, 1)
 	s.j.Returned(1, &kv.Result{Seq: 2, Expired: true})
@@ -105,13 +104,13 @@ func TestAnOldCommandOfAnEndedSessionHasNoEffect(t *testing.T) {
 }
 
 func TestAtLeastOnceIsJudgedUntilTheFirstRepeatedWrite(t *testing.T) {
-	for name, repeat := range map[string]func(s *sitting, first kv.Command){
-		"a repetition": func(s *sitting, first kv.Command) {
+	for name, repeat := range map[string]func(s *sessionRig, first kv.Command){
+		"a repetition": func(s *sessionRig, first kv.Command) {
 			s.applies(first, kv.Performed{})
 			s.applies(first, kv.Performed{})
 			s.j.Returned(1, &kv.Result{Seq: 1})
 		},
-		"an overtaken write": func(s *sitting, first kv.Command) {
+		"an overtaken write": func(s *sessionRig, first kv.Command) {
 			s.j.Abandoned(1, 1)
 			s.applies(s.asks(1, 2, 0, "a"), kv.Performed{})
 			s.j.Returned(1, &kv.Result{Seq: 2})
@@ -119,7 +118,7 @@ func TestAtLeastOnceIsJudgedUntilTheFirstRepeatedWrite(t *testing.T) {
 		},
 	} {
 		t.Run(name, func(t *testing.T) {
-			s := newSitting(t, 0, 1)
+			s := newSessionRig(t, 0, 1)
 			s.j.AtLeastOnce()
 			first := s.asks(1, 1, 0, "a")
 			if v := s.j.Quick(); !v.Judges(ExactlyOnce) {
@@ -130,9 +129,10 @@ func TestAtLeastOnceIsJudgedUntilTheFirstRepeatedWrite(t *testing.T) {
 			s.j.Report(Violation{Property: Linearizability})
 
 			s.want("")
-			if v := s.j.Final(); v.Judges(ExactlyOnce) || v.Judges(Linearizability) || !v.Judges(LogMatching) {
-				t.Errorf("it judges %q, want all but exactly once and linearizability", v.Judged)
-			}
+			v := s.j.Final()
+			expect.Equal(t, "Judges(ExactlyOnce) after the repetition", v.Judges(ExactlyOnce), false)
+			expect.Equal(t, "Judges(Linearizability) after the repetition", v.Judges(Linearizability), false)
+			expect.Equal(t, "Judges(LogMatching) after the repetition", v.Judges(LogMatching), true)
 		})
 	}
 }
@@ -157,13 +157,13 @@ func TestARecordingBringsItsOwnVerdict(t *testing.T) {
 
 	p.j.AdoptProof([]kv.Command{{Client: 1, Seq: 2, Op: put("x", "a")}, {Client: 2, Seq: 2, Op: get("x")}}, "recorded proof")
 	keys, suspect := p.j.Keys()
-	if !slices.Equal(keys, []string{"w", "x"}) || !slices.Equal(suspect, []string{"x", "w"}) {
-		t.Errorf("the keys are %q, suspect are %q, want w and x, and the key of the proof first", keys, suspect)
-	}
+	expect.DeepEqual(t, "keys", keys, []string{"w", "x"})
+	expect.DeepEqual(t, "suspect keys, with the proof's key first", suspect, []string{"x", "w"})
 	h := keyHistory(p.j, "x")
-	if h.Linearizable != No || !h.Adopted || h.Reason != "recorded proof" || !slices.Equal(h.Proof, []int{0, 2}) {
-		t.Errorf("the history is %+v, want the recorded proof with the first and the last of three operations", h)
-	}
+	expect.Equal(t, "x is linearizable", h.Linearizable, No)
+	expect.Equal(t, "x's verdict is adopted", h.Adopted, true)
+	expect.Equal(t, "x's reason", h.Reason, "recorded proof")
+	expect.DeepEqual(t, "x's proof", h.Proof, []int{0, 2})
 
 	p.j.OmitOrders("too long")
 	if h := keyHistory(p.j, "w"); h.Linearizable != Unknown || h.Reason != "too long" {
@@ -241,9 +241,7 @@ func TestTheWitnessAcceptsTheValueAtTheInvocation(t *testing.T) {
 	p.invoke(2, get("x"))
 	p.do(1, 1, put("x", "b"), "")
 	p.result(2, "a")
-	if got := p.j.Quick().Linearizable; got != Yes {
-		t.Errorf("the witness says %s, want yes", got)
-	}
+	expect.Equal(t, "Quick().Linearizable", p.j.Quick().Linearizable, Yes)
 }
 
 func TestAFailedSearchNamesTheFirstResultThatNoOrderExplains(t *testing.T) {
@@ -293,7 +291,7 @@ func TestAnAbandonedOperationDoesNotHideAnUnreadableCommand(t *testing.T) {
 }
 
 func TestARetryInANewSessionMayExpireWithIt(t *testing.T) {
-	s := newSitting(t, 2, 1)
+	s := newSessionRig(t, 2, 1)
 	command := s.asks(1, 2, s.register(1, 1), "a")
 	command.Seq = 3
 	command.Session = 77 // no entry has opened it

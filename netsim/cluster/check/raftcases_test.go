@@ -1,11 +1,9 @@
 package check
 
-import (
-	"raftarium/raft"
-)
+import "raftarium/raft"
 
 // raftCases violate the properties of Raft (Figure 3), or have a wrong status.
-var raftCases = []crime{
+var raftCases = []violationCase{
 	{
 		name: "two leaders of a term by what they send", want: []Property{ElectionSafety},
 		broken: func(p *play) {
@@ -68,7 +66,7 @@ var raftCases = []crime{
 		},
 	},
 	{
-		name: "a vote for another after standing oneself", want: []Property{ElectionSafety},
+		name: "a candidate votes for another server", want: []Property{ElectionSafety},
 		broken: func(p *play) {
 			p.save(2, raft.HardState{Term: 5, Vote: 2}, 0)
 			p.send(2, 3, &raft.RequestVote{Term: 5})
@@ -291,7 +289,7 @@ var raftCases = []crime{
 		},
 	},
 	{
-		name: "a vote for another than the disk knows", want: []Property{AckDurable},
+		name: "a vote that differs from the saved one", want: []Property{AckDurable},
 		broken: func(p *play) {
 			p.save(3, raft.HardState{Term: 5}, 0)
 			p.send(3, 1, &raft.RequestVoteReply{Term: 5, Granted: true})
@@ -372,7 +370,7 @@ var raftCases = []crime{
 		},
 	},
 	{
-		name: "a match above what is there", want: []Property{LeaderTruth},
+		name: "a match index beyond the follower's log", want: []Property{LeaderTruth},
 		broken: func(p *play) {
 			p.propose(1, 1, raft.EntryNoOp, nil)
 			p.j.Status(1, &raft.Status{Role: raft.Leader, Term: 1, Peers: []raft.PeerStatus{{ID: 2, Match: 2, Next: 3}}})
@@ -386,7 +384,7 @@ var raftCases = []crime{
 		},
 	},
 	{
-		name: "a match where the logs differ", want: []Property{LeaderTruth},
+		name: "a match index where the logs differ", want: []Property{LeaderTruth},
 		broken: func(p *play) {
 			p.propose(1, 1, raft.EntryNoOp, nil)
 			p.save(2, p.states[2], 2, noop(0, 2))

@@ -1,10 +1,11 @@
 package check
 
 import (
+	"fmt"
 	"strconv"
-	"strings"
 	"testing"
 
+	"raftarium/internal/testutil/expect"
 	"raftarium/kv"
 	"raftarium/raft"
 )
@@ -33,12 +34,8 @@ func TestWitnessAcceptsAnyValueDuringAGet(t *testing.T) {
 		write(1, put("x", "c"))
 		p.result(2, value)
 		wantOnly(t, p.j)
-		if got := p.j.Quick().Linearizable; got != Yes {
-			t.Errorf("the witness says %q of %s", got, value)
-		}
-		if got := bare(p.j).Final().Linearizable; got != Yes {
-			t.Errorf("the search says %q of %s", got, value)
-		}
+		expect.Equal(t, fmt.Sprintf("read of %q: Quick().Linearizable", value), p.j.Quick().Linearizable, Yes)
+		expect.Equal(t, fmt.Sprintf("read of %q: Final().Linearizable without the witness", value), withoutWitness(p.j).Final().Linearizable, Yes)
 	}
 }
 
@@ -49,12 +46,15 @@ func TestAStaleReadIsCaughtWhenItReturns(t *testing.T) {
 	p.invoke(2, get("x"))
 	p.result(2, "a")
 	vs := p.j.Violations()
-	if len(vs) != 1 || vs[0].Property != Linearizability || !strings.Contains(vs[0].Text, `which returned "a"`) {
-		t.Fatalf("violations %+v", vs)
+	if len(vs) != 1 {
+		t.Fatalf("got %d violations, want 1: %+v", len(vs), vs)
 	}
-	if v := p.j.Final(); v.Linearizable != No || len(v.Violations) != 1 || !v.Safety {
-		t.Errorf("in the end %+v", v)
-	}
+	expect.Equal(t, "violated property", vs[0].Property, Linearizability)
+	expect.Contains(t, "the violation", vs[0].Text, `which returned "a"`)
+	v := p.j.Final()
+	expect.Equal(t, "Final().Linearizable", v.Linearizable, No)
+	expect.Equal(t, "violations in the final verdict", len(v.Violations), 1)
+	expect.Equal(t, "Final().Safety", v.Safety, true)
 }
 
 // Another order may explain a result that the witness does not accept: here, an
@@ -66,15 +66,13 @@ func TestReadInAnotherValidOrderIsNotStale(t *testing.T) {
 	p.invoke(3, get("x"))
 	p.result(3, "late") // from a server whose application the judge does not know yet
 	if vs := p.j.Violations(); len(vs) != 0 {
-		t.Fatalf("violations %+v", vs)
+		t.Fatalf("violations %+v, want none", vs)
 	}
 	p.propose(1, 1, raft.EntryCommand, data)
 	p.replicate(1, 1, 2)
 	p.apply(len(p.logs[1]), 1)
 	p.result(1, "")
-	if got := p.j.Final().Linearizable; got != Yes {
-		t.Errorf("the search says %q", got)
-	}
+	expect.Equal(t, "Final().Linearizable", p.j.Final().Linearizable, Yes)
 }
 
 func TestTheWitnessRemembersAsLongAsAGetIsOutstanding(t *testing.T) {
@@ -85,9 +83,7 @@ func TestTheWitnessRemembersAsLongAsAGetIsOutstanding(t *testing.T) {
 		write(1, app("x", "."))
 	}
 	p.result(2, "first") // the value at the invocation
-	if n := len(p.j.service.witness.versions.ring); n != 2*versionsKept {
-		t.Errorf("%d versions are kept, with %d writes while a Get was outstanding", n, versionsKept+1)
-	}
+	expect.Equal(t, "versions kept after the ring overflowed during a Get", len(p.j.service.witness.versions.ring), 2*versionsKept)
 	p.invoke(2, get("x"))
 	write(1, put("x", "seen"))
 	for range 5 * versionsKept {
@@ -95,22 +91,18 @@ func TestTheWitnessRemembersAsLongAsAGetIsOutstanding(t *testing.T) {
 	}
 	c := p.j.Clone()
 	p.result(2, "seen")
-	if got := p.j.Quick().Linearizable; got != Yes {
-		t.Errorf("the witness says %q of a value that the Get may have read", got)
-	}
-	if got := p.j.Final().Linearizable; got != Yes || len(p.j.Violations()) != 0 {
-		t.Errorf("the search says %q, %+v", got, p.j.Violations())
+	expect.Equal(t, "Quick().Linearizable after reading an old but concurrent value", p.j.Quick().Linearizable, Yes)
+	expect.Equal(t, "Final().Linearizable", p.j.Final().Linearizable, Yes)
+	if len(p.j.Violations()) != 0 {
+		t.Errorf("got the violations %+v, want none", p.j.Violations())
 	}
 	kept := len(p.j.service.witness.versions.ring)
-	if kept != 8*versionsKept || len(c.service.witness.versions.ring) != kept {
-		t.Errorf("%d versions are kept, %d by a clone", kept, len(c.service.witness.versions.ring))
-	}
+	expect.Equal(t, "versions kept after a long Get", kept, 8*versionsKept)
+	expect.Equal(t, "versions kept by the clone", len(c.service.witness.versions.ring), kept)
 	for range 9 * versionsKept {
 		write(1, app("x", "."))
 	}
-	if n := len(p.j.service.witness.versions.ring); n != kept {
-		t.Errorf("without a Get they grow from %d to %d", kept, n)
-	}
+	expect.Equal(t, "versions kept after more writes without a Get", len(p.j.service.witness.versions.ring), kept)
 }
 
 // Each retry of a Get is another log entry, and the reply to any of them may be the first to arrive.
@@ -138,7 +130,7 @@ func TestWitnessAcceptsTheValueAtAnyEntryOfAGet(t *testing.T) {
 		write(-1)
 		p.result(2, strconv.Itoa(answered))
 		if accepted := p.j.Quick().Linearizable == Yes; accepted != (answered < entries) {
-			t.Errorf("the witness accepts the value %d: %v", answered, accepted)
+			t.Errorf("the witness accepts the value %d: %v, want %v", answered, accepted, !accepted)
 		}
 	}
 }

@@ -99,7 +99,7 @@ func TestReportsOfElections(t *testing.T) {
 			p.start(1)
 			p.send(1, 2, &raft.AppendEntries{Term: 1})
 		}, lines("leader completeness @1: S1 leads term 1 without the committed entry at index 1 *")},
-		{"it needs no entries of later terms", func(p *play) {
+		{"a restarted leader needs no entries of later terms", func(p *play) {
 			p.elect(2, 2, 3)
 			p.replicate(2, 2, 3)
 			p.apply(2, 2)
@@ -141,7 +141,7 @@ func TestASoleVoterLeadsWithoutAMessage(t *testing.T) {
 		}
 
 		p.save(1, p.states[1], 1, raft.Entry{Term: 1, Index: 1, Data: []byte("other")})
-		if got := found(p.j); !slices.Contains(got, LeaderAppendOnly) {
+		if got := violatedProperties(p.j); !slices.Contains(got, LeaderAppendOnly) {
 			t.Errorf("%s: after it rewrote its log, %q are violated, want leader append-only too", name, got)
 		}
 	}
@@ -168,17 +168,17 @@ func TestReportsOfSavesAndDisks(t *testing.T) {
 			lines("machine contract: S2 asked to save 1 entry from index 0, *")},
 		{"an entry at a wrong index", func(p *play) { p.ask(2, term1, 2, noop(1, 7)) },
 			lines("machine contract: S2 asked to save an entry with Index 7 at position 2 in its log")},
-		{"the same on a disk", func(p *play) { restartWith(p, 2, noop(1, 1), noop(1, 7)) },
+		{"an entry at a wrong index on a disk", func(p *play) { restartWith(p, 2, noop(1, 1), noop(1, 7)) },
 			lines("machine contract: S2's disk holds an entry with Index 7 at position 2 in the log")},
 		{"an acknowledgement beyond the disk", func(p *play) { p.send(2, 1, &raft.AppendEntriesReply{Term: 1, Success: true, Index: 2}) },
 			lines("acknowledged means durable @2: S2 acknowledged index 2 in term 1, but the log on its disk ends at index 1")},
-		{"the same from an old term", func(p *play) {
+		{"an acknowledgement beyond the disk in an old term", func(p *play) {
 			p.vote(2, 3, 2)
 			p.send(2, 1, &raft.AppendEntriesReply{Term: 1, Success: true, Index: 2})
 		}, nil},
 		{"a disk drops a committed entry", func(p *play) { restartWith(p, 2) },
 			lines("acknowledged means durable @1: S2 dropped the committed entry at index 1 * <- S1 was the first to apply *")},
-		{"a disk replaces it", func(p *play) { restartWith(p, 2, noop(2, 1)) },
+		{"a disk replaces a committed entry", func(p *play) { restartWith(p, 2, noop(2, 1)) },
 			lines("acknowledged means durable @1: S2 overwrote the committed entry at index 1 *")},
 		{"a disk replaces an entry that it never had right", func(p *play) {
 			p.save(3, term1, 2, noop(2, 2))
@@ -201,7 +201,7 @@ func TestReportsOfSavesAndDisks(t *testing.T) {
 			restartWith(p, 2, noop(1, 1), noop(1, 2))
 			p.send(2, 1, &raft.AppendEntriesReply{Term: 1, Success: true, Index: 2})
 		}, nil},
-		{"a crash loses it", func(p *play) {
+		{"a crash loses an unfinished Save", func(p *play) {
 			p.ask(2, term1, 2, noop(1, 2))
 			restartWith(p, 2, noop(1, 1))
 			p.ask(2, term1, 3, noop(1, 3))
@@ -227,7 +227,7 @@ func TestReportsOfSavesAndDisks(t *testing.T) {
 			p.save(2, term1, 2, noop(2, 2))
 			p.save(3, term1, 2, raft.Entry{Term: 2, Index: 2, Data: []byte("other")})
 		}, lines("log matching @2: S3 has an entry of term 2 at index 2, * <- S2 was the first to have an entry of term 2 at index 2")},
-		{"or of an earlier term", func(p *play) {
+		{"two entries of an earlier term at one index", func(p *play) {
 			p.save(1, p.states[1], 2, noop(1, 2))
 			p.save(2, term1, 2, noop(2, 2))
 			p.save(3, term1, 2, raft.Entry{Term: 1, Index: 2, Data: []byte("other")})
@@ -242,7 +242,7 @@ func TestReportsOfSavesAndDisks(t *testing.T) {
 			p.reportMatch(1, 1, 2, 5)
 			p.reportMatch(1, 1, 2, 5)
 		}, lines("match index is true @5: S1, leader of term 1, believes that S2 has entries up to index 5, but the log on that follower's disk ends at index 1")},
-		{"and another in the next term", func(p *play) {
+		{"a wrong match index is reported again in the next term", func(p *play) {
 			p.reportMatch(1, 1, 2, 5)
 			p.reportMatch(1, 2, 2, 5)
 		}, lines("match index is true @5: S1, leader of term 1, *", "match index is true @5: S1, leader of term 2, *")},
@@ -301,12 +301,12 @@ func TestReportsOfClientsAndStores(t *testing.T) {
 			p.invoke(1, put("x", "a"))
 			p.result(1, "")
 		}, nil},
-		{"nor after one that nobody sent", func(p *play) {
+		{"stores are not judged after a command that nobody sent", func(p *play) {
 			p.invoke(1, put("x", "a"))
 			p.commitCommand(encode(1, 7, put("z", "a")))
 			compareStore(p, "z", "a")
 		}, lines("exactly once @2: index 2 holds a command that C1 never sent (sequence number 7)")},
-		{"nor after a changed one", func(p *play) {
+		{"stores are not judged after a changed command", func(p *play) {
 			p.invoke(1, put("x", "a"))
 			p.commitCommand(encode(1, 1, put("z", "a")))
 			compareStore(p, "z", "a")
@@ -318,18 +318,18 @@ func TestReportsOfClientsAndStores(t *testing.T) {
 		}, lines("state machine safety @9: *",
 			"acknowledged means durable: C1 was told that * is done, but the write has no effect in the committed log",
 			"exactly once: *, but the write has no effect in the committed log")},
-		{"the same after another entry at an index", func(p *play) {
+		{"a write is done after a conflicting entry was applied", func(p *play) {
 			p.j.Joined(4)
 			p.j.Applied(4, []raft.Entry{noop(2, 1)})
 			p.invoke(1, put("x", "a"))
 			p.result(1, "")
 		}, lines("state machine safety @1: *", "acknowledged means durable: * but the write has no effect *", "exactly once: *")},
-		{"a registration is no operation", func(p *play) {
+		{"a registration is not an operation", func(p *play) {
 			p.j.Invoked(1, put("x", "a"))
 			p.request(1, 1, kv.Op{Kind: kv.Register})
 			p.request(1, 2, put("x", "a"))
 		}, nil},
-		{"a server has applied it there", func(p *play) {
+		{"a server applied a write that the committed log lacks", func(p *play) {
 			p.invoke(1, put("x", "a"))
 			p.performed(2, 1, 1, kv.Put, false)
 			p.result(1, "")
@@ -372,7 +372,7 @@ func TestACompareAndSwapReturnsItsResultInTheLog(t *testing.T) {
 			t.Errorf("%+v: the quick verdict is %s, want %s", c, got, want)
 		}
 		if _, suspect := p.j.Keys(); len(suspect) != len(c.want) {
-			t.Errorf("%+v: the suspect keys are %q", c, suspect)
+			t.Errorf("%+v: the suspect keys are %q, want %d of them", c, suspect, len(c.want))
 		}
 	}
 }
@@ -385,7 +385,7 @@ func TestAViolationNamesTheAssumptionsThatFaultsHaveBroken(t *testing.T) {
 			p.logs[2], p.states[2] = nil, raft.HardState{}
 			p.start(2)
 		}, nil},
-		{"a leader relies on it", func(p *play) {
+		{"a leader relies on a lost disk", func(p *play) {
 			p.vote(2, 3, 2)
 			p.crash(2)
 			p.j.LostData(2, raft.HardState{}, 0, "S2 lost its disk")
@@ -396,7 +396,7 @@ func TestAViolationNamesTheAssumptionsThatFaultsHaveBroken(t *testing.T) {
 			p.j.Corrupted(1, 2, 5, "S1 was corrupted")
 			p.reportMatch(1, 1, 2, 5)
 		}, nil},
-		{"a commit relies on it", func(p *play) {
+		{"a commit relies on a corrupted index", func(p *play) {
 			p.j.Corrupted(1, 2, 2, "S1 was corrupted")
 			p.propose(1, 1, raft.EntryNoOp, nil)
 			p.apply(2, 1)
@@ -414,12 +414,12 @@ func TestQueriesAboutTheLog(t *testing.T) {
 	_, commands, values := p.j.Size()
 	for _, c := range []struct{ query, got, want any }{
 		{"the first entry", p.j.FirstEntry(1, 2), raft.Index(2)},
-		{"that of another number", p.j.FirstEntry(1, 3), raft.Index(0)},
-		{"that of another client", p.j.FirstEntry(9, 1), raft.Index(0)},
+		{"the first entry of an unused sequence number", p.j.FirstEntry(1, 3), raft.Index(0)},
+		{"the first entry of an unknown client", p.j.FirstEntry(9, 1), raft.Index(0)},
 		{"the term on S3", p.j.TermAt(3, 4), raft.Term(2)},
 		{"beyond the log of S2", p.j.TermAt(2, 400), raft.Term(0)},
 		{"a committed term", p.j.CommittedTerm(3), raft.Term(1)},
-		{"an uncommitted one", p.j.CommittedTerm(4), raft.Term(0)},
+		{"the committed term of an uncommitted entry", p.j.CommittedTerm(4), raft.Term(0)},
 		{"the bytes of commands", commands, 2 * len(command)},
 		{"the bytes of values", values, 3},
 		{"a list", List([]Property{LogMatching, Progress}), "log matching, progress"},

@@ -8,7 +8,7 @@ import (
 )
 
 // serviceCases violate the properties of the service, progress, or the contract.
-var serviceCases = []crime{
+var serviceCases = []violationCase{
 	{
 		name: "an operation performed twice", want: []Property{ExactlyOnce},
 		broken: func(p *play) {
@@ -102,7 +102,7 @@ var serviceCases = []crime{
 		},
 	},
 	{
-		name: "a command that says something else than was asked", want: []Property{ExactlyOnce},
+		name: "a command that differs from the request", want: []Property{ExactlyOnce},
 		broken: func(p *play) {
 			p.invoke(1, app("x", "a"))
 			cmd := kv.Command{Client: 1, Seq: 1, Op: app("x", "b")}
@@ -160,7 +160,7 @@ var serviceCases = []crime{
 		},
 	},
 	{
-		name: "a store that is not what the log makes", want: []Property{ExactlyOnce},
+		name: "a store that differs from the log's result", want: []Property{ExactlyOnce},
 		broken: func(p *play) {
 			p.do(1, 1, app("x", "a"), "")
 			p.j.Store(1, &kv.ServerStatus{Applied: 2, Keys: []kv.KeyValue{{Key: "x", Value: []byte("aa")}}})
@@ -212,7 +212,7 @@ var serviceCases = []crime{
 		},
 	},
 	{
-		name: "a follower that comes no nearer", want: []Property{Progress},
+		name: "a repair that repeats its probes", want: []Property{Progress},
 		broken: func(p *play) {
 			p.j.Patient(true)
 			p.elect(1, 1, 3)
@@ -236,7 +236,7 @@ var serviceCases = []crime{
 		},
 	},
 	{
-		name: "a follower that comes nearer while no rule of cost is off", want: []Property{Progress},
+		name: "a slow repair although all optimisations are on", want: []Property{Progress},
 		broken: func(p *play) {
 			p.elect(1, 1, 3)
 			p.j.Calm(p.j.now.At, 0)
@@ -303,7 +303,7 @@ var serviceCases = []crime{
 		},
 	},
 	{
-		name: "saves that cannot be", want: []Property{Contract},
+		name: "invalid Saves", want: []Property{Contract},
 		broken: func(p *play) {
 			p.ask(1, p.states[1], 1<<30, noop(1, 1<<30))
 			p.ask(1, p.states[1], 0, noop(1, 2))
@@ -318,7 +318,7 @@ var serviceCases = []crime{
 		},
 	},
 	{
-		name: "proposals that are accepted at one place", want: []Property{Contract},
+		name: "two proposals accepted at one index and term", want: []Property{Contract},
 		broken: func(p *play) {
 			p.j.Answered(1, &raft.Answer{Outcome: raft.Accepted, Index: 2, Term: 1})
 			p.j.Answered(1, &raft.Answer{Outcome: raft.Accepted, Index: 2, Term: 1})

@@ -50,7 +50,7 @@ func holding(value string, applied raft.Index) *kv.ServerStatus {
 
 var upToFour = raft.Snapshot{Index: 4, Term: 1, Data: []byte("aaa")}
 
-func TestRequiredSnapshotContent(t *testing.T) {
+func TestJudgeChecksSnapshotsAgainstTheLog(t *testing.T) {
 	for _, tc := range []struct {
 		name string
 		want []Property
@@ -70,7 +70,7 @@ func TestRequiredSnapshotContent(t *testing.T) {
 			p.apply(4, 3)
 			p.j.Compacted(3, 4, []byte("aab"))
 		}},
-		{"a state that is not as of what was applied", []Property{Contract}, func(p *play) {
+		{"a snapshot at an index other than the last applied one", []Property{Contract}, func(p *play) {
 			p.j.Compacted(2, 3, []byte("aa"))
 		}},
 		{"a snapshot with other bytes", []Property{StateMachineSafety}, func(p *play) {
@@ -79,7 +79,7 @@ func TestRequiredSnapshotContent(t *testing.T) {
 		{"a snapshot that nobody made", []Property{StateMachineSafety}, func(p *play) {
 			p.j.Installed(2, &raft.Snapshot{Index: 5, Term: 1, Data: []byte("aaaa")})
 		}},
-		{"a snapshot of what nobody applied", []Property{StateMachineSafety}, func(p *play) {
+		{"a snapshot of unapplied entries", []Property{StateMachineSafety}, func(p *play) {
 			p.j.Installed(2, &raft.Snapshot{Index: 6, Term: 1, Data: []byte("aaaaa")})
 			p.j.Applied(2, []raft.Entry{noop(1, 7)})
 		}},
@@ -89,25 +89,25 @@ func TestRequiredSnapshotContent(t *testing.T) {
 		{"an older snapshot", []Property{StateMachineSafety}, func(p *play) {
 			p.j.Installed(1, &upToFour) // it has already applied index 5
 		}},
-		{"another store than the log gives", []Property{ExactlyOnce}, func(p *play) {
+		{"a restored store that differs from the log's result", []Property{ExactlyOnce}, func(p *play) {
 			p.cover(2, &upToFour, 0)
 			p.restart(2, &upToFour)
 			p.j.Restored(2, holding("aa", 4))
 		}},
-		{"an operation that a snapshot holds, again", []Property{ExactlyOnce}, func(p *play) {
+		{"an operation in the snapshot is executed again", []Property{ExactlyOnce}, func(p *play) {
 			p.cover(2, &upToFour, 0)
 			p.restart(2, &upToFour)
 			p.j.Restored(2, holding("aaa", 4))
 			p.performed(2, 1, 3, kv.Append, false)
 		}},
-		{"a duplicate of what a snapshot holds", nil, func(p *play) {
+		{"an operation in the snapshot is skipped as a duplicate", nil, func(p *play) {
 			p.cover(2, &upToFour, 0)
 			p.restart(2, &upToFour)
 			p.j.Restored(2, holding("aaa", 4))
 			p.performed(2, 1, 3, kv.Append, true)
 			p.j.Performed(2, &kv.Performed{Index: 5, Client: 1, Seq: 4, Kind: kv.Append})
 		}},
-		{"a snapshot that takes committed entries behind it away", []Property{AckDurable}, func(p *play) {
+		{"saving a snapshot drops later committed entries", []Property{AckDurable}, func(p *play) {
 			p.crash(1)
 			p.start(1)
 			p.cover(3, &upToFour, 5)
@@ -126,14 +126,14 @@ func TestRequiredSnapshotContent(t *testing.T) {
 		{"entries behind a gap", []Property{Contract}, func(p *play) {
 			p.cover(3, &upToFour, 7, noop(1, 7))
 		}},
-		{"a promise that a snapshot covers", nil, func(p *play) {
+		{"an acknowledgement that a snapshot covers", nil, func(p *play) {
 			p.cover(3, &upToFour, 0)
 			p.send(3, 1, &raft.AppendEntriesReply{Term: 1, Success: true, Index: 3})
 			p.send(3, 1, &raft.AppendEntriesReply{Term: 1, Success: true, Index: 5})
 			p.j.Status(1, &raft.Status{Role: raft.Leader, Term: 1, Peers: []raft.PeerStatus{{ID: 3, Match: 2, Next: 6}}})
 			p.j.Status(1, &raft.Status{Role: raft.Leader, Term: 1, Peers: []raft.PeerStatus{{ID: 3, Match: 5, Next: 6}}})
 		}},
-		{"a promise behind a snapshot that nobody keeps", []Property{AckDurable}, func(p *play) {
+		{"an acknowledgement beyond the snapshot and the log", []Property{AckDurable}, func(p *play) {
 			p.cover(3, &upToFour, 0)
 			p.send(3, 1, &raft.AppendEntriesReply{Term: 1, Success: true, Index: 6})
 		}},

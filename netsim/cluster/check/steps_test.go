@@ -3,6 +3,7 @@ package check
 import (
 	"testing"
 
+	"raftarium/internal/testutil/expect"
 	"raftarium/raft"
 )
 
@@ -34,7 +35,7 @@ func (p *play) stores(indices ...uint64) {
 	p.eachSecond(func(i uint64) { p.save(3, p.states[3], int(i), p.logs[1][i-1]) }, indices...)
 }
 
-func TestOnlyAStepBeyondAllEarlierOnesOfItsRepairCounts(t *testing.T) {
+func TestRepeatedRepairStepsDoNotCountAsProgress(t *testing.T) {
 	fault := func(p *play) { p.require(Duties{Judged: true, From: p.now}) }
 	for name, c := range map[string]struct {
 		steps  func(p *play)
@@ -156,8 +157,13 @@ func TestAFollowersStallCountsFromItsLastStep(t *testing.T) {
 	p.refuses(1, 9, 8, 9)
 
 	violations := p.j.Violations()
-	if got := p.j.AdvancedAt(3); got != want || len(violations) != 1 || violations[0].At.Sub(got) < DefaultBound {
-		t.Errorf("got a last step at %v and the violations %+v, want one at %v and a stall a bound later", got, violations, want)
+	got := p.j.AdvancedAt(3)
+	expect.Equal(t, "AdvancedAt(3)", got, want)
+	if len(violations) != 1 {
+		t.Fatalf("got %d violations, want 1: %+v", len(violations), violations)
+	}
+	if violations[0].At.Sub(got) < DefaultBound {
+		t.Errorf("time from the last step to the stall: got %v, want at least %v", violations[0].At.Sub(got), DefaultBound)
 	}
 	if got := p.j.AdvancedAt(9); got != 0 {
 		t.Errorf("got a step at %v for an unknown server, want 0", got)
@@ -221,7 +227,7 @@ func TestAServerThatAppliesInBatchesGetsTimeWhileItMoves(t *testing.T) {
 	}
 }
 
-func TestTheGoalOfARepairIsTheLogOfTheCandidate(t *testing.T) {
+func TestRepairEndsAtTheLeadersLastEntryBeforeItsElection(t *testing.T) {
 	p := ledWith(Config{})
 	p.j.Patient(true)
 	for range 8 {
@@ -239,7 +245,7 @@ func TestTheGoalOfARepairIsTheLogOfTheCandidate(t *testing.T) {
 	}
 }
 
-func TestALeaderGoesBackAlthoughItsHeartbeatsNameIndexZero(t *testing.T) {
+func TestFallingProbesCountAsRepairAfterAHeartbeatAtIndexZero(t *testing.T) {
 	p := ledWith(Config{})
 	p.j.Patient(true)
 	for range 8 {

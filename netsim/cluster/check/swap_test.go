@@ -58,10 +58,10 @@ func TestSearchesAgreeOnCompareAndSwap(t *testing.T) {
 			relaxed = append(relaxed, &r)
 		}
 		if got, _ := linearize(relaxed, finalSteps); got != porcupine.Illegal {
-			t.Fatalf("seed %d: %v is no proof: %s", seed, h.Proof, h.Reason)
+			t.Fatalf("seed %d: Porcupine's verdict on the proof %v (%s) is %s, want Illegal", seed, h.Proof, h.Reason, got)
 		}
 	}
 	if answers[Yes] < 100 || answers[No] < 100 {
-		t.Errorf("the answers are one-sided: %v", answers)
+		t.Errorf("the answers are one-sided: %v, want at least 100 each of yes and no", answers)
 	}
 }

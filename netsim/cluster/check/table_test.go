@@ -1,9 +1,12 @@
 package check
 
 import (
+	"fmt"
 	"math/rand/v2"
 	"slices"
 	"testing"
+
+	"raftarium/internal/testutil/expect"
 )
 
 func TestClonesOfATableBehaveLikeCopies(t *testing.T) {
@@ -49,8 +52,8 @@ func TestASharedChunkIsCopiedBeforeItIsWritten(t *testing.T) {
 	for k := range 3 {
 		tableShareChunk(&b, k, &a, k)
 	}
-	if chunkArray(&b.chunks[0]) != chunkArray(&a.chunks[0]) || chunkArray(&b.chunks[1]) == chunkArray(&a.chunks[1]) || chunkArray(&b.chunks[2]) != chunkArray(&a.chunks[2]) {
-		t.Error("chunks that are equal are to be one, and others not")
+	for k, want := range []bool{true, false, true} {
+		expect.Equal(t, fmt.Sprintf("chunk %d is shared", k), chunkArray(&b.chunks[k]) == chunkArray(&a.chunks[k]), want)
 	}
 	tableTruncate(&b, 10)
 	for range 2 * chunkLen {
@@ -58,7 +61,7 @@ func TestASharedChunkIsCopiedBeforeItIsWritten(t *testing.T) {
 	}
 	for i := range a.n {
 		if tableGet(&a, i) != uint64(i) {
-			t.Fatalf("element %d of the other table became %d", i, tableGet(&a, i))
+			t.Fatalf("element %d of the other table became %d, want %d", i, tableGet(&a, i), i)
 		}
 		want := uint64(1000)
 		if i < 10 {
@@ -87,7 +90,7 @@ func TestMemoryOfACloneIsNotReused(t *testing.T) {
 	}
 	for i := range c.n {
 		if got := tableGet(&c, i); got != uint64(i) {
-			t.Fatalf("element %d of the clone is %d", i, got)
+			t.Fatalf("element %d of the clone is %d, want %d", i, got, i)
 		}
 	}
 }

@@ -8,9 +8,9 @@ func (p *play) stands(term raft.Term) {
 	p.send(2, 3, &raft.RequestVote{Term: term, Transfer: true})
 }
 
-var transferCases = []crime{
+var transferCases = []violationCase{
 	{
-		name: "leave that nobody gave", want: []Property{Contract},
+		name: "a transfer election without a TimeoutNow", want: []Property{Contract},
 		broken: func(p *play) { p.stands(2) },
 		legal: func(p *play) {
 			p.send(1, 2, &raft.TimeoutNow{Term: 1})
@@ -20,7 +20,7 @@ var transferCases = []crime{
 		},
 	},
 	{
-		name: "leave of another term", want: []Property{Contract},
+		name: "a transfer election with a TimeoutNow of another term", want: []Property{Contract},
 		broken: func(p *play) {
 			p.send(1, 2, &raft.TimeoutNow{Term: 1})
 			p.elect(3, 2, 2)

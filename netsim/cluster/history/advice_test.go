@@ -76,7 +76,7 @@ func TestFollowingTheAdviceGivesTheRightAnswer(t *testing.T) {
 		}
 		corrected := strings.NewReplacer(c.edits...).Replace(c.text)
 		if a := answer(t, corrected); a.Linearizable != c.want {
-			t.Errorf("%q: got %s, want %s", corrected, a.Linearizable, c.want)
+			t.Errorf("after following the advice, %q: linearizable is %s, want %s", corrected, a.Linearizable, c.want)
 		}
 	}
 }
@@ -96,8 +96,11 @@ func TestThousandsSeparatorsAreNeverCalledDecimalCommas(t *testing.T) {
 		text := fmt.Sprintf(formats[random.IntN(len(formats))], times[0], times[1])
 
 		want := "remove it from every time, like " + strings.ReplaceAll(grouped, ",", "")
-		if got := response(text); !strings.Contains(got, want) || !Is(text) {
-			t.Fatalf("%q: got %q, want a history with the advice %q", text, got, want)
+		if got := response(text); !strings.Contains(got, want) {
+			t.Fatalf("%q: got %q, want the advice %q", text, got, want)
+		}
+		if !Is(text) {
+			t.Fatalf("%q: Is doesn't recognize it as a history", text)
 		}
 	}
 	for _, text := range []string{"c1 100,200 put x 1", "c1,100,200,put x 1", "c1 [100,200] put x 1", `c1 100 200 put x "1,300"`} {

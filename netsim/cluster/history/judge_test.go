@@ -11,7 +11,7 @@ import (
 )
 
 // The judge of a run has its own model. Both must mean the same by each operation of the service.
-func TestTheJudgeOfARunAgrees(t *testing.T) {
+func TestCheckAgreesWithTheSimulationsJudge(t *testing.T) {
 	kinds := map[kv.Kind]Kind{kv.Get: Get, kv.Put: Put, kv.Append: Append, kv.CompareAndSwap: CAS}
 	answers := map[check.Answer]int{}
 	for seed := range uint64(slow.Count(600, 1000)) {
@@ -45,6 +45,6 @@ func TestTheJudgeOfARunAgrees(t *testing.T) {
 		}
 	}
 	if answers[check.Yes] < 100 || answers[check.No] < 100 {
-		t.Errorf("the answers are one-sided: %v", answers)
+		t.Errorf("the answers are one-sided: %v, want at least 100 each of yes and no", answers)
 	}
 }

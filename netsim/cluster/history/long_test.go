@@ -7,6 +7,7 @@ import (
 	"strings"
 	"testing"
 
+	"raftarium/internal/testutil/expect"
 	"raftarium/internal/testutil/slow"
 	"raftarium/netsim/cluster/check"
 )
@@ -40,9 +41,9 @@ func TestALongHistoryGetsAReason(t *testing.T) {
 		t.Fatal(err)
 	}
 	const want = "can return only 71, not 70"
-	if a := h.Check(); len(a.Proof) != 1 || !strings.Contains(a.Reason, want) {
-		t.Errorf("got %d results and %q, want one and %q", len(a.Proof), a.Reason, want)
-	}
+	a := h.Check()
+	expect.Equal(t, "results in the proof", len(a.Proof), 1)
+	expect.Contains(t, "reason", a.Reason, want)
 
 	_, err = ReadLong(strings.Repeat("c 0 1 put x 1\n", maxLongOps+1))
 	if err == nil || !strings.HasPrefix(err.Error(), "line 10001: ") {
@@ -81,8 +82,9 @@ func TestAPartOfAHardHistoryDecidesIt(t *testing.T) {
 			t.Fatal(err)
 		}
 		a := h.checkWithin(limit)
-		if a.Linearizable != c.want || (c.want == check.No) != (len(a.Proof) == 1) {
-			t.Errorf("%s: got %s with the proof %v, want %s", c.name, a.Linearizable, a.Proof, c.want)
+		expect.Equal(t, c.name+": linearizable", a.Linearizable, c.want)
+		if (c.want == check.No) != (len(a.Proof) == 1) {
+			t.Errorf("%s: got the proof %v, want a single result exactly if the answer is no", c.name, a.Proof)
 		}
 	}
 }
@@ -129,8 +131,11 @@ func TestAHistoryWithoutOverlapsAlwaysGetsItsAnswer(t *testing.T) {
 			a := h.checkWithin(limit)
 			hasFinals := !slices.ContainsFunc(a.Finals, func(o Outcomes) bool { return !o.Complete })
 			hasReason := len(a.Proof) == 1 && a.Minimal && strings.Contains(a.Reason, "can return only")
-			if a.Linearizable != want || !a.Decided() || !hasFinals || hasReason != (want == check.No) {
-				t.Errorf("%d keys: got %s, %d results and %q; want a complete %s", keys, a.Linearizable, len(a.Proof), a.Reason, want)
+			expect.Equal(t, fmt.Sprintf("%d keys, wrong read %d: linearizable", keys, wrong), a.Linearizable, want)
+			expect.Equal(t, fmt.Sprintf("%d keys, wrong read %d: Decided()", keys, wrong), a.Decided(), true)
+			expect.Equal(t, fmt.Sprintf("%d keys, wrong read %d: the final values are complete", keys, wrong), hasFinals, true)
+			if hasReason != (want == check.No) {
+				t.Errorf("%d keys, wrong read %d: got %d results and the reason %q, want a minimal proof exactly if the answer is no", keys, wrong, len(a.Proof), a.Reason)
 			}
 		}
 	}
@@ -142,7 +147,9 @@ func TestALongProofShowsItsEndAndACount(t *testing.T) {
 		a.Proof = append(a.Proof, 2*i+1)
 	}
 	lines := a.Explanation(6)
-	if len(lines) != 10 || lines[1] != "  42 earlier results, and" || !strings.Contains(lines[9], "=149") {
-		t.Errorf("got %q, want a heading, a count and the last eight results", lines)
+	if len(lines) != 10 {
+		t.Fatalf("got %d lines, want 10: %+v", len(lines), lines)
 	}
+	expect.Equal(t, "the line after the heading", lines[1], "  42 earlier results, and")
+	expect.Contains(t, "the last line", lines[9], "=149")
 }

@@ -204,7 +204,10 @@ func TestAnswersAgreeWithAPlainEnumeration(t *testing.T) {
 			t.Helper()
 			t.Fatalf("seed %d: %s\n%v%s", seed, fmt.Sprintf(format, args...), p, said(a))
 		}
-		if got := listedOutcomes(a); !a.Decided() || (a.Linearizable == check.Yes) != (want != nil) || !slices.Equal(got, want) {
+		if !a.Decided() || (a.Linearizable == check.Yes) != (want != nil) {
+			fail("linearizable is %s, want a complete answer with yes = %t", a.Linearizable, want != nil)
+		}
+		if got := listedOutcomes(a); !slices.Equal(got, want) {
 			fail("the outcomes are %v, want %v", got, want)
 		}
 		counts[fmt.Sprint(a.Linearizable, " ", a.anomaly)]++
@@ -214,15 +217,18 @@ func TestAnswersAgreeWithAPlainEnumeration(t *testing.T) {
 			}
 		}
 		if a.Linearizable == check.No {
-			if wrong := p.checkProof(a.Proof); wrong != "" || !a.Minimal || !strings.Contains(a.Reason, "can return only") {
+			if wrong := p.checkProof(a.Proof); wrong != "" {
 				fail("the proof %v is wrong: %s", a.Proof, wrong)
+			}
+			if !a.Minimal || !strings.Contains(a.Reason, "can return only") {
+				fail("got Minimal = %t and the reason %q, want a minimal proof that lists the possible results", a.Minimal, a.Reason)
 			}
 			continue
 		}
 		var order []int
 		for n, s := range a.Order {
 			if order = append(order, s.Op); s.Point < a.Ops[s.Op].Start || s.Point > a.Ops[s.Op].End || n > 0 && s.Point < a.Order[n-1].Point {
-				fail("point %d is wrong", n+1)
+				fail("point %d is at %v, want it within its operation and not before the previous point", n+1, s.Point)
 			}
 		}
 		if p.valid(order) == nil {
@@ -237,7 +243,7 @@ func TestAnswersAgreeWithAPlainEnumeration(t *testing.T) {
 		}
 	}
 	if t.Log(counts); len(counts) < 4 {
-		t.Error("the histories are too similar")
+		t.Errorf("got %d kinds of answers, want at least 4", len(counts))
 	}
 }
 
@@ -276,17 +282,17 @@ func TestASmallLimitNeverGivesAWrongAnswer(t *testing.T) {
 			continue
 		}
 		if a.Linearizable != full.Linearizable || a.Minimal && !slices.Equal(a.Proof, full.Proof) {
-			t.Fatalf("%s%s", a.Text, said(a))
+			t.Fatalf("for\n%sa small limit gives\n%s\nwant the verdict and proof of\n%s", a.Text, said(a), said(full))
 		}
 		want := append(full.Results, full.Finals...)
 		for i, o := range append(a.Results, a.Finals...) {
 			if o.Complete && len(o.Values) != len(want[i].Values) || slices.ContainsFunc(o.Values, func(v string) bool { return !slices.Contains(want[i].Values, v) }) {
-				t.Fatalf("%s%s", a.Text, said(a))
+				t.Fatalf("for\n%sa small limit gives the outcomes %+v, want %v or an incomplete subset", a.Text, o, want[i].Values)
 			}
 		}
 	}
 	if unknown == 0 || unknown == 300 {
-		t.Errorf("%d answers are unknown", unknown)
+		t.Errorf("%d answers are unknown, want some of the 300, but not all", unknown)
 	}
 }
 
@@ -302,13 +308,16 @@ func TestGeneratedQuestionsHaveEachTrapAndTheRightAnswer(t *testing.T) {
 			}
 			p.ops = append(p.ops, plainOp{start: int(o.Start / unit), end: end, verb: []string{"get", "put", "append"}[o.Kind], key: o.Key, value: o.Value, result: o.Result})
 		}
-		if (p.enumerate() != nil) != (a.Linearizable == check.Yes) || Generate(number).Text != a.Text {
-			t.Fatalf("question %d:\n%s%s", number, a.Text, said(a))
+		if (p.enumerate() != nil) != (a.Linearizable == check.Yes) {
+			t.Fatalf("question %d: enumeration contradicts the answer:\n%s%s", number, a.Text, said(a))
+		}
+		if Generate(number).Text != a.Text {
+			t.Fatalf("question %d: text of a second call: got %v, want %v", number, Generate(number).Text, a.Text)
 		}
 		counts[fmt.Sprint(a.Linearizable, " ", a.anomaly)]++
 	}
 	if t.Log(counts); len(counts) != 5 {
-		t.Error("want a yes, and a no for each trap")
+		t.Errorf("got the answers %v, want a yes, and a no for each of the four traps", counts)
 	}
 }
 

@@ -187,7 +187,7 @@ func outcomesOf(a *Answer) (list []string) {
 }
 
 // The rule: no style changes an answer in silence.
-func TestNoStyleIsMisreadInSilence(t *testing.T) {
+func TestNoStyleIsSilentlyMisread(t *testing.T) {
 	for seed := range uint64(slow.Count(3, 500)) {
 		p, initial := examHistory(rand.New(rand.NewPCG(seed, 45)))
 		want := p.enumerate()
@@ -253,7 +253,7 @@ func TestAnUnknownValueAgreesWithTryingAllValues(t *testing.T) {
 		}
 		verdicts[a.Linearizable]++
 		if (a.Linearizable == check.Yes) != (possible != nil) {
-			t.Fatalf("seed %d: the values %v fit\n%s%s", seed, possible, a.Text, said(a))
+			t.Fatalf("seed %d: want a yes exactly if some value fits; the values %v fit\n%s%s", seed, possible, a.Text, said(a))
 		}
 		if possible == nil {
 			continue
@@ -262,10 +262,10 @@ func TestAnUnknownValueAgreesWithTryingAllValues(t *testing.T) {
 		undetermined := slices.Contains(got, unknownText)
 		slices.Sort(possible)
 		if undetermined != slices.Contains(possible, "9") || !undetermined && !slices.Equal(got, possible) {
-			t.Fatalf("seed %d: the values %v fit\n%s%s", seed, possible, a.Text, said(a))
+			t.Fatalf("seed %d: want the possible values %v for\n%s%s", seed, possible, a.Text, said(a))
 		}
 	}
 	if verdicts[check.Yes] < 30 || verdicts[check.No] < 30 {
-		t.Errorf("the answers are one-sided: %v", verdicts)
+		t.Errorf("the answers are one-sided: %v, want at least 30 each of yes and no", verdicts)
 	}
 }

@@ -6,6 +6,7 @@ import (
 	"strings"
 	"testing"
 
+	"raftarium/internal/testutil/expect"
 	"raftarium/internal/testutil/slow"
 )
 
@@ -27,8 +28,11 @@ func TestUnixTimesGiveTheAnswerOfSmallOnes(t *testing.T) {
 		}
 
 		want, got := answer(t, small), answer(t, large)
-		if got.Linearizable != want.Linearizable || !Is(large) {
+		if got.Linearizable != want.Linearizable {
 			t.Fatalf("got %q, want %q for\n%s", got.Verdict(), want.Verdict(), large)
+		}
+		if !Is(large) {
+			t.Fatalf("Is(%q) = false, want true", large)
 		}
 		for i, o := range got.Ops {
 			if times := got.FormatTime(o.Start) + " " + got.FormatTime(o.End); times != written[i] {
@@ -40,19 +44,11 @@ func TestUnixTimesGiveTheAnswerOfSmallOnes(t *testing.T) {
 
 func TestLargeTimesCountFromTheEarliestAndPrintAsWritten(t *testing.T) {
 	a := answer(t, "c2 1700000000030 - append x 2\nc1 1700000000001 1700000000020 put x 1\nc3 1700000000021 1700000000022 get x -> \"\"")
-	if got, want := table(a.History), "c2 29 - Append(x,2)\nc1 0 19 Put(x,1)\nc3 20 21 Get(x)=\"\"\n"; got != want {
-		t.Errorf("got\n%swant\n%s", got, want)
-	}
-	if want := "from time 1700000000021 to 1700000000022"; !strings.Contains(said(a), want) {
-		t.Errorf("got %q, want %q in it", said(a), want)
-	}
+	expect.Equal(t, "operations", table(a.History), "c2 29 - Append(x,2)\nc1 0 19 Put(x,1)\nc3 20 21 Get(x)=\"\"\n")
+	expect.Contains(t, "answer", said(a), "from time 1700000000021 to 1700000000022")
 
 	longest := answer(t, "c1 1700000000000000000 1700000000000000002 put x 1\nc2 1700004000000000000 - put x 2\nc3 1700004000000000000 1700004000000000000.5 get x -> 2")
-	for _, want := range []string{"At time 1700000000000000001,", "At time 1700004000000000000."} {
-		if !strings.Contains(said(longest), want) {
-			t.Errorf("got %q, want %q in it", said(longest), want)
-		}
-	}
+	expect.Contains(t, "answer for the longest time span", said(longest), "At time 1700000000000000001,", "At time 1700004000000000000.")
 	if got := table(answer(t, "c1 1700000000.250000000 1700000001 put x 1").History); got != "c1 1700000000.25 1700000001 Put(x,1)\n" {
 		t.Errorf("got %q, want seconds that count from 0", got)
 	}
@@ -134,8 +130,11 @@ func TestISOTimesAreRefusedForTheirFormat(t *testing.T) {
 		for _, written := range times {
 			text := strings.ReplaceAll(row, "@", written)
 			want := fmt.Sprintf("line 1: the time %q is in ISO format", written)
-			if _, err := Read(text); err == nil || !strings.HasPrefix(err.Error(), want) || !Is(text) {
-				t.Errorf("%q gives %v, want a history with the error %q", text, err, want)
+			if _, err := Read(text); err == nil || !strings.HasPrefix(err.Error(), want) {
+				t.Errorf("Read(%q): got the error %v, want one starting with %q", text, err, want)
+			}
+			if !Is(text) {
+				t.Errorf("Is(%q) = false, want true", text)
 			}
 		}
 	}

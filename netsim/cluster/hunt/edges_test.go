@@ -121,7 +121,7 @@ func TestShortRunsReachTheEdgesWithEveryKindOfRead(t *testing.T) {
 			t.Fatal(err)
 		}
 		if hasFinding(s) {
-			t.Errorf("short run %d: %+v", seed, s.Final().Violations)
+			t.Errorf("short run %d has the violations %+v, want none", seed, s.Final().Violations)
 		}
 		unreached := edgeStates(s.Config().Reads)
 		eachReading(t, scenarioOf(s), func(r reading) {

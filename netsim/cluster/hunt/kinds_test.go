@@ -7,6 +7,7 @@ import (
 	"testing"
 	"time"
 
+	"raftarium/internal/testutil/expect"
 	"raftarium/internal/testutil/slow"
 	"raftarium/netsim"
 	"raftarium/netsim/cluster"
@@ -114,9 +115,8 @@ func TestAdditionsLeaveTheRunsOfANamedHuntUnchanged(t *testing.T) {
 		t.Run(place, func(t *testing.T) {
 			insert(t, &faultKinds, len(faultKinds)*halves/2, faultKind{name: "marker", fault: markerFault, sequence: markerFault, moves: []move{markerMove}})
 			unnamed := Default(builtin.Code())
-			if !slices.ContainsFunc(longRunsOf(unnamed), hasMarker) || !slices.ContainsFunc(shortRunsOf(t, unnamed), hasMarker) {
-				t.Error("a hunt without names lacks the new kind in its long runs or in its short runs")
-			}
+			expect.Equal(t, "an unrestricted hunt's long runs use the new kind", slices.ContainsFunc(longRunsOf(unnamed), hasMarker), true)
+			expect.Equal(t, "an unrestricted hunt's short runs use the new kind", slices.ContainsFunc(shortRunsOf(t, unnamed), hasMarker), true)
 			insert(t, &subjects, len(subjects)*halves/2, markerSubject())
 
 			got := allRuns()
@@ -132,7 +132,7 @@ func TestAdditionsLeaveTheRunsOfANamedHuntUnchanged(t *testing.T) {
 	}
 }
 
-func TestFurtherKindOnlyReplacesSomeFaults(t *testing.T) {
+func TestNewKindOnlyReplacesSomeFaults(t *testing.T) {
 	o := Default(builtin.Code())
 	before := longRunsOf(o)
 	insert(t, &faultKinds, 0, faultKind{name: "marker", fault: markerFault})
@@ -157,7 +157,7 @@ func TestFurtherKindOnlyReplacesSomeFaults(t *testing.T) {
 	}
 }
 
-func TestFurtherSubjectOnlyAddsRuns(t *testing.T) {
+func TestNewSubjectOnlyAddsRuns(t *testing.T) {
 	o := Default(builtin.Code())
 	want := shortRunsOf(t, o)
 	insert(t, &subjects, len(subjects), markerSubject())
@@ -198,7 +198,7 @@ func TestHuntDrawsOnlyItsKindsAndSubjects(t *testing.T) {
 	all := long + strings.Join(shortRunsOf(t, o), "")
 	for _, verb := range []string{"bridge", "cut", "cas", "expire", "add", "fire"} {
 		if strings.Contains(all, " "+verb+" ") {
-			t.Errorf("a run has the action %s", verb)
+			t.Errorf("a hunt restricted to full disks has the action %s, want none", verb)
 		}
 	}
 }

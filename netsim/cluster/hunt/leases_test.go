@@ -20,7 +20,7 @@ func TestOnlyATimeoutBeforeTheMinimumBreaksLeases(t *testing.T) {
 	} {
 		sc := scenario(t, "election 150ms..10s\n"+steps)
 		if got := breaksLeases(builtin.Code(), sc); got != want {
-			t.Errorf("got %t, want %t for\n%s", got, want, steps)
+			t.Errorf("breaksLeases = %t, want %t for\n%s", got, want, steps)
 		}
 	}
 }

@@ -4,6 +4,7 @@ import (
 	"slices"
 	"testing"
 
+	"raftarium/internal/testutil/expect"
 	"raftarium/netsim/cluster"
 	"raftarium/netsim/cluster/hunt"
 	"raftarium/netsim/cluster/script"
@@ -16,7 +17,7 @@ func TestOnlyMachinesThatOptInCompeteForALock(t *testing.T) {
 	}
 	otherServer, otherClient := ours(), ours()
 	otherServer.Server.New, otherClient.Client.New = service.Server().New, service.Client().New
-	if !swaps(ours()) || swaps(otherServer) || swaps(otherClient) {
-		t.Errorf("compare-and-swap with our machines: %t, another server: %t, another client: %t", swaps(ours()), swaps(otherServer), swaps(otherClient))
-	}
+	expect.Equal(t, "the hunt uses compare-and-swap with our machines", swaps(ours()), true)
+	expect.Equal(t, "the hunt uses compare-and-swap with another server", swaps(otherServer), false)
+	expect.Equal(t, "the hunt uses compare-and-swap with another client", swaps(otherClient), false)
 }

@@ -5,6 +5,7 @@ import (
 	"strings"
 	"testing"
 
+	"raftarium/internal/testutil/expect"
 	"raftarium/internal/testutil/slow"
 	"raftarium/netsim"
 	"raftarium/netsim/cluster/hunt"
@@ -29,7 +30,7 @@ func failing(t *testing.T, rule string, within uint64) hunt.Result {
 	return hunt.Result{}
 }
 
-func TestAFailingRunIsMadeSmallAndReplaysFromItsFile(t *testing.T) {
+func TestMinimizedFailureReplaysFromItsFile(t *testing.T) {
 	slow.Test(t, "reduces failing runs")
 	for _, rule := range []string{"truncate-on-conflict", "persistent-vote", "retry-elsewhere", "session-table"} {
 		t.Run(rule, func(t *testing.T) {
@@ -61,20 +62,20 @@ func TestAFailingRunIsMadeSmallAndReplaysFromItsFile(t *testing.T) {
 				t.Errorf("replayed, it violates %+v first, want %+v", v, m.First)
 			}
 			if n := len(m.Scenario.Steps); n > 8 || n >= len(full.Steps) {
-				t.Errorf("%d of %d steps are left", n, len(full.Steps))
+				t.Errorf("%d of %d steps are left, want fewer than before and at most 8", n, len(full.Steps))
 			}
 			// The disabled rule causes the failure: the run passes with the rule on.
 			sc.Config.Without = nil
 			if r, err := hunt.Run(ours(), sc); err != nil || r.Failed() {
-				t.Errorf("with the rule: %+v, %v", r.Verdict.Violations, err)
+				t.Errorf("with the rule on: got the violations %+v and the error %v, want neither", r.Verdict.Violations, err)
 			}
 		})
 	}
 }
 
-// TestWhatNeedsNothingIsLeftWithNothing minimizes with a condition that accepts any run. All
+// TestMinimizeRemovesEveryOptionalSetting minimizes with a condition that accepts any run. All
 // optional settings must be removed, and no run may be tried twice.
-func TestWhatNeedsNothingIsLeftWithNothing(t *testing.T) {
+func TestMinimizeRemovesEveryOptionalSetting(t *testing.T) {
 	sc, err := script.Parse(strings.NewReader(strings.Join([]string{
 		"servers 5", "clients 5", "seed 7", "latency 2ms..20ms", "loss 1%", "duplicate 2%", "reorder 3%",
 		"disk 1ms", "for 3s", "workload mixed", "keys 9", "heartbeat 40ms", "election 160ms..320ms",
@@ -105,11 +106,11 @@ func TestWhatNeedsNothingIsLeftWithNothing(t *testing.T) {
 		"snapshot none", "sessions implicit", "window 1", "uncommitted default", "reads log", "",
 	}, "\n")
 	if got := write(m.Scenario); got != want {
-		t.Errorf("left is\n%s\nwant\n%s", got, want)
+		t.Errorf("the minimized scenario is\n%s\nwant\n%s", got, want)
 	}
 	for text, n := range tried {
 		if n > 1 {
-			t.Errorf("tried %d times:\n%s", n, text)
+			t.Errorf("this scenario was tried %d times, want once:\n%s", n, text)
 		}
 	}
 }
@@ -127,13 +128,19 @@ at 100ms append c1 x a via s1`), "test")
 		t.Fatal(err)
 	}
 	m, err := hunt.Minimize(ours(), sc, "acknowledged means durable", 200_000, nil)
-	if got := text(t, m.Scenario); err != nil || !strings.Contains(got, "format 3") || !strings.Contains(got, "when leaders 1") ||
-		strings.Contains(got, "s5") || strings.Contains(got, "ask") {
-		t.Errorf("%v:\n%s", err, got)
+	if err != nil {
+		t.Fatal(err)
+	}
+	got := text(t, m.Scenario)
+	expect.Contains(t, "minimized scenario", got, "format 3", "when leaders 1")
+	for _, dropped := range []string{"s5", "ask"} {
+		if strings.Contains(got, dropped) {
+			t.Errorf("want no %q in the minimized scenario:\n%s", dropped, got)
+		}
 	}
 }
 
-func TestStepsThatCancelEachOtherGoTogether(t *testing.T) {
+func TestMinimizeRemovesStepsThatCancelEachOther(t *testing.T) {
 	sc, err := script.Parse(strings.NewReader("for 9s\nat 1s crash s1\nat 2s heal\nat 3s restart s1\nat 4s pause s2"), "test")
 	if err != nil {
 		t.Fatal(err)
@@ -145,7 +152,10 @@ func TestStepsThatCancelEachOtherGoTogether(t *testing.T) {
 		}
 		return netsim.Time(sc.Config.For), 1, has["heal"] && has["pause"] && has["crash"] == has["restart"]
 	}, hunt.DefaultEffort, nil)
-	if err != nil || len(m.Scenario.Steps) != 2 {
-		t.Errorf("%v, %v; want only heal and pause", err, m.Scenario.Steps)
+	if err != nil {
+		t.Fatal(err)
+	}
+	if len(m.Scenario.Steps) != 2 {
+		t.Errorf("got the steps %v, want only heal and pause", m.Scenario.Steps)
 	}
 }

@@ -35,8 +35,12 @@ func TestSizesOutOfRangeAreRefused(t *testing.T) {
 				t.Fatalf("%+v, seed %d: got %v, want %q", c.options, seed, err, c.want)
 			}
 			sc := Scenario(c.options, seed)
-			if err := sc.Check(nil); len(sc.Steps) > 0 || err == nil || !strings.Contains(err.Error(), c.want) {
-				t.Fatalf("%+v, seed %d: Scenario has %d steps and the error %v, want none and %q", c.options, seed, len(sc.Steps), err, c.want)
+			err := sc.Check(nil)
+			if len(sc.Steps) > 0 {
+				t.Fatalf("%+v, seed %d: got %d steps, want none: %+v", c.options, seed, len(sc.Steps), sc.Steps)
+			}
+			if err == nil || !strings.Contains(err.Error(), c.want) {
+				t.Fatalf("%+v, seed %d: got the error %v from Check, want %q", c.options, seed, err, c.want)
 			}
 		}
 	}

@@ -59,7 +59,7 @@ func learnersConfirmReads(st *raft.Status, ev raft.Deliver) []raft.Deliver {
 	return []raft.Deliver{ev, {From: st.Config.Voters[voter], Msg: forged}}
 }
 
-func TestSubjectFindsTheBugThatItIsFor(t *testing.T) {
+func TestSubjectFindsItsTargetBug(t *testing.T) {
 	const mostSeeds = 60
 	for _, c := range []struct {
 		subject string
@@ -100,7 +100,7 @@ func TestCorrectCodeServesAClientAtTheEndOfARecovery(t *testing.T) {
 	served, withMinorityDown := 0, 0
 	eachShortRun(t, o, runs, func(s *cluster.Session) {
 		if hasFinding(s) {
-			t.Fatalf("got %+v in\n%s", s.Final().Violations, lines(scenarioOf(s)))
+			t.Fatalf("got the violations %+v, want none in\n%s", s.Final().Violations, lines(scenarioOf(s)))
 		}
 		if len(s.Outstanding(nil)) == 0 {
 			served++
@@ -112,8 +112,11 @@ func TestCorrectCodeServesAClientAtTheEndOfARecovery(t *testing.T) {
 			}
 		}
 	})
-	if served < runs*8/10 || withMinorityDown < runs*3/10 {
-		t.Errorf("of %d runs, %d end with all clients served and %d with a server down; want 80 %% and 30 %%", runs, served, withMinorityDown)
+	if served < runs*8/10 {
+		t.Errorf("runs that end with all clients served: got %v, want at least %v", served, runs*8/10)
+	}
+	if withMinorityDown < runs*3/10 {
+		t.Errorf("runs that end with a server down: got %v, want at least %v", withMinorityDown, runs*3/10)
 	}
 }
 
@@ -165,7 +168,7 @@ func TestOnlyASlowElectionAfterAChangeWithoutPreVoteIsExcused(t *testing.T) {
 			t.Fatalf("%s: got no violation, want a stall", name)
 		}
 		if got := isSlowElection(code, s); got != c.want {
-			t.Errorf("%s: got %t, want %t", name, got, c.want)
+			t.Errorf("%s: isSlowElection = %t, want %t", name, got, c.want)
 		}
 	}
 }

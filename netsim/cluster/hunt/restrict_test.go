@@ -4,6 +4,7 @@ import (
 	"strings"
 	"testing"
 
+	"raftarium/internal/testutil/expect"
 	"raftarium/netsim/cluster/script"
 )
 
@@ -60,16 +61,15 @@ get c1 x
 fire 2 x
 `
 	if got := lines(c); got != want {
-		t.Errorf("left are\n%swant\n%s", got, want)
+		t.Errorf("with 3 servers and 2 clients, the steps are\n%swant\n%s", got, want)
 	}
 	if err := c.Check(nil); err != nil {
 		t.Error(err)
 	}
 	withClients(c, 0)
 	if got := lines(c); strings.Contains(got, "fire") || strings.Contains(got, "c1") {
-		t.Errorf("without clients\n%s", got)
+		t.Errorf("with no clients, want no step with fire or c1, got\n%s", got)
 	}
-	if lines(sc) != before || sc.Config.Servers != 5 {
-		t.Errorf("the original has become\n%s", lines(sc))
-	}
+	expect.Equal(t, "the original's steps", lines(sc), before)
+	expect.Equal(t, "the original's servers", sc.Config.Servers, 5)
 }

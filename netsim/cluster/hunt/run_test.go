@@ -15,7 +15,7 @@ import (
 
 func ours() cluster.Code { return builtin.Code() }
 
-func TestARunOfEveryKindIsInOrderWhileAllRulesHold(t *testing.T) {
+func TestCorrectCodePassesLongRuns(t *testing.T) {
 	slow.Test(t, "makes many random runs")
 	unknown, excused := 0, 0
 	const seeds = 60
@@ -25,7 +25,7 @@ func TestARunOfEveryKindIsInOrderWhileAllRulesHold(t *testing.T) {
 			t.Fatal(err)
 		}
 		if r.Failed() {
-			t.Errorf("seed %d: %+v", r.Seed, r.Verdict.Violations)
+			t.Errorf("seed %d: got the violations %+v, want none", r.Seed, r.Verdict.Violations)
 		}
 		if r.Verdict.Linearizable == check.Unknown {
 			unknown++
@@ -46,14 +46,17 @@ func TestARunOfEveryKindIsInOrderWhileAllRulesHold(t *testing.T) {
 		}
 	}
 	// The checkers must reach a verdict on the runs of a hunt.
-	if unknown > seeds/10 || excused > seeds/10 {
-		t.Errorf("of %d runs %d were not decided, and %d had an excused stall", seeds, unknown, excused)
+	if unknown > seeds/10 {
+		t.Errorf("runs with undecided linearizability: got %v, want at most %v", unknown, seeds/10)
+	}
+	if excused > seeds/10 {
+		t.Errorf("runs with an excused stall: got %v, want at most %v", excused, seeds/10)
 	}
 }
 
 // Without the performance rules, a follower may catch up entry by entry. That takes seconds for
 // thousands of entries, but is not a violation.
-func TestNothingButCostDependsOnTheRulesOfCost(t *testing.T) {
+func TestDisablingAllOptimisationsCausesNoViolation(t *testing.T) {
 	slow.Test(t, "hunts without each rule of cost")
 	code := ours()
 	o := hunt.Default(code)
@@ -68,14 +71,14 @@ func TestNothingButCostDependsOnTheRulesOfCost(t *testing.T) {
 			t.Fatal(err)
 		}
 		if r.Failed() {
-			t.Errorf("seed %d: %+v", r.Seed, r.Verdict.Violations)
+			t.Errorf("seed %d: got the violations %+v, want none", r.Seed, r.Verdict.Violations)
 		}
 	}
 }
 
 // After a change of membership, a majority may need the server that still receives the delayed
 // heartbeats of an old leader. So the leader that the recovery crashes must return.
-func TestAHauntedRunWhoseMembershipChangedKeepsAMajority(t *testing.T) {
+func TestRecoveryRestartsTheLeaderAfterDelayedHeartbeatsAndAMembershipChange(t *testing.T) {
 	o := hunt.Default(ours())
 	checked := 0
 	for seed := range uint64(1000) {

@@ -2,11 +2,13 @@ package hunt_test
 
 import (
 	"bytes"
+	"fmt"
 	"slices"
 	"strings"
 	"testing"
 	"time"
 
+	"raftarium/internal/testutil/expect"
 	"raftarium/internal/testutil/slow"
 	"raftarium/netsim"
 	"raftarium/netsim/cluster"
@@ -26,15 +28,18 @@ func text(t *testing.T, sc *script.Scenario) string {
 	return b.String()
 }
 
-func TestARunOfTheHuntFollowsFromItsSeedAndFitsIntoAFile(t *testing.T) {
+func TestScenariosAreDeterministicValidAndVaried(t *testing.T) {
 	o := hunt.Default(ours())
 	seen := map[string]bool{}
 	verbs := map[string]bool{}
 	for seed := range uint64(60) {
 		sc := hunt.Scenario(o, seed)
 		file := text(t, sc)
-		if file != text(t, hunt.Scenario(o, seed)) || seen[file] {
-			t.Errorf("seed %d does not decide its run", seed)
+		if file != text(t, hunt.Scenario(o, seed)) {
+			t.Errorf("seed %d: two calls give different scenarios, want the same", seed)
+		}
+		if seen[file] {
+			t.Errorf("seed %d: an earlier seed has the same scenario, want a new one", seed)
 		}
 		seen[file] = true
 		code := ours()
@@ -44,7 +49,7 @@ func TestARunOfTheHuntFollowsFromItsSeedAndFitsIntoAFile(t *testing.T) {
 		for _, st := range sc.Steps {
 			verbs[st.Action.Verb()] = true
 			if st.Event != 0 {
-				t.Errorf("seed %d: %v has an exact place", seed, st)
+				t.Errorf("seed %d: the step %q has an event number, want only a time", seed, st)
 			}
 		}
 	}
@@ -72,7 +77,7 @@ func TestEverySizeOfAClusterGivesValidRuns(t *testing.T) {
 	}
 }
 
-func TestEveryRunEndsWithAMajorityInOrder(t *testing.T) {
+func TestEveryRunEndsWithAHealthyMajority(t *testing.T) {
 	slow.Test(t, "makes many random runs")
 	for _, servers := range []int{1, 2, 3, 4, 5, 9} {
 		o := hunt.Default(ours())
@@ -93,12 +98,15 @@ func TestEveryRunEndsWithAMajorityInOrder(t *testing.T) {
 					well++
 				}
 			}
-			if well < raft.Quorum(servers) || v.Network.Loss != 0 || len(s.Ahead()) > 0 {
-				t.Errorf("%d servers, seed %d: in the end %d are well, %v of messages are lost, %d steps are to come",
-					servers, seed, well, v.Network.Loss, len(s.Ahead()))
+			if well < raft.Quorum(servers) {
+				t.Errorf("%d servers, seed %d: running servers at the end: got %v, want at least %v", servers, seed, well, raft.Quorum(servers))
+			}
+			expect.Equal(t, fmt.Sprintf("%d servers, seed %d: message loss at the end", servers, seed), v.Network.Loss, 0)
+			if len(s.Ahead()) > 0 {
+				t.Errorf("%d servers, seed %d: steps left at the end: got %v, want none", servers, seed, len(s.Ahead()))
 			}
 			if verdict := s.Final(); !verdict.OK() {
-				t.Errorf("%d servers, seed %d: %+v", servers, seed, verdict.Violations)
+				t.Errorf("%d servers, seed %d: got the violations %+v, want none", servers, seed, verdict.Violations)
 			}
 		}
 	}
@@ -109,15 +117,15 @@ func TestTheRecoveryIsLongerThanTheBound(t *testing.T) {
 		0: 0, 2 * time.Second: 2 * time.Second, 10 * time.Second: 3 * time.Second, 40 * time.Second: 10 * time.Second,
 	} {
 		if got := hunt.Recovery(length); got != want {
-			t.Errorf("of %v: %v, want %v", length, got, want)
+			t.Errorf("Recovery(%v) = %v, want %v", length, got, want)
 		}
 	}
 }
 
-func TestRulesThatAreOffAnywayAreNotSpared(t *testing.T) {
+func TestHuntNeverEnablesADisabledRule(t *testing.T) {
 	o := hunt.Default(ours())
 	if !slices.Contains(o.Spared, "batching") {
-		t.Fatalf("rules of cost are %v", o.Spared)
+		t.Fatalf("Spared = %v, want batching among them", o.Spared)
 	}
 	o.Without = []string{"batching"}
 	for seed := range uint64(40) {
@@ -138,12 +146,12 @@ func TestNoCrashesUnlessDurabilityIsJudged(t *testing.T) {
 		for _, st := range hunt.Scenario(o, seed).Steps {
 			switch st.Action.Verb() {
 			case "crash", "tear", "restart":
-				t.Fatalf("seed %d: %v", seed, st)
+				t.Fatalf("seed %d has the step %q, want no crashes or restarts", seed, st)
 			}
 		}
 	}
 	code.Judged = append(code.Judged, check.AckDurable)
 	if hunt.Default(code).Upright {
-		t.Error("nobody crashes of those that are held to what they wrote")
+		t.Error("Upright is set although durability is judged, want a hunt with crashes")
 	}
 }

@@ -1,10 +1,12 @@
 package hunt
 
 import (
+	"fmt"
 	"slices"
 	"strings"
 	"testing"
 
+	"raftarium/internal/testutil/expect"
 	"raftarium/internal/testutil/slow"
 	"raftarium/kv"
 	"raftarium/netsim/cluster"
@@ -50,8 +52,11 @@ func TestShortRunsFindTheStaleReadWithinFewSeeds(t *testing.T) {
 		small, err := Minimize(code, trial.Scenario, check.Linearizability, DefaultEffort, func(m Minimal) bool {
 			return len(m.Scenario.Steps) > mostSteps
 		})
-		if err != nil || len(small.Scenario.Steps) > mostSteps {
-			t.Fatalf("seed %d: %v, with the steps\n%s", trial.Seed, err, lines(small.Scenario))
+		if err != nil {
+			t.Fatalf("seed %d: unexpected error: %v", trial.Seed, err)
+		}
+		if len(small.Scenario.Steps) > mostSteps {
+			t.Fatalf("seed %d: got %d steps after minimizing, want at most %v: %+v", trial.Seed, len(small.Scenario.Steps), mostSteps, small.Scenario.Steps)
 		}
 		small.Scenario.Config.Without = nil
 		if r, err := Run(code, small.Scenario); err != nil || r.Failed() {
@@ -68,10 +73,10 @@ func TestShortRunsOfCorrectCodeFindNothingAndReplayFromAFile(t *testing.T) {
 		}
 		r, err := Run(builtin.Code(), scenario(t, file.String()))
 		if hasFinding(s) {
-			t.Fatalf("%+v in\n%s", s.Final().Violations, &file)
+			t.Fatalf("got the violations %+v, want none in\n%s", s.Final().Violations, &file)
 		}
 		if err != nil || r.Digest != s.Digest() {
-			t.Fatalf("%v: the digest is %x, and %x in a replay of\n%s", err, s.Digest(), r.Digest, &file)
+			t.Fatalf("a replay has the digest %x and the error %v, want %x for\n%s", r.Digest, err, s.Digest(), &file)
 		}
 	})
 }
@@ -111,7 +116,7 @@ func TestShortRunsUseAllFeaturesWithinTheModel(t *testing.T) {
 				used["resend of a client"] = true
 			}
 			if line := step.Action.String(); leases && strings.Contains(line, "leader-stickiness") {
-				t.Errorf("seed %d has leases and %q", cfg.Seed, line)
+				t.Errorf("seed %d has leases and %q, want leader-stickiness left on", cfg.Seed, line)
 			}
 			if leases {
 				used[step.Action.Verb()+" with leases"] = true
@@ -141,20 +146,23 @@ func TestShortRunsKeepToTheFeaturesOfTheCode(t *testing.T) {
 	o.Features, o.Spared, o.Upright = nil, nil, true
 	eachShortRun(t, o, slow.Count(15, 60), func(s *cluster.Session) {
 		cfg := s.Config()
-		if cfg.Reads != kv.ReadsByLog || cfg.Snapshot != 0 || cfg.Sessions != 0 || cfg.Window > 1 {
-			t.Errorf("seed %d has the settings %+v", cfg.Seed, cfg)
+		expect.Equal(t, fmt.Sprintf("seed %d: Reads", cfg.Seed), cfg.Reads, kv.ReadsByLog)
+		expect.Equal(t, fmt.Sprintf("seed %d: Snapshot", cfg.Seed), cfg.Snapshot, 0)
+		expect.Equal(t, fmt.Sprintf("seed %d: Sessions", cfg.Seed), cfg.Sessions, 0)
+		if cfg.Window > 1 {
+			t.Errorf("seed %d: Window: got %v, want at most 1", cfg.Seed, cfg.Window)
 		}
 		for _, step := range s.Scenario().Steps {
 			forbidden := []string{"cas", "add", "promote", "demote", "remove", "expire", "without"}
 			if script.Crashes(step.Action) || slices.Contains(forbidden, step.Action.Verb()) {
-				t.Errorf("seed %d has %q", cfg.Seed, step.Action)
+				t.Errorf("seed %d has the action %q, which the code doesn't support", cfg.Seed, step.Action)
 			}
 		}
 	})
 	o.Features, o.Leaseless = []raft.Feature{raft.NeedsReads}, true
 	eachShortRun(t, o, slow.Count(15, 30), func(s *cluster.Session) {
 		if s.Config().Reads == kv.ReadsByLease {
-			t.Errorf("seed %d has leases", s.Config().Seed)
+			t.Errorf("seed %d reads by lease, although Leaseless is set", s.Config().Seed)
 		}
 	})
 }
@@ -165,11 +173,11 @@ func TestShortRunsHaveTheGivenServersClientsAndRules(t *testing.T) {
 		o.Servers, o.Clients, o.ExactServers, o.Without = size.servers, size.clients, true, []string{"batching"}
 		eachShortRun(t, o, slow.Count(ShortRuns, 100), func(s *cluster.Session) {
 			cfg := s.Config()
-			if cfg.Servers != o.Servers || cfg.Clients != o.Clients || !slices.Equal(cfg.Without, o.Without) {
-				t.Errorf("%+v: seed %d has the settings %+v", size, cfg.Seed, cfg)
-			}
+			expect.Equal(t, fmt.Sprintf("%+v, seed %d: servers", size, cfg.Seed), cfg.Servers, o.Servers)
+			expect.Equal(t, fmt.Sprintf("%+v, seed %d: clients", size, cfg.Seed), cfg.Clients, o.Clients)
+			expect.DeepEqual(t, fmt.Sprintf("%+v, seed %d: disabled rules", size, cfg.Seed), cfg.Without, o.Without)
 			if hasFinding(s) {
-				t.Errorf("%+v: seed %d: %+v", size, cfg.Seed, s.Final().Violations)
+				t.Errorf("%+v, seed %d: got the violations %+v, want none", size, cfg.Seed, s.Final().Violations)
 			}
 		})
 	}

@@ -7,7 +7,7 @@ import (
 	"raftarium/netsim/cluster/lecture"
 )
 
-func TestAStopHasTheCueOnTheWayToIt(t *testing.T) {
+func TestStopCarriesTheFirstCueSinceThePreviousStop(t *testing.T) {
 	for steps, want := range map[string]string{
 		"at 2ms note A;at 3ms press P;at 3ms crash s2;at 4ms note B;at 5ms note C":                  "A B(P: crash s2) C ",
 		"at 2ms note A;at 2ms press P;at 2ms hide logs;at 3ms heal;at 3ms crash s2;at 3ms note B":   "A B(P: heal) ",
@@ -26,7 +26,7 @@ func TestAStopHasTheCueOnTheWayToIt(t *testing.T) {
 			got += " "
 		}
 		if got != want || err != nil {
-			t.Errorf("%s: got %q, %v; want %q", steps, got, err, want)
+			t.Errorf("%s: got the stops %q and the error %v, want %q", steps, got, err, want)
 		}
 	}
 }

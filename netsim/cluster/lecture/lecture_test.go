@@ -8,6 +8,7 @@ import (
 	"strings"
 	"testing"
 
+	"raftarium/internal/testutil/expect"
 	"raftarium/netsim/cluster/lecture"
 	"raftarium/netsim/cluster/script"
 	"raftarium/tests/builtin"
@@ -26,7 +27,7 @@ func parse(t *testing.T, steps string) *script.Scenario {
 
 const ask = `ask "Q" right "a" "b" | "c" "d"`
 
-func TestStops(t *testing.T) {
+func TestStopsListsNotesQuestionsAndTasks(t *testing.T) {
 	for _, c := range []struct{ steps, second, want string }{
 		{"at 1s crash s1", "", ""},
 		{"at 1ms when s1 leads note B;at 2ms note A;at 50ms note C", "", "A0 B0 C0 "},
@@ -54,25 +55,25 @@ func TestStops(t *testing.T) {
 			}
 		}
 		if got != c.want || err != nil {
-			t.Errorf("%s: got %q, %v; want %q", c.steps, got, err, c.want)
+			t.Errorf("%s: got the stops %q and the error %v, want %q", c.steps, got, err, c.want)
 		}
 		o := lecture.NewOutline(code, sc)
 		for !o.Work(1) {
 		}
 		if !reflect.DeepEqual(o.Stops, stops) {
-			t.Errorf("%s: event by event, the stops are %+v", c.steps, o.Stops)
+			t.Errorf("%s: event by event, the stops are %+v, want %+v", c.steps, o.Stops, stops)
 		}
 	}
 }
 
-func TestPictureAt(t *testing.T) {
+func TestPictureAtPrefersAQuestionThenTheLastNote(t *testing.T) {
 	for steps, want := range map[string]string{
 		"at 5ms crash s2": "5ms",
 		"at 2ms note A;at 3ms note B;at 5ms crash s2":    "3ms",
 		"at 2ms note A;at 3ms " + ask + ";at 5ms note B": "3ms",
 	} {
 		if got := lecture.PictureAt(parse(t, steps)).Duration().String(); got != want {
-			t.Errorf("%s: got %s, want %s", steps, got, want)
+			t.Errorf("PictureAt(%q) = %s, want %s", steps, got, want)
 		}
 	}
 }
@@ -89,8 +90,18 @@ func TestALessonOfFormat3KeepsItsStops(t *testing.T) {
 	}
 	stops, err := lecture.Stops(code, sc)
 	failed := func(s lecture.Stop) bool { return s.Failed != "" }
-	if err != nil || len(stops) != 10 || stops[3].Ask == nil || !stops[9].Task || slices.ContainsFunc(stops, failed) {
-		t.Errorf("the stops are %+v, %v", stops, err)
+	if err != nil {
+		t.Fatal(err)
+	}
+	if len(stops) != 10 {
+		t.Fatalf("got %d stops, want 10: %+v", len(stops), stops)
+	}
+	if stops[3].Ask == nil {
+		t.Error("stop 3 has no question, want one")
+	}
+	expect.Equal(t, "the last stop is a task", stops[9].Task, true)
+	if slices.ContainsFunc(stops, failed) {
+		t.Errorf("got the stops %+v, want no failed one", stops)
 	}
 }
 
@@ -99,7 +110,7 @@ func TestTheSearchEndsWhenNoStopCanFollow(t *testing.T) {
 		sc := parse(t, "at 1ms note A;at 1ms "+when)
 		sc.Config.For = script.MaxDuration
 		if o := lecture.NewOutline(code, sc); !o.Work(5000) {
-			t.Errorf("%s: the search continues", when)
+			t.Errorf("%s: the search is still running after 5000 events, want it finished", when)
 		}
 	}
 }

@@ -2,11 +2,14 @@ package lecture_test
 
 import (
 	"os"
+	"slices"
 	"strings"
 	"testing"
 
+	"raftarium/internal/testutil/expect"
 	"raftarium/netsim/cluster/lecture"
 	"raftarium/netsim/cluster/script"
+	"raftarium/raft"
 	"raftarium/tests/builtin"
 )
 
@@ -42,11 +45,11 @@ func TestTheMomentNamesTheServerThatDecides(t *testing.T) {
 	} {
 		m, err := task.Moment(builtin.Code(), strings.Split(moves, ", "))
 		if err != nil || m == nil {
-			t.Fatalf("%s: got the moment %v and the error %v", moves, m, err)
+			t.Fatalf("%s: got the moment %v and the error %v, want a moment", moves, m, err)
 		}
-		if got := m.Without.Text + " " + m.With.Text; got != want || m.Move != 3 {
-			t.Errorf("%s: got %q in move %d, want %q in move 4", moves, got, m.Move+1, want)
-		}
+		got := m.Without.Text + " " + m.With.Text
+		expect.Equal(t, moves+": text", got, want)
+		expect.Equal(t, moves+": index of the decisive move", m.Move, 3)
 		if m.Without.View.Now != m.At || m.With.View.Now != m.At {
 			t.Errorf("%s: the views are at %v and %v, want %v", moves, m.Without.View.Now, m.With.View.Now, m.At)
 		}
@@ -57,18 +60,20 @@ func TestTheMomentNamesTheServerThatDecides(t *testing.T) {
 	}
 }
 
-func TestWithoutItsLineTheMomentHasTheSummaryOfTheRule(t *testing.T) {
+func TestMomentDefaultsToTheRulesSummary(t *testing.T) {
 	task := format9Stop(t, "at 100ms  moment", "#").Turns
 	m, err := task.Moment(builtin.Code(), task.Solution)
 	if err != nil {
 		t.Fatal(err)
 	}
 	code := builtin.Code()
-	for _, rule := range code.Rules() {
-		if rule.Name == "one-vote-per-term" && (m.With.Text != rule.Summary || m.Without.Text != task.Flaw.Text) {
-			t.Errorf("got %q and %q, want %q and %q", m.Without.Text, m.With.Text, task.Flaw.Text, rule.Summary)
-		}
+	rules := code.Rules()
+	i := slices.IndexFunc(rules, func(r raft.Rule) bool { return r.Name == "one-vote-per-term" })
+	if i < 0 {
+		t.Fatal("the code has no rule one-vote-per-term")
 	}
+	expect.Equal(t, "text with the rule", m.With.Text, rules[i].Summary)
+	expect.Equal(t, "text without the rule", m.Without.Text, task.Flaw.Text)
 }
 
 func TestOnlyAMomentNeedsFormat9(t *testing.T) {
@@ -83,11 +88,9 @@ func TestOnlyAMomentNeedsFormat9(t *testing.T) {
 	}
 }
 
-func TestMistakesInAMoment(t *testing.T) {
+func TestInvalidMomentErrors(t *testing.T) {
 	if _, err := format9(t, "{server} votes", "{voter} votes"); err == nil || !strings.Contains(err.Error(), "the only placeholder is {server}") {
-		t.Errorf("an unknown placeholder has the error %v", err)
+		t.Errorf("an unknown placeholder has the error %v, want one that names {server} as the only placeholder", err)
 	}
-	if got := format9Stop(t, "at 100ms  flaw", "#").Mistake; !strings.Contains(got, "has a moment, so it needs a flaw") {
-		t.Errorf("a moment without a flaw has the mistake %q", got)
-	}
+	expect.Contains(t, "mistake of a moment without a flaw", format9Stop(t, "at 100ms  flaw", "#").Mistake, "has a moment, so it needs a flaw")
 }

@@ -8,6 +8,7 @@ import (
 
 	"pgregory.net/rapid"
 
+	"raftarium/internal/testutil/expect"
 	"raftarium/netsim/cluster"
 	"raftarium/netsim/cluster/check"
 	"raftarium/netsim/cluster/recording/tape"
@@ -37,8 +38,11 @@ func playAll(t rapid.TB, text string) (start, end *cluster.Session) {
 	clone := end.Clone()
 	for !end.AdvanceTo(rec.End.At) || !clone.AdvanceTo(rec.End.At) {
 	}
-	if end.Digest() != clone.Digest() || strings.Contains(feed(end), " stops: ") {
-		t.Fatalf("a clone differs, or a player fails:\n%s", feed(end))
+	if end.Digest() != clone.Digest() {
+		t.Fatalf("digest at the end, compared with a clone's: got %v, want %v", end.Digest(), clone.Digest())
+	}
+	if strings.Contains(feed(end), " stops: ") {
+		t.Fatalf("a machine stopped during playback:\n%s", feed(end))
 	}
 	return start, end
 }
@@ -72,7 +76,7 @@ func wantInOrder(t *testing.T, text string, parts ...string) {
 	for _, part := range parts {
 		var found bool
 		if _, text, found = strings.Cut(text, part); !found {
-			t.Fatalf("%q is missing in:\n%s", part, whole)
+			t.Fatalf("%q is missing or out of order in:\n%s", part, whole)
 		}
 	}
 }
@@ -81,9 +85,12 @@ func TestALabRecordingShowsTheDoubledAppend(t *testing.T) {
 	start, end := playAll(t, sample(t, "lab"))
 	wantInOrder(t, storyOf(start, end, story.Subject{Client: 1, Seq: 1}),
 		"C1 begins: append", "Number: 25", "proposes entry 1", "S1's reply {Done: true", "Number: 28", "proposes entry 2", "returns")
-	if h := history(end, "k"); h.Linearizable != check.No || len(h.Proof) != 2 || h.Operation(h.Proof[1]).ResultTail != "[1][1]" {
-		t.Errorf("the history is %+v", h)
+	h := history(end, "k")
+	expect.Equal(t, "linearizable", h.Linearizable, check.No)
+	if len(h.Proof) != 2 {
+		t.Fatalf("got %d operations in the proof, want 2: %+v", len(h.Proof), h.Proof)
 	}
+	expect.Equal(t, "result of the proof's Get", h.Operation(h.Proof[1]).ResultTail, "[1][1]")
 	var v cluster.View
 	if end.View(&v); len(v.Servers[0].KV.Keys)+len(v.Service.Executions) > 0 {
 		t.Errorf("the view has values that nobody has observed: %+v", v.Servers[0].KV)
@@ -95,10 +102,14 @@ func TestARealRecordingShowsAFailoverAndANewMember(t *testing.T) {
 	wantInOrder(t, feed(end), "S1 starts", "starts a pre-vote", "S1 crashes", "becomes leader", "from its session table", "S1 restarts", "S4 starts", `returned "a!bc"`, "is stopped")
 	wantInOrder(t, storyOf(start, end, story.Subject{Client: 1, Seq: 2}), "proposes entry", "(2 of 3)", "committed", `x = "a"`, "answers C1")
 	if strings.Contains(feed(end), "removes") {
-		t.Error("a restart is told as a change of the log")
+		t.Errorf("the event log says that a server removes entries, want no such note for a restart:\n%s", feed(end))
 	}
-	if h := history(end, "x"); h.Linearizable != check.Yes || h.ValueAfter(len(h.Order)) != "a!bc" || len(h.Calls) != 6 || len(end.Skipped()) > 0 {
-		t.Errorf("the history is %+v; skipped %v", h, end.Skipped())
+	h := history(end, "x")
+	expect.Equal(t, "linearizable", h.Linearizable, check.Yes)
+	expect.Equal(t, "final value", h.ValueAfter(len(h.Order)), "a!bc")
+	expect.Equal(t, "operations", len(h.Calls), 6)
+	if len(end.Skipped()) > 0 {
+		t.Errorf("skipped the steps %v, want none", end.Skipped())
 	}
 }
 
@@ -109,17 +120,16 @@ func TestVersion3HasCompareAndSwap(t *testing.T) {
 	}
 	_, end := playAll(t, string(text))
 	wantInOrder(t, feed(end), `cas x "" a succeeded`, `returned "a!bc"`, "cas x a z failed")
-	if h := history(end, "x"); h.Linearizable != check.Yes || h.ValueAfter(len(h.Order)) != "a!bc" || len(h.Order) != 7 {
-		t.Errorf("the history is %+v", h)
-	}
+	h := history(end, "x")
+	expect.Equal(t, "linearizable", h.Linearizable, check.Yes)
+	expect.Equal(t, "final value", h.ValueAfter(len(h.Order)), "a!bc")
+	expect.Equal(t, "operations in the order", len(h.Order), 7)
 	data, _ := unpack(string(text))
 	events, _ := tape.Decode(data)
-	if v := versionOf(string(Encode(events))); v != "3" {
-		t.Errorf("it is written as version %s", v)
-	}
+	expect.Equal(t, "version after encoding again", versionOf(string(Encode(events))), "3")
 }
 
-func TestARefusedPutIsNoContradiction(t *testing.T) {
+func TestRefusedPutLeavesLinearizabilityUnknown(t *testing.T) {
 	op := func(kind tape.Kind, text string, o tape.Operation) tape.Event {
 		return tape.Event{Kind: kind, Server: tape.None, Text: text, Op: &o}
 	}
@@ -131,9 +141,9 @@ func TestARefusedPutIsNoContradiction(t *testing.T) {
 		op(tape.Return, "ErrNoKey", tape.Operation{Seq: 2, Status: tape.NoKey}),
 	})))
 	wantInOrder(t, feed(end), "put k v (if version 3: ErrNoKey)")
-	if h := history(end, "k"); h.Linearizable != check.Unknown || len(h.Calls) != 2 {
-		t.Errorf("the history is %+v", h)
-	}
+	h := history(end, "k")
+	expect.Equal(t, "linearizable", h.Linearizable, check.Unknown)
+	expect.Equal(t, "operations", len(h.Calls), 2)
 }
 
 func TestEventsOfVersion2MayBeMissingOrRepeated(t *testing.T) {

@@ -4,6 +4,8 @@ import (
 	"os"
 	"strings"
 	"testing"
+
+	"raftarium/internal/testutil/expect"
 )
 
 func TestRecordingSurvivesMailAndChat(t *testing.T) {
@@ -24,14 +26,17 @@ func TestRecordingSurvivesMailAndChat(t *testing.T) {
 		"code fence":      "It fails:\n```text\n" + text + "```\nAny idea?\n",
 		"reply":           "Kim wrote:\r\n> " + strings.ReplaceAll(text, "\n", "\r\n> ") + "\r\nThanks",
 	} {
-		if got, err := Read(sent, ""); !Is(sent) || err != nil || got.End != want.End {
-			t.Errorf("%s: recognized %v, error %v", name, Is(sent), err)
+		got, err := Read(sent, "")
+		expect.Equal(t, name+": recognized as a recording", Is(sent), true)
+		if err != nil {
+			t.Fatalf("%s: unexpected error: %v", name, err)
 		}
+		expect.Equal(t, name+": end", got.End, want.End)
 		if _, err := Read(sent[:400]+sent[408:], ""); err == nil {
-			t.Errorf("%s: a damaged recording is read", name)
+			t.Errorf("%s: Read accepts the recording with 8 bytes missing, want an error", name)
 		}
 	}
 	if Is("# raftarium recording 1 as a scenario\nservers 3\n") {
-		t.Error("a comment makes a scenario a recording")
+		t.Error("Is takes a scenario for a recording because of its comment")
 	}
 }

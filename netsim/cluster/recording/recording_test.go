@@ -2,6 +2,7 @@ package recording
 
 import (
 	"flag"
+	"fmt"
 	"os"
 	"reflect"
 	"slices"
@@ -12,6 +13,7 @@ import (
 
 	"pgregory.net/rapid"
 
+	"raftarium/internal/testutil/expect"
 	"raftarium/internal/testutil/slow"
 	"raftarium/netsim/cluster"
 	"raftarium/netsim/cluster/recording/tape"
@@ -66,13 +68,13 @@ func anyRun(t *rapid.T) []tape.Event {
 	return events
 }
 
-func TestAnyRunSurvivesItsFileAndPlaysWithoutAnAccusation(t *testing.T) {
+func TestAnyRunRoundTripsAndPlaysWithoutViolations(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		events := anyRun(t)
 		text := strings.ReplaceAll(string(Encode(events)), "\n", "\r\n")
 		data, _ := unpack(text)
 		if got, err := tape.Decode(data); err != nil || !reflect.DeepEqual(got, events) {
-			t.Fatalf("the events differ after decoding: %v", err)
+			t.Fatalf("decoded %+v with the error %v, want %+v", got, err, events)
 		}
 		rec, err := Read(text, "any")
 		if err != nil {
@@ -84,9 +86,12 @@ func TestAnyRunSurvivesItsFileAndPlaysWithoutAnAccusation(t *testing.T) {
 		}
 		s.AdvanceTo(rec.End.At / 2)
 		clone := s.Clone()
-		if !s.AdvanceTo(rec.End.At) || !clone.AdvanceTo(rec.End.At) || s.Digest() != clone.Digest() || len(s.Skipped()) > 0 {
-			notes, _ := s.Notes(0)
-			t.Fatalf("violations %v, skipped %v, notes %v", s.Judge().Violations(), s.Skipped(), notes)
+		if !s.AdvanceTo(rec.End.At) || !clone.AdvanceTo(rec.End.At) {
+			t.Fatalf("playback stopped at the violations %v, want none; the notes are\n%s", s.Judge().Violations(), feed(s))
+		}
+		expect.Equal(t, "the clone's digest", clone.Digest(), s.Digest())
+		if skipped := s.Skipped(); len(skipped) > 0 {
+			t.Fatalf("skipped the steps %v, want none", skipped)
 		}
 		terms := map[int]int{}
 		for _, e := range events {
@@ -97,8 +102,12 @@ func TestAnyRunSurvivesItsFileAndPlaysWithoutAnAccusation(t *testing.T) {
 		var v cluster.View
 		s.View(&v)
 		for i, term := range terms {
-			if got := &v.Servers[i]; got.Failed != "" || int(got.Raft.Term) != term {
-				t.Fatalf("server %d ends in term %d, want %d; %s", i, got.Raft.Term, term, got.Failed)
+			got := &v.Servers[i]
+			if got.Failed != "" {
+				t.Fatalf("server %d failed with %q, want no failure", i, got.Failed)
+			}
+			if int(got.Raft.Term) != term {
+				t.Fatalf("server %d: final term: got %v, want %v", i, int(got.Raft.Term), term)
 			}
 		}
 	})
@@ -135,8 +144,10 @@ func TestBadFilesNameTheirProblem(t *testing.T) {
 		good[:len(good)-9]:                   "damaged",
 		string(Encode(nil)):                  "damaged",
 	} {
-		if _, err := Read(text, "bad"); !Is(text) || err == nil || !strings.Contains(err.Error(), want) {
-			t.Errorf("%q: %v, want %s", text, err, want)
+		_, err := Read(text, "bad")
+		expect.Equal(t, fmt.Sprintf("%.80q: recognized as a recording", text), Is(text), true)
+		if err == nil || !strings.Contains(err.Error(), want) {
+			t.Errorf("%.80q: got the error %v, want %q", text, err, want)
 		}
 	}
 }
@@ -156,11 +167,13 @@ func TestVersion1PlaysToItsFailure(t *testing.T) {
 		t.Fatal(err)
 	}
 	s.AdvanceTo(rec.End.At)
-	if v := s.Judge().Violations(); len(v) != 1 || !strings.Contains(v[0].Text, "S2 leads term 2 and commits entry 1") {
-		t.Errorf("the violations are %+v", v)
+	v := s.Judge().Violations()
+	if len(v) != 1 {
+		t.Fatalf("got %d violations, want 1: %+v", len(v), v)
 	}
+	expect.Contains(t, "the violation", v[0].Text, "S2 leads term 2 and commits entry 1")
 	if got := s.Digest(); got != 0xa3924c023a12a61e { // links to its moments depend on it
-		t.Errorf("the digest is %#x", got)
+		t.Errorf("the digest is %#x, want 0xa3924c023a12a61e", got)
 	}
 }
 
@@ -186,16 +199,20 @@ func voteRequest(term int, site string) tape.Event {
 }
 
 func TestACrashedServerKeepsTheTermOfItsMessages(t *testing.T) {
-	if s := played(t, voteRequest(3, ""), tape.Event{Kind: tape.Crash}).Servers[0]; s.Up || s.Raft.Term != 3 {
-		t.Errorf("S1 is %+v", s)
-	}
+	s := played(t, voteRequest(3, ""), tape.Event{Kind: tape.Crash}).Servers[0]
+	expect.Equal(t, "S1 is up", s.Up, false)
+	expect.Equal(t, "S1's term", s.Raft.Term, 3)
 }
 
 func TestADuplicateIsMarkedAndLeavesItsSenderAlone(t *testing.T) {
 	v := played(t, voteRequest(1, ""), voteRequest(3, tape.Copy), tape.Event{Kind: tape.Crash}, voteRequest(1, tape.Copy))
-	if m := v.InFlight; len(m) != 2 || m[0].Copy || !m[1].Copy || v.Servers[0].Raft.Term != 1 {
-		t.Errorf("S1 is in term %d, and the messages are %+v", v.Servers[0].Raft.Term, m)
+	m := v.InFlight
+	if len(m) != 2 {
+		t.Fatalf("got %d messages in flight, want 2: %+v", len(m), m)
 	}
+	expect.Equal(t, "the first message is a copy", m[0].Copy, false)
+	expect.Equal(t, "the second message is a copy", m[1].Copy, true)
+	expect.Equal(t, "S1's term", v.Servers[0].Raft.Term, 1)
 }
 
 func TestACompactionMayPrecedeItsApplies(t *testing.T) {
@@ -205,9 +222,10 @@ func TestACompactionMayPrecedeItsApplies(t *testing.T) {
 		tape.Event{Kind: tape.Apply, At: time.Second, N: 1, Text: "a"},
 		tape.Event{Kind: tape.Apply, At: time.Second, N: 2, Text: "b"},
 	)
-	if st := v.Servers[0].Raft; st.Commit != 2 || st.Applied != 2 || v.Ledger.CommittedTerm(2) != 1 {
-		t.Errorf("commit %d, applied %d, committed term %d; want 2, 2, 1", st.Commit, st.Applied, v.Ledger.CommittedTerm(2))
-	}
+	st := v.Servers[0].Raft
+	expect.Equal(t, "commit index", st.Commit, 2)
+	expect.Equal(t, "applied index", st.Applied, 2)
+	expect.Equal(t, "committed term at index 2", v.Ledger.CommittedTerm(2), 1)
 }
 
 func TestMessagesNeedNoAllocationsOfTheirOwn(t *testing.T) {
@@ -222,7 +240,7 @@ func TestMessagesNeedNoAllocationsOfTheirOwn(t *testing.T) {
 			t.Error(err)
 		}
 	}); n > messages/10 {
-		t.Errorf("%v allocations", n)
+		t.Errorf("reading took %v allocations, want at most %d", n, messages/10)
 	}
 }
 
@@ -246,8 +264,14 @@ func FuzzTape(f *testing.F) {
 		done := r.Work(len(data) * tape.MaxServers)
 		r.Session().View(&v)
 		for _, s := range v.Servers {
-			if !done || s.Failed != "" || s.Durable != s.Raft.Last() {
-				t.Fatalf("done: %v; %v has %d of %d entries on disk; %s", done, s.ID, s.Durable, s.Raft.Last(), s.Failed)
+			if !done {
+				t.Fatal("playback didn't finish within its budget")
+			}
+			if s.Failed != "" {
+				t.Fatalf("%v failed with %q, want no failure", s.ID, s.Failed)
+			}
+			if s.Durable != s.Raft.Last() {
+				t.Fatalf("%v has %d entries on disk, want all %d", s.ID, s.Durable, s.Raft.Last())
 			}
 		}
 	})

@@ -19,7 +19,7 @@ func TestWrongHideAndPressSayWhatIsValid(t *testing.T) {
 		"when s1 leads press Crash S1":     "`press` cannot wait for a fact",
 	} {
 		if _, err := ParseAction(line); err == nil || !strings.Contains(err.Error(), want) {
-			t.Errorf("%s: got %v, want %q", line, err, want)
+			t.Errorf("ParseAction(%q): got the error %v, want one containing %q", line, err, want)
 		}
 	}
 }

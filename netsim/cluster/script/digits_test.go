@@ -21,8 +21,11 @@ func TestDigitsThatAreReadAsOneTermGetANote(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		if slices.Contains(sc.Remarks(), note) != want || slices.Contains(sc.Warnings(), note) != want {
-			t.Errorf("%s\nhas the remarks %q and the warnings %q", text, sc.Remarks(), sc.Warnings())
+		if slices.Contains(sc.Remarks(), note) != want {
+			t.Errorf("%q: got the remarks %q, want the note on digits: %t", text, sc.Remarks(), want)
+		}
+		if slices.Contains(sc.Warnings(), note) != want {
+			t.Errorf("%q: got the warnings %q, want the note on digits: %t", text, sc.Warnings(), want)
 		}
 	}
 }

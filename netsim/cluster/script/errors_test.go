@@ -6,6 +6,7 @@ import (
 	"strings"
 	"testing"
 
+	"raftarium/internal/testutil/expect"
 	"raftarium/internal/words"
 	"raftarium/netsim"
 	"raftarium/netsim/cluster/script/plain"
@@ -225,7 +226,7 @@ cut.txt:9:13: found "s0", but servers are called s1 to s25
 cut.txt:10:13: found "s0", but servers are called s1 to s25
 and 2 more errors`)},
 		{"a NUL byte", "at 1s heal\nabc\x00\nxyz\n\x00", `cut.txt:2:4: found a NUL byte, but only text in UTF-8 or UTF-16 can be read: save the file as UTF-8`},
-		{"a time that is none", "at soon heal", `cut.txt:1:4: found "soon", but expected a duration, like 200ms or 1.5s`},
+		{"an invalid time", "at soon heal", `cut.txt:1:4: found "soon", but expected a duration, like 200ms or 1.5s`},
 		{"one too many", "at 1s heal" + strings.Repeat("\nx", 11), strings.TrimSpace(`
 cut.txt:2:1: found "x", but a step must start with its time, like |at 1s crash s1|
 cut.txt:3:1: found "x", but a step must start with its time, like |at 1s crash s1|
@@ -254,8 +255,15 @@ cut.txt:3:12: found the end of the line, but |crash| takes servers, like |crash 
 				t.Errorf("got\n%s\nwant\n%s", err, want)
 			}
 			var one *Error
-			if !errors.As(err, &one) || one.File != "cut.txt" || one.Line == 0 || one.Column == 0 {
-				t.Errorf("no *Error with a place in %#v", err)
+			if !errors.As(err, &one) {
+				t.Fatalf("got the error %#v, want an *Error", err)
+			}
+			expect.Equal(t, "the error's file", one.File, "cut.txt")
+			if one.Line == 0 {
+				t.Error("the error's line: got 0, want at least 1")
+			}
+			if one.Column == 0 {
+				t.Error("the error's column: got 0, want at least 1")
 			}
 		})
 	}
@@ -280,7 +288,7 @@ and 1 more error`
 	}
 	c = DefaultConfig()
 	if err := c.Check(&Known{}); err != nil {
-		t.Errorf("the default: %v", err)
+		t.Errorf("the default configuration is refused: %v", err)
 	}
 	c.Faults, c.Without = []Fault{"flood"}, []string{"a"}
 	const unknown = `without: found "a", but there is no such rule; use the |rules| command to list them
@@ -306,7 +314,7 @@ func TestFileThatNeverEndsIsRefused(t *testing.T) {
 	}
 }
 
-func TestCheckFindsBugsThatThereAreNot(t *testing.T) {
+func TestCheckRefusesUnknownSeededBugs(t *testing.T) {
 	for _, test := range []struct {
 		bugs []string
 		want string
@@ -366,7 +374,7 @@ cut.txt:11:25: found "s7", but this run has s1 to s5`
 	sc.Steps = append(sc.Steps[:4:4], sc.Steps[5:]...)
 	sc.Steps[2] = Step{At: sc.Steps[2].At, Action: Heal{}, Line: 6}
 	if err := sc.Check(known); err != nil {
-		t.Errorf("with the servers that it needs: %v", err)
+		t.Errorf("with enough servers and clients: got the error %v, want none", err)
 	}
 	sc.Config.Servers = 26
 	sc.Config.Latency.Max = -1
@@ -388,13 +396,13 @@ func TestCheckRefusesActionsWithoutSyntax(t *testing.T) {
 		Disk{-1}, Without{}, With{[]string{"Two Words"}}, With{[]string{"a", "a"}},
 	} {
 		if err := Check(a, FirstServers(5), 5, nil); err == nil {
-			t.Errorf("%#v passes", a)
+			t.Errorf("Check accepts %#v, want an error", a)
 		} else if err.Error() == "" {
 			t.Errorf("%#v: the error says nothing", a)
 		}
 	}
 	if err := Check(Bridge{2}, FirstServers(2), 0, nil); err == nil || !strings.Contains(err.Error(), "at least 3 servers") {
-		t.Errorf("a bridge of two servers: %v", err)
+		t.Errorf("a bridge of two servers: %v, want an error that asks for at least 3 servers", err)
 	}
 	for servers, want := range map[int]string{1: `found "s9", but this run has only s1`, 5: `found "s9", but this run has s1 to s5`} {
 		if err := Check(Crash{Target{IDs: []raft.ID{9}}}, FirstServers(servers), 0, nil); err == nil || err.Error() != want {
@@ -417,7 +425,7 @@ func TestNearestToleratesTypos(t *testing.T) {
 		"persistant-vote": "persistent-vote", "": "", "x": "", strings.Repeat("x", 1000): "",
 	} {
 		if got := Nearest(word, rules); got != want {
-			t.Errorf("%q is taken for %q, want %q", word, got, want)
+			t.Errorf("Nearest(%q) = %q, want %q", word, got, want)
 		}
 	}
 	if d := plain.Distance("crahs", "crash"); d != 1 {
@@ -429,7 +437,7 @@ func TestOneMistypedTimeGivesOneError(t *testing.T) {
 	for _, typo := range []string{"20s event 20", "2ms event 20", "3s event 200", "1s event 2"} {
 		_, err := Parse(strings.NewReader("at 1s event 10 heal\nat "+typo+" heal\nat 3s event 30 heal\nat 4s event 40 heal\n"), "f")
 		if err == nil || strings.Count(err.Error(), "is already at") != 1 {
-			t.Errorf("%s: %v", typo, err)
+			t.Errorf("with the time %q: got %v, want exactly one error about the order of steps", typo, err)
 		}
 	}
 }

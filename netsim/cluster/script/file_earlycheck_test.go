@@ -6,7 +6,7 @@ import (
 	"testing"
 )
 
-func TestALargeFileHasTheErrorsOfASmallOneBeforeItsStepsAreStored(t *testing.T) {
+func TestEarlyCheckOfALargeFileAgreesWithTheFullCheck(t *testing.T) {
 	head := "servers 3\nat 1s heal\n" + strings.Repeat("#"+strings.Repeat(" ", 1<<10)+"\n", largeFile>>10)
 	four := func(c *Config) error { return c.Set("servers", "4") }
 	for steps, valid := range map[string]bool{
@@ -28,9 +28,9 @@ func TestALargeFileHasTheErrorsOfASmallOneBeforeItsStepsAreStored(t *testing.T) 
 		}
 		sc, got := ParseFor(strings.NewReader(text), "f", known, four)
 		if fmt.Sprint(got) != fmt.Sprint(want) || (got == nil) != valid {
-			t.Errorf("%s: got %v, want %v", steps, got, want)
+			t.Errorf("%s: got the error %v, want %v (valid = %t)", steps, got, want, valid)
 		} else if valid && (sc.Config.Servers != 3 || len(sc.Steps) != len(whole.Steps)) {
-			t.Errorf("%s: %d servers, steps %v", steps, sc.Config.Servers, sc.Steps)
+			t.Errorf("%s: %d servers, steps %v, want 3 servers and %d steps", steps, sc.Config.Servers, sc.Steps, len(whole.Steps))
 		}
 	}
 }

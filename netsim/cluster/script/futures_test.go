@@ -4,6 +4,8 @@ import (
 	"fmt"
 	"strings"
 	"testing"
+
+	"raftarium/internal/testutil/expect"
 )
 
 const threeFutures = `
@@ -17,7 +19,7 @@ at 2.5s heal
 future 3 from 2 at 2.5s
 `
 
-func TestFuturesAreWrittenAsTheyAreRead(t *testing.T) {
+func TestFuturesRoundTrip(t *testing.T) {
 	file := formatLine + "\n" + threeFutures
 	for _, text := range []string{
 		file, "\ufeff" + strings.ReplaceAll(file, "\n", "\r\n"), "Try this:\n```\n" + file + "```\n",
@@ -27,17 +29,21 @@ func TestFuturesAreWrittenAsTheyAreRead(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		if got := fmt.Sprint(sc.Steps, sc.Futures[2].Steps); got != "[at 1s crash s1 at 2.5s heal] [at 1s crash s1]" {
-			t.Errorf("steps: %s", got)
-		}
+		expect.Equal(t, fmt.Sprintf("%q: steps of the current and the third future", text), fmt.Sprint(sc.Steps, sc.Futures[2].Steps), "[at 1s crash s1 at 2.5s heal] [at 1s crash s1]")
 		var b strings.Builder
-		if _, err := sc.WriteTo(&b); err != nil || !strings.HasPrefix(b.String(), formatLine+"\nservers") || !strings.HasSuffix(b.String(), threeFutures) {
-			t.Errorf("%v\n%s", err, &b)
+		if _, err := sc.WriteTo(&b); err != nil {
+			t.Fatal(err)
+		}
+		if !strings.HasPrefix(b.String(), formatLine+"\nservers") {
+			t.Errorf("WriteTo wrote\n%s\nwant it to start with %s and the settings", &b, formatLine)
+		}
+		if !strings.HasSuffix(b.String(), threeFutures) {
+			t.Errorf("WriteTo wrote\n%s\nwant it to end with%s", &b, threeFutures)
 		}
 	}
 }
 
-func TestMistakesInFutures(t *testing.T) {
+func TestInvalidFutureErrors(t *testing.T) {
 	const first = formatLine + "\nfuture 1\n"
 	var many strings.Builder
 	for i := range MaxFutures {
@@ -68,8 +74,6 @@ func TestMistakesInFutures(t *testing.T) {
 		if err == nil {
 			err = sc.Check(nil)
 		}
-		if err == nil || !strings.Contains(err.Error(), c[1]) || strings.Contains(err.Error(), "\n") {
-			t.Errorf("%.80q: got %v, want one error with %q", c[0], err, c[1])
-		}
+		wantOneError(t, c[0], err, c[1])
 	}
 }

@@ -5,6 +5,8 @@ import (
 	"reflect"
 	"strings"
 	"testing"
+
+	"raftarium/internal/testutil/expect"
 )
 
 func FuzzParseAction(f *testing.F) {
@@ -21,8 +23,14 @@ func FuzzParseAction(f *testing.F) {
 		a, err := ParseAction(line)
 		if err != nil {
 			var one *Error
-			if !errors.As(err, &one) || one.Column < 1 || one.Error() == "" {
-				t.Fatalf("%q: the error %#v has no place", line, err)
+			if !errors.As(err, &one) {
+				t.Fatalf("%q: got the error %#v, want an *Error", line, err)
+			}
+			if one.Column < 1 {
+				t.Fatalf("%q: the error's column: got %v, want at least 1", line, one.Column)
+			}
+			if one.Error() == "" {
+				t.Fatalf("%q: the error has no text", line)
 			}
 			return
 		}
@@ -54,13 +62,19 @@ func FuzzParse(f *testing.F) {
 		if err != nil {
 			var all *Errors
 			if !errors.As(err, &all) {
-				t.Fatalf("the error is a %T", err)
+				t.Fatalf("the error is a %T, want *Errors", err)
 			}
 			lines := strings.Count(text, "\n") + 1
 			last := 0
 			for _, one := range all.List {
-				if one.File != "fuzz.txt" || one.Line < max(1, last) || one.Line > lines || one.Column < 1 {
-					t.Fatalf("an error without a place, or out of order: %v", err)
+				if one.File != "fuzz.txt" {
+					t.Fatalf("%v: file: got %v, want %v", one, one.File, "fuzz.txt")
+				}
+				if one.Line < max(1, last) || one.Line > lines {
+					t.Fatalf("%v: got line %d, want %d to %d", one, one.Line, max(1, last), lines)
+				}
+				if one.Column < 1 {
+					t.Fatalf("%v: column: got %v, want at least 1", one, one.Column)
 				}
 				last = one.Line
 			}
@@ -79,8 +93,9 @@ func FuzzParse(f *testing.F) {
 		}
 		sameRun(t, again, sc)
 		var second strings.Builder
-		if _, err := again.WriteTo(&second); err != nil || second.String() != first.String() {
-			t.Fatalf("written twice, %v:\n%s\n%s", err, first.String(), second.String())
+		if _, err := again.WriteTo(&second); err != nil {
+			t.Fatal(err)
 		}
+		expect.Equal(t, "text after a second round trip", second.String(), first.String())
 	})
 }

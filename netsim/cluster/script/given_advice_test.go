@@ -6,6 +6,7 @@ import (
 	"strings"
 	"testing"
 
+	"raftarium/internal/testutil/expect"
 	"raftarium/netsim/cluster/script"
 	"raftarium/raft"
 )
@@ -37,7 +38,7 @@ func tableStyles() []logStyle {
 var logsOfTerm3 = [][]raft.Term{{1, 1}, {1, 1}, {1, 2}}
 
 // The rule: every table accepts the lines that our messages ask for, above or below it, in a file or in the editor.
-func TestEveryTableTakesTheLinesThatWeAskFor(t *testing.T) {
+func TestEveryTableStyleAcceptsTermAndCommittedLines(t *testing.T) {
 	const (
 		lines = "term s1 3\nterm s2 3\nTerm S3 = 3 # as advised\ncommitted 1\n"
 		want  = "log s1 1 1\nlog s2 1 1\nlog s3 1 2\nterm s1 3\nterm s2 3\nterm s3 3\ncommitted 1\n"
@@ -53,9 +54,14 @@ func TestEveryTableTakesTheLinesThatWeAskFor(t *testing.T) {
 		for _, text := range []string{table + lines, lines + "\n" + strings.TrimPrefix(table, "\ufeff"), table + "\nservers 3\n" + lines} {
 			sc := parse(t, text)
 			origin, err := sc.Origin()
-			if err != nil || !origin.Possible || sc.Config.Servers != 3 || sc.Config.Given.String() != want {
-				t.Errorf("%q: got %q, %q, %v; want %q, and possible logs", text, sc.Config.Given, origin.Reason, err, want)
+			if err != nil {
+				t.Fatalf("%q: unexpected error: %v", text, err)
 			}
+			if !origin.Possible {
+				t.Errorf("%q: got %q, want possible logs", text, origin.Reason)
+			}
+			expect.Equal(t, fmt.Sprintf("%q: servers", text), sc.Config.Servers, 3)
+			expect.Equal(t, fmt.Sprintf("%q: logs and terms", text), sc.Config.Given.String(), want)
 			if pasted, err := script.ReadLogs(text); err != nil || pasted.Given.String() != want {
 				t.Errorf("%q: got %q, %v in the editor, want %q", text, pasted.Given, err, want)
 			}
@@ -80,7 +86,7 @@ func TestATitleIsNeverAServer(t *testing.T) {
 			text := title + "\n" + table
 			sc, err := script.Parse(strings.NewReader(text), "f")
 			if err != nil {
-				t.Errorf("%s, %q: %v", s.name, title, err)
+				t.Errorf("%s with the title %q: Parse failed: %v", s.name, title, err)
 			} else if got := fmt.Sprint(sc.Config.Given.Logs); got != fmt.Sprint(logsOfTerm3) {
 				t.Errorf("%s, %q: got the logs %s, want %v", s.name, title, got, logsOfTerm3)
 			}
@@ -167,9 +173,9 @@ func TestFollowingTheAdviceOnLogsWorks(t *testing.T) {
 		corrected := strings.NewReplacer(c.edits...).Replace(c.text)
 		sc, err := script.Parse(strings.NewReader(corrected), "f")
 		if err != nil {
-			t.Errorf("%q: %v", corrected, err)
+			t.Errorf("after following the advice, Parse(%q) failed: %v", corrected, err)
 		} else if got := fmt.Sprint(sc.Config.Given.Logs, sc.Config.Given.Terms); got != c.want {
-			t.Errorf("%q: got %s, want %s", corrected, got, c.want)
+			t.Errorf("after following the advice, %q has the logs and terms %s, want %s", corrected, got, c.want)
 		}
 	}
 }

@@ -26,7 +26,7 @@ func TestALeaderWithoutEntriesNeedsAMajorityToo(t *testing.T) {
 		}
 		got := sc.Config.Given.Contradiction(3)
 		if (got == nil) != c.possible || got != nil && got.Rule != ruleRestriction {
-			t.Errorf("current terms %v: the contradiction is %v, want possible = %v", c.terms, got, c.possible)
+			t.Errorf("current terms %v: the contradiction is %v, want possible = %v, or else the election restriction", c.terms, got, c.possible)
 		}
 	}
 }

@@ -7,6 +7,7 @@ import (
 	"strings"
 	"testing"
 
+	"raftarium/internal/testutil/expect"
 	"raftarium/internal/testutil/slow"
 	"raftarium/netsim/cluster/script"
 )
@@ -20,7 +21,7 @@ func parse(t *testing.T, text string) *script.Scenario {
 	return sc
 }
 
-func TestPastedLogs(t *testing.T) {
+func TestReadLogsAcceptsCommonFormatsAndRefusesInvalidOnes(t *testing.T) {
 	for _, text := range []string{
 		"1 1 2\n1\n-", "112\r\n1\r\n-\r\n", "Server 1: 1, 1, 2\nServer 2: 1\nServer 3:", "(a)\t1\t1\t2\n(b)\t1\t\t\n(c)\t\t\t",
 		"| index | 1 | 2 | 3 |\n|---|---|---|---|\n| S1 | 1 | 1 | 2 |\n| S2 | 1 | - | - |\n| S3 | | | |",
@@ -29,22 +30,22 @@ func TestPastedLogs(t *testing.T) {
 		"s1 = [1,1,2]\n\ns2 = [1]\ns3 = []", "servers 3\nlog s1 1 1 2\nlog s2 1",
 	} {
 		if g, err := script.ReadLogs(text); err != nil || g.Given.String() != "log s1 1 1 2\nlog s2 1\nlog s3\n" {
-			t.Errorf("%q gives %q, %v", text, g, err)
+			t.Errorf("ReadLogs(%q) = %q, %v; want the logs [1 1 2], [1] and []", text, g, err)
 		}
 	}
 	for _, text := range []string{"1 2\n1", "S1 1 2\nS2 1", "leader: 1 2\nfollower: 1"} {
 		if g, err := script.ReadLogs(text); err != nil || g.Given.String() != "log s1 1 2\nlog s2 1\n" {
-			t.Errorf("%q gives %q, %v: its first row is no heading", text, g, err)
+			t.Errorf("ReadLogs(%q) = %q, %v; want the logs [1 2] and [1], with no row taken for a heading", text, g, err)
 		}
 	}
 	for _, text := range []string{"", "hello", "1 x 2", "1 0", "1 -2", "1 - 2", "log s1 x", strings.Repeat("1\n", 26), strings.Repeat("1 ", 101)} {
 		if g, err := script.ReadLogs(text); err == nil {
-			t.Errorf("%q gives %q", text, g)
+			t.Errorf("ReadLogs(%q) = %q, want an error", text, g)
 		}
 	}
 }
 
-func TestLogsAsPeopleWriteThem(t *testing.T) {
+func TestParseAcceptsCommonLogFormats(t *testing.T) {
 	for _, text := range []string{
 		"S1: 1 1 2 (commitIndex 2)\nS2: 1 1\nS3: 1",
 		"| Node | 1 | 2 | 3 |\n|---|---|---|---|\n| S1 | 1 | 1 | 2 |\n| S2 | 1 | 1 | |\n| S3 | 1 | | |",
@@ -60,13 +61,11 @@ func TestLogsAsPeopleWriteThem(t *testing.T) {
 		"Server,Log\nS1,1 1 2\nS2,1 1\nS3,1", "Server logs after the crash\nS1: 1 1 2\nS2: 1 1\nS3: 1\nCan S3 win in term 3?",
 		"| Server / Index | 1 | 2 | 3 |\n|---|---|---|---|\n| S1 | 1 | 1 | 2 |\n| S2 | 1 | 1 | |\n| S3 | 1 | | |",
 	} {
-		if c := parse(t, text).Config; c.Servers != 3 || fmt.Sprint(c.Given.Logs) != "[[1 1 2] [1 1] [1]]" {
-			t.Errorf("%q gives %d servers with %v", text, c.Servers, c.Given.Logs)
-		}
+		c := parse(t, text).Config
+		expect.Equal(t, fmt.Sprintf("%q: servers", text), c.Servers, 3)
+		expect.Equal(t, fmt.Sprintf("%q: logs", text), fmt.Sprint(c.Given.Logs), "[[1 1 2] [1 1] [1]]")
 	}
-	if g := parse(t, "log s1 -\nlog s2 1").Config.Given; fmt.Sprint(g.Logs) != "[[] [1]]" {
-		t.Errorf("a dash gives %v", g.Logs)
-	}
+	expect.Equal(t, "logs with a dash for S1", fmt.Sprint(parse(t, "log s1 -\nlog s2 1").Config.Given.Logs), "[[] [1]]")
 }
 
 func TestOnlyLogLinesKeepTheDefaultCluster(t *testing.T) {
@@ -84,9 +83,12 @@ func TestPrintedCurrentTermsAreRead(t *testing.T) {
 	} {
 		const want = "log s1 1 1\nlog s2 1\nterm s1 3\nterm s2 2\n"
 		pasted, err := script.ReadLogs(text)
-		if g := parse(t, text).Config.Given; g.String() != want || err != nil || pasted.Given.String() != want {
-			t.Errorf("%q gives %q in a file, and %q, %v in the editor", text, g, pasted.Given, err)
+		g := parse(t, text).Config.Given
+		expect.Equal(t, fmt.Sprintf("%q: read as a file", text), g.String(), want)
+		if err != nil {
+			t.Fatalf("%q: unexpected error: %v", text, err)
 		}
+		expect.Equal(t, fmt.Sprintf("%q: read in the editor", text), pasted.Given.String(), want)
 	}
 }
 
@@ -118,8 +120,12 @@ func TestFilesWithAmbiguousRowsGetOneErrorWithItsLine(t *testing.T) {
 		{"S1 S2\n1 1\n2 2", "1", "in columns"},
 	} {
 		_, err := script.Parse(strings.NewReader(c[0]), "f")
-		if err == nil || !strings.HasPrefix(err.Error(), "f:"+c[1]+":") || !strings.Contains(err.Error(), c[2]) || strings.Contains(err.Error(), "\n") {
-			t.Errorf("%q gives %v; want %q in line %s", c[0], err, c[2], c[1])
+		if err == nil || !strings.HasPrefix(err.Error(), "f:"+c[1]+":") {
+			t.Fatalf("%q: got the error %v, want one in line %s", c[0], err, c[1])
+		}
+		expect.Contains(t, fmt.Sprintf("%q: error", c[0]), err.Error(), c[2])
+		if strings.Contains(err.Error(), "\n") {
+			t.Errorf("%q: got the errors %q, want only one", c[0], err)
 		}
 	}
 }
@@ -145,7 +151,7 @@ func TestAmbiguousRowsAreRefused(t *testing.T) {
 		"|Node|1|2|\n|---|\n|1|1|2|\n|2|1||":                       "first column",
 	} {
 		if p, err := script.ReadLogs(text); err == nil || !strings.Contains(err.Error(), cause) {
-			t.Errorf("%q gives %v, %v; want %q", text, p.Given.Logs, err, cause)
+			t.Errorf("ReadLogs(%q) = %v, %v; want an error containing %q", text, p.Given.Logs, err, cause)
 		}
 	}
 }
@@ -159,7 +165,7 @@ func TestRandomTextIsReadOrRefused(t *testing.T) {
 			text += pieces[random.IntN(len(pieces))]
 		}
 		if p, err := script.ReadLogs(text); err == nil && slices.Contains(slices.Concat(p.Given.Logs...), 0) {
-			t.Fatalf("%q gives %v", text, p.Given.Logs)
+			t.Fatalf("%q gives %v, want no entry of term 0", text, p.Given.Logs)
 		}
 		if sc, err := script.Parse(strings.NewReader(text), "f"); err == nil {
 			sc.Warnings()
@@ -173,24 +179,24 @@ func TestDifferentCommandsGetAWarningInARunAndInTheEditor(t *testing.T) {
 		pasted, err := script.ReadLogs(text)
 		for _, sentences := range [][]string{parse(t, text).Warnings(), pasted.Remarks} {
 			if err != nil || !strings.Contains(strings.Join(sentences, " "), "Log Matching") {
-				t.Errorf("%q has the warnings %q, %v", text, sentences, err)
+				t.Errorf("%q has the warnings %q, %v, want one about Log Matching", text, sentences, err)
 			}
 		}
 	}
 }
 
-func TestStateAndMarkdownAreNoCommandsOrMarks(t *testing.T) {
+func TestStateRemarksAndBoldLabelsCauseNoWarning(t *testing.T) {
 	for _, text := range []string{"S1: 1 1 (commitIndex=2)\nS2: 1 1 (commitIndex=1)\nS3: 1", "**Server 1**: 1 1\n**S2:** 1\n**S3** 1"} {
 		sc := parse(t, text)
 		said := strings.Join(sc.Warnings(), " ")
 		if strings.Contains(said, "Log Matching") || strings.Contains(said, "A *") {
-			t.Errorf("%q gives %q", text, said)
+			t.Errorf("%q gives %q, want no warning about Log Matching or asterisks", text, said)
 		}
 	}
 }
 
 // A heading with a plain corner never changes the logs or gets a warning, whatever the format and the number of rows.
-func TestAPlainCornerAlwaysMakesAHeading(t *testing.T) {
+func TestRowWithAGenericCornerCellIsAHeading(t *testing.T) {
 	formats := []struct{ begin, row, border, rule, end string }{
 		{row: "| %s |\n", border: " | ", rule: "|---|---|---|---|\n"},
 		{row: "| %s |\n", border: " | "},
@@ -220,13 +226,19 @@ func TestAPlainCornerAlwaysMakesAHeading(t *testing.T) {
 		text += f.end
 
 		pasted, err := script.ReadLogs(text)
-		if err != nil || fmt.Sprint(pasted.Given.Logs) != fmt.Sprint(want) || strings.Contains(fmt.Sprint(pasted.Remarks), "first row") {
-			t.Errorf("%q gives %v, %q, %v; want %v without a warning", text, pasted.Given.Logs, pasted.Remarks, err, want)
+		if err != nil || fmt.Sprint(pasted.Given.Logs) != fmt.Sprint(want) {
+			t.Errorf("ReadLogs(%q) = %v, %v; want %v", text, pasted.Given.Logs, err, want)
 			continue
 		}
+		if strings.Contains(fmt.Sprint(pasted.Remarks), "first row") {
+			t.Errorf("%q has the remarks %q, want none about the first row", text, pasted.Remarks)
+		}
 		sc, err := script.Parse(strings.NewReader(text), "f")
-		if err != nil || fmt.Sprint(sc.Config.Given.Logs) != fmt.Sprint(want) {
-			t.Errorf("the file %q gives other logs than %v, or an error: %v", text, want, err)
+		if err != nil {
+			t.Fatalf("the file %q: unexpected error: %v", text, err)
+		}
+		if fmt.Sprint(sc.Config.Given.Logs) != fmt.Sprint(want) {
+			t.Errorf("the file %q: got the logs %v, want %v", text, sc.Config.Given.Logs, want)
 		}
 	}
 }

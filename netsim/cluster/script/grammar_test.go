@@ -6,7 +6,7 @@ import (
 	"raftarium/netsim/cluster/script/internal/spelling"
 )
 
-func TestTheStandardFormsInTheComments(t *testing.T) {
+func TestStandardFormNormalizesTheDocumentedExamples(t *testing.T) {
 	for typed, want := range map[string]string{
 		"@ 2 sec: Crash S1, S2":                      "at 2s crash s1 s2",
 		"> 1. `seed 3`":                              "seed 3",
@@ -18,7 +18,7 @@ func TestTheStandardFormsInTheComments(t *testing.T) {
 		"at 1s when server 5 leads, then isolate S5": "at 1s when s5 leads isolate s5",
 	} {
 		if form, err := standardForm(typed, spelling.InFile); err != nil || form.Text() != want {
-			t.Errorf("%q: got %q and %v, want %q", typed, form.Text(), err, want)
+			t.Errorf("standardForm(%q) = %q, %v; want %q", typed, form.Text(), err, want)
 		}
 	}
 }

@@ -48,10 +48,10 @@ func TestLimitsHoldAndRefusalsAreCheap(t *testing.T) {
 		_, err := Parse(in, "f")
 		runtime.ReadMemStats(&after)
 		if err == nil || !strings.Contains(err.Error(), test.err) {
-			t.Errorf("%s: got %v, want %s", test.name, err, test.err)
+			t.Errorf("%s: got the error %v, want one containing %q", test.name, err, test.err)
 		}
 		if used := (after.TotalAlloc - before.TotalAlloc) / megabyte; used > 80 {
-			t.Errorf("%s: a refusal takes %d MB", test.name, used)
+			t.Errorf("%s: a refusal takes %d MB, want at most 80", test.name, used)
 		}
 	}
 }

@@ -249,9 +249,9 @@ func TestEveryActionReadsBackAsItPrints(t *testing.T) {
 			line := s.String()
 			got, err := ParseStep(line)
 			if err != nil {
-				t.Errorf("%#v prints as %s: %v", s, line, err)
+				t.Errorf("%#v prints as %q, which doesn't parse: %v", s, line, err)
 			} else if !reflect.DeepEqual(got, s) {
-				t.Errorf("%#v prints as %s, which is %#v", s, line, got)
+				t.Errorf("%#v prints as %q, which parses as the different step %#v", s, line, got)
 			}
 			if t.Failed() {
 				break
@@ -298,11 +298,11 @@ func TestEveryConfigurationReadsBackAsItPrints(t *testing.T) {
 				value = want.Bandwidth.String()
 			}
 			if err := got.Set(h.Name, value); err != nil {
-				t.Fatalf("%s %s: %v", h.Name, value, err)
+				t.Fatalf("Set(%q, %q) failed: %v", h.Name, value, err)
 			}
 		}
 		if !reflect.DeepEqual(got, want) {
-			t.Fatalf("got  %+v\nwant %+v", got, want)
+			t.Fatalf("after setting each value:\n got %+v\nwant %+v", got, want)
 		}
 		var file strings.Builder
 		if _, err := (&Scenario{Config: want}).WriteTo(&file); err != nil {

@@ -9,7 +9,7 @@ import (
 	"raftarium/raft"
 )
 
-func TestASmallerActionNamesFewer(t *testing.T) {
+func TestSmallerDropsOneServerOrClient(t *testing.T) {
 	for line, want := range map[string]string{
 		"crash s1 s2":           "crash s2, crash s1",
 		"crash leader s1":       "crash s1, crash leader",
@@ -29,12 +29,12 @@ func TestASmallerActionNamesFewer(t *testing.T) {
 			got = append(got, b.String())
 		}
 		if s := strings.Join(got, ", "); s != want {
-			t.Errorf("%s: %s; want %s", line, s, want)
+			t.Errorf("Smaller(%q) = %q, want %q", line, s, want)
 		}
 	}
 }
 
-func TestAnActionLosesServersAndClients(t *testing.T) {
+func TestOnlyRemovesOtherServersAndClients(t *testing.T) {
 	for line, want := range map[string]string{
 		"crash s1 s4":          "crash s1",
 		"crash s4":             "",
@@ -64,16 +64,16 @@ func TestAnActionLosesServersAndClients(t *testing.T) {
 			got = a.String()
 		}
 		if got != want {
-			t.Errorf("%s: %q is left, want %q", line, got, want)
+			t.Errorf("%q restricted to 3 servers and 3 clients is %q, want %q", line, got, want)
 		}
 		if a.String() != line {
-			t.Errorf("%s has become %v", line, a)
+			t.Errorf("Only changed its argument from %q to %q", line, a)
 		}
 	}
 }
 
 // A new action that names servers or clients must say so, or a hunt could not reduce it.
-func TestActionsTellTheServersAndClientsThatTheyName(t *testing.T) {
+func TestActionsExposeTheirServersAndClients(t *testing.T) {
 	for _, v := range verbs {
 		for _, example := range v.Examples {
 			a, err := ParseAction(example)
@@ -101,17 +101,17 @@ func TestActionsTellTheServersAndClientsThatTheyName(t *testing.T) {
 
 type embedding struct{ Crash }
 
-func TestOnlyTheActionsOfTheLanguageFit(t *testing.T) {
+func TestCheckRefusesForeignActionTypes(t *testing.T) {
 	crash := Crash{Servers: Target{All: true}}
 	if err := Check(crash, FirstServers(3), 0, nil); err != nil {
 		t.Error(err)
 	}
 	for _, a := range []Action{nil, &crash, &embedding{crash}} {
 		if err := Check(a, FirstServers(3), 0, nil); err == nil || !strings.Contains(err.Error(), "not an action of the scenario language") {
-			t.Errorf("%T: got %v", a, err)
+			t.Errorf("%T: got %v, want an error that it's not an action of the scenario language", a, err)
 		}
 		if got := Smaller(a); got != nil {
-			t.Errorf("%T has the smaller actions %v", a, got)
+			t.Errorf("%T has the smaller actions %v, want none", a, got)
 		}
 	}
 }

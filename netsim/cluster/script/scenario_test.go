@@ -12,6 +12,7 @@ import (
 	"testing/iotest"
 	"time"
 
+	"raftarium/internal/testutil/expect"
 	"raftarium/internal/testutil/slow"
 	"raftarium/kv"
 	"raftarium/netsim"
@@ -45,7 +46,7 @@ at 0 partition s1 s2 | s3 s4 s5 s6 s7
 at 1500ms note S1 cannot reach anybody # really
 at 1m heal`
 
-func TestScenarioDescribesTheWholeRun(t *testing.T) {
+func TestParseReadsEverySettingAndStep(t *testing.T) {
 	sc, err := Parse(strings.NewReader(full), "full.txt")
 	if err != nil {
 		t.Fatal(err)
@@ -89,9 +90,9 @@ func TestFileOfCommentsIsTheDefaultRun(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		if !reflect.DeepEqual(sc.Config, DefaultConfig()) || len(sc.Steps) != 0 || len(sc.Set) != 0 {
-			t.Errorf("%q is %+v", text, sc)
-		}
+		expect.DeepEqual(t, fmt.Sprintf("%q: configuration", text), sc.Config, DefaultConfig())
+		expect.Equal(t, fmt.Sprintf("%q: steps", text), len(sc.Steps), 0)
+		expect.Equal(t, fmt.Sprintf("%q: explicit settings", text), len(sc.Set), 0)
 	}
 }
 
@@ -104,7 +105,7 @@ func TestEmptyFileIsRefused(t *testing.T) {
 	}
 }
 
-func TestWordsThatAreHeaderAndActionChangeTheirMeaningAtTheFirstStep(t *testing.T) {
+func TestSettingNamesAreActionsAfterATime(t *testing.T) {
 	sc, err := Parse(strings.NewReader("latency 5ms\nloss 1%\nclients 2\nwithout a\nat 0s latency 6ms\nat 0s loss 2%\nat 0s clients 4\nat 0s without b"), "")
 	if err != nil {
 		t.Fatal(err)
@@ -116,9 +117,11 @@ func TestWordsThatAreHeaderAndActionChangeTheirMeaningAtTheFirstStep(t *testing.
 	if want := []string{"latency 6ms", "loss 2%", "clients 4", "without b"}; !slices.Equal(got, want) {
 		t.Errorf("actions are %q, want %q", got, want)
 	}
-	if c := sc.Config; c.Latency != netsim.Exactly(5*time.Millisecond) || c.Loss != netsim.Percent(1) || c.Clients != 2 || !slices.Equal(c.Without, []string{"a"}) {
-		t.Errorf("configuration is %+v", c)
-	}
+	c := sc.Config
+	expect.Equal(t, "initial latency", c.Latency, netsim.Exactly(5*time.Millisecond))
+	expect.Equal(t, "initial loss", c.Loss, netsim.Percent(1))
+	expect.Equal(t, "initial clients", c.Clients, 2)
+	expect.DeepEqual(t, "initially disabled rules", c.Without, []string{"a"})
 }
 
 // sameRun compares two scenarios and ignores line numbers.
@@ -162,23 +165,27 @@ func TestWrittenScenarioParsesBackEqual(t *testing.T) {
 	for _, sc := range []*Scenario{parsed, everything(), bare} {
 		var buf bytes.Buffer
 		n, err := sc.WriteTo(&buf)
-		if err != nil || n != int64(buf.Len()) {
-			t.Fatalf("WriteTo says %d, %v after %d bytes", n, err, buf.Len())
+		if err != nil {
+			t.Fatal(err)
+		}
+		if n != int64(buf.Len()) {
+			t.Fatalf("WriteTo's byte count: got %v, want %v", n, int64(buf.Len()))
 		}
 		first := buf.String()
 		again, err := Parse(&buf, "again.txt")
 		if err != nil {
-			t.Fatalf("%v in\n%s", err, first)
+			t.Fatalf("the written scenario doesn't parse: %v in\n%s", err, first)
 		}
 		sameRun(t, again, sc)
 		var second strings.Builder
-		if _, err := again.WriteTo(&second); err != nil || second.String() != first {
-			t.Errorf("written again, %v, it is\n%s, was\n%s", err, second.String(), first)
+		if _, err := again.WriteTo(&second); err != nil {
+			t.Fatal(err)
 		}
+		expect.Equal(t, "text after a second round trip", second.String(), first)
 	}
 }
 
-func TestWrittenScenarioReadsWell(t *testing.T) {
+func TestWriteToUsesTheStandardLayout(t *testing.T) {
 	sc := &Scenario{Config: DefaultConfig(), Steps: []Step{
 		{At: netsim.Time(1500 * time.Millisecond), Action: Crash{Target{Leader: true}}},
 		{At: netsim.Time(2 * time.Second), Event: 77, Action: Do{Client: 1, Op: kv.Op{Kind: kv.Append, Key: "x", Value: "two words"}}},
@@ -210,9 +217,10 @@ at 1.5s crash leader
 at 2s event 77 append c1 x "two words"
 `
 	var b strings.Builder
-	if _, err := sc.WriteTo(&b); err != nil || b.String() != want {
-		t.Errorf("%v\n%s\nwant\n%s", err, b.String(), want)
+	if _, err := sc.WriteTo(&b); err != nil {
+		t.Fatal(err)
 	}
+	expect.Equal(t, "written scenario", b.String(), want)
 }
 
 func TestWriteToRefusesUnrepresentableScenarios(t *testing.T) {
@@ -231,27 +239,29 @@ func TestWriteToRefusesUnrepresentableScenarios(t *testing.T) {
 		change(sc)
 		var b strings.Builder
 		n, err := sc.WriteTo(&b)
-		if err == nil || n != 0 || b.Len() != 0 {
-			t.Errorf("%s: %d bytes written, error %v", name, n, err)
-		} else if name != "26 servers" && !strings.Contains(err.Error(), name) {
-			t.Errorf("%s: the error is %v", name, err)
+		expect.Equal(t, name+": WriteTo's byte count", n, 0)
+		expect.Equal(t, name+": written text", b.String(), "")
+		if err == nil {
+			t.Errorf("%s: WriteTo succeeded, want an error", name)
+		} else if name != "26 servers" {
+			expect.Contains(t, "WriteTo's error", err.Error(), name)
 		}
 	}
 }
 
-func TestWriteToAndParsePassOnErrorsOfOthers(t *testing.T) {
+func TestWriteToAndParsePropagateIOErrors(t *testing.T) {
 	broken := errors.New("broken pipe")
 	if _, err := Parse(iotest.ErrReader(broken), "cut.txt"); !errors.Is(err, broken) || !strings.HasPrefix(err.Error(), "cut.txt: ") {
-		t.Errorf("Parse says %v", err)
+		t.Errorf("Parse: got the error %v, want the reader's error after the file's name", err)
 	}
 	r, w := io.Pipe()
 	r.CloseWithError(broken)
 	if n, err := everything().WriteTo(w); !errors.Is(err, broken) || n != 0 {
-		t.Errorf("WriteTo says %d, %v", n, err)
+		t.Errorf("WriteTo = %d, %v; want 0 and the writer's error", n, err)
 	}
 }
 
-func TestConfigValuesAreSetAsFlagsAre(t *testing.T) {
+func TestConfigSetAndValueRoundTrip(t *testing.T) {
 	c := DefaultConfig()
 	for name, value := range map[string]string{
 		"servers": "7", "clients": "0", "seed": "42", "latency": "1ms..10ms", "loss": "5%", "duplicate": "0.1%", "reorder": "1%",
@@ -259,30 +269,34 @@ func TestConfigValuesAreSetAsFlagsAre(t *testing.T) {
 		"heartbeat": "10ms", "election": "50ms", "snapshot": "1000", "reads": "lease",
 	} {
 		if err := c.Set(name, value); err != nil {
-			t.Errorf("%s %s: %v", name, value, err)
+			t.Errorf("Set(%q, %q) failed: %v", name, value, err)
 		}
 		if got := c.Value(name); got != value {
-			t.Errorf("%s is %s, want %s", name, got, value)
+			t.Errorf("Value(%q) = %q, want %q", name, got, value)
 		}
 	}
-	if got := c.Value("nothing"); got != "" {
-		t.Errorf("nothing has the value %q", got)
+	expect.Equal(t, "value of an unknown setting", c.Value("nothing"), "")
+	if err := c.Set("faults", "none"); err != nil {
+		t.Fatal(err)
 	}
-	if err := c.Set("faults", "none"); err != nil || len(c.Faults) != 0 || c.Value("faults") != "" {
-		t.Errorf("faults none gives %v, %v", c.Faults, err)
+	expect.Equal(t, "faults after `faults none`", len(c.Faults), 0)
+	expect.Equal(t, "Value after `faults none`", c.Value("faults"), "")
+	if err := c.Set("snapshot", "none"); err != nil {
+		t.Fatal(err)
 	}
-	if err := c.Set("snapshot", "none"); err != nil || c.Snapshot != 0 || c.Value("snapshot") != "" {
-		t.Errorf("snapshot none gives %v, %v", c.Snapshot, err)
+	expect.Equal(t, "Snapshot after `snapshot none`", c.Snapshot, 0)
+	expect.Equal(t, "Value after `snapshot none`", c.Value("snapshot"), "")
+	if err := c.Set("reads", "log"); err != nil {
+		t.Fatal(err)
 	}
-	if err := c.Set("reads", "log"); err != nil || c.Reads != kv.ReadsByLog || c.Value("reads") != "" {
-		t.Errorf("reads log gives %v, %v", c.Reads, err)
-	}
+	expect.Equal(t, "Reads after `reads log`", c.Reads, kv.ReadsByLog)
+	expect.Equal(t, "Value after `reads log`", c.Value("reads"), "")
 	for _, test := range [][3]string{
 		{"sessions", "registered", "16"}, {"sessions", "2", "2"}, {"sessions", "implicit", ""},
 		{"window", "2", "2"}, {"window", "1", ""}, {"uncommitted", "9", "9"}, {"uncommitted", "default", ""},
 	} {
 		if err := c.Set(test[0], test[1]); err != nil || c.Value(test[0]) != test[2] {
-			t.Errorf("%s %s gives %q, %v", test[0], test[1], c.Value(test[0]), err)
+			t.Errorf("after Set(%q, %q): got the value %q and the error %v, want %q", test[0], test[1], c.Value(test[0]), err, test[2])
 		}
 	}
 	before := c
@@ -301,29 +315,41 @@ func TestConfigValuesAreSetAsFlagsAre(t *testing.T) {
 			t.Errorf("%s %s: got %v, want %s", test[0], test[1], err, test[2])
 		}
 	}
-	if !reflect.DeepEqual(c, before) {
-		t.Errorf("a bad value changed the configuration to %+v", c)
-	}
-	if name, err := ParseConfigLine(&c, "Keys 9 # comment"); name != "keys" || err != nil || c.Keys != 9 {
-		t.Errorf("ParseConfigLine says %s, %v, keys %d", name, err, c.Keys)
-	}
+	expect.DeepEqual(t, "configuration after refused values", c, before)
+	name, err := ParseConfigLine(&c, "Keys 9 # comment")
+	expect.Equal(t, "name of the parsed setting", name, "keys")
+	expect.Equal(t, "error of a valid line", err, nil)
+	expect.Equal(t, "Keys after ParseConfigLine", c.Keys, 9)
 	if _, err := ParseConfigLine(&c, "keys 9\nkeys 8"); err == nil {
-		t.Error("two lines are taken for one")
+		t.Error("ParseConfigLine accepts two lines, want an error")
 	}
-	if _, err := ParseConfigLine(&c, "  "); err == nil || err.Error() != "column 3: found the end of the line, but expected a setting, like `servers 5`" {
-		t.Errorf("an empty line: %v", err)
-	}
+	_, err = ParseConfigLine(&c, "  ")
+	expect.Equal(t, "error of an empty line", fmt.Sprint(err), "column 3: found the end of the line, but expected a setting, like `servers 5`")
 }
 
 func TestVerbsDescribeEveryAction(t *testing.T) {
 	infos := Verbs()
 	for _, v := range infos {
-		if v.Usage == "" || v.Help == "" || len(v.Examples) == 0 || !strings.HasPrefix(v.Usage, v.Name) {
-			t.Errorf("%s is described badly: %+v", v.Name, v)
+		if v.Usage == "" {
+			t.Errorf("verb %s: it has no usage", v.Name)
+		}
+		if v.Help == "" {
+			t.Errorf("verb %s: it has no help", v.Name)
+		}
+		if len(v.Examples) == 0 {
+			t.Errorf("verb %s: it has no examples", v.Name)
+		}
+		if !strings.HasPrefix(v.Usage, v.Name) {
+			t.Errorf("verb %s: the usage %q doesn't start with the verb", v.Name, v.Usage)
 		}
 		for _, ex := range v.Examples {
-			if a, err := ParseAction(ex); err != nil || a.Verb() != v.Name || ex != a.String() && ex != "fire 5" {
-				t.Errorf("example %q of %s is %v, %v", ex, v.Name, a, err)
+			a, err := ParseAction(ex)
+			if err != nil {
+				t.Fatalf("example %q: unexpected error: %v", ex, err)
+			}
+			expect.Equal(t, fmt.Sprintf("example %q: verb", ex), a.Verb(), v.Name)
+			if ex != a.String() && ex != "fire 5" {
+				t.Errorf("example %q: it prints as %q, want it unchanged", ex, a)
 			}
 		}
 		for _, m := range v.synonyms {
@@ -339,13 +365,13 @@ func TestVerbsDescribeEveryAction(t *testing.T) {
 		for _, ex := range v.Examples {
 			c := DefaultConfig()
 			if name, err := ParseConfigLine(&c, ex); err != nil || name != v.Name {
-				t.Errorf("example %q of %s: %s, %v", ex, v.Name, name, err)
+				t.Errorf("example %q: want the setting %s, got %q and the error %v", ex, v.Name, name, err)
 			}
 		}
 	}
 	infos[0].Examples[0] = "changed"
 	if Verbs()[0].Examples[0] == "changed" {
-		t.Error("a caller can change the table")
+		t.Error("changing the result of Verbs() changed the next result, want a copy")
 	}
 }
 
@@ -370,11 +396,11 @@ func TestResolveNamesEachServerOnce(t *testing.T) {
 func TestStepParsesAndPrints(t *testing.T) {
 	for _, line := range []string{"at 1.5s crash s1", "at 0s event 9 heal", "at 1h note x"} {
 		if s, err := ParseStep(line); err != nil || s.String() != line {
-			t.Errorf("%s is %s, %v", line, s, err)
+			t.Errorf("ParseStep(%q) = %q, %v; want the same line back", line, s, err)
 		}
 	}
 	if s, err := ParseStep("crash s1"); err == nil {
-		t.Errorf("a step without a time is %s", s)
+		t.Errorf("a step without a time is %s, want an error", s)
 	}
 }
 
@@ -397,23 +423,28 @@ func long(n int) string {
 	return b.String()
 }
 
-func TestHundredThousandLines(t *testing.T) {
+func TestParseHandlesHundredThousandLines(t *testing.T) {
 	slow.Test(t, "reads a very long file")
 	sc, err := Parse(strings.NewReader(long(100_000)), "long.txt")
-	if err != nil || len(sc.Steps) != 100_000 {
+	if err != nil {
 		t.Fatal(err)
+	}
+	if len(sc.Steps) != 100_000 {
+		t.Fatalf("got %d steps, want 100000", len(sc.Steps))
 	}
 	if err := sc.Check(&Known{Rules: []string{"a"}}); err != nil {
 		t.Error(err)
 	}
-	if last := sc.Steps[99_999]; last.Line != 100_001 || last.String() != "at 1m39.999s heal" {
-		t.Errorf("the last step is %s in line %d", last, last.Line)
-	}
+	last := sc.Steps[99_999]
+	expect.Equal(t, "the last step's line", last.Line, 100_001)
+	expect.Equal(t, "the last step", last.String(), "at 1m39.999s heal")
 	bad := strings.ReplaceAll(long(100_000), "heal", "heel")
 	var errs *Errors
-	if _, err := Parse(strings.NewReader(bad), "bad.txt"); !errors.As(err, &errs) || len(errs.List) != maxErrors || errs.More != 25_000-maxErrors {
-		t.Errorf("25,000 mistakes give %v", err)
+	if _, err := Parse(strings.NewReader(bad), "bad.txt"); !errors.As(err, &errs) {
+		t.Fatalf("25,000 mistakes give %v, want *Errors", err)
 	}
+	expect.Equal(t, "listed errors", len(errs.List), maxErrors)
+	expect.Equal(t, "further errors", errs.More, 25_000-maxErrors)
 }
 
 // A short link can unpack to a million lines, and parsing them blocks the page.
@@ -427,11 +458,11 @@ func TestExcessErrorsAreOnlyCounted(t *testing.T) {
 		allocs := testing.AllocsPerRun(1, func() {
 			var errs *Errors
 			if _, err := Parse(strings.NewReader(text), "bad.txt"); !errors.As(err, &errs) || errs.More != lines-maxErrors {
-				t.Errorf("%s: %v", name, err)
+				t.Errorf("%s: got %v, want a list that ends with %d more errors", name, err, lines-maxErrors)
 			}
 		})
 		if allocs > 5*lines {
-			t.Errorf("%s: %v allocations for each line", name, allocs/lines)
+			t.Errorf("%s: %v allocations for each line, want at most 5", name, allocs/lines)
 		}
 	}
 }
@@ -446,11 +477,11 @@ func TestExcessRuleErrorsAreOnlyCounted(t *testing.T) {
 	allocs := testing.AllocsPerRun(1, func() {
 		var errs *Errors
 		if err := sc.Check(known); !errors.As(err, &errs) || errs.More != lines-maxErrors {
-			t.Error(err)
+			t.Errorf("got %v, want a list that ends with %d more errors", err, lines-maxErrors)
 		}
 	})
 	if allocs > 5*lines {
-		t.Errorf("%v allocations for each line", allocs/lines)
+		t.Errorf("%v allocations for each line, want at most 5", allocs/lines)
 	}
 }
 

@@ -66,6 +66,8 @@ var actions = []struct {
 	{`append c1 "#" "a->b"`, Do{Client: 1, Op: kv.Op{Kind: kv.Append, Key: "#", Value: "a->b"}}, nil},
 	{`put c2 x ""`, Do{Client: 2, Op: kv.Op{Kind: kv.Put, Key: "x"}}, nil},
 	{`put c2 Ключ "a\nb\x00\xff\""`, Do{Client: 2, Op: kv.Op{Kind: kv.Put, Key: "Ключ", Value: "a\nb\x00\xff\""}}, nil},
+	{`put c2 x "a\x00"`, Do{Client: 2, Op: kv.Op{Kind: kv.Put, Key: "x", Value: "a\x00"}}, nil},
+	{`put c2 x "a\xff"`, Do{Client: 2, Op: kv.Op{Kind: kv.Put, Key: "x", Value: "a\xff"}}, nil},
 	{"get c100 x", Do{Client: 100, Op: kv.Op{Kind: kv.Get, Key: "x"}}, nil},
 	{"fire 5 x", Fire{5, "x", ""}, []string{"fire 5"}},
 	{`fire 5 "a b"`, Fire{5, "a b", ""}, nil},
@@ -136,18 +138,18 @@ func TestActionsParseAndPrint(t *testing.T) {
 		for _, line := range append([]string{test.line}, test.same...) {
 			a, err := ParseAction(line)
 			if err != nil {
-				t.Errorf("%s: %v", line, err)
+				t.Errorf("ParseAction(%q) failed: %v", line, err)
 				continue
 			}
 			if !reflect.DeepEqual(a, test.action) {
-				t.Errorf("%s is %#v, want %#v", line, a, test.action)
+				t.Errorf("ParseAction(%q) = %#v, want %#v", line, a, test.action)
 			}
 		}
 		if got := test.action.String(); got != test.line {
 			t.Errorf("%#v prints as %s, want %s", test.action, got, test.line)
 		}
 		if verb, _, _ := strings.Cut(test.line, " "); test.action.Verb() != verb {
-			t.Errorf("%s has the verb %s", test.line, test.action.Verb())
+			t.Errorf("%s has the verb %s, want %s", test.line, test.action.Verb(), verb)
 		}
 	}
 }

@@ -7,6 +7,7 @@ import (
 	"strings"
 	"testing"
 
+	"raftarium/internal/testutil/expect"
 	"raftarium/internal/testutil/slow"
 	"raftarium/netsim/cluster/script"
 	"raftarium/raft"
@@ -109,7 +110,7 @@ func printableLogs(r *rand.Rand) (logs [][]raft.Term) {
 }
 
 // The rule: no style changes the logs in silence, in a file or in the editor.
-func TestNoStyleOfLogsIsMisreadInSilence(t *testing.T) {
+func TestNoLogStyleIsSilentlyMisread(t *testing.T) {
 	for seed := range uint64(slow.Count(8, 500)) {
 		logs := printableLogs(rand.New(rand.NewPCG(seed, 47)))
 		for _, s := range logStyles {
@@ -117,7 +118,7 @@ func TestNoStyleOfLogsIsMisreadInSilence(t *testing.T) {
 			judge := func(place string, got [][]raft.Term, remarks []string, err error) {
 				same := err == nil && fmt.Sprint(got) == fmt.Sprint(logs)
 				if !same && (s.exact || err == nil && len(remarks) == 0) {
-					t.Fatalf("seed %d, %s, %s: got %v, %q, %v for\n%s", seed, s.name, place, got, remarks, err, text)
+					t.Fatalf("seed %d, %s, %s: got the logs %v, the remarks %q and the error %v for\n%swant %v", seed, s.name, place, got, remarks, err, text, logs)
 				}
 			}
 			pasted, err := script.ReadLogs(text)
@@ -157,9 +158,12 @@ func TestLabelsAndHolesDecideWhetherLogsArePossible(t *testing.T) {
 	} {
 		sc := parse(t, c.text)
 		o, err := sc.Origin()
-		if err != nil || o.Possible != c.possible || o.Impossible == c.possible || !strings.Contains(o.Reason, c.reason) {
-			t.Errorf("%q gives %q, %v; want %q", c.text, o.Reason, err, c.reason)
+		if err != nil {
+			t.Fatalf("%q: unexpected error: %v", c.text, err)
 		}
+		expect.Equal(t, fmt.Sprintf("%q: Possible", c.text), o.Possible, c.possible)
+		expect.Equal(t, fmt.Sprintf("%q: Impossible", c.text), o.Impossible, !c.possible)
+		expect.Contains(t, fmt.Sprintf("%q: Reason", c.text), o.Reason, c.reason)
 		pasted, err := script.ReadLogs(c.text)
 		for _, sentences := range [][]string{sc.Warnings(), pasted.Remarks} {
 			if err != nil || !c.possible && !strings.Contains(strings.Join(sentences, " "), c.reason) {

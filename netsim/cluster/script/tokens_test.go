@@ -1,6 +1,11 @@
 package script
 
-import "testing"
+import (
+	"fmt"
+	"testing"
+
+	"raftarium/internal/testutil/expect"
+)
 
 func TestTokensAreDistinctAndReadBack(t *testing.T) {
 	for n, want := range map[int]string{1: "A", 26: "Z", 27: "Aa", 53: "Ba", 702: "Zz", 703: "Aaa"} {
@@ -10,12 +15,10 @@ func TestTokensAreDistinctAndReadBack(t *testing.T) {
 	}
 	for n := range 20_000 {
 		if got := tokenNumber(Token(n)); got != n {
-			t.Fatalf("token %d reads as %d", n, got)
+			t.Fatalf("tokenNumber(Token(%d)) = %d, want the same number", n, got)
 		}
 	}
 	for _, text := range []string{"a", "AB", "A1", "Ä", "Aaaaaaa"} {
-		if tokenNumber(text) != 0 {
-			t.Errorf("%q reads as a token", text)
-		}
+		expect.Equal(t, fmt.Sprintf("tokenNumber(%q)", text), tokenNumber(text), 0)
 	}
 }

@@ -5,6 +5,7 @@ import (
 	"testing"
 	"time"
 
+	"raftarium/internal/testutil/expect"
 	"raftarium/netsim/cluster"
 	"raftarium/netsim/cluster/recording"
 	"raftarium/netsim/cluster/recording/tape"
@@ -50,8 +51,9 @@ func TestTheStoryOfAnEntryTellsCommandsOfOneTermApart(t *testing.T) {
 		for _, l := range told(s, story.Subject{Index: 1}, 100).Lines() {
 			got += l.Text + ". " + l.Detail + "\n"
 		}
-		if !strings.Contains(got, c.want) || strings.Contains(got, c.untrue) {
-			t.Errorf("the story lacks %q or has %q:\n%s", c.want, c.untrue, got)
+		expect.Contains(t, "story", got, c.want)
+		if strings.Contains(got, c.untrue) {
+			t.Errorf("want no %q in the story:\n%s", c.untrue, got)
 		}
 	}
 }

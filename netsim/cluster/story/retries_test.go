@@ -4,6 +4,8 @@ import (
 	"fmt"
 	"strings"
 	"testing"
+
+	"raftarium/internal/testutil/expect"
 )
 
 func TestTheStoryOfAnOverwrittenAppendHasItsRetry(t *testing.T) {
@@ -25,10 +27,6 @@ at 900ms heal
 			off, subject = "leader-noop", "entry:1:1"
 		}
 		got := strings.Join(tell(t, fmt.Sprintf(scenario, seed+1, off), subject, 3000), "\n")
-		for _, want := range []string{"S1 replaces it", "C1 retries, and S3 proposes", "the operation is committed as entry", "answers C1"} {
-			if !strings.Contains(got, want) {
-				t.Errorf("seed %d: got\n%s\nwant %q", seed+1, got, want)
-			}
-		}
+		expect.Contains(t, fmt.Sprintf("seed %d: story", seed+1), got, "S1 replaces it", "C1 retries, and S3 proposes", "the operation is committed as entry", "answers C1")
 	}
 }

@@ -3,6 +3,8 @@ package story_test
 import (
 	"strings"
 	"testing"
+
+	"raftarium/internal/testutil/expect"
 )
 
 func TestStoriesStayTrueWithoutARule(t *testing.T) {
@@ -19,8 +21,10 @@ at 100ms timeout s2`
 		{without("current-term-commit"), "entry:2", "but that does not commit it", "The entry was committed."},
 		{without("compare-last-terms"), "term:3", "its log ends in term", "its log is longer"},
 	} {
-		if got := strings.Join(tell(t, c.scenario, c.about, 600), "\n"); strings.Contains(got, c.untrue) || !strings.Contains(got, c.want) {
-			t.Errorf("%s has %q or lacks %q:\n%s", c.about, c.untrue, c.want, got)
+		got := strings.Join(tell(t, c.scenario, c.about, 600), "\n")
+		if strings.Contains(got, c.untrue) {
+			t.Errorf("%s: want no %q in the story:\n%s", c.about, c.untrue, got)
 		}
+		expect.Contains(t, c.about+": story", got, c.want)
 	}
 }

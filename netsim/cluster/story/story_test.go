@@ -1,6 +1,7 @@
 package story_test
 
 import (
+	"fmt"
 	"strings"
 	"testing"
 
@@ -93,7 +94,7 @@ func tell(t *testing.T, scenario, about string, until netsim.EventID) []string {
 	return lines
 }
 
-func TestStories(t *testing.T) {
+func TestStoriesHaveTheExpectedLines(t *testing.T) {
 	const one = "servers 1\nclients 1\nseed 3\nworkload none\nat 1s append c1 x a\n"
 	const three = "servers 3\nclients 1\nlatency 2ms\nelection 10s..20s\nworkload none\nwithout pre-vote leader-stickiness\nat 100ms timeout s1\n"
 	for _, c := range []struct{ name, scenario, about, want string }{
@@ -307,9 +308,11 @@ Term 1 ends without a leader
 // A story that begins late in a run is found by copies, and has the same lines.
 func TestTheStoryOfALateEntryIsComplete(t *testing.T) {
 	lines := tell(t, "servers 3\nclients 2\nseed 5\nworkload append\n", "entry:2000", 1<<20)
-	if len(lines) < 6 || !strings.Contains(lines[0], " begins: ") || !strings.Contains(strings.Join(lines, "\n"), "committed when ") {
-		t.Errorf("%q", lines)
+	if len(lines) < 6 {
+		t.Fatalf("got %d lines, want at least 6: %+v", len(lines), lines)
 	}
+	expect.Contains(t, "the first line", lines[0], " begins: ")
+	expect.Contains(t, "story", strings.Join(lines, "\n"), "committed when ")
 }
 
 func TestRemovedLeaderStepsDownAfterTheCommit(t *testing.T) {
@@ -320,15 +323,15 @@ func TestRemovedLeaderStepsDownAfterTheCommit(t *testing.T) {
 func TestSubjectsAreReadAsTheyAreWritten(t *testing.T) {
 	for _, s := range []story.Subject{{Index: 4}, {Index: 4, Term: 2}, {Client: 1, Seq: 3}, {Elected: 5}, {Violation: 2}} {
 		if got, err := story.ParseSubject(s.String()); err != nil || got != s {
-			t.Errorf("%q is read as %+v, %v", s, got, err)
+			t.Errorf("ParseSubject(%q) = %+v, %v; want the same subject back", s, got, err)
 		}
 	}
 	if got, err := story.ParseSubject(" Entry:4 "); err != nil || got.Index != 4 {
-		t.Errorf("%+v, %v", got, err)
+		t.Errorf("ParseSubject(\" Entry:4 \") = %+v, %v; want index 4", got, err)
 	}
 	for _, text := range []string{"", "entry", "entry:", "entry:0", "entry:x", "entry:4:0", "entry:4:2:1", "term:-1", "operation:c1", "operation:c1:0", "operation:s1:2", "leader:1", "violation:0"} {
 		if got, err := story.ParseSubject(text); err == nil || !strings.Contains(err.Error(), "entry:4") {
-			t.Errorf("%q is read as %+v, %v", text, got, err)
+			t.Errorf("ParseSubject(%q) = %+v, %v; want an error with the example entry:4", text, got, err)
 		}
 	}
 }
@@ -347,17 +350,11 @@ at 1100ms timeout s2
 at 1104ms disk s3 100ms
 `
 	got := strings.Join(tell(t, text, "operation:c1:1", 2000), "\n")
-	for _, want := range []string{"S1 proposes entry 2 in term 1", "S2 proposes entry 4 in term 2", "entry 2 of term 1: committed when S3's reply arrives",
-		"entry 4 of term 2: applied on S2: x = \"a\"\n  The entry is a duplicate of entry 2 and changes nothing."} {
-		if !strings.Contains(got, want) {
-			t.Errorf("%q is missing in\n%s", want, got)
-		}
-	}
+	expect.Contains(t, "story", got, "S1 proposes entry 2 in term 1", "S2 proposes entry 4 in term 2", "entry 2 of term 1: committed when S3's reply arrives",
+		"entry 4 of term 2: applied on S2: x = \"a\"\n  The entry is a duplicate of entry 2 and changes nothing.")
 	for _, about := range []string{"operation:c1:1", "entry:4"} {
 		got := strings.Join(tell(t, text+"at 1104ms without session-table\n", about, 2000), "\n")
-		if want := "x = \"aa\"\n  The entry is a duplicate of entry 2, but it is not skipped."; !strings.Contains(got, want) {
-			t.Errorf("%q is missing in\n%s", want, got)
-		}
+		expect.Contains(t, fmt.Sprintf("%s without the session table: story", about), got, "x = \"aa\"\n  The entry is a duplicate of entry 2, but it is not skipped.")
 	}
 }
 
@@ -372,9 +369,7 @@ func TestStoriesOfRareCases(t *testing.T) {
 		{"a late overwrite", led + "at 1s partition s1 c1 | s2 s3 s4 s5\nat 1s append c1 x a\nat 1.1s timeout s2\nat 2s heal\n", "entry:2", "committed at index 2\nS1 replaces it with an entry of term 2"},
 		{"Figure 8 without its rule", strings.Replace(figure8, "without ", "without current-term-commit ", 1), "entry:2", "S2 replaces it with an entry of term 3\n  The entry was committed."},
 	} {
-		if got := strings.Join(tell(t, c.scenario, c.about, 3000), "\n"); !strings.Contains(got, c.want) {
-			t.Errorf("%s: %q is missing in\n%s", c.name, c.want, got)
-		}
+		expect.Contains(t, c.name+": story", strings.Join(tell(t, c.scenario, c.about, 3000), "\n"), c.want)
 	}
 }
 

@@ -4,9 +4,9 @@ import (
 	"fmt"
 	"reflect"
 	"slices"
-	"strings"
 	"testing"
 
+	"raftarium/internal/testutil/expect"
 	"raftarium/internal/testutil/slow"
 	"raftarium/netsim"
 	"raftarium/netsim/cluster"
@@ -67,7 +67,7 @@ func TestStoriesAgreeWithTheRun(t *testing.T) {
 				lost++
 			}
 			if !slices.Equal(steps(lines, kind), want) || !slices.Equal(steps(lines, story.Committed), committed[about]) {
-				t.Fatalf("seed %d: %s begins in %v and commits in %v: %+v", seed+1, about, want, committed[about], lines)
+				t.Fatalf("seed %d: want %s to begin at %v and commit at %v, got the lines %+v", seed+1, about, want, committed[about], lines)
 			}
 			if i := slices.IndexFunc(lines, func(l story.Line) bool { return l.Kind == story.Committed }); i >= 0 && len(ofKind(lines[:i], story.Stored)) < 3 {
 				t.Errorf("seed %d: %s commits without a majority: %+v", seed+1, about, lines)
@@ -75,7 +75,7 @@ func TestStoriesAgreeWithTheRun(t *testing.T) {
 		}
 	}
 	if lost == 0 {
-		t.Error("no entry was lost")
+		t.Error("no run lost an entry, want at least one")
 	}
 }
 
@@ -91,7 +91,7 @@ func TestAStoryFromALaterCheckpointIsTheSame(t *testing.T) {
 		}
 		got, want := told(latest, about, until).Lines(), told(open(t, text), about, until).Lines()
 		if len(want) == 0 || !reflect.DeepEqual(got, want) {
-			t.Errorf("%s:\n%+v\nwant\n%+v", about, got, want)
+			t.Errorf("%s: from a checkpoint, the story is\n%+v\nwant\n%+v", about, got, want)
 		}
 	}
 }
@@ -100,11 +100,11 @@ func TestAFinalStoryDoesNotGrow(t *testing.T) {
 	for _, about := range []story.Subject{{Index: 2}, {Client: 6, Seq: 1}, {Elected: 4}} {
 		whole := told(open(t, figure8), about, 2000)
 		if whole.At() >= 2000 {
-			t.Errorf("%s never ends", about)
+			t.Errorf("the story of %s isn't final after 2000 events", about)
 		}
 		for until := netsim.EventID(1); until < whole.At()+20; until += 9 {
 			if part := told(open(t, figure8), about, until); part.At() < until && !reflect.DeepEqual(part.Lines(), whole.Lines()) {
-				t.Errorf("%s counts as final after %d events", about, until)
+				t.Errorf("the story of %s counts as final after %d events, but changes later", about, until)
 			}
 		}
 	}
@@ -120,11 +120,16 @@ func TestTheStoryOfAViolationMarksTheMissingRule(t *testing.T) {
 		teller := told(open(t, text), story.Subject{Violation: 1}, 1<<20)
 		lines := teller.Lines()
 		marks, last := ofKind(lines, story.Departed), lines[len(lines)-1]
-		if len(marks) == 0 || !strings.Contains(marks[0].Detail, rule) || last.Kind != story.Violated || teller.At() >= last.Event {
-			t.Errorf("%s: %+v", rule, lines)
+		if len(marks) == 0 {
+			t.Fatalf("without %s: got no marked lines, want some", rule)
+		}
+		expect.Contains(t, fmt.Sprintf("without %s: the first mark", rule), marks[0].Detail, rule)
+		expect.Equal(t, fmt.Sprintf("without %s: kind of the last line", rule), last.Kind, story.Violated)
+		if teller.At() >= last.Event {
+			t.Errorf("without %s: the teller's position: got %v, want less than %v", rule, teller.At(), last.Event)
 		}
 		if early := told(open(t, text), story.Subject{Violation: 1}, last.Event-1); len(early.Lines()) > 0 || early.At() < last.Event-1 {
-			t.Errorf("%s, before the violation: %+v", rule, early.Lines())
+			t.Errorf("without %s, before the violation: got the lines %+v at event %d, want none at event %d", rule, early.Lines(), early.At(), last.Event-1)
 		}
 	}
 }

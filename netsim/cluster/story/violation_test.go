@@ -1,9 +1,11 @@
 package story
 
 import (
+	"fmt"
 	"testing"
 	"time"
 
+	"raftarium/internal/testutil/expect"
 	"raftarium/netsim"
 )
 
@@ -21,8 +23,8 @@ func TestARepeatedCauseHasTheTimesOfItsFirstAndLastEvent(t *testing.T) {
 			"The last of these is at 2.000 s. With pre-vote on, this event would have had a different result.",
 		},
 	} {
-		if got := c.cause.line(); got.At != second || got.Detail != c.want {
-			t.Errorf("got the time %v and the detail %q, want %v and %q", got.At, got.Detail, second, c.want)
-		}
+		got := c.cause.line()
+		expect.Equal(t, fmt.Sprintf("%+v: time", c.cause), got.At, second)
+		expect.Equal(t, fmt.Sprintf("%+v: detail", c.cause), got.Detail, c.want)
 	}
 }

@@ -3,10 +3,10 @@ package travel
 import (
 	"fmt"
 	"math/rand/v2"
-	"strings"
 	"testing"
 	"time"
 
+	"raftarium/internal/testutil/expect"
 	"raftarium/internal/testutil/slow"
 	"raftarium/netsim/cluster"
 	"raftarium/raft"
@@ -62,9 +62,7 @@ func TestABadCloneFallsBackToTheJournal(t *testing.T) {
 			act(t, r, "crash s1")
 			equal(t, "new future", goTo(r, 16*second), straight(t, r.Scenario(), 16*second))
 			equal(t, "past", goTo(r, 4*second), straight(t, r.Scenario(), 4*second))
-			if got := r.Trouble(); !strings.Contains(got, c.want) || !strings.Contains(got, "journal") {
-				t.Errorf("trouble: %q", got)
-			}
+			expect.Contains(t, "Trouble()", r.Trouble(), c.want, "journal")
 		})
 	}
 }
@@ -81,9 +79,7 @@ func TestANondeterministicMachineIsReported(t *testing.T) {
 		a.Step()
 		b.Step()
 	}
-	if want := fmt.Sprintf("not deterministic: the replay diverged at event %d.", a.Now().Events); !strings.Contains(r.Trouble(), want) {
-		t.Errorf("got %q, want %q", r.Trouble(), want)
-	}
+	expect.Contains(t, "Trouble()", r.Trouble(), fmt.Sprintf("not deterministic: the replay diverged at event %d.", a.Now().Events))
 }
 
 func TestANondeterministicRunStaysUsable(t *testing.T) {

@@ -14,7 +14,7 @@ import (
 	"raftarium/netsim"
 )
 
-func TestANameHasTheActionThatANewFutureHasDropped(t *testing.T) {
+func TestFutureNameMentionsTheDroppedAction(t *testing.T) {
 	r := open(t, "workload none")
 	for i, line := range []string{"fire 3 x", "partition s1 s2 | s3 s4 s5", "heal"} {
 		act(t, play(r, netsim.Time(i+1)*second), line)
@@ -98,7 +98,7 @@ func checkName(t *testing.T, r *Run, f *Future) int {
 	return total
 }
 
-func TestANameHasOrCountsEachActionThatOnlyOneFutureHas(t *testing.T) {
+func TestFutureNameListsOrCountsEachDifferingAction(t *testing.T) {
 	lines := slices.Sorted(maps.Keys(clauses))
 	most := 0
 	for seed := range uint64(slow.Count(5, 50)) {

@@ -8,7 +8,7 @@ import (
 	"raftarium/netsim"
 )
 
-func TestADragIsWithinASecondAtOnceAndExactAtRest(t *testing.T) {
+func TestDragIsApproximateInItsFirstFrameAndExactAtRest(t *testing.T) {
 	const events = 1200
 	r, exact := play(open(t, benchRun), 12*second), play(open(t, benchRun), 12*second)
 	random := rand.New(rand.NewPCG(1, 2))
@@ -17,8 +17,12 @@ func TestADragIsWithinASecondAtOnceAndExactAtRest(t *testing.T) {
 		r.checkpoints.nearby = nil
 		r.DragTo(to, events)
 		done := r.Work(events)
-		if at := r.Now().At; max(at-to, to-at) > second || done && at != to {
-			t.Fatalf("the first frame of a drag to %v shows %v; done: %v", to, at, done)
+		at := r.Now().At
+		if max(at-to, to-at) > second {
+			t.Fatalf("a drag to %v: the first frame shows %v, want it within a second", to, at)
+		}
+		if done && at != to {
+			t.Fatalf("a drag to %v: it finished at %v, want the exact time", to, at)
 		}
 		for i%2 == 0 && !r.Work(events) {
 		}
@@ -34,6 +38,6 @@ func TestAStepBackComputesFewEvents(t *testing.T) {
 	r.head.finishSeek()
 	for event := r.Now().Events - 1; event >= nearEvery; event -= 100 {
 		r.SeekEvent(event)
-		equal(t, "arrived", r.Work(stepEvery), true)
+		equal(t, "a step back finishes within stepEvery events", r.Work(stepEvery), true)
 	}
 }

@@ -26,32 +26,35 @@ func TestAnActionInThePastStartsAFuture(t *testing.T) {
 	act(t, r, "crash s3")
 	old, digest := r.Current(), goTo(r, 4*second)
 	goTo(r, second)
-	equal(t, "saved in the past", lines(r), "crash s3, heal")
-	equal(t, "format 1", strings.HasPrefix(written(t, r.Scenario()), "servers"), true)
+	equal(t, "steps saved with the playhead in the past", lines(r), "crash s3, heal")
+	equal(t, "the saved file needs no format line", strings.HasPrefix(written(t, r.Scenario()), "servers"), true)
 	fork := r.Now()
 	act(t, r, "pause s1 s2")
 	next := r.Current()
-	equal(t, "steps", lines(r), "pause s1 s2, heal")
-	equal(t, "parting", r.Parting(old, next), fork)
-	equal(t, "name", r.Name(old), "what if S1 and S2 had not paused at 1s, and S3 had crashed at 2s")
+	equal(t, "the new future's steps", lines(r), "pause s1 s2, heal")
+	equal(t, "fork point", r.Parting(old, next), fork)
+	equal(t, "the old future's name", r.Name(old), "what if S1 and S2 had not paused at 1s, and S3 had crashed at 2s")
 	goTo(r, 5*second)
 	c, err := r.Compare(old, next)
 	must(t, err)
 	equal(t, "first difference", c.First.What, fmt.Sprint("event ", fork.Events+1))
 	if !slices.ContainsFunc(c.Differences, func(d Difference) bool { return d.What == "state of S3" && d.A == "crashed" }) {
-		t.Errorf("differences: %v", c.Differences)
+		t.Errorf("differences: %v, want S3 crashed in the old future", c.Differences)
 	}
 	r.Switch(old)
 	r.head.finishSeek()
 	equal(t, "end of the old future", r.Session().Digest(), digest)
-	equal(t, "name", r.Name(next), "what if S1 and S2 had paused at 1s, and S3 had not crashed at 2s")
+	equal(t, "the new future's name", r.Name(next), "what if S1 and S2 had paused at 1s, and S3 had not crashed at 2s")
 	must(t, r.Rename(next, " slow "))
-	equal(t, "name", r.Name(next), "slow")
-	if r.Rename(old, "slow") == nil || r.Rename(old, "a\nb") == nil {
-		t.Error("a bad name is accepted")
+	equal(t, "name after Rename", r.Name(next), "slow")
+	if r.Rename(old, "slow") == nil {
+		t.Error("Rename accepts another future's name, want an error")
+	}
+	if r.Rename(old, "a\nb") == nil {
+		t.Error("Rename accepts a name with a newline, want an error")
 	}
 	must(t, r.Delete(old))
-	equal(t, "current", r.Current(), next)
+	equal(t, "current future after deleting the old one", r.Current(), next)
 	equal(t, "second deletion", r.Delete(old), errUnknownFuture)
 }
 
@@ -64,13 +67,13 @@ func TestRandomDrawsAreTheSameInANewFuture(t *testing.T) {
 	equal(t, "statistics", play(r, 5*second).Session().Stats(), want)
 }
 
-func TestUndo(t *testing.T) {
+func TestUndoMovesActionsToAnotherFuture(t *testing.T) {
 	r := play(open(t, "faults partition"), second)
 	before := r.Now()
 	act(t, r, "crash s3")
 	act(t, r, "crash s4")
 	play(r, 5*second)
-	equal(t, "three calls", fmt.Sprint(r.Undo(), r.Undo(), r.Undo()), "true true false")
+	equal(t, "results of three Undos after two actions", fmt.Sprint(r.Undo(), r.Undo(), r.Undo()), "true true false")
 	equal(t, "playhead", r.Now(), before)
 	equal(t, "futures", len(r.tree.futures), 2)
 	equal(t, "name", r.Name(r.tree.futures[0]), "what if S3 had crashed at 1s, and S4 had crashed at 1s")
@@ -99,12 +102,12 @@ func TestNotableEventsAreTheSameInBothDirections(t *testing.T) {
 		r.head.finishSeek()
 	}
 	if len(events) < 7 { // the start, two elections, three commits, the crash
-		t.Fatalf("notable events: %v", events)
+		t.Fatalf("notable events: %v, want at least 7", events)
 	}
 	for _, want := range slices.Backward(events) {
 		r.SeekNotable(false)
 		r.head.finishSeek()
-		equal(t, "event", r.Now().Events, want)
+		equal(t, "notable event on the way back", r.Now().Events, want)
 	}
 }
 
@@ -112,7 +115,7 @@ func TestASeekShowsProgressAndCanBeCancelled(t *testing.T) {
 	r := open(t, "for 0")
 	r.SeekEvent(1001)
 	r.Work(250)
-	equal(t, "progress", fmt.Sprint(r.Seeking()), "250 true")
+	equal(t, "Seeking() after 250 events", fmt.Sprint(r.Seeking()), "250 true")
 	r.Cancel()
 	r.head.finishSeek()
 	r.Extend(2 * second)
@@ -163,7 +166,7 @@ func TestASavedRunHasTheSameEvents(t *testing.T) {
 		goTo(r, second)
 		sc := parse(t, written(t, r.Saved()))
 		equal(t, "length covers the run", netsim.Time(sc.Config.For) >= 9*second, true)
-		equal(t, text, straight(t, sc, 9*second), want)
+		equal(t, fmt.Sprintf("digest of the saved run %q", text), straight(t, sc, 9*second), want)
 	}
 }
 
@@ -181,13 +184,13 @@ func TestPlayStopsAtAViolationEachTime(t *testing.T) {
 	text, err := os.ReadFile("../../../docs/scenarios/figure8-futures.txt")
 	must(t, err)
 	r := open(t, string(text))
-	equal(t, "name", r.Name(r.tree.futures[1]), "what if S3 had not crashed at 1.77s, and S3 had not restarted at 2.02s")
-	equal(t, "name", r.Name(r.tree.futures[2]), "what if S1 had crashed at 1.761s, S3 had not crashed at 1.77s, S3 had not restarted at 2.02s, "+
+	equal(t, "the second future's name", r.Name(r.tree.futures[1]), "what if S3 had not crashed at 1.77s, and S3 had not restarted at 2.02s")
+	equal(t, "the third future's name", r.Name(r.tree.futures[2]), "what if S1 had crashed at 1.761s, S3 had not crashed at 1.77s, S3 had not restarted at 2.02s, "+
 		"the network had healed at 2.2s, and 2 more actions had differed")
 	r.Switch(r.tree.futures[3])
 	for range 2 {
 		goTo(r, 0)
-		equal(t, "reached", r.Advance(3*second, unlimited), false)
+		equal(t, "Advance went past the violation", r.Advance(3*second, unlimited), false)
 		equal(t, "playhead", r.Now().Events, r.Session().Judge().Violations()[0].Event)
 	}
 }
@@ -198,17 +201,17 @@ func TestSavedFilesKeepOpening(t *testing.T) {
 		text, err := os.ReadFile("testdata/" + name)
 		must(t, err)
 		r := open(t, string(text))
-		equal(t, "saved again", written(t, r.Scenario()), string(text))
+		equal(t, name+" saved again", written(t, r.Scenario()), string(text))
 		r.Survey(unlimited)
 		// Event numbers and digests change with the machines. Times do not.
 		sc := parse(t, string(text))
 		for i, f := range r.Futures() {
 			saved := sc.Futures[i]
-			equal(t, "end", f.End().At, saved.Until)
+			equal(t, fmt.Sprintf("%s: end of future %d", name, i+1), f.End().At, saved.Until)
 			r.Switch(f)
-			equal(t, "digest", goTo(r, saved.Until), straight(t, &script.Scenario{Config: sc.Config, Steps: saved.Steps}, saved.Until))
+			equal(t, fmt.Sprintf("%s: digest of future %d", name, i+1), goTo(r, saved.Until), straight(t, &script.Scenario{Config: sc.Config, Steps: saved.Steps}, saved.Until))
 			for _, st := range saved.Steps {
-				equal(t, st.String(), st.In(r.Session().Scenario().Steps), st.At <= saved.Until)
+				equal(t, fmt.Sprintf("%s: %q was performed", name, st), st.In(r.Session().Scenario().Steps), st.At <= saved.Until)
 			}
 		}
 	}
@@ -224,7 +227,7 @@ func TestCheckpointsKeepTheirBudget(t *testing.T) {
 	r.SeekEvent(r.Now().Events - 1)
 	equal(t, "the second is shorter", r.Work(nearEvery), true)
 	if held := release(r); held > r.checkpoints.budget*5/4 {
-		t.Errorf("checkpoints hold %d bytes of %d", held, r.checkpoints.budget)
+		t.Errorf("checkpoints hold %d bytes, want at most a quarter more than the budget of %d", held, r.checkpoints.budget)
 	}
 }
 

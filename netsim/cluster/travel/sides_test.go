@@ -1,6 +1,9 @@
 package travel
 
-import "testing"
+import (
+	"fmt"
+	"testing"
+)
 
 func TestAnUndonePartitionIsNamedByItsChange(t *testing.T) {
 	const first = "partition s1 s2 c1 | s3 s4 s5 c2"
@@ -21,6 +24,6 @@ func TestAnUndonePartitionIsNamedByItsChange(t *testing.T) {
 		}
 		old := r.Current()
 		r.Undo()
-		equal(t, "name", r.Name(old), "what if "+c.want)
+		equal(t, fmt.Sprintf("name after undoing the last of %q", c.lines), r.Name(old), "what if "+c.want)
 	}
 }

@@ -11,35 +11,29 @@ import (
 	"raftarium/raft"
 )
 
-func TestExamplesOfThePackageComment(t *testing.T) {
-	expect := func(name string, got, want time.Duration) {
-		t.Helper()
-		if got != want {
-			t.Errorf("%s: got %v, want %v", name, got, want)
-		}
-	}
+func TestBoundsMatchThePackageComment(t *testing.T) {
 	r := newRig(5)
-	expect("commit bound", r.duties.Commit, 2*time.Second)
-	expect("client bound", r.access.Bound, 5500*ms)
-	expect("client bound during commits", r.access.SteadyBound, 4500*ms)
-	expect("election time", r.monitor.majority.timing.electionTime(5, 5), 1200*ms)
-	expect("election time of a bare majority", r.monitor.majority.timing.electionTime(13, 25), 5400*ms)
-	expect("usual bound", r.access.UsualBound, 4500*ms)
+	expect.Equal(t, "commit bound", r.duties.Commit, 2*time.Second)
+	expect.Equal(t, "client bound", r.access.Bound, 5500*ms)
+	expect.Equal(t, "client bound during commits", r.access.SteadyBound, 4500*ms)
+	expect.Equal(t, "election time", r.monitor.majority.timing.electionTime(5, 5), 1200*ms)
+	expect.Equal(t, "election time of a bare majority", r.monitor.majority.timing.electionTime(13, 25), 5400*ms)
+	expect.Equal(t, "usual bound", r.access.UsualBound, 4500*ms)
 
 	r.setDisks(time.Hour, 3)
 	r.update(Degradation)
-	expect("client bound beside a hanging disk", r.access.Bound, 9400*ms)
-	expect("usual bound beside a hanging disk", r.access.UsualBound, 4500*ms)
+	expect.Equal(t, "client bound beside a hanging disk", r.access.Bound, 9400*ms)
+	expect.Equal(t, "usual bound beside a hanging disk", r.access.UsualBound, 4500*ms)
 
 	r.setDisks(time.Second, 3)
 	r.elect(1)
-	expect("client bound under a leader", r.access.Bound, 4500*ms)
-	expect("bound of the slow follower", r.duties.KeepUp[2], 5200*ms)
-	expect("bound of another follower", r.duties.KeepUp[1], 2*time.Second)
+	expect.Equal(t, "client bound under a leader", r.access.Bound, 4500*ms)
+	expect.Equal(t, "bound of the slow follower", r.duties.KeepUp[2], 5200*ms)
+	expect.Equal(t, "bound of another follower", r.duties.KeepUp[1], 2*time.Second)
 
 	r.setDisks(700*ms, 1, 2, 3, 4, 5)
 	r.update(Degradation)
-	expect("commit bound with slow disks", r.duties.Commit, 3700*ms)
+	expect.Equal(t, "commit bound with slow disks", r.duties.Commit, 3700*ms)
 }
 
 func TestWhenProgressIsRequired(t *testing.T) {
@@ -63,7 +57,7 @@ func TestWhenProgressIsRequired(t *testing.T) {
 		test.fault(r)
 		r.update(Disruption)
 		if r.duties.Judged != test.want {
-			t.Errorf("%s: progress is required: %t", name, r.duties.Judged)
+			t.Errorf("%s: progress is required: %t, want %t", name, r.duties.Judged, test.want)
 		}
 	}
 }
@@ -74,9 +68,8 @@ func TestFaultsRestartTheBoundsAndElectionsDoNot(t *testing.T) {
 	faultAt := r.sim.Now()
 	r.wait(time.Second)
 	r.elect(2)
-	if r.duties.From != faultAt || r.access.From != faultAt {
-		t.Errorf("the bounds start at %v and %v, want %v", r.duties.From, r.access.From, faultAt)
-	}
+	expect.Equal(t, "start of the cluster's bound", r.duties.From, faultAt)
+	expect.Equal(t, "start of the client's bound", r.access.From, faultAt)
 }
 
 func TestStaleHeartbeatsPostponeTheElection(t *testing.T) {
@@ -99,16 +92,13 @@ func TestDiskIsSlowUntilItsSlowWriteEnds(t *testing.T) {
 	r.sim.ResetDisks()
 	r.update(Degradation)
 	if r.duties.KeepUp[2] <= Bound {
-		t.Errorf("during the write, the bound is %v", r.duties.KeepUp[2])
+		t.Errorf("S3's bound during the write: got %v, want more than %v", r.duties.KeepUp[2], Bound)
 	}
 	r.wait(time.Second)
-	if r.monitor.Written(2) || !r.monitor.Written(3) {
-		t.Error("only the write of S3 needs an update")
-	}
+	expect.Equal(t, "S2's write needs an update", r.monitor.Written(2), false)
+	expect.Equal(t, "S3's write needs an update", r.monitor.Written(3), true)
 	r.update(noFault)
-	if r.duties.KeepUp[2] != Bound {
-		t.Errorf("after the write, the bound is %v", r.duties.KeepUp[2])
-	}
+	expect.Equal(t, "S3's bound after the write", r.duties.KeepUp[2], Bound)
 }
 
 func TestIrreplaceableLeaderMustStay(t *testing.T) {
@@ -122,7 +112,7 @@ func TestIrreplaceableLeaderMustStay(t *testing.T) {
 		r.Leader = raft.None
 		r.update(fault)
 		if r.duties.Judged != (fault == noFault) {
-			t.Errorf("after a step-down with fault %d, progress is required: %t", fault, r.duties.Judged)
+			t.Errorf("after a step-down with fault %d, progress is required: %t, want %t", fault, r.duties.Judged, fault == noFault)
 		}
 	}
 }
@@ -141,7 +131,7 @@ func TestClientWithoutABoundHasAnObstacle(t *testing.T) {
 		fault(r)
 		r.update(Disruption)
 		if r.access.Bound != 0 || !strings.Contains(r.access.Obstacle, want) {
-			t.Errorf("got %+v, want the obstacle %q", r.access, want)
+			t.Errorf("got the access %+v, want no bound and the obstacle %q", r.access, want)
 		}
 	}
 }
@@ -181,7 +171,7 @@ func TestRepeatedChunksAreNoCongestion(t *testing.T) {
 			r.sim.SendSized(1, 2, chunk, i, len(chunk.AppendTo(nil)), 0)
 		}
 		if got := r.monitor.Congested(r.sim, r.Config.Timing, 1, 2); got == repeated {
-			t.Errorf("repeated chunks: %t, congested: %t", repeated, got)
+			t.Errorf("repeated chunks: %t, congested: %t, want %t", repeated, got, !repeated)
 		}
 	}
 }
@@ -194,34 +184,30 @@ func TestLinkIsSlowUntilItsSlowMessageArrives(t *testing.T) {
 	r.sim.SendSized(1, 3, &raft.AppendEntries{}, 0, 0, 0)
 	r.setLatency(1, 3, ms)
 	r.update(Disruption)
-	if r.duties.KeepUp[1] != Bound || r.duties.KeepUp[2] < 5*time.Second {
-		t.Errorf("the bounds of S2 and S3 are %v", r.duties.KeepUp[1:3])
+	expect.Equal(t, "S2's bound", r.duties.KeepUp[1], Bound)
+	if r.duties.KeepUp[2] < 5*time.Second {
+		t.Errorf("S3's bound behind the slow message: got %v, want at least %v", r.duties.KeepUp[2], 5*time.Second)
 	}
 	needsUpdate := func() bool { return r.monitor.Congested(r.sim, r.Config.Timing, 1, 2) }
 	r.wait(4 * time.Second)
-	if needsUpdate() {
-		t.Error("the link is free too early")
-	}
+	expect.Equal(t, "an update is needed before the slow message arrives", needsUpdate(), false)
 	r.wait(time.Second)
-	if !needsUpdate() {
-		t.Error("the link stays blocked")
-	}
+	expect.Equal(t, "an update is needed once it has arrived", needsUpdate(), true)
 	r.update(Congestion)
-	if r.duties.KeepUp[2] != Bound || needsUpdate() {
-		t.Errorf("after the message, the bound of S3 is %v", r.duties.KeepUp[2])
-	}
+	expect.Equal(t, "S3's bound after the update", r.duties.KeepUp[2], Bound)
+	expect.Equal(t, "another update is needed", needsUpdate(), false)
 }
 
 func TestEndingSuggestsTimeoutsThatFit(t *testing.T) {
 	r := newRig(5)
 	r.changeNetwork(func(n *netsim.Network) { n.Latency.Max = 200 * ms })
 	r.update(Disruption)
-	if e := r.monitor.Ending(&r.Cluster, 0); !e.Healed || !strings.HasSuffix(e.Slow, "election 810ms..1.62s") {
-		t.Errorf("got %+v", e)
+	e := r.monitor.Ending(&r.Cluster, 0)
+	expect.Equal(t, "Healed", e.Healed, true)
+	if !strings.HasSuffix(e.Slow, "election 810ms..1.62s") {
+		t.Errorf("got the advice %q, want it to end in \"election 810ms..1.62s\"", e.Slow)
 	}
 	r.Config.Timing.ElectionMin = 810 * ms
 	r.Config.Timing.ElectionMax = 1620 * ms
-	if e := r.monitor.Ending(&r.Cluster, 0); e.Slow != "" {
-		t.Errorf("with the suggested timeouts: %s", e.Slow)
-	}
+	expect.Equal(t, "advice with the suggested timeouts", r.monitor.Ending(&r.Cluster, 0).Slow, "")
 }

@@ -5,31 +5,27 @@ import (
 	"slices"
 	"testing"
 
+	"raftarium/internal/testutil/expect"
 	"raftarium/netsim"
 	"raftarium/raft"
 )
 
-func TestSet(t *testing.T) {
+func TestSetHoldsOnlyValidServers(t *testing.T) {
 	s := SetOf(25, 2, 4, raft.None, 1000)
-	if got := slices.Collect(s.all()); !slices.Equal(got, []raft.ID{2, 4, 25}) {
-		t.Errorf("the servers are %v", got)
-	}
-	if got := s.without(4).With(1).String(); got != "S1, S2 and S25" {
-		t.Errorf("the text is %q", got)
-	}
-	if !s.subsetOf(firstServers(25)) || s.subsetOf(firstServers(24)) {
-		t.Error("the set needs exactly the first 25 servers")
-	}
-	if !s.hasNode(25) || s.hasNode(0) || s.hasNode(32+2) {
-		t.Error("only the nodes of its servers belong to the set")
-	}
+	expect.DeepEqual(t, "servers", slices.Collect(s.all()), []raft.ID{2, 4, 25})
+	expect.Equal(t, "the set without S4 and with S1", s.without(4).With(1).String(), "S1, S2 and S25")
+	expect.Equal(t, "it's a subset of the first 25 servers", s.subsetOf(firstServers(25)), true)
+	expect.Equal(t, "it's a subset of the first 24 servers", s.subsetOf(firstServers(24)), false)
+	expect.Equal(t, "hasNode(25)", s.hasNode(25), true)
+	expect.Equal(t, "hasNode(0)", s.hasNode(0), false)
+	expect.Equal(t, "hasNode(34)", s.hasNode(32+2), false)
 }
 
 func isClique(links *Topology, servers Set) bool {
 	return servers.where(func(id raft.ID) bool { return servers.subsetOf(links.Of(id)) }) == servers
 }
 
-func TestConnectedMajorityAgreesWithATrialOfAllSets(t *testing.T) {
+func TestConnectedMajorityAgreesWithBruteForce(t *testing.T) {
 	for seed := range uint64(300) {
 		random := rand.New(rand.NewPCG(seed, 0))
 		n := 1 + random.IntN(7)
@@ -43,8 +39,11 @@ func TestConnectedMajorityAgreesWithATrialOfAllSets(t *testing.T) {
 			exists = exists || r.isMajority(servers) && isClique(&links, servers)
 		}
 		got := r.connectedMajority(&links, r.Up)
-		if r.isMajority(got) != exists || !isClique(&links, got) {
-			t.Errorf("seed %d: got %v, but a majority exists: %t", seed, got, exists)
+		if r.isMajority(got) != exists {
+			t.Errorf("seed %d: isMajority(%v) = %t, want %t", seed, got, !exists, exists)
+		}
+		if !isClique(&links, got) {
+			t.Errorf("seed %d: got %v, want servers that all reach each other", seed, got)
 		}
 	}
 }
@@ -66,7 +65,7 @@ func TestIsolatedMajority(t *testing.T) {
 		r := newRig(3)
 		test.fault(r)
 		if got := observe(&r.Cluster, &r.monitor.disks.times).isolatedMajority; got != test.want {
-			t.Errorf("%s: got %q, want %q", name, got, test.want)
+			t.Errorf("%s: the isolated majority is %q, want %q", name, got, test.want)
 		}
 	}
 }

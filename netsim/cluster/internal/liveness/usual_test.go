@@ -5,6 +5,7 @@ import (
 	"testing"
 	"time"
 
+	"raftarium/internal/testutil/expect"
 	"raftarium/netsim"
 	"raftarium/raft"
 )
@@ -69,25 +70,19 @@ func TestUsualBoundFollowsTheQuickestMajority(t *testing.T) {
 		test.fault(r)
 		r.update(Disruption)
 		if r.access.UsualBound != test.want {
-			t.Errorf("%s: got %v, want %v", name, r.access.UsualBound, test.want)
+			t.Errorf("%s: the usual bound is %v, want %v", name, r.access.UsualBound, test.want)
 		}
 	}
 }
 
-func TestOnlyAHangingLeaderEarnsATakeover(t *testing.T) {
+func TestOnlyAHangingLeaderAddsTakeoverTime(t *testing.T) {
 	r := newRig(3)
 	r.setDisks(time.Hour, 1)
 	r.elect(1)
-	if r.access.Takeover != 0 {
-		t.Errorf("the leader can commit with S2 and S3, but gets %v", r.access.Takeover)
-	}
+	expect.Equal(t, "takeover time while the leader can commit without its disk", r.access.Takeover, 0)
 	r.cut(1, 3)
 	r.update(Degradation)
-	if r.access.Takeover != 3900*ms {
-		t.Errorf("the leader needs its own disk, and gets %v", r.access.Takeover)
-	}
+	expect.Equal(t, "takeover time when the leader needs its own disk", r.access.Takeover, 3900*ms)
 	r.elect(2)
-	if r.access.Takeover != 0 {
-		t.Errorf("its successor gets %v", r.access.Takeover)
-	}
+	expect.Equal(t, "takeover time under the next leader", r.access.Takeover, 0)
 }

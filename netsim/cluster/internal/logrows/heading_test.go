@@ -7,6 +7,7 @@ import (
 	"strings"
 	"testing"
 
+	"raftarium/internal/testutil/expect"
 	"raftarium/internal/testutil/slow"
 )
 
@@ -85,9 +86,11 @@ func TestTheFirstRowGetsItsLikelierReadingAndANoteIfUnclear(t *testing.T) {
 		{"| Ann | 1 | 2 |\n|---|---|---|\n| Bob | 1 | |\n| Cy | 1 | |", 3, true},
 	} {
 		p, err := Read(c.text)
-		if err != nil || len(p.Logs) != c.servers || hasFirstRowNote(p) != c.note {
-			t.Errorf("%q gives %v, %q, %v; want %d servers, and the note: %v", c.text, p.Logs, p.Remarks, err, c.servers, c.note)
+		if err != nil {
+			t.Fatalf("%q: unexpected error: %v", c.text, err)
 		}
+		expect.Equal(t, fmt.Sprintf("%q: servers", c.text), len(p.Logs), c.servers)
+		expect.Equal(t, fmt.Sprintf("%q: there is a note about the first row", c.text), hasFirstRowNote(p), c.note)
 	}
 }
 
@@ -102,12 +105,12 @@ func TestLabelsOfSeveralWordsKeepTheirMeaning(t *testing.T) {
 	} {
 		p, err := Read(text)
 		if got := fmt.Sprint(p.Logs, p.Leaders, p.Down); err != nil || got != want {
-			t.Errorf("%q gives %s, %v; want %s", text, got, err, want)
+			t.Errorf("%q gives the logs, leaders and crashed servers %s and the error %v, want %s", text, got, err, want)
 		}
 	}
 }
 
-func TestARowThatMayBeNoServerIsRefusedOrGetsANote(t *testing.T) {
+func TestDoubtfulRowIsRefusedOrGetsANote(t *testing.T) {
 	const rows = "S1: 1 1\nS2: 1\nS3: 1\n"
 	for text, want := range map[string]string{
 		rows + "Index: 1 2":              "doesn't look like a server's log",
@@ -223,8 +226,14 @@ func TestTheAdviceOfANoteGivesTheOtherReading(t *testing.T) {
 			continue // the other reading is no valid table
 		}
 		followed++
-		if err != nil || len(other.Logs) == len(guessed.Logs) || hasFirstRowNote(other) {
-			t.Fatalf("after %q, got %v, %q, %v for\n%v", guessed.Remarks[0], other.Logs, other.Remarks, err, table)
+		if err != nil {
+			t.Fatalf("following %q in\n%v: unexpected error: %v", guessed.Remarks[0], table, err)
+		}
+		if len(other.Logs) == len(guessed.Logs) {
+			t.Fatalf("following %q in\n%v: still got %d logs, want the other reading", guessed.Remarks[0], table, len(other.Logs))
+		}
+		if hasFirstRowNote(other) {
+			t.Fatalf("following %q in\n%v: got the remarks %q, want none about the first row", guessed.Remarks[0], table, other.Remarks)
 		}
 	}
 	if followed == 0 {
@@ -237,9 +246,11 @@ func TestAnUnknownCornerAboveServersInACSVFileIsAHeading(t *testing.T) {
 		for _, separator := range []string{",", ", ", ";"} {
 			text := strings.ReplaceAll("Rang,1,2,3\n"+servers, ",", separator)
 			got, err := Read(text)
-			if err != nil || len(got.Logs) != 2 || !strings.Contains(fmt.Sprint(got.Remarks), "read as a heading") {
-				t.Errorf("%q: got %v, %q, %v; want two logs and a warning", text, got.Logs, got.Remarks, err)
+			if err != nil {
+				t.Fatalf("%q: unexpected error: %v", text, err)
 			}
+			expect.Equal(t, fmt.Sprintf("%q: servers", text), len(got.Logs), 2)
+			expect.Contains(t, fmt.Sprintf("%q: remarks", text), fmt.Sprint(got.Remarks), "read as a heading")
 		}
 	}
 }

@@ -80,8 +80,11 @@ func TestLatexLayoutIsSkippedAndOtherCommandsAreNamed(t *testing.T) {
 		command := []string{`\dots`, `\sout`, `\input`}[random.IntN(3)]
 		broken := before + command + "{2} \\\\ \\other\n\\end{tabular" + after
 		want := fmt.Sprintf("line %d: the LaTeX command %s isn't supported", 1+strings.Count(before, "\n"), command)
-		if _, err := Read(broken); err == nil || !strings.HasPrefix(err.Error(), want) || !Resembles(broken) {
-			t.Fatalf("got %v, want %q for\n%s", err, want, broken)
+		if _, err := Read(broken); err == nil || !strings.HasPrefix(err.Error(), want) {
+			t.Fatalf("got the error %v, want %q for\n%s", err, want, broken)
+		}
+		if !Resembles(broken) {
+			t.Fatalf("Resembles(%q) = false, want true", broken)
 		}
 	}
 }

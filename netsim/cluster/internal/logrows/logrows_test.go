@@ -5,6 +5,8 @@ import (
 	"fmt"
 	"strings"
 	"testing"
+
+	"raftarium/internal/testutil/expect"
 )
 
 func TestReadGivesTheLogsAndStatesItsAssumptions(t *testing.T) {
@@ -41,8 +43,13 @@ func TestReadGivesTheLogsAndStatesItsAssumptions(t *testing.T) {
 	} {
 		p, err := Read(c.text)
 		remarks := strings.Join(p.Remarks, " ")
-		if err != nil || fmt.Sprint(p.Logs) != c.logs || !strings.Contains(remarks, c.remark) || c.remark == "" && remarks != "" {
-			t.Errorf("%q gives %v, %q, %v; want %s, %q", c.text, p.Logs, remarks, err, c.logs, c.remark)
+		if err != nil {
+			t.Fatalf("%q: unexpected error: %v", c.text, err)
+		}
+		expect.Equal(t, fmt.Sprintf("%q: logs", c.text), fmt.Sprint(p.Logs), c.logs)
+		expect.Contains(t, fmt.Sprintf("%q: remarks", c.text), remarks, c.remark)
+		if c.remark == "" && remarks != "" {
+			t.Errorf("%q: got the remarks %q, want none", c.text, remarks)
 		}
 	}
 }
@@ -61,7 +68,7 @@ func TestLabelsNameLeadersAndCrashedServers(t *testing.T) {
 	} {
 		p, err := Read(text)
 		if got := fmt.Sprint(p.Leaders, p.Down, p.Terms); err != nil || got != want {
-			t.Errorf("%q gives %s, %v; want %s", text, got, err, want)
+			t.Errorf("%q gives the leaders, crashed servers and terms %s and the error %v, want %s", text, got, err, want)
 		}
 	}
 }

@@ -1,25 +1,22 @@
 package logrows
 
 import (
-	"slices"
 	"testing"
+
+	"raftarium/internal/testutil/expect"
 )
 
-func TestFormsOfALine(t *testing.T) {
+func TestNewRowSplitsALineIntoItsParts(t *testing.T) {
 	r := newRow(" S2 (down): 1, 2 # note")
 	got := []string{r.raw, r.trimmed, r.text, r.name, r.cells}
 	want := []string{" S2 (down): 1, 2 ", "S2 (down): 1, 2", " s2       : 1, 2 ", "s2", " 1, 2"}
-	if !slices.Equal(got, want) {
-		t.Errorf("got %q, want %q", got, want)
-	}
+	expect.DeepEqual(t, "raw, trimmed, text, name and cells", got, want)
 }
 
 func TestAnnotationsCountFromTheEndOfTheLog(t *testing.T) {
 	got := newRow("S1: 1(x=2) 1 2 (slow)").annotations
 	want := []annotation{{text: "x=2", entriesAfter: 2, inline: true}, {text: "slow"}}
-	if !slices.Equal(got, want) {
-		t.Errorf("got %v, want %v", got, want)
-	}
+	expect.DeepEqual(t, "annotations", got, want)
 }
 
 func TestRowWithManyShortTermsIsRefused(t *testing.T) {

@@ -8,6 +8,7 @@ import (
 	"testing"
 	"time"
 
+	"raftarium/internal/testutil/expect"
 	"raftarium/internal/testutil/slow"
 	"raftarium/kv"
 	"raftarium/netsim"
@@ -142,7 +143,7 @@ at 4s cas c1 x old new
 		for _, n := range narrate(t, fmt.Sprintf("seed %d\n%s%s", seed, headers[seed%len(headers)], common)) {
 			seen[n.Says] = true
 			if field := contradiction(&n, patterns); field != "" {
-				t.Fatalf("seed %d: the field %s does not fit: %+v", seed, field, n)
+				t.Fatalf("seed %d: the field %s contradicts the note's text: %+v", seed, field, n)
 			}
 		}
 	}
@@ -166,9 +167,7 @@ func TestRetryOfASwapStatesItsResult(t *testing.T) {
 				retry = n.Text
 			}
 		}
-		if !strings.Contains(retry, want) {
-			t.Errorf("%s: got %q, want %q", action, retry, want)
-		}
+		expect.Contains(t, action+": note about the retry", retry, want)
 	}
 }
 
@@ -195,7 +194,7 @@ func TestATimeoutStatesTheWholeSilence(t *testing.T) {
 		text := electionOf(narrate(t, start+steps), 2, time.Second)
 		m := silence.FindStringSubmatch(text)
 		if m == nil {
-			t.Fatalf("%s: got %q", steps, text)
+			t.Fatalf("%s: got %q, want a match of %q", steps, text, silence)
 		}
 		if ms, _ := strconv.Atoi(m[1]); ms < least || ms > least+110 {
 			t.Errorf("%s: got %q, want about %d ms", steps, text, least)
@@ -213,7 +212,7 @@ func TestTheSilenceOfAFormerLeaderBeginsAfterItsLeadership(t *testing.T) {
 		text := electionOf(narrate(t, start+steps), 1, 2*time.Second)
 		m := silence.FindStringSubmatch(text)
 		if m == nil {
-			t.Fatalf("%s: got %q", steps, text)
+			t.Fatalf("%s: got %q, want a match of %q", steps, text, silence)
 		}
 		if ms, _ := strconv.Atoi(m[1]); ms < 200 || ms > 400 {
 			t.Errorf("%s: got %q, want 200 to 400 ms", steps, text)
@@ -238,9 +237,8 @@ at 122ms timeout s1
 `
 	for _, n := range narrate(t, scenario) {
 		if n.Says == cluster.SaysWin && n.Term == 2 {
-			if n.Text != "S1 wins term 2 with a vote from S2" || fmt.Sprint(n.Named.Servers()) != "[s2]" {
-				t.Errorf("got %q with the voters %v", n.Text, n.Named.Servers())
-			}
+			expect.Equal(t, "the note's text", n.Text, "S1 wins term 2 with a vote from S2")
+			expect.Equal(t, "the note's voters", fmt.Sprint(n.Named.Servers()), "[s2]")
 			return
 		}
 	}
@@ -257,7 +255,5 @@ func TestActionNamesTheServerThatLeaderStandsFor(t *testing.T) {
 }
 
 func TestOperationTextEscapesControlCharacters(t *testing.T) {
-	if got, want := narration.OpText(kv.Op{Kind: kv.Put, Key: "a\x1b", Value: "1\n2"}), `put "a\x1b" "1\n2"`; got != want {
-		t.Errorf("got %s, want %s", got, want)
-	}
+	expect.Equal(t, "OpText", narration.OpText(kv.Op{Kind: kv.Put, Key: "a\x1b", Value: "1\n2"}), `put "a\x1b" "1\n2"`)
 }

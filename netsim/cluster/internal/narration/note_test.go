@@ -1,9 +1,9 @@
 package narration
 
 import (
-	"slices"
 	"testing"
 
+	"raftarium/internal/testutil/expect"
 	"raftarium/kv"
 	"raftarium/netsim/cluster/script"
 	"raftarium/raft"
@@ -14,15 +14,11 @@ func TestEndpointsKeepServersAndClientsApart(t *testing.T) {
 	for _, id := range []raft.ID{script.MaxServers, 1, raft.None, script.MaxServers + 1} {
 		s.Add(script.Endpoint{Server: id})
 	}
-	if got := s.Servers(); !slices.Equal(got, []raft.ID{1, script.MaxServers}) {
-		t.Errorf("the servers are %v", got)
-	}
-	if got := s.Clients(); !slices.Equal(got, []kv.ClientID{2, 32, 33, script.MaxClients}) {
-		t.Errorf("the clients are %v", got)
-	}
+	expect.DeepEqual(t, "Servers()", s.Servers(), []raft.ID{1, script.MaxServers})
+	expect.DeepEqual(t, "Clients()", s.Clients(), []kv.ClientID{2, 32, 33, script.MaxClients})
 	for _, e := range []script.Endpoint{{}, {Server: 2}, {Client: 1}, {Server: script.MaxServers + 1}} {
 		if s.Has(e) {
-			t.Errorf("the set has %#v", e)
+			t.Errorf("Has(%#v) = true, want false", e)
 		}
 	}
 }

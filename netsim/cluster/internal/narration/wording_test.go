@@ -5,6 +5,7 @@ import (
 	"testing"
 	"time"
 
+	"raftarium/internal/testutil/expect"
 	"raftarium/kv"
 	"raftarium/raft"
 )
@@ -33,10 +34,10 @@ func TestEveryStatementHasAWording(t *testing.T) {
 			n := sample(says, because)
 			text := n.Text()
 			if text == "" || strings.Contains(text, "%!") {
-				t.Errorf("statement %d with reason %d has the text %q", says, because, text)
+				t.Errorf("statement %d with reason %d has the text %q, want a sentence without formatting errors", says, because, text)
 			}
 			if !strings.HasPrefix(text, n.Brief()) {
-				t.Errorf("%q is no short form of %q", n.Brief(), text)
+				t.Errorf("Brief() = %q, want a prefix of %q", n.Brief(), text)
 			}
 		}
 	}
@@ -50,16 +51,14 @@ func TestEveryReasonHasAWording(t *testing.T) {
 		}
 		onlyForPrograms := because == BecauseDropped || because == BecauseRetry
 		if worded == onlyForPrograms {
-			t.Errorf("reason %d changes a text: %v", because, worded)
+			t.Errorf("reason %d changes a text: %v, want %v", because, worded, !onlyForPrograms)
 		}
 	}
 }
 
 func TestOnlyExportedConstantsArePublic(t *testing.T) {
-	if SaysGivenUp.Public() != SaysGivenUp || saysNetworkFull.Public() != SaysOther {
-		t.Error("the public statements do not end with SaysGivenUp")
-	}
-	if BecauseRetry.Public() != BecauseRetry || becauseForcedTimeout.Public() != BecauseUnstated {
-		t.Error("the public reasons do not end with BecauseRetry")
-	}
+	expect.Equal(t, "SaysGivenUp.Public()", SaysGivenUp.Public(), SaysGivenUp)
+	expect.Equal(t, "saysNetworkFull.Public()", saysNetworkFull.Public(), SaysOther)
+	expect.Equal(t, "BecauseRetry.Public()", BecauseRetry.Public(), BecauseRetry)
+	expect.Equal(t, "becauseForcedTimeout.Public()", becauseForcedTimeout.Public(), BecauseUnstated)
 }

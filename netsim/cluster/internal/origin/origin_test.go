@@ -7,6 +7,7 @@ import (
 	"strings"
 	"testing"
 
+	"raftarium/internal/testutil/expect"
 	"raftarium/raft"
 )
 
@@ -111,18 +112,18 @@ func TestLogsOfARunAreNeverImpossible(t *testing.T) {
 		}
 		result := Decide(p)
 		if result.Impossible {
-			t.Fatalf("seed %d: %v: %s", seed, p, result.Reason)
+			t.Fatalf("seed %d: the logs %v come from a legal run, but are called impossible: %s", seed, p, result.Reason)
 		}
 		if !result.Possible {
 			continue
 		}
 		decided++
 		if err := checkRun(p, result); err != nil {
-			t.Fatalf("seed %d: %v: %v: %v", seed, p, result.Run, err)
+			t.Fatalf("seed %d: for the logs %v, Decide gives the illegal run %v: %v", seed, p, result.Run, err)
 		}
 	}
 	if decided < runs*99/100 {
-		t.Errorf("only %d of %d pictures are decided", decided, runs)
+		t.Errorf("only %d of %d pictures are decided, want at least 99%%", decided, runs)
 	}
 }
 
@@ -146,9 +147,11 @@ func TestImpossibleLogsHaveTheirReason(t *testing.T) {
 		{noLaterTerm, "no sequence of elections and AppendEntries", 0},
 		{picture("1 | 2"), "The leader of term 2 cannot have been elected. As a candidate, it must have had an empty log. It needed 2 of 2 votes", 2},
 	} {
-		if r := Decide(c.Target); !r.Impossible || r.Possible || !strings.Contains(r.Reason, c.reason) || r.Unelected != c.unelected {
-			t.Errorf("%v: got %+v", c.Target, r)
-		}
+		r := Decide(c.Target)
+		expect.Equal(t, fmt.Sprintf("%v: Impossible", c.Target), r.Impossible, true)
+		expect.Equal(t, fmt.Sprintf("%v: Possible", c.Target), r.Possible, false)
+		expect.Contains(t, fmt.Sprintf("%v: Reason", c.Target), r.Reason, c.reason)
+		expect.Equal(t, fmt.Sprintf("%v: Unelected", c.Target), r.Unelected, c.unelected)
 	}
 }
 
@@ -160,9 +163,11 @@ func TestLowestCurrentTermIsPreferred(t *testing.T) {
 	} {
 		p := picture(text)
 		r := Decide(p)
-		if !r.Possible || r.Terms[0] != want || checkRun(p, r) != nil {
-			t.Errorf("%s: got %+v, want a run up to term %d", text, r, want)
+		if !r.Possible {
+			t.Fatalf("%s: got %+v, want possible logs", text, r)
 		}
+		expect.Equal(t, fmt.Sprintf("%s: S1's term", text), r.Terms[0], want)
+		expect.Equal(t, fmt.Sprintf("%s: the error in its run", text), checkRun(p, r), nil)
 	}
 }
 
@@ -171,8 +176,11 @@ func TestTooManyLogsAreNotDecided(t *testing.T) {
 	for term := range raft.Term(setCapacity + 1) {
 		log = append(log, term+1)
 	}
-	if r := Decide(Target{Logs: [][]raft.Term{log, log, log}}); r.Possible || r.Impossible || r.Reason == "" {
-		t.Errorf("got %+v", r)
+	r := Decide(Target{Logs: [][]raft.Term{log, log, log}})
+	expect.Equal(t, "Possible", r.Possible, false)
+	expect.Equal(t, "Impossible", r.Impossible, false)
+	if r.Reason == "" {
+		t.Error("the result has no reason, want one")
 	}
 }
 
@@ -185,7 +193,5 @@ func TestStoryNamesVotersAndReceivers(t *testing.T) {
 		{"S1 wins term 1 with the votes of S1, S2 and S3.", "S1 appends entries 1-2, and sends its log up to index 1 to S2."},
 		{"S2 wins term 2 with the votes of S2 and S3.", "S2 appends entry 2, and sends its log up to index 2 to S3."},
 	}
-	if got := r.Story(); !slices.Equal(got, want) {
-		t.Errorf("got %q", got)
-	}
+	expect.DeepEqual(t, "Story()", r.Story(), want)
 }

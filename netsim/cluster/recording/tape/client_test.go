@@ -1,9 +1,9 @@
 package tape_test
 
 import (
-	"reflect"
 	"testing"
 
+	"raftarium/internal/testutil/expect"
 	"raftarium/netsim/cluster/recording/tape"
 )
 
@@ -26,10 +26,12 @@ func TestClientEventsSurviveEncoding(t *testing.T) {
 	for i := range events {
 		data = encoder.Append(data, &events[i])
 	}
-	if got, err := tape.Decode(data); err != nil || !reflect.DeepEqual(got, events) {
-		t.Errorf("decoded %+v, %v", got, err)
+	got, err := tape.Decode(data)
+	if err != nil {
+		t.Fatal(err)
 	}
+	expect.DeepEqual(t, "decoded events", got, events)
 	if _, err := tape.Decode(encoder.Append(data, &tape.Event{Kind: tape.Request, Server: tape.None, Op: try})); err == nil {
-		t.Error("a request to no server is accepted")
+		t.Error("Decode accepts a request without a server, want an error")
 	}
 }

@@ -52,11 +52,11 @@ func TestReaderDoesNotDependOnTheSizeOfReads(t *testing.T) {
 		for _, r := range []io.Reader{strings.NewReader(in), iotest.OneByteReader(strings.NewReader(in)), iotest.DataErrReader(strings.NewReader(in))} {
 			got, err := io.ReadAll(iotest.HalfReader(plain.NewReader(r)))
 			if err != nil || string(got) != want {
-				t.Fatalf("%v, and %d bytes, want %d", err, len(got), len(want))
+				t.Fatalf("reading %.12q from a %T: got %d bytes and the error %v, want the %d bytes of the decoded text", in, r, len(got), err, len(want))
 			}
 		}
 	}
 	if _, err := io.ReadAll(plain.NewReader(iotest.ErrReader(io.ErrClosedPipe))); err != io.ErrClosedPipe {
-		t.Errorf("a reader that fails gives %v", err)
+		t.Errorf("a reader that fails gives %v, want %v", err, io.ErrClosedPipe)
 	}
 }

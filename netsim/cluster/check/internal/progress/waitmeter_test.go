@@ -9,7 +9,7 @@ import (
 	"raftarium/netsim"
 )
 
-func TestWaitMeter(t *testing.T) {
+func TestWaitMeterMeasuresTheUsedShareOfTheBound(t *testing.T) {
 	type stretch struct {
 		start, to int // the start of the client's oldest wait and the end of the stretch, in seconds
 		access    Access
@@ -60,7 +60,7 @@ func TestWaitNamesTheObstacleThatHeldLongest(t *testing.T) {
 		}
 		got := m.mainObstacle(m.countedFrom, m.measuredTo.Sub(m.countedFrom))
 		if got != want {
-			t.Errorf("%q: got %q, want %q", seconds, got, want)
+			t.Errorf("obstacles by second %q: the main obstacle is %q, want %q", seconds, got, want)
 		}
 	}
 }
