@@ -1,12 +1,13 @@
 package web
 
 import (
-	"bytes"
 	"encoding/json"
 	"html"
 	"regexp"
 	"slices"
 	"testing"
+
+	"raftarium/internal/testutil/expect"
 )
 
 func TestACourseIsPartOfThePageAndOfItsBuild(t *testing.T) {
@@ -19,11 +20,12 @@ func TestACourseIsPartOfThePageAndOfItsBuild(t *testing.T) {
 	value := regexp.MustCompile(`data-course="([^"<>]*)"`).FindSubmatch(site.Find(indexName).Data)[1]
 	var got []Scenario
 	if err := json.Unmarshal([]byte(html.UnescapeString(string(value))), &got); err != nil || !slices.Equal(got, course) {
-		t.Errorf("the page has %v, %v", got, err)
+		t.Errorf("the page has the course %q (error %v), want %q", got, err, course)
 	}
-	if site.Build == plain.Build || !bytes.Contains(site.Find(workerName).Data, []byte(site.Build)) {
-		t.Error("a browser would keep its offline copy of another course")
+	if site.Build == plain.Build {
+		t.Errorf("the build is still %v, want a new name, so that browsers drop their offline copy", site.Build)
 	}
+	expect.Contains(t, "the service worker", string(site.Find(workerName).Data), site.Build)
 }
 
 func TestThePageHasAPlaceForTheNameOfACourse(t *testing.T) {

@@ -83,7 +83,7 @@ func TestEachHostSendsOneCompressedProgram(t *testing.T) {
 	} {
 		t.Run(c.name, func(t *testing.T) {
 			got := &downloads{host: c.host}
-			srv := under(t, got)
+			srv := serveUnderPath(t, got)
 			if msg := open(t, ctx, srv, ""); (msg == "") != (c.error == "") || !strings.Contains(msg, c.error) {
 				t.Fatalf("the page says %q, want %q", msg, c.error)
 			}
@@ -96,7 +96,7 @@ func TestEachHostSendsOneCompressedProgram(t *testing.T) {
 			}
 			srv.Close()
 			if msg := open(t, ctx, srv, "?offline"); msg != "" {
-				t.Errorf("without a network: %s", msg)
+				t.Errorf("without a network, the page says %q, want no error", msg)
 			}
 		})
 	}
@@ -115,7 +115,7 @@ func TestThePosterAndTheProgressBarPrecedeTheProgram(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	srv := under(t, http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+	srv := serveUnderPath(t, http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		if strings.Contains(r.URL.Path, ".wasm") {
 			<-r.Context().Done() // the program never arrives
 			return

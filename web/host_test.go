@@ -2,12 +2,15 @@ package web
 
 import (
 	"context"
+	"fmt"
 	"io"
 	"net"
 	"net/http"
 	"net/netip"
 	"strings"
 	"testing"
+
+	"raftarium/internal/testutil/expect"
 )
 
 func TestOnlyItsOwnHostIsServed(t *testing.T) {
@@ -49,8 +52,8 @@ func TestOnlyItsOwnHostIsServed(t *testing.T) {
 		if err != nil || res.StatusCode != want {
 			t.Errorf("%s: status %d, want %d (%v)", host, res.StatusCode, want, err)
 		}
-		if want != http.StatusOK && (!strings.Contains(string(body), host) || !strings.Contains(string(body), "--addr")) {
-			t.Errorf("%s: %q does not say what to do", host, body)
+		if want != http.StatusOK {
+			expect.Contains(t, host+": the refusal", string(body), host, "--addr")
 		}
 	}
 	cancel()
@@ -59,23 +62,21 @@ func TestOnlyItsOwnHostIsServed(t *testing.T) {
 	}
 }
 
-func TestWildcardListenerHasEachAddress(t *testing.T) {
+func TestWildcardListenerAcceptsAnyIPButOnlyItsOwnNames(t *testing.T) {
 	h := allowedHosts{names: []string{"localhost", "lectern"}, addr: netip.IPv4Unspecified()}
 	for host, want := range map[string]bool{"192.0.2.7:8777": true, "[2001:db8::1]:8777": true, "lectern:8777": true, "evil.example:8777": false, "": false} {
-		if h.accepts(host) != want {
-			t.Errorf("takes(%q) is %v", host, !want)
-		}
+		expect.Equal(t, fmt.Sprintf("accepts(%q)", host), h.accepts(host), want)
 	}
 }
 
 func TestAMachineIsKnownWithAndWithoutItsDomain(t *testing.T) {
 	for own, want := range map[string]string{"Lectern": "lectern lectern lectern.local", "Lectern.local": "lectern.local lectern lectern.local", "lectern.example.org": "lectern.example.org lectern lectern.local"} {
 		if got := strings.Join(machineNames(own), " "); got != want {
-			t.Errorf("%s: %s, want %s", own, got, want)
+			t.Errorf("machineNames(%q) = %q, want %q", own, got, want)
 		}
 	}
 	h := allowedHosts{addr: netip.MustParseAddr("fe80::1")}
-	if !h.accepts("[fe80::1%eth0]:8777") || !h.accepts("[fe80::1]:8777") || h.accepts("[fe80::2]:8777") {
-		t.Error("a link-local address depends on its zone")
+	for host, want := range map[string]bool{"[fe80::1%eth0]:8777": true, "[fe80::1]:8777": true, "[fe80::2]:8777": false} {
+		expect.Equal(t, "a listener on fe80::1 accepts "+host, h.accepts(host), want)
 	}
 }

@@ -2,26 +2,26 @@ package web
 
 import (
 	"errors"
+	"fmt"
 	"net"
 	"net/netip"
-	"slices"
 	"strings"
 	"testing"
+
+	"raftarium/internal/testutil/expect"
 )
 
-func TestAnAddressInUseIsNamedWithAFreeOne(t *testing.T) {
+func TestListenOnABusyPortSuggestsAnother(t *testing.T) {
 	ln, err := Listen(t.Context(), "0")
 	if err != nil {
 		t.Fatal(err)
 	}
 	defer ln.Close()
 	if !IsLoopback(ln) {
-		t.Errorf("a port alone listens on %v", ln.Addr())
+		t.Errorf("a port alone listens on %v, want a loopback address", ln.Addr())
 	}
 	_, err = Listen(t.Context(), ln.Addr().String())
-	if err == nil || !strings.Contains(err.Error(), ln.Addr().String()+" is in use") || !strings.Contains(err.Error(), "--addr 127.0.0.1:") {
-		t.Errorf("err = %v", err)
-	}
+	expect.Contains(t, "the error of the second Listen", fmt.Sprint(err), ln.Addr().String()+" is in use", "--addr 127.0.0.1:")
 }
 
 func TestInvalidAddressesAreRefused(t *testing.T) {
@@ -36,7 +36,7 @@ func TestInvalidAddressesAreRefused(t *testing.T) {
 		_, err := Listen(t.Context(), addr)
 		var bad *AddrError
 		if !errors.As(err, &bad) || !strings.Contains(err.Error(), want) {
-			t.Errorf("Listen(%q): %v, want %q", addr, err, want)
+			t.Errorf("Listen(%q): got %v, want an AddrError with %q", addr, err, want)
 		}
 	}
 }
@@ -49,9 +49,8 @@ func TestAListenerOnAllInterfacesHasAddressesToOpen(t *testing.T) {
 		"[::]:8777":    {"http://192.0.2.7:8777/", "http://[2001:db8::7]:8777/"},
 	} {
 		local, others := urlsOnAllInterfaces(netip.MustParseAddrPort(at), own)
-		if local != "http://127.0.0.1:8777/" || !slices.Equal(others, want) {
-			t.Errorf("%s: %s and %q, want %q", at, local, others, want)
-		}
+		expect.Equal(t, at+": local URL", local, "http://127.0.0.1:8777/")
+		expect.DeepEqual(t, at+": URLs for other machines", others, want)
 	}
 	for _, addr := range []string{"0.0.0.0:0", "[::]:0", "127.0.0.1:0", "localhost:0"} {
 		ln, err := Listen(t.Context(), addr)
@@ -60,12 +59,15 @@ func TestAListenerOnAllInterfacesHasAddressesToOpen(t *testing.T) {
 		}
 		local, others := Addresses(ln)
 		_, port, _ := net.SplitHostPort(ln.Addr().String())
-		if local != "http://127.0.0.1:"+port+"/" || IsLoopback(ln) && len(others) > 0 {
-			t.Errorf("%s: %s and %q", addr, local, others)
+		expect.Equal(t, addr+": local URL", local, "http://127.0.0.1:"+port+"/")
+		if IsLoopback(ln) && len(others) > 0 {
+			t.Errorf("%v: got the URLs %q for other machines, want none", addr, others)
 		}
 		for _, one := range others {
-			if strings.Contains(one, "0.0.0.0") || strings.Contains(one, "[::]") || strings.Contains(one, "127.") {
-				t.Errorf("%s: other machines cannot open %s", addr, one)
+			for _, unreachable := range []string{"0.0.0.0", "[::]", "127."} {
+				if strings.Contains(one, unreachable) {
+					t.Errorf("%v: got %v for other machines, want no %q in it", addr, one, unreachable)
+				}
 			}
 		}
 		ln.Close()

@@ -7,6 +7,8 @@ import (
 	"path/filepath"
 	"strings"
 	"testing"
+
+	"raftarium/internal/testutil/expect"
 )
 
 func TestAManualIsWrittenReplacedAndServed(t *testing.T) {
@@ -24,7 +26,7 @@ func TestAManualIsWrittenReplacedAndServed(t *testing.T) {
 		}
 	}
 	if _, err := os.Stat(filepath.Join(dir, "manual", "old.html")); err == nil {
-		t.Error("a page of the former manual remains")
+		t.Error("manual/old.html still exists, want it removed with the former manual")
 	}
 
 	if site, err = Load(os.DirFS(dir)); err != nil {
@@ -63,19 +65,19 @@ func TestAManualOnDemandKeepsNoPage(t *testing.T) {
 		}
 	}
 	if _, err := os.Stat(filepath.Join(dir, "manual", "b.html.gz")); err != nil {
-		t.Errorf("after a second write: %v", err)
+		t.Errorf("after a second write: %v, want b.html.gz to exist", err)
 	}
 
 	w := httptest.NewRecorder()
 	site.ServeHTTP(w, httptest.NewRequest("GET", "/manual/a.html", nil))
-	if kept := site.Find("manual/a.html").Data; w.Body.String() != text || kept != nil {
-		t.Errorf("the site serves %q and keeps %q, want the text and nothing", w.Body, kept)
-	}
+	expect.Equal(t, "the served a.html", w.Body.String(), text)
+	expect.DeepEqual(t, "the data that the site keeps of a.html", site.Find("manual/a.html").Data, nil)
 
 	failure = errors.New("no such stop")
 	w = httptest.NewRecorder()
 	site.ServeHTTP(w, httptest.NewRequest("GET", "/manual/a.html", nil))
-	if err := site.Write(dir); w.Code != 500 || !errors.Is(err, failure) {
-		t.Errorf("a page that fails has the status %d and the error %v, want 500 and %v", w.Code, err, failure)
+	expect.Equal(t, "the status of a page that fails", w.Code, 500)
+	if err := site.Write(dir); !errors.Is(err, failure) {
+		t.Errorf("Write with a page that fails returned %v, want %v", err, failure)
 	}
 }

@@ -46,10 +46,10 @@ func TestTheBrowserOutlivesTheCommand(t *testing.T) {
 	var pid int
 	var url string
 	if _, err := fmt.Fscanln(lines, &pid, &url); err != nil || url != "http://127.0.0.1:1/" {
-		t.Fatalf("it opened %q: %v", url, err)
+		t.Fatalf("the browser opened %q (error %v), want http://127.0.0.1:1/", url, err)
 	}
 	if group, err := syscall.Getpgid(pid); err != nil || group == syscall.Getpgrp() {
-		t.Errorf("the browser is in process group %d (%v), which Ctrl+C ends", group, err)
+		t.Errorf("the browser is in process group %d (%v), which Ctrl+C ends, want a group of its own", group, err)
 	}
 	cancel()
 	in, err := os.OpenFile(wait, os.O_RDWR, 0) // opening it only for writing would wait for a reader
@@ -61,9 +61,9 @@ func TestTheBrowserOutlivesTheCommand(t *testing.T) {
 		t.Fatal(err)
 	}
 	if line, err := lines.ReadString('\n'); strings.TrimSpace(line) != "still here" {
-		t.Errorf("after the end of the command the browser says %q: %v", line, err)
+		t.Errorf("after the command has ended, the browser echoes %q (error %v), want \"still here\"", line, err)
 	}
 	if err := OpenBrowser(ctx, "http://127.0.0.1:1/"); err == nil {
-		t.Error("an interrupted command opens a browser")
+		t.Error("OpenBrowser succeeded with a canceled context, want an error")
 	}
 }

@@ -2,16 +2,18 @@ package web
 
 import (
 	"encoding/json"
+	"fmt"
 	"os"
 	"path/filepath"
 	"strings"
 	"testing"
 
+	"raftarium/internal/testutil/expect"
 	"raftarium/internal/testutil/slow"
 )
 
 // A program that was built with replaced files serves a page with the same files.
-func TestThePageIsBuiltFromTheFilesOfTheProgram(t *testing.T) {
+func TestBuildUsesTheProgramsOverlay(t *testing.T) {
 	slow.Test(t, "compiles the runtime for WebAssembly")
 	root, err := FindModule(moduleName)
 	if err != nil {
@@ -37,7 +39,7 @@ func TestThePageIsBuiltFromTheFilesOfTheProgram(t *testing.T) {
 			t.Setenv(SourceVariable, "")
 		}
 		if _, err := Build(t.Context(), o); err == nil || !strings.Contains(err.Error(), want) {
-			t.Errorf("with an overlay (%t): %v, want %s", overlaid, err, want)
+			t.Errorf("overlay %v: got the error %v, want one that names %s", overlaid, err, want)
 		}
 	}
 }
@@ -50,7 +52,5 @@ func TestAToolchainThatRefusesTheModuleIsQuoted(t *testing.T) {
 	}
 	t.Setenv("GOTOOLCHAIN", "local")
 	_, err := Build(t.Context(), Options{Dir: dir, Package: "./program", Cache: t.TempDir()})
-	if err == nil || !strings.Contains(err.Error(), "./program could not be compiled") || !strings.Contains(err.Error(), "1.999") {
-		t.Errorf("the error is %v", err)
-	}
+	expect.Contains(t, "the error for go 1.999", fmt.Sprint(err), "./program could not be compiled", "1.999")
 }

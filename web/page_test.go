@@ -21,6 +21,8 @@ import (
 	"github.com/chromedp/cdproto/runtime"
 	"github.com/chromedp/chromedp"
 	"github.com/chromedp/chromedp/kb"
+
+	"raftarium/internal/testutil/expect"
 )
 
 // page is the site around testdata/page, built once for all tests.
@@ -70,8 +72,8 @@ func open(t *testing.T, ctx context.Context, srv *httptest.Server, fragment stri
 	return eval[string](t, ctx, `raftarium.ready.then(() => '', (e) => e.message)`)
 }
 
-// under serves a site at a path, as a shared host does.
-func under(t *testing.T, h http.Handler) *httptest.Server {
+// serveUnderPath serves a site at a path, as a shared host does.
+func serveUnderPath(t *testing.T, h http.Handler) *httptest.Server {
 	srv := httptest.NewServer(http.StripPrefix("/deep/path", h))
 	t.Cleanup(srv.Close)
 	return srv
@@ -82,7 +84,7 @@ func eval[T any](t *testing.T, ctx context.Context, js string) T {
 	t.Helper()
 	v, err := chromedp.Run(ctx, chromedp.Evaluate[T](js, func(p *runtime.EvaluateParams) { p.AwaitPromise = new(true) }))
 	if err != nil {
-		t.Fatalf("%s: %v", js, err)
+		t.Fatalf("evaluating %v: %v", js, err)
 	}
 	return v
 }
@@ -111,7 +113,7 @@ func TestThePageInABrowser(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	srv := under(t, site)
+	srv := serveUnderPath(t, site)
 	if msg := open(t, ctx, srv, ""); msg != "" {
 		t.Fatalf("the page is not ready: %s", msg)
 	}
@@ -123,12 +125,9 @@ func TestThePageInABrowser(t *testing.T) {
 	}
 
 	t.Run("the loader is gone and the canvas has the focus", func(t *testing.T) {
-		if !eval[bool](t, ctx, `document.getElementById('loader').hidden && document.activeElement.tagName === 'CANVAS'`) {
-			t.Error("the loader is still there, or the canvas has no focus")
-		}
-		if got := pageState(t, ctx).Hash; got != "from-the-site" {
-			t.Errorf("hash() = %q", got)
-		}
+		expect.Equal(t, "the loader is hidden", eval[bool](t, ctx, `document.getElementById('loader').hidden`), true)
+		expect.Equal(t, "the focused element", eval[string](t, ctx, `document.activeElement.tagName`), "CANVAS")
+		expect.Equal(t, "hash()", pageState(t, ctx).Hash, "from-the-site")
 	})
 	t.Run("a file without an entry is kept from the program", func(t *testing.T) {
 		// A file that a script adds has no entry, and Ebitengine would stop at it.
@@ -142,7 +141,7 @@ func TestThePageInABrowser(t *testing.T) {
 			const open = canvas.dispatchEvent(new DragEvent('drop', { dataTransfer: data, bubbles: true, cancelable: true }));
 			return !open && !reached;
 		})()`) {
-			t.Error("it reaches the program, or the browser would open it")
+			t.Error("the drop reaches the program or the browser's default action, want neither")
 		}
 	})
 	t.Run("the mirror is in the accessibility tree and presses back", func(t *testing.T) {
@@ -159,18 +158,12 @@ func TestThePageInABrowser(t *testing.T) {
 				tree.WriteString(string(n.Role.Value) + string(n.Name.Value) + "\n")
 			}
 		}
-		for _, want := range []string{`"button""Crash"`, `"slider""Loss"`, `"StaticText""S1 leads"`, `"application""raftarium`} {
-			if !strings.Contains(tree.String(), want) {
-				t.Errorf("no %s in:\n%s", want, tree.String())
-			}
-		}
+		expect.Contains(t, "the accessibility tree", tree.String(), `"button""Crash"`, `"slider""Loss"`, `"StaticText""S1 leads"`, `"application""raftarium`)
 		if got := eval[string](t, ctx, `document.getElementById(document.querySelector('canvas').getAttribute('aria-activedescendant')).dataset.id`); got != "button/crash" {
-			t.Errorf("the focus is said to be on %q", got)
+			t.Errorf("aria-activedescendant is %q, want button/crash", got)
 		}
 		eval[bool](t, ctx, `document.querySelector('[data-id="button/crash"]').click(), true`)
-		if got := eval[string](t, ctx, `document.getElementById('status').textContent`); got != "pressed button/crash" {
-			t.Errorf("status %q", got)
-		}
+		expect.Equal(t, "the status after a click", eval[string](t, ctx, `document.getElementById('status').textContent`), "pressed button/crash")
 	})
 	t.Run("keys reach the program, and the browser keeps its own", func(t *testing.T) {
 		press("a")
@@ -178,9 +171,7 @@ func TestThePageInABrowser(t *testing.T) {
 		press("k", chromedp.KeyModifiers(chromedp.ModifierCtrl))
 		press(kb.F6)
 		press(kb.Escape)
-		if got := pageState(t, ctx).Keys; got != "a;[;Escape;" {
-			t.Errorf("the program got %q", got)
-		}
+		expect.Equal(t, "the keys that reach the program", pageState(t, ctx).Keys, "a;[;Escape;")
 	})
 	t.Run("Tab stays while there is a further stop, and then leaves", func(t *testing.T) {
 		press(kb.Tab) // moves from the first of two controls
@@ -188,7 +179,7 @@ func TestThePageInABrowser(t *testing.T) {
 		eval[bool](t, ctx, `raftariumHost.mirror(JSON.stringify({focus: 'z', nodes: [{id: 'z', role: 'button', focusable: true}]})), true`)
 		press(kb.Tab)
 		if got := pageState(t, ctx).Keys; !strings.HasSuffix(got, "Tab;b;") {
-			t.Errorf("the program got %q", got)
+			t.Errorf("the program got %q, want Tab;b; at the end", got)
 		}
 		if eval[bool](t, ctx, `document.activeElement.tagName === 'CANVAS'`) {
 			t.Error("Tab did not leave the canvas")
@@ -202,9 +193,7 @@ func TestThePageInABrowser(t *testing.T) {
 			const canvas = document.querySelector('canvas').getBoundingClientRect();
 			return [raftariumHost.ratio(), document.body.clientWidth, document.body.clientHeight, canvas.width, canvas.height].join(' ');
 		})`)
-		if got != "2.5 1000 750 400 300" {
-			t.Errorf("ratio, body and canvas are %s", got)
-		}
+		expect.Equal(t, "ratio, body size and canvas size", got, "2.5 1000 750 400 300")
 	})
 	t.Run("the body fits into the largest texture", func(t *testing.T) {
 		// A browser's limit need not be a power of two, but Ebitengine's is.
@@ -238,7 +227,7 @@ func TestThePageInABrowser(t *testing.T) {
 	t.Run("the address, settings and files", func(t *testing.T) {
 		if got := eval[string](t, ctx, `raftariumHost.setHash('s=one'), raftariumHost.setHash('s=two'),
 			new Promise((done) => setTimeout(() => done(location.hash + ' ' + raftariumHost.hash() + ' ' + history.length), 600))`); !strings.HasPrefix(got, "#s=two s=two ") {
-			t.Errorf("the address is %s", got)
+			t.Errorf("the address is %s, want the last hash, s=two, in both location.hash and hash()", got)
 		}
 		if !eval[bool](t, ctx, `raftariumHost.store('theme', 'dark') && raftariumHost.load('theme') === 'dark' && raftariumHost.load('none') === null`) {
 			t.Error("a setting was not kept")
@@ -251,15 +240,13 @@ func TestThePageInABrowser(t *testing.T) {
 			t.Fatal(err)
 		}
 		if msg := eval[string](t, ctx, `raftarium.ready.then(() => '', (e) => e.message)`); msg != "" {
-			t.Errorf("without a network: %s", msg)
+			t.Errorf("without a network: %s, want no error", msg)
 		}
 	})
 	t.Run("a program that stops says why", func(t *testing.T) {
 		eval[bool](t, ctx, `try { raftarium.do('x') } catch {} true`)
 		text := eval[string](t, ctx, `new Promise((done) => setTimeout(() => done(document.getElementById('loader').innerText), 200))`)
-		if !strings.Contains(text, "has stopped") || !strings.Contains(text, "told to panic") {
-			t.Errorf("the page says %q", text)
-		}
+		expect.Contains(t, "the loader's text", text, "has stopped", "told to panic")
 	})
 }
 
@@ -334,15 +321,15 @@ func TestPageReportsErrors(t *testing.T) {
 			if tt.before != "" {
 				before(tt.before)
 			}
-			msg := open(t, ctx, under(t, tt.h), tt.fragment)
+			msg := open(t, ctx, serveUnderPath(t, tt.h), tt.fragment)
 			if tt.want == "" && msg != "" || !strings.Contains(msg, tt.want) {
 				t.Fatalf("the promise says %q, want %q", msg, tt.want)
 			}
 			if text := eval[string](t, ctx, `document.getElementById('loader').innerText`); !strings.Contains(text, tt.want) {
-				t.Errorf("the page says %q", text)
+				t.Errorf("the page says %q, want %q in it", text, tt.want)
 			}
 			if tt.before != "" && !strings.Contains(msg, "desktop archive") {
-				t.Errorf("the page does not name the way without a browser: %q", msg)
+				t.Errorf("the page says %q, want it to suggest the desktop archive", msg)
 			}
 		})
 	}
@@ -369,9 +356,7 @@ func TestAFolderLoadsOnAHostThatDropsItsLastSlash(t *testing.T) {
 	t.Cleanup(srv.Close)
 
 	broken.Store(true)
-	if msg := open(t, ctx, srv, ""); !strings.Contains(msg, "scripts is missing") {
-		t.Errorf("without the scripts, the promise says %q", msg)
-	}
+	expect.Contains(t, "the error without the scripts", open(t, ctx, srv, ""), "scripts is missing")
 	broken.Store(false)
 	if msg := open(t, ctx, srv, "#lesson-3"); msg != "" {
 		t.Fatalf("the page is not ready: %s", msg)

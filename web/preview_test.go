@@ -1,14 +1,16 @@
 package web
 
 import (
+	"fmt"
 	"html"
 	"image/png"
 	"net/http"
 	"net/http/httptest"
 	"regexp"
 	"strconv"
-	"strings"
 	"testing"
+
+	"raftarium/internal/testutil/expect"
 )
 
 // openGraph returns the Open Graph tags of a site's page.
@@ -31,16 +33,13 @@ func TestPreviewTagsDescribeAPictureOfTheSite(t *testing.T) {
 	}
 	w := httptest.NewRecorder()
 	s.ServeHTTP(w, httptest.NewRequest(http.MethodGet, "/"+tags["image"], nil))
-	if got := w.Header().Get("Content-Type"); got != "image/png" {
-		t.Errorf("%s has the type %q", tags["image"], got)
-	}
+	expect.Equal(t, "the picture's Content-Type", w.Header().Get("Content-Type"), "image/png")
 	picture, err := png.DecodeConfig(w.Body)
 	if err != nil {
 		t.Fatal(err)
 	}
-	if tags["image:width"] != strconv.Itoa(picture.Width) || tags["image:height"] != strconv.Itoa(picture.Height) {
-		t.Errorf("the picture has %d x %d pixels, but the tags are %v", picture.Width, picture.Height, tags)
-	}
+	expect.Equal(t, "og:image:width", tags["image:width"], strconv.Itoa(picture.Width))
+	expect.Equal(t, "og:image:height", tags["image:height"], strconv.Itoa(picture.Height))
 }
 
 func TestPublishedSiteNamesItsPictureAbsolutely(t *testing.T) {
@@ -73,8 +72,6 @@ func TestInvalidURLShowsAnExample(t *testing.T) {
 		"https://example.org/?a=1", "https://example.org/#open=lesson-1", "https://me:secret@example.org",
 	} {
 		_, err := ParseURL(text)
-		if err == nil || !strings.Contains(err.Error(), "such as https://") {
-			t.Errorf("%q: %v", text, err)
-		}
+		expect.Contains(t, fmt.Sprintf("the error of ParseURL(%q)", text), fmt.Sprint(err), "such as https://")
 	}
 }

@@ -22,10 +22,10 @@ func TestServeEndsWithItsContext(t *testing.T) {
 	res.Body.Close()
 	cancel()
 	if err := <-done; err != nil {
-		t.Errorf("Serve: %v", err)
+		t.Errorf("Serve returned %v after the cancellation, want nil", err)
 	}
 	if _, err := http.Get("http://" + ln.Addr().String() + "/"); err == nil {
-		t.Error("still serving")
+		t.Error("a request succeeded after Serve had returned, want an error")
 	}
 }
 
@@ -34,6 +34,6 @@ func TestWithoutADesktopNoBrowserIsOpened(t *testing.T) {
 	t.Setenv("WAYLAND_DISPLAY", "")
 	t.Setenv("PATH", t.TempDir())
 	if err := OpenBrowser(t.Context(), "http://127.0.0.1:1/"); !errors.Is(err, ErrNoBrowser) {
-		t.Errorf("err = %v", err)
+		t.Errorf("OpenBrowser returned %v, want %v", err, ErrNoBrowser)
 	}
 }

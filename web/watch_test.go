@@ -11,6 +11,8 @@ import (
 	"slices"
 	"strings"
 	"testing"
+
+	"raftarium/internal/testutil/expect"
 )
 
 func TestAReloadAfterAChangeNeverGetsTheOldPage(t *testing.T) {
@@ -34,8 +36,9 @@ func TestAReloadAfterAChangeNeverGetsTheOldPage(t *testing.T) {
 		t.Helper()
 		answer := httptest.NewRecorder()
 		b.ServeHTTP(answer, httptest.NewRequest(http.MethodGet, "/", nil))
-		if answer.Code != http.StatusOK || !strings.Contains(answer.Body.String(), want) {
-			t.Errorf("got the status %d and\n%.1500s\nwant %q", answer.Code, answer.Body, want)
+		expect.Equal(t, "the status of a reload", answer.Code, http.StatusOK)
+		if !strings.Contains(answer.Body.String(), want) {
+			t.Errorf("a reload got\n%.1500s\nwant %q in it", answer.Body, want)
 		}
 		b.builds.Wait()
 	}
@@ -101,6 +104,6 @@ func TestTheWatchedFoldersAreThoseOfTheProgram(t *testing.T) {
 	}
 	got := Options{Dir: dir, Package: "mine"}.sourceFolders(t.Context())
 	if want := []string{filepath.Join(dir, "log"), dir}; !slices.Equal(got, want) {
-		t.Errorf("got %q, want %q", got, want)
+		t.Errorf("got the watched folders %q, want %q", got, want)
 	}
 }

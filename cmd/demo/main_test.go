@@ -13,6 +13,7 @@ import (
 	"strings"
 	"testing"
 
+	"raftarium/internal/testutil/expect"
 	"raftarium/internal/testutil/slow"
 	"raftarium/internal/webstart"
 	"raftarium/web/gotool"
@@ -41,9 +42,8 @@ func TestMistakesAreReportedBeforeTheBuild(t *testing.T) {
 	} {
 		var out strings.Builder
 		status := run(t.Context(), strings.Fields(c.args), &out, &out)
-		if status != c.status || !strings.Contains(out.String(), c.want) {
-			t.Errorf("demo %s: status %d, want %d and %q in:\n%s", c.args, status, c.status, c.want, &out)
-		}
+		expect.Equal(t, "the status of demo "+c.args, status, c.status)
+		expect.Contains(t, "the output of demo "+c.args, out.String(), c.want)
 		if builds := strings.HasPrefix(out.String(), "building the page"); builds != c.builds {
 			t.Errorf("demo %s begins to build: %v, want %v", c.args, builds, c.builds)
 		}
@@ -78,7 +78,7 @@ func TestTheStarterLinksNoServer(t *testing.T) {
 	large := regexp.MustCompile(`^(net/http|crypto|html|text/template|encoding/json|compress|github\.com)`)
 	for _, p := range others {
 		if large.MatchString(p) {
-			t.Errorf("the starter links %s", p)
+			t.Errorf("the starter links %s, want no package that is slow to compile", p)
 		}
 	}
 }
@@ -155,9 +155,7 @@ func TestDemoServesThePageAndTheBookUntilItIsInterrupted(t *testing.T) {
 	for strings.Contains(chapter, "<h1>Drawing the figures") { // each request waits for a while
 		chapter = get(t, address+"manual/lesson-6.html")
 	}
-	if !strings.Contains(chapter, "<figure") {
-		t.Errorf("the chapter has no figure:\n%s", chapter)
-	}
+	expect.Contains(t, "chapter 6", chapter, "<figure")
 
 	interrupt()
 	if got := <-status; got != 0 {

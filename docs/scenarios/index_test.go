@@ -2,12 +2,14 @@ package scenarios_test
 
 import (
 	"os"
+	"reflect"
 	"slices"
 	"strings"
 	"testing"
 
 	"raftarium/docs/scenarios"
 	"raftarium/internal/glossary"
+	"raftarium/internal/testutil/expect"
 	"raftarium/internal/testutil/slow"
 )
 
@@ -28,15 +30,15 @@ func TestEachQuestionFindsItsAnswerFirst(t *testing.T) {
 	x := scenarios.NewIndex(scenarios.Library())
 	for _, q := range scenarios.Questions() {
 		matches := x.Rank(q.Text)
-		if len(matches) == 0 || matches[0].Question == nil || *matches[0].Question != q {
-			t.Errorf("%q finds %q", q.Text, firstThree(x, q.Text))
+		if len(matches) == 0 || !reflect.DeepEqual(matches[0].Question, &q) {
+			t.Errorf("%q finds %q, want its own answer first", q.Text, firstThree(x, q.Text))
 			continue
 		}
 		if matches[0].Partial {
-			t.Errorf("%q has no direct answer", q.Text)
+			t.Errorf("%q has only a partial match, want a direct answer", q.Text)
 		}
 		if q.Scenario != "" && matches[0].Scenario.Name != q.Scenario {
-			t.Errorf("%q leads to %s", q.Text, matches[0].Scenario.Name)
+			t.Errorf("%q leads to %s, want %v", q.Text, matches[0].Scenario.Name, q.Scenario)
 		}
 		if strings.Count(q.Answer+" ", ". ") > 2 {
 			t.Errorf("the answer to %q has more than two sentences", q.Text)
@@ -67,7 +69,7 @@ func TestMostRewordingsFindTheirAnswer(t *testing.T) {
 	}
 	t.Logf("%d of %d find their answer", found, all)
 	if all == 0 || found*5 < all*4 {
-		t.Error("want four of five")
+		t.Errorf("%v of %v rewordings find their answer, want at least four in five", found, all)
 	}
 }
 
@@ -80,7 +82,7 @@ func TestAQueryWithAnotherSubjectHasNoDirectAnswer(t *testing.T) {
 		for _, subject := range []string{"Grafana metrics", "TLS certificates", "Docker image"} {
 			query := subject + " for the " + known
 			if matches := x.Rank(query); len(matches) > 0 && !matches[0].Partial {
-				t.Errorf("%q has the direct answer %q", query, firstThree(x, query)[0])
+				t.Errorf("%q has the direct answer %q, want at most a partial match", query, firstThree(x, query)[0])
 			}
 		}
 	}
@@ -93,9 +95,11 @@ func TestEachBasicTermFindsItsDefinition(t *testing.T) {
 		"Election Safety", "Leader Append-Only", "Log Matching", "Leader Completeness", "State Machine Safety",
 	} {
 		matches := x.Rank("what is " + strings.ToLower(term))
-		if len(matches) == 0 || matches[0].Question == nil || !strings.Contains(matches[0].Question.Text, term) {
-			t.Errorf("%q finds %q", term, firstThree(x, term))
+		if len(matches) == 0 || matches[0].Question == nil {
+			t.Errorf("%q finds %q, want a question first", term, firstThree(x, "what is "+strings.ToLower(term)))
+			continue
 		}
+		expect.Contains(t, "the first question for "+term, matches[0].Question.Text, term)
 	}
 }
 
@@ -105,10 +109,10 @@ func TestOtherSubjectsFindNothing(t *testing.T) {
 		"asdf qwerty", "xyzzy", "banana", "How do I bake a chocolate cake?", "How do I change a flat tyre?", "best time to visit Paris",
 		"What is the capital of France?", "why is the sky blue", "colourless green ideas sleep furiously", "cheap flights to Rome next week",
 		"my cat is stuck in a tree", "lorem ipsum dolor sit amet", "how many legs does a spider have", "who wrote Hamlet", "what is the", "why", "12345", "?!", "\xff\x00",
-		strings.Repeat("z", 100_000),
+		"\xff", "\x00", strings.Repeat("z", 100_000),
 	} {
 		if names := firstThree(x, query); names != nil {
-			t.Errorf("%.40q finds %q", query, names)
+			t.Errorf("%.40q finds %q, want nothing", query, names)
 		}
 	}
 }
@@ -181,9 +185,11 @@ func TestOneUnknownWordDoesNotHideAnAnswer(t *testing.T) {
 func TestAnIndexOfOwnFilesHasNoAnswersOfTheBuiltInOnes(t *testing.T) {
 	x := scenarios.NewIndex([]scenarios.Scenario{scenarios.New("four-servers", "# Quiz: an odd case"), scenarios.New("b", "# 选举：谁赢？")})
 	for _, query := range []string{"odd nodes", "选"} {
-		if matches := x.Rank(query); len(matches) == 0 || matches[0].Scenario == nil || matches[0].Question != nil {
-			t.Errorf("%q finds %v", query, matches)
+		matches := x.Rank(query)
+		if len(matches) == 0 || matches[0].Scenario == nil {
+			t.Fatalf("%q finds %v, want a scenario first", query, matches)
 		}
+		expect.Equal(t, query+": the first match's question", matches[0].Question, nil)
 	}
 }
 

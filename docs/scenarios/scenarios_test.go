@@ -8,7 +8,7 @@ import (
 	"raftarium/docs/scenarios"
 )
 
-func TestHeaders(t *testing.T) {
+func TestCommentsGiveHeadingSummaryTopicHintsAndPicture(t *testing.T) {
 	for text, want := range map[string]string{
 		"":                            "mine|||[]|0s false",
 		"servers 3\n# Late: no title": "mine|||[]|0s false",
@@ -23,12 +23,12 @@ func TestHeaders(t *testing.T) {
 		s := scenarios.New("mine.txt", text)
 		at, ok := s.Picture()
 		if got := fmt.Sprintf("%s|%s|%s|%v|%v %v", s.Heading(), s.Summary(), s.Topic(), s.Hints(), at, ok); got != want {
-			t.Errorf("%q: got %s, want %s", text, got, want)
+			t.Errorf("%q: got heading|summary|topic|hints|picture %q, want %q", text, got, want)
 		}
 	}
 }
 
-func TestSearch(t *testing.T) {
+func TestSearchFindsScenariosByNameAndWords(t *testing.T) {
 	library := scenarios.Library()
 	for query, want := range map[string]string{
 		"Figure8": "figure-8 figure8-futures lesson-6", "lesson 1": "lesson-1", "ETCD": "early-read", "write torn": "torn-write",
@@ -39,21 +39,21 @@ func TestSearch(t *testing.T) {
 			got = append(got, s.Name)
 		}
 		if strings.Join(got, " ") != want {
-			t.Errorf("%q: got %v, want %s", query, got, want)
+			t.Errorf("Search(%q) = %v, want [%v]", query, got, want)
 		}
 	}
 	if got := scenarios.Search(" ", library); len(got) != len(library) {
-		t.Errorf("an empty query finds %d of %d", len(got), len(library))
+		t.Errorf("an empty query finds %v scenarios, want all %v", len(got), len(library))
 	}
 }
 
-func TestNearest(t *testing.T) {
+func TestNearestSuggestsSimilarNames(t *testing.T) {
 	for name, want := range map[string]string{
 		"figur8": "figure-8 figure-7", `docs\Figure_7.TXT`: "figure-7 figure-8", "lease": "lease-holds lease-broken",
 		"removed-leader": "remove-leader", "": "", "paxos": "", strings.Repeat("grow", 1000): "",
 	} {
 		if got := scenarios.Nearest(name, scenarios.Library()); strings.Join(got, " ") != want {
-			t.Errorf("%.20q: got %v, want %s", name, got, want)
+			t.Errorf("Nearest(%.20q) = %v, want [%s]", name, got, want)
 		}
 	}
 }

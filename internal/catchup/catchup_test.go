@@ -7,6 +7,7 @@ import (
 	"strings"
 	"testing"
 
+	"raftarium/internal/testutil/expect"
 	"raftarium/raft"
 )
 
@@ -99,12 +100,11 @@ func TestOnlyAStepTowardsTheGoalRestartsAWait(t *testing.T) {
 		}
 	}
 
-	if step := Apply(9, 20); (Wait{Goal: 10}).Counts(step) || !(Wait{Goal: 10, Graded: true}).Counts(step) {
-		t.Errorf("want %+v to restart only a graded wait", step)
-	}
+	expect.Equal(t, "Apply(9, 20) restarts an ungraded wait", Wait{Goal: 10}.Counts(Apply(9, 20)), false)
+	expect.Equal(t, "Apply(9, 20) restarts a graded wait", Wait{Goal: 10, Graded: true}.Counts(Apply(9, 20)), true)
 }
 
-func TestEachCircleRunsOutOfSteps(t *testing.T) {
+func TestRepeatedEventsStopCountingAsSteps(t *testing.T) {
 	for seed := range uint64(1000) {
 		random := rand.New(rand.NewPCG(seed, 0))
 		circle := make([]string, 1+random.IntN(12))

@@ -8,6 +8,8 @@ import (
 	"time"
 
 	"pgregory.net/rapid"
+
+	"raftarium/internal/testutil/expect"
 )
 
 // process is a simulated process, with the Stopwatch that measures it.
@@ -54,9 +56,7 @@ func TestBlockedCodeCountsRealTimeWithoutPauses(t *testing.T) {
 	for range 2000 {
 		p.pass(10*time.Millisecond, 50*time.Microsecond)
 	}
-	if got := p.watch.Read(); got != 20*time.Second {
-		t.Errorf("got %v, want 20s", got)
-	}
+	expect.Equal(t, "the reading after 20 s in a blocked state", p.watch.Read(), 20*time.Second)
 	if got := p.pass(time.Hour, 0); got > 21*time.Second {
 		t.Errorf("after a pause of an hour: got %v, want at most 21s", got)
 	}
@@ -68,17 +68,13 @@ func TestAWaitForTheSystemDoesNotCount(t *testing.T) {
 	for range 2000 {
 		p.pass(10*time.Millisecond, 50*time.Microsecond)
 	}
-	if got := p.watch.Read(); got != 0 {
-		t.Errorf("got %v, want 0", got)
-	}
+	expect.Equal(t, "the reading after 20 s in a system call", p.watch.Read(), 0)
 }
 
 func TestAnEndlessSeriesOfSystemCallsCounts(t *testing.T) {
 	p := newProcess()
 	p.state = inSystemCall
-	if got := p.pass(time.Second, time.Second); got != time.Second {
-		t.Errorf("got %v, want 1s", got)
-	}
+	expect.Equal(t, "the reading after 1 s of busy system calls", p.pass(time.Second, time.Second), time.Second)
 }
 
 func TestOnlyKnownStatesCountAsBlocked(t *testing.T) {
@@ -95,7 +91,7 @@ func TestOnlyKnownStatesCountAsBlocked(t *testing.T) {
 		`runnable labels:{"a": "[sleep"}`: working,
 	} {
 		if got := activityOf(others + "goroutine 1 [" + state + "]:\nmain.main()\n"); got != want {
-			t.Errorf("%s: got %d, want %d", state, got, want)
+			t.Errorf("goroutine state %q: got the activity %d, want %d", state, got, want)
 		}
 	}
 }
@@ -128,7 +124,7 @@ func TestTheActivityOfRealGoroutines(t *testing.T) {
 	}()
 	for range 20 {
 		if got := currentActivity(); got != working {
-			t.Fatalf("beside a loop: got %d, want %d", got, working)
+			t.Fatalf("beside a busy loop: got the activity %d, want %d (working)", got, working)
 		}
 	}
 }
@@ -140,6 +136,6 @@ func TestTheClockLimitIsNeverBelowTheLimit(t *testing.T) {
 		}
 	}
 	if got := ClockLimit(1<<63 - 1); got <= 0 {
-		t.Errorf("the longest limit: got %v", got)
+		t.Errorf("the longest limit: got %v, want a positive time, without an overflow", got)
 	}
 }

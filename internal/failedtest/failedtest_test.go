@@ -7,6 +7,7 @@ import (
 	"testing"
 	"time"
 
+	"raftarium/internal/testutil/expect"
 	"raftarium/kv"
 	"raftarium/netsim"
 	"raftarium/netsim/cluster"
@@ -16,17 +17,16 @@ import (
 
 const scenario = "# a first line\nservers 3\nat 1s crash s1\n"
 
-func TestAFailureSurvivesItsComment(t *testing.T) {
+func TestAnnotateAndReadRoundTrip(t *testing.T) {
 	want := Failure{
 		Test: "rejoin", Message: "s5 has committed index 30", Advice: "Does it ignore old replies?",
 		At: netsim.Time(1500 * time.Nanosecond), Events: 7, State: "89abcdef", Violation: 2, Server: 5, Index: 30,
 	}
 	text := want.Annotate(scenario)
-	if got := Read(text); got == nil || *got != want || !strings.HasPrefix(text, "# a first line\n") {
-		t.Errorf("got %+v from\n%s\nwant %+v", got, text, want)
-	}
-	if got := Read(strings.ReplaceAll(text, "\n", "\r\n")); got == nil || *got != want {
-		t.Errorf("with the line ends of Windows, got %+v, want %+v", got, want)
+	expect.DeepEqual(t, "the failure that is read back", Read(text), &want)
+	expect.DeepEqual(t, "the failure that is read back with CRLF", Read(strings.ReplaceAll(text, "\n", "\r\n")), &want)
+	if !strings.HasPrefix(text, "# a first line\n") {
+		t.Errorf("want the scenario's first line at the start of:\n%v", text)
 	}
 }
 
@@ -46,11 +46,18 @@ func TestNoMessageChangesTheRun(t *testing.T) {
 		}
 		text := f.Annotate(scenario)
 		sc, err := script.Parse(strings.NewReader(text), "")
-		if err != nil || len(sc.Steps) != 1 || !reflect.DeepEqual(sc.Config, want.Config) {
-			t.Fatalf("got another run, or the error %v, from %q", err, text)
+		if err != nil || len(sc.Steps) != 1 {
+			t.Fatalf("%q parses to %+v (error %v), want one step", text, sc, err)
 		}
-		if got := Read(text); got == nil || got.At != 0 || strings.ContainsAny(got.Message+got.Advice, "\x1b\x00\r\n") {
-			t.Fatalf("got %+v from %q, want the time 0 and no control characters", got, text)
+		if !reflect.DeepEqual(sc.Config, want.Config) {
+			t.Fatalf("%q has the settings %+v, want %+v", text, sc.Config, want.Config)
+		}
+		got := Read(text)
+		if got == nil || got.At != 0 {
+			t.Fatalf("Read(%q) = %+v, want a failure at time 0", text, got)
+		}
+		if strings.ContainsAny(got.Message+got.Advice, "\x1b\x00\r\n") {
+			t.Fatalf("got the message %q and the advice %q, want no control characters", got.Message, got.Advice)
 		}
 	}
 }
@@ -75,10 +82,7 @@ func TestTheStateHasTheCommitIndexButNotTheOrderOfKeys(t *testing.T) {
 		}
 		return StateOf(&cluster.View{Servers: []cluster.ServerView{s}})
 	}
-	if state(1, "x", "y") != state(1, "y", "x") {
-		t.Error("the order of the keys changes the state")
-	}
-	if state(1, "x") == state(2, "x") || state(1, "x") == state(1, "y") {
-		t.Error("another commit index or another key leaves the state as it is")
-	}
+	expect.Equal(t, "the state with its keys reordered", state(1, "y", "x"), state(1, "x", "y"))
+	expect.Equal(t, "another commit index changes the state", state(1, "x") != state(2, "x"), true)
+	expect.Equal(t, "another key changes the state", state(1, "x") != state(1, "y"), true)
 }

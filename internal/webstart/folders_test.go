@@ -4,9 +4,11 @@ import (
 	"os"
 	"path/filepath"
 	"testing"
+
+	"raftarium/internal/testutil/expect"
 )
 
-func TestTheModuleIsFoundFromBelowAndNotTakenForAnother(t *testing.T) {
+func TestModuleAboveFindsOnlyTheNamedModule(t *testing.T) {
 	dir := t.TempDir()
 	deep := filepath.Join(dir, "a", "b")
 	other := filepath.Join(dir, "other")
@@ -21,11 +23,7 @@ func TestTheModuleIsFoundFromBelowAndNotTakenForAnother(t *testing.T) {
 		}
 	}
 	write(other, "module somethingelse\n")
-	if got := moduleAbove("raftarium", deep, other); got != "" {
-		t.Errorf("found %q, want no folder", got)
-	}
+	expect.Equal(t, "the folder with only another module's go.mod", moduleAbove("raftarium", deep, other), "")
 	write(dir, "// the aquarium\nmodule raftarium // ours\n\ngo 1.26\n")
-	if got := moduleAbove("raftarium", "relative", other, deep); got != dir {
-		t.Errorf("found %q, want %q", got, dir)
-	}
+	expect.Equal(t, "the folder with our go.mod two levels up", moduleAbove("raftarium", "relative", other, deep), dir)
 }

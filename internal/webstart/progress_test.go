@@ -7,6 +7,8 @@ import (
 	"strings"
 	"testing"
 	"testing/synctest"
+
+	"raftarium/internal/testutil/expect"
 )
 
 // screen is the last row of a terminal.
@@ -80,9 +82,7 @@ func TestProgressKeepsTheCompilersMessages(t *testing.T) {
 		t.Error("a short build has listed its packages")
 		return nil
 	})
-	if got != messages {
-		t.Errorf("got %q, want %q", got, messages)
-	}
+	expect.Equal(t, "the output without package names", got, messages)
 }
 
 func TestAPipeGetsNoProgress(t *testing.T) {

@@ -1,13 +1,15 @@
 package words
 
 import (
+	"fmt"
 	"strings"
 	"testing"
 
+	"raftarium/internal/testutil/expect"
 	"raftarium/kv"
 )
 
-func TestFormsOfAnOperation(t *testing.T) {
+func TestOperationsHaveALongAndAShortForm(t *testing.T) {
 	long := "1" + strings.Repeat("é", 12)
 	for _, c := range []struct {
 		op                 kv.Op
@@ -23,8 +25,8 @@ func TestFormsOfAnOperation(t *testing.T) {
 		{kv.Op{Kind: kv.Put, Key: "x", Value: long + "z"}, "put x …" + long[3:] + "z", "x=…éééééz", "…éééééz"},
 	} {
 		short, value := AppendShortOperation(nil, &c.op)
-		if got := string(AppendOperation(nil, &c.op)); got != c.long || string(short) != c.short || string(short[value:]) != c.value {
-			t.Errorf("%v is %q and %q with the value %q, want %q, %q and %q", c.op, got, short, short[value:], c.long, c.short, c.value)
-		}
+		expect.Equal(t, fmt.Sprintf("%+v: long form", c.op), string(AppendOperation(nil, &c.op)), c.long)
+		expect.Equal(t, fmt.Sprintf("%+v: short form", c.op), string(short), c.short)
+		expect.Equal(t, fmt.Sprintf("%+v: value in the short form", c.op), string(short[value:]), c.value)
 	}
 }

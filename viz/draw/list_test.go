@@ -1,37 +1,36 @@
 package draw
 
-import "testing"
+import (
+	"testing"
 
-func TestFadeAndMix(t *testing.T) {
-	if got := RGB(0x102030).Fade(0.5); got != 0x10203080 {
-		t.Errorf("half of opaque = %08x", uint32(got))
-	}
-	if got := RGB(0x102030).Fade(7); got != 0x102030ff {
-		t.Errorf("more than opaque = %08x", uint32(got))
-	}
+	"raftarium/internal/testutil/expect"
+)
+
+func TestFadeAndMixInterpolateAndClamp(t *testing.T) {
 	a, b := Color(0x00ff0080), Color(0xff00ffff)
-	if a.Mix(b, 0) != a || a.Mix(b, 1) != b || a.Mix(b, -3) != a {
-		t.Error("the ends of a mix are not its colours")
-	}
-	if got := RGB(0).Mix(RGB(0xffffff), 0.5); got != 0x808080ff {
-		t.Errorf("the middle of black and white = %08x", uint32(got))
+	for name, c := range map[string]struct{ got, want Color }{
+		"Fade(0.5)":             {RGB(0x102030).Fade(0.5), 0x10203080},
+		"Fade(7)":               {RGB(0x102030).Fade(7), 0x102030ff},
+		"a.Mix(b, 0)":           {a.Mix(b, 0), a},
+		"a.Mix(b, 1)":           {a.Mix(b, 1), b},
+		"a.Mix(b, -3)":          {a.Mix(b, -3), a},
+		"black.Mix(white, 0.5)": {RGB(0).Mix(RGB(0xffffff), 0.5), 0x808080ff},
+	} {
+		if c.got != c.want {
+			t.Errorf("%s = %08x, want %08x", name, uint32(c.got), uint32(c.want))
+		}
 	}
 }
 
-func TestRectangles(t *testing.T) {
+func TestRectContainsInsetAndIntersect(t *testing.T) {
 	r := Rect{10, 10, 20, 10}
-	if !r.Contains(Point{10, 10}) || r.Contains(Point{30, 15}) || r.Contains(Point{15, 20}) {
-		t.Error("a rectangle holds its right or bottom edge, or not its corner")
-	}
-	if got := r.Inset(6); got != (Rect{16, 16, 8, 0}) || !got.Empty() {
-		t.Errorf("inset %v", got)
-	}
-	if got := r.Intersect(Rect{25, 0, 100, 15}); got != (Rect{25, 10, 5, 5}) {
-		t.Errorf("intersection %v", got)
-	}
-	if got := r.Intersect(Rect{30, 0, 5, 50}); got != (Rect{}) {
-		t.Errorf("touching rectangles share %v", got)
-	}
+	expect.Equal(t, "contains its top left corner", r.Contains(Point{10, 10}), true)
+	expect.Equal(t, "contains its right edge", r.Contains(Point{30, 15}), false)
+	expect.Equal(t, "contains its bottom edge", r.Contains(Point{15, 20}), false)
+	expect.Equal(t, "Inset(6)", r.Inset(6), Rect{16, 16, 8, 0})
+	expect.Equal(t, "Inset(6) is empty", r.Inset(6).Empty(), true)
+	expect.Equal(t, "the intersection with an overlapping rectangle", r.Intersect(Rect{25, 0, 100, 15}), Rect{25, 10, 5, 5})
+	expect.Equal(t, "the intersection with a touching rectangle", r.Intersect(Rect{30, 0, 5, 50}), Rect{})
 }
 
 func TestEveryIconDrawsWithinItsSquare(t *testing.T) {
@@ -53,16 +52,14 @@ func TestEveryIconDrawsWithinItsSquare(t *testing.T) {
 			}
 			for _, p := range points {
 				if !room.Contains(p) {
-					t.Errorf("icon %d reaches to %v", i, p)
+					t.Errorf("icon %d reaches to %v, want it within %v", i, p, room)
 				}
 			}
 		}
 	}
 	var l List
 	NoIcon.Draw(&l, Point{}, 20, RGB(1))
-	if len(l.Cmds) != 0 {
-		t.Error("no icon draws something")
-	}
+	expect.Equal(t, "commands that NoIcon draws", len(l.Cmds), 0)
 }
 
 func TestListIsReusedWithoutAllocating(t *testing.T) {
@@ -76,10 +73,8 @@ func TestListIsReusedWithoutAllocating(t *testing.T) {
 		l.DashedArc(Point{5, 5}, 4, 0, 0.5, RGB(1), 1, 2, 2)
 	}
 	frame()
-	if n := testing.AllocsPerRun(50, frame); n != 0 {
-		t.Errorf("%v allocations", n)
-	}
+	expect.Equal(t, "allocations per frame", testing.AllocsPerRun(50, frame), 0)
 	if got := l.Points(&l.Cmds[1]); len(got) != 10 || got[0] != (Point{5, 1}) {
-		t.Errorf("the star's points are %v", got)
+		t.Errorf("the star's points are %v, want 10, starting at (5, 1)", got)
 	}
 }

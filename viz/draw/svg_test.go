@@ -8,6 +8,8 @@ import (
 	"strconv"
 	"strings"
 	"testing"
+
+	"raftarium/internal/testutil/expect"
 )
 
 func sample() *List {
@@ -81,12 +83,8 @@ func TestSVGHoldsEveryCommandInOrder(t *testing.T) {
 			t.Errorf("%s %s = %q, want %q", names[c.i], c.name, got, c.want)
 		}
 	}
-	if !strings.Contains(text, "a < b & \"c\" →\ufffd") {
-		t.Errorf("text came out as %q", text)
-	}
-	if n := len(strings.Fields(attr(es[10], "points"))); n != 10 {
-		t.Errorf("the star has %d points", n)
-	}
+	expect.Contains(t, "the SVG's text", text, "a < b & \"c\" →\ufffd")
+	expect.Equal(t, "the star's points", len(strings.Fields(attr(es[10], "points"))), 10)
 }
 
 func TestSVGTextIsAsWideAsInTheEmbeddedFace(t *testing.T) {
@@ -98,15 +96,17 @@ func TestSVGTextIsAsWideAsInTheEmbeddedFace(t *testing.T) {
 	}
 	es, _ := elements(t, b.String())
 	if len(es) != 2 {
-		t.Fatalf("a transparent background was drawn: %v", es)
+		t.Fatalf("got the elements %v, want only svg and text on a transparent background", es)
 	}
 	w, err := strconv.ParseFloat(attr(es[1], "textLength"), 64)
-	if err != nil || w < 59 || w > 61 {
-		t.Errorf("textLength %v, %v; want about 60", w, err)
+	expect.Equal(t, "parsing textLength", err, nil)
+	if w < 59 || w > 61 {
+		t.Errorf("textLength is %v, want 59 to 61", w)
 	}
 	y, err := strconv.ParseFloat(attr(es[1], "y"), 64)
-	if err != nil || y < 23 || y > 24 {
-		t.Errorf("baseline %v, %v; want half a capital below 20", y, err)
+	expect.Equal(t, "parsing y", err, nil)
+	if y < 23 || y > 24 {
+		t.Errorf("the baseline is at %v, want 23 to 24, half a capital below 20", y)
 	}
 }
 
@@ -125,7 +125,6 @@ func TestANearlyFullArcHasTwoParts(t *testing.T) {
 	var l List
 	var b strings.Builder
 	l.Arc(Point{50, 50}, 40, 0, 0.99999, RGB(0), 2)
-	if err := WriteSVG(&b, &l, 100, 100, 0); err != nil || !strings.Contains(b.String(), "M50 10A40 40 0 0 1 84.64 70A40 40 0 1 1 50 10") {
-		t.Error(err, b.String())
-	}
+	expect.Equal(t, "WriteSVG's error", WriteSVG(&b, &l, 100, 100, 0), nil)
+	expect.Contains(t, "the SVG", b.String(), "M50 10A40 40 0 0 1 84.64 70A40 40 0 1 1 50 10")
 }

@@ -68,7 +68,7 @@ func output(b *testing.B, cmd *exec.Cmd) string {
 	cmd.Stderr = &problems
 	out, err := cmd.Output()
 	if err != nil {
-		b.Fatalf("%v: %v\n%s%s", cmd, err, out, &problems)
+		b.Fatalf("running %v: %v\n%s%s", cmd, err, out, &problems)
 	}
 	return strings.TrimSpace(string(out))
 }

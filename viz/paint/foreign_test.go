@@ -6,6 +6,7 @@ import (
 	"image"
 	"testing"
 
+	"raftarium/internal/testutil/expect"
 	"raftarium/viz/draw"
 	"raftarium/viz/internal/face"
 )
@@ -24,7 +25,9 @@ func TestAForeignLineWiderThanTheAtlasIsDrawnOnce(t *testing.T) {
 			l.Text(draw.Point{Y: 50}, s, draw.Sans, 20, draw.Left, white)
 		}
 	})
-	if right := b.mesh.vertices[len(b.mesh.vertices)-2].DstX; fonts.drawn != 1 || b.atlas.packer.full || right < 2000 || right > 2010 {
-		t.Errorf("drawn %d times up to %v, atlas full: %v", fonts.drawn, right, b.atlas.packer.full)
+	expect.Equal(t, "lines that the system's fonts drew", fonts.drawn, 1)
+	expect.Equal(t, "the atlas is full", b.atlas.packer.full, false)
+	if right := b.mesh.vertices[len(b.mesh.vertices)-2].DstX; right < 2000 || right > 2010 {
+		t.Errorf("the line ends at x = %v, want 2000 to 2010", right)
 	}
 }

@@ -9,6 +9,7 @@ import (
 
 	"github.com/hajimehoshi/ebiten/v2"
 
+	"raftarium/internal/testutil/expect"
 	"raftarium/viz/draw"
 	"raftarium/viz/ui"
 )
@@ -23,7 +24,7 @@ func TestRectangleFillsExactlyItsPixels(t *testing.T) {
 			got := img.RGBAAt(x, y)
 			inside := image.Pt(x, y).In(image.Rect(4, 6, 12, 10))
 			if inside && (got.R != 0x33 || got.G != 0x66 || got.B != 0xcc || got.A != 0xff) || !inside && got.A != 0 {
-				t.Fatalf("at %d, %d: %v", x, y, got)
+				t.Fatalf("pixel %v, %v (inside: %v) is %v, want opaque 3366cc inside and transparent outside", x, y, inside, got)
 			}
 		}
 	}
@@ -40,11 +41,11 @@ func TestRingHasNoNotch(t *testing.T) {
 			s, cos := math.Sincos(float64(k) / 720 * 2 * math.Pi)
 			x, y := (60.3+40*s)*scale, (59.8-40*cos)*scale
 			if a := img.RGBAAt(int(x), int(y)).A; a < 250 {
-				t.Fatalf("at scale %g and %d/720 of a turn the ring's middle has an alpha of %d", scale, k, a)
+				t.Fatalf("at scale %g and %d/720 of a turn the ring's middle has an alpha of %d, want at least 250", scale, k, a)
 			}
 			x, y = (60.3+30*s)*scale, (59.8-30*cos)*scale
 			if a := img.RGBAAt(int(x), int(y)).A; a != 0 {
-				t.Fatalf("inside of the ring there is an alpha of %d", a)
+				t.Fatalf("at scale %v and %v/720 of a turn, the ring's hole has an alpha of %v, want 0", scale, k, a)
 			}
 		}
 	}
@@ -90,9 +91,9 @@ func TestListIsPaintedAtTheCornerOfASubImage(t *testing.T) {
 	}
 }
 
-// TestKeptShapesLookLikeTheirTriangles paints the gallery until its small shapes are cached as
+// This test paints the gallery until its small shapes are cached as
 // masks, and compares it with the first picture.
-func TestKeptShapesLookLikeTheirTriangles(t *testing.T) {
+func TestCachedShapesLookLikeTheirTriangles(t *testing.T) {
 	needScreen(t)
 	var l draw.List
 	gallery(&ui.Dark, &l, &ui.Tree{})
@@ -101,7 +102,7 @@ func TestKeptShapesLookLikeTheirTriangles(t *testing.T) {
 	p.warm(&l)
 	last := paintImage(p, &l, galleryW, galleryH, 1)
 	if len(p.atlas.sprites.entries) == 0 || p.atlas.sprites.area == 0 {
-		t.Fatal("nothing was kept")
+		t.Fatalf("the atlas has %v sprites with %v pixels, want some", len(p.atlas.sprites.entries), p.atlas.sprites.area)
 	}
 	differ, worst := 0, 0
 	for i := range first.Pix {
@@ -114,7 +115,7 @@ func TestKeptShapesLookLikeTheirTriangles(t *testing.T) {
 	}
 	// The centres of circles move by up to an eighth of a pixel.
 	if differ > len(first.Pix)/2000 {
-		t.Errorf("%d of %d values differ, the worst by %d", differ, len(first.Pix), worst)
+		t.Errorf("%d of %d values differ, the worst by %d, want at most %v to differ", differ, len(first.Pix), worst, len(first.Pix)/2000)
 	}
 }
 
@@ -128,10 +129,9 @@ func TestScaleMayChangeAndTheAtlasMayOverflow(t *testing.T) {
 	paintImage(p, &l, 200, 100, 1)
 	paintImage(p, &l, 200, 100, 2)
 	if p.atlas.packer.size <= initialAtlasSize || p.atlas.packer.full {
-		t.Errorf("the atlas has %d pixels a side (full: %v)", p.atlas.packer.size, p.atlas.packer.full)
+		t.Errorf("the atlas has %d pixels a side (full: %v), want more than %v, and room left", p.atlas.packer.size, p.atlas.packer.full, initialAtlasSize)
 	}
 	img := paintImage(p, &l, 200, 100, math.NaN())
-	if p.scale != 1 || img.Rect.Empty() {
-		t.Errorf("a scale that is no number became %v", p.scale)
-	}
+	expect.Equal(t, "the scale after painting with NaN", p.scale, 1)
+	expect.Equal(t, "the image is empty", img.Rect.Empty(), false)
 }

@@ -6,6 +6,7 @@ import (
 	"strings"
 	"testing"
 
+	"raftarium/internal/testutil/expect"
 	"raftarium/netsim/cluster"
 	"raftarium/viz/picture"
 	"raftarium/viz/scene"
@@ -17,11 +18,17 @@ func TestAFrameIsOneLineThatKeepsItsTexts(t *testing.T) {
 	v := &cluster.View{Servers: []cluster.ServerView{{ID: 1, Up: true}}}
 	frame := picture.Frame(v, scene.Options{Theme: &ui.Dark}, words, words, address)
 	outer := regexp.MustCompile(`^<iframe title="([^"]*)"[^']* srcdoc='([^']*)'></iframe>$`).FindStringSubmatch(frame)
-	if outer == nil || html.UnescapeString(outer[1]) != words || strings.ContainsFunc(frame, func(r rune) bool { return r < ' ' || r > '~' }) {
-		t.Fatal(frame)
+	if outer == nil {
+		t.Fatalf("got %q, want an iframe with a title and a srcdoc", frame)
+	}
+	expect.Equal(t, "the title", html.UnescapeString(outer[1]), words)
+	if strings.ContainsFunc(frame, func(r rune) bool { return r < ' ' || r > '~' }) {
+		t.Errorf("got %q, want only printable ASCII", frame)
 	}
 	inner := regexp.MustCompile(`href="([^"]*)".*<p dir="ltr">([^<]*)</p><svg .*>S1<.*Play`).FindStringSubmatch(html.UnescapeString(outer[2]))
-	if inner == nil || html.UnescapeString(inner[1]) != address || html.UnescapeString(inner[2]) != words {
-		t.Error(outer[2])
+	if inner == nil {
+		t.Fatalf("got the srcdoc %q, want a link, a caption, a picture of S1 and Play", outer[2])
 	}
+	expect.Equal(t, "the link", html.UnescapeString(inner[1]), address)
+	expect.Equal(t, "the caption", html.UnescapeString(inner[2]), words)
 }

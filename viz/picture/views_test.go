@@ -2,11 +2,13 @@ package picture_test
 
 import (
 	"context"
+	"fmt"
 	"strings"
 	"testing"
 	"time"
 
 	"raftarium/docs/scenarios"
+	"raftarium/internal/testutil/expect"
 	"raftarium/internal/testutil/slow"
 	"raftarium/netsim"
 	"raftarium/netsim/cluster/script"
@@ -47,16 +49,14 @@ func TestEveryViewOfEveryScenarioIsDrawn(t *testing.T) {
 	for _, file := range scenarios.Library() {
 		sc, err := script.Parse(strings.NewReader(file.Text), file.Name)
 		if err != nil || sc.Config.For == 0 {
-			t.Fatalf("%s has no end: %v", file.Name, err)
+			t.Fatalf("%v: got the error %v or no duration, want a scenario with an end", file.Name, err)
 		}
 		for _, v := range picture.Views() {
 			switch svg, err := drawn(t, v, sc); {
 			case v.Name == "futures" && len(sc.Futures) == 0:
-				if err == nil || !strings.Contains(err.Error(), "needs two futures") {
-					t.Errorf("%s has one future, but the error is %v", file.Name, err)
-				}
+				expect.Contains(t, file.Name+": the error with one future", fmt.Sprint(err), "needs two futures")
 			case err != nil || !strings.Contains(svg, words[v.Name]):
-				t.Errorf("%s of %s lacks %q: %v", v.Name, file.Name, words[v.Name], err)
+				t.Errorf("view %v of %v: got %v bytes (error %v), want an SVG with %q", v.Name, file.Name, len(svg), err, words[v.Name])
 			}
 		}
 	}

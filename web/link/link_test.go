@@ -10,56 +10,57 @@ import (
 	"strings"
 	"testing"
 	"time"
+
+	"raftarium/internal/testutil/expect"
 )
 
 const scenario0 = "servers 5\nfor 30s\nat 1.5s partition s1 s2 | s3 s4 s5\nat 2s note 50% — ü\n"
 
-func TestAStartSurvivesTheAddress(t *testing.T) {
+func TestEncodeAndParseRoundTrip(t *testing.T) {
 	for _, s := range []Start{{}, {At: 1500 * time.Millisecond}, {Scenario: scenario0}, {Scenario: scenario0, At: time.Minute}} {
 		got, err := Parse("#" + s.Encode())
 		if err != nil || got != s {
-			t.Errorf("%+v became %+v, %v", s, got, err)
+			t.Errorf("Parse(%q) = %+v, %v; want %+v", s.Encode(), got, err, s)
 		}
 	}
 }
 
-func TestAPersonMayWriteTheAddress(t *testing.T) {
+func TestParseAcceptsAPercentEncodedScenario(t *testing.T) {
 	got, err := Parse("s=servers%203%0Aat%201s%20crash%20leader&at=1.5s&theme=dark")
 	want := Start{Scenario: "servers 3\nat 1s crash leader", At: 1500 * time.Millisecond}
-	if err != nil || got != want {
-		t.Errorf("got %+v, %v", got, err)
-	}
+	expect.Equal(t, "the error", err, nil)
+	expect.Equal(t, "the start", got, want)
 }
 
 func TestDamagedAddressesAreReported(t *testing.T) {
 	whole := Start{Scenario: scenario0}.Encode()
 	for _, fragment := range []string{whole[:len(whole)-8], "s=%zz", "at=soon", "at=-1s", "at=" + strings.Repeat("x", 1e6)} {
 		if got, err := Parse(fragment); err == nil || len(err.Error()) > 200 {
-			t.Errorf("%.100q was read as %+v, %.300v", fragment, got, err)
+			t.Errorf("%.100q was read as %+v, %.300v, want an error of at most 200 bytes", fragment, got, err)
 		}
 	}
 }
 
-func TestALinkOpensWithinADay(t *testing.T) {
+func TestParseLimitsTheTimeTo24Hours(t *testing.T) {
 	if got, err := Parse("at=24h"); err != nil || got.At != MaxAt {
-		t.Errorf("got %+v, %v", got, err)
+		t.Errorf("at=24h: got %v (error %v), want %v", got.At, err, MaxAt)
 	}
-	if got, err := Parse("at=1000h"); err == nil || !strings.Contains(err.Error(), "24h") || got.At != 0 {
-		t.Errorf("got %+v, %v", got, err)
-	}
+	got, err := Parse("at=1000h")
+	expect.Contains(t, "at=1000h: error", fmt.Sprint(err), "24h")
+	expect.Equal(t, "at=1000h: At", got.At, 0)
 }
 
-func TestWhatIsGoodOutlivesWhatIsNot(t *testing.T) {
+func TestParseKeepsValidFieldsBesideAnInvalidOne(t *testing.T) {
 	for fragment, want := range map[string]Start{
 		"s=servers%203&at=abc": {Scenario: "servers 3"}, "s=%zz&at=1s": {At: time.Second}, "s=%zz&at=abc": {},
 	} {
 		if got, err := Parse(fragment); err == nil || got != want {
-			t.Errorf("%s: got %+v, %v", fragment, got, err)
+			t.Errorf("%s: got %+v, %v, want %+v and an error", fragment, got, err, want)
 		}
 	}
 }
 
-func TestASmallAddressDoesNotFillTheMemory(t *testing.T) {
+func TestParseLimitsTheUnpackedSize(t *testing.T) {
 	var b bytes.Buffer
 	w, err := flate.NewWriter(&b, flate.BestCompression)
 	if err != nil {
@@ -75,9 +76,7 @@ func TestASmallAddressDoesNotFillTheMemory(t *testing.T) {
 		t.Fatal(err)
 	}
 	_, err = Parse("s=" + base64.RawURLEncoding.EncodeToString(b.Bytes()))
-	if err == nil || !strings.Contains(err.Error(), "longer") {
-		t.Errorf("err = %v", err)
-	}
+	expect.Contains(t, "the error for 17 MiB of zeros", fmt.Sprint(err), "longer")
 }
 
 func FuzzParse(f *testing.F) {
@@ -89,13 +88,13 @@ func FuzzParse(f *testing.F) {
 			return
 		}
 		if again, err := Parse(s.Encode()); err != nil || again != s {
-			t.Errorf("%+v became %+v, %v", s, again, err)
+			t.Errorf("%+v became %+v, %v, want it unchanged by Encode and Parse", s, again, err)
 		}
 	})
 }
 
 // A link to a moment survives in both packings, needs no escapes in a shell, and shows any cut.
-func TestALinkToAMoment(t *testing.T) {
+func TestMomentLinkRoundTripsAndDetectsTruncation(t *testing.T) {
 	rng := rand.New(rand.NewPCG(1, 2))
 	for _, steps := range []int{0, 3, 100} {
 		s := Start{
@@ -106,26 +105,27 @@ func TestALinkToAMoment(t *testing.T) {
 			s.Scenario += fmt.Sprintf("at %v event %d crash s1\n", time.Duration(rng.Int64N(60e9)), rng.IntN(20_000))
 		}
 		text := s.Encode()
-		if got, err := Parse(text); err != nil || got != s || strings.Contains(text, "s=.") != (steps == 100) {
-			t.Fatalf("%s became %+v, %v", text, got, err)
+		if got, err := Parse(text); err != nil || got != s {
+			t.Fatalf("Parse(%q) = %+v, %v; want %+v", text, got, err, s)
 		}
+		expect.Equal(t, fmt.Sprintf("a link with %v steps is dense", steps), strings.Contains(text, "s=."), steps == 100)
 		if rest := strings.Trim(text, alphabet+"=&.:/"); rest != "" {
-			t.Errorf("a shell may change %q", rest)
+			t.Errorf("the link contains %q, want only characters that are safe in a shell", rest)
 		}
 		for n := len("digest=0"); n < len(text); n++ {
 			if _, err := Parse(text[:n]); err == nil || !strings.Contains(err.Error(), "cut off") {
-				t.Fatalf("%s: %v", text[:n], err)
+				t.Fatalf("Parse(%q) gives the error %v, want one that says it is cut off", text[:n], err)
 			}
 		}
 	}
 }
 
 // Dense links depend on each byte of the dictionary.
-func TestTheDenseFormatStays(t *testing.T) {
+func TestDenseFormatIsUnchanged(t *testing.T) {
 	got, err := Parse("s=.1I0AA.w5Z6YGGBHApQ5UZcAA")
-	if err != nil || got.Scenario != "servers 5\nclients 5\nat 1.755s event 312 crash s2\n" || crc32.ChecksumIEEE([]byte(dictionary)) != 0x682a9b18 {
-		t.Errorf("got %q, %v", got.Scenario, err)
-	}
+	expect.Equal(t, "the error", err, nil)
+	expect.Equal(t, "the scenario", got.Scenario, "servers 5\nclients 5\nat 1.755s event 312 crash s2\n")
+	expect.Equal(t, "the dictionary's checksum", crc32.ChecksumIEEE([]byte(dictionary)), 0x682a9b18)
 }
 
 func TestFragmentsOfBrowsersAndOtherSitesNameNoRun(t *testing.T) {

@@ -1,10 +1,12 @@
 package article
 
 import (
+	"fmt"
 	"strings"
 	"testing"
 
 	"raftarium/docs/scenarios"
+	"raftarium/internal/testutil/expect"
 )
 
 func TestAWrongViewGetsANote(t *testing.T) {
@@ -22,8 +24,10 @@ func TestAWrongViewGetsANote(t *testing.T) {
 		"servers 3 # vew: logs disk": wrongKey,
 	} {
 		words, err := RowWords(scenarios.New("own", comment))
-		if words != nil || err == nil || !strings.HasPrefix(err.Error(), `"own" gets the usual figures: `) || !strings.Contains(err.Error(), want) {
-			t.Errorf("%q gives %q and the error %v, want no words and %q", comment, words, err, want)
+		expect.DeepEqual(t, fmt.Sprintf("the words of %q", comment), words, nil)
+		expect.Contains(t, fmt.Sprintf("the error for %q", comment), fmt.Sprint(err), want)
+		if prefix := `"own" gets the usual figures: `; !strings.HasPrefix(fmt.Sprint(err), prefix) {
+			t.Errorf("%q: got the error %v, want it to start with %q", comment, err, prefix)
 		}
 	}
 }
@@ -38,7 +42,7 @@ func TestProseAndRightViewsGetNoNote(t *testing.T) {
 	}
 	for _, file := range files {
 		if _, err := RowWords(file); err != nil {
-			t.Error(err)
+			t.Errorf("%q: got the error %v, want none", file.Name, err)
 		}
 	}
 }

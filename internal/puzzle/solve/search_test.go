@@ -124,14 +124,17 @@ func TestALimitEndsTheSearchAfterTheShorterSequences(t *testing.T) {
 		longest := 0
 		s := solve.Search{Depth: 9, Limit: limit, Visit: func(p solve.Position) error {
 			if len(p.Played) < longest {
-				t.Errorf("%v comes after a sequence of %d moves", p, longest)
+				t.Errorf("%v comes after a sequence of %d moves, want shorter sequences first", p, longest)
 			}
 			longest = len(p.Played)
 			return nil
 		}}
 		err := s.Run(first)
-		if !errors.Is(err, solve.ErrLimit) || s.Searched < longest-1 || s.Searched > longest {
-			t.Errorf("limit %v: got %v at depth %d, want the limit at a sequence of %d moves", limit, err, s.Searched, longest)
+		if !errors.Is(err, solve.ErrLimit) {
+			t.Errorf("limit %+v: got the error %v, want ErrLimit", limit, err)
+		}
+		if s.Searched < longest-1 || s.Searched > longest {
+			t.Errorf("limit %+v: searched to depth %v, want %v or %v", limit, s.Searched, longest-1, longest)
 		}
 	}
 }

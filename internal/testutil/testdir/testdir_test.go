@@ -6,7 +6,7 @@ import (
 	"testing"
 )
 
-func TestAPathReturnsEmptyAfterItsTestHasEnded(t *testing.T) {
+func TestFolderIsReusedEmptyAfterItsTestEnds(t *testing.T) {
 	temp := t.TempDir()
 	t.Setenv("TMPDIR", temp)
 	t.Setenv("TMP", temp) // for Windows

@@ -7,6 +7,7 @@ import (
 	"testing"
 
 	"raftarium/docs/scenarios"
+	"raftarium/internal/testutil/expect"
 	"raftarium/netsim/cluster"
 	"raftarium/netsim/cluster/script"
 	"raftarium/tests/builtin"
@@ -41,7 +42,7 @@ at 400ms crash s2
 		violated = len(s.Judge().Violations()) > 0
 	})
 	if !violated {
-		t.Fatal("the run violates nothing")
+		t.Fatal("got no violation, want one from the commit without a majority")
 	}
 	return slices.Compact(captions)
 }
@@ -75,9 +76,10 @@ func TestACaptionSaysWhenAnOldEntryReachesAMajority(t *testing.T) {
 		told++
 		var v cluster.View
 		s.View(&v)
-		if e := v.Server(3).Raft.Entry(2); e == nil || e.Term != 2 || v.Server(4).Raft.Entry(2) != nil {
-			t.Errorf("at %v, the caption is %q, but entry 2 is not on exactly S1, S2 and S3", v.Now, caption)
+		if e := v.Server(3).Raft.Entry(2); e == nil || e.Term != 2 {
+			t.Errorf("at the caption (%v), S3's entry 2 is %+v, want one of term 2", v.Now, e)
 		}
+		expect.Equal(t, "S4's entry 2 at the caption", v.Server(4).Raft.Entry(2), nil)
 	})
 	if told == 0 {
 		t.Errorf("no caption is %q", want)
@@ -115,7 +117,7 @@ func TestCaptionsTellTheEventsAndNothingThatAFigureHides(t *testing.T) {
 		}
 		for _, absent := range c.absent {
 			if strings.Contains(all, absent) {
-				t.Errorf("%s: the captions have %q:\n%s", name, absent, all)
+				t.Errorf("%v: want no %q in the captions:\n%v", name, absent, all)
 			}
 		}
 	}

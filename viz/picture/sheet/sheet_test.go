@@ -3,12 +3,14 @@ package sheet_test
 import (
 	"context"
 	"errors"
+	"fmt"
 	"html"
 	"slices"
 	"strings"
 	"testing"
 
 	"raftarium/docs/scenarios"
+	"raftarium/internal/testutil/expect"
 	"raftarium/netsim/cluster/lecture"
 	"raftarium/netsim/cluster/script"
 	"raftarium/tests/builtin"
@@ -46,11 +48,10 @@ func TestRepliesAndExplanationsAreOnlyOnTheBack(t *testing.T) {
 		front, back = html.UnescapeString(front), html.UnescapeString(back)
 		stops, err := lecture.Stops(code, parse(t, lesson.Text))
 		if n := strings.Count(front+back, "<svg"); err != nil || n != len(stops) {
-			t.Fatalf("%s: %d pictures for %d stops (%v)", lesson.Name, n, len(stops), err)
+			t.Fatalf("%s: %d pictures for %d stops (%v), want one for each", lesson.Name, n, len(stops), err)
 		}
-		if !strings.Contains(front, stops[len(stops)-1].Text) || !strings.Contains(front, "solid cell: its server knows") {
-			t.Errorf("%s: the front lacks the task or the legend", lesson.Name)
-		}
+		expect.Equal(t, lesson.Name+": the front has the task", strings.Contains(front, stops[len(stops)-1].Text), true)
+		expect.Equal(t, lesson.Name+": the front has the legend", strings.Contains(front, "solid cell: its server knows"), true)
 		for page := range strings.SplitSeq(front, "<section") {
 			if _, rest, _ := strings.Cut(page, `class="question`); strings.Count(rest, "<svg") > 1 {
 				t.Errorf("%s: a later picture is on the page of a question", lesson.Name)
@@ -70,13 +71,10 @@ func TestRepliesAndExplanationsAreOnlyOnTheBack(t *testing.T) {
 			}
 		}
 		for _, s := range secrets {
-			if strings.Contains(front, s) || !strings.Contains(back, s) {
-				t.Errorf("%s: %q is not on the back alone", lesson.Name, s)
-			}
+			expect.Equal(t, fmt.Sprintf("%v: %q is on the front", lesson.Name, s), strings.Contains(front, s), false)
+			expect.Equal(t, fmt.Sprintf("%v: %q is on the back", lesson.Name, s), strings.Contains(back, s), true)
 		}
-		if strings.Contains(front, ">no majority<") {
-			t.Errorf("%s: a picture on the front has a remark", lesson.Name)
-		}
+		expect.Equal(t, lesson.Name+": the front has the remark \"no majority\"", strings.Contains(front, ">no majority<"), false)
 	}
 }
 
@@ -84,33 +82,32 @@ func TestPicturesShowTheViewOfTheHeader(t *testing.T) {
 	const steps = "workload none\nclients 1\nat 1ms put c1 x a\nat 1s note Done\n"
 	plain, _ := pages(t, steps)
 	service, _ := pages(t, "# Title\n# view: service\n"+steps)
-	if strings.Contains(strings.ToLower(plain), "session") || !strings.Contains(strings.ToLower(service), "session") {
-		t.Error("the session table is not in the view of the service alone")
-	}
+	expect.Equal(t, "the default view shows sessions", strings.Contains(strings.ToLower(plain), "session"), false)
+	expect.Equal(t, "the service view shows sessions", strings.Contains(strings.ToLower(service), "session"), true)
 }
 
 func TestEachStopShowsItsOwnFuture(t *testing.T) {
 	front, _ := pages(t, "\"needs raftarium format 2\"\nworkload none\nfuture 1\nat 20ms note One\nfuture 2 from 1 at 10ms\nat 10ms crash s2\nat 20ms note Two\n")
-	if one, two, _ := strings.Cut(front, ">Two<"); strings.Contains(one, "crashed") || !strings.Contains(two, "S2: crashed") {
-		t.Error("the crash is not in the second picture alone")
-	}
+	one, two, _ := strings.Cut(front, ">Two<")
+	expect.Equal(t, "future 1 shows a crash", strings.Contains(one, "crashed"), false)
+	expect.Equal(t, "future 2 shows S2's crash", strings.Contains(two, "S2: crashed"), true)
 }
 
 func TestTextsAreEscapedAndFailuresShown(t *testing.T) {
 	front, back := pages(t, "# <u>Title\nworkload none\nat 1ms put c1 x <u>\nat 2ms expect leaders 1\nat 2ms note S1 הוא המנהיג <u>\n")
-	if back != "" || strings.Contains(front, "<u>") || !strings.Contains(front, `dir="rtl">S1 הוא המנהיג &lt;u&gt;`) || !strings.Contains(front, "fails in this run") {
-		t.Error(front, back)
-	}
+	expect.Equal(t, "the back of a sheet without questions", back, "")
+	expect.Equal(t, "unescaped <u> tags on the front", strings.Count(front, "<u>"), 0)
+	expect.Contains(t, "the front", front, `dir="rtl">S1 הוא המנהיג &lt;u&gt;`, "fails in this run")
 }
 
-func TestTooManyStopsAndAnInterrupt(t *testing.T) {
+func TestNewFailsOnTooManyStopsOrAnInterrupt(t *testing.T) {
 	if _, err := sheet.New(t.Context(), code, parse(t, strings.Repeat("at 1ms note Again\n", 10_000))); err == nil || !strings.Contains(err.Error(), "10000 stops") {
-		t.Errorf("error: %v", err)
+		t.Errorf("got the error %v, want one about 10000 stops", err)
 	}
 	ctx, cancel := context.WithCancel(t.Context())
 	cancel()
 	if _, err := sheet.New(ctx, code, parse(t, "for 2h\nat 1h note Late\n")); !errors.Is(err, context.Canceled) {
-		t.Errorf("error: %v", err)
+		t.Errorf("after an interrupt: got the error %v, want context.Canceled", err)
 	}
 }
 
@@ -135,9 +132,7 @@ func TestANoteFramesItsEntryAndAQuestionDoesNot(t *testing.T) {
 		`ask "Is entry 2 safe?" right "Yes" "So." | "No" "Why?"`: false,
 	} {
 		front, _ := pages(t, run+"at 200ms "+stop+"\n")
-		if strings.Contains(front, ">on 2 of 3<") != counts {
-			t.Errorf("%s: the picture counts the copies: %v", stop, !counts)
-		}
+		expect.Equal(t, stop+": the picture counts the copies", strings.Contains(front, ">on 2 of 3<"), counts)
 	}
 }
 
@@ -161,8 +156,7 @@ at 1s note Break it.
 		}
 	}
 	for _, secret := range []string{"<li>Crash S2</li><li>Wait</li>", "Servers vote once."} {
-		if strings.Contains(front, secret) || !strings.Contains(back, secret) {
-			t.Errorf("%q is not on the back alone", secret)
-		}
+		expect.Equal(t, secret+" is on the front", strings.Contains(front, secret), false)
+		expect.Equal(t, secret+" is on the back", strings.Contains(back, secret), true)
 	}
 }

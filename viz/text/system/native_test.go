@@ -28,7 +28,7 @@ func TestLettersAreInVisualOrder(t *testing.T) {
 		}
 	}
 	if _, ok := f.Width("S1 אב", false); ok {
-		t.Error("the embedded fonts have no Hebrew")
+		t.Error("Width reports ok for Hebrew, want false, because the embedded fonts lack it")
 	}
 }
 
@@ -36,7 +36,7 @@ func TestALineStandsOnItsBaselineAndFillsItsWidth(t *testing.T) {
 	f := fonts{fontMap: embedded()}
 	w, ok := f.Width("HEH", true)
 	if want := face.Of(1).Width("HEH"); !ok || math.Abs(float64(w-want)) > 0.01 {
-		t.Fatalf("width %v, %v, want %v", w, ok, want)
+		t.Fatalf("Width(HEH) = %v, %v; want %v, true", w, ok, want)
 	}
 	mask := image.NewAlpha(image.Rect(-10, -50, 120, 20))
 	f.Draw(mask, "HEH", true, 40)
@@ -46,7 +46,10 @@ func TestALineStandsOnItsBaselineAndFillsItsWidth(t *testing.T) {
 			ink = ink.Union(image.Rect(0, 0, 1, 1).Add(mask.Rect.Min).Add(image.Pt(i%mask.Stride, i/mask.Stride)))
 		}
 	}
-	if !ink.In(image.Rect(0, -30, int(w*40), 0)) || ink.Dx() < int(w*40)-8 || ink.Dy() < 28 {
-		t.Errorf("ink in %v, width %v", ink, w*40)
+	if box := image.Rect(0, -30, int(w*40), 0); !ink.In(box) {
+		t.Errorf("the ink is in %v, want it within %v", ink, box)
+	}
+	if ink.Dx() < int(w*40)-8 || ink.Dy() < 28 {
+		t.Errorf("the ink is %v x %v, want at least %v x 28", ink.Dx(), ink.Dy(), int(w*40)-8)
 	}
 }

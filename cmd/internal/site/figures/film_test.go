@@ -13,6 +13,7 @@ import (
 
 	"raftarium/cmd/internal/article"
 	"raftarium/docs/scenarios"
+	"raftarium/internal/testutil/expect"
 	"raftarium/netsim"
 )
 
@@ -53,9 +54,9 @@ func TestAFilmEndsWithThePictureOfItsFigure(t *testing.T) {
 				t.Errorf("the last frame is\n%s\nwant the elements of\n%s", got, svg)
 			}
 		}
-		if got, want := data.Captions[last.Caption], "S1 hears of term 2, so it steps down."; got != want || poster.Line != want {
-			t.Errorf("the last caption is %q, and that of the figure %q, want %q", got, poster.Line, want)
-		}
+		const want = "S1 hears of term 2, so it steps down."
+		expect.Equal(t, "the film's last caption", data.Captions[last.Caption], want)
+		expect.Equal(t, "the figure's caption", poster.Line, want)
 	}
 }
 
@@ -101,8 +102,14 @@ func TestTheFilmOfALongOrLargeRunKeepsItsLimits(t *testing.T) {
 		for _, frame := range data.Frames {
 			length += time.Duration(frame.Milliseconds) * time.Millisecond
 		}
-		if n := len(data.Frames); n < 2 || n > maxFrames || length > maxLength || !compressesTo(script, maxFilmSize) {
-			t.Errorf("%q: the film has %d frames, lasts %v and has %d bytes, which exceeds a limit", settings, n, length, len(script))
+		if n := len(data.Frames); n < 2 || n > maxFrames {
+			t.Errorf("%q: the film has %v frames, want 2 to %v", settings, n, maxFrames)
+		}
+		if length > maxLength {
+			t.Errorf("%q: the film lasts %v, want at most %v", settings, length, maxLength)
+		}
+		if !compressesTo(script, maxFilmSize) {
+			t.Errorf("%q: the film has %v bytes, want at most %v after compression", settings, len(script), maxFilmSize)
 		}
 	}
 }

@@ -14,6 +14,7 @@ import (
 	"raftarium"
 	"raftarium/cmd/internal/article"
 	"raftarium/docs/scenarios"
+	"raftarium/internal/testutil/expect"
 )
 
 // withChapter is the source with another text for chapter 6.
@@ -54,9 +55,10 @@ func TestALinkThatStandsAloneBecomesAFigureOrAQuestion(t *testing.T) {
 		"<figure>", "A still picture",
 		`id="your-turn"`, `<p><a href="../index.html#open=lesson-6&amp;step=5">Finish</a>`, `href="lesson-7.html#the-rule"`,
 		"Answers", "Right: S2")
-	if page := string(files["lesson-6.html"]); strings.Count(page, "<figure") != 4 || strings.Contains(page, "data-autoplay") || strings.Contains(page, "<table") {
-		t.Errorf("the chapter has not 4 figures that wait for the reader, in place of its tables:\n%s", page)
-	}
+	page := string(files["lesson-6.html"])
+	expect.Equal(t, "figures in the chapter", strings.Count(page, "<figure"), 4)
+	expect.Equal(t, "films that start by themselves", strings.Count(page, "data-autoplay"), 0)
+	expect.Equal(t, "tables left in the chapter", strings.Count(page, "<table"), 0)
 	wantInOrder(t, files, "lesson-6.3.narrow.js", fmt.Sprintf("form %d, from 0 to 3-a-rule", article.NarrowFilm))
 	wantInOrder(t, files, "book.html", "data-autoplay")
 	wantInOrder(t, files, wholeBookPage, `id="lesson-6"`, `data-film="lesson-6.1"`, `class="narrow light"`, `id="lesson-6-question-2"`,
@@ -77,9 +79,8 @@ func TestChaptersOneToNineHaveAPuzzleAfterTheirRule(t *testing.T) {
 		address := fmt.Sprintf("../index.html#open=puzzle-%d&amp;step=", number)
 		wantInOrder(t, files, name, `id="the-rule"`, `<h2 id="your-turn"`, `data-address="`+address, "embed=1&amp;play=0",
 			`class="poster" href="`+address, "A puzzle. Break it.", "<svg>", "<dialog", `id="in-the-code"`)
-		if page := string(files[name]); strings.Contains(page, "<iframe") || strings.Count(page, `id="your-turn"`) != 1 {
-			t.Errorf("%s has a frame before the click, or the anchor your-turn twice", name)
-		}
+		expect.Equal(t, name+": frames before the click", strings.Count(string(files[name]), "<iframe"), 0)
+		expect.Equal(t, name+": your-turn anchors", strings.Count(string(files[name]), `id="your-turn"`), 1)
 	}
 	wantInOrder(t, buildOne(t, Options{}, "lesson-8.html"), "lesson-8.html", `<a href="../index.html#open=puzzle-1&amp;step=3">Play the puzzle</a>`)
 }
@@ -114,7 +115,7 @@ func TestATeachersFileDoesNotReplaceThePuzzleOfAChapter(t *testing.T) {
 	}
 }
 
-func TestTheBookTheExercisesAndACourseHaveThePageOfAnEssay(t *testing.T) {
+func TestChaptersExercisesAndLessonsUseTheEssayLayout(t *testing.T) {
 	files := maps.Clone(buildOnce(t))
 	maps.Copy(files, buildOne(t, Options{Article: sampleArticle, Course: []scenarios.Scenario{scenarios.New("a", ""), scenarios.New("b", "")}}, "course-a.html"))
 	for name, next := range map[string]string{"lesson-8.html": "Next chapter", "01-election.html": "Next exercise", "course-a.html": "Next lesson"} {
@@ -169,9 +170,7 @@ func TestWrongFiguresAreErrors(t *testing.T) {
 		if err == nil {
 			_, err = files["lesson-6.html"]()
 		}
-		if err == nil || !strings.Contains(err.Error(), want) || !strings.Contains(err.Error(), "lesson-6.md") {
-			t.Errorf("%s gives the error %v, want %q with the file", text, err, want)
-		}
+		expect.Contains(t, fmt.Sprintf("the error for %q", text), fmt.Sprint(err), want, "lesson-6.md")
 	}
 }
 
@@ -216,9 +215,8 @@ func TestTheWholeBookStandsAlone(t *testing.T) {
 		seen[id[1]] = true
 	}
 	for _, p := range bookParts() {
-		if !seen[p.stem] || strings.Contains(text, `href="`+p.stem+".html") {
-			t.Errorf("%s is missing, or a link leads to its own page", p.stem)
-		}
+		expect.Equal(t, p.stem+" is in the whole book", seen[p.stem], true)
+		expect.Equal(t, p.stem+": links to its separate page", strings.Count(text, `href="`+p.stem+".html"), 0)
 	}
 }
 
@@ -235,7 +233,7 @@ func TestOnlyThePageThatIsWrittenIsDrawn(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	if _, err := files["course-b.html"](); err != nil || len(drawn) != 1 || !drawn["b"] {
-		t.Errorf("the figures of %v are drawn (%v), want those of b", drawn, err)
-	}
+	_, err = files["course-b.html"]()
+	expect.Equal(t, "the error of course-b.html", err, nil)
+	expect.DeepEqual(t, "the lessons drawn for course-b.html", drawn, map[string]bool{"b": true})
 }

@@ -15,7 +15,7 @@ func TestTheExercisesBeginWithTheWayToGetThem(t *testing.T) {
 		files := buildOne(t, Options{Source: source}, "exercises.html")
 		wantInOrder(t, files, "exercises.html", `id="begin"`, "a handout of this course, use that one", want, "00-hello next", `id="if-you-are-stuck"`)
 		if strings.Contains(string(files["exercises.html"]), "You already have") {
-			t.Errorf("with %q, the page says that the reader has the course", source)
+			t.Errorf("with %q, the page says that the reader has the course, want it to say only how to get it", source)
 		}
 	}
 }

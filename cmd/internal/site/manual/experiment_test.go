@@ -8,6 +8,7 @@ import (
 
 	"raftarium/cmd/internal/article"
 	"raftarium/docs/scenarios"
+	"raftarium/internal/testutil/expect"
 )
 
 // resultsText returns the table of an experiment's results.
@@ -49,9 +50,8 @@ func TestAnExperimentOpensWithNothingChosen(t *testing.T) {
 	wantInOrder(t, files, "page", `class="runs experiment prediction"`, `class="result">A wins`, `class="result">B wins`,
 		`class="option"`, "At 2ms. At 3ms. At 4ms.", `class="option default"`, "Another end",
 		`class="opening"`, "<figure>", `leader. At 1ms."`, "Choose &lt;one&gt;.")
-	if page := string(files["page"]); strings.Contains(page, " checked") || strings.Contains(page, "<table") {
-		t.Errorf("the page has a chosen run or a table, want neither:\n%s", page)
-	}
+	expect.Equal(t, "a run is chosen", strings.Contains(string(files["page"]), " checked"), false)
+	expect.Equal(t, "tables left on the page", strings.Count(string(files["page"]), "<table"), 0)
 }
 
 func TestEachTimeoutHasItsAverageAndABar(t *testing.T) {

@@ -27,10 +27,10 @@ func TestTheEditionOfAFilmChangesWithItsScenarioAndItsSource(t *testing.T) {
 		t.Errorf("the same site has %s and %s, want one edition", first, again)
 	}
 	if edition(raftarium.Source, "at 1s crash s3") == first {
-		t.Error("another scenario has the same edition")
+		t.Errorf("another scenario also has %v, want a new edition", first)
 	}
 	if edition(withChapter("Other beats."), "at 1s crash s2") == first {
-		t.Error("another source has the same edition")
+		t.Errorf("another source also has %v, want a new edition", first)
 	}
 }
 

@@ -35,11 +35,11 @@ func TestInstallationFitsTheSource(t *testing.T) {
 
 		readme := string(files["readme.html"])
 		if got := strings.Contains(readme, "git clone"); got != strings.Contains(source, "/blob/") {
-			t.Errorf("with %q, the page tells the reader to clone: %v", source, got)
+			t.Errorf("with %q, the page tells the reader to clone: %v, want %v", source, got, !got)
 		}
 		for _, text := range []string{"checkout", "#publishing"} {
 			if strings.Contains(readme, text) {
-				t.Errorf("with %q, the page has %q", source, text)
+				t.Errorf("with %q, the page has %q, want no such text", source, text)
 			}
 		}
 	}

@@ -2,11 +2,13 @@ package manual
 
 import (
 	"errors"
+	"fmt"
 	"strings"
 	"testing"
 
 	"raftarium/cmd/internal/article"
 	"raftarium/docs/scenarios"
+	"raftarium/internal/testutil/expect"
 )
 
 func TestALessonAsksForRowsInAComment(t *testing.T) {
@@ -30,13 +32,13 @@ func TestALessonAsksForRowsInAComment(t *testing.T) {
 		if d := article.DirectionOf(r); d != nil {
 			parts = d.RowParts
 		}
-		if err != nil || r.View != c.view || parts != c.parts {
-			t.Errorf("%q gives %+v, %+v and the error %v, want %+v and %+v", c.comment, r.View, parts, err, c.view, c.parts)
-		}
+		expect.Equal(t, fmt.Sprintf("%q: error", c.comment), err, nil)
+		expect.Equal(t, fmt.Sprintf("%q: view", c.comment), r.View, c.view)
+		expect.Equal(t, fmt.Sprintf("%q: row parts", c.comment), parts, c.parts)
 	}
 	for _, detail := range article.RowDetails {
 		if _, err := figureStyle(scenarios.New("own", "# view: rows, "+detail)); err != nil {
-			t.Errorf("%s: %v", detail, err)
+			t.Errorf("rows with the detail %q: got the error %v, want none", detail, err)
 		}
 	}
 }

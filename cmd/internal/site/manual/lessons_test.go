@@ -10,6 +10,7 @@ import (
 	"raftarium"
 	"raftarium/cmd/internal/article"
 	"raftarium/docs/scenarios"
+	"raftarium/internal/testutil/expect"
 	"raftarium/internal/testutil/slow"
 )
 
@@ -103,9 +104,9 @@ func TestTheFiguresOfACourseBeyondTheLimitAreStill(t *testing.T) {
 		players += strings.Count(string(data), "data-film")
 		films += strings.Count(name, ".wide.js")
 	}
-	if want := figuresPerLesson * len(o.Course); figures != want || players != maxCourseFilms || films != maxCourseFilms {
-		t.Errorf("got %d figures, %d players and %d films, want %d figures and %d of the others", figures, players, films, want, maxCourseFilms)
-	}
+	expect.Equal(t, "figures", figures, figuresPerLesson*len(o.Course))
+	expect.Equal(t, "figures with a player", players, maxCourseFilms)
+	expect.Equal(t, "film files", films, maxCourseFilms)
 	if want := "the course has 204 figures, but only the first 200 get a film; the other 4 are still pictures"; !strings.Contains(notes.String(), want) {
 		t.Errorf("the notes are %q, want %q", &notes, want)
 	}

@@ -13,6 +13,7 @@ import (
 
 	"raftarium"
 	"raftarium/docs/scenarios"
+	"raftarium/internal/testutil/expect"
 	"raftarium/internal/testutil/slow"
 	"raftarium/netsim/cluster/script"
 	"raftarium/web/link"
@@ -78,7 +79,7 @@ func TestNoLinkIsDead(t *testing.T) {
 			}
 		}
 		if got := strings.Contains(string(files["design.html"]), `viz/app/game.go"`); got != (o.Source != "") {
-			t.Errorf("with the repository %q, a source file is a link: %v", o.Source, got)
+			t.Errorf("with the repository %q, a source file is a link: %v, want %v", o.Source, got, !got)
 		}
 		if got := strings.Count(string(files["questions.html"]), `href="../index.html#`); got < len(scenarios.Questions()) {
 			t.Errorf("the questions and lessons have %d links to the visualizer, want at least %d", got, len(scenarios.Questions()))
@@ -192,7 +193,7 @@ func TestCodeIsEscapedAndKeepsItsText(t *testing.T) {
 	want := `<span class="keyword">if</span> a &lt; b { <span class="comment">// &#34;x&#34;</span>` + "\n\t" +
 		`f(<span class="string">&#34;&lt;i&gt; // y&#34;</span>) }` + "\n"
 	if got := highlight(code, "go"); got != want {
-		t.Errorf("got %q, want %q", got, want)
+		t.Errorf("highlight(%q) = %q, want %q", code, got, want)
 	}
 }
 
@@ -207,9 +208,8 @@ func TestTheLogsOfAnExamOpenWithIdleClients(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	if logs, load := len(sc.Config.Given.Logs), sc.Config.Workload; logs != 5 || load != script.NoWorkload {
-		t.Errorf("the example has %d logs and the workload %q, want 5 and none", logs, load)
-	}
+	expect.Equal(t, "the example's logs", len(sc.Config.Given.Logs), 5)
+	expect.Equal(t, "the example's workload", sc.Config.Workload, script.NoWorkload)
 }
 
 func TestEveryPageHasAnAudience(t *testing.T) {

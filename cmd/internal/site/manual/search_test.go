@@ -38,7 +38,7 @@ func readIndex(t *testing.T, files map[string][]byte) (x index) {
 	return x
 }
 
-func TestTheIndexHasTheWordsOfTheCommandsSearch(t *testing.T) {
+func TestIndexHasStopWordsSynonymsAndQuestions(t *testing.T) {
 	x := readIndex(t, buildOne(t, Options{}, indexName))
 	if !slices.Contains(x.StopWords, "why") {
 		t.Errorf("the stop words are %q, want why among them", x.StopWords)

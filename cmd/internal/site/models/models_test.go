@@ -38,7 +38,7 @@ func TestOnlyTheWrongRuleLetsTheReaderWin(t *testing.T) {
 				continue
 			}
 			if followsRaft(at) {
-				t.Errorf("%s: the reader beats Raft in %+v", name, at)
+				t.Errorf("%s: the reader beats Raft in %+v, want a win only with the wrong rule", name, at)
 			}
 			winsAfter = append(winsAfter, moves)
 		}
@@ -94,8 +94,14 @@ func TestEachPictureIsWellFormed(t *testing.T) {
 				} `xml:"g"`
 			}
 			err := xml.Unmarshal([]byte("<svg>"+text+"</svg>"), &svg)
-			if err != nil || v.caption == "" || strings.Contains(text+v.caption, "%!") {
-				t.Fatalf("%s %+v has the error %v, the sentence %q and the picture %s", name, at, err, v.caption, text)
+			if err != nil {
+				t.Fatalf("%v %+v: got the error %v, want valid XML in %v", name, at, err, text)
+			}
+			if v.caption == "" {
+				t.Fatalf("%v %+v has no caption, want one", name, at)
+			}
+			if strings.Contains(text+v.caption, "%!") {
+				t.Fatalf("%v %+v: want no formatting error in the caption %q or the picture %v", name, at, v.caption, text)
 			}
 
 			keys := map[string]bool{}

@@ -87,7 +87,7 @@ func TestVotesFollowThePaper(t *testing.T) {
 }
 
 // §6: in joint consensus, an election needs separate majorities of the old and the new configuration.
-func TestListsFollowThePaper(t *testing.T) {
+func TestJointConsensusModelFollowsThePaper(t *testing.T) {
 	eachPath(t, lists, 2, 5, 2*13, func(c claims, arrived arrivals, isRaft bool) {
 		atS3 := arrived[2]
 		atS1 := arrived[3]
@@ -113,7 +113,7 @@ func TestListsFollowThePaper(t *testing.T) {
 	})
 }
 
-func TestNoGripTakesBackAVote(t *testing.T) {
+func TestNoMoveTakesBackAVote(t *testing.T) {
 	for name, m := range map[string]model{"votes": votes, "lists": lists} {
 		for _, at := range m.reachable() {
 			if !followsRaft(at) {

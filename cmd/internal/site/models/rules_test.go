@@ -76,7 +76,7 @@ func count(conditions ...bool) int {
 }
 
 // Figure 2: refuse if the previous entry has another term. Otherwise delete from the first conflict on, and append.
-func TestTheCheckFollowsThePaper(t *testing.T) {
+func TestConsistencyCheckModelFollowsThePaper(t *testing.T) {
 	leader := []int{1, 1, 1, 3, 3, 5, 5, 7}
 	eachPosition(t, check, 2*7*7, func(c claims, at sim.CheckPosition, isRaft bool) {
 		named, shared := at.PrevIndex, at.Shared
@@ -100,7 +100,7 @@ func TestTheCheckFollowsThePaper(t *testing.T) {
 }
 
 // §5.4.1: the later last term is more up to date, and with equal terms the longer log.
-func TestTheRestrictionFollowsThePaper(t *testing.T) {
+func TestElectionRestrictionModelFollowsThePaper(t *testing.T) {
 	eachPosition(t, restriction, 2*5*5, func(c claims, at sim.RestrictionPosition, isRaft bool) {
 		voter, candidate := at.VoterLog, at.CandidateLog
 		voterTerm := []int{1, 1, 3, 3, 3, 3}[voter-1]
@@ -178,7 +178,7 @@ func TestCrashesFollowThePaper(t *testing.T) {
 		hasMajority := count(at.Down[:]...) <= 1
 		latest := slices.Sorted(slices.Values(at.Words[:]))[1] // the last word on a majority
 		if slices.Max(at.Words[:]) != latest {
-			t.Errorf("%+v has a word that is not confirmed", at)
+			t.Errorf("%+v: the newest word is %v, want %v, the last one on a majority", at, slices.Max(at.Words[:]), latest)
 		}
 		if at.Candidate != 0 {
 			c.says("gets a majority", hasMajority && at.Words[at.Candidate-1] == latest)
@@ -190,7 +190,7 @@ func TestCrashesFollowThePaper(t *testing.T) {
 
 		for steps := 0; c.then != nil; steps++ {
 			if steps == 4 {
-				t.Fatalf("%+v does not come to rest", at)
+				t.Fatalf("%+v still moves after %v steps, want it at rest", at, steps)
 			}
 			c = claimsOf(t, crashes, c.then)
 		}

@@ -4,10 +4,10 @@ import (
 	"os"
 	"os/exec"
 	"path/filepath"
-	"slices"
 	"testing"
 
 	"raftarium/cmd/raftarium/internal/checkout"
+	"raftarium/internal/testutil/expect"
 )
 
 func TestEditedFilesOfStudentsAreListedAndNoOthers(t *testing.T) {
@@ -24,7 +24,7 @@ func TestEditedFilesOfStudentsAreListedAndNoOthers(t *testing.T) {
 		c := exec.Command("git", append([]string{"-c", "user.name=x", "-c", "user.email=x@example.org"}, args...)...)
 		c.Dir = repository
 		if out, err := c.CombinedOutput(); err != nil {
-			t.Fatalf("%v: %s", err, out)
+			t.Fatalf("git %q: %v: %s", args, err, out)
 		}
 	}
 	write := func(text string) {
@@ -42,20 +42,12 @@ func TestEditedFilesOfStudentsAreListedAndNoOthers(t *testing.T) {
 		}
 	}
 	write("as given\n")
-	if got := checkout.Edited(root, ""); got != nil {
-		t.Errorf("outside of a repository: %v", got)
-	}
+	expect.DeepEqual(t, "edited files outside a repository", checkout.Edited(root, ""), nil)
 	git("init", "-q")
 	git("add", ".")
 	git("commit", "-qm", "given")
-	if got := checkout.Edited(root, ""); got != nil {
-		t.Errorf("nothing was edited: %v", got)
-	}
+	expect.DeepEqual(t, "edited files after the commit", checkout.Edited(root, ""), nil)
 	write("edited\n")
-	if got := checkout.Edited(root, ""); !slices.Equal(got, []string{"01-election/node.go", "02-replication/node.go"}) {
-		t.Errorf("edited: %v", got)
-	}
-	if got := checkout.Edited(root, "02-replication"); !slices.Equal(got, []string{"02-replication/node.go"}) {
-		t.Errorf("of exercise 2: %v", got)
-	}
+	expect.DeepEqual(t, "edited files after a change to each file", checkout.Edited(root, ""), []string{"01-election/node.go", "02-replication/node.go"})
+	expect.DeepEqual(t, "edited files of exercise 2", checkout.Edited(root, "02-replication"), []string{"02-replication/node.go"})
 }

@@ -10,7 +10,7 @@ import (
 	"raftarium"
 )
 
-func TestAProgramFitsTheCheckoutOfItsBuild(t *testing.T) {
+func TestCheckProgramAcceptsItsOwnCheckout(t *testing.T) {
 	const root = "../../../.."
 	if err := CheckProgram(root); err != nil {
 		t.Error(err)

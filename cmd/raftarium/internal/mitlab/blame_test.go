@@ -10,6 +10,7 @@ import (
 	"raftarium/cmd/raftarium/internal/cli"
 	"raftarium/cmd/raftarium/internal/mitlab/job"
 	"raftarium/cmd/raftarium/internal/mitlab/judge"
+	"raftarium/internal/testutil/expect"
 )
 
 // habits has edits of the small lab that keep the numbers of its lines. The first three are harmless, and BUG selects
@@ -87,9 +88,9 @@ func TestARunThatWarnCannotContinueIsNotShownAsPassed(t *testing.T) {
 		if text := plainText(t, warned); strings.Contains(text, "passed") || strings.Contains(text, "more seeds") {
 			t.Errorf("%s: want neither a pass nor more seeds in:\n%s", c.bug, text)
 		}
-		if got := warned.Tests[0]; got.Result != Passed || got.Warned != 1 || warned.MoreSeeds == "" {
-			t.Errorf("%s: got %+v and more seeds %q, want the JSON of a run that passes with a warning", c.bug, got, warned.MoreSeeds)
-		}
+		expect.Equal(t, c.bug+" with --warn: Result", warned.Tests[0].Result, Passed)
+		expect.Equal(t, c.bug+" with --warn: Warned", warned.Tests[0].Warned, 1)
+		expect.Equal(t, c.bug+" with --warn: MoreSeeds is set", warned.MoreSeeds != "", true)
 	}
 }
 

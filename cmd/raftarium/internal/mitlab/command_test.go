@@ -1,6 +1,7 @@
 package mitlab
 
 import (
+	"fmt"
 	"os"
 	"path/filepath"
 	"slices"
@@ -12,6 +13,7 @@ import (
 
 	"raftarium/cmd/raftarium/internal/cli"
 	"raftarium/cmd/raftarium/internal/mitlab/build"
+	"raftarium/internal/testutil/expect"
 )
 
 func command(t *testing.T, args ...string) (status int, output string) {
@@ -40,9 +42,9 @@ func TestMisuseIsReportedBeforeTheBuild(t *testing.T) {
 		"--steps needs exactly one test": {smallLab, "--steps", "1"},
 		"this test has steps ":           {smallLab, "--test", "backup", "--steps", "1-999"},
 	} {
-		if status, out := command(t, args...); status != cli.StatusMisuse || !strings.Contains(out, want) {
-			t.Errorf("%v: status %d, want %q in:\n%s", args, status, want, out)
-		}
+		status, out := command(t, args...)
+		expect.Equal(t, fmt.Sprintf("lab %q: status", args), status, cli.StatusMisuse)
+		expect.Contains(t, fmt.Sprintf("lab %q: output", args), out, want)
 	}
 }
 
@@ -55,9 +57,9 @@ func TestSnapshotsNeedAllPartsOfTheirInterface(t *testing.T) {
 		{[]string{"SnapshotValid", "UseSnapshot"}, "2020 or earlier"},
 		{[]string{"Snapshot(index int, image []byte)", "Snapshot(image []byte, index int)"}, "2020 or earlier"},
 	} {
-		if tree := must(build.Find(edited(t, c.edits...))); tree.Version() != c.want || tree.Snapshots() != (c.edits == nil) {
-			t.Errorf("%q: interface of %s, snapshots %v", c.edits, tree.Version(), tree.Snapshots())
-		}
+		tree := must(build.Find(edited(t, c.edits...)))
+		expect.Equal(t, fmt.Sprintf("edits %q: Version", c.edits), tree.Version(), c.want)
+		expect.Equal(t, fmt.Sprintf("edits %q: Snapshots", c.edits), tree.Snapshots(), c.edits == nil)
 	}
 }
 
@@ -69,25 +71,23 @@ func TestRestoreIsSkippedWithoutCodeForSnapshots(t *testing.T) {
 		}
 		r := &runner{Options: Options{Tree: must(build.Find(dir))}}
 		r.setTarget(r.findTarget())
-		if r.target.skips(r.Tree, restoreTest) == written {
-			t.Errorf("with snapshots %v, skips is %v", written, written)
-		}
+		expect.Equal(t, fmt.Sprintf("service calls Snapshot %v: restore is skipped", written), r.target.skips(r.Tree, restoreTest), !written)
 	}
 }
 
 func TestTheComplaintsOfLabgobAreWarnings(t *testing.T) {
 	const complaint = "labgob error: lower-case field db of state in RPC or persist/snapshot will break your Raft"
 	if w := testerWarnings("=== RUN\n"+complaint+"\npanic: EOF\n", nil); len(w) != 1 || !slices.Equal(w[0].Lines, []string{complaint}) {
-		t.Errorf("warnings: %v", w)
+		t.Errorf("got the warnings %v, want one with the line %q", w, complaint)
 	}
 }
 
-func TestStepsSurviveTheirText(t *testing.T) {
+func TestFormatStepsAndParseStepsRoundTrip(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		list := rapid.SliceOfNDistinct(rapid.IntRange(1, 40), 1, 30, rapid.ID).Draw(t, "steps")
 		slices.Sort(list)
 		if got, err := parseSteps(formatSteps(list), 40); err != nil || !slices.Equal(got, list) {
-			t.Fatalf("%s gives %v, %v", formatSteps(list), got, err)
+			t.Fatalf("parseSteps(%q) = %v, %v; want %v", formatSteps(list), got, err, list)
 		}
 	})
 }
@@ -103,8 +103,7 @@ func TestFlagsMayHaveOneHyphenAsForGoTest(t *testing.T) {
 		"-- -race":             `found "-race", but lab takes one folder`,
 	} {
 		status, out := command(t, append([]string{smallLab + "/counter"}, strings.Fields(args)...)...)
-		if status != cli.StatusMisuse || !strings.Contains(out, want) {
-			t.Errorf("%s: got status %d, want %q in:\n%s", args, status, want, out)
-		}
+		expect.Equal(t, args+": status", status, cli.StatusMisuse)
+		expect.Contains(t, args+": output", out, want)
 	}
 }

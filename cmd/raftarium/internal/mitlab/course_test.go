@@ -10,6 +10,7 @@ import (
 	"raftarium/cmd/raftarium/internal/mitlab/job"
 	"raftarium/cmd/raftarium/internal/mitlab/judge"
 	"raftarium/cmd/raftarium/internal/postmortem"
+	"raftarium/internal/testutil/expect"
 	"raftarium/internal/testutil/slow"
 	"raftarium/netsim/cluster"
 )
@@ -17,14 +18,13 @@ import (
 func TestTheTestsOfAServiceRun(t *testing.T) {
 	r := small(t, "", 1, "TestCount4A")
 	r.CoursePackage = "counter"
-	if s, o := searched(t, r); o != nil || !slices.Contains(s.report.Judged, judge.StateMachineSafety) || slices.Contains(s.report.Judged, judge.Persistence) {
-		t.Errorf("failed %v, judged %v", o != nil, s.report.Judged)
-	}
+	report := requirePass(t, r)
+	expect.Equal(t, "state machine safety is judged", slices.Contains(report.Judged, judge.StateMachineSafety), true)
+	expect.Equal(t, "persistence is judged", slices.Contains(report.Judged, judge.Persistence), false)
 	t.Setenv("BUG", "duplicates")
 	_, o := searched(t, r)
-	if exitStatus(o.rule()) != 8 || !strings.Contains(fmt.Sprint(o.Failure.Finding.Lines), "the total is") {
-		t.Errorf("%+v", o.Failure.Finding)
-	}
+	expect.Equal(t, "with duplicates: exit status", exitStatus(o.rule()), 8)
+	expect.Contains(t, "with duplicates: evidence", fmt.Sprint(o.Failure.Finding.Lines), "the total is")
 	_, notes := expectPlayback(t, r, o)
 	if !slices.ContainsFunc(notes, func(n cluster.Note) bool { return n.Text == "S3 prints: counter 2 is at 1" }) {
 		t.Error("the feed does not show the service's output by server")
@@ -58,12 +58,14 @@ func TestTheServiceOfAKilledProcessStops(t *testing.T) {
 		t.Fatal(err)
 	}
 	status, out := command(t, dir, "--run", "4B")
-	if status != 0 || !strings.Contains(out, "interface of 2026") || strings.Contains(out, "warning") {
-		t.Errorf("status %d:\n%s", status, out)
+	expect.Equal(t, "the exit status", status, 0)
+	expect.Contains(t, "the report", out, "interface of 2026")
+	if strings.Contains(out, "warning") {
+		t.Errorf("want no warning in:\n%v", out)
 	}
 }
 
-func TestATesterThatOurFilesDoNotFitIsNotBlamedOnTheStudent(t *testing.T) {
+func TestUnsupportedTesterIsNotBlamedOnTheStudent(t *testing.T) {
 	slow.Test(t, "compiles a lab")
 	dir := edited(t)
 	must(0, os.CopyFS(dir, os.DirFS(smallLab+"/../processes")))
@@ -71,8 +73,10 @@ func TestATesterThatOurFilesDoNotFitIsNotBlamedOnTheStudent(t *testing.T) {
 	writeFiles(t, dir, "tester1/tester.go", strings.ReplaceAll(tester, "SnapshotSize", "SnapshotBytes"))
 
 	status, out := command(t, dir, "--run", "4B")
-	if status != statusNotJudged || !strings.Contains(out, "doesn't support this version of the lab's tester") || strings.Contains(out, "restore") {
-		t.Errorf("got status %d and\n%s\nwant an unknown tester", status, out)
+	expect.Equal(t, "the exit status", status, statusNotJudged)
+	expect.Contains(t, "the report", out, "doesn't support this version of the lab's tester")
+	if strings.Contains(out, "restore") {
+		t.Errorf("want no advice to restore files in:\n%v", out)
 	}
 }
 
@@ -85,12 +89,12 @@ func TestAShardedServiceIsFollowedIntoItsGroups(t *testing.T) {
 	f := expectReport(t, r, 3, `Append("key", "<2>") took effect twice`, judge.AcrossGroups, " of group 4 (kvraft/", " of group 7 (kvraft/",
 		`of group 4 answers FreezeShard with Num 2: "OK"`, "shard 3: ", "InstallShard with Num 2", "DeleteShard with Num 2", "in group 7, ").Tests[0].Failure
 	if moves := strings.Count(fmt.Sprint(f.Lines), "answers"); moves != 3 {
-		t.Errorf("the finding lists %d calls that move the shard: %q", moves, f.Lines)
+		t.Errorf("the finding lists %d calls that move the shard: %q, want 3", moves, f.Lines)
 	}
 	_, o := searched(t, r)
 	expectPlayback(t, r, o)
 	if status, out := command(t, smallLab+"/shardkv/shardcfg"); status != 3 || !strings.Contains(out, "FAILED TestMove") {
-		t.Errorf("status %d:\n%s", status, out)
+		t.Errorf("lab in shardcfg: got status %v, want 3 and FAILED TestMove in:\n%v", status, out)
 	}
 	t.Setenv("BUG", "early-copy")
 	expectReport(t, r, 3, judge.LostInMove, `"<late>") is missing from group 7, although group 4 had acknowledged it`)
@@ -114,13 +118,21 @@ func TestAFailureOfTheCourseGetsAShorterRun(t *testing.T) {
 		r.CoursePackage, r.Seeds = "counter", r.Seeds[1:] // the first seed fails at once
 		s, o := searched(t, r)
 		if err := s.conclude(t.Context()); err != nil || o == nil {
-			t.Fatalf("%s: error %v, failure %v", bug, err, o)
+			t.Fatalf("%s: error %v, failure %v, want a failure and no error", bug, err, o)
 		}
 		long := s.report.Tests[0].Failure
-		if f := long.Shorter; f == nil || f.At >= long.At || f.Rule != long.Rule || f.Failed != replays || !strings.Contains(f.Replay, want) ||
-			!strings.Contains(s.report.text(t.Context(), postmortem.Style{}), f.Open) {
-			t.Errorf("%s:\n%s", bug, s.report.text(t.Context(), postmortem.Style{}))
+		text := s.report.text(t.Context(), postmortem.Style{})
+		f := long.Shorter
+		if f == nil {
+			t.Fatalf("%v: want a shorter run in:\n%v", bug, text)
 		}
+		if f.At >= long.At {
+			t.Errorf("%v: the shorter run fails at %v, want before %v", bug, f.At, long.At)
+		}
+		expect.Equal(t, bug+": the shorter run's rule", f.Rule, long.Rule)
+		expect.Equal(t, bug+": failed replays", f.Failed, replays)
+		expect.Contains(t, bug+": replay command", f.Replay, want)
+		expect.Contains(t, bug+": report", text, f.Open)
 	}
 }
 
@@ -129,20 +141,18 @@ func TestFailuresAreAlikeByRuleAndLine(t *testing.T) {
 		return &job.Finding{Rule: rule, Section: section, Lines: job.ReadLines(lines)}
 	}
 	stack, vote := finding(job.Panic, "", "a.go:1", "from b.go:2"), finding(judge.OneVote, "§5.2", "a.go:1", "b.go:2 from c.go:3", "restarts")
-	for i, c := range []struct {
+	for name, c := range map[string]struct {
 		a, b *job.Finding
 		want bool
 	}{
-		{stack, finding(job.Panic, "", "a.go:1", "from c.go:3"), true},
-		{stack, finding(job.Panic, "", "a.go:10", "from b.go:2"), false},
-		{stack, vote, false},
-		{stack, &job.Finding{Rule: job.Panic, Lines: []job.Line{{Site: job.Site{{File: "a.go", Line: 1}}}}}, false},
-		{vote, finding(judge.OneVote, "§5.2", "b.go:2"), true},
-		{vote, finding(judge.OneVote, "§5.2", "a.go:1 from c.go:3"), false},
+		"a panic with another caller":  {stack, finding(job.Panic, "", "a.go:1", "from c.go:3"), true},
+		"a panic on another line":      {stack, finding(job.Panic, "", "a.go:10", "from b.go:2"), false},
+		"another rule":                 {stack, vote, false},
+		"the line, but not in a stack": {stack, &job.Finding{Rule: job.Panic, Lines: []job.Line{{Site: job.Site{{File: "a.go", Line: 1}}}}}, false},
+		"the last vote's line":         {vote, finding(judge.OneVote, "§5.2", "b.go:2"), true},
+		"only the first vote's line":   {vote, finding(judge.OneVote, "§5.2", "a.go:1 from c.go:3"), false},
 	} {
-		if got := sameFailure(c.a, c.b); got != c.want {
-			t.Errorf("case %d: alike is %v", i, got)
-		}
+		expect.Equal(t, name+": sameFailure", sameFailure(c.a, c.b), c.want)
 	}
 }
 

@@ -3,11 +3,11 @@ package mitlab
 import (
 	"fmt"
 	"math/rand/v2"
-	"strings"
 	"testing"
 
 	"raftarium/cmd/raftarium/internal/mitlab/job"
 	"raftarium/cmd/raftarium/internal/mitlab/judge"
+	"raftarium/internal/testutil/expect"
 	"raftarium/internal/testutil/slow"
 )
 
@@ -107,9 +107,11 @@ func TestUnusualCodeIsJudgedByItsBehaviour(t *testing.T) {
 			rule = failed.rule()
 			text += fmt.Sprint(failed.Failure.Finding.Format())
 		}
-		unwanted := c.text == "" && len(s.report.Warnings)+len(s.report.Reasons) > 0
-		if rule != c.rule || !strings.Contains(text, c.text) || unwanted {
-			t.Errorf("style %q, bug %q: got the rule %q and %s, want %q and %q", c.style, c.bug, rule, text, c.rule, c.text)
+		name := fmt.Sprintf("style %q, bug %q, test %s", c.style, c.bug, c.test)
+		expect.Equal(t, name+": rule", rule, c.rule)
+		expect.Contains(t, name+": report", text, c.text)
+		if c.text == "" && len(s.report.Warnings)+len(s.report.Reasons) > 0 {
+			t.Errorf("%v: got %v, want no warning or reason", name, text)
 		}
 	}
 

@@ -10,6 +10,7 @@ import (
 	"raftarium/cmd/raftarium/internal/mitlab/build"
 	"raftarium/cmd/raftarium/internal/mitlab/job"
 	"raftarium/cmd/raftarium/internal/mitlab/judge"
+	"raftarium/internal/testutil/expect"
 	"raftarium/netsim/cluster/recording/tape"
 )
 
@@ -19,7 +20,7 @@ var misleading = rapid.Map(
 	func(words []string) string { return strings.Join(words, " ") },
 )
 
-func TestTheWordsOfAFindingDecideNothing(t *testing.T) {
+func TestFindingIsClassifiedByItsFieldsNotItsText(t *testing.T) {
 	inRaft, inService := job.Call{File: "raft/raft.go", Line: 7}, job.Call{File: "kvraft/server.go", Line: 9}
 	r := &runner{Options: Options{Tree: &build.Tree{Raft: "raft"}}}
 	for _, c := range []struct {
@@ -50,9 +51,9 @@ func TestTheWordsOfAFindingDecideNothing(t *testing.T) {
 			}
 			o := &outcome{runSpec: runSpec{service: true}, Verdict: judge.Verdict{Failure: &judge.Failure{Server: tape.None, Finding: f}}}
 			layer, kept := r.layers().failedLayer(o), len(r.layers().withoutIdleRaft(f.Lines))
-			if layer != c.layer || kept != c.kept || f.UsesNames() {
-				t.Fatalf("%s: layer %q, %d lines, legend %v", c.name, layer, kept, f.UsesNames())
-			}
+			expect.Equal(t, c.name+": layer", layer, c.layer)
+			expect.Equal(t, c.name+": lines without Raft's idle goroutines", kept, c.kept)
+			expect.Equal(t, c.name+": UsesNames", f.UsesNames(), false)
 		})
 	}
 }

@@ -91,7 +91,7 @@ func (r *Raft) followSnapshot(u Update, a *Answer) bool {
 }
 `
 
-func TestReportIsTrueOfTheMomentOfItsFailure(t *testing.T) {
+func TestReportShowsTheStateAtTheFailure(t *testing.T) {
 	slow.Test(t, "builds a lab")
 	dir := writeFiles(t, edited(t, momentEdits...), "raft/moment.go", momentCode)
 	l := waitingLab{dir, variant(t, dir, "raft")}
@@ -130,18 +130,18 @@ func TestReportIsTrueOfTheMomentOfItsFailure(t *testing.T) {
 			for seed := range uint64(replaySeeds) {
 				r.Seeds = append(r.Seeds, seed+1)
 			}
-			_, o := searched(t, r)
-			if o == nil || o.rule() != c.rule {
-				t.Fatalf("got the failed run %v, want one with the rule %q", o != nil, c.rule)
-			}
+			o := requireFailure(t, r, c.rule)
 			expectPlayback(t, r, o)
 
 			text := must(newExaminer(r).describe(t.Context(), o)).format(t.Context(), "FAILED", false, postmortem.Style{})
 			oneLine := strings.Join(strings.Fields(text), " ")
 			for _, want := range c.want {
-				if !regexp.MustCompile(want).MatchString(oneLine) || strings.Contains(oneLine, c.unwanted) {
-					t.Errorf("got\n%s\nwant %q, and no %q", text, want, c.unwanted)
+				if !regexp.MustCompile(want).MatchString(oneLine) {
+					t.Errorf("want a match for %q in:\n%v", want, text)
 				}
+			}
+			if strings.Contains(oneLine, c.unwanted) {
+				t.Errorf("want no %q in:\n%v", c.unwanted, text)
 			}
 		})
 	}

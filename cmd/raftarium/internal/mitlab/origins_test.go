@@ -1,6 +1,7 @@
 package mitlab
 
 import (
+	"fmt"
 	"os"
 	"slices"
 	"strings"
@@ -10,6 +11,7 @@ import (
 	"raftarium/cmd/raftarium/internal/mitlab/job"
 	"raftarium/cmd/raftarium/internal/mitlab/judge"
 	"raftarium/cmd/raftarium/internal/postmortem"
+	"raftarium/internal/testutil/expect"
 	"raftarium/internal/testutil/slow"
 )
 
@@ -121,10 +123,7 @@ func (l waitingLab) with(t *testing.T, bug string, tests ...string) *runner {
 // findingOf returns the failure of a run as a text, without a reduction. It must have a rule.
 func findingOf(t *testing.T, r *runner, rule string) string {
 	t.Helper()
-	_, o := searched(t, r)
-	if o == nil || o.rule() != rule {
-		t.Fatalf("%s: got the failed run %v, want the rule %q", os.Getenv("BUG"), o != nil, rule)
-	}
+	o := requireFailure(t, r, rule)
 	if rule == job.Deadlock { // its tape can end with states from behind a lock
 		expectPlayback(t, r, o)
 	}
@@ -133,11 +132,7 @@ func findingOf(t *testing.T, r *runner, rule string) string {
 
 func expectTexts(t *testing.T, got string, want ...string) {
 	t.Helper()
-	for _, text := range want {
-		if !strings.Contains(got, text) {
-			t.Errorf("%s: got\n%s\nwant %q in it", os.Getenv("BUG"), got, text)
-		}
-	}
+	expect.Contains(t, "the finding for "+os.Getenv("BUG"), got, want...)
 }
 
 func TestWaitsAndWrongValuesAreTracedToTheirLines(t *testing.T) {
@@ -165,7 +160,7 @@ func (l waitingLab) testLongWaits(t *testing.T) {
 	for _, bug := range []string{"long-lock", "stranded"} {
 		s, failed := searched(t, l.with(t, bug, "election"))
 		if failed != nil {
-			t.Fatalf("%s is accused: %+v", bug, failed.Failure.Finding)
+			t.Fatalf("%v: got %+v, want no failure", bug, failed.Failure.Finding)
 		}
 		if got := s.report.Tests[0].Virtual.Seconds(); got < 40 {
 			t.Errorf("%s: got a run of %.0f s, want one that waits 40 s for the lock", bug, got)
@@ -183,7 +178,7 @@ func (l waitingLab) testLockedStates(t *testing.T) {
 	r := l.with(t, "stuck-next", "backup")
 	_, o := searched(t, r)
 	if o == nil {
-		t.Fatal("stuck-next is not found")
+		t.Fatal("stuck-next: all runs pass, want a failure")
 	}
 	var lastWin string // such as "4" of "server 2 has won term 4"
 	for _, e := range untilFailure(o) {
@@ -198,8 +193,11 @@ func (l waitingLab) testLockedStates(t *testing.T) {
 	// The judge finds this failure after the run, when no state can be read.
 	r = l.with(t, "second-vote", "election")
 	_, o = searched(t, r)
-	if o == nil || len(o.Failure.OutdatedStates) == 0 {
-		t.Fatalf("got the failed run %v, want one with outdated states", o != nil)
+	if o == nil {
+		t.Fatal("second-vote: all runs pass, want a failure")
+	}
+	if len(o.Failure.OutdatedStates) == 0 {
+		t.Fatalf("second-vote: got %+v, want a failure with outdated states", o.Failure)
 	}
 	text := must(newExaminer(r).describe(t.Context(), o)).format(t.Context(), "FAILED", false, postmortem.Style{})
 	expectTexts(t, text, "is shown as it was before 1.", "while this lock is held: "+nap)
@@ -240,8 +238,8 @@ func (l waitingLab) testSubmit(t *testing.T) {
 		namesStart := slices.ContainsFunc(o.Failure.Finding.Lines, func(line job.Line) bool {
 			return strings.Contains(line.String(), positionOf(t, l.dir, "rsm/rsm.go", "node.Start("))
 		})
-		if o.rule() != job.CourseTest || o.Cause != want || namesStart != (want != "") {
-			t.Errorf("%q: got the cause %q and %+v, want the cause %q", bug, o.Cause, o.Failure.Finding, want)
-		}
+		expect.Equal(t, fmt.Sprintf("bug %q: rule", bug), o.rule(), job.CourseTest)
+		expect.Equal(t, fmt.Sprintf("bug %q: cause", bug), o.Cause, want)
+		expect.Equal(t, fmt.Sprintf("bug %q: %q names the call of Start", bug, o.Failure.Finding.Lines), namesStart, want != "")
 	}
 }

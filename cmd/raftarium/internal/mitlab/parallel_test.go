@@ -2,12 +2,14 @@ package mitlab
 
 import (
 	"context"
+	"fmt"
 	"math/rand/v2"
-	"slices"
 	"sync/atomic"
 	"testing"
 	"testing/synctest"
 	"time"
+
+	"raftarium/internal/testutil/expect"
 )
 
 func TestResultsComeInOrderAndNoCallOutlastsTheLoop(t *testing.T) {
@@ -34,9 +36,8 @@ func TestResultsComeInOrderAndNoCallOutlastsTheLoop(t *testing.T) {
 					break
 				}
 			}
-			if !slices.Equal(got, delays[:wanted]) || running.Load() != 0 {
-				t.Errorf("seed %d: got %v with %d running calls, want %v with none", seed, got, running.Load(), delays[:wanted])
-			}
+			expect.DeepEqual(t, fmt.Sprintf("seed %v: results", seed), got, delays[:wanted])
+			expect.Equal(t, fmt.Sprintf("seed %v: calls that run after the loop", seed), running.Load(), 0)
 		})
 	}
 }

@@ -1,6 +1,7 @@
 package mitlab
 
 import (
+	"fmt"
 	"os"
 	"regexp"
 	"slices"
@@ -10,6 +11,7 @@ import (
 	"raftarium/cmd/raftarium/internal/cli"
 	"raftarium/cmd/raftarium/internal/mitlab/job"
 	"raftarium/cmd/raftarium/internal/postmortem"
+	"raftarium/internal/testutil/expect"
 )
 
 func TestAReportShowsThePrintsThatPrecedeTheMarkInTheirFile(t *testing.T) {
@@ -29,13 +31,14 @@ func TestAReportShowsThePrintsThatPrecedeTheMarkInTheirFile(t *testing.T) {
 		if slices.ContainsFunc(f.Prints, func(line string) bool { return !labelled.MatchString(line) }) {
 			t.Errorf("%s: the prints are %q, want a time and a server in each", c.test, f.Prints)
 		}
-		if c.pkg != "" && (!strings.Contains(after, "Fatal: wrong value") || f.untimedPrints > 0) {
-			t.Errorf("want the tester's lines after the mark, and not counted as %d of the student:\n%s", f.untimedPrints, file)
+		if c.pkg != "" {
+			expect.Contains(t, c.test+": the output after the mark", after, "Fatal: wrong value")
+			expect.Equal(t, c.test+": the student's prints without a time", f.untimedPrints, 0)
 		}
 	}
 }
 
-func TestTheLinesOfTheProbeAreNoPrintsOfTheStudent(t *testing.T) {
+func TestProbeOutputIsNotShownAsTheStudentsPrints(t *testing.T) {
 	f := expectReport(t, small(t, "unsaved-vote", DefaultSeeds, "persistence"), cli.StatusUnsafe).Tests[0].Failure
 	const ours = "the network delivers a duplicate"
 	if strings.Contains(strings.Join(f.Prints, "\n"), ours) {
@@ -47,9 +50,7 @@ func TestAReportNamesPrintsThatItCannotShow(t *testing.T) {
 	r := small(t, "hidden-prints", 1, "election")
 	f := expectReport(t, r, cli.StatusUnsafe, "S2: the last words\n", "redirects its logger at raft/trouble.go:", "ends with 1 line that you printed without a timestamp").Tests[0].Failure
 	expectBlame(t, "hidden-prints", &job.Finding{Lines: job.ReadLines([]string{f.Redirect})})
-	if file := string(must(os.ReadFile(f.Output))); !strings.Contains(file, "\nthis has no time\n") {
-		t.Errorf("the file lacks the line of println:\n%s", file)
-	}
+	expect.Contains(t, "the file of prints", string(must(os.ReadFile(f.Output))), "\nthis has no time\n")
 }
 
 func TestGradingWritesNoFileOfPrints(t *testing.T) {
@@ -71,9 +72,9 @@ func TestAFailureWithPrintsFitsBelowItsHeading(t *testing.T) {
 				t.Errorf("%d rows: want %q below FAILED:\n%s", rows, want, text)
 			}
 		}
-		hasLogs := strings.Contains(failure, "^^^")
-		if strings.Count(failure, "\n") > rows-2 || hasLogs != (rows > 24) {
-			t.Errorf("%d rows: want a report that fits, with the logs only if they have room:\n%s", rows, text)
+		expect.Equal(t, fmt.Sprintf("%v rows: the logs are shown", rows), strings.Contains(failure, "^^^"), rows > 24)
+		if got := strings.Count(failure, "\n"); got > rows-2 {
+			t.Errorf("%v rows: the failure takes %v lines, want at most %v:\n%v", rows, got, rows-2, text)
 		}
 	}
 }

@@ -40,9 +40,7 @@ func TestTheOnlyFieldThatFitsIsUsedIfATrialConfirmsIt(t *testing.T) {
 	t.Setenv("BUG", "unsaved-log")
 	r.inference = inference{}
 	r.Seeds = []uint64{1, 2, 3}
-	if _, failed := searched(t, r); failed == nil || failed.rule() != judge.Persistence {
-		t.Errorf("the search misses the bug, want the rule %q", judge.Persistence)
-	}
+	requireFailure(t, r, judge.Persistence)
 
 	// Only Spare fits leaderCommit, but it never agrees with commitIndex.
 	t.Setenv("BUG", "")

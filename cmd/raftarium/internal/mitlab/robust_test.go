@@ -9,7 +9,6 @@ import (
 	"os"
 	"os/exec"
 	"path/filepath"
-	"slices"
 	"strings"
 	"testing"
 
@@ -18,6 +17,7 @@ import (
 	"raftarium/cmd/raftarium/internal/cli"
 	"raftarium/cmd/raftarium/internal/mitlab/build"
 	"raftarium/cmd/raftarium/internal/mitlab/job"
+	"raftarium/internal/testutil/expect"
 	"raftarium/internal/testutil/slow"
 	"raftarium/netsim/cluster/script"
 )
@@ -30,8 +30,13 @@ func replaceGo(t *testing.T, text string) {
 func expectOutput(t *testing.T, args []string, want int, texts ...string) {
 	t.Helper()
 	status, out := command(t, args...)
-	if status != want || slices.ContainsFunc(texts, func(s string) bool { return !containsWrapped(out, s) }) {
-		t.Errorf("status %d, want %d and %q in:\n%s", status, want, texts, out)
+	if status != want {
+		t.Errorf("lab %q: got status %v, want %v:\n%v", args, status, want, out)
+	}
+	for _, text := range texts {
+		if !containsWrapped(out, text) {
+			t.Errorf("lab %q: want %q in:\n%v", args, text, out)
+		}
 	}
 }
 
@@ -56,7 +61,7 @@ func TestUnusualTreesAreFound(t *testing.T) {
 		"raft": {"src/raft/raft.go", raft, "src/raft/._raft.go", "\x00", "src/labrpc/a.go", "", "__MACOSX/src/labrpc/._a.go", ""},
 	} {
 		if tree, err := build.Find(writeFiles(t, t.TempDir(), files...)); err != nil || tree.Raft != want {
-			t.Errorf("want %q, got %+v, %v", want, tree, err)
+			t.Errorf("got the tree %+v (error %v), want its Raft in %q", tree, err, want)
 		}
 	}
 	expectOutput(t, []string{writeFiles(t, t.TempDir(), "a/labrpc/a.go", "", "b/labrpc/a.go", "")}, cli.StatusMisuse, "contains 2 labs: pass one of them, such as a, b")
@@ -88,7 +93,7 @@ func TestAnOldGoUsesItsDownloadedToolchainForAGOPATHTree(t *testing.T) {
 	expectOutput(t, []string{dir, "--test", "election", "--steps", "1-3", "--out", t.TempDir()}, cli.StatusUnsafe, "os.Exit(0)")
 }
 
-func TestAnUnknownGoFindsADataRace(t *testing.T) {
+func TestRaceDetectionWorksWithAnUnknownGoVersion(t *testing.T) {
 	slow.Test(t, "builds a lab with the race detector")
 	replaceGo(t, `[ $1 = env ] && echo '{"GOVERSION": "go1.99.0"}' || exec `+cli.Quote(must(exec.LookPath("go")))+` "$@"`)
 	dir := writeFiles(t, edited(t, "r.commit = r.Base\n", "r.commit = r.Base; go bump(); go bump()\n"), "raft/bump.go", "package raft\nvar bumps int\nfunc bump() { bumps++ }")
@@ -184,7 +189,7 @@ func TestAnInterruptLeavesNoFiles(t *testing.T) {
 			},
 		})
 		if !errors.Is(err, context.Canceled) {
-			t.Errorf("after %d runs: %v", after, err)
+			t.Errorf("interrupted after %v runs: got %v, want context.Canceled", after, err)
 		}
 	}
 }
@@ -200,9 +205,10 @@ func TestOnlyTheEndOfALongOutputIsKept(t *testing.T) {
 		out.Write(make([]byte, 32<<10))
 	}
 	fmt.Fprint(&out, "end")
-	if cap(out) > 4<<20 || !strings.HasSuffix(string(out), "end") {
-		t.Errorf("%d bytes, ending in %q", cap(out), out[len(out)-3:])
+	if cap(out) > 4<<20 {
+		t.Errorf("the buffer takes %v bytes, want at most 4 MiB", cap(out))
 	}
+	expect.Equal(t, "the end of the buffer", string(out[len(out)-3:]), "end")
 }
 
 func TestOpenUsesThePageWithoutADisplay(t *testing.T) {
@@ -221,8 +227,10 @@ func TestOpenUsesThePageWithoutADisplay(t *testing.T) {
 	root.SetContext(t.Context())
 	root.SetErr(&log)
 	err := cli.ShowRecording(root, "a.txt", true)
-	if got := log.String(); err != nil || !strings.HasPrefix(got, "window [a.txt] violation\nnote: no display") || !strings.HasSuffix(got, "web [a.txt] violation\n") {
-		t.Errorf("%v:\n%s", err, got)
+	expect.Equal(t, "ShowRecording's error", err, nil)
+	const first, last = "window [a.txt] violation\nnote: no display", "web [a.txt] violation\n"
+	if got := log.String(); !strings.HasPrefix(got, first) || !strings.HasSuffix(got, last) {
+		t.Errorf("got %q, want it to start with %q and end with %q", got, first, last)
 	}
 }
 
@@ -230,9 +238,7 @@ func TestPrintedCommandsUseTheNameOfAProgramInPATH(t *testing.T) {
 	dir := writeFiles(t, t.TempDir(), "raftarium", "", "my copy/raftarium", "")
 	t.Setenv("PATH", dir)
 	for path, want := range map[string]string{dir + "/raftarium": "raftarium", dir + "/my copy/raftarium": "'" + dir + "/my copy/raftarium'"} {
-		if got := invocation(path); got != want {
-			t.Errorf("got %s, want %s", got, want)
-		}
+		expect.Equal(t, "the invocation of "+path, invocation(path), want)
 	}
 }
 
@@ -255,9 +261,9 @@ func TestANilOfTheTesterIsNotBlamedOnTheStudent(t *testing.T) {
 	r := &runner{Options: Options{Tree: must(build.Find(smallLab)), CoursePackage: "counter"}}
 	stack := []job.Frame{{Function: "counter.TestCount", File: jobTree(r.Tree).Root + "/counter/counter_test.go", Line: 7}}
 	f := r.tapeReader().testerPanic("runtime error: invalid memory address or nil pointer dereference", stack)
-	if f.Rule != job.CourseTest || f.Text != "The test panicked on a nil pointer, outside your code." || len(f.Lines) != 1 {
-		t.Errorf("the finding is %+v", f)
-	}
+	expect.Equal(t, "the finding's rule", f.Rule, job.CourseTest)
+	expect.Equal(t, "the finding's text", f.Text, "The test panicked on a nil pointer, outside your code.")
+	expect.Equal(t, "the number of lines", len(f.Lines), 1)
 }
 
 func TestRSMWithoutAServiceRunsTheTestsOfTheCourse(t *testing.T) {
@@ -265,12 +271,12 @@ func TestRSMWithoutAServiceRunsTheTestsOfTheCourse(t *testing.T) {
 	const note = "running the lab's own 4A tests"
 	dir := writeFiles(t, withVersions(t), "kvraft1/rsm/rsm_test.go", "package rsm\nimport \"testing\"\nfunc TestBasic4A(t *testing.T) {}")
 	if _, out := command(t, dir+"/kvraft1/rsm"); strings.Contains(out, note) {
-		t.Errorf("with a service:\n%s", out)
+		t.Errorf("with a service:\n%s\nwant no %q", out, note)
 	}
 	store := string(must(os.ReadFile(dir + "/kvraft1/store.go")))
 	writeFiles(t, dir, "kvraft1/store.go", strings.ReplaceAll(store, ".Call(", ".Omit("))
 	expectOutput(t, []string{dir + "/kvraft1/rsm"}, cli.StatusFailed, note)
 	if _, out := command(t, dir+"/kvraft1/rsm", "--test", "election"); strings.Contains(out, note) {
-		t.Errorf("with --test:\n%s", out)
+		t.Errorf("with --test:\n%s\nwant no %q", out, note)
 	}
 }

@@ -1,7 +1,7 @@
 package mitlab
 
 import (
-	"slices"
+	"fmt"
 	"strings"
 	"testing"
 
@@ -10,6 +10,7 @@ import (
 	"raftarium/cmd/raftarium/internal/mitlab/job"
 	"raftarium/cmd/raftarium/internal/mitlab/judge"
 	"raftarium/cmd/raftarium/internal/postmortem"
+	"raftarium/internal/testutil/expect"
 	"raftarium/netsim/cluster/recording/tape"
 	"raftarium/netsim/cluster/script"
 )
@@ -43,9 +44,8 @@ func TestALimitEndsOnlyItsTest(t *testing.T) {
 		for _, test := range s.report.Tests {
 			results = append(results, test.Result)
 		}
-		if !slices.Equal(results, c.results) || s.report.Status != c.status {
-			t.Errorf("%q: results %q and status %d, want %q and %d", c.rules, results, s.report.Status, c.results, c.status)
-		}
+		expect.DeepEqual(t, fmt.Sprintf("rules %q: results", c.rules), results, c.results)
+		expect.Equal(t, fmt.Sprintf("rules %q: status", c.rules), s.report.Status, c.status)
 	}
 }
 
@@ -60,9 +60,7 @@ func TestAnUnreadFieldIsNotReportedAsALackOfData(t *testing.T) {
 		"not judged: progress (not tested in these runs)\n" +
 		"in some or all runs, `lab` skipped some checks, because it couldn't read these fields or confirm their values from your messages: nextIndex\n" +
 		"`lab` finds fewer bugs when it can't read your Raft log; if a field just has an unusual name, tell `lab` with --field\n"
-	if text := r.text(t.Context(), postmortem.Style{}); !strings.Contains(text, want) {
-		t.Errorf("the report is:\n%s", text)
-	}
+	expect.Contains(t, "the report", r.text(t.Context(), postmortem.Style{}), want)
 }
 
 func TestTheRaceDetectorIsNamedAsTheReasonForAnUnreadLog(t *testing.T) {
@@ -72,9 +70,11 @@ func TestTheRaceDetectorIsNamedAsTheReasonForAnUnreadLog(t *testing.T) {
 			Unread: []string{"commitIndex", "log"}, race: true,
 		}
 		text := r.text(t.Context(), postmortem.Style{})
-		blamesCode := strings.Contains(text, "--field") || strings.Contains(text, "cannot read") || strings.Contains(text, "couldn't read")
-		if blamesCode || !strings.Contains(text, "with --race, `lab` can't read your Raft log") {
-			t.Errorf("status %d: want --race as the only reason in:\n%s", status, text)
+		expect.Contains(t, fmt.Sprintf("the report with status %v", status), text, "with --race, `lab` can't read your Raft log")
+		for _, otherReason := range []string{"--field", "cannot read", "couldn't read"} {
+			if strings.Contains(text, otherReason) {
+				t.Errorf("status %v: want no %q in:\n%v", status, otherReason, text)
+			}
 		}
 	}
 }

@@ -7,6 +7,7 @@ import (
 	"testing"
 
 	"raftarium/cmd/raftarium/internal/mitlab/judge"
+	"raftarium/internal/testutil/expect"
 )
 
 // selectingSend replaces the send on applyCh. The environment variable SEND picks the design.
@@ -71,8 +72,9 @@ func TestASelectOnApplyChIsBlamedOnlyIfItDropsAMessage(t *testing.T) {
 		if c.line != "" {
 			blame += positionOf(t, dir, "raft/raft.go", c.line)
 		}
-		if layer != c.layer || strings.Contains(evidence, blame) != (c.line != "") {
-			t.Errorf("got the layer %q and %s, want %+v", layer, evidence, c)
+		expect.Equal(t, fmt.Sprintf("design %v, bug %q: layer", c.design, c.bug), layer, c.layer)
+		if strings.Contains(evidence, blame) != (c.line != "") {
+			t.Errorf("design %v, bug %q: got %v, want %q in it: %v", c.design, c.bug, evidence, blame, c.line != "")
 		}
 	}
 }
@@ -95,9 +97,8 @@ func TestOurRaftTestsNameTheSelectThatDropsAMessage(t *testing.T) {
 		}
 
 		blame := "its select takes another branch: " + positionOf(t, dir, "raft/raft.go", line)
-		if evidence := fmt.Sprint(o.Failure.Finding.Format()); o.rule() != judge.ApplyOrder || !strings.Contains(evidence, blame) {
-			t.Errorf("%s: got %s, want %q", design, evidence, blame)
-		}
+		expect.Equal(t, design+": rule", o.rule(), judge.ApplyOrder)
+		expect.Contains(t, design+": finding", fmt.Sprint(o.Failure.Finding.Format()), blame)
 		expectPlayback(t, r, o)
 	}
 }

@@ -13,6 +13,7 @@ import (
 	"raftarium/cmd/raftarium/internal/mitlab/build"
 	"raftarium/cmd/raftarium/internal/mitlab/job"
 	"raftarium/cmd/raftarium/internal/mitlab/judge"
+	"raftarium/internal/testutil/expect"
 	"raftarium/internal/testutil/slow"
 )
 
@@ -52,17 +53,16 @@ func TestCorrectServicesPass(t *testing.T) {
 	} {
 		s, failed := searched(t, smallService(t, c.pkg, c.variant, 1))
 		if failed != nil {
-			t.Errorf("%v is accused in %s: %+v", c, failed.test, failed.Failure.Finding)
+			t.Errorf("%+v: %v fails with %+v, want no failure", c, failed.test, failed.Failure.Finding)
 		}
 		warnings := ""
 		for _, w := range s.report.Warnings {
 			warnings += w.Rule
 		}
-		if warnings != c.warning || !slices.Contains(s.report.Judged, judge.Linearizability) {
-			t.Errorf("%v: warnings %v, judged %v", c, s.report.Warnings, s.report.Judged)
-		}
+		expect.Equal(t, fmt.Sprintf("%+v: warnings", c), warnings, c.warning)
+		expect.Equal(t, fmt.Sprintf("%+v: linearizability is judged", c), slices.Contains(s.report.Judged, judge.Linearizability), true)
 		if slices.ContainsFunc(s.report.Tests, func(r TestReport) bool { return r.Result == Skipped }) {
-			t.Errorf("%v: a test is skipped", c)
+			t.Errorf("%+v: got the tests %+v, want none skipped", c, s.report.Tests)
 		}
 	}
 }
@@ -99,15 +99,12 @@ func TestServiceBugsGetTheirCause(t *testing.T) {
 	} {
 		t.Run(c.bug, func(t *testing.T) {
 			r := smallService(t, c.pkg, c.bug, DefaultSeeds)
-			_, o := searched(t, r)
-			if o == nil {
-				t.Fatal("the bug is not found")
-			}
+			o := requireFailure(t, r, c.rule)
 			f := o.Failure.Finding
 			t.Logf("%s, seed %d: %s\n%s", o.test, o.config.Seed, f.Text, strings.Join(job.Texts(f.Lines), "\n"))
-			if f.Rule != c.rule || o.Cause != c.cause || !strings.Contains(fmt.Sprint(f), c.evidence) || r.layers().failedLayer(o) != judge.ServiceLayer {
-				t.Errorf("rule %q, cause %q, layer %q", f.Rule, o.Cause, r.layers().failedLayer(o))
-			}
+			expect.Equal(t, "the cause", o.Cause, c.cause)
+			expect.Equal(t, "the layer", r.layers().failedLayer(o), judge.ServiceLayer)
+			expect.Contains(t, "the finding", fmt.Sprint(f), c.evidence)
 			expectBlame(t, c.bug, f)
 			expectPlayback(t, r, o)
 			expectOnlyAWarning(t, r, o)
@@ -119,14 +116,14 @@ func TestARaftBugIsNotBlamedOnTheService(t *testing.T) {
 	for _, bug := range []string{"unsaved-log", "no-election", "no-commit", "panic", "deadlock", "skip-apply"} {
 		r := smallService(t, "kvraft", bug, 1)
 		if _, o := searched(t, r); o == nil {
-			t.Errorf("%s is not found", bug)
+			t.Errorf("%v: all runs pass, want a failure", bug)
 		} else if layer := r.layers().failedLayer(o); layer != judge.RaftLayer && (bug != "skip-apply" || layer != judge.UnknownLayer) {
-			t.Errorf("%s fails in the layer %q: %+v", bug, layer, o.Failure.Finding)
+			t.Errorf("%s fails in the layer %q: %+v, want the layer %q", bug, layer, o.Failure.Finding, judge.RaftLayer)
 		}
 	}
 }
 
-func TestTheLayerIsOpenIfBothCanBeAtFault(t *testing.T) {
+func TestLayerIsUnknownIfRaftOrTheServiceCanBeAtFault(t *testing.T) {
 	for bug, evidence := range map[string]string{
 		"stale-saved-snapshot":       "treats a snapshot taken at index",
 		"idle-leader":                "but nothing after index",
@@ -139,9 +136,10 @@ func TestTheLayerIsOpenIfBothCanBeAtFault(t *testing.T) {
 		}
 		r := smallService(t, pkg, bug, 1)
 		if _, o := searched(t, r); o == nil {
-			t.Errorf("%s is not found", bug)
-		} else if layer := r.layers().failedLayer(o); layer != judge.UnknownLayer || !strings.Contains(fmt.Sprint(o.Failure.Finding), evidence) {
-			t.Errorf("%s fails in the layer %q: %+v", bug, layer, o.Failure.Finding)
+			t.Errorf("%v: all runs pass, want a failure", bug)
+		} else {
+			expect.Equal(t, bug+": layer", r.layers().failedLayer(o), judge.UnknownLayer)
+			expect.Contains(t, bug+": finding", fmt.Sprint(o.Failure.Finding), evidence)
 		}
 	}
 }
@@ -151,8 +149,10 @@ func TestClerksAreObservedInTheTestsOfTheCourse(t *testing.T) {
 		r := smallService(t, "kvraft", bug, 1)
 		r.Tests, r.CoursePackage = []string{"TestTwoStores"}, "kvraft"
 		o := must(r.run(t.Context(), newSearch(r).spec(0, 1)))
-		if o.rule() != want || !slices.Contains(o.Judged, judge.Linearizability) || want == job.Deadlock && o.virtual.Seconds() > 90 {
-			t.Errorf("%q: rule %q after %v, judged %v", bug, o.rule(), o.virtual, o.Judged)
+		expect.Equal(t, fmt.Sprintf("bug %q: rule", bug), o.rule(), want)
+		expect.Equal(t, fmt.Sprintf("bug %q: linearizability is judged", bug), slices.Contains(o.Judged, judge.Linearizability), true)
+		if want == job.Deadlock && o.virtual.Seconds() > 90 {
+			t.Errorf("bug %q: the deadlock is found after %v, want at most 90s", bug, o.virtual)
 		}
 	}
 }
@@ -170,8 +170,7 @@ func TestTheFolderSelectsTheLayers(t *testing.T) {
 		{[]string{smallLab + "/raft", "--test", "election", "--seed", "1"}, 0, []string{"only Raft; for the service, run `lab` in kvraft"}},
 	} {
 		status, out := command(t, c.args...)
-		if status != c.status || slices.ContainsFunc(c.want, func(s string) bool { return !strings.Contains(out, s) }) {
-			t.Errorf("%v: status %d:\n%s", c.args, status, out)
-		}
+		expect.Equal(t, fmt.Sprintf("lab %q: status", c.args), status, c.status)
+		expect.Contains(t, fmt.Sprintf("lab %q: output", c.args), out, c.want...)
 	}
 }

@@ -13,6 +13,7 @@ import (
 	"raftarium/cmd/raftarium/internal/mitlab/job"
 	"raftarium/cmd/raftarium/internal/mitlab/judge"
 	"raftarium/cmd/raftarium/internal/postmortem"
+	"raftarium/internal/testutil/expect"
 	"raftarium/internal/testutil/slow"
 )
 
@@ -35,7 +36,7 @@ func TestCorrectSingleServersPass(t *testing.T) {
 		{"kvsrv", "", judged + "\n"}, {"kvsrv", "acknowledges", judged + "\n"}, {lockPackage, "", judged + ", mutual exclusion\n"},
 	} {
 		if report := expectReport(t, smallSingle(t, c.pkg, c.variant), 0, c.want); len(report.Warnings)+len(report.Unread)+len(report.NotJudged) > 0 {
-			t.Errorf("%v:\n%s", c, report.text(t.Context(), postmortem.Style{}))
+			t.Errorf("%s, variant %q: want no warning, and nothing unread or not judged, in:\n%s", c.pkg, c.variant, report.text(t.Context(), postmortem.Style{}))
 		}
 	}
 }
@@ -61,18 +62,16 @@ func TestBugsOfTheSingleServerGetTheirCause(t *testing.T) {
 	} {
 		t.Run(c.bug, func(t *testing.T) {
 			r := smallSingle(t, c.pkg, c.bug)
-			_, o := searched(t, r)
-			if o == nil {
-				t.Fatal("the bug is not found")
-			}
+			o := requireFailure(t, r, c.rule)
 			f := o.Failure.Finding
 			t.Logf("%s, seed %d: %s\n%s", o.test, o.config.Seed, f.Text, strings.Join(job.Texts(f.Lines), "\n"))
-			if f.Rule != c.rule || o.Cause != c.cause || !strings.Contains(fmt.Sprint(f), c.evidence) || r.layers().failedLayer(o) != c.layer ||
-				strings.Contains(fmt.Sprint(f), "entry") || strings.Contains(fmt.Sprint(f), "last state") {
-				t.Errorf("rule %q, cause %q, layer %q", f.Rule, o.Cause, r.layers().failedLayer(o))
-			}
-			if c.layer == judge.LockLayer && !strings.Contains(fmt.Sprint(f.Lines), lockPackage+"/lock.go:") {
-				t.Error("the finding names no line of the lock")
+			expect.Equal(t, "the cause", o.Cause, c.cause)
+			expect.Equal(t, "the layer", r.layers().failedLayer(o), c.layer)
+			expect.Contains(t, "the finding", fmt.Sprint(f), c.evidence)
+			expect.Equal(t, "the finding mentions a Raft entry", strings.Contains(fmt.Sprint(f), "entry"), false)
+			expect.Equal(t, "the finding mentions a last state", strings.Contains(fmt.Sprint(f), "last state"), false)
+			if c.layer == judge.LockLayer {
+				expect.Contains(t, "the evidence", fmt.Sprint(f.Lines), lockPackage+"/lock.go:")
 			}
 			expectPlayback(t, r, o)
 			expectOnlyAWarning(t, r, o)
@@ -80,7 +79,7 @@ func TestBugsOfTheSingleServerGetTheirCause(t *testing.T) {
 	}
 }
 
-func TestAnyStepsOfTheLockTestsAccuseNoCorrectLock(t *testing.T) {
+func TestCorrectLockPassesAnySubsetOfTheSteps(t *testing.T) {
 	r := smallSingle(t, lockPackage, "")
 	for seed := range uint64(10) {
 		s := runSpec{test: "lock-retry", service: true, config: r.Config}
@@ -92,7 +91,7 @@ func TestAnyStepsOfTheLockTestsAccuseNoCorrectLock(t *testing.T) {
 			}
 		}
 		if o := must(r.run(t.Context(), s)); o.Failure != nil {
-			t.Errorf("steps %s: %+v", formatSteps(s.keptSteps), o.Failure.Finding)
+			t.Errorf("steps %s: %+v, want no failure", formatSteps(s.keptSteps), o.Failure.Finding)
 		}
 	}
 }
@@ -123,7 +122,7 @@ func TestEachFolderSelectsItsTests(t *testing.T) {
 		"kvsrv": singleSuite(), "kvsrv1": singleSuite(), lockPackage: lockSuite(),
 	} {
 		if got := (&Options{Tree: must(build.Find(dir + "/" + folder))}).defaultTests(); !slices.Equal(got, NamesOf(want)) {
-			t.Errorf("%s: %v", folder, got)
+			t.Errorf("folder %v: got the tests %q, want %q", folder, got, NamesOf(want))
 		}
 	}
 	for want, args := range map[string][]string{
@@ -132,9 +131,9 @@ func TestEachFolderSelectsItsTests(t *testing.T) {
 		"server that never crashes": {dir + "/kvsrv1", "--faults", "crash"},
 		"lock has TestClients":      {dir + "/" + lockPackage, "--run", "9Z"},
 	} {
-		if status, out := command(t, args...); status != cli.StatusMisuse || !strings.Contains(out, want) {
-			t.Errorf("%v: status %d, want %q in:\n%s", args, status, want, out)
-		}
+		status, out := command(t, args...)
+		expect.Equal(t, fmt.Sprintf("lab %q: status", args), status, cli.StatusMisuse)
+		expect.Contains(t, fmt.Sprintf("lab %q: output", args), out, want)
 	}
 }
 
@@ -151,16 +150,16 @@ func TestTheCommandNamesThePartThatItTests(t *testing.T) {
 		{[]string{smallLab + "/counter", "--for", "1s"}, 0, []string{"note: raftarium's tests don't cover the code in counter; testing only your Raft"}},
 	} {
 		status, out := command(t, c.args...)
-		if status != c.status || slices.ContainsFunc(c.want, func(s string) bool { return !strings.Contains(out, s) }) {
-			t.Errorf("%v: status %d:\n%s", c.args, status, out)
-		}
+		expect.Equal(t, fmt.Sprintf("lab %q: status", c.args), status, c.status)
+		expect.Contains(t, fmt.Sprintf("lab %q: output", c.args), out, c.want...)
 	}
 }
 
 func TestASingleServerMayImportTheRaft(t *testing.T) {
 	dir := writeFiles(t, withVersions(t), "kvsrv1/disk.go", "package kvsrv\nimport \"course/raft\"\nvar _ *raft.Persister")
 	tree := must(build.Find(dir))
-	if server, lock := tree.Single(); server != "kvsrv1" || lock != lockPackage || tree.IsService(server) {
-		t.Errorf("got the single server %q and the lock %q, want kvsrv1, which is no service on Raft, and its lock", server, lock)
-	}
+	server, lock := tree.Single()
+	expect.Equal(t, "the single server", server, "kvsrv1")
+	expect.Equal(t, "the lock", lock, lockPackage)
+	expect.Equal(t, "the single server is a service on Raft", tree.IsService(server), false)
 }

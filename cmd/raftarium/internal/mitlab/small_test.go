@@ -17,6 +17,7 @@ import (
 	"raftarium/cmd/raftarium/internal/mitlab/build"
 	"raftarium/cmd/raftarium/internal/mitlab/job"
 	"raftarium/cmd/raftarium/internal/mitlab/judge"
+	"raftarium/internal/testutil/expect"
 	"raftarium/internal/testutil/slow"
 	"raftarium/internal/testutil/testdir"
 	"raftarium/netsim/cluster"
@@ -75,6 +76,29 @@ func searched(t *testing.T, r *runner) (s *search, failed *outcome) {
 	return s, failed
 }
 
+// requireFailure returns the first failed run of a search, which must break the given rule.
+func requireFailure(t *testing.T, r *runner, rule string) *outcome {
+	t.Helper()
+	_, o := searched(t, r)
+	if o == nil {
+		t.Fatalf("bug %q: all runs of %q pass, want a failure of %q", os.Getenv("BUG"), r.Tests, rule)
+	}
+	if o.rule() != rule {
+		t.Fatalf("bug %q: got %+v, want the rule %q", os.Getenv("BUG"), o.Failure.Finding, rule)
+	}
+	return o
+}
+
+// requirePass returns the report of a search in which no run may fail.
+func requirePass(t *testing.T, r *runner) *Report {
+	t.Helper()
+	s, o := searched(t, r)
+	if o != nil {
+		t.Fatalf("variant %q: %v fails with %+v, want no failure", os.Getenv("BUG"), o.test, o.Failure.Finding)
+	}
+	return s.report
+}
+
 // expectBlame checks that a finding names the marked line of a bug, if it has one.
 func expectBlame(t *testing.T, bug string, f *job.Finding) {
 	t.Helper()
@@ -97,20 +121,26 @@ func expectPlayback(t *testing.T, r *runner, o *outcome) (size int, notes []clus
 	s := must(cluster.Open(rec.Code, rec.Scenario, cluster.Options{Narrate: true}))
 	for !s.AdvanceTo(rec.End.At) {
 	}
-	if got, want := len(s.Judge().Violations()) == 1, o.Failure != nil && property(o.Failure.Finding, r.target.withoutRaft()) != ""; got != want || len(s.Skipped()) > 0 {
-		t.Errorf("the playback has the violations %v and skips %v", s.Judge().Violations(), s.Skipped())
+	if got, want := len(s.Judge().Violations()) == 1, o.Failure != nil && property(o.Failure.Finding, r.target.withoutRaft()) != ""; got != want {
+		t.Errorf("the playback has the violations %v, want exactly one: %v", s.Judge().Violations(), want)
+	}
+	if len(s.Skipped()) > 0 {
+		t.Errorf("the playback skips %v, want nothing skipped", s.Skipped())
 	}
 	// A clerk or a lock can wait while Raft commits, but the stage explains "progress" as a lack of commits.
 	if callWaits := o.rule() == job.Progress && o.Layer != ""; callWaits && s.Judge().Violations()[0].Property != clientProgress {
-		t.Errorf("the playback has the violations %v", s.Judge().Violations())
+		t.Errorf("the playback has the violations %v, want %q first", s.Judge().Violations(), clientProgress)
 	}
 	if o.Failure != nil && o.rule() != job.Progress && o.Failure.Finding.Section != "" && len(s.Evidence()) == 0 {
 		t.Error("the playback has no evidence")
 	}
 	if rule := o.rule(); rule == judge.Linearizability || rule == judge.ExactlyOnce {
 		_, suspects := s.Judge().Keys()
-		if h := s.Judge().KeyHistory(suspects[0]); !h.Work(1<<20) || !h.Adopted || len(h.Proof) == 0 {
-			t.Errorf("the history shows no contradiction: %s", h.Reason)
+		h := s.Judge().KeyHistory(suspects[0])
+		expect.Equal(t, "the check of the suspect key's history ends", h.Work(1<<20), true)
+		expect.Equal(t, "the history is adopted", h.Adopted, true)
+		if len(h.Proof) == 0 {
+			t.Errorf("the history has no proof (%v), want a contradiction", h.Reason)
 		}
 	}
 	last := map[int]*tape.State{}
@@ -123,9 +153,10 @@ func expectPlayback(t *testing.T, r *runner, o *outcome) (size int, notes []clus
 	s.View(&v)
 	for i, want := range last {
 		got := &v.Servers[i]
-		if got.Failed != "" || int(got.Raft.Term) != want.Term || int(got.Raft.Last()) != max(want.Base, 0)+want.Keep+len(want.Entries) {
-			t.Errorf("server %d ends in term %d at index %d (%s), but the tape has %+v", i, got.Raft.Term, got.Raft.Last(), got.Failed, want)
-		}
+		server := fmt.Sprintf("S%d after the playback", i+1)
+		expect.Equal(t, server+": failure", got.Failed, "")
+		expect.Equal(t, server+": term", int(got.Raft.Term), want.Term)
+		expect.Equal(t, server+": last index", int(got.Raft.Last()), max(want.Base, 0)+want.Keep+len(want.Entries))
 	}
 	notes, _ = s.Notes(0)
 	return len(text), notes
@@ -134,12 +165,12 @@ func expectPlayback(t *testing.T, r *runner, o *outcome) (size int, notes []clus
 func TestCorrectRaftsPassAndAreFullyJudged(t *testing.T) {
 	for _, variant := range []string{"", "no-op", "slow-backup", "commit-if-everywhere", "loser-votes-again"} {
 		r := small(t, variant, 1, Names()...)
-		s, failed := searched(t, r)
-		if failed != nil {
-			t.Fatalf("%q is accused in %s: %+v", variant, failed.test, failed.Failure.Finding)
+		got := requirePass(t, r)
+		if len(got.Judged) != len(judge.Properties()) {
+			t.Errorf("%q: judged %q, want %q", variant, got.Judged, judge.Properties())
 		}
-		if got := s.report; len(got.Judged) != len(judge.Properties()) || len(got.Unread)+len(got.Warnings) > 0 {
-			t.Errorf("%q: judged %v, unread %v, warnings %v", variant, got.Judged, got.Unread, got.Warnings)
+		if len(got.Unread)+len(got.Warnings) > 0 {
+			t.Errorf("%q: unread %v, warnings %v; want neither", variant, got.Unread, got.Warnings)
 		}
 	}
 }
@@ -157,7 +188,7 @@ func TestUnluckyRunsAccuseNoCorrectRaft(t *testing.T) {
 		s := runSpec{test: c.test, config: r.Config}
 		s.config.Servers, s.config.Seed = c.servers, c.seed
 		if o := must(r.run(t.Context(), s)); o.Failure != nil || len(o.Warnings) > 0 {
-			t.Errorf("%+v: failure %q, warnings %v", c, o.rule(), o.Warnings)
+			t.Errorf("%+v: failure %q, warnings %v, want neither", c, o.rule(), o.Warnings)
 		}
 	}
 }
@@ -200,14 +231,8 @@ func TestBugsAreFoundWithTheirLines(t *testing.T) {
 	} {
 		t.Run(c.bug, func(t *testing.T) {
 			r := small(t, c.bug, DefaultSeeds, c.test)
-			_, o := searched(t, r)
-			if o == nil {
-				t.Fatal("the default seeds do not find it")
-			}
+			o := requireFailure(t, r, c.rule)
 			t.Logf("seeds needed: %d. %s: %s", o.config.Seed, o.rule(), o.Failure.Finding.Text)
-			if o.rule() != c.rule {
-				t.Fatalf("want the rule %q", c.rule)
-			}
 			expectBlame(t, c.bug, o.Failure.Finding)
 			if lines := fmt.Sprint(o.Failure.Finding.Lines); !strings.Contains(lines, causes[c.bug]) {
 				t.Errorf("the finding does not say %q: %s", causes[c.bug], lines)
@@ -230,40 +255,38 @@ func TestBadHabitsAreOnlyWarnings(t *testing.T) {
 		"clears-vote": "cleared vote", "poll": "busy loop", "leak": job.Leak, "chatter": "too much output",
 		"used-reply": "reused reply",
 	} {
-		s, failed := searched(t, small(t, bug, 1, "persistence"))
-		if w := s.report.Warnings; failed != nil || len(w) != 1 || w[0].Rule != rule {
-			t.Fatalf("%s: failed %v, warnings %v", bug, failed != nil, w)
+		w := requirePass(t, small(t, bug, 1, "persistence")).Warnings
+		if len(w) != 1 || w[0].Rule != rule {
+			t.Fatalf("%v: got the warnings %v, want only %q", bug, w, rule)
 		}
-		expectBlame(t, bug, &job.Finding{Lines: job.ReadLines(s.report.Warnings[0].Lines)})
-		if open := s.report.Warnings[0].Open; open != "raftarium lab --test persistence --servers 5 --seed 1 --open" {
-			t.Errorf("%s: the command is %q", bug, open)
-		}
+		expectBlame(t, bug, &job.Finding{Lines: job.ReadLines(w[0].Lines)})
+		expect.Equal(t, bug+": the warning's command", w[0].Open, "raftarium lab --test persistence --servers 5 --seed 1 --open")
 	}
 }
 
 // The field contradicts the messages, but it must stay readable.
 func TestAnUnrecordedVoteIsAWarningWithItsLine(t *testing.T) {
-	s, failed := searched(t, small(t, "unrecorded-vote", 1, "election"))
-	w := s.report.Warnings
-	if failed != nil || len(s.report.Unread) > 0 || len(w) != 1 || w[0].Rule != "unrecorded vote" {
-		t.Fatalf("failed %v, unread %v, warnings %v", failed != nil, s.report.Unread, w)
+	report := requirePass(t, small(t, "unrecorded-vote", 1, "election"))
+	expect.Equal(t, "the unread fields", strings.Join(report.Unread, ", "), "")
+	w := report.Warnings
+	if len(w) != 1 || w[0].Rule != "unrecorded vote" {
+		t.Fatalf("got the warnings %v, want only an unrecorded vote", w)
 	}
 	expectBlame(t, "unrecorded-vote", &job.Finding{Lines: job.ReadLines(w[0].Lines)})
 }
 
 func TestAFallingCommitIndexIsAWarningWithItsLine(t *testing.T) {
-	s, failed := searched(t, small(t, "falling-commit", 1, "agreement"))
-	w := s.report.Warnings
-	if failed != nil || len(w) != 1 || w[0].Rule != judge.FallingCommit {
-		t.Fatalf("failed %v, warnings %v; want only the warning %q", failed != nil, w, judge.FallingCommit)
+	w := requirePass(t, small(t, "falling-commit", 1, "agreement")).Warnings
+	if len(w) != 1 || w[0].Rule != judge.FallingCommit {
+		t.Fatalf("got the warnings %v, want only %q", w, judge.FallingCommit)
 	}
 	expectBlame(t, "falling-commit", &job.Finding{Lines: job.ReadLines(w[0].Lines)})
 }
 
 func TestAnUnstableLeaderIsAWarning(t *testing.T) {
-	s, failed := searched(t, small(t, "no-timer-reset", 1, "election"))
-	if w := s.report.Warnings; failed != nil || len(w) != 1 || w[0].Rule != "unstable leader" {
-		t.Errorf("failed %v, warnings %v", failed != nil, w)
+	w := requirePass(t, small(t, "no-timer-reset", 1, "election")).Warnings
+	if len(w) != 1 || w[0].Rule != "unstable leader" {
+		t.Errorf("got the warnings %v, want only an unstable leader", w)
 	}
 }
 
@@ -275,9 +298,8 @@ func TestLimitsStopARunAndNameItsLine(t *testing.T) {
 		if bug == "endless" {
 			r.Time = 6 * time.Second
 		}
-		if _, o := searched(t, r); o.rule() != rule || !strings.Contains(fmt.Sprint(o.Failure.Finding.Lines), "raft/trouble.go") {
-			t.Errorf("%s: %+v", bug, o.Failure.Finding)
-		}
+		o := requireFailure(t, r, rule)
+		expect.Contains(t, bug+": evidence", fmt.Sprint(o.Failure.Finding.Lines), "raft/trouble.go")
 	}
 }
 
@@ -296,15 +318,17 @@ func TestARunRepeatsAndItsRecordingPlays(t *testing.T) {
 	for i := range r.Tests {
 		sp := newSearch(r).spec(i, 7)
 		a, b := must(r.run(t.Context(), sp)), must(r.run(t.Context(), sp))
-		if a.Failure != nil || !reflect.DeepEqual(a.events, b.events) {
-			t.Errorf("%s: failure %q, or two different runs", sp.test, a.rule())
+		if a.Failure != nil {
+			t.Errorf("%v: got the failure %q, want none", sp.test, a.rule())
 		}
+		expect.Equal(t, sp.test+": two runs have the same events", reflect.DeepEqual(a.events, b.events), true)
 		size, notes := expectPlayback(t, r, a)
 		printed := slices.ContainsFunc(notes, func(n cluster.Note) bool {
 			return strings.HasPrefix(n.Text, fmt.Sprintf("S%d prints: server %d has won", n.Server, n.Server-1))
 		})
-		if size > 300_000 || !printed {
-			t.Errorf("%s: %d bytes; output in the feed: %v", sp.test, size, printed)
+		expect.Equal(t, sp.test+": the feed shows the prints", printed, true)
+		if size > 300_000 {
+			t.Errorf("%v: the recording has %v bytes, want at most 300,000", sp.test, size)
 		}
 	}
 }
@@ -313,16 +337,18 @@ func TestTheReplayCommandFailsUntilTheBugIsFixed(t *testing.T) {
 	r := small(t, "unsaved-log", 1, "persistence")
 	_, o := searched(t, r)
 	f := must(newExaminer(r).examine(t.Context(), o))
-	if f.At > o.Failure.At || f.Failed != replays || !strings.Contains(f.Replay, "--servers 3") {
-		t.Errorf("the failure is not reduced, or not reliable: %+v", f)
+	if f.At > o.Failure.At {
+		t.Errorf("the reduced run fails at %v, want no later than %v", f.At, o.Failure.At)
 	}
+	expect.Equal(t, "failed replays", f.Failed, replays)
+	expect.Contains(t, "the replay command", f.Replay, "--servers 3")
 	args := append(strings.Fields(f.Replay)[2:], smallLab, "--out", t.TempDir())
 	if status, out := command(t, args...); status != 3 || !strings.Contains(out, f.Text) {
-		t.Errorf("status %d:\n%s", status, out)
+		t.Errorf("with the bug: got status %v, want 3 and %q in:\n%v", status, f.Text, out)
 	}
 	t.Setenv("BUG", "")
 	if status, out := command(t, args...); status != 0 {
-		t.Errorf("status %d without the bug:\n%s", status, out)
+		t.Errorf("without the bug: got status %v, want 0:\n%v", status, out)
 	}
 }
 
@@ -347,13 +373,13 @@ func TestAGOPATHTreeWithUnusualNamesIsNotJudgedAndNotChanged(t *testing.T) {
 	files := func() []string { return append(must(filepath.Glob(dir+"/*")), must(filepath.Glob(dir+"/*/*"))...) }
 	before := files()
 	status, out := command(t, filepath.Dir(dir), "--test", "crashes", "--seed", "1")
-	if status != 0 || !strings.Contains(out, "not judged: persistence (`lab` cannot read your log)") || !slices.Equal(before, files()) {
-		t.Errorf("status %d, files %v:\n%s", status, files(), out)
-	}
+	expect.Equal(t, "the exit status", status, 0)
+	expect.Contains(t, "the report", out, "not judged: persistence (`lab` cannot read your log)")
+	expect.DeepEqual(t, "the lab's files after the run", files(), before)
 	dir = edited(t, "r.votes++", "r.vtoes++")
-	if status, out = command(t, dir); status != 2 || !strings.Contains(out, "\nraft/election.go:36: r.vtoes undefined") {
-		t.Errorf("status %d:\n%s", status, out)
-	}
+	status, out = command(t, dir)
+	expect.Equal(t, "the exit status with a typo", status, 2)
+	expect.Contains(t, "the report with a typo", out, "\nraft/election.go:36: r.vtoes undefined")
 }
 
 // writeFiles writes executable files below a folder, which it returns. pairs has names and texts.

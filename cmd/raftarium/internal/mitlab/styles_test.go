@@ -15,6 +15,7 @@ import (
 	"raftarium/cmd/raftarium/internal/mitlab/job"
 	"raftarium/cmd/raftarium/internal/mitlab/judge"
 	"raftarium/cmd/raftarium/internal/postmortem"
+	"raftarium/internal/testutil/expect"
 )
 
 // variant returns a runner for a package of another lab.
@@ -57,7 +58,7 @@ func TestTheSeedControlsAllOrders(t *testing.T) {
 	r := variant(t, dir, "orders", "TestOrders", "TestMeanings")
 	r.CoursePackage = "orders"
 	if report := expectReport(t, r, 0); !report.Repeatable {
-		t.Errorf("warnings: %v", report.Warnings)
+		t.Errorf("the run is not repeatable, with the warnings %v; want a repeatable one", report.Warnings)
 	}
 	printed := func(seed uint64) (lines []string) {
 		for _, e := range must(r.run(t.Context(), newSearch(r).spec(0, seed))).events {
@@ -68,9 +69,11 @@ func TestTheSeedControlsAllOrders(t *testing.T) {
 	var previous []string
 	for seed := range uint64(5) {
 		a, b := printed(seed), printed(seed)
-		if len(a) < 100 || !slices.Equal(a, b) || slices.Equal(a, previous) {
-			t.Fatalf("seed %d does not repeat, or equals the previous one:\n%q\n%q", seed, a, b)
+		if len(a) < 100 {
+			t.Fatalf("seed %v: got %v events, want at least 100", seed, len(a))
 		}
+		expect.DeepEqual(t, fmt.Sprintf("seed %v: the second run", seed), b, a)
+		expect.Equal(t, fmt.Sprintf("seed %v gives the same run as the previous seed", seed), slices.Equal(a, previous), false)
 		previous = a
 	}
 	r.Tests = []string{"TestAddresses"}
@@ -85,9 +88,9 @@ func TestAPanicNamesItsServerInEachFormat(t *testing.T) {
 		message, _ := parseCrash(output)
 		var o wholeTape
 		o.addFailure(&job.Finding{Rule: job.Panic, Text: message}, output)
-		if e := o.events[0]; e.Server != 11 || o.reported.Text != "S12 panicked: two lines" || !o.reported.NamesServer {
-			t.Errorf("%s: server %d, %+v", head, e.Server, o.reported)
-		}
+		expect.Equal(t, head+" server", o.events[0].Server, 11)
+		expect.Equal(t, head+" text", o.reported.Text, "S12 panicked: two lines")
+		expect.Equal(t, head+" NamesServer", o.reported.NamesServer, true)
 	}
 }
 
@@ -96,9 +99,10 @@ func TestAReportHasAllThatGoTestShows(t *testing.T) {
 		r := small(t, bug, 1, "TestMessages5B")
 		r.CoursePackage = "counter"
 		f := expectReport(t, r, status, "mistake 0", "mistake 24", "expected:\n        15\n        received:\n        16", "xx end", "term changed").Tests[0].Failure
-		if len(f.Pages) != 1 || string(must(os.ReadFile(f.Pages[0]))) != "<p>history" || !strings.Contains(string(must(os.ReadFile(f.Output))), "has won term") {
-			t.Errorf("%q: pages %q, output %q", bug, f.Pages, f.Output)
+		if expect.Equal(t, fmt.Sprintf("bug %q: saved pages", bug), len(f.Pages), 1) {
+			expect.Equal(t, fmt.Sprintf("bug %q: the page", bug), string(must(os.ReadFile(f.Pages[0]))), "<p>history")
 		}
+		expect.Contains(t, fmt.Sprintf("bug %q: the saved output", bug), string(must(os.ReadFile(f.Output))), "has won term")
 	}
 }
 
@@ -108,9 +112,10 @@ func TestEachGroupIsChecked(t *testing.T) {
 	expectReport(t, r, 0, "checked 3 Raft groups", "leader completeness, state machine safety\n")
 	for bug, rule := range map[string]string{"minority": judge.CommitRule, "text-command": job.Panic} {
 		t.Setenv("BUG", bug)
-		_, o := searched(t, r)
-		if o == nil || o.rule() != rule || !slices.Contains(job.Texts(o.Failure.Finding.Lines), `in Raft group 2 of 3, whose S1 the tester calls "server-1-0"`) {
-			t.Fatalf("%s: the second group does not fail with %q", bug, rule)
+		o := requireFailure(t, r, rule)
+		const want = `in Raft group 2 of 3, whose S1 the tester calls "server-1-0"`
+		if lines := job.Texts(o.Failure.Finding.Lines); !slices.Contains(lines, want) {
+			t.Fatalf("%v: got the lines %q, want %q among them", bug, lines, want)
 		}
 		expectBlame(t, bug, o.Failure.Finding)
 		expectPlayback(t, r, o)
@@ -147,10 +152,7 @@ func TestResultsAreInferredInAGOPATHRepository(t *testing.T) {
 	for _, bug := range []string{"unsaved-vote", "unsaved-log"} {
 		t.Setenv("BUG", bug)
 		r.inference, r.Seeds = inference{}, []uint64{1, 2, 3}
-		_, o := searched(t, r)
-		if o == nil || o.rule() != judge.Persistence {
-			t.Fatalf("%s is not found", bug)
-		}
+		o := requireFailure(t, r, judge.Persistence)
 		expectBlame(t, bug, o.Failure.Finding)
 	}
 }
@@ -198,10 +200,7 @@ func TestNestedFieldsCanBeMapped(t *testing.T) {
 
 	t.Setenv("BUG", "minority")
 	r.Tests = []string{"partitions"}
-	_, o := searched(t, r)
-	if o == nil || o.rule() != judge.CommitRule {
-		t.Fatalf("want the rule %q", judge.CommitRule)
-	}
+	o := requireFailure(t, r, judge.CommitRule)
 	expectBlame(t, "minority", o.Failure.Finding)
 }
 
@@ -263,7 +262,7 @@ func TestAWrongMappingIsRefused(t *testing.T) {
 		"success=OK:yes": `never has the value "yes"`, "success=Retry": `never has the value "true"`,
 	} {
 		if status, out := command(t, smallLab, "--field", text); status != 2 || !strings.Contains(out, want) {
-			t.Errorf("%s: status %d:\n%s", text, status, out)
+			t.Errorf("--field %v: got status %v, want 2 and %q in:\n%v", text, status, want, out)
 		}
 	}
 }
@@ -274,16 +273,13 @@ func TestTurnsNeitherCauseNorHideADataRace(t *testing.T) {
 	r.program = must(r.Tree.Build(t.Context(), build.Options{Package: "raft", Race: true, Probe: probeSource, Temp: t.TempDir()}))
 	expectReport(t, r, 0, "with --race, `lab` can't read your Raft log")
 	t.Setenv("BUG", "race")
-	_, o := searched(t, r)
-	if o == nil || o.rule() != job.DataRace {
-		t.Fatal("the race is not found")
-	}
+	o := requireFailure(t, r, job.DataRace)
 	expectBlame(t, "race", o.Failure.Finding)
 }
 
 func TestALogIsFoundByItsType(t *testing.T) {
 	if report := expectReport(t, variant(t, edited(t, "Log", "Diary"), "raft", "persistence"), 0, allJudged); len(report.Unread) > 0 {
-		t.Errorf("unread: %v", report.Unread)
+		t.Errorf("got the unread fields %q, want none", report.Unread)
 	}
 }
 
@@ -299,11 +295,8 @@ func TestAnUnreadableLogIsJudgedByTheRequests(t *testing.T) {
 	} {
 		t.Setenv("BUG", c.bug)
 		r.Tests = []string{c.test}
-		if _, o := searched(t, r); o == nil {
-			t.Errorf("%s is not found", c.bug)
-		} else if f := o.Failure.Finding; f.Rule != c.rule || !strings.Contains(fmt.Sprint(f.Lines), "as leader of term") {
-			t.Errorf("%s: %+v", c.bug, f)
-		}
+		o := requireFailure(t, r, c.rule)
+		expect.Contains(t, c.bug+": evidence", fmt.Sprint(o.Failure.Finding.Lines), "as leader of term")
 	}
 }
 

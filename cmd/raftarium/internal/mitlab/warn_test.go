@@ -1,6 +1,7 @@
 package mitlab
 
 import (
+	"fmt"
 	"slices"
 	"strings"
 	"testing"
@@ -8,6 +9,7 @@ import (
 	"raftarium/cmd/raftarium/internal/cli"
 	"raftarium/cmd/raftarium/internal/mitlab/job"
 	"raftarium/cmd/raftarium/internal/mitlab/judge"
+	"raftarium/internal/testutil/expect"
 	"raftarium/internal/testutil/slow"
 	"raftarium/netsim/cluster/recording/tape"
 	"raftarium/netsim/cluster/script"
@@ -21,9 +23,11 @@ func expectOnlyAWarning(t *testing.T, r *runner, failed *outcome) {
 	for _, r.Warn = range [][]string{{want.Rule}, judge.Tolerable()} {
 		o := must(r.run(t.Context(), failed.runSpec))
 		warned := slices.ContainsFunc(o.Warnings, func(w tape.Finding) bool { return w.Rule == want.Rule && w.Text != "" })
-		if !warned || !o.Warned || slices.Contains(r.Warn, o.rule()) {
-			t.Errorf("with --warn for %q: failure %q, warnings %v; want a warning of %q", r.Warn, o.rule(), o.Warnings, want.Rule)
+		if !warned {
+			t.Errorf("--warn %q: got the warnings %v, want one of %q", r.Warn, o.Warnings, want.Rule)
 		}
+		expect.Equal(t, fmt.Sprintf("--warn %q: Warned", r.Warn), o.Warned, true)
+		expect.Equal(t, fmt.Sprintf("--warn %q covers the failure %q", r.Warn, o.rule()), slices.Contains(r.Warn, o.rule()), false)
 	}
 }
 
@@ -50,16 +54,16 @@ func TestThePrintedCommandsGoPastAFindingAndOnToMoreSeeds(t *testing.T) {
 	}
 
 	status, out = command(t, append(past, "--warn", "Leader Completeness,state-machine-safety")...)
-	if status != 0 || !strings.Contains(out, "warning: acknowledged entries") || !strings.Contains(out, "only because of --warn") {
-		t.Errorf("status %d, want a pass with a warning:\n%s", status, out)
-	}
+	expect.Equal(t, "the status with --warn", status, 0)
+	expect.Contains(t, "the report with --warn", out, "warning: acknowledged entries", "only because of --warn")
 	const more = " --test agreement --servers 3 --seed 2 --seeds 20 --warn acknowledged-entries,leader-completeness,state-machine-safety\n"
-	if !strings.HasSuffix(out, more) || strings.Contains(out, "no violation found: ") {
-		t.Errorf("want no list of properties, and at the end %q:\n%s", more, out)
+	if !strings.HasSuffix(out, more) {
+		t.Errorf("want %q at the end of:\n%v", more, out)
 	}
+	expect.Equal(t, "the report with --warn lists passed properties", strings.Contains(out, "no violation found: "), false)
 }
 
-func TestMoreSeedsAreAlwaysNewAndAllowed(t *testing.T) {
+func TestMoreSeedsCommandAddsSeedsWithinTheLimit(t *testing.T) {
 	for seeds, want := range map[int]string{1: "--seeds 20", 20: "--seeds 100", maxSeeds: "--seed 1000001 --seeds 1000000"} {
 		r := &runner{Options: Options{Program: "raftarium", Seeds: make([]uint64, seeds), Time: defaultTime, Memory: defaultMemory}}
 		r.Config.Seed = 1

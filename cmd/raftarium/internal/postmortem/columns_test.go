@@ -6,12 +6,12 @@ import (
 	"raftarium/raft"
 )
 
-func TestColumnRange(t *testing.T) {
+func TestColumnRangeSurroundsTheFocusWithinTheLog(t *testing.T) {
 	for _, c := range []struct{ focus, last, from, to raft.Index }{
 		{1, 20, 1, 6}, {10, 20, 8, 13}, {19, 20, 15, 20}, {0, 20, 15, 20}, {1, 5, 1, 5}, {0, 0, 1, 0},
 	} {
 		if from, to := columnRange(c.focus, c.last, 6); from != c.from || to != c.to {
-			t.Errorf("%+v: got %d to %d", c, from, to)
+			t.Errorf("columnRange(%v, %v, 6) = %v to %v, want %v to %v", c.focus, c.last, from, to, c.from, c.to)
 		}
 	}
 }

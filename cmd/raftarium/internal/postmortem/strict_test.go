@@ -5,6 +5,7 @@ import (
 	"testing"
 	"time"
 
+	"raftarium/internal/testutil/expect"
 	"raftarium/kv"
 	"raftarium/netsim/cluster"
 	"raftarium/raft"
@@ -36,7 +37,7 @@ func (c slowClient) Step(ev kv.ClientEvent, out *kv.ClientEffects) {
 	c.Client.Step(ev, out)
 }
 
-func TestReportSaysIfTheStrictBoundsHaveDecided(t *testing.T) {
+func TestReportNotesStrictLimitsOnlyForSlowCorrectCode(t *testing.T) {
 	ours := builtin.Code()
 	withSlowRaft, withSlowClient := ours, ours
 	withSlowRaft.Raft.New = func() raft.Machine { return slowRaft{ours.Raft.New()} }
@@ -56,15 +57,15 @@ func TestReportSaysIfTheStrictBoundsHaveDecided(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			var got strings.Builder
-			for _, section := range Examine(t.Context(), failingWith(t, c.code, c.scenario)).Waits {
+			for _, section := range Examine(t.Context(), lastViolationWith(t, c.code, c.scenario)).Waits {
 				for _, row := range section.Rows {
 					got.WriteString(row.Text + "\n")
 				}
 			}
 			hasNote := strings.Contains(got.String(), "The time limits are strict")
-			if got.Len() == 0 || hasNote != (c.want != "") || !strings.Contains(got.String(), c.want) {
-				t.Errorf("got\n%swant a note only with %q", &got, c.want)
-			}
+			expect.Equal(t, "the report has waits", got.Len() > 0, true)
+			expect.Equal(t, "the waits say that the limits are strict", hasNote, c.want != "")
+			expect.Contains(t, "the waits", got.String(), c.want)
 		})
 	}
 }

@@ -1,9 +1,11 @@
 package postmortem
 
 import (
+	"fmt"
 	"testing"
 
 	"raftarium/cmd/raftarium/internal/cli/tty/ttytest"
+	"raftarium/internal/testutil/expect"
 )
 
 func TestATerminalGetsColorsUnlessTheUserRefuses(t *testing.T) {
@@ -14,8 +16,6 @@ func TestATerminalGetsColorsUnlessTheUserRefuses(t *testing.T) {
 	}{{"xterm", "", true}, {"xterm", "1", false}, {"dumb", "", false}} {
 		t.Setenv("TERM", c.term)
 		t.Setenv("NO_COLOR", c.noColor)
-		if got := StyleOf(terminal); got != (Style{Terminal: true, Color: c.color}) {
-			t.Errorf("%+v: %+v", c, got)
-		}
+		expect.Equal(t, fmt.Sprintf("the style with TERM=%v NO_COLOR=%v", c.term, c.noColor), StyleOf(terminal), Style{Terminal: true, Color: c.color})
 	}
 }

@@ -5,6 +5,7 @@ package serve
 import (
 	"context"
 	"errors"
+	"fmt"
 	"io"
 	"log/slog"
 	"os"
@@ -13,6 +14,7 @@ import (
 	"testing"
 	"time"
 
+	"raftarium/internal/testutil/expect"
 	"raftarium/kv"
 	"raftarium/kv/live"
 	"raftarium/raft"
@@ -41,7 +43,7 @@ func startServer(t *testing.T) (run func(want int, args ...string) string) {
 		t.Helper()
 		var out, errs strings.Builder
 		if status := execute(t.Context(), append([]string{"kv", "--timeout", "2m"}, args...), &out, &errs); status != want {
-			t.Fatalf("%q: status %d: %s", args, status, &errs)
+			t.Fatalf("kv %q: got status %v, want %v: %s", args, status, want, &errs)
 		}
 		return out.String()
 	}
@@ -56,9 +58,7 @@ func TestFailedComparisonHasItsOwnExitStatus(t *testing.T) {
 {"ok":true,"swapped":true}
 {"ok":false,"error":"the key is empty; a key has 1 to 1024 bytes; the operation had no effect"}
 `
-	if got != want {
-		t.Error(got)
-	}
+	expect.Equal(t, "the output of the six commands", got, want)
 	run(2, "cas", "lock", "alice")
 }
 
@@ -71,9 +71,8 @@ func TestSampleExportsOpen(t *testing.T) {
 	for _, path := range []string{"testdata/export1.jsonl", "testdata/export2.jsonl"} {
 		run := startServer(t)
 		run(0, "import", path)
-		if got := run(0, "export"); got != string(want) || run(0, "get", "größe") != "<1>\n2\n\n" {
-			t.Error(path, got)
-		}
+		expect.Equal(t, path+": export after the import", run(0, "export"), string(want))
+		expect.Equal(t, path+": the value of größe", run(0, "get", "größe"), "<1>\n2\n\n")
 	}
 }
 
@@ -83,13 +82,14 @@ func TestImportWarnsOfARepeatedKey(t *testing.T) {
 		file := writeFile(t, exampleLine+"\n"+`{"key":"y","value":"b"}`+"\n"+`{"key":"`+last+`","value":"c"}`+"\n"+`{"count":3}`)
 		var errs strings.Builder
 		status := execute(t.Context(), []string{"kv", "import", file, "--timeout", "2m"}, io.Discard, &errs)
-		if status != 0 || strings.Contains(errs.String(), `the key "x" appears more than once`) != warns || run(0, "get", last) != "c\n" {
-			t.Errorf("last key %s: status %d: %s", last, status, &errs)
-		}
+		name := fmt.Sprintf("import of x, y and %s, which says %q", last, &errs)
+		expect.Equal(t, name+": status", status, 0)
+		expect.Equal(t, name+": warns", strings.Contains(errs.String(), `the key "x" appears more than once`), warns)
+		expect.Equal(t, name+": the last key's value", run(0, "get", last), "c\n")
 	}
 }
 
-func TestDataLeavesAndReturns(t *testing.T) {
+func TestExportAndImportRoundTrip(t *testing.T) {
 	run := startServer(t)
 	run(0, "put", "a/text", "--file", writeFile(t, "<1>\n2\n"))
 	run(0, "put", "a/\xff", "\xfe")
@@ -101,18 +101,17 @@ func TestDataLeavesAndReturns(t *testing.T) {
 {"count":2}
 `
 	if got := run(0, "export", "--prefix", "a/"); got != want {
-		t.Fatal(got)
+		t.Fatalf("got the export %q, want %q", got, want)
 	}
 	run(0, "delete", "a/text")
 	run(0, "delete", "a/\xff")
 	run(2, "import", writeFile(t, want[:strings.Index(want, `{"count`)]))
 	if got := run(0, "export", "--prefix", "a/"); got != `{"count":0}`+"\n" {
-		t.Fatal(got)
+		t.Fatalf("after a truncated import: got the export %q, want no keys", got)
 	}
-	got := run(0, "import", writeFile(t, want), "--json") + run(0, "export", "--prefix", "a/") + run(0, "get", "b")
-	if got != `{"ok":true,"count":2}`+"\n"+want+"other\n" {
-		t.Error(got)
-	}
+	expect.Equal(t, "the output of import", run(0, "import", writeFile(t, want), "--json"), `{"ok":true,"count":2}`+"\n")
+	expect.Equal(t, "the export after the import", run(0, "export", "--prefix", "a/"), want)
+	expect.Equal(t, "the value outside the prefix", run(0, "get", "b"), "other\n")
 }
 
 func TestInvalidExportsAreRefused(t *testing.T) {
@@ -123,7 +122,7 @@ func TestInvalidExportsAreRefused(t *testing.T) {
 	}
 	for n := range len(entry + end) {
 		if err := read((entry + end)[:n]); err == nil || !strings.Contains(err.Error(), "cut short") {
-			t.Errorf("%d bytes: %v", n, err)
+			t.Errorf("the first %v bytes: got %v, want an error that says they are cut short", n, err)
 		}
 	}
 	for text, want := range map[string]string{
@@ -154,9 +153,8 @@ func TestFailedImportStatesItsEffect(t *testing.T) {
 	for first, maybe := range map[string]bool{"good": true, "bad": false} {
 		im := importer{ctx: t.Context(), service: refusing{}, timeout: time.Hour, progress: new(progress), messages: io.Discard}
 		err := im.run(strings.NewReader(`{"key":"x","value":"` + first + `"}` + "\n" + `{"key":"x","value":"bad"}` + "\n" + `{"count":2}`))
-		if !errors.Is(err, io.ErrShortWrite) || errors.Is(err, kv.ErrMaybe) != maybe {
-			t.Errorf("%s: %v", first, err)
-		}
+		expect.Equal(t, fmt.Sprintf("first value %v: %q wraps the service's error", first, err), errors.Is(err, io.ErrShortWrite), true)
+		expect.Equal(t, fmt.Sprintf("first value %v: %q wraps ErrMaybe", first, err), errors.Is(err, kv.ErrMaybe), maybe)
 	}
 }
 

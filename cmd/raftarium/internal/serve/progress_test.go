@@ -7,6 +7,8 @@ import (
 	"testing"
 	"testing/synctest"
 	"time"
+
+	"raftarium/internal/testutil/expect"
 )
 
 func TestCommandEndsOnlyWithoutProgressOrAtTheOverallLimit(t *testing.T) {
@@ -46,9 +48,8 @@ func TestCommandEndsOnlyWithoutProgressOrAtTheOverallLimit(t *testing.T) {
 			ended := make(chan time.Duration, 1)
 			context.AfterFunc(ctx, func() { ended <- time.Since(begun) })
 			test.transfer(p)
-			if got := <-ended; got != test.ends || context.Cause(ctx).Error() != test.cause {
-				t.Errorf("%s: after %v: %v", name, got, context.Cause(ctx))
-			}
+			expect.Equal(t, name+": time until the command ends", <-ended, test.ends)
+			expect.Equal(t, name+": cause", context.Cause(ctx).Error(), test.cause)
 		})
 	}
 }

@@ -7,25 +7,25 @@ import (
 	"testing"
 	"time"
 
+	"raftarium/internal/testutil/expect"
 	"raftarium/kv/live/replay"
 	"raftarium/netsim/cluster/check"
 )
 
 func TestOnlyACompleteCheckHasStatusZero(t *testing.T) {
 	good, gap := check.Verdict{Safety: true, ExactlyOnce: true, Linearizable: check.Yes}, []string{"S1 has no record."}
-	for _, c := range []struct {
+	for name, c := range map[string]struct {
 		run    replay.Run
 		status int
 		want   string
 	}{
-		{replay.Run{Verdict: good}, 0, "no gap"},
-		{replay.Run{Verdict: good, Gaps: gap}, 6, "verdict  not checked"},
-		{replay.Run{Verdict: good, Gaps: gap, Checked: time.Second}, 6, "first gap, at 1.000 s"},
-		{replay.Run{Verdict: check.Verdict{Violations: []check.Violation{{Text: "two leaders"}}}, Gaps: gap}, 3, "two leaders"},
+		"no gap":                {replay.Run{Verdict: good}, 0, "no gap"},
+		"a gap at the start":    {replay.Run{Verdict: good, Gaps: gap}, 6, "verdict  not checked"},
+		"a later gap":           {replay.Run{Verdict: good, Gaps: gap, Checked: time.Second}, 6, "first gap, at 1.000 s"},
+		"a violation and a gap": {replay.Run{Verdict: check.Verdict{Violations: []check.Violation{{Text: "two leaders"}}}, Gaps: gap}, 3, "two leaders"},
 	} {
 		var out strings.Builder
-		if status := printVerdict(&out, &c.run); status != c.status || !strings.Contains(out.String(), c.want) {
-			t.Errorf("status %d, want %d and %q:\n%s", status, c.status, c.want, &out)
-		}
+		expect.Equal(t, name+": status", printVerdict(&out, &c.run), c.status)
+		expect.Contains(t, name+": output", out.String(), c.want)
 	}
 }

@@ -21,6 +21,7 @@ import (
 	"github.com/spf13/pflag"
 
 	"raftarium/cmd/raftarium/internal/cli"
+	"raftarium/internal/testutil/expect"
 	"raftarium/internal/testutil/slow"
 	"raftarium/kv"
 	"raftarium/kv/live"
@@ -42,7 +43,7 @@ func TestMain(m *testing.M) {
 }
 
 // These checks only parse, so that a mistake in them opens no socket.
-func TestInvalidOptions(t *testing.T) {
+func TestInvalidServeOptionsAreRefusedWithTheReason(t *testing.T) {
 	for message, change := range map[string]func(*serveOptions){
 		"needs a data folder":                      func(o *serveOptions) { o.data = "" },
 		"no address for server 4":                  func(o *serveOptions) { o.id = "s4" },
@@ -71,16 +72,18 @@ func TestExitStatusStatesTheEffect(t *testing.T) {
 		cmd := &cobra.Command{Use: "op", RunE: func(*cobra.Command, []string) error { return (&kvOptions{json: true}).report(&out, result{}, err) }}
 		got := cli.Main(t.Context(), cli.Program{More: []*cobra.Command{cmd}}, []string{"op"}, cli.Streams{Out: &out, Err: io.Discard})
 		var r result
-		if json.Unmarshal([]byte(out.String()), &r) != nil || got != want || r.OK != (want == 0) || r.Maybe != (want == 9) {
-			t.Errorf("%v: status %d, output %s", err, got, &out)
-		}
+		name := fmt.Sprintf("after the error %v", err)
+		expect.Equal(t, name+": decoding the output", json.Unmarshal([]byte(out.String()), &r), nil)
+		expect.Equal(t, name+": status", got, want)
+		expect.Equal(t, name+": ok", r.OK, want == 0)
+		expect.Equal(t, name+": maybe", r.Maybe, want == 9)
 	}
 }
 
 func TestCommandsInTestsHaveNoDefaultAddress(t *testing.T) {
 	for cmd, flags := range map[string]*pflag.FlagSet{"kv": KVCommand().PersistentFlags(), "serve": Command().Flags()} {
 		if _, err := live.NewClient(live.ClientConfig{Cluster: strings.Split(flags.Lookup("cluster").DefValue, ",")}); err == nil {
-			t.Errorf("%s has a valid default for --cluster", cmd)
+			t.Errorf("%s has a valid default for --cluster, want an invalid one, so that no test reaches a user's servers", cmd)
 		}
 	}
 }
@@ -89,7 +92,7 @@ func TestNegativeValueShowsAnExample(t *testing.T) {
 	for flag, want := range map[string]string{"-5": "put -- temperature -5", "--timeuot": "--timeout"} {
 		var out strings.Builder
 		if status := execute(t.Context(), []string{"kv", "put", "t", flag}, &out, &out); status != 2 || !strings.Contains(out.String(), want) {
-			t.Errorf("%s: status %d: %s", flag, status, &out)
+			t.Errorf("kv put t %v: got status %v, want 2 and %q in: %s", flag, status, want, &out)
 		}
 	}
 }
@@ -108,13 +111,13 @@ func freeCluster(t *testing.T) string {
 	return strings.Join(addresses, ",")
 }
 
-func TestClassroomExercise(t *testing.T) {
+func TestDataSurvivesKilledAndRestartedServers(t *testing.T) {
 	slow.Test(t, "runs and kills servers")
 	cluster, data := freeCluster(t), t.TempDir()+"/my demo"
 	client := func(args ...string) string {
 		var out strings.Builder
 		if status := execute(t.Context(), append([]string{"kv", "--cluster", cluster, "--timeout", "2m"}, args...), &out, &out); status != 0 {
-			t.Fatalf("%q: status %d: %s", args, status, &out)
+			t.Fatalf("kv %q: got status %v, want 0: %s", args, status, &out)
 		}
 		return out.String()
 	}
@@ -133,19 +136,21 @@ func TestClassroomExercise(t *testing.T) {
 	for i := range pids {
 		lines.Scan()
 		if _, err := fmt.Sscanf(lines.Text(), "%s %s pid %d", new(string), new(string), &pids[i]); err != nil {
-			t.Fatal(lines.Text(), err)
+			t.Fatalf("serve printed %q (%v), want the pid of s%v", lines.Text(), err, i+1)
 		}
 	}
 	client("put", "x", "a")
 	syscall.Kill(pids[0], syscall.SIGKILL)
 	if lines.Scan(); !strings.HasPrefix(lines.Text(), "s1 has ended") {
-		t.Fatal(lines.Text())
+		t.Fatalf("after the kill, serve printed %q, want \"s1 has ended\"", lines.Text())
 	}
 	client("append", "x", "b")
 	var r result
-	if text := client("status", "--json"); json.Unmarshal([]byte(text), &r) != nil || len(r.Servers) != 3 || r.Servers[0].Role != "unreachable" {
-		t.Error(text)
+	text := client("status", "--json")
+	if err := json.Unmarshal([]byte(text), &r); err != nil || len(r.Servers) != 3 {
+		t.Fatalf("got the status %v (error %v), want three servers", text, err)
 	}
+	expect.Equal(t, "the role of the killed s1", r.Servers[0].Role, "unreachable")
 	lines.Scan()
 	restarted, _ := start("sh", "-c", "exec "+lines.Text())
 	syscall.Kill(pids[1], syscall.SIGKILL)
@@ -160,9 +165,8 @@ func TestClassroomExercise(t *testing.T) {
 	// The cleanup kills this parent, and waits until its children have ended too.
 	t.Setenv("RAFTARIUM_CLUSTER", "invalid") // the folders know the addresses
 	start(os.Args[0], "serve", "--data", data)
-	if got := client("get", "x") + client("get", "y", "--json"); got != "abc\n"+`{"ok":true,"value":""}`+"\n" {
-		t.Error(got)
-	}
+	expect.Equal(t, "x after the restart", client("get", "x"), "abc\n")
+	expect.Equal(t, "the unset y", client("get", "y", "--json"), `{"ok":true,"value":""}`+"\n")
 }
 
 func TestServersOutliveTheReaderOfTheirOutput(t *testing.T) {
@@ -187,7 +191,7 @@ func TestServersOutliveTheReaderOfTheirOutput(t *testing.T) {
 	}()
 	var out strings.Builder
 	if status := execute(ctx, []string{"kv", "--cluster", cluster, "--timeout", "2m", "put", "x", "a"}, &out, &out); status != 0 {
-		t.Errorf("status %d: %s", status, &out)
+		t.Errorf("kv put: got status %v, want 0: %s", status, &out)
 	}
 	parent.Cancel()
 	<-ctx.Done() // the servers have left their folders

@@ -5,6 +5,7 @@ package serve
 import (
 	"testing"
 
+	"raftarium/internal/testutil/expect"
 	"raftarium/kv/live"
 )
 
@@ -26,11 +27,9 @@ func TestStatusShowsOnlyAKnownLag(t *testing.T) {
 		{live.ServerStatus{ID: 3, Role: "removed", Leader: 2}, "-"},
 	} {
 		if got := lagText(test.server, []live.ServerStatus{deposed, leader, test.server}); got != test.want {
-			t.Errorf("%+v: got %s, want %s", test.server, got, test.want)
+			t.Errorf("%+v: got the lag %q, want %q", test.server, got, test.want)
 		}
 	}
 	follower := live.ServerStatus{ID: 3, Role: "follower", Leader: 2}
-	if got := lagText(follower, []live.ServerStatus{follower}); got != "-" {
-		t.Errorf("without a leader: got %s", got)
-	}
+	expect.Equal(t, "a follower's lag without a leader", lagText(follower, []live.ServerStatus{follower}), "-")
 }

@@ -3,11 +3,13 @@
 package serve
 
 import (
+	"fmt"
 	"os"
 	"path/filepath"
 	"strings"
 	"testing"
 
+	"raftarium/internal/testutil/expect"
 	"raftarium/kv/live"
 	"raftarium/raft"
 )
@@ -20,7 +22,7 @@ func TestUnlistedDataFolderIsReported(t *testing.T) {
 		}
 	}
 	var out strings.Builder
-	if warnOfUnlisted(&out, c); strings.Count(out.String(), "\n") != 1 || !strings.Contains(out.String(), "4=HOST:PORT") {
-		t.Errorf("got %q, want one note on s4", &out)
-	}
+	warnOfUnlisted(&out, c)
+	expect.Contains(t, "the note on the folder s4", out.String(), "4=HOST:PORT")
+	expect.Equal(t, fmt.Sprintf("lines in %q", &out), strings.Count(out.String(), "\n"), 1)
 }

@@ -12,6 +12,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"raftarium/cmd/raftarium/internal/cli"
+	"raftarium/internal/testutil/expect"
 )
 
 func TestVerdictOfAReplayWinsOverAnUnwritableFile(t *testing.T) {
@@ -24,9 +25,8 @@ func TestVerdictOfAReplayWinsOverAnUnwritableFile(t *testing.T) {
 		var errs strings.Builder
 		args := []string{"replay", folder, "--out", filepath.Join(folder, "missing", "run.rec.txt")}
 		got := cli.Main(t.Context(), cli.Program{More: []*cobra.Command{ReplayCommand()}}, args, cli.Streams{Out: io.Discard, Err: &errs})
-		if got != want || !strings.Contains(errs.String(), "run.rec.txt") {
-			t.Errorf("status %d, want %d and the name of the file: %s", got, want, &errs)
-		}
+		expect.Equal(t, "the status of replay with an unwritable --out", got, want)
+		expect.Contains(t, "the error output", errs.String(), "run.rec.txt")
 	}
 	wantStatus(cli.StatusFailed)
 

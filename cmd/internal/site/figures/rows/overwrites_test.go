@@ -71,7 +71,7 @@ func TestEachOverwrittenEntryStandsOnceBelowItsColumn(t *testing.T) {
 	}
 }
 
-func TestOnlyTheLatestOverwriteAndTheSubjectsStay(t *testing.T) {
+func TestOnlyRecentOverwritesAndTheSubjectAreShown(t *testing.T) {
 	s := open(t, fmt.Sprintf(quietCluster, ""))
 	v := viewAt(s, ms(100))
 	lost := func(i raft.Index) []cell { return []cell{{index: i, term: 9}} }

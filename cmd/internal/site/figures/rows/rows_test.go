@@ -10,6 +10,7 @@ import (
 	"time"
 
 	"raftarium/cmd/internal/article"
+	"raftarium/internal/testutil/expect"
 	"raftarium/kv"
 	"raftarium/netsim"
 	"raftarium/netsim/cluster"
@@ -254,7 +255,7 @@ func TestTheMarkOfAnUncommittedEntryHasDashes(t *testing.T) {
 	}
 }
 
-func TestAMarkedMajorityMustBeOne(t *testing.T) {
+func TestCheckMajorityAcceptsOnlyAMajorityOfTheList(t *testing.T) {
 	h := Record(open(t, fmt.Sprintf(quietCluster, "")+"at 60ms demote s3"), after(200), Options{RowParts: article.RowParts{Voters: true}})
 	for _, c := range []struct {
 		list article.Part
@@ -304,12 +305,16 @@ func TestAnEntrySlidesFromItsSenderToItsReceiver(t *testing.T) {
 		}
 		heights = append(heights, places[1].Y-places[0].Y)
 	}
-	if heights[0] <= 0 || !slices.IsSorted(heights) || len(slices.Compact(heights)) != 4 {
-		t.Errorf("the copy is %v below the original, want it to move down in each step", heights)
+	previous := float32(0)
+	for _, height := range heights {
+		if height <= previous {
+			t.Fatalf("the copy is %v below the original, want it to move down in each step", heights)
+		}
+		previous = height
 	}
 }
 
-func TestAMarkMeansTheLatestMessageWithNews(t *testing.T) {
+func TestLatestPrefersAnEntryToAHeartbeat(t *testing.T) {
 	h := Record(open(t, fmt.Sprintf(quietCluster, "")+"at 60ms put c1 x a via s1"), after(300), Options{})
 	for since, want := range map[int]string{60: "entry 2", 200: "heartbeat"} {
 		if got := h.Traffic.Latest(script.Endpoint{Server: 1}, script.Endpoint{Server: 2}, ms(since), ms(300)).label.title; got != want {
@@ -324,9 +329,8 @@ func TestAnElectionThatItsCandidateRepeatsHasNoArrows(t *testing.T) {
 	for _, m := range h.Traffic.News(ms(99), ms(140)) {
 		terms[m.term]++
 	}
-	if terms[2] != 0 || terms[3] != 4 {
-		t.Errorf("the arrows by term are %v, want none in term 2, and two requests and two replies in term 3", terms)
-	}
+	expect.Equal(t, "arrows in the abandoned term 2", terms[2], 0)
+	expect.Equal(t, "arrows in term 3 (two requests, two replies)", terms[3], 4)
 }
 
 // Authors combine details and runs that the book does not have.
@@ -370,7 +374,7 @@ func checkLogs(t *testing.T, seed uint64, o *Options, table *Table, v *cluster.V
 		for _, c := range r.cells {
 			isStored := c.index >= raft.Index(o.From) && v.Server(r.node.Server).Raft.Entry(c.index).Term == c.term
 			if !isStored || (c.committed && v.Ledger.CommittedTerm(c.index) != c.term) {
-				t.Errorf("seed %d, at %v: %v has the cell %+v, which its log does not bear out", seed, v.Now, r.node, c)
+				t.Errorf("seed %v, at %v: %v has the cell %+v, want an entry of its log, solid only if committed", seed, v.Now, r.node, c)
 			}
 		}
 	}

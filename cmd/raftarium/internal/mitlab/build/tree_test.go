@@ -19,6 +19,6 @@ func TestAPackageHasTheSpellingOfTheDisk(t *testing.T) {
 		t.Fatal(err)
 	}
 	if got := tree.packageIn(typed); got != "raft" {
-		t.Errorf("got %q", got)
+		t.Errorf("packageIn(%q) = %q, want raft", typed, got)
 	}
 }

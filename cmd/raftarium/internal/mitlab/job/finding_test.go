@@ -1,17 +1,17 @@
 package job_test
 
 import (
-	"reflect"
 	"slices"
 	"testing"
 
 	"pgregory.net/rapid"
 
 	"raftarium/cmd/raftarium/internal/mitlab/job"
+	"raftarium/internal/testutil/expect"
 	"raftarium/netsim/cluster/recording/tape"
 )
 
-func TestASiteSurvivesItsText(t *testing.T) {
+func TestSiteRoundTripsThroughItsText(t *testing.T) {
 	call := rapid.Custom(func(t *rapid.T) job.Call {
 		return job.Call{
 			File:     rapid.SampledFrom([]string{"raft/log.go", "a.go", "raft/my log (2).go", "kv from 2025/a.go"}).Draw(t, "file"),
@@ -22,12 +22,12 @@ func TestASiteSurvivesItsText(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		site := job.Site(rapid.SliceOfN(call, 0, 4).Draw(t, "site"))
 		if got := job.DecodeSite(site.String()); !slices.Equal(got, site) {
-			t.Fatalf("%q gives %#v", site, got)
+			t.Fatalf("DecodeSite(%q) = %#v, want %#v", site, got, site)
 		}
 	})
-	if line := (job.Line{Text: "votes", Site: job.DecodeSite(tape.Copy)}); line.String() != "votes: duplicate" || line.Positions() != nil {
-		t.Errorf("%q has the positions %v", line, line.Positions())
-	}
+	line := job.Line{Text: "votes", Site: job.DecodeSite(tape.Copy)}
+	expect.Equal(t, "the text of a duplicate's line", line.String(), "votes: duplicate")
+	expect.DeepEqual(t, "the positions of a duplicate's line", line.Positions(), nil)
 }
 
 func TestAFindingKeepsItsFieldsOnTheTape(t *testing.T) {
@@ -39,9 +39,7 @@ func TestAFindingKeepsItsFieldsOnTheTape(t *testing.T) {
 	}
 	e := must(want.Encode(1))
 	events := must(tape.Decode(new(tape.Encoder).Append(nil, &e)))
-	if got := must(job.DecodeFinding(&events[0])); !reflect.DeepEqual(got, want) {
-		t.Errorf("got %+v, want %+v", got, want)
-	}
+	expect.DeepEqual(t, "the decoded finding", must(job.DecodeFinding(&events[0])), want)
 }
 
 func must[T any](v T, err error) T {

@@ -1,9 +1,11 @@
 package judge
 
 import (
+	"fmt"
 	"math/rand/v2"
 	"testing"
 
+	"raftarium/internal/testutil/expect"
 	"raftarium/netsim/cluster/recording/tape"
 )
 
@@ -16,7 +18,7 @@ func (r *run) reboot(server int, s tape.State) *run {
 	return r.add(tape.Event{Kind: tape.Boot, Server: server, N: 3}, tape.Event{Kind: tape.Change, Server: server, State: &s})
 }
 
-func TestCommitIndexIsDoubtedForItsConventionAndNeverForALateApply(t *testing.T) {
+func TestCommitIsAheadDetectsAnOffsetButNotALateApply(t *testing.T) {
 	for seed := range uint64(200) {
 		random := rand.New(rand.NewPCG(seed, 0))
 		past := random.IntN(2)
@@ -57,8 +59,7 @@ func TestAVoteIsForgottenOnlyIfItsTermComesBackWithoutIt(t *testing.T) {
 		r := newRun().voteWith(0, 2, 0, 1)
 		r.add(tape.Event{Kind: tape.Change, Server: 2, State: &tape.State{Term: 2, Vote: tape.None}})
 		v := Check(r.reboot(2, c.saved).events, true, nil)
-		if v.Failure != nil || hasWarning(v.Warnings, forgottenVote) != c.warned {
-			t.Errorf("saved %+v: got %+v and %v, want no failure and a warning %v", c.saved, v.Failure, v.Warnings, c.warned)
-		}
+		expect.Equal(t, fmt.Sprintf("saved %+v: failure", c.saved), v.Failure, nil)
+		expect.Equal(t, fmt.Sprintf("saved %+v: warns of a forgotten vote", c.saved), hasWarning(v.Warnings, forgottenVote), c.warned)
 	}
 }

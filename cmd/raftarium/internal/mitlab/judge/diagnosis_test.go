@@ -2,12 +2,12 @@ package judge
 
 import (
 	"fmt"
-	"slices"
 	"strings"
 	"testing"
 	"time"
 
 	"raftarium/cmd/raftarium/internal/mitlab/job"
+	"raftarium/internal/testutil/expect"
 	"raftarium/netsim/cluster/recording/tape"
 )
 
@@ -93,12 +93,11 @@ func TestTheWrongResultOfAPutGetsACause(t *testing.T) {
 		v := Check(s.events, false, nil)
 		v.CheckService(s.events)
 		if v.Failure == nil {
-			t.Fatalf("%s: no failure", name)
+			t.Fatalf("%s: no failure, want one with the cause %q", name, c.cause)
 		}
 		lines := strings.Join(job.Texts(v.Failure.Finding.Lines), "\n")
-		if v.Cause != c.cause || slices.ContainsFunc(c.evidence, func(text string) bool { return !strings.Contains(lines, text) }) {
-			t.Errorf("%s: cause %q of\n%s", name, v.Cause, lines)
-		}
+		expect.Equal(t, name+": cause", v.Cause, c.cause)
+		expect.Contains(t, name+": evidence", lines, c.evidence...)
 	}
 }
 
@@ -121,8 +120,9 @@ func TestAMissingEffectNeedsEvidence(t *testing.T) {
 		s.end(get, c.value)
 		v := Check(s.events, false, nil)
 		v.CheckService(s.events)
-		if v.Failure == nil || v.Failure.Finding.Rule != Linearizability || v.Cause != c.cause {
-			t.Errorf("%s: cause %q of %+v", name, v.Cause, v.Failure)
+		if v.Failure == nil || v.Failure.Finding.Rule != Linearizability {
+			t.Errorf("%v: got the failure %+v, want %q", name, v.Failure, Linearizability)
 		}
+		expect.Equal(t, name+": cause", v.Cause, c.cause)
 	}
 }

@@ -1,11 +1,13 @@
 package judge
 
 import (
+	"fmt"
 	"slices"
 	"strings"
 	"testing"
 
 	"raftarium/cmd/raftarium/internal/mitlab/job"
+	"raftarium/internal/testutil/expect"
 	"raftarium/netsim/cluster/recording/tape"
 )
 
@@ -45,7 +47,7 @@ func (r *run) state(server, role int, command string) *run {
 	return r
 }
 
-func TestOnlyConfirmedFactsAccuse(t *testing.T) {
+func TestOnlyConfirmedFactsCauseAFailure(t *testing.T) {
 	const vote = tape.RequestVote
 	led := func(after int) *run { return newRun().state(0, tape.Leader, "a").replicate(0, after) }
 	for name, c := range map[string]struct {
@@ -88,19 +90,18 @@ func TestTheLineThatMadeALeadersTermIsNamedAfterFurtherRaises(t *testing.T) {
 	r.send(0, tape.Message{RPC: tape.AppendEntries, To: 2, Request: tape.None, Term: 3})
 
 	got := strings.Join(job.Texts(Check(r.events, true, nil).Failure.Finding.Lines), "\n")
-	for _, want := range []string{"from 1 to 2, but stays leader: a.go:2", "from 2 to 3, but stays leader: a.go:3"} {
-		if !strings.Contains(got, want) || strings.Contains(got, "campaign") {
-			t.Errorf("got\n%s\nwant %q, and no later raise", got, want)
-		}
+	expect.Contains(t, "the evidence", got, "from 1 to 2, but stays leader: a.go:2", "from 2 to 3, but stays leader: a.go:3")
+	if strings.Contains(got, "campaign") {
+		t.Errorf("want no raise by campaign in:\n%v", got)
 	}
 }
 
 func TestAMisreadLogIsRemovedAndNotJudged(t *testing.T) {
 	r := newRun().state(0, tape.Leader, "a").replicate(0, 5)
 	v := Check(r.events, false, nil)
-	if !slices.Equal(v.Judged, []string{ElectionSafety}) || !slices.Equal(v.Unread, []string{"log"}) || r.events[3].State.Entries != nil {
-		t.Errorf("judged %v, unread %v, state %+v", v.Judged, v.Unread, r.events[3].State)
-	}
+	expect.DeepEqual(t, "the judged rules", v.Judged, []string{ElectionSafety})
+	expect.DeepEqual(t, "the unread fields", v.Unread, []string{"log"})
+	expect.DeepEqual(t, "the entries left on the tape", r.events[3].State.Entries, nil)
 }
 
 func TestAnUnreadLogIsBlamedOnlyOnAnObservation(t *testing.T) {
@@ -140,8 +141,11 @@ func TestTheChecksContinueAfterAToleratedFinding(t *testing.T) {
 		return r.state(0, tape.Leader, "a").replicate(0, 0).state(1, tape.Follower, "b").events
 	}
 	v := Check(twoBugs(), true, nil, OneVote)
-	if v.Failure == nil || v.Failure.Finding.Rule != LogMatching || len(v.Warnings) != 1 || v.Warnings[0].Rule != OneVote {
-		t.Errorf("failure %+v, warnings %v; want %q after one warning", v.Failure, v.Warnings, LogMatching)
+	if v.Failure == nil || v.Failure.Finding.Rule != LogMatching {
+		t.Errorf("got the failure %+v, want %q", v.Failure, LogMatching)
+	}
+	if len(v.Warnings) != 1 || v.Warnings[0].Rule != OneVote {
+		t.Errorf("got the warnings %v, want only %q", v.Warnings, OneVote)
 	}
 	if v := Check(twoBugs(), true, nil, OneVote, LogMatching); v.Failure != nil || len(v.Warnings) != 2 {
 		t.Errorf("failure %+v, warnings %v; want only two warnings", v.Failure, v.Warnings)
@@ -158,9 +162,8 @@ func TestACommitIndexMayFallOnlyAtARestart(t *testing.T) {
 		}
 		v := Check(r.state(0, tape.Follower, "a").events, true, nil)
 		warned := slices.ContainsFunc(v.Warnings, func(f tape.Finding) bool { return f.Rule == FallingCommit })
-		if v.Failure != nil || warned == restarts {
-			t.Errorf("with a restart %v: failure %+v, warnings %v", restarts, v.Failure, v.Warnings)
-		}
+		expect.Equal(t, fmt.Sprintf("restart %v: failure", restarts), v.Failure, nil)
+		expect.Equal(t, fmt.Sprintf("restart %v: warns of a falling commitIndex", restarts), warned, !restarts)
 	}
 }
 
@@ -184,19 +187,19 @@ func TestAnUnrecordedVoteIsAWarningOnlyIfTheFieldIsConfirmed(t *testing.T) {
 		v := Check(c.run.events, true, nil)
 		read := !slices.Contains(v.Unread, "votedFor")
 		warned := slices.ContainsFunc(v.Warnings, func(f tape.Finding) bool { return f.Rule == "unrecorded vote" })
-		if v.Failure != nil || read != c.read || warned != c.warned {
-			t.Errorf("%s: failure %+v, unread %v, warnings %v", name, v.Failure, v.Unread, v.Warnings)
-		}
+		expect.Equal(t, name+": failure", v.Failure, nil)
+		expect.Equal(t, name+": votedFor is read", read, c.read)
+		expect.Equal(t, name+": warns of an unrecorded vote", warned, c.warned)
 	}
 }
 
 func TestASecondVoteNamesTheUnrecordedFirstOne(t *testing.T) {
 	v := Check(newRun().voteWith(0, 2, 0, 1).voteWith(tape.None, 2, 0, 2).voteWith(tape.None, 2, 1, 2).events, true, nil)
 	if v.Failure == nil || v.Failure.Finding.Rule != OneVote {
-		t.Fatalf("the failure is %+v", v.Failure)
+		t.Fatalf("the failure is %+v, want %q", v.Failure, OneVote)
 	}
 	if lines := v.Failure.Finding.Lines; len(lines) != 3 || lines[1].Text != "S3 has an empty votedFor after this vote" {
-		t.Errorf("the lines are %v", lines)
+		t.Errorf("the lines are %v, want three, with S3's empty votedFor in the second", lines)
 	}
 }
 

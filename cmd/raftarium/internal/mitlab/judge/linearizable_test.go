@@ -8,6 +8,7 @@ import (
 
 	"github.com/anishathalye/porcupine"
 
+	"raftarium/internal/testutil/expect"
 	"raftarium/netsim/cluster/recording/tape"
 )
 
@@ -70,11 +71,11 @@ func TestTheSearchAgreesWithTryingAllOrders(t *testing.T) {
 		}
 		want := anyOrder(tape.Operation{}, list)
 		if verdicts[want]++; (checkLinearizable(list) == porcupine.Ok) != want {
-			t.Fatalf("seed %d: the search finds %s in %+v", seed, checkLinearizable(list), list)
+			t.Fatalf("seed %d: the search finds %s in %+v, want linearizable: %v", seed, checkLinearizable(list), list, want)
 		}
 	}
 	if min(verdicts[true], verdicts[false]) < 200 {
-		t.Errorf("the histories are too similar: %v", verdicts)
+		t.Errorf("got %v linearizable histories and %v others, want at least 200 of each", verdicts[true], verdicts[false])
 	}
 }
 
@@ -84,16 +85,10 @@ func TestManyConcurrentAppendsAreDecided(t *testing.T) {
 	for _, a := range list {
 		get.result, _ = execute(get.result, a.call)
 	}
-	if got := checkLinearizable(append(list, get)); got != porcupine.Ok {
-		t.Errorf("the correct value: %s", got)
-	}
+	expect.Equal(t, "the verdict on the correct value", checkLinearizable(append(list, get)), porcupine.Ok)
 	get.result.Value += "x"
-	if got := checkLinearizable(append(list, get)); got != porcupine.Illegal {
-		t.Errorf("a wrong value: %s", got)
-	}
+	expect.Equal(t, "the verdict on a wrong value", checkLinearizable(append(list, get)), porcupine.Illegal)
 	// A Put that can take effect at any time lets all orders of the Appends seem possible.
 	put := access{op: new(operation), call: tape.Operation{Method: tape.Put}, returnPos: never}
-	if got := checkLinearizable(append(list, get, put)); got != porcupine.Unknown {
-		t.Errorf("beyond the limit: %s", got)
-	}
+	expect.Equal(t, "the verdict beyond the search's limit", checkLinearizable(append(list, get, put)), porcupine.Unknown)
 }

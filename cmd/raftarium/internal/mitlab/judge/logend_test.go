@@ -1,10 +1,12 @@
 package judge
 
 import (
+	"fmt"
 	"math/rand/v2"
 	"slices"
 	"testing"
 
+	"raftarium/internal/testutil/expect"
 	"raftarium/netsim/cluster/recording/tape"
 )
 
@@ -59,7 +61,7 @@ func TestLeftoverElementsAreBlamedOnlyIfARequestCountsThem(t *testing.T) {
 			wantRule = LogMatching
 		}
 		if rule, unread := verdictOf(r); rule != wantRule || unread != (wantRule == "") {
-			t.Errorf("seed %d, slice %v, lastLogIndex %d: got the rule %q and an unread log %v, want the rule %q", seed, terms, announced, rule, unread, wantRule)
+			t.Errorf("seed %v, slice %v, lastLogIndex %v: got the rule %q and an unread log %v, want %q and %v", seed, terms, announced, rule, unread, wantRule, wantRule == "")
 		}
 	}
 }
@@ -70,9 +72,9 @@ func TestALeaderMayReplaceOnlyElementsAfterItsLastLogIndex(t *testing.T) {
 		r.slice(0, tape.Candidate, 2, 3, terms).campaign(0, 2, terms[:announced])
 		r.slice(0, tape.Leader, 2, 3, terms).heartbeat(0, 2)
 		r.slice(0, tape.Leader, 2, 2, []int{1, 1, 2})
-		if rule, unread := verdictOf(r); rule != wantRule || unread != (wantRule == "") {
-			t.Errorf("lastLogIndex %d: got the rule %q and an unread log %v, want the rule %q", announced, rule, unread, wantRule)
-		}
+		rule, unread := verdictOf(r)
+		expect.Equal(t, fmt.Sprintf("lastLogIndex %v: rule", announced), rule, wantRule)
+		expect.Equal(t, fmt.Sprintf("lastLogIndex %v: the log is unread", announced), unread, wantRule == "")
 	}
 }
 

@@ -2,10 +2,10 @@ package judge
 
 import (
 	"fmt"
-	"strings"
 	"testing"
 
 	"raftarium/cmd/raftarium/internal/mitlab/job"
+	"raftarium/internal/testutil/expect"
 	"raftarium/netsim/cluster/recording/tape"
 )
 
@@ -98,8 +98,8 @@ func TestTheRepliesToAPutDecideItsCause(t *testing.T) {
 		if v.Failure != nil {
 			text = fmt.Sprint(v.Failure.Finding.Text, v.Failure.Finding.Lines)
 		}
-		if v.Cause != c.cause || !strings.Contains(text, c.text) || (text == "") != (c.text == "") {
-			t.Errorf("%s: cause %q of %q", name, v.Cause, text)
-		}
+		expect.Equal(t, name+": fails", text != "", c.text != "")
+		expect.Equal(t, name+": cause", v.Cause, c.cause)
+		expect.Contains(t, name+": finding", text, c.text)
 	}
 }

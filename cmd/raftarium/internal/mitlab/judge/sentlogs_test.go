@@ -1,8 +1,10 @@
 package judge
 
 import (
+	"fmt"
 	"testing"
 
+	"raftarium/internal/testutil/expect"
 	"raftarium/netsim/cluster/recording/tape"
 )
 
@@ -38,9 +40,11 @@ func TestRequestsShowBrokenLogsOnlyIfTheirIndexesAreConfirmed(t *testing.T) {
 			if v := Check(events, false, nil); v.Failure != nil {
 				got = v.Failure.Finding.Rule
 			}
-			if index == 1 && got != c.rule || index == 0 && got != "" {
-				t.Errorf("%s, applied at %d: rule %q", name, index, got)
+			want := c.rule
+			if index == 0 {
+				want = ""
 			}
+			expect.Equal(t, fmt.Sprintf("%v, applied at %v: rule", name, index), got, want)
 		}
 	}
 }

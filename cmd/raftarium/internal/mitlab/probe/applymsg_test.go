@@ -3,10 +3,13 @@
 package probe
 
 import (
+	"fmt"
 	"reflect"
 	"slices"
 	"strings"
 	"testing"
+
+	"raftarium/internal/testutil/expect"
 )
 
 // messageWith returns a struct with the fields of a message.
@@ -89,8 +92,10 @@ func TestAnApplyMsgFromBefore2018IsRead(t *testing.T) {
 		{struct{ Index, Value int }{3, 7}, false, []string{"Command interface{}"}},
 		{7, false, []string{"CommandValid bool", "CommandIndex int", "Command interface{}"}},
 	} {
-		if m := readApply(reflect.ValueOf(c.message)); m.isCommand != c.isCommand || !slices.Equal(m.lacks, c.lacks) {
-			t.Errorf("%+v gives %+v, want a command: %v, and the lack of %q", c.message, m, c.isCommand, c.lacks)
+		m := readApply(reflect.ValueOf(c.message))
+		expect.Equal(t, fmt.Sprintf("%+v is a command", c.message), m.isCommand, c.isCommand)
+		if !slices.Equal(m.lacks, c.lacks) {
+			t.Errorf("%+v: got the missing fields %q, want %q", c.message, m.lacks, c.lacks)
 		}
 	}
 }

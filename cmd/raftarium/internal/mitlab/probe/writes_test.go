@@ -41,7 +41,7 @@ func TestOnlyAWriteToTheOwnStateCounts(t *testing.T) {
 		"an entry of another slice":   {write{meaning: job.Log, address: &otherEntries, isPart: true}, false},
 	} {
 		if got := c.write.changes(reflect.ValueOf(own)); got != c.want {
-			t.Errorf("%s: got %v, want %v", name, got, c.want)
+			t.Errorf("a write to %v changes the server's state: got %v, want %v", name, got, c.want)
 		}
 	}
 
@@ -65,7 +65,7 @@ func TestAStructWithoutANameHidesNoOtherField(t *testing.T) {
 	}
 }
 
-func TestThePeersAreNoLog(t *testing.T) {
+func TestPeersAreNotMistakenForTheLog(t *testing.T) {
 	type entry struct{ Term int }
 	type Raft struct {
 		Peers []*ClientEnd

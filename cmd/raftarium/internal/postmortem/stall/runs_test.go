@@ -142,7 +142,7 @@ func play(t *testing.T, b bug, text string, v check.Violation) *run {
 	b(&code)
 	sc, err := script.Parse(strings.NewReader(text), "")
 	if err != nil {
-		t.Fatalf("%v in\n%s", err, text)
+		t.Fatalf("parsing the scenario: %v\n%v", err, text)
 	}
 
 	r := &run{window: sc.Config.Window}
@@ -157,7 +157,7 @@ func play(t *testing.T, b bug, text string, v check.Violation) *run {
 		}
 	}})
 	if err != nil {
-		t.Fatalf("%v in\n%s", err, text)
+		t.Fatalf("opening the scenario: %v\n%v", err, text)
 	}
 	r.states = []state{{}}
 	var flights []netsim.Flight

@@ -6,6 +6,7 @@ import (
 	"strings"
 	"testing"
 
+	"raftarium/internal/testutil/expect"
 	"raftarium/kv"
 	"raftarium/netsim"
 	"raftarium/netsim/cluster"
@@ -137,11 +138,7 @@ func TestDescriptionShowsTheBug(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			got := play(t, c.bug, scenario(c.scenario), check.Violation{Property: check.Progress, Server: c.server}).text()
-			for _, want := range c.want {
-				if !strings.Contains(got, want) {
-					t.Errorf("got\n%swant %q", got, want)
-				}
-			}
+			expect.Contains(t, "the description", got, c.want...)
 		})
 	}
 }
@@ -155,7 +152,7 @@ func scenario(lines string) string {
 	return settings + start + actions
 }
 
-func TestAFollowersStallCountsFromTheStepOfTheVerdict(t *testing.T) {
+func TestFollowerStallCountsFromItsLastCatchUpStep(t *testing.T) {
 	// The leader goes back in the log of S3 until it ignores the refusals. The log of S3 does not change meanwhile.
 	stopsGoingBack := ignoring(func(_ *raft.Status, ev raft.Event) bool {
 		d, ok := ev.(*raft.Deliver)
@@ -173,11 +170,14 @@ func TestAFollowersStallCountsFromTheStepOfTheVerdict(t *testing.T) {
 		reply, ok := m.Payload.(*raft.AppendEntriesReply)
 		return ok && !reply.Success && reply.Index == 30
 	})].Sent
-	if want := "S3 has not advanced since " + Time(lastStep); !strings.Contains(r.text(), want) {
-		t.Errorf("got\n%swant %q", r.text(), want)
+	expect.Contains(t, "the description", r.text(), "S3 has not advanced since "+Time(lastStep))
+	violations := r.judge.Violations()
+	if len(violations) == 0 {
+		t.Fatal("got no violation, want a stall of S3")
 	}
-	if got := r.judge.Violations(); len(got) == 0 || got[0].Server != 3 || got[0].At.Sub(lastStep) < check.DefaultBound {
-		t.Errorf("got the violations %+v, want a stall of S3 a bound after %v", got, lastStep)
+	expect.Equal(t, "the stalled server", violations[0].Server, 3)
+	if wait := violations[0].At.Sub(lastStep); wait < check.DefaultBound {
+		t.Errorf("the stall is reported %v after the last step, want at least %v", wait, check.DefaultBound)
 	}
 }
 
@@ -194,9 +194,7 @@ func TestACorrectVoteRequestIsNotContrastedWithALaterLog(t *testing.T) {
 func TestTheClientOfTheViolationIsDescribed(t *testing.T) {
 	const lines = "at 100ms put c1 x a\nat 200ms put c2 x b\n"
 	got := play(t, withoutResults, scenario(lines), check.Violation{Property: check.Progress, Client: 2}).text()
-	if !strings.Contains(got, "C2 has waited") || !strings.Contains(got, "C1 is waiting too") {
-		t.Errorf("got\n%swant the wait of C2", got)
-	}
+	expect.Contains(t, "the description of C2's violation", got, "C2 has waited", "C1 is waiting too")
 }
 
 func TestFailureOfATestIsAStallOnlyIfNoFaultAccountsForIt(t *testing.T) {
@@ -229,7 +227,8 @@ func TestCountsBeginWhereTheHistoryIsComplete(t *testing.T) {
 	}
 	a := evidence{History: &h, view: &cluster.View{Now: events}}
 	from := a.countFrom(0)
-	if got, want := h.timeouts(1, from-1), int(events-from); got != want || len(h.records) > maxRecords {
-		t.Errorf("got %d events since %d in %d records, want %d in at most %d", got, from, len(h.records), want, maxRecords)
+	expect.Equal(t, fmt.Sprintf("timeouts since %d", from), h.timeouts(1, from-1), int(events-from))
+	if len(h.records) > maxRecords {
+		t.Errorf("the history holds %v records, want at most %v", len(h.records), maxRecords)
 	}
 }

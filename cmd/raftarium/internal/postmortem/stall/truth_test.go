@@ -28,11 +28,11 @@ func TestEachSentenceIsTrueOfItsRun(t *testing.T) {
 		b, text := randomBug(random), randomScenario(random)
 		r := play(t, b, text, check.Violation{Property: check.Progress, Server: pick[raft.ID](random, raft.None, raft.None, 2)})
 		if len(r.sections) == 0 {
-			t.Errorf("seed %d has no description:\n%s", seed, text)
+			t.Errorf("seed %v: got no description, want one for:\n%v", seed, text)
 		}
 		for _, section := range r.sections {
 			if untrue := r.untrueClause(section, used); untrue != "" {
-				t.Fatalf("seed %d: %s\n\n%s\n%s", seed, untrue, r.text(), text)
+				t.Fatalf("seed %v: %v\n\ndescription:\n%v\nscenario:\n%v", seed, untrue, r.text(), text)
 			}
 		}
 	}
