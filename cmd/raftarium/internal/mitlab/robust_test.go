@@ -70,7 +70,7 @@ func TestUnusualTreesAreFound(t *testing.T) {
 func TestAnOldOrMissingGoIsReported(t *testing.T) {
 	expectCleanup(t)
 	replaceGo(t, `echo '{"GOVERSION": "go1.22.12"}'`)
-	expectOutput(t, []string{smallLab}, cli.StatusFailed, "needs Go 1.26", "the go command is go1.22")
+	expectOutput(t, []string{smallLab}, cli.StatusFailed, "needs Go", "1.26 or later", "the go command is go1.22")
 	t.Setenv("PATH", "")
 	expectOutput(t, []string{smallLab}, cli.StatusFailed, "is not installed")
 }
