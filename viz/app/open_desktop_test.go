@@ -9,14 +9,15 @@ import (
 	"testing"
 	"time"
 
+	"raftarium/internal/testutil/expect"
 	"raftarium/viz/app/shell"
 )
 
 // The window can open the files that it saves.
-func TestScenarioFilesAreListed(t *testing.T) {
+func TestScenarioFilesAreListedNewestFirstAndCanBeRead(t *testing.T) {
 	h := &desktopHost{dir: t.TempDir()}
 	if _, names, err := h.Scenarios(); err != nil || len(names) > 0 {
-		t.Errorf("an empty folder has %q: %v", names, err)
+		t.Errorf("in an empty folder, Scenarios() = %q, %v, want no names and no error", names, err)
 	}
 	for i, name := range []string{"old.raft", "new.TXT", "picture.png", "folder.txt"} {
 		path := filepath.Join(h.dir, name)
@@ -40,20 +41,16 @@ func TestScenarioFilesAreListed(t *testing.T) {
 	}
 	folder, names, err := h.Scenarios()
 	if want := []string{"run.txt", "new.TXT", "old.raft"}; err != nil || !slices.Equal(names, want) {
-		t.Errorf("%q are listed, want %q: %v", names, want, err)
+		t.Errorf("Scenarios() = %q, %v, want %q and no error", names, err, want)
 	}
-	if filepath.Join(folder, "run.txt") != saved {
-		t.Errorf("the folder is %q, and Save wrote %q", folder, saved)
-	}
-	if f := h.ReadScenario("run.txt"); f != (shell.File{Name: "run.txt", Text: "seed 8\n"}) {
-		t.Errorf("read %+v", f)
-	}
+	expect.Equal(t, "the path that Save returns", saved, filepath.Join(folder, "run.txt"))
+	expect.Equal(t, "ReadScenario(run.txt)", h.ReadScenario("run.txt"), shell.File{Name: "run.txt", Text: "seed 8\n"})
 	if f := h.ReadScenario("none.txt"); f.Err == nil {
-		t.Error("a missing file has no error")
+		t.Error("ReadScenario of a missing file succeeded, want an error")
 	}
 	h.dir = filepath.Join(h.dir, "none")
 	if _, _, err := h.Scenarios(); err == nil {
-		t.Error("a missing folder has no error")
+		t.Error("Scenarios in a missing folder succeeded, want an error")
 	}
 }
 
@@ -63,7 +60,6 @@ func TestTwoWindowsShareTheSettingsFile(t *testing.T) {
 	b.Store("settings", "light")
 	a.Store("course", "lesson 1 is done")
 	b.Store("settings", "dark")
-	if course, settings := b.Load("course"), a.Load("settings"); course != "lesson 1 is done" || settings != "dark" {
-		t.Errorf("got %q and %q", course, settings)
-	}
+	expect.Equal(t, "the course that window b loads after a stored it", b.Load("course"), "lesson 1 is done")
+	expect.Equal(t, "the settings that window a loads after b stored them", a.Load("settings"), "dark")
 }

@@ -5,6 +5,7 @@ import (
 	"testing"
 	"time"
 
+	"raftarium/internal/testutil/expect"
 	"raftarium/netsim"
 	"raftarium/netsim/cluster"
 	"raftarium/netsim/cluster/chart"
@@ -117,8 +118,9 @@ func TestSpaceTimeLabelsAFailedSwapWhereverThePlayheadIs(t *testing.T) {
 
 		fr := r.frame(scene.Thing{})
 		fr.SpaceTime(draw.Rect{W: 1200, H: 700}, in, new(scene.Plot))
-		if fr.View.Now != playhead || scenetest.Wrote(fr, "ok") || !scenetest.Wrote(fr, cluster.SwapResult(false)) {
-			t.Errorf("at %v: got the labels %q", fr.View.Now, scenetest.Written(fr))
+		expect.Equal(t, "the time after seeking", fr.View.Now, playhead)
+		if want := cluster.SwapResult(false); scenetest.Wrote(fr, "ok") || !scenetest.Wrote(fr, want) {
+			t.Errorf("at %v: got the labels %q, want %q in place of ok", playhead, scenetest.Written(fr), want)
 		}
 	}
 }
@@ -128,6 +130,6 @@ func TestAMissingSwapIsNotCalledAPut(t *testing.T) {
 	fr := r.frame(scene.Thing{})
 	fr.Service(draw.Rect{W: 1200, H: 600}, 0)
 	if !scenetest.Wrote(fr, "C1 cas") || !scenetest.Wrote(fr, "C2 put") {
-		t.Errorf("got the labels %q", scenetest.Written(fr))
+		t.Errorf("got the labels %q, want 'C1 cas' and 'C2 put' among them", scenetest.Written(fr))
 	}
 }

@@ -5,6 +5,7 @@ import (
 	"strings"
 	"testing"
 
+	"raftarium/internal/testutil/expect"
 	"raftarium/viz/draw"
 	"raftarium/viz/internal/plane"
 	"raftarium/viz/scene"
@@ -56,7 +57,7 @@ func TestTextsHaveGlyphs(t *testing.T) {
 	})
 }
 
-func TestTreeIsComplete(t *testing.T) {
+func TestEachThingHasOneDescribedNode(t *testing.T) {
 	scenetest.Each(t, func(t *testing.T, p *scenetest.Shot, f *scenetest.Cluster) {
 		seen := map[string]bool{}
 		for _, n := range p.Tree.Nodes {
@@ -68,7 +69,7 @@ func TestTreeIsComplete(t *testing.T) {
 			}
 			seen[n.ID] = true
 			if n.Role == ui.RoleImage && n.Value == "" {
-				t.Errorf("%s says nothing", n.ID)
+				t.Errorf("the image %s has no value, want a description", n.ID)
 			}
 			if !plane.Inside(n.Rect, draw.Rect{W: p.W, H: p.H}) {
 				t.Errorf("%s at %v leaves the window", n.ID, n.Rect)
@@ -94,7 +95,7 @@ func TestTreeIsComplete(t *testing.T) {
 		}
 		for _, id := range want {
 			if !seen[id] {
-				t.Errorf("no node %s", id)
+				t.Errorf("the tree lacks %s, want a node for each server, link, client and message", id)
 			}
 		}
 	})
@@ -119,7 +120,7 @@ func TestWordsForScreenReaders(t *testing.T) {
 	} {
 		n := p.Tree.Find(id)
 		if n == nil {
-			t.Errorf("no node %s", id)
+			t.Errorf("no node %s, want one that says %q", id, want)
 		} else if n.Value != want {
 			t.Errorf("%s says %q, want %q", id, n.Value, want)
 		}
@@ -139,8 +140,8 @@ func TestRedIsForViolationsAndCutsOnly(t *testing.T) {
 	}
 }
 
-// TestAScratchChangesNothing checks that cached data of other frames does not change the picture.
-func TestAScratchChangesNothing(t *testing.T) {
+// TestAReusedScratchDrawsTheSameAsANewOne checks that cached data of other frames does not change the picture.
+func TestAReusedScratchDrawsTheSameAsANewOne(t *testing.T) {
 	used := new(scene.Scratch)
 	for _, s := range scenetest.Standard {
 		for _, w := range scenetest.Windows {
@@ -157,7 +158,7 @@ func TestAScratchChangesNothing(t *testing.T) {
 	}
 }
 
-func TestNothingIsTooSmallToDraw(t *testing.T) {
+func TestTinyAreasAreDrawnWithoutNaN(t *testing.T) {
 	for _, f := range []*scenetest.Cluster{scenetest.EmptyView(0, 0), scenetest.EmptyView(1, 0), scenetest.PartitionView(), scenetest.ConcurrentView(), scenetest.EmptyView(25, 100)} {
 		for _, size := range []draw.Rect{{}, {W: 1, H: 1}, {W: 60, H: 40}, {W: 40, H: 600}, {W: 600, H: 40}} {
 			for _, narrow := range []bool{false, true} {
@@ -171,7 +172,7 @@ func TestNothingIsTooSmallToDraw(t *testing.T) {
 				fr.Pill(size)
 				for i := range fr.List.Cmds {
 					if c := &fr.List.Cmds[i]; c.Center != c.Center || c.Rect != c.Rect || c.Radius != c.Radius {
-						t.Fatalf("not a number in %+v", *c)
+						t.Fatalf("%d servers in %v, narrow = %v: got the command %+v, want no NaN", len(f.View.Servers), size, narrow, *c)
 					}
 				}
 			}
@@ -203,7 +204,7 @@ func TestCausesAreMarked(t *testing.T) {
 	for _, cause := range []scene.Thing{scene.ThingServer(2), scene.ThingClient(1), scene.ThingCell(2, 19), scene.ThingMessage(f.View.InFlight[0].ID), scene.ThingMessage(f.View.Lost[0].ID)} {
 		p := scenetest.Take(&f.View, 1440, 900, scene.Options{Causes: []scene.Thing{cause}}, nil)
 		if n, words := diamonds(p)-without, p.Tree.Find(cause.ID()).Value; n != 1 || !strings.HasSuffix(words, "a cause of the violation") {
-			t.Errorf("%s has %d marks and says %q", cause.ID(), n, words)
+			t.Errorf("%s has %d marks and says %q, want 1 mark and the suffix 'a cause of the violation'", cause.ID(), n, words)
 		}
 	}
 }
@@ -212,10 +213,9 @@ func TestNodesLeadToTheirThingsUntilTheNextFrame(t *testing.T) {
 	s := new(scene.Scratch)
 	for _, n := range scenetest.Take(&scenetest.PartitionView().View, 1440, 900, scene.Options{}, s).Tree.Nodes {
 		if got := s.Thing(n.ID); got != scene.ParseThing(n.ID) {
-			t.Errorf("%s stands for %+v", n.ID, got)
+			t.Errorf("%s stands for %+v, want %+v", n.ID, got, scene.ParseThing(n.ID))
 		}
 	}
-	if s.Begin(); s.Thing("server/1") != (scene.Thing{}) {
-		t.Error("Begin keeps the things")
-	}
+	s.Begin()
+	expect.Equal(t, "the thing of server/1 after Begin", s.Thing("server/1"), scene.Thing{})
 }

@@ -1,56 +1,61 @@
 package ui
 
 import (
+	"reflect"
 	"testing"
 
+	"raftarium/internal/testutil/expect"
 	"raftarium/viz/draw"
 )
 
 func pt(x, y float32) draw.Point { return draw.Point{X: x, Y: y} }
 
+// expectFlags checks the named flags of in, and ignores the others.
+func expectFlags(t *testing.T, step string, in Input, want flags) {
+	t.Helper()
+	for name, value := range want {
+		expect.Equal(t, step+": "+name, reflect.ValueOf(in).FieldByName(name).Bool(), value)
+	}
+}
+
+// flags holds values of Input's boolean fields, by name.
+type flags map[string]bool
+
 func TestMouseClickDragAndDoubleClick(t *testing.T) {
 	var tr Tracker
 	in := tr.Step(Devices{Mouse: pt(5, 5), MouseOver: true, Left: true, LeftPressed: true})
-	if !in.Pressed || !in.Down || in.Click || in.Start != pt(5, 5) {
-		t.Fatalf("press: %+v", in)
-	}
+	expectFlags(t, "a press", in, flags{"Pressed": true, "Down": true, "Click": false})
+	expect.Equal(t, "a press: Start", in.Start, pt(5, 5))
 	in = tr.Step(Devices{Mouse: pt(6, 7), MouseOver: true, LeftRelease: true})
-	if !in.Click || !in.Released || in.Down || in.Double || in.Dragging {
-		t.Fatalf("click: %+v", in)
-	}
+	expectFlags(t, "the first click", in, flags{"Click": true, "Released": true, "Down": false, "Double": false, "Dragging": false})
 	tr.Step(Devices{Mouse: pt(6, 7), Left: true, LeftPressed: true})
-	if in = tr.Step(Devices{Mouse: pt(6, 7), LeftRelease: true}); !in.Click || !in.Double {
-		t.Fatalf("double click: %+v", in)
-	}
+	in = tr.Step(Devices{Mouse: pt(6, 7), LeftRelease: true})
+	expectFlags(t, "the second click", in, flags{"Click": true, "Double": true})
 	tr.Step(Devices{Mouse: pt(6, 7), Left: true, LeftPressed: true})
 	if in = tr.Step(Devices{Mouse: pt(6, 7), LeftRelease: true}); in.Double {
-		t.Fatal("a third click is a double click")
+		t.Fatal("a third click is a double click, want a single one")
 	}
 	tr.Step(Devices{Mouse: pt(0, 0), Left: true, LeftPressed: true})
 	if in = tr.Step(Devices{Mouse: pt(3, 3), Left: true}); in.Dragging {
-		t.Fatal("a tremble is a drag")
+		t.Fatal("a move by (3, 3) starts a drag, want it ignored")
 	}
-	if in = tr.Step(Devices{Mouse: pt(30, 3), Left: true}); !in.Dragging || in.Start != pt(0, 0) || in.Pointer != pt(30, 3) {
-		t.Fatalf("drag: %+v", in)
-	}
-	if in = tr.Step(Devices{Mouse: pt(1, 1), LeftRelease: true}); !in.Dragging || !in.Released || in.Click {
-		t.Fatalf("end of a drag where it began: %+v", in)
-	}
+	in = tr.Step(Devices{Mouse: pt(30, 3), Left: true})
+	expect.Equal(t, "a drag: Dragging", in.Dragging, true)
+	expect.Equal(t, "a drag: Start", in.Start, pt(0, 0))
+	expect.Equal(t, "a drag: Pointer", in.Pointer, pt(30, 3))
+	in = tr.Step(Devices{Mouse: pt(1, 1), LeftRelease: true})
+	expectFlags(t, "a drag that ends where it began", in, flags{"Dragging": true, "Released": true, "Click": false})
 }
 
 func TestTapShorterThanATickIsAClick(t *testing.T) {
 	var tr Tracker
-	if in := tr.Step(Devices{Mouse: pt(5, 5), LeftPressed: true, LeftRelease: true}); !in.Pressed || !in.Released || !in.Click || in.Down {
-		t.Errorf("mouse: %+v", in)
-	}
+	in := tr.Step(Devices{Mouse: pt(5, 5), LeftPressed: true, LeftRelease: true})
+	expectFlags(t, "a tap of the mouse", in, flags{"Pressed": true, "Released": true, "Click": true, "Down": false})
 	tr = Tracker{}
-	in := tr.Step(Devices{Fingers: []Finger{{ID: 3, At: pt(9, 9), End: true}}})
-	if !in.Pressed || !in.Released || !in.Click || !in.Touch || in.Pointer != pt(9, 9) {
-		t.Errorf("finger: %+v", in)
-	}
-	if in = tr.Step(Devices{}); in.Released || in.Touch {
-		t.Errorf("afterwards: %+v", in)
-	}
+	in = tr.Step(Devices{Fingers: []Finger{{ID: 3, At: pt(9, 9), End: true}}})
+	expectFlags(t, "a tap of a finger", in, flags{"Pressed": true, "Released": true, "Click": true, "Touch": true})
+	expect.Equal(t, "a tap of a finger: Pointer", in.Pointer, pt(9, 9))
+	expectFlags(t, "the tick after the tap", tr.Step(Devices{}), flags{"Released": false, "Touch": false})
 }
 
 func TestRestingFingerOpensTheMenuAndDoesNotClick(t *testing.T) {
@@ -66,14 +71,12 @@ func TestRestingFingerOpensTheMenuAndDoesNotClick(t *testing.T) {
 	if menus != 1 || at != longPressTicks {
 		t.Errorf("%d menus, the last after %d ticks; want one after %d", menus, at, longPressTicks)
 	}
-	if in := tr.Step(Devices{}); in.Click || !in.Released {
-		t.Errorf("lifting the finger: %+v", in)
-	}
+	expectFlags(t, "lifting the finger", tr.Step(Devices{}), flags{"Click": false, "Released": true})
 	tr = Tracker{}
 	for i := range 60 {
 		hold.Fingers[0].At = pt(50+float32(i), 50)
 		if in := tr.Step(hold); in.Menu {
-			t.Fatal("a moving finger opens the menu")
+			t.Fatal("a moving finger opens the menu, want no menu")
 		}
 	}
 }
@@ -83,12 +86,10 @@ func TestMouseHeldStillIsNoLongPress(t *testing.T) {
 	tr.Step(Devices{Left: true, LeftPressed: true})
 	for range 60 {
 		if in := tr.Step(Devices{Left: true}); in.Menu {
-			t.Fatal("the left button opens the menu")
+			t.Fatal("holding the left button opens the menu, want no menu")
 		}
 	}
-	if in := tr.Step(Devices{RightPressed: true, Left: true}); !in.Menu {
-		t.Error("the right button does not")
-	}
+	expect.Equal(t, "the right button opens the menu", tr.Step(Devices{RightPressed: true, Left: true}).Menu, true)
 }
 
 func TestSecondFingerCancelsAndIsIgnored(t *testing.T) {
@@ -96,25 +97,21 @@ func TestSecondFingerCancelsAndIsIgnored(t *testing.T) {
 	one := Finger{ID: 1, At: pt(5, 5)}
 	tr.Step(Devices{Fingers: []Finger{one}})
 	in := tr.Step(Devices{Fingers: []Finger{one, {ID: 2, At: pt(80, 80)}}})
-	if !in.Cancelled || in.Click || in.Down {
-		t.Fatalf("second finger: %+v", in)
-	}
+	expectFlags(t, "the second finger lands", in, flags{"Cancelled": true, "Click": false, "Down": false})
 	for range 3 {
-		if in = tr.Step(Devices{Fingers: []Finger{one}}); in.Pressed || in.Click || in.Released {
-			t.Fatalf("the first finger goes on: %+v", in)
-		}
+		in = tr.Step(Devices{Fingers: []Finger{one}})
+		expectFlags(t, "the first finger stays", in, flags{"Pressed": false, "Click": false, "Released": false})
 	}
 	tr.Step(Devices{})
-	if in = tr.Step(Devices{Fingers: []Finger{one}}); !in.Pressed {
-		t.Error("a new finger does not press")
-	}
+	expect.Equal(t, "a new finger: Pressed", tr.Step(Devices{Fingers: []Finger{one}}).Pressed, true)
 }
 
-func TestKeysAreExact(t *testing.T) {
+func TestKeyPressedIgnoresModifiedAndRepeatedKeys(t *testing.T) {
 	in := Input{Keys: []Key{{Name: "Z", Ctrl: true}, {Name: "A"}, {Name: "ArrowRight", Repeat: true}}}
-	if in.KeyPressed("Z") || !in.KeyPressed("A") || in.KeyPressed("ArrowRight") || in.KeyPressed("B") {
-		t.Error("a modifier or a repetition is taken for the key alone")
-	}
+	expect.Equal(t, "KeyPressed(Z) with Ctrl", in.KeyPressed("Z"), false)
+	expect.Equal(t, "KeyPressed(A)", in.KeyPressed("A"), true)
+	expect.Equal(t, "KeyPressed(ArrowRight) on a repeat", in.KeyPressed("ArrowRight"), false)
+	expect.Equal(t, "KeyPressed(B), which is up", in.KeyPressed("B"), false)
 }
 
 // page returns two panels, each with two columns of buttons and a disabled one, and a node outside
@@ -148,12 +145,8 @@ func TestTabGoesFromPanelToPanel(t *testing.T) {
 			t.Fatalf("step %d back goes to %q, want %q", i, got, want)
 		}
 	}
-	if got := NextFocus(tree, "gone", FocusNext); got != "a1" {
-		t.Errorf("after a node that is gone comes %q", got)
-	}
-	if got := NextFocus(&Tree{}, "", FocusNext); got != "" {
-		t.Errorf("nothing to focus, and %q has it", got)
-	}
+	expect.Equal(t, "the focus after a node that is gone", NextFocus(tree, "gone", FocusNext), "a1")
+	expect.Equal(t, "the focus in an empty tree", NextFocus(&Tree{}, "", FocusNext), "")
 }
 
 func TestArrowsMoveWithinThePanel(t *testing.T) {
@@ -180,12 +173,12 @@ func TestMenuKeepsTheFocus(t *testing.T) {
 		{ID: "m/a", Label: "A"}, {ID: "m/b", Label: "B", Disabled: true}, {ID: "m/c", Label: "C"}}})
 	got := NextFocus(tree, "behind", FocusDown)
 	if got != "m/a" {
-		t.Fatalf("the menu opens with the focus on %q", got)
+		t.Fatalf("the menu opens with the focus on %q, want m/a", got)
 	}
 	if got = NextFocus(tree, got, FocusDown); got != "m/c" {
-		t.Errorf("down goes to %q", got)
+		t.Errorf("down goes to %q, want m/c, past the disabled item", got)
 	}
 	if got = NextFocus(tree, got, FocusNext); got != "m/a" {
-		t.Errorf("tab goes to %q", got)
+		t.Errorf("tab goes to %q, want it to wrap to m/a", got)
 	}
 }

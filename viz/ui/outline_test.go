@@ -4,6 +4,7 @@ import (
 	"slices"
 	"testing"
 
+	"raftarium/internal/testutil/expect"
 	"raftarium/viz/draw"
 )
 
@@ -56,15 +57,14 @@ func TestTheMirrorIsNestedAndInReadingOrder(t *testing.T) {
 			t.Errorf("%s is in %q, want %q", id, nodes[id].In, in)
 		}
 	}
-	if n := nodes["fold/faults"]; n.Expanded != "false" || n.Selected {
-		t.Errorf("a folded section is %+v", n)
-	}
-	if n := nodes["cell/1/1"]; n.Role != "cell" || n.Rect != [4]float32{500, 800, 120, 60} {
-		t.Errorf("a log entry is %+v", n)
-	}
-	if a, b := nodes["transport/heading"], nodes["heading/Faults"]; a.Level != 2 || b.Level != 3 || a.Label != "Time" || b.Label != "" {
-		t.Errorf("the headings are %+v and %+v", a, b)
-	}
+	expect.Equal(t, "a folded section's Expanded", nodes["fold/faults"].Expanded, "false")
+	expect.Equal(t, "a folded section's Selected", nodes["fold/faults"].Selected, false)
+	expect.Equal(t, "a log entry's role", nodes["cell/1/1"].Role, "cell")
+	expect.Equal(t, "a log entry's rectangle at scale 2", nodes["cell/1/1"].Rect, [4]float32{500, 800, 120, 60})
+	expect.Equal(t, "the level of a panel's heading", nodes["transport/heading"].Level, 2)
+	expect.Equal(t, "the label of a panel's heading", nodes["transport/heading"].Label, "Time")
+	expect.Equal(t, "the level of a section's heading", nodes["heading/Faults"].Level, 3)
+	expect.Equal(t, "the label of a section's heading", nodes["heading/Faults"].Label, "")
 }
 
 func TestTabReturnsToTheControlThatItLeft(t *testing.T) {
@@ -100,38 +100,30 @@ func TestFocusIsVisibleOutsideWidgets(t *testing.T) {
 	c, l, tree := newContext()
 	tree.Add(Node{ID: "server/1", Role: RoleImage, Label: "S1", Focusable: true, Rect: draw.Rect{X: 50, Y: 50, W: 40, H: 40}})
 	c.Focus = "server/1"
-	if c.Ring(); len(l.Cmds) != 0 {
-		t.Error("a ring after a click")
-	}
+	c.Ring()
+	expect.Equal(t, "rings for a focus from a click", len(l.Cmds), 0)
 	c.FocusVisible = true
-	if c.Ring(); len(l.Cmds) != 1 {
-		t.Errorf("%d shapes, want a ring", len(l.Cmds))
-	}
+	c.Ring()
+	expect.Equal(t, "rings for a focus from the keyboard", len(l.Cmds), 1)
 }
 
 func TestCanceledGestureIsNoClick(t *testing.T) {
 	var tr Tracker
 	tr.Step(Devices{Mouse: pt(5, 5), Left: true, LeftPressed: true})
-	if in := tr.Step(Devices{Mouse: pt(5, 5), LeftRelease: true, Interrupted: true}); in.Click || !in.Cancelled || !in.Released || in.Down {
-		t.Errorf("the mouse: %+v", in)
-	}
-	if in := tr.Step(Devices{Mouse: pt(5, 5)}); in.Released || in.Cancelled {
-		t.Errorf("afterwards: %+v", in)
-	}
+	in := tr.Step(Devices{Mouse: pt(5, 5), LeftRelease: true, Interrupted: true})
+	expectFlags(t, "an interrupted mouse", in, flags{"Click": false, "Cancelled": true, "Released": true, "Down": false})
+	expectFlags(t, "the tick after the interruption", tr.Step(Devices{Mouse: pt(5, 5)}), flags{"Released": false, "Cancelled": false})
 	finger := []Finger{{ID: 1, At: pt(9, 9)}}
 	tr.Step(Devices{Fingers: finger})
-	if in := tr.Step(Devices{Fingers: finger, Interrupted: true}); in.Click || !in.Cancelled {
-		t.Errorf("a finger: %+v", in)
-	}
+	in = tr.Step(Devices{Fingers: finger, Interrupted: true})
+	expectFlags(t, "an interrupted finger", in, flags{"Click": false, "Cancelled": true})
 	for range 2 * longPressTicks {
 		if in := tr.Step(Devices{Fingers: finger}); in.Menu || in.Pressed {
-			t.Fatalf("it goes on: %+v", in)
+			t.Fatalf("the interrupted finger stays: Menu = %v, Pressed = %v, want neither", in.Menu, in.Pressed)
 		}
 	}
 	tr.Step(Devices{})
-	if in := tr.Step(Devices{Fingers: finger}); !in.Pressed {
-		t.Error("a new finger does not press")
-	}
+	expect.Equal(t, "a new finger: Pressed", tr.Step(Devices{Fingers: finger}).Pressed, true)
 }
 
 func TestTheWheelTurnsInOneDirection(t *testing.T) {

@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"testing"
 
+	"raftarium/internal/testutil/expect"
 	"raftarium/raft"
 	"raftarium/viz/draw"
 )
@@ -65,7 +66,7 @@ func TestTextOfEveryWidgetIsReadableOnItsOwnBackground(t *testing.T) {
 					}
 				})
 				if n < 30 {
-					t.Fatalf("only %d texts were drawn", n)
+					t.Fatalf("only %d texts were drawn, want at least 30", n)
 				}
 			}
 		}
@@ -110,7 +111,7 @@ func TestTextOnEveryTermColourIsReadable(t *testing.T) {
 			}
 		}
 		if got := contrast(theme.OnAccent, theme.Accent); got < readable {
-			t.Errorf("%s: on the accent: contrast %.2f", theme.Name, got)
+			t.Errorf("%s: on the accent: contrast %.2f, want at least %.1f", theme.Name, got, readable)
 		}
 	}
 }
@@ -132,7 +133,7 @@ func TestPaletteIsReadableOnEverySurface(t *testing.T) {
 			for name, col := range map[string]draw.Color{"text": theme.Text, "dim": theme.Dim, "accent": theme.Accent,
 				"ok": theme.OK, "danger": theme.Danger, "warning": theme.Warning} {
 				if got := contrast(col, on); got < readable {
-					t.Errorf("%s: %s on %08x: contrast %.2f", theme.Name, name, uint32(on), got)
+					t.Errorf("%s: %s on %08x: contrast %.2f, want at least %.1f", theme.Name, name, uint32(on), got, readable)
 				}
 			}
 		}
@@ -147,8 +148,10 @@ func TestContrastIsThatOfWCAG(t *testing.T) {
 	if got := contrast(draw.RGB(0x777777), draw.RGB(0xffffff)); got < 4.47 || got > 4.49 {
 		t.Errorf("#777 on white = %.3f, want 4.48", got)
 	}
-	if got := over(draw.RGB(0xff0000).Fade(0.5), draw.RGB(0)); got>>24 < 126 || got>>24 > 129 || got&0xff != 0xff {
-		t.Errorf("half red on black = %08x", uint32(got))
+	mixed := over(draw.RGB(0xff0000).Fade(0.5), draw.RGB(0))
+	expect.Equal(t, "the alpha of half red on black", mixed&0xff, 0xff)
+	if red := mixed >> 24; red < 126 || red > 129 {
+		t.Errorf("the red of half red on black = %d, want 126 to 129", red)
 	}
 }
 

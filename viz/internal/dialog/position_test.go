@@ -12,12 +12,12 @@ func TestInstantsAreReadAsPeopleTypeThem(t *testing.T) {
 		"1:00:00": {At: 3600e9}, "750 ms": {At: 750e6}, "2 min": {At: 120e9}, "0": {}, "#1820": {Event: 1820}, "Event 7": {Event: 7},
 	} {
 		if got, err := dialog.ParsePosition(text); err != nil || got != want {
-			t.Errorf("%q is %+v, %v", text, got, err)
+			t.Errorf("ParsePosition(%q) = %+v, %v, want %+v", text, got, err, want)
 		}
 	}
 	for _, text := range []string{"", "soon", "-1s", "#", "#1.5", "1,500ms", "25h", "1e99"} {
-		if _, err := dialog.ParsePosition(text); err == nil {
-			t.Errorf("%q is accepted", text)
+		if got, err := dialog.ParsePosition(text); err == nil {
+			t.Errorf("ParsePosition(%q) = %+v, want an error", text, got)
 		}
 	}
 }

@@ -5,24 +5,32 @@ import (
 	"math"
 	"slices"
 	"testing"
+
+	"raftarium/internal/testutil/expect"
 )
 
 func TestEmbeddedFacesHaveTheMeasuresOfGoFonts(t *testing.T) {
 	for f := range uint8(Count) {
 		m := Of(f)
-		if m.CapHeight < 0.7 || m.CapHeight > 0.75 || m.Ascent < 0.9 || m.Descent < 0.2 || m.Descent > 0.3 {
-			t.Errorf("face %d: capitals %.3f, ascent %.3f, descent %.3f", f, m.CapHeight, m.Ascent, m.Descent)
+		if m.CapHeight < 0.7 || m.CapHeight > 0.75 {
+			t.Errorf("face %d: CapHeight = %.3f, want 0.7 to 0.75", f, m.CapHeight)
+		}
+		if m.Ascent < 0.9 {
+			t.Errorf("face %d: Ascent = %.3f, want at least 0.9", f, m.Ascent)
+		}
+		if m.Descent < 0.2 || m.Descent > 0.3 {
+			t.Errorf("face %d: Descent = %.3f, want 0.2 to 0.3", f, m.Descent)
 		}
 		for r := '1'; r <= '9'; r++ {
 			if m.Advance(r) != m.Advance('0') {
-				t.Errorf("face %d: %c is not as wide as 0: numbers would tremble", f, r)
+				t.Errorf("face %d: %c is %v wide, want %v like 0, so that changing numbers stand still", f, r, m.Advance(r), m.Advance('0'))
 			}
 		}
 	}
 	for _, f := range []uint8{2, 3} {
 		for r := rune(' '); r < 0x7f; r++ {
 			if Of(f).Advance(r) != Of(f).Advance('m') {
-				t.Errorf("mono face %d: %c has a width of its own", f, r)
+				t.Errorf("mono face %d: %q is %v wide, want %v like m", f, r, Of(f).Advance(r), Of(f).Advance('m'))
 			}
 		}
 	}
@@ -32,12 +40,12 @@ func TestTablesAgreeWithTheFont(t *testing.T) {
 	m := Of(0)
 	for _, r := range []rune{' ', 'A', 'é', 'Ж', '→', '∞', '…', 'ﬁ', 0x1f600, -1} {
 		if got, want := m.Advance(r), m.measure(r); got != want {
-			t.Errorf("%U: advance %v, in the font %v", r, got, want)
+			t.Errorf("Advance(%U) = %v, want the font's %v", r, got, want)
 		}
 	}
-	if m.Glyph(0x1f600) != 0 || m.Glyph('★') != 0 || m.Glyph('→') == 0 {
-		t.Error("the face has glyphs that it should not, or lacks an arrow")
-	}
+	expect.Equal(t, "the glyph of the missing U+1F600", m.Glyph(0x1f600), 0)
+	expect.Equal(t, "the glyph of the missing ★", m.Glyph('★'), 0)
+	expect.Equal(t, "→ has a glyph", m.Glyph('→') != 0, true)
 }
 
 // extent returns the bounds of all ink in a mask, relative to the origin of the pen.
@@ -79,7 +87,7 @@ func TestBarOfTIsSolid(t *testing.T) {
 	mask, _, _ := z.Mask(m, 16, m.Glyph('T'), 0)
 	row := mask.Pix[:mask.Rect.Dx()]
 	if slices.Max(row) != 0xff {
-		t.Errorf("the top row of a bold T is blurred: %v", row)
+		t.Errorf("the top row of a bold T is blurred: %v, want a pixel of 255", row)
 	}
 }
 
@@ -88,12 +96,13 @@ func TestComposedGlyphIsTallerThanItsBase(t *testing.T) {
 	m := Of(0)
 	_, _, plain := z.Mask(m, 32, m.Glyph('e'), 0)
 	mask, _, accented := z.Mask(m, 32, m.Glyph('é'), 0)
-	if accented >= plain || mask.Rect.Empty() {
-		t.Errorf("é begins at %d, e at %d", accented, plain)
+	expect.Equal(t, "the mask of é is empty", mask.Rect.Empty(), false)
+	if accented >= plain {
+		t.Errorf("the top of é is at %d, want it above that of e at %d", accented, plain)
 	}
 }
 
-func TestInkIsThatOfTheOutline(t *testing.T) {
+func TestAShiftKeepsTheInkOfAGlyph(t *testing.T) {
 	// The area of a large glyph is almost independent of its shift.
 	var z Rasterizer
 	m := Of(0)
@@ -106,9 +115,9 @@ func TestInkIsThatOfTheOutline(t *testing.T) {
 	}
 	a, b := sum(0), sum(0.5)
 	if a == 0 || math.Abs(float64(a-b)) > 0.01*float64(a) {
-		t.Errorf("ink %d without, %d with a shift", a, b)
+		t.Errorf("o has %d ink, and %d after a shift of half a pixel, want positive amounts within 1%%", a, b)
 	}
 	if mask, _, _ := z.Mask(m, 12, m.Glyph(' '), 0); len(mask.Pix) != 0 {
-		t.Error("a blank has ink")
+		t.Errorf("the mask of a space has %d pixels, want 0", len(mask.Pix))
 	}
 }

@@ -4,21 +4,16 @@ import (
 	"testing"
 	"time"
 
+	"raftarium/internal/testutil/expect"
 	"raftarium/netsim/cluster/script"
 	"raftarium/raft"
 	"raftarium/viz/internal/names"
 )
 
-func TestFormats(t *testing.T) {
-	for want, got := range map[string]string{
-		"S1 S12":   names.Servers([]raft.ID{1, 12}),
-		"C2 → S3":  names.Link(script.Endpoint{Client: 2}, script.Endpoint{Server: 3}),
-		"1:02.045": names.Clock(62045 * time.Millisecond),
-	} {
-		if got != want {
-			t.Errorf("got %q, want %q", got, want)
-		}
-	}
+func TestServersLinksAndClocksAreFormatted(t *testing.T) {
+	expect.Equal(t, "Servers(1, 12)", names.Servers([]raft.ID{1, 12}), "S1 S12")
+	expect.Equal(t, "Link(c2, s3)", names.Link(script.Endpoint{Client: 2}, script.Endpoint{Server: 3}), "C2 → S3")
+	expect.Equal(t, "Clock(62.045s)", names.Clock(62045*time.Millisecond), "1:02.045")
 }
 
 func TestPrintableKeepsWholeCharactersWithinItsLimit(t *testing.T) {

@@ -44,7 +44,7 @@ func TestAFullFieldKeepsItsTextAndWholeCharacters(t *testing.T) {
 	f.Set("", "z")
 	f.Insert(strings.Repeat("é", FieldBytes))
 	if want := strings.Repeat("é", FieldBytes/2-1) + "z"; f.Text != want {
-		t.Errorf("the field holds %q", f.Text)
+		t.Errorf("after inserting too many é before z, the field holds %q, want %q", f.Text, want)
 	}
 }
 

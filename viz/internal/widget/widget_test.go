@@ -1,21 +1,24 @@
 package widget
 
 import (
+	"fmt"
 	"testing"
 
+	"raftarium/internal/testutil/expect"
 	"raftarium/viz/draw"
 	"raftarium/viz/ui"
 )
 
 func TestACutAndItsRestFillTheRectangle(t *testing.T) {
 	whole := draw.Rect{X: 5, Y: 7, W: 100, H: 40}
-	for i, cut := range []func(*draw.Rect, float32) draw.Rect{CutTop, CutBottom, CutLeft, CutRight} {
+	for side, cut := range map[string]func(*draw.Rect, float32) draw.Rect{"top": CutTop, "bottom": CutBottom, "left": CutLeft, "right": CutRight} {
 		for _, size := range []float32{-3, 0, 10, 500} {
 			rest := whole
 			strip := cut(&rest, size)
-			if strip.W*strip.H+rest.W*rest.H != whole.W*whole.H || !strip.Intersect(rest).Empty() || min(rest.W, rest.H) < 0 {
-				t.Errorf("cut %d of %v gives %v and %v", i, size, strip, rest)
-			}
+			name := fmt.Sprintf("cutting %v off the %s gives %v and the rest %v: ", size, side, strip, rest)
+			expect.Equal(t, name+"their total area", strip.W*strip.H+rest.W*rest.H, whole.W*whole.H)
+			expect.Equal(t, name+"they overlap", !strip.Intersect(rest).Empty(), false)
+			expect.Equal(t, name+"the rest has a negative size", min(rest.W, rest.H) < 0, false)
 		}
 	}
 }
@@ -26,9 +29,7 @@ func TestSmallScrollsAddUpToRows(t *testing.T) {
 	for range 10 {
 		rows += counter.Add(ScrollRow/4, ScrollRow)
 	}
-	if rows != 2 {
-		t.Errorf("ten quarters of a row are %d rows", rows)
-	}
+	expect.Equal(t, "whole rows after ten quarters of a row", rows, 2)
 }
 
 func TestADragScrollsAgainstThePointer(t *testing.T) {
@@ -37,7 +38,5 @@ func TestADragScrollsAgainstThePointer(t *testing.T) {
 	for _, y := range []float32{80, 70} {
 		g.Move(Input{Input: &ui.Input{Pointer: draw.Point{Y: y}}})
 	}
-	if d.ScrollY != 30 {
-		t.Errorf("a drag of 30 points upwards scrolls to %v", d.ScrollY)
-	}
+	expect.Equal(t, "ScrollY after a drag of 30 points upwards", d.ScrollY, 30)
 }

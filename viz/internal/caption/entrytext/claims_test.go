@@ -220,7 +220,7 @@ func (c card) check() {
 		}
 		p := parse(sentence)
 		if p.holds == nil {
-			c.fail("the sentence %q of %s has no claim", sentence, c.text.Title)
+			c.fail("the sentence %q of %s has no claim, want a pattern for it in claims or rareClaims", sentence, c.text.Title)
 		}
 		c.counts[p.pattern]++
 		if !p.holds(c, p.parts) {

@@ -89,7 +89,7 @@ func wantedCheck(st *raft.Status, m *raft.AppendEntries) string {
 func (a *auditor) card(m *cluster.MessageView) (got arrival, text entrytext.Text) {
 	text = entrytext.DescribeMessage(entrytext.In{View: &a.view}, m)
 	if text.Icon.Shape != entrytext.Glyph && text.Icon.Label == "" {
-		a.Fatalf("%q has a blank picture", text)
+		a.Fatalf("the card %q has a blank picture, want a glyph or a label", text)
 	}
 	c := text.Comparison
 	if c == nil {
@@ -138,7 +138,7 @@ func (a *auditor) step() {
 	}
 	ignored := strings.Contains(text.Reason, "ignores") || strings.Contains(text.Reason, "did not reply")
 	if got.facts != w.facts && !ignored {
-		a.Fatalf("event %d: got %q in %q, want %q", a.event.ID, got, text, w.facts)
+		a.Fatalf("event %d: after the delivery, the card %q compares %q, want %q", a.event.ID, text, got.facts, w.facts)
 	}
 	if got.answer != "" {
 		a.checkReason(w.before, got)
@@ -182,7 +182,7 @@ func (a *auditor) checkCounts() {
 			continue
 		}
 		if c == nil || (c.Answer == entrytext.No) != waits {
-			a.Fatalf("event %d: got %v for entry %d, with the commit index %d", a.event.ID, c, i, s.Raft.Commit)
+			a.Fatalf("event %d: entry %d has the count %v at commit index %d, want one that says No only beyond that index", a.event.ID, i, c, s.Raft.Commit)
 		}
 		a.seen[fmt.Sprint("Count ", len(c.Groups), strings.Join(c.Signs, ""), " ", c.Answer)]++
 		hasGap := slices.ContainsFunc(c.Groups, func(g entrytext.Group) bool { return slices.Contains(g.Slots, raft.None) })
@@ -190,7 +190,7 @@ func (a *auditor) checkCounts() {
 		if waits {
 			a.checkWaiting(s, s.Raft.Entry(i), c)
 		} else if isCorrect && (hasGap || c.Signs != nil) {
-			a.Fatalf("event %d: a correct leader shows %q", a.event.ID, c)
+			a.Fatalf("event %d: a correct leader shows %q for the committed entry %d, want no empty slot and no sign", a.event.ID, c, i)
 		}
 	}
 }
@@ -208,10 +208,14 @@ func (a *auditor) checkWaiting(s *cluster.ServerView, e *raft.Entry, c *entrytex
 	}
 	for k, voters := range lists {
 		g, want := c.Groups[k], facts.Count(voters, confirms)
-		slotsFit := len(g.Slots) == max(len(voters)/2+1, want) && facts.Count(g.Slots, confirms) == want
-		signFits := (c.Signs != nil) == (e.Term != s.Raft.Term)
-		if !slotsFit || !signFits || !strings.Contains(g.Full, fmt.Sprint(want, " of ", len(voters))) {
-			a.Fatalf("event %d: got %q, want %d of %v for an entry of term %d", a.event.ID, c, want, voters, e.Term)
+		if slots := max(len(voters)/2+1, want); len(g.Slots) != slots || facts.Count(g.Slots, confirms) != want {
+			a.Fatalf("event %d: entry %d has the slots %v, want %d slots with %d confirmations", a.event.ID, e.Index, g.Slots, slots, want)
+		}
+		if (c.Signs != nil) != (e.Term != s.Raft.Term) {
+			a.Fatalf("event %d: in term %d, an entry of term %d has the signs %q, want one only if the terms differ", a.event.ID, s.Raft.Term, e.Term, c.Signs)
+		}
+		if !strings.Contains(g.Full, fmt.Sprint(want, " of ", len(voters))) {
+			a.Fatalf("event %d: the count of entry %d says %q, want %d of %d", a.event.ID, e.Index, g.Full, want, len(voters))
 		}
 	}
 }
@@ -281,7 +285,7 @@ func TestEachSignAndAnswerAgreesWithTheTrace(t *testing.T) {
 	}
 	for _, want := range slices.AppendSeq(wanted, maps.Keys(reasonClaims)) {
 		if seen[want] == 0 {
-			t.Errorf("no run has shown %q", want)
+			t.Errorf("no run has shown %q, want at least one card of that kind", want)
 		}
 	}
 }

@@ -199,9 +199,14 @@ func TestTheTextOfEachMessageNamesItsEndsAndItsFields(t *testing.T) {
 			kinds[reflect.TypeOf(m.Payload)] = true
 			got := entrytext.DescribeMessage(entrytext.In{View: &view}, &m)
 			rest, namesSender := strings.CutPrefix(got.Verdict, names.Endpoint(m.From)+" ")
-			isSpecific := !strings.Contains(rest, "a message") && !strings.Contains(rest, "%")
-			if !namesSender || !strings.Contains(rest, names.Endpoint(m.To)) || !isSpecific || got.Reason == "" {
-				t.Fatalf("got %q for %+v, want its sender, its receiver, its kind and its fields", got, m)
+			if !namesSender || !strings.Contains(rest, names.Endpoint(m.To)) {
+				t.Fatalf("%+v has the verdict %q, want its sender first, and then its receiver", m, got.Verdict)
+			}
+			if strings.Contains(rest, "a message") || strings.Contains(rest, "%") {
+				t.Fatalf("%+v has the verdict %q, want its kind, and no format verb", m, got.Verdict)
+			}
+			if got.Reason == "" {
+				t.Fatalf("%+v has an empty reason, want its fields", m)
 			}
 		}
 	}

@@ -148,7 +148,7 @@ func TestTheCardsOfRecordingsPromiseNothing(t *testing.T) {
 			t.Errorf("%s: the screen calls %v safe and %v lost, want no prediction", path, w.safe, w.doomed)
 		}
 		if w.counts["cards"] == 0 {
-			t.Errorf("%s has no card", path)
+			t.Errorf("%s has no card, want at least one to check", path)
 		}
 	}
 	if len(paths) == 0 {

@@ -209,7 +209,7 @@ func (w *witness) finish() {
 	for c, p := range w.overwrites {
 		s := w.view.Server(c.server)
 		if s != nil && s.Standing != cluster.Outside && w.view.Leader() != nil && has(s, c.entry) {
-			w.fail("S%d keeps entry %d of term %d, against %s", s.ID, c.entry.index, c.entry.term, p.source)
+			w.fail("S%d keeps entry %d of term %d after all repairs, want it overwritten, as %s predicted", s.ID, c.entry.index, c.entry.term, p.source)
 		}
 	}
 }
@@ -283,7 +283,7 @@ func (w *witness) readRow(s *cluster.ServerView, words string) {
 	w.counts["rows"]++
 	for _, verdict := range []string{"will be overwritten", "can never be committed", "conflicts with a commit"} {
 		if strings.Contains(words, verdict) != strings.Contains(c.text.Verdict, verdict) {
-			w.fail("the row of S%d says %q, but the card of its last entry says %q", s.ID, words, c.text)
+			w.fail("the row of S%d says %q, but the card of its last entry says %q, want %q in both or in neither", s.ID, words, c.text, verdict)
 		}
 	}
 }
@@ -321,6 +321,6 @@ func (w *witness) readCaption() {
 	}
 	isDoomed := strings.Contains(c.text.Verdict, "will be overwritten") || strings.Contains(c.text.Verdict, "never")
 	if isDoomed != neverCommits {
-		w.fail("the caption says %q, but the card says %q", caption.Text, c.text)
+		w.fail("the caption says %q, but the card says %q, want them to agree on whether the entry can commit", caption.Text, c.text)
 	}
 }

@@ -25,7 +25,7 @@ func TestOnlyTheFirstMentionOfAServerCounts(t *testing.T) {
 		found = append(found, fmt.Sprint(text[m.From:m.To], "@", m.From, "=", uint64(m.Server)))
 	}
 	if got, want := strings.Join(found, " "), "S2@0=2 S12@11=12"; got != want {
-		t.Errorf("got %s, want %s", got, want)
+		t.Errorf("Mentions(%q) as name@offset=server: got %s, want %s", text, got, want)
 	}
 }
 
@@ -65,8 +65,14 @@ func checkBadge(t *testing.T, v *cluster.View, subject scene.Subject) {
 			stored++
 		}
 	}
-	if len(entries) != 1 || stored != subject.Copies || stored == subject.Voters || subject.Voters != len(v.Config.Voters) {
-		t.Errorf("at %v, %+v describes %d copies of %v", v.Now, subject, stored, entries)
+	if len(entries) != 1 {
+		t.Errorf("at %v, the column of the badge %+v has the entries %v, want exactly one", v.Now, subject, entries)
+	}
+	if stored != subject.Copies || subject.Voters != len(v.Config.Voters) {
+		t.Errorf("at %v, got the badge %+v, want %d copies of %d voters", v.Now, subject, stored, len(v.Config.Voters))
+	}
+	if stored == subject.Voters {
+		t.Errorf("at %v, got the badge %+v, want none when all voters store the entry", v.Now, subject)
 	}
 }
 
@@ -92,12 +98,12 @@ func TestTheMarksOfTheLibraryAreTrue(t *testing.T) {
 			checkBadge(t, &v, subject)
 			badges += min(subject.Voters, 1)
 			if id := subject.Server; id != raft.None && (!v.Server(id).Up || !strings.Contains(stop.Text, fmt.Sprintf("S%d", id))) {
-				t.Errorf("%s: %q has the ring at S%d", file.Name, stop.Text, id)
+				t.Errorf("%s: %q has the ring at S%d, want it at a running server that the text names", file.Name, stop.Text, id)
 			}
 		}
 	}
 	if badges == 0 {
-		t.Error("no stop has a badge")
+		t.Error("no stop has a badge, want at least one to check")
 	}
 }
 
@@ -129,12 +135,12 @@ func TestMarksAreTrueInRandomRuns(t *testing.T) {
 			if index := overwrittenSince(v, stops[0].Event); index > 0 {
 				overwrites++
 				if !newlyLost[index] {
-					t.Errorf("seed %d, at %v: no disk has just lost its entry %d", seed+1, v.Now, index)
+					t.Errorf("seed %d, at %v: overwrittenSince = %d, want an index that a disk has just lost: %v", seed+1, v.Now, index, newlyLost)
 				}
 			}
 		}
 	}
 	if badges == 0 || overwrites == 0 {
-		t.Errorf("the runs have %d badges and %d overwrites", badges, overwrites)
+		t.Errorf("the runs have %d badges and %d overwrites, want at least one of each", badges, overwrites)
 	}
 }

@@ -4,6 +4,7 @@ import (
 	"testing"
 	"time"
 
+	"raftarium/internal/testutil/expect"
 	"raftarium/netsim"
 	"raftarium/netsim/cluster/script"
 	"raftarium/netsim/cluster/travel"
@@ -24,8 +25,8 @@ func (*quietOwner) ShowError(_, _ string)    {}
 func (*quietOwner) ShowsStory() bool         { return false }
 func (*quietOwner) ExplainsViolations() bool { return false }
 
-// led returns a paused player whose cluster has a leader.
-func led(t *testing.T) *playback.Player {
+// playerWithLeader returns a paused player whose cluster has a leader.
+func playerWithLeader(t *testing.T) *playback.Player {
 	t.Helper()
 	run, err := playback.Open(builtin.Code(), widgettest.Parse(t, widgettest.LeaderScenario), travel.Options{})
 	if err != nil {
@@ -39,22 +40,20 @@ func led(t *testing.T) *playback.Player {
 
 func TestTheSentenceFollowsAJump(t *testing.T) {
 	var s speaker.Speaker
-	in := speaker.In{Player: led(t)}
+	in := speaker.In{Player: playerWithLeader(t)}
 	first, end := s.Caption(in), in.Player.View.Now
 	in.Player.JumpToEvent(1, playback.Arrival{})
 	if got := s.Caption(in); got.Text == first.Text || got.Text == "" {
-		t.Errorf("the start has the sentence %q", got.Text)
+		t.Errorf("after a jump to the start, the caption is %q, want a sentence other than %q", got.Text, first.Text)
 	}
 	in.Player.JumpToTime(end, playback.Arrival{})
-	if got := s.Caption(in); got.Text != first.Text {
-		t.Errorf("the same instant has %q and %q", first.Text, got.Text)
-	}
+	expect.Equal(t, "the caption after the jump back to 500 ms", s.Caption(in).Text, first.Text)
 }
 
 func TestAutoWaitsAfterAPartitionOnly(t *testing.T) {
 	for line, want := range map[string]bool{"partition s1 s2 | s3 s4 s5": true, "isolate s1": true, "crash s2": false} {
 		var s speaker.Speaker
-		p := led(t)
+		p := playerWithLeader(t)
 		p.Toggle()
 		action, err := script.ParseAction(line)
 		if err == nil {
@@ -65,12 +64,10 @@ func TestAutoWaitsAfterAPartitionOnly(t *testing.T) {
 		}
 		p.Refresh()
 		s.WaitAfter(p, action)
-		if s.Waits(p) != want || p.Playing == want {
-			t.Errorf("after %s: waits %v, playing %v", line, s.Waits(p), p.Playing)
-		}
+		expect.Equal(t, "waiting after "+line, s.Waits(p), want)
+		expect.Equal(t, "playing after "+line, p.Playing, !want)
 		s.Resume(p)
-		if s.Waits(p) || !p.Playing {
-			t.Errorf("after %s, the run does not resume", line)
-		}
+		expect.Equal(t, "waiting after "+line+" and Resume", s.Waits(p), false)
+		expect.Equal(t, "playing after "+line+" and Resume", p.Playing, true)
 	}
 }

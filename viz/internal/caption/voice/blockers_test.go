@@ -34,7 +34,7 @@ func TestObstaclesOfElectionsFollowTheClocks(t *testing.T) {
 	}
 }
 
-func TestAStallWithoutAKnownObstacleHasItsFacts(t *testing.T) {
+func TestAStallWithoutAKnownObstacleSaysWhoWaits(t *testing.T) {
 	for _, c := range []struct{ header, steps, want string }{
 		{figure2, "crash s1; without retry-election; timeout s2 s3 s4 s5", "No server leads, and C1 has waited over 1 s for A."},
 		{"without retry-elsewhere\n", "put c1 y 1; 1s; transfer s2; 1s; crash s1", "S2 leads term 2, but C1 has waited over 1 s for A."},
@@ -44,9 +44,14 @@ func TestAStallWithoutAKnownObstacleHasItsFacts(t *testing.T) {
 	} {
 		p := newPlayerOf(t, c.header, checksStalls)
 		p.do("timeout s1; 1s; " + c.steps + "; append c1 x A")
-		if s, stalled := p.watchStall(); !stalled || s.unrelated != "" || !p.said(c.want) {
-			p.fail("want a stall with %q; it has %+v, %v", c.want, s, stalled)
+		s, stalled := p.watchStall()
+		if !stalled {
+			p.fail("the run makes progress, want a stall")
 		}
+		if s.unrelated != "" {
+			p.fail("got %q during the stall, want only captions about the wait", s.unrelated)
+		}
+		p.expectSaid(c.want)
 	}
 }
 
@@ -69,7 +74,7 @@ func TestAStallNamesItsOwnObstacle(t *testing.T) {
 			p := newPlayer(t, c.header)
 			p.do("timeout s1; 1s; " + c.steps + "; fire 3 x; 3s")
 			if !strings.Contains(p.sentence.Text, c.want) {
-				p.fail("want %q", c.want)
+				p.fail("want %q in the caption", c.want)
 			}
 		})
 	}

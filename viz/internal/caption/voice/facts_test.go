@@ -227,7 +227,7 @@ func (p *player) operation(op voice.Operation) kv.Op {
 		return ok && m.Client == op.Client && m.Seq == op.Seq
 	})
 	if request.ID == 0 {
-		p.fail("there is no operation %+v", op)
+		p.fail("the caption refers to the operation %+v, want one that a client has begun", op)
 	}
 	return request.Payload.(*kv.Request).Op
 }

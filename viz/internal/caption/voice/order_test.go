@@ -8,6 +8,7 @@ import (
 	"testing"
 	"time"
 
+	"raftarium/internal/testutil/expect"
 	"raftarium/internal/testutil/slow"
 	"raftarium/netsim/cluster"
 	"raftarium/raft"
@@ -24,11 +25,12 @@ func TestNoOverwriteFollowsTheSuccessOfItsOperation(t *testing.T) {
 			p.do(fmt.Sprintf("timeout s1; 100ms; fire 3 x from A; 100ms; partition s1 s2 c1 | s3 s4 s5; fire 3 x from F; %v; heal", wait))
 			p.play(time.Second, 0)
 			success := slices.IndexFunc(p.protocol, func(line string) bool { return strings.Contains(line, "F takes effect once") })
-			if success < 0 || !slices.ContainsFunc(p.protocol, losesF) {
-				p.fail("a part of the story of F is missing")
+			p.expectSaid("F takes effect once")
+			if !slices.ContainsFunc(p.protocol, losesF) {
+				p.fail("no caption says that F is overwritten or removed, want one")
 			}
 			if slices.ContainsFunc(p.protocol[success:], losesF) {
-				p.fail("the story ends with the loss of F")
+				p.fail("a caption reports the loss of F after its success, want the loss first")
 			}
 		}
 	}
@@ -46,7 +48,7 @@ func TestAResultOvertakesTheStepsOfItsOperation(t *testing.T) {
 			p.play(max(tick, time.Millisecond), tick)
 		}
 		if p.claim.name != "result of a Get" {
-			p.fail("with ticks of %v, another sentence delays the result", tick)
+			p.fail("with ticks of %v, the next caption has the claim %q, want the result of the Get", tick, p.claim.name)
 		}
 	}
 }
@@ -57,7 +59,7 @@ func TestACutOffServerInALaterTermLeadsToHeal(t *testing.T) {
 		p.do("timeout s1; 1s; put c1 x 1; 1s; isolate s2; 3s")
 		says, heals := p.claim.name == "cut-off server in a later term", p.sentence.Next == voice.Heal
 		if termRises := setting == figure2; says != termRises || heals != termRises {
-			p.fail("%s: S2 has term %d", name, p.server(2).Raft.Term)
+			p.fail("%s: with S2 in term %d, the caption names its later term: %v, and proposes Heal: %v, want both %v", name, p.server(2).Raft.Term, says, heals, termRises)
 		}
 	}
 }
@@ -66,7 +68,7 @@ func TestACutOffServerThatWasRemovedDoesNotLeadToHeal(t *testing.T) {
 	p := newPlayer(t, figure2)
 	p.do("timeout s1; 1s; isolate s2; 1s; remove s2; 3s")
 	if p.claim.name == "cut-off server in a later term" || p.sentence.Next == voice.Heal {
-		p.fail("S2 is no member")
+		p.fail("the caption names S2's later term or proposes Heal, want neither, because S2 is no member")
 	}
 }
 
@@ -77,9 +79,7 @@ func TestTheSummaryWaitsForTheFollowers(t *testing.T) {
 			p := newPlayer(t, fmt.Sprintf("seed %d\nlatency 8ms..16ms\n", seed))
 			p.do("timeout s1; 200ms; " + fault + "; fire 5 x from A")
 			p.play(time.Second, 0)
-			if p.used[want] == 0 {
-				p.fail("no sentence has the claim %q", want)
-			}
+			p.expectClaim(want)
 		}
 	}
 }
@@ -99,9 +99,12 @@ func TestOneSentenceTellsAllRetriesOfABurst(t *testing.T) {
 		clear(p.used)
 		p.do(fmt.Sprintf("fire %d x from F", clients))
 		p.play(time.Second, 0)
-		if !p.said(want) || p.used["retries at the leader"] > 1 || p.used["committed retries"] != 1 || p.used["commit"] != 0 {
-			p.fail("want %q once, in place of the commits", want)
+		p.expectSaid(want)
+		if got := p.used["retries at the leader"]; got > 1 {
+			p.fail("%d captions say that the leader has begun to commit the retries, want at most 1", got)
 		}
+		expect.Equal(t, fmt.Sprint(clients, " clients: captions about committed retries"), p.used["committed retries"], 1)
+		expect.Equal(t, fmt.Sprint(clients, " clients: captions about single commits"), p.used["commit"], 0)
 	}
 }
 
@@ -112,15 +115,13 @@ func TestASplitVoteIsToldAfterItsVotes(t *testing.T) {
 	p.play(4*time.Millisecond, time.Millisecond)
 	p.jump()
 	if p.used["split vote"] > 0 {
-		p.fail("no candidate has asked for a vote yet")
+		p.fail("a caption reports a split vote, want none before a candidate has asked for a vote")
 	}
 	p.play(100*time.Millisecond, 0)
-	if p.used["split vote"] == 0 {
-		p.fail("no sentence tells the split vote")
-	}
+	p.expectClaim("split vote")
 }
 
-func TestACrashLeadsToItsRestart(t *testing.T) {
+func TestTheCaptionProposesToRestartACrashedMember(t *testing.T) {
 	for steps, want := range map[string]string{
 		"crash s1": "Restart S1.", "crash s3": "Restart S3.", "crash s1 s2": "Restart a server.",
 		"fire 3 x from A; 1s; isolate s1; 1s; heal; 1s; crash s5": "Restart S5.",
@@ -130,7 +131,7 @@ func TestACrashLeadsToItsRestart(t *testing.T) {
 		p.do("timeout s1; 1s; " + steps)
 		p.rest()
 		if !strings.HasSuffix(p.sentence.Text, want) {
-			p.fail("want %q", want)
+			p.fail("want the caption to end with %q", want)
 		}
 	}
 }
@@ -146,7 +147,7 @@ func TestTheProposalFollowsTheLastFault(t *testing.T) {
 		p.do("timeout s1; 1s; fire 3 x from A; 1s; " + steps)
 		p.rest()
 		if !strings.HasSuffix(p.sentence.Text, want) {
-			p.fail("after %q, want %q", steps, want)
+			p.fail("after %q, want the caption to end with %q", steps, want)
 		}
 	}
 }
@@ -173,11 +174,11 @@ func TestARestartExplainsItsDashedCells(t *testing.T) {
 		p := newPlayer(t, figure2)
 		p.do("timeout s1; 1s; " + c.steps)
 		if !strings.HasSuffix(p.statement, c.first) {
-			p.fail("want %q", c.first)
+			p.fail("right after the restart, got %q, want it to end with %q", p.statement, c.first)
 		}
 		p.do("100ms")
 		if !strings.HasSuffix(p.statement, c.later) {
-			p.fail("want %q", c.later)
+			p.fail("100 ms after the restart, got %q, want it to end with %q", p.statement, c.later)
 		}
 	}
 }
@@ -205,9 +206,7 @@ func TestTwoLeadersOfOneTermAreNamed(t *testing.T) {
 	in.Verdict.Violations = nil
 	p.voice.Arrive(in)
 	p.check()
-	if p.used["two leaders of one term"] == 0 {
-		p.fail("no sentence names both leaders")
-	}
+	p.expectClaim("two leaders of one term")
 }
 
 func TestTheCaptionCountsTheRemovedEntries(t *testing.T) {
@@ -219,8 +218,6 @@ func TestTheCaptionCountsTheRemovedEntries(t *testing.T) {
 		}
 		p.do("1s; heal")
 		p.play(time.Second, 0)
-		if want := fmt.Sprint("S1 removes ", count, " entries"); !p.said(want) {
-			p.fail("no caption says %q", want)
-		}
+		p.expectSaid(fmt.Sprint("S1 removes ", count, " entries"))
 	}
 }

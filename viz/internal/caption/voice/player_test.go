@@ -239,7 +239,7 @@ func (p *player) do(steps string) {
 		if d, err := time.ParseDuration(line); err == nil {
 			p.play(d, 10*time.Millisecond)
 		} else if !p.try(line) {
-			p.fail("%q does not fit", line)
+			p.fail("the run refused the action %q", line)
 		}
 	}
 }
@@ -295,8 +295,11 @@ func (p *player) check() {
 		if p.claim == nil && p.scope == checksStalls {
 			p.claim = &claim{}
 		}
-		if p.claim == nil || len([]rune(p.sentence.Text)) > voice.MaxCaptionLength {
-			p.fail("the sentence is too long, or no claim covers it")
+		if p.claim == nil {
+			p.fail("no claim covers %q, want a pattern for it in claims_*_test.go", statement)
+		}
+		if n := len([]rune(p.sentence.Text)); n > voice.MaxCaptionLength {
+			p.fail("the caption has %d characters, want at most %d", n, voice.MaxCaptionLength)
 		}
 		// A proposal can need a shorter wording, and the number of copies can grow.
 		continues := p.claim == earlier && p.statement != "" && p.sentence.Subject.Operation == before.Subject.Operation && p.sentence.Next != before.Next
@@ -329,9 +332,26 @@ func (p *player) said(text string) bool {
 	return slices.ContainsFunc(p.protocol, func(line string) bool { return strings.HasPrefix(line, " ") && strings.Contains(line, text) })
 }
 
+// expectSaid stops the test unless a sentence so far contains text.
+func (p *player) expectSaid(text string) {
+	p.t.Helper()
+	if !p.said(text) {
+		p.fail("no caption so far contains %q, want one", text)
+	}
+}
+
+// expectClaim stops the test unless a sentence so far has matched the named claim.
+func (p *player) expectClaim(name string) {
+	p.t.Helper()
+	if p.used[name] == 0 {
+		p.fail("the captions so far have the claims %v, want %q among them", p.used, name)
+	}
+}
+
+// fail stops the test, and adds the current caption and the run to the message.
 func (p *player) fail(format string, args ...any) {
 	p.t.Helper()
-	p.t.Fatalf("%s:\n%s", fmt.Sprintf(format, args...), p.report())
+	p.t.Fatalf("%s\nthe caption is %q, in this run:\n%s", fmt.Sprintf(format, args...), p.sentence.Text, p.report())
 }
 
 // report returns the header, the actions and the last sentences.

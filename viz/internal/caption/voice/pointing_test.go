@@ -35,14 +35,14 @@ func (p *player) checkMarks() {
 		word := s.Text[m.From:m.To]
 		if m.Server != 0 {
 			if word != "S"+strconv.Itoa(int(m.Server)) || m.Operation != (voice.Operation{}) {
-				p.fail("%q has the mark %+v", word, m)
+				p.fail("%q has the mark %+v, want the server of that name and no operation", word, m)
 			}
 			continue
 		}
 		op := p.operation(m.Operation)
 		isItsEntry := func(e raft.Entry) bool { return e.Term == m.Term && carries(&e, m.Operation) }
 		if op.Kind != kv.Append || word != strings.TrimSpace(op.Value) || m.Term != 0 && !slices.ContainsFunc(p.entries, isItsEntry) {
-			p.fail("%q has the mark %+v", word, m)
+			p.fail("%q has the mark %+v, want the Append of that value, with the term of one of its entries or 0", word, m)
 		}
 	}
 	for _, at := range namePattern.FindAllStringIndex(p.statement, -1) {
@@ -50,7 +50,7 @@ func (p *player) checkMarks() {
 		needsMark := !p.claim.quoted && !strings.ContainsAny(word, `" `) && !slices.Contains(shortWords, word)
 		isPlainAction := p.statement == p.action.text+"." && len(s.Marks) == 0
 		if needsMark && !isPlainAction && !slices.ContainsFunc(s.Marks, func(m voice.Mark) bool { return m.From == at[0] && m.To == at[1] }) {
-			p.fail("%q has no mark", word)
+			p.fail("%q has no mark, want one for each server and letter", word)
 		}
 	}
 }
@@ -81,7 +81,7 @@ func (p *player) checkSubject() {
 		}
 	}
 	if m := indexPattern.FindStringSubmatch(p.statement); m != nil && match(m).index(1) != subject.Index {
-		p.fail("the sentence has another index than its subject %+v", subject)
+		p.fail("the subject is %+v, want the sentence's index %s", subject, m[1])
 	}
 	isItsEntry := func(e raft.Entry) bool {
 		return e.Index == subject.Index && e.Term == subject.Term && (subject.Operation.Client == 0 || carries(&e, subject.Operation))
@@ -101,8 +101,11 @@ func (p *player) checkSubject() {
 			voters = len(s.Raft.Config.Voters)
 		}
 	}
-	if subject.Copies != copies || subject.Voters != voters || voters > 0 && (subject.Index == 0 || subject.Server == 0) {
-		p.fail("the subject %+v does not count %d of %d copies", subject, copies, voters)
+	if subject.Copies != copies || subject.Voters != voters {
+		p.fail("the subject is %+v, want %d copies of %d voters", subject, copies, voters)
+	}
+	if voters > 0 && (subject.Index == 0 || subject.Server == 0) {
+		p.fail("the subject %+v counts copies, want an index and a server too", subject)
 	}
 }
 
@@ -151,7 +154,7 @@ func (p *player) followRemedy() (followed bool) {
 		p.jump()
 		followed = true
 		if p.statement == statement && !(mayNeedMore && remedies[p.sentence.Next] != "") {
-			p.fail("the proposal has not removed the obstacle")
+			p.fail("the caption still says %q after its proposal was followed, want the obstacle gone", statement)
 		}
 	}
 	return followed
@@ -175,21 +178,21 @@ func (p *player) checkProposal(words string) {
 	case !slices.Equal(serversIn(words), p.targets()):
 		p.fail("the proposal does not name its target %v", p.sentence.Target)
 	case p.sentence.Next == voice.Restart && p.sentence.Target != raft.None && p.server(p.sentence.Target).Up:
-		p.fail("the server to restart is up")
+		p.fail("the proposal restarts %v, which is up, want a crashed server", p.sentence.Target)
 	case p.sentence.Next == voice.Resume && p.sentence.Target != raft.None && !p.server(p.sentence.Target).Paused:
-		p.fail("the server to resume is not paused")
+		p.fail("the proposal resumes %v, want a paused server", p.sentence.Target)
 	case p.invite && isNewFault && p.count(isPausedMember) > 0:
 		p.fail("the sentence proposes another fault while a server is paused")
 	case isNewFault && p.count(isRemovedCandidate) > 0:
 		p.fail("the sentence proposes another fault while a removed server campaigns")
 	case !ok || (!p.invite && p.sentence.Next != voice.TimeOut):
 		if words != "" {
-			p.fail("the sentence must not propose a step")
+			p.fail("got the proposal %q, want none", words)
 		}
 	case p.sentence.Next == voice.Fire && strings.Contains(p.statement, "still leads term") && strings.Contains(p.statement, ", but "):
 		p.fail("the sentence proposes Fire despite an obstacle")
 	case !strings.HasPrefix(words, step.words):
-		p.fail("the sentence does not propose %q", step.words)
+		p.fail("got the proposal %q, want it to begin with %q", words, step.words)
 	}
 }
 

@@ -68,7 +68,7 @@ func TestTheProposalBringsBackAMajority(t *testing.T) {
 			for followed := 0; p.count(p.hasQuorum) == 0; followed++ {
 				p.rest()
 				if followed == 3 || !p.follow() {
-					p.fail("the proposals do not help")
+					p.fail("no majority after following %d proposals, want at most 3 possible ones to restore it", followed)
 				}
 			}
 		})
@@ -105,7 +105,7 @@ func TestSentencesOfSeveralLeadersAndCopies(t *testing.T) {
 }
 
 // S1 leads in each case, before the steps.
-func TestTheSentenceAtRest(t *testing.T) {
+func TestTheCaptionAtRestExplainsWhatRemains(t *testing.T) {
 	for _, c := range []struct{ header, steps, want string }{
 		{figure2, "isolate s1; 1s; isolate leader", "still lead too. Press Fire 3 Appends."},
 		{figure2, "crash s4 s5; remove s3", "S1 delays the removal of S3."},
@@ -122,7 +122,7 @@ func TestTheSentenceAtRest(t *testing.T) {
 			p.do("timeout s1; 1s; append c1 x A; 1s; " + c.steps)
 			p.rest()
 			if !strings.HasSuffix(p.sentence.Text, c.want) {
-				p.fail("want %q", c.want)
+				p.fail("want the caption to end with %q", c.want)
 			}
 		})
 	}
@@ -138,12 +138,15 @@ func TestOldEntriesLeadToFire(t *testing.T) {
 		if p.count(lags) == 0 {
 			continue
 		}
-		if p.claim.name != "old entries" || !p.follow() {
-			p.fail("the sentence does not explain the commit index")
+		if p.claim.name != "old entries" {
+			p.fail("the leader's commit index lags, and the claim is %q, want old entries", p.claim.name)
+		}
+		if !p.follow() {
+			p.fail("the caption proposes no possible step, want one that commits the old entries")
 		}
 		p.do("500ms")
 		if p.count(lags) > 0 {
-			p.fail("the proposal has not helped")
+			p.fail("the leader's commit index still lags 500 ms after the proposed step, want all entries committed")
 		}
 	}
 }
@@ -151,13 +154,11 @@ func TestOldEntriesLeadToFire(t *testing.T) {
 func TestAPromotionThatIsGivenUpNamesOnlyItsLearner(t *testing.T) {
 	p := newPlayer(t, figure2)
 	p.do("timeout s1; 1s; add s6; 1s; isolate s6; 1s; promote s6; 11s")
-	if !p.said("Promoting S6 was abandoned after 10s: S6 does not reply.") {
-		p.fail("no sentence has the reason")
-	}
+	p.expectSaid("Promoting S6 was abandoned after 10s: S6 does not reply.")
 }
 
 // S1 leads in each case, before the steps.
-func TestASentenceOnTheWay(t *testing.T) {
+func TestPassingCaptionsGiveTheRightReason(t *testing.T) {
 	for _, c := range []struct{ header, steps, want, never string }{
 		{figure2, "fill s2; transfer s2", "is asked to transfer", "votes in term"},
 		{figure2, "disk s2 400ms; transfer s2", "is asked to transfer", "S2 asks the other"},
@@ -174,8 +175,9 @@ func TestASentenceOnTheWay(t *testing.T) {
 			p.protocol = nil
 			p.do(c.steps)
 			p.play(900*time.Millisecond, 0)
-			if !p.said(c.want) || p.said(c.never) {
-				p.fail("want %q, and never %q", c.want, c.never)
+			p.expectSaid(c.want)
+			if p.said(c.never) {
+				p.fail("a caption contains %q, want none", c.never)
 			}
 		})
 	}

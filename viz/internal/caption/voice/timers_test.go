@@ -6,6 +6,7 @@ import (
 	"testing"
 	"time"
 
+	"raftarium/internal/testutil/expect"
 	"raftarium/internal/testutil/slow"
 	"raftarium/netsim/cluster"
 	"raftarium/viz/internal/caption/voice"
@@ -49,14 +50,17 @@ func TestTheProposedTimeoutElectsALeader(t *testing.T) {
 				p.do("timeout s1; 200ms; fire 3 x from A; 200ms; " + steps)
 				p.rest()
 				if p.sentence.Next != voice.TimeOut {
-					p.fail("the sentence proposes no timeout")
+					p.fail("the proposed step is %v, want TimeOut", p.sentence.Next)
 				}
 
 				candidate := p.sentence.Target
 				p.do(fmt.Sprint("timeout ", candidate))
 				p.rest()
-				if p.view.Leader() != p.server(candidate) || p.sentence.Next == voice.TimeOut {
-					p.fail("the timeout has not made %v the leader", candidate)
+				if p.view.Leader() != p.server(candidate) {
+					p.fail("after its proposed timeout, %v is not the leader, want it elected", candidate)
+				}
+				if p.sentence.Next == voice.TimeOut {
+					p.fail("%v leads, and the caption proposes another timeout, want none", candidate)
 				}
 			})
 		}
@@ -64,14 +68,13 @@ func TestTheProposedTimeoutElectsALeader(t *testing.T) {
 }
 
 // With leader stickiness, the others would ignore the candidate for an hour.
-func TestNoTimeoutIsProposedInVain(t *testing.T) {
+func TestNoTimeoutIsProposedWithLeaderStickiness(t *testing.T) {
 	p := newPlayer(t, "election 1h..2h\n")
 	p.live = true
 	p.do("timeout s1; 200ms; crash s1")
 	p.rest()
-	if p.claim.name != "no leader, and timers by hand" || p.sentence.Next != voice.NoStep {
-		p.fail("want the sentence about the timers, without a proposal")
-	}
+	expect.Equal(t, "the claim of: "+p.sentence.Text, p.claim.name, "no leader, and timers by hand")
+	expect.Equal(t, "the step proposed by: "+p.sentence.Text, p.sentence.Next, voice.NoStep)
 }
 
 // A later step of the scenario may start the election.
@@ -79,7 +82,5 @@ func TestAScenarioWithLaterStepsPromisesNoElection(t *testing.T) {
 	p := newPlayer(t, "election 1h..2h\n"+figure2)
 	p.do("timeout s1; 200ms; crash s1")
 	p.rest()
-	if p.sentence.Text != "No server leads." {
-		p.fail("want only the fact")
-	}
+	expect.Equal(t, "the caption after the leader's crash", p.sentence.Text, "No server leads.")
 }

@@ -8,6 +8,7 @@ import (
 	"testing"
 	"time"
 
+	"raftarium/internal/testutil/expect"
 	"raftarium/internal/testutil/slow"
 	"raftarium/netsim/cluster"
 	"raftarium/viz/internal/caption/voice"
@@ -79,7 +80,7 @@ func (p *player) expectStall() (stalled bool) {
 	}
 	stalled = !isIdle(p) && p.view.Now.Sub(p.lastCommit) >= 4*time.Second
 	if stalled && 2*told < ticks {
-		p.fail("nothing has committed since %v, and the sentence does not tell it", p.lastCommit)
+		p.fail("nothing has committed since %v, and the caption says so in %d of %d ticks, want at least half", p.lastCommit, told, ticks)
 	}
 	if proposed == 0 && p.hasOnlyKnownFaults() && len(p.view.Verdict.Violations) == 0 {
 		p.fail("the story rests, and no sentence proposes a step")
@@ -176,7 +177,7 @@ func TestTheFirstCaptionDescribesTheCluster(t *testing.T) {
 		p.invite = invite
 		p.jump()
 		if !strings.HasPrefix(p.sentence.Text, want) {
-			p.fail("want %q", want)
+			p.fail("with invite = %v, want the caption to begin with %q", invite, want)
 		}
 	}
 }
@@ -191,27 +192,24 @@ func TestSentencesOfSnapshots(t *testing.T) {
 	}
 	p.do("restart s2")
 	p.play(2*time.Second, 0)
-	if p.used["snapshot transfer"] == 0 || p.used["installed snapshot"] == 0 {
-		p.fail("no sentence tells the snapshot")
-	}
+	p.expectClaim("snapshot transfer")
+	p.expectClaim("installed snapshot")
 }
 
-func TestOneServerWithManyClients(t *testing.T) {
+func TestOneServerWithManyClientsHasItsOwnCaptions(t *testing.T) {
 	p := newPlayer(t, "servers 1\nclients 25\n")
 	p.do("1s; fire 25 x from Aa")
 	p.play(time.Second, 0)
-	if p.used["start alone"] != 1 || p.used["fire of many"] != 1 || p.used["commit without a reason"] == 0 {
-		p.fail("a sentence is missing")
-	}
+	expect.Equal(t, "captions about starting alone", p.used["start alone"], 1)
+	expect.Equal(t, "captions about the 25 Appends", p.used["fire of many"], 1)
+	p.expectClaim("commit without a reason")
 }
 
 func TestAResultIsToldAtAHighSpeed(t *testing.T) {
 	p := newPlayer(t, figure2)
 	p.do("1s; put c1 greeting hello")
 	p.play(10*time.Second, 30*time.Millisecond)
-	if !p.said(`C1's Put has set greeting to "hello".`) {
-		p.fail("no sentence tells the result")
-	}
+	p.expectSaid(`C1's Put has set greeting to "hello".`)
 }
 
 // With three of five servers down, Figure 2 lets the terms rise, and pre-vote keeps them.
@@ -220,30 +218,25 @@ func TestTermsRiseOnlyWithoutPreVote(t *testing.T) {
 		p := newPlayer(t, setting)
 		p.do("timeout s1; 1s; crash s1 s2 s3; 3s")
 		rises, says := p.server(4).Raft.Term > 5, p.claim.name == "rising terms"
-		if rises != (setting == figure2) || says != rises {
-			p.fail("%s: S4 has term %d", name, p.server(4).Raft.Term)
-		}
+		expect.Equal(t, fmt.Sprintf("%s: S4's term %d is above 5", name, p.server(4).Raft.Term), rises, setting == figure2)
+		expect.Equal(t, fmt.Sprintf("%s: %q is about rising terms", name, p.sentence.Text), says, rises)
 	}
 }
 
 // The log of a crashed server keeps its conflict.
-func TestSentenceOfAConflict(t *testing.T) {
+func TestTheCaptionReportsTheConflictOfACrashedServer(t *testing.T) {
 	p := newPlayer(t, figure2)
 	p.do("timeout s1; 1s; partition s1 c1 | s2 s3 s4 s5; append c1 x A; 2s; crash s1; 500ms")
 	p.jump()
-	if !p.said("S1 has A at index 2, but the cluster has committed another entry there.") {
-		p.fail("no sentence tells the conflict")
-	}
+	p.expectSaid("S1 has A at index 2, but the cluster has committed another entry there.")
 }
 
 // An entry of an earlier term does not commit by its own copies (§5.4.2).
-func TestAnOlderEntryHasTheLongerReason(t *testing.T) {
+func TestAnOlderEntryIsSaidToCommitWithTheNoOp(t *testing.T) {
 	p := newPlayer(t, "latency 10ms\n"+figure2)
 	p.do("timeout s1; 1s; append c1 x A; 25ms; crash s1; timeout s2")
 	p.play(100*time.Millisecond, 0)
-	if !p.said("S2 committed its no-op when 3 of 5 servers had confirmed it. A, from term 1, committed with it.") {
-		p.fail("no sentence tells the commit of A")
-	}
+	p.expectSaid("S2 committed its no-op when 3 of 5 servers had confirmed it. A, from term 1, committed with it.")
 }
 
 // The claim of a commit checks that its sentence names all older entries, or none.
@@ -268,9 +261,7 @@ func TestACommitThatIncludesAnOldNoOpNamesNoEntry(t *testing.T) {
 	p := newPlayer(t, "latency 10ms\n"+figure2)
 	p.do("timeout s1; 25ms; cut s3 -> s1; cut s4 -> s1; cut s5 -> s1; append c1 x A; 50ms; crash s1; heal; timeout s2")
 	p.play(100*time.Millisecond, 0)
-	if !p.said("S2 committed its no-op when 3 of 5 servers had confirmed it. All earlier entries are now committed too.") {
-		p.fail("no sentence tells the commit of the earlier entries")
-	}
+	p.expectSaid("S2 committed its no-op when 3 of 5 servers had confirmed it. All earlier entries are now committed too.")
 }
 
 // The step-down of the leader of term 1 is not the reason for term 3.
@@ -279,9 +270,10 @@ func TestCrashAfterPartitionHasNoOlderReason(t *testing.T) {
 		p := newPlayer(t, fmt.Sprintf("seed %d\n", seed))
 		p.do("1s; isolate leader; 1s; heal; 1s; crash leader")
 		p.play(time.Second, 0)
-		if len(p.leaderships) < 3 || !p.said(fmt.Sprintf("wins term %d", p.view.Leader().Raft.Term)) {
-			p.fail("no sentence tells the election after the crash")
+		if len(p.leaderships) < 3 {
+			p.fail("%d elections were won, want at least 3", len(p.leaderships))
 		}
+		p.expectSaid(fmt.Sprintf("wins term %d", p.view.Leader().Raft.Term))
 	}
 }
 
@@ -303,9 +295,7 @@ func TestSentencesOfActions(t *testing.T) {
 	} {
 		p := newPlayer(t, "")
 		p.do("1s; " + steps)
-		if p.statement != want {
-			p.fail("want %q", want)
-		}
+		expect.Equal(t, "the statement after "+steps, p.statement, want)
 	}
 }
 
@@ -314,11 +304,10 @@ func TestFailedSwapTakesNoEffect(t *testing.T) {
 		p := newPlayer(t, "")
 		p.do("1s; lose reply c1; cas c1 x " + old + " new")
 		p.play(2*time.Second, 0)
-		if !p.said("from its session table") {
-			p.fail("no sentence tells the retry")
-		}
-		if p.used["answered retry"] != 1 || p.said("takes effect") && !effect {
-			p.fail("the retry has a wrong sentence")
+		p.expectSaid("from its session table")
+		expect.Equal(t, "captions about the retry of cas x "+old, p.used["answered retry"], 1)
+		if p.said("takes effect") && !effect {
+			p.fail("a caption says that the failed swap takes effect, want none")
 		}
 	}
 }
@@ -343,9 +332,10 @@ func TestSentenceNamesTheObstacle(t *testing.T) {
 	} {
 		p := newPlayer(t, c.header)
 		p.do("timeout s1; 1s; " + c.steps + "; append c1 x A")
-		if !p.expectStall() || !p.said(c.want) {
-			p.fail("want a stall with %q", c.want)
+		if !p.expectStall() {
+			p.fail("the run makes progress, want a stall")
 		}
+		p.expectSaid(c.want)
 	}
 }
 
@@ -369,7 +359,7 @@ func TestSentencesOfADisturbedLeader(t *testing.T) {
 					return
 				}
 				if p.sentence.Next == voice.Fire && c.header == figure2 && !strings.Contains(c.steps, "timeout") {
-					p.fail("the sentence proposes Fire")
+					p.fail("the sentence proposes Fire, want %q first", c.want)
 				}
 				p.play(time.Millisecond, 0)
 			}
@@ -386,26 +376,21 @@ func TestSentenceOfARemoval(t *testing.T) {
 		p.play(5*time.Millisecond, 5*time.Millisecond)
 		p.jump()
 	}
-	if p.used["removal"] == 0 {
-		p.fail("no sentence tells the removal")
-	}
+	p.expectClaim("removal")
 }
 
 func TestAResultIsUnconfirmedWithoutARule(t *testing.T) {
 	p := newPlayer(t, "without session-table\n")
 	p.do("1s; put c1 x 1")
 	p.play(time.Second, 0)
-	if p.used["unconfirmed result"] == 0 {
-		p.fail("no sentence tells the result")
-	}
+	p.expectClaim("unconfirmed result")
 }
 
 func TestSlowDisksAreNoObstacleForAnIdleLeader(t *testing.T) {
 	p := newPlayer(t, figure2)
 	p.do("1s; disk 400ms; 1s; append c1 x A; 5s")
-	if p.claim.obstacle || p.sentence.Next != voice.Fire {
-		p.fail("the sentence names an obstacle, or does not propose Fire")
-	}
+	expect.Equal(t, "an obstacle is named by: "+p.sentence.Text, p.claim.obstacle, false)
+	expect.Equal(t, "the step proposed by: "+p.sentence.Text, p.sentence.Next, voice.Fire)
 }
 
 // Half of the servers are no majority, and one more are. S1 leads a side of each size.
@@ -434,9 +419,7 @@ func TestMajoritiesOfEachClusterSize(t *testing.T) {
 						want = append(want, "S1 cannot commit B", fmt.Sprintf("a majority: %d of %d servers ", servers-side, servers), " down. Restart ")
 					}
 					for _, text := range want {
-						if !p.said(text) {
-							p.fail("no sentence says %q", text)
-						}
+						p.expectSaid(text)
 					}
 				})
 			}
@@ -448,7 +431,5 @@ func TestCandidateInAnEvenSplitIsInAMinority(t *testing.T) {
 	p := newPlayer(t, "servers 4\n"+figure2)
 	p.do("partition s1 s2 | s3 s4; 1ms; timeout s1; 1ms")
 	p.play(20*time.Millisecond, 100*time.Microsecond)
-	if !p.said("S1 tries to become leader, but it reaches only 2 of 4 servers.") {
-		p.fail("no sentence names the minority")
-	}
+	p.expectSaid("S1 tries to become leader, but it reaches only 2 of 4 servers.")
 }

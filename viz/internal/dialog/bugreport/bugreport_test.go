@@ -4,6 +4,7 @@ import (
 	"strings"
 	"testing"
 
+	"raftarium/internal/testutil/expect"
 	"raftarium/netsim/cluster"
 	"raftarium/tests/builtin"
 	"raftarium/viz/internal/dialog/bugreport"
@@ -23,9 +24,11 @@ func TestTheListStartsWithTheBugOfTheRun(t *testing.T) {
 	in := bugreport.ListIn{Bugs: codeWithBugs().Bugs, Current: "perch"}
 	s := widgettest.New(t, nil, func(s *widgettest.Screen) { bugreport.DrawList(s.Surface, s.Dialog, in) })
 	first := s.Node("noticed/perch")
-	if first.Label != "Two leaders." || first.Rect.Y > s.Node("name/tench").Rect.Y || s.Press("bug/tench") != (bugreport.Open{Name: "tench"}) {
-		t.Errorf("the list is:\n%s", s.Text())
+	expect.Equal(t, "perch's description", first.Label, "Two leaders.")
+	if tench := s.Node("name/tench"); first.Rect.Y > tench.Rect.Y {
+		t.Errorf("perch is at y = %v, want it above tench at %v", first.Rect.Y, tench.Rect.Y)
 	}
+	expect.Equal[any](t, "the intent of tench's button", s.Press("bug/tench"), bugreport.Open{Name: "tench"})
 }
 
 func TestOnlyGivingUpRevealsTheRule(t *testing.T) {
@@ -35,11 +38,10 @@ func TestOnlyGivingUpRevealsTheRule(t *testing.T) {
 	for _, id := range []string{"part/2", "digit/0", "digit/4", "digit/2", "erase", "check"} {
 		s.Press("answer/" + id)
 	}
-	if a.Entered().Event != 4 || strings.Contains(s.Text(), missingRule) {
-		t.Errorf("the answer %+v gives:\n%s", a.Entered(), s.Text())
+	expect.Equal(t, "the event after 0, 4, 2 and erase", a.Entered().Event, 4)
+	if strings.Contains(s.Text(), missingRule) {
+		t.Errorf("after checking an answer, want %s still hidden, got:\n%s", missingRule, s.Text())
 	}
 	s.Press("answer/solution")
-	if !strings.Contains(s.Text(), missingRule) {
-		t.Errorf("the solution is:\n%s", s.Text())
-	}
+	expect.Contains(t, "the dialog after giving up", s.Text(), missingRule)
 }

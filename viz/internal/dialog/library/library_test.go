@@ -5,6 +5,7 @@ import (
 	"testing"
 	"time"
 
+	"raftarium/internal/testutil/expect"
 	"raftarium/netsim/cluster/lecture"
 	"raftarium/tests/builtin"
 	"raftarium/viz/internal/widget"
@@ -14,13 +15,15 @@ import (
 func TestTheLibraryFindsScenariosByKeywords(t *testing.T) {
 	l := New(nil, "")
 	for query, want := range map[string]string{"dedup": "lesson-8", "duplicate": "lesson-8", "idempotent": "lesson-8", "split brain": "lesson-3", "InstallSnapshot": "lagging-snapshot"} {
-		if found := l.Search(query)[0].Scenarios; len(found) == 0 || found[0].Name != want {
-			t.Errorf("%q has %d results, and the first is not %s", query, len(found), want)
+		found := l.Search(query)[0].Scenarios
+		if len(found) == 0 {
+			t.Fatalf("%q has no results, want %s", query, want)
 		}
+		expect.Equal(t, "the first result for "+query, found[0].Name, want)
 	}
 	for _, sc := range l.All {
 		if !strings.Contains(sc.Text, "\n# keywords: ") {
-			t.Errorf("%s has no keywords", sc.Name)
+			t.Errorf("%s has no keywords, want a '# keywords:' line", sc.Name)
 		}
 	}
 }
@@ -32,12 +35,8 @@ func TestThePageContinuesAtTheSavedStep(t *testing.T) {
 	l.SaveProgress(store, &first, l.Lessons[0].Name, stops, 2, false, 0)
 	l.SaveProgress(store, &second, l.Lessons[1].Name, stops, 2, true, 0)
 	s := show(t, &l, store)
-	if got := s.Node("library/continue").Label; got != "Continue lesson 2 at step 3" {
-		t.Errorf("the button says %q", got)
-	}
-	if got := s.Node("course/" + l.Lessons[0].Name).Value; got != "done" {
-		t.Errorf("the first lesson is %q", got)
-	}
+	expect.Equal(t, "the label of the Continue button", s.Node("library/continue").Label, "Continue lesson 2 at step 3")
+	expect.Equal(t, "the status of the first lesson", s.Node("course/"+l.Lessons[0].Name).Value, "done")
 }
 
 func show(t testing.TB, l *Library, store widget.Store) *widgettest.Screen {
@@ -58,7 +57,7 @@ func TestThePicturesAreReadyWithin90Ticks(t *testing.T) {
 	}
 	for _, sc := range l.All {
 		if v := l.thumbnails.views[sc.Name]; !sc.Lesson() && l.PuzzleNumber(sc.Name) == 0 && (v == nil || v.Now == 0) {
-			t.Errorf("%s has no picture", sc.Name)
+			t.Errorf("%s has no picture, want one of its played run after 90 ticks", sc.Name)
 		}
 	}
 }

@@ -5,6 +5,7 @@ import (
 	"testing"
 
 	"raftarium/docs/scenarios"
+	"raftarium/internal/testutil/expect"
 	"raftarium/viz/draw"
 	"raftarium/viz/internal/widget/widgettest"
 	"raftarium/viz/ui"
@@ -27,7 +28,10 @@ func wantOnScreen(t *testing.T, s *widgettest.Screen, ids ...string) {
 	t.Helper()
 	for _, id := range ids {
 		r, window := s.Node(id).Rect, s.Dialog.Window
-		if r.H < s.Surface.ControlHeight() || r.Y+r.H > window.H || r.X+r.W > window.W {
+		if r.H < s.Surface.ControlHeight() {
+			t.Errorf("%s is %v high in %v, want at least %v", id, r.H, window, s.Surface.ControlHeight())
+		}
+		if r.Y+r.H > window.H || r.X+r.W > window.W {
 			t.Errorf("%s is at %v, want it whole in %v", id, r, window)
 		}
 	}
@@ -86,9 +90,10 @@ func TestATeachersCourseGetsTheSameList(t *testing.T) {
 		for _, window := range []draw.Rect{laptop, phone} {
 			s := showIn(t, &l, window, map[string]Bookmark{"week-1": {Step: 2, Steps: 5}})
 			wantOnScreen(t, s, continueID, "course/week-1")
-			if got := s.Node("course/week-1"); got.Label != "1. Votes" || got.Value != "step 2 of 5" || s.Has("library/puzzle") {
-				t.Errorf("got %+v among\n%s\nwant the first lesson at step 2, and no puzzles", got, s.Text())
-			}
+			name := fmt.Sprintf("%d lessons in %v: ", lessons, window)
+			expect.Equal(t, name+"the first lesson's label", s.Node("course/week-1").Label, "1. Votes")
+			expect.Equal(t, name+"the first lesson's status", s.Node("course/week-1").Value, "step 2 of 5")
+			expect.Equal(t, name+"puzzles are offered", s.Has("library/puzzle"), false)
 		}
 	}
 }

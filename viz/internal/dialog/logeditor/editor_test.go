@@ -5,6 +5,7 @@ import (
 	"strings"
 	"testing"
 
+	"raftarium/internal/testutil/expect"
 	"raftarium/netsim/cluster/script"
 	"raftarium/viz/internal/widget/widgettest"
 )
@@ -28,24 +29,23 @@ func TestKeysEditTheLogs(t *testing.T) {
 		"1/-/-":           "[[1]]",
 	} {
 		if got := fmt.Sprint(typed(keys).Logs); got != want {
-			t.Errorf("%s gives %s, want %s", keys, got, want)
+			t.Errorf("the keys %q give the logs %s, want %s", keys, got, want)
 		}
 	}
 	if got := typed("1/Enter/Enter").Press("Enter"); got != (Start{}) {
-		t.Errorf("Enter below the last log gives %v", got)
+		t.Errorf("Enter below the last log gives %#v, want Start{}", got)
 	}
 }
 
 func TestImpossibleLogsCannotStart(t *testing.T) {
 	e := typed("2/1")
 	s := widgettest.New(t, nil, func(s *widgettest.Screen) { e.Draw(s.Surface, s.Dialog) })
-	if !s.Node("dialog/ok").Disabled || !strings.HasPrefix(s.Node("editor/status").Label, "Impossible") {
-		t.Errorf("falling terms give:\n%s", s.Text())
+	expect.Equal(t, "OK is disabled for the log 2 1", s.Node("dialog/ok").Disabled, true)
+	if got := s.Node("editor/status").Label; !strings.HasPrefix(got, "Impossible") {
+		t.Errorf("the log 2 1 has the status %q, want it to begin with Impossible", got)
 	}
 	s.Press("editor/1/2")
 	e.Press("2")
 	s.Layout()
-	if s.Node("dialog/ok").Disabled {
-		t.Errorf("the logs %v cannot start", e.Logs)
-	}
+	expect.Equal(t, fmt.Sprint("OK is disabled for the repaired logs ", e.Logs), s.Node("dialog/ok").Disabled, false)
 }

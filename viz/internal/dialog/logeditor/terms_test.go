@@ -65,22 +65,25 @@ func TestTermsThatTheUserLeftOpenAreNoReasonToRefuseLogs(t *testing.T) {
 			continue
 		}
 		sc := e.Scenario()
-		if err := sc.Config.Check(nil); err != nil || possible && len(sc.Warnings()) > 0 {
-			t.Fatalf("%sstarts as\n%swith %v and %q", g, complete, err, sc.Warnings())
+		if err := sc.Config.Check(nil); err != nil {
+			t.Fatalf("the draft\n%sstarts as\n%swith the error %v, want none", g, complete, err)
+		}
+		if possible && len(sc.Warnings()) > 0 {
+			t.Fatalf("the draft\n%sstarts as\n%swith the warnings %q, want none", g, complete, sc.Warnings())
 		}
 		for id, term := range g.Terms {
 			if complete.Term(id) != term {
-				t.Fatalf("%slost a term of the user:\n%s", g, complete)
+				t.Fatalf("completing the draft\n%sgives %v term %d, want the user's term %d", g, id, complete.Term(id), term)
 			}
 		}
 		if again := New(WithoutInferredTerms(complete, 3), 3); again.Complete().String() != complete.String() {
-			t.Fatalf("%sopens again as\n%s", complete, again.Complete())
+			t.Fatalf("the completed draft\n%sopens again as\n%swant it unchanged", complete, again.Complete())
 		}
 		if e.inferred != 0 {
 			inferred++
 		}
 	}
 	if inferred < 10 || refused < 10 {
-		t.Errorf("only %d drafts needed other terms, and %d were refused", inferred, refused)
+		t.Errorf("only %d drafts needed other terms, and %d were refused, want at least 10 of each", inferred, refused)
 	}
 }

@@ -1,10 +1,12 @@
 package headline
 
 import (
+	"fmt"
 	"math/rand/v2"
 	"strings"
 	"testing"
 
+	"raftarium/internal/testutil/expect"
 	"raftarium/raft"
 	"raftarium/viz/draw"
 	"raftarium/viz/internal/widget"
@@ -52,7 +54,7 @@ func TestChipsWrapWithTheirSentence(t *testing.T) {
 		})
 		node := s.Node("sentence/text")
 		if node.Label != in.Text {
-			t.Errorf("seed %d: a screen reader gets %q for %q", seed, node.Label, in.Text)
+			t.Errorf("seed %d: a screen reader gets %q, want %q", seed, node.Label, in.Text)
 		}
 		var drawn string
 		var last draw.Rect
@@ -71,15 +73,17 @@ func TestChipsWrapWithTheirSentence(t *testing.T) {
 			if sameLine := max(r.Y-last.Y, last.Y-r.Y) < 0.01; sameLine {
 				inOrder = r.X >= last.X+last.W
 			}
-			if !inOrder || !inside || c.Size < minChipFontSize {
-				t.Errorf("seed %d: %q of size %v is at %v, after %v, in %v", seed, c.Text, c.Size, r, last, node.Rect)
+			if !inOrder || !inside {
+				t.Errorf("seed %d: %q is at %v, want it after %v and inside %v", seed, c.Text, r, last, node.Rect)
+			}
+			if c.Size < minChipFontSize {
+				t.Errorf("seed %d: %q has size %v, want at least %v", seed, c.Text, c.Size, minChipFontSize)
 			}
 			drawn += c.Text
 			last = r
 		}
-		if strings.ReplaceAll(drawn, " ", "") != strings.ReplaceAll(in.Text, " ", "") || chips != len(in.Chips) {
-			t.Errorf("seed %d: %q is drawn as %q, with %d of %d chips", seed, in.Text, drawn, chips, len(in.Chips))
-		}
+		expect.Equal(t, fmt.Sprint("seed ", seed, ": the drawn text without spaces"), strings.ReplaceAll(drawn, " ", ""), strings.ReplaceAll(in.Text, " ", ""))
+		expect.Equal(t, fmt.Sprint("seed ", seed, ": the number of drawn chips"), chips, len(in.Chips))
 	}
 }
 
@@ -96,7 +100,7 @@ func TestAWordThatIsLongerThanALineTakesTheChipsAway(t *testing.T) {
 		}
 	}
 	if !strings.HasPrefix(drawn, "S1 stores") || strings.Count(drawn, "x") != 90 {
-		t.Errorf("the window shows %q", drawn)
+		t.Errorf("the window shows %q, want all of %q", drawn, caption.Text)
 	}
 }
 
@@ -107,7 +111,7 @@ func TestChipsAreReadableInBothThemes(t *testing.T) {
 				// Readable changes a colour that has too little contrast, except the colour of text.
 				fill, _, ink := Chip{Shape: shape, Term: term}.colors(th)
 				if th.Readable(ink, fill) != ink || th.Readable(fill, ink) != fill {
-					t.Errorf("%s, shape %d, term %d: %08x on %08x", th.Name, shape, term, ink, fill)
+					t.Errorf("%s, shape %d, term %d: %08x on %08x, want a readable contrast", th.Name, shape, term, ink, fill)
 				}
 			}
 		}
@@ -123,9 +127,7 @@ func TestALongNoteBreaksBetweenSentencesIfBothLinesFit(t *testing.T) {
 	} {
 		p := chipText{text: c.note, size: 20, bySentence: true}
 		lines := p.wrap(nil, text.Width(draw.SansBold, p.size, c.widest)+1)
-		if len(lines) != 2 || c.note[:lines[0].to] != c.want || lines[1] != (span{lines[0].to + 1, len(c.note)}) {
-			t.Errorf("%q has the lines %v, want the first to be %q", c.note, lines, c.want)
-		}
+		expect.DeepEqual(t, fmt.Sprintf("the lines of %q, which should break after %q", c.note, c.want), lines, []span{{0, len(c.want)}, {len(c.want) + 1, len(c.note)}})
 	}
 }
 
@@ -141,7 +143,7 @@ func TestTheLastLineOfACaptionIsNoStrayWord(t *testing.T) {
 		}
 		last := lines[len(lines)-1]
 		if p.width(last) < width/6 || p.width(last) > width {
-			t.Errorf("seed %d: the last line of %q is %q", seed, p.text, p.text[last.from:last.to])
+			t.Errorf("seed %d: the last line of %q is %q and %v wide, want %v to %v", seed, p.text, p.text[last.from:last.to], p.width(last), width/6, width)
 		}
 	}
 }

@@ -4,6 +4,7 @@ import (
 	"strings"
 	"testing"
 
+	"raftarium/internal/testutil/expect"
 	"raftarium/viz/draw"
 	"raftarium/viz/internal/widget"
 	"raftarium/viz/internal/widget/widgettest"
@@ -14,9 +15,9 @@ func TestAToastReplacesTheSentenceButOnlyTheFirstLineOfACard(t *testing.T) {
 	for id, keepsText := range map[string]bool{PlainCaptionID: false, "tip": true} {
 		in := In{Card: Card{ID: id, Caption: widget.Caption{Lead: "Lead", Text: "Text"}}, Toast: Toast{Text: "Saved"}, Screen: Screen{Scale: 1}}
 		s := widgettest.New(t, nil, func(s *widgettest.Screen) { new(Panel).Draw(s.Surface, s.Area, in) })
-		if s.Node("toast").Label != "Saved" || s.Has(id+"/lead") || s.Has(id+"/text") != keepsText {
-			t.Errorf("%s has the nodes:\n%s", id, s.Text())
-		}
+		expect.Equal(t, id+": the toast's label", s.Node("toast").Label, "Saved")
+		expect.Equal(t, id+": the lead is shown with the toast", s.Has(id+"/lead"), false)
+		expect.Equal(t, id+": the text is shown with the toast", s.Has(id+"/text"), keepsText)
 	}
 }
 
@@ -32,8 +33,11 @@ func TestTheHeightHasRoomForAllParts(t *testing.T) {
 			new(Panel).Draw(s.Surface, draw.Rect{W: width, H: in.Height(s.Surface, width)}, in)
 		})
 		last, button := s.Node("no").Rect, s.Node("next").Rect
-		if last.H < ui.TouchLeast || !last.Intersect(button).Empty() {
-			t.Errorf("at a width of %v, the last choice is %v and the button %v", width, last, button)
+		if last.H < ui.TouchLeast {
+			t.Errorf("at a width of %v, the last choice is %v high, want at least %v", width, last.H, ui.TouchLeast)
+		}
+		if !last.Intersect(button).Empty() {
+			t.Errorf("at a width of %v, the last choice is at %v, want it clear of the button at %v", width, last, button)
 		}
 	}
 }

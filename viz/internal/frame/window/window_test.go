@@ -27,7 +27,7 @@ func TestLargeTypeFitsTheWindow(t *testing.T) {
 			fits = w/zoom >= zoomNarrow-rounding
 		}
 		if zoom > 1 && !fits {
-			t.Errorf("%v: the zoom %v leaves only %v x %v points", size, zoom, w/zoom, h/zoom)
+			t.Errorf("%v: the zoom %v leaves only %v x %v points, want %v x %v, or a width of %v in a narrow window", size, zoom, w/zoom, h/zoom, zoomWidth, zoomHeight, zoomNarrow)
 		}
 	}
 }
@@ -47,14 +47,17 @@ func TestNoTwoAreasOverlap(t *testing.T) {
 			a := Divide(c, &n)
 			isPhone := a.Narrow && size.X < size.Y && size.Y < tabletHeight
 			mayHideStage := (isPhone && n.Details && !n.HasInspectorSubject) || (a.Narrow && n.ShowsExplanation)
-			if (a.Stage.Empty() && !mayHideStage) || a.More.Empty() == n.More {
-				t.Errorf("%+v: got the stage %v and the panel %v", n, a.Stage, a.More)
+			if a.Stage.Empty() && !mayHideStage {
+				t.Errorf("%+v: the stage's area %v is empty, want it visible", n, a.Stage)
+			}
+			if a.More.Empty() == n.More {
+				t.Errorf("%+v: the More panel's area is %v, want visible = %v", n, a.More, n.More)
 			}
 			parts := []draw.Rect{a.Top, a.Bar, a.Headline, a.Stage, a.Logs, a.More, a.Inspector, a.EventLog, a.Timeline}
 			for i, r := range parts {
 				for _, other := range parts[:i] {
 					if common := r.Intersect(other); min(common.W, common.H) > rounding {
-						t.Errorf("%+v: %v overlaps %v", n, r, other)
+						t.Errorf("%+v: the area %v overlaps %v, want them apart", n, r, other)
 					}
 				}
 			}

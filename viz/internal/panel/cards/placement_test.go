@@ -16,8 +16,11 @@ func TestACardStaysOnTheStageBesideItsSubject(t *testing.T) {
 		subject := draw.Rect{X: stage.X + float32(random.IntN(310)), Y: stage.Y + float32(random.IntN(440)), W: 60, H: 60}
 		room := cards.Placement{Subject: subject, Stage: stage, Widest: draw.Rect{W: 390, H: 700}}
 		r := room.Place(float32(100+random.IntN(270)), 200)
-		if r.Intersect(stage) != r || !r.Intersect(subject).Empty() {
-			t.Fatalf("the card of %v is at %v", subject, r)
+		if r.Intersect(stage) != r {
+			t.Fatalf("the card of %v is at %v, want it inside the stage %v", subject, r, stage)
+		}
+		if !r.Intersect(subject).Empty() {
+			t.Fatalf("the card is at %v, want it clear of its subject %v", r, subject)
 		}
 	}
 }

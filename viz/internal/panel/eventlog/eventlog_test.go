@@ -20,7 +20,7 @@ func TestFiltersCombine(t *testing.T) {
 		{}: true, {server: 12}: true, {server: 3, client: 2}: true, {server: 1}: false, {server: 3, client: 1}: false, {kind: 1, client: 2}: false,
 	} {
 		if f.passes(&n) != want {
-			t.Errorf("%v passes the note: %v", f, !want)
+			t.Errorf("the filter %+v passes S12's redirect of C2 to S3: got %v, want %v", f, !want, want)
 		}
 	}
 }
@@ -43,11 +43,14 @@ func TestRetriesDoNotBuryAnElection(t *testing.T) {
 			break
 		}
 		if len(texts) > 1 && (l.Try > 0 || l.Kind == cluster.NoteOther) {
-			t.Errorf("%q is above the election", l.Text)
+			t.Errorf("%q is above the election, want retries and minor notes below it", l.Text)
 		}
 	}
-	if len(texts) > 16 || v.Client(4).Try < 20 {
-		t.Errorf("after %d tries, the lines down to the election are %q", v.Client(4).Try, texts)
+	if got := v.Client(4).Try; got < 20 {
+		t.Errorf("C4 has made %d tries, want at least 20", got)
+	}
+	if len(texts) > 16 {
+		t.Errorf("got %d lines down to the election, want at most 16: %q", len(texts), texts)
 	}
 }
 
@@ -57,13 +60,13 @@ func TestAPressVisitsALineOrOpensAFoldedOne(t *testing.T) {
 	s := widgettest.New(t, v, func(s *widgettest.Screen) { p.Draw(s.Surface, s.Frame, s.Area, in) })
 	lines := slices.DeleteFunc(slices.Clone(s.Frame.Tree.Nodes), func(n ui.Node) bool { return !strings.HasPrefix(n.ID, "note/") })
 	if visit, ok := s.Press(lines[0].ID).(*Visit); !ok || visit.Note.ID != in.Past[len(in.Past)-1].ID {
-		t.Errorf("the first line gives %v", visit)
+		t.Errorf("the first line gives %v, want a visit to the last note's event %d", visit, in.Past[len(in.Past)-1].ID)
 	}
 	folded := len(p.lines(in))
 	for i := 1; s.Press(lines[i].ID) != nil; i++ {
 	}
 	if opened := len(p.lines(in)); opened < folded+minFolded {
-		t.Errorf("%d lines become %d", folded, opened)
+		t.Errorf("opening a folded line turns %d lines into %d, want at least %d", folded, opened, folded+minFolded)
 	}
 }
 
@@ -81,7 +84,7 @@ func TestNoLineTellsAnEventAfterItsTime(t *testing.T) {
 					return l.ID == line.ID && l.Text == line.Text && l.Try == line.Try && l.Folds == line.Folds
 				}
 				if !slices.ContainsFunc((&Panel{filter: filter}).lines(In{Past: known}), isSame) {
-					t.Fatalf("seed %d, %v: %q with %d notes is not known at %v", seed, filter, line.Text, line.Folds, end)
+					t.Fatalf("seed %d, filter %+v: the line %q with %d notes is missing if the run ends at its time %v, want it unchanged", seed, filter, line.Text, line.Folds, end)
 				}
 			}
 		}

@@ -27,11 +27,11 @@ func TestThePracticeCountsAnswersAndContinuesOnALaterVisit(t *testing.T) {
 		titles = append(titles, q.Title())
 		s := widgettest.New(t, new(cluster.View), func(s *widgettest.Screen) { q.Draw(s.Surface, s.Dialog, false) })
 		if s.Has("practice/verdict") {
-			t.Fatalf("%s opens with its answer", q.Title())
+			t.Fatalf("%s opens with its answer, want no verdict yet", q.Title())
 		}
 		s.Press("practice/" + string(q.Solution()))
 		if got, want := s.Node("practice/verdict").Label, fmt.Sprintf("Correct. Your score: %d of %[1]d.", n); got != want {
-			t.Errorf("got %q, want %q", got, want)
+			t.Errorf("%s: the verdict on the right answer is %q, want %q", q.Title(), got, want)
 		}
 	}
 	later := exam.NewPractice(store)
@@ -40,7 +40,7 @@ func TestThePracticeCountsAnswersAndContinuesOnALaterVisit(t *testing.T) {
 	}
 	got := strings.ReplaceAll(strings.Join(append(titles, later.Title()), ", "), "Practice ", "")
 	if want := "question 1, question 2, question 3, history 1, question 4"; got != want {
-		t.Errorf("got %s, want %s", got, want)
+		t.Errorf("the titles across two visits are %q, want %q", got, want)
 	}
 }
 
@@ -59,6 +59,6 @@ func TestTheAnswerAboutAnEntryLeadsToItsSecondQuestion(t *testing.T) {
 		t.Errorf("the button gives %+v, want %+v", got, questions[1].Intent)
 	}
 	if missing := exam.Questions(v, scene.ThingCell(1, 99)); missing != nil {
-		t.Errorf("a missing entry has the questions %v", missing)
+		t.Errorf("a missing entry has the questions %v, want none", missing)
 	}
 }

@@ -5,6 +5,7 @@ import (
 	"testing"
 	"time"
 
+	"raftarium/internal/testutil/expect"
 	"raftarium/netsim/cluster/story"
 	"raftarium/tests/builtin"
 	"raftarium/viz/internal/panel/explanation"
@@ -18,17 +19,15 @@ func TestALineOfAStoryLeadsToItsEvent(t *testing.T) {
 	p.Show(story.Subject{Index: 2})
 	s := widgettest.New(t, v, func(s *widgettest.Screen) { p.Draw(s.Surface, s.Frame, s.Area, explanation.In{}) })
 	if got := s.Node("story/none").Label; !strings.HasPrefix(got, "Searching") {
-		t.Errorf("before any work, the panel says %q", got)
+		t.Errorf("before any work, the panel says %q, want it to begin with Searching", got)
 	}
 	if !p.Work(run, 100_000) {
-		t.Fatal("the work changes nothing")
+		t.Fatal("Work on a new story reports no change, want one")
 	}
 	s.Layout()
 	if got, want := s.Press("story/1"), (widget.Visit{Event: p.Job().Lines[1].Event}); got != want {
 		t.Errorf("the second line gives %v, want %v", got, want)
 	}
 	p.Show(s.Press("story/close").(widget.ShowExplanation).About)
-	if p.IsOpen() {
-		t.Error("the story stays open")
-	}
+	expect.Equal(t, "the story is open after Close", p.IsOpen(), false)
 }

@@ -4,6 +4,7 @@ import (
 	"testing"
 	"time"
 
+	"raftarium/internal/testutil/expect"
 	"raftarium/netsim/cluster/story"
 	"raftarium/tests/builtin"
 	"raftarium/viz/internal/widget"
@@ -21,9 +22,7 @@ func TestTheInspectorLinksToTheStoryAndTheQuestion(t *testing.T) {
 	if got, want := s.Press("inspector/story"), (widget.ShowExplanation{About: story.Subject{Index: 2, Term: 1}}); got != want {
 		t.Errorf("the story is %v, want %v", got, want)
 	}
-	if got := s.Press("inspector/outlook"); got != in.Question.Intent {
-		t.Errorf("the question gives %v", got)
-	}
+	expect.Equal(t, "the intent of the question's button", s.Press("inspector/outlook"), in.Question.Intent)
 }
 
 func TestTheCacheOfEventsFindsTheSameAsANewSearch(t *testing.T) {
@@ -39,7 +38,7 @@ func TestTheCacheOfEventsFindsTheSameAsANewSearch(t *testing.T) {
 			}
 		}
 		if cache.found.ID == 0 {
-			t.Errorf("%s has no event", thing.ID())
+			t.Errorf("%s has no event, want one within 200 steps", thing.ID())
 		}
 	}
 }

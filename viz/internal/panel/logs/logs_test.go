@@ -4,6 +4,7 @@ import (
 	"testing"
 	"time"
 
+	"raftarium/internal/testutil/expect"
 	"raftarium/tests/builtin"
 	"raftarium/viz/draw"
 	"raftarium/viz/internal/panel/logs"
@@ -17,17 +18,15 @@ func TestTheLogsFollowTheNewestEntryUntilTheUserScrolls(t *testing.T) {
 	s := widgettest.New(t, v, func(s *widgettest.Screen) { p.Draw(s.Frame, draw.Rect{W: 400, H: 300}, logs.In{}) })
 	end := p.Grid().First
 	if end < 5 {
-		t.Fatalf("the logs start at %v of %v", end, p.Grid().Last)
+		t.Fatalf("the logs start at %v of %v, want at least 5, to have room to scroll", end, p.Grid().Last)
 	}
 	const scrollColumn = 20 // points
 	p.Scroll(draw.Point{X: -3 * scrollColumn})
 	s.Layout()
-	if p.Position().Follow || p.Grid().First != end-3 {
-		t.Errorf("three columns before %v is %+v", end, p.Position())
-	}
+	expect.Equal(t, "following after scrolling three columns back", p.Position().Follow, false)
+	expect.Equal(t, "the first column after scrolling three back", p.Grid().First, end-3)
 	p.Move(100)
 	s.Layout()
-	if !p.Position().Follow || p.Grid().First != end {
-		t.Errorf("the end of the logs is %+v", p.Position())
-	}
+	expect.Equal(t, "following after moving to the end", p.Position().Follow, true)
+	expect.Equal(t, "the first column after moving to the end", p.Grid().First, end)
 }

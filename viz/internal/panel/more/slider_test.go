@@ -1,20 +1,28 @@
 package more
 
-import "testing"
+import (
+	"fmt"
+	"testing"
+
+	"raftarium/internal/testutil/expect"
+)
 
 func TestSlidersFindTheirStops(t *testing.T) {
 	for _, s := range Sliders {
 		for j, v := range s.stops {
-			if s.position(v) != float64(j) || s.nearest(float64(j)) != v {
-				t.Errorf("%s: the stop %d is not at its place", s.ID, v)
-			}
-			if j > 0 && (s.stops[j-1] >= v || s.step(v, -1) != s.stops[j-1] || s.step(s.stops[j-1], 1) != v) {
-				t.Errorf("%s: the stops around %d are out of order", s.ID, v)
+			name := fmt.Sprintf("%s, stop %d: ", s.ID, v)
+			expect.Equal(t, name+"its position", s.position(v), float64(j))
+			expect.Equal(t, name+"the stop nearest to its position", s.nearest(float64(j)), v)
+			if j > 0 {
+				expect.Equal(t, name+"it exceeds the previous stop", v > s.stops[j-1], true)
+				expect.Equal(t, name+"a step to the left", s.step(v, -1), s.stops[j-1])
+				expect.Equal(t, name+"a step to the right from the previous stop", s.step(s.stops[j-1], 1), v)
 			}
 		}
 		between := (s.stops[0] + s.stops[1]) / 2
-		if between != s.stops[0] && (s.step(between, 1) != s.stops[1] || s.step(between, -1) != s.stops[0]) {
-			t.Errorf("%s: a value between two stops does not step to them", s.ID)
+		if between != s.stops[0] {
+			expect.Equal(t, fmt.Sprint(s.ID, ": a step to the right from ", between), s.step(between, 1), s.stops[1])
+			expect.Equal(t, fmt.Sprint(s.ID, ": a step to the left from ", between), s.step(between, -1), s.stops[0])
 		}
 	}
 }
@@ -36,7 +44,7 @@ func TestAnArrowKeyNeverMovesASliderTheOtherWay(t *testing.T) {
 			{from: last + 1, left: last, right: last + 1},
 		} {
 			if left, right := s.step(c.from, -1), s.step(c.from, 1); left != c.left || right != c.right {
-				t.Errorf("%s at %d: got %d and %d, want %d and %d", s.ID, c.from, left, right, c.left, c.right)
+				t.Errorf("%s at %d: Left and Right give %d and %d, want %d and %d", s.ID, c.from, left, right, c.left, c.right)
 			}
 		}
 	}

@@ -5,6 +5,7 @@ import (
 	"testing"
 	"time"
 
+	"raftarium/internal/testutil/expect"
 	"raftarium/netsim/cluster"
 	"raftarium/netsim/cluster/script"
 	"raftarium/raft"
@@ -22,7 +23,7 @@ func TestOnlyALineAcrossAllLinksOfAGroupIsAPartition(t *testing.T) {
 		"[cut s1 s4 cut s1 s7 cut s2 s4 cut s4 s7]": {{1, 4}, {1, 7}, {2, 4}, {4, 7}},
 	} {
 		if got := fmt.Sprint(sliceIntent(v, crossed)); got != want {
-			t.Errorf("got %s, want %s", got, want)
+			t.Errorf("a line across the links %v gives %s, want %s", crossed, got, want)
 		}
 	}
 }
@@ -36,20 +37,16 @@ func TestALassoIsolatesTheServerInIt(t *testing.T) {
 	r := p.Geometry().Radius
 	corner := func(x, y float32) draw.Point { return draw.Point{X: at.X + x*r, Y: at.Y + y*r} }
 	got := s.Drag(&p, corner(-1, -1), corner(1, -1), corner(1, 1), corner(-1, 1))
-	if fmt.Sprint(got) != "isolate s3" || p.Tool() != NoTool {
-		t.Errorf("the lasso gives %v, and leaves the tool %v", got, p.Tool())
-	}
+	expect.Equal(t, "the action of a lasso around S3", fmt.Sprint(got), "isolate s3")
+	expect.Equal(t, "the tool after the lasso", p.Tool(), NoTool)
 }
 
 func TestAOneWayCutStartsAtTheSelectedServer(t *testing.T) {
 	v := &cluster.View{Servers: []cluster.ServerView{{ID: 1}, {ID: 2}}}
 	var p Panel
 	p.Toggle(OneWay, scene.ThingServer(2))
-	if early := p.Finish(v); early != nil {
-		t.Errorf("one end gives %v", early)
-	}
+	expect.Equal(t, "the action with only one end chosen", p.Finish(v), nil)
 	want := script.Cut{From: script.Endpoint{Server: 2}, To: script.Endpoint{Server: 1}, OneWay: true}
-	if got := p.Choose(v, 1); got != want || p.Cancel() {
-		t.Errorf("got %v with the tool %v, want %v", got, p.Tool(), want)
-	}
+	expect.Equal[any](t, "the action after choosing S1", p.Choose(v, 1), want)
+	expect.Equal(t, "a tool is left to cancel after the cut", p.Cancel(), false)
 }

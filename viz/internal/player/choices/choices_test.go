@@ -21,7 +21,7 @@ func TestACommandPrefersTheSelectionToThePointerAndTheLeader(t *testing.T) {
 		3: {View: v, Hover: scene.ThingServer(2), Selected: scene.ThingCell(3, 1)},
 	} {
 		if got := in.Server(); got != want {
-			t.Errorf("got S%d, want S%d", got, want)
+			t.Errorf("with %q selected and the pointer on %q: got S%d, want S%d", in.Selected.ID(), in.Hover.ID(), got, want)
 		}
 	}
 }
@@ -29,7 +29,7 @@ func TestACommandPrefersTheSelectionToThePointerAndTheLeader(t *testing.T) {
 func TestThePartitionLeavesTheLeaderInAMinorityWithAClient(t *testing.T) {
 	_, v := widgettest.Run(t, builtin.Code(), widgettest.LeaderScenario, 500*time.Millisecond)
 	if got, want := fmt.Sprint(choices.In{View: v}.Partition()), "partition s1 s5 c1 | s2 s3 s4 c2"; got != want {
-		t.Errorf("got %s, want %s", got, want)
+		t.Errorf("with S1 as the leader, Partition() = %s, want %s", got, want)
 	}
 }
 
@@ -45,11 +45,11 @@ func TestTheClusterAcceptsEveryActionOfAMenu(t *testing.T) {
 			}
 			actions++
 			if _, err := run.Session().Clone().Act(action); err != nil {
-				t.Errorf("%s: %v", item.Label, err)
+				t.Errorf("the item %q in the menu of %s is refused with %v, want it accepted", item.Label, thing.ID(), err)
 			}
 		}
 		if actions == 0 {
-			t.Errorf("the menu of %s has no action", thing.ID())
+			t.Errorf("the menu of %s has no action, want at least one", thing.ID())
 		}
 	}
 }

@@ -1,10 +1,10 @@
 package explanationjob_test
 
 import (
-	"reflect"
 	"testing"
 	"time"
 
+	"raftarium/internal/testutil/expect"
 	"raftarium/netsim"
 	"raftarium/netsim/cluster/story"
 	"raftarium/netsim/cluster/travel"
@@ -27,21 +27,20 @@ func TestTheBudgetChangesTheTicksButNotTheStory(t *testing.T) {
 	about := explanationjob.SubjectOf(v, scene.ThingCell(1, 2))
 	fast, slow := explanationjob.Job{About: about}, explanationjob.Job{About: about}
 	few, many := finish(&fast, run, 100_000), finish(&slow, run, 5)
-	if few >= many || len(fast.Lines) == 0 || !reflect.DeepEqual(fast.Lines, slow.Lines) {
-		t.Errorf("%d ticks give %v, and %d give %v", few, fast.Lines, many, slow.Lines)
+	if few >= many {
+		t.Errorf("a budget of 100,000 takes %d ticks, want fewer than the %d of a budget of 5", few, many)
 	}
+	expect.Equal(t, "the story is empty", len(fast.Lines) == 0, false)
+	expect.DeepEqual(t, "the story with a budget of 5, against that with 100,000", slow.Lines, fast.Lines)
 }
 
 func TestAStoryIsToldAgainWhenTheRunGrows(t *testing.T) {
 	run, _ := widgettest.Run(t, builtin.Code(), widgettest.LeaderScenario, 100*time.Millisecond)
 	j := explanationjob.Job{About: story.Subject{Client: 1, Seq: 1}}
 	finish(&j, run, 1000)
-	if len(j.Lines) > 0 || j.Searching() {
-		t.Fatalf("the operation has %d lines before its start", len(j.Lines))
-	}
+	expect.Equal(t, "the number of lines before the operation starts", len(j.Lines), 0)
+	expect.Equal(t, "still searching before the operation starts", j.Searching(), false)
 	run.Advance(netsim.Time(time.Second), 100_000)
 	finish(&j, run, 1000)
-	if len(j.Lines) == 0 {
-		t.Error("the story stays empty")
-	}
+	expect.Equal(t, "the story is empty after the operation", len(j.Lines) == 0, false)
 }

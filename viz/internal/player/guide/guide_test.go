@@ -1,11 +1,12 @@
 package guide_test
 
 import (
-	"slices"
+	"fmt"
 	"testing"
 	"time"
 
 	"raftarium/docs/scenarios"
+	"raftarium/internal/testutil/expect"
 	"raftarium/netsim"
 	"raftarium/netsim/cluster"
 	"raftarium/netsim/cluster/script"
@@ -96,13 +97,12 @@ func TestAnOpenQuestionStopsEveryWayThroughTime(t *testing.T) {
 	play(g)
 	g.Next()
 	play(g)
-	if c := g.Caption(); !g.At(1) || !g.Questions.HasOpen() || len(c.Choices) != 2 {
-		t.Fatalf("at %v, with the caption %+v", g.player.View.Now, c)
-	}
+	expect.Equal(t, "the guide is at the question after a jump past it and Next", g.At(1), true)
+	expect.Equal(t, "the question is open", g.Questions.HasOpen(), true)
+	expect.Equal(t, "the number of choices", len(g.Caption().Choices), 2)
 	g.Leave()
-	if g.player.AtQuestion() || g.Questions.HasOpen() {
-		t.Error("the question stays after Leave")
-	}
+	expect.Equal(t, "the player is at the question after Leave", g.player.AtQuestion(), false)
+	expect.Equal(t, "the question is open after Leave", g.Questions.HasOpen(), false)
 }
 
 func TestAnAnswerPlaysToItsExplanation(t *testing.T) {
@@ -110,18 +110,20 @@ func TestAnAnswerPlaysToItsExplanation(t *testing.T) {
 		g := quizAt(t, 1)
 		g.Answer(choice)
 		play(g)
-		if c := g.Caption(); !g.At(2) || c.Lead != want || c.Asked != 1 || c.Text != "Nothing commits." {
-			t.Errorf("choice %d leads to %+v", choice, c)
-		}
+		c, after := g.Caption(), fmt.Sprint(" after choice ", choice)
+		expect.Equal(t, "the guide is at the explanation"+after, g.At(2), true)
+		expect.Equal(t, "the caption's Lead"+after, c.Lead, want)
+		expect.Equal(t, "the caption's Asked"+after, c.Asked, 1)
+		expect.Equal(t, "the caption's Text"+after, c.Text, "Nothing commits.")
 	}
 }
 
 func TestATaskPausesWhenItIsSolved(t *testing.T) {
 	g := quizAt(t, 3)
 	g.ShowHint()
-	if c := g.Caption(); !g.TaskOpen() || g.HasMoreHints() || !slices.Equal(c.More, []string{"Restart a server."}) {
-		t.Fatalf("the task has the caption %+v", c)
-	}
+	expect.Equal(t, "the task is open", g.TaskOpen(), true)
+	expect.Equal(t, "hints remain after the only one", g.HasMoreHints(), false)
+	expect.DeepEqual(t, "the hints in the caption", g.Caption().More, []string{"Restart a server."})
 	g.ProtectStops()
 	if _, err := g.player.Travel.Act(script.Restart{Servers: script.Target{All: true}}); err != nil {
 		t.Fatal(err)
@@ -129,9 +131,9 @@ func TestATaskPausesWhenItIsSolved(t *testing.T) {
 	g.player.Refresh()
 	g.player.Toggle()
 	play(g)
-	if praise, _ := g.Task(); praise != "Two of three commit." || g.player.Playing {
-		t.Errorf("at %v, the praise is %q", g.player.View.Now, praise)
-	}
+	praise, _ := g.Task()
+	expect.Equal(t, "the praise after the restart", praise, "Two of three commit.")
+	expect.Equal(t, "playing after the task is solved", g.player.Playing, false)
 }
 
 // The number of a stop means nothing in another tour.

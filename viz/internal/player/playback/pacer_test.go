@@ -65,7 +65,7 @@ func TestTicksFollowRealTimeAtEachFrameRate(t *testing.T) {
 				t.Errorf("%d frames a second, seed %d: %d ticks, want %d", rate, seed, got, want)
 			}
 			if rate >= 30 && p.extra > 0 {
-				t.Errorf("%d frames a second, seed %d: %d extra ticks", rate, seed, p.extra)
+				t.Errorf("%d frames a second, seed %d: %d extra ticks, want 0", rate, seed, p.extra)
 			}
 		}
 	}
@@ -92,11 +92,11 @@ func TestASuspensionGetsNoExtraTicks(t *testing.T) {
 			p.frame(c.away)
 			p.frame(tickTime)
 			if p.extra > 0 {
-				t.Errorf("%s after a frame of %v: %d extra ticks", c.name, wait, p.extra)
+				t.Errorf("%s after a frame of %v: %d extra ticks, want 0", c.name, wait, p.extra)
 			}
 			p.frame(time.Second / 2)
 			if p.extra < 20 {
-				t.Errorf("%s: the next slow frame gets only %d extra ticks", c.name, p.extra)
+				t.Errorf("%s: the next slow frame gets only %d extra ticks, want at least 20", c.name, p.extra)
 			}
 		}
 	}
@@ -118,7 +118,7 @@ func TestSlowTicksDoNotSpiral(t *testing.T) {
 			p.extra = 0
 			p.frame(tickTime)
 			if p.extra > 0 {
-				t.Errorf("ticks of %v, a wait of %v: time jumps by %d ticks afterwards", cost, wait, p.extra)
+				t.Errorf("ticks of %v, a wait of %v: time jumps by %d ticks afterwards, want 0", cost, wait, p.extra)
 			}
 		}
 	}

@@ -5,6 +5,7 @@ import (
 	"testing"
 	"time"
 
+	"raftarium/internal/testutil/expect"
 	"raftarium/netsim"
 	"raftarium/netsim/cluster/travel"
 	"raftarium/tests/builtin"
@@ -60,22 +61,23 @@ func TestAFastForwardStopsAtAViolationAndAJumpPassesIt(t *testing.T) {
 	p, _ := load(t, twoLeaders, 100)
 	p.FastForward(2*second, false)
 	finishSeek(p)
-	if !p.Alarm || p.Playing || p.Violation().Event != p.View.Events {
-		t.Fatalf("at %v: alarm %v, playing %v", p.View.Now, p.Alarm, p.Playing)
+	if !p.Alarm {
+		t.Fatalf("the fast-forward ends at %v without an alarm, want one at the violation", p.View.Now)
 	}
+	expect.Equal(t, "playing after the fast-forward", p.Playing, false)
+	expect.Equal(t, "the event at which the fast-forward stops", p.View.Events, p.Violation().Event)
 	violation := p.View.Events
 	p.JumpToEvent(1, Arrival{})
 	finishSeek(p)
 	p.JumpToTime(2*second, Arrival{})
 	finishSeek(p)
-	if p.Alarm || p.View.Now != 2*second || p.Violations == 0 {
-		t.Errorf("a jump ends at %v with the alarm %v and %d violations", p.View.Now, p.Alarm, p.Violations)
-	}
+	expect.Equal(t, "the alarm after a jump past the violation", p.Alarm, false)
+	expect.Equal(t, "the time after a jump past the violation", p.View.Now, 2*second)
+	expect.Equal(t, "the passed violation is counted", p.Violations != 0, true)
 	p.JumpToEvent(violation, Arrival{Plays: true})
 	finishSeek(p)
-	if !p.Alarm || p.Playing {
-		t.Error("a jump to the violation itself raises no alarm")
-	}
+	expect.Equal(t, "the alarm after a jump to the violation", p.Alarm, true)
+	expect.Equal(t, "playing after a jump to the violation", p.Playing, false)
 }
 
 func TestAnExplainedViolationRaisesNoAlarm(t *testing.T) {
@@ -83,9 +85,9 @@ func TestAnExplainedViolationRaisesNoAlarm(t *testing.T) {
 	owner.explains = true
 	p.Toggle()
 	p.AdvanceTo(2*second, MaxEvents)
-	if p.Violations == 0 || p.Alarm || !p.Playing {
-		t.Errorf("%d violations, alarm %v, playing %v", p.Violations, p.Alarm, p.Playing)
-	}
+	expect.Equal(t, "the violation is counted", p.Violations != 0, true)
+	expect.Equal(t, "the alarm", p.Alarm, false)
+	expect.Equal(t, "still playing", p.Playing, true)
 }
 
 func TestALongJumpEitherArrivesOrIsCancelled(t *testing.T) {
@@ -94,15 +96,14 @@ func TestALongJumpEitherArrivesOrIsCancelled(t *testing.T) {
 		got := ""
 		p.JumpToTime(2*second, Arrival{Arrived: func() { got += "arrived" }, Cancelled: func() { got += "cancelled" }})
 		if !p.Jumping() {
-			t.Fatal("the jump ignores the budget")
+			t.Fatal("a jump of 2 s has ended at once, want a budget of 20 to spread it over several ticks")
 		}
 		if want == "cancelled" {
 			p.Cancel()
 		}
 		finishSeek(p)
-		if got != want || p.Arrived() != (want == "arrived") {
-			t.Errorf("got %q at %v, want %q", got, p.View.Now, want)
-		}
+		expect.Equal(t, "the jump's callbacks", got, want)
+		expect.Equal(t, "Arrived() of the "+want+" jump", p.Arrived(), want == "arrived")
 	}
 }
 
@@ -111,8 +112,9 @@ func TestAFastForwardStopsAtTheEventLimit(t *testing.T) {
 	p.FastForward(netsim.Time(24*time.Hour), false)
 	p.seek.lastEvent = 2000
 	finishSeek(p)
-	if p.Playing || len(owner.said) != 1 || !strings.Contains(owner.said[0], p.World.Now().Duration().String()) {
-		t.Errorf("at %v, playing %v, and the owner was told %q", p.World.Now(), p.Playing, owner.said)
+	expect.Equal(t, "playing at the event limit", p.Playing, false)
+	if now := p.World.Now().Duration().String(); len(owner.said) != 1 || !strings.Contains(owner.said[0], now) {
+		t.Errorf("the owner was told %q, want one message with the time %s", owner.said, now)
 	}
 }
 

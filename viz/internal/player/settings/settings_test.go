@@ -6,6 +6,7 @@ import (
 	"strings"
 	"testing"
 
+	"raftarium/internal/testutil/expect"
 	"raftarium/viz/internal/player/playback"
 	"raftarium/viz/internal/player/settings"
 )
@@ -29,7 +30,7 @@ func TestAWindowStartsNoLargerThanItsScreen(t *testing.T) {
 		{"an unknown screen the first time", settings.Settings{}, image.Point{}, image.Point{}, image.Pt(1440, 900)},
 	} {
 		if got := c.settings.WindowSize(c.monitor, c.asked); got != c.want {
-			t.Errorf("%s: %v, want %v", c.name, got, c.want)
+			t.Errorf("%s: WindowSize(%v, %v) = %v, want %v", c.name, c.monitor, c.asked, got, c.want)
 		}
 	}
 }
@@ -37,17 +38,17 @@ func TestAWindowStartsNoLargerThanItsScreen(t *testing.T) {
 func TestBadSettingsAreDefaults(t *testing.T) {
 	for _, text := range []string{"", "{", "[]", `{"speed":"fast"}`, "\x00"} {
 		if got := settings.Parse(text); got != settings.Default() {
-			t.Errorf("%q gives %+v", text, got)
+			t.Errorf("%q gives %+v, want the defaults %+v", text, got, settings.Default())
 		}
 	}
 	got := settings.Parse(`{"theme":"pink","motion":"wild","speed":99,"width":1,"height":100000}`)
 	if want := (settings.Settings{Theme: settings.System, Motion: settings.System, Speed: playback.Fastest}); got != want {
-		t.Errorf("got %+v, want %+v", got, want)
+		t.Errorf("values out of range give %+v, want %+v", got, want)
 	}
 }
 
 // Earlier versions stored 1/20 even if the user never chose a speed.
-func TestStoredSpeeds(t *testing.T) {
+func TestTheOldDefaultSpeedMeansAuto(t *testing.T) {
 	for text, want := range map[string]playback.Speed{
 		`{}`: playback.Auto, `{"speed":5}`: playback.Auto, `{"speed":5,"fixedSpeed":true}`: playback.InitialSpeed, `{"speed":9}`: 9, `{"speed":0}`: playback.Slowest, `{"speed":-1}`: playback.Slowest,
 	} {
@@ -55,13 +56,11 @@ func TestStoredSpeeds(t *testing.T) {
 			t.Errorf("%s has the speed %v, want %v", text, got, want)
 		}
 	}
-	if text := settings.Default().Encode(); !strings.Contains(text, `"speed":5`) {
-		t.Errorf("an earlier version does not read its default from %s", text)
-	}
+	expect.Contains(t, "the encoded defaults, which earlier versions read too", settings.Default().Encode(), `"speed":5`)
 }
 
 // A field that another version lacks keeps its default, and so do values out of range.
-func TestSettingsOfAnotherVersion(t *testing.T) {
+func TestEachSettingIsReadWithoutTheOthers(t *testing.T) {
 	var all map[string]any
 	if err := json.Unmarshal([]byte(settings.Settings{Theme: settings.Dark, Motion: settings.Full, Large: true, Speed: 3, Folds: "-run", Width: 800, Height: 600, TourDone: true}.Encode()), &all); err != nil {
 		t.Fatal(err)
@@ -75,12 +74,15 @@ func TestSettingsOfAnotherVersion(t *testing.T) {
 		got := settings.Parse(string(text))
 		if name == "width" || name == "height" { // one alone is invalid
 			if got != settings.Default() {
-				t.Errorf("%s alone gives %+v", text, got)
+				t.Errorf("%s alone gives %+v, want the defaults %+v", text, got, settings.Default())
 			}
 			continue
 		}
-		if got == settings.Default() || len(strings.Split(got.Encode(), ",")) < 4 {
-			t.Errorf("%s is lost: %+v", text, got)
+		if got == settings.Default() {
+			t.Errorf("%s alone gives the defaults %+v, want that setting changed", text, got)
+		}
+		if len(strings.Split(got.Encode(), ",")) < 4 {
+			t.Errorf("%s alone is encoded again as %s, want at least 4 fields", text, got.Encode())
 		}
 	}
 }

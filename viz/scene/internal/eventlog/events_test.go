@@ -4,6 +4,7 @@ import (
 	"strings"
 	"testing"
 
+	"raftarium/internal/testutil/expect"
 	"raftarium/netsim/cluster"
 	"raftarium/viz/draw"
 	"raftarium/viz/scene"
@@ -23,23 +24,23 @@ func TestNewestNoteFitsASmallFeed(t *testing.T) {
 		said := ""
 		for _, p := range scenetest.TextsOf(fr.List)[1:] {
 			if p.Rect.Y+p.Rect.H > high || p.Rect.X+p.Rect.W > 220 {
-				t.Errorf("at %v %q leaves its room", high, p.Text)
+				t.Errorf("%q is at %v, want it inside the feed of 220 x %v", p.Text, p.Rect, high)
 			}
 			said += p.Text + " "
 		}
 		if shown == 0 {
-			t.Errorf("at %v nothing is told", high)
+			t.Errorf("height %v: no note is shown, want at least the newest", high)
 		}
 		cut := strings.Contains(said, text.Ellipsis)
 		if !cut && !strings.Contains(said, "for term 3") {
-			t.Errorf("at %v is told %q", high, said)
+			t.Errorf("height %v: the feed says %q, want the whole newest note or an ellipsis", high, said)
 		}
 		if !cut {
 			whole++
 		}
 	}
 	if whole == 0 || whole == 80 {
-		t.Errorf("it is whole at %d of 80 heights", whole)
+		t.Errorf("the note is whole at %d of 80 heights, want some but not all", whole)
 	}
 }
 
@@ -52,17 +53,17 @@ func TestTheFeedEndsWithAFullPage(t *testing.T) {
 	area := draw.Rect{W: 316, H: 220}
 	end := fr.NarrationEnd(area, scenetest.EventLogLines(notes))
 	if end == 0 || end >= len(notes)-2 {
-		t.Fatalf("%d of %d notes can be skipped", end, len(notes))
+		t.Fatalf("%d of %d notes can be skipped, want 1 to %d", end, len(notes), len(notes)-3)
 	}
 	want := fr.Narration(area, scenetest.EventLogLines(notes), end)
 	if want < 3 || want != len(notes)-end {
-		t.Errorf("the last page shows %d notes, and %d are left", want, len(notes)-end)
+		t.Errorf("the last page shows %d notes, and %d are left, want all of those, and at least 3", want, len(notes)-end)
 	}
 	if got := fr.Narration(area, scenetest.EventLogLines(notes), len(notes)+5); got != want {
 		t.Errorf("past the end %d notes are shown, want %d", got, want)
 	}
 	if got := fr.NarrationEnd(area, scenetest.EventLogLines(notes[:2])); got != 0 {
-		t.Errorf("of two notes %d can be skipped", got)
+		t.Errorf("of two notes %d can be skipped, want 0", got)
 	}
 }
 
@@ -72,17 +73,12 @@ func TestNarrationIsNewestFirst(t *testing.T) {
 	area := draw.Rect{W: 316, H: 220}
 	shown := fr.Narration(area, scenetest.EventLogLines(notes), 0)
 	if shown < 3 || shown >= len(notes) {
-		t.Fatalf("%d notes shown", shown)
+		t.Fatalf("%d notes shown, want 3 to %d", shown, len(notes)-1)
 	}
-	if n := fr.Tree.Nodes[1]; n.Value != notes[len(notes)-1].Text || n.Label != "12.471" {
-		t.Errorf("the first is %q at %s", n.Value, n.Label)
-	}
+	expect.Equal(t, "the first line's text", fr.Tree.Nodes[1].Value, notes[len(notes)-1].Text)
+	expect.Equal(t, "the first line's time", fr.Tree.Nodes[1].Label, "12.471")
 	fr.Tree.Reset()
 	fr.Narration(area, scenetest.EventLogLines(notes), 2)
-	if n := fr.Tree.Nodes[1]; n.Value != notes[len(notes)-3].Text {
-		t.Errorf("two skipped, the first is %q", n.Value)
-	}
-	if shown := fr.Narration(area, nil, 0); shown != 0 {
-		t.Errorf("%d of no notes shown", shown)
-	}
+	expect.Equal(t, "the first line after skipping two", fr.Tree.Nodes[1].Value, notes[len(notes)-3].Text)
+	expect.Equal(t, "the lines shown without notes", fr.Narration(area, nil, 0), 0)
 }

@@ -6,6 +6,7 @@ import (
 	"strings"
 	"testing"
 
+	"raftarium/internal/testutil/expect"
 	"raftarium/kv"
 	"raftarium/netsim/cluster"
 	"raftarium/netsim/cluster/check"
@@ -35,11 +36,13 @@ func TestHistoriesSayWhenTheCheckerGivesUp(t *testing.T) {
 	j.Invoked(17, kv.Op{Kind: kv.Get, Key: "x"})
 	j.Returned(17, &kv.Result{Value: []byte(result)})
 	f := historyOf(j)
-	if n := f.Tree.Find("history/finding"); !strings.Contains(n.Label, "gave up") {
-		t.Errorf("the heading is %q", n.Label)
+	expect.Contains(t, "the heading for 16 concurrent Appends", f.Tree.Find("history/finding").Label, "gave up")
+	get := f.Tree.Find("history/operation/17")
+	if get == nil {
+		t.Fatal("the Get has no node, want history/operation/17")
 	}
-	if n := f.Tree.Find("history/operation/17"); n == nil || strings.Contains(n.Value, "order") || strings.Contains(n.Value, "contradiction") {
-		t.Errorf("the Get is %+v", n)
+	if strings.Contains(get.Value, "order") || strings.Contains(get.Value, "contradiction") {
+		t.Errorf("the Get says %q, want no claim of an order or a contradiction", get.Value)
 	}
 }
 

@@ -1,10 +1,12 @@
 package inspector_test
 
 import (
+	"fmt"
 	"slices"
 	"strings"
 	"testing"
 
+	"raftarium/internal/testutil/expect"
 	"raftarium/netsim"
 	"raftarium/netsim/cluster"
 	"raftarium/raft"
@@ -17,7 +19,7 @@ import (
 	"raftarium/viz/ui"
 )
 
-func TestInspectorDescribesEverything(t *testing.T) {
+func TestTheInspectorOfEachThingFitsItsPanel(t *testing.T) {
 	f := scenetest.PartitionView()
 	f.View.Lost[0].Why = "loss"
 	things := []scene.Thing{
@@ -32,7 +34,7 @@ func TestInspectorDescribesEverything(t *testing.T) {
 		area := draw.Rect{X: 100, Y: 50, W: 316, H: 2000}
 		height := fr.Inspector(area, 0)
 		if height < 60 || height > area.H {
-			t.Errorf("%q: height %v", th.ID(), height)
+			t.Errorf("%q: height %v, want 60 to %v", th.ID(), height, area.H)
 		}
 		for _, p := range scenetest.TextsOf(fr.List) {
 			if m := text.Missing(p.Text); len(m) > 0 {
@@ -43,18 +45,18 @@ func TestInspectorDescribesEverything(t *testing.T) {
 			}
 		}
 		if again := fr.Inspector(area, 40); again != height {
-			t.Errorf("%q: scrolled, the height is %v, not %v", th.ID(), again, height)
+			t.Errorf("%q: the height after scrolling is %v, want it to stay %v", th.ID(), again, height)
 		}
 	}
 }
 
-func TestInspectorReportsAVanishedSelection(t *testing.T) {
+func TestTheInspectorShowsTheClusterForAVanishedSelection(t *testing.T) {
 	f := scenetest.PartitionView()
 	for _, th := range []scene.Thing{scene.ThingServer(9), scene.ThingClient(77), scene.ThingMessage(1), scene.ThingCell(9, 1)} {
 		fr := &scene.Frame{View: &f.View, List: new(draw.List), Tree: new(ui.Tree), Options: scene.Options{Selected: th}}
 		fr.Inspector(draw.Rect{W: 316, H: 500}, 0)
 		if n := fr.Tree.Find("inspector"); n.Label != "CLUSTER" {
-			t.Errorf("%q, which does not exist, is described as %q", th.ID(), n.Label)
+			t.Errorf("%q, which does not exist, is described as %q, want CLUSTER", th.ID(), n.Label)
 		}
 	}
 }
@@ -67,13 +69,9 @@ func TestTheQuorumOfAnInspectedServerCountsVotersOnly(t *testing.T) {
 		id   raft.ID
 		want string
 	}{{1, "S1 S2 S3 S4 · 4 of 6"}, {7, "S1 S2 S3 S4 · 4 of 6"}} {
-		fr := &scene.Frame{View: &f.View, List: new(draw.List), Tree: new(ui.Tree), Options: scene.Options{Selected: scene.ThingServer(c.id)}}
-		fr.Inspector(draw.Rect{W: 316, H: 900}, 0)
-		for _, n := range fr.Tree.Nodes {
-			if n.Label == "reaches" && n.Value != c.want {
-				t.Errorf("quorum of %v: %q, want %q", c.id, n.Value, c.want)
-			}
-		}
+		got := rowsOf(f, scene.ThingServer(c.id))["reaches"]
+		// DEL
+		expect.Equal(t, fmt.Sprint("the row 'reaches' of ", c.id), got, c.want)
 	}
 }
 
@@ -93,7 +91,7 @@ func TestNoHeadingStandsAloneAtTheFold(t *testing.T) {
 				}
 			}
 			if last != nil && last.Font == draw.SansBold {
-				t.Errorf("%vx%v: %q stands alone", width, high, last.Text)
+				t.Errorf("%vx%v: the last visible text is the heading %q, want a row", width, high, last.Text)
 			}
 		}
 	}
@@ -109,7 +107,7 @@ func TestTheInspectorEndsWithItsLastRow(t *testing.T) {
 		return out
 	}
 	if end, past := rows(1e6), rows(2e6); len(end) < 4 || strings.Join(end, "|") != strings.Join(past, "|") {
-		t.Errorf("at its end the inspector shows %q, and past it %q", end, past)
+		t.Errorf("at its end the inspector shows %q, and past it %q, want the same rows, and at least 4", end, past)
 	}
 }
 
@@ -129,7 +127,7 @@ func TestTimesInTheInspectorAreLinks(t *testing.T) {
 		var got []canvas.Position
 		for _, n := range fr.Tree.Nodes {
 			if event, at, ok := fr.Scratch.Instant(n.ID); ok != (n.Role == ui.RoleButton) {
-				t.Errorf("%q is a %s; link: %v", n.Label, n.Role, ok)
+				t.Errorf("%q is a %s; link: %v, want all links and nothing else to be buttons", n.Label, n.Role, ok)
 			} else if ok {
 				got = append(got, canvas.Position{Event: event, At: at})
 			}

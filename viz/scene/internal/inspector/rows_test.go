@@ -6,6 +6,7 @@ import (
 	"testing"
 	"time"
 
+	"raftarium/internal/testutil/expect"
 	"raftarium/kv"
 	"raftarium/netsim/cluster"
 	"raftarium/raft"
@@ -29,7 +30,7 @@ func rowsOf(f *scenetest.Cluster, of scene.Thing) map[string]string {
 func TestASelectedCellShowsItsServer(t *testing.T) {
 	f := scenetest.PartitionView()
 	if got, want := rowsOf(f, scene.ThingCell(2, 19)), rowsOf(f, scene.ThingServer(2)); !maps.Equal(got, want) {
-		t.Errorf("got the rows %v, want %v", got, want)
+		t.Errorf("a cell of S2 has the rows %v, want those of S2: %v", got, want)
 	}
 }
 
@@ -38,9 +39,7 @@ func TestAJointCandidateNeedsTwoMajorities(t *testing.T) {
 	r := &f.Server(4).Raft
 	r.Role = raft.Candidate
 	r.Config = raft.Config{Voters: []raft.ID{1, 2, 3, 4, 5}, Outgoing: []raft.ID{1, 2, 3}}
-	if got, want := rowsOf(f, scene.ThingServer(4))["needed"], "2 of 3 and 3 of 5"; got != want {
-		t.Errorf("got %q, want %q", got, want)
-	}
+	expect.Equal(t, "the votes needed with 3 old and 5 new voters", rowsOf(f, scene.ThingServer(4))["needed"], "2 of 3 and 3 of 5")
 }
 
 func TestReadsWithoutTheLogAreExplained(t *testing.T) {
@@ -59,11 +58,7 @@ func TestReadsWithoutTheLogAreExplained(t *testing.T) {
 		fr := &scene.Frame{View: &f.View, List: new(draw.List), Tree: new(ui.Tree), Options: scene.Options{Selected: of}}
 		fr.Inspector(draw.Rect{W: 316, H: 2000}, 0)
 		got := strings.Join(strings.Fields(scenetest.JoinedText(fr.List)), " ")
-		for _, w := range want {
-			if !strings.Contains(got, w) {
-				t.Errorf("%s: nothing says %q in %q", of.ID(), w, got)
-			}
-		}
+		expect.Contains(t, "the inspector of "+of.ID(), got, want...)
 	}
 	wants(scene.ThingServer(2), "lease 82 ms of 135 ms", "2 wait for a majority", "PENDING GETS",
 		"C3 #7 get y, until a majority answers", "C4 #8 get z, until index 20 is applied")
@@ -71,16 +66,14 @@ func TestReadsWithoutTheLogAreExplained(t *testing.T) {
 	wants(scene.ThingMessage(f.View.InFlight[1].ID), "as of index 19, under a lease")
 	wants(scene.ThingMessage(f.View.InFlight[2].ID), "as of index 20, confirmed by a majority")
 	wants(scene.Thing{}, "without the log, by lease")
-	if words := spoken(f, 1); !strings.Contains(words, ", read as of index 19, under a lease") {
-		t.Errorf("the answer says %q", words)
-	}
+	expect.Contains(t, "the stage's words for the reply", spoken(f, 1), ", read as of index 19, under a lease")
 	leader.Lease = cluster.TimerView{}
 	wants(scene.ThingServer(2), "none, so a Get needs a majority")
 	f.View.Reads, leader.Raft.Reads, leader.KV.Reading = kv.ReadsByLog, 0, nil
 	fr := &scene.Frame{View: &f.View, List: new(draw.List), Tree: new(ui.Tree), Options: scene.Options{Selected: scene.ThingServer(2)}}
 	fr.Inspector(draw.Rect{W: 316, H: 2000}, 0)
 	if got := scenetest.JoinedText(fr.List); strings.Contains(got, "lease") || strings.Contains(got, "GETS") {
-		t.Errorf("by the log, the leader says %q", got)
+		t.Errorf("with reads through the log, the leader's inspector says %q, want no lease and no pending Gets", got)
 	}
 }
 
@@ -98,18 +91,10 @@ func TestSnapshotsAreExplained(t *testing.T) {
 		fr := &scene.Frame{View: &f.View, List: new(draw.List), Tree: new(ui.Tree), Options: scene.Options{Selected: tc.of}}
 		fr.Inspector(draw.Rect{W: 316, H: 2000}, 0)
 		got := strings.Join(strings.Fields(scenetest.JoinedText(fr.List)), " ")
-		for _, want := range tc.want {
-			if !strings.Contains(got, want) {
-				t.Errorf("%s: nothing says %q in %q", tc.of.ID(), want, got)
-			}
-		}
+		expect.Contains(t, "the inspector of "+tc.of.ID(), got, tc.want...)
 	}
-	if got := spoken(f, 0); got != "term 7, snapshot up to 8 of term 4, bytes 128 to 192 of 320" {
-		t.Errorf("the chunk says %q", got)
-	}
-	if got := spoken(f, 1); got != "term 7, has 128 bytes of the snapshot up to 8" {
-		t.Errorf("its answer says %q", got)
-	}
+	expect.Equal(t, "the stage's words for the chunk", spoken(f, 0), "term 7, snapshot up to 8 of term 4, bytes 128 to 192 of 320")
+	expect.Equal(t, "the stage's words for the reply", spoken(f, 1), "term 7, has 128 bytes of the snapshot up to 8")
 }
 
 // spoken returns the stage's words for the i-th message in flight.

@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"testing"
 
+	"raftarium/internal/testutil/expect"
 	"raftarium/raft"
 	"raftarium/viz/draw"
 	"raftarium/viz/scene"
@@ -18,24 +19,21 @@ func TestLogGridFollowsAndScrolls(t *testing.T) {
 	area := draw.Rect{W: 700, H: 213}
 	g := fr.Logs(area, scene.LogScroll{Follow: true})
 	if g.Last != 19 {
-		t.Fatalf("last is %d, want 19", g.Last)
+		t.Fatalf("the grid's last index is %d, want 19", g.Last)
 	}
-	if fr.Tree.Find("cell/2/19") == nil || fr.Tree.Find("cell/2/1") != nil {
-		t.Error("following does not show the end only")
-	}
+	expect.Equal(t, "following: the last entry is shown", fr.Tree.Find("cell/2/19") != nil, true)
+	expect.Equal(t, "following: entry 1 is shown", fr.Tree.Find("cell/2/1") != nil, false)
 	fr.Tree.Reset()
 	g = fr.Logs(area, scene.LogScroll{First: 2})
-	if fr.Tree.Find("cell/2/3") == nil || fr.Tree.Find("cell/2/2") != nil || g.First != 2 {
-		t.Error("scrolled by two cells, the first cell is not 3")
-	}
+	expect.Equal(t, "scrolled by two: entry 3 is shown", fr.Tree.Find("cell/2/3") != nil, true)
+	expect.Equal(t, "scrolled by two: entry 2 is shown", fr.Tree.Find("cell/2/2") != nil, false)
+	expect.Equal(t, "scrolled by two: First", g.First, 2)
 	n := fr.Tree.Find("cell/2/3")
 	if n.Rect.X != g.Cells.X {
 		t.Errorf("the first cell begins at %v, want %v", n.Rect.X, g.Cells.X)
 	}
 	g = fr.Logs(area, scene.LogScroll{First: 1e6})
-	if g.First != g.MaxFirst() {
-		t.Errorf("scrolled too far: %v of %v", g.First, g.MaxFirst())
-	}
+	expect.Equal(t, "scrolled past the end: First", g.First, g.MaxFirst())
 }
 
 func TestLogCostDoesNotGrowWithTheLog(t *testing.T) {
@@ -48,7 +46,7 @@ func TestLogCostDoesNotGrowWithTheLog(t *testing.T) {
 	fr := &scene.Frame{View: &f.View, List: new(draw.List), Tree: new(ui.Tree)}
 	fr.Logs(draw.Rect{W: 1440, H: 213}, scene.LogScroll{Follow: true})
 	if n := len(fr.List.Cmds); n > 500 {
-		t.Errorf("%d commands for a screen of cells", n)
+		t.Errorf("a log of 100,000 entries takes %d drawing commands, want at most 500", n)
 	}
 }
 
@@ -69,7 +67,7 @@ func TestTheTextOfACellIsClearOfTheBars(t *testing.T) {
 			}
 		}
 		if len(said) < 5 || len(bars) < 2 {
-			t.Fatalf("%v wide: %d texts and %d bars", w, len(said), len(bars))
+			t.Fatalf("%v wide: %d texts and %d bars, want at least 5 and 2", w, len(said), len(bars))
 		}
 		for _, s := range said {
 			for _, b := range bars {
@@ -95,8 +93,11 @@ func TestTheLeadersRowIsAlwaysShown(t *testing.T) {
 					seen[c.Text]++
 				}
 			}
-			if len(seen) != g.Rows || g.Rows >= 25 || seen[fmt.Sprint("S", leader)] != 1 {
-				t.Fatalf("S%d leads, from row %d on: of %d rows are shown %v", leader, top, g.Rows, seen)
+			if len(seen) != g.Rows || g.Rows >= 25 {
+				t.Fatalf("S%d leads, from row %d on: got the labels %v for %d rows, want one per row, and fewer than 25", leader, top, seen, g.Rows)
+			}
+			if seen[fmt.Sprint("S", leader)] != 1 {
+				t.Fatalf("from row %d on: got the labels %v, want the leader S%d once", top, seen, leader)
 			}
 		}
 	}

@@ -4,6 +4,7 @@ import (
 	"strings"
 	"testing"
 
+	"raftarium/internal/testutil/expect"
 	"raftarium/viz/draw"
 	"raftarium/viz/scene"
 	"raftarium/viz/scene/internal/scenetest"
@@ -23,8 +24,8 @@ func cells(f *scenetest.Cluster) map[string]string {
 	return out
 }
 
-// Forget makes a server forget its commit index, as a crash does.
-func forget(f *scenetest.Cluster, id int) {
+// forgetCommitIndex makes a server forget its commit index, as a crash does.
+func forgetCommitIndex(f *scenetest.Cluster, id int) {
 	s := f.Server(id)
 	s.Up, s.Raft.Commit, s.Raft.Applied = false, 0, 0
 }
@@ -34,7 +35,7 @@ func TestACrashUncommitsNothing(t *testing.T) {
 		f := scenetest.PartitionView()
 		f.View.Stats.Committed = 17
 		for _, id := range crashed {
-			forget(f, id)
+			forgetCommitIndex(f, id)
 		}
 		got := cells(f)
 		for cell, committed := range map[string]bool{
@@ -56,10 +57,8 @@ func TestAnEntryInThePlaceOfACommittedOneIsNotCommitted(t *testing.T) {
 	s.Up, s.Raft.Term = true, 9
 	s.Raft.Log = append(s.Raft.Log[:12:12], scenetest.Entry(13, 9, "no-op"))
 	got := cells(f)
-	if said := got["cell/5/13"]; !strings.Contains(said, "not known to be committed") {
-		t.Errorf("the no-op of s5 is %q", said)
-	}
+	expect.Contains(t, "S5's no-op at the committed index 13", got["cell/5/13"], "not known to be committed")
 	if said := got["cell/3/13"]; said == "" || strings.Contains(said, "not known to be committed") {
-		t.Errorf("the committed entry of s3 is %q", said)
+		t.Errorf("S3's entry 13 says %q, want it described as committed", said)
 	}
 }

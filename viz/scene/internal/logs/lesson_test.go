@@ -6,6 +6,7 @@ import (
 	"strings"
 	"testing"
 
+	"raftarium/internal/testutil/expect"
 	"raftarium/netsim/cluster"
 	"raftarium/raft"
 	"raftarium/viz/draw"
@@ -34,7 +35,7 @@ func TestALessonHasAtMostTwoEmptyColumns(t *testing.T) {
 	for entries := 2; entries <= 9; entries++ {
 		f := equalLogs(strings.Repeat("1:x+=a ", entries))
 		if _, grid := logsOf(f, scene.Options{Lesson: true, Whole: true}, laptopLogs); int(grid.Columns) > entries+2 || int(grid.Columns) < entries {
-			t.Errorf("%d entries have %v columns", entries, grid.Columns)
+			t.Errorf("%d entries have %v columns, want %d to %d", entries, grid.Columns, entries, entries+2)
 		}
 	}
 }
@@ -47,22 +48,20 @@ func TestARefusalShowsItsComparison(t *testing.T) {
 	row := func(o scene.Options, id int) string {
 		fr, grid := logsOf(f, o, laptopLogs)
 		if o.Lesson && !o.Narrow && grid != calm {
-			t.Errorf("a refusal moves the cells from %+v to %+v", calm, grid)
+			t.Errorf("a refusal moves the cells from %+v to %+v, want them to stay", calm, grid)
 		}
 		return strings.ReplaceAll(strings.Join(textsInRow(fr, id), " "), "\u00a0", " ")
 	}
 	f.Server(3).Refusal = cluster.Refusal{From: 1, Term: 4, PrevIndex: 3, PrevTerm: 3, OwnTerm: 2}
-	if got := row(lesson, 1) + " " + row(lesson, 3); !strings.Contains(got, "Sent to S3 prevLogIndex 3, prevLogTerm 3") || !strings.Contains(got, "Its entry 3 has term 2, not 3") {
-		t.Errorf("the rows say %q", got)
-	}
+	expect.Contains(t, "the rows of S1 and S3 after S3's refusal", row(lesson, 1)+" "+row(lesson, 3), "Sent to S3 prevLogIndex 3, prevLogTerm 3", "Its entry 3 has term 2, not 3")
 	for _, o := range []scene.Options{{}, {Lesson: true, LogsFirst: true, Asking: true}, {Lesson: true, Narrow: true}} {
 		if got := row(o, 3); strings.Contains(got, "Refused") {
-			t.Errorf("with %+v, the row says %q", o, got)
+			t.Errorf("with %+v, the row says %q, want no refusal", o, got)
 		}
 	}
 	f.Server(2).Refusal = cluster.Refusal{From: 1, Term: 4, PrevIndex: 10, PrevTerm: 3}
 	if got := row(lesson, 1) + " " + row(lesson, 2); strings.Contains(got, "Sent") || !strings.Contains(got, "It has no entry 10") {
-		t.Errorf("with two refusals, the rows say %q", got)
+		t.Errorf("with two refusals, the rows say %q, want 'It has no entry 10' and no 'Sent'", got)
 	}
 }
 
@@ -84,7 +83,7 @@ func TestARefusedVoteNamesTheOwnerOfTheLaterLog(t *testing.T) {
 		f.Server(2).Refusal = cluster.Refusal{From: 3, LastIndex: c.lastIndex, LastTerm: c.lastTerm, OwnLastIndex: 2, OwnLastTerm: 3}
 		fr, _ := logsOf(f, scene.Options{Lesson: true, LogsFirst: true}, laptopLogs)
 		if row := strings.Join(textsInRow(fr, 2), " "); !strings.Contains(row, "No vote for S3 "+c.want) {
-			t.Errorf("got the row %q, want %q", row, c.want)
+			t.Errorf("for a candidate whose log ends at index %d in term %d, S2's row says %q, want the reason %q", c.lastIndex, c.lastTerm, row, c.want)
 		}
 	}
 }
@@ -106,8 +105,10 @@ func TestNextIndexIsATriangleBelowItsCell(t *testing.T) {
 			dot = dot || c.Op == draw.OpCircle && below(2).Contains(c.Center)
 		}
 		row := textsInRow(fr, 2)
-		if !triangle || !dot || !slices.Contains(row, "match 2") || !slices.Contains(row, fmt.Sprint("next ", next)) {
-			t.Errorf("nextIndex %d: triangle %v, dot %v, texts %q", next, triangle, dot, row)
+		expect.Equal(t, fmt.Sprint("a triangle is below nextIndex ", next), triangle, true)
+		expect.Equal(t, fmt.Sprint("a dot is below matchIndex 2, with nextIndex ", next), dot, true)
+		if !slices.Contains(row, "match 2") || !slices.Contains(row, fmt.Sprint("next ", next)) {
+			t.Errorf("S2's row has %q, want 'match 2' and 'next %d'", row, next)
 		}
 	}
 }
@@ -122,7 +123,7 @@ func TestANarrowCellKeepsTheFirstLetterOfItsValue(t *testing.T) {
 			fr.Logs(area, scene.LogScroll{})
 		}
 		if row := textsInRow(fr, 1); !slices.ContainsFunc(row, func(s string) bool { return strings.Contains(s, "Z") }) {
-			t.Errorf("in %v, the row has %q", area, row)
+			t.Errorf("in %v, the row has %q, want the Z of name=Zoe", area, row)
 		}
 	}
 }

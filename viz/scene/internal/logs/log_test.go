@@ -4,6 +4,7 @@ import (
 	"strings"
 	"testing"
 
+	"raftarium/internal/testutil/expect"
 	"raftarium/viz/draw"
 	"raftarium/viz/scene"
 	"raftarium/viz/scene/internal/canvas"
@@ -20,22 +21,21 @@ func TestFoldedEntriesAreOneBlock(t *testing.T) {
 		t.Errorf("the longest log ends at %d, want 19", g.Last)
 	}
 	block, cell := fr.Tree.Find("snapshot/2"), fr.Tree.Find("cell/2/9")
-	if block == nil || cell == nil || fr.Tree.Find("cell/2/8") != nil {
-		t.Fatal("S2 shows no block, no entry 9, or an entry 8")
+	if block == nil || cell == nil {
+		t.Fatalf("S2 has the snapshot block %v and the entry 9 %v, want both", block, cell)
 	}
-	if block.Value != "replaces entries 1 to 8, 320 bytes" {
-		t.Errorf("the block says %q", block.Value)
+	expect.Equal(t, "the node of S2's compacted entry 8", fr.Tree.Find("cell/2/8"), nil)
+	expect.Equal(t, "the block's description", block.Value, "replaces entries 1 to 8, 320 bytes")
+	expect.Equal(t, "the block's left edge", block.Rect.X, g.Cells.X)
+	expect.Equal(t, "the distance from that edge to entry 9", cell.Rect.X-block.Rect.X, 8*g.Pitch)
+	if end := block.Rect.X + block.Rect.W; end > cell.Rect.X {
+		t.Errorf("the block ends at %v, want it before entry 9 at %v", end, cell.Rect.X)
 	}
-	if block.Rect.X != g.Cells.X || block.Rect.X+block.Rect.W > cell.Rect.X || cell.Rect.X-block.Rect.X != 8*g.Pitch {
-		t.Errorf("the block is at %v, entry 9 at %v", block.Rect, cell.Rect)
-	}
-	if fr.Tree.Find("snapshot/4") != nil || fr.Tree.Find("cell/4/5") == nil {
-		t.Error("S4, which has no snapshot yet, does not show its log")
-	}
+	expect.Equal(t, "the block of S4, which has no snapshot yet", fr.Tree.Find("snapshot/4"), nil)
+	expect.Equal(t, "S4's entry 5 is shown", fr.Tree.Find("cell/4/5") != nil, true)
 	fr.Tree.Reset()
-	if fr.Logs(draw.Rect{W: 700, H: 213}, scene.LogScroll{First: 10}); fr.Tree.Find("snapshot/2") != nil {
-		t.Error("the block is there, though it is out of view")
-	}
+	fr.Logs(draw.Rect{W: 700, H: 213}, scene.LogScroll{First: 10})
+	expect.Equal(t, "S2's block after scrolling past it", fr.Tree.Find("snapshot/2"), nil)
 }
 
 // An incoming snapshot shows its progress even if only its last column is visible, and no other
@@ -45,14 +45,10 @@ func TestASnapshotThatIsComingInIsReadableInOneColumn(t *testing.T) {
 	fr := &scene.Frame{View: &f.View, List: new(draw.List), Tree: new(ui.Tree)}
 	fr.Logs(draw.Rect{W: 1400, H: 213}, scene.LogScroll{First: 7})
 	said := scenetest.JoinedText(fr.List)
-	for _, want := range []string{"40 %", "≤ 8"} {
-		if !strings.Contains(said, want) {
-			t.Errorf("nothing says %q in %q", want, said)
-		}
-	}
+	expect.Contains(t, "the texts of the logs", said, "40 %", "≤ 8")
 	for _, bad := range []string{"ends at 5", "…"} {
 		if strings.Contains(said, bad) {
-			t.Errorf("%q stands in the way: %q", bad, said)
+			t.Errorf("the logs say %q, want no %q over the snapshot", said, bad)
 		}
 	}
 }
@@ -65,7 +61,7 @@ func TestTheSnapshotOfACrashedServerCoversTheFoldedEntries(t *testing.T) {
 	logs.Draw(&cv, &f.View, draw.Rect{W: 400, H: 100}, logs.In{Pair: logs.Pair{Last: 6, Shared: 5}})
 	for _, c := range cv.List.Cmds {
 		if c.Dash > 0 {
-			t.Errorf("the server seems to lack entries: %+v", c)
+			t.Errorf("got the dashed shape %+v, want none, because dashes suggest missing entries", c)
 		}
 	}
 }

@@ -7,6 +7,7 @@ import (
 	"strings"
 	"testing"
 
+	"raftarium/internal/testutil/expect"
 	"raftarium/netsim/cluster"
 	"raftarium/netsim/cluster/script"
 	"raftarium/raft"
@@ -70,13 +71,13 @@ func TestCellsAreSolidUpToTheirServersCommitIndex(t *testing.T) {
 			cell := fr.Tree.Find(scene.ThingCell(s.ID, e.Index).ID())
 			solid := slices.ContainsFunc(fr.List.Cmds, func(c draw.Cmd) bool { return c.Rect == cell.Rect && c.Fill == ui.Dark.Term(e.Term) })
 			if solid != (s.Up && e.Index <= s.Raft.Commit) {
-				t.Errorf("%s: solid: %v, commit index %d", cell.ID, solid, s.Raft.Commit)
+				t.Errorf("%s with up = %v and commit index %d: got solid = %v, want %v", cell.ID, s.Up, s.Raft.Commit, solid, !solid)
 			}
 		}
 	}
 	for i := 1; i <= 11; i++ {
 		if got := fr.Tree.Find(fmt.Sprint("index/", i)).Value; (got == "committed") != (i <= 10) {
-			t.Errorf("index %d is %q", i, got)
+			t.Errorf("index %d is %q, want exactly indexes 1 to 10 to say committed", i, got)
 		}
 	}
 	for id, want := range map[int][]string{1: {"S1", "10", "DABCEGHI"}, 2: {"S2", "8", "DABCEG"}, 3: {"S3", "–", "–"}, 5: {"S5", "0", `""`}} {
@@ -116,11 +117,11 @@ func TestAnOpenQuestionHidesTheKnowledgeOfTheCluster(t *testing.T) {
 	fr, _ := logsOf(twoLeaders(), scene.Options{Asking: true}, laptopLogs)
 	for _, c := range fr.List.Cmds {
 		if c.Stroke == ui.Dark.Warning || c.Fill == ui.Dark.Warning {
-			t.Errorf("a warning: %+v", c)
+			t.Errorf("%+v has the warning colour, want no warning during a question", c)
 		}
 	}
 	if a, b := fr.Tree.Find("cell/5/7").Value, fr.Tree.Find("cell/3/7").Value; !strings.HasSuffix(a, "2, beyond this server's commit index") || !strings.HasSuffix(b, "1, beyond this server's commit index") {
-		t.Errorf("the cells say %q and %q", a, b)
+		t.Errorf("the cells say %q and %q, want each to end with its term and 'beyond this server's commit index'", a, b)
 	}
 }
 
@@ -137,7 +138,7 @@ func TestAnOpenQuestionKeepsOnlyTheTicksAboveSolidCells(t *testing.T) {
 	f := twoLeaders()
 	all := ticks(f, false)
 	if got := ticks(f, true); got != all || all <= 2 {
-		t.Errorf("a question leaves %d of %d ticks that a server knows of", got, all)
+		t.Errorf("a question leaves %d of %d ticks that a server knows of, want all, and more than 2", got, all)
 	}
 	for i := range f.View.Servers { // as after a restart
 		f.View.Servers[i].Raft.Commit = 2
@@ -157,9 +158,12 @@ func TestLettersFitAPhoneAndALaptop(t *testing.T) {
 	}{{burst, phoneLogs, "DABCE"}, {twoLeaders(), laptopLogs, "DABCEGHIJ"}} {
 		fr, g := logsOf(c.f, scene.Options{}, c.area)
 		row := textsInRow(fr, 1)
+		expect.Equal(t, fmt.Sprint("the logs are scrolled in ", c.area), g.First > 0, false)
+		expect.Equal(t, fmt.Sprint("the number of rows in ", c.area), g.Rows, 5)
+		expect.Equal(t, fmt.Sprint("S1's commit index in ", c.area), row[1], fmt.Sprint(c.f.Server(1).Raft.Commit))
 		for _, letter := range strings.Split(c.letters, "") {
-			if !slices.Contains(row, letter) || g.First > 0 || g.Rows != 5 || row[1] != fmt.Sprint(c.f.Server(1).Raft.Commit) {
-				t.Fatalf("%v: %d rows from %v on, and the first has %q", c.area, g.Rows, g.First, row)
+			if !slices.Contains(row, letter) {
+				t.Fatalf("in %v, S1's row has %q, want %s in it", c.area, row, letter)
 			}
 		}
 	}
@@ -172,9 +176,10 @@ func TestAConflictStaysInView(t *testing.T) {
 		f.View.Ledger = scenetest.CommittedLog(long)
 		f.Log(1, long, len(long))
 		fr, _ := logsOf(f, scene.Options{}, laptopLogs)
-		if got := textsInRow(fr, 3); !slices.Contains(got, want) || fr.Tree.Find(fmt.Sprint("cell/1/", len(long))) == nil {
-			t.Errorf("%d entries later, the row has %q", more, got)
+		if got := textsInRow(fr, 3); !slices.Contains(got, want) {
+			t.Errorf("%d entries later, S3's row has %q, want %q in it", more, got, want)
 		}
+		expect.Equal(t, fmt.Sprint(more, " entries later, S1's last entry is shown"), fr.Tree.Find(fmt.Sprint("cell/1/", len(long))) != nil, true)
 	}
 }
 
@@ -200,9 +205,10 @@ func TestTheLegendHasOnlyTheMarksInUse(t *testing.T) {
 			f.Server(1).Durable--
 		}
 		fr, _ := logsOf(f, scene.Options{}, laptopLogs)
-		if said := scenetest.JoinedText(fr.List); strings.Contains(said, "not on disk") != hatched || !strings.Contains(said, conflicting) || strings.Contains(said, "duplicate") {
-			t.Errorf("hatched: %v, texts:\n%s", hatched, said)
-		}
+		said, name := scenetest.JoinedText(fr.List), fmt.Sprintf("with hatched = %v, ", hatched)
+		expect.Contains(t, name+"the texts", said, conflicting)
+		expect.Equal(t, name+"the legend says 'not on disk'", strings.Contains(said, "not on disk"), hatched)
+		expect.Equal(t, name+"the legend says 'duplicate'", strings.Contains(said, "duplicate"), false)
 	}
 }
 
@@ -211,13 +217,12 @@ func TestTheVotersReplaceTheValueWhileTheyDiffer(t *testing.T) {
 	for i := range f.View.Servers {
 		f.View.Servers[i].Raft.Config.Voters = []raft.ID{1, 2, 3}
 	}
-	if fr, _ := logsOf(f, scene.Options{}, laptopLogs); textsInRow(fr, 3)[2] != "DABCE" {
-		t.Errorf("with equal voters, the row has %q", textsInRow(fr, 3))
-	}
+	fr, _ := logsOf(f, scene.Options{}, laptopLogs)
+	expect.Equal(t, "S3's third column with equal voters", textsInRow(fr, 3)[2], "DABCE")
 	f.Server(1).Raft.Config = raft.Config{Voters: []raft.ID{1, 2, 3, 4, 5}, Outgoing: []raft.ID{1, 2, 3}}
-	if fr, _ := logsOf(f, scene.Options{}, laptopLogs); textsInRow(fr, 1)[2] != "1–3 & 1–5" || textsInRow(fr, 3)[2] != "1–3" {
-		t.Errorf("the rows have %q and %q", textsInRow(fr, 1), textsInRow(fr, 3))
-	}
+	fr, _ = logsOf(f, scene.Options{}, laptopLogs)
+	expect.Equal(t, "S1's third column with different voters", textsInRow(fr, 1)[2], "1–3 & 1–5")
+	expect.Equal(t, "S3's third column with different voters", textsInRow(fr, 3)[2], "1–3")
 }
 
 func TestLogsUnderLoadShowTheFollowersToo(t *testing.T) {
@@ -226,17 +231,21 @@ func TestLogsUnderLoadShowTheFollowersToo(t *testing.T) {
 	all := scenetest.Log(strings.Repeat("1:x+=1.1 ", 500))
 	f.Log(1, all, 470)
 	f.Log(2, all[:460], 455)
-	if fr, g := logsOf(f, scene.Options{}, laptopLogs); g.First >= 455 || !slices.Contains(textsInRow(fr, 2), "455") || len(fr.List.Cmds) > 200 {
-		t.Errorf("the view starts after %v, with %d commands", g.First, len(fr.List.Cmds))
+	fr, g := logsOf(f, scene.Options{}, laptopLogs)
+	if row := textsInRow(fr, 2); g.First >= 455 || !slices.Contains(row, "455") {
+		t.Errorf("the view starts after %v and S2's row has %q, want its commit index 455 in both", g.First, row)
+	}
+	if n := len(fr.List.Cmds); n > 200 {
+		t.Errorf("got %d drawing commands, want at most 200", n)
 	}
 }
 
 func TestARecordingWithoutCommitIndexesClaimsNone(t *testing.T) {
 	f := twoLeaders()
 	f.View.Playback = &cluster.Playback{Unread: []string{"commitIndex"}}
-	if fr, _ := logsOf(f, scene.Options{}, laptopLogs); textsInRow(fr, 5)[1] != "?" || strings.Contains(scenetest.JoinedText(fr.List), "value of") {
-		t.Errorf("texts:\n%s", scenetest.JoinedText(fr.List))
-	}
+	fr, _ := logsOf(f, scene.Options{}, laptopLogs)
+	expect.Equal(t, "S5's commit index", textsInRow(fr, 5)[1], "?")
+	expect.Equal(t, "the logs have a column 'value of'", strings.Contains(scenetest.JoinedText(fr.List), "value of"), false)
 }
 
 func TestFigure7FitsEveryArea(t *testing.T) {
@@ -244,9 +253,10 @@ func TestFigure7FitsEveryArea(t *testing.T) {
 	f.Log(7, scenetest.Log(strings.Repeat("3:x=long ", 12)), 0)
 	f.Lead(1, 8)
 	for _, area := range []draw.Rect{laptopLogs, phoneLogs, {W: 360, H: 125}, {W: 510, H: 390}} {
-		if fr, g := logsOf(f, scene.Options{Whole: true, Progress: true}, area); g.Rows != 7 || fr.Tree.Find("cell/7/1") == nil || fr.Tree.Find("cell/7/12") == nil {
-			t.Errorf("%v has %d rows and %v columns", area, g.Rows, g.Columns)
-		}
+		fr, g := logsOf(f, scene.Options{Whole: true, Progress: true}, area)
+		expect.Equal(t, fmt.Sprint("the number of rows in ", area), g.Rows, 7)
+		expect.Equal(t, fmt.Sprint("S7's first entry is shown in ", area), fr.Tree.Find("cell/7/1") != nil, true)
+		expect.Equal(t, fmt.Sprint("S7's last entry is shown in ", area), fr.Tree.Find("cell/7/12") != nil, true)
 	}
 }
 
@@ -273,13 +283,13 @@ func checkLegible(t *testing.T, name string, fr *scene.Frame, r draw.Rect) {
 	t.Helper()
 	for _, c := range fr.List.Cmds {
 		if c.Op == draw.OpText && c.Size < scaled(fr.Options, 12)-0.01 {
-			t.Errorf("%s: %q has size %v", name, c.Text, c.Size)
+			t.Errorf("%s: %q has size %v, want at least %v", name, c.Text, c.Size, scaled(fr.Options, 12))
 		}
 	}
 	all := scenetest.TextsOf(fr.List)
 	for i, a := range all {
 		if !plane.Inside(a.Rect, r) {
-			t.Errorf("%s: %q is outside", name, a.Text)
+			t.Errorf("%s: %q is at %v, want it inside the area", name, a.Text, a.Rect)
 		}
 		for _, b := range all[:i] {
 			if over := a.Rect.Intersect(b.Rect); over.W > 0.5 && over.H > 0.5 {
@@ -297,7 +307,7 @@ func TestALeaderSaysWhyItCannotCommit(t *testing.T) {
 		f.Server(1).Quorum = term > 1
 		for _, asking := range []bool{false, true} {
 			if fr, _ := logsOf(f, scene.Options{Asking: asking}, laptopLogs); slices.Contains(textsInRow(fr, 1), want) == asking {
-				t.Errorf("asking: %v, the row has %q", asking, textsInRow(fr, 1))
+				t.Errorf("asking: %v, the row has %q, want %q exactly when no question is open", asking, textsInRow(fr, 1), want)
 			}
 		}
 	}
@@ -315,6 +325,6 @@ func TestTheLegendOfALiveRunStandsStillDuringACommit(t *testing.T) {
 		return fr.List.Cmds[i].Center
 	}
 	if before, after := placeOfLastItem(1), placeOfLastItem(2); before != after {
-		t.Errorf("the commit moves an item from %v to %v", before, after)
+		t.Errorf("the commit moves an item from %v to %v, want it to stay", before, after)
 	}
 }

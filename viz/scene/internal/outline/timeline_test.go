@@ -3,6 +3,7 @@ package outline_test
 import (
 	"testing"
 
+	"raftarium/internal/testutil/expect"
 	"raftarium/netsim"
 	"raftarium/netsim/cluster"
 	"raftarium/raft"
@@ -29,13 +30,19 @@ func TestTheTimelineOfALongRunStaysSmall(t *testing.T) {
 		f.View.Now, f.View.Events = at+scenetest.Ms, id+4
 		tl.Observe(&f.View)
 	}
-	if len(outline.Commits(&tl)) > outline.MaxMarks || len(outline.Actions(&tl)) > outline.MaxMarks || len(outline.Violations(&tl)) > outline.MaxViolations {
-		t.Errorf("%d commits, %d actions, %d violations", len(outline.Commits(&tl)), len(outline.Actions(&tl)), len(outline.Violations(&tl)))
+	if n := len(outline.Commits(&tl)); n > outline.MaxMarks {
+		t.Errorf("the timeline keeps %d commits, want at most %d", n, outline.MaxMarks)
+	}
+	if n := len(outline.Actions(&tl)); n > outline.MaxMarks {
+		t.Errorf("the timeline keeps %d actions, want at most %d", n, outline.MaxMarks)
+	}
+	if n := len(outline.Violations(&tl)); n > outline.MaxViolations {
+		t.Errorf("the timeline keeps %d violations, want at most %d", n, outline.MaxViolations)
 	}
 	for i := range outline.Lanes(&tl) {
 		spans := outline.Lanes(&tl)[i].Spans
 		if len(spans) > outline.MaxSpans {
-			t.Errorf("S%d has %d spans", i+1, len(spans))
+			t.Errorf("S%d has %d spans, want at most %d", i+1, len(spans), outline.MaxSpans)
 		}
 		for k := 1; k < len(spans); k++ {
 			if spans[k].From <= spans[k-1].From {
@@ -43,7 +50,5 @@ func TestTheTimelineOfALongRunStaysSmall(t *testing.T) {
 			}
 		}
 	}
-	if outline.Terms(&tl) != 5000 {
-		t.Errorf("%d terms", outline.Terms(&tl))
-	}
+	expect.Equal(t, "the number of terms", outline.Terms(&tl), 5000)
 }

@@ -4,6 +4,7 @@ import (
 	"strings"
 	"testing"
 
+	"raftarium/internal/testutil/expect"
 	"raftarium/kv"
 	"raftarium/viz/draw"
 	"raftarium/viz/scene"
@@ -19,12 +20,14 @@ func TestKeysScrollNoFurtherThanTheirEnd(t *testing.T) {
 		}
 	}
 	fr := &scene.Frame{View: &f.View, List: new(draw.List), Tree: new(ui.Tree)}
-	if hidden := fr.Service(draw.Rect{W: 800, H: 200}, 1e6); hidden <= 0 || fr.Tree.Find("key/t") == nil || fr.Tree.Find("key/a") != nil {
-		t.Errorf("%v points are hidden, and the last keys are not the visible ones", hidden)
+	if hidden := fr.Service(draw.Rect{W: 800, H: 200}, 1e6); hidden <= 0 {
+		t.Errorf("%v points are hidden, want 20 keys to overflow the panel", hidden)
 	}
+	expect.Equal(t, "scrolled past the end, the last key is shown", fr.Tree.Find("key/t") != nil, true)
+	expect.Equal(t, "scrolled past the end, the first key is shown", fr.Tree.Find("key/a") != nil, false)
 }
 
-func TestKeysMarkDifferences(t *testing.T) {
+func TestWrongAndLaggingValuesAreMarked(t *testing.T) {
 	f := scenetest.New(3, 0, 0)
 	full := scenetest.Log("1:x=1 1:x+=2 1:y=7 1:x+=3")
 	f.Log(1, full, 4)
@@ -33,7 +36,7 @@ func TestKeysMarkDifferences(t *testing.T) {
 	f.Server(3).KV.Keys[0].Value = []byte("132") // the same applied index with a different value
 	fr := &scene.Frame{View: &f.View, List: new(draw.List), Tree: new(ui.Tree)}
 	if hidden := fr.Service(draw.Rect{W: 700, H: 200}, 0); hidden > 0 {
-		t.Fatalf("%v points are hidden", hidden)
+		t.Fatalf("%v points are hidden, want both keys to fit", hidden)
 	}
 	wrong, late := 0, 0
 	for i := range fr.List.Cmds {
@@ -44,11 +47,11 @@ func TestKeysMarkDifferences(t *testing.T) {
 			late++
 		}
 	}
-	if wrong != 1 || late != 2 {
-		t.Errorf("%d values wrong and %d behind, want 1 and 2", wrong, late)
-	}
-	if n := fr.Tree.Find("key/x"); n == nil || n.Value != "3 bytes, ends in 123, differs on 2 servers" {
-		t.Errorf("node of x: %+v", n)
+	expect.Equal(t, "values outlined as wrong", wrong, 1)
+	expect.Equal(t, "values dashed as lagging", late, 2)
+	const want = "3 bytes, ends in 123, differs on 2 servers"
+	if n := fr.Tree.Find("key/x"); n == nil || n.Value != want {
+		t.Errorf("the node of x is %+v, want the value %q", n, want)
 	}
 }
 
@@ -68,11 +71,11 @@ func TestLongValuesKeepTheirEnd(t *testing.T) {
 				found = true
 			}
 			if p.Rect.X+p.Rect.W > w {
-				t.Errorf("width %v: %q reaches %v", w, p.Text, p.Rect.X+p.Rect.W)
+				t.Errorf("width %v: %q reaches %v, want it inside the panel", w, p.Text, p.Rect.X+p.Rect.W)
 			}
 		}
 		if !found {
-			t.Errorf("width %v: the end of the value is not shown", w)
+			t.Errorf("width %v: got the texts %q, want one that begins with … and ends with THE-END", w, scenetest.Written(fr))
 		}
 	}
 }

@@ -4,6 +4,7 @@ import (
 	"slices"
 	"testing"
 
+	"raftarium/internal/testutil/expect"
 	"raftarium/kv"
 	"raftarium/netsim/cluster"
 	"raftarium/raft"
@@ -28,9 +29,8 @@ func TestACardStatesTheOutcome(t *testing.T) {
 		},
 	} {
 		f := scenetest.EmptyView(3, 1)
-		if change(f, f.Client(1)); !scenetest.Wrote(f.Staged(scene.Options{}), want) {
-			t.Errorf("the card does not say %q: %q", want, scenetest.Written(f.Staged(scene.Options{})))
-		}
+		change(f, f.Client(1))
+		expectText(t, f.Staged(scene.Options{}), want)
 	}
 }
 
@@ -40,7 +40,7 @@ func TestAmberMeansATimeout(t *testing.T) {
 	for _, timedOut := range []bool{false, true} {
 		f.Client(1).TimedOut = timedOut
 		if slices.ContainsFunc(f.Staged(scene.Options{}).List.Cmds, func(c draw.Cmd) bool { return c.Fill == ui.Dark.Warning }) != timedOut {
-			t.Errorf("timeout: %v, but the colour disagrees", timedOut)
+			t.Errorf("with TimedOut = %v, the stage has an amber shape: got %v, want %v", timedOut, !timedOut, timedOut)
 		}
 	}
 }
@@ -62,7 +62,8 @@ func TestALetterTravelsAndIsHighlightedEverywhere(t *testing.T) {
 		return n
 	}
 	fr := f.Staged(scene.Options{Hover: scene.ThingClient(1)})
-	if scenetest.Count(fr, "A") != 5 || scenetest.Count(fr, "B") != 1 || rings(fr) != 5 || rings(f.Staged(scene.Options{})) != 0 {
-		t.Errorf("%d highlights, texts %q", rings(fr), scenetest.Written(fr))
-	}
+	expect.Equal(t, "drawn copies of C1's letter A", scenetest.Count(fr, "A"), 5)
+	expect.Equal(t, "drawn copies of C2's letter B", scenetest.Count(fr, "B"), 1)
+	expect.Equal(t, "highlights with the pointer on C1", rings(fr), 5)
+	expect.Equal(t, "highlights without the pointer", rings(f.Staged(scene.Options{})), 0)
 }

@@ -10,12 +10,12 @@ import (
 	"raftarium/viz/ui"
 )
 
-func TestARetryHasNoColourOfATerm(t *testing.T) {
+func TestARetryHasTheColourOfTheFirstTry(t *testing.T) {
 	cv := &canvas.Canvas{Theme: &ui.Dark}
 	try := func(n uint32) draw.Color {
 		return messageColor(cv, &cluster.MessageView{Payload: &kv.Request{Try: n}})
 	}
 	if try(2) != try(1) {
-		t.Error("a retry has a colour of its own, which says term to whoever reads colours")
+		t.Errorf("a retry has the colour %08x, want the first try's %08x, because colours stand for terms", try(2), try(1))
 	}
 }

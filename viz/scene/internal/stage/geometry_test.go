@@ -6,6 +6,7 @@ import (
 	"slices"
 	"testing"
 
+	"raftarium/internal/testutil/expect"
 	"raftarium/internal/testutil/slow"
 	"raftarium/kv"
 	"raftarium/raft"
@@ -23,14 +24,14 @@ func TestFirstServerIsAtTheTopAndTheyGoClockwise(t *testing.T) {
 	p5, _ := g.ServerPos(5)
 	for i := 2; i <= 5; i++ {
 		if p, _ := g.ServerPos(raft.ID(i)); p.Y <= p1.Y {
-			t.Errorf("S%d is not below S1", i)
+			t.Errorf("S%d is at %v, want it below S1 at %v", i, p, p1)
 		}
 	}
 	if p2.X <= p1.X || p5.X >= p1.X {
-		t.Error("they do not go clockwise")
+		t.Errorf("S5, S1 and S2 are at x = %v, %v and %v, want them from left to right", p5.X, p1.X, p2.X)
 	}
 	if _, ok := g.ServerPos(6); ok {
-		t.Error("S6 has a place")
+		t.Error("S6 has a place, want none in a cluster of five")
 	}
 }
 
@@ -44,7 +45,7 @@ func TestALassoEnclosesServers(t *testing.T) {
 		t.Errorf("the loop encloses %v, want S3 and S4", got)
 	}
 	if got := g.Enclosed(loop[:2]); len(got) > 0 {
-		t.Errorf("a line encloses %v", got)
+		t.Errorf("a line encloses %v, want no server", got)
 	}
 }
 
@@ -69,11 +70,11 @@ func TestEveryClusterHasRoomOnEveryStage(t *testing.T) {
 					f.Send("c1", a, random.IntN(101), &kv.Request{Command: kv.Command{Op: scenetest.AppendOp("x", "W")}})
 				}
 				fr := f.Frame(scene.Options{Narrow: area.W < 400, Labels: true, Live: true, Type: map[float32]float32{950: 1.4, 630: 1.6}[area.W]})
-				g, name := fr.Stage(area), fmt.Sprint(sizes, clients, area)
+				g, name := fr.Stage(area), fmt.Sprintf("sides %v, clients %v, area %v", sizes, clients, area)
 				scenetest.CheckTexts(t, name, fr, area)
 				for i, p := range g.Servers() {
 					if disc := plane.SquareWithin(p.At, 2*g.Radius-1, area.Inset(-99)); !plane.Inside(disc, p.Island) {
-						t.Errorf("%s: %v leaves its island", name, p.Server)
+						t.Errorf("%s: %v is at %v, want it inside its island %v", name, p.Server, disc, p.Island)
 					}
 					for _, q := range g.Servers()[:i] {
 						if plane.Distance(p.At, q.At) < 2*g.Radius {
@@ -81,12 +82,12 @@ func TestEveryClusterHasRoomOnEveryStage(t *testing.T) {
 						}
 					}
 					if !f.View.Servers[i].Up && fr.Tree.Find(scene.RestartID(p.Server)) == nil {
-						t.Errorf("%s: %v has no button", name, p.Server)
+						t.Errorf("%s: the crashed %v has no Restart button, want one", name, p.Server)
 					}
 				}
 				for _, c := range g.Clients() {
 					if offIsland := !c.Island.Empty() && !plane.Inside(c.Card, c.Island.Inset(-1)); !c.Card.Empty() && (g.Covers(c.Card) || offIsland) {
-						t.Errorf("%s: %v is misplaced at %v", name, c.Client, c.Card)
+						t.Errorf("%s: the card of %v is at %v, want it on its island %v and clear of all servers", name, c.Client, c.Card, c.Island)
 					}
 				}
 			}
@@ -99,9 +100,12 @@ func TestFiveServersAreLargeOnALaptop(t *testing.T) {
 		for _, shared := range []int{0, 4, 5} {
 			for _, area := range []draw.Rect{scenetest.Laptop, {W: 660, H: 465}} {
 				fr := scenetest.Divided(5, shared, sizes...).Frame(scene.Options{})
-				if g := fr.Stage(area); g.Radius < 45 || scenetest.Count(fr, "follower") != 5 || scenetest.Count(fr, "term 1") != 5 {
-					t.Errorf("%v with %d shared clients in %v: radius %v, texts %v", sizes, shared, area, g.Radius, scenetest.Written(fr))
+				name := fmt.Sprintf("sides %v with %d shared clients in %v", sizes, shared, area)
+				if g := fr.Stage(area); g.Radius < 45 {
+					t.Errorf("%s: the radius is %v, want at least 45", name, g.Radius)
 				}
+				expect.Equal(t, name+": labels 'follower'", scenetest.Count(fr, "follower"), 5)
+				expect.Equal(t, name+": labels 'term 1'", scenetest.Count(fr, "term 1"), 5)
 			}
 		}
 	}
@@ -117,8 +121,11 @@ func TestMessagesPassAroundServers(t *testing.T) {
 					if c.Side == s.Side && !c.Island.Empty() && !c.Island.Contains(at(d)) {
 						t.Fatalf("%v: the path from %v to %v leaves their island at %v", sizes, c.Client, s.Server, at(d))
 					}
-					if p := at(d); g.Nearest(p) < g.Radius || !scenetest.Laptop.Contains(p) || plane.Distance(p, at(d+2)) > 6 {
-						t.Fatalf("%v: the path from %v to %v passes %v", sizes, c.Client, s.Server, p)
+					if p := at(d); g.Nearest(p) < g.Radius || !scenetest.Laptop.Contains(p) {
+						t.Fatalf("%v: the path from %v to %v passes %v, want it on the stage and outside all servers", sizes, c.Client, s.Server, p)
+					}
+					if step := plane.Distance(at(d), at(d+2)); step > 6 {
+						t.Fatalf("%v: the path from %v to %v jumps by %v at %v, want at most 6", sizes, c.Client, s.Server, step, at(d))
 					}
 				}
 			}
@@ -135,7 +142,7 @@ func TestASliceCrossesLinks(t *testing.T) {
 	}
 	for _, none := range [][]draw.Point{nil, {{X: 300, Y: 300}}, {{X: 240, Y: 50}, {X: 250, Y: 60}}} {
 		if got := g.CrossedLinks(none); len(got) > 0 {
-			t.Errorf("%v crosses %v", none, got)
+			t.Errorf("the line %v crosses the links %v, want none", none, got)
 		}
 	}
 }

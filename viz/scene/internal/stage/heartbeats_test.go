@@ -22,7 +22,7 @@ func TestAMentionedHeartbeatLeavesACrossUntilTheNextOne(t *testing.T) {
 
 		hasCross := slices.ContainsFunc(fr.List.Cmds, func(c draw.Cmd) bool { return c.Op == draw.OpLine })
 		if hasCross != mentioned {
-			t.Errorf("the stage has a cross: got %v, want %v", hasCross, mentioned)
+			t.Errorf("with Focus.Heartbeats = %v, a lost heartbeat has a cross: got %v, want %v", mentioned, hasCross, mentioned)
 		}
 	}
 }

@@ -4,6 +4,7 @@ import (
 	"slices"
 	"testing"
 
+	"raftarium/internal/testutil/expect"
 	"raftarium/netsim/cluster"
 	"raftarium/raft"
 	"raftarium/viz/draw"
@@ -37,7 +38,7 @@ func TestACutIsABarAndNoCross(t *testing.T) {
 		pts := fr.List.Points(c)
 		e := plane.Direction(pts[0], pts[len(pts)-1])
 		if across := e.X*d.X + e.Y*d.Y; across < -0.01 || across > 0.01 {
-			t.Errorf("a mark of a cut is not across its link: %v", pts)
+			t.Errorf("the cut's mark runs along %v, want it at a right angle to the link's direction %v", pts, d)
 		}
 		bars++
 	}
@@ -54,13 +55,13 @@ func TestACrossIsNeverHalfBehindAServer(t *testing.T) {
 			})
 			near := g.Nearest(spots[0].At)
 			if least := g.Radius + 6*g.Unit(); near < least {
-				t.Errorf("lost at %d %% on its way to %s, its cross is %v from a server's middle, not %v", done, to, near, least)
+				t.Errorf("lost at %d %% on its way to %s, the cross is %v from a server's centre, want at least %v", done, to, near, least)
 			}
 		}
 	}
 }
 
-func TestOfLossesAtOnePlaceTheLastIsShown(t *testing.T) {
+func TestOnlyTheLatestLossAtAPlaceIsShown(t *testing.T) {
 	fr, _, spots := lostStage(scenetest.Options(&ui.Dark, scene.Thing{}), func(f *scenetest.Cluster) {
 		for age := 50; age > 0; age -= 10 {
 			f.Server(3).Up = false
@@ -81,12 +82,11 @@ func TestOfLossesAtOnePlaceTheLastIsShown(t *testing.T) {
 		f.Lose("s2", "s3", 100, 20, "loss", &raft.AppendEntries{Term: 1})
 		f.Lose("s2", "s3", 100, 10, "loss", &raft.AppendEntries{Term: 1})
 	})
-	if len(spots) != 2 || fr.Tree.Find(scene.ThingMessage(first).ID()) == nil {
-		t.Error("a newer loss hides the one that is selected")
-	}
+	expect.Equal(t, "losses drawn at one place when the older is selected", len(spots), 2)
+	expect.Equal(t, "the selected loss has a node", fr.Tree.Find(scene.ThingMessage(first).ID()) != nil, true)
 }
 
-func TestFewLossesAreCalledLost(t *testing.T) {
+func TestAtMostFourLossesAreLabelled(t *testing.T) {
 	for n := 1; n <= 6; n++ {
 		fr, _, _ := lostStage(scenetest.Options(&ui.Dark, scene.Thing{}), func(f *scenetest.Cluster) {
 			for i := range n {
@@ -99,7 +99,7 @@ func TestFewLossesAreCalledLost(t *testing.T) {
 			if c.Op == draw.OpText && c.Text == "lost" {
 				words++
 				if alpha := c.Fill & 0xff; alpha > 140 { // a third of its time is left, as for its cross
-					t.Errorf("a loss of 200 ms ago is still written with %d of 255", alpha)
+					t.Errorf("the label of a loss 200 ms ago has the alpha %d, want at most 140", alpha)
 				}
 			}
 		}
@@ -125,7 +125,7 @@ func TestLabelsSideBySideCanBeToldApart(t *testing.T) {
 		for i, a := range labels {
 			for _, b := range labels[:i] {
 				if a.Y < b.Y+b.H && b.Y < a.Y+a.H && a.X < b.X+b.W+4 && b.X < a.X+a.W+4 {
-					t.Errorf("labels at %v and %v run together", a, b)
+					t.Errorf("labels at %v and %v run together, want a gap of at least 4", a, b)
 				}
 			}
 		}

@@ -3,6 +3,7 @@ package stage_test
 import (
 	"testing"
 
+	"raftarium/internal/testutil/expect"
 	"raftarium/viz/scene"
 	"raftarium/viz/scene/internal/scenetest"
 )
@@ -28,15 +29,15 @@ func TestMembershipRolesAreLabelled(t *testing.T) {
 	}
 	for _, want := range []string{"5 voters +1", "old 5, new 5", "learner: not a voter yet", "S1 S2 S4–S6 & S4–S8 +S9", "entry 4, not known to be committed"} {
 		if !said[want] {
-			t.Errorf("nothing says %q", want)
+			t.Errorf("the window has the texts %q, want %q among them", scenetest.Written(&p.Frame), want)
 		}
 	}
 }
 
 func TestTheStageShowsJointConsensus(t *testing.T) {
 	fr := scenetest.JointView().Staged(scene.Options{})
-	if !scenetest.Wrote(fr, "Joint consensus: old voters S1 S2 S4–S6, new voters S4–S8") || scenetest.Count(fr, "leaving voter") != 2 || scenetest.Count(fr, "joining voter") != 2 ||
-		scenetest.Count(fr, "learner") != 1 || scenetest.Count(fr, "not a member") != 1 {
-		t.Errorf("texts: %q", scenetest.Written(fr))
+	expectText(t, fr, "Joint consensus: old voters S1 S2 S4–S6, new voters S4–S8")
+	for label, want := range map[string]int{"leaving voter": 2, "joining voter": 2, "learner": 1, "not a member": 1} {
+		expect.Equal(t, "servers labelled "+label, scenetest.Count(fr, label), want)
 	}
 }

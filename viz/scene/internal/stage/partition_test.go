@@ -7,6 +7,7 @@ import (
 	"strings"
 	"testing"
 
+	"raftarium/internal/testutil/expect"
 	"raftarium/internal/testutil/slow"
 	"raftarium/kv"
 	"raftarium/netsim/cluster"
@@ -31,26 +32,21 @@ func TestEachSideStatesItsCount(t *testing.T) {
 		},
 	} {
 		f := scenetest.Split(5, []int{1, 3}, []int{2, 4, 5})
-		if change(f); !scenetest.Wrote(f.Staged(scene.Options{}), want) {
-			t.Errorf("the stage does not say %q", want)
-		}
+		change(f)
+		expectText(t, f.Staged(scene.Options{}), want)
 	}
 }
 
 func TestClientsStandOnTheirSide(t *testing.T) {
 	fr := scenetest.Divided(4, 1, 2, 3).Frame(scene.Options{})
 	g := fr.Stage(scenetest.Laptop)
-	if got := fmt.Sprint(g.Sides()); got != "[[s3 s4 s5 c1 c3] [s1 s2 c2]]" {
-		t.Errorf("the sides are %s", got)
-	}
+	expect.Equal(t, "the sides", fmt.Sprint(g.Sides()), "[[s3 s4 s5 c1 c3] [s1 s2 c2]]")
 	for id, want := range map[string]int{"client/1": 0, "client/2": 1, "client/4": -1, "server/1": 1} {
 		if got := g.SideAt(fr.Tree.Find(id).Rect.Center()); got != want {
 			t.Errorf("%s is on side %d, want %d", id, got, want)
 		}
 	}
-	if !scenetest.Wrote(fr, "reach all sides") {
-		t.Errorf("nothing explains the place of C4: %q", scenetest.Written(fr))
-	}
+	expectText(t, fr, "reach all sides") // explains the place of C4
 }
 
 func TestABridgeIsNoPartition(t *testing.T) {
@@ -63,9 +59,8 @@ func TestABridgeIsNoPartition(t *testing.T) {
 			lines++
 		}
 	}
-	if g.Sides() != nil || lines != 4 {
-		t.Errorf("the sides are %v, and %d links are red", g.Sides(), lines)
-	}
+	expect.DeepEqual(t, "the sides with S3 as a bridge", g.Sides(), nil)
+	expect.Equal(t, "the number of red links", lines, 4)
 }
 
 func TestAMessageToTheOtherSideEndsAtTheLine(t *testing.T) {
@@ -82,7 +77,7 @@ func TestAMessageToTheOtherSideEndsAtTheLine(t *testing.T) {
 		}
 	}
 	if n := len(mem.Spots()); n != 4 {
-		t.Errorf("%d messages are drawn", n)
+		t.Errorf("%d messages are drawn, want 4", n)
 	}
 }
 
@@ -97,7 +92,7 @@ func TestThingsGlideToTheirIslands(t *testing.T) {
 		fr := parted.Staged(scene.Options{Glide: &glide})
 		scenetest.CheckTexts(t, "gliding", fr, scenetest.Laptop)
 		if step := plane.Distance(last, place(fr)); step > plane.Distance(from, to)/10 {
-			t.Errorf("S1 jumps by %v", step)
+			t.Errorf("S1 jumps by %v, want at most a tenth of its way of %v in a tick", step, plane.Distance(from, to))
 		}
 		last = place(fr)
 	}
@@ -106,11 +101,11 @@ func TestThingsGlideToTheirIslands(t *testing.T) {
 	}
 	// The side of S1 becomes the larger one, and keeps its place.
 	if g := scenetest.Divided(0, 0, 3, 2).Frame(scene.Options{Glide: &glide}).Stage(scenetest.Laptop); g.Servers()[0].Side != 1 {
-		t.Error("the islands change places")
+		t.Errorf("after its side has become the larger one, S1 is on side %d, want it to stay on 1", g.Servers()[0].Side)
 	}
-	if glide.Instant = true; place(whole.Staged(scene.Options{Glide: &glide})) != from || glide.Tick() {
-		t.Error("S1 glides with reduced motion")
-	}
+	glide.Instant = true
+	expect.Equal(t, "S1's place right after healing, with reduced motion", place(whole.Staged(scene.Options{Glide: &glide})), from)
+	expect.Equal(t, "still gliding with reduced motion", glide.Tick(), false)
 }
 
 // eachSplit calls visit with each way to divide n servers into two sides.
@@ -136,7 +131,7 @@ func TestAnIslandKeepsTheOrderOfItsServersFromLeftToRight(t *testing.T) {
 					for k, q := range islands {
 						wasLeft := ring[i].At.X < ring[k].At.X-1
 						if p.Side == q.Side && wasLeft && p.At.X > q.At.X+1 {
-							t.Errorf("%v | %v in %v: %v passes %v", a, b, area, p.Server, q.Server)
+							t.Errorf("%v | %v in %v: %v is right of %v, want it on the left, as in the ring", a, b, area, p.Server, q.Server)
 						}
 					}
 				}
@@ -211,11 +206,9 @@ func TestAGlidingCardCoversNoPartOfAHeading(t *testing.T) {
 		for _, text := range scenetest.TextsOf(fr.List) {
 			underCard := slices.ContainsFunc(g.Clients(), func(c stage.Place) bool { return plane.Overlap(c.Card, text.Rect) })
 			if strings.Contains(text.Text, " of 5") && (underCard || g.Covers(text.Rect)) {
-				t.Errorf("a part of %q is covered", text.Text)
+				t.Errorf("a gliding card or server covers the heading %q at %v, want it clear or hidden", text.Text, text.Rect)
 			}
 		}
 	}
-	if !scenetest.Wrote(fr, "Minority: 2 of 5") {
-		t.Errorf("after the glide, the texts are %q", scenetest.Written(fr))
-	}
+	expectText(t, fr, "Minority: 2 of 5")
 }

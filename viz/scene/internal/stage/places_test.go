@@ -58,7 +58,7 @@ func TestTheLineEnclosesTheMinorityWhereServersKeepTheirPlaces(t *testing.T) {
 
 			for i, s := range g.Servers() {
 				if s.At != before[i].At {
-					t.Errorf("%s: %v has moved from %v to %v", name, s.Server, before[i].At, s.At)
+					t.Errorf("%s: %v has moved from %v to %v, want it to stay", name, s.Server, before[i].At, s.At)
 				}
 				got := slices.ContainsFunc(lines, func(line []draw.Point) bool { return plane.InPolygon(s.At, line) })
 				if want := slices.Contains(minority, int(s.Server)); got != want {
@@ -86,7 +86,7 @@ func TestALeaderHasTheTagNoMajorityOnlyOutsideAPartition(t *testing.T) {
 			f.Lead(1, 1)
 			f.Server(1).Quorum = false
 			if got := scenetest.Wrote(f.Staged(o), "no majority"); got == partitioned {
-				t.Errorf("in turns: %v, partitioned: %v: got the tag: %v", o.InTurns, partitioned, got)
+				t.Errorf("in turns: %v, partitioned: %v: got the tag: %v, want %v", o.InTurns, partitioned, got, !partitioned)
 			}
 		}
 	}
@@ -119,6 +119,6 @@ func TestNoMessageCoversAHeading(t *testing.T) {
 		})
 	}
 	if passing == 0 {
-		t.Error("no message passes a heading")
+		t.Error("no message passes a heading, want at least one to check")
 	}
 }

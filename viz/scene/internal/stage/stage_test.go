@@ -6,6 +6,7 @@ import (
 	"strings"
 	"testing"
 
+	"raftarium/internal/testutil/expect"
 	"raftarium/netsim/cluster"
 	"raftarium/raft"
 	"raftarium/viz/draw"
@@ -30,6 +31,14 @@ func drawStage(fr *scene.Frame, area draw.Rect) (*stage.Geometry, *stage.Memory)
 	return stage.Draw(&cv, fr.View, area, in, mem), mem
 }
 
+// expectText checks that fr has drawn exactly this text.
+func expectText(t *testing.T, fr *scene.Frame, want string) {
+	t.Helper()
+	if !scenetest.Wrote(fr, want) {
+		t.Errorf("the stage has the texts %q, want %q among them", scenetest.Written(fr), want)
+	}
+}
+
 func TestStandardScenesAreLegibleAndTheirServersCanBeClicked(t *testing.T) {
 	for _, s := range scenetest.Standard {
 		for _, area := range []draw.Rect{scenetest.Laptop, scenetest.Details, scenetest.OnPhone, scenetest.InLesson} {
@@ -38,7 +47,7 @@ func TestStandardScenesAreLegibleAndTheirServersCanBeClicked(t *testing.T) {
 			scenetest.CheckTexts(t, fmt.Sprint(s.Name, area), f, area)
 			for _, p := range g.Servers() {
 				if n := f.Tree.At(p.At); len(g.Servers()) <= 9 && (n == nil || f.Scratch.Thing(n.ID) != scene.ThingServer(p.Server)) {
-					t.Errorf("%s in %v: a click on %v hits %v", s.Name, area, p.Server, n)
+					t.Errorf("%s in %v: a click on %v hits %v, want that server", s.Name, area, p.Server, n)
 				}
 			}
 		}
@@ -54,7 +63,7 @@ func TestTheStageForgetsTheLossesOfAHealedLink(t *testing.T) {
 		}
 		f := v.Staged(scene.Options{})
 		if shown := f.Tree.Find(scene.ThingMessage(v.View.Lost[0].ID).ID()) != nil; shown != cut {
-			t.Errorf("cut: %v, loss shown: %v", cut, shown)
+			t.Errorf("cut: %v, loss shown: %v, want %v", cut, shown, cut)
 		}
 	}
 }
@@ -69,13 +78,17 @@ func TestThumbnailsStayInsideAndHaveNoText(t *testing.T) {
 			if c.Op == draw.OpCircle && r.Inset(c.Radius).Contains(c.Center) {
 				discs++
 			}
-			if c.Op == draw.OpText || c.Op == draw.OpClip || c.Op == draw.OpRect && !plane.Inside(c.Rect, r) ||
-				slices.ContainsFunc(l.Points(&c), func(p draw.Point) bool { return !r.Contains(p) }) {
-				t.Errorf("%s: %+v", s.Name, c)
+			switch {
+			case c.Op == draw.OpText || c.Op == draw.OpClip:
+				t.Errorf("%s: got the command %+v, want no text and no clipping", s.Name, c)
+			case c.Op == draw.OpRect && !plane.Inside(c.Rect, r):
+				t.Errorf("%s: got the rectangle %v, want it inside %v", s.Name, c.Rect, r)
+			case slices.ContainsFunc(l.Points(&c), func(p draw.Point) bool { return !r.Contains(p) }):
+				t.Errorf("%s: got the points %v, want them inside %v", s.Name, l.Points(&c), r)
 			}
 		}
 		if discs < len(v.Servers) {
-			t.Errorf("%s: %d discs for %d servers", s.Name, discs, len(v.Servers))
+			t.Errorf("%s: %d discs for %d servers, want at least one each", s.Name, discs, len(v.Servers))
 		}
 	}
 }
@@ -95,7 +108,7 @@ func TestAnOpenQuestionHidesRemarksOnMajorities(t *testing.T) {
 		all := fmt.Sprint(scenetest.TextsOf(f.List), f.Tree.Nodes)
 		for _, remark := range []string{"waits for a majority", "without a majority", "Majority", "Minority", "majority"} {
 			if strings.Contains(all, remark) == asking {
-				t.Errorf("asking: %v, but the remark %q disagrees", asking, remark)
+				t.Errorf("with Asking = %v, the remark %q is shown: got %v, want %v", asking, remark, asking, !asking)
 			}
 		}
 	}
@@ -104,21 +117,20 @@ func TestAnOpenQuestionHidesRemarksOnMajorities(t *testing.T) {
 func TestOnlyALiveStageHasControls(t *testing.T) {
 	for _, live := range []bool{false, true} {
 		f := scenetest.PartitionView().Staged(scene.Options{Live: live})
-		if button := f.Tree.Find("restart/5") != nil; button != live || scenetest.Wrote(f, "Drag a server or a client to the other side") != live {
-			t.Errorf("live: %v, button: %v, texts %q", live, button, scenetest.Written(f))
-		}
+		expect.Equal(t, fmt.Sprint("S5 has a Restart button with Live = ", live), f.Tree.Find("restart/5") != nil, live)
+		expect.Equal(t, fmt.Sprint("the hint is shown with Live = ", live), scenetest.Wrote(f, "Drag a server or a client to the other side"), live)
 	}
 }
 
 func TestARecordingWithoutTermsShowsNone(t *testing.T) {
 	f := scenetest.EmptyView(3, 0)
 	f.View.Playback = &cluster.Playback{Unread: []string{"currentTerm"}}
-	if fr := f.Staged(scene.Options{}); scenetest.Wrote(fr, "term 0") || scenetest.Count(fr, "follower") != 3 {
-		t.Errorf("texts: %q", scenetest.Written(fr))
-	}
+	fr := f.Staged(scene.Options{})
+	expect.Equal(t, "the stage says 'term 0'", scenetest.Wrote(fr, "term 0"), false)
+	expect.Equal(t, "servers labelled follower", scenetest.Count(fr, "follower"), 3)
 }
 
-func TestRoleShapes(t *testing.T) {
+func TestEachRoleHasItsOwnShape(t *testing.T) {
 	f := scenetest.PartitionView()
 	p := scenetest.Take(&f.View, 1440, 900, scenetest.Options(&ui.Dark, scene.Thing{}), new(scene.Scratch))
 	g := scenetest.Arrange(&f.View, p.Areas["stage"], p.Frame.Options)
@@ -136,13 +148,13 @@ func TestRoleShapes(t *testing.T) {
 	}
 	arcs := func(c *draw.Cmd) bool { return c.Op == draw.OpArc && c.Stroke == ui.Dark.Term(7) }
 	if n := count(2, arcs); n != 0 {
-		t.Errorf("the leader has %d election timers", n)
+		t.Errorf("the leader has %d election timers, want 0", n)
 	}
 	if n := count(1, arcs); n != 1 {
 		t.Errorf("a follower has %d election timers, want 1", n)
 	}
 	if n := count(5, func(c *draw.Cmd) bool { return c.Dash > 0 && c.Stroke == ui.Dark.Down }); n != 1 {
-		t.Errorf("what is crashed has %d grey dashed rings, want 1", n)
+		t.Errorf("the crashed S5 has %d grey dashed rings, want 1", n)
 	}
 	want := float32(f.Server(1).Election.Left) / float32(f.Server(1).Election.Total)
 	at, _ := g.ServerPos(1)
@@ -153,7 +165,7 @@ func TestRoleShapes(t *testing.T) {
 	}
 }
 
-func TestHitAreas(t *testing.T) {
+func TestServersMessagesAndLinksAreEasyToHit(t *testing.T) {
 	scenetest.Each(t, func(t *testing.T, p *scenetest.Shot, f *scenetest.Cluster) {
 		for _, touch := range []bool{false, true} {
 			o := p.Frame.Options
@@ -167,7 +179,7 @@ func TestHitAreas(t *testing.T) {
 					least = 44
 				}
 				if (kind == scene.Message || kind == scene.Server || kind == scene.Link) && (n.Rect.W < least || n.Rect.H < least) {
-					t.Errorf("touch %v: %s is only %v by %v", touch, n.ID, n.Rect.W, n.Rect.H)
+					t.Errorf("touch %v: %s is only %v by %v, want at least %v each way", touch, n.ID, n.Rect.W, n.Rect.H, least)
 				}
 			}
 			for _, spot := range mem.Spots() {
@@ -176,7 +188,7 @@ func TestHitAreas(t *testing.T) {
 					continue // it is behind a server
 				}
 				if n := p.Tree.At(at); n == nil || p.Frame.Scratch.Thing(n.ID).Kind != scene.Message {
-					t.Errorf("touch %v: at message %d lies %v", touch, m.ID, n)
+					t.Errorf("touch %v: a click on message %d hits %+v, want a message", touch, m.ID, n)
 				}
 			}
 			if len(f.View.InFlight) > stage.MaxLettered {
@@ -185,7 +197,7 @@ func TestHitAreas(t *testing.T) {
 			for _, s := range f.View.Servers {
 				at, _ := g.ServerPos(s.ID)
 				if n := p.Tree.At(at); n == nil || p.Frame.Scratch.Thing(n.ID).Kind != scene.Server || len(f.View.Servers) < 10 && n.ID != scene.ThingServer(s.ID).ID() {
-					t.Errorf("touch %v: at server %v lies %v", touch, s.ID, n)
+					t.Errorf("touch %v: a click on %v hits %+v, want that server, or any server among ten or more", touch, s.ID, n)
 				}
 			}
 		}

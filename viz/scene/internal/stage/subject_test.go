@@ -23,7 +23,7 @@ func TestASubjectMovesAndCoversNothing(t *testing.T) {
 				marked := scenetest.Take(&f.View, w.W, w.H, o, new(scene.Scratch))
 				nodes := slices.DeleteFunc(slices.Clone(marked.Tree.Nodes), func(n ui.Node) bool { return n.ID == "logs/copies" })
 				if !slices.EqualFunc(nodes, plain.Tree.Nodes, func(a, b ui.Node) bool { return a.ID == b.ID && a.Rect == b.Rect }) {
-					t.Errorf("%s, %s: the subject at index %d moves nodes", s.Name, w.Name, index)
+					t.Errorf("%s, %s: the subject at index %d moves nodes, want the same nodes and places as without it", s.Name, w.Name, index)
 				}
 				badge := marked.Tree.Find("logs/copies")
 				if badge == nil {
@@ -39,7 +39,7 @@ func TestASubjectMovesAndCoversNothing(t *testing.T) {
 		}
 	}
 	if badges < len(scenetest.Standard)*len(scenetest.Windows) {
-		t.Errorf("only %d pictures have a badge", badges)
+		t.Errorf("only %d pictures have a badge, want at least %d", badges, len(scenetest.Standard)*len(scenetest.Windows))
 	}
 }
 

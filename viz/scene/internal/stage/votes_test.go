@@ -1,9 +1,11 @@
 package stage_test
 
 import (
+	"fmt"
 	"strings"
 	"testing"
 
+	"raftarium/internal/testutil/expect"
 	"raftarium/netsim/cluster"
 	"raftarium/raft"
 	"raftarium/viz/scene"
@@ -19,7 +21,7 @@ func TestAJointCandidateCountsBothListsOfItsOwnLog(t *testing.T) {
 	f := v.Staged(scene.Options{})
 	for _, text := range []string{f.ServerWords(s), strings.Join(scenetest.Written(f), "|")} {
 		if !strings.Contains(text, want) || strings.Contains(text, "learner") {
-			t.Errorf("got %q, want %q", text, want)
+			t.Errorf("S4 is described as %q, want %q in it, and not 'learner'", text, want)
 		}
 	}
 }
@@ -29,8 +31,7 @@ func TestVotersAreMarkedUntilTheLeaderCommits(t *testing.T) {
 	leader, voter := &v.Server(1).Raft, &v.Server(2).Raft
 	leader.Role, leader.Term, leader.Vote, voter.Term, voter.Vote, voter.Leader = raft.Leader, 2, 1, 2, 1, 1
 	for commit, want := range []int{1, 1, 0} {
-		if v.Log(1, scenetest.Log("1:no-op 2:no-op 2:x=1"), commit); scenetest.Count(v.Staged(scene.Options{}), "voted for S1") != want {
-			t.Errorf("commit index %d: %q", commit, scenetest.Written(v.Staged(scene.Options{})))
-		}
+		v.Log(1, scenetest.Log("1:no-op 2:no-op 2:x=1"), commit)
+		expect.Equal(t, fmt.Sprint("tags 'voted for S1' at commit index ", commit), scenetest.Count(v.Staged(scene.Options{}), "voted for S1"), want)
 	}
 }

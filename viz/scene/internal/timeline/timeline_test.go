@@ -6,6 +6,7 @@ import (
 	"testing"
 	"time"
 
+	"raftarium/internal/testutil/expect"
 	"raftarium/netsim"
 	"raftarium/netsim/cluster"
 	"raftarium/raft"
@@ -22,14 +23,18 @@ func TestTimeStripIsRoundAndInvertible(t *testing.T) {
 		f.View.Now = f.View.Now.Add(now)
 		fr := &scene.Frame{View: &f.View, List: new(draw.List), Tree: new(ui.Tree)}
 		s := fr.Timeline(draw.Rect{X: 10, W: 800, H: 66}, new(scene.Timeline), 0)
-		if end := s.End.Duration(); end < now || end > max(now*3/2, 2*time.Second) || end%time.Second != 0 {
-			t.Errorf("at %v the strip ends at %v", now, s.End)
+		end, latest := s.End.Duration(), max(now*3/2, 2*time.Second)
+		if end < now || end > latest {
+			t.Errorf("at %v the strip ends at %v, want %v to %v", now, end, now, latest)
+		}
+		if end%time.Second != 0 {
+			t.Errorf("at %v the strip ends at %v, want a whole second", now, end)
 		}
 		if got := s.TimeAt(s.X(f.View.Now)); (got - f.View.Now).Duration().Abs() > s.End.Duration()/1000 {
-			t.Errorf("%v is found as %v", f.View.Now, got)
+			t.Errorf("TimeAt(X(%v)) = %v, want the same time within %v", f.View.Now, got, end/1000)
 		}
 		if n := len(scenetest.TextsOf(fr.List)); n < 3 || n > 30 {
-			t.Errorf("at %v there are %d ticks", now, n)
+			t.Errorf("at %v there are %d ticks, want 3 to 30", now, n)
 		}
 	}
 }
@@ -60,7 +65,7 @@ func TestTheTimelineEndsALeadership(t *testing.T) {
 		}, 800 * scenetest.Ms},
 	} {
 		t.Run(c.name, func(t *testing.T) {
-			f, tl := led()
+			f, tl := runWithLeader()
 			c.end(f, tl)
 			f.View.Now, f.View.Events = 800*scenetest.Ms, 80
 			tl.Observe(&f.View)
@@ -72,8 +77,8 @@ func TestTheTimelineEndsALeadership(t *testing.T) {
 	}
 }
 
-// led returns a run in which S2 won term 1 at 300 ms, after 50 events and 500 ms.
-func led() (*scenetest.Cluster, *scene.Timeline) {
+// runWithLeader returns a run in which S2 won term 1 at 300 ms, after 50 events and 500 ms.
+func runWithLeader() (*scenetest.Cluster, *scene.Timeline) {
 	f, tl := scenetest.New(3, 0, 0), new(scene.Timeline)
 	tl.Observe(&f.View)
 	tl.Add(cluster.Note{ID: 20, At: 200 * scenetest.Ms, Kind: cluster.NoteElection, Server: 2, Term: 1})
@@ -97,33 +102,33 @@ func thickLine(f *scenetest.Cluster, tl *scene.Timeline, now netsim.Time) (from,
 	return 0, 0
 }
 
-func TestTheTimelineKeepsTheFutureOfARunInItsPast(t *testing.T) {
-	f, tl := led()
+func TestGoingBackInTimeLeavesTheTimelineUnchanged(t *testing.T) {
+	f, tl := runWithLeader()
 	f.View.Now, f.View.Events = 100*scenetest.Ms, 10
 	f.Server(2).Raft.Role, f.Server(2).Raft.Term = raft.Follower, 0
 	tl.Observe(&f.View)
 	tl.Add(cluster.Note{ID: 20, At: 200 * scenetest.Ms, Kind: cluster.NoteElection, Server: 2, Term: 1})
 	tl.Add(cluster.Note{ID: 30, At: 300 * scenetest.Ms, Kind: cluster.NoteLeader, Server: 2, Term: 1})
 	if from, to := thickLine(f, tl, 100*scenetest.Ms); from != 300*scenetest.Ms || to != 500*scenetest.Ms {
-		t.Errorf("the leader's line goes from %v to %v", from, to)
+		t.Errorf("the leader's line goes from %v to %v, want 300ms to 500ms", from, to)
 	}
-	if _, again := led(); !reflect.DeepEqual(tl, again) {
-		t.Errorf("the past changed the timeline: %+v", tl)
+	if _, again := runWithLeader(); !reflect.DeepEqual(tl, again) {
+		t.Errorf("after observing the past again, the timeline is %+v, want %+v", tl, again)
 	}
 
 	// Another future has the events up to its beginning.
 	other := tl.Until(10, 100*scenetest.Ms)
 	if from, to := thickLine(f, other, 100*scenetest.Ms); to != 0 {
-		t.Errorf("before its election the leader has a line from %v to %v", from, to)
+		t.Errorf("before its election the leader has a line from %v to %v, want none", from, to)
 	}
 	other.Add(cluster.Note{ID: 12, At: 120 * scenetest.Ms, Kind: cluster.NoteLeader, Server: 1, Term: 1})
 	if from, _ := thickLine(f, tl, 100*scenetest.Ms); from != 300*scenetest.Ms {
-		t.Errorf("a note of the other future moved the first leader to %v", from)
+		t.Errorf("a note of the other future moved the first leader to %v, want it to stay at 300ms", from)
 	}
 }
 
 func TestOnlyServersThatAreCutOffAreShaded(t *testing.T) {
-	f, tl := led()
+	f, tl := runWithLeader()
 	tl.Add(cluster.Note{ID: 60, At: 600 * scenetest.Ms, Kind: cluster.NoteAction})
 	f.Cut(600*scenetest.Ms, []int{1}, []int{2, 3})
 	for id := 1; id <= 3; id++ {
@@ -139,8 +144,12 @@ func TestOnlyServersThatAreCutOffAreShaded(t *testing.T) {
 			shaded = append(shaded, c.Rect)
 		}
 	}
-	if len(shaded) != 1 || shaded[0].Y != s.Strip.Y || (s.TimeAt(shaded[0].X)-600*scenetest.Ms).Duration().Abs() > time.Millisecond {
-		t.Errorf("shaded: %+v", shaded)
+	if len(shaded) != 1 {
+		t.Fatalf("got the shaded areas %+v, want one, for S1", shaded)
+	}
+	expect.Equal(t, "the top of the shade, in S1's lane", shaded[0].Y, s.Strip.Y)
+	if from := s.TimeAt(shaded[0].X); (from - 600*scenetest.Ms).Duration().Abs() > time.Millisecond {
+		t.Errorf("the shade begins at %v, want the time of the cut, 600ms", from)
 	}
 }
 
@@ -155,7 +164,7 @@ func TestTheNameOfAFutureLeavesItsStripFree(t *testing.T) {
 			f.Future(area, &strip, &p.Outline, f.View.Now*tenths/10, name)
 			label := scenetest.TextsOf(&p.List)[0]
 			if label.Text != name || !plane.Inside(label.Rect, area) {
-				t.Errorf("width %v: %q at %v", w, label.Text, label.Rect)
+				t.Errorf("width %v: %q at %v, want %q inside %v", w, label.Text, label.Rect, name, area)
 			}
 			for _, c := range p.List.Cmds {
 				if c.Op == draw.OpRect && !c.Rect.Intersect(label.Rect).Empty() {

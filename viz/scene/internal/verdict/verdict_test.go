@@ -20,7 +20,7 @@ func TestPillNamesTheProperty(t *testing.T) {
 		{check.Verdict{Violations: []check.Violation{{Property: check.LogMatching}}}, "log matching violated", failed},
 	} {
 		if words, status := describeVerdict(&c.v); words != c.words || status != c.status {
-			t.Errorf("%+v: %q, %v", c.v, words, status)
+			t.Errorf("describeVerdict(%+v) = %q, %v, want %q, %v", c.v, words, status, c.words, c.status)
 		}
 	}
 }

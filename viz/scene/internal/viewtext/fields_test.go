@@ -15,7 +15,7 @@ func TestARefusalNamesOnlyTheHintsThatItHas(t *testing.T) {
 		"hint its entry has term 3, hint try from index 7": {Index: 10, ConflictIndex: 7, ConflictTerm: 3},
 	} {
 		if got := Message(new(Builder), &cluster.MessageView{Payload: reply}); !strings.HasSuffix(got, want) {
-			t.Errorf("got %q, want %q at its end", got, want)
+			t.Errorf("the refusal %+v is described as %q, want %q at its end", reply, got, want)
 		}
 	}
 }

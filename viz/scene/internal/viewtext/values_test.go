@@ -4,6 +4,7 @@ import (
 	"strings"
 	"testing"
 
+	"raftarium/internal/testutil/expect"
 	"raftarium/kv"
 	"raftarium/viz/scene/internal/scenetest"
 	"raftarium/viz/scene/internal/viewtext"
@@ -12,16 +13,10 @@ import (
 func TestLongValuesShowThatTheyAreCut(t *testing.T) {
 	op := scenetest.AppendOp("x", strings.Repeat("a", 40))
 	var w viewtext.Builder
-	if got, want := w.Begin().ShortOp(&op).End(), "x+=…"+strings.Repeat("a", 12); got != want {
-		t.Errorf("got %q, want %q", got, want)
-	}
-	if got, want := w.Begin().Op(&op).End(), "append x …"+strings.Repeat("a", 24); got != want {
-		t.Errorf("got %q, want %q", got, want)
-	}
+	expect.Equal(t, "ShortOp of an Append of 40 letters", w.Begin().ShortOp(&op).End(), "x+=…"+strings.Repeat("a", 12))
+	expect.Equal(t, "Op of an Append of 40 letters", w.Begin().Op(&op).End(), "append x …"+strings.Repeat("a", 24))
 	op = kv.Op{Kind: kv.Put, Key: "y", Value: "short"}
-	if got, want := w.Begin().ShortOp(&op).End(), "y=short"; got != want {
-		t.Errorf("got %q, want %q", got, want)
-	}
+	expect.Equal(t, "ShortOp of a short Put", w.Begin().ShortOp(&op).End(), "y=short")
 }
 
 // A value that lost its beginning starts with a whole word if possible.
