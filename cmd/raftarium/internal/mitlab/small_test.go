@@ -358,9 +358,17 @@ func edited(t *testing.T, pairs ...string) string {
 	if err := os.CopyFS(dir, os.DirFS(smallLab)); err != nil {
 		t.Fatal(err)
 	}
+	var original string
 	for _, file := range must(filepath.Glob(dir + "/raft/*.go")) {
-		if err := os.WriteFile(file, []byte(strings.NewReplacer(pairs...).Replace(string(must(os.ReadFile(file))))), 0o666); err != nil {
+		text := string(must(os.ReadFile(file)))
+		original += text
+		if err := os.WriteFile(file, []byte(strings.NewReplacer(pairs...).Replace(text)), 0o666); err != nil {
 			t.Fatal(err)
+		}
+	}
+	for pair := range slices.Chunk(pairs, 2) {
+		if !strings.Contains(original, pair[0]) {
+			t.Errorf("the lab doesn't contain %q, so replacing it changes nothing", pair[0])
 		}
 	}
 	return dir
