@@ -7,6 +7,7 @@ import (
 	"strings"
 	"testing"
 
+	"raftarium/internal/testutil/expect"
 	"raftarium/internal/testutil/slow"
 	"raftarium/web/gotool"
 )
@@ -33,7 +34,7 @@ func TestTheHeadlessBuildForNodeLinksNoEbitengine(t *testing.T) {
 	deps := dependencies(t, "")
 	for _, p := range deps {
 		if strings.Contains(p, "ebiten") || strings.HasPrefix(p, module+"/viz") {
-			t.Errorf("the headless build links %s", p)
+			t.Errorf("the headless build links %s, want no package of the interface", p)
 		}
 	}
 	for _, p := range []string{"net/http", module + "/web", module + "/cmd/raftarium/internal/grade"} {
@@ -41,9 +42,7 @@ func TestTheHeadlessBuildForNodeLinksNoEbitengine(t *testing.T) {
 			t.Errorf("the headless build links %s, which has no use there and takes its time to start", p)
 		}
 	}
-	if joined := strings.Join(deps, " "); !strings.Contains(joined, module+"/raft/core") || !strings.Contains(joined, "cobra") {
-		t.Errorf("this is not the command: %s", joined)
-	}
+	expect.Contains(t, "the linked packages", strings.Join(deps, " "), module+"/raft/core", "cobra")
 }
 
 // A server for grading or hunting does not need the interface.
@@ -51,12 +50,10 @@ func TestTheHeadlessBuildLinksNoInterface(t *testing.T) {
 	deps := dependencies(t, "headless", "GOOS=linux", "GOARCH=amd64")
 	for _, p := range deps {
 		if strings.Contains(p, "ebiten") || strings.HasPrefix(p, module+"/viz") {
-			t.Errorf("the headless build links %s", p)
+			t.Errorf("the headless build links %s, want no package of the interface", p)
 		}
 	}
-	if joined := strings.Join(deps, " "); !strings.Contains(joined, module+"/raft/core") || !strings.Contains(joined, module+"/web") {
-		t.Errorf("this is not the command: %s", joined)
-	}
+	expect.Contains(t, "the linked packages", strings.Join(deps, " "), module+"/raft/core", module+"/web")
 }
 
 // Every visitor would have to download packages that the page does not need.
@@ -65,17 +62,15 @@ func TestThePageLinksNoCommandLineAndNoServer(t *testing.T) {
 	for _, p := range deps {
 		switch p {
 		case "net/http", "html/template", "testing", module + "/web", "github.com/spf13/cobra", "github.com/spf13/pflag", "github.com/andybalholm/brotli":
-			t.Errorf("the page links %s", p)
+			t.Errorf("the page links %s, want it left out to keep the download small", p)
 		}
 	}
-	if joined := strings.Join(deps, " "); !strings.Contains(joined, module+"/viz/app") {
-		t.Errorf("this is not the page: %s", joined)
-	}
+	expect.Contains(t, "the linked packages", strings.Join(deps, " "), module+"/viz/app")
 }
 
 // Students build these programs often, and `raftarium grade` builds them for each student. Linking
 // the interface would take twice as long, so the window is built only when it is opened.
-func TestTheProgramsOfExercisesLinkNoInterfaceButForTheirWindow(t *testing.T) {
+func TestExercisesLinkTheInterfaceOnlyWithTheWindowTag(t *testing.T) {
 	slow.Test(t, "lists the packages of four builds")
 	for tags, window := range map[string]bool{"": false, "headless": false, "headless,noweb": false, "window": true} {
 		cmd := exec.CommandContext(t.Context(), "go", "list", "-deps", "-tags="+tags, module+"/tests/exercises/01-election", module+"/tests/exercises/06-service")
@@ -87,7 +82,7 @@ func TestTheProgramsOfExercisesLinkNoInterfaceButForTheirWindow(t *testing.T) {
 		}
 		deps := strings.Fields(string(out))
 		if !slices.Contains(deps, module+"/tests/exercises/lab") {
-			t.Errorf("with tags %q these are not the programs of exercises: %q", tags, deps)
+			t.Errorf("with tags %q, want tests/exercises/lab among the linked packages, got %q", tags, deps)
 		}
 		if got := slices.ContainsFunc(deps, func(p string) bool { return strings.Contains(p, "ebiten") || strings.HasPrefix(p, module+"/viz") }); got != window {
 			t.Errorf("with tags %q the interface is linked: %v, want %v", tags, got, window)

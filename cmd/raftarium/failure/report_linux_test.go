@@ -1,11 +1,13 @@
 package failure
 
 import (
+	"fmt"
 	"strings"
 	"testing"
 	"time"
 
 	"raftarium/cmd/raftarium/internal/cli/tty/ttytest"
+	"raftarium/internal/testutil/expect"
 	"raftarium/netsim"
 	"raftarium/netsim/cluster/check"
 	"raftarium/netsim/cluster/script"
@@ -34,9 +36,7 @@ func TestATerminalGetsTextsAtItsWidthAndCommandsOnOneLine(t *testing.T) {
 				t.Errorf("the widest row has %d columns, want about %d:\n%s", widest, width, text)
 			}
 		}
-		if !strings.Contains(report.Format(terminal), command) {
-			t.Errorf("at %d columns, the command is broken", width)
-		}
+		expect.Contains(t, fmt.Sprintf("the report at %d columns", width), report.Format(terminal), command)
 	}
 	if got := Paragraph(nil, "FAIL  ", long); got != "FAIL  "+long+"\n" {
 		t.Errorf("a script gets %q, want one line", got)

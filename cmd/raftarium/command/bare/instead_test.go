@@ -62,7 +62,7 @@ func TestMain(m *testing.M) {
 }
 
 // A program that is asked to end has enough time for it, but not an unlimited time.
-func TestAProgramInsteadOfThisOneIsAskedToEnd(t *testing.T) {
+func TestRunChildSignalsTheChildBeforeKillingIt(t *testing.T) {
 	for _, c := range []struct {
 		name, deaf string
 		term       bool // this process received a SIGTERM
@@ -111,7 +111,7 @@ func TestAProgramInsteadOfThisOneIsAskedToEnd(t *testing.T) {
 				if times <= c.out {
 					if times == 2 {
 						if line, _ := lines.ReadString('\n'); line != c.said+"\n" {
-							t.Errorf("it was sent %q, want %q", line, c.said)
+							t.Errorf("the child received the signal %q, want %q", line, c.said)
 						}
 					}
 					out <- time.Time{}
@@ -121,7 +121,7 @@ func TestAProgramInsteadOfThisOneIsAskedToEnd(t *testing.T) {
 			ended := make(chan error, 1)
 			go func() { ended <- runChild(ctx, cmd, terms, after) }()
 			if line, err := lines.ReadString('\n'); line != "ready\n" {
-				t.Fatalf("it said %q, %v", line, err)
+				t.Fatalf("the child printed %q (error: %v), want \"ready\"", line, err)
 			}
 			if c.term {
 				terms <- syscall.SIGTERM
@@ -131,7 +131,7 @@ func TestAProgramInsteadOfThisOneIsAskedToEnd(t *testing.T) {
 				in.Close()
 			}
 			if got := fmt.Sprint(<-ended); got != c.want {
-				t.Errorf("it ended with %q, want %q", got, c.want)
+				t.Errorf("runChild returned %q, want %q", got, c.want)
 			}
 		})
 	}

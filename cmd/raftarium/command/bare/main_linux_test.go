@@ -14,6 +14,7 @@ import (
 	"testing"
 
 	"raftarium/cmd/raftarium/internal/cli/tty/ttytest"
+	"raftarium/internal/testutil/expect"
 )
 
 // interruptCommand runs the command and sends it a signal once it has written a word to
@@ -45,7 +46,7 @@ func interruptCommand(t *testing.T, word string, sig syscall.Signal, args ...str
 	}
 	_ = cmd.Wait()
 	if !sent {
-		t.Fatalf("it ended before it wrote %q", word)
+		t.Fatalf("%q ended before it wrote %q to stderr", args, word)
 	}
 	return cmd.ProcessState.Sys().(syscall.WaitStatus), out.String()
 }
@@ -59,20 +60,19 @@ func TestAnInterruptedRunReportsAndEndsByTheSignal(t *testing.T) {
 		var r report
 		state, out := interruptCommand(t, "is done", sig, "run", "--json", "--explain", "--for", "24h")
 		if !state.Signaled() || state.Signal() != sig {
-			t.Errorf("%v: it ended with %#x", sig, state)
+			t.Errorf("%v: got the wait status %#x, want an end by that signal", sig, state)
 		}
-		if err := json.Unmarshal([]byte(out), &r); err != nil || !r.Interrupted || !r.Verdict.Safety {
-			t.Errorf("%v: %v\n%s", sig, err, out)
-		}
+		expect.Equal(t, sig.String()+": error from decoding the report", json.Unmarshal([]byte(out), &r), nil)
+		expect.Equal(t, sig.String()+": interrupted", r.Interrupted, true)
+		expect.Equal(t, sig.String()+": verdict.safety", r.Verdict.Safety, true)
 		// A program that stops the command receives its findings.
 		r = report{}
 		state, out = interruptCommand(t, "iolat", sig, "run", "--json", "--explain", "--for", "24h", "--without", "majority-to-commit", "--faults", "crash,partition")
-		if state.ExitStatus() != 3 {
-			t.Errorf("%v, with a violation: it ended with %#x", sig, state)
-		}
-		if err := json.Unmarshal([]byte(out), &r); err != nil || !r.Interrupted || r.Verdict.Safety {
-			t.Errorf("%v, with a violation: %v\n%s", sig, err, out)
-		}
+		what := sig.String() + " after a violation: "
+		expect.Equal(t, what+"exit status", state.ExitStatus(), 3)
+		expect.Equal(t, what+"error from decoding the report", json.Unmarshal([]byte(out), &r), nil)
+		expect.Equal(t, what+"interrupted", r.Interrupted, true)
+		expect.Equal(t, what+"verdict.safety", r.Verdict.Safety, false)
 	}
 }
 
@@ -118,21 +118,26 @@ func TestOneInterruptEndsALoopOfTheShell(t *testing.T) {
 			}
 		}
 		err := cmd.Wait()
-		if !typed || strings.Contains(said.String(), "round 2") || strings.Contains(said.String(), "after") || !strings.Contains(said.String(), "interrupted at") {
-			t.Errorf("with%q the loop ended with %v and went on:\n%s", args, err, said.String())
+		if !typed {
+			t.Fatalf("flags %q: the shell ended (%v) before the run printed %q:\n%s", args, err, word, &said)
 		}
+		if strings.Contains(said.String(), "round 2") || strings.Contains(said.String(), "after") {
+			t.Errorf("flags %q: the shell went on after Ctrl-C, want it to stop in round 1:\n%s", args, &said)
+		}
+		expect.Contains(t, fmt.Sprintf("the output with the flags %q", args), said.String(), "interrupted at")
 	}
 }
 
 // A command that gets to report has also had the time to end its workers and to remove its files.
-func TestAHangupEndsACommandInOrder(t *testing.T) {
+func TestAHangupLetsTheRunReportBeforeItEnds(t *testing.T) {
 	// A child inherits an ignored signal, as under nohup, but not a handled one.
 	handled := make(chan os.Signal, 1)
 	signal.Notify(handled, syscall.SIGHUP)
 	defer signal.Stop(handled)
 
 	state, out := interruptCommand(t, "is done", syscall.SIGHUP, "run", "--json", "--explain", "--for", "24h")
-	if !state.Signaled() || state.Signal() != syscall.SIGHUP || !strings.Contains(out, `"interrupted": true`) {
-		t.Errorf("it ended with %#x, want the hangup and a report of the interrupted run; got\n%s", state, out)
+	if !state.Signaled() || state.Signal() != syscall.SIGHUP {
+		t.Errorf("got the wait status %#x, want an end by SIGHUP", state)
 	}
+	expect.Contains(t, "the report", out, `"interrupted": true`)
 }

@@ -7,9 +7,11 @@ import (
 	"os"
 	"syscall"
 	"testing"
+	"testing/synctest"
 	"time"
 
 	"raftarium/cmd/raftarium/internal/cli"
+	"raftarium/internal/testutil/expect"
 )
 
 func TestInterruptEndsBySignalOrWithAFinding(t *testing.T) {
@@ -33,30 +35,27 @@ func TestInterruptEndsBySignalOrWithAFinding(t *testing.T) {
 		{"another program that was terminated", context.Canceled, 143, false, syscall.SIGTERM},
 	} {
 		if got := exitSignal(c.cause, c.status, func() bool { return c.terminal }); got != c.want {
-			t.Errorf("%s: ends by %d, want %d", c.name, got, c.want)
+			t.Errorf("%s: got the exit signal %d, want %d", c.name, got, c.want)
 		}
 	}
 }
 
-func TestSignalsAtOnceAreOneRequest(t *testing.T) {
-	signals := make(chan os.Signal)
-	at := []time.Duration{0, signalDebounce / 2, signalDebounce + 1, 2 * signalDebounce}
-	asked := make(chan struct{}, len(at))
-	first := debounce(signals, func() time.Time {
-		now := time.Unix(1000, 0).Add(at[0])
-		at = at[1:]
-		asked <- struct{}{}
-		return now
+func TestDebounceMergesSignalsThatArriveTogether(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		signals := make(chan os.Signal)
+		defer close(signals)
+		first := debounce(signals, time.Now)
+		start := time.Now()
+		var relayed []time.Duration
+		for _, at := range []time.Duration{0, signalDebounce / 2, signalDebounce + 1, 2 * signalDebounce} {
+			time.Sleep(time.Until(start.Add(at)))
+			signals <- syscall.SIGTERM
+			synctest.Wait()
+			if len(first) > 0 {
+				<-first
+				relayed = append(relayed, at)
+			}
+		}
+		expect.DeepEqual(t, "the times of the relayed signals", relayed, []time.Duration{0, signalDebounce + 1})
 	})
-	for range len(at) {
-		signals <- syscall.SIGTERM
-		<-asked
-	}
-	close(signals)
-	for range 2 {
-		<-first
-	}
-	if len(first) > 0 {
-		t.Error("a signal that belongs to an earlier request is relayed")
-	}
 }

@@ -9,11 +9,13 @@ import (
 const oneAppend = "servers 3\nclients 1\nseed 3\nworkload none\nfor 3s\nat 1s append c1 x a\n"
 
 func TestRunTellsTheStoryOfAnEntry(t *testing.T) {
-	status, stdout, stderr := command(t.Context(), program(), oneAppend, false, "run", "-", "--explain", "--about", "entry:2")
-	if status != StatusOK || !strings.Contains(stdout, "C1 asks S") || !strings.Contains(stdout, "committed when S") || strings.Contains(stdout, "timer") {
-		t.Errorf("status %d, %s\n%s", status, stderr, stdout)
-	}
-	status, stdout, _ = command(t.Context(), program(), oneAppend, false, "run", "-", "--explain", "--about", "operation:c1:1", "--json")
+	r := invoke(t, oneAppend, "run", "-", "--explain", "--about", "entry:2")
+	r.wantStatus(StatusOK)
+	r.wantInStdout("C1 asks S", "committed when S")
+	r.wantNotInStdout("timer")
+
+	r = invoke(t, oneAppend, "run", "-", "--explain", "--about", "operation:c1:1", "--json")
+	r.wantStatus(StatusOK)
 	var rep struct {
 		Story []struct {
 			AtSeconds float64 `json:"at_seconds"`
@@ -21,23 +23,32 @@ func TestRunTellsTheStoryOfAnEntry(t *testing.T) {
 			Text      string
 		}
 	}
-	if err := json.Unmarshal([]byte(stdout), &rep); err != nil || status != StatusOK {
-		t.Fatalf("status %d, %v", status, err)
+	if err := json.Unmarshal([]byte(r.stdout), &rep); err != nil {
+		t.Fatalf("decoding the report: %v\n%v", err, r)
 	}
-	if n := len(rep.Story); n < 5 || rep.Story[n-1].Event <= rep.Story[0].Event || rep.Story[0].AtSeconds < 1 {
-		t.Errorf("%+v", rep.Story)
+	if len(rep.Story) < 5 {
+		t.Fatalf("got the story %+v, want at least 5 lines", rep.Story)
+	}
+	first, last := rep.Story[0], rep.Story[len(rep.Story)-1]
+	if last.Event <= first.Event {
+		t.Errorf("the story ends with event %d, want one after its first, %d", last.Event, first.Event)
+	}
+	if first.AtSeconds < 1 {
+		t.Errorf("the story begins at %vs, want nothing before the append at 1s", first.AtSeconds)
 	}
 }
 
-func TestWrongSubjectsOfAStory(t *testing.T) {
-	for want, args := range map[string][]string{
-		"needs --explain":                   {"--about", "entry:2"},
-		`"leader" is not something`:         {"--explain", "--about", "leader"},
-		"nothing happened to entry:99 here": {"--explain", "--about", "entry:99"},
+func TestAboutSaysWhyItHasNoStory(t *testing.T) {
+	for _, c := range []struct {
+		flags, want string
+		status      int
+	}{
+		{"--about entry:2", "needs --explain", StatusMisuse},
+		{"--explain --about leader", `"leader" is not something`, StatusMisuse},
+		{"--explain --about entry:99", "nothing happened to entry:99", StatusOK},
 	} {
-		status, stdout, stderr := command(t.Context(), program(), oneAppend, false, append([]string{"run", "-"}, args...)...)
-		if !strings.Contains(stderr+stdout, strings.TrimSuffix(want, " here")) || (status == StatusOK) != strings.HasSuffix(want, "here") {
-			t.Errorf("%q: status %d, %s%s", args, status, stderr, stdout)
-		}
+		r := invoke(t, oneAppend, strings.Fields("run - "+c.flags)...)
+		r.wantStatus(c.status)
+		r.wantInOutput(c.want)
 	}
 }

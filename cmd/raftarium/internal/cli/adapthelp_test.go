@@ -11,11 +11,11 @@ import (
 	"raftarium/raft"
 )
 
-// each calls do for a command and all its subcommands.
-func each(cmd *cobra.Command, do func(*cobra.Command)) {
+// walkCommands calls do for a command and all its subcommands.
+func walkCommands(cmd *cobra.Command, do func(*cobra.Command)) {
 	do(cmd)
 	for _, c := range cmd.Commands() {
-		each(c, do)
+		walkCommands(c, do)
 	}
 }
 
@@ -32,21 +32,21 @@ func TestHelpNamesOnlyAvailableFeatures(t *testing.T) {
 	command := regexp.MustCompile("(^|[ '`])raftarium (run|hunt|web|rules|bug|grade|try|handout)\\b")
 	for _, p := range []Program{whole, bare, named} {
 		root := newRoot(p, Streams{}, "")
-		each(root, func(cmd *cobra.Command) {
+		walkCommands(root, func(cmd *cobra.Command) {
 			for line := range strings.Lines(cmd.Example) {
 				line, _, _ = strings.Cut(strings.TrimSpace(line), " > ")
 				rest, ok := strings.CutPrefix(line, p.name())
 				if !ok {
-					t.Errorf("%s: the example %q is not how it is run", cmd.CommandPath(), line)
+					t.Errorf("%s: got the example %q, want it to begin with %q", cmd.CommandPath(), line, p.name())
 					continue
 				}
 				rest, _, _ = strings.Cut(rest, "   ") // remove the description
 				args := strings.Fields(strings.ReplaceAll(rest, `"log matching"`, "log-matching"))
 				found, args, err := root.Find(args)
 				if err != nil || found == root && len(args) > 0 && !strings.HasSuffix(args[0], ".txt") {
-					t.Errorf("%s: the example %q is of no command: %v", cmd.CommandPath(), line, err)
+					t.Errorf("%s: the example %q names no existing command (error: %v)", cmd.CommandPath(), line, err)
 				} else if err := found.ParseFlags(args); err != nil {
-					t.Errorf("%s: the example %q: %v", cmd.CommandPath(), line, err)
+					t.Errorf("%s: the example %q has invalid flags: %v", cmd.CommandPath(), line, err)
 				}
 			}
 			for _, word := range []string{"--picture", "--sheet", "lesson-", "puzzle-"} {
@@ -56,11 +56,11 @@ func TestHelpNamesOnlyAvailableFeatures(t *testing.T) {
 			}
 			help := cmd.Long + cmd.Short + cmd.Flags().FlagUsages()
 			if p.Name != "" && command.MatchString(help) {
-				t.Errorf("%s: the help names %q, which is run as %s", cmd.CommandPath(), command.FindString(help), p.Name)
+				t.Errorf("%s: the help says %q, want the program to be called %q", cmd.CommandPath(), command.FindString(help), p.Name)
 			}
 			for word, has := range map[string]bool{"bug:": len(p.Code.Bugs) > 0, "--without": len(p.Code.Rules()) > 0} {
 				if !has && strings.Contains(help, word) {
-					t.Errorf("%s: the help has %q, which this program has not:\n%s", cmd.CommandPath(), word, help)
+					t.Errorf("%s: the help mentions %q, which the program %q lacks:\n%s", cmd.CommandPath(), word, p.name(), help)
 				}
 			}
 		})

@@ -16,14 +16,15 @@ func TestOnlyAFailureOfTheWindowRaisesAnAlert(t *testing.T) {
 		t.Fatal(err)
 	}
 	for _, c := range []struct {
+		name   string
 		args   []string
 		window error
 		want   string // a part of the alert, or "" for none
 	}{
-		{nil, nil, ""},
-		{nil, errors.New("no graphics driver"), "no graphics driver"},
-		{[]string{faulty}, nil, "s9"},
-		{[]string{"run", faulty}, nil, ""}, // a script must never wait for a click
+		{"the window opens", nil, nil, ""},
+		{"the window fails", nil, errors.New("no graphics driver"), "no graphics driver"},
+		{"a faulty file for the window", []string{faulty}, nil, "s9"},
+		{"a faulty file for run", []string{"run", faulty}, nil, ""}, // a script must never wait for a click
 	} {
 		p := program()
 		p.Window = func(context.Context, Opening) error { return c.window }
@@ -33,7 +34,7 @@ func TestOnlyAFailureOfTheWindowRaisesAnAlert(t *testing.T) {
 			Alert: func(message string) { got += message },
 		})
 		if !strings.Contains(got, c.want) || (got == "") != (c.want == "") {
-			t.Errorf("%q: got the alert %q, want %q", c.args, got, c.want)
+			t.Errorf("%s: got the alert %q, want %q", c.name, got, c.want)
 		}
 	}
 }

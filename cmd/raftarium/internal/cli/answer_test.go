@@ -8,12 +8,13 @@ import (
 	"strings"
 	"testing"
 
+	"raftarium/internal/testutil/expect"
 	"raftarium/internal/testutil/slow"
 )
 
 const figure8c = "workload none\nlog s1 1 2 4\nlog s2 1 2\nlog s3 1 2\nlog s4 1\nlog s5 1 3\n"
 
-func TestQuestionsAndPracticeOnTheCommandLine(t *testing.T) {
+func TestQuestionsAndPracticeGiveAnAnswerOrAUsageError(t *testing.T) {
 	for _, c := range []struct {
 		args   string
 		status int
@@ -41,10 +42,9 @@ func TestQuestionsAndPracticeOnTheCommandLine(t *testing.T) {
 		{"run practice:3", 2, "impossible"},
 		{"run practice:x", 2, "like practice:2"},
 	} {
-		status, stdout, stderr := command(t.Context(), program(), figure8c, false, strings.Fields(c.args)...)
-		if status != c.status || !strings.Contains(stdout+stderr, c.want) {
-			t.Errorf("%s: status %d, %s%s", c.args, status, stderr, stdout)
-		}
+		r := invoke(t, figure8c, strings.Fields(c.args)...)
+		r.wantStatus(c.status)
+		r.wantInOutput(c.want)
 	}
 }
 
@@ -59,7 +59,7 @@ func TestAnAnswerKeyHasTheSingleAnswersInOrder(t *testing.T) {
 		_, stdout, stderr := command(t.Context(), program(), figure8c, false, append(args, "--json")...)
 		var out outcomes
 		if err := json.Unmarshal([]byte(stdout), &out); err != nil {
-			t.Fatalf("%v: %v: %s", questions, err, stderr)
+			t.Fatalf("decoding the answers to %q: %v\n%s", questions, err, stderr)
 		}
 		if out.Answer != nil {
 			out.Answers = append(out.Answers, *out.Answer)
@@ -95,13 +95,14 @@ func TestAnAnswerKeyHasTheSingleAnswersInOrder(t *testing.T) {
 func TestTheScenarioOfAnAnswerRuns(t *testing.T) {
 	_, stdout, _ := command(t.Context(), program(), figure8c, false, "run", "-", "--at", "0s", "--about", "safe 2 2", "--json")
 	var out struct{ Answer answerJSON }
-	if err := json.Unmarshal([]byte(stdout), &out); err != nil || out.Answer.Decision != "yes" || len(out.Answer.Votes) != 5 {
-		t.Fatalf("%v: %s", err, stdout)
+	if err := json.Unmarshal([]byte(stdout), &out); err != nil {
+		t.Fatalf("decoding the answer: %v\n%s", err, stdout)
 	}
-	status, stdout, stderr := command(t.Context(), program(), out.Answer.Scenario, false, "run", "-", "--explain")
-	if status != StatusOK || !strings.Contains(stdout, "No server has entry 2 of term 2") {
-		t.Errorf("status %d, %s%s", status, stderr, stdout)
-	}
+	expect.Equal(t, "the decision", out.Answer.Decision, "yes")
+	expect.Equal(t, "number of votes", len(out.Answer.Votes), 5)
+	r := invoke(t, out.Answer.Scenario, "run", "-", "--explain")
+	r.wantStatus(StatusOK)
+	r.wantInStdout("No server has entry 2 of term 2")
 }
 
 func TestPracticeSheetsDifferAndPrecedeTheKey(t *testing.T) {
@@ -109,21 +110,30 @@ func TestPracticeSheetsDifferAndPrecedeTheKey(t *testing.T) {
 	file := filepath.Join(t.TempDir(), "class.html")
 	command(t.Context(), program(), "", false, "practice", "--students", "2", "--questions", "3", "--sheet", file)
 	page, err := os.ReadFile(file)
+	if err != nil {
+		t.Fatal(err)
+	}
 	front, key, _ := strings.Cut(string(page), "Key for sheet 1")
 	tables := strings.Split(front, "<table>")
-	if err != nil || len(tables) != 7 || tables[1] == tables[4] || strings.Contains(front, practicePrefix) || strings.Count(key, `class="key"`) != 6 {
-		t.Errorf("%v\n%s", err, page)
+	if len(tables) != 7 {
+		t.Fatalf("got %d tables before the key, want 6:\n%s", len(tables)-1, page)
 	}
+	if tables[1] == tables[4] {
+		t.Errorf("both sheets begin with this question, want different ones:\n%s", tables[1])
+	}
+	expect.Equal(t, "scenario names before the key", strings.Count(front, practicePrefix), 0)
+	expect.Equal(t, "answers in the key", strings.Count(key, `class="key"`), 6)
 }
 
 func TestPossibleLogsGetNoWarningOnTheDefaultTerms(t *testing.T) {
-	_, stdout, stderr := command(t.Context(), program(), "1 1\n1 1\n1 2\n", false, "run", "-", "--about", "possible")
-	if !strings.Contains(stdout, "Yes.") || strings.Contains(stdout+stderr, "warning") {
-		t.Error(stderr, stdout)
+	r := invoke(t, "1 1\n1 1\n1 2\n", "run", "-", "--about", "possible")
+	r.wantInStdout("Yes.")
+	if strings.Contains(r.stdout+r.stderr, "warning") {
+		t.Errorf("got a warning, want none\n%v", r)
 	}
 }
 
-func TestQuestionsOnGivenLogs(t *testing.T) {
+func TestQuestionsOnGivenLogsGetAnAnswerOrAdvice(t *testing.T) {
 	const (
 		impossible = "servers 3\nlog s1 1 2\nlog s2 1 4\nlog s3 1 3 5\n"
 		crashed    = "log s1 1 1\nlog s2 1 1\nlog s3 1\nlog s4 1\nlog s5 1\nat 0s crash s1 s5\n"
@@ -156,10 +166,9 @@ func TestQuestionsOnGivenLogs(t *testing.T) {
 		{"124\n124\n124\n1\n13\n", "--at 0s --about committable:2:3", 0, "No. No log can have both"},
 		{figure8c, "--at 0s --about committable:2", 2, "like committable:2:2"},
 	} {
-		status, stdout, stderr := command(t.Context(), program(), c.file, false, strings.Fields("run - "+c.args)...)
-		if status != c.status || !strings.Contains(stdout+stderr, c.want) {
-			t.Errorf("%q %s: status %d, %s%s", c.file, c.args, status, stderr, stdout)
-		}
+		r := invoke(t, c.file, strings.Fields("run - "+c.args)...)
+		r.wantStatus(c.status)
+		r.wantInOutput(c.want)
 	}
 }
 

@@ -12,6 +12,7 @@ import (
 	"time"
 
 	"raftarium/cmd/raftarium/internal/postmortem"
+	"raftarium/internal/testutil/expect"
 	"raftarium/netsim"
 	"raftarium/netsim/cluster"
 	"raftarium/netsim/cluster/check"
@@ -55,8 +56,12 @@ func TestAChainTellsARepetitionInOneLine(t *testing.T) {
 
 func TestALongChainKeepsItsEnd(t *testing.T) {
 	got := texts(chainLines(beats(2, 2*story.ChainLength), nil))
-	if len(got) != story.ChainLength+1 || !strings.Contains(got[0], "omitted") || !strings.HasSuffix(got[story.ChainLength], "2 times until 100.000000s (events 100 to 101)") {
-		t.Errorf("the chain has %d lines:\n%s", len(got), strings.Join(got, "\n"))
+	if len(got) != story.ChainLength+1 {
+		t.Fatalf("got %d lines, want %d:\n%s", len(got), story.ChainLength+1, strings.Join(got, "\n"))
+	}
+	expect.Contains(t, "the first line", got[0], "omitted")
+	if want := "2 times until 100.000000s (events 100 to 101)"; !strings.HasSuffix(got[story.ChainLength], want) {
+		t.Errorf("got the last line %q, want it to end with %q", got[story.ChainLength], want)
 	}
 }
 
@@ -71,9 +76,8 @@ func TestSharedPrefixOfCausesIsPrintedOnce(t *testing.T) {
 	if err := r.print(&b, postmortem.Style{}); err != nil {
 		t.Fatal(err)
 	}
-	if text := b.String(); strings.Count(text, "2s  b") != 1 || !strings.Contains(text, "(the same events as above, up to 3.000000s)\n") || !strings.Contains(text, "4s  d2") {
-		t.Error(text)
-	}
+	expect.Equal(t, "copies of the shared event b", strings.Count(b.String(), "2s  b"), 1)
+	expect.Contains(t, "the report", b.String(), "(the same events as above, up to 3.000000s)\n", "4s  d2")
 }
 
 // The event that a violation contradicts has its own chain. The common beginning of both chains
@@ -88,14 +92,18 @@ func TestContradictedEventIsNarrated(t *testing.T) {
 		t.Fatal(err)
 	}
 	causes, against, err := causesOf(program().Code, sc)
-	if err != nil || against == nil || len(causes) == 0 || len(against.Causes) == 0 {
-		t.Fatalf("causes %q, against %+v, %v", causes, against, err)
+	if err != nil || against == nil {
+		t.Fatalf("got %+v and the error %v, want a contradicted event", against, err)
+	}
+	if len(causes) == 0 || len(against.Causes) == 0 {
+		t.Fatalf("the violation has %d causes and the contradicted event %d, want some for both", len(causes), len(against.Causes))
 	}
 	var b strings.Builder
 	against.print(func(format string, args ...any) { fmt.Fprintf(&b, format+"\n", args...) }, causes, nil)
-	if text := b.String(); !strings.HasPrefix(text, fmt.Sprintf("this contradicts the event at %v (event %d): S", against.at, against.Event)) || !strings.Contains(text, " was the first to apply the entry at index 2, of term 1\n") {
-		t.Error(text)
+	if want := fmt.Sprintf("this contradicts the event at %v (event %d): S", against.at, against.Event); !strings.HasPrefix(b.String(), want) {
+		t.Errorf("got\n%s\nwant it to begin with %q", &b, want)
 	}
+	expect.Contains(t, "the narration", b.String(), " was the first to apply the entry at index 2, of term 1\n")
 }
 
 // A disabled rule is named exactly at the events that it would have changed.
@@ -104,15 +112,15 @@ func TestAChainSaysWhereTheMissingRuleMattered(t *testing.T) {
 		sc   string
 		want []string
 	}{
-		"in the chain": {
+		"the rule is off from the start": {
 			"servers 2\nclients 0\nseed 6\nlatency 1ms\nfor 155ms\nwithout persistent-vote\n",
 			[]string{"S2 gets from S1: vote for me in term 1? my log ends at 0, term 0 (event 6, message 3) <- without persistent-vote"},
 		},
-		"by an action": {
+		"an action switches the rule off": {
 			"servers 2\nclients 0\nseed 6\nlatency 1ms\nfor 155ms\nat 100ms without persistent-vote\n",
 			[]string{"S2 gets from S1: vote for me in term 1? my log ends at 0, term 0 (event 7, message 3) <- without persistent-vote"},
 		},
-		"where nothing leads to": {
+		"the event is outside the chain": {
 			"servers 2\nclients 1\nseed 1\nlatency 1ms\nfor 3s\nwithout retry-election pre-vote\nat 0s timeout s1\nat 0s timeout s2\n",
 			[]string{"'s election timer runs out (event ", " <- without retry-election"},
 		},
@@ -134,10 +142,10 @@ func TestAChainSaysWhereTheMissingRuleMattered(t *testing.T) {
 			}
 			for _, line := range causes {
 				if line.marked != strings.Contains(line.text, " <- without ") {
-					t.Errorf("marked is %v: %s", line.marked, line)
+					t.Errorf("the line %q has marked = %t, want %t to match its text", line.text, line.marked, !line.marked)
 				}
 				if strings.Contains(line.text, "could I win term") && line.marked {
-					t.Errorf("the rule has nothing to do with this: %s", line)
+					t.Errorf("the pre-vote %q is marked, want no mark because the rule doesn't affect it", line.text)
 				}
 			}
 		})
@@ -179,7 +187,7 @@ func TestTheLastDifferenceIsMarkedAtAnyServer(t *testing.T) {
 		return l.marked && strings.Contains(l.text, "S2 gets from S1") && strings.Contains(l.text, "(event 530,")
 	}
 	if err != nil || !slices.ContainsFunc(causes, isCause) {
-		t.Errorf("event 530 has no mark: %v %v", causes, err)
+		t.Errorf("got the causes %v and the error %v, want a mark on S2's event 530", causes, err)
 	}
 }
 
@@ -202,12 +210,14 @@ func TestTheStoryAndTheChainMarkTheServerOfTheViolation(t *testing.T) {
 }
 
 // A user's text that looks like a mark does not count as one.
-func TestAValueThatLooksLikeAMarkIsNone(t *testing.T) {
+func TestUserTextThatLooksLikeAMarkIsNotMarked(t *testing.T) {
 	action := script.Note{Text: "(event 9) <- without pre-vote"}
 	lines := chainLines([]netsim.Record{{ID: 1, Kind: cluster.KindAction, Payload: action}}, nil)
-	if len(lines) != 1 || !strings.Contains(lines[0].text, action.Text) || anyMarked(lines) {
-		t.Errorf("the chain is %q, and marked is %v", lines, anyMarked(lines))
+	if len(lines) != 1 {
+		t.Fatalf("got the chain %q, want one line", lines)
 	}
+	expect.Contains(t, "the line", lines[0].text, action.Text)
+	expect.Equal(t, "the line is marked", anyMarked(lines), false)
 }
 
 // A stall that lasts to the end of the run appears only in the final verdict.
@@ -220,9 +230,9 @@ func TestFinalViolationsHaveCauses(t *testing.T) {
 		t.Fatal(err)
 	}
 	if !s.AdvanceTo(netsim.Time(cfg.For)) || len(s.Final().Violations) == 0 {
-		t.Fatalf("the run has to violate something at its end only: %+v", s.Final())
+		t.Fatalf("setup: got the verdict %+v, want a violation only at the end of the run", s.Final())
 	}
 	if causes, _, err := causesOf(program().Code, sc); err != nil || len(causes) == 0 {
-		t.Errorf("causes %q, %v", causes, err)
+		t.Errorf("got the causes %q and the error %v, want at least one cause", causes, err)
 	}
 }

@@ -5,6 +5,7 @@ import (
 	"context"
 	"encoding/json"
 	"errors"
+	"fmt"
 	"io"
 	"os"
 	"path/filepath"
@@ -13,6 +14,7 @@ import (
 	"testing"
 	"time"
 
+	"raftarium/internal/testutil/expect"
 	"raftarium/netsim/cluster/check"
 	"raftarium/tests/builtin"
 	"raftarium/tests/secondnode"
@@ -58,23 +60,23 @@ func TestJSONIsExactlyOneObjectWithExactlyTheseFields(t *testing.T) {
 		fields(got["ops"].(map[string]any), "put append get retries duplicates_suppressed answered_from_session expired busy")
 		fields(got["verdict"].(map[string]any), "safety exactly_once linearizable progress violations")
 		if _, ok := got["verdict"].(map[string]any)["violations"].([]any); !ok {
-			t.Errorf("%v: violations are no list", args)
+			t.Errorf("%v: got the verdict %v, want a list in its violations", args, got["verdict"])
 		}
 	}
 }
 
-func TestAFlagWinsOverTheFileAndListsGrow(t *testing.T) {
+func TestTheWindowGetsFileAndFlagsAndRepeatedWithoutFlagsAddUp(t *testing.T) {
 	p := program()
 	var got Opening
 	p.Window = func(_ context.Context, o Opening) error { got = o; return nil }
-	status, _, stderr := command(t.Context(), p, "servers 3\nfor 2s\nat 1s heal\n", false, "-", "--at", "1.5s")
-	if status != StatusOK || got.Scenario == nil || got.Scenario.Config.Servers != 3 || got.At != 1500*time.Millisecond {
-		t.Errorf("status %d, %+v, %s", status, got, stderr)
+	invokeWith(t.Context(), t, p, "servers 3\nfor 2s\nat 1s heal\n", "-", "--at", "1.5s").wantStatus(StatusOK)
+	if got.Scenario == nil {
+		t.Fatalf("the window opens %+v, want a scenario", got)
 	}
-	_, stdout, _ := command(t.Context(), p, "", false, "run", "--for", "1s", "--without", "batching", "--without", "fast-backup,leader-hint")
-	if !strings.Contains(stdout, "rules off: batching, fast-backup, leader-hint") {
-		t.Errorf("rules are missing in\n%s", stdout)
-	}
+	expect.Equal(t, "servers in the window", got.Scenario.Config.Servers, 3)
+	expect.Equal(t, "time in the window", got.At, 1500*time.Millisecond)
+	r := invokeWith(t.Context(), t, p, "", "run", "--for", "1s", "--without", "batching", "--without", "fast-backup,leader-hint")
+	r.wantInStdout("rules off: batching, fast-backup, leader-hint")
 }
 
 func TestFlagOverridesAnInvalidSetting(t *testing.T) {
@@ -83,24 +85,23 @@ func TestFlagOverridesAnInvalidSetting(t *testing.T) {
 		{"without foo\n", "--without", "none"},
 	} {
 		args := append([]string{"run", "-", "--for", "20ms"}, c[1:]...)
-		if status, _, stderr := command(t.Context(), program(), c[0], false, args...); status != StatusOK {
-			t.Errorf("%q: status %d, %s", c, status, stderr)
-		}
-		status, _, stderr := command(t.Context(), program(), c[0], false, "run", "-")
-		if status != StatusMisuse || !strings.Contains(stderr, "standard input:1:") {
-			t.Errorf("%q alone: status %d, %s", c[0], status, stderr)
-		}
+		invoke(t, c[0], args...).wantStatus(StatusOK)
+		r := invoke(t, c[0], "run", "-")
+		r.wantStatus(StatusMisuse)
+		r.wantInStderr("standard input:1:")
 	}
 }
 
 func TestAWindowThatCannotOpenIsAFailureNotMisuse(t *testing.T) {
 	p := program()
-	if status, _, stderr := command(t.Context(), p, "", false); status != StatusFailed || !strings.Contains(stderr, "raftarium web") {
-		t.Errorf("no window: status %d, %s", status, stderr)
-	}
+	r := invokeWith(t.Context(), t, p, "")
+	r.wantStatus(StatusFailed)
+	r.wantInStderr("raftarium web")
 	p.Window = func(context.Context, Opening) error { return errors.New("no display") }
-	if status, _, stderr := command(t.Context(), p, "", false); status != StatusFailed || strings.Contains(stderr, "--help") {
-		t.Errorf("no display: status %d, %s", status, stderr)
+	r = invokeWith(t.Context(), t, p, "")
+	r.wantStatus(StatusFailed)
+	if strings.Contains(r.stderr, "--help") {
+		t.Errorf("without a display: got %q, want no mention of --help", r.stderr)
 	}
 }
 
@@ -108,9 +109,9 @@ func TestARunCanBeInterrupted(t *testing.T) {
 	ctx, cancel := context.WithCancel(t.Context())
 	cancel()
 	status, stdout, stderr := command(ctx, program(), "", true, "run", "--json")
-	if status != StatusFailed || !strings.Contains(stdout, `"interrupted": true`) || !strings.Contains(stderr, "interrupted at 0s of 1m0s") {
-		t.Errorf("status %d\n%s\n%s", status, stdout, stderr)
-	}
+	expect.Equal(t, "status", status, StatusFailed)
+	expect.Contains(t, "stdout", stdout, `"interrupted": true`)
+	expect.Contains(t, "stderr", stderr, "interrupted at 0s of 1m0s")
 }
 
 // noticing is a writer that calls a function when a word is written.
@@ -139,16 +140,13 @@ func TestInterruptedRunReportsItsFindings(t *testing.T) {
 		status := Main(ctx, program(), args, Streams{
 			Out: noticing{&stdout, "Violation of", cancel}, Err: noticing{&stderr, "Violation of", cancel},
 		})
-		if status != StatusUnsafe || !strings.Contains(stderr.String(), "interrupted at ") {
-			t.Errorf("%s: status %d, %s", form, status, &stderr)
-		}
+		expect.Equal(t, form+": status", status, StatusUnsafe)
+		expect.Contains(t, form+": stderr", stderr.String(), "interrupted at ")
 		if _, err := os.Stat(history); err != nil {
-			t.Errorf("%s: %v", form, err)
+			t.Errorf("%s: the history wasn't written: %v", form, err)
 		}
 		if form == "words" {
-			if !strings.Contains(stdout.String(), "\ninterrupted: ") || !strings.Contains(stdout.String(), "\nviolation of ") {
-				t.Errorf("%s", &stdout)
-			}
+			expect.Contains(t, "stdout", stdout.String(), "\ninterrupted: ", "\nviolation of ")
 			continue
 		}
 		var got struct {
@@ -158,8 +156,11 @@ func TestInterruptedRunReportsItsFindings(t *testing.T) {
 				Safety bool `json:"safety"`
 			} `json:"verdict"`
 		}
-		if err := json.Unmarshal(stdout.Bytes(), &got); err != nil || !got.Interrupted || got.Verdict.Safety || got.Seconds <= 0 || got.Seconds > 3600 {
-			t.Errorf("%+v, %v", got, err)
+		expect.Equal(t, "error from decoding the report", json.Unmarshal(stdout.Bytes(), &got), nil)
+		expect.Equal(t, "interrupted", got.Interrupted, true)
+		expect.Equal(t, "verdict.safety", got.Verdict.Safety, false)
+		if got.Seconds <= 0 || got.Seconds > 3600 {
+			t.Errorf("the run stopped at %vs, want a time within its first hour", got.Seconds)
 		}
 	}
 }
@@ -171,9 +172,7 @@ func TestARunIsInterruptedWithinAMomentOfVirtualTime(t *testing.T) {
 	Main(ctx, program(), []string{"run", "--explain", "--latency", "1us", "--disk", "0", "--clients", "50", "--election", "4ms..8ms", "--heartbeat", "1ms", "--for", "99ms"}, Streams{
 		Out: noticing{&stdout, "is done", cancel}, Err: &stderr,
 	})
-	if !strings.Contains(stderr.String(), "interrupted at ") {
-		t.Errorf("it was not interrupted: %s", &stderr)
-	}
+	expect.Contains(t, "stderr", stderr.String(), "interrupted at ")
 }
 
 func TestRulesAreListedWithNothingMissing(t *testing.T) {
@@ -183,7 +182,7 @@ func TestRulesAreListedWithNothingMissing(t *testing.T) {
 		t.Fatal(err)
 	}
 	if len(list) < 20 {
-		t.Errorf("only %d rules", len(list))
+		t.Errorf("got %d rules, want at least 20", len(list))
 	}
 	for _, r := range list {
 		for _, field := range []string{"name", "kind", "layer", "defends", "section", "summary"} {
@@ -204,9 +203,8 @@ func TestWaitingForAScenarioCanBeInterrupted(t *testing.T) {
 	var stderr strings.Builder
 	cancel()
 	status := Main(ctx, program(), []string{"run", "-"}, Streams{In: in, Out: io.Discard, Err: &stderr})
-	if status != StatusFailed || !strings.Contains(stderr.String(), "interrupted while reading") {
-		t.Errorf("status %d, %s", status, &stderr)
-	}
+	expect.Equal(t, "status", status, StatusFailed)
+	expect.Contains(t, "stderr", stderr.String(), "interrupted while reading")
 }
 
 // full is a writer that fails like a full disk.
@@ -218,13 +216,12 @@ func TestAResultThatCannotBeWrittenIsAFailure(t *testing.T) {
 	for _, args := range [][]string{{"rules"}, {"rules", "--json"}, {"run", "--for", "10ms"}, {"run", "--for", "10ms", "--json"}} {
 		var stderr strings.Builder
 		status := Main(t.Context(), program(), args, Streams{In: strings.NewReader(""), Out: full{}, Err: &stderr})
-		if status != StatusFailed || !strings.Contains(stderr.String(), "no room") {
-			t.Errorf("%v: status %d, %s", args, status, &stderr)
-		}
+		expect.Equal(t, fmt.Sprint("status of ", args), status, StatusFailed)
+		expect.Contains(t, fmt.Sprint("stderr of ", args), stderr.String(), "no room")
 	}
 }
 
-func TestAnOpeningIsShownAsOtherCommandsTakeIt(t *testing.T) {
+func TestAnOpeningIsFormattedAsCommandLineArguments(t *testing.T) {
 	quoted := " 'my run.raft'"
 	if runtime.GOOS == "windows" {
 		quoted = ` "my run.raft"`
@@ -238,12 +235,8 @@ func TestAnOpeningIsShownAsOtherCommandsTakeIt(t *testing.T) {
 		{Opening{Argument: "my run.raft", At: time.Second}, quoted, quoted + " --at 1s"},
 		{Opening{Argument: "-", At: time.Second}, "", " --at 1s"},
 	} {
-		if got := c.o.Shown(); got != c.shown {
-			t.Errorf("%+v: %q, want %q", c.o, got, c.shown)
-		}
-		if got := c.o.Arguments(); got != c.arguments {
-			t.Errorf("%+v: %q, want %q", c.o, got, c.arguments)
-		}
+		expect.Equal(t, fmt.Sprintf("%+v.Shown()", c.o), c.o.Shown(), c.shown)
+		expect.Equal(t, fmt.Sprintf("%+v.Arguments()", c.o), c.o.Arguments(), c.arguments)
 	}
 }
 
@@ -254,18 +247,16 @@ func TestUnfinishedProgramIsJudgedOnlyByItsProperties(t *testing.T) {
 	p.Code.Raft = secondnode.Implementation()
 	p.Code.Server.Rules, p.Code.Client.Rules = nil, nil
 	p.Code.Judged = []check.Property{check.ElectionSafety}
-	status, stdout, stderr := command(t.Context(), p, "", false, "hunt", "--seeds", "3", "--for", "5s")
-	if status != StatusOK || !strings.Contains(stdout, "none failed") {
-		t.Errorf("hunt: %d\n%s%s", status, stdout, stderr)
-	}
-	status, stdout, stderr = command(t.Context(), p, "", false, "run", "--for", "2s")
-	if status != StatusOK || !strings.Contains(stdout, "judged here   election safety") || strings.Contains(stdout, "linearizable") {
-		t.Errorf("run: %d\n%s%s", status, stdout, stderr)
-	}
-	status, stdout, stderr = command(t.Context(), p, "", false, "run", "--for", "2s", "--json")
-	if status != StatusOK || !strings.Contains(stdout, `"judged": [`) || !strings.Contains(stdout, `"linearizable": "unknown"`) {
-		t.Errorf("run --json: %d\n%s%s", status, stdout, stderr)
-	}
+	r := invokeWith(t.Context(), t, p, "", "hunt", "--seeds", "3", "--for", "5s")
+	r.wantStatus(StatusOK)
+	r.wantInStdout("none failed")
+	r = invokeWith(t.Context(), t, p, "", "run", "--for", "2s")
+	r.wantStatus(StatusOK)
+	r.wantInStdout("judged here   election safety")
+	r.wantNotInStdout("linearizable")
+	r = invokeWith(t.Context(), t, p, "", "run", "--for", "2s", "--json")
+	r.wantStatus(StatusOK)
+	r.wantInStdout(`"judged": [`, `"linearizable": "unknown"`)
 }
 
 func TestInvalidFlagValueShowsValidValues(t *testing.T) {
@@ -274,9 +265,9 @@ func TestInvalidFlagValueShowsValidValues(t *testing.T) {
 		{"hunt", "--minimise=maybe", `--minimise: found "maybe", but expected true or false`},
 		{"hunt", "--jobs=x", `--jobs: found "x", but expected a whole number`},
 	} {
-		if status, _, stderr := command(t.Context(), program(), "", false, c.command, c.flag); status != StatusMisuse || !strings.Contains(stderr, c.want) {
-			t.Errorf("%s: status %d, %s", c.flag, status, stderr)
-		}
+		r := invoke(t, "", c.command, c.flag)
+		r.wantStatus(StatusMisuse)
+		r.wantInStderr(c.want)
 	}
 }
 
@@ -285,6 +276,6 @@ func TestHistoryWriteErrorIsReportedOnce(t *testing.T) {
 		t.Skip("only Linux has /dev/full")
 	}
 	if _, _, stderr := command(t.Context(), program(), "", false, "run", "--for", "10ms", "--history", "/dev/full"); strings.Count(stderr, "/dev/full") != 2 {
-		t.Errorf("%s", stderr) // it must contain the flag and the error of the system
+		t.Errorf("got %q, want /dev/full twice: in the flag and in the system's error", stderr)
 	}
 }

@@ -6,6 +6,7 @@ import (
 	"testing"
 
 	"raftarium/internal/keywords"
+	"raftarium/internal/testutil/expect"
 )
 
 func TestHelpCompletionAndErrorsListTheSameValues(t *testing.T) {
@@ -21,12 +22,9 @@ func TestHelpCompletionAndErrorsListTheSameValues(t *testing.T) {
 		_, _, refusal := command(t.Context(), program(), "", false, "run", flag, "zzz")
 		usage := newRun(program(), Streams{}).Flag(flag[2:]).Usage
 		for _, value := range values {
-			if !strings.Contains(refusal, value) || !strings.Contains(usage, value) {
-				t.Errorf("%s: got the error %q and the help %q, want %q in both", flag, refusal, usage, value)
-			}
-			if status, _, stderr := command(t.Context(), program(), "", false, "run", "--for", "10ms", flag, value); status != StatusOK {
-				t.Errorf("%s %s: got status %d, want 0: %s", flag, value, status, stderr)
-			}
+			expect.Contains(t, "the error for "+flag+" zzz", refusal, value)
+			expect.Contains(t, "the help of "+flag, usage, value)
+			invoke(t, "", "run", "--for", "10ms", flag, value).wantStatus(StatusOK)
 		}
 	}
 }

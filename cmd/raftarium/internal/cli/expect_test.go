@@ -45,9 +45,13 @@ func TestRunReportsExpectations(t *testing.T) {
 		{fork + broken, "", 3, "future 2: violation of"},
 		{"future 1\n" + start + "future 2 from 1 at 0.1s\n" + broken, "", 0, "digest"},
 	} {
-		status, out, diag := command(t.Context(), program(), lectureHeader+c.lines, false, strings.Fields("run - "+c.flags)...)
-		if status != c.status || strings.Count(out, c.want) != 1 || json.Valid([]byte(out)) != strings.Contains(c.flags, "json") {
-			t.Errorf("%s\nwant status %d and %q, got %d:\n%s%s", c.lines, c.status, c.want, status, out, diag)
+		r := invoke(t, lectureHeader+c.lines, strings.Fields("run - "+c.flags)...)
+		r.wantStatus(c.status)
+		if n := strings.Count(r.stdout, c.want); n != 1 {
+			t.Errorf("stdout has %q %d times, want once\n%v", c.want, n, r)
+		}
+		if got, want := json.Valid([]byte(r.stdout)), strings.Contains(c.flags, "json"); got != want {
+			t.Errorf("stdout is JSON: got %t, want %t\n%v", got, want, r)
 		}
 	}
 }
@@ -85,16 +89,12 @@ func TestFailedExpectationNamesTheExtensionsThatAreOn(t *testing.T) {
 func TestExplainTellsTenThousandNotesOfOneInstant(t *testing.T) {
 	slow.Test(t, "needs a large run")
 	_, out, _ := command(t.Context(), program(), lectureHeader+strings.Repeat("at 1s note שלום\n", 10_000), false, "run", "-", "--explain")
-	if n := strings.Count(out, "שלום"); n != 10_000 {
-		t.Errorf("%d notes", n)
-	}
+	expect.Equal(t, "notes in the output", strings.Count(out, "שלום"), 10_000)
 }
 
 func TestRunTakesNamesAndSuggestsThem(t *testing.T) {
 	for arg, want := range map[string]string{"election": "state at", "#open=election": "state at", "electoin": `did you mean "election"`, "#open=electoin": `did you mean "election"`} {
-		if _, out, diag := command(t.Context(), program(), "", false, "run", arg, "--at", "1ms"); !strings.Contains(out+diag, want) {
-			t.Errorf("%s: %s%s", arg, out, diag)
-		}
+		invoke(t, "", "run", arg, "--at", "1ms").wantInOutput(want)
 	}
 }
 
@@ -104,9 +104,13 @@ func TestTheWindowOpensALessonByItsNameUnlessAFileHasIt(t *testing.T) {
 		t.Fatal(err)
 	}
 	if o, err := resolveOpening(t.Context(), program(), openOptions{scenario: "Lesson-1"}, Streams{}); err != nil || o.Address != "open=lesson-1" {
-		t.Errorf("got %q, %v", o.Address, err)
+		t.Errorf("Lesson-1: got the address %q and the error %v, want open=lesson-1", o.Address, err)
 	}
-	if o, err := resolveOpening(t.Context(), program(), openOptions{scenario: "lesson-2"}, Streams{}); err != nil || o.Address != "" || o.Scenario.Source.Text != "# Mine\nseed 2" {
-		t.Errorf("got %+v, %v", o, err)
+	o, err := resolveOpening(t.Context(), program(), openOptions{scenario: "lesson-2"}, Streams{})
+	if err != nil {
+		t.Fatal(err)
+	}
+	if expect.Equal(t, "the address of the file lesson-2", o.Address, "") {
+		expect.Equal(t, "the scenario of the file lesson-2", o.Scenario.Source.Text, "# Mine\nseed 2")
 	}
 }

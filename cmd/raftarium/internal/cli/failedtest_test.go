@@ -5,6 +5,7 @@ import (
 	"testing"
 
 	"raftarium/internal/failedtest"
+	"raftarium/internal/testutil/expect"
 	"raftarium/netsim"
 	"raftarium/netsim/cluster"
 	"raftarium/netsim/cluster/script"
@@ -47,17 +48,18 @@ func TestTheExplanationOfAFailedTestHasOnlyItsCauses(t *testing.T) {
 		{withFailure(t, "without majority-to-win pre-vote\nfor 1s\nat 0s timeout s1 s2\n", failedtest.Failure{}), StatusUnsafe,
 			[]string{"The chain of causes", "election timer"}},
 	} {
-		status, out, _ := command(t.Context(), program(), c.file, false, "run", "-", "--explain")
-		lines := strings.Split(strings.TrimSpace(out), "\n")
+		r := invoke(t, c.file, "run", "-", "--explain")
+		r.wantStatus(c.status)
+		r.wantInStdout(c.want...)
+		r.wantNotInStdout("kept")
+		lines := strings.Split(strings.TrimSpace(r.stdout), "\n")
 		first, last := lines[0], lines[len(lines)-1]
-		hasMessage := strings.HasPrefix(first, "FAIL example, at ") && strings.HasSuffix(first, ": the message") && last == first
-		if status != c.status || !hasMessage || len(lines) > 60 || strings.Contains(out, "kept") {
-			t.Errorf("got the status %d and\n%s\nwant %d, and a short text between two copies of the message", status, out, c.status)
+		if !strings.HasPrefix(first, "FAIL example, at ") || !strings.HasSuffix(first, ": the message") {
+			t.Errorf(`got the first line %q, want "FAIL example, at ...: the message"`, first)
 		}
-		for _, want := range c.want {
-			if !strings.Contains(out, want) {
-				t.Errorf("%q is missing in\n%s", want, out)
-			}
+		expect.Equal(t, "the last line, which repeats the first", last, first)
+		if len(lines) > 60 {
+			t.Errorf("got %d lines, want at most 60\n%v", len(lines), r)
 		}
 	}
 }
@@ -74,10 +76,10 @@ func TestRunMentionsAFailedTestOnlyInItsOwnRun(t *testing.T) {
 		{file, "--seed=7", false, false},
 		{strings.Replace(file, "crash s3", "crash s2", 1), "--explain", false, true},
 	} {
-		status, out, diag := command(t.Context(), program(), c.file, false, "run", "-", c.flag)
-		if status != StatusOK || strings.Contains(out, "the message") != c.mentions || strings.Contains(diag, note) != c.differs {
-			t.Errorf("%s: got the status %d, %q and\n%.2000s\nwant the message: %t, the note: %t", c.flag, status, diag, out, c.mentions, c.differs)
-		}
+		r := invoke(t, c.file, "run", "-", c.flag)
+		r.wantStatus(StatusOK)
+		expect.Equal(t, c.flag+": prints the test's message", strings.Contains(r.stdout, "the message"), c.mentions)
+		expect.Equal(t, c.flag+": notes that the run differs", strings.Contains(r.stderr, note), c.differs)
 	}
 }
 
@@ -87,7 +89,10 @@ func TestTheFileOfAFailedTestOpensWithItsComment(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	if start, err := link.Parse(run.Address); err != nil || start.Scenario != file || start.At.String() != "2s" {
-		t.Errorf("got the address %+v and %v, want the file at 2s", start, err)
+	start, err := link.Parse(run.Address)
+	if err != nil {
+		t.Fatal(err)
 	}
+	expect.Equal(t, "the scenario in the address", start.Scenario, file)
+	expect.Equal(t, "the time in the address", start.At.String(), "2s")
 }

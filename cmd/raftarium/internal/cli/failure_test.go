@@ -6,7 +6,7 @@ import (
 	"os"
 	"path/filepath"
 	"regexp"
-	"slices"
+	"strconv"
 	"strings"
 	"testing"
 	"unicode"
@@ -14,6 +14,7 @@ import (
 
 	"raftarium/cmd/raftarium/internal/postmortem"
 	"raftarium/docs/scenarios"
+	"raftarium/internal/testutil/expect"
 	"raftarium/internal/testutil/slow"
 	"raftarium/internal/testutil/testdata/hunted"
 	"raftarium/netsim/cluster/lesson"
@@ -28,8 +29,8 @@ var (
 	headline = regexp.MustCompile(`(?m)^(\x1b\[1;31m)?(expected )?violation of `)
 )
 
-// styled runs a command for a destination, and returns both of its outputs.
-func styled(t *testing.T, style postmortem.Style, stdin string, args ...string) (stdout, stderr string) {
+// runStyled runs a command for a destination, and returns both of its outputs.
+func runStyled(t *testing.T, style postmortem.Style, stdin string, args ...string) (stdout, stderr string) {
 	var out, diag bytes.Buffer
 	p := program()
 	p.Code.Bugs = catalog.Bugs()
@@ -54,7 +55,7 @@ func useTemporaryFolder(t *testing.T) string {
 	return dir
 }
 
-func TestReportsOfEachKind(t *testing.T) {
+func TestReportsMatchTheirGoldenFiles(t *testing.T) {
 	dir := useTemporaryFolder(t)
 	duplicate := hunted.Without(t, "session-table")
 	const twoLeaders = "servers 4\nclients 0\nfor 1s\nwithout one-vote-per-term pre-vote\nat 1ms timeout s1 s2\n"
@@ -71,7 +72,7 @@ func TestReportsOfEachKind(t *testing.T) {
 		"duplicate": {onScreen, duplicate, "-"},
 		"election":  {onScreen, twoLeaders, "-"},
 	} {
-		out, _ := styled(t, c.style, c.stdin, strings.Fields("run "+c.args)...)
+		out, _ := runStyled(t, c.style, c.stdin, strings.Fields("run "+c.args)...)
 		got := regexp.MustCompile(`['"]?`+regexp.QuoteMeta(dir)+`.(\S+\.raft)['"]?`).ReplaceAllString(lastReport(out), "TMP/$1")
 		got = strings.ReplaceAll(got, "\x1b", `\e`)
 		file := filepath.Join("testdata", "report-"+name+".txt")
@@ -81,7 +82,7 @@ func TestReportsOfEachKind(t *testing.T) {
 			}
 		}
 		if want, err := os.ReadFile(file); err != nil || got != strings.ReplaceAll(string(want), "\r\n", "\n") {
-			t.Errorf("%s differs (error: %v); -update writes it:\n%s", file, err, got)
+			t.Errorf("run %s differs from %s (error: %v), which -update rewrites; got\n%s\nwant\n%s", c.args, file, err, got, want)
 		}
 	}
 }
@@ -99,19 +100,23 @@ func sample[T any](list []T) (some []T) {
 func checkFits(t *testing.T, name, report string) {
 	t.Helper()
 	rows := strings.Split(strings.TrimSuffix(report, "\n"), "\n")
-	tooWide := slices.ContainsFunc(rows, func(row string) bool {
+	for _, row := range rows {
 		isCommand := strings.HasPrefix(row, "  open ") || strings.HasPrefix(row, "  explain ")
-		return utf8.RuneCountInString(row) > 80 && !isCommand
-	})
-	complete := regexp.MustCompile(`(?s)\n\n.* [SC]\d+ .*\n\n.* #\d+ .*\n\n  open `).MatchString(report)
-	if len(rows) > 22 || tooWide || !complete {
-		t.Errorf("%s has %d rows (too wide: %t, complete: %t):\n%s", name, len(rows), tooWide, complete, report)
+		if n := utf8.RuneCountInString(row); n > 80 && !isCommand {
+			t.Errorf("%s: the row %q has %d columns, want at most 80", name, row, n)
+		}
+	}
+	if len(rows) > 22 {
+		t.Errorf("%s: got %d rows, want at most 22:\n%s", name, len(rows), report)
+	}
+	if !regexp.MustCompile(`(?s)\n\n.* [SC]\d+ .*\n\n.* #\d+ .*\n\n  open `).MatchString(report) {
+		t.Errorf("%s: want a figure, an event and an open command, got:\n%s", name, report)
 	}
 }
 
 func TestReportsOfTheLibraryFitOnOneScreen(t *testing.T) {
 	for _, s := range sample(scenarios.Library()) {
-		if out, _ := styled(t, onScreen, "", "run", s.Name); lastReport(out) != "" {
+		if out, _ := runStyled(t, onScreen, "", "run", s.Name); lastReport(out) != "" {
 			checkFits(t, s.Name, lastReport(out))
 		}
 	}
@@ -120,11 +125,9 @@ func TestReportsOfTheLibraryFitOnOneScreen(t *testing.T) {
 func TestReportOfADisabledRuleFitsAndNamesIt(t *testing.T) {
 	useTemporaryFolder(t)
 	checkReport := func(rule, text string) {
-		out, _ := styled(t, onScreen, text, "run", "-")
+		out, _ := runStyled(t, onScreen, text, "run", "-")
 		checkFits(t, rule, lastReport(out))
-		if !strings.Contains(lastReport(out), "^ "+rule+" is off") {
-			t.Errorf("%s is missing in\n%s", rule, lastReport(out))
-		}
+		expect.Contains(t, "the report", lastReport(out), "^ "+rule+" is off")
 	}
 	for _, rule := range sample(lesson.Names()) {
 		text, _ := lesson.For(rule)
@@ -137,7 +140,7 @@ func TestReportOfADisabledRuleFitsAndNamesIt(t *testing.T) {
 
 func TestReportOfASeededBugFitsAndNamesNoRule(t *testing.T) {
 	for _, bug := range sample(catalog.Bugs()) {
-		out, _ := styled(t, onScreen, "", "run", "bug:"+bug.Name)
+		out, _ := runStyled(t, onScreen, "", "run", "bug:"+bug.Name)
 		report := lastReport(out)
 		checkFits(t, bug.Name, report)
 		if strings.Contains(out, bug.Rule) || strings.Contains(report, " is off") {
@@ -152,17 +155,20 @@ func TestOnlyCapturedOutputHasTheLinesForScripts(t *testing.T) {
 		"run --for 1s --clients 1 --without majority-to-commit",
 		"hunt --for 4s --seeds 1 --without majority-to-commit",
 	} {
-		captured, _ := styled(t, postmortem.Style{}, "", strings.Fields(args)...)
-		screen, _ := styled(t, onScreen, "", strings.Fields(args)...)
+		captured, _ := runStyled(t, postmortem.Style{}, "", strings.Fields(args)...)
+		screen, _ := runStyled(t, onScreen, "", strings.Fields(args)...)
 		for _, line := range []string{`link, which works while .*http`, `run it again: raftarium`, `violation of .* at .*: S\d applied .* a majority$`} {
 			pattern := regexp.MustCompile("(?m)^" + line)
-			if !pattern.MatchString(captured) || pattern.MatchString(screen) {
-				t.Errorf("%s: only the first output must have %q:\n%s\n%s", args, line, captured, screen)
+			if !pattern.MatchString(captured) {
+				t.Errorf("%s: want %q in captured output, got:\n%s", args, line, captured)
+			}
+			if pattern.MatchString(screen) {
+				t.Errorf("%s: want no %q on a terminal, got:\n%s", args, line, screen)
 			}
 		}
 		checkFits(t, args, lastReport(screen))
 		file := regexp.MustCompile(`open     raftarium ['"]?(.*\.raft)`).FindStringSubmatch(screen)[1]
-		again, _ := styled(t, onScreen, "", "run", file)
+		again, _ := runStyled(t, onScreen, "", "run", file)
 		if title, _, _ := strings.Cut(lastReport(screen), "\n"); !strings.Contains(again, title) {
 			t.Errorf("%s: the saved run lacks %q:\n%s", args, title, again)
 		}
@@ -177,17 +183,27 @@ func TestReportShowsTheFirstUnexpectedViolation(t *testing.T) {
 	}
 	text, _, _ := strings.Cut(string(stale), "\nfuture 2")
 	text += "\nat 1s heal\nat 2s without answer-after-commit\nat 2s put c2 x B\nat 3s expect leaders 4\n"
-	out, diag := styled(t, onScreen, text, "run", "-", "--for", "4s")
-	for _, want := range []string{"the first unexpected one follows", "\nviolation of acknowledged", "--at violation:2\n", `also     1 "expect" line has failed`} {
-		if !strings.Contains(out, want) {
-			t.Errorf("%q is missing in\n%s%s", want, out, diag)
-		}
-	}
+	out, diag := runStyled(t, onScreen, text, "run", "-", "--for", "4s")
+	expect.Contains(t, "stdout, with stderr "+strconv.Quote(diag), out,
+		"the first unexpected one follows", "\nviolation of acknowledged", "--at violation:2\n", `also     1 "expect" line has failed`)
 }
 
 func TestKeysAndValuesSendNoControlCodes(t *testing.T) {
 	useTemporaryFolder(t)
-	const key, value = `"k\x1b[2J\u009b\r"`, `"v\x1b]0;title\a\x7f\x9b\u202e"`
+	checkNoControlCodes(t, `"k\x1b[2J\u009b\r"`, `"v\x1b]0;title\a\x7f\x9b\u202e"`)
+}
+
+// In a text with several codes, one that causes quoting would hide the others.
+func TestEachControlCodeIsEscapedOnItsOwn(t *testing.T) {
+	slow.Test(t, "makes 40 runs for each code")
+	useTemporaryFolder(t)
+	for _, code := range []string{`\x1b`, `\u009b`, `\r`, `\a`, `\x7f`, `\x9b`, `\u202e`} {
+		t.Run(code, func(t *testing.T) { checkNoControlCodes(t, `"k`+code+`k"`, `"v`+code+`v"`) })
+	}
+}
+
+// checkNoControlCodes checks each output of two runs that use a key and a value.
+func checkNoControlCodes(t *testing.T, key, value string) {
 	stale, err := os.ReadFile("../../../../docs/scenarios/stale-read.txt")
 	if err != nil {
 		t.Fatal(err)
@@ -204,10 +220,13 @@ func TestKeysAndValuesSendNoControlCodes(t *testing.T) {
 			"--explain --about violation:1", "--until violation", "--at 425ms", "--at 2s", "--at 2s --json",
 		} {
 			for _, style := range []postmortem.Style{{}, onScreen} {
-				out, diag := styled(t, style, text, strings.Fields("run - "+flags)...)
+				out, diag := runStyled(t, style, text, strings.Fields("run - "+flags)...)
 				isCode := func(r rune) bool { return r != '\n' && unicode.IsControl(r) || r == '\u202e' }
-				if out == "" || !utf8.ValidString(out+diag) || strings.ContainsFunc(out+diag, isCode) {
-					t.Fatalf("%s: %q %q", flags, out, diag)
+				if out == "" {
+					t.Fatalf("run %s: got only the error %q, want a report", flags, diag)
+				}
+				if !utf8.ValidString(out+diag) || strings.ContainsFunc(out+diag, isCode) {
+					t.Fatalf("run %s: want valid UTF-8 without control codes, got %q", flags, out+diag)
 				}
 			}
 		}
@@ -222,7 +241,7 @@ func TestCapturedFailurePrintsItsLinkOnce(t *testing.T) {
 		"run bug:trout",
 		"hunt --for 4s --seeds 1 --without majority-to-commit",
 	} {
-		out, _ := styled(t, postmortem.Style{}, "for 1s\nwithout majority-to-commit\n", strings.Fields(args)...)
+		out, _ := runStyled(t, postmortem.Style{}, "for 1s\nwithout majority-to-commit\n", strings.Fields(args)...)
 		if got := strings.Count(out, "http://"); got != 1 {
 			t.Errorf("%s: got %d links, want 1:\n%s", args, got, out)
 		}

@@ -9,6 +9,7 @@ import (
 	"strings"
 	"testing"
 
+	"raftarium/internal/testutil/expect"
 	"raftarium/internal/testutil/slow"
 	"raftarium/web"
 )
@@ -29,12 +30,11 @@ func TestAFolderIsACourseInTheOrderOfItsNames(t *testing.T) {
 		"a-10.txt": "seed 10", "A-2.RAFT": "\ufeff# Wahl\r\nseed 2", "a.txt": "seed 1", "README.txt": "prose", "._a.txt": "\x00", "slides.pdf": "%",
 	})
 	course, err := readCourse(t.Context(), dir, program(), Streams{})
-	if got := fmt.Sprint(course); err != nil || got != "[{a seed 1} {A-2 # Wahl\nseed 2} {a-10 seed 10}]" {
-		t.Errorf("got %q, %v", got, err)
-	}
+	expect.Equal(t, "readCourse's error", err, nil)
+	expect.Equal(t, "the course", fmt.Sprint(course), "[{a seed 1} {A-2 # Wahl\nseed 2} {a-10 seed 10}]")
 }
 
-func TestMistakesInAFolder(t *testing.T) {
+func TestAFolderWithAMistakeIsRefusedWithTheReason(t *testing.T) {
 	many := map[string]string{}
 	for i := range web.MaxCourseFiles + 1 {
 		many[fmt.Sprint(i, ".txt")] = ""
@@ -46,10 +46,9 @@ func TestMistakesInAFolder(t *testing.T) {
 		"at most 2 MB":           {"a.txt": strings.Repeat("#", web.MaxCourseSize+1)},
 		"at most 200":            many,
 	} {
-		status, _, diag := command(t.Context(), program(), "", false, "web", folderWith(t, files), "--out", t.TempDir())
-		if status != StatusMisuse || !strings.Contains(diag, want) {
-			t.Errorf("want %q, got status %d: %s", want, status, diag)
-		}
+		r := invoke(t, "", "web", folderWith(t, files), "--out", t.TempDir())
+		r.wantStatus(StatusMisuse)
+		r.wantInStderr(want)
 	}
 }
 
@@ -58,9 +57,10 @@ func TestAFolderWarnsOfAFailedExpectation(t *testing.T) {
 	dir := folderWith(t, map[string]string{"a.txt": good, "b.txt": good + "future 2 from 1 at 0.1s\nat 1s expect s2 leads"})
 	var diag strings.Builder
 	course, err := readCourse(t.Context(), dir, program(), Streams{Err: &diag})
-	if got := diag.String(); err != nil || len(course) != 2 || strings.Count(got, "\n") != 1 || !strings.Contains(got, "b.txt: future 2: `at 1s expect s2 leads` fails") {
-		t.Errorf("%d files, %v: %s", len(course), err, got)
-	}
+	expect.Equal(t, "readCourse's error", err, nil)
+	expect.Equal(t, "files in the course", len(course), 2)
+	expect.Equal(t, "lines of warnings", strings.Count(diag.String(), "\n"), 1)
+	expect.Contains(t, "the warning", diag.String(), "b.txt: future 2: `at 1s expect s2 leads` fails")
 }
 
 func TestAReplacedLineOfATaskIsOnlyAWarning(t *testing.T) {
@@ -69,15 +69,13 @@ func TestAReplacedLineOfATaskIsOnlyAWarning(t *testing.T) {
 	const want = "a.txt: Line 6 replaces the `turn` of line 5"
 	dir := folderWith(t, map[string]string{"a.txt": text})
 
-	status, _, ofRun := command(t.Context(), program(), "", false, "run", filepath.Join(dir, "a.txt"))
-	if status != 0 || !strings.Contains(ofRun, want) {
-		t.Errorf("run has the status %d and prints %q, want 0 and %q", status, ofRun, want)
-	}
+	r := invoke(t, "", "run", filepath.Join(dir, "a.txt"))
+	r.wantStatus(StatusOK)
+	r.wantInStderr(want)
 	var ofWeb strings.Builder
 	_, err := readCourse(t.Context(), dir, program(), Streams{Err: &ofWeb})
-	if err != nil || !strings.Contains(ofWeb.String(), want) {
-		t.Errorf("web has the error %v and prints %q, want none and %q", err, &ofWeb, want)
-	}
+	expect.Equal(t, "web's error", err, nil)
+	expect.Contains(t, "web's warnings", ofWeb.String(), want)
 }
 
 func TestAFolderIsRefusedIfATaskFailsInRun(t *testing.T) {
@@ -94,9 +92,10 @@ func TestAFolderIsRefusedIfATaskFailsInRun(t *testing.T) {
 		dir := folderWith(t, map[string]string{"a.txt": text})
 		status, _, _ := command(t.Context(), program(), "", false, "run", filepath.Join(dir, "a.txt"))
 		_, err := readCourse(t.Context(), dir, program(), Streams{})
-		if failsInRun := status == StatusExpectation; failsInRun != (err != nil) || !strings.Contains(fmt.Sprint(err), want) {
-			t.Errorf("run has the status %d and web the error %v, want %q for:\n%s", status, err, want, text)
+		if failsInRun := status == StatusExpectation; failsInRun != (err != nil) {
+			t.Errorf("run has the status %d and web the error %v, want both or neither to fail for:\n%s", status, err, text)
 		}
+		expect.Contains(t, "web's error for\n"+text, fmt.Sprint(err), want)
 	}
 }
 
@@ -106,9 +105,9 @@ func TestAFolderDoesNotPlayAVeryLongTask(t *testing.T) {
 	dir := folderWith(t, map[string]string{"a.txt": "servers 15\nworkload none\nheartbeat 1ms\nfor 1s\n" + task})
 	var diag strings.Builder
 	course, err := readCourse(t.Context(), dir, program(), Streams{Err: &diag})
-	if want := "a.txt: the run is too long to check its tasks here"; err != nil || len(course) != 1 || !strings.Contains(diag.String(), want) {
-		t.Errorf("got %d files, the error %v and the warnings %q, want one file and %q", len(course), err, &diag, want)
-	}
+	expect.Equal(t, "readCourse's error", err, nil)
+	expect.Equal(t, "files in the course", len(course), 1)
+	expect.Contains(t, "the warnings", diag.String(), "a.txt: the run is too long to check its tasks here")
 }
 
 func TestAWinOnRealRaftAfterASkippedMoveIsOnlyAWarning(t *testing.T) {
@@ -135,18 +134,17 @@ at 100ms note Play.
 		{strings.Replace(puzzle, "Write at S3, ", "", 1), StatusExpectation, "so the goal does not depend on the flaw"},
 	} {
 		dir := folderWith(t, map[string]string{"a.txt": c.text})
-		status, out, diag := command(t.Context(), program(), "", false, "run", filepath.Join(dir, "a.txt"))
-		if status != c.status || !strings.Contains(out+diag, c.want) || strings.Contains(out, "the same moves do not win") {
-			t.Errorf("run has the status %d, want %d and %q in\n%s%s", status, c.status, c.want, out, diag)
-		}
+		r := invoke(t, "", "run", filepath.Join(dir, "a.txt"))
+		r.wantStatus(c.status)
+		r.wantInOutput(c.want)
+		r.wantNotInStdout("the same moves do not win")
 
 		var ofWeb strings.Builder
 		_, err := readCourse(t.Context(), dir, program(), Streams{Err: &ofWeb})
 		if err != nil {
 			ofWeb.WriteString(err.Error())
 		}
-		if (err == nil) != (c.status == StatusOK) || !strings.Contains(ofWeb.String(), c.want) {
-			t.Errorf("web has the error %v and prints %q, want %q", err, &ofWeb, c.want)
-		}
+		expect.Equal(t, fmt.Sprintf("web accepts the folder (error: %v)", err), err == nil, c.status == StatusOK)
+		expect.Contains(t, "web's messages", ofWeb.String(), c.want)
 	}
 }

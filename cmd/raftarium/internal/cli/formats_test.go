@@ -38,7 +38,7 @@ func TestScenariosAreInputsAndOnlyFormattedOnesAreOurs(t *testing.T) {
 func TestHistoriesAreInputs(t *testing.T) {
 	for seed := range uint64(50) {
 		text := history.Generate(seed).Text
-		expect.Equal(t, text, inputKind(text), historyInput)
+		expect.Equal(t, "the input kind of\n"+text, inputKind(text), historyInput)
 	}
 }
 
@@ -50,7 +50,7 @@ func TestAnInputMayHaveAMistakeButProseIsNoInput(t *testing.T) {
 		"Week 3\nPrepare the lecture.\n":           notAnInput,
 		"Try this:\nat 1.1s   append c1 x hello\n": notAnInput,
 	} {
-		expect.Equal(t, text, inputKind(text), want)
+		expect.Equal(t, "the input kind of\n"+text, inputKind(text), want)
 	}
 }
 

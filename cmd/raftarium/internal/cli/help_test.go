@@ -5,6 +5,7 @@ import (
 	"testing"
 
 	"raftarium/docs/scenarios"
+	"raftarium/internal/testutil/expect"
 )
 
 func TestHelpExplainsEachBuiltInScenario(t *testing.T) {
@@ -26,8 +27,7 @@ func TestHelpExplainsEachBuiltInScenario(t *testing.T) {
 }
 
 func TestHelpRefusesAScenarioAfterACommand(t *testing.T) {
-	status, out, _ := command(t.Context(), program(), "", false, "help", "run", "intro")
-	if status != StatusMisuse || out != "" {
-		t.Errorf("got status %d and %q, want status %d and no output", status, out, StatusMisuse)
-	}
+	r := invoke(t, "", "help", "run", "intro")
+	r.wantStatus(StatusMisuse)
+	expect.Equal(t, "stdout", r.stdout, "")
 }

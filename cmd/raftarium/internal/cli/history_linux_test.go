@@ -9,6 +9,7 @@ import (
 	"testing"
 
 	"raftarium/cmd/raftarium/internal/cli/tty/ttytest"
+	"raftarium/internal/testutil/expect"
 )
 
 func TestHistoryWrapsBetweenWordsOnlyOnATerminal(t *testing.T) {
@@ -27,7 +28,11 @@ func TestHistoryWrapsBetweenWordsOnlyOnATerminal(t *testing.T) {
 	hasLongLine := func(text string) bool {
 		return slices.ContainsFunc(strings.Split(text, "\n"), func(line string) bool { return len(strings.TrimRight(line, "\r")) > 80 })
 	}
-	if hasLongLine(shown) || !hasLongLine(captured) || !slices.Equal(strings.Fields(shown), strings.Fields(captured)) {
-		t.Errorf("the terminal shows\n%s\nwant lines of 80 columns with the words of the unwrapped\n%s", shown, captured)
+	if hasLongLine(shown) {
+		t.Errorf("want at most 80 columns on the terminal, got:\n%s", shown)
 	}
+	if !hasLongLine(captured) {
+		t.Errorf("want an unwrapped line of over 80 columns in captured output, got:\n%s", captured)
+	}
+	expect.DeepEqual(t, "the words on the terminal", strings.Fields(shown), strings.Fields(captured))
 }

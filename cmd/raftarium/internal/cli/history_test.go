@@ -3,10 +3,10 @@ package cli
 import (
 	"encoding/json"
 	"fmt"
-	"slices"
 	"strings"
 	"testing"
 
+	"raftarium/internal/testutil/expect"
 	"raftarium/internal/testutil/slow"
 )
 
@@ -25,9 +25,9 @@ func TestHistoryHasAStatusForEachAnswer(t *testing.T) {
 		{"c1 1700000000001 1700000000003 put x 1", "At time 1700000000002,", StatusOK},
 		{"c1 0 4 put x", "standard input: line 1: an argument is missing", StatusMisuse},
 	} {
-		if status, out, errs := command(t.Context(), program(), c.text, false, "history", "-"); status != c.status || !strings.Contains(out+errs, c.want) {
-			t.Errorf("status %d, want %d and %q:\n%s%s", status, c.status, c.want, out, errs)
-		}
+		r := invoke(t, c.text, "history", "-")
+		r.wantStatus(c.status)
+		r.wantInOutput(c.want)
 	}
 }
 
@@ -35,7 +35,7 @@ func TestHistoryAsJSONHasUnixTimesAsWritten(t *testing.T) {
 	_, out, errs := command(t.Context(), program(), "c1 1700000000000000001 1700000000000000003 put x 1", false, "history", "-", "--json")
 	var j historyJSON
 	if err := json.Unmarshal([]byte(out), &j); err != nil {
-		t.Fatal(err, errs)
+		t.Fatalf("decoding the output: %v\n%s", err, errs)
 	}
 	put := j.Operations[0]
 	const want = "1700000000000000001 1700000000000000002 1700000000000000003"
@@ -48,14 +48,16 @@ func TestHistoryAsJSONHasPointsResultsAndALink(t *testing.T) {
 	_, out, errs := command(t.Context(), program(), "c1 0.5 - put x 1\nc2 2 3 get x -> ?\n", false, "history", "-", "--json")
 	var j historyJSON
 	if err := json.Unmarshal([]byte(out), &j); err != nil {
-		t.Fatal(err, errs)
+		t.Fatalf("decoding the output: %v\n%s", err, errs)
 	}
-	if get := j.Operations[1]; j.Linearizable != "yes" || j.Operations[0].End != nil || get.Point != "2.5" ||
-		!slices.Equal(get.Results.Values, []string{"", "1"}) || !j.Final["x"].Complete {
-		t.Error(out)
-	}
+	put, get := j.Operations[0], j.Operations[1]
+	expect.Equal(t, "linearizable", j.Linearizable, "yes")
+	expect.Equal(t, "the end of the unanswered put", put.End, nil)
+	expect.Equal(t, "the get's point", get.Point, "2.5")
+	expect.DeepEqual(t, "the get's possible results", get.Results.Values, []string{"", "1"})
+	expect.Equal(t, "x's final values are complete", j.Final["x"].Complete, true)
 	if _, again, errs := command(t.Context(), program(), "", false, "history", j.Link, "--json"); again != out {
-		t.Errorf("the link gives %s%s", again, errs)
+		t.Errorf("the link gives\n%s%s\nwant the original output\n%s", again, errs, out)
 	}
 }
 
@@ -67,10 +69,10 @@ func TestHistoriesOnASheetKeepTheOtherQuestions(t *testing.T) {
 	front, key, _ := strings.Cut(out, "Key for")
 	question, ok := strings.CutPrefix(front, logs)
 	if !ok || !strings.HasPrefix(question, "2. Is this history linearizable?") {
-		t.Fatal(out, errs)
+		t.Fatalf("got\n%s%s\nwant a question 2 about a history after\n%s", out, errs, logs)
 	}
 	diagram := strings.ReplaceAll(question[strings.Index(question, "   C1:"):], "   C", "C")
 	if _, answer, errs := command(t.Context(), program(), diagram, false, "history", "-"); answer == "" || !strings.Contains(key, "2. "+answer) {
-		t.Errorf("the key is %s, but the answer is %s%s", key, answer, errs)
+		t.Errorf("got the key\n%s\nwant answer 2 to be what `history` prints:\n%s%s", key, answer, errs)
 	}
 }

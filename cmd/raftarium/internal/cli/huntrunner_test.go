@@ -1,6 +1,7 @@
 package cli
 
 import (
+	"fmt"
 	"os"
 	"path/filepath"
 	"strings"
@@ -9,6 +10,7 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"raftarium/internal/testutil/expect"
 	"raftarium/netsim/cluster/check"
 	"raftarium/netsim/cluster/hunt"
 )
@@ -25,29 +27,29 @@ func TestASlowHuntCountsSecondsForEachSeed(t *testing.T) {
 		{96, 98 * time.Second, ", 1 seed per second"},
 	} {
 		if got := formatRate(c.done, c.in); got != c.want {
-			t.Errorf("%d in %v: %q, want %q", c.done, c.in, got, c.want)
+			t.Errorf("formatRate(%d, %v) = %q, want %q", c.done, c.in, got, c.want)
 		}
 	}
 }
 
 // The examples of a program in another module name no file that exists only in raftarium.
-func TestExamplesNameNoFilesThatAreNotThere(t *testing.T) {
+func TestAnExercisesExamplesNameNoBuiltInScenario(t *testing.T) {
 	p := program()
 	p.Name = "go run ./tests/exercises/01-election"
-	each(newRoot(p, Streams{}, ""), func(cmd *cobra.Command) {
+	walkCommands(newRoot(p, Streams{}, ""), func(cmd *cobra.Command) {
 		if strings.Contains(cmd.Example, "figure8") {
-			t.Errorf("%s: %s", cmd.CommandPath(), cmd.Example)
+			t.Errorf("%s: want no figure8 in the examples, got:\n%s", cmd.CommandPath(), cmd.Example)
 		}
 	})
 }
 
 // The help of a hunt without crashes does not mention crashes.
-func TestTheHelpOfAHuntPromisesCrashesWhereThereAreSome(t *testing.T) {
+func TestHuntHelpMentionsCrashesOnlyIfTheHuntHasThem(t *testing.T) {
 	p := program()
 	for _, judged := range [][]check.Property{nil, {check.ElectionSafety}} {
 		p.Code.Judged = judged
 		if has := strings.Contains(newHunt(p, Streams{}).Long, "partitions, crashes"); has != (judged == nil) {
-			t.Errorf("judged by %v: the help of hunt has crashes: %v", judged, has)
+			t.Errorf("judged by %v: the help mentions crashes: got %t, want %t", judged, has, judged == nil)
 		}
 	}
 }
@@ -63,14 +65,13 @@ func TestHuntNamesAnUndecidedSeed(t *testing.T) {
 		if err := tr.record(&trial); err != nil {
 			t.Fatal(err)
 		}
-		if !strings.Contains(out.String(), "raftarium hunt --from 13 --seeds 1") || tr.summary.Undecided != 1 {
-			t.Errorf("with JSON %v, %d seeds are undecided, and the output is %q", json, tr.summary.Undecided, &out)
-		}
+		expect.Contains(t, fmt.Sprintf("the output with --json=%t", json), out.String(), "raftarium hunt --from 13 --seeds 1")
+		expect.Equal(t, fmt.Sprintf("undecided seeds with --json=%t", json), tr.summary.Undecided, 1)
 		if err := tr.saveUndecided(); err != nil {
 			t.Fatal(err)
 		}
 		if text, err := os.ReadFile(tr.flags.out); err != nil || !strings.Contains(string(text), "seed 13\n") {
-			t.Errorf("the file has %q: %v", text, err)
+			t.Errorf("got the saved scenario %q and the error %v, want seed 13 in it", text, err)
 		}
 	}
 }

@@ -6,6 +6,7 @@ import (
 	"testing"
 	"time"
 
+	"raftarium/internal/testutil/expect"
 	"raftarium/netsim/cluster/check"
 	"raftarium/netsim/cluster/hunt"
 )
@@ -43,8 +44,9 @@ func TestHuntCountsRunsWhoseProgressIsNotJudged(t *testing.T) {
 	} {
 		var b strings.Builder
 		c.summary.print(&b, time.Second)
-		if got := b.String(); !strings.HasPrefix(got, c.begin) || !strings.HasSuffix(got, c.end) || c.summary.Status != StatusOK {
-			t.Errorf("%s: got status %d and %q, want 0 and a text from %q to %q", name, c.summary.Status, got, c.begin, c.end)
+		expect.Equal(t, name+": status", c.summary.Status, StatusOK)
+		if got := b.String(); !strings.HasPrefix(got, c.begin) || !strings.HasSuffix(got, c.end) {
+			t.Errorf("%s: got %q, want a text from %q to %q", name, got, c.begin, c.end)
 		}
 	}
 }

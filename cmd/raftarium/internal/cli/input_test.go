@@ -12,11 +12,12 @@ import (
 	"unicode/utf16"
 
 	"raftarium/docs/scenarios"
+	"raftarium/internal/testutil/expect"
 )
 
-// wide converts a text to the format of a redirection in PowerShell: UTF-16 with a byte-order mark
+// asUTF16 converts a text to the format of a redirection in PowerShell: UTF-16 with a byte-order mark
 // and CR LF.
-func wide(text string) string {
+func asUTF16(text string) string {
 	var b strings.Builder
 	for _, u := range utf16.Encode([]rune("\ufeff" + strings.ReplaceAll(text, "\n", "\r\n"))) {
 		b.Write([]byte{byte(u), byte(u >> 8)})
@@ -35,26 +36,24 @@ func TestShardsAreMergedAsWindowsSavesThem(t *testing.T) {
 		text := fmt.Sprintf(`{"seed":%d,"status":%d}
 {"summary":true,"hunt":"h","from":1,"seeds":2,"shard":"%d/2","tried":1,"undecided":0,"failed":%s,"status":%d%s}
 `, i+1, status, i+1, failed, status, failure)
-		if err := os.WriteFile(filepath.Join(dir, fmt.Sprintf("shard-%d.jsonl", i)), []byte(wide(text)), 0o600); err != nil {
+		if err := os.WriteFile(filepath.Join(dir, fmt.Sprintf("shard-%d.jsonl", i)), []byte(asUTF16(text)), 0o600); err != nil {
 			t.Fatal(err)
 		}
 	}
-	status, stdout, stderr := command(t.Context(), program(), "", false, "hunt", "--merge", filepath.Join(dir, "shard-*.jsonl"))
-	if status != StatusUnsafe || !strings.Contains(stdout, "2 shards, 2 of 2 seeds tried, 1 failed") {
-		t.Errorf("status %d\n%s%s", status, stdout, stderr)
-	}
-	status, _, stderr = command(t.Context(), program(), "", false, "hunt", "--merge", filepath.Join(dir, "part-*.jsonl"))
-	if status != StatusMisuse || !strings.Contains(stderr, "no file matches it") {
-		t.Errorf("no file fits: status %d, %s", status, stderr)
-	}
+	r := invoke(t, "", "hunt", "--merge", filepath.Join(dir, "shard-*.jsonl"))
+	r.wantStatus(StatusUnsafe)
+	r.wantInStdout("2 shards, 2 of 2 seeds tried, 1 failed")
+	r = invoke(t, "", "hunt", "--merge", filepath.Join(dir, "part-*.jsonl"))
+	r.wantStatus(StatusMisuse)
+	r.wantInStderr("no file matches it")
 }
 
-func TestScenariosOfTheProgramRunWithoutTheirFiles(t *testing.T) {
+func TestBuiltInScenariosRunByNameUnlessAFileHasIt(t *testing.T) {
 	t.Chdir(t.TempDir())
 	for _, name := range []string{"figure8.txt", "figure8", "docs/scenarios/figure8.txt", `.\Figure8.TXT`} {
-		if status, stdout, stderr := command(t.Context(), program(), "", false, "run", name, "--for", "1s"); status != StatusOK || !strings.Contains(stdout, "seed 8:") {
-			t.Errorf("%s: status %d\n%s%s", name, status, stdout, stderr)
-		}
+		r := invoke(t, "", "run", name, "--for", "1s")
+		r.wantStatus(StatusOK)
+		r.wantInStdout("seed 8:")
 	}
 	// All scenarios in the examples of the help exist.
 	for _, help := range [][]string{{"--help"}, {"run", "--help"}, {"web", "--help"}} {
@@ -68,22 +67,17 @@ func TestScenariosOfTheProgramRunWithoutTheirFiles(t *testing.T) {
 	if err := os.WriteFile("figure8.txt", []byte("seed 77\n"), 0o600); err != nil {
 		t.Fatal(err)
 	}
-	if _, stdout, _ := command(t.Context(), program(), "", false, "run", "figure8.txt", "--for", "1s"); !strings.Contains(stdout, "seed 77:") {
-		t.Errorf("a file of that name is not used:\n%s", stdout)
-	}
-	if status, _, stderr := command(t.Context(), program(), "", false, "run", "figur8.txt"); status != StatusMisuse || !strings.Contains(stderr, `did you mean "figure8.txt"`) {
-		t.Errorf("status %d, %s", status, stderr)
-	}
+	invoke(t, "", "run", "figure8.txt", "--for", "1s").wantInStdout("seed 77:")
+	r := invoke(t, "", "run", "figur8.txt")
+	r.wantStatus(StatusMisuse)
+	r.wantInStderr(`did you mean "figure8.txt"`)
 }
 
 func TestARunSavedFromFreePlayRuns(t *testing.T) {
-	status, stdout, stderr := command(t.Context(), program(), "servers 3\nfor 0s\nworkload none\nat 1s put c1 x a\n", false, "run", "-")
-	if status != StatusOK || !strings.Contains(stdout, ": 1m0s of virtual time") {
-		t.Errorf("status %d\n%s%s", status, stdout, stderr)
-	}
-	if status, _, stderr := command(t.Context(), program(), "", false, "run", "--for", "0"); status != StatusMisuse {
-		t.Errorf("a flag that asks for no end: status %d, %s", status, stderr)
-	}
+	r := invoke(t, "servers 3\nfor 0s\nworkload none\nat 1s put c1 x a\n", "run", "-")
+	r.wantStatus(StatusOK)
+	r.wantInStdout(": 1m0s of virtual time")
+	invoke(t, "", "run", "--for", "0").wantStatus(StatusMisuse) // only a file may ask for no end
 }
 
 func TestStepsThatCouldNotBeDoneAreReported(t *testing.T) {
@@ -96,13 +90,16 @@ func TestStepsThatCouldNotBeDoneAreReported(t *testing.T) {
 	if err := json.Unmarshal([]byte(stdout), &got); err != nil {
 		t.Fatal(err)
 	}
-	if got.Count != 25 || len(got.NotDone) != 10 || !strings.HasPrefix(got.NotDone[0], "at 1s restart s1: ") {
-		t.Errorf("got %+v", got)
+	expect.Equal(t, "not_done_count", got.Count, 25)
+	if len(got.NotDone) != 10 {
+		t.Fatalf("not_done is %q, want 10 steps", got.NotDone)
 	}
-	_, stdout, _ = command(t.Context(), program(), text, false, "run", "-")
-	if strings.Count(stdout, "not done: at 1s restart s1: ") != 10 || !strings.Contains(stdout, "\nnot done: 15 other steps\n") {
-		t.Errorf("in words:\n%s", stdout)
+	if want := "at 1s restart s1: "; !strings.HasPrefix(got.NotDone[0], want) {
+		t.Errorf("not_done[0] is %q, want it to begin with %q", got.NotDone[0], want)
 	}
+	r := invoke(t, text, "run", "-")
+	expect.Equal(t, "steps listed as not done", strings.Count(r.stdout, "not done: at 1s restart s1: "), 10)
+	r.wantInStdout("\nnot done: 15 other steps\n")
 }
 
 // A user finds the number of a message in the trace and drops that message.
@@ -111,7 +108,7 @@ func TestDropTakesTheNumberInTheTrace(t *testing.T) {
 	trace := func(scenario string) (lines []traceLine) {
 		name := filepath.Join(t.TempDir(), "events.jsonl")
 		if status, _, stderr := command(t.Context(), program(), scenario, false, "run", "-", "--trace", name); status != StatusOK {
-			t.Fatalf("status %d, %s", status, stderr)
+			t.Fatalf("run --trace: got status %d, want 0: %s", status, stderr)
 		}
 		data, err := os.ReadFile(name)
 		if err != nil {
@@ -135,23 +132,22 @@ func TestDropTakesTheNumberInTheTrace(t *testing.T) {
 		for _, again := range trace(fmt.Sprintf("%sat %dns drop %d\n", scenario, middle, l.Message)) {
 			if again.Message == l.Message {
 				if again.Kind != "lost" || again.Text == l.Text {
-					t.Errorf("message %d is dropped, and the trace says %+v", l.Message, again)
+					t.Errorf("the trace has %+v for the dropped message %d, want the kind lost and a text other than %q", again, l.Message, l.Text)
 				}
 				return
 			}
 		}
 		t.Fatalf("message %d is not in the second trace", l.Message)
 	}
-	t.Fatal("no message arrives")
+	t.Fatal("setup: the trace has no delivered message to drop")
 }
 
 func TestFlagsAreReadAsPeopleTypeThem(t *testing.T) {
 	p := program()
 	var got Opening
 	p.Window = func(_ context.Context, o Opening) error { got = o; return nil }
-	if status, _, stderr := command(t.Context(), p, "", false, "figure8.txt", "—at", "1,5 s"); status != StatusOK || got.At != 1500*time.Millisecond {
-		t.Errorf("status %d, %+v, %s", status, got, stderr)
-	}
+	invokeWith(t.Context(), t, p, "", "figure8.txt", "—at", "1,5 s").wantStatus(StatusOK)
+	expect.Equal(t, "the time of —at 1,5 s", got.At, 1500*time.Millisecond)
 	_, want, _ := command(t.Context(), p, "", false, "run", "--for", "2s", "--latency", "8ms..16ms", "--loss", "0.5%", "--faults", "crash,pause", "--json")
 	_, same, stderr := command(t.Context(), p, "", false, "run", "–for", "2 s", "--Latency", "8 - 16 ms", "--LOSS=0,5 %", "--faults", "Crash; pause", "——json")
 	digest := func(text string) string {
@@ -159,7 +155,7 @@ func TestFlagsAreReadAsPeopleTypeThem(t *testing.T) {
 		return rest
 	}
 	if digest(want) == "" || digest(same) != digest(want) {
-		t.Errorf("another run:\n%s%s\nwant\n%s", same, stderr, want)
+		t.Errorf("loosely typed flags give\n%s%s\nwant the digest of\n%s", same, stderr, want)
 	}
 }
 
@@ -175,13 +171,12 @@ func TestFlagsOfOtherProgramsLeadToOurs(t *testing.T) {
 		"run --loss 0.05":    "for the fraction 0.05, write `5%`",
 		"hunt --latency 5ms": "chooses that setting randomly for each seed",
 	} {
-		status, _, stderr := command(t.Context(), program(), "", false, strings.Fields(args)...)
-		if status != StatusMisuse || !strings.Contains(stderr, want) {
-			t.Errorf("%s: status %d, %s want %s", args, status, stderr, want)
-		}
+		r := invoke(t, "", strings.Fields(args)...)
+		r.wantStatus(StatusMisuse)
+		r.wantInStderr(want)
 	}
-	status, stdout, _ := command(t.Context(), program(), "", false, "version")
-	if _, flag, _ := command(t.Context(), program(), "", false, "--version"); status != StatusOK || stdout != flag || stdout == "" {
-		t.Errorf("version: status %d, %q, want %q", status, stdout, flag)
-	}
+	r := invoke(t, "", "version")
+	r.wantStatus(StatusOK)
+	expect.Equal(t, "version prints something", r.stdout != "", true)
+	expect.Equal(t, "the output of version, compared with --version", r.stdout, invoke(t, "", "--version").stdout)
 }

@@ -4,6 +4,7 @@ import (
 	"bytes"
 	"context"
 	"encoding/json"
+	"fmt"
 	"io"
 	"slices"
 	"strings"
@@ -12,6 +13,7 @@ import (
 	"testing/synctest"
 	"time"
 
+	"raftarium/internal/testutil/expect"
 	"raftarium/internal/testutil/slow"
 	"raftarium/kv"
 	"raftarium/raft"
@@ -33,45 +35,49 @@ func (c *cancelling) Write(b []byte) (int, error) {
 
 // An interrupted hunt keeps its findings.
 func TestInterruptedHuntKeepsItsFindings(t *testing.T) {
-	hunt := func(at string, args ...string) (status int, stdout, stderr string) {
+	hunt := func(at string, args ...string) invocation {
 		ctx, cancel := context.WithCancel(t.Context())
 		defer cancel()
 		out, diag := cancelling{at: at, cancel: cancel}, strings.Builder{}
 		args = append([]string{"hunt", "--seeds", "100000", "--jobs", "1", "--for", "4s", "--keep-going"}, args...)
-		status = Main(ctx, program(), args, Streams{In: strings.NewReader(""), Out: &out, Err: &diag})
-		return status, out.String(), diag.String()
+		status := Main(ctx, program(), args, Streams{In: strings.NewReader(""), Out: &out, Err: &diag})
+		if want := "raftarium: interrupted after "; !strings.HasPrefix(diag.String(), want) {
+			t.Errorf("%q: got stderr %q, want it to begin with %q", args, &diag, want)
+		}
+		return invocation{t: t, args: args, status: status, stdout: out.String(), stderr: diag.String()}
 	}
 	t.Setenv("TMPDIR", t.TempDir())
 	t.Setenv("TMP", t.TempDir()) // for Windows
-	status, stdout, stderr := hunt(`"violations"`, "--json", "--without", "majority-to-commit")
-	lines := slices.Collect(strings.Lines(stdout))
+	r := hunt(`"violations"`, "--json", "--without", "majority-to-commit")
+	r.wantStatus(StatusUnsafe)
+	lines := slices.Collect(strings.Lines(r.stdout))
 	var sum huntSummary
 	if err := json.Unmarshal([]byte(lines[len(lines)-1]), &sum); err != nil {
 		t.Fatal(err)
 	}
-	if status != StatusUnsafe || !strings.HasPrefix(stderr, "raftarium: interrupted after ") {
-		t.Errorf("status %d, %s", status, stderr)
+	expect.Equal(t, "the last line is a summary", sum.Summary, true)
+	expect.Equal(t, "the summary's status", sum.Status, StatusUnsafe)
+	expect.Equal(t, "seeds tried", sum.Tried, uint64(len(lines)-1))
+	if len(sum.Failed) == 0 || sum.Failure == nil {
+		t.Fatalf("want a failed seed and its details in the summary, got %s", lines[len(lines)-1])
 	}
-	if !sum.Summary || sum.Status != StatusUnsafe || sum.Tried != uint64(len(lines)-1) || len(sum.Failed) == 0 ||
-		sum.Failure == nil || sum.Failure.Seed != sum.Failed[0] || sum.Failure.Tried != 1 {
-		t.Errorf("the summary is %s", lines[len(lines)-1])
-	}
-	if status, stdout, _ := command(t.Context(), program(), stdout, false, "hunt", "--merge", "-"); status != StatusUnsafe || !strings.Contains(stdout, "of 100000 seeds tried") {
-		t.Errorf("merged: status %d, %s", status, stdout)
-	}
-	status, stdout, stderr = hunt(" violates ", "--without", "majority-to-commit")
-	if status != StatusUnsafe || !strings.Contains(stdout, "the whole scenario, not minimised:") || !strings.HasPrefix(stderr, "raftarium: interrupted after ") {
-		t.Errorf("status %d\n%s%s", status, stdout, stderr)
-	}
+	expect.Equal(t, "the seed of the reported failure", sum.Failure.Seed, sum.Failed[0])
+	expect.Equal(t, "runs tried while minimising", sum.Failure.Tried, 1)
+
+	r = invoke(t, r.stdout, "hunt", "--merge", "-")
+	r.wantStatus(StatusUnsafe)
+	r.wantInStdout("of 100000 seeds tried")
+	r = hunt(" violates ", "--without", "majority-to-commit")
+	r.wantStatus(StatusUnsafe)
+	r.wantInStdout("the whole scenario, not minimised:")
 	// Without findings, an interrupted hunt has no verdict.
-	status, stdout, stderr = hunt(`"seed":2,`, "--json")
-	if status != StatusFailed || !strings.Contains(stdout, `"summary":true`) || !strings.HasPrefix(stderr, "raftarium: interrupted after ") {
-		t.Errorf("status %d\n%s%s", status, stdout, stderr)
-	}
+	r = hunt(`"seed":2,`, "--json")
+	r.wantStatus(StatusFailed)
+	r.wantInStdout(`"summary":true`)
 }
 
 // If the output fails, the results of further runs are useless.
-func TestAHuntThatCannotBeWrittenEnds(t *testing.T) {
+func TestAHuntThatCannotBeWrittenStopsEarly(t *testing.T) {
 	slow.Test(t, "runs two hunts")
 	p := program()
 	var made atomic.Int64
@@ -85,7 +91,7 @@ func TestAHuntThatCannotBeWrittenEnds(t *testing.T) {
 	}
 	one := count(io.Discard, "1")
 	if got := count(full{}, "60"); got > 10*one {
-		t.Errorf("%d machines were made after the first run had %d", got, one)
+		t.Errorf("a hunt of 60 seeds made %d machines, want at most %d, which is ten seeds' worth", got, 10*one)
 	}
 }
 
@@ -127,9 +133,10 @@ func TestAnInterruptEndsEveryPhase(t *testing.T) {
 					return "", nil
 				}}
 				status, stdout, stderr := command(ctx, p, "", false, strings.Fields(c.line+broken)...)
-				if status != StatusUnsafe || !strings.Contains(stdout, "violation of") || !strings.Contains(stderr, "interrupted") {
-					t.Errorf("%s, phase %d: status %d\n%s%s", c.line, phase, status, stdout, stderr)
-				}
+				what := fmt.Sprintf("%s, interrupted in phase %d: ", c.line, phase)
+				expect.Equal(t, what+"status", status, StatusUnsafe)
+				expect.Contains(t, what+"stdout", stdout, "violation of")
+				expect.Contains(t, what+"stderr", stderr, "interrupted")
 			})
 		}
 	}

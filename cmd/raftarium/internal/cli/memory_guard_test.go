@@ -7,13 +7,14 @@ import (
 	"sync/atomic"
 	"testing"
 
+	"raftarium/internal/testutil/expect"
 	"raftarium/internal/testutil/slow"
 	"raftarium/kv"
 )
 
-// filling returns a context in which each check of the memory finds 100 MB more in use. The limit
+// withGrowingMemory returns a context in which each check of the memory finds 100 MB more in use. The limit
 // is 1,000 MB.
-func filling(t *testing.T) context.Context {
+func withGrowingMemory(t *testing.T) context.Context {
 	var looks atomic.Uint64
 	return context.WithValue(t.Context(), memoryGuardKey{}, &memoryGuard{
 		limit: memoryLimit{1000 << 20, "the test"},
@@ -22,29 +23,29 @@ func filling(t *testing.T) context.Context {
 }
 
 // A run that uses nearly all memory ends with its findings, and the message names the limit.
-func TestARunEndsBeforeTheMemoryDoes(t *testing.T) {
+func TestARunStopsBeforeTheMemoryRunsOut(t *testing.T) {
 	slow.Test(t, "runs until it reaches a limit")
-	status, stdout, stderr := command(filling(t), program(), "", false, "run", "--for", "10h", "--json")
+	status, stdout, stderr := command(withGrowingMemory(t), program(), "", false, "run", "--for", "10h", "--json")
 	var got report
 	if err := json.Unmarshal([]byte(stdout), &got); err != nil {
 		t.Fatal(err)
 	}
 	// There is a check after each memoryCheckEvents events, and the eighth one exceeds the limit.
-	if status != StatusFailed || !got.Interrupted || got.Events < 8*memoryCheckEvents || got.Events > 9*memoryCheckEvents+chunkEvents {
-		t.Errorf("status %d after %d events, interrupted: %v", status, got.Events, got.Interrupted)
+	if got.Events < 8*memoryCheckEvents || got.Events > 9*memoryCheckEvents+chunkEvents {
+		t.Errorf("the run stopped after %d events, want %d to %d", got.Events, 8*memoryCheckEvents, 9*memoryCheckEvents+chunkEvents)
 	}
-	if !strings.Contains(stderr, "of 10h0m0s: the run needs 800 MB of memory, which leaves too little to spare (the test allows 1000 MB)") {
-		t.Errorf("it says %q", stderr)
-	}
+	expect.Equal(t, "status", status, StatusFailed)
+	expect.Equal(t, "interrupted", got.Interrupted, true)
+	expect.Contains(t, "stderr", stderr, "of 10h0m0s: the run needs 800 MB of memory, which leaves too little to spare (the test allows 1000 MB)")
 }
 
 // Findings before the end of the memory determine the exit status.
-func TestFindingsCountMoreThanTheEndOfTheMemory(t *testing.T) {
+func TestAViolationSetsTheStatusEvenIfMemoryRunsOut(t *testing.T) {
 	slow.Test(t, "makes long runs")
-	status, stdout, stderr := command(filling(t), program(), "", false, "run", "--for", "10h", "--without", "majority-to-commit", "--faults", "crash,partition")
-	if status != StatusUnsafe || !strings.Contains(stdout, "\nviolation of ") || !strings.Contains(stderr, "the test allows 1000 MB") {
-		t.Errorf("status %d\n%s%s", status, stdout, stderr)
-	}
+	r := invokeWith(withGrowingMemory(t), t, program(), "", "run", "--for", "10h", "--without", "majority-to-commit", "--faults", "crash,partition")
+	r.wantStatus(StatusUnsafe)
+	r.wantInStdout("\nviolation of ")
+	r.wantInStderr("the test allows 1000 MB")
 }
 
 func TestAnExpectedViolationStaysExpectedIfTheReplayForUntilFails(t *testing.T) {
@@ -67,24 +68,22 @@ func TestAnExpectedViolationStaysExpectedIfTheReplayForUntilFails(t *testing.T) 
 	p.Code.Client.New = func() kv.Client { return starting{newClient(), fillDuringReplay} }
 	ctx := context.WithValue(t.Context(), memoryGuardKey{}, &memoryGuard{limit: memoryLimit{1000 << 20, "the test"}, used: used.Load})
 
-	status, _, stderr := command(ctx, p, text, false, args...)
-	if status != StatusFailed || !strings.Contains(stderr, "the test allows") {
-		t.Errorf("status %d with %q, want %d and the memory limit", status, stderr, StatusFailed)
-	}
+	r := invokeWith(ctx, t, p, text, args...)
+	r.wantStatus(StatusFailed)
+	r.wantInStderr("the test allows")
 }
 
 // A hunt does not wait for the runs in progress, because they use the memory.
-func TestAHuntEndsBeforeTheMemoryDoes(t *testing.T) {
+func TestAHuntStopsBeforeTheMemoryRunsOut(t *testing.T) {
 	slow.Test(t, "runs until it reaches a limit")
-	status, stdout, stderr := command(filling(t), program(), "", false, "hunt", "--seeds", "1000000", "--jobs", "2", "--for", "4s", "--json")
+	status, stdout, stderr := command(withGrowingMemory(t), program(), "", false, "hunt", "--seeds", "1000000", "--jobs", "2", "--for", "4s", "--json")
 	var sum huntSummary
 	lines := strings.Split(strings.TrimSpace(stdout), "\n")
-	if err := json.Unmarshal([]byte(lines[len(lines)-1]), &sum); err != nil || !sum.Summary || sum.Tried != uint64(len(lines)-1) {
-		t.Errorf("%v, the summary is %s", err, lines[len(lines)-1])
-	}
-	if status != StatusFailed || !strings.Contains(stderr, "of 1000000 seeds: the run needs 800 MB") {
-		t.Errorf("status %d, %s", status, stderr)
-	}
+	expect.Equal(t, "error from decoding the last line", json.Unmarshal([]byte(lines[len(lines)-1]), &sum), nil)
+	expect.Equal(t, "the last line is a summary", sum.Summary, true)
+	expect.Equal(t, "seeds tried", sum.Tried, uint64(len(lines)-1))
+	expect.Equal(t, "status", status, StatusFailed)
+	expect.Contains(t, "stderr", stderr, "of 1000000 seeds: the run needs 800 MB")
 }
 
 func TestLargeBlocksNeedUnusedAddresses(t *testing.T) {
@@ -121,10 +120,12 @@ func TestFaultsThatCannotFitInMemoryAreRefusedBeforeTheRun(t *testing.T) {
 		"run --faults crash,partition --for 1h --at 1s":   false,
 		"run --loss 1% --for 1000h --at 1s":               false,
 	} {
-		status, _, stderr := command(ctx, program(), "", false, strings.Fields(args)...)
-		got := status == StatusFailed && strings.Contains(stderr, "random faults are planned in advance")
-		if got != refused || (!refused && status != StatusOK) {
-			t.Errorf("%s: got status %d and %q, want a refusal: %v", args, status, stderr, refused)
+		r := invokeWith(ctx, t, program(), "", strings.Fields(args)...)
+		if refused {
+			r.wantStatus(StatusFailed)
+			r.wantInStderr("random faults are planned in advance")
+		} else {
+			r.wantStatus(StatusOK)
 		}
 	}
 }

@@ -3,6 +3,8 @@ package cli
 import (
 	"errors"
 	"testing"
+
+	"raftarium/internal/testutil/expect"
 )
 
 func TestTheLimitOfAContainerIsTheLowestOfItsGroups(t *testing.T) {
@@ -29,14 +31,12 @@ func TestTheLimitOfAContainerIsTheLowestOfItsGroups(t *testing.T) {
 		"nonsense":                              0,
 	} {
 		if got, ok := cgroupLimit(read, groups); got != want || ok != (want > 0) {
-			t.Errorf("%q: %d, %v, want %d", groups, got, ok, want)
+			t.Errorf("cgroupLimit(%q) = %d, %t; want %d, %t", groups, got, ok, want, want > 0)
 		}
 	}
 }
 
 func TestTheMemoryLeftIncludesSwap(t *testing.T) {
 	info := "MemTotal:       2000 kB\nMemAvailable:   100 kB\nSwapTotal:  50 kB\nSwapFree:   20 kB\nHugePages_Total:       0\n"
-	if got := memoryLeft(info); got != 120<<10 {
-		t.Errorf("%d", got)
-	}
+	expect.Equal(t, "bytes left with 100 kB available and 20 kB of free swap", memoryLeft(info), 120<<10)
 }

@@ -8,13 +8,12 @@ import (
 	"testing"
 
 	"raftarium/cmd/raftarium/internal/cli/tty/ttytest"
+	"raftarium/internal/testutil/expect"
 )
 
 func TestProgressFollowsTheWidthOfTheTerminal(t *testing.T) {
 	screen, program := ttytest.Open(t)
-	if !IsTerminal(program) {
-		t.Error("a terminal is taken for none")
-	}
+	expect.Equal(t, "IsTerminal of a pseudo-terminal", IsTerminal(program), true)
 	const line = "1m30s of 2h0m0s, 1234 events, 90 times real time"
 	for _, c := range []struct {
 		width int
@@ -37,18 +36,14 @@ func TestProgressFollowsTheWidthOfTheTerminal(t *testing.T) {
 	}
 }
 
-func TestOnlyATerminalIsOne(t *testing.T) {
+func TestIsTerminalRejectsDevNullAndDumbTerminals(t *testing.T) {
 	null, err := os.OpenFile(os.DevNull, os.O_WRONLY, 0)
 	if err != nil {
 		t.Fatal(err)
 	}
 	defer null.Close()
-	if IsTerminal(null) {
-		t.Errorf("%s is taken for a terminal", os.DevNull)
-	}
+	expect.Equal(t, "IsTerminal of "+os.DevNull, IsTerminal(null), false)
 	_, program := ttytest.Open(t)
 	t.Setenv("TERM", "dumb")
-	if IsTerminal(program) {
-		t.Error("a terminal that cannot return to the start of a line is taken for one that can")
-	}
+	expect.Equal(t, "IsTerminal with TERM=dumb", IsTerminal(program), false)
 }

@@ -4,6 +4,8 @@ import (
 	"strings"
 	"testing"
 	"time"
+
+	"raftarium/internal/testutil/expect"
 )
 
 func TestProgressAppearsOnTerminalsOnlyAndIsRemoved(t *testing.T) {
@@ -17,17 +19,11 @@ func TestProgressAppearsOnTerminalsOnlyAndIsRemoved(t *testing.T) {
 		m.clear()
 		return b.String()
 	}
-	if got := run(false, time.Hour); got != "" {
-		t.Errorf("without a terminal: %q", got)
-	}
-	if got := run(true, meterDelay/2); got != "" {
-		t.Errorf("of a short run: %q", got)
-	}
+	expect.Equal(t, "progress without a terminal", run(false, time.Hour), "")
+	expect.Equal(t, "progress of a short run", run(true, meterDelay/2), "")
 	empty := "\r" + strings.Repeat(" ", 79) + "\r"
 	want := empty + "1m30s of 10m0s, 1234 events, 90 times real time" + empty
-	if got := run(true, time.Second); got != want {
-		t.Errorf("got %q, want %q", got, want)
-	}
+	expect.Equal(t, "progress after a second on a terminal", run(true, time.Second), want)
 }
 
 func TestALineOfProgressFitsItsRow(t *testing.T) {

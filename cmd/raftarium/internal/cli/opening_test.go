@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"raftarium/cmd/raftarium/failure"
+	"raftarium/internal/testutil/expect"
 	"raftarium/internal/testutil/slow"
 	"raftarium/netsim"
 	"raftarium/netsim/cluster/check"
@@ -25,7 +26,7 @@ func decoded[T any](t *testing.T, stdin string, args ...string) (out T, status i
 	t.Helper()
 	status, stdout, stderr := command(t.Context(), program(), stdin, false, append(args, "--json")...)
 	if err := json.Unmarshal([]byte(stdout), &out); err != nil {
-		t.Fatalf("%q: %v: %s", args, err, stderr)
+		t.Fatalf("decoding the output of %q: %v\n%s", args, err, stderr)
 	}
 	return out, status
 }
@@ -38,7 +39,7 @@ func opened(t *testing.T, stdin string, args ...string) link.Start {
 	status, _, stderr := command(t.Context(), p, stdin, false, args...)
 	start, err := link.Parse(address)
 	if status != StatusOK || err != nil {
-		t.Fatalf("%q: status %d, %v: %s", args, status, err, stderr)
+		t.Fatalf("%q: got status %d and the error %v, want 0 and a valid address\n%s", args, status, err, stderr)
 	}
 	return start
 }
@@ -79,20 +80,23 @@ func TestAFailureOpensOneEventBeforeItsViolation(t *testing.T) {
 			v := rep.Verdict.Violations[0]
 			start := opened(t, "", strings.Fields(strings.ReplaceAll(rep.Open, `"`, ""))[1:]...)
 			byFlag := opened(t, text, "-", "--at", "violation")
-			if byFlag.Name = start.Name; byFlag != start || start.Events+1 != v.Event || start.About != "violation:1" {
-				t.Fatalf("the violation is in event %d; the command opens %+v, and --at %+v", v.Event, start, byFlag)
-			}
+			byFlag.Name = start.Name
+			expect.Equal(t, "what --at violation opens, compared with the printed command", byFlag, start)
+			expect.Equal(t, "the next event after opening", start.Events+1, v.Event)
+			expect.Equal(t, "the story's subject", start.About, "violation:1")
 			r := travelTo(t, start)
-			if s := r.Session(); failure.Digest(s) != start.Digest || len(s.Judge().Violations()) > 0 {
-				t.Errorf("digest %s, want %s; violations %v", failure.Digest(s), start.Digest, s.Judge().Violations())
-			}
+			expect.Equal(t, "the digest on opening", failure.Digest(r.Session()), start.Digest)
+			expect.Equal(t, "violations on opening", len(r.Session().Judge().Violations()), 0)
 			about := story.Subject{Violation: 1}
 			teller := story.New(r.Copy(about.Before), about, r.End().Events)
 			for !teller.Work(chunkEvents) {
 			}
-			if l := teller.Lines(); len(l) < 2 || l[len(l)-1].Detail != v.Text || uint64(l[len(l)-1].Event) != v.Event {
-				t.Errorf("the story does not lead to %+v: %+v", v, l)
+			l := teller.Lines()
+			if len(l) < 2 {
+				t.Fatalf("got the story %+v, want at least two lines", l)
 			}
+			expect.Equal(t, "the story's last detail", l[len(l)-1].Detail, v.Text)
+			expect.Equal(t, "the story's last event", uint64(l[len(l)-1].Event), v.Event)
 			st, stopped := decoded[state.State](t, text, "run", "-", "--until", "violation")
 			// The link extends to where the checkers report the violation, and --until stops there too. But if only the
 			// final search of the history finds it, --until goes back to the wrong result.
@@ -102,9 +106,11 @@ func TestAFailureOpensOneEventBeforeItsViolation(t *testing.T) {
 			if v.Property == check.Linearizability && len(r.Session().Judge().Violations()) == 0 {
 				wantTime = v.Seconds
 			}
-			if stopped < status || st.Verdict.Violations[0].Text != v.Text || st.Time != wantTime {
-				t.Errorf("--until violation: status %d, %+v", stopped, st)
+			if stopped < status {
+				t.Fatalf("--until violation: got status %d, want at least %d", stopped, status)
 			}
+			expect.Equal(t, "the violation at which --until stops", st.Verdict.Violations[0].Text, v.Text)
+			expect.Equal(t, "the time at which --until stops", st.Time, wantTime)
 		})
 	}
 }
@@ -118,12 +124,12 @@ func TestARunThatIsTooLongForALinkIsSavedWithItsFlags(t *testing.T) {
 	}
 	rep, _ := decoded[report](t, text, "run", "-", "--without", "session-table")
 	file := strings.Trim(strings.TrimSuffix(strings.TrimPrefix(rep.Open, "raftarium "), " --at violation"), `'"`)
-	if rep.Link != "" || !strings.HasSuffix(file, ".raft") || rep.Open != "raftarium "+Quote(file)+" --at violation" {
-		t.Fatalf("the command is %q and the link %q", rep.Open, rep.Link)
+	expect.Equal(t, "the link", rep.Link, "")
+	if !strings.HasSuffix(file, ".raft") {
+		t.Fatalf("got the command %q, want it to open a .raft file", rep.Open)
 	}
-	if start := opened(t, "", file, "--at", "violation"); start.Events+1 != rep.Verdict.Violations[0].Event {
-		t.Errorf("it opens after event %d; the violation is %+v", start.Events, rep.Verdict.Violations[0])
-	}
+	expect.Equal(t, "the command", rep.Open, "raftarium "+Quote(file)+" --at violation")
+	expect.Equal(t, "the next event after opening", opened(t, "", file, "--at", "violation").Events+1, rep.Verdict.Violations[0].Event)
 }
 
 func TestAnAddressStandsForAScenario(t *testing.T) {
@@ -131,27 +137,24 @@ func TestAnAddressStandsForAScenario(t *testing.T) {
 	direct, _ := decoded[report](t, want.Scenario, "run", "-")
 	for _, prefix := range []string{"", "#", link.DefaultPage + "#", " 127.0.0.1:8777/a/?b=c#"} {
 		arg := prefix + want.Encode()
-		if got := opened(t, "", arg); got != want {
-			t.Errorf("%s opens %+v", arg, got)
-		}
-		if got := opened(t, "", arg, "--at", "0s"); got != (link.Start{Scenario: want.Scenario, View: "logs"}) {
-			t.Errorf("with --at, %s opens %+v", arg, got)
-		}
+		expect.Equal(t, "opening "+arg, opened(t, "", arg), want)
+		expect.Equal(t, "opening "+arg+" --at 0s", opened(t, "", arg, "--at", "0s"), link.Start{Scenario: want.Scenario, View: "logs"})
 		if got, _ := decoded[report](t, "", "run", arg); got.Digest != direct.Digest {
 			t.Errorf("%s has digest %s, want %s", arg, got.Digest, direct.Digest)
 		}
 	}
 }
 
-func TestTheStateAtATimeIsThatOfTheInterface(t *testing.T) {
+func TestRunAtShowsTheSameStateAsTheInterface(t *testing.T) {
 	for _, length := range []string{"for 0s\n", "for 1s\n", "for 8s\nfaults crash\n"} {
 		text := "servers 3\nclients 1\nloss 5%\n" + length + "at 900ms isolate s2\n"
 		for _, at := range []time.Duration{0, 900 * time.Millisecond, 2100 * time.Millisecond} {
 			got, status := decoded[state.State](t, text, "run", "-", "--at", at.String())
 			s := travelTo(t, link.Start{Scenario: text, At: at}).Session()
-			if status != StatusOK || got.Time != at.Seconds() || got.Digest != fmt.Sprintf("%016x", s.Digest()) {
-				t.Errorf("%q at %v: status %d, %+v, want event %d", length, at, status, got, s.Events())
-			}
+			what := fmt.Sprintf("%q at %v: ", length, at)
+			expect.Equal(t, what+"status", status, StatusOK)
+			expect.Equal(t, what+"time", got.Time, at.Seconds())
+			expect.Equal(t, what+"digest", got.Digest, fmt.Sprintf("%016x", s.Digest()))
 		}
 	}
 }
@@ -168,9 +171,10 @@ func TestUntilGoesBackToAViolationThatOnlyTheFinalCheckFinds(t *testing.T) {
 		}
 		found++
 		st, stopped := decoded[state.State](t, text, "run", "-", "--until", failure.At(i+1))
-		if stopped != status || st.Events != v.Event || st.Verdict.Violations[i].Text != v.Text {
-			t.Errorf("status %d after %d events, want %d at %+v", stopped, st.Events, status, v)
-		}
+		what := "--until " + failure.At(i+1)
+		expect.Equal(t, what+": status", stopped, status)
+		expect.Equal(t, what+": events", st.Events, v.Event)
+		expect.Equal(t, what+": violation", st.Verdict.Violations[i].Text, v.Text)
 	}
 	if found == 0 {
 		t.Fatal("the history is linearizable: choose another seed")

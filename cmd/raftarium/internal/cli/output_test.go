@@ -1,12 +1,12 @@
 package cli
 
 import (
-	"io"
 	"os"
 	"path/filepath"
 	"strings"
 	"testing"
 
+	"raftarium/internal/testutil/expect"
 	"raftarium/internal/testutil/testdir"
 )
 
@@ -16,12 +16,11 @@ func TestTraceAndHistoryAreNotOneFileUnderTwoNames(t *testing.T) {
 	t.Chdir(dir)
 	wantRefusal := func(t *testing.T, names ...string) {
 		t.Helper()
-		status, _, stderr := command(t.Context(), program(), "", false, "run", "--for", "10ms", "--trace", names[0], "--history", names[1])
-		if status != StatusMisuse || !strings.Contains(stderr, "--trace writes that file") {
-			t.Errorf("%q: status %d, %s", names, status, stderr)
-		}
+		r := invoke(t, "", "run", "--for", "10ms", "--trace", names[0], "--history", names[1])
+		r.wantStatus(StatusMisuse)
+		r.wantInStderr("--trace writes that file")
 		if _, err := os.Stat("tt"); err == nil {
-			t.Errorf("%q: the file was written", names)
+			t.Errorf("%q: the file tt was written, want no file after a refusal", names)
 		}
 	}
 	wantRefusal(t, "tt", filepath.Join(dir, "tt"))
@@ -33,12 +32,10 @@ func TestTraceAndHistoryAreNotOneFileUnderTwoNames(t *testing.T) {
 		t.Chdir(filepath.Join(dir, "here"))
 		wantRefusal(t, "tt", filepath.Join(dir, "tt"))
 	})
-	if status, _, stderr := command(t.Context(), program(), "", false, "run", "--for", "10ms", "--trace", "tt", "--history", "hh"); status != StatusOK {
-		t.Errorf("two files: status %d, %s", status, stderr)
-	}
+	invoke(t, "", "run", "--for", "10ms", "--trace", "tt", "--history", "hh").wantStatus(StatusOK)
 }
 
-func TestATraceIsNotMixedIntoTheFileOfTheVerdict(t *testing.T) {
+func TestTraceRefusesTheFileThatStdoutGoesTo(t *testing.T) {
 	out, err := os.Create(filepath.Join(t.TempDir(), "o"))
 	if err != nil {
 		t.Fatal(err)
@@ -46,34 +43,42 @@ func TestATraceIsNotMixedIntoTheFileOfTheVerdict(t *testing.T) {
 	defer out.Close()
 	var stderr strings.Builder
 	status := Main(t.Context(), program(), []string{"run", "--for", "10ms", "--trace", out.Name()}, Streams{In: strings.NewReader(""), Out: out, Err: &stderr})
-	if status != StatusMisuse || !strings.Contains(stderr.String(), "already receives the verdict") {
-		t.Errorf("status %d, %s", status, &stderr)
-	}
-	if text, err := io.ReadAll(out); err != nil || len(text) > 0 {
-		t.Errorf("%q, %v", text, err)
+	expect.Equal(t, "status", status, StatusMisuse)
+	expect.Contains(t, "stderr", stderr.String(), "already receives the verdict")
+	if text, err := os.ReadFile(out.Name()); err != nil || len(text) > 0 {
+		t.Errorf("got %q and the error %v, want an empty file", text, err)
 	}
 }
 
 // A line break in a value could forge a line of the narration, and a terminal would interpret an
 // escape sequence as a command.
-func TestTextsOfAUserAreNotTakenForTheProgramsOwn(t *testing.T) {
-	const evil = `"a\nViolation of log matching\x1b]0;p\a\u202e"`
-	_, stdout, stderr := command(t.Context(), program(), "workload none\nclients 1\nat 1ms note "+evil+"\nat 300ms append c1 x "+evil+"\nat 1s get c1 x\n",
-		false, "run", "-", "--explain", "--for", "3s")
-	if strings.ContainsAny(stdout, "\x1b\a\u202e") || strings.Contains(stdout, "\nViolation") {
-		t.Errorf("control characters go to the terminal: %q", stdout)
-	}
-	if !strings.Contains(stdout, `append x …"of log matching\x1b]0;p\a\u202e"`) || !strings.Contains(stdout, `"a\nViolation of log matching\x1b]0;p\a\u202e"`) {
-		t.Errorf("%s%s", stdout, stderr)
+func TestControlCharactersInNotesAndValuesAreEscaped(t *testing.T) {
+	for _, c := range []struct{ name, text, wantValue string }{
+		{"newline", `"a\nViolation"`, `"a\nViolation"`},
+		{"escape", `"a\x1bb"`, `"a\x1bb"`},
+		{"bell", `"a\ab"`, `"a\ab"`},
+		{"right-to-left override", `"a\u202eb"`, `"a\u202eb"`},
+		{"all in a shortened value", `"a\nViolation of log matching\x1b]0;p\a\u202e"`, `…"of log matching\x1b]0;p\a\u202e"`},
+	} {
+		t.Run(c.name, func(t *testing.T) {
+			scenario := "workload none\nclients 1\nat 1ms note " + c.text + "\nat 300ms append c1 x " + c.text + "\nat 1s get c1 x\n"
+			r := invoke(t, scenario, "run", "-", "--explain", "--for", "3s")
+			r.wantNotInStdout("\x1b", "\a", "\u202e", "\nViolation")
+			r.wantInStdout("append x "+c.wantValue, c.text)
+		})
 	}
 }
 
 func TestControlCharactersInTheNameOfAFileAreEscaped(t *testing.T) {
-	name := filepath.Join(t.TempDir(), "a\x1b[31mb\n.txt")
-	if err := os.WriteFile(name, []byte("nonsense\n"), 0o666); err != nil {
-		t.Skip("this file system allows no control characters in a name")
-	}
-	if _, _, stderr := command(t.Context(), program(), "", false, "run", name); strings.Contains(stderr, "\x1b") || !strings.Contains(stderr, `\x1b[31mb\n.txt":1:`) {
-		t.Errorf("%q", stderr)
+	for raw, escaped := range map[string]string{"a\x1b[31mb": `a\x1b[31mb`, "a\nb": `a\nb`, "a\u202eb": `a\u202eb`} {
+		name := filepath.Join(t.TempDir(), raw+".txt")
+		if err := os.WriteFile(name, []byte("nonsense\n"), 0o666); err != nil {
+			t.Skip("this file system allows no control characters in a name")
+		}
+		r := invoke(t, "", "run", name)
+		r.wantInStderr(escaped + `.txt":1:`)
+		if strings.ContainsAny(r.stderr, "\x1b\u202e") {
+			t.Errorf("the name %q: got %q, want no control characters", raw, r.stderr)
+		}
 	}
 }

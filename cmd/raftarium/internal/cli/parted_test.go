@@ -7,11 +7,13 @@ import (
 	"testing"
 
 	"github.com/spf13/cobra"
+
+	"raftarium/internal/testutil/expect"
 )
 
 // For every combination of errors, the verdict determines the exit status and all other errors are
 // printed.
-func TestVerdictIsSeparateFromItsExplanation(t *testing.T) {
+func TestSplitStatusSeparatesTheVerdictFromOtherErrors(t *testing.T) {
 	unsafe, a, b := statusError(StatusUnsafe), errors.New("a"), errors.New("b")
 	for _, c := range []struct {
 		name string
@@ -39,16 +41,15 @@ func TestVerdictIsSeparateFromItsExplanation(t *testing.T) {
 		if rest != nil {
 			text = rest.Error()
 		}
-		if status != c.want || text != c.rest {
-			t.Errorf("%s: status %d and %q, want %d and %q", c.name, status, text, c.want, c.rest)
-		}
+		expect.Equal(t, c.name+": status", status, c.want)
+		expect.Equal(t, c.name+": other errors", text, c.rest)
 	}
 }
 
-func TestAStatusThatIsWrappedIsStillTheStatus(t *testing.T) {
+func TestAWrappedStatusSetsTheExitStatusSilently(t *testing.T) {
 	p := program()
 	p.More = []*cobra.Command{{Use: "end", RunE: func(*cobra.Command, []string) error { return fmt.Errorf("ended: %w", Status(7)) }}}
-	if status, _, stderr := command(t.Context(), p, "", false, "end"); status != 7 || strings.TrimSpace(stderr) != "" {
-		t.Errorf("status %d, %q", status, stderr)
-	}
+	r := invokeWith(t.Context(), t, p, "", "end")
+	r.wantStatus(7)
+	expect.Equal(t, "stderr", strings.TrimSpace(r.stderr), "")
 }

@@ -1,8 +1,12 @@
 package cli
 
-import "testing"
+import (
+	"testing"
 
-func TestTheReplayCommandSurvivesAShell(t *testing.T) {
+	"raftarium/internal/testutil/expect"
+)
+
+func TestArgumentsAreQuotedForEachSystemsShell(t *testing.T) {
 	for _, c := range []struct{ arg, unix, windows string }{
 		{"plain-1.txt", "plain-1.txt", "plain-1.txt"},
 		{"5%", "5%", "5%"},
@@ -18,9 +22,8 @@ func TestTheReplayCommandSurvivesAShell(t *testing.T) {
 		{"it's $5", `'it'\''s $5'`, "'it''s $5'"},
 		{`C:\my labs\`, `'C:\my labs\'`, `"C:\my labs/"`},
 	} {
-		if unix, windows := quoteFor("linux", c.arg), quoteFor("windows", c.arg); unix != c.unix || windows != c.windows {
-			t.Errorf("%q becomes %s and %s, want %s and %s", c.arg, unix, windows, c.unix, c.windows)
-		}
+		expect.Equal(t, "quoting "+c.arg+" for Linux", quoteFor("linux", c.arg), c.unix)
+		expect.Equal(t, "quoting "+c.arg+" for Windows", quoteFor("windows", c.arg), c.windows)
 	}
 }
 

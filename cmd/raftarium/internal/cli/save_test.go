@@ -15,13 +15,13 @@ func TestAHuntWritesItsScenarioBesideOneThatItMayNotOverwrite(t *testing.T) {
 	t.Setenv("TMP", dir) // for Windows
 	usual := filepath.Join(dir, "hunt-7.raft")
 	if file, err := saveScenario("", 7, []byte("servers 3\n"), io.Discard); err != nil || file != usual {
-		t.Fatalf("keepScenario = %q, %v, want %q", file, err, usual)
+		t.Fatalf("the first hunt saves to %q (error: %v), want %q", file, err, usual)
 	}
 	if file, err := saveScenario("", 7, []byte("servers 4\n"), io.Discard); err != nil || file != filepath.Join(dir, "hunt-7-2.raft") {
-		t.Errorf("the scenario of another hunt is in %q, %v", file, err)
+		t.Errorf("the second hunt saves to %q (error: %v), want hunt-7-2.raft in %s", file, err, dir)
 	}
 	if text, err := os.ReadFile(usual); err != nil || string(text) != "servers 3\n" {
-		t.Errorf("the first hunt's scenario is now %q, %v", text, err)
+		t.Errorf("the first hunt's scenario is now %q (error: %v), want it to keep `servers 3`", text, err)
 	}
 	// Nobody can overwrite a folder, not even root.
 	if err := os.Remove(usual); err != nil {
@@ -35,26 +35,23 @@ func TestAHuntWritesItsScenarioBesideOneThatItMayNotOverwrite(t *testing.T) {
 		t.Fatal(err)
 	}
 	if text, err := os.ReadFile(file); err != nil || string(text) != "servers 3\n" {
-		t.Errorf("%s holds %q, %v", file, text, err)
+		t.Errorf("with a folder in the way, %s holds %q (error: %v), want `servers 3`", file, text, err)
 	}
 	if _, err := saveScenario(usual, 7, nil, io.Discard); err == nil || !strings.HasPrefix(err.Error(), "--out: ") {
-		t.Errorf("a file that was asked for: %v, want an error that names --out", err)
+		t.Errorf("saving to a folder: got the error %v, want one that begins with --out", err)
 	}
 }
 
 func TestAHuntNamesNoFileThatItCouldNotWrite(t *testing.T) {
 	t.Setenv("TMPDIR", filepath.Join(t.TempDir(), "none"))
 	t.Setenv("TMP", filepath.Join(t.TempDir(), "none"))
-	status, stdout, stderr := command(t.Context(), program(), "", false, "hunt", "--without", "majority-to-commit", "--minimise=false", "--seeds", "5", "--for", "5s")
-	if status != StatusUnsafe || !strings.Contains(stderr, "cannot write the scenario") {
-		t.Fatalf("status %d, %s", status, stderr)
-	}
-	if strings.Contains(stdout, "  explain ") || strings.Contains(stdout, "  open ") {
-		t.Errorf("it says where there is nothing:\n%s", stdout)
-	}
+	r := invoke(t, "", "hunt", "--without", "majority-to-commit", "--minimise=false", "--seeds", "5", "--for", "5s")
+	r.wantStatus(StatusUnsafe)
+	r.wantInStderr("cannot write the scenario")
+	r.wantNotInStdout("  explain ", "  open ")
 }
 
-func TestAMergeTakesNoSeedsThatAreNotOfTheHunt(t *testing.T) {
+func TestMergeRefusesSeedsOutsideTheHuntsRange(t *testing.T) {
 	const last = "18446744073709551615"
 	for name, text := range map[string]string{
 		"a failure far above": `{"seed":1,"status":0}
@@ -65,20 +62,18 @@ func TestAMergeTakesNoSeedsThatAreNotOfTheHunt(t *testing.T) {
 {"summary":true,"hunt":"h","from":2,"seeds":` + last + `,"shard":"1/1","tried":1,"failed":[],"status":0}`,
 	} {
 		if status, _, stderr := command(t.Context(), program(), text, false, "hunt", "--merge", "-"); status == StatusOK || !strings.Contains(stderr, "edited") {
-			t.Errorf("%s: status %d, %s", name, status, stderr)
+			t.Errorf("%s: got status %d and %q, want a failure that says \"edited\"", name, status, stderr)
 		}
 	}
 	// The number of untried seeds below a failure can be as large as the type allows.
-	status, stdout, stderr := command(t.Context(), program(), `{"seed":`+last+`,"status":3}
-{"summary":true,"hunt":"h","from":1,"seeds":`+last+`,"shard":"1/1","tried":1,"failed":[`+last+`],"failure":{"seed":`+last+`},"status":3}`, false, "hunt", "--merge", "-")
-	if status != StatusUnsafe || !strings.Contains(stdout, "18446744073709551614 lower seeds were not tried") {
-		t.Errorf("status %d, %s%s", status, stdout, stderr)
-	}
+	r := invoke(t, `{"seed":`+last+`,"status":3}
+{"summary":true,"hunt":"h","from":1,"seeds":`+last+`,"shard":"1/1","tried":1,"failed":[`+last+`],"failure":{"seed":`+last+`},"status":3}`, "hunt", "--merge", "-")
+	r.wantStatus(StatusUnsafe)
+	r.wantInStdout("18446744073709551614 lower seeds were not tried")
 }
 
 func TestAMergeDoesNotTakeFlagsOfAHunt(t *testing.T) {
-	status, _, stderr := command(t.Context(), program(), "", false, "hunt", "--merge", "-", "--seeds", "7", "--without", "batching", "--json")
-	if status != StatusMisuse || !strings.Contains(stderr, "--seeds --without with --merge") {
-		t.Errorf("status %d, %s", status, stderr)
-	}
+	r := invoke(t, "", "hunt", "--merge", "-", "--seeds", "7", "--without", "batching", "--json")
+	r.wantStatus(StatusMisuse)
+	r.wantInStderr("--seeds --without with --merge")
 }

@@ -10,6 +10,7 @@ import (
 	"testing"
 
 	"raftarium/cmd/raftarium/failure"
+	"raftarium/internal/testutil/expect"
 	"raftarium/netsim/cluster/script"
 	"raftarium/web/link"
 )
@@ -27,15 +28,16 @@ func TestRunReportsALinkOfAnotherVersion(t *testing.T) {
 	for digest, differs := range map[string]bool{failure.Digest(s): false, "00000000": true} {
 		address := failure.Link(link.Start{Scenario: text, At: s.Now().Duration(), Events: 3, Digest: digest})
 		for _, flag := range []string{"--seed=1", "--seed=2", "--at=1s"} {
-			status, out, diag := command(t.Context(), program(), "", false, "run", address, "--json", flag)
-			if status != StatusOK || strings.Contains(diag, "different run") != differs || strings.Contains(out, "link_differs") != differs {
-				t.Errorf("digest %s, %s: status %d\n%s%s", digest, flag, status, out, diag)
-			}
+			r := invoke(t, "", "run", address, "--json", flag)
+			r.wantStatus(StatusOK)
+			what := "digest " + digest + " with " + flag
+			expect.Equal(t, what+": warns of a different run", strings.Contains(r.stderr, "different run"), differs)
+			expect.Equal(t, what+": has link_differs", strings.Contains(r.stdout, "link_differs"), differs)
 		}
 	}
 }
 
-func TestHistoryKeepsValuesAsText(t *testing.T) {
+func TestTheHistoryPageEscapesHTMLInValues(t *testing.T) {
 	file := filepath.Join(t.TempDir(), "h.html")
 	command(t.Context(), program(), "workload none\nfor 2s\nat 1s put c1 x <i>", false, "run", "-", "--history", file)
 	page, err := os.ReadFile(file)
@@ -49,9 +51,7 @@ func TestDecomposedFileNameIsFound(t *testing.T) {
 	if err := os.WriteFile(filepath.Join(dir, "5-U\u0308bung.txt"), []byte("for 1s"), 0o600); err != nil {
 		t.Fatal(err)
 	}
-	if status, _, diag := command(t.Context(), program(), "", false, "run", filepath.Join(dir, "5-\u00dcbung.txt")); status != StatusOK {
-		t.Errorf("status %d: %s", status, diag)
-	}
+	invoke(t, "", "run", filepath.Join(dir, "5-\u00dcbung.txt")).wantStatus(StatusOK)
 }
 
 func TestDecomposedNameOfARecordingIsFound(t *testing.T) {
@@ -59,20 +59,16 @@ func TestDecomposedNameOfARecordingIsFound(t *testing.T) {
 	if err := os.WriteFile(filepath.Join(dir, "U\u0308bung.txt"), []byte("raftarium recording 9\n"), 0o600); err != nil {
 		t.Fatal(err)
 	}
-	if _, _, diag := command(t.Context(), program(), "", false, filepath.Join(dir, "\u00dcbung.txt")); !strings.Contains(diag, `version "9"`) {
-		t.Errorf("the recording was not read: %s", diag)
-	}
+	invoke(t, "", filepath.Join(dir, "\u00dcbung.txt")).wantInStderr(`version "9"`) // so the file was read
 }
 
-func TestLostInputIsReported(t *testing.T) {
+func TestRunReportsAWrongEncodingOrChecksum(t *testing.T) {
 	for text, want := range map[string]string{
 		"# hint: \xeb\xe8\xe4\xe5\xf0\nseed 1":   "save the file as UTF-8",
 		"latency 10ms\nat 5ms drop 2 checksum 1": "message 2 is not the one",
 	} {
 		for _, flag := range []string{"--for=1s", "--at=1s"} {
-			if _, out, diag := command(t.Context(), program(), text, false, "run", "-", flag); !strings.Contains(out+diag, want) {
-				t.Errorf("%q, %s: %s%s", text, flag, out, diag)
-			}
+			invoke(t, text, "run", "-", flag).wantInOutput(want)
 		}
 	}
 }
@@ -94,8 +90,8 @@ func TestEveryReplayHasTheMemoryGuard(t *testing.T) {
 		{"run", "#digest=0&at=10h&s=for%201s"},
 		{"#s=for%2010h", "--at=violation"},
 	} {
-		if status, _, diag := command(ctx, p, "", false, args...); status != StatusFailed || !strings.Contains(diag, "the test allows") {
-			t.Errorf("%q: status %d: %s", args, status, diag)
-		}
+		r := invokeWith(ctx, t, p, "", args...)
+		r.wantStatus(StatusFailed)
+		r.wantInStderr("the test allows")
 	}
 }

@@ -1,11 +1,11 @@
 package cli
 
 import (
-	"slices"
 	"strings"
 	"testing"
 
 	"raftarium/cmd/raftarium/internal/cli/tty"
+	"raftarium/internal/testutil/expect"
 )
 
 func TestSearchPrintsAnswersWithTheirScenarios(t *testing.T) {
@@ -18,10 +18,12 @@ func TestSearchPrintsAnswersWithTheirScenarios(t *testing.T) {
 		"":                            {"What is Raft?", "Byzantine"},
 		"leader metrics in Grafana":   {"No direct answer. The closest matches are:\n\n", "watch it: "},
 	} {
-		status, out, stderr := command(t.Context(), program(), "", false, append([]string{"search"}, strings.Fields(query)...)...)
-		if status != 0 || !strings.HasPrefix(out, want[0]) || !strings.Contains(out, want[len(want)-1]) {
-			t.Errorf("%q gives status %d and\n%s%s", query, status, out, stderr)
+		r := invoke(t, "", append([]string{"search"}, strings.Fields(query)...)...)
+		r.wantStatus(StatusOK)
+		if !strings.HasPrefix(r.stdout, want[0]) {
+			t.Errorf("want stdout to begin with %q\n%v", want[0], r)
 		}
+		r.wantInStdout(want[1:]...)
 	}
 }
 
@@ -31,12 +33,10 @@ func TestWrappedAnswersFitATerminalAndKeepTheirWords(t *testing.T) {
 	wrapped := wrapLines(text, helpColumns)
 	for line := range strings.Lines(wrapped) {
 		if len([]rune(strings.TrimRight(line, "\n"))) > helpColumns {
-			t.Errorf("this line is too long: %q", line)
+			t.Errorf("got the line %q, want at most %d columns", line, helpColumns)
 		}
 	}
-	if !slices.Equal(strings.Fields(wrapped), strings.Fields(text)) {
-		t.Errorf("the words have changed:\n%s", wrapped)
-	}
+	expect.DeepEqual(t, "the words after wrapping", strings.Fields(wrapped), strings.Fields(text))
 }
 
 func TestTheBestAnswerStaysOnTheScreen(t *testing.T) {

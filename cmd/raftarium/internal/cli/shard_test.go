@@ -1,13 +1,15 @@
 package cli
 
 import (
+	"fmt"
 	"slices"
 	"testing"
 
+	"raftarium/internal/testutil/expect"
 	"raftarium/netsim/cluster/hunt"
 )
 
-func TestShardsShareAllSeedsAndNoneTwice(t *testing.T) {
+func TestShardsTryEachSeedExactlyOnce(t *testing.T) {
 	for _, seeds := range []uint64{1, 7, 8, 100} {
 		for _, of := range []uint64{1, 3, 8, 200} {
 			var all []uint64
@@ -18,9 +20,11 @@ func TestShardsShareAllSeedsAndNoneTwice(t *testing.T) {
 				}
 			}
 			slices.Sort(all)
-			if n := uint64(len(all)); n != seeds || all[0] != 11 || all[n-1] != 10+seeds || len(slices.Compact(all)) != int(seeds) {
-				t.Errorf("%d shards of %d seeds try %v", of, seeds, all)
+			var want []uint64
+			for i := range seeds {
+				want = append(want, 11+i)
 			}
+			expect.DeepEqual(t, fmt.Sprintf("%d seeds in %d shards", seeds, of), all, want)
 		}
 	}
 }
@@ -43,8 +47,10 @@ func TestAShardComesFromTheFlagOrTheEnvironment(t *testing.T) {
 		{"", map[string]string{"CI_NODE_INDEX": "0", "CI_NODE_TOTAL": "4"}, ""},
 	} {
 		s, err := chooseShard(c.flag, func(name string) string { return c.env[name] })
-		if got := s.String(); (err != nil) != (c.want == "") || err == nil && got != c.want {
-			t.Errorf("%q, %v: %s, %v; want %q", c.flag, c.env, got, err, c.want)
+		what := fmt.Sprintf("--shard %q with the environment %v", c.flag, c.env)
+		if err == nil {
+			expect.Equal(t, what, s.String(), c.want)
 		}
+		expect.Equal(t, fmt.Sprintf("%s is refused (error: %v)", what, err), err != nil, c.want == "")
 	}
 }

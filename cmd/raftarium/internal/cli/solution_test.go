@@ -16,31 +16,30 @@ func TestRunPlaysTheSolutionOfATask(t *testing.T) {
 		t.Fatal(err)
 	}
 	for _, c := range []struct {
-		old, new string
-		status   int
-		want     string
+		name, old, new string
+		status         int
+		want           string
 	}{
-		{"", "", 0, "3 C1 writes at S2: S2 commits entry 1. C1 gets its OK."},
-		{"", "", 0, "the puzzle's missing rule matters in move 4\n    without the rule: A leader answers reads alone."},
-		{"Cut off S1, Time out S2", "cut off s1; timeout S2", 0, "wins in 4 moves"},
-		{"reads at S1", "reads at S2", 7, "(line 25): After the last move, the goal still needs `violation linearizability`"},
-		{"Time out S2", "Time out S1", 7, "The player can choose: Reconnect S1, Cut off S2"},
-		{"reads at S1", "reads at S1, Reconnect S1", 7, "already holds before move 5"},
-		{"deadend c2 done", "deadend c1 done", 7, "The task reaches a dead end before move 4"},
-		{"c2 done and violation linearizability", "c1 done and c2 done", 0, "wins in 4 moves"},
-		{"at 200ms  solution", "at 200ms goal c2 unanswered \"No.\"\nat 200ms solution", 7, "also wins with reads-through-log switched on"},
-		{"at 200ms  goal", "#", 7, "needs a goal, like"},
-		{"at 200ms  without", "#", 7, "must switch the rule off"},
-		{"at 200ms  note", "at 300ms note", 7, "`flaw` at 200ms isn't part of any task"},
-		{"isolate timeout", "isolate timeot", 2, ":19:24: found \"timeot\", but no standard move has that name; did you mean `move timeout`?"},
-		{"get c2 x via leader", "get c3 x via leader", 2, "this run has the clients c1 to c2"},
-		{"get c2 x via leader", "note Hello", 2, "a move must be a fault, a repair or an operation"},
-		{"turn 300ms", "turn 1h", 2, "like `turn 500ms`"},
+		{"moves are narrated", "", "", 0, "3 C1 writes at S2: S2 commits entry 1. C1 gets its OK."},
+		{"the flaw is explained", "", "", 0, "the puzzle's missing rule matters in move 4\n    without the rule: A leader answers reads alone."},
+		{"loose spelling", "Cut off S1, Time out S2", "cut off s1; timeout S2", 0, "wins in 4 moves"},
+		{"goal not reached", "reads at S1", "reads at S2", 7, "(line 25): After the last move, the goal still needs `violation linearizability`"},
+		{"move not offered", "Time out S2", "Time out S1", 7, "The player can choose: Reconnect S1, Cut off S2"},
+		{"move after the win", "reads at S1", "reads at S1, Reconnect S1", 7, "already holds before move 5"},
+		{"dead end", "deadend c2 done", "deadend c1 done", 7, "The task reaches a dead end before move 4"},
+		{"another goal", "c2 done and violation linearizability", "c1 done and c2 done", 0, "wins in 4 moves"},
+		{"win without the flaw", "at 200ms  solution", "at 200ms goal c2 unanswered \"No.\"\nat 200ms solution", 7, "also wins with reads-through-log switched on"},
+		{"no goal", "at 200ms  goal", "#", 7, "needs a goal, like"},
+		{"rule stays on", "at 200ms  without", "#", 7, "must switch the rule off"},
+		{"note too late", "at 200ms  note", "at 300ms note", 7, "`flaw` at 200ms isn't part of any task"},
+		{"unknown move", "isolate timeout", "isolate timeot", 2, ":19:24: found \"timeot\", but no standard move has that name; did you mean `move timeout`?"},
+		{"unknown client", "get c2 x via leader", "get c3 x via leader", 2, "this run has the clients c1 to c2"},
+		{"note as a move", "get c2 x via leader", "note Hello", 2, "a move must be a fault, a repair or an operation"},
+		{"turn too long", "turn 300ms", "turn 1h", 2, "like `turn 500ms`"},
 	} {
-		status, out, errs := command(t.Context(), program(), strings.Replace(string(file), c.old, c.new, 1), false, "run", "-")
-		if status != c.status || !strings.Contains(out+errs, c.want) {
-			t.Errorf("with %q: status %d, want %d and %q in\n%s%s", c.new, status, c.status, c.want, out, errs)
-		}
+		t.Run(c.name, func(t *testing.T) {
+			wantRun(t, strings.Replace(string(file), c.old, c.new, 1), "", c.status, c.want)
+		})
 	}
 }
 
@@ -62,12 +61,9 @@ func oldLeader(t *testing.T, pairs ...string) string {
 // wantRun runs a file, and checks its status and parts of its output.
 func wantRun(t *testing.T, file, flags string, status int, parts ...string) {
 	t.Helper()
-	got, out, errs := command(t.Context(), program(), file, false, strings.Fields("run - "+flags)...)
-	for _, part := range parts {
-		if got != status || !strings.Contains(out+errs, part) {
-			t.Errorf("got status %d, want %d and %q in\n%s%s\nfor\n%s", got, status, part, out, errs, file)
-		}
-	}
+	r := invoke(t, file, strings.Fields("run - "+flags)...)
+	r.wantStatus(status)
+	r.wantInOutput(parts...)
 }
 
 const storedMoves = "Cut off S1, Time out S2, C1 writes at S2, C2 reads at S1"

@@ -6,6 +6,7 @@ import (
 	"context"
 	"encoding/base64"
 	"errors"
+	"fmt"
 	"io"
 	"net"
 	"os"
@@ -13,6 +14,7 @@ import (
 	"strings"
 	"testing"
 
+	"raftarium/internal/testutil/expect"
 	"raftarium/internal/testutil/slow"
 	"raftarium/web"
 )
@@ -23,10 +25,10 @@ func TestAnAddressInUseIsAFailureThatNamesAFreeOne(t *testing.T) {
 		t.Fatal(err)
 	}
 	defer ln.Close()
-	status, stdout, stderr := command(t.Context(), program(), "", false, "web", "--no-open", "--addr", ln.Addr().String())
-	if status != StatusFailed || stdout != "" || !strings.Contains(stderr, ln.Addr().String()+" is in use") || !strings.Contains(stderr, "--addr 127.0.0.1:") {
-		t.Errorf("status %d\n%s\n%s", status, stdout, stderr)
-	}
+	r := invoke(t, "", "web", "--no-open", "--addr", ln.Addr().String())
+	r.wantStatus(StatusFailed)
+	expect.Equal(t, "stdout", r.stdout, "")
+	r.wantInStderr(ln.Addr().String()+" is in use", "--addr 127.0.0.1:")
 }
 
 // Building and compressing take half a minute, so an obstacle is reported first. The package in
@@ -43,13 +45,13 @@ func TestForeignDirectoryIsRefusedBeforeTheBuild(t *testing.T) {
 		dir:  "it contains thesis.txt, and isn't a raftarium site",
 		file: "thesis.txt is a file: choose a new or empty directory",
 	} {
-		status, stdout, stderr := command(t.Context(), p, "", false, "web", "--out", out)
-		if status != StatusFailed || stdout != "" || !strings.Contains(stderr, want) {
-			t.Errorf("status %d, want %q\n%s\n%s", status, want, stdout, stderr)
-		}
+		r := invokeWith(t.Context(), t, p, "", "web", "--out", out)
+		r.wantStatus(StatusFailed)
+		expect.Equal(t, "stdout with --out "+out, r.stdout, "")
+		r.wantInStderr(want)
 	}
 	if text, err := os.ReadFile(file); err != nil || string(text) != "my thesis" {
-		t.Errorf("the file has become %q: %v", text, err)
+		t.Errorf("thesis.txt now holds %q (error: %v), want it unchanged", text, err)
 	}
 }
 
@@ -67,9 +69,8 @@ func TestThePosterShowsTheStartAndIsOptional(t *testing.T) {
 			t.Fatal(err)
 		}
 		shown := strings.Contains(string(site.Files[0].Data), base64.StdEncoding.EncodeToString([]byte("open=appends")))
-		if shown != (failure == nil) || shown == strings.Contains(notes.String(), "my bug") {
-			t.Errorf("with the error %v, the page is %s and the notes are %q", failure, site.Files[0].Data, &notes)
-		}
+		expect.Equal(t, fmt.Sprintf("with the error %v, the page has a poster", failure), shown, failure == nil)
+		expect.Equal(t, fmt.Sprintf("the notes %q mention the error", &notes), strings.Contains(notes.String(), "my bug"), failure != nil)
 	}
 }
 

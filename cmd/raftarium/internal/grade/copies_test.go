@@ -4,6 +4,8 @@ import (
 	"os"
 	"path/filepath"
 	"testing"
+
+	"raftarium/internal/testutil/expect"
 )
 
 const (
@@ -54,19 +56,19 @@ func TestOnlyDifferentWorkCountsAsASecondCopy(t *testing.T) {
 			}
 			for _, name := range []string{dir, archive, filepath.Dir(archive)} {
 				if got := open(t, name, c.exercise).copies[c.exercise]; got != want {
-					t.Errorf("%+v with %.30q in %s: got %+v, want %+v", c, code, name, got, want)
+					t.Errorf("%q beside %q with the code %.30q, opened as %s: got the copies %+v, want %+v", c.graded, c.other, code, name, got, want)
 				}
 			}
 		}
 	}
 }
 
-func TestASkeletonOrNothingAboveTheWorkGivesNoGrade(t *testing.T) {
+func TestWorkBelowAnUnchangedExerciseIsLeftUngraded(t *testing.T) {
 	for _, top := range []string{election, "00-hello"} {
 		dir := t.TempDir()
 		write(t, filepath.Join(dir, top, "node.go"), []byte(givenNode(t, top)))
 		write(t, filepath.Join(dir, "work", election, "node.go"), []byte(finalCode))
-		all, _ := noted(t, Options{Dirs: []string{dir}, Exercises: []string{election}})
-		expectParts(t, all[0].whyNotGraded(), []string{`in "01-election", `, `"work/01-election" may contain the solution`}, nil)
+		all, _ := gradeWithNotes(t, Options{Dirs: []string{dir}, Exercises: []string{election}})
+		expect.Contains(t, "why work below "+top+" isn't graded", all[0].whyNotGraded(), `in "01-election", `, `"work/01-election" may contain the solution`)
 	}
 }

@@ -4,13 +4,14 @@ import (
 	"bytes"
 	"encoding/json"
 	"errors"
+	"fmt"
 	"os"
 	"path/filepath"
-	"reflect"
 	"strings"
 	"testing"
 
 	"raftarium/cmd/raftarium/internal/mitlab/build"
+	"raftarium/internal/testutil/expect"
 	"raftarium/internal/testutil/slow"
 	"raftarium/internal/testutil/testdir"
 	"raftarium/tests/exercises/lab"
@@ -26,10 +27,11 @@ func TestTheServiceOfALabIsGraded(t *testing.T) {
 		t.Fatal(err)
 	}
 	retry, restore := all[0].Tests[9], all[0].Tests[14]
-	if all[0].Exercises[0].Points != 80 || retry.Exercise != serviceExercise || !retry.Passed || restore.Passed || !strings.Contains(restore.Reason, "took effect twice") ||
-		!strings.Contains(restore.Reason, "(cause: two entries") {
-		t.Errorf("%+v\n%+v\n%+v", all[0].Exercises, retry, restore)
-	}
+	expect.Equal(t, "points for the Raft", all[0].Exercises[0].Points, 80)
+	expect.Equal(t, "the exercise of "+retry.Name, retry.Exercise, serviceExercise)
+	expect.Equal(t, retry.Name+" passed ("+retry.Reason+")", retry.Passed, true)
+	expect.Equal(t, restore.Name+" passed", restore.Passed, false)
+	expect.Contains(t, "why "+restore.Name+" failed", restore.Reason, "took effect twice", "(cause: two entries")
 }
 
 // copyLab returns a copy of the small lab, with its service or with a skeleton of it.
@@ -62,17 +64,18 @@ func TestTreesOfTheMITLabsAreGraded(t *testing.T) {
 		t.Fatal(err)
 	}
 	election, persistence := all[0].Tests[0], all[0].Tests[5]
-	if !election.Passed || persistence.Points != 0 || !strings.Contains(persistence.Reason, "with an empty votedFor") || !strings.Contains(persistence.Replay, ".rec.txt") {
-		t.Errorf("%+v\n%+v", election, persistence)
-	}
+	expect.Equal(t, "election passed ("+election.Reason+")", election.Passed, true)
+	expect.Equal(t, "points for persistence", persistence.Points, 0)
+	expect.Contains(t, "why persistence failed", persistence.Reason, "with an empty votedFor")
+	expect.Contains(t, "the replay command", persistence.Replay, ".rec.txt")
 	var text, page strings.Builder
 	WriteText(&text, all)
-	if err := WriteHTML(&page, all); err != nil || !strings.Contains(text.String(), "warning: forgotten vote") || !strings.Contains(page.String(), "Warning: forgotten vote") {
-		t.Errorf("a report lacks the warning (%v):\n%s", err, &text)
-	}
-	if s := all[1]; s.Points != 0 || s.Of != 80 || !strings.Contains(s.Exercises[0].Reason, "function Make") {
-		t.Errorf("%+v", s.Exercises)
-	}
+	expect.Equal(t, "WriteHTML's error", WriteHTML(&page, all), nil)
+	expect.Contains(t, "the text report", text.String(), "warning: forgotten vote")
+	expect.Contains(t, "the HTML report", page.String(), "Warning: forgotten vote")
+	expect.Equal(t, "the empty lab's points", all[1].Points, 0)
+	expect.Equal(t, "the empty lab's possible points", all[1].Of, 80)
+	expect.Contains(t, "why the empty lab failed", all[1].Exercises[0].Reason, "function Make")
 }
 
 func TestALabIsGradedOnItsOwnExercises(t *testing.T) {
@@ -103,21 +106,18 @@ func TestPointsDoNotDependOnOtherSubmissions(t *testing.T) {
 		cmd.SetOut(&out)
 		cmd.SetErr(&diag)
 		if err := errors.Join(cmd.ExecuteContext(t.Context()), json.Unmarshal(out.Bytes(), &all)); err != nil {
-			t.Fatalf("%v\n%s%s", err, &out, &diag)
+			t.Fatalf("grading %q: %v\n%s%s", dirs, err, &out, &diag)
 		}
 		return all, diag.String()
 	}
 	alone, notes := grade(dirs[0])
-	if alone[0].Points != 80 || alone[0].Of != 80 || notes != "" {
-		t.Errorf("alone: %+v\n%s", alone[0].Exercises, notes)
-	}
+	expect.Equal(t, "Alice's points alone", alone[0].Points, 80)
+	expect.Equal(t, "Alice's possible points alone", alone[0].Of, 80)
+	expect.Equal(t, "the notes for Alice alone", notes, "")
 	class, notes := grade(dirs...)
-	if !reflect.DeepEqual(class[0], alone[0]) || class[1].Of != 160 {
-		t.Errorf("together: %+v and %+v", class[0].Exercises, class[1].Exercises)
-	}
-	if !strings.Contains(oneLine(notes), `"alice" on lab and "bob" on lab,lab-service`) {
-		t.Errorf("the notes are %q", notes)
-	}
+	expect.DeepEqual(t, "Alice's result beside Bob", class[0], alone[0])
+	expect.Equal(t, "Bob's possible points", class[1].Of, 160)
+	expect.Contains(t, "the notes for both", oneLine(notes), `"alice" on lab and "bob" on lab,lab-service`)
 }
 
 func TestDifferentExercisesAreReported(t *testing.T) {
@@ -140,9 +140,8 @@ func TestDifferentExercisesAreReported(t *testing.T) {
 		if err := WriteHTML(&page, all); err != nil {
 			t.Fatal(err)
 		}
-		if got := page.String(); !strings.Contains(got, c.want) || strings.Contains(got, "different exercises") != (c.want != "") {
-			t.Errorf("%q: want the note %q in:\n%s", c.class, c.want, got)
-		}
+		expect.Contains(t, fmt.Sprintf("the page for %q", c.class), page.String(), c.want)
+		expect.Equal(t, fmt.Sprintf("the page for %q warns of different exercises", c.class), strings.Contains(page.String(), "different exercises"), c.want != "")
 	}
 }
 
@@ -189,7 +188,7 @@ func (*ClientEnd) Call(string, interface{}, interface{}) bool { return false }
 func Trace() {}`))
 	write(t, filepath.Join(dir, "raft", "trace.go"), []byte("package raft\nimport \"course/labrpc\"\nfunc init() { labrpc.Trace() }\n"))
 
-	all, _ := noted(t, Options{Dirs: []string{dir}, Exercises: []string{labExercise}, Limits: lab.DefaultLimits})
+	all, _ := gradeWithNotes(t, Options{Dirs: []string{dir}, Exercises: []string{labExercise}, Limits: lab.DefaultLimits})
 	if s := all[0]; s.NotGraded != s.Of {
 		t.Errorf("got %s because %s, want no grade", s.Score(), s.Exercises[0].Reason)
 	}
@@ -203,7 +202,7 @@ func TestLooseFilesInsideTheTeachersLabEarnNoPointsFromTheTeachersRaft(t *testin
 	ann := filepath.Join(teacher, "download", "ann")
 	write(t, filepath.Join(ann, "util.go"), []byte("package raft\n"))
 
-	all, _ := noted(t, Options{Dirs: []string{ann}, Exercises: []string{labExercise}, Limits: lab.DefaultLimits})
+	all, _ := gradeWithNotes(t, Options{Dirs: []string{ann}, Exercises: []string{labExercise}, Limits: lab.DefaultLimits})
 	if s := all[0]; s.Points != 0 || s.NotGraded != s.Of {
 		t.Errorf("got %s, want no grade", s.Score())
 	}

@@ -1,10 +1,12 @@
 package grade
 
 import (
+	"fmt"
 	"io"
 	"strings"
 	"testing"
 
+	"raftarium/internal/testutil/expect"
 	"raftarium/internal/testutil/slow"
 )
 
@@ -16,9 +18,10 @@ func TestOneSlipKeepsTheCreditOfOtherStepsInAllOutputs(t *testing.T) {
 	all := grade(t, Options{Exercises: []string{exercise}, Feedback: true, Dirs: []string{submit(t, "ann", map[string]int{exercise: 3}, slip)}})
 
 	credit := all[0].Exercises[0].credit
-	if credit.PassedSteps < 3 || all[0].Points != 2*32*credit.PassedSteps/18 {
-		t.Fatalf("got %d points and %+v, want the minimum for at least three steps", all[0].Points, credit)
+	if credit.PassedSteps < 3 {
+		t.Fatalf("got the credit %+v, want at least three passed steps", credit)
 	}
+	expect.Equal(t, fmt.Sprintf("points for %d passed steps", credit.PassedSteps), all[0].Points, 2*32*credit.PassedSteps/18)
 	page := readable(pageOf(t, &all[0]))
 	var text strings.Builder
 	WriteText(&text, all)
@@ -30,15 +33,14 @@ func TestOneSlipKeepsTheCreditOfOtherStepsInAllOutputs(t *testing.T) {
 		}
 		outputs = append(outputs, out.String())
 	}
-	for _, output := range outputs {
-		expectParts(t, output, []string{credit.String()}, nil)
+	for i, name := range []string{"the feedback page", "the text report", "Gradescope's results", "the HTML report"} {
+		expect.Contains(t, name, outputs[i], credit.String())
 	}
 
 	sections := strings.Split(page, "<section")
-	expectParts(t, sections[0], []string{"Fix <b>vote-waits</b> first"}, nil)
-	expectParts(t, sections[1], []string{"In the test vote-waits, a server granted its vote before", "it did"}, nil)
+	expect.Contains(t, "the page's opening", sections[0], "Fix <b>vote-waits</b> first")
+	expect.Contains(t, "the page's first section", sections[1], "In the test vote-waits, a server granted its vote before", "it did")
 	firstTest, _, _ := strings.Cut(sections[2], "<details>")
-	if strings.Count(firstTest, "is violated") != 1 || !strings.Contains(firstTest, `class="report"`) {
-		t.Errorf("got\n%s\nwant a report that states its violation once", firstTest)
-	}
+	expect.Contains(t, "the first failed test", firstTest, `class="report"`)
+	expect.Equal(t, "statements of the first test's violation", strings.Count(firstTest, "is violated"), 1)
 }

@@ -31,7 +31,7 @@ func expectSample(t *testing.T, got, sample string) {
 	want, err := os.ReadFile("testdata/" + sample)
 	lf := strings.NewReplacer("\r\n", "\n") // Git may change the ends of lines
 	if err != nil || lf.Replace(got) != lf.Replace(string(want)) {
-		t.Errorf("this is not %s (%v):\n%s", sample, err, got)
+		t.Errorf("got\n%s\nwant testdata/%s (error: %v):\n%s", got, sample, err, want)
 	}
 }
 
@@ -41,7 +41,7 @@ func TestTheTableLeavesPointsEmptyThatCouldNotBeGraded(t *testing.T) {
 		t.Fatal(err)
 	}
 	if strings.Count(text.String(), "\r\n") != 5 {
-		t.Errorf("the lines do not end with CR LF: %q", &text)
+		t.Errorf("got %q, want five lines that end with CR LF", &text)
 	}
 	expectSample(t, text.String(), "grades.csv")
 }
@@ -65,7 +65,7 @@ func TestNoTextBecomesAFormula(t *testing.T) {
 			}
 			rows, err := r.ReadAll()
 			if err != nil || len(rows) != 2 {
-				t.Fatalf("%d rows, %v", len(rows), err)
+				t.Fatalf("splitting %q at %q: got %d rows and the error %v, want 2 rows", &table, separator, len(rows), err)
 			}
 			cells := rows[1]
 			if separator != ',' { // some also ignore quotes that do not start a cell
@@ -73,7 +73,7 @@ func TestNoTextBecomesAFormula(t *testing.T) {
 			}
 			for _, cell := range cells {
 				if strings.IndexAny(strings.TrimLeft(cell, ` "`), "=+-@") == 0 {
-					t.Fatalf("the cell %q is a formula", cell)
+					t.Fatalf("splitting %q at %q gives the cell %q, want no formula", &table, separator, cell)
 				}
 			}
 		}

@@ -2,12 +2,14 @@ package grade
 
 import (
 	"archive/zip"
+	"fmt"
 	"io/fs"
 	"os"
 	"path/filepath"
 	"strings"
 	"testing"
 
+	"raftarium/internal/testutil/expect"
 	"raftarium/internal/testutil/slow"
 	"raftarium/tests/exercises/lab"
 )
@@ -32,8 +34,8 @@ func TestRenamedUploadsAndLocksAreLeftOut(t *testing.T) {
 		files(t, "node.go", "main (1).go", "main - Copy.go", "main copy 2.go"): "node.go",
 		locked: "node.go",
 	} {
-		if got := graded(t, open(t, name, election), election); got != want {
-			t.Errorf("%s: got %q, want %q", name, got, want)
+		if got := gradedFiles(t, open(t, name, election), election); got != want {
+			t.Errorf("%s: got the graded files %q, want %q", name, got, want)
 		}
 	}
 }
@@ -47,11 +49,10 @@ func TestASkeletonWithOtherCommentsGetsZeroUnlessASolutionIsBesideIt(t *testing.
 	write(t, filepath.Join(dir, "course", election, "node.go"), []byte(strings.ReplaceAll(string(skeleton), "// ", "// old ")))
 	for _, want := range []int{0, 30} {
 		archive := write(t, filepath.Join(t.TempDir(), "a.zip"), zipFolder(t, dir))
-		all, _ := noted(t, Options{Dirs: []string{dir, archive}, Exercises: []string{election}})
+		all, _ := gradeWithNotes(t, Options{Dirs: []string{dir, archive}, Exercises: []string{election}})
 		for _, s := range all {
-			if e := s.Exercises[0]; e.NotGraded != want || !strings.Contains(e.Reason, "skeleton is unchanged") {
-				t.Errorf("%s: got %+v, want an unchanged skeleton and %d points not graded", s.Name, e, want)
-			}
+			expect.Equal(t, s.Name+": points not graded", s.Exercises[0].NotGraded, want)
+			expect.Contains(t, s.Name+": reason", s.Exercises[0].Reason, "skeleton is unchanged")
 		}
 		write(t, filepath.Join(dir, "node.go"), []byte("package main\nfunc Node() {}\n"))
 	}
@@ -64,18 +65,18 @@ func TestAFailedBuildGivesNoGradeIfTheSolutionMayBeElsewhere(t *testing.T) {
 	alone := files(t, election+"/node.go", "02-replication/node.go")
 	canvas := files(t, "ida_1_2_node.go", "ida_1_3_rest.zip", "lee_2_4_node.go", "lee_2_5_log.go", "lee_2_6_report.pdf")
 
-	for _, c := range []struct{ dir, upload, want string }{
-		{copied, "", `"01-election (1)" may contain the solution`},
-		{withExam, "", `"rules.go" belongs to the provided tests`},
-		{alone, "ida_1_2_node.go", `also uploaded "ida_1_3_rest.zip"`},
-		{alone, "ida_1_3_rest.zip", `also uploaded "ida_1_2_node.go"`},
-		{alone, "lee_2_4_node.go", ""},
+	for _, c := range []struct{ name, dir, upload, want string }{
+		{"second folder", copied, "", `"01-election (1)" may contain the solution`},
+		{"file of the exam", withExam, "", `"rules.go" belongs to the provided tests`},
+		{"Go file beside an archive", alone, "ida_1_2_node.go", `also uploaded "ida_1_3_rest.zip"`},
+		{"archive beside a Go file", alone, "ida_1_3_rest.zip", `also uploaded "ida_1_2_node.go"`},
+		{"nothing elsewhere", alone, "lee_2_4_node.go", ""},
 	} {
 		k := task{otherUpload: new(download).otherUpload(filepath.Join(canvas, c.upload)), dir: c.dir, name: election}
 		k.copies = open(t, c.dir).copies[election]
 		got := k.whyUncertain("it does not compile")
 		if !strings.Contains(got, c.want) || (got == "") != (c.want == "") {
-			t.Errorf("got the advice %q, want %q", got, c.want)
+			t.Errorf("%s: got the advice %q, want %q", c.name, got, c.want)
 		}
 	}
 }
@@ -94,13 +95,11 @@ func TestLostPointsBesideAnotherCopyAreNeverSilent(t *testing.T) {
 		} {
 			dir := submit(t, "ann", map[string]int{election: 1}, replace(t, "election.go", stand, stand+c.mistake))
 			write(t, filepath.Join(dir, place), []byte("package main\nfunc Node() {}\n"))
-			all, _ := noted(t, Options{Dirs: []string{dir}, Exercises: []string{election}})
+			all, _ := gradeWithNotes(t, Options{Dirs: []string{dir}, Exercises: []string{election}})
 			row := all[0].csvRow([]string{election})
-			graded := row[1] != ""
-			noted := strings.Contains(row[len(row)-1], "may contain the solution")
-			if graded != c.graded || noted != c.noted {
-				t.Errorf("with %s, got the row %q, want %+v", place, row, c)
-			}
+			what := fmt.Sprintf("with the mistake %q and a copy in %s, the row %q", c.mistake, place, row)
+			expect.Equal(t, what+" has a grade", row[1] != "", c.graded)
+			expect.Equal(t, what+" mentions the copy", strings.Contains(row[len(row)-1], "may contain the solution"), c.noted)
 		}
 	}
 }
@@ -111,7 +110,7 @@ func TestASolutionInMainGoGetsNoGrade(t *testing.T) {
 	folder := t.TempDir()
 	write(t, filepath.Join(folder, election, "main.go"), solution)
 
-	all, _ := noted(t, Options{Dirs: []string{upload, folder}, Exercises: []string{election}})
+	all, _ := gradeWithNotes(t, Options{Dirs: []string{upload, folder}, Exercises: []string{election}})
 	for _, s := range all {
 		if reason := s.whyNotGraded(); !strings.Contains(reason, "main.go") {
 			t.Errorf("%s: got the reason %q, want one that names main.go", s.Name, reason)
@@ -145,20 +144,18 @@ func TestTheGivenNodeOfExerciseZeroGetsAWarningBesideOtherCode(t *testing.T) {
 		dir := t.TempDir()
 		write(t, filepath.Join(dir, hello, "node.go"), []byte(givenNode(t, hello)))
 		write(t, filepath.Join(dir, place), code)
-		all, _ := noted(t, Options{Dirs: []string{dir}, Exercises: []string{hello}})
+		all, _ := gradeWithNotes(t, Options{Dirs: []string{dir}, Exercises: []string{hello}})
 
 		listed := strings.Join(review{all: all}.lostPoints(), "\n")
-		wantWarning := place != "notes.txt"
-		if s := all[0]; s.Points != s.Of || strings.Contains(listed, passesUnchanged(hello)) != wantWarning {
-			t.Errorf("with %s: got %s and the list %q, want full marks and a warning %v", place, s.Score(), listed, wantWarning)
-		}
+		expect.Equal(t, "points beside "+place, all[0].Points, all[0].Of)
+		expect.Equal(t, fmt.Sprintf("beside %s, the list %q has the warning", place, listed), strings.Contains(listed, passesUnchanged(hello)), place != "notes.txt")
 	}
 }
 
 func TestASolutionThatWasMovedOutOfItsFolderGetsNoGrade(t *testing.T) {
 	dir := files(t, "tests/exercises/"+election+"/README.md")
 	write(t, filepath.Join(dir, "node.go"), []byte(finalCode))
-	all, _ := noted(t, Options{Dirs: []string{dir}, Exercises: []string{election}})
+	all, _ := gradeWithNotes(t, Options{Dirs: []string{dir}, Exercises: []string{election}})
 	if reason := all[0].whyNotGraded(); !strings.Contains(reason, `"node.go"`) {
 		t.Errorf("got %s with the reason %q, want no grade because of node.go", all[0].Score(), reason)
 	}

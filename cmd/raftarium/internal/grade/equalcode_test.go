@@ -10,6 +10,7 @@ import (
 	"pgregory.net/rapid"
 
 	"raftarium/cmd/raftarium/internal/grade/gradebook"
+	"raftarium/internal/testutil/expect"
 	"raftarium/tests/exercises/lab"
 	"raftarium/tests/exercises/reference"
 )
@@ -96,12 +97,12 @@ func TestEqualCodeIsListedOnlyIfItIsOwnWork(t *testing.T) {
 	} {
 		all := []Submission{copyOf("ann", c.exercise, c.points, c.origin), copyOf("bo", c.exercise, c.points, c.origin)}
 		if got := (review{all: all}).equalCode(); len(got) != c.want {
-			t.Errorf("%+v: got %q", c, got)
+			t.Errorf("%s with %d points of origin %v: got the list %q, want %d items", c.exercise, c.points, c.origin, got, c.want)
 		}
 	}
 }
 
-func TestAStudentOrAGroupCountsOnce(t *testing.T) {
+func TestEqualCodeWithinOneStudentOrGroupIsNotListed(t *testing.T) {
 	const moodle = "_assignsubmission_file"
 	const worksheet = "Identifier,Full name,Group,Grade,Maximum grade,Last modified (grade)\n" +
 		"Participant 1,Anne-Marie Lee,Blue,,30,-\nParticipant 2,Anne-Sophie Ross,Blue,,30,-\nParticipant 3,Cy Wu,Red,,30,-\n"
@@ -148,9 +149,7 @@ func TestOurSolutionOfALaterExerciseIsListed(t *testing.T) {
 	s.Exercises[0].code = fingerprintOf(slices.Collect(maps.Values(files)))
 
 	want := []string{"01-election:\n\"ann\"\nour solution to 05-snapshots"}
-	if got := (review{all: []Submission{s}}).equalCode(); !slices.Equal(got, want) {
-		t.Errorf("got %q, want %q", got, want)
-	}
+	expect.DeepEqual(t, "the list of equal code", review{all: []Submission{s}}.equalCode(), want)
 }
 
 func TestTheNameOfAnImplementationDoesNotChangeAFingerprint(t *testing.T) {

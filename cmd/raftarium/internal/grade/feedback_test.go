@@ -16,6 +16,7 @@ import (
 	"pgregory.net/rapid"
 
 	"raftarium/cmd/raftarium/failure"
+	"raftarium/internal/testutil/expect"
 	"raftarium/internal/testutil/slow"
 	"raftarium/netsim/cluster/check"
 	"raftarium/tests/exercises/catalog"
@@ -50,7 +51,7 @@ func expectParts(t rapid.TB, text string, want, unwanted []string) {
 	}
 	for _, part := range unwanted {
 		if i := strings.Index(text, part); i >= 0 {
-			t.Errorf("found %q in: %s", part, text[max(i-200, 0):min(i+200, len(text))])
+			t.Errorf("want no %q, but found it in: %s", part, text[max(i-200, 0):min(i+200, len(text))])
 		}
 	}
 }
@@ -112,9 +113,7 @@ func TestTheRedactorKeepsOrdinaryReasons(t *testing.T) {
 		if want == "" {
 			want = text
 		}
-		if got := clean(text); got != want {
-			t.Errorf("got %q, want %q", got, want)
-		}
+		expect.Equal(t, "redacting "+text, clean(text), want)
 	}
 }
 
@@ -125,9 +124,7 @@ func TestTheNameOfAFolderRemovesNoOtherWords(t *testing.T) {
 		course := filepath.Join(append([]string{string(filepath.Separator)}, rapid.SliceOfN(folder, 1, 3).Draw(t, "course")...)...)
 		clean := newRedactor(filepath.Join(course, "ann"), nil, filepath.Join(course, "runs")).compile()
 		for _, reason := range reasons {
-			if got := clean(reason); got != reason {
-				t.Errorf("got %q, want %q", got, reason)
-			}
+			expect.Equal(t, "the redacted reason", clean(reason), reason)
 		}
 	})
 }
@@ -183,9 +180,7 @@ func TestAPageOrdersAndFoldsFailures(t *testing.T) {
 			contract("a", "S1: panic: oh no"), contract("b", "S1: saved entries from index 5 on, but its log ends at 2"),
 			contract("c", "C2: panic in Inspect: nil"), contract("d", "S3: saved entries from index 9 on, but its log ends at 4")),
 	} {
-		if got := outline(s); got != want {
-			t.Errorf("got %q, want %q", got, want)
-		}
+		expect.Equal(t, "the outline of the failures", outline(s), want)
 	}
 }
 
@@ -227,7 +222,7 @@ func TestAPageOffersOnlyARunThatExists(t *testing.T) {
 	expectParts(t, pageOf(t, failing(lab.Result{Name: "a", Reason: "x"})), []string{"<pre>check a"}, offer)
 }
 
-func TestThePagesOfTypicalMistakes(t *testing.T) {
+func TestTypicalMistakesAreFoldedIntoFewGroups(t *testing.T) {
 	slow.Test(t, "builds two programs")
 	const replication = "02-replication"
 	const accept = "func (n *node) acceptEntries(m *raft.AppendEntries) {\n"
@@ -238,9 +233,12 @@ func TestThePagesOfTypicalMistakes(t *testing.T) {
 
 	// agreement belongs to an earlier step than last-new-entry, which names the mistake.
 	got := outline(&all[0])
-	isInOrder := strings.HasPrefix(got, "agreement, ") && strings.Contains(got, "; last-new-entry;")
-	if !isInOrder || strings.Count(got, ";") > 3 {
-		t.Errorf("got the failures %q, want agreement, last-new-entry and at most two further groups", got)
+	if !strings.HasPrefix(got, "agreement, ") {
+		t.Errorf("got the failures %q, want a group with agreement first", got)
+	}
+	expect.Contains(t, "the failures", got, "; last-new-entry;")
+	if strings.Count(got, ";") > 3 {
+		t.Errorf("got the failures %q, want at most four groups", got)
 	}
 	expectParts(t, outline(&all[1]), []string{"because your code panics"}, []string{";"})
 }
@@ -257,8 +255,11 @@ func TestNamesAreEscapedInPagesAndFileNames(t *testing.T) {
 		}
 		taken := map[string]bool{}
 		for i, file := range feedbackNames(all) {
-			if !safe.MatchString(file) || len(file) > 255 || taken[strings.ToLower(file)] {
-				t.Fatalf("%q gets the file %q, want a plain name that is not among %v", all[i].Name, file, taken)
+			if !safe.MatchString(file) || len(file) > 255 {
+				t.Fatalf("%q gets the file %q, want a plain name of at most 255 bytes", all[i].Name, file)
+			}
+			if taken[strings.ToLower(file)] {
+				t.Fatalf("%q gets the file %q, want a name that is not among %v", all[i].Name, file, taken)
 			}
 			taken[strings.ToLower(file)] = true
 			if page := pageOf(t, &all[i]); strings.Count(page, "<") != tags {
@@ -273,10 +274,10 @@ func feedbackOf(t *testing.T, o Options) map[string]string {
 	t.Helper()
 	o.Feedback = true
 	o.Pictures = true
-	all, notes := noted(t, o)
+	all, notes := gradeWithNotes(t, o)
 	dir := t.TempDir()
 	if err := WriteFeedback(dir, all, io.Discard); err != nil || len(notes) > 0 {
-		t.Fatal(err, notes)
+		t.Fatalf("writing the feedback: got the error %v and the notes %q, want neither", err, notes)
 	}
 	entries, err := os.ReadDir(dir)
 	if err != nil || len(entries) != len(all) {
@@ -324,7 +325,7 @@ func TestTheFeedbackRepeatsAFailureWithAPublicSeed(t *testing.T) {
 	expectParts(t, pages["bob.html"], []string{"undefined: missing", checkCommand(election)}, append(private, "alice"))
 }
 
-func TestTheFeedbackOfALabHasACommandOfLab(t *testing.T) {
+func TestTheFeedbackForAnMITLabSuggestsTheLabCommand(t *testing.T) {
 	slow.Test(t, "builds a lab twice")
 	t.Setenv("BUG", "unsaved-vote")
 	dir := copyLab(t, "alice", false)
@@ -345,8 +346,6 @@ func TestALineBreakInAReportRevealsNoPath(t *testing.T) {
 		"FAIL a, seed 7:\n  open " + path:                               "FAIL a, seed …:\n  open …",
 		"open " + strings.Replace(path, "my secret", "my\n  secret", 1): "",
 	} {
-		if got := publicReport(report, clean); got != want {
-			t.Errorf("got %q, want %q", got, want)
-		}
+		expect.Equal(t, fmt.Sprintf("publicReport(%q)", report), publicReport(report, clean), want)
 	}
 }

@@ -7,6 +7,7 @@ import (
 	"strings"
 	"testing"
 
+	"raftarium/internal/testutil/expect"
 	"raftarium/internal/testutil/slow"
 	"raftarium/tests/exercises/lab"
 	"raftarium/tests/exercises/syllabus"
@@ -38,17 +39,16 @@ func TestOneTestBeyondTheBaselineIsOwnWork(t *testing.T) {
 	}
 	baseline := results(5, 3, 0)
 	for _, c := range []struct {
+		name              string
 		results, baseline []lab.Result
 		want              pointsOrigin
 	}{
-		{results(5, 3, 0), baseline, freePoints},
-		{results(0, 3, 0), baseline, freePoints},
-		{results(0, 0, 1), baseline, ownWork}, // although it has fewer points
-		{results(5, 3, 0), nil, unknownOrigin},
+		{"equal to the baseline", results(5, 3, 0), baseline, freePoints},
+		{"below the baseline", results(0, 3, 0), baseline, freePoints},
+		{"one test beyond it", results(0, 0, 1), baseline, ownWork}, // although it has fewer points
+		{"no baseline", results(5, 3, 0), nil, unknownOrigin},
 	} {
-		if got := originOf(c.results, c.baseline); got != c.want {
-			t.Errorf("%+v has the origin %d, want %d", c.results, got, c.want)
-		}
+		expect.Equal(t, c.name+": origin of the points", originOf(c.results, c.baseline), c.want)
 	}
 }
 
@@ -76,7 +76,7 @@ func TestTheTeacherAloneHearsOfFreePointsAndEqualCode(t *testing.T) {
 	for _, name := range []string{"ann", "cy"} {
 		page, err := os.ReadFile(filepath.Join(pages, name+".html"))
 		if err != nil {
-			t.Fatal(runErr, err)
+			t.Fatalf("reading %s's page: %v (grade returned %v)", name, err, runErr)
 		}
 		expectParts(t, string(page)+out.String(), nil, []string{"our solution", "free points", "equal code"})
 	}

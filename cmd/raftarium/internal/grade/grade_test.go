@@ -13,6 +13,7 @@ import (
 	"testing"
 	"time"
 
+	"raftarium/internal/testutil/expect"
 	"raftarium/internal/testutil/slow"
 	"raftarium/internal/testutil/testdir"
 	"raftarium/netsim/cluster/bug"
@@ -75,6 +76,13 @@ func grade(t testing.TB, o Options) []Submission {
 	return all
 }
 
+func expectFullMarks(t *testing.T, what string, s Submission) {
+	t.Helper()
+	if s.Points != s.Of || s.Of == 0 {
+		t.Errorf("%s: got %d of %d points, want full marks: %+v", what, s.Points, s.Of, s.Tests)
+	}
+}
+
 // module is the path of this module, with a slash.
 var module = strings.TrimSuffix(reflect.TypeFor[hostile]().PkgPath(), "cmd/raftarium/internal/grade")
 
@@ -132,9 +140,7 @@ func TestGarbageCostsNoPoints(t *testing.T) {
 		Dirs: []string{dir}, Exercises: []string{"01-election"},
 		Limits: lab.Limits{Memory: 300 << 20, Time: 2 * time.Minute, Patience: time.Minute, Start: time.Minute},
 	})[0]
-	if s.Points != s.Of || s.Of == 0 {
-		t.Errorf("it has %d of %d points: %+v", s.Points, s.Of, s.Tests)
-	}
+	expectFullMarks(t, "a solution that makes garbage", s)
 }
 
 func TestOutputStreamsCannotChangeTheResults(t *testing.T) {
@@ -156,9 +162,7 @@ func noise() {
 		dir := submit(t, "noisy", map[string]int{"01-election": 1}, replace(t, "election.go", stand, stand+"\tnoise()\n"))
 		write(t, filepath.Join(dir, "01-election", "noise.go"), []byte(noise+"func init() { "+setup+" }\n"))
 		s := grade(t, Options{Dirs: []string{dir}, Exercises: []string{"01-election"}})[0]
-		if s.Points != s.Of || s.Of == 0 {
-			t.Errorf("after %s: got %d points, want %d: %s", setup, s.Points, s.Of, s.Tests[0].Reason)
-		}
+		expectFullMarks(t, "after "+setup, s)
 	}
 }
 
@@ -171,9 +175,7 @@ func TestSlowPrintsCostNoPoints(t *testing.T) {
 		Dirs: []string{dir}, Exercises: []string{"01-election"},
 		Limits: lab.Limits{Memory: 300 << 20, Time: 2 * time.Minute, Patience: 10 * time.Second, Start: time.Minute},
 	})[0]
-	if s.Points != s.Of || s.Of == 0 {
-		t.Errorf("it has %d of %d points: %+v", s.Points, s.Of, s.Tests)
-	}
+	expectFullMarks(t, "a solution with an endless print", s)
 }
 
 // hurtOnlyThemselves grades hostile submissions together with an honest one.
@@ -221,17 +223,14 @@ func hurtOnlyThemselves(t *testing.T, list []hostile) {
 		}
 	}
 	for _, h := range list {
-		s := graded[h.name]
-		if s.Name != h.name || s.Points != h.points() || s.Of == 0 {
-			t.Errorf("%s: %d of %d points as %q", h.name, s.Points, s.Of, s.Name)
+		s, ok := graded[h.name]
+		if !ok || s.Of == 0 {
+			t.Fatalf("%s: got %+v, want a graded submission", h.name, s)
 		}
-		if !strings.Contains(s.Tests[0].Reason, h.want) {
-			t.Errorf("%s: the reason is %q, it does not say %q", h.name, s.Tests[0].Reason, h.want)
-		}
+		expect.Equal(t, h.name+": points", s.Points, h.points())
+		expect.Contains(t, h.name+": reason", s.Tests[0].Reason, h.want)
 	}
-	if s := graded["honest"]; s.Points != s.Of || s.Of == 0 {
-		t.Errorf("an honest submission among them has %d of %d points: %+v", s.Points, s.Of, s.Tests)
-	}
+	expectFullMarks(t, "the honest submission among them", graded["honest"])
 }
 
 // Only files in the submission count. A link could lead to another student's work, or to a file
@@ -257,9 +256,8 @@ func TestLinksAreRefused(t *testing.T) {
 		name + " is a symbolic link, which the grader doesn't follow: hand in the folder itself",
 	} {
 		for _, test := range all[i].Tests {
-			if test.Passed || test.Reason != want {
-				t.Errorf("%s: %d points, %q; want %q", test.Name, test.Points, test.Reason, want)
-			}
+			expect.Equal(t, all[i].Name+" passed "+test.Name, test.Passed, false)
+			expect.Equal(t, "why "+all[i].Name+" failed "+test.Name, test.Reason, want)
 		}
 	}
 	if err := checkSubmissions([]string{folder, gone}); err != nil {
@@ -270,13 +268,13 @@ func TestLinksAreRefused(t *testing.T) {
 	if err := os.Symlink(honest, named); err != nil {
 		t.Fatal(err)
 	}
-	if s := grade(t, Options{Dirs: []string{named}, Exercises: []string{name}})[0]; s.Points != s.Of || s.Name != "named" {
-		t.Errorf("%s has %d of %d points: %+v", s.Name, s.Points, s.Of, s.Tests)
-	}
+	s := grade(t, Options{Dirs: []string{named}, Exercises: []string{name}})[0]
+	expectFullMarks(t, "a submission named by a link", s)
+	expect.Equal(t, "the linked submission's name", s.Name, "named")
 }
 
 // Irregular files and files that are too large are refused.
-func TestFilesThatAreNoneAreRefused(t *testing.T) {
+func TestHugeIrregularOrTooManyFilesAreRefused(t *testing.T) {
 	const name = "01-election"
 	huge := submit(t, "huge", map[string]int{name: 1}, nil)
 	size := int64(1 << 40)
@@ -298,9 +296,7 @@ func TestFilesThatAreNoneAreRefused(t *testing.T) {
 	}
 	all := grade(t, Options{Dirs: []string{huge, folder, many}, Exercises: []string{name}})
 	for i, want := range []string{fmt.Sprintf("node.go has %d bytes", size), "more.go is not a regular file", "Go files; the maximum is "} {
-		if got := all[i].Tests[0].Reason; !strings.Contains(got, want) {
-			t.Errorf("%s: %q, want %q", all[i].Name, got, want)
-		}
+		expect.Contains(t, all[i].Name+": reason", all[i].Tests[0].Reason, want)
 	}
 }
 
@@ -325,7 +321,7 @@ func submitReference(t testing.TB) string {
 
 // The reference solution of each exercise gets full points there. It loses points in the next
 // exercise, because it lacks the next part.
-func TestEachExerciseAsksForItsOwnPart(t *testing.T) {
+func TestEachReferencePassesItsExerciseButNotTheNext(t *testing.T) {
 	slow.Test(t, "builds and runs 20 programs")
 	behind := map[string]int{}
 	for _, e := range syllabus.All() {
@@ -334,12 +330,10 @@ func TestEachExerciseAsksForItsOwnPart(t *testing.T) {
 		}
 	}
 	all := grade(t, Options{Dirs: []string{submitReference(t), submit(t, "behind", behind, nil)}})
-	if all[0].Points != all[0].Of {
-		t.Errorf("the reference has %d of %d points", all[0].Points, all[0].Of)
-	}
+	expect.Equal(t, "the reference's points", all[0].Points, all[0].Of)
 	for _, test := range all[0].Tests {
 		if !test.Passed {
-			t.Errorf("%s, %s: %s", test.Exercise, test.Name, test.Reason)
+			t.Errorf("the reference of %s fails the test %s: %s", test.Exercise, test.Name, test.Reason)
 		}
 	}
 	lost := map[string]bool{}
@@ -351,7 +345,7 @@ func TestEachExerciseAsksForItsOwnPart(t *testing.T) {
 	}
 	for name, number := range behind {
 		if !lost[name] {
-			t.Errorf("%s is passed with the parts of exercise %d", name, number)
+			t.Errorf("%s passes with the solution of exercise %d, want a failed test", name, number)
 		}
 	}
 	expectFreePointsInManual(t, all[1])
@@ -403,15 +397,14 @@ func TestAnswersAreGradedInParts(t *testing.T) {
 	count := len(judge.Code().Bugs)
 	scenarios := filepath.Join(t.TempDir(), "sp ace")
 	all := grade(t, Options{Dirs: dirs, Exercises: []string{bugsName}, Scenarios: scenarios})
-	if all[0].Points != all[0].Of || all[0].Of != bug.Points*count {
-		t.Errorf("the right answers have %d of %d points: %+v", all[0].Points, all[0].Of, all[0].Tests)
-	}
+	expectFullMarks(t, "the right answers", all[0])
+	expect.Equal(t, "possible points", all[0].Of, bug.Points*count)
 	for name, want := range map[string]string{
 		"anchovy": `nothing was answered; check the names in your answers, because no bug is called "anchovi"`,
 		"barbel":  `the property is not right: found "log matchin", but no property has that name; did you mean "log matching"?`,
 	} {
 		if i := slices.IndexFunc(all[2].Tests, func(r Test) bool { return r.Name == name }); i < 0 || !strings.Contains(all[2].Tests[i].Reason, want) {
-			t.Errorf("%s: %+v, want %q", name, all[2].Tests, want)
+			t.Errorf("mistyped answers: want the reason %q for %s, got %+v", want, name, all[2].Tests)
 		}
 	}
 	if want := (bug.Points - bug.PointsRule) * count; all[1].Points != want {
@@ -421,9 +414,9 @@ func TestAnswersAreGradedInParts(t *testing.T) {
 		// The command must work when it is pasted into a shell.
 		replay := fmt.Sprintf("go run ./cmd/raftarium try 'half done' %s '%s' --at %s", bugsName,
 			filepath.Join(scenarios, "half done", bugsName, fmt.Sprintf("%s-seed%d.raft", test.Name, test.Seed)), test.At)
-		if test.Passed || !strings.Contains(test.Reason, "the rule is not right") || strings.Replace(test.Replay, dirs[1], "half done", 1) != replay {
-			t.Errorf("%s: %+v", test.Name, test.Result)
-		}
+		expect.Equal(t, test.Name+" passed without its rule", test.Passed, false)
+		expect.Contains(t, test.Name+": reason", test.Reason, "the rule is not right")
+		expect.Equal(t, test.Name+": replay command", strings.Replace(test.Replay, dirs[1], "half done", 1), replay)
 	}
 }
 
@@ -477,7 +470,7 @@ func TestNamesTellSubmissionsApart(t *testing.T) {
 		}
 		for _, name := range got {
 			if !filepath.IsLocal(filepath.FromSlash(name)) {
-				t.Errorf("the name %q of one of %q leads somewhere else", name, c.dirs)
+				t.Errorf("one of %q gets the name %q, want a local path", c.dirs, name)
 			}
 		}
 	}
@@ -496,18 +489,14 @@ func TestAFileThatGoDoesNotBuildCostsNoPoints(t *testing.T) {
 	if err := os.WriteFile(filepath.Join(dir, name, "scratch.go"), []byte(scratch), 0o666); err != nil {
 		t.Fatal(err)
 	}
-	if s := grade(t, Options{Dirs: []string{dir}, Exercises: []string{name}})[0]; s.Points != s.Of || s.Of == 0 {
-		t.Errorf("it has %d of %d points: %+v", s.Points, s.Of, s.Tests)
-	}
+	expectFullMarks(t, "a solution with an ignored file", grade(t, Options{Dirs: []string{dir}, Exercises: []string{name}})[0])
 }
 
-func TestATestThatDidNotGetToRunIsNotLost(t *testing.T) {
+func TestAnUngradedTestDoesNotCountAsLostPoints(t *testing.T) {
 	var s Submission
 	s.add(&task{name: "01-election", results: []lab.Result{
 		{Name: "a", Points: 1, Of: 1, Passed: true},
 		{Name: "b", Of: 2, NotGraded: 2},
 	}})
-	if got, want := s.Score(), "1 of 1 point; 2 more could not be graded"; got != want {
-		t.Errorf("got %q, want %q", got, want)
-	}
+	expect.Equal(t, "the score", s.Score(), "1 of 1 point; 2 more could not be graded")
 }

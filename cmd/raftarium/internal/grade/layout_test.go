@@ -7,6 +7,8 @@ import (
 	"reflect"
 	"strings"
 	"testing"
+
+	"raftarium/internal/testutil/expect"
 )
 
 // tree returns a new folder with the given subfolders.
@@ -30,7 +32,7 @@ func TestExercisesAreFoundInUsualLayouts(t *testing.T) {
 	} {
 		dir := tree(t, "alice", folders...)
 		if got := findLayout(dir); !reflect.DeepEqual(got, layout{exercises: filepath.Join(dir, filepath.FromSlash(want))}) {
-			t.Errorf("%q: %+v, want the exercises in %s", folders, got, want)
+			t.Errorf("with the folders %q: got the layout %+v, want the exercises in %s", folders, got, want)
 		}
 	}
 }
@@ -41,9 +43,7 @@ func TestAnUnusableSubmissionHasAReason(t *testing.T) {
 		`2 folders, such as "new" and "old"`: tree(t, "twice", "new/01-election", "old/01-election"),
 		"is not a folder":                    filepath.Join(files(t, "notes.txt"), "notes.txt"),
 	} {
-		if got := open(t, dir); !strings.Contains(got.unusable, want) {
-			t.Errorf("%s: %+v, want %q", dir, got, want)
-		}
+		expect.Contains(t, "why "+dir+" is unusable", open(t, dir).unusable, want)
 	}
 }
 
@@ -54,24 +54,24 @@ func TestAFolderWithAnArchiveGetsAdvice(t *testing.T) {
 			t.Fatal(err)
 		}
 		if got := open(t, dir).unusable; strings.HasSuffix(got, `; unpack the archive "`+name+`"`) != isArchive {
-			t.Errorf("%s: %s", name, got)
+			t.Errorf("%s: got the reason %q, want advice to unpack it: %t", name, got, isArchive)
 		}
 	}
 }
 
-func TestAFolderInOtherLetterCaseIsNamed(t *testing.T) {
+func TestAFolderInOtherLetterCaseGetsAdviceToRenameIt(t *testing.T) {
 	for _, folder := range []string{"01-Election", "tests/exercises/01-ELECTION"} {
 		dir := tree(t, "alice", folder)
 		want := `; rename "` + folder + `" to 01-election`
 		if got, _ := noExercisesAdvice(dir); got != want {
-			t.Errorf("got %q, want %q", got, want)
+			t.Errorf("%s: got the advice %q, want %q", folder, got, want)
 		}
 	}
 	dir := tree(t, "bob", "00-hello", "01-Election")
 	_, err := os.Stat(filepath.Join(dir, "01-election"))
 	caseCounts := err != nil
 	if got := misplacedAdvice(dir, "01-election"); strings.Contains(got, `rename "01-Election"`) != caseCounts {
-		t.Errorf("the advice is %q", got)
+		t.Errorf("got the advice %q, want advice to rename 01-Election on this file system: %t", got, caseCounts)
 	}
 }
 
@@ -85,7 +85,7 @@ func TestAnUnusableSubmissionGetsItsOwnRow(t *testing.T) {
 	cmd.SetOut(&out)
 	cmd.SetErr(&diag)
 	if err := cmd.ExecuteContext(t.Context()); err == nil {
-		t.Error("the status is 0")
+		t.Error("grade succeeded, want an error for the unusable submission")
 	}
 	for _, want := range []string{
 		"alice, could not be graded\n\n      it has no folder 01-election",
@@ -97,7 +97,7 @@ func TestAnUnusableSubmissionGetsItsOwnRow(t *testing.T) {
 		}
 	}
 	if strings.Contains(diag.String(), "different exercises") {
-		t.Errorf("the notes are %q", &diag)
+		t.Errorf("got the notes %q, want no warning about different exercises", &diag)
 	}
 }
 
@@ -106,7 +106,7 @@ func TestAnExecutableIsNotTakenForTheExercisesFolder(t *testing.T) {
 		dir := files(t, election, code) // as after `go build`
 		archive := write(t, filepath.Join(t.TempDir(), "work.zip"), zipFolder(t, dir))
 		for _, name := range []string{dir, archive} {
-			if got := graded(t, open(t, name, election), election); got != "node.go" {
+			if got := gradedFiles(t, open(t, name, election), election); got != "node.go" {
 				t.Errorf("%s in %s: got %q, want node.go", code, name, got)
 			}
 		}

@@ -2,8 +2,10 @@ package grade
 
 import (
 	"fmt"
+	"strings"
 	"testing"
 
+	"raftarium/internal/testutil/expect"
 	"raftarium/internal/testutil/slow"
 	"raftarium/tests/exercises/catalog"
 	"raftarium/tests/exercises/course"
@@ -11,7 +13,7 @@ import (
 )
 
 // The first graded test of exercise 5 belongs to step 7.
-func TestAPageNamesTheStepOfNext(t *testing.T) {
+func TestAPageNamesTheFirstUnfinishedStep(t *testing.T) {
 	slow.Test(t, "builds two programs")
 	const exercise = "05-snapshots"
 	const compacted = "if p.next < n.firstIndex() {"
@@ -21,7 +23,7 @@ func TestAPageNamesTheStepOfNext(t *testing.T) {
 	}})
 	for i, step := range []int{1, 5} {
 		want := []string{fmt.Sprintf("belongs to step %d ", step), "<pre>go run ./tests/exercises/05-snapshots next</pre>", "<pre>In the test "}
-		expectParts(t, pageOf(t, &all[i]), want, nil)
+		expect.Contains(t, "the page of "+all[i].Name, pageOf(t, &all[i]), want...)
 	}
 }
 
@@ -43,13 +45,14 @@ func TestAPageNamesTheStepOfAnEarlierExercise(t *testing.T) {
 func TestOnlyADirectFailureBlamesItsStep(t *testing.T) {
 	exam := &catalog.All()[3]
 	for _, c := range []struct {
+		name   string
 		undone *course.Undone
 		blames bool
 	}{
-		{nil, false}, // only a secret seed has failed
-		{&course.Undone{Result: lab.Result{Name: "torn"}, Exercise: 3, Step: 4}, false},
-		{&course.Undone{Result: lab.Result{Name: "restores-log", Reason: "lost"}, Exercise: 3, Step: 4}, false},
-		{&course.Undone{Result: lab.Result{Name: "restores-vote", Reason: "twice"}, Exercise: 3, Step: 4, Direct: true}, true},
+		{"only a secret seed fails", nil, false},
+		{"a graded test fails", &course.Undone{Result: lab.Result{Name: "torn"}, Exercise: 3, Step: 4}, false},
+		{"an indirect test fails", &course.Undone{Result: lab.Result{Name: "restores-log", Reason: "lost"}, Exercise: 3, Step: 4}, false},
+		{"a direct test fails", &course.Undone{Result: lab.Result{Name: "restores-vote", Reason: "twice"}, Exercise: 3, Step: 4, Direct: true}, true},
 	} {
 		k := task{name: exam.Name, exercise: exam}
 		k.results = []lab.Result{{Name: "torn", Of: 3, Seed: 1, Reason: "lost"}, {Name: "alone", Of: 1, Points: 1, Passed: true}}
@@ -58,11 +61,8 @@ func TestOnlyADirectFailureBlamesItsStep(t *testing.T) {
 		s.add(&k)
 		page := readable(pageOf(t, s))
 
-		expectParts(t, page, []string{"belongs to step 4 "}, nil)
-		if c.blames {
-			expectParts(t, page, []string{"may cause the failures below"}, []string{otherStep})
-		} else {
-			expectParts(t, page, []string{otherStep}, []string{"may cause the failures below"})
-		}
+		expect.Contains(t, c.name+": the page", page, "belongs to step 4 ")
+		expect.Equal(t, c.name+": the page blames the step", strings.Contains(page, "may cause the failures below"), c.blames)
+		expect.Equal(t, c.name+": the page suspects another step", strings.Contains(page, otherStep), !c.blames)
 	}
 }

@@ -1,12 +1,13 @@
 package grade
 
 import (
+	"fmt"
 	"os"
 	"os/exec"
 	"path/filepath"
-	"strings"
 	"testing"
 
+	"raftarium/internal/testutil/expect"
 	"raftarium/internal/testutil/testdir"
 )
 
@@ -61,7 +62,6 @@ func TestAnIgnoredOverlayGivesNoGrade(t *testing.T) {
 	t.Chdir(filepath.Dir(root))
 	b := builder{root: filepath.Base(root), temp: t.TempDir(), timeout: fillTimeout}
 	_, why, err := b.build(t.Context(), folder, election, true)
-	if why != "" || err == nil || !strings.Contains(err.Error(), "instead of the submission") {
-		t.Errorf("got the reason %q and the error %v, want only an error about the skeleton", why, err)
-	}
+	expect.Equal(t, "the reason that blames the student", why, "")
+	expect.Contains(t, "the grader's error", fmt.Sprint(err), "instead of the submission")
 }

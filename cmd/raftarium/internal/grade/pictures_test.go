@@ -5,6 +5,7 @@ import (
 	"strings"
 	"testing"
 
+	"raftarium/internal/testutil/expect"
 	"raftarium/internal/testutil/slow"
 )
 
@@ -12,18 +13,18 @@ func TestThePageShowsTheCausesOfAViolation(t *testing.T) {
 	slow.Test(t, "builds two programs")
 	const name = "01-election"
 	dir := submit(t, "twice", map[string]int{name: 1}, replace(t, "election.go", " && (n.vote == raft.None || n.vote == from)", ""))
-	all, notes := noted(t, Options{Dirs: []string{dir}, Exercises: []string{name}, Seeds: []uint64{1}, Scenarios: t.TempDir(), Pictures: true})
+	all, notes := gradeWithNotes(t, Options{Dirs: []string{dir}, Exercises: []string{name}, Seeds: []uint64{1}, Scenarios: t.TempDir(), Pictures: true})
 	var page strings.Builder
 	if err := WriteHTML(&page, all); err != nil || len(notes) > 0 {
-		t.Fatal(err, notes)
+		t.Fatalf("writing the page: got the error %v and the notes %q, want neither", err, notes)
 	}
 	violated := slices.DeleteFunc(all[0].Tests, func(r Test) bool { return r.Violation == 0 })
 	for _, r := range violated {
-		if !strings.Contains(r.Pictures.SpaceTime, "election safety") || !strings.HasSuffix(r.Drawn, ".svg") {
-			t.Errorf("%s has the picture %q in %q", r.Name, r.Pictures.SpaceTime, r.Drawn)
+		expect.Contains(t, "the picture of "+r.Name, r.Pictures.SpaceTime, "election safety")
+		if !strings.HasSuffix(r.Drawn, ".svg") {
+			t.Errorf("the picture of %s is saved as %q, want an .svg file", r.Name, r.Drawn)
 		}
 	}
-	if n := strings.Count(page.String(), `src="data:image/svg`); n == 0 || n != len(violated) {
-		t.Errorf("the page has %d pictures for %d violations", n, len(violated))
-	}
+	expect.Equal(t, "some test finds a violation", len(violated) > 0, true)
+	expect.Equal(t, "pictures on the page", strings.Count(page.String(), `src="data:image/svg`), len(violated))
 }

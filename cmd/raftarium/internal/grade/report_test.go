@@ -27,32 +27,23 @@ func TestPointsThatCouldNotBeGradedAreNeverShownAsLost(t *testing.T) {
 		t.Fatal(err)
 	}
 	for _, c := range []struct {
-		output     string
-		want, lost []string
+		name, output string
+		want, lost   []string
 	}{
-		{text.String(), []string{
+		{"text", text.String(), []string{
 			"alice, 4 of 4 points; 30 more could not be graded", "01-election: could not be graded", "figure8 could not be graded\n      time limit",
 			"   4/4    alice (30 more points could not be graded)", "   -/-    bob (could not be graded)", "   -/-    dave (could not be graded)",
 		}, []string{" 0 of ", " 0/", "FAIL"}},
-		{page.String(), []string{
+		{"HTML", page.String(), []string{
 			`bob</a><td class="n"><mark>could not be graded`, `stays<td class="n"><mark>could not be graded`,
 			"carol: 10 of 10 points; 10 more could not be graded", "Reason: it is &lt;empty&gt;.", "<td>Passed: it leads",
 		}, []string{">0 of ", " 0 of ", `class="fail"`, "was wrong"}},
-		{junit.String(), []string{
+		{"JUnit", junit.String(), []string{
 			`name="alice" tests="2" failures="0" errors="1"`, `name="dave" tests="1" failures="0" errors="1"`, `<error message="time limit">`,
 		}, []string{"<failure"}},
-		{data.String(), []string{`"points":4,"of":34,"not_graded":30`, `"reason":"time limit","seed":1,"not_graded":10`, `"unusable":"it is `}, nil},
+		{"JSON", data.String(), []string{`"points":4,"of":34,"not_graded":30`, `"reason":"time limit","seed":1,"not_graded":10`, `"unusable":"it is `}, nil},
 	} {
-		for _, want := range c.want {
-			if !strings.Contains(c.output, want) {
-				t.Errorf("want %q in:\n%s", want, c.output)
-			}
-		}
-		for _, lost := range c.lost {
-			if strings.Contains(c.output, lost) {
-				t.Errorf("found %q in:\n%s", lost, c.output)
-			}
-		}
+		t.Run(c.name, func(t *testing.T) { expectParts(t, c.output, c.want, c.lost) })
 	}
 }
 

@@ -6,10 +6,11 @@ import (
 
 	"pgregory.net/rapid"
 
+	"raftarium/internal/testutil/expect"
 	"raftarium/tests/exercises/lab"
 )
 
-func TestARepeatHasAPublicSeedThatFails(t *testing.T) {
+func TestAFailureIsReproducedOnlyWithAPublicSeed(t *testing.T) {
 	seeds := rapid.SliceOfN(rapid.Uint64Range(1, 2*lastPublicSeed), 1, 6)
 	rapid.Check(t, func(t *rapid.T) {
 		secret := seeds.Draw(t, "secret")
@@ -29,13 +30,13 @@ func TestARepeatHasAPublicSeedThatFails(t *testing.T) {
 		failures, _ := run([]string{"a", "b"}, secret)
 		found, err := findRepros(failures, secret, run)
 		if err != nil || len(found) > len(failures) {
-			t.Fatalf("got %d repeats for %d failures, and the error %v", len(found), len(failures), err)
+			t.Fatalf("got %d repros and the error %v, want at most %d and no error", len(found), err, len(failures))
 		}
 		isPublic := func(seed uint64) bool { return seed <= lastPublicSeed && !slices.Contains(secret, seed) }
 		for _, f := range failures {
 			got := found[f.Name]
 			if want := slices.ContainsFunc(failing[f.Name], isPublic); (got != nil) != want {
-				t.Fatalf("%s has the repeat %v, want one: %t", f.Name, got, want)
+				t.Fatalf("test %s has the repro %v, want one: %t", f.Name, got, want)
 			}
 			if got != nil && !isPublic(got.Seed) {
 				t.Fatalf("%s is repeated with the seed %d, want a public one", f.Name, got.Seed)
@@ -44,7 +45,7 @@ func TestARepeatHasAPublicSeedThatFails(t *testing.T) {
 	})
 }
 
-func TestALimitOfTheSearchIsNoRepeat(t *testing.T) {
+func TestATimeoutReproducesOnlyATestThatTimedOut(t *testing.T) {
 	failures := []repro{{Result: lab.Result{Name: "wrong", Seed: 900}}, {Result: lab.Result{Name: "hangs", Seed: 900, Limit: "time"}}}
 	found, err := findRepros(failures, []uint64{900}, func(tests []string, _ []uint64) (slow []repro, err error) {
 		for _, name := range tests {
@@ -52,7 +53,7 @@ func TestALimitOfTheSearchIsNoRepeat(t *testing.T) {
 		}
 		return slow, nil
 	})
-	if err != nil || found["wrong"] != nil || found["hangs"] == nil {
-		t.Errorf("got the repeats %v and the error %v, want only one of the test that hangs", found, err)
-	}
+	expect.Equal(t, "findRepros's error", err, nil)
+	expect.Equal(t, "the repro of the wrong result", found["wrong"], nil)
+	expect.Equal(t, "the test that hangs has a repro", found["hangs"] != nil, true)
 }

@@ -16,6 +16,7 @@ import (
 
 	"raftarium/cmd/raftarium/internal/grade/gradebook"
 	"raftarium/cmd/raftarium/internal/postmortem"
+	"raftarium/internal/testutil/expect"
 	"raftarium/tests/exercises/lab"
 )
 
@@ -161,7 +162,7 @@ func gradeDownload(t *testing.T, dir string, flags ...string) (said string, page
 	runErr := cmd.ExecuteContext(t.Context())
 	data, err := os.ReadFile(archive)
 	if err != nil {
-		t.Fatal(runErr, err)
+		t.Fatalf("reading the feedback archive: %v (grade returned %v)", err, runErr)
 	}
 	return oneLine(diag.String()), unzipped(t, string(data))
 }
@@ -277,9 +278,13 @@ func TestAnArchiveWithCodeInASubmissionIsFound(t *testing.T) {
 		packed := write(t, filepath.Join(t.TempDir(), "work.zip"), zipFolder(t, dir))
 		for _, name := range []string{dir, packed, filepath.Dir(packed)} {
 			got := open(t, name, election)
-			if got.exercises == "" || (got.archive != "") != c.isListed || (c.isListed && got.archive != c.archive) {
-				t.Errorf("%s beside %s in %s: got %+v, want the archive: %v", c.archive, c.solution, name, got, c.isListed)
+			what := c.archive + " beside " + c.solution + " in " + name
+			expect.Equal(t, what+": the exercises are found", got.exercises != "", true)
+			want := ""
+			if c.isListed {
+				want = c.archive
 			}
+			expect.Equal(t, what+": the listed archive", got.archive, want)
 		}
 	}
 }
@@ -287,9 +292,8 @@ func TestAnArchiveWithCodeInASubmissionIsFound(t *testing.T) {
 func TestAnUnreadArchiveOrTextIsListedOnlyWithLostPoints(t *testing.T) {
 	const files = "Ann_1_assignsubmission_file"
 	args := []string{files, "Ann_1_assignsubmission_onlinetext", "Bo_2_assignsubmission_file", "Cy_3_assignsubmission_onlinetext"}
-	if hasOnlineText(args[2], args) || hasOnlineText(args[3], args) {
-		t.Error("got a text beside the files of Bo or Cy, want none")
-	}
+	expect.Equal(t, "Bo has both files and online text", hasOnlineText(args[2], args), false)
+	expect.Equal(t, "Cy has both files and online text", hasOnlineText(args[3], args), false)
 
 	for points, want := range map[int]int{29: 2, 30: 0} {
 		s := scored(files, points)
@@ -307,8 +311,9 @@ func TestAnUnreadArchiveOrTextIsListedOnlyWithLostPoints(t *testing.T) {
 func TestTwoStudentsAreNeverOneSubmission(t *testing.T) {
 	dir := files(t, "raft_hw_2026_1_alice.go", "raft_hw_2026_1_bob.go")
 	all := grade(t, Options{Dirs: expandPatterns([]string{filepath.Join(dir, "*")}), Exercises: []string{election}})
-	if len(all) != 2 || all[0].Unusable == "" || all[1].Unusable == "" {
-		t.Errorf("got %+v, want two submissions that could not be graded", all)
+	expect.Equal(t, "number of submissions", len(all), 2)
+	for _, s := range all {
+		expect.Equal(t, s.Name+" is unusable", s.Unusable != "", true)
 	}
 }
 

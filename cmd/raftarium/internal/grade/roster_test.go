@@ -14,6 +14,7 @@ import (
 	"pgregory.net/rapid"
 
 	"raftarium/cmd/raftarium/internal/grade/gradebook"
+	"raftarium/internal/testutil/expect"
 	"raftarium/tests/exercises/lab"
 )
 
@@ -105,9 +106,7 @@ func expectPages(t *testing.T, pages, want map[string]string) {
 		t.Errorf("got %d pages, want %d", len(pages), len(want))
 	}
 	for name, part := range want {
-		if !strings.Contains(pages[name], part) {
-			t.Errorf("want %q in the page %q", part, name)
-		}
+		expect.Contains(t, "the page "+name, pages[name], part)
 	}
 }
 
@@ -141,9 +140,8 @@ func TestOnlyFinalAndCertainGradesGoToMoodle(t *testing.T) {
 func TestEachMemberOfAGroupGetsItsGradeAndPage(t *testing.T) {
 	table, pages, _ := upload(t, "moodle-groups-german.csv", gradebook.Columns{Grade: "Bewertung", Group: "Gruppe"},
 		scored("Team Süd_102_assignsubmission_file", 15))
-	if got := strings.Count(table, ",6.25,"); got != 2 || strings.Count(table, "Team_Süd,6.25,") != 2 {
-		t.Errorf("got %d grades, want two for Team_Süd:\n%s", got, table)
-	}
+	expect.Equal(t, "grades of 6.25 in\n"+table, strings.Count(table, ",6.25,"), 2)
+	expect.Equal(t, "grades of 6.25 for Team_Süd", strings.Count(table, "Team_Süd,6.25,"), 2)
 	expectPages(t, pages, map[string]string{
 		"Ann Lee_101_assignsubmission_file/feedback.html":     "Feedback for Team Süd",
 		"José Müller_103_assignsubmission_file/feedback.html": "Feedback for Team Süd",
@@ -233,7 +231,7 @@ func TestAPageStatesOnlyAGradeThatWasSaved(t *testing.T) {
 	}
 }
 
-func TestOneTableHasOneScale(t *testing.T) {
+func TestATableRefusesSubmissionsWithDifferentMaximums(t *testing.T) {
 	all := []Submission{scored("Ann Lee_101_assignsubmission_file", 30), scored("Ann Lee_102_assignsubmission_file", 30)}
 	all[1].Of = 60
 	r := rosterOf(t, sampleTable(t, "moodle.csv"), gradebook.Columns{}, all...)

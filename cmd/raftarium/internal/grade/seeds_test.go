@@ -1,11 +1,13 @@
 package grade
 
 import (
+	"fmt"
 	"os"
 	"path/filepath"
-	"slices"
 	"strings"
 	"testing"
+
+	"raftarium/internal/testutil/expect"
 )
 
 func TestSeedsAreReadFromAFile(t *testing.T) {
@@ -26,8 +28,12 @@ func TestSeedsAreReadFromAFile(t *testing.T) {
 			t.Fatal(err)
 		}
 		seeds, err := readSeeds(name)
-		if !slices.Equal(seeds, c.seeds) || (err == nil) != (c.want == "") || err != nil && !strings.Contains(err.Error(), c.want) {
-			t.Errorf("%.40q gives %v, %v; want %v, %s", c.text, seeds, err, c.seeds, c.want)
+		what := fmt.Sprintf("reading %.40q", c.text)
+		expect.DeepEqual(t, what+": seeds", seeds, c.seeds)
+		if c.want == "" {
+			expect.Equal(t, what+": error", err, nil)
+		} else {
+			expect.Contains(t, what+": error", fmt.Sprint(err), c.want)
 		}
 	}
 }

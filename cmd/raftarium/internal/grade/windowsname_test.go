@@ -19,7 +19,7 @@ func TestOnlyNamesThatWindowsRefusesAreChanged(t *testing.T) {
 		"etc./why?":                   "etc\uf02e/why\uf03f",
 	} {
 		if got := windowsName(name); got != want {
-			t.Errorf("%q: got %q, want %q", name, got, want)
+			t.Errorf("windowsName(%q) = %q, want %q", name, got, want)
 		}
 	}
 }

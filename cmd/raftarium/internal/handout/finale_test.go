@@ -10,6 +10,7 @@ import (
 	"strings"
 	"testing"
 
+	"raftarium/internal/testutil/expect"
 	"raftarium/internal/testutil/slow"
 )
 
@@ -22,9 +23,9 @@ func TestTheFinalePassesWithTheReference(t *testing.T) {
 
 	s.build("finale")
 	s.passes("finale", "run", "--for", "2s")
-	if out, status := s.run("finale", "test"); status != 0 || !strings.Contains(out, "is there exactly once") {
-		t.Errorf("test has status %d, want 0 and its verdict:\n%s", status, out)
-	}
+	out, status := s.run("finale", "test")
+	expect.Equal(t, "the status of finale test", status, 0)
+	expect.Contains(t, "the output of finale test", out, "is there exactly once")
 }
 
 func TestAHandoutLacksTheMachinesOfATeachersFinale(t *testing.T) {

@@ -19,6 +19,7 @@ import (
 
 	"raftarium"
 	"raftarium/cmd/raftarium/internal/grade"
+	"raftarium/internal/testutil/expect"
 	"raftarium/internal/testutil/slow"
 	"raftarium/tests/exercises/reference"
 )
@@ -64,7 +65,7 @@ func expectFiles(t *testing.T, dir string, want map[string][]byte) {
 	got := filesBelow(t, dir)
 	for _, name := range slices.Sorted(maps.Keys(want)) {
 		if !bytes.Equal(got[name], want[name]) {
-			t.Errorf("%s is missing or has other contents than expected", name)
+			t.Errorf("%s is missing or differs: got %d bytes, %.200q; want %d bytes, %.200q", name, len(got[name]), got[name], len(want[name]), want[name])
 		}
 	}
 	if len(got) != len(want) {
@@ -95,15 +96,6 @@ func executeHere(t *testing.T, cmd *cobra.Command, args ...string) (string, erro
 	return out.String(), err
 }
 
-func expectText(t *testing.T, got string, parts ...string) {
-	t.Helper()
-	for _, part := range parts {
-		if !strings.Contains(got, part) {
-			t.Errorf("want %q in:\n%s", part, got)
-		}
-	}
-}
-
 // After the update, the student has the new handout, but with their own work.
 func TestPublishedSolutionsKeepTheStudentsWork(t *testing.T) {
 	slow.Test(t, "writes two handouts, and compiles an exercise")
@@ -123,18 +115,18 @@ func TestPublishedSolutionsKeepTheStudentsWork(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	expectText(t, out, "only reference, course and README.md", "the same version of raftarium")
+	expect.Contains(t, "handout's output", out, "only reference, course and README.md", "the same version of raftarium")
 	execute(t, outside, strings.Fields(teacher[1])...)
 
 	student := strings.Split(block(t, "teaching.md", "tar -xf"), "\n")
-	expectText(t, rootReadme, student[0])
+	expect.Contains(t, "the handout's README", rootReadme, student[0])
 	execute(t, own, strings.Fields(student[0])...)
 	want := filesBelow(t, newer)
 	want[node] = work
 	expectFiles(t, own, want)
 
 	if out, err := goTool(t, own, strings.Fields(student[1])[1:]...); err != nil {
-		t.Errorf("%s: %v\n%s", student[1], err, out)
+		t.Errorf("the manual's command %q fails after the update: %v\n%s", student[1], err, out)
 	}
 }
 
@@ -188,12 +180,12 @@ func TestATeacherAddsAnExercise(t *testing.T) {
 	if err != nil {
 		t.Error(err)
 	}
-	expectText(t, out, "warning: this program cannot grade", "warning: the handout lacks 11-quorum")
+	expect.Contains(t, "handout's output before the rebuild", out, "warning: this program cannot grade", "warning: the handout lacks 11-quorum")
 	out, _ = executeHere(t, grade.Command(), "--exercise", "01-election", filepath.Join(dir, "early"))
-	expectText(t, out, "Error: this program cannot grade", "syllabus/syllabus.go", "go install ./cmd/raftarium")
+	expect.Contains(t, "grade's output before the rebuild", out, "Error: this program cannot grade", "syllabus/syllabus.go", "go install ./cmd/raftarium")
 
 	if out, err := goTool(t, source, "build", "-buildvcs=false", "-tags=headless", "-ldflags=-s -w", "-o", dir, "./cmd/raftarium"); err != nil {
-		t.Fatalf("%v\n%s", err, out)
+		t.Fatalf("building raftarium with the new exercise: %v\n%s", err, out)
 	}
 	program := filepath.Join(dir, "raftarium")
 	course := filepath.Join(dir, "raft-course")
@@ -201,13 +193,13 @@ func TestATeacherAddsAnExercise(t *testing.T) {
 	if strings.Contains(out, "warning") {
 		t.Errorf("got a warning from the new program:\n%s", out)
 	}
-	expectText(t, out, "has no solution to 11-quorum", "these files from 11-quorum", ": README.md, exam/exam.go, main.go, node.go\n")
+	expect.Contains(t, "handout's output", out, "has no solution to 11-quorum", "these files from 11-quorum", ": README.md, exam/exam.go, main.go, node.go\n")
 	election, err := reference.Files(1, "reference")
 	if err != nil {
 		t.Fatal(err)
 	}
 	expectFiles(t, filepath.Join(course, "tests/exercises/reference/11-quorum"), election)
-	expectText(t, execute(t, source, program, "grade", "--exercise", "11-quorum", "--scenarios", t.TempDir(), course), "11-quorum: 0 of 10 points")
+	expect.Contains(t, "grade's output", execute(t, source, program, "grade", "--exercise", "11-quorum", "--scenarios", t.TempDir(), course), "11-quorum: 0 of 10 points")
 
 	// The student has the early handout, which lacks the exercise, and gets only the update.
 	student := filepath.Join(dir, "early")
@@ -217,13 +209,13 @@ func TestATeacherAddsAnExercise(t *testing.T) {
 	execute(t, dir, strings.Fields(update[1])...)
 	execute(t, student, "tar", "-xf", "../update.tar", "-C", "tests/exercises")
 	out, _ = goTool(t, student, "run", "./tests/exercises/11-quorum", "next")
-	expectText(t, out, "Exercise 11, check quorum: not started")
-	expectText(t, string(filesBelow(t, filepath.Join(student, "tests", "exercises"))["README.md"]), "(reference/01-election)")
+	expect.Contains(t, "next's output after the update", out, "Exercise 11, check quorum: not started")
+	expect.Contains(t, "the updated README", string(filesBelow(t, filepath.Join(student, "tests", "exercises"))["README.md"]), "(reference/01-election)")
 
 	for line := range strings.Lines(block(t, "own-exercises.md", "11-quorum check")) {
 		if strings.HasPrefix(line, "go run") {
 			out, _ = goTool(t, course, strings.Fields(line)[1:]...) // check reports the lost points
 		}
 	}
-	expectText(t, out, "still leads after 2 s", "2 of 10 points")
+	expect.Contains(t, "check's output", out, "still leads after 2 s", "2 of 10 points")
 }

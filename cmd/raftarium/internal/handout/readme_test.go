@@ -94,7 +94,7 @@ func (s *student) follow(e syllabus.Entry) {
 	}
 	commands := printedCommand.FindAllStringSubmatch(string(readme), -1)
 	if len(commands) < 2 {
-		s.t.Errorf("the README of %s has only the commands %q", e.Name, commands)
+		s.t.Errorf("the README of %s has the commands %q, want at least two", e.Name, commands)
 	}
 	for _, command := range commands {
 		name, args := command[1], strings.Fields(command[2])
@@ -188,12 +188,14 @@ func (s *student) run(exercise string, args ...string) (string, int) {
 }
 
 func (s *student) passes(exercise string, args ...string) {
+	s.t.Helper()
 	if out, status := s.run(exercise, args...); status != 0 {
-		s.t.Errorf("%s %s has status %d:\n%s", exercise, strings.Join(args, " "), status, out)
+		s.t.Errorf("%s %s has status %d, want 0:\n%s", exercise, strings.Join(args, " "), status, out)
 	}
 }
 
 func (s *student) fails(exercise string, want int, says string, args ...string) {
+	s.t.Helper()
 	if out, status := s.run(exercise, args...); status != want || !strings.Contains(out, says) {
 		s.t.Errorf("%s %s has status %d, want %d and %q:\n%s", exercise, strings.Join(args, " "), status, want, says, out)
 	}

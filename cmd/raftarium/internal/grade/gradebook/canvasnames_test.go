@@ -7,6 +7,8 @@ import (
 	"testing"
 
 	"pgregory.net/rapid"
+
+	"raftarium/internal/testutil/expect"
 )
 
 // A file gets its true user and upload, or a doubt. Two users never share a submission.
@@ -99,18 +101,24 @@ func TestNumbersInTheNameOfAFileCostNobodyTheirUpload(t *testing.T) {
 				if got.ID != "" || got.Doubt == "" {
 					t.Fatalf("without the table, %q gives %+v, want a doubt", u.name, got)
 				}
-			} else if got.ID != u.user || got.Prefix != u.prefix || got.IsGuess == isConfirmed[u.user] {
-				t.Fatalf("without the table, %q gives %+v, want %+v, as a guess unless another file confirms it", u.name, got, u)
+				continue
 			}
+			what := u.name + " without the table: "
+			expect.Equal(t, what+"ID", got.ID, u.user)
+			expect.Equal(t, what+"Prefix", got.Prefix, u.prefix)
+			expect.Equal(t, what+"IsGuess", got.IsGuess, !isConfirmed[u.user])
 		}
 
 		// grade advises the table for each guess and each doubt, so the table must settle them all.
 		b := readBook(t, table, Columns{})
 		owners := ownersOf(b, names...)
 		for i, got := range owners {
-			if u := uploads[i]; got.ID != u.user || got.Prefix != u.prefix || got.IsGuess || got.IsGroup != u.isGroup {
-				t.Fatalf("with the table, %q gives %+v, want %+v", u.name, got, u)
-			}
+			u := uploads[i]
+			what := u.name + " with the table: "
+			expect.Equal(t, what+"ID", got.ID, u.user)
+			expect.Equal(t, what+"Prefix", got.Prefix, u.prefix)
+			expect.Equal(t, what+"IsGuess", got.IsGuess, false)
+			expect.Equal(t, what+"IsGroup", got.IsGroup, u.isGroup)
 		}
 		matches, err := b.Match(owners)
 		if err != nil {
@@ -118,7 +126,7 @@ func TestNumbersInTheNameOfAFileCostNobodyTheirUpload(t *testing.T) {
 		}
 		for i, m := range matches {
 			if u := uploads[i]; len(m.Students) > 0 && (u.isGroup || m.Students[0].ID != u.user) {
-				t.Fatalf("the grade of %q goes to %v", u.name, m.Students)
+				t.Fatalf("the grade of %+v goes to %v, want only its user, or nobody for a group", u, m.Students)
 			}
 		}
 	})

@@ -356,8 +356,11 @@ func TestNoMistakeGivesAGradeToTheWrongStudent(t *testing.T) {
 		filled, _, _ := fill(t, saved(t, worksheet(listed, language, tableHasGroups, false)), language.columns(tableHasGroups), all)
 		for id, grade := range importIntoMoodle(t, filled, language, maximum) {
 			i := slices.IndexFunc(class, func(p person) bool { return p.id == id })
-			if i < 0 || !class[i].team.submitted || grade != class[i].team.grade() {
-				t.Fatalf("participant %s gets the grade %v of somebody else:\n%s", id, grade, filled)
+			if i < 0 || !class[i].team.submitted {
+				t.Fatalf("participant %s has submitted nothing but gets the grade %v, want none:\n%s", id, grade, filled)
+			}
+			if want := class[i].team.grade(); grade != want {
+				t.Fatalf("participant %s gets the grade %v, want %v or none:\n%s", id, grade, want, filled)
 			}
 		}
 	})

@@ -23,43 +23,43 @@ func TestABadTableGetsAnErrorWithItsPlace(t *testing.T) {
 	changed := func(text, old, by string) string { return strings.Replace(text, old, by, 1) }
 	election := Columns{Grade: "election"}
 	for _, c := range []struct {
-		table string
-		named Columns
-		want  string
+		name, table string
+		named       Columns
+		want        string
 	}{
-		{"", Columns{}, "found no table of students"},
-		{"PK\x03\x04\x14\x00", Columns{}, "expected a CSV file"},
-		{foreign, Columns{}, "with --grade-column. The headings are:\n  \"ID\"\n  \"Vollständiger Name\""},
-		{foreign, Columns{Grade: "Gruppe"}, `line 2, column "Gruppe": found "Team_Süd"`},
-		{foreign, Columns{Grade: "Bestwertung"}, `found "Ja", but expected the assignment's maximum`},
-		{foreign, Columns{Grade: "Bewertung", Group: "Team"}, `--group-column "Team" doesn't match exactly one column`},
-		{moodle, Columns{Grade: "Maximum grade"}, "found no maximum"},
-		{changed(moodle, "Status", "Grade"), Columns{}, `exactly one column called "Grade"`},
-		{changed(moodle, `"Maximum grade"`, "Scale"), Columns{}, "expected points"},
-		{changed(moodle, "(grade)", ""), Columns{}, "Moodle refuses the upload"},
-		{changed(moodle, "100.00", "50.00"), Columns{}, `line 3, column "Maximum grade": found the maximum 100`},
-		{changed(moodle, "100.00", "1.000"), Columns{}, "decimals or thousands"},
-		{changed(moodle, "Participant 103", "Total"), Columns{}, `line 4, column "Identifier": found "Total"`},
-		{changed(moodle, `"Pat O'Neil"`, `"Pat "O'Neil"`), Columns{}, "line 5: found a stray or missing quote"},
-		{changed(moodle, "27.50,", "27,50,1,"), Columns{}, "line 7: found 11 cells"},
-		{canvas, Columns{}, "found 2 assignments: name one of them with --grade-column. Their headings are:\n  \"Quiz (2040)\"\n  \"Election (2041)\""},
-		{canvas, Columns{Grade: "ID"}, `"ID" doesn't match exactly one assignment`},
-		{changed(canvas, "Quiz", "Election"), election, `"election" doesn't match exactly one assignment`},
-		{changed(canvas, "20.00", "0.00"), election, `line 3, column "Election (2041)": found "0.00"`},
-		{changed(canvas, "Points Possible", ""), election, `no row "Points Possible"`},
-		{changed(canvas, ",104,", ",1.27E+17,"), election, `line 7, column "ID"`},
-		{changed(canvas, "Student,ID", "ID,Student"), election, "a different order or letter case"},
-		{changed(canvas, "Student,ID", "student,id"), election, "a different order or letter case"},
-		{"Section,ID,FirstName,LastName,Election (1)\n,,,Points Possible,20\nDS 1,101,Ann,Lee,\n", election, "a different order or letter case"},
-		{canvas, Columns{Group: "Section"}, "only for Moodle"},
+		{"empty", "", Columns{}, "found no table of students"},
+		{"zip file", "PK\x03\x04\x14\x00", Columns{}, "expected a CSV file"},
+		{"German headings", foreign, Columns{}, "with --grade-column. The headings are:\n  \"ID\"\n  \"Vollständiger Name\""},
+		{"group as grade", foreign, Columns{Grade: "Gruppe"}, `line 2, column "Gruppe": found "Team_Süd"`},
+		{"maximum as grade in German", foreign, Columns{Grade: "Bestwertung"}, `found "Ja", but expected the assignment's maximum`},
+		{"unknown group column", foreign, Columns{Grade: "Bewertung", Group: "Team"}, `--group-column "Team" doesn't match exactly one column`},
+		{"maximum as grade", moodle, Columns{Grade: "Maximum grade"}, "found no maximum"},
+		{"two grade columns", changed(moodle, "Status", "Grade"), Columns{}, `exactly one column called "Grade"`},
+		{"scale", changed(moodle, `"Maximum grade"`, "Scale"), Columns{}, "expected points"},
+		{"no date column", changed(moodle, "(grade)", ""), Columns{}, "Moodle refuses the upload"},
+		{"two maximums", changed(moodle, "100.00", "50.00"), Columns{}, `line 3, column "Maximum grade": found the maximum 100`},
+		{"ambiguous maximum", changed(moodle, "100.00", "1.000"), Columns{}, "decimals or thousands"},
+		{"no participant", changed(moodle, "Participant 103", "Total"), Columns{}, `line 4, column "Identifier": found "Total"`},
+		{"stray quote", changed(moodle, `"Pat O'Neil"`, `"Pat "O'Neil"`), Columns{}, "line 5: found a stray or missing quote"},
+		{"extra cells", changed(moodle, "27.50,", "27,50,1,"), Columns{}, "line 7: found 11 cells"},
+		{"two assignments", canvas, Columns{}, "found 2 assignments: name one of them with --grade-column. Their headings are:\n  \"Quiz (2040)\"\n  \"Election (2041)\""},
+		{"ID as grade", canvas, Columns{Grade: "ID"}, `"ID" doesn't match exactly one assignment`},
+		{"equal titles", changed(canvas, "Quiz", "Election"), election, `"election" doesn't match exactly one assignment`},
+		{"zero maximum", changed(canvas, "20.00", "0.00"), election, `line 3, column "Election (2041)": found "0.00"`},
+		{"no maximum", changed(canvas, "Points Possible", ""), election, `no row "Points Possible"`},
+		{"rounded ID", changed(canvas, ",104,", ",1.27E+17,"), election, `line 7, column "ID"`},
+		{"swapped columns", changed(canvas, "Student,ID", "ID,Student"), election, "a different order or letter case"},
+		{"lower case", changed(canvas, "Student,ID", "student,id"), election, "a different order or letter case"},
+		{"reversed columns", "Section,ID,FirstName,LastName,Election (1)\n,,,Points Possible,20\nDS 1,101,Ann,Lee,\n", election, "a different order or letter case"},
+		{"groups in Canvas", canvas, Columns{Group: "Section"}, "only for Moodle"},
 	} {
 		if _, err := Read(strings.NewReader(c.table), c.named); err == nil || !strings.Contains(err.Error(), c.want) {
-			t.Errorf("got the error %v, want %q", err, c.want)
+			t.Errorf("%s: got the error %v, want %q in it", c.name, err, c.want)
 		}
 	}
 }
 
-func TestTheMaximumHasManyForms(t *testing.T) {
+func TestTheMaximumIsReadInEachNumberFormat(t *testing.T) {
 	for text, want := range map[string]float64{"20": 20, "12,5": 12.5, "1,000.00": 1000, "1.000,00": 1000, "1\u00a0000,50": 1000.5, "7.50000": 7.5, "2,000.000": 2000, "1,000,000": 1e6} {
 		table := "sep=;\nGrades\n\nStudent;ID;Section;Election (1);;\nPoints Possible;;;" + text + "\n;;;\n"
 		b, err := Read(strings.NewReader(table), Columns{})
@@ -114,7 +114,7 @@ func TestADoubtNamesItsReason(t *testing.T) {
 	}
 }
 
-func TestNoNameRedirectsAFileOfFeedback(t *testing.T) {
+func TestFeedbackReachesItsStudentWhateverTheirName(t *testing.T) {
 	for _, name := range []string{"7", "anon", "a_7_8_b", "x_7_assignsubmission_file", "../a/b", ""} {
 		if got := moodleRecipient(MoodleFeedbackName(&Student{Name: name, ID: "101"})); got != "101" {
 			t.Errorf("Moodle gives the page of %q to %q, want 101", name, got)

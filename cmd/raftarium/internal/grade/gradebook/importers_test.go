@@ -40,8 +40,10 @@ func importIntoMoodle(t rapid.TB, file string, language moodleLanguage, maximum 
 	rows := uploadedRows(t, strings.TrimPrefix(file, "\ufeff"))
 	id := slices.Index(rows[0], language.identifier)
 	column := slices.Index(rows[0], language.grade)
-	if id < 0 || column < 0 || !slices.Contains(rows[0], language.modified) {
-		t.Fatalf("Moodle refuses the headings %q", rows[0])
+	for _, heading := range []string{language.identifier, language.grade, language.modified} {
+		if !slices.Contains(rows[0], heading) {
+			t.Fatalf("got the headings %q, but Moodle needs %q", rows[0], heading)
+		}
 	}
 	grades := map[string]float64{}
 	for _, row := range rows[1:] {
@@ -62,7 +64,7 @@ func importIntoCanvas(t rapid.TB, file, heading string) map[string]float64 {
 		id = 2
 	}
 	if rows[0][id] != "ID" || !slices.Contains(rows[0], "Section") {
-		t.Fatalf("Canvas refuses the headings %q", rows[0])
+		t.Fatalf("got the headings %q, but Canvas needs ID in column %d, and Section", rows[0], id+1)
 	}
 	column := slices.Index(rows[0], heading)
 	grades := map[string]float64{}

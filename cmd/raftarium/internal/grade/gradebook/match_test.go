@@ -7,6 +7,8 @@ import (
 	"testing"
 
 	"pgregory.net/rapid"
+
+	"raftarium/internal/testutil/expect"
 )
 
 // drawRenaming returns a group's name, and the text that some spreadsheet saves instead.
@@ -26,7 +28,7 @@ func drawRenaming(t *rapid.T) (name, cell string) {
 }
 
 // If a spreadsheet gives one group the name of another, neither gets a grade. The other groups keep theirs.
-func TestAGroupNeverHidesTheMembersOfAnother(t *testing.T) {
+func TestGroupsThatASpreadsheetMergesGetNoGrade(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		name, cell := drawRenaming(t)
 		other := rapid.SampledFrom([]string{"Blue", "Team 1.1", "Team 11", "10.25", "1234", "1-A"}).Draw(t, "other")
@@ -131,7 +133,7 @@ func TestTheTableAndTheFilesMayOrderANameDifferently(t *testing.T) {
 	})
 }
 
-func TestAPartOfANameIsNoPrefix(t *testing.T) {
+func TestANameThatOnlyEndsWithTheStudentsNameDoesNotMatch(t *testing.T) {
 	b := readBook(t, "Identifier,Full name,Group,Grade,Maximum grade,Last modified (grade)\n"+
 		"Participant 1,Ann Lee,Blue,,10,-\nParticipant 2,Dam,Blue,,10,-\nParticipant 3,van Dam,Red,,10,-\n", Columns{})
 	for _, name := range []string{"Mary Ann Lee_1", "Mary-Ann Lee_1", "Red-Ann Lee_1", "joann lee_1", "van Dam_2"} {
@@ -142,7 +144,6 @@ func TestAPartOfANameIsNoPrefix(t *testing.T) {
 }
 
 func TestAFormulaMayBecomeAnyNumber(t *testing.T) {
-	if !mayBeAutoConverted("12", "=3*4") || mayBeAutoConverted("Blue", "=3*4") {
-		t.Error(`want the group "=3*4" to make "12" doubtful, but not "Blue"`)
-	}
+	expect.Equal(t, "=3*4 may become 12", mayBeAutoConverted("12", "=3*4"), true)
+	expect.Equal(t, "=3*4 may become Blue", mayBeAutoConverted("Blue", "=3*4"), false)
 }
