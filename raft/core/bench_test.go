@@ -165,7 +165,7 @@ func TestACommitAllocatesNextToNothing(t *testing.T) {
 			}
 		}) / 100
 		if got > 0.2 {
-			t.Errorf("with %d entries in the log a commit allocates %.2f times", 64*before, got)
+			t.Errorf("with %d entries in the log a commit allocates %.2f times, want at most 0.2", 64*before, got)
 		}
 	}
 }

@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"testing"
 
+	"raftarium/internal/testutil/expect"
 	"raftarium/raft"
 )
 
@@ -11,8 +12,8 @@ import (
 
 // startTransfer returns a leader that has just begun to send s3 a snapshot of index 1, in
 // twenty one-byte chunks. s3 is down, so the test supplies its replies.
-func startTransfer() (*bench, *node) {
-	b := limited(raft.Limits{Chunk: 1})
+func startTransfer(t *testing.T) (*bench, *node) {
+	b := newLimitedBench(t, raft.Limits{Chunk: 1})
 	b.crash(b.nodes[2], 0)
 	n := b.elect(1)
 	b.silence(n)
@@ -31,7 +32,7 @@ func chunkOffsets(n *node) []uint64 {
 }
 
 func TestLeaderSendsExactlyTheMissingChunksOfItsWindow(t *testing.T) {
-	b, n := startTransfer()
+	b, n := startTransfer(t)
 	reply := func(term raft.Term, index raft.Index, offset, have uint64) func() {
 		return func() {
 			b.give(n, 3, &raft.InstallSnapshotReply{Term: term, LastIndex: index, Offset: offset, Have: have})
@@ -50,7 +51,7 @@ func TestLeaderSendsExactlyTheMissingChunksOfItsWindow(t *testing.T) {
 	}
 
 	firstWindow := []uint64{0, 1, 2, 3, 4, 5, 6, 7}
-	expect(t, "the first chunks", chunkOffsets(n), firstWindow)
+	expect.DeepEqual(t, "the first chunks", chunkOffsets(n), firstWindow)
 	for _, step := range []struct {
 		name     string
 		do       func()
@@ -77,13 +78,13 @@ func TestLeaderSendsExactlyTheMissingChunksOfItsWindow(t *testing.T) {
 		{"earlier losses no longer count", reply(1, 3, 0, 1), []uint64{8}, 3},
 	} {
 		step.do()
-		expect(t, step.name+": chunks", chunkOffsets(n), step.want)
-		expect(t, step.name+": snapshot", n.st.Peers[1].Snapshot.Index, step.snapshot)
+		expect.DeepEqual(t, step.name+": chunks", chunkOffsets(n), step.want)
+		expect.Equal(t, step.name+": snapshot", n.st.Peers[1].Snapshot.Index, step.snapshot)
 	}
 }
 
 func TestYieldingLeaderSendsNoChunks(t *testing.T) {
-	b, n := startTransfer()
+	b, n := startTransfer(t)
 	b.fire(n, raft.TimerHeartbeat)
 	round := n.out.Sends[0].Msg.(*raft.AppendEntries).Round
 	b.give(n, 3, &raft.AppendEntriesReply{Term: 1, Success: true, Round: round}) // the chunks now count as lost
@@ -94,8 +95,8 @@ func TestYieldingLeaderSendsNoChunks(t *testing.T) {
 	}
 	b.intervals(n, 8)
 	b.give(n, 3, &raft.InstallSnapshotReply{Term: 1, LastIndex: 1, Have: 1})
-	expect(t, "yielding", n.st.Yielding, true)
-	expect(t, "chunks", chunkOffsets(n), nil)
+	expect.Equal(t, "yielding", n.st.Yielding, true)
+	expect.DeepEqual(t, "chunks", chunkOffsets(n), nil)
 }
 
 func TestChunksOfDifferentSnapshotsNeverMix(t *testing.T) {
@@ -109,13 +110,13 @@ func TestChunksOfDifferentSnapshotsNeverMix(t *testing.T) {
 			m.LastIndex--
 		},
 	} {
-		b, n := holding(3, nil, 1)
+		b, n := followerWithLog(t, 3, nil, 1)
 		b.give(n, 2, chunk(2, 9, 0))
 		for _, c := range []struct{ offset, want int }{{1, 0}, {0, 2}} {
 			m := chunk(2, 9, c.offset)
 			change(m)
 			b.give(n, 2, m)
-			expect(t, fmt.Sprintf("%s: bytes after chunk %d", name, c.offset), n.st.Have, c.want)
+			expect.Equal(t, fmt.Sprintf("%s: bytes after chunk %d", name, c.offset), n.st.Have, c.want)
 		}
 	}
 }
@@ -136,7 +137,8 @@ func TestFollowerAssemblesOnlyChunksThatFit(t *testing.T) {
 			{0, 8}, {1, 1}, {2, 1}, {3, 1}, {4, 1}, {5, 1}, {6, 1}, {7, 1}, {9, 1}, {8, 1},
 		}, 10},
 	} {
-		b, n := holding(3, nil, 1)
+		b, n := followerWithLog(t, 3, nil, 1)
+		b.fakeSnapshots = true
 		for _, s := range c.chunks {
 			m := chunk(1, 9, s.offset)
 			m.Data = make([]byte, s.length)
@@ -144,7 +146,7 @@ func TestFollowerAssemblesOnlyChunksThatFit(t *testing.T) {
 				b.give(n, 2, m)
 			}
 		}
-		expect(t, c.name, n.st.Have+n.st.Snapshot.Size, c.want)
+		expect.Equal(t, c.name, n.st.Have+n.st.Snapshot.Size, c.want)
 	}
 }
 
@@ -162,9 +164,9 @@ func TestFollowerReleasesAnAbandonedSnapshot(t *testing.T) {
 		{"delayed entries commit its index", catchUp(1, 3), raft.SnapshotStatus{}},
 		{"delayed entries commit less", catchUp(1, 2), raft.SnapshotStatus{Index: 3, Term: 1, Size: 12}},
 	} {
-		b, n := holding(3, nil, 1)
+		b, n := followerWithLog(t, 3, nil, 1)
 		b.give(n, 2, chunk(1, 3, 0))
 		b.step(n, c.ev)
-		expect(t, c.name, n.st.Incoming, c.want)
+		expect.Equal(t, c.name, n.st.Incoming, c.want)
 	}
 }

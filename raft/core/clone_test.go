@@ -2,6 +2,7 @@ package core_test
 
 import (
 	"bytes"
+	"fmt"
 	"math/rand/v2"
 	"reflect"
 	"testing"
@@ -32,31 +33,33 @@ func (w *twin) Step(ev raft.Event, out *raft.Effects) {
 	var theirs raft.Effects
 	w.other.Step(ev, &theirs)
 	if a, b := lists(out), lists(&theirs); !reflect.DeepEqual(a, b) {
-		w.fail("after %#v the machine wants %+v, its twin %+v", ev, a, b)
+		w.fail("after %#v the machine's effects are %+v, but its clone's are %+v", ev, a, b)
 	}
 	if !bytes.Equal(w.AppendState(nil), w.other.AppendState(nil)) {
-		w.fail("after %#v the machine and its twin differ", ev)
+		w.fail("after %#v the machine's state differs from its clone's", ev)
 	}
 }
 
-func TestEqualBytesMeanEqualBehaviour(t *testing.T) {
+func TestCloneBehavesLikeItsOriginal(t *testing.T) {
 	for seed := range uint64(slow.Count(15, 60)) {
 		r := rand.New(rand.NewPCG(seed, 3))
 		var off []string
 		if seed%3 == 0 {
 			off = someRules(r)
 		}
-		b := newBench(1+r.IntN(5), off...)
+		b := newBench(t, 1+r.IntN(5), off...)
+		b.allowViolations = off != nil
+		fail := func(format string, args ...any) { t.Fatalf("seed %d: %s", seed, fmt.Sprintf(format, args...)) }
 		for range 40 {
 			for _, n := range b.nodes {
 				if w, ok := n.m.(*twin); ok {
 					n.m = w.Machine
 				}
 				if r.IntN(2) == 0 {
-					n.m = &twin{n.m, n.m.Clone(), b.fail}
+					n.m = &twin{n.m, n.m.Clone(), fail}
 				} else {
 					// The clone replaces the machine.
-					n.m = &twin{n.m.Clone(), n.m, b.fail}
+					n.m = &twin{n.m.Clone(), n.m, fail}
 				}
 			}
 			if off != nil {
@@ -79,7 +82,7 @@ func TestACloneAndItsOriginalDoNotDisturbEachOther(t *testing.T) {
 	}
 	for seed := range uint64(30) {
 		r := rand.New(rand.NewPCG(seed, 4))
-		b := newBench(3 + r.IntN(3))
+		b := newBench(t, 3+r.IntN(3))
 		var kept []still
 		for range 30 {
 			b.chaos(r, 50)
@@ -105,7 +108,7 @@ func TestACloneAndItsOriginalDoNotDisturbEachOther(t *testing.T) {
 				wild.Step(&raft.TimerFired{Key: raft.TimerElection}, &out)
 				kept = append(kept, still{wild, wild.AppendState(nil)})
 				if !bytes.Equal(n.m.AppendState(nil), before) {
-					t.Fatalf("seed %d: a clone's steps moved its original", seed)
+					t.Fatalf("seed %v: stepping a clone changed its original's state", seed)
 				}
 			}
 		}
@@ -114,7 +117,7 @@ func TestACloneAndItsOriginalDoNotDisturbEachOther(t *testing.T) {
 		}
 		for _, k := range kept {
 			if !bytes.Equal(k.m.AppendState(nil), k.bytes) {
-				t.Fatalf("seed %d: steps of the original moved a clone", seed)
+				t.Fatalf("seed %v: stepping the original changed a clone's state", seed)
 			}
 		}
 	}
@@ -125,7 +128,8 @@ func TestACloneAndItsOriginalDoNotDisturbEachOther(t *testing.T) {
 func TestSharedMemoryIsImmutable(t *testing.T) {
 	for seed := range uint64(30) {
 		r := rand.New(rand.NewPCG(seed, 5))
-		b := newBench(3+r.IntN(3), "truncate-only-on-conflict")
+		b := newBench(t, 3+r.IntN(3), "truncate-only-on-conflict")
+		b.allowViolations = true
 		type record struct {
 			m     raft.Message
 			bytes []byte

@@ -9,6 +9,7 @@ import (
 	"testing"
 	"time"
 
+	"raftarium/internal/testutil/expect"
 	"raftarium/raft"
 	"raftarium/raft/core"
 )
@@ -37,8 +38,8 @@ func TestEachMessageOfALaterTermDeposesALeaderAndRepliesWaitForTheDisk(t *testin
 		&raft.InstallSnapshotReply{Term: 5},
 		&raft.TimeoutNow{Term: 5},
 	} {
-		b := plain(3)
-		n := lead(b)
+		b := newPlainBench(t, 3)
+		n := makeLeader(b)
 		b.flush(n)
 		b.give(n, 2, m)
 		if n.st.Role == raft.Leader || n.st.Term < 5 {
@@ -59,7 +60,7 @@ func TestEachMessageOfALaterTermDeposesALeaderAndRepliesWaitForTheDisk(t *testin
 	}
 }
 
-func TestASharedStartEqualsAPlainOne(t *testing.T) {
+func TestStartSharedEqualsStart(t *testing.T) {
 	log := entries(1, 1, 1, 1, 2, 2)
 	larger := raft.Config{Voters: ids(1, 2, 3, 4)}
 	log[1].Kind = raft.EntryConfig
@@ -79,9 +80,9 @@ func TestASharedStartEqualsAPlainOne(t *testing.T) {
 		var gotStatus, wantStatus raft.Status
 		got.Inspect(&gotStatus)
 		want.Inspect(&wantStatus)
-		if !reflect.DeepEqual(gotStatus, wantStatus) || !bytes.Equal(got.AppendState(nil), want.AppendState(nil)) {
-			t.Errorf("with %d shared entries, the server is\n%+v, want\n%+v", split, gotStatus, wantStatus)
-		}
+		where := fmt.Sprintf("%v shared entries: ", split)
+		expect.DeepEqual(t, where+"status", gotStatus, wantStatus)
+		expect.Equal(t, where+"encoded states are equal", bytes.Equal(got.AppendState(nil), want.AppendState(nil)), true)
 		if pieces := got.AppendLog(nil); !reflect.DeepEqual(slices.Concat(pieces...), log) {
 			t.Errorf("with %d shared entries, the pieces of the log are %v, want %v", split, pieces, log)
 		}
@@ -101,7 +102,7 @@ func TestAnInvalidStartStopsARunningServer(t *testing.T) {
 		"plain":  func(n *core.Node) { n.Step(invalid, new(raft.Effects)) },
 		"shared": func(n *core.Node) { n.StartShared(invalid, nil, nil, new(raft.Effects)) },
 	} {
-		n := newBench(3).elect(1).m.(*core.Node)
+		n := newBench(t, 3).elect(1).m.(*core.Node)
 		start(n)
 		if got := n.AppendState(nil); !bytes.Equal(got, stopped) {
 			t.Errorf("after a %s start without servers, the state is %x, want %x", name, got, stopped)
@@ -110,7 +111,7 @@ func TestAnInvalidStartStopsARunningServer(t *testing.T) {
 }
 
 func TestCorruptProgressChangesOnlyALeadersViewOfAFollower(t *testing.T) {
-	b := newBench(3)
+	b := newBench(t, 3)
 	leader := b.elect(1)
 	b.propose(leader, 2)
 	b.settle()
@@ -121,22 +122,24 @@ func TestCorruptProgressChangesOnlyALeadersViewOfAFollower(t *testing.T) {
 		before := c.on.m.AppendState(nil)
 		c.on.m.(*core.Node).CorruptProgress(c.follower, 2, 2)
 		if !bytes.Equal(c.on.m.AppendState(nil), before) {
-			t.Errorf("%v changes for %v, want no effect", c.on.id, c.follower)
+			t.Errorf("CorruptProgress(%v) changed %v's state, want no effect", c.follower, c.on.id)
 		}
 	}
 
 	for _, c := range []struct{ match, next, wantMatch, wantNext raft.Index }{{1, 0, 1, 1}, {99, 99, 3, 4}} {
 		leader.m.(*core.Node).CorruptProgress(2, c.match, c.next)
 		leader.m.Inspect(&leader.st)
-		if p := leader.st.Peers[0]; p.Match != c.wantMatch || p.Next != c.wantNext || p.State != raft.PeerProbe {
-			t.Errorf("%+v: the follower is %+v", c, p)
-		}
+		p := leader.st.Peers[0]
+		where := fmt.Sprintf("CorruptProgress(s2, %v, %v): ", c.match, c.next)
+		expect.Equal(t, where+"match index", p.Match, c.wantMatch)
+		expect.Equal(t, where+"next index", p.Next, c.wantNext)
+		expect.Equal(t, where+"state", p.State, raft.PeerProbe)
 	}
 }
 
 func TestStatusNamesTheVotesOfACandidate(t *testing.T) {
-	b := plain(5)
-	n := stand(b)
+	b := newPlainBench(t, 5)
+	n := makeCandidate(b)
 	b.give(n, 4, &raft.RequestVoteReply{Term: 1, Granted: true})
 	if want := ids(1, 4); !slices.Equal(n.st.Votes, want) {
 		t.Errorf("the votes are %v, want %v", n.st.Votes, want)
@@ -144,7 +147,7 @@ func TestStatusNamesTheVotesOfACandidate(t *testing.T) {
 }
 
 func TestStatusSaysWhichFollowersHaveCaughtUp(t *testing.T) {
-	b := newBench(3)
+	b := newBench(t, 3)
 	n := b.elect(1)
 	b.intervals(n, 1)
 	b.crash(b.nodes[2], 0)
@@ -156,13 +159,14 @@ func TestStatusSaysWhichFollowersHaveCaughtUp(t *testing.T) {
 	var st raft.Status
 	n.m.Inspect(&st)
 	up, down := st.Peers[0], st.Peers[1]
-	if !up.CaughtUp || up.Silent || down.CaughtUp || !down.Silent {
-		t.Errorf("the followers are %+v and %+v, want the first caught up and the second silent", up, down)
-	}
+	expect.Equal(t, "s2 is caught up", up.CaughtUp, true)
+	expect.Equal(t, "s2 is silent", up.Silent, false)
+	expect.Equal(t, "crashed s3 is caught up", down.CaughtUp, false)
+	expect.Equal(t, "crashed s3 is silent", down.Silent, true)
 }
 
 func TestStatusHasTheConfigurationInForce(t *testing.T) {
-	b, n := holding(3, []string{"adopt-at-once"}, 1)
+	b, n := followerWithLog(t, 3, []string{"adopt-at-once"}, 1)
 	larger := raft.Config{Voters: ids(1, 2, 3, 4)}
 	change := []raft.Entry{{Term: 1, Index: 2, Kind: raft.EntryConfig, Data: larger.AppendTo(nil)}}
 	b.give(n, 2, &raft.AppendEntries{Term: 1, PrevIndex: 1, PrevTerm: 1, Entries: change})
@@ -172,7 +176,7 @@ func TestStatusHasTheConfigurationInForce(t *testing.T) {
 }
 
 func TestOnlyTheConfigurationEntriesOfTheCurrentLogCount(t *testing.T) {
-	b, n := holding(3, nil, 1)
+	b, n := followerWithLog(t, 3, nil, 1)
 	for i, c := range []struct {
 		kind         raft.EntryKind
 		voters, want []raft.ID
@@ -185,14 +189,14 @@ func TestOnlyTheConfigurationEntriesOfTheCurrentLogCount(t *testing.T) {
 		config := raft.Config{Voters: c.voters}
 		entry := raft.Entry{Term: term, Index: 2, Kind: c.kind, Data: config.AppendTo(nil)}
 		b.give(n, 2, &raft.AppendEntries{Term: term, PrevIndex: 1, PrevTerm: 1, Entries: []raft.Entry{entry}})
-		if !slices.Equal(n.st.Config.Voters, c.want) || n.st.Quorum != raft.Quorum(len(c.want)) {
-			t.Errorf("in term %d, the quorum is %d of %v, want a majority of %v", term, n.st.Quorum, n.st.Config.Voters, c.want)
-		}
+		where := fmt.Sprintf("term %v: ", term)
+		expect.DeepEqual(t, where+"voters", n.st.Config.Voters, c.want)
+		expect.Equal(t, where+"quorum", n.st.Quorum, raft.Quorum(len(c.want)))
 	}
 }
 
 func TestAFollowerSavesOnlyTheEntriesThatItLacks(t *testing.T) {
-	b, n := holding(3, nil, 1, 1)
+	b, n := followerWithLog(t, 3, nil, 1, 1)
 	b.give(n, 2, &raft.AppendEntries{Term: 1, Entries: entries(1, 1, 1, 1)})
 	if len(n.out.Saves) != 1 || n.out.Saves[0].From != 3 {
 		t.Errorf("the Saves are %+v, want one from index 3", n.out.Saves)
@@ -200,7 +204,7 @@ func TestAFollowerSavesOnlyTheEntriesThatItLacks(t *testing.T) {
 }
 
 func TestAFollowerWithAFullDiskRepliesOnlyAfterItsSaves(t *testing.T) {
-	b, n := holding(3, nil, 1)
+	b, n := followerWithLog(t, 3, nil, 1)
 	b.give(n, 2, &raft.AppendEntries{Term: 1, PrevIndex: 1, PrevTerm: 1, Entries: entries(2, 1)})
 	heartbeat := &raft.AppendEntries{Term: 1, PrevIndex: 1, PrevTerm: 1}
 	for full, want := range map[bool]raft.SaveSeq{false: 0, true: n.seq} {
@@ -212,7 +216,7 @@ func TestAFollowerWithAFullDiskRepliesOnlyAfterItsSaves(t *testing.T) {
 }
 
 func TestReportsOfOldOrFutureSavesDoNotCount(t *testing.T) {
-	b := newBench(3)
+	b := newBench(t, 3)
 	n := b.elect(1)
 	for _, seq := range []raft.SaveSeq{n.seq + 5, 1} {
 		b.step(n, &raft.Saved{Seq: seq})
@@ -223,12 +227,12 @@ func TestReportsOfOldOrFutureSavesDoNotCount(t *testing.T) {
 }
 
 func TestALeaseHasTheLengthOfItsSetting(t *testing.T) {
-	b := plain(1)
+	b := newPlainBench(t, 1)
 	n := b.nodes[0]
 	timing := raft.DefaultTiming
 	timing.Lease = 33 * time.Millisecond
 	b.step(n, &raft.Start{ID: 1, Servers: ids(1), Timing: timing})
-	stand(b)
+	makeCandidate(b)
 	b.read(n, true)
 	if got := timerOf(n, raft.TimerLeaseA); got.Min != timing.Lease {
 		t.Errorf("the timer of the lease is %+v, want %v", got, timing.Lease)
@@ -236,7 +240,7 @@ func TestALeaseHasTheLengthOfItsSetting(t *testing.T) {
 }
 
 func TestALeaderAcceptsAChangeAtTheIndexOfItsEntry(t *testing.T) {
-	b := newBenchWith(3, 2, "one-change-at-a-time")
+	b := newBenchWith(t, 3, 2, "one-change-at-a-time")
 	n := b.elect(1)
 	first := b.change(n, ids(1, 2, 3), ids(4))
 	b.change(n, ids(1, 2, 3), ids(4, 5))
@@ -257,7 +261,7 @@ func chunk(term raft.Term, index raft.Index, offset int) *raft.InstallSnapshot {
 func TestAFollowerKeepsTheNearestEarlyChunksInAnyOrder(t *testing.T) {
 	random := rand.New(rand.NewPCG(1, 1))
 	for range 20 {
-		b := newBench(3)
+		b := newBench(t, 3)
 		n := b.nodes[0]
 		order := random.Perm(11)
 		for _, offset := range order {
@@ -271,14 +275,13 @@ func TestAFollowerKeepsTheNearestEarlyChunksInAnyOrder(t *testing.T) {
 }
 
 func TestAChunkCountsOnlyIfItsLeaderAndItsSnapshotAreCurrent(t *testing.T) {
-	b, n := holding(3, nil, 2)
+	b, n := followerWithLog(t, 3, nil, 2)
 	b.give(n, 3, chunk(1, 9, 0))
-	if reply := n.out.Sends[0].Msg; !reflect.DeepEqual(reply, &raft.InstallSnapshotReply{Term: 2}) || n.st.Have != 0 {
-		t.Errorf("an old leader gets %+v, and %d bytes count, want only the term, and none", reply, n.st.Have)
-	}
+	expect.DeepEqual[raft.Message](t, "reply to an old leader", n.out.Sends[0].Msg, &raft.InstallSnapshotReply{Term: 2})
+	expect.Equal(t, "bytes accepted from an old leader", n.st.Have, 0)
 
 	b.give(n, 2, chunk(2, 9, 0))
-	if election(n) != "timer restarted" {
+	if electionTimer(n) != "timer restarted" {
 		t.Error("a chunk does not restart the election timer")
 	}
 	b.give(n, 2, chunk(2, 5, 0))
@@ -289,13 +292,12 @@ func TestAChunkCountsOnlyIfItsLeaderAndItsSnapshotAreCurrent(t *testing.T) {
 	rest := entries(2, slices.Repeat([]raft.Term{2}, 8)...)
 	b.give(n, 2, &raft.AppendEntries{Term: 2, PrevIndex: 1, PrevTerm: 2, Entries: rest, Commit: 9})
 	b.give(n, 2, chunk(2, 9, 1))
-	if n.st.Incoming.Index != 0 || answer(n) != "accepted" {
-		t.Errorf("with index 9 committed, it still receives %+v, want an acknowledgement and no snapshot", n.st.Incoming)
-	}
+	expect.Equal(t, "with index 9 committed: index of the incoming snapshot", n.st.Incoming.Index, 0)
+	expect.Equal(t, "with index 9 committed: reply", answer(n), "accepted")
 }
 
 func TestQuietSavesDoNotPileUp(t *testing.T) {
-	b, n := holding(3, nil, 1)
+	b, n := followerWithLog(t, 3, nil, 1)
 	before := len(n.m.AppendState(nil))
 	const appends = 50
 	for i := raft.Index(1); i <= appends; i++ { // a driver reports none of these quiet Saves
@@ -308,40 +310,37 @@ func TestQuietSavesDoNotPileUp(t *testing.T) {
 	}
 }
 
-func TestRepliesToChunksKeepALeaderInOffice(t *testing.T) {
+func TestChunkRepliesCountForCheckQuorum(t *testing.T) {
 	b, leader, _ := sendingASnapshot(t)
 	for range 3 {
 		b.give(leader, 3, &raft.InstallSnapshotReply{Term: 1, LastIndex: 4})
 		b.fire(leader, raft.TimerQuorum)
 	}
-	if leader.st.Role != raft.Leader {
-		t.Errorf("it is a %v, want the leader", leader.st.Role)
-	}
+	expect.Equal(t, "role after three quorum checks", leader.st.Role, raft.Leader)
 }
 
 func TestAnAcknowledgementEndsTheTransferOfASnapshot(t *testing.T) {
 	b, leader, _ := sendingASnapshot(t)
 	b.give(leader, 3, &raft.InstallSnapshotReply{Term: 1, LastIndex: 4, Have: 1})
 	b.give(leader, 3, &raft.AppendEntriesReply{Term: 1, Success: true, Index: 4})
-	if p := leader.st.Peers[1]; p.Next != 5 || p.Sent != 0 || p.Snapshot.Index != 0 {
-		t.Errorf("the follower is %+v, want next index 5 and no snapshot", p)
-	}
+	p := leader.st.Peers[1]
+	expect.Equal(t, "s3's next index", p.Next, 5)
+	expect.Equal(t, "snapshot bytes sent to s3", p.Sent, 0)
+	expect.Equal(t, "index of the snapshot for s3", p.Snapshot.Index, 0)
 }
 
 func TestALeaderSendsAnEmptySnapshot(t *testing.T) {
-	b := newBench(3)
+	b := newBench(t, 3)
 	b.crash(b.nodes[2], 0)
 	leader := b.elect(1)
 	b.silence(leader)
 	b.step(leader, &raft.Compact{Index: 1})
 	b.give(leader, 3, &raft.AppendEntriesReply{Term: 1, Success: true})
-	if got := len(sends[*raft.InstallSnapshot](leader)); got != 1 {
-		t.Errorf("it sends %d chunks, want 1", got)
-	}
+	expect.Equal(t, "chunks sent", len(sends[*raft.InstallSnapshot](leader)), 1)
 }
 
 func TestAFollowerThatReachesEachGoalLateStaysCaughtUp(t *testing.T) {
-	b := newBench(3)
+	b := newBench(t, 3)
 	n := b.elect(1)
 	b.intervals(n, 1)
 	b.beat(n)
@@ -353,18 +352,18 @@ func TestAFollowerThatReachesEachGoalLateStaysCaughtUp(t *testing.T) {
 }
 
 func TestAfterASlowWriteAFollowerWaitsForItsLeaderOnceMore(t *testing.T) {
-	b := newBench(3)
+	b := newBench(t, 3)
 	n := b.nodes[0]
 	b.step(n, &raft.Deliver{From: 2, Msg: &raft.AppendEntries{Term: 1}, DiskSlow: true})
 	b.fire(n, raft.TimerStickiness)
 	b.give(n, 3, &raft.PreVote{Term: 1})
-	if len(n.out.Sends) != 0 || !n.st.Sticky || election(n) != "timer restarted" {
-		t.Errorf("it sends %+v with the timers %+v, want silence and both timers anew", n.out.Sends, n.out.Timers)
-	}
+	expect.Equal(t, "replies to the pre-vote", len(n.out.Sends), 0)
+	expect.Equal(t, "sticky", n.st.Sticky, true)
+	expect.Equal(t, "election timer", electionTimer(n), "timer restarted")
 }
 
 func TestFollowersShareEqualMessages(t *testing.T) {
-	b := newBench(3)
+	b := newBench(t, 3)
 	n := b.elect(1)
 	b.propose(n, 1)
 	if all := n.out.Sends; len(all) != 2 || all[0].Msg != all[1].Msg {
@@ -373,7 +372,7 @@ func TestFollowersShareEqualMessages(t *testing.T) {
 }
 
 func TestOnlyAppendsToAllFollowersPostponeTheHeartbeat(t *testing.T) {
-	b := newBench(3)
+	b := newBench(t, 3)
 	n := b.elect(1)
 	b.propose(n, 1)
 	if timerOf(n, raft.TimerHeartbeat).Min == 0 {
@@ -381,13 +380,12 @@ func TestOnlyAppendsToAllFollowersPostponeTheHeartbeat(t *testing.T) {
 	}
 	b.propose(n, 1) // waits for the replies
 	b.give(n, 2, &raft.AppendEntriesReply{Term: 1, Success: true, Index: 2})
-	if len(n.out.Sends) != 1 || timerOf(n, raft.TimerHeartbeat).Min != 0 {
-		t.Errorf("it sends %+v with the timers %+v, want one append and no new timer", n.out.Sends, n.out.Timers)
-	}
+	expect.Equal(t, "after s2's reply: messages sent", len(n.out.Sends), 1)
+	expect.Equal(t, "after s2's reply: new heartbeat timeout", timerOf(n, raft.TimerHeartbeat).Min, 0)
 }
 
 func TestTimersOfAnotherRoleAreIgnored(t *testing.T) {
-	b := newBench(3)
+	b := newBench(t, 3)
 	leader := b.elect(1)
 	b.transfer(leader, 2)
 	follower := b.nodes[2]
@@ -398,9 +396,9 @@ func TestTimersOfAnotherRoleAreIgnored(t *testing.T) {
 	}{{leader, raft.TimerElection}, {follower, raft.TimerHeartbeat}, {follower, raft.TimerQuorum}, {follower, raft.TimerTransfer}} {
 		before := c.n.m.AppendState(nil)
 		b.step(c.n, &raft.TimerFired{Key: c.key})
-		if !bytes.Equal(c.n.m.AppendState(nil), before) || len(c.n.out.Timers) > 0 {
-			t.Errorf("%v reacts to timer %v with %+v, want no change", c.n.id, c.key, c.n.out)
-		}
+		where := fmt.Sprintf("timer %v on %v: ", c.key, c.n.id)
+		expect.Equal(t, where+"state is unchanged", bytes.Equal(c.n.m.AppendState(nil), before), true)
+		expect.Equal(t, where+"timers set", len(c.n.out.Timers), 0)
 	}
 }
 
@@ -416,7 +414,7 @@ func TestStatusDescribesEachKindOfFollower(t *testing.T) {
 		{"hanging disk", &raft.AppendEntriesReply{Term: 1, Success: true, Index: 2, ConflictIndex: 3}, view{}},
 		{"silent in this term", &raft.AppendEntriesReply{Index: 2}, view{silent: true}},
 	} {
-		b := newBench(3)
+		b := newBench(t, 3)
 		n := b.elect(1)
 		b.crash(b.nodes[2], 0)
 		b.propose(n, 1)
@@ -426,32 +424,32 @@ func TestStatusDescribesEachKindOfFollower(t *testing.T) {
 			b.give(n, 3, c.reply)
 		}
 		p := n.st.Peers[1]
-		expect(t, c.name, view{p.CaughtUp, p.Silent}, c.want)
+		expect.Equal(t, c.name, view{p.CaughtUp, p.Silent}, c.want)
 	}
 }
 
 func TestFollowerThatOnlyRejectsDoesNotCountAsStalled(t *testing.T) {
-	b := newBench(3)
+	b := newBench(t, 3)
 	n := b.elect(1)
 	for range 12 {
 		b.give(n, 2, &raft.AppendEntriesReply{Term: 1, Index: 9})
 		b.fire(n, raft.TimerQuorum)
-		expect(t, "yielding", n.st.Yielding, false)
+		expect.Equal(t, "yielding", n.st.Yielding, false)
 	}
 }
 
 func TestFinishedSavesDoNotPileUp(t *testing.T) {
-	b, n := holding(3, nil, 1)
+	b, n := followerWithLog(t, 3, nil, 1)
 	before := len(n.m.AppendState(nil))
 	for term := range raft.Term(50) {
 		b.give(n, 2, &raft.AppendEntries{Term: term})
 		b.flush(n)
 	}
-	expect(t, "size of the state", len(n.m.AppendState(nil)), before)
+	expect.Equal(t, "size of the state", len(n.m.AppendState(nil)), before)
 }
 
 func TestAppendLogOmitsEntriesKeptForFollowers(t *testing.T) {
-	b := newBench(3)
+	b := newBench(t, 3)
 	b.crash(b.nodes[2], 0)
 	n := b.elect(1)
 	b.propose(n, 40)
@@ -459,6 +457,6 @@ func TestAppendLogOmitsEntriesKeptForFollowers(t *testing.T) {
 	for index := range n.last() {
 		b.compact(n, index)
 		got := slices.Concat(n.m.(*core.Node).AppendLog(nil)...)
-		expect(t, fmt.Sprint("log after a snapshot at ", index), got, n.st.Log)
+		expect.DeepEqual(t, fmt.Sprint("log after a snapshot at ", index), got, n.st.Log)
 	}
 }

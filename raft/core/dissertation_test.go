@@ -1,58 +1,61 @@
 package core_test
 
 import (
+	"fmt"
 	"testing"
 
+	"raftarium/internal/testutil/expect"
 	"raftarium/raft"
 )
 
-// The tests of this file are named after the sections of the dissertation.
+// These tests cover pre-vote, leader stickiness and check-quorum.
 
-// polls returns the pre-vote requests of a server's last step.
-func polls(n *node) []raft.Send { return sends[*raft.PreVote](n) }
+// preVotes returns the pre-vote requests of a server's last step.
+func preVotes(n *node) []raft.Send { return sends[*raft.PreVote](n) }
 
-func TestDissertation96AServerAsksAroundBeforeItStands(t *testing.T) {
-	b := newBench(3)
+// Dissertation, section 9.6.
+func TestPreVotePrecedesAnElection(t *testing.T) {
+	b := newBench(t, 3)
 	n := b.nodes[0]
 	b.fire(n, raft.TimerElection)
-	if n.st.Role != raft.Follower || n.st.Term != 0 || len(n.out.Saves) != 0 || len(polls(n)) != 2 || election(n) != "timer restarted" {
-		t.Fatalf("%+v wants %+v", n.st, n.out)
-	}
-	if len(n.st.PreVotes) != 1 || n.st.PreVotes[0] != 1 {
-		t.Errorf("pre-votes %v", n.st.PreVotes)
-	}
+	expect.Equal(t, "after the timeout: role", n.st.Role, raft.Follower)
+	expect.Equal(t, "after the timeout: term", n.st.Term, 0)
+	expect.Equal(t, "after the timeout: Saves", len(n.out.Saves), 0)
+	expect.Equal(t, "after the timeout: pre-vote requests", len(preVotes(n)), 2)
+	expect.Equal(t, "after the timeout: election timer", electionTimer(n), "timer restarted")
+	expect.DeepEqual(t, "after the timeout: pre-votes", n.st.PreVotes, ids(1))
 	b.give(n, 2, &raft.PreVoteReply{Granted: true})
-	if n.st.Role != raft.Candidate || n.st.Term != 1 || len(n.st.PreVotes) != 0 {
-		t.Errorf("with a majority of pre-votes it is %+v", n.st)
-	}
+	expect.Equal(t, "with a majority of pre-votes: role", n.st.Role, raft.Candidate)
+	expect.Equal(t, "with a majority of pre-votes: term", n.st.Term, 1)
+	expect.Equal(t, "with a majority of pre-votes: pre-votes", len(n.st.PreVotes), 0)
 }
 
-func TestDissertation96OnlyAnswersToTheOpenQuestionCount(t *testing.T) {
+// Dissertation, section 9.6.
+func TestOnlyGrantsForTheCurrentPreVoteCount(t *testing.T) {
 	for what, m := range map[string]*raft.PreVoteReply{
 		"a refusal":                   {Term: 4, Asked: 4},
 		"an answer of an older term":  {Term: 4, Asked: 3, Granted: true},
 		"an answer of a term to come": {Term: 4, Asked: 5, Granted: true},
 	} {
-		b, n := holding(3, nil, 4)
+		b, n := followerWithLog(t, 3, nil, 4)
 		b.step(n, &raft.SetRules{})
 		b.fire(n, raft.TimerElection)
 		b.give(n, 3, m)
-		if n.st.Role != raft.Follower || n.st.Term != 4 {
-			t.Errorf("after %s: %v in term %d", what, n.st.Role, n.st.Term)
-		}
+		where := fmt.Sprintf("after %v: ", what)
+		expect.Equal(t, where+"role", n.st.Role, raft.Follower)
+		expect.Equal(t, where+"term", n.st.Term, 4)
 	}
-	b, n := holding(3, nil, 4)
+	b, n := followerWithLog(t, 3, nil, 4)
 	b.step(n, &raft.SetRules{})
 	for _, id := range ids(2, 3) {
 		b.give(n, id, &raft.PreVoteReply{Term: 4, Asked: 4, Granted: true})
 	}
-	if n.st.Role != raft.Follower {
-		t.Error("an answer that nothing had been asked for made it stand")
-	}
+	expect.Equal(t, "role after unrequested pre-votes", n.st.Role, raft.Follower)
 }
 
-func TestDissertation96ToBeAskedChangesNothing(t *testing.T) {
-	b, n := holding(3, nil, 2, 3)
+// Dissertation, section 9.6.
+func TestAnsweringAPreVoteChangesNoState(t *testing.T) {
+	b, n := followerWithLog(t, 3, nil, 2, 3)
 	b.step(n, &raft.SetRules{})
 	b.fire(n, raft.TimerStickiness)
 	before := string(n.m.AppendState(nil))
@@ -72,31 +75,34 @@ func TestDissertation96ToBeAskedChangesNothing(t *testing.T) {
 		if got := *n.out.Sends[0].Msg.(*raft.PreVoteReply); got != want {
 			t.Errorf("%s: %+v, want %+v", c.what, got, want)
 		}
-		if string(n.m.AppendState(nil)) != before || len(n.out.Saves)+len(n.out.Timers) != 0 {
-			t.Errorf("%s: the server changed: %+v", c.what, n.out)
-		}
+		where := c.what + ": "
+		expect.Equal(t, where+"encoded state", string(n.m.AppendState(nil)), before)
+		expect.Equal(t, where+"Saves", len(n.out.Saves), 0)
+		expect.Equal(t, where+"timers", len(n.out.Timers), 0)
 	}
 }
 
-func TestDissertation96ARefusalTellsAHigherTerm(t *testing.T) {
-	b := newBench(3)
+// Dissertation, section 9.6.
+func TestPreVoteRefusalWithAHigherTermEndsThePreVote(t *testing.T) {
+	b := newBench(t, 3)
 	n := b.nodes[0]
 	b.fire(n, raft.TimerElection)
 	b.give(n, 2, &raft.PreVoteReply{Term: 7})
-	if n.st.Term != 7 || len(n.st.PreVotes) != 0 {
-		t.Errorf("status %+v", n.st)
-	}
+	expect.Equal(t, "term", n.st.Term, 7)
+	expect.Equal(t, "pre-votes", len(n.st.PreVotes), 0)
 }
 
-func TestDissertation96SingleServerSendsNoPreVote(t *testing.T) {
-	b := newBench(1)
-	expect(t, "role", stand(b).st.Role, raft.Leader)
-	expect(t, "messages", len(b.net), 0)
+// Dissertation, section 9.6.
+func TestSingleServerSendsNoPreVote(t *testing.T) {
+	b := newBench(t, 1)
+	expect.Equal(t, "role", makeCandidate(b).st.Role, raft.Leader)
+	expect.Equal(t, "messages", len(b.net), 0)
 }
 
-func TestDissertation96RejoiningServerDoesNotDeposeTheLeader(t *testing.T) {
+// Dissertation, section 9.6.
+func TestRejoiningServerDoesNotDeposeTheLeader(t *testing.T) {
 	for _, off := range [][]string{nil, {"pre-vote"}} {
-		b := newBench(5, off...)
+		b := newBench(t, 5, off...)
 		n := b.elect(1)
 		away := b.nodes[4]
 		for range 10 { // it times out repeatedly, and its messages are lost
@@ -111,40 +117,47 @@ func TestDissertation96RejoiningServerDoesNotDeposeTheLeader(t *testing.T) {
 			b.fire(n, raft.TimerHeartbeat)
 			b.settle()
 		}
-		if off == nil && (n.st.Role != raft.Leader || n.st.Term != 1 || away.st.Leader != 1) {
-			t.Errorf("s1 is %v in term %d", n.st.Role, n.st.Term)
+		if off == nil {
+			expect.Equal(t, "s1's role", n.st.Role, raft.Leader)
+			expect.Equal(t, "s1's term", n.st.Term, 1)
+			expect.Equal(t, "s5's leader", away.st.Leader, 1)
 		}
 		if off != nil && n.st.Role == raft.Leader && n.st.Term == 1 {
-			t.Error("without pre-vote the leader kept its place: this test shows nothing")
+			t.Error("without pre-vote, s1 still leads term 1, want s5 to depose it")
 		}
 	}
 }
 
-func TestDissertation423FollowerOfALiveLeaderIgnoresVoteRequests(t *testing.T) {
+// Dissertation, section 4.2.3.
+func TestFollowerOfALiveLeaderIgnoresVoteRequests(t *testing.T) {
 	requests := []raft.Message{
 		&raft.RequestVote{Term: 9, LastIndex: 9, LastTerm: 9},
 		&raft.PreVote{Term: 9, LastIndex: 9, LastTerm: 9},
 	}
-	b := newBench(3)
+	b := newBench(t, 3)
 	leader := b.elect(1)
 	for _, n := range []*node{leader, b.nodes[1]} {
 		for _, m := range requests {
 			b.give(n, 3, m)
-			if n.st.Term != 1 || len(n.out.Sends)+len(n.out.Saves)+len(n.out.Timers) != 0 || !n.st.Sticky {
-				t.Errorf("%v, which hears from s1, answers %v: term %d, %+v", n.id, m.Kind(), n.st.Term, n.out)
-			}
+			where := fmt.Sprintf("%v after a %v: ", n.id, m.Kind())
+			expect.Equal(t, where+"term", n.st.Term, 1)
+			expect.Equal(t, where+"messages sent", len(n.out.Sends), 0)
+			expect.Equal(t, where+"Saves", len(n.out.Saves), 0)
+			expect.Equal(t, where+"timers", len(n.out.Timers), 0)
+			expect.Equal(t, where+"sticky", n.st.Sticky, true)
 		}
 	}
 	n := b.nodes[1]
 	b.fire(n, raft.TimerStickiness)
 	b.give(n, 3, requests[0])
-	if n.st.Term != 9 || answer(n) != "granted" || n.st.Sticky {
-		t.Errorf("a minimum election timeout later: term %d, %s", n.st.Term, answer(n))
-	}
+	expect.Equal(t, "after the stickiness timeout: term", n.st.Term, 9)
+	expect.Equal(t, "after the stickiness timeout: reply", answer(n), "granted")
+	expect.Equal(t, "after the stickiness timeout: sticky", n.st.Sticky, false)
 }
 
-func TestDissertation423EachLeaderMessageRenewsStickiness(t *testing.T) {
-	b, n := holding(3, nil, 1)
+// Dissertation, section 4.2.3.
+func TestEachLeaderMessageRenewsStickiness(t *testing.T) {
+	b, n := followerWithLog(t, 3, nil, 1)
 	want := raft.Timer{Key: raft.TimerStickiness, Min: raft.DefaultTiming.ElectionMin, Max: raft.DefaultTiming.ElectionMin}
 	for _, m := range []raft.Message{
 		&raft.AppendEntries{Term: 1, PrevIndex: 1, PrevTerm: 1},
@@ -156,69 +169,62 @@ func TestDissertation423EachLeaderMessageRenewsStickiness(t *testing.T) {
 			found = found || timer == want
 		}
 		if !found {
-			t.Errorf("%+v: timers %+v", m, n.out.Timers)
+			t.Errorf("after %+v, the timers are %+v, want %+v among them", m, n.out.Timers, want)
 		}
 	}
 	b.give(n, 3, &raft.AppendEntries{Term: 0})
-	if len(n.out.Timers) != 0 {
-		t.Errorf("a leader of an old term is taken for one: %+v", n.out.Timers)
-	}
+	expect.Equal(t, "timers set by an append from an old term", len(n.out.Timers), 0)
 }
 
-func TestDissertation62ALeaderThatHearsFromNoQuorumResigns(t *testing.T) {
-	b := newBench(5)
+// Dissertation, section 6.2.
+func TestLeaderStepsDownWithoutRepliesFromAQuorum(t *testing.T) {
+	b := newBench(t, 5)
 	n := b.elect(1)
 	want := raft.Timer{Key: raft.TimerQuorum, Min: raft.DefaultTiming.ElectionMax, Max: raft.DefaultTiming.ElectionMax}
 	b.fire(n, raft.TimerQuorum) // all have replied until now
-	if n.st.Role != raft.Leader || len(n.out.Timers) != 1 || n.out.Timers[0] != want {
-		t.Fatalf("it is %v, timers %+v", n.st.Role, n.out.Timers)
-	}
+	expect.Equal(t, "role after all followers replied", n.st.Role, raft.Leader)
+	expect.DeepEqual(t, "timers set by the quorum check", n.out.Timers, []raft.Timer{want})
 	// A rejection counts as a reply. A reply of an earlier term does not.
 	b.give(n, 2, &raft.AppendEntriesReply{Term: 1, Index: 9})
 	b.give(n, 3, &raft.AppendEntriesReply{Term: 1, Success: true, Index: 1})
 	b.give(n, 4, &raft.AppendEntriesReply{Term: 0, Success: true, Index: 1})
 	for _, p := range n.st.Peers {
-		if p.Active != (p.ID <= 3) {
-			t.Errorf("%+v", p)
-		}
+		expect.Equal(t, p.ID.String()+" is active", p.Active, p.ID <= 3)
 	}
 	b.fire(n, raft.TimerQuorum)
 	if n.st.Role != raft.Leader {
-		t.Fatal("with two of four others it resigned")
+		t.Fatalf("after two of four followers replied, s1 is a %v, want leader", n.st.Role)
 	}
 	b.give(n, 2, &raft.AppendEntriesReply{Term: 1, Success: true, Index: 1})
 	open := b.propose(n, 1)[0]
 	b.fire(n, raft.TimerQuorum)
-	if n.st.Role != raft.Follower || n.st.Term != 1 || n.st.Leader != raft.None {
-		t.Errorf("with one of four others it is %v of %v in term %d", n.st.Role, n.st.Leader, n.st.Term)
-	}
+	expect.Equal(t, "after one of four followers replied: role", n.st.Role, raft.Follower)
+	expect.Equal(t, "after one of four followers replied: term", n.st.Term, 1)
+	expect.Equal(t, "after one of four followers replied: leader", n.st.Leader, raft.None)
 	if a := b.answers[open]; len(a) != 2 || a[1].Outcome != raft.Lost {
-		t.Errorf("its open proposal was answered %+v", a)
+		t.Errorf("the pending proposal's answers are %+v, want Accepted and then Lost", a)
 	}
-	if n.timers[raft.TimerHeartbeat] || n.timers[raft.TimerQuorum] || !n.timers[raft.TimerElection] {
-		t.Errorf("timers %v", n.timers)
-	}
+	expect.Equal(t, "heartbeat timer is running", n.timers[raft.TimerHeartbeat], false)
+	expect.Equal(t, "quorum timer is running", n.timers[raft.TimerQuorum], false)
+	expect.Equal(t, "election timer is running", n.timers[raft.TimerElection], true)
 }
 
-func TestDissertation641ARestartedServerAbstains(t *testing.T) {
-	b := newBench(3)
+// Dissertation, section 6.4.1.
+func TestARestartedServerAbstains(t *testing.T) {
+	b := newBench(t, 3)
 	n := b.nodes[0]
-	if n.st.Sticky {
-		t.Error("a server that never took part in anything abstains")
-	}
+	expect.Equal(t, "sticky at the first start", n.st.Sticky, false)
 	b.give(n, 2, &raft.RequestVote{Term: 1})
 	b.flush(n)
 	b.crash(n, 0)
 	b.start(n)
 	b.give(n, 2, &raft.RequestVote{Term: 2})
-	if n.st.Term != 1 || len(n.out.Sends) != 0 || !n.st.Sticky {
-		t.Errorf("term %d, %+v", n.st.Term, n.out)
-	}
+	expect.Equal(t, "vote request right after the restart: term", n.st.Term, 1)
+	expect.Equal(t, "vote request right after the restart: messages sent", len(n.out.Sends), 0)
+	expect.Equal(t, "vote request right after the restart: sticky", n.st.Sticky, true)
 	b.fire(n, raft.TimerStickiness)
 	b.give(n, 2, &raft.RequestVote{Term: 2})
-	if answer(n) != "granted" {
-		t.Errorf("a minimum election timeout later: %s", answer(n))
-	}
+	expect.Equal(t, "reply after the stickiness timeout", answer(n), "granted")
 }
 
 func TestCheckQuorumCountsALeaderUnlessItsDiskIsFull(t *testing.T) {
@@ -227,7 +233,7 @@ func TestCheckQuorumCountsALeaderUnlessItsDiskIsFull(t *testing.T) {
 		replies raft.ID
 		want    raft.Role
 	}{{false, 1, raft.Leader}, {true, 2, raft.Leader}, {true, 1, raft.Follower}} {
-		b := newBench(3)
+		b := newBench(t, 3)
 		n := b.elect(1)
 		b.fire(n, raft.TimerQuorum)
 		b.propose(n, 1) // its write never ends
@@ -237,9 +243,7 @@ func TestCheckQuorumCountsALeaderUnlessItsDiskIsFull(t *testing.T) {
 			}
 			b.step(n, &raft.TimerFired{Key: raft.TimerQuorum, DiskFull: c.full})
 		}
-		if n.st.Role != c.want {
-			t.Errorf("%+v: S1 is %v", c, n.st.Role)
-		}
+		expect.Equal(t, fmt.Sprintf("role with %v followers replying and DiskFull=%v", c.replies, c.full), n.st.Role, c.want)
 	}
 }
 
@@ -253,19 +257,19 @@ func TestFullDiskDeposesOnlyALeaderWithAPendingWriteAndOtherVoters(t *testing.T)
 		{"nothing to write", 2, 0, raft.Leader},
 		{"the only voter", 1, 1, raft.Leader},
 	} {
-		b := newBench(c.size)
+		b := newBench(t, c.size)
 		n := b.elect(1)
 		b.propose(n, c.proposals)
 		b.step(n, &raft.TimerFired{Key: raft.TimerQuorum, DiskFull: true})
-		expect(t, c.name, n.st.Role, c.want)
+		expect.Equal(t, c.name, n.st.Role, c.want)
 	}
 }
 
 func TestLeaderWithAFullDiskStillSendsEntries(t *testing.T) {
-	b := newBench(3)
+	b := newBench(t, 3)
 	n := b.elect(1)
 	b.propose(n, 1)
 	b.propose(n, 1)
 	b.step(n, &raft.Deliver{From: 2, Msg: &raft.AppendEntriesReply{Term: 1, Success: true, Index: 2}, DiskFull: true})
-	expect(t, "Save that the append waits for", n.out.Sends[0].After, 0)
+	expect.Equal(t, "Save that the append waits for", n.out.Sends[0].After, 0)
 }

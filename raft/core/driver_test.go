@@ -5,19 +5,25 @@ import (
 	"fmt"
 	"hash/crc32"
 	"slices"
+	"testing"
 
 	"raftarium/raft"
 	"raftarium/raft/core"
 )
 
 // bench is a cluster for tests without time: servers, disks and the messages in flight. A
-// test can cause any possible event in any order.
+// test can cause any possible event in any order. The bench checks Raft's invariants after each
+// step, and the first violation fails the test.
 type bench struct {
+	t      *testing.T
 	nodes  []*node
 	net    []envelope
 	first  int // servers in the initial configuration
 	off    []string
 	limits raft.Limits
+
+	allowViolations bool // only record a violation, because the test breaks a rule on purpose
+	fakeSnapshots   bool // the test makes up snapshots, so their data isn't checked
 
 	// State of the checks.
 	leaderOf  map[raft.Term]raft.ID
@@ -96,11 +102,12 @@ func (n *node) base() raft.Index {
 // last returns the last index of the log in memory.
 func (n *node) last() raft.Index { return n.st.First + raft.Index(len(n.st.Log)) - 1 }
 
-func newBench(size int, off ...string) *bench { return newBenchWith(size, 0, off...) }
+func newBench(t *testing.T, size int, off ...string) *bench { return newBenchWith(t, size, 0, off...) }
 
 // newBenchWith creates a cluster with spare servers that are not members at first.
-func newBenchWith(size, spare int, off ...string) *bench {
+func newBenchWith(t *testing.T, size, spare int, off ...string) *bench {
 	b := &bench{
+		t:        t,
 		first:    size,
 		off:      off,
 		limits:   raft.Limits{Chunk: 16},
@@ -121,10 +128,10 @@ func newBenchWith(size, spare int, off ...string) *bench {
 	return b
 }
 
-// plain creates a cluster without the rules of the dissertation that protect a leader.
+// newPlainBench creates a cluster without the rules of the dissertation that protect a leader.
 // Like the servers of Figure 2, they elect a new leader after one timeout.
-func plain(size int, off ...string) *bench {
-	return newBench(size, append(slices.Clip(plainRules), off...)...)
+func newPlainBench(t *testing.T, size int, off ...string) *bench {
+	return newBench(t, size, append(slices.Clip(plainRules), off...)...)
 }
 
 var plainRules = []string{"pre-vote", "leader-stickiness", "abstain-after-restart", "check-quorum"}
@@ -151,9 +158,14 @@ func (b *bench) start(n *node) {
 	})
 }
 
+// fail records the first violation, and fails the test unless the test allows violations.
 func (b *bench) fail(format string, args ...any) {
-	if b.violation == nil {
-		b.violation = fmt.Errorf(format, args...)
+	if b.violation != nil {
+		return
+	}
+	b.violation = fmt.Errorf(format, args...)
+	if !b.allowViolations {
+		b.t.Errorf("invariant violated: %v", b.violation)
 	}
 }
 
@@ -208,7 +220,7 @@ func (b *bench) step(n *node, ev raft.Event) {
 	}
 	for _, p := range n.st.Peers {
 		if len(b.off) == 0 && (p.Next <= p.Match || p.Match > n.last()) {
-			b.fail("%v has %d entries and sees %v at match %d, next %d", n.id, len(n.st.Log), p.ID, p.Match, p.Next)
+			b.fail("%v has %d entries and sees %v at match %d, next %d; want match within the log and below next", n.id, len(n.st.Log), p.ID, p.Match, p.Next)
 		}
 	}
 	b.checkRole(n)
@@ -263,7 +275,7 @@ func (b *bench) checkRole(n *node) {
 // Messages are an exception, because only servers of this package receive them.
 func (b *bench) checkShared(n *node, list []raft.Entry) {
 	if cap(list) != len(list) {
-		b.fail("%v hands out %d entries with room for %d", n.id, len(list), cap(list))
+		b.fail("%v hands out %d entries with room for %d, want no spare capacity", n.id, len(list), cap(list))
 	}
 }
 
@@ -331,6 +343,7 @@ func (b *bench) install(n *node, s *raft.Snapshot) {
 	switch {
 	case s.Index < n.applied:
 		b.fail("%v's service goes back from %d to %d", n.id, n.applied, s.Index)
+	case b.fakeSnapshots:
 	case int(s.Index) >= len(b.states) || string(s.Data) != b.states[s.Index]:
 		b.fail("state machine safety: %v takes a snapshot of index %d with the state %q", n.id, s.Index, s.Data)
 	}
@@ -524,7 +537,7 @@ func (b *bench) settle() {
 			return
 		}
 	}
-	b.fail("the servers never come to rest")
+	b.fail("the servers are still busy after 100,000 messages")
 }
 
 // settleOnly delivers the messages in flight to one server.

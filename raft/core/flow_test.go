@@ -6,6 +6,7 @@ import (
 	"slices"
 	"testing"
 
+	"raftarium/internal/testutil/expect"
 	"raftarium/raft"
 )
 
@@ -18,7 +19,7 @@ func (b *bench) proposeBytes(n *node, size int) raft.Outcome {
 	return b.answers[b.handle][0].Outcome
 }
 
-func TestDissertation1022ABatchIsBoundedInBytes(t *testing.T) {
+func TestABatchIsBoundedInBytes(t *testing.T) {
 	for _, c := range []struct {
 		sizes []int
 		want  string
@@ -28,7 +29,7 @@ func TestDissertation1022ABatchIsBoundedInBytes(t *testing.T) {
 		{[]int{50, 1, 9, 1}, "[1 2 1]"}, // an entry above the limit is sent alone
 		{[]int{0, 0, 0, 0}, "[4]"},
 	} {
-		b := limited(raft.Limits{Batch: 10})
+		b := newLimitedBench(t, raft.Limits{Batch: 10})
 		n := b.elect(1)
 		var ev raft.Propose
 		for _, size := range c.sizes {
@@ -43,7 +44,7 @@ func TestDissertation1022ABatchIsBoundedInBytes(t *testing.T) {
 			}
 		}
 		if fmt.Sprint(got) != c.want {
-			t.Errorf("commands of %v bytes travel by %v, want %s", c.sizes, got, c.want)
+			t.Errorf("commands of %v bytes: the appends have %v entries, want %v", c.sizes, got, c.want)
 		}
 		b.settle()
 		if want := raft.Index(len(c.sizes) + 1); n.st.Commit != want {
@@ -52,8 +53,8 @@ func TestDissertation1022ABatchIsBoundedInBytes(t *testing.T) {
 	}
 }
 
-func TestDissertation1022AFewEntriesWaitForTheAppendThatIsUnderWay(t *testing.T) {
-	b := plain(3)
+func TestSmallBatchWaitsForTheAppendInFlight(t *testing.T) {
+	b := newPlainBench(t, 3)
 	n := b.elect(1)
 	for range 5 {
 		b.propose(n, 1)
@@ -65,16 +66,17 @@ func TestDissertation1022AFewEntriesWaitForTheAppendThatIsUnderWay(t *testing.T)
 	b.flush(b.nodes[1])
 	b.deliver(len(b.net)-1, false)
 	got := sends[*raft.AppendEntries](n)
-	if len(got) != 1 || len(got[0].Msg.(*raft.AppendEntries).Entries) != 4 {
-		t.Errorf("after the answer: %+v", got)
+	if len(got) != 1 {
+		t.Fatalf("after s2's reply: appends: got %+v, want exactly 1", got)
 	}
+	expect.Equal(t, "after s2's reply: entries in the append", len(got[0].Msg.(*raft.AppendEntries).Entries), 4)
 	b.settle()
 	if n.st.Commit != 6 {
 		t.Errorf("commit %d, want 6", n.st.Commit)
 	}
 }
 
-func TestDissertation1022AFullLoadDoesNotWait(t *testing.T) {
+func TestFullBatchIsSentAtOnce(t *testing.T) {
 	for _, c := range []struct {
 		what          string
 		number, bytes int
@@ -85,7 +87,7 @@ func TestDissertation1022AFullLoadDoesNotWait(t *testing.T) {
 		{"as many bytes as an append takes", 10, 10, 1},
 		{"more bytes", 10, 11, 3},
 	} {
-		b := limited(raft.Limits{Batch: 100})
+		b := newLimitedBench(t, raft.Limits{Batch: 100})
 		n := b.elect(1)
 		b.propose(n, 1)
 		for range c.number {
@@ -102,7 +104,7 @@ func TestDissertation1022AFullLoadDoesNotWait(t *testing.T) {
 }
 
 func TestHeartbeatRecoversABatchAfterALostAppend(t *testing.T) {
-	b := plain(3)
+	b := newPlainBench(t, 3)
 	n := b.elect(1)
 	b.propose(n, 1)
 	b.net = nil
@@ -110,9 +112,7 @@ func TestHeartbeatRecoversABatchAfterALostAppend(t *testing.T) {
 		b.propose(n, 1)
 	}
 	b.settle()
-	if n.st.Commit != 1 {
-		t.Fatalf("commit %d before the heartbeat", n.st.Commit)
-	}
+	expect.Equal(t, "commit index before the heartbeat", n.st.Commit, 1)
 	b.fire(n, raft.TimerHeartbeat)
 	b.settle()
 	if n.st.Commit != 5 {
@@ -121,34 +121,29 @@ func TestHeartbeatRecoversABatchAfterALostAppend(t *testing.T) {
 }
 
 func TestTransfereeReceivesBatchedEntriesFirst(t *testing.T) {
-	b := plain(3)
+	b := newPlainBench(t, 3)
 	n := b.elect(1)
 	for range 4 {
 		b.propose(n, 1)
 	}
 	b.step(n, &raft.TransferLeadership{Handle: 1, To: 2})
 	b.settle()
-	if got := b.nodes[1].st; got.Role != raft.Leader || got.Commit != 6 {
-		t.Errorf("s2 is %v with commit %d, want a leader with 6", got.Role, got.Commit)
-	}
+	got := b.nodes[1].st
+	expect.Equal(t, "s2's role", got.Role, raft.Leader)
+	expect.Equal(t, "s2's commit index", got.Commit, 6)
 }
 
 func TestALeaderThatCannotCommitRefusesProposalsBeyondItsLimit(t *testing.T) {
-	b := limited(raft.Limits{Uncommitted: 10})
+	b := newLimitedBench(t, raft.Limits{Uncommitted: 10})
 	n := b.elect(1)
-	if got := b.proposeBytes(n, 99); got != raft.Accepted {
-		t.Errorf("a large command, with nothing uncommitted, is %v", got)
-	}
-	if got := b.proposeBytes(n, 1); got != raft.Busy || len(n.out.Saves)+len(n.out.Sends) != 0 {
-		t.Errorf("a command beyond the limit is %v and leads to %+v", got, n.out)
-	}
-	if got := b.proposeBytes(n, 0); got != raft.Busy {
-		t.Errorf("an empty command beyond the limit is %v", got)
-	}
+	expect.Equal(t, "outcome of a large command with nothing uncommitted", b.proposeBytes(n, 99), raft.Accepted)
+	got := b.proposeBytes(n, 1)
+	expect.Equal(t, "command beyond the limit: outcome", got, raft.Busy)
+	expect.Equal(t, "command beyond the limit: Saves", len(n.out.Saves), 0)
+	expect.Equal(t, "command beyond the limit: messages sent", len(n.out.Sends), 0)
+	expect.Equal(t, "outcome of an empty command beyond the limit", b.proposeBytes(n, 0), raft.Busy)
 	b.settle()
-	if n.st.Uncommitted != 0 {
-		t.Errorf("with all committed, %d bytes are not", n.st.Uncommitted)
-	}
+	expect.Equal(t, "uncommitted bytes after the commit", n.st.Uncommitted, 0)
 	for k, want := range []raft.Outcome{raft.Accepted, raft.Accepted, raft.Busy} {
 		if got := b.proposeBytes(n, 5); got != want {
 			t.Errorf("command %d is %v, want %v", k, got, want)
@@ -160,7 +155,7 @@ func TestALeaderThatCannotCommitRefusesProposalsBeyondItsLimit(t *testing.T) {
 }
 
 func TestNewLeaderCountsInheritedUncommittedEntries(t *testing.T) {
-	b := limited(raft.Limits{Uncommitted: 10})
+	b := newLimitedBench(t, raft.Limits{Uncommitted: 10})
 	n := b.nodes[0]
 	n.log, n.state = entries(1, 1, 1, 1), raft.HardState{Term: 1} // of three bytes each
 	b.start(n)
@@ -169,46 +164,41 @@ func TestNewLeaderCountsInheritedUncommittedEntries(t *testing.T) {
 	b.give(n, 2, &raft.PreVoteReply{Term: 1, Asked: 1, Granted: true})
 	b.flush(n)
 	b.give(n, 2, &raft.RequestVoteReply{Term: 2, Granted: true})
-	if n.st.Role != raft.Leader || n.st.Uncommitted != 9 {
-		t.Errorf("the %v has %d bytes uncommitted, want 9", n.st.Role, n.st.Uncommitted)
-	}
+	expect.Equal(t, "after the election: role", n.st.Role, raft.Leader)
+	expect.Equal(t, "after the election: uncommitted bytes", n.st.Uncommitted, 9)
 	b.settle()
-	if n.st.Uncommitted != 0 || n.st.Commit != 4 {
-		t.Errorf("commit %d, %d bytes uncommitted", n.st.Commit, n.st.Uncommitted)
-	}
+	expect.Equal(t, "after replication: uncommitted bytes", n.st.Uncommitted, 0)
+	expect.Equal(t, "after replication: commit index", n.st.Commit, 4)
 }
 
 func TestAConfigurationCountsAsUncommittedUntilItIsCommitted(t *testing.T) {
-	b := newBenchWith(3, 1)
+	b := newBenchWith(t, 3, 1)
 	n := b.elect(1)
 	b.settle()
 	b.change(n, ids(1, 2, 3), ids(4))
 	if n.st.Uncommitted == 0 {
-		t.Error("while the change is not committed, nothing is uncommitted")
+		t.Error("0 bytes are uncommitted while the change is pending, want its entry to count")
 	}
 	b.beat(n)
-	if n.st.Uncommitted != 0 {
-		t.Errorf("with all committed, %d bytes are not", n.st.Uncommitted)
-	}
+	expect.Equal(t, "uncommitted bytes after the commit", n.st.Uncommitted, 0)
 }
 
 func TestBatchedEntriesShareOneSave(t *testing.T) {
-	b := plain(3)
+	b := newPlainBench(t, 3)
 	n := b.elect(1)
 	b.propose(n, 1) // is sent
 	b.flush(n)
 	for range 5 {
 		b.propose(n, 1)
 	}
-	if len(n.saves) != 0 {
-		t.Fatalf("%d saves though nothing has left since: %+v", len(n.saves), n.saves)
-	}
+	expect.Equal(t, "pending Saves while the entries wait", len(n.saves), 0)
 	b.deliver(0, false)
 	b.flush(b.nodes[1])
 	b.deliver(len(b.net)-1, false)
-	if len(n.saves) != 1 || len(n.saves[0].Entries) != 5 {
-		t.Errorf("once an append leaves: %+v, want one save of five entries", n.saves)
+	if len(n.saves) != 1 {
+		t.Fatalf("after the next append: pending Saves: got %+v, want exactly 1", n.saves)
 	}
+	expect.Equal(t, "after the next append: entries in the Save", len(n.saves[0].Entries), 5)
 	b.settle()
 	if n.st.Commit != 7 {
 		t.Errorf("commit %d, want 7", n.st.Commit)
@@ -216,47 +206,48 @@ func TestBatchedEntriesShareOneSave(t *testing.T) {
 }
 
 func TestHeartbeatSavesWaitingEntries(t *testing.T) {
-	b := plain(3)
+	b := newPlainBench(t, 3)
 	n := b.elect(1)
 	b.propose(n, 1)
 	b.net = nil // lost
 	b.flush(n)
 	b.propose(n, 1)
 	b.fire(n, raft.TimerHeartbeat)
-	if len(n.saves) != 1 || len(n.saves[0].Entries) != 1 {
-		t.Errorf("after the heartbeat: %+v, want one save of one entry", n.saves)
+	if len(n.saves) != 1 {
+		t.Fatalf("after the heartbeat: pending Saves: got %+v, want exactly 1", n.saves)
 	}
+	expect.Equal(t, "after the heartbeat: entries in the Save", len(n.saves[0].Entries), 1)
 }
 
 func TestStepDownSavesWaitingEntries(t *testing.T) {
-	b := plain(3)
+	b := newPlainBench(t, 3)
 	n := b.elect(1)
 	b.propose(n, 1)
 	b.flush(n)
 	b.propose(n, 1)
 	b.step(n, &raft.Deliver{From: 2, Msg: &raft.AppendEntriesReply{Term: n.st.Term + 1}})
-	if n.st.Role != raft.Follower || len(n.saves) != 1 || len(n.saves[0].Entries) != 1 {
-		t.Errorf("%v with %+v, want a follower with one save of one entry", n.st.Role, n.saves)
+	expect.Equal(t, "role", n.st.Role, raft.Follower)
+	if len(n.saves) != 1 {
+		t.Fatalf("pending Saves: got %+v, want exactly 1", n.saves)
 	}
+	expect.Equal(t, "entries in the Save", len(n.saves[0].Entries), 1)
 }
 
 // The followers do not matter: a partitioned learner delays nothing.
 func TestALeaderThatIsAMajorityByItselfWritesAtOnce(t *testing.T) {
-	b := newBenchWith(1, 1, plainRules...)
+	b := newBenchWith(t, 1, 1, plainRules...)
 	n := b.elect(1)
 	b.change(n, []raft.ID{1}, []raft.ID{2})
 	b.settle()
 	for k := range 3 {
 		b.propose(n, 1)
 		b.flush(n)
-		if want := n.log[len(n.log)-1].Index; n.st.Commit != want {
-			t.Errorf("after %d proposals, with nothing delivered: commit %d of %d", k+1, n.st.Commit, want)
-		}
+		expect.Equal(t, fmt.Sprintf("commit index after %d undelivered proposals", k+1), n.st.Commit, n.last())
 	}
 }
 
 func TestNewLeaderCountsItsQuietSaves(t *testing.T) {
-	b := plain(3)
+	b := newPlainBench(t, 3)
 	n := b.elect(1)
 	b.propose(n, 1)
 	b.settle()
@@ -265,7 +256,7 @@ func TestNewLeaderCountsItsQuietSaves(t *testing.T) {
 	follower := b.nodes[1]
 	for _, s := range follower.saves {
 		if !s.Quiet {
-			t.Errorf("a follower waits for %+v", s)
+			t.Errorf("s2 asks for %+v, want a quiet Save", s)
 		}
 	}
 	b.flush(follower)
@@ -273,38 +264,31 @@ func TestNewLeaderCountsItsQuietSaves(t *testing.T) {
 	b.net = nil
 	b.fire(follower, raft.TimerElection)
 	b.settle()
-	if follower.st.Role != raft.Leader || follower.st.Commit != 4 {
-		t.Errorf("s2 is %v with commit %d, want a leader with 4", follower.st.Role, follower.st.Commit)
-	}
+	expect.Equal(t, "s2's role", follower.st.Role, raft.Leader)
+	expect.Equal(t, "s2's commit index", follower.st.Commit, 4)
 }
 
-func TestHeartbeatsFillSilence(t *testing.T) {
+func TestAppendsPostponeTheHeartbeatUnlessLeasesAreUsed(t *testing.T) {
 	again := func(n *node) bool {
 		return slices.ContainsFunc(n.out.Timers, func(t raft.Timer) bool { return t.Key == raft.TimerHeartbeat && !t.Cancel })
 	}
-	b := plain(3)
+	b := newPlainBench(t, 3)
 	n := b.elect(1)
 	b.settle()
 	b.propose(n, 1)
-	if !again(n) {
-		t.Errorf("all were sent something, and the wait does not begin anew: %+v", n.out.Timers)
-	}
+	expect.Equal(t, "heartbeat postponed by an append to all followers", again(n), true)
 	b.propose(n, 1)
-	if again(n) {
-		t.Errorf("nobody was sent anything, and the wait begins anew: %+v", n.out.Timers)
-	}
+	expect.Equal(t, "heartbeat postponed by a proposal that sends nothing", again(n), false)
 	b.settle()
 	b.read(n, true) // from now on heartbeats extend leases
 	b.settle()
 	b.propose(n, 1)
-	if again(n) {
-		t.Errorf("leases run, and the heartbeat is put off: %+v", n.out.Timers)
-	}
+	expect.Equal(t, "heartbeat postponed while leases are used", again(n), false)
 }
 
 func TestAppendsToALaggingFollowerRespectTheByteLimit(t *testing.T) {
 	for missed := range 80 {
-		b := limited(raft.Limits{Batch: 100})
+		b := newLimitedBench(t, raft.Limits{Batch: 100})
 		b.group = 1 << 3
 		n := b.elect(1)
 		for range missed / 2 {
@@ -317,35 +301,35 @@ func TestAppendsToALaggingFollowerRespectTheByteLimit(t *testing.T) {
 		for index := raft.Index(1); index < n.last(); index++ {
 			b.give(n, 3, &raft.AppendEntriesReply{Term: 1, Success: true, Index: index})
 			for _, s := range n.out.Sends {
-				expect(t, "60-byte entries in an append", len(s.Msg.(*raft.AppendEntries).Entries), 1)
+				expect.Equal(t, "60-byte entries in an append", len(s.Msg.(*raft.AppendEntries).Entries), 1)
 			}
 		}
 	}
 }
 
 func TestAppendHasAtMost1024Entries(t *testing.T) {
-	b := newBench(2)
+	b := newBench(t, 2)
 	n := b.elect(1)
 	b.propose(n, 1025)
-	expect(t, "entries", len(n.out.Sends[0].Msg.(*raft.AppendEntries).Entries), 1024)
+	expect.Equal(t, "entries", len(n.out.Sends[0].Msg.(*raft.AppendEntries).Entries), 1024)
 }
 
 func TestAppendsBeforeAHeartbeatDoNotPostponeTheNextOne(t *testing.T) {
-	b := newBench(3)
+	b := newBench(t, 3)
 	n := b.elect(1)
 	b.propose(n, 1)
 	b.propose(n, 1) // goes to each follower when it replies
 	b.give(n, 2, &raft.AppendEntriesReply{Term: 1, Success: true, Index: 2})
 	b.fire(n, raft.TimerHeartbeat)
 	b.give(n, 3, &raft.AppendEntriesReply{Term: 1, Success: true, Index: 2})
-	expect(t, "heartbeat timer", timerOf(n, raft.TimerHeartbeat), raft.Timer{})
+	expect.Equal(t, "heartbeat timer", timerOf(n, raft.TimerHeartbeat), raft.Timer{})
 }
 
 func TestAppendsToARemovedServerDoNotPostponeTheHeartbeat(t *testing.T) {
-	b := newBench(3)
+	b := newBench(t, 3)
 	b.crash(b.nodes[2], 0)
 	n := b.elect(1)
 	b.propose(n, 1)
-	expect(t, "change", b.ask(n, raft.ChangeMembership{Voters: ids(1, 3), Force: true}), raft.Accepted)
-	expect(t, "heartbeat timer", timerOf(n, raft.TimerHeartbeat), raft.Timer{})
+	expect.Equal(t, "change", b.ask(n, raft.ChangeMembership{Voters: ids(1, 3), Force: true}), raft.Accepted)
+	expect.Equal(t, "heartbeat timer", timerOf(n, raft.TimerHeartbeat), raft.Timer{})
 }

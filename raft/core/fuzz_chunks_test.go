@@ -41,7 +41,7 @@ func FuzzChunks(f *testing.F) {
 				saves, state = sv.Seq, sv.State
 				if s := sv.Snapshot; s != nil {
 					if disk != nil && s.Index < disk.Index {
-						t.Fatalf("a snapshot of %d is saved in place of one of %d", s.Index, disk.Index)
+						t.Fatalf("saved a snapshot at index %v over a newer one at %v", s.Index, disk.Index)
 					}
 					disk = s
 					for len(log) > 0 && log[0].Index <= s.Index {
@@ -65,16 +65,16 @@ func FuzzChunks(f *testing.F) {
 						whole = whole || s.Index == sent[i].Index && s.Term == sent[i].Term && bytes.Equal(s.Data, sent[i].Data)
 					}
 					if !whole {
-						t.Fatalf("nobody sent the snapshot %d of term %d: %q", s.Index, s.Term, s.Data)
+						t.Fatalf("installed snapshot %v of term %v with data %q, want one that a leader sent", s.Index, s.Term, s.Data)
 					}
 					if s.Index < applied {
-						t.Fatalf("a snapshot of %d is installed over %d", s.Index, applied)
+						t.Fatalf("installed a snapshot at index %v, want at least the last applied index, %v", s.Index, applied)
 					}
 					applied = s.Index
 				}
 				for _, e := range a.Entries {
 					if applied++; e.Index != applied {
-						t.Fatalf("%d is applied after %d", e.Index, applied-1)
+						t.Fatalf("applied index %v, want %v next", e.Index, applied)
 					}
 				}
 			}
@@ -124,7 +124,7 @@ func FuzzChunks(f *testing.F) {
 			chunk(1, 9, cut[0], cut[1])
 		}
 		if applied < sent[1].Index {
-			t.Fatalf("the snapshot of %d came in order, and the follower has applied %d", sent[1].Index, applied)
+			t.Fatalf("after all chunks arrived in order, the last applied index is %v, want at least %v", applied, sent[1].Index)
 		}
 	})
 }

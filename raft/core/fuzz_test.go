@@ -47,24 +47,24 @@ func FuzzNode(f *testing.F) {
 			n.Step(ev, &out)
 			for _, s := range out.Saves {
 				if saves++; s.Seq != saves {
-					t.Fatalf("Save %d after %d", s.Seq, saves-1)
+					t.Fatalf("got Save number %v, want %v", s.Seq, saves)
 				}
 				for k, e := range s.Entries {
 					if e.Index != s.From+raft.Index(k) {
-						t.Fatalf("a Save from %d has entry %d at place %d", s.From, e.Index, k)
+						t.Fatalf("a Save from %d has entry %d at place %d, want consecutive indices", s.From, e.Index, k)
 					}
 				}
 			}
 			for _, a := range out.Applies {
 				if a.Snapshot != nil {
 					if a.Snapshot.Index < applied {
-						t.Fatalf("a snapshot of %d after %d was applied", a.Snapshot.Index, applied)
+						t.Fatalf("installed a snapshot at index %v, want at least the last applied index, %v", a.Snapshot.Index, applied)
 					}
 					applied = a.Snapshot.Index
 				}
 				for _, e := range a.Entries {
 					if applied++; e.Index != applied {
-						t.Fatalf("%d is applied after %d", e.Index, applied-1)
+						t.Fatalf("applied index %v, want %v next", e.Index, applied)
 					}
 				}
 			}
@@ -93,7 +93,7 @@ func FuzzNode(f *testing.F) {
 			case 4:
 				c := n.Clone()
 				if !bytes.Equal(c.AppendState(nil), n.AppendState(nil)) {
-					t.Fatal("a clone differs")
+					t.Fatalf("the clone's state is %x, want the original's, %x", c.AppendState(nil), n.AppendState(nil))
 				}
 				n = c
 			}

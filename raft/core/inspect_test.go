@@ -28,9 +28,9 @@ func busy() *Node {
 	return n
 }
 
-// TestInspectOverwritesAllThatWasThere compares an overwritten status with a new one. It
+// TestInspectOverwritesEveryField compares an overwritten status with a new one. It
 // fails if a new field of raft.Status is only set in some cases.
-func TestInspectOverwritesAllThatWasThere(t *testing.T) {
+func TestInspectOverwritesEveryField(t *testing.T) {
 	standing := new(Node)
 	var out raft.Effects
 	standing.Step(&raft.Start{ID: 1, Servers: []raft.ID{1, 2, 3}, Timing: raft.DefaultTiming}, &out)

@@ -13,7 +13,7 @@ import (
 	"raftarium/raft"
 )
 
-var update = flag.Bool("update", false, "write what the interactions in testdata come to")
+var update = flag.Bool("update", false, "rewrite the expected output in testdata/interactions")
 
 // TestInteractions runs the scripts in testdata/interactions. A script contains
 // explanations, steps that begin with ">", and after each step, indented, the expected
@@ -30,9 +30,9 @@ func TestInteractions(t *testing.T) {
 				t.Fatal(err)
 			}
 			if !strings.HasPrefix(string(text), "# ") {
-				t.Error("the script does not begin with what it is about")
+				t.Error("the script has no title, want a first line that starts with \"# \"")
 			}
-			got, err := interaction(string(text))
+			got, err := interaction(t, string(text))
 			if err != nil {
 				t.Fatal(err)
 			}
@@ -45,18 +45,18 @@ func TestInteractions(t *testing.T) {
 			was, is := strings.Split(string(text), "\n"), strings.Split(got, "\n")
 			for i := range min(len(was), len(is)) {
 				if was[i] != is[i] {
-					t.Fatalf("line %d says\n%s\nbut it comes to\n%s\nif that is right: go test ./raft/core -run %s -update", i+1, was[i], is[i], t.Name())
+					t.Fatalf("line %v:\n got %v\nwant %v\nto accept the new output: go test ./raft/core -run %v -update", i+1, is[i], was[i], t.Name())
 				}
 			}
 			if len(was) != len(is) {
-				t.Fatalf("the script has %d lines, but comes to %d: go test ./raft/core -run %s -update", len(was), len(is), t.Name())
+				t.Fatalf("got %v lines, want %v; to accept the new output: go test ./raft/core -run %v -update", len(is), len(was), t.Name())
 			}
 		})
 	}
 }
 
 // interaction runs a script and returns it with its actual output.
-func interaction(text string) (string, error) {
+func interaction(t *testing.T, text string) (string, error) {
 	var p play
 	for n, line := range strings.Split(strings.TrimRight(text, "\n"), "\n") {
 		if strings.HasPrefix(line, "  ") {
@@ -67,7 +67,7 @@ func interaction(text string) (string, error) {
 		if !ok {
 			continue
 		}
-		if err := p.step(strings.Fields(step)); err != nil {
+		if err := p.step(t, strings.Fields(step)); err != nil {
 			return "", fmt.Errorf("line %d: %s: %w", n+1, line, err)
 		}
 		p.disks()
@@ -90,10 +90,10 @@ type play struct {
 func (p *play) tell(format string, args ...any) { fmt.Fprintf(&p.out, "  "+format+"\n", args...) }
 
 // step executes one step.
-func (p *play) step(words []string) error {
+func (p *play) step(t *testing.T, words []string) error {
 	verb, args := words[0], words[1:]
 	if verb == "cluster" {
-		return p.cluster(args)
+		return p.cluster(t, args)
 	}
 	if p.bench == nil {
 		return fmt.Errorf("a script begins with a cluster")
@@ -125,7 +125,7 @@ func (p *play) step(words []string) error {
 		return p.carry(args, verb == "lose")
 	}
 	if len(args) == 0 {
-		return fmt.Errorf("no step is called that, or it needs a server")
+		return fmt.Errorf("unknown step, or its server is missing")
 	}
 	n, err := p.server(args[0])
 	if err != nil {
@@ -174,13 +174,13 @@ func (p *play) of(n *node, verb string, args []string) error {
 	case "disk":
 		p.slow[n.id] = len(args) == 1 && args[0] == "waits"
 	default:
-		return fmt.Errorf("no step is called that")
+		return fmt.Errorf("unknown step")
 	}
 	return nil
 }
 
 // cluster creates servers: "cluster 5 plain", "cluster 3 spare 2 without leader-noop".
-func (p *play) cluster(args []string) error {
+func (p *play) cluster(t *testing.T, args []string) error {
 	size, err := strconv.Atoi(args[0])
 	if err != nil {
 		return err
@@ -205,7 +205,8 @@ func (p *play) cluster(args []string) error {
 			return err
 		}
 	}
-	p.bench = newBenchWith(size, spare, off...)
+	p.bench = newBenchWith(t, size, spare, off...)
+	p.allowViolations = true // show prints them, so a script must list each one
 	p.slow, p.was, p.heard = map[raft.ID]bool{}, map[raft.ID]string{}, map[raft.Handle]int{}
 	return nil
 }

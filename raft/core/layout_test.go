@@ -26,7 +26,7 @@ func TestMessagesDependOnlyOnState(t *testing.T) {
 			outB.Reset()
 			b.Step(ev, &outB)
 			if !bytes.Equal(a.AppendState(nil), b.AppendState(nil)) {
-				t.Fatalf("seed %d: states differ", seed)
+				t.Fatalf("seed %v: after %+v, the machine's state differs from its clone's", seed, ev)
 			}
 			for i := range outA.Sends {
 				x, y := outA.Sends[i].Msg, outB.Sends[i].Msg

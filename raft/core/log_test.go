@@ -103,8 +103,12 @@ func TestTheLogEqualsANaiveOne(t *testing.T) {
 						}
 					}
 				}
-				if whole := log.whole(); at != log.last() || len(whole) != log.len() {
-					t.Fatalf("there are %d entries behind %d, and %d at once, want %d", at, log.base, len(whole), log.last())
+				whole := log.whole()
+				if at != log.last() {
+					t.Fatalf("after(%v) ends at index %v, want %v", log.base, at, log.last())
+				}
+				if len(whole) != log.len() {
+					t.Fatalf("whole() has %v entries, want %v", len(whole), log.len())
 				}
 				for i := range raft.Index(len(naive.terms) + 3) {
 					if log.term(i) != naive.term(i) {
@@ -124,10 +128,10 @@ func TestTheLogEqualsANaiveOne(t *testing.T) {
 				}
 				// The log may also know the term at its base.
 				if got := log.lastOfTerm(searched); got != last && (last != 0 || got != log.base) {
-					t.Fatalf("the last of term %d is %d, want %d", searched, got, last)
+					t.Fatalf("lastOfTerm(%v) = %v, want %v", searched, got, last)
 				}
 				if got := log.firstOfTerm(searched); got != first {
-					t.Fatalf("the first of term %d or later is %d, want %d", searched, got, first)
+					t.Fatalf("firstOfTerm(%v) = %v, want %v", searched, got, first)
 				}
 				for _, k := range handedOut {
 					if !slices.EqualFunc(k.entries, k.terms, func(e raft.Entry, t raft.Term) bool { return e.Term == t }) {

@@ -2,7 +2,6 @@ package core_test
 
 import (
 	"fmt"
-	"reflect"
 	"testing"
 
 	"raftarium/raft"
@@ -31,28 +30,28 @@ func entries(at raft.Index, terms ...raft.Term) []raft.Entry {
 	return list
 }
 
-// holding creates a cluster whose s1 received a log with these terms from s2, the leader
+// followerWithLog creates a cluster whose s1 received a log with these terms from s2, the leader
 // of the last term.
-func holding(size int, off []string, terms ...raft.Term) (*bench, *node) {
-	b := plain(size, off...)
+func followerWithLog(t *testing.T, size int, off []string, terms ...raft.Term) (*bench, *node) {
+	b := newPlainBench(t, size, off...)
 	n := b.nodes[0]
 	b.give(n, 2, &raft.AppendEntries{Term: terms[len(terms)-1], Entries: entries(1, terms...)})
 	b.flush(n)
 	return b, n
 }
 
-// stand makes s1 a candidate whose own vote is durable.
-func stand(b *bench) *node {
+// makeCandidate makes s1 a candidate whose own vote is durable.
+func makeCandidate(b *bench) *node {
 	n := b.nodes[0]
 	b.fire(n, raft.TimerElection)
 	b.flush(n)
 	return n
 }
 
-// lead makes s1 the leader. Its messages stay in flight, and its new entries are not
+// makeLeader makes s1 the leader. Its messages stay in flight, and its new entries are not
 // durable yet.
-func lead(b *bench) *node {
-	n := stand(b)
+func makeLeader(b *bench) *node {
+	n := makeCandidate(b)
 	for id := raft.ID(2); int(id) <= raft.Quorum(len(b.nodes)); id++ {
 		b.give(n, id, &raft.RequestVoteReply{Term: n.st.Term, Granted: true})
 	}
@@ -78,7 +77,7 @@ func answer(n *node) string {
 	return "silent"
 }
 
-func election(n *node) string {
+func electionTimer(n *node) string {
 	for _, t := range n.out.Timers {
 		if t.Key == raft.TimerElection && !t.Cancel {
 			return "timer restarted"
@@ -87,9 +86,9 @@ func election(n *node) string {
 	return "timer runs on"
 }
 
-// limited creates a cluster of three servers with the given limits.
-func limited(l raft.Limits, off ...string) *bench {
-	b := newBench(3, off...)
+// newLimitedBench creates a cluster of three servers with the given limits.
+func newLimitedBench(t *testing.T, l raft.Limits, off ...string) *bench {
+	b := newBench(t, 3, off...)
 	b.limits = l
 	for _, n := range b.nodes {
 		b.start(n)
@@ -99,8 +98,8 @@ func limited(l raft.Limits, off ...string) *bench {
 
 // farBehind creates a cluster whose s3 was down while the others committed three commands
 // and compacted their logs. s3 is up again.
-func farBehind(off ...string) *bench {
-	b := newBench(3, off...)
+func farBehind(t *testing.T, off ...string) *bench {
+	b := newBench(t, 3, off...)
 	b.crash(b.nodes[2], 0)
 	n := b.elect(1)
 	b.silence(n)
@@ -135,9 +134,11 @@ func receivers(n *node) []raft.ID {
 	return list
 }
 
-func expect[T any](t *testing.T, what string, got, want T) {
-	t.Helper()
-	if !reflect.DeepEqual(got, want) {
-		t.Errorf("%s: got %+v, want %+v", what, got, want)
+// outcomes returns the outcomes of a request's answers, in order.
+func (b *bench) outcomes(request raft.Handle) []raft.Outcome {
+	var list []raft.Outcome
+	for _, a := range b.answers[request] {
+		list = append(list, a.Outcome)
 	}
+	return list
 }

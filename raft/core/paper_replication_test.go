@@ -5,102 +5,100 @@ import (
 	"slices"
 	"testing"
 
+	"raftarium/internal/testutil/expect"
 	"raftarium/raft"
 )
 
 // Section 5.3: log replication.
 
-func TestSection53AnEntryIsCommittedOnceAMajorityStoresIt(t *testing.T) {
+func TestAnEntryIsCommittedOnceAMajorityStoresIt(t *testing.T) {
 	for _, size := range []int{1, 2, 3, 4, 5, 9, raft.MaxServers} {
-		b := plain(size)
-		n := lead(b)
+		b := newPlainBench(t, size)
+		n := makeLeader(b)
 		b.flush(n)
 		copies := 1
 		for id := raft.ID(2); int(id) <= size && n.st.Commit == 0; id++ {
 			b.give(n, id, &raft.AppendEntriesReply{Term: 1, Success: true, Index: 1})
 			copies++
 		}
-		if n.st.Commit != 1 || n.applied != 1 || copies != size/2+1 {
-			t.Errorf("%d servers: after %d copies commit is %d, applied %d", size, copies, n.st.Commit, n.applied)
-		}
+		where := fmt.Sprintf("%v servers: ", size)
+		expect.Equal(t, where+"commit index", n.st.Commit, 1)
+		expect.Equal(t, where+"last applied index", n.applied, 1)
+		expect.Equal(t, where+"copies needed", copies, size/2+1)
 	}
 }
 
-func TestSection53AClusterOfOneCommitsOnceItsDiskHasTheEntry(t *testing.T) {
-	b := plain(1)
+func TestAClusterOfOneCommitsOnceItsDiskHasTheEntry(t *testing.T) {
+	b := newPlainBench(t, 1)
 	n := b.nodes[0]
 	b.fire(n, raft.TimerElection)
-	if n.st.Role != raft.Candidate {
-		t.Fatalf("with its vote not saved the server is %v", n.st.Role)
-	}
+	expect.Equal(t, "role before the vote is saved", n.st.Role, raft.Candidate)
 	b.flush(n)
-	if n.st.Role != raft.Leader || n.st.Commit != 1 {
-		t.Fatalf("the server is %v with commit %d", n.st.Role, n.st.Commit)
-	}
+	expect.Equal(t, "after the vote is saved: role", n.st.Role, raft.Leader)
+	expect.Equal(t, "after the vote is saved: commit index", n.st.Commit, 1)
 	b.propose(n, 2)
-	if n.st.Commit != 1 {
-		t.Errorf("committed up to %d before the disk wrote", n.st.Commit)
-	}
+	expect.Equal(t, "commit index before the write", n.st.Commit, 1)
 	b.flush(n)
-	if n.st.Commit != 3 || n.applied != 3 {
-		t.Errorf("commit %d, applied %d", n.st.Commit, n.applied)
-	}
+	expect.Equal(t, "after the write: commit index", n.st.Commit, 3)
+	expect.Equal(t, "after the write: last applied index", n.applied, 3)
 }
 
-func TestSection53ProposalsOfAnEventShareOneSaveAndOneRoundOfMessages(t *testing.T) {
-	b := plain(5)
+func TestBatchOfProposalsSharesOneSaveAndOneAppend(t *testing.T) {
+	b := newPlainBench(t, 5)
 	n := b.elect(1)
 	b.propose(n, 10)
-	if len(n.out.Saves) != 1 || n.out.Saves[0].From != 2 || len(n.out.Saves[0].Entries) != 10 {
-		t.Errorf("saves %+v", n.out.Saves)
+	if len(n.out.Saves) != 1 {
+		t.Fatalf("Saves: got %+v, want exactly 1", n.out.Saves)
 	}
-	if len(n.out.Sends) != 4 {
-		t.Errorf("%d messages", len(n.out.Sends))
-	}
+	expect.Equal(t, "Save's first index", n.out.Saves[0].From, 2)
+	expect.Equal(t, "entries in the Save", len(n.out.Saves[0].Entries), 10)
+	expect.Equal(t, "messages sent", len(n.out.Sends), 4)
 	for _, s := range n.out.Sends {
 		// A leader may send entries while its own disk writes them (dissertation,
 		// 10.2.1).
-		if m := s.Msg.(*raft.AppendEntries); len(m.Entries) != 10 || s.After != 0 {
-			t.Errorf("to %v after Save %d: %d entries", s.To, s.After, len(m.Entries))
-		}
+		m := s.Msg.(*raft.AppendEntries)
+		where := fmt.Sprintf("append to %v: ", s.To)
+		expect.Equal(t, where+"entries", len(m.Entries), 10)
+		expect.Equal(t, where+"Save that the message waits for", s.After, 0)
 	}
 	for k, a := range n.out.Answers {
-		if a.Outcome != raft.Accepted || a.Index != raft.Index(k+2) || a.Term != 1 {
-			t.Errorf("answer %d: %+v", k, a)
-		}
+		where := fmt.Sprintf("answer %v: ", k)
+		expect.Equal(t, where+"outcome", a.Outcome, raft.Accepted)
+		expect.Equal(t, where+"index", a.Index, raft.Index(k+2))
+		expect.Equal(t, where+"term", a.Term, 1)
 	}
 	b.step(n, &raft.Propose{})
-	if len(n.out.Saves)+len(n.out.Sends)+len(n.out.Answers) != 0 {
-		t.Errorf("no proposals at all lead to %+v", n.out)
-	}
+	expect.Equal(t, "empty Propose: Saves", len(n.out.Saves), 0)
+	expect.Equal(t, "empty Propose: messages sent", len(n.out.Sends), 0)
+	expect.Equal(t, "empty Propose: answers", len(n.out.Answers), 0)
 }
 
-func TestSection53EntriesWaitWhenTooManyAppendsAreUnderWayAndThenTravelTogether(t *testing.T) {
-	b := plain(2, "gather-small-appends")
+func TestEntriesAreBatchedWhileTheWindowIsFull(t *testing.T) {
+	b := newPlainBench(t, 2, "gather-small-appends")
 	n := b.elect(1)
 	for range 20 {
 		b.propose(n, 1)
 	}
-	if len(b.net) != 8 || n.st.Peers[0].InFlight != 8 {
-		t.Fatalf("%d messages under way, status %+v", len(b.net), n.st.Peers[0])
-	}
+	expect.Equal(t, "messages in flight", len(b.net), 8)
+	expect.Equal(t, "appends in flight", n.st.Peers[0].InFlight, 8)
 	follower := b.nodes[1]
 	b.deliver(0, false)
 	b.flush(follower)
 	b.deliver(len(b.net)-1, false)
 	rest := sends[*raft.AppendEntries](n)
-	if len(rest) != 1 || len(rest[0].Msg.(*raft.AppendEntries).Entries) != 12 {
-		t.Errorf("after one reply: %+v", rest)
+	if len(rest) != 1 {
+		t.Fatalf("after one reply: appends: got %+v, want exactly 1", rest)
 	}
+	expect.Equal(t, "after one reply: entries in the append", len(rest[0].Msg.(*raft.AppendEntries).Entries), 12)
 	b.settle()
 	if n.st.Commit != 21 {
 		t.Errorf("commit %d, want 21", n.st.Commit)
 	}
 }
 
-func TestSection53LostAppendsAreFoundByTheNextHeartbeat(t *testing.T) {
+func TestHeartbeatRecoversLostAppends(t *testing.T) {
 	for lost := range 9 {
-		b := plain(3, "gather-small-appends")
+		b := newPlainBench(t, 3, "gather-small-appends")
 		n := b.elect(1)
 		for range 8 {
 			b.propose(n, 1)
@@ -113,21 +111,17 @@ func TestSection53LostAppendsAreFoundByTheNextHeartbeat(t *testing.T) {
 		b.settle()
 		b.fire(n, raft.TimerHeartbeat)
 		b.settle()
-		if n.st.Commit != 9 {
-			t.Errorf("append %d lost: commit %d after the heartbeat", lost, n.st.Commit)
-		}
+		expect.Equal(t, fmt.Sprintf("append %v lost: commit index after the heartbeat", lost), n.st.Commit, 9)
 		b.fire(n, raft.TimerHeartbeat)
 		b.settle()
 		for _, f := range b.nodes {
-			if f.applied != 9 {
-				t.Errorf("append %d lost: %v applied %d", lost, f.id, f.applied)
-			}
+			expect.Equal(t, fmt.Sprintf("append %v lost: %v's last applied index", lost, f.id), f.applied, 9)
 		}
 	}
 }
 
-func TestSection53LostRepliesAreMadeUpForByTheNextHeartbeat(t *testing.T) {
-	b := plain(2, "gather-small-appends")
+func TestHeartbeatRecoversLostReplies(t *testing.T) {
+	b := newPlainBench(t, 2, "gather-small-appends")
 	n := b.elect(1)
 	for range 12 {
 		b.propose(n, 1)
@@ -144,66 +138,59 @@ func TestSection53LostRepliesAreMadeUpForByTheNextHeartbeat(t *testing.T) {
 	}
 }
 
-func TestSection53FollowersLearnTheCommitIndexWithTheNextMessage(t *testing.T) {
-	b := plain(3)
+func TestFollowersLearnTheCommitIndexWithTheNextMessage(t *testing.T) {
+	b := newPlainBench(t, 3)
 	n := b.elect(1)
 	b.propose(n, 1)
 	b.settle()
-	if n.st.Commit != 2 || b.nodes[1].st.Commit != 1 {
-		t.Fatalf("commit is %d at the leader and %d at s2", n.st.Commit, b.nodes[1].st.Commit)
-	}
+	expect.Equal(t, "before the heartbeat: s1's commit index", n.st.Commit, 2)
+	expect.Equal(t, "before the heartbeat: s2's commit index", b.nodes[1].st.Commit, 1)
 	b.fire(n, raft.TimerHeartbeat)
 	b.settle()
 	for _, f := range b.nodes {
-		if f.st.Commit != 2 || f.applied != 2 {
-			t.Errorf("%v has commit %d and applied %d", f.id, f.st.Commit, f.applied)
-		}
+		where := fmt.Sprintf("%v after the heartbeat: ", f.id)
+		expect.Equal(t, where+"commit index", f.st.Commit, 2)
+		expect.Equal(t, where+"last applied index", f.applied, 2)
 	}
 }
 
-func TestSection53FollowerAcknowledgesOnlyDurableEntries(t *testing.T) {
-	b := plain(3)
+func TestFollowerAcknowledgesOnlyDurableEntries(t *testing.T) {
+	b := newPlainBench(t, 3)
 	n := b.nodes[0]
 	m := &raft.AppendEntries{Term: 1, Entries: entries(1, 1, 1)}
 	b.give(n, 2, m)
-	if n.out.Sends[0].After != 1 || len(b.net) != 0 {
-		t.Errorf("the reply waits for Save %d, %d messages left", n.out.Sends[0].After, len(b.net))
-	}
+	expect.Equal(t, "first append: Save that the reply waits for", n.out.Sends[0].After, 1)
+	expect.Equal(t, "first append: messages in flight", len(b.net), 0)
 	b.give(n, 2, &raft.AppendEntries{Term: 1, PrevIndex: 2, PrevTerm: 1, Entries: entries(3, 1)})
-	if n.out.Sends[0].After != 2 {
-		t.Errorf("further entries: the reply waits for Save %d", n.out.Sends[0].After)
-	}
+	expect.Equal(t, "second append: Save that the reply waits for", n.out.Sends[0].After, 2)
 	b.give(n, 2, m)
-	if len(n.out.Saves) != 0 || n.out.Sends[0].After != 1 {
-		t.Errorf("the same again, its Save under way: saves %+v, the reply waits for %d", n.out.Saves, n.out.Sends[0].After)
-	}
-	if r := n.out.Sends[0].Msg.(*raft.AppendEntriesReply); !r.Success || r.Index != 2 {
-		t.Errorf("the same again: %+v", r)
-	}
+	expect.Equal(t, "duplicate during its Save: Saves", len(n.out.Saves), 0)
+	expect.Equal(t, "duplicate during its Save: Save that the reply waits for", n.out.Sends[0].After, 1)
+	r := n.out.Sends[0].Msg.(*raft.AppendEntriesReply)
+	expect.Equal(t, "reply to the duplicate: success", r.Success, true)
+	expect.Equal(t, "reply to the duplicate: index", r.Index, 2)
 	b.written(n)
 	b.give(n, 2, m)
-	if n.out.Sends[0].After != 0 {
-		t.Errorf("the same again, its Save done: the reply waits for %d", n.out.Sends[0].After)
-	}
+	expect.Equal(t, "duplicate after its Save: Save that the reply waits for", n.out.Sends[0].After, 0)
 	b.give(n, 2, &raft.AppendEntries{Term: 1, PrevIndex: 3, PrevTerm: 1})
-	if n.out.Sends[0].After != 2 {
-		t.Errorf("a heartbeat behind entries under way: the reply waits for %d", n.out.Sends[0].After)
-	}
+	expect.Equal(t, "heartbeat after unsaved entries: Save that the reply waits for", n.out.Sends[0].After, 2)
 }
 
 // In the following two tests, the server learns of term 2 before it receives entries of
 // that term. So no Save of the term covers the entries by accident.
 
-func TestSection53EntriesThatReplaceOthersAreAcknowledgedAfterTheirOwnSave(t *testing.T) {
-	b := plain(3)
+func TestEntriesThatReplaceOthersAreAcknowledgedAfterTheirOwnSave(t *testing.T) {
+	b := newPlainBench(t, 3)
 	n := b.nodes[0]
 	b.give(n, 2, &raft.AppendEntries{Term: 1, Entries: entries(1, 1, 1, 1)}) // Save 1
 	b.give(n, 3, &raft.RequestVote{Term: 2})                                 // Save 2
 	replace := &raft.AppendEntries{Term: 2, PrevIndex: 1, PrevTerm: 1, Entries: entries(2, 2)}
 	b.give(n, 3, replace)
-	if s := n.out.Saves[0]; s.Seq != 3 || s.From != 2 || len(s.Entries) != 1 || s.State.Term != 2 {
-		t.Errorf("save %+v", s)
-	}
+	s := n.out.Saves[0]
+	expect.Equal(t, "Save's number", s.Seq, 3)
+	expect.Equal(t, "Save's first index", s.From, 2)
+	expect.Equal(t, "entries in the Save", len(s.Entries), 1)
+	expect.Equal(t, "saved term", s.State.Term, 2)
 	for done := range 3 {
 		if after := n.out.Sends[0].After; after != 3 {
 			t.Errorf("with %d Saves done the reply waits for Save %d, want 3", done, after)
@@ -213,12 +200,12 @@ func TestSection53EntriesThatReplaceOthersAreAcknowledgedAfterTheirOwnSave(t *te
 	}
 	// After all three Saves, the reply waits for none that is not durable.
 	if after := n.out.Sends[0].After; after > n.done {
-		t.Errorf("with all Saves done the reply waits for Save %d", after)
+		t.Errorf("with all Saves done the reply waits for Save %d, want at most %v", after, n.done)
 	}
 }
 
-func TestSection53ADurableEntryThatWasReplacedVouchesForNothing(t *testing.T) {
-	b, n := holding(3, nil, 1, 1, 1)
+func TestReplacedEntryDoesNotMakeItsReplacementDurable(t *testing.T) {
+	b, n := followerWithLog(t, 3, nil, 1, 1, 1)
 	b.give(n, 3, &raft.RequestVote{Term: 2})
 	b.flush(n)
 	b.give(n, 3, &raft.AppendEntries{Term: 2, PrevIndex: 1, PrevTerm: 1, Entries: entries(2, 2)})
@@ -231,9 +218,9 @@ func TestSection53ADurableEntryThatWasReplacedVouchesForNothing(t *testing.T) {
 	}
 }
 
-func TestSection53ALateRefusalChangesNothing(t *testing.T) {
-	b := plain(3)
-	n := lead(b)
+func TestStaleRejectionChangesNothing(t *testing.T) {
+	b := newPlainBench(t, 3)
+	n := makeLeader(b)
 	b.give(n, 2, &raft.AppendEntriesReply{Term: 1, Success: true, Index: 1})
 	b.propose(n, 1)
 	b.propose(n, 1)
@@ -245,58 +232,61 @@ func TestSection53ALateRefusalChangesNothing(t *testing.T) {
 		{Term: 0, Index: 2, ConflictIndex: 1}, // of an earlier term
 	} {
 		b.give(n, 2, m)
-		if string(n.m.AppendState(nil)) != before || len(n.out.Sends) != 0 {
-			t.Errorf("after %+v: %+v", m, n.st.Peers[0])
-		}
+		where := fmt.Sprintf("after %+v: ", m)
+		expect.Equal(t, where+"encoded state", string(n.m.AppendState(nil)), before)
+		expect.Equal(t, where+"messages sent", len(n.out.Sends), 0)
 	}
 	// A probe is about one index, and accepts one rejection.
 	refusal := &raft.AppendEntriesReply{Term: 1, Index: 2, ConflictIndex: 2}
 	b.give(n, 2, refusal)
-	if got := n.st.Peers[0]; got.Next != 2 || got.InFlight != 1 || len(n.out.Sends) != 1 {
-		t.Fatalf("after a true refusal: %+v", got)
-	}
+	got := n.st.Peers[0]
+	expect.Equal(t, "after a current rejection: next index", got.Next, 2)
+	expect.Equal(t, "after a current rejection: appends in flight", got.InFlight, 1)
+	expect.Equal(t, "after a current rejection: messages sent", len(n.out.Sends), 1)
 	for _, again := range []raft.Index{2, 3} {
 		b.give(n, 2, &raft.AppendEntriesReply{Term: 1, Index: again, ConflictIndex: 2})
-		if got := n.st.Peers[0]; got.Next != 2 || len(n.out.Sends) != 0 {
-			t.Errorf("after a refusal at %d that the probe does not ask for: %+v", again, got)
-		}
+		got := n.st.Peers[0]
+		where := fmt.Sprintf("after a stale rejection at %v: ", again)
+		expect.Equal(t, where+"next index", got.Next, 2)
+		expect.Equal(t, where+"messages sent", len(n.out.Sends), 0)
 	}
 }
 
-func TestSection53AReplyThatVouchesForMoreThanTheLeaderHasIsIgnored(t *testing.T) {
-	b := plain(3)
-	n := lead(b)
+func TestAcknowledgementBeyondTheLeadersLogIsIgnored(t *testing.T) {
+	b := newPlainBench(t, 3)
+	n := makeLeader(b)
 	b.flush(n)
 	b.give(n, 2, &raft.AppendEntriesReply{Term: 1, Success: true, Index: 2})
-	if got := n.st.Peers[0]; got.Match != 0 || n.st.Commit != 0 {
-		t.Errorf("commit %d, %+v", n.st.Commit, got)
-	}
+	got := n.st.Peers[0]
+	expect.Equal(t, "match index", got.Match, 0)
+	expect.Equal(t, "commit index", n.st.Commit, 0)
 }
 
 // While a probe waits for its reply, the leader sends nothing else. A rejection at
 // another index belongs to an earlier append.
-func TestSection53AProbeTakesOneRefusalAtItsOwnPlace(t *testing.T) {
-	b, n := holding(3, nil, 1, 1, 1, 1, 1, 1)
-	lead(b)
+func TestProbeAcceptsOnlyARejectionOfItsOwnIndex(t *testing.T) {
+	b, n := followerWithLog(t, 3, nil, 1, 1, 1, 1, 1, 1)
+	makeLeader(b)
 	b.give(n, 2, &raft.AppendEntriesReply{Term: 2, Index: 6, ConflictIndex: 5})
-	if got := n.st.Peers[0]; got.Next != 5 || got.InFlight != 1 {
-		t.Fatalf("after the first refusal: %+v", got)
-	}
+	got := n.st.Peers[0]
+	expect.Equal(t, "after the first rejection: next index", got.Next, 5)
+	expect.Equal(t, "after the first rejection: appends in flight", got.InFlight, 1)
 	for _, stale := range []raft.Index{6, 5, 3, 2} {
 		b.give(n, 2, &raft.AppendEntriesReply{Term: 2, Index: stale, ConflictIndex: 1})
-		if got := n.st.Peers[0]; got.Next != 5 || len(n.out.Sends) != 0 {
-			t.Errorf("after a refusal at %d: %+v", stale, got)
-		}
+		got := n.st.Peers[0]
+		where := fmt.Sprintf("after a stale rejection at %v: ", stale)
+		expect.Equal(t, where+"next index", got.Next, 5)
+		expect.Equal(t, where+"messages sent", len(n.out.Sends), 0)
 	}
 	b.give(n, 2, &raft.AppendEntriesReply{Term: 2, Index: 4, ConflictIndex: 2})
-	if got := n.st.Peers[0]; got.Next != 2 || got.InFlight != 1 {
-		t.Errorf("after the probe's refusal: %+v", got)
-	}
+	got = n.st.Peers[0]
+	expect.Equal(t, "after the probe's rejection: next index", got.Next, 2)
+	expect.Equal(t, "after the probe's rejection: appends in flight", got.InFlight, 1)
 }
 
-func TestSection53AReplyFreesTheAppendsThatItCovers(t *testing.T) {
-	b := plain(3, "gather-small-appends")
-	n := lead(b)
+func TestAReplyFreesTheAppendsThatItCovers(t *testing.T) {
+	b := newPlainBench(t, 3, "gather-small-appends")
+	n := makeLeader(b)
 	b.give(n, 2, &raft.AppendEntriesReply{Term: 1, Success: true, Index: 1})
 	for range 6 {
 		b.propose(n, 1) // indices 2 to 7
@@ -306,14 +296,15 @@ func TestSection53AReplyFreesTheAppendsThatItCovers(t *testing.T) {
 		inFlight int
 	}{{3, 4}, {2, 4}, {3, 4}, {6, 1}, {7, 0}} {
 		b.give(n, 2, &raft.AppendEntriesReply{Term: 1, Success: true, Index: c.index})
-		if got := n.st.Peers[0]; got.InFlight != c.inFlight || got.Next != 8 {
-			t.Errorf("after a reply for %d: %+v, want %d in flight", c.index, got, c.inFlight)
-		}
+		got := n.st.Peers[0]
+		where := fmt.Sprintf("after a reply for index %v: ", c.index)
+		expect.Equal(t, where+"appends in flight", got.InFlight, c.inFlight)
+		expect.Equal(t, where+"next index", got.Next, 8)
 	}
 }
 
 // The logs of Figure 7, with the leader's at the top.
-func TestSection53AllLogsOfFigure7AreBroughtInLine(t *testing.T) {
+func TestLeaderRepairsEachLogOfFigure7(t *testing.T) {
 	leader := []raft.Term{1, 1, 1, 4, 4, 5, 5, 6, 6, 6}
 	for name, follower := range map[string][]raft.Term{
 		"a": {1, 1, 1, 4, 4, 5, 5, 6, 6},
@@ -325,7 +316,7 @@ func TestSection53AllLogsOfFigure7AreBroughtInLine(t *testing.T) {
 	} {
 		for _, off := range [][]string{nil, {"fast-backup"}} {
 			t.Run(fmt.Sprint(name, off), func(t *testing.T) {
-				b := plain(3, off...)
+				b := newPlainBench(t, 3, off...)
 				for i, log := range [][]raft.Term{leader, follower, leader[:3]} {
 					n := b.nodes[i]
 					n.log, n.state = entries(1, log...), raft.HardState{Term: 7}
@@ -337,19 +328,14 @@ func TestSection53AllLogsOfFigure7AreBroughtInLine(t *testing.T) {
 				b.net = nil
 				b.give(n, 3, &raft.RequestVoteReply{Term: 8, Granted: true})
 				b.settle()
-				if got, want := terms(b.nodes[1].st.Log), terms(n.st.Log); got != want {
-					t.Errorf("the follower's log has terms %s, the leader's %s", got, want)
-				}
-				if b.violation != nil {
-					t.Error(b.violation)
-				}
+				expect.Equal(t, "terms in the follower's log", terms(b.nodes[1].st.Log), terms(n.st.Log))
 			})
 		}
 	}
 }
 
-func TestSection53ARefusalSkipsAWholeTerm(t *testing.T) {
-	b, n := holding(3, nil, 1, 1, 2, 2, 2, 3)
+func TestARefusalSkipsAWholeTerm(t *testing.T) {
+	b, n := followerWithLog(t, 3, nil, 1, 1, 2, 2, 2, 3)
 	for _, c := range []struct {
 		prev  raft.Index
 		term  raft.Term
@@ -366,41 +352,39 @@ func TestSection53ARefusalSkipsAWholeTerm(t *testing.T) {
 		}
 	}
 
-	lead(b)
+	makeLeader(b)
 	b.give(n, 2, &raft.AppendEntriesReply{Term: 5, Index: 6, ConflictTerm: 1, ConflictIndex: 1})
-	expect(t, "a leader's next index after the hint", n.st.Peers[0].Next, 3)
+	expect.Equal(t, "a leader's next index after the hint", n.st.Peers[0].Next, 3)
 }
 
-func TestSection53ALeaderNeverOverwritesItsOwnLog(t *testing.T) {
-	b, n := holding(3, nil, 1, 1, 1)
-	lead(b)
+func TestALeaderNeverOverwritesItsOwnLog(t *testing.T) {
+	b, n := followerWithLog(t, 3, nil, 1, 1, 1)
+	makeLeader(b)
 	b.propose(n, 2)
 	want := terms(n.st.Log)
 	b.give(n, 2, &raft.AppendEntriesReply{Term: 2, Index: 3, ConflictIndex: 1})
 	b.give(n, 3, &raft.AppendEntries{Term: 1, PrevIndex: 3, PrevTerm: 1, Entries: entries(4, 1)})
-	if got := terms(n.st.Log); got != want {
-		t.Errorf("the log's terms went from %s to %s", want, got)
-	}
+	expect.Equal(t, "terms in the leader's log", terms(n.st.Log), want)
 }
 
 func TestRefusalOfAnOldTermDoesNotRepeatAProbe(t *testing.T) {
-	b := plain(3)
-	n := lead(b)
+	b := newPlainBench(t, 3)
+	n := makeLeader(b)
 	b.give(n, 2, &raft.AppendEntriesReply{Term: 1})
-	expect(t, "receivers", receivers(n), nil)
+	expect.DeepEqual(t, "receivers", receivers(n), nil)
 }
 
 func TestLeaderContinuesAfterTheLastAcknowledgedEntry(t *testing.T) {
-	b, n := holding(3, []string{"batching"}, slices.Repeat([]raft.Term{1}, 20)...)
-	lead(b)
+	b, n := followerWithLog(t, 3, []string{"batching"}, slices.Repeat([]raft.Term{1}, 20)...)
+	makeLeader(b)
 	for _, index := range []raft.Index{1, 15} { // below the next index, then above it
 		b.give(n, 2, &raft.AppendEntriesReply{Term: 2, Success: true, Index: index})
-		expect(t, "previous index", n.out.Sends[0].Msg.(*raft.AppendEntries).PrevIndex, index)
+		expect.Equal(t, "previous index", n.out.Sends[0].Msg.(*raft.AppendEntries).PrevIndex, index)
 	}
 }
 
 func TestEachAppendCarriesTheLatestCommitIndex(t *testing.T) {
-	b := plain(5)
+	b := newPlainBench(t, 5)
 	n := b.elect(1)
 	b.propose(n, 1)
 	b.flush(n)
@@ -410,6 +394,6 @@ func TestEachAppendCarriesTheLatestCommitIndex(t *testing.T) {
 		commit raft.Index
 	}{{2, 1}, {3, 2}} {
 		b.give(n, c.from, &raft.AppendEntriesReply{Term: 1, Success: true, Index: 2})
-		expect(t, "commit index", n.out.Sends[0].Msg.(*raft.AppendEntries).Commit, c.commit)
+		expect.Equal(t, "commit index", n.out.Sends[0].Msg.(*raft.AppendEntries).Commit, c.commit)
 	}
 }

@@ -1,32 +1,35 @@
 package core_test
 
 import (
+	"fmt"
 	"testing"
 
+	"raftarium/internal/testutil/expect"
 	"raftarium/raft"
 )
 
 // Sections 5.4 and 8: safety and client guarantees.
 
-func TestSection54ACommittedEntryIsInTheLogOfEachLaterLeader(t *testing.T) {
-	b := plain(5)
+// Paper, section 5.4.
+func TestACommittedEntryIsInTheLogOfEachLaterLeader(t *testing.T) {
+	b := newPlainBench(t, 5)
 	first := b.elect(1)
 	b.group = 1<<4 | 1<<5 // s4 and s5 miss the entries
 	b.propose(first, 3)
 	b.settle()
-	expect(t, "commit index", first.st.Commit, 4)
+	expect.Equal(t, "commit index", first.st.Commit, 4)
 
 	// Of the remaining majority, only s3 has them.
 	b.crash(first, 0)
 	b.crash(b.nodes[1], 0)
 	b.group = 0
-	expect(t, "s4 after its election", b.elect(4).st.Role, raft.Candidate)
-	expect(t, "s3 after its election", b.elect(3).st.Role, raft.Leader)
-	expect(t, "s3's log", terms(b.nodes[2].st.Log), "11113")
-	expect(t, "violation", b.violation, nil)
+	expect.Equal(t, "s4 after its election", b.elect(4).st.Role, raft.Candidate)
+	expect.Equal(t, "s3 after its election", b.elect(3).st.Role, raft.Leader)
+	expect.Equal(t, "s3's log", terms(b.nodes[2].st.Log), "11113")
 }
 
-func TestSection541VotersRefuseALogThatIsLessUpToDate(t *testing.T) {
+// Paper, section 5.4.1.
+func TestVotersRefuseALogThatIsLessUpToDate(t *testing.T) {
 	for _, c := range []struct {
 		last raft.Index
 		term raft.Term
@@ -39,7 +42,7 @@ func TestSection541VotersRefuseALogThatIsLessUpToDate(t *testing.T) {
 		{9, 1, "refused"}, // longer, but of an earlier term
 		{1, 3, "granted"}, // shorter, but of a later term
 	} {
-		b, n := holding(3, nil, 1, 1, 2)
+		b, n := followerWithLog(t, 3, nil, 1, 1, 2)
 		b.give(n, 3, &raft.RequestVote{Term: 5, LastIndex: c.last, LastTerm: c.term})
 		if got := answer(n); got != c.want {
 			t.Errorf("last index %d of term %d: %s, want %s", c.last, c.term, got, c.want)
@@ -49,8 +52,9 @@ func TestSection541VotersRefuseALogThatIsLessUpToDate(t *testing.T) {
 
 // figure8 plays Figure 8 up to (c): s1 leads again and replicates its entry of term 2 to
 // a majority. Step (d) follows: s5 overwrites the entry.
-func figure8(off ...string) *bench {
-	b := plain(5, off...)
+func figure8(t *testing.T, off ...string) *bench {
+	b := newPlainBench(t, 5, off...)
+	b.allowViolations = off != nil
 	logs := [][]raft.Term{{1, 2}, {1, 2}, {1}, {1}, {1, 3}}
 	for i, log := range logs {
 		n := b.nodes[i]
@@ -80,11 +84,9 @@ func figure8(off ...string) *bench {
 	return b
 }
 
-func TestSection542AnEntryOfAnEarlierTermIsNotCommittedByCounting(t *testing.T) {
-	b := figure8()
-	if b.violation != nil {
-		t.Error(b.violation)
-	}
+// Paper, section 5.4.2.
+func TestAnEntryOfAnEarlierTermIsNotCommittedByCounting(t *testing.T) {
+	b := figure8(t)
 	if l := b.leader(); l == nil || l.id != 5 {
 		t.Fatalf("leader %+v, want s5", l)
 	}
@@ -93,35 +95,37 @@ func TestSection542AnEntryOfAnEarlierTermIsNotCommittedByCounting(t *testing.T) 
 	}
 }
 
-func TestSection542WithoutTheRuleFigure8LosesACommittedEntry(t *testing.T) {
-	if b := figure8("current-term-commit"); b.violation == nil {
-		t.Error("nothing was violated")
+// Paper, section 5.4.2.
+func TestWithoutTheRuleFigure8LosesACommittedEntry(t *testing.T) {
+	if b := figure8(t, "current-term-commit"); b.violation == nil {
+		t.Error("got no violation, want s5 to overwrite a committed entry")
 	}
 }
 
-func TestSection542EarlierEntriesCommitWithOneOfTheCurrentTerm(t *testing.T) {
-	b, n := holding(3, nil, 1, 1)
-	lead(b)
+// Paper, section 5.4.2.
+func TestEarlierEntriesCommitWithOneOfTheCurrentTerm(t *testing.T) {
+	b, n := followerWithLog(t, 3, nil, 1, 1)
+	makeLeader(b)
 	b.flush(n)
 	b.give(n, 2, &raft.AppendEntriesReply{Term: 2, Success: true, Index: 3})
-	if n.st.Commit != 3 || n.applied != 3 {
-		t.Errorf("commit %d, applied %d", n.st.Commit, n.applied)
-	}
+	expect.Equal(t, "commit index", n.st.Commit, 3)
+	expect.Equal(t, "last applied index", n.applied, 3)
 }
 
-func TestSection8NewLeaderCommitsEntriesOfEarlierTerms(t *testing.T) {
+// Paper, section 8.
+func TestNewLeaderCommitsEntriesOfEarlierTerms(t *testing.T) {
 	for _, off := range [][]string{nil, {"leader-noop"}} {
-		b := plain(3, off...)
+		b := newPlainBench(t, 3, off...)
 		for _, n := range b.nodes {
 			n.log, n.state = entries(1, 1, 1), raft.HardState{Term: 1}
 			b.start(n)
 		}
 		n := b.elect(1)
 		if off == nil && (n.st.Commit != 3 || n.st.Log[2].Kind != raft.EntryNoOp) {
-			t.Errorf("commit %d, log %v", n.st.Commit, n.st.Log)
+			t.Errorf("commit %d, log %v; want commit index 3 and a no-op there", n.st.Commit, n.st.Log)
 		}
 		if off != nil && n.st.Commit != 0 {
-			t.Errorf("without the no-op: commit %d", n.st.Commit)
+			t.Errorf("without the no-op: commit %d, want 0", n.st.Commit)
 		}
 		b.propose(n, 1)
 		b.settle()
@@ -131,63 +135,63 @@ func TestSection8NewLeaderCommitsEntriesOfEarlierTerms(t *testing.T) {
 	}
 }
 
-func TestSection8OnlyTheLeaderTakesProposalsAndOthersNameIt(t *testing.T) {
-	b := plain(3)
+// Paper, section 8.
+func TestOnlyTheLeaderTakesProposalsAndOthersNameIt(t *testing.T) {
+	b := newPlainBench(t, 3)
 	h := b.propose(b.nodes[1], 1)[0]
-	if a := b.answers[h][0]; a.Outcome != raft.NotLeader || a.Leader != raft.None {
-		t.Errorf("before any election: %+v", a)
-	}
+	a := b.answers[h][0]
+	expect.Equal(t, "before any election: outcome", a.Outcome, raft.NotLeader)
+	expect.Equal(t, "before any election: leader hint", a.Leader, raft.None)
 	b.elect(1)
 	h = b.propose(b.nodes[1], 1)[0]
-	if a := b.answers[h][0]; a.Outcome != raft.NotLeader || a.Leader != 1 {
-		t.Errorf("with s1 as leader: %+v", a)
-	}
+	a = b.answers[h][0]
+	expect.Equal(t, "with s1 as leader: outcome", a.Outcome, raft.NotLeader)
+	expect.Equal(t, "with s1 as leader: leader hint", a.Leader, 1)
 }
 
-func TestSection8AProposalThatLosesItsLeaderIsReportedLostOnce(t *testing.T) {
-	b := plain(3)
+// Paper, section 8.
+func TestAProposalThatLosesItsLeaderIsReportedLostOnce(t *testing.T) {
+	b := newPlainBench(t, 3)
 	n := b.elect(1)
 	committed := b.propose(n, 2)
 	open := b.propose(n, 3)
 	b.flush(n)
 	b.give(n, 2, &raft.AppendEntriesReply{Term: 1, Success: true, Index: 3})
 	b.give(n, 2, &raft.AppendEntries{Term: 2, PrevIndex: 3, PrevTerm: 1, Entries: entries(4, 2)})
-	lead(b)
+	makeLeader(b)
 	b.give(n, 3, &raft.AppendEntries{Term: 4, PrevIndex: 3, PrevTerm: 1, Entries: entries(4, 4)})
 	for _, h := range committed {
-		if a := b.answers[h]; len(a) != 1 || a[0].Outcome != raft.Accepted {
-			t.Errorf("committed proposal %d: %+v", h, a)
-		}
+		expect.DeepEqual(t, "committed proposal's outcomes", b.outcomes(h), []raft.Outcome{raft.Accepted})
 	}
 	for _, h := range open {
-		if a := b.answers[h]; len(a) != 2 || a[1].Outcome != raft.Lost || a[1].Leader != 2 {
-			t.Errorf("open proposal %d: %+v", h, a)
+		a := b.answers[h]
+		where := fmt.Sprintf("uncommitted proposal %v: ", h)
+		if len(a) != 2 {
+			t.Fatalf("uncommitted proposal %v: answers: got %+v, want exactly 2", h, a)
 		}
+		expect.Equal(t, where+"final outcome", a[1].Outcome, raft.Lost)
+		expect.Equal(t, where+"leader hint", a[1].Leader, 2)
 	}
 }
 
-func TestDissertation1021ALeaderCountsItselfOnceItsDiskHasTheEntry(t *testing.T) {
-	b := plain(3)
-	n := lead(b)
+// Dissertation, section 10.2.1.
+func TestALeaderCountsItselfOnceItsDiskHasTheEntry(t *testing.T) {
+	b := newPlainBench(t, 3)
+	n := makeLeader(b)
 	b.give(n, 2, &raft.AppendEntriesReply{Term: 1, Success: true, Index: 1})
-	if n.st.Commit != 0 {
-		t.Fatalf("commit %d with one copy on a disk", n.st.Commit)
-	}
+	expect.Equal(t, "commit index with one durable copy", n.st.Commit, 0)
 	b.flush(n)
-	if n.st.Commit != 1 {
-		t.Errorf("commit %d with two copies on disks", n.st.Commit)
-	}
+	expect.Equal(t, "commit index with two durable copies", n.st.Commit, 1)
 	b.propose(n, 1)
 	for id := raft.ID(2); id <= 3; id++ {
 		b.give(n, id, &raft.AppendEntriesReply{Term: 1, Success: true, Index: 2})
 	}
-	if n.st.Commit != 2 || len(n.saves) == 0 {
-		t.Errorf("commit %d with two copies on other disks", n.st.Commit)
-	}
+	expect.Equal(t, "commit index with copies on both followers", n.st.Commit, 2)
+	expect.Equal(t, "leader's own write has finished", len(n.saves) == 0, false)
 }
 
-func TestFigure2ARestartedServerKeepsItsPersistentStateAndAppliesAnew(t *testing.T) {
-	b := plain(3)
+func TestRestartKeepsOnlyPersistentState(t *testing.T) {
+	b := newPlainBench(t, 3)
 	b.elect(1)
 	b.propose(b.nodes[0], 3)
 	b.settle()
@@ -196,17 +200,18 @@ func TestFigure2ARestartedServerKeepsItsPersistentStateAndAppliesAnew(t *testing
 	}
 	for _, n := range b.nodes {
 		b.start(n)
-		if n.st.Term != 1 || n.st.Vote != 1 || terms(n.st.Log) != "1111" || n.st.Commit != 0 || n.st.Applied != 0 {
-			t.Errorf("%v restarts as %+v", n.id, n.st)
-		}
+		where := fmt.Sprintf("%v after the restart: ", n.id)
+		expect.Equal(t, where+"term", n.st.Term, 1)
+		expect.Equal(t, where+"vote", n.st.Vote, 1)
+		expect.Equal(t, where+"terms in the log", terms(n.st.Log), "1111")
+		expect.Equal(t, where+"commit index", n.st.Commit, 0)
+		expect.Equal(t, where+"Status.Applied", n.st.Applied, 0)
 	}
-	if !b.heal() || b.violation != nil {
-		t.Errorf("after the restart: %v", b.violation)
-	}
+	expect.Equal(t, "a command commits after the restart", b.heal(), true)
 }
 
-func TestNothingIsSavedThatDidNotChange(t *testing.T) {
-	b, n := holding(3, nil, 1)
+func TestUnchangedStateIsNotSaved(t *testing.T) {
+	b, n := followerWithLog(t, 3, nil, 1)
 	for _, m := range []raft.Message{
 		&raft.AppendEntries{Term: 1, Entries: entries(1, 1)},
 		&raft.AppendEntries{Term: 1, PrevIndex: 1, PrevTerm: 1, Commit: 1},
@@ -217,10 +222,10 @@ func TestNothingIsSavedThatDidNotChange(t *testing.T) {
 	} {
 		b.give(n, 2, m)
 		if m, ok := m.(*raft.RequestVote); ok && n.st.Vote == 2 {
-			t.Errorf("%+v was granted", m)
+			t.Errorf("%+v was granted, want it refused", m)
 		}
 		if len(n.out.Saves) != 0 {
-			t.Errorf("%v %+v led to %+v", m.Kind(), m, n.out.Saves)
+			t.Errorf("%v %+v led to %+v, want no Save", m.Kind(), m, n.out.Saves)
 		}
 	}
 }

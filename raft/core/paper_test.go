@@ -4,10 +4,11 @@ import (
 	"fmt"
 	"testing"
 
+	"raftarium/internal/testutil/expect"
 	"raftarium/raft"
 )
 
-// The tests of this file are named after the section of the paper that they check.
+// Sections 5.1 and 5.2 of the paper: terms and leader election.
 
 // sends returns the messages of one type in a server's last step.
 func sends[M raft.Message](n *node) []raft.Send {
@@ -29,7 +30,8 @@ func terms(log []raft.Entry) string {
 	return s
 }
 
-func TestSection51AServerTakesOverAHigherTermAndFollows(t *testing.T) {
+// Paper, section 5.1.
+func TestHigherTermMakesAnyServerAFollower(t *testing.T) {
 	messages := map[string]raft.Message{
 		"RequestVote":        &raft.RequestVote{Term: 7},
 		"RequestVoteReply":   &raft.RequestVoteReply{Term: 7},
@@ -38,128 +40,128 @@ func TestSection51AServerTakesOverAHigherTermAndFollows(t *testing.T) {
 	}
 	roles := map[raft.Role]func(b *bench) *node{
 		raft.Follower:  func(b *bench) *node { return b.nodes[0] },
-		raft.Candidate: stand,
-		raft.Leader:    lead,
+		raft.Candidate: makeCandidate,
+		raft.Leader:    makeLeader,
 	}
 	for role, become := range roles {
 		for name, m := range messages {
-			b := plain(3)
+			b := newPlainBench(t, 3)
 			n := become(b)
 			if n.st.Role != role {
 				t.Fatalf("the server is %v, want %v", n.st.Role, role)
 			}
 			b.give(n, 3, m)
-			if n.st.Role != raft.Follower || n.st.Term != 7 {
-				t.Errorf("a %v that gets a %s of term 7 is %v in term %d", role, name, n.st.Role, n.st.Term)
-			}
-			if !n.timers[raft.TimerElection] || n.timers[raft.TimerHeartbeat] {
-				t.Errorf("a %v that stepped down has timers %v", role, n.timers)
-			}
+			where := fmt.Sprintf("%v after a %v of term 7: ", role, name)
+			expect.Equal(t, where+"role", n.st.Role, raft.Follower)
+			expect.Equal(t, where+"term", n.st.Term, 7)
+			expect.Equal(t, where+"election timer is running", n.timers[raft.TimerElection], true)
+			expect.Equal(t, where+"heartbeat timer is running", n.timers[raft.TimerHeartbeat], false)
 		}
 	}
 }
 
-func TestSection51RequestsOfAnOldTermAreRefusedWithTheNewOne(t *testing.T) {
-	b, n := holding(3, nil, 4)
+// Paper, section 5.1.
+func TestRequestsOfAnOldTermAreRefusedWithTheNewOne(t *testing.T) {
+	b, n := followerWithLog(t, 3, nil, 4)
 	b.give(n, 3, &raft.RequestVote{Term: 3, LastIndex: 9, LastTerm: 9})
-	if m := n.out.Sends[0].Msg.(*raft.RequestVoteReply); m.Granted || m.Term != 4 {
-		t.Errorf("a vote request of an old term got %+v", m)
-	}
+	m := n.out.Sends[0].Msg.(*raft.RequestVoteReply)
+	expect.Equal(t, "reply to a stale RequestVote: granted", m.Granted, false)
+	expect.Equal(t, "reply to a stale RequestVote: term", m.Term, 4)
 	b.give(n, 3, &raft.AppendEntries{Term: 3, PrevIndex: 1, PrevTerm: 4})
 	if m := n.out.Sends[0].Msg.(*raft.AppendEntriesReply); !m.RefusesTerm() || m.Term != 4 {
-		t.Errorf("AppendEntries of an old term got %+v", m)
+		t.Errorf("the reply to a stale AppendEntries is %+v, want a refusal with term 4", m)
 	}
-	if n.st.Leader != 2 {
-		t.Errorf("the leader is now %v", n.st.Leader)
-	}
+	expect.Equal(t, "leader", n.st.Leader, 2)
 }
 
-func TestSection52AServerStartsAsAFollowerAndWaits(t *testing.T) {
-	b := plain(3)
+// Paper, section 5.2.
+func TestAServerStartsAsAFollowerAndWaits(t *testing.T) {
+	b := newPlainBench(t, 3)
 	n := b.nodes[0]
-	if n.st.Role != raft.Follower || n.st.Term != 0 || n.st.Leader != raft.None {
-		t.Errorf("status %+v", n.st)
-	}
+	expect.Equal(t, "role", n.st.Role, raft.Follower)
+	expect.Equal(t, "term", n.st.Term, 0)
+	expect.Equal(t, "leader", n.st.Leader, raft.None)
 	want := raft.Timer{Key: raft.TimerElection, Min: raft.DefaultTiming.ElectionMin, Max: raft.DefaultTiming.ElectionMax}
-	if len(n.out.Timers) != 1 || n.out.Timers[0] != want {
-		t.Errorf("timers %+v, want %+v", n.out.Timers, want)
-	}
+	expect.DeepEqual(t, "timers", n.out.Timers, []raft.Timer{want})
 }
 
-func TestSection52ACandidateAsksAllForTheirVoteAfterItsOwnIsSaved(t *testing.T) {
-	b, n := holding(5, nil, 1, 2)
+// Paper, section 5.2.
+func TestCandidateRequestsVotesAfterSavingItsOwn(t *testing.T) {
+	b, n := followerWithLog(t, 5, nil, 1, 2)
 	b.fire(n, raft.TimerElection)
-	if len(n.out.Saves) != 1 || n.out.Saves[0].State != (raft.HardState{Term: 3, Vote: 1}) || n.out.Saves[0].From != 0 {
-		t.Fatalf("saves %+v", n.out.Saves)
+	if len(n.out.Saves) != 1 {
+		t.Fatalf("Saves: got %+v, want exactly 1", n.out.Saves)
 	}
+	expect.Equal(t, "saved state", n.out.Saves[0].State, raft.HardState{Term: 3, Vote: 1})
+	expect.Equal(t, "Save's first index", n.out.Saves[0].From, 0)
 	requests := sends[*raft.RequestVote](n)
 	for i, s := range requests {
 		want := raft.RequestVote{Term: 3, LastIndex: 2, LastTerm: 2}
-		if got := *s.Msg.(*raft.RequestVote); got != want || s.To != raft.ID(i+2) || s.After != n.out.Saves[0].Seq {
-			t.Errorf("to %v after %d: %+v, want %+v", s.To, s.After, got, want)
-		}
+		got := *s.Msg.(*raft.RequestVote)
+		expect.Equal(t, "vote request", got, want)
+		expect.Equal(t, "vote request's recipient", s.To, raft.ID(i+2))
+		expect.Equal(t, "Save that the request waits for", s.After, n.out.Saves[0].Seq)
 	}
-	if len(requests) != 4 || len(b.net) != 1 { // only the reply to s2 is in flight
-		t.Errorf("%d requests, %d messages left early", len(requests), len(b.net)-1)
-	}
-	if election(n) != "timer restarted" {
+	expect.Equal(t, "vote requests", len(requests), 4)
+	expect.Equal(t, "messages in flight", len(b.net), 1) // only the reply to s2
+	if electionTimer(n) != "timer restarted" {
 		t.Error("the election timer was not restarted")
 	}
 }
 
-func TestSection52AMajorityOfVotesMakesALeader(t *testing.T) {
+// Paper, section 5.2.
+func TestAMajorityOfVotesMakesALeader(t *testing.T) {
 	for size := 1; size <= raft.MaxServers; size++ {
-		b := plain(size)
-		n := stand(b)
+		b := newPlainBench(t, size)
+		n := makeCandidate(b)
 		votes := 1
 		for id := raft.ID(2); int(id) <= size && n.st.Role == raft.Candidate; id++ {
 			b.give(n, id, &raft.RequestVoteReply{Term: 1, Granted: true})
 			b.give(n, id, &raft.RequestVoteReply{Term: 1, Granted: true}) // repeated by the network
 			votes++
 		}
-		if n.st.Role != raft.Leader || votes != size/2+1 {
-			t.Errorf("%d servers: after %d votes the candidate is %v", size, votes, n.st.Role)
-		}
+		where := fmt.Sprintf("%v servers: ", size)
+		expect.Equal(t, where+"role", n.st.Role, raft.Leader)
+		expect.Equal(t, where+"votes needed", votes, size/2+1)
 	}
 }
 
-func TestSection52AVoteIsForOneCandidateAndCanBeRepeated(t *testing.T) {
-	b := plain(3)
+// Paper, section 5.2.
+func TestAVoteIsForOneCandidateAndCanBeRepeated(t *testing.T) {
+	b := newPlainBench(t, 3)
 	n := b.nodes[0]
 	b.give(n, 2, &raft.RequestVote{Term: 1})
-	if answer(n) != "granted" || n.out.Sends[0].After != 1 || n.out.Saves[0].State != (raft.HardState{Term: 1, Vote: 2}) {
-		t.Errorf("first request: %+v", n.out)
-	}
+	expect.Equal(t, "first request: reply", answer(n), "granted")
+	expect.Equal(t, "first request: Save that the reply waits for", n.out.Sends[0].After, 1)
+	expect.Equal(t, "first request: saved state", n.out.Saves[0].State, raft.HardState{Term: 1, Vote: 2})
 	b.give(n, 3, &raft.RequestVote{Term: 1})
-	if answer(n) != "refused" || len(n.out.Saves) != 0 {
-		t.Errorf("another candidate: %+v", n.out)
-	}
+	expect.Equal(t, "another candidate: reply", answer(n), "refused")
+	expect.Equal(t, "another candidate: Saves", len(n.out.Saves), 0)
 	b.give(n, 2, &raft.RequestVote{Term: 1})
-	if answer(n) != "granted" || len(n.out.Saves) != 0 || n.out.Sends[0].After != 1 {
-		t.Errorf("the same again, its Save still under way: %+v", n.out)
-	}
+	expect.Equal(t, "duplicate during the Save: reply", answer(n), "granted")
+	expect.Equal(t, "duplicate during the Save: Saves", len(n.out.Saves), 0)
+	expect.Equal(t, "duplicate during the Save: Save that the reply waits for", n.out.Sends[0].After, 1)
 	b.flush(n)
 	b.give(n, 2, &raft.RequestVote{Term: 1})
-	if answer(n) != "granted" || n.out.Sends[0].After != 0 {
-		t.Errorf("the same again, its Save done: %+v", n.out)
-	}
+	expect.Equal(t, "duplicate after the Save: reply", answer(n), "granted")
+	expect.Equal(t, "duplicate after the Save: Save that the reply waits for", n.out.Sends[0].After, 0)
 }
 
-func TestSection52ACandidateYieldsToTheLeaderOfItsTerm(t *testing.T) {
-	b := plain(3)
-	n := stand(b)
+// Paper, section 5.2.
+func TestACandidateYieldsToTheLeaderOfItsTerm(t *testing.T) {
+	b := newPlainBench(t, 3)
+	n := makeCandidate(b)
 	b.give(n, 2, &raft.AppendEntries{Term: 1})
-	if n.st.Role != raft.Follower || n.st.Leader != 2 || n.st.Vote != 1 {
-		t.Errorf("the candidate is %v of %v, its vote is for %v", n.st.Role, n.st.Leader, n.st.Vote)
-	}
+	expect.Equal(t, "role", n.st.Role, raft.Follower)
+	expect.Equal(t, "leader", n.st.Leader, 2)
+	expect.Equal(t, "vote", n.st.Vote, 1)
 	b.give(n, 3, &raft.RequestVoteReply{Term: 1, Granted: true})
-	if n.st.Role != raft.Follower {
-		t.Errorf("a late vote made it %v", n.st.Role)
-	}
+	expect.Equal(t, "role after a late vote", n.st.Role, raft.Follower)
 }
 
-func TestSection52ASplitVoteIsFollowedByAnotherElection(t *testing.T) {
-	b := plain(4)
+// Paper, section 5.2.
+func TestASplitVoteIsFollowedByAnotherElection(t *testing.T) {
+	b := newPlainBench(t, 4)
 	for _, id := range []raft.ID{1, 2} {
 		n := b.nodes[id-1]
 		b.fire(n, raft.TimerElection)
@@ -171,37 +173,36 @@ func TestSection52ASplitVoteIsFollowedByAnotherElection(t *testing.T) {
 	b.give(second, 2, &raft.RequestVote{Term: 1})
 	b.settle()
 	if b.leader() != nil {
-		t.Fatalf("%v leads with half the votes", b.leader().id)
+		t.Fatalf("%v leads with half the votes, want no leader", b.leader().id)
 	}
-	if n := b.elect(1); n.st.Role != raft.Leader || n.st.Term != 2 {
-		t.Errorf("s1 is %v in term %d", n.st.Role, n.st.Term)
-	}
+	n := b.elect(1)
+	expect.Equal(t, "after the second election: role", n.st.Role, raft.Leader)
+	expect.Equal(t, "after the second election: term", n.st.Term, 2)
 }
 
-func TestSection52LeaderSendsPeriodicHeartbeats(t *testing.T) {
-	b := plain(5)
+// Paper, section 5.2.
+func TestLeaderSendsPeriodicHeartbeats(t *testing.T) {
+	b := newPlainBench(t, 5)
 	n := b.elect(1)
 	b.fire(n, raft.TimerHeartbeat)
 	beats := sends[*raft.AppendEntries](n)
-	if len(beats) != 4 {
-		t.Fatalf("%d heartbeats", len(beats))
-	}
+	expect.Equal(t, "heartbeats", len(beats), 4)
 	for _, s := range beats {
-		if m := s.Msg.(*raft.AppendEntries); len(m.Entries) != 0 || m.PrevIndex != 1 || m.PrevTerm != 1 || m.Commit != 1 {
-			t.Errorf("to %v: %+v", s.To, m)
-		}
+		m := s.Msg.(*raft.AppendEntries)
+		where := fmt.Sprintf("heartbeat to %v: ", s.To)
+		expect.Equal(t, where+"entries", len(m.Entries), 0)
+		expect.Equal(t, where+"PrevIndex", m.PrevIndex, 1)
+		expect.Equal(t, where+"PrevTerm", m.PrevTerm, 1)
+		expect.Equal(t, where+"commit index", m.Commit, 1)
 	}
 	want := raft.Timer{Key: raft.TimerHeartbeat, Min: raft.DefaultTiming.Heartbeat, Max: raft.DefaultTiming.Heartbeat}
-	if len(n.out.Timers) != 1 || n.out.Timers[0] != want {
-		t.Errorf("timers %+v, want %+v", n.out.Timers, want)
-	}
-	if n.timers[raft.TimerElection] {
-		t.Error("a leader waits for an election timeout")
-	}
+	expect.DeepEqual(t, "timers", n.out.Timers, []raft.Timer{want})
+	expect.Equal(t, "election timer is running", n.timers[raft.TimerElection], false)
 }
 
-func TestSection52TheElectionTimerIsRestartedByTheLeaderAndByAGrantOnly(t *testing.T) {
-	b, n := holding(5, nil, 1)
+// Paper, section 5.2.
+func TestOnlyTheLeaderOrAGrantedVoteRestartsTheElectionTimer(t *testing.T) {
+	b, n := followerWithLog(t, 5, nil, 1)
 	for _, c := range []struct {
 		what string
 		from raft.ID
@@ -216,8 +217,6 @@ func TestSection52TheElectionTimerIsRestartedByTheLeaderAndByAGrantOnly(t *testi
 		{"higher term in a reply", 4, &raft.AppendEntriesReply{Term: 4}, "timer runs on"},
 	} {
 		b.give(n, c.from, c.m)
-		if got := election(n); got != c.want {
-			t.Errorf("%s: the %s", c.what, got)
-		}
+		expect.Equal(t, c.what, electionTimer(n), c.want)
 	}
 }

@@ -7,6 +7,7 @@ import (
 	"slices"
 	"testing"
 
+	"raftarium/internal/testutil/expect"
 	"raftarium/internal/testutil/slow"
 	"raftarium/raft"
 	"raftarium/raft/core"
@@ -106,7 +107,8 @@ func nonsense(r *rand.Rand) raft.Message {
 func TestNothingMakesAServerPanic(t *testing.T) {
 	for seed := range uint64(slow.Count(60, 300)) {
 		r := rand.New(rand.NewPCG(seed, 2))
-		b := newBench(1+r.IntN(5), someRules(r)...)
+		b := newBench(t, 1+r.IntN(5), someRules(r)...)
+		b.allowViolations = true
 		for range 60 {
 			b.violation = nil
 			b.chaos(r, 25)
@@ -149,13 +151,12 @@ func TestAServerThatWasNotStartedIgnoresAllEvents(t *testing.T) {
 		m.Step(ev, &out)
 	}
 	if n := len(out.Saves) + len(out.Timers) + len(out.Applies) + len(out.Answers) + len(out.Sends); n != 0 {
-		t.Errorf("%d effects: %+v", n, out)
+		t.Errorf("got effects %+v, want none", out)
 	}
 	var st raft.Status
 	m.Inspect(&st)
-	if st.ID != raft.None || st.Quorum != 0 {
-		t.Errorf("status %+v", st)
-	}
+	expect.Equal(t, "ID", st.ID, raft.None)
+	expect.Equal(t, "quorum", st.Quorum, 0)
 }
 
 func TestAStartWithoutAClusterLeavesTheServerStopped(t *testing.T) {
@@ -178,16 +179,14 @@ func TestAStartWithoutAClusterLeavesTheServerStopped(t *testing.T) {
 		m := core.New()
 		var out raft.Effects
 		m.Step(&raft.Start{ID: c.id, Servers: c.servers}, &out)
-		if len(out.Timers) != 0 {
-			t.Errorf("%s: the server set out to work", c.what)
-		}
+		expect.Equal(t, c.what+": timers set", len(out.Timers), 0)
 	}
 }
 
 func TestMessagesFromNoneAndSelfAreIgnored(t *testing.T) {
 	for _, from := range []raft.ID{raft.None, 1} {
 		t.Run(fmt.Sprint(from), func(t *testing.T) {
-			b := newBench(3)
+			b := newBench(t, 3)
 			n := b.nodes[0]
 			before := n.m.AppendState(nil)
 			for _, m := range []raft.Message{
@@ -198,16 +197,15 @@ func TestMessagesFromNoneAndSelfAreIgnored(t *testing.T) {
 			} {
 				b.step(n, &raft.Deliver{From: from, Msg: m})
 			}
-			if string(n.m.AppendState(nil)) != string(before) || len(b.net) != 0 {
-				t.Errorf("the server is %+v and sent %v", n.st, b.net)
-			}
+			expect.Equal(t, "encoded state", string(n.m.AppendState(nil)), string(before))
+			expect.Equal(t, "messages in flight", len(b.net), 0)
 		})
 	}
 }
 
-func TestStrangersAreAskedNothingSoTheirAnswersDoNotCount(t *testing.T) {
+func TestRepliesFromNonMembersAreIgnored(t *testing.T) {
 	for _, from := range []raft.ID{4, 99, math.MaxUint16} {
-		b := newBench(3)
+		b := newBench(t, 3)
 		n := b.nodes[0]
 		before := n.m.AppendState(nil)
 		for _, m := range []raft.Message{
@@ -218,14 +216,14 @@ func TestStrangersAreAskedNothingSoTheirAnswersDoNotCount(t *testing.T) {
 		} {
 			b.step(n, &raft.Deliver{From: from, Msg: m})
 		}
-		if string(n.m.AppendState(nil)) != string(before) || len(b.net) != 0 {
-			t.Errorf("after answers of %v the server is %+v", from, n.st)
-		}
+		where := fmt.Sprintf("after replies from %v: ", from)
+		expect.Equal(t, where+"encoded state", string(n.m.AppendState(nil)), string(before))
+		expect.Equal(t, where+"messages in flight", len(b.net), 0)
 	}
 }
 
-func TestEntriesThatDoNotFollowOneByOneAreIgnored(t *testing.T) {
-	b := newBench(3)
+func TestAppendWithNonConsecutiveEntriesIsIgnored(t *testing.T) {
+	b := newBench(t, 3)
 	n := b.nodes[0]
 	for _, m := range []*raft.AppendEntries{
 		{Term: 1, Entries: []raft.Entry{{Term: 1, Index: 2}}},
@@ -233,8 +231,8 @@ func TestEntriesThatDoNotFollowOneByOneAreIgnored(t *testing.T) {
 		{Term: 1, PrevIndex: math.MaxUint64, Entries: []raft.Entry{{Term: 1, Index: 0}}},
 	} {
 		b.step(n, &raft.Deliver{From: 2, Msg: m})
-		if len(n.st.Log) != 0 || n.st.Term != 0 {
-			t.Errorf("after %+v the server has term %d and log %v", m, n.st.Term, n.st.Log)
-		}
+		where := fmt.Sprintf("after %+v: ", m)
+		expect.Equal(t, where+"entries in the log", len(n.st.Log), 0)
+		expect.Equal(t, where+"term", n.st.Term, 0)
 	}
 }

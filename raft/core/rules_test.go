@@ -4,22 +4,23 @@ import (
 	"slices"
 	"testing"
 
+	"raftarium/internal/testutil/expect"
 	"raftarium/raft"
 	"raftarium/raft/core"
 )
 
-func TestTheRulesAreTheCallersToChange(t *testing.T) {
+func TestRulesReturnsACopy(t *testing.T) {
 	core.Rules()[0].Name = "changed"
 	if got := core.Rules()[0].Name; got == "changed" {
-		t.Error("a caller changed the table")
+		t.Error("changing the result of Rules changed the table, want a copy")
 	}
-	if impl := core.Implementation(); impl.Name != "raftarium" || !slices.Equal(impl.Rules, core.Rules()) {
-		t.Errorf("the implementation is %q with %d rules", impl.Name, len(impl.Rules))
-	}
+	impl := core.Implementation()
+	expect.Equal(t, "implementation's name", impl.Name, "raftarium")
+	expect.DeepEqual(t, "implementation's rules", impl.Rules, core.Rules())
 }
 
 func TestSwitchedOffRulesAreListedInTableOrder(t *testing.T) {
-	b := newBench(1, "batching", "no-such-rule", "election-restriction")
+	b := newBench(t, 1, "batching", "no-such-rule", "election-restriction")
 	n := b.nodes[0]
 	if want := []string{"election-restriction", "batching"}; !slices.Equal(n.st.Without, want) {
 		t.Errorf("started without %v, want %v", n.st.Without, want)

@@ -5,13 +5,14 @@ import (
 	"fmt"
 	"testing"
 
+	"raftarium/internal/testutil/expect"
 	"raftarium/raft"
 )
 
 // Section 7: log compaction.
 
-// committed returns a server that stores and has applied count entries of term 1.
-func committed(b *bench, count int) *node {
+// followerWithCommits returns a server that stores and has applied count entries of term 1.
+func followerWithCommits(b *bench, count int) *node {
 	n := b.nodes[0]
 	var terms []raft.Term
 	for range count {
@@ -22,53 +23,60 @@ func committed(b *bench, count int) *node {
 	return n
 }
 
-func TestSection7ASnapshotStandsForTheLogUpToItsIndex(t *testing.T) {
-	b := newBench(3)
-	n := committed(b, 5)
+func TestCompactReplacesALogPrefixWithASnapshot(t *testing.T) {
+	b := newBench(t, 3)
+	n := followerWithCommits(b, 5)
 	b.compact(n, 3)
-	if len(n.out.Saves) != 1 || n.out.Saves[0].From != 0 || n.out.Saves[0].State.Term != 1 {
-		t.Fatalf("saves %+v", n.out.Saves)
+	if len(n.out.Saves) != 1 {
+		t.Fatalf("Saves: got %+v, want exactly 1", n.out.Saves)
 	}
+	expect.Equal(t, "Save's first index", n.out.Saves[0].From, 0)
+	expect.Equal(t, "saved term", n.out.Saves[0].State.Term, 1)
 	s := n.out.Saves[0].Snapshot
-	if s == nil || s.Index != 3 || s.Term != 1 || string(s.Data) != b.states[3] {
-		t.Errorf("the snapshot is %+v", s)
+	if s == nil {
+		t.Fatal("the Save has no snapshot, want one")
 	}
-	if n.st.First != 4 || len(n.st.Log) != 2 || n.st.Snapshot.Index != 3 || n.st.Commit != 5 {
-		t.Errorf("status %+v", n.st)
-	}
+	expect.Equal(t, "saved snapshot's index", s.Index, 3)
+	expect.Equal(t, "saved snapshot's term", s.Term, 1)
+	expect.Equal(t, "saved snapshot's data", string(s.Data), b.states[3])
+	expect.Equal(t, "first index", n.st.First, 4)
+	expect.Equal(t, "entries in the log", len(n.st.Log), 2)
+	expect.Equal(t, "snapshot index", n.st.Snapshot.Index, 3)
+	expect.Equal(t, "commit index", n.st.Commit, 5)
 	b.flush(n)
-	if len(n.log) != 2 || n.log[0].Index != 4 {
-		t.Errorf("on disk are the entries %v", n.log)
+	if len(n.log) != 2 {
+		t.Fatalf("entries on disk: got %+v, want exactly 2", n.log)
 	}
+	expect.Equal(t, "first index on disk", n.log[0].Index, 4)
 	before := n.m.AppendState(nil)
 	for _, i := range []raft.Index{0, 2, 3, 6, 1 << 63} { // too late, or not applied
 		b.step(n, &raft.Compact{Index: i, State: []byte("wrong")})
-		if !bytes.Equal(n.m.AppendState(nil), before) || len(n.out.Saves) != 0 {
-			t.Errorf("at index %d: %+v", i, n.out)
-		}
+		where := fmt.Sprintf("Compact at index %v: ", i)
+		expect.Equal(t, where+"state is unchanged", bytes.Equal(n.m.AppendState(nil), before), true)
+		expect.Equal(t, where+"Saves", len(n.out.Saves), 0)
 	}
 }
 
-func TestSection7ARestartedServerGoesOnBehindItsSnapshot(t *testing.T) {
-	b := newBench(3)
-	n := committed(b, 5)
+func TestRestartedServerResumesAfterItsSnapshot(t *testing.T) {
+	b := newBench(t, 3)
+	n := followerWithCommits(b, 5)
 	b.compact(n, 3)
 	b.flush(n)
 	b.crash(n, 0)
 	b.start(n)
-	if n.applied != 3 || n.st.Commit != 3 || n.st.Applied != 3 || n.last() != 5 || n.st.First != 4 {
-		t.Errorf("applied %d, status %+v", n.applied, n.st)
-	}
+	expect.Equal(t, "after the restart: last applied index", n.applied, 3)
+	expect.Equal(t, "after the restart: commit index", n.st.Commit, 3)
+	expect.Equal(t, "after the restart: Status.Applied", n.st.Applied, 3)
+	expect.Equal(t, "after the restart: last index", n.last(), 5)
+	expect.Equal(t, "after the restart: first index", n.st.First, 4)
 	b.give(n, 2, &raft.AppendEntries{Term: 1, PrevIndex: 5, PrevTerm: 1, Commit: 5})
-	if n.applied != 5 || b.violation != nil {
-		t.Errorf("applied %d, %v", n.applied, b.violation)
-	}
+	expect.Equal(t, "after a heartbeat: last applied index", n.applied, 5)
 }
 
-func TestSection7ACrashBetweenAnyTwoSavesKeepsLogAndSnapshotTogether(t *testing.T) {
+func TestACrashBetweenAnyTwoSavesKeepsLogAndSnapshotTogether(t *testing.T) {
 	for survive := range 6 {
-		b := newBench(3)
-		n := committed(b, 2)
+		b := newBench(t, 3)
+		n := followerWithCommits(b, 2)
 		b.give(n, 2, &raft.AppendEntries{Term: 1, PrevIndex: 2, PrevTerm: 1, Entries: entries(3, 1, 1), Commit: 4})
 		b.compact(n, 4)
 		b.give(n, 2, &raft.AppendEntries{Term: 1, PrevIndex: 4, PrevTerm: 1, Entries: entries(5, 1), Commit: 5})
@@ -78,14 +86,16 @@ func TestSection7ACrashBetweenAnyTwoSavesKeepsLogAndSnapshotTogether(t *testing.
 		if b.violation != nil {
 			t.Errorf("%d Saves survive: %v", survive, b.violation)
 		}
-		if n.applied != n.base() || n.last() < 2 {
-			t.Errorf("%d Saves survive: applied %d, last %d, snapshot of %d", survive, n.applied, n.last(), n.base())
+		where := fmt.Sprintf("%v Saves survive: ", survive)
+		expect.Equal(t, where+"last applied index", n.applied, n.base())
+		if n.last() < 2 {
+			t.Errorf("%v Saves survive: the last index is %v, want at least 2", survive, n.last())
 		}
 	}
 }
 
-func TestSection7AFollowerThatIsFarBehindGetsTheSnapshotInChunks(t *testing.T) {
-	b := newBench(3)
+func TestAFollowerThatIsFarBehindGetsTheSnapshotInChunks(t *testing.T) {
+	b := newBench(t, 3)
 	n := b.elect(1)
 	b.crash(b.nodes[2], 0)
 	b.silence(n)
@@ -109,10 +119,10 @@ func TestSection7AFollowerThatIsFarBehindGetsTheSnapshotInChunks(t *testing.T) {
 		if m, ok := e.msg.(*raft.InstallSnapshot); ok {
 			sizes += fmt.Sprintf("%d ", len(m.Data))
 			if p := n.st.Peers[1]; far.applied == 0 && (p.State != raft.PeerSnapshot || p.Snapshot.Index != 4) {
-				t.Errorf("s1 sees s3 as %+v", p)
+				t.Errorf("s1 sees s3 as %+v, want it to be receiving the snapshot at index 4", p)
 			}
 			if far.applied == 0 && far.st.Have != int(m.Offset)+len(m.Data) {
-				t.Errorf("s3 has %d bytes after a chunk at %d", far.st.Have, m.Offset)
+				t.Errorf("s3 has %d bytes after a chunk at %d, want %v", far.st.Have, m.Offset, int(m.Offset)+len(m.Data))
 			}
 		}
 	}
@@ -125,19 +135,17 @@ func TestSection7AFollowerThatIsFarBehindGetsTheSnapshotInChunks(t *testing.T) {
 	}
 	b.fire(n, raft.TimerHeartbeat)
 	b.settle()
-	if far.applied != 6 || n.st.Peers[1].State != raft.PeerReplicate || n.st.Peers[1].Match != 6 || far.st.Snapshot.Index != 4 {
-		t.Errorf("s3 applied %d, s1 sees it as %+v", far.applied, n.st.Peers[1])
-	}
-	if b.violation != nil {
-		t.Error(b.violation)
-	}
+	expect.Equal(t, "s3's last applied index", far.applied, 6)
+	expect.Equal(t, "s3's replication state", n.st.Peers[1].State, raft.PeerReplicate)
+	expect.Equal(t, "s3's match index", n.st.Peers[1].Match, 6)
+	expect.Equal(t, "s3's snapshot index", far.st.Snapshot.Index, 4)
 }
 
 // sendingASnapshot makes s1 start to send a snapshot at index 4 to s3. The first chunk is
 // in flight.
 func sendingASnapshot(t *testing.T) (b *bench, leader, far *node) {
 	t.Helper()
-	b = newBench(3)
+	b = newBench(t, 3)
 	b.crash(b.nodes[2], 0)
 	leader, far = b.elect(1), b.nodes[2]
 	b.silence(leader)
@@ -160,19 +168,22 @@ func sendingASnapshot(t *testing.T) (b *bench, leader, far *node) {
 	for len(b.net) > 0 && b.net[0].msg.Kind() != raft.KindInstallSnapshot {
 		b.deliver(0, false)
 	}
-	if len(b.net) != 1 || leader.st.Peers[1].State != raft.PeerSnapshot {
-		t.Fatalf("under way is %+v", b.net)
+	if len(b.net) != 1 {
+		t.Fatalf("messages in flight: got %+v, want exactly 1", b.net)
+	}
+	if leader.st.Peers[1].State != raft.PeerSnapshot {
+		t.Fatalf("s3's replication state is %v, want %v", leader.st.Peers[1].State, raft.PeerSnapshot)
 	}
 	return b, leader, far
 }
 
-func TestSection7ASnapshotSurvivesLossDuplicationAndReordering(t *testing.T) {
+func TestASnapshotSurvivesLossDuplicationAndReordering(t *testing.T) {
 	b, leader, far := sendingASnapshot(t)
 	b.deliver(0, true) // the first chunk arrives twice
 	var seen []envelope
 	for round := 0; far.applied == 0; round++ {
 		if round > 200 {
-			t.Fatal("it never arrives")
+			t.Fatal("s3 hasn't installed the snapshot after 200 rounds")
 		}
 		switch {
 		case len(b.net) == 0: // all messages were lost
@@ -188,12 +199,10 @@ func TestSection7ASnapshotSurvivesLossDuplicationAndReordering(t *testing.T) {
 		}
 		b.flush(far)
 	}
-	if far.applied != 4 || b.violation != nil {
-		t.Errorf("applied %d, %v", far.applied, b.violation)
-	}
+	expect.Equal(t, "s3's last applied index", far.applied, 4)
 }
 
-func TestSection7AFollowerThatRestartsGetsTheSnapshotAnew(t *testing.T) {
+func TestSnapshotIsResentAfterTheFollowerRestarts(t *testing.T) {
 	b, leader, far := sendingASnapshot(t)
 	for leader.st.Peers[1].Sent != 32 {
 		b.deliver(0, false)
@@ -208,12 +217,10 @@ func TestSection7AFollowerThatRestartsGetsTheSnapshotAnew(t *testing.T) {
 		b.fire(leader, raft.TimerHeartbeat)
 		b.settle()
 	}
-	if far.applied != 4 || b.violation != nil {
-		t.Errorf("applied %d, %v", far.applied, b.violation)
-	}
+	expect.Equal(t, "s3's last applied index", far.applied, 4)
 }
 
-func TestSection7ANewLeaderSendsASnapshotOfItsOwn(t *testing.T) {
+func TestANewLeaderSendsASnapshotOfItsOwn(t *testing.T) {
 	b, leader, far := sendingASnapshot(t)
 	b.deliver(0, false)
 	b.deliver(0, false)
@@ -223,19 +230,20 @@ func TestSection7ANewLeaderSendsASnapshotOfItsOwn(t *testing.T) {
 	b.crash(b.nodes[0], 0)
 	n := b.elect(2)
 	if n.st.Role != raft.Leader {
-		t.Fatalf("s2 is %v", n.st.Role)
+		t.Fatalf("s2 is %v, want leader", n.st.Role)
 	}
 	b.net = append(b.net, late...) // from the old leader
 	for range 3 {
 		b.fire(n, raft.TimerHeartbeat)
 		b.settle()
 	}
-	if far.applied != n.applied || n.applied < 5 || b.violation != nil {
-		t.Errorf("s3 applied %d of %d, %v", far.applied, n.applied, b.violation)
+	expect.Equal(t, "s3's last applied index", far.applied, n.applied)
+	if n.applied < 5 {
+		t.Errorf("s2's last applied index is %v, want at least 5", n.applied)
 	}
 }
 
-func TestSection7ASnapshotOnItsWayIsNotReplacedByANewerOne(t *testing.T) {
+func TestASnapshotOnItsWayIsNotReplacedByANewerOne(t *testing.T) {
 	b, leader, far := sendingASnapshot(t)
 	b.deliver(0, false)
 	b.deliver(0, false)
@@ -253,20 +261,19 @@ func TestSection7ASnapshotOnItsWayIsNotReplacedByANewerOne(t *testing.T) {
 	b.compact(leader, 5)
 	b.flush(leader)
 	b.net = net
-	if p := leader.st.Peers[1]; p.Snapshot.Index != 4 || p.Sent != 16 || leader.st.Snapshot.Index != 5 {
-		t.Fatalf("s1 has a snapshot of %d and sends %+v", leader.st.Snapshot.Index, p)
-	}
+	p := leader.st.Peers[1]
+	expect.Equal(t, "index of the snapshot in flight", p.Snapshot.Index, 4)
+	expect.Equal(t, "bytes sent", p.Sent, 16)
+	expect.Equal(t, "leader's snapshot index", leader.st.Snapshot.Index, 5)
 	for range 3 {
 		b.fire(leader, raft.TimerHeartbeat)
 		b.settle()
 	}
-	expect(t, "installed snapshot", far.st.Snapshot.Index, 4)
-	if far.applied != 5 || b.violation != nil {
-		t.Errorf("applied %d, %v", far.applied, b.violation)
-	}
+	expect.Equal(t, "installed snapshot", far.st.Snapshot.Index, 4)
+	expect.Equal(t, "s3's last applied index", far.applied, 5)
 }
 
-func TestSection7AFollowerThatWaitsForASnapshotConfirmsReads(t *testing.T) {
+func TestAFollowerThatWaitsForASnapshotConfirmsReads(t *testing.T) {
 	b, leader, far := sendingASnapshot(t)
 	b.net = nil
 	b.crash(b.nodes[1], 0)
@@ -279,10 +286,9 @@ func TestSection7AFollowerThatWaitsForASnapshotConfirmsReads(t *testing.T) {
 	for len(b.net) > 0 && len(b.answers[h]) == 0 {
 		b.deliver(0, false)
 	}
-	b.served(t, h, 4)
-	if far.applied != 0 || leader.st.Peers[1].State != raft.PeerSnapshot {
-		t.Errorf("s3 applied %d, s1 sees it as %+v", far.applied, leader.st.Peers[1])
-	}
+	b.expectReadIndex(t, h, 4)
+	expect.Equal(t, "s3's last applied index", far.applied, 0)
+	expect.Equal(t, "s3's replication state", leader.st.Peers[1].State, raft.PeerSnapshot)
 }
 
 func TestLeaderRepeatsNoChunkThatMayBeInFlight(t *testing.T) {
@@ -299,18 +305,17 @@ func TestLeaderRepeatsNoChunkThatMayBeInFlight(t *testing.T) {
 		b.deliver(0, false)
 		b.flush(far)
 	}
-	if want := (len(b.states[4]) + 15) / 16; chunks != want || far.applied != 4 {
-		t.Errorf("s3 applied %d after %d chunks, want %d chunks", far.applied, chunks, want)
-	}
+	want := (len(b.states[4]) + 15) / 16
+	expect.Equal(t, "chunks sent", chunks, want)
+	expect.Equal(t, "s3's last applied index", far.applied, 4)
 }
 
-func TestReadsDoNotPostponeTheRepetitionOfAChunk(t *testing.T) {
+func TestReadRoundResendsALostChunk(t *testing.T) {
 	b, leader, far := sendingASnapshot(t)
 	b.net = nil // the chunk is lost
 	b.read(leader, false)
-	if b.settle(); far.applied != 4 {
-		t.Errorf("s3 applied %d", far.applied)
-	}
+	b.settle()
+	expect.Equal(t, "s3's last applied index", far.applied, 4)
 }
 
 func TestFollowerThatHasNoChunkGetsTheLatestSnapshot(t *testing.T) {
@@ -325,15 +330,13 @@ func TestFollowerThatHasNoChunkGetsTheLatestSnapshot(t *testing.T) {
 	for far.st.Have == 0 && len(b.net) > 0 {
 		b.deliver(0, false)
 	}
-	if far.st.Incoming.Index != 5 {
-		t.Errorf("s3 receives the snapshot at index %d", far.st.Incoming.Index)
-	}
+	expect.Equal(t, "index of s3's incoming snapshot", far.st.Incoming.Index, 5)
 }
 
 // Otherwise a transfer under writes would be followed by the next one, forever.
 func TestLeaderKeepsEntriesUpToTheSizeOfItsSnapshot(t *testing.T) {
 	for size, want := range map[int]raft.PeerState{100: raft.PeerSnapshot, 1 << 20: raft.PeerReplicate} {
-		b := limited(raft.Limits{Batch: 1000})
+		b := newLimitedBench(t, raft.Limits{Batch: 1000})
 		n := b.elect(1)
 		for range 100 { // s3 replies, but its link is slow
 			b.propose(n, 100)
@@ -348,9 +351,9 @@ func TestLeaderKeepsEntriesUpToTheSizeOfItsSnapshot(t *testing.T) {
 	}
 }
 
-func TestSection7ALateAppendBehindASnapshotIsAcknowledged(t *testing.T) {
-	b := newBench(3)
-	n := committed(b, 5)
+func TestAppendOfCompactedEntriesIsAcknowledged(t *testing.T) {
+	b := newBench(t, 3)
+	n := followerWithCommits(b, 5)
 	b.compact(n, 4)
 	b.flush(n)
 	for _, c := range []struct {
@@ -365,41 +368,47 @@ func TestSection7ALateAppendBehindASnapshotIsAcknowledged(t *testing.T) {
 	} {
 		b.give(n, 2, &raft.AppendEntries{Term: 1, PrevIndex: c.prev, PrevTerm: 1, Entries: entries(c.prev+1, c.terms...)})
 		m, ok := n.out.Sends[0].Msg.(*raft.AppendEntriesReply)
-		if !ok || !m.Success || m.Index != c.last {
-			t.Errorf("behind %d: %+v", c.prev, n.out.Sends[0].Msg)
+		where := fmt.Sprintf("append after index %v: ", c.prev)
+		if !ok {
+			t.Fatalf("append after index %v: got %+v, want an AppendEntriesReply", c.prev, n.out.Sends[0].Msg)
 		}
+		expect.Equal(t, where+"success", m.Success, true)
+		expect.Equal(t, where+"acknowledged index", m.Index, c.last)
 		if n.last() < 5 {
-			t.Errorf("behind %d: the log ends at %d, want it to keep index 5", c.prev, n.last())
+			t.Errorf("append after index %d: the log ends at %d, want it to keep index 5", c.prev, n.last())
 		}
 	}
-	if n.last() != 6 || b.violation != nil {
-		t.Errorf("last index %d, %v", n.last(), b.violation)
-	}
+	expect.Equal(t, "last index", n.last(), 6)
 }
 
-func TestSection7ASnapshotReplacesALogThatDisagrees(t *testing.T) {
-	b, n := holding(3, nil, 1, 1, 1, 1, 1, 1)
+func TestASnapshotReplacesALogThatDisagrees(t *testing.T) {
+	b, n := followerWithLog(t, 3, nil, 1, 1, 1, 1, 1, 1)
 	b.states = append(b.states, "a", "b", "c", "d")
 	b.give(n, 3, &raft.InstallSnapshot{Term: 2, LastIndex: 4, LastTerm: 2, Size: 1, Data: []byte("d")})
-	if n.st.First != 5 || len(n.st.Log) != 0 || n.st.Commit != 4 || n.applied != 4 {
-		t.Errorf("applied %d, status %+v", n.applied, n.st)
+	expect.Equal(t, "first index", n.st.First, 5)
+	expect.Equal(t, "entries in the log", len(n.st.Log), 0)
+	expect.Equal(t, "commit index", n.st.Commit, 4)
+	expect.Equal(t, "last applied index", n.applied, 4)
+	s := n.out.Saves
+	if len(s) != 1 {
+		t.Fatalf("Saves: got %+v, want exactly 1", s)
 	}
-	if s := n.out.Saves; len(s) != 1 || s[0].From != 5 || len(s[0].Entries) != 0 || s[0].Snapshot.Index != 4 || n.out.Sends[0].After != s[0].Seq {
-		t.Errorf("saves %+v, the reply waits for %d", s, n.out.Sends[0].After)
-	}
+	expect.Equal(t, "Save's first index", s[0].From, 5)
+	expect.Equal(t, "entries in the Save", len(s[0].Entries), 0)
+	expect.Equal(t, "saved snapshot's index", s[0].Snapshot.Index, 4)
+	expect.Equal(t, "Save that the reply waits for", n.out.Sends[0].After, s[0].Seq)
 	b.flush(n)
-	if len(n.log) != 0 || n.base() != 4 {
-		t.Errorf("on disk: a snapshot of %d and %v", n.base(), n.log)
-	}
-	if m := b.net[len(b.net)-1].msg.(*raft.AppendEntriesReply); !m.Success || m.Index != 4 {
-		t.Errorf("the reply is %+v", m)
-	}
+	expect.Equal(t, "entries on disk", len(n.log), 0)
+	expect.Equal(t, "snapshot index on disk", n.base(), 4)
+	m := b.net[len(b.net)-1].msg.(*raft.AppendEntriesReply)
+	expect.Equal(t, "reply's success", m.Success, true)
+	expect.Equal(t, "acknowledged index", m.Index, 4)
 }
 
 // The latest configuration in the log is in force, committed or not (section 6). The
 // entries after a snapshot may contain one.
-func TestSection7AConfigurationBehindTheSnapshotStaysInForce(t *testing.T) {
-	b := newBench(3)
+func TestInstallingASnapshotKeepsALaterConfiguration(t *testing.T) {
+	b := newBench(t, 3)
 	n := b.nodes[0]
 	log := entries(1, 1, 1, 1, 1)
 	c := raft.Config{Voters: ids(1, 2, 3), Learners: ids(4)}
@@ -409,28 +418,23 @@ func TestSection7AConfigurationBehindTheSnapshotStaysInForce(t *testing.T) {
 	b.give(n, 2, &raft.InstallSnapshot{
 		Term: 1, LastIndex: 2, LastTerm: 1, Config: raft.Config{Voters: ids(1, 2, 3)}, Size: 1, Data: []byte("b"),
 	})
-	if n.st.First != 3 || n.st.Last() != 4 {
-		t.Fatalf("the log goes from %d to %d", n.st.First, n.st.Last())
-	}
-	if n.st.ConfigIndex != 3 || n.st.Config.String() != c.String() {
-		t.Errorf("in force is %s of entry %d, want %s of 3", &n.st.Config, n.st.ConfigIndex, &c)
-	}
-	if b.violation != nil {
-		t.Error(b.violation)
-	}
+	expect.Equal(t, "first index", n.st.First, 3)
+	expect.Equal(t, "last index", n.st.Last(), 4)
+	expect.Equal(t, "configuration's index", n.st.ConfigIndex, 3)
+	expect.Equal(t, "configuration", n.st.Config.String(), c.String())
 }
 
 // A follower is down while appends to it are lost, until the window is full and the
 // leader has compacted all of these entries. Then no heartbeat can reveal the missing
 // entries. The same applies to a single append that later entries wait for.
-func TestSection7AFollowerWithAFullWindowGetsASnapshot(t *testing.T) {
+func TestAFollowerWithAFullWindowGetsASnapshot(t *testing.T) {
 	fullWindow(t, 1)
 	fullWindow(t, 8, "gather-small-appends")
 }
 
 func fullWindow(t *testing.T, window int, off ...string) {
 	t.Helper()
-	b := newBench(3, off...)
+	b := newBench(t, 3, off...)
 	n, far := b.elect(1), b.nodes[2]
 	b.settle()
 	b.crash(far, 0)
@@ -438,8 +442,11 @@ func fullWindow(t *testing.T, window int, off ...string) {
 		b.propose(n, 1)
 		b.settle()
 	}
-	if p := n.st.Peers[1]; p.State != raft.PeerReplicate || p.InFlight != window || p.Next > n.st.Commit {
-		t.Fatalf("s1 sees s3 as %+v", p)
+	p := n.st.Peers[1]
+	expect.Equal(t, "s3's replication state", p.State, raft.PeerReplicate)
+	expect.Equal(t, "appends in flight to s3", p.InFlight, window)
+	if p.Next > n.st.Commit {
+		t.Fatalf("s3's next index is %v, want at most the commit index, %v", p.Next, n.st.Commit)
 	}
 	b.silence(n) // otherwise the leader keeps the entries for s3
 	b.compact(n, n.st.Commit)
@@ -451,18 +458,14 @@ func fullWindow(t *testing.T, window int, off ...string) {
 		b.fire(n, raft.TimerHeartbeat)
 		b.settle()
 	}
-	if far.applied != n.st.Commit || n.st.Peers[1].State != raft.PeerReplicate {
-		t.Errorf("s3 applied %d of %d, s1 sees it as %+v", far.applied, n.st.Commit, n.st.Peers[1])
-	}
-	if b.violation != nil {
-		t.Error(b.violation)
-	}
+	expect.Equal(t, "s3's last applied index", far.applied, n.st.Commit)
+	expect.Equal(t, "s3's replication state", n.st.Peers[1].State, raft.PeerReplicate)
 }
 
 // The bench limits chunks to 16 bytes.
 func TestALargeSnapshotTakesABoundedNumberOfChunks(t *testing.T) {
 	for size, want := range map[int]int{10: 10, 17: 16, 64 * 16: 16, 64*16 + 1: 17, 100_000: 1563} {
-		b := newBench(3)
+		b := newBench(t, 3)
 		n := b.elect(1)
 		b.crash(b.nodes[2], 0)
 		b.silence(n)
@@ -485,15 +488,13 @@ func TestALargeSnapshotTakesABoundedNumberOfChunks(t *testing.T) {
 				b.flush(n)
 			}
 		}
-		if got != want {
-			t.Errorf("of %d bytes the first chunk has %d, want %d", size, got, want)
-		}
+		expect.Equal(t, fmt.Sprintf("size of the first chunk of a %v-byte snapshot", size), got, want)
 	}
 }
 
 func TestSnapshotStartsOnceTheNextEntryIsCompacted(t *testing.T) {
 	for _, off := range [][]string{nil, {"gather-small-appends"}} {
-		b := newBench(3, off...)
+		b := newBench(t, 3, off...)
 		n := b.elect(1)
 		b.crash(b.nodes[1], 0)
 		for n.last() < n.st.Peers[0].Next {
@@ -503,26 +504,27 @@ func TestSnapshotStartsOnceTheNextEntryIsCompacted(t *testing.T) {
 		b.silence(n)
 		b.compact(n, n.last())
 		b.propose(n, 1)
-		expect(t, fmt.Sprint("s2 without ", off), n.st.Peers[0].State, raft.PeerSnapshot)
+		expect.Equal(t, fmt.Sprint("s2 without ", off), n.st.Peers[0].State, raft.PeerSnapshot)
 	}
 }
 
 func TestConsistencyCheckUsesTheSnapshotsLastTerm(t *testing.T) {
-	b := plain(3)
-	n := committed(b, 3)
+	b := newPlainBench(t, 3)
+	n := followerWithCommits(b, 3)
 	b.compact(n, 2)
 	b.give(n, 3, &raft.AppendEntries{Term: 2, PrevIndex: 2, PrevTerm: 2})
-	expect(t, "reply to another term at the snapshot's index", answer(n), "refused")
+	expect.Equal(t, "reply to another term at the snapshot's index", answer(n), "refused")
 	b.give(n, 3, &raft.AppendEntries{Term: 2, Entries: entries(1, 1, 2)})
-	expect(t, "last index after a conflict there", n.last(), 2)
+	expect.Equal(t, "last index after a conflict there", n.last(), 2)
 }
 
 func TestReplacedEntriesDoNotMakeASnapshotDurable(t *testing.T) {
-	b, n := holding(3, nil, 1, 1, 1, 1)
+	b, n := followerWithLog(t, 3, nil, 1, 1, 1, 1)
+	b.fakeSnapshots = true
 	b.give(n, 3, &raft.AppendEntries{Term: 2}) // so that the reply needn't wait for the term
 	b.flush(n)
 	b.give(n, 3, &raft.InstallSnapshot{Term: 2, LastIndex: 3, LastTerm: 2})
-	expect(t, "Save that the reply waits for", n.out.Sends[0].After, n.out.Saves[0].Seq)
+	expect.Equal(t, "Save that the reply waits for", n.out.Sends[0].After, n.out.Saves[0].Seq)
 	b.flush(n)
-	expect(t, "last durable Save", n.st.DurableSave, n.seq)
+	expect.Equal(t, "last durable Save", n.st.DurableSave, n.seq)
 }

@@ -16,32 +16,33 @@ func TestEachSwitchHasItsDocumentedEffect(t *testing.T) {
 	}
 	for _, s := range switches {
 		t.Run(s.rule, func(t *testing.T) {
-			if got := s.see(nil); got != s.with {
+			if got := s.see(t, nil); got != s.with {
 				t.Errorf("with the rule: %s, want %s", got, s.with)
 			}
-			if got := s.see([]string{s.rule}); got != s.without {
+			if got := s.see(t, []string{s.rule}); got != s.without {
 				t.Errorf("without the rule: %s, want %s", got, s.without)
 			}
 		})
 		delete(left, s.rule)
 	}
 	for name := range left {
-		t.Errorf("no situation shows what %s is good for", name)
+		t.Errorf("rule %v has no case in switches; add one to situations_test.go", name)
 	}
 }
 
-func TestWithoutARuleOfReadsChaosFindsAStaleRead(t *testing.T) {
+func TestWithoutAReadRuleChaosFindsAStaleRead(t *testing.T) {
 	for _, rule := range []string{"confirm-before-read", "read-from-own-term"} {
 		t.Run(rule, func(t *testing.T) {
 			for seed := range uint64(600) {
-				b := newBench([]int{3, 4, 5}[seed%3], rule)
+				b := newBench(t, []int{3, 4, 5}[seed%3], rule)
+				b.allowViolations = true
 				b.chaos(rand.New(rand.NewPCG(seed, 1)), 3000)
 				if b.violation != nil {
 					t.Logf("seed %d: %v", seed, b.violation)
 					return
 				}
 			}
-			t.Error("no violation in 600 runs")
+			t.Error("no violation in 600 runs, want at least one")
 		})
 	}
 }
@@ -59,39 +60,41 @@ func TestWithoutASafetyRuleChaosFindsAViolation(t *testing.T) {
 	} {
 		t.Run(rule, func(t *testing.T) {
 			for seed := range uint64(600) {
-				b := plain([]int{3, 4, 5}[seed%3], rule)
+				b := newPlainBench(t, []int{3, 4, 5}[seed%3], rule)
+				b.allowViolations = true
 				b.chaos(rand.New(rand.NewPCG(seed, 1)), 3000)
 				if b.violation != nil {
 					t.Logf("seed %d: %v", seed, b.violation)
 					return
 				}
 			}
-			t.Error("no violation in 600 runs")
+			t.Error("no violation in 600 runs, want at least one")
 		})
 	}
 }
 
-func TestWithoutARuleOfMembershipChaosFindsAViolation(t *testing.T) {
+func TestWithoutAMembershipRuleChaosFindsAViolation(t *testing.T) {
 	slow.Test(t, "searches many seeds for each rule")
 	for _, rule := range []string{"adopt-at-once", "joint-consensus", "both-majorities", "one-change-at-a-time"} {
 		t.Run(rule, func(t *testing.T) {
 			for seed := range uint64(2000) {
-				b := newBenchWith(int(2+seed%3), 3, append([]string{rule}, plainRules...)...)
+				b := newBenchWith(t, int(2+seed%3), 3, append([]string{rule}, plainRules...)...)
+				b.allowViolations = true
 				b.chaos(rand.New(rand.NewPCG(seed, 1)), 4000)
 				if b.violation != nil {
 					t.Logf("seed %d: %v", seed, b.violation)
 					return
 				}
 			}
-			t.Error("no violation in 2000 runs")
+			t.Error("no violation in 2000 runs, want at least one")
 		})
 	}
 }
 
 // The violations of the following rules are very rare in random runs.
 
-// succeed crashes s1, whose last entry only s2 has, and lets s2 and s3 continue.
-func succeed(b *bench) {
+// replaceLeader crashes s1, whose last entry only s2 has, and lets s2 and s3 continue.
+func replaceLeader(b *bench) {
 	b.crash(b.nodes[0], 0)
 	b.start(b.nodes[2])
 	for range 2 {
@@ -104,7 +107,7 @@ func succeed(b *bench) {
 	}
 }
 
-func TestWithoutTheRuleALateMessageTakesAnEntryAwayThatWasCommitted(t *testing.T) {
+func TestWithoutASnapshotRuleALateMessageLosesACommittedEntry(t *testing.T) {
 	for _, c := range []struct {
 		rule string
 		late raft.Message
@@ -113,7 +116,8 @@ func TestWithoutTheRuleALateMessageTakesAnEntryAwayThatWasCommitted(t *testing.T
 		{"compacted-prefix-matches", &raft.AppendEntries{Term: 1, PrevIndex: 0, Entries: entries(1, 1)}},
 	} {
 		for _, off := range [][]string{nil, {c.rule}} {
-			b := plain(3, off...)
+			b := newPlainBench(t, 3, off...)
+			b.allowViolations = off != nil
 			n := b.elect(1)
 			b.crash(b.nodes[2], 0)
 			b.propose(n, 1)
@@ -129,20 +133,21 @@ func TestWithoutTheRuleALateMessageTakesAnEntryAwayThatWasCommitted(t *testing.T
 			}
 			b.give(b.nodes[1], 1, c.late)
 			b.flush(b.nodes[1])
-			succeed(b)
-			if (b.violation != nil) != (off != nil) {
-				t.Errorf("without %v: %v", off, b.violation)
+			replaceLeader(b)
+			if off != nil && b.violation == nil {
+				t.Errorf("without %v: got no violation, want a lost committed entry", off)
 			}
 		}
 	}
 }
 
-// TestWithoutTheRuleTwoChangesInARowLoseACommittedOne shows the fault in the first
+// TestWithoutChangeInOwnTermACommittedChangeIsLost shows the fault in the first
 // edition of single-server changes. A new leader, s2, starts a change without knowledge
 // of the change that s1 had started. In that change, s4 and s5 elect s1.
-func TestWithoutTheRuleTwoChangesInARowLoseACommittedOne(t *testing.T) {
+func TestWithoutChangeInOwnTermACommittedChangeIsLost(t *testing.T) {
 	for _, off := range [][]string{nil, {"change-in-own-term"}} {
-		b := newBenchWith(4, 1, append(append([]string{"learners-catch-up"}, plainRules...), off...)...)
+		b := newBenchWith(t, 4, 1, append(append([]string{"learners-catch-up"}, plainRules...), off...)...)
+		b.allowViolations = off != nil
 		s1, s2, s3, s4 := b.elect(1), b.nodes[1], b.nodes[2], b.nodes[3]
 		b.beat(s1)
 		b.group = 1<<1 | 1<<5
@@ -164,7 +169,7 @@ func TestWithoutTheRuleTwoChangesInARowLoseACommittedOne(t *testing.T) {
 			b.settleOnly(2)
 		}
 		if want := []raft.Outcome{raft.Busy, raft.Accepted}[len(off)]; b.answers[h][0].Outcome != want {
-			t.Errorf("without %v the change is %v", off, b.answers[h])
+			t.Errorf("without %v the change is %v, want %v", off, b.answers[h], want)
 		}
 		b.net = nil
 		b.group = 1<<1 | 1<<4 | 1<<5
@@ -174,8 +179,8 @@ func TestWithoutTheRuleTwoChangesInARowLoseACommittedOne(t *testing.T) {
 		b.elect(1)
 		b.group = 0
 		b.beat(s1)
-		if (b.violation != nil) != (off != nil) {
-			t.Errorf("without %v: %v", off, b.violation)
+		if off != nil && b.violation == nil {
+			t.Errorf("without %v: got no violation, want a lost committed entry", off)
 		}
 	}
 }

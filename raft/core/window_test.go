@@ -10,7 +10,7 @@ import (
 // follower restarted in the middle. With overtaken, the first chunk arrives after the other
 // seven of its window.
 func transferAfterRestart(t *testing.T, overtaken bool) int {
-	b := newBench(3)
+	b := newBench(t, 3)
 	b.limits.Chunk = 1
 	for _, n := range b.nodes {
 		b.start(n)
@@ -31,7 +31,7 @@ func transferAfterRestart(t *testing.T, overtaken bool) int {
 		b.flush(far)
 	}
 	if far.st.Have != 20 {
-		t.Fatal("has", far.st.Have)
+		t.Fatalf("before its crash, s3 has %v bytes of the snapshot, want 20", far.st.Have)
 	}
 	b.crash(far, 9)
 	b.start(far)
@@ -72,23 +72,20 @@ func transferAfterRestart(t *testing.T, overtaken bool) int {
 		}
 		b.fire(leader, raft.TimerHeartbeat)
 	}
-	if b.violation != nil {
-		t.Error(b.violation)
-	}
 	return beats
 }
 
-func TestChunksForAFormerLifeDoNotFillTheWindow(t *testing.T) {
+func TestChunksSentBeforeARestartDoNotFillTheWindow(t *testing.T) {
 	for _, overtaken := range []bool{false, true} {
 		if beats := transferAfterRestart(t, overtaken); beats > 4 {
-			t.Errorf("first chunk overtaken %v: the snapshot takes %d heartbeats, want a few", overtaken, beats)
+			t.Errorf("first chunk overtaken %v: the snapshot takes %d heartbeats, want at most 4", overtaken, beats)
 		}
 	}
 }
 
 // A new leader may compact its log before a follower's first reply.
 func TestNewLeaderKeepsEntriesUntilItsFirstQuorumCheck(t *testing.T) {
-	b := newBench(3, "gather-small-appends")
+	b := newBench(t, 3, "gather-small-appends")
 	n := b.elect(1)
 	b.propose(n, 5)
 	b.settle()
@@ -106,7 +103,7 @@ func TestNewLeaderKeepsEntriesUntilItsFirstQuorumCheck(t *testing.T) {
 		b.flush(m)
 	}
 	if m.st.Role != raft.Leader {
-		t.Fatal("no leader")
+		t.Fatalf("after its election, s2 is a %v, want leader", m.st.Role)
 	}
 	b.propose(m, 1)
 	b.flush(m)
@@ -124,6 +121,6 @@ func TestNewLeaderKeepsEntriesUntilItsFirstQuorumCheck(t *testing.T) {
 		sent = sent || b.snapshots(3) > 0
 	}
 	if sent {
-		t.Errorf("s3, which runs and lacks 1 or 2 entries, is sent the whole snapshot")
+		t.Error("s2 sent a snapshot to s3, want only the few entries that s3 lacks")
 	}
 }
