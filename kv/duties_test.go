@@ -12,9 +12,9 @@ import (
 
 // The tests in this file check the duties of drivers in the package documentation.
 
-// life runs a new client with ID 1 that appends n times to a key, on a server without a
+// runClient runs a new client with ID 1 that appends n times to a key, on a server without a
 // consensus node. It returns the number of operations with a result.
-func life(s kv.Server, log *raft.Index, sessions bool, n int) (answered int) {
+func runClient(s kv.Server, log *raft.Index, sessions bool, n int) (answered int) {
 	c := client.New()
 	var asked kv.ClientEffects
 	c.Step(&kv.ClientStart{ID: 1, Servers: []raft.ID{1}, Timing: kv.DefaultClientTiming, Sessions: sessions}, &asked)
@@ -38,7 +38,7 @@ func life(s kv.Server, log *raft.Index, sessions bool, n int) (answered int) {
 	return answered
 }
 
-func TestASecondClientWithAnIDLosesItsOperationsUnlessSessionsAreRegistered(t *testing.T) {
+func TestReusedClientIDLosesOperationsWithoutSessions(t *testing.T) {
 	for _, c := range []struct {
 		name                   string
 		sessions, first        int
@@ -51,10 +51,10 @@ func TestASecondClientWithAnIDLosesItsOperationsUnlessSessionsAreRegistered(t *t
 		t.Run(c.name, func(t *testing.T) {
 			s, log := server.New(), raft.Index(0)
 			s.Step(&kv.ServerStart{ID: 1, Sessions: c.sessions}, new(kv.ServerEffects))
-			if n := life(s, &log, c.sessions > 0, c.first); n != c.first {
+			if n := runClient(s, &log, c.sessions > 0, c.first); n != c.first {
 				t.Fatalf("the first client got %d answers, want %d", n, c.first)
 			}
-			if n := life(s, &log, c.sessions > 0, 1); n != c.wantAnswers {
+			if n := runClient(s, &log, c.sessions > 0, 1); n != c.wantAnswers {
 				t.Errorf("the second client got %d answers, want %d", n, c.wantAnswers)
 			}
 			var st kv.ServerStatus

@@ -5,6 +5,7 @@ import (
 	"strings"
 	"testing"
 
+	"raftarium/internal/testutil/expect"
 	"raftarium/kv"
 )
 
@@ -25,9 +26,9 @@ func TestCommandRoundTrips(t *testing.T) {
 		b := want.AppendTo([]byte("before"))
 		got, err := kv.DecodeCommand(b[len("before"):])
 		if err != nil {
-			t.Errorf("%v: %v", want, err)
+			t.Errorf("decoding %+v: %v", want, err)
 		} else if got != want {
-			t.Errorf("got %+v, want %+v", got, want)
+			t.Errorf("decoded %+v, want %+v", got, want)
 		}
 	}
 }
@@ -39,9 +40,7 @@ func TestDecodedCommandSharesNoMemory(t *testing.T) {
 		t.Fatal(err)
 	}
 	clear(b)
-	if got != commands[len(commands)-1] {
-		t.Errorf("overwriting the bytes changed the command to %+v", got)
-	}
+	expect.Equal(t, "command after its bytes were cleared", got, commands[len(commands)-1])
 }
 
 func TestDecodeNamesTheFieldThatIsWrong(t *testing.T) {
@@ -84,7 +83,7 @@ func FuzzDecodeCommand(f *testing.F) {
 			return
 		}
 		if again := c.AppendTo(nil); !bytes.Equal(again, b) {
-			t.Errorf("%x was read as %+v, which is written as %x", b, c, again)
+			t.Errorf("%x was read as %+v, which is written as %x; want the same bytes", b, c, again)
 		}
 	})
 }

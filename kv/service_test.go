@@ -409,10 +409,10 @@ func (w *world) run() string {
 			}
 		}
 	}
-	return ""
+	return w.wrong
 }
 
-func TestEveryOperationTakesEffectExactlyOnceWhateverTheNetworkDoes(t *testing.T) {
+func TestOperationsTakeEffectExactlyOnceUnderFaults(t *testing.T) {
 	for _, m := range []mode{implicit, registered, {window: 2}, {sessions: 100, window: 1}, swapping, {sessions: 2, window: 2, swaps: true}} {
 		for seed := range uint64(slow.Count(12, 300)) {
 			if wrong := newWorld(seed, m).run(); wrong != "" {
@@ -422,7 +422,7 @@ func TestEveryOperationTakesEffectExactlyOnceWhateverTheNetworkDoes(t *testing.T
 	}
 }
 
-func TestWithoutASafetyRuleClientsSeeItSoonerOrLater(t *testing.T) {
+func TestWithoutASafetyRuleClientsGetAWrongResult(t *testing.T) {
 	for _, r := range append(server.Rules(), client.Rules()...) {
 		if r.Kind != raft.Safety {
 			continue
@@ -441,12 +441,12 @@ func TestWithoutASafetyRuleClientsSeeItSoonerOrLater(t *testing.T) {
 					return
 				}
 			}
-			t.Error("nothing went wrong in 300 runs")
+			t.Error("nothing went wrong in 300 runs, want a wrong result in at least one")
 		})
 	}
 }
 
-func TestWithoutALivenessOrCostRuleNothingWrongIsSeen(t *testing.T) {
+func TestWithoutALivenessOrCostRuleResultsStayCorrect(t *testing.T) {
 	for _, r := range client.Rules() {
 		if r.Kind == raft.Safety {
 			continue

@@ -3,11 +3,13 @@ package raft_test
 import (
 	"bytes"
 	"errors"
+	"fmt"
 	"math"
 	"reflect"
 	"strings"
 	"testing"
 
+	"raftarium/internal/testutil/expect"
 	"raftarium/raft"
 )
 
@@ -52,24 +54,19 @@ func TestEncodingRoundTrip(t *testing.T) {
 		b := m.AppendTo(nil)
 		got, err := raft.DecodeMessage(b)
 		if err != nil {
-			t.Errorf("%v %+v: %v", m.Kind(), m, err)
+			t.Errorf("decoding %v %+v: %v", m.Kind(), m, err)
 			continue
 		}
-		if !reflect.DeepEqual(got, m) {
-			t.Errorf("%v: %+v came back as %+v", m.Kind(), m, got)
-		}
-		if got.Kind() != m.Kind() || got.MessageTerm() != m.MessageTerm() {
-			t.Errorf("%v of term %d came back as %v of term %d", m.Kind(), m.MessageTerm(), got.Kind(), got.MessageTerm())
-		}
+		expect.DeepEqual(t, fmt.Sprintf("decoded %v", m.Kind()), got, m)
+		expect.Equal(t, "decoded kind", got.Kind(), m.Kind())
+		expect.Equal(t, "decoded term", got.MessageTerm(), m.MessageTerm())
 	}
 }
 
 func TestAppendToKeepsThePrefix(t *testing.T) {
 	for _, m := range samples() {
 		b := m.AppendTo([]byte("before"))
-		if rest, ok := bytes.CutPrefix(b, []byte("before")); !ok || !bytes.Equal(rest, m.AppendTo(nil)) {
-			t.Errorf("%v: %q", m.Kind(), b)
-		}
+		expect.DeepEqual(t, fmt.Sprint(m.Kind(), " after a prefix"), b, append([]byte("before"), m.AppendTo(nil)...))
 	}
 }
 
@@ -81,9 +78,7 @@ func TestADecodedMessageSharesNoMemoryWithItsBytes(t *testing.T) {
 		t.Fatal(err)
 	}
 	clear(b)
-	if !reflect.DeepEqual(got, m) {
-		t.Errorf("after its bytes were cleared, the message is %+v", got)
-	}
+	expect.DeepEqual[raft.Message](t, "message after its bytes were cleared", got, m)
 }
 
 func TestATruncatedMessageIsRefused(t *testing.T) {
@@ -91,7 +86,7 @@ func TestATruncatedMessageIsRefused(t *testing.T) {
 		b := m.AppendTo(nil)
 		for n := range b {
 			if got, err := raft.DecodeMessage(b[:n]); err == nil {
-				t.Fatalf("%v: the first %d of %d bytes were read as %+v", m.Kind(), n, len(b), got)
+				t.Fatalf("%v: the first %d of %d bytes were read as %+v, want an error", m.Kind(), n, len(b), got)
 			}
 		}
 	}
@@ -115,9 +110,9 @@ func TestAnErrorNamesTheFieldAndTheOffset(t *testing.T) {
 	} {
 		got, err := raft.DecodeMessage([]byte(c.in))
 		if err == nil {
-			t.Errorf("%s: read as %+v", c.name, got)
+			t.Errorf("%s: read as %+v, want the error %q", c.name, got, c.want)
 		} else if !strings.Contains(err.Error(), c.want) {
-			t.Errorf("%s: the error is %q, it does not say %q", c.name, err, c.want)
+			t.Errorf("%s: the error is %q, want %q in it", c.name, err, c.want)
 		}
 	}
 }
@@ -131,19 +126,19 @@ func FuzzDecodeMessage(f *testing.F) {
 		m, err := raft.DecodeMessage(b)
 		if err != nil {
 			if m != nil {
-				t.Fatalf("an error and a message: %+v", m)
+				t.Fatalf("decoding %x failed but returned %+v, want nil", b, m)
 			}
 			if errors.Unwrap(err) == nil && !strings.HasPrefix(err.Error(), "message: ") {
-				t.Fatalf("the error %q does not say where it comes from", err)
+				t.Fatalf("got the error %q, want the prefix \"message: \"", err)
 			}
 			return
 		}
 		again := m.AppendTo(nil)
 		if !bytes.Equal(again, b) {
-			t.Fatalf("%x was read as %+v, which is written as %x", b, m, again)
+			t.Fatalf("%x was read as %+v, which is written as %x; want the same bytes", b, m, again)
 		}
 		if back, err := raft.DecodeMessage(again); err != nil || !reflect.DeepEqual(back, m) {
-			t.Fatalf("%+v came back as %+v, error %v", m, back, err)
+			t.Fatalf("%+v came back as %+v, error %v; want the same value", m, back, err)
 		}
 	})
 }

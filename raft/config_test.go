@@ -2,10 +2,11 @@ package raft_test
 
 import (
 	"bytes"
-	"reflect"
+	"fmt"
 	"strings"
 	"testing"
 
+	"raftarium/internal/testutil/expect"
 	"raftarium/raft"
 )
 
@@ -21,13 +22,16 @@ func configs() []raft.Config {
 func TestConfigEncodingRoundTrip(t *testing.T) {
 	for _, c := range configs() {
 		got, err := raft.DecodeConfig(c.AppendTo(nil))
-		if err != nil || !reflect.DeepEqual(got, c) || !got.Equal(&c) {
-			t.Errorf("%v came back as %v, error %v", &c, &got, err)
+		where := fmt.Sprintf("decoding %v: ", &c)
+		if err != nil {
+			t.Fatalf("decoding %v: %v", &c, err)
 		}
+		expect.DeepEqual(t, where+"result", got, c)
+		expect.Equal(t, where+"Equal to the original", got.Equal(&c), true)
 		b := c.AppendTo(nil)
 		for n := range b {
 			if got, err := raft.DecodeConfig(b[:n]); err == nil {
-				t.Errorf("the first %d of %d bytes were read as %v", n, len(b), &got)
+				t.Errorf("the first %d of %d bytes were read as %v, want an error", n, len(b), &got)
 			}
 		}
 	}
@@ -42,12 +46,12 @@ func TestAnErrorInAConfigurationNamesTheFieldAndTheOffset(t *testing.T) {
 		"\x00\x00\x00x":        "end at byte 3: unread bytes: 1",
 	} {
 		if _, err := raft.DecodeConfig([]byte(in)); err == nil || !strings.Contains(err.Error(), want) {
-			t.Errorf("%q: the error is %v, it does not say %q", in, err, want)
+			t.Errorf("%q: the error is %v, want %q in it", in, err, want)
 		}
 	}
 }
 
-func TestConfigurationsThatCannotBe(t *testing.T) {
+func TestCheckRejectsInvalidConfigurations(t *testing.T) {
 	many := make([]raft.ID, raft.MaxServers+1)
 	for i := range many {
 		many[i] = raft.ID(i + 1)
@@ -67,27 +71,21 @@ func TestConfigurationsThatCannotBe(t *testing.T) {
 	} {
 		switch err := c.config.Check(); {
 		case c.want == "" && err != nil:
-			t.Errorf("%v: %v", &c.config, err)
+			t.Errorf("Check(%v) = %v, want nil", &c.config, err)
 		case c.want != "" && (err == nil || !strings.Contains(err.Error(), c.want)):
-			t.Errorf("%v: the error is %v, it does not say %q", &c.config, err, c.want)
+			t.Errorf("%v: the error is %v, want %q in it", &c.config, err, c.want)
 		}
 	}
 }
 
-func TestAConfigurationInWords(t *testing.T) {
+func TestConfigStringMembersAndIsVoter(t *testing.T) {
 	for i, want := range []string{"", "s1", "s1 s2 s300 + s4", "s2 s3 s65535 and s1 s2 + s3"} {
-		if c := configs()[i]; c.String() != want {
-			t.Errorf("%q, want %q", c.String(), want)
-		}
+		expect.Equal(t, "String()", configs()[i].String(), want)
 	}
 	c := configs()[3]
-	if got := c.Members(); !reflect.DeepEqual(got, []raft.ID{1, 2, 3, 65535}) {
-		t.Errorf("members %v", got)
-	}
+	expect.DeepEqual(t, "Members()", c.Members(), []raft.ID{1, 2, 3, 65535})
 	for id, want := range map[raft.ID]bool{1: true, 3: true, 4: false} {
-		if c.IsVoter(id) != want {
-			t.Errorf("%v votes: %v", id, !want)
-		}
+		expect.Equal(t, fmt.Sprintf("IsVoter(%v)", id), c.IsVoter(id), want)
 	}
 }
 
@@ -101,7 +99,7 @@ func FuzzDecodeConfig(f *testing.F) {
 			return
 		}
 		if again := c.AppendTo(nil); !bytes.Equal(again, b) {
-			t.Fatalf("%x was read as %v, which is written as %x", b, &c, again)
+			t.Fatalf("%x was read as %v, which is written as %x; want the same bytes", b, &c, again)
 		}
 	})
 }

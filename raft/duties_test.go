@@ -2,12 +2,14 @@ package raft_test
 
 import (
 	"bytes"
+	"fmt"
 	"math/rand/v2"
 	"os"
 	"path/filepath"
 	"slices"
 	"testing"
 
+	"raftarium/internal/testutil/expect"
 	"raftarium/raft"
 	"raftarium/raft/core"
 )
@@ -98,7 +100,7 @@ func (g *group) elect(t *testing.T, id raft.ID, stalled ...raft.ID) {
 	g.settle(stalled...)
 	var st raft.Status
 	if g.nodes[id].Inspect(&st); st.Role != raft.Leader {
-		t.Fatalf("%v does not lead: %+v", id, st)
+		t.Fatalf("after its election, %v is a %v, want leader", id, st.Role)
 	}
 }
 
@@ -115,7 +117,7 @@ func TestAReadByLeaseIsStaleUnlessMessagesAndTimersGoFirst(t *testing.T) {
 		g.step(1, read) // the leader measures leases from now on
 		g.settle()
 		if !byLease(g.step(1, read)) {
-			t.Fatal("the leader has no lease")
+			t.Fatal("s1's second read wasn't answered by lease, want a lease after the first")
 		}
 		for id := raft.ID(2); id <= 3; id++ {
 			g.fire(id, raft.TimerStickiness)
@@ -126,18 +128,18 @@ func TestAReadByLeaseIsStaleUnlessMessagesAndTimersGoFirst(t *testing.T) {
 		return g
 	}
 	if g := stalled(); !byLease(g.step(1, read)) {
-		t.Error("a read before all else is not answered by lease: the documentation need not demand an order")
+		t.Error("a read before any message or timer wasn't answered by lease, want the stale answer that the package doc warns of")
 	}
 	g := stalled()
 	g.settle() // the messages
 	if answers := g.step(1, read); byLease(answers) {
-		t.Errorf("after the messages of the new leader, a read is answered by lease: %+v", answers)
+		t.Errorf("after the messages of the new leader, a read is answered by lease: %+v; want the lease to be over", answers)
 	}
 	g = stalled()
 	g.network = nil // all messages are lost
 	g.fire(1)
 	if answers := g.step(1, read); byLease(answers) {
-		t.Errorf("after all timers have fired, a read is answered by lease: %+v", answers)
+		t.Errorf("after all timers have fired, a read is answered by lease: %+v; want the lease to be over", answers)
 	}
 }
 
@@ -156,7 +158,7 @@ func TestAnElectionTakesTwoDurableWrites(t *testing.T) {
 			switch s.Msg.Kind() {
 			case raft.KindRequestVote, raft.KindRequestVoteReply:
 				if len(out.Saves) == 0 || s.After != out.Saves[0].Seq {
-					t.Fatalf("%v leaves after save %d of %+v", s.Msg.Kind(), s.After, out.Saves)
+					t.Fatalf("%v leaves after save %d of %+v, want it to wait for the first Save", s.Msg.Kind(), s.After, out.Saves)
 				}
 				waited++
 			}
@@ -185,7 +187,7 @@ func TestMessagesAreNoLargerThanDocumented(t *testing.T) {
 					data += len(m.Entries[i].Data)
 				}
 				if len(m.Entries) > mostEntries || len(m.Entries) > 1 && data > limits.Batch {
-					t.Fatalf("seed %d: %d entries with %d bytes, the limit is %d", seed, len(m.Entries), data, limits.Batch)
+					t.Fatalf("seed %v: an append has %v entries and %v bytes, want at most %v and %v", seed, len(m.Entries), data, mostEntries, limits.Batch)
 				}
 				if most += data + len(m.Entries)*entryHeader; data > limits.Batch/2 {
 					full++
@@ -224,7 +226,7 @@ func TestMessagesAreNoLargerThanDocumented(t *testing.T) {
 		}
 	}
 	if full < 12 || chunks < 12 {
-		t.Errorf("only %d appends were half full, and %d chunks of snapshots were sent", full, chunks)
+		t.Errorf("only %d appends were half full, and %d chunks of snapshots were sent; want at least 12 of each", full, chunks)
 	}
 }
 
@@ -300,13 +302,15 @@ func TestExampleLoadsTheSavedState(t *testing.T) {
 			if s := start.Snapshot; s != nil {
 				snapshot = raft.SnapshotStatus{Index: s.Index, Term: s.Term, Size: len(s.Data)}
 			}
-			if start.State != (raft.HardState{Term: want.Term, Vote: want.Vote}) || snapshot != want.Snapshot ||
-				!slices.EqualFunc(start.Log, want.Log, func(a, b raft.Entry) bool { return bytes.Equal(a.AppendTo(nil), b.AppendTo(nil)) }) {
-				t.Fatalf("seed %d: %v loaded %+v, want %+v", seed, id, start, want)
+			where := fmt.Sprintf("seed %v, %v: ", seed, id)
+			expect.Equal(t, where+"loaded state", start.State, raft.HardState{Term: want.Term, Vote: want.Vote})
+			expect.Equal(t, where+"loaded snapshot", snapshot, want.Snapshot)
+			if !slices.EqualFunc(start.Log, want.Log, func(a, b raft.Entry) bool { return bytes.Equal(a.AppendTo(nil), b.AppendTo(nil)) }) {
+				t.Fatalf("seed %v, %v: loaded the log %+v, want %+v", seed, id, start.Log, want.Log)
 			}
 		}
 	}
 	if cuts < 5 || snapshots < 25 {
-		t.Errorf("logs were cut only %d times, and %d snapshots were stored", cuts, snapshots)
+		t.Errorf("logs were cut only %d times, and %d snapshots were stored; want at least 5 and 25", cuts, snapshots)
 	}
 }

@@ -12,6 +12,7 @@ import (
 	"strings"
 	"testing"
 
+	"raftarium/internal/testutil/expect"
 	"raftarium/kv/client"
 	"raftarium/kv/server"
 	"raftarium/netsim/cluster/lesson"
@@ -34,20 +35,21 @@ func TestATableHoldsAnyNumberOfRules(t *testing.T) {
 		}
 		set := table.Without(names)
 		for i, id := range ids {
-			if set.On(id) == slices.Contains(off, i) {
-				t.Errorf("without %v, rule %d is on: %t", off, i, set.On(id))
+			if got, want := set.On(id), !slices.Contains(off, i); got != want {
+				t.Errorf("without %v: On(rule %d) = %t, want %t", off, i, got, want)
 			}
 		}
-		if got := table.AppendOff(nil, set); !slices.Equal(got, names) || set.AllOn() != (off == nil) {
-			t.Errorf("without %v, %v are off; all are on: %t", off, got, set.AllOn())
-		}
+		got := table.AppendOff(nil, set)
+		where := fmt.Sprintf("without %v: ", off)
+		expect.DeepEqual(t, where+"AppendOff", got, names)
+		expect.Equal(t, where+"AllOn", set.AllOn(), off == nil)
 		slices.Reverse(names)
 		if table.Without(slices.Concat(names, []string{"of-another-layer"}, names)) != set {
 			t.Errorf("without %v, order, repetitions or unknown names change the set", off)
 		}
 		state := string(set.AppendState(nil))
 		if states[state] {
-			t.Errorf("without %v, the state equals that of another set", off)
+			t.Errorf("without %v, the state equals that of another set; want a unique encoding", off)
 		}
 		states[state] = true
 	}
@@ -91,7 +93,7 @@ func TestEachRuleIsCheckedOnlyAtItsSite(t *testing.T) {
 		variables, sites := ruleSource(t, l.dir)
 		rules := l.rules()
 		if len(rules) == 0 || len(rules) != len(variables) {
-			t.Fatalf("%s has %d rules and %d variables for them", l.dir, len(rules), len(variables))
+			t.Fatalf("%s has %d rules and %d variables for them, want one variable per rule, and at least one rule", l.dir, len(rules), len(variables))
 		}
 		for i, v := range variables {
 			r := rules[i]
@@ -150,7 +152,7 @@ func ruleSource(t *testing.T, dir string) (variables []string, sites map[string]
 
 // The proofs, the narration and the bounds of progress know some rules by name. A wrong name would
 // look like a rule that is always on.
-func TestTheWorldNamesOnlyDeclaredRules(t *testing.T) {
+func TestRulenameConstantsMatchDeclaredRules(t *testing.T) {
 	var declared []string
 	for _, l := range layers {
 		for _, r := range l.rules() {

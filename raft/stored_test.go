@@ -106,28 +106,28 @@ func draw(t *rapid.T, of string) encoder {
 
 // Each value survives its encoding. The decoder refuses each shorter and each longer input,
 // and does not keep the input.
-func TestEncodingsAreExact(t *testing.T) {
+func TestDecodersAcceptOnlyTheExactEncoding(t *testing.T) {
 	for of, decode := range decoders {
 		t.Run(of, func(t *testing.T) {
 			rapid.Check(t, func(t *rapid.T) {
 				v := draw(t, of)
 				b := v.AppendTo([]byte("before"))
 				if !bytes.HasPrefix(b, []byte("before")) {
-					t.Fatalf("AppendTo changed the bytes before: %q", b)
+					t.Fatalf("AppendTo(\"before\") = %q, want it to keep the prefix", b)
 				}
 				b = b[len("before"):]
 				for n := range b {
 					if got, err := decode(b[:n]); err == nil {
-						t.Fatalf("the first %d of %d bytes of %+v were decoded as %+v", n, len(b), v, got)
+						t.Fatalf("the first %d of %d bytes of %+v were decoded as %+v, want an error", n, len(b), v, got)
 					}
 				}
 				if got, err := decode(append(b[:len(b):len(b)], 0)); err == nil {
-					t.Fatalf("%+v with a byte behind it was decoded as %+v", v, got)
+					t.Fatalf("%+v with a byte behind it was decoded as %+v, want an error", v, got)
 				}
 				got, err := decode(b)
 				clear(b)
 				if err != nil || !reflect.DeepEqual(got, v) {
-					t.Fatalf("%+v was decoded as %+v, error %v", v, got, err)
+					t.Fatalf("%+v was decoded as %+v, error %v; want the same value", v, got, err)
 				}
 			})
 		})
@@ -181,12 +181,12 @@ func fuzz(f *testing.F, of string, values ...encoder) {
 		v, err := decoders[of](b)
 		if err != nil {
 			if !strings.HasPrefix(err.Error(), of+": ") {
-				t.Fatalf("the error %q does not name the type", err)
+				t.Fatalf("got the error %q, want it to start with %q", err, of)
 			}
 			return
 		}
 		if again := v.AppendTo(nil); !bytes.Equal(again, b) {
-			t.Fatalf("%x was decoded as %+v, which is encoded as %x", b, v, again)
+			t.Fatalf("%x was decoded as %+v, which is encoded as %x; want the same bytes", b, v, again)
 		}
 	})
 }

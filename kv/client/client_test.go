@@ -8,6 +8,7 @@ import (
 	"testing"
 	"time"
 
+	"raftarium/internal/testutil/expect"
 	"raftarium/kv"
 	"raftarium/raft"
 )
@@ -52,20 +53,25 @@ func (r *rig) status() kv.ClientStatus {
 	return st
 }
 
-// wantAsk checks that the client sends a request to server to and waits for the reply.
-func (r *rig) wantAsk(out *kv.ClientEffects, to raft.ID, seq uint64, try uint32) {
+// wantRequest checks that the client sends a request to server to and waits for the reply.
+func (r *rig) wantRequest(out *kv.ClientEffects, to raft.ID, seq uint64, try uint32) {
 	r.t.Helper()
 	if len(out.Sends) != 1 || len(out.Done) != 0 {
 		r.t.Fatalf("%d sends, %d done; want one request to %v", len(out.Sends), len(out.Done), to)
 	}
 	s := out.Sends[0]
-	if s.To != to || s.Req.Client != 1 || s.Req.Seq != seq || s.Req.Try != try || s.Req.Op.Key != "x" {
-		r.t.Errorf("sent %+v to %v, want seq %d, try %d to %v", *s.Req, s.To, seq, try, to)
-	}
+	expect.Equal(r.t, "request's recipient", s.To, to)
+	expect.Equal(r.t, "request's client", s.Req.Client, 1)
+	expect.Equal(r.t, "request's sequence number", s.Req.Seq, seq)
+	expect.Equal(r.t, "request's try", s.Req.Try, try)
+	expect.Equal(r.t, "request's key", s.Req.Op.Key, "x")
 	r.wantTimer(out, timing.Timeout)
-	if st := r.status(); !st.Busy || st.Resting || st.Server != to || st.Seq != seq || st.Try != try {
-		r.t.Errorf("status %+v, want waiting for %v, seq %d, try %d", st, to, seq, try)
-	}
+	st := r.status()
+	expect.Equal(r.t, "Status.Busy", st.Busy, true)
+	expect.Equal(r.t, "Status.Resting", st.Resting, false)
+	expect.Equal(r.t, "Status.Server", st.Server, to)
+	expect.Equal(r.t, "Status.Seq", st.Seq, seq)
+	expect.Equal(r.t, "Status.Try", st.Try, try)
 }
 
 func (r *rig) wantTimer(out *kv.ClientEffects, length time.Duration) {
@@ -75,10 +81,10 @@ func (r *rig) wantTimer(out *kv.ClientEffects, length time.Duration) {
 	}
 }
 
-func (r *rig) wantRest(out *kv.ClientEffects) {
+func (r *rig) wantBackoff(out *kv.ClientEffects) {
 	r.t.Helper()
 	if len(out.Sends)+len(out.Done) != 0 || !r.status().Resting {
-		r.t.Fatalf("%d sends, %d done, status %+v; want the client to rest", len(out.Sends), len(out.Done), r.status())
+		r.t.Fatalf("%d sends, %d done, status %+v; want the client to back off", len(out.Sends), len(out.Done), r.status())
 	}
 	r.wantTimer(out, timing.Backoff)
 }
@@ -86,24 +92,26 @@ func (r *rig) wantRest(out *kv.ClientEffects) {
 func (r *rig) wantNothing(what string, out *kv.ClientEffects) {
 	r.t.Helper()
 	if len(out.Sends)+len(out.Done)+len(out.Timers) != 0 {
-		r.t.Errorf("%s led to %+v", what, *out)
+		r.t.Errorf("%s led to %+v, want no effects", what, *out)
 	}
 }
 
-func TestAnOperationIsAskedForAndDone(t *testing.T) {
+func TestOKReplyCompletesAnOperation(t *testing.T) {
 	r := newRig(t)
-	r.wantAsk(r.invoke(), 1, 1, 1)
+	r.wantRequest(r.invoke(), 1, 1, 1)
 	out := r.reply(1, kv.Reply{Seq: 1, Index: 9, Value: []byte("v")})
-	if len(out.Done) != 1 || out.Done[0].Seq != 1 || out.Done[0].Index != 9 || out.Done[0].Tries != 1 || string(out.Done[0].Value) != "v" {
-		t.Errorf("done %+v", out.Done)
+	if len(out.Done) != 1 {
+		t.Fatalf("results: got %+v, want exactly 1", out.Done)
 	}
+	expect.Equal(t, "result's sequence number", out.Done[0].Seq, 1)
+	expect.Equal(t, "result's index", out.Done[0].Index, 9)
+	expect.Equal(t, "result's tries", out.Done[0].Tries, 1)
+	expect.Equal(t, "result's value", string(out.Done[0].Value), "v")
 	if want := []kv.ClientTimer{{Cancel: true}}; !slices.Equal(out.Timers, want) {
 		t.Errorf("timers %+v, want %+v", out.Timers, want)
 	}
-	if st := r.status(); st.Busy {
-		t.Errorf("status %+v, want idle", st)
-	}
-	r.wantAsk(r.invoke(), 1, 2, 1)
+	expect.Equal(t, "busy after the reply", r.status().Busy, false)
+	r.wantRequest(r.invoke(), 1, 2, 1)
 }
 
 func TestClientsStartAtDifferentServers(t *testing.T) {
@@ -118,15 +126,17 @@ func TestClientsStartAtDifferentServers(t *testing.T) {
 	}
 }
 
-func TestWithoutAnAnswerTheNextServerIsAskedUnderTheSameNumber(t *testing.T) {
+func TestTimeoutRetriesAtTheNextServerWithTheSameSeq(t *testing.T) {
 	r := newRig(t)
 	r.invoke()
 	for try, to := range []raft.ID{2, 3, 1, 2} {
-		r.wantAsk(r.fire(), to, 1, uint32(try+2))
+		r.wantRequest(r.fire(), to, 1, uint32(try+2))
 	}
-	if out := r.reply(2, kv.Reply{Seq: 1}); len(out.Done) != 1 || out.Done[0].Tries != 5 {
-		t.Errorf("done %+v, want 5 tries", out.Done)
+	out := r.reply(2, kv.Reply{Seq: 1})
+	if len(out.Done) != 1 {
+		t.Fatalf("results: got %+v, want exactly 1", out.Done)
 	}
+	expect.Equal(t, "tries", out.Done[0].Tries, 5)
 }
 
 func TestTheServerThatAnsweredIsAskedFirstNextTime(t *testing.T) {
@@ -134,28 +144,26 @@ func TestTheServerThatAnsweredIsAskedFirstNextTime(t *testing.T) {
 	r.invoke()
 	r.fire()
 	r.reply(2, kv.Reply{Seq: 1})
-	r.wantAsk(r.invoke(), 2, 2, 1)
+	r.wantRequest(r.invoke(), 2, 2, 1)
 }
 
 func TestALateOKFromAnyServerCounts(t *testing.T) {
 	r := newRig(t)
 	r.invoke()
 	r.fire()
-	if out := r.reply(1, kv.Reply{Seq: 1}); len(out.Done) != 1 {
-		t.Error("the answer of the server asked first does not count")
-	}
-	r.wantAsk(r.invoke(), 1, 2, 1)
+	out := r.reply(1, kv.Reply{Seq: 1})
+	expect.Equal(t, "results after a late OK from s1", len(out.Done), 1)
+	r.wantRequest(r.invoke(), 1, 2, 1)
 
 	r.reply(1, kv.Reply{Seq: 2, Status: kv.Lost})
-	if out := r.reply(1, kv.Reply{Seq: 2}); len(out.Done) != 1 {
-		t.Error("an answer does not count while the client rests")
-	}
+	out = r.reply(1, kv.Reply{Seq: 2})
+	expect.Equal(t, "results after an OK during a backoff", len(out.Done), 1)
 }
 
 func TestAHintIsFollowedAtOnce(t *testing.T) {
 	r := newRig(t)
 	r.invoke()
-	r.wantAsk(r.reply(1, kv.Reply{Seq: 1, Status: kv.NotLeader, Leader: 3}), 3, 1, 2)
+	r.wantRequest(r.reply(1, kv.Reply{Seq: 1, Status: kv.NotLeader, Leader: 3}), 3, 1, 2)
 }
 
 func TestRefusalWithoutAHintBacksOff(t *testing.T) {
@@ -163,20 +171,20 @@ func TestRefusalWithoutAHintBacksOff(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			r := newRig(t)
 			r.invoke()
-			r.wantRest(r.reply(1, kv.Reply{Seq: 1, Status: kv.NotLeader, Leader: leader}))
-			r.wantAsk(r.fire(), 2, 1, 2)
+			r.wantBackoff(r.reply(1, kv.Reply{Seq: 1, Status: kv.NotLeader, Leader: leader}))
+			r.wantRequest(r.fire(), 2, 1, 2)
 		})
 	}
 }
 
-func TestALostOperationIsAskedForElsewhereUnderTheSameNumber(t *testing.T) {
+func TestLostReplyRetriesAtTheNextServerWithTheSameSeq(t *testing.T) {
 	r := newRig(t)
 	r.invoke()
-	r.wantRest(r.reply(1, kv.Reply{Seq: 1, Status: kv.Lost, Leader: 3})) // only NotLeader carries a hint
-	r.wantAsk(r.fire(), 2, 1, 2)
+	r.wantBackoff(r.reply(1, kv.Reply{Seq: 1, Status: kv.Lost, Leader: 3})) // only NotLeader carries a hint
+	r.wantRequest(r.fire(), 2, 1, 2)
 }
 
-func TestServersThatHintAtEachOtherDoNotKeepAClientRunning(t *testing.T) {
+func TestClientEscapesARedirectLoop(t *testing.T) {
 	r := newRig(t)
 	r.invoke()
 	at, rests, asked := raft.ID(1), 0, map[raft.ID]bool{}
@@ -188,17 +196,18 @@ func TestServersThatHintAtEachOtherDoNotKeepAClientRunning(t *testing.T) {
 		out := r.reply(at, kv.Reply{Seq: 1, Status: kv.NotLeader, Leader: 3 - at})
 		if len(out.Sends) == 0 {
 			rests++
-			r.wantRest(out)
+			r.wantBackoff(out)
 			out = r.fire()
 		}
 		at = out.Sends[0].To
 	}
-	if rests == 0 || !asked[3] {
-		t.Errorf("after 40 refusals the client rested %d times and asked %v", rests, asked)
+	if rests == 0 {
+		t.Error("the client never backed off while s1 and s2 redirected to each other")
 	}
+	expect.Equal(t, "the client tried s3", asked[3], true)
 }
 
-func TestHintsAreFollowedAgainAfterARest(t *testing.T) {
+func TestHintsAreFollowedAgainAfterABackoff(t *testing.T) {
 	r := newRig(t)
 	r.invoke()
 	for range 3 {
@@ -207,11 +216,11 @@ func TestHintsAreFollowedAgainAfterARest(t *testing.T) {
 			to := at%3 + 1
 			out := r.reply(at, kv.Reply{Seq: 1, Status: kv.NotLeader, Leader: to})
 			if len(out.Sends) != 1 || out.Sends[0].To != to {
-				t.Fatalf("the hint %v of %v led to %+v", to, at, out.Sends)
+				t.Fatalf("after %v named %v as leader, the client sent %+v, want one request to %v", at, to, out.Sends, to)
 			}
 			at = to
 		}
-		r.wantRest(r.reply(at, kv.Reply{Seq: 1, Status: kv.NotLeader, Leader: at%3 + 1}))
+		r.wantBackoff(r.reply(at, kv.Reply{Seq: 1, Status: kv.NotLeader, Leader: at%3 + 1}))
 		r.fire()
 	}
 }
@@ -229,18 +238,16 @@ func TestLateAndForeignRepliesAreIgnored(t *testing.T) {
 	r.wantNothing("an answer to a later operation", r.reply(1, kv.Reply{Seq: 3}))
 	r.fire() // the client now asks s2
 	r.wantNothing("a refusal of a server asked before", r.reply(1, kv.Reply{Seq: 2, Status: kv.NotLeader, Leader: 3}))
-	r.wantRest(r.reply(2, kv.Reply{Seq: 2, Status: kv.Lost}))
+	r.wantBackoff(r.reply(2, kv.Reply{Seq: 2, Status: kv.Lost}))
 	r.wantNothing("a repeated refusal", r.reply(2, kv.Reply{Seq: 2, Status: kv.NotLeader, Leader: 3}))
 	r.wantNothing("an operation while one is outstanding", r.invoke())
 }
 
-func TestAClientOfNoServersWaits(t *testing.T) {
+func TestClientWithoutServersSendsNothing(t *testing.T) {
 	r := &rig{t: t, c: New()}
 	r.step(&kv.ClientStart{ID: 1, Timing: timing})
 	for _, out := range []*kv.ClientEffects{r.invoke(), r.fire()} {
-		if len(out.Sends) != 0 {
-			t.Errorf("sent %+v", out.Sends)
-		}
+		expect.Equal(t, "requests sent", len(out.Sends), 0)
 		r.wantTimer(out, timing.Timeout)
 	}
 }
@@ -248,34 +255,34 @@ func TestAClientOfNoServersWaits(t *testing.T) {
 func TestWithoutOneSequenceNumberEachTryHasItsOwn(t *testing.T) {
 	r := newRig(t, "one-sequence-number")
 	r.invoke()
-	r.wantAsk(r.fire(), 2, 2, 2)
-	r.wantAsk(r.reply(2, kv.Reply{Seq: 2, Status: kv.NotLeader, Leader: 3}), 3, 3, 3)
+	r.wantRequest(r.fire(), 2, 2, 2)
+	r.wantRequest(r.reply(2, kv.Reply{Seq: 2, Status: kv.NotLeader, Leader: 3}), 3, 3, 3)
 	r.wantNothing("the answer to the first try", r.reply(1, kv.Reply{Seq: 1}))
 	r.step(&kv.SetRules{})
-	r.wantAsk(r.fire(), 2, 3, 4)
+	r.wantRequest(r.fire(), 2, 3, 4)
 	r.reply(1, kv.Reply{Seq: 3})
-	r.wantAsk(r.invoke(), 1, 4, 1)
+	r.wantRequest(r.invoke(), 1, 4, 1)
 }
 
-func TestWithoutRetryElsewhereTheSameServerIsAskedForEver(t *testing.T) {
+func TestWithoutRetryElsewhereTheClientStaysWithOneServer(t *testing.T) {
 	r := newRig(t, "retry-elsewhere")
 	r.invoke()
 	for try := range uint32(5) {
-		r.wantAsk(r.fire(), 1, 1, try+2)
+		r.wantRequest(r.fire(), 1, 1, try+2)
 	}
-	r.wantRest(r.reply(1, kv.Reply{Seq: 1, Status: kv.NotLeader}))
-	r.wantAsk(r.fire(), 1, 1, 7)
+	r.wantBackoff(r.reply(1, kv.Reply{Seq: 1, Status: kv.NotLeader}))
+	r.wantRequest(r.fire(), 1, 1, 7)
 	r.step(&kv.SetRules{})
-	r.wantAsk(r.fire(), 2, 1, 8)
+	r.wantRequest(r.fire(), 2, 1, 8)
 }
 
 func TestWithoutLeaderHintTheNextServerIsAskedInstead(t *testing.T) {
 	r := newRig(t, "leader-hint")
 	r.invoke()
-	r.wantRest(r.reply(1, kv.Reply{Seq: 1, Status: kv.NotLeader, Leader: 3}))
-	r.wantAsk(r.fire(), 2, 1, 2)
+	r.wantBackoff(r.reply(1, kv.Reply{Seq: 1, Status: kv.NotLeader, Leader: 3}))
+	r.wantRequest(r.fire(), 2, 1, 2)
 	r.step(&kv.SetRules{})
-	r.wantAsk(r.reply(2, kv.Reply{Seq: 1, Status: kv.NotLeader, Leader: 1}), 1, 1, 3)
+	r.wantRequest(r.reply(2, kv.Reply{Seq: 1, Status: kv.NotLeader, Leader: 1}), 1, 1, 3)
 }
 
 // trail steps a client through events and returns all effects and states as bytes.
@@ -324,7 +331,7 @@ func TestClientAndClonesAgreeOnRandomEvents(t *testing.T) {
 			b, c := a.Clone(), a.Clone()
 			trail(c, random())
 			if !bytes.Equal(trail(a, events), trail(b, events)) {
-				t.Fatalf("seed %d: a clone did other things than its original on the same events", seed)
+				t.Fatalf("seed %v: after the same events, a clone's effects or state differ from its original's", seed)
 			}
 		}
 	}
@@ -346,7 +353,7 @@ func BenchmarkClient(b *testing.B) {
 		out.Reset()
 		c.Step(deliver, out)
 		if len(out.Done) != 1 {
-			b.Fatal("not done")
+			b.Fatalf("got %v results, want 1", len(out.Done))
 		}
 	}
 }

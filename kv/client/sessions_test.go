@@ -3,6 +3,7 @@ package client
 import (
 	"testing"
 
+	"raftarium/internal/testutil/expect"
 	"raftarium/kv"
 	"raftarium/raft"
 )
@@ -37,36 +38,40 @@ var (
 func TestAClientRegistersBeforeItsFirstOperation(t *testing.T) {
 	r := newSessionRig(t, 1)
 	r.wantSent(r.invoke(), kv.Command{Seq: 1, Op: register})
-	if st := r.status(); st.Registration.Seq != 1 || st.Session != 0 || !st.Busy || st.Try != 0 {
-		t.Errorf("status %+v, want it to register", st)
-	}
+	st := r.status()
+	expect.Equal(t, "while registering: Registration.Seq", st.Registration.Seq, 1)
+	expect.Equal(t, "while registering: session", st.Session, 0)
+	expect.Equal(t, "while registering: busy", st.Busy, true)
+	expect.Equal(t, "while registering: try", st.Try, 0)
 	r.wantSent(r.reply(1, kv.Reply{Seq: 1, Index: 9}), kv.Command{Seq: 2, Op: appends, Session: 9})
 	out := r.reply(1, kv.Reply{Seq: 2, Index: 10})
-	if len(out.Done) != 1 || out.Done[0].Expired {
-		t.Fatalf("done %+v", out.Done)
+	if len(out.Done) != 1 {
+		t.Fatalf("results: got %+v, want exactly 1", out.Done)
 	}
+	expect.Equal(t, "result is expired", out.Done[0].Expired, false)
 	r.wantSent(r.invoke(), kv.Command{Seq: 3, Op: appends, Session: 9})
 	r.wantSent(r.reply(2, kv.Reply{Seq: 1, Index: 11})) // a second reply to the registration
-	if st := r.status(); st.Session != 9 {
-		t.Errorf("session %d, want that of the first answer", st.Session)
-	}
+	expect.Equal(t, "session after a second reply", r.status().Session, 9)
 }
 
-func TestARegistrationIsTriedAgainUnderItsNumber(t *testing.T) {
+func TestRegistrationIsRetriedWithTheSameSeq(t *testing.T) {
 	r := newSessionRig(t, 1)
 	r.invoke()
 	r.wantSent(r.step(&kv.ClientTimerFired{Key: 1}), kv.Command{Seq: 1, Op: register})
 	r.wantSent(r.step(&kv.ClientTimerFired{Key: 0})) // without a request there is no timeout
 }
 
-func TestAnExpiredOperationIsReportedAndNeverAskedForAgain(t *testing.T) {
+func TestExpiredOperationIsReportedAndNotRetried(t *testing.T) {
 	r := newSessionRig(t, 1)
 	r.invoke()
 	r.reply(1, kv.Reply{Seq: 1, Index: 9})
 	out := r.reply(1, kv.Reply{Seq: 2, Status: kv.Expired})
-	if len(out.Sends) != 0 || len(out.Done) != 1 || !out.Done[0].Expired || out.Done[0].Seq != 2 {
-		t.Fatalf("sends %d, done %+v, want the operation given up", len(out.Sends), out.Done)
+	expect.Equal(t, "requests sent", len(out.Sends), 0)
+	if len(out.Done) != 1 {
+		t.Fatalf("results: got %+v, want exactly 1", out.Done)
 	}
+	expect.Equal(t, "result is expired", out.Done[0].Expired, true)
+	expect.Equal(t, "result's sequence number", out.Done[0].Seq, 2)
 	r.wantSent(r.step(&kv.ClientTimerFired{})) // a timer that had already expired
 	r.wantSent(r.invoke(), kv.Command{Seq: 3, Op: register})
 	r.wantSent(r.reply(1, kv.Reply{Seq: 3, Index: 20}), kv.Command{Seq: 4, Op: appends, Session: 20})
@@ -80,15 +85,14 @@ func TestWithoutGiveUpExpiredTheOperationGoesOnInANewSession(t *testing.T) {
 	r.wantSent(r.reply(1, kv.Reply{Seq: 3, Index: 20}), kv.Command{Seq: 2, Op: appends, Session: 20})
 }
 
-func TestAClientWithoutSessionsPassesOverThatOneHasExpired(t *testing.T) {
+func TestExpiredReplyCompletesNothingWithoutSessions(t *testing.T) {
 	r := newRig(t)
 	r.invoke()
-	if out := r.reply(1, kv.Reply{Seq: 1, Status: kv.Expired}); len(out.Done) != 0 {
-		t.Errorf("done %+v", out.Done)
-	}
+	out := r.reply(1, kv.Reply{Seq: 1, Status: kv.Expired})
+	expect.Equal(t, "results", len(out.Done), 0)
 }
 
-func TestAWindowOfOperationsIsOutstanding(t *testing.T) {
+func TestWindowLimitsOutstandingOperations(t *testing.T) {
 	r := &rig{t: t, c: New()}
 	r.step(&kv.ClientStart{ID: 1, Servers: []raft.ID{1, 2, 3}, Timing: timing, Window: 3})
 	r.wantSent(r.invoke(), kv.Command{Seq: 1, Op: appends, Lowest: 1})
@@ -105,16 +109,23 @@ func TestAWindowOfOperationsIsOutstanding(t *testing.T) {
 	// server.
 	out := r.step(&kv.ClientTimerFired{Key: 2})
 	r.wantSent(out, kv.Command{Seq: 3, Op: appends, Lowest: 3})
-	if out.Sends[0].To != 2 || len(out.Timers) != 1 || out.Timers[0].Key != 2 {
-		t.Errorf("to %v, timers %+v", out.Sends[0].To, out.Timers)
+	expect.Equal(t, "retry's recipient", out.Sends[0].To, 2)
+	if len(out.Timers) != 1 {
+		t.Fatalf("timers: got %+v, want exactly 1", out.Timers)
 	}
+	expect.Equal(t, "timer's key", out.Timers[0].Key, 2)
 	st := r.status()
-	if st.Window != 3 || len(st.Outstanding) != 3 || st.Seq != 3 || st.Try != 2 || st.Outstanding[1].Seq != 4 || st.Outstanding[2].Seq != 5 {
-		t.Errorf("status %+v", st)
+	expect.Equal(t, "window", st.Window, 3)
+	if len(st.Outstanding) != 3 {
+		t.Fatalf("outstanding operations: got %+v, want exactly 3", st.Outstanding)
 	}
+	expect.Equal(t, "first operation's Seq", st.Seq, 3)
+	expect.Equal(t, "first operation's try", st.Try, 2)
+	expect.Equal(t, "second operation's Seq", st.Outstanding[1].Seq, 4)
+	expect.Equal(t, "third operation's Seq", st.Outstanding[2].Seq, 5)
 }
 
-func TestAllThatWaitsForASessionBeginsWithIt(t *testing.T) {
+func TestWaitingOperationsAreSentOnceRegistered(t *testing.T) {
 	r := newSessionRig(t, 2)
 	r.wantSent(r.invoke(), kv.Command{Seq: 1, Op: register, Lowest: 1})
 	r.wantSent(r.invoke()) // a registration is already outstanding
@@ -122,31 +133,36 @@ func TestAllThatWaitsForASessionBeginsWithIt(t *testing.T) {
 		kv.Command{Seq: 2, Op: appends, Session: 7, Lowest: 2}, kv.Command{Seq: 3, Op: appends, Session: 7, Lowest: 2})
 	// The session of the first operation has ended. The second took effect before that.
 	r.reply(1, kv.Reply{Seq: 2, Status: kv.Expired})
-	if out := r.reply(1, kv.Reply{Seq: 3, Index: 9}); len(out.Done) != 1 || out.Done[0].Expired {
-		t.Errorf("done %+v", out.Done)
+	out := r.reply(1, kv.Reply{Seq: 3, Index: 9})
+	if len(out.Done) != 1 {
+		t.Fatalf("results: got %+v, want exactly 1", out.Done)
 	}
+	expect.Equal(t, "result is expired", out.Done[0].Expired, false)
 }
 
-func TestABusyLeaderIsAskedAgainLaterAndLater(t *testing.T) {
+func TestBackoffGrowsWhileTheLeaderIsBusy(t *testing.T) {
 	r := newRig(t)
 	r.invoke()
 	last := timing.Backoff / 2
 	for try := uint32(2); ; try++ {
 		out := r.reply(1, kv.Reply{Seq: 1, Status: kv.Busy})
-		if len(out.Timers) != 1 || out.Timers[0].Min <= last || len(out.Sends) != 0 {
-			t.Fatalf("after %d tries it rests %+v, the time before %v", try-1, out.Timers, last)
+		if len(out.Timers) != 1 {
+			t.Fatalf("timers after a Busy reply: got %+v, want exactly 1", out.Timers)
 		}
+		if out.Timers[0].Min <= last {
+			t.Fatalf("after %v tries, the backoff is %v, want more than %v", try-1, out.Timers[0].Min, last)
+		}
+		expect.Equal(t, "requests sent after a Busy reply", len(out.Sends), 0)
 		last = out.Timers[0].Min
-		if st := r.status(); !st.Resting || !st.Refused {
-			t.Errorf("status %+v, want it to rest", st)
-		}
+		st := r.status()
+		expect.Equal(t, "Status.Resting", st.Resting, true)
+		expect.Equal(t, "Status.Refused", st.Refused, true)
 		if out = r.fire(); len(out.Sends) != 1 {
-			t.Fatal("it asks nobody")
+			t.Fatalf("after the backoff, the client sent %v requests, want 1", len(out.Sends))
 		}
 		if to := out.Sends[0].To; to != 1 {
-			if to != 2 || last != timing.Timeout {
-				t.Errorf("it turns to %v after a rest of %v, want s2 after %v", to, last, timing.Timeout)
-			}
+			expect.Equal(t, "next server", to, 2)
+			expect.Equal(t, "last backoff before leaving s1", last, timing.Timeout)
 			return
 		}
 	}
@@ -159,8 +175,8 @@ func TestATimeoutResetsTheDelayAtABusyLeader(t *testing.T) {
 		r.reply(1, kv.Reply{Seq: 1, Status: kv.Busy})
 		r.fire()
 	}
-	r.wantAsk(r.fire(), 2, 1, 4)
-	r.wantRest(r.reply(2, kv.Reply{Seq: 1, Status: kv.Busy}))
+	r.wantRequest(r.fire(), 2, 1, 4)
+	r.wantBackoff(r.reply(2, kv.Reply{Seq: 1, Status: kv.Busy}))
 }
 
 func TestAnOperationKeepsWaitingIfTheReplyNamesNoSession(t *testing.T) {
@@ -181,9 +197,9 @@ func TestWithoutGiveUpExpiredAllOperationsMoveToOneNewSession(t *testing.T) {
 	if want := (kv.ClientTimer{Key: 0, Cancel: true}); out.Timers[0] != want {
 		t.Errorf("the timers are %+v, want %+v first", out.Timers, want)
 	}
-	if st := r.status(); st.Resting || st.Server != raft.None {
-		t.Errorf("the status is %+v, want an operation that waits for its session", st)
-	}
+	st := r.status()
+	expect.Equal(t, "while waiting for a session: Status.Resting", st.Resting, false)
+	expect.Equal(t, "while waiting for a session: Status.Server", st.Server, raft.None)
 
 	r.wantSent(r.reply(1, kv.Reply{Seq: 4, Index: 20}), kv.Command{Seq: 2, Op: appends, Session: 20, Lowest: 2})
 	r.wantSent(r.reply(1, kv.Reply{Seq: 3, Status: kv.Expired}), kv.Command{Seq: 3, Op: appends, Session: 20, Lowest: 2})

@@ -3,6 +3,7 @@ package client
 import (
 	"testing"
 
+	"raftarium/internal/testutil/expect"
 	"raftarium/internal/testutil/statetest"
 	"raftarium/kv"
 	"raftarium/raft"
@@ -49,8 +50,7 @@ func TestStatusFollowsAnOperation(t *testing.T) {
 		step.do()
 		st := r.status()
 		got := shown{st.Busy, st.Resting, st.Refused, st.Try, st.Server}
-		if got != step.want || st.Op.Value != "a" {
-			t.Errorf("%s: the status is %+v for %v, want %+v for the Append", step.name, got, st.Op, step.want)
-		}
+		expect.Equal(t, step.name+": status", got, step.want)
+		expect.Equal(t, step.name+": operation's value", st.Op.Value, "a")
 	}
 }

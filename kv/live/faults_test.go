@@ -15,6 +15,7 @@ import (
 	"testing"
 	"time"
 
+	"raftarium/internal/testutil/expect"
 	"raftarium/internal/testutil/slow"
 	"raftarium/kv/live/internal/livetest"
 	"raftarium/kv/live/internal/record"
@@ -24,9 +25,9 @@ import (
 	"raftarium/raft/core"
 )
 
-var kills = flag.Int("kills", 12, "number of processes that TestKills kills")
+var kills = flag.Int("kills", 12, "number of processes to kill in TestKillsKeepTheHistoryLinearizable")
 
-func TestKills(t *testing.T) {
+func TestKillsKeepTheHistoryLinearizable(t *testing.T) {
 	slow.Test(t, "kills, pauses, partitions and replaces processes")
 	c := newCluster(t)
 	c.start(founders...)
@@ -150,13 +151,13 @@ func TestDamagedServerIsRefusedAndReplaced(t *testing.T) {
 	c.start(4)
 	livetest.Await(t, "the hint", func() bool { return strings.Contains(c.log.String(), "kv member add "+address) })
 	if id, err := c.AddMember(ctx, address); id != 4 || err != nil {
-		t.Fatal(id, err)
+		t.Fatalf("AddMember(%q) = %v, %v; want s4 and no error", address, id, err)
 	}
 	c.kill(1) // now each commit needs s4
 	h.AwaitWrites(t, 20)
 	livetest.Must(t, h.Check(t))
 	if value, err := c.Get(ctx, "k"); value != "precious" {
-		t.Fatal(value, err)
+		t.Fatalf("Get(k) = %q, %v; want \"precious\"", value, err)
 	}
 }
 
@@ -181,8 +182,15 @@ func TestRecordsOfKilledServersExplainEachMessage(t *testing.T) {
 
 	run, err := replay.Merge(t.Context(), c.servers[1].Config.Data, c.servers[2].Config.Data, c.servers[3].Config.Data)
 	livetest.Must(t, err)
-	if !run.Verdict.OK() || len(run.Gaps) > 0 || run.Processes != 4 || run.Operations < 100 {
-		t.Errorf("the replay has %d processes, %d operations, the gaps %q and %+v", run.Processes, run.Operations, run.Gaps, run.Verdict)
+	if !run.Verdict.OK() {
+		t.Errorf("the replay's verdict is %+v, want OK", run.Verdict)
+	}
+	if len(run.Gaps) > 0 {
+		t.Errorf("the replay has the gaps %q, want none", run.Gaps)
+	}
+	expect.Equal(t, "replayed processes", run.Processes, 4)
+	if run.Operations < 100 {
+		t.Errorf("replayed %v operations, want at least 100", run.Operations)
 	}
 
 	type message struct {
@@ -212,17 +220,16 @@ func TestRecordsOfKilledServersExplainEachMessage(t *testing.T) {
 					delivered = append(delivered, message{d.From, id, s.Sent, string(d.Msg.AppendTo(nil))})
 				}
 				if s.Time <= last { // otherwise a time would not identify a step
-					t.Fatalf("a step is not later than the previous one: %+v", s)
+					t.Fatalf("%v: step %+v has time %v, want it later than %v", path, s, s.Time, last)
 				}
 				last = s.Time
 			}
-			if r.End != record.Cut || r.Server != id {
-				t.Errorf("%s: server %v, end %v", path, r.Server, r.End)
-			}
+			expect.Equal(t, path+": end", r.End, record.Cut)
+			expect.Equal(t, path+": server", r.Server, id)
 		}
 	}
 	if len(delivered) < 20 {
-		t.Fatalf("only %d messages", len(delivered))
+		t.Fatalf("the records have %v delivered messages, want at least 20", len(delivered))
 	}
 	for _, m := range delivered {
 		if !sent[m] {

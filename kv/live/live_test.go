@@ -8,13 +8,12 @@ import (
 	"errors"
 	"io"
 	"log/slog"
-	"maps"
-	"slices"
 	"strings"
 	"sync"
 	"testing"
 	"time"
 
+	"raftarium/internal/testutil/expect"
 	"raftarium/kv"
 	"raftarium/kv/live"
 	"raftarium/kv/live/internal/livetest"
@@ -50,11 +49,11 @@ func TestClientUsesEachOperationOfAServer(t *testing.T) {
 	livetest.Must(t, errors.Join(client.Put(ctx, "x", "a"), client.Append(ctx, "x", "b"), client.Put(ctx, "y", "other")))
 	for _, want := range []bool{true, false} {
 		if swapped, err := client.CompareAndSwap(ctx, "x", "ab", "c"); swapped != want || err != nil {
-			t.Fatalf("swapped: %v, want %v; error: %v", swapped, want, err)
+			t.Fatalf("CompareAndSwap(x, ab, c) = %v, %v; want %v and no error", swapped, err, want)
 		}
 	}
 	if err := client.Put(ctx, strings.Repeat("k", live.MaxKey+1), "v"); err == nil || errors.Is(err, kv.ErrMaybe) {
-		t.Errorf("a key that is too long: %v", err)
+		t.Errorf("Put with an oversized key returned %v, want an error other than ErrMaybe", err)
 	}
 
 	stopSecond := serveInProcess(t, second)
@@ -65,25 +64,25 @@ func TestClientUsesEachOperationOfAServer(t *testing.T) {
 	livetest.Must(t, client.RemoveMember(ctx, 1))
 	stopFirst()
 	if got, err := client.Get(ctx, "x"); got != "c" || err != nil {
-		t.Errorf("x is %q; error: %v", got, err)
+		t.Errorf("Get(x) from the new server = %q, %v; want \"c\"", got, err)
 	}
 	var exported []string
 	livetest.Must(t, client.Export(ctx, "y", func(key, value string) error {
 		exported = append(exported, key, value)
 		return nil
 	}))
-	if !slices.Equal(exported, []string{"y", "other"}) {
-		t.Errorf("the export has %q", exported)
+	expect.DeepEqual(t, "export of y", exported, []string{"y", "other"})
+	status := client.Status(ctx)
+	if len(status) != 1 {
+		t.Fatalf("servers in the status: got %+v, want exactly 1", status)
 	}
-	if status := client.Status(ctx); len(status) != 1 || status[0].ID != 2 || status[0].Role != "leader" || status[0].Store != len("xcyother") {
-		t.Errorf("the status is %+v", status)
-	}
+	expect.Equal(t, "server's ID", status[0].ID, 2)
+	expect.Equal(t, "role", status[0].Role, "leader")
+	expect.Equal(t, "store size", status[0].Store, len("xcyother"))
 
 	livetest.Must(t, client.Close())
 	stopSecond()
-	if got := live.StoredCluster(first.Data, second.Data); !maps.Equal(got, map[raft.ID]string{2: addresses[2]}) {
-		t.Errorf("the folders have the members %v", got)
-	}
+	expect.DeepEqual(t, "StoredCluster", live.StoredCluster(first.Data, second.Data), map[raft.ID]string{2: addresses[2]})
 }
 
 func TestServerWorksWhileItsLogIsBlocked(t *testing.T) {

@@ -153,7 +153,7 @@ func (c *cluster) kill(ids ...raft.ID) {
 	}
 	for _, id := range ids {
 		if status := c.wait(id); status != -1 {
-			c.t.Fatalf("%v ended on its own, with status %d", id, status)
+			c.t.Fatalf("%v ended on its own, with status %d; want it to run until it's killed", id, status)
 		}
 	}
 }
@@ -164,7 +164,7 @@ func (c *cluster) wait(id raft.ID) int {
 	select {
 	case <-p.ended:
 	case <-time.After(livetest.Timeout):
-		c.t.Fatalf("%v does not end", id)
+		c.t.Fatalf("%v is still running after %v, want it to exit", id, livetest.Timeout)
 	}
 	defer func() { p.cmd = nil }()
 	return p.cmd.ProcessState.ExitCode()

@@ -89,7 +89,7 @@ func BenchmarkServe(b *testing.B) {
 					out.Reset()
 					s.Step(&applied, out)
 					if len(out.Replies) != clients {
-						b.Fatal("not all were answered")
+						b.Fatalf("got %v replies, want %v", len(out.Replies), clients)
 					}
 				}
 			}

@@ -7,6 +7,7 @@ import (
 	"strings"
 	"testing"
 
+	"raftarium/internal/testutil/expect"
 	"raftarium/kv"
 	"raftarium/raft"
 )
@@ -26,7 +27,7 @@ func commands(r *rand.Rand, from raft.Index, n int) []raft.Entry {
 
 // Servers that resume from a checkpoint must equal one that applied the whole log. This
 // also applies if their logs differ later, and while others append to the same values.
-func TestAServerThatResumesIsLikeOneThatAppliedAll(t *testing.T) {
+func TestResumingFromACheckpointEqualsApplyingTheLog(t *testing.T) {
 	for seed := range uint64(60) {
 		r := rand.New(rand.NewPCG(seed, 1))
 		log := commands(r, 1, 300)
@@ -38,7 +39,7 @@ func TestAServerThatResumesIsLikeOneThatAppliedAll(t *testing.T) {
 		for range 3 {
 			again := newRig(t)
 			if !again.s.(*machine).Resume(c) {
-				t.Fatal("a new server cannot resume")
+				t.Fatalf("seed %v: Resume on a new server = false, want true", seed)
 			}
 			rigs = append(rigs, again)
 		}
@@ -62,14 +63,14 @@ func TestAServerThatResumesIsLikeOneThatAppliedAll(t *testing.T) {
 			all := newRig(t)
 			all.apply(logs[i]...)
 			if !bytes.Equal(x.s.AppendState(nil), all.s.AppendState(nil)) {
-				t.Fatalf("seed %d: server %d differs from one that applied all", seed, i)
+				t.Fatalf("seed %v: server %v has the status\n%+v\nwant the state after applying its whole log:\n%+v", seed, i, x.status(), all.status())
 			}
 		}
 	}
 }
 
 // Resume must refuse a checkpoint if applying the log would have another result.
-func TestACheckpointIsRefusedWhereItDoesNotFit(t *testing.T) {
+func TestResumeRefusesAnIncompatibleCheckpoint(t *testing.T) {
 	log := []raft.Entry{entry(1, 1, command(1, 1, put("a", "1"))), entry(2, 1, command(1, 2, app("a", "2")))}
 	donor := newRig(t)
 	donor.apply(log...)
@@ -87,36 +88,30 @@ func TestACheckpointIsRefusedWhereItDoesNotFit(t *testing.T) {
 		"waits for its node": func() *rig { r := newRig(t); r.propose(command(1, 2, app("a", "2"))); return r }(),
 	} {
 		before := r.s.AppendState(nil)
-		if r.s.(*machine).Resume(c) || !bytes.Equal(r.s.AppendState(nil), before) {
-			t.Errorf("%s: it resumes", name)
-		}
+		where := name + ": "
+		expect.Equal(t, where+"Resume", r.s.(*machine).Resume(c), false)
+		expect.Equal(t, where+"state is unchanged", bytes.Equal(r.s.AppendState(nil), before), true)
 	}
 	donor.step(&kv.SetRules{Without: []string{"session-table"}})
 	donor.step(&kv.SetRules{Without: []string{"session-table"}}) // changes nothing more
-	if donor.s.(*machine).Checkpoint() != nil {
-		t.Error("a state under two sets of rules is a checkpoint")
-	}
+	expect.Equal(t, "checkpoint after the rules changed", donor.s.(*machine).Checkpoint(), nil)
 	compacts := &rig{t: t, s: New()}
 	compacts.step(&kv.ServerStart{ID: 1, LogLimit: 1000})
 	compacts.apply(log...)
-	if compacts.s.(*machine).Checkpoint() != nil || compacts.s.(*machine).Resume(c) {
-		t.Error("a server that compacts its log uses checkpoints")
-	}
+	expect.Equal(t, "with a log limit: Checkpoint", compacts.s.(*machine).Checkpoint(), nil)
+	expect.Equal(t, "with a log limit: Resume", compacts.s.(*machine).Resume(c), false)
 }
 
 func TestAResumedServerHasAppliedTheLogOfItsCheckpoint(t *testing.T) {
 	source := newRig(t)
 	source.apply(entry(1, 1, command(1, 1, put("x", "a"))))
 	r := newRig(t)
-	if r.s.(*machine).Resume("no checkpoint") {
-		t.Error("it resumes from a value of another type")
-	}
-	if !r.s.(*machine).Resume(source.s.(*machine).Checkpoint()) || r.status().Applied != 1 {
-		t.Errorf("the status is %+v, want index 1 applied", r.status())
-	}
+	expect.Equal(t, "Resume from a string", r.s.(*machine).Resume("no checkpoint"), false)
+	expect.Equal(t, "Resume from a checkpoint", r.s.(*machine).Resume(source.s.(*machine).Checkpoint()), true)
+	expect.Equal(t, "last applied index", r.status().Applied, 1)
 }
 
-func TestNoCheckpointHasSessionsThatRequestsChanged(t *testing.T) {
+func TestNoCheckpointAfterARequestChangedTheSessions(t *testing.T) {
 	for rule, request := range map[string]kv.Command{
 		"register-through-log": registers(2, 1),
 		"expire-through-log":   in(1, command(1, 2, get("x"))),

@@ -32,7 +32,7 @@ func FuzzDecodedCommand(f *testing.F) {
 		want, err := kv.DecodeCommand(b)
 		c, ok := decodeCommand(b)
 		if ok != (err == nil) {
-			t.Fatalf("%x: decode says %v, DecodeCommand says %v", b, ok, err)
+			t.Fatalf("%x: decodeCommand reports ok=%v, but kv.DecodeCommand returns the error %v; want them to agree", b, ok, err)
 		} else if !ok {
 			return
 		}

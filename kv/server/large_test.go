@@ -18,8 +18,12 @@ func TestSnapshotOfACloneIgnoresLaterWrites(t *testing.T) {
 	defer snapshots.Wait()
 	for i := range 12_000 {
 		key, value := userKey(random.IntN(3000)), fmt.Sprint(i)
-		if got := s.store.Get(key); string(got) != model[string(key)] || ValueSize(s, string(key)) != len(got) {
-			t.Fatalf("step %d: %s is %q, want %q", i, key, got, model[string(key)])
+		got := s.store.Get(key)
+		if string(got) != model[string(key)] {
+			t.Fatalf("step %v: %s is %q, want %q", i, key, got, model[string(key)])
+		}
+		if ValueSize(s, string(key)) != len(got) {
+			t.Fatalf("step %v: ValueSize(%s) = %v, want %v", i, key, ValueSize(s, string(key)), len(got))
 		}
 		if random.IntN(3) == 0 {
 			s.store.Put(key, []byte(value))
@@ -36,8 +40,11 @@ func TestSnapshotOfACloneIgnoresLaterWrites(t *testing.T) {
 				for _, e := range restored.Inspect(nil) {
 					got[e.Key] = string(e.Value)
 				}
-				if err != nil || !maps.Equal(got, want) {
-					t.Errorf("step %d: the snapshot differs: %d keys, want %d; error: %v", i, len(got), len(want), err)
+				if err != nil {
+					t.Errorf("step %v: reading the snapshot: %v", i, err)
+				}
+				if !maps.Equal(got, want) {
+					t.Errorf("step %v: the snapshot (%v keys) differs from the store when it was cloned (%v keys)", i, len(got), len(want))
 				}
 			})
 		}

@@ -3,6 +3,7 @@ package server
 import (
 	"testing"
 
+	"raftarium/internal/testutil/expect"
 	"raftarium/kv"
 	"raftarium/raft"
 )
@@ -35,9 +36,7 @@ func TestWithoutSessionTableARetryTakesEffectTwice(t *testing.T) {
 			r.wantValue("x", "a")
 			r.wantReplies("retry", replies(r.request(c)), kv.Reply{Client: 1, Seq: 1, Index: 1, Duplicate: true})
 		}
-		if got := out.Performed[1].Duplicate; got == off {
-			t.Errorf("the second is reported as a duplicate: %v", got)
-		}
+		expect.Equal(t, "second entry is a duplicate", out.Performed[1].Duplicate, !off)
 	})
 }
 
@@ -55,7 +54,7 @@ func TestWithoutDedupAtApplyTwoEntriesTakeEffectTwice(t *testing.T) {
 	})
 }
 
-func TestWithoutAnswerAfterCommitAnOperationIsAnsweredThatIsOnlyInTheLog(t *testing.T) {
+func TestWithoutAnswerAfterCommitUncommittedOperationsAreAnswered(t *testing.T) {
 	bothWays(t, "answer-after-commit", func(t *testing.T, r *rig, off bool) {
 		r.apply(entry(1, 1, command(3, 1, put("x", "old"))))
 		p := r.propose(command(1, 1, put("x", "a")))

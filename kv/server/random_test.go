@@ -83,7 +83,7 @@ func TestServerAndClonesAgreeOnRandomEvents(t *testing.T) {
 			}
 			trail(c, others) // different events for a clone must not affect the others
 			if !bytes.Equal(trail(a, events), trail(b, events)) {
-				t.Fatalf("seed %d: a clone did other things than its original on the same events", seed)
+				t.Fatalf("seed %v: after the same events, a clone's effects or state differ from its original's", seed)
 			}
 			for _, m := range []kv.Server{a, b, c} {
 				checkWaiters(t, m.(*machine))
@@ -98,14 +98,14 @@ func checkWaiters(t *testing.T, s *machine) {
 	clients := map[kv.ClientID]bool{}
 	for i, w := range append(s.proposed[:len(s.proposed):len(s.proposed)], s.waiting...) {
 		if clients[w.client] {
-			t.Fatalf("%v has two requests waiting", w.client)
+			t.Fatalf("%v has two requests waiting, want at most one", w.client)
 		}
 		clients[w.client] = true
 		if i > 0 && i < len(s.proposed) && s.proposed[i-1].handle >= w.handle {
-			t.Fatal("proposed is out of order")
+			t.Fatalf("proposed = %+v, want increasing handles", s.proposed)
 		}
 		if at := i - len(s.proposed); at > 0 && s.waiting[at-1].index > w.index {
-			t.Fatal("waiting is out of order")
+			t.Fatalf("waiting = %+v, want it sorted by index", s.waiting)
 		}
 	}
 }

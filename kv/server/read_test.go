@@ -2,9 +2,9 @@ package server
 
 import (
 	"bytes"
-	"slices"
 	"testing"
 
+	"raftarium/internal/testutil/expect"
 	"raftarium/kv"
 	"raftarium/raft"
 )
@@ -35,27 +35,18 @@ func TestAGetAsksTheNodeAndWaitsUntilItsIndexIsApplied(t *testing.T) {
 		r := readingRig(t, by)
 		r.apply(entry(1, 1, command(2, 1, put("x", "a"))))
 		q := r.ask(command(1, 1, get("x")))
-		if q.Lease != (by == kv.ReadsByLease) {
-			t.Errorf("%v: the node is asked for %+v", by, q)
-		}
-		if got := r.status(); got.Reads != by || !slices.Equal(got.Reading, []kv.Reader{{Client: 1, Seq: 1, Key: "x"}}) {
-			t.Errorf("%v: status %+v", by, got.Reading)
-		}
-		if got := r.answer(done(q.Handle, 3, q.Lease)); len(got) != 0 {
-			t.Fatalf("%v: answered %+v before entry 3 was applied", by, got)
-		}
-		if got := r.status().Reading; !slices.Equal(got, []kv.Reader{{Client: 1, Seq: 1, Key: "x", Confirmed: true, Index: 3}}) {
-			t.Errorf("%v: status %+v", by, got)
-		}
-		if got := replies(r.apply(entry(2, 1, command(2, 2, app("x", "b"))))); len(got) != 0 {
-			t.Fatalf("%v: answered %+v before entry 3 was applied", by, got)
-		}
+		expect.Equal(t, by.String()+": Read.Lease", q.Lease, by == kv.ReadsByLease)
+		expect.Equal(t, "read mode", r.status().Reads, by)
+		expect.DeepEqual(t, by.String()+": readers", r.status().Reading, []kv.Reader{{Client: 1, Seq: 1, Key: "x"}})
+
+		r.wantReplies(by.String()+": confirmed at index 3", r.answer(done(q.Handle, 3, q.Lease)))
+		expect.DeepEqual(t, by.String()+": confirmed readers", r.status().Reading, []kv.Reader{{Client: 1, Seq: 1, Key: "x", Confirmed: true, Index: 3}})
+		r.wantReplies(by.String()+": index 2 applied", replies(r.apply(entry(2, 1, command(2, 2, app("x", "b"))))))
+
 		// Entry 4 was applied in the same step: a newer state is correct too.
 		got := replies(r.apply(entry(3, 1, command(2, 3, app("x", "c"))), entry(4, 1, command(2, 4, app("x", "d")))))
 		r.wantReplies("get", got, kv.Reply{Client: 1, Seq: 1, Index: 4, Value: []byte("abcd"), By: by})
-		if got := r.status().Reading; len(got) != 0 {
-			t.Errorf("%v: still waiting: %+v", by, got)
-		}
+		expect.Equal(t, by.String()+": readers after the reply", len(r.status().Reading), 0)
 	}
 }
 
@@ -64,9 +55,7 @@ func TestGetAtAnAppliedIndexIsAnsweredAtOnce(t *testing.T) {
 	r.apply(entry(1, 1, command(2, 1, put("x", "a"))))
 	q := r.ask(command(1, 1, get("x")))
 	r.wantReplies("without a lease", r.answer(done(q.Handle, 1, false)), kv.Reply{Client: 1, Seq: 1, Index: 1, Value: []byte("a"), By: kv.ReadsByIndex})
-	if got := r.answer(done(q.Handle, 1, false)); len(got) != 0 {
-		t.Errorf("answered again: %+v", got)
-	}
+	r.wantReplies("duplicate answer", r.answer(done(q.Handle, 1, false)))
 }
 
 func TestARefusedReadSendsTheClientElsewhere(t *testing.T) {
@@ -79,26 +68,24 @@ func TestARefusedReadSendsTheClientElsewhere(t *testing.T) {
 	}
 }
 
-func TestARepeatedGetIsAskedForOnceAndANewerRequestTakesItsPlace(t *testing.T) {
+func TestPendingGetIgnoresRetriesAndYieldsToANewerRequest(t *testing.T) {
 	r := readingRig(t, kv.ReadsByIndex)
 	q := r.ask(command(1, 2, get("x")))
 	for _, c := range []kv.Command{command(1, 2, get("x")), command(1, 1, get("y")), command(1, 1, put("y", ""))} {
 		if out := r.request(c); len(out.Reads)+len(out.Proposals)+len(out.Replies) != 0 {
-			t.Errorf("%v led to %+v", c, *out)
+			t.Errorf("%v led to %+v, want it ignored", c, *out)
 		}
 	}
 	r.propose(command(1, 3, put("x", "a")))
-	if got := r.answer(done(q.Handle, 0, false)); len(got) != 0 {
-		t.Errorf("nobody waits for %+v", got)
-	}
+	r.wantReplies("answer to the replaced Get", r.answer(done(q.Handle, 0, false)))
 	if out := r.request(command(1, 2, get("x"))); len(out.Reads)+len(out.Replies) != 0 {
-		t.Errorf("a late copy led to %+v", *out)
+		t.Errorf("a late copy led to %+v, want it ignored", *out)
 	}
 }
 
 // The index from the node was the last one in its log. It may since have lost its
 // leadership and that entry.
-func TestARepeatedGetThatWaitsForItsIndexIsAskedForAnew(t *testing.T) {
+func TestRetryOfAConfirmedGetRequestsANewReadIndex(t *testing.T) {
 	for _, lowest := range []uint64{0, 2} {
 		again := func(seq uint64) kv.Command {
 			c := command(1, seq, get("x"))
@@ -109,12 +96,10 @@ func TestARepeatedGetThatWaitsForItsIndexIsAskedForAnew(t *testing.T) {
 		r.apply(entry(1, 1, command(2, 1, put("x", "a"))))
 		first := r.ask(again(2))
 		if got := r.answer(done(first.Handle, 9, false)); len(got) != 0 {
-			t.Fatalf("answered %+v before entry 9 was applied", got)
+			t.Fatalf("answered %+v before entry 9 was applied, want no reply yet", got)
 		}
 		second := r.ask(again(2))
-		if got := r.status().Reading; !slices.Equal(got, []kv.Reader{{Client: 1, Seq: 2, Key: "x"}}) {
-			t.Errorf("waiting after it was asked for again: %+v", got)
-		}
+		expect.DeepEqual(t, "readers after the retry", r.status().Reading, []kv.Reader{{Client: 1, Seq: 2, Key: "x"}})
 		got := r.answer(raft.Answer{Handle: second.Handle, Outcome: raft.NotLeader, Leader: 3})
 		r.wantReplies("by a server that follows now", got, kv.Reply{Client: 1, Seq: 2, Status: kv.NotLeader, Leader: 3})
 		third := r.ask(again(2))
@@ -126,7 +111,7 @@ func TestStaleGetIsIgnoredInEveryReadMode(t *testing.T) {
 	r := readingRig(t, kv.ReadsByIndex)
 	r.apply(entry(1, 1, command(1, 5, put("x", "a"))))
 	if out := r.request(command(1, 4, get("x"))); len(out.Reads)+len(out.Replies) != 0 {
-		t.Errorf("a stale get led to %+v", *out)
+		t.Errorf("a stale get led to %+v, want it ignored", *out)
 	}
 }
 
@@ -134,9 +119,7 @@ func TestAGetLeavesNoTraceInTheSessions(t *testing.T) {
 	r := readingRig(t, kv.ReadsByIndex)
 	q := r.ask(command(1, 1, get("x")))
 	r.answer(done(q.Handle, 0, false))
-	if got := r.status().Sessions; len(got) != 0 {
-		t.Errorf("sessions %+v", got)
-	}
+	expect.Equal(t, "sessions after a Get", len(r.status().Sessions), 0)
 	r.ask(command(1, 1, get("x"))) // the client retries because the reply was lost
 }
 
@@ -156,19 +139,17 @@ func TestReadModeChangesAtRunTime(t *testing.T) {
 	p := r.propose(command(1, 1, get("x")))
 	r.step(&kv.SetReads{Reads: kv.ReadsByIndex})
 	if out := r.request(command(1, 1, get("x"))); len(out.Reads)+len(out.Proposals) != 0 {
-		t.Errorf("a get that is in the log already led to %+v", *out)
+		t.Errorf("a get that is in the log already led to %+v, want it ignored", *out)
 	}
 	q := r.ask(command(2, 1, get("x")))
 	if q.Handle == p.Handle {
-		t.Errorf("two handles are %d", q.Handle)
+		t.Errorf("the read and the proposal share handle %v, want different handles", q.Handle)
 	}
 	late := r.ask(command(4, 1, get("x")))
 	r.answer(done(late.Handle, 1, false))
 	r.wantReplies("sent away", replies(r.step(&kv.SetReads{})), kv.Reply{Client: 2, Seq: 1, Status: kv.NotLeader})
 	r.propose(command(2, 1, get("x")))
-	if got := r.answer(done(q.Handle, 0, false)); len(got) != 0 {
-		t.Errorf("nobody waits for %+v", got)
-	}
+	r.wantReplies("answer to the redirected Get", r.answer(done(q.Handle, 0, false)))
 	r.wantReplies("confirmed", replies(r.apply(entry(1, 1, command(3, 1, put("x", "a"))))), kv.Reply{Client: 4, Seq: 1, Index: 1, Value: []byte("a"), By: kv.ReadsByIndex})
 }
 
@@ -178,14 +159,14 @@ func TestGetWithoutTheIndexWaitReadsTheCurrentStore(t *testing.T) {
 	r.wantReplies("get", r.answer(done(q.Handle, 7, false)), kv.Reply{Client: 1, Seq: 1, By: kv.ReadsByIndex})
 }
 
-func TestWaitingReadsAreClonedAndCountForTheState(t *testing.T) {
+func TestPendingReadsAreClonedAndEncoded(t *testing.T) {
 	r := readingRig(t, kv.ReadsByLease)
 	states := map[string]bool{}
 	seen := func() {
 		t.Helper()
 		b := string(r.s.AppendState(nil))
 		if states[b] {
-			t.Error("a step left no trace in the state")
+			t.Errorf("the state encoding %x equals an earlier one, want each step to change it", b)
 		}
 		states[b] = true
 	}
@@ -197,17 +178,15 @@ func TestWaitingReadsAreClonedAndCountForTheState(t *testing.T) {
 	seen()
 	r.step(&kv.SetReads{Reads: kv.ReadsByIndex})
 	seen()
-	if st := other.status(); st.Reading[0].Confirmed || st.Reads != kv.ReadsByLease {
-		t.Errorf("the clone saw what its original did: %+v", st)
-	}
+	st := other.status()
+	expect.Equal(t, "clone's read is confirmed", st.Reading[0].Confirmed, false)
+	expect.Equal(t, "clone's read mode", st.Reads, kv.ReadsByLease)
 	other.answer(done(q.Handle, 5, true))
 	if bytes.Equal(other.s.AppendState(nil), r.s.AppendState(nil)) {
-		t.Error("servers that read in different ways have the same state")
+		t.Error("servers that read in different ways have the same state, want different encodings")
 	}
 	other.step(&kv.SetReads{Reads: kv.ReadsByIndex})
-	if !bytes.Equal(other.s.AppendState(nil), r.s.AppendState(nil)) {
-		t.Error("the same steps led the clone elsewhere")
-	}
+	expect.DeepEqual(t, "clone's state after the same steps", other.s.AppendState(nil), r.s.AppendState(nil))
 }
 
 func TestAReplySaysThatALeaseJustifiedIt(t *testing.T) {

@@ -51,7 +51,7 @@ func (r *rig) accept(c kv.Command, index raft.Index, term raft.Term) raft.Entry 
 	r.t.Helper()
 	p := r.propose(c)
 	if got := r.answer(raft.Answer{Handle: p.Handle, Outcome: raft.Accepted, Index: index, Term: term}); len(got) != 0 {
-		r.t.Fatalf("answered %+v before the entry was applied", got)
+		r.t.Fatalf("answered %+v before the entry was applied, want no reply yet", got)
 	}
 	return raft.Entry{Term: term, Index: index, Data: p.Data}
 }

@@ -6,6 +6,7 @@ import (
 	"slices"
 	"testing"
 
+	"raftarium/internal/testutil/expect"
 	"raftarium/kv"
 	"raftarium/raft"
 )
@@ -22,29 +23,28 @@ func TestOperationsAreAnsweredWhenTheirEntriesAreApplied(t *testing.T) {
 		t.Errorf("performed %+v, want %+v", out.Performed, want)
 	}
 	r.wantReplies("get", replies(r.apply(c)), kv.Reply{Client: 3, Seq: 1, Index: 3, Value: []byte("ab")})
-	if got := r.status().Waiting; len(got) != 0 {
-		t.Errorf("still waiting: %+v", got)
-	}
+	expect.Equal(t, "waiters after all replies", len(r.status().Waiting), 0)
 }
 
-func TestGetOfAKeyThatIsNotThereIsEmptyAndMakesNone(t *testing.T) {
+func TestGetOfAMissingKeyIsEmptyAndCreatesNoKey(t *testing.T) {
 	r := newRig(t)
 	e := r.accept(command(1, 1, get("x")), 1, 1)
 	r.wantReplies("get", replies(r.apply(e)), kv.Reply{Client: 1, Seq: 1, Index: 1})
-	if keys := r.status().Keys; len(keys) != 0 {
-		t.Errorf("a get made keys: %v", keys)
-	}
+	expect.Equal(t, "keys after the Get", len(r.status().Keys), 0)
 }
 
-func TestAnOperationThatStandsInTheLogTwiceTakesEffectOnce(t *testing.T) {
+func TestOperationLoggedTwiceTakesEffectOnce(t *testing.T) {
 	r := newRig(t)
 	c := command(1, 1, app("x", "a"))
 	e := r.accept(c, 2, 2)
 	out := r.apply(entry(1, 1, c), e)
 	r.wantReplies("second entry", replies(out), kv.Reply{Client: 1, Seq: 1, Index: 2, Duplicate: true})
-	if got := out.Performed; len(got) != 2 || got[0].Duplicate || !got[1].Duplicate {
-		t.Errorf("performed %+v, want the second to be a duplicate", got)
+	got := out.Performed
+	if len(got) != 2 {
+		t.Fatalf("performed operations: got %+v, want exactly 2", got)
 	}
+	expect.Equal(t, "first entry is a duplicate", got[0].Duplicate, false)
+	expect.Equal(t, "second entry is a duplicate", got[1].Duplicate, true)
 	r.wantValue("x", "a")
 }
 
@@ -53,9 +53,7 @@ func TestRetryOfAnAppliedOperationGetsTheOriginalIndex(t *testing.T) {
 	c := command(1, 1, app("x", "a"))
 	r.apply(entry(1, 1, command(2, 1, put("y", ""))), entry(2, 1, c))
 	out := r.request(c)
-	if len(out.Proposals) != 0 {
-		t.Error("what took effect was proposed again")
-	}
+	expect.Equal(t, "proposals for the retry", len(out.Proposals), 0)
 	r.wantReplies("retry", replies(out), kv.Reply{Client: 1, Seq: 1, Index: 2, Duplicate: true})
 }
 
@@ -65,18 +63,16 @@ func TestARetriedGetReadsAgain(t *testing.T) {
 	r.apply(entry(1, 1, c), entry(2, 1, command(2, 1, put("x", "new"))))
 	out := r.apply(r.accept(c, 3, 1))
 	r.wantReplies("retry", replies(out), kv.Reply{Client: 1, Seq: 1, Index: 3, Value: []byte("new")})
-	if out.Performed[0].Duplicate {
-		t.Error("a get that was read again is said to be swallowed")
-	}
+	expect.Equal(t, "retried Get is a duplicate", out.Performed[0].Duplicate, false)
 }
 
-func TestARequestOnItsWayIsNotProposedAgainButAnswered(t *testing.T) {
+func TestRetryOfAPendingRequestIsNotProposedAgain(t *testing.T) {
 	r := newRig(t)
 	c := command(1, 1, app("x", "a"))
 	p := r.propose(c)
 	for _, when := range []string{"before", "after"} {
 		if out := r.request(c); len(out.Proposals)+len(out.Replies) != 0 {
-			t.Errorf("%s acceptance: a retry led to %+v", when, out)
+			t.Errorf("%s acceptance: a retry led to %+v, want it ignored", when, out)
 		}
 		r.answer(raft.Answer{Handle: p.Handle, Outcome: raft.Accepted, Index: 1, Term: 1})
 	}
@@ -88,7 +84,7 @@ func TestStaleRequestIsIgnored(t *testing.T) {
 	r.apply(entry(1, 1, command(1, 5, put("x", "a"))))
 	for _, op := range []kv.Op{put("x", "old"), app("x", "old"), get("x")} {
 		if out := r.request(command(1, 4, op)); len(out.Proposals)+len(out.Replies) != 0 {
-			t.Errorf("a stale %s led to %+v", op.Kind, out)
+			t.Errorf("a stale %s led to %+v, want it ignored", op.Kind, out)
 		}
 	}
 }
@@ -99,15 +95,15 @@ func TestAStaleEntryChangesNothing(t *testing.T) {
 	out := r.apply(entry(1, 1, command(1, 5, put("x", "a"))), late, entry(3, 1, command(1, 3, get("x"))))
 	r.wantReplies("stale", replies(out))
 	r.wantValue("x", "a")
-	if got := out.Performed; got[0].Duplicate || !got[1].Duplicate || !got[2].Duplicate {
-		t.Errorf("performed %+v, want the last two swallowed", got)
-	}
-	if got := r.status(); len(got.Waiting) != 0 || fmt.Sprint(got.Sessions) != fmt.Sprint([]kv.Session{{Client: 1, Seq: 5}}) {
-		t.Errorf("waiting %v, sessions %v", got.Waiting, got.Sessions)
-	}
+	got := out.Performed
+	expect.Equal(t, "newest Put is a duplicate", got[0].Duplicate, false)
+	expect.Equal(t, "stale Put is a duplicate", got[1].Duplicate, true)
+	expect.Equal(t, "stale Get is a duplicate", got[2].Duplicate, true)
+	expect.Equal(t, "waiters", len(r.status().Waiting), 0)
+	expect.DeepEqual(t, "sessions", r.status().Sessions, []kv.Session{{Client: 1, Seq: 5}})
 }
 
-func TestANewerRequestOfTheClientTakesThePlaceOfAnOlderOne(t *testing.T) {
+func TestNewerRequestReplacesTheClientsOlderOne(t *testing.T) {
 	for _, accepted := range []bool{false, true} {
 		r := newRig(t)
 		old := r.propose(command(1, 1, put("x", "a")))
@@ -116,7 +112,7 @@ func TestANewerRequestOfTheClientTakesThePlaceOfAnOlderOne(t *testing.T) {
 		}
 		r.propose(command(1, 2, put("x", "b")))
 		if out := r.request(command(1, 1, put("x", "a"))); len(out.Proposals)+len(out.Replies) != 0 {
-			t.Errorf("accepted %v: a late copy of the older request led to %+v", accepted, out)
+			t.Errorf("accepted %v: a late copy of the older request led to %+v, want it ignored", accepted, out)
 		}
 		if !accepted {
 			r.answer(raft.Answer{Handle: old.Handle, Outcome: raft.Accepted, Index: 1, Term: 1})
@@ -126,7 +122,7 @@ func TestANewerRequestOfTheClientTakesThePlaceOfAnOlderOne(t *testing.T) {
 	}
 }
 
-func TestAnythingElseAtTheIndexMeansLost(t *testing.T) {
+func TestAnotherEntryAtTheProposedIndexRepliesLost(t *testing.T) {
 	c := command(1, 1, put("x", "a"))
 	lost := kv.Reply{Client: 1, Seq: 1, Status: kv.Lost}
 	for _, tc := range []struct {
@@ -187,7 +183,7 @@ func TestAcceptedOutOfOrderIsAnsweredInOrder(t *testing.T) {
 		kv.Reply{Client: 1, Seq: 1, Index: 1}, kv.Reply{Client: 2, Seq: 1, Index: 2})
 }
 
-func TestEntriesThatCannotBeReadArePassedOver(t *testing.T) {
+func TestUnreadableEntriesAreSkipped(t *testing.T) {
 	r := newRig(t)
 	out := r.apply(
 		raft.Entry{Term: 1, Index: 1, Kind: raft.EntryNoOp, Data: entry(1, 1, command(1, 1, put("x", "no-op"))).Data},
@@ -195,9 +191,11 @@ func TestEntriesThatCannotBeReadArePassedOver(t *testing.T) {
 		raft.Entry{Term: 1, Index: 3, Data: []byte("\x01\x01\x09rubbish")},
 		raft.Entry{Term: 1, Index: 4, Kind: 99, Data: entry(4, 1, command(1, 1, put("x", "kind"))).Data},
 	)
-	if st := r.status(); st.Applied != 4 || len(st.Keys)+len(st.Sessions)+len(out.Performed) != 0 {
-		t.Errorf("status %+v, performed %+v: want nothing but 4 applied", st, out.Performed)
-	}
+	st := r.status()
+	expect.Equal(t, "Status.Applied", st.Applied, 4)
+	expect.Equal(t, "keys", len(st.Keys), 0)
+	expect.Equal(t, "sessions", len(st.Sessions), 0)
+	expect.Equal(t, "performed", len(out.Performed), 0)
 }
 
 func TestARestartReplaysToTheSameState(t *testing.T) {
@@ -212,9 +210,7 @@ func TestARestartReplaysToTheSameState(t *testing.T) {
 	before := r.s.AppendState(nil)
 	r.step(&kv.ServerStart{ID: 1})
 	r.apply(log...)
-	if !bytes.Equal(before, r.s.AppendState(nil)) {
-		t.Error("the log applied again gives another state")
-	}
+	expect.DeepEqual(t, "state after the replay", r.s.AppendState(nil), before)
 }
 
 func TestInspectIsSortedAndReusesItsSlices(t *testing.T) {
@@ -223,14 +219,17 @@ func TestInspectIsSortedAndReusesItsSlices(t *testing.T) {
 	r.accept(command(4, 1, put("x", "a")), 4, 1)
 	var st kv.ServerStatus
 	r.s.Inspect(&st)
-	if len(st.Keys) != 3 || st.Keys[0].Key != "a" || st.Keys[1].Key != "m" || st.Keys[2].Key != "z" {
-		t.Errorf("keys %q", st.Keys)
+	if len(st.Keys) != 3 {
+		t.Fatalf("keys: got %+v, want exactly 3", st.Keys)
 	}
+	expect.Equal(t, "first key", st.Keys[0].Key, "a")
+	expect.Equal(t, "second key", st.Keys[1].Key, "m")
+	expect.Equal(t, "third key", st.Keys[2].Key, "z")
 	if want := []kv.Session{{Client: 3, Seq: 7}, {Client: 5, Seq: 1}, {Client: 9, Seq: 1}}; fmt.Sprint(st.Sessions) != fmt.Sprint(want) {
 		t.Errorf("sessions %v, want %v", st.Sessions, want)
 	}
 	if n := testing.AllocsPerRun(10, func() { r.s.Inspect(&st) }); n != 0 {
-		t.Errorf("inspecting again allocates %v times", n)
+		t.Errorf("inspecting again allocates %v times, want 0", n)
 	}
 }
 
@@ -252,10 +251,10 @@ func TestProposedBytesAreNeverWrittenAgain(t *testing.T) {
 	}
 	for _, p := range all {
 		if cap(p.data) != len(p.data) {
-			t.Fatalf("%d bytes of room are given away with a command", cap(p.data)-len(p.data))
+			t.Fatalf("a proposal has %v bytes of spare capacity, want 0", cap(p.data)-len(p.data))
 		}
 		if got, err := kv.DecodeCommand(p.data); err != nil || got != p.c {
-			t.Fatalf("the command of %v changed: %v", p.c.Client, err)
+			t.Fatalf("the proposal now decodes as %+v with error %v, want %+v", got, err, p.c)
 		}
 	}
 }
@@ -265,22 +264,16 @@ func TestCloneSharesNothingThatEitherWrites(t *testing.T) {
 	e := r.accept(command(1, 1, app("x", "a")), 3, 1)
 	r.apply(entry(1, 1, command(2, 1, put("x", "p"))), entry(2, 1, command(2, 2, app("x", "q"))))
 	c := &rig{t: t, s: r.s.Clone()}
-	if !bytes.Equal(r.s.AppendState(nil), c.s.AppendState(nil)) {
-		t.Fatal("a clone has other state bytes")
-	}
+	expect.DeepEqual(t, "clone's state", c.s.AppendState(nil), r.s.AppendState(nil))
 	before := c.s.AppendState(nil)
 	r.apply(e, entry(4, 1, command(3, 1, put("y", "new"))), entry(5, 1, command(2, 3, app("x", "original"))))
 	r.propose(command(4, 1, put("original", "original")))
-	if !bytes.Equal(before, c.s.AppendState(nil)) {
-		t.Error("steps of the original changed the clone")
-	}
+	expect.DeepEqual(t, "clone's state after the original's steps", c.s.AppendState(nil), before)
 	after := r.s.AppendState(nil)
 	c.wantReplies("clone", replies(c.apply(e)), kv.Reply{Client: 1, Seq: 1, Index: 3})
 	c.apply(entry(4, 1, command(2, 3, app("x", "clone"))))
 	c.propose(command(4, 1, put("clone", "clone")))
 	c.wantValue("x", "pqaclone")
 	r.wantValue("x", "pqaoriginal")
-	if !bytes.Equal(after, r.s.AppendState(nil)) {
-		t.Error("steps of the clone changed the original")
-	}
+	expect.DeepEqual(t, "original's state after the clone's steps", r.s.AppendState(nil), after)
 }

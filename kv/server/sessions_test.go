@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"testing"
 
+	"raftarium/internal/testutil/expect"
 	"raftarium/kv"
 	"raftarium/raft"
 )
@@ -32,31 +33,29 @@ func from(lowest uint64, c kv.Command) kv.Command {
 	return c
 }
 
-func TestASessionIsTheIndexThatRegistersIt(t *testing.T) {
+func TestSessionIDIsTheIndexOfItsRegistration(t *testing.T) {
 	r := newSessionRig(t, 2)
 	out := r.apply(r.accept(registers(1, 1), 1, 1))
 	r.wantReplies("register", replies(out), kv.Reply{Client: 1, Seq: 1, Index: 1})
 	put := in(1, command(1, 2, put("x", "a")))
 	r.wantReplies("put", replies(r.apply(r.accept(put, 2, 1))), kv.Reply{Client: 1, Seq: 2, Index: 2})
 	r.wantReplies("again", replies(r.request(put)), kv.Reply{Client: 1, Seq: 2, Index: 2, Duplicate: true})
-	if st := r.status(); fmt.Sprint(st.Sessions) != fmt.Sprint([]kv.Session{{Client: 1, Seq: 2, ID: 1, Used: 2}}) || st.SessionLimit != 2 {
-		t.Errorf("sessions %+v of %d", st.Sessions, st.SessionLimit)
-	}
+	expect.DeepEqual(t, "sessions", r.status().Sessions, []kv.Session{{Client: 1, Seq: 2, ID: 1, Used: 2}})
+	expect.Equal(t, "session limit", r.status().SessionLimit, 2)
 }
 
-func TestTheSessionThatTheLogUsedLongestAgoEnds(t *testing.T) {
+func TestLeastRecentlyUsedSessionIsEvicted(t *testing.T) {
 	r := newSessionRig(t, 2)
 	r.apply(entry(1, 1, registers(1, 1)), entry(2, 1, registers(2, 1)), entry(3, 1, in(1, command(1, 2, get("x")))))
 	out := r.apply(entry(4, 1, registers(3, 1)))
-	if p := out.Performed[0]; p.Ended != 2 || p.EndedOf != 2 {
-		t.Errorf("performed %+v, want the session of c2 ended", p)
-	}
+	p := out.Performed[0]
+	expect.Equal(t, "evicted session", p.Ended, 2)
+	expect.Equal(t, "evicted session's client", p.EndedOf, 2)
 	late := r.accept(in(2, command(2, 2, put("x", "late"))), 5, 1)
 	out = r.apply(late, entry(6, 1, in(1, command(1, 3, put("x", "kept")))))
 	r.wantReplies("of a session that has ended", replies(out), kv.Reply{Client: 2, Seq: 2, Status: kv.Expired})
-	if p := out.Performed; !p[0].Expired || p[1].Expired {
-		t.Errorf("performed %+v, want the first expired", p)
-	}
+	expect.Equal(t, "c2's Put expired", out.Performed[0].Expired, true)
+	expect.Equal(t, "c1's Put expired", out.Performed[1].Expired, false)
 	r.wantValue("x", "kept")
 }
 
@@ -82,7 +81,7 @@ func TestRequestsDoNotKeepASessionAlive(t *testing.T) {
 	}
 }
 
-func TestAnswersAboveTheLowestAreKept(t *testing.T) {
+func TestSessionKeepsUnacknowledgedResults(t *testing.T) {
 	r := newRig(t)
 	r.apply(
 		entry(1, 1, from(1, command(1, 2, app("x", "b")))),
@@ -93,27 +92,27 @@ func TestAnswersAboveTheLowestAreKept(t *testing.T) {
 	)
 	r.wantValue("x", "bda")
 	r.wantReplies("again", replies(r.request(from(1, command(1, 2, app("x", "b"))))), kv.Reply{Client: 1, Seq: 2, Index: 1, Duplicate: true})
-	if s := r.status().Sessions[0]; s.Seq != 4 || s.Lowest != 1 || fmt.Sprint(s.Kept) != "[1 2]" {
-		t.Errorf("session %+v, want 4 and, below it, 1 and 2", s)
-	}
+	s := r.status().Sessions[0]
+	expect.Equal(t, "session's Seq", s.Seq, 4)
+	expect.Equal(t, "session's Lowest", s.Lowest, 1)
+	expect.Equal(t, "kept results", fmt.Sprint(s.Kept), "[1 2]")
 	// Number 3 takes effect; 1 and 2 are acknowledged.
 	r.apply(entry(6, 1, from(3, command(1, 3, app("x", "c")))), entry(7, 1, from(1, command(1, 1, app("x", "a")))))
 	r.wantValue("x", "bdac")
-	if s := r.status().Sessions[0]; s.Lowest != 3 || fmt.Sprint(s.Kept) != "[3]" {
-		t.Errorf("session %+v, want 3 kept", s)
-	}
+	s = r.status().Sessions[0]
+	expect.Equal(t, "after the acknowledgement: session's Lowest", s.Lowest, 3)
+	expect.Equal(t, "after the acknowledgement: kept results", fmt.Sprint(s.Kept), "[3]")
 	if out := r.request(from(1, command(1, 1, app("x", "a")))); len(out.Replies)+len(out.Proposals) != 0 {
-		t.Errorf("a request that nobody waits for leads to %+v", out)
+		t.Errorf("a retry of an acknowledged request led to %+v, want it ignored", out)
 	}
 }
 
-func TestOperationsOfOneClientWaitBesideEachOther(t *testing.T) {
+func TestClientCanHaveSeveralPendingOperations(t *testing.T) {
 	r := newRig(t)
 	a := r.accept(from(1, command(1, 1, app("x", "a"))), 1, 1)
 	b := r.accept(from(1, command(1, 2, app("x", "b"))), 2, 1)
-	if out := r.request(from(1, command(1, 1, app("x", "a")))); len(out.Proposals) != 0 {
-		t.Error("what is on its way is proposed again")
-	}
+	out := r.request(from(1, command(1, 1, app("x", "a"))))
+	expect.Equal(t, "proposals for a retry of a pending request", len(out.Proposals), 0)
 	r.wantReplies("both", replies(r.apply(a, b)), kv.Reply{Client: 1, Seq: 1, Index: 1}, kv.Reply{Client: 1, Seq: 2, Index: 2})
 }
 
@@ -129,14 +128,14 @@ func TestSnapshotsHoldSessionsAndAnswers(t *testing.T) {
 		state := a.s.(*machine).appendSnapshot(nil)
 		b := newSessionRig(t, limit)
 		if out := b.step(&kv.Restored{Index: 6, State: state}); out.Refused != "" {
-			t.Fatal(out.Refused)
+			t.Fatalf("the server refused a valid snapshot: %v", out.Refused)
 		}
 		if !bytes.Equal(a.s.AppendState(nil), b.s.AppendState(nil)) {
-			t.Errorf("limit %d: %+v was restored as %+v", limit, a.status(), b.status())
+			t.Errorf("limit %v: the restored server is %+v, want %+v", limit, b.status(), a.status())
 		}
 		again := entry(7, 1, in(1, from(2, command(1, 3, app("x", "a")))))
 		if out := b.apply(again); !out.Performed[0].Duplicate {
-			t.Errorf("limit %d: who restored it performs %+v", limit, out.Performed)
+			t.Errorf("limit %v: the restored server performed %+v, want a duplicate", limit, out.Performed)
 		}
 	}
 }
@@ -147,9 +146,7 @@ func TestACloneKeepsItsOwnAnswers(t *testing.T) {
 	c := r.s.Clone()
 	before := c.AppendState(nil)
 	r.apply(entry(3, 1, from(1, command(1, 2, app("x", "b")))), entry(4, 1, from(3, command(1, 4, app("x", "d")))))
-	if !bytes.Equal(before, c.AppendState(nil)) {
-		t.Error("the clone changed with the original")
-	}
+	expect.DeepEqual(t, "clone's state after the original's steps", c.AppendState(nil), before)
 }
 
 func TestFullLeaderRepliesBusy(t *testing.T) {
@@ -164,28 +161,33 @@ func TestFullLeaderRepliesBusy(t *testing.T) {
 
 // An Expire entry ends only the session that it names. Without registered sessions, it
 // has no effect.
-func TestAnEntryEndsASession(t *testing.T) {
+func TestExpireEntryEndsOnlyItsSession(t *testing.T) {
 	expire := func(c kv.ClientID, session raft.Index) kv.Command {
 		return in(session, command(c, 0, kv.Op{Kind: kv.Expire}))
 	}
 	r := newSessionRig(t, 3)
 	r.apply(entry(1, 1, registers(1, 1)), entry(2, 1, registers(2, 1)), entry(3, 1, in(1, command(1, 2, put("x", "a")))))
 	out := r.apply(entry(4, 1, expire(1, 1)), entry(5, 1, expire(1, 1)))
-	if p := out.Performed; p[0].Ended != 1 || p[0].EndedOf != 1 || p[1].Ended != 0 {
-		t.Errorf("performed %+v, want session 1 of c1 ended, once", p)
-	}
-	r.wantReplies("what was done before", replies(r.apply(r.accept(in(1, command(1, 2, put("x", "again"))), 6, 1))), kv.Reply{Client: 1, Seq: 2, Status: kv.Expired})
-	r.wantReplies("another's", replies(r.apply(r.accept(in(2, command(2, 2, put("y", "b"))), 7, 1))), kv.Reply{Client: 2, Seq: 2, Index: 7})
+	p := out.Performed
+	expect.Equal(t, "session ended by the first Expire", p[0].Ended, 1)
+	expect.Equal(t, "client of the ended session", p[0].EndedOf, 1)
+	expect.Equal(t, "session ended by the second Expire", p[1].Ended, 0)
+	r.wantReplies("retry in the ended session", replies(r.apply(r.accept(in(1, command(1, 2, put("x", "again"))), 6, 1))), kv.Reply{Client: 1, Seq: 2, Status: kv.Expired})
+	r.wantReplies("Put in c2's session", replies(r.apply(r.accept(in(2, command(2, 2, put("y", "b"))), 7, 1))), kv.Reply{Client: 2, Seq: 2, Index: 7})
 	r.wantValue("x", "a")
-	if st := r.status(); len(st.Sessions) != 1 || st.Sessions[0].Client != 2 {
-		t.Errorf("sessions %+v, want that of c2", st.Sessions)
+	st := r.status()
+	if len(st.Sessions) != 1 {
+		t.Fatalf("sessions: got %+v, want exactly 1", st.Sessions)
 	}
+	expect.Equal(t, "remaining session's client", st.Sessions[0].Client, 2)
 
 	r = newSessionRig(t, 0)
 	r.apply(entry(1, 1, command(1, 1, put("x", "a"))), entry(2, 1, expire(1, 1)))
-	if st := r.status(); len(st.Sessions) != 1 || st.Sessions[0].Seq != 1 {
-		t.Errorf("sessions %+v, want that of c1 as it was", st.Sessions)
+	st = r.status()
+	if len(st.Sessions) != 1 {
+		t.Fatalf("without registration: sessions: got %+v, want exactly 1", st.Sessions)
 	}
+	expect.Equal(t, "without registration: session's Seq", st.Sessions[0].Seq, 1)
 }
 
 func TestRepeatedRegistrationOpensOneSession(t *testing.T) {
@@ -208,13 +210,11 @@ func TestRepeatedRegistrationOpensOneSession(t *testing.T) {
 		r := newSessionRig(t, 2)
 		r.apply(entry(1, 1, registers(1, 1)), entry(2, 1, register(c.first)), entry(3, 1, third))
 		if out := r.step(&kv.Restored{Index: 3, State: r.s.(*machine).appendSnapshot(nil)}); out.Refused != "" {
-			t.Fatal(out.Refused)
+			t.Fatalf("the server refused a valid snapshot: %v", out.Refused)
 		}
 		out := r.apply(r.accept(register(c.second), 4, 1))
 		r.wantReplies(c.name, replies(out), kv.Reply{Client: 2, Seq: 1, Index: c.want})
-		if ended := out.Performed[0].Ended; (ended == 0) != (c.want == 2) {
-			t.Errorf("%s ends session %d", c.name, ended)
-		}
+		expect.Equal(t, c.name+": a session was evicted", out.Performed[0].Ended != 0, c.want != 2)
 	}
 }
 
@@ -230,7 +230,7 @@ func TestARepeatedRegistrationCountsAsAUse(t *testing.T) {
 	r := newSessionRig(t, 2)
 	r.apply(entry(1, 1, registers(1, 1)), entry(2, 1, registers(2, 1)), entry(3, 1, registers(1, 1)))
 	if got := r.apply(entry(4, 1, registers(3, 1))).Performed[0]; got.Ended != 2 {
-		t.Errorf("session %d makes room, want 2", got.Ended)
+		t.Errorf("session %d was evicted, want 2", got.Ended)
 	}
 }
 
@@ -240,9 +240,11 @@ func TestARequestDropsTheWaitersBelowItsWindow(t *testing.T) {
 		r.accept(from(1, command(1, seq, put("x", "a"))), raft.Index(seq), 1)
 	}
 	r.propose(from(3, command(1, 4, put("x", "a"))))
-	if got := r.status().Waiting; len(got) != 1 || got[0].Seq != 3 {
-		t.Errorf("waiting are %+v, want only number 3", got)
+	got := r.status().Waiting
+	if len(got) != 1 {
+		t.Fatalf("waiters: got %+v, want exactly 1", got)
 	}
+	expect.Equal(t, "remaining waiter's Seq", got[0].Seq, 3)
 }
 
 func TestACommandWithoutAWindowEndsTheEarlierOnes(t *testing.T) {

@@ -8,6 +8,7 @@ import (
 	"strings"
 	"testing"
 
+	"raftarium/internal/testutil/expect"
 	"raftarium/kv"
 	"raftarium/raft"
 )
@@ -44,30 +45,34 @@ func TestTheLogIsCompactedAtItsLimit(t *testing.T) {
 			t.Errorf("compaction %d is at index %d, want %d", k, c.Index, (k+1)*every)
 		}
 	}
-	if st := r.status(); st.LogLimit != 100 || st.LogBytes != each*(40%every) {
-		t.Errorf("%d of %d bytes, want %d", st.LogBytes, st.LogLimit, each*(40%every))
-	}
+	st := r.status()
+	expect.Equal(t, "log limit", st.LogLimit, 100)
+	expect.Equal(t, "log bytes", st.LogBytes, each*(40%every))
 	if got := newLimitedRig(t, each).fill(1, 1); len(got) != 1 {
 		t.Errorf("%d compactions exactly at the limit, want 1", len(got))
 	}
 	if got := newRig(t).step(&kv.Applied{Entries: []raft.Entry{e}}).Compacts; len(got) != 0 {
-		t.Errorf("without a limit: %+v", got)
+		t.Errorf("without a limit: got compactions %+v, want none", got)
 	}
 }
 
-func TestRestoredStateIsTheWholeState(t *testing.T) {
+func TestRestoredServerBehavesLikeTheOriginal(t *testing.T) {
 	a := newLimitedRig(t, 100)
 	c := a.fill(1, 30)
 	last := c[len(c)-1]
 	b := newLimitedRig(t, 100)
 	b.fill(1, 3)
 	if out := b.step(&kv.Restored{Index: last.Index, State: last.State}); out.Refused != "" {
-		t.Fatal(out.Refused)
+		t.Fatalf("the server refused a valid snapshot: %v", out.Refused)
 	}
 	b.wantValue("x", strings.Repeat(".", int(last.Index)))
-	if st := b.status(); st.Applied != last.Index || len(st.Sessions) != 1 || st.Sessions[0].Seq != uint64(last.Index) || st.LogBytes != 0 {
-		t.Errorf("status %+v", st)
+	st := b.status()
+	expect.Equal(t, "after the restore: Status.Applied", st.Applied, last.Index)
+	if len(st.Sessions) != 1 {
+		t.Fatalf("after the restore: sessions: got %+v, want exactly 1", st.Sessions)
 	}
+	expect.Equal(t, "after the restore: session's Seq", st.Sessions[0].Seq, uint64(last.Index))
+	expect.Equal(t, "after the restore: log bytes", st.LogBytes, 0)
 	// From here on, both servers apply the same entries. The restored server must not
 	// write to the snapshot's memory.
 	before := bytes.Clone(last.State)
@@ -76,15 +81,12 @@ func TestRestoredStateIsTheWholeState(t *testing.T) {
 		b.fill(i, 1)
 	}
 	x, y := a.fill(int(want)+1, 20), b.fill(int(want)+1, 20)
-	if len(x) == 0 || len(x) != len(y) || !bytes.Equal(x[len(x)-1].State, y[len(y)-1].State) {
-		t.Errorf("the states that follow differ: %v and %v", x, y)
+	if len(x) == 0 {
+		t.Fatal("20 more entries caused no compaction, want at least one")
 	}
-	if !bytes.Equal(before, last.State) {
-		t.Error("the snapshot was written")
-	}
-	if !bytes.Equal(a.s.AppendState(nil), b.s.AppendState(nil)) {
-		t.Error("the machines differ")
-	}
+	expect.DeepEqual(t, "restored server's later compactions", y, x)
+	expect.DeepEqual(t, "snapshot's bytes after later writes", last.State, before)
+	expect.DeepEqual(t, "restored server's state", b.s.AppendState(nil), a.s.AppendState(nil))
 }
 
 func TestDeduplicationSurvivesASnapshot(t *testing.T) {
@@ -108,9 +110,11 @@ func TestWaiterCoveredByASnapshotGetsLost(t *testing.T) {
 	b.accept(command(3, 1, put("z", "1")), 9, 1)
 	got := replies(b.step(&kv.Restored{Index: 6, State: state}))
 	b.wantReplies("after the snapshot", got, kv.Reply{Client: 2, Seq: 1, Status: kv.Lost})
-	if st := b.status(); len(st.Waiting) != 1 || st.Waiting[0].Index != 9 {
-		t.Errorf("still waiting: %+v", st.Waiting)
+	st := b.status()
+	if len(st.Waiting) != 1 {
+		t.Fatalf("waiters: got %+v, want exactly 1", st.Waiting)
 	}
+	expect.Equal(t, "remaining waiter's index", st.Waiting[0].Index, 9)
 }
 
 // sealed returns a snapshot with a correct checksum.
@@ -125,12 +129,12 @@ func TestADamagedSnapshotIsRefusedWithAReason(t *testing.T) {
 		bad := bytes.Clone(good)
 		bad[i/8] ^= 1 << (i % 8)
 		if _, _, err := readSnapshot(bad); err == nil {
-			t.Fatalf("with bit %d wrong it is taken", i)
+			t.Fatalf("a snapshot with bit %v flipped is accepted, want an error", i)
 		}
 	}
 	for n := range good {
 		if _, _, err := readSnapshot(good[:n]); err == nil {
-			t.Errorf("cut to %d bytes it is taken", n)
+			t.Errorf("a snapshot cut to %v bytes is accepted, want an error", n)
 		}
 	}
 	for _, tc := range []struct{ name, body, want string }{
@@ -168,12 +172,12 @@ func TestADamagedSnapshotIsRefusedWithAReason(t *testing.T) {
 	b := newLimitedRig(t, 100)
 	b.fill(1, 3)
 	before := b.s.AppendState(nil)
-	if out := b.step(&kv.Restored{Index: 9, State: good[1:]}); out.Refused == "" || len(out.Replies) != 0 {
-		t.Errorf("effects %+v", out)
+	out := b.step(&kv.Restored{Index: 9, State: good[1:]})
+	if out.Refused == "" {
+		t.Error("the server restored a damaged snapshot, want a refusal")
 	}
-	if !bytes.Equal(before, b.s.AppendState(nil)) {
-		t.Error("what was refused changed the server")
-	}
+	expect.Equal(t, "replies after the refusal", len(out.Replies), 0)
+	expect.DeepEqual(t, "state after the refusal", b.s.AppendState(nil), before)
 }
 
 // FuzzSnapshot checks that the server refuses all input except the canonical encoding of
@@ -208,10 +212,10 @@ func FuzzSnapshot(f *testing.F) {
 		// Only keys with empty values, which released servers wrote, may be missing.
 		keys, _ := binary.Uvarint(b[1:])
 		if int(keys) == len(st.Inspect(nil)) && !bytes.Equal(got, b) {
-			t.Errorf("%x is written as %x", b, got)
+			t.Errorf("%x is written as %x, want the same bytes", b, got)
 		}
 		if _, _, err := readSnapshot(got); err != nil {
-			t.Errorf("%x is written as %x: %v", b, got, err)
+			t.Errorf("%x is written as %x, which can't be read: %v", b, got, err)
 		}
 	})
 }

@@ -1,8 +1,10 @@
 package server
 
 import (
+	"fmt"
 	"testing"
 
+	"raftarium/internal/testutil/expect"
 	"raftarium/kv"
 	"raftarium/raft"
 )
@@ -24,9 +26,7 @@ func TestCompareAndSwapWritesOnlyIfTheValueIsEqual(t *testing.T) {
 		seq, index := uint64(i+1), raft.Index(i+1)
 		out := r.apply(r.accept(command(1, seq, swap("x", step.old, step.value)), index, 1))
 		r.wantReplies(step.old+" to "+step.value, replies(out), kv.Reply{Client: 1, Seq: seq, Index: index, Swapped: step.swapped})
-		if out.Performed[0].Swapped != step.swapped {
-			t.Errorf("step %d: performed %+v", i, out.Performed[0])
-		}
+		expect.Equal(t, fmt.Sprintf("step %v, %q to %q: Performed.Swapped", i, step.old, step.value), out.Performed[0].Swapped, step.swapped)
 		r.wantValue("x", step.after)
 	}
 }
@@ -68,10 +68,10 @@ func TestSnapshotKeepsTheResultsOfAWindow(t *testing.T) {
 		}
 		snapshot := Snapshot(a.s)
 		if newFormat := snapshot.State[0] == swapSessions; newFormat != (results != 0) {
-			t.Errorf("results %03b: format %d", results, snapshot.State[0])
+			t.Errorf("results %03b: format %d, want format %v exactly if a swap succeeded", results, snapshot.State[0], swapSessions)
 		}
 		if out := b.step(&kv.Restored{Index: snapshot.Index, State: snapshot.State}); out.Refused != "" {
-			t.Fatal(out.Refused)
+			t.Fatalf("the server refused a valid snapshot: %v", out.Refused)
 		}
 		for index, c := range commands {
 			want := kv.Reply{Client: 1, Seq: c.Seq, Index: index, Duplicate: true, Swapped: results>>(index-2)&1 == 1}

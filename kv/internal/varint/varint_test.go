@@ -46,8 +46,14 @@ func TestBytesReadsALengthAndAsManyBytes(t *testing.T) {
 		if !ok {
 			return
 		}
-		if !bytes.Equal(got, data[:length]) || len(rest) != len(data)-len(got) || cap(got) != len(got) {
-			t.Fatalf("Bytes(%.3x) gives %d bytes with capacity %d, want %d", b, len(got), cap(got), length)
+		if !bytes.Equal(got, data[:length]) {
+			t.Fatalf("Bytes(%.3x) = %x, want %x", b, got, data[:length])
+		}
+		if want := len(data) - len(got); len(rest) != want {
+			t.Fatalf("Bytes(%.3x) leaves %d bytes, want %d", b, len(rest), want)
+		}
+		if cap(got) != len(got) {
+			t.Fatalf("Bytes(%.3x) has capacity %d, want %d", b, cap(got), len(got))
 		}
 	})
 }

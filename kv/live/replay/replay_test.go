@@ -8,6 +8,7 @@ import (
 	"testing"
 	"time"
 
+	"raftarium/internal/testutil/expect"
 	"raftarium/internal/testutil/slow"
 	"raftarium/kv"
 	"raftarium/kv/live/internal/record"
@@ -30,24 +31,38 @@ func (s *simulation) staged() (run *Run, end *cluster.Session, feed string) {
 	var lines []string
 	for _, n := range notes {
 		if lines = append(lines, n.Text); strings.Contains(n.Text, " stops: ") {
-			s.t.Fatal(n.Text)
+			s.t.Fatalf("playing the recording: %q, want no server to stop", n.Text)
 		}
 	}
 	if len(end.Skipped()) > 0 {
-		s.t.Fatal(end.Skipped())
+		s.t.Fatalf("playing the recording skipped %v, want nothing skipped", end.Skipped())
 	}
 	return run, end, strings.Join(lines, "\n")
 }
 
-func TestTheStageEndsInTheStateOfTheMachines(t *testing.T) {
+// expectCleanRun checks that a replay has no violation and no gap.
+func expectCleanRun(t *testing.T, where string, run *Run) {
+	t.Helper()
+	if !run.Verdict.OK() {
+		t.Errorf("%sthe verdict is %+v, want OK", where, run.Verdict)
+	}
+	expect.DeepEqual(t, where+"gaps", run.Gaps, nil)
+}
+
+func TestPlaybackEndsInTheServersFinalState(t *testing.T) {
 	state := func(r *raft.Status, s *kv.ServerStatus) string {
 		return fmt.Sprintf("%v %s", []any{r.Role, r.Term, r.Vote, r.Leader, r.Commit, r.Snapshot.Index, r.Last(), s.Applied, len(s.Sessions)}, s.Keys)
 	}
 	for seed := range *seeds {
 		s := simulate(t, seed, record.FileLimit).run(3)
 		run, end, _ := s.staged()
-		if !run.Verdict.OK() || run.Verdict.Linearizable != check.Yes || len(run.Gaps)+len(run.Notes) > 0 || run.Processes != 6 || run.Operations < 50 {
-			t.Fatalf("seed %d: %d operations, %+v, %q, %q", seed, run.Operations, run.Verdict, run.Gaps, run.Notes)
+		where := fmt.Sprintf("seed %d: ", seed)
+		expectCleanRun(t, where, run)
+		expect.Equal(t, where+"linearizable", run.Verdict.Linearizable, check.Yes)
+		expect.DeepEqual(t, where+"notes", run.Notes, nil)
+		expect.Equal(t, where+"processes", run.Processes, 6)
+		if run.Operations < 50 {
+			t.Fatalf("seed %d: got %d operations, want at least 50", seed, run.Operations)
 		}
 		var v cluster.View
 		end.View(&v)
@@ -56,20 +71,24 @@ func TestTheStageEndsInTheStateOfTheMachines(t *testing.T) {
 			s.hosts[i].node.Inspect(&want.Raft)
 			s.hosts[i].service.Inspect(&want.KV)
 			if got, want := state(&got.Raft, &got.KV), state(&want.Raft, &want.KV); got != want {
-				t.Fatalf("seed %d: the stage shows\n%s\ninstead of\n%s", seed, got, want)
+				t.Fatalf("seed %v: s%v after the playback:\n got %v\nwant %v", seed, i+1, got, want)
 			}
 		}
-		if h := end.Judge().KeyHistory("x"); !h.Work(1<<24) || h.Linearizable != check.Yes || end.Judge().Operations() != run.Operations {
-			t.Fatalf("seed %d: the history has %d of %d operations: %s %s", seed, end.Judge().Operations(), run.Operations, h.Linearizable, h.Reason)
-		}
+		h := end.Judge().KeyHistory("x")
+		expect.Equal(t, where+"the check of x finished", h.Work(1<<24), true)
+		expect.Equal(t, where+"x is linearizable "+h.Reason, h.Linearizable, check.Yes)
+		expect.Equal(t, where+"operations in the playback", end.Judge().Operations(), run.Operations)
 	}
 }
 
 func TestAServiceWithoutItsSessionTableIsCaught(t *testing.T) {
 	run, end, _ := simulate(t, 1, record.FileLimit, "session-table").run(1).staged()
-	if shown := end.Judge().Violations(); run.Verdict.ExactlyOnce || len(shown) != 1 || shown[0].Property != check.ExactlyOnce {
-		t.Errorf("the verdict is %+v, and the stage shows %+v", run.Verdict, shown)
+	shown := end.Judge().Violations()
+	expect.Equal(t, "Verdict.ExactlyOnce", run.Verdict.ExactlyOnce, false)
+	if len(shown) != 1 {
+		t.Fatalf("violations in the playback: got %+v, want exactly 1", shown)
 	}
+	expect.Equal(t, "violated property", shown[0].Property, check.ExactlyOnce)
 }
 
 // removeRecord replaces the folder of a finished simulation by a copy without one file or folder. The hosts
@@ -83,7 +102,7 @@ func (s *simulation) removeRecord(name string) error {
 	return os.RemoveAll(s.folder + name)
 }
 
-func TestGapsAreStatedAndAccuseNobody(t *testing.T) {
+func TestGapsAreReportedWithoutAViolation(t *testing.T) {
 	const first, second = "/s1/records/00000001.rec", "/s1/records/00000002.rec"
 	for want, damage := range map[string]func(*simulation) error{
 		"S1 has no record":                  func(s *simulation) error { return s.removeRecord("/s1") },
@@ -114,14 +133,20 @@ func TestGapsAreStatedAndAccuseNobody(t *testing.T) {
 		s := simulate(t, 2, record.FileLimit).run(1)
 		must(0, damage(s))
 		run, end, feed := s.staged()
-		if !strings.Contains(fmt.Sprint(run.Gaps), want) || !run.Verdict.OK() || run.Checked >= run.Length {
-			t.Errorf("%s: gaps %q, %+v up to %v of %v", want, run.Gaps, run.Verdict, run.Checked, run.Length)
+		expect.Contains(t, "gaps", fmt.Sprint(run.Gaps), want)
+		if !run.Verdict.OK() {
+			t.Errorf("%v: the verdict is %+v, want OK", want, run.Verdict)
 		}
-		if h := end.Judge().KeyHistory("x"); !h.Work(1<<20) || h.Linearizable != check.Unknown || len(end.Judge().Quick().Judged) > 0 {
-			t.Errorf("%s: the stage has a verdict", want)
+		if run.Checked >= run.Length {
+			t.Errorf("%v: checked %v of %v, want the checks to end at the gap", want, run.Checked, run.Length)
 		}
+		h := end.Judge().KeyHistory("x")
+		where := want + ": "
+		expect.Equal(t, where+"the check of x finished", h.Work(1<<20), true)
+		expect.Equal(t, where+"x is linearizable", h.Linearizable, check.Unknown)
+		expect.Equal(t, where+"properties judged in the playback", len(end.Judge().Quick().Judged), 0)
 		if strings.Contains(want, "of S1") && !strings.Contains(feed, "S1 is not recorded") {
-			t.Errorf("%s: the stage shows a crash", want)
+			t.Errorf("%v: the event log lacks \"S1 is not recorded\", so the gap looks like a crash", want)
 		}
 	}
 }
@@ -129,8 +154,15 @@ func TestGapsAreStatedAndAccuseNobody(t *testing.T) {
 func TestDaysWithoutAStepAreShortened(t *testing.T) {
 	s := simulate(t, 3, record.FileLimit).run(0)
 	s.now += 72 * time.Hour
-	if run, _, _ := s.run(0).staged(); len(run.Notes) != 1 || run.Length > time.Minute || len(run.Gaps) > 0 {
-		t.Errorf("length %v, notes %q, gaps %q", run.Length, run.Notes, run.Gaps)
+	run, _, _ := s.run(0).staged()
+	if len(run.Notes) != 1 {
+		t.Fatalf("notes: got %+v, want exactly 1", run.Notes)
+	}
+	if run.Length > time.Minute {
+		t.Errorf("the replay lasts %v, want at most a minute", run.Length)
+	}
+	if len(run.Gaps) > 0 {
+		t.Errorf("got the gaps %q, want none", run.Gaps)
 	}
 }
 
@@ -145,9 +177,12 @@ func TestDifferentClocksKeepTheElapsedTimes(t *testing.T) {
 		}
 		s.pass(500, nil)
 		run := must(Merge(t.Context(), s.folder))
-		if (run.Length-s.now).Abs() > time.Duration(maxLatency) || !run.Verdict.OK() || len(run.Gaps)+len(run.Notes) > 0 {
-			t.Errorf("%v ahead: %v instead of %v; %+v, %q, %q", ahead, run.Length, s.now, run.Verdict, run.Gaps, run.Notes)
+		where := fmt.Sprintf("clocks %v ahead: ", ahead)
+		if (run.Length - s.now).Abs() > time.Duration(maxLatency) {
+			t.Errorf("%sthe replay lasts %v, want about %v", where, run.Length, s.now)
 		}
+		expectCleanRun(t, where, run)
+		expect.DeepEqual(t, where+"notes", run.Notes, nil)
 	}
 }
 
@@ -164,13 +199,13 @@ func TestTheTriesOfAGetAreOneOperation(t *testing.T) {
 		}
 		s.pass(0, nil)
 		run, end, _ := s.staged()
-		if !run.Verdict.OK() || len(run.Gaps) > 0 || end.Judge().Operations() != run.Operations {
-			t.Errorf("%d operations, and %d on the stage; %+v, %q", run.Operations, end.Judge().Operations(), run.Verdict, run.Gaps)
-		}
+		where := fmt.Sprintf("%d tries: ", tries)
+		expectCleanRun(t, where, run)
+		expect.Equal(t, where+"operations in the playback", end.Judge().Operations(), run.Operations)
 		return run.Operations
 	}
 	if none, many := operations(0), operations(7); many != none+3 {
-		t.Errorf("three Gets count as %d", many-none)
+		t.Errorf("three Gets of seven tries each count as %v operations, want 3", many-none)
 	}
 }
 
@@ -181,9 +216,11 @@ func TestEntriesWithOneIndexAndTermStayDifferent(t *testing.T) {
 		c := kv.Command{Client: 1, Seq: 1, Op: kv.Op{Kind: kv.Put, Key: "x", Value: value}}
 		return string(entries.translate(&raft.Entry{Index: 1, Term: 1, Kind: raft.EntryCommand, Data: c.AppendTo(nil)}).Data)
 	}
-	if a, b := translate("a"), translate("b"); a == b || a != translate("a") {
-		t.Errorf("the judge gets %q and %q", a, b)
+	a, b := translate("a"), translate("b")
+	if a == b {
+		t.Errorf("two different entries are both translated to %q, want different data", a)
 	}
+	expect.Equal(t, "first entry, translated twice", translate("a"), a)
 }
 
 func TestWrongFoldersAreRefused(t *testing.T) {
@@ -192,7 +229,7 @@ func TestWrongFoldersAreRefused(t *testing.T) {
 		"different clusters": {a + "/s1", b + "/s2"}, "folder once": {a, a + "/s1"}, "has no records": {t.TempDir()}, "--record": {a + "/none"},
 	} {
 		if _, err := Merge(t.Context(), folders...); err == nil || !strings.Contains(err.Error(), want) {
-			t.Errorf("got %v, want %q", err, want)
+			t.Errorf("Merge(%q) returned %v, want an error with %q", folders, err, want)
 		}
 	}
 }

@@ -41,7 +41,7 @@ func TestRandomSavesSurviveARestart(t *testing.T) {
 		d, got, err := Open(dir)
 		must(t, err)
 		if want.Log = append([]raft.Entry(nil), want.Log...); !reflect.DeepEqual(*got, want) {
-			t.Fatalf("got %+v, want %+v", got, want)
+			t.Fatalf("after a restart, the disk holds %+v, want %+v", got, want)
 		}
 		saves := make([]raft.Save, 4)
 		for i := range saves {
@@ -78,8 +78,15 @@ func TestSnapshotsBoundTheFolder(t *testing.T) {
 	}
 	d.Close()
 	files, _ := os.ReadDir(d.dir)
-	if info, err := os.Stat(filepath.Join(d.dir, dbName)); err != nil || info.Size() > 2<<20 || len(files) != 3 {
-		t.Errorf("%v: %+v, %v", files, info, err)
+	info, err := os.Stat(filepath.Join(d.dir, dbName))
+	if err != nil {
+		t.Fatal(err)
+	}
+	if info.Size() > 2<<20 {
+		t.Errorf("the database has %v bytes, want at most 2 MiB", info.Size())
+	}
+	if len(files) != 3 {
+		t.Fatalf("files in the folder: got %+v, want exactly 3", files)
 	}
 }
 
@@ -94,15 +101,22 @@ func TestReservedZerosOverwriteNoEntry(t *testing.T) {
 		want = append(want, s.Entries...)
 	}
 	d.Close()
-	if got, err := (&loader{dir: d.dir}).load(); err != nil || !reflect.DeepEqual(got.Log, want) || d.reserved == 0 {
-		t.Errorf("%d entries, want %d; %d bytes reserved; error: %v", len(got.Log), len(want), d.reserved, err)
+	got, err := (&loader{dir: d.dir}).load()
+	if err != nil {
+		t.Fatal(err)
+	}
+	if !reflect.DeepEqual(got.Log, want) {
+		t.Errorf("the %v loaded entries differ from the %v written ones", len(got.Log), len(want))
+	}
+	if d.reserved == 0 {
+		t.Error("the disk reserved no space, want some")
 	}
 }
 
-var everyBit = flag.Bool("everybit", false, "let TestFlippedBit try all bits")
+var everyBit = flag.Bool("everybit", false, "let TestFlippedBitIsReportedOrHarmless try all bits")
 
 // Each flipped bit is either reported or in an unused place.
-func TestFlippedBit(t *testing.T) {
+func TestFlippedBitIsReportedOrHarmless(t *testing.T) {
 	d, _, err := Open(t.TempDir())
 	must(t, err)
 	must(t, d.SetIdentity(identity.New(identity.Settings{})))
@@ -137,12 +151,12 @@ func TestFlippedBit(t *testing.T) {
 			must(t, err)
 		}
 		if t.Logf("%s: %d of %d bits reported", name, reported, tried); reported == 0 {
-			t.Fail()
+			t.Errorf("%s: no flipped bit was reported as damage, want at least one", name)
 		}
 	}
 }
 
-func TestUnusableFolders(t *testing.T) {
+func TestOpenExplainsWhyAFolderIsUnusable(t *testing.T) {
 	for message, spoil := range map[string]func(d *Disk) error{
 		`has format "3"`: func(d *Disk) error {
 			return d.update(func(log *bbolt.Bucket) error { return put(log.Tx().Bucket(metaBucket), formatKey, []byte("3")) })

@@ -14,6 +14,7 @@ import (
 	"syscall"
 	"testing"
 
+	"raftarium/internal/testutil/expect"
 	"raftarium/kv/live/internal/livetest"
 	"raftarium/raft"
 )
@@ -56,12 +57,15 @@ func (c *cache) failPower(when string, allowed ...Contents) {
 		}
 	}
 	got, err := (&loader{dir: image}).load()
-	if err != nil || !slices.ContainsFunc(allowed, func(want Contents) bool { return reflect.DeepEqual(*got, want) }) {
-		c.t.Fatalf("a power failure %s leaves other contents; error: %v", when, err)
+	if err != nil {
+		c.t.Fatalf("loading after a power failure %v: %v", when, err)
+	}
+	if !slices.ContainsFunc(allowed, func(want Contents) bool { return reflect.DeepEqual(*got, want) }) {
+		c.t.Fatalf("a power failure %v leaves term %v and %v entries, want the exact contents of a complete write", when, got.State.Term, len(got.Log))
 	}
 }
 
-func TestPowerFailureAfterEachStep(t *testing.T) {
+func TestPowerFailureLeavesTheOldOrTheNewContents(t *testing.T) {
 	c := &cache{t: t, dir: t.TempDir(), names: t.TempDir(), sizes: map[string]int64{}}
 	var before, after Contents
 	defer func(old func(string)) { afterSync = old }(afterSync)
@@ -95,7 +99,7 @@ func copyOfFormat1(t *testing.T) string {
 	return dir
 }
 
-func TestCrashAtEachStepOfTheMigration(t *testing.T) {
+func TestMigrationSurvivesACrashAtEachStep(t *testing.T) {
 	c := &cache{t: t, dir: copyOfFormat1(t), sizes: map[string]int64{}}
 	old := &loader{dir: c.dir}
 	want, err := old.load()
@@ -104,9 +108,9 @@ func TestCrashAtEachStepOfTheMigration(t *testing.T) {
 		t.Helper()
 		d, got, err := Open(dir)
 		must(t, err)
-		if d.Close(); d.Migrated != migrates || !reflect.DeepEqual(got, want) {
-			t.Fatalf("migrated: %v; got %+v, want %+v", d.Migrated, got, want)
-		}
+		d.Close()
+		expect.Equal(t, "migrated", d.Migrated, migrates)
+		expect.DeepEqual(t, "contents after the restart", got, want)
 	}
 	c.synced(filepath.Join(c.dir, old.head.Snapshot.Name))
 	c.synced(c.dir)
@@ -146,7 +150,7 @@ func TestWriteFailsWithoutItsFiles(t *testing.T) {
 		must(t, d.Write([]raft.Save{{Snapshot: snapshot(1)}}))
 		must(t, spoil(d))
 		if err := d.Write([]raft.Save{{From: 2, Entries: entries(2, 1, 1)}}); err == nil || !strings.Contains(err.Error(), "deleted, moved or replaced") {
-			t.Errorf("%s: %v", name, err)
+			t.Errorf("%v: Write returned %v, want an error with \"deleted, moved or replaced\"", name, err)
 		}
 		d.Close()
 	}
@@ -161,7 +165,7 @@ func TestDeletedLockAdmitsNoSecondServer(t *testing.T) {
 	livetest.WantError(t, err, "another server is using")
 }
 
-func TestUnusedSnapshotGoesBeforeTheStartNeedsSpace(t *testing.T) {
+func TestOpenDeletesAnUnusedSnapshotBeforeWriting(t *testing.T) {
 	d, _, err := Open(t.TempDir())
 	must(t, err)
 	must(t, d.Prepare([]byte("unused")))
@@ -172,15 +176,15 @@ func TestUnusedSnapshotGoesBeforeTheStartNeedsSpace(t *testing.T) {
 	d, _, err = Open(d.dir) // its last sync is that of the new database
 	must(t, err)
 	if d.Close(); len(unused) > 0 {
-		t.Errorf("%q is still there", unused)
+		t.Errorf("at Open's last sync, %q still exists, want it deleted", unused)
 	}
 }
 
-func TestLimitOfOpenFilesIsNoDamage(t *testing.T) {
+func TestTooManyOpenFilesIsNotReportedAsDamage(t *testing.T) {
 	d, cause := new(Disk), &fs.PathError{Op: "open", Err: syscall.EMFILE}
 	livetest.WantError(t, d.writeError(cause), "Raise the limits")
 	if err := new(loader).readError(cause); strings.Contains(err.Error(), "damaged") {
-		t.Error(err)
+		t.Errorf("the error for EMFILE is %q, want no \"damaged\" in it", err)
 	}
 }
 

@@ -13,6 +13,7 @@ import (
 	"sync/atomic"
 	"testing"
 
+	"raftarium/internal/testutil/expect"
 	"raftarium/kv"
 	"raftarium/kv/live/internal/remote"
 	"raftarium/kv/live/internal/wire"
@@ -47,9 +48,9 @@ func TestIdleClientSurvivesTheEndOfItsSession(t *testing.T) {
 	c.want("x", "ab")
 }
 
-var oneShots = flag.Int("oneshots", 160, "number of clients in TestOneShotClients")
+var oneShots = flag.Int("oneshots", 160, "number of clients in TestOneShotClientsLeakNoMemoryOrSessions")
 
-func TestOneShotClients(t *testing.T) {
+func TestOneShotClientsLeakNoMemoryOrSessions(t *testing.T) {
 	c := startCluster(t, 1, Config{sessions: max(100, min(*oneShots/2, maxSessions)), minLog: 64 << 10})
 	idle := c.register()
 	heap := func() int64 {
@@ -78,7 +79,7 @@ func TestOneShotClients(t *testing.T) {
 	workers.Wait()
 	growth := heap() - before
 	if t.Logf("the heap grew by %d KiB", growth>>10); growth > 2<<20 {
-		t.Fail()
+		t.Errorf("after %d clients, the heap grew by %d bytes, want at most 2 MiB", *oneShots, growth)
 	}
 	_, err := c.Call(t.Context(), wire.Request{Session: idle, Seq: 1, Op: appendOp("x", "!")})
 	must(t, err)
@@ -95,7 +96,7 @@ func TestConcurrentAppendsStopAtTheLimitOfAValue(t *testing.T) {
 			if err := c.append("x", piece); err == nil {
 				accepted.Add(1)
 			} else if !strings.Contains(err.Error(), "the limit is 1048576") {
-				t.Error(err)
+				t.Errorf("Append returned %q, want success or the size limit's error", err)
 			}
 		})
 	}
@@ -164,7 +165,7 @@ func TestWriteInTheLogIsNotRefused(t *testing.T) {
 	c.want("x", "12")
 }
 
-func TestExportHasOneState(t *testing.T) {
+func TestExportIgnoresConcurrentWrites(t *testing.T) {
 	t.Parallel()
 	c := startCluster(t, 3, Config{})
 	large := strings.Repeat("k", wire.MaxKey)
@@ -178,7 +179,7 @@ func TestExportHasOneState(t *testing.T) {
 		return c.put("k\xff", "later")
 	}))
 	if !slices.Equal(got, want) {
-		t.Errorf("got %.10q, want %.10q", got, want)
+		t.Errorf("exported %.10q, want %.10q", got, want)
 	}
 	err := c.Export(c.ctx, "", func(string, string) error { return errors.Join(c.stop(1), c.stop(2), c.stop(3)) })
 	wantError(t, err, "the export is incomplete")
@@ -189,8 +190,8 @@ func TestQueueOfRequestsIsBounded(t *testing.T) {
 		s := server{requests: make(chan request, maxRequests)}
 		for r := (request{Request: wire.Request{Op: appendOp("x", strings.Repeat("v", size))}}); s.enqueue(r); {
 		}
-		if len(s.requests) != want || s.queuedBytes.Load() != int64(want*size) {
-			t.Errorf("values of %d bytes: %d requests with %d bytes, want %d", size, len(s.requests), s.queuedBytes.Load(), want)
-		}
+		where := fmt.Sprintf("values of %v bytes: ", size)
+		expect.Equal(t, where+"queued requests", len(s.requests), want)
+		expect.Equal(t, where+"queued bytes", s.queuedBytes.Load(), int64(want*size))
 	}
 }

@@ -9,6 +9,7 @@ import (
 	"strings"
 	"testing"
 
+	"raftarium/internal/testutil/expect"
 	"raftarium/internal/testutil/slow"
 	"raftarium/kv"
 	"raftarium/kv/live/internal/livetest"
@@ -19,7 +20,7 @@ import (
 // The output of: printf a | sha256sum
 const tagOfA = `"ca978112ca1bbdcafac231b39a23dc4da786eff8147c4e72b9807785afee48bb"`
 
-func TestConditionsOfEachMethod(t *testing.T) {
+func TestEachHTTPMethodHonoursIfMatchAndIfNoneMatch(t *testing.T) {
 	t.Parallel()
 	c := startCluster(t, 1, Config{})
 	const match, none = "If-Match", "If-None-Match"
@@ -67,16 +68,19 @@ func TestConditionsOfEachMethod(t *testing.T) {
 					tag = etag([]byte("new"))
 				}
 			}
-			if r, text := c.exchange(1, method, "/kv/x", "new", test.header...); r.StatusCode != status || r.Header.Get("ETag") != tag {
-				t.Errorf("%s %q on %q: %s %q with the ETag %s, want %d", method, test.header, test.value, r.Status, text, r.Header.Get("ETag"), status)
+			r, text := c.exchange(1, method, "/kv/x", "new", test.header...)
+			where := fmt.Sprintf("%v %q on %q: ", method, test.header, test.value)
+			if r.StatusCode != status {
+				t.Errorf("%v %q on %q: got %v %q, want %v", method, test.header, test.value, r.Status, text, status)
 			}
+			expect.Equal(t, where+"ETag", r.Header.Get("ETag"), tag)
 			c.want("x", want)
 		}
 	}
 	c.http(1, "POST", "/session", "", 400, match, "*")
 }
 
-func TestConditionsSeeTheEntriesThatAreNotApplied(t *testing.T) {
+func TestConditionsSeeUnappliedEntries(t *testing.T) {
 	r := newRig()
 	ended := r.first(appendOp("x", "!"))
 	steps := []struct {
@@ -102,18 +106,15 @@ func TestConditionsSeeTheEntriesThatAreNotApplied(t *testing.T) {
 	for i := range steps {
 		steps[i].response = r.ask(steps[i].request)
 	}
-	if got := r.value("x"); got != "" {
-		t.Fatalf("x is %q before the commit", got)
-	}
+	expect.Equal(t, "x before the commit", r.value("x"), "")
 	r.sync()
 	for i, s := range steps {
-		if got := s.response(); got.Status != kv.OK || got.Swapped != s.swapped {
-			t.Errorf("write %d: got %+v", i, got)
-		}
+		got := s.response()
+		where := fmt.Sprintf("write %v with %+v: ", i, s.condition)
+		expect.Equal(t, where+"status", got.Status, kv.OK)
+		expect.Equal(t, where+"swapped", got.Swapped, s.swapped)
 	}
-	if got := r.value("x"); got != "135" {
-		t.Errorf("x is %q", got)
-	}
+	expect.Equal(t, "x after the commit", r.value("x"), "135")
 }
 
 func TestConditionSeesOnlyTheAcceptedProposalsOfItsRound(t *testing.T) {
@@ -132,9 +133,11 @@ func TestConditionSeesOnlyTheAcceptedProposalsOfItsRound(t *testing.T) {
 			got = r.ask(conditional)
 			r.sync()
 		}
-		if want := map[bool]string{false: "a", true: "b"}[refused]; got().Status != kv.OK || got().Swapped != refused || r.value("x") != want {
-			t.Errorf("got %+v, and x is %q, want %q", got(), r.value("x"), want)
-		}
+		want := map[bool]string{false: "a", true: "b"}[refused]
+		where := fmt.Sprintf("first write refused=%v: ", refused)
+		expect.Equal(t, where+"status", got().Status, kv.OK)
+		expect.Equal(t, where+"swapped", got().Swapped, refused)
+		expect.Equal(t, where+"x", r.value("x"), want)
 	}
 }
 
@@ -148,9 +151,10 @@ func TestRetryOfAConditionalWriteReturnsTheFirstResult(t *testing.T) {
 		c.http(other, http.MethodPut, "/kv/lock", name, status, header...)
 		return func() {
 			t.Helper()
-			if r, _ := c.exchange(other, http.MethodPut, "/kv/lock", name, header...); r.StatusCode != status || r.Header.Get(duplicateHeader) != "true" {
-				t.Errorf("the retry of %s: %s %v, want %d", name, r.Status, r.Header, status)
-			}
+			r, _ := c.exchange(other, http.MethodPut, "/kv/lock", name, header...)
+			where := fmt.Sprintf("retry of %v: ", name)
+			expect.Equal(t, where+"status", r.StatusCode, status)
+			expect.Equal(t, where+"duplicate header", r.Header.Get(duplicateHeader), "true")
 		}
 	}
 	winner, loser := lock("alice", 204), lock("bob", 412)
@@ -184,7 +188,7 @@ func TestCompareAndSwapOfTheLargestValues(t *testing.T) {
 		op := kv.Op{Kind: kv.CompareAndSwap, Key: key, Old: old, Value: strings.Repeat(letter, wire.MaxValue)}
 		for _, want := range []bool{true, false} {
 			if r, err := c.Do(c.ctx, op); err != nil || r.Swapped != want {
-				t.Fatalf("%s: swapped: %v, error: %v", letter, r.Swapped, err)
+				t.Fatalf("swap to the %q value: swapped = %v, error %v; want %v and no error", letter, r.Swapped, err, want)
 			}
 		}
 		old = op.Value

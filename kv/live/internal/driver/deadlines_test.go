@@ -12,6 +12,7 @@ import (
 	"testing"
 	"time"
 
+	"raftarium/internal/testutil/expect"
 	"raftarium/kv/live/internal/livetest"
 )
 
@@ -31,14 +32,14 @@ func TestSlowHTTPClientTransfersAValue(t *testing.T) {
 		c.limitHost(clientHost, 8*kbit)
 		value := strings.Repeat("v", 70_000) // it takes 70 s
 		if status, text := c.request(1, "PUT", "/kv/x", value); status != 204 {
-			t.Errorf("PUT: %d %s", status, text)
+			t.Errorf("PUT: %d %s, want 204", status, text)
 		}
 		if status, text := c.request(1, "GET", "/kv/x", ""); status != 200 || text != value {
-			t.Errorf("GET: %d with %d bytes", status, len(text))
+			t.Errorf("GET: %d with %d bytes, want 200 and the stored %v bytes", status, len(text), len(value))
 		}
 		// The refusal comes first, and must outlast the upload.
 		if status, text := c.request(1, "PUT", "/kv/x", value, "Content-Encoding", "gzip"); status != 415 {
-			t.Errorf("refused PUT: %d %s", status, text)
+			t.Errorf("refused PUT: %d %s, want 415", status, text)
 		}
 	})
 }
@@ -59,9 +60,9 @@ func TestRequestThatIsTooSlowGets408(t *testing.T) {
 			}()
 			response, err := http.ReadResponse(bufio.NewReader(conn), nil)
 			must(t, err)
-			if response.StatusCode != 408 || time.Since(begun) != limit {
-				t.Errorf("with pauses of %v: %s after %v", pause, response.Status, time.Since(begun))
-			}
+			where := fmt.Sprintf("with pauses of %v: ", pause)
+			expect.Equal(t, where+"status code", response.StatusCode, 408)
+			expect.Equal(t, where+"time until the response", time.Since(begun), limit)
 			c.want("x", "")
 		})
 	}
@@ -84,8 +85,12 @@ func TestSlowClientReceivesEachValueOnce(t *testing.T) {
 			reports.Store(0)
 			begun := time.Now()
 			read()
-			if took := time.Since(begun); took > (seconds+1)*time.Second || reports.Load() < 2*seconds {
-				t.Errorf("read %d takes %v, with %d reports of progress", i, took, reports.Load())
+			took := time.Since(begun)
+			if took > (seconds+1)*time.Second {
+				t.Errorf("read %v took %v, want at most %v s", i, took, seconds+1)
+			}
+			if reports.Load() < 2*seconds {
+				t.Errorf("read %v reported progress %v times, want at least %v", i, reports.Load(), 2*seconds)
 			}
 		}
 	})
@@ -107,13 +112,11 @@ func TestFollowerWaitsWhileAValueCrossesItsLinkToTheLeader(t *testing.T) {
 		small := make(chan string)
 		time.AfterFunc(time.Second, func() { small <- fmt.Sprint(c.request(follower, "GET", "/kv/ready", "")) })
 		if status, text := c.request(follower, "GET", "/kv/x", ""); status != 200 || text != value {
-			t.Errorf("GET: %d %.100s", status, text)
+			t.Errorf("GET: %d %.100s, want 200 and the stored value", status, text)
 		}
-		if got := <-small; got != fmt.Sprint(200, "1") {
-			t.Errorf("the GET behind it: %s", got)
-		}
+		expect.Equal(t, "status and body of the small GET behind it", <-small, fmt.Sprint(200, "1"))
 		if status, text := c.request(follower, "PUT", "/kv/y", value); status != 204 {
-			t.Errorf("PUT: %d %s", status, text)
+			t.Errorf("PUT: %d %s, want 204", status, text)
 		}
 	})
 }

@@ -69,7 +69,7 @@ func TestDeposedLeaderGivesNoResultOfAMembershipChange(t *testing.T) {
 				must(t, err)
 				defer conn.Close()
 				if status.Role != "leader" {
-					t.Fatalf("%v already knows that it is a %s", old, status.Role)
+					t.Fatalf("%v already knows that it is a %s, want it to still act as leader", old, status.Role)
 				}
 				conn.Send(&wire.Request{Tag: 1, Op: kv.Op{Kind: test.kind, Value: string(wire.JSON(member))}})
 				heal := time.AfterFunc(time.Second, func() { c.network.SetRoute(nil) })
@@ -82,7 +82,7 @@ func TestDeposedLeaderGivesNoResultOfAMembershipChange(t *testing.T) {
 					must(t, err)
 				}
 				if r.Status != kv.NotLeader {
-					t.Errorf("the deposed leader replies with the status %d and %q", r.Status, r.Value)
+					t.Errorf("the deposed leader replies with the status %d and %q, want NotLeader", r.Status, r.Value)
 				}
 			})
 		})

@@ -97,8 +97,12 @@ func (c *cluster) checkReplay() {
 		folders = append(folders, config.Data)
 	}
 	run, err := replay.Merge(c.ctx, folders...)
-	if must(c.t, err); !run.Verdict.OK() || len(run.Gaps) > 0 {
-		c.t.Errorf("the replay has the gaps %q and %+v", run.Gaps, run.Verdict)
+	must(c.t, err)
+	if !run.Verdict.OK() {
+		c.t.Errorf("the replay's verdict is %+v, want OK", run.Verdict)
+	}
+	if len(run.Gaps) > 0 {
+		c.t.Errorf("the replay has the gaps %q, want none", run.Gaps)
 	}
 }
 
@@ -137,7 +141,7 @@ func TestErrorsStateWhetherAWriteMayHaveTakenEffect(t *testing.T) {
 	livetest.Await(t, "the write", func() bool { return disks.lost.Load() > 0 })
 	cancel()
 	if err := <-result; !errors.Is(err, kv.ErrMaybe) || !errors.Is(err, context.Canceled) {
-		t.Errorf("a write in the log: %v", err)
+		t.Errorf("cancelling a write in the log returned %v, want both ErrMaybe and context.Canceled", err)
 	}
 	_, err := c.Do(ctx, appendOp("x", "c"))
 	wantError(t, err, "had no effect")
@@ -188,7 +192,7 @@ func TestDataFolderOfFormat2(t *testing.T) {
 	c.want("lock", "")
 }
 
-func TestOutdatedDataFolderOfFormat2(t *testing.T) {
+func TestOutdatedDataFolderIsRefused(t *testing.T) {
 	data := t.TempDir()
 	must(t, os.CopyFS(data, os.DirFS("testdata/format2-outdated")))
 	err := Run(livetest.Context(t), Config{ID: 1, Data: data, Cluster: map[raft.ID]string{1: livetest.Address(t)}, Log: slog.New(slog.DiscardHandler)})

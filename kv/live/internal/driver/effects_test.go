@@ -12,6 +12,7 @@ import (
 	"testing"
 	"time"
 
+	"raftarium/internal/testutil/expect"
 	"raftarium/internal/testutil/slow"
 	"raftarium/kv"
 	"raftarium/kv/live/internal/livetest"
@@ -32,7 +33,7 @@ func TestNoErrorDeniesAPossibleEffect(t *testing.T) {
 			w := httptest.NewRecorder()
 			writeError(w, &remote.Error{Status: kv.Status(status), Maybe: maybe, Cause: io.EOF})
 			if deniesEffect(w.Code, w.Body.String()) == maybe {
-				t.Errorf("status %d, maybe %v: %d %s", status, maybe, w.Code, w.Body)
+				t.Errorf("status %d, maybe %v: %d %s; want it to deny an effect exactly if maybe is false", status, maybe, w.Code, w.Body)
 			}
 		}
 	}
@@ -81,8 +82,13 @@ func TestRepliesAgreeWithTheLaterValue(t *testing.T) {
 			for value, r := range replies {
 				statuses[r.status]++
 				count := strings.Count(final, value)
-				if count > 1 || count == 0 && r.status == 204 || count == 1 && deniesEffect(r.status, r.text) {
-					t.Errorf("seed %d: %s got %d %q, and the value has it %d times", seed, value, r.status, r.text, count)
+				switch {
+				case count > 1:
+					t.Errorf("seed %d: %s got %d %q and was appended %d times, want at most once", seed, value, r.status, r.text, count)
+				case count == 0 && r.status == 204:
+					t.Errorf("seed %d: %s got 204, but is missing from the final value", seed, value)
+				case count == 1 && deniesEffect(r.status, r.text):
+					t.Errorf("seed %d: %s was appended, but its response %d %q denies any effect", seed, value, r.status, r.text)
 				}
 			}
 		})
@@ -90,7 +96,7 @@ func TestRepliesAgreeWithTheLaterValue(t *testing.T) {
 	t.Log(statuses)
 	for _, status := range []int{204, 410, 412} {
 		if statuses[status] == 0 {
-			t.Errorf("no write got %d", status)
+			t.Errorf("no write got %d, want the runs to cover that status", status)
 		}
 	}
 }
@@ -107,7 +113,7 @@ func TestCommittedWriteOfAnEndedSessionIsNotDenied(t *testing.T) {
 		var client sync.WaitGroup
 		client.Go(func() {
 			if status, text := c.request(gateway, "POST", "/kv/x", "a", sessionHeader, session, seqHeader, "1"); deniesEffect(status, text) {
-				t.Error(status, text)
+				t.Errorf("the committed write got %v %q, want a response that doesn't deny its effect", status, text)
 			}
 		})
 		time.Sleep(100 * time.Millisecond)
@@ -143,9 +149,10 @@ func TestForeignConditionsAndEncodingsAreRefused(t *testing.T) {
 			must(t, c.put("lock", "alice"))
 			status, text := c.request(1, method, "/kv/lock"+query, "bob", header...)
 			_, value := c.request(1, "GET", "/kv/lock"+query, "", header...)
-			if status != want || !strings.Contains(text, advice) || (value == "alice") != (want != 204) {
-				t.Errorf("%s %s %q: %d %q, and the value is %q", method, query, header, status, text, value)
-			}
+			where := fmt.Sprintf("%v %q %q: ", method, query, header)
+			expect.Equal(t, where+"status", status, want)
+			expect.Contains(t, where+"body", text, advice)
+			expect.Equal(t, where+"value is unchanged", value == "alice", want != 204)
 		}
 		for _, method := range []string{"PUT", "POST", "DELETE"} {
 			for _, name := range []string{"cas", "acquire", "release", "prevExist", "prevValue", "prevIndex", "PREVEXIST", "%63as"} {
@@ -199,9 +206,9 @@ func TestEachWriteKeepsTheLimitsOfKeysAndValues(t *testing.T) {
 				fits := validKey && size.value <= wire.MaxValue
 				written := write(key, value)
 				got, _ := c.do(c.ctx, kv.Op{Kind: kv.Get, Key: key}) // it fails for an invalid key
-				if written != fits || (got == value) != fits {
-					t.Errorf("%s of %+v: written: %v; the value has %d bytes", name, size, written, len(got))
-				}
+				where := fmt.Sprintf("%v of %+v bytes: ", name, size)
+				expect.Equal(t, where+"write succeeded", written, fits)
+				expect.Equal(t, where+"Get returns the value", got == value, fits)
 				if validKey {
 					must(t, c.put(key, ""))
 				}

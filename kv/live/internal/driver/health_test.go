@@ -14,6 +14,7 @@ import (
 	"testing"
 	"time"
 
+	"raftarium/internal/testutil/expect"
 	"raftarium/internal/testutil/slow"
 	"raftarium/kv/live/internal/livetest"
 	"raftarium/kv/live/internal/remote"
@@ -86,8 +87,12 @@ func TestLeaderWithAHangingWriteIsReplaced(t *testing.T) {
 		must(t, c.stop(id))
 	}
 	run, err := replay.Merge(c.ctx, folders...)
-	if must(t, err); !run.Verdict.OK() || len(run.Gaps) > 0 {
-		t.Errorf("the replay has the gaps %q and %+v", run.Gaps, run.Verdict)
+	must(t, err)
+	if !run.Verdict.OK() {
+		t.Errorf("the replay's verdict is %+v, want OK", run.Verdict)
+	}
+	if len(run.Gaps) > 0 {
+		t.Errorf("the replay has the gaps %q, want none", run.Gaps)
 	}
 }
 
@@ -108,7 +113,7 @@ func TestFollowerThatCannotReplyIsNotHealthy(t *testing.T) {
 func TestFollowerThatDoesNotCatchUpIsNotHealthy(t *testing.T) {
 	var s server
 	f := followerHealth{self: 1, stallLimit: time.Hour, health: &s.health, leaderCommit: 9}
-	for i, round := range []struct {
+	for _, round := range []struct {
 		state   raft.Status
 		healthy bool
 	}{
@@ -121,7 +126,7 @@ func TestFollowerThatDoesNotCatchUpIsNotHealthy(t *testing.T) {
 		f.update(&raft.Status{Leader: 2, Commit: 1}, nil, time.Now().Add(-2*time.Hour))
 		f.update(&round.state, nil, time.Now())
 		if (s.problem() == "") != round.healthy {
-			t.Errorf("case %d: the problem is %q", i, s.problem())
+			t.Errorf("with leader %v, commit index %v and %v snapshot bytes: the problem is %q, want healthy=%v", round.state.Leader, round.state.Commit, round.state.Have, s.problem(), round.healthy)
 		}
 	}
 }
@@ -213,7 +218,7 @@ func TestOldCopyOfAFolderStopsItsServer(t *testing.T) {
 func TestOnlyARefusalOfAnAcknowledgedEntryProvesALoss(t *testing.T) {
 	acknowledged := notice{Term: 5, Match: 10}
 	for name, change := range map[string]func(*raft.AppendEntries, *raft.AppendEntriesReply){
-		"":               func(*raft.AppendEntries, *raft.AppendEntriesReply) {},
+		"a refusal":      func(*raft.AppendEntries, *raft.AppendEntriesReply) {},
 		"a later entry":  func(m *raft.AppendEntries, _ *raft.AppendEntriesReply) { m.PrevIndex++ },
 		"a late request": func(m *raft.AppendEntries, _ *raft.AppendEntriesReply) { m.Term-- },
 		"a later term":   func(_ *raft.AppendEntries, r *raft.AppendEntriesReply) { r.Term++ },
@@ -221,9 +226,8 @@ func TestOnlyARefusalOfAnAcknowledgedEntryProvesALoss(t *testing.T) {
 		"a success":      func(_ *raft.AppendEntries, r *raft.AppendEntriesReply) { r.Success = true },
 	} {
 		request, reply := raft.AppendEntries{Term: 5, PrevIndex: 10, PrevTerm: 4}, raft.AppendEntriesReply{Term: 5, Index: 10}
-		if change(&request, &reply); acknowledged.provesLoss(&request, &reply) != (name == "") {
-			t.Errorf("%q: wrong result", name)
-		}
+		change(&request, &reply)
+		expect.Equal(t, name+" proves a loss", acknowledged.provesLoss(&request, &reply), name == "a refusal")
 	}
 }
 

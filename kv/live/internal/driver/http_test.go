@@ -16,6 +16,7 @@ import (
 	"testing"
 	"time"
 
+	"raftarium/internal/testutil/expect"
 	"raftarium/internal/testutil/slow"
 	"raftarium/kv/live/internal/livetest"
 	"raftarium/kv/live/internal/wire"
@@ -53,9 +54,7 @@ func TestEachServerAnswersHTTP(t *testing.T) {
 	c := startCluster(t, 3, Config{})
 	c.http(1, "PUT", "/kv/a//b%20c", "1", 204)
 	c.http(2, "POST", "/kv/a//b%20c", "2", 204)
-	if got := c.http(3, "GET", "/kv/a//b%20c", "", 200); got != "12" {
-		t.Errorf("got %q", got)
-	}
+	expect.Equal(t, "GET after a PUT and a POST", c.http(3, "GET", "/kv/a//b%20c", "", 200), "12")
 	c.want("a//b c", "12")
 	session := strings.TrimSpace(c.http(1, "POST", "/session", "", 200))
 	for id := range c.configs {
@@ -64,7 +63,7 @@ func TestEachServerAnswersHTTP(t *testing.T) {
 	c.want("x", "once")
 }
 
-func TestHTTPRefusals(t *testing.T) {
+func TestInvalidHTTPRequestsAreRefused(t *testing.T) {
 	t.Parallel()
 	c := startCluster(t, 1, Config{})
 	session := strings.TrimSpace(c.http(1, "POST", "/session", "", 200))
@@ -95,9 +94,7 @@ func TestHTTPRefusals(t *testing.T) {
 	c.http(1, "DELETE", "/kv/full", "ignored", 204)
 	c.want("full", "")
 	c.http(1, "GET", "/healthz", "", 200, "Host", "localhost:7001")
-	if got := c.http(1, "GET", "/metrics", "", 200); !strings.Contains(got, "\nraftarium_leader 1\n") {
-		t.Error(got)
-	}
+	expect.Contains(t, "/metrics", c.http(1, "GET", "/metrics", "", 200), "\nraftarium_leader 1\n")
 
 	c.base.Cluster[2] = c.configure(2).Cluster[2]
 	c.start(2) // it waits to be added
@@ -107,7 +104,7 @@ func TestHTTPRefusals(t *testing.T) {
 }
 
 // These clients send a whole request before they read.
-func TestSimpleHTTPClients(t *testing.T) {
+func TestSimpleHTTPClientsGetAResponse(t *testing.T) {
 	slow.Test(t, "sends large values")
 	t.Parallel()
 	c := startCluster(t, 1, Config{})
@@ -137,8 +134,12 @@ func TestHTTPTimeoutStatesItsDuration(t *testing.T) {
 		c.request(leader, "PUT", "/kv/x", "opens a session")
 		must(t, c.stop(follower))
 		status, text := c.request(leader, "PUT", "/kv/x", "a")
-		if status != 504 || !strings.HasPrefix(text, "no result within 5s (") || !strings.HasSuffix(text, "; the operation may have taken effect") {
-			t.Error(status, text)
+		expect.Equal(t, "status of a PUT without a quorum", status, 504)
+		if !strings.HasPrefix(text, "no result within 5s (") {
+			t.Errorf("the body is %q, want it to start with \"no result within 5s (\"", text)
+		}
+		if !strings.HasSuffix(text, "; the operation may have taken effect") {
+			t.Errorf("the body is %q, want it to end with \"; the operation may have taken effect\"", text)
 		}
 	})
 }
@@ -166,7 +167,7 @@ func TestConnectionsAreLimited(t *testing.T) {
 		second := dial()
 		fmt.Fprint(second, "GET / HTTP/1.0\r\n\r\n")
 		if text, err := io.ReadAll(second); !strings.Contains(string(text), "limit of 1 connections") {
-			t.Fatalf("%q %v", text, err)
+			t.Fatalf("the second connection got %q and the error %v, want \"limit of 1 connections\"", text, err)
 		}
 		first.Close()
 	}
@@ -228,7 +229,7 @@ func selfSigned(t *testing.T) *tls.Config {
 	return c
 }
 
-func TestMutualTLS(t *testing.T) {
+func TestMutualTLSRejectsUntrustedPeers(t *testing.T) {
 	t.Parallel()
 	ours, foreign := selfSigned(t), selfSigned(t)
 	c := startCluster(t, 3, Config{Security: wire.Security{TLS: ours}})
@@ -240,7 +241,7 @@ func TestMutualTLS(t *testing.T) {
 		"foreign server": {Certificates: ours.Certificates, RootCAs: foreign.RootCAs},
 	} {
 		if _, err := (wire.Security{TLS: config}).Dial(c.ctx, c.base.Cluster[1], wire.ClientPath, new(wire.Status)); err == nil {
-			t.Errorf("%s: connected", name)
+			t.Errorf("%s: connected, want an error", name)
 		} else if config == nil {
 			wantError(t, err, "requires mutual TLS")
 		}

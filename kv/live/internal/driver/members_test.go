@@ -14,6 +14,7 @@ import (
 	"testing"
 	"time"
 
+	"raftarium/internal/testutil/expect"
 	"raftarium/internal/testutil/slow"
 	"raftarium/kv"
 	"raftarium/kv/live/internal/identity"
@@ -43,7 +44,7 @@ func TestServersCheckEachOthersIdentity(t *testing.T) {
 	}
 	must(t, c.append("x", "a"))
 	if term := c.Status(c.ctx)[0].Term; term >= 1e6 {
-		t.Errorf("s1 accepted a message: its term is %d", term)
+		t.Errorf("s1's term is %v, want it to ignore term 1e6 from a peer with a wrong identity", term)
 	}
 
 	must(t, c.stop(3))
@@ -62,15 +63,14 @@ func TestOlderServersAreRefusedButNotTheirClients(t *testing.T) {
 	t.Parallel()
 	c := startCluster(t, 1, Config{})
 	const advice = "run the same version of raftarium on all servers"
-	if got := c.http(1, "GET", wire.PeerPath, "", 426, "Connection", "Upgrade", "Upgrade", "raftarium/1"); !strings.Contains(got, advice) {
-		t.Error(got)
-	}
+	got := c.http(1, "GET", wire.PeerPath, "", 426, "Connection", "Upgrade", "Upgrade", "raftarium/1")
+	expect.Contains(t, "response to an older server", got, advice)
 	conn, err := net.Dial("tcp", c.base.Cluster[1])
 	must(t, err)
 	defer conn.Close()
 	fmt.Fprint(conn, "GET /client HTTP/1.1\r\nHost: localhost\r\nConnection: Upgrade\r\nUpgrade: raftarium/1\r\n\r\n")
 	if r, err := http.ReadResponse(bufio.NewReader(conn), nil); err != nil || r.StatusCode != http.StatusSwitchingProtocols {
-		t.Error(r, err)
+		t.Errorf("an older client got %+v and the error %v, want 101 Switching Protocols", r, err)
 	}
 
 	older := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
@@ -114,7 +114,7 @@ func TestServerThatWasDownFollowsALeaderThatJoinedMeanwhile(t *testing.T) {
 	c.want("x", value+value+"!")
 }
 
-func TestImpossibleMembershipChanges(t *testing.T) {
+func TestImpossibleMembershipChangesAreRefused(t *testing.T) {
 	t.Parallel()
 	c := startCluster(t, 1, Config{})
 	wantError(t, c.RemoveMember(c.ctx, 1), "last voter")
@@ -178,9 +178,10 @@ func TestNewMembersAndFoldersLearnAMove(t *testing.T) {
 	must(t, c.append("x", "c"))
 	must(t, errors.Join(c.stop(2), c.stop(3)))
 	for id, config := range c.configs {
-		if got := StoredCluster([]string{config.Data}); got[1] != first || got[2] != moved {
-			t.Errorf("the folder of %v has the addresses %v", id, got)
-		}
+		got := StoredCluster([]string{config.Data})
+		where := fmt.Sprintf("%v's folder: ", id)
+		expect.Equal(t, where+"s1's address", got[1], first)
+		expect.Equal(t, where+"s2's address", got[2], moved)
 	}
 }
 
@@ -192,7 +193,7 @@ func TestFinalRefusalOfAChangeHasNoEffectDespiteAnUnansweredTry(t *testing.T) {
 	})
 }
 
-func TestRefusalAfterTheFirstStepsOfAChangeAdmitsThem(t *testing.T) {
+func TestPartlyDoneChangeFailsWithErrMaybe(t *testing.T) {
 	t.Parallel()
 	runVirtual(t, 3, Config{}, func(t *testing.T, c *virtualCluster) {
 		id := c.followers()[0]
@@ -201,8 +202,10 @@ func TestRefusalAfterTheFirstStepsOfAChangeAdmitsThem(t *testing.T) {
 		time.Sleep(time.Second)
 		_, err := c.AddMember(c.ctx, virtualAddress(9))
 		wantError(t, err, "the other servers look for")
-		if _, isLearner := c.leader().Members[id]; !isLearner || !errors.Is(err, kv.ErrMaybe) {
-			t.Errorf("learner: %v; error: %v", isLearner, err)
+		_, isLearner := c.leader().Members[id]
+		expect.Equal(t, "the server became a learner", isLearner, true)
+		if !errors.Is(err, kv.ErrMaybe) {
+			t.Errorf("AddMember returned %q, want ErrMaybe", err)
 		}
 	})
 }

@@ -18,6 +18,7 @@ import (
 	"testing"
 	"time"
 
+	"raftarium/internal/testutil/expect"
 	"raftarium/internal/testutil/slow"
 	"raftarium/kv"
 )
@@ -27,8 +28,11 @@ func lockRecipe(t *testing.T, addresses ...string) string {
 	manual, err := os.ReadFile("../../../../docs/serve.md")
 	must(t, err)
 	found := regexp.MustCompile("(?s)### Take a lock.*?```sh\nSERVERS=[^\n]*\n(.*?)```").FindSubmatch(manual)
-	if found == nil || regexp.MustCompile(`127\.0|localhost|:700`).Match(found[1]) {
-		t.Fatal("the manual needs a script whose only addresses are in its first line")
+	if found == nil {
+		t.Fatal("docs/serve.md has no script starting with SERVERS= under \"Take a lock\"")
+	}
+	if regexp.MustCompile(`127\.0|localhost|:700`).Match(found[1]) {
+		t.Fatalf("the lock script has an address outside its SERVERS line, want none:\n%s", found[1])
 	}
 	return "SERVERS='" + strings.Join(addresses, " ") + "'\n" + string(found[1])
 }
@@ -55,7 +59,7 @@ func (l *lockTrial) endSessions() {
 	}
 }
 
-func TestLockRecipeOfTheManual(t *testing.T) {
+func TestLockRecipeClaimsTheLockOnlyIfItHoldsIt(t *testing.T) {
 	slow.Test(t, "runs a shell script with curl, which sleeps between its tries")
 	t.Parallel()
 	nothing := func(*lockTrial) {}
@@ -119,12 +123,11 @@ func TestLockRecipeOfTheManual(t *testing.T) {
 			mu.Lock()
 			defer mu.Unlock()
 			if ends := []int{statuses[0], statuses[len(statuses)-1]}; !slices.Equal(ends, []int{test.first, test.last}) {
-				t.Errorf("the PUTs got %v", statuses)
+				t.Errorf("the PUTs got %v, want %v first and %v last", statuses, test.first, test.last)
 			}
 			claims := string(output) == "I hold the lock\n"
-			if claims != test.holds || strings.HasPrefix(released, "alice") != test.holds {
-				t.Errorf("the script prints %q, and the owner is %q", output, released)
-			}
+			expect.Equal(t, fmt.Sprintf("the output %q claims the lock", output), claims, test.holds)
+			expect.Equal(t, fmt.Sprintf("the owner %q is alice", released), strings.HasPrefix(released, "alice"), test.holds)
 			l.want("lock", test.finalOwner)
 		})
 	}
@@ -162,8 +165,9 @@ func TestLockRecipeTurnsToAnotherServer(t *testing.T) {
 				script.Env = append(os.Environ(), "no_proxy=*")
 				output, err := script.Output()
 				must(t, err)
-				if string(output) != "I hold the lock\n" || int(requests.Load()) <= before {
-					t.Errorf("the script prints %q after %d requests to the first server", output, requests.Load())
+				expect.Equal(t, "script's output", string(output), "I hold the lock\n")
+				if int(requests.Load()) <= before {
+					t.Errorf("the first server got %v requests, want more than %v", requests.Load(), before)
 				}
 				c.want("lock", "")
 			})
@@ -180,8 +184,10 @@ func TestLockRecipeReleasesTheLockIfTheWorkFails(t *testing.T) {
 		script := exec.CommandContext(c.ctx, "sh", "-e", "-c", recipe)
 		script.Env = append(os.Environ(), "no_proxy=*")
 		output, err := script.Output()
-		if string(output) != "I hold the lock\n" || script.ProcessState.ExitCode() != status {
-			t.Errorf("%s: the script prints %q, and ends with %v", work, output, err)
+		where := fmt.Sprintf("work %q: ", work)
+		expect.Equal(t, where+"script's output", string(output), "I hold the lock\n")
+		if script.ProcessState.ExitCode() != status {
+			t.Errorf("work %q: the script ended with %v, want exit code %v", work, err, status)
 		}
 		c.want("lock", "")
 	}

@@ -3,10 +3,12 @@
 package driver
 
 import (
+	"fmt"
 	"net/http/httptest"
 	"strings"
 	"testing"
 
+	"raftarium/internal/testutil/expect"
 	"raftarium/kv"
 	"raftarium/kv/live/internal/identity"
 	"raftarium/kv/live/internal/wire"
@@ -122,18 +124,25 @@ func TestRefusedWriteHasNoEffect(t *testing.T) {
 		}},
 		"ClientID in use": {kv.Busy, overloaded, func(r *rig, q *wire.Request) { r.queues.clients.pending[clientOf(q.Session.Index())] = request{} }},
 	} {
-		r := newRig()
-		q := r.first(appendOp("x", "!!"))
-		test.cause(r, &q)
-		got := r.ask(q)()
-		if got == nil || got.Status != test.status || !strings.Contains(string(got.Value), test.reason) {
-			t.Errorf("%s: got %+v, want status %d and %q", name, got, test.status, test.reason)
-		}
-		r.sync()
-		var st kv.ServerStatus
-		if r.service.Inspect(&st); strings.Contains(r.value("x"), "!") || len(st.Waiting) > 0 || st.Sessions[0].ID != 2 || st.Sessions[0].Seq != 0 {
-			t.Errorf("%s: x is %.10q, with the sessions %+v and the requests %+v", name, r.value("x"), st.Sessions, st.Waiting)
-		}
+		t.Run(name, func(t *testing.T) {
+			r := newRig()
+			q := r.first(appendOp("x", "!!"))
+			test.cause(r, &q)
+			got := r.ask(q)()
+			if got == nil {
+				t.Fatalf("got no response, want status %d", test.status)
+			}
+			expect.Equal(t, "status", got.Status, test.status)
+			expect.Contains(t, "reason", string(got.Value), test.reason)
+
+			r.sync()
+			var st kv.ServerStatus
+			r.service.Inspect(&st)
+			expect.Equal(t, "x contains the refused write", strings.Contains(r.value("x"), "!"), false)
+			expect.Equal(t, "waiting requests", len(st.Waiting), 0)
+			expect.Equal(t, "session's ID", st.Sessions[0].ID, 2)
+			expect.Equal(t, "session's Seq", st.Sessions[0].Seq, 0)
+		})
 	}
 }
 
@@ -144,9 +153,13 @@ func TestRefusedWriteCanBeRepeated(t *testing.T) {
 	r.ask(q)
 	r.handler.writes.maxStore = 2
 	got := r.ask(q)
-	if r.sync(); got() == nil || got().Status != kv.OK || got().Duplicate || r.value("x") != "a" {
-		t.Errorf("got %+v, and x is %q", got(), r.value("x"))
+	r.sync()
+	if got() == nil {
+		t.Fatal("the retry got no response, want OK")
 	}
+	expect.Equal(t, "retry's status", got().Status, kv.OK)
+	expect.Equal(t, "retry is a duplicate", got().Duplicate, false)
+	expect.Equal(t, "x", r.value("x"), "a")
 }
 
 // The first try is in the log, so its retry must not be refused for the room that it takes.
@@ -156,8 +169,12 @@ func TestRetryOfAWriteInTheLogNeedsNoRoom(t *testing.T) {
 		q := r.first(appendOp("x", strings.Repeat("v", wire.MaxValue)))
 		q.Condition = condition
 		first, second := r.ask(q), r.ask(q)
-		if r.sync(); first().Status != kv.Lost || second().Status != kv.OK || r.value("x") != q.Value {
-			t.Errorf("%q: got %+v and %+v", condition, first(), second())
+		r.sync()
+		where := fmt.Sprintf("condition %q: ", condition)
+		expect.Equal(t, where+"first try's status", first().Status, kv.Lost)
+		expect.Equal(t, where+"retry's status", second().Status, kv.OK)
+		if r.value("x") != q.Value {
+			t.Errorf("condition %q: x has %v bytes, want the %v appended ones", condition, len(r.value("x")), len(q.Value))
 		}
 	}
 }
@@ -167,17 +184,19 @@ func TestWriteAfterTheEndOfItsSessionHasNoEffect(t *testing.T) {
 	q := r.first(appendOp("x", "!"))
 	r.ask(wire.Request{Session: q.Session, Op: kv.Op{Kind: kv.Expire}})
 	got := r.ask(q)
-	if r.sync(); got().Status != kv.Expired || r.value("x") != "" {
-		t.Errorf("got %+v, and x is %q", got(), r.value("x"))
-	}
+	r.sync()
+	expect.Equal(t, "status", got().Status, kv.Expired)
+	expect.Equal(t, "x", r.value("x"), "")
 }
 
 func TestDeposedLeaderDoesNotRefuseAWriteInItsLog(t *testing.T) {
 	r := newRig()
 	got := r.ask(r.first(appendOp("x", "a")))
-	if r.depose(); got() == nil || got().Status != kv.Lost {
-		t.Errorf("got %+v", got())
+	r.depose()
+	if got() == nil {
+		t.Fatal("the write got no response, want Lost")
 	}
+	expect.Equal(t, "status", got().Status, kv.Lost)
 }
 
 func TestRequestsThatMissTheQueueAreRefused(t *testing.T) {
@@ -197,17 +216,18 @@ func TestRequestsThatMissTheQueueAreRefused(t *testing.T) {
 			conn.Send(&wire.Request{Tag: 1, Op: op})
 			b, err := conn.Receive(wire.MaxClientFrame)
 			must(t, err)
-			if got, _ := wire.DecodeResponse(b); got.Status != want || s.queuedBytes.Load() != 0 {
+			got, _ := wire.DecodeResponse(b)
+			if got.Status != want {
 				t.Errorf("%.20v: got %+v, want status %d", op, got, want)
 			}
+			expect.Equal(t, "queued bytes", s.queuedBytes.Load(), 0)
 		}
 	}
 	for running, want := range map[int64]string{0: "has not joined", maxHTTPOperations: overloaded} {
 		s.gateway.running.Store(running)
 		w := httptest.NewRecorder()
 		s.gateway.serve(w, httptest.NewRequest("POST", "/kv/x", nil), appendOp("x", ""))
-		if text := w.Body.String(); w.Code != 503 || !strings.Contains(text, want) || !strings.Contains(text, "no effect") {
-			t.Error(w.Code, text)
-		}
+		expect.Equal(t, fmt.Sprintf("status with %d running operations", running), w.Code, 503)
+		expect.Contains(t, "body", w.Body.String(), want, "no effect")
 	}
 }

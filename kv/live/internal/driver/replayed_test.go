@@ -5,10 +5,10 @@ package driver
 import (
 	"fmt"
 	"net/http"
-	"strings"
 	"testing"
 	"time"
 
+	"raftarium/internal/testutil/expect"
 	"raftarium/kv/live/internal/livetest"
 	"raftarium/kv/live/replay"
 	simulated "raftarium/netsim/cluster"
@@ -34,17 +34,21 @@ func (c *virtualCluster) replayCorrectRun() *replay.Run {
 	must(c.t, err)
 	for !stage.AdvanceTo(rec.End.At) {
 	}
-	if shown := stage.Judge().Violations(); !run.Verdict.OK() || len(shown) > 0 {
-		c.t.Errorf("the verdict has the violations %+v, and the recording %+v", run.Verdict.Violations, shown)
+	shown := stage.Judge().Violations()
+	if !run.Verdict.OK() {
+		c.t.Errorf("the verdict is %+v, want OK", run.Verdict)
+	}
+	if len(shown) > 0 {
+		c.t.Errorf("the recording shows the violations %+v, want none", shown)
 	}
 	return run
 }
 
-func TestReplayAfterAReplacementAccusesNobody(t *testing.T) {
+func TestReplayAfterAReplacementFindsNoViolation(t *testing.T) {
 	t.Parallel()
 	for _, id := range []raft.ID{raft.MaxServers, raft.MaxServers + 1, 7004} {
 		for _, records := range []bool{true, false} {
-			t.Run(fmt.Sprint(id, records), func(t *testing.T) {
+			t.Run(fmt.Sprintf("%v, records=%v", id, records), func(t *testing.T) {
 				runVirtual(t, 3, Config{Record: true}, func(t *testing.T, c *virtualCluster) {
 					must(t, c.RemoveMember(c.ctx, c.followers()[0]))
 					c.base.Record = records
@@ -59,7 +63,7 @@ func TestReplayAfterAReplacementAccusesNobody(t *testing.T) {
 
 					run := c.replayCorrectRun()
 					if complete := records && id <= raft.MaxServers; complete != (len(run.Gaps) == 0) {
-						t.Errorf("the gaps are %q", run.Gaps)
+						t.Errorf("the gaps are %q, want a complete replay: %v", run.Gaps, complete)
 					}
 				})
 			})
@@ -76,7 +80,7 @@ func TestReplayDoesNotBlameTheRetryOfAConditionalWrite(t *testing.T) {
 		take := func(at raft.ID, want int) {
 			status, text := c.request(at, http.MethodPut, "/kv/lock", "alice", sessionHeader, token, seqHeader, "1", "If-None-Match", "*")
 			if status != want {
-				t.Fatalf("got %d %s, want %d", status, text, want)
+				t.Fatalf("PUT at %v: got %v %v, want %v", at, status, text, want)
 			}
 		}
 		c.network.SetRoute(func(from, to string) livetest.Link {
@@ -89,9 +93,7 @@ func TestReplayDoesNotBlameTheRetryOfAConditionalWrite(t *testing.T) {
 		c.network.SetRoute(nil)
 
 		for _, gap := range c.replayCorrectRun().Gaps {
-			if !strings.Contains(gap, "conditional write") {
-				t.Errorf("the gap doesn't name its cause: %s", gap)
-			}
+			expect.Contains(t, "gap", gap, "conditional write")
 		}
 	})
 }

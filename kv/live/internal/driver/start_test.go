@@ -9,8 +9,10 @@ import (
 	"net"
 	"os"
 	"path/filepath"
+	"slices"
 	"testing"
 
+	"raftarium/internal/testutil/expect"
 	"raftarium/kv/live/internal/livetest"
 	"raftarium/raft"
 )
@@ -58,8 +60,11 @@ func TestRefusedStartLeavesTheFolderAsItWas(t *testing.T) {
 			before := folderContents(t, data)
 			config := Config{ID: test.id, Data: data, Cluster: map[raft.ID]string{test.id: test.address}, Log: slog.New(slog.DiscardHandler)}
 			wantError(t, Run(livetest.Context(t), config), test.reason)
-			if after := folderContents(t, data); !maps.Equal(after, before) || (after == nil) != (before == nil) {
-				t.Error("the folder has changed")
+			after := folderContents(t, data)
+			expect.Equal(t, "the folder exists", after != nil, before != nil)
+			expect.DeepEqual(t, "files", slices.Sorted(maps.Keys(after)), slices.Sorted(maps.Keys(before)))
+			for name := range before {
+				expect.Equal(t, name+" is unchanged", after[name] == before[name], true)
 			}
 		})
 	}

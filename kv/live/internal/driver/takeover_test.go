@@ -88,7 +88,7 @@ func (c *virtualCluster) wantNoElection(l load) {
 	c.startPuts(l)()
 	time.Sleep(3 * time.Second)
 	if got := c.highestTerm(); got != term {
-		c.t.Errorf("the term rose from %d to %d", term, got)
+		c.t.Errorf("the term rose from %d to %d, want no election", term, got)
 	}
 }
 
@@ -112,7 +112,7 @@ func TestWellConnectedMajorityReplacesASlowLeader(t *testing.T) {
 		wait := time.Since(begun)
 		t.Logf("served after %v", wait)
 		if wait > 10*time.Second {
-			t.Error("the limit is 10 s")
+			t.Errorf("a small PUT took %v, want at most 10 s", wait)
 		}
 	})
 }
@@ -152,7 +152,7 @@ func TestValueOfAnHTTPClientCommitsOnEquallySlowLinks(t *testing.T) {
 		c.wantNoElection(load{1, 10})
 		c.want("x", value)
 		if term := c.highestTerm(); term != leader.Term {
-			t.Errorf("the term rose from %d to %d", leader.Term, term)
+			t.Errorf("the term rose from %d to %d, want no election", leader.Term, term)
 		}
 	})
 }
@@ -171,7 +171,7 @@ func TestSlowFollowerKeepsTheLeaderAndCatchesUp(t *testing.T) {
 		c.wantNoElection(p.load)
 		c.awaitCatchUp(follower, 2*time.Duration(8*p.puts*p.size/p.rate+5)*time.Second)
 		if strings.Contains(c.log.String(), "too slow") {
-			t.Error("the follower blames the leader")
+			t.Error("the log says \"too slow\", want a slow follower not to blame its leader")
 		}
 	})
 }
@@ -207,7 +207,7 @@ func TestSnapshotArrivesIfTheQuorumNeedsItsReceiver(t *testing.T) {
 			must(t, c.stop(followers[1]))
 			c.wantNoElection(load{1, 10})
 			if !strings.Contains(c.log.String(), "restored a snapshot") {
-				t.Error("the follower needed no snapshot")
+				t.Error("the log lacks \"restored a snapshot\", want the follower to catch up from one")
 			}
 		})
 	}

@@ -9,6 +9,7 @@ import (
 	"testing"
 	"time"
 
+	"raftarium/internal/testutil/expect"
 	"raftarium/internal/testutil/slow"
 	"raftarium/kv"
 	"raftarium/kv/live/internal/livetest"
@@ -41,10 +42,10 @@ func TestSlowClientSendsEachValueOnce(t *testing.T) {
 		c.startPuts(p.load)()
 		ideal := time.Duration(8*p.puts*p.size) * time.Second / time.Duration(p.rate)
 		if got := time.Since(begun); got > ideal+ideal/8+time.Second/4 {
-			t.Errorf("the puts take %v, but their bytes only %v", got, ideal)
+			t.Errorf("the puts took %v, want little more than the %v needed to send each value once", got, ideal)
 		}
 		if got := reports.Load(); got < int64(ideal/time.Second) {
-			t.Errorf("%d reports of progress in %v", got, ideal)
+			t.Errorf("%d reports of progress in %v, want at least one per second", got, ideal)
 		}
 	})
 }
@@ -62,8 +63,12 @@ func TestRetriesWithoutALeaderAreNoProgress(t *testing.T) {
 		var early atomic.Int64
 		time.AfterFunc(10*time.Second, func() { early.Store(reports.Load()) })
 		_, err := c.Do(ctx, kv.Op{Kind: kv.Put, Key: "x", Value: strings.Repeat("v", 50_000)})
-		if err == nil || early.Load() == 0 || reports.Load() != early.Load() {
-			t.Errorf("%d reports after 10 s, and %d after 30 s; error: %v", early.Load(), reports.Load(), err)
+		if err == nil {
+			t.Error("the Put succeeded without a quorum, want an error")
 		}
+		if early.Load() == 0 {
+			t.Error("no progress was reported in the first 10 s, want some for the upload")
+		}
+		expect.Equal(t, "progress reports after 20 more seconds of retries", reports.Load(), early.Load())
 	})
 }

@@ -3,10 +3,11 @@
 package identity_test
 
 import (
+	"fmt"
 	"reflect"
-	"strings"
 	"testing"
 
+	"raftarium/internal/testutil/expect"
 	"raftarium/kv/live/internal/identity"
 	"raftarium/raft"
 )
@@ -31,44 +32,45 @@ func TestFoundersAgreeInAnyOrder(t *testing.T) {
 	second, _, _ := join(c, a, b)
 	late, _, _ := join(a, second)
 	for _, other := range []*identity.Identity{second, late} {
-		if err := first.Check(other); err != nil || other.Secret != first.Secret {
-			t.Errorf("%+v and %+v: %v", first, other, err)
-		}
+		err := first.Check(other)
+		where := fmt.Sprintf("%v: ", other.Server)
+		expect.Equal(t, where+"Check", err, nil)
+		expect.Equal(t, where+"secret", other.Secret, first.Secret)
 	}
 	if first.WithMembers(map[raft.ID]identity.Member{1: {ID: 1, Disk: "other"}}) != first {
-		t.Error("a binding changed")
+		t.Error("WithMembers rebound s1 to another disk, want the identity unchanged")
 	}
 }
 
 func TestWipedMajorityFoundsNoCluster(t *testing.T) {
 	survivor, _, _ := join(fresh(3), fresh(1), fresh(2))
-	if joined, wait, _ := join(fresh(1), fresh(2)); joined != nil || !strings.Contains(wait, "needs all servers") {
-		t.Errorf("without the survivor: %+v, %q", joined, wait)
-	}
+	joined, wait, _ := join(fresh(1), fresh(2))
+	expect.Equal(t, "without the survivor: joined identity", joined, nil)
+	expect.Contains(t, "without the survivor: reason to wait", wait, "needs all servers")
 	if joined, _, err := join(fresh(1), fresh(2), survivor); err == nil {
-		t.Errorf("with the survivor: %+v", joined)
+		t.Errorf("with the survivor: joined as %+v, want an error", joined)
 	}
 }
 
 func TestFoundersNeedTheSameList(t *testing.T) {
 	other := fresh(3)
 	other.Founders = []raft.ID{1, 2, 3, 4}
-	if joined, wait, _ := join(fresh(1), fresh(2), other); joined != nil || !strings.Contains(wait, "same --cluster") {
-		t.Errorf("%+v, %q", joined, wait)
-	}
+	joined, wait, _ := join(fresh(1), fresh(2), other)
+	expect.Equal(t, "joined identity", joined, nil)
+	expect.Contains(t, "reason to wait", wait, "same --cluster")
 }
 
 func TestLaterServerAdoptsTheCluster(t *testing.T) {
 	member, _, _ := join(fresh(1), fresh(2), fresh(3))
 	late := fresh(4)
 	late.Founders = []raft.ID{1, 4}
-	if joined, wait, _ := join(late, member); joined != nil || !strings.Contains(wait, "member add") {
-		t.Errorf("before its binding: %+v, %q", joined, wait)
-	}
+	joined, wait, _ := join(late, member)
+	expect.Equal(t, "before it is added: joined identity", joined, nil)
+	expect.Contains(t, "before it is added: reason to wait", wait, "member add")
 	member = member.WithMembers(map[raft.ID]identity.Member{4: {ID: 4, Disk: late.Disk}})
 	want := *member
 	want.Server, want.Disk = 4, late.Disk
 	if joined, _, err := join(late, member); !reflect.DeepEqual(joined, &want) {
-		t.Errorf("got %+v and %v, want %+v", joined, err, want)
+		t.Errorf("after it is added: Join returned %+v and %v, want %+v", joined, err, want)
 	}
 }

@@ -8,6 +8,8 @@ import (
 	"testing"
 	"testing/synctest"
 	"time"
+
+	"raftarium/internal/testutil/expect"
 )
 
 // terminal collects lines. Its writes block until resume is closed.
@@ -54,7 +56,7 @@ func TestEachLineIsWrittenInOrderOrCounted(t *testing.T) {
 			stop()
 			want = append(want, "level=INFO msg=last")
 			if !slices.Equal(out.lines, want) {
-				t.Errorf("%d lines give %d, which end with %q", count, len(out.lines), out.lines[max(len(out.lines)-2, 0):])
+				t.Errorf("%d lines give %d, which end with %q; want %v in order, ending with %q", count, len(out.lines), out.lines[max(len(out.lines)-2, 0):], len(want), want[len(want)-2:])
 			}
 		})
 	}
@@ -69,8 +71,7 @@ func TestStopGivesUpOnABlockedOutput(t *testing.T) {
 		waited := time.Since(begun)
 		close(out.resume)
 		synctest.Wait()
-		if waited != flushTimeout || len(out.lines) != 1 {
-			t.Errorf("stop took %v, and the output has %q", waited, out.lines)
-		}
+		expect.Equal(t, "time that stop took", waited, flushTimeout)
+		expect.Equal(t, "lines written", len(out.lines), 1)
 	})
 }

@@ -8,6 +8,7 @@ import (
 	"path/filepath"
 	"testing"
 
+	"raftarium/internal/testutil/expect"
 	"raftarium/kv"
 	"raftarium/kv/live/internal/livetest"
 	"raftarium/kv/live/internal/wire"
@@ -37,13 +38,17 @@ func TestRecordsOfFormat1(t *testing.T) {
 		service := server.New()
 		_, end, err := play(sample(t, name), service)
 		var st kv.ServerStatus
-		if service.Inspect(&st); err != nil || end != Stopped || string(st.Keys[1].Value) != want {
-			t.Errorf("%s: end %v, error %v, keys %q", name, end, err, st.Keys)
+		service.Inspect(&st)
+		where := name + ": "
+		if err != nil {
+			t.Fatalf("playing %v: %v", name, err)
 		}
+		expect.Equal(t, where+"end", end, Stopped)
+		expect.Equal(t, where+"replayed value", string(st.Keys[1].Value), want)
 	}
 }
 
-func TestRecordsWithSwapsAndASlowDisk(t *testing.T) {
+func TestStoredRecordsReplaySwapsAndASlowDisk(t *testing.T) {
 	for path, want := range map[string]string{
 		"../driver/testdata/format2/records/00000001.rec": "requests: 3, swaps: [true false true], slow: false",
 		"testdata/slow-follower.rec":                      "requests: 0, swaps: [true false], slow: true",
@@ -67,9 +72,8 @@ func TestRecordsWithSwapsAndASlowDisk(t *testing.T) {
 				}
 			}
 		}
-		if got := fmt.Sprintf("requests: %d, swaps: %v, slow: %v", requests, swaps, slow); got != want || r.End != Stopped {
-			t.Errorf("%s: %s; end %v", path, got, r.End)
-		}
+		expect.Equal(t, path, fmt.Sprintf("requests: %d, swaps: %v, slow: %v", requests, swaps, slow), want)
+		expect.Equal(t, path+": end", r.End, Stopped)
 	}
 }
 
@@ -77,7 +81,7 @@ func TestCutRecordIsReadableAndDamageIsReported(t *testing.T) {
 	b := sample(t, "00000001.rec")
 	for size := 100; size < len(b); size += 7 {
 		if _, end, err := play(b[:size], server.New()); err != nil || end != Cut {
-			t.Fatalf("%d bytes: end %v, error %v", size, end, err)
+			t.Fatalf("record cut to %v bytes: end %v, error %v; want Cut and no error", size, end, err)
 		}
 	}
 	_, _, err := play(bytes.Replace(b, []byte("hello"), []byte("Hello"), 1), server.New())
@@ -102,13 +106,24 @@ func TestRecordsAreBounded(t *testing.T) {
 		}
 		livetest.WantError(t, w.Flush(), "size limit")
 		paths, err := Files(dir)
-		if err != nil || len(paths) != min(n, 4) || fileNumber(paths[len(paths)-1]) != n {
-			t.Fatal(paths, err)
+		if err != nil {
+			t.Fatal(err)
 		}
+		if len(paths) != min(n, 4) {
+			t.Fatalf("record files: got %+v, want exactly %v", paths, min(n, 4))
+		}
+		expect.Equal(t, "newest file's number", fileNumber(paths[len(paths)-1]), n)
 		b, err := os.ReadFile(paths[len(paths)-1])
 		livetest.Must(t, err)
-		if steps, end, err := play(b, server.New()); len(b) > 1000 || steps < 10 || end != Full {
-			t.Fatalf("%d bytes, %d steps, end %v, error %v", len(b), steps, end, err)
+		steps, end, err := play(b, server.New())
+		if len(b) > 1000 {
+			t.Fatalf("record %v has %v bytes, want at most 1000", n, len(b))
+		}
+		if steps < 10 {
+			t.Fatalf("record %v has %v steps (error %v), want at least 10", n, steps, err)
+		}
+		if end != Full {
+			t.Fatalf("record %v ends as %v (error %v), want Full", n, end, err)
 		}
 		livetest.Must(t, os.Truncate(paths[len(paths)-1], FileLimit))
 	}
@@ -123,7 +138,7 @@ func TestProcessWithoutAnEffectLeavesNoRecord(t *testing.T) {
 	livetest.Must(t, err)
 	livetest.Must(t, w.Close())
 	if files, err := os.ReadDir(filepath.Join(dir, Folder)); len(files) != 1 || fileNumber(files[0].Name()) != 1 {
-		t.Error(files, err)
+		t.Errorf("the folder has %v (error %v), want only record 1", files, err)
 	}
 }
 
@@ -132,8 +147,9 @@ func TestSnapshotDoesNotStayInTheBuffer(t *testing.T) {
 	livetest.Must(t, err)
 	defer w.Close()
 	w.Add(Step{Event: &raft.Compact{State: make([]byte, 2*maxBuffer)}})
-	if err := w.Flush(); err != nil || cap(w.buf) > maxBuffer {
-		t.Errorf("the buffer has %d bytes; error: %v", cap(w.buf), err)
+	livetest.Must(t, w.Flush())
+	if cap(w.buf) > maxBuffer {
+		t.Errorf("after Flush, the buffer has %d bytes, want at most %d", cap(w.buf), maxBuffer)
 	}
 }
 
@@ -148,7 +164,7 @@ func FuzzStep(f *testing.F) {
 	}
 	f.Fuzz(func(t *testing.T, step []byte) {
 		if steps, _, err := play(wire.AppendFrame(bytes.Clone(b), wire.Bytes(step)), server.New()); steps < valid {
-			t.Errorf("%d of %d earlier steps: %v", steps, valid, err)
+			t.Errorf("with %x appended, %v steps were read (error %v), want at least the %v earlier ones", step, steps, err, valid)
 		}
 	})
 }

@@ -12,6 +12,7 @@ import (
 	"testing"
 	"time"
 
+	"raftarium/internal/testutil/expect"
 	"raftarium/kv"
 	"raftarium/kv/live/internal/livetest"
 	"raftarium/kv/live/internal/wire"
@@ -104,7 +105,7 @@ func TestErrorHasNoEffectOnlyIfEachTryWasRefused(t *testing.T) {
 		livetest.Must(t, err)
 		defer c.Abort()
 		if _, err = c.Call(ctx, wire.Request{Op: kv.Op{Kind: kind, Key: "x"}}); err == nil {
-			t.Fatalf("%v %d: no error", kind, script)
+			t.Fatalf("%v with the statuses %d succeeded, want an error", kind, script)
 		}
 		return errors.Is(err, kv.ErrMaybe)
 	}
@@ -118,15 +119,13 @@ func TestErrorHasNoEffectOnlyIfEachTryWasRefused(t *testing.T) {
 				kv.Put: open || unknown, kv.CompareAndSwap: open || unknown, kv.Get: false, kv.Register: false,
 				wire.AddMember: changeMayHaveBegun, wire.RemoveMember: changeMayHaveBegun,
 			} {
-				if maybe(kind, first, last) != want {
-					t.Errorf("%v with the statuses %d and %d: maybe is %v", kind, first, last, !want)
-				}
+				expect.Equal(t, fmt.Sprintf("%v with the statuses %d and %d: error is ErrMaybe", kind, first, last), maybe(kind, first, last), want)
 			}
 		}
 	}
 }
 
-func TestOlderLeaderIsNamed(t *testing.T) {
+func TestUnknownOperationErrorAdvisesAnUpgrade(t *testing.T) {
 	c, err := New("", []string{fakeServer(t, func(wire.Request) kv.Status { return wire.Invalid })}, wire.Security{})
 	livetest.Must(t, err)
 	defer c.Abort()
@@ -134,11 +133,11 @@ func TestOlderLeaderIsNamed(t *testing.T) {
 	livetest.WantError(t, err, "does not support cas: it needs a newer version of raftarium; the operation had no effect")
 }
 
-func TestWriteThatNeverLeavesHasNoEffect(t *testing.T) {
+func TestUnsentWriteHasNoEffect(t *testing.T) {
 	ctx, cancel := context.WithCancel(livetest.Context(t))
 	c, err := New("", []string{fakeServer(t, func(r wire.Request) kv.Status {
 		if cancel(); r.Kind != kv.Register {
-			t.Errorf("%v has left", r.Op)
+			t.Errorf("the server received %v, want only a Register", r.Op)
 		}
 		return hangUp
 	})}, wire.Security{})
@@ -172,9 +171,9 @@ func TestIdleClientFollowsTheMembersAndKeepsItsProxy(t *testing.T) {
 	livetest.Await(t, "a connection to each member", func() bool { return second.Load() > 0 })
 	c.mu.Lock()
 	defer c.mu.Unlock()
-	if len(c.endpoints) != 2 || bypassed.Load() > 0 || c.newest.Members[1] != c.firstAddress {
-		t.Errorf("the client has %d addresses, and follows %v", len(c.endpoints), c.newest.Members)
-	}
+	expect.Equal(t, "endpoints", len(c.endpoints), 2)
+	expect.Equal(t, "the client bypassed its proxy", bypassed.Load() > 0, false)
+	expect.Equal(t, "s1's address", c.newest.Members[1], c.firstAddress)
 }
 
 // member starts a server with a status. It counts its connections, and responds to no request.

@@ -2,11 +2,14 @@ package wire
 
 import (
 	"errors"
+	"fmt"
 	"net"
 	"os"
 	"testing"
 	"testing/synctest"
 	"time"
+
+	"raftarium/internal/testutil/expect"
 )
 
 // synctest also fails if a goroutine outlives its connection.
@@ -17,11 +20,11 @@ func TestOnlyASilentPeerTimesOut(t *testing.T) {
 		go a.writeLoop()
 		time.AfterFunc(5*idleTimeout, func() { a.Send(Bytes("late")) })
 		if got, err := b.Receive(10); string(got) != "late" {
-			t.Errorf("after pings: %q, %v", got, err)
+			t.Errorf("Receive after pings = %q, %v; want \"late\"", got, err)
 		}
 		begun := time.Now()
 		if _, err := a.Receive(10); !errors.Is(err, os.ErrDeadlineExceeded) || time.Since(begun) > idleTimeout {
-			t.Errorf("without pings: %v after %v", err, time.Since(begun))
+			t.Errorf("Receive without pings returned %v after %v, want a timeout within %v", err, time.Since(begun), idleTimeout)
 		}
 		a.Close()
 	})
@@ -37,9 +40,8 @@ func TestCloseEndsTheWriter(t *testing.T) {
 				c.Send(make(Bytes, 1000))
 			}
 			synctest.Wait()
-			if c.Close(); c.Send(Bytes("x")) {
-				t.Error("a closed connection accepts a frame")
-			}
+			c.Close()
+			expect.Equal(t, fmt.Sprintf("Send after %v frames and Close", frames), c.Send(Bytes("x")), false)
 		})
 	}
 }
@@ -57,9 +59,11 @@ func TestOnlyAnIncompleteFrameIsProgress(t *testing.T) {
 			}
 		}()
 		for _, want := range []int{0, 2} {
-			if got, err := c.Receive(10); string(got) != "abcd" || calls != want {
-				t.Errorf("%q, %v after %d calls, want %d", got, err, calls, want)
+			got, err := c.Receive(10)
+			if string(got) != "abcd" {
+				t.Errorf("Receive = %q, %v; want \"abcd\"", got, err)
 			}
+			expect.Equal(t, "progress reports", calls, want)
 		}
 	})
 }
@@ -69,8 +73,8 @@ func TestPageThatIsCutShortIsRefused(t *testing.T) {
 	for n := 1; n <= len(page); n++ {
 		var got string
 		err := page[:n].Each(func(key, value string) error { got = key + "=" + value; return nil })
-		if whole := n == len(page); whole != (got == "key=value") || whole == errors.Is(err, ErrFrame) {
-			t.Errorf("%d bytes: %q, %v", n, got, err)
-		}
+		where := fmt.Sprintf("%d of %d bytes give %q, %v: ", n, len(page), got, err)
+		expect.Equal(t, where+"the pair was read", got == "key=value", n == len(page))
+		expect.Equal(t, where+"the error is ErrFrame", errors.Is(err, ErrFrame), n < len(page))
 	}
 }

@@ -26,7 +26,7 @@ func FuzzDecoders(f *testing.F) {
 	f.Fuzz(func(t *testing.T, b []byte) {
 		canonical := func(p Payload, err error) {
 			if err == nil && !bytes.Equal(p.AppendTo(nil), b) {
-				t.Errorf("%x decodes to %+v, which has another encoding", b, p)
+				t.Errorf("%x decodes to %+v, which encodes as %x; want the same bytes", b, p, p.AppendTo(nil))
 			}
 		}
 		request, err := DecodeRequest(b)
@@ -36,7 +36,7 @@ func FuzzDecoders(f *testing.F) {
 		message, err := DecodeMessage(b)
 		canonical(&message, err)
 		if body, err := ReadFrame(bytes.NewReader(b), nil, 100); err == nil && !bytes.HasPrefix(b, AppendFrame(nil, Bytes(body))) {
-			t.Errorf("%x is read as the frame %x", b, body)
+			t.Errorf("%x is read as the frame %x, want only that frame's canonical encoding accepted", b, body)
 		}
 	})
 }
@@ -49,26 +49,26 @@ func TestRequestsKeepTheirFields(t *testing.T) {
 	} {
 		b := want.AppendTo(nil)
 		if got, err := DecodeRequest(b); got != want || err != nil {
-			t.Errorf("got %+v and %v, want %+v", got, err, want)
+			t.Errorf("DecodeRequest returned %+v and %v, want %+v", got, err, want)
 		}
 		for n := range len(b) - len(want.Value) {
 			if _, err := DecodeRequest(b[:n]); !errors.Is(err, ErrFrame) {
-				t.Errorf("%d bytes of %+v: %v", n, want, err)
+				t.Errorf("%d bytes of %+v: %v, want ErrFrame", n, want, err)
 			}
 		}
 	}
 }
 
-func TestInvalidFrames(t *testing.T) {
+func TestOversizedOrDamagedFrameIsRefused(t *testing.T) {
 	frame := AppendFrame(nil, Bytes("payload"))
 	if _, err := ReadFrame(bytes.NewReader(frame[:frameHeader]), nil, 6); !errors.Is(err, ErrFrame) {
-		t.Errorf("the header of a long frame: %v", err)
+		t.Errorf("the header of a long frame: %v, want ErrFrame", err)
 	}
 	for bit := range 8 * len(frame) {
 		b := bytes.Clone(frame)
 		b[bit/8] ^= 1 << (bit % 8)
 		if _, err := ReadFrame(bytes.NewReader(b), nil, MaxPeerFrame); err == nil {
-			t.Errorf("flipped bit %d is not detected", bit)
+			t.Errorf("flipped bit %d is not detected, want an error", bit)
 		}
 	}
 }
@@ -81,18 +81,18 @@ func TestOnlyLoopbackIsAllowedByDefault(t *testing.T) {
 		"0.0.0.0:1": false, "[::]:1": false, "192.0.2.1:1": false, "localhost.example:1": false,
 	} {
 		if err := (Security{}).Check(address); (err == nil) != loopback {
-			t.Errorf("%s: %v", address, err)
+			t.Errorf("Check(%q) = %v, want allowed=%v", address, err, loopback)
 		}
 		if err := errors.Join(Security{Insecure: true}.Check(address), Security{TLS: mutual}.Check(address)); err != nil {
-			t.Error(err)
+			t.Errorf("Check(%q) with Insecure or mutual TLS = %v, want nil", address, err)
 		}
 		if (Security{TLS: new(tls.Config)}).Check(address) == nil {
-			t.Errorf("%s is allowed with TLS that is not mutual", address)
+			t.Errorf("%s is allowed with TLS that is not mutual, want an error", address)
 		}
 	}
 	for _, address := range []string{"", ":1", "a", "a:0", "a:65536", "http://a:1", "a b:1"} {
 		if (Security{Insecure: true}).Check(address) == nil {
-			t.Errorf("%q is allowed", address)
+			t.Errorf("%q is allowed, want an error", address)
 		}
 	}
 }

@@ -10,6 +10,7 @@ import (
 	"strings"
 	"testing"
 
+	"raftarium/internal/testutil/expect"
 	"raftarium/internal/testutil/slow"
 )
 
@@ -23,9 +24,11 @@ func TestSmallValuesDoNotKeepTheirChunks(t *testing.T) {
 	for i := range keys {
 		s.Put(userKey(i), make([]byte, chunkSize)[:1])
 	}
-	if held := liveHeap() - before; held > keys*chunkSize/4 || len(s.Get(userKey(0))) != 1 {
-		t.Errorf("%d values of one byte hold %d bytes", keys, held)
+	held := liveHeap() - before
+	if held > keys*chunkSize/4 {
+		t.Errorf("%v one-byte values use %v bytes, want at most %v", keys, held, keys*chunkSize/4)
 	}
+	expect.Equal(t, "length of the first value", len(s.Get(userKey(0))), 1)
 }
 
 func TestTreeHasValuesOfAllSizes(t *testing.T) {
@@ -51,15 +54,19 @@ func TestTreeHasValuesOfAllSizes(t *testing.T) {
 		tr.each(func(key, value []byte) { got = appendEntry(got, key, value) })
 		for _, key := range slices.Sorted(maps.Keys(model)) {
 			if want = appendEntry(want, key, []byte(model[key])); string(tr.get(key)) != model[key] {
-				t.Fatalf("step %d: %s has a wrong value", i, key)
+				t.Fatalf("step %d: get(%q) = %.20q, want %.20q", i, key, tr.get(key), model[key])
 			}
 		}
 		if !bytes.Equal(got, want) {
-			t.Fatalf("step %d: the entries differ", i)
+			t.Fatalf("step %v: the tree's entries (%v bytes) differ from the model's (%v bytes)", i, len(got), len(want))
 		}
 		tr.blocks.Scan(func(first string, block []byte) bool {
-			if key, _, rest := firstEntry(block); string(key) != first || len(block) > blockSize && len(rest) > 0 {
-				t.Fatalf("step %d: the block of %s begins with %s and has %d bytes", i, first, key, len(block))
+			key, _, rest := firstEntry(block)
+			if string(key) != first {
+				t.Fatalf("step %v: the block under %q begins with %q, want the same key", i, first, key)
+			}
+			if len(block) > blockSize && len(rest) > 0 {
+				t.Fatalf("step %v: a block with several entries has %v bytes, want at most %v", i, len(block), blockSize)
 			}
 			return true
 		})
@@ -83,12 +90,15 @@ func TestStoreEqualsAMapAtEachBoundary(t *testing.T) {
 			}
 			for key, value := range model {
 				if size += entrySize([]byte(key), []byte(value)); got[key] != value || string(s.Get([]byte(key))) != value {
-					t.Fatalf("%d keys, %s: %s has a wrong value", keys, when, key)
+					t.Fatalf("%d keys, %s: %s is %.20q in Inspect and %.20q in Get, want %.20q", keys, when, key, got[key], s.Get([]byte(key)), value)
 				}
 			}
 			clone := s.Clone()
-			if s.Size() != size || clone.Size() != size || len(got) > len(model) {
-				t.Fatalf("%d keys, %s: %d keys of %d bytes, want %d bytes", keys, when, len(got), s.Size(), size)
+			where := fmt.Sprintf("%v keys, %v: ", keys, when)
+			expect.Equal(t, where+"size", s.Size(), size)
+			expect.Equal(t, where+"clone's size", clone.Size(), size)
+			if len(got) > len(model) {
+				t.Fatalf("%v keys, %v: Inspect lists %v keys, want at most %v", keys, when, len(got), len(model))
 			}
 		}
 		for round := range 3 {
@@ -118,8 +128,13 @@ func TestEmptyValuesFreeTheirKeys(t *testing.T) {
 			s.Put(userKey(i), value)
 		}
 	}
-	if held := liveHeap() - before; held > keys*size/20 || s.Size() != 0 || len(s.Inspect(nil)) > maxRecent {
-		t.Errorf("%d deleted keys hold %d bytes, and the size is %d", keys, held, s.Size())
+	held := liveHeap() - before
+	if held > keys*size/20 {
+		t.Errorf("%v deleted keys use %v bytes, want at most %v", keys, held, keys*size/20)
+	}
+	expect.Equal(t, "size", s.Size(), 0)
+	if len(s.Inspect(nil)) > maxRecent {
+		t.Errorf("Inspect lists %v keys, want at most %v", len(s.Inspect(nil)), maxRecent)
 	}
 }
 
@@ -133,9 +148,11 @@ func TestLargeStoreNeedsLittleMoreThanItsSize(t *testing.T) {
 		key := userKey(i * 7919 % keys)
 		s.Put(key, value[len(key):])
 	}
-	if held := liveHeap() - before; held > keys*size*7/5 || s.Get(userKey(0)) == nil {
-		t.Errorf("%d entries of %d bytes hold %d bytes", keys, size, held)
+	held := liveHeap() - before
+	if held > keys*size*7/5 {
+		t.Errorf("%v entries of %v bytes use %v bytes, want at most %v", keys, size, held, keys*size*7/5)
 	}
+	expect.Equal(t, "the first key is missing", s.Get(userKey(0)) == nil, false)
 }
 
 func BenchmarkMillionKeys(b *testing.B) {

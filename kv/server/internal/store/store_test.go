@@ -10,6 +10,7 @@ import (
 	"strings"
 	"testing"
 
+	"raftarium/internal/testutil/expect"
 	"raftarium/internal/testutil/slow"
 	"raftarium/kv"
 )
@@ -68,7 +69,7 @@ func TestStoreAndItsClonesEqualAModelOnRandomOperations(t *testing.T) {
 					t.Fatalf("seed %d step %d: get %s gives %q, want %q", seed, step, key, got, m.model[key])
 				}
 				if cap(got) != len(got) {
-					t.Fatalf("seed %d step %d: get gives a slice with %d bytes of room", seed, step, cap(got)-len(got))
+					t.Fatalf("seed %d step %d: get gives a slice with %d bytes of room, want no spare capacity", seed, step, cap(got)-len(got))
 				}
 				views = append(views, seen{value: got, then: string(got)})
 			default:
@@ -81,7 +82,7 @@ func TestStoreAndItsClonesEqualAModelOnRandomOperations(t *testing.T) {
 		}
 		for _, v := range views {
 			if string(v.value) != v.then {
-				t.Fatalf("seed %d: a value that was read as %q became %q", seed, v.then, v.value)
+				t.Fatalf("seed %d: a value that was read as %q became %q, want it unchanged", seed, v.then, v.value)
 			}
 		}
 	}
@@ -122,9 +123,7 @@ func TestStoreDoesNotChangeItsArguments(t *testing.T) {
 	s.Append([]byte("k"), []byte("XXXX"))
 	s.Append([]byte("l"), given[:5])
 	s.Append([]byte("l"), []byte("XXXX"))
-	if string(given) != before {
-		t.Errorf("the bytes given to the store became %q", given)
-	}
+	expect.Equal(t, "caller's buffer", string(given), before)
 }
 
 func TestAppendCostsNoMoreForALongValue(t *testing.T) {
@@ -139,23 +138,21 @@ func TestAppendCostsNoMoreForALongValue(t *testing.T) {
 		}
 	}
 	if copies > 60 { // a growth by a quarter makes about 50
-		t.Errorf("%d appends moved the value %d times", n, copies)
+		t.Errorf("%d appends moved the value %d times, want at most 60", n, copies)
 	}
 }
 
-func TestEqualContentsHaveEqualStateWhateverTheOrder(t *testing.T) {
+func TestEncodingIgnoresTheOrderOfWrites(t *testing.T) {
 	var a, b Store
 	for i := range 50 {
 		a.Put(fmt.Append(nil, i), []byte("v"))
 		b.Append(fmt.Append(nil, 49-i), []byte("v"))
 	}
-	if !bytes.Equal(a.AppendTo(nil, 0), b.AppendTo(nil, 0)) {
-		t.Error("the same keys and values, put in another order, give other state bytes")
-	}
+	expect.DeepEqual(t, "encoding after writes in reverse order", b.AppendTo(nil, 0), a.AppendTo(nil, 0))
 }
 
 // Servers flush and restore at different indices. The judge and the snapshots compare their bytes.
-func TestEqualContentsHaveEqualStateWhateverTheFlushesAndRestores(t *testing.T) {
+func TestEncodingIgnoresFlushesAndRestores(t *testing.T) {
 	for seed := range uint64(slow.Count(3, 12)) {
 		r := rand.New(rand.NewPCG(seed, 2))
 		keys := []int{5, maxRecent, 3 * maxRecent}[seed%3]
@@ -182,7 +179,7 @@ func TestEqualContentsHaveEqualStateWhateverTheFlushesAndRestores(t *testing.T) 
 			want := stores[0].AppendTo(nil, 0)
 			for i := range stores {
 				if !bytes.Equal(stores[i].AppendTo(nil, 0), want) {
-					t.Fatalf("seed %d, step %d: store %d has another encoding than store 0", seed, step, i)
+					t.Fatalf("seed %v, step %v: store %v's encoding differs from store 0's, want equal bytes", seed, step, i)
 				}
 			}
 		}
@@ -210,7 +207,7 @@ func restored(t *testing.T, encoded []byte) Store {
 	t.Helper()
 	s, rest, err := Decode(encoded)
 	if err != nil || len(rest) > 0 {
-		t.Fatalf("error %v, %d unread bytes", err, len(rest))
+		t.Fatalf("Decode returned the error %v and %v unread bytes, want neither", err, len(rest))
 	}
 	return s
 }
