@@ -118,22 +118,22 @@ func (r *rewrites) Step(ev raft.Event, out *raft.Effects) {
 
 func (r *rewrites) Clone() raft.Machine { return &rewrites{r.Machine.Clone(), r.leader} }
 
-func TestGuiltyNodesAreFound(t *testing.T) {
+func TestCheckersReportEachBrokenNode(t *testing.T) {
 	for name, g := range guilty {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
 			impl := secondnode.Implementation()
 			honest := impl.New
 			impl.New = func() raft.Machine { return g.spoil(honest()) }
-			_, v := finished(t, code(impl), lockstep(1))
-			if !seen(v, g.property) {
-				t.Fatalf("no violation of %s: %s", g.property, violations(v))
+			_, v := runToEnd(t, code(impl), lockstep(1))
+			if !violates(v, g.property) {
+				t.Fatalf("no violation of %s: %s", g.property, describeVerdict(v))
 			}
 			if text := first(v, g.property).Text; !strings.Contains(text, g.text) {
 				t.Errorf("the judge says %q, want something with %q", text, g.text)
 			}
 			if v.Safety {
-				t.Error("the verdict calls it safe")
+				t.Errorf("the verdict has Safety true, want false after a violation of %s", g.property)
 			}
 		})
 	}
@@ -151,11 +151,11 @@ func TestEveryCheckerCatchesABrokenMachine(t *testing.T) {
 	}
 	for _, p := range properties {
 		if !caught[p] {
-			t.Errorf("nothing here violates %s", p)
+			t.Errorf("no disabled rule or broken node violates %s, want one for each property", p)
 		}
 		delete(caught, p)
 	}
 	for p := range caught {
-		t.Errorf("%s is no property that the judge knows", p)
+		t.Errorf("a rule or broken node names the property %q, which is missing in properties", p)
 	}
 }

@@ -303,9 +303,9 @@ var lateRefusal = story{servers: 3, clients: 5, workload: script.Appends, length
 	at 2500ms timeout s3
 `}
 
-// TestEachRuleOfCostKeepsAPriceLow disables each rule of cost. The cost must then exceed the limit.
+// TestEachCostRuleKeepsItsCostWithinALimit disables each rule of cost. The cost must then exceed the limit.
 // With the rule on, it must not.
-func TestEachRuleOfCostKeepsAPriceLow(t *testing.T) {
+func TestEachCostRuleKeepsItsCostWithinALimit(t *testing.T) {
 	for _, rule := range rules() {
 		if rule.Kind != raft.Cost {
 			continue
@@ -323,13 +323,13 @@ func TestEachRuleOfCostKeepsAPriceLow(t *testing.T) {
 				t.Errorf("%s: %d, want at most %d", p.what, with, p.most)
 			}
 			if without <= p.most {
-				t.Errorf("%s: without the rule %d, but the bound of %d is kept", p.what, without, p.most)
+				t.Errorf("%s, without the rule: got %d, want more than %d", p.what, without, p.most)
 			}
 		})
 	}
 	for name := range prices {
 		if !isRule(name, raft.Cost) {
-			t.Errorf("there is no rule %s of cost", name)
+			t.Errorf("prices has an entry for %s, which is not a rule of cost", name)
 		}
 	}
 }
@@ -355,7 +355,7 @@ func (p *price) bill(t *testing.T, without ...string) int {
 	}
 	n := p.count(b)
 	if v := b.s.Final(); !v.OK() {
-		t.Errorf("without %v: %s", without, violations(v))
+		t.Errorf("without %v: want no violation, got %s", without, describeVerdict(v))
 	}
 	if skipped := b.s.Skipped(); len(skipped) > 0 {
 		t.Errorf("without %v: %v was not done: %v", without, skipped[0].Step.Action, skipped[0].Err)

@@ -47,7 +47,7 @@ func betweenSaves(t *testing.T, code cluster.Code, without ...string) (int, erro
 			}
 			runTo(c, c.Now().Add(400*time.Millisecond).Duration())
 			if v := c.Final(); !v.OK() || v.Linearizable != check.Yes {
-				return branches, fmt.Errorf("after a crash of %v at %v: %s\n  scenario: %s", who, s.Now(), violations(v), kept(t, c))
+				return branches, fmt.Errorf("after a crash of %v at %v: %s\n  scenario: %s", who, s.Now(), describeVerdict(v), saveScenario(t, c))
 			}
 		}
 	}
@@ -60,17 +60,17 @@ func TestCrashesBetweenAnyTwoSavesLoseNothing(t *testing.T) {
 		if branches, err := betweenSaves(t, code); err != nil {
 			t.Error(err)
 		} else if branches < 200 {
-			t.Errorf("only %d crashes", branches)
+			t.Errorf("tried %d crashes, want at least 200", branches)
 		}
 	})
 }
 
-// TestCrashesBetweenSavesShowASnapshotThatIsSavedApart checks that these crashes reveal a snapshot
+// TestCrashesBetweenSavesRevealANonAtomicSnapshot checks that these crashes reveal a snapshot
 // that is not saved in one piece.
-func TestCrashesBetweenSavesShowASnapshotThatIsSavedApart(t *testing.T) {
+func TestCrashesBetweenSavesRevealANonAtomicSnapshot(t *testing.T) {
 	slow.Test(t, "repeats a run with a crash after each save")
 	t.Parallel()
 	if branches, err := betweenSaves(t, ours(), "snapshot-with-state", "gather-small-appends"); err == nil {
-		t.Errorf("%d crashes showed nothing", branches)
+		t.Errorf("without snapshot-with-state, all %d crashes passed, want a violation", branches)
 	}
 }

@@ -6,6 +6,7 @@ import (
 	"testing"
 	"time"
 
+	"raftarium/internal/testutil/expect"
 	"raftarium/internal/testutil/slow"
 	"raftarium/netsim"
 	"raftarium/netsim/cluster"
@@ -30,8 +31,8 @@ func lockstep(seed uint64) script.Config {
 	return cfg
 }
 
-// opened opens a session with a configuration.
-func opened(t testing.TB, code cluster.Code, cfg script.Config, steps ...script.Step) *cluster.Session {
+// openSession opens a session with a configuration.
+func openSession(t testing.TB, code cluster.Code, cfg script.Config, steps ...script.Step) *cluster.Session {
 	t.Helper()
 	s, err := cluster.Open(code, &script.Scenario{Config: cfg, Steps: steps}, cluster.Options{Trace: -1, VerifyMessages: true})
 	if err != nil {
@@ -61,28 +62,28 @@ func eachNode(t *testing.T, f func(t *testing.T, code cluster.Code)) {
 	}
 }
 
-func TestTheSameRunTwiceIsTheSame(t *testing.T) {
+func TestARunDependsOnlyOnItsSeed(t *testing.T) {
 	eachNode(t, func(t *testing.T, code cluster.Code) {
 		var before string
 		for range 2 {
-			s := opened(t, code, everything(3))
+			s := openSession(t, code, everything(3))
 			runTo(s, s.Config().For)
 			if now := state(s); before == "" {
 				before = now
 			} else if now != before {
-				t.Errorf("first  %s\nsecond %s", before, now)
+				t.Errorf("two runs with seed 3 differ:\nfirst  %s\nsecond %s", before, now)
 			}
 		}
-		s := opened(t, code, everything(4))
+		s := openSession(t, code, everything(4))
 		runTo(s, s.Config().For)
 		if state(s) == before {
-			t.Error("another seed makes the same run")
+			t.Errorf("seeds 3 and 4 both end in %s, want different runs", before)
 		}
 	})
 }
 
-func TestLookingChangesNothing(t *testing.T) {
-	want := opened(t, ours(), everything(3))
+func TestObservingARunDoesNotChangeIt(t *testing.T) {
+	want := openSession(t, ours(), everything(3))
 	runTo(want, want.Config().For)
 
 	// Use all functions that only read the run: a view, narration, a trace, an observer, an early
@@ -102,21 +103,19 @@ func TestLookingChangesNothing(t *testing.T) {
 		s.Choices(nil)
 	}
 	runTo(s, s.Config().For)
-	if got, want := state(s), state(want); got != want {
-		t.Errorf("looked at %s\nleft alone %s", got, want)
-	}
+	expect.Equal(t, "final state of the observed run", state(s), state(want))
 	if seen < int(s.Events())-2 { // the observer was added after the start
-		t.Errorf("the observer saw %d of %d events", seen, s.Events())
+		t.Errorf("the observer saw %d of %d events, want all but at most 2", seen, s.Events())
 	}
 }
 
 func TestCloneIsEqualAndIndependent(t *testing.T) {
 	eachNode(t, func(t *testing.T, code cluster.Code) {
 		for _, cfg := range []script.Config{everything(5), lockstep(5)} {
-			want := opened(t, code, cfg)
+			want := openSession(t, code, cfg)
 			runTo(want, cfg.For)
 
-			s := opened(t, code, cfg)
+			s := openSession(t, code, cfg)
 			var clones []*cluster.Session
 			for i := range slow.Count(4, 8) {
 				// Stop not only at round times, but also between simultaneous events.
@@ -135,17 +134,13 @@ func TestCloneIsEqualAndIndependent(t *testing.T) {
 			runTo(astray, cfg.For)
 			for i := len(clones) - 1; i >= 0; i-- {
 				runTo(clones[i], cfg.For)
-				if got, want := state(clones[i]), state(want); got != want {
-					t.Errorf("clone %d: %s\noriginal: %s", i, got, want)
-				}
+				expect.Equal(t, fmt.Sprintf("final state of clone %d", i), state(clones[i]), state(want))
 				if got, want := fmt.Sprintf("%+v", clones[i].Final()), fmt.Sprintf("%+v", want.Final()); got != want {
-					t.Errorf("clone %d judges %s\noriginal judges %s", i, got, want)
+					t.Errorf("verdict of clone %d:\n got %s\nwant %s", i, got, want)
 				}
 			}
 			runTo(s, cfg.For)
-			if got, want := state(s), state(want); got != want {
-				t.Errorf("after its clones ran: %s\nundisturbed: %s", got, want)
-			}
+			expect.Equal(t, "final state of the original after its clones ran", state(s), state(want))
 			if state(astray) == state(want) {
 				t.Error("a clone in which all servers crashed ends like the others")
 			}
@@ -161,14 +156,14 @@ var hands = []string{
 	"mend s1 -> s2", "bridge s3", "load append 2", "disk 3ms", "heal", "load none", "clients 3", "note done",
 }
 
-func TestAJournalMakesTheRunAgain(t *testing.T) {
+func TestReplayingAJournalReproducesTheRun(t *testing.T) {
 	for name, cfg := range map[string]script.Config{"everything": everything(6), "lockstep": lockstep(6), "quiet": script.DefaultConfig()} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
 			if cfg.For > 6*time.Second {
 				cfg.For = 0 // a run without an end, as in the visualizer
 			}
-			s := opened(t, ours(), cfg)
+			s := openSession(t, ours(), cfg)
 			for i, line := range hands {
 				runTo(s, time.Duration(i)*60*time.Millisecond+time.Second/4)
 				// Continue to an event that is followed by another one at the same time. There, the
@@ -188,7 +183,7 @@ func TestAJournalMakesTheRunAgain(t *testing.T) {
 			if again := replayed(t, ours(), s); state(again) != state(s) {
 				t.Errorf("replayed %s\nwant     %s", state(again), state(s))
 			} else if n := len(again.Scenario().Steps); n < 20 {
-				t.Errorf("the journal has only %d steps", n)
+				t.Errorf("the journal has %d steps, want at least 20", n)
 			}
 		})
 	}
@@ -216,26 +211,20 @@ func replayed(t *testing.T, code cluster.Code, s *cluster.Session) *cluster.Sess
 	return again
 }
 
-// TestChaosIsTheSameFromItsJournalAndOverAClone applies the checks of the tests above to many short
+// TestClonesAndJournalsReproduceChaoticRuns applies the checks of the tests above to many short
 // and chaotic runs.
-func TestChaosIsTheSameFromItsJournalAndOverAClone(t *testing.T) {
+func TestClonesAndJournalsReproduceChaoticRuns(t *testing.T) {
 	eachNode(t, func(t *testing.T, code cluster.Code) {
 		for i := range uint64(max(*hunt/15, 1)) {
 			cfg, steps := chaos(*firstSeed + i)
-			s := opened(t, code, cfg, steps...)
+			s := openSession(t, code, cfg, steps...)
 			runTo(s, cfg.For/3)
 			clone := s.Clone()
 			runTo(clone, cfg.For)
 			runTo(s, cfg.For)
-			if got, want := state(clone), state(s); got != want {
-				t.Errorf("seed %d: clone %s\noriginal %s", cfg.Seed, got, want)
-			}
-			if got, want := state(replayed(t, code, s)), state(s); got != want {
-				t.Errorf("seed %d: replayed %s\noriginal %s", cfg.Seed, got, want)
-			}
-			if got, want := state(replayed(t, code, clone)), state(s); got != want {
-				t.Errorf("seed %d: clone replayed %s\noriginal %s", cfg.Seed, got, want)
-			}
+			expect.Equal(t, fmt.Sprintf("seed %d: final state of the clone", cfg.Seed), state(clone), state(s))
+			expect.Equal(t, fmt.Sprintf("seed %d: final state of the replay", cfg.Seed), state(replayed(t, code, s)), state(s))
+			expect.Equal(t, fmt.Sprintf("seed %d: final state of the clone's replay", cfg.Seed), state(replayed(t, code, clone)), state(s))
 		}
 	})
 }

@@ -4,10 +4,10 @@ import (
 	"bytes"
 	"errors"
 	"fmt"
-	"strings"
 	"testing"
 	"time"
 
+	"raftarium/internal/testutil/expect"
 	"raftarium/netsim/cluster"
 	"raftarium/netsim/cluster/script"
 	"raftarium/tests/suite"
@@ -50,16 +50,10 @@ func TestSuitesDetectMissingRules(t *testing.T) {
 				t.Fatalf("there is no test %s", tc.test)
 			}
 			test.Without = []string{tc.rule}
-			failure := failed(t, &test)
-			for _, want := range []string{test.What, fmt.Sprintf("seed %d", failure.Seed), failure.Why.Error()} {
-				if !strings.Contains(failure.Error(), want) {
-					t.Errorf("the failure says %q, which lacks %q", failure, want)
-				}
-			}
+			failure := firstFailingRun(t, &test)
+			expect.Contains(t, "the failure's message", failure.Error(), test.What, fmt.Sprintf("seed %d", failure.Seed), failure.Why.Error())
 			want := fmt.Sprintf("go test ./tests -run '^%s$' -seed %d -seeds 1 -v", tc.test, failure.Seed)
-			if got := failure.Replay(); got != want {
-				t.Errorf("it is replayed by %q, want %q", got, want)
-			}
+			expect.Equal(t, "the replay command", failure.Replay(), want)
 
 			var file bytes.Buffer
 			if _, err := failure.Scenario.WriteTo(&file); err != nil {
@@ -80,15 +74,13 @@ func TestSuitesDetectMissingRules(t *testing.T) {
 			if len(failure.Violations) > 0 {
 				got = got[:min(len(got), len(failure.Violations))]
 			}
-			if got, want := fmt.Sprint(got), fmt.Sprint(failure.Violations); got != want {
-				t.Errorf("the scenario shows %s\nthe test saw %s", got, want)
-			}
+			expect.Equal(t, "violations in the saved scenario", fmt.Sprint(got), fmt.Sprint(failure.Violations))
 		})
 	}
 }
 
-// failed runs a test until a seed fails.
-func failed(t *testing.T, test *suite.Test) *suite.Failure {
+// firstFailingRun runs a test until a seed fails.
+func firstFailingRun(t *testing.T, test *suite.Test) *suite.Failure {
 	t.Helper()
 	for seed := uint64(1); seed <= 10; seed++ {
 		_, err := test.Run(ours(), seed)
@@ -100,7 +92,7 @@ func failed(t *testing.T, test *suite.Test) *suite.Failure {
 			t.Fatal(err)
 		}
 	}
-	t.Fatal("the test passed on each of ten seeds")
+	t.Fatal("the test passed on each of ten seeds, want a failure")
 	return nil
 }
 

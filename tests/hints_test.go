@@ -33,7 +33,7 @@ func TestClientsTryEveryServerWhateverTheHints(t *testing.T) {
 				last[to] = request
 				for _, id := range servers {
 					if request-last[id] > bound {
-						t.Fatalf("%s, seed %d: none of %d requests went to %v", impl.Name, seed, bound, id)
+						t.Fatalf("%s, seed %d: none of %d requests went to %v, want at least one", impl.Name, seed, bound, id)
 					}
 				}
 				out.Reset()

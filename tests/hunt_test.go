@@ -21,8 +21,8 @@ var hunt = flag.Int("hunt", slow.Count(5, 300), "how many random runs the hunt m
 
 const domainHunt = netsim.DomainUser + 200
 
-// drawn returns a short random run with random faults. It depends only on the seed.
-func drawn(seed uint64) script.Config {
+// randomConfig returns a short random run with random faults. It depends only on the seed.
+func randomConfig(seed uint64) script.Config {
 	n := uint64(0)
 	below := func(limit int) int {
 		n++
@@ -51,10 +51,10 @@ func drawn(seed uint64) script.Config {
 	return cfg
 }
 
-// finished runs a configuration to its end and returns the verdict.
-func finished(t testing.TB, code cluster.Code, cfg script.Config, steps ...script.Step) (*cluster.Session, check.Verdict) {
+// runToEnd runs a configuration to its end and returns the verdict.
+func runToEnd(t testing.TB, code cluster.Code, cfg script.Config, steps ...script.Step) (*cluster.Session, check.Verdict) {
 	t.Helper()
-	s := opened(t, code, cfg, steps...)
+	s := openSession(t, code, cfg, steps...)
 	runTo(s, cfg.For)
 	return s, s.Final()
 }
@@ -68,7 +68,7 @@ func TestRandomRunsWithRandomFaults(t *testing.T) {
 			wg.Go(func() {
 				for i := next.Add(1) - 1; i < uint64(*hunt); i = next.Add(1) - 1 {
 					seed := *firstSeed + i
-					s, v := finished(t, code, drawn(seed))
+					s, v := runToEnd(t, code, randomConfig(seed))
 					operations.Add(uint64(s.Judge().Operations()))
 					if v.Linearizable == check.Unknown {
 						unknown.Add(1)
@@ -78,7 +78,7 @@ func TestRandomRunsWithRandomFaults(t *testing.T) {
 					}
 					if !v.OK() {
 						t.Errorf("seed %d: %s\n  replay: go test ./tests -run '^%s$' -seed %d -hunt 1 -v\n  scenario: %s",
-							seed, violations(v), t.Name(), seed, kept(t, s))
+							seed, describeVerdict(v), t.Name(), seed, saveScenario(t, s))
 					}
 				}
 			})
@@ -88,13 +88,14 @@ func TestRandomRunsWithRandomFaults(t *testing.T) {
 			*hunt, *firstSeed, operations.Load(), unknown.Load(), still.Load())
 		// A hunt with too many unknown verdicts would be useless.
 		if n := uint64(*hunt); n >= 100 && (unknown.Load() > n/50 || still.Load() > n/50) {
-			t.Errorf("too little was judged")
+			t.Errorf("of %d runs, linearizability is unknown in %d and progress in %d, want at most %d each",
+				n, unknown.Load(), still.Load(), n/50)
 		}
 	})
 }
 
-// violations describes a verdict in words.
-func violations(v check.Verdict) string {
+// describeVerdict describes a verdict in words.
+func describeVerdict(v check.Verdict) string {
 	text := fmt.Sprintf("safety %t, exactly once %t, linearizable %s, progress %s", v.Safety, v.ExactlyOnce, v.Linearizable, v.Progress)
 	for i, one := range v.Violations {
 		if i == 5 {
@@ -105,8 +106,8 @@ func violations(v check.Verdict) string {
 	return text
 }
 
-// kept saves the scenario of a failing run and returns the file name.
-func kept(t testing.TB, s *cluster.Session) string {
+// saveScenario saves the scenario of a failing run and returns the file name.
+func saveScenario(t testing.TB, s *cluster.Session) string {
 	t.Helper()
 	name, err := suite.Store(s.Scenario(), "hunt")
 	if err != nil {
@@ -115,8 +116,8 @@ func kept(t testing.TB, s *cluster.Session) string {
 	return name
 }
 
-// seen reports whether a verdict contains a violation of a property.
-func seen(v check.Verdict, p check.Property) bool {
+// violates reports whether a verdict contains a violation of a property.
+func violates(v check.Verdict, p check.Property) bool {
 	for i := range v.Violations {
 		if v.Violations[i].Property == p {
 			return true

@@ -43,7 +43,7 @@ func TestReplyToAnOldTermHasNothingFromTheRequest(t *testing.T) {
 			}
 		}
 		if replies < 100 {
-			t.Errorf("%s sent only %d replies", name, replies)
+			t.Errorf("%s sent %d replies to 500 requests, want at least 100", name, replies)
 		}
 	}
 }

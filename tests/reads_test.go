@@ -7,6 +7,7 @@ import (
 	"testing"
 	"time"
 
+	"raftarium/internal/testutil/expect"
 	"raftarium/internal/testutil/slow"
 	"raftarium/kv"
 	"raftarium/netsim"
@@ -198,8 +199,8 @@ func TestReadsWithoutTheLogBreakNothingWhileAllRulesHold(t *testing.T) {
 			t.Parallel()
 			for i := range uint64(*hunt) {
 				cfg, steps := by(*firstSeed + i)
-				if s, v := finished(t, ours(), cfg, steps...); !v.OK() || v.Linearizable != check.Yes {
-					t.Errorf("seed %d: %s\n  scenario: %s", cfg.Seed, violations(v), kept(t, s))
+				if s, v := runToEnd(t, ours(), cfg, steps...); !v.OK() || v.Linearizable != check.Yes {
+					t.Errorf("seed %d: want a linearizable run without violations, got %s\n  scenario: %s", cfg.Seed, describeVerdict(v), saveScenario(t, s))
 				}
 			}
 		})
@@ -210,42 +211,42 @@ func TestReadsWithoutTheLogBreakNothingWhileAllRulesHold(t *testing.T) {
 // linearizability checker detects.
 const staleSeeds = 20
 
-// TestBeyondTheBoundOnClocksAStaleReadIsCaught checks that leases depend on the accuracy of clocks.
+// TestExcessiveClockDriftCausesAStaleLeaseRead checks that leases depend on the accuracy of clocks.
 // The same run is correct with accurate clocks, and also with the inaccurate ones if reads do not
 // use leases.
-func TestBeyondTheBoundOnClocksAStaleReadIsCaught(t *testing.T) {
+func TestExcessiveClockDriftCausesAStaleLeaseRead(t *testing.T) {
 	slow.Test(t, "searches many seeds")
 	const beyond = netsim.Drift(400_000)
 	caught := 0
 	for seed := uint64(1); seed <= staleSeeds; seed++ {
 		cfg, steps := leased(beyond)(seed)
-		_, v := finished(t, ours(), cfg, steps...)
-		if !seen(v, check.Linearizability) {
+		_, v := runToEnd(t, ours(), cfg, steps...)
+		if !violates(v, check.Linearizability) {
 			continue
 		}
 		caught++
 		t.Logf("seed %d: %s", seed, first(v, check.Linearizability).Text)
 		if !v.Safety || !v.ExactlyOnce {
-			t.Errorf("seed %d: stale reads broke more than linearizability: %s", seed, violations(v))
+			t.Errorf("seed %d: stale reads broke more than linearizability: %s", seed, describeVerdict(v))
 		}
 		byIndex := cfg
 		byIndex.Reads = kv.ReadsByIndex
-		if _, v := finished(t, ours(), byIndex, steps...); !v.OK() || v.Linearizable != check.Yes {
-			t.Errorf("seed %d, by index: %s", seed, violations(v))
+		if _, v := runToEnd(t, ours(), byIndex, steps...); !v.OK() || v.Linearizable != check.Yes {
+			t.Errorf("seed %d, with reads by index: want a linearizable run without violations, got %s", seed, describeVerdict(v))
 		}
 		steps = slices.DeleteFunc(steps, func(s script.Step) bool { _, ok := s.Action.(script.Clock); return ok })
-		if _, v := finished(t, ours(), cfg, steps...); !v.OK() || v.Linearizable != check.Yes {
-			t.Errorf("seed %d, with true clocks: %s", seed, violations(v))
+		if _, v := runToEnd(t, ours(), cfg, steps...); !v.OK() || v.Linearizable != check.Yes {
+			t.Errorf("seed %d, with accurate clocks: want a linearizable run without violations, got %s", seed, describeVerdict(v))
 		}
 	}
 	if caught == 0 {
-		t.Errorf("no stale read within %d seeds", staleSeeds)
+		t.Errorf("no stale read within %d seeds, want at least one", staleSeeds)
 	}
 }
 
-// TestReadsRestOnNoRuleThatOnlyCosts checks that reads stay correct without a rule of cost. Leases
+// TestReadsStayCorrectWithoutEachCostRule checks that reads stay correct without a rule of cost. Leases
 // depend on leader stickiness, but without that rule there are no leases.
-func TestReadsRestOnNoRuleThatOnlyCosts(t *testing.T) {
+func TestReadsStayCorrectWithoutEachCostRule(t *testing.T) {
 	slow.Test(t, "makes runs without each rule of cost")
 	for _, rule := range rules() {
 		if rule.Kind != raft.Cost {
@@ -257,8 +258,8 @@ func TestReadsRestOnNoRuleThatOnlyCosts(t *testing.T) {
 				for _, by := range []func(uint64) (script.Config, []script.Step){indexed, leased(safeDrift)} {
 					cfg, steps := by(seed)
 					cfg.Without = []string{rule.Name}
-					if _, v := finished(t, ours(), cfg, steps...); !v.OK() || v.Linearizable == check.No {
-						t.Fatalf("seed %d, reads by %v: %s", seed, cfg.Reads, violations(v))
+					if _, v := runToEnd(t, ours(), cfg, steps...); !v.OK() || v.Linearizable == check.No {
+						t.Fatalf("seed %d, reads by %v: want no violation, got %s", seed, cfg.Reads, describeVerdict(v))
 					}
 				}
 			}
@@ -305,18 +306,17 @@ at 5s     transfer s1
 at 6s     heal
 `
 
-func TestAGetWhoseIndexWentWithItsLeaderIsAnsweredAtTheNextTry(t *testing.T) {
+func TestARetriedGetCompletesAfterItsReadIndexWasTruncated(t *testing.T) {
 	sc, err := script.Parse(strings.NewReader(deposedReader), "deposed reader")
 	if err != nil {
 		t.Fatal(err)
 	}
-	s, v := finished(t, ours(), sc.Config, sc.Steps...)
+	s, v := runToEnd(t, ours(), sc.Config, sc.Steps...)
 	if !v.OK() || v.Linearizable != check.Yes {
-		t.Error(violations(v))
+		t.Errorf("want a linearizable run without violations, got %s", describeVerdict(v))
 	}
 	var view cluster.View
 	s.View(&view)
-	if c := view.Clients[0]; c.Busy || c.Completed != 2 {
-		t.Errorf("C1 waits: %v, after %d operations of 2", c.Busy, c.Completed)
-	}
+	expect.Equal(t, "C1 is still waiting", view.Clients[0].Busy, false)
+	expect.Equal(t, "C1's completed operations", view.Clients[0].Completed, 2)
 }

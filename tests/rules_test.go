@@ -96,7 +96,7 @@ var plain = []string{"pre-vote", "check-quorum", "leader-stickiness"}
 var atOnce = []string{"gather-small-appends"}
 
 // ordinary returns a run of the hunt.
-func ordinary(seed uint64) (script.Config, []script.Step) { return drawn(seed), nil }
+func ordinary(seed uint64) (script.Config, []script.Step) { return randomConfig(seed), nil }
 
 // story is a run in which a rule matters, as a sequence of steps.
 type story struct {
@@ -324,7 +324,7 @@ func TestEveryRuleIsNecessary(t *testing.T) {
 			t.Parallel()
 			o, ok := offences[rule.Name]
 			if !ok {
-				t.Fatal("nothing here shows what becomes of a run without this rule")
+				t.Fatal("this rule has no entry in offences; add a run that fails without it")
 			}
 			code := ours()
 			if o.patient {
@@ -335,23 +335,23 @@ func TestEveryRuleIsNecessary(t *testing.T) {
 			for seed := uint64(o.skip + 1); seed <= uint64(o.skip+o.seeds); seed++ {
 				cfg, steps := o.by(seed)
 				cfg.Without = append(slices.Clone(o.besides), rule.Name)
-				_, v := finished(t, code, cfg, steps...)
-				if !seen(v, property) {
+				_, v := runToEnd(t, code, cfg, steps...)
+				if !violates(v, property) {
 					continue
 				}
 				t.Logf("seed %d: %s", seed, first(v, property).Text)
 				cfg.Without = o.besides
-				if _, v := finished(t, code, cfg, steps...); !v.OK() || v.Linearizable != check.Yes {
-					t.Errorf("seed %d, with the rule: %s", seed, violations(v))
+				if _, v := runToEnd(t, code, cfg, steps...); !v.OK() || v.Linearizable != check.Yes {
+					t.Errorf("seed %d, with the rule: want a linearizable run without violations, got %s", seed, describeVerdict(v))
 				}
 				return
 			}
-			t.Errorf("%s was not violated within %d seeds", property, o.seeds)
+			t.Errorf("without the rule, %s held on all %d seeds, want a violation", property, o.seeds)
 		})
 	}
 	for name := range offences {
 		if !slices.ContainsFunc(rules(), func(r raft.Rule) bool { return r.Name == name && r.Kind != raft.Cost }) {
-			t.Errorf("there is no rule %s of safety or liveness", name)
+			t.Errorf("offences has an entry for %s, which is not a rule of safety or liveness", name)
 		}
 	}
 }
@@ -374,9 +374,9 @@ func TestChaosBreaksNothingWhileAllRulesHold(t *testing.T) {
 	eachNode(t, func(t *testing.T, code cluster.Code) {
 		for i := range uint64(*hunt) {
 			cfg, steps := chaos(*firstSeed + i)
-			if s, v := finished(t, code, cfg, steps...); !v.OK() || v.Linearizable != check.Yes {
+			if s, v := runToEnd(t, code, cfg, steps...); !v.OK() || v.Linearizable != check.Yes {
 				t.Errorf("seed %d: %s\n  replay: go test ./tests -run '^%s$' -seed %d -hunt 1 -v\n  scenario: %s",
-					cfg.Seed, violations(v), t.Name(), cfg.Seed, kept(t, s))
+					cfg.Seed, describeVerdict(v), t.Name(), cfg.Seed, saveScenario(t, s))
 			}
 		}
 	})
@@ -395,8 +395,8 @@ func TestWithoutARuleOfCostNothingIsViolated(t *testing.T) {
 			for seed := uint64(1); seed <= 20; seed++ {
 				cfg, steps := chaos(seed)
 				cfg.Without = []string{rule.Name}
-				if _, v := finished(t, ours(), cfg, steps...); !v.OK() {
-					t.Fatalf("seed %d: %s", seed, violations(v))
+				if _, v := runToEnd(t, ours(), cfg, steps...); !v.OK() {
+					t.Fatalf("seed %d: want no violation, got %s", seed, describeVerdict(v))
 				}
 			}
 		})

@@ -74,7 +74,7 @@ func TestTheHuntFindsEachRuleMissingWithinItsSeeds(t *testing.T) {
 				// First try all rules: a failure with all rules on is a bug, whatever the table
 				// says.
 				if r, err := hunting.Try(ours(), with, seed); err != nil || r.Failed() {
-					t.Fatalf("seed %d fails with all rules, which is a bug: %v, %s", seed, err, violations(r.Verdict))
+					t.Fatalf("seed %d fails with all rules, which is a bug: %v, %s", seed, err, describeVerdict(r.Verdict))
 				}
 				r, err := hunting.Try(ours(), without, seed)
 				if err != nil {
@@ -122,11 +122,11 @@ func TestHuntFindsTheDefendedPropertyFirst(t *testing.T) {
 		}
 		if other := shownByAnother[rule.Name]; other != "" {
 			if want = other; other == rule.Defends {
-				t.Errorf("%s is no exception any more", rule.Name)
+				t.Errorf("shownByAnother lists %s with the property that it defends; remove the entry", rule.Name)
 			}
 		}
 		if seen != want {
-			t.Errorf("%s defends %q; a hunt sees %q first, and not %q", rule.Name, rule.Defends, seen, want)
+			t.Errorf("without %s, which defends %q, the hunt's first violation is of %q, want %q", rule.Name, rule.Defends, seen, want)
 		}
 	}
 }

@@ -86,27 +86,28 @@ func init() {
 func TestSessionsBreakNothingWhileAllRulesHold(t *testing.T) {
 	slow.Test(t, "makes many random runs")
 	for name, run := range map[string]struct {
-		by   func(uint64) (script.Config, []script.Step)
-		seen func(cluster.Stats) uint64
+		by      func(uint64) (script.Config, []script.Step)
+		counter string
+		seen    func(cluster.Stats) uint64
 	}{
-		"forgetful":   {forgetful, func(st cluster.Stats) uint64 { return st.Expired }},
-		"ended":       {ended, func(st cluster.Stats) uint64 { return st.Expired }},
-		"overlapping": {overlapping, func(st cluster.Stats) uint64 { return st.DuplicatesSuppressed }},
-		"choked":      {choked, func(st cluster.Stats) uint64 { return st.Busy }},
+		"forgetful":   {forgetful, "Expired", func(st cluster.Stats) uint64 { return st.Expired }},
+		"ended":       {ended, "Expired", func(st cluster.Stats) uint64 { return st.Expired }},
+		"overlapping": {overlapping, "DuplicatesSuppressed", func(st cluster.Stats) uint64 { return st.DuplicatesSuppressed }},
+		"choked":      {choked, "Busy", func(st cluster.Stats) uint64 { return st.Busy }},
 	} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
 			total := uint64(0)
 			for i := range uint64(min(*hunt, 60)) {
 				cfg, steps := run.by(*firstSeed + i)
-				s, v := finished(t, ours(), cfg, steps...)
+				s, v := runToEnd(t, ours(), cfg, steps...)
 				if !v.OK() || v.Linearizable != check.Yes {
-					t.Errorf("seed %d: %s (linearizable %s)\n  scenario: %s", cfg.Seed, violations(v), v.Linearizable, kept(t, s))
+					t.Errorf("seed %d: want a linearizable run without violations, got %s\n  scenario: %s", cfg.Seed, describeVerdict(v), saveScenario(t, s))
 				}
 				total += run.seen(s.Stats())
 			}
 			if total == 0 {
-				t.Error("nothing came about that these runs are for")
+				t.Errorf("Stats.%s is 0 in all runs, want more in at least one", run.counter)
 			}
 		})
 	}

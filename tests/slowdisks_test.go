@@ -40,7 +40,7 @@ func TestLeaderStaysIfAllDisksAreSlow(t *testing.T) {
 		}
 		s.Advance(sc.Config.For)
 		if elections := s.Stats().Elections; elections != 1 {
-			t.Errorf("%d elections in%s", elections, text)
+			t.Errorf("got %d elections, want 1, in the scenario:%s", elections, text)
 		}
 	}
 }

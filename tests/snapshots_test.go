@@ -1,11 +1,13 @@
 package tests
 
 import (
+	"fmt"
 	"maps"
 	"slices"
 	"testing"
 	"time"
 
+	"raftarium/internal/testutil/expect"
 	"raftarium/internal/testutil/slow"
 	"raftarium/netsim"
 	"raftarium/netsim/cluster"
@@ -158,9 +160,9 @@ func TestSnapshotsBreakNothingWhileAllRulesHold(t *testing.T) {
 			t.Parallel()
 			for i := range uint64(min(*hunt, 60)) {
 				cfg, steps := by(*firstSeed + i)
-				s, v := finished(t, ours(), cfg, steps...)
+				s, v := runToEnd(t, ours(), cfg, steps...)
 				if !v.OK() || v.Linearizable != check.Yes {
-					t.Errorf("seed %d: %s\n  scenario: %s", cfg.Seed, violations(v), kept(t, s))
+					t.Errorf("seed %d: want a linearizable run without violations, got %s\n  scenario: %s", cfg.Seed, describeVerdict(v), saveScenario(t, s))
 				}
 				var view cluster.View
 				s.View(&view)
@@ -172,25 +174,21 @@ func TestSnapshotsBreakNothingWhileAllRulesHold(t *testing.T) {
 	}
 }
 
-// TestRunsWithSnapshotsAreFunctionsOfTheirSeed compares a run with its repetition, with a clone and
+// TestClonesAndJournalsReproduceRunsWithSnapshots compares a run with its repetition, with a clone and
 // with a repetition from the journal.
-func TestRunsWithSnapshotsAreFunctionsOfTheirSeed(t *testing.T) {
+func TestClonesAndJournalsReproduceRunsWithSnapshots(t *testing.T) {
 	for seed := uint64(1); seed <= 5; seed++ {
 		cfg, steps := folding(seed)
-		s := opened(t, ours(), cfg, steps...)
+		s := openSession(t, ours(), cfg, steps...)
 		runTo(s, cfg.For/2)
 		c := s.Clone()
 		runTo(s, cfg.For)
 		runTo(c, cfg.For)
-		if state(s) != state(c) {
-			t.Errorf("seed %d: the clone goes another way\n%s\n%s", seed, state(s), state(c))
-		}
+		expect.Equal(t, fmt.Sprintf("seed %d: final state of the clone", seed), state(c), state(s))
 		sc := s.Scenario()
-		again := opened(t, ours(), sc.Config, sc.Steps...)
+		again := openSession(t, ours(), sc.Config, sc.Steps...)
 		runTo(again, cfg.For)
-		if state(s) != state(again) {
-			t.Errorf("seed %d: the journal makes another run\n%s\n%s", seed, state(s), state(again))
-		}
+		expect.Equal(t, fmt.Sprintf("seed %d: final state of the replay", seed), state(again), state(s))
 	}
 }
 

@@ -13,7 +13,7 @@ import (
 
 // A sole voter wins and commits without a message, which the judge must accept. Each run shrinks the
 // cluster to one voter, and interrupts the change at a random moment.
-func TestClusterThatShrinksToOneVoterIsNotAccused(t *testing.T) {
+func TestShrinkingToOneVoterViolatesNothing(t *testing.T) {
 	t.Parallel()
 	for seed := range uint64(slow.Count(80, 4000)) {
 		text := shrinking(seed)
@@ -23,10 +23,10 @@ func TestClusterThatShrinksToOneVoterIsNotAccused(t *testing.T) {
 		}
 		result, err := hunting.Run(ours(), sc)
 		if err != nil {
-			t.Fatalf("%v\n%s", err, text)
+			t.Fatalf("cannot run the scenario: %v\n%s", err, text)
 		}
 		if v, failed := result.First(); failed {
-			t.Fatalf("%s: %s\n%s", v.Property, v.Text, text)
+			t.Fatalf("got a violation of %s, want none: %s\nscenario:\n%s", v.Property, v.Text, text)
 		}
 	}
 }

@@ -21,7 +21,7 @@ func (c intruding) Err() error {
 	return nil
 }
 
-func TestEachCallDuringAWaitOfAnotherGoroutineIsNamed(t *testing.T) {
+func TestACallDuringAnotherGoroutinesWaitIsAnError(t *testing.T) {
 	ctx := t.Context()
 	for name, call := range map[string]func(*Cluster, *Client, *Call){
 		"Do":        func(c *Cluster, _ *Client, _ *Call) { c.Do("heal") },
@@ -96,7 +96,7 @@ func TestGoroutinesNeverCauseAViolation(t *testing.T) {
 	}
 }
 
-func TestAConditionAndASuccessorMayUseTheCluster(t *testing.T) {
+func TestUseFromAConditionOrALaterGoroutineIsAllowed(t *testing.T) {
 	c := Test(t)
 	ck := c.Client()
 	var call *TestCall

@@ -4,6 +4,7 @@ import (
 	"testing"
 	"time"
 
+	"raftarium/internal/testutil/expect"
 	"raftarium/netsim/cluster/check"
 )
 
@@ -20,9 +21,8 @@ func TestEqualCallsInFlightGetTheirOwnResults(t *testing.T) {
 		t.Fatal("the first Get has ended before the second one began")
 	}
 	second := reader.StartGet("x")
-	if a, b := first.Wait(), second.Wait(); a != "old" || b != "new" {
-		t.Errorf("the Gets before and after the Put return %q and %q", a, b)
-	}
+	expect.Equal(t, "the Get that began before the Put", first.Wait(), "old")
+	expect.Equal(t, "the Get that began after the Put", second.Wait(), "new")
 }
 
 func TestCheckFailsWithoutAVerdictOnLinearizability(t *testing.T) {

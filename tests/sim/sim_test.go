@@ -12,6 +12,7 @@ import (
 	"unicode"
 	"unicode/utf8"
 
+	"raftarium/internal/testutil/expect"
 	"raftarium/kv"
 	"raftarium/netsim/cluster"
 	"raftarium/netsim/cluster/script"
@@ -26,17 +27,17 @@ func contains(t *testing.T, got any, want ...string) {
 	t.Helper()
 	for _, w := range want {
 		if !strings.Contains(fmt.Sprint(got), w) {
-			t.Errorf("%q is missing in: %v", w, got)
+			t.Errorf("got %v\nwant %q in it", got, w)
 		}
 	}
 }
 
 func TestConcurrentAppendsApplyOnceAndRepeat(t *testing.T) {
-	for i, options := range [][]Option{
-		{Set("loss", "10%"), Set("duplicate", "20%")},
-		{Set("window", "3"), Set("sessions", "registered")},
-		{Set("clients", "2"), Set("workload", "mixed"), Set("faults", "crash"), Set("for", "4s")},
-		{Raft(secondnode.Implementation()), Service(service.Server(), service.Client())},
+	for name, options := range map[string][]Option{
+		"lossy network":       {Set("loss", "10%"), Set("duplicate", "20%")},
+		"window and sessions": {Set("window", "3"), Set("sessions", "registered")},
+		"load and crashes":    {Set("clients", "2"), Set("workload", "mixed"), Set("faults", "crash"), Set("for", "4s")},
+		"other code":          {Raft(secondnode.Implementation()), Service(service.Server(), service.Client())},
 	} {
 		run := func(seed uint64) uint64 {
 			c := Test(t, append(options, Seed(seed))...)
@@ -53,13 +54,13 @@ func TestConcurrentAppendsApplyOnceAndRepeat(t *testing.T) {
 				call.Wait()
 			}
 			if got := a.Get("my key"); len(got) != 15 || strings.Count(got, "a\n") != 5 {
-				t.Errorf("options %d, seed %d: the value is %q", i, seed, got)
+				t.Errorf("%s, seed %d: the value is %q, want five Appends of each client in 15 bytes", name, seed, got)
 			}
 			return c.View().Digest
 		}
-		if first := run(1); first != run(1) || first == run(2) {
-			t.Errorf("options %d: the run is not a function of its seed", i)
-		}
+		first := run(1)
+		expect.Equal(t, name+": the digest of a second run with seed 1", run(1), first)
+		expect.Equal(t, name+": seed 2 gives the same digest", run(2) == first, false)
 	}
 }
 
@@ -68,26 +69,24 @@ func TestErrorsTellWhetherAnOperationMayTakeEffect(t *testing.T) {
 	ck, ctx := c.Client(), t.Context()
 	canceled, cancel := context.WithCancel(ctx)
 	cancel()
-	expect := func(err, cause error, maybe bool, text string) {
+	wantError := func(err, cause error, maybe bool, text string) {
 		t.Helper()
 		if cause != nil && !errors.Is(err, cause) || errors.Is(err, kv.ErrMaybe) != maybe {
 			t.Errorf("got %v, want cause %v and ErrMaybe %v", err, cause, maybe)
 		}
 		contains(t, err, text)
 	}
-	expect(ck.Client.Append(canceled, "x", "canceled"), context.Canceled, false, "canceled")
+	wantError(ck.Client.Append(canceled, "x", "canceled"), context.Canceled, false, "canceled")
 	_, err := ck.Client.StartAppend("x", "a").Wait(canceled)
-	expect(err, context.Canceled, true, "may have taken effect")
+	wantError(err, context.Canceled, true, "may have taken effect")
 	c.Wait(time.Second)
 	reader := c.Client()
 	c.Partition(ck, reader)
-	expect(ck.Client.Append(ctx, "x", "b"), ErrTimeout, true, "c1 is cut off from s1 s2 s3")
-	expect(ck.Client.Append(ctx, "x", "queued"), ErrTimeout, false, `queued behind "append x b"`)
+	wantError(ck.Client.Append(ctx, "x", "b"), ErrTimeout, true, "c1 is cut off from s1 s2 s3")
+	wantError(ck.Client.Append(ctx, "x", "queued"), ErrTimeout, false, `queued behind "append x b"`)
 	_, err = reader.Client.Get(ctx, "x")
-	expect(err, ErrTimeout, false, "no effect")
-	if c.Now() != 4*time.Second {
-		t.Errorf("four waits of 1s took %v", c.Now())
-	}
+	wantError(err, ErrTimeout, false, "no effect")
+	expect.Equal(t, "the time after four waits of 1s", c.Now(), 4*time.Second)
 	c.Heal()
 	if got := ck.Get("x"); got != "ab" {
 		t.Errorf("x is %q, want ab", got)
@@ -98,7 +97,7 @@ func TestErrorsTellWhetherAnOperationMayTakeEffect(t *testing.T) {
 	c.Do("expire %v", ck)
 	c.Heal()
 	_, err = call.Wait(ctx)
-	expect(err, nil, true, "session expired")
+	wantError(err, nil, true, "session expired")
 }
 
 // recorder is a TB that collects the output of a test.
@@ -123,7 +122,7 @@ func failure(t *testing.T, steps func(*TestCluster), options ...Option) string {
 	r := &recorder{cleanup: func() {}}
 	_ = driver.Catch(func() { steps(Test(r, options...)) })
 	if r.cleanup(); !r.failed {
-		t.Errorf("the test passed: %v", r)
+		t.Errorf("the inner test passed, want a failure; its output: %v", r)
 	}
 	return r.String()
 }
@@ -176,13 +175,23 @@ func TestFailedTestSavesItsRun(t *testing.T) {
 		t.Fatal(err)
 	}
 	s, err := cluster.Open(builtin.Code(), sc, cluster.Options{})
-	if err != nil || !s.Advance(sc.Config.For) || fmt.Sprint(s.Stats().Messages, s.AppendState(nil)) != state {
-		t.Errorf("the file has another run (error: %v):\n%s", err, text)
+	if err != nil {
+		t.Fatalf("cannot open the saved file: %v\n%s", err, text)
+	}
+	expect.Equal(t, "the saved run reaches its end", s.Advance(sc.Config.For), true)
+	if fmt.Sprint(s.Stats().Messages, s.AppendState(nil)) != state {
+		t.Errorf("the saved run ends in another state than the test did:\n%s", text)
 	}
 }
 
 func TestReportFitsTheIndentationAndHasNoControlCodes(t *testing.T) {
-	const key, value = "k\x1b[2J\u009b", "v\a\r\x9b"
+	for name, special := range map[string]string{"ESC": "\x1b[2J", "CSI": "\u009b", "bell": "\a", "CR": "\r", "invalid UTF-8": "\x9b"} {
+		t.Run(name, func(t *testing.T) { wantPrintableReports(t, "k"+special, "v"+special) })
+	}
+	t.Run("all together", func(t *testing.T) { wantPrintableReports(t, "k\x1b[2J\u009b", "v\a\r\x9b") })
+}
+
+func wantPrintableReports(t *testing.T, key, value string) {
 	for want, steps := range map[string]func(*TestCluster){
 		"^^^ a retry of entry": func(c *TestCluster) {
 			ck := c.Client()
@@ -195,11 +204,11 @@ func TestReportFitsTheIndentationAndHasNoControlCodes(t *testing.T) {
 		out := failure(t, steps, Set("without", "session-table"))
 		contains(t, out, want)
 		if !utf8.ValidString(out) || strings.ContainsFunc(out, func(r rune) bool { return r != '\n' && unicode.IsControl(r) }) {
-			t.Errorf("%q", out)
+			t.Errorf("got the report %q, want valid UTF-8 without control codes", out)
 		}
 		for line := range strings.Lines(out) {
 			if strings.HasPrefix(line, "  ") && !strings.Contains(line, ".raft") && len(line) > 72+len("\n") {
-				t.Errorf("too wide: %s", line)
+				t.Errorf("got a line of %d bytes, want at most 72: %s", len(line)-1, line)
 			}
 		}
 	}

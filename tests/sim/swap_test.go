@@ -23,7 +23,7 @@ func TestCounterOfCompareAndSwapsIsExact(t *testing.T) {
 			first := a.StartCompareAndSwap("n", value, next)
 			second := b.CompareAndSwap("n", value, next)
 			if first.Wait(); first.Swapped() == second {
-				t.Fatalf("seed %d, round %d: both clients got %t", seed, round, second)
+				t.Fatalf("seed %d, round %d: both clients got %t, want exactly one successful swap", seed, round, second)
 			}
 			c.Heal()
 			value = next

@@ -6,6 +6,7 @@ import (
 	"testing"
 
 	_ "raftarium/cmd/raftarium/failure/pictures"
+	"raftarium/internal/testutil/expect"
 	"raftarium/tests/builtin"
 )
 
@@ -25,9 +26,8 @@ func TestReplayInAPackageWithoutSeedFlags(t *testing.T) {
 	test, _ := Named("TestBasicAgree")
 	test.Without = []string{"majority-to-commit"}
 	var log namedLog
-	if test.Judge(&log, ours, 1); !strings.Contains(log.String(), "-run '^TestMine/one$' -v\n") {
-		t.Error(&log)
-	}
+	test.Judge(&log, ours, 1)
+	expect.Contains(t, "the failure", log.String(), "-run '^TestMine/one$' -v\n")
 }
 
 func TestAFailureNamesTheProgramThatOpensIt(t *testing.T) {

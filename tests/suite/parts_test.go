@@ -6,6 +6,7 @@ import (
 	"strings"
 	"testing"
 
+	"raftarium/internal/testutil/expect"
 	"raftarium/tests/builtin"
 )
 
@@ -46,9 +47,10 @@ func TestOnePartitionPrintsAPassForEachOfItsParts(t *testing.T) {
 		sum.Messages += p.messages
 		sum.Elections += p.elections
 	}
-	if sum.Virtual != res.Virtual || sum.Operations != res.Operations || sum.Messages != res.Messages || sum.Elections != res.Elections {
-		t.Errorf("the parts add up to %+v, the test took %+v", sum, res)
-	}
+	expect.Equal(t, "the sum of the parts' virtual time", sum.Virtual, res.Virtual)
+	expect.Equal(t, "the sum of the parts' operations", sum.Operations, res.Operations)
+	expect.Equal(t, "the sum of the parts' messages", sum.Messages, res.Messages)
+	expect.Equal(t, "the sum of the parts' elections", sum.Elections, res.Elections)
 }
 
 func TestAFailureNamesItsPart(t *testing.T) {
@@ -92,7 +94,5 @@ func TestScenarioLinesOfTheCourse(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	if got := printed(passed); !slices.Equal(got, []string{want[test.Name], "  ... Passed"}) {
-		t.Errorf("%s printed %q", test.Name, got)
-	}
+	expect.DeepEqual(t, "the output of "+test.Name, printed(passed), []string{want[test.Name], "  ... Passed"})
 }

@@ -1,10 +1,12 @@
 package suite
 
 import (
+	"fmt"
 	"strings"
 	"testing"
 	"time"
 
+	"raftarium/internal/testutil/expect"
 	"raftarium/netsim/cluster/script"
 	"raftarium/raft"
 )
@@ -49,8 +51,9 @@ func TestAStallNamesTheMissingEntryOfTheLeadersTerm(t *testing.T) {
 	} {
 		test := Test{Servers: 3, Without: c.without, play: func(r *run) { c.then(r, restartWithAnEntry(r)) }}
 		_, err := test.Run(ours, 1)
-		if err == nil || !strings.Contains(err.Error(), c.says) || strings.Contains(err.Error(), cause) != c.blames {
-			t.Errorf("%s: got %v, want %q, and %q only if it is the cause", name, err, c.says, cause)
+		expect.Contains(t, name+": error", fmt.Sprint(err), c.says)
+		if blames := strings.Contains(fmt.Sprint(err), cause); blames != c.blames {
+			t.Errorf("%s: the error contains %q: got %t, want %t: %v", name, cause, blames, c.blames, err)
 		}
 	}
 }

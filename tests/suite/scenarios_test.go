@@ -2,9 +2,9 @@ package suite
 
 import (
 	"slices"
-	"strings"
 	"testing"
 
+	"raftarium/internal/testutil/expect"
 	"raftarium/netsim/cluster"
 	"raftarium/raft"
 )
@@ -23,9 +23,7 @@ func TestEachFunctionRunsItsTestWithTheCodeAndSeed(t *testing.T) {
 	for i, test := range slices.Concat(RaftTests(), RaftSnapshotTests()) {
 		var log errorLog
 		functions[i](&log, broken, 7)
-		if got := log.String(); !strings.Contains(got, "^"+test.Name+"$' -seed 7 ") || !strings.Contains(got, "my bug") {
-			t.Errorf("the function of %s reports: %s", test.Name, got)
-		}
+		expect.Contains(t, "the failure from the function of "+test.Name, log.String(), "^"+test.Name+"$' -seed 7 ", "my bug")
 	}
 	Rejoin(t, ours, 7)
 }

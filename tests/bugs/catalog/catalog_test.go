@@ -2,10 +2,12 @@ package catalog
 
 import (
 	"bytes"
+	"fmt"
 	"slices"
 	"strings"
 	"testing"
 
+	"raftarium/internal/testutil/expect"
 	"raftarium/internal/testutil/slow"
 	"raftarium/netsim"
 	"raftarium/netsim/cluster"
@@ -23,7 +25,7 @@ func code() cluster.Code {
 	return code
 }
 
-func TestThereAreManyBugsOfManyRules(t *testing.T) {
+func TestCatalogHasValidBugsForAtLeast25Rules(t *testing.T) {
 	all, rules, names := Entries(), map[string]bool{}, map[string]bool{}
 	code := code()
 	for _, e := range all {
@@ -38,11 +40,11 @@ func TestThereAreManyBugsOfManyRules(t *testing.T) {
 			t.Errorf("%s: there is no property %q", e.Name, e.Property)
 		}
 		if n := len(strings.Fields(e.Noticed)); n < 20 || n > 80 {
-			t.Errorf("what was noticed of %s has %d words", e.Name, n)
+			t.Errorf("the bug report of %s has %d words, want 20 to 80", e.Name, n)
 		}
 	}
 	if len(all) < 25 || len(rules) < 25 {
-		t.Errorf("%d bugs of %d rules, want 25", len(all), len(rules))
+		t.Errorf("got %d bugs of %d rules, want at least 25 of each", len(all), len(rules))
 	}
 	if len(Bugs()) != len(all) {
 		t.Errorf("%d of %d bugs have a scenario; `go run ./tests/bugs` makes them", len(Bugs()), len(all))
@@ -50,7 +52,7 @@ func TestThereAreManyBugsOfManyRules(t *testing.T) {
 }
 
 // No text that a player can see names the rule.
-func TestNothingNamesTheRule(t *testing.T) {
+func TestNoVisibleTextRevealsTheRuleOfABug(t *testing.T) {
 	code := code()
 	for i := range code.Bugs {
 		b := &code.Bugs[i]
@@ -73,8 +75,9 @@ func TestNothingNamesTheRule(t *testing.T) {
 		for end := netsim.Time(sc.Config.For); ; {
 			done := s.AdvanceTo(end)
 			s.View(&v)
-			if v.Bug != b.Name || slices.Contains(v.Without, b.Rule) {
-				t.Errorf("%s: the view says %q, without %v", b.Name, v.Bug, v.Without)
+			expect.Equal(t, "the view's bug", v.Bug, b.Name)
+			if slices.Contains(v.Without, b.Rule) {
+				t.Errorf("%s: the view lists the disabled rules %v, want %s hidden", b.Name, v.Without, b.Rule)
 			}
 			for k := range v.Servers {
 				if slices.Contains(v.Servers[k].Raft.Without, b.Rule) {
@@ -83,15 +86,18 @@ func TestNothingNamesTheRule(t *testing.T) {
 			}
 			var notes []cluster.Note
 			if notes, told = s.Notes(told); slices.ContainsFunc(notes, func(n cluster.Note) bool { return strings.Contains(n.Text, b.Rule) }) {
-				t.Errorf("%s: what is told names %s", b.Name, b.Rule)
+				t.Errorf("%s: the narration names %s, want it hidden", b.Name, b.Rule)
 			}
 			if done {
 				break
 			}
 		}
 		var journal bytes.Buffer
-		if _, err := s.Scenario().WriteTo(&journal); err != nil || strings.Contains(journal.String(), b.Rule) || !strings.Contains(journal.String(), "bug "+b.Name) {
-			t.Errorf("%s: the journal is\n%s%v", b.Name, journal.String(), err)
+		_, err = s.Scenario().WriteTo(&journal)
+		expect.Equal(t, b.Name+": error from writing the journal", err, nil)
+		expect.Contains(t, "the journal", journal.String(), "bug "+b.Name)
+		if strings.Contains(journal.String(), b.Rule) {
+			t.Errorf("%s: the journal names %s, want it hidden:\n%s", b.Name, b.Rule, &journal)
 		}
 	}
 }
@@ -124,9 +130,7 @@ func TestEachBugBreaksItsPropertyAloneAndHoldsWithTheRule(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		if got := r.Properties(); len(got) != 1 || got[0] != property(b.Name) {
-			t.Errorf("%s violates %q, not %s alone", b.Name, got, property(b.Name))
-		}
+		expect.DeepEqual(t, b.Name+": violated properties", r.Properties(), []check.Property{property(b.Name)})
 		s, err := bug.Solve(code, b)
 		if err != nil {
 			t.Error(err)
@@ -148,35 +152,52 @@ func TestOnlyTheWholeAnswerHasAllPoints(t *testing.T) {
 			t.Error(err)
 			continue
 		}
-		if s.First.ID == 0 || s.First.ID > s.Violation.Event || s.Rule.Name != b.Rule {
-			t.Errorf("%s: first wrong in event %d, violated in %d, rule %q", b.Name, s.First.ID, s.Violation.Event, s.Rule.Name)
+		if s.First.ID == 0 || s.First.ID > s.Violation.Event {
+			t.Errorf("%s: the first wrong event is %d, want one from 1 to the violation at %d", b.Name, s.First.ID, s.Violation.Event)
 		}
+		expect.Equal(t, b.Name+": the solution's rule", s.Rule.Name, b.Rule)
 		right := bug.Answer{Property: property(b.Name), Event: s.First.ID, Rule: b.Rule}
 		if m := grade(t, s, code, right); !m.Full() {
-			t.Errorf("%s: the right answer has %d points: %+v", b.Name, m.Points(), m)
+			t.Errorf("%s: the right answer has %d points, want all: %+v", b.Name, m.Points(), m)
 		}
-		if m := grade(t, s, code, bug.Answer{}); m.Points() != 0 || m.Property.Hint == "" || m.Event.Hint == "" || m.Rule.Hint == "" {
-			t.Errorf("%s: no answer has %d points: %+v", b.Name, m.Points(), m)
-		}
+		m := grade(t, s, code, bug.Answer{})
+		expect.Equal(t, b.Name+", empty answer: points", m.Points(), 0)
+		expect.Equal(t, b.Name+", empty answer: has a hint for the property", m.Property.Hint != "", true)
+		expect.Equal(t, b.Name+", empty answer: has a hint for the event", m.Event.Hint != "", true)
+		expect.Equal(t, b.Name+", empty answer: has a hint for the rule", m.Rule.Hint != "", true)
 		wrong := right
 		wrong.Property = check.CommitMonotonic
-		if m := grade(t, s, code, wrong); m.Property.Right || m.Property.Points != 0 || m.Property.Hint == "" || !m.Event.Right || !m.Rule.Right {
-			t.Errorf("%s with a wrong property: %+v", b.Name, m)
-		}
+		m = grade(t, s, code, wrong)
+		expect.Equal(t, b.Name+", wrong property: marked right", m.Property.Right, false)
+		expect.Equal(t, b.Name+", wrong property: points", m.Property.Points, 0)
+		expect.Equal(t, b.Name+", wrong property: has a hint", m.Property.Hint != "", true)
+		expect.Equal(t, b.Name+", wrong property: the event is marked right", m.Event.Right, true)
+		expect.Equal(t, b.Name+", wrong property: the rule is marked right", m.Rule.Right, true)
 		for _, id := range []netsim.EventID{s.First.ID - 1, s.First.ID + 1, s.Violation.Event, s.Violation.Event + 1} {
 			wrong = right
 			wrong.Event = id
 			if slices.Contains(s.Wrong, id) { // it may be the first of the other chain: see TestBothChainsOfCausesCount
 				continue
 			}
-			if m := grade(t, s, code, wrong); m.Event.Right || m.Event.Points > bug.PointsEvent/2 || id < s.First.ID && m.Event.Points > 0 || m.Event.Hint == "" {
-				t.Errorf("%s with event %d, not %d: %+v", b.Name, id, s.First.ID, m.Event)
+			m = grade(t, s, code, wrong)
+			what := fmt.Sprintf("%s, event %d instead of %d", b.Name, id, s.First.ID)
+			expect.Equal(t, what+": marked right", m.Event.Right, false)
+			expect.Equal(t, what+": has a hint", m.Event.Hint != "", true)
+			most := bug.PointsEvent / 2
+			if id < s.First.ID {
+				most = 0
+			}
+			if m.Event.Points > most {
+				t.Errorf("%s: got %d points, want at most %d", what, m.Event.Points, most)
 			}
 		}
 		wrong = right
 		wrong.Rule = "batching" // no bug has the property of this rule
-		if m := grade(t, s, code, wrong); m.Rule.Right || m.Rule.Points != 0 || m.Rule.Hint == "" || strings.Contains(m.Rule.Hint, b.Rule) {
-			t.Errorf("%s with a wrong rule: %+v", b.Name, m.Rule)
+		m = grade(t, s, code, wrong)
+		expect.Equal(t, b.Name+", wrong rule: marked right", m.Rule.Right, false)
+		expect.Equal(t, b.Name+", wrong rule: points", m.Rule.Points, 0)
+		if m.Rule.Hint == "" || strings.Contains(m.Rule.Hint, b.Rule) {
+			t.Errorf("%s, wrong rule: got the hint %q, want one that doesn't name %s", b.Name, m.Rule.Hint, b.Rule)
 		}
 	}
 }
@@ -253,7 +274,7 @@ func TestBothChainsOfCausesCount(t *testing.T) {
 }
 
 // In event 51, the leader sees term 2 and stays leader. Event 53 is the first wrong one in the other chain.
-func TestTheLeaderThatStaysIsTheKeyOfLing(t *testing.T) {
+func TestBugLingAcceptsTheFirstWrongEventOfEitherChain(t *testing.T) {
 	code := code()
 	b, _ := code.Bug("ling")
 	for _, event := range []netsim.EventID{51, 53} {
@@ -292,21 +313,21 @@ func TestARunWithABugIsDeterministic(t *testing.T) {
 		first.AdvanceTo(end / 2)
 		clone := first.Clone()
 		want, got := through(first), through(clone)
-		if got != want || !slices.Equal(first.Departures(), clone.Departures()) {
-			t.Errorf("%s: a clone has digest %016x and departures %v, not %016x and %v", b.Name, got, clone.Departures(), want, first.Departures())
+		expect.Equal(t, b.Name+": the clone's digest", got, want)
+		if !slices.Equal(first.Departures(), clone.Departures()) {
+			t.Errorf("%s: the clone's departures are %v, want %v", b.Name, clone.Departures(), first.Departures())
 		}
-		if got := through(open(sc, false)); got != want {
-			t.Errorf("%s: without twins the digest is %016x, with them %016x", b.Name, got, want)
-		}
+		expect.Equal(t, b.Name+": the digest without twins", through(open(sc, false)), want)
 		again := open(first.Scenario(), true)
-		if got := through(again); got != want || !slices.Equal(first.Departures(), again.Departures()) {
-			t.Errorf("%s: the journal has digest %016x and departures %v", b.Name, got, again.Departures())
+		expect.Equal(t, b.Name+": the replay's digest", through(again), want)
+		if !slices.Equal(first.Departures(), again.Departures()) {
+			t.Errorf("%s: the replay's departures are %v, want %v", b.Name, again.Departures(), first.Departures())
 		}
 	}
 }
 
 // A player who switches rules in a run with a bug neither repairs it nor learns its rule.
-func TestSwitchesDoNotReachTheBug(t *testing.T) {
+func TestEnablingTheRuleDoesNotRepairTheBug(t *testing.T) {
 	code := code()
 	b := &code.Bugs[0]
 	sc := scenario(t, code, b)
@@ -316,11 +337,11 @@ func TestSwitchesDoNotReachTheBug(t *testing.T) {
 		t.Fatal(err)
 	}
 	if s.AdvanceTo(netsim.Time(sc.Config.For)) {
-		t.Error("with the switch of the rule on nothing is violated")
+		t.Errorf("%s with %s switched on: got no violation, want one", b.Name, b.Rule)
 	}
 }
 
-func TestABugThatThereIsNotIsRefused(t *testing.T) {
+func TestAnUnavailableBugIsRefused(t *testing.T) {
 	code := code()
 	name := code.Bugs[0].Name
 	for _, c := range []struct {
@@ -338,7 +359,7 @@ func TestABugThatThereIsNotIsRefused(t *testing.T) {
 		other := code
 		c.cut(&other)
 		if _, err := cluster.New(other, cfg, cluster.Options{}); err == nil || !strings.Contains(err.Error(), c.want) {
-			t.Errorf("%s: %v, want %q", c.name, err, c.want)
+			t.Errorf("bug %s: got the error %v, want one with %q", c.name, err, c.want)
 		}
 	}
 }

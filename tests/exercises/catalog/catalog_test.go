@@ -9,6 +9,7 @@ import (
 	"strings"
 	"testing"
 
+	"raftarium/internal/testutil/expect"
 	"raftarium/netsim/cluster/check"
 	"raftarium/tests/exercises/catalog"
 	"raftarium/tests/exercises/syllabus"
@@ -22,9 +23,7 @@ func TestReadmesMatchTheExercises(t *testing.T) {
 	}
 	seen := map[string]bool{}
 	for i, e := range catalog.All() {
-		if e.Number != i {
-			t.Errorf("%s has number %d, in place %d", e.Name, e.Number, i)
-		}
+		expect.Equal(t, "the number of "+e.Name, e.Number, i)
 		text, err := os.ReadFile(filepath.Join("..", e.Name, "README.md"))
 		if err != nil {
 			t.Fatal(err)
@@ -41,9 +40,11 @@ func TestReadmesMatchTheExercises(t *testing.T) {
 			t.Errorf("the overview lacks %q", row)
 		}
 		for _, test := range e.Tests {
-			if test.Points <= 0 || test.What == "" || seen[e.Name+test.Name] {
-				t.Errorf("%s: the test %q is worth %d points, says %q, or is there twice", e.Name, test.Name, test.Points, test.What)
+			if test.Points <= 0 {
+				t.Errorf("%s: the test %q is worth %d points, want at least 1", e.Name, test.Name, test.Points)
 			}
+			expect.Equal(t, e.Name+"/"+test.Name+" has a description", test.What != "", true)
+			expect.Equal(t, e.Name+"/"+test.Name+" is listed twice", seen[e.Name+test.Name], false)
 			seen[e.Name+test.Name] = true
 		}
 	}
@@ -64,9 +65,8 @@ func TestFoldersSyllabusAndCatalogAgree(t *testing.T) {
 	for _, e := range catalog.All() {
 		examined = append(examined, e.Name)
 	}
-	if !slices.Equal(listed, folders) || !slices.Equal(examined, folders) {
-		t.Errorf("the lists differ:\nfolders  %v\nsyllabus %v\ncatalog  %v", folders, listed, examined)
-	}
+	expect.DeepEqual(t, "exercises in the syllabus, against the folders", listed, folders)
+	expect.DeepEqual(t, "exercises in the catalog, against the folders", examined, folders)
 }
 
 func TestExerciseTenDefinesEachProperty(t *testing.T) {

@@ -14,25 +14,25 @@ func lines(words string) string {
 }
 
 func TestChangedPlacesHaveTheLinesOfThePresentFile(t *testing.T) {
-	for _, c := range []struct{ before, now, want string }{
-		{lines("a b c"), lines("a b c"), ""},
-		{"a := 1\nb\n", "\r\n\ta  :=  1\r\n\r\nb", ""},
-		{lines("a b c"), lines("a x c"), "n.go:2"},
-		{lines("a b c"), lines("_ a x _ y b c z"), "n.go:3-5, n.go:8"},
-		{lines("a b c"), lines("_ a c"), "n.go:2 (lines removed below it)"},
-		{lines("a b c"), lines("a b"), "n.go:2 (lines removed below it)"},
-		{lines("a b c"), lines("c"), "n.go:1 (lines removed above it)"},
-		{lines("a"), "", "n.go (removed)"},
-		{lines("a b c"), lines("a //b b //c c"), ""},
-		{lines("a b c"), "a\n\t// b\nc\n", "n.go:2"},
-		{lines("a b c d"), lines("b c d a"), "n.go:4 (only moved)"},
-		{lines("a b c d"), lines("b c d a x"), "n.go:5, n.go:4 (only moved)"},
-		{lines("a b c d"), lines("a b c d a"), "n.go:5"},
-		{lines("a b"), "a\n++ new\n@@ -7,1 +9,1 @@\nb\n", "n.go:2-3"},
+	for _, c := range []struct{ name, before, now, want string }{
+		{"unchanged", lines("a b c"), lines("a b c"), ""},
+		{"only white space", "a := 1\nb\n", "\r\n\ta  :=  1\r\n\r\nb", ""},
+		{"replaced line", lines("a b c"), lines("a x c"), "n.go:2"},
+		{"added lines", lines("a b c"), lines("_ a x _ y b c z"), "n.go:3-5, n.go:8"},
+		{"middle removed", lines("a b c"), lines("_ a c"), "n.go:2 (lines removed below it)"},
+		{"end removed", lines("a b c"), lines("a b"), "n.go:2 (lines removed below it)"},
+		{"start removed", lines("a b c"), lines("c"), "n.go:1 (lines removed above it)"},
+		{"file removed", lines("a"), "", "n.go (removed)"},
+		{"added comments", lines("a b c"), lines("a //b b //c c"), ""},
+		{"commented out", lines("a b c"), "a\n\t// b\nc\n", "n.go:2"},
+		{"moved line", lines("a b c d"), lines("b c d a"), "n.go:4 (only moved)"},
+		{"moved and added", lines("a b c d"), lines("b c d a x"), "n.go:5, n.go:4 (only moved)"},
+		{"copied line", lines("a b c d"), lines("a b c d a"), "n.go:5"},
+		{"text like a diff", lines("a b"), "a\n++ new\n@@ -7,1 +9,1 @@\nb\n", "n.go:2-3"},
 	} {
 		got := strings.Join(changedPlaces(version{"n.go": c.before}, version{"n.go": c.now}), ", ")
 		if got != c.want {
-			t.Errorf("from %q to %q: got %q, want %q", c.before, c.now, got, c.want)
+			t.Errorf("%s, from %q to %q: got %q, want %q", c.name, c.before, c.now, got, c.want)
 		}
 	}
 }

@@ -8,6 +8,7 @@ import (
 	"strings"
 	"testing"
 
+	"raftarium/internal/testutil/expect"
 	"raftarium/tests/exercises/internal/ladder"
 	"raftarium/tests/exercises/lab"
 )
@@ -45,7 +46,7 @@ func (l *learner) next(text string, done int, want string) {
 	}
 }
 
-func TestABreakNamesTheChangesSinceTheLastVersionThatGotFurthest(t *testing.T) {
+func TestARegressionNamesTheChangesSinceTheBestVersion(t *testing.T) {
 	l := newLearner(t)
 	l.next(lines("a"), 0, "")
 	l.next(lines("a b"), 1, "")
@@ -56,14 +57,14 @@ func TestABreakNamesTheChangesSinceTheLastVersionThatGotFurthest(t *testing.T) {
 	l.next(lines("a b c z"), 1, "2 [node.go:4]")
 }
 
-func TestTheSameLinesAreNoBreak(t *testing.T) {
+func TestUnchangedLinesAreNoRegression(t *testing.T) {
 	l := newLearner(t)
 	l.next(lines("a b"), 2, "")
 	l.next(lines("a _ b"), 1, "")
 	l.next(lines("a b c"), 1, "") // these lines never finished step 2 for certain
 }
 
-func TestASingleStepUsesTheMemoryButDoesNotChangeIt(t *testing.T) {
+func TestASingleStepReadsTheCheckpointButDoesNotChangeIt(t *testing.T) {
 	l := newLearner(t)
 	l.next(lines("a"), 1, "")
 	l.onlyStep = 2
@@ -73,7 +74,7 @@ func TestASingleStepUsesTheMemoryButDoesNotChangeIt(t *testing.T) {
 	l.next(lines("a c"), 0, "1 [node.go:2]")
 }
 
-func TestNextWorksWithoutItsMemory(t *testing.T) {
+func TestNextWorksAfterLosingItsCheckpoint(t *testing.T) {
 	replaceWith := func(text string) func(*learner) error {
 		return func(l *learner) error { return os.WriteFile(checkpointFile(l.dir), []byte(text), 0o600) }
 	}
@@ -109,11 +110,11 @@ func TestAnExerciseIsTheSkeletonUntilOneOfItsFilesIsWritten(t *testing.T) {
 		files := readVersion(filepath.Join("..", exercise))
 		files["other.go"] = ownRaft
 		if !files.isSkeleton(exercise) {
-			t.Errorf("the given files of %s are no skeleton", exercise)
+			t.Errorf("isSkeleton is false for the given files of %s, want true", exercise)
 		}
 		files[file] = "package main\n"
 		if files.isSkeleton(exercise) {
-			t.Errorf("%s is still the skeleton with another %s", exercise, file)
+			t.Errorf("isSkeleton is true for %s after an edit of %s, want false", exercise, file)
 		}
 	}
 }
@@ -137,13 +138,12 @@ func TestABrokenEarlierExerciseNamesTheChangesSinceTheStepBegan(t *testing.T) {
 	} {
 		v := &verdict{failure: &lab.Result{Name: c.failed}, cause: c.cause}
 		l.compareWithCheckpoint(version{"node.go": ownRaft + lines(c.added)}, v)
-		if got := fmt.Sprint(v.newWork); got != c.want || v.regression != nil {
-			t.Errorf("with the lines %s, got the new work %s and the regression %v, want %s and none", c.added, got, v.regression, c.want)
-		}
+		expect.Equal(t, "new work after adding "+c.added, fmt.Sprint(v.newWork), c.want)
+		expect.Equal(t, "regression after adding "+c.added, v.regression, nil)
 	}
 }
 
-func TestBeginningAgainIsNoBreak(t *testing.T) {
+func TestStartingOverIsNoRegression(t *testing.T) {
 	numbered := func(count int) string {
 		var text strings.Builder
 		for i := range count {

@@ -6,6 +6,7 @@ import (
 	"testing"
 	"time"
 
+	"raftarium/internal/testutil/expect"
 	"raftarium/netsim/cluster"
 	"raftarium/raft"
 	"raftarium/tests/exercises/internal/prints"
@@ -38,13 +39,16 @@ func TestFatalFailsATestLikeAPanic(t *testing.T) {
 	}
 
 	fatalf := func(args ...any) { logger.Fatalf("%v", args...) }
-	for _, method := range []func(...any){logger.Fatal, logger.Fatalln, fatalf} {
+	for name, method := range map[string]func(...any){"Fatal": logger.Fatal, "Fatalln": logger.Fatalln, "Fatalf": fatalf} {
 		const want = "panic: log.Fatal: timeout (fatal_test.go:"
-		if res := run(method); !strings.Contains(res.Reason, want) || res.Scenario == "" {
-			t.Errorf("got the reason %q, want %q and a scenario", res.Reason, want)
-		}
+		res := run(method)
+		expect.Contains(t, "the reason after "+name, res.Reason, want)
+		expect.Equal(t, "the failure after "+name+" has a scenario", res.Scenario != "", true)
 	}
-	if res := run(logger.Print); !res.Passed || !strings.HasPrefix(output.String(), "timeout\n") {
-		t.Errorf("Print gives the reason %q and the output %.40q, want no failure and its line", res.Reason, &output)
+	if res := run(logger.Print); !res.Passed {
+		t.Errorf("after Print, got the failure %q, want none", res.Reason)
+	}
+	if want := "timeout\n"; !strings.HasPrefix(output.String(), want) {
+		t.Errorf("Print wrote %.40q, want %q at the start", &output, want)
 	}
 }

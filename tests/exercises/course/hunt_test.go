@@ -6,6 +6,7 @@ import (
 	"slices"
 	"testing"
 
+	"raftarium/internal/testutil/expect"
 	"raftarium/internal/testutil/slow"
 	"raftarium/kv"
 	"raftarium/netsim/cluster"
@@ -60,9 +61,7 @@ func TestHuntUsesTheFeaturesOfTheExercise(t *testing.T) {
 					}
 					found = slices.Contains(res.Properties(), properties.Contract)
 				}
-				if asked := number >= test.from; found != asked {
-					t.Errorf("found %v, want %v", found, asked)
-				}
+				expect.Equal(t, "the hunt sent this event within 8 seeds", found, number >= test.from)
 			})
 		}
 	}

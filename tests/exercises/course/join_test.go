@@ -3,6 +3,7 @@ package course
 import (
 	"context"
 	"errors"
+	"fmt"
 	"io"
 	"os"
 	"path/filepath"
@@ -10,6 +11,7 @@ import (
 	"strings"
 	"testing"
 
+	"raftarium/internal/testutil/expect"
 	"raftarium/tests/exercises/internal/ladder"
 	"raftarium/tests/exercises/lab"
 )
@@ -78,9 +80,7 @@ func TestTheFinaleNeedsFinishedWorkOfTheStudent(t *testing.T) {
 	} {
 		t.Run(want, func(t *testing.T) {
 			err := finaleRoom(t, files, "05-snapshots").join(t.Context(), startOptions{})
-			if err == nil || !strings.Contains(err.Error(), want) || !strings.Contains(err.Error(), "--from reference") {
-				t.Errorf("got %v, want %q and the advice to use the reference", err, want)
-			}
+			expect.Contains(t, "the error of start", fmt.Sprint(err), want, "--from reference")
 			if written, _ := os.ReadDir(finaleFolder); len(written) > 0 {
 				t.Errorf("start has written %v, want nothing", written)
 			}
@@ -99,9 +99,7 @@ func TestTheFinaleKeepsTheGivenRaftBelowAnOwnService(t *testing.T) {
 
 	wantInFile(t, "finale/node/membership.go", "func (n *node) handleChange(")
 	wantInFile(t, "finale/service/server.go", "func Client() {}")
-	if !strings.Contains(out.String(), "the Raft from the reference solution") {
-		t.Errorf("got %q, want the origin of the Raft", &out)
-	}
+	expect.Contains(t, "the output of start", out.String(), "the Raft from the reference solution")
 }
 
 func TestTheFinaleReplacesItsCopiesOnlyWithForce(t *testing.T) {

@@ -1,9 +1,11 @@
 package course
 
 import (
+	"fmt"
 	"strings"
 	"testing"
 
+	"raftarium/internal/testutil/expect"
 	"raftarium/tests/exercises/lab"
 )
 
@@ -25,11 +27,13 @@ func TestOnlyTheFirstFailureHasDetails(t *testing.T) {
 		var b strings.Builder
 		printResults(&b, &lab.Exercise{Name: c.exercise}, results, c.selected, nil)
 		text := b.String()
-		complete := strings.Contains(text, "first reason") && strings.Contains(text, "FAIL   0/1   c") && strings.HasSuffix(text, "1 of 3 points\n")
-		offersDetails := strings.Contains(text, "add --tests c\n")
-		if !complete || strings.Contains(text, "second reason") != c.all || offersDetails == c.all {
-			t.Errorf("%+v:\n%s", c, text)
+		what := fmt.Sprintf("report of %s, selected tests %t", c.exercise, c.selected)
+		expect.Contains(t, what, text, "first reason", "FAIL   0/1   c")
+		if want := "1 of 3 points\n"; !strings.HasSuffix(text, want) {
+			t.Errorf("%s: want %q at the end, got:\n%s", what, want, text)
 		}
+		expect.Equal(t, what+": explains the second failure", strings.Contains(text, "second reason"), c.all)
+		expect.Equal(t, what+": suggests --tests c", strings.Contains(text, "add --tests c\n"), !c.all)
 	}
 }
 

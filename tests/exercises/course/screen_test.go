@@ -51,7 +51,7 @@ func TestTheStepAndTheMessageStayOnTheScreen(t *testing.T) {
 		const top = "Step 1. Vote\nRead    README.md:1\n"
 		page := s.page(top, []string{report}, "")
 		if s.height(page) >= s.rows || !strings.HasPrefix(page, top+"\nthe message\n") {
-			t.Fatalf("seed %d: the screen %+v got %d rows:\n%s", seed, s, s.height(page), page)
+			t.Fatalf("seed %d: on the screen %+v, want a page that fits and starts with the step and the message, got %d rows:\n%s", seed, s, s.height(page), page)
 		}
 	}
 }

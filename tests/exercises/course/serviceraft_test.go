@@ -1,6 +1,7 @@
 package course
 
 import (
+	"fmt"
 	"io"
 	"maps"
 	"os"
@@ -9,6 +10,7 @@ import (
 	"strings"
 	"testing"
 
+	"raftarium/internal/testutil/expect"
 	"raftarium/tests/exercises/lab"
 )
 
@@ -53,9 +55,10 @@ func TestStartAddsTheStudentsRaftAndKeepsTheService(t *testing.T) {
 	if got, want := slices.Sorted(maps.Keys(files)), []string{"client.go", "node.go", "raft.go", "server.go"}; !slices.Equal(got, want) {
 		t.Errorf("got the files %v, want %v", got, want)
 	}
-	if !strings.HasPrefix(files["server.go"], ownServer) || isGivenRaft([]byte(files["raft.go"])) {
-		t.Errorf("got %q, want the student's server.go and raft.go", files)
+	if !strings.HasPrefix(files["server.go"], ownServer) {
+		t.Errorf("server.go is %q, want %q at its start", files["server.go"], ownServer)
 	}
+	expect.Equal(t, "raft.go is still the given Raft", isGivenRaft([]byte(files["raft.go"])), false)
 }
 
 func TestStartReplacesAnEarlierCopyOfTheRaftOnlyWithForce(t *testing.T) {
@@ -63,18 +66,17 @@ func TestStartReplacesAnEarlierCopyOfTheRaftOnlyWithForce(t *testing.T) {
 	classroom(t, map[string]string{raftFolder + "/node.go": ownRaft, serviceFolder + "/node.go": edited}, raftFolder, serviceFolder)
 
 	files, err := startService(t, startOptions{})
-	if err == nil || !strings.Contains(err.Error(), "--force") || files["node.go"] != edited {
-		t.Errorf("got the error %v and %q, want a hint of --force and the edited file", err, files["node.go"])
-	}
+	expect.Contains(t, "the error without --force", fmt.Sprint(err), "--force")
+	expect.Equal(t, "node.go without --force", files["node.go"], edited)
 	files, err = startService(t, startOptions{force: true})
-	if err != nil || files["node.go"] != ownRaft || files["raft.go"] != "" {
-		t.Errorf("got the error %v and %q, want the new node.go and no raft.go", err, files)
-	}
+	expect.Equal(t, "the error with --force", err, nil)
+	expect.Equal(t, "node.go with --force", files["node.go"], ownRaft)
+	expect.Equal(t, "raft.go with --force", files["raft.go"], "")
 }
 
 func TestStartListsClashesAndChangesNothing(t *testing.T) {
 	for _, force := range []bool{false, true} {
-		t.Run("", func(t *testing.T) {
+		t.Run(fmt.Sprint("force=", force), func(t *testing.T) {
 			classroom(t, map[string]string{
 				raftFolder + "/node.go":      ownRaft + "\nfunc request() {}\n",
 				raftFolder + "/client.go":    "package main\n",
@@ -87,9 +89,9 @@ func TestStartListsClashesAndChangesNothing(t *testing.T) {
 					t.Errorf("got the error %v, want it to list %q", err, want)
 				}
 			}
-			if files["node.go"] != "" || files["raft.go"] != givenRaft || !strings.Contains(files["client.go"], "func Client()") {
-				t.Errorf("the files have changed: %q", files)
-			}
+			expect.Equal(t, "node.go", files["node.go"], "")
+			expect.Equal(t, "raft.go", files["raft.go"], givenRaft)
+			expect.Contains(t, "client.go", files["client.go"], "func Client()")
 		})
 	}
 }
@@ -97,7 +99,7 @@ func TestStartListsClashesAndChangesNothing(t *testing.T) {
 func TestStartStillTakesAWholeServiceFromAnotherFolder(t *testing.T) {
 	classroom(t, map[string]string{"server.go": ownServer}, serviceFolder)
 	files, err := startService(t, startOptions{from: "."})
-	if err != nil || files["server.go"] != ownServer || files["raft.go"] != givenRaft {
-		t.Errorf("got the error %v and %q, want the other server above the given Raft", err, files)
-	}
+	expect.Equal(t, "the error of start", err, nil)
+	expect.Equal(t, "server.go", files["server.go"], ownServer)
+	expect.Equal(t, "raft.go", files["raft.go"], givenRaft)
 }

@@ -2,6 +2,7 @@ package course
 
 import (
 	"bytes"
+	"fmt"
 	"io"
 	"os"
 	"path/filepath"
@@ -9,20 +10,21 @@ import (
 	"strings"
 	"testing"
 
+	"raftarium/internal/testutil/expect"
 	"raftarium/tests/exercises/lab"
 )
 
 // The skeletons are recognised. They may therefore be replaced, and cannot be copied to the next
 // exercise as a solution.
-func TestTheSkeletonsAreKnown(t *testing.T) {
+func TestSkeletonFilesAreRecognised(t *testing.T) {
 	folders, err := filepath.Glob("../[01]?-*")
 	if err != nil || len(folders) < 11 {
-		t.Fatalf("the folders of exercises are %v, %v", folders, err)
+		t.Fatalf("got the exercise folders %v and the error %v, want at least 11 folders", folders, err)
 	}
 	for _, folder := range folders {
 		files, err := lab.StudentFiles(folder)
 		if err != nil || len(files) == 0 {
-			t.Fatalf("%s: %v, %v", folder, files, err)
+			t.Fatalf("%s: got the student files %v and the error %v, want at least one file", folder, files, err)
 		}
 		for _, name := range files {
 			text, err := os.ReadFile(name)
@@ -35,7 +37,7 @@ func TestTheSkeletonsAreKnown(t *testing.T) {
 				t.Errorf("%s differs from the file that start writes", name)
 			}
 			if isSkeleton(name, text) != want {
-				t.Errorf("that %s is a skeleton should be %t; its checksum is %#x", folderAndName(name), want, checksum(text))
+				t.Errorf("isSkeleton(%s) = %t, want %t; its checksum is %#x", folderAndName(name), !want, want, checksum(text))
 			}
 			for _, byteOrderMark := range []string{"", "\ufeff"} {
 				saved := []byte(byteOrderMark + strings.ReplaceAll(string(text), "\n", "\r\n"))
@@ -44,18 +46,16 @@ func TestTheSkeletonsAreKnown(t *testing.T) {
 				}
 			}
 			if isSkeleton(name, append(text, "// mine\n"...)) && !strings.Contains(string(text), "This file is the skeleton.") {
-				t.Errorf("%s is still a skeleton with something more in it", name)
+				t.Errorf("isSkeleton(%s) is true after adding a comment, want false", name)
 			}
 		}
 	}
 }
 
 // start copies a student's solution of the preceding exercise, and refuses a skeleton.
-func TestStartIsOfferedWhereAnExerciseGoesOn(t *testing.T) {
+func TestOnlyAnExerciseThatContinuesAnotherOffersStart(t *testing.T) {
 	for number, offered := range map[int]bool{0: false, 1: false, 2: true, 6: true, 9: true, 10: false} {
-		if got := !startCommand(&lab.Exercise{Number: number}).Hidden; got != offered {
-			t.Errorf("exercise %d offers start: %v", number, got)
-		}
+		expect.Equal(t, fmt.Sprintf("exercise %d offers start", number), !startCommand(&lab.Exercise{Number: number}).Hidden, offered)
 	}
 }
 
@@ -63,9 +63,7 @@ func TestStartCopiesThePreviousSolution(t *testing.T) {
 	classroom(t, nil, "01-election", "02-replication")
 	e := &lab.Exercise{Number: 2, Name: "02-replication"}
 	var out bytes.Buffer
-	if err := start(e, startOptions{}, &out); err == nil || !strings.Contains(err.Error(), "is still the skeleton") {
-		t.Errorf("from a skeleton: %v, %s", err, &out)
-	}
+	expect.Contains(t, "the error of a start from a skeleton", fmt.Sprint(start(e, startOptions{}, &out)), "is still the skeleton")
 	mine := []byte("package main\n\n// mine\n")
 	if err := os.WriteFile(filepath.Join("01-election", "node.go"), mine, 0o666); err != nil {
 		t.Fatal(err)
@@ -74,11 +72,9 @@ func TestStartCopiesThePreviousSolution(t *testing.T) {
 		t.Fatal(err)
 	}
 	if text, err := os.ReadFile(filepath.Join("02-replication", "node.go")); err != nil || !bytes.Equal(text, mine) {
-		t.Errorf("there is %q, %v", text, err)
+		t.Errorf("the copy of node.go is %q (error %v), want %q", text, err, mine)
 	}
-	if err := start(e, startOptions{}, &out); err == nil || !strings.Contains(err.Error(), "--force") {
-		t.Errorf("what was written is replaced without being asked: %v", err)
-	}
+	expect.Contains(t, "the error of a second start", fmt.Sprint(start(e, startOptions{}, &out)), "--force")
 }
 
 // classroom changes to a folder with copies of exercises, and writes a student's files there.
@@ -109,7 +105,7 @@ func TestStartKeepsAStudentsFileNamedRaft(t *testing.T) {
 				t.Errorf("start does not ask for --force: %v", err)
 			}
 			if text, err := os.ReadFile(name + "/raft.go"); string(text) != ownRaft {
-				t.Errorf("raft.go contains %q, %v", text, err)
+				t.Errorf("raft.go is %q (error %v), want the student's %q", text, err, ownRaft)
 			}
 		})
 	}
@@ -130,7 +126,7 @@ func TestStartLeavesOneRaftBelowTheService(t *testing.T) {
 				count += bytes.Count(text, []byte("\nfunc Node()"))
 			}
 			if count != 1 {
-				t.Errorf("the files declare Node %d times, %v", count, err)
+				t.Errorf("the files declare Node %d times (error %v), want once", count, err)
 			}
 		})
 	}
@@ -139,7 +135,7 @@ func TestStartLeavesOneRaftBelowTheService(t *testing.T) {
 func TestStartHasNoReferenceForAnExerciseThatContinuesNone(t *testing.T) {
 	for _, number := range []int{0, 1, 6, 10} {
 		if files, err := Reference(number); err == nil {
-			t.Errorf("exercise %d starts with %d files of another one", number, len(files))
+			t.Errorf("Reference(%d) returns %d files, want an error", number, len(files))
 		}
 	}
 }

@@ -1,13 +1,14 @@
 package course
 
 import (
+	"fmt"
 	"io"
 	"os"
 	"path/filepath"
 	"slices"
-	"strings"
 	"testing"
 
+	"raftarium/internal/testutil/expect"
 	"raftarium/tests/exercises/lab"
 )
 
@@ -21,18 +22,13 @@ func TestUnderTryOnlyTheFilesOfTheSubmissionCount(t *testing.T) {
 	t.Setenv(lab.SubmissionVariable, folder)
 	t.Setenv(lab.FolderVariable, l.dir)
 
-	if l.needsStart() {
-		t.Error("next says that the submission is not begun")
-	}
+	expect.Equal(t, "the submission needs start", l.needsStart(), false)
 	if code, err := examineCode(l.dir, l.exercise.Name); err != nil || !slices.Equal(code.sources, []string{file}) {
 		t.Errorf("got the files %v and the error %v, want %s", code.sources, err, file)
 	}
 
-	for _, err := range []error{start(l.exercise, startOptions{force: true}, io.Discard), l.watch(t.Context())} {
-		if err == nil || !strings.Contains(err.Error(), "own copy of the course") {
-			t.Errorf("got the error %v, want a refusal", err)
-		}
-	}
+	expect.Contains(t, "the error of start", fmt.Sprint(start(l.exercise, startOptions{force: true}, io.Discard)), "own copy of the course")
+	expect.Contains(t, "the error of watch", fmt.Sprint(l.watch(t.Context())), "own copy of the course")
 	if !readVersion(l.dir).isSkeleton(l.exercise.Name) {
 		t.Error("start has written into the teacher's folder")
 	}

@@ -9,6 +9,7 @@ import (
 	"testing"
 	"time"
 
+	"raftarium/internal/testutil/expect"
 	"raftarium/netsim/cluster"
 	"raftarium/netsim/cluster/script"
 	"raftarium/raft"
@@ -53,7 +54,7 @@ func (s *spoilt) AppendState(b []byte) []byte {
 	return b
 }
 
-func play(t *testing.T, sp spoilt) lab.Result {
+func runSoundnessTest(t *testing.T, sp spoilt) lab.Result {
 	t.Helper()
 	code := cluster.Code{
 		Raft: raft.Implementation{Name: "spoilt", New: func() raft.Machine {
@@ -69,9 +70,9 @@ func play(t *testing.T, sp spoilt) lab.Result {
 	return e.Run(code, lab.Options{Seeds: []uint64{1}}, nil, nil)[0]
 }
 
-func TestARightMachineIsSound(t *testing.T) {
-	if res := play(t, spoilt{}); !res.Passed {
-		t.Error(res.Reason)
+func TestACorrectMachinePassesTheSoundnessTest(t *testing.T) {
+	if res := runSoundnessTest(t, spoilt{}); !res.Passed {
+		t.Errorf("got the failure %q, want none", res.Reason)
 	}
 }
 
@@ -128,10 +129,9 @@ func TestUnsoundMachinesAreReported(t *testing.T) {
 		}}, "a clone and its original got the same event"},
 	} {
 		t.Run(name, func(t *testing.T) {
-			res := play(t, c.sp)
-			if res.Passed || !strings.Contains(res.Reason, c.want) {
-				t.Errorf("passed %v: %q does not say %q", res.Passed, res.Reason, c.want)
-			}
+			res := runSoundnessTest(t, c.sp)
+			expect.Equal(t, "passed", res.Passed, false)
+			expect.Contains(t, "the reason", res.Reason, c.want)
 		})
 	}
 }
@@ -173,15 +173,15 @@ func (n *node) f() {
 		}
 	}
 	if strings.Contains(got, "node.go:19") {
-		t.Errorf("%q suspects a list", got)
+		t.Errorf("the suspects are %q, want no node.go:19, which ranges over a slice", got)
 	}
 	if got := lab.Suspects([]string{filepath.Join(t.TempDir(), "none.go")}, lab.RunsPart); got != "" {
-		t.Errorf("without a file: %q", got)
+		t.Errorf("the suspects in a missing file are %q, want none", got)
 	}
 }
 
 // A failure includes a small run that repeats it.
-func TestAFailureIsMadeSmall(t *testing.T) {
+func TestAFailingRunIsReduced(t *testing.T) {
 	code := cluster.Code{
 		Raft: raft.Implementation{Name: "votes for all", New: func() raft.Machine {
 			return &spoilt{Machine: node.Node().New(), step: func(_ *spoilt, ev raft.Event, out *raft.Effects) {
@@ -209,14 +209,16 @@ func TestAFailureIsMadeSmall(t *testing.T) {
 		},
 	}}}
 	res := e.Run(code, lab.Options{}, nil, nil)[0]
-	if res.Passed || !strings.Contains(res.Reason, "election safety is violated") || res.At == "" {
-		t.Fatalf("%+v", res)
+	if res.Passed {
+		t.Fatal("a node that grants every vote passed, want a failure")
 	}
+	expect.Contains(t, "the reason", res.Reason, "election safety is violated")
+	expect.Equal(t, "the failure has a time", res.At != "", true)
 	sc, err := script.Parse(strings.NewReader(res.Scenario), "failure")
 	if err != nil {
 		t.Fatal(err)
 	}
 	if len(sc.Steps) > 3 {
-		t.Errorf("%d steps are left:\n%s", len(sc.Steps), res.Scenario)
+		t.Errorf("the reduced scenario has %d steps, want at most 3:\n%s", len(sc.Steps), res.Scenario)
 	}
 }

@@ -7,6 +7,7 @@ import (
 	"testing"
 	"time"
 
+	"raftarium/internal/testutil/expect"
 	"raftarium/netsim/cluster/script"
 	"raftarium/tests/builtin"
 	"raftarium/tests/exercises/internal/spy"
@@ -44,9 +45,10 @@ func TestReportDescribesTheReducedRun(t *testing.T) {
 	var b strings.Builder
 	PrintReport(&b, &res)
 	_, sentence, _ := strings.Cut(res.Small, ": ")
-	if sentence == "" || !strings.Contains(b.String(), "s: election safety is violated: "+sentence+"\n") || !strings.Contains(b.String(), "leader, term 1") {
-		t.Errorf("the reduced run has %q, but the report is%s", res.Small, &b)
+	if sentence == "" {
+		t.Errorf("the reduced run's failure is %q, want a description after a colon", res.Small)
 	}
+	expect.Contains(t, "the report", b.String(), "s: election safety is violated: "+sentence+"\n", "leader, term 1")
 }
 
 func TestReportHasTheHintsInTheirOwnRow(t *testing.T) {
@@ -65,8 +67,9 @@ FAIL never, seed 1, at 0.010s: it should happen. But 10ms later, that still isn'
 
   hint     Why? Look.
 `
-	if b.String() != want || !strings.HasSuffix(res.Reason, "follows nobody in term 0. Why? Look.") {
-		t.Errorf("the reason is %q, and the report%s", res.Reason, &b)
+	expect.Equal(t, "the report", b.String(), want)
+	if want := "follows nobody in term 0. Why? Look."; !strings.HasSuffix(res.Reason, want) {
+		t.Errorf("the reason is %q, want %q at its end", res.Reason, want)
 	}
 }
 
@@ -114,7 +117,6 @@ its commit index at most to the last entry in the message.
 		t.Errorf("got%swant%s", &report, want)
 	}
 	Print(&inList, &res)
-	if want := "\n        found     the commit index 4\n"; !strings.Contains(inList.String(), want) || !res.Directed {
-		t.Errorf("got\n%swant a directed failure with %q", &inList, want)
-	}
+	expect.Contains(t, "the failure in a list", inList.String(), "\n        found     the commit index 4\n")
+	expect.Equal(t, "the failure is directed", res.Directed, true)
 }

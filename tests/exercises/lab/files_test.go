@@ -6,6 +6,7 @@ import (
 	"runtime"
 	"testing"
 
+	"raftarium/internal/testutil/expect"
 	"raftarium/tests/exercises/lab"
 )
 
@@ -14,12 +15,13 @@ func TestEachPlaceHasItsOwnScratchFolder(t *testing.T) {
 	t.Setenv("TMPDIR", t.TempDir())
 	t.Setenv("TMP", t.TempDir()) // for Windows
 	one, other := lab.Scratch("check", filepath.FromSlash("/one/node")), lab.Scratch("check", filepath.FromSlash("/other/node"))
-	if one == other || one == lab.Scratch("check", "") {
-		t.Errorf("%q and %q are one folder", one, other)
+	if one == other {
+		t.Errorf("/one/node and /other/node both get %q, want different folders", one)
 	}
-	if one != lab.Scratch("check", filepath.FromSlash("/one/node")) {
-		t.Error("the folder of a place changes from call to call")
+	if one == lab.Scratch("check", "") {
+		t.Errorf("/one/node and an empty place both get %q, want different folders", one)
 	}
+	expect.Equal(t, "the folder of /one/node at a second call", lab.Scratch("check", filepath.FromSlash("/one/node")), one)
 }
 
 func TestBuiltFilesAreThoseThatTheGoCommandBuilds(t *testing.T) {
@@ -47,7 +49,7 @@ func TestBuiltFilesAreThoseThatTheGoCommandBuilds(t *testing.T) {
 		}
 		files, err := lab.BuiltFiles(dir)
 		if got := len(files) == 1; got != c.want || err != nil {
-			t.Errorf("%s with %q: got %t and %v, want %t", c.name, c.text, got, err, c.want)
+			t.Errorf("%s with %q: is built: got %t (error %v), want %t", c.name, c.text, got, err, c.want)
 		}
 	}
 }

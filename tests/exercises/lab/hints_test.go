@@ -5,6 +5,7 @@ import (
 	"testing"
 	"time"
 
+	"raftarium/internal/testutil/expect"
 	"raftarium/netsim/cluster"
 	"raftarium/raft"
 	"raftarium/tests/exercises/lab"
@@ -34,7 +35,7 @@ func (o *odd) Inspect(st *raft.Status) {
 }
 
 // If there is no leader in time, the message describes the state of the servers.
-func TestWhoWaitsForALeaderIsToldWhatShows(t *testing.T) {
+func TestAFailedWaitForALeaderExplainsTheCause(t *testing.T) {
 	for name, c := range map[string]struct {
 		step    func(ev raft.Event, out *raft.Effects)
 		inspect func(*raft.Status)
@@ -72,17 +73,13 @@ func TestWhoWaitsForALeaderIsToldWhatShows(t *testing.T) {
 				return err
 			}}}}
 			res := e.Run(code, lab.Options{Seeds: []uint64{1}, Whole: true}, nil, nil)[0]
-			for _, want := range c.want {
-				if !strings.Contains(res.Reason, want) {
-					t.Errorf("it does not say %q: %s", want, res.Reason)
-				}
-			}
+			expect.Contains(t, "the reason", res.Reason, c.want...)
 			// The file may be used without the report, so it must have the message.
 			if strings.Contains(res.Scenario, "# failed test: elects\n# message: ") == res.Passed {
-				t.Errorf("the scenario is\n%s", res.Scenario)
+				t.Errorf("passed is %t; want the failure's header in the scenario exactly if it failed, got:\n%s", res.Passed, res.Scenario)
 			}
 			if res.Passed != (c.want == nil) {
-				t.Errorf("passed %v: %s", res.Passed, res.Reason)
+				t.Errorf("passed: got %t, want %t; the reason is %q", res.Passed, c.want == nil, res.Reason)
 			}
 		})
 	}

@@ -48,15 +48,15 @@ func (c omission) expectCause(t *testing.T) {
 	for _, res := range results {
 		namesFields := strings.HasPrefix(res.Reason, "your ") && strings.Contains(res.Reason, "Inspect never sets "+c.fields)
 		if !res.Passed && (!namesFields || strings.Contains(res.Reason, "started an election")) {
-			t.Errorf("%s without %s, %s: %s", e.Name, c.fields, res.Name, res.Reason)
+			t.Errorf("%s without %s, test %s: got the reason %q, want one that blames only Inspect and names these fields", e.Name, c.fields, res.Name, res.Reason)
 		}
 	}
 	if points, of := lab.Sum(results); points == of {
-		t.Errorf("%s does not need %s", e.Name, c.fields)
+		t.Errorf("%s gives all points although Inspect omits %s, want a failure", e.Name, c.fields)
 	}
 }
 
-func TestACorrectRaftWithTheInspectOfTheSkeletonIsToldSo(t *testing.T) {
+func TestAFailureBlamesTheSkeletonsInspect(t *testing.T) {
 	skeleton := func(st *raft.Status) { *st = raft.Status{ID: st.ID, Quorum: st.Quorum} }
 	omission{exercise: 1, fields: "st.Role, st.Term", node: skeleton}.expectCause(t)
 }

@@ -8,6 +8,8 @@ import (
 	"testing"
 
 	"pgregory.net/rapid"
+
+	"raftarium/internal/testutil/expect"
 )
 
 // outcomes has the names of the tests and checks that fail.
@@ -43,7 +45,7 @@ func threeSteps() *Exercise {
 	}
 }
 
-func TestTheRuleForPoints(t *testing.T) {
+func TestAwardCreditsTheStepsWhoseChecksPass(t *testing.T) {
 	for names, want := range map[string]string{
 		"":                "[4 3 1 2] ",
 		"check-a check-c": "[4 3 1 2] ",
@@ -69,12 +71,15 @@ func TestTheRuleForPoints(t *testing.T) {
 
 func TestABlockedHuntNamesTheFirstFailure(t *testing.T) {
 	results, _ := outcomes{"c": true, "b": true}.award(t, threeSteps())
-	if hunt := results[3]; hunt.Passed || hunt.Seed != 0 || !strings.HasSuffix(hunt.Reason, "and b has failed") {
-		t.Errorf("got %+v, want a failure without a seed that names b", hunt)
+	hunt := results[3]
+	expect.Equal(t, "the hunt passed", hunt.Passed, false)
+	expect.Equal(t, "the hunt's seed", hunt.Seed, 0)
+	if want := "and b has failed"; !strings.HasSuffix(hunt.Reason, want) {
+		t.Errorf("the hunt's reason is %q, want %q at its end", hunt.Reason, want)
 	}
 }
 
-func TestTheRuleLeavesOtherResultsAlone(t *testing.T) {
+func TestAwardChangesNothingWhereStepCreditDoesNotApply(t *testing.T) {
 	failing := outcomes{"a": true, "c": true}
 	for name, change := range map[string]func(*Exercise, *Options, []Result){
 		"a plain sum":     func(e *Exercise, _ *Options, _ []Result) { e.CreditsSteps = false },
@@ -129,9 +134,11 @@ func TestARepairNeverLowersThePoints(t *testing.T) {
 				}
 			}
 			allPass := len(failedAmong(results)) == 0
-			if points < before || given != credit.Points || allPass != (points == of) {
-				t.Fatalf("after the repair of %s, got %+v with %+v, and had %d points", name, results, credit, before)
+			if points < before {
+				t.Fatalf("after the repair of %s, got %d points, want at least the earlier %d: %+v", name, points, before, results)
 			}
+			expect.Equal(t, "the sum of the tests' credit after the repair of "+name, given, credit.Points)
+			expect.Equal(t, "has full points after the repair of "+name, points == of, allPass)
 			before = points
 		}
 	})

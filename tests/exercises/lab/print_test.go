@@ -3,6 +3,8 @@ package lab
 import (
 	"strings"
 	"testing"
+
+	"raftarium/internal/testutil/expect"
 )
 
 func TestAFailureIsPrintedWithTheCommandsThatShowIt(t *testing.T) {
@@ -17,7 +19,7 @@ func TestAFailureIsPrintedWithTheCommandsThatShowIt(t *testing.T) {
         explain  go run ./tests/exercises/01-election run /tmp/stays-seed2.raft --explain
 `
 	if b.String() != want {
-		t.Errorf("it prints\n%s\nand not\n%s", b.String(), want)
+		t.Errorf("Print wrote\n%s\nwant\n%s", b.String(), want)
 	}
 }
 
@@ -28,9 +30,8 @@ func TestTheCommandsKeepAQuotedFileWhole(t *testing.T) {
 			res := Result{Name: "stays", Reason: "it did not", Replay: program + " " + file + " --at 1s", At: "1s"}
 			var b strings.Builder
 			Print(&b, &res)
-			if want := program + " run " + file + " --explain"; !strings.Contains(b.String(), want) || res.Program() != program {
-				t.Errorf("got the program %q and\n%s\nwant %q and %s", res.Program(), &b, program, want)
-			}
+			expect.Contains(t, "the printed failure", b.String(), program+" run "+file+" --explain")
+			expect.Equal(t, "the program of "+res.Replay, res.Program(), program)
 		}
 	}
 }

@@ -5,6 +5,7 @@ import (
 	"testing"
 	"time"
 
+	"raftarium/internal/testutil/expect"
 	"raftarium/internal/testutil/slow"
 	"raftarium/netsim"
 	"raftarium/netsim/cluster"
@@ -17,7 +18,7 @@ import (
 
 // A run in which a condition did not become true in time is reduced. The small run fails with the
 // same wrong machine, and not with a correct one.
-func TestARunInWhichSomethingDidNotComeIsMadeSmall(t *testing.T) {
+func TestARunThatTimesOutIsReduced(t *testing.T) {
 	slow.Test(t, "reduces a long run")
 	code := cluster.Code{
 		Raft: raft.Implementation{Name: "spoilt", New: func() raft.Machine {
@@ -59,25 +60,27 @@ func TestARunInWhichSomethingDidNotComeIsMadeSmall(t *testing.T) {
 	}}}
 	whole := e.Run(code, lab.Options{Seeds: []uint64{5}, Whole: true}, nil, nil)[0]
 	small := e.Run(code, lab.Options{Seeds: []uint64{5}}, nil, nil)[0]
-	if small.Passed || small.Reason != whole.Reason || !strings.Contains(small.Reason, "every client should have its answer") {
-		t.Fatalf("%+v", small)
+	if small.Passed {
+		t.Fatal("a node that applies nothing after index 9 passed, want a failure")
 	}
+	expect.Equal(t, "the reduced run's reason, against the whole run's", small.Reason, whole.Reason)
+	expect.Contains(t, "the reduced run's reason", small.Reason, "every client should have its answer")
 	t.Logf("of\n%s\nis left\n%s", whole.Scenario, small.Scenario)
 	if n, of := strings.Count(small.Scenario, "\nat "), strings.Count(whole.Scenario, "\nat "); n > of*2/3 {
-		t.Errorf("%d of %d steps are left", n, of)
+		t.Errorf("%d of %d steps are left, want at most two thirds", n, of)
 	}
-	if n := waiting(t, code, small); n == 0 {
-		t.Errorf("nobody waits at %s of\n%s", small.At, small.Scenario)
+	if n := waitingClients(t, code, small); n == 0 {
+		t.Errorf("with the broken node, no client waits at %s, want at least one:\n%s", small.At, small.Scenario)
 	}
 	code.Raft = node.Node()
-	if n := waiting(t, code, small); n != 0 {
-		t.Errorf("with the right machine %d clients wait at %s of\n%s", n, small.At, small.Scenario)
+	if n := waitingClients(t, code, small); n != 0 {
+		t.Errorf("with the correct node, %d clients wait at %s, want none:\n%s", n, small.At, small.Scenario)
 	}
 }
 
-// waiting returns the number of waiting clients in the scenario of a result, at the time of the
+// waitingClients returns the number of waiting clients in the scenario of a result, at the time of the
 // failure.
-func waiting(t *testing.T, code cluster.Code, res lab.Result) (n int) {
+func waitingClients(t *testing.T, code cluster.Code, res lab.Result) (n int) {
 	t.Helper()
 	sc, err := script.Parse(strings.NewReader(res.Scenario), "small")
 	if err != nil {

@@ -7,6 +7,7 @@ import (
 	"testing"
 	"time"
 
+	"raftarium/internal/testutil/expect"
 	"raftarium/raft"
 	"raftarium/tests/builtin"
 	"raftarium/tests/exercises/internal/spy"
@@ -78,8 +79,11 @@ func TestAnEntryWithoutItsIndexIsNamed(t *testing.T) {
 	for _, res := range e.Run(slipping, Options{Whole: true}, nil, nil) {
 		var report strings.Builder
 		PrintReport(&report, &res)
-		if text := report.String(); !strings.Contains(text, "an entry's index is missing") || strings.Contains(text, "Raft") || strings.Contains(text, "nextIndex") {
-			t.Errorf("got the report %s\nwant only the missing index", text)
+		expect.Contains(t, "the report of "+res.Name, report.String(), "an entry's index is missing")
+		for _, unwanted := range []string{"Raft", "nextIndex"} {
+			if strings.Contains(report.String(), unwanted) {
+				t.Errorf("the report of %s: want no %q in it, got:%s", res.Name, unwanted, &report)
+			}
 		}
 	}
 	for _, res := range e.Run(builtin.Code(), Options{Whole: true}, nil, nil) {
@@ -89,7 +93,7 @@ func TestAnEntryWithoutItsIndexIsNamed(t *testing.T) {
 	}
 }
 
-func TestACrashOfTheRuntimeHasItsPlace(t *testing.T) {
+func TestCrashPlaceFindsTheStudentsLine(t *testing.T) {
 	const unlock = `fatal error: sync: unlock of unlocked mutex
 
 goroutine 1 [running]:

@@ -5,6 +5,8 @@ import (
 	"strings"
 	"testing"
 	"time"
+
+	"raftarium/internal/testutil/expect"
 )
 
 func TestOnlyPrintsInAStepAreBlamedForATimeLimit(t *testing.T) {
@@ -12,18 +14,18 @@ func TestOnlyPrintsInAStepAreBlamedForATimeLimit(t *testing.T) {
 	step := frame("main.(*node).Step") + frame("raftarium/tests/exercises/lab.(*Exercise).play")
 	printing := frame("fmt.Sprintf") + frame("main.(*node).describe") + step
 	for _, c := range []struct {
+		name    string
 		samples []string
 		want    bool
 	}{
-		{[]string{step, printing, frame("log/slog.Info") + step}, true},
-		{[]string{step, printing, step}, false},
-		{[]string{frame("fmt.Appendf") + frame("main.(*node).AppendState")}, false},
-		{[]string{frame("fmt.Println") + "\n" + step}, false}, // another goroutine
+		{"mostly printing", []string{step, printing, frame("log/slog.Info") + step}, true},
+		{"seldom printing", []string{step, printing, step}, false},
+		{"formatting in AppendState", []string{frame("fmt.Appendf") + frame("main.(*node).AppendState")}, false},
+		{"printing in another goroutine", []string{frame("fmt.Println") + "\n" + step}, false},
 	} {
 		got := tooSlow(time.Second, c.samples)
-		if got.Printing != c.want || strings.Contains(got.Dies, "printing") != c.want {
-			t.Errorf("got %+v, want prints blamed: %t, for\n%s", got, c.want, c.samples)
-		}
+		expect.Equal(t, c.name+": Printing", got.Printing, c.want)
+		expect.Equal(t, c.name+": the message blames printing", strings.Contains(got.Dies, "printing"), c.want)
 	}
 }
 

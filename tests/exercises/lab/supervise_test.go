@@ -1,6 +1,7 @@
 package lab
 
 import (
+	"fmt"
 	"os"
 	"runtime"
 	"slices"
@@ -8,6 +9,7 @@ import (
 	"testing"
 	"time"
 
+	"raftarium/internal/testutil/expect"
 	"raftarium/internal/testutil/slow"
 	"raftarium/tests/builtin"
 )
@@ -88,9 +90,9 @@ func TestALoopAndABlockedTestLoseOnlyTheirPoints(t *testing.T) {
 	for _, behaviour := range []string{"loop", "block"} {
 		results := supervised(t, behaviour, Process{Limits: Limits{Patience: shortLimit}})
 		got := results[1]
-		if got.Limit != timeLimit || got.NotGraded != 0 || !strings.Contains(got.Reason, "did not finish within 300ms") {
-			t.Errorf("%s: got %+v, want the time limit", behaviour, got)
-		}
+		expect.Equal(t, behaviour+": limit", got.Limit, timeLimit)
+		expect.Equal(t, behaviour+": ungraded points", got.NotGraded, 0)
+		expect.Contains(t, behaviour+": reason", got.Reason, "did not finish within 300ms")
 		if points, _ := Sum(results); points != 5 {
 			t.Errorf("%s: got %d points, want 5", behaviour, points)
 		}
@@ -101,24 +103,25 @@ func TestTheLimitOfAnExerciseEndsAllItsTests(t *testing.T) {
 	slow.Test(t, "waits for a time limit")
 	results := supervised(t, "block", Process{Limits: Limits{Time: shortLimit}})
 	for _, got := range results[1:] {
-		if got.Limit != timeLimit || got.NotGraded != 0 || !strings.Contains(got.Reason, "longer than 300ms in total") {
-			t.Errorf("got %+v, want the limit of the exercise", got)
-		}
+		expect.Equal(t, got.Name+": limit", got.Limit, timeLimit)
+		expect.Equal(t, got.Name+": ungraded points", got.NotGraded, 0)
+		expect.Contains(t, got.Name+": reason", got.Reason, "longer than 300ms in total")
 	}
 }
 
-func TestTheClockAloneCostsNoPoints(t *testing.T) {
+func TestTheWallClockLimitLeavesTestsUngraded(t *testing.T) {
 	for _, limit := range []time.Duration{1, 50 * time.Millisecond} { // before and after the start of the process
 		for _, got := range supervised(t, "block", Process{clockLimit: limit})[1:] {
-			if got.NotGraded != got.Of || got.Limit != "" || !strings.Contains(got.Reason, "run them again") {
-				t.Errorf("%v: got %+v, want a test that could not be graded", limit, got)
-			}
+			what := fmt.Sprintf("clock limit %v, test %s", limit, got.Name)
+			expect.Equal(t, what+": ungraded points", got.NotGraded, got.Of)
+			expect.Equal(t, what+": limit", got.Limit, "")
+			expect.Contains(t, what+": reason", got.Reason, "run them again")
 		}
 	}
 }
 
 // The time limit of a test does not include the start of the process.
-func TestASlowStartIsNoTestThatHangs(t *testing.T) {
+func TestTheStartOfAWorkerHasItsOwnTimeLimit(t *testing.T) {
 	self, err := os.Executable()
 	if err != nil {
 		t.Fatal(err)
@@ -137,7 +140,7 @@ func TestASlowStartIsNoTestThatHangs(t *testing.T) {
 			t.Fatal(err)
 		}
 		if !strings.Contains(results[0].Reason, c.want) {
-			t.Errorf("%+v: %s; want %q", c.limits, results[0].Reason, c.want)
+			t.Errorf("with the limits %+v, got the reason %q, want %q in it", c.limits, results[0].Reason, c.want)
 		}
 	}
 }
@@ -164,24 +167,29 @@ func TestAnExitCostsOnlyItsOwnTest(t *testing.T) {
 }
 
 // A result from a process counts only if it is plausible.
-func TestAReportIsNotBelievedBlindly(t *testing.T) {
+func TestImplausibleResultsOfAWorkerAreRejected(t *testing.T) {
 	s := supervisor{exercise: &Exercise{Tests: []Test{{Name: "one", What: "it leads", Section: "§5.2", Points: 3}}}}
 	for _, c := range []struct {
-		r  Result
-		ok bool
+		name string
+		r    Result
+		ok   bool
 	}{
-		{Result{Name: "one", Points: 3, Of: 1000, Passed: true, What: "ha"}, true},
-		{Result{Name: "one", Points: 0, Reason: "s1 leads"}, true},
-		{Result{Name: "one", Points: 2}, true},
-		{Result{Name: "one", Points: 4, Of: 4, Passed: true}, false},
-		{Result{Name: "one", Points: -1}, false},
-		{Result{Name: "one", Points: 0, Passed: true}, false},
-		{Result{Name: "one", Points: 3}, false},
-		{Result{Name: "two", Points: 0}, false},
+		{"forged maximum and description", Result{Name: "one", Points: 3, Of: 1000, Passed: true, What: "ha"}, true},
+		{"failure", Result{Name: "one", Points: 0, Reason: "s1 leads"}, true},
+		{"partial points", Result{Name: "one", Points: 2}, true},
+		{"too many points", Result{Name: "one", Points: 4, Of: 4, Passed: true}, false},
+		{"negative points", Result{Name: "one", Points: -1}, false},
+		{"pass without points", Result{Name: "one", Points: 0, Passed: true}, false},
+		{"failure with all points", Result{Name: "one", Points: 3}, false},
+		{"unknown test", Result{Name: "two", Points: 0}, false},
 	} {
 		r, ok := s.validate(&c.r)
-		if ok != c.ok || ok && (r.Of != 3 || r.What != "it leads" || r.Section != "§5.2" || r.Points != c.r.Points) {
-			t.Errorf("%+v is taken as %+v, %t", c.r, r, ok)
+		expect.Equal(t, c.name+": accepted", ok, c.ok)
+		if ok {
+			expect.Equal(t, c.name+": maximum", r.Of, 3)
+			expect.Equal(t, c.name+": description", r.What, "it leads")
+			expect.Equal(t, c.name+": section", r.Section, "§5.2")
+			expect.Equal(t, c.name+": points", r.Points, c.r.Points)
 		}
 	}
 }

@@ -6,6 +6,7 @@ import (
 	"testing"
 	"time"
 
+	"raftarium/internal/testutil/expect"
 	"raftarium/netsim"
 	"raftarium/netsim/cluster/check"
 	"raftarium/tests/builtin"
@@ -16,23 +17,20 @@ func TestTimeoutErrorsAreSentences(t *testing.T) {
 	waited := &timeoutError{expected: "s1 should follow", within: 2 * time.Second, at: at}
 	broken := &violation{Violation: check.Violation{Property: check.ElectionSafety, At: 233_695_906, Text: "S2 leads"}}
 	for _, c := range []struct {
+		name string
 		err  error
 		want string
 	}{
-		{waited, "s1 should follow. But 2s later, at 2.632s, that still isn't the case"},
-		{&timeoutError{expected: "s1 should follow", at: at, actual: "s1 leads", detail: ". It is alone"}, "s1 should follow. But at 2.632s, s1 leads. It is alone"},
-		{Hint(waited, "Does it hear of %v?", "s2"), "s1 should follow. But 2s later, at 2.632s, that still isn't the case. Does it hear of s2?"},
-		{Hint(fmt.Errorf("round 1: %w", Hint(waited, "Why?")), "How?"), "round 1: s1 should follow. But 2s later, at 2.632s, that still isn't the case. Why? How?"},
-		{Hint(broken, "Does it hear of s2?"), "election safety is violated at 234ms: S2 leads"},
-		{Hint(errors.New("no"), "Why?"), "no"},
+		{"timeout", waited, "s1 should follow. But 2s later, at 2.632s, that still isn't the case"},
+		{"timeout with the actual state", &timeoutError{expected: "s1 should follow", at: at, actual: "s1 leads", detail: ". It is alone"}, "s1 should follow. But at 2.632s, s1 leads. It is alone"},
+		{"timeout with a hint", Hint(waited, "Does it hear of %v?", "s2"), "s1 should follow. But 2s later, at 2.632s, that still isn't the case. Does it hear of s2?"},
+		{"nested hints", Hint(fmt.Errorf("round 1: %w", Hint(waited, "Why?")), "How?"), "round 1: s1 should follow. But 2s later, at 2.632s, that still isn't the case. Why? How?"},
+		{"violation ignores a hint", Hint(broken, "Does it hear of s2?"), "election safety is violated at 234ms: S2 leads"},
+		{"other error ignores a hint", Hint(errors.New("no"), "Why?"), "no"},
 	} {
-		if got := c.err.Error(); got != c.want {
-			t.Errorf("got  %s\nwant %s", got, c.want)
-		}
+		expect.Equal(t, c.name, c.err.Error(), c.want)
 	}
-	if err := Hint(nil, "Why?"); err != nil {
-		t.Errorf("a hint made the error %v of none", err)
-	}
+	expect.Equal(t, "a nil error with a hint", Hint(nil, "Why?"), nil)
 }
 
 func TestFailedStepIsNoPanic(t *testing.T) {

@@ -4,6 +4,7 @@ import (
 	"strings"
 	"testing"
 
+	"raftarium/internal/testutil/expect"
 	"raftarium/internal/testutil/slow"
 	"raftarium/netsim"
 	"raftarium/netsim/cluster"
@@ -28,7 +29,7 @@ func TestThePlainServiceServesTheExercisesOnRaft(t *testing.T) {
 		}
 		e.Run(code, o, nil, func(res lab.Result) {
 			if !res.Passed {
-				t.Errorf("%s, %s, seed %d: %s", e.Name, res.Name, res.Seed, res.Reason)
+				t.Errorf("%s: the reference fails %s on seed %d: %s", e.Name, res.Name, res.Seed, res.Reason)
 			}
 		})
 	}
@@ -63,9 +64,10 @@ func playPlain(t *testing.T, text string) *cluster.Session {
 	for !s.AdvanceTo(netsim.Time(sc.Config.For)) {
 	}
 	v := s.Final()
-	if len(v.Violations) > 0 || v.Linearizable != check.Yes {
-		t.Errorf("the verdict is %+v", v)
+	if len(v.Violations) > 0 {
+		t.Errorf("got the violations %+v, want none", v.Violations)
 	}
+	expect.Equal(t, "linearizable", v.Linearizable, check.Yes)
 	return s
 }
 
@@ -108,7 +110,8 @@ at 4s restart all
 `)
 	var v cluster.View
 	s.View(&v)
-	if last := v.Servers[0].Raft.Last(); last > 10 || s.Stats().Puts != 1 {
-		t.Errorf("got %d entries and %d Puts, want at most 10 entries for one Put", last, s.Stats().Puts)
+	if last := v.Servers[0].Raft.Last(); last > 10 {
+		t.Errorf("s1 has %d entries after one Put, want at most 10", last)
 	}
+	expect.Equal(t, "completed Puts", s.Stats().Puts, 1)
 }

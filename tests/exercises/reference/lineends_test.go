@@ -4,6 +4,8 @@ import (
 	"bytes"
 	"io/fs"
 	"testing"
+
+	"raftarium/internal/testutil/expect"
 )
 
 func TestSolutionsMayHaveCRLF(t *testing.T) {
@@ -18,8 +20,7 @@ func TestSolutionsMayHaveCRLF(t *testing.T) {
 		}
 		want, wantTag := cutBuildTag(text)
 		got, tag := cutBuildTag(bytes.ReplaceAll(text, []byte("\n"), []byte("\r\n")))
-		if tag != wantTag || !bytes.Equal(got, want) {
-			t.Errorf("%s: got %q and %.30q, want %q and %.30q", name, tag, got, wantTag, want)
-		}
+		expect.Equal(t, "the build tag of "+name+" with CRLF", tag, wantTag)
+		expect.Equal(t, "the text of "+name+" with CRLF", string(got), string(want))
 	}
 }

@@ -4,6 +4,7 @@ import (
 	"strings"
 	"testing"
 
+	"raftarium/internal/testutil/expect"
 	"raftarium/internal/testutil/slow"
 	"raftarium/netsim/cluster"
 	"raftarium/netsim/cluster/hunt"
@@ -20,7 +21,7 @@ func code() cluster.Code {
 
 // The reference solution must pass the hunt, because students use it. The test of the handout's READMEs
 // also hunts the reference of each exercise.
-func TestTheReferenceStandsTheHunt(t *testing.T) {
+func TestTheReferencePassesTheHunt(t *testing.T) {
 	slow.Test(t, "hunts many seeds")
 	o := hunt.Default(code())
 	o.Features = []raft.Feature{raft.NeedsSnapshots, raft.NeedsReads, raft.NeedsMembership}
@@ -30,7 +31,7 @@ func TestTheReferenceStandsTheHunt(t *testing.T) {
 			t.Fatal(err)
 		}
 		if v, bad := res.First(); bad {
-			t.Errorf("seed %d: %s at %v: %s", seed+1, v.Property, v.At, v.Text)
+			t.Errorf("seed %d: got a violation of %s at %v, want none: %s", seed+1, v.Property, v.At, v.Text)
 		}
 	}
 }
@@ -39,13 +40,13 @@ func TestTheReferencePassesTheCourse(t *testing.T) {
 	slow.Test(t, "runs the whole course on the reference")
 	for _, test := range append(suite.Tests(), suite.SnapshotTests()...) {
 		if _, err := test.Run(code(), 1); err != nil {
-			t.Errorf("%s: %v", test.Name, err)
+			t.Errorf("the reference fails %s: %v", test.Name, err)
 		}
 	}
 }
 
 // The files for an exercise must be complete and contain nothing of later exercises.
-func TestEachExerciseHasItsParts(t *testing.T) {
+func TestEachReferenceHasItsOwnFilesAndNoLaterCode(t *testing.T) {
 	for number, want := range map[int]string{
 		1: "election.go inspect.go membership.go node.go persistence.go replication.go backup.go reads.go snapshots.go",
 		5: "log.go", 6: "server.go store.go client.go sessions.go",
@@ -62,14 +63,13 @@ func TestEachExerciseHasItsParts(t *testing.T) {
 	}
 	one, _ := reference.Files(1, "main")
 	for name, text := range one {
-		if !strings.HasPrefix(string(text), "package main\n") || strings.Contains(string(text), "advanceCommit() {\n") {
-			t.Errorf("exercise 1 has too much in %s", name)
-		}
+		expect.Equal(t, "exercise 1: "+name+" starts with package main", strings.HasPrefix(string(text), "package main\n"), true)
+		expect.Equal(t, "exercise 1: "+name+" implements advanceCommit", strings.Contains(string(text), "advanceCommit() {\n"), false)
 	}
 	if _, ok := one["log.go"]; ok {
-		t.Error("exercise 1 has a log")
+		t.Error("exercise 1 has log.go, want it only in later exercises")
 	}
 	if _, err := reference.Files(0, "main"); err == nil {
-		t.Error("there is a reference for exercise 0")
+		t.Error("Files succeeds for exercise 0, want an error")
 	}
 }

@@ -17,6 +17,7 @@ import (
 	"testing"
 	"time"
 
+	"raftarium/internal/testutil/expect"
 	"raftarium/internal/testutil/slow"
 	"raftarium/tests/exercises/catalog"
 	"raftarium/tests/exercises/lab"
@@ -97,7 +98,7 @@ func (k *task) grade(t *testing.T, program string) {
 		Limits: lab.Limits{Memory: 512 << 20, Patience: patience(s)},
 	}, o)
 	if err != nil {
-		t.Errorf("%s: %v", where, err)
+		t.Errorf("cannot grade %s: %v", where, err)
 		return
 	}
 	for _, res := range results {
@@ -117,9 +118,9 @@ func (k *task) grade(t *testing.T, program string) {
 		i := slices.IndexFunc(s.Loses, func(l Loss) bool { return l.Test == res.Name })
 		switch {
 		case i >= 0 && res.Passed:
-			t.Errorf("%s keeps the points of %s. %s", where, res.Name, s.Why)
+			t.Errorf("%s passes %s, want a failure. %s", where, res.Name, s.Why)
 		case i >= 0 && !strings.Contains(res.Reason, s.Loses[i].Says):
-			t.Errorf("%s: %s does not say %q, but: %s", where, res.Name, s.Loses[i].Says, res.Reason)
+			t.Errorf("%s: want the reason of %s to contain %q, got: %s", where, res.Name, s.Loses[i].Says, res.Reason)
 		case !res.Passed && slices.Contains(s.Keeps, res.Name):
 			t.Errorf("%s loses the points of %s, which asks for something else: %s", where, res.Name, res.Reason)
 		case !res.Passed && *whole:
@@ -177,9 +178,10 @@ func (b *builder) add(e *lab.Exercise, s *Solution) {
 		b.t.Error(err)
 		return
 	}
-	if len(s.Loses)+len(s.Keeps) == 0 || s.Why == "" || len(s.Edits) == 0 {
-		b.t.Errorf("%s.txt, %s: it changes nothing, names no test, or does not say what the student thinks", e.Name, s.Name)
-	}
+	where := e.Name + ".txt, " + s.Name
+	expect.Equal(b.t, where+": names a test", len(s.Loses)+len(s.Keeps) > 0, true)
+	expect.Equal(b.t, where+": says what the student thinks", s.Why != "", true)
+	expect.Equal(b.t, where+": has an edit", len(s.Edits) > 0, true)
 	k := task{exercise: *e, solution: s}
 	folder := filepath.Join(b.temp, e.Name, s.Name)
 	if err := os.MkdirAll(folder, 0o777); err != nil {
@@ -248,7 +250,7 @@ func TestAnEditThatDoesNotFitIsAnError(t *testing.T) {
 				_, err = all[0].Files(1, "main", nil)
 			}
 			if err == nil || !strings.Contains(err.Error(), c.want) {
-				t.Errorf("the error is %v, it does not say %q", err, c.want)
+				t.Errorf("got the error %v, want one with %q", err, c.want)
 			}
 		})
 	}

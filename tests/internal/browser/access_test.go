@@ -168,7 +168,7 @@ func accessibilityTree(t *testing.T, r *rig) {
 	r.drawer("button/more", "fold/network")
 	expanded, err := Eval[string](r.Page, `document.querySelector('[data-id="fold/network"]').getAttribute('aria-expanded')`)
 	if err != nil || expanded != "true" {
-		t.Errorf("an open section says aria-expanded=%q, %v", expanded, err)
+		t.Errorf("an open section has aria-expanded=%q (error %v), want true", expanded, err)
 	}
 }
 

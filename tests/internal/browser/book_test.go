@@ -178,7 +178,7 @@ func playFigures(t *testing.T, r *rig) {
 		for _, address := range r.Requests() {
 			name, inManual := strings.CutPrefix(address, r.base)
 			if !inManual && !strings.HasPrefix(address, "data:") {
-				t.Errorf("the chapter requests %s", address)
+				t.Errorf("the chapter requests %s, want only files of the manual", address)
 			}
 			if film, _, isFilm := strings.Cut(name, ".wide.js"); isFilm && strings.HasPrefix(film, "lesson-6") {
 				films = append(films, film)
@@ -189,7 +189,7 @@ func playFigures(t *testing.T, r *rig) {
 	r.js(element(firstFilm+" .figure") + `.scrollIntoView()`)
 	stayAtRest(t, r)
 	if got := requestedFilms(); len(got) > 0 {
-		t.Errorf("the chapter has loaded %v before a click", got)
+		t.Errorf("the chapter has loaded %v before a click, want no film", got)
 	}
 
 	// No film of the book has a text that looks like a colour, so this changes the frames as they arrive.
@@ -289,7 +289,7 @@ func chooseARun(t *testing.T, r *rig) {
 		return r.js(`getComputedStyle(` + element(experiment+" "+label) + `).backgroundColor`)
 	}
 	if got := background("label:nth-child(2)"); got == background("label:nth-child(1)") {
-		t.Errorf("with forced colours, the chosen label and another one both have the background %s", got)
+		t.Errorf("with forced colours, the chosen label and another one both have the background %s, want different ones", got)
 	}
 }
 

@@ -40,7 +40,7 @@ func TestAUserWritesAndReadsAnOwnKey(t *testing.T) {
 	r.click("client/2")
 	r.labelled("status", `Last result: Get city → "a | b"`)
 	if r.has("inspector") {
-		t.Error("the card has opened Details")
+		t.Error("the card has opened Details, want it closed")
 	}
 
 	r.ok(r.Key(kb.Escape))

@@ -9,10 +9,12 @@ import (
 
 	"github.com/chromedp/cdproto/input"
 	"github.com/chromedp/chromedp"
+
+	"raftarium/internal/testutil/expect"
 )
 
 // These tests cover gestures that end outside the canvas, and the wheel.
-func TestDevicesAsPeopleUseThem(t *testing.T) {
+func TestWheelAndInterruptedGestures(t *testing.T) {
 	// Use the full scale, because a browser scrolls further in a page that is zoomed out.
 	r := open(t, View{Width: 1100, Height: 700, Settings: Visited}, start(quiet))
 	r.leader()
@@ -65,12 +67,12 @@ func wheelOnLogs(t *testing.T, r *rig) {
 	for n := 1; n <= 3; n++ {
 		r.wheel(x, y, -100)
 		if got := r.firstEntry(); got < end-3*n || got > end-2*n {
-			t.Errorf("after %d notches the logs begin at entry %d, before at %d", n, got, end)
+			t.Errorf("after %d notches, the logs begin at entry %d, want %d to %d", n, got, end-3*n, end-2*n)
 		}
 	}
 	r.wheel(x, y, 100)
 	if got := r.firstEntry(); got < end-7 || got > end-3 {
-		t.Errorf("one notch back they begin at entry %d", got)
+		t.Errorf("after one notch back, the logs begin at entry %d, want %d to %d", got, end-7, end-3)
 	}
 }
 
@@ -93,7 +95,7 @@ func wheelOnFeed(t *testing.T, r *rig) {
 		r.wheel(x, y, 100)
 	}
 	if got := notes(); got < full-1 {
-		t.Errorf("at its end the feed shows %d notes, before %d", got, full)
+		t.Errorf("scrolled to its end, the feed shows %d notes, want at least %d", got, full-1)
 	}
 }
 
@@ -114,13 +116,9 @@ func releasedOutside(t *testing.T, r *rig) {
 	r.ok(r.do(chromedp.MouseEvent(input.DispatchMouseEventTypeMouseMoved, -40, y, chromedp.ButtonLeft)))
 	r.ok(r.do(chromedp.MouseEvent(input.DispatchMouseEventTypeMouseReleased, -40, y, chromedp.ButtonLeft, chromedp.ClickCount(1))))
 	left := r.value("slider/latency")
-	if left != "0.1 ms" {
-		t.Errorf("dragged out of the page to the left, the slider stands at %s", left)
-	}
+	expect.Equal(t, "the latency after a drag out of the page to the left", left, "0.1 ms")
 	r.ok(r.do(chromedp.MouseEvent(input.DispatchMouseEventTypeMouseMoved, n.X+n.W*0.8, y)))
-	if got := r.value("slider/latency"); got != left {
-		t.Errorf("the slider follows the mouse to %s though no button is held", got)
-	}
+	expect.Equal(t, "the latency after a move without a pressed button", r.value("slider/latency"), left)
 }
 
 func interruptedPress(t *testing.T, r *rig) {
@@ -133,7 +131,7 @@ func interruptedPress(t *testing.T, r *rig) {
 	r.ok(r.Frames(settleFrames))
 	r.ok(r.do(chromedp.MouseEvent(input.DispatchMouseEventTypeMouseReleased, x, y, chromedp.ButtonLeft, chromedp.ClickCount(1))))
 	if s, err := r.State(); err != nil || len(s.Cuts) == 0 {
-		t.Errorf("the press counted as a click: %v, %v", s.Cuts, err)
+		t.Errorf("after an interrupted press on Heal, the cuts are %v (error %v), want S1 still isolated", s.Cuts, err)
 	}
 	r.ok(r.Click(x, y))
 	r.state("the next click counts", func(s State) bool { return len(s.Cuts) == 0 })
@@ -157,7 +155,7 @@ func cancelledTouch(t *testing.T, r *rig) {
 	r.ok(r.Touch(input.DispatchTouchEventTypeTouchCancel))
 	r.ok(r.Frames(60)) // a long press of half a second opens the card
 	if r.has("card") {
-		t.Error("the touch goes on, and has opened the card")
+		t.Error("a cancelled touch has opened the card, want it closed")
 	}
 	r.ok(r.Tap(x, y))
 	r.labelled("dialog", "S1, ") // the next touch counts

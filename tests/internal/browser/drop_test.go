@@ -8,6 +8,8 @@ import (
 	"slices"
 	"strings"
 	"testing"
+
+	"raftarium/internal/testutil/expect"
 )
 
 // drop drops a scenario file, as a file manager does, and then another file. The second one is
@@ -24,19 +26,18 @@ func drop(t *testing.T, r *rig) {
 	}
 	let("three.raft", "servers 3\nclients 1\nseed 99\n\nat 100ms crash s2\n")
 	s := r.state("the dropped run is there", func(s State) bool { return s.Seed == 99 })
-	if len(s.Servers) != 3 || len(s.Clients) != 1 {
-		t.Errorf("it has %d servers and %d clients", len(s.Servers), len(s.Clients))
-	}
+	expect.Equal(t, "servers of the dropped run", len(s.Servers), 3)
+	expect.Equal(t, "clients of the dropped run", len(s.Clients), 1)
 	r.ok(r.Call("advance", "150ms"))
 	r.state("its step is done", func(s State) bool { return !s.Servers[1].Up })
 
 	let("letter.txt", "servers 3\nat noon explode\n")
-	r.until("it is said what is wrong with the letter, and where", func() bool {
+	r.until("an error names line 2 of letter.txt", func() bool {
 		list, err := r.Nodes()
 		r.ok(err)
 		return slices.ContainsFunc(list, func(n Node) bool { return strings.Contains(n.Label, "letter.txt:2:") })
 	})
 	if s, err := r.State(); err != nil || s.Seed != 99 {
-		t.Errorf("after that the seed is %d: %v", s.Seed, err)
+		t.Errorf("after dropping an invalid file, the seed is %d (error %v), want 99 as before", s.Seed, err)
 	}
 }

@@ -10,6 +10,7 @@ import (
 	"strings"
 	"testing"
 
+	"raftarium/internal/testutil/expect"
 	"raftarium/netsim/cluster"
 	"raftarium/netsim/cluster/script"
 	"raftarium/web/link"
@@ -109,10 +110,9 @@ func fireShareAndReopen(w *window) {
 	address := share(w)
 	w.navigate(strings.Replace(address, "#", "?shared#", 1))
 	reopened := w.until("the page of the link", func(r report) bool { return r.Page == "?shared" && r.Ready }).State
-	sameMoment := reopened.Time == fired.Time && reopened.Digest == fired.Digest
-	if !sameMoment || reopened.Clients[0].Busy != fired.Clients[0].Busy {
-		w.t.Errorf("the link %s opens\n%+v, want\n%+v", address, reopened, fired)
-	}
+	expect.Equal(w.t, "the time at "+address, reopened.Time, fired.Time)
+	expect.Equal(w.t, "the digest at "+address, reopened.Digest, fired.Digest)
+	expect.Equal(w.t, "C1 is busy at "+address, reopened.Clients[0].Busy, fired.Clients[0].Busy)
 }
 
 // shareTries is the number of clicks on Share after which a refused copy fails the test. WebKit

@@ -11,6 +11,8 @@ import (
 	"testing"
 
 	"github.com/chromedp/chromedp/kb"
+
+	"raftarium/internal/testutil/expect"
 )
 
 // This file has the parts of TestTheManual that are about the header of a chapter, and about saving a figure.
@@ -90,7 +92,6 @@ func saveAPicture(t *testing.T, r *rig) {
 	picture, err := png.Decode(bytes.NewReader(data))
 	r.ok(err)
 	_, _, _, alpha := picture.At(1, 1).RGBA()
-	if got := picture.Bounds().Dx(); float64(got) != 3*svg.Width || alpha != 0xffff {
-		t.Errorf("the PNG is %d wide, and its corner has the opacity %d, want %v and an opaque one", got, alpha, 3*svg.Width)
-	}
+	expect.Equal(t, "the PNG's width", float64(picture.Bounds().Dx()), 3*svg.Width)
+	expect.Equal(t, "the opacity of the PNG's corner", alpha, 0xffff)
 }

@@ -2,7 +2,11 @@
 
 package browser
 
-import "testing"
+import (
+	"testing"
+
+	"raftarium/internal/testutil/expect"
+)
 
 // A first visit leads to both futures of a lost reply with a finger alone. The shell's tests also do
 // this on a laptop.
@@ -17,7 +21,6 @@ func TestALostReplyOnAFirstVisit(t *testing.T) {
 	r.tap(r.saying("tip/next", "without the table"))
 	r.saying("tip", "was applied again")
 	verdict := r.paused().Verdict
-	if futures := r.futures(); len(verdict.Violations) == 0 || len(futures) != 2 {
-		t.Errorf("got the futures %v and the verdict %+v, want two futures and a violation", futures, verdict)
-	}
+	expect.Equal(t, "the future without the session table has a violation", len(verdict.Violations) > 0, true)
+	expect.Equal(t, "futures", len(r.futures()), 2)
 }

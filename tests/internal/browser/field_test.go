@@ -3,9 +3,12 @@
 package browser
 
 import (
+	"math"
 	"testing"
 
 	"github.com/chromedp/chromedp/kb"
+
+	"raftarium/internal/testutil/expect"
 )
 
 // watchFocus records the event during which the page's input received the focus, because a phone
@@ -63,15 +66,23 @@ func phoneKeyboard(t *testing.T, r *rig) {
 
 	r.more("faults")
 	if v := r.typed(); v.Active || !v.Hidden {
-		t.Errorf("the input is there before a field is: %+v", v)
+		t.Errorf("without an open field, the input is %+v, want it hidden and inactive", v)
 	}
 	r.tap("button/command")
-	if v := r.typed(); !v.Active || v.During != "touchend" || v.Mode != "text" {
-		t.Fatalf("after a tap the input is %+v", v)
+	tapped := r.typed()
+	if !tapped.Active {
+		t.Fatalf("after a tap, the input is %+v, want it active", tapped)
 	}
+	expect.Equal(t, "the event that focused the input", tapped.During, "touchend")
+	expect.Equal(t, "the input's mode", tapped.Mode, "text")
 	field := r.node("field")
-	if v := r.typed(); v.Label != "Type an action" || v.Y < field.Y-2 || v.Y > field.Y+2 || v.H < field.H-2 {
-		t.Errorf("the input %+v does not lie over the field %+v", v, field)
+	placed := r.typed()
+	expect.Equal(t, "the input's label", placed.Label, "Type an action")
+	if math.Abs(placed.Y-field.Y) > 2 {
+		t.Errorf("the input's top is at %v, want the field's %v, within 2 pixels", placed.Y, field.Y)
+	}
+	if placed.H < field.H-2 {
+		t.Errorf("the input's height is %v, want at least %v", placed.H, field.H-2)
 	}
 	r.ok(r.Key("x", kb.Backspace, "c", "r", "a", "s", "h", " ", "s", "6"))
 	r.until("what was typed is in the field", func() bool {
@@ -83,7 +94,7 @@ func phoneKeyboard(t *testing.T, r *rig) {
 	r.ok(r.Key("\r"))
 	r.labelled("status", "")
 	if v := r.typed(); !v.Active || v.Value != "crash s6" {
-		t.Fatalf("after a mistake the input is %+v", v)
+		t.Fatalf("after a mistake the input is %+v, want it active with the value crash s6", v)
 	}
 	r.ok(r.Key(kb.ArrowLeft, string(rune('0'+follower)), kb.Delete, "\r"))
 	r.state("the server is down", func(s State) bool { return !s.Servers[follower-1].Up })
@@ -101,7 +112,7 @@ func phoneKeyboard(t *testing.T, r *rig) {
 	gone()
 	r.tap("field")
 	if v := r.typed(); !v.Active || v.Value != "7" {
-		t.Errorf("after a tap on the field the input is %+v", v)
+		t.Errorf("after a tap on the field the input is %+v, want it active with the value 7", v)
 	}
 	r.ok(r.Key("3"))
 	r.tap("dialog/ok")
@@ -113,7 +124,7 @@ func phoneKeyboard(t *testing.T, r *rig) {
 	r.ok(r.Key("9", kb.Escape))
 	gone()
 	if s, err := r.State(); err != nil || s.Seed != 3 {
-		t.Errorf("after Escape the seed is %d (%v)", s.Seed, err)
+		t.Errorf("after Escape the seed is %d (error %v), want 3 as before", s.Seed, err)
 	}
 	// A moving finger and a long press do not open the keyboard.
 	x, y := r.node("button/seed").center()
@@ -125,7 +136,7 @@ func phoneKeyboard(t *testing.T, r *rig) {
 	r.ok(r.Touch("touchMove", x, y-40))
 	r.ok(r.Touch("touchEnd"))
 	if v := r.typed(); v.Active {
-		t.Errorf("after a drag the input is %+v", v)
+		t.Errorf("after a drag the input is %+v, want it inactive", v)
 	}
 }
 
@@ -137,7 +148,7 @@ func deskKeyboard(t *testing.T, r *rig) {
 	r.ok(r.Key("/"))
 	r.node("field")
 	if v := r.typed(); !v.Active {
-		t.Errorf("the input is %+v", v)
+		t.Errorf("after the key /, the input is %+v, want it active", v)
 	}
 	r.ok(r.Key("h", "e", "a", "l", "\x1b"))
 	r.until("the field is gone", func() bool {
@@ -146,13 +157,13 @@ func deskKeyboard(t *testing.T, r *rig) {
 		return v
 	})
 	if v := r.typed(); !v.Hidden || !v.Canvas {
-		t.Errorf("after Escape the input is %+v", v)
+		t.Errorf("after Escape the input is %+v, want it hidden and the focus on the canvas", v)
 	}
 	r.ok(r.Key("e"))
 	x, y := r.node("field").center()
 	r.ok(r.Click(x, y))
 	if v := r.typed(); !v.Active {
-		t.Errorf("the input is %+v", v)
+		t.Errorf("after a click on the field, the input is %+v, want it active", v)
 	}
 	r.ok(r.Key("3", "\r"))
 	r.state("a run with the seed", func(s State) bool { return s.Seed == 3 })

@@ -37,7 +37,7 @@ func TestTenFramesLoadNothingBeforeAClick(t *testing.T) {
 	requests := r.Requests()
 	for _, url := range requests[slices.Index(requests, notes.URL+"/"):] {
 		if strings.HasPrefix(url, r.base) {
-			t.Errorf("before a click, the notes request %s", url)
+			t.Errorf("before a click, the notes request %s, want nothing of the visualizer", url)
 		}
 	}
 	r.ok(r.Click(368, 425)) // Play

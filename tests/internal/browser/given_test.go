@@ -49,11 +49,11 @@ func TestAnAnswerIsShownOnAPhone(t *testing.T) {
 	r.tap("cell/2/2")
 	r.tap("card/explanation")
 	r.tap("steps/outlook")
-	if answer := r.node("outlook/answer").Label; answer != "Yes, although 3 of 5 servers store it." {
-		t.Fatalf("the answer is %q", answer)
+	if got, want := r.node("outlook/answer").Label, "Yes, although 3 of 5 servers store it."; got != want {
+		t.Fatalf("the answer is %q, want %q", got, want)
 	}
-	if vote := r.node("outlook/vote/1").Label; !strings.HasPrefix(vote, "S1 votes no") {
-		t.Errorf("the vote of S1 is %q", vote)
+	if got, want := r.node("outlook/vote/1").Label, "S1 votes no"; !strings.HasPrefix(got, want) {
+		t.Errorf("the vote of S1 is %q, want %q at its start", got, want)
 	}
 	r.node("cell/5/2") // no dialog hides the logs
 	r.tap("outlook/show")

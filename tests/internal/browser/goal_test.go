@@ -9,7 +9,7 @@ const fastClock = `{ const now = performance.now.bind(performance); performance.
 
 // A first visit shows a partition from the first Append to the retry, with four clicks. The shell's
 // tests also do this on a phone.
-func TestFourClicksOnAFirstVisit(t *testing.T) {
+func TestFourClicksShowAPartitionOnAFirstVisit(t *testing.T) {
 	r := open(t, View{Width: 1366, Height: 657, Scale: small, Script: fastClock}, "")
 	completed := func(what string, want int) {
 		t.Helper()
@@ -23,7 +23,7 @@ func TestFourClicksOnAFirstVisit(t *testing.T) {
 				return done >= want || s.Time > limit
 			})
 			if limit = s.Time + 0.02; limit > 10 {
-				t.Fatalf("after 10 virtual seconds still not: %s", what)
+				t.Fatalf("after 10 virtual seconds, still waiting for: %s", what)
 			}
 		}
 	}

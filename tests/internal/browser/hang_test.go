@@ -9,12 +9,12 @@ import (
 	"time"
 )
 
-// TestAPageThatHangsIsGivenUp checks that a page without an answer does not block all tests.
-func TestAPageThatHangsIsGivenUp(t *testing.T) {
+// TestEvalTimesOutOnAPageThatHangs checks that a page without an answer does not block all tests.
+func TestEvalTimesOutOnAPageThatHangs(t *testing.T) {
 	r := open(t, desk, "")
 	r.timeout = time.Millisecond
 	if _, err := Eval[bool](r.Page, `new Promise(() => {})`); !errors.Is(err, context.DeadlineExceeded) {
-		t.Errorf("a promise that nobody keeps ends with %v", err)
+		t.Errorf("a promise that never resolves gives the error %v, want %v", err, context.DeadlineExceeded)
 	}
 	r.timeout = stepTimeout
 	r.ok(r.Frames(1))

@@ -15,6 +15,8 @@ import (
 	"github.com/chromedp/cdproto/cdp"
 	pagedomain "github.com/chromedp/cdproto/page"
 	"github.com/chromedp/chromedp"
+
+	"raftarium/internal/testutil/expect"
 )
 
 // version contains the files of one build on a plain web host.
@@ -105,7 +107,7 @@ const keptBuild = `(async () => {
 	return document.querySelector('script[data-build]').dataset.build;
 })()`
 
-func TestHostsAndBrowsersOfOthers(t *testing.T) {
+func TestThePageCopesWithOtherHostsAndOldBrowsers(t *testing.T) {
 	view := desk
 	view.Script = skipRasterizing // these tests need the offline copy
 	r := openIn(t, quick, view, "")
@@ -145,7 +147,7 @@ func updateOffline(t *testing.T, r *rig) {
 	srv.CloseClientConnections()
 	srv.Close()
 	if err := r.Go(srv.URL + "/"); err != nil {
-		t.Fatalf("without a network: %v", err)
+		t.Fatalf("the page doesn't start without a network: %v", err)
 	}
 	if got, err := Eval[string](r.Page, `document.querySelector('script[data-build]').dataset.build`); err != nil || got != after {
 		t.Errorf("without a network the page is of build %s, %v, want %s", got, err, after)
@@ -165,7 +167,7 @@ func offlineAtEitherAddress(t *testing.T, r *rig) {
 
 		host.failing.Store(true)
 		if err := r.Go(srv.URL + "/index.html?offline"); err != nil {
-			t.Errorf("after a visit to a host that %s: %v", name, err)
+			t.Errorf("the page doesn't start offline after a visit to a host that %s: %v", name, err)
 		}
 	}
 }
@@ -189,7 +191,7 @@ func anyContentType(t *testing.T, r *rig) {
 		host.now.Store(&files)
 		srv := httptest.NewServer(host)
 		if err := r.Go(srv.URL + "/"); err != nil {
-			t.Errorf("%s: %v", typ, err)
+			t.Errorf("the page doesn't start with the content type %s: %v", typ, err)
 		}
 		srv.Close()
 	}
@@ -205,9 +207,7 @@ func oldBrowser(t *testing.T, r *rig) {
 	})
 	r.ok(err)
 	err = r.Reload()
-	if err == nil || !strings.Contains(err.Error(), "too old") || !strings.Contains(err.Error(), "Chrome or Edge 97, Firefox 79, Safari 16") {
-		t.Errorf("the page says %v", err)
-	}
+	expect.Contains(t, "the page's error", fmt.Sprint(err), "too old", "Chrome or Edge 97, Firefox 79, Safari 16")
 	_, err = run(r.Page, func(ctx context.Context, tab *chromedp.Target) (v chromedp.Void, err error) {
 		_, err = cdp.Call(ctx, tab, pagedomain.RemoveScriptToEvaluateOnNewDocument, pagedomain.RemoveScriptToEvaluateOnNewDocumentParams{Identifier: added})
 		return v, err

@@ -8,6 +8,8 @@ import (
 	"testing"
 
 	"github.com/chromedp/chromedp/kb"
+
+	"raftarium/internal/testutil/expect"
 )
 
 // step waits until the address names a step. The run then rests at its stop.
@@ -110,7 +112,6 @@ func TestALectureByRemoteControl(t *testing.T) {
 	r.at("the question", asked)
 	r.ok(r.Key(kb.PageDown))
 	r.saying("caption/lead", "Answer")
-	if r.js("window.loaded") != "once" || len(r.futures()) != 1 {
-		t.Errorf("the keys of the remote control have reloaded the page or started a future: %v", r.futures())
-	}
+	expect.Equal(t, "window.loaded, which a reload would clear", r.js("window.loaded"), "once")
+	expect.Equal(t, "futures after the remote's keys", len(r.futures()), 1)
 }

@@ -14,6 +14,8 @@ import (
 	"github.com/chromedp/cdproto/input"
 	"github.com/chromedp/chromedp"
 	"github.com/chromedp/chromedp/kb"
+
+	"raftarium/internal/testutil/expect"
 )
 
 // This file has the parts of TestTheManual that use the models of the book.
@@ -58,7 +60,7 @@ func fitEachPosition(t *testing.T, r *rig) {
 		for smallestText, view := range map[int]View{16: laptopReader, 12: phoneReader} {
 			r.resize(view)
 			if faults := r.js(fmt.Sprintf(`modelFaults(%s, %d)`, element(modelFigure), smallestText)); faults != "" {
-				t.Errorf("%s, %d pixels wide:\n%s", chapter, view.Width, faults)
+				t.Errorf("the model of %s has layout faults at a width of %d pixels:\n%s", chapter, view.Width, faults)
 			}
 		}
 	}
@@ -122,9 +124,7 @@ func useAModel(t *testing.T, r *rig) {
 	r.untilIs(`[document.activeElement.role, document.activeElement.ariaValueText]`, "slider,entry 2")
 
 	_, svg := r.savedFile(modelFigure, "svg")
-	if !bytes.Contains(svg, []byte("<title>S1 names entry 7")) || !bytes.Contains(svg, []byte(`fill="rgb(86, 180, 233)"`)) {
-		t.Errorf("the saved picture lacks the sentence of its position, or the colour of term 1: %s", svg)
-	}
+	expect.Contains(t, "the saved picture", string(svg), "<title>S1 names entry 7", `fill="rgb(86, 180, 233)"`) // the colour of term 1
 	_, data := r.savedFile(modelFigure, "png")
 	if size, err := png.DecodeConfig(bytes.NewReader(data)); err != nil || size.Width != 2700 {
 		t.Errorf("the PNG is %d pixels wide and has the error %v, want 2700 pixels", size.Width, err)

@@ -3,12 +3,13 @@
 package browser
 
 import (
-	"strings"
 	"testing"
 
 	"github.com/chromedp/cdproto/input"
 	"github.com/chromedp/chromedp"
 	"github.com/chromedp/chromedp/kb"
+
+	"raftarium/internal/testutil/expect"
 )
 
 // holdFrames keeps all frames back until releaseFrames(), as in one long frame of a slow browser.
@@ -73,9 +74,7 @@ func (r *rig) outsideRing() (x, y float64) {
 func (r *rig) awaitIsolation() {
 	r.t.Helper()
 	r.state("a cut", func(s State) bool { return len(s.Cuts) > 0 })
-	if island := r.node("stage/side/1").Label; !strings.Contains(island, "1 of 5") {
-		r.t.Errorf("the island of S1 is %q", island)
-	}
+	expect.Contains(r.t, "the island of S1", r.node("stage/side/1").Label, "1 of 5")
 	r.ok(r.Call("do", "heal"))
 }
 
@@ -101,7 +100,7 @@ func TestInputOfOneFrameActsInItsOrder(t *testing.T) {
 		play := r.clickOn("button/play")
 		r.inOneFrame(func() { r.send(play, play) })
 		if s, err := r.State(); err != nil || s.Playing {
-			t.Errorf("after Play and Pause, the run plays (%v)", err)
+			t.Errorf("after Play and Pause, Playing is %t (error %v), want false", s.Playing, err)
 		}
 	})
 	r.part("a drag takes the server under its press", func(t *testing.T, r *rig) {

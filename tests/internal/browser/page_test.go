@@ -11,6 +11,7 @@ import (
 	"testing"
 	"time"
 
+	"raftarium/internal/testutil/expect"
 	"raftarium/netsim/cluster"
 	"raftarium/netsim/cluster/script"
 	"raftarium/tests/builtin"
@@ -56,7 +57,7 @@ func mouse(t *testing.T, r *rig) {
 		s := r.state("links are cut", func(s State) bool { return len(s.Cuts) > 0 })
 		for _, c := range s.Cuts {
 			if c.From != "s1" && c.To != "s1" {
-				t.Errorf("the line cut %s to %s too", c.From, c.To)
+				t.Errorf("the line cut %s to %s, want only links of s1 cut", c.From, c.To)
 			}
 		}
 		if len(s.Cuts) != 8 {
@@ -104,9 +105,8 @@ func mouse(t *testing.T, r *rig) {
 		r.ok(r.Call("advance", "3s"))
 		s, err := r.State()
 		r.ok(err)
-		if s.Clients[0].Completed != 1 || s.Servers[0].Commit == 0 {
-			t.Errorf("3 s later nothing is committed: %+v", s)
-		}
+		expect.Equal(t, "C1's completed operations after 3 s", s.Clients[0].Completed, 1)
+		expect.Equal(t, "S1 has committed an entry after 3 s", s.Servers[0].Commit > 0, true)
 	})
 	t.Run("the button of a card", func(t *testing.T) {
 		r := r.of(t)
@@ -125,9 +125,10 @@ func keys(t *testing.T, r *rig) {
 	r.ok(r.Key(" "))
 	before := r.state("time stands still", func(s State) bool { return !s.Playing })
 	r.ok(r.Frames(5))
-	if s, err := r.State(); err != nil || s.Digest != before.Digest || s.Time != before.Time {
-		t.Errorf("time goes on while it stands still, from %v to %v (%v)", before.Time, s.Time, err)
-	}
+	after, err := r.State()
+	r.ok(err)
+	expect.Equal(t, "the digest after five paused frames", after.Digest, before.Digest)
+	expect.Equal(t, "the time after five paused frames", after.Time, before.Time)
 
 	for digit := 1; digit <= 5; digit++ {
 		if digit == leader {
@@ -231,17 +232,20 @@ func scriptsAndScreenReaders(t *testing.T, r *rig) {
 	} {
 		function, argument, _ := strings.Cut(line, " ")
 		err := r.Call(function, argument)
-		if want == "" && err != nil || want != "" && (err == nil || !strings.Contains(err.Error(), want)) {
-			t.Errorf("%s: %v, want %q", line, err, want)
+		if want == "" {
+			expect.Equal(t, "the error of "+line, err, nil)
+		} else {
+			expect.Contains(t, "the error of "+line, fmt.Sprint(err), want)
 		}
 	}
 	before, err := r.State()
 	r.ok(err)
-	if len(before.Cuts) != 12 || before.Seed != 7 || len(before.Servers) != 5 || !before.Verdict.Safety {
-		t.Errorf("the state is %+v", before)
-	}
+	expect.Equal(t, "cuts after the partition", len(before.Cuts), 12)
+	expect.Equal(t, "seed", before.Seed, 7)
+	expect.Equal(t, "servers", len(before.Servers), 5)
+	expect.Equal(t, "the run is safe", before.Verdict.Safety, true)
 	if both, err := Eval[bool](r.Page, `raftarium.ready.then((api) => api === raftarium)`); err != nil || !both {
-		t.Errorf("ready is kept with something else: %v", err)
+		t.Errorf("raftarium.ready doesn't resolve to raftarium (error %v)", err)
 	}
 	r.ok(r.Call("do", "heal"))
 
@@ -254,12 +258,13 @@ func scriptsAndScreenReaders(t *testing.T, r *rig) {
 		`advance({toString() { throw 1 }})`: "is not a duration", `advance()`: "is not a duration",
 	} {
 		got, err := Eval[string](r.Page, `String(raftarium.`+call+`)`)
-		if err != nil || !strings.Contains(got, want) || len(got) > 200 {
-			t.Errorf("%s: %v, %.300s, want %s", call, err, got, want)
+		expect.Equal(t, "the error of "+call, err, nil)
+		if !strings.Contains(got, want) || len(got) > 200 {
+			t.Errorf("%s returns %.300q, want at most 200 bytes with %q", call, got, want)
 		}
 	}
 	if after, err := r.State(); err != nil || after.Time != before.Time {
-		t.Errorf("time went on to %v, from %v (%v)", after.Time, before.Time, err)
+		t.Errorf("after the invalid calls, the time is %v, want %v as before (error %v)", after.Time, before.Time, err)
 	}
 
 	// Use the mirror as assistive technology does.
@@ -321,22 +326,23 @@ func TestTheRunIsTheSameAsNativeAndOutlivesAReload(t *testing.T) {
 	}
 
 	r.ok(r.Reload())
-	if after, err := r.State(); err != nil || after.Playing || after.Digest != before.Digest || after.Time != before.Time {
-		t.Errorf("after the reload the run is %+v, %v", after, err)
-	}
+	after, err := r.State()
+	r.ok(err)
+	expect.Equal(t, "playing after the reload", after.Playing, false)
+	expect.Equal(t, "the digest after the reload", after.Digest, before.Digest)
+	expect.Equal(t, "the time after the reload", after.Time, before.Time)
 }
 
-func TestTheAddressIsKeptWhereItIsWrongAndNamesATimeAlone(t *testing.T) {
+func TestAnInvalidOrIncompleteAddressOpensItsValidPart(t *testing.T) {
 	const wrong = "#s=servers%203%0Aseed%2012&at=abc"
 	r := open(t, desk, wrong)
 	r.labelled("dialog", "")
 	s := r.state("time passes", func(s State) bool { return s.Time > 0.1 }) // the address is updated twice a second
-	if len(s.Servers) != 3 || s.Seed != 12 {
-		t.Errorf("the good half of the address is not opened: %+v", s)
-	}
+	expect.Equal(t, "servers at "+wrong, len(s.Servers), 3)
+	expect.Equal(t, "the seed at "+wrong, s.Seed, 12)
 	// The page writes the address with a short delay.
 	if got, err := Eval[string](r.Page, `new Promise((done) => setTimeout(() => done(location.hash), 500))`); err != nil || got != wrong {
-		t.Errorf("the address became %s, %v", got, err)
+		t.Errorf("the address became %s (error %v), want it to stay %s", got, err, wrong)
 	}
 	r.ok(r.Call("do", "crash s1"))
 	r.until("the address holds the run", func() bool {
@@ -347,9 +353,12 @@ func TestTheAddressIsKeptWhereItIsWrongAndNamesATimeAlone(t *testing.T) {
 	})
 
 	r.ok(r.Go(r.base + "?#at=1.5s"))
-	if s, err := r.State(); err != nil || s.Time < 1.5 || len(s.Servers) != 5 {
-		t.Errorf("at=1.5s opens %+v, %v", s, err)
+	s, err := r.State()
+	r.ok(err)
+	if s.Time < 1.5 {
+		t.Errorf("#at=1.5s opens at %v s, want at least 1.5 s", s.Time)
 	}
+	expect.Equal(t, "servers at #at=1.5s", len(s.Servers), 5)
 }
 
 // firstFrameGoal is the goal on an idle machine. firstFrameLimit is the limit in tests, which run
@@ -373,7 +382,7 @@ func TestPageLoadsWithoutExternalRequests(t *testing.T) {
 		u, err := url.Parse(one)
 		r.ok(err)
 		if u.Host != base.Host && u.Scheme != "data" && u.Scheme != "blob" && u.Scheme != "about" {
-			t.Errorf("the page asks for %s", one)
+			t.Errorf("the page requests %s, want only requests to %s", one, base.Host)
 		}
 	}
 
@@ -384,8 +393,9 @@ func TestPageLoadsWithoutExternalRequests(t *testing.T) {
 	res, err := http.DefaultClient.Do(req)
 	r.ok(err)
 	r.ok(res.Body.Close())
-	if n := res.ContentLength; res.Header.Get("Content-Encoding") != "br" || n < 1 || n > programLimit {
-		t.Errorf("the program is %d bytes in %q, want Brotli and %d at most", n, res.Header.Get("Content-Encoding"), int64(programLimit))
+	expect.Equal(t, "the program's encoding", res.Header.Get("Content-Encoding"), "br")
+	if n := res.ContentLength; n < 1 || n > programLimit {
+		t.Errorf("the program has %d bytes, want 1 to %d", n, programLimit)
 	}
 
 	best, err := r.FirstFrame()

@@ -9,6 +9,7 @@ import (
 
 	"github.com/chromedp/chromedp/kb"
 
+	"raftarium/internal/testutil/expect"
 	"raftarium/web"
 )
 
@@ -38,17 +39,13 @@ func TestARemoteControlPresentsACustomCourse(t *testing.T) {
 			return slices.ContainsFunc(nodes, func(n Node) bool { return strings.Contains(n.Label, text) })
 		})
 	}
-	if keepsF5() {
-		t.Error("F5 does not reload outside a presentation")
-	}
+	expect.Equal(t, "the page intercepts F5 outside a presentation", keepsF5(), false)
 	r.ok(r.Go("http://" + ln.Addr().String() + "/#open=wahl&step=1&present=1"))
 	shows("Erstens")
 	r.js(`document.activeElement.blur()`)
 	r.ok(r.Key(kb.PageDown))
 	shows("Zweitens")
-	if !keepsF5() {
-		t.Error("F5 reloads the presentation")
-	}
+	expect.Equal(t, "the page intercepts F5 in a presentation", keepsF5(), true)
 	r.ok(r.Key(kb.PageUp))
 	shows("Erstens")
 }

@@ -141,7 +141,7 @@ func (r *rig) until(what string, holds func() bool) {
 	for n := 0; !holds(); n++ {
 		if n >= looks && time.Now().After(end) {
 			s, _ := r.State()
-			r.t.Fatalf("after %s still not: %s; the state is %+v", patience, what, s)
+			r.t.Fatalf("after %s, still waiting for: %s; the state is %+v", patience, what, s)
 		}
 		r.ok(r.Frames(1))
 	}

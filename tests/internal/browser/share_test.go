@@ -52,14 +52,14 @@ func addressOfAPlayingRun(t *testing.T, r *rig) {
 	before := r.address()
 	reached := r.playOn()
 	if now := r.address(); now != before {
-		t.Errorf("the address changed from %+v to %+v", before, now)
+		t.Errorf("while the run played, the address changed from %+v to %+v, want no change", before, now)
 	}
 
 	r.ok(r.Reload())
 	s, err := r.State()
 	r.ok(err)
 	if s.Time < reached || s.Servers[2].Up || !s.Playing || len(r.futures()) != 2 {
-		t.Errorf("the run had reached %v s; after the reload it is %+v", reached, s)
+		t.Errorf("after the reload, want a playing run at %v s or later, with S3 down and two futures; got %+v", reached, s)
 	}
 
 	reached = r.playOn()

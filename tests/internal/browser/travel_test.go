@@ -11,6 +11,8 @@ import (
 
 	"github.com/chromedp/cdproto/input"
 	"github.com/chromedp/chromedp/kb"
+
+	"raftarium/internal/testutil/expect"
 )
 
 // saying waits for a node with a prefix of its ID and a text in its label, and returns the ID.
@@ -72,12 +74,10 @@ func TestTimeTravelByMouseAndKeys(t *testing.T) {
 		x, y := n.center()
 		r.ok(r.Drag(x, y, n.X+n.W/4, y))
 		r.state("the first half", func(s State) bool { return s.Time > 0 && s.Time < end.Time/2 })
-		if n.Role != "slider" || !strings.Contains(r.value("timeline"), "seconds") {
-			t.Errorf("screen readers get %+v", n)
-		}
-		if got := r.js(fmt.Sprintf("raftarium.seek(%d)", cut.Events)); got != "" || r.paused().Digest != cut.Digest {
-			t.Errorf("seek by events: %q", got)
-		}
+		expect.Equal(t, "the timeline's role", n.Role, "slider")
+		expect.Contains(t, "the timeline's value for screen readers", r.value("timeline"), "seconds")
+		expect.Equal(t, "the error of a seek by events", r.js(fmt.Sprintf("raftarium.seek(%d)", cut.Events)), "")
+		expect.Equal(t, "the digest after a seek by events", r.paused().Digest, cut.Digest)
 		r.ok(r.Call("seek", "1.8s"))
 	})
 	r.part("a cell tells its story, and Back and Forward follow the clicks", func(_ *testing.T, r *rig) {
@@ -130,9 +130,8 @@ func TestTimeTravelByMouseAndKeys(t *testing.T) {
 		r.until("a copied link", func() bool { return strings.HasPrefix(r.js("window.copied"), r.base) })
 		r.ok(r.Go(strings.Replace(r.js("window.copied"), "#", "?other#", 1)))
 		r.at("the moment of the link", healed)
-		if got := r.js("raftarium.compare(1, 2)"); len(r.futures()) != 2 || !strings.Contains(got, "heal") {
-			t.Errorf("the futures %v differ in %s", r.futures(), got)
-		}
+		expect.Contains(t, "the difference between the futures", r.js("raftarium.compare(1, 2)"), "heal")
+		expect.Equal(t, "futures", len(r.futures()), 2)
 		r.drawer("button/details", "future/1")
 		r.click("future/1")
 		r.at("the old future", cut)
@@ -166,8 +165,12 @@ func TestTimeTravelByTouch(t *testing.T) {
 		times = append(times, r.paused().Time)
 	}
 	r.ok(r.Touch(input.DispatchTouchEventTypeTouchEnd))
-	if coarse, fine := times[1]-times[0], times[2]-times[3]; math.Abs(coarse-0.7) > 0.2 || fine <= 0 || fine > coarse/10 {
-		t.Errorf("the finger leads to %v", times)
+	coarse, fine := times[1]-times[0], times[2]-times[3]
+	if math.Abs(coarse-0.7) > 0.2 {
+		t.Errorf("20 pixels on the timeline move the time by %v s, want 0.5 to 0.9 s", coarse)
+	}
+	if fine <= 0 || fine > coarse/10 {
+		t.Errorf("20 pixels far above the timeline move the time by %v s, want more than 0 and at most %v s", fine, coarse/10)
 	}
 	r.ok(r.Call("do", "crash s3"))
 	r.tap("button/details")

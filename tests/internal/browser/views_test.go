@@ -7,6 +7,8 @@ import (
 	"testing"
 
 	"github.com/chromedp/cdproto/input"
+
+	"raftarium/internal/testutil/expect"
 )
 
 // changes performs a gesture, and waits until the range of time in the view differs.
@@ -46,9 +48,7 @@ func TestViewsByMouseAndKeys(t *testing.T) {
 	r.ok(r.Key("%"))
 	r.until("the view in the address", func() bool { return strings.Contains(r.js("location.hash"), "view=futures") })
 	r.ok(r.Reload())
-	if n := r.node(r.saying("pair/B/fact/", "x=a, term 2")); n.Role != "cell" {
-		t.Errorf("screen readers get %+v", n)
-	}
+	expect.Equal(t, "the role of a fact of future B", r.node(r.saying("pair/B/fact/", "x=a, term 2")).Role, "cell")
 }
 
 func TestViewsByTouch(t *testing.T) {

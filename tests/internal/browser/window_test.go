@@ -148,7 +148,7 @@ func (w *window) until(what string, holds func(report) bool) report {
 		case <-w.ended:
 			w.t.Fatalf("waiting for %s, the browser has ended", what)
 		case <-limit:
-			w.t.Fatalf("after %s still not: %s; the last report is %+v", windowPatience, what, r)
+			w.t.Fatalf("after %s, still waiting for: %s; the last report is %+v", windowPatience, what, r)
 		case <-time.After(200 * time.Millisecond):
 		}
 	}

@@ -45,7 +45,7 @@ func solveInTheChapter(t *testing.T, r *rig) {
 	r.ok(r.Frames(3))
 	for _, address := range r.Requests() {
 		if !strings.HasPrefix(address, r.base) && !strings.HasPrefix(address, "data:") {
-			t.Errorf("before the click, the chapter requests %s", address)
+			t.Errorf("before the click, the chapter requests %s, want only files of the manual", address)
 		}
 	}
 

@@ -79,7 +79,7 @@ func files(t *testing.T) (*token.FileSet, []file) {
 		t.Fatal(err)
 	}
 	if len(all) < 50 {
-		t.Fatalf("only %d Go files found under %s", len(all), root)
+		t.Fatalf("only %d Go files found under %s, want at least 50", len(all), root)
 	}
 	parsed.set, parsed.all = set, all
 	return set, all
@@ -90,7 +90,7 @@ func under(dir string, roots ...string) bool {
 }
 
 // Only the connecting code names raftarium's algorithm, so that a handout can omit it.
-func TestOnlyTheWiringNamesTheAlgorithm(t *testing.T) {
+func TestOnlyWiringCodeImportsOurImplementation(t *testing.T) {
 	_, all := files(t)
 	for _, f := range all {
 		if under(f.dir, "cmd", "tests", "kv/live", "raft/core", "kv/server", "kv/client") || f.test {
@@ -120,7 +120,7 @@ var floatNames = []string{"ParseFloat", "FormatFloat", "AppendFloat", "Seconds",
 // has no clock, no goroutine, no global randomness and no floating point. The files listed here may
 // use math for its integer limits, runtime for the line of a panic, and context in an interface.
 // kv/live is no part of a run: it is the driver for real clocks, disks and sockets.
-func TestNothingBelowVizIsImpure(t *testing.T) {
+func TestSimulatedCodeUsesNothingNondeterministic(t *testing.T) {
 	set, all := files(t)
 	mathForLimits := []string{"netsim/sim.go", "netsim/cluster/world.go", "netsim/cluster/check/internal/progress/run.go"}
 	for _, f := range all {

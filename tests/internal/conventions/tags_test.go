@@ -11,7 +11,7 @@ import (
 
 // .ci/run has only the tag "slow", and .ci/platforms only the tag "platforms". A test that needs both
 // would never run.
-func TestNoTestFallsBetweenTheTwoScripts(t *testing.T) {
+func TestPlatformTestsNeedNoOtherBuildTag(t *testing.T) {
 	_, all := files(t)
 	for _, f := range all {
 		if len(f.ast.Comments) == 0 {
@@ -23,7 +23,7 @@ func TestNoTestFallsBetweenTheTwoScripts(t *testing.T) {
 		}
 		needs, err := constraint.Parse(line)
 		if err != nil {
-			t.Fatalf("%s: %v", f.path, err)
+			t.Fatalf("%s has an invalid build constraint: %v", f.path, err)
 		}
 		isSet := func(tag string) bool { return tag == "platforms" || tag == "linux" || tag == "unix" }
 		if !needs.Eval(isSet) {

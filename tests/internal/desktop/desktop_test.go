@@ -20,7 +20,7 @@ import (
 // quiet is a run without any activity except that of the test.
 const quiet = "servers 5\nclients 3\nseed 7\nlatency 4ms..8ms\nworkload none\nfor 0\n"
 
-func TestTheWindow(t *testing.T) {
+func TestTheWindowRespondsToMouseAndKeys(t *testing.T) {
 	canShow(t) // skip before building anything
 	scenario := filepath.Join(t.TempDir(), "quiet.txt")
 	if err := os.WriteFile(scenario, []byte(quiet), 0o600); err != nil {
@@ -45,7 +45,7 @@ func TestTheWindow(t *testing.T) {
 		s := w.until("links are cut", func(s state) bool { return len(s.Cuts) > 0 })
 		for _, c := range s.Cuts {
 			if c.From != "s1" && c.To != "s1" {
-				w.t.Errorf("the line cut %s to %s too", c.From, c.To)
+				w.t.Errorf("the line cut %s to %s, want only links of s1 cut", c.From, c.To)
 			}
 		}
 	})

@@ -5,7 +5,7 @@ package desktop
 import "testing"
 
 // A first start shows a partition from the first Append to the retry, with four clicks.
-func TestFourClicksInTheWindow(t *testing.T) {
+func TestFourClicksShowAPartitionInTheWindow(t *testing.T) {
 	canShow(t)
 	w := launch(t, build(t, command))
 	count := func(what string, want int, of func(state) int) {
@@ -18,7 +18,7 @@ func TestFourClicksInTheWindow(t *testing.T) {
 			}
 			limit = s.Time + 0.02
 		}
-		t.Fatalf("after 10 virtual seconds still not: %s", what)
+		t.Fatalf("after 10 virtual seconds, still waiting for: %s", what)
 	}
 	leaders := func(s state) (n int) {
 		for _, server := range s.Servers {

@@ -32,6 +32,6 @@ func TestNothingOutlivesTheProgramUnderTest(t *testing.T) {
 	stop(w.command)
 	w.ok(r.SetReadDeadline(time.Now().Add(patience)))
 	if _, err := io.ReadAll(r); err != nil {
-		t.Errorf("what the program has started lives on: %v", err)
+		t.Errorf("a child process still holds the pipe after stop, want all ended: %v", err)
 	}
 }

@@ -224,7 +224,7 @@ func (w *window) until(what string, holds func(state) bool) state {
 		}
 		if time.Now().After(end) {
 			s.Screen.Nodes = nil
-			w.t.Fatalf("after %s still not: %s; the state is %+v", patience, what, s)
+			w.t.Fatalf("after %s, still waiting for: %s; the state is %+v", patience, what, s)
 		}
 		time.Sleep(pollEvery)
 	}

@@ -49,12 +49,12 @@ func TestTheBookQuotesTheSource(t *testing.T) {
 			count, _ := strconv.Atoi(m[4])
 			source, err := os.ReadFile(filepath.Join(root, file))
 			if err != nil {
-				t.Errorf("%s: %v", chapter, err)
+				t.Errorf("%s quotes a file that cannot be read: %v", chapter, err)
 				return old
 			}
 			code, err := excerpt(string(source), first, count)
 			if err != nil {
-				t.Errorf("%s: %s: %v", chapter, file, err)
+				t.Errorf("%s cannot quote %s: %v", chapter, file, err)
 				return old
 			}
 			return fmt.Sprintf("%s```go\n%s```\n\nFrom [%s](../../%[3]s).\n<!-- end code -->", comment, code, file)
@@ -180,7 +180,7 @@ func TestTheBookNamesStopsThatExist(t *testing.T) {
 		}
 		for _, m := range stopLinkIn.FindAllStringSubmatch(string(data), -1) {
 			if err := checkStopLink(m[1], filepath.Join(filepath.Dir(page), m[2]), m[3]); err != nil {
-				t.Errorf("%s: %s: %v", page, m[0], err)
+				t.Errorf("%s has the invalid link %s: %v", page, m[0], err)
 			}
 		}
 	}
@@ -194,7 +194,7 @@ func TestWrongLinksOfTheBookAreFound(t *testing.T) {
 		}
 	}
 	if err := checkStopLink("Question", lesson, "step=4&view=logs,service"); err != nil {
-		t.Error(err)
+		t.Errorf("a valid link to a question gives the error %v, want none", err)
 	}
 }
 

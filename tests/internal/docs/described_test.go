@@ -12,6 +12,8 @@ import (
 	"strconv"
 	"strings"
 	"testing"
+
+	"raftarium/internal/testutil/expect"
 )
 
 // description is a table whose first column is generated from the source of the program. The second
@@ -77,9 +79,8 @@ func TestDescribeKeepsMeaningsAndReportsMissingOnes(t *testing.T) {
 	old := "| field | meaning |\n|---|---|\n| `gone` | an old field |\n| `a` | text with `code` \\| and a bar |\n| `b` |  |\n"
 	table, missing := describe(old, "field", []string{"b", "a", "c"})
 	want := "| field | meaning |\n|---|---|\n| `b` |  |\n| `a` | text with `code` \\| and a bar |\n| `c` |  |\n"
-	if table != want || !slices.Equal(missing, []string{"b", "c"}) {
-		t.Errorf("got %q without %q", table, missing)
-	}
+	expect.Equal(t, "the new table", table, want)
+	expect.DeepEqual(t, "rows without a meaning", missing, []string{"b", "c"})
 }
 
 // source reads the types of the module from its files: some are in internal packages.
@@ -132,7 +133,7 @@ func (s *source) statuses() []string {
 		}
 	}
 	if len(list) < 7 {
-		s.t.Fatalf("only %d exit statuses found in %s", len(list), cli)
+		s.t.Fatalf("only %d exit statuses found in %s, want at least 7", len(list), cli)
 	}
 	slices.SortFunc(list, func(a, b string) int { return cmp.Or(len(a)-len(b), cmp.Compare(a, b)) })
 	return list

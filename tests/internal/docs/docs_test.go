@@ -101,7 +101,7 @@ func TestLinksLeadSomewhere(t *testing.T) {
 				}
 			}
 			if found != 1 {
-				t.Errorf("%s links to %s, but %d headings have this anchor", page, l[1], found)
+				t.Errorf("%s links to %s, but %d headings have this anchor, want 1", page, l[1], found)
 			}
 		}
 	}
@@ -138,7 +138,7 @@ func TestScenariosInTheTextParse(t *testing.T) {
 		}
 	}
 	if found < 2 {
-		t.Errorf("%d scenarios found in the text", found)
+		t.Errorf("found %d scenarios in the manual, want at least 2", found)
 	}
 }
 

@@ -79,10 +79,10 @@ func limitTable(t *testing.T) string {
 	b.WriteString("| subject | limit |\n|---|---|\n")
 	for _, l := range limits() {
 		if err := opens(l.fits); err != nil {
-			t.Errorf("%q keeps the limits, and is refused: %v", start(l.fits), err)
+			t.Errorf("%q is within the limits, want it accepted, got: %v", start(l.fits), err)
 		}
 		if opens(l.exceeds) == nil {
-			t.Errorf("%q exceeds a limit (%s %s), and is accepted", start(l.exceeds), l.what, l.text)
+			t.Errorf("%q exceeds a limit (%s %s): got no error, want one", start(l.exceeds), l.what, l.text)
 		}
 		if l.what != "" {
 			fmt.Fprintf(&b, "| %s | %s |\n", l.what, l.text)

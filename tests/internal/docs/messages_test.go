@@ -36,7 +36,7 @@ func TestTheMessagesOfTroubleshootingExist(t *testing.T) {
 	}
 	messages := quotedIn.FindAllStringSubmatch(string(page), -1)
 	if len(messages) < 10 {
-		t.Fatalf("only %d messages found", len(messages))
+		t.Fatalf("found %d messages in docs/troubleshooting.md, want at least 10", len(messages))
 	}
 	text := source.String()
 	for _, m := range messages {

@@ -80,7 +80,7 @@ func TestTheRunsOfTheReadmeFitOnAScreen(t *testing.T) {
 			out = report // the statistics above it may leave the screen
 		}
 		if n := strings.Count(out, "\n"); n == 0 || n > screen {
-			t.Errorf("%q prints %d lines", c[0], n)
+			t.Errorf("%q prints %d lines, want 1 to %d", c[0], n, screen)
 		}
 	}
 }

@@ -78,7 +78,7 @@ func (r *hostileRun) examine(counts tally) {
 		f := script.Fact{Kind: script.FactElectable, Server: st.ID}
 		wins, _ := r.session.Holds(f)
 		if st.Role == raft.Leader && r.losers[st.ID] == logs {
-			r.refute("%v has won", st.ID)
+			r.refute("%v has won, although the answer for these logs was that it cannot", st.ID)
 		}
 		if !wins && st.Role != raft.Leader && r.losers[st.ID] != logs && counts.ask(r.t, r.session, f).Decision == cluster.No {
 			r.losers[st.ID] = logs
@@ -153,6 +153,6 @@ func TestHostileRunsRefuteNoProof(t *testing.T) {
 		}
 	}
 	if t.Log(counts); counts["proved before the commit"] == 0 || counts["win no"] == 0 {
-		t.Error("the runs have no proofs")
+		t.Errorf(`got the counts %v, want at least one "proved before the commit" and one "win no"`, counts)
 	}
 }

@@ -222,7 +222,7 @@ func compare(t *testing.T, found *search, st state, ahead int, counts tally) {
 		}
 		asked[key] = true
 		if a := counts.ask(t, s, f); a.Decision != cluster.NotDecided && (a.Decision == cluster.Yes) != possible {
-			t.Fatalf("%v: %s %v\nThe search says %v.", st, a.Question, &a, possible)
+			t.Fatalf("logs and term %v: %s\ngot %v\nwant possible = %v, as the exhaustive search finds", st, a.Question, &a, possible)
 		} else if a.Decision == cluster.NotDecided && possible {
 			counts["not decided, but possible"]++
 		}
@@ -235,7 +235,8 @@ func compare(t *testing.T, found *search, st state, ahead int, counts tally) {
 				must(t, err)
 				counts["commit "+string(a.Decision)]++
 				if leads := func(terms int) bool { return strings.Contains(found.winners(st, terms), ","+log[:i+1]) }; a.Decision == cluster.No && leads(2) || a.Decision != cluster.No && (a.Decision == cluster.Yes) != leads(1) {
-					t.Fatalf("%v: %s %v", st, a.Question, &a)
+					t.Fatalf("logs and term %v: %s\ngot %v\nbut in the search, a log with the entry leads within one term: %t, within two: %t",
+						st, a.Question, &a, leads(1), leads(2))
 				}
 			}
 			check(log[:i+1], script.Fact{Kind: script.FactSafe, N: i + 1, Term: term}, !strings.HasPrefix(survivors, log[:i+1]))

@@ -7,6 +7,7 @@ import (
 	"testing"
 	"time"
 
+	"raftarium/internal/testutil/expect"
 	"raftarium/internal/testutil/slow"
 	"raftarium/netsim"
 	"raftarium/netsim/cluster"
@@ -66,8 +67,11 @@ func (c tally) ask(t testing.TB, s *cluster.Session, f script.Fact) cluster.Answ
 
 func (c tally) mostlyDecided(t *testing.T, percent int) {
 	t.Helper()
-	if 100*(c["win not decided"]+c["lose not decided"]) > percent*c["all"] || c["lose yes"] == 0 || c["lose no"] == 0 {
-		t.Errorf("too few decisions: %v", c)
+	if undecided := c["win not decided"] + c["lose not decided"]; 100*undecided > percent*c["all"] {
+		t.Errorf("%d of %d answers are not decided, want at most %d%%", undecided, c["all"], percent)
+	}
+	if c["lose yes"] == 0 || c["lose no"] == 0 {
+		t.Errorf(`got the answers %v, want both "lose yes" and "lose no"`, c)
 	}
 }
 
@@ -92,8 +96,11 @@ func replay(t *testing.T, sc *script.Scenario, d *cluster.Demo, f script.Fact) {
 			shown = shown && (term != f.Term || !s.Glance(id).Up && superseded) && s.Judge().CommittedTerm(raft.Index(f.N)) != f.Term
 		}
 	}
-	if !shown || s.Digest() != d.Digest {
-		t.Fatalf("%q: shown %v, digest %x, want %x\n%s", d.Title, shown, s.Digest(), d.Digest, &file)
+	if !shown {
+		t.Fatalf("the demonstration %q ends without its claimed outcome:\n%s", d.Title, &file)
+	}
+	if s.Digest() != d.Digest {
+		t.Fatalf("the demonstration %q replays with the digest %x, want %x:\n%s", d.Title, s.Digest(), d.Digest, &file)
 	}
 }
 
@@ -117,7 +124,7 @@ const (
 		"at 30ms latency s2 s1 5ms\nat 30ms timeout s2\nat 60ms put c1 x a via s2\n"
 )
 
-func TestAnswers(t *testing.T) {
+func TestAnswersHaveTheRightDecisionAndReason(t *testing.T) {
 	const yes, no, open = cluster.Yes, cluster.No, cluster.NotDecided
 	for _, c := range []struct {
 		name, scenario string
@@ -159,11 +166,13 @@ func TestAnswers(t *testing.T) {
 			}
 			before := s.Digest()
 			a := tally{}.ask(t, s, f)
-			if a.Decision != c.want || !strings.Contains(a.Reason, c.reason) || s.Digest() != before {
-				t.Fatalf("%v\nwant %s, with %q, and no effect on the run", &a, c.want, c.reason)
+			if a.Decision != c.want {
+				t.Fatalf("%s: got %v, want the decision %s", c.about, &a, c.want)
 			}
+			expect.Contains(t, "the reason", a.Reason, c.reason)
+			expect.Equal(t, "the run's digest after the question", s.Digest(), before)
 			if holds, _ := s.Holds(f); holds != (f.Kind == script.FactSafe && c.want == no || f.Kind == script.FactElectable && c.want == yes) {
-				t.Errorf("`%v` is %v", f, holds)
+				t.Errorf("Holds(%v) = %t, want %t", f, holds, !holds)
 			}
 			if c.want == yes {
 				replay(t, a.Demo.Scenario, a.Demo, f)
@@ -178,9 +187,11 @@ func TestAStaleLeaderCanTurnHalfIntoAMajority(t *testing.T) {
 		"at 250ms crash s4\nat 250ms restart s4\nat 250ms heal\nat 260ms timeout s4\nat 300ms timeout s4\n"))
 	s.Advance(150 * time.Millisecond)
 	safe, proof := s.Holds(fact(t, "safe 2 2"))
-	if s.Advance(time.Second); safe || s.Judge().CommittedTerm(2) != 1 {
-		t.Errorf("term %d is committed at index 2, but %s", s.Judge().CommittedTerm(2), proof)
+	if safe {
+		t.Errorf("entry 2 of term 2 is called safe, want no proof: %s", proof)
 	}
+	s.Advance(time.Second)
+	expect.Equal(t, "the committed term at index 2", s.Judge().CommittedTerm(2), 1)
 }
 
 func TestAnAmbiguousEntryGetsAnExample(t *testing.T) {
@@ -196,9 +207,10 @@ func TestAnAmbiguousEntryGetsAnExample(t *testing.T) {
 func TestUnsavedCopiesAreNoMajority(t *testing.T) {
 	s := start(t, parse(t, "workload none\nservers 3\nat 0s timeout s1\nat 100ms disk 100ms\nat 100ms put c1 x a via s1\n"))
 	s.Advance(140 * time.Millisecond)
-	if a := (tally{}).ask(t, s, fact(t, "safe 2 1")); a.Decision != cluster.Yes || !strings.Contains(a.Reason, "are saved") || strings.Contains(a.Reason, "§5.4.2") {
-		t.Error(&a)
-	}
+	a := tally{}.ask(t, s, fact(t, "safe 2 1"))
+	expect.Equal(t, "the entry can be lost", a.Decision, cluster.Yes)
+	expect.Contains(t, "the reason", a.Reason, "are saved")
+	expect.Equal(t, "the reason cites §5.4.2", strings.Contains(a.Reason, "§5.4.2"), false)
 }
 
 func TestFactsTriggerAndNeedFormat4(t *testing.T) {
@@ -206,16 +218,16 @@ func TestFactsTriggerAndNeedFormat4(t *testing.T) {
 		sc := parse(t, "workload none\n"+figure8c+"at 0s isolate s5\nat 0s timeout s1\nat 0s "+line)
 		s := start(t, sc)
 		if s.Advance(time.Second); len(s.Stops()) != 1 || s.Stops()[0].At == 0 {
-			t.Errorf("%s: stops %v", line, s.Stops())
+			t.Errorf("%s: got the stops %v, want one after time 0", line, s.Stops())
 		}
 		var file strings.Builder
-		if _, err := parse(t, "at 0s "+line).WriteTo(&file); err != nil || !strings.Contains(file.String(), "format 4") || !strings.Contains(file.String(), line) {
-			t.Errorf("%v\n%s", err, &file)
-		}
+		_, err := parse(t, "at 0s "+line).WriteTo(&file)
+		must(t, err)
+		expect.Contains(t, "the saved file", file.String(), "format 4", line)
 	}
 	for _, bad := range []string{"safe", "safe 2", "safe 0 1", "safe 1 0", "s1 safe 1 1", "electable", "c1 electable"} {
 		if _, err := script.ParseAction("expect " + bad); err == nil {
-			t.Errorf("%q is accepted", bad)
+			t.Errorf("%q is accepted, want an error", bad)
 		}
 	}
 }
@@ -285,13 +297,13 @@ func TestDemonstrationsReplayFromSavedFutures(t *testing.T) {
 			counts["replayed"]++
 		}
 		if seed > 10*counts["replayed"]+20 {
-			t.Fatalf("too few demonstrations: %v", counts)
+			t.Fatalf("got the counts %v, want a demonstration for about one seed in ten, or more", counts)
 		}
 	}
 	t.Log(counts)
 }
 
-func TestPracticeQuestions(t *testing.T) {
+func TestPracticeQuestionsAreConsistentAndRepeatable(t *testing.T) {
 	slow.Test(t, "generates many questions")
 	counts, n := tally{}, 600
 	for number := range uint64(n) {
@@ -299,7 +311,8 @@ func TestPracticeQuestions(t *testing.T) {
 		must(t, err)
 		counts[fmt.Sprint("kind ", number%3, " ", q.Answer.Decision)]++
 		if impossible := (script.Given{Logs: q.Logs}).Contradiction(len(q.Logs)) != nil; impossible != (q.Scenario == "") {
-			t.Fatalf("question %d: %v: %v", number, q.Logs, &q.Answer)
+			t.Fatalf("question %d: the logs %v are contradictory: %t; want a scenario exactly if they aren't. The answer is %v",
+				number, q.Logs, impossible, &q.Answer)
 		}
 		if q.Answer.Decision == cluster.No {
 			continue
@@ -316,11 +329,11 @@ func TestPracticeQuestions(t *testing.T) {
 			}
 		}
 		if again, _ := practice.New(code, number); !slices.EqualFunc(again.Logs, q.Logs, slices.Equal) {
-			t.Errorf("question %d changes", number)
+			t.Errorf("question %d has the logs %v the second time, want %v", number, again.Logs, q.Logs)
 		}
 	}
 	if t.Log(counts); len(counts) != 6 {
-		t.Error("want yes and no in each kind")
+		t.Errorf("got the answers %v, want yes and no in each of three kinds", counts)
 	}
 }
 

@@ -8,6 +8,7 @@ import (
 	"testing"
 	"time"
 
+	"raftarium/internal/testutil/expect"
 	"raftarium/internal/testutil/slow"
 	"raftarium/kv"
 	"raftarium/netsim"
@@ -82,16 +83,20 @@ func TestSampleOfFigure7RunsWithAnyRaftAndSaves(t *testing.T) {
 		s := play(t, code, parse(t, string(text)))
 		var view cluster.View
 		s.View(&view)
-		if v, got := s.Final(), string(view.Clients[0].Last.Value); !v.OK() || v.Linearizable != check.Yes || !strings.HasPrefix(got, "1 1 1 4 4 5 5 6 6 ") {
-			t.Errorf("%s: the Get returns %q: %+v", code.Raft.Name, got, v)
+		if v := s.Final(); !v.OK() || v.Linearizable != check.Yes {
+			t.Errorf("%s: got %+v, want a linearizable run without violations", code.Raft.Name, v)
+		}
+		if got, want := string(view.Clients[0].Last.Value), "1 1 1 4 4 5 5 6 6 "; !strings.HasPrefix(got, want) {
+			t.Errorf("%s: the Get returns %q, want %q at its start", code.Raft.Name, got, want)
 		}
 		var saved strings.Builder
 		if _, err := s.Scenario().WriteTo(&saved); err != nil {
 			t.Fatal(err)
 		}
-		if !strings.HasPrefix(saved.String(), `"needs raftarium format 4"`) || play(t, code, parse(t, saved.String())).Digest() != s.Digest() {
-			t.Errorf("the saved file is another run:\n%s", &saved)
+		if want := `"needs raftarium format 4"`; !strings.HasPrefix(saved.String(), want) {
+			t.Errorf("want %s at the start of the saved file, got:\n%s", want, &saved)
 		}
+		expect.Equal(t, code.Raft.Name+": the saved file's digest", play(t, code, parse(t, saved.String())).Digest(), s.Digest())
 	}
 }
 
@@ -99,9 +104,10 @@ func TestOverwriteIsAViolationOnlyForCommittedEntries(t *testing.T) {
 	for committed, ok := range []bool{true, true, false} {
 		text := header("11/11/1") + fmt.Sprintf("committed %d\nfor 1s\nworkload none\nwithout election-restriction pre-vote\nat 0s timeout s3\n", committed)
 		s := play(t, builtin.Code(), parse(t, text))
-		if v := s.Final(); v.OK() != ok || s.Judge().TermAt(1, 2) != 2 {
-			t.Errorf("committed %d: S1 has term %d at index 2: %+v", committed, s.Judge().TermAt(1, 2), v)
+		if v := s.Final(); v.OK() != ok {
+			t.Errorf("committed %d: OK is %t, want %t: %+v", committed, v.OK(), ok, v)
 		}
+		expect.Equal(t, fmt.Sprintf("committed %d: S1's term at index 2", committed), s.Judge().TermAt(1, 2), 2)
 	}
 }
 
@@ -131,7 +137,7 @@ func TestReachableStatesAreAccepted(t *testing.T) {
 			if text := g.String(); !states[text] {
 				states[text] = true
 				if c := g.Contradiction(len(g.Logs)); c != nil {
-					t.Fatalf("seed %d, event %d: %v\n%s", seed, s.Events(), c, text)
+					t.Fatalf("seed %d, event %d: a reached state is called impossible: %v\n%s", seed, s.Events(), c, text)
 				}
 			}
 		}
@@ -165,7 +171,7 @@ func TestAcceptedLogsCauseNoViolation(t *testing.T) {
 		}
 		runs++
 		if v := play(t, builtin.Code(), sc).Final(); !v.OK() || v.Linearizable != check.Yes {
-			t.Fatalf("%+v\n%+v", c, v)
+			t.Fatalf("with %+v\ngot %+v, want a linearizable run without violations", c, v)
 		}
 	}
 }

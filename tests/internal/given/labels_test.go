@@ -7,6 +7,7 @@ import (
 	"strings"
 	"testing"
 
+	"raftarium/internal/testutil/expect"
 	"raftarium/internal/testutil/slow"
 	"raftarium/netsim/cluster"
 	"raftarium/netsim/cluster/script"
@@ -42,7 +43,7 @@ func TestTheExampleEndsWithTheLabelledLeaders(t *testing.T) {
 		sc := parse(t, text)
 		a, err := cluster.Possible(builtin.Code(), sc)
 		if err != nil || (a.Decision == cluster.Yes) != (a.Demo != nil) {
-			t.Fatalf("%s%v, %v", text, &a, err)
+			t.Fatalf("%sgot the answer %v (error %v), want an example exactly if it is yes", text, &a, err)
 		}
 		decisions[a.Decision]++
 		if a.Demo == nil {
@@ -52,18 +53,18 @@ func TestTheExampleEndsWithTheLabelledLeaders(t *testing.T) {
 		for id, term := range leaders {
 			leads, _ := s.Holds(script.Fact{Kind: script.FactLeads, Server: id})
 			if !leads || !strings.Contains(a.Reason, fmt.Sprintf("S%d wins term %d ", id, term)) {
-				t.Fatalf("%sS%d leads: %v. %s", text, id, leads, a.Reason)
+				t.Fatalf("%swant S%d to win term %d and lead; it leads: %t, and the reason is: %s", text, id, term, leads, a.Reason)
 			}
 		}
 		for _, id := range script.FirstServers(sc.Config.Servers) {
-			if same, _ := s.Holds(script.Fact{Kind: script.FactLog, Server: id, Terms: sc.Config.Given.Log(id)}); !same {
-				t.Fatalf("%sS%d ends with another log", text, id)
+			if same, actual := s.Holds(script.Fact{Kind: script.FactLog, Server: id, Terms: sc.Config.Given.Log(id)}); !same {
+				t.Fatalf("%swant the example to end with S%d's given log, but %s", text, id, actual)
 			}
 		}
 	}
 	t.Log(decisions)
 	if decisions[cluster.Yes] == 0 || decisions[cluster.No] == 0 {
-		t.Errorf("the pictures give only %v", decisions)
+		t.Errorf("got the decisions %v, want both yes and no", decisions)
 	}
 }
 
@@ -95,9 +96,9 @@ func TestTextBesideTheTermsCountsOrGetsItsOwnNote(t *testing.T) {
 		sc := parse(t, c.text)
 		a, err := cluster.Possible(builtin.Code(), sc)
 		said := a.Reason + " " + strings.Join(sc.Remarks(), " ")
-		if err != nil || a.Decision != c.want || !strings.Contains(said, c.says) {
-			t.Errorf("%q gives %s, %v: %s\nwant %s, %q", c.text, a.Decision, err, said, c.want, c.says)
-		}
+		expect.Equal(t, fmt.Sprintf("%q: error", c.text), err, nil)
+		expect.Equal(t, fmt.Sprintf("%q: decision", c.text), a.Decision, c.want)
+		expect.Contains(t, fmt.Sprintf("%q: reason and remarks", c.text), said, c.says)
 	}
 }
 
@@ -106,13 +107,12 @@ func TestACrashedLabelStopsItsServerOrGetsARemark(t *testing.T) {
 	sc := parse(t, rows)
 	sc.Config.For /= 100
 	s := play(t, builtin.Code(), sc)
-	if leads, _ := s.Holds(script.Fact{Kind: script.FactLeads, Server: 2}); !leads || len(sc.Steps) != 1 || sc.Steps[0].Action.String() != "crash s1" {
-		t.Errorf("the steps are %v, and S2 leads: %v", sc.Steps, leads)
+	leads, _ := s.Holds(script.Fact{Kind: script.FactLeads, Server: 2})
+	expect.Equal(t, "S2 leads", leads, true)
+	if expect.Equal(t, "steps", len(sc.Steps), 1) {
+		expect.Equal(t, "the step", sc.Steps[0].Action.String(), "crash s1")
 	}
 	pasted, _ := script.ReadLogs(rows)
-	for _, remarks := range [][]string{pasted.Remarks, parse(t, rows+"at 1s heal").Remarks()} {
-		if !strings.Contains(strings.Join(remarks, " "), "doesn't crash S1") {
-			t.Errorf("the remarks are %q", remarks)
-		}
-	}
+	expect.Contains(t, "the remarks on pasted logs", strings.Join(pasted.Remarks, " "), "doesn't crash S1")
+	expect.Contains(t, "the remarks on a file with steps", strings.Join(parse(t, rows+"at 1s heal").Remarks(), " "), "doesn't crash S1")
 }

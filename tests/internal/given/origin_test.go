@@ -123,9 +123,16 @@ func checkRun(t *testing.T, g script.Given, o script.Origin) {
 			t.Fatalf("%sterm %d of the run is invalid: %v", g, term, o.Run)
 		}
 	}
+	if committed < int(g.Committed) {
+		t.Fatalf("%sthe run commits up to %d, want at least %d: %v", g, committed, g.Committed, o)
+	}
 	for i, log := range logs {
-		if id := raft.ID(i + 1); log != digits(g.Log(id)) || committed < int(g.Committed) || len(g.Terms) > 0 && o.Terms[i] != g.Term(id) {
-			t.Fatalf("%sthe run has another end: %v", g, o)
+		id := raft.ID(i + 1)
+		if want := digits(g.Log(id)); log != want {
+			t.Fatalf("%s%v ends with the log %q, want %q: %v", g, id, log, want, o)
+		}
+		if len(g.Terms) > 0 && o.Terms[i] != g.Term(id) {
+			t.Fatalf("%s%v ends in term %d, want %d: %v", g, id, o.Terms[i], g.Term(id), o)
 		}
 	}
 }
@@ -170,9 +177,14 @@ func TestOriginAgreesWithAnExhaustiveSearch(t *testing.T) {
 				fixed = originOf(t, sc)
 			}
 			// A "yes" has a checked run, so it may need more terms than the exhaustive search has.
-			if want := reachable[highest][key(logs)]; fixed.Possible != want || fixed.Impossible == want ||
-				free.Possible == free.Impossible || !free.Possible && reachable[len(reachable)-1][key(logs)] {
-				t.Errorf("%s: the search says %v. With the default terms: %+v. With any: %+v", key(logs), want, fixed, free)
+			if want := reachable[highest][key(logs)]; fixed.Possible != want || fixed.Impossible == want {
+				t.Errorf("%s with the default terms: got %+v, want Possible %t and Impossible %t", key(logs), fixed, want, !want)
+			}
+			if free.Possible == free.Impossible {
+				t.Errorf("%s with any terms: got %+v, want either Possible or Impossible", key(logs), free)
+			}
+			if !free.Possible && reachable[len(reachable)-1][key(logs)] {
+				t.Errorf("%s with any terms: got %+v, want Possible, since the search reaches it", key(logs), free)
 			}
 			if pictures++; fixed.Possible {
 				withDefault++
@@ -227,13 +239,13 @@ func TestRandomRunsAreNeverImpossible(t *testing.T) {
 			sc.Config.Given.Terms = terms
 		}
 		if o := originOf(t, sc); o.Impossible {
-			t.Fatalf("%s%s", sc.Config.Given, o.Reason)
+			t.Fatalf("%sthese logs come from a run, but are called impossible: %s", sc.Config.Given, o.Reason)
 		} else if !o.Possible {
 			undecided++
 		}
 	}
 	if t.Logf("%d of %d are not decided", undecided, runs); undecided > runs/20 {
-		t.Error("too many are not decided")
+		t.Errorf("%d runs are not decided, want at most %d", undecided, runs/20)
 	}
 }
 
@@ -243,7 +255,7 @@ var hardPictures = []string{"1/2/111/113/144", "111/113/14/144/222", "111/111/12
 func TestHardPicturesAreDecided(t *testing.T) {
 	for _, picture := range hardPictures {
 		if o := originOf(t, scenarioOf(strings.Split(picture, "/"))); !o.Impossible {
-			t.Errorf("%s: %s", picture, o.Reason)
+			t.Errorf("%s: want Impossible, got: %s", picture, o.Reason)
 		}
 	}
 }
@@ -271,7 +283,7 @@ func TestFiguresArePossibleInAnyOrder(t *testing.T) {
 		logs := strings.Split(figure, "/")
 		for range slow.Count(10, 200) {
 			if o := originOf(t, scenarioOf(logs)); !o.Possible {
-				t.Fatalf("%v: %s", logs, o.Reason)
+				t.Fatalf("%v: want Possible, got: %s", logs, o.Reason)
 			}
 			random.Shuffle(len(logs), func(i, k int) { logs[i], logs[k] = logs[k], logs[i] })
 		}

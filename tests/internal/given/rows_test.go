@@ -26,7 +26,7 @@ func TestShowMeProducesTheLogsFromItsFile(t *testing.T) {
 		sc := scenarioOf(strings.Split(picture, "/"))
 		a, err := cluster.Possible(builtin.Code(), sc)
 		if err != nil || (a.Decision == cluster.Yes) != (a.Demo != nil) {
-			t.Fatalf("%s: %v, %v", picture, &a, err)
+			t.Fatalf("%s: got the answer %v (error %v), want an example exactly if it is yes", picture, &a, err)
 		}
 		if a.Demo == nil {
 			continue
@@ -42,8 +42,11 @@ func TestShowMeProducesTheLogsFromItsFile(t *testing.T) {
 				term, _ := s.OnDisk(id, i+1)
 				log = append(log, term)
 			}
-			if !slices.Equal(log, sc.Config.Given.Log(id)) || len(s.Judge().Violations()) > 0 {
-				t.Fatalf("%s: %v has %v, with the violations %v", picture, id, log, s.Judge().Violations())
+			if want := sc.Config.Given.Log(id); !slices.Equal(log, want) {
+				t.Fatalf("%s: %v ends the example with the log %v, want %v", picture, id, log, want)
+			}
+			if found := s.Judge().Violations(); len(found) > 0 {
+				t.Fatalf("%s: the example has the violations %v, want none", picture, found)
 			}
 		}
 	}

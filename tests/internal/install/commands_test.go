@@ -12,20 +12,17 @@ import (
 	"slices"
 	"strings"
 
+	"raftarium/internal/testutil/expect"
 	"raftarium/web/gotool"
 )
 
 // jobs runs the commands of the installed program, mainly those that build something.
 func (r *rig) jobs(module string) {
 	r.t.Helper()
-	if out := r.raftarium(0, "run", "--for", "1s"); !strings.Contains(out, "digest") {
-		r.t.Errorf("run:\n%s", out)
-	}
+	expect.Contains(r.t, "the output of run", r.raftarium(0, "run", "--for", "1s"), "digest")
 	r.raftarium(0, "hunt", "--seeds", "3")
 	alice := r.submission()
-	if out := r.raftarium(0, "grade", "--exercise", "01-election", alice); !strings.Contains(out, "alice, 30 of 30 points") {
-		r.t.Errorf("grade:\n%s", out)
-	}
+	expect.Contains(r.t, "the output of grade", r.raftarium(0, "grade", "--exercise", "01-election", alice), "alice, 30 of 30 points")
 	handout := r.path("handout")
 	r.raftarium(0, "handout", "--with", "1", handout)
 	if got := gotool.Name(handout); got != module {
@@ -74,7 +71,7 @@ func (r *rig) get(url string) []byte {
 	text, err := io.ReadAll(res.Body)
 	r.ok(err)
 	if res.StatusCode != http.StatusOK {
-		r.t.Errorf("%s: %s", url, res.Status)
+		r.t.Errorf("GET %s: got %s, want 200 OK", url, res.Status)
 	}
 	return text
 }

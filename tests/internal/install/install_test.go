@@ -8,6 +8,7 @@ import (
 	"strings"
 	"testing"
 
+	"raftarium/internal/testutil/expect"
 	"raftarium/internal/testutil/slow"
 	"raftarium/web/gotool"
 )
@@ -20,9 +21,7 @@ func (r *rig) window() {
 	handout := r.path("handout")
 	r.run(0, handout, "go", "build", "-o", program, "./tests/exercises/00-hello")
 	out := r.runWith(slices.Concat(r.env, r.settings, []string{"DISPLAY=:none"}), 1, handout, program)
-	if !strings.Contains(out, "To see the same in a browser") {
-		r.t.Errorf("the window:\n%s", out)
-	}
+	expect.Contains(r.t, "the exercise's output without a display", out, "To see the same in a browser")
 }
 
 // These settings are common, and each would break a build for the page or for this machine.
@@ -51,8 +50,6 @@ func TestAnInstalledProgramNeedsNoCheckoutAndIgnoresGoSettings(t *testing.T) {
 	// Without modules and without a network, the message contains the reason.
 	r.settings = append(r.settings, "GOMODCACHE="+r.path("modules"), "GOPROXY=off")
 	for _, args := range [][]string{{"grade", "--exercise", "01-election", r.path("class", "alice")}, {"web", "--no-open", "--addr", "127.0.0.1:0"}} {
-		if out := r.raftarium(1, args...); !strings.Contains(out, "could not download a module") {
-			t.Errorf("%s without modules:\n%s", args[0], out)
-		}
+		expect.Contains(t, "the output of "+args[0]+" without modules", r.raftarium(1, args...), "could not download a module")
 	}
 }

@@ -9,6 +9,7 @@ import (
 	"strings"
 	"testing"
 
+	"raftarium/internal/testutil/expect"
 	"raftarium/internal/testutil/slow"
 	"raftarium/web/gotool"
 )
@@ -28,17 +29,17 @@ func main() {
 }
 `
 
-func TestTheLinesOfTheReadmeMakeAnotherModuleUseThisOne(t *testing.T) {
+func TestTheReadmesStepsForAnotherModuleWork(t *testing.T) {
 	slow.Test(t, "builds a program of another module")
 	text, err := os.ReadFile(filepath.Join(top, "README.md"))
 	if err != nil {
 		t.Fatal(err)
 	}
-	_, rest, found := strings.Cut(string(text), "in your own module")
-	_, rest, begins := strings.Cut(rest, "```\n")
+	_, rest, _ := strings.Cut(string(text), "in your own module")
+	_, rest, _ = strings.Cut(rest, "```\n")
 	lines, _, ends := strings.Cut(rest, "```")
-	if !found || !begins || !ends || !strings.Contains(lines, "go mod") {
-		t.Fatalf("the README does not state how to use the packages in another module: %q", lines)
+	if !ends || !strings.Contains(lines, "go mod") {
+		t.Fatalf(`after "in your own module", the README has %q, want a block of commands with go mod`, lines)
 	}
 	r := newRig(t)
 	// The README asks for the path of the checkout. Go has already compiled the packages there.
@@ -65,9 +66,7 @@ func TestTheLinesOfTheReadmeMakeAnotherModuleUseThisOne(t *testing.T) {
 		r.run(0, mine, words[0], words[1:]...)
 	}
 	r.run(0, mine, "go", "test", "-vet=off", "-tags=headless")
-	if out := r.run(0, mine, "go", "run", "-tags=headless", ".", "run", "--for", "1s"); !strings.Contains(out, "digest") {
-		t.Errorf("run:\n%s", out)
-	}
+	expect.Contains(t, "the output of run", r.run(0, mine, "go", "run", "-tags=headless", ".", "run", "--for", "1s"), "digest")
 }
 
 func TestTheReadmeOfAReleaseNeedsNoCheckout(t *testing.T) {
@@ -83,7 +82,7 @@ func TestTheReadmeOfAReleaseNeedsNoCheckout(t *testing.T) {
 		readme := r.run(0, top, "go", "run", ".ci/readme.go", c.version, c.address)
 		for _, word := range []string{"ADDRESS", "checkout", "./cmd/raftarium"} {
 			if strings.Contains(readme, word) {
-				t.Errorf("%q: the README says %q", c.address, word)
+				t.Errorf("address %q: the README contains %q, want it removed", c.address, word)
 			}
 		}
 		_, opening, _ := strings.Cut(readme, "<!-- begin page -->")

@@ -14,6 +14,8 @@ import (
 	"runtime"
 	"strings"
 	"testing"
+
+	"raftarium/internal/testutil/expect"
 )
 
 // unpack unpacks a .tar.gz file into a folder, without the folders in it.
@@ -46,12 +48,10 @@ func TestAReleaseServesThePageWithoutGo(t *testing.T) {
 	}
 	repository := r.repository()
 	r.run(0, repository, "bash", ".ci/release", "--address", address, version, r.path("out"), target)
-	if tags := r.run(0, repository, "git", "tag"); tags != version+"\n" {
-		t.Errorf("the tags are %q", tags)
-	}
+	expect.Equal(t, "the output of git tag", r.run(0, repository, "git", "tag"), version+"\n")
 	archives, err := filepath.Glob(r.path("out", "raftarium_"+version+"_*.tar.gz"))
 	if err != nil || len(archives) != 1 {
-		t.Fatalf("the archives are %v, %v", archives, err)
+		t.Fatalf("got the archives %v (error %v), want one", archives, err)
 	}
 	r.unpack(archives[0], r.path("bin"))
 	readme, err := os.ReadFile(r.path("bin", "README.md"))
@@ -67,7 +67,7 @@ func TestAReleaseServesThePageWithoutGo(t *testing.T) {
 	}
 	r.settings = []string{"PATH=" + r.path("nothing")}
 	if out := r.raftarium(0, "--version"); !strings.Contains(out, version) || strings.Contains(out, "changes") {
-		t.Errorf("the version is %s", out)
+		t.Errorf("--version prints %q, want %s and no mention of changes", out, version)
 	}
 	r.servePage()
 }

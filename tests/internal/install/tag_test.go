@@ -8,6 +8,7 @@ import (
 	"strings"
 	"testing"
 
+	"raftarium/internal/testutil/expect"
 	"raftarium/web/gotool"
 )
 
@@ -52,7 +53,7 @@ func (r *rig) site() {
 		r.t.Error("the page has no absolute address of its preview")
 	}
 	if list, err := filepath.Glob(filepath.Join(dir, "raftarium.*.wasm")); err != nil || len(list) != 1 {
-		r.t.Errorf("the site has the programs %v, %v", list, err)
+		r.t.Errorf("the site has the programs %v (error %v), want one", list, err)
 	}
 }
 
@@ -63,9 +64,8 @@ func TestATaggedReleaseInstallsFromItsAddress(t *testing.T) {
 	for range 2 { // a repeated release is no error
 		r.run(0, repository, "bash", ".ci/tag", version, address)
 	}
-	if now := r.run(0, repository, "git", "rev-parse", "HEAD", version+"^"); now != head+head || gotool.Name(repository) != gotool.Module() {
-		t.Errorf("the branch was at %s; now the branch and the parent of the tag are:\n%s", head, now)
-	}
+	expect.Equal(t, "the branch and the tag's parent", r.run(0, repository, "git", "rev-parse", "HEAD", version+"^"), head+head)
+	expect.Equal(t, "the branch's module after tagging", gotool.Name(repository), gotool.Module())
 	r.commit(repository)
 	for _, c := range []struct{ version, address, want string }{
 		{version, address, "choose a new version"},
@@ -103,14 +103,10 @@ func TestATaggedReleaseInstallsFromItsAddress(t *testing.T) {
 	r.run(0, mine, "go", "test", "-vet=off")
 
 	r.ok(os.RemoveAll(repository))
-	if out := r.raftarium(0, "--version"); !strings.Contains(out, version) {
-		t.Errorf("the version is %s", out)
-	}
+	expect.Contains(t, "the output of --version", r.raftarium(0, "--version"), version)
 	r.jobs(address)
 	// try needs the whole interface, which go install has compiled in the same folder.
-	if out := r.raftarium(0, "try", r.path("class", "alice"), "01-election", "check"); !strings.Contains(out, "30 of 30 points") {
-		t.Errorf("try:\n%s", out)
-	}
+	expect.Contains(t, "the output of try", r.raftarium(0, "try", r.path("class", "alice"), "01-election", "check"), "30 of 30 points")
 	r.site()
 	r.ok(os.CopyFS(r.path("lab"), os.DirFS(filepath.Join(top, "cmd", "raftarium", "internal", "mitlab", "testdata", "small"))))
 	r.raftarium(0, "lab", r.path("lab"), "--test", "election", "--seed", "1", "--time", "4m")

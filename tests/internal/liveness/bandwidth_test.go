@@ -4,6 +4,7 @@ import (
 	"testing"
 	"time"
 
+	"raftarium/internal/testutil/expect"
 	"raftarium/netsim"
 	"raftarium/netsim/cluster"
 	"raftarium/netsim/cluster/check"
@@ -81,8 +82,14 @@ func TestCatchUpUsesASlowLinkWell(t *testing.T) {
 			sent, distinct, took := catchUp(t, sc)
 			ideal := sc.Config.Bandwidth.Time(distinct)
 			t.Logf("%d bytes for %d, in %v for %v", sent, distinct, took, ideal)
-			if distinct < 10_000 || sent > distinct*12/10 || took > ideal*13/10 {
-				t.Error("the goal is 1.2 times the bytes and 1.3 times the time")
+			if distinct < 10_000 {
+				t.Errorf("S3 needed %d bytes, want at least 10000 for a meaningful test", distinct)
+			}
+			if sent > distinct*12/10 {
+				t.Errorf("S3 received %d bytes, want at most 1.2 times the %d that it needed", sent, distinct)
+			}
+			if took > ideal*13/10 {
+				t.Errorf("S3 caught up in %v, want at most 1.3 times the ideal %v", took, ideal)
 			}
 		})
 	}
@@ -90,13 +97,11 @@ func TestCatchUpUsesASlowLinkWell(t *testing.T) {
 
 func TestRepeatedChunksCollapseATransfer(t *testing.T) {
 	sc := load(t, bandwidthSample)
-	if sc.Format() != 5 {
-		t.Errorf("the sample has format %d", sc.Format())
-	}
+	expect.Equal(t, "the sample's format", sc.Format(), 5)
 	passes(t, builtin.Code(), sc, check.Yes)
 	sc.Config.Without = []string{"repeat-only-lost-chunks"}
 	if v := play(t, builtin.Code(), sc).Final(); v.Progress != check.No {
-		t.Errorf("without the rule: got %+v", v)
+		t.Errorf("without repeat-only-lost-chunks: got %+v, want a violation of progress", v)
 	}
 }
 
@@ -115,6 +120,6 @@ at 0s timeout s1
 at 9s restart s3
 at 9.1s crash s2`)
 	if v := play(t, builtin.Code(), sc).Final(); !v.OK() {
-		t.Errorf("got %+v", v)
+		t.Errorf("got %+v, want no violation", v)
 	}
 }

@@ -182,7 +182,7 @@ func TestFaultThatDoesNotShortenALongWaitNeverGivesYes(t *testing.T) {
 		r := rand.New(rand.NewPCG(seed, 2))
 		o := drawOutage(r)
 		if v, waited := o.run(t); !waited || v.Progress == check.Yes {
-			t.Fatalf("%sis no outage: %+v", &o, v)
+			t.Fatalf("%sthe client waited: %t, verdict %+v; want a wait, and a progress other than Yes", &o, waited, v)
 		}
 		if seed%3 == 0 {
 			o.addFault(r)
@@ -198,11 +198,11 @@ func TestFaultThatDoesNotShortenALongWaitNeverGivesYes(t *testing.T) {
 		}
 		compared++
 		if v.Progress == check.Yes {
-			t.Errorf("seed %d gives Yes:\n%s", seed, &o)
+			t.Errorf("seed %d: got the progress Yes despite a long wait, want No or Unknown:\n%s", seed, &o)
 		}
 	}
 	if compared < runs*2/3 {
-		t.Errorf("the faults left only %d of %d waits as they were", compared, runs)
+		t.Errorf("the faults left only %d of %d waits as they were, want at least two thirds", compared, runs)
 	}
 }
 
@@ -220,7 +220,7 @@ func TestSlowButWorkingClusterGetsYes(t *testing.T) {
 		}
 		text += "at 2s put c2 x a\nat 2s put c1 x b\n"
 		if v := play(t, builtin.Code(), parse(t, text)).Final(); v.Progress != check.Yes {
-			t.Errorf("%sgot %+v", text, v)
+			t.Errorf("%sgot %+v, want the progress Yes", text, v)
 		}
 	}
 }
@@ -254,6 +254,6 @@ func TestMajorityInAViolationHasNoLearner(t *testing.T) {
 	sc := load(t, "bounds/outage-beside-a-learner.txt")
 	v := play(t, builtin.Code(), sc).Final()
 	if v.Progress != check.No || !strings.Contains(v.Violations[0].Text, "majority (S3, S4 and S5)") {
-		t.Errorf("got %+v", v)
+		t.Errorf("got %+v, want a violation of progress that names the majority S3, S4 and S5", v)
 	}
 }

@@ -6,6 +6,7 @@ import (
 	"testing"
 	"time"
 
+	"raftarium/internal/testutil/expect"
 	"raftarium/internal/testutil/slow"
 	"raftarium/kv"
 	"raftarium/netsim"
@@ -30,14 +31,19 @@ func TestClustersServeBesideBadDisks(t *testing.T) {
 				for _, reads := range []kv.Reads{kv.ReadsByLog, kv.ReadsByIndex, kv.ReadsByLease} {
 					sc.Config.Seed, sc.Config.Reads = seed+1, reads
 					s := play(t, builtin.Code(), sc)
-					if v := s.Final(); !v.OK() || slices.ContainsFunc(s.Expectations(), func(e cluster.Expectation) bool { return !e.OK }) {
-						t.Errorf("seed %d, reads %v: %+v, %+v", seed+1, reads, v, s.Expectations())
+					if v := s.Final(); !v.OK() {
+						t.Errorf("seed %d, reads %v: got %+v, want no violation", seed+1, reads, v)
+					}
+					for _, e := range s.Expectations() {
+						if !e.OK {
+							t.Errorf("seed %d, reads %v: expected %v, but %s", seed+1, reads, e.Fact, e.Actual)
+						}
 					}
 				}
 			}
 			if sc.Config.Without = []string{rule}; rule != "" {
 				if v := play(t, builtin.Code(), sc).Final(); v.Progress != check.No {
-					t.Errorf("without %s: got %+v", rule, v)
+					t.Errorf("without %s: got %+v, want a violation of progress", rule, v)
 				}
 			}
 		})
@@ -72,8 +78,7 @@ func TestOnlyCodeWithTheRulesGetsBadDisksAndSlowLinks(t *testing.T) {
 			}
 			limited = limited || sc.Config.Bandwidth != 0
 		}
-		if want := name == "builtin"; drawn != want || limited != want {
-			t.Errorf("%s: bad disks are drawn: %t, slow links: %t", name, drawn, limited)
-		}
+		expect.Equal(t, name+": the hunt draws hanging disks", drawn, name == "builtin")
+		expect.Equal(t, name+": the hunt draws slow links", limited, name == "builtin")
 	}
 }

@@ -5,6 +5,7 @@ import (
 	"strconv"
 	"testing"
 
+	"raftarium/internal/testutil/expect"
 	"raftarium/internal/testutil/slow"
 	"raftarium/kv"
 	"raftarium/netsim/cluster"
@@ -131,12 +132,13 @@ func TestDefaultHuntFindsStalls(t *testing.T) {
 					continue
 				}
 				t.Logf("seed %d: %s", seed, v.Violations[0].Text)
-				if correct := play(t, builtin.Code(), sc).Final(); v.Violations[0].Property != check.Progress || !correct.OK() {
-					t.Errorf("with the fault: %+v; without it: %+v", v, correct)
+				expect.Equal(t, "the first violated property", v.Violations[0].Property, check.Progress)
+				if correct := play(t, builtin.Code(), sc).Final(); !correct.OK() {
+					t.Errorf("seed %d with correct code: got %+v, want no violation", seed, correct)
 				}
 				return
 			}
-			t.Error("no seed fails")
+			t.Error("no seed up to 1000 fails, want a stall")
 		})
 	}
 }
@@ -151,7 +153,7 @@ func TestReducedStallNeedsTheFault(t *testing.T) {
 		t.Fatal(err)
 	}
 	if v := play(t, builtin.Code(), small.Scenario).Final(); !v.OK() {
-		t.Errorf("correct code fails too: %+v", v.Violations)
+		t.Errorf("correct code gets the violations %+v in the reduced run, want none", v.Violations)
 	}
 }
 
@@ -162,7 +164,7 @@ func TestCorrectCodePassesLastingFaults(t *testing.T) {
 			for i := range uint64(slow.Count(3, 40)) {
 				sc := hunt.Scenario(hunt.Default(code), (i+1)*lasting)
 				if v := play(t, code, sc).Final(); !v.OK() {
-					t.Errorf("seed %d: %+v", sc.Config.Seed, v.Violations)
+					t.Errorf("seed %d: got the violations %+v, want none", sc.Config.Seed, v.Violations)
 				}
 			}
 		})
@@ -181,7 +183,7 @@ func TestRunsWithLastingFaultsAreJudged(t *testing.T) {
 		last.Action, sc.Config.Workload = script.Load{Workload: script.Mixed}, script.NoWorkload
 		sc.Steps = append(sc.Steps, last)
 		if v := play(t, code, sc).Final(); v.Progress != check.No {
-			t.Errorf("%d servers, seed %d: progress is %s", o.Servers, sc.Config.Seed, v.Progress)
+			t.Errorf("%d servers, seed %d: progress is %s, want a violation, since the clients drop all replies", o.Servers, sc.Config.Seed, v.Progress)
 		}
 	}
 }
@@ -198,6 +200,6 @@ func TestAStaleLeaderCausesNoViolation(t *testing.T) {
 func TestASuccessorDoesNotInheritTheWaitForASlowDisk(t *testing.T) {
 	code := builtin.Code()
 	if v := play(t, code, hunt.Scenario(hunt.Default(code), 2028052)).Final(); !v.OK() {
-		t.Errorf("%+v", v.Violations)
+		t.Errorf("got the violations %+v, want none", v.Violations)
 	}
 }

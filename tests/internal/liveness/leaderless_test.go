@@ -7,6 +7,7 @@ import (
 	"testing"
 	"time"
 
+	"raftarium/internal/testutil/expect"
 	"raftarium/internal/testutil/slow"
 	"raftarium/netsim/cluster/check"
 	"raftarium/tests/builtin"
@@ -15,7 +16,7 @@ import (
 const figure2 = "without pre-vote leader-stickiness check-quorum\n"
 
 // No client waits in these runs, so only the time without a leader can rule out Yes.
-func TestTimeWithoutALeader(t *testing.T) {
+func TestALongTimeWithoutALeaderLeavesProgressUnknown(t *testing.T) {
 	const (
 		served     = "servers 3\nclients 1\nworkload none\nfor 13s\nat 0s timeout s1\nat 500ms put c1 x 1\n"
 		leaderless = "a healthy majority had no leader from "
@@ -48,8 +49,12 @@ func TestTimeWithoutALeader(t *testing.T) {
 			if test.want == "" {
 				want = check.Yes
 			}
-			if !v.OK() || v.Progress != want || !strings.HasPrefix(v.Stall, test.want) {
-				t.Errorf("got %+v, want progress %s and the stall %q", v, want, test.want)
+			if !v.OK() {
+				t.Errorf("got %+v, want no violation", v)
+			}
+			expect.Equal(t, "progress", v.Progress, want)
+			if !strings.HasPrefix(v.Stall, test.want) {
+				t.Errorf("got the stall %q, want %q at its start", v.Stall, test.want)
 			}
 		})
 	}
@@ -67,7 +72,7 @@ func TestFormerVoterThatCampaignsCausesNoViolation(t *testing.T) {
 		text += "at 2.5s clock s1 +900%\nat 3s put c1 x 1\n"
 		v := play(t, builtin.Code(), parse(t, text)).Final()
 		if !v.OK() && !strings.Contains(v.Violations[0].Text, "on the fastest clock") {
-			t.Errorf("%s%v", text, v.Violations[0])
+			t.Errorf("%sgot %v, want no violation, or one that blames the fastest clock", text, v.Violations[0])
 		}
 	}
 }
@@ -81,7 +86,7 @@ func TestServerThatCannotCampaignExcusesNoStall(t *testing.T) {
 	} {
 		v := play(t, builtin.Code(), parse(t, start+steps+"at 3s put c1 x 1")).Final()
 		if v.Progress != check.No || !strings.HasPrefix(v.Violations[0].Text, "nothing new was applied") {
-			t.Errorf("%sgot %+v", steps, v)
+			t.Errorf("%sgot %+v, want a violation of progress because nothing new was applied", steps, v)
 		}
 	}
 }

@@ -155,7 +155,7 @@ func TestClientWithLongPausesIsNeverAccused(t *testing.T) {
 					text := fmt.Sprintf("servers 5\nclients %d\nworkload none\nseed %d\nfor %v\n", 1+seed%3, seed+1, 5*time.Second+6*(timeout+pause))
 					text += fmt.Sprintf("at 0s crash s2\nat 0s fire %[1]d x\nat 1s crash leader\nat 1s fire %[1]d y\n", 1+seed%3)
 					if v := play(t, code, parse(t, text)).Final(); !v.OK() {
-						t.Errorf("timeout %v, pause %v, also after a timeout %t:\n%sgot %+v", timeout, pause, afterTimeout, text, v.Violations)
+						t.Errorf("timeout %v, pause %v, also after a timeout %t:\n%sgot %+v, want no violation", timeout, pause, afterTimeout, text, v.Violations)
 					}
 				}
 			}

@@ -61,7 +61,7 @@ func findBystanders(t *testing.T, sc *script.Scenario) (b bystanders) {
 	s.View(&after)
 	v := s.Final()
 	if v.Progress != check.No {
-		t.Fatalf("no stall without further faults: %+v", v)
+		t.Fatalf("without further faults: got %+v, want a violation of progress", v)
 	}
 	for _, m := range before.InFlight {
 		if m.From.Client != 0 || m.To.Client != 0 {
@@ -153,11 +153,11 @@ func TestIdleFaultsDoNotHideAStall(t *testing.T) {
 				}
 				added := sc.Steps[len(base.Steps):]
 				if v := firstViolation(t, builtin.Code(), &sc); v.Progress != check.No || !v.Safety {
-					t.Errorf("with %v: got %+v", added, v)
+					t.Errorf("with %v: got %+v, want a safe run that violates progress", added, v)
 				}
 				sc.Config.For = min(sc.Config.For, base.Config.For+4*time.Second)
 				if v := play(t, builtin.Code(), withAllRules(&sc)).Final(); !v.OK() {
-					t.Errorf("with all rules and %v: got %+v", added, v)
+					t.Errorf("with all rules and %v: got %+v, want no violation", added, v)
 				}
 			}
 		})
@@ -199,10 +199,10 @@ func TestHarmlessFaultsDoNotTurnAStallIntoYes(t *testing.T) {
 				harmlessFaults(t, rand.New(rand.NewPCG(seed, uint64(len(name)))), &sc, &b)
 				added := sc.Steps[len(base.Steps):][:2]
 				if v := firstViolation(t, builtin.Code(), &sc); v.Progress == check.Yes || !v.Safety {
-					t.Errorf("with %v at %v: got %+v", added, sc.Config.Bandwidth, v)
+					t.Errorf("with %v at %v: got %+v, want a safe run with a progress other than Yes", added, sc.Config.Bandwidth, v)
 				}
 				if v := play(t, builtin.Code(), withAllRules(&sc)).Final(); !v.OK() {
-					t.Errorf("with all rules and %v at %v: got %+v", added, sc.Config.Bandwidth, v)
+					t.Errorf("with all rules and %v at %v: got %+v, want no violation", added, sc.Config.Bandwidth, v)
 				}
 			}
 		})
@@ -257,7 +257,7 @@ func TestCorrectCodePassesUnevenRuns(t *testing.T) {
 				text := unevenRun(rand.New(rand.NewPCG(seed, 0)), name == "builtin")
 				v := play(t, code, parse(t, text)).Final()
 				if !v.OK() && !strings.Contains(v.Violations[0].Text, "try longer timeouts") {
-					t.Errorf("%s%v", text, v.Violations[0])
+					t.Errorf("%sgot %v, want no violation, or one that suggests longer timeouts", text, v.Violations[0])
 				}
 			}
 		})
@@ -270,7 +270,7 @@ func TestCorrectCodePassesOnSlowLinks(t *testing.T) {
 		text := "bandwidth " + pick(r, "1kbit", "5kbit", "20kbit", "100kbit") + "\nheartbeat " + pick(r, "5ms", "50ms", "50ms") + "\n" + unevenRun(r, true)
 		v := play(t, builtin.Code(), parse(t, text)).Final()
 		if !v.OK() && !strings.Contains(v.Violations[0].Text, "try longer timeouts") {
-			t.Errorf("%s%v", text, v.Violations[0])
+			t.Errorf("%sgot %v, want no violation, or one that suggests longer timeouts", text, v.Violations[0])
 		}
 	}
 }
@@ -302,7 +302,7 @@ func TestStallsAreViolationsOnTwentySeeds(t *testing.T) {
 		sc := load(t, "stalls/"+name)
 		for sc.Config.Seed = 1; sc.Config.Seed <= uint64(slow.Count(1, 20)); sc.Config.Seed++ {
 			if v := firstViolation(t, builtin.Code(), sc); v.Progress != check.No || strings.Contains(v.Violations[0].Text, "timeouts") {
-				t.Errorf("%s, seed %d: got %+v", name, sc.Config.Seed, v)
+				t.Errorf("%s, seed %d: got %+v, want a violation of progress that doesn't blame the timeouts", name, sc.Config.Seed, v)
 			}
 		}
 	}
@@ -312,10 +312,10 @@ func TestStallsAreViolationsOnTwentySeeds(t *testing.T) {
 func TestWriteInProgressDelaysTheBounds(t *testing.T) {
 	const text = "servers 3\nclients 1\nat 0s timeout s1\nat 100ms crash s3\nat 2s disk s1 8s\nat 3s disk 200us\n"
 	if v := play(t, builtin.Code(), parse(t, "for 12s\n"+text)).Final(); !v.OK() {
-		t.Errorf("got %+v", v)
+		t.Errorf("got %+v, want no violation", v)
 	}
 	stall := "for 14s\nsnapshot 300\nwithout send-snapshot\n" + text + "at 3s restart s3"
 	if v := play(t, builtin.Code(), parse(t, stall)).Final(); v.Progress != check.No {
-		t.Errorf("a stall after the write: got %+v", v)
+		t.Errorf("a stall after the write: got %+v, want a violation of progress", v)
 	}
 }

@@ -122,7 +122,7 @@ func TestLegalRunsHaveNoViolation(t *testing.T) {
 		sc := parse(t, text)
 		s, err := cluster.Open(builtin.Code(), sc, cluster.Options{Trace: -1})
 		if err != nil {
-			t.Fatalf("%s%v", text, err)
+			t.Fatalf("%scannot open this scenario: %v", text, err)
 		}
 		end := netsim.Time(sc.Config.For)
 		for s.Now() < end && s.Events() < maxEvents {
@@ -130,7 +130,7 @@ func TestLegalRunsHaveNoViolation(t *testing.T) {
 		}
 		// Reordering and a low bandwidth can break the timing requirement, and the verdict says so.
 		if v := s.Final(); !v.OK() && !strings.Contains(v.Violations[0].Text, "try longer timeouts") {
-			t.Errorf("run %d:\n%s%v", seed, text, v.Violations[0])
+			t.Errorf("run %d:\n%sgot %v, want no violation, or one that suggests longer timeouts", seed, text, v.Violations[0])
 		}
 	}
 }

@@ -6,6 +6,7 @@ import (
 	"testing"
 	"time"
 
+	"raftarium/internal/testutil/expect"
 	"raftarium/netsim/cluster/check"
 	"raftarium/tests/builtin"
 )
@@ -61,9 +62,11 @@ func TestUndecidedRunsNameTheirReason(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			v := play(t, builtin.Code(), parse(t, test.scenario)).Final()
-			if !v.OK() || v.Progress != check.Unknown || !strings.Contains(v.Stall, test.want) {
-				t.Errorf("got %+v, want the stall %q", v, test.want)
+			if !v.OK() {
+				t.Errorf("got %+v, want no violation", v)
 			}
+			expect.Equal(t, "progress", v.Progress, check.Unknown)
+			expect.Contains(t, "the stall", v.Stall, test.want)
 		})
 	}
 }

@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"raftarium/docs/scenarios"
+	"raftarium/internal/testutil/expect"
 	"raftarium/internal/testutil/slow"
 	"raftarium/netsim"
 	"raftarium/netsim/cluster"
@@ -50,8 +51,12 @@ func play(t *testing.T, code cluster.Code, sc *script.Scenario) *cluster.Session
 func passes(t *testing.T, code cluster.Code, sc *script.Scenario, progress check.Answer) {
 	t.Helper()
 	s := play(t, code, sc)
-	if v := s.Final(); !v.OK() || v.Linearizable != check.Yes || v.Progress != progress {
-		t.Errorf("seed %d: got %+v, want progress %s", sc.Config.Seed, v, progress)
+	v := s.Final()
+	if !v.OK() || v.Linearizable != check.Yes {
+		t.Errorf("seed %d: got %+v, want a linearizable run without violations", sc.Config.Seed, v)
+	}
+	if v.Progress != progress {
+		t.Errorf("seed %d: got progress %s with the stall %q, want %s", sc.Config.Seed, v.Progress, v.Stall, progress)
 	}
 	for _, e := range s.Expectations() {
 		if !e.OK {
@@ -140,14 +145,14 @@ func TestSplitVotesAreNoViolation(t *testing.T) {
 		sc := parse(t, tight+rest)
 		for sc.Config.Seed = 1; sc.Config.Seed <= uint64(slow.Count(8, 30)); sc.Config.Seed++ {
 			if v := play(t, builtin.Code(), sc).Final(); !v.OK() {
-				t.Errorf("%q, seed %d: %+v", rest, sc.Config.Seed, v.Violations)
+				t.Errorf("%q, seed %d: got the violations %+v, want none", rest, sc.Config.Seed, v.Violations)
 			}
 		}
 	}
 	passes(t, builtin.Code(), parse(t, tight+"for 5s\nat 0s timeout s1"), check.Yes)
 	endless := parse(t, tight+"for 15s\nwithout retry-election pre-vote\nat 0s timeout all")
 	if v := play(t, builtin.Code(), endless).Final(); v.Progress != check.No {
-		t.Errorf("an endless split vote: got %+v", v)
+		t.Errorf("an endless split vote: got %+v, want a violation of progress", v)
 	}
 }
 
@@ -162,7 +167,7 @@ func TestSplitVotesOfABareMajorityAreNoViolation(t *testing.T) {
 		for seed := range uint64(slow.Count(2, 50)) {
 			sc.Config.Seed = seed + 1
 			if v := play(t, builtin.Code(), sc).Final(); !v.OK() {
-				t.Errorf("%q, seed %d: %+v", text, sc.Config.Seed, v.Violations)
+				t.Errorf("%q, seed %d: got the violations %+v, want none", text, sc.Config.Seed, v.Violations)
 			}
 		}
 	}
@@ -183,9 +188,9 @@ func TestUnjudgedStallNamesItsCause(t *testing.T) {
 		"clients 0\nfor 3s":                                  "",
 	} {
 		v := play(t, builtin.Code(), parse(t, scenario)).Final()
-		if v.Progress != check.Unknown || !strings.Contains(v.Stall, want) || want == "" && v.Stall != "" {
-			t.Errorf("%s\ngot %+v, want a stall with %q", scenario, v, want)
-		}
+		expect.Equal(t, scenario+"\nprogress", v.Progress, check.Unknown)
+		expect.Equal(t, scenario+"\nhas a stall", v.Stall != "", want != "")
+		expect.Contains(t, scenario+"\nthe stall", v.Stall, want)
 	}
 }
 
@@ -194,7 +199,7 @@ func TestSuggestedTimeoutsEndAStall(t *testing.T) {
 		sc := parse(t, "clients 1\n"+text)
 		v := play(t, builtin.Code(), sc).Final()
 		if v.Progress != check.No {
-			t.Fatalf("%s: got %+v", text, v)
+			t.Fatalf("%s: got %+v, want a violation of progress", text, v)
 		}
 		_, timeouts, _ := strings.Cut(v.Violations[0].Text, "try longer timeouts: election ")
 		if err := sc.Config.Set("election", timeouts); err != nil {
@@ -208,7 +213,7 @@ func TestSuggestedTimeoutsEndAStall(t *testing.T) {
 func TestViolationNamesTheHealthyMajority(t *testing.T) {
 	v := play(t, fullDiskCounts(false), load(t, "faults/follower-cannot-store-snapshot.txt")).Final()
 	if len(v.Violations) != 1 || !strings.Contains(v.Violations[0].Text, "majority (S3, S4 and S5)") {
-		t.Errorf("got %+v", v)
+		t.Errorf("got %+v, want one violation that names the majority S3, S4 and S5", v)
 	}
 }
 
@@ -240,7 +245,7 @@ func TestAStallAfterLostEntriesNamesTheLoss(t *testing.T) {
 	violations := play(t, builtin.Code(), parse(t, file.Text)).Final().Violations
 	i := slices.IndexFunc(violations, func(v check.Violation) bool { return v.Property == check.Progress })
 	if i < 0 || !strings.Contains(violations[i].Text, "its leader lacked some of the 5 committed entries") {
-		t.Errorf("the violations are %v", violations)
+		t.Errorf("the violations are %v, want one of progress that says the leader lacked some of the 5 committed entries", violations)
 	}
 }
 

@@ -6,6 +6,7 @@ import (
 	"strings"
 	"testing"
 
+	"raftarium/internal/testutil/expect"
 	"raftarium/internal/testutil/slow"
 	"raftarium/netsim"
 	"raftarium/netsim/cluster"
@@ -64,14 +65,16 @@ func TestViolationsNameTheBrokenAssumption(t *testing.T) {
 		}
 		s := playPastViolations(t, text)
 		if safe, _ := s.Holds(script.Fact{Kind: script.FactSafe, N: 2, Term: 1}); safe {
-			t.Errorf("%s: a proof relies on a broken assumption", c.steps)
+			t.Errorf("%s: entry 2 is proved safe, want no proof after a broken assumption", c.steps)
 		}
 		var first check.Violation
 		if all := s.Final().Violations; len(all) > 0 {
 			first = all[0]
 		}
-		if first.Property != c.property || !strings.Contains(first.Text, c.text) || len(s.Skipped()) > 0 {
-			t.Errorf("%s: violation %q: %s; skipped: %v", c.steps, first.Property, first.Text, s.Skipped())
+		expect.Equal(t, c.steps+": the first violated property", first.Property, c.property)
+		expect.Contains(t, c.steps+": the first violation", first.Text, c.text)
+		if skipped := s.Skipped(); len(skipped) > 0 {
+			t.Errorf("%s: got the skipped steps %v, want none", c.steps, skipped)
 		}
 	}
 }
@@ -84,16 +87,14 @@ func TestImpossibleDamageIsRefused(t *testing.T) {
 		"corrupt s2 nextIndex 0": "at least 1", "corrupt s2 term 1": "like `corrupt s2 nextIndex 1`",
 	} {
 		if _, err := s.Do(line); err == nil || !strings.Contains(err.Error(), want) {
-			t.Errorf("%s: %v, want %q", line, err, want)
+			t.Errorf("%s: got the error %v, want one with %q", line, err, want)
 		}
 	}
-	if text := s.Judge().BrokenAssumptions(); text != "" {
-		t.Error(text)
-	}
+	expect.Equal(t, "broken assumptions after the refused actions", s.Judge().BrokenAssumptions(), "")
 }
 
 // A wrong nextIndex is always harmless. Other faults may break properties, but not silently.
-func TestRandomFaultsOutsideTheModel(t *testing.T) {
+func TestRandomDamageIsHarmlessOrNamedInEachViolation(t *testing.T) {
 	for seed := range slow.Count(12, 300) {
 		r, harmless := rand.New(rand.NewPCG(uint64(seed), 0)), seed%3 == 0
 		text := fmt.Sprintf("servers 3\nclients 2\nfor 5s\nseed %d\nsnapshot %s\n", seed, []string{"none", "400"}[seed%2])
@@ -109,8 +110,13 @@ func TestRandomFaultsOutsideTheModel(t *testing.T) {
 			text += fmt.Sprintf("at %dms %s\nat %dms restart all\n", at, faults[r.IntN(len(faults))], at+r.IntN(200))
 		}
 		for i, v := range playPastViolations(t, text).Final().Violations {
-			if harmless || !strings.Contains(v.Text, "Raft assumes") || i == 0 && v.Property == check.Contract {
-				t.Fatalf("%s: %s\n%s", v.Property, v.Text, text)
+			switch {
+			case harmless:
+				t.Fatalf("got a violation of %s, want none after harmless faults: %s\n%s", v.Property, v.Text, text)
+			case !strings.Contains(v.Text, "Raft assumes"):
+				t.Fatalf("got the violation %q, want it to say what Raft assumes\n%s", v.Text, text)
+			case i == 0 && v.Property == check.Contract:
+				t.Fatalf("the first violation blames the machine's contract, want a property of Raft: %s\n%s", v.Text, text)
 			}
 		}
 	}

@@ -8,6 +8,7 @@ import (
 
 	shipped "raftarium/docs/scenarios"
 	"raftarium/internal/puzzle/solve"
+	"raftarium/internal/testutil/expect"
 	"raftarium/internal/testutil/slow"
 	"raftarium/netsim/cluster"
 	"raftarium/netsim/cluster/script"
@@ -46,16 +47,17 @@ func eachLesson(t *testing.T, test func(*testing.T, shipped.Scenario, lesson)) {
 
 func TestTheLibraryBeginsWithTheCourse(t *testing.T) {
 	intro, library := shipped.Library()[0], shipped.Library()[1:]
-	if intro.Name != shipped.Intro || !intro.Lesson() {
-		t.Errorf("the library begins with %s", intro.Name)
-	}
+	expect.Equal(t, "the library's first file", intro.Name, shipped.Intro)
+	expect.Equal(t, "the first file is a lesson", intro.Lesson(), true)
 	if n := len(library) - len(course); n < 24 {
-		t.Errorf("%d scenarios besides the course", n)
+		t.Errorf("got %d scenarios besides the course, want at least 24", n)
 	}
 	for i, s := range library {
 		want := i < len(course)
-		if s.Lesson() != want || want && (s.Name != fmt.Sprint("lesson-", i+1) || len(s.Hints()) < 2) {
-			t.Errorf("place %d has %s, with the topic %s and %d hints", i+1, s.Name, s.Topic(), len(s.Hints()))
+		expect.Equal(t, s.Name+" is a lesson", s.Lesson(), want)
+		if want {
+			expect.Equal(t, "the next lesson", s.Name, fmt.Sprint("lesson-", i+1))
+			expect.Equal(t, s.Name+" has at least two hints", len(s.Hints()) >= 2, true)
 		}
 	}
 }
@@ -77,7 +79,7 @@ func TestEachLessonFailsWithItsRuleSwitched(t *testing.T) {
 				return
 			}
 		}
-		t.Errorf("all expectations hold with %s switched", l.rule)
+		t.Errorf("all expectations hold with %s switched, want one to fail", l.rule)
 	})
 }
 
@@ -106,7 +108,7 @@ func TestTheRunProvesEachAnswer(t *testing.T) {
 					other.Steps[len(other.Steps)-next].Action = a
 				}
 				if len(failures(play(t, other))) == 0 {
-					t.Errorf("line %d: the expectations also hold with another answer", ask.Line)
+					t.Errorf("line %d: the expectations also hold with another answer, want one to fail", ask.Line)
 				}
 				asked = append(asked, ask.Line)
 			}
@@ -281,7 +283,7 @@ func TestTheClientsOfASetUpLeaveBeforeTheFirstStop(t *testing.T) {
 		}
 		var v cluster.View
 		if s.View(&v); len(v.Clients) > 0 {
-			t.Errorf("%s shows %d clients", name, len(v.Clients))
+			t.Errorf("%s shows %d clients at its first stop, want none", name, len(v.Clients))
 		}
 	}
 }

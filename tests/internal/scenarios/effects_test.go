@@ -5,11 +5,12 @@ import (
 	"testing"
 
 	shipped "raftarium/docs/scenarios"
+	"raftarium/internal/testutil/expect"
 	"raftarium/netsim/cluster"
 	"raftarium/netsim/cluster/lecture"
 )
 
-func TestTheSentencesOfMoves(t *testing.T) {
+func TestNarrationDescribesTheEffectOfAMove(t *testing.T) {
 	for _, c := range []struct{ file, moves, want string }{
 		{"puzzle-3", "Split the network, Save cat at S1", "S1 commits entry 1, even though only S1 and S2 have it. C1 gets its OK."},
 		{"puzzle-4", "Cut off S3, Cut off S1", "S1 is cut off, and S3 is reconnected."},
@@ -37,8 +38,7 @@ func TestTheSentencesOfMoves(t *testing.T) {
 			played = append(played, lecture.Find(task.Offered(s, played), name))
 			got, err = task.Narrate(s, played[len(played)-1])
 		}
-		if !strings.Contains(got, c.want) {
-			t.Errorf("%s, %s: got %q, want %q", c.file, c.moves, got, c.want)
-		}
+		expect.Equal(t, c.file+", "+c.moves+": the last move's error", err, nil)
+		expect.Contains(t, c.file+", "+c.moves+": the last move's narration", got, c.want)
 	}
 }

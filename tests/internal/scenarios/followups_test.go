@@ -20,8 +20,11 @@ func (z puzzle) checkFollowUps(t *testing.T, moves []string, m *lecture.Moment) 
 	ownTerm := followup.OwnTerm(code, z.Task, moves, m)
 	wantTwoLeaders := z.file.Name == "puzzle-4" || z.file.Name == "puzzle-10"
 	wantOwnTerm := z.file.Name == "puzzle-12"
-	if (twoLeaders != nil) != wantTwoLeaders || (ownTerm != nil) != wantOwnTerm {
-		t.Fatalf("%q: writes at two leaders: %v, in the own term: %v; want %v and %v", moves, twoLeaders != nil, ownTerm != nil, wantTwoLeaders, wantOwnTerm)
+	if got := twoLeaders != nil; got != wantTwoLeaders {
+		t.Fatalf("%q: has a follow-up with two leaders: got %t, want %t", moves, got, wantTwoLeaders)
+	}
+	if got := ownTerm != nil; got != wantOwnTerm {
+		t.Fatalf("%q: has a follow-up in the leader's own term: got %t, want %t", moves, got, wantOwnTerm)
 	}
 
 	z.checkRead(t, moves)
@@ -40,7 +43,7 @@ func (z puzzle) checkRead(t *testing.T, moves []string) {
 	read := followup.Read(code, z.Task, moves)
 	if z.file.Name != "puzzle-6" && z.file.Name != "puzzle-7" {
 		if read != nil {
-			t.Fatalf("%q: the replay ends with the added turns of %v", moves, read.Turns)
+			t.Fatalf("%q: the replay ends with the added turns of %v, want none", moves, read.Turns)
 		}
 		return
 	}

@@ -46,10 +46,16 @@ func figure8Futures(r *run) {
 		expect("violations", f.end().Violations, "[]")
 		expect("term of the committed entry 4", f.session.Judge().CommittedTerm(4), term)
 	}
-	if answered[1] > answered[0] || r.seed == 0 && answered[1] == answered[0] || answered[2] < 2400*ms {
-		r.t.Errorf("C1 is answered at %v", answered)
+	if answered[1] > answered[0] {
+		r.t.Errorf("future 2 answers C1 at %v, want no later than future 1, at %v", answered[1], answered[0])
+	}
+	if r.seed == 0 && answered[1] == answered[0] {
+		r.t.Errorf("futures 1 and 2 both answer C1 at %v, want future 2 earlier with the file's seed", answered[0])
+	}
+	if answered[2] < 2400*ms {
+		r.t.Errorf("future 3 answers C1 at %v, want 2.4s or later", answered[2])
 	}
 	if v := future(4).end().Violations; len(v) == 0 || v[0].Property != check.LeaderCompleteness {
-		r.t.Errorf("violations with counted old entries: %v", v)
+		r.t.Errorf("future 4 counts copies of old entries: got the violations %v, want leader completeness first", v)
 	}
 }

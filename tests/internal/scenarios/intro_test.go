@@ -1,10 +1,12 @@
 package scenarios
 
 import (
+	"fmt"
 	"strings"
 	"testing"
 
 	shipped "raftarium/docs/scenarios"
+	"raftarium/internal/testutil/expect"
 	"raftarium/internal/testutil/slow"
 	"raftarium/netsim/cluster/lecture"
 	"raftarium/netsim/cluster/script"
@@ -20,11 +22,12 @@ func TestTheIntroductionTellsTheSameStoryOnEverySeed(t *testing.T) {
 		sc.Config.Seed = uint64(seed + 1)
 		stops, err := lecture.Stops(code, sc)
 		if err != nil || len(stops) != 19 {
-			t.Fatalf("seed %d: %d stops, %v", sc.Config.Seed, len(stops), err)
+			t.Fatalf("seed %d: got %d stops (error %v), want 19", sc.Config.Seed, len(stops), err)
 		}
 		for i, stop := range stops {
-			if stop.Failed != "" || stop.Cue != nil && stop.Cue.Action == nil {
-				t.Errorf("seed %d, stop %d: %s; cue %+v", sc.Config.Seed, i+1, stop.Failed, stop.Cue)
+			expect.Equal(t, fmt.Sprintf("seed %d, stop %d: failure", sc.Config.Seed, i+1), stop.Failed, "")
+			if stop.Cue != nil && stop.Cue.Action == nil {
+				t.Errorf("seed %d, stop %d: got the cue %+v, want one with an action", sc.Config.Seed, i+1, stop.Cue)
 			}
 		}
 	}

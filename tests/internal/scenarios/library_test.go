@@ -10,6 +10,7 @@ import (
 	"unicode/utf8"
 
 	shipped "raftarium/docs/scenarios"
+	"raftarium/internal/testutil/expect"
 	"raftarium/internal/testutil/slow"
 	"raftarium/netsim"
 	"raftarium/netsim/cluster"
@@ -76,8 +77,9 @@ func TestEveryExpectationHoldsOnTwentySeeds(t *testing.T) {
 				}
 				// A puzzle may start before anything has happened. The test of its solution checks that future.
 				isChecked := len(s.Expectations()) > 0 || slices.ContainsFunc(sc.Steps, isFlaw)
-				if !isChecked || len(s.Skipped())+len(s.Ahead()) > 0 {
-					t.Errorf("%s: %d expectations; skipped: %v; after the end: %v", where, len(s.Expectations()), s.Skipped(), s.Ahead())
+				expect.Equal(t, where+": has an expectation or a flaw", isChecked, true)
+				if len(s.Skipped())+len(s.Ahead()) > 0 {
+					t.Errorf("%s: want all steps performed; skipped: %v; after the end: %v", where, s.Skipped(), s.Ahead())
 				}
 				if promises[file.File()] != nil {
 					continue // the promise checks the verdict
@@ -108,7 +110,7 @@ func TestEveryExpectationWasFalseEarlier(t *testing.T) {
 				s := start(t, sc)
 				for ok, _ := s.Holds(e.Fact); ok; ok, _ = s.Holds(e.Fact) {
 					if s.Events() >= e.Event || !s.Step() {
-						t.Errorf("%s: %q holds from the start to %v", file.Name, e.Fact, e.At)
+						t.Errorf("%s: %q holds from the start to %v, want it false at some earlier point", file.Name, e.Fact, e.At)
 						break
 					}
 				}
@@ -125,11 +127,12 @@ func TestEveryScenarioHasAHeaderAndShortStops(t *testing.T) {
 		if i := slices.Index(topics, file.Topic()); i < 0 {
 			topics = append(topics, file.Topic())
 		} else if i != len(topics)-1 {
-			t.Errorf("%s is apart from its topic", file.Name)
+			t.Errorf("%s is not next to the other files of the topic %q in the library", file.Name, file.Topic())
 		}
-		if file.Topic() == "" || file.Summary() == "" || hasFacts.MatchString(file.Text) == strings.Contains(file.Text, "\n#? ") {
-			t.Errorf("%s lacks its format, its topic or its summary", file.Name)
-		}
+		expect.Equal(t, file.Name+" has a topic", file.Topic() != "", true)
+		expect.Equal(t, file.Name+" has a summary", file.Summary() != "", true)
+		expect.Equal(t, file.Name+" declares a format with facts (needed unless it has #? lines)",
+			hasFacts.MatchString(file.Text), !strings.Contains(file.Text, "\n#? "))
 		stops := map[int]bool{} // by line
 		for _, sc := range futures(t, file, 0) {
 			if at, _ := file.Picture(); at > sc.Config.For {
@@ -144,15 +147,20 @@ func TestEveryScenarioHasAHeaderAndShortStops(t *testing.T) {
 					text = a.Question
 				}
 				if n := utf8.RuneCountInString(text); n > longest {
-					t.Errorf("%s:%d has %d characters", file.File(), st.Line, n)
+					t.Errorf("%s:%d has %d characters, want at most %d", file.File(), st.Line, n, longest)
 				}
 				if text != "" && st.Action.Verb() != "when" {
 					stops[st.Line] = true
 				}
 			}
 		}
-		if n := len(stops); n < 2 || n > 11 && file.Name != shipped.Intro || file.Lesson() && n < 7 {
-			t.Errorf("%s has %d stops", file.Name, n)
+		switch n := len(stops); {
+		case n < 2:
+			t.Errorf("%s has %d stops, want at least 2", file.Name, n)
+		case n < 7 && file.Lesson():
+			t.Errorf("%s has %d stops, want at least 7 in a lesson", file.Name, n)
+		case n > 11 && file.Name != shipped.Intro:
+			t.Errorf("%s has %d stops, want at most 11", file.Name, n)
 		}
 	}
 }
@@ -174,7 +182,7 @@ func TestFuturesHaveNames(t *testing.T) {
 		for line := range strings.Lines(file.Text) {
 			// figure8-futures is the example of automatic names.
 			if strings.HasPrefix(line, "future ") && !strings.Contains(line, `"`) && file.Name != "figure8-futures" {
-				t.Errorf("%s: %s", file.Name, line)
+				t.Errorf("%s has the line %q, want a quoted name for the future", file.Name, line)
 			}
 		}
 	}

@@ -3,6 +3,7 @@ package scenarios
 import (
 	"time"
 
+	"raftarium/internal/testutil/expect"
 	"raftarium/netsim/cluster"
 	"raftarium/raft"
 )
@@ -18,16 +19,16 @@ func standing(v *cluster.View, id raft.ID) (s cluster.Standing, ok bool) {
 	return 0, false
 }
 
-// who checks the configuration of the cluster at a time.
-func (r *run) who(at time.Duration, want string) {
+// wantConfigAt checks the configuration of the cluster at a time.
+func (r *run) wantConfigAt(at time.Duration, want string) {
 	r.t.Helper()
 	if got := r.to(at).Config.String(); got != want {
 		r.t.Errorf("at %v the cluster is %s, want %s", at, got, want)
 	}
 }
 
-// wrote checks that entries were committed between two times.
-func (r *run) wrote(from, to time.Duration) {
+// wantCommitsBetween checks that entries were committed between two times.
+func (r *run) wantCommitsBetween(from, to time.Duration) {
 	r.t.Helper()
 	before := r.to(from).Stats.Committed
 	if after := r.to(to).Stats.Committed; after <= before {
@@ -36,62 +37,62 @@ func (r *run) wrote(from, to time.Duration) {
 }
 
 func grow(r *run) {
-	r.who(900*time.Millisecond, "s1 s2 s3")
-	r.who(1990*time.Millisecond, "s1 s2 s3 + s4 s5")
-	r.who(2010*time.Millisecond, "s1 s2 s3 and s1 s2 s3 s4 s5")
-	r.who(3900*time.Millisecond, "s1 s2 s3 s4 s5")
-	r.wrote(4100*time.Millisecond, 6*time.Second)
-	r.fine()
+	r.wantConfigAt(900*time.Millisecond, "s1 s2 s3")
+	r.wantConfigAt(1990*time.Millisecond, "s1 s2 s3 + s4 s5")
+	r.wantConfigAt(2010*time.Millisecond, "s1 s2 s3 and s1 s2 s3 s4 s5")
+	r.wantConfigAt(3900*time.Millisecond, "s1 s2 s3 s4 s5")
+	r.wantCommitsBetween(4100*time.Millisecond, 6*time.Second)
+	r.wantNoViolation()
 }
 
 func replace(r *run) {
-	r.who(1900*time.Millisecond, "s1 s2 s3 + s4")
-	r.who(2400*time.Millisecond, "s1 s2 s3 s4")
-	r.who(3900*time.Millisecond, "s1 s2 s4")
+	r.wantConfigAt(1900*time.Millisecond, "s1 s2 s3 + s4")
+	r.wantConfigAt(2400*time.Millisecond, "s1 s2 s3 s4")
+	r.wantConfigAt(3900*time.Millisecond, "s1 s2 s4")
 	if _, ok := standing(&r.view, 3); ok {
-		r.t.Error("S3 is on the stage still")
+		r.t.Error("the view still has S3 after its removal, want it gone")
 	}
-	r.wrote(4*time.Second, 6*time.Second)
-	r.fine()
+	r.wantCommitsBetween(4*time.Second, 6*time.Second)
+	r.wantNoViolation()
 }
 
 func removeLeader(r *run) {
 	r.to(1001 * time.Millisecond)
-	if l := r.view.Leader(); l == nil || l.ID != 1 || l.Standing != cluster.Outside {
-		r.t.Errorf("S1 does not lead from outside, %+v does", l)
+	if l := r.view.Leader(); expect.Equal(r.t, "there is a leader at 1.001s", l != nil, true) {
+		expect.Equal(r.t, "the leader at 1.001s", l.ID, 1)
+		expect.Equal(r.t, "the leader's standing at 1.001s", l.Standing, cluster.Outside)
 	}
-	r.wrote(2*time.Second, 4*time.Second)
-	r.who(4*time.Second, "s2 s3 s4 s5")
-	if l := r.view.Leader(); l == nil || l.ID == 1 || r.view.Servers[0].Raft.Role != raft.Follower {
-		r.t.Errorf("%+v leads, and S1 is %v", l, r.view.Servers[0].Raft.Role)
+	r.wantCommitsBetween(2*time.Second, 4*time.Second)
+	r.wantConfigAt(4*time.Second, "s2 s3 s4 s5")
+	if l := r.view.Leader(); l == nil || l.ID == 1 {
+		r.t.Errorf("at 4s the leader is %+v, want one other than S1", l)
 	}
-	if n := r.view.Servers[0].Raft.Term; n != 1 {
-		r.t.Errorf("S1 stood for election: it is in term %d", n)
-	}
-	r.fine()
+	expect.Equal(r.t, "S1's role at 4s", r.view.Servers[0].Raft.Role, raft.Follower)
+	expect.Equal(r.t, "S1's term at 4s", r.view.Servers[0].Raft.Term, 1)
+	r.wantNoViolation()
 }
 
 func disruptive(r *run) {
 	term := func(at time.Duration) raft.Term { return r.to(at).Servers[1].Raft.Term }
 	quiet, deposed := term(2*time.Second), term(5*time.Second)
 	if deposed < quiet+4 {
-		r.t.Errorf("from 2 s to 5 s terms went from %d to %d only", quiet, deposed)
+		r.t.Errorf("from 2s to 5s the term went from %d to %d, want a rise of at least 4", quiet, deposed)
 	}
 	if s, ok := standing(&r.view, 5); !ok || s != cluster.Outside {
-		r.t.Errorf("S5 is %v", s)
+		r.t.Errorf("S5's standing is %v (in the view: %t), want %v", s, ok, cluster.Outside)
 	}
 	settled := term(6 * time.Second)
-	r.wrote(6*time.Second, 8*time.Second)
+	r.wantCommitsBetween(6*time.Second, 8*time.Second)
 	if now := term(8 * time.Second); now != settled {
-		r.t.Errorf("with the rules on, terms went from %d to %d", settled, now)
+		r.t.Errorf("with the rules on, terms went from %d to %d, want no change", settled, now)
 	}
-	r.fine()
+	r.wantNoViolation()
 }
 
-// fine checks that there was no violation.
-func (r *run) fine() {
+// wantNoViolation checks that there was no violation.
+func (r *run) wantNoViolation() {
 	r.t.Helper()
 	if v := r.session.Final(); !v.OK() {
-		r.t.Errorf("%+v", v.Violations)
+		r.t.Errorf("got the violations %+v, want none", v.Violations)
 	}
 }

@@ -115,8 +115,11 @@ func (d decision) refusedForItsLog() *cluster.ServerView {
 func (z puzzle) checkMoment(t *testing.T, moves []string) *lecture.Moment {
 	t.Helper()
 	m, err := z.Moment(code, moves)
-	if err != nil || m == nil || m.Server == raft.None {
-		t.Fatalf("%q has the moment %v and the error %v, want a deciding server", moves, m, err)
+	if err != nil {
+		t.Fatalf("%q: cannot find the moment: %v", moves, err)
+	}
+	if m == nil || m.Server == raft.None {
+		t.Fatalf("%q has the moment %v, want one with a deciding server", moves, m)
 	}
 	name := strings.ToUpper(m.Server.String())
 	if !strings.Contains(m.Without.Text, name) || !strings.Contains(m.With.Text, name) {

@@ -9,6 +9,7 @@ import (
 
 	shipped "raftarium/docs/scenarios"
 	"raftarium/internal/puzzle/solve"
+	"raftarium/internal/testutil/expect"
 	"raftarium/internal/testutil/slow"
 	"raftarium/kv"
 	"raftarium/netsim/cluster"
@@ -177,7 +178,7 @@ func (z puzzle) checkWin(t *testing.T, p solve.Position) {
 
 func checkRealRaft(t *testing.T, p solve.Position) {
 	if violations := p.Judge().Violations(); p.Won || len(violations) > 0 {
-		t.Fatalf("%v on real Raft: won is %v, violations: %v", p, p.Won, violations)
+		t.Fatalf("%v on real Raft: won is %v, violations: %v; want no win and no violation", p, p.Won, violations)
 	}
 }
 
@@ -189,14 +190,15 @@ func TestEachPuzzleIsCompleteAndItsSolutionWins(t *testing.T) {
 		}
 		z.checkWin(t, end)
 
-		if z.file.Topic() != shipped.Puzzles || len(z.file.Hints()) != 2 || !z.IsPuzzle() {
-			t.Errorf("topic %q, %d hints, flaw %q; want a puzzle with two hints", z.file.Topic(), len(z.file.Hints()), z.Flaw.Text)
-		}
+		expect.Equal(t, "topic", z.file.Topic(), shipped.Puzzles)
+		expect.Equal(t, "hints", len(z.file.Hints()), 2)
+		expect.Equal(t, "IsPuzzle", z.IsPuzzle(), true)
 		for _, rule := range z.Rules {
 			name, _ := shipped.PuzzleFor(rule)
 			lesson, _ := shipped.LessonFor(rule)
-			if _, found := shipped.Find(lesson); name != z.file.Name || !found || !strings.HasPrefix(lesson, "lesson-") {
-				t.Errorf("%s leads to the puzzle %q and the lesson %q", rule, name, lesson)
+			expect.Equal(t, "the puzzle for "+rule, name, z.file.Name)
+			if _, found := shipped.Find(lesson); !found || !strings.HasPrefix(lesson, "lesson-") {
+				t.Errorf("%s leads to %q, want an existing lesson", rule, lesson)
 			}
 		}
 	})

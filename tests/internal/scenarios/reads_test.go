@@ -4,6 +4,7 @@ import (
 	"strings"
 	"time"
 
+	"raftarium/internal/testutil/expect"
 	"raftarium/kv"
 	"raftarium/netsim/cluster"
 	"raftarium/netsim/cluster/check"
@@ -29,44 +30,39 @@ func (r *run) told(words string, from, to time.Duration) bool {
 
 func leaseHolds(r *run) {
 	r.to(1499 * time.Millisecond)
-	if s := r.server(1); !s.Raft.Lease || !s.Lease.Running || s.Lease.Total != 270*time.Millisecond {
-		r.t.Errorf("S1 has no lease before the partition: %+v", s.Lease)
-	}
-	if n := r.view.Stats.Committed; n != 2 {
-		r.t.Errorf("%d entries, though Gets take no place in the log", n)
-	}
+	expect.Equal(r.t, "S1 has a lease before the partition", r.server(1).Raft.Lease, true)
+	expect.Equal(r.t, "S1's lease timer is running", r.server(1).Lease.Running, true)
+	expect.Equal(r.t, "the length of S1's lease", r.server(1).Lease.Total, 270*time.Millisecond)
+	expect.Equal(r.t, "committed entries, to which Gets add none", r.view.Stats.Committed, 2)
 	r.to(1790 * time.Millisecond)
-	if r.server(1).Raft.Lease || r.read(1) != "old" || r.client(1).Completed != 5 {
-		r.t.Errorf("at 1.79 s S1 holds a lease: %v; C1 has read %q and has done %d operations",
-			r.server(1).Raft.Lease, r.read(1), r.client(1).Completed)
-	}
+	expect.Equal(r.t, "S1 has a lease at 1.79s", r.server(1).Raft.Lease, false)
+	expect.Equal(r.t, "C1's last read at 1.79s", r.read(1), "old")
+	expect.Equal(r.t, "C1's completed operations at 1.79s", r.client(1).Completed, 5)
 	if !r.told("S1 answers C1's Get as of entry 2 under its lease", 1500*time.Millisecond, 1700*time.Millisecond) {
-		r.t.Error("after it was cut off S1 answers nothing under its lease")
+		r.t.Error("no note from 1.5s to 1.7s says that the isolated S1 answers under its lease")
 	}
 	r.to(2900 * time.Millisecond)
-	if !r.told("S1 asks a majority whether it still leads, before it answers C1's Get of x", 1800*time.Millisecond, 1850*time.Millisecond) ||
-		!r.client(1).Busy || r.read(3) != "new" {
-		r.t.Errorf("before the heal C1 does not wait: %v, or C3 has read %q", !r.client(1).Busy, r.read(3))
+	if !r.told("S1 asks a majority whether it still leads, before it answers C1's Get of x", 1800*time.Millisecond, 1850*time.Millisecond) {
+		r.t.Error("no note from 1.8s to 1.85s says that S1 asks a majority before it answers")
 	}
-	r.good()
-	if got := r.read(1); got != "new" {
-		r.t.Errorf("in the end C1 has read %q", got)
-	}
+	expect.Equal(r.t, "C1 waits before the heal", r.client(1).Busy, true)
+	expect.Equal(r.t, "C3's read before the heal", r.read(3), "new")
+	r.wantCleanEnd()
+	expect.Equal(r.t, "C1's final read", r.read(1), "new")
 }
 
 func leaseBroken(r *run) {
 	r.to(2350 * time.Millisecond)
-	if r.read(3) != "new" || r.read(1) != "old" {
-		r.t.Errorf("C3 has read %q, and then C1 %q", r.read(3), r.read(1))
-	}
+	expect.Equal(r.t, "C3's read", r.read(3), "new")
+	expect.Equal(r.t, "C1's later, stale read", r.read(1), "old")
 	if !r.told("S1 answers C1's Get as of entry 2 under its lease", 2300*time.Millisecond, 2350*time.Millisecond) {
 		r.t.Error("S1 does not rely on its lease at 2.3 s")
 	}
 	v := r.end()
-	if !v.Safety || !v.ExactlyOnce || v.Linearizable != check.No {
-		r.t.Errorf("the verdict is %+v", v)
-	}
-	r.first(check.Linearizability, 2300*time.Millisecond, 2350*time.Millisecond)
+	expect.Equal(r.t, "safety", v.Safety, true)
+	expect.Equal(r.t, "exactly once", v.ExactlyOnce, true)
+	expect.Equal(r.t, "linearizable", v.Linearizable, check.No)
+	r.wantFirstViolation(check.Linearizability, 2300*time.Millisecond, 2350*time.Millisecond)
 	for what, change := range map[string]func(*script.Scenario){
 		"by index": func(sc *script.Scenario) { sc.Config.Reads = kv.ReadsByIndex },
 		"with a true clock": func(sc *script.Scenario) {
@@ -74,8 +70,9 @@ func leaseBroken(r *run) {
 		},
 	} {
 		other := open(r.t, r.name, r.seed, change)
-		if v := other.end(); !v.OK() || v.Linearizable != check.Yes || other.read(1) != "new" {
-			r.t.Errorf("%s: C1 has read %q, %+v", what, other.read(1), v)
+		if v := other.end(); !v.OK() || v.Linearizable != check.Yes {
+			r.t.Errorf("%s: got %+v, want a linearizable run without violations", what, v)
 		}
+		expect.Equal(r.t, "C1's read "+what, other.read(1), "new")
 	}
 }

@@ -10,6 +10,7 @@ import (
 	"time"
 
 	shipped "raftarium/docs/scenarios"
+	"raftarium/internal/testutil/expect"
 	"raftarium/kv"
 	"raftarium/netsim"
 	"raftarium/netsim/cluster"
@@ -44,7 +45,7 @@ var promises = map[string]func(*run){
 	"session-expired.txt":      sessionExpired,
 }
 
-func TestEveryScenarioKeepsItsPromise(t *testing.T) {
+func TestEveryScenarioDoesWhatItsHeaderSays(t *testing.T) {
 	for _, s := range shipped.All() {
 		listed := slices.Contains(shipped.Library(), s)
 		if !listed && promises[s.File()] == nil {
@@ -117,16 +118,15 @@ func (r *run) end() check.Verdict {
 	return v
 }
 
-// good runs the scenario to its end. There must be no violation, and all logs must be equal.
-func (r *run) good() {
+// wantCleanEnd runs the scenario to its end. There must be no violation, and all logs must be equal.
+func (r *run) wantCleanEnd() {
 	r.t.Helper()
 	if v := r.end(); !v.OK() || v.Linearizable != check.Yes {
-		r.t.Errorf("the verdict is %+v", v)
+		r.t.Errorf("the verdict is %+v, want a linearizable run without violations", v)
 	}
 	for _, s := range r.view.Servers {
-		if !s.Up || s.Raft.Commit != r.view.Servers[0].Raft.Commit {
-			r.t.Errorf("in the end %s is up: %v, and its commit index is %d", s.ID, s.Up, s.Raft.Commit)
-		}
+		expect.Equal(r.t, s.ID.String()+" is up at the end", s.Up, true)
+		expect.Equal(r.t, s.ID.String()+"'s final commit index, against s1's", s.Raft.Commit, r.view.Servers[0].Raft.Commit)
 	}
 	for _, c := range r.view.Clients {
 		if c.Busy {
@@ -169,43 +169,45 @@ func (r *run) read(c kv.ClientID) string { return string(r.client(c).Last.Value)
 func election(r *run) {
 	r.to(125 * time.Millisecond)
 	for _, id := range []raft.ID{2, 4} {
-		if s := r.server(id); s.Raft.Role != raft.Candidate || s.Raft.Term != 1 || len(s.Raft.Votes) != 2 {
-			r.t.Errorf("after the first election %s is %v in term %d with %d votes", id, s.Raft.Role, s.Raft.Term, len(s.Raft.Votes))
-		}
+		expect.Equal(r.t, id.String()+"'s role after the split vote", r.server(id).Raft.Role, raft.Candidate)
+		expect.Equal(r.t, id.String()+"'s term after the split vote", r.server(id).Raft.Term, 1)
+		expect.Equal(r.t, id.String()+"'s votes after the split vote", len(r.server(id).Raft.Votes), 2)
 	}
 	r.to(1900 * time.Millisecond)
 	first := r.view.Leader()
 	if first == nil || first.Raft.Term < 2 {
-		r.t.Fatalf("before the crash %v leads", first)
+		r.t.Fatalf("before the crash %v leads, want a leader of term 2 or later", first)
 	}
 	crashed, term := first.ID, first.Raft.Term
-	r.good()
+	r.wantCleanEnd()
 	won := r.notes(cluster.NoteLeader, 0, r.session.Config().For)
 	if len(won) < 2 || slices.ContainsFunc(won, func(n cluster.Note) bool { return n.Term == 1 }) {
-		r.t.Errorf("the elections were won like this: %v", won)
+		r.t.Errorf("got the election wins %v, want at least two, and none in term 1", won)
 	}
 	if s := r.server(crashed); s.Raft.Role != raft.Follower || s.Raft.Term <= term {
-		r.t.Errorf("in the end %s is %v in term %d", crashed, s.Raft.Role, s.Raft.Term)
+		r.t.Errorf("in the end %s is %v in term %d, want a follower in a term after %d", crashed, s.Raft.Role, s.Raft.Term, term)
 	}
 }
 
 func partition(r *run) {
 	r.to(1850 * time.Millisecond)
-	if two := r.server(1); two.Raft.Role != raft.Leader || two.Raft.Term != 1 || r.view.Leader() == nil || r.view.Leader().ID < 3 {
-		r.t.Errorf("at 1.85 s S1 is %v in term %d and %v leads: not two leaders", two.Raft.Role, two.Raft.Term, r.view.Leader())
+	expect.Equal(r.t, "S1's role at 1.85s", r.server(1).Raft.Role, raft.Leader)
+	expect.Equal(r.t, "S1's term at 1.85s", r.server(1).Raft.Term, 1)
+	if l := r.view.Leader(); l == nil || l.ID < 3 {
+		r.t.Errorf("at 1.85s the newest leader is %v, want one of S3 to S5", l)
 	}
 	r.to(2900 * time.Millisecond)
 	stale := r.server(1)
-	if down := r.notes(cluster.NoteStepDown, 1850*time.Millisecond, 2100*time.Millisecond); len(down) != 1 || down[0].Server != 1 || stale.Raft.Term != 1 {
-		r.t.Errorf("S1 has not stepped down at about 2 s: %v", down)
+	if down := r.notes(cluster.NoteStepDown, 1850*time.Millisecond, 2100*time.Millisecond); len(down) != 1 || down[0].Server != 1 {
+		r.t.Errorf("got the step-downs %v at about 2s, want only that of S1", down)
 	}
-	if stale.Raft.Role == raft.Leader {
-		r.t.Errorf("before the heal S1 is %v in term %d, without a majority", stale.Raft.Role, stale.Raft.Term)
-	}
+	expect.Equal(r.t, "S1's term before the heal", stale.Raft.Term, 1)
+	expect.Equal(r.t, "S1 still leads before the heal", stale.Raft.Role == raft.Leader, false)
 	at := r.holds(1, 1, "b")
-	if len(at) == 0 || at[0].Index <= stale.Raft.Commit || !r.client(1).Busy {
-		r.t.Errorf("before the heal C1's Append is not waiting, uncommitted, in S1's log: %v, commit %d", at, stale.Raft.Commit)
+	if len(at) == 0 || at[0].Index <= stale.Raft.Commit {
+		r.t.Errorf("before the heal S1 has C1's Append in %v, want it after the commit index %d", at, stale.Raft.Commit)
 	}
+	expect.Equal(r.t, "C1 waits before the heal", r.client(1).Busy, true)
 	leader := raft.None
 	for _, s := range r.view.Servers {
 		if s.Raft.Role == raft.Leader && s.Raft.Term > 1 {
@@ -213,19 +215,17 @@ func partition(r *run) {
 		}
 	}
 	if leader < 3 {
-		r.t.Fatalf("before the heal nobody leads the majority: %v", leader)
+		r.t.Fatalf("before the heal the new leader is %v, want one of S3 to S5", leader)
 	}
-	if len(r.holds(leader, 2, "c")) != 1 || r.client(2).Busy || r.client(3).Busy {
-		r.t.Error("before the heal the Appends of C2 and C3 are not done")
-	}
+	expect.Equal(r.t, "copies of C2's Append in the new leader's log", len(r.holds(leader, 2, "c")), 1)
+	expect.Equal(r.t, "C2 waits before the heal", r.client(2).Busy, false)
+	expect.Equal(r.t, "C3 waits before the heal", r.client(3).Busy, false)
 	r.to(4 * time.Second)
-	if s := r.server(1); s.Raft.Role != raft.Follower {
-		r.t.Errorf("after the heal S1 is %v", s.Raft.Role)
-	}
-	r.good()
+	expect.Equal(r.t, "S1's role after the heal", r.server(1).Raft.Role, raft.Follower)
+	r.wantCleanEnd()
 	got := []byte(r.read(3))
 	if slices.Sort(got); string(got) != "abcd" {
-		r.t.Errorf("x is %q, not each Append once", r.read(3))
+		r.t.Errorf("x is %q, want each of a, b, c and d once", r.read(3))
 	}
 }
 
@@ -233,24 +233,28 @@ func appends(r *run) {
 	r.to(695 * time.Millisecond)
 	for id := raft.ID(1); id <= 5; id++ {
 		if s := r.server(id); int(s.Raft.Commit) > len(s.Raft.Log)-4 {
-			r.t.Errorf("before the crash S%d has %d entries and has committed %d: the four are not open", id, len(s.Raft.Log), s.Raft.Commit)
+			r.t.Errorf("before the crash S%d has %d entries and has committed %d, want at least four uncommitted", id, len(s.Raft.Log), s.Raft.Commit)
 		}
 	}
-	r.good()
+	r.wantCleanEnd()
 	won := r.notes(cluster.NoteLeader, 700*time.Millisecond, 1200*time.Millisecond)
-	if len(won) != 1 || won[0].Server != 3 || won[0].Term != 2 {
-		r.t.Errorf("after the crash the elections were won like this: %v", won)
+	if expect.Equal(r.t, "elections won after the crash", len(won), 1) {
+		expect.Equal(r.t, "the new leader", won[0].Server, 3)
+		expect.Equal(r.t, "the new leader's term", won[0].Term, 2)
 	}
-	if r.view.Stats.DuplicatesSuppressed < 2 || len(r.notes(cluster.NoteDuplicate, 0, r.session.Config().For)) < 2 {
-		r.t.Errorf("%d repetitions were swallowed", r.view.Stats.DuplicatesSuppressed)
+	if n := r.view.Stats.DuplicatesSuppressed; n < 2 {
+		r.t.Errorf("got %d suppressed duplicates, want at least 2", n)
+	}
+	if n := len(r.notes(cluster.NoteDuplicate, 0, r.session.Config().For)); n < 2 {
+		r.t.Errorf("got %d notes about duplicates, want at least 2", n)
 	}
 	if r.view.Stats.Retries < 4 {
-		r.t.Errorf("%d tries again", r.view.Stats.Retries)
+		r.t.Errorf("got %d retries, want at least 4", r.view.Stats.Retries)
 	}
 	got := strings.Fields(r.read(3))
 	slices.Sort(got)
 	if strings.Join(got, " ") != "1 2 3 4 5" {
-		r.t.Errorf("x is %q, not each of five once", r.read(3))
+		r.t.Errorf("x is %q, want each of 1 to 5 once", r.read(3))
 	}
 }
 
@@ -270,35 +274,31 @@ func figure8(r *run) {
 				r.t.Errorf("at %s index 2 of S%d is of term %d, want %d", when, id, got, want)
 			}
 			if got := term(id, 1); got != 1 {
-				r.t.Errorf("at %s index 1 of S%d is of term %d", when, id, got)
+				r.t.Errorf("at %s index 1 of S%d is of term %d, want 1", when, id, got)
 			}
 		}
 	}
 	at(695*time.Millisecond, 2, 2, 0, 0, 0)
 	at(895*time.Millisecond, 2, 2, 0, 0, 3)
 	at(1295*time.Millisecond, 2, 2, 2, 2, 3)
-	if s := r.server(1); s.Raft.Role != raft.Leader || s.Raft.Term != 4 || s.Raft.Commit != 0 {
-		r.t.Errorf("at (c) S1, back from its crash, is %v in term %d and has committed %d", s.Raft.Role, s.Raft.Term, s.Raft.Commit)
-	}
+	expect.Equal(r.t, "S1's role at (c)", r.server(1).Raft.Role, raft.Leader)
+	expect.Equal(r.t, "S1's term at (c)", r.server(1).Raft.Term, 4)
+	expect.Equal(r.t, "S1's commit index at (c)", r.server(1).Raft.Commit, 0)
 	at(1600*time.Millisecond, 2, 3, 3, 3, 3)
-	r.good()
-	if got := r.read(3); got != "other;old;" {
-		r.t.Errorf("x is %q", got)
-	}
+	r.wantCleanEnd()
+	expect.Equal(r.t, "the final value of x", r.read(3), "other;old;")
 
 	off := open(r.t, r.name, r.seed, func(sc *script.Scenario) {
 		sc.Config.Without = []string{"current-term-commit", "leader-noop", "leader-stickiness"}
 	})
 	off.to(1295 * time.Millisecond)
-	if s := off.server(1); s.Raft.Commit != 2 {
-		off.t.Errorf("without the rule S1 has committed %d at (c)", s.Raft.Commit)
-	}
+	expect.Equal(r.t, "S1's commit index at (c) without the rule", off.server(1).Raft.Commit, 2)
 	off.to(1900 * time.Millisecond)
-	off.violated(check.LeaderCompleteness, 1400*time.Millisecond, 1600*time.Millisecond)
+	off.wantViolation(check.LeaderCompleteness, 1400*time.Millisecond, 1600*time.Millisecond)
 }
 
-// violated checks that there is a violation of a property between two times.
-func (r *run) violated(p check.Property, from, to time.Duration) {
+// wantViolation checks that there is a violation of a property between two times.
+func (r *run) wantViolation(p check.Property, from, to time.Duration) {
 	r.t.Helper()
 	for _, v := range r.session.Judge().Violations() {
 		if v.Property == p && v.At >= netsim.Time(from) && v.At <= netsim.Time(to) {
@@ -308,12 +308,14 @@ func (r *run) violated(p check.Property, from, to time.Duration) {
 	r.t.Errorf("between %s and %s no violation of %s: %v", from, to, p, r.session.Judge().Violations())
 }
 
-// first checks the first violation, at which the visualizer pauses.
-func (r *run) first(p check.Property, from, to time.Duration) {
+// wantFirstViolation checks the first violation, at which the visualizer pauses.
+func (r *run) wantFirstViolation(p check.Property, from, to time.Duration) {
 	r.t.Helper()
 	v := r.session.Judge().Violations()
-	if len(v) == 0 || v[0].Property != p || v[0].At < netsim.Time(from) || v[0].At > netsim.Time(to) {
-		r.t.Errorf("the first violation is not of %s between %s and %s: %v", p, from, to, v)
+	if len(v) == 0 || v[0].Property != p {
+		r.t.Errorf("got the violations %v, want one of %s first", v, p)
+	} else if at := v[0].At.Duration(); at < from || at > to {
+		r.t.Errorf("%s is first violated at %s, want between %s and %s", p, at, from, to)
 	}
 }
 
@@ -326,56 +328,47 @@ func (r *run) withTheRule() *run {
 			return s.Action.Verb() == "with" || s.Action.Verb() == "without"
 		})
 	})
-	on.good()
+	on.wantCleanEnd()
 	return on
 }
 
 func electionRestriction(r *run) {
 	r.to(790 * time.Millisecond)
 	if s := r.server(5); len(s.Raft.Log) >= int(r.server(1).Raft.Commit) || r.server(1).Raft.Commit < 5 {
-		r.t.Errorf("S5 has %d entries, and %d are committed", len(s.Raft.Log), r.server(1).Raft.Commit)
+		r.t.Errorf("S5 has %d entries, and %d are committed; want at least 5 committed, and fewer on S5", len(s.Raft.Log), r.server(1).Raft.Commit)
 	}
 	r.to(950 * time.Millisecond)
-	r.first(check.LeaderCompleteness, 800*time.Millisecond, 900*time.Millisecond)
-	r.violated(check.AckDurable, 800*time.Millisecond, 950*time.Millisecond)
+	r.wantFirstViolation(check.LeaderCompleteness, 800*time.Millisecond, 900*time.Millisecond)
+	r.wantViolation(check.AckDurable, 800*time.Millisecond, 950*time.Millisecond)
 	r.withTheRule()
 }
 
 func persistentVote(r *run) {
 	r.to(300 * time.Millisecond)
-	r.first(check.AckDurable, 50*time.Millisecond, 62*time.Millisecond)
-	r.violated(check.ElectionSafety, 70*time.Millisecond, 200*time.Millisecond)
+	r.wantFirstViolation(check.AckDurable, 50*time.Millisecond, 62*time.Millisecond)
+	r.wantViolation(check.ElectionSafety, 70*time.Millisecond, 200*time.Millisecond)
 	var won []raft.ID
 	for _, n := range r.notes(cluster.NoteLeader, 0, 300*time.Millisecond) {
 		if n.Term == 1 {
 			won = append(won, n.Server)
 		}
 	}
-	if !slices.Equal(won, []raft.ID{1, 2}) {
-		r.t.Errorf("%v won term 1, not S1 and S2", won)
-	}
+	expect.DeepEqual(r.t, "the winners of term 1", won, []raft.ID{1, 2})
 	r.withTheRule()
 }
 
 func lostAppend(r *run) {
 	r.to(2900 * time.Millisecond)
-	r.first(check.AckDurable, 2100*time.Millisecond, 2200*time.Millisecond)
-	if r.client(1).Busy || r.client(1).Completed != 1 {
-		r.t.Error("C1 was not told that the payment is done")
-	}
+	r.wantFirstViolation(check.AckDurable, 2100*time.Millisecond, 2200*time.Millisecond)
+	expect.Equal(r.t, "C1 waits for its payment", r.client(1).Busy, false)
+	expect.Equal(r.t, "C1's completed operations", r.client(1).Completed, 1)
 	v := r.end()
-	if v.Linearizable != check.No {
-		r.t.Errorf("linearizable: %s", v.Linearizable)
-	}
-	if got := r.read(3); got != "opened;received;" {
-		r.t.Errorf("the ledger is %q", got)
-	}
+	expect.Equal(r.t, "linearizable", v.Linearizable, check.No)
+	expect.Equal(r.t, "the ledger", r.read(3), "opened;received;")
 	for id := raft.ID(1); id <= 5; id++ {
 		if at := r.holds(id, 1, ""); len(at) > 0 {
-			r.t.Errorf("the payment is in the log of S%d: %v", id, at)
+			r.t.Errorf("the payment is in the log of S%d: %v, want it lost", id, at)
 		}
 	}
-	if got := r.withTheRule().read(3); !strings.Contains(got, "paid;") {
-		r.t.Errorf("with the rule the ledger is %q", got)
-	}
+	expect.Contains(r.t, "the ledger with the rule", r.withTheRule().read(3), "paid;")
 }

@@ -22,7 +22,7 @@ func page(t *testing.T, name string) string {
 func TestNoScenarioHasTheNameOfASubcommand(t *testing.T) {
 	rows := regexp.MustCompile("(?m)^\\| `raftarium ([a-z-]+)").FindAllStringSubmatch(page(t, "commands.md")+"\n| `raftarium help", -1)
 	if len(rows) < 10 {
-		t.Fatalf("the reference has only the subcommands %v", rows)
+		t.Fatalf("the reference has only the subcommands %v, want at least 10", rows)
 	}
 	for _, row := range rows {
 		if _, ok := shipped.Find(row[1]); ok {

@@ -1,9 +1,11 @@
 package scenarios
 
 import (
+	"fmt"
 	"testing"
 	"time"
 
+	"raftarium/internal/testutil/expect"
 	"raftarium/netsim/cluster/check"
 	"raftarium/netsim/cluster/script"
 )
@@ -12,19 +14,18 @@ import (
 // unknown, and does not retry.
 func sessionExpired(r *run) {
 	view := r.to(2900 * time.Millisecond)
-	if c := &view.Clients[0]; !c.Last.Expired || c.LastOp.Value != "paid;" || c.Busy {
-		r.t.Errorf("c1's last answer is %+v to %v, want that it has expired", c.Last, c.LastOp)
-	}
+	expect.Equal(r.t, "c1's last operation has expired", view.Clients[0].Last.Expired, true)
+	expect.Equal(r.t, "the value of c1's last operation", view.Clients[0].LastOp.Value, "paid;")
+	expect.Equal(r.t, "c1 still waits", view.Clients[0].Busy, false)
 	if s := view.Servers[0].KV.Sessions; len(s) != 1 || s[0].Client != 2 {
 		r.t.Errorf("sessions %+v, want that of c2 alone", s)
 	}
 	v := r.end()
 	if !v.OK() || v.Linearizable != check.Yes {
-		r.t.Errorf("verdict %+v", v)
+		r.t.Errorf("got %+v, want a linearizable run without violations", v)
 	}
-	if c := &r.view.Clients[0]; string(c.Last.Value) != "opened;paid;" || r.view.Stats.Expired != 1 {
-		r.t.Errorf("c1 reads %q, and %d operations have expired", c.Last.Value, r.view.Stats.Expired)
-	}
+	expect.Equal(r.t, "c1's final read", r.read(1), "opened;paid;")
+	expect.Equal(r.t, "expired operations", r.view.Stats.Expired, 1)
 }
 
 // TestWithoutGivingUpThePaymentIsMadeTwice checks the statement about the rule in the header of
@@ -32,8 +33,7 @@ func sessionExpired(r *run) {
 func TestWithoutGivingUpThePaymentIsMadeTwice(t *testing.T) {
 	for _, seed := range seeds {
 		r := open(t, "session-expired.txt", seed, func(sc *script.Scenario) { sc.Config.Without = []string{"give-up-expired"} })
-		if v := r.end(); v.ExactlyOnce || string(r.view.Clients[0].Last.Value) != "opened;paid;paid;" {
-			t.Errorf("seed %d: c1 reads %q, verdict %+v", seed, r.view.Clients[0].Last.Value, v)
-		}
+		expect.Equal(t, fmt.Sprintf("seed %d: exactly once", seed), r.end().ExactlyOnce, false)
+		expect.Equal(t, fmt.Sprintf("seed %d: c1's final read", seed), r.read(1), "opened;paid;paid;")
 	}
 }

@@ -80,11 +80,11 @@ func TestTheFormOfAChoiceDoesNotRevealTheAnswer(t *testing.T) {
 				wrong = append(wrong, len(c.Text))
 			}
 			if c.Text == "Yes" || c.Text == "No" {
-				t.Errorf("%q has a bare %s", stop.Text, c.Text)
+				t.Errorf("%q has the bare choice %s, want a reason with it", stop.Text, c.Text)
 			}
 		}
 		if openings["Yes,"] != openings["No,"] {
-			t.Errorf("%q has unequal numbers of Yes and No", stop.Text)
+			t.Errorf("%q has %d choices with Yes and %d with No, want equal numbers", stop.Text, openings["Yes,"], openings["No,"])
 		}
 		if right < slices.Min(wrong) {
 			wins["the shortest choice"]++
@@ -95,7 +95,7 @@ func TestTheFormOfAChoiceDoesNotRevealTheAnswer(t *testing.T) {
 	}
 	for strategy, n := range wins {
 		if n*5 > questions*2 {
-			t.Errorf("%s is right in %d of %d questions", strategy, n, questions)
+			t.Errorf("%s is right in %d of %d questions, want at most two fifths", strategy, n, questions)
 		}
 	}
 }

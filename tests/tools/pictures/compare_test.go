@@ -17,6 +17,8 @@ import (
 	"golang.org/x/image/font"
 	"golang.org/x/image/font/basicfont"
 	"golang.org/x/image/math/fixed"
+
+	"raftarium/internal/testutil/expect"
 )
 
 // encoded returns an image as the command writes it.
@@ -61,9 +63,9 @@ func TestNoiseIsNoVisibleChange(t *testing.T) {
 				noisy.Pix[i] = uint8(min(max(int(exact.Pix[i])+random.IntN(3)-1, 0), 255))
 			}
 		}
-		if fresh := encoded(t, noisy); bytes.Equal(old, fresh) || !looksTheSame(old, fresh) {
-			t.Errorf("%s with noise: want other bytes that look the same", name)
-		}
+		fresh := encoded(t, noisy)
+		expect.Equal(t, name+" with noise has the same bytes", bytes.Equal(old, fresh), false)
+		expect.Equal(t, name+" with noise looks the same", looksTheSame(old, fresh), true)
 	}
 }
 
@@ -110,15 +112,9 @@ func TestAnimationsAreComparedFrameByFrame(t *testing.T) {
 		return file.Bytes()
 	}
 	old := film(20, "a", "b", "c")
-	if !looksTheSame(old, film(21, "a", "b", "c")) {
-		t.Error("an invisible change counts")
-	}
-	if looksTheSame(old, film(20, "a", "x", "c")) {
-		t.Error("another frame in the middle does not count")
-	}
-	if looksTheSame(old, film(20, "a", "b")) {
-		t.Error("a missing frame does not count")
-	}
+	expect.Equal(t, "looks the same after an invisible change", looksTheSame(old, film(21, "a", "b", "c")), true)
+	expect.Equal(t, "looks the same with another middle frame", looksTheSame(old, film(20, "a", "x", "c")), false)
+	expect.Equal(t, "looks the same without the last frame", looksTheSame(old, film(20, "a", "b")), false)
 }
 
 func TestAnUnknownNameIsRefused(t *testing.T) {

@@ -9,7 +9,7 @@ import (
 	"raftarium/tests/builtin"
 )
 
-func TestALineOfALaterFailureIsCorrected(t *testing.T) {
+func TestWriteTableReplacesALaterFailingSeedWithTheFirst(t *testing.T) {
 	const rule = "persistent-log"
 	s := search{limit: 12, only: rule, code: builtin.Code()}
 	var lines []string

@@ -3,6 +3,7 @@ package exam
 import (
 	"testing"
 
+	"raftarium/internal/testutil/expect"
 	"raftarium/raft"
 	"raftarium/raft/core"
 	reference "raftarium/tests/exercises/reference/node"
@@ -16,9 +17,8 @@ func TestSafeServersFollowTheSequencesAndPass(t *testing.T) {
 	for _, code := range []raft.Implementation{reference.Node(), core.Implementation()} {
 		var got [2]int
 		err := driver.Catch(func() { got = [2]int{checkSequences(code, false), checkSequences(code, true)} })
-		if err != nil || got != want {
-			t.Errorf("%s: got %v sequences without and with snapshots, and the error %v; want %v", code.Name, got, err, want)
-		}
+		expect.Equal(t, code.Name+": failure", err, nil)
+		expect.Equal(t, code.Name+": sequences without and with snapshots", got, want)
 	}
 }
 

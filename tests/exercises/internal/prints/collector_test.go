@@ -12,7 +12,11 @@ func TestOnlyTheLastPrintsAreKept(t *testing.T) {
 	var output prints.Collector
 	prints.Mark(&output, "S1")
 	fmt.Fprintln(&output, strings.Repeat("x", prints.MaxBytes)+"\nlast")
-	if text := strings.Join(output.Lines, "\n"); len(text) > prints.MaxBytes || !strings.HasSuffix(text, "S1 last") {
-		t.Errorf("got %d bytes, want at most %d that end with the last line", len(text), prints.MaxBytes)
+	text := strings.Join(output.Lines, "\n")
+	if len(text) > prints.MaxBytes {
+		t.Errorf("the collector kept %d bytes, want at most %d", len(text), prints.MaxBytes)
+	}
+	if want := "S1 last"; !strings.HasSuffix(text, want) {
+		t.Errorf("the kept text ends with %q, want %q", text[max(0, len(text)-20):], want)
 	}
 }

@@ -52,7 +52,7 @@ func TestEachSafeDesignKeepsThePromises(t *testing.T) {
 }
 
 // A combination is left out if the server doesn't reach its state, so a mistake in a table could disarm it silently.
-func TestTheNumberOfCombinations(t *testing.T) {
+func TestEachLevelReachesAllItsCombinations(t *testing.T) {
 	for level, want := range [...][2]int{
 		Elections: {1258, 58},
 		Logs:      {8366, 106},

@@ -2,10 +2,12 @@ package promise
 
 import (
 	"errors"
+	"fmt"
 	"math/rand/v2"
 	"strings"
 	"testing"
 
+	"raftarium/internal/testutil/expect"
 	"raftarium/internal/testutil/slow"
 	"raftarium/raft"
 	"raftarium/tests/exercises/internal/spy"
@@ -107,6 +109,9 @@ func check(code raft.Implementation, level Level) *spy.Mismatch {
 	if failure, ok := errors.AsType[*spy.Failure](err); ok {
 		return failure.Mismatch()
 	}
+	if err != nil {
+		return &spy.Mismatch{Mistake: err.Error()}
+	}
 	return nil
 }
 
@@ -127,8 +132,11 @@ func TestEachLevelNamesTheBrokenPromise(t *testing.T) {
 		lastLevel := Level(slow.Count(int(c.level), int(Snapshots)))
 		for level := c.level; level <= lastLevel; level++ {
 			got := check(nodeWith(c.flaw), level)
-			if got == nil || got.Mistake != c.promise.mistake || got.Exercise != c.promise.exercise || got.Step != c.promise.step {
-				t.Errorf("a node that %s, level %d: got %+v, want %q", c.flaw, level, got, c.promise.mistake)
+			what := fmt.Sprintf("a node that %s, level %d", c.flaw, level)
+			if expect.Equal(t, what+": breaks a promise", got != nil, true) {
+				expect.Equal(t, what+": mistake", got.Mistake, c.promise.mistake)
+				expect.Equal(t, what+": exercise", got.Exercise, c.promise.exercise)
+				expect.Equal(t, what+": step", got.Step, c.promise.step)
 			}
 		}
 	}
@@ -137,8 +145,10 @@ func TestEachLevelNamesTheBrokenPromise(t *testing.T) {
 func TestAFalseSuccessIsReportedBeforeItsApply(t *testing.T) {
 	for level := Logs; level <= Snapshots; level++ {
 		got := check(nodeWith("trusts a new commit index"), level)
-		if got == nil || got.Mistake != acknowledgesOnlyMatches.mistake || !strings.Contains(got.Expected, "has a log with the terms") {
-			t.Errorf("level %d: got %+v, want the false Success and the leader's log", level, got)
+		what := fmt.Sprintf("level %d", level)
+		if expect.Equal(t, what+": the node breaks a promise", got != nil, true) {
+			expect.Equal(t, what+": mistake", got.Mistake, acknowledgesOnlyMatches.mistake)
+			expect.Contains(t, what+": the report's expectation", got.Expected, "has a log with the terms")
 		}
 	}
 }

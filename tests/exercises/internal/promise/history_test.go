@@ -1,10 +1,12 @@
 package promise
 
 import (
+	"fmt"
 	"math/rand/v2"
 	"slices"
 	"testing"
 
+	"raftarium/internal/testutil/expect"
 	"raftarium/raft"
 )
 
@@ -53,8 +55,10 @@ func TestALeaderHasOnlyItsOwnEntriesAndThoseOfItsPredecessor(t *testing.T) {
 	for term := raft.Term(1); term <= lastPlannedTerm; term++ {
 		l := plannedTerms[term]
 		inherited := l.log.before(term)
-		if !l.log.hasPrefix(base) || l.log.lastTerm() != term || !plannedTerms[l.parent].log.hasPrefix(inherited) || !slices.IsSorted([]byte(l.log)) {
-			t.Errorf("term %d has %v, want the base, a part of the log of term %d, and entries of its own", term, l.log, l.parent)
-		}
+		what := fmt.Sprintf("term %d, log %v", term, l.log)
+		expect.Equal(t, what+": starts with the base", l.log.hasPrefix(base), true)
+		expect.Equal(t, what+": last term", l.log.lastTerm(), term)
+		expect.Equal(t, what+": its older entries come from its predecessor", plannedTerms[l.parent].log.hasPrefix(inherited), true)
+		expect.Equal(t, what+": its terms are in order", slices.IsSorted([]byte(l.log)), true)
 	}
 }

@@ -3,6 +3,7 @@ package promise
 import (
 	"testing"
 
+	"raftarium/internal/testutil/expect"
 	"raftarium/raft"
 	"raftarium/raft/core"
 	reference "raftarium/tests/exercises/reference/node"
@@ -23,8 +24,7 @@ func TestSafeClustersReachTheCombinationsAndPass(t *testing.T) {
 		err := driver.Catch(func() {
 			got = [3]int{CheckReads(c.code), CheckReadsDuringChanges(c.code), CheckTransfers(c.code)}
 		})
-		if err != nil || got != c.want {
-			t.Errorf("%s: got %v combinations of reads, changes and transfers, and the error %v; want %v", c.code.Name, got, err, c.want)
-		}
+		expect.Equal(t, c.code.Name+": failure", err, nil)
+		expect.Equal(t, c.code.Name+": combinations of reads, changes and transfers", got, c.want)
 	}
 }

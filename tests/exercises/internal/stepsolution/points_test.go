@@ -61,7 +61,7 @@ func TestUntouchedCodePassesTheChecksOfNoStep(t *testing.T) {
 				results = grade(&e, stepsolution.After(e.Number, 0), o)
 			}
 			if results[len(results)-1].Passed {
-				t.Errorf("%s: untouched code passes all %d checks of step %d", e.Name, len(results), i+1)
+				t.Errorf("%s: untouched code passes all %d checks of step %d, want a failure", e.Name, len(results), i+1)
 			}
 		}
 	}
@@ -135,11 +135,11 @@ func TestNoTestPassesWithoutItsSubject(t *testing.T) {
 		for seed := range uint64(slow.Count(1, 5)) {
 			results := grade(&exercises[c.exercise], c.code, lab.Options{Only: c.tests, Seeds: []uint64{seed + 1}})
 			if len(results) != len(c.tests) {
-				t.Fatalf("exercise %d has %d of the tests %v", c.exercise, len(results), c.tests)
+				t.Fatalf("exercise %d has %d of the tests %v, want all", c.exercise, len(results), c.tests)
 			}
 			for _, res := range results {
 				if res.Passed {
-					t.Errorf("exercise %d, seed %d: code without %s passes %s", c.exercise, seed+1, c.lacks, res.Name)
+					t.Errorf("exercise %d, seed %d: code without %s passes %s, want a failure", c.exercise, seed+1, c.lacks, res.Name)
 				}
 				t.Logf("%d %s, without %s: %s", c.exercise, res.Name, c.lacks, res.Reason)
 			}

@@ -73,19 +73,19 @@ func TestAStepNoticesANodeThatNeedsEachSaved(t *testing.T) {
 
 	e := ladder.Of(&catalog.All()[exercise]).Exercise()
 	for _, c := range []struct {
-		check string
-		wrap  wrapper
-		want  string // "" if the node is right
+		name, check string
+		wrap        wrapper
+		want        string // "" if the node is right
 	}{
-		{"counts-all-saved", oneByOne(raft.Leader), "Expected commit index 3, but found commit index 1"},
-		{"counts-all-saved", oneByOne(raft.Candidate), "Expected a leader, but found a candidate"},
-		{"counts-all-saved", holding(""), ""},
-		{"sends-all-saved", oneByOne(raft.Leader), "st.Commit 3"},
-		{"sends-all-saved", holding(new(raft.RequestVote).Kind().String()), "Expected a RequestVote with Term 2"},
-		{"sends-all-saved", holding(new(raft.RequestVoteReply).Kind().String()), "Expected a vote for S2"},
-		{"sends-all-saved", holding(new(raft.AppendEntriesReply).Kind().String()), "Expected a reply with Success"},
-		{"sends-all-saved", holding(new(raft.AppendEntries).Kind().String()), "st.Commit 3"},
-		{"sends-all-saved", holding(""), ""},
+		{"leader needs each Saved", "counts-all-saved", oneByOne(raft.Leader), "Expected commit index 3, but found commit index 1"},
+		{"candidate needs each Saved", "counts-all-saved", oneByOne(raft.Candidate), "Expected a leader, but found a candidate"},
+		{"correct node", "counts-all-saved", holding(""), ""},
+		{"leader needs each Saved", "sends-all-saved", oneByOne(raft.Leader), "st.Commit 3"},
+		{"stuck vote request", "sends-all-saved", holding(new(raft.RequestVote).Kind().String()), "Expected a RequestVote with Term 2"},
+		{"stuck vote", "sends-all-saved", holding(new(raft.RequestVoteReply).Kind().String()), "Expected a vote for S2"},
+		{"stuck acknowledgement", "sends-all-saved", holding(new(raft.AppendEntriesReply).Kind().String()), "Expected a reply with Success"},
+		{"stuck entries", "sends-all-saved", holding(new(raft.AppendEntries).Kind().String()), "st.Commit 3"},
+		{"correct node", "sends-all-saved", holding(""), ""},
 	} {
 		code := stepsolution.After(exercise, step)
 		newNode := code.Raft.New
@@ -93,7 +93,7 @@ func TestAStepNoticesANodeThatNeedsEachSaved(t *testing.T) {
 
 		err := e.RunOnce(course.Complete(code), lab.Once{Test: c.check, Seed: 1})
 		if (err == nil) != (c.want == "") || (err != nil && !strings.Contains(err.Error(), c.want)) {
-			t.Errorf("%s: got the failure %v, want %q", c.check, err, c.want)
+			t.Errorf("%s, %s: got the failure %v, want %q", c.check, c.name, err, c.want)
 		}
 	}
 }

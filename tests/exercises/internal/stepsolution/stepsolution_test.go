@@ -45,10 +45,10 @@ func TestAStepFailsBeforeItsCodeIsWritten(t *testing.T) {
 	eachStep(t, func(t *testing.T, l *ladder.Ladder, step ladder.Step) {
 		failure, found := firstFailure(l, step.Number-1, lab.Options{Only: l.TestsOf(step.Number)})
 		if !found {
-			t.Fatal("the tests of the step pass without its code")
+			t.Fatal("the tests of the step pass without its code, want a failure")
 		}
 		if rung, _ := l.Rung(failure.Name); rung.Origin != step {
-			t.Errorf("the first failure is %s, which belongs to %+v: %s", failure.Name, rung.Origin, failure.Reason)
+			t.Errorf("the first failure is %s, which belongs to %+v, want one of this step: %s", failure.Name, rung.Origin, failure.Reason)
 		}
 		t.Logf("%s: %s", failure.Name, failure.Reason)
 	})
@@ -77,7 +77,7 @@ func TestAnUnfinishedExerciseBreaksNoEarlierRule(t *testing.T) {
 			return
 		}
 		if failure, found := firstFailure(l, step.Number-1, lab.Options{Only: checks}); found && failure.Directed {
-			t.Errorf("%s fails: %s", failure.Name, failure.Reason)
+			t.Errorf("the earlier check %s reports a broken rule, want none: %s", failure.Name, failure.Reason)
 		}
 	})
 }

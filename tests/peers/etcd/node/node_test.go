@@ -2,6 +2,7 @@ package node
 
 import (
 	"bytes"
+	"fmt"
 	"os"
 	"slices"
 	"strings"
@@ -10,6 +11,7 @@ import (
 
 	etcd "go.etcd.io/raft/v3"
 
+	"raftarium/internal/testutil/expect"
 	"raftarium/netsim"
 	"raftarium/netsim/cluster"
 	"raftarium/netsim/cluster/check"
@@ -59,7 +61,7 @@ func statuses(t *testing.T, text string) (all []raft.Status, stats cluster.Stats
 	}
 	stats = s.Stats()
 	if verdict := s.Final(); !verdict.OK() {
-		t.Fatal(verdict.Violations)
+		t.Fatalf("got the violations %v, want none", verdict.Violations)
 	}
 	return all, stats
 }
@@ -76,9 +78,9 @@ func TestNewServersReplaceOldOnes(t *testing.T) {
 		at 3.5s crash all
 		at 3.6s restart all`)
 	for _, st := range all[2:] {
-		if st.Config.String() != "s3 s4 s5" || st.Snapshot.Index == 0 || st.Leader == raft.None {
-			t.Errorf("%v has the configuration %v, snapshot %d and leader %v", st.ID, &st.Config, st.Snapshot.Index, st.Leader)
-		}
+		expect.Equal(t, st.ID.String()+"'s configuration", st.Config.String(), "s3 s4 s5")
+		expect.Equal(t, st.ID.String()+" has a snapshot", st.Snapshot.Index != 0, true)
+		expect.Equal(t, st.ID.String()+" knows a leader", st.Leader != raft.None, true)
 	}
 }
 
@@ -134,9 +136,9 @@ func TestReadsNeedAMajorityAndNoEntry(t *testing.T) {
 		at 100ms get c1 x via s1
 		at 200ms isolate s1
 		at 201ms get c2 x via s1`)
-	if stats.Gets != 1 || all[0].Reads == 0 || all[0].Last() != 1 {
-		t.Errorf("%d reads are done, %d wait, and the log has %d entries; want 1 of each", stats.Gets, all[0].Reads, all[0].Last())
-	}
+	expect.Equal(t, "completed Gets", stats.Gets, 1)
+	expect.Equal(t, "a read waits at the isolated S1", all[0].Reads != 0, true)
+	expect.Equal(t, "S1's last index", all[0].Last(), 1)
 }
 
 func TestSingleVoterReadsAfterRestart(t *testing.T) {
@@ -173,12 +175,11 @@ func TestRandomRunsRepeat(t *testing.T) {
 		advance(second, sc.Config.For/2)
 		for _, s := range []*cluster.Session{second.Clone(), second} {
 			advance(s, sc.Config.For)
-			if s.Digest() != first.Digest() || !bytes.Equal(s.AppendState(nil), first.AppendState(nil)) {
-				t.Errorf("seed %d: the runs differ", seed)
-			}
+			expect.Equal(t, fmt.Sprintf("seed %d: the repeated run's digest", seed), s.Digest(), first.Digest())
+			expect.Equal(t, fmt.Sprintf("seed %d: the final states are equal", seed), bytes.Equal(s.AppendState(nil), first.AppendState(nil)), true)
 		}
 		if verdict := first.Final(); !verdict.OK() {
-			t.Errorf("seed %d: %v", seed, verdict.Violations)
+			t.Errorf("seed %d: got the violations %v, want none", seed, verdict.Violations)
 		}
 	}
 }
@@ -196,7 +197,7 @@ func finding(t *testing.T, code cluster.Code, name string) []check.Violation {
 func TestOldMajorityCommitsAChange(t *testing.T) {
 	code := Code()
 	if got := finding(t, code, "old-majority"); len(got) > 0 {
-		t.Errorf("with the declaration: %v", got)
+		t.Errorf("with ConfigOnApply declared: got the violations %v, want none", got)
 	}
 	code.Raft.New = func() raft.Machine { return struct{ raft.Machine }{new(node)} } // hides ConfigOnApply
 	code.Judged = check.Properties()                                                 // leaves out the check of the last configuration
@@ -287,7 +288,7 @@ func (m earlyVotes) Step(ev raft.Event, out *raft.Effects) {
 func TestEarlyVoteRequests(t *testing.T) {
 	code := Code()
 	if got := finding(t, code, "early-vote"); len(got) > 0 {
-		t.Errorf("with requests that wait for the disk: %v", got)
+		t.Errorf("with requests that wait for the disk: got the violations %v, want none", got)
 	}
 	code.Raft.New = func() raft.Machine { return earlyVotes{new(node)} }
 	got := finding(t, code, "early-vote")
@@ -295,7 +296,7 @@ func TestEarlyVoteRequests(t *testing.T) {
 		t.Logf("%s: %s", v.Property, v.Text)
 	}
 	if !slices.ContainsFunc(got, func(v check.Violation) bool { return v.Property == check.StateMachineSafety }) {
-		t.Error("early requests do not violate state machine safety")
+		t.Errorf("with early requests: got %v, want a violation of state machine safety", got)
 	}
 }
 
@@ -325,8 +326,9 @@ func TestRejectionNamesItsReason(t *testing.T) {
 			State: raft.HardState{Term: 4}, Log: []raft.Entry{{Term: 1, Index: 1}, {Term: 3, Index: 2}}}, &out)
 		n.Step(&raft.Deliver{From: 2, Msg: &raft.AppendEntries{Term: 4, PrevIndex: c.prev, PrevTerm: c.prevTerm}}, &out)
 		text, m := cluster.DescribeMessage(out.Sends[0].Msg), toMessage(1, n.id, out.Sends[0].Msg)
-		if !strings.Contains(text, c.want) || m.GetRejectHint() != c.hint || m.GetLogTerm() != c.hintTerm {
-			t.Errorf("%+v: got %q, and for etcd %v", c, text, m)
-		}
+		what := fmt.Sprintf("rejection of PrevIndex %d, PrevTerm %d", c.prev, c.prevTerm)
+		expect.Contains(t, what, text, c.want)
+		expect.Equal(t, what+": RejectHint", m.GetRejectHint(), c.hint)
+		expect.Equal(t, what+": LogTerm", m.GetLogTerm(), c.hintTerm)
 	}
 }

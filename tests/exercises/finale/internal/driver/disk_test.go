@@ -8,6 +8,7 @@ import (
 	"strings"
 	"testing"
 
+	"raftarium/internal/testutil/expect"
 	"raftarium/raft"
 )
 
@@ -120,16 +121,22 @@ func TestADiskDropsOnlyALastWriteThatWasCutOff(t *testing.T) {
 		zeros := make([]byte, len(text)-length) // some file systems extend the file before they write
 		for _, cut := range [][]byte{text[:length], append(text[:length:length], zeros...)} {
 			got, err := readText(t, d, cut)
-			if err != nil || !got.CutOff || got.Saved.State.Term != 1 {
-				t.Fatalf("%q gives %+v, %v; want term 1 and a cut", cut, got, err)
+			if err != nil {
+				t.Fatalf("reading %q: %v", cut, err)
+			}
+			if !got.CutOff {
+				t.Fatalf("reading %q: CutOff is false, want true", cut)
+			}
+			if term := got.Saved.State.Term; term != 1 {
+				t.Fatalf("reading %q: got term %d, want 1", cut, term)
 			}
 		}
 	}
 
 	mustWrite(t, mustOpen(t, folder), raft.Save{State: raft.HardState{Term: 3}})
-	if got := mustOpen(t, folder); got.CutOff || got.Saved.State.Term != 3 {
-		t.Errorf("a write after the cut gives %+v, want term 3 and no cut", got)
-	}
+	reopened := mustOpen(t, folder)
+	expect.Equal(t, "CutOff after another write", reopened.CutOff, false)
+	expect.Equal(t, "the term after another write", reopened.Saved.State.Term, 3)
 }
 
 func TestADiskRefusesDamageBeforeItsLastWrite(t *testing.T) {

@@ -3,9 +3,9 @@ package driver
 import (
 	"os"
 	"path/filepath"
-	"reflect"
 	"testing"
 
+	"raftarium/internal/testutil/expect"
 	"raftarium/raft"
 )
 
@@ -22,9 +22,9 @@ func TestADataFolderOfFormat1Opens(t *testing.T) {
 		From:     1,
 		Entries:  []raft.Entry{{Index: 3, Term: 1, Data: []byte("c")}, {Index: 4, Term: 2, Data: []byte("d")}},
 	}
-	if got := mustOpen(t, filepath.Join(folder, "s1")); !reflect.DeepEqual(got.Saved, want) || got.CutOff {
-		t.Errorf("the disk has %+v, want %+v without a cut", got, want)
-	}
+	disk := mustOpen(t, filepath.Join(folder, "s1"))
+	expect.DeepEqual(t, "s1's saved state", disk.Saved, want)
+	expect.Equal(t, "s1's last write was cut off", disk.CutOff, false)
 	if id, err := newClientID(filepath.Join(folder, "clients")); id != 2 || err != nil {
 		t.Errorf("a new client gets %v, %v; want c2, because the sample has used c1", id, err)
 	}

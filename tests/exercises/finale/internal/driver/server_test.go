@@ -9,6 +9,7 @@ import (
 	"slices"
 	"testing"
 
+	"raftarium/internal/testutil/expect"
 	"raftarium/kv"
 	"raftarium/raft"
 )
@@ -109,17 +110,15 @@ func TestAFailedWriteStopsTheServerAndReleasesNothing(t *testing.T) {
 
 	s.finishWrite(<-s.written)
 	s.settle()
-	if s.failure == nil || len(s.peers[2]) > 0 {
-		t.Errorf("got the failure %v and %d messages, want a failure and no message", s.failure, len(s.peers[2]))
-	}
+	expect.Equal(t, "the server has failed", s.failure != nil, true)
+	expect.Equal(t, "messages sent to s2", len(s.peers[2]), 0)
 }
 
 func TestARefusedSnapshotStopsTheServer(t *testing.T) {
 	s, node, service := idleServer(t)
 	s.carryOut(node, raft.Effects{Applies: []raft.Apply{{Snapshot: &raft.Snapshot{Index: 1}, Entries: []raft.Entry{{Index: 2}}}}})
-	if s.failure == nil || len(service.got) > 0 {
-		t.Errorf("got the failure %v, and the service got %q; want a failure and nothing", s.failure, service.got)
-	}
+	expect.Equal(t, "the server has failed", s.failure != nil, true)
+	expect.DeepEqual(t, "entries and answers that the service got", service.got, nil)
 }
 
 func TestOnlyTheExpectedServerIsAccepted(t *testing.T) {

@@ -172,7 +172,7 @@ func TestAServerReportsEachRoleButNotEachElection(t *testing.T) {
 	}
 }
 
-func TestTheReasonWhyAClusterGivesNoResult(t *testing.T) {
+func TestBlockerExplainsWhyAClusterGivesNoResult(t *testing.T) {
 	down := statusReply{err: io.EOF}
 	foreign := statusReply{err: driver.ErrWrongServer}
 	follower := statusReply{id: 2}
@@ -192,7 +192,7 @@ func TestTheReasonWhyAClusterGivesNoResult(t *testing.T) {
 	}
 }
 
-func TestOnlyTheExactAppendsAreNoDamage(t *testing.T) {
+func TestLostRepeatedAndReorderedAppendsAreReported(t *testing.T) {
 	appended := strings.Fields("1 2 3")
 	for found, want := range map[string]string{
 		"":        "3 confirmed Appends are lost. For example, the number 1 is missing from key a0",

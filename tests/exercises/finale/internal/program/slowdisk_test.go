@@ -1,6 +1,7 @@
 package program
 
 import (
+	"fmt"
 	"io"
 	"os"
 	"path/filepath"
@@ -8,6 +9,7 @@ import (
 	"testing"
 	"time"
 
+	"raftarium/internal/testutil/expect"
 	"raftarium/kv"
 	"raftarium/raft"
 )
@@ -26,13 +28,12 @@ func TestTimersOutlastTheWritesOfASlowDisk(t *testing.T) {
 			t.Errorf("with an fsync of %v, got a timeout of %v, want at least six times as long", sync, timeout)
 		}
 		isSlow := sync >= slowSync
-		if advice := slowDiskAdvice(sync); strings.Contains(advice, "fsync") != isSlow || (stretchFor(sync) > 1) != isSlow {
-			t.Errorf("with an fsync of %v, got the factor %d and the advice %q", sync, stretchFor(sync), advice)
-		}
+		expect.Equal(t, fmt.Sprintf("fsync of %v: the advice mentions fsync", sync), strings.Contains(slowDiskAdvice(sync), "fsync"), isSlow)
+		expect.Equal(t, fmt.Sprintf("fsync of %v: the timers are stretched", sync), stretchFor(sync) > 1, isSlow)
 	}
 }
 
-func TestOnlyDamagedDataIsToBeDeleted(t *testing.T) {
+func TestServeAdvisesDeletingOnlyDamagedData(t *testing.T) {
 	c := temporaryCluster(t)
 	file := filepath.Join(c.Folder, "s1", "saves.txt")
 	if err := os.MkdirAll(file+".new", 0o777); err != nil { // like a full disk, it keeps the server from writing
