@@ -13,8 +13,7 @@ import (
 var (
 	basic  = []string{"pre-vote", "leader-stickiness", "abstain-after-restart", "check-quorum"}
 	noNoop = append([]string{"leader-noop"}, basic...)
-
-	store = service.Implementation()
+	store  = service.Implementation()
 )
 
 // models lists what is checked. docs/contributing/testing.md describes the same table.

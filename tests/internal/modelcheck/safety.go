@@ -79,6 +79,7 @@ type Violation struct {
 	Detail   string
 }
 
+// String names the property, and gives the detail.
 func (v *Violation) String() string { return fmt.Sprintf("violation of %s: %s", v.Property, v.Detail) }
 
 func violated(p Property, format string, args ...any) *Violation {
