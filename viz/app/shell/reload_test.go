@@ -9,6 +9,7 @@ import (
 
 	"raftarium/internal/reload"
 	"raftarium/internal/testutil/expect"
+	"raftarium/netsim/cluster/lesson"
 	"raftarium/web/link"
 )
 
@@ -21,7 +22,7 @@ func (r *rig) addressBar() link.Start {
 
 // inNewTab opens l in a new shell with the same stored values.
 func (r *rig) inNewTab(l link.Start) *rig {
-	again := openWith(r.t, r.size, Options{Host: &memory{values: maps.Clone(r.host.values)}})
+	again := openWith(r.t, r.size, Options{Host: &memory{values: maps.Clone(r.host.values)}, Lesson: lesson.For})
 	again.OpenAddress(l.Encode(), true)
 	again.settle()
 	return again
@@ -115,6 +116,32 @@ func TestAfterAReloadALessonKeepsItsStyle(t *testing.T) {
 		r.key("PageDown")
 		return fmt.Sprintf("comparison drawn: %v, next caption: %q", compares, r.guide.Caption().Text)
 	})
+}
+
+func TestAfterAReloadADemonstrationKeepsItsRuleAndStartsAgainWithoutMyAction(t *testing.T) {
+	const action = "duplicate 7%"
+	for _, name := range someDemonstrations() {
+		t.Run(name, func(t *testing.T) {
+			r := watch(t, laptop, name)
+			scripted := r.stepsOfFutures()
+			r.perform(action, "10us") // too short for a violation, whose card would replace the caption
+
+			r = r.afterReload()
+			expect.Contains(t, "the steps after the reload", r.stepsOfFutures(), action)
+			expect.Contains(t, "the line that replaces the title", r.node("caption/lead").Label, "Your experiment")
+
+			returned := r.afterReload()
+			returned.click(returned.find("stops/", "Back to").ID)
+			returned.settle()
+			expect.Contains(t, "the title back at the note", returned.node("caption/title").Label, "The rule: ")
+
+			r.key("Shift+Home")
+			r.Dismiss() // the toast covers the title
+			r.playOn()
+			expect.Equal(t, "the steps after Start again", r.stepsOfFutures(), scripted)
+			expect.Contains(t, "the title after Start again", r.node("caption/title").Label, "The rule: ")
+		})
+	}
 }
 
 func TestAfterAReloadUndoReturnsToTheLesson(t *testing.T) {
