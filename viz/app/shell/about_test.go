@@ -2,10 +2,12 @@ package shell
 
 import (
 	"errors"
+	"fmt"
 	"slices"
 	"strings"
 	"testing"
 
+	"raftarium/internal/testutil/expect"
 	"raftarium/viz/draw"
 	"raftarium/viz/internal/frame/onscreen"
 )
@@ -28,37 +30,32 @@ func TestMainMenuLeadsToThePaper(t *testing.T) {
 		host := &browsingHost{Host: r.model.host}
 		r.model.host = host
 		r.chooseInMenu("About")
-		if !strings.Contains(r.node("dialog/text").Label, "consensus algorithm") {
-			t.Errorf("%v: About says %q", size, r.message.Text)
-		}
+		expect.Contains(t, fmt.Sprintf("%v: the text of About", size), r.node("dialog/text").Label, "consensus algorithm")
 		r.click("dialog/ok")
-		if len(host.pages) != 1 || host.pages[0] != "https://raft.github.io/raft.pdf" || r.screen.Dialog() != onscreen.NoDialog {
-			t.Errorf("%v: the browser shows %q, and dialog %d is open", size, host.pages, r.screen.Dialog())
+		if len(host.pages) != 1 || host.pages[0] != "https://raft.github.io/raft.pdf" {
+			t.Errorf("%v: the browser shows %q, want only the paper", size, host.pages)
 		}
+		expect.Equal(t, fmt.Sprintf("%v: the open dialog", size), r.screen.Dialog(), onscreen.NoDialog)
 		host.err = errors.New("no browser")
 		r.chooseInMenu("About")
 		r.click("dialog/ok")
-		if !strings.Contains(r.node("dialog/text").Label, "https://raft.github.io/raft.pdf") {
-			t.Errorf("%v: without a browser, the dialog says %q", size, r.message.Text)
-		}
+		expect.Contains(t, fmt.Sprintf("%v: the dialog without a browser", size), r.node("dialog/text").Label, "https://raft.github.io/raft.pdf")
 	}
 }
 
 func TestVerdictExplainsItsLinesAndCallsNothingUnknown(t *testing.T) {
 	r := open(t, draw.Point{X: 1366, Y: 657}).lead()
 	r.click("verdict")
-	if got := strings.Count(r.node("dialog/text").Label, "\nChecks that "); got != 4 || !strings.Contains(r.node("dialog/text").Label, "Progress: no client is waiting") {
-		t.Errorf("an idle cluster has the verdict:\n%s", r.node("dialog/text").Label)
-	}
+	got := strings.Count(r.node("dialog/text").Label, "\nChecks that ")
+	expect.Equal(t, "an idle cluster's verdict: explained checks", got, 4)
+	expect.Contains(t, "an idle cluster's verdict: text", r.node("dialog/text").Label, "Progress: no client is waiting")
 	r.key("Escape")
 	for _, line := range []string{"crash all", "put c1 x a"} {
 		r.must(r.Do(line))
 	}
 	r.tick(2)
 	r.click("verdict")
-	if !strings.Contains(r.node("dialog/text").Label, "Progress: not decided, because a client is waiting") {
-		t.Errorf("a crashed cluster has the verdict:\n%s", r.node("dialog/text").Label)
-	}
+	expect.Contains(t, "a crashed cluster's verdict", r.node("dialog/text").Label, "Progress: not decided, because a client is waiting")
 }
 
 func TestTheFirstPageLeadsToTheBookIfTheSiteHasIt(t *testing.T) {

@@ -10,6 +10,7 @@ import (
 	"time"
 
 	"raftarium/cmd/raftarium/failure"
+	"raftarium/internal/testutil/expect"
 	"raftarium/internal/testutil/slow"
 	"raftarium/netsim"
 	"raftarium/netsim/cluster/check"
@@ -26,7 +27,7 @@ func (r *rig) copied() string {
 }
 
 func TestALinkRestoresTheMoment(t *testing.T) {
-	r := eventful(t, wide)
+	r := eventfulRun(t, wide)
 	threeFutures(r)
 	r.key("ArrowDown")
 	r.key("ArrowLeft")
@@ -37,27 +38,31 @@ func TestALinkRestoresTheMoment(t *testing.T) {
 	other.player.Playing = true
 	other.OpenAddress(r.copied(), true)
 	other.settle()
-	if got, want := other.currentLink(), r.currentLink(); got != want || other.Futures() != r.Futures() || want.About == "" {
-		t.Errorf("got %+v %s\nwant %+v %s\n%s", got, other.Futures(), want, r.Futures(), other.message.Text)
+	got, want := other.currentLink(), r.currentLink()
+	expect.Equal(t, "the restored position", got, want)
+	expect.Equal(t, "the restored futures", other.Futures(), r.Futures())
+	if want.About == "" {
+		t.Error("the link lacks the explanation")
 	}
 }
 
 func TestABadLinkKeepsTheRun(t *testing.T) {
-	good := eventful(t, wide).copied()
+	good := eventfulRun(t, wide).copied()
 	for cause, fragment := range map[string]string{
 		"cut": good[:len(good)*3/4], "fly": "s=at%201s%20fly",
 	} {
 		r := open(t, wide).lead()
 		before := r.travel
 		r.OpenAddress(fragment, false)
-		if r.settle(); r.travel != before || r.view.Now != 1e9 || !strings.Contains(r.message.Text, cause) {
-			t.Errorf("%s: at %v, the message is %q", cause, r.view.Now, r.message.Text)
-		}
+		r.settle()
+		expect.Equal(t, "the link with the fault "+cause+": the run is kept", r.travel == before, true)
+		expect.Equal(t, "the link with the fault "+cause+": the time", r.view.Now, 1e9)
+		expect.Contains(t, "the link with the fault "+cause+": the dialog's text", r.message.Text, cause)
 	}
 }
 
 func TestLinkOfAnotherVersionOpensAtItsTime(t *testing.T) {
-	old := eventful(t, wide)
+	old := eventfulRun(t, wide)
 	old.key("2")
 	old.key("#")
 	want, err := link.Parse(old.copied())
@@ -69,14 +74,20 @@ func TestLinkOfAnotherVersionOpensAtItsTime(t *testing.T) {
 			before := r.travel
 			r.OpenAddress(foreign.Encode(), first)
 			r.settle()
-			if got := r.currentLink(); got.At != want.At || got.View != want.View || got.Select != want.Select || got.View == "" || got.Select == "" {
-				t.Errorf("got %+v\nwant %+v", got, want)
+			got := r.currentLink()
+			when := fmt.Sprintf("event %v, first address %v", events, first)
+			expect.Equal(t, when+": the time", got.At, want.At)
+			expect.Equal(t, when+": the view", got.View, want.View)
+			expect.Equal(t, when+": the selection", got.Select, want.Select)
+			if got.View == "" {
+				t.Errorf("%s: the view is missing", when)
 			}
-			if !strings.Contains(r.message.Text, "different version") {
-				t.Errorf("the message is %q", r.message.Text)
+			if got.Select == "" {
+				t.Errorf("%s: the selection is missing", when)
 			}
+			expect.Contains(t, when+": the dialog's text", r.message.Text, "different version")
 			if r.click("dialog/ok"); (r.travel == before) == first {
-				t.Errorf("first address: %v, back at the run before: %[1]v", first)
+				t.Errorf("%s: OK returns to the previous run: got %v, want %v", when, r.travel == before, !first)
 			}
 		}
 	}
@@ -87,13 +98,13 @@ func TestALongWayToALinkCanBeCancelled(t *testing.T) {
 	before := r.view.Digest
 	r.OpenAddress(link.Start{Scenario: "servers 3\n", At: time.Hour, Events: 1e7}.Encode(), false)
 	r.tick(TicksPerSecond / 6)
-	if r.click("seek/cancel"); r.Arriving() || r.view.Digest != before {
-		t.Errorf("at %v with %d servers", r.view.Now, len(r.view.Servers))
-	}
+	r.click("seek/cancel")
+	expect.Equal(t, "after Cancel: a jump is under way", r.Arriving(), false)
+	expect.Equal(t, "after Cancel: the digest", r.view.Digest, before)
 }
 
 func TestBackKeepsNewerFutures(t *testing.T) {
-	r := eventful(t, wide)
+	r := eventfulRun(t, wide)
 	end := r.view.Digest
 	r.clickAt(r.onTimeline(time.Second))
 	r.key("ArrowLeft") // keys add no entry
@@ -101,13 +112,13 @@ func TestBackKeepsNewerFutures(t *testing.T) {
 	r.tick(addressInterval)
 	forked, history := r.view.Digest, slices.Clone(r.host.history)
 	if len(history) != 2 {
-		t.Fatalf("%d entries in the history", len(history))
+		t.Fatalf("%d entries in the history, want 2", len(history))
 	}
 	for i, want := range []uint64{end, forked} {
 		r.OpenAddress(history[i].Encode(), false)
-		if r.settle(); r.view.Digest != want || len(r.travel.Futures()) != 2 {
-			t.Errorf("entry %d leads to %v, with %d futures", i, r.view.Now, len(r.travel.Futures()))
-		}
+		r.settle()
+		expect.Equal(t, fmt.Sprintf("history entry %v: the digest", i), r.view.Digest, want)
+		expect.Equal(t, fmt.Sprintf("history entry %v: the number of futures", i), len(r.travel.Futures()), 2)
 	}
 }
 
@@ -117,11 +128,10 @@ func TestAFileReplacesALongLink(t *testing.T) {
 		r.must(r.Do(fmt.Sprintf("note %x", netsim.Mix(i, 1))))
 	}
 	if r.copied() != "" {
-		t.Fatalf("a link of %d characters was copied", len(r.host.copied))
+		t.Fatalf("a link of %d characters was copied, want none", len(r.host.copied))
 	}
-	if r.click("dialog/ok"); strings.Count(r.host.saved, "note ") != 400 {
-		t.Errorf("saved %q", r.host.saved)
-	}
+	r.click("dialog/ok")
+	expect.Equal(t, "the notes in the saved file", strings.Count(r.host.saved, "note "), 400)
 }
 
 func TestAHundredActionsFitALink(t *testing.T) {
@@ -137,8 +147,11 @@ func TestAHundredActionsFitALink(t *testing.T) {
 			r.key(strconv.Itoa(1 + rng.IntN(5)))
 			r.key(string("CCIIBZHHRALUYTD"[rng.IntN(15)]))
 		}
-		if r.copied() == "" || len(r.travel.Futures()) < 3 {
-			t.Errorf("seed %d, %d futures: %s", seed, len(r.travel.Futures()), r.message.Text)
+		if r.copied() == "" {
+			t.Errorf("seed %v: no link was copied: %s", seed, r.message.Text)
+		}
+		if len(r.travel.Futures()) < 3 {
+			t.Errorf("seed %v: the number of futures: got %v, want at least 3", seed, len(r.travel.Futures()))
 		}
 		t.Logf("%d futures, %d characters", len(r.travel.Futures()), len(r.host.copied))
 	}
@@ -153,9 +166,9 @@ func TestALinkShowsAViolationThatOnlyTheEndReveals(t *testing.T) {
 	r := open(t, wide)
 	r.OpenAddress(start.Encode(), true)
 	if r.settle(); r.player.Violations != 0 || len(r.explanation.Job().Lines) == 0 {
-		t.Fatalf("before the violation: %v, with the story %v", r.view.Verdict, r.explanation.Job().Lines)
+		t.Fatalf("before the violation: %v, with the story %v; want no violation yet, and a story", r.view.Verdict, r.explanation.Job().Lines)
 	}
-	if r.key("ArrowRight"); !r.player.Alarm || r.State().Verdict.Progress != check.No {
-		t.Errorf("one event later: %v", r.view.Verdict)
-	}
+	r.key("ArrowRight")
+	expect.Equal(t, "one event later: the alarm is on", r.player.Alarm, true)
+	expect.Equal(t, "one event later: the verdict on progress", r.State().Verdict.Progress, check.No)
 }

@@ -4,6 +4,8 @@ import (
 	"strings"
 	"testing"
 	"time"
+
+	"raftarium/internal/testutil/expect"
 )
 
 func TestTheOppositeKeyOfARemoteReturnsToAnAttempt(t *testing.T) {
@@ -21,8 +23,11 @@ func TestTheOppositeKeyOfARemoteReturnsToAnAttempt(t *testing.T) {
 			press("PageDown")
 		}
 		press(away)
-		if r.guide.InUnscriptedFuture() || !r.guide.At(task) {
-			t.Fatalf("%s does not lead to the start of the task", away)
+		if r.guide.InUnscriptedFuture() {
+			t.Fatalf("after %s: in an experiment: got true, want false", away)
+		}
+		if !r.guide.At(task) {
+			t.Fatalf("after %s: at the start of the task: got false, want true", away)
 		}
 		r.find("caption/lead", strings.Replace(back, "Page", "Page ", 1)+" returns to your attempt")
 		press(back)
@@ -48,7 +53,6 @@ func TestTryAgainGivesUpTheAttempt(t *testing.T) {
 	r.settle()
 	r.key("PageDown")
 	r.settle()
-	if r.guide.InUnscriptedFuture() || !r.guide.At(task) {
-		t.Error("Page Down returns to an earlier attempt")
-	}
+	expect.Equal(t, "after Try again and Page Down: in an experiment", r.guide.InUnscriptedFuture(), false)
+	expect.Equal(t, "after Try again and Page Down: at the start of the task", r.guide.At(task), true)
 }

@@ -7,6 +7,7 @@ import (
 	"strings"
 	"testing"
 
+	"raftarium/internal/testutil/expect"
 	"raftarium/internal/testutil/slow"
 	"raftarium/raft"
 	"raftarium/viz/draw"
@@ -49,10 +50,10 @@ func (r *rig) checkEntryCard(id string, before map[string]draw.Rect) {
 	checkLayout(r.t.(*testing.T), r)
 
 	if r.player.AtQuestion() && !strings.HasPrefix(said, "Answer the question first.") {
-		r.t.Errorf("at a question, the card of %s says %q", id, said)
+		r.t.Errorf("at a question, the card of %s says %q, want \"Answer the question first.\"", id, said)
 	}
 	if !r.guide.Questions.HasOpen() && strings.Contains(said, "question") {
-		r.t.Errorf("without a question, the card of %s says %q", id, said)
+		r.t.Errorf("without a question, the card of %s says %q, want no mention of one", id, said)
 	}
 }
 
@@ -124,9 +125,9 @@ func TestTheCardOfAnEntryFollowsItThroughTime(t *testing.T) {
 		r.must(r.Seek("1.56s"))
 		r.wantCard("F can still be lost.")
 		r.must(r.Seek("1.2s"))
-		if r.settle(); r.card != nil || r.selected.Kind != scene.Nothing {
-			t.Errorf("before the entry exists, its card is %v and the selection %v", r.card, r.selected)
-		}
+		r.settle()
+		expect.Equal(t, "before the entry exists: a card is open", r.card != nil, false)
+		expect.Equal(t, "before the entry exists: the kind of selection", r.selected.Kind, scene.Nothing)
 	}
 }
 
@@ -179,9 +180,8 @@ func TestAClickOnAMessageOpensItsCardAndMovesNothing(t *testing.T) {
 					r.pressNodes(n.ID)
 					r.tick(1)
 					r.checkEntryCard(n.ID, places)
-					if r.shownDrawer() != drawer || r.player.Playing {
-						t.Errorf("%s changes the drawer from %d to %d, or the run plays", n.ID, drawer, r.shownDrawer())
-					}
+					expect.Equal(t, "after a click on "+n.ID+": the open drawer", r.shownDrawer(), drawer)
+					expect.Equal(t, "after a click on "+n.ID+": playing", r.player.Playing, false)
 					r.key("Escape")
 				}
 			}
@@ -233,9 +233,8 @@ func TestTheCardOfAMessageDropsIt(t *testing.T) {
 	r.key("Escape")
 	r.click(message.ID())
 	r.click(cards.DropID)
-	if !r.view.Message(message.Message).Lost || r.card != nil {
-		t.Errorf("after Drop, got the card %v and the message %+v, want no card and a lost message", r.card, r.view.Message(message.Message))
-	}
+	expect.Equal(t, "after Drop: the message is lost", r.view.Message(message.Message).Lost, true)
+	expect.Equal(t, "after Drop: a card is open", r.card != nil, false)
 }
 
 func TestTheLongestVerdictFitsEveryWindow(t *testing.T) {
@@ -291,9 +290,10 @@ func TestAClickOnAnOverwrittenEntryAsksAboutThatEntry(t *testing.T) {
 	r.click(strings.Replace(cell, "cell", "overwritten", 1))
 	r.wantCard("F was overwritten at index 7")
 	r.click(cards.ExplanationID)
-	if about := r.explanation.About(); about.Index != 7 || about.Term != 1 || r.tree.Find("steps/outlook") != nil {
-		t.Errorf("got the explanation of %+v, want that of entry 7 of term 1 without the question about its successor", about)
-	}
+	about := r.explanation.About()
+	expect.Equal(t, "the explained index", about.Index, 7)
+	expect.Equal(t, "the explained term", about.Term, 1)
+	expect.Equal(t, "steps/outlook is on screen", r.tree.Find("steps/outlook") != nil, false)
 
 	r.key("Escape")
 	r.click(cell)
@@ -303,12 +303,11 @@ func TestAClickOnAnOverwrittenEntryAsksAboutThatEntry(t *testing.T) {
 func TestDetailsAndLinksShowTheExplanationAtOnce(t *testing.T) {
 	r, cell := afterPartition(t, laptop)
 	r.details().click(cell)
-	if r.card == nil || !r.explanation.IsOpen() {
-		t.Errorf("beside Details, a click opens the card %v and the explanation %+v", r.card, r.explanation.About())
-	}
-	if r.click("story/close"); r.shownDrawer() != onscreen.DrawerDetails || r.hasDetailsSubject() {
-		t.Error("closing the explanation does not return to Details as they were")
-	}
+	expect.Equal(t, "after a click beside Details: a card is open", r.card != nil, true)
+	expect.Equal(t, "after a click beside Details: the explanation is open", r.explanation.IsOpen(), true)
+	r.click("story/close")
+	expect.Equal(t, "after closing the explanation: the open drawer", r.shownDrawer(), onscreen.DrawerDetails)
+	expect.Equal(t, "after closing the explanation: Details has a subject", r.hasDetailsSubject(), false)
 
 	r = open(t, laptop)
 	r.OpenAddress(link.Start{Scenario: "servers 3\n", At: 1e9, About: "entry:1"}.Encode(), false)

@@ -6,6 +6,7 @@ import (
 	"strings"
 	"testing"
 
+	"raftarium/internal/testutil/expect"
 	"raftarium/internal/testutil/slow"
 	"raftarium/viz/draw"
 	"raftarium/viz/internal/panel/charts"
@@ -24,35 +25,31 @@ func (r *rig) written(words string) draw.Point {
 }
 
 func TestSpaceTimeNamesVotesAndCutLinks(t *testing.T) {
-	r := charted(t, wide, "election", "125ms", "#")
+	r := openChart(t, wide, "election", "125ms", "#")
 	r.Apply(charts.SetWindow{To: 16e7})
 	for _, words := range []string{"pre-vote? term 1", "would vote", "yes", "cannot reach S2 S4"} {
 		r.shows("Escape").written(words)
 	}
-	if role := r.node("server/2").Value; role != "candidate" {
-		t.Errorf("S2 is %q", role)
-	}
+	expect.Equal(t, "S2's role", r.node("server/2").Value, "candidate")
 	r.Apply(charts.SetWindow{To: 1e7})
-	if role := r.shows("Escape").node("server/2").Value; role != "" {
-		t.Errorf("S2 is %q, but the playhead is out of view", role)
-	}
+	expect.Equal(t, "S2's role while the playhead is out of view", r.shows("Escape").node("server/2").Value, "")
 }
 
 func TestATipCoversNoLaneOfAPhone(t *testing.T) {
-	r := charted(t, draw.Point{X: 360, Y: 740}, "election", "125ms", "#")
+	r := openChart(t, draw.Point{X: 360, Y: 740}, "election", "125ms", "#")
 	r.move(r.find("space/event/", "S3 gets from S2").Rect.Center())
 	r.written("may be related")
 	if at := r.written(" · S"); at.Y > r.charts.Plot().Area.Y {
-		t.Errorf("the tip is at %v, in %v", at, r.charts.Plot().Area)
+		t.Errorf("the tip is at %v, want it above the plot at %v", at, r.charts.Plot().Area)
 	}
 }
 
 func TestHistoriesStateTheirTimeAndTheOperationsWithoutANumber(t *testing.T) {
-	r := charted(t, wide, "workload none\nfor 2s\nat 1s put c1 x a\nat 1.5s crash all\nat 1.6s put c2 x b", "2s", "$")
+	r := openChart(t, wide, "workload none\nfor 2s\nat 1s put c1 x a\nat 1.5s crash all\nat 1.6s put c2 x b", "2s", "$")
 	r.find("history/finding", "is linearizable up to 2.000 s")
 	r.find("history/finding", "includes 1 of the 2 operations")
 
-	r = charted(t, wide, "stale-read", "1s", "$")
+	r = openChart(t, wide, "stale-read", "1s", "$")
 	r.written("ms later")
 	r.find("history/finding", "began (at 0.")
 	r.must(r.Seek("0s"))
@@ -60,29 +57,29 @@ func TestHistoriesStateTheirTimeAndTheOperationsWithoutANumber(t *testing.T) {
 }
 
 func TestTheChainOfABrokenLeaseHasItsEvents(t *testing.T) {
-	r := charted(t, wide, "lease-broken", "6s", "$")
+	r := openChart(t, wide, "lease-broken", "6s", "$")
 	r.clickAt(r.find("history/operation/", "get →").Rect.Center())
 	r.shows("#").written("contradicted later")
 	r.find("space/event/", "gets from S1")
 }
 
 func TestSpaceTimeNamesACutLinkToAnyClient(t *testing.T) {
-	charted(t, draw.Point{X: 1920, Y: 1080}, "servers 3\nclients 8\nworkload none\nfor 1s\nat 0s cut s1 -> c8", "1s", "#").written("cannot reach C8")
+	openChart(t, draw.Point{X: 1920, Y: 1080}, "servers 3\nclients 8\nworkload none\nfor 1s\nat 0s cut s1 -> c8", "1s", "#").written("cannot reach C8")
 }
 
 func TestTwoFuturesArePresentedOnALargeScreen(t *testing.T) {
-	charted(t, draw.Point{X: 3840, Y: 2160}, "figure-8", "2s", "F2").shows("%").written("A doesn't have that event")
+	openChart(t, draw.Point{X: 3840, Y: 2160}, "figure-8", "2s", "F2").shows("%").written("A doesn't have that event")
 }
 
 func TestTwoFuturesClaimNoEqualityBeforeTheComparison(t *testing.T) {
 	slow.Test(t, "needs a large run")
-	r := charted(t, wide, "for 1s", "1s", "Escape")
+	r := openChart(t, wide, "for 1s", "1s", "Escape")
 	r.must(r.Seek("500ms"))
 	r.must(r.Do("crash all"))
 	r.must(r.Seek("15s"))
 	for r.key("%"); r.dirty; r.tick(1) {
 		if n := r.tree.Find("pair/equal"); n != nil {
-			t.Fatalf("the table says %q", n.Label)
+			t.Fatalf("the table says %q, want no claim until the comparison ends", n.Label)
 		}
 	}
 	r.find("pair/now", "Differences at 15.000 s")
@@ -92,7 +89,7 @@ func TestSpaceTimeLabelsARetryOnTheLaneOfItsClient(t *testing.T) {
 	for _, size := range []draw.Point{laptop, handset} {
 		labels := 0
 		for seed := range slow.Count(3, 20) {
-			r := charted(t, size, fmt.Sprintf("seed %d\nworkload none\nfor 2s\nat 1s fire 5 x from A", seed), "1.2s", "#")
+			r := openChart(t, size, fmt.Sprintf("seed %d\nworkload none\nfor 2s\nat 1s fire 5 x from A", seed), "1.2s", "#")
 			r.Apply(charts.SetWindow{From: 998e6, To: 1030e6})
 			for _, c := range r.shows("Escape").list.Cmds {
 				op, _, isRetry := strings.Cut(c.Text, " · try ")

@@ -8,6 +8,7 @@ import (
 	"testing"
 
 	"raftarium/docs/scenarios"
+	"raftarium/internal/testutil/expect"
 	"raftarium/internal/testutil/slow"
 	"raftarium/netsim"
 	"raftarium/netsim/cluster/story"
@@ -19,8 +20,8 @@ import (
 	"raftarium/viz/ui"
 )
 
-// charted opens a scenario of the library, or else a text, at a time and presses a key.
-func charted(t testing.TB, size draw.Point, name, at, key string) *rig {
+// openChart opens a scenario of the library, or else a text, at a time and presses a key.
+func openChart(t testing.TB, size draw.Point, name, at, key string) *rig {
 	t.Helper()
 	r, text := open(t, size), name
 	if file, ok := scenarios.Find(name); ok {
@@ -48,7 +49,7 @@ func (r *rig) shows(key string) *rig {
 
 // figure8Election shows the election of term 4 in Space-time.
 func figure8Election(t *testing.T) *rig {
-	r := charted(t, wide, "figure8-futures", "1.755s", "#")
+	r := openChart(t, wide, "figure8-futures", "1.755s", "#")
 	r.Apply(charts.SetWindow{From: 1650e6, To: 1800e6})
 	return r.shows("Escape")
 }
@@ -60,17 +61,21 @@ func TestSpaceTimeExplainsTheEventUnderThePointer(t *testing.T) {
 		t.Errorf("the request is lost at %v, not between %v and %v", at, above, below)
 	}
 	r.move(at)
-	if cone := &r.charts.SpaceTime().Cone; cone.Of == 0 || cone.Until[1] != 16872e5 || cone.Since[4] >= 0 {
-		t.Errorf("the cone of event %d has the past %v and the future %v", cone.Of, cone.Until[:6], cone.Since[:6])
+	cone := &r.charts.SpaceTime().Cone
+	if cone.Of == 0 {
+		t.Error("the event under the pointer has no cone")
+	}
+	expect.Equal(t, "the end of the event's past on S1", cone.Until[1], 16872e5)
+	if cone.Since[4] >= 0 {
+		t.Errorf("its future reaches S4 at %v, want never", cone.Since[4])
 	}
 	r.clickAt(at)
 	r.settle()
 	r.find("story/", "This event: lost on the way from S1 to S4")
 	r.find("story/", "wins its pre-vote")
 	stored := r.find("space/event/", "S3 gets from S1: AppendEntries with entry 4").Rect.Center()
-	if r.clickAt(draw.Point{X: stored.X + 10, Y: stored.Y}); r.explanation.About() != (story.Subject{Index: 4, Term: 2}) {
-		t.Errorf("the stored entry opens %v", r.explanation.About())
-	}
+	r.clickAt(draw.Point{X: stored.X + 10, Y: stored.Y})
+	expect.Equal(t, "the explanation after a click on the stored entry", r.explanation.About(), (story.Subject{Index: 4, Term: 2}))
 }
 
 func TestViewsKeepWindowSelectionAndFilterAndHaveLinks(t *testing.T) {
@@ -83,24 +88,28 @@ func TestViewsKeepWindowSelectionAndFilterAndHaveLinks(t *testing.T) {
 	at, before := r.node(charts.PlotID).Rect.Center(), *r.charts.Plot()
 	r.do(Tick{Devices: ui.Devices{Mouse: at, MouseOver: true, Wheel: draw.Point{Y: -160}}})
 	if p := r.charts.Plot(); (p.Length()-before.Length()/2)/100 != 0 || (p.TimeAt(at.X)-before.TimeAt(at.X))/100 != 0 {
-		t.Errorf("the wheel leads from %v to %v", before.Window, p.Window)
+		t.Errorf("the wheel leads from %v to %v, want half the length, and the same time under the pointer", before.Window, p.Window)
 	}
-	if text := r.Mirror(1); strings.Contains(text, "S1 gets from C1") || !strings.Contains(text, "vote for me") {
-		t.Errorf("the filter for elections leaves %s", text)
+	text := r.Mirror(1)
+	if strings.Contains(text, "S1 gets from C1") {
+		t.Errorf("the screen with only elections: got %q, want no \"S1 gets from C1\" in it", text)
 	}
+	expect.Contains(t, "the screen with only elections", text, "vote for me")
 	window, now := r.charts.Window(), r.travel.Now()
 	r.charts.ShowKey("y")
 	r.charts.CompareWith(r.travel.Futures()[2])
 	for _, key := range []string{"$", "%", "#"} {
-		if r.shows(key); r.charts.Window() != window || r.travel.Now() != now || r.selected != server2() || r.eventLog.Filter().String() != "Elections" {
-			t.Errorf("%s changes the window, the playhead, the selection or the filter", key)
-		}
+		r.shows(key)
+		expect.Equal(t, "after the key "+key+": the window", r.charts.Window(), window)
+		expect.Equal(t, "after the key "+key+": the playhead", r.travel.Now(), now)
+		expect.Equal(t, "after the key "+key+": the selection", r.selected, server2())
+		expect.Equal(t, "after the key "+key+": the filter", r.eventLog.Filter().String(), "Elections")
 		r.key("=")
 		other := open(t, wide)
 		other.OpenAddress(r.host.copied[strings.Index(r.host.copied, "#"):], true)
-		if other.settle(); other.viewLink() != r.viewLink() || !strings.Contains(r.viewLink(), ":") {
-			t.Errorf("the link to %q opens %q", r.viewLink(), other.viewLink())
-		}
+		other.settle()
+		expect.Equal(t, "after the key "+key+": the view that the link opens", other.viewLink(), r.viewLink())
+		expect.Contains(t, "after the key "+key+": the view's link", r.viewLink(), ":")
 	}
 	for _, damaged := range []string{"futures:99", "space-time:2s:1s", "space-time:0s:1ns", "space-time:900h:999h", "histories:::none", "histories:-1s:x"} {
 		r.openView(damaged)
@@ -114,22 +123,24 @@ func TestLanesMoveOnlyWhenThePlayheadRests(t *testing.T) {
 	for i := range 10 {
 		text += fmt.Sprintf("at %dms heal\nat %[1]dms isolate s%d\n", 1000+20*i, 2+i%7)
 	}
-	r := charted(t, draw.Point{X: 360, Y: 740}, text, "1.01s", "#")
+	r := openChart(t, draw.Point{X: 360, Y: 740}, text, "1.01s", "#")
 	r.Apply(charts.SetWindow{From: 9e8, To: 13e8})
 	lowest := func() netsim.NodeID { return r.charts.SpaceTime().Rows.Nodes[17] }
 	for at := netsim.Time(101e7); at <= 119e7; at += 4e6 {
 		r.Apply(widget.Scrub(at))
 		if r.tick(1); lowest() != 2 {
-			t.Fatalf("S%d moves down at %v", lowest(), at)
+			t.Fatalf("S%d moves down at %v, want S2 to stay lowest while the playhead moves", lowest(), at)
 		}
 	}
-	if checkLayout(t, r.shows("Escape")); lowest() != 4 || r.node("server/4").Rect.Y < r.node("server/9").Rect.Y {
-		t.Errorf("S4 is cut off, but the lowest lane is that of S%d", lowest())
+	checkLayout(t, r.shows("Escape"))
+	expect.Equal(t, "at rest: the lowest lane", lowest(), 4)
+	if r.node("server/4").Rect.Y < r.node("server/9").Rect.Y {
+		t.Errorf("at rest: the top of S4's lane: got %v, want at least %v", r.node("server/4").Rect.Y, r.node("server/9").Rect.Y)
 	}
 }
 
 func TestAViolationOpensOnItsCauses(t *testing.T) {
-	r := charted(t, wide, "stale-read", "0s", "Escape")
+	r := openChart(t, wide, "stale-read", "0s", "Escape")
 	r.goTo(1e9)
 	r.click("violation/histories")
 	r.settle()
@@ -159,7 +170,7 @@ future 2 "without the table" from 1 at 1010ms
 at 1010ms without session-table
 `
 	for _, size := range []draw.Point{wide, laptop, handset, phone, {X: 900, Y: 640}} {
-		r := charted(t, size, scenario, "2s", "%")
+		r := openChart(t, size, scenario, "2s", "%")
 		left, right := r.node("pair/A/cell/5/3").Rect, r.node("pair/B/cell/5/3").Rect
 		if left.Y != right.Y || left.H != right.H {
 			t.Errorf("at %v, the last rows have the cells %v and %v, want them side by side", size, left, right)
@@ -167,8 +178,8 @@ at 1010ms without session-table
 	}
 }
 
-func TestFigure8SideBySide(t *testing.T) {
-	r := charted(t, wide, "figure-8", "2s", "%")
+func TestTwoFuturesComparesTheEndingsOfFigure8(t *testing.T) {
+	r := openChart(t, wide, "figure-8", "2s", "%")
 	r.find("pair/A/first", "A doesn't have that event. Its next event is at 1.6")
 	r.find("pair/B/first", "1.620")
 	r.find("pair/A/fact/", "Entry 2 x=b, term 3, no commit yet")
@@ -180,7 +191,7 @@ func TestFigure8SideBySide(t *testing.T) {
 	r.settle()
 	r.find("pair/B/name", "(e)")
 	if !slices.ContainsFunc(r.explanation.Job().Lines, func(l story.Line) bool { return l.Kind == story.Committed }) {
-		t.Errorf("the story of entry 2 in (e) is %v", r.explanation.Job().Lines)
+		t.Errorf("the story of entry 2 in (e) is %v, want a commit in it", r.explanation.Job().Lines)
 	}
 	r.shows("$").find("history/operation/", `no result, number 2 in the order, after which the value is "a"`)
 }
@@ -203,15 +214,17 @@ func TestNoViewShowsEventsAfterAQuestion(t *testing.T) {
 	}
 	for _, key := range []string{"#", "}", "0", "$", "%"} {
 		a, b := rigs[0].shows(key), rigs[1].shows(key)
-		if !sameDrawList(a.list, b.list) || a.Mirror(1) != b.Mirror(1) || strings.Contains(a.Mirror(1), "Secret") {
-			t.Errorf("after %s, the screen depends on later events", key)
+		expect.Equal(t, "after the key "+key+": both runs draw the same", sameDrawList(a.list, b.list), true)
+		expect.Equal(t, "after the key "+key+": the mirror", a.Mirror(1), b.Mirror(1))
+		if strings.Contains(a.Mirror(1), "Secret") {
+			t.Errorf("after the key %s: the mirror: got %q, want no \"Secret\" in it", key, a.Mirror(1))
 		}
 	}
 }
 
 func TestPresentedViewsHaveLargeText(t *testing.T) {
 	for _, name := range []string{"figure-8", "servers 9\nclients 9\nworkload none\nat 1s fire 9"} {
-		r := charted(t, draw.Point{X: 1280, Y: 720}, name, "2.1s", "ArrowLeft")
+		r := openChart(t, draw.Point{X: 1280, Y: 720}, name, "2.1s", "ArrowLeft")
 		r.must(r.Do("restart all"))
 		r.key("F2")
 		for _, key := range []string{"#", "$", "%"} {
@@ -219,26 +232,25 @@ func TestPresentedViewsHaveLargeText(t *testing.T) {
 			for _, c := range r.shows(key).list.Cmds {
 				if c.Op == draw.OpText && r.areas.Stage.Contains(c.Center) {
 					if texts++; c.Size < 20 {
-						t.Errorf("%s: %q has %v points", key, c.Text, c.Size)
+						t.Errorf("%s: %q has %v points, want at least 20", key, c.Text, c.Size)
 					}
 				}
 			}
 			if texts < 10 {
-				t.Errorf("%s has only %d texts", key, texts)
+				t.Errorf("%s has only %d texts, want at least 10", key, texts)
 			}
 		}
 	}
 }
 
 func TestEachViewIsSavedAsAPicture(t *testing.T) {
-	r := charted(t, phone, "figure-8", "1.9s", "Escape")
+	r := openChart(t, phone, "figure-8", "1.9s", "Escape")
 	for _, words := range []string{"S5", "x", "wins term 5", "is linearizable", "(e) entry 2"} {
 		r.Apply(charts.SetWindow{From: 16e8, To: 2e9})
 		r.key(";")
 		r.clickAt(r.find("menu/", "as SVG").Rect.Center())
-		if r.host.name != "raftarium-"+views[r.screen.Tab()].name+".svg" || !strings.Contains(r.host.saved, words) {
-			t.Errorf("%s lacks %q", r.host.name, words)
-		}
+		expect.Equal(t, "the file's name", r.host.name, "raftarium-"+views[r.screen.Tab()].name+".svg")
+		expect.Contains(t, r.host.name, r.host.saved, words)
 		if slow.On() {
 			r.Apply(saveView(".png"))
 			r.tick(1)
@@ -251,12 +263,12 @@ func TestEachViewIsSavedAsAPicture(t *testing.T) {
 
 func TestTheDetailFollowsTheZoom(t *testing.T) {
 	slow.Test(t, "computes over 20,000 operations on one key")
-	r := charted(t, wide, "servers 9\nclients 9\nkeys 1\nfor 80s", "40s", "Escape")
+	r := openChart(t, wide, "servers 9\nclients 9\nkeys 1\nfor 80s", "40s", "Escape")
 	for _, key := range []string{"#", "$"} {
 		r.shows(key).shows("0")
 		for range 12 {
 			if n := len(r.shows(")").list.Cmds); n > 5000 {
-				t.Errorf("%s has %d shapes", r.viewLink(), n)
+				t.Errorf("%s has %d shapes, want at most 5000", r.viewLink(), n)
 			}
 		}
 	}

@@ -9,6 +9,7 @@ import (
 	"testing"
 	"time"
 
+	"raftarium/internal/testutil/expect"
 	"raftarium/internal/testutil/slow"
 	"raftarium/netsim/cluster"
 	"raftarium/viz/draw"
@@ -38,9 +39,8 @@ func TestTheCardOfARequestShowsTheAnswerAfterItsArrival(t *testing.T) {
 		}
 		after := r.find("card/comparison", "term 3 is less than term 4. S3 votes for S7? No.")
 		r.wantCard("S7 asks S3 for its vote in a RequestVote. S3 refused. Its log ended in a later term.")
-		if after.Rect != place || !r.node(cards.DropID).Disabled {
-			t.Errorf("got the comparison at %v, want it to stay at %v beside a disabled Drop", after.Rect, place)
-		}
+		expect.Equal(t, fmt.Sprintf("%v, after the arrival: the comparison's place", size), after.Rect, place)
+		expect.Equal(t, fmt.Sprintf("%v, after the arrival: Drop is disabled", size), r.node(cards.DropID).Disabled, true)
 
 		r.must(r.Seek("425ms"))
 		r.settle()
@@ -169,8 +169,13 @@ func TestACutOffSideKeepsALabelDuringAQuestion(t *testing.T) {
 			r := lessonStop(t, size, lesson, step)
 			r.endGlide()
 			got := strings.Join(r.textsIn(r.areas.Stage), "|")
-			if !strings.Contains(got, "cut off") || strings.Contains(got, "ority") || strings.Contains(got, "C-new") {
-				t.Errorf("%s at %v: got %q, want a side that is cut off, and no majority", lesson, size, got)
+			when := fmt.Sprintf("%s at %v", lesson, size)
+			expect.Contains(t, when+": the labels", got, "cut off")
+			if strings.Contains(got, "ority") {
+				t.Errorf("%s: the labels: got %q, want no \"ority\" in it", when, got)
+			}
+			if strings.Contains(got, "C-new") {
+				t.Errorf("%s: the labels: got %q, want no \"C-new\" in it", when, got)
 			}
 		}
 	}
@@ -179,7 +184,7 @@ func TestACutOffSideKeepsALabelDuringAQuestion(t *testing.T) {
 func TestACountShowsEveryServerThatHasConfirmed(t *testing.T) {
 	for _, size := range []draw.Point{laptop, handset} {
 		for _, servers := range []int{3, 5, 9, 13} {
-			r := charted(t, size, fmt.Sprintf("servers %d\nlatency 10ms\nworkload none\nfor 2s\nat 0s timeout s1", servers), "1s", "Escape")
+			r := openChart(t, size, fmt.Sprintf("servers %d\nlatency 10ms\nworkload none\nfor 2s\nat 0s timeout s1", servers), "1s", "Escape")
 			r.perform("append c1 x A via s1", "20ms")
 			r.Apply(pressCell{cell: scene.ThingCell(1, 2)})
 			r.Layout()

@@ -3,6 +3,7 @@ package shell
 import (
 	"testing"
 
+	"raftarium/internal/testutil/expect"
 	"raftarium/web/link"
 )
 
@@ -13,7 +14,7 @@ func TestTwoWindowsMergeTheirProgress(t *testing.T) {
 	first.tick(addressInterval)
 	second.OpenAddress(link.Start{Open: "lesson-2", Step: 3}.Encode(), true)
 	second.tick(addressInterval)
-	if got := openWith(t, wide, o).progress.Lessons; got["lesson-1"].Step != 2 || got["lesson-2"].Step != 3 {
-		t.Errorf("got %+v", got)
-	}
+	got := openWith(t, wide, o).progress.Lessons
+	expect.Equal(t, "the stored step of lesson 1", got["lesson-1"].Step, 2)
+	expect.Equal(t, "the stored step of lesson 2", got["lesson-2"].Step, 3)
 }

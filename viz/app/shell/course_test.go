@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"raftarium/docs/scenarios"
+	"raftarium/internal/testutil/expect"
 	"raftarium/internal/testutil/slow"
 	"raftarium/viz/draw"
 	"raftarium/viz/internal/frame/navigation"
@@ -46,13 +47,11 @@ func TestEveryScenarioPlaysToItsEndWithEachChoice(t *testing.T) {
 						r.find("caption/more/1", choice.Reply)
 					}
 					if lead := r.node("caption/lead").Label; strings.HasPrefix(lead, "Correct") != choice.Right {
-						t.Errorf("%q gets %q", choice.Text, lead)
+						t.Errorf("%q gets %q; want \"Correct\": %v", choice.Text, lead, choice.Right)
 					}
 				}
 			}
-			if r.progress.Lessons[sc.Name].Done != (sc.Lesson() || sc.Topic() == scenarios.Puzzles) {
-				t.Errorf("the progress is %+v", r.progress)
-			}
+			expect.Equal(t, "the scenario counts as done", r.progress.Lessons[sc.Name].Done, sc.Lesson() || sc.Topic() == scenarios.Puzzles)
 		})
 	}
 }
@@ -114,11 +113,11 @@ func TestEveryStopIsLegibleInALectureHall(t *testing.T) {
 					sentence += c.Text + " "
 				}
 				if c.Op == draw.OpText && c.Size < 20 && c.Text != r.node("clock").Label {
-					t.Errorf("%s, step %d: %q has the size %v", sc.Name, i+1, c.Text, c.Size)
+					t.Errorf("%s, step %d: %q has the size %v, want at least 20", sc.Name, i+1, c.Text, c.Size)
 				}
 			}
 			if !strings.HasPrefix(strings.ReplaceAll(sentence, " ", ""), strings.ReplaceAll(stop.Text, " ", "")) {
-				t.Errorf("%s, step %d: the sentence is %q", sc.Name, i+1, sentence)
+				t.Errorf("%s, step %d: the sentence is %q, want %q in large type", sc.Name, i+1, sentence, stop.Text)
 			}
 		}
 	}
@@ -154,9 +153,9 @@ func TestTheLibraryPausesTheRunAndSearchesItsScenarios(t *testing.T) {
 	if r.tree.Find("scenario/figure-8") != nil {
 		t.Error("the search keeps Figure 8")
 	}
-	if r.key("Enter"); r.origin.file.Name != "torn-write" || r.screen.Dialog() != onscreen.NoDialog {
-		t.Errorf("Enter opens %q", r.origin.file.Name)
-	}
+	r.key("Enter")
+	expect.Equal(t, "after Enter: the open file", r.origin.file.Name, "torn-write")
+	expect.Equal(t, "after Enter: the open dialog", r.screen.Dialog(), onscreen.NoDialog)
 }
 
 func TestASideCountsByItsOwnMembers(t *testing.T) {
@@ -172,6 +171,6 @@ func TestTheTimelineHasBothPanelsOfFigure8(t *testing.T) {
 	r.OpenAddress("open=figure-8", true)
 	r.settle()
 	if all := r.travel.Futures(); all[1].End().At != all[0].End().At {
-		t.Errorf("panel (d) ends at %v, and panel (e) at %v", all[0].End(), all[1].End())
+		t.Errorf("panel (d) ends at %v, and panel (e) at %v, want the same time", all[0].End(), all[1].End())
 	}
 }

@@ -1,8 +1,10 @@
 package shell
 
 import (
+	"fmt"
 	"testing"
 
+	"raftarium/internal/testutil/expect"
 	"raftarium/viz/draw"
 )
 
@@ -19,20 +21,18 @@ func TestADoubleClickDoesNotUndoItself(t *testing.T) {
 		for _, id := range []string{"server/1", "server/2", "client/1"} {
 			r.doubleClick(id)
 			if r.card == nil || r.card.node != id {
-				t.Errorf("%v: %s has no card", size, id)
+				t.Errorf("%v: after a double click on %s, the card is %+v, want its card", size, id, r.card)
 			}
 			r.key("Escape")
 		}
-		r.did()
+		r.wantActions()
 		r.doubleClick("button/partition")
 		if len(r.lines()) != 1 {
-			t.Fatalf("%v: the actions are %q", size, r.lines())
+			t.Fatalf("%v: the actions are %q, want one for a double click on Partition", size, r.lines())
 		}
 		r.tick(doubleClickTicks)
 		r.clickAgain(r.node("button/heal").Rect.Center())
-		if r.last() != "heal" {
-			t.Errorf("%v: a later click does not count: %q", size, r.lines())
-		}
+		expect.Equal(t, fmt.Sprintf("%v: the action of a later click", size), r.lastActionLine(), "heal")
 	}
 }
 
@@ -45,7 +45,7 @@ func TestQuickClicksOnAnUnchangedControlCount(t *testing.T) {
 			single.click(id)
 		}
 		if quick.view.Events == before || quick.view.Events != single.view.Events {
-			t.Errorf("%s: quick clicks lead from event %d to %d, single ones to %d", id, before, quick.view.Events, single.view.Events)
+			t.Errorf("%s: quick clicks lead from event %d to %d, single ones to %d; want the same later event", id, before, quick.view.Events, single.view.Events)
 		}
 	}
 }
@@ -65,6 +65,6 @@ func TestOneClickTooManyOnNextDoesNotActInTheTask(t *testing.T) {
 		r.tick(doubleClickTicks / 2)
 	}
 	if r.guide.InUnscriptedFuture() {
-		t.Errorf("the click acts: %q", r.last())
+		t.Errorf("the extra clicks did %q, want no action", r.lastActionLine())
 	}
 }

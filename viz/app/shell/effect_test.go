@@ -1,12 +1,14 @@
 package shell
 
 import (
+	"fmt"
 	"slices"
 	"strconv"
 	"strings"
 	"testing"
 	"time"
 
+	"raftarium/internal/testutil/expect"
 	"raftarium/netsim/cluster/script"
 	"raftarium/viz/internal/caption/voice"
 	"raftarium/viz/internal/frame/onscreen"
@@ -32,7 +34,7 @@ func TestOnlyAnActionWithAnEffectProposesPlay(t *testing.T) {
 				continue
 			}
 			if got := r.currentCaption(); (got.Next == voice.Play) != affectsAServer {
-				t.Errorf("after %q and %q, the sentence is %q", before, line, got.Text)
+				t.Errorf("after %q and %q, the sentence is %q; want it to propose Play: %v", before, line, got.Text, affectsAServer)
 			}
 		}
 	}
@@ -46,9 +48,8 @@ func TestATaskProposesPlayOnlyAfterAnActionWithAnEffect(t *testing.T) {
 	}{{"resume all", false}, {"free all", false}, {"timeout s2", true}, {"free all", false}, {"fill all", true}} {
 		r.must(r.Do(step.line))
 		lead := r.guide.Caption().Lead
-		if strings.Contains(lead, "Play") != step.needsPlay || r.awaitsPlay() != step.needsPlay {
-			t.Errorf("after %q, the heading is %q, and the highlight of Play is %v", step.line, lead, r.awaitsPlay())
-		}
+		expect.Equal(t, fmt.Sprintf("after %s: %q mentions Play", step.line, lead), strings.Contains(lead, "Play"), step.needsPlay)
+		expect.Equal(t, "after "+step.line+": Play is highlighted", r.awaitsPlay(), step.needsPlay)
 	}
 }
 
@@ -61,8 +62,9 @@ func TestOnlyAChangedLinkProposesPlay(t *testing.T) {
 			before := len(r.view.Network.Cuts)
 			r.must(r.Do(second))
 			got, changed := r.currentCaption(), len(r.view.Network.Cuts) != before
-			if (got.Next == voice.Play) != changed || !changed && strings.Contains(got.Text, "mended") {
-				t.Errorf("after %q and %q, the sentence is %q", first, second, got.Text)
+			expect.Equal(t, fmt.Sprintf("after %q and %q: %q proposes Play", first, second, got.Text), got.Next == voice.Play, changed)
+			if !changed && strings.Contains(got.Text, "mended") {
+				t.Errorf("after %q and %q: the caption is %q, but no link was mended", first, second, got.Text)
 			}
 		}
 	}
@@ -73,7 +75,7 @@ func TestAHealWithoutACutSkipsNoStep(t *testing.T) {
 	r.must(r.Do("heal"))
 	r.must(r.Pass(time.Second))
 	if got := r.currentCaption(); got.Next != voice.Fire {
-		t.Errorf("the sentence is %q", got.Text)
+		t.Errorf("the sentence is %q, want it to propose Fire", got.Text)
 	}
 }
 
@@ -83,9 +85,7 @@ func TestAnActionOnManyServersKeepsItsVerb(t *testing.T) {
 		r.Apply(SetServers{N: script.MaxServers})
 		r.lead()
 		r.must(r.Do(verb + " all"))
-		if got := r.currentCaption().Text; !strings.Contains(got, verb) {
-			t.Errorf("after %s, the sentence is %q", verb, got)
-		}
+		expect.Contains(t, "the caption after "+verb+" all", r.currentCaption().Text, verb)
 	}
 }
 
@@ -108,8 +108,6 @@ func TestTheSentenceKeepsJoiners(t *testing.T) {
 		r := open(t, laptop).lead()
 		r.must(r.Do("append c1 x " + strconv.Quote(value)))
 		r.must(r.Pass(100 * time.Millisecond))
-		if got := r.currentCaption().Text; !strings.Contains(got, want) {
-			t.Errorf("for %q, the sentence is %q", value, got)
-		}
+		expect.Contains(t, fmt.Sprintf("the caption for %q", value), r.currentCaption().Text, want)
 	}
 }

@@ -6,6 +6,7 @@ import (
 	"testing"
 
 	"raftarium/docs/scenarios"
+	"raftarium/internal/testutil/expect"
 	"raftarium/internal/testutil/slow"
 	"raftarium/viz/draw"
 )
@@ -30,9 +31,10 @@ func TestAnEmbeddedPuzzleCountsOnlyOnceItIsSolved(t *testing.T) {
 
 				r.checkText("after the win")
 				got := r.library.LoadProgress(r.host)
-				if mark := got.Lessons[file.Name]; !mark.Done || mark.Moves != len(solution) || got.Last != "" {
-					t.Errorf("the progress is %+v, want only this puzzle, done in %d moves", got, len(solution))
-				}
+				mark := got.Lessons[file.Name]
+				expect.Equal(t, "the puzzle is done", mark.Done, true)
+				expect.Equal(t, "the stored moves", mark.Moves, len(solution))
+				expect.Equal(t, "the lesson to continue", got.Last, "")
 			})
 		}
 	}

@@ -116,7 +116,7 @@ func TestTheVerdictPutsFailuresFirst(t *testing.T) {
 
 func TestTheServiceCutsAllValuesAtTheSameWrite(t *testing.T) {
 	for seed, size := range []draw.Point{laptop, handset, wide} {
-		r := charted(t, size, fmt.Sprintf("seed %d\nworkload none\nat 10ms timeout s1\n", seed), "300ms", "Escape")
+		r := openChart(t, size, fmt.Sprintf("seed %d\nworkload none\nat 10ms timeout s1\n", seed), "300ms", "Escape")
 		r.Apply(showTab{onscreen.TabService})
 		compared := 0
 		for step := range 60 {
@@ -158,7 +158,7 @@ at 1.2s append c5 x J
 `
 
 func TestHistoriesMarkARetryButNoRedirect(t *testing.T) {
-	r := charted(t, laptop, "for 1.5s\n"+oneRetry, "1.4s", "$")
+	r := openChart(t, laptop, "for 1.5s\n"+oneRetry, "1.4s", "$")
 
 	marked := slices.DeleteFunc(r.textsIn(r.node("history/operations").Rect), func(s string) bool { return !strings.Contains(s, "retried") })
 	expect.DeepEqual(t, "the marked operations", marked, []string{"x+=F · retried"})
@@ -166,7 +166,7 @@ func TestHistoriesMarkARetryButNoRedirect(t *testing.T) {
 
 func TestTheLegendExplainsABareTerm(t *testing.T) {
 	for at, bare := range map[string]bool{"500ms": false, "1.4s": true} {
-		r := charted(t, laptop, oneRetry, at, "Escape")
+		r := openChart(t, laptop, oneRetry, at, "Escape")
 
 		texts := r.textsIn(r.areas.Logs)
 		expect.Equal(t, "at "+at+", the cells spell out the term", slices.Contains(texts, "term 1"), !bare)

@@ -6,6 +6,7 @@ import (
 	"testing"
 
 	"raftarium/docs/scenarios"
+	"raftarium/internal/testutil/expect"
 	"raftarium/netsim/cluster/story"
 )
 
@@ -20,17 +21,17 @@ func TestTheFeedFoldsFiltersAndTravels(t *testing.T) {
 		t.Error("opening a folded line moves the playhead")
 	}
 	r.click(r.find("note/", fmt.Sprintf("try %d", tries-1)).ID)
-	if r.settle(); r.client(1).Try != tries-1 || r.explanation.About() != (story.Subject{Client: 1, Seq: 1}) {
-		t.Errorf("at try %d, with the story of %v", r.client(1).Try, r.explanation.About())
-	}
+	r.settle()
+	expect.Equal(t, "after a click on the previous try: C1's try", r.client(1).Try, tries-1)
+	expect.Equal(t, "after a click on the previous try: the explanation", r.explanation.About(), (story.Subject{Client: 1, Seq: 1}))
 	r.click("story/close")
 	r.click("feed/filter")
 	checkLayout(t, r)
 	r.click("filter/kind/elections")
 	r.click("dialog/ok")
-	if n := r.find("note/", ""); !strings.Contains(n.Value, "term 1") || !n.Selected {
-		t.Errorf("the newest line about elections is %+v", n)
-	}
+	n := r.find("note/", "")
+	expect.Contains(t, "the newest line about elections", n.Value, "term 1")
+	expect.Equal(t, "that line is selected", n.Selected, true)
 }
 
 func TestOverwrittenEntriesFollowThePlayhead(t *testing.T) {
@@ -38,8 +39,15 @@ func TestOverwrittenEntriesFollowThePlayhead(t *testing.T) {
 	sc, _ := scenarios.Find("partition")
 	r.Apply(openFromLibrary{Scenario: &sc})
 	r.must(r.Seek("6s"))
-	if s := r.server(1); len(s.Overwritten) == 0 || s.Overwritten[0].Term != 1 || s.Raft.Entry(s.Overwritten[0].Index).Term == 1 {
-		t.Errorf("the old leader replaced %+v", s.Overwritten)
+	s := r.server(1)
+	if len(s.Overwritten) == 0 {
+		t.Fatal("S1 has no overwritten entry, want one")
+	}
+	if s.Overwritten[0].Term != 1 {
+		t.Fatalf("the overwritten entry's term: got %v, want 1", s.Overwritten[0].Term)
+	}
+	if s.Raft.Entry(s.Overwritten[0].Index).Term == 1 {
+		t.Fatal("S1's replacement has term 1, want a later one")
 	}
 	if r.must(r.Seek("1.8s")); len(r.server(1).Overwritten) != 0 {
 		t.Error("entries are overwritten before the network heals")

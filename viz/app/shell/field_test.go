@@ -1,9 +1,11 @@
 package shell
 
 import (
+	"fmt"
 	"strings"
 	"testing"
 
+	"raftarium/internal/testutil/expect"
 	"raftarium/viz/draw"
 	"raftarium/viz/internal/frame/onscreen"
 	"raftarium/viz/internal/frame/popup"
@@ -15,58 +17,55 @@ import (
 func TestAPhoneIsToldOfAFieldBeforeItOpens(t *testing.T) {
 	r := open(t, phone).lead()
 	at := func(id string) string { return r.TextAt(r.node(id).Rect.Center()) }
-	if got := at("button/play"); got != "" {
-		t.Errorf("Play asks for the keyboard %q", got)
-	}
-	if command, seed := at(r.more("button/command")), at(r.more("button/seed")); command != "text" || seed != "numeric" {
-		t.Errorf("the keyboards of the two buttons are %q and %q", command, seed)
-	}
-	if got := r.TextAt(draw.Point{X: -1, Y: -1}); got != "" {
-		t.Errorf("outside is the keyboard %q", got)
-	}
+	expect.Equal(t, "the keyboard for Play", at("button/play"), "")
+	command, seed := at(r.more("button/command")), at(r.more("button/seed"))
+	expect.Equal(t, "the keyboard for the action line", command, "text")
+	expect.Equal(t, "the keyboard for the seed", seed, "numeric")
+	expect.Equal(t, "the keyboard outside the window", r.TextAt(draw.Point{X: -1, Y: -1}), "")
 	if _, ok := r.Typing(); ok {
 		t.Error("a field is open before the tap")
 	}
 	r.tapOn("button/seed")
 	f, ok := r.Typing()
-	if !ok || f.Mode != "numeric" || f.Label != "Seed" || f.Before == "" || f.After != "" || at("field") != "numeric" {
-		t.Errorf("the field is %+v, %v", f, ok)
+	expect.Equal(t, "a field is open", ok, true)
+	expect.Equal(t, "its mode", f.Mode, "numeric")
+	expect.Equal(t, "its label", f.Label, "Seed")
+	if f.Before == "" {
+		t.Error("the field is empty, want the current seed")
 	}
+	expect.Equal(t, "the text after the caret", f.After, "")
+	expect.Equal(t, "the keyboard for the field", at("field"), "numeric")
 	if f.Rect.Y > r.size.Y/2 {
 		t.Errorf("the field lies at %v, where a phone's keyboard covers it", f.Rect)
 	}
 	r.Leave()
 	r.tick(1)
 	if _, ok := r.Typing(); ok || r.screen.Dialog() != onscreen.NoDialog {
-		t.Error("the field is still open after it was left")
+		t.Errorf("after leaving, the field is open: %v, and the dialog is %v; want neither", ok, r.screen.Dialog())
 	}
 
 	// While a menu is open, a tap beside it closes it and does nothing else.
 	r.Apply(showMenu{menu: popup.Menu{Of: scene.ThingServer(1), At: draw.Point{X: 10, Y: 60}}})
 	r.tick(1)
-	if got := at("button/seed"); got != "" {
-		t.Errorf("behind a menu is the keyboard %q", got)
-	}
+	expect.Equal(t, "the keyboard for a button behind a menu", at("button/seed"), "")
 }
 
 func TestPhoneKeyboardInputArrives(t *testing.T) {
 	r := open(t, phone).lead()
 	r.Type("crash s1", "")
 	r.Enter()
-	r.did() // no field is open
+	r.wantActions() // no field is open
 	r.Apply(showDialog{onscreen.DialogCommand})
 	r.tick(1)
 	r.Type("cra", "s2\n")
-	if f, _ := r.Typing(); f.Before != "cra" || f.After != "s2" {
-		t.Errorf("the field holds %+v", f)
-	}
+	f, _ := r.Typing()
+	expect.Equal(t, "the text before the caret", f.Before, "cra")
+	expect.Equal(t, "the text after the caret", f.After, "s2")
 	r.Type("crash ", "s2")
 	r.Enter()
 	r.tick(1)
-	r.did("crash s2")
-	if r.screen.Dialog() != onscreen.NoDialog {
-		t.Error("the dialog is still open")
-	}
+	r.wantActions("crash s2")
+	expect.Equal(t, "after Enter: the open dialog", r.screen.Dialog(), onscreen.NoDialog)
 	r.Apply(showDialog{onscreen.DialogCommand})
 	r.tick(1)
 	r.Type(strings.Repeat("\u00e9", maxFieldBytes), strings.Repeat("x", maxFieldBytes))
@@ -76,9 +75,8 @@ func TestPhoneKeyboardInputArrives(t *testing.T) {
 	// The keyboard types at the caret.
 	r.Type("he", "l")
 	r.typeText("x")
-	if r.field.Text != "hexl" || r.field.Caret() != 3 {
-		t.Errorf("the field holds %q with the caret at %d", r.field.Text, r.field.Caret())
-	}
+	expect.Equal(t, "the field's text", r.field.Text, "hexl")
+	expect.Equal(t, "the caret", r.field.Caret(), 3)
 }
 
 func TestTabAndEnterFollowTheFocusInEachDialogWithAField(t *testing.T) {
@@ -103,7 +101,7 @@ func TestTabAndEnterFollowTheFocusInEachDialogWithAField(t *testing.T) {
 				}
 			}
 			r.key("Enter")
-			r.did()
+			r.wantActions()
 			if r.screen.Dialog() != onscreen.NoDialog {
 				t.Errorf("%s: Enter on Close leaves the dialog open", kind.form.prompt.Title)
 			}
@@ -120,7 +118,7 @@ func TestEnterSubmitsTheTextThatWasJustTyped(t *testing.T) {
 		r.typeText("crash")
 		r.Type("crash s1", "")
 		r.key("Enter")
-		r.did("crash s1")
+		r.wantActions("crash s1")
 	}
 }
 
@@ -156,8 +154,6 @@ func TestTypingReplacesTheProposalOfEachDialog(t *testing.T) {
 		r := open(t, laptop)
 		r.Apply(showDialog{onscreen.Dialog(d)})
 		r.typeText("7")
-		if r.field.Text != "7" {
-			t.Errorf("dialog %d has the text %q", d, r.field.Text)
-		}
+		expect.Equal(t, fmt.Sprintf("dialog %v: the field's text", d), r.field.Text, "7")
 	}
 }

@@ -65,7 +65,7 @@ func TestTheInspectorHasTheNamesOfFigure2(t *testing.T) {
 		}
 	}
 	if len(seen) != 4 {
-		t.Errorf("the run has only %v", seen)
+		t.Errorf("the run has only %v, want all four messages of Figure 2", seen)
 	}
 	l := &r.view.Leader().Raft
 	peer := l.Peers[0]

@@ -227,7 +227,7 @@ func TestPuzzle7DoesNotCallACommittedEntryUncommitted(t *testing.T) {
 	r.OpenAddress("open=puzzle-7&step=1", true)
 	r.settle()
 	if texts := r.textsIn(r.areas.Logs); slices.Contains(texts, "not yet") || slices.Contains(texts, "not committed") {
-		t.Errorf("all entries are committed, and the logs say %q", texts)
+		t.Errorf("all entries are committed, and the logs say %q, want no claim that one isn't", texts)
 	}
 
 	r = openTurns(t, laptop, "puzzle-7")

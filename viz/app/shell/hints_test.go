@@ -115,7 +115,7 @@ func checkLabelsOfHints(t *testing.T, presenting bool) {
 		}
 	}
 	if checked < 6 {
-		t.Errorf("the test found only %d instructions", checked)
+		t.Errorf("the test found only %d instructions, want at least 6", checked)
 	}
 }
 

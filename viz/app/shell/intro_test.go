@@ -8,6 +8,7 @@ import (
 	"testing"
 
 	"raftarium/docs/scenarios"
+	"raftarium/internal/testutil/expect"
 	"raftarium/internal/testutil/slow"
 	"raftarium/netsim/cluster/script"
 	"raftarium/viz/draw"
@@ -64,7 +65,7 @@ func (r *rig) checkCue(when string) {
 	r.t.Helper()
 	cue := r.node(cueID).Rect
 	if cue.H < ui.TouchLeast || cue.Intersect(r.areas.Stage).W*cue.Intersect(r.areas.Stage).H < 0.99*cue.W*cue.H {
-		r.t.Errorf("%s: the button is at %v in %v", when, cue, r.areas.Stage)
+		r.t.Errorf("%s: the button is at %v in %v, want it inside and at least %v high", when, cue, r.areas.Stage, ui.TouchLeast)
 	}
 	for _, n := range r.tree.Nodes {
 		isThing := strings.HasPrefix(n.ID, "server/") || strings.HasPrefix(n.ID, "client/")
@@ -89,7 +90,7 @@ func TestANewVisitorFollowsTheHighlightThroughTheIntroduction(t *testing.T) {
 			for r.guide.PlaysToStop() || r.Arriving() {
 				r.checkHidden(when)
 				if text := r.node("caption/text").Label; text == "" || !r.hidesTools() {
-					t.Fatalf("on the way to %s, the headline is %q and %v are hidden", when, text, r.hiddenParts())
+					t.Fatalf("on the way to %s, the headline is %q and %v are hidden; want a headline, and the tools hidden", when, text, r.hiddenParts())
 				}
 				r.tick(1)
 			}
@@ -103,7 +104,7 @@ func TestANewVisitorFollowsTheHighlightThroughTheIntroduction(t *testing.T) {
 				want = r.find(cueID, label).ID
 				r.checkCue(when)
 				if !strings.HasSuffix(r.status(), "Press "+label+".") {
-					t.Errorf("%s: the screen reader says %q", when, r.status())
+					t.Errorf("%s: the screen reader says %q, want it to end with \"Press %s.\"", when, r.status(), label)
 				}
 			}
 			r.move(draw.Point{})
@@ -116,9 +117,12 @@ func TestANewVisitorFollowsTheHighlightThroughTheIntroduction(t *testing.T) {
 			}
 			r.click(want)
 		}
-		if len(stops) != 19 || r.puzzleNumber() != 1 || r.screen.HasToast() || r.tree.Find(introID) != nil || !r.progress.Lessons[scenarios.Intro].Done {
-			t.Errorf("%v: after %d stops, the run is %q with the toast %v and the progress %+v", size, len(stops), r.name, r.screen.Toast(), r.progress)
-		}
+		when := fmt.Sprintf("%v, after the last stop", size)
+		expect.Equal(t, when+": the number of stops", len(stops), 19)
+		expect.Equal(t, when+": the open puzzle", r.puzzleNumber(), 1)
+		expect.Equal(t, when+": there is a toast", r.screen.HasToast(), false)
+		expect.Equal(t, when+": the introduction is offered", r.tree.Find(introID) != nil, false)
+		expect.Equal(t, when+": the introduction is done", r.progress.Lessons[scenarios.Intro].Done, true)
 	}
 }
 
@@ -155,9 +159,9 @@ func TestEveryWayToDoTheCuedActionCountsAsNext(t *testing.T) {
 		r := introAt(t, laptop, c.step)
 		futures := len(r.travel.Futures())
 		c.do(r)
-		if !r.guide.PlaysToStop() || len(r.travel.Futures()) != futures || r.userChanges != 0 {
-			t.Errorf("%s: on the way %v, %d futures, toast %+v", name, r.guide.PlaysToStop(), len(r.travel.Futures()), r.screen.Toast())
-		}
+		expect.Equal(t, name+": playing to the next stop", r.guide.PlaysToStop(), true)
+		expect.Equal(t, name+": the number of futures", len(r.travel.Futures()), futures)
+		expect.Equal(t, name+": the user's changes", r.userChanges, 0)
 	}
 }
 
@@ -165,8 +169,20 @@ func TestWithoutRolesNoInputLeavesTheScript(t *testing.T) {
 	r := introAt(t, laptop, 6)
 	stays := func(input string) {
 		t.Helper()
-		if !r.guide.At(5) || r.guide.InUnscriptedFuture() || r.screen.Modal() || r.card != nil || r.toolArmed() {
-			t.Fatalf("%s leaves the stop", input)
+		if !r.guide.At(5) {
+			t.Fatalf("after %s: still at the stop: got false, want true", input)
+		}
+		if r.guide.InUnscriptedFuture() {
+			t.Fatalf("after %s: in an experiment: got true, want false", input)
+		}
+		if r.screen.Modal() {
+			t.Fatalf("after %s: a menu or dialog is open: got true, want false", input)
+		}
+		if r.card != nil {
+			t.Fatalf("after %s: a card is open: got true, want false", input)
+		}
+		if r.toolArmed() {
+			t.Fatalf("after %s: a tool is active: got true, want false", input)
 		}
 		r.checkHidden(input)
 	}
@@ -183,7 +199,7 @@ func TestWithoutRolesNoInputLeavesTheScript(t *testing.T) {
 	r.drag(false, r.position(1), r.areas.Stage.Center(), r.position(2))
 	stays("the pointer")
 	if r.Do("heal") == nil {
-		t.Error("an action is accepted")
+		t.Error("heal is accepted while the roles are hidden, want an error")
 	}
 }
 
@@ -196,9 +212,8 @@ func TestAnExperimentShowsEverythingUntilTheWayBack(t *testing.T) {
 	r.find("server/1", "currentTerm 1")
 	r.click("stops/next")
 	r.restsAt(8)
-	if r.checkHidden("back at the stop"); r.hiddenParts() != script.PartTerms|script.PartLogs|script.PartTools {
-		t.Errorf("%v are hidden", r.hiddenParts())
-	}
+	r.checkHidden("back at the stop")
+	expect.Equal(t, "the hidden parts back at the stop", r.hiddenParts(), script.PartTerms|script.PartLogs|script.PartTools)
 }
 
 func TestACueIsTheOnlyHighlightInAnyFileAndInAnEmbed(t *testing.T) {
@@ -210,9 +225,7 @@ func TestACueIsTheOnlyHighlightInAnyFileAndInAnEmbed(t *testing.T) {
 	embed.OpenAddress("open=intro&embed", true)
 	embed.restsAt(1)
 	for _, r := range []*rig{own, embed} {
-		if got := r.highlighted(); !slices.Equal(got, []string{cueID}) {
-			t.Errorf("%s: %q are highlighted", r.name, got)
-		}
+		expect.DeepEqual(t, r.name+": the highlighted controls", r.highlighted(), []string{cueID})
 	}
 }
 
@@ -228,9 +241,8 @@ func TestALinkKeepsHideAndPress(t *testing.T) {
 	again.checkHidden("the link")
 	again.tapOn(again.find(cueID, "Stop it").ID)
 	again.restsAt(1)
-	if again.server(2).Up || again.tree.Find("logs") != nil {
-		t.Error("S2 runs, or the logs show")
-	}
+	expect.Equal(t, "after the cue: S2 is up", again.server(2).Up, false)
+	expect.Equal(t, "after the cue: logs is on screen", again.tree.Find("logs") != nil, false)
 }
 
 func TestTheOfferStaysUntilItIsClosedOrALessonOpens(t *testing.T) {
@@ -247,9 +259,8 @@ func TestTheOfferStaysUntilItIsClosedOrALessonOpens(t *testing.T) {
 			r.Apply(library.FreePlay{})
 			r.settle()
 			nextVisit := openWith(t, size, Options{Host: r.host})
-			if r.tree.Find(introID) != nil || nextVisit.tree.Find(introID) != nil {
-				t.Errorf("%v: the offer stays after a click on %s", size, end)
-			}
+			expect.Equal(t, fmt.Sprintf("%v, after %s: the offer is shown", size, end), r.tree.Find(introID) != nil, false)
+			expect.Equal(t, fmt.Sprintf("%v, after %s: the next visit has the offer", size, end), nextVisit.tree.Find(introID) != nil, false)
 		}
 	}
 }
@@ -309,9 +320,8 @@ func TestTheKeyJOpensTheIntroductionUntilTheCourseHasBegun(t *testing.T) {
 	r.Apply(navigation.GoToStop(3))
 	r.restsAt(3)
 	r.click("stops/free")
-	if r.name != freePlay || r.hiddenParts() != 0 {
-		t.Errorf("Skip to free play leads to %q", r.name)
-	}
+	expect.Equal(t, "after skipping to free play: the run's name", r.name, freePlay)
+	expect.Equal(t, "after skipping to free play: the hidden parts", r.hiddenParts(), 0)
 	r = lessons(scenarios.Intro, 3)
 	r.OpenAddress("open=lesson-5&step=2", false)
 	r.restsAt(1)
@@ -320,9 +330,9 @@ func TestTheKeyJOpensTheIntroductionUntilTheCourseHasBegun(t *testing.T) {
 	r = lessons("lesson-5", 1)
 	r.find("caption", "Lesson 5 of 14")
 	r.key(">")
-	if first := r.find("course/", ""); first.Label != "Introduction" || r.node(r.scrollToTile("course/lesson-1")).Label[:2] != "1." {
-		t.Errorf("the library begins with %q", first.Label)
-	}
+	first := r.find("course/", "")
+	expect.Equal(t, "the library's first tile", first.Label, "Introduction")
+	expect.Equal(t, "the number of lesson 1", r.node(r.scrollToTile("course/lesson-1")).Label[:2], "1.")
 }
 
 func TestALecturersFileNamedIntroKeepsItsNumber(t *testing.T) {
@@ -344,8 +354,9 @@ func TestTheCourseContinuesWithOnePressAfterWatchItBreak(t *testing.T) {
 		}
 		r.pressNodes("button/tour")
 		r.tick(1)
-		if !r.guide.Active() || r.demonstratedRule() != nil || r.head.in.ID != "caption" {
-			t.Errorf("closed %v: the run is %q, with the card %q", closes, r.name, r.head.in.ID)
-		}
+		when := fmt.Sprintf("demonstration closed %v", closes)
+		expect.Equal(t, when+": the guide is active", r.guide.Active(), true)
+		expect.Equal(t, when+": a demonstration is open", r.demonstratedRule() != nil, false)
+		expect.Equal(t, when+": the card", r.head.in.ID, "caption")
 	}
 }

@@ -8,6 +8,7 @@ import (
 	"testing"
 
 	"raftarium/docs/scenarios"
+	"raftarium/internal/testutil/expect"
 	"raftarium/internal/testutil/slow"
 	"raftarium/internal/words"
 	"raftarium/raft"
@@ -146,9 +147,11 @@ func (r *rig) checkClickOnCell(id string) {
 	}
 
 	cell := r.node(id).Rect
-	if n := r.tree.At(cell.Center()); n == nil || n.ID != id || cell.Intersect(r.areas.Logs).Empty() {
-		r.t.Errorf("%s at %v is not in the logs at %v", id, cell, r.areas.Logs)
+	n := r.tree.At(cell.Center())
+	if n == nil || n.ID != id {
+		r.t.Errorf("a click on %s now reaches %+v, want the cell", id, n)
 	}
+	expect.Equal(r.t, id+" is outside the logs", cell.Intersect(r.areas.Logs).Empty(), false)
 	if after := r.barButtons(); !maps.Equal(after, before) {
 		r.t.Errorf("a click on %s changes the buttons from %v to %v", id, before, after)
 	}
@@ -160,7 +163,7 @@ func (r *rig) checkClickOnCell(id string) {
 	r.click("story/close")
 	r.tick(1)
 	if !detailsOpen && (r.shownDrawer() != onscreen.NoDrawer || r.card != nil || r.selected.Kind != scene.Nothing) {
-		r.t.Errorf("closing the explanation of %s leaves drawer %d, card %v and selection %v", id, r.shownDrawer(), r.card, r.selected)
+		r.t.Errorf("closing the explanation of %s leaves drawer %d, card %v and selection %v; want none of them", id, r.shownDrawer(), r.card, r.selected)
 	}
 }
 

@@ -7,6 +7,7 @@ import (
 	"testing"
 	"time"
 
+	"raftarium/internal/testutil/expect"
 	"raftarium/internal/testutil/slow"
 	"raftarium/netsim"
 	"raftarium/netsim/cluster/script"
@@ -37,7 +38,7 @@ func TestTimelineShowsSkippedEvents(t *testing.T) {
 		}
 		n := r.tree.Find("timeline")
 		if n == nil || strings.Contains(n.Value, ", 0 terms") {
-			t.Errorf("after %s the timeline says %+v", name, n)
+			t.Errorf("after %s the timeline says %+v, want some terms", name, n)
 		}
 	}
 }
@@ -45,13 +46,14 @@ func TestTimelineShowsSkippedEvents(t *testing.T) {
 func TestMoreThanADayAtOnceIsRefused(t *testing.T) {
 	r := open(t, wide)
 	err := r.Pass(24*time.Hour + 1)
-	if err == nil || !strings.Contains(err.Error(), "24h") || r.player.World.Now() != 0 {
-		t.Errorf("a day and more: %v, and it is %v", err, r.player.World.Now())
+	if err == nil || !strings.Contains(err.Error(), "24h") {
+		t.Errorf("passing more than a day gives the error %v, want one that names 24h", err)
 	}
+	expect.Equal(t, "the time", r.player.World.Now(), 0)
 }
 
-// busy returns a scenario with so many events that a day of it fits no memory.
-func busy(t *testing.T) *script.Scenario {
+// busyScenario returns a scenario with so many events that a day of it fits no memory.
+func busyScenario(t *testing.T) *script.Scenario {
 	t.Helper()
 	sc, err := script.Parse(strings.NewReader("servers 3\nclients 100\nlatency 100us\ndisk 0\nfor 0\n"), "busy")
 	if err != nil {
@@ -62,51 +64,53 @@ func busy(t *testing.T) *script.Scenario {
 
 func TestBusyRunsAdvanceByEvents(t *testing.T) {
 	slow.Test(t, "needs a large run")
-	r := openWith(t, wide, Options{Scenario: busy(t)})
+	r := openWith(t, wide, Options{Scenario: busyScenario(t)})
 	const most = 20_000
 	ended := r.player.AdvanceTo(netsim.Time(24*time.Hour), most)
-	if got := r.player.World.Events(); ended || got < most || got > most+most/2 {
-		t.Errorf("%d events later it is %v, and that is the end: %v; want about %d", got, r.player.World.Now().Duration(), ended, most)
+	got := r.player.World.Events()
+	expect.Equal(t, "the run reached its target", ended, false)
+	if got < most || got > most+most/2 {
+		t.Errorf("the run played %v events, want %v to %v", got, most, most+most/2)
 	}
-	if r.view.Now != r.player.World.Now() {
-		t.Errorf("it is %v, and the picture says %v", r.player.World.Now(), r.view.Now)
-	}
+	expect.Equal(t, "the picture's time", r.view.Now, r.player.World.Now())
 	// A jump to a given time ends exactly there.
-	if at := r.player.World.Now().Add(time.Millisecond + 1); !r.player.AdvanceTo(at, most) || r.player.World.Now() != at {
-		t.Errorf("it is %v, want %v", r.player.World.Now(), at)
-	}
+	at := r.player.World.Now().Add(time.Millisecond + 1)
+	expect.Equal(t, "the short jump arrived", r.player.AdvanceTo(at, most), true)
+	expect.Equal(t, "its time", r.player.World.Now(), at)
 }
 
 func TestOversizedRunReportsTheTimeReached(t *testing.T) {
-	r := openWith(t, wide, Options{Scenario: busy(t)})
+	r := openWith(t, wide, Options{Scenario: busyScenario(t)})
 	err := r.pass(24*time.Hour, 20_000) // Pass has a higher limit and takes longer
 	now := r.player.World.Now().Duration()
-	if err == nil || !strings.Contains(err.Error(), now.String()) || now == 0 {
-		t.Errorf("at %v, after %d events: %v", now, r.player.World.Events(), err)
+	if err == nil || !strings.Contains(err.Error(), now.String()) {
+		t.Errorf("got the error %v, want one that names the time reached, %v", err, now)
+	}
+	if now == 0 {
+		t.Error("the time is still 0")
 	}
 }
 
 // A window that opens at a later time responds from the start, and the user can stop the jump.
 func TestAGoToCanBeStopped(t *testing.T) {
 	slow.Test(t, "needs a large run")
-	r := openWith(t, wide, Options{Scenario: busy(t), Budget: 100})
+	r := openWith(t, wide, Options{Scenario: busyScenario(t), Budget: 100})
 	r.Apply(GoTo{At: netsim.Time(24 * time.Hour), Hold: true})
 	if r.player.World.Now() != 0 {
-		t.Fatalf("it is %v before the first tick", r.player.World.Now())
+		t.Fatalf("it is %v before the first tick, want 0", r.player.World.Now())
 	}
 	r.tick(60)
 	if now := r.player.World.Now(); !r.Arriving() || now == 0 || r.host.run != "" {
-		t.Errorf("after 60 ticks it is %v, on the way: %v; the host was told %q", now, r.Arriving(), r.host.run)
+		t.Errorf("after 60 ticks, the time is %v, jumping is %v, and the address has %q; want a jump past 0 and no address", now, r.Arriving(), r.host.run)
 	}
-	if r.tree.Find("seek/progress") == nil || r.tree.Find("seek/cancel") == nil {
-		t.Error("a long jump shows no progress or no Cancel button")
-	}
+	expect.Equal(t, "during a long jump: seek/progress is on screen", r.tree.Find("seek/progress") != nil, true)
+	expect.Equal(t, "during a long jump: seek/cancel is on screen", r.tree.Find("seek/cancel") != nil, true)
 	r.key("Space")
 	now := r.player.World.Now()
 	r.tick(60)
-	if r.Arriving() || r.player.World.Now() != now || r.host.at != now.Duration() {
-		t.Errorf("stopped at %v, it is %v, and the host was told %v", now, r.player.World.Now(), r.host.at)
-	}
+	expect.Equal(t, "after Space: a jump is under way", r.Arriving(), false)
+	expect.Equal(t, "after Space: the time", r.player.World.Now(), now)
+	expect.Equal(t, "after Space: the time in the address", r.host.at, now.Duration())
 }
 
 func TestInvalidDurationShowsAnExample(t *testing.T) {
@@ -120,20 +124,21 @@ func TestInvalidDurationShowsAnExample(t *testing.T) {
 		{r.AdvanceBy(math.Inf(1)), "+Inf"}, {r.AdvanceBy(1e18), "1e+18"},
 	} {
 		text := fmt.Sprint(tt.err)
-		if !strings.Contains(text, tt.found) || !strings.Contains(text, `"1.5s"`) || !strings.Contains(text, "86400000000000") || len(text) > 200 {
-			t.Errorf("want %s and what would be right in %.300s", tt.found, text)
+		expect.Contains(t, "the input "+tt.found+": the error", text, tt.found)
+		expect.Contains(t, "the input "+tt.found+": the error's example", text, `"1.5s"`)
+		expect.Contains(t, "the input "+tt.found+": the error's limit", text, "86400000000000")
+		if len(text) > 200 {
+			t.Errorf("the input %s: the error's length: got %v, want at most 200", tt.found, len(text))
 		}
 	}
-	if r.player.World.Now() != 0 {
-		t.Errorf("time went on to %v", r.player.World.Now())
-	}
-	if err := r.AdvanceBy(1.5e9); err != nil || r.player.World.Now() != 1.5e9 {
-		t.Errorf("%v, and it is %v", err, r.player.World.Now())
-	}
+	expect.Equal(t, "after invalid durations: the time", r.player.World.Now(), 0)
+	err := r.AdvanceBy(1.5e9)
+	r.must(err)
+	expect.Equal(t, "after 1.5e9 ns: the time", r.player.World.Now(), 1.5e9)
 }
 
 // The address of a page may contain a run with an error that the user wants to correct.
-func TestTheHostKeepsARunThatWasNotOpenedUntilSomethingIsDone(t *testing.T) {
+func TestTheAddressOfAnUnopenedRunStaysUntilTheUserActs(t *testing.T) {
 	for name, act := range map[string]func(*rig){
 		"an action":        func(r *rig) { _ = r.Do("crash s1") },
 		"another seed":     func(r *rig) { r.Apply(newSeed{7}) },
@@ -148,21 +153,22 @@ func TestTheHostKeepsARunThatWasNotOpenedUntilSomethingIsDone(t *testing.T) {
 		r := &rig{Shell: s, model: &s.model, t: t, host: h, size: wide}
 		r.tick(120) // time passes
 		if h.run != "" {
-			t.Fatalf("the host was told\n%s", h.run)
+			t.Fatalf("before any action, the address changed to %q, want no change", h.run)
 		}
 		act(r)
 		r.tick(60)
 		if h.run == "" {
-			t.Errorf("%s, and the host was not told", name)
+			t.Errorf("after %s, the address is unchanged, want the new run in it", name)
 		}
 	}
 }
 
-func TestTheHostKeepsARunThatCannotStart(t *testing.T) {
+func TestTheAddressOfARunThatCannotStartStays(t *testing.T) {
 	r := openWith(t, wide, Options{Scenario: fourServers("no-such-rule")})
 	r.player.Playing = true
 	r.tick(120)
-	if r.screen.Dialog() == onscreen.NoDialog || r.host.run != "" {
-		t.Errorf("dialog %v, and the host was told\n%s", r.screen.Dialog(), r.host.run)
+	if r.screen.Dialog() == onscreen.NoDialog {
+		t.Error("the error dialog is missing")
 	}
+	expect.Equal(t, "the run written to the address", r.host.run, "")
 }

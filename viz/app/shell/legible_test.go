@@ -5,6 +5,7 @@ import (
 	"strings"
 	"testing"
 
+	"raftarium/internal/testutil/expect"
 	"raftarium/internal/testutil/slow"
 	"raftarium/netsim/cluster"
 	"raftarium/viz/draw"
@@ -46,7 +47,7 @@ func TestNamesAreLegibleOnAPhone(t *testing.T) {
 					}
 				}
 				if sizes["C1"] < 11 {
-					t.Errorf("%v, %s: C1 has %v points", size, s.name, sizes["C1"])
+					t.Errorf("%v, %s: C1 has %v points, want at least 11", size, s.name, sizes["C1"])
 				}
 			}
 		}
@@ -103,7 +104,7 @@ func TestLargeTypeKeepsAllControls(t *testing.T) {
 					t.Errorf("%v: large type enlarges by %v, want %v", c.window, z, c.least)
 				}
 				if after := r.nameSizes()["S1"] * float32(r.Zoom(float64(c.window.X), float64(c.window.Y))); d == onscreen.NoDrawer && after < 0.8*name {
-					t.Errorf("%v, modified %v: the name of a server has %v points with large type and %v without", c.window, without, after, name)
+					t.Errorf("%v, modified %v: the name of a server has %v points with large type and %v without, want at least 80%% of it", c.window, without, after, name)
 				}
 				now := r.controls()
 				for id, was := range usual {
@@ -120,12 +121,10 @@ func TestLargeTypeKeepsAllControls(t *testing.T) {
 	}
 }
 
-func TestLargeTypeNamesAWindowWithoutRoom(t *testing.T) {
+func TestLargeTypeWarnsIfTheWindowIsTooSmall(t *testing.T) {
 	for size, cramped := range map[draw.Point]bool{laptop: true, wide: false, handset: false} {
 		r := open(t, size)
 		r.key("W")
-		if r.screen.ShowsToastText() != cramped {
-			t.Errorf("%v: the toast is %+v", size, r.screen.Toast())
-		}
+		expect.Equal(t, fmt.Sprintf("%v: a toast is shown", size), r.screen.ShowsToastText(), cramped)
 	}
 }

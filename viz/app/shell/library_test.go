@@ -7,6 +7,7 @@ import (
 	"testing"
 
 	"raftarium/docs/scenarios"
+	"raftarium/internal/testutil/expect"
 	"raftarium/internal/testutil/slow"
 	"raftarium/viz/draw"
 	"raftarium/viz/internal/frame/onscreen"
@@ -30,18 +31,18 @@ func TestTheLibraryHasAnEntryInTheHistoryWhileItIsOpen(t *testing.T) {
 	}
 	r.ShowLibrary(false) // Back
 	r.tick(1)
-	if want := []bool{true, false, true}; !slices.Equal(host.calls, want) || r.screen.Dialog() != onscreen.NoDialog {
-		t.Errorf("got the calls %v and dialog %d, want %v and none", host.calls, r.screen.Dialog(), want)
-	}
+	want := []bool{true, false, true}
+	expect.DeepEqual(t, "the calls of CoverRun", host.calls, want)
+	expect.Equal(t, "the open dialog", r.screen.Dialog(), onscreen.NoDialog)
 }
 
 func TestEachNameOfTheLibraryIsAnAddress(t *testing.T) {
 	r := open(t, laptop)
 	for _, sc := range slow.OneIn(5, scenarios.Library()) {
 		r.OpenAddress(sc.Name, false)
-		if got := r.origin.file.Name; got != sc.Name || r.screen.Dialog() != onscreen.NoDialog {
-			t.Errorf("#%s opens %q with dialog %d", sc.Name, got, r.screen.Dialog())
-		}
+		got := r.origin.file.Name
+		expect.Equal(t, "#"+sc.Name+": the open file", got, sc.Name)
+		expect.Equal(t, "#"+sc.Name+": the open dialog", r.screen.Dialog(), onscreen.NoDialog)
 	}
 	r.OpenAddress("lesson-3&step=2", false)
 	r.settle()
@@ -58,15 +59,14 @@ func TestAProgramsActionLeavesATask(t *testing.T) {
 	for lesson := 1; lesson <= len(r.library.Lessons); lesson += slow.Count(4, 1) {
 		r.OpenAddress(fmt.Sprintf("open=lesson-%d&step=99", lesson), false)
 		r.settle()
-		if err := r.Do("isolate s24"); err == nil || !r.inTurnBasedTask() {
-			t.Errorf("lesson %d: got the error %v for an unknown server, want one, and the task to stay", lesson, err)
-		}
+		err := r.Do("isolate s24")
+		expect.Equal(t, fmt.Sprintf("lesson %v, isolating an unknown server: it fails", lesson), err != nil, true)
+		expect.Equal(t, fmt.Sprintf("lesson %v, isolating an unknown server: still in the task", lesson), r.inTurnBasedTask(), true)
 		r.must(r.Do("isolate s2"))
 		r.must(r.Advance("100ms"))
 		r.tick(1)
-		if r.inTurnBasedTask() || !r.player.World.Isolated(2) {
-			t.Errorf("lesson %d: got the cuts %v, want S2 isolated outside the task", lesson, r.view.Network.Cuts)
-		}
+		expect.Equal(t, fmt.Sprintf("lesson %v, after isolate s2: still in the task", lesson), r.inTurnBasedTask(), false)
+		expect.Equal(t, fmt.Sprintf("lesson %v, after isolate s2: S2 is isolated", lesson), r.player.World.Isolated(2), true)
 	}
 }
 
@@ -103,12 +103,15 @@ func TestATeachersCourseLeadsToTheBuiltInPathAndBack(t *testing.T) {
 	r.click("course/lesson-1")
 	r.tick(addressInterval)
 	r.find("caption", "Lesson 1 of 14")
-	if l := r.host.history[len(r.host.history)-1]; l.Open != "" || l.Scenario == "" {
-		t.Errorf("the address has the name %q, which leads to the teacher's file", l.Open)
+	l := r.host.history[len(r.host.history)-1]
+	expect.Equal(t, "the name in the address", l.Open, "")
+	if l.Scenario == "" {
+		t.Error("the address lacks the scenario's text")
 	}
-	if r.host.values[progressKey] == "" || r.host.values[progressKey+":mine"] != "" {
-		t.Errorf("got the stored values %v, want progress in the built-in course only", r.host.values)
+	if r.host.values[progressKey] == "" {
+		t.Error("the built-in course's progress is empty")
 	}
+	expect.Equal(t, "the progress in the teacher's course", r.host.values[progressKey+":mine"], "")
 
 	r.key(">")
 	r.click("library/other")

@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"raftarium/docs/scenarios"
+	"raftarium/internal/testutil/expect"
 	"raftarium/internal/testutil/slow"
 	"raftarium/netsim"
 	"raftarium/viz/draw"
@@ -27,10 +28,10 @@ func TestLogsThatAreTheSubjectGetMoreRoomThanTheCluster(t *testing.T) {
 		"Figure 8":    func(r *rig) { r.openAt("figure-8", time.Second) },
 		"pasted logs": func(r *rig) { r.paste(figure7Logs) },
 	} {
-		screens(t, prepare, func(r *rig) {
+		onEachScreen(t, prepare, func(r *rig) {
 			logs, stage := r.areas.Logs, r.areas.Stage
 			if logs.W*logs.H < 1.3*stage.W*stage.H {
-				r.t.Errorf("%s: the logs have %v, and the cluster %v", name, logs, stage)
+				r.t.Errorf("%s: the logs have %v, and the cluster %v; want the logs 1.3 times as large", name, logs, stage)
 			}
 			for _, s := range r.view.Servers {
 				r.node(fmt.Sprintf("cell/%d/1", s.ID))
@@ -61,14 +62,18 @@ at 450ms crash s1
 		{func(r *rig) { r.openAt("figure-8", 2*time.Second) }, "cell/2/2", "=a"},
 		{func(r *rig) { r.Apply(Open{"p.txt", partitioned}); r.goTo(600e6) }, "cell/2/3", "F"},
 	} {
-		screens(t, c.prepare, func(r *rig) {
+		onEachScreen(t, c.prepare, func(r *rig) {
 			cell := r.node(c.cell)
 			texts := r.textsIn(r.node(strings.Replace(c.cell, "cell", "overwritten", 1)).Rect)
 			kept := slices.ContainsFunc(texts, func(text string) bool { return strings.HasSuffix(text, c.command) })
 			hasRoom := cell.Rect.W >= 30
-			if (hasRoom && !kept) || len(texts) == 0 || !strings.Contains(cell.Value, "replaced") {
-				r.t.Errorf("the entry that has left %s (%s) shows %q, want %s among them", c.cell, cell.Value, texts, c.command)
+			if hasRoom && !kept {
+				r.t.Errorf("%s: the overwritten entry shows %q, want %s", c.cell, texts, c.command)
 			}
+			if len(texts) == 0 {
+				r.t.Errorf("%s: the overwritten entry is blank", c.cell)
+			}
+			expect.Contains(r.t, c.cell+": the description", cell.Value, "replaced")
 		})
 	}
 }
@@ -81,7 +86,7 @@ func TestOnlyTheCellOfANoOpDefinesIt(t *testing.T) {
 	for cell, explained := range map[string]bool{"cell/2/1": true, "cell/2/2": false} {
 		r.restAt(draw.Point{X: r.node(cell).Rect.Center().X, Y: r.node(cell).Rect.Y + 2}) // beside the word "term"
 		if tip := r.tipText(); strings.HasPrefix(tip, "A no-op is") != explained {
-			t.Errorf("%s has the tip %q", cell, tip)
+			t.Errorf("%s has the tip %q; want it to define a no-op: %v", cell, tip, explained)
 		}
 	}
 }
@@ -110,10 +115,10 @@ func checkRepliesToActions(t *testing.T, name string) (replies int) {
 				}
 			}
 			if text := strings.Join(said, " "); strings.Contains(text, "future") {
-				t.Errorf("stop %d of %s answers %q with: %s", stop+1, name, line, text)
+				t.Errorf("stop %d of %s answers %q with: %s; want no mention of a future", stop+1, name, line, text)
 			}
 			if _, task := r.guide.Task(); !task && r.guide.Caption().Text != r.currentCaption().Text {
-				t.Errorf("stop %d of %s does not describe %q: %s", stop+1, name, line, r.guide.Caption().Text)
+				t.Errorf("stop %d of %s does not describe %q: %s, want %q", stop+1, name, line, r.guide.Caption().Text, r.currentCaption().Text)
 			}
 			replies++
 		}
@@ -123,7 +128,7 @@ func checkRepliesToActions(t *testing.T, name string) (replies int) {
 
 func TestTheFirstLessonDescribesTheActionsThatItInvites(t *testing.T) {
 	if n := checkRepliesToActions(t, "lesson-1"); n < 10 {
-		t.Errorf("only %d actions got a reply", n)
+		t.Errorf("only %d actions got a reply, want at least 10", n)
 	}
 }
 
@@ -134,6 +139,6 @@ func TestNoStopAnswersAnActionWithAnotherFuture(t *testing.T) {
 		replies += checkRepliesToActions(t, s.Name)
 	}
 	if replies < 200 {
-		t.Errorf("only %d actions got a reply", replies)
+		t.Errorf("only %d actions got a reply, want at least 200", replies)
 	}
 }

@@ -5,6 +5,7 @@ import (
 	"strings"
 	"testing"
 
+	"raftarium/internal/testutil/expect"
 	"raftarium/viz/draw"
 	"raftarium/viz/ui"
 )
@@ -72,9 +73,8 @@ func TestTheKeyboardReachesASubmenu(t *testing.T) {
 		t.Fatalf("the focus is on %q, want %q", got, want)
 	}
 	r.key("W")
-	if !r.settings.Large || r.screen.Menu() != nil {
-		t.Errorf("after W, large type is %v and the menu is %v, want large type and no menu", r.settings.Large, r.screen.Menu())
-	}
+	expect.Equal(t, "after W: large type", r.settings.Large, true)
+	expect.Equal(t, "after W: a menu is open", r.screen.Menu() != nil, false)
 }
 
 func TestTheListOfActionsExplainsTheWordsOnTheScreen(t *testing.T) {

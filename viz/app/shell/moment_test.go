@@ -7,6 +7,7 @@ import (
 	"testing"
 
 	"raftarium/docs/scenarios"
+	"raftarium/internal/testutil/expect"
 	"raftarium/internal/testutil/slow"
 	"raftarium/raft"
 	"raftarium/viz/draw"
@@ -19,7 +20,7 @@ func (r *rig) checkMoment() {
 	r.t.Helper()
 	m := r.guide.Turns.DecisiveMoment()
 	if !r.guide.Turns.AtDecisiveMoment() || r.view.Now != m.At {
-		r.t.Fatalf("the replay waits at %v, and its moment is %v", r.view.Now, m)
+		r.t.Fatalf("the replay waits at %v, and its moment is %v; want it paused at that moment", r.view.Now, m)
 	}
 	for i, title := range []string{"shows real Raft.", "shows your run"} {
 		r.wantTaskTitle(title)
@@ -91,9 +92,7 @@ func TestTheMomentWaitsAndItsLinkOpensIt(t *testing.T) {
 func TestADotOpensItsPuzzle(t *testing.T) {
 	r := openTurns(t, laptop, "puzzle-1")
 	r.click("puzzles/open/7")
-	if r.puzzleNumber() != 7 {
-		t.Errorf("the seventh dot opens %q", r.origin.file.Name)
-	}
+	expect.Equal(t, "the puzzle that the seventh dot opens", r.puzzleNumber(), 7)
 }
 
 func TestAServerThatReturnsHearsOfTheTerm(t *testing.T) {

@@ -1,11 +1,13 @@
 package shell
 
 import (
+	"fmt"
 	"math/rand/v2"
 	"strconv"
 	"testing"
 	"time"
 
+	"raftarium/internal/testutil/expect"
 	"raftarium/internal/testutil/slow"
 	"raftarium/netsim/cluster/script"
 	"raftarium/viz/draw"
@@ -16,7 +18,7 @@ import (
 
 // Random input never causes a panic, no node leaves the window, and the run can be saved and
 // reproduced.
-func TestAMonkeyBreaksNothing(t *testing.T) {
+func TestRandomInputKeepsTheLayoutValidAndTheRunReproducible(t *testing.T) {
 	slow.Test(t, "gives much random input")
 	for seed := range uint64(6) {
 		size := []draw.Point{wide, phone, {X: 1024, Y: 768}}[seed%3]
@@ -40,9 +42,7 @@ func TestAMonkeyBreaksNothing(t *testing.T) {
 		}
 		again.guide.Leave() // the monkey may have ended in a lesson, whose questions would limit the seek
 		again.must(again.SeekEvent(float64(events)))
-		if again.view.Digest != digest {
-			t.Errorf("seed %d: the run comes out differently after %d events", seed, events)
-		}
+		expect.Equal(t, fmt.Sprintf("seed %v: the reopened run's digest after %v events", seed, events), again.view.Digest, digest)
 	}
 }
 
@@ -94,7 +94,6 @@ func TestALongScenarioOpens(t *testing.T) {
 	r.do(Tick{Files: []File{{Name: "long", Text: string(b)}}})
 	r.goTo(2e9)
 	r.tick(1)
-	if r.screen.Dialog() != onscreen.NoDialog || len(r.lines()) != 2000 {
-		t.Errorf("%d steps were done: %s", len(r.lines()), r.message.Text)
-	}
+	expect.Equal(t, "the open dialog", r.screen.Dialog(), onscreen.NoDialog)
+	expect.Equal(t, "the number of actions", len(r.lines()), 2000)
 }

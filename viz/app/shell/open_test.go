@@ -2,10 +2,11 @@ package shell
 
 import (
 	"errors"
+	"fmt"
 	"slices"
-	"strings"
 	"testing"
 
+	"raftarium/internal/testutil/expect"
 	"raftarium/viz/draw"
 	"raftarium/viz/internal/frame/onscreen"
 )
@@ -37,8 +38,8 @@ func (h *page) Chosen() (f File, ok bool) {
 	return f, true
 }
 
-// on returns a shell on another host, with the controls visible.
-func on(t *testing.T, size draw.Point, h Host) *rig {
+// openOnHost returns a shell on another host, with the controls visible.
+func openOnHost(t *testing.T, size draw.Point, h Host) *rig {
 	t.Helper()
 	r := open(t, size).lead()
 	r.model.host = h
@@ -52,15 +53,14 @@ func on(t *testing.T, size draw.Point, h Host) *rig {
 func TestOpenListsTheFilesOfAFolder(t *testing.T) {
 	for _, size := range []draw.Point{wide, phone} {
 		h := &folder{memory: new(memory)}
-		r := on(t, size, h)
+		r := openOnHost(t, size, h)
 		press := r.click
 		if size == phone {
 			press = r.tapOn
 		}
 		press(r.more("button/open"))
-		if r.screen.Dialog() != onscreen.DialogOpen || !strings.Contains(r.node("files/help").Label, "no scenario file in /home/me") {
-			t.Errorf("%v: an empty folder shows dialog %d", size, r.screen.Dialog())
-		}
+		expect.Equal(t, fmt.Sprintf("%v, an empty folder: the open dialog", size), r.screen.Dialog(), onscreen.DialogOpen)
+		expect.Contains(t, fmt.Sprintf("%v, an empty folder: files/help", size), r.node("files/help").Label, "no scenario file in /home/me")
 		checkLayout(t, r)
 		press("dialog/close")
 		h.names = []string{"new.txt", "gone.txt"}
@@ -73,59 +73,61 @@ func TestOpenListsTheFilesOfAFolder(t *testing.T) {
 		r.tick(1)
 		checkLayout(t, r)
 		press("file/1")
-		if r.screen.Dialog() != onscreen.DialogMessage || !strings.Contains(r.message.Title, "gone.txt") || !strings.Contains(r.message.Text, "no such file") {
-			t.Errorf("%v: a missing file shows %q: %q", size, r.message.Title, r.message.Text)
-		}
+		expect.Equal(t, fmt.Sprintf("%v, a missing file: the open dialog", size), r.screen.Dialog(), onscreen.DialogMessage)
+		expect.Contains(t, fmt.Sprintf("%v, a missing file: the dialog's title", size), r.message.Title, "gone.txt")
+		expect.Contains(t, fmt.Sprintf("%v, a missing file: the dialog's text", size), r.message.Text, "no such file")
 		press("dialog/close")
 		r.tick(1)
 		press(r.more("button/open"))
 		r.tick(1)
 		press("file/0")
-		if r.screen.Dialog() != onscreen.NoDialog || r.name != "new.txt" || len(r.view.Servers) != 3 || r.view.Seed != 7 {
-			t.Errorf("%v: the run is %q with seed %d, dialog %d: %s", size, r.name, r.view.Seed, r.screen.Dialog(), r.message.Text)
-		}
+		when := fmt.Sprintf("%v, after opening new.txt", size)
+		expect.Equal(t, when+": the open dialog", r.screen.Dialog(), onscreen.NoDialog)
+		expect.Equal(t, when+": the run's name", r.name, "new.txt")
+		expect.Equal(t, when+": the number of servers", len(r.view.Servers), 3)
+		expect.Equal(t, when+": the seed", r.view.Seed, 7)
 	}
 }
 
 func TestAFolderThatCannotBeReadSaysSo(t *testing.T) {
-	r := on(t, wide, &folder{memory: new(memory), err: errors.New("permission denied")})
+	r := openOnHost(t, wide, &folder{memory: new(memory), err: errors.New("permission denied")})
 	r.click(r.more("button/open"))
-	if r.screen.Dialog() != onscreen.NoDialog || !r.screen.Toast().Bad || !strings.Contains(r.screen.Toast().Text, "permission denied") {
-		t.Errorf("dialog %d, toast %+v", r.screen.Dialog(), r.screen.Toast())
-	}
+	expect.Equal(t, "the open dialog", r.screen.Dialog(), onscreen.NoDialog)
+	expect.Equal(t, "the toast is an error", r.screen.Toast().Bad, true)
+	expect.Contains(t, "the toast", r.screen.Toast().Text, "permission denied")
 }
 
 func TestOpenAsksTheBrowser(t *testing.T) {
 	h := &page{memory: new(memory)}
-	r := on(t, wide, h)
+	r := openOnHost(t, wide, h)
 	r.click(r.more("button/open"))
 	world := r.player.World
 	r.tick(5)
-	if h.asked != 1 || r.screen.Dialog() != onscreen.NoDialog || r.player.World != world {
-		t.Errorf("asked %d times, dialog %d", h.asked, r.screen.Dialog())
-	}
+	expect.Equal(t, "requests for the file dialog", h.asked, 1)
+	expect.Equal(t, "the open dialog", r.screen.Dialog(), onscreen.NoDialog)
+	expect.Equal(t, "the run is kept", r.player.World == world, true)
 	h.chosen = []File{{Name: "mine.txt", Text: "servers 4\n"}}
 	r.tick(1)
-	if r.name != "mine.txt" || len(r.view.Servers) != 4 {
-		t.Errorf("the run is %q with %d servers", r.name, len(r.view.Servers))
-	}
+	expect.Equal(t, "the run's name", r.name, "mine.txt")
+	expect.Equal(t, "the number of servers", len(r.view.Servers), 4)
 	h.chosen = []File{{Name: "bad.txt", Text: "servers 4\nat 1s fly s1\n"}}
 	r.tick(1)
-	if r.name != "mine.txt" || r.screen.Dialog() != onscreen.DialogMessage || !strings.Contains(r.message.Title, "bad.txt") {
-		t.Errorf("a bad file shows dialog %d %q", r.screen.Dialog(), r.message.Title)
-	}
+	expect.Equal(t, "after an invalid file: the run's name", r.name, "mine.txt")
+	expect.Equal(t, "after an invalid file: the open dialog", r.screen.Dialog(), onscreen.DialogMessage)
+	expect.Contains(t, "after an invalid file: the dialog's title", r.message.Title, "bad.txt")
 }
 
 // The button Open is beside Save.
 func TestOpenIsBesideSave(t *testing.T) {
 	for _, size := range []draw.Point{wide, {X: 960, Y: 640}, phone} {
-		r := on(t, size, new(memory))
+		r := openOnHost(t, size, new(memory))
 		save, load := r.node(r.more("button/save")).Rect, r.node("button/open").Rect
-		if save.Y != load.Y || load.X < save.X+save.W || load.X > save.X+save.W+10 {
-			t.Errorf("%v: Save is at %v, Open at %v", size, save, load)
+		expect.Equal(t, fmt.Sprintf("%v: the top of Save, compared with Open", size), save.Y, load.Y)
+		if load.X < save.X+save.W || load.X > save.X+save.W+10 {
+			t.Errorf("%v: Open is at %v, want it just right of Save at %v", size, load, save)
 		}
 		if i := slices.IndexFunc(commands, func(c Command) bool { return c.ID == "open" }); commands[i-1].ID != "save" {
-			t.Error("the list of keys has something between them")
+			t.Errorf("the command before open is %s, want save", commands[i-1].ID)
 		}
 	}
 }

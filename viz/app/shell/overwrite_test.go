@@ -9,6 +9,7 @@ import (
 	"testing"
 
 	"raftarium/docs/scenarios"
+	"raftarium/internal/testutil/expect"
 	"raftarium/internal/testutil/slow"
 	"raftarium/viz/draw"
 	"raftarium/viz/internal/facts"
@@ -137,8 +138,12 @@ func TestAnOverwrittenEntryStandsWholeBelowEqualLogs(t *testing.T) {
 			if !slices.Equal(got, want) {
 				t.Errorf("%v: the overwritten entry %s shows %q, want %q", size, place, got, want)
 			}
-			if old.X != cell.X || old.W != cell.W || old.H != cell.H || old.Y <= r.node("log/5").Rect.Y {
-				t.Errorf("%v: the overwritten entry %s is at %v, want it below the logs and in line with %v", size, place, old, cell)
+			when := fmt.Sprintf("%v, the overwritten entry %s", size, place)
+			expect.Equal(t, when+": its left edge", old.X, cell.X)
+			expect.Equal(t, when+": its width", old.W, cell.W)
+			expect.Equal(t, when+": its height", old.H, cell.H)
+			if old.Y <= r.node("log/5").Rect.Y {
+				t.Errorf("%s: its top: got %v, want more than %v", when, old.Y, r.node("log/5").Rect.Y)
 			}
 			if got, want := r.textsIn(cell), r.textsIn(other); !slices.Equal(got, want) {
 				t.Errorf("%v: the cell %s shows %q, want %q", size, place, got, want)
@@ -210,9 +215,8 @@ func TestAJumpAndReducedMotionShowAnOverwriteAtOnce(t *testing.T) {
 	reduced.stepToOverwrite()
 
 	for name, r := range map[string]*rig{"a jump": jumped, "reduced motion": reduced} {
-		if r.logMotion.Tick() || !slices.Contains(r.textsIn(r.node("overwritten/4/7").Rect), "F") {
-			t.Errorf("with %s, F is not at rest in its row", name)
-		}
+		expect.Equal(t, "with "+name+": the logs are moving", r.logMotion.Tick(), false)
+		expect.Equal(t, "with "+name+": F is in the row of overwritten entries", slices.Contains(r.textsIn(r.node("overwritten/4/7").Rect), "F"), true)
 	}
 }
 
@@ -291,9 +295,8 @@ at 10ms timeout s1
 		if _, overwritten := r.card.entry.Find(r.view); !overwritten || !isInRow("overwritten/"+place) {
 			t.Errorf("the link of %s opens %+v, want the overwritten entry, and a row for it", place, r.card.entry)
 		}
-		if !r.isFramed("overwritten/"+place) || r.isFramed("cell/"+place) {
-			t.Errorf("%s: want a frame around the overwritten entry, and none around its successor", place)
-		}
+		expect.Equal(t, place+": the overwritten entry has a frame", r.isFramed("overwritten/"+place), true)
+		expect.Equal(t, place+": its successor has a frame", r.isFramed("cell/"+place), false)
 		r.checkEntryCard("overwritten/"+place, places)
 	}
 }

@@ -5,6 +5,7 @@ import (
 	"testing"
 
 	"raftarium/docs/scenarios"
+	"raftarium/internal/testutil/expect"
 	"raftarium/internal/testutil/slow"
 	"raftarium/viz/draw"
 	"raftarium/viz/internal/frame/navigation"
@@ -13,13 +14,10 @@ import (
 func TestTwoFuturesAppearsWithTheSecondFuture(t *testing.T) {
 	r := open(t, laptop).lead()
 	cluster := r.node("tab/cluster").Rect
-	if r.tree.Find("tab/futures") != nil {
-		t.Error("one future has the tab")
-	}
+	expect.Equal(t, "with one future: tab/futures is on screen", r.tree.Find("tab/futures") != nil, false)
 	threeFutures(r)
-	if r.node("tab/futures"); r.node("tab/cluster").Rect != cluster {
-		t.Error("the other tabs move")
-	}
+	r.node("tab/futures")
+	expect.Equal(t, "the Cluster tab's place with three futures", r.node("tab/cluster").Rect, cluster)
 }
 
 // The choices of a question are never under the pointer that has pressed Next.
@@ -34,7 +32,7 @@ func TestNoChoiceIsAtThePlaceOfNext(t *testing.T) {
 				r.settle()
 				for _, n := range r.tree.Nodes {
 					if strings.HasPrefix(n.ID, "choice/") && !n.Rect.Intersect(next).Empty() {
-						t.Errorf("%v, lesson %d, stop %d: %s", size, i+1, stop+1, n.ID)
+						t.Errorf("%v, lesson %v, stop %v: %s at %v overlaps the previous Next at %v", size, i+1, stop+1, n.ID, n.Rect, next)
 					}
 				}
 				if !r.inTurnBasedTask() { // no question follows a task
@@ -59,7 +57,7 @@ func TestTasksOnAPhoneShowLogsAndNameTouchGestures(t *testing.T) {
 			}
 			for _, n := range r.tree.Nodes {
 				if strings.Contains(n.Label, "-click") {
-					t.Errorf("%s: %q", lesson.Name, n.Label)
+					t.Errorf("%s: a phone shows %q, want no mouse gesture", lesson.Name, n.Label)
 				}
 			}
 		}

@@ -1,11 +1,13 @@
 package shell
 
 import (
+	"fmt"
 	"slices"
 	"strings"
 	"testing"
 	"time"
 
+	"raftarium/internal/testutil/expect"
 	"raftarium/netsim/cluster/script"
 	"raftarium/raft"
 	"raftarium/viz/internal/player/choices"
@@ -44,19 +46,19 @@ func TestPartitionFireHealOverwritesAnEntryAndAppliesItOnce(t *testing.T) {
 			}
 			s := r.server(old)
 			if s.Raft.Last() != s.Raft.Commit+1 {
-				t.Errorf("seed %d: the old leader has %d entries, %d committed", seed, s.Raft.Last(), s.Raft.Commit)
+				t.Errorf("seed %d: the old leader has %d entries, %d committed; want exactly one uncommitted", seed, s.Raft.Last(), s.Raft.Commit)
 			}
 			r.Apply(script.Heal{})
 			r.Pass(time.Second)
 			s = r.server(old)
 			value := strings.Split(string(s.KV.Keys[0].Value), "")
-			if slices.Sort(value); strings.Join(value, "") != letters || len(s.Overwritten) != 1 {
-				t.Errorf("seed %d: x is %s after %d overwritten entries", seed, s.KV.Keys[0].Value, len(s.Overwritten))
-			}
+			slices.Sort(value)
+			expect.Equal(t, fmt.Sprintf("seed %v: the sorted letters of x", seed), strings.Join(value, ""), letters)
+			expect.Equal(t, fmt.Sprintf("seed %v: overwritten entries", seed), len(s.Overwritten), 1)
 		}
 	}
 	if overlaps < runs/2 {
-		t.Errorf("only %d of %d runs have two leaders at once", overlaps, runs)
+		t.Errorf("only %d of %d runs have two leaders at once, want at least half", overlaps, runs)
 	}
 }
 
@@ -69,12 +71,21 @@ func TestPartitionCutsOffAMinorityOfAnyCluster(t *testing.T) {
 			}
 			a := partition(r.model).(script.Partition)
 			servers := max((n-1)/2, 1)
-			if small := a.Groups[0]; len(small) != servers+1 || small[servers].Client == 0 || len(a.Groups[1]) != n-servers+r.view.Active-1 ||
-				elected && !slices.Contains(small, script.Endpoint{Server: r.leader()}) {
-				t.Errorf("%d servers, leader %d: %s", n, r.leader(), a)
+			small := a.Groups[0]
+			if len(small) != servers+1 {
+				t.Fatalf("%v servers, %v: the minority's size: got %v, want %v", n, a, len(small), servers+1)
+			}
+			if small[servers].Client == 0 {
+				t.Fatalf("%v servers, %v: the minority has no client", n, a)
+			}
+			if len(a.Groups[1]) != n-servers+r.view.Active-1 {
+				t.Fatalf("%v servers, %v: the majority's size: got %v, want %v", n, a, len(a.Groups[1]), n-servers+r.view.Active-1)
+			}
+			if elected && !slices.Contains(small, script.Endpoint{Server: r.leader()}) {
+				t.Fatalf("%v servers, %v: the minority lacks the leader, %v", n, a, r.leader())
 			}
 			r.Apply(a)
-			r.did(a.String())
+			r.wantActions(a.String())
 		}
 	}
 	if _, ok := partition(clusterOf(t, 1, 42).model).(widget.Say); !ok {

@@ -9,9 +9,9 @@ import (
 )
 
 func TestAPausedServerHasAResumeButton(t *testing.T) {
-	r := parted(t, "pause s2")
+	r := openAfterAction(t, "pause s2")
 	r.click("resume/2")
-	r.did("pause s2", "resume s2")
+	r.wantActions("pause s2", "resume s2")
 	if r.tree.Find("resume/2") != nil {
 		t.Error("the button stays after the server has resumed")
 	}

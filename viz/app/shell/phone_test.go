@@ -1,11 +1,13 @@
 package shell
 
 import (
+	"fmt"
 	"slices"
 	"strconv"
 	"strings"
 	"testing"
 
+	"raftarium/internal/testutil/expect"
 	"raftarium/netsim/cluster/script"
 	"raftarium/viz/draw"
 	"raftarium/viz/ui"
@@ -60,8 +62,9 @@ func TestOnAPhoneTheOfferHasItsOwnRoomAndMovesNoServer(t *testing.T) {
 			t.Errorf("the offer is %v high, want %v", strip.H, ui.TouchLeast)
 		}
 		for _, other := range []draw.Rect{r.areas.Headline, stage, r.areas.Logs, r.areas.Bar} {
-			if strip.Empty() || !strip.Intersect(other).Empty() {
-				t.Errorf("%v: the offer at %v is missing, or covers %v", size, strip, other)
+			expect.Equal(t, fmt.Sprintf("%v: the offer is missing", size), strip.Empty(), false)
+			if !strip.Intersect(other).Empty() {
+				t.Errorf("%v: the offer at %v covers %v", size, strip, other)
 			}
 		}
 		r.node("logs/5")
@@ -86,7 +89,7 @@ func TestOnAPhoneATickMarksEachFinishedClient(t *testing.T) {
 				return c.Op == draw.OpLine && c.Stroke == r.Theme().OK && card.Contains(r.list.Points(&c)[1])
 			})
 			if marked == client.Busy {
-				t.Errorf("after %s, %v is busy: %v, and marked as finished: %v", id, client.ID, client.Busy, marked)
+				t.Errorf("after %s, %v is busy: %v, and marked as finished: %v; want exactly one of the two", id, client.ID, client.Busy, marked)
 			}
 		}
 	}

@@ -6,6 +6,7 @@ import (
 	"testing"
 	"time"
 
+	"raftarium/internal/testutil/expect"
 	"raftarium/internal/testutil/slow"
 	"raftarium/netsim"
 	"raftarium/viz/draw"
@@ -48,7 +49,7 @@ func TestNoFrameBetweenTwoStopsShowsTheEarlierNote(t *testing.T) {
 			r.Apply(navigation.Next{})
 			for r.guide.PlaysToStop() || r.Arriving() {
 				if c := r.guide.Caption(); r.guide.PlaysToStop() && c.Text == stop.Text {
-					t.Fatalf("lesson %d shows %q at %v", lesson, c.Text, r.view.Now)
+					t.Fatalf("lesson %d shows %q at %v, want that note gone after Next", lesson, c.Text, r.view.Now)
 				}
 				r.Update(Tick{Size: laptop})
 			}
@@ -68,9 +69,11 @@ func TestBetweenStopsTheHeadlineNamesTheLatestAction(t *testing.T) {
 	} {
 		r.goTo(netsim.Time(at.after))
 		r.settle()
-		if c := r.head.in.Card; c.Text != at.text || !c.Stale || c.Subject != (scene.Subject{}) {
-			t.Errorf("at %v, the headline is %+v, want %q", at.after, c, at.text)
-		}
+		c := r.head.in.Card
+		when := fmt.Sprintf("at %v", at.after)
+		expect.Equal(t, when+": the headline", c.Text, at.text)
+		expect.Equal(t, when+": it is stale", c.Stale, true)
+		expect.Equal(t, when+": its subject", c.Subject, (scene.Subject{}))
 	}
 }
 
@@ -80,12 +83,13 @@ func TestATaskStaysVisibleWhileTimePasses(t *testing.T) {
 	r.must(r.Do("timeout s2"))
 	r.must(r.Pass(100 * time.Millisecond))
 	r.settle()
-	if c := r.guide.Caption(); c.Kind != guide.Task || r.head.in.Text != task || r.markedSubject().Index != 12 {
-		t.Errorf("the caption is %+v, with the subject %+v", c, r.markedSubject())
-	}
+	c := r.guide.Caption()
+	expect.Equal(t, "the kind of caption", c.Kind, guide.Task)
+	expect.Equal(t, "the headline", r.head.in.Text, task)
+	expect.Equal(t, "the marked index", r.markedSubject().Index, 12)
 }
 
-func TestTheNotesOfTheCoursePoint(t *testing.T) {
+func TestALessonsNoteMarksItsServersAndEntry(t *testing.T) {
 	for _, c := range []struct {
 		lesson, step int
 		chips        string
@@ -99,9 +103,8 @@ func TestTheNotesOfTheCoursePoint(t *testing.T) {
 		{6, 7, "S1 S2 S3 S5", scene.Subject{}},                       // an open question
 	} {
 		r := lessonAt(t, c.lesson, c.step)
-		if r.chipNames() != c.chips || r.markedSubject() != c.subject {
-			t.Errorf("%q has the chips %q and the subject %+v", r.head.in.Text, r.chipNames(), r.markedSubject())
-		}
+		expect.Equal(t, fmt.Sprintf("lesson %v, step %v: the chips", c.lesson, c.step), r.chipNames(), c.chips)
+		expect.Equal(t, fmt.Sprintf("lesson %v, step %v: the subject", c.lesson, c.step), r.markedSubject(), c.subject)
 	}
 }
 
@@ -109,7 +112,7 @@ func TestEveryLessonBeginsWithTheRaftOfFigure2(t *testing.T) {
 	for lesson := 1; lesson <= 14; lesson += slow.Count(3, 1) {
 		label := lessonAt(t, lesson, 1).node(rulesID).Label
 		if label != "Raft of the paper" && label != "Basic Raft" {
-			t.Errorf("lesson %d has the label %q", lesson, label)
+			t.Errorf("lesson %d has the label %q, want Raft of the paper or Basic Raft", lesson, label)
 		}
 	}
 }
@@ -117,9 +120,8 @@ func TestEveryLessonBeginsWithTheRaftOfFigure2(t *testing.T) {
 func TestAConflictBesideTheFrameNamesItsOwnEntry(t *testing.T) {
 	r := lessonAt(t, 6, 9)
 	texts := strings.Join(r.textsIn(r.areas.Whole), " ")
-	if r.markedSubject().Index != 3 || !strings.Contains(texts, "entry 2 will be overwritten") {
-		t.Errorf("with entry %d in the frame, the screen says %q", r.markedSubject().Index, texts)
-	}
+	expect.Equal(t, "the framed index", r.markedSubject().Index, 3)
+	expect.Contains(t, "the screen", texts, "entry 2 will be overwritten")
 }
 
 func TestTheUsersOwnCellKeepsItsLetterAfterTwoBursts(t *testing.T) {
@@ -133,8 +135,7 @@ func TestTheUsersOwnCellKeepsItsLetterAfterTwoBursts(t *testing.T) {
 		r.settle()
 		cell := r.node("cell/1/2")
 		texts := strings.Join(r.textsIn(cell.Rect), " ")
-		if !strings.Contains(cell.Value, "Alice") || !strings.Contains(texts, "A") {
-			t.Errorf("at %v, the cell of %s shows %q", size, cell.Value, texts)
-		}
+		expect.Contains(t, fmt.Sprintf("%v: the cell's description", size), cell.Value, "Alice")
+		expect.Contains(t, fmt.Sprintf("%v: the cell's text", size), texts, "A")
 	}
 }

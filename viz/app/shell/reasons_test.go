@@ -1,10 +1,12 @@
 package shell
 
 import (
+	"fmt"
 	"slices"
 	"strings"
 	"testing"
 
+	"raftarium/internal/testutil/expect"
 	"raftarium/internal/words"
 	"raftarium/viz/draw"
 	"raftarium/viz/internal/frame/onscreen"
@@ -28,7 +30,7 @@ func TestTimeoutNeedsARunningTimer(t *testing.T) {
 			}
 		}
 		if offered == (v.ID == r.leader()) {
-			t.Errorf("%s, the leader being %s: offered %v", words.Name(v.ID), words.Name(r.leader()), offered)
+			t.Errorf("%s, the leader being %s: offered %v, want a timeout for followers only", words.Name(v.ID), words.Name(r.leader()), offered)
 		}
 	}
 }
@@ -41,9 +43,8 @@ func TestTheCardOfAViolationExplainsAndCloses(t *testing.T) {
 		r.tick(2)
 		r.find("violation/more", scene.Defence(r.player.Violation().Property))
 		r.node("logs")
-		if r.click("violation/close"); r.tree.Find("violation") != nil {
-			t.Errorf("%v: the card stays", size)
-		}
+		r.click("violation/close")
+		expect.Equal(t, fmt.Sprintf("%v, after Close: violation is on screen", size), r.tree.Find("violation") != nil, false)
 	}
 }
 
@@ -52,7 +53,7 @@ func TestRulesThatAreOffHaveALink(t *testing.T) {
 	r := openWith(t, handset, Options{Scenario: setup.Initial()})
 	r.perform("without session-table")
 	r.click("rules/on")
-	r.did("without session-table", "with session-table")
+	r.wantActions("without session-table", "with session-table")
 	r.perform("without election-restriction leader-stickiness pre-vote")
 	if r.click(r.find("rules/off", "3 rules off").ID); r.screen.Dialog() != onscreen.DialogRules {
 		t.Error("the link does not open the rules")
@@ -60,13 +61,11 @@ func TestRulesThatAreOffHaveALink(t *testing.T) {
 }
 
 // While the run is paused, a message under the pointer does not change the speed.
-func TestTheSpeedIsTheOneThatWasSetWhileTimeStandsStill(t *testing.T) {
+func TestPointingAtAMessageKeepsTheSpeedWhilePaused(t *testing.T) {
 	r := open(t, wide).lead()
 	r.hover = thingOf(r, scene.Message)
 	r.settings.Speed = playback.Fastest
-	if got := r.speed(); got != playback.Fastest {
-		t.Errorf("time stands still, and the speed is %v", got)
-	}
+	expect.Equal(t, "the speed", r.speed(), playback.Fastest)
 }
 
 // A disabled control shows the reason.
@@ -75,9 +74,13 @@ func TestDisabledControlsGiveAReason(t *testing.T) {
 		r := open(t, size).lead()
 		_ = r.Do("clients 0")
 		r.tick(1)
-		if n := r.node("button/fire"); !n.Disabled || n.Value == "" || !r.drawn("No clients") {
-			t.Errorf("%v: without clients: %+v", size, n)
+		n := r.node("button/fire")
+		when := fmt.Sprintf("%v, without clients", size)
+		expect.Equal(t, when+": Fire is disabled", n.Disabled, true)
+		if n.Value == "" {
+			t.Errorf("%s: its reason is missing", when)
 		}
+		expect.Equal(t, when+": \"No clients\" is drawn", r.drawn("No clients"), true)
 	}
 }
 

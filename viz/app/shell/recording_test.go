@@ -1,11 +1,12 @@
 package shell
 
 import (
+	"fmt"
 	"os"
-	"strings"
 	"testing"
 	"time"
 
+	"raftarium/internal/testutil/expect"
 	"raftarium/netsim"
 	"raftarium/netsim/cluster/recording"
 	"raftarium/netsim/cluster/recording/tape"
@@ -33,20 +34,26 @@ func TestARecordingOpensAndRefusesChanges(t *testing.T) {
 	r.find("recording/text/", "did not judge them: votedFor")
 	r.click("recording/failure")
 	r.settle()
-	if !r.player.Alarm || r.leader() != 1 || r.view.Now.Duration() != 2*time.Second {
-		t.Fatalf("alarm %v, leader %v at %v", r.player.Alarm, r.leader(), r.view.Now)
+	if !r.player.Alarm {
+		t.Fatal("at the failure: the alarm is on: got false, want true")
+	}
+	if r.leader() != 1 {
+		t.Fatalf("at the failure: the leader: got %v, want 1", r.leader())
+	}
+	if r.view.Now.Duration() != 2*time.Second {
+		t.Fatalf("at the failure: the time: got %v, want %v", r.view.Now.Duration(), 2*time.Second)
 	}
 	r.find("cell/1/1", "101")
 	run := r.travel
-	if r.Apply(newSeed{9}); r.travel != run || !strings.Contains(r.screen.Toast().Text, "recording") {
-		t.Errorf("another seed gives %q", r.screen.Toast().Text)
-	}
+	r.Apply(newSeed{9})
+	expect.Equal(t, "after a new seed: the run is kept", r.travel == run, true)
+	expect.Contains(t, "after a new seed: the toast", r.screen.Toast().Text, "recording")
 	if text, _ := r.addressRun().Text(); text != recordedText() {
-		t.Errorf("the run is saved as %q", text)
+		t.Errorf("the run is saved as %q, want the recording unchanged", text)
 	}
-	if r.Apply(Open{"b.txt", "servers 4\n"}); r.player.Recording != nil || r.view.Playback != nil {
-		t.Error("a scenario still plays the recording")
-	}
+	r.Apply(Open{"b.txt", "servers 4\n"})
+	expect.Equal(t, "after opening a scenario: the player has a recording", r.player.Recording != nil, false)
+	expect.Equal(t, "after opening a scenario: the view has a recording", r.view.Playback != nil, false)
 }
 
 func TestARecordingFromAnAddressStopsAtItsEnd(t *testing.T) {
@@ -54,9 +61,9 @@ func TestARecordingFromAnAddressStopsAtItsEnd(t *testing.T) {
 	r.OpenAddress(link.Start{Scenario: recordedText(), At: 2 * time.Second}.Encode(), true)
 	r.settle()
 	r.player.Playing = true
-	if r.tick(5); r.player.Playing || r.view.Now.Duration() != 2*time.Second {
-		t.Errorf("playing %v at %v", r.player.Playing, r.view.Now)
-	}
+	r.tick(5)
+	expect.Equal(t, "playing", r.player.Playing, false)
+	expect.Equal(t, "the time", r.view.Now.Duration(), 2*time.Second)
 }
 
 // A recording opens Details, except on a phone, where they would hide the logs.
@@ -69,9 +76,7 @@ func TestDetailsDescribeARecording(t *testing.T) {
 			r.click("button/details")
 		}
 		r.find("recording/text/", "raft.go:7")
-		if r.Tree().Find("button/fire") != nil {
-			t.Error("the bar offers actions")
-		}
+		expect.Equal(t, fmt.Sprintf("%v: button/fire is on screen", size), r.Tree().Find("button/fire") != nil, false)
 	}
 }
 
@@ -89,7 +94,7 @@ func TestTheWayToTheFailureUsesCheckpoints(t *testing.T) {
 		r.player.Alarm = false
 		r.Apply(bar.GoToEnd{})
 		if r.tick(3); !r.player.Alarm {
-			t.Fatalf("no alarm at %v", r.view.Now)
+			t.Fatalf("no alarm at %v, want the failure reached within three ticks", r.view.Now)
 		}
 	}
 }
@@ -101,9 +106,8 @@ func TestRecordingsWithClientsHaveAllViews(t *testing.T) {
 			t.Fatal(err)
 		}
 		r := open(t, draw.Point{X: 1280, Y: 800})
-		if r.Apply(Open{"a.rec.txt", string(text)}); r.screen.Tab() != first {
-			t.Errorf("%s opens in view %d", kind, r.screen.Tab())
-		}
+		r.Apply(Open{"a.rec.txt", string(text)})
+		expect.Equal(t, kind+": the first view", r.screen.Tab(), first)
 		end := r.player.Recording.End.At
 		for _, at := range []netsim.Time{end, 0, end / 2, end * 7 / 8} {
 			r.Apply(GoTo{At: at, Hold: true})

@@ -60,7 +60,7 @@ func TestARefusedKeyOrMenuEntryAnswersInTheWordsOfTheScreen(t *testing.T) {
 				}
 				refusals++
 				if commandLineWords.MatchString(answer) {
-					t.Errorf("after %q with %d servers, %v is answered with %q", c.steps, c.servers, i, answer)
+					t.Errorf("after %q with %d servers, %v is answered with %q, want a sentence without the command line's wording", c.steps, c.servers, i, answer)
 				}
 			}
 		}
@@ -89,5 +89,5 @@ func TestTheKeyForATransferSaysHowToChooseAServer(t *testing.T) {
 	r.find("toast", "S4 is already the leader. To transfer leadership, select another server first.")
 	r.key("1")
 	r.key("F")
-	r.did("transfer s1")
+	r.wantActions("transfer s1")
 }

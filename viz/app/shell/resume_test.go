@@ -1,16 +1,18 @@
 package shell
 
 import (
+	"fmt"
 	"slices"
 	"testing"
 	"time"
 
+	"raftarium/internal/testutil/expect"
 	"raftarium/viz/draw"
 	"raftarium/viz/internal/widget"
 )
 
-// playing returns a run with a leader and one action, in which time runs.
-func playing(t *testing.T) *rig {
+// playingRun returns a run with a leader and one action, in which time runs.
+func playingRun(t *testing.T) *rig {
 	t.Helper()
 	r := open(t, laptop).lead()
 	r.key("A")
@@ -52,7 +54,7 @@ var rewinds = map[string]func(*rig){
 func TestFireResumesTimeAfterARewind(t *testing.T) {
 	for name, goBack := range rewinds {
 		t.Run(name, func(t *testing.T) {
-			r := playing(t)
+			r := playingRun(t)
 			goBack(r)
 			r.settle()
 			r.must(r.Do("fire 2"))
@@ -72,7 +74,7 @@ func TestAChosenPauseOutlastsRewindsAndActions(t *testing.T) {
 	for name, goBack := range rewinds {
 		for _, stop := range []string{"Space", "ArrowRight"} {
 			t.Run(name+" after "+stop, func(t *testing.T) {
-				r := playing(t)
+				r := playingRun(t)
 				r.key(stop)
 				goBack(r)
 				r.settle()
@@ -86,10 +88,10 @@ func TestAChosenPauseOutlastsRewindsAndActions(t *testing.T) {
 }
 
 func TestOnlyPlayIsHighlightedAfterAnActionInAPause(t *testing.T) {
-	r := playing(t)
+	r := playingRun(t)
 	r.key("Space")
 	if got := r.highlighted(); slices.Contains(got, "button/play") {
-		t.Errorf("before an action, the highlighted controls are %q", got)
+		t.Errorf("before an action, the highlighted controls are %q, want no Play", got)
 	}
 	for _, key := range []string{"T", "A", "|", "H"} {
 		r.key(key)
@@ -100,7 +102,7 @@ func TestOnlyPlayIsHighlightedAfterAnActionInAPause(t *testing.T) {
 	r.key("Space")
 	r.key("Space")
 	if got := r.highlighted(); slices.Contains(got, "button/play") {
-		t.Errorf("after time has passed, the highlighted controls are %q", got)
+		t.Errorf("after time has passed, the highlighted controls are %q, want no Play", got)
 	}
 }
 
@@ -110,9 +112,7 @@ func TestAnActionWithoutAnEffectDoesNotProposePlay(t *testing.T) {
 		for i, line := range lines {
 			r.must(r.Do(line))
 			r.tick(1)
-			if hasEffect := i < len(lines)-1; r.awaitsPlay() != hasEffect {
-				t.Errorf("after %q, the sentence is %q", lines[:i+1], r.currentCaption().Text)
-			}
+			expect.Equal(t, fmt.Sprintf("Play is proposed after %q", lines[:i+1]), r.awaitsPlay(), i < len(lines)-1)
 		}
 	}
 }

@@ -7,6 +7,7 @@ import (
 	"testing"
 	"time"
 
+	"raftarium/internal/testutil/expect"
 	"raftarium/internal/testutil/slow"
 	"raftarium/viz/draw"
 	"raftarium/viz/internal/caption/voice"
@@ -56,22 +57,29 @@ func TestALostReplyShowsExactlyOnceAndItsAbsence(t *testing.T) {
 			r.awaitTip("is lost")
 			token := r.player.World.LostReply().Op.Value
 			if text := r.awaitTip("only once"); !strings.Contains(text, " retried, but "+token+" was applied only once.") || len(r.x()) != 5 {
-				t.Fatalf("seed %d: x is %s, and the tip says %q", seed, r.x(), text)
+				t.Fatalf("seed %d: x is %s, and the tip says %q; want five letters, and %s applied only once", seed, r.x(), text, token)
 			}
 			checkLayout(t, r)
 			once := r.x()
 			r.click("tip/next")
-			if text := r.awaitTip("applied again"); r.x() != once+token || !strings.Contains(text, " "+token+" ") || r.player.Playing {
-				t.Fatalf("seed %d: x is %s after %s, and the tip says %q", seed, r.x(), once, text)
+			text := r.awaitTip("applied again")
+			if r.x() != once+token {
+				t.Fatalf("seed %v, without the table: x: got %v, want %v", seed, r.x(), once+token)
+			}
+			if !strings.Contains(text, " "+token+" ") {
+				t.Fatalf("seed %v, without the table: the tip: got %q, want %q in it", seed, text, " "+token+" ")
+			}
+			if r.player.Playing {
+				t.Fatalf("seed %v, without the table: playing: got true, want false", seed)
 			}
 			checkLayout(t, r)
-			if r.click("tip/next"); r.screen.Tab() != onscreen.TabFutures || r.showsTip() {
-				t.Errorf("seed %d: the comparison does not open", seed)
-			}
+			r.click("tip/next")
+			expect.Equal(t, fmt.Sprintf("seed %v, after the tip's last button: the view", seed), r.screen.Tab(), onscreen.TabFutures)
+			expect.Equal(t, fmt.Sprintf("seed %v, after the tip's last button: a tip is shown", seed), r.showsTip(), false)
 			r.key("ArrowUp")
-			if r.settle(); r.x() != once || r.travel.Name(r.travel.Current()) != "with the session table" {
-				t.Errorf("seed %d: x is %s in the first future", seed, r.x())
-			}
+			r.settle()
+			expect.Equal(t, fmt.Sprintf("seed %v, the first future: x", seed), r.x(), once)
+			expect.Equal(t, fmt.Sprintf("seed %v, the first future: its name", seed), r.travel.Name(r.travel.Current()), "with the session table")
 		}
 	}
 }
@@ -94,13 +102,13 @@ func TestTheLastTipOfALostReplyLeadsToTheDueLesson(t *testing.T) {
 			continue
 		}
 		r.click("tip/other")
-		if title := r.stopsTitle(); title != "Introduction" || r.showsTip() {
-			t.Errorf("at %v, the tip opens %q", size, title)
-		}
+		title := r.stopsTitle()
+		expect.Equal(t, fmt.Sprintf("%v: the lesson that the tip opens", size), title, "Introduction")
+		expect.Equal(t, fmt.Sprintf("%v: a tip is shown", size), r.showsTip(), false)
 	}
 }
 
-func TestAnArmedLossLeavesOtherActionsToTheSentence(t *testing.T) {
+func TestAPendingLostReplyDoesNotHideTheCaptionOfACrash(t *testing.T) {
 	r := open(t, laptop).lead()
 	r.click("button/lose")
 	r.find("tip/next", "Fire 5 Appends")
@@ -110,9 +118,7 @@ func TestAnArmedLossLeavesOtherActionsToTheSentence(t *testing.T) {
 	}
 	r.perform("1s", "append c1 x A")
 	r.player.Playing = true
-	if text := r.awaitTip("is lost"); !strings.Contains(text, "C1 cannot know whether A was applied") {
-		t.Errorf("the tip says %q", text)
-	}
+	expect.Contains(t, "the tip", r.awaitTip("is lost"), "C1 cannot know whether A was applied")
 }
 
 func TestAnActionAfterTheLossBringsTheSentenceBack(t *testing.T) {
@@ -160,13 +166,10 @@ func TestTheTipFollowsARetryIntoTheLogOfANewLeader(t *testing.T) {
 		r.must(r.Do(line))
 	}
 	r.player.Playing, r.settings.Speed = true, playback.InitialSpeed
-	if text := r.awaitTip("only once"); !strings.Contains(text, "skipped the copy at index 2") {
-		t.Error(text)
-	}
+	expect.Contains(t, "the tip", r.awaitTip("only once"), "skipped the copy at index 2")
 	r.click("tip/next")
-	if r.awaitTip("applied again"); r.x() != "AA" {
-		t.Errorf("x is %s", r.x())
-	}
+	r.awaitTip("applied again")
+	expect.Equal(t, "x without the session table", r.x(), "AA")
 }
 
 func TestButtonsWriteUniqueTokens(t *testing.T) {
@@ -181,10 +184,8 @@ func TestButtonsWriteUniqueTokens(t *testing.T) {
 	again.Apply(Open{"saved.txt", r.host.saved})
 	again.goTo(5e9)
 	again.key("U")
-	again.did("fire 5 x from A", "append c1 x F", "fire 5 x from G", "append c1 x L", "put c1 x M")
-	if !strings.Contains(r.host.saved, "format 4") {
-		t.Errorf("the file does not name its format:\n%s", r.host.saved)
-	}
+	again.wantActions("fire 5 x from A", "append c1 x F", "fire 5 x from G", "append c1 x L", "put c1 x M")
+	expect.Contains(t, "the saved file", r.host.saved, "format 4")
 }
 
 func TestTheTipOfARetriedSwapStatesItsResult(t *testing.T) {
@@ -192,18 +193,21 @@ func TestTheTipOfARetriedSwapStatesItsResult(t *testing.T) {
 		r := open(t, wide).lead()
 		r.perform("put c1 x old", "500ms", "lose reply c1", line)
 		r.player.Playing = true
-		if text := r.awaitTip("only once"); !strings.Contains(text, "The comparison "+want) || strings.Contains(text, "took effect") {
-			t.Errorf("after %s, the tip says %q", line, text)
+		text := r.awaitTip("only once")
+		expect.Contains(t, "after "+line+": the tip", text, "The comparison "+want)
+		if strings.Contains(text, "took effect") {
+			t.Errorf("after %s: the tip: got %q, want no \"took effect\" in it", line, text)
 		}
 	}
 }
 
-func TestAnArmedLossLeavesABlockedClusterToTheSentence(t *testing.T) {
+func TestAPendingLostReplyDoesNotHideTheRemedyForABlockedCluster(t *testing.T) {
 	for _, fault := range []string{"crash s1 s2 s3", "pause all", "partition s1 s2 | s3 s4 | s5", "loss 100%"} {
 		r := open(t, laptop).lead()
 		r.perform(fault, "lose reply", "2s")
-		if r.currentTip().Verdict != "" || r.currentCaption().Next == voice.NoStep || r.currentCaption().Next == voice.Fire {
-			t.Errorf("after %q, the tip is %q, and the sentence %q", fault, r.currentTip().String(), r.currentCaption().Text)
+		expect.Equal(t, "after "+fault+": the tip", r.currentTip().Verdict, "")
+		if r.currentCaption().Next == voice.NoStep || r.currentCaption().Next == voice.Fire {
+			t.Errorf("after %s: the caption is %q, want it to propose a remedy", fault, r.currentCaption().Text)
 		}
 		for _, remedy := range []string{"restart all", "resume all", "heal", "loss 0%"} {
 			r.perform(remedy)
@@ -268,9 +272,9 @@ func TestTheCardOfALostReplyNamesARetryOnlyIfTheClientSentOne(t *testing.T) {
 		}
 		hasRetried := r.client(1).Try > 1
 		seen[hasRetried]++
-		if got := r.currentTip().Verdict; strings.Contains(got, "retried") != hasRetried || !strings.Contains(got, "only once") {
-			t.Errorf("seed %d: C1 is at try %d, and the card says %q", seed, r.client(1).Try, got)
-		}
+		got := r.currentTip().Verdict
+		expect.Equal(t, fmt.Sprintf("seed %v: %q mentions a retry", seed, got), strings.Contains(got, "retried"), hasRetried)
+		expect.Contains(t, fmt.Sprintf("seed %v: the card", seed), got, "only once")
 	}
 	if seen[true] == 0 || seen[false] == 0 {
 		t.Errorf("got the cases %v, want some with a retry and some without", seen)
@@ -287,9 +291,10 @@ func TestALostReplyMovesNothingAndHasOneCard(t *testing.T) {
 		for _, phase := range []string{"The reply to C4 is lost.", "C4 retries N.", "C4 retried, but N was applied only once."} {
 			r.awaitTip(phase)
 			r.checkCardTextFits("tip")
-			if r.areas.Stage != stage || r.areas.Logs != logs || r.tree.Find("sentence/text") != nil {
-				t.Errorf("at %v, %q moves the picture, or has a second text", size, phase)
-			}
+			when := fmt.Sprintf("%v, at %q", size, phase)
+			expect.Equal(t, when+": the stage's place", r.areas.Stage, stage)
+			expect.Equal(t, when+": the logs' place", r.areas.Logs, logs)
+			expect.Equal(t, when+": sentence/text is on screen", r.tree.Find("sentence/text") != nil, false)
 			if got := r.textsIn(r.node("client/4").Rect); phase == "C4 retries N." && size == laptop && !slices.Contains(got, "retries") {
 				t.Errorf("the box of C4 says %q, want retries", got)
 			}

@@ -130,7 +130,7 @@ func TestTheLabelsOfAnElectionDoNotPileUpOnAPhone(t *testing.T) {
 			labels := r.messageLabels()
 			labelled += len(labels)
 			if messages := r.differentMessages(); len(labels) > messages {
-				t.Errorf("seed %d at %v: %d labels for %d different messages", seed, r.view.Now, len(labels), messages)
+				t.Errorf("seed %d at %v: %d labels for %d different messages, want at most one each", seed, r.view.Now, len(labels), messages)
 			}
 			for i, label := range labels {
 				for id, at := range r.serverPlaces() {

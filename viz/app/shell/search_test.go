@@ -1,9 +1,9 @@
 package shell
 
 import (
-	"strings"
 	"testing"
 
+	"raftarium/internal/testutil/expect"
 	"raftarium/viz/internal/frame/onscreen"
 )
 
@@ -11,13 +11,10 @@ func TestTheLibraryAnswersATypedQuestion(t *testing.T) {
 	r := open(t, wide)
 	r.key(">")
 	r.typeText("why an odd number of nodes")
-	if got := r.node("library/answer/1").Label; !strings.Contains(got, "four servers need three") {
-		t.Errorf("the answer is %q", got)
-	}
+	expect.Contains(t, "the answer", r.node("library/answer/1").Label, "four servers need three")
 	r.key("Enter")
-	if r.screen.Dialog() != onscreen.NoDialog || r.name != "Four servers" {
-		t.Errorf("Enter opens %q", r.name)
-	}
+	expect.Equal(t, "after Enter: the open dialog", r.screen.Dialog(), onscreen.NoDialog)
+	expect.Equal(t, "after Enter: the run's name", r.name, "Four servers")
 }
 
 func TestTheLibraryAnswersAQuestionWithoutAScenario(t *testing.T) {
@@ -25,7 +22,5 @@ func TestTheLibraryAnswersAQuestionWithoutAScenario(t *testing.T) {
 	r.key(">")
 	r.typeText("paxos")
 	r.key("Enter")
-	if got := r.node("library/answer/1").Label; !strings.Contains(got, "Multi-Paxos") {
-		t.Errorf("the answer is %q", got)
-	}
+	expect.Contains(t, "the answer", r.node("library/answer/1").Label, "Multi-Paxos")
 }

@@ -1,10 +1,12 @@
 package shell
 
 import (
+	"fmt"
 	"slices"
 	"testing"
 	"time"
 
+	"raftarium/internal/testutil/expect"
 	"raftarium/netsim/cluster"
 	"raftarium/netsim/cluster/script"
 	"raftarium/viz/internal/frame/onscreen"
@@ -30,9 +32,8 @@ func TestMoreActionsOffersOnlyPossibleActions(t *testing.T) {
 func TestARuleLeadsToItsPuzzle(t *testing.T) {
 	r := open(t, laptop)
 	r.pressNodes("button/more", "button/rules", votesTopic, "rules/puzzle/election-restriction")
-	if r.origin.file.Name != "puzzle-6" || r.screen.Modal() {
-		t.Errorf("the run is %q with dialog %v, want puzzle-6 without one", r.origin.file.Name, r.screen.Dialog())
-	}
+	expect.Equal(t, "the open file", r.origin.file.Name, "puzzle-6")
+	expect.Equal(t, "a menu or dialog is open", r.screen.Modal(), false)
 }
 
 func TestSpaceTimeOpensOnTheLastOperation(t *testing.T) {
@@ -67,8 +68,13 @@ func TestSpaceTimeOpensWithFiveAppendsAcrossItsWidth(t *testing.T) {
 				r.player.Playing = playing
 				r.Apply(showTab{onscreen.TabSpaceTime})
 				r.tick(30)
-				if w := r.charts.Window(); !w.Contains(fired) || !w.Contains(done) || w.Length() > 2*(done-fired) {
-					t.Errorf("%v after %s, playing %v: got %v, want %v to %v in at least half of it", size, wait, playing, w, fired, done)
+				w := r.charts.Window()
+				when := fmt.Sprintf("%v after %s, playing %v", size, wait, playing)
+				if !w.Contains(fired) || !w.Contains(done) {
+					t.Errorf("%s: the window is %v, want it to contain %v to %v", when, w, fired, done)
+				}
+				if w.Length() > 2*(done-fired) {
+					t.Errorf("%s: the window's length: got %v, want at most %v", when, w.Length(), 2*(done-fired))
 				}
 			}
 		}

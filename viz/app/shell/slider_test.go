@@ -1,9 +1,9 @@
 package shell
 
 import (
-	"strings"
 	"testing"
 
+	"raftarium/internal/testutil/expect"
 	"raftarium/netsim"
 	"raftarium/viz/draw"
 	"raftarium/viz/internal/panel/more"
@@ -44,44 +44,36 @@ func TestADragOfASliderIsOneAction(t *testing.T) {
 	for _, part := range []float32{0.2, 0.3, 0.4, 0.6, 0.8, 1} {
 		h.to(part, 3)
 	}
-	if v := r.node("slider/loss").Value; v != "100 %" {
-		t.Errorf("while it is held the slider says %s", v)
-	}
-	r.did()
+	expect.Equal(t, "the held slider's value", r.node("slider/loss").Value, "100 %")
+	r.wantActions()
 	h.release(1)
-	r.did("loss 100%")
-	if !strings.Contains(r.screen.Toast().Line, "loss 100%") {
-		t.Errorf("the toast says %+v", r.screen.Toast())
-	}
+	r.wantActions("loss 100%")
+	expect.Contains(t, "the toast's action line", r.screen.Toast().Line, "loss 100%")
 
 	// While time passes, the value takes effect when the slider is held in one place.
 	r = open(t, wide).lead().unfold()
 	r.player.Playing = true
 	h = r.hold("slider/loss", 0.1)
 	h.to(0.3, 3)
-	r.did()
+	r.wantActions()
 	h.to(1, more.RestTicks+2)
-	if r.view.Network.Loss != netsim.Percent(100) {
-		t.Errorf("where the hand rests the loss is %v", r.view.Network.Loss)
-	}
+	expect.Equal(t, "the loss while the slider rests at its end", r.view.Network.Loss, netsim.Percent(100))
 	h.to(1, more.RestTicks+2)
 	h.release(1)
-	r.did("loss 100%")
+	r.wantActions("loss 100%")
 	r.click("toast/undo")
-	r.did()
+	r.wantActions()
 
 	// A click on the track is a drag too. A click at the present value is no action.
 	r = open(t, wide).lead().unfold()
 	r.hold("slider/clients", 1).release(1)
-	r.did("clients 9")
+	r.wantActions("clients 9")
 	r.hold("slider/clients", 1).release(1)
-	r.did("clients 9")
+	r.wantActions("clients 9")
 
 	// A slider that performs no action follows the pointer at once.
 	h = r.hold("slider/fire", 1)
-	if r.operations.Appends != 9 {
-		t.Errorf("while its slider is held at the end, %d are fired", r.operations.Appends)
-	}
+	expect.Equal(t, "Appends per click while the slider is held at its end", r.operations.Appends, 9)
 	h.release(1)
 }
 
@@ -94,9 +86,10 @@ func TestASliderThatASecondFingerCancelsStaysWhereItWas(t *testing.T) {
 		r.do(mouse(h.x(1), true, false, false))
 		r.do(mouse(h.x(1), false, false, true))
 		r.tick(1)
-		if got := r.node(id).Value; got != was || r.player.World != world || len(r.lines()) != 0 {
-			t.Errorf("%s: after it was cancelled it says %s, was %s; did %q", id, got, was, r.lines())
-		}
+		got := r.node(id).Value
+		expect.Equal(t, id+", after cancelling: the value", got, was)
+		expect.Equal(t, id+", after cancelling: the run is kept", r.player.World == world, true)
+		expect.Equal(t, id+", after cancelling: the number of actions", len(r.lines()), 0)
 	}
 }
 
@@ -112,12 +105,10 @@ func TestControlsForANewRunShowTheirLine(t *testing.T) {
 		do(r)
 		r.tick(1)
 		if !r.screen.HasToast() || r.screen.Toast().Line != line || r.screen.Toast().Restore == nil {
-			t.Errorf("%s: the toast is %+v", line, r.screen.Toast())
+			t.Errorf("%s: the toast is %+v, want one with that line and Undo", line, r.screen.Toast())
 			continue
 		}
-		if text := r.node("toast").Label + "\n" + r.node("toast/undo").Value; !strings.Contains(text, line) {
-			t.Errorf("%s: the toast says %q", line, text)
-		}
+		expect.Contains(t, "the toast", r.node("toast").Label+"\n"+r.node("toast/undo").Value, line)
 	}
 }
 

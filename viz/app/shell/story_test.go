@@ -6,6 +6,7 @@ import (
 	"testing"
 
 	"raftarium/docs/scenarios"
+	"raftarium/internal/testutil/expect"
 	"raftarium/internal/testutil/slow"
 	"raftarium/netsim/cluster/story"
 	"raftarium/viz/draw"
@@ -14,7 +15,7 @@ import (
 )
 
 func TestALogCellTellsItsStory(t *testing.T) {
-	r := eventful(t, wide)
+	r := eventfulRun(t, wide)
 	before := r.travel.Now()
 	r.click("cell/2/2")
 	r.click(cards.ExplanationID)
@@ -26,19 +27,16 @@ func TestALogCellTellsItsStory(t *testing.T) {
 	r.click(r.find("story/", "stored on S2").ID)
 	r.settle()
 	if s := r.server(2); s.Durable != 2 || s.Raft.Commit != 1 {
-		t.Fatalf("at %v, S2 has %d entries on its disk and the commit index %d", r.view.Now, s.Durable, s.Raft.Commit)
+		t.Fatalf("at %v, S2 has %d entries on its disk and the commit index %d; want 2 and 1", r.view.Now, s.Durable, s.Raft.Commit)
 	}
 	checkLayout(t, r)
 	line := r.find("story/", "ommit")
-	if !strings.Contains(line.Value, "from now") {
-		t.Errorf("a later line reads %q", line.Value)
-	}
-	if r.click(line.ID); r.view.Leader().Raft.Commit != 2 {
-		t.Error("the line does not lead to the commit")
-	}
-	if r.key("ArrowLeft"); r.view.Leader().Raft.Commit != 1 || !r.explanation.IsOpen() {
-		t.Error("the entry was committed before its line")
-	}
+	expect.Contains(t, "a later line's time", line.Value, "from now")
+	r.click(line.ID)
+	expect.Equal(t, "the commit index at the commit's line", r.view.Leader().Raft.Commit, 2)
+	r.key("ArrowLeft")
+	expect.Equal(t, "one event earlier: the commit index", r.view.Leader().Raft.Commit, 1)
+	expect.Equal(t, "one event earlier: the explanation is open", r.explanation.IsOpen(), true)
 }
 
 func TestAStoryFollowsTheRunAndItsFutures(t *testing.T) {
@@ -70,7 +68,7 @@ func TestFigure8OpensFromTheTitleAndShowsItsCauses(t *testing.T) {
 	checkLayout(t, r)
 	r.click(r.scrollToTile("scenario/figure-8"))
 	if got := r.node("button/library").Label; !strings.HasPrefix(got, "Figure 8") {
-		t.Fatalf("the title is %q", got)
+		t.Fatalf("the title is %q, want Figure 8", got)
 	}
 	r.OpenAddress("open=figure8", false)
 	r.must(r.Do("without current-term-commit"))
@@ -79,12 +77,24 @@ func TestFigure8OpensFromTheTitleAndShowsItsCauses(t *testing.T) {
 	r.click("violation/why")
 	r.settle()
 	r.key("ArrowLeft")
-	if l := r.explanation.Job().Lines; len(l) < 3 || l[len(l)-1].Event != violation || r.player.Violations != 0 || len(r.explanation.Causes(r.view)) == 0 {
-		t.Errorf("the story of event %d is %+v", violation, l)
+	l := r.explanation.Job().Lines
+	if len(l) < 3 {
+		t.Fatalf("the explanation's lines: got %v, want at least 3", len(l))
+	}
+	if l[len(l)-1].Event != violation {
+		t.Fatalf("the last line's event: got %v, want %v", l[len(l)-1].Event, violation)
+	}
+	if r.player.Violations != 0 {
+		t.Fatalf("violations one event earlier: got %v, want 0", r.player.Violations)
+	}
+	if len(r.explanation.Causes(r.view)) == 0 {
+		t.Fatal("no causes are marked, want some")
 	}
 	for _, sc := range slow.OneIn(5, scenarios.All()) {
-		if r.Apply(openFromLibrary{Scenario: &sc}); sc.Summary() == "" || r.name != sc.Heading() {
-			t.Errorf("%s opens as %q, with the sentence %q", sc.Name, r.name, sc.Summary())
+		r.Apply(openFromLibrary{Scenario: &sc})
+		if sc.Summary() == "" {
+			t.Errorf("%s: the summary is missing", sc.Name)
 		}
+		expect.Equal(t, sc.Name+": the run's name", r.name, sc.Heading())
 	}
 }

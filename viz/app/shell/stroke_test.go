@@ -1,11 +1,12 @@
 package shell
 
 import (
+	"fmt"
 	"math/rand/v2"
-	"slices"
 	"strings"
 	"testing"
 
+	"raftarium/internal/testutil/expect"
 	"raftarium/viz/ui"
 )
 
@@ -33,10 +34,10 @@ func TestStrokesOfOneFrameActAsInSeparateFrames(t *testing.T) {
 			fast.tick(1)
 		}
 		slow.tick(1)
-		sameDraft := slow.editor.String() == fast.editor.String()
-		if !sameDraft || slow.screen.Dialog() != fast.screen.Dialog() || slow.focus != fast.focus || !slices.Equal(slow.lines(), fast.lines()) {
-			t.Errorf("%q in one frame gives the draft %q, the focus %q and the actions %q; want %q, %q and %q",
-				pressed, slow.editor.String(), slow.focus, slow.lines(), fast.editor.String(), fast.focus, fast.lines())
-		}
+		when := fmt.Sprintf("%q in one frame", pressed)
+		expect.Equal(t, when+": the draft", slow.editor.String(), fast.editor.String())
+		expect.Equal(t, when+": the open dialog", slow.screen.Dialog(), fast.screen.Dialog())
+		expect.Equal(t, when+": the focus", slow.focus, fast.focus)
+		expect.DeepEqual(t, when+": the actions", slow.lines(), fast.lines())
 	}
 }

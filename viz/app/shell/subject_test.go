@@ -5,6 +5,7 @@ import (
 	"strings"
 	"testing"
 
+	"raftarium/internal/testutil/expect"
 	"raftarium/internal/testutil/slow"
 	"raftarium/netsim/cluster/script"
 	"raftarium/viz/draw"
@@ -15,7 +16,7 @@ import (
 
 // During the four clicks, each chip has the name and the term of its thing, and the badge counts the cells
 // of its column.
-func TestTheSentencePointsDuringTheFourClicks(t *testing.T) {
+func TestChipsAndBadgesMatchThePictureDuringTheFourClicks(t *testing.T) {
 	slow.Test(t, "plays the first visit frame by frame")
 	for _, size := range []draw.Point{laptop, handset} {
 		r := open(t, size)
@@ -47,9 +48,9 @@ func TestTheSentencePointsDuringTheFourClicks(t *testing.T) {
 		watch(8)
 		r.Apply(script.Heal{})
 		watch(10)
-		if !shapes[headline.Letter] || !shapes[headline.Leader] || !badges["on 3 of 5"] {
-			t.Errorf("%v: the chips have the shapes %v, and the badges are %v", size, shapes, badges)
-		}
+		expect.Equal(t, fmt.Sprintf("%v: saw a letter's chip", size), shapes[headline.Letter], true)
+		expect.Equal(t, fmt.Sprintf("%v: saw a leader's chip", size), shapes[headline.Leader], true)
+		expect.Equal(t, fmt.Sprintf("%v: saw the badge \"on 3 of 5\"", size), badges["on 3 of 5"], true)
 	}
 }
 
@@ -66,7 +67,7 @@ func (r *rig) checkChips(shapes map[headline.Shape]bool) {
 			right = right || name == fmt.Sprintf("S%d", s.ID) && chip.Term == s.Raft.Term
 		}
 		if !right {
-			r.t.Errorf("%q has the chip %+v", card.Text, chip)
+			r.t.Errorf("%q has the chip %+v, want a letter, or a server with its current term", card.Text, chip)
 		}
 	}
 }
@@ -86,8 +87,9 @@ func (r *rig) checkBadge() string {
 		}
 	}
 	column := r.node(fmt.Sprintf("index/%d", subject.Index)).Rect
-	if badge.Value != fmt.Sprintf("on %d of 5", copies) || !badge.Rect.Contains(draw.Point{X: column.Center().X, Y: badge.Rect.Y}) {
-		r.t.Errorf("%q: the badge %q is at %v, for %d copies at %v", r.head.in.Text, badge.Value, badge.Rect, copies, column)
+	expect.Equal(r.t, fmt.Sprintf("%q: the badge", r.head.in.Text), badge.Value, fmt.Sprintf("on %d of 5", copies))
+	if !badge.Rect.Contains(draw.Point{X: column.Center().X, Y: badge.Rect.Y}) {
+		r.t.Errorf("%q: the badge is at %v, want it above the column at %v", r.head.in.Text, badge.Rect, column)
 	}
 	return badge.Value
 }
@@ -103,7 +105,5 @@ func TestAToastHidesTheMarksWithTheSentence(t *testing.T) {
 	}
 	r.Apply(widget.Say{Text: "The line crosses no link between servers."})
 	r.tick(1)
-	if got := r.markedSubject(); got != (scene.Subject{}) {
-		t.Errorf("the stage marks %+v", got)
-	}
+	expect.Equal(t, "the marked subject below a toast", r.markedSubject(), (scene.Subject{}))
 }

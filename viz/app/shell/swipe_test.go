@@ -38,14 +38,14 @@ func TestInAnEmbedOnlyAServerOrAClientKeepsASwipe(t *testing.T) {
 			if !r.swipe(at, draw.Point{X: r.size.X - x, Y: y - 200}) {
 				t.Errorf("the embed keeps the swipe from %v", at)
 			}
-			r.did()
+			r.wantActions()
 		}
 	}
 
 	if r.swipe(r.position(3), r.beyond(3, 60)) {
 		t.Error("the embed leaves the drag of a server to the page")
 	}
-	r.did("isolate s3")
+	r.wantActions("isolate s3")
 }
 
 func TestOutsideAnEmbedASwipeCutsLinks(t *testing.T) {

@@ -4,12 +4,12 @@ import (
 	"errors"
 	"fmt"
 	"math/rand/v2"
-	"slices"
 	"strings"
 	"testing"
 	"time"
 
 	"raftarium/docs/scenarios"
+	"raftarium/internal/testutil/expect"
 	"raftarium/internal/testutil/slow"
 	"raftarium/netsim"
 	"raftarium/viz/internal/dialog/library"
@@ -81,9 +81,8 @@ func TestAPredictionHasItsOwnReply(t *testing.T) {
 	r.click("stops/next")
 	r.restsAt(quizAsk)
 	r.click("choice/1")
-	if r.node("caption/lead").Label != "Watch the run" || !r.player.Playing {
-		t.Error("the verdict comes before the run has shown it")
-	}
+	expect.Equal(t, "right after the choice: caption/lead", r.node("caption/lead").Label, "Watch the run")
+	expect.Equal(t, "right after the choice: playing", r.player.Playing, true)
 	r.restsAt(quizAnswer)
 	r.find("caption/lead", "Not correct. Answer: No")
 	r.find("caption/more/", "You chose “Yes”. It is alone.")
@@ -106,7 +105,7 @@ func TestNoInputPassesAnOpenQuestion(t *testing.T) {
 			switch rng.IntN(8) {
 			case 0:
 				if err := errors.Join(r.Pass(time.Second), r.Seek("900ms")); !errors.Is(err, errQuestion) {
-					t.Fatalf("a script gets %v", err)
+					t.Fatalf("a script gets %v, want %v", err, errQuestion)
 				}
 			case 1:
 				r.click("timeline")
@@ -115,32 +114,38 @@ func TestNoInputPassesAnOpenQuestion(t *testing.T) {
 			}
 			r.settle()
 			if r.view.Now > quizAskAt || r.node("timeline").Max > 0.2 {
-				t.Fatalf("seed %d: at %v, and the timeline reaches %v", seed, r.view.Now.Duration(), r.node("timeline").Max)
+				t.Fatalf("seed %d: at %v, and the timeline reaches %v; want neither beyond the question at 200ms", seed, r.view.Now.Duration(), r.node("timeline").Max)
 			}
 			for _, later := range []string{"Nothing commits", "It needs two", "pause S1", "S1 pauses", "pause s1"} {
 				if strings.Contains(r.Mirror(1), later) {
-					t.Fatalf("seed %d: the screen has %q", seed, later)
+					t.Fatalf("seed %d: the screen has %q, want it hidden until the answer", seed, later)
 				}
 			}
 		}
 	}
 }
 
-func TestAChangedRunHasNoneOfTheTexts(t *testing.T) {
+func TestAnExperimentHidesTheScenariosNotesAndQuestions(t *testing.T) {
 	r := open(t, wide).quizAt(quizFirst)
 	r.key("C")
 	r.must(r.Pass(time.Second))
 	r.settle()
-	if m := r.Mirror(1); strings.Contains(m, "Can S1 commit") || strings.Contains(m, "Nothing commits") {
-		t.Error("the texts of the scenario describe the student's future")
+	m := r.Mirror(1)
+	if strings.Contains(m, "Can S1 commit") {
+		t.Errorf("the screen in the experiment: got %q, want no \"Can S1 commit\" in it", m)
+	}
+	if strings.Contains(m, "Nothing commits") {
+		t.Errorf("the screen in the experiment: got %q, want no \"Nothing commits\" in it", m)
 	}
 	r.click(r.find("stops/", "Back to the scenario").ID)
 	r.restsAt(quizFirst)
 	r.key("Space")
 	r.restsAt(quizAsk)
-	if err := r.Do("restart s2"); !errors.Is(err, errQuestion) || len(r.travel.Futures()) != 2 {
-		t.Errorf("an action at the question: %v, %d futures", err, len(r.travel.Futures()))
+	err := r.Do("restart s2")
+	if !errors.Is(err, errQuestion) {
+		t.Errorf("an action at the question gives %v, want %v", err, errQuestion)
 	}
+	expect.Equal(t, "the number of futures", len(r.travel.Futures()), 2)
 }
 
 func TestAFailedExpectationWithdrawsTheQuestion(t *testing.T) {
@@ -167,7 +172,7 @@ func TestEveryWayCompletesATask(t *testing.T) {
 		r.playOn()
 		r.find("caption/text", "Two of three commit.")
 		if !r.library.LoadProgress(r.host).Lessons["quiz"].Done {
-			t.Errorf("%s: the progress is %s", line, r.host.values[progressKey])
+			t.Errorf("%s: the progress is %s, want the quiz done", line, r.host.values[progressKey])
 		}
 		r.updateAddress()
 		again := openWith(t, wide, Options{Library: r.library.All})
@@ -208,9 +213,8 @@ func TestEachStepHasAnAddress(t *testing.T) {
 		}
 		other := openWith(t, wide, Options{Library: r.library.All})
 		other.OpenAddress(fragment, true)
-		if other.restsAt(stop); other.player.AtQuestion() != (stop == quizAsk) {
-			t.Errorf("stop %d: asking is %v", stop, other.player.AtQuestion())
-		}
+		other.restsAt(stop)
+		expect.Equal(t, fmt.Sprintf("stop %v: at a question", stop), other.player.AtQuestion(), stop == quizAsk)
 	}
 	r := open(t, wide)
 	r.OpenAddress("open=partiton", false)
@@ -218,7 +222,7 @@ func TestEachStepHasAnAddress(t *testing.T) {
 	r.find("dialog/text", "Did you mean partition")
 }
 
-func TestTenThousandNotes(t *testing.T) {
+func TestNextReachesTheLastOfTenThousandNotes(t *testing.T) {
 	slow.Test(t, "needs a large run")
 	var text strings.Builder
 	text.WriteString("servers 1\nworkload none\n")
@@ -253,9 +257,11 @@ func TestARemoteControlGivesALecture(t *testing.T) {
 	for _, key := range []string{"Escape", "Escape", "B", "F5", ".", ".", "B", "PageDown", "Escape", "B", "C"} {
 		r.key(key)
 	}
-	if r.restsAt(quizAnswer); !slices.Equal(r.lines(), lines) || r.settings != settings || !r.presenting || r.screenBlanked {
-		t.Errorf("after the other keys: actions %q, %+v, %+v", r.lines(), r.settings, r.presentation)
-	}
+	r.restsAt(quizAnswer)
+	expect.DeepEqual(t, "after the remote's other keys: the actions", r.lines(), lines)
+	expect.Equal(t, "after the remote's other keys: the settings", r.settings, settings)
+	expect.Equal(t, "after the remote's other keys: presenting", r.presenting, true)
+	expect.Equal(t, "after the remote's other keys: the screen is blank", r.screenBlanked, false)
 
 	r.must(r.Do("restart s2"))
 	r.must(r.Pass(time.Second))
@@ -264,9 +270,9 @@ func TestARemoteControlGivesALecture(t *testing.T) {
 	r.key("PageDown")
 	r.restsAt(quizAnswer)
 	r.key("PageUp")
-	if r.restsAt(quizAsk); !r.player.AtQuestion() || len(r.travel.Futures()) != 2 {
-		t.Errorf("asking %v, %d futures", r.player.AtQuestion(), len(r.travel.Futures()))
-	}
+	r.restsAt(quizAsk)
+	expect.Equal(t, "after Page Up: at a question", r.player.AtQuestion(), true)
+	expect.Equal(t, "after Page Up: the number of futures", len(r.travel.Futures()), 2)
 }
 
 func TestAWhatIfHasNoLaterFaults(t *testing.T) {
@@ -274,14 +280,14 @@ func TestAWhatIfHasNoLaterFaults(t *testing.T) {
 	r.must(r.Do("isolate s3"))
 	r.must(r.Pass(time.Second))
 	if lines := r.lines(); lines[len(lines)-1] != "isolate s3" {
-		t.Errorf("the script continues: %q", lines)
+		t.Errorf("the script continues: %q, want isolate s3 last", lines)
 	}
 	r.updateAddress()
 	again := openWith(t, wide, Options{Library: r.library.All})
 	again.OpenAddress(r.host.history[len(r.host.history)-1].Encode(), true)
-	if again.playOn(); again.view.Digest != r.view.Digest || !again.guide.InUnscriptedFuture() {
-		t.Errorf("after a reload, the run is at %v", again.travel.Now())
-	}
+	again.playOn()
+	expect.Equal(t, "after a reload: the digest", again.view.Digest, r.view.Digest)
+	expect.Equal(t, "after a reload: in an experiment", again.guide.InUnscriptedFuture(), true)
 	r.key("Backspace")
 	r.restsAt(quizFirst)
 }
@@ -344,12 +350,13 @@ func TestATriggeredSwitchOfARuleCompletesNoTask(t *testing.T) {
 
 func TestALessonKeepsItsHeaderInEveryEncoding(t *testing.T) {
 	utf16 := "\xff\xfe" + strings.Join(strings.Split(quiz, ""), "\x00") + "\x00"
-	for _, text := range []string{utf16, "Here it is:\n```\n" + quiz + "```\n"} {
+	for encoding, text := range map[string]string{"UTF-16": utf16, "Markdown": "Here it is:\n```\n" + quiz + "```\n"} {
 		r := open(t, wide)
 		r.do(Tick{Files: []File{{Name: "mine.txt", Text: text}}})
-		if hints := r.origin.file.Hints(); r.name != "Quiz" || !r.guide.InLesson() || len(hints) != 1 {
-			t.Errorf("%.12q has the title %q and the hints %q", text, r.name, hints)
-		}
+		hints := r.origin.file.Hints()
+		expect.Equal(t, encoding+": the run's name", r.name, "Quiz")
+		expect.Equal(t, encoding+": in a lesson", r.guide.InLesson(), true)
+		expect.Equal(t, encoding+": the number of hints", len(hints), 1)
 	}
 }
 
@@ -359,7 +366,7 @@ func TestAPresentationCountsItsStopsWhateverCardIsOpen(t *testing.T) {
 	r.Apply(openWrittenHistory{text: staleRead})
 	r.tick(1)
 	if got := r.node("clock").Label; !strings.HasSuffix(got, "3 of 4") {
-		t.Errorf("the bar says %q at the third stop", got)
+		t.Errorf("the bar says %q at the third stop, want 3 of 4", got)
 	}
 }
 

@@ -93,7 +93,7 @@ func (r *rig) checkText(when string) {
 	r.settings.Motion, r.dirty = settings.Reduced, true
 	r.settle()
 	for _, fault := range textFaults(r.list, r.areas.Whole, r.areas.Inspector, r.areas.EventLog, r.areas.More) {
-		r.t.Errorf("%vx%v, %s: %s", r.size.X, r.size.Y, when, fault)
+		r.t.Errorf("%v, %s: illegible text: %s", r.size, when, fault)
 	}
 }
 

@@ -8,6 +8,7 @@ import (
 	"testing"
 	"time"
 
+	"raftarium/internal/testutil/expect"
 	"raftarium/internal/testutil/slow"
 	"raftarium/kv"
 	"raftarium/netsim/cluster/script"
@@ -39,16 +40,15 @@ func TestAUserWritesAndReadsAnOwnKey(t *testing.T) {
 	r := open(t, laptop).lead()
 	r.fill("client/2", "city", "a | b")
 	r.click("card/put")
-	r.did(`put c2 city "a | b"`)
-	if r.tree.Find(cards.ID) != nil || r.shownDrawer() != onscreen.NoDrawer {
-		t.Error("the card is still open, or Details is")
-	}
+	r.wantActions(`put c2 city "a | b"`)
+	expect.Equal(t, "after Put: the card is on screen", r.tree.Find(cards.ID) != nil, false)
+	expect.Equal(t, "after Put: the open drawer", r.shownDrawer(), onscreen.NoDrawer)
 	r.lead().click("client/2")
 	r.typeText("c!")
 	r.key("Enter")
 	r.lead().click("client/2")
 	r.click("card/get")
-	r.did(`put c2 city "a | b"`, "append c2 city c!", "get c2 city")
+	r.wantActions(`put c2 city "a | b"`, "append c2 city c!", "get c2 city")
 	r.lead().click("client/2")
 	r.find("card/result", `Get city → "a | bc!"`)
 	r.find("log", "city is a | bc!")
@@ -92,8 +92,8 @@ func TestAnyTextIsAKeyAndAValue(t *testing.T) {
 		want := script.Do{Client: 1, Op: kv.Op{Kind: kv.Put, Key: text(1), Value: text(0)}}
 		r.fill("client/1", want.Op.Key, want.Op.Value)
 		r.click("card/put")
-		if got, err := script.ParseAction(r.last()); err != nil || got != script.Action(want) {
-			t.Fatalf("the card did %s (%v), want %s", r.last(), err, want)
+		if got, err := script.ParseAction(r.lastActionLine()); err != nil || got != script.Action(want) {
+			t.Fatalf("the card did %s (%v), want %s", r.lastActionLine(), err, want)
 		}
 	}
 }
@@ -107,16 +107,14 @@ func TestAnInvalidFieldKeepsTheCardOpenWithTheReason(t *testing.T) {
 		r := open(t, laptop).lead()
 		r.fill("client/1", c.key, c.value)
 		r.click("card/append")
-		r.did()
-		if message := r.find("card/result", c.want).Label; !r.drawn(message) || r.focus != c.focus {
-			t.Errorf("%q is cut off, or the focus is on %q", message, r.focus)
-		}
+		r.wantActions()
+		message := r.find("card/result", c.want).Label
+		expect.Equal(t, fmt.Sprintf("%q is drawn whole", message), r.drawn(message), true)
+		expect.Equal(t, fmt.Sprintf("the focus after %q", message), r.focus, c.focus)
 		r.shortcut("A")
 		r.Apply(Paste{"ok\n"})
 		r.click("card/append")
-		if !strings.Contains(r.last(), "ok") {
-			t.Errorf("after the correction, the card did %q", r.last())
-		}
+		expect.Contains(t, "the action after the correction", r.lastActionLine(), "ok")
 	}
 }
 
@@ -126,18 +124,17 @@ func TestAPhonesKeyboardTypesIntoTheCard(t *testing.T) {
 	if _, open := r.Typing(); open {
 		t.Error("the keyboard would cover the logs before a tap on a field")
 	}
-	if mode := r.TextAt(r.node(cards.KeyID).Rect.Center()); mode != "text" {
-		t.Errorf("a tap on the key opens the keyboard %q", mode)
-	}
+	expect.Equal(t, "the keyboard for the key", r.TextAt(r.node(cards.KeyID).Rect.Center()), "text")
 	r.tapOn(cards.KeyID)
-	if f, _ := r.Typing(); f.Label != "key" || f.Before != "x" || !f.Selected {
-		t.Errorf("the field is %+v", f)
-	}
+	f, _ := r.Typing()
+	expect.Equal(t, "the field's label", f.Label, "key")
+	expect.Equal(t, "its text", f.Before, "x")
+	expect.Equal(t, "the text is selected", f.Selected, true)
 	r.Type("na", "me")
 	r.Enter()
 	r.Type("Ada", "")
 	r.Enter()
-	r.did("append c3 name Ada")
+	r.wantActions("append c3 name Ada")
 }
 
 func TestTheCardOfAServerFitsItsState(t *testing.T) {
@@ -165,7 +162,7 @@ func TestTheCardOfAServerFitsItsState(t *testing.T) {
 	r.click("card/crash")
 	shows("server/2", "S2, crashed: currentTerm 1 votedFor S4 commitIndex lost lastApplied lost Restart")
 	r.click("card/crash")
-	r.did("pause s2", "crash s2", "restart s2")
+	r.wantActions("pause s2", "crash s2", "restart s2")
 	r.find("button/crash", "leader")
 }
 
@@ -203,35 +200,31 @@ func TestTheKeyboardOpensUsesAndLeavesACard(t *testing.T) {
 	r.key("Enter")
 	r.key("Tab")
 	r.key("Enter")
-	r.did("timeout s2")
-	if r.focus != "server/2" {
-		t.Errorf("after the card, the focus is on %q", r.focus)
-	}
+	r.wantActions("timeout s2")
+	expect.Equal(t, "after the card's action: the focus", r.focus, "server/2")
 	r.focus = "client/1"
 	r.key("Enter")
 	r.typeText("hi")
 	for _, key := range []string{"Tab", "Tab", "Space"} {
 		r.key(key)
 	}
-	r.did("timeout s2", "put c1 x hi")
+	r.wantActions("timeout s2", "put c1 x hi")
 	r.key("Enter")
 	r.key("Escape")
-	if r.card != nil || r.focus != "client/1" {
-		t.Errorf("after Escape, the card is %v and the focus is on %q", r.card, r.focus)
-	}
+	expect.Equal(t, "after Escape: a card is open", r.card != nil, false)
+	expect.Equal(t, "after Escape: the focus", r.focus, "client/1")
 }
 
 func TestKeysAndProgramsActOnTheServerOfTheCard(t *testing.T) {
 	r := open(t, laptop).lead()
 	r.click("server/2")
 	r.key("C")
-	if r.card != nil || r.shownDrawer() != onscreen.NoDrawer {
-		t.Error("after the key, the card is open, or Details is")
-	}
+	expect.Equal(t, "after the key C: a card is open", r.card != nil, false)
+	expect.Equal(t, "after the key C: the open drawer", r.shownDrawer(), onscreen.NoDrawer)
 	r.key("C")
 	r.pressNodes("server/3", "button/transfer", "button/timeout", "button/pause", "button/bridge", "button/isolate")
 	r.pressNodes("client/2", "button/append", "button/put", "button/get")
-	r.did("crash s2", "restart s2", "transfer s3", "timeout s3", "pause s3", "bridge s3", "isolate s3", "append c2 x A", "put c2 x B", "get c2 x")
+	r.wantActions("crash s2", "restart s2", "transfer s3", "timeout s3", "pause s3", "bridge s3", "isolate s3", "append c2 x A", "put c2 x B", "get c2 x")
 	r.unfold()
 	for _, id := range []string{"transfer", "timeout", "pause", "bridge", "isolate", "append", "put", "get"} {
 		if r.tree.Find("button/"+id) != nil {
@@ -273,19 +266,17 @@ func TestTheCardsOfARecordingHaveNoActions(t *testing.T) {
 }
 
 func TestOnlyTheCardOfAClientResumesTimeAfterUndo(t *testing.T) {
-	r := playing(t)
+	r := playingRun(t)
 	r.shortcut("Z")
 	r.settle()
-	r.did()
+	r.wantActions()
 	r.click("server/2")
 	r.click("card/crash")
-	if got := r.highlighted(); r.player.Playing || !slices.Equal(got, []string{"button/play"}) {
-		t.Errorf("after a crash, playing is %v, and the highlighted controls are %q", r.player.Playing, got)
-	}
+	got := r.highlighted()
+	expect.Equal(t, "after a crash: playing", r.player.Playing, false)
+	expect.DeepEqual(t, "after a crash: the highlighted controls", got, []string{"button/play"})
 	r.click("client/1")
-	if got := r.highlighted(); !slices.Equal(got, []string{"card/append"}) {
-		t.Errorf("with a card, the highlighted controls are %q", got)
-	}
+	expect.DeepEqual(t, "the highlighted controls with a client's card", r.highlighted(), []string{"card/append"})
 	r.click("card/get")
 	if !r.player.Playing {
 		t.Error("time stands still after a Get")
@@ -301,7 +292,7 @@ func TestShortcutsInAFieldLeaveTheRunAlone(t *testing.T) {
 	r.shortcut("A")
 	r.typeText("heal")
 	r.key("Enter")
-	r.did("crash s4", "heal")
+	r.wantActions("crash s4", "heal")
 }
 
 // Each stop of Tab is in a panel below the one before, or to its right.
@@ -323,12 +314,10 @@ func TestTabMovesInReadingOrder(t *testing.T) {
 			}
 			r.TabInto(false)
 			if first := r.node(r.focus); r.focus != stops[0] || !r.areas.Top.Contains(first.Rect.Center()) {
-				t.Errorf("%v: Tab enters at %s", size, r.focus)
+				t.Errorf("%v: Tab enters at %s, want %s in the top bar", size, r.focus, stops[0])
 			}
 			r.TabInto(true)
-			if r.focus != "button/details" {
-				t.Errorf("%v: Shift+Tab enters at %s", size, r.focus)
-			}
+			expect.Equal(t, fmt.Sprintf("%v: the control at which Shift+Tab enters", size), r.focus, "button/details")
 		}
 	}
 }
@@ -386,7 +375,7 @@ func TestNoCardCutsItsState(t *testing.T) {
 				texts := r.textsIn(card.Rect)
 				title := slices.Index(texts, card.Label)
 				if title < 0 || strings.Contains(strings.Join(texts[title:], " "), "…") {
-					t.Errorf("at %v, presenting %v, the card %q has %q", size, presenting, card.Label, texts)
+					t.Errorf("at %v, presenting %v, the card %q has %q, want its title and no shortened text", size, presenting, card.Label, texts)
 				}
 			}
 		}
@@ -410,7 +399,7 @@ func TestTheMiddleOfACrashedServerIsNoButton(t *testing.T) {
 					middle := r.node(id).Rect.Center()
 					for _, at := range []draw.Point{middle, {X: middle.X, Y: middle.Y + 3}, {X: middle.X, Y: middle.Y - 3}} {
 						if hit := r.Tree().At(at); strings.HasPrefix(hit.ID, "restart/") {
-							t.Errorf("%v, %d servers, %s: the middle of %s is %s", size, servers, cut, id, hit.ID)
+							t.Errorf("%v, %d servers, %s: the middle of %s is %s, want the server", size, servers, cut, id, hit.ID)
 						}
 					}
 				}

@@ -20,8 +20,12 @@ func TestTheTutorialLeadsToTheCausesOfItsViolation(t *testing.T) {
 	}
 	r.settle()
 
-	if v := r.player.Violation(); !r.player.Alarm || v.Property != check.LeaderCompleteness {
-		t.Fatalf("got the alarm %t for %+v, want one for leader completeness", r.player.Alarm, v)
+	v := r.player.Violation()
+	if !r.player.Alarm {
+		t.Fatal("the alarm is on: got false, want true")
+	}
+	if v.Property != check.LeaderCompleteness {
+		t.Fatalf("the violated property: got %v, want %v", v.Property, check.LeaderCompleteness)
 	}
 	r.click("violation/why")
 	if !r.explanation.IsOpen() {

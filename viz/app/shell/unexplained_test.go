@@ -6,6 +6,7 @@ import (
 	"testing"
 	"time"
 
+	"raftarium/internal/testutil/expect"
 	"raftarium/viz/draw"
 	"raftarium/viz/internal/frame/onscreen"
 )
@@ -83,9 +84,8 @@ func inLesson9(t *testing.T, size draw.Point) *rig {
 
 func TestTwoFuturesLeavesOutATaskUntilItIsPlayed(t *testing.T) {
 	r := inLesson9(t, laptop)
-	if r.tree.Find("tab/futures") != nil || len(r.otherFutures()) > 0 {
-		t.Errorf("before the task, got %d futures to compare, want none and no tab", len(r.otherFutures()))
-	}
+	expect.Equal(t, "before the task: tab/futures is on screen", r.tree.Find("tab/futures") != nil, false)
+	expect.Equal(t, "before the task: futures to compare", len(r.otherFutures()), 0)
 
 	r.guide.JumpTo(len(r.guide.Stops()) - 1)
 	r.settle()

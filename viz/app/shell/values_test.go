@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"raftarium/docs/scenarios"
+	"raftarium/internal/testutil/expect"
 	"raftarium/viz/draw"
 	"raftarium/viz/internal/frame/onscreen"
 	"raftarium/viz/internal/widget"
@@ -55,9 +56,8 @@ func TestTheServiceViewShowsTheResultsOfCompareAndSwap(t *testing.T) {
 	r := openService(t, pageSizes[0], "")
 	r.perform("cas c1 x A B", "100ms", "cas c2 x A C", "200ms")
 	r.wantValues("piece/1/3", "x:A→B of C1 #1, entry 3", "session/1/1", "#1 → succeeded", "session/1/2", "#2 → failed")
-	if r.tree.Find("piece/1/2") != nil || r.tree.Find("piece/1/4") != nil {
-		t.Error("the replaced value or the failed comparison has a piece")
-	}
+	expect.Equal(t, "the replaced value has a piece", r.tree.Find("piece/1/2") != nil, false)
+	expect.Equal(t, "the failed comparison has a piece", r.tree.Find("piece/1/4") != nil, false)
 	r.perform("without keep-swap-result")
 	r.wantValues("session/1/1", "#1")
 }
@@ -70,9 +70,8 @@ func TestALaggingServerLacksPiecesAndSessions(t *testing.T) {
 			r.wantValues("piece/3/2", "x+=A of C2 #1, entry 2", "piece/1/3", "x+=B of C2 #2, entry 3", "piece/3/3", "not applied yet",
 				"server/3", "applied 2", "session/1/2", "#2 → ok", "session/3/2", "#1 → ok", "session/1/1", "#1 get")
 			r.perform("put c1 x C", "200ms")
-			if r.tree.Find("piece/1/2") != nil || r.tree.Find("piece/3/2") == nil {
-				t.Error("the Put must replace the pieces of S1, and not those of S3")
-			}
+			expect.Equal(t, fmt.Sprintf("%v, settings %q, after the Put: S1 has its old piece", size, settings), r.tree.Find("piece/1/2") != nil, false)
+			expect.Equal(t, fmt.Sprintf("%v, settings %q, after the Put: the paused S3 has its old piece", size, settings), r.tree.Find("piece/3/2") != nil, true)
 		}
 	}
 }
@@ -83,9 +82,8 @@ func TestOtherKeysDoNotHideTheKeyOfTheButtons(t *testing.T) {
 		for key := 'a'; key < 'x'; key++ {
 			r.perform("put c1 "+string(key)+" v", "60ms")
 		}
-		if r.tree.Find("key/x") == nil || r.tree.Find("key/w") != nil {
-			t.Errorf("at %v, the table must begin with x and end out of view", size)
-		}
+		expect.Equal(t, fmt.Sprintf("%v: key/x is on screen", size), r.tree.Find("key/x") != nil, true)
+		expect.Equal(t, fmt.Sprintf("%v: key/w is on screen", size), r.tree.Find("key/w") != nil, false)
 	}
 }
 
@@ -94,9 +92,8 @@ func TestAPieceOpensTheCardOfItsEntry(t *testing.T) {
 	now := r.view.Now
 	r.click("piece/2/2")
 	r.wantCard("A is committed at index 2.")
-	if r.shownDrawer() != onscreen.NoDrawer || r.view.Now != now {
-		t.Errorf("got the drawer %d at %v, want none at %v", r.shownDrawer(), r.view.Now, now)
-	}
+	expect.Equal(t, "after the click: the open drawer", r.shownDrawer(), onscreen.NoDrawer)
+	expect.Equal(t, "after the click: the time", r.view.Now, now)
 }
 
 // outlined reports whether a node has the outline of a highlight.
@@ -114,7 +111,7 @@ func TestPointingHighlightsAllPlacesOfAnOperation(t *testing.T) {
 			r.move(r.node(pointed).Rect.Center())
 			for _, id := range append(others, same...) {
 				if got := r.outlined(id); got != slices.Contains(same, id) {
-					t.Errorf("pointer on %s: highlight of %s is %v", pointed, id, got)
+					t.Errorf("pointer on %s: highlight of %s is %v, want %v", pointed, id, got, !got)
 				}
 			}
 		}
@@ -136,7 +133,7 @@ func TestADoubledPieceIsRed(t *testing.T) {
 			if red := slices.ContainsFunc(r.List().Cmds, func(c draw.Cmd) bool {
 				return c.Fill == r.Theme().Danger && c.Rect.Contains(r.node(id).Rect.Center())
 			}); red != want {
-				t.Errorf("without %s: red is %v for %s", rule, red, id)
+				t.Errorf("without %s: red is %v for %s, want %v", rule, red, id, want)
 			}
 		}
 	}
@@ -177,7 +174,7 @@ func TestADroppedMessageIsLostWhilePaused(t *testing.T) {
 	r.wantValues(id, "lost: dropped by an action")
 	for _, n := range r.tree.Nodes {
 		if n.Label == "arrives" {
-			t.Errorf("the inspector says that it arrives at %s", n.Value)
+			t.Errorf("the inspector says that it arrives at %s, want no arrival for a dropped message", n.Value)
 		}
 	}
 }
@@ -213,7 +210,7 @@ func TestLesson8ShowsNothingStaleOnTheWayToItsTask(t *testing.T) {
 	r.key("PageDown")
 	for r.tick(1); r.guide.PlaysToStop(); r.tick(1) {
 		if text := r.guide.Caption().Text; strings.Contains(text, "abb") {
-			t.Fatalf("x is %s, and the caption says %q", r.x(), text)
+			t.Fatalf("x is %s, and the caption says %q, want no mention of the earlier value", r.x(), text)
 		}
 	}
 	if _, task := r.guide.Task(); !task {

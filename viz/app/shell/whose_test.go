@@ -1,9 +1,10 @@
 package shell
 
 import (
-	"strings"
+	"fmt"
 	"testing"
 
+	"raftarium/internal/testutil/expect"
 	"raftarium/viz/draw"
 	"raftarium/viz/ui"
 )
@@ -26,15 +27,14 @@ func TestBarFitsTheImplementationName(t *testing.T) {
 		r := &rig{Shell: s, model: &s.model, t: t, host: new(memory), size: c.size}
 		r.tick(1)
 		n := r.node("whose")
-		if n.Label != c.want || n.Role != ui.RoleStatus || n.Value != "Raft: sams raft · server + client: reference" {
-			t.Errorf("at %v: %+v, want %q", c.size, n, c.want)
-		}
-		if !strings.Contains(r.Title(), n.Value) {
-			t.Errorf("the title is %q", r.Title())
-		}
+		when := fmt.Sprintf("%v", c.size)
+		expect.Equal(t, when+": the label", n.Label, c.want)
+		expect.Equal(t, when+": the role", n.Role, ui.RoleStatus)
+		expect.Equal(t, when+": the full text", n.Value, "Raft: sams raft · server + client: reference")
+		expect.Contains(t, "the window's title", r.Title(), n.Value)
 	}
 	r := open(t, wide)
 	if n := r.tree.Find("whose"); n != nil {
-		t.Errorf("of ours, %+v is said", n)
+		t.Errorf("the bar names the reference implementation with %+v, want no name", n)
 	}
 }

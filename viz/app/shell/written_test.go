@@ -5,6 +5,7 @@ import (
 	"strings"
 	"testing"
 
+	"raftarium/internal/testutil/expect"
 	"raftarium/internal/testutil/slow"
 	"raftarium/viz/draw"
 	"raftarium/viz/internal/frame/onscreen"
@@ -17,9 +18,10 @@ func TestAPastedHistoryOpensWithALink(t *testing.T) {
 	run := r.travel
 	r.Apply(Paste{staleRead})
 	r.tick(1)
-	if got := r.node("written/operation/3").Value; r.screen.Tab() != onscreen.TabHistories || r.travel != run || !strings.Contains(got, "part of the contradiction") {
-		t.Errorf("tab %d, and the Get is %q", r.screen.Tab(), got)
-	}
+	got := r.node("written/operation/3").Value
+	expect.Equal(t, "the view", r.screen.Tab(), onscreen.TabHistories)
+	expect.Equal(t, "the run is kept", r.travel == run, true)
+	expect.Contains(t, "the Get's description", got, "part of the contradiction")
 	if r.tree.Find("verdict") != nil {
 		t.Error("the verdict of the run is shown above the history")
 	}
@@ -31,29 +33,25 @@ func TestAPastedHistoryOpensWithALink(t *testing.T) {
 		other := open(t, draw.Point{X: 1280, Y: 720})
 		other.OpenAddress(address, true)
 		other.tick(1)
-		if got := other.node("written/line/1").Label; !strings.Contains(got, "can return only 2, not 1") {
-			t.Errorf("%s opens with %q", address, got)
-		}
+		expect.Contains(t, "the answer at #"+address, other.node("written/line/1").Label, "can return only 2, not 1")
 	}
-	if r.click("written/close"); r.showsWrittenHistory() || r.currentLink().History != "" {
-		t.Error("the history stays")
-	}
+	r.click("written/close")
+	expect.Equal(t, "after Close: the history is shown", r.showsWrittenHistory(), false)
+	expect.Equal(t, "after Close: the history in the link", r.currentLink().History, "")
 }
 
 func TestADroppedHistoryOpensOrNamesItsMistake(t *testing.T) {
 	r := open(t, draw.Point{X: 1280, Y: 720})
-	if r.openUserFile(File{Name: "h.txt", Text: "c1 0 4 put x 1\nc2 6 5 get x -> 1\n"}); r.screen.Dialog() != onscreen.DialogMessage || !strings.Contains(r.message.Text, "line 2: the end 5") {
-		t.Errorf("dialog %d: %s", r.screen.Dialog(), r.message.Text)
-	}
+	r.openUserFile(File{Name: "h.txt", Text: "c1 0 4 put x 1\nc2 6 5 get x -> 1\n"})
+	expect.Equal(t, "an invalid history: the open dialog", r.screen.Dialog(), onscreen.DialogMessage)
+	expect.Contains(t, "an invalid history: the dialog's text", r.message.Text, "line 2: the end 5")
 	r.openUserFile(File{Name: "h.txt", Text: "c1 0 4 put x 1\r\nc2 3 6 get x -> ?\r\n"})
 	r.dirty = true
 	r.tick(1)
-	if got := r.node("written/line/1").Label; !strings.Contains(got, `can be "" or 1`) {
-		t.Errorf("the answer is %q", got)
-	}
-	if r.openUserFile(File{Name: "s.txt", Text: "servers 3\n# C1: |-Wx1-|\n"}); r.showsWrittenHistory() || len(r.view.Servers) != 3 {
-		t.Error("the scenario did not replace the history")
-	}
+	expect.Contains(t, "the answer", r.node("written/line/1").Label, `can be "" or 1`)
+	r.openUserFile(File{Name: "s.txt", Text: "servers 3\n# C1: |-Wx1-|\n"})
+	expect.Equal(t, "after opening a scenario: the history is shown", r.showsWrittenHistory(), false)
+	expect.Equal(t, "after opening a scenario: the number of servers", len(r.view.Servers), 3)
 }
 
 func TestPracticeAsksAHistoryAfterThreeQuestions(t *testing.T) {
@@ -73,10 +71,12 @@ func TestPracticeAsksAHistoryAfterThreeQuestions(t *testing.T) {
 		}
 	}
 	r.click("practice/" + string(r.practiceQuiz.History.Linearizable))
-	if got := r.node("practice/verdict").Label; !strings.HasPrefix(got, "Correct") || r.host.Load(historyKey) != "1" {
-		t.Errorf("the verdict is %q", got)
+	got := r.node("practice/verdict").Label
+	if !strings.HasPrefix(got, "Correct") {
+		t.Errorf("the verdict: got %q, want \"Correct\" at its start", got)
 	}
-	if r.click("practice/next"); r.practiceQuiz.History != nil || r.practiceQuiz.Logs.Number != 4 {
-		t.Errorf("question %d follows", r.practiceQuiz.Logs.Number)
-	}
+	expect.Equal(t, "the stored number of histories", r.host.Load(historyKey), "1")
+	r.click("practice/next")
+	expect.Equal(t, "after Next: a history is asked", r.practiceQuiz.History != nil, false)
+	expect.Equal(t, "after Next: the question's number", r.practiceQuiz.Logs.Number, 4)
 }
