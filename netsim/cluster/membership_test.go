@@ -44,6 +44,16 @@ func wantMembers(t *testing.T, s *cluster.Session, want string) {
 	}
 }
 
+func TestOverlappingChangesDoNotClaimThatTheLeaderSteppedDown(t *testing.T) {
+	s := led(t)
+	do(t, s, "without one-change-at-a-time")
+	do(t, s, "remove s5")
+	do(t, s, "remove s4")
+	pass(s, 600)
+	wantLeader(t, s, 1, 1)
+	wantNotes(t, s, "Removing S5 is uncertain")
+}
+
 func TestAServerJoinsLearnsAndIsPromoted(t *testing.T) {
 	s := led(t)
 	do(t, s, "append c1 x a")

@@ -42,6 +42,8 @@ type changeDetails struct {
 	noun  string
 	stage Stage
 	entry raft.Index // see Change.Index
+
+	mayOverlap bool // the rule of one change at a time is off
 }
 
 // configDetails is a copy of a configuration.

@@ -2,12 +2,14 @@ package narration
 
 import (
 	"maps"
+	"slices"
 	"time"
 
 	"raftarium/kv"
 	"raftarium/netsim"
 	"raftarium/netsim/cluster/check"
 	"raftarium/netsim/cluster/internal/mark"
+	"raftarium/netsim/cluster/internal/rulename"
 	"raftarium/netsim/cluster/script"
 	"raftarium/raft"
 )
@@ -488,7 +490,7 @@ func (n *Narrator) Transfer(s Server, a *raft.Answer) {
 func (n *Narrator) Change(c *Change, open func(netsim.EventID) bool) {
 	note := Note{Says: SaysMembershipChange, Server: c.Leader, Term: c.Term, Line: c.Reason}
 	note.listServers(c.IDs)
-	note.change = changeDetails{c.Noun, c.Stage, c.Index}
+	note.change = changeDetails{c.Noun, c.Stage, c.Index, slices.Contains(n.w.Without(), rulename.OneChangeAtATime)}
 	if c.Stage == Completed {
 		note.config = copyConfig(n.w, c.Config)
 	}

@@ -37,6 +37,9 @@ func stageText(n *Note) string {
 	case Appended:
 		return fmt.Sprintf("is in %s's log as entry %d", n.server(), n.change.entry)
 	case Uncertain:
+		if n.change.mayOverlap { // a leader then also abandons a change when it accepts the next one
+			return "is uncertain"
+		}
 		return "is uncertain because " + n.server() + " is no longer the leader; the operator will retry"
 	case Impossible:
 		return "fails: " + n.Line
