@@ -9,7 +9,7 @@ import (
 	"raftarium/viz/ui"
 )
 
-func TestEachCharacterOfATickIsAStroke(t *testing.T) {
+func TestCharactersTypedInOneTickBecomeSeparateStrokes(t *testing.T) {
 	keys := []ui.Key{{Name: "A"}, {Name: "1"}, {Name: "Enter"}, {Name: "Space"}}
 	want := []stroke{
 		{[]ui.Key{{Name: "1"}}, []rune("1")},
@@ -18,6 +18,6 @@ func TestEachCharacterOfATickIsAStroke(t *testing.T) {
 		{[]ui.Key{{Name: "A"}, {Name: "Enter"}}, []rune("a")},
 	}
 	if got := splitStrokes(keys, []rune("1 1a")); !reflect.DeepEqual(got, want) {
-		t.Errorf("the strokes are %v, want %v", got, want)
+		t.Errorf("typing '1 1a' with the keys %+v gives the strokes %+v, want %+v", keys, got, want)
 	}
 }

@@ -38,7 +38,7 @@ func TestEveryIconDrawsWithinItsSquare(t *testing.T) {
 		var l List
 		i.Draw(&l, Point{100, 100}, 20, RGB(1))
 		if len(l.Cmds) == 0 {
-			t.Errorf("icon %d draws nothing", i)
+			t.Errorf("icon %d draws nothing, want at least one shape", i)
 		}
 		room := Rect{89, 89, 22, 22}
 		for k := range l.Cmds {

@@ -80,11 +80,11 @@ func TestSVGHoldsEveryCommandInOrder(t *testing.T) {
 		{11, "text-anchor", "end"}, {11, "font-weight", "700"},
 	} {
 		if got := attr(es[c.i], c.name); got != c.want {
-			t.Errorf("%s %s = %q, want %q", names[c.i], c.name, got, c.want)
+			t.Errorf("element %d, <%s>, has %s=%q, want %q", c.i, names[c.i], c.name, got, c.want)
 		}
 	}
 	expect.Contains(t, "the SVG's text", text, "a < b & \"c\" →\ufffd")
-	expect.Equal(t, "the star's points", len(strings.Fields(attr(es[10], "points"))), 10)
+	expect.Equal(t, "the number of the star's points", len(strings.Fields(attr(es[10], "points"))), 10)
 }
 
 func TestSVGTextIsAsWideAsInTheEmbeddedFace(t *testing.T) {
@@ -99,12 +99,12 @@ func TestSVGTextIsAsWideAsInTheEmbeddedFace(t *testing.T) {
 		t.Fatalf("got the elements %v, want only svg and text on a transparent background", es)
 	}
 	w, err := strconv.ParseFloat(attr(es[1], "textLength"), 64)
-	expect.Equal(t, "parsing textLength", err, nil)
+	expect.Equal(t, "the error from parsing textLength", err, nil)
 	if w < 59 || w > 61 {
 		t.Errorf("textLength is %v, want 59 to 61", w)
 	}
 	y, err := strconv.ParseFloat(attr(es[1], "y"), 64)
-	expect.Equal(t, "parsing y", err, nil)
+	expect.Equal(t, "the error from parsing y", err, nil)
 	if y < 23 || y > 24 {
 		t.Errorf("the baseline is at %v, want 23 to 24, half a capital below 20", y)
 	}
@@ -116,7 +116,7 @@ func (broken) Write([]byte) (int, error) { return 0, errors.New("disk full") }
 
 func TestSVGReportsTheWritersError(t *testing.T) {
 	if err := WriteSVG(broken{}, sample(), 10, 10, 0); err == nil || err.Error() != "disk full" {
-		t.Errorf("error %v, want disk full", err)
+		t.Errorf("WriteSVG to a failing writer returns the error %v, want 'disk full'", err)
 	}
 }
 

@@ -61,7 +61,7 @@ func crowd(tb testing.TB) *shell.Shell {
 			return s
 		}
 	}
-	tb.Fatal("there are never 300 messages on their way")
+	tb.Fatal("fewer than 300 messages are in flight after each of 400 rounds of timeouts, want at least 300")
 	return nil
 }
 
@@ -81,7 +81,7 @@ func frames(tb testing.TB) func() {
 	return frame
 }
 
-func TestCrowdedFrameAllocations(t *testing.T) {
+func TestACrowdedFrameAllocatesLittle(t *testing.T) {
 	const frameAllocs = 50
 	frame := frames(t)
 	if n := testing.AllocsPerRun(20, frame); n > frameAllocs {

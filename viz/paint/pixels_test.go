@@ -64,7 +64,7 @@ func TestFillsHaveNoSeams(t *testing.T) {
 		for y := in.Min.Y; y < in.Max.Y; y++ {
 			for x := in.Min.X; x < in.Max.X; x++ {
 				if a := img.RGBAAt(x, y).A; a < 127 || a > 129 {
-					t.Fatalf("at %d, %d there is an alpha of %d, want 128", x, y, a)
+					t.Fatalf("pixel (%d, %d) inside a half-transparent shape has the alpha %d, want 127 to 129", x, y, a)
 				}
 			}
 		}
@@ -86,7 +86,7 @@ func TestListIsPaintedAtTheCornerOfASubImage(t *testing.T) {
 		want uint8
 	}{{9, 20, 0}, {10, 19, 0}, {10, 20, 255}, {14, 24, 255}, {15, 25, 0}, {29, 21, 255}, {30, 21, 0}} {
 		if got := img.RGBAAt(c.x, c.y).A; got != c.want {
-			t.Errorf("at %d, %d: alpha %d, want %d", c.x, c.y, got, c.want)
+			t.Errorf("after painting into a subimage at (10, 20), pixel (%d, %d) has the alpha %d, want %d", c.x, c.y, got, c.want)
 		}
 	}
 }
@@ -115,11 +115,11 @@ func TestCachedShapesLookLikeTheirTriangles(t *testing.T) {
 	}
 	// The centres of circles move by up to an eighth of a pixel.
 	if differ > len(first.Pix)/2000 {
-		t.Errorf("%d of %d values differ, the worst by %d, want at most %v to differ", differ, len(first.Pix), worst, len(first.Pix)/2000)
+		t.Errorf("%d of %d colour values differ once shapes are cached, the worst by %d, want at most %v to differ", differ, len(first.Pix), worst, len(first.Pix)/2000)
 	}
 }
 
-func TestScaleMayChangeAndTheAtlasMayOverflow(t *testing.T) {
+func TestThePainterSurvivesNewScalesAndGrowsAFullAtlas(t *testing.T) {
 	needScreen(t)
 	var l draw.List
 	for s := float32(8); s < 140; s += 3 {

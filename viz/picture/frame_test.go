@@ -13,7 +13,7 @@ import (
 	"raftarium/viz/ui"
 )
 
-func TestAFrameIsOneLineThatKeepsItsTexts(t *testing.T) {
+func TestAnIframeIsOneASCIILineThatKeepsItsTexts(t *testing.T) {
 	const words, address = "S1's \"log\" <b> &amp;\n领导者", "notes/#open=figure-7&embed=1"
 	v := &cluster.View{Servers: []cluster.ServerView{{ID: 1, Up: true}}}
 	frame := picture.Frame(v, scene.Options{Theme: &ui.Dark}, words, words, address)

@@ -49,7 +49,7 @@ func TestEveryViewOfEveryScenarioIsDrawn(t *testing.T) {
 	for _, file := range scenarios.Library() {
 		sc, err := script.Parse(strings.NewReader(file.Text), file.Name)
 		if err != nil || sc.Config.For == 0 {
-			t.Fatalf("%v: got the error %v or no duration, want a scenario with an end", file.Name, err)
+			t.Fatalf("parsing %s gives %+v and the error %v, want a scenario with a duration and no error", file.Name, sc, err)
 		}
 		for _, v := range picture.Views() {
 			switch svg, err := drawn(t, v, sc); {

@@ -97,7 +97,7 @@ func TestTheInspectorAgreesWithTheRun(t *testing.T) {
 				}
 			}
 			if got != c.want {
-				t.Errorf("%s: got %q, want %q", c.row, got, c.want)
+				t.Errorf("the inspector of %s: the row %q says %q, want %q", c.of.ID(), c.row, got, c.want)
 			}
 		})
 	}

@@ -21,19 +21,19 @@ func TestTextsDoNotOverlap(t *testing.T) {
 		for i, a := range all {
 			for _, b := range all[:i] {
 				if over := a.Rect.Intersect(b.Rect); over.W > 0.5 && over.H > 0.5 {
-					t.Errorf("%q at %v lies over %q at %v", a.Text, a.Rect, b.Text, b.Rect)
+					t.Errorf("%q at %v lies over %q at %v, want the texts apart", a.Text, a.Rect, b.Text, b.Rect)
 				}
 			}
 		}
 	})
 }
 
-func TestTextsStayInside(t *testing.T) {
+func TestTextsStayInsideTheWindowAndTheirPanels(t *testing.T) {
 	scenetest.Each(t, func(t *testing.T, p *scenetest.Shot, _ *scenetest.Cluster) {
 		window := draw.Rect{W: p.W, H: p.H}
 		for _, a := range scenetest.TextsOf(&p.List) {
 			if !plane.Inside(a.Rect, window) {
-				t.Errorf("%q at %v leaves the window", a.Text, a.Rect)
+				t.Errorf("%q at %v leaves the window, want it inside %v", a.Text, a.Rect, window)
 			}
 			clip := a.Clip
 			if clip == p.Areas["inspector"] {
@@ -41,7 +41,7 @@ func TestTextsStayInside(t *testing.T) {
 			}
 			// The first and the last cell of a log may be partly visible.
 			if !clip.Empty() && !plane.Inside(a.Rect, clip) && strings.Trim(a.Text, "0123456789xyz+= -nopget") != "" {
-				t.Errorf("%q at %v leaves its part at %v", a.Text, a.Rect, a.Clip)
+				t.Errorf("%q at %v is clipped, want it inside %v", a.Text, a.Rect, a.Clip)
 			}
 		}
 	})
@@ -51,7 +51,7 @@ func TestTextsHaveGlyphs(t *testing.T) {
 	scenetest.Each(t, func(t *testing.T, p *scenetest.Shot, _ *scenetest.Cluster) {
 		for _, a := range scenetest.TextsOf(&p.List) {
 			if m := text.Missing(a.Text); len(m) > 0 {
-				t.Errorf("%q needs %q, which the faces do not have", a.Text, m)
+				t.Errorf("%q needs %q, want only glyphs that the embedded fonts have", a.Text, m)
 			}
 		}
 	})
@@ -62,17 +62,17 @@ func TestEachThingHasOneDescribedNode(t *testing.T) {
 		seen := map[string]bool{}
 		for _, n := range p.Tree.Nodes {
 			if n.ID == "" || n.Role == "" || n.Label == "" {
-				t.Errorf("node %+v lacks an ID, a role or a label", n)
+				t.Errorf("got the node %+v, want an ID, a role and a label", n)
 			}
 			if seen[n.ID] {
-				t.Errorf("two nodes have the ID %q", n.ID)
+				t.Errorf("two nodes have the ID %q, want unique IDs", n.ID)
 			}
 			seen[n.ID] = true
 			if n.Role == ui.RoleImage && n.Value == "" {
 				t.Errorf("the image %s has no value, want a description", n.ID)
 			}
 			if !plane.Inside(n.Rect, draw.Rect{W: p.W, H: p.H}) {
-				t.Errorf("%s at %v leaves the window", n.ID, n.Rect)
+				t.Errorf("%s at %v leaves the window, want it inside %v x %v", n.ID, n.Rect, p.W, p.H)
 			}
 		}
 		var want []string
@@ -101,7 +101,7 @@ func TestEachThingHasOneDescribedNode(t *testing.T) {
 	})
 }
 
-func TestWordsForScreenReaders(t *testing.T) {
+func TestNodesDescribeTheirStateToScreenReaders(t *testing.T) {
 	f := scenetest.PartitionView()
 	p := scenetest.Take(&f.View, 1440, 900, scenetest.Options(&ui.Dark, scene.Thing{}), new(scene.Scratch))
 	for id, want := range map[string]string{
@@ -134,7 +134,7 @@ func TestRedIsForViolationsAndCutsOnly(t *testing.T) {
 		red := ui.Dark.Danger &^ 0xff
 		for i := range p.List.Cmds {
 			if c := &p.List.Cmds[i]; c.Fill&^0xff == red && c.Fill&0xff != 0 || c.Stroke&^0xff == red && c.Stroke&0xff != 0 {
-				t.Errorf("red without a cut or a violation: %+v", *c)
+				t.Errorf("got the red shape %+v, want no red without a cut or a violation", *c)
 			}
 		}
 	}
@@ -149,10 +149,10 @@ func TestAReusedScratchDrawsTheSameAsANewOne(t *testing.T) {
 			a := scenetest.Take(&f.View, w.W, w.H, scenetest.Options(&ui.Dark, s.Selected), used)
 			b := scenetest.Take(&f.View, w.W, w.H, scenetest.Options(&ui.Dark, s.Selected), new(scene.Scratch))
 			if x, y := fmt.Sprint(a.List.Cmds), fmt.Sprint(b.List.Cmds); x != y {
-				t.Errorf("%s, %s: a used scratch draws another picture", s.Name, w.Name)
+				t.Errorf("%s, %s: a reused Scratch changes the drawing commands, want the same as with a new one", s.Name, w.Name)
 			}
 			if x, y := fmt.Sprint(a.Tree.Nodes), fmt.Sprint(b.Tree.Nodes); x != y {
-				t.Errorf("%s, %s: a used scratch makes another tree", s.Name, w.Name)
+				t.Errorf("%s, %s: a reused Scratch changes the tree's nodes, want the same as with a new one", s.Name, w.Name)
 			}
 		}
 	}
@@ -190,7 +190,7 @@ func TestFramesAllocateLittle(t *testing.T) {
 	}
 }
 
-func TestCausesAreMarked(t *testing.T) {
+func TestEachCauseOfAViolationGetsOneRedMark(t *testing.T) {
 	f := scenetest.PartitionView()
 	diamonds := func(p *scenetest.Shot) (n int) {
 		for _, c := range p.List.Cmds {
@@ -213,7 +213,7 @@ func TestNodesLeadToTheirThingsUntilTheNextFrame(t *testing.T) {
 	s := new(scene.Scratch)
 	for _, n := range scenetest.Take(&scenetest.PartitionView().View, 1440, 900, scene.Options{}, s).Tree.Nodes {
 		if got := s.Thing(n.ID); got != scene.ParseThing(n.ID) {
-			t.Errorf("%s stands for %+v, want %+v", n.ID, got, scene.ParseThing(n.ID))
+			t.Errorf("Scratch.Thing(%q) = %+v, want %+v", n.ID, got, scene.ParseThing(n.ID))
 		}
 	}
 	s.Begin()

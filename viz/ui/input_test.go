@@ -21,7 +21,7 @@ func expectFlags(t *testing.T, step string, in Input, want flags) {
 // flags holds values of Input's boolean fields, by name.
 type flags map[string]bool
 
-func TestMouseClickDragAndDoubleClick(t *testing.T) {
+func TestTheTrackerTellsClicksDoubleClicksAndDragsApart(t *testing.T) {
 	var tr Tracker
 	in := tr.Step(Devices{Mouse: pt(5, 5), MouseOver: true, Left: true, LeftPressed: true})
 	expectFlags(t, "a press", in, flags{"Pressed": true, "Down": true, "Click": false})
@@ -69,7 +69,7 @@ func TestRestingFingerOpensTheMenuAndDoesNotClick(t *testing.T) {
 		}
 	}
 	if menus != 1 || at != longPressTicks {
-		t.Errorf("%d menus, the last after %d ticks; want one after %d", menus, at, longPressTicks)
+		t.Errorf("a resting finger opens %d menus, the last after %d ticks; want one after %d", menus, at, longPressTicks)
 	}
 	expectFlags(t, "lifting the finger", tr.Step(Devices{}), flags{"Click": false, "Released": true})
 	tr = Tracker{}
@@ -136,13 +136,13 @@ func TestTabGoesFromPanelToPanel(t *testing.T) {
 	got := ""
 	for i, want := range []string{"a1", "b1", "loose", "a1"} {
 		if got = NextFocus(tree, got, FocusNext); got != want {
-			t.Fatalf("step %d goes to %q, want %q", i, got, want)
+			t.Fatalf("Tab number %d moves the focus to %q, want %q", i+1, got, want)
 		}
 	}
 	got = ""
 	for i, want := range []string{"loose", "b1", "a1", "loose"} {
 		if got = NextFocus(tree, got, FocusPrev); got != want {
-			t.Fatalf("step %d back goes to %q, want %q", i, got, want)
+			t.Fatalf("Shift+Tab number %d moves the focus to %q, want %q", i+1, got, want)
 		}
 	}
 	expect.Equal(t, "the focus after a node that is gone", NextFocus(tree, "gone", FocusNext), "a1")
@@ -151,6 +151,7 @@ func TestTabGoesFromPanelToPanel(t *testing.T) {
 
 func TestArrowsMoveWithinThePanel(t *testing.T) {
 	tree := page()
+	arrows := map[Dir]string{FocusUp: "up", FocusDown: "down", FocusLeft: "left", FocusRight: "right"}
 	for _, c := range []struct {
 		from string
 		dir  Dir
@@ -161,7 +162,7 @@ func TestArrowsMoveWithinThePanel(t *testing.T) {
 		{"a1", FocusDown, "a3"}, {"a4", FocusUp, "a1"}, // past the disabled a2
 	} {
 		if got := NextFocus(tree, c.from, c.dir); got != c.want {
-			t.Errorf("from %s in direction %d to %q, want %q", c.from, c.dir, got, c.want)
+			t.Errorf("the %s arrow moves the focus from %q to %q, want %q", arrows[c.dir], c.from, got, c.want)
 		}
 	}
 }
@@ -176,9 +177,9 @@ func TestMenuKeepsTheFocus(t *testing.T) {
 		t.Fatalf("the menu opens with the focus on %q, want m/a", got)
 	}
 	if got = NextFocus(tree, got, FocusDown); got != "m/c" {
-		t.Errorf("down goes to %q, want m/c, past the disabled item", got)
+		t.Errorf("the down arrow moves the focus from m/a to %q, want m/c, past the disabled item", got)
 	}
 	if got = NextFocus(tree, got, FocusNext); got != "m/a" {
-		t.Errorf("tab goes to %q, want it to wrap to m/a", got)
+		t.Errorf("Tab moves the focus from the last item to %q, want it to wrap to m/a", got)
 	}
 }

@@ -30,12 +30,12 @@ func window() *Tree {
 	return tree
 }
 
-func TestTheMirrorIsNestedAndInReadingOrder(t *testing.T) {
+func TestNodesForScreenReadersAreNestedAndInReadingOrder(t *testing.T) {
 	var order []string
 	nodes := map[string]MirrorNode{}
 	for _, n := range window().Mirror(2, func(n *Node) string { return n.Key }) {
 		if n.In != "" && nodes[n.In].ID == "" {
-			t.Errorf("%s comes before %s, which contains it", n.ID, n.In)
+			t.Errorf("%s comes before %s, which contains it, want the container first", n.ID, n.In)
 		}
 		order = append(order, n.ID)
 		nodes[n.ID] = n
@@ -47,14 +47,14 @@ func TestTheMirrorIsNestedAndInReadingOrder(t *testing.T) {
 		"bar", "bar/heading", "heading/Faults", "fold/faults", "button/crash", "button/heal",
 		"transport", "transport/heading", "button/rewind", "button/play", "button/help",
 	}; !slices.Equal(order, want) {
-		t.Errorf("the order is %q, want %q", order, want)
+		t.Errorf("the reading order is %q, want %q", order, want)
 	}
 	for id, in := range map[string]string{
 		"button/play": "transport", "button/crash": "bar", "fold/faults": "heading/Faults", "tab/b": "tabs", "tabs": "views",
 		"server/1": "stage", "cell/1/1": "row", "row": "logs", "logs": "",
 	} {
 		if nodes[id].In != in {
-			t.Errorf("%s is in %q, want %q", id, nodes[id].In, in)
+			t.Errorf("the parent of %s is %q, want %q", id, nodes[id].In, in)
 		}
 	}
 	expect.Equal(t, "a folded section's Expanded", nodes["fold/faults"].Expanded, "false")
@@ -72,10 +72,11 @@ func TestTabReturnsToTheControlThatItLeft(t *testing.T) {
 	at := ""
 	step := func(back bool, want string) {
 		t.Helper()
+		from := at
 		at = NextStop(tree, at, back)
 		tree.rememberFocus(at)
 		if at != want {
-			t.Fatalf("the focus is on %q, want %q", at, want)
+			t.Fatalf("Tab (with Shift: %v) moves the focus from %q to %q, want %q", back, from, at, want)
 		}
 	}
 	for _, want := range []string{"tab/a", "server/1", "cell/1/1", "fold/faults"} {
@@ -126,11 +127,11 @@ func TestCanceledGestureIsNoClick(t *testing.T) {
 	expect.Equal(t, "a new finger: Pressed", tr.Step(Devices{Fingers: finger}).Pressed, true)
 }
 
-func TestTheWheelTurnsInOneDirection(t *testing.T) {
+func TestTheWheelScrollsOnlyAlongItsMainAxis(t *testing.T) {
 	var tr Tracker
 	for wheel, want := range map[draw.Point]draw.Point{pt(2, -9): pt(0, -9), pt(-9, 2): pt(-9, 0), {}: {}} {
 		if got := tr.Step(Devices{Wheel: wheel}).Wheel; got != want {
-			t.Errorf("%v scrolls by %v, want %v", wheel, got, want)
+			t.Errorf("a wheel movement of %v scrolls by %v, want %v", wheel, got, want)
 		}
 	}
 }

@@ -62,11 +62,11 @@ func TestTextOfEveryWidgetIsReadableOnItsOwnBackground(t *testing.T) {
 				textOn(&l, ground, func(cmd *draw.Cmd, on draw.Color) {
 					n++
 					if got := contrast(over(cmd.Fill, on), on); got < readable {
-						t.Errorf("%s, %s, on %08x: %q has a contrast of %.2f on %08x, want %.1f", theme.Name, state, uint32(ground), cmd.Text, got, uint32(on), readable)
+						t.Errorf("%s, %s, on %08x: %q has a contrast of %.2f on %08x, want at least %.1f", theme.Name, state, uint32(ground), cmd.Text, got, uint32(on), readable)
 					}
 				})
 				if n < 30 {
-					t.Fatalf("only %d texts were drawn, want at least 30", n)
+					t.Fatalf("%s theme, state %s: only %d texts were drawn, want at least 30", theme.Name, state, n)
 				}
 			}
 		}
@@ -107,11 +107,11 @@ func TestTextOnEveryTermColourIsReadable(t *testing.T) {
 		for term := range raft.Term(8) {
 			col := theme.Term(term + 1)
 			if got := contrast(theme.OnTerm, col); got < readable {
-				t.Errorf("%s: term %d: contrast %.2f, want %.1f", theme.Name, term+1, got, readable)
+				t.Errorf("%s theme: text on the colour of term %d has the contrast %.2f, want at least %.1f", theme.Name, term+1, got, readable)
 			}
 		}
 		if got := contrast(theme.OnAccent, theme.Accent); got < readable {
-			t.Errorf("%s: on the accent: contrast %.2f, want at least %.1f", theme.Name, got, readable)
+			t.Errorf("%s theme: text on the accent colour has the contrast %.2f, want at least %.1f", theme.Name, got, readable)
 		}
 	}
 }
@@ -121,7 +121,7 @@ func TestEveryTermColourStandsOutFromTheBackground(t *testing.T) {
 	for _, theme := range []*Theme{&Dark, &Light} {
 		for term := range raft.Term(8) {
 			if got := contrast(theme.Term(term+1), theme.Background); got < visible {
-				t.Errorf("%s: term %d: contrast %.2f, want %d", theme.Name, term+1, got, visible)
+				t.Errorf("%s theme: the colour of term %d has the contrast %.2f on the background, want at least %d", theme.Name, term+1, got, visible)
 			}
 		}
 	}
@@ -133,7 +133,7 @@ func TestPaletteIsReadableOnEverySurface(t *testing.T) {
 			for name, col := range map[string]draw.Color{"text": theme.Text, "dim": theme.Dim, "accent": theme.Accent,
 				"ok": theme.OK, "danger": theme.Danger, "warning": theme.Warning} {
 				if got := contrast(col, on); got < readable {
-					t.Errorf("%s: %s on %08x: contrast %.2f, want at least %.1f", theme.Name, name, uint32(on), got, readable)
+					t.Errorf("%s theme: the colour %q on %08x has the contrast %.2f, want at least %.1f", theme.Name, name, uint32(on), got, readable)
 				}
 			}
 		}
@@ -142,11 +142,11 @@ func TestPaletteIsReadableOnEverySurface(t *testing.T) {
 
 func TestContrastIsThatOfWCAG(t *testing.T) {
 	if got := contrast(draw.RGB(0), draw.RGB(0xffffff)); got < 20.99 || got > 21.01 {
-		t.Errorf("black on white = %.3f, want 21", got)
+		t.Errorf("the contrast of black on white = %.3f, want 21", got)
 	}
 	// #777777 on white is a well-known colour just below the limit.
 	if got := contrast(draw.RGB(0x777777), draw.RGB(0xffffff)); got < 4.47 || got > 4.49 {
-		t.Errorf("#777 on white = %.3f, want 4.48", got)
+		t.Errorf("the contrast of #777 on white = %.3f, want 4.48", got)
 	}
 	mixed := over(draw.RGB(0xff0000).Fade(0.5), draw.RGB(0))
 	expect.Equal(t, "the alpha of half red on black", mixed&0xff, 0xff)

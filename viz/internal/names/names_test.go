@@ -19,7 +19,7 @@ func TestServersLinksAndClocksAreFormatted(t *testing.T) {
 func TestPrintableKeepsWholeCharactersWithinItsLimit(t *testing.T) {
 	for limit, want := range map[int]string{-1: "", 2: "a", 3: "aä", 9: "aäb"} {
 		if got := names.Printable("a\nä\x00b", limit); got != want {
-			t.Errorf("within %d bytes: got %q, want %q", limit, got, want)
+			t.Errorf(`Printable("a\nä\x00b", %d) = %q, want %q`, limit, got, want)
 		}
 	}
 }
@@ -29,7 +29,7 @@ func TestClocksAreWrittenForPeople(t *testing.T) {
 		0: "0:00.000", 1500 * time.Microsecond: "0:00.001", 12483 * time.Millisecond: "0:12.483", 61*time.Minute + 5*time.Millisecond: "61:00.005",
 	} {
 		if got := names.Clock(d); got != want {
-			t.Errorf("%v is written %s, want %s", d, got, want)
+			t.Errorf("Clock(%v) = %q, want %q", d, got, want)
 		}
 	}
 }

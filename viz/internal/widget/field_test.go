@@ -34,7 +34,7 @@ func TestAFieldEditsAtItsCaret(t *testing.T) {
 			}
 		}
 		if got := f.Text[:f.Caret()] + "|" + f.Text[f.Caret():]; got != want {
-			t.Errorf("%q gives %q, want %q", keys, got, want)
+			t.Errorf("the keys %q turn aé|c (| is the caret) into %q, want %q", keys, got, want)
 		}
 	}
 }
@@ -89,7 +89,7 @@ func TestKeysTreatACombinedCharacterAsOne(t *testing.T) {
 				}
 			}
 			if got := f.Text[:f.Caret()] + "|" + f.Text[f.Caret():]; got != want {
-				t.Fatalf("%s after %d of %+q gives %+q, want %+q", keys, at, text, got, want)
+				t.Fatalf("%s with the caret after character %d of %+q gives %+q, want %+q", keys, at, text, got, want)
 			}
 		}
 	}

@@ -82,7 +82,7 @@ func TestACaptionSaysWhenAnOldEntryReachesAMajority(t *testing.T) {
 		expect.Equal(t, "S4's entry 2 at the caption", v.Server(4).Raft.Entry(2), nil)
 	})
 	if told == 0 {
-		t.Errorf("no caption is %q", want)
+		t.Errorf("no caption is %q, want it at least once in lesson 6", want)
 	}
 }
 
@@ -111,7 +111,7 @@ func TestCaptionsTellTheEventsAndNothingThatAFigureHides(t *testing.T) {
 		for _, want := range c.want {
 			var found bool
 			if _, rest, found = strings.Cut(rest, want); !found {
-				t.Errorf("%s: the captions lack %q at its place:\n%s", name, want, all)
+				t.Errorf("%s: want %q in the captions, after the texts expected before it, got:\n%s", name, want, all)
 				break
 			}
 		}
@@ -155,7 +155,7 @@ at 300ms note The end.
 	playWithCaptions(t, text, scene.Options{}, func(_ *cluster.Session, caption string) { all += caption + "\n" })
 	for caption, want := range map[string]bool{`asks to set x to "a"`: true, `asks to set x to "b"`: false, `has set x to "b"`: true} {
 		if got := strings.Contains(all, caption); got != want {
-			t.Errorf("a caption has %q: got %v, want %v", caption, got, want)
+			t.Errorf("after Puts of a and then b, some caption contains %q: got %v, want %v", caption, got, want)
 		}
 	}
 }

@@ -48,13 +48,13 @@ func TestRepliesAndExplanationsAreOnlyOnTheBack(t *testing.T) {
 		front, back = html.UnescapeString(front), html.UnescapeString(back)
 		stops, err := lecture.Stops(code, parse(t, lesson.Text))
 		if n := strings.Count(front+back, "<svg"); err != nil || n != len(stops) {
-			t.Fatalf("%s: %d pictures for %d stops (%v), want one for each", lesson.Name, n, len(stops), err)
+			t.Fatalf("%s: %d pictures for %d stops (error: %v), want one for each", lesson.Name, n, len(stops), err)
 		}
 		expect.Equal(t, lesson.Name+": the front has the task", strings.Contains(front, stops[len(stops)-1].Text), true)
 		expect.Equal(t, lesson.Name+": the front has the legend", strings.Contains(front, "solid cell: its server knows"), true)
 		for page := range strings.SplitSeq(front, "<section") {
 			if _, rest, _ := strings.Cut(page, `class="question`); strings.Count(rest, "<svg") > 1 {
-				t.Errorf("%s: a later picture is on the page of a question", lesson.Name)
+				t.Errorf("%s: a question's page has %d pictures from the question on, want at most its own", lesson.Name, strings.Count(rest, "<svg"))
 			}
 		}
 		secrets := append(lesson.Hints(), "✓")
@@ -63,7 +63,7 @@ func TestRepliesAndExplanationsAreOnlyOnTheBack(t *testing.T) {
 				continue
 			}
 			if !strings.Contains(front, stop.Ask.Question) {
-				t.Errorf("%s: the front lacks %q", lesson.Name, stop.Ask.Question)
+				t.Errorf("%s: the front lacks %q, want every question there", lesson.Name, stop.Ask.Question)
 			}
 			secrets = append(secrets, stops[i+1].Text)
 			for _, c := range stop.Ask.Choices {
@@ -120,7 +120,7 @@ func TestTheHandoutOfTheIntroductionRevealsItsPartsInSteps(t *testing.T) {
 	for word, want := range map[string]int{"follower": 7, ">Logs<": 11, "term ": 0, ">commit<": 0, "Violation": 0} {
 		first := 1 + slices.IndexFunc(s.Front, func(p sheet.Panel) bool { return strings.Contains(string(p.Picture), word) })
 		if first != want {
-			t.Errorf("%q is first in picture %d, want %d", word, first, want)
+			t.Errorf("%q first appears in picture %d, want %d (0 means never)", word, first, want)
 		}
 	}
 }
@@ -152,7 +152,7 @@ at 1s note Break it.
 		"<li>Restart S1, S2 or S3</li><li>Wait</li><li>C1 pays at a leader</li></ul>"
 	for _, want := range []string{"Servers vote &lt;twice&gt;.", moves} {
 		if !strings.Contains(front, want) {
-			t.Errorf("the front lacks %q", want)
+			t.Errorf("the front lacks %q, want the puzzle's flaw and moves there", want)
 		}
 	}
 	for _, secret := range []string{"<li>Crash S2</li><li>Wait</li>", "Servers vote once."} {

@@ -8,6 +8,18 @@ import (
 	"raftarium/viz/internal/widget/widgettest"
 )
 
+// The names of the kinds and the remedies, for failure messages.
+var (
+	kindNames = map[Kind]string{
+		None: "None", Loss: "Loss", FullDisks: "FullDisks", PausedLeader: "PausedLeader", MinorityLeader: "MinorityLeader",
+		SlowHeartbeats: "SlowHeartbeats", LaterTerm: "LaterTerm", AllDown: "AllDown", NoMajority: "NoMajority",
+		NoJointMajority: "NoJointMajority", RisingTerms: "RisingTerms", SlowVotes: "SlowVotes", EqualTimeouts: "EqualTimeouts",
+	}
+	remedyNames = map[Remedy]string{
+		NoRemedy: "NoRemedy", Restart: "Restart", Resume: "Resume", Heal: "Heal", RepairNetwork: "RepairNetwork", FreeDisks: "FreeDisks",
+	}
+)
+
 func TestObstacleNamesTheFaultAndItsRemedy(t *testing.T) {
 	const led = widgettest.LeaderScenario + "at 500ms "
 	for _, c := range []struct {
@@ -32,10 +44,11 @@ func TestObstacleNamesTheFaultAndItsRemedy(t *testing.T) {
 		run := Run{View: view}
 		got := run.Blocker()
 		if got.Kind != c.kind || got.Remedy != c.remedy {
-			t.Errorf("%s: got %+v, want the kind %d and the remedy %d", c.scenario, got, c.kind, c.remedy)
+			t.Errorf("%q: got the blocker %s with the remedy %s, want %s with %s",
+				c.scenario, kindNames[got.Kind], remedyNames[got.Remedy], kindNames[c.kind], remedyNames[c.remedy])
 		}
 		if run.IsBlocked() != c.blocked {
-			t.Errorf("%s: got blocked = %t, want %t", c.scenario, run.IsBlocked(), c.blocked)
+			t.Errorf("%q: IsBlocked() = %t, want %t", c.scenario, run.IsBlocked(), c.blocked)
 		}
 	}
 }

@@ -212,7 +212,7 @@ func parse(sentence string) parsed {
 
 func (c card) check() {
 	if text := c.text.String(); strings.Contains(text, "safe") || strings.Contains(text, "not committed") {
-		c.fail("got %q, want a card without the words safe and not committed", text)
+		c.fail("got %q, want a card without the words 'safe' and 'not committed'", text)
 	}
 	for i, sentence := range []string{c.text.Verdict, c.text.Reason} {
 		if i > 0 && sentence == "" {
@@ -224,7 +224,7 @@ func (c card) check() {
 		}
 		c.counts[p.pattern]++
 		if !p.holds(c, p.parts) {
-			c.fail("%q is false for %s of term %d, in %q", sentence, c.text.Title, c.entry.term, c.text)
+			c.fail("%q is false for %s of term %d, in %q, want it to satisfy the claim %q", sentence, c.text.Title, c.entry.term, c.text, p.pattern)
 		}
 	}
 }

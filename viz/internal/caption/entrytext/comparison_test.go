@@ -96,7 +96,7 @@ func (a *auditor) card(m *cluster.MessageView) (got arrival, text entrytext.Text
 		return arrival{}, text
 	}
 	if c.Answer == "" && !isRule(text.Reason) {
-		a.Fatalf("got %q without an answer, want a rule", text)
+		a.Fatalf("the card %q has no answer yet, want its reason to state Raft's rule", text)
 	}
 	signs := strings.Join(c.Signs, "")
 	a.seen[c.Name+" "+signs+" "+c.Answer]++
@@ -120,7 +120,7 @@ func (a *auditor) step() {
 		m := &a.view.InFlight[int(a.view.Events)%n]
 		got, _ := a.card(m)
 		if want := (arrival{facts: due[m.ID].facts, reason: got.reason}); got.facts != "" && want.facts != "" && got != want {
-			a.Fatalf("event %d: in flight, got %q, want %q", a.view.Events, got, want)
+			a.Fatalf("event %d: the card of a message in flight shows %+v, want %+v", a.view.Events, got, want)
 		}
 	}
 
@@ -161,11 +161,11 @@ func (a *auditor) checkReply(m *cluster.MessageView, got arrival) {
 	}
 	want, known := a.arrivals[m.Cause]
 	if known && (want.answer == "" || (want.answer == entrytext.Yes) != yes) {
-		a.Fatalf("event %d: the request has shown %q, but its reply is %+v", m.Cause, want, m.Payload)
+		a.Fatalf("event %d: the request has shown %q, but its reply is %+v, want the request's card to show the reply's answer", m.Cause, want, m.Payload)
 	}
 	mayBeForgotten := got.facts == "" && a.view.Events-m.Cause > 256
 	if known && got != want && !mayBeForgotten {
-		a.Fatalf("event %d: the reply shows %q, want %q", a.event.ID, got, want)
+		a.Fatalf("event %d: the reply's card shows %+v, want %+v, like its request's", a.event.ID, got, want)
 	}
 }
 
@@ -285,7 +285,7 @@ func TestEachSignAndAnswerAgreesWithTheTrace(t *testing.T) {
 	}
 	for _, want := range slices.AppendSeq(wanted, maps.Keys(reasonClaims)) {
 		if seen[want] == 0 {
-			t.Errorf("no run has shown %q, want at least one card of that kind", want)
+			t.Errorf("no run has shown the comparison or reason %q, want at least one card of that kind", want)
 		}
 	}
 }

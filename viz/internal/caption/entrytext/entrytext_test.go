@@ -28,7 +28,7 @@ const (
 	figure8 = "workload none\nelection 5s..6s\n" + paper + "log s1 1 2 4\nlog s2 1 2\nlog s3 1 2\nlog s4 1\nlog s5 1 3\ncommitted 1\n"
 )
 
-func TestTheTextOfEachKindOfEntry(t *testing.T) {
+func TestAnEntrysCardStatesItsFateAndTheReason(t *testing.T) {
 	entry := func(server raft.ID, index raft.Index, term raft.Term) entrytext.Subject {
 		return entrytext.Subject{Server: server, Index: index, Term: term}
 	}
@@ -178,7 +178,7 @@ func TestTheTextOfEachKindOfEntry(t *testing.T) {
 		run.View(in.View)
 		in.Notes, _ = run.Notes(0)
 		if got := entrytext.Describe(in, tt.subject).String(); got != tt.want {
-			t.Errorf("%s:\ngot  %s\nwant %s", tt.name, got, tt.want)
+			t.Errorf("%s: the card's text:\ngot  %s\nwant %s", tt.name, got, tt.want)
 		}
 	}
 }

@@ -108,11 +108,11 @@ func isRule(reason string) bool { return strings.HasPrefix(reason, "In Raft, ") 
 func (a *auditor) checkReason(before receiver, got arrival) {
 	breaksRule := !before.mayAnswer(got.answer == entrytext.Yes)
 	if isRule(got.reason) != breaksRule {
-		a.Fatalf("event %d: got %q for %+v, want the rule only if the answer breaks it", a.event.ID, got, before)
+		a.Fatalf("event %d: the card shows %+v for the receiver %+v, want the rule only if the answer breaks it", a.event.ID, got, before)
 	}
 	if breaksRule {
 		if !a.view.RuleWasOff && a.view.Bug == "" {
-			a.Fatalf("event %d: got %q for %+v, which blames a correct server", a.event.ID, got, before)
+			a.Fatalf("event %d: the card shows %+v for the receiver %+v, want an answer that Figure 2 allows, because all rules are on", a.event.ID, got, before)
 		}
 		a.seen[brokenRule]++
 		return
@@ -123,7 +123,7 @@ func (a *auditor) checkReason(before receiver, got arrival) {
 		opposite = " refused."
 	}
 	if strings.Contains(got.reason, opposite) {
-		a.Fatalf("event %d: got %q, want it to match the answer %q", a.event.ID, got.reason, got.answer)
+		a.Fatalf("event %d: the card gives the reason %q, want it to match the answer %q", a.event.ID, got.reason, got.answer)
 	}
 
 	sentence := strings.TrimPrefix(got.reason, "S"+strconv.Itoa(int(before.id)))
@@ -134,7 +134,7 @@ func (a *auditor) checkReason(before receiver, got arrival) {
 		return "#"
 	})
 	if isTrue := reasonClaims[pattern]; isTrue == nil || !isTrue(before, numbers) {
-		a.Fatalf("event %d: got %q, want a sentence that is true of %+v", a.event.ID, got.reason, before)
+		a.Fatalf("event %d: the card gives the reason %q, want one of reasonClaims that is true of the receiver %+v", a.event.ID, got.reason, before)
 	}
 	a.seen[pattern]++
 }

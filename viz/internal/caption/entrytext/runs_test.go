@@ -71,7 +71,7 @@ func TestTheScreenIsRightAboutEntriesInGeneratedRuns(t *testing.T) {
 	counts := map[string]int{}
 	for _, setting := range settings {
 		for seed := range uint64(slow.Count(2, 20)) {
-			t.Run(fmt.Sprint(setting.name, " ", seed), func(t *testing.T) {
+			t.Run(fmt.Sprint(setting.name, ", seed ", seed), func(t *testing.T) {
 				w := newWitness(t, seed, counts)
 				w.open(randomHeader(seed) + setting.header)
 				w.playRandomly(setting.actions)
@@ -103,7 +103,7 @@ func TestTheScreenIsRightAboutEntriesInGeneratedRuns(t *testing.T) {
 	}
 	for _, pattern := range slices.Sorted(maps.Keys(claims)) {
 		if slow.On() && counts[pattern] == 0 {
-			t.Errorf("no run has a sentence for the claim %q", pattern)
+			t.Errorf("no run has a sentence for the claim %q, want each claim checked at least once", pattern)
 		}
 	}
 }
@@ -152,6 +152,6 @@ func TestTheCardsOfRecordingsPromiseNothing(t *testing.T) {
 		}
 	}
 	if len(paths) == 0 {
-		t.Error("found no recording")
+		t.Error("found no recording in netsim/cluster/recording/testdata, want at least one")
 	}
 }

@@ -146,14 +146,14 @@ func (w *witness) observe() {
 		w.observeLog(s)
 		for entry, p := range w.doomed {
 			if has(s, entry) && s.Raft.Commit >= entry.index {
-				w.fail("S%d has committed entry %d of term %d, which %s called lost", s.ID, entry.index, entry.term, p.source)
+				w.fail("S%d has committed entry %d of term %d, which %s called lost, want it never committed", s.ID, entry.index, entry.term, p.source)
 			}
 		}
 		for entry, p := range w.safe {
 			leadsLaterTerm := s.Raft.Role == raft.Leader && s.Raft.Term > p.term
 			mustHaveIt := leadsLaterTerm || s.Raft.Commit >= entry.index
 			if mustHaveIt && !has(s, entry) && s.Raft.Snapshot.Index < entry.index {
-				w.fail("S%d lacks entry %d of term %d, which %s called safe", s.ID, entry.index, entry.term, p.source)
+				w.fail("S%d lacks entry %d of term %d, which %s called safe, want it on each later leader and each server that commits its index", s.ID, entry.index, entry.term, p.source)
 			}
 		}
 	}

@@ -41,7 +41,7 @@ func TestWordsPointOnlyAtWhatTheRunHas(t *testing.T) {
 		"entry 99999999999999999999999":              {},
 	} {
 		if got := AtNote(text, v, nil); got != want {
-			t.Errorf("%q points at %+v, want %+v", text, got, want)
+			t.Errorf("the note %q points at %+v, want %+v", text, got, want)
 		}
 	}
 }
@@ -56,7 +56,7 @@ func checkBadge(t *testing.T, v *cluster.View, subject scene.Subject) {
 	for i := range v.Servers {
 		s := &v.Servers[i]
 		if !v.Config.IsVoter(s.ID) {
-			t.Errorf("%+v counts the row of S%d, which is no voter", subject, s.ID)
+			t.Errorf("at %v, got the badge %+v, want none, because S%d is not a voter", v.Now, subject, s.ID)
 		}
 		if e := s.Raft.Entry(subject.Index); e != nil {
 			entries[fmt.Sprint(*e)] = true
@@ -76,7 +76,7 @@ func checkBadge(t *testing.T, v *cluster.View, subject scene.Subject) {
 	}
 }
 
-func TestTheMarksOfTheLibraryAreTrue(t *testing.T) {
+func TestTheLibrarysNotesPointAtTheRightServersAndCounts(t *testing.T) {
 	badges := 0
 	for _, file := range slow.OneIn(2, scenarios.Library()) {
 		sc := widgettest.Parse(t, file.Text)

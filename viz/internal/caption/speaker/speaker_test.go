@@ -38,7 +38,7 @@ func playerWithLeader(t *testing.T) *playback.Player {
 	return p
 }
 
-func TestTheSentenceFollowsAJump(t *testing.T) {
+func TestTheCaptionChangesWithAJumpInTime(t *testing.T) {
 	var s speaker.Speaker
 	in := speaker.In{Player: playerWithLeader(t)}
 	first, end := s.Caption(in), in.Player.View.Now
@@ -50,7 +50,7 @@ func TestTheSentenceFollowsAJump(t *testing.T) {
 	expect.Equal(t, "the caption after the jump back to 500 ms", s.Caption(in).Text, first.Text)
 }
 
-func TestAutoWaitsAfterAPartitionOnly(t *testing.T) {
+func TestAutoSpeedPausesAfterAPartitionButNotACrash(t *testing.T) {
 	for line, want := range map[string]bool{"partition s1 s2 | s3 s4 s5": true, "isolate s1": true, "crash s2": false} {
 		var s speaker.Speaker
 		p := playerWithLeader(t)

@@ -13,7 +13,7 @@ func (p *player) longestTimeout(s *cluster.ServerView) time.Duration {
 	return s.Clock.True(p.view.Timing.ElectionMax)
 }
 
-func TestObstaclesOfElectionsFollowTheClocks(t *testing.T) {
+func TestSlowVotesAreBlamedOnlyIfTheyOutlastTheDriftingTimeouts(t *testing.T) {
 	for steps, obstacle := range map[string]string{
 		"clock all -90%; latency 400ms": "",
 		"clock all -50%; latency 160ms": "",
@@ -26,9 +26,9 @@ func TestObstaclesOfElectionsFollowTheClocks(t *testing.T) {
 			p.do("3s")
 			switch {
 			case obstacle == "" && (p.said("a vote takes") || p.said("A vote needs")):
-				p.fail("a sentence names an obstacle, although the timeouts are long enough")
+				p.fail("a caption blames slow votes, want none to, because the timeouts are long enough")
 			case !p.said(obstacle):
-				p.fail("no sentence has %q", obstacle)
+				p.fail("no caption contains %q, want one that gives this longest timeout", obstacle)
 			}
 		})
 	}

@@ -189,7 +189,7 @@ func (r *labelReader) check(claims map[string]func(labelled) bool, label string,
 			return
 		}
 	}
-	r.t.Fatalf("at %v, the label %q of %v is false or has no claim, after\n%s", l.view.Now.Duration(), label, l.server.ID, strings.Join(r.actions, "\n"))
+	r.t.Fatalf("at %v, the label %q of %v is false or unknown, want it to satisfy a claim in logLabels or replyLabels, after\n%s", l.view.Now.Duration(), label, l.server.ID, strings.Join(r.actions, "\n"))
 }
 
 var labelPatterns = func() map[string]*regexp.Regexp {
@@ -234,7 +234,7 @@ func (r *labelReader) checkInFrame(label string, l labelled) {
 		want = fmt.Sprint("entry ", cmp.Or(l.firstConflict(), l.firstSafeRival(), l.server.Raft.Last()), " ", label)
 	}
 	if got := remarks(l.view, l.server.Raft.Last()+1)[l.server.ID]; got != want {
-		r.t.Fatalf("at %v, in the frame after the log of %v: got %q, want %q", l.view.Now.Duration(), l.server.ID, got, want)
+		r.t.Fatalf("at %v, with the next column framed, the remark after the log of %v is %q, want %q", l.view.Now.Duration(), l.server.ID, got, want)
 	}
 }
 
@@ -299,7 +299,7 @@ func TestLabelsAreTrueUnderRandomActions(t *testing.T) {
 	t.Logf("labels by claim: %v", used)
 }
 
-func TestLabelsOfRareStates(t *testing.T) {
+func TestRareStatesGetTheirOwnTrueLabels(t *testing.T) {
 	const turn, header = 300 * time.Millisecond, "servers 3\nclients 2\nelection 1h..2h\nsnapshot 100\n"
 	for claim, turns := range map[string][]string{
 		`entry # waits for confirmations`: {"timeout s1", "cut s2 -> s1; cut s3 -> s1; append c1 x <1>"},
@@ -321,7 +321,7 @@ func TestLabelsOfRareStates(t *testing.T) {
 				r.play(turn, strings.Split(lines, "; ")...)
 			}
 			if r.used[claim] == 0 {
-				t.Errorf("no label has the claim %q, only %v", claim, r.used)
+				t.Errorf("want a label that matches %q, got only %v", claim, r.used)
 			}
 		})
 	}

@@ -36,7 +36,7 @@ func TestNoOverwriteFollowsTheSuccessOfItsOperation(t *testing.T) {
 	}
 }
 
-func TestAResultOvertakesTheStepsOfItsOperation(t *testing.T) {
+func TestTheResultOfAGetIsTheNextCaptionOnceItArrives(t *testing.T) {
 	for _, tick := range []time.Duration{0, time.Millisecond, 5 * time.Millisecond} {
 		p := newPlayer(t, figure2)
 		p.do("timeout s4; 1s; get c3 x")
@@ -53,7 +53,7 @@ func TestAResultOvertakesTheStepsOfItsOperation(t *testing.T) {
 	}
 }
 
-func TestACutOffServerInALaterTermLeadsToHeal(t *testing.T) {
+func TestHealIsProposedForACutOffServerInALaterTerm(t *testing.T) {
 	for name, setting := range settings {
 		p := newPlayer(t, setting)
 		p.do("timeout s1; 1s; put c1 x 1; 1s; isolate s2; 3s")
@@ -64,7 +64,7 @@ func TestACutOffServerInALaterTermLeadsToHeal(t *testing.T) {
 	}
 }
 
-func TestACutOffServerThatWasRemovedDoesNotLeadToHeal(t *testing.T) {
+func TestHealIsNotProposedForARemovedServer(t *testing.T) {
 	p := newPlayer(t, figure2)
 	p.do("timeout s1; 1s; isolate s2; 1s; remove s2; 3s")
 	if p.claim.name == "cut-off server in a later term" || p.sentence.Next == voice.Heal {
@@ -158,12 +158,12 @@ func TestTheFirstWinSaysWhatANoOpIs(t *testing.T) {
 		p.do("timeout s1")
 		p.rest()
 		if got := strings.Contains(strings.Join(p.protocol, "\n"), "a no-op, an empty entry"); got != want {
-			p.fail("explains the no-op: got %v, want %v", got, want)
+			p.fail("a caption explains the no-op: got %v, want %v", got, want)
 		}
 	}
 }
 
-func TestARestartExplainsItsDashedCells(t *testing.T) {
+func TestARestartsCaptionSaysWhetherTheCommitIndexIsKnown(t *testing.T) {
 	const willTell, knows = "The leader will tell it how much is committed.", "It now knows how much is committed."
 	for _, c := range []struct{ steps, first, later string }{
 		{"crash s1; 2s; restart s1", willTell, knows},
@@ -183,17 +183,17 @@ func TestARestartExplainsItsDashedCells(t *testing.T) {
 	}
 }
 
-func TestTheRingLeavesTheCutOffLeaderForTheElection(t *testing.T) {
+func TestTheSubjectMovesFromTheCutOffLeaderToTheCandidate(t *testing.T) {
 	p := newPlayer(t, figure2)
 	p.do("timeout s1; 1s; partition s1 s2 | s3 s4 s5")
 	if got := p.sentence.Subject.Server; got != 1 {
-		p.fail("the subject is S%d, want S1", got)
+		p.fail("right after the partition, the subject is S%d, want the cut-off leader S1", got)
 	}
 	for p.count(func(s *cluster.ServerView) bool { return s.Quorum && s.Raft.Role == raft.Candidate }) == 0 {
 		p.play(time.Millisecond, 0)
 	}
 	if got := p.sentence.Subject.Server; p.server(got).Raft.Role != raft.Candidate || !strings.HasSuffix(p.statement, "for votes.") {
-		p.fail("the subject is S%d, want a candidate that the sentence names", got)
+		p.fail("once the election starts, the subject is S%d, want a candidate that the sentence names", got)
 	}
 }
 

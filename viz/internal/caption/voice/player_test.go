@@ -169,19 +169,19 @@ func (p *player) observe() {
 		}
 		timesOut := event.Kind == netsim.Timer && event.Node == netsim.NodeID(id) && raft.TimerKey(event.Key) == raft.TimerElection
 		if p.termsRise && (leads || timesOut && now.Term <= was.Term) {
-			p.fail("S%d leads or keeps its term, although a sentence has said that the terms rise", id)
+			p.fail("S%d leads or keeps its term, want it to lose and raise its term, as a caption predicted", id)
 		}
 		if p.timersRestart && timesOut && now.Up {
-			p.fail("the timer of S%d runs out, although a sentence has said that heartbeats reset it", id)
+			p.fail("the timer of S%d runs out, want heartbeats to reset it, as a caption said", id)
 		}
 		if leads && now.Term == p.splitTerm {
-			p.fail("S%d wins, although a sentence has said that the votes are split", id)
+			p.fail("S%d wins term %d, want no winner, because a caption called its votes split", id, now.Term)
 		}
 		if now.Role == raft.Candidate && !slices.Contains(p.candidates[now.Term], id) {
 			p.candidates[now.Term] = append(p.candidates[now.Term], id)
 		}
 		if e, ok := p.stuck[id]; ok && leads && now.Term == was.Term && now.Commit >= e.Index {
-			p.fail("S%d commits entry %d, although a sentence has said that it cannot", id, e.Index)
+			p.fail("S%d commits entry %d, want no commit, as a caption predicted", id, e.Index)
 		}
 		if !leads {
 			delete(p.stuck, id)
@@ -239,7 +239,7 @@ func (p *player) do(steps string) {
 		if d, err := time.ParseDuration(line); err == nil {
 			p.play(d, 10*time.Millisecond)
 		} else if !p.try(line) {
-			p.fail("the run refused the action %q", line)
+			p.fail("the run refused the action %q, want it accepted", line)
 		}
 	}
 }
@@ -309,7 +309,7 @@ func (p *player) check() {
 			p.shownAt = p.view.Now
 			p.used[p.claim.name]++
 			if p.scope == checksAll && p.claim.happened != nil && !p.claim.happened(p, p.match) {
-				p.fail("the events contradict the claim %q", p.claim.name)
+				p.fail("the events contradict the caption, want it to pass the 'happened' check of the claim %q", p.claim.name)
 			}
 		}
 	}
@@ -317,7 +317,7 @@ func (p *player) check() {
 		return
 	}
 	if p.claim.holds != nil && !p.claim.holds(p, p.match) {
-		p.fail("at %v, the state contradicts the claim %q", p.view.Now, p.claim.name)
+		p.fail("at %v, the state contradicts the caption, want it to pass the 'holds' check of the claim %q", p.view.Now, p.claim.name)
 	}
 	p.checkTotals()
 	p.checkProposal(strings.TrimSpace(p.proposal))

@@ -29,7 +29,7 @@ func (p *player) checkMarks() {
 	s, end := &p.sentence, 0
 	for _, m := range s.Marks {
 		if m.From < end || m.To <= m.From || m.To > len(s.Text) {
-			p.fail("the mark %+v overlaps another one, or leaves the text", m)
+			p.fail("got the mark %+v, want a nonempty range between the previous mark's end at %d and the text's at %d", m, end, len(s.Text))
 		}
 		end = m.To
 		word := s.Text[m.From:m.To]
@@ -70,14 +70,14 @@ func (p *player) checkSubject() {
 	namesServers := hasMark(func(m voice.Mark) bool { return m.Server != 0 })
 	namesItsServer := hasMark(func(m voice.Mark) bool { return m.Server != 0 && m.Server == subject.Server })
 	if namesServers && subject.Server != 0 && !namesItsServer {
-		p.fail("the sentence does not name its subject %+v", subject)
+		p.fail("the subject is %+v, want a server that the caption names", subject)
 	}
 	if subject.Operation != (voice.Operation{}) {
 		p.operation(subject.Operation)
 		isLetter := func(m voice.Mark) bool { return m.Server == 0 }
 		isItsLetter := func(m voice.Mark) bool { return m.Operation == subject.Operation }
 		if hasMark(isLetter) && !hasMark(isItsLetter) && !strings.Contains(p.statement, "earlier term") {
-			p.fail("the sentence has another letter than its subject %+v", subject)
+			p.fail("the subject is %+v, want an operation whose letter is in the caption", subject)
 		}
 	}
 	if m := indexPattern.FindStringSubmatch(p.statement); m != nil && match(m).index(1) != subject.Index {
@@ -87,7 +87,7 @@ func (p *player) checkSubject() {
 		return e.Index == subject.Index && e.Term == subject.Term && (subject.Operation.Client == 0 || carries(&e, subject.Operation))
 	}
 	if subject.Term != 0 && !slices.ContainsFunc(p.entries, isItsEntry) {
-		p.fail("no log has had the entry of the subject %+v", subject)
+		p.fail("the subject is %+v, want an entry that some log has held", subject)
 	}
 	var copies, voters int
 	// The badge of a commit goes when further servers store the entry.
@@ -172,25 +172,25 @@ func (p *player) checkProposal(words string) {
 	}
 	switch {
 	case ok && !step.helps(p):
-		p.fail("the step %q is of no use", step.words)
+		p.fail("the caption proposes %q, want a step that is possible and useful in this state", step.words)
 	case !p.fitsTheReason(p.sentence.Next):
-		p.fail("the step %q does nothing against the reason that the sentence gives", step.words)
+		p.fail("the caption proposes %q, want a step against the cause that it names, or none if it names no cause", step.words)
 	case !slices.Equal(serversIn(words), p.targets()):
-		p.fail("the proposal does not name its target %v", p.sentence.Target)
+		p.fail("the proposal %q names the servers %v, want its target %v", words, serversIn(words), p.targets())
 	case p.sentence.Next == voice.Restart && p.sentence.Target != raft.None && p.server(p.sentence.Target).Up:
 		p.fail("the proposal restarts %v, which is up, want a crashed server", p.sentence.Target)
 	case p.sentence.Next == voice.Resume && p.sentence.Target != raft.None && !p.server(p.sentence.Target).Paused:
 		p.fail("the proposal resumes %v, want a paused server", p.sentence.Target)
 	case p.invite && isNewFault && p.count(isPausedMember) > 0:
-		p.fail("the sentence proposes another fault while a server is paused")
+		p.fail("the sentence proposes another fault while a server is paused, want no new fault")
 	case isNewFault && p.count(isRemovedCandidate) > 0:
-		p.fail("the sentence proposes another fault while a removed server campaigns")
+		p.fail("the sentence proposes another fault while a removed server campaigns, want no new fault")
 	case !ok || (!p.invite && p.sentence.Next != voice.TimeOut):
 		if words != "" {
 			p.fail("got the proposal %q, want none", words)
 		}
 	case p.sentence.Next == voice.Fire && strings.Contains(p.statement, "still leads term") && strings.Contains(p.statement, ", but "):
-		p.fail("the sentence proposes Fire despite an obstacle")
+		p.fail("the sentence proposes Fire despite an obstacle, want a remedy or no step")
 	case !strings.HasPrefix(words, step.words):
 		p.fail("got the proposal %q, want it to begin with %q", words, step.words)
 	}

@@ -16,16 +16,16 @@ func TestQueueHasOneTextForEachTopic(t *testing.T) {
 		}
 		q.replace(news)
 		if want := news.Text != "" && news.topic != summaryTopic; q.has(news.topic) != want {
-			t.Fatalf("step %d: after news of topic %v with the text %q, has(topic) = %t, want %t", step, news.topic, news.Text, !want, want)
+			t.Fatalf("step %d: after news of topic %+v with the text %q, has(topic) = %t, want %t", step, news.topic, news.Text, !want, want)
 		}
 
 		seen := map[topic]bool{}
 		for _, f := range q.facts {
 			if f.Text == "" {
-				t.Fatalf("step %d: the queued fact of topic %v is empty, want a text", step, f.topic)
+				t.Fatalf("step %d: the queued fact of topic %+v is empty, want a text", step, f.topic)
 			}
 			if seen[f.topic] {
-				t.Fatalf("step %d: topic %v is queued twice, want it once", step, f.topic)
+				t.Fatalf("step %d: topic %+v is queued twice, want it once", step, f.topic)
 			}
 			seen[f.topic] = true
 		}

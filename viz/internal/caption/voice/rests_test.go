@@ -57,7 +57,7 @@ func (p *player) follow() bool {
 // Each proposal removes one cause of a missing majority, so three of them bring it back.
 func TestTheProposalBringsBackAMajority(t *testing.T) {
 	for seed := range slow.Count(3, 100) {
-		t.Run(fmt.Sprint(seed), func(t *testing.T) {
+		t.Run(fmt.Sprint("seed ", seed), func(t *testing.T) {
 			r := rand.New(rand.NewPCG(uint64(seed), 12))
 			steps := []string{"pause s1", "partition s1 s2 c1 | s3 s4 s5; pause s1", "partition s1 s2 c1 | s3 s4 s5"}[r.IntN(3)]
 			for range 2 + r.IntN(3) {
@@ -76,11 +76,11 @@ func TestTheProposalBringsBackAMajority(t *testing.T) {
 }
 
 // Under Figure 2, each isolated or paused leader stays one, and a retried operation gets a second entry.
-func TestSentencesOfSeveralLeadersAndCopies(t *testing.T) {
+func TestCaptionsAreTrueWithSeveralLeadersAndRetriedEntries(t *testing.T) {
 	slow.Test(t, "plays a long run")
 	used := map[string]int{}
 	for seed := range 50 {
-		t.Run(fmt.Sprint(seed), func(t *testing.T) {
+		t.Run(fmt.Sprint("seed ", seed), func(t *testing.T) {
 			r, p := rand.New(rand.NewPCG(uint64(seed), 13)), start(t, seed)
 			p.used = used
 			for range 3 {
@@ -99,7 +99,7 @@ func TestSentencesOfSeveralLeadersAndCopies(t *testing.T) {
 	}
 	for _, name := range []string{"moved clients", "win beside an old leader", "two leaders", "commit"} {
 		if used[name] == 0 {
-			t.Errorf("no sentence has the claim %q", name)
+			t.Errorf("no sentence has the claim %q, want it checked in at least one run", name)
 		}
 	}
 }
@@ -129,7 +129,7 @@ func TestTheCaptionAtRestExplainsWhatRemains(t *testing.T) {
 }
 
 // Without the no-op, a leader's old entries wait for a client. The proposal must end that wait.
-func TestOldEntriesLeadToFire(t *testing.T) {
+func TestTheProposedStepCommitsOldEntriesWithoutANoOp(t *testing.T) {
 	for seed := range slow.Count(3, 30) {
 		r, p := rand.New(rand.NewPCG(uint64(seed), 14)), start(t, 3+seed*len(presets))
 		p.playSteps([]string{"crash all; restart all", "crash s1 s2 s3; 1s; crash all; restart s1 s2 s3", "fire 3 x from F; 25ms; crash s1"}[r.IntN(3)])
@@ -139,7 +139,7 @@ func TestOldEntriesLeadToFire(t *testing.T) {
 			continue
 		}
 		if p.claim.name != "old entries" {
-			p.fail("the leader's commit index lags, and the claim is %q, want old entries", p.claim.name)
+			p.fail("the leader's commit index lags, and the claim is %q, want 'old entries'", p.claim.name)
 		}
 		if !p.follow() {
 			p.fail("the caption proposes no possible step, want one that commits the old entries")

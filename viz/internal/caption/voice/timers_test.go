@@ -43,14 +43,14 @@ func TestTheProposedTimeoutElectsALeader(t *testing.T) {
 	}
 	for _, steps := range faults {
 		for seed := range slow.Count(1, 8) {
-			t.Run(fmt.Sprint(steps, " ", seed), func(t *testing.T) {
+			t.Run(fmt.Sprint(steps, ", seed ", seed), func(t *testing.T) {
 				p := newPlayer(t, fmt.Sprintf("seed %d\nclients 3\nelection 1h..2h\n%s", seed, []string{figure2, figure2Only}[seed%2]))
 				p.invite = rand.New(rand.NewPCG(uint64(seed), 15)).IntN(2) == 0
 				p.live = true
 				p.do("timeout s1; 200ms; fire 3 x from A; 200ms; " + steps)
 				p.rest()
 				if p.sentence.Next != voice.TimeOut {
-					p.fail("the proposed step is %v, want TimeOut", p.sentence.Next)
+					p.fail("the proposed step is %q, want a timeout", proposals[p.sentence.Next].words)
 				}
 
 				candidate := p.sentence.Target
@@ -74,7 +74,9 @@ func TestNoTimeoutIsProposedWithLeaderStickiness(t *testing.T) {
 	p.do("timeout s1; 200ms; crash s1")
 	p.rest()
 	expect.Equal(t, "the claim of: "+p.sentence.Text, p.claim.name, "no leader, and timers by hand")
-	expect.Equal(t, "the step proposed by: "+p.sentence.Text, p.sentence.Next, voice.NoStep)
+	if p.sentence.Next != voice.NoStep {
+		t.Errorf("the caption %q proposes %q, want no step", p.sentence.Text, proposals[p.sentence.Next].words)
+	}
 }
 
 // A later step of the scenario may start the election.

@@ -9,12 +9,12 @@ import (
 	"raftarium/viz/internal/caption/diagnosis"
 )
 
-func TestEachRequirementFitsIntoItsCaption(t *testing.T) {
+func TestAViolationsCaptionStatesTheWholeRequirement(t *testing.T) {
 	for property, want := range requirements {
 		var v cluster.View
 		v.Verdict.Violations = []check.Violation{{Property: property}}
 		if got := describeViolation(&diagnosis.Run{View: &v}, false).Text; !strings.Contains(got, want) {
-			t.Errorf("got the caption %q, want it to contain %q", got, want)
+			t.Errorf("a violation of %q: got the caption %q, want it to contain %q", property, got, want)
 		}
 	}
 }

@@ -83,7 +83,7 @@ func (p *player) expectStall() (stalled bool) {
 		p.fail("nothing has committed since %v, and the caption says so in %d of %d ticks, want at least half", p.lastCommit, told, ticks)
 	}
 	if proposed == 0 && p.hasOnlyKnownFaults() && len(p.view.Verdict.Violations) == 0 {
-		p.fail("the story rests, and no sentence proposes a step")
+		p.fail("no caption proposes a step in %d ticks after 4 s without actions, want a proposal", ticks)
 	}
 	return stalled
 }
@@ -102,7 +102,7 @@ var rareClaims = []string{"win just before a step-down", "snapshot transfer", "f
 func TestSentencesAreTrueUnderRandomActions(t *testing.T) {
 	used, stalls, followed := map[string]int{}, 0, 0
 	for seed := range uint64(slow.Count(2, 300)) {
-		t.Run(fmt.Sprint(seed), func(t *testing.T) {
+		t.Run(fmt.Sprint("seed ", seed), func(t *testing.T) {
 			r := rand.New(rand.NewPCG(seed, 3))
 			servers := []int{5, 4, 3, 5, 2}[seed/2%5]
 			header := []string{"", figure2}[seed%2] + []string{"", "", "snapshot 100\n"}[seed%3]
@@ -141,12 +141,12 @@ func TestSentencesAreTrueUnderRandomActions(t *testing.T) {
 	t.Logf("%d stalls, %d remedies, sentences by claim: %v", stalls, followed, used)
 	for _, c := range slices.Concat(actionClaims, electionClaims, logClaims, operationClaims, resultClaims, stateClaims, obstacleClaims, snapshotClaims) {
 		if used[c.name] == 0 && slow.On() && !slices.Contains(rareClaims, c.name) {
-			t.Errorf("no sentence has the claim %q", c.name)
+			t.Errorf("no sentence has the claim %q, want it checked in at least one run, or listed in rareClaims", c.name)
 		}
 	}
 }
 
-func TestSentencesOfMembershipChanges(t *testing.T) {
+func TestCaptionsOfMembershipChangesAreTrue(t *testing.T) {
 	used := map[string]int{}
 	for seed := range slow.Count(1, 40) {
 		for _, steps := range []string{
@@ -164,7 +164,7 @@ func TestSentencesOfMembershipChanges(t *testing.T) {
 	}
 	for _, c := range membershipClaims {
 		if used[c.name] == 0 && slow.On() {
-			t.Errorf("no sentence has the claim %q", c.name)
+			t.Errorf("no sentence has the claim %q, want it checked in at least one run", c.name)
 		}
 	}
 }
@@ -182,7 +182,7 @@ func TestTheFirstCaptionDescribesTheCluster(t *testing.T) {
 	}
 }
 
-func TestSentencesOfSnapshots(t *testing.T) {
+func TestCaptionsReportASnapshotsTransferAndInstallation(t *testing.T) {
 	slow.Test(t, "plays a long run")
 	p := newPlayer(t, "snapshot 3000\nbandwidth 50Mbit\n"+figure2)
 	p.do("timeout s1; 1s; crash s2")
@@ -253,7 +253,7 @@ func TestACommitNamesAllOlderEntriesOrNone(t *testing.T) {
 		}
 	}
 	if lists == 0 {
-		t.Error("no sentence lists several older entries")
+		t.Error("no sentence lists several older entries, want at least one to check")
 	}
 }
 
@@ -265,7 +265,7 @@ func TestACommitThatIncludesAnOldNoOpNamesNoEntry(t *testing.T) {
 }
 
 // The step-down of the leader of term 1 is not the reason for term 3.
-func TestCrashAfterPartitionHasNoOlderReason(t *testing.T) {
+func TestAWinAfterACrashIsNotExplainedByAnEarlierStepDown(t *testing.T) {
 	for seed := range slow.Count(1, 12) {
 		p := newPlayer(t, fmt.Sprintf("seed %d\n", seed))
 		p.do("1s; isolate leader; 1s; heal; 1s; crash leader")
@@ -277,7 +277,7 @@ func TestCrashAfterPartitionHasNoOlderReason(t *testing.T) {
 	}
 }
 
-func TestSentencesOfActions(t *testing.T) {
+func TestTheCaptionDescribesTheActionJustTaken(t *testing.T) {
 	for steps, want := range map[string]string{
 		`put c1 x "a | b"`:               `C1 asks to set x to "a | b".`,
 		`put c1 x "will be lost"`:        `C1 asks to set x to "will be lost".`,
@@ -299,7 +299,7 @@ func TestSentencesOfActions(t *testing.T) {
 	}
 }
 
-func TestFailedSwapTakesNoEffect(t *testing.T) {
+func TestNoCaptionSaysThatAFailedSwapTakesEffect(t *testing.T) {
 	for old, effect := range map[string]bool{"other": false, `""`: true} {
 		p := newPlayer(t, "")
 		p.do("1s; lose reply c1; cas c1 x " + old + " new")
@@ -340,7 +340,7 @@ func TestSentenceNamesTheObstacle(t *testing.T) {
 }
 
 // S4 leads term 1 in each case, before the steps. No sentence may propose Fire before the wanted one.
-func TestSentencesOfADisturbedLeader(t *testing.T) {
+func TestTheCaptionSaysWhatDisturbsALeaderOrItsReads(t *testing.T) {
 	const partition = "reads lease; get c2 y; 40ms; partition s4 c1 | s1 s2 s3 s5; "
 	for _, c := range []struct{ header, steps, want string }{
 		{figure2, "latency 400ms..500ms", "S4 still leads term 1, but its heartbeats take at least 400 ms to arrive. Press More to"},
@@ -363,13 +363,13 @@ func TestSentencesOfADisturbedLeader(t *testing.T) {
 				}
 				p.play(time.Millisecond, 0)
 			}
-			p.fail("no sentence says %q", c.want)
+			p.fail("no sentence says %q, want one within 1 s", c.want)
 		})
 	}
 }
 
 // After a jump, the voice does not know the entry that a slow disk is still replacing.
-func TestSentenceOfARemoval(t *testing.T) {
+func TestAfterAJumpAnUnfinishedOverwriteIsCalledARemoval(t *testing.T) {
 	p := newPlayer(t, figure2)
 	p.do("timeout s1; 1s; partition s1 c1 | s2 s3 s4 s5; append c1 x A; 2s; disk s1 100ms; heal")
 	for range 100 {
@@ -379,7 +379,7 @@ func TestSentenceOfARemoval(t *testing.T) {
 	p.expectClaim("removal")
 }
 
-func TestAResultIsUnconfirmedWithoutARule(t *testing.T) {
+func TestWithoutTheSessionTableACaptionOnlyQuotesTheReply(t *testing.T) {
 	p := newPlayer(t, "without session-table\n")
 	p.do("1s; put c1 x 1")
 	p.play(time.Second, 0)
@@ -390,11 +390,13 @@ func TestSlowDisksAreNoObstacleForAnIdleLeader(t *testing.T) {
 	p := newPlayer(t, figure2)
 	p.do("1s; disk 400ms; 1s; append c1 x A; 5s")
 	expect.Equal(t, "an obstacle is named by: "+p.sentence.Text, p.claim.obstacle, false)
-	expect.Equal(t, "the step proposed by: "+p.sentence.Text, p.sentence.Next, voice.Fire)
+	if p.sentence.Next != voice.Fire {
+		t.Errorf("the caption %q proposes %q, want Fire", p.sentence.Text, proposals[p.sentence.Next].words)
+	}
 }
 
 // Half of the servers are no majority, and one more are. S1 leads a side of each size.
-func TestMajoritiesOfEachClusterSize(t *testing.T) {
+func TestCaptionsCountAMajorityCorrectlyInEachClusterSize(t *testing.T) {
 	for name, setting := range settings {
 		for servers := 2; servers <= slow.Count(4, 6); servers++ {
 			for side := 1; side < servers; side++ {

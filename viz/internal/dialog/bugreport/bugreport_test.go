@@ -38,7 +38,7 @@ func TestOnlyGivingUpRevealsTheRule(t *testing.T) {
 	for _, id := range []string{"part/2", "digit/0", "digit/4", "digit/2", "erase", "check"} {
 		s.Press("answer/" + id)
 	}
-	expect.Equal(t, "the event after 0, 4, 2 and erase", a.Entered().Event, 4)
+	expect.Equal(t, "the entered event number after pressing 0, 4, 2 and erase", a.Entered().Event, 4)
 	if strings.Contains(s.Text(), missingRule) {
 		t.Errorf("after checking an answer, want %s still hidden, got:\n%s", missingRule, s.Text())
 	}

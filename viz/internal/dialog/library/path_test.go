@@ -37,7 +37,7 @@ func wantOnScreen(t *testing.T, s *widgettest.Screen, ids ...string) {
 	}
 }
 
-func TestTheFirstScreenShowsTheWholePath(t *testing.T) {
+func TestTheLibrarysFirstScreenShowsTheWholeLearningPath(t *testing.T) {
 	l := New(nil, "")
 	buttons := []string{continueID, "library/puzzle", "library/course", "library/manual", "library/free", "library/bugs", "library/practice", "library/book", "library/exercises"}
 	wantOnScreen(t, showIn(t, &l, phone, nil), buttons...)
@@ -75,12 +75,12 @@ func TestThePathHighlightsOneNextStep(t *testing.T) {
 			}
 		}
 		if len(got) != 1 || got[0] != want {
-			t.Errorf("got the highlighted buttons %q, want %q", got, want)
+			t.Errorf("with the bookmarks %+v: got the highlighted buttons %q, want %q", marks, got, want)
 		}
 	}
 }
 
-func TestATeachersCourseGetsTheSameList(t *testing.T) {
+func TestATeachersCourseListsItsLessonsWithoutPuzzles(t *testing.T) {
 	for _, lessons := range []int{1, 7, 60} {
 		files := []scenarios.Scenario{scenarios.New("extra", "# Extra")}
 		for i := range lessons {

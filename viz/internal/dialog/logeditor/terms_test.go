@@ -58,7 +58,7 @@ func TestTermsThatTheUserLeftOpenAreNoReasonToRefuseLogs(t *testing.T) {
 		complete := e.Complete()
 		starts, possible := bestChoice(g)
 		if e.Valid() != starts || e.origin.Possible != possible {
-			t.Fatalf("%sstarts: %v, want %v; possible: %v, want %v", g, e.Valid(), starts, e.origin.Possible, possible)
+			t.Fatalf("for the draft\n%sValid() = %v, want %v; Raft can produce it: %v, want %v", g, e.Valid(), starts, e.origin.Possible, possible)
 		}
 		if !starts {
 			refused++

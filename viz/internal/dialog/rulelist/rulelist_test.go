@@ -23,7 +23,7 @@ func TestEachRuleStandsBelowTheHeadingOfItsKind(t *testing.T) {
 	listed := 0
 	for _, g := range rulelist.ByKind(rules) {
 		if len(g.Rules) == 0 {
-			t.Errorf("nothing stands below %s", g.Name)
+			t.Errorf("the heading %q has no rules, want at least one", g.Name)
 		}
 		for _, r := range g.Rules {
 			listed++
@@ -32,12 +32,12 @@ func TestEachRuleStandsBelowTheHeadingOfItsKind(t *testing.T) {
 				want = "others"
 			}
 			if strings.ToLower(g.Name) != want {
-				t.Errorf("%s stands below %s, want %s", r.Name, g.Name, want)
+				t.Errorf("the rule %s is under the heading %q, want %q", r.Name, g.Name, want)
 			}
 		}
 	}
 	if listed != len(rules) {
-		t.Errorf("got %d rules, want %d", listed, len(rules))
+		t.Errorf("ByKind lists %d rules, want all %d", listed, len(rules))
 	}
 }
 
@@ -74,10 +74,10 @@ func TestASwitchAndAPresetChangeOnlyWhatDiffers(t *testing.T) {
 
 	on := script.With{Rules: []string{first}}
 	if got := s.Press("rule/" + first); !reflect.DeepEqual(got, on) {
-		t.Errorf("the switch gives %v, want %v", got, on)
+		t.Errorf("the switch of %s, which is off, gives the action %v, want %v", first, got, on)
 	}
 	want := []script.Action{on, script.Without{Rules: rule.BeyondFigure2(code.Rules())}}
 	if got := s.Press("preset/figure2").(rulelist.Preset).Actions; !reflect.DeepEqual(got, want) {
-		t.Errorf("the preset gives %v, want %v", got, want)
+		t.Errorf("the Figure 2 preset gives the actions %v, want %v", got, want)
 	}
 }

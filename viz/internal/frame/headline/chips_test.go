@@ -87,7 +87,7 @@ func TestChipsWrapWithTheirSentence(t *testing.T) {
 	}
 }
 
-func TestAWordThatIsLongerThanALineTakesTheChipsAway(t *testing.T) {
+func TestACaptionWithAnOverlongWordIsDrawnWholeWithoutChips(t *testing.T) {
 	caption := widget.Caption{Text: "S1 stores " + strings.Repeat("x", 90)}
 	in := In{Card: Card{ID: PlainCaptionID, Caption: caption, Chips: []Chip{{To: 2, Shape: Leader, Term: 1}}}, Screen: Screen{Narrow: true, Scale: 1}}
 	s := widgettest.New(t, nil, func(s *widgettest.Screen) {
@@ -111,7 +111,7 @@ func TestChipsAreReadableInBothThemes(t *testing.T) {
 				// Readable changes a colour that has too little contrast, except the colour of text.
 				fill, _, ink := Chip{Shape: shape, Term: term}.colors(th)
 				if th.Readable(ink, fill) != ink || th.Readable(fill, ink) != fill {
-					t.Errorf("%s, shape %d, term %d: %08x on %08x, want a readable contrast", th.Name, shape, term, ink, fill)
+					t.Errorf("%s theme, chip shape %d, term %d: the text is %08x on %08x, want a readable contrast", th.Name, shape, term, ink, fill)
 				}
 			}
 		}

@@ -54,10 +54,11 @@ func TestNoTwoAreasOverlap(t *testing.T) {
 				t.Errorf("%+v: the More panel's area is %v, want visible = %v", n, a.More, n.More)
 			}
 			parts := []draw.Rect{a.Top, a.Bar, a.Headline, a.Stage, a.Logs, a.More, a.Inspector, a.EventLog, a.Timeline}
+			names := []string{"Top", "Bar", "Headline", "Stage", "Logs", "More", "Inspector", "EventLog", "Timeline"}
 			for i, r := range parts {
-				for _, other := range parts[:i] {
+				for k, other := range parts[:i] {
 					if common := r.Intersect(other); min(common.W, common.H) > rounding {
-						t.Errorf("%+v: the area %v overlaps %v, want them apart", n, r, other)
+						t.Errorf("%+v: %s at %v overlaps %s at %v, want them apart", n, names[i], r, names[k], other)
 					}
 				}
 			}

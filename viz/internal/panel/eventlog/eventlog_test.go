@@ -14,7 +14,7 @@ import (
 	"raftarium/viz/ui"
 )
 
-func TestFiltersCombine(t *testing.T) {
+func TestANoteMustMatchEveryPartOfAFilter(t *testing.T) {
 	n := cluster.Note{Kind: cluster.NoteClient, Says: cluster.SaysRedirect, Server: 12, Peer: 3, Client: 2}
 	for f, want := range map[Filter]bool{
 		{}: true, {server: 12}: true, {server: 3, client: 2}: true, {server: 1}: false, {server: 3, client: 1}: false, {kind: 1, client: 2}: false,
@@ -60,7 +60,7 @@ func TestAPressVisitsALineOrOpensAFoldedOne(t *testing.T) {
 	s := widgettest.New(t, v, func(s *widgettest.Screen) { p.Draw(s.Surface, s.Frame, s.Area, in) })
 	lines := slices.DeleteFunc(slices.Clone(s.Frame.Tree.Nodes), func(n ui.Node) bool { return !strings.HasPrefix(n.ID, "note/") })
 	if visit, ok := s.Press(lines[0].ID).(*Visit); !ok || visit.Note.ID != in.Past[len(in.Past)-1].ID {
-		t.Errorf("the first line gives %v, want a visit to the last note's event %d", visit, in.Past[len(in.Past)-1].ID)
+		t.Errorf("pressing the first line gives %+v, want a visit to the last note's event %d", visit, in.Past[len(in.Past)-1].ID)
 	}
 	folded := len(p.lines(in))
 	for i := 1; s.Press(lines[i].ID) != nil; i++ {

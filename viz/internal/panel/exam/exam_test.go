@@ -56,7 +56,7 @@ func TestTheAnswerAboutAnEntryLeadsToItsSecondQuestion(t *testing.T) {
 		o.Draw(s.Surface, s.Area, exam.In{View: v, Window: draw.Point{X: s.Area.W, Y: s.Area.H}, Scale: 1})
 	})
 	if got := s.Press("outlook/commit"); !reflect.DeepEqual(got, questions[1].Intent) {
-		t.Errorf("the button gives %+v, want %+v", got, questions[1].Intent)
+		t.Errorf("pressing outlook/commit gives %+v, want the second question %+v", got, questions[1].Intent)
 	}
 	if missing := exam.Questions(v, scene.ThingCell(1, 99)); missing != nil {
 		t.Errorf("a missing entry has the questions %v, want none", missing)

@@ -26,7 +26,7 @@ func TestALineOfAStoryLeadsToItsEvent(t *testing.T) {
 	}
 	s.Layout()
 	if got, want := s.Press("story/1"), (widget.Visit{Event: p.Job().Lines[1].Event}); got != want {
-		t.Errorf("the second line gives %v, want %v", got, want)
+		t.Errorf("pressing the second line gives %+v, want a visit to its event, %+v", got, want)
 	}
 	p.Show(s.Press("story/close").(widget.ShowExplanation).About)
 	expect.Equal(t, "the story is open after Close", p.IsOpen(), false)

@@ -20,7 +20,7 @@ func TestTheInspectorLinksToTheStoryAndTheQuestion(t *testing.T) {
 		new(Panel).Draw(s.Surface, s.Frame, s.Area, in)
 	})
 	if got, want := s.Press("inspector/story"), (widget.ShowExplanation{About: story.Subject{Index: 2, Term: 1}}); got != want {
-		t.Errorf("the story is %v, want %v", got, want)
+		t.Errorf("the story button of S3's entry 2 gives %+v, want %+v", got, want)
 	}
 	expect.Equal(t, "the intent of the question's button", s.Press("inspector/outlook"), in.Question.Intent)
 }

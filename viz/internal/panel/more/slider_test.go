@@ -30,7 +30,7 @@ func TestSlidersFindTheirStops(t *testing.T) {
 func TestTheSnapshotSliderWordsItsValues(t *testing.T) {
 	for value, want := range map[int64]string{0: "never", 500: "at 500 B", 2000: "at 2 kB"} {
 		if got := FindSlider("snapshot").format(value); got != want {
-			t.Errorf("%d: got %q, want %q", value, got, want)
+			t.Errorf("the snapshot slider shows the value %d as %q, want %q", value, got, want)
 		}
 	}
 }

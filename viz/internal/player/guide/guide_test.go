@@ -91,7 +91,7 @@ func play(g guided) {
 	}
 }
 
-func TestAnOpenQuestionStopsEveryWayThroughTime(t *testing.T) {
+func TestNeitherAJumpNorNextPassesAnOpenQuestion(t *testing.T) {
 	g := quizAt(t, 0)
 	g.player.JumpToTime(netsim.Time(time.Second), playback.Arrival{})
 	play(g)
@@ -163,7 +163,7 @@ func TestAReplacedTourDoesNotPlayOnAfterItsJump(t *testing.T) {
 				g.player.ContinueSeek()
 			}
 			if g.PlaysToStop() || g.player.Playing {
-				t.Error("the run plays to a stop of the replaced tour, want it paused")
+				t.Errorf("after the jump, PlaysToStop() = %v and Playing = %v, want both false", g.PlaysToStop(), g.player.Playing)
 			}
 		})
 	}

@@ -62,7 +62,7 @@ func TestTicksFollowRealTimeAtEachFrameRate(t *testing.T) {
 			p.play(rate, seed)
 			want := int(p.lastFrame / tickTime)
 			if got := p.own + p.extra; got < want-want/50 || got > want+2 {
-				t.Errorf("%d frames a second, seed %d: %d ticks, want %d", rate, seed, got, want)
+				t.Errorf("%d frames a second, seed %d: %d ticks in a minute, want %d to %d", rate, seed, got, want-want/50, want+2)
 			}
 			if rate >= 30 && p.extra > 0 {
 				t.Errorf("%d frames a second, seed %d: %d extra ticks, want 0", rate, seed, p.extra)
@@ -96,13 +96,13 @@ func TestASuspensionGetsNoExtraTicks(t *testing.T) {
 			}
 			p.frame(time.Second / 2)
 			if p.extra < 20 {
-				t.Errorf("%s: the next slow frame gets only %d extra ticks, want at least 20", c.name, p.extra)
+				t.Errorf("%s after a frame of %v: the next slow frame gets %d extra ticks, want at least 20", c.name, wait, p.extra)
 			}
 		}
 	}
 }
 
-func TestSlowTicksDoNotSpiral(t *testing.T) {
+func TestCatchingUpWithSlowTicksKeepsFramesBounded(t *testing.T) {
 	for _, cost := range []time.Duration{10 * time.Millisecond, tickTime, 40 * time.Millisecond, 150 * time.Millisecond} {
 		for _, wait := range []time.Duration{time.Millisecond, 100 * time.Millisecond, 500 * time.Millisecond} {
 			p := newPlatform()

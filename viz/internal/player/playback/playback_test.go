@@ -86,7 +86,7 @@ func TestAnExplainedViolationRaisesNoAlarm(t *testing.T) {
 	p.Toggle()
 	p.AdvanceTo(2*second, MaxEvents)
 	expect.Equal(t, "the violation is counted", p.Violations != 0, true)
-	expect.Equal(t, "the alarm", p.Alarm, false)
+	expect.Equal(t, "the alarm is raised", p.Alarm, false)
 	expect.Equal(t, "still playing", p.Playing, true)
 }
 

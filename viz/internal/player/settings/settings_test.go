@@ -35,10 +35,10 @@ func TestAWindowStartsNoLargerThanItsScreen(t *testing.T) {
 	}
 }
 
-func TestBadSettingsAreDefaults(t *testing.T) {
+func TestInvalidSettingsFallBackToValidOnes(t *testing.T) {
 	for _, text := range []string{"", "{", "[]", `{"speed":"fast"}`, "\x00"} {
 		if got := settings.Parse(text); got != settings.Default() {
-			t.Errorf("%q gives %+v, want the defaults %+v", text, got, settings.Default())
+			t.Errorf("Parse(%q) = %+v, want the defaults %+v", text, got, settings.Default())
 		}
 	}
 	got := settings.Parse(`{"theme":"pink","motion":"wild","speed":99,"width":1,"height":100000}`)
@@ -53,7 +53,7 @@ func TestTheOldDefaultSpeedMeansAuto(t *testing.T) {
 		`{}`: playback.Auto, `{"speed":5}`: playback.Auto, `{"speed":5,"fixedSpeed":true}`: playback.InitialSpeed, `{"speed":9}`: 9, `{"speed":0}`: playback.Slowest, `{"speed":-1}`: playback.Slowest,
 	} {
 		if got := settings.Parse(text).Speed; got != want {
-			t.Errorf("%s has the speed %v, want %v", text, got, want)
+			t.Errorf("Parse(%s).Speed = %v, want %v", text, got, want)
 		}
 	}
 	expect.Contains(t, "the encoded defaults, which earlier versions read too", settings.Default().Encode(), `"speed":5`)

@@ -53,7 +53,7 @@ func TestTheFeedEndsWithAFullPage(t *testing.T) {
 	area := draw.Rect{W: 316, H: 220}
 	end := fr.NarrationEnd(area, scenetest.EventLogLines(notes))
 	if end == 0 || end >= len(notes)-2 {
-		t.Fatalf("%d of %d notes can be skipped, want 1 to %d", end, len(notes), len(notes)-3)
+		t.Fatalf("NarrationEnd = %d for %d notes, want 1 to %d", end, len(notes), len(notes)-3)
 	}
 	want := fr.Narration(area, scenetest.EventLogLines(notes), end)
 	if want < 3 || want != len(notes)-end {
@@ -63,7 +63,7 @@ func TestTheFeedEndsWithAFullPage(t *testing.T) {
 		t.Errorf("past the end %d notes are shown, want %d", got, want)
 	}
 	if got := fr.NarrationEnd(area, scenetest.EventLogLines(notes[:2])); got != 0 {
-		t.Errorf("of two notes %d can be skipped, want 0", got)
+		t.Errorf("NarrationEnd = %d for two notes, want 0, because both fit", got)
 	}
 }
 
@@ -73,7 +73,7 @@ func TestNarrationIsNewestFirst(t *testing.T) {
 	area := draw.Rect{W: 316, H: 220}
 	shown := fr.Narration(area, scenetest.EventLogLines(notes), 0)
 	if shown < 3 || shown >= len(notes) {
-		t.Fatalf("%d notes shown, want 3 to %d", shown, len(notes)-1)
+		t.Fatalf("the first page shows %d notes, want 3 to %d", shown, len(notes)-1)
 	}
 	expect.Equal(t, "the first line's text", fr.Tree.Nodes[1].Value, notes[len(notes)-1].Text)
 	expect.Equal(t, "the first line's time", fr.Tree.Nodes[1].Label, "12.471")

@@ -47,7 +47,7 @@ func TestHistoriesSayWhenTheCheckerGivesUp(t *testing.T) {
 }
 
 // Within one instant, the order of the events decides whether two operations overlap.
-func TestAProofJoinsNoOperationsThatOverlap(t *testing.T) {
+func TestAPrecedenceLineJoinsOnlyOperationsThatDoNotOverlap(t *testing.T) {
 	shapes := func(overlap bool) int {
 		j := check.New(check.Config{Servers: 3, KeepHistory: true})
 		j.Invoked(1, kv.Op{Kind: kv.Append, Key: "x", Value: "a"})
@@ -62,7 +62,7 @@ func TestAProofJoinsNoOperationsThatOverlap(t *testing.T) {
 		return len(historyOf(j).List.Cmds)
 	}
 	if n := shapes(false) - shapes(true); n != 1 {
-		t.Errorf("a precedence adds %d shapes, want one line", n)
+		t.Errorf("consecutive operations have %d more shapes than overlapping ones, want 1, the line between them", n)
 	}
 }
 
@@ -72,7 +72,7 @@ func TestALinearizableKeyIsGreenOnlyWithoutAViolation(t *testing.T) {
 	j.Returned(1, new(kv.Result))
 	isGreen := func(c draw.Cmd) bool { return c.Op == draw.OpText && c.Fill == ui.Dark.OK }
 	if !slices.ContainsFunc(historyOf(j).List.Cmds, isGreen) {
-		t.Error("without a violation, the heading is not green")
+		t.Error("without a violation, no text is green, want a green heading")
 	}
 
 	for property, want := range map[check.Property]string{
@@ -84,7 +84,7 @@ func TestALinearizableKeyIsGreenOnlyWithoutAViolation(t *testing.T) {
 		f := historyOf(j, check.Violation{Property: property})
 		got := f.Tree.Find("history/finding").Label
 		if green := slices.ContainsFunc(f.List.Cmds, isGreen); green || !strings.HasPrefix(got, want) {
-			t.Errorf("%s: got %q, green: %v, want %q in another colour", property, got, green, want)
+			t.Errorf("with a violation of %q, the heading is %q (green: %v), want the prefix %q and no green", property, got, green, want)
 		}
 	}
 }

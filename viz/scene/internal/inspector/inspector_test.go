@@ -34,14 +34,14 @@ func TestTheInspectorOfEachThingFitsItsPanel(t *testing.T) {
 		area := draw.Rect{X: 100, Y: 50, W: 316, H: 2000}
 		height := fr.Inspector(area, 0)
 		if height < 60 || height > area.H {
-			t.Errorf("%q: height %v, want 60 to %v", th.ID(), height, area.H)
+			t.Errorf("the inspector of %q is %v high, want 60 to %v", th.ID(), height, area.H)
 		}
 		for _, p := range scenetest.TextsOf(fr.List) {
 			if m := text.Missing(p.Text); len(m) > 0 {
-				t.Errorf("%q: %q needs %q, which the faces do not have", th.ID(), p.Text, m)
+				t.Errorf("%q: %q needs %q, want only glyphs that the embedded fonts have", th.ID(), p.Text, m)
 			}
 			if !plane.Inside(p.Rect, area) {
-				t.Errorf("%q: %q at %v leaves the panel", th.ID(), p.Text, p.Rect)
+				t.Errorf("%q: %q is at %v, want it inside the panel %v", th.ID(), p.Text, p.Rect, area)
 			}
 		}
 		if again := fr.Inspector(area, 40); again != height {
@@ -70,14 +70,13 @@ func TestTheQuorumOfAnInspectedServerCountsVotersOnly(t *testing.T) {
 		want string
 	}{{1, "S1 S2 S3 S4 · 4 of 6"}, {7, "S1 S2 S3 S4 · 4 of 6"}} {
 		got := rowsOf(f, scene.ThingServer(c.id))["reaches"]
-		// DEL
 		expect.Equal(t, fmt.Sprint("the row 'reaches' of ", c.id), got, c.want)
 	}
 }
 
 // No heading is the last visible line of the inspector, at any height and with any length of its
 // first row.
-func TestNoHeadingStandsAloneAtTheFold(t *testing.T) {
+func TestTheLastVisibleLineIsNeverAHeading(t *testing.T) {
 	for _, width := range []float32{150, 256, 316} {
 		for high := float32(60); high < 500; high += 3 {
 			f := scenetest.PartitionView()
@@ -127,13 +126,13 @@ func TestTimesInTheInspectorAreLinks(t *testing.T) {
 		var got []canvas.Position
 		for _, n := range fr.Tree.Nodes {
 			if event, at, ok := fr.Scratch.Instant(n.ID); ok != (n.Role == ui.RoleButton) {
-				t.Errorf("%q is a %s; link: %v, want all links and nothing else to be buttons", n.Label, n.Role, ok)
+				t.Errorf("the inspector of %q: %q is a %s; link: %v, want all links and nothing else to be buttons", thing.ID(), n.Label, n.Role, ok)
 			} else if ok {
 				got = append(got, canvas.Position{Event: event, At: at})
 			}
 		}
 		if !slices.Equal(got, want) {
-			t.Errorf("%q links to %v, want %v", thing.ID(), got, want)
+			t.Errorf("the inspector of %q links to %+v, want %+v", thing.ID(), got, want)
 		}
 	}
 }

@@ -24,7 +24,7 @@ func TestLowCellsNameATermOnceBeforeItsLetters(t *testing.T) {
 			}
 		}
 		if got, want := strings.Join(row, " "), "3 · I J G H"; got != want {
-			t.Errorf("at a width of %v, the cells read %q, want %q", width, got, want)
+			t.Errorf("at a width of %v, S1's cells 7 to 11 read %q, want %q", width, got, want)
 		}
 	}
 }
@@ -44,7 +44,7 @@ func checkDashes(t *testing.T, name string, list *draw.List) {
 		case c.Op == draw.OpText && inside.Contains(c.Center) && !patch.Contains(c.Center):
 			r := scenetest.TextsOf(&draw.List{Cmds: list.Cmds[i : i+1]})[0].Rect
 			if r.X < inside.X || r.X+r.W > inside.X+inside.W {
-				t.Fatalf("%s: %q at %v touches the dashes around %v", name, c.Text, r, inside)
+				t.Fatalf("%s: %q at %v touches its cell's dashes, want it within %v", name, c.Text, r, inside)
 			}
 		}
 	}

@@ -30,7 +30,7 @@ func TestLogGridFollowsAndScrolls(t *testing.T) {
 	expect.Equal(t, "scrolled by two: First", g.First, 2)
 	n := fr.Tree.Find("cell/2/3")
 	if n.Rect.X != g.Cells.X {
-		t.Errorf("the first cell begins at %v, want %v", n.Rect.X, g.Cells.X)
+		t.Errorf("scrolled by two: the first cell begins at %v, want %v", n.Rect.X, g.Cells.X)
 	}
 	g = fr.Logs(area, scene.LogScroll{First: 1e6})
 	expect.Equal(t, "scrolled past the end: First", g.First, g.MaxFirst())
@@ -72,7 +72,7 @@ func TestTheTextOfACellIsClearOfTheBars(t *testing.T) {
 		for _, s := range said {
 			for _, b := range bars {
 				if !s.Intersect(b).Empty() {
-					t.Errorf("%v wide: the text at %v runs under the bar at %v", w, s, b)
+					t.Errorf("%v wide: the text at %v runs under the bar at %v, want them apart", w, s, b)
 				}
 			}
 		}

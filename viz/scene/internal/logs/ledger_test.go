@@ -44,7 +44,7 @@ func TestACrashUncommitsNothing(t *testing.T) {
 			"cell/4/15": false, // an entry of an old leader that was replaced
 		} {
 			if said := got[cell]; said == "" || strings.Contains(said, "not known to be committed") == committed {
-				t.Errorf("%s crashed: %s is %q, want committed: %v", name, cell, said, committed)
+				t.Errorf("%s crashed: %s is described as %q, want a description with committed = %v", name, cell, said, committed)
 			}
 		}
 	}

@@ -71,7 +71,7 @@ func TestCellsAreSolidUpToTheirServersCommitIndex(t *testing.T) {
 			cell := fr.Tree.Find(scene.ThingCell(s.ID, e.Index).ID())
 			solid := slices.ContainsFunc(fr.List.Cmds, func(c draw.Cmd) bool { return c.Rect == cell.Rect && c.Fill == ui.Dark.Term(e.Term) })
 			if solid != (s.Up && e.Index <= s.Raft.Commit) {
-				t.Errorf("%s with up = %v and commit index %d: got solid = %v, want %v", cell.ID, s.Up, s.Raft.Commit, solid, !solid)
+				t.Errorf("%s with up = %v and commit index %d: the cell is drawn with solid = %v, want %v", cell.ID, s.Up, s.Raft.Commit, solid, !solid)
 			}
 		}
 	}
@@ -82,7 +82,7 @@ func TestCellsAreSolidUpToTheirServersCommitIndex(t *testing.T) {
 	}
 	for id, want := range map[int][]string{1: {"S1", "10", "DABCEGHI"}, 2: {"S2", "8", "DABCEG"}, 3: {"S3", "–", "–"}, 5: {"S5", "0", `""`}} {
 		if got := textsInRow(fr, id)[:3]; !slices.Equal(got, want) {
-			t.Errorf("the columns are %q, want %q", got, want)
+			t.Errorf("S%d's name, commit index and value read %q, want %q", id, got, want)
 		}
 	}
 }
@@ -107,7 +107,7 @@ func TestAnOverwriteIsPredictedOnlyIfItIsCertain(t *testing.T) {
 		fr, _ := logsOf(f, scene.Options{}, laptopLogs)
 		for _, note := range []string{doomed, neverCommitted, conflicting} {
 			if got := textsInRow(fr, 3); strings.Contains(strings.Join(got, " "), note) != (note == c.want) {
-				t.Errorf("%s: the row has %q, want the note %q", name, got, c.want)
+				t.Errorf("%s: S3's row has %q, want %q in it: %v", name, got, note, note == c.want)
 			}
 		}
 	}
@@ -121,7 +121,7 @@ func TestAnOpenQuestionHidesTheKnowledgeOfTheCluster(t *testing.T) {
 		}
 	}
 	if a, b := fr.Tree.Find("cell/5/7").Value, fr.Tree.Find("cell/3/7").Value; !strings.HasSuffix(a, "2, beyond this server's commit index") || !strings.HasSuffix(b, "1, beyond this server's commit index") {
-		t.Errorf("the cells say %q and %q, want each to end with its term and 'beyond this server's commit index'", a, b)
+		t.Errorf("during a question, entry 7 of S5 and of S3 say %q and %q, want each to end with its term and 'beyond this server's commit index'", a, b)
 	}
 }
 
@@ -193,7 +193,7 @@ func TestMatchAndNextShowOnRequest(t *testing.T) {
 		"matchIndex 7, nextIndex 8": {Selected: scene.ThingServer(4)},
 	} {
 		if fr, _ := logsOf(f, o, laptopLogs); !strings.Contains(fr.Tree.Find("log/3").Value, want) {
-			t.Errorf("the row says %q, want %q", fr.Tree.Find("log/3").Value, want)
+			t.Errorf("with Progress = %v and %q selected, S3's row says %q, want %q in it", o.Progress, o.Selected.ID(), fr.Tree.Find("log/3").Value, want)
 		}
 	}
 }
@@ -270,9 +270,9 @@ func TestLogsAndServiceAreLegible(t *testing.T) {
 			for _, r := range []draw.Rect{laptopLogs, phoneLogs, {W: 510, H: 390}, {W: 340, H: 125}, {W: 1330, H: 480}, {W: 390, H: 440}} {
 				r.W, r.H = scaled(o, r.W), scaled(o, r.H)
 				fr, _ := logsOf(f, o, r)
-				checkLegible(t, fmt.Sprint("logs of ", name, r), fr, r)
+				checkLegible(t, fmt.Sprint("logs of ", name, " in ", r), fr, r)
 				if fr.List.Reset(); r.H > scaled(o, 400) && fr.Service(r, 0) == 0 {
-					checkLegible(t, fmt.Sprint("service of ", name, r), fr, r)
+					checkLegible(t, fmt.Sprint("service of ", name, " in ", r), fr, r)
 				}
 			}
 		}
@@ -293,7 +293,7 @@ func checkLegible(t *testing.T, name string, fr *scene.Frame, r draw.Rect) {
 		}
 		for _, b := range all[:i] {
 			if over := a.Rect.Intersect(b.Rect); over.W > 0.5 && over.H > 0.5 {
-				t.Errorf("%s: %q covers %q", name, a.Text, b.Text)
+				t.Errorf("%s: %q covers %q, want them apart", name, a.Text, b.Text)
 			}
 		}
 	}
@@ -307,7 +307,7 @@ func TestALeaderSaysWhyItCannotCommit(t *testing.T) {
 		f.Server(1).Quorum = term > 1
 		for _, asking := range []bool{false, true} {
 			if fr, _ := logsOf(f, scene.Options{Asking: asking}, laptopLogs); slices.Contains(textsInRow(fr, 1), want) == asking {
-				t.Errorf("asking: %v, the row has %q, want %q exactly when no question is open", asking, textsInRow(fr, 1), want)
+				t.Errorf("with Asking = %v, the leader's row has %q, want %q exactly when no question is open", asking, textsInRow(fr, 1), want)
 			}
 		}
 	}
@@ -320,11 +320,11 @@ func TestTheLegendOfALiveRunStandsStillDuringACommit(t *testing.T) {
 		fr, _ := logsOf(f, scene.Options{Live: true}, laptopLogs)
 		i := slices.IndexFunc(fr.List.Cmds, func(c draw.Cmd) bool { return c.Text == "a leader has committed it" })
 		if i < 0 {
-			t.Fatalf("the legend lacks the tick:\n%s", scenetest.JoinedText(fr.List))
+			t.Fatalf("at commit index %d, want 'a leader has committed it' in the legend, got:\n%s", commit, scenetest.JoinedText(fr.List))
 		}
 		return fr.List.Cmds[i].Center
 	}
 	if before, after := placeOfLastItem(1), placeOfLastItem(2); before != after {
-		t.Errorf("the commit moves an item from %v to %v, want it to stay", before, after)
+		t.Errorf("the commit moves the legend's last item from %v to %v, want it to stay", before, after)
 	}
 }

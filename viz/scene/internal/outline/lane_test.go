@@ -95,7 +95,7 @@ func TestLanesShowEveryStateThatLastedLongEnoughToBeSeen(t *testing.T) {
 		lanes := observedLanes(t, sc)
 		truth := realLanes(t, sc)
 		if got := len(truth[1]); got <= outline.MaxSpans {
-			t.Fatalf("seed %d: S1 has %d states, want enough to overflow its lane", seed, got)
+			t.Fatalf("seed %d: S1 has %d states, want more than %d, to overflow its lane", seed, got, outline.MaxSpans)
 		}
 
 		for id, states := range truth {
@@ -119,7 +119,7 @@ func checkSpan(t *testing.T, name string, lane *outline.Lane, want outline.Span,
 	t.Helper()
 	i := slices.Index(lane.Spans, want)
 	if i < 0 {
-		t.Fatalf("%s: the lane lacks %+v, which lasted until %v", name, want, to)
+		t.Fatalf("%s: the lane lacks %+v, which lasted until %v, want a span for every state of that length", name, want, to)
 	}
 	if got := lane.End(i, end); got != to {
 		t.Fatalf("%s: %+v ends at %v, want %v", name, want, got, to)

@@ -46,7 +46,7 @@ func TestTheTimelineOfALongRunStaysSmall(t *testing.T) {
 		}
 		for k := 1; k < len(spans); k++ {
 			if spans[k].From <= spans[k-1].From {
-				t.Fatalf("S%d: spans %d and %d are out of order: %+v", i+1, k-1, k, spans[k-1:k+1])
+				t.Fatalf("S%d: spans %d and %d are %+v, want increasing start times", i+1, k-1, k, spans[k-1:k+1])
 			}
 		}
 	}

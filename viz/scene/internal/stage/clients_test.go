@@ -14,7 +14,7 @@ import (
 	"raftarium/viz/ui"
 )
 
-func TestACardStatesTheOutcome(t *testing.T) {
+func TestAClientsCardStatesItsOperationsOutcome(t *testing.T) {
 	for want, change := range map[string]func(f *scenetest.Cluster, c *cluster.ClientView){
 		"idle":         func(*scenetest.Cluster, *cluster.ClientView) {},
 		"waits for S2": func(f *scenetest.Cluster, _ *cluster.ClientView) { f.Busy(1, scenetest.AppendOp("x", "A"), 1, 2, 2) },
@@ -34,7 +34,7 @@ func TestACardStatesTheOutcome(t *testing.T) {
 	}
 }
 
-func TestAmberMeansATimeout(t *testing.T) {
+func TestAClientIsAmberOnlyAfterATimeout(t *testing.T) {
 	f := scenetest.EmptyView(3, 1)
 	f.Busy(1, scenetest.AppendOp("x", "A"), 1, 2, 2)
 	for _, timedOut := range []bool{false, true} {

@@ -78,7 +78,7 @@ func TestEveryClusterHasRoomOnEveryStage(t *testing.T) {
 					}
 					for _, q := range g.Servers()[:i] {
 						if plane.Distance(p.At, q.At) < 2*g.Radius {
-							t.Errorf("%s: %v touches %v", name, p.Server, q.Server)
+							t.Errorf("%s: %v touches %v: their centres are %v apart, want at least %v", name, p.Server, q.Server, plane.Distance(p.At, q.At), 2*g.Radius)
 						}
 					}
 					if !f.View.Servers[i].Up && fr.Tree.Find(scene.RestartID(p.Server)) == nil {
@@ -119,13 +119,13 @@ func TestMessagesPassAroundServers(t *testing.T) {
 				_, length, at := g.Path(c.Endpoint, s.Endpoint)
 				for d := float32(0); d < length-2; d += 2 {
 					if c.Side == s.Side && !c.Island.Empty() && !c.Island.Contains(at(d)) {
-						t.Fatalf("%v: the path from %v to %v leaves their island at %v", sizes, c.Client, s.Server, at(d))
+						t.Fatalf("sides %v: the path from %v to %v leaves their island at %v, want it inside %v", sizes, c.Client, s.Server, at(d), c.Island)
 					}
 					if p := at(d); g.Nearest(p) < g.Radius || !scenetest.Laptop.Contains(p) {
-						t.Fatalf("%v: the path from %v to %v passes %v, want it on the stage and outside all servers", sizes, c.Client, s.Server, p)
+						t.Fatalf("sides %v: the path from %v to %v passes %v, want it on the stage and outside all servers", sizes, c.Client, s.Server, p)
 					}
 					if step := plane.Distance(at(d), at(d+2)); step > 6 {
-						t.Fatalf("%v: the path from %v to %v jumps by %v at %v, want at most 6", sizes, c.Client, s.Server, step, at(d))
+						t.Fatalf("sides %v: the path from %v to %v jumps by %v at %v, want at most 6", sizes, c.Client, s.Server, step, at(d))
 					}
 				}
 			}
@@ -138,7 +138,7 @@ func TestASliceCrossesLinks(t *testing.T) {
 	p, _ := g.ServerPos(2)
 	got := g.CrossedLinks([]draw.Point{{X: p.X - 10, Y: 0}, {X: p.X - 10, Y: 999}})
 	if want := [][2]raft.ID{{1, 2}, {2, 3}, {2, 4}, {2, 5}}; !slices.Equal(got, want) {
-		t.Errorf("a line through S2 crosses %v, want %v", got, want)
+		t.Errorf("a line through S2 crosses the links %v, want %v", got, want)
 	}
 	for _, none := range [][]draw.Point{nil, {{X: 300, Y: 300}}, {{X: 240, Y: 50}, {X: 250, Y: 60}}} {
 		if got := g.CrossedLinks(none); len(got) > 0 {

@@ -43,7 +43,7 @@ func TestACutIsABarAndNoCross(t *testing.T) {
 		bars++
 	}
 	if bars != 1 {
-		t.Errorf("%d bars, want 1", bars)
+		t.Errorf("the cut from S2 to S5 is drawn with %d red bars, want 1", bars)
 	}
 }
 
@@ -99,12 +99,12 @@ func TestAtMostFourLossesAreLabelled(t *testing.T) {
 			if c.Op == draw.OpText && c.Text == "lost" {
 				words++
 				if alpha := c.Fill & 0xff; alpha > 140 { // a third of its time is left, as for its cross
-					t.Errorf("the label of a loss 200 ms ago has the alpha %d, want at most 140", alpha)
+					t.Errorf("%d losses: the label of a loss 200 ms ago has the alpha %d, want at most 140", n, alpha)
 				}
 			}
 		}
 		if words != want {
-			t.Errorf("%d losses: %d are called lost, want %d", n, words, want)
+			t.Errorf("%d losses: %d are labelled 'lost', want %d", n, words, want)
 		}
 	}
 }

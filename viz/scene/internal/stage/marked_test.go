@@ -29,17 +29,17 @@ func TestTheArrowOfAMarkedMessageReachesItsReceiverAndAvoidsOtherServers(t *test
 			}
 		}
 		if len(arrow) == 0 {
-			t.Fatalf("the message to %v has no arrow", receiver)
+			t.Fatalf("the message to %v has no arrow, want one in the accent colour", receiver)
 		}
 
 		for id := raft.ID(1); id <= servers; id++ {
 			centre, _ := g.ServerPos(id)
 			if d := plane.Distance(arrow[len(arrow)-1], centre); id == receiver && d > 1.5*g.Radius {
-				t.Errorf("the arrow ends %v from %v, want it at its rim", d, id)
+				t.Errorf("the arrow ends %v from %v, want it at its rim, within %v of its centre", d, id, 1.5*g.Radius)
 			}
 			for _, p := range arrow {
 				if plane.Distance(p, centre) < g.Radius {
-					t.Errorf("the arrow to %v passes through %v", receiver, id)
+					t.Errorf("the arrow to %v passes through %v at %v, want it outside all servers", receiver, id, p)
 				}
 			}
 		}

@@ -20,7 +20,7 @@ func TestMembershipRolesAreLabelled(t *testing.T) {
 		"cell/4/4": "configuration of S1 S2 S4–S6 & S4–S8 +S9, term 1, not known to be committed",
 	} {
 		if n := p.Tree.Find(id); n == nil || n.Value != want {
-			t.Errorf("%s says %+v, want %q", id, n, want)
+			t.Errorf("the node %s is %+v, want the value %q", id, n, want)
 		}
 	}
 	said := map[string]bool{}

@@ -73,11 +73,11 @@ func TestAMessageToTheOtherSideEndsAtTheLine(t *testing.T) {
 	_, mem := drawStage(fr, scenetest.Laptop)
 	for _, spot := range mem.Spots() {
 		if !nearALine(partitionLines(fr), spot.At, 8) {
-			t.Errorf("the message from %v ends at %v, off the line %v", spot.Message.From, spot.At, partitionLines(fr))
+			t.Errorf("the message from %v ends at %v, want it within 8 points of the partition's line %v", spot.Message.From, spot.At, partitionLines(fr))
 		}
 	}
 	if n := len(mem.Spots()); n != 4 {
-		t.Errorf("%d messages are drawn, want 4", n)
+		t.Errorf("%d messages are drawn, want 4: three lost and one in flight", n)
 	}
 }
 
@@ -173,7 +173,7 @@ func TestNoTextOfAPartitionTouchesTheCutOrACross(t *testing.T) {
 			eachSplit(5, func(a, b []int) {
 				fr := electionIn(random, a, b).Frame(scene.Options{Narrow: area == scenetest.OnPhone, Labels: true, Live: true})
 				_, mem := drawStage(fr, area)
-				scenetest.CheckMarks(t, fmt.Sprint(a, b, area), fr.List)
+				scenetest.CheckMarks(t, fmt.Sprintf("sides %v | %v in %v", a, b, area), fr.List)
 
 				labels += scenetest.Count(fr, "vote? term 1")
 				for _, spot := range mem.Spots() {
@@ -191,7 +191,7 @@ func TestNoTextOfAPartitionTouchesTheCutOrACross(t *testing.T) {
 	}
 	// To leave things out must remain the exception. A cross has two lines.
 	if crosses != 2*losses || labels < losses/2 {
-		t.Errorf("got %d crosses and %d labels for %d losses, want all crosses and half as many labels", crosses/2, labels, losses)
+		t.Errorf("got %d crosses and %d labels for %d losses, want a cross for each loss and at least half as many labels", crosses/2, labels, losses)
 	}
 }
 

@@ -48,7 +48,7 @@ func TestTheLineEnclosesTheMinorityWhereServersKeepTheirPlaces(t *testing.T) {
 	eachStageWithFixedPlaces(func(name string, o scene.Options, area draw.Rect) {
 		before := scenetest.Arrange(&scenetest.Split(5, []int{1, 2, 3, 4, 5}, nil).View, area, o).Servers()
 		eachSplit(5, func(a, b []int) {
-			name := fmt.Sprint(name, a, b)
+			name := fmt.Sprintf("%s, sides %v | %v", name, a, b)
 			minority := slices.MinFunc([][]int{a, b}, func(x, y []int) int { return len(x) - len(y) })
 			f := scenetest.Split(5, a, b)
 			f.Lose(fmt.Sprint("s", a[0]), fmt.Sprint("s", b[0]), 50, 0, "cut", &raft.RequestVote{Term: 1})
@@ -86,7 +86,7 @@ func TestALeaderHasTheTagNoMajorityOnlyOutsideAPartition(t *testing.T) {
 			f.Lead(1, 1)
 			f.Server(1).Quorum = false
 			if got := scenetest.Wrote(f.Staged(o), "no majority"); got == partitioned {
-				t.Errorf("in turns: %v, partitioned: %v: got the tag: %v, want %v", o.InTurns, partitioned, got, !partitioned)
+				t.Errorf("in turns: %v, partitioned: %v: S1 has the tag 'no majority': got %v, want %v", o.InTurns, partitioned, got, !partitioned)
 			}
 		}
 	}
@@ -112,7 +112,7 @@ func TestNoMessageCoversAHeading(t *testing.T) {
 					}
 					passing++
 					if i > patch {
-						t.Errorf("%v | %v: a message at %v covers the heading at %v", a, b, c.Center, heading)
+						t.Errorf("in turns: %v, sides %v | %v: a message at %v covers the heading at %v, want it drawn behind the heading", o.InTurns, a, b, c.Center, heading)
 					}
 				}
 			}

@@ -19,10 +19,10 @@ func TestADragOutOfTheRingShowsBothSidesWithTheirHeadings(t *testing.T) {
 			g := fr.Stage(area)
 
 			if got := len(partitionLines(fr)); got != 2 {
-				t.Errorf("S%d, %v wide: got %d lines of a partition, want 2", id, area.W, got)
+				t.Errorf("dragging S%d, %v wide: got %d lines of a partition, want 2", id, area.W, got)
 			}
 			if got := len(g.Headings()); got != 2 {
-				t.Errorf("S%d, %v wide: got %d headings in %q, want 2", id, area.W, got, scenetest.Written(fr))
+				t.Errorf("dragging S%d, %v wide: got %d headings in %q, want 2", id, area.W, got, scenetest.Written(fr))
 			}
 		}
 	}

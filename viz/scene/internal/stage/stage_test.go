@@ -44,7 +44,7 @@ func TestStandardScenesAreLegibleAndTheirServersCanBeClicked(t *testing.T) {
 		for _, area := range []draw.Rect{scenetest.Laptop, scenetest.Details, scenetest.OnPhone, scenetest.InLesson} {
 			f := s.View().Frame(scene.Options{Labels: true, Live: true, Narrow: area.W < 400})
 			g := f.Stage(area)
-			scenetest.CheckTexts(t, fmt.Sprint(s.Name, area), f, area)
+			scenetest.CheckTexts(t, fmt.Sprint(s.Name, " in ", area), f, area)
 			for _, p := range g.Servers() {
 				if n := f.Tree.At(p.At); len(g.Servers()) <= 9 && (n == nil || f.Scratch.Thing(n.ID) != scene.ThingServer(p.Server)) {
 					t.Errorf("%s in %v: a click on %v hits %v, want that server", s.Name, area, p.Server, n)
@@ -63,7 +63,7 @@ func TestTheStageForgetsTheLossesOfAHealedLink(t *testing.T) {
 		}
 		f := v.Staged(scene.Options{})
 		if shown := f.Tree.Find(scene.ThingMessage(v.View.Lost[0].ID).ID()) != nil; shown != cut {
-			t.Errorf("cut: %v, loss shown: %v, want %v", cut, shown, cut)
+			t.Errorf("with the link still cut = %v, its lost message is shown: got %v, want %v", cut, shown, cut)
 		}
 	}
 }
@@ -160,7 +160,7 @@ func TestEachRoleHasItsOwnShape(t *testing.T) {
 	at, _ := g.ServerPos(1)
 	for i := range p.List.Cmds {
 		if c := &p.List.Cmds[i]; c.Center == at && arcs(c) && (c.From != 0 || c.To < want-0.001 || c.To > want+0.001) {
-			t.Errorf("the timer runs from %v to %v, want 0 to %v", c.From, c.To, want)
+			t.Errorf("the arc of S1's election timer runs from %v to %v of a turn, want 0 to %v", c.From, c.To, want)
 		}
 	}
 }

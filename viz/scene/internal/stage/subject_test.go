@@ -11,7 +11,7 @@ import (
 )
 
 // A subject moves no node, and its badge covers no text, in any scene and window.
-func TestASubjectMovesAndCoversNothing(t *testing.T) {
+func TestHighlightingASubjectMovesNoNodeAndCoversNoText(t *testing.T) {
 	badges := 0
 	for _, s := range scenetest.Standard {
 		for _, w := range scenetest.Windows {
@@ -32,7 +32,7 @@ func TestASubjectMovesAndCoversNothing(t *testing.T) {
 				badges++
 				for _, p := range scenetest.TextsOf(&marked.List) {
 					if p.Text != badge.Value && !p.Rect.Intersect(badge.Rect).Empty() {
-						t.Errorf("%s, %s: the badge of index %d covers %q", s.Name, w.Name, index, p.Text)
+						t.Errorf("%s, %s: the badge of index %d covers %q, want it clear of all texts", s.Name, w.Name, index, p.Text)
 					}
 				}
 			}
@@ -53,7 +53,7 @@ func accented(fr *scene.Frame) (n int) {
 	return n
 }
 
-func TestTheMarksOfTheUserHavePriority(t *testing.T) {
+func TestSelectionAndHoverOverrideTheSubjectsHighlight(t *testing.T) {
 	f := scenetest.New(5, 2, 1000*scenetest.Ms)
 	f.Busy(1, scenetest.AppendOp("x", "A"), 1, 1, 1)
 	f.Busy(2, scenetest.AppendOp("x", "B"), 1, 1, 1)
@@ -70,7 +70,7 @@ func TestTheMarksOfTheUserHavePriority(t *testing.T) {
 		"another letter is selected": {scene.Options{Subject: subject, Selected: scene.ThingClient(2)}, 1},
 	} {
 		if got := accented(f.Staged(c.options)); got != c.marks {
-			t.Errorf("%s: %d marks, want %d", name, got, c.marks)
+			t.Errorf("%s: got %d outlines in the accent colour, want %d", name, got, c.marks)
 		}
 	}
 }

@@ -17,7 +17,7 @@ import (
 	"raftarium/viz/ui"
 )
 
-func TestTimeStripIsRoundAndInvertible(t *testing.T) {
+func TestTheTimeStripEndsOnAWholeSecondAndMapsPositionsBackToTimes(t *testing.T) {
 	for _, now := range []time.Duration{0, time.Millisecond, 1999 * time.Millisecond, 2 * time.Second, 61 * time.Second, 3 * time.Hour} {
 		f := scenetest.New(3, 0, 0)
 		f.View.Now = f.View.Now.Add(now)
@@ -34,13 +34,13 @@ func TestTimeStripIsRoundAndInvertible(t *testing.T) {
 			t.Errorf("TimeAt(X(%v)) = %v, want the same time within %v", f.View.Now, got, end/1000)
 		}
 		if n := len(scenetest.TextsOf(fr.List)); n < 3 || n > 30 {
-			t.Errorf("at %v there are %d ticks, want 3 to 30", now, n)
+			t.Errorf("at %v the axis has %d labels, want 3 to 30", now, n)
 		}
 	}
 }
 
 // The end of a leadership is exact, even if views are far apart.
-func TestTheTimelineEndsALeadership(t *testing.T) {
+func TestALeadersLineEndsExactlyWhenItStopsLeading(t *testing.T) {
 	action := cluster.Note{ID: 60, At: 600 * scenetest.Ms, Kind: cluster.NoteAction}
 	for _, c := range []struct {
 		name string
@@ -110,7 +110,7 @@ func TestGoingBackInTimeLeavesTheTimelineUnchanged(t *testing.T) {
 	tl.Add(cluster.Note{ID: 20, At: 200 * scenetest.Ms, Kind: cluster.NoteElection, Server: 2, Term: 1})
 	tl.Add(cluster.Note{ID: 30, At: 300 * scenetest.Ms, Kind: cluster.NoteLeader, Server: 2, Term: 1})
 	if from, to := thickLine(f, tl, 100*scenetest.Ms); from != 300*scenetest.Ms || to != 500*scenetest.Ms {
-		t.Errorf("the leader's line goes from %v to %v, want 300ms to 500ms", from, to)
+		t.Errorf("after going back to 100ms, the leader's line goes from %v to %v, want 300ms to 500ms", from, to)
 	}
 	if _, again := runWithLeader(); !reflect.DeepEqual(tl, again) {
 		t.Errorf("after observing the past again, the timeline is %+v, want %+v", tl, again)
@@ -164,11 +164,11 @@ func TestTheNameOfAFutureLeavesItsStripFree(t *testing.T) {
 			f.Future(area, &strip, &p.Outline, f.View.Now*tenths/10, name)
 			label := scenetest.TextsOf(&p.List)[0]
 			if label.Text != name || !plane.Inside(label.Rect, area) {
-				t.Errorf("width %v: %q at %v, want %q inside %v", w, label.Text, label.Rect, name, area)
+				t.Errorf("width %v, fork at %d/10 of the run: the name is %q at %v, want %q inside %v", w, int(tenths), label.Text, label.Rect, name, area)
 			}
 			for _, c := range p.List.Cmds {
 				if c.Op == draw.OpRect && !c.Rect.Intersect(label.Rect).Empty() {
-					t.Errorf("width %v: the name at %v covers %v", w, label.Rect, c.Rect)
+					t.Errorf("width %v, fork at %d/10 of the run: the name at %v covers the strip at %v, want them apart", w, int(tenths), label.Rect, c.Rect)
 				}
 			}
 		}

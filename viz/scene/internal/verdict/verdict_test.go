@@ -6,7 +6,8 @@ import (
 	"raftarium/netsim/cluster/check"
 )
 
-func TestPillNamesTheProperty(t *testing.T) {
+func TestTheVerdictsSummaryNamesTheFailedProperty(t *testing.T) {
+	statusNames := map[status]string{passed: "passed", undecided: "undecided", failed: "failed"}
 	for _, c := range []struct {
 		v      check.Verdict
 		words  string
@@ -20,7 +21,7 @@ func TestPillNamesTheProperty(t *testing.T) {
 		{check.Verdict{Violations: []check.Violation{{Property: check.LogMatching}}}, "log matching violated", failed},
 	} {
 		if words, status := describeVerdict(&c.v); words != c.words || status != c.status {
-			t.Errorf("describeVerdict(%+v) = %q, %v, want %q, %v", c.v, words, status, c.words, c.status)
+			t.Errorf("describeVerdict(%+v) = %q, %v, want %q, %v", c.v, words, statusNames[status], c.words, statusNames[c.status])
 		}
 	}
 }

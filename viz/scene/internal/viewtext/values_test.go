@@ -33,7 +33,7 @@ func TestAValueIsCutBeforeAWord(t *testing.T) {
 		{"abcdef", 2, "cdef"},
 	} {
 		if got := c.value[viewtext.WordStart([]byte(c.value), c.from):]; got != c.want {
-			t.Errorf("%q from %d is %q, want %q", c.value, c.from, got, c.want)
+			t.Errorf("cutting at WordStart(%q, %d) leaves %q, want %q", c.value, c.from, got, c.want)
 		}
 	}
 }
