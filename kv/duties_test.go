@@ -44,9 +44,9 @@ func TestReusedClientIDLosesOperationsWithoutSessions(t *testing.T) {
 		sessions, first        int
 		wantAnswers, wantValue int
 	}{
-		{"answered with OK", 0, 1, 1, 1},
-		{"not answered", 0, 3, 0, 3},
-		{"with sessions", 10, 3, 1, 4},
+		{"same sequence number is acknowledged without effect", 0, 1, 1, 1},
+		{"lower sequence number is ignored", 0, 3, 0, 3},
+		{"with sessions nothing is lost", 10, 3, 1, 4},
 	} {
 		t.Run(c.name, func(t *testing.T) {
 			s, log := server.New(), raft.Index(0)

@@ -46,22 +46,22 @@ func TestDecodedCommandSharesNoMemory(t *testing.T) {
 func TestDecodeNamesTheFieldThatIsWrong(t *testing.T) {
 	for _, tc := range []struct{ name, data, want string }{
 		{"empty", "", "client"},
-		{"client too long", "\x81\x00", "client"},
+		{"padded client ID", "\x81\x00", "client"},
 		{"client too large", "\x80\x80\x80\x80\x10\x01\x01\x00\x00", "client"},
-		{"no number", "\x01", "sequence number"},
+		{"no sequence number", "\x01", "sequence number"},
 		{"no kind", "\x01\x01", "kind"},
 		{"unknown kind", "\x01\x01\x07\x00\x00", "kind"},
 		{"unknown kind in a session", "\x01\x01\x87\x01\x00\x00\x00", "kind"},
 		{"no session", "\x01\x01\x81", "session"},
 		{"no lowest number", "\x01\x01\x81\x07", "lowest"},
-		{"session that says nothing", "\x01\x01\x81\x00\x00\x00\x00", "left out"},
+		{"session flag with zero fields", "\x01\x01\x81\x00\x00\x00\x00", "left out"},
 		{"no key", "\x01\x01\x01", "key's length"},
 		{"short key", "\x01\x01\x01\x02x", "key is cut short"},
 		{"huge key", "\x01\x01\x01\xff\xff\xff\xff\xff\xff\xff\xff\xff\x01x", "key is cut short"},
 		{"no value", "\x01\x01\x01\x01x", "value's length"},
 		{"short value", "\x01\x01\x02\x01x\x02y", "value is cut short"},
 		{"no old value", "\x01\x01\x06\x01x\x01y", "old value's length"},
-		{"more behind", "\x01\x01\x02\x01x\x01yz", "unread bytes: 1"},
+		{"trailing byte", "\x01\x01\x02\x01x\x01yz", "unread bytes: 1"},
 	} {
 		t.Run(tc.name, func(t *testing.T) {
 			_, err := kv.DecodeCommand([]byte(tc.data))

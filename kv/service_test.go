@@ -248,7 +248,7 @@ func (s *stream) finish(d *kv.Result) string {
 		before := s.want
 		s.want = slices.DeleteFunc(slices.Clone(before), func(was string) bool { return (was == s.op.Old) != d.Swapped })
 		if len(s.want) == 0 {
-			return fmt.Sprintf("%v on one of %q gave %t", s.op, before, d.Swapped)
+			return fmt.Sprintf("%v on one of %q gave swapped=%t, want %t", s.op, before, d.Swapped, !d.Swapped)
 		}
 	}
 	after := make([]string, len(s.want))
@@ -388,7 +388,7 @@ func (w *world) run() string {
 		}
 	}
 	if w.busy() {
-		return "no progress"
+		return "no progress: operations are still pending after 100,000 steps"
 	}
 	for h := &w.hosts[w.leader]; len(h.suffix) > 0; {
 		w.commit()
@@ -416,7 +416,7 @@ func TestOperationsTakeEffectExactlyOnceUnderFaults(t *testing.T) {
 	for _, m := range []mode{implicit, registered, {window: 2}, {sessions: 100, window: 1}, swapping, {sessions: 2, window: 2, swaps: true}} {
 		for seed := range uint64(slow.Count(12, 300)) {
 			if wrong := newWorld(seed, m).run(); wrong != "" {
-				t.Fatalf("%+v, seed %d: %s", m, seed, wrong)
+				t.Fatalf("mode %+v, seed %d: %s", m, seed, wrong)
 			}
 		}
 	}

@@ -58,8 +58,8 @@ func TestEncodingRoundTrip(t *testing.T) {
 			continue
 		}
 		expect.DeepEqual(t, fmt.Sprintf("decoded %v", m.Kind()), got, m)
-		expect.Equal(t, "decoded kind", got.Kind(), m.Kind())
-		expect.Equal(t, "decoded term", got.MessageTerm(), m.MessageTerm())
+		expect.Equal(t, fmt.Sprintf("%v: decoded kind", m.Kind()), got.Kind(), m.Kind())
+		expect.Equal(t, fmt.Sprintf("%v: decoded term", m.Kind()), got.MessageTerm(), m.MessageTerm())
 	}
 }
 

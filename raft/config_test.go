@@ -31,7 +31,7 @@ func TestConfigEncodingRoundTrip(t *testing.T) {
 		b := c.AppendTo(nil)
 		for n := range b {
 			if got, err := raft.DecodeConfig(b[:n]); err == nil {
-				t.Errorf("the first %d of %d bytes were read as %v, want an error", n, len(b), &got)
+				t.Errorf("configuration %v: the first %d of %d bytes were read as %v, want an error", &c, n, len(b), &got)
 			}
 		}
 	}
@@ -46,7 +46,7 @@ func TestAnErrorInAConfigurationNamesTheFieldAndTheOffset(t *testing.T) {
 		"\x00\x00\x00x":        "end at byte 3: unread bytes: 1",
 	} {
 		if _, err := raft.DecodeConfig([]byte(in)); err == nil || !strings.Contains(err.Error(), want) {
-			t.Errorf("%q: the error is %v, want %q in it", in, err, want)
+			t.Errorf("DecodeConfig(%q): the error is %v, want %q in it", in, err, want)
 		}
 	}
 }
@@ -73,14 +73,14 @@ func TestCheckRejectsInvalidConfigurations(t *testing.T) {
 		case c.want == "" && err != nil:
 			t.Errorf("Check(%v) = %v, want nil", &c.config, err)
 		case c.want != "" && (err == nil || !strings.Contains(err.Error(), c.want)):
-			t.Errorf("%v: the error is %v, want %q in it", &c.config, err, c.want)
+			t.Errorf("Check(%v): the error is %v, want %q in it", &c.config, err, c.want)
 		}
 	}
 }
 
-func TestConfigStringMembersAndIsVoter(t *testing.T) {
+func TestConfigReportsItsMembersAndVoters(t *testing.T) {
 	for i, want := range []string{"", "s1", "s1 s2 s300 + s4", "s2 s3 s65535 and s1 s2 + s3"} {
-		expect.Equal(t, "String()", configs()[i].String(), want)
+		expect.Equal(t, fmt.Sprintf("String() of sample %v", i), configs()[i].String(), want)
 	}
 	c := configs()[3]
 	expect.DeepEqual(t, "Members()", c.Members(), []raft.ID{1, 2, 3, 65535})

@@ -19,7 +19,7 @@ func TestRepliesThatDifferInAnyFieldShareNoCopy(t *testing.T) {
 		}
 		out.SendAppendEntriesReply(1, 0, m)
 		if got := *out.Sends[1].Msg.(*raft.AppendEntriesReply); got != m {
-			t.Errorf("sent %+v, want %+v", got, m)
+			t.Errorf("after a zero reply, sent %+v, want %+v", got, m)
 		}
 	}
 }

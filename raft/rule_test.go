@@ -45,7 +45,7 @@ func TestATableHoldsAnyNumberOfRules(t *testing.T) {
 		expect.Equal(t, where+"AllOn", set.AllOn(), off == nil)
 		slices.Reverse(names)
 		if table.Without(slices.Concat(names, []string{"of-another-layer"}, names)) != set {
-			t.Errorf("without %v, order, repetitions or unknown names change the set", off)
+			t.Errorf("without %v, order, repetitions or unknown names change the set; want them ignored", off)
 		}
 		state := string(set.AppendState(nil))
 		if states[state] {
@@ -71,14 +71,17 @@ func TestEachRuleIsComplete(t *testing.T) {
 		clear(l.rules()) // must not change the table
 		for _, r := range l.rules() {
 			if seen[r.Name] {
-				t.Errorf("two rules have the name %q", r.Name)
+				t.Errorf("two rules have the name %q, want unique names", r.Name)
 			}
 			seen[r.Name] = true
 			if !slices.Contains([]raft.RuleKind{raft.Safety, raft.Liveness, raft.Cost}, r.Kind) {
-				t.Errorf("%s: unknown kind %q", r.Name, r.Kind)
+				t.Errorf("%s has the kind %q, want safety, liveness or cost", r.Name, r.Kind)
 			}
-			if r.Layer != l.name || r.Defends == "" || !strings.Contains(r.Section, "§") || !strings.HasSuffix(r.Summary, ".") {
-				t.Errorf("incomplete: %+v", r)
+			expect.Equal(t, r.Name+": Layer", r.Layer, l.name)
+			expect.Equal(t, r.Name+": Defends is set", r.Defends != "", true)
+			expect.Contains(t, r.Name+": Section", r.Section, "§")
+			if !strings.HasSuffix(r.Summary, ".") {
+				t.Errorf("%v: Summary is %q, want it to end with a full stop", r.Name, r.Summary)
 			}
 			if _, ok := lesson.For(r.Name); !ok && r.Kind != raft.Cost {
 				t.Errorf("%s has no demonstration: write netsim/cluster/lesson/%[1]s.txt", r.Name)
@@ -176,6 +179,6 @@ func TestRulenameConstantsMatchDeclaredRules(t *testing.T) {
 		}
 	}
 	if constants == 0 {
-		t.Error("package rulename has no constants")
+		t.Error("package rulename has no constants, want at least one")
 	}
 }

@@ -13,7 +13,7 @@ import (
 func TestBuildSaysWhenThereIsNoToolchain(t *testing.T) {
 	t.Setenv("PATH", t.TempDir())
 	_, err := Build(t.Context(), Options{Package: "./web/testdata/page", Cache: t.TempDir()})
-	expect.Equal(t, "the error is ErrNoToolchain", errors.Is(err, ErrNoToolchain), true)
+	expect.Equal(t, fmt.Sprintf("Build's error (%v) is ErrNoToolchain", err), errors.Is(err, ErrNoToolchain), true)
 	expect.Contains(t, "the error with an empty PATH", fmt.Sprint(err), "go.dev")
 }
 
@@ -21,7 +21,7 @@ func TestBuildShowsCompilerErrors(t *testing.T) {
 	slow.Test(t, "compiles the runtime for WebAssembly")
 	_, err := Build(t.Context(), Options{Package: "./web/testdata/broken", Cache: t.TempDir()})
 	var b *BuildError
-	expect.Equal(t, "the error is a BuildError", errors.As(err, &b), true)
+	expect.Equal(t, fmt.Sprintf("Build's error (%v) is a BuildError", err), errors.As(err, &b), true)
 	expect.Contains(t, "Build's error", fmt.Sprint(err), "undefinedName", "./web/testdata/broken")
 }
 

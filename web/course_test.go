@@ -34,6 +34,6 @@ func TestThePageHasAPlaceForTheNameOfACourse(t *testing.T) {
 		t.Fatal(err)
 	}
 	if _, err := site.WithCourseName("week-1"); err != nil {
-		t.Error(err)
+		t.Errorf("WithCourseName(week-1) returned %v, want no error", err)
 	}
 }

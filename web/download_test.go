@@ -146,7 +146,7 @@ func TestThePosterAndTheProgressBarPrecedeTheProgram(t *testing.T) {
 			return image.naturalWidth + ' ' + atob(image.currentSrc.split(',')[1]).includes('"true"');
 		})()`)
 		if got != c.want {
-			t.Errorf("%d x %d, %s: the page shows %q, want %q", c.width, c.height, c.scheme, got, c.want)
+			t.Errorf("%d x %d, %s: the poster's width and dark flag are %q, want %q", c.width, c.height, c.scheme, got, c.want)
 		}
 	}
 }

@@ -50,7 +50,7 @@ func TestOnlyItsOwnHostIsServed(t *testing.T) {
 		body, err := io.ReadAll(res.Body)
 		res.Body.Close()
 		if err != nil || res.StatusCode != want {
-			t.Errorf("%s: status %d, want %d (%v)", host, res.StatusCode, want, err)
+			t.Errorf("GET with Host %q: status %d, want %d (read error: %v)", host, res.StatusCode, want, err)
 		}
 		if want != http.StatusOK {
 			expect.Contains(t, host+": the refusal", string(body), host, "--addr")

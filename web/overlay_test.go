@@ -45,7 +45,7 @@ func TestBuildUsesTheProgramsOverlay(t *testing.T) {
 }
 
 // The first go command of a build fails if Go is too old, for example.
-func TestAToolchainThatRefusesTheModuleIsQuoted(t *testing.T) {
+func TestBuildErrorQuotesAToolchainThatIsTooOld(t *testing.T) {
 	dir := t.TempDir()
 	if err := os.WriteFile(filepath.Join(dir, "go.mod"), []byte("module x\n\ngo 1.999\n"), 0o644); err != nil {
 		t.Fatal(err)

@@ -144,7 +144,7 @@ func TestThePageInABrowser(t *testing.T) {
 			t.Error("the drop reaches the program or the browser's default action, want neither")
 		}
 	})
-	t.Run("the mirror is in the accessibility tree and presses back", func(t *testing.T) {
+	t.Run("controls are in the accessibility tree and can be clicked", func(t *testing.T) {
 		nodes, err := chromedp.Run(ctx, func(ctx context.Context, tab *chromedp.Target) ([]*accessibility.Node, error) {
 			tree, err := cdp.Call(ctx, tab, accessibility.GetFullAXTree, accessibility.GetFullAXTreeParams{})
 			return tree.Nodes, err
@@ -182,10 +182,10 @@ func TestThePageInABrowser(t *testing.T) {
 			t.Errorf("the program got %q, want Tab;b; at the end", got)
 		}
 		if eval[bool](t, ctx, `document.activeElement.tagName === 'CANVAS'`) {
-			t.Error("Tab did not leave the canvas")
+			t.Error("after Tab on the last control, the canvas has the focus, want it to leave")
 		}
 	})
-	t.Run("the body follows the ratio", func(t *testing.T) {
+	t.Run("the body scales with the pixel ratio", func(t *testing.T) {
 		if err := chromedp.Do(ctx, chromedp.EmulateViewport(400, 300, chromedp.EmulateScale(2.5))); err != nil {
 			t.Fatal(err)
 		}
@@ -224,13 +224,13 @@ func TestThePageInABrowser(t *testing.T) {
 			}
 		}
 	})
-	t.Run("the address, settings and files", func(t *testing.T) {
+	t.Run("the address and settings are kept", func(t *testing.T) {
 		if got := eval[string](t, ctx, `raftariumHost.setHash('s=one'), raftariumHost.setHash('s=two'),
 			new Promise((done) => setTimeout(() => done(location.hash + ' ' + raftariumHost.hash() + ' ' + history.length), 600))`); !strings.HasPrefix(got, "#s=two s=two ") {
 			t.Errorf("the address is %s, want the last hash, s=two, in both location.hash and hash()", got)
 		}
 		if !eval[bool](t, ctx, `raftariumHost.store('theme', 'dark') && raftariumHost.load('theme') === 'dark' && raftariumHost.load('none') === null`) {
-			t.Error("a setting was not kept")
+			t.Error("after store(theme, dark), load is wrong; want dark for theme and null for an unknown key")
 		}
 	})
 	t.Run("it opens again without a network", func(t *testing.T) {
@@ -323,7 +323,7 @@ func TestPageReportsErrors(t *testing.T) {
 			}
 			msg := open(t, ctx, serveUnderPath(t, tt.h), tt.fragment)
 			if tt.want == "" && msg != "" || !strings.Contains(msg, tt.want) {
-				t.Fatalf("the promise says %q, want %q", msg, tt.want)
+				t.Fatalf("raftarium.ready gives the error %q, want %q", msg, tt.want)
 			}
 			if text := eval[string](t, ctx, `document.getElementById('loader').innerText`); !strings.Contains(text, tt.want) {
 				t.Errorf("the page says %q, want %q in it", text, tt.want)

@@ -28,7 +28,7 @@ func TestPreviewTagsDescribeAPictureOfTheSite(t *testing.T) {
 	tags := openGraph(s)
 	for _, name := range []string{"type", "title", "description", "image:alt"} {
 		if tags[name] == "" {
-			t.Errorf("the page has no og:%s", name)
+			t.Errorf("the page has the Open Graph tags %q, want og:%v among them", tags, name)
 		}
 	}
 	w := httptest.NewRecorder()

@@ -41,7 +41,7 @@ func TestEachQuestionFindsItsAnswerFirst(t *testing.T) {
 			t.Errorf("%q leads to %s, want %v", q.Text, matches[0].Scenario.Name, q.Scenario)
 		}
 		if strings.Count(q.Answer+" ", ". ") > 2 {
-			t.Errorf("the answer to %q has more than two sentences", q.Text)
+			t.Errorf("the answer to %q is %q, want at most two sentences", q.Text, q.Answer)
 		}
 	}
 }
@@ -77,7 +77,7 @@ func TestAQueryWithAnotherSubjectHasNoDirectAnswer(t *testing.T) {
 	x := scenarios.NewIndex(scenarios.Library())
 	for _, known := range []string{"leader", "snapshot", "follower", "quorum", "cluster"} {
 		if matches := x.Rank(known); len(matches) == 0 || matches[0].Partial {
-			t.Errorf("%q has no direct answer", known)
+			t.Errorf("%q finds only %q, want a direct answer", known, firstThree(x, known))
 		}
 		for _, subject := range []string{"Grafana metrics", "TLS certificates", "Docker image"} {
 			query := subject + " for the " + known
@@ -182,7 +182,7 @@ func TestOneUnknownWordDoesNotHideAnAnswer(t *testing.T) {
 	}
 }
 
-func TestAnIndexOfOwnFilesHasNoAnswersOfTheBuiltInOnes(t *testing.T) {
+func TestAnIndexOfUserFilesOmitsBuiltInAnswers(t *testing.T) {
 	x := scenarios.NewIndex([]scenarios.Scenario{scenarios.New("four-servers", "# Quiz: an odd case"), scenarios.New("b", "# 选举：谁赢？")})
 	for _, query := range []string{"odd nodes", "选"} {
 		matches := x.Rank(query)
@@ -200,7 +200,7 @@ func TestTheSearchFindsEachDefinitionOfTheGlossary(t *testing.T) {
 		matches := index.Rank(query)
 		defines := func(m scenarios.Match) bool { return m.Question != nil && m.Question.Answer == e.Definition }
 		if place := slices.IndexFunc(matches, defines); place != 0 {
-			t.Errorf("%q has the definition at place %d, want it first", query, place+1)
+			t.Errorf("%q finds %q, want the glossary's definition first (its index is %v)", query, firstThree(index, query), place)
 		}
 	}
 }

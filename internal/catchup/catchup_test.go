@@ -77,7 +77,7 @@ func TestOnlyAnEventBeyondAllEarlierOnesIsAStep(t *testing.T) {
 		"a crash that loses a new term": "ack 9*, term 7*, start 1, ack 5*",
 	} {
 		if got := marked(want, isStep); got != want {
-			t.Errorf("%s: got the steps %q, want %q", name, got, want)
+			t.Errorf("%s: events, with a star on each step of progress:\n got %q\nwant %q", name, got, want)
 		}
 	}
 }
@@ -96,7 +96,7 @@ func TestOnlyAStepTowardsTheGoalRestartsAWait(t *testing.T) {
 	} {
 		wait := Wait{Goal: 10, Graded: c.graded}
 		if got := marked(c.want, wait.Counts); got != c.want {
-			t.Errorf("%+v: got the steps %q, want %q", wait, got, c.want)
+			t.Errorf("wait %+v: events, with a star on each that restarts it:\n got %q\nwant %q", wait, got, c.want)
 		}
 	}
 

@@ -44,7 +44,7 @@ func TestWorkCountsItsProcessorTimeUnderAnyLoadAndPauses(t *testing.T) {
 			used := time.Duration(rapid.IntRange(0, 100).Draw(t, "used")) * time.Millisecond
 			delay := time.Duration(rapid.IntRange(0, 60_000).Draw(t, "delay")) * time.Millisecond
 			if got := p.pass(used+delay, used); got != p.used {
-				t.Fatalf("got %v, want the processor time, %v", got, p.used)
+				t.Fatalf("the stopwatch reads %v, want the processor time, %v", got, p.used)
 			}
 		}
 	})
@@ -77,6 +77,8 @@ func TestAnEndlessSeriesOfSystemCallsCounts(t *testing.T) {
 	expect.Equal(t, "the reading after 1 s of busy system calls", p.pass(time.Second, time.Second), time.Second)
 }
 
+var activityNames = map[activity]string{working: "working", inSystemCall: "in a system call", blocked: "blocked"}
+
 func TestOnlyKnownStatesCountAsBlocked(t *testing.T) {
 	const others = "goroutine 9 [running]:\nmain.watch()\n\ngoroutine 3 [syscall]:\nos/signal.signal_recv()\n\n"
 	for state, want := range map[string]activity{
@@ -91,13 +93,13 @@ func TestOnlyKnownStatesCountAsBlocked(t *testing.T) {
 		`runnable labels:{"a": "[sleep"}`: working,
 	} {
 		if got := activityOf(others + "goroutine 1 [" + state + "]:\nmain.main()\n"); got != want {
-			t.Errorf("goroutine state %q: got the activity %d, want %d", state, got, want)
+			t.Errorf("goroutine state %q counts as %v, want %v", state, activityNames[got], activityNames[want])
 		}
 	}
 }
 
 // This test notices a version of Go that gives the states other names.
-func TestTheActivityOfRealGoroutines(t *testing.T) {
+func TestRealGoroutinesCountAsBlockedOrWorking(t *testing.T) {
 	var lock sync.Mutex
 	lock.Lock()
 	defer lock.Unlock()
@@ -110,7 +112,7 @@ func TestTheActivityOfRealGoroutines(t *testing.T) {
 	}()
 	for tries := 0; currentActivity() != blocked; tries++ {
 		if tries == 100_000 {
-			t.Fatal("goroutines that wait for a channel and for locks do not count as blocked")
+			t.Fatalf("goroutines that wait for a channel and for locks count as %v, want blocked", activityNames[currentActivity()])
 		}
 		runtime.Gosched()
 	}
@@ -124,7 +126,7 @@ func TestTheActivityOfRealGoroutines(t *testing.T) {
 	}()
 	for range 20 {
 		if got := currentActivity(); got != working {
-			t.Fatalf("beside a busy loop: got the activity %d, want %d (working)", got, working)
+			t.Fatalf("a busy loop counts as %v, want working", activityNames[got])
 		}
 	}
 }
@@ -132,7 +134,7 @@ func TestTheActivityOfRealGoroutines(t *testing.T) {
 func TestTheClockLimitIsNeverBelowTheLimit(t *testing.T) {
 	for _, limit := range []time.Duration{1, time.Minute, 2 * time.Hour} {
 		if got := ClockLimit(limit); got < 10*limit || got < time.Minute {
-			t.Errorf("%v: got %v, want ten times the limit, and at least a minute", limit, got)
+			t.Errorf("ClockLimit(%v) = %v, want ten times the limit, and at least a minute", limit, got)
 		}
 	}
 	if got := ClockLimit(1<<63 - 1); got <= 0 {

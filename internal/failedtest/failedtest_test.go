@@ -31,7 +31,7 @@ func TestAnnotateAndReadRoundTrip(t *testing.T) {
 }
 
 // A message may quote a student's panic, and so have any bytes.
-func TestNoMessageChangesTheRun(t *testing.T) {
+func TestAFailureMessageCannotAlterItsScenario(t *testing.T) {
 	want, err := script.Parse(strings.NewReader(scenario), "")
 	if err != nil {
 		t.Fatal(err)

@@ -1,6 +1,7 @@
 package outfile_test
 
 import (
+	"fmt"
 	"io"
 	"math/rand/v2"
 	"os"
@@ -41,9 +42,9 @@ func TestEveryForeignFileSurvivesAndNothingElseIsCopied(t *testing.T) {
 
 		var notes strings.Builder
 		err := outfile.Write(name, []byte(output), isReport, &notes)
-		expect.Equal(t, "the error for "+name, err, nil)
-		expect.Equal(t, name, outfile.Peek(name), output)
-		expect.Equal(t, "there is a note for "+text, notes.Len() > 0, isForeign)
+		expect.Equal(t, fmt.Sprintf("overwriting %q in %v: error", text, name), err, nil)
+		expect.Equal(t, name+" after Write", outfile.Peek(name), output)
+		expect.Equal(t, fmt.Sprintf("overwriting %q in %v prints a note", text, name), notes.Len() > 0, isForeign)
 	}
 
 	var copies []string
@@ -55,7 +56,7 @@ func TestEveryForeignFileSurvivesAndNothingElseIsCopied(t *testing.T) {
 	}
 	slices.Sort(copies)
 	slices.Sort(want)
-	expect.DeepEqual(t, "the copies", copies, want)
+	expect.DeepEqual(t, "contents of the backup copies", copies, want)
 }
 
 func TestAFileThatCannotBeCopiedIsLeftAlone(t *testing.T) {
@@ -65,7 +66,7 @@ func TestAFileThatCannotBeCopiedIsLeftAlone(t *testing.T) {
 
 	err := outfile.Write(name, []byte("report"), isReport, io.Discard)
 	expect.Equal(t, "Write failed", err != nil, true)
-	expect.Equal(t, "the file", outfile.Peek(name), "notes")
+	expect.Equal(t, "the file's contents after the failed Write", outfile.Peek(name), "notes")
 }
 
 func TestADeviceHasNoContents(t *testing.T) {

@@ -24,7 +24,7 @@ func TestARefusedAddressIsReportedWithARemedy(t *testing.T) {
 	} {
 		err := &net.OpError{Op: "listen", Err: os.NewSyscallError("bind", c.reason)}
 		if got := explainListenError("127.0.0.1:1", c.free, err).Error(); got != c.want {
-			t.Errorf("error %d:\n got %s\nwant %s", c.reason, got, c.want)
+			t.Errorf("message for errno %d (%[1]v):\n got %s\nwant %s", c.reason, got, c.want)
 		}
 	}
 }

@@ -79,7 +79,7 @@ func TestProgressKeepsTheCompilersMessages(t *testing.T) {
 	const messages = "go: downloading example v1.0.0\n# example/p2\np2/a.go:3:1: wrong type\n\thave int\n"
 	p := &Progress{terminal: io.Discard}
 	got := p.follow(strings.NewReader("example/p1\r\nexample/p2\n"+messages+"example/p3\n"), func() []string {
-		t.Error("a short build has listed its packages")
+		t.Error("a short build listed its stale packages, want only long builds to do so")
 		return nil
 	})
 	expect.Equal(t, "the output without package names", got, messages)

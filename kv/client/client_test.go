@@ -57,34 +57,34 @@ func (r *rig) status() kv.ClientStatus {
 func (r *rig) wantRequest(out *kv.ClientEffects, to raft.ID, seq uint64, try uint32) {
 	r.t.Helper()
 	if len(out.Sends) != 1 || len(out.Done) != 0 {
-		r.t.Fatalf("%d sends, %d done; want one request to %v", len(out.Sends), len(out.Done), to)
+		r.t.Fatalf("got the requests %+v and the results %+v, want only a request to %v", out.Sends, out.Done, to)
 	}
 	s := out.Sends[0]
-	expect.Equal(r.t, "request's recipient", s.To, to)
-	expect.Equal(r.t, "request's client", s.Req.Client, 1)
-	expect.Equal(r.t, "request's sequence number", s.Req.Seq, seq)
-	expect.Equal(r.t, "request's try", s.Req.Try, try)
-	expect.Equal(r.t, "request's key", s.Req.Op.Key, "x")
+	expect.Equal(r.t, fmt.Sprintf("operation %v, try %v: request's recipient", seq, try), s.To, to)
+	expect.Equal(r.t, fmt.Sprintf("operation %v, try %v: request's client", seq, try), s.Req.Client, 1)
+	expect.Equal(r.t, fmt.Sprintf("operation %v, try %v: request's sequence number", seq, try), s.Req.Seq, seq)
+	expect.Equal(r.t, fmt.Sprintf("operation %v, try %v: request's try", seq, try), s.Req.Try, try)
+	expect.Equal(r.t, fmt.Sprintf("operation %v, try %v: request's key", seq, try), s.Req.Op.Key, "x")
 	r.wantTimer(out, timing.Timeout)
 	st := r.status()
-	expect.Equal(r.t, "Status.Busy", st.Busy, true)
-	expect.Equal(r.t, "Status.Resting", st.Resting, false)
-	expect.Equal(r.t, "Status.Server", st.Server, to)
-	expect.Equal(r.t, "Status.Seq", st.Seq, seq)
-	expect.Equal(r.t, "Status.Try", st.Try, try)
+	expect.Equal(r.t, fmt.Sprintf("operation %v, try %v: Status.Busy", seq, try), st.Busy, true)
+	expect.Equal(r.t, fmt.Sprintf("operation %v, try %v: Status.Resting", seq, try), st.Resting, false)
+	expect.Equal(r.t, fmt.Sprintf("operation %v, try %v: Status.Server", seq, try), st.Server, to)
+	expect.Equal(r.t, fmt.Sprintf("operation %v, try %v: Status.Seq", seq, try), st.Seq, seq)
+	expect.Equal(r.t, fmt.Sprintf("operation %v, try %v: Status.Try", seq, try), st.Try, try)
 }
 
 func (r *rig) wantTimer(out *kv.ClientEffects, length time.Duration) {
 	r.t.Helper()
 	if want := []kv.ClientTimer{{Min: length, Max: length * 5 / 4}}; !slices.Equal(out.Timers, want) {
-		r.t.Errorf("timers %+v, want %+v", out.Timers, want)
+		r.t.Errorf("timers: got %+v, want %+v", out.Timers, want)
 	}
 }
 
 func (r *rig) wantBackoff(out *kv.ClientEffects) {
 	r.t.Helper()
 	if len(out.Sends)+len(out.Done) != 0 || !r.status().Resting {
-		r.t.Fatalf("%d sends, %d done, status %+v; want the client to back off", len(out.Sends), len(out.Done), r.status())
+		r.t.Fatalf("got the effects %+v and the status %+v, want the client to back off", *out, r.status())
 	}
 	r.wantTimer(out, timing.Backoff)
 }
@@ -108,7 +108,7 @@ func TestOKReplyCompletesAnOperation(t *testing.T) {
 	expect.Equal(t, "result's tries", out.Done[0].Tries, 1)
 	expect.Equal(t, "result's value", string(out.Done[0].Value), "v")
 	if want := []kv.ClientTimer{{Cancel: true}}; !slices.Equal(out.Timers, want) {
-		t.Errorf("timers %+v, want %+v", out.Timers, want)
+		t.Errorf("timers: got %+v, want %+v", out.Timers, want)
 	}
 	expect.Equal(t, "busy after the reply", r.status().Busy, false)
 	r.wantRequest(r.invoke(), 1, 2, 1)
@@ -147,17 +147,17 @@ func TestTheServerThatAnsweredIsAskedFirstNextTime(t *testing.T) {
 	r.wantRequest(r.invoke(), 2, 2, 1)
 }
 
-func TestALateOKFromAnyServerCounts(t *testing.T) {
+func TestALateOKFromAnyServerCompletesTheOperation(t *testing.T) {
 	r := newRig(t)
 	r.invoke()
 	r.fire()
 	out := r.reply(1, kv.Reply{Seq: 1})
-	expect.Equal(t, "results after a late OK from s1", len(out.Done), 1)
+	expect.Len(t, "results after a late OK from s1", out.Done, 1)
 	r.wantRequest(r.invoke(), 1, 2, 1)
 
 	r.reply(1, kv.Reply{Seq: 2, Status: kv.Lost})
 	out = r.reply(1, kv.Reply{Seq: 2})
-	expect.Equal(t, "results after an OK during a backoff", len(out.Done), 1)
+	expect.Len(t, "results after an OK during a backoff", out.Done, 1)
 }
 
 func TestAHintIsFollowedAtOnce(t *testing.T) {
@@ -167,7 +167,7 @@ func TestAHintIsFollowedAtOnce(t *testing.T) {
 }
 
 func TestRefusalWithoutAHintBacksOff(t *testing.T) {
-	for name, leader := range map[string]raft.ID{"no hint": raft.None, "itself": 1, "no server": 9} {
+	for name, leader := range map[string]raft.ID{"no hint": raft.None, "hint names the sender": 1, "hint names a non-member": 9} {
 		t.Run(name, func(t *testing.T) {
 			r := newRig(t)
 			r.invoke()
@@ -247,7 +247,7 @@ func TestClientWithoutServersSendsNothing(t *testing.T) {
 	r := &rig{t: t, c: New()}
 	r.step(&kv.ClientStart{ID: 1, Timing: timing})
 	for _, out := range []*kv.ClientEffects{r.invoke(), r.fire()} {
-		expect.Equal(t, "requests sent", len(out.Sends), 0)
+		expect.Len(t, "requests sent", out.Sends, 0)
 		r.wantTimer(out, timing.Timeout)
 	}
 }

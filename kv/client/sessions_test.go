@@ -1,6 +1,7 @@
 package client
 
 import (
+	"fmt"
 	"testing"
 
 	"raftarium/internal/testutil/expect"
@@ -18,7 +19,7 @@ func newSessionRig(t *testing.T, window int, off ...string) *rig {
 func (r *rig) wantSent(out *kv.ClientEffects, want ...kv.Command) {
 	r.t.Helper()
 	if len(out.Sends) != len(want) {
-		r.t.Fatalf("%d requests, want %d", len(out.Sends), len(want))
+		r.t.Fatalf("the client sent %v requests, want %v: %+v", len(out.Sends), len(want), want)
 	}
 	for i := range want {
 		got := out.Sends[i].Req.Command
@@ -66,7 +67,7 @@ func TestExpiredOperationIsReportedAndNotRetried(t *testing.T) {
 	r.invoke()
 	r.reply(1, kv.Reply{Seq: 1, Index: 9})
 	out := r.reply(1, kv.Reply{Seq: 2, Status: kv.Expired})
-	expect.Equal(t, "requests sent", len(out.Sends), 0)
+	expect.Len(t, "requests sent", out.Sends, 0)
 	if len(out.Done) != 1 {
 		t.Fatalf("results: got %+v, want exactly 1", out.Done)
 	}
@@ -89,7 +90,7 @@ func TestExpiredReplyCompletesNothingWithoutSessions(t *testing.T) {
 	r := newRig(t)
 	r.invoke()
 	out := r.reply(1, kv.Reply{Seq: 1, Status: kv.Expired})
-	expect.Equal(t, "results", len(out.Done), 0)
+	expect.Len(t, "results after an Expired reply", out.Done, 0)
 }
 
 func TestWindowLimitsOutstandingOperations(t *testing.T) {
@@ -100,7 +101,7 @@ func TestWindowLimitsOutstandingOperations(t *testing.T) {
 	r.wantSent(r.invoke(), kv.Command{Seq: 3, Op: appends, Lowest: 1})
 	r.wantSent(r.invoke()) // exceeds the window
 	if out := r.reply(1, kv.Reply{Seq: 2, Index: 5}); len(out.Done) != 1 || out.Done[0].Seq != 2 {
-		t.Fatalf("done %+v, want operation 2", out.Done)
+		t.Fatalf("after the reply to operation 2, the results are %+v, want only that operation's", out.Done)
 	}
 	r.wantSent(r.invoke(), kv.Command{Seq: 4, Op: appends, Lowest: 1})
 	r.reply(1, kv.Reply{Seq: 1, Index: 6})
@@ -152,11 +153,11 @@ func TestBackoffGrowsWhileTheLeaderIsBusy(t *testing.T) {
 		if out.Timers[0].Min <= last {
 			t.Fatalf("after %v tries, the backoff is %v, want more than %v", try-1, out.Timers[0].Min, last)
 		}
-		expect.Equal(t, "requests sent after a Busy reply", len(out.Sends), 0)
+		expect.Len(t, fmt.Sprintf("try %v: requests sent after a Busy reply", try-1), out.Sends, 0)
 		last = out.Timers[0].Min
 		st := r.status()
-		expect.Equal(t, "Status.Resting", st.Resting, true)
-		expect.Equal(t, "Status.Refused", st.Refused, true)
+		expect.Equal(t, fmt.Sprintf("try %v: Status.Resting", try-1), st.Resting, true)
+		expect.Equal(t, fmt.Sprintf("try %v: Status.Refused", try-1), st.Refused, true)
 		if out = r.fire(); len(out.Sends) != 1 {
 			t.Fatalf("after the backoff, the client sent %v requests, want 1", len(out.Sends))
 		}

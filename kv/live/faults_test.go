@@ -224,7 +224,7 @@ func TestRecordsOfKilledServersExplainEachMessage(t *testing.T) {
 				}
 				last = s.Time
 			}
-			expect.Equal(t, path+": end", r.End, record.Cut)
+			expect.Equal(t, path+": ending (0 cut, 1 stopped, 2 full)", r.End, record.Cut)
 			expect.Equal(t, path+": server", r.Server, id)
 		}
 	}
@@ -233,7 +233,7 @@ func TestRecordsOfKilledServersExplainEachMessage(t *testing.T) {
 	}
 	for _, m := range delivered {
 		if !sent[m] {
-			t.Fatalf("no record has the sender of %#v", m)
+			t.Fatalf("%v received %x, sent at %v; want that send in %v's records", m.to, m.bytes, m.time, m.from)
 		}
 	}
 }

@@ -76,20 +76,20 @@ func TestResumeRefusesAnIncompatibleCheckpoint(t *testing.T) {
 	donor.apply(log...)
 	c := donor.s.(*machine).Checkpoint()
 	for name, r := range map[string]*rig{
-		"other rules":         newRig(t, "session-table"),
-		"registered sessions": newSessionRig(t, 2),
-		"a log limit":         newLimitedRig(t, 1000),
-		"has applied":         func() *rig { r := newRig(t); r.apply(log[0]); return r }(),
-		"owes an answer in that part": func() *rig {
+		"other rules":              newRig(t, "session-table"),
+		"registered sessions":      newSessionRig(t, 2),
+		"a log limit":              newLimitedRig(t, 1000),
+		"an entry already applied": func() *rig { r := newRig(t); r.apply(log[0]); return r }(),
+		"a waiter within the checkpoint": func() *rig {
 			r := newRig(t)
 			r.accept(command(2, 1, put("b", "1")), 2, 1)
 			return r
 		}(),
-		"waits for its node": func() *rig { r := newRig(t); r.propose(command(1, 2, app("a", "2"))); return r }(),
+		"an unanswered proposal": func() *rig { r := newRig(t); r.propose(command(1, 2, app("a", "2"))); return r }(),
 	} {
 		before := r.s.AppendState(nil)
 		where := name + ": "
-		expect.Equal(t, where+"Resume", r.s.(*machine).Resume(c), false)
+		expect.Equal(t, where+"Resume succeeds", r.s.(*machine).Resume(c), false)
 		expect.Equal(t, where+"state is unchanged", bytes.Equal(r.s.AppendState(nil), before), true)
 	}
 	donor.step(&kv.SetRules{Without: []string{"session-table"}})
@@ -99,15 +99,15 @@ func TestResumeRefusesAnIncompatibleCheckpoint(t *testing.T) {
 	compacts.step(&kv.ServerStart{ID: 1, LogLimit: 1000})
 	compacts.apply(log...)
 	expect.Equal(t, "with a log limit: Checkpoint", compacts.s.(*machine).Checkpoint(), nil)
-	expect.Equal(t, "with a log limit: Resume", compacts.s.(*machine).Resume(c), false)
+	expect.Equal(t, "with a log limit: Resume succeeds", compacts.s.(*machine).Resume(c), false)
 }
 
 func TestAResumedServerHasAppliedTheLogOfItsCheckpoint(t *testing.T) {
 	source := newRig(t)
 	source.apply(entry(1, 1, command(1, 1, put("x", "a"))))
 	r := newRig(t)
-	expect.Equal(t, "Resume from a string", r.s.(*machine).Resume("no checkpoint"), false)
-	expect.Equal(t, "Resume from a checkpoint", r.s.(*machine).Resume(source.s.(*machine).Checkpoint()), true)
+	expect.Equal(t, "Resume accepts a value that is no checkpoint", r.s.(*machine).Resume("no checkpoint"), false)
+	expect.Equal(t, "Resume accepts a checkpoint", r.s.(*machine).Resume(source.s.(*machine).Checkpoint()), true)
 	expect.Equal(t, "last applied index", r.status().Applied, 1)
 }
 

@@ -11,8 +11,8 @@ import (
 // Each test shows the fault that a rule prevents, with and without the rule.
 
 func bothWays(t *testing.T, rule string, test func(t *testing.T, r *rig, off bool)) {
-	t.Run("on", func(t *testing.T) { test(t, newRig(t), false) })
-	t.Run("off", func(t *testing.T) { test(t, newRig(t, rule), true) })
+	t.Run("rule on", func(t *testing.T) { test(t, newRig(t), false) })
+	t.Run("rule off", func(t *testing.T) { test(t, newRig(t, rule), true) })
 	t.Run("switched off while running", func(t *testing.T) {
 		r := newRig(t)
 		r.step(&kv.SetRules{Without: []string{rule}})
@@ -65,11 +65,11 @@ func TestWithoutAnswerAfterCommitUncommittedOperationsAreAnswered(t *testing.T) 
 		if off {
 			r.wantReplies("accepted put", early, kv.Reply{Client: 1, Seq: 1, Index: 2})
 			r.wantReplies("accepted get", earlyGet, kv.Reply{Client: 2, Seq: 1, Index: 3, Value: []byte("old")})
-			r.wantReplies("applied", late)
+			r.wantReplies("once the entry is applied", late)
 		} else {
 			r.wantReplies("accepted put", early)
 			r.wantReplies("accepted get", earlyGet)
-			r.wantReplies("applied", late, kv.Reply{Client: 1, Seq: 1, Index: 2})
+			r.wantReplies("once the entry is applied", late, kv.Reply{Client: 1, Seq: 1, Index: 2})
 		}
 	})
 }
@@ -97,10 +97,10 @@ func TestWithoutCheckAppliedEntryALostOperationIsAcknowledged(t *testing.T) {
 		out := replies(r.apply(entry(1, 2, command(3, 1, put("y", "other"))), entry(2, 2, command(3, 2, get("y")))))
 		if off {
 			r.wantReplies("leadership lost", lost)
-			r.wantReplies("applied", out, kv.Reply{Client: 1, Seq: 1, Index: 1}, kv.Reply{Client: 2, Seq: 1, Index: 2, Value: []byte("other")})
+			r.wantReplies("once the entry is applied", out, kv.Reply{Client: 1, Seq: 1, Index: 1}, kv.Reply{Client: 2, Seq: 1, Index: 2, Value: []byte("other")})
 		} else {
 			r.wantReplies("leadership lost", lost, kv.Reply{Client: 1, Seq: 1, Status: kv.Lost})
-			r.wantReplies("applied", out, kv.Reply{Client: 2, Seq: 1, Status: kv.Lost})
+			r.wantReplies("once the entry is applied", out, kv.Reply{Client: 2, Seq: 1, Status: kv.Lost})
 		}
 		r.wantValue("x", "")
 	})
@@ -113,7 +113,7 @@ func TestWithoutAnswerAfterCommitASwapComparesTheCurrentValue(t *testing.T) {
 		seq := uint64(i + 1)
 		p := r.propose(command(1, seq, swap("x", old, "c")))
 		got := r.answer(raft.Answer{Handle: p.Handle, Outcome: raft.Accepted, Index: 2, Term: 1})
-		r.wantReplies("from "+old, got, kv.Reply{Client: 1, Seq: seq, Index: 2, Swapped: old == "a"})
+		r.wantReplies("swap from "+old, got, kv.Reply{Client: 1, Seq: seq, Index: 2, Swapped: old == "a"})
 	}
 }
 
@@ -136,11 +136,11 @@ func TestWithoutRegisterThroughLogOneServerOpensTheSession(t *testing.T) {
 	out := r.request(registers(1, 1))
 	r.wantReplies("the registration", replies(out), kv.Reply{Client: 1, Seq: 1, Index: 1})
 	if len(out.Proposals) != 0 {
-		t.Errorf("it proposes %+v, want nothing", out.Proposals)
+		t.Errorf("the server proposes %+v, want nothing", out.Proposals)
 	}
 }
 
-func TestWithoutExpireThroughLogAnEntryIsNotAUse(t *testing.T) {
+func TestWithoutExpireThroughLogAnEntryDoesNotRefreshItsSession(t *testing.T) {
 	r := newSessionRig(t, 2, "expire-through-log")
 	r.apply(entry(1, 1, registers(1, 1)), entry(2, 1, in(1, command(1, 2, get("x")))))
 	if got := r.status().Sessions[0].Used; got != 1 {
@@ -152,7 +152,7 @@ func TestPutNeverReportsASwap(t *testing.T) {
 	r := newRig(t, "answer-after-commit", "keep-swap-result")
 	c := command(1, 1, put("x", ""))
 	got := r.answer(raft.Answer{Handle: r.propose(c).Handle, Outcome: raft.Accepted, Index: 1, Term: 1})
-	r.wantReplies("accepted", got, kv.Reply{Client: 1, Seq: 1, Index: 1})
+	r.wantReplies("once the entry is accepted", got, kv.Reply{Client: 1, Seq: 1, Index: 1})
 	r.apply(entry(1, 1, c))
 	r.wantReplies("retry", replies(r.request(c)), kv.Reply{Client: 1, Seq: 1, Index: 1, Duplicate: true})
 }

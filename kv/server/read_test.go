@@ -2,6 +2,7 @@ package server
 
 import (
 	"bytes"
+	"fmt"
 	"testing"
 
 	"raftarium/internal/testutil/expect"
@@ -36,7 +37,7 @@ func TestAGetAsksTheNodeAndWaitsUntilItsIndexIsApplied(t *testing.T) {
 		r.apply(entry(1, 1, command(2, 1, put("x", "a"))))
 		q := r.ask(command(1, 1, get("x")))
 		expect.Equal(t, by.String()+": Read.Lease", q.Lease, by == kv.ReadsByLease)
-		expect.Equal(t, "read mode", r.status().Reads, by)
+		expect.Equal(t, fmt.Sprintf("%v: read mode", by), r.status().Reads, by)
 		expect.DeepEqual(t, by.String()+": readers", r.status().Reading, []kv.Reader{{Client: 1, Seq: 1, Key: "x"}})
 
 		r.wantReplies(by.String()+": confirmed at index 3", r.answer(done(q.Handle, 3, q.Lease)))
@@ -45,8 +46,8 @@ func TestAGetAsksTheNodeAndWaitsUntilItsIndexIsApplied(t *testing.T) {
 
 		// Entry 4 was applied in the same step: a newer state is correct too.
 		got := replies(r.apply(entry(3, 1, command(2, 3, app("x", "c"))), entry(4, 1, command(2, 4, app("x", "d")))))
-		r.wantReplies("get", got, kv.Reply{Client: 1, Seq: 1, Index: 4, Value: []byte("abcd"), By: by})
-		expect.Equal(t, by.String()+": readers after the reply", len(r.status().Reading), 0)
+		r.wantReplies(by.String()+": index 4 applied", got, kv.Reply{Client: 1, Seq: 1, Index: 4, Value: []byte("abcd"), By: by})
+		expect.Len(t, by.String()+": readers after the reply", r.status().Reading, 0)
 	}
 }
 
@@ -96,10 +97,10 @@ func TestRetryOfAConfirmedGetRequestsANewReadIndex(t *testing.T) {
 		r.apply(entry(1, 1, command(2, 1, put("x", "a"))))
 		first := r.ask(again(2))
 		if got := r.answer(done(first.Handle, 9, false)); len(got) != 0 {
-			t.Fatalf("answered %+v before entry 9 was applied, want no reply yet", got)
+			t.Fatalf("Lowest=%v: answered %+v before entry 9 was applied, want no reply yet", lowest, got)
 		}
 		second := r.ask(again(2))
-		expect.DeepEqual(t, "readers after the retry", r.status().Reading, []kv.Reader{{Client: 1, Seq: 2, Key: "x"}})
+		expect.DeepEqual(t, fmt.Sprintf("Lowest=%v: readers after the retry", lowest), r.status().Reading, []kv.Reader{{Client: 1, Seq: 2, Key: "x"}})
 		got := r.answer(raft.Answer{Handle: second.Handle, Outcome: raft.NotLeader, Leader: 3})
 		r.wantReplies("by a server that follows now", got, kv.Reply{Client: 1, Seq: 2, Status: kv.NotLeader, Leader: 3})
 		third := r.ask(again(2))
@@ -119,7 +120,7 @@ func TestAGetLeavesNoTraceInTheSessions(t *testing.T) {
 	r := readingRig(t, kv.ReadsByIndex)
 	q := r.ask(command(1, 1, get("x")))
 	r.answer(done(q.Handle, 0, false))
-	expect.Equal(t, "sessions after a Get", len(r.status().Sessions), 0)
+	expect.Len(t, "sessions after a Get", r.status().Sessions, 0)
 	r.ask(command(1, 1, get("x"))) // the client retries because the reply was lost
 }
 
@@ -147,7 +148,7 @@ func TestReadModeChangesAtRunTime(t *testing.T) {
 	}
 	late := r.ask(command(4, 1, get("x")))
 	r.answer(done(late.Handle, 1, false))
-	r.wantReplies("sent away", replies(r.step(&kv.SetReads{})), kv.Reply{Client: 2, Seq: 1, Status: kv.NotLeader})
+	r.wantReplies("after switching to reads by log", replies(r.step(&kv.SetReads{})), kv.Reply{Client: 2, Seq: 1, Status: kv.NotLeader})
 	r.propose(command(2, 1, get("x")))
 	r.wantReplies("answer to the redirected Get", r.answer(done(q.Handle, 0, false)))
 	r.wantReplies("confirmed", replies(r.apply(entry(1, 1, command(3, 1, put("x", "a"))))), kv.Reply{Client: 4, Seq: 1, Index: 1, Value: []byte("a"), By: kv.ReadsByIndex})
@@ -166,7 +167,7 @@ func TestPendingReadsAreClonedAndEncoded(t *testing.T) {
 		t.Helper()
 		b := string(r.s.AppendState(nil))
 		if states[b] {
-			t.Errorf("the state encoding %x equals an earlier one, want each step to change it", b)
+			t.Errorf("the state after step %v is encoded like an earlier one, want each step to change it; status: %+v", len(states), r.status())
 		}
 		states[b] = true
 	}
@@ -199,5 +200,5 @@ func TestAReplySaysThatALeaseJustifiedIt(t *testing.T) {
 func TestAppliedEntriesDoNotAnswerAnUnconfirmedGet(t *testing.T) {
 	r := readingRig(t, kv.ReadsByIndex)
 	r.ask(command(1, 1, get("x")))
-	r.wantReplies("apply", replies(r.apply(entry(1, 1, command(2, 1, put("x", "a"))))))
+	r.wantReplies("entry applied before the Get is confirmed", replies(r.apply(entry(1, 1, command(2, 1, put("x", "a"))))))
 }

@@ -39,7 +39,7 @@ func (r *rig) propose(c kv.Command) raft.Proposal {
 	r.t.Helper()
 	out := r.request(c)
 	if len(out.Proposals) != 1 || len(out.Replies) != 0 {
-		r.t.Fatalf("request %v: %d proposals and %d replies, want one proposal", c, len(out.Proposals), len(out.Replies))
+		r.t.Fatalf("request %v led to the proposals %+v and the replies %+v, want only one proposal", c, out.Proposals, replies(out))
 	}
 	return out.Proposals[0]
 }
@@ -95,14 +95,14 @@ func (r *rig) wantReplies(what string, got []kv.Reply, want ...kv.Reply) {
 		a.Value, b.Value = nil, nil
 		return same && string(a.AppendTo(nil)) == string(b.AppendTo(nil))
 	}) {
-		r.t.Errorf("%s: replies %+v, want %+v", what, got, want)
+		r.t.Errorf("%s: replies:\n got %+v\nwant %+v", what, got, want)
 	}
 }
 
 func (r *rig) wantValue(key, want string) {
 	r.t.Helper()
 	if got := r.value(key); got != want {
-		r.t.Errorf("%s holds %q, want %q", key, got, want)
+		r.t.Errorf("key %q holds %q, want %q", key, got, want)
 	}
 }
 

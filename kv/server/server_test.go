@@ -18,19 +18,19 @@ func TestOperationsAreAnsweredWhenTheirEntriesAreApplied(t *testing.T) {
 	c := r.accept(command(3, 1, get("x")), 3, 1)
 	r.wantValue("x", "")
 	out := r.apply(a, b)
-	r.wantReplies("first two", replies(out), kv.Reply{Client: 1, Seq: 1, Index: 1}, kv.Reply{Client: 2, Seq: 1, Index: 2})
+	r.wantReplies("after applying the Put and the Append", replies(out), kv.Reply{Client: 1, Seq: 1, Index: 1}, kv.Reply{Client: 2, Seq: 1, Index: 2})
 	if want := []kv.Performed{{Index: 1, Client: 1, Seq: 1, Kind: kv.Put}, {Index: 2, Client: 2, Seq: 1, Kind: kv.Append}}; !slices.Equal(out.Performed, want) {
 		t.Errorf("performed %+v, want %+v", out.Performed, want)
 	}
 	r.wantReplies("get", replies(r.apply(c)), kv.Reply{Client: 3, Seq: 1, Index: 3, Value: []byte("ab")})
-	expect.Equal(t, "waiters after all replies", len(r.status().Waiting), 0)
+	expect.Len(t, "waiters after all replies", r.status().Waiting, 0)
 }
 
 func TestGetOfAMissingKeyIsEmptyAndCreatesNoKey(t *testing.T) {
 	r := newRig(t)
 	e := r.accept(command(1, 1, get("x")), 1, 1)
 	r.wantReplies("get", replies(r.apply(e)), kv.Reply{Client: 1, Seq: 1, Index: 1})
-	expect.Equal(t, "keys after the Get", len(r.status().Keys), 0)
+	expect.Len(t, "keys after the Get", r.status().Keys, 0)
 }
 
 func TestOperationLoggedTwiceTakesEffectOnce(t *testing.T) {
@@ -53,7 +53,7 @@ func TestRetryOfAnAppliedOperationGetsTheOriginalIndex(t *testing.T) {
 	c := command(1, 1, app("x", "a"))
 	r.apply(entry(1, 1, command(2, 1, put("y", ""))), entry(2, 1, c))
 	out := r.request(c)
-	expect.Equal(t, "proposals for the retry", len(out.Proposals), 0)
+	expect.Len(t, "proposals for the retry", out.Proposals, 0)
 	r.wantReplies("retry", replies(out), kv.Reply{Client: 1, Seq: 1, Index: 2, Duplicate: true})
 }
 
@@ -76,7 +76,7 @@ func TestRetryOfAPendingRequestIsNotProposedAgain(t *testing.T) {
 		}
 		r.answer(raft.Answer{Handle: p.Handle, Outcome: raft.Accepted, Index: 1, Term: 1})
 	}
-	r.wantReplies("applied", replies(r.apply(raft.Entry{Term: 1, Index: 1, Data: p.Data})), kv.Reply{Client: 1, Seq: 1, Index: 1})
+	r.wantReplies("once the entry is applied", replies(r.apply(raft.Entry{Term: 1, Index: 1, Data: p.Data})), kv.Reply{Client: 1, Seq: 1, Index: 1})
 }
 
 func TestStaleRequestIsIgnored(t *testing.T) {
@@ -99,7 +99,7 @@ func TestAStaleEntryChangesNothing(t *testing.T) {
 	expect.Equal(t, "newest Put is a duplicate", got[0].Duplicate, false)
 	expect.Equal(t, "stale Put is a duplicate", got[1].Duplicate, true)
 	expect.Equal(t, "stale Get is a duplicate", got[2].Duplicate, true)
-	expect.Equal(t, "waiters", len(r.status().Waiting), 0)
+	expect.Len(t, "waiters", r.status().Waiting, 0)
 	expect.DeepEqual(t, "sessions", r.status().Sessions, []kv.Session{{Client: 1, Seq: 5}})
 }
 
@@ -117,8 +117,8 @@ func TestNewerRequestReplacesTheClientsOlderOne(t *testing.T) {
 		if !accepted {
 			r.answer(raft.Answer{Handle: old.Handle, Outcome: raft.Accepted, Index: 1, Term: 1})
 		}
-		r.wantReplies("older", replies(r.apply(raft.Entry{Term: 1, Index: 1, Data: old.Data})))
-		r.wantReplies("lost", r.answer(raft.Answer{Handle: old.Handle, Outcome: raft.Lost}))
+		r.wantReplies(fmt.Sprintf("accepted=%v: older request applied", accepted), replies(r.apply(raft.Entry{Term: 1, Index: 1, Data: old.Data})))
+		r.wantReplies(fmt.Sprintf("accepted=%v: older request lost", accepted), r.answer(raft.Answer{Handle: old.Handle, Outcome: raft.Lost}))
 	}
 }
 
@@ -129,33 +129,33 @@ func TestAnotherEntryAtTheProposedIndexRepliesLost(t *testing.T) {
 		name  string
 		entry raft.Entry
 	}{
-		{"another client's", entry(1, 1, command(2, 1, put("y", "b")))},
+		{"another client's command", entry(1, 1, command(2, 1, put("y", "b")))},
 		{"another operation of the client", entry(1, 1, command(1, 0, put("y", "b")))},
-		{"the same of another term", entry(1, 2, c)},
+		{"the same command in another term", entry(1, 2, c)},
 		{"a no-op", raft.Entry{Term: 1, Index: 1, Kind: raft.EntryNoOp}},
-		{"nothing readable", raft.Entry{Term: 1, Index: 1, Data: []byte("?")}},
+		{"an unreadable command", raft.Entry{Term: 1, Index: 1, Data: []byte("?")}},
 	} {
 		t.Run(tc.name, func(t *testing.T) {
 			r := newRig(t)
 			r.accept(c, 1, 1)
-			r.wantReplies("applied", replies(r.apply(tc.entry)), lost)
+			r.wantReplies("once the entry is applied", replies(r.apply(tc.entry)), lost)
 		})
 	}
-	t.Run("something applied before", func(t *testing.T) {
+	t.Run("index applied before the acceptance", func(t *testing.T) {
 		r := newRig(t)
 		p := r.propose(c)
 		r.apply(raft.Entry{Term: 1, Index: 1, Kind: raft.EntryNoOp})
-		r.wantReplies("accepted", r.answer(raft.Answer{Handle: p.Handle, Outcome: raft.Accepted, Index: 1, Term: 1}), lost)
+		r.wantReplies("once the entry is accepted", r.answer(raft.Answer{Handle: p.Handle, Outcome: raft.Accepted, Index: 1, Term: 1}), lost)
 	})
 }
 
-func TestAnEntryAppliedBeforeItsProposalIsAnsweredCounts(t *testing.T) {
+func TestEntryAppliedBeforeItsAcceptanceGetsOneReply(t *testing.T) {
 	r := newRig(t)
 	r.apply(entry(1, 1, command(2, 1, put("x", "a"))))
 	p := r.propose(command(1, 1, get("x")))
-	r.wantReplies("applied", replies(r.apply(raft.Entry{Term: 1, Index: 2, Data: p.Data})),
+	r.wantReplies("once the entry is applied", replies(r.apply(raft.Entry{Term: 1, Index: 2, Data: p.Data})),
 		kv.Reply{Client: 1, Seq: 1, Index: 2, Value: []byte("a")})
-	r.wantReplies("accepted", r.answer(raft.Answer{Handle: p.Handle, Outcome: raft.Accepted, Index: 2, Term: 1}))
+	r.wantReplies("once the entry is accepted", r.answer(raft.Answer{Handle: p.Handle, Outcome: raft.Accepted, Index: 2, Term: 1}))
 }
 
 func TestRefusalsArePassedOn(t *testing.T) {
@@ -177,9 +177,9 @@ func TestAcceptedOutOfOrderIsAnsweredInOrder(t *testing.T) {
 	r.answer(raft.Answer{Handle: a.Handle, Outcome: raft.Accepted, Index: 1, Term: 1})
 	want := []kv.Waiter{{Client: 1, Seq: 1, Index: 1, Term: 1}, {Client: 2, Seq: 1, Index: 2, Term: 1}}
 	if got := r.status().Waiting; !slices.Equal(got, want) {
-		t.Errorf("waiting %+v, want %+v", got, want)
+		t.Errorf("waiting: got %+v, want %+v", got, want)
 	}
-	r.wantReplies("applied", replies(r.apply(raft.Entry{Term: 1, Index: 1, Data: a.Data}, raft.Entry{Term: 1, Index: 2, Data: b.Data})),
+	r.wantReplies("once the entry is applied", replies(r.apply(raft.Entry{Term: 1, Index: 1, Data: a.Data}, raft.Entry{Term: 1, Index: 2, Data: b.Data})),
 		kv.Reply{Client: 1, Seq: 1, Index: 1}, kv.Reply{Client: 2, Seq: 1, Index: 2})
 }
 
@@ -192,10 +192,10 @@ func TestUnreadableEntriesAreSkipped(t *testing.T) {
 		raft.Entry{Term: 1, Index: 4, Kind: 99, Data: entry(4, 1, command(1, 1, put("x", "kind"))).Data},
 	)
 	st := r.status()
-	expect.Equal(t, "Status.Applied", st.Applied, 4)
-	expect.Equal(t, "keys", len(st.Keys), 0)
-	expect.Equal(t, "sessions", len(st.Sessions), 0)
-	expect.Equal(t, "performed", len(out.Performed), 0)
+	expect.Equal(t, "after four unreadable entries: Status.Applied", st.Applied, 4)
+	expect.Len(t, "after four unreadable entries: keys", st.Keys, 0)
+	expect.Len(t, "after four unreadable entries: sessions", st.Sessions, 0)
+	expect.Len(t, "after four unreadable entries: performed", out.Performed, 0)
 }
 
 func TestARestartReplaysToTheSameState(t *testing.T) {
@@ -226,7 +226,7 @@ func TestInspectIsSortedAndReusesItsSlices(t *testing.T) {
 	expect.Equal(t, "second key", st.Keys[1].Key, "m")
 	expect.Equal(t, "third key", st.Keys[2].Key, "z")
 	if want := []kv.Session{{Client: 3, Seq: 7}, {Client: 5, Seq: 1}, {Client: 9, Seq: 1}}; fmt.Sprint(st.Sessions) != fmt.Sprint(want) {
-		t.Errorf("sessions %v, want %v", st.Sessions, want)
+		t.Errorf("sessions: got %v, want %v", st.Sessions, want)
 	}
 	if n := testing.AllocsPerRun(10, func() { r.s.Inspect(&st) }); n != 0 {
 		t.Errorf("inspecting again allocates %v times, want 0", n)

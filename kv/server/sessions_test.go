@@ -39,7 +39,7 @@ func TestSessionIDIsTheIndexOfItsRegistration(t *testing.T) {
 	r.wantReplies("register", replies(out), kv.Reply{Client: 1, Seq: 1, Index: 1})
 	put := in(1, command(1, 2, put("x", "a")))
 	r.wantReplies("put", replies(r.apply(r.accept(put, 2, 1))), kv.Reply{Client: 1, Seq: 2, Index: 2})
-	r.wantReplies("again", replies(r.request(put)), kv.Reply{Client: 1, Seq: 2, Index: 2, Duplicate: true})
+	r.wantReplies("retry of an applied write", replies(r.request(put)), kv.Reply{Client: 1, Seq: 2, Index: 2, Duplicate: true})
 	expect.DeepEqual(t, "sessions", r.status().Sessions, []kv.Session{{Client: 1, Seq: 2, ID: 1, Used: 2}})
 	expect.Equal(t, "session limit", r.status().SessionLimit, 2)
 }
@@ -53,7 +53,7 @@ func TestLeastRecentlyUsedSessionIsEvicted(t *testing.T) {
 	expect.Equal(t, "evicted session's client", p.EndedOf, 2)
 	late := r.accept(in(2, command(2, 2, put("x", "late"))), 5, 1)
 	out = r.apply(late, entry(6, 1, in(1, command(1, 3, put("x", "kept")))))
-	r.wantReplies("of a session that has ended", replies(out), kv.Reply{Client: 2, Seq: 2, Status: kv.Expired})
+	r.wantReplies("Put in the evicted session", replies(out), kv.Reply{Client: 2, Seq: 2, Status: kv.Expired})
 	expect.Equal(t, "c2's Put expired", out.Performed[0].Expired, true)
 	expect.Equal(t, "c1's Put expired", out.Performed[1].Expired, false)
 	r.wantValue("x", "kept")
@@ -91,7 +91,7 @@ func TestSessionKeepsUnacknowledgedResults(t *testing.T) {
 		entry(5, 1, from(1, command(1, 1, app("x", "a")))), // repeated
 	)
 	r.wantValue("x", "bda")
-	r.wantReplies("again", replies(r.request(from(1, command(1, 2, app("x", "b"))))), kv.Reply{Client: 1, Seq: 2, Index: 1, Duplicate: true})
+	r.wantReplies("retry of an applied write", replies(r.request(from(1, command(1, 2, app("x", "b"))))), kv.Reply{Client: 1, Seq: 2, Index: 1, Duplicate: true})
 	s := r.status().Sessions[0]
 	expect.Equal(t, "session's Seq", s.Seq, 4)
 	expect.Equal(t, "session's Lowest", s.Lowest, 1)
@@ -112,8 +112,8 @@ func TestClientCanHaveSeveralPendingOperations(t *testing.T) {
 	a := r.accept(from(1, command(1, 1, app("x", "a"))), 1, 1)
 	b := r.accept(from(1, command(1, 2, app("x", "b"))), 2, 1)
 	out := r.request(from(1, command(1, 1, app("x", "a"))))
-	expect.Equal(t, "proposals for a retry of a pending request", len(out.Proposals), 0)
-	r.wantReplies("both", replies(r.apply(a, b)), kv.Reply{Client: 1, Seq: 1, Index: 1}, kv.Reply{Client: 1, Seq: 2, Index: 2})
+	expect.Len(t, "proposals for a retry of a pending request", out.Proposals, 0)
+	r.wantReplies("after applying both operations", replies(r.apply(a, b)), kv.Reply{Client: 1, Seq: 1, Index: 1}, kv.Reply{Client: 1, Seq: 2, Index: 2})
 }
 
 func TestSnapshotsHoldSessionsAndAnswers(t *testing.T) {
@@ -128,7 +128,7 @@ func TestSnapshotsHoldSessionsAndAnswers(t *testing.T) {
 		state := a.s.(*machine).appendSnapshot(nil)
 		b := newSessionRig(t, limit)
 		if out := b.step(&kv.Restored{Index: 6, State: state}); out.Refused != "" {
-			t.Fatalf("the server refused a valid snapshot: %v", out.Refused)
+			t.Fatalf("limit %v: the server refused a valid snapshot: %v", limit, out.Refused)
 		}
 		if !bytes.Equal(a.s.AppendState(nil), b.s.AppendState(nil)) {
 			t.Errorf("limit %v: the restored server is %+v, want %+v", limit, b.status(), a.status())
@@ -210,7 +210,7 @@ func TestRepeatedRegistrationOpensOneSession(t *testing.T) {
 		r := newSessionRig(t, 2)
 		r.apply(entry(1, 1, registers(1, 1)), entry(2, 1, register(c.first)), entry(3, 1, third))
 		if out := r.step(&kv.Restored{Index: 3, State: r.s.(*machine).appendSnapshot(nil)}); out.Refused != "" {
-			t.Fatalf("the server refused a valid snapshot: %v", out.Refused)
+			t.Fatalf("%v: the server refused a valid snapshot: %v", c.name, out.Refused)
 		}
 		out := r.apply(r.accept(register(c.second), 4, 1))
 		r.wantReplies(c.name, replies(out), kv.Reply{Client: 2, Seq: 1, Index: c.want})
@@ -226,7 +226,7 @@ func TestSessionOfAnotherClientIsRefused(t *testing.T) {
 	r.wantValue("x", "a")
 }
 
-func TestARepeatedRegistrationCountsAsAUse(t *testing.T) {
+func TestARepeatedRegistrationRefreshesItsSession(t *testing.T) {
 	r := newSessionRig(t, 2)
 	r.apply(entry(1, 1, registers(1, 1)), entry(2, 1, registers(2, 1)), entry(3, 1, registers(1, 1)))
 	if got := r.apply(entry(4, 1, registers(3, 1))).Performed[0]; got.Ended != 2 {

@@ -147,7 +147,7 @@ func TestADamagedSnapshotIsRefusedWithAReason(t *testing.T) {
 		{"results without a swap", "\x04\x00\x01\x01\x01\x01\x01\x00\x00\x00\x00\x00", "short form"},
 		{"no result", "\x04\x00\x01\x01\x01\x01\x01\x00\x00\x00\x00", "results of session 1"},
 		{"unknown result", "\x04\x00\x01\x01\x01\x01\x01\x00\x00\x00\x00\x02", "results of session 1 are not 1 byte"},
-		{"full for nothing", "\x02\x00\x00", "short form"},
+		{"long format without need", "\x02\x00\x00", "short form"},
 		{"answers cut short", "\x02\x00\x01\x07\x09\x01\x01\x01\x03\x05", "can hold"},
 		{"answer below the lowest", "\x02\x00\x01\x07\x09\x01\x01\x01\x03\x01\x02\x01", "out of order"},
 		{"answer above the last", "\x02\x00\x01\x07\x09\x01\x01\x01\x03\x01\x09\x01", "out of order"},
@@ -163,7 +163,7 @@ func TestADamagedSnapshotIsRefusedWithAReason(t *testing.T) {
 		{"answer without an index", "\x02\x00\x01\x07\x09\x01\x01\x01\x03\x01\x04\x80", "two canonical numbers"},
 		{"sessions twice", "\x01\x00\x02\x01\x01\x01\x01\x01\x01", "increasing order"},
 		{"large client", "\x01\x00\x01\x80\x80\x80\x80\x10\x01\x01", "32 bits"},
-		{"more behind", "\x01\x00\x00\x00", "unread bytes: 1"},
+		{"trailing byte", "\x01\x00\x00\x00", "unread bytes: 1"},
 	} {
 		if _, _, err := readSnapshot(sealed(tc.body)); err == nil || !strings.Contains(err.Error(), tc.want) {
 			t.Errorf("%s: got %v, want an error that says %q", tc.name, err, tc.want)
@@ -176,7 +176,7 @@ func TestADamagedSnapshotIsRefusedWithAReason(t *testing.T) {
 	if out.Refused == "" {
 		t.Error("the server restored a damaged snapshot, want a refusal")
 	}
-	expect.Equal(t, "replies after the refusal", len(out.Replies), 0)
+	expect.Len(t, "replies after the refusal", out.Replies, 0)
 	expect.DeepEqual(t, "state after the refusal", b.s.AppendState(nil), before)
 }
 
@@ -233,7 +233,7 @@ func TestSessionEncodingKeepsEachFieldOnItsOwn(t *testing.T) {
 		b := original.appendState(nil)
 		got, _, err := readSessions(b, original.format())
 		if err != nil || !reflect.DeepEqual(got, original) {
-			t.Errorf("got %+v with error %v, want %+v", got, err, original)
+			t.Errorf("decoded sessions: got %+v with error %v, want %+v", got, err, original)
 		}
 		for n := range b {
 			if _, _, err := readSessions(b[:n], original.format()); err == nil {

@@ -25,7 +25,7 @@ func TestCompareAndSwapWritesOnlyIfTheValueIsEqual(t *testing.T) {
 	} {
 		seq, index := uint64(i+1), raft.Index(i+1)
 		out := r.apply(r.accept(command(1, seq, swap("x", step.old, step.value)), index, 1))
-		r.wantReplies(step.old+" to "+step.value, replies(out), kv.Reply{Client: 1, Seq: seq, Index: index, Swapped: step.swapped})
+		r.wantReplies(fmt.Sprintf("step %v, %q to %q", i, step.old, step.value), replies(out), kv.Reply{Client: 1, Seq: seq, Index: index, Swapped: step.swapped})
 		expect.Equal(t, fmt.Sprintf("step %v, %q to %q: Performed.Swapped", i, step.old, step.value), out.Performed[0].Swapped, step.swapped)
 		r.wantValue("x", step.after)
 	}
@@ -37,9 +37,9 @@ func TestRetriedSwapGetsItsFirstResult(t *testing.T) {
 	winner, loser := command(1, 1, swap("lock", "", "c1")), command(2, 1, swap("lock", "", "c2"))
 	bothWays(t, "keep-swap-result", func(t *testing.T, r *rig, off bool) {
 		r.apply(entry(1, 1, winner), entry(2, 1, loser))
-		r.wantReplies("winner", replies(r.request(winner)), kv.Reply{Client: 1, Seq: 1, Index: 1, Duplicate: true, Swapped: !off})
+		r.wantReplies("winner's retry", replies(r.request(winner)), kv.Reply{Client: 1, Seq: 1, Index: 1, Duplicate: true, Swapped: !off})
 		r.apply(entry(3, 1, command(3, 1, put("lock", ""))))
-		r.wantReplies("loser", replies(r.request(loser)), kv.Reply{Client: 2, Seq: 1, Index: 2, Duplicate: true, Swapped: off})
+		r.wantReplies("loser's retry", replies(r.request(loser)), kv.Reply{Client: 2, Seq: 1, Index: 2, Duplicate: true, Swapped: off})
 		r.wantValue("lock", "")
 	})
 }
@@ -71,11 +71,11 @@ func TestSnapshotKeepsTheResultsOfAWindow(t *testing.T) {
 			t.Errorf("results %03b: format %d, want format %v exactly if a swap succeeded", results, snapshot.State[0], swapSessions)
 		}
 		if out := b.step(&kv.Restored{Index: snapshot.Index, State: snapshot.State}); out.Refused != "" {
-			t.Fatalf("the server refused a valid snapshot: %v", out.Refused)
+			t.Fatalf("results %03b: the server refused a valid snapshot: %v", results, out.Refused)
 		}
 		for index, c := range commands {
 			want := kv.Reply{Client: 1, Seq: c.Seq, Index: index, Duplicate: true, Swapped: results>>(index-2)&1 == 1}
-			b.wantReplies("after the snapshot", replies(b.request(c)), want)
+			b.wantReplies(fmt.Sprintf("results %03b: retry of index %d after the restore", results, index), replies(b.request(c)), want)
 		}
 	}
 }

@@ -35,7 +35,7 @@ func newLine(tb testing.TB, size int) *line {
 	l.step(0, &raft.TimerFired{Key: raft.TimerElection})
 	l.drain()
 	if l.applied[0] != 1 {
-		tb.Fatal("the first server was not elected")
+		tb.Fatalf("after its election, s1 has applied %v entries, want 1 (its no-op)", l.applied[0])
 	}
 	return l
 }
@@ -81,7 +81,7 @@ func (l *line) commit(tb testing.TB, events, each int) {
 	}
 	l.drain()
 	if got := int(l.applied[0] - before); got != events*each {
-		tb.Fatalf("%d of %d proposals were committed", got, events*each)
+		tb.Fatalf("%d of %d proposals were committed, want all", got, events*each)
 	}
 }
 

@@ -51,7 +51,7 @@ func TestLeaderSendsExactlyTheMissingChunksOfItsWindow(t *testing.T) {
 	}
 
 	firstWindow := []uint64{0, 1, 2, 3, 4, 5, 6, 7}
-	expect.DeepEqual(t, "the first chunks", chunkOffsets(n), firstWindow)
+	expect.DeepEqual(t, "offsets of the first chunks", chunkOffsets(n), firstWindow)
 	for _, step := range []struct {
 		name     string
 		do       func()
@@ -78,8 +78,8 @@ func TestLeaderSendsExactlyTheMissingChunksOfItsWindow(t *testing.T) {
 		{"earlier losses no longer count", reply(1, 3, 0, 1), []uint64{8}, 3},
 	} {
 		step.do()
-		expect.DeepEqual(t, step.name+": chunks", chunkOffsets(n), step.want)
-		expect.Equal(t, step.name+": snapshot", n.st.Peers[1].Snapshot.Index, step.snapshot)
+		expect.DeepEqual(t, step.name+": offsets of the chunks sent", chunkOffsets(n), step.want)
+		expect.Equal(t, step.name+": index of the snapshot being sent", n.st.Peers[1].Snapshot.Index, step.snapshot)
 	}
 }
 
@@ -95,8 +95,8 @@ func TestYieldingLeaderSendsNoChunks(t *testing.T) {
 	}
 	b.intervals(n, 8)
 	b.give(n, 3, &raft.InstallSnapshotReply{Term: 1, LastIndex: 1, Have: 1})
-	expect.Equal(t, "yielding", n.st.Yielding, true)
-	expect.DeepEqual(t, "chunks", chunkOffsets(n), nil)
+	expect.Equal(t, "the leader yields while two disks hang", n.st.Yielding, true)
+	expect.DeepEqual(t, "offsets of the chunks sent while yielding", chunkOffsets(n), nil)
 }
 
 func TestChunksOfDifferentSnapshotsNeverMix(t *testing.T) {
@@ -146,7 +146,7 @@ func TestFollowerAssemblesOnlyChunksThatFit(t *testing.T) {
 				b.give(n, 2, m)
 			}
 		}
-		expect.Equal(t, c.name, n.st.Have+n.st.Snapshot.Size, c.want)
+		expect.Equal(t, c.name+": bytes assembled", n.st.Have+n.st.Snapshot.Size, c.want)
 	}
 }
 
@@ -167,6 +167,6 @@ func TestFollowerReleasesAnAbandonedSnapshot(t *testing.T) {
 		b, n := followerWithLog(t, 3, nil, 1)
 		b.give(n, 2, chunk(1, 3, 0))
 		b.step(n, c.ev)
-		expect.Equal(t, c.name, n.st.Incoming, c.want)
+		expect.Equal(t, c.name+": incoming snapshot", n.st.Incoming, c.want)
 	}
 }

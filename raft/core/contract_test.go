@@ -43,7 +43,7 @@ func TestEachMessageOfALaterTermDeposesALeaderAndRepliesWaitForTheDisk(t *testin
 		b.flush(n)
 		b.give(n, 2, m)
 		if n.st.Role == raft.Leader || n.st.Term < 5 {
-			t.Errorf("after %T%+[1]v it is a %v in term %d, want no leader, and term 5", m, n.st.Role, n.st.Term)
+			t.Errorf("after %T%+[1]v s1 is a %v in term %d, want no leader, and term 5", m, n.st.Role, n.st.Term)
 		}
 		for _, s := range n.out.Sends {
 			if s.After != n.seq {
@@ -90,7 +90,7 @@ func TestStartSharedEqualsStart(t *testing.T) {
 		out.Reset()
 		got.Step(commit, &out)
 		if first := out.Applies[0].Entries; &first[0] != &log[0] {
-			t.Errorf("with %d shared entries, it applies a copy of the log, want the shared memory", split)
+			t.Errorf("with %d shared entries, the server applies a copy of the log, want the shared memory", split)
 		}
 	}
 }
@@ -210,7 +210,7 @@ func TestAFollowerWithAFullDiskRepliesOnlyAfterItsSaves(t *testing.T) {
 	for full, want := range map[bool]raft.SaveSeq{false: 0, true: n.seq} {
 		b.step(n, &raft.Deliver{From: 2, Msg: heartbeat, DiskFull: full})
 		if got := n.out.Sends[0].After; got != want {
-			t.Errorf("full %v: the reply waits for Save %d, want %d", full, got, want)
+			t.Errorf("DiskFull=%v: the reply waits for Save %d, want %d", full, got, want)
 		}
 	}
 }
@@ -269,7 +269,7 @@ func TestAFollowerKeepsTheNearestEarlyChunksInAnyOrder(t *testing.T) {
 		}
 		b.give(n, 2, chunk(1, 9, 0))
 		if want := 1 + n.st.Window; n.st.Have != want {
-			t.Fatalf("after the order %v, it has %d bytes, want %d", order, n.st.Have, want)
+			t.Fatalf("after early chunks in the order %v, the follower has %d bytes, want %d", order, n.st.Have, want)
 		}
 	}
 }
@@ -282,11 +282,11 @@ func TestAChunkCountsOnlyIfItsLeaderAndItsSnapshotAreCurrent(t *testing.T) {
 
 	b.give(n, 2, chunk(2, 9, 0))
 	if electionTimer(n) != "timer restarted" {
-		t.Error("a chunk does not restart the election timer")
+		t.Error("after a current chunk, the election timer runs on, want it restarted")
 	}
 	b.give(n, 2, chunk(2, 5, 0))
 	if n.st.Incoming.Index != 9 {
-		t.Errorf("after a delayed chunk, it receives the snapshot of index %d, want 9", n.st.Incoming.Index)
+		t.Errorf("after a delayed chunk, the follower receives the snapshot of index %d, want 9", n.st.Incoming.Index)
 	}
 
 	rest := entries(2, slices.Repeat([]raft.Term{2}, 8)...)
@@ -336,10 +336,10 @@ func TestALeaderSendsAnEmptySnapshot(t *testing.T) {
 	b.silence(leader)
 	b.step(leader, &raft.Compact{Index: 1})
 	b.give(leader, 3, &raft.AppendEntriesReply{Term: 1, Success: true})
-	expect.Equal(t, "chunks sent", len(sends[*raft.InstallSnapshot](leader)), 1)
+	expect.Len(t, "chunks sent", sends[*raft.InstallSnapshot](leader), 1)
 }
 
-func TestAFollowerThatReachesEachGoalLateStaysCaughtUp(t *testing.T) {
+func TestFollowerWithEntriesInFlightStaysCaughtUp(t *testing.T) {
 	b := newBench(t, 3)
 	n := b.elect(1)
 	b.intervals(n, 1)
@@ -357,8 +357,8 @@ func TestAfterASlowWriteAFollowerWaitsForItsLeaderOnceMore(t *testing.T) {
 	b.step(n, &raft.Deliver{From: 2, Msg: &raft.AppendEntries{Term: 1}, DiskSlow: true})
 	b.fire(n, raft.TimerStickiness)
 	b.give(n, 3, &raft.PreVote{Term: 1})
-	expect.Equal(t, "replies to the pre-vote", len(n.out.Sends), 0)
-	expect.Equal(t, "sticky", n.st.Sticky, true)
+	expect.Len(t, "replies to the pre-vote", n.out.Sends, 0)
+	expect.Equal(t, "the follower still sticks to its leader", n.st.Sticky, true)
 	expect.Equal(t, "election timer", electionTimer(n), "timer restarted")
 }
 
@@ -367,7 +367,7 @@ func TestFollowersShareEqualMessages(t *testing.T) {
 	n := b.elect(1)
 	b.propose(n, 1)
 	if all := n.out.Sends; len(all) != 2 || all[0].Msg != all[1].Msg {
-		t.Errorf("it sends %+v, want one message to both followers", all)
+		t.Errorf("the leader sends %+v, want both followers to share one message pointer", all)
 	}
 }
 
@@ -376,11 +376,11 @@ func TestOnlyAppendsToAllFollowersPostponeTheHeartbeat(t *testing.T) {
 	n := b.elect(1)
 	b.propose(n, 1)
 	if timerOf(n, raft.TimerHeartbeat).Min == 0 {
-		t.Error("an append to both followers does not postpone the heartbeat")
+		t.Error("after an append to both followers, the heartbeat timer runs on, want it restarted")
 	}
 	b.propose(n, 1) // waits for the replies
 	b.give(n, 2, &raft.AppendEntriesReply{Term: 1, Success: true, Index: 2})
-	expect.Equal(t, "after s2's reply: messages sent", len(n.out.Sends), 1)
+	expect.Len(t, "after s2's reply: messages sent", n.out.Sends, 1)
 	expect.Equal(t, "after s2's reply: new heartbeat timeout", timerOf(n, raft.TimerHeartbeat).Min, 0)
 }
 
@@ -398,7 +398,7 @@ func TestTimersOfAnotherRoleAreIgnored(t *testing.T) {
 		b.step(c.n, &raft.TimerFired{Key: c.key})
 		where := fmt.Sprintf("timer %v on %v: ", c.key, c.n.id)
 		expect.Equal(t, where+"state is unchanged", bytes.Equal(c.n.m.AppendState(nil), before), true)
-		expect.Equal(t, where+"timers set", len(c.n.out.Timers), 0)
+		expect.Len(t, where+"timers set", c.n.out.Timers, 0)
 	}
 }
 
@@ -424,7 +424,7 @@ func TestStatusDescribesEachKindOfFollower(t *testing.T) {
 			b.give(n, 3, c.reply)
 		}
 		p := n.st.Peers[1]
-		expect.Equal(t, c.name, view{p.CaughtUp, p.Silent}, c.want)
+		expect.Equal(t, c.name+": the leader's view of s3", view{p.CaughtUp, p.Silent}, c.want)
 	}
 }
 
@@ -434,7 +434,7 @@ func TestFollowerThatOnlyRejectsDoesNotCountAsStalled(t *testing.T) {
 	for range 12 {
 		b.give(n, 2, &raft.AppendEntriesReply{Term: 1, Index: 9})
 		b.fire(n, raft.TimerQuorum)
-		expect.Equal(t, "yielding", n.st.Yielding, false)
+		expect.Equal(t, "the leader yields while s2 only rejects", n.st.Yielding, false)
 	}
 }
 
@@ -445,7 +445,7 @@ func TestFinishedSavesDoNotPileUp(t *testing.T) {
 		b.give(n, 2, &raft.AppendEntries{Term: term})
 		b.flush(n)
 	}
-	expect.Equal(t, "size of the state", len(n.m.AppendState(nil)), before)
+	expect.Equal(t, "bytes of encoded state after 50 finished Saves", len(n.m.AppendState(nil)), before)
 }
 
 func TestAppendLogOmitsEntriesKeptForFollowers(t *testing.T) {

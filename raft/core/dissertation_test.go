@@ -20,14 +20,14 @@ func TestPreVotePrecedesAnElection(t *testing.T) {
 	b.fire(n, raft.TimerElection)
 	expect.Equal(t, "after the timeout: role", n.st.Role, raft.Follower)
 	expect.Equal(t, "after the timeout: term", n.st.Term, 0)
-	expect.Equal(t, "after the timeout: Saves", len(n.out.Saves), 0)
-	expect.Equal(t, "after the timeout: pre-vote requests", len(preVotes(n)), 2)
+	expect.Len(t, "after the timeout: Saves", n.out.Saves, 0)
+	expect.Len(t, "after the timeout: pre-vote requests", preVotes(n), 2)
 	expect.Equal(t, "after the timeout: election timer", electionTimer(n), "timer restarted")
 	expect.DeepEqual(t, "after the timeout: pre-votes", n.st.PreVotes, ids(1))
 	b.give(n, 2, &raft.PreVoteReply{Granted: true})
 	expect.Equal(t, "with a majority of pre-votes: role", n.st.Role, raft.Candidate)
 	expect.Equal(t, "with a majority of pre-votes: term", n.st.Term, 1)
-	expect.Equal(t, "with a majority of pre-votes: pre-votes", len(n.st.PreVotes), 0)
+	expect.Len(t, "with a majority of pre-votes: pre-votes", n.st.PreVotes, 0)
 }
 
 // Dissertation, section 9.6.
@@ -64,7 +64,7 @@ func TestAnsweringAPreVoteChangesNoState(t *testing.T) {
 		m       raft.PreVote
 		granted bool
 	}{
-		{"equal", raft.PreVote{Term: 3, LastIndex: 2, LastTerm: 3}, true},
+		{"an equal term and log", raft.PreVote{Term: 3, LastIndex: 2, LastTerm: 3}, true},
 		{"a higher term", raft.PreVote{Term: 9, LastIndex: 2, LastTerm: 3}, true},
 		{"an older term", raft.PreVote{Term: 2, LastIndex: 9, LastTerm: 9}, false},
 		{"a shorter log", raft.PreVote{Term: 9, LastIndex: 1, LastTerm: 3}, false},
@@ -73,12 +73,12 @@ func TestAnsweringAPreVoteChangesNoState(t *testing.T) {
 		b.give(n, 3, &c.m)
 		want := raft.PreVoteReply{Term: 3, Asked: c.m.Term, Granted: c.granted}
 		if got := *n.out.Sends[0].Msg.(*raft.PreVoteReply); got != want {
-			t.Errorf("%s: %+v, want %+v", c.what, got, want)
+			t.Errorf("pre-vote with %s: the reply is %+v, want %+v", c.what, got, want)
 		}
 		where := c.what + ": "
-		expect.Equal(t, where+"encoded state", string(n.m.AppendState(nil)), before)
-		expect.Equal(t, where+"Saves", len(n.out.Saves), 0)
-		expect.Equal(t, where+"timers", len(n.out.Timers), 0)
+		expect.Equal(t, where+"state is unchanged", string(n.m.AppendState(nil)) == before, true)
+		expect.Len(t, where+"Saves", n.out.Saves, 0)
+		expect.Len(t, where+"timers", n.out.Timers, 0)
 	}
 }
 
@@ -88,15 +88,15 @@ func TestPreVoteRefusalWithAHigherTermEndsThePreVote(t *testing.T) {
 	n := b.nodes[0]
 	b.fire(n, raft.TimerElection)
 	b.give(n, 2, &raft.PreVoteReply{Term: 7})
-	expect.Equal(t, "term", n.st.Term, 7)
-	expect.Equal(t, "pre-votes", len(n.st.PreVotes), 0)
+	expect.Equal(t, "after a refusal from term 7: term", n.st.Term, 7)
+	expect.Len(t, "after a refusal from term 7: pre-votes", n.st.PreVotes, 0)
 }
 
 // Dissertation, section 9.6.
 func TestSingleServerSendsNoPreVote(t *testing.T) {
 	b := newBench(t, 1)
-	expect.Equal(t, "role", makeCandidate(b).st.Role, raft.Leader)
-	expect.Equal(t, "messages", len(b.net), 0)
+	expect.Equal(t, "after the election timeout: role", makeCandidate(b).st.Role, raft.Leader)
+	expect.Len(t, "after the election timeout: messages", b.net, 0)
 }
 
 // Dissertation, section 9.6.
@@ -118,9 +118,9 @@ func TestRejoiningServerDoesNotDeposeTheLeader(t *testing.T) {
 			b.settle()
 		}
 		if off == nil {
-			expect.Equal(t, "s1's role", n.st.Role, raft.Leader)
-			expect.Equal(t, "s1's term", n.st.Term, 1)
-			expect.Equal(t, "s5's leader", away.st.Leader, 1)
+			expect.Equal(t, "after s5 rejoined: s1's role", n.st.Role, raft.Leader)
+			expect.Equal(t, "after s5 rejoined: s1's term", n.st.Term, 1)
+			expect.Equal(t, "after s5 rejoined: s5's leader", away.st.Leader, 1)
 		}
 		if off != nil && n.st.Role == raft.Leader && n.st.Term == 1 {
 			t.Error("without pre-vote, s1 still leads term 1, want s5 to depose it")
@@ -141,9 +141,9 @@ func TestFollowerOfALiveLeaderIgnoresVoteRequests(t *testing.T) {
 			b.give(n, 3, m)
 			where := fmt.Sprintf("%v after a %v: ", n.id, m.Kind())
 			expect.Equal(t, where+"term", n.st.Term, 1)
-			expect.Equal(t, where+"messages sent", len(n.out.Sends), 0)
-			expect.Equal(t, where+"Saves", len(n.out.Saves), 0)
-			expect.Equal(t, where+"timers", len(n.out.Timers), 0)
+			expect.Len(t, where+"messages sent", n.out.Sends, 0)
+			expect.Len(t, where+"Saves", n.out.Saves, 0)
+			expect.Len(t, where+"timers", n.out.Timers, 0)
 			expect.Equal(t, where+"sticky", n.st.Sticky, true)
 		}
 	}
@@ -173,7 +173,7 @@ func TestEachLeaderMessageRenewsStickiness(t *testing.T) {
 		}
 	}
 	b.give(n, 3, &raft.AppendEntries{Term: 0})
-	expect.Equal(t, "timers set by an append from an old term", len(n.out.Timers), 0)
+	expect.Len(t, "timers set by an append from an old term", n.out.Timers, 0)
 }
 
 // Dissertation, section 6.2.
@@ -204,9 +204,9 @@ func TestLeaderStepsDownWithoutRepliesFromAQuorum(t *testing.T) {
 	if a := b.answers[open]; len(a) != 2 || a[1].Outcome != raft.Lost {
 		t.Errorf("the pending proposal's answers are %+v, want Accepted and then Lost", a)
 	}
-	expect.Equal(t, "heartbeat timer is running", n.timers[raft.TimerHeartbeat], false)
-	expect.Equal(t, "quorum timer is running", n.timers[raft.TimerQuorum], false)
-	expect.Equal(t, "election timer is running", n.timers[raft.TimerElection], true)
+	expect.Equal(t, "after the step-down: heartbeat timer is running", n.timers[raft.TimerHeartbeat], false)
+	expect.Equal(t, "after the step-down: quorum timer is running", n.timers[raft.TimerQuorum], false)
+	expect.Equal(t, "after the step-down: election timer is running", n.timers[raft.TimerElection], true)
 }
 
 // Dissertation, section 6.4.1.
@@ -220,7 +220,7 @@ func TestARestartedServerAbstains(t *testing.T) {
 	b.start(n)
 	b.give(n, 2, &raft.RequestVote{Term: 2})
 	expect.Equal(t, "vote request right after the restart: term", n.st.Term, 1)
-	expect.Equal(t, "vote request right after the restart: messages sent", len(n.out.Sends), 0)
+	expect.Len(t, "vote request right after the restart: messages sent", n.out.Sends, 0)
 	expect.Equal(t, "vote request right after the restart: sticky", n.st.Sticky, true)
 	b.fire(n, raft.TimerStickiness)
 	b.give(n, 2, &raft.RequestVote{Term: 2})
@@ -261,7 +261,7 @@ func TestFullDiskDeposesOnlyALeaderWithAPendingWriteAndOtherVoters(t *testing.T)
 		n := b.elect(1)
 		b.propose(n, c.proposals)
 		b.step(n, &raft.TimerFired{Key: raft.TimerQuorum, DiskFull: true})
-		expect.Equal(t, c.name, n.st.Role, c.want)
+		expect.Equal(t, c.name+": role after the quorum check", n.st.Role, c.want)
 	}
 }
 

@@ -179,7 +179,7 @@ func (b *bench) step(n *node, ev raft.Event) {
 		}
 		for k, e := range s.Entries {
 			if e.Index != s.From+raft.Index(k) {
-				b.fail("%v saves entry %d at %d", n.id, e.Index, s.From+raft.Index(k))
+				b.fail("%v saves entry %d at index %d, want the two equal", n.id, e.Index, s.From+raft.Index(k))
 			}
 		}
 		b.checkShared(n, s.Entries)
@@ -196,7 +196,7 @@ func (b *bench) step(n *node, ev raft.Event) {
 	for _, a := range n.out.Applies {
 		b.checkShared(n, a.Entries)
 		if len(a.Entries) == 0 && a.Snapshot == nil {
-			b.fail("%v applies nothing", n.id)
+			b.fail("%v emits an empty Apply, want entries or a snapshot", n.id)
 		}
 		n.held = append(n.held, held{after: a.After, apply: a})
 	}
@@ -248,7 +248,7 @@ func (b *bench) checkRole(n *node) {
 			b.fail("%v leads with the timers %v, want one for the quorum, and one for heartbeats unless it yields", n.id, n.timers)
 		}
 		if n.timers[raft.TimerElection] {
-			b.fail("%v leads with an election timer", n.id)
+			b.fail("%v leads with an election timer, want it cancelled", n.id)
 		}
 		return
 	}
@@ -256,10 +256,10 @@ func (b *bench) checkRole(n *node) {
 		b.fail("%v is a candidate, but names %v as its leader", n.id, n.st.Leader)
 	}
 	if n.st.Role == raft.Follower && len(n.st.Votes) > 0 {
-		b.fail("%v is a follower with the votes %v", n.id, n.st.Votes)
+		b.fail("%v is a follower with the votes %v, want none", n.id, n.st.Votes)
 	}
 	if !n.timers[raft.TimerElection] {
-		b.fail("%v is a %v without an election timer", n.id, n.st.Role)
+		b.fail("%v is a %v without an election timer, want one running", n.id, n.st.Role)
 	}
 	for _, key := range []raft.TimerKey{raft.TimerHeartbeat, raft.TimerQuorum, raft.TimerLeaseA, raft.TimerLeaseB} {
 		if n.timers[key] {
@@ -267,7 +267,7 @@ func (b *bench) checkRole(n *node) {
 		}
 	}
 	if n.st.Uncommitted != 0 || n.st.Yielding {
-		b.fail("%v is a %v with the status of a leader: %+v", n.id, n.st.Role, n.st)
+		b.fail("%v is a %v with Uncommitted=%v and Yielding=%v, want 0 and false", n.id, n.st.Role, n.st.Uncommitted, n.st.Yielding)
 	}
 }
 
@@ -321,7 +321,7 @@ func same(a, b raft.Entry) bool {
 
 func (b *bench) apply(n *node, e raft.Entry) {
 	if e.Index != n.applied+1 {
-		b.fail("%v applies %d after %d", n.id, e.Index, n.applied)
+		b.fail("%v applies index %d after %d, want consecutive indices", n.id, e.Index, n.applied)
 	}
 	n.applied = e.Index
 	if int(e.Index) == len(b.states) {
@@ -345,7 +345,7 @@ func (b *bench) install(n *node, s *raft.Snapshot) {
 		b.fail("%v's service goes back from %d to %d", n.id, n.applied, s.Index)
 	case b.fakeSnapshots:
 	case int(s.Index) >= len(b.states) || string(s.Data) != b.states[s.Index]:
-		b.fail("state machine safety: %v takes a snapshot of index %d with the state %q", n.id, s.Index, s.Data)
+		b.fail("state machine safety: %v takes a snapshot of index %d with the state %q, want the state applied up to that index", n.id, s.Index, s.Data)
 	}
 	n.applied = s.Index
 }

@@ -48,7 +48,7 @@ func TestABatchIsBoundedInBytes(t *testing.T) {
 		}
 		b.settle()
 		if want := raft.Index(len(c.sizes) + 1); n.st.Commit != want {
-			t.Errorf("commit %d, want %d", n.st.Commit, want)
+			t.Errorf("commands of %v bytes: the commit index is %d, want %d", c.sizes, n.st.Commit, want)
 		}
 	}
 }
@@ -69,10 +69,10 @@ func TestSmallBatchWaitsForTheAppendInFlight(t *testing.T) {
 	if len(got) != 1 {
 		t.Fatalf("after s2's reply: appends: got %+v, want exactly 1", got)
 	}
-	expect.Equal(t, "after s2's reply: entries in the append", len(got[0].Msg.(*raft.AppendEntries).Entries), 4)
+	expect.Len(t, "after s2's reply: entries in the append", got[0].Msg.(*raft.AppendEntries).Entries, 4)
 	b.settle()
 	if n.st.Commit != 6 {
-		t.Errorf("commit %d, want 6", n.st.Commit)
+		t.Errorf("the commit index is %d, want 6", n.st.Commit)
 	}
 }
 
@@ -98,7 +98,7 @@ func TestFullBatchIsSentAtOnce(t *testing.T) {
 		}
 		b.settle()
 		if want := raft.Index(c.number + 2); n.st.Commit != want {
-			t.Errorf("%s: commit %d, want %d", c.what, n.st.Commit, want)
+			t.Errorf("%s: the commit index is %d, want %d", c.what, n.st.Commit, want)
 		}
 	}
 }
@@ -116,7 +116,7 @@ func TestHeartbeatRecoversABatchAfterALostAppend(t *testing.T) {
 	b.fire(n, raft.TimerHeartbeat)
 	b.settle()
 	if n.st.Commit != 5 {
-		t.Errorf("commit %d after the heartbeat, want 5", n.st.Commit)
+		t.Errorf("the commit index is %d after the heartbeat, want 5", n.st.Commit)
 	}
 }
 
@@ -139,14 +139,14 @@ func TestALeaderThatCannotCommitRefusesProposalsBeyondItsLimit(t *testing.T) {
 	expect.Equal(t, "outcome of a large command with nothing uncommitted", b.proposeBytes(n, 99), raft.Accepted)
 	got := b.proposeBytes(n, 1)
 	expect.Equal(t, "command beyond the limit: outcome", got, raft.Busy)
-	expect.Equal(t, "command beyond the limit: Saves", len(n.out.Saves), 0)
-	expect.Equal(t, "command beyond the limit: messages sent", len(n.out.Sends), 0)
+	expect.Len(t, "command beyond the limit: Saves", n.out.Saves, 0)
+	expect.Len(t, "command beyond the limit: messages sent", n.out.Sends, 0)
 	expect.Equal(t, "outcome of an empty command beyond the limit", b.proposeBytes(n, 0), raft.Busy)
 	b.settle()
 	expect.Equal(t, "uncommitted bytes after the commit", n.st.Uncommitted, 0)
 	for k, want := range []raft.Outcome{raft.Accepted, raft.Accepted, raft.Busy} {
 		if got := b.proposeBytes(n, 5); got != want {
-			t.Errorf("command %d is %v, want %v", k, got, want)
+			t.Errorf("5-byte command %d under a limit of 10 bytes: the outcome is %v, want %v", k, got, want)
 		}
 	}
 	if n.st.Uncommitted != 10 {
@@ -191,7 +191,7 @@ func TestBatchedEntriesShareOneSave(t *testing.T) {
 	for range 5 {
 		b.propose(n, 1)
 	}
-	expect.Equal(t, "pending Saves while the entries wait", len(n.saves), 0)
+	expect.Len(t, "pending Saves while the entries wait", n.saves, 0)
 	b.deliver(0, false)
 	b.flush(b.nodes[1])
 	b.deliver(len(b.net)-1, false)
@@ -201,7 +201,7 @@ func TestBatchedEntriesShareOneSave(t *testing.T) {
 	expect.Equal(t, "after the next append: entries in the Save", len(n.saves[0].Entries), 5)
 	b.settle()
 	if n.st.Commit != 7 {
-		t.Errorf("commit %d, want 7", n.st.Commit)
+		t.Errorf("the commit index is %d, want 7", n.st.Commit)
 	}
 }
 
@@ -216,7 +216,7 @@ func TestHeartbeatSavesWaitingEntries(t *testing.T) {
 	if len(n.saves) != 1 {
 		t.Fatalf("after the heartbeat: pending Saves: got %+v, want exactly 1", n.saves)
 	}
-	expect.Equal(t, "after the heartbeat: entries in the Save", len(n.saves[0].Entries), 1)
+	expect.Len(t, "after the heartbeat: entries in the Save", n.saves[0].Entries, 1)
 }
 
 func TestStepDownSavesWaitingEntries(t *testing.T) {
@@ -226,11 +226,11 @@ func TestStepDownSavesWaitingEntries(t *testing.T) {
 	b.flush(n)
 	b.propose(n, 1)
 	b.step(n, &raft.Deliver{From: 2, Msg: &raft.AppendEntriesReply{Term: n.st.Term + 1}})
-	expect.Equal(t, "role", n.st.Role, raft.Follower)
+	expect.Equal(t, "after a reply from a later term: role", n.st.Role, raft.Follower)
 	if len(n.saves) != 1 {
-		t.Fatalf("pending Saves: got %+v, want exactly 1", n.saves)
+		t.Fatalf("after a reply from a later term: pending Saves: got %+v, want exactly 1", n.saves)
 	}
-	expect.Equal(t, "entries in the Save", len(n.saves[0].Entries), 1)
+	expect.Len(t, "after a reply from a later term: entries in the Save", n.saves[0].Entries, 1)
 }
 
 // The followers do not matter: a partitioned learner delays nothing.
@@ -246,7 +246,7 @@ func TestALeaderThatIsAMajorityByItselfWritesAtOnce(t *testing.T) {
 	}
 }
 
-func TestNewLeaderCountsItsQuietSaves(t *testing.T) {
+func TestNewLeaderCommitsEntriesThatItSavedAsAFollower(t *testing.T) {
 	b := newPlainBench(t, 3)
 	n := b.elect(1)
 	b.propose(n, 1)
@@ -301,7 +301,7 @@ func TestAppendsToALaggingFollowerRespectTheByteLimit(t *testing.T) {
 		for index := raft.Index(1); index < n.last(); index++ {
 			b.give(n, 3, &raft.AppendEntriesReply{Term: 1, Success: true, Index: index})
 			for _, s := range n.out.Sends {
-				expect.Equal(t, "60-byte entries in an append", len(s.Msg.(*raft.AppendEntries).Entries), 1)
+				expect.Len(t, fmt.Sprintf("%v missed commits, %v pending, reply for index %v: 60-byte entries in an append", missed/2, missed%2, index), s.Msg.(*raft.AppendEntries).Entries, 1)
 			}
 		}
 	}
@@ -311,7 +311,7 @@ func TestAppendHasAtMost1024Entries(t *testing.T) {
 	b := newBench(t, 2)
 	n := b.elect(1)
 	b.propose(n, 1025)
-	expect.Equal(t, "entries", len(n.out.Sends[0].Msg.(*raft.AppendEntries).Entries), 1024)
+	expect.Equal(t, "entries in the first append of 1025 proposals", len(n.out.Sends[0].Msg.(*raft.AppendEntries).Entries), 1024)
 }
 
 func TestAppendsBeforeAHeartbeatDoNotPostponeTheNextOne(t *testing.T) {
@@ -322,7 +322,7 @@ func TestAppendsBeforeAHeartbeatDoNotPostponeTheNextOne(t *testing.T) {
 	b.give(n, 2, &raft.AppendEntriesReply{Term: 1, Success: true, Index: 2})
 	b.fire(n, raft.TimerHeartbeat)
 	b.give(n, 3, &raft.AppendEntriesReply{Term: 1, Success: true, Index: 2})
-	expect.Equal(t, "heartbeat timer", timerOf(n, raft.TimerHeartbeat), raft.Timer{})
+	expect.Equal(t, "heartbeat timer set by an append to s3 alone", timerOf(n, raft.TimerHeartbeat), raft.Timer{})
 }
 
 func TestAppendsToARemovedServerDoNotPostponeTheHeartbeat(t *testing.T) {
@@ -330,6 +330,6 @@ func TestAppendsToARemovedServerDoNotPostponeTheHeartbeat(t *testing.T) {
 	b.crash(b.nodes[2], 0)
 	n := b.elect(1)
 	b.propose(n, 1)
-	expect.Equal(t, "change", b.ask(n, raft.ChangeMembership{Voters: ids(1, 3), Force: true}), raft.Accepted)
-	expect.Equal(t, "heartbeat timer", timerOf(n, raft.TimerHeartbeat), raft.Timer{})
+	expect.Equal(t, "outcome of s2's forced removal", b.ask(n, raft.ChangeMembership{Voters: ids(1, 3), Force: true}), raft.Accepted)
+	expect.Equal(t, "heartbeat timer set by the removal", timerOf(n, raft.TimerHeartbeat), raft.Timer{})
 }

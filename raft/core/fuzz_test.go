@@ -70,7 +70,7 @@ func FuzzNode(f *testing.F) {
 			}
 			n.Inspect(&st)
 			if st.Commit < commit {
-				t.Fatalf("the commit index falls from %d to %d", commit, st.Commit)
+				t.Fatalf("the commit index falls from %d to %d, want it never to fall", commit, st.Commit)
 			}
 			commit = st.Commit
 		}

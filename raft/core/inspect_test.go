@@ -38,7 +38,7 @@ func TestInspectOverwritesEveryField(t *testing.T) {
 	standing.Step(&raft.TimerFired{Key: raft.TimerElection}, &out)
 	follower.Step(&raft.Deliver{From: 2, Msg: &raft.AppendEntries{Term: 1, Entries: []raft.Entry{{Term: 1, Index: 1}}}}, &out)
 	for name, n := range map[string]*Node{
-		"not started": new(Node), "leader": busy(), "standing": standing, "follower": follower,
+		"not started": new(Node), "leader": busy(), "in a pre-vote": standing, "follower": follower,
 	} {
 		var want, got raft.Status
 		litter.Fill(&got)
@@ -46,7 +46,7 @@ func TestInspectOverwritesEveryField(t *testing.T) {
 		n.Inspect(&want)
 		n.Inspect(&got)
 		if old := litter.Differences(got, want); len(old) > 0 {
-			t.Errorf("%s: over another status, Inspect leaves old data in %v", name, old)
+			t.Errorf("%s: over another status, Inspect leaves old data in %v, want every field overwritten", name, old)
 		}
 	}
 }

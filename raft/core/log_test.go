@@ -181,7 +181,7 @@ func TestReachedByQuorumEqualsANaiveCount(t *testing.T) {
 			}
 		}
 		if got := reachedByQuorum(n, numbers, floor, majority); got != want {
-			t.Fatalf("voters %b and %b of %v agree on %d above %d, want %d", n.voters, n.outgoing, numbers, got, floor, want)
+			t.Fatalf("reachedByQuorum(%v, floor %v, majority=%v) with voters %b and outgoing %b = %v, want %v", numbers, floor, majority, n.voters, n.outgoing, got, want)
 		}
 	})
 }

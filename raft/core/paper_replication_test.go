@@ -52,7 +52,7 @@ func TestBatchOfProposalsSharesOneSaveAndOneAppend(t *testing.T) {
 	}
 	expect.Equal(t, "Save's first index", n.out.Saves[0].From, 2)
 	expect.Equal(t, "entries in the Save", len(n.out.Saves[0].Entries), 10)
-	expect.Equal(t, "messages sent", len(n.out.Sends), 4)
+	expect.Len(t, "messages sent", n.out.Sends, 4)
 	for _, s := range n.out.Sends {
 		// A leader may send entries while its own disk writes them (dissertation,
 		// 10.2.1).
@@ -68,9 +68,9 @@ func TestBatchOfProposalsSharesOneSaveAndOneAppend(t *testing.T) {
 		expect.Equal(t, where+"term", a.Term, 1)
 	}
 	b.step(n, &raft.Propose{})
-	expect.Equal(t, "empty Propose: Saves", len(n.out.Saves), 0)
-	expect.Equal(t, "empty Propose: messages sent", len(n.out.Sends), 0)
-	expect.Equal(t, "empty Propose: answers", len(n.out.Answers), 0)
+	expect.Len(t, "empty Propose: Saves", n.out.Saves, 0)
+	expect.Len(t, "empty Propose: messages sent", n.out.Sends, 0)
+	expect.Len(t, "empty Propose: answers", n.out.Answers, 0)
 }
 
 func TestEntriesAreBatchedWhileTheWindowIsFull(t *testing.T) {
@@ -92,7 +92,7 @@ func TestEntriesAreBatchedWhileTheWindowIsFull(t *testing.T) {
 	expect.Equal(t, "after one reply: entries in the append", len(rest[0].Msg.(*raft.AppendEntries).Entries), 12)
 	b.settle()
 	if n.st.Commit != 21 {
-		t.Errorf("commit %d, want 21", n.st.Commit)
+		t.Errorf("the commit index is %d, want 21", n.st.Commit)
 	}
 }
 
@@ -134,7 +134,7 @@ func TestHeartbeatRecoversLostReplies(t *testing.T) {
 	b.fire(n, raft.TimerHeartbeat)
 	b.settle()
 	if n.st.Commit != 13 {
-		t.Errorf("commit %d, want 13", n.st.Commit)
+		t.Errorf("the commit index is %d, want 13", n.st.Commit)
 	}
 }
 
@@ -160,11 +160,11 @@ func TestFollowerAcknowledgesOnlyDurableEntries(t *testing.T) {
 	m := &raft.AppendEntries{Term: 1, Entries: entries(1, 1, 1)}
 	b.give(n, 2, m)
 	expect.Equal(t, "first append: Save that the reply waits for", n.out.Sends[0].After, 1)
-	expect.Equal(t, "first append: messages in flight", len(b.net), 0)
+	expect.Len(t, "first append: messages in flight", b.net, 0)
 	b.give(n, 2, &raft.AppendEntries{Term: 1, PrevIndex: 2, PrevTerm: 1, Entries: entries(3, 1)})
 	expect.Equal(t, "second append: Save that the reply waits for", n.out.Sends[0].After, 2)
 	b.give(n, 2, m)
-	expect.Equal(t, "duplicate during its Save: Saves", len(n.out.Saves), 0)
+	expect.Len(t, "duplicate during its Save: Saves", n.out.Saves, 0)
 	expect.Equal(t, "duplicate during its Save: Save that the reply waits for", n.out.Sends[0].After, 1)
 	r := n.out.Sends[0].Msg.(*raft.AppendEntriesReply)
 	expect.Equal(t, "reply to the duplicate: success", r.Success, true)
@@ -189,7 +189,7 @@ func TestEntriesThatReplaceOthersAreAcknowledgedAfterTheirOwnSave(t *testing.T) 
 	s := n.out.Saves[0]
 	expect.Equal(t, "Save's number", s.Seq, 3)
 	expect.Equal(t, "Save's first index", s.From, 2)
-	expect.Equal(t, "entries in the Save", len(s.Entries), 1)
+	expect.Len(t, "entries in the Save", s.Entries, 1)
 	expect.Equal(t, "saved term", s.State.Term, 2)
 	for done := range 3 {
 		if after := n.out.Sends[0].After; after != 3 {
@@ -233,8 +233,8 @@ func TestStaleRejectionChangesNothing(t *testing.T) {
 	} {
 		b.give(n, 2, m)
 		where := fmt.Sprintf("after %+v: ", m)
-		expect.Equal(t, where+"encoded state", string(n.m.AppendState(nil)), before)
-		expect.Equal(t, where+"messages sent", len(n.out.Sends), 0)
+		expect.Equal(t, where+"state is unchanged", string(n.m.AppendState(nil)) == before, true)
+		expect.Len(t, where+"messages sent", n.out.Sends, 0)
 	}
 	// A probe is about one index, and accepts one rejection.
 	refusal := &raft.AppendEntriesReply{Term: 1, Index: 2, ConflictIndex: 2}
@@ -242,13 +242,13 @@ func TestStaleRejectionChangesNothing(t *testing.T) {
 	got := n.st.Peers[0]
 	expect.Equal(t, "after a current rejection: next index", got.Next, 2)
 	expect.Equal(t, "after a current rejection: appends in flight", got.InFlight, 1)
-	expect.Equal(t, "after a current rejection: messages sent", len(n.out.Sends), 1)
+	expect.Len(t, "after a current rejection: messages sent", n.out.Sends, 1)
 	for _, again := range []raft.Index{2, 3} {
 		b.give(n, 2, &raft.AppendEntriesReply{Term: 1, Index: again, ConflictIndex: 2})
 		got := n.st.Peers[0]
 		where := fmt.Sprintf("after a stale rejection at %v: ", again)
 		expect.Equal(t, where+"next index", got.Next, 2)
-		expect.Equal(t, where+"messages sent", len(n.out.Sends), 0)
+		expect.Len(t, where+"messages sent", n.out.Sends, 0)
 	}
 }
 
@@ -258,8 +258,8 @@ func TestAcknowledgementBeyondTheLeadersLogIsIgnored(t *testing.T) {
 	b.flush(n)
 	b.give(n, 2, &raft.AppendEntriesReply{Term: 1, Success: true, Index: 2})
 	got := n.st.Peers[0]
-	expect.Equal(t, "match index", got.Match, 0)
-	expect.Equal(t, "commit index", n.st.Commit, 0)
+	expect.Equal(t, "after an acknowledgement beyond the log: match index", got.Match, 0)
+	expect.Equal(t, "after an acknowledgement beyond the log: commit index", n.st.Commit, 0)
 }
 
 // While a probe waits for its reply, the leader sends nothing else. A rejection at
@@ -276,7 +276,7 @@ func TestProbeAcceptsOnlyARejectionOfItsOwnIndex(t *testing.T) {
 		got := n.st.Peers[0]
 		where := fmt.Sprintf("after a stale rejection at %v: ", stale)
 		expect.Equal(t, where+"next index", got.Next, 5)
-		expect.Equal(t, where+"messages sent", len(n.out.Sends), 0)
+		expect.Len(t, where+"messages sent", n.out.Sends, 0)
 	}
 	b.give(n, 2, &raft.AppendEntriesReply{Term: 2, Index: 4, ConflictIndex: 2})
 	got = n.st.Peers[0]
@@ -315,7 +315,7 @@ func TestLeaderRepairsEachLogOfFigure7(t *testing.T) {
 		"f": {1, 1, 1, 2, 2, 2, 3, 3, 3, 3, 3},
 	} {
 		for _, off := range [][]string{nil, {"fast-backup"}} {
-			t.Run(fmt.Sprint(name, off), func(t *testing.T) {
+			t.Run(fmt.Sprintf("follower %s without %v", name, off), func(t *testing.T) {
 				b := newPlainBench(t, 3, off...)
 				for i, log := range [][]raft.Term{leader, follower, leader[:3]} {
 					n := b.nodes[i]
@@ -348,7 +348,7 @@ func TestARefusalSkipsAWholeTerm(t *testing.T) {
 	} {
 		b.give(n, 2, &raft.AppendEntries{Term: 4, PrevIndex: c.prev, PrevTerm: c.term})
 		if got := *n.out.Sends[0].Msg.(*raft.AppendEntriesReply); got != c.wants {
-			t.Errorf("prev %d of term %d: %+v, want %+v", c.prev, c.term, got, c.wants)
+			t.Errorf("append after index %d of term %d: the reply is %+v, want %+v", c.prev, c.term, got, c.wants)
 		}
 	}
 
@@ -371,7 +371,7 @@ func TestRefusalOfAnOldTermDoesNotRepeatAProbe(t *testing.T) {
 	b := newPlainBench(t, 3)
 	n := makeLeader(b)
 	b.give(n, 2, &raft.AppendEntriesReply{Term: 1})
-	expect.DeepEqual(t, "receivers", receivers(n), nil)
+	expect.DeepEqual(t, "servers probed again after the refusal", receivers(n), nil)
 }
 
 func TestLeaderContinuesAfterTheLastAcknowledgedEntry(t *testing.T) {
@@ -379,7 +379,7 @@ func TestLeaderContinuesAfterTheLastAcknowledgedEntry(t *testing.T) {
 	makeLeader(b)
 	for _, index := range []raft.Index{1, 15} { // below the next index, then above it
 		b.give(n, 2, &raft.AppendEntriesReply{Term: 2, Success: true, Index: index})
-		expect.Equal(t, "previous index", n.out.Sends[0].Msg.(*raft.AppendEntries).PrevIndex, index)
+		expect.Equal(t, fmt.Sprintf("PrevIndex of the append after an acknowledgement of index %v", index), n.out.Sends[0].Msg.(*raft.AppendEntries).PrevIndex, index)
 	}
 }
 
@@ -394,6 +394,6 @@ func TestEachAppendCarriesTheLatestCommitIndex(t *testing.T) {
 		commit raft.Index
 	}{{2, 1}, {3, 2}} {
 		b.give(n, c.from, &raft.AppendEntriesReply{Term: 1, Success: true, Index: 2})
-		expect.Equal(t, "commit index", n.out.Sends[0].Msg.(*raft.AppendEntries).Commit, c.commit)
+		expect.Equal(t, fmt.Sprintf("commit index in the append to %v", c.from), n.out.Sends[0].Msg.(*raft.AppendEntries).Commit, c.commit)
 	}
 }

@@ -17,15 +17,15 @@ func TestACommittedEntryIsInTheLogOfEachLaterLeader(t *testing.T) {
 	b.group = 1<<4 | 1<<5 // s4 and s5 miss the entries
 	b.propose(first, 3)
 	b.settle()
-	expect.Equal(t, "commit index", first.st.Commit, 4)
+	expect.Equal(t, "s1's commit index before its crash", first.st.Commit, 4)
 
 	// Of the remaining majority, only s3 has them.
 	b.crash(first, 0)
 	b.crash(b.nodes[1], 0)
 	b.group = 0
-	expect.Equal(t, "s4 after its election", b.elect(4).st.Role, raft.Candidate)
-	expect.Equal(t, "s3 after its election", b.elect(3).st.Role, raft.Leader)
-	expect.Equal(t, "s3's log", terms(b.nodes[2].st.Log), "11113")
+	expect.Equal(t, "role of s4, which lacks the entries, after its election", b.elect(4).st.Role, raft.Candidate)
+	expect.Equal(t, "role of s3, which has the entries, after its election", b.elect(3).st.Role, raft.Leader)
+	expect.Equal(t, "terms in s3's log", terms(b.nodes[2].st.Log), "11113")
 }
 
 // Paper, section 5.4.1.
@@ -45,7 +45,7 @@ func TestVotersRefuseALogThatIsLessUpToDate(t *testing.T) {
 		b, n := followerWithLog(t, 3, nil, 1, 1, 2)
 		b.give(n, 3, &raft.RequestVote{Term: 5, LastIndex: c.last, LastTerm: c.term})
 		if got := answer(n); got != c.want {
-			t.Errorf("last index %d of term %d: %s, want %s", c.last, c.term, got, c.want)
+			t.Errorf("candidate's last index %d of term %d, voter's 3 of term 2: the vote is %s, want %s", c.last, c.term, got, c.want)
 		}
 	}
 }
@@ -88,7 +88,7 @@ func figure8(t *testing.T, off ...string) *bench {
 func TestAnEntryOfAnEarlierTermIsNotCommittedByCounting(t *testing.T) {
 	b := figure8(t)
 	if l := b.leader(); l == nil || l.id != 5 {
-		t.Fatalf("leader %+v, want s5", l)
+		t.Fatalf("s5 is a %v in term %v, want it to be the latest leader", b.nodes[4].st.Role, b.nodes[4].st.Term)
 	}
 	if len(b.applied) < 2 || b.applied[1].Term != 3 {
 		t.Errorf("applied %v, want the entry of term 3 at index 2", b.applied)
@@ -108,8 +108,8 @@ func TestEarlierEntriesCommitWithOneOfTheCurrentTerm(t *testing.T) {
 	makeLeader(b)
 	b.flush(n)
 	b.give(n, 2, &raft.AppendEntriesReply{Term: 2, Success: true, Index: 3})
-	expect.Equal(t, "commit index", n.st.Commit, 3)
-	expect.Equal(t, "last applied index", n.applied, 3)
+	expect.Equal(t, "after s2 stored the new term's no-op: commit index", n.st.Commit, 3)
+	expect.Equal(t, "after s2 stored the new term's no-op: last applied index", n.applied, 3)
 }
 
 // Paper, section 8.
@@ -122,15 +122,15 @@ func TestNewLeaderCommitsEntriesOfEarlierTerms(t *testing.T) {
 		}
 		n := b.elect(1)
 		if off == nil && (n.st.Commit != 3 || n.st.Log[2].Kind != raft.EntryNoOp) {
-			t.Errorf("commit %d, log %v; want commit index 3 and a no-op there", n.st.Commit, n.st.Log)
+			t.Errorf("the commit index is %d, log %v; want commit index 3 and a no-op there", n.st.Commit, n.st.Log)
 		}
 		if off != nil && n.st.Commit != 0 {
-			t.Errorf("without the no-op: commit %d, want 0", n.st.Commit)
+			t.Errorf("without the no-op: the commit index is %d, want 0", n.st.Commit)
 		}
 		b.propose(n, 1)
 		b.settle()
 		if want := raft.Index(len(n.st.Log)); n.st.Commit != want {
-			t.Errorf("without %v: commit %d after a proposal, want %d", off, n.st.Commit, want)
+			t.Errorf("without %v: the commit index is %d after a proposal, want %d", off, n.st.Commit, want)
 		}
 	}
 }

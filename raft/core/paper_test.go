@@ -48,7 +48,7 @@ func TestHigherTermMakesAnyServerAFollower(t *testing.T) {
 			b := newPlainBench(t, 3)
 			n := become(b)
 			if n.st.Role != role {
-				t.Fatalf("the server is %v, want %v", n.st.Role, role)
+				t.Fatalf("before the %v: the server is %v, want %v", name, n.st.Role, role)
 			}
 			b.give(n, 3, m)
 			where := fmt.Sprintf("%v after a %v of term 7: ", role, name)
@@ -71,18 +71,18 @@ func TestRequestsOfAnOldTermAreRefusedWithTheNewOne(t *testing.T) {
 	if m := n.out.Sends[0].Msg.(*raft.AppendEntriesReply); !m.RefusesTerm() || m.Term != 4 {
 		t.Errorf("the reply to a stale AppendEntries is %+v, want a refusal with term 4", m)
 	}
-	expect.Equal(t, "leader", n.st.Leader, 2)
+	expect.Equal(t, "known leader after the stale requests", n.st.Leader, 2)
 }
 
 // Paper, section 5.2.
 func TestAServerStartsAsAFollowerAndWaits(t *testing.T) {
 	b := newPlainBench(t, 3)
 	n := b.nodes[0]
-	expect.Equal(t, "role", n.st.Role, raft.Follower)
-	expect.Equal(t, "term", n.st.Term, 0)
-	expect.Equal(t, "leader", n.st.Leader, raft.None)
+	expect.Equal(t, "after the start: role", n.st.Role, raft.Follower)
+	expect.Equal(t, "after the start: term", n.st.Term, 0)
+	expect.Equal(t, "after the start: leader", n.st.Leader, raft.None)
 	want := raft.Timer{Key: raft.TimerElection, Min: raft.DefaultTiming.ElectionMin, Max: raft.DefaultTiming.ElectionMax}
-	expect.DeepEqual(t, "timers", n.out.Timers, []raft.Timer{want})
+	expect.DeepEqual(t, "after the start: timers", n.out.Timers, []raft.Timer{want})
 }
 
 // Paper, section 5.2.
@@ -98,14 +98,14 @@ func TestCandidateRequestsVotesAfterSavingItsOwn(t *testing.T) {
 	for i, s := range requests {
 		want := raft.RequestVote{Term: 3, LastIndex: 2, LastTerm: 2}
 		got := *s.Msg.(*raft.RequestVote)
-		expect.Equal(t, "vote request", got, want)
-		expect.Equal(t, "vote request's recipient", s.To, raft.ID(i+2))
-		expect.Equal(t, "Save that the request waits for", s.After, n.out.Saves[0].Seq)
+		expect.Equal(t, fmt.Sprintf("request %v: vote request", i+1), got, want)
+		expect.Equal(t, fmt.Sprintf("request %v: vote request's recipient", i+1), s.To, raft.ID(i+2))
+		expect.Equal(t, fmt.Sprintf("request %v: Save that the request waits for", i+1), s.After, n.out.Saves[0].Seq)
 	}
 	expect.Equal(t, "vote requests", len(requests), 4)
-	expect.Equal(t, "messages in flight", len(b.net), 1) // only the reply to s2
+	expect.Len(t, "messages in flight", b.net, 1) // only the reply to s2
 	if electionTimer(n) != "timer restarted" {
-		t.Error("the election timer was not restarted")
+		t.Error("the candidate's election timer runs on, want it restarted")
 	}
 }
 
@@ -136,10 +136,10 @@ func TestAVoteIsForOneCandidateAndCanBeRepeated(t *testing.T) {
 	expect.Equal(t, "first request: saved state", n.out.Saves[0].State, raft.HardState{Term: 1, Vote: 2})
 	b.give(n, 3, &raft.RequestVote{Term: 1})
 	expect.Equal(t, "another candidate: reply", answer(n), "refused")
-	expect.Equal(t, "another candidate: Saves", len(n.out.Saves), 0)
+	expect.Len(t, "another candidate: Saves", n.out.Saves, 0)
 	b.give(n, 2, &raft.RequestVote{Term: 1})
 	expect.Equal(t, "duplicate during the Save: reply", answer(n), "granted")
-	expect.Equal(t, "duplicate during the Save: Saves", len(n.out.Saves), 0)
+	expect.Len(t, "duplicate during the Save: Saves", n.out.Saves, 0)
 	expect.Equal(t, "duplicate during the Save: Save that the reply waits for", n.out.Sends[0].After, 1)
 	b.flush(n)
 	b.give(n, 2, &raft.RequestVote{Term: 1})
@@ -152,9 +152,9 @@ func TestACandidateYieldsToTheLeaderOfItsTerm(t *testing.T) {
 	b := newPlainBench(t, 3)
 	n := makeCandidate(b)
 	b.give(n, 2, &raft.AppendEntries{Term: 1})
-	expect.Equal(t, "role", n.st.Role, raft.Follower)
-	expect.Equal(t, "leader", n.st.Leader, 2)
-	expect.Equal(t, "vote", n.st.Vote, 1)
+	expect.Equal(t, "after s2's heartbeat: role", n.st.Role, raft.Follower)
+	expect.Equal(t, "after s2's heartbeat: leader", n.st.Leader, 2)
+	expect.Equal(t, "after s2's heartbeat: vote", n.st.Vote, 1)
 	b.give(n, 3, &raft.RequestVoteReply{Term: 1, Granted: true})
 	expect.Equal(t, "role after a late vote", n.st.Role, raft.Follower)
 }
@@ -186,17 +186,17 @@ func TestLeaderSendsPeriodicHeartbeats(t *testing.T) {
 	n := b.elect(1)
 	b.fire(n, raft.TimerHeartbeat)
 	beats := sends[*raft.AppendEntries](n)
-	expect.Equal(t, "heartbeats", len(beats), 4)
+	expect.Len(t, "heartbeats", beats, 4)
 	for _, s := range beats {
 		m := s.Msg.(*raft.AppendEntries)
 		where := fmt.Sprintf("heartbeat to %v: ", s.To)
-		expect.Equal(t, where+"entries", len(m.Entries), 0)
+		expect.Len(t, where+"entries", m.Entries, 0)
 		expect.Equal(t, where+"PrevIndex", m.PrevIndex, 1)
 		expect.Equal(t, where+"PrevTerm", m.PrevTerm, 1)
 		expect.Equal(t, where+"commit index", m.Commit, 1)
 	}
 	want := raft.Timer{Key: raft.TimerHeartbeat, Min: raft.DefaultTiming.Heartbeat, Max: raft.DefaultTiming.Heartbeat}
-	expect.DeepEqual(t, "timers", n.out.Timers, []raft.Timer{want})
+	expect.DeepEqual(t, "timers set by the heartbeat", n.out.Timers, []raft.Timer{want})
 	expect.Equal(t, "election timer is running", n.timers[raft.TimerElection], false)
 }
 
@@ -217,6 +217,6 @@ func TestOnlyTheLeaderOrAGrantedVoteRestartsTheElectionTimer(t *testing.T) {
 		{"higher term in a reply", 4, &raft.AppendEntriesReply{Term: 4}, "timer runs on"},
 	} {
 		b.give(n, c.from, c.m)
-		expect.Equal(t, c.what, electionTimer(n), c.want)
+		expect.Equal(t, c.what+": election timer", electionTimer(n), c.want)
 	}
 }

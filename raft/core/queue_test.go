@@ -11,7 +11,7 @@ func TestAQueueKeepsItsOrderAndReusesItsMemory(t *testing.T) {
 				continue
 			}
 			if oldest := q.all()[0]; oldest != i-backlog {
-				t.Fatalf("the oldest item is %d, want %d", oldest, i-backlog)
+				t.Fatalf("backlog %v, after pushing %v: the oldest item is %d, want %d", backlog, i, oldest, i-backlog)
 			}
 			q.drop(1)
 		}

@@ -11,7 +11,7 @@ import (
 
 func TestClustersStaySafeAndRecoverUnderChaos(t *testing.T) {
 	for _, size := range []int{1, 2, 3, 4, 5, 7} {
-		t.Run(fmt.Sprint(size), func(t *testing.T) {
+		t.Run(fmt.Sprint(size, " servers"), func(t *testing.T) {
 			for seed := range uint64(slow.Count(8, 40)) {
 				b := newBenchWith(t, size, int(seed%3))
 				r := rand.New(rand.NewPCG(seed, uint64(size)))

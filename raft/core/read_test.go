@@ -38,7 +38,7 @@ func TestAReadWaitsForARoundOfHeartbeats(t *testing.T) {
 	if len(s) != 4 {
 		t.Fatalf("heartbeats: got %+v, want exactly 4", s)
 	}
-	expect.Equal(t, "Saves", len(n.out.Saves), 0)
+	expect.Len(t, "Saves caused by the read", n.out.Saves, 0)
 	expect.Equal(t, "pending reads", n.st.Reads, 1)
 	round := sends[*raft.AppendEntries](n)[0].Msg.(*raft.AppendEntries).Round
 	b.give(n, 2, &raft.AppendEntriesReply{Term: 1, Success: true, Index: 3, Round: round})
@@ -114,7 +114,7 @@ func TestDeposedLeaderServesNoReads(t *testing.T) {
 		b.give(old, id, &raft.AppendEntriesReply{Term: 2, Round: 1})
 	}
 	expect.DeepEqual(t, "pending read's outcomes", b.outcomes(h), []raft.Outcome{raft.Lost})
-	expect.Equal(t, "pending reads", old.st.Reads, 0)
+	expect.Equal(t, "pending reads after the step-down", old.st.Reads, 0)
 	h = b.read(old, false)
 	expect.DeepEqual(t, "later read's outcomes", b.outcomes(h), []raft.Outcome{raft.NotLeader})
 }
@@ -166,8 +166,8 @@ func TestALeaseAnswersAtOnceUntilItEnds(t *testing.T) {
 	b.expectReadIndex(t, h, 1)
 	h = b.read(n, true)
 	b.expectReadIndex(t, h, 1)
-	expect.Equal(t, "messages sent for a lease read", len(n.out.Sends), 0)
-	expect.Equal(t, "has a lease", n.st.Lease, true)
+	expect.Len(t, "messages sent for a lease read", n.out.Sends, 0)
+	expect.Equal(t, "has a lease after a confirmed round", n.st.Lease, true)
 	b.expectNoAnswer(t, b.read(n, false)) // a read without a lease needs a round
 	b.settle()
 	b.fire(n, raft.TimerLeaseA)
@@ -220,7 +220,7 @@ func TestLaterRoundConfirmsAPendingLease(t *testing.T) {
 	b.read(n, true)
 	b.net = nil // lost
 	b.fire(n, raft.TimerHeartbeat)
-	expect.Equal(t, "lease timers started while a lease is pending", len(leaseTimers(n)), 0)
+	expect.Len(t, "lease timers started while a lease is pending", leaseTimers(n), 0)
 	b.settle()
 	expect.Equal(t, "has a lease after the second round", n.st.Lease, true)
 }
@@ -321,5 +321,5 @@ func TestReadStartsNoRoundIfAHeartbeatAlreadyHas(t *testing.T) {
 	b.fire(n, raft.TimerHeartbeat)
 	b.give(n, 2, &raft.AppendEntriesReply{Term: 1, Success: true, Index: 1, Round: 1})
 	b.expectReadIndex(t, first, 1)
-	expect.DeepEqual(t, "receivers", receivers(n), nil)
+	expect.DeepEqual(t, "servers sent an extra round for the second read", receivers(n), nil)
 }

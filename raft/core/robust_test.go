@@ -155,8 +155,8 @@ func TestAServerThatWasNotStartedIgnoresAllEvents(t *testing.T) {
 	}
 	var st raft.Status
 	m.Inspect(&st)
-	expect.Equal(t, "ID", st.ID, raft.None)
-	expect.Equal(t, "quorum", st.Quorum, 0)
+	expect.Equal(t, "unstarted server: ID", st.ID, raft.None)
+	expect.Equal(t, "unstarted server: quorum", st.Quorum, 0)
 }
 
 func TestAStartWithoutAClusterLeavesTheServerStopped(t *testing.T) {
@@ -179,13 +179,13 @@ func TestAStartWithoutAClusterLeavesTheServerStopped(t *testing.T) {
 		m := core.New()
 		var out raft.Effects
 		m.Step(&raft.Start{ID: c.id, Servers: c.servers}, &out)
-		expect.Equal(t, c.what+": timers set", len(out.Timers), 0)
+		expect.Len(t, c.what+": timers set", out.Timers, 0)
 	}
 }
 
 func TestMessagesFromNoneAndSelfAreIgnored(t *testing.T) {
 	for _, from := range []raft.ID{raft.None, 1} {
-		t.Run(fmt.Sprint(from), func(t *testing.T) {
+		t.Run(fmt.Sprint("from ", from), func(t *testing.T) {
 			b := newBench(t, 3)
 			n := b.nodes[0]
 			before := n.m.AppendState(nil)
@@ -197,8 +197,8 @@ func TestMessagesFromNoneAndSelfAreIgnored(t *testing.T) {
 			} {
 				b.step(n, &raft.Deliver{From: from, Msg: m})
 			}
-			expect.Equal(t, "encoded state", string(n.m.AppendState(nil)), string(before))
-			expect.Equal(t, "messages in flight", len(b.net), 0)
+			expect.Equal(t, "state is unchanged", string(n.m.AppendState(nil)) == string(before), true)
+			expect.Len(t, "messages in flight", b.net, 0)
 		})
 	}
 }
@@ -217,8 +217,8 @@ func TestRepliesFromNonMembersAreIgnored(t *testing.T) {
 			b.step(n, &raft.Deliver{From: from, Msg: m})
 		}
 		where := fmt.Sprintf("after replies from %v: ", from)
-		expect.Equal(t, where+"encoded state", string(n.m.AppendState(nil)), string(before))
-		expect.Equal(t, where+"messages in flight", len(b.net), 0)
+		expect.Equal(t, where+"state is unchanged", string(n.m.AppendState(nil)) == string(before), true)
+		expect.Len(t, where+"messages in flight", b.net, 0)
 	}
 }
 
@@ -232,7 +232,7 @@ func TestAppendWithNonConsecutiveEntriesIsIgnored(t *testing.T) {
 	} {
 		b.step(n, &raft.Deliver{From: 2, Msg: m})
 		where := fmt.Sprintf("after %+v: ", m)
-		expect.Equal(t, where+"entries in the log", len(n.st.Log), 0)
+		expect.Len(t, where+"entries in the log", n.st.Log, 0)
 		expect.Equal(t, where+"term", n.st.Term, 0)
 	}
 }

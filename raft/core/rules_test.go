@@ -23,14 +23,14 @@ func TestSwitchedOffRulesAreListedInTableOrder(t *testing.T) {
 	b := newBench(t, 1, "batching", "no-such-rule", "election-restriction")
 	n := b.nodes[0]
 	if want := []string{"election-restriction", "batching"}; !slices.Equal(n.st.Without, want) {
-		t.Errorf("started without %v, want %v", n.st.Without, want)
+		t.Errorf("after Start, Status.Without = %v, want %v", n.st.Without, want)
 	}
 	b.step(n, &raft.SetRules{Without: []string{"leader-noop"}})
 	if want := []string{"leader-noop"}; !slices.Equal(n.st.Without, want) {
-		t.Errorf("runs without %v, want %v", n.st.Without, want)
+		t.Errorf("after SetRules, Status.Without = %v, want %v", n.st.Without, want)
 	}
 	b.step(n, &raft.SetRules{})
 	if len(n.st.Without) != 0 {
-		t.Errorf("runs without %v, want all rules", n.st.Without)
+		t.Errorf("after an empty SetRules, Status.Without = %v, want none", n.st.Without)
 	}
 }

@@ -96,23 +96,23 @@ var switches = []struct {
 		b.give(n, 2, &raft.AppendEntries{Term: 1, Entries: entries(1, 1)})
 		return fmt.Sprintf("%d entries", len(n.st.Log))
 	}},
-	{"ignore-stale-replies", "match 0", "match 2", func(t *testing.T, off []string) string {
+	{"ignore-stale-replies", "match index 0", "match index 2", func(t *testing.T, off []string) string {
 		b := newPlainBench(t, 3, off...)
 		n := makeLeader(b)
 		b.propose(n, 1)
 		b.give(n, 3, &raft.RequestVoteReply{Term: 2})
 		makeLeader(b)
 		b.give(n, 2, &raft.AppendEntriesReply{Term: 1, Success: true, Index: 2})
-		return fmt.Sprintf("match %d", n.st.Peers[0].Match)
+		return fmt.Sprintf("match index %d", n.st.Peers[0].Match)
 	}},
-	{"match-only-what-was-sent", "match 1", "match 4", func(t *testing.T, off []string) string {
+	{"match-only-what-was-sent", "match index 1", "match index 4", func(t *testing.T, off []string) string {
 		b := newPlainBench(t, 3, off...)
 		n := makeLeader(b)
 		b.propose(n, 3)
 		b.give(n, 2, &raft.AppendEntriesReply{Term: 1, Success: true, Index: 1})
-		return fmt.Sprintf("match %d", n.st.Peers[0].Match)
+		return fmt.Sprintf("match index %d", n.st.Peers[0].Match)
 	}},
-	{"next-above-match", "next 5", "next 3", func(t *testing.T, off []string) string {
+	{"next-above-match", "next index 5", "next index 3", func(t *testing.T, off []string) string {
 		b := newPlainBench(t, 3, off...)
 		n := makeLeader(b)
 		b.give(n, 2, &raft.AppendEntriesReply{Term: 1, Success: true, Index: 1})
@@ -120,13 +120,13 @@ var switches = []struct {
 		b.give(n, 2, &raft.AppendEntriesReply{Term: 1, Success: true, Index: 4})
 		b.propose(n, 3)
 		b.give(n, 2, &raft.AppendEntriesReply{Term: 1, Index: 5, ConflictIndex: 3})
-		return fmt.Sprintf("next %d", n.st.Peers[0].Next)
+		return fmt.Sprintf("next index %d", n.st.Peers[0].Next)
 	}},
-	{"fast-backup", "next 1", "next 4", func(t *testing.T, off []string) string {
+	{"fast-backup", "next index 1", "next index 4", func(t *testing.T, off []string) string {
 		b, n := followerWithLog(t, 3, off, 1, 1, 1, 1)
 		makeLeader(b)
 		b.give(n, 2, &raft.AppendEntriesReply{Term: 2, Index: 4, ConflictIndex: 1})
-		return fmt.Sprintf("next %d", n.st.Peers[0].Next)
+		return fmt.Sprintf("next index %d", n.st.Peers[0].Next)
 	}},
 	{"batching", "2 messages", "16 messages", func(t *testing.T, off []string) string {
 		b := newPlainBench(t, 3, off...)
@@ -145,33 +145,33 @@ var switches = []struct {
 		}
 		return fmt.Sprintf("%d messages", len(b.net))
 	}},
-	{"majority-to-commit", "commit 0", "commit 1", func(t *testing.T, off []string) string {
+	{"majority-to-commit", "commit index 0", "commit index 1", func(t *testing.T, off []string) string {
 		b := newPlainBench(t, 5, off...)
 		n := makeLeader(b)
 		b.flush(n)
 		b.give(n, 2, &raft.AppendEntriesReply{Term: 1, Success: true, Index: 1})
-		return fmt.Sprintf("commit %d", n.st.Commit)
+		return fmt.Sprintf("commit index %d", n.st.Commit)
 	}},
-	{"current-term-commit", "commit 0", "commit 1", func(t *testing.T, off []string) string {
+	{"current-term-commit", "commit index 0", "commit index 1", func(t *testing.T, off []string) string {
 		b, n := followerWithLog(t, 3, off, 1)
 		makeLeader(b)
 		b.flush(n)
 		b.give(n, 2, &raft.AppendEntriesReply{Term: 2, Success: true, Index: 1})
-		return fmt.Sprintf("commit %d", n.st.Commit)
+		return fmt.Sprintf("commit index %d", n.st.Commit)
 	}},
 	{"leader-noop", "1 entries", "0 entries", func(t *testing.T, off []string) string {
 		return fmt.Sprintf("%d entries", len(makeLeader(newPlainBench(t, 3, off...)).st.Log))
 	}},
-	{"leader-counts-own-disk", "commit 0", "commit 1", func(t *testing.T, off []string) string {
+	{"leader-counts-own-disk", "commit index 0", "commit index 1", func(t *testing.T, off []string) string {
 		b := newPlainBench(t, 3, off...)
 		n := makeLeader(b)
 		b.give(n, 2, &raft.AppendEntriesReply{Term: 1, Success: true, Index: 1})
-		return fmt.Sprintf("commit %d", n.st.Commit)
+		return fmt.Sprintf("commit index %d", n.st.Commit)
 	}},
-	{"commit-up-to-last-new-entry", "commit 1", "commit 3", func(t *testing.T, off []string) string {
+	{"commit-up-to-last-new-entry", "commit index 1", "commit index 3", func(t *testing.T, off []string) string {
 		b, n := followerWithLog(t, 3, off, 1, 1, 1)
 		b.give(n, 3, &raft.AppendEntries{Term: 2, PrevIndex: 1, PrevTerm: 1, Commit: 3})
-		return fmt.Sprintf("commit %d", n.st.Commit)
+		return fmt.Sprintf("commit index %d", n.st.Commit)
 	}},
 	{"persistent-term", "term 5", "term 0", func(t *testing.T, off []string) string {
 		b := newPlainBench(t, 3, off...)
@@ -251,12 +251,12 @@ var switches = []struct {
 		b.step(n, &raft.TransferLeadership{Handle: 100, To: 2})
 		return b.answers[b.propose(n, 1)[0]][0].Outcome.String()
 	}},
-	{"transfer-after-catch-up", "0 requests to time out", "1 requests to time out", func(t *testing.T, off []string) string {
+	{"transfer-after-catch-up", "0 TimeoutNow messages", "1 TimeoutNow messages", func(t *testing.T, off []string) string {
 		b := newBench(t, 3, off...)
 		n := b.elect(1)
 		b.propose(n, 1)
 		b.step(n, &raft.TransferLeadership{Handle: 100, To: 2})
-		return fmt.Sprintf("%d requests to time out", len(sends[*raft.TimeoutNow](n)))
+		return fmt.Sprintf("%d TimeoutNow messages", len(sends[*raft.TimeoutNow](n)))
 	}},
 	{"give-up-transfer", "accepted", "busy", func(t *testing.T, off []string) string {
 		b := newBench(t, 3, off...)
@@ -358,12 +358,12 @@ var switches = []struct {
 		}
 		return fmt.Sprintf("%d bytes", n.st.Have)
 	}},
-	{"refuse-older-snapshot", "commit 3", "commit 1", func(t *testing.T, off []string) string {
+	{"refuse-older-snapshot", "commit index 3", "commit index 1", func(t *testing.T, off []string) string {
 		b, n := followerWithLog(t, 3, off, 1, 1, 1)
 		b.allowViolations = off != nil
 		b.give(n, 2, &raft.AppendEntries{Term: 1, PrevIndex: 3, PrevTerm: 1, Commit: 3})
 		b.give(n, 2, &raft.InstallSnapshot{Term: 1, LastIndex: 1, LastTerm: 1})
-		return fmt.Sprintf("commit %d", n.st.Commit)
+		return fmt.Sprintf("commit index %d", n.st.Commit)
 	}},
 	{"snapshot-keeps-later-entries", "last index 3", "last index 2", func(t *testing.T, off []string) string {
 		b, n := followerWithLog(t, 3, off, 1, 1, 1)
@@ -399,12 +399,12 @@ var switches = []struct {
 		b.change(n, []raft.ID{1}, nil)
 		return n.st.Config.String()
 	}},
-	{"both-majorities", "commit 1", "commit 2", func(t *testing.T, off []string) string {
+	{"both-majorities", "commit index 1", "commit index 2", func(t *testing.T, off []string) string {
 		b := newBench(t, 3, off...)
 		n := b.elect(1)
 		b.change(n, []raft.ID{1}, nil)
 		b.written(n)
-		return fmt.Sprintf("commit %d", n.st.Commit)
+		return fmt.Sprintf("commit index %d", n.st.Commit)
 	}},
 	{"leave-joint-consensus", "s1", "s1 s2 s3 and s1", func(t *testing.T, off []string) string {
 		b := newBench(t, 3, off...)
@@ -427,11 +427,11 @@ var switches = []struct {
 		b := newBenchWith(t, 3, 1, off...)
 		return b.answers[b.change(b.elect(1), []raft.ID{1, 2, 3, 4}, nil)][0].Outcome.String()
 	}},
-	{"only-voters-stand", "0 questions", "3 questions", func(t *testing.T, off []string) string {
+	{"only-voters-stand", "0 pre-vote requests", "3 pre-vote requests", func(t *testing.T, off []string) string {
 		b := newBenchWith(t, 3, 1, off...)
 		n := b.nodes[3]
 		b.fire(n, raft.TimerElection)
-		return fmt.Sprintf("%d questions", len(preVotes(n)))
+		return fmt.Sprintf("%d pre-vote requests", len(preVotes(n)))
 	}},
 	{"removed-leader-steps-down", "follower", "leader", func(t *testing.T, off []string) string {
 		b := newBench(t, 3, off...)

@@ -39,10 +39,10 @@ func TestCompactReplacesALogPrefixWithASnapshot(t *testing.T) {
 	expect.Equal(t, "saved snapshot's index", s.Index, 3)
 	expect.Equal(t, "saved snapshot's term", s.Term, 1)
 	expect.Equal(t, "saved snapshot's data", string(s.Data), b.states[3])
-	expect.Equal(t, "first index", n.st.First, 4)
-	expect.Equal(t, "entries in the log", len(n.st.Log), 2)
-	expect.Equal(t, "snapshot index", n.st.Snapshot.Index, 3)
-	expect.Equal(t, "commit index", n.st.Commit, 5)
+	expect.Equal(t, "after compacting 3 of 5 entries: first index", n.st.First, 4)
+	expect.Len(t, "after compacting 3 of 5 entries: entries in the log", n.st.Log, 2)
+	expect.Equal(t, "after compacting 3 of 5 entries: snapshot index", n.st.Snapshot.Index, 3)
+	expect.Equal(t, "after compacting 3 of 5 entries: commit index", n.st.Commit, 5)
 	b.flush(n)
 	if len(n.log) != 2 {
 		t.Fatalf("entries on disk: got %+v, want exactly 2", n.log)
@@ -53,7 +53,7 @@ func TestCompactReplacesALogPrefixWithASnapshot(t *testing.T) {
 		b.step(n, &raft.Compact{Index: i, State: []byte("wrong")})
 		where := fmt.Sprintf("Compact at index %v: ", i)
 		expect.Equal(t, where+"state is unchanged", bytes.Equal(n.m.AppendState(nil), before), true)
-		expect.Equal(t, where+"Saves", len(n.out.Saves), 0)
+		expect.Len(t, where+"Saves", n.out.Saves, 0)
 	}
 }
 
@@ -378,27 +378,27 @@ func TestAppendOfCompactedEntriesIsAcknowledged(t *testing.T) {
 			t.Errorf("append after index %d: the log ends at %d, want it to keep index 5", c.prev, n.last())
 		}
 	}
-	expect.Equal(t, "last index", n.last(), 6)
+	expect.Equal(t, "last index after all appends", n.last(), 6)
 }
 
 func TestASnapshotReplacesALogThatDisagrees(t *testing.T) {
 	b, n := followerWithLog(t, 3, nil, 1, 1, 1, 1, 1, 1)
 	b.states = append(b.states, "a", "b", "c", "d")
 	b.give(n, 3, &raft.InstallSnapshot{Term: 2, LastIndex: 4, LastTerm: 2, Size: 1, Data: []byte("d")})
-	expect.Equal(t, "first index", n.st.First, 5)
-	expect.Equal(t, "entries in the log", len(n.st.Log), 0)
-	expect.Equal(t, "commit index", n.st.Commit, 4)
-	expect.Equal(t, "last applied index", n.applied, 4)
+	expect.Equal(t, "after installing snapshot 4: first index", n.st.First, 5)
+	expect.Len(t, "after installing snapshot 4: entries in the log", n.st.Log, 0)
+	expect.Equal(t, "after installing snapshot 4: commit index", n.st.Commit, 4)
+	expect.Equal(t, "after installing snapshot 4: last applied index", n.applied, 4)
 	s := n.out.Saves
 	if len(s) != 1 {
 		t.Fatalf("Saves: got %+v, want exactly 1", s)
 	}
 	expect.Equal(t, "Save's first index", s[0].From, 5)
-	expect.Equal(t, "entries in the Save", len(s[0].Entries), 0)
+	expect.Len(t, "entries in the Save", s[0].Entries, 0)
 	expect.Equal(t, "saved snapshot's index", s[0].Snapshot.Index, 4)
 	expect.Equal(t, "Save that the reply waits for", n.out.Sends[0].After, s[0].Seq)
 	b.flush(n)
-	expect.Equal(t, "entries on disk", len(n.log), 0)
+	expect.Len(t, "entries on disk", n.log, 0)
 	expect.Equal(t, "snapshot index on disk", n.base(), 4)
 	m := b.net[len(b.net)-1].msg.(*raft.AppendEntriesReply)
 	expect.Equal(t, "reply's success", m.Success, true)
@@ -418,10 +418,10 @@ func TestInstallingASnapshotKeepsALaterConfiguration(t *testing.T) {
 	b.give(n, 2, &raft.InstallSnapshot{
 		Term: 1, LastIndex: 2, LastTerm: 1, Config: raft.Config{Voters: ids(1, 2, 3)}, Size: 1, Data: []byte("b"),
 	})
-	expect.Equal(t, "first index", n.st.First, 3)
-	expect.Equal(t, "last index", n.st.Last(), 4)
-	expect.Equal(t, "configuration's index", n.st.ConfigIndex, 3)
-	expect.Equal(t, "configuration", n.st.Config.String(), c.String())
+	expect.Equal(t, "after installing snapshot 2: first index", n.st.First, 3)
+	expect.Equal(t, "after installing snapshot 2: last index", n.st.Last(), 4)
+	expect.Equal(t, "after installing snapshot 2: configuration's index", n.st.ConfigIndex, 3)
+	expect.Equal(t, "after installing snapshot 2: configuration", n.st.Config.String(), c.String())
 }
 
 // A follower is down while appends to it are lost, until the window is full and the
@@ -443,10 +443,10 @@ func fullWindow(t *testing.T, window int, off ...string) {
 		b.settle()
 	}
 	p := n.st.Peers[1]
-	expect.Equal(t, "s3's replication state", p.State, raft.PeerReplicate)
-	expect.Equal(t, "appends in flight to s3", p.InFlight, window)
+	expect.Equal(t, fmt.Sprintf("window %v, s3 down: s3's replication state", window), p.State, raft.PeerReplicate)
+	expect.Equal(t, fmt.Sprintf("window %v, s3 down: appends in flight to s3", window), p.InFlight, window)
 	if p.Next > n.st.Commit {
-		t.Fatalf("s3's next index is %v, want at most the commit index, %v", p.Next, n.st.Commit)
+		t.Fatalf("window %v, s3 down: s3's next index is %v, want at most the commit index, %v", window, p.Next, n.st.Commit)
 	}
 	b.silence(n) // otherwise the leader keeps the entries for s3
 	b.compact(n, n.st.Commit)
@@ -458,8 +458,8 @@ func fullWindow(t *testing.T, window int, off ...string) {
 		b.fire(n, raft.TimerHeartbeat)
 		b.settle()
 	}
-	expect.Equal(t, "s3's last applied index", far.applied, n.st.Commit)
-	expect.Equal(t, "s3's replication state", n.st.Peers[1].State, raft.PeerReplicate)
+	expect.Equal(t, fmt.Sprintf("window %v, s3 restarted: s3's last applied index", window), far.applied, n.st.Commit)
+	expect.Equal(t, fmt.Sprintf("window %v, s3 restarted: s3's replication state", window), n.st.Peers[1].State, raft.PeerReplicate)
 }
 
 // The bench limits chunks to 16 bytes.
@@ -504,7 +504,7 @@ func TestSnapshotStartsOnceTheNextEntryIsCompacted(t *testing.T) {
 		b.silence(n)
 		b.compact(n, n.last())
 		b.propose(n, 1)
-		expect.Equal(t, fmt.Sprint("s2 without ", off), n.st.Peers[0].State, raft.PeerSnapshot)
+		expect.Equal(t, fmt.Sprint("s2's replication state without ", off), n.st.Peers[0].State, raft.PeerSnapshot)
 	}
 }
 

@@ -65,6 +65,6 @@ func TestStateEncodingTellsAdjacentFlagsApart(t *testing.T) {
 	a := Node{heardLeader: true}
 	b := Node{repliedEarly: true}
 	if got := a.AppendState(nil); bytes.Equal(got, b.AppendState(nil)) {
-		t.Errorf("both states are encoded as %x, want different bytes", got)
+		t.Errorf("heardLeader and repliedEarly are both encoded as %x, want different bytes", got)
 	}
 }

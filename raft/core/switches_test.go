@@ -17,10 +17,10 @@ func TestEachSwitchHasItsDocumentedEffect(t *testing.T) {
 	for _, s := range switches {
 		t.Run(s.rule, func(t *testing.T) {
 			if got := s.see(t, nil); got != s.with {
-				t.Errorf("with the rule: %s, want %s", got, s.with)
+				t.Errorf("with the rule: got %s, want %s", got, s.with)
 			}
 			if got := s.see(t, []string{s.rule}); got != s.without {
-				t.Errorf("without the rule: %s, want %s", got, s.without)
+				t.Errorf("without the rule: got %s, want %s", got, s.without)
 			}
 		})
 		delete(left, s.rule)
@@ -169,7 +169,7 @@ func TestWithoutChangeInOwnTermACommittedChangeIsLost(t *testing.T) {
 			b.settleOnly(2)
 		}
 		if want := []raft.Outcome{raft.Busy, raft.Accepted}[len(off)]; b.answers[h][0].Outcome != want {
-			t.Errorf("without %v the change is %v, want %v", off, b.answers[h], want)
+			t.Errorf("without %v, the answers to s2's change are %+v, want %v first", off, b.answers[h], want)
 		}
 		b.net = nil
 		b.group = 1<<1 | 1<<4 | 1<<5

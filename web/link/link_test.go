@@ -28,8 +28,8 @@ func TestEncodeAndParseRoundTrip(t *testing.T) {
 func TestParseAcceptsAPercentEncodedScenario(t *testing.T) {
 	got, err := Parse("s=servers%203%0Aat%201s%20crash%20leader&at=1.5s&theme=dark")
 	want := Start{Scenario: "servers 3\nat 1s crash leader", At: 1500 * time.Millisecond}
-	expect.Equal(t, "the error", err, nil)
-	expect.Equal(t, "the start", got, want)
+	expect.Equal(t, "Parse's error", err, nil)
+	expect.Equal(t, "the parsed link", got, want)
 }
 
 func TestDamagedAddressesAreReported(t *testing.T) {
@@ -123,8 +123,8 @@ func TestMomentLinkRoundTripsAndDetectsTruncation(t *testing.T) {
 // Dense links depend on each byte of the dictionary.
 func TestDenseFormatIsUnchanged(t *testing.T) {
 	got, err := Parse("s=.1I0AA.w5Z6YGGBHApQ5UZcAA")
-	expect.Equal(t, "the error", err, nil)
-	expect.Equal(t, "the scenario", got.Scenario, "servers 5\nclients 5\nat 1.755s event 312 crash s2\n")
+	expect.Equal(t, "error from parsing a stored dense link", err, nil)
+	expect.Equal(t, "the stored dense link's scenario", got.Scenario, "servers 5\nclients 5\nat 1.755s event 312 crash s2\n")
 	expect.Equal(t, "the dictionary's checksum", crc32.ChecksumIEEE([]byte(dictionary)), 0x682a9b18)
 }
 

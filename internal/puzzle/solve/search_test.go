@@ -100,7 +100,7 @@ func outcomes(t *testing.T, s *solve.Search, first solve.Position) map[string]in
 	return fewest
 }
 
-func TestMergingLosesNoOutcome(t *testing.T) {
+func TestMergingEqualPositionsLosesNoOutcome(t *testing.T) {
 	for name, lines := range tasks {
 		t.Run(name, func(t *testing.T) {
 			first := start(t, lines)

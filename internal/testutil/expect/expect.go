@@ -38,6 +38,16 @@ func DeepEqual[V any](t T, what string, got, want V) bool {
 	return false
 }
 
+// Len checks that len(got) == want. A failure also shows the elements.
+func Len[V any](t T, what string, got []V, want int) bool {
+	if len(got) == want {
+		return true
+	}
+	t.Helper()
+	t.Errorf("%s: got %d (%s), want %d", what, len(got), format(got), want)
+	return false
+}
+
 // Contains checks that got contains each of the parts.
 func Contains(t T, what, got string, parts ...string) bool {
 	t.Helper()

@@ -23,6 +23,8 @@ func TestOnlyAFailedCheckReportsBothValues(t *testing.T) {
 		{"different strings", func(t T) bool { return Equal(t, "x", "", "a") }, `x: got "", want "a"`},
 		{"equal slices", func(t T) bool { return DeepEqual(t, "log", []int{1}, []int{1}) }, ""},
 		{"nil and empty slice", func(t T) bool { return DeepEqual(t, "log", nil, []int{}) }, "log:\n got nil\nwant []"},
+		{"right length", func(t T) bool { return Len(t, "votes", []int{7}, 1) }, ""},
+		{"wrong length", func(t T) bool { return Len(t, "votes", []int{7}, 2) }, "votes: got 1 ([7]), want 2"},
 		{"all parts present", func(t T) bool { return Contains(t, "x", "ab", "a", "b") }, ""},
 		{"second part missing", func(t T) bool { return Contains(t, "x", "ab", "a", "c") }, "x: want \"c\" in it, got:\nab"},
 	}

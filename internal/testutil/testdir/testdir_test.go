@@ -23,7 +23,7 @@ func TestFolderIsReusedEmptyAfterItsTestEnds(t *testing.T) {
 	})
 
 	if got := For(t, "lab"); got != first {
-		t.Fatalf("got %s, want %s again", got, first)
+		t.Fatalf("folder after the earlier test ended: got %s, want %s again", got, first)
 	}
 	if files, err := os.ReadDir(first); err != nil || len(files) > 0 {
 		t.Errorf("got the files %v and the error %v, want an empty folder", files, err)

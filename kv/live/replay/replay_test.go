@@ -133,7 +133,7 @@ func TestGapsAreReportedWithoutAViolation(t *testing.T) {
 		s := simulate(t, 2, record.FileLimit).run(1)
 		must(0, damage(s))
 		run, end, feed := s.staged()
-		expect.Contains(t, "gaps", fmt.Sprint(run.Gaps), want)
+		expect.Contains(t, "gaps reported for the damaged records", fmt.Sprint(run.Gaps), want)
 		if !run.Verdict.OK() {
 			t.Errorf("%v: the verdict is %+v, want OK", want, run.Verdict)
 		}
@@ -241,6 +241,6 @@ func TestAnEntryAfterTheEndOfTheRecordingIsIgnored(t *testing.T) {
 	states := stateWriter{out: w, id: 1}
 	states.writeUnsaved(new(raft.Status), []raft.Entry{{Index: 1, Term: 1}})
 	if len(w.events) != 0 {
-		t.Errorf("got %d events, want none", len(w.events))
+		t.Errorf("after the end, the recording got the events %+v, want none", w.events)
 	}
 }

@@ -145,7 +145,7 @@ func TestFlippedBitIsReportedOrHarmless(t *testing.T) {
 				livetest.WantError(t, err, "is damaged")
 				reported++
 			} else if !reflect.DeepEqual(got, want) {
-				t.Errorf("bit %d of byte %d of %s silently changes the contents", bit%8, at, name)
+				t.Errorf("bit %d of byte %d of %s silently changes the contents when flipped, want an error or no change", bit%8, at, name)
 			}
 			_, err = file.WriteAt(original[at:at+1], int64(at))
 			must(t, err)

@@ -109,7 +109,7 @@ func TestMigrationSurvivesACrashAtEachStep(t *testing.T) {
 		d, got, err := Open(dir)
 		must(t, err)
 		d.Close()
-		expect.Equal(t, "migrated", d.Migrated, migrates)
+		expect.Equal(t, "Open migrated the folder", d.Migrated, migrates)
 		expect.DeepEqual(t, "contents after the restart", got, want)
 	}
 	c.synced(filepath.Join(c.dir, old.head.Snapshot.Name))
@@ -138,9 +138,9 @@ func TestMigrationSurvivesACrashAtEachStep(t *testing.T) {
 
 func TestWriteFailsWithoutItsFiles(t *testing.T) {
 	for name, spoil := range map[string]func(*Disk) error{
-		"folder":   func(d *Disk) error { return os.RemoveAll(d.dir) },
-		"snapshot": func(d *Disk) error { return os.Remove(filepath.Join(d.dir, d.head.Snapshot.Name)) },
-		"copy": func(d *Disk) error {
+		"folder deleted":   func(d *Disk) error { return os.RemoveAll(d.dir) },
+		"snapshot deleted": func(d *Disk) error { return os.Remove(filepath.Join(d.dir, d.head.Snapshot.Name)) },
+		"folder replaced by a copy": func(d *Disk) error {
 			moved := filepath.Join(t.TempDir(), "moved")
 			return errors.Join(os.Rename(d.dir, moved), os.CopyFS(d.dir, os.DirFS(moved)))
 		},

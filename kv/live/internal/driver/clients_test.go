@@ -123,7 +123,7 @@ func TestFullStoreOnlyShrinks(t *testing.T) {
 	c.want("a", value)
 	c.want("c", "")
 	must(t, errors.Join(c.put("b", strings.ToUpper(value)), c.put("missing", ""), c.put("a", ""), c.put("c", value)))
-	c.awaitStatus("the size", func(r remote.Report) bool { return r.Store == 1000 })
+	c.awaitStatus("a store size of 1000 bytes", func(r remote.Report) bool { return r.Store == 1000 })
 }
 
 func TestEmptiedStoreFreesItsSnapshot(t *testing.T) {
@@ -159,7 +159,7 @@ func TestWriteInTheLogIsNotRefused(t *testing.T) {
 			r, _ = wire.DecodeResponse(b)
 		}
 		if r.Status != want {
-			t.Errorf("response %d, to request %d, has the status %d, want %d", i+1, r.Tag, r.Status, want)
+			t.Errorf("response %v, to request %v, has the status %q, want %q", i+1, r.Tag, statusName(r.Status), statusName(want))
 		}
 	}
 	c.want("x", "12")

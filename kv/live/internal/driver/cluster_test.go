@@ -106,6 +106,12 @@ func (c *cluster) do(ctx context.Context, op kv.Op) (string, error) {
 	return string(r.Value), err
 }
 
+// statusName is like Status.String, but also knows package wire's statuses.
+func statusName(s kv.Status) string {
+	names := map[kv.Status]string{wire.Invalid: "invalid", wire.TooLarge: "too large", wire.Superseded: "superseded", wire.Unfinished: "unfinished"}
+	return cmp.Or(names[s], s.String())
+}
+
 func appendOp(key, value string) kv.Op { return kv.Op{Kind: kv.Append, Key: key, Value: value} }
 
 func (c *cluster) append(key, value string) error {
@@ -116,7 +122,7 @@ func (c *cluster) append(key, value string) error {
 func (c *cluster) want(key, want string) {
 	c.t.Helper()
 	if got, err := c.do(c.ctx, kv.Op{Kind: kv.Get, Key: key}); got != want || err != nil {
-		c.t.Fatalf("%s is %.50q (%d bytes, error %v), want %.50q (%d bytes)", key, got, len(got), err, want, len(want))
+		c.t.Fatalf("key %.50q is %.50q (%d bytes, error %v), want %.50q (%d bytes)", key, got, len(got), err, want, len(want))
 	}
 }
 

@@ -47,9 +47,9 @@ func TestDeposedLeaderGivesNoResultOfAMembershipChange(t *testing.T) {
 		later  func(*virtualCluster)
 		kind   kv.Kind
 	}{
-		"is a voter":         {[]func(*virtualCluster){add}, remove, wire.AddMember},
-		"is removed":         {[]func(*virtualCluster){add, remove}, add, wire.RemoveMember},
-		"was never a member": {nil, add, wire.RemoveMember},
+		"adding a voter that was since removed":     {[]func(*virtualCluster){add}, remove, wire.AddMember},
+		"removing a server that has since rejoined": {[]func(*virtualCluster){add, remove}, add, wire.RemoveMember},
+		"removing a stranger that has since joined": {nil, add, wire.RemoveMember},
 	} {
 		t.Run(name, func(t *testing.T) {
 			runVirtual(t, 3, Config{changeEffects: withoutQuorumCheck}, func(t *testing.T, c *virtualCluster) {
@@ -82,7 +82,7 @@ func TestDeposedLeaderGivesNoResultOfAMembershipChange(t *testing.T) {
 					must(t, err)
 				}
 				if r.Status != kv.NotLeader {
-					t.Errorf("the deposed leader replies with the status %d and %q, want NotLeader", r.Status, r.Value)
+					t.Errorf("the deposed leader replies with the status %q and %q, want NotLeader", statusName(r.Status), r.Value)
 				}
 			})
 		})

@@ -5,6 +5,7 @@ package driver
 import (
 	"context"
 	"errors"
+	"fmt"
 	"log/slog"
 	"os"
 	"sync"
@@ -121,7 +122,7 @@ func TestPowerFailureCatchesADriverThatRepliesEarly(t *testing.T) {
 	var err error
 	// On a busy machine, a round can pass without any reply.
 	for try := 0; try < 20 && err == nil; try++ {
-		t.Run("", func(t *testing.T) { err = failPower(t, 1, early) })
+		t.Run(fmt.Sprint("try ", try+1), func(t *testing.T) { err = failPower(t, 1, early) })
 	}
 	wantError(t, err, "not linearizable")
 }

@@ -33,7 +33,7 @@ func TestNoErrorDeniesAPossibleEffect(t *testing.T) {
 			w := httptest.NewRecorder()
 			writeError(w, &remote.Error{Status: kv.Status(status), Maybe: maybe, Cause: io.EOF})
 			if deniesEffect(w.Code, w.Body.String()) == maybe {
-				t.Errorf("status %d, maybe %v: %d %s; want it to deny an effect exactly if maybe is false", status, maybe, w.Code, w.Body)
+				t.Errorf("status %v (%v) with Maybe=%v gives HTTP %v %q, want it to deny an effect exactly if Maybe is false", status, statusName(kv.Status(status)), maybe, w.Code, w.Body)
 			}
 		}
 	}

@@ -102,8 +102,8 @@ func TestFollowerThatCannotReplyIsNotHealthy(t *testing.T) {
 	c.restart(3, func(config *Config) { config.Cluster[1], config.Cluster[2] = livetest.Address(t), livetest.Address(t) })
 	must(t, c.append("x", "a"))
 	c.awaitPage(3, "/healthz", 503, "cannot reply to its leader")
-	c.awaitStatus("its lag", func(r remote.Report) bool { return r.ID == 3 && r.Lag > 0 })
-	livetest.Await(t, "its lag in the metrics", func() bool {
+	c.awaitStatus("s3's lag in the status", func(r remote.Report) bool { return r.ID == 3 && r.Lag > 0 })
+	livetest.Await(t, "s3's lag in the metrics", func() bool {
 		page := c.http(c.leader().ID, "GET", "/metrics", "", 200)
 		_, lag, found := strings.Cut(page, `raftarium_follower_lag{server="3"} `)
 		return found && lag[0] != '0' && strings.Contains(page, "\nraftarium_store_bytes 2\n")
@@ -234,7 +234,7 @@ func TestOnlyARefusalOfAnAcknowledgedEntryProvesALoss(t *testing.T) {
 func TestConnectionsLeaveFilesForTheDisk(t *testing.T) {
 	for files, want := range map[int]int{64: 16, 1024: 896, 1 << 20: maxConnections} {
 		if got := connectionLimit(files); got != want {
-			t.Errorf("%d files: %d connections, want %d", files, got, want)
+			t.Errorf("connectionLimit(%d files) = %d, want %d", files, got, want)
 		}
 	}
 }

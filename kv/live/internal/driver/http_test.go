@@ -279,7 +279,7 @@ func TestAFullTLSServerNamesItsLimit(t *testing.T) {
 	must(t, err)
 	defer response.Body.Close()
 	if response.StatusCode != http.StatusServiceUnavailable {
-		t.Errorf("got status %d, want 503", response.StatusCode)
+		t.Errorf("/healthz of a full server: got status %d, want 503", response.StatusCode)
 	}
 
 	_, err = security.Dial(t.Context(), startFull(maxRefusals), wire.ClientPath, new(wire.Status))

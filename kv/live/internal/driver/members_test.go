@@ -219,7 +219,7 @@ func TestHealthOfARemovedServerSaysSo(t *testing.T) {
 				t.Helper()
 				time.Sleep(5 * time.Second)
 				if got, text := c.request(id, "GET", "/healthz", ""); got != status || !strings.HasPrefix(text, start) {
-					t.Errorf("%s: got %d %q, want %d %q", role, got, text, status, start)
+					t.Errorf("/healthz of the former %s: got %d %q, want %d %q", role, got, text, status, start)
 				}
 			}
 			must(t, c.RemoveMember(c.ctx, id))

@@ -71,8 +71,8 @@ func TestLockRecipeClaimsTheLockOnlyIfItHoldsIt(t *testing.T) {
 		holds         bool
 		finalOwner    string
 	}{
-		"free":                {nothing, nothing, 204, 204, true, ""},
-		"taken":               {func(l *lockTrial) { l.put("lock", "bob") }, nothing, 412, 412, false, "bob"},
+		"lock is free":        {nothing, nothing, 204, 204, true, ""},
+		"lock is taken":       {func(l *lockTrial) { l.put("lock", "bob") }, nothing, 412, 412, false, "bob"},
 		"late commit":         {hang, resume, 504, 204, true, ""},
 		"late failure":        {func(l *lockTrial) { l.put("lock", "bob"); hang(l) }, resume, 504, 412, false, "bob"},
 		"session ends before": {(*lockTrial).endSessions, nothing, 410, 410, false, ""},
@@ -140,7 +140,7 @@ func TestLockRecipeTurnsToAnotherServer(t *testing.T) {
 	t.Parallel()
 	for before, request := range []string{"session", "put", "get", "end of the session", "release"} {
 		for _, executes := range []bool{false, true} {
-			t.Run(fmt.Sprintf("%s, executed %v", request, executes), func(t *testing.T) {
+			t.Run(fmt.Sprintf("server fails at %s, executed=%v", request, executes), func(t *testing.T) {
 				t.Parallel()
 				c := startCluster(t, 1, Config{})
 				proxy := httputil.NewSingleHostReverseProxy(&url.URL{Scheme: "http", Host: c.base.Cluster[1]})

@@ -91,25 +91,25 @@ func TestRefusedWriteHasNoEffect(t *testing.T) {
 		reason string
 		cause  func(r *rig, q *wire.Request)
 	}{
-		"follower":            {kv.NotLeader, "", func(r *rig, _ *wire.Request) { r.depose() }},
-		"follower, condition": {kv.NotLeader, "", func(r *rig, q *wire.Request) { r.depose(); q.Condition = always }},
-		"follower, Expire":    {kv.NotLeader, "", func(r *rig, q *wire.Request) { r.depose(); q.Kind = kv.Expire }},
-		"token":               {wire.Invalid, "did not issue", func(_ *rig, q *wire.Request) { q.Session[15]++ }},
-		"number":              {wire.Invalid, "begin at 1", func(_ *rig, q *wire.Request) { q.Seq = 0 }},
-		"kind":                {wire.Invalid, "not a known", func(_ *rig, q *wire.Request) { q.Kind = 40 }},
-		"condition":           {wire.Invalid, "invalid condition", func(_ *rig, q *wire.Request) { q.Condition = "*" }},
-		"full log":            {kv.Busy, overloaded, func(r *rig, _ *wire.Request) { r.fillLog() }},
-		"full log, Expire":    {kv.Busy, overloaded, func(r *rig, q *wire.Request) { r.fillLog(); q.Kind = kv.Expire }},
-		"full store":          {wire.TooLarge, "the store has", func(r *rig, _ *wire.Request) { r.handler.writes.maxStore = 2 }},
-		"full store, swap":    {wire.TooLarge, "the store has", func(r *rig, q *wire.Request) { r.handler.writes.maxStore, q.Kind = 2, kv.CompareAndSwap }},
-		"new leader":          {kv.Busy, "does not know the size", func(r *rig, _ *wire.Request) { r.handler.writes.maxStore, r.appliedTerm = 2, 0 }},
-		"full value":          {wire.TooLarge, "1048577 bytes", func(r *rig, _ *wire.Request) { r.commit(almostFull) }},
+		"write to a follower":             {kv.NotLeader, "", func(r *rig, _ *wire.Request) { r.depose() }},
+		"conditional write to a follower": {kv.NotLeader, "", func(r *rig, q *wire.Request) { r.depose(); q.Condition = always }},
+		"Expire to a follower":            {kv.NotLeader, "", func(r *rig, q *wire.Request) { r.depose(); q.Kind = kv.Expire }},
+		"forged session token":            {wire.Invalid, "did not issue", func(_ *rig, q *wire.Request) { q.Session[15]++ }},
+		"sequence number 0":               {wire.Invalid, "begin at 1", func(_ *rig, q *wire.Request) { q.Seq = 0 }},
+		"unknown operation":               {wire.Invalid, "not a known", func(_ *rig, q *wire.Request) { q.Kind = 40 }},
+		"malformed condition":             {wire.Invalid, "invalid condition", func(_ *rig, q *wire.Request) { q.Condition = "*" }},
+		"full log":                        {kv.Busy, overloaded, func(r *rig, _ *wire.Request) { r.fillLog() }},
+		"full log, Expire":                {kv.Busy, overloaded, func(r *rig, q *wire.Request) { r.fillLog(); q.Kind = kv.Expire }},
+		"full store":                      {wire.TooLarge, "the store has", func(r *rig, _ *wire.Request) { r.handler.writes.maxStore = 2 }},
+		"full store, swap":                {wire.TooLarge, "the store has", func(r *rig, q *wire.Request) { r.handler.writes.maxStore, q.Kind = 2, kv.CompareAndSwap }},
+		"new leader lacks the store size": {kv.Busy, "does not know the size", func(r *rig, _ *wire.Request) { r.handler.writes.maxStore, r.appliedTerm = 2, 0 }},
+		"full value":                      {wire.TooLarge, "1048577 bytes", func(r *rig, _ *wire.Request) { r.commit(almostFull) }},
 		"full value, condition": {wire.TooLarge, "1048577 bytes", func(r *rig, q *wire.Request) {
 			r.commit(almostFull)
 			q.Condition = always
 		}},
 		"full value in the log": {kv.Busy, "near its limit", func(r *rig, _ *wire.Request) { r.ask(r.first(almostFull)) }},
-		"many conditions": {kv.Busy, overloaded, func(r *rig, q *wire.Request) {
+		"too many conditions": {kv.Busy, overloaded, func(r *rig, q *wire.Request) {
 			r.commit(almostFull)
 			other := r.first(appendOp("x", ""))
 			for other.Condition = `{"Match":["\"other\""]}`; r.handler.writes.examined <= maxExaminedBytes; other.Seq++ {
@@ -117,7 +117,7 @@ func TestRefusedWriteHasNoEffect(t *testing.T) {
 			}
 			q.Condition = always
 		}},
-		"many requests": {kv.Busy, overloaded, func(r *rig, _ *wire.Request) {
+		"too many requests": {kv.Busy, overloaded, func(r *rig, _ *wire.Request) {
 			for i := range kv.ClientID(maxRequests) {
 				r.queues.clients.pending[firstReader+i] = request{}
 			}
@@ -130,18 +130,18 @@ func TestRefusedWriteHasNoEffect(t *testing.T) {
 			test.cause(r, &q)
 			got := r.ask(q)()
 			if got == nil {
-				t.Fatalf("got no response, want status %d", test.status)
+				t.Fatalf("got no response, want the status %q", statusName(test.status))
 			}
-			expect.Equal(t, "status", got.Status, test.status)
-			expect.Contains(t, "reason", string(got.Value), test.reason)
+			expect.Equal(t, "refusal's status", statusName(got.Status), statusName(test.status))
+			expect.Contains(t, "refusal's reason", string(got.Value), test.reason)
 
 			r.sync()
 			var st kv.ServerStatus
 			r.service.Inspect(&st)
-			expect.Equal(t, "x contains the refused write", strings.Contains(r.value("x"), "!"), false)
-			expect.Equal(t, "waiting requests", len(st.Waiting), 0)
-			expect.Equal(t, "session's ID", st.Sessions[0].ID, 2)
-			expect.Equal(t, "session's Seq", st.Sessions[0].Seq, 0)
+			expect.Equal(t, "after the refusal: x contains the refused write", strings.Contains(r.value("x"), "!"), false)
+			expect.Len(t, "after the refusal: waiting requests", st.Waiting, 0)
+			expect.Equal(t, "after the refusal: session's ID", st.Sessions[0].ID, 2)
+			expect.Equal(t, "after the refusal: session's Seq", st.Sessions[0].Seq, 0)
 		})
 	}
 }
@@ -159,7 +159,7 @@ func TestRefusedWriteCanBeRepeated(t *testing.T) {
 	}
 	expect.Equal(t, "retry's status", got().Status, kv.OK)
 	expect.Equal(t, "retry is a duplicate", got().Duplicate, false)
-	expect.Equal(t, "x", r.value("x"), "a")
+	expect.Equal(t, "x after the retry", r.value("x"), "a")
 }
 
 // The first try is in the log, so its retry must not be refused for the room that it takes.
@@ -185,8 +185,8 @@ func TestWriteAfterTheEndOfItsSessionHasNoEffect(t *testing.T) {
 	r.ask(wire.Request{Session: q.Session, Op: kv.Op{Kind: kv.Expire}})
 	got := r.ask(q)
 	r.sync()
-	expect.Equal(t, "status", got().Status, kv.Expired)
-	expect.Equal(t, "x", r.value("x"), "")
+	expect.Equal(t, "status of a write after its session ended", got().Status, kv.Expired)
+	expect.Equal(t, "x after that write", r.value("x"), "")
 }
 
 func TestDeposedLeaderDoesNotRefuseAWriteInItsLog(t *testing.T) {
@@ -196,10 +196,10 @@ func TestDeposedLeaderDoesNotRefuseAWriteInItsLog(t *testing.T) {
 	if got() == nil {
 		t.Fatal("the write got no response, want Lost")
 	}
-	expect.Equal(t, "status", got().Status, kv.Lost)
+	expect.Equal(t, "status of the pending write after the step-down", got().Status, kv.Lost)
 }
 
-func TestRequestsThatMissTheQueueAreRefused(t *testing.T) {
+func TestInvalidOrExcessRequestsAreRefusedWithoutQueueing(t *testing.T) {
 	s := &server{ctx: t.Context(), requests: make(chan request)} // always full
 	s.status.Store(new(wire.Status))
 	conn, _ := s.connectLocally()
@@ -218,9 +218,9 @@ func TestRequestsThatMissTheQueueAreRefused(t *testing.T) {
 			must(t, err)
 			got, _ := wire.DecodeResponse(b)
 			if got.Status != want {
-				t.Errorf("%.20v: got %+v, want status %d", op, got, want)
+				t.Errorf("%.20v: got the status %q (%q), want %q", op, statusName(got.Status), got.Value, statusName(want))
 			}
-			expect.Equal(t, "queued bytes", s.queuedBytes.Load(), 0)
+			expect.Equal(t, fmt.Sprintf("queued bytes after refusing %.20v", op), s.queuedBytes.Load(), 0)
 		}
 	}
 	for running, want := range map[int64]string{0: "has not joined", maxHTTPOperations: overloaded} {
@@ -228,6 +228,6 @@ func TestRequestsThatMissTheQueueAreRefused(t *testing.T) {
 		w := httptest.NewRecorder()
 		s.gateway.serve(w, httptest.NewRequest("POST", "/kv/x", nil), appendOp("x", ""))
 		expect.Equal(t, fmt.Sprintf("status with %d running operations", running), w.Code, 503)
-		expect.Contains(t, "body", w.Body.String(), want, "no effect")
+		expect.Contains(t, fmt.Sprintf("body with %v running operations", running), w.Body.String(), want, "no effect")
 	}
 }

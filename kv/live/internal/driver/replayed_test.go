@@ -93,7 +93,7 @@ func TestReplayDoesNotBlameTheRetryOfAConditionalWrite(t *testing.T) {
 		c.network.SetRoute(nil)
 
 		for _, gap := range c.replayCorrectRun().Gaps {
-			expect.Contains(t, "gap", gap, "conditional write")
+			expect.Contains(t, "reason for a gap in the replay", gap, "conditional write")
 		}
 	})
 }

@@ -52,7 +52,7 @@ func TestRefusedStartLeavesTheFolderAsItWas(t *testing.T) {
 		{"", 1, taken.Addr().String(), "listen"},
 		{"format2-outdated", 1, livetest.Address(t), "lacks entries"},
 	} {
-		t.Run(fmt.Sprint(test.sample, " ", test.reason), func(t *testing.T) {
+		t.Run(fmt.Sprintf("folder %q refused with %q", test.sample, test.reason), func(t *testing.T) {
 			data := filepath.Join(t.TempDir(), "data")
 			if test.sample != "" {
 				must(t, os.CopyFS(data, os.DirFS("testdata/"+test.sample)))
@@ -61,8 +61,8 @@ func TestRefusedStartLeavesTheFolderAsItWas(t *testing.T) {
 			config := Config{ID: test.id, Data: data, Cluster: map[raft.ID]string{test.id: test.address}, Log: slog.New(slog.DiscardHandler)}
 			wantError(t, Run(livetest.Context(t), config), test.reason)
 			after := folderContents(t, data)
-			expect.Equal(t, "the folder exists", after != nil, before != nil)
-			expect.DeepEqual(t, "files", slices.Sorted(maps.Keys(after)), slices.Sorted(maps.Keys(before)))
+			expect.Equal(t, "after the refused start: the folder exists", after != nil, before != nil)
+			expect.DeepEqual(t, "after the refused start: files", slices.Sorted(maps.Keys(after)), slices.Sorted(maps.Keys(before)))
 			for name := range before {
 				expect.Equal(t, name+" is unchanged", after[name] == before[name], true)
 			}

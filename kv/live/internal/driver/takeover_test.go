@@ -207,7 +207,7 @@ func TestSnapshotArrivesIfTheQuorumNeedsItsReceiver(t *testing.T) {
 			must(t, c.stop(followers[1]))
 			c.wantNoElection(load{1, 10})
 			if !strings.Contains(c.log.String(), "restored a snapshot") {
-				t.Error("the log lacks \"restored a snapshot\", want the follower to catch up from one")
+				t.Errorf("at %v kbit/s: the log lacks \"restored a snapshot\", want the follower to catch up from one", rate/kbit)
 			}
 		})
 	}

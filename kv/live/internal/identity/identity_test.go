@@ -34,7 +34,7 @@ func TestFoundersAgreeInAnyOrder(t *testing.T) {
 	for _, other := range []*identity.Identity{second, late} {
 		err := first.Check(other)
 		where := fmt.Sprintf("%v: ", other.Server)
-		expect.Equal(t, where+"Check", err, nil)
+		expect.Equal(t, where+"error from s2's Check of its identity", err, nil)
 		expect.Equal(t, where+"secret", other.Secret, first.Secret)
 	}
 	if first.WithMembers(map[raft.ID]identity.Member{1: {ID: 1, Disk: "other"}}) != first {

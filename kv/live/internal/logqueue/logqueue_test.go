@@ -72,6 +72,6 @@ func TestStopGivesUpOnABlockedOutput(t *testing.T) {
 		close(out.resume)
 		synctest.Wait()
 		expect.Equal(t, "time that stop took", waited, flushTimeout)
-		expect.Equal(t, "lines written", len(out.lines), 1)
+		expect.Len(t, "lines written", out.lines, 1)
 	})
 }

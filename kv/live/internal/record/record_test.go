@@ -43,7 +43,7 @@ func TestRecordsOfFormat1(t *testing.T) {
 		if err != nil {
 			t.Fatalf("playing %v: %v", name, err)
 		}
-		expect.Equal(t, where+"end", end, Stopped)
+		expect.Equal(t, where+"ending (0 cut, 1 stopped, 2 full)", end, Stopped)
 		expect.Equal(t, where+"replayed value", string(st.Keys[1].Value), want)
 	}
 }
@@ -73,7 +73,7 @@ func TestStoredRecordsReplaySwapsAndASlowDisk(t *testing.T) {
 			}
 		}
 		expect.Equal(t, path, fmt.Sprintf("requests: %d, swaps: %v, slow: %v", requests, swaps, slow), want)
-		expect.Equal(t, path+": end", r.End, Stopped)
+		expect.Equal(t, path+": ending (0 cut, 1 stopped, 2 full)", r.End, Stopped)
 	}
 }
 
@@ -81,7 +81,7 @@ func TestCutRecordIsReadableAndDamageIsReported(t *testing.T) {
 	b := sample(t, "00000001.rec")
 	for size := 100; size < len(b); size += 7 {
 		if _, end, err := play(b[:size], server.New()); err != nil || end != Cut {
-			t.Fatalf("record cut to %v bytes: end %v, error %v; want Cut and no error", size, end, err)
+			t.Fatalf("record cut to %v bytes: ending %v (1 stopped, 2 full), error %v; want Cut and no error", size, end, err)
 		}
 	}
 	_, _, err := play(bytes.Replace(b, []byte("hello"), []byte("Hello"), 1), server.New())
@@ -123,7 +123,7 @@ func TestRecordsAreBounded(t *testing.T) {
 			t.Fatalf("record %v has %v steps (error %v), want at least 10", n, steps, err)
 		}
 		if end != Full {
-			t.Fatalf("record %v ends as %v (error %v), want Full", n, end, err)
+			t.Fatalf("record %v ends as %v (0 cut, 1 stopped; error %v), want Full", n, end, err)
 		}
 		livetest.Must(t, os.Truncate(paths[len(paths)-1], FileLimit))
 	}

@@ -1,6 +1,7 @@
 package remote
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -21,6 +22,18 @@ import (
 
 // hangUp makes a fake server close the connection instead of responding.
 const hangUp kv.Status = 255
+
+// giveUp makes the caller cancel during a try.
+const giveUp kv.Status = 254
+
+// statusName also names the statuses that package kv doesn't know.
+func statusName(s kv.Status) string {
+	names := map[kv.Status]string{
+		hangUp: "hang-up", giveUp: "caller gives up",
+		wire.Invalid: "invalid", wire.TooLarge: "too large", wire.Superseded: "superseded", wire.Unfinished: "unfinished",
+	}
+	return cmp.Or(names[s], s.String())
+}
 
 func fakeServer(t *testing.T, answer func(wire.Request) kv.Status) string {
 	s := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
@@ -71,7 +84,7 @@ func TestSlowServerReceivesNoCopies(t *testing.T) {
 		return kv.OK
 	})))
 	if n := requests.Load(); n != 2 {
-		t.Errorf("%d requests, want a Register and an Append", n)
+		t.Errorf("the server received %d requests, want a Register and an Append", n)
 	}
 }
 
@@ -81,13 +94,12 @@ func TestWriteMovesToANewSessionOnlyIfEachTryWasRefused(t *testing.T) {
 		script := []kv.Status{kv.OK, first, kv.Expired, kv.OK, kv.OK}
 		err := appendOnce(t, time.Hour, fakeServer(t, func(wire.Request) kv.Status { return script[requests.Add(1)-1] }))
 		if !errors.Is(err, want) {
-			t.Errorf("status %d, then expired: got %v, want %v", first, err, want)
+			t.Errorf("Append answered with %q, then expired: got the error %v, want %v", statusName(first), err, want)
 		}
 	}
 }
 
 func TestErrorHasNoEffectOnlyIfEachTryWasRefused(t *testing.T) {
-	const giveUp kv.Status = 254 // the caller does, during this try
 	defer func(old kv.ClientTiming) { timing = old }(timing)
 	timing = kv.ClientTiming{Timeout: time.Hour, Backoff: time.Microsecond}
 	maybe := func(kind kv.Kind, script ...kv.Status) bool {
@@ -105,7 +117,7 @@ func TestErrorHasNoEffectOnlyIfEachTryWasRefused(t *testing.T) {
 		livetest.Must(t, err)
 		defer c.Abort()
 		if _, err = c.Call(ctx, wire.Request{Op: kv.Op{Kind: kind, Key: "x"}}); err == nil {
-			t.Fatalf("%v with the statuses %d succeeded, want an error", kind, script)
+			t.Fatalf("%v answered with %q, then %q succeeded, want an error", kind, statusName(script[0]), statusName(script[len(script)-1]))
 		}
 		return errors.Is(err, kv.ErrMaybe)
 	}
@@ -119,7 +131,7 @@ func TestErrorHasNoEffectOnlyIfEachTryWasRefused(t *testing.T) {
 				kv.Put: open || unknown, kv.CompareAndSwap: open || unknown, kv.Get: false, kv.Register: false,
 				wire.AddMember: changeMayHaveBegun, wire.RemoveMember: changeMayHaveBegun,
 			} {
-				expect.Equal(t, fmt.Sprintf("%v with the statuses %d and %d: error is ErrMaybe", kind, first, last), maybe(kind, first, last), want)
+				expect.Equal(t, fmt.Sprintf("%v answered with %q, then %q: error is ErrMaybe", kind, statusName(first), statusName(last)), maybe(kind, first, last), want)
 			}
 		}
 	}

@@ -41,7 +41,7 @@ func TestCloseEndsTheWriter(t *testing.T) {
 			}
 			synctest.Wait()
 			c.Close()
-			expect.Equal(t, fmt.Sprintf("Send after %v frames and Close", frames), c.Send(Bytes("x")), false)
+			expect.Equal(t, fmt.Sprintf("Send after %v frames and Close succeeds", frames), c.Send(Bytes("x")), false)
 		})
 	}
 }
@@ -63,7 +63,7 @@ func TestOnlyAnIncompleteFrameIsProgress(t *testing.T) {
 			if string(got) != "abcd" {
 				t.Errorf("Receive = %q, %v; want \"abcd\"", got, err)
 			}
-			expect.Equal(t, "progress reports", calls, want)
+			expect.Equal(t, "progress reports (none for a whole frame, two for one in three parts)", calls, want)
 		}
 	})
 }

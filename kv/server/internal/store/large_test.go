@@ -132,7 +132,7 @@ func TestEmptyValuesFreeTheirKeys(t *testing.T) {
 	if held > keys*size/20 {
 		t.Errorf("%v deleted keys use %v bytes, want at most %v", keys, held, keys*size/20)
 	}
-	expect.Equal(t, "size", s.Size(), 0)
+	expect.Equal(t, "size after emptying all values", s.Size(), 0)
 	if len(s.Inspect(nil)) > maxRecent {
 		t.Errorf("Inspect lists %v keys, want at most %v", len(s.Inspect(nil)), maxRecent)
 	}

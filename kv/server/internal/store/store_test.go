@@ -249,7 +249,7 @@ func TestDecodeSaysWhatIsWrong(t *testing.T) {
 		"\x02\x01y\x00\x01x\x00": `key "x" follows "y"`,
 	} {
 		if _, _, err := Decode([]byte(encoded)); err == nil || !strings.Contains(err.Error(), want) {
-			t.Errorf("%q: got %v, want an error that says %q", encoded, err, want)
+			t.Errorf("Decode(%q): got %v, want an error that says %q", encoded, err, want)
 		}
 	}
 }
