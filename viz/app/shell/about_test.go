@@ -30,16 +30,16 @@ func TestMainMenuLeadsToThePaper(t *testing.T) {
 		host := &browsingHost{Host: r.model.host}
 		r.model.host = host
 		r.chooseInMenu("About")
-		expect.Contains(t, fmt.Sprintf("%v: the text of About", size), r.node("dialog/text").Label, "consensus algorithm")
+		expect.Contains(t, fmt.Sprintf("size %v: the text of About", size), r.node("dialog/text").Label, "consensus algorithm")
 		r.click("dialog/ok")
 		if len(host.pages) != 1 || host.pages[0] != "https://raft.github.io/raft.pdf" {
-			t.Errorf("%v: the browser shows %q, want only the paper", size, host.pages)
+			t.Errorf("size %v: the browser shows %q, want only the paper", size, host.pages)
 		}
-		expect.Equal(t, fmt.Sprintf("%v: the open dialog", size), r.screen.Dialog(), onscreen.NoDialog)
+		expect.Equal(t, fmt.Sprintf("size %v: the open dialog", size), nameOf(r.screen.Dialog()), nameOf(onscreen.NoDialog))
 		host.err = errors.New("no browser")
 		r.chooseInMenu("About")
 		r.click("dialog/ok")
-		expect.Contains(t, fmt.Sprintf("%v: the dialog without a browser", size), r.node("dialog/text").Label, "https://raft.github.io/raft.pdf")
+		expect.Contains(t, fmt.Sprintf("size %v: the dialog without a browser", size), r.node("dialog/text").Label, "https://raft.github.io/raft.pdf")
 	}
 }
 
@@ -64,7 +64,7 @@ func TestTheFirstPageLeadsToTheBookIfTheSiteHasIt(t *testing.T) {
 		r.click("menu/program")
 		for _, n := range r.tree.Nodes {
 			if strings.Contains(strings.ToLower(n.Label), "book") {
-				t.Errorf("%v: a site without the book has %q", size, n.Label)
+				t.Errorf("size %v: a site without the book has %q, want no mention of it", size, n.Label)
 			}
 		}
 		r.key("Escape")
@@ -78,11 +78,11 @@ func TestTheFirstPageLeadsToTheBookIfTheSiteHasIt(t *testing.T) {
 		r.click("welcome/book")
 		r.click("menu/program")
 		if last := r.find("menu/", "About").Rect; last.Y+last.H > size.Y {
-			t.Errorf("%v: the menu ends below the screen", size)
+			t.Errorf("size %v: the menu's last entry is at %v, want it on the screen", size, last)
 		}
 		r.click(r.find("menu/", "Read the book").ID)
 		if want := []string{"manual/book.html", "manual/book.html"}; !slices.Equal(host.pages, want) {
-			t.Errorf("%v: the browser shows %q, want %q", size, host.pages, want)
+			t.Errorf("size %v: the browser shows %q, want %q", size, host.pages, want)
 		}
 	}
 }

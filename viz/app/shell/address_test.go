@@ -42,7 +42,7 @@ func TestALinkRestoresTheMoment(t *testing.T) {
 	expect.Equal(t, "the restored position", got, want)
 	expect.Equal(t, "the restored futures", other.Futures(), r.Futures())
 	if want.About == "" {
-		t.Error("the link lacks the explanation")
+		t.Errorf("the link is %+v, want it to name the open explanation", want)
 	}
 }
 
@@ -80,10 +80,10 @@ func TestLinkOfAnotherVersionOpensAtItsTime(t *testing.T) {
 			expect.Equal(t, when+": the view", got.View, want.View)
 			expect.Equal(t, when+": the selection", got.Select, want.Select)
 			if got.View == "" {
-				t.Errorf("%s: the view is missing", when)
+				t.Errorf("%s: the link opens no view, want the sender's", when)
 			}
 			if got.Select == "" {
-				t.Errorf("%s: the selection is missing", when)
+				t.Errorf("%s: the link selects nothing, want the sender's selection", when)
 			}
 			expect.Contains(t, when+": the dialog's text", r.message.Text, "different version")
 			if r.click("dialog/ok"); (r.travel == before) == first {
@@ -93,7 +93,7 @@ func TestLinkOfAnotherVersionOpensAtItsTime(t *testing.T) {
 	}
 }
 
-func TestALongWayToALinkCanBeCancelled(t *testing.T) {
+func TestALongJumpToALinksTimeCanBeCancelled(t *testing.T) {
 	r := openWith(t, wide, Options{Budget: 200}).lead()
 	before := r.view.Digest
 	r.OpenAddress(link.Start{Scenario: "servers 3\n", At: time.Hour, Events: 1e7}.Encode(), false)
@@ -112,13 +112,13 @@ func TestBackKeepsNewerFutures(t *testing.T) {
 	r.tick(addressInterval)
 	forked, history := r.view.Digest, slices.Clone(r.host.history)
 	if len(history) != 2 {
-		t.Fatalf("%d entries in the history, want 2", len(history))
+		t.Fatalf("the browser's history is %+v, want 2 entries", history)
 	}
 	for i, want := range []uint64{end, forked} {
 		r.OpenAddress(history[i].Encode(), false)
 		r.settle()
 		expect.Equal(t, fmt.Sprintf("history entry %v: the digest", i), r.view.Digest, want)
-		expect.Equal(t, fmt.Sprintf("history entry %v: the number of futures", i), len(r.travel.Futures()), 2)
+		r.wantFutures(fmt.Sprintf("history entry %v: the futures", i), 2)
 	}
 }
 

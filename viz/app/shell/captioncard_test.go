@@ -36,7 +36,7 @@ func (r *rig) checkEntryCard(id string, before map[string]draw.Rect) {
 	r.t.Helper()
 	card, said := r.node(cards.ID).Rect, r.node(cards.TextID).Label
 	if after := r.places(); !maps.Equal(after, before) {
-		r.t.Errorf("a click on %s moves things from %v to %v", id, before, after)
+		r.t.Errorf("%s: a click on %s moves things from %v to %v, want nothing to move", r.where(), id, before, after)
 	}
 	place := r.areas.Headline
 	if r.areas.Narrow {
@@ -44,16 +44,16 @@ func (r *rig) checkEntryCard(id string, before map[string]draw.Rect) {
 		place.H += r.areas.Top.H
 	}
 	if card.Intersect(place) != card {
-		r.t.Errorf("the card of %s at %v leaves the place of the caption, %v", id, card, place)
+		r.t.Errorf("%s: the card of %s at %v leaves the place of the caption, %v", r.where(), id, card, place)
 	}
 	r.checkCardTextFits(cards.ID)
 	checkLayout(r.t.(*testing.T), r)
 
 	if r.player.AtQuestion() && !strings.HasPrefix(said, "Answer the question first.") {
-		r.t.Errorf("at a question, the card of %s says %q, want \"Answer the question first.\"", id, said)
+		r.t.Errorf("%s: at a question, the card of %s says %q, want \"Answer the question first.\"", r.where(), id, said)
 	}
 	if !r.guide.Questions.HasOpen() && strings.Contains(said, "question") {
-		r.t.Errorf("without a question, the card of %s says %q, want no mention of one", id, said)
+		r.t.Errorf("%s: without a question, the card of %s says %q, want no mention of one", r.where(), id, said)
 	}
 }
 
@@ -74,13 +74,13 @@ func (r *rig) checkCardTextFits(id string) {
 		}
 		overlaps := func(other draw.Rect) bool { return !box.Intersect(other).Empty() }
 		if box.Y+box.H > card.Y+card.H || slices.ContainsFunc(taken, overlaps) {
-			r.t.Errorf("%q at %v leaves the card at %v, or covers another text", c.Text, box, card)
+			r.t.Errorf("%s: %q at %v leaves the card at %v, or covers another text", r.where(), c.Text, box, card)
 		}
 		taken = append(taken, box)
 		runs = append(runs, c.Text)
 	}
 	if got := strings.Join(runs, " "); !strings.Contains(got, want) {
-		r.t.Errorf("the card draws %q, want %q", got, want)
+		r.t.Errorf("%s: the card draws %q, want %q", r.where(), got, want)
 	}
 }
 
@@ -106,7 +106,7 @@ func (r *rig) wantCard(start string) {
 	r.t.Helper()
 	r.settle()
 	if got := r.node(cards.TextID).Label; !strings.HasPrefix(got, start) {
-		r.t.Errorf("at %v, the card says %q, want %q at its start", r.view.Now, got, start)
+		r.t.Errorf("%s: the card says %q, want %q at its start", r.where(), got, start)
 	}
 	r.checkCardTextFits(cards.ID)
 }
@@ -126,8 +126,8 @@ func TestTheCardOfAnEntryFollowsItThroughTime(t *testing.T) {
 		r.wantCard("F can still be lost.")
 		r.must(r.Seek("1.2s"))
 		r.settle()
-		expect.Equal(t, "before the entry exists: a card is open", r.card != nil, false)
-		expect.Equal(t, "before the entry exists: the kind of selection", r.selected.Kind, scene.Nothing)
+		expect.Equal(t, fmt.Sprintf("size %v, before the entry exists: a card is open", size), r.card != nil, false)
+		expect.Equal(t, fmt.Sprintf("size %v, before the entry exists: the kind of selection", size), nameOf(r.selected.Kind), nameOf(scene.Nothing))
 	}
 }
 
@@ -150,7 +150,7 @@ func TestThePictureFramesTheCopiesAndTheClientOfACard(t *testing.T) {
 		"cell/1/7": false, "cell/1/11": false, "client/2": false, "server/4": false,
 	} {
 		if got := r.isFramed(id); got != want {
-			t.Errorf("the frame of %s is %v, want %v", id, got, want)
+			t.Errorf("%s has a frame: got %v, want %v", id, got, want)
 		}
 	}
 }
@@ -180,8 +180,8 @@ func TestAClickOnAMessageOpensItsCardAndMovesNothing(t *testing.T) {
 					r.pressNodes(n.ID)
 					r.tick(1)
 					r.checkEntryCard(n.ID, places)
-					expect.Equal(t, "after a click on "+n.ID+": the open drawer", r.shownDrawer(), drawer)
-					expect.Equal(t, "after a click on "+n.ID+": playing", r.player.Playing, false)
+					expect.Equal(t, fmt.Sprintf("size %v, Details open %v, after a click on %s: the open drawer", size, details, n.ID), nameOf(r.shownDrawer()), nameOf(drawer))
+					expect.Equal(t, fmt.Sprintf("size %v, Details open %v, after a click on %s: playing", size, details, n.ID), r.player.Playing, false)
 					r.key("Escape")
 				}
 			}
@@ -215,7 +215,7 @@ func TestEachLetterOfAMessageRespondsToAClick(t *testing.T) {
 		}
 	}
 	if clicks == 0 {
-		t.Error("no message had a second letter")
+		t.Error("no message had a second letter, want at least one to click on")
 	}
 }
 
@@ -265,13 +265,13 @@ func TestALessonWithholdsAVerdictOnlyForItsQuestion(t *testing.T) {
 		r.wantCard("S2 has not marked this entry as committed. A later question may be about this entry")
 		r.click(cards.CloseID)
 		if r.settle(); r.node("caption/text").Label != note {
-			t.Errorf("after the card, got the note %q, want %q", r.node("caption/text").Label, note)
+			t.Errorf("size %v: after the card, got the note %q, want %q", size, r.node("caption/text").Label, note)
 		}
 
 		r.click("cell/2/2")
 		r.guide.JumpTo(3)
 		if r.settle(); r.card != nil {
-			t.Error("the card hides the next stop")
+			t.Errorf("size %v: the entry's card is still open at the next stop, want it closed", size)
 		}
 		r.click("cell/2/2")
 		r.wantCard("Answer the question first.")
@@ -306,7 +306,7 @@ func TestDetailsAndLinksShowTheExplanationAtOnce(t *testing.T) {
 	expect.Equal(t, "after a click beside Details: a card is open", r.card != nil, true)
 	expect.Equal(t, "after a click beside Details: the explanation is open", r.explanation.IsOpen(), true)
 	r.click("story/close")
-	expect.Equal(t, "after closing the explanation: the open drawer", r.shownDrawer(), onscreen.DrawerDetails)
+	expect.Equal(t, "after closing the explanation: the open drawer", nameOf(r.shownDrawer()), nameOf(onscreen.DrawerDetails))
 	expect.Equal(t, "after closing the explanation: Details has a subject", r.hasDetailsSubject(), false)
 
 	r = open(t, laptop)
@@ -315,7 +315,7 @@ func TestDetailsAndLinksShowTheExplanationAtOnce(t *testing.T) {
 	r.node("story/0")
 }
 
-func TestTheCrashButtonForgetsAServerWithItsCard(t *testing.T) {
+func TestTheCrashButtonTargetsTheLeaderAgainAfterAServersCardCloses(t *testing.T) {
 	ways := map[string]func(*rig){
 		"its cross":           func(r *rig) { r.click(cards.CloseID) },
 		"Escape":              func(r *rig) { r.key("Escape") },

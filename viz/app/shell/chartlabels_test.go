@@ -19,7 +19,7 @@ func (r *rig) written(words string) draw.Point {
 		return c.Op == draw.OpText && r.areas.Stage.Contains(c.Center) && strings.Contains(c.Text, words)
 	})
 	if i < 0 {
-		r.t.Fatalf("the stage lacks %q", words)
+		r.t.Fatalf("the stage shows %q, want %q in one text", r.textsIn(r.areas.Stage), words)
 	}
 	return r.list.Cmds[i].Center
 }
@@ -44,7 +44,7 @@ func TestATipCoversNoLaneOfAPhone(t *testing.T) {
 	}
 }
 
-func TestHistoriesStateTheirTimeAndTheOperationsWithoutANumber(t *testing.T) {
+func TestHistoriesSayWhichTimeAndOperationsTheirVerdictCovers(t *testing.T) {
 	r := openChart(t, wide, "workload none\nfor 2s\nat 1s put c1 x a\nat 1.5s crash all\nat 1.6s put c2 x b", "2s", "$")
 	r.find("history/finding", "is linearizable up to 2.000 s")
 	r.find("history/finding", "includes 1 of the 2 operations")
@@ -56,7 +56,7 @@ func TestHistoriesStateTheirTimeAndTheOperationsWithoutANumber(t *testing.T) {
 	r.shows("Escape").find("history/finding", "s on, later in this run")
 }
 
-func TestTheChainOfABrokenLeaseHasItsEvents(t *testing.T) {
+func TestSpaceTimeShowsTheCausesOfAStaleLeaseRead(t *testing.T) {
 	r := openChart(t, wide, "lease-broken", "6s", "$")
 	r.clickAt(r.find("history/operation/", "get →").Rect.Center())
 	r.shows("#").written("contradicted later")
@@ -98,12 +98,12 @@ func TestSpaceTimeLabelsARetryOnTheLaneOfItsClient(t *testing.T) {
 				}
 				labels++
 				if bar := r.written(op); max(c.Center.Y-bar.Y, bar.Y-c.Center.Y) > 1 {
-					t.Errorf("%v, seed %d: %q is at %v, want it in line with its bar at %v", size, seed, c.Text, c.Center, bar)
+					t.Errorf("size %v, seed %d: %q is at %v, want it in line with its bar at %v", size, seed, c.Text, c.Center, bar)
 				}
 			}
 		}
 		if labels == 0 {
-			t.Errorf("%v: no retry has a label", size)
+			t.Errorf("size %v: no retry has a label, want at least one", size)
 		}
 	}
 }

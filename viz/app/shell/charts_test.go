@@ -41,7 +41,7 @@ func (r *rig) shows(key string) *rig {
 	r.settle()
 	for n := 0; r.dirty; n++ {
 		if r.tick(1); n > 500 {
-			r.t.Fatal("the view does not come to rest")
+			r.t.Fatalf("after the key %s, the view is still changing after 500 ticks, want it at rest", key)
 		}
 	}
 	return r
@@ -58,16 +58,16 @@ func TestSpaceTimeExplainsTheEventUnderThePointer(t *testing.T) {
 	r := figure8Election(t)
 	at := r.find("space/event/", "from S1 to S4 (cut): vote for me in term 4").Rect.Center()
 	if above, below := r.node("server/3").Rect.Center(), r.node("server/4").Rect.Center(); at.Y <= above.Y || at.Y >= below.Y {
-		t.Errorf("the request is lost at %v, not between %v and %v", at, above, below)
+		t.Errorf("the request is lost at %v, want it between S3's lane at %v and S4's at %v", at, above, below)
 	}
 	r.move(at)
 	cone := &r.charts.SpaceTime().Cone
 	if cone.Of == 0 {
-		t.Error("the event under the pointer has no cone")
+		t.Error("the event under the pointer has no causal cone, want its past and future marked")
 	}
 	expect.Equal(t, "the end of the event's past on S1", cone.Until[1], 16872e5)
 	if cone.Since[4] >= 0 {
-		t.Errorf("its future reaches S4 at %v, want never", cone.Since[4])
+		t.Errorf("the event's future reaches S4 at %v, want never", cone.Since[4])
 	}
 	r.clickAt(at)
 	r.settle()
@@ -151,10 +151,10 @@ func TestAViolationOpensOnItsCauses(t *testing.T) {
 	r.find("space/violation", "linearizability")
 	r.find("space/violation", "would have had a different result")
 	if v := r.view.Verdict.Violations[0]; !r.charts.Window().Contains(v.At) || !r.charts.Window().Contains(v.Against.At) {
-		t.Errorf("the window %v lacks a part of %+v", r.charts.Window(), v)
+		t.Errorf("the chart shows %v, want it to include both events of %+v", r.charts.Window(), v)
 	}
 	if r.click("space/all"); len(r.charts.SpaceTime().Chain) > 0 {
-		t.Error("the other events stay faint")
+		t.Errorf("after a click on space/all, the chart still highlights only %v, want all events shown", r.charts.SpaceTime().Chain)
 	}
 }
 
@@ -185,7 +185,7 @@ func TestTwoFuturesComparesTheEndingsOfFigure8(t *testing.T) {
 	r.find("pair/A/fact/", "Entry 2 x=b, term 3, no commit yet")
 	r.find("pair/B/fact/", `Value of x "a"`)
 	if r.tree.Find("pair/A/cell/1/1") != nil {
-		t.Error("the shared entry is not folded")
+		t.Error("entry 1 has a cell, want it folded away because both futures share it")
 	}
 	r.click("pair/B/cell/2/2")
 	r.settle()
@@ -209,7 +209,7 @@ func TestNoViewShowsEventsAfterAQuestion(t *testing.T) {
 			r.tick(1)
 		}
 		if rigs[i] = r; !r.player.AtQuestion() {
-			t.Fatalf("there is no question: %s", r.message.Text)
+			t.Fatalf("with %q, the run is at %v with the dialog text %q, want it at the question", rest, r.view.Now, r.message.Text)
 		}
 	}
 	for _, key := range []string{"#", "}", "0", "$", "%"} {
@@ -232,12 +232,12 @@ func TestPresentedViewsHaveLargeText(t *testing.T) {
 			for _, c := range r.shows(key).list.Cmds {
 				if c.Op == draw.OpText && r.areas.Stage.Contains(c.Center) {
 					if texts++; c.Size < 20 {
-						t.Errorf("%s: %q has %v points, want at least 20", key, c.Text, c.Size)
+						t.Errorf("scenario %q: the view with the key %s: %q has %v points, want at least 20", name, key, c.Text, c.Size)
 					}
 				}
 			}
 			if texts < 10 {
-				t.Errorf("%s has only %d texts, want at least 10", key, texts)
+				t.Errorf("scenario %q: the view with the key %s has only %d texts, want at least 10", name, key, texts)
 			}
 		}
 	}
@@ -261,7 +261,7 @@ func TestEachViewIsSavedAsAPicture(t *testing.T) {
 	}
 }
 
-func TestTheDetailFollowsTheZoom(t *testing.T) {
+func TestChartsOfALargeRunLimitTheirShapesAndShowDetailWhenZoomedIn(t *testing.T) {
 	slow.Test(t, "computes over 20,000 operations on one key")
 	r := openChart(t, wide, "servers 9\nclients 9\nkeys 1\nfor 80s", "40s", "Escape")
 	for _, key := range []string{"#", "$"} {

@@ -39,13 +39,13 @@ func TestTheCardOfARequestShowsTheAnswerAfterItsArrival(t *testing.T) {
 		}
 		after := r.find("card/comparison", "term 3 is less than term 4. S3 votes for S7? No.")
 		r.wantCard("S7 asks S3 for its vote in a RequestVote. S3 refused. Its log ended in a later term.")
-		expect.Equal(t, fmt.Sprintf("%v, after the arrival: the comparison's place", size), after.Rect, place)
-		expect.Equal(t, fmt.Sprintf("%v, after the arrival: Drop is disabled", size), r.node(cards.DropID).Disabled, true)
+		expect.Equal(t, fmt.Sprintf("size %v, after the arrival: the comparison's place", size), after.Rect, place)
+		expect.Equal(t, fmt.Sprintf("size %v, after the arrival: Drop is disabled", size), r.node(cards.DropID).Disabled, true)
 
 		r.must(r.Seek("425ms"))
 		r.settle()
 		if r.card != nil {
-			t.Error("the card is open before its message is sent")
+			t.Errorf("size %v: the card is open before its message is sent, want it closed", size)
 		}
 	}
 }
@@ -60,7 +60,7 @@ func TestEveryCardHasRoomForItsComparison(t *testing.T) {
 			if c := r.head.cover.Comparison; c != nil {
 				r.checkCardTextFits(cards.ID)
 				if got := r.textsIn(r.node("card/comparison").Rect); !slices.Contains(got, cmp.Or(c.Answer, "in flight")) {
-					t.Errorf("%v: got %q, want %q", r.size, got, c)
+					t.Errorf("seed %v, size %v: the comparison shows %q, want the answer of %q", seed, r.size, got, c)
 				}
 			}
 		}
@@ -73,7 +73,7 @@ func TestEveryCardHasRoomForItsComparison(t *testing.T) {
 				card := r.head.cover
 				statesCase := card.Comparison != nil && card.Comparison.Answer != ""
 				if statesCase && !slices.Contains(r.textsIn(r.areas.Whole), card.Reason) {
-					t.Errorf("%v: %q needs more than one line", r.size, card.Reason)
+					t.Errorf("seed %v, size %v: the reason %q is wrapped or missing, want it on one line", seed, r.size, card.Reason)
 				}
 			}
 			if leader := r.view.Leader(); leader != nil {
@@ -114,7 +114,7 @@ func TestTheStopsOfLessonsDrawTheirDecisions(t *testing.T) {
 				got = n.Value
 			}
 			if !strings.Contains(got, want) || (got == "") != (want == "") {
-				t.Errorf("%s, stop %d: got %q, want %q", lesson, i+1, got, want)
+				t.Errorf("%s, stop %d: the comparison is %q, want %q", lesson, i+1, got, want)
 			}
 		}
 	}
@@ -155,7 +155,7 @@ func (r *rig) checkPace() time.Duration {
 				continue
 			}
 			if got := tick - since[kind]; got < TicksPerSecond {
-				r.t.Errorf("%q got %d ticks, want %d", shown[kind], got, TicksPerSecond)
+				r.t.Errorf("%s: %q is shown for %d ticks, want at least %d", r.where(), shown[kind], got, TicksPerSecond)
 			}
 			shown[kind], since[kind] = now, tick
 		}
@@ -172,7 +172,7 @@ func TestACutOffSideKeepsALabelDuringAQuestion(t *testing.T) {
 			when := fmt.Sprintf("%s at %v", lesson, size)
 			expect.Contains(t, when+": the labels", got, "cut off")
 			if strings.Contains(got, "ority") {
-				t.Errorf("%s: the labels: got %q, want no \"ority\" in it", when, got)
+				t.Errorf("%s: the labels: got %q, want no majority or minority in them", when, got)
 			}
 			if strings.Contains(got, "C-new") {
 				t.Errorf("%s: the labels: got %q, want no \"C-new\" in it", when, got)
@@ -192,7 +192,7 @@ func TestACountShowsEveryServerThatHasConfirmed(t *testing.T) {
 			got := r.textsIn(r.find("card/comparison", fmt.Sprint(servers, " of ", servers)).Rect)
 			for id := range servers {
 				if want := fmt.Sprint("S", id+1); !slices.Contains(got, want) {
-					t.Errorf("%v: the count shows %q, want %s too", size, got, want)
+					t.Errorf("size %v: the count shows %q, want %s too", size, got, want)
 				}
 			}
 		}

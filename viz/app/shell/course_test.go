@@ -147,18 +147,18 @@ func TestTheLibraryPausesTheRunAndSearchesItsScenarios(t *testing.T) {
 	r.tick(10)
 
 	if r.view.Now != at {
-		t.Error("the run plays behind the library")
+		t.Errorf("behind the library, the run plays on to %v, want it paused at %v", r.view.Now, at)
 	}
 	r.typeText("torn")
 	if r.tree.Find("scenario/figure-8") != nil {
-		t.Error("the search keeps Figure 8")
+		t.Error("the search for \"torn\" lists Figure 8, want it filtered out")
 	}
 	r.key("Enter")
 	expect.Equal(t, "after Enter: the open file", r.origin.file.Name, "torn-write")
-	expect.Equal(t, "after Enter: the open dialog", r.screen.Dialog(), onscreen.NoDialog)
+	expect.Equal(t, "after Enter: the open dialog", nameOf(r.screen.Dialog()), nameOf(onscreen.NoDialog))
 }
 
-func TestASideCountsByItsOwnMembers(t *testing.T) {
+func TestEachSideOfAPartitionCountsItsMajorityByItsOwnConfiguration(t *testing.T) {
 	r := open(t, wide)
 	r.OpenAddress("open=lesson-10&step=4", true)
 	r.playOn()

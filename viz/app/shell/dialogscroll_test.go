@@ -84,7 +84,7 @@ func forEachLongDialog(t *testing.T, test func(t *testing.T, r *rig, end float32
 			r.dialogFrame.ScrollY = widget.ScrollEnd
 			r.Layout()
 			if r.dialogFrame.ScrollY == 0 {
-				t.Fatal("the dialog doesn't scroll")
+				t.Fatal("the dialog doesn't scroll, want it taller than this window")
 			}
 			test(t, r, r.dialogFrame.ScrollY)
 		})
@@ -123,7 +123,7 @@ func TestNoKeyScrollsADialogTheWrongWay(t *testing.T) {
 			key, before := keys[random.IntN(len(keys))], r.dialogFrame.ScrollY
 			r.strokeKey(key)
 			if moved := r.dialogFrame.ScrollY - before; moved != 0 && (moved > 0) != strings.HasSuffix(key, "Down") {
-				t.Fatalf("press %d: %s scrolls by %v points", press, key, moved)
+				t.Fatalf("press %d: %s scrolls by %v points, want it to scroll in the key's direction", press, key, moved)
 			}
 		}
 	})

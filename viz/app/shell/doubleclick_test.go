@@ -21,18 +21,18 @@ func TestADoubleClickDoesNotUndoItself(t *testing.T) {
 		for _, id := range []string{"server/1", "server/2", "client/1"} {
 			r.doubleClick(id)
 			if r.card == nil || r.card.node != id {
-				t.Errorf("%v: after a double click on %s, the card is %+v, want its card", size, id, r.card)
+				t.Errorf("size %v: after a double click on %s, the card is %+v, want its card", size, id, r.card)
 			}
 			r.key("Escape")
 		}
 		r.wantActions()
 		r.doubleClick("button/partition")
 		if len(r.lines()) != 1 {
-			t.Fatalf("%v: the actions are %q, want one for a double click on Partition", size, r.lines())
+			t.Fatalf("size %v: the actions are %q, want one for a double click on Partition", size, r.lines())
 		}
 		r.tick(doubleClickTicks)
 		r.clickAgain(r.node("button/heal").Rect.Center())
-		expect.Equal(t, fmt.Sprintf("%v: the action of a later click", size), r.lastActionLine(), "heal")
+		expect.Equal(t, fmt.Sprintf("size %v: the action of a later click", size), r.lastActionLine(), "heal")
 	}
 }
 

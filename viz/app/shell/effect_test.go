@@ -70,7 +70,7 @@ func TestOnlyAChangedLinkProposesPlay(t *testing.T) {
 	}
 }
 
-func TestAHealWithoutACutSkipsNoStep(t *testing.T) {
+func TestTheCaptionStillProposesFireAfterANeedlessHeal(t *testing.T) {
 	r := open(t, laptop).lead()
 	r.must(r.Do("heal"))
 	r.must(r.Pass(time.Second))
@@ -79,7 +79,7 @@ func TestAHealWithoutACutSkipsNoStep(t *testing.T) {
 	}
 }
 
-func TestAnActionOnManyServersKeepsItsVerb(t *testing.T) {
+func TestTheCaptionOfAnActionOnManyServersStillNamesTheAction(t *testing.T) {
 	for _, verb := range []string{"crash", "pause", "fill"} {
 		r := open(t, laptop)
 		r.Apply(SetServers{N: script.MaxServers})
@@ -98,11 +98,11 @@ func TestAPhoneShowsAProposedActionLineWithoutScrolling(t *testing.T) {
 	r.tick(1)
 	r.tapOn(command("command").node)
 	if r.screen.Dialog() != onscreen.DialogCommand {
-		t.Errorf("the action line is not open; the sentence is %q", r.currentCaption().Text)
+		t.Errorf("tapping its button in More doesn't open the action line; the sentence is %q", r.currentCaption().Text)
 	}
 }
 
-func TestTheSentenceKeepsJoiners(t *testing.T) {
+func TestTheCaptionKeepsEmojiJoinersAndEscapesDirectionMarks(t *testing.T) {
 	const joined = "\U0001F469\u200d\U0001F4BB"
 	for value, want := range map[string]string{joined: joined, `\u200d`: `\\u200d`, "a\u200eb": `a\u200eb`} {
 		r := open(t, laptop).lead()

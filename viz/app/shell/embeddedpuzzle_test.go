@@ -83,7 +83,7 @@ func (r *rig) checkLatestMove() {
 func TestAnEmbeddedPuzzleShowsItsLatestMoveWhole(t *testing.T) {
 	for puzzle := 12; puzzle > 0; puzzle -= slow.Count(5, 1) {
 		for _, size := range []draw.Point{{X: 928, Y: 540}, {X: 760, Y: 480}, {X: 390, Y: 624}} {
-			t.Run(fmt.Sprint(puzzle, size), func(t *testing.T) {
+			t.Run(fmt.Sprint("puzzle-", puzzle, size), func(t *testing.T) {
 				r := open(t, size)
 				r.OpenAddress(fmt.Sprint("embed=1&play=0&step=99&open=puzzle-", puzzle), true)
 				r.tick(2)

@@ -109,9 +109,9 @@ func TestTheVerdictPutsFailuresFirst(t *testing.T) {
 	findings := r.message.Findings
 	expect.Contains(t, "the first heading", findings[0].Heading, "Violated at", "exactly once")
 	expect.Equal(t, "the second heading", findings[1].Heading, "Exactly once: no")
-	expect.Equal(t, "its tone", findings[1].Tone, widget.Violated)
+	expect.Equal(t, "the tone of the violated \"Exactly once\"", findings[1].Tone, widget.Violated)
 	expect.Equal(t, "the third heading", findings[2].Heading, "Safety: yes")
-	expect.Equal(t, "its tone", findings[2].Tone, widget.Right)
+	expect.Equal(t, "the tone of the satisfied \"Safety\"", findings[2].Tone, widget.Right)
 }
 
 func TestTheServiceCutsAllValuesAtTheSameWrite(t *testing.T) {
@@ -135,13 +135,13 @@ func TestTheServiceCutsAllValuesAtTheSameWrite(t *testing.T) {
 					continue
 				}
 				if x, drawn := columns[index]; drawn {
-					expect.Equal(t, fmt.Sprintf("%v, step %d: the left edge of %s", size, step, n.ID), n.Rect.X, x)
+					expect.Equal(t, fmt.Sprintf("size %v, step %d: the left edge of %s", size, step, n.ID), n.Rect.X, x)
 					compared++
 				}
 				columns[index] = n.Rect.X
 			}
 		}
-		expect.Equal(t, "some pieces were compared", compared > 0, true)
+		expect.Equal(t, fmt.Sprintf("size %v: some pieces were compared", size), compared > 0, true)
 	}
 }
 
@@ -170,6 +170,6 @@ func TestTheLegendExplainsABareTerm(t *testing.T) {
 
 		texts := r.textsIn(r.areas.Logs)
 		expect.Equal(t, "at "+at+", the cells spell out the term", slices.Contains(texts, "term 1"), !bare)
-		expect.Equal(t, "at "+at+", the legend explains it", slices.Contains(texts, "term"), bare)
+		expect.Equal(t, "at "+at+", the legend explains the bare term", slices.Contains(texts, "term"), bare)
 	}
 }

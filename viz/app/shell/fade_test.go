@@ -9,7 +9,7 @@ import (
 
 // A lost message stays visible for a constant real time at every speed. 300 ms of virtual time
 // would be six seconds at the initial speed.
-func TestLossesFadeInRealTime(t *testing.T) {
+func TestLostMessagesFadeInRealTime(t *testing.T) {
 	for _, c := range []struct {
 		speed playback.Speed
 		want  time.Duration

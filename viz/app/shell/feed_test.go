@@ -10,7 +10,7 @@ import (
 	"raftarium/netsim/cluster/story"
 )
 
-func TestTheFeedFoldsFiltersAndTravels(t *testing.T) {
+func TestTheEventLogFoldsRetriesFiltersAndJumpsToAClickedEvent(t *testing.T) {
 	r := open(t, wide).lead().details()
 	r.must(r.Do("crash all"))
 	r.key("L")
@@ -18,7 +18,7 @@ func TestTheFeedFoldsFiltersAndTravels(t *testing.T) {
 	tries := r.client(1).Try
 	r.click(r.find("note/", fmt.Sprintf("C1 tried %d times", tries)).ID)
 	if r.view.Now != 6e9 {
-		t.Error("opening a folded line moves the playhead")
+		t.Errorf("opening a folded line moves the playhead to %v, want it to stay at 6s", r.view.Now)
 	}
 	r.click(r.find("note/", fmt.Sprintf("try %d", tries-1)).ID)
 	r.settle()
@@ -31,7 +31,7 @@ func TestTheFeedFoldsFiltersAndTravels(t *testing.T) {
 	r.click("dialog/ok")
 	n := r.find("note/", "")
 	expect.Contains(t, "the newest line about elections", n.Value, "term 1")
-	expect.Equal(t, "that line is selected", n.Selected, true)
+	expect.Equal(t, "the newest line about elections is selected", n.Selected, true)
 }
 
 func TestOverwrittenEntriesFollowThePlayhead(t *testing.T) {
@@ -50,11 +50,11 @@ func TestOverwrittenEntriesFollowThePlayhead(t *testing.T) {
 		t.Fatal("S1's replacement has term 1, want a later one")
 	}
 	if r.must(r.Seek("1.8s")); len(r.server(1).Overwritten) != 0 {
-		t.Error("entries are overwritten before the network heals")
+		t.Errorf("before the network heals, S1 has overwritten %+v, want nothing", r.server(1).Overwritten)
 	}
 }
 
-func TestTheFeedWordsAnAppend(t *testing.T) {
+func TestTheEventLogDescribesAnAppendsTriesCommitAndResult(t *testing.T) {
 	r := open(t, wide).lead()
 	r.details()
 	r.must(r.Do("append c1 x A"))

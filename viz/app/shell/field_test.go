@@ -23,25 +23,25 @@ func TestAPhoneIsToldOfAFieldBeforeItOpens(t *testing.T) {
 	expect.Equal(t, "the keyboard for the seed", seed, "numeric")
 	expect.Equal(t, "the keyboard outside the window", r.TextAt(draw.Point{X: -1, Y: -1}), "")
 	if _, ok := r.Typing(); ok {
-		t.Error("a field is open before the tap")
+		t.Error("a field is open before the tap, want none")
 	}
 	r.tapOn("button/seed")
 	f, ok := r.Typing()
-	expect.Equal(t, "a field is open", ok, true)
-	expect.Equal(t, "its mode", f.Mode, "numeric")
-	expect.Equal(t, "its label", f.Label, "Seed")
+	expect.Equal(t, "after a tap on the seed: a field is open", ok, true)
+	expect.Equal(t, "the seed field's mode", f.Mode, "numeric")
+	expect.Equal(t, "the seed field's label", f.Label, "Seed")
 	if f.Before == "" {
 		t.Error("the field is empty, want the current seed")
 	}
 	expect.Equal(t, "the text after the caret", f.After, "")
 	expect.Equal(t, "the keyboard for the field", at("field"), "numeric")
 	if f.Rect.Y > r.size.Y/2 {
-		t.Errorf("the field lies at %v, where a phone's keyboard covers it", f.Rect)
+		t.Errorf("the field lies at %v, want it in the upper half, clear of a phone's keyboard", f.Rect)
 	}
 	r.Leave()
 	r.tick(1)
 	if _, ok := r.Typing(); ok || r.screen.Dialog() != onscreen.NoDialog {
-		t.Errorf("after leaving, the field is open: %v, and the dialog is %v; want neither", ok, r.screen.Dialog())
+		t.Errorf("after leaving, the field is open: %v, and the dialog is %v; want neither", ok, nameOf(r.screen.Dialog()))
 	}
 
 	// While a menu is open, a tap beside it closes it and does nothing else.
@@ -65,12 +65,12 @@ func TestPhoneKeyboardInputArrives(t *testing.T) {
 	r.Enter()
 	r.tick(1)
 	r.wantActions("crash s2")
-	expect.Equal(t, "after Enter: the open dialog", r.screen.Dialog(), onscreen.NoDialog)
+	expect.Equal(t, "after Enter: the open dialog", nameOf(r.screen.Dialog()), nameOf(onscreen.NoDialog))
 	r.Apply(showDialog{onscreen.DialogCommand})
 	r.tick(1)
 	r.Type(strings.Repeat("\u00e9", maxFieldBytes), strings.Repeat("x", maxFieldBytes))
 	if n := len(r.field.Text); n > maxFieldBytes {
-		t.Errorf("the field takes %d bytes, more than %d", n, maxFieldBytes)
+		t.Errorf("the field takes %d bytes, want at most %d", n, maxFieldBytes)
 	}
 	// The keyboard types at the caret.
 	r.Type("he", "l")
@@ -97,13 +97,13 @@ func TestTabAndEnterFollowTheFocusInEachDialogWithAField(t *testing.T) {
 			} {
 				r.key(step[0])
 				if r.focus != step[1] {
-					t.Errorf("%s: %s leads to %q, want %q", kind.form.prompt.Title, step[0], r.focus, step[1])
+					t.Errorf("opened from %q, %s: %s leads to %q, want %q", opener, kind.form.prompt.Title, step[0], r.focus, step[1])
 				}
 			}
 			r.key("Enter")
 			r.wantActions()
 			if r.screen.Dialog() != onscreen.NoDialog {
-				t.Errorf("%s: Enter on Close leaves the dialog open", kind.form.prompt.Title)
+				t.Errorf("opened from %q, %s: Enter on Close leaves the dialog open, want it closed", opener, kind.form.prompt.Title)
 			}
 		}
 	}
@@ -146,7 +146,7 @@ func TestShiftSelectsAPartOfAField(t *testing.T) {
 	}
 }
 
-func TestTypingReplacesTheProposalOfEachDialog(t *testing.T) {
+func TestTypingReplacesThePrefilledTextOfEachDialog(t *testing.T) {
 	for d, kind := range dialogKinds {
 		if kind.form == nil {
 			continue
@@ -154,6 +154,6 @@ func TestTypingReplacesTheProposalOfEachDialog(t *testing.T) {
 		r := open(t, laptop)
 		r.Apply(showDialog{onscreen.Dialog(d)})
 		r.typeText("7")
-		expect.Equal(t, fmt.Sprintf("dialog %v: the field's text", d), r.field.Text, "7")
+		expect.Equal(t, fmt.Sprintf("%v: the field's text after typing 7", nameOf(onscreen.Dialog(d))), r.field.Text, "7")
 	}
 }

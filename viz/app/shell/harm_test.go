@@ -82,7 +82,7 @@ func TestTwoLeadersCommitDifferentWritesAtTheTouchOfAButton(t *testing.T) {
 	}
 }
 
-func TestAnEntryOfTheOwnTermProtectsTheOldOne(t *testing.T) {
+func TestPuzzle12ShowsThatACurrentTermEntryProtectsTheOlderOne(t *testing.T) {
 	r := openMoment(t, laptop, "puzzle-12")
 	r.click("task/finish")
 	r.awaitTurn()
@@ -143,7 +143,7 @@ func TestAReplayPlaysEachPossibleMove(t *testing.T) {
 			r.tick(1)
 		}
 		if got := r.guide.Turns.Attempt().Moves; !slices.Equal(got, played) || !slices.Equal(r.guide.Turns.Effects().SkipReasons, reasons) {
-			t.Errorf("%q: %d moves and the skips %q, want %d and %q", replay, len(got), r.guide.Turns.Effects().SkipReasons, len(played), reasons)
+			t.Errorf("seed %v: replaying %q plays %d moves and skips others with the reasons %q, want %d and %q", seed, replay, len(got), r.guide.Turns.Effects().SkipReasons, len(played), reasons)
 		}
 	}
 }
@@ -237,7 +237,7 @@ func TestPuzzle7DoesNotCallACommittedEntryUncommitted(t *testing.T) {
 	}
 	for _, c := range r.list.Cmds {
 		if c.Dash > 0 && r.areas.Logs.Contains(c.Rect.Center()) {
-			t.Errorf("all entries are committed, and the one at %v is dashed", c.Rect)
+			t.Errorf("all entries are committed, but the one at %v is dashed, want it solid", c.Rect)
 		}
 	}
 }

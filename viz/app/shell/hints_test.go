@@ -111,7 +111,7 @@ func checkLabelsOfHints(t *testing.T, presenting bool) {
 			missing = slices.DeleteFunc(missing, r.canFollow)
 		}
 		for _, in := range missing {
-			t.Errorf("%s: a click on %q does not lead to %q", sc.Name, in.subject, in.labels)
+			t.Errorf("%s: a hint says to click on %q and choose %q, but those controls never appear", sc.Name, in.subject, in.labels)
 		}
 	}
 	if checked < 6 {
@@ -137,7 +137,7 @@ func TestAPhoneShowsTheTaskAndItsNewestHint(t *testing.T) {
 				r.headline.ScrollTo(widget.ScrollEnd)
 				r.Layout()
 				if atEnd := r.node(id).Rect; atEnd != atTop {
-					t.Errorf("%s: with the hint %q, %s scrolls from %v to %v", sc.Name, hint, id, atTop, atEnd)
+					t.Errorf("%s: with the hint %q, %s scrolls from %v to %v, want it to fit without scrolling", sc.Name, hint, id, atTop, atEnd)
 				}
 			}
 		}
@@ -161,7 +161,7 @@ func TestAHintOfAPresentationKeepsTheAttempt(t *testing.T) {
 		r.key("PageDown")
 		r.settle()
 		if !r.guide.InUnscriptedFuture() {
-			t.Fatalf("the hint %q has ended the attempt", hint)
+			t.Fatalf("the hint %q has ended the attempt, want the attempt kept", hint)
 		}
 		r.find("caption/more/1", hint)
 	}
@@ -194,7 +194,7 @@ func TestOnAPhoneAHintStaysVisibleAndKeepsTheSizeOfTheTask(t *testing.T) {
 			r.endGlide()
 			r.tick(1)
 			if got := r.textSize(); got != size {
-				t.Errorf("%s: hint %d changes the size of the task from %v to %v", sc.Name, i+1, size, got)
+				t.Errorf("%s: hint %d changes the size of the task from %v to %v, want it unchanged", sc.Name, i+1, size, got)
 			}
 			for _, id := range r.cardSubjects() {
 				r.tapOn(id)
@@ -202,7 +202,7 @@ func TestOnAPhoneAHintStaysVisibleAndKeepsTheSizeOfTheTask(t *testing.T) {
 				card := r.node(cards.ID).Rect
 				for _, part := range []string{"caption/text", content.HintID} {
 					if !card.Intersect(r.node(part).Rect).Empty() {
-						t.Errorf("%s: with hint %d, the card of %s covers %s", sc.Name, i+1, id, part)
+						t.Errorf("%s: with hint %d, the card of %s covers %s, want no overlap", sc.Name, i+1, id, part)
 					}
 				}
 				r.tapOn(cards.CloseID)

@@ -31,11 +31,11 @@ func (r *rig) expectNoChange(pointer draw.Point, situation string) {
 	tick.Size = r.size
 	for i := range 10 * TicksPerSecond {
 		if r.Update(tick) {
-			r.t.Fatalf("%s: the shell was idle, but needs a layout %d ticks later", situation, i+1)
+			r.t.Fatalf("%s: the shell was idle, but needs a layout %d ticks later, want no change", situation, i+1)
 		}
 	}
 	if after := outside(); after != before {
-		r.t.Fatalf("%s: the shell was idle with\n%s\nand now has\n%s", situation, before, after)
+		r.t.Fatalf("%s: want no change while idle, but the shell had\n%s\nand now has\n%s", situation, before, after)
 	}
 }
 
@@ -62,7 +62,7 @@ func TestNothingChangesInAnIdleShell(t *testing.T) {
 			}
 		}
 		if idle < steps*places/2 {
-			t.Errorf("%q: the shell became idle after %d of %d moves, want most", address, idle, steps*places)
+			t.Errorf("seed %v: %q: the shell became idle after %d of %d moves, want most", seed, address, idle, steps*places)
 		}
 	}
 }
@@ -82,7 +82,7 @@ func TestAPlayingRunIsIdleOnlyBehindTheLibrary(t *testing.T) {
 	r.player.Playing = true
 	for range 2 * idleAfter {
 		if r.tick(1); r.Idle() {
-			t.Fatal("a playing run is idle")
+			t.Fatal("a playing run is idle, want the shell awake")
 		}
 	}
 	r.key(">")
@@ -102,10 +102,10 @@ func TestAFingerKeepsTheShellAwakeUntilItsLongPress(t *testing.T) {
 			r.Elapse()
 		}
 		if r.Idle() {
-			t.Fatal("the shell is idle before the press has become a long one")
+			t.Fatal("the shell is idle before the press has become a long one, want it awake")
 		}
 	}
 	if !r.becomesIdle(draw.Point{}) {
-		t.Error("the shell stays awake after the finger is lifted")
+		t.Error("the shell stays awake after the finger is lifted, want it idle")
 	}
 }

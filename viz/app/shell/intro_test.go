@@ -55,7 +55,7 @@ func (r *rig) checkHidden(when string) {
 	}
 	for part, words := range givesAway {
 		if i := slices.IndexFunc(texts, words.MatchString); i >= 0 && r.hiddenParts().Has(part) {
-			r.t.Fatalf("%s: %v are hidden, but there is %q", when, part, texts[i])
+			r.t.Fatalf("%s: %v are hidden, but the screen gives them away with %q", when, part, texts[i])
 		}
 	}
 }
@@ -70,7 +70,7 @@ func (r *rig) checkCue(when string) {
 	for _, n := range r.tree.Nodes {
 		isThing := strings.HasPrefix(n.ID, "server/") || strings.HasPrefix(n.ID, "client/")
 		if isThing && !n.Rect.Inset(n.Rect.H*0.15).Intersect(cue).Empty() {
-			r.t.Errorf("%s: the button covers %s", when, n.ID)
+			r.t.Errorf("%s: the button covers %s, want no overlap", when, n.ID)
 		}
 	}
 }
@@ -86,7 +86,7 @@ func TestANewVisitorFollowsTheHighlightThroughTheIntroduction(t *testing.T) {
 		r.click(introID)
 		stops := r.guide.Stops()
 		for i, stop := range stops {
-			when := fmt.Sprintf("%v, stop %d", size, i+1)
+			when := fmt.Sprintf("size %v, stop %d", size, i+1)
 			for r.guide.PlaysToStop() || r.Arriving() {
 				r.checkHidden(when)
 				if text := r.node("caption/text").Label; text == "" || !r.hidesTools() {
@@ -117,7 +117,7 @@ func TestANewVisitorFollowsTheHighlightThroughTheIntroduction(t *testing.T) {
 			}
 			r.click(want)
 		}
-		when := fmt.Sprintf("%v, after the last stop", size)
+		when := fmt.Sprintf("size %v, after the last stop", size)
 		expect.Equal(t, when+": the number of stops", len(stops), 19)
 		expect.Equal(t, when+": the open puzzle", r.puzzleNumber(), 1)
 		expect.Equal(t, when+": there is a toast", r.screen.HasToast(), false)
@@ -160,7 +160,7 @@ func TestEveryWayToDoTheCuedActionCountsAsNext(t *testing.T) {
 		futures := len(r.travel.Futures())
 		c.do(r)
 		expect.Equal(t, name+": playing to the next stop", r.guide.PlaysToStop(), true)
-		expect.Equal(t, name+": the number of futures", len(r.travel.Futures()), futures)
+		r.wantFutures(name+": the futures", futures)
 		expect.Equal(t, name+": the user's changes", r.userChanges, 0)
 	}
 }
@@ -203,7 +203,7 @@ func TestWithoutRolesNoInputLeavesTheScript(t *testing.T) {
 	}
 }
 
-func TestAnExperimentShowsEverythingUntilTheWayBack(t *testing.T) {
+func TestAnExperimentShowsHiddenPartsUntilTheUserReturnsToTheIntroduction(t *testing.T) {
 	r := introAt(t, laptop, 9)
 	r.must(r.Do("crash s2"))
 	r.tick(1)
@@ -259,8 +259,8 @@ func TestTheOfferStaysUntilItIsClosedOrALessonOpens(t *testing.T) {
 			r.Apply(library.FreePlay{})
 			r.settle()
 			nextVisit := openWith(t, size, Options{Host: r.host})
-			expect.Equal(t, fmt.Sprintf("%v, after %s: the offer is shown", size, end), r.tree.Find(introID) != nil, false)
-			expect.Equal(t, fmt.Sprintf("%v, after %s: the next visit has the offer", size, end), nextVisit.tree.Find(introID) != nil, false)
+			expect.Equal(t, fmt.Sprintf("size %v, after %s: the offer is shown", size, end), r.tree.Find(introID) != nil, false)
+			expect.Equal(t, fmt.Sprintf("size %v, after %s: the next visit has the offer", size, end), nextVisit.tree.Find(introID) != nil, false)
 		}
 	}
 }
@@ -271,14 +271,14 @@ func TestAnActionEndsTheOfferForThisVisit(t *testing.T) {
 		r.node(introID)
 		r.tapOn("button/fire")
 		if r.tree.Find(introID) != nil {
-			t.Errorf("%v: the offer stays after an action", size)
+			t.Errorf("size %v: the offer stays after an action, want it gone", size)
 		}
 		r.key("N") // a new run
 		if r.tree.Find(introID) != nil {
-			t.Errorf("%v: the offer returns", size)
+			t.Errorf("size %v: the offer returns in a new run, want it gone for this visit", size)
 		}
 		if nextVisit := openWith(t, size, Options{Host: r.host}); nextVisit.tree.Find(introID) == nil {
-			t.Errorf("%v: the next visit has no offer", size)
+			t.Errorf("size %v: the next visit has no offer, want the introduction offered again", size)
 		}
 	}
 }
@@ -340,7 +340,7 @@ func TestALecturersFileNamedIntroKeepsItsNumber(t *testing.T) {
 	r := openWith(t, laptop, Options{Library: own})
 	r.click("library/free")
 	if r.tree.Find(introID) != nil {
-		t.Error("free play offers the introduction")
+		t.Error("free play offers the introduction, want no offer in a lecturer's course")
 	}
 	r.key("J")
 	r.find("caption", "Lesson 1 of 2")

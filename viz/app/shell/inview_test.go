@@ -29,7 +29,7 @@ var firstVisitButtons = []string{"button/fire", "button/partition", "button/fire
 // eachLesson calls a test for each lesson at its first stop. By default, it takes only a sample.
 func eachLesson(t *testing.T, size draw.Point, test func(r *rig)) {
 	for _, lesson := range slow.OneIn(7, open(t, size).library.Lessons) {
-		t.Run(fmt.Sprint(size.X, " ", lesson.Name), func(t *testing.T) { test(openLesson(t, size, &lesson)) })
+		t.Run(fmt.Sprint("width ", size.X, " ", lesson.Name), func(t *testing.T) { test(openLesson(t, size, &lesson)) })
 	}
 }
 
@@ -42,7 +42,7 @@ func openLesson(t *testing.T, size draw.Point, lesson *scenarios.Scenario) *rig 
 
 // eachScene calls look during and after each step of the first visit, and at each stop of the lessons.
 func eachScene(t *testing.T, size draw.Point, look func(r *rig)) {
-	t.Run(fmt.Sprint(size.X, " first visit"), func(t *testing.T) {
+	t.Run(fmt.Sprint("width ", size.X, " first visit"), func(t *testing.T) {
 		r := open(t, size).lead()
 		for _, id := range firstVisitButtons {
 			r.pressNodes(r.find(id, "").ID)
@@ -84,7 +84,7 @@ func (r *rig) clickAndRest(id string, ticks int) {
 	for range ticks {
 		r.move(at)
 		if text := r.tipText(); text != "" {
-			r.t.Fatalf("after a click on %s, the resting mouse gets the tooltip %q", id, text)
+			r.t.Fatalf("%s: after a click on %s, the resting mouse gets the tooltip %q, want none", r.where(), id, text)
 		}
 	}
 }
@@ -115,7 +115,7 @@ func TestNoTooltipAppearsBelowARestingMouse(t *testing.T) {
 	r.restAt(emptySlot)
 	r.perform("fire 5 x", "500ms")
 	if r.restAt(emptySlot); r.tipText() != "" {
-		t.Errorf("a new entry brings the tooltip %q", r.tipText())
+		t.Errorf("a new entry brings the tooltip %q under a resting mouse, want none", r.tipText())
 	}
 	emptySlot.X++
 	if r.restAt(emptySlot); !strings.HasPrefix(r.tipText(), "Entry 3") {
@@ -149,21 +149,21 @@ func (r *rig) checkClickOnCell(id string) {
 	cell := r.node(id).Rect
 	n := r.tree.At(cell.Center())
 	if n == nil || n.ID != id {
-		r.t.Errorf("a click on %s now reaches %+v, want the cell", id, n)
+		r.t.Errorf("%s: a click on %s now reaches %+v, want the cell", r.where(), id, n)
 	}
-	expect.Equal(r.t, id+" is outside the logs", cell.Intersect(r.areas.Logs).Empty(), false)
+	expect.Equal(r.t, fmt.Sprintf("%s: %s is outside the logs", r.where(), id), cell.Intersect(r.areas.Logs).Empty(), false)
 	if after := r.barButtons(); !maps.Equal(after, before) {
-		r.t.Errorf("a click on %s changes the buttons from %v to %v", id, before, after)
+		r.t.Errorf("%s: a click on %s changes the buttons from %v to %v, want them unchanged", r.where(), id, before, after)
 	}
 	if first := r.node("story/0").Rect; first.Y < r.node("steps").Rect.Y || r.tree.Find("steps/up") != nil {
-		r.t.Errorf("the explanation of %s does not open at its first line", id)
+		r.t.Errorf("%s: the explanation of %s does not open at its first line", r.where(), id)
 	}
 	checkLayout(r.t.(*testing.T), r)
 
 	r.click("story/close")
 	r.tick(1)
 	if !detailsOpen && (r.shownDrawer() != onscreen.NoDrawer || r.card != nil || r.selected.Kind != scene.Nothing) {
-		r.t.Errorf("closing the explanation of %s leaves drawer %d, card %v and selection %v; want none of them", id, r.shownDrawer(), r.card, r.selected)
+		r.t.Errorf("%s: closing the explanation of %s leaves drawer %v, card %v and selection %v; want none of them", r.where(), id, nameOf(r.shownDrawer()), r.card, r.selected)
 	}
 }
 
@@ -209,7 +209,7 @@ func TestOnAPhoneTheExplanationOfAnEntryLeavesTheLogsInPlace(t *testing.T) {
 	r.tapOn(cards.ExplanationID)
 	r.settle()
 	if after := r.node("cell/2/3").Rect; after != before {
-		t.Errorf("the entry moves from %v to %v", before, after)
+		t.Errorf("the entry moves from %v to %v, want it to stay in place", before, after)
 	}
 
 	r.tapOn("story/close")
@@ -218,7 +218,7 @@ func TestOnAPhoneTheExplanationOfAnEntryLeavesTheLogsInPlace(t *testing.T) {
 		r.tapOn(cards.ExplanationID)
 		r.tapOn(id)
 		if r.areas.Stage.Empty() {
-			t.Errorf("after %s, the cluster stays hidden", id)
+			t.Errorf("after %s, the cluster stays hidden, want it shown again", id)
 		}
 	}
 }
@@ -242,10 +242,10 @@ func TestOnlyAnActionThatAddsEntriesScrollsToThem(t *testing.T) {
 				r.perform(line, "1s")
 				last := fmt.Sprintf("cell/%d/%d", r.leader(), r.view.Leader().Raft.Last())
 				if adds && r.tree.Find(last) == nil {
-					t.Errorf("%v, after %s: %q leaves %s out of view", size, way, line, last)
+					t.Errorf("size %v, after %s: %q leaves %s out of view, want the logs to scroll to it", size, way, line, last)
 				}
 				if after := r.logs.Grid().First; !adds && after != before {
-					t.Errorf("%v, after %s: %q scrolls the logs from %v to %v", size, way, line, before, after)
+					t.Errorf("size %v, after %s: %q scrolls the logs from %v to %v, want no scrolling", size, way, line, before, after)
 				}
 			}
 		}
@@ -273,7 +273,7 @@ func (r *rig) checkHiddenEntries() {
 		}
 		wantLeft := len(s.Raft.Log) > 0 && s.Raft.FirstIndex() < from
 		if wantRight := s.Raft.Last() > to; left != wantLeft || right != wantRight {
-			r.t.Errorf("%v has the arrows %v and %v beside entries %d to %d, want %v and %v", s.ID, left, right, from, to, wantLeft, wantRight)
+			r.t.Errorf("%s: %v has a left arrow: %v, and a right arrow: %v, beside entries %d to %d, want %v and %v", r.where(), s.ID, left, right, from, to, wantLeft, wantRight)
 		}
 	}
 }
@@ -305,7 +305,7 @@ func (r *rig) checkIslandHeadings() (headings int) {
 			id := r.view.Servers[i].ID
 			at, _ := r.stage.Geometry().ServerPos(id)
 			if belongs := slices.Contains(strings.Fields(side.Label), words.Name(id)); side.Rect.Contains(at) != belongs {
-				r.t.Fatalf("%q of the %s is shown while %v is at %v", side.Value, side.Label, id, at)
+				r.t.Fatalf("%s: %q of the %s is shown while %v is at %v, want the heading only once the island holds exactly its own servers", r.where(), side.Value, side.Label, id, at)
 			}
 		}
 	}
@@ -322,7 +322,7 @@ func TestTheHeadingOfAnIslandWaitsForItsServers(t *testing.T) {
 				r.tick(1)
 			}
 			if n := r.checkIslandHeadings(); n != 2 {
-				t.Errorf("%v: %q ends with %d headings, want 2", size, line, n)
+				t.Errorf("size %v: %q ends with %d headings, want 2", size, line, n)
 			}
 		}
 
@@ -350,7 +350,7 @@ func TestAnEntryOfThePuzzleTableHasTheSameColumnInEachRow(t *testing.T) {
 			}
 		}
 		if len(places) != 3 || slices.Min(places) != slices.Max(places) {
-			t.Errorf("%v: the read is at %v, want one place in three rows", size, places)
+			t.Errorf("size %v: the read is at %v, want one place in three rows", size, places)
 		}
 	}
 }

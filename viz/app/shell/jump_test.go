@@ -34,7 +34,7 @@ func TestTimelineShowsSkippedEvents(t *testing.T) {
 		jump(r)
 		r.tick(1)
 		if _, noted := r.player.World.Notes(0); r.view.Now != end || noted <= 4096 {
-			t.Fatalf("%s ended at %v, over %d notes: the test needs more", name, r.view.Now, noted)
+			t.Fatalf("%s ended at %v with %d notes, want %v and more than 4096", name, r.view.Now, noted, end)
 		}
 		n := r.tree.Find("timeline")
 		if n == nil || strings.Contains(n.Value, ", 0 terms") {
@@ -49,7 +49,7 @@ func TestMoreThanADayAtOnceIsRefused(t *testing.T) {
 	if err == nil || !strings.Contains(err.Error(), "24h") {
 		t.Errorf("passing more than a day gives the error %v, want one that names 24h", err)
 	}
-	expect.Equal(t, "the time", r.player.World.Now(), 0)
+	expect.Equal(t, "the time after the refusal", r.player.World.Now(), 0)
 }
 
 // busyScenario returns a scenario with so many events that a day of it fits no memory.
@@ -62,7 +62,7 @@ func busyScenario(t *testing.T) *script.Scenario {
 	return sc
 }
 
-func TestBusyRunsAdvanceByEvents(t *testing.T) {
+func TestAdvancingABusyRunStopsAtTheEventLimit(t *testing.T) {
 	slow.Test(t, "needs a large run")
 	r := openWith(t, wide, Options{Scenario: busyScenario(t)})
 	const most = 20_000
@@ -76,7 +76,7 @@ func TestBusyRunsAdvanceByEvents(t *testing.T) {
 	// A jump to a given time ends exactly there.
 	at := r.player.World.Now().Add(time.Millisecond + 1)
 	expect.Equal(t, "the short jump arrived", r.player.AdvanceTo(at, most), true)
-	expect.Equal(t, "its time", r.player.World.Now(), at)
+	expect.Equal(t, "the time after the short jump", r.player.World.Now(), at)
 }
 
 func TestOversizedRunReportsTheTimeReached(t *testing.T) {
@@ -87,7 +87,7 @@ func TestOversizedRunReportsTheTimeReached(t *testing.T) {
 		t.Errorf("got the error %v, want one that names the time reached, %v", err, now)
 	}
 	if now == 0 {
-		t.Error("the time is still 0")
+		t.Error("the time is still 0, want the run to advance until its event limit")
 	}
 }
 
@@ -168,7 +168,7 @@ func TestTheAddressOfARunThatCannotStartStays(t *testing.T) {
 	r.player.Playing = true
 	r.tick(120)
 	if r.screen.Dialog() == onscreen.NoDialog {
-		t.Error("the error dialog is missing")
+		t.Error("no dialog is open, want an error about the unknown rule")
 	}
 	expect.Equal(t, "the run written to the address", r.host.run, "")
 }

@@ -43,11 +43,11 @@ func TestNamesAreLegibleOnAPhone(t *testing.T) {
 				sizes := r.nameSizes()
 				for i := range c.n {
 					if name := fmt.Sprint("S", i+1); sizes[name] < c.least {
-						t.Errorf("%v, %d servers, %s: %s has %v points, want %v", size, c.n, s.name, name, sizes[name], c.least)
+						t.Errorf("size %v, %d servers, %s: %s has %v points, want at least %v", size, c.n, s.name, name, sizes[name], c.least)
 					}
 				}
 				if sizes["C1"] < 11 {
-					t.Errorf("%v, %s: C1 has %v points, want at least 11", size, s.name, sizes["C1"])
+					t.Errorf("size %v, %d servers, %s: C1 has %v points, want at least 11", size, c.n, s.name, sizes["C1"])
 				}
 			}
 		}
@@ -101,10 +101,10 @@ func TestLargeTypeKeepsAllControls(t *testing.T) {
 				usual, drawer, name := r.controls(), r.areas.More, r.nameSizes()["S1"]
 				r.large(c.window)
 				if z := r.Zoom(float64(c.window.X), float64(c.window.Y)); z < c.least {
-					t.Errorf("%v: large type enlarges by %v, want %v", c.window, z, c.least)
+					t.Errorf("size %v: large type enlarges by %v, want at least %v", c.window, z, c.least)
 				}
 				if after := r.nameSizes()["S1"] * float32(r.Zoom(float64(c.window.X), float64(c.window.Y))); d == onscreen.NoDrawer && after < 0.8*name {
-					t.Errorf("%v, modified %v: the name of a server has %v points with large type and %v without, want at least 80%% of it", c.window, without, after, name)
+					t.Errorf("size %v, modified %v: the name of a server has %v points with large type and %v without, want at least 80%% of it", c.window, without, after, name)
 				}
 				now := r.controls()
 				for id, was := range usual {
@@ -112,7 +112,7 @@ func TestLargeTypeKeepsAllControls(t *testing.T) {
 						continue // it can be scrolled into view
 					}
 					if now[id].H < 16 && id != "button/lose" { // a short bar has it under More
-						t.Errorf("%v, drawer %d, modified %v: large type hides %s: %v", c.window, d, without, id, now[id])
+						t.Errorf("size %v, %s, pre-vote off %v: with large type, %s is at %v, want it at least 16 high", c.window, nameOf(d), without, id, now[id])
 					}
 				}
 				checkLayout(t, r)
@@ -125,6 +125,6 @@ func TestLargeTypeWarnsIfTheWindowIsTooSmall(t *testing.T) {
 	for size, cramped := range map[draw.Point]bool{laptop: true, wide: false, handset: false} {
 		r := open(t, size)
 		r.key("W")
-		expect.Equal(t, fmt.Sprintf("%v: a toast is shown", size), r.screen.ShowsToastText(), cramped)
+		expect.Equal(t, fmt.Sprintf("size %v: a toast is shown", size), r.screen.ShowsToastText(), cramped)
 	}
 }

@@ -60,7 +60,7 @@ func TestNoLessonsTextIsClipped(t *testing.T) {
 			r.settle()
 			outsideLogs := &draw.List{Cmds: slices.DeleteFunc(slices.Clone(r.list.Cmds), isInLogs)}
 			for _, fault := range textFaults(outsideLogs, r.areas.Whole) {
-				t.Errorf("%v, %s: illegible text: %s", size, when, fault)
+				t.Errorf("size %v, %s: illegible text: %s", size, when, fault)
 			}
 		})
 	}

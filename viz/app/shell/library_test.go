@@ -33,7 +33,7 @@ func TestTheLibraryHasAnEntryInTheHistoryWhileItIsOpen(t *testing.T) {
 	r.tick(1)
 	want := []bool{true, false, true}
 	expect.DeepEqual(t, "the calls of CoverRun", host.calls, want)
-	expect.Equal(t, "the open dialog", r.screen.Dialog(), onscreen.NoDialog)
+	expect.Equal(t, "the open dialog", nameOf(r.screen.Dialog()), nameOf(onscreen.NoDialog))
 }
 
 func TestEachNameOfTheLibraryIsAnAddress(t *testing.T) {
@@ -42,12 +42,12 @@ func TestEachNameOfTheLibraryIsAnAddress(t *testing.T) {
 		r.OpenAddress(sc.Name, false)
 		got := r.origin.file.Name
 		expect.Equal(t, "#"+sc.Name+": the open file", got, sc.Name)
-		expect.Equal(t, "#"+sc.Name+": the open dialog", r.screen.Dialog(), onscreen.NoDialog)
+		expect.Equal(t, "#"+sc.Name+": the open dialog", nameOf(r.screen.Dialog()), nameOf(onscreen.NoDialog))
 	}
 	r.OpenAddress("lesson-3&step=2", false)
 	r.settle()
 	if got := r.currentLink(); got.Open != "lesson-3" || got.Step != 2 {
-		t.Errorf("got %+v, want step 2 of lesson 3", got)
+		t.Errorf("#lesson-3&step=2 opens %+v, want step 2 of lesson 3", got)
 	}
 	r.OpenAddress("leson-1", false)
 	r.tick(1)
@@ -75,7 +75,7 @@ func TestLessonsOpensTheLibraryWhichContinuesThePath(t *testing.T) {
 	r.click("top/lessons")
 	r.click("library/continue")
 	if r.origin.file.Name != scenarios.Intro {
-		t.Errorf("got %q, want the introduction", r.origin.file.Name)
+		t.Errorf("Continue opens %q, want the introduction", r.origin.file.Name)
 	}
 }
 
@@ -90,7 +90,7 @@ func TestTheLibraryShowsTheSummaryOfEachPuzzleAndLesson(t *testing.T) {
 			}
 			r.rest(r.scrollToTile(id))
 			if shown := strings.Join(texts(r.list.Cmds), " "); !strings.Contains(shown, sc.Summary()) {
-				t.Errorf("%v: %s does not show %q", size, id, sc.Summary())
+				t.Errorf("size %v: %s does not show %q", size, id, sc.Summary())
 			}
 		}
 	}
@@ -109,7 +109,7 @@ func TestATeachersCourseLeadsToTheBuiltInPathAndBack(t *testing.T) {
 		t.Error("the address lacks the scenario's text")
 	}
 	if r.host.values[progressKey] == "" {
-		t.Error("the built-in course's progress is empty")
+		t.Error("the built-in course's progress is empty, want lesson 1 in it")
 	}
 	expect.Equal(t, "the progress in the teacher's course", r.host.values[progressKey+":mine"], "")
 
@@ -120,7 +120,7 @@ func TestATeachersCourseLeadsToTheBuiltInPathAndBack(t *testing.T) {
 	r.tick(1)
 	r.find("caption", "Lesson 1 of 14")
 	if mine := r.host.values[progressKey+":mine"]; mine != "" {
-		t.Errorf("a look at the teacher's course stores the progress %s", mine)
+		t.Errorf("a look at the teacher's course stores the progress %s, want none", mine)
 	}
 
 	r.OpenAddress("lesson-1", false)
@@ -147,7 +147,7 @@ func TestTheLibraryAndEachEndLeadToTheBook(t *testing.T) {
 			host.pages = nil
 			r.click(id)
 			if !slices.Equal(host.pages, []string{want}) {
-				t.Errorf("%v: %s in %q opens %q, want %s", size, id, r.name, host.pages, want)
+				t.Errorf("size %v: %s in %q opens %q, want %s", size, id, r.name, host.pages, want)
 			}
 		}
 		r.key(">")
@@ -161,7 +161,7 @@ func TestTheLibraryAndEachEndLeadToTheBook(t *testing.T) {
 			r.OpenAddress(name+"&step=99", false)
 			r.settle()
 			if r.tree.Find("task/chapter") != nil {
-				t.Errorf("%v: %s offers its chapter before the end", size, name)
+				t.Errorf("size %v: %s offers its chapter before the end, want it only afterwards", size, name)
 			}
 			r.Apply(r.guide.TurnPlayer.PlaySolution)
 			for !r.guide.Turns.Attempt().Over() {

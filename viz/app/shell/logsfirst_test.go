@@ -71,7 +71,7 @@ at 450ms crash s1
 				r.t.Errorf("%s: the overwritten entry shows %q, want %s", c.cell, texts, c.command)
 			}
 			if len(texts) == 0 {
-				r.t.Errorf("%s: the overwritten entry is blank", c.cell)
+				r.t.Errorf("%s: the overwritten entry is blank, want some text", c.cell)
 			}
 			expect.Contains(r.t, c.cell+": the description", cell.Value, "replaced")
 		})
@@ -132,7 +132,7 @@ func TestTheFirstLessonDescribesTheActionsThatItInvites(t *testing.T) {
 	}
 }
 
-func TestNoStopAnswersAnActionWithAnotherFuture(t *testing.T) {
+func TestAtEveryStopTheCaptionDescribesAnActionWithoutMentioningFutures(t *testing.T) {
 	slow.Test(t, "acts at each stop of the library")
 	replies := 0
 	for _, s := range scenarios.Library() {

@@ -16,7 +16,7 @@ func (r *rig) chooseInMenu(labels ...string) {
 	r.click("menu/program")
 	for _, label := range labels {
 		if menu := r.node("menu").Rect; menu.Y+menu.H > r.size.Y {
-			r.t.Errorf("%v: the menu with %q ends at %v, below the screen", r.size, label, menu.Y+menu.H)
+			r.t.Errorf("size %v: the menu with %q ends at %v, want it on the screen", r.size, label, menu.Y+menu.H)
 		}
 		r.click(r.find("menu/", label).ID)
 	}
@@ -57,7 +57,7 @@ func TestTheMenuHasSevenItemsAndThreeMoreOnAPhone(t *testing.T) {
 		r.settle()
 		r.chooseInMenu(c.path...)
 		if got := r.menuLabels(); got != c.want {
-			t.Errorf("%v, #%s, %v: the menu has %q, want %q", c.size, c.address, c.path, got, c.want)
+			t.Errorf("size %v, #%s, %v: the menu has %q, want %q", c.size, c.address, c.path, got, c.want)
 		}
 		checkLayout(t, r)
 	}
@@ -84,6 +84,6 @@ func TestTheListOfActionsExplainsTheWordsOnTheScreen(t *testing.T) {
 	r.tick(2)
 	definesLeader := func(n ui.Node) bool { return strings.HasPrefix(n.ID, "dialog/") && strings.Contains(n.Label, "leader") }
 	if !slices.ContainsFunc(r.tree.Nodes, definesLeader) {
-		t.Errorf("dialog %v is open, want one that defines the leader", r.screen.Dialog())
+		t.Errorf("dialog %v is open, want one that defines the leader", nameOf(r.screen.Dialog()))
 	}
 }

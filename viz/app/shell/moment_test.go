@@ -45,7 +45,7 @@ func openMoment(t *testing.T, size draw.Point, name string) *rig {
 	return r
 }
 
-func TestTheMomentShowsTheStateOfItsRule(t *testing.T) {
+func TestAPuzzlesDecisiveMomentShowsTheStateWithAndWithoutItsRule(t *testing.T) {
 	for _, c := range []struct{ puzzle, node, with, without string }{
 		{"puzzle-4", "state/2", "voted for: S1", "voted for: S1, S3"},
 		{"puzzle-7", "state/1", "on disk: unpaid, paid", "in memory: unpaid, paid; on disk: unpaid"},
@@ -66,7 +66,7 @@ func TestTheMomentShowsTheStateOfItsRule(t *testing.T) {
 	}
 }
 
-func TestTheMomentWaitsAndItsLinkOpensIt(t *testing.T) {
+func TestAReplayPausesAtTheDecisiveMomentAndItsLinkOpensThere(t *testing.T) {
 	r := openTurns(t, laptop, "puzzle-8")
 	r.playMoves(r.guide.Turns.Attempt().Task.Solution...)
 	r.find("task/move/1", "The flaw: S2 confirms an entry")
@@ -130,7 +130,7 @@ func (r *rig) checkTurn(when string) {
 	a := r.guide.Turns.Attempt()
 	for _, m := range a.Offered {
 		if n := r.node(turns.MoveID(m.Name)); r.tree.At(n.Rect.Center()) != n {
-			r.t.Fatalf("%s: the button of %s is covered", when, m.Name)
+			r.t.Fatalf("%s: the button of %s is covered, want a click to reach it", when, m.Name)
 		}
 	}
 	if len(a.Moves) == 0 {

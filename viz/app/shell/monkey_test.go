@@ -94,6 +94,6 @@ func TestALongScenarioOpens(t *testing.T) {
 	r.do(Tick{Files: []File{{Name: "long", Text: string(b)}}})
 	r.goTo(2e9)
 	r.tick(1)
-	expect.Equal(t, "the open dialog", r.screen.Dialog(), onscreen.NoDialog)
+	expect.Equal(t, "the open dialog", nameOf(r.screen.Dialog()), nameOf(onscreen.NoDialog))
 	expect.Equal(t, "the number of actions", len(r.lines()), 2000)
 }

@@ -117,18 +117,18 @@ func TestTheEvidenceAtAStopConcernsItsCaption(t *testing.T) {
 		}
 		isNamed := func(server string) bool { return strings.Contains(caption.Text, server) }
 		if c := r.lessonComparison(); c != nil && !slices.ContainsFunc(parties, isNamed) {
-			r.t.Errorf("stop %d: %q is not about %q", stop+1, c, caption.Text)
+			r.t.Errorf("stop %d: the comparison is %q, want one about a server that the caption %q names", stop+1, c, caption.Text)
 		}
 
 		for _, note := range r.textsIn(r.areas.Logs) {
 			for phrase, topic := range rowTopics {
 				if strings.Contains(note, phrase) && !topic.MatchString(caption.Text) {
-					r.t.Errorf("stop %d: %q is not about %q", stop+1, note, caption.Text)
+					r.t.Errorf("stop %d: the logs say %q, want only remarks on the topic of the caption %q", stop+1, note, caption.Text)
 				}
 			}
 			waits := strings.Contains(note, " waits")
 			if waits && !slices.Contains(pointing.Indexes(caption.Text), pointing.Indexes(note)[0]) {
-				r.t.Errorf("stop %d: %q is about another entry than %q", stop+1, note, caption.Text)
+				r.t.Errorf("stop %d: the logs say %q, want only entries that the caption %q names", stop+1, note, caption.Text)
 			}
 		}
 	})

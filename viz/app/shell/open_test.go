@@ -59,8 +59,8 @@ func TestOpenListsTheFilesOfAFolder(t *testing.T) {
 			press = r.tapOn
 		}
 		press(r.more("button/open"))
-		expect.Equal(t, fmt.Sprintf("%v, an empty folder: the open dialog", size), r.screen.Dialog(), onscreen.DialogOpen)
-		expect.Contains(t, fmt.Sprintf("%v, an empty folder: files/help", size), r.node("files/help").Label, "no scenario file in /home/me")
+		expect.Equal(t, fmt.Sprintf("size %v, an empty folder: the open dialog", size), nameOf(r.screen.Dialog()), nameOf(onscreen.DialogOpen))
+		expect.Contains(t, fmt.Sprintf("size %v, an empty folder: files/help", size), r.node("files/help").Label, "no scenario file in /home/me")
 		checkLayout(t, r)
 		press("dialog/close")
 		h.names = []string{"new.txt", "gone.txt"}
@@ -73,16 +73,16 @@ func TestOpenListsTheFilesOfAFolder(t *testing.T) {
 		r.tick(1)
 		checkLayout(t, r)
 		press("file/1")
-		expect.Equal(t, fmt.Sprintf("%v, a missing file: the open dialog", size), r.screen.Dialog(), onscreen.DialogMessage)
-		expect.Contains(t, fmt.Sprintf("%v, a missing file: the dialog's title", size), r.message.Title, "gone.txt")
-		expect.Contains(t, fmt.Sprintf("%v, a missing file: the dialog's text", size), r.message.Text, "no such file")
+		expect.Equal(t, fmt.Sprintf("size %v, a missing file: the open dialog", size), nameOf(r.screen.Dialog()), nameOf(onscreen.DialogMessage))
+		expect.Contains(t, fmt.Sprintf("size %v, a missing file: the dialog's title", size), r.message.Title, "gone.txt")
+		expect.Contains(t, fmt.Sprintf("size %v, a missing file: the dialog's text", size), r.message.Text, "no such file")
 		press("dialog/close")
 		r.tick(1)
 		press(r.more("button/open"))
 		r.tick(1)
 		press("file/0")
-		when := fmt.Sprintf("%v, after opening new.txt", size)
-		expect.Equal(t, when+": the open dialog", r.screen.Dialog(), onscreen.NoDialog)
+		when := fmt.Sprintf("size %v, after opening new.txt", size)
+		expect.Equal(t, when+": the open dialog", nameOf(r.screen.Dialog()), nameOf(onscreen.NoDialog))
 		expect.Equal(t, when+": the run's name", r.name, "new.txt")
 		expect.Equal(t, when+": the number of servers", len(r.view.Servers), 3)
 		expect.Equal(t, when+": the seed", r.view.Seed, 7)
@@ -92,7 +92,7 @@ func TestOpenListsTheFilesOfAFolder(t *testing.T) {
 func TestAFolderThatCannotBeReadSaysSo(t *testing.T) {
 	r := openOnHost(t, wide, &folder{memory: new(memory), err: errors.New("permission denied")})
 	r.click(r.more("button/open"))
-	expect.Equal(t, "the open dialog", r.screen.Dialog(), onscreen.NoDialog)
+	expect.Equal(t, "the open dialog", nameOf(r.screen.Dialog()), nameOf(onscreen.NoDialog))
 	expect.Equal(t, "the toast is an error", r.screen.Toast().Bad, true)
 	expect.Contains(t, "the toast", r.screen.Toast().Text, "permission denied")
 }
@@ -103,17 +103,17 @@ func TestOpenAsksTheBrowser(t *testing.T) {
 	r.click(r.more("button/open"))
 	world := r.player.World
 	r.tick(5)
-	expect.Equal(t, "requests for the file dialog", h.asked, 1)
-	expect.Equal(t, "the open dialog", r.screen.Dialog(), onscreen.NoDialog)
-	expect.Equal(t, "the run is kept", r.player.World == world, true)
+	expect.Equal(t, "before a file is chosen: requests for the file dialog", h.asked, 1)
+	expect.Equal(t, "before a file is chosen: the open dialog", nameOf(r.screen.Dialog()), nameOf(onscreen.NoDialog))
+	expect.Equal(t, "before a file is chosen: the run is kept", r.player.World == world, true)
 	h.chosen = []File{{Name: "mine.txt", Text: "servers 4\n"}}
 	r.tick(1)
-	expect.Equal(t, "the run's name", r.name, "mine.txt")
-	expect.Equal(t, "the number of servers", len(r.view.Servers), 4)
+	expect.Equal(t, "after choosing mine.txt: the run's name", r.name, "mine.txt")
+	expect.Equal(t, "after choosing mine.txt: the number of servers", len(r.view.Servers), 4)
 	h.chosen = []File{{Name: "bad.txt", Text: "servers 4\nat 1s fly s1\n"}}
 	r.tick(1)
 	expect.Equal(t, "after an invalid file: the run's name", r.name, "mine.txt")
-	expect.Equal(t, "after an invalid file: the open dialog", r.screen.Dialog(), onscreen.DialogMessage)
+	expect.Equal(t, "after an invalid file: the open dialog", nameOf(r.screen.Dialog()), nameOf(onscreen.DialogMessage))
 	expect.Contains(t, "after an invalid file: the dialog's title", r.message.Title, "bad.txt")
 }
 
@@ -122,12 +122,12 @@ func TestOpenIsBesideSave(t *testing.T) {
 	for _, size := range []draw.Point{wide, {X: 960, Y: 640}, phone} {
 		r := openOnHost(t, size, new(memory))
 		save, load := r.node(r.more("button/save")).Rect, r.node("button/open").Rect
-		expect.Equal(t, fmt.Sprintf("%v: the top of Save, compared with Open", size), save.Y, load.Y)
+		expect.Equal(t, fmt.Sprintf("size %v: the top of Save, compared with Open", size), save.Y, load.Y)
 		if load.X < save.X+save.W || load.X > save.X+save.W+10 {
-			t.Errorf("%v: Open is at %v, want it just right of Save at %v", size, load, save)
+			t.Errorf("size %v: Open is at %v, want it just right of Save at %v", size, load, save)
 		}
 		if i := slices.IndexFunc(commands, func(c Command) bool { return c.ID == "open" }); commands[i-1].ID != "save" {
-			t.Errorf("the command before open is %s, want save", commands[i-1].ID)
+			t.Errorf("size %v: the command before open is %s, want save", size, commands[i-1].ID)
 		}
 	}
 }

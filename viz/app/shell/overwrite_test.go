@@ -43,12 +43,12 @@ func afterOverwrite(t *testing.T, size draw.Point, bursts int) *rig {
 func TestTheLatestOverwriteStaysUntilTheNextAction(t *testing.T) {
 	for _, size := range []draw.Point{laptop, handset, {X: 360, Y: 640}, {X: 900, Y: 640}} {
 		for _, bursts := range []int{1, 3, 8} {
-			t.Run(fmt.Sprint(size, bursts), func(t *testing.T) {
+			t.Run(fmt.Sprint(size, " bursts ", bursts), func(t *testing.T) {
 				r := afterOverwrite(t, size, bursts)
 				r.player.Playing = true
 				r.tick(TicksPerSecond / 2)
 				if !r.player.Playing {
-					t.Error("the overwrite pauses the run")
+					t.Error("the overwrite pauses the run, want it to play on")
 				}
 				if got := r.textsIn(r.node("overwritten/4/7").Rect); !slices.Contains(got, "F") {
 					t.Errorf("the overwritten entry shows %q, want F", got)
@@ -63,7 +63,7 @@ func TestTheLatestOverwriteStaysUntilTheNextAction(t *testing.T) {
 				r.perform("fire 5 x", "1s", "fire 5 x", "1s")
 				r.node(fmt.Sprint("cell/4/", r.view.Leader().Raft.Last()))
 				if got := r.overwrittenNodes(); got != nil {
-					t.Errorf("after further actions, the logs still show %q", got)
+					t.Errorf("after further actions, the logs still show %q, want no overwritten entries", got)
 				}
 			})
 		}
@@ -120,7 +120,7 @@ func TestALostDiskBringsBackNoOverwrittenEntry(t *testing.T) {
 		for _, line := range []string{loss, "restart s4", "20ms"} {
 			r.perform(line)
 			if r.tree.Find("overwritten/4/7") != nil && r.server(4).Raft.Last() < 7 {
-				t.Errorf("after %q and %q, S4 shows an overwritten entry beyond its last index %d", loss, line, r.server(4).Raft.Last())
+				t.Errorf("seed %v: after %q and %q, S4 shows an overwritten entry beyond its last index %d, want none", seed, loss, line, r.server(4).Raft.Last())
 			}
 		}
 	}
@@ -136,9 +136,9 @@ func TestAnOverwrittenEntryStandsWholeBelowEqualLogs(t *testing.T) {
 			}
 			slices.Sort(got)
 			if !slices.Equal(got, want) {
-				t.Errorf("%v: the overwritten entry %s shows %q, want %q", size, place, got, want)
+				t.Errorf("size %v: the overwritten entry %s shows %q, want %q", size, place, got, want)
 			}
-			when := fmt.Sprintf("%v, the overwritten entry %s", size, place)
+			when := fmt.Sprintf("size %v, the overwritten entry %s", size, place)
 			expect.Equal(t, when+": its left edge", old.X, cell.X)
 			expect.Equal(t, when+": its width", old.W, cell.W)
 			expect.Equal(t, when+": its height", old.H, cell.H)
@@ -146,12 +146,12 @@ func TestAnOverwrittenEntryStandsWholeBelowEqualLogs(t *testing.T) {
 				t.Errorf("%s: its top: got %v, want more than %v", when, old.Y, r.node("log/5").Rect.Y)
 			}
 			if got, want := r.textsIn(cell), r.textsIn(other); !slices.Equal(got, want) {
-				t.Errorf("%v: the cell %s shows %q, want %q", size, place, got, want)
+				t.Errorf("size %v: the cell %s shows %q, want %q", size, place, got, want)
 			}
 
 			written := strings.Join(r.textsIn(r.areas.Logs), "|")
 			if !regexp.MustCompile(label).MatchString(written) || !strings.Contains(written, "removed here") {
-				t.Errorf("%v: the logs say %q, want %q and the legend of the corner", size, written, label)
+				t.Errorf("size %v: the logs say %q, want %q and the legend of the corner", size, written, label)
 			}
 		}
 		const labelOfF = `S4 and S5 had|S4, S5\|[^|]*C1 retried` // only the retry may shorten it
@@ -189,7 +189,7 @@ func TestAnOverwrittenEntryIsStruckSlidesDownAndIsThenReplaced(t *testing.T) {
 	for r.logMotion.Tick() {
 		r.perform("100us") // the write ends meanwhile, which must not start the animation again
 		if got := r.node("cell/4/7").Rect; got != place {
-			t.Fatalf("the cell has moved from %v to %v", place, got)
+			t.Fatalf("the cell has moved from %v to %v, want it to stay in place", place, got)
 		}
 		inPlace := r.textsIn(place)
 		step := "on its way"
@@ -202,7 +202,7 @@ func TestAnOverwrittenEntryIsStruckSlidesDownAndIsThenReplaced(t *testing.T) {
 		steps = append(steps, step)
 	}
 	if got, want := slices.Compact(steps), []string{"in its place", "on its way", "replaced"}; !slices.Equal(got, want) {
-		t.Errorf("F is %q, want %q", got, want)
+		t.Errorf("F's animation has the phases %q, want %q", got, want)
 	}
 }
 
@@ -229,7 +229,7 @@ func TestTheRowsOfAPhoneShrinkSmoothlyForAnOverwrite(t *testing.T) {
 		r.Layout()
 		height := r.logs.Grid().CellHeight
 		if height > last || height < last-1 {
-			t.Fatalf("the height of the cells jumps from %v to %v", last, height)
+			t.Fatalf("the height of the cells jumps from %v to %v, want it to shrink by 0 to 1 point per tick", last, height)
 		}
 		last = height
 	}
@@ -287,7 +287,7 @@ at 10ms timeout s1
 		r.click("cell/" + place)
 		if isInRow("overwritten/" + place) {
 			if r.tree.Find(cards.OverwrittenID) != nil {
-				t.Errorf("the card of %s has the link, although the row shows the entry", place)
+				t.Errorf("the card of %s links to the overwritten entry, want no link when a row shows it", place)
 			}
 			continue
 		}

@@ -32,7 +32,7 @@ func TestNoChoiceIsAtThePlaceOfNext(t *testing.T) {
 				r.settle()
 				for _, n := range r.tree.Nodes {
 					if strings.HasPrefix(n.ID, "choice/") && !n.Rect.Intersect(next).Empty() {
-						t.Errorf("%v, lesson %v, stop %v: %s at %v overlaps the previous Next at %v", size, i+1, stop+1, n.ID, n.Rect, next)
+						t.Errorf("size %v, lesson %v, stop %v: %s at %v overlaps the previous Next at %v, want no overlap", size, i+1, stop+1, n.ID, n.Rect, next)
 					}
 				}
 				if !r.inTurnBasedTask() { // no question follows a task

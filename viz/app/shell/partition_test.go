@@ -46,15 +46,15 @@ func TestPartitionFireHealOverwritesAnEntryAndAppliesItOnce(t *testing.T) {
 			}
 			s := r.server(old)
 			if s.Raft.Last() != s.Raft.Commit+1 {
-				t.Errorf("seed %d: the old leader has %d entries, %d committed; want exactly one uncommitted", seed, s.Raft.Last(), s.Raft.Commit)
+				t.Errorf("Fire before Partition %v, seed %d: the old leader has %d entries, %d committed; want exactly one uncommitted", firesFirst, seed, s.Raft.Last(), s.Raft.Commit)
 			}
 			r.Apply(script.Heal{})
 			r.Pass(time.Second)
 			s = r.server(old)
 			value := strings.Split(string(s.KV.Keys[0].Value), "")
 			slices.Sort(value)
-			expect.Equal(t, fmt.Sprintf("seed %v: the sorted letters of x", seed), strings.Join(value, ""), letters)
-			expect.Equal(t, fmt.Sprintf("seed %v: overwritten entries", seed), len(s.Overwritten), 1)
+			expect.Equal(t, fmt.Sprintf("Fire before Partition %v, seed %v: the sorted letters of x", firesFirst, seed), strings.Join(value, ""), letters)
+			expect.Equal(t, fmt.Sprintf("Fire before Partition %v, seed %v: overwritten entries", firesFirst, seed), len(s.Overwritten), 1)
 		}
 	}
 	if overlaps < runs/2 {
@@ -73,23 +73,23 @@ func TestPartitionCutsOffAMinorityOfAnyCluster(t *testing.T) {
 			servers := max((n-1)/2, 1)
 			small := a.Groups[0]
 			if len(small) != servers+1 {
-				t.Fatalf("%v servers, %v: the minority's size: got %v, want %v", n, a, len(small), servers+1)
+				t.Fatalf("leader elected %v, %v servers, %v: the minority's servers and clients: got %v, want %v", elected, n, a, len(small), servers+1)
 			}
 			if small[servers].Client == 0 {
-				t.Fatalf("%v servers, %v: the minority has no client", n, a)
+				t.Fatalf("leader elected %v, %v servers, %v: the minority has no client, want one", elected, n, a)
 			}
 			if len(a.Groups[1]) != n-servers+r.view.Active-1 {
-				t.Fatalf("%v servers, %v: the majority's size: got %v, want %v", n, a, len(a.Groups[1]), n-servers+r.view.Active-1)
+				t.Fatalf("leader elected %v, %v servers, %v: the majority's servers and clients: got %v, want %v", elected, n, a, len(a.Groups[1]), n-servers+r.view.Active-1)
 			}
 			if elected && !slices.Contains(small, script.Endpoint{Server: r.leader()}) {
-				t.Fatalf("%v servers, %v: the minority lacks the leader, %v", n, a, r.leader())
+				t.Fatalf("leader elected %v, %v servers, %v: the minority lacks the leader, %v", elected, n, a, r.leader())
 			}
 			r.Apply(a)
 			r.wantActions(a.String())
 		}
 	}
 	if _, ok := partition(clusterOf(t, 1, 42).model).(widget.Say); !ok {
-		t.Error("a single server is partitioned")
+		t.Error("Partition with a single server gives no toast, want a widget.Say that refuses it")
 	}
 }
 
@@ -99,6 +99,6 @@ func TestPartitionLeavesTheRunningServersToTheMajority(t *testing.T) {
 	r.Apply(script.Crash{Servers: choices.Only(old%5 + 1)})
 	r.Apply(partition(r.model))
 	if r.Pass(2 * time.Second); r.leader() == old || r.leader() == raft.None {
-		t.Errorf("the majority elects no leader after %q", r.lines())
+		t.Errorf("2s after %q, the leader is %v, want the majority to elect a successor to %v", r.lines(), r.leader(), old)
 	}
 }

@@ -13,7 +13,7 @@ func TestAPausedServerHasAResumeButton(t *testing.T) {
 	r.click("resume/2")
 	r.wantActions("pause s2", "resume s2")
 	if r.tree.Find("resume/2") != nil {
-		t.Error("the button stays after the server has resumed")
+		t.Error("the button stays after the server has resumed, want it gone")
 	}
 }
 

@@ -13,7 +13,7 @@ import (
 	"raftarium/viz/ui"
 )
 
-func TestAPhoneNamesATermOnceForEachRun(t *testing.T) {
+func TestAPhoneShowsTheTermInTheFirstCellOfEachTerm(t *testing.T) {
 	eachScene(t, handset, func(r *rig) {
 		if r.hiddenParts().Has(script.PartTerms) {
 			return
@@ -28,12 +28,12 @@ func TestAPhoneNamesATermOnceForEachRun(t *testing.T) {
 			before := server.Raft.Entry(e.Index - 1)
 			startsRun := before == nil || before.Term != e.Term || float32(before.Index) <= r.logs.Grid().First
 			if startsRun && !slices.Contains(texts, term) && !slices.Contains(texts, "term "+term) {
-				r.t.Errorf("%s begins term %s, but shows only %q", cell.ID, term, texts)
+				r.t.Errorf("%s begins term %s, but shows only %q, want the term too", cell.ID, term, texts)
 			}
 			isLetter := func(s string) bool { return len(s) == 1 && s >= "A" && s <= "Z" }
 			isLow := cell.Rect.H < 32
 			if isLow && len(texts) == 2 && isLetter(texts[0]) && texts[1] == term {
-				r.t.Errorf("%s reads %q, like the name of a client", cell.ID, texts)
+				r.t.Errorf("%s reads %q, like the name of a client; want no bare term beside the letter", cell.ID, texts)
 			}
 		}
 	})
@@ -59,12 +59,12 @@ func TestOnAPhoneTheOfferHasItsOwnRoomAndMovesNoServer(t *testing.T) {
 		r := open(t, size).lead()
 		strip, stage := r.areas.Welcome, r.areas.Stage
 		if size == handset && strip.H < ui.TouchLeast {
-			t.Errorf("the offer is %v high, want %v", strip.H, ui.TouchLeast)
+			t.Errorf("size %v: the offer is %v high, want %v", size, strip.H, ui.TouchLeast)
 		}
 		for _, other := range []draw.Rect{r.areas.Headline, stage, r.areas.Logs, r.areas.Bar} {
-			expect.Equal(t, fmt.Sprintf("%v: the offer is missing", size), strip.Empty(), false)
+			expect.Equal(t, fmt.Sprintf("size %v: the offer is missing", size), strip.Empty(), false)
 			if !strip.Intersect(other).Empty() {
-				t.Errorf("%v: the offer at %v covers %v", size, strip, other)
+				t.Errorf("size %v: the offer at %v covers %v, want no overlap", size, strip, other)
 			}
 		}
 		r.node("logs/5")
@@ -72,7 +72,7 @@ func TestOnAPhoneTheOfferHasItsOwnRoomAndMovesNoServer(t *testing.T) {
 
 		r.tapOn("button/fire")
 		if r.areas.Stage != stage || !r.areas.Welcome.Empty() {
-			t.Errorf("%v: after an action, the cluster is at %v and the offer at %v, want %v and none", size, r.areas.Stage, r.areas.Welcome, stage)
+			t.Errorf("size %v: after an action, the cluster is at %v and the offer at %v, want %v and none", size, r.areas.Stage, r.areas.Welcome, stage)
 		}
 	}
 }

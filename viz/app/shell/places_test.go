@@ -26,7 +26,7 @@ func TestAddressChangesAtActionsAndPausesOnly(t *testing.T) {
 				t.Errorf("seed %d: %s changed the address %d times, want %d", seed, cause, got, want)
 			}
 			if r.player.Playing && r.host.at <= told {
-				t.Errorf("seed %d: after %s, a reload would still open at %v", seed, cause, told)
+				t.Errorf("seed %d: after %s, a reload would still open at %v, want a later time", seed, cause, told)
 			}
 		}
 		r.player.Playing = true

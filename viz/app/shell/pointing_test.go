@@ -72,8 +72,8 @@ func TestBetweenStopsTheHeadlineNamesTheLatestAction(t *testing.T) {
 		c := r.head.in.Card
 		when := fmt.Sprintf("at %v", at.after)
 		expect.Equal(t, when+": the headline", c.Text, at.text)
-		expect.Equal(t, when+": it is stale", c.Stale, true)
-		expect.Equal(t, when+": its subject", c.Subject, (scene.Subject{}))
+		expect.Equal(t, when+": the headline is marked as stale", c.Stale, true)
+		expect.Equal(t, when+": the headline's subject", c.Subject, (scene.Subject{}))
 	}
 }
 
@@ -135,7 +135,7 @@ func TestTheUsersOwnCellKeepsItsLetterAfterTwoBursts(t *testing.T) {
 		r.settle()
 		cell := r.node("cell/1/2")
 		texts := strings.Join(r.textsIn(cell.Rect), " ")
-		expect.Contains(t, fmt.Sprintf("%v: the cell's description", size), cell.Value, "Alice")
-		expect.Contains(t, fmt.Sprintf("%v: the cell's text", size), texts, "A")
+		expect.Contains(t, fmt.Sprintf("size %v: the cell's description", size), cell.Value, "Alice")
+		expect.Contains(t, fmt.Sprintf("size %v: the cell's text", size), texts, "A")
 	}
 }

@@ -34,7 +34,7 @@ func (r *rig) checkProposal(when string) {
 			exists = !r.usesTouch
 		}
 		if !exists {
-			r.t.Errorf("%s: the screen has no %s for %q", when, name, text)
+			r.t.Errorf("%s: want a usable control or key %q, because the caption says %q", when, name, text)
 		}
 	}
 	if r.head.proposedID != "" && !r.presenting && r.tree.Find(r.head.proposedID) == nil {
@@ -86,7 +86,7 @@ func TestEachProposedControlExists(t *testing.T) {
 		}
 		for _, step := range []voice.Step{voice.Heal, voice.Restart, voice.RepairNetwork, voice.FreeDisks} {
 			if !proposed[step] {
-				t.Errorf("no story leads to step %d", step)
+				t.Errorf("no story's caption proposes %s, want at least one", nameOf(step))
 			}
 		}
 	})

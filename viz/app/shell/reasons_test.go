@@ -25,7 +25,7 @@ func TestTimeoutNeedsARunningTimer(t *testing.T) {
 			if strings.HasPrefix(item.Line, "timeout ") {
 				offered = true
 				if err := r.Do(item.Line); err != nil {
-					t.Errorf("%q of the menu: %v", item.Line, err)
+					t.Errorf("the menu's action %q fails: %v", item.Line, err)
 				}
 			}
 		}
@@ -44,7 +44,7 @@ func TestTheCardOfAViolationExplainsAndCloses(t *testing.T) {
 		r.find("violation/more", scene.Defence(r.player.Violation().Property))
 		r.node("logs")
 		r.click("violation/close")
-		expect.Equal(t, fmt.Sprintf("%v, after Close: violation is on screen", size), r.tree.Find("violation") != nil, false)
+		expect.Equal(t, fmt.Sprintf("size %v, after Close: violation is on screen", size), r.tree.Find("violation") != nil, false)
 	}
 }
 
@@ -75,10 +75,10 @@ func TestDisabledControlsGiveAReason(t *testing.T) {
 		_ = r.Do("clients 0")
 		r.tick(1)
 		n := r.node("button/fire")
-		when := fmt.Sprintf("%v, without clients", size)
+		when := fmt.Sprintf("size %v, without clients", size)
 		expect.Equal(t, when+": Fire is disabled", n.Disabled, true)
 		if n.Value == "" {
-			t.Errorf("%s: its reason is missing", when)
+			t.Errorf("%s: Fire gives no reason for being disabled, want one", when)
 		}
 		expect.Equal(t, when+": \"No clients\" is drawn", r.drawn("No clients"), true)
 	}

@@ -62,8 +62,8 @@ func TestARecordingFromAnAddressStopsAtItsEnd(t *testing.T) {
 	r.settle()
 	r.player.Playing = true
 	r.tick(5)
-	expect.Equal(t, "playing", r.player.Playing, false)
-	expect.Equal(t, "the time", r.view.Now.Duration(), 2*time.Second)
+	expect.Equal(t, "after Play at the recording's end: playing", r.player.Playing, false)
+	expect.Equal(t, "after Play at the recording's end: the time", r.view.Now.Duration(), 2*time.Second)
 }
 
 // A recording opens Details, except on a phone, where they would hide the logs.
@@ -76,7 +76,7 @@ func TestDetailsDescribeARecording(t *testing.T) {
 			r.click("button/details")
 		}
 		r.find("recording/text/", "raft.go:7")
-		expect.Equal(t, fmt.Sprintf("%v: button/fire is on screen", size), r.Tree().Find("button/fire") != nil, false)
+		expect.Equal(t, fmt.Sprintf("size %v: button/fire is on screen", size), r.Tree().Find("button/fire") != nil, false)
 	}
 }
 
@@ -107,7 +107,7 @@ func TestRecordingsWithClientsHaveAllViews(t *testing.T) {
 		}
 		r := open(t, draw.Point{X: 1280, Y: 800})
 		r.Apply(Open{"a.rec.txt", string(text)})
-		expect.Equal(t, kind+": the first view", r.screen.Tab(), first)
+		expect.Equal(t, kind+": the first view", nameOf(r.screen.Tab()), nameOf(first))
 		end := r.player.Recording.End.At
 		for _, at := range []netsim.Time{end, 0, end / 2, end * 7 / 8} {
 			r.Apply(GoTo{At: at, Hold: true})

@@ -66,7 +66,7 @@ func TestARefusedKeyOrMenuEntryAnswersInTheWordsOfTheScreen(t *testing.T) {
 		}
 	}
 	if refusals == 0 {
-		t.Error("nothing was refused")
+		t.Error("nothing was refused, want at least one refusal to check")
 	}
 }
 

@@ -38,7 +38,7 @@ func (r *rig) sameAfterReload(next func(*rig) string) {
 	r.tick(addressInterval)
 	reloaded.tick(addressInterval)
 	if got, want := next(reloaded), next(r); got != want {
-		r.t.Errorf("\nafter a reload: %s\nwithout one:    %s", got, want)
+		r.t.Errorf("want the same result with and without a reload, got:\nafter a reload: %s\nwithout one:    %s", got, want)
 	}
 }
 
@@ -224,7 +224,7 @@ func TestAfterAReloadTheSendersActionsStayInTheScenario(t *testing.T) {
 	r.settle()
 	r.click("button/rewind")
 	expect.Contains(t, "the toast", r.screen.Toast().Text, "with the actions saved in its link")
-	expect.Equal(t, "after Start again", r.actionsPlayed(), `the actions are ["crash s1"]`)
+	expect.Equal(t, "the run after Start again", r.actionsPlayed(), `the actions are ["crash s1"]`)
 }
 
 func TestAnAddressWithAnUnusableBaseOpensLikeASharedLink(t *testing.T) {

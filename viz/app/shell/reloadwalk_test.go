@@ -23,7 +23,7 @@ var walkCommands = strings.Fields("next next back act act act act pass pass earl
 func TestAReloadChangesNothing(t *testing.T) {
 	const variants = 120
 	for seed := range *reloadWalks {
-		t.Run(fmt.Sprint(seed), func(t *testing.T) {
+		t.Run(fmt.Sprint("seed ", seed), func(t *testing.T) {
 			random := rand.New(rand.NewPCG(uint64(seed), 9))
 			r := beginWalk(t, seed, random)
 			for left := 1 + random.IntN(5); left > 0; {

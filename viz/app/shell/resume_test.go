@@ -60,11 +60,11 @@ func TestFireResumesTimeAfterARewind(t *testing.T) {
 			r.must(r.Do("fire 2"))
 			r.key("R")
 			if r.player.Playing {
-				t.Fatal("time runs after raftarium.do and Restart all")
+				t.Fatal("time runs after raftarium.do and Restart all, want it paused until a click on Fire")
 			}
 			r.click("button/fire")
 			if !r.player.Playing {
-				t.Error("time stands still after Fire")
+				t.Error("time stands still after Fire, want the run to play")
 			}
 		})
 	}
@@ -80,7 +80,7 @@ func TestAChosenPauseOutlastsRewindsAndActions(t *testing.T) {
 				r.settle()
 				r.click("button/fire")
 				if r.player.Playing {
-					t.Error("Fire ended the pause")
+					t.Error("the run plays after Fire, want the user's pause kept")
 				}
 			})
 		}

@@ -36,7 +36,7 @@ func (r *rig) showsTip() bool {
 // x returns the leader's value of the first key.
 func (r *rig) x() string { return string(r.view.Leader().KV.Keys[0].Value) }
 
-func TestALostReplyShowsExactlyOnceAndItsAbsence(t *testing.T) {
+func TestALostReplysRetryAppliesOnceWithTheSessionTableAndTwiceWithout(t *testing.T) {
 	for _, size := range slow.OneIn(2, []draw.Point{laptop, handset}) {
 		for seed := range uint64(slow.Count(1, 4)) {
 			r := open(t, size)
@@ -57,29 +57,29 @@ func TestALostReplyShowsExactlyOnceAndItsAbsence(t *testing.T) {
 			r.awaitTip("is lost")
 			token := r.player.World.LostReply().Op.Value
 			if text := r.awaitTip("only once"); !strings.Contains(text, " retried, but "+token+" was applied only once.") || len(r.x()) != 5 {
-				t.Fatalf("seed %d: x is %s, and the tip says %q; want five letters, and %s applied only once", seed, r.x(), text, token)
+				t.Fatalf("size %v, seed %d: x is %s, and the tip says %q; want five letters, and %s applied only once", size, seed, r.x(), text, token)
 			}
 			checkLayout(t, r)
 			once := r.x()
 			r.click("tip/next")
 			text := r.awaitTip("applied again")
 			if r.x() != once+token {
-				t.Fatalf("seed %v, without the table: x: got %v, want %v", seed, r.x(), once+token)
+				t.Fatalf("size %v, seed %v, without the table: x: got %v, want %v", size, seed, r.x(), once+token)
 			}
 			if !strings.Contains(text, " "+token+" ") {
-				t.Fatalf("seed %v, without the table: the tip: got %q, want %q in it", seed, text, " "+token+" ")
+				t.Fatalf("size %v, seed %v, without the table: the tip: got %q, want %q in it", size, seed, text, " "+token+" ")
 			}
 			if r.player.Playing {
-				t.Fatalf("seed %v, without the table: playing: got true, want false", seed)
+				t.Fatalf("size %v, seed %v, without the table: playing: got true, want false", size, seed)
 			}
 			checkLayout(t, r)
 			r.click("tip/next")
-			expect.Equal(t, fmt.Sprintf("seed %v, after the tip's last button: the view", seed), r.screen.Tab(), onscreen.TabFutures)
-			expect.Equal(t, fmt.Sprintf("seed %v, after the tip's last button: a tip is shown", seed), r.showsTip(), false)
+			expect.Equal(t, fmt.Sprintf("size %v, seed %v, after the tip's last button: the view", size, seed), nameOf(r.screen.Tab()), nameOf(onscreen.TabFutures))
+			expect.Equal(t, fmt.Sprintf("size %v, seed %v, after the tip's last button: a tip is shown", size, seed), r.showsTip(), false)
 			r.key("ArrowUp")
 			r.settle()
-			expect.Equal(t, fmt.Sprintf("seed %v, the first future: x", seed), r.x(), once)
-			expect.Equal(t, fmt.Sprintf("seed %v, the first future: its name", seed), r.travel.Name(r.travel.Current()), "with the session table")
+			expect.Equal(t, fmt.Sprintf("size %v, seed %v, the first future: x", size, seed), r.x(), once)
+			expect.Equal(t, fmt.Sprintf("size %v, seed %v, the first future: its name", size, seed), r.travel.Name(r.travel.Current()), "with the session table")
 		}
 	}
 }
@@ -103,8 +103,8 @@ func TestTheLastTipOfALostReplyLeadsToTheDueLesson(t *testing.T) {
 		}
 		r.click("tip/other")
 		title := r.stopsTitle()
-		expect.Equal(t, fmt.Sprintf("%v: the lesson that the tip opens", size), title, "Introduction")
-		expect.Equal(t, fmt.Sprintf("%v: a tip is shown", size), r.showsTip(), false)
+		expect.Equal(t, fmt.Sprintf("size %v: the lesson that the tip opens", size), title, "Introduction")
+		expect.Equal(t, fmt.Sprintf("size %v: a tip is shown", size), r.showsTip(), false)
 	}
 }
 
@@ -114,21 +114,21 @@ func TestAPendingLostReplyDoesNotHideTheCaptionOfACrash(t *testing.T) {
 	r.find("tip/next", "Fire 5 Appends")
 	r.click("button/crash")
 	if r.showsTip() {
-		t.Fatalf("the tip %q hides the crash", r.currentTip().Verdict)
+		t.Fatalf("the tip %q hides the crash, want no tip", r.currentTip().Verdict)
 	}
 	r.perform("1s", "append c1 x A")
 	r.player.Playing = true
 	expect.Contains(t, "the tip", r.awaitTip("is lost"), "C1 cannot know whether A was applied")
 }
 
-func TestAnActionAfterTheLossBringsTheSentenceBack(t *testing.T) {
+func TestAnActionAfterALostReplyReplacesTheTipWithTheCaption(t *testing.T) {
 	r := open(t, laptop).lead()
 	r.perform("lose reply", "append c2 x A")
 	r.player.Playing = true
 	r.awaitTip("is lost")
 	r.click("button/crash")
 	if r.showsTip() {
-		t.Fatalf("the tip %q hides the crash", r.currentTip().Verdict)
+		t.Fatalf("the tip %q hides the crash, want no tip", r.currentTip().Verdict)
 	}
 	r.perform("2s")
 	r.awaitTip("only once")
@@ -154,7 +154,7 @@ func TestADroppedReplyIsExplainedToo(t *testing.T) {
 	r.awaitTip("only once")
 	r.find("note/", "from its session table")
 	if r.key("L"); r.showsTip() {
-		t.Error("the tip outlives the next action")
+		t.Errorf("the tip %q stays after the next action, want it closed", r.currentTip().Verdict)
 	}
 }
 
@@ -172,7 +172,7 @@ func TestTheTipFollowsARetryIntoTheLogOfANewLeader(t *testing.T) {
 	expect.Equal(t, "x without the session table", r.x(), "AA")
 }
 
-func TestButtonsWriteUniqueTokens(t *testing.T) {
+func TestButtonsWriteUnusedLettersEvenAfterReopeningARun(t *testing.T) {
 	r := open(t, wide).lead()
 	for _, key := range []string{"A", "L", "A"} {
 		r.key(key)
@@ -277,7 +277,7 @@ func TestTheCardOfALostReplyNamesARetryOnlyIfTheClientSentOne(t *testing.T) {
 		expect.Contains(t, fmt.Sprintf("seed %v: the card", seed), got, "only once")
 	}
 	if seen[true] == 0 || seen[false] == 0 {
-		t.Errorf("got the cases %v, want some with a retry and some without", seen)
+		t.Errorf("the runs by whether C1 retried are %v, want some with a retry and some without", seen)
 	}
 }
 
@@ -291,12 +291,12 @@ func TestALostReplyMovesNothingAndHasOneCard(t *testing.T) {
 		for _, phase := range []string{"The reply to C4 is lost.", "C4 retries N.", "C4 retried, but N was applied only once."} {
 			r.awaitTip(phase)
 			r.checkCardTextFits("tip")
-			when := fmt.Sprintf("%v, at %q", size, phase)
+			when := fmt.Sprintf("size %v, at %q", size, phase)
 			expect.Equal(t, when+": the stage's place", r.areas.Stage, stage)
 			expect.Equal(t, when+": the logs' place", r.areas.Logs, logs)
 			expect.Equal(t, when+": sentence/text is on screen", r.tree.Find("sentence/text") != nil, false)
 			if got := r.textsIn(r.node("client/4").Rect); phase == "C4 retries N." && size == laptop && !slices.Contains(got, "retries") {
-				t.Errorf("the box of C4 says %q, want retries", got)
+				t.Errorf("size %v: the box of C4 says %q, want retries", size, got)
 			}
 		}
 
@@ -320,7 +320,7 @@ func TestTheKeyboardAndTheBackgroundReachTheCardOfALostReply(t *testing.T) {
 		t.Errorf("Tab ends at %q, want a button of the card", r.focus)
 	}
 	if r.clickAt(r.areas.Stage.Center()); r.showsTip() {
-		t.Error("the card outlasts a click on the background")
+		t.Error("the card outlasts a click on the background, want it closed")
 	}
 }
 
@@ -331,10 +331,10 @@ func TestALostReplyEndsWithTheRowOfTheSessionTable(t *testing.T) {
 		by := r.player.World.LostReply().By
 		row := r.find("tip/session", fmt.Sprintf("S%d's session table client C2, request #2, saved reply ok", by))
 		if got := r.textsIn(row.Rect); !slices.Contains(got, "#2") {
-			t.Errorf("%v: the row shows %q, want #2", size, got)
+			t.Errorf("size %v: the row shows %q, want #2", size, got)
 		}
 		if got := r.node("tip/text").Label; strings.Contains(got, "Followers have") != (by != r.leader()) || !strings.Contains(got, "request #2") {
-			t.Errorf("got %q while S%d leads, want the request, and a reason only for a follower", got, r.leader())
+			t.Errorf("size %v: the tip says %q while S%d leads, want the request, and a reason only for a follower", size, got, r.leader())
 		}
 		r.checkCardTextFits("tip")
 	}

@@ -52,7 +52,7 @@ func (r *rig) checkOrder(name string) {
 			a, b := r.position(i+1), r.position(k+1)
 			wasLeft := onRing(i) < onRing(k)-0.01
 			if g.SideAt(a) == g.SideAt(b) && wasLeft && a.X > b.X+1 {
-				r.t.Errorf("%s: S%d at %v has passed S%d at %v", name, i+1, a, k+1, b)
+				r.t.Errorf("%s: S%d at %v has passed S%d at %v, want the ring's order from left to right", name, i+1, a, k+1, b)
 			}
 		}
 	}
@@ -85,7 +85,7 @@ func TestOnlyAPartitionMovesServersAndTheyKeepTheirOrder(t *testing.T) {
 			name := fmt.Sprintf("seed %d, after %q", seed, line)
 			r.checkOrder(name)
 			if now := r.serverPlaces(); r.division() == division && !maps.Equal(now, places) {
-				t.Errorf("%s: the servers move from %v to %v", name, places, now)
+				t.Errorf("%s: the servers move from %v to %v, want them in place while the partition is unchanged", name, places, now)
 			}
 		}
 	}
@@ -107,7 +107,7 @@ func TestOnlyAPartitionMovesTheServersOfFigures7And8(t *testing.T) {
 				name := fmt.Sprintf("%s in %v, stop %d", name, size, stop+1)
 				r.checkOrder(name)
 				if now := r.serverPlaces(); r.division() == division && !maps.Equal(now, places) {
-					t.Errorf("%s: the servers move from %v to %v", name, places, now)
+					t.Errorf("%s: the servers move from %v to %v, want them in place while the partition is unchanged", name, places, now)
 				}
 			}
 		}
@@ -136,17 +136,17 @@ func TestTheLabelsOfAnElectionDoNotPileUpOnAPhone(t *testing.T) {
 				for id, at := range r.serverPlaces() {
 					x, y := max(label.X-at.X, at.X-label.X-label.W, 0), max(label.Y-at.Y, at.Y-label.Y-label.H, 0)
 					if math.Hypot(float64(x), float64(y)) < float64(r.stage.Geometry().Radius)-2 {
-						t.Errorf("seed %d at %v: a label at %v covers %v", seed, r.view.Now, label, id)
+						t.Errorf("seed %d at %v: a label at %v covers %v, want no overlap", seed, r.view.Now, label, id)
 					}
 				}
 				if slices.ContainsFunc(labels[:i], func(o draw.Rect) bool { return !o.Intersect(label).Empty() }) {
-					t.Errorf("seed %d at %v: labels overlap at %v", seed, r.view.Now, label)
+					t.Errorf("seed %d at %v: labels overlap at %v, want them apart", seed, r.view.Now, label)
 				}
 			}
 		}
 	}
 	if labelled == 0 {
-		t.Error("no message has a label")
+		t.Error("no message has a label, want at least one to check")
 	}
 }
 

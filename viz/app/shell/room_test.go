@@ -39,7 +39,7 @@ func TestAnExplanationFillsDetails(t *testing.T) {
 		r.Apply(widget.ShowExplanation{About: story.Subject{Client: 1, Seq: 2}})
 		r.settle()
 		if got := r.rowsIn(r.areas.Inspector, "story/"); got < want {
-			t.Errorf("%v: the explanation shows %d rows, want at least %d", size, got, want)
+			t.Errorf("size %v: the explanation shows %d rows, want at least %d", size, got, want)
 		}
 		r.node("logs/5")
 		checkLayout(t, r)
@@ -56,7 +56,7 @@ func TestDetailsOnAPhoneShowsSixEvents(t *testing.T) {
 
 	r.pressNodes("button/slice")
 	if r.tick(1); r.areas.Stage.Empty() {
-		t.Error("Details hides the cluster from a tool")
+		t.Error("the cluster stays hidden behind Details after choosing a tool, want it shown")
 	}
 }
 

@@ -13,7 +13,7 @@ func TestTheLibraryAnswersATypedQuestion(t *testing.T) {
 	r.typeText("why an odd number of nodes")
 	expect.Contains(t, "the answer", r.node("library/answer/1").Label, "four servers need three")
 	r.key("Enter")
-	expect.Equal(t, "after Enter: the open dialog", r.screen.Dialog(), onscreen.NoDialog)
+	expect.Equal(t, "after Enter: the open dialog", nameOf(r.screen.Dialog()), nameOf(onscreen.NoDialog))
 	expect.Equal(t, "after Enter: the run's name", r.name, "Four servers")
 }
 

@@ -69,7 +69,7 @@ func TestSpaceTimeOpensWithFiveAppendsAcrossItsWidth(t *testing.T) {
 				r.Apply(showTab{onscreen.TabSpaceTime})
 				r.tick(30)
 				w := r.charts.Window()
-				when := fmt.Sprintf("%v after %s, playing %v", size, wait, playing)
+				when := fmt.Sprintf("size %v after %s, playing %v", size, wait, playing)
 				if !w.Contains(fired) || !w.Contains(done) {
 					t.Errorf("%s: the window is %v, want it to contain %v to %v", when, w, fired, done)
 				}

@@ -1,6 +1,7 @@
 package shell
 
 import (
+	"strings"
 	"testing"
 
 	"raftarium/internal/testutil/expect"
@@ -89,7 +90,7 @@ func TestASliderThatASecondFingerCancelsStaysWhereItWas(t *testing.T) {
 		got := r.node(id).Value
 		expect.Equal(t, id+", after cancelling: the value", got, was)
 		expect.Equal(t, id+", after cancelling: the run is kept", r.player.World == world, true)
-		expect.Equal(t, id+", after cancelling: the number of actions", len(r.lines()), 0)
+		expect.Equal(t, id+", after cancelling: the actions", strings.Join(r.lines(), ", "), "")
 	}
 }
 
@@ -108,7 +109,7 @@ func TestControlsForANewRunShowTheirLine(t *testing.T) {
 			t.Errorf("%s: the toast is %+v, want one with that line and Undo", line, r.screen.Toast())
 			continue
 		}
-		expect.Contains(t, "the toast", r.node("toast").Label+"\n"+r.node("toast/undo").Value, line)
+		expect.Contains(t, "the toast for "+line, r.node("toast").Label+"\n"+r.node("toast/undo").Value, line)
 	}
 }
 

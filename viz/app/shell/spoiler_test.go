@@ -28,7 +28,7 @@ func TestNoLessonPredictsAnOverwriteBeforeItsLastQuestion(t *testing.T) {
 			r.settle()
 			r.followLesson(func() {}, func() {
 				if text := r.pictureText(); r.guide.Questions.HasOpen() && strings.Contains(text, "will be overwritten") {
-					t.Fatalf("%s, at %v: the picture says %q before the question %q", file.Name, r.view.Now, text, r.guide.Questions.OpenText())
+					t.Fatalf("%s, at %v: the picture says %q before the question %q, want no \"will be overwritten\" yet", file.Name, r.view.Now, text, r.guide.Questions.OpenText())
 				}
 			})
 		}
@@ -42,7 +42,7 @@ func TestLesson10NamesTheMajoritiesOnlyAfterAnAnswer(t *testing.T) {
 	for step, want := range map[int]bool{2: false, 3: false, 4: true, 5: false, 6: false, 7: true} {
 		text := lessonStop(t, laptop, "lesson-10", step).pictureText()
 		if got := strings.Contains(text, "Majority"); got != want {
-			t.Errorf("step %d names a majority: got %v, want %v", step, got, want)
+			t.Errorf("step %d names a majority: got %v, want %v; the picture says %q", step, got, want, text)
 		}
 	}
 }

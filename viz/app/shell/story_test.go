@@ -14,13 +14,13 @@ import (
 	"raftarium/viz/internal/widget"
 )
 
-func TestALogCellTellsItsStory(t *testing.T) {
+func TestAnEntrysExplanationListsItsEventsAndJumpsToThem(t *testing.T) {
 	r := eventfulRun(t, wide)
 	before := r.travel.Now()
 	r.click("cell/2/2")
 	r.click(cards.ExplanationID)
 	if r.settle(); r.travel.Now() != before {
-		t.Fatalf("the selection moves time from %v to %v", before, r.travel.Now())
+		t.Fatalf("the selection moves time from %v to %v, want it unchanged", before, r.travel.Now())
 	}
 	r.applyUnlessNil(func() { r.explanation.Scroll(draw.Point{Y: -widget.ScrollEnd}) })
 	r.tick(1)
@@ -39,7 +39,7 @@ func TestALogCellTellsItsStory(t *testing.T) {
 	expect.Equal(t, "one event earlier: the explanation is open", r.explanation.IsOpen(), true)
 }
 
-func TestAStoryFollowsTheRunAndItsFutures(t *testing.T) {
+func TestAnExplanationShowsOnlyWhatHasHappenedInTheCurrentFuture(t *testing.T) {
 	r := open(t, wide).lead()
 	r.key("L")
 	r.click("client/1")
@@ -50,15 +50,15 @@ func TestAStoryFollowsTheRunAndItsFutures(t *testing.T) {
 		return slices.ContainsFunc(r.explanation.Job().Lines, func(l story.Line) bool { return l.Kind == story.Answered })
 	}
 	if answered() {
-		t.Error("the story tells more than has happened")
+		t.Errorf("before the reply, the explanation is %v, want no reply in it", r.explanation.Job().Lines)
 	}
 	if r.goTo(2e9); !answered() {
-		t.Error("the story does not grow with the run")
+		t.Errorf("at 2s, the explanation is %v, want the reply in it", r.explanation.Job().Lines)
 	}
 	r.must(r.Seek("1.001s"))
 	r.must(r.Do("crash all"))
 	if r.goTo(2e9); answered() {
-		t.Error("the story is that of another future")
+		t.Errorf("in a future where all servers crash, the explanation is %v, want no reply in it", r.explanation.Job().Lines)
 	}
 }
 
@@ -79,7 +79,7 @@ func TestFigure8OpensFromTheTitleAndShowsItsCauses(t *testing.T) {
 	r.key("ArrowLeft")
 	l := r.explanation.Job().Lines
 	if len(l) < 3 {
-		t.Fatalf("the explanation's lines: got %v, want at least 3", len(l))
+		t.Fatalf("the explanation is %v, want at least 3 lines", l)
 	}
 	if l[len(l)-1].Event != violation {
 		t.Fatalf("the last line's event: got %v, want %v", l[len(l)-1].Event, violation)

@@ -19,7 +19,7 @@ func (r *rig) stroke(name string) {
 	r.Stroke([]ui.Key{{Name: name}}, typed)
 }
 
-func TestStrokesOfOneFrameActAsInSeparateFrames(t *testing.T) {
+func TestKeysPressedInOneFrameActAsInSeparateFrames(t *testing.T) {
 	keys := strings.Fields("1 1 2 3 Enter Enter Backspace ArrowLeft ArrowUp ArrowDown Tab Escape @ C")
 	for seed := range uint64(12) {
 		random := rand.New(rand.NewPCG(seed, 0))
@@ -35,9 +35,9 @@ func TestStrokesOfOneFrameActAsInSeparateFrames(t *testing.T) {
 		}
 		slow.tick(1)
 		when := fmt.Sprintf("%q in one frame", pressed)
-		expect.Equal(t, when+": the draft", slow.editor.String(), fast.editor.String())
-		expect.Equal(t, when+": the open dialog", slow.screen.Dialog(), fast.screen.Dialog())
-		expect.Equal(t, when+": the focus", slow.focus, fast.focus)
-		expect.DeepEqual(t, when+": the actions", slow.lines(), fast.lines())
+		expect.Equal(t, fmt.Sprintf("seed %v, %s: the draft", seed, when), slow.editor.String(), fast.editor.String())
+		expect.Equal(t, fmt.Sprintf("seed %v, %s: the open dialog", seed, when), nameOf(slow.screen.Dialog()), nameOf(fast.screen.Dialog()))
+		expect.Equal(t, fmt.Sprintf("seed %v, %s: the focus", seed, when), slow.focus, fast.focus)
+		expect.DeepEqual(t, fmt.Sprintf("seed %v, %s: the actions", seed, when), slow.lines(), fast.lines())
 	}
 }

@@ -32,7 +32,7 @@ func TestChipsAndBadgesMatchThePictureDuringTheFourClicks(t *testing.T) {
 					badges[badge] = true
 					heading := r.tree.Find(fmt.Sprint("index/", r.markedSubject().Index))
 					if badge == "on 2 of 5" && heading != nil && heading.Value == "committed" {
-						t.Fatalf("%v: the column of two copies has a tick", size)
+						t.Fatalf("size %v: the column with the badge \"on 2 of 5\" is marked as committed, want no mark", size)
 					}
 				}
 			}
@@ -48,9 +48,9 @@ func TestChipsAndBadgesMatchThePictureDuringTheFourClicks(t *testing.T) {
 		watch(8)
 		r.Apply(script.Heal{})
 		watch(10)
-		expect.Equal(t, fmt.Sprintf("%v: saw a letter's chip", size), shapes[headline.Letter], true)
-		expect.Equal(t, fmt.Sprintf("%v: saw a leader's chip", size), shapes[headline.Leader], true)
-		expect.Equal(t, fmt.Sprintf("%v: saw the badge \"on 3 of 5\"", size), badges["on 3 of 5"], true)
+		expect.Equal(t, fmt.Sprintf("size %v: saw a letter's chip", size), shapes[headline.Letter], true)
+		expect.Equal(t, fmt.Sprintf("size %v: saw a leader's chip", size), shapes[headline.Leader], true)
+		expect.Equal(t, fmt.Sprintf("size %v: saw the badge \"on 3 of 5\"", size), badges["on 3 of 5"], true)
 	}
 }
 

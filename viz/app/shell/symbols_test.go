@@ -26,7 +26,7 @@ func (r *rig) shapeIn(node string, is func(*draw.Cmd) bool) draw.Point {
 			return at
 		}
 	}
-	r.t.Fatalf("%s has no such shape", node)
+	r.t.Fatalf("%s contains no shape that matches, want a symbol to point at", node)
 	return draw.Point{}
 }
 
@@ -79,7 +79,7 @@ func TestPointingAtASymbolExplainsIt(t *testing.T) {
 
 	r.key("E")
 	if r.restAt(rim); strings.HasPrefix(r.tipText(), "The arc") {
-		t.Error("a dialog does not hide the symbols behind it")
+		t.Error("the timer's arc has a tooltip behind a dialog, want none")
 	}
 }
 

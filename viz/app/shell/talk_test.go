@@ -72,11 +72,11 @@ func (r *rig) restsAt(want int) {
 	r.t.Helper()
 	r.playOn()
 	if at := r.guide.Current(); at != want || !r.guide.At(at) || r.guide.InUnscriptedFuture() {
-		r.t.Fatalf("%s is at %+v, after stop %d, strayed %v; want stop %d", r.name, r.travel.Now(), at, r.guide.InUnscriptedFuture(), want)
+		r.t.Fatalf("%s is at %+v, after stop %d, in an experiment: %v; want it exactly at the script's stop %d", r.name, r.travel.Now(), at, r.guide.InUnscriptedFuture(), want)
 	}
 }
 
-func TestAPredictionHasItsOwnReply(t *testing.T) {
+func TestEachChoiceOfAQuestionGetsItsOwnFeedback(t *testing.T) {
 	r := open(t, wide).quizAt(quizFirst)
 	r.click("stops/next")
 	r.restsAt(quizAsk)
@@ -105,7 +105,7 @@ func TestNoInputPassesAnOpenQuestion(t *testing.T) {
 			switch rng.IntN(8) {
 			case 0:
 				if err := errors.Join(r.Pass(time.Second), r.Seek("900ms")); !errors.Is(err, errQuestion) {
-					t.Fatalf("a script gets %v, want %v", err, errQuestion)
+					t.Fatalf("seed %v: Pass and Seek beyond the question give %v, want %v", seed, err, errQuestion)
 				}
 			case 1:
 				r.click("timeline")
@@ -145,7 +145,7 @@ func TestAnExperimentHidesTheScenariosNotesAndQuestions(t *testing.T) {
 	if !errors.Is(err, errQuestion) {
 		t.Errorf("an action at the question gives %v, want %v", err, errQuestion)
 	}
-	expect.Equal(t, "the number of futures", len(r.travel.Futures()), 2)
+	r.wantFutures("the futures", 2)
 }
 
 func TestAFailedExpectationWithdrawsTheQuestion(t *testing.T) {
@@ -154,18 +154,18 @@ func TestAFailedExpectationWithdrawsTheQuestion(t *testing.T) {
 	r.Apply(navigation.GoToStop(quizAsk))
 	r.restsAt(quizAsk)
 	if r.find("caption/text", "expects: c1 waits"); r.tree.Find("choice/1") != nil {
-		t.Error("the lesson asks a question whose answer is wrong in this run")
+		t.Error("the lesson asks a question whose answer is wrong in this run, want it withdrawn")
 	}
 }
 
-func TestEveryWayCompletesATask(t *testing.T) {
+func TestAnyActionThatReachesTheGoalCompletesATask(t *testing.T) {
 	for _, line := range []string{"restart s2", "restart all"} {
 		r := open(t, phone).quizAt(quizTask)
 		r.tapOn("stops/hint")
 		r.find("caption/more/", "Restart a server.")
 		r.must(r.Pass(2 * time.Second)) // beyond the end of the scenario
 		if r.tick(addressInterval); r.progress.Lessons["quiz"].Done {
-			t.Fatal("waiting completes the task")
+			t.Fatal("waiting completes the task, want it open until a restart")
 		}
 		r.must(r.Do(line))
 		r.player.Playing = true
@@ -245,7 +245,7 @@ func TestARemoteControlGivesALecture(t *testing.T) {
 	r.key("PageDown")
 	r.restsAt(quizAsk)
 	if r.tree.Find("choice/1") != nil {
-		t.Error("the choices come with the question")
+		t.Error("the choices appear with the question, want them only after another Page Down")
 	}
 	r.key("PageDown")
 	r.find("choice/2", "No")
@@ -272,10 +272,10 @@ func TestARemoteControlGivesALecture(t *testing.T) {
 	r.key("PageUp")
 	r.restsAt(quizAsk)
 	expect.Equal(t, "after Page Up: at a question", r.player.AtQuestion(), true)
-	expect.Equal(t, "after Page Up: the number of futures", len(r.travel.Futures()), 2)
+	r.wantFutures("after Page Up: the futures", 2)
 }
 
-func TestAWhatIfHasNoLaterFaults(t *testing.T) {
+func TestAnExperimentOmitsTheScenariosLaterFaults(t *testing.T) {
 	r := open(t, wide).quizAt(quizFirst)
 	r.must(r.Do("isolate s3"))
 	r.must(r.Pass(time.Second))
@@ -382,7 +382,7 @@ func TestTheVerticalArrowsOfARemoteActLikeItsPageKeys(t *testing.T) {
 			arrows.settle()
 			pages.settle()
 			if got, want := arrows.travel.Now(), pages.travel.Now(); got != want {
-				t.Fatalf("%s, key %d: got %v, want %v", name, i, got, want)
+				t.Fatalf("%s, press %d: Arrow%s leads to %v, want %v as with the page key", name, i+1, direction, got, want)
 			}
 		}
 	}

@@ -82,7 +82,7 @@ func TestTextFaultsAreFound(t *testing.T) {
 		l.Text(draw.Point{X: 50, Y: 100}, "leader", draw.Sans, 13, draw.Left, 0xff)
 		add(l)
 		if got := textFaults(l, whole); len(got) != 1 || !strings.Contains(got[0], want) {
-			t.Errorf("want one fault with %q, got %q", want, got)
+			t.Errorf("textFaults returns %q, want one fault with %q", got, want)
 		}
 	}
 }
@@ -93,7 +93,7 @@ func (r *rig) checkText(when string) {
 	r.settings.Motion, r.dirty = settings.Reduced, true
 	r.settle()
 	for _, fault := range textFaults(r.list, r.areas.Whole, r.areas.Inspector, r.areas.EventLog, r.areas.More) {
-		r.t.Errorf("%v, %s: illegible text: %s", r.size, when, fault)
+		r.t.Errorf("size %v, %s: illegible text: %s", r.size, when, fault)
 	}
 }
 

@@ -42,7 +42,7 @@ func TestAUserWritesAndReadsAnOwnKey(t *testing.T) {
 	r.click("card/put")
 	r.wantActions(`put c2 city "a | b"`)
 	expect.Equal(t, "after Put: the card is on screen", r.tree.Find(cards.ID) != nil, false)
-	expect.Equal(t, "after Put: the open drawer", r.shownDrawer(), onscreen.NoDrawer)
+	expect.Equal(t, "after Put: the open drawer", nameOf(r.shownDrawer()), nameOf(onscreen.NoDrawer))
 	r.lead().click("client/2")
 	r.typeText("c!")
 	r.key("Enter")
@@ -114,7 +114,7 @@ func TestAnInvalidFieldKeepsTheCardOpenWithTheReason(t *testing.T) {
 		r.shortcut("A")
 		r.Apply(Paste{"ok\n"})
 		r.click("card/append")
-		expect.Contains(t, "the action after the correction", r.lastActionLine(), "ok")
+		expect.Contains(t, fmt.Sprintf("after %q: the action after the correction", c.want), r.lastActionLine(), "ok")
 	}
 }
 
@@ -122,13 +122,13 @@ func TestAPhonesKeyboardTypesIntoTheCard(t *testing.T) {
 	r := open(t, handset).lead()
 	r.tapOn("client/3")
 	if _, open := r.Typing(); open {
-		t.Error("the keyboard would cover the logs before a tap on a field")
+		t.Error("a field is active as soon as the card opens, want none until a tap, because the keyboard covers the logs")
 	}
 	expect.Equal(t, "the keyboard for the key", r.TextAt(r.node(cards.KeyID).Rect.Center()), "text")
 	r.tapOn(cards.KeyID)
 	f, _ := r.Typing()
 	expect.Equal(t, "the field's label", f.Label, "key")
-	expect.Equal(t, "its text", f.Before, "x")
+	expect.Equal(t, "the key field's text", f.Before, "x")
 	expect.Equal(t, "the text is selected", f.Selected, true)
 	r.Type("na", "me")
 	r.Enter()
@@ -177,15 +177,15 @@ func TestCardsMoveNothingAndCoverNeitherTheirSubjectNorTheLogs(t *testing.T) {
 				if !hasFloatingCard(r.scratch.Thing(subject.ID)) {
 					continue
 				}
-				where := fmt.Sprintf("%v, %s, %s", size, views[view].label, subject.ID)
+				where := fmt.Sprintf("size %v, %s, %s", size, views[view].label, subject.ID)
 				r.clickAt(subject.Rect.Center())
 				card := r.node(cards.ID).Rect
 				for _, was := range before {
 					if now := r.tree.Find(was.ID); now == nil || now.Rect != was.Rect {
-						t.Fatalf("%s: the card has moved %s", where, was.ID)
+						t.Fatalf("%s: the card has moved %s, want it to stay in place", where, was.ID)
 					}
 					if (was.ID == subject.ID || was.ID == "logs") && !card.Intersect(was.Rect).Empty() {
-						t.Errorf("%s: the card covers %s", where, was.ID)
+						t.Errorf("%s: the card covers %s, want no overlap", where, was.ID)
 					}
 				}
 				r.key("Escape")
@@ -220,7 +220,7 @@ func TestKeysAndProgramsActOnTheServerOfTheCard(t *testing.T) {
 	r.click("server/2")
 	r.key("C")
 	expect.Equal(t, "after the key C: a card is open", r.card != nil, false)
-	expect.Equal(t, "after the key C: the open drawer", r.shownDrawer(), onscreen.NoDrawer)
+	expect.Equal(t, "after the key C: the open drawer", nameOf(r.shownDrawer()), nameOf(onscreen.NoDrawer))
 	r.key("C")
 	r.pressNodes("server/3", "button/transfer", "button/timeout", "button/pause", "button/bridge", "button/isolate")
 	r.pressNodes("client/2", "button/append", "button/put", "button/get")
@@ -228,7 +228,7 @@ func TestKeysAndProgramsActOnTheServerOfTheCard(t *testing.T) {
 	r.unfold()
 	for _, id := range []string{"transfer", "timeout", "pause", "bridge", "isolate", "append", "put", "get"} {
 		if r.tree.Find("button/"+id) != nil {
-			t.Errorf("More still has %s", id)
+			t.Errorf("More has button/%s, want that action only on the cards", id)
 		}
 	}
 }
@@ -243,7 +243,7 @@ func TestACardClosesInAPresentationAndWithItsServer(t *testing.T) {
 		r.node("card/crash")
 		r.key(key)
 		if r.tree.Find(cards.ID) != nil {
-			t.Errorf("the card is open after %s", key)
+			t.Errorf("the card is open after %s, want it closed", key)
 		}
 	}
 }
@@ -279,7 +279,7 @@ func TestOnlyTheCardOfAClientResumesTimeAfterUndo(t *testing.T) {
 	expect.DeepEqual(t, "the highlighted controls with a client's card", r.highlighted(), []string{"card/append"})
 	r.click("card/get")
 	if !r.player.Playing {
-		t.Error("time stands still after a Get")
+		t.Error("time stands still after a Get, want the run to play")
 	}
 }
 
@@ -309,15 +309,15 @@ func TestTabMovesInReadingOrder(t *testing.T) {
 			for i := 1; i < len(stops); i++ {
 				from, to := r.node(stops[i-1]).Rect, r.node(stops[i]).Rect
 				if to.Y <= from.Y && to.X <= from.X {
-					t.Errorf("%v: Tab leads back from %s to %s", size, stops[i-1], stops[i])
+					t.Errorf("size %v, %s: Tab leads back from %s to %s, want it to move down or right", size, nameOf(d), stops[i-1], stops[i])
 				}
 			}
 			r.TabInto(false)
 			if first := r.node(r.focus); r.focus != stops[0] || !r.areas.Top.Contains(first.Rect.Center()) {
-				t.Errorf("%v: Tab enters at %s, want %s in the top bar", size, r.focus, stops[0])
+				t.Errorf("%s, size %v: Tab enters at %s, want %s in the top bar", nameOf(d), size, r.focus, stops[0])
 			}
 			r.TabInto(true)
-			expect.Equal(t, fmt.Sprintf("%v: the control at which Shift+Tab enters", size), r.focus, "button/details")
+			expect.Equal(t, fmt.Sprintf("%s, size %v: the control at which Shift+Tab enters", nameOf(d), size), r.focus, "button/details")
 		}
 	}
 }
@@ -399,7 +399,7 @@ func TestTheMiddleOfACrashedServerIsNoButton(t *testing.T) {
 					middle := r.node(id).Rect.Center()
 					for _, at := range []draw.Point{middle, {X: middle.X, Y: middle.Y + 3}, {X: middle.X, Y: middle.Y - 3}} {
 						if hit := r.Tree().At(at); strings.HasPrefix(hit.ID, "restart/") {
-							t.Errorf("%v, %d servers, %s: the middle of %s is %s, want the server", size, servers, cut, id, hit.ID)
+							t.Errorf("size %v, %d servers, %s: the middle of %s is %s, want the server", size, servers, cut, id, hit.ID)
 						}
 					}
 				}

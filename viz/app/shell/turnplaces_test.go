@@ -54,7 +54,7 @@ func TestOnAPhoneEachButtonOfATaskKeepsItsPlace(t *testing.T) {
 							continue
 						}
 						if before, known := places[n.ID]; known && before != n.Rect {
-							t.Errorf("%s moves from %v to %v", n.ID, before, n.Rect)
+							t.Errorf("%s moves from %v to %v, want it to stay in place", n.ID, before, n.Rect)
 						}
 						places[n.ID] = n.Rect
 					}
@@ -81,7 +81,7 @@ func TestOneClickTooManyOnNextDoesNothingInATask(t *testing.T) {
 			r.settle()
 			for _, n := range r.tree.Nodes {
 				if n.Role == ui.RoleButton && !n.Disabled && overlaps(n.Rect, place) {
-					t.Errorf("%s, %v: %q is at the place of Next", name, size, n.Label)
+					t.Errorf("%s, %v: %q is at the place of Next, want no enabled button there", name, size, n.Label)
 				}
 			}
 		}
@@ -99,7 +99,7 @@ func TestAPhoneOffersEachWayOutOfATask(t *testing.T) {
 			}
 			r.tapOn(r.find(prefix, label).ID)
 			if r.settle(); r.inTurnBasedTask() {
-				t.Errorf("%v: %s does not leave the task", size, label)
+				t.Errorf("size %v: %s does not leave the task", size, label)
 			}
 		}
 	}

@@ -22,7 +22,7 @@ func TestTheTutorialLeadsToTheCausesOfItsViolation(t *testing.T) {
 
 	v := r.player.Violation()
 	if !r.player.Alarm {
-		t.Fatal("the alarm is on: got false, want true")
+		t.Fatal("after Go to the first violation: the alarm is on: got false, want true")
 	}
 	if v.Property != check.LeaderCompleteness {
 		t.Fatalf("the violated property: got %v, want %v", v.Property, check.LeaderCompleteness)

@@ -38,10 +38,10 @@ func TestANarrowConfigurationEntryHasASignAndALegend(t *testing.T) {
 	for _, size := range []draw.Point{laptop, handset} {
 		r := withRemovedServer(t, size)
 		if got := r.timesWritten("±"); got < 4+1 {
-			t.Errorf("%v: got %d signs, want one for each remaining server and one in the legend", size, got)
+			t.Errorf("size %v: got %d signs, want one for each remaining server and one in the legend", size, got)
 		}
 		if got := r.timesWritten("membership change"); got != 1 {
-			t.Errorf("%v: the legend explains the sign %d times, want once", size, got)
+			t.Errorf("size %v: the legend explains the sign %d times, want once", size, got)
 		}
 	}
 }
@@ -63,10 +63,10 @@ func TestSpaceTimeNamesARemovedEntryAndAPartition(t *testing.T) {
 	for _, size := range []draw.Point{laptop, handset} {
 		r := withOverwriteInSpaceTime(t, size)
 		if r.timesWritten("removes entry 2 (x+=F) onwards") == 0 {
-			t.Errorf("%v: no label names the removed entry", size)
+			t.Errorf("size %v: the chart shows %q, want \"removes entry 2 (x+=F) onwards\"", size, r.textsIn(r.areas.Stage))
 		}
 		if r.timesWritten("partition")+r.timesWritten("cut") == 0 {
-			t.Errorf("%v: nothing explains the partition's band", size)
+			t.Errorf("size %v: the chart shows %q, want \"partition\" or \"cut\" on the partition's band", size, r.textsIn(r.areas.Stage))
 		}
 	}
 }

@@ -34,7 +34,7 @@ func (r *rig) wantValues(pairs ...string) {
 	r.t.Helper()
 	for pair := range slices.Chunk(pairs, 2) {
 		if got := r.node(pair[0]).Value; !strings.HasSuffix(got, pair[1]) {
-			r.t.Errorf("%s is %q, want the end %q", pair[0], got, pair[1])
+			r.t.Errorf("%s: %s is %q, want the end %q", r.where(), pair[0], got, pair[1])
 		}
 	}
 }
@@ -62,7 +62,7 @@ func TestTheServiceViewShowsTheResultsOfCompareAndSwap(t *testing.T) {
 	r.wantValues("session/1/1", "#1")
 }
 
-func TestALaggingServerLacksPiecesAndSessions(t *testing.T) {
+func TestTheServiceViewShowsALaggingServersOlderValuesAndSessions(t *testing.T) {
 	for _, size := range pageSizes {
 		for _, settings := range []string{"", "snapshot 100"} {
 			r := openService(t, size, settings)
@@ -70,8 +70,8 @@ func TestALaggingServerLacksPiecesAndSessions(t *testing.T) {
 			r.wantValues("piece/3/2", "x+=A of C2 #1, entry 2", "piece/1/3", "x+=B of C2 #2, entry 3", "piece/3/3", "not applied yet",
 				"server/3", "applied 2", "session/1/2", "#2 → ok", "session/3/2", "#1 → ok", "session/1/1", "#1 get")
 			r.perform("put c1 x C", "200ms")
-			expect.Equal(t, fmt.Sprintf("%v, settings %q, after the Put: S1 has its old piece", size, settings), r.tree.Find("piece/1/2") != nil, false)
-			expect.Equal(t, fmt.Sprintf("%v, settings %q, after the Put: the paused S3 has its old piece", size, settings), r.tree.Find("piece/3/2") != nil, true)
+			expect.Equal(t, fmt.Sprintf("size %v, settings %q, after the Put: S1 has its old piece", size, settings), r.tree.Find("piece/1/2") != nil, false)
+			expect.Equal(t, fmt.Sprintf("size %v, settings %q, after the Put: the paused S3 has its old piece", size, settings), r.tree.Find("piece/3/2") != nil, true)
 		}
 	}
 }
@@ -82,17 +82,17 @@ func TestOtherKeysDoNotHideTheKeyOfTheButtons(t *testing.T) {
 		for key := 'a'; key < 'x'; key++ {
 			r.perform("put c1 "+string(key)+" v", "60ms")
 		}
-		expect.Equal(t, fmt.Sprintf("%v: key/x is on screen", size), r.tree.Find("key/x") != nil, true)
-		expect.Equal(t, fmt.Sprintf("%v: key/w is on screen", size), r.tree.Find("key/w") != nil, false)
+		expect.Equal(t, fmt.Sprintf("size %v: key/x is on screen", size), r.tree.Find("key/x") != nil, true)
+		expect.Equal(t, fmt.Sprintf("size %v: key/w is on screen", size), r.tree.Find("key/w") != nil, false)
 	}
 }
 
-func TestAPieceOpensTheCardOfItsEntry(t *testing.T) {
+func TestAClickOnAPartOfAValueOpensTheCardOfItsEntry(t *testing.T) {
 	r := openService(t, pageSizes[0], "")
 	now := r.view.Now
 	r.click("piece/2/2")
 	r.wantCard("A is committed at index 2.")
-	expect.Equal(t, "after the click: the open drawer", r.shownDrawer(), onscreen.NoDrawer)
+	expect.Equal(t, "after the click: the open drawer", nameOf(r.shownDrawer()), nameOf(onscreen.NoDrawer))
 	expect.Equal(t, "after the click: the time", r.view.Now, now)
 }
 
@@ -123,7 +123,7 @@ func TestPointingHighlightsAllPlacesOfAnOperation(t *testing.T) {
 	check([]string{"client/1", "cell/1/4", r.find("message/", "AppendEntries from S1").ID}, "client/2", "cell/1/3")
 }
 
-func TestADoubledPieceIsRed(t *testing.T) {
+func TestAnAppendThatIsAppliedTwiceIsRedInTheServiceView(t *testing.T) {
 	for _, rule := range []string{"session-table", "one-sequence-number"} {
 		r := openService(t, pageSizes[0], "without "+rule)
 		r.perform("lose reply", "append c1 x B", "400ms")
@@ -133,7 +133,7 @@ func TestADoubledPieceIsRed(t *testing.T) {
 			if red := slices.ContainsFunc(r.List().Cmds, func(c draw.Cmd) bool {
 				return c.Fill == r.Theme().Danger && c.Rect.Contains(r.node(id).Rect.Center())
 			}); red != want {
-				t.Errorf("without %s: red is %v for %s, want %v", rule, red, id, want)
+				t.Errorf("without %s: %s is red: got %v, want %v", rule, id, red, want)
 			}
 		}
 	}
@@ -147,18 +147,18 @@ func TestLesson8ShowsASkippedEntryInTheServiceView(t *testing.T) {
 		r.settle()
 		r.wantValues("session/2/1", "#2 → ok")
 		if r.screen.Tab() != onscreen.TabCluster {
-			t.Errorf("the lesson opens in view %d, want the cluster", r.screen.Tab())
+			t.Errorf("size %v: the lesson opens in the view %s, want the cluster", size, nameOf(r.screen.Tab()))
 		}
 		r.Apply(showTab{onscreen.TabService})
 		r.settle()
 		r.wantValues("cell/2/2", "committed", "cell/2/3", "skipped: a duplicate of entry 2", "piece/2/2", "entry 2")
 		if r.tree.Find("piece/2/3") != nil {
-			t.Error("the skipped entry has a piece")
+			t.Errorf("size %v: the skipped entry 3 has a piece in S2's value, want none", size)
 		}
 		for _, want := range []onscreen.Tab{onscreen.TabCluster, onscreen.TabService} {
 			r.screen.ShowTab(want)
 			if r.openView(r.viewLink()); r.screen.Tab() != want {
-				t.Errorf("the link to view %d opens view %d", want, r.screen.Tab())
+				t.Errorf("size %v: the view's link opens %s, want %s", size, nameOf(r.screen.Tab()), nameOf(want))
 			}
 		}
 	}
@@ -196,7 +196,7 @@ func TestScrollingReachesEverySessionOfALargeService(t *testing.T) {
 			r.values.Scroll(draw.Point{Y: 100})
 		}
 		if len(seen) != 9*100+9 {
-			t.Errorf("%v: %d sessions and long pieces, want 909", size, len(seen))
+			t.Errorf("size %v: scrolling shows %d sessions and long pieces, want 909", size, len(seen))
 		}
 	}
 }
@@ -235,7 +235,7 @@ func TestALeaderDoesNotKnowOfAMajorityAtOnce(t *testing.T) {
 		r.find(id, "not known to be committed")
 	}
 	if got := r.node("index/3").Value; got != "" {
-		t.Errorf("index 3 is %s before the leader knows of a majority", got)
+		t.Errorf("index 3 is %s before the leader knows of a majority, want no mark yet", got)
 	}
 }
 

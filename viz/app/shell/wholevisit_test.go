@@ -17,7 +17,7 @@ func (r *rig) elapseUntil(what string, holds func() bool) {
 	const stride, limit = TicksPerSecond / 10, 120 * TicksPerSecond
 	for ticks := 0; !holds(); ticks += stride {
 		if ticks > limit {
-			r.t.Fatalf("after two minutes still not: %s", what)
+			r.t.Fatalf("%s: waited two minutes for this, but it never came: %s", r.where(), what)
 		}
 		for range stride {
 			r.Elapse()
@@ -65,7 +65,7 @@ func TestFourClicksShowAnOverwriteAndItsRetry(t *testing.T) {
 		r.elapseUntilLabel("cell/", "replaced")
 		r.elapseUntilResults(10)
 		if violations := r.view.Verdict.Violations; len(violations) > 0 {
-			t.Errorf("%v: got the violations %v, want none", size, violations)
+			t.Errorf("size %v: got the violations %v, want none", size, violations)
 		}
 	}
 }

@@ -27,11 +27,11 @@ func TestBarFitsTheImplementationName(t *testing.T) {
 		r := &rig{Shell: s, model: &s.model, t: t, host: new(memory), size: c.size}
 		r.tick(1)
 		n := r.node("whose")
-		when := fmt.Sprintf("%v", c.size)
+		when := fmt.Sprintf("size %v", c.size)
 		expect.Equal(t, when+": the label", n.Label, c.want)
 		expect.Equal(t, when+": the role", n.Role, ui.RoleStatus)
 		expect.Equal(t, when+": the full text", n.Value, "Raft: sams raft · server + client: reference")
-		expect.Contains(t, "the window's title", r.Title(), n.Value)
+		expect.Contains(t, when+": the window's title", r.Title(), n.Value)
 	}
 	r := open(t, wide)
 	if n := r.tree.Find("whose"); n != nil {

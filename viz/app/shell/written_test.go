@@ -19,11 +19,11 @@ func TestAPastedHistoryOpensWithALink(t *testing.T) {
 	r.Apply(Paste{staleRead})
 	r.tick(1)
 	got := r.node("written/operation/3").Value
-	expect.Equal(t, "the view", r.screen.Tab(), onscreen.TabHistories)
+	expect.Equal(t, "the view", nameOf(r.screen.Tab()), nameOf(onscreen.TabHistories))
 	expect.Equal(t, "the run is kept", r.travel == run, true)
 	expect.Contains(t, "the Get's description", got, "part of the contradiction")
 	if r.tree.Find("verdict") != nil {
-		t.Error("the verdict of the run is shown above the history")
+		t.Error("the verdict of the run is shown above the history, want it hidden")
 	}
 	r.click("written/link")
 	_, fragment, _ := strings.Cut(r.host.copied, "#")
@@ -43,7 +43,7 @@ func TestAPastedHistoryOpensWithALink(t *testing.T) {
 func TestADroppedHistoryOpensOrNamesItsMistake(t *testing.T) {
 	r := open(t, draw.Point{X: 1280, Y: 720})
 	r.openUserFile(File{Name: "h.txt", Text: "c1 0 4 put x 1\nc2 6 5 get x -> 1\n"})
-	expect.Equal(t, "an invalid history: the open dialog", r.screen.Dialog(), onscreen.DialogMessage)
+	expect.Equal(t, "an invalid history: the open dialog", nameOf(r.screen.Dialog()), nameOf(onscreen.DialogMessage))
 	expect.Contains(t, "an invalid history: the dialog's text", r.message.Text, "line 2: the end 5")
 	r.openUserFile(File{Name: "h.txt", Text: "c1 0 4 put x 1\r\nc2 3 6 get x -> ?\r\n"})
 	r.dirty = true
@@ -63,11 +63,11 @@ func TestPracticeAsksAHistoryAfterThreeQuestions(t *testing.T) {
 	r.click("practice/no")
 	r.click("practice/next")
 	if r.practiceQuiz.History == nil || r.practiceQuiz.History.Proof == nil && r.practiceQuiz.History.Order == nil {
-		t.Fatal("no history follows question 3")
+		t.Fatalf("after question 3, the history is %+v, want one with a proof or an order", r.practiceQuiz.History)
 	}
 	for _, n := range r.tree.Nodes {
 		if strings.Contains(n.Value, "contradiction") || strings.HasPrefix(n.ID, "practice/reason") {
-			t.Errorf("%s reveals the answer", n.ID)
+			t.Errorf("before the user answers, %s says %q %q, want no hint of the answer", n.ID, n.Label, n.Value)
 		}
 	}
 	r.click("practice/" + string(r.practiceQuiz.History.Linearizable))
