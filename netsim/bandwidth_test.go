@@ -18,7 +18,7 @@ func arrivals(s *Sim) (times []time.Duration, payloads []int) {
 	return times, payloads
 }
 
-func TestBandwidthInBits(t *testing.T) {
+func TestBandwidthInBitsIsPrintedInKilobits(t *testing.T) {
 	if b, err := ParseBandwidth("9600bit"); err != nil || b.String() != "9.6kbit" {
 		t.Errorf("ParseBandwidth(\"9600bit\") = %v, %v; want 9.6kbit", b, err)
 	}
@@ -29,12 +29,13 @@ func TestMessagesQueueUpOnTheirOwnLink(t *testing.T) {
 	s := New(1, 3, Network{Latency: Exactly(5 * ms), Bandwidth: 8_000_000}) // 1,000 bytes in 1 ms
 	s.SendSized(1, 2, 0, 0, 10_000, 0)
 	clone := s.Clone()
-	for _, s := range []*Sim{s, clone} {
+	for i, s := range []*Sim{s, clone} {
+		name := []string{"the original", "the clone"}[i]
 		s.SendSized(1, 2, 1, 1, 1000, 0)
 		s.SendSized(2, 1, 2, 2, 1000, 0)
 		s.SendSized(1, 3, 3, 3, 2000, 0)
 		got, _ := arrivals(s)
-		expect.DeepEqual(t, "arrival times", got, []time.Duration{6 * ms, 7 * ms, 15 * ms, 16 * ms})
+		expect.DeepEqual(t, name+": arrival times", got, []time.Duration{6 * ms, 7 * ms, 15 * ms, 16 * ms})
 	}
 	expect.Equal(t, "MaxLatency()", s.MaxLatency(), 15*ms)
 }
@@ -60,7 +61,7 @@ func TestCutEmptiesTheQueue(t *testing.T) {
 	expect.DeepEqual(t, "arrival times after the link was mended", got, []time.Duration{time.Second})
 }
 
-func TestParseBandwidth(t *testing.T) {
+func TestParseBandwidthAcceptsOnlyValidRates(t *testing.T) {
 	for text, want := range map[string]Bandwidth{"unlimited": 0, "1kbit": 1e3, "10Mbit": 1e7, "1.5Mbit": 15e5, "1.001kbit": 1001, "1000Gbit": 1e12} {
 		if got, err := ParseBandwidth(text); got != want || err != nil {
 			t.Errorf("ParseBandwidth(%q) = %d, %v; want %d", text, got, err, want)

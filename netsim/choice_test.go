@@ -69,11 +69,11 @@ func TestStateEncodingCoversRelevantFields(t *testing.T) {
 		// The state does not include the time, and whether a message for a paused node is
 		// already due.
 		if s.AdvanceTo(4); string(s.AppendState(nil)) != b {
-			t.Errorf("%s: the encoding changed, although only time passed", name)
+			t.Errorf("%s: the encoding changed, although only time passed; want it unchanged", name)
 		}
 		if name == "paused, on its way" {
 			if s.AdvanceTo(100); string(s.AppendState(nil)) != b {
-				t.Errorf("%s: the encoding changed when the message became due", name)
+				t.Errorf("%s: the encoding changed when the message became due, want it unchanged", name)
 			}
 		}
 	}
@@ -107,12 +107,12 @@ func TestClonesAreIndependentAndDeterministic(t *testing.T) {
 	c.Crash(3)
 	play(c, 500)
 	if !slices.Equal(state, s.AppendState(nil)) {
-		t.Fatal("running the clone moved the original")
+		t.Fatal("running the clone changed the original's state, want it unchanged")
 	}
 	c, d := s.Clone(), s.Clone()
 	expect.Equal(t, "hash of a clone's events, compared with a second clone's", play(c, 2000), play(d, 2000))
 	if play(s, 2000) == 0 {
-		t.Error("the original has no more events after it was cloned")
+		t.Error("the original has no more events after it was cloned, want it to keep running")
 	}
 }
 
@@ -124,7 +124,7 @@ func TestTakeExecutesAnyChoiceWithoutAdvancingTime(t *testing.T) {
 	s.Write(3, 1, 0)
 	choices := s.Choices(nil)
 	if len(choices) != 4 {
-		t.Fatalf("got %d choices, want 4", len(choices))
+		t.Fatalf("got %d choices, want 4 (two messages, a timer and a write): %+v", len(choices), choices)
 	}
 	var ev Event
 	seen := map[Kind]int{}
@@ -138,6 +138,6 @@ func TestTakeExecutesAnyChoiceWithoutAdvancingTime(t *testing.T) {
 	}
 	expect.DeepEqual(t, "events by kind", seen, map[Kind]int{Delivery: 2, Timer: 1, Written: 1})
 	if all := drain(s, far); len(all) != 0 {
-		t.Errorf("something happened twice: %+v", all)
+		t.Errorf("after taking every choice: got the events %+v, want none", all)
 	}
 }

@@ -13,7 +13,7 @@ func TestDriftRoundTrips(t *testing.T) {
 	} {
 		d, err := ParseDrift(text)
 		if err != nil || d != want {
-			t.Errorf("%q is %d, %v; want %d", text, d, err, want)
+			t.Errorf("ParseDrift(%q) = %d, %v; want %d", text, d, err, want)
 			continue
 		}
 		if again, err := ParseDrift(d.String()); err != nil || again != d {
@@ -68,7 +68,7 @@ func TestSetClockRescalesRunningTimers(t *testing.T) {
 		s.AdvanceTo(Time(40 * time.Millisecond))
 		s.SetClock(1, drift)
 		if left, _, ok := s.TimerLeft(1, 0); !ok || left != want-40*time.Millisecond {
-			t.Errorf("%v off, %v is left, want %v", drift, left, want-40*time.Millisecond)
+			t.Errorf("drift %v: TimerLeft = %v, running = %t; want %v, true", drift, left, ok, want-40*time.Millisecond)
 		}
 		if got := fired(s.Clone(), 1); len(got) != 1 || got[0] != Time(want) {
 			t.Errorf("%v off after 40ms, a timer of 100ms ran out at %v, want %v", drift, got, want)
@@ -108,13 +108,13 @@ func TestOnAFullDiskWritesWaitInOrder(t *testing.T) {
 	}
 	s.Write(1, 3, 0)
 	if s.Next(Time(time.Second), &ev) {
-		t.Fatalf("a full disk writes: %+v", ev)
+		t.Fatalf("got the event %+v while the disk is full, want none", ev)
 	}
 	full := s.AppendState(nil)
 	s.AdvanceTo(Time(time.Second))
 	s.SetFull(1, false)
 	if string(full) == string(s.AppendState(nil)) {
-		t.Error("whether the disk is full is not part of the state")
+		t.Error("the encoded state is the same with a full and a free disk, want them to differ")
 	}
 	if seq, busy := s.Writing(1); seq != 3 || !busy {
 		t.Errorf("with free space, Writing(1) = %d, %t; want 3, true", seq, busy)

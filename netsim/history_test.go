@@ -57,7 +57,7 @@ func TestResendRepeatsTheLastDistinctMessagesOfEachClone(t *testing.T) {
 			}
 			l = links[r.IntN(len(links))]
 			if got := resent(l.sim, 1, 2); !slices.Equal(got, l.want) {
-				t.Fatalf("seed %d: got %v, want %v", seed, got, l.want)
+				t.Fatalf("seed %d: resent the messages %v, want %v", seed, got, l.want)
 			}
 		}
 	}

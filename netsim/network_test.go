@@ -64,7 +64,7 @@ func TestCutsListsUnmendedLinks(t *testing.T) {
 			_, isCut := want[link{l.from, to}]
 			s.Send(l.from, to, nil, 1, 0)
 			if lost := timeline(s)[0].Kind == Lost; lost != isCut || s.IsCut(l.from, to) != isCut {
-				t.Fatalf("from %d to %d: lost %v, IsCut %v, want %v", l.from, to, lost, s.IsCut(l.from, to), isCut)
+				t.Fatalf("from %d to %d: message lost = %v, IsCut = %v; want %v for both", l.from, to, lost, s.IsCut(l.from, to), isCut)
 			}
 		}
 	}
@@ -86,7 +86,7 @@ func TestLinkLatencyLastsUntilNetworkLatencyChanges(t *testing.T) {
 		step.change()
 		got := []time.Duration{delayOf(s, 1, 2), delayOf(s, 2, 1), s.MaxLatency()}
 		if want := []time.Duration{step.there, step.back, step.worst}; !slices.Equal(got, want) {
-			t.Errorf("%s: there, back and at most %v, want %v", step.name, got, want)
+			t.Errorf("%s: the delays from 1 to 2 and from 2 to 1, and MaxLatency(), are %v, want %v", step.name, got, want)
 		}
 	}
 
@@ -175,7 +175,7 @@ func TestDropOnTheWayLosesAllMessagesWithThePayload(t *testing.T) {
 	s.Send(1, 2, other, 2, 0)
 	s.AdvanceTo(Time(2 * ms))
 	if first, again := s.DropOnTheWay(dropped), s.DropOnTheWay(dropped); !first || again {
-		t.Errorf("two calls return %v and %v, want true and false", first, again)
+		t.Errorf("two calls of DropOnTheWay return %v and %v, want true and false", first, again)
 	}
 	all := timeline(s)
 	if len(all) != 3 || all[2].Kind != Delivery {
@@ -207,7 +207,7 @@ func TestUndeliveredHasTheMessagesThatCanStillArrive(t *testing.T) {
 			}
 		}
 		if !slices.Equal(got, want[:n]) {
-			t.Errorf("the first %d are %q, want %q", n, got, want[:n])
+			t.Errorf("the first %d undelivered messages are %q, want %q", n, got, want[:n])
 		}
 	}
 	calls := 0
@@ -259,6 +259,6 @@ func TestBacklogIsTheTimeToTransmitTheQueue(t *testing.T) {
 	s.AdvanceTo(Time(4 * ms))
 	got := []time.Duration{s.Backlog(1, 2), s.Backlog(2, 1), s.Backlog(1, 3)}
 	if want := []time.Duration{26 * ms, 0, 0}; !slices.Equal(got, want) {
-		t.Errorf("the backlogs are %v, want %v", got, want)
+		t.Errorf("the backlogs of the links 1->2, 2->1 and 1->3 are %v, want %v", got, want)
 	}
 }

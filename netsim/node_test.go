@@ -18,7 +18,7 @@ func TestACrashEndsAPauseAndDiscardsTheHeldEvents(t *testing.T) {
 
 	s.Crash(2)
 	if s.Paused(2) {
-		t.Error("the node is still paused")
+		t.Error("the node is still paused after its crash, want the pause ended")
 	}
 	s.Pause(2)
 	s.Resume(2)
@@ -54,7 +54,7 @@ func TestEachSettingOfATimerDrawsItsOwnDuration(t *testing.T) {
 		durations[total] = true
 	}
 	if len(durations) != 20 {
-		t.Errorf("20 settings have %d durations, want 20", len(durations))
+		t.Errorf("setting the timer 20 times drew %d distinct durations, want 20", len(durations))
 	}
 
 	drain(s, far)
@@ -113,13 +113,13 @@ func TestASteadyRunNeedsNoMoreMemory(t *testing.T) {
 	before := size()
 	run()
 	run()
-	expect.DeepEqual(t, "capacities after two more rounds", size(), before)
+	expect.DeepEqual(t, "capacities of the slab, heap, lane and draw counts after two more rounds", size(), before)
 	if s.Pending() > 20 {
 		t.Errorf("pending events: got %v, want at most 20", s.Pending())
 	}
 }
 
-func TestNewLimitsTheNodes(t *testing.T) {
+func TestNewCapsTheNodesAtMaxNodes(t *testing.T) {
 	most := New(1, MaxNodes, Network{}).AppendState(nil)
 	if got := New(1, 1000, Network{}).AppendState(nil); !slices.Equal(got, most) {
 		t.Errorf("a network of 1000 nodes has a state of %d bytes, want the %d of MaxNodes", len(got), len(most))

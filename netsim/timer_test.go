@@ -31,7 +31,7 @@ func TestATimerFiresOnceAtItsLastSetting(t *testing.T) {
 	}
 	want := []firing{{6 * time.Millisecond, 2, 0, 5}, {7 * time.Millisecond, 1, 1, 3}, {15 * time.Millisecond, 1, 0, 2}}
 	if !slices.Equal(got, want) {
-		t.Errorf("fired %v, want %v", got, want)
+		t.Errorf("the timers fired as %v, want %v (time, node, key, cause)", got, want)
 	}
 }
 
@@ -56,7 +56,7 @@ func TestExpireFiresARunningTimerImmediately(t *testing.T) {
 	expect.Equal(t, "Expire of a stopped timer", s.Expire(1, 0), false)
 	s.SetTimer(1, 0, Exactly(time.Second), 0)
 	expect.Equal(t, "Expire of a running timer", s.Expire(1, 0), true)
-	expect.Equal(t, "number of events", len(drain(s, far)), 1)
+	expect.Equal(t, "timer events after Expire", len(drain(s, far)), 1)
 	expect.Equal(t, "time of the timeout", s.Now(), 0)
 }
 
@@ -121,7 +121,7 @@ func TestAdvanceToStopsAtAnEvent(t *testing.T) {
 	s.SetTimer(2, 0, Exactly(8), 0) // moved: nothing happens at 2
 	s.AdvanceTo(100)
 	expect.Equal(t, "time after AdvanceTo(100)", s.Now(), 5)
-	expect.Equal(t, "number of events", len(drain(s, far)), 2)
+	expect.Equal(t, "events left after AdvanceTo (the message and the timer)", len(drain(s, far)), 2)
 	expect.Equal(t, "time of the last event", s.Now(), 8)
 }
 

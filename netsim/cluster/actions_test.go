@@ -69,7 +69,7 @@ func TestRefusedActionChangesNothing(t *testing.T) {
 		expect.Equal(t, fmt.Sprintf("after the refused %q: digest", line), s.Digest(), digest)
 		expect.Equal(t, fmt.Sprintf("after the refused %q: events", line), s.Events(), events)
 		if !slices.Equal(s.AppendState(nil), state) {
-			t.Errorf("after the refused %q: the state changed", line)
+			t.Errorf("after the refused %q: the state changed, want it unchanged", line)
 		}
 		expect.Equal(t, fmt.Sprintf("after the refused %q: steps in the journal", line), len(s.Scenario().Steps), steps)
 	}
@@ -271,7 +271,7 @@ func TestALinkCanBeSlowerThanTheOthers(t *testing.T) {
 		}
 	}
 	if seen == 0 {
-		t.Error("no message was seen")
+		t.Error("no message was in flight from 1s to 1.5s, want some to check")
 	}
 	do(t, s, "latency 2ms")
 	pass(s, 2000)

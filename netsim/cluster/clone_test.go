@@ -1,6 +1,7 @@
 package cluster_test
 
 import (
+	"fmt"
 	"slices"
 	"sync"
 	"testing"
@@ -52,26 +53,27 @@ func TestConcurrentClonesContinueIdentically(t *testing.T) {
 		}
 		wg.Wait()
 		completed := len(s.Clone().TakeCompleted())
-		for _, c := range all {
-			wantSameRun(t, "clone", s, c)
+		for i, c := range all {
+			what := fmt.Sprintf("seed %d, clone %d", seed, i)
+			wantSameRun(t, what, s, c)
 			notes, next := c.Notes(0)
 			want, wantNext := s.Notes(0)
-			expect.Equal(t, "the clone's number of notes", next, wantNext)
-			expect.Equal(t, "the clone's last note", notes[len(notes)-1], want[len(want)-1])
-			expect.Equal(t, "the clone's statistics", c.Stats(), s.Stats())
+			expect.Equal(t, what+": number of notes", next, wantNext)
+			expect.Equal(t, what+": last note", notes[len(notes)-1], want[len(want)-1])
+			expect.Equal(t, what+": statistics", c.Stats(), s.Stats())
 			if n := len(c.TakeCompleted()); n != completed {
-				t.Errorf("%d operations are completed, want %d", n, completed)
+				t.Errorf("%s: %d operations are completed, want %d", what, n, completed)
 			}
 			r, ok := c.Trace(c.Events())
 			q, _ := s.Trace(s.Events())
 			if !ok {
-				t.Fatal("the clone has no record of its last event")
+				t.Fatalf("%s: got no record of its last event, want one", what)
 			}
-			expect.Equal(t, "ID of the clone's last event", r.ID, q.ID)
-			expect.Equal(t, "cause of the clone's last event", r.Cause, q.Cause)
-			wantSameRun(t, "journal of a clone", c, replay(t, c))
+			expect.Equal(t, what+": ID of the clone's last event", r.ID, q.ID)
+			expect.Equal(t, what+": cause of the clone's last event", r.Cause, q.Cause)
+			wantSameRun(t, what+", replayed from its journal", c, replay(t, c))
 			if v := c.Final(); !v.OK() {
-				t.Errorf("the clone's verdict is %+v, want OK", v)
+				t.Errorf("%s: the clone's verdict is %+v, want OK", what, v)
 			}
 		}
 	}
@@ -99,7 +101,7 @@ func TestSameChoicesGiveClonesTheSameState(t *testing.T) {
 	pass(s, 400)
 	// The same choices lead to the same state, even if one clone is inspected in between.
 	a, b := s.Clone(), s.Clone()
-	for range 200 {
+	for i := range 200 {
 		ca := a.Choices(nil)
 		b.AppendState(nil)
 		cb := b.Choices(nil)
@@ -108,7 +110,7 @@ func TestSameChoicesGiveClonesTheSameState(t *testing.T) {
 		}
 		a.Take(ca[len(ca)/2])
 		b.Take(cb[len(cb)/2])
-		wantSameRun(t, "by choice", a, b)
+		wantSameRun(t, fmt.Sprintf("the inspected clone after choice %d", i+1), a, b)
 	}
 	expect.Equal(t, "time after 200 choices", a.Now(), s.Now())
 	if got := a.Judge().Violations(); len(got) != 0 {
@@ -135,7 +137,7 @@ func TestClonesShareRecordsAndNotes(t *testing.T) {
 		t.Errorf("a world with a clone copied %d of its records, want none", after-before)
 	}
 	if _, ok := c.Trace(c.Events() - 1<<13); !ok {
-		t.Error("a clone lacks old records")
+		t.Error("the clone has no record of the event 8192 before its last, want it kept")
 	}
 }
 
@@ -147,10 +149,10 @@ func TestKeepLastDropsOnlyOldRecordsAndNotes(t *testing.T) {
 	c.KeepLast(100)
 	first := c.Events() - 99
 	if _, ok := c.Trace(first); !ok {
-		t.Errorf("KeepLast(100) dropped event %d of %d", first, c.Events())
+		t.Errorf("KeepLast(100) dropped event %d of %d, want it kept", first, c.Events())
 	}
 	if _, ok := c.Trace(first - 1); ok {
-		t.Errorf("KeepLast(100) kept event %d of %d", first-1, c.Events())
+		t.Errorf("KeepLast(100) kept event %d of %d, want it dropped", first-1, c.Events())
 	}
 	kept, nextKept := c.Notes(0)
 	want := slices.DeleteFunc(slices.Clone(all), func(n cluster.Note) bool { return n.ID < first })

@@ -43,7 +43,7 @@ func playAndCheck(t *testing.T, lines string) *cluster.Session {
 		}
 	}
 	if got, want := len(s.Expectations()), strings.Count(lines, " expect "); got != want {
-		t.Errorf("%d of %d expectations were checked", got, want)
+		t.Errorf("%d of %d expectations were checked, want all", got, want)
 	}
 	return s
 }
@@ -78,14 +78,14 @@ at 300ms expect s1 commits 0
 at 300ms expect value x a
 at 300ms expect not violation "log matching"`)
 	if got := text(s, 0); strings.Contains(got, "xpect") {
-		t.Errorf("the narration tells of expectations that hold:\n%s", got)
+		t.Errorf("the narration mentions an expectation, want no note for those that hold:\n%s", got)
 	}
 }
 
-func TestALogIncludesItsSnapshot(t *testing.T) {
+func TestLogFactIncludesCompactedEntries(t *testing.T) {
 	s := playAndCheck(t, staged+"snapshot 100\nat 0s timeout s1\nat 1s fire 5\nat 2s fire 5\nat 3s expect s2 log"+strings.Repeat(" 1", 11))
 	if _, compacted := s.OnDisk(2, 1); !compacted {
-		t.Error("S2 has no snapshot")
+		t.Error("S2 hasn't compacted entry 1, want it in a snapshot")
 	}
 }
 

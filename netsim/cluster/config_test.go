@@ -42,7 +42,7 @@ func (m *thrifty) Inspect(st *raft.Status) {
 
 // A world and its clones remember the membership while there is no leader, even if the nodes reuse
 // their slices.
-func TestAWorldKeepsAConfigurationOfItsOwn(t *testing.T) {
+func TestMembershipSurvivesNodesThatReuseTheirSlices(t *testing.T) {
 	code := ours()
 	var nodes []*thrifty
 	code.Raft.New = func() raft.Machine {
@@ -64,7 +64,7 @@ func TestAWorldKeepsAConfigurationOfItsOwn(t *testing.T) {
 			m.voters[i] = 9
 		}
 	}
-	for _, world := range []*cluster.Session{s, clone} {
-		expect.Equal(t, "members with all servers down", membersOf(world), "s1 s2 s3 s4 s5 s6")
+	for i, world := range []*cluster.Session{s, clone} {
+		expect.Equal(t, []string{"the original", "the clone"}[i]+"'s members with all servers down", membersOf(world), "s1 s2 s3 s4 s5 s6")
 	}
 }

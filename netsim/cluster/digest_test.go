@@ -77,7 +77,7 @@ func TestTheDigestOfAMessageDependsOnEachOfItsFields(t *testing.T) {
 		look := func(name string) {
 			d := new(digester).of(payload)
 			if other, taken := seen[d]; taken {
-				t.Errorf("%T: %q and %q have the same digest", payload, name, other)
+				t.Errorf("%T: the variants %q and %q have the same digest, want different ones", payload, name, other)
 			}
 			seen[d] = name
 		}

@@ -36,7 +36,7 @@ func TestExtraIsPartOfTheState(t *testing.T) {
 	b := openCode(t, savingExtra("b", map[raft.ID]string{}), config(idle), cluster.Options{})
 	for _, place := range []string{"in a pending save", "on the disk"} {
 		if bytes.Equal(a.AppendState(nil), b.AppendState(nil)) {
-			t.Errorf("got equal states with different values %s", place)
+			t.Errorf("got equal states with different values of Extra %s, want different states", place)
 		}
 		pass(a, 10)
 		pass(b, 10)

@@ -107,11 +107,11 @@ func TestAServerThatBreaksTheContractIsStopped(t *testing.T) {
 			failed = failed || strings.Contains(sv.Failed, c.want) && !sv.Up
 		}
 		if !failed {
-			t.Errorf("%s: no server is shown as failed", name)
+			t.Errorf("%s: no server is shown as down with the failure %q, want at least one", name, c.want)
 		}
 		// Restarts, clones and the verdict still work.
 		if _, err := s.Do("restart all"); err != nil {
-			t.Error(err)
+			t.Errorf("%s: restart all failed: %v", name, err)
 		}
 		pass(s.Clone(), 2500)
 		s.Final()

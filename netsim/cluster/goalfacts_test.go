@@ -2,7 +2,7 @@ package cluster_test
 
 import "testing"
 
-func TestFactsAboutResultsWritesAndTerms(t *testing.T) {
+func TestFactsReportResultsWritesAndTerms(t *testing.T) {
 	playAndCheck(t, `servers 3
 clients 2
 election 1h..2h

@@ -50,7 +50,7 @@ func TestTornWriteKeepsOnlyWholeRecords(t *testing.T) {
 	}
 	for n := 1; n <= 4; n++ {
 		if got[n] == 0 {
-			t.Errorf("no tear left %d entries: %v", n, got)
+			t.Errorf("no tear left %d entries, want at least one; the runs by entries left are %v", n, got)
 		}
 	}
 }
@@ -193,7 +193,7 @@ func TestDigestCoversDisks(t *testing.T) {
 		s := open(t, cfg, cluster.Options{})
 		s.Advance(time.Second)
 		if other, known := runs[s.Digest()]; known {
-			t.Errorf("without %q the digest is that of the run without %q", off, other)
+			t.Errorf("without %q the digest is that of the run without %q, want a different one", off, other)
 		}
 		runs[s.Digest()] = off
 	}
@@ -205,6 +205,6 @@ func TestDigestCoversViolations(t *testing.T) {
 	before := s.Digest()
 	s.Judge().Report(check.Violation{Property: check.ElectionSafety, Server: 1, Text: "found by somebody else"})
 	if s.Digest() == before {
-		t.Error("a violation leaves the digest as it was")
+		t.Error("a violation leaves the digest as it was, want it changed")
 	}
 }

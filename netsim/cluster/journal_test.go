@@ -84,7 +84,7 @@ func TestJournalReplaysTheRun(t *testing.T) {
 		}
 		// The journal of the replay is the same journal.
 		if a, b := s.Scenario(), again.Scenario(); len(a.Steps) != len(b.Steps) {
-			t.Errorf("seed %d: the journal has %d steps, that of its replay %d", seed, len(a.Steps), len(b.Steps))
+			t.Errorf("seed %d: the replay's journal is\n%v\nwant as many steps as in\n%v", seed, b.Steps, a.Steps)
 		}
 	}
 }
@@ -167,7 +167,7 @@ func TestWrongEventNumberDoesNotMoveAStep(t *testing.T) {
 			{At: ms(700), Event: event, Action: script.Note{Text: "here"}},
 		}}, cluster.Options{Observe: func(r *netsim.Record) {
 			if r.At < last {
-				t.Fatalf("event %d at %v comes after %v", r.ID, r.At, last)
+				t.Fatalf("event %d at %v follows an event at %v, want time to move only forward", r.ID, r.At, last)
 			}
 			last = r.At
 		}})
@@ -179,7 +179,7 @@ func TestWrongEventNumberDoesNotMoveAStep(t *testing.T) {
 		if len(j) != 1 || j[0].At != ms(700) {
 			t.Errorf("with the event number %d: got the journal %+v, want one step at 700ms", event, j)
 		}
-		wantSameRun(t, "the corrected journal", s, replay(t, s))
+		wantSameRun(t, fmt.Sprintf("replay after correcting the event number %d", event), s, replay(t, s))
 	}
 }
 

@@ -36,6 +36,6 @@ func TestInspectionHidesNoStateChange(t *testing.T) {
 		}
 	}
 	if !told {
-		t.Errorf("no note says that %v steps down:\n%s", l, text(s, 0))
+		t.Errorf("want a note that %v steps down, got:\n%s", l, text(s, 0))
 	}
 }

@@ -267,7 +267,7 @@ func TestChangesOfMembershipReplay(t *testing.T) {
 	expect.Equal(t, "the replay's digest", again.Digest(), s.Digest())
 	expect.Equal(t, "steps that the replay skipped", len(again.Skipped()), 0)
 	if string(s.AppendState(nil)) != string(again.AppendState(nil)) {
-		t.Error("the replay's state differs from the original's")
+		t.Error("the replay's state differs from the original's, want them equal")
 	}
 	for _, st := range s.Scenario().Steps[3:] {
 		clone.AdvanceTo(st.At)
@@ -275,7 +275,7 @@ func TestChangesOfMembershipReplay(t *testing.T) {
 			clone.Step()
 		}
 		if _, err := clone.Act(st.Action); err != nil {
-			t.Error(err)
+			t.Errorf("the clone refuses %q: %v", st.Action, err)
 		}
 	}
 	pass(clone, 6000)

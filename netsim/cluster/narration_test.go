@@ -217,7 +217,8 @@ func TestCausesLeadToAViolation(t *testing.T) {
 		for i := range chain {
 			words = append(words, cluster.Describe(&chain[i]))
 			if i > 0 && (chain[i].Cause != chain[i-1].ID || chain[i].At < chain[i-1].At) {
-				t.Errorf("event %d does not follow from %d", chain[i].ID, chain[i-1].ID)
+				t.Errorf("event %d has the cause %d and the time %v, want the cause %d and at least %v",
+					chain[i].ID, chain[i].Cause, chain[i].At, chain[i-1].ID, chain[i-1].At)
 			}
 		}
 		t.Logf("%s\n%s", v.Text, strings.Join(words, "\n"))
@@ -230,7 +231,7 @@ func TestCausesLeadToAViolation(t *testing.T) {
 		}
 		return
 	}
-	t.Error("no seed shows two leaders in a term")
+	t.Error("none of 50 seeds has two leaders in a term, want one without majority-to-win")
 }
 
 func TestPauseBeforeARetryIsNotDescribedAsATimeout(t *testing.T) {

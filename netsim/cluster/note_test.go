@@ -13,7 +13,7 @@ import (
 
 // The facts are worded after the end of the run. So the test also fails if they refer to memory that
 // the world changes.
-func TestStoredTextIsTheWordingOfTheFacts(t *testing.T) {
+func TestStoredNotesEqualTheNotesRebuiltFromTheirFacts(t *testing.T) {
 	code := ours()
 	rules := code.RuleNames()
 	for seed := range slow.Count(1, 150) {
@@ -37,7 +37,7 @@ func TestStoredTextIsTheWordingOfTheFacts(t *testing.T) {
 			}
 		}
 		if len(stored) == 0 {
-			t.Fatalf("seed %d: the run has no notes", seed)
+			t.Fatalf("seed %d: the run has no notes, want some", seed)
 		}
 		for _, facts := range book.Facts {
 			checkStatementAndReason(t, seed, facts)
@@ -60,7 +60,7 @@ func checkStatementAndReason(t *testing.T, seed int, n narration.Note) {
 	t.Helper()
 	text := n.Text()
 	if text == "" || n.Says == narration.SaysOther && n.Kind != narration.NoteAction {
-		t.Fatalf("seed %d: %q has no statement: %+v", seed, text, n)
+		t.Fatalf("seed %d: got the text %q, want a text and a statement (Says) in the note %+v", seed, text, n)
 	}
 	switch n.Because {
 	case narration.BecauseUnstated, narration.BecauseDropped, narration.BecauseRetry: // they have no words
@@ -69,6 +69,6 @@ func checkStatementAndReason(t *testing.T, seed int, n narration.Note) {
 	unstated := n
 	unstated.Because = narration.BecauseUnstated
 	if unstated.Text() == text {
-		t.Fatalf("seed %d: %q does not give the reason %d", seed, text, n.Because)
+		t.Fatalf("seed %d: the text %q is the same with and without its reason (Because = %d), want the reason in it", seed, text, n.Because)
 	}
 }

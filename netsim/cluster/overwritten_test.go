@@ -16,7 +16,7 @@ func TestOtherDataOverwritesAnEntryOfTheSameTerm(t *testing.T) {
 	d.store(new(chunkPool), save("a"))
 	for data, want := range map[string]int{"a": 0, "b": 1} {
 		if got, _ := overwritten(nil).after(&d, save(data)); len(got) != want {
-			t.Errorf("%q overwrites %v, want %d entries", data, got, want)
+			t.Errorf("saving %q over the entry \"a\" overwrites %v, want %d entries", data, got, want)
 		}
 	}
 }
@@ -47,7 +47,7 @@ func TestEntriesAreBeingOverwrittenUntilTheWriteEnds(t *testing.T) {
 			got = append(got, e.Index)
 		}
 		if !slices.Equal(got, c.want) {
-			t.Errorf("%s overwrites %v, want %v", c.name, got, c.want)
+			t.Errorf("%s overwrites the indexes %v, want %v", c.name, got, c.want)
 		}
 	}
 }

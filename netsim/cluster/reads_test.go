@@ -136,7 +136,7 @@ func TestPendingReadIsRetriedAtAnotherServer(t *testing.T) {
 		do(t, s, line)
 		wait(s, 1500)
 		if s.Busy(1) {
-			t.Errorf("after %s the Get is not answered within 1.5 s", line)
+			t.Errorf("after %s the Get is not answered within 1.5 s, want an answer from another server", line)
 		}
 		if line == "crash s1" {
 			do(t, s, "restart s1")
@@ -161,7 +161,7 @@ func TestReadModeChangesAreClonedAndReplayed(t *testing.T) {
 			t.Fatalf("after %q: the clone's digest: got %v, want %v", line, c.Digest(), s.Digest())
 		}
 		if string(c.AppendState(nil)) != string(s.AppendState(nil)) {
-			t.Fatalf("after %q: the clone's state differs from the original's", line)
+			t.Fatalf("after %q: the clone's state differs from the original's, want them equal", line)
 		}
 	}
 	var v cluster.View

@@ -43,7 +43,7 @@ func TestRecordsAgreeWithNetsimTrace(t *testing.T) {
 func TestKeptRecordsAreTheNewest(t *testing.T) {
 	for _, n := range []int{0, 1, 255, 256, 257, 700, 5000} {
 		for _, last := range []int{1, 256, 1000, 3000} {
-			t.Run(fmt.Sprint(n, " of ", last), func(t *testing.T) {
+			t.Run(fmt.Sprint("keep ", n, " of ", last), func(t *testing.T) {
 				l := newRecords(1024)
 				add := func() {
 					r := l.next()
@@ -59,7 +59,7 @@ func TestKeptRecordsAreTheNewest(t *testing.T) {
 					for id := range l.last + 1 {
 						r, ok := l.get(id)
 						if want := id > 0 && int(l.last-id) < min(kept+more, 1024); ok != want || ok && r.ID != id {
-							t.Fatalf("after %d more: record %d is kept: %v, want %v", more, id, ok, want)
+							t.Fatalf("after %d more records: get(%d) = %+v, %t; want that record = %t", more, id, r, ok, want)
 						}
 					}
 					add()

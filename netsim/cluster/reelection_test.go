@@ -10,7 +10,7 @@ import (
 )
 
 // After all disks are wiped, any leader lacks the committed entry, even the same server in the same term.
-func TestEachLeaderAfterATotalLossIsIncomplete(t *testing.T) {
+func TestAnyLeaderViolatesSafetyAfterAllDisksAreWiped(t *testing.T) {
 	for servers := 1; servers <= 5; servers++ {
 		for winner := 1; winner <= servers; winner++ {
 			scenario := fmt.Sprintf(`servers %d
@@ -44,7 +44,7 @@ at 10ms timeout s1 s2
 		return strings.Contains(x.Text, "fewer than a majority; S2's vote does not count, because it had already voted for S2")
 	}
 	if !slices.ContainsFunc(v.Violations, explains) {
-		t.Errorf("no violation explains the count: %+v", v.Violations)
+		t.Errorf("got the violations %+v, want one that says why S2's vote does not count", v.Violations)
 	}
 
 	const wiped = "servers 3\nlatency 1ms\nworkload none\nfor 2s\nat 10ms timeout s1\nat 100ms wipe all\nat 200ms restart all\nat 201ms timeout s2\n"
@@ -52,11 +52,11 @@ at 10ms timeout s1 s2
 	seen := map[string]bool{}
 	for _, x := range v.Violations {
 		if seen[x.Text] {
-			t.Errorf("reported twice: %s", x.Text)
+			t.Errorf("the violation %q is reported twice, want once", x.Text)
 		}
 		seen[x.Text] = true
 	}
 	if len(seen) == 0 {
-		t.Error("the second votes are not reported")
+		t.Error("got no violation after wiping all disks, want the second votes reported")
 	}
 }

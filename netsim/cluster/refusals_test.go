@@ -30,7 +30,7 @@ log s5 1 1 2 2 3 3 3 3
 `
 
 // After each event, a refusal describes the server's log, and began with a request that has its numbers.
-func TestEachRefusalIsTrue(t *testing.T) {
+func TestRefusalInTheViewMatchesTheRequestAndTheLog(t *testing.T) {
 	kinds := map[string]int{}
 	for seed := range slow.Count(8, 200) {
 		off := []string{"", "", "election-restriction", "append-consistency-check"}[seed%4]
@@ -54,10 +54,10 @@ func TestEachRefusalIsTrue(t *testing.T) {
 					kinds[checkNewRefusal(t, server, &event)]++
 				}
 				if r.PrevIndex > 0 && termOf(server, r.PrevIndex) != r.OwnTerm || r.From != raft.None && r.Term != server.Raft.Term {
-					t.Fatalf("seed %d, event %d: S%d in term %d has the stale refusal %+v", seed+1, v.Events, server.ID, server.Raft.Term, r)
+					t.Fatalf("seed %d, event %d: S%d in term %d has the stale refusal %+v, want one that fits its current term and log", seed+1, v.Events, server.ID, server.Raft.Term, r)
 				}
 				if r.Vote.Server != raft.None && off == "election-restriction" {
-					t.Fatalf("seed %d: S%d compares logs without the rule: %+v", seed+1, server.ID, r)
+					t.Fatalf("seed %d: S%d has the refusal %+v, want no comparison of logs without election-restriction", seed+1, server.ID, r)
 				}
 				before[server.ID] = r
 			}

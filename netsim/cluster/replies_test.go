@@ -60,7 +60,7 @@ func TestACloneLosesTheSameReply(t *testing.T) {
 	before := string(s.AppendState(nil))
 	do(t, s, "lose reply c2", "lose reply c3")
 	if before == string(s.AppendState(nil)) {
-		t.Error("the state omits the waiting actions")
+		t.Error("`lose reply` left the encoded state unchanged, want the waiting actions in it")
 	}
 	c := s.Clone()
 	expect.Equal(t, "the original's digest, compared with the clone's", toEnd(s).Digest(), toEnd(c).Digest())

@@ -81,7 +81,7 @@ func TestSharingDataAtARestartDoesNotChangeTheRun(t *testing.T) {
 			b.View(&y)
 			expect.Equal(t, "digest with sharing", a.Digest(), b.Digest())
 			if !reflect.DeepEqual(x, y) {
-				t.Errorf("after %d entries, the view with sharing differs from the one without", a.Stats().Committed)
+				t.Errorf("after %d entries, the view with sharing differs from the one without, want them equal", a.Stats().Committed)
 			}
 			if x, y := a.Final(), b.Final(); !reflect.DeepEqual(x, y) {
 				t.Errorf("the verdict is %+v\nwant %+v", x, y)
@@ -120,5 +120,5 @@ func TestTheCostOfRestartsDoesNotGrowWithTheLog(t *testing.T) {
 	if copied > 4*committed {
 		t.Errorf("%d entries were copied for a log of %d, want at most 4 times as many", copied, committed)
 	}
-	t.Logf("%d, %d, %d of %d", few, many, copied, committed)
+	t.Logf("applied %d entries in one minute and %d in ten; copied %d for a log of %d", few, many, copied, committed)
 }

@@ -16,7 +16,7 @@ func TestAReusedViewKeepsNoOldData(t *testing.T) {
 		s.View(&got)
 		s.View(&want)
 		if old := litter.Differences(got, want); len(old) > 0 {
-			t.Errorf("after %q, a reused view has old data in %v", situation, old)
+			t.Errorf("after %q, a reused view has old data in %v, want it equal to a fresh view", situation, old)
 		}
 	}
 }

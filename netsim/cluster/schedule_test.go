@@ -43,7 +43,7 @@ func TestScheduledFaultsHappenAndAreHealed(t *testing.T) {
 			}
 			expect.Equal(t, fmt.Sprintf("%s, %d servers, after healing: loss", family, servers), v.Network.Loss, 0)
 			if slices.ContainsFunc(v.Servers, func(sv cluster.ServerView) bool { return !sv.Up || sv.Paused }) {
-				t.Errorf("%s, %d servers, after healing: a server is still down or paused", family, servers)
+				t.Errorf("%s, %d servers, after healing: a server is still down or paused, want all running", family, servers)
 			}
 			if len(s.Ahead()) != 0 {
 				t.Errorf("%s, %d servers: got the steps %v after healing, want none", family, servers, s.Ahead())
@@ -110,7 +110,7 @@ func TestEveryKindOfFaultHasItsOwnSchedule(t *testing.T) {
 	for _, kind := range keywords.Faults {
 		cfg := config(func(c *script.Config) { c.Faults, c.For = []script.Fault{script.Fault(kind)}, time.Minute })
 		if _, err := cluster.Open(ours(), &script.Scenario{Config: cfg}, cluster.Options{}); err != nil {
-			t.Errorf("faults %s: %v", kind, err)
+			t.Errorf("faults %s: Open failed: %v", kind, err)
 			continue
 		}
 
@@ -128,7 +128,7 @@ func TestEveryKindOfFaultHasItsOwnSchedule(t *testing.T) {
 func TestAnUnknownKindOfFaultIsAnError(t *testing.T) {
 	cfg := config(func(c *script.Config) { c.Faults, c.For = []script.Fault{"flood"}, time.Minute })
 	if _, err := cluster.Open(ours(), &script.Scenario{Config: cfg}, cluster.Options{}); err == nil {
-		t.Error("Open accepted the kind, want an error")
+		t.Error("Open accepted the fault kind \"flood\", want an error")
 	}
 	if first := cluster.Schedule(cfg)[0]; first.At.Duration() < cluster.HealAt(cfg.For) {
 		t.Errorf("the schedule begins with %v, want no faults", first)

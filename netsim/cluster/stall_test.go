@@ -23,7 +23,7 @@ func TestARunThatNeverServesHasNoProgress(t *testing.T) {
 	for name, change := range map[string]func(*script.Config){"slow links": slow, "hasty timers": hasty} {
 		s, v := run(t, config(change))
 		if s.Stats().Committed > 0 {
-			t.Errorf("%s: something was committed, so this proves nothing", name)
+			t.Errorf("%s: %d entries were committed, want a run that commits none", name, s.Stats().Committed)
 		}
 		expect.Equal(t, name+": progress", v.Progress, check.No)
 		if len(v.Violations) == 0 || v.Violations[len(v.Violations)-1].Property != check.Progress {
@@ -97,7 +97,7 @@ func TestTheAdviceOnTimeoutsGivesTheFiguresThatApply(t *testing.T) {
 		"servers 3\nclients 1\nfor 20s\nat 0s timeout s1\nat 1s clock s1 +900%\nat 1s latency 30ms\n": "which last 15ms..30ms on the fastest clock",
 	} {
 		if _, v := play(t, scenario); len(v.Violations) != 1 || !strings.Contains(v.Violations[0].Text, want) {
-			t.Errorf("%sgot %+v, want %q", scenario, v, want)
+			t.Errorf("%sgot the verdict %+v, want one violation that contains %q", scenario, v, want)
 		}
 	}
 }
@@ -111,7 +111,7 @@ func TestSuggestedTimeoutsEndTheStall(t *testing.T) {
 	}
 	_, help, _ := strings.Cut(v.Violations[0].Text, "try longer timeouts: ")
 	if s, v := play(t, slow+help+"\n"); s.Stats().Committed == 0 {
-		t.Errorf("with the suggested %q, nothing is committed: %+v", help, v)
+		t.Errorf("with the suggested %q, nothing is committed, want commits; the verdict is %+v", help, v)
 	}
 }
 
@@ -138,7 +138,7 @@ func TestStallBehindOneWayLinksMakesProgressUnknown(t *testing.T) {
 	for without, want := range map[string]check.Answer{"": check.Yes, "without check-quorum\n": check.Unknown} {
 		s, v := play(t, fmt.Sprintf(deaf, without))
 		if v.Progress != want || len(v.Violations) > 0 {
-			t.Errorf("%q: progress is %v after %d committed entries, want %v: %+v", without, v.Progress, s.Stats().Committed, want, v.Violations)
+			t.Errorf("%q: progress is %v after %d committed entries, want %v and no violations; got the violations %+v", without, v.Progress, s.Stats().Committed, want, v.Violations)
 		}
 	}
 	// Progress is not required without a majority, but earlier progress must not cover the stall.

@@ -57,7 +57,7 @@ func TestRemovedLeaderCommitsBeforeItStepsDown(t *testing.T) {
 
 		i := slices.IndexFunc(got, func(n cluster.Note) bool { return n.Says == cluster.SaysLeaderStepsDown })
 		if i < 0 {
-			t.Fatalf("%s: no leader steps down", scenario)
+			t.Fatalf("%s: no leader steps down, want S1 to", scenario)
 		}
 		expect.Contains(t, scenario+": the note before the step-down", got[i-1].Text, "S1 commits entry", "a majority")
 		expect.Equal(t, scenario+": the commit", got[i-1].Text, want[i-1].Text)

@@ -112,7 +112,7 @@ func TestClonesThatRunAtTheSameTimeStayApart(t *testing.T) {
 		for i, c := range append(done, s) {
 			expect.Equal(t, fmt.Sprintf("seed %d, without %v, clone %d: digest", seed, cfg.Without, i), c.Digest(), straight.Digest())
 			if !bytes.Equal(c.AppendState(nil), want) {
-				t.Errorf("seed %d, without %v, clone %d: its state differs from the uncloned run's", seed, cfg.Without, i)
+				t.Errorf("seed %d, without %v, clone %d: its state differs from the uncloned run's, want them equal", seed, cfg.Without, i)
 			}
 		}
 	}

@@ -267,7 +267,7 @@ func TestVerbsHaveDifferentWordings(t *testing.T) {
 			subject, participle := script.Clause(a)
 			wording := serverName.ReplaceAllString(subject, "a server") + " had " + participle
 			if other, used := verbByWording[wording]; used && other != verb.Name {
-				t.Errorf("%s and %s both have the wording %q", other, verb.Name, wording)
+				t.Errorf("%s and %s both have the wording %q, want different ones", other, verb.Name, wording)
 			}
 			verbByWording[wording] = verb.Name
 		}

@@ -140,7 +140,7 @@ func TestALeaderWithoutAQuorumStepsDown(t *testing.T) {
 	do(t, s, "partition s1 s2 | s3 s4 s5")
 	pass(s, 300+600)
 	if role(s) == raft.Leader {
-		t.Error("S1 still leads after two election timeouts without a majority")
+		t.Error("S1 still leads after two election timeouts without a majority, want it to step down")
 	}
 	wantNotes(t, s, "S1 has not heard from a majority in the last 300 ms and steps down")
 	s = led(t, "check-quorum")
@@ -159,7 +159,7 @@ func TestRulesOfUnsupportedFeaturesAreNotOffered(t *testing.T) {
 	for i, r := range rules {
 		expect.Equal(t, fmt.Sprintf("rule %d: name", i), r.Name, names[i])
 		if r.Name == "idle" {
-			t.Errorf("rule %d: the unsupported rule \"idle\" is offered", i)
+			t.Errorf("rule %d: the unsupported rule \"idle\" is offered, want it left out", i)
 		}
 	}
 	if _, err := cluster.Open(code, &script.Scenario{Config: config(func(c *script.Config) { c.Without = []string{"idle"} })}, cluster.Options{}); err == nil {

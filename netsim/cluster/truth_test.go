@@ -101,7 +101,7 @@ func TestNarrationMakesOnlyTrueClaims(t *testing.T) {
 	}
 	for i, n := range seen {
 		if n == 0 {
-			t.Errorf("no note in any run makes the claim %q", claims[i].name)
+			t.Errorf("no note in any run makes the claim %q, want at least one to check", claims[i].name)
 		}
 	}
 }
@@ -178,7 +178,7 @@ func TestTheNarrationGivesNoRuleAsAReasonWhileItIsOff(t *testing.T) {
 		{"votes-count-for-their-term", "", "it also counts the vote"},
 	} {
 		if got := text(toEnd(openText(t, hunted.Without(t, c.rule))), 0); c.untrue != "" && strings.Contains(got, c.untrue) || !strings.Contains(got, c.want) {
-			t.Errorf("without %s, the narration has %q or lacks %q", c.rule, c.untrue, c.want)
+			t.Errorf("without %s, want %q and not %q in the narration:\n%s", c.rule, c.want, c.untrue, got)
 		}
 	}
 }

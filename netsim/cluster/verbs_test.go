@@ -23,6 +23,6 @@ func TestEveryActionOfTheLanguageHasAVerb(t *testing.T) {
 		}
 	}
 	if len(used) != len(verbs) {
-		t.Errorf("the table has %d verbs, but the examples use %d: %v", len(verbs), len(used), used)
+		t.Errorf("the table has %d verbs, but the examples use %d, want all; they use %v", len(verbs), len(used), used)
 	}
 }

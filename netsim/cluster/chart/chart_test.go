@@ -49,7 +49,7 @@ func load(t *testing.T, tape *Tape, run *travel.Run, end travel.Moment, from, to
 			return r
 		}
 	}
-	t.Fatalf("the range from %v to %v does not become complete", from, to)
+	t.Fatalf("the range from %v to %v is incomplete after 1000 calls of Load, want it complete", from, to)
 	return Range{}
 }
 
@@ -102,7 +102,7 @@ func TestATapeHasTheEventsOfAnyRangeInBoundedMemory(t *testing.T) {
 		}
 	}
 	if !full {
-		t.Errorf("%d events do not fill the tape", len(records))
+		t.Errorf("%d events do not fill the tape, want it to reach its %d pages", len(records), maxPages)
 	}
 	question := travel.Moment{Events: 5000, At: records[5000].At}
 	checkRange(t, load(t, &tape, run, question, 0, 9*second), records, 0, 9*second)
@@ -138,7 +138,7 @@ func TestViewsStayWithinARecording(t *testing.T) {
 }
 
 // The reference is a search in the graph of all edges.
-func TestAConeIsTheRelationHappenedBefore(t *testing.T) {
+func TestConeAgreesWithTheHappenedBeforeGraph(t *testing.T) {
 	run := open("clients 2\nloss 10%\nduplicate 10%\nreorder 20%\ndisk 3ms\nfor 9s\nat 1s isolate leader", 3*second, travel.Options{})
 	records, sender := straight(run)
 	r, edges := load(t, new(Tape), run, run.End(), 0, 3*second), make([][3]netsim.EventID, len(records))
@@ -151,6 +151,7 @@ func TestAConeIsTheRelationHappenedBefore(t *testing.T) {
 			edges[e.ID][2], last[e.Node] = last[e.Node], e.ID
 		}
 	}
+	names := map[Relation]string{Concurrent: "Concurrent", Past: "Past", Future: "Future", Direct: "Direct"}
 	var c Cone
 	for of := 1; of < len(records); of += 7 {
 		related := make([]bool, len(records))
@@ -167,16 +168,16 @@ func TestAConeIsTheRelationHappenedBefore(t *testing.T) {
 		for id := 1; id < len(records); id++ {
 			got := c.Relation(netsim.EventID(id))
 			if (got != Concurrent) != related[id] {
-				t.Fatalf("seen from event %d: %+v has the relation %d, want causally related = %t", of, records[id], got, related[id])
+				t.Fatalf("seen from event %d: %+v has the relation %s, want causally related = %t", of, records[id], names[got], related[id])
 			}
 			if got == Past && id > of || got == Future && id < of {
-				t.Fatalf("seen from event %d: event %d has the relation %d, want the opposite direction in time", of, id, got)
+				t.Fatalf("seen from event %d: event %d has the relation %s, want the opposite direction in time", of, id, names[got])
 			}
 		}
 	}
 }
 
-func TestAnOperationWithoutAResultHasItsBar(t *testing.T) {
+func TestAbandonedOperationIsListedAsExpired(t *testing.T) {
 	run := open("workload none\nat 1s put c1 x a\nat 2s crash s1\nat 2s put c2 x b via s1", 3*second, travel.Options{})
 	r := load(t, new(Tape), run, run.End(), 0, 3*second)
 	done := r.Last().Done
@@ -197,7 +198,7 @@ func TestSidesOfGroupsNodesByPartition(t *testing.T) {
 	} {
 		s := SidesOf(open("clients 2\nat 0s "+line, 1, travel.Options{}).Session().World)
 		if got := fmt.Sprint(s[1:6], s[ClientNode(1):ClientNode(3)]); got != want {
-			t.Errorf("%s: got %s, want %s", line, got, want)
+			t.Errorf("%s: the sides of the servers and the clients are %s, want %s", line, got, want)
 		}
 	}
 }

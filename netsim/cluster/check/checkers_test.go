@@ -32,12 +32,14 @@ func TestEachCheckerCatchesItsViolationAndNoLegalRun(t *testing.T) {
 		t.Run(c.name, func(t *testing.T) {
 			p := led()
 			c.broken(p)
+			t.Log("checking the broken run")
 			wantOnly(t, p.j, c.want...)
 			if v := p.j.Final(); v.OK() {
 				t.Errorf("the verdict on the broken run is OK, want a violation of %q", c.want)
 			}
 			p = led()
 			c.legal(p)
+			t.Log("checking the legal run")
 			wantOnly(t, p.j)
 			if v := p.j.Final(); !v.OK() {
 				t.Errorf("the verdict on the legal run is %+v, want OK", v)
@@ -53,7 +55,7 @@ func TestEveryPropertyHasACase(t *testing.T) {
 	}
 	for _, want := range Properties() {
 		if !broken[want] {
-			t.Errorf("no case breaks %q", want)
+			t.Errorf("no case breaks %q, want one for each property", want)
 		}
 	}
 }

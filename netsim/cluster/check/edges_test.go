@@ -84,6 +84,7 @@ func TestMisbehavingClientsAreNamed(t *testing.T) {
 	} {
 		p := led()
 		c.do(p)
+		t.Logf("checking the case %q", c.want)
 		wantOnly(t, p.j, Contract)
 		if vs := p.j.Violations(); len(vs) != 1 || !strings.Contains(vs[0].Text, c.want) {
 			t.Errorf("violations are %+v, want %q", vs, c.want)

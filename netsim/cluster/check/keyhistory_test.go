@@ -22,7 +22,7 @@ func keyHistory(j *Judge, key string) *KeyHistory {
 }
 
 // checkOrder executes the order on a string.
-func checkOrder(t *testing.T, h *KeyHistory) {
+func checkOrder(t *testing.T, what string, h *KeyHistory) {
 	t.Helper()
 	state, latest := "", uint64(0)
 	for k, i := range h.Order {
@@ -36,29 +36,29 @@ func checkOrder(t *testing.T, h *KeyHistory) {
 		}
 		latest = max(latest, r.call)
 		if r.ret < latest {
-			t.Fatalf("operation %d of the order, %+v: it returned before an earlier one began", k+1, h.Operation(i))
+			t.Fatalf("%s: operation %d of the order, %+v: it returned before an earlier one began, want the order to respect real time", what, k+1, h.Operation(i))
 		}
 		if compares && !r.pending() && equal != r.swapped {
-			t.Fatalf("operation %d of the order, %+v: swapped is %t, want %t", k+1, h.Operation(i), r.swapped, equal)
+			t.Fatalf("%s: operation %d of the order, %+v: swapped is %t, want %t", what, k+1, h.Operation(i), r.swapped, equal)
 		}
 		if r.kind == kv.Get && valueOf(state).digest() != r.resultDigest {
-			t.Fatalf("operation %d of the order, %+v: want the result %q", k+1, h.Operation(i), state)
+			t.Fatalf("%s: operation %d of the order, %+v: want the result %q", what, k+1, h.Operation(i), state)
 		}
 		if h.ValueAfter(k+1) != tailOf(state) {
-			t.Fatalf("operation %d of the order, %+v: value after it: got %v, want %v", k+1, h.Operation(i), h.ValueAfter(k+1), tailOf(state))
+			t.Fatalf("%s: operation %d of the order, %+v: value after it: got %v, want %v", what, k+1, h.Operation(i), h.ValueAfter(k+1), tailOf(state))
 		}
 		if c.Rank != k+1 {
-			t.Fatalf("operation %d of the order, %+v: rank: got %v, want %v", k+1, h.Operation(i), c.Rank, k+1)
+			t.Fatalf("%s: operation %d of the order, %+v: rank: got %v, want %v", what, k+1, h.Operation(i), c.Rank, k+1)
 		}
 		if c.Point < r.callAt || c.Point > r.retAt {
-			t.Fatalf("operation %d of the order, %+v: its point %v is outside the operation", k+1, h.Operation(i), c.Point)
+			t.Fatalf("%s: operation %d of the order, %+v: its point %v is outside the operation, want it between the call and the return", what, k+1, h.Operation(i), c.Point)
 		}
 		if k > 0 && c.Point < h.Calls[h.Order[k-1]].Point {
-			t.Fatalf("operation %d of the order, %+v: its point %v is before the previous operation's", k+1, h.Operation(i), c.Point)
+			t.Fatalf("%s: operation %d of the order, %+v: its point %v is before the previous operation's, want ascending points", what, k+1, h.Operation(i), c.Point)
 		}
 	}
 	if i := slices.IndexFunc(h.Calls, func(c Call) bool { return c.Rank == 0 && !c.r.pending() }); i >= 0 {
-		t.Fatalf("the order lacks %+v", h.Operation(i))
+		t.Fatalf("%s: the order lacks %+v, want every finished operation in it", what, h.Operation(i))
 	}
 }
 
@@ -68,7 +68,7 @@ func TestTheOrderOfAKeyExplainsItsResults(t *testing.T) {
 		if h.Linearizable != Yes {
 			t.Fatalf("seed %d: linearizable is %s (%s), want yes", seed, h.Linearizable, h.Reason)
 		}
-		checkOrder(t, h)
+		checkOrder(t, fmt.Sprint("seed ", seed), h)
 	}
 }
 
@@ -93,7 +93,7 @@ func TestTruncatedKeyHistoryIsStillOrdered(t *testing.T) {
 	if len(h.Calls) < maxKeyOperations {
 		t.Errorf("operations kept: got %v, want at least %v", len(h.Calls), maxKeyOperations)
 	}
-	checkOrder(t, h)
+	checkOrder(t, "key x", h)
 }
 
 // guesses returns a short history whose Gets return random values.
@@ -128,10 +128,10 @@ func TestAnswersAndProofsAgreeWithPorcupine(t *testing.T) {
 		h := keyHistory(j, "x")
 		want, _ := linearize(firstKeyOps(j), finalSteps)
 		if h.Linearizable != map[porcupine.CheckResult]Answer{porcupine.Ok: Yes, porcupine.Illegal: No}[want] {
-			t.Fatalf("seed %d: %s (%s), but porcupine says %s", seed, h.Linearizable, h.Reason, want)
+			t.Fatalf("seed %d: linearizable is %s (%s), want it to agree with Porcupine's %s", seed, h.Linearizable, h.Reason, want)
 		}
 		if h.Linearizable == Yes {
-			checkOrder(t, h)
+			checkOrder(t, fmt.Sprint("seed ", seed), h)
 			continue
 		}
 		for words := range rules {
@@ -162,7 +162,7 @@ func TestAnswersAndProofsAgreeWithPorcupine(t *testing.T) {
 	}
 	for words, n := range rules {
 		if n == 0 {
-			t.Errorf("no reason has %q: %v", words, rules)
+			t.Errorf("no reason contains %q, want at least one; the counts are %v", words, rules)
 		}
 	}
 }
@@ -182,7 +182,7 @@ func TestAProofInALongHistoryIsReduced(t *testing.T) {
 		}
 		h := keyHistory(p.j, "x")
 		expect.Equal(t, fmt.Sprintf("prefix %q: linearizable", prefix), h.Linearizable, No)
-		expect.DeepEqual(t, fmt.Sprintf("prefix %q: proof", prefix), h.Proof, []int{303, 305, 306})
+		expect.DeepEqual(t, fmt.Sprintf("prefix %q: operations in the proof", prefix), h.Proof, []int{303, 305, 306})
 	}
 }
 

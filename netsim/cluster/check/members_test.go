@@ -150,6 +150,7 @@ func TestMajoritiesFollowTheConfiguration(t *testing.T) {
 			}
 			p = enlarged()
 			c.legal(p)
+			t.Log("checking the legal run")
 			wantOnly(t, p.j)
 		})
 	}
@@ -192,33 +193,33 @@ func TestAConfigurationBehindASnapshotIsInForce(t *testing.T) {
 func TestProgressNeedsAMajorityOfEveryPossibleConfig(t *testing.T) {
 	p := enlarged()
 	const s1, s2, s3, s4, s5 = 1, 2, 4, 8, 16
-	is := func(set uint32, want bool) {
+	is := func(when string, set uint32, want bool) {
 		t.Helper()
 		if got := p.j.Majority(set); got != want {
-			t.Errorf("Majority(%05b) = %t, want %t", set, got, want)
+			t.Errorf("%s: Majority(%05b) = %t, want %t (S1 is the lowest bit)", when, set, got, want)
 		}
 	}
-	is(s1|s2, true)
-	is(s1|s4|s5, false)
+	is("before the change", s1|s2, true)
+	is("before the change", s1|s4|s5, false)
 	before := p.j.Reconfigured()
 	p.configure(1, 1, both)
 	if p.j.Reconfigured() == before {
-		t.Error("Reconfigured() didn't change after a configuration was appended")
+		t.Error("Reconfigured() didn't change after a configuration was appended, want it to rise")
 	}
-	is(s1|s2, false)
-	is(s1|s2|s4, true)
-	is(s2|s3, true) // they have not received it
+	is("with the joint configuration appended", s1|s2, false)
+	is("with the joint configuration appended", s1|s2|s4, true)
+	is("with the joint configuration appended", s2|s3, true) // they have not received it
 	if p.j.Members() != s1|s2|s3|s4|s5 {
 		t.Errorf("in joint consensus, Members() = %05b, want 11111", p.j.Members())
 	}
 	p.replicate(1, 1, 2, 4)
 	p.apply(2, 1)
-	is(s2|s3, false)
+	is("with the joint configuration committed", s2|s3, false)
 	p.configure(1, 1, newThree)
 	p.replicate(1, 1, 4, 5)
 	p.apply(3, 1)
-	is(s1|s4, true)
-	is(s2|s3, false)
+	is("after the change", s1|s4, true)
+	is("after the change", s2|s3, false)
 	if p.j.Members() != s1|s4|s5 {
 		t.Errorf("after the change, Members() = %05b, want 11001", p.j.Members())
 	}

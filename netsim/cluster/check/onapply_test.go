@@ -11,7 +11,7 @@ import (
 func voters(n int) raft.Config { return raft.Config{Voters: ids(1, 2, 3, 4, 5)[:n]} }
 
 // Each run starts with the result of enlarged. want is a part of the first violation, or "".
-func TestMajoritiesOfConfigOnApply(t *testing.T) {
+func TestConfigOnApplyCountsMajoritiesInTheAppliedConfiguration(t *testing.T) {
 	// change and entry let S1 append an entry and copy its log to followers.
 	change := func(p *play, c raft.Config, followers ...raft.ID) {
 		p.configure(1, 1, c)

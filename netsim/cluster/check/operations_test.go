@@ -34,6 +34,7 @@ func TestAnAbandonedOperationTakesEffectUntilItsClientMovesOn(t *testing.T) {
 			s.applies(abandoned, kv.Performed{Duplicate: c.want == "b"})
 			s.reads(1, 4, session, c.want)
 
+			t.Logf("checking %q with %d sessions", c.name, sessions)
 			s.want("")
 			h := keyHistory(s.j, "x")
 			expect.Equal(t, fmt.Sprintf("%s, %d sessions: Quick().Linearizable", c.name, sessions), s.j.Quick().Linearizable, Yes)

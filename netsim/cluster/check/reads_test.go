@@ -33,6 +33,7 @@ func TestWitnessAcceptsAnyValueDuringAGet(t *testing.T) {
 		write(1, put("y", "other"))
 		write(1, put("x", "c"))
 		p.result(2, value)
+		t.Logf("checking a read of %q", value)
 		wantOnly(t, p.j)
 		expect.Equal(t, fmt.Sprintf("read of %q: Quick().Linearizable", value), p.j.Quick().Linearizable, Yes)
 		expect.Equal(t, fmt.Sprintf("read of %q: Final().Linearizable without the witness", value), withoutWitness(p.j).Final().Linearizable, Yes)
@@ -130,7 +131,7 @@ func TestWitnessAcceptsTheValueAtAnyEntryOfAGet(t *testing.T) {
 		write(-1)
 		p.result(2, strconv.Itoa(answered))
 		if accepted := p.j.Quick().Linearizable == Yes; accepted != (answered < entries) {
-			t.Errorf("the witness accepts the value %d: %v, want %v", answered, accepted, !accepted)
+			t.Errorf("a Get returns the value %d: accepted as linearizable = %t, want %t", answered, accepted, !accepted)
 		}
 	}
 }

@@ -36,7 +36,7 @@ func reportOf(j *Judge) (lines []string) {
 func wantReport(t *testing.T, j *Judge, want ...string) {
 	t.Helper()
 	if got := reportOf(j); !slices.EqualFunc(got, want, matches) {
-		t.Errorf("the violations are\n%s\nwant\n%s", strings.Join(got, "\n"), strings.Join(want, "\n"))
+		t.Errorf("got %d violations:\n%s\nwant %d (* matches anything):\n%s", len(got), strings.Join(got, "\n"), len(want), strings.Join(want, "\n"))
 	}
 }
 
@@ -63,7 +63,7 @@ func (p *play) reportMatch(leader raft.ID, term raft.Term, follower raft.ID, mat
 	p.j.Status(leader, &raft.Status{ID: leader, Term: term, Role: raft.Leader, Peers: []raft.PeerStatus{{ID: follower, Match: match}}})
 }
 
-func TestReportsOfElections(t *testing.T) {
+func TestJudgeReportsInvalidVotesAndLeaders(t *testing.T) {
 	grant := func(p *play, voter, to raft.ID, term raft.Term) {
 		p.send(voter, to, &raft.RequestVoteReply{Term: term, Granted: true})
 	}
@@ -135,6 +135,7 @@ func TestASoleVoterLeadsWithoutAMessage(t *testing.T) {
 		sign(p)
 		p.j.Joined(2)
 		p.j.HandedOver(2, 1, 1, 0)
+		t.Logf("checking the case %q", name)
 		wantReport(t, p.j)
 		if got := p.j.Leaders(); got != 1 {
 			t.Errorf("%s: %d terms have had a leader, want 1", name, got)
@@ -154,7 +155,7 @@ func TestASoleVoterLeadsWithoutAMessage(t *testing.T) {
 	}
 }
 
-func TestReportsOfSavesAndDisks(t *testing.T) {
+func TestJudgeReportsInvalidSavesAndDisks(t *testing.T) {
 	term1 := raft.HardState{Term: 1}
 	restartWith := func(p *play, id raft.ID, log ...raft.Entry) {
 		p.crash(id)
@@ -253,7 +254,7 @@ func TestReportsOfSavesAndDisks(t *testing.T) {
 	})
 }
 
-func TestReportsOfClientsAndStores(t *testing.T) {
+func TestJudgeReportsWrongRequestsAndStores(t *testing.T) {
 	encode := func(c kv.ClientID, seq uint64, op kv.Op) []byte {
 		return (&kv.Command{Client: c, Seq: seq, Op: op}).AppendTo(nil)
 	}
@@ -363,6 +364,7 @@ func TestACompareAndSwapReturnsItsResultInTheLog(t *testing.T) {
 		p.invoke(2, get("x"))
 		p.result(2, c.read)
 
+		t.Logf("checking a swap from %q that returns %t", c.old, c.swapped)
 		wantReport(t, p.j, c.want...)
 		want := Yes
 		if c.want != nil {
@@ -404,7 +406,7 @@ func TestAViolationNamesTheAssumptionsThatFaultsHaveBroken(t *testing.T) {
 	})
 }
 
-func TestQueriesAboutTheLog(t *testing.T) {
+func TestJudgeAnswersQueriesAboutTheLog(t *testing.T) {
 	p := led()
 	command := p.invoke(1, put("x", "abc"))
 	p.commitCommand(command)
@@ -460,6 +462,6 @@ func TestAFloodOfViolationsKeepsTheFirstOnes(t *testing.T) {
 		p.result(2, "")
 	}
 	if got := reportOf(p.j); len(got) != MaxViolations || !matches(got[0], "exactly once @2: S2 executed * again *") {
-		t.Errorf("there are %d violations, from %q on, want %d, from the repetition on", len(got), got[0], MaxViolations)
+		t.Errorf("got %d violations, the first being %q; want %d, the first about S2's repeated execution", len(got), got[0], MaxViolations)
 	}
 }

@@ -240,7 +240,7 @@ func TestRepairEndsAtTheLeadersLastEntryBeforeItsElection(t *testing.T) {
 		p.send(3, 1, &raft.AppendEntriesReply{Term: 2, Success: true, Index: raft.Index(index)})
 		want := index > 2 && index <= 9 // the first acknowledgement repairs nothing
 		if got := p.j.Nearer() == p.now; got != want {
-			t.Errorf("index %d: got a step of the repair: %t, want %t", index, got, want)
+			t.Errorf("index %d: counts as progress of the log repair = %t, want %t", index, got, want)
 		}
 	}
 }
@@ -260,7 +260,7 @@ func TestFallingProbesCountAsRepairAfterAHeartbeatAtIndexZero(t *testing.T) {
 		p.send(1, 3, &raft.AppendEntries{Term: 2, PrevIndex: c.index})
 		p.send(3, 1, &raft.AppendEntriesReply{Term: 2, Index: c.index})
 		if got := p.j.Nearer() == p.now; got != c.isStep {
-			t.Errorf("refusal %d, at index %d: got a step of the repair: %t, want %t", i, c.index, got, c.isStep)
+			t.Errorf("refusal %d, at index %d: counts as progress of the log repair = %t, want %t", i, c.index, got, c.isStep)
 		}
 	}
 }
@@ -274,7 +274,7 @@ func TestChunksRepairTheLogOfALeaderOnlyBeforeItsFirstCommit(t *testing.T) {
 		t.Helper()
 		p.chunk(2, have)
 		if got := p.j.Nearer() == p.now; got != want {
-			t.Errorf("%d bytes: got a step of the repair: %t, want %t", have, got, want)
+			t.Errorf("a reply with %d bytes of the snapshot: counts as progress of the log repair = %t, want %t", have, got, want)
 		}
 	}
 

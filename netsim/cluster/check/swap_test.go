@@ -1,6 +1,7 @@
 package check
 
 import (
+	"fmt"
 	"math/rand/v2"
 	"slices"
 	"strings"
@@ -37,14 +38,14 @@ func TestSearchesAgreeOnCompareAndSwap(t *testing.T) {
 		found, _ := linearize(firstKeyOps(j), finalSteps)
 		want := found == porcupine.Ok
 		if h.Linearizable != map[bool]Answer{true: Yes, false: No}[want] {
-			t.Fatalf("seed %d: porcupine says %s, the ordering %s (%s)", seed, found, h.Linearizable, h.Reason)
+			t.Fatalf("seed %d: Porcupine says %s, but KeyHistory says %s (%s); want them to agree", seed, found, h.Linearizable, h.Reason)
 		}
 		if answers[h.Linearizable]++; want {
-			checkOrder(t, h)
+			checkOrder(t, fmt.Sprint("seed ", seed), h)
 			continue
 		}
 		if strings.Contains(h.Reason, "nearest operations are marked") {
-			t.Fatalf("seed %d has no small proof: %s", seed, h.Reason)
+			t.Fatalf("seed %d: got the reason %q, want a small counterexample", seed, h.Reason)
 		}
 		if !strings.Contains(h.Reason, "unmarked") {
 			continue

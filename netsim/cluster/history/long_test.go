@@ -25,7 +25,7 @@ func TestLaterWritesDoNotChangeTheReason(t *testing.T) {
 		text.WriteString("c2 50 51 get x -> 0\nc1 52 53 put x 0\n")
 		want := answer(t, text.String()).Reason
 		if got := answer(t, text.String()+later.String()).Reason; got != want {
-			t.Errorf("%d writes: got %q, want %q", writes, got, want)
+			t.Errorf("%d writes: with later writes, the reason is %q, want %q as without them", writes, got, want)
 		}
 	}
 }

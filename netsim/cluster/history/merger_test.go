@@ -69,11 +69,11 @@ func TestTiedTimesAgreeWithBruteForce(t *testing.T) {
 		}
 		if a.Linearizable == check.No {
 			if fault := p.checkProof(a.Proof); fault != "" {
-				t.Fatalf("seed %d: %s in\n%v", seed, fault, p)
+				t.Fatalf("seed %d: want a minimal proof, but %s in\n%v", seed, fault, p)
 			}
 		}
 		if got := a.decide(fullBudget); got != a.Linearizable {
-			t.Fatalf("seed %d: a note would say %s, want %s", seed, got, a.Linearizable)
+			t.Fatalf("seed %d: decide() = %s, want Check's verdict %s", seed, got, a.Linearizable)
 		}
 	}
 	t.Log(verdicts)
@@ -88,20 +88,20 @@ func TestASmallBudgetListsOnlyPossibleOutcomesOfTiedTimes(t *testing.T) {
 		full := answer(t, tiedHistory(r).String())
 		a := full.checkWithin(budget(r.IntN(4000)))
 		if a.Linearizable != check.Unknown && a.Linearizable != full.Linearizable {
-			t.Fatalf("got %s, want %s for\n%s", a.Linearizable, full.Linearizable, a.Text)
+			t.Fatalf("seed %d: a small budget gives the verdict %s, want unknown or %s for\n%s", seed, a.Linearizable, full.Linearizable, a.Text)
 		}
 		all := slices.Concat(full.Results, full.Finals)
 		for i, got := range slices.Concat(a.Results, a.Finals) {
 			want := all[i].Values
 			hasImpossible := slices.ContainsFunc(got.Values, func(v string) bool { return !slices.Contains(want, v) })
 			if hasImpossible || (got.Complete && len(got.Values) != len(want)) {
-				t.Fatalf("got %+v, want %v for\n%s", got, want, a.Text)
+				t.Fatalf("seed %d: a small budget gives the outcomes %+v, want %v or an incomplete subset for\n%s", seed, got, want, a.Text)
 			}
 		}
 	}
 }
 
-func TestAnswersForClientsThatSwitchKeysTogether(t *testing.T) {
+func TestClientsThatSwitchKeysTogetherNeedOneOrderForAllKeys(t *testing.T) {
 	for text, want := range map[string]string{
 		"c1 0 1 Wxa\nc1 1 2 Wyb\nc2 0 1 Wzc\nc2 1 2 Wwd\nc3 3 4 Rxa": "Yes, this history",
 		"c1 0 1 Rx1\nc1 1 2 Wy1\nc2 0 1 Ry1\nc2 1 2 Wx1":             "no order for all keys together. At time 1,",

@@ -232,7 +232,7 @@ func TestAnswersAgreeWithAPlainEnumeration(t *testing.T) {
 			}
 		}
 		if p.valid(order) == nil {
-			fail("the order is not valid")
+			fail("the order %v contradicts a result or real time, want a valid one", order)
 		}
 		var index []int
 		for _, o := range a.opsOn("x") {
@@ -243,7 +243,7 @@ func TestAnswersAgreeWithAPlainEnumeration(t *testing.T) {
 		}
 	}
 	if t.Log(counts); len(counts) < 4 {
-		t.Errorf("got %d kinds of answers, want at least 4", len(counts))
+		t.Errorf("got the kinds of answers %v, want at least 4", counts)
 	}
 }
 

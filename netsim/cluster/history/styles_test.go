@@ -196,22 +196,23 @@ func TestNoStyleIsSilentlyMisread(t *testing.T) {
 			h, err := Read(text)
 			if err != nil {
 				if s.exact {
-					t.Fatalf("seed %d, %s: %v\n%s", seed, s.name, err, text)
+					t.Fatalf("seed %d, style %q: Read failed: %v\n%s", seed, s.name, err, text)
 				}
 				continue
 			}
 			a := h.Check()
 			sameVerdict := (a.Linearizable == check.Yes) == (want != nil)
 			if s.exact && (!sameVerdict || !slices.Equal(outcomesOf(a), want) || !Is(text)) {
-				t.Fatalf("seed %d, %s: want %v for\n%s%s", seed, s.name, want, text, said(a))
+				t.Fatalf("seed %d, style %q: got the outcomes %v and Is = %t, want %v and true for\n%s%s",
+					seed, s.name, outcomesOf(a), Is(text), want, text, said(a))
 			}
 			// A diagram that also has a reading with keys keeps it. Its verdict must be right, or name the other.
 			readWithKeys := s.keyless && h.Keys[0] != noKey
 			switch {
 			case readWithKeys && !sameVerdict && !strings.Contains(said(a), "`keys none`"):
-				t.Fatalf("seed %d, %s: no note on the keys of\n%s%s", seed, s.name, text, said(a))
+				t.Fatalf("seed %d, %s: the verdict is wrong, want a note that suggests `keys none` for\n%s%s", seed, s.name, text, said(a))
 			case !readWithKeys && !slices.Equal(outcomesOf(a), want) && len(h.readingNotes)+len(h.ignoredLines) == 0:
-				t.Fatalf("seed %d, %s: want %v or a note for\n%s%s", seed, s.name, want, text, said(a))
+				t.Fatalf("seed %d, %s: got the outcomes %v, want %v or a note for\n%s%s", seed, s.name, outcomesOf(a), want, text, said(a))
 			}
 		}
 	}
@@ -262,7 +263,7 @@ func TestAnUnknownValueAgreesWithTryingAllValues(t *testing.T) {
 		undetermined := slices.Contains(got, unknownText)
 		slices.Sort(possible)
 		if undetermined != slices.Contains(possible, "9") || !undetermined && !slices.Equal(got, possible) {
-			t.Fatalf("seed %d: want the possible values %v for\n%s%s", seed, possible, a.Text, said(a))
+			t.Fatalf("seed %d: got the possible values %v, want %v for\n%s%s", seed, got, possible, a.Text, said(a))
 		}
 	}
 	if verdicts[check.Yes] < 30 || verdicts[check.No] < 30 {

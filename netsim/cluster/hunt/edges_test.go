@@ -137,7 +137,7 @@ func TestShortRunsReachTheEdgesWithEveryKindOfRead(t *testing.T) {
 	for _, name := range slices.Sorted(maps.Keys(runs)) {
 		t.Logf("%3d runs: %s", runs[name], name)
 		if runs[name] == 0 {
-			t.Errorf("no run of %d seeds has a read with %s", seeds, name)
+			t.Errorf("no run of %d seeds has a read with %s; want at least one", seeds, name)
 		}
 	}
 }

@@ -125,7 +125,7 @@ func TestAdditionsLeaveTheRunsOfANamedHuntUnchanged(t *testing.T) {
 			}
 			for i := range want {
 				if got[i] != want[i] {
-					t.Fatalf("got the run\n%swant\n%s", got[i], want[i])
+					t.Fatalf("run %d is\n%swant it unchanged:\n%s", i, got[i], want[i])
 				}
 			}
 		})
@@ -148,7 +148,7 @@ func TestNewKindOnlyReplacesSomeFaults(t *testing.T) {
 		for _, step := range sc.Steps {
 			line := fmt.Sprintln(int64(step.At), step.Action)
 			if step.At < recovery && !hasMarker(line) && !strings.Contains(old, "\n"+line) {
-				t.Fatalf("seed %d gains a step of another kind: %s", seed, line)
+				t.Fatalf("seed %d gains the step %q, want new steps only of the new kind", seed, line)
 			}
 		}
 	}
@@ -167,7 +167,7 @@ func TestNewSubjectOnlyAddsRuns(t *testing.T) {
 		t.Errorf("got %d runs, want more than %d", len(got), len(want))
 	}
 	if !slices.Equal(slices.DeleteFunc(got, hasMarker), want) {
-		t.Error("the runs of the other subjects have changed")
+		t.Error("the runs of the other subjects changed when a subject was added, want them unchanged")
 	}
 }
 
@@ -193,7 +193,7 @@ func TestHuntDrawsOnlyItsKindsAndSubjects(t *testing.T) {
 	o.Subjects = []string{"mixed"}
 	long := strings.Join(longRunsOf(o), "")
 	if !strings.Contains(long, " fill ") {
-		t.Error("no long run has a full disk")
+		t.Error("no long run has a `fill` action, want some in a hunt for full disks")
 	}
 	all := long + strings.Join(shortRunsOf(t, o), "")
 	for _, verb := range []string{"bridge", "cut", "cas", "expire", "add", "fire"} {

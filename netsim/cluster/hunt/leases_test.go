@@ -36,7 +36,7 @@ func TestReducedFindingsKeepTheAssumptionOfLeases(t *testing.T) {
 		missing := slow.Count(1, 3)
 		for seed := uint64(0); missing > 0; seed++ {
 			if seed == mostRuns {
-				t.Fatalf("without %s, %d findings are missing after %d short runs", rule, missing, mostRuns)
+				t.Fatalf("without %s, want %d more failing runs within the first %d short runs", rule, missing, mostRuns)
 			}
 			if subjectOf(&o, seed).name != "leases" {
 				continue
@@ -55,7 +55,7 @@ func TestReducedFindingsKeepTheAssumptionOfLeases(t *testing.T) {
 				t.Fatal(err)
 			}
 			if breaksLeases(code, small.Scenario) {
-				t.Errorf("without %s, seed %d gains an early timeout:\n%s", rule, seed, lines(small.Scenario))
+				t.Errorf("without %s, seed %d gains an early timeout when minimized, want none, because it breaks leases:\n%s", rule, seed, lines(small.Scenario))
 			}
 		}
 	}

@@ -26,7 +26,7 @@ func failing(t *testing.T, rule string, within uint64) hunt.Result {
 			return r
 		}
 	}
-	t.Fatalf("without %s nothing fails within %d seeds", rule, within)
+	t.Fatalf("without %s nothing fails within %d seeds, want a failing run", rule, within)
 	return hunt.Result{}
 }
 

@@ -76,7 +76,7 @@ func TestSubjectFindsItsTargetBug(t *testing.T) {
 			var trial Trial
 			for seed := uint64(1); !trial.Short; seed++ {
 				if seed > mostSeeds {
-					t.Fatalf("none of %d seeds fails", mostSeeds)
+					t.Fatalf("none of %d seeds fails, want a short run that finds the planted bug", mostSeeds)
 				}
 				var err error
 				if trial, err = Try(c.code, o, seed); err != nil {
@@ -120,7 +120,7 @@ func TestCorrectCodeServesAClientAtTheEndOfARecovery(t *testing.T) {
 	}
 }
 
-func TestCrossHasTheSettingsAndMovesOfBothSubjects(t *testing.T) {
+func TestCombinedSubjectHasTheSettingsAndMovesOfBoth(t *testing.T) {
 	o := Default(builtin.Code())
 	o.Subjects = []string{"pairs"}
 	insert(t, &subjects, len(subjects), markerSubject())
@@ -135,7 +135,7 @@ func TestCrossHasTheSettingsAndMovesOfBothSubjects(t *testing.T) {
 		}
 	})
 	if !sawFive {
-		t.Error("no run has the five servers of the second subject")
+		t.Error("no run has the five servers of the second subject, want at least one")
 	}
 }
 

@@ -64,7 +64,7 @@ fire 2 x
 		t.Errorf("with 3 servers and 2 clients, the steps are\n%swant\n%s", got, want)
 	}
 	if err := c.Check(nil); err != nil {
-		t.Error(err)
+		t.Errorf("the restricted scenario is invalid: %v", err)
 	}
 	withClients(c, 0)
 	if got := lines(c); strings.Contains(got, "fire") || strings.Contains(got, "c1") {

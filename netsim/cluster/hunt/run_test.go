@@ -41,7 +41,7 @@ func TestCorrectCodePassesLongRuns(t *testing.T) {
 			s.Advance(sc.Config.For - hunt.Recovery(sc.Config.For))
 			before := s.Stats().Committed
 			if s.Advance(hunt.Recovery(sc.Config.For)); s.Stats().Committed == before {
-				t.Errorf("seed %d: nothing is committed at the end", r.Seed)
+				t.Errorf("seed %d: nothing is committed during the final recovery, want new commits", r.Seed)
 			}
 		}
 	}
@@ -97,6 +97,6 @@ func TestRecoveryRestartsTheLeaderAfterDelayedHeartbeatsAndAMembershipChange(t *
 		}
 	}
 	if checked == 0 {
-		t.Error("no run has a delayed leader and a change of membership")
+		t.Error("no run has a delayed leader and a change of membership, want at least one to check")
 	}
 }

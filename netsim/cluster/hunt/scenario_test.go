@@ -44,7 +44,7 @@ func TestScenariosAreDeterministicValidAndVaried(t *testing.T) {
 		seen[file] = true
 		code := ours()
 		if err := sc.Check(code.Known()); err != nil {
-			t.Fatalf("seed %d: %v", seed, err)
+			t.Fatalf("seed %d: the scenario is invalid: %v", seed, err)
 		}
 		for _, st := range sc.Steps {
 			verbs[st.Action.Verb()] = true
@@ -58,7 +58,7 @@ func TestScenariosAreDeterministicValidAndVaried(t *testing.T) {
 		"loss", "duplicate", "reorder", "disk", "fill", "free", "clock", "fire", "load", "without", "with",
 	} {
 		if !verbs[verb] {
-			t.Errorf("no run has a step of %s", verb)
+			t.Errorf("no run has the action %q, want at least one", verb)
 		}
 	}
 }
@@ -70,7 +70,7 @@ func TestEverySizeOfAClusterGivesValidRuns(t *testing.T) {
 		for _, o.Clients = range []int{0, 1, 21, script.MaxClients} {
 			for seed := range uint64(50) {
 				if err := hunt.Scenario(o, seed).Check(code.Known()); err != nil {
-					t.Fatalf("%d servers, %d clients, seed %d: %v", o.Servers, o.Clients, seed, err)
+					t.Fatalf("%d servers, %d clients, seed %d: the scenario is invalid: %v", o.Servers, o.Clients, seed, err)
 				}
 			}
 		}
@@ -103,7 +103,7 @@ func TestEveryRunEndsWithAHealthyMajority(t *testing.T) {
 			}
 			expect.Equal(t, fmt.Sprintf("%d servers, seed %d: message loss at the end", servers, seed), v.Network.Loss, 0)
 			if len(s.Ahead()) > 0 {
-				t.Errorf("%d servers, seed %d: steps left at the end: got %v, want none", servers, seed, len(s.Ahead()))
+				t.Errorf("%d servers, seed %d: steps left at the end: got %v, want none", servers, seed, s.Ahead())
 			}
 			if verdict := s.Final(); !verdict.OK() {
 				t.Errorf("%d servers, seed %d: got the violations %+v, want none", servers, seed, verdict.Violations)
@@ -131,7 +131,7 @@ func TestHuntNeverEnablesADisabledRule(t *testing.T) {
 	for seed := range uint64(40) {
 		for _, st := range hunt.Scenario(o, seed).Steps {
 			if w, ok := st.Action.(script.With); ok && strings.Contains(w.String(), "batching") {
-				t.Fatalf("seed %d switches batching on again", seed)
+				t.Fatalf("seed %d switches batching on again, want it to stay off", seed)
 			}
 		}
 	}

@@ -42,7 +42,7 @@ func TestShortRunsFindTheStaleReadWithinFewSeeds(t *testing.T) {
 		var trial Trial
 		for seed := from; trial.Scenario == nil || !trial.Failed(); seed++ {
 			if seed == from+mostSeeds {
-				t.Fatalf("none of %d seeds from %d fails", mostSeeds, from)
+				t.Fatalf("none of %d seeds from %d fails, want one to find the stale read", mostSeeds, from)
 			}
 			var err error
 			if trial, err = Try(code, o, seed); err != nil {
@@ -60,7 +60,7 @@ func TestShortRunsFindTheStaleReadWithinFewSeeds(t *testing.T) {
 		}
 		small.Scenario.Config.Without = nil
 		if r, err := Run(code, small.Scenario); err != nil || r.Failed() {
-			t.Errorf("seed %d fails with all rules: %v, %+v", trial.Seed, err, r.Verdict.Violations)
+			t.Errorf("seed %d with all rules on: got the error %v and the violations %+v, want neither", trial.Seed, err, r.Verdict.Violations)
 		}
 	}
 }
@@ -127,7 +127,7 @@ func TestShortRunsUseAllFeaturesWithinTheModel(t *testing.T) {
 			used[step.Action.String()] = true
 		}
 		if breaksLeases(builtin.Code(), scenarioOf(s)) {
-			t.Errorf("seed %d has leases and an early timeout", cfg.Seed)
+			t.Errorf("seed %d has leases and an early timeout, want no timeout before the minimum", cfg.Seed)
 		}
 	})
 	for _, want := range []string{
@@ -136,7 +136,7 @@ func TestShortRunsUseAllFeaturesWithinTheModel(t *testing.T) {
 		"timeout with leases", "clock with leases", "a large write", "crash all",
 	} {
 		if !used[want] {
-			t.Errorf("no run has %s", want)
+			t.Errorf("no run has %q, want at least one", want)
 		}
 	}
 }

@@ -59,7 +59,7 @@ func TestCorrectCodePassesAReducedStall(t *testing.T) {
 				t.Fatal(err)
 			}
 			if n := len(small.Scenario.Steps); n >= len(sc.Steps) {
-				t.Errorf("got %d steps, want fewer than %d", n, len(sc.Steps))
+				t.Errorf("minimizing left the steps %v, want fewer than %d", small.Scenario.Steps, len(sc.Steps))
 			}
 
 			control := &script.Scenario{Config: small.Scenario.Config, Steps: small.Scenario.Steps}

@@ -88,7 +88,7 @@ func TestOnlyAMomentNeedsFormat9(t *testing.T) {
 	}
 }
 
-func TestInvalidMomentErrors(t *testing.T) {
+func TestInvalidMomentIsRefusedWithItsCause(t *testing.T) {
 	if _, err := format9(t, "{server} votes", "{voter} votes"); err == nil || !strings.Contains(err.Error(), "the only placeholder is {server}") {
 		t.Errorf("an unknown placeholder has the error %v, want one that names {server} as the only placeholder", err)
 	}

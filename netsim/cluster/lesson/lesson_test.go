@@ -1,6 +1,7 @@
 package lesson_test
 
 import (
+	"fmt"
 	"slices"
 	"strings"
 	"testing"
@@ -37,7 +38,7 @@ func parse(t *testing.T, text string) *script.Scenario {
 		t.Fatal(err)
 	}
 	if len(sc.Futures) != 2 {
-		t.Fatalf("got %d futures, want 2", len(sc.Branches()))
+		t.Fatalf("got %d futures, want 2: one without the rule and one with it", len(sc.Branches()))
 	}
 	return sc
 }
@@ -78,7 +79,7 @@ func TestExactlyTheSafetyAndLivenessRulesHaveADemonstration(t *testing.T) {
 		}
 	}
 	slices.Sort(want)
-	expect.DeepEqual(t, "Names", lesson.Names(), want)
+	expect.DeepEqual(t, "rules with a demonstration", lesson.Names(), want)
 }
 
 func TestADemonstrationHasAFutureWithoutItsRuleAndOneWithIt(t *testing.T) {
@@ -101,8 +102,8 @@ func TestADemonstrationHasAFewPlainNotes(t *testing.T) {
 		var counts [2]int
 		for _, stop := range notes(t, sc) {
 			counts[stop.Future]++
-			expect.Equal(t, stop.Text+" is a question or a task", stop.Ask != nil || stop.Task, false)
-			expect.Equal(t, stop.Text+" comes after the run's end", stop.At.Duration() > sc.Config.For, false)
+			expect.Equal(t, fmt.Sprintf("the note %q is a question or a task", stop.Text), stop.Ask != nil || stop.Task, false)
+			expect.Equal(t, fmt.Sprintf("the note %q comes after the run's end", stop.Text), stop.At.Duration() > sc.Config.For, false)
 		}
 		if got := counts[withoutRule]; got < 3 || got > 6 {
 			t.Errorf("got %d notes without the rule, want 3 to 6", got)
@@ -120,7 +121,7 @@ func TestTheExpectationsHoldInBothFutures(t *testing.T) {
 		expect.Contains(t, "the second future", second, "\n#? ")
 
 		enabled := strings.ReplaceAll(text, "\n#? ", "\n")
-		expect.Equal(t, "malformed expectations", strings.Count(enabled, "#?"), 0)
+		expect.Equal(t, "`#?` marks that don't start an expectation line", strings.Count(enabled, "#?"), 0)
 		sc := parse(t, enabled)
 		for _, stop := range notes(t, sc) {
 			expect.Equal(t, "the failed expectation near the note "+stop.Text, stop.Failed, "")

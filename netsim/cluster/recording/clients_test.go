@@ -93,7 +93,7 @@ func TestALabRecordingShowsTheDoubledAppend(t *testing.T) {
 	expect.Equal(t, "result of the proof's Get", h.Operation(h.Proof[1]).ResultTail, "[1][1]")
 	var v cluster.View
 	if end.View(&v); len(v.Servers[0].KV.Keys)+len(v.Service.Executions) > 0 {
-		t.Errorf("the view has values that nobody has observed: %+v", v.Servers[0].KV)
+		t.Errorf("the view has the keys %+v and the executions %+v, want none, because a lab records neither", v.Servers[0].KV.Keys, v.Service.Executions)
 	}
 }
 

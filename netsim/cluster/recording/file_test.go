@@ -37,6 +37,6 @@ func TestRecordingSurvivesMailAndChat(t *testing.T) {
 		}
 	}
 	if Is("# raftarium recording 1 as a scenario\nservers 3\n") {
-		t.Error("Is takes a scenario for a recording because of its comment")
+		t.Error("Is = true for a scenario whose comment mentions a recording, want false")
 	}
 }

@@ -147,7 +147,7 @@ func TestActionErrorsHavePlaceCauseAndExample(t *testing.T) {
 
 func TestFileErrorsAreReportedTogether(t *testing.T) {
 	tests := []struct{ name, file, want string }{
-		{"header", `servers 26
+		{"invalid settings", `servers 26
 clients 101
 sede 4
 servers 3
@@ -166,7 +166,7 @@ cut.txt:6:14: found "foo", but |faults| takes |crash|, |partition|, |pause|, |di
 cut.txt:7:6: found "0", but |keys| takes a number from 1 to 10000, like |keys 16|
 cut.txt:8:10: found "0..1s", but it must be from 100us to 1000h
 cut.txt:9:1: found "crash", but an action needs a time: write |at 1s crash s1|`},
-		{"more header", `servers 0
+		{"unknown and repeated settings", `servers 0
 kill s1
 xyzzy
 for 30s 40s
@@ -180,7 +180,7 @@ cut.txt:4:9: found "40s", but the line should end after |for 30s|
 cut.txt:5:13: found "crash", but |none| can't be combined with anything else
 cut.txt:6:1: found "faults", but line 5 already sets that
 cut.txt:7:6: found "x", but |seed| takes a number from 0 to 18446744073709551615, like |seed 42|`},
-		{"steps", `servers 5
+		{"steps with wrong or missing times", `servers 5
 
 at 1.5s crash s1
 at 1s heal
@@ -198,7 +198,7 @@ cut.txt:8:1: found "heel", but a step must start with its time; did you mean |at
 cut.txt:9:3: found the end of the line, but |at| must be followed by a time and an action, like |at 1.5s crash s1|
 cut.txt:10:6: found the end of the line, but expected an action, like |crash s1| or |heal|
 cut.txt:11:4: found "2", but a duration needs a unit: |2ms| or |2s|`},
-		{"more steps", `at 3s event 0 heal
+		{"steps with wrong event numbers or actions", `at 3s event 0 heal
 at 3s event 9 heal
 at 3s event 8 heal
 at 3s at 4s heal
@@ -213,7 +213,7 @@ cut.txt:5:7: found "servers", but that setting cannot change during a run: put i
 cut.txt:6:12: found the end of the line, but expected an event number, like 1234
 cut.txt:7:1: found "xyzzy", but a step must start with its time, like |at 3s crash s1|
 cut.txt:8:1: found "latency", but an action needs a time: write |at 3s latency 5ms|`},
-		{"many", strings.Repeat("at 1s crash s0\n", 12), strings.TrimSpace(`
+		{"two errors over the limit", strings.Repeat("at 1s crash s0\n", 12), strings.TrimSpace(`
 cut.txt:1:13: found "s0", but servers are called s1 to s25
 cut.txt:2:13: found "s0", but servers are called s1 to s25
 cut.txt:3:13: found "s0", but servers are called s1 to s25
@@ -227,7 +227,7 @@ cut.txt:10:13: found "s0", but servers are called s1 to s25
 and 2 more errors`)},
 		{"a NUL byte", "at 1s heal\nabc\x00\nxyz\n\x00", `cut.txt:2:4: found a NUL byte, but only text in UTF-8 or UTF-16 can be read: save the file as UTF-8`},
 		{"an invalid time", "at soon heal", `cut.txt:1:4: found "soon", but expected a duration, like 200ms or 1.5s`},
-		{"one too many", "at 1s heal" + strings.Repeat("\nx", 11), strings.TrimSpace(`
+		{"one error over the limit", "at 1s heal" + strings.Repeat("\nx", 11), strings.TrimSpace(`
 cut.txt:2:1: found "x", but a step must start with its time, like |at 1s crash s1|
 cut.txt:3:1: found "x", but a step must start with its time, like |at 1s crash s1|
 cut.txt:4:1: found "x", but a step must start with its time, like |at 1s crash s1|
@@ -252,7 +252,7 @@ cut.txt:3:12: found the end of the line, but |crash| takes servers, like |crash 
 				t.Fatalf("parsed as %+v, want\n%s", sc, want)
 			}
 			if err.Error() != want {
-				t.Errorf("got\n%s\nwant\n%s", err, want)
+				t.Errorf("got the errors\n%s\nwant\n%s", err, want)
 			}
 			var one *Error
 			if !errors.As(err, &one) {
@@ -284,7 +284,7 @@ faults: found "pause", but that fault is already listed
 heartbeat: found "0s", but it must be from 100us to 1000h
 and 1 more error`
 	if err := c.Check(nil); err == nil || err.Error() != strings.ReplaceAll(want, "|", "`") {
-		t.Errorf("got\n%v\nwant\n%s", err, want)
+		t.Errorf("with values out of range: got the errors\n%v\nwant\n%s", err, want)
 	}
 	c = DefaultConfig()
 	if err := c.Check(&Known{}); err != nil {
@@ -294,7 +294,7 @@ and 1 more error`
 	const unknown = `without: found "a", but there is no such rule; use the |rules| command to list them
 faults: found "flood", but a random fault is |crash|, |partition|, |pause|, |disk| or |clock|`
 	if err := c.Check(&Known{Rules: []string{"election-restriction"}}); err == nil || err.Error() != strings.ReplaceAll(unknown, "|", "`") {
-		t.Errorf("got\n%v\nwant\n%s", err, unknown)
+		t.Errorf("with an unknown rule and fault: got the errors\n%v\nwant\n%s", err, unknown)
 	}
 }
 
@@ -302,7 +302,7 @@ func TestCheckFindsTimesThatGoBack(t *testing.T) {
 	sc := Scenario{Config: DefaultConfig(), Steps: []Step{{At: 2000, Action: Heal{}}, {At: 1000, Action: Heal{}}}}
 	const want = `found "1us", but the previous step is at 2us, and steps must be in order of time`
 	if err := sc.Check(nil); err == nil || err.Error() != want {
-		t.Errorf("got %v, want %s", err, want)
+		t.Errorf("got the error %v, want %s", err, want)
 	}
 }
 
@@ -310,7 +310,7 @@ func TestFileThatNeverEndsIsRefused(t *testing.T) {
 	_, err := Parse(endless{}, "/dev/zero")
 	const want = "/dev/zero: the file is too large: a scenario can have at most 16 MB"
 	if err == nil || err.Error() != want {
-		t.Errorf("got %v, want %s", err, want)
+		t.Errorf("got the error %v, want %s", err, want)
 	}
 }
 
@@ -368,7 +368,7 @@ cut.txt:9:14: found "c4", but this run has the clients c1 to c3
 cut.txt:10:14: found "s6", but this run has s1 to s5
 cut.txt:11:25: found "s7", but this run has s1 to s5`
 	if err := sc.Check(known); err == nil || err.Error() != strings.ReplaceAll(want, "|", "`") {
-		t.Errorf("got\n%v\nwant\n%s", err, want)
+		t.Errorf("got the errors\n%v\nwant\n%s", err, want)
 	}
 	sc.Config.Servers, sc.Config.Clients, sc.Config.Without = 9, 4, nil
 	sc.Steps = append(sc.Steps[:4:4], sc.Steps[5:]...)
@@ -398,7 +398,7 @@ func TestCheckRefusesActionsWithoutSyntax(t *testing.T) {
 		if err := Check(a, FirstServers(5), 5, nil); err == nil {
 			t.Errorf("Check accepts %#v, want an error", a)
 		} else if err.Error() == "" {
-			t.Errorf("%#v: the error says nothing", a)
+			t.Errorf("%#v: the error is empty, want a message", a)
 		}
 	}
 	if err := Check(Bridge{2}, FirstServers(2), 0, nil); err == nil || !strings.Contains(err.Error(), "at least 3 servers") {
@@ -406,14 +406,14 @@ func TestCheckRefusesActionsWithoutSyntax(t *testing.T) {
 	}
 	for servers, want := range map[int]string{1: `found "s9", but this run has only s1`, 5: `found "s9", but this run has s1 to s5`} {
 		if err := Check(Crash{Target{IDs: []raft.ID{9}}}, FirstServers(servers), 0, nil); err == nil || err.Error() != want {
-			t.Errorf("got %v, want %s", err, want)
+			t.Errorf("crash s9 with %d servers: got %v, want %s", servers, err, want)
 		}
 	}
 	for clients, want := range map[int]string{
 		0: `found "2", but this run has no clients`, 1: `found "2", but this run has only the client c1`,
 	} {
 		if err := Check(Fire{N: 2}, FirstServers(5), clients, nil); err == nil || err.Error() != want {
-			t.Errorf("got %v, want %s", err, want)
+			t.Errorf("fire 2 with %d clients: got %v, want %s", clients, err, want)
 		}
 	}
 }

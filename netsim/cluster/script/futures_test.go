@@ -27,7 +27,7 @@ func TestFuturesRoundTrip(t *testing.T) {
 	} {
 		sc, err := Parse(strings.NewReader(text), "f")
 		if err != nil {
-			t.Fatal(err)
+			t.Fatalf("Parse(%q) failed: %v", text, err)
 		}
 		expect.Equal(t, fmt.Sprintf("%q: steps of the current and the third future", text), fmt.Sprint(sc.Steps, sc.Futures[2].Steps), "[at 1s crash s1 at 2.5s heal] [at 1s crash s1]")
 		var b strings.Builder
@@ -43,7 +43,7 @@ func TestFuturesRoundTrip(t *testing.T) {
 	}
 }
 
-func TestInvalidFutureErrors(t *testing.T) {
+func TestInvalidFutureGetsOneErrorWithItsCause(t *testing.T) {
 	const first = formatLine + "\nfuture 1\n"
 	var many strings.Builder
 	for i := range MaxFutures {

@@ -40,10 +40,10 @@ func FuzzParseAction(f *testing.F) {
 			t.Fatalf("%q prints as %q, which does not parse: %v", line, printed, err)
 		}
 		if !reflect.DeepEqual(a, again) {
-			t.Fatalf("%q is %#v, but its line %q is %#v", line, a, printed, again)
+			t.Fatalf("%q is %#v, but its line %q is %#v; want the same action", line, a, printed, again)
 		}
 		if twice := again.String(); twice != printed {
-			t.Fatalf("%q prints as %q and then as %q", line, printed, twice)
+			t.Fatalf("%q prints as %q and then as %q, want the same text", line, printed, twice)
 		}
 		if err := Check(a, FirstServers(MaxServers), MaxClients, nil); err != nil {
 			t.Fatalf("%q parses, but does not pass in the largest run: %v", line, err)

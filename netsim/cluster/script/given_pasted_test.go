@@ -16,7 +16,7 @@ func parse(t *testing.T, text string) *script.Scenario {
 	t.Helper()
 	sc, err := script.Parse(strings.NewReader(text), "test")
 	if err != nil {
-		t.Fatal(err)
+		t.Fatalf("Parse(%q) failed: %v", text, err)
 	}
 	return sc
 }

@@ -309,7 +309,7 @@ func TestEveryConfigurationReadsBackAsItPrints(t *testing.T) {
 			t.Fatal(err)
 		}
 		if sc := parsed(t, file.String()); !reflect.DeepEqual(sc.Config, want) {
-			t.Fatalf("got  %+v\nwant %+v\nin\n%s", sc.Config, want, file.String())
+			t.Fatalf("after writing and parsing:\n got %+v\nwant %+v\nin\n%s", sc.Config, want, file.String())
 		}
 	}
 }

@@ -87,11 +87,11 @@ func TestActionsExposeTheirServersAndClients(t *testing.T) {
 				switch f.Type {
 				case reflect.TypeFor[Target]():
 					if !isTargeted {
-						t.Errorf("%T has a target and no methods target and aim", a)
+						t.Errorf("%T has a target but doesn't implement targeted, want it to", a)
 					}
 				case reflect.TypeFor[Endpoint](), reflect.TypeFor[raft.ID](), reflect.TypeFor[kv.ClientID]():
 					if !namesEndpoints && !isDivisible {
-						t.Errorf("%T names a server or client and has no method ends or only", a)
+						t.Errorf("%T names a server or client but implements neither hasEndpoints nor filterable, want one of them", a)
 					}
 				}
 			}
@@ -104,7 +104,7 @@ type embedding struct{ Crash }
 func TestCheckRefusesForeignActionTypes(t *testing.T) {
 	crash := Crash{Servers: Target{All: true}}
 	if err := Check(crash, FirstServers(3), 0, nil); err != nil {
-		t.Error(err)
+		t.Errorf("Check refuses the valid action %q: %v", crash, err)
 	}
 	for _, a := range []Action{nil, &crash, &embedding{crash}} {
 		if err := Check(a, FirstServers(3), 0, nil); err == nil || !strings.Contains(err.Error(), "not an action of the scenario language") {

@@ -80,7 +80,7 @@ func TestParseReadsEverySettingAndStep(t *testing.T) {
 		}
 	}
 	if err := sc.Check(nil); err != nil {
-		t.Error(err)
+		t.Errorf("Check refuses the valid scenario: %v", err)
 	}
 }
 
@@ -88,7 +88,7 @@ func TestFileOfCommentsIsTheDefaultRun(t *testing.T) {
 	for _, text := range []string{"#", "\n\n# only this\n", "\ufeff# only this"} {
 		sc, err := Parse(strings.NewReader(text), "")
 		if err != nil {
-			t.Fatal(err)
+			t.Fatalf("Parse(%q) failed: %v", text, err)
 		}
 		expect.DeepEqual(t, fmt.Sprintf("%q: configuration", text), sc.Config, DefaultConfig())
 		expect.Equal(t, fmt.Sprintf("%q: steps", text), len(sc.Steps), 0)
@@ -131,7 +131,7 @@ func sameRun(t *testing.T, got, want *Scenario) {
 		t.Errorf("configuration is\n%+v, want\n%+v", got.Config, want.Config)
 	}
 	if len(got.Steps) != len(want.Steps) {
-		t.Fatalf("%d steps, want %d", len(got.Steps), len(want.Steps))
+		t.Fatalf("got the steps\n%v\nwant\n%v", got.Steps, want.Steps)
 	}
 	for i := range got.Steps {
 		a, b := got.Steps[i], want.Steps[i]
@@ -433,7 +433,7 @@ func TestParseHandlesHundredThousandLines(t *testing.T) {
 		t.Fatalf("got %d steps, want 100000", len(sc.Steps))
 	}
 	if err := sc.Check(&Known{Rules: []string{"a"}}); err != nil {
-		t.Error(err)
+		t.Errorf("Check refuses the valid scenario: %v", err)
 	}
 	last := sc.Steps[99_999]
 	expect.Equal(t, "the last step's line", last.Line, 100_001)

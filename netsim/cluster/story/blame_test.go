@@ -69,7 +69,7 @@ func TestEachSafetyRuleIsBlamedIfAnActionSwitchesItOff(t *testing.T) {
 		}
 
 		if got, _ := blamedRules(t, sc); !slices.Equal(got, []string{rule.Name}) {
-			t.Errorf("got the rules %q, want %s", got, rule.Name)
+			t.Errorf("the explanation blames the rules %q, want only %s", got, rule.Name)
 		}
 	}
 }
@@ -137,7 +137,7 @@ func TestLessonsAndPuzzlesBlameTheRuleThatTheyTeach(t *testing.T) {
 			}
 		}
 		if got != want[file.Name] {
-			t.Errorf("%s: got the rules %q, want %q", file.Name, got, want[file.Name])
+			t.Errorf("%s: the explanations blame the rules %q, want %q", file.Name, got, want[file.Name])
 		}
 	}
 }
@@ -162,7 +162,7 @@ func TestOnlyTheRulesThatLedToAViolationAreBlamed(t *testing.T) {
 			text += fmt.Sprintf("at %dms %s\n", 10+50*i, step)
 		}
 		if got, hasViolation := blamedRules(t, parse(t, text)); !hasViolation || !slices.Equal(got, c.want) {
-			t.Errorf("%s: got the rules %q and the violation %v, want %q and a violation", c.steps, got, hasViolation, c.want)
+			t.Errorf("%s: blamed the rules %q with violation = %t, want %q and true", c.steps, got, hasViolation, c.want)
 		}
 	}
 }

@@ -358,7 +358,7 @@ at 1104ms disk s3 100ms
 	}
 }
 
-func TestStoriesOfRareCases(t *testing.T) {
+func TestStoriesMentionRareEvents(t *testing.T) {
 	const five = "servers 5\nclients 1\nlatency 2ms\nelection 10s..20s\nworkload none\nwithout pre-vote leader-stickiness\n"
 	const led = five + "at 100ms timeout s1\n"
 	for _, c := range []struct{ name, scenario, about, want string }{

@@ -70,7 +70,7 @@ func TestStoriesAgreeWithTheRun(t *testing.T) {
 				t.Fatalf("seed %d: want %s to begin at %v and commit at %v, got the lines %+v", seed+1, about, want, committed[about], lines)
 			}
 			if i := slices.IndexFunc(lines, func(l story.Line) bool { return l.Kind == story.Committed }); i >= 0 && len(ofKind(lines[:i], story.Stored)) < 3 {
-				t.Errorf("seed %d: %s commits without a majority: %+v", seed+1, about, lines)
+				t.Errorf("seed %d: %s commits too early, want 3 stored copies first; the lines are %+v", seed+1, about, lines)
 			}
 		}
 	}
@@ -100,16 +100,16 @@ func TestAFinalStoryDoesNotGrow(t *testing.T) {
 	for _, about := range []story.Subject{{Index: 2}, {Client: 6, Seq: 1}, {Elected: 4}} {
 		whole := told(open(t, figure8), about, 2000)
 		if whole.At() >= 2000 {
-			t.Errorf("the story of %s isn't final after 2000 events", about)
+			t.Errorf("the story of %s isn't final after 2000 events, want it finished", about)
 		}
 		for until := netsim.EventID(1); until < whole.At()+20; until += 9 {
 			if part := told(open(t, figure8), about, until); part.At() < until && !reflect.DeepEqual(part.Lines(), whole.Lines()) {
-				t.Errorf("the story of %s counts as final after %d events, but changes later", about, until)
+				t.Errorf("the story of %s counts as final after %d events, but is\n%+v\nwant\n%+v", about, until, part.Lines(), whole.Lines())
 			}
 		}
 	}
 	if told(open(t, "servers 1\nclients 0\nat 1s crash s1\n"), story.Subject{Index: 2}, 2000).At() < 2000 {
-		t.Error("the story is final, although a restart would continue it")
+		t.Error("the story is final, want it open, because a restart would continue it")
 	}
 }
 
@@ -124,7 +124,7 @@ func TestTheStoryOfAViolationMarksTheMissingRule(t *testing.T) {
 			t.Fatalf("without %s: got no marked lines, want some", rule)
 		}
 		expect.Contains(t, fmt.Sprintf("without %s: the first mark", rule), marks[0].Detail, rule)
-		expect.Equal(t, fmt.Sprintf("without %s: kind of the last line", rule), last.Kind, story.Violated)
+		expect.Equal(t, fmt.Sprintf("without %s: the last line, %q, is the violation", rule, last.Text), last.Kind == story.Violated, true)
 		if teller.At() >= last.Event {
 			t.Errorf("without %s: the teller's position: got %v, want less than %v", rule, teller.At(), last.Event)
 		}

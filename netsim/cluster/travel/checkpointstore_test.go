@@ -17,5 +17,5 @@ func TestCheckpointsAreDenserBeforeTheTargetOfASeek(t *testing.T) {
 	for _, c := range r.checkpoints.nearby {
 		events = append(events, c.event())
 	}
-	equal(t, "nearby checkpoints", fmt.Sprint(events), "[5120 6144 6400 6656 6912]")
+	equal(t, "events with a nearby checkpoint after seeking event 7000", fmt.Sprint(events), "[5120 6144 6400 6656 6912]")
 }

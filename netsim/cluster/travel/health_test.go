@@ -48,11 +48,11 @@ func TestABadCloneFallsBackToTheJournal(t *testing.T) {
 		name, want string
 		clone      func(*faulty)
 	}{
-		{"shares", "wrong copy", func(*faulty) {}},
-		{"forgets", "wrong copy", func(m *faulty) { m.Machine = ours().Raft.New() }},
-		{"panics", "wrong copy", func(*faulty) { panic("not written") }},
-		{"hidden state", "wrong copy", func(m *faulty) { deep(m); m.deaf = new(true) }},
-		{"replays", "seems to replay", func(m *faulty) { deep(m); clock += time.Duration(m.steps) * time.Microsecond }},
+		{"Clone shares the node", "wrong copy", func(*faulty) {}},
+		{"Clone forgets the state", "wrong copy", func(m *faulty) { m.Machine = ours().Raft.New() }},
+		{"Clone panics", "wrong copy", func(*faulty) { panic("not written") }},
+		{"Clone changes hidden state", "wrong copy", func(m *faulty) { deep(m); m.deaf = new(true) }},
+		{"Clone slows down with each step", "seems to replay", func(m *faulty) { deep(m); clock += time.Duration(m.steps) * time.Microsecond }},
 	} {
 		t.Run(c.name, func(t *testing.T) {
 			r := openWith(t, faultyCode(c.clone, new(false)), "for 0", Options{Clock: func() time.Duration { return clock }})
@@ -60,8 +60,8 @@ func TestABadCloneFallsBackToTheJournal(t *testing.T) {
 			// No event is replayed here, so that none can reveal the defect.
 			r.SeekEvent(5 * lastingEvery)
 			act(t, r, "crash s1")
-			equal(t, "new future", goTo(r, 16*second), straight(t, r.Scenario(), 16*second))
-			equal(t, "past", goTo(r, 4*second), straight(t, r.Scenario(), 4*second))
+			equal(t, "the new future's digest at 16s, compared with an uninterrupted run's", goTo(r, 16*second), straight(t, r.Scenario(), 16*second))
+			equal(t, "digest back at 4s, compared with an uninterrupted run's", goTo(r, 4*second), straight(t, r.Scenario(), 4*second))
 			expect.Contains(t, "Trouble()", r.Trouble(), c.want, "journal")
 		})
 	}

@@ -22,16 +22,16 @@ func TestAWhatIfLeavesTheLectureAndUndoReturnsToIt(t *testing.T) {
 	r := open(t, lectureScenario)
 	lecture := r.Current()
 	goTo(r, 700*ms)
-	equal(t, "undo without an action", r.Undo(), false)
+	equal(t, "Undo succeeds before any action", r.Undo(), false)
 	act(t, r, "pause s5")
-	equal(t, "futures", len(r.Futures()), 2)
+	equal(t, "number of futures after `pause s5`", len(r.Futures()), 2)
 	var verbs []string
 	for _, st := range r.Session().Ahead() {
 		verbs = append(verbs, st.Action.Verb())
 	}
-	equal(t, "later steps", strings.Join(verbs, " "), "when when append heal")
+	equal(t, "actions still scheduled in the new future", strings.Join(verbs, " "), "when when append heal")
 	equal(t, "digest of the saved run", goTo(r, 2*second), straight(t, parse(t, written(t, r.Saved())), 2*second))
 	goTo(r, 800*ms)
-	equal(t, "undo", r.Undo(), true)
-	equal(t, "future after undo", r.Current(), lecture)
+	equal(t, "Undo succeeds after the action", r.Undo(), true)
+	equal(t, "Undo returned to the lecture's future", r.Current() == lecture, true)
 }

@@ -22,7 +22,7 @@ func TestFutureNameMentionsTheDroppedAction(t *testing.T) {
 	old := r.Current()
 	goTo(r, 2500*ms)
 	act(t, r, "fire 3 x from F")
-	equal(t, "name", r.Name(old), "what if the clients had not appended at 2.5s, and the network had healed at 3s")
+	equal(t, "the old future's name", r.Name(old), "what if the clients had not appended at 2.5s, and the network had healed at 3s")
 }
 
 // clauses has the words for each action of the generated futures. %s is "had" or "had not".
@@ -71,7 +71,7 @@ func checkName(t *testing.T, r *Run, f *Future) int {
 	total := len(wanted)
 	name := futureNumber.ReplaceAllString(r.Name(f), "")
 	if total == 0 {
-		equal(t, "name", name, "the same actions")
+		equal(t, "name of a future without a differing action", name, "the same actions")
 		return 0
 	}
 
@@ -88,12 +88,12 @@ func checkName(t *testing.T, r *Run, f *Future) int {
 		clause = strings.TrimPrefix(clause, "and ")
 		i := slices.Index(wanted, clause)
 		if i < 0 {
-			t.Fatalf("%q has %q, want one of %q", r.Name(f), clause, wanted)
+			t.Fatalf("the name %q has the clause %q, want one of %q", r.Name(f), clause, wanted)
 		}
 		wanted = slices.Delete(wanted, i, i+1)
 	}
 	if len(wanted) != counted {
-		t.Fatalf("%q counts %d further actions, want %q", r.Name(f), counted, wanted)
+		t.Fatalf("the name %q counts %d further actions, want one for each of %q", r.Name(f), counted, wanted)
 	}
 	return total
 }

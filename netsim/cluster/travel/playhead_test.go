@@ -1,6 +1,7 @@
 package travel
 
 import (
+	"fmt"
 	"math/rand/v2"
 	"testing"
 
@@ -27,8 +28,8 @@ func TestDragIsApproximateInItsFirstFrameAndExactAtRest(t *testing.T) {
 		for i%2 == 0 && !r.Work(events) {
 		}
 		r.head.endSeek()
-		equal(t, "digest", r.Session().Digest(), goTo(exact, to))
-		equal(t, "time", r.Now().At, to)
+		equal(t, fmt.Sprintf("a drag to %v: digest at rest, compared with an exact seek's", to), r.Session().Digest(), goTo(exact, to))
+		equal(t, fmt.Sprintf("a drag to %v: time at rest", to), r.Now().At, to)
 	}
 }
 
@@ -38,6 +39,6 @@ func TestAStepBackComputesFewEvents(t *testing.T) {
 	r.head.finishSeek()
 	for event := r.Now().Events - 1; event >= nearEvery; event -= 100 {
 		r.SeekEvent(event)
-		equal(t, "a step back finishes within stepEvery events", r.Work(stepEvery), true)
+		equal(t, fmt.Sprintf("a step back to event %d finishes within %d events", event, stepEvery), r.Work(stepEvery), true)
 	}
 }

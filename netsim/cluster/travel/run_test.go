@@ -43,7 +43,7 @@ func TestAnActionInThePastStartsAFuture(t *testing.T) {
 	}
 	r.Switch(old)
 	r.head.finishSeek()
-	equal(t, "end of the old future", r.Session().Digest(), digest)
+	equal(t, "digest after switching back to the old future", r.Session().Digest(), digest)
 	equal(t, "the new future's name", r.Name(next), "what if S1 and S2 had paused at 1s, and S3 had not crashed at 2s")
 	must(t, r.Rename(next, " slow "))
 	equal(t, "name after Rename", r.Name(next), "slow")
@@ -54,8 +54,8 @@ func TestAnActionInThePastStartsAFuture(t *testing.T) {
 		t.Error("Rename accepts a name with a newline, want an error")
 	}
 	must(t, r.Delete(old))
-	equal(t, "current future after deleting the old one", r.Current(), next)
-	equal(t, "second deletion", r.Delete(old), errUnknownFuture)
+	equal(t, "the new future is current after deleting the old one", r.Current() == next, true)
+	equal(t, "error from deleting the old future again", r.Delete(old), errUnknownFuture)
 }
 
 func TestRandomDrawsAreTheSameInANewFuture(t *testing.T) {
@@ -64,7 +64,7 @@ func TestRandomDrawsAreTheSameInANewFuture(t *testing.T) {
 	want.Events++
 	goTo(r, second)
 	act(t, r, "note nothing")
-	equal(t, "statistics", play(r, 5*second).Session().Stats(), want)
+	equal(t, "statistics of a future that adds only a note", play(r, 5*second).Session().Stats(), want)
 }
 
 func TestUndoMovesActionsToAnotherFuture(t *testing.T) {
@@ -74,10 +74,10 @@ func TestUndoMovesActionsToAnotherFuture(t *testing.T) {
 	act(t, r, "crash s4")
 	play(r, 5*second)
 	equal(t, "results of three Undos after two actions", fmt.Sprint(r.Undo(), r.Undo(), r.Undo()), "true true false")
-	equal(t, "playhead", r.Now(), before)
-	equal(t, "futures", len(r.tree.futures), 2)
-	equal(t, "name", r.Name(r.tree.futures[0]), "what if S3 had crashed at 1s, and S4 had crashed at 1s")
-	equal(t, "digest", goTo(r, 5*second), straight(t, parse(t, "faults partition"), 5*second))
+	equal(t, "playhead after undoing both actions", r.Now(), before)
+	equal(t, "number of futures (one with the actions, one without)", len(r.tree.futures), 2)
+	equal(t, "name of the future with the undone actions", r.Name(r.tree.futures[0]), "what if S3 had crashed at 1s, and S4 had crashed at 1s")
+	equal(t, "digest at 5s, compared with a run without the actions", goTo(r, 5*second), straight(t, parse(t, "faults partition"), 5*second))
 }
 
 func TestUndoKeepsTheNextStepOfItsInstantInPlace(t *testing.T) {
@@ -88,9 +88,9 @@ func TestUndoKeepsTheNextStepOfItsInstantInPlace(t *testing.T) {
 	r.SeekEvent(51)
 	r.head.finishSeek()
 	r.Undo()
-	equal(t, "digest", goTo(r, second), straight(t, r.Scenario(), second))
-	equal(t, "event of the step", r.Scenario().Steps[0].Event, 50)
-	equal(t, "trouble", r.Trouble(), "")
+	equal(t, "digest at 1s, compared with an uninterrupted run's", goTo(r, second), straight(t, r.Scenario(), second))
+	equal(t, "event number of the remaining step", r.Scenario().Steps[0].Event, 50)
+	equal(t, "Trouble() after Undo", r.Trouble(), "")
 }
 
 func TestNotableEventsAreTheSameInBothDirections(t *testing.T) {
@@ -120,8 +120,8 @@ func TestASeekShowsProgressAndCanBeCancelled(t *testing.T) {
 	r.head.finishSeek()
 	r.Extend(2 * second)
 	r.Survey(unlimited)
-	equal(t, "playhead", r.Now().Events, 251)
-	equal(t, "end", r.End().At, 2*second)
+	equal(t, "the playhead's event after Cancel", r.Now().Events, 251)
+	equal(t, "the run's end after Extend", r.End().At, 2*second)
 }
 
 func TestACopyContinuesAsTheCurrentFuture(t *testing.T) {
@@ -129,9 +129,9 @@ func TestACopyContinuesAsTheCurrentFuture(t *testing.T) {
 	act(t, r, "crash s1")
 	want := goTo(r, 7*second)
 	s := r.Copy(func(s *cluster.Session) bool { return s.Now() < 4*second })
-	equal(t, "start", s.Events(), lastingEvery)
+	equal(t, "event at which the copy starts", s.Events(), lastingEvery)
 	s.AdvanceTo(7 * second)
-	equal(t, "digest", s.Digest(), want)
+	equal(t, "the copy's digest at 7s, compared with the run's", s.Digest(), want)
 }
 
 func TestFuturesNestUpToTheLimit(t *testing.T) {
@@ -144,17 +144,17 @@ func TestFuturesNestUpToTheLimit(t *testing.T) {
 	}
 	want := goTo(r, 6*second)
 	r = open(t, written(t, r.Scenario()))
-	equal(t, "digest", goTo(r, 6*second), want)
-	equal(t, "uninterrupted", straight(t, r.Scenario(), 6*second), want)
-	equal(t, "levels", r.Current().depth(), script.MaxFutures)
+	equal(t, "digest after saving and reopening", goTo(r, 6*second), want)
+	equal(t, "digest of an uninterrupted run", straight(t, r.Scenario(), 6*second), want)
+	equal(t, "nesting depth of the current future", r.Current().depth(), script.MaxFutures)
 	goTo(r, second)
 	_, err := r.Act(script.Heal{})
-	equal(t, "error", fmt.Sprint(err), "a run has at most 256 futures: delete one first")
+	equal(t, "error from starting one future too many", fmt.Sprint(err), "a run has at most 256 futures: delete one first")
 }
 
 func TestAMillionActionsAreRefused(t *testing.T) {
 	_, err := Open(ours(), &script.Scenario{Steps: make([]script.Step, 1e6)}, Options{})
-	equal(t, "error", fmt.Sprint(err), "this run has 1000000 actions, but the limit is 200000 in all futures together")
+	equal(t, "Open's error", fmt.Sprint(err), "this run has 1000000 actions, but the limit is 200000 in all futures together")
 }
 
 func TestASavedRunHasTheSameEvents(t *testing.T) {
@@ -165,7 +165,7 @@ func TestASavedRunHasTheSameEvents(t *testing.T) {
 		want := goTo(r, 9*second)
 		goTo(r, second)
 		sc := parse(t, written(t, r.Saved()))
-		equal(t, "length covers the run", netsim.Time(sc.Config.For) >= 9*second, true)
+		equal(t, fmt.Sprintf("%q: the saved length %v is at least 9s", text, sc.Config.For), netsim.Time(sc.Config.For) >= 9*second, true)
 		equal(t, fmt.Sprintf("digest of the saved run %q", text), straight(t, sc, 9*second), want)
 	}
 }
@@ -173,11 +173,11 @@ func TestASavedRunHasTheSameEvents(t *testing.T) {
 func TestARecordingCannotChange(t *testing.T) {
 	end := play(open(t, "for 0"), 4*second).Now()
 	r := openWith(t, ours(), "for 0", Options{Recording: end})
-	equal(t, "end", play(r, 9*second).Now(), end)
-	equal(t, "step after the end", r.Step(), false)
-	equal(t, "digest", goTo(r, second), straight(t, r.Scenario(), second))
+	equal(t, "position after playing past the recording's end", play(r, 9*second).Now(), end)
+	equal(t, "Step succeeds after the end", r.Step(), false)
+	equal(t, "digest at 1s, compared with an uninterrupted run's", goTo(r, second), straight(t, r.Scenario(), second))
 	_, err := r.Act(script.Heal{})
-	equal(t, "error", err, ErrRecording)
+	equal(t, "error from acting in a recording", err, ErrRecording)
 }
 
 func TestPlayStopsAtAViolationEachTime(t *testing.T) {
@@ -188,10 +188,10 @@ func TestPlayStopsAtAViolationEachTime(t *testing.T) {
 	equal(t, "the third future's name", r.Name(r.tree.futures[2]), "what if S1 had crashed at 1.761s, S3 had not crashed at 1.77s, S3 had not restarted at 2.02s, "+
 		"the network had healed at 2.2s, and 2 more actions had differed")
 	r.Switch(r.tree.futures[3])
-	for range 2 {
+	for i := range 2 {
 		goTo(r, 0)
-		equal(t, "Advance went past the violation", r.Advance(3*second, unlimited), false)
-		equal(t, "playhead", r.Now().Events, r.Session().Judge().Violations()[0].Event)
+		equal(t, fmt.Sprintf("play %d: Advance went past the violation", i+1), r.Advance(3*second, unlimited), false)
+		equal(t, fmt.Sprintf("play %d: the playhead's event, compared with the violation's", i+1), r.Now().Events, r.Session().Judge().Violations()[0].Event)
 	}
 }
 
@@ -223,9 +223,9 @@ func TestCheckpointsKeepTheirBudget(t *testing.T) {
 	r.checkpoints.budget = 2 << 20
 	play(r, 90*second)
 	r.SeekEvent(r.Now().Events - 1)
-	equal(t, "the first step back is short", r.Work(lastingEvery), true)
+	equal(t, "the first step back finishes within lastingEvery events", r.Work(lastingEvery), true)
 	r.SeekEvent(r.Now().Events - 1)
-	equal(t, "the second is shorter", r.Work(nearEvery), true)
+	equal(t, "the second step back finishes within nearEvery events", r.Work(nearEvery), true)
 	if held := release(r); held > r.checkpoints.budget*5/4 {
 		t.Errorf("checkpoints hold %d bytes, want at most a quarter more than the budget of %d", held, r.checkpoints.budget)
 	}
@@ -238,9 +238,9 @@ func TestShowLeavesTheRunUnchangedIfItRefusesTheTitle(t *testing.T) {
 		before := r.Now()
 		steps := []script.Step{{At: second, Action: script.Heal{}}, {At: 2 * second, Action: script.Heal{}}}
 		if err := r.Show(&cluster.Demo{Title: title, Steps: steps}); err == nil {
-			t.Errorf("got no error for the title %q", title)
+			t.Errorf("Show accepts the title %q, want an error", title)
 		}
-		equal(t, "futures", len(r.Futures()), 1)
-		equal(t, "position", r.Now(), before)
+		equal(t, fmt.Sprintf("after refusing the title %q: number of futures", title), len(r.Futures()), 1)
+		equal(t, fmt.Sprintf("after refusing the title %q: position", title), r.Now(), before)
 	}
 }

@@ -8,7 +8,7 @@ import (
 )
 
 func TestASavedRunHealsAfterItsEnd(t *testing.T) {
-	equal(t, "length for 20s", lengthThatHealsAfter(20*time.Second), 25002*time.Millisecond)
+	equal(t, "lengthThatHealsAfter(20s)", lengthThatHealsAfter(20*time.Second), 25002*time.Millisecond)
 	for end := time.Millisecond; end < time.Minute; end += time.Millisecond {
 		if heal := cluster.HealAt(lengthThatHealsAfter(end)); heal <= end {
 			t.Fatalf("the run heals at %v, want a time after %v", heal, end)

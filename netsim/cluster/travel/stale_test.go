@@ -19,8 +19,8 @@ func TestEventNumberDoesNotChangeTheTimeOfAnAction(t *testing.T) {
 		s, err := cluster.Open(ours(), parse(t, text), cluster.Options{})
 		must(t, err)
 		s.AdvanceTo(4 * second)
-		equal(t, "time of the crash", s.Scenario().Steps[0].At, 3*second)
-		equal(t, "digest with time travel", goTo(open(t, text), 4*second), s.Digest())
+		equal(t, fmt.Sprintf("with the stale event number %d: time of the crash", event), s.Scenario().Steps[0].At, 3*second)
+		equal(t, fmt.Sprintf("with the stale event number %d: digest with time travel", event), goTo(open(t, text), 4*second), s.Digest())
 	}
 }
 
@@ -34,15 +34,15 @@ func TestEventNumberDoesNotChangeTheForkOrEndOfAFuture(t *testing.T) {
 		r := open(t, text)
 		for !r.Survey(50) {
 		}
-		equal(t, "fork", r.tree.futures[1].Fork().At, 3*second)
-		equal(t, "end of future 1", r.tree.futures[0].End().At, 5*second)
-		equal(t, "end of future 2", r.tree.futures[1].End().At, 4*second)
+		equal(t, fmt.Sprintf("with the stale event number %d: time of the fork", event), r.tree.futures[1].Fork().At, 3*second)
+		equal(t, fmt.Sprintf("with the stale event number %d: end of future 1", event), r.tree.futures[0].End().At, 5*second)
+		equal(t, fmt.Sprintf("with the stale event number %d: end of future 2", event), r.tree.futures[1].End().At, 4*second)
 
 		r = open(t, text)
 		goTo(r, 5*second)
 		r.Switch(r.tree.futures[1])
 		r.head.finishSeek()
-		equal(t, "time after a switch", r.Now().At, 4*second)
+		equal(t, fmt.Sprintf("with the stale event number %d: time after a switch", event), r.Now().At, 4*second)
 	}
 }
 
@@ -51,14 +51,14 @@ func TestSavedDropLosesNoOtherMessage(t *testing.T) {
 	goTo(r, 5*ms)
 	act(t, r, "drop 2")
 	want, saved := goTo(r, second), written(t, r.Saved())
-	equal(t, "format", r.Saved().Format(), 4)
+	equal(t, "the saved file's format", r.Saved().Format(), 4)
 	equal(t, "digest of the saved run", straight(t, parse(t, saved), second), want)
 	equal(t, "digest without the checksum", straight(t, parse(t, saved[:strings.Index(saved, "checksum")]), second), want)
 
 	other := open(t, strings.Replace(saved, "timeout s1", "timeout s2", 1))
 	goTo(other, second)
-	equal(t, "skipped steps", len(other.Session().Skipped()), 1)
-	equal(t, "reason", other.Session().Skipped()[0].Err.Error(), "message 2 is not the one that was dropped when the run was saved")
+	equal(t, "steps skipped when message 2 is another message", len(other.Session().Skipped()), 1)
+	equal(t, "reason for skipping the drop", other.Session().Skipped()[0].Err.Error(), "message 2 is not the one that was dropped when the run was saved")
 }
 
 func TestStoredChecksumStillMatchesItsMessage(t *testing.T) {
@@ -66,7 +66,7 @@ func TestStoredChecksumStillMatchesItsMessage(t *testing.T) {
 	must(t, err)
 	r := open(t, string(text))
 	goTo(r, second)
-	equal(t, "performed steps", len(r.Session().Scenario().Steps), 2)
+	equal(t, fmt.Sprintf("performed steps (skipped: %v)", r.Session().Skipped()), len(r.Session().Scenario().Steps), 2)
 }
 
 // idleAndBusy has a future with few events, in which the playhead can go far ahead of the other.
@@ -81,13 +81,13 @@ func TestCompareLimitsItsEvents(t *testing.T) {
 	r := open(t, idleAndBusy)
 	goTo(r, 3000*second)
 	_, err := r.Compare(r.tree.futures[0], r.tree.futures[1])
-	equal(t, "error", err, errTooFar)
+	equal(t, "Compare's error at 3000s", err, errTooFar)
 }
 
 func TestCompareReportsTheMemoryLimit(t *testing.T) {
 	r := openWith(t, ours(), idleAndBusy, Options{Cluster: cluster.Options{Memory: 400_000}})
 	goTo(r, 60*second)
 	if _, err := r.Compare(r.tree.futures[0], r.tree.futures[1]); err == nil || !strings.Contains(err.Error(), "memory limit") {
-		t.Errorf("got %v, want the memory limit", err)
+		t.Errorf("Compare: got the error %v, want one about the memory limit", err)
 	}
 }

@@ -36,7 +36,7 @@ func TestBoundsMatchThePackageComment(t *testing.T) {
 	expect.Equal(t, "commit bound with slow disks", r.duties.Commit, 3700*ms)
 }
 
-func TestWhenProgressIsRequired(t *testing.T) {
+func TestProgressIsRequiredOnlyOfAWorkingMajority(t *testing.T) {
 	slowDisks := func(r *rig) { r.setDisks(700*ms, 1, 2, 3) }
 	loss := func(r *rig) { r.changeNetwork(func(n *netsim.Network) { n.Loss = netsim.Percent(1) }) }
 	for name, test := range map[string]struct {
@@ -112,7 +112,7 @@ func TestIrreplaceableLeaderMustStay(t *testing.T) {
 		r.Leader = raft.None
 		r.update(fault)
 		if r.duties.Judged != (fault == noFault) {
-			t.Errorf("after a step-down with fault %d, progress is required: %t, want %t", fault, r.duties.Judged, fault == noFault)
+			t.Errorf("after a step-down with disruption = %t: progress is required = %t, want %t", fault == Disruption, r.duties.Judged, fault == noFault)
 		}
 	}
 }
@@ -171,7 +171,7 @@ func TestRepeatedChunksAreNoCongestion(t *testing.T) {
 			r.sim.SendSized(1, 2, chunk, i, len(chunk.AppendTo(nil)), 0)
 		}
 		if got := r.monitor.Congested(r.sim, r.Config.Timing, 1, 2); got == repeated {
-			t.Errorf("repeated chunks: %t, congested: %t, want %t", repeated, got, !repeated)
+			t.Errorf("with repeated chunks = %t: Congested() = %t, want %t", repeated, got, !repeated)
 		}
 	}
 }

@@ -48,7 +48,7 @@ func TestConnectedMajorityAgreesWithBruteForce(t *testing.T) {
 	}
 }
 
-func TestIsolatedMajority(t *testing.T) {
+func TestIsolatedMajorityIsHealthyAndHasNoOutsideLinks(t *testing.T) {
 	for name, test := range map[string]struct {
 		fault func(*rig)
 		want  Set

@@ -38,7 +38,7 @@ func TestFaultsOfAMinorityDoNotExtendTheUsualBound(t *testing.T) {
 			}
 			r.update(Disruption)
 			if r.access.UsualBound != want {
-				t.Fatalf("seed %d: the bound has changed from %v to %v", seed, want, r.access.UsualBound)
+				t.Fatalf("seed %d: a minority's fault changed UsualBound from %v to %v, want it unchanged", seed, want, r.access.UsualBound)
 			}
 		}
 	}

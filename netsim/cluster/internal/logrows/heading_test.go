@@ -199,11 +199,11 @@ func TestRenamingARowNeverChangesTheServersSilently(t *testing.T) {
 		changes++
 		bothClear := slices.Contains(clearLabels, table.labels[row]) && slices.Contains(clearLabels, renamed.labels[row])
 		if !bothClear && !hasFirstRowNote(before) && !hasFirstRowNote(after) {
-			t.Fatalf("%d servers in\n%vbut %d in\n%vand neither has a note", len(before.Logs), table, len(after.Logs), renamed)
+			t.Fatalf("%d servers in\n%vbut %d in\n%vand neither has a note about the first row, want one", len(before.Logs), table, len(after.Logs), renamed)
 		}
 	}
 	if changes == 0 {
-		t.Error("no renaming has changed the number of servers")
+		t.Error("no renaming has changed the number of servers, want at least one to check")
 	}
 }
 
@@ -237,7 +237,7 @@ func TestTheAdviceOfANoteGivesTheOtherReading(t *testing.T) {
 		}
 	}
 	if followed == 0 {
-		t.Error("no table has had a note")
+		t.Error("no table got a note about its first row, want at least one to check")
 	}
 }
 

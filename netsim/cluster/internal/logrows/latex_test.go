@@ -89,7 +89,7 @@ func TestLatexLayoutIsSkippedAndOtherCommandsAreNamed(t *testing.T) {
 	}
 }
 
-func TestUnusualLatex(t *testing.T) {
+func TestUnusualLatexGivesItsLogsOrNamesTheProblem(t *testing.T) {
 	table := func(rows string) string { return "\\begin{tabular}{ccc}\n" + rows + "\n\\end{tabular}" }
 	for text, want := range map[string]string{
 		table(`1 & 2 \\ \midrule 1 & 1 \\ 1 & \\ 1 &`):                                                          "[[1 1] [1] [1]]",
@@ -115,7 +115,7 @@ func TestUnusualLatex(t *testing.T) {
 	} {
 		p, err := Read(text)
 		if got := fmt.Sprint(p.Logs, err); !strings.Contains(got, want) {
-			t.Errorf("got %s, want %s for\n%s", got, want, text)
+			t.Errorf("got the logs and error %q, want %q in them for\n%s", got, want, text)
 		}
 	}
 }

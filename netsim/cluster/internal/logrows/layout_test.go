@@ -33,7 +33,7 @@ func TestARowThatIsWrittenLikeTheOthersIsAServer(t *testing.T) {
 	}
 }
 
-func TestTheTwoKindsOfTitleThatLookLikeALog(t *testing.T) {
+func TestTitlesThatLookLikeLogsAreToldFromServers(t *testing.T) {
 	const (
 		colons = "S1: 1 1 2\nS2: 1 1\nS3: 1\n"
 		commas = "S1,1,1,2\nS2,1,1\nS3,1\n"

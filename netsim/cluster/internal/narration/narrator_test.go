@@ -149,7 +149,7 @@ at 4s cas c1 x old new
 	}
 	for says, pattern := range statements {
 		if !seen[says] && slow.On() {
-			t.Errorf("no note has the statement %s", pattern)
+			t.Errorf("no note has the statement with the pattern %q, want at least one", pattern)
 		}
 	}
 }
@@ -242,7 +242,7 @@ at 122ms timeout s1
 			return
 		}
 	}
-	t.Error("no server wins term 2")
+	t.Error("no server wins term 2, want S1 to")
 }
 
 func TestActionNamesTheServerThatLeaderStandsFor(t *testing.T) {
@@ -251,7 +251,7 @@ func TestActionNamesTheServerThatLeaderStandsFor(t *testing.T) {
 			return
 		}
 	}
-	t.Error("no note says that S3 crashes")
+	t.Error("got no crash note that names S3, want one for `crash leader`")
 }
 
 func TestOperationTextEscapesControlCharacters(t *testing.T) {

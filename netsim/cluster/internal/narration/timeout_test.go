@@ -38,7 +38,7 @@ func TestATimeoutClaimsSilenceOnlyIfNoLeaderWasHeard(t *testing.T) {
 			t.Errorf("%s: got %q, want %q", name, book.note.Text(), c.want)
 		}
 		if claims := book.note.Because == BecauseNoLeader; claims != (c.want == silent) {
-			t.Errorf("%s: the reason is %v, want BecauseNoLeader exactly if the text claims silence", name, book.note.Because)
+			t.Errorf("%s: the reason is BecauseNoLeader = %t, want %t for %q", name, claims, !claims, book.note.Text())
 		}
 	}
 }

@@ -28,7 +28,7 @@ func sample(says Statement, because Reason) *Note {
 func TestEveryStatementHasAWording(t *testing.T) {
 	for says := range statementCount {
 		if wordings[says] == nil {
-			t.Fatalf("statement %d has no wording", says)
+			t.Fatalf("statement %d (see statements.go) has no entry in wordings, want one", says)
 		}
 		for because := range reasonCount {
 			n := sample(says, because)
@@ -51,7 +51,7 @@ func TestEveryReasonHasAWording(t *testing.T) {
 		}
 		onlyForPrograms := because == BecauseDropped || because == BecauseRetry
 		if worded == onlyForPrograms {
-			t.Errorf("reason %d changes a text: %v, want %v", because, worded, !onlyForPrograms)
+			t.Errorf("reason %d (see statements.go) appears in some note's text = %v, want %v", because, worded, !onlyForPrograms)
 		}
 	}
 }

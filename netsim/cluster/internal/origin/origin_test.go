@@ -45,7 +45,8 @@ func checkRun(p Target, r Result) error {
 		before, after := logs[round.Leader-1], round.Logs[round.Leader-1]
 		appendsOwn := startsWith(after, before) && !slices.ContainsFunc(after[len(before):], func(t raft.Term) bool { return t != round.Term })
 		if round.Term <= term || r.Terms[round.Leader-1] < round.Term || !appendsOwn {
-			return fmt.Errorf("the leader of term %d breaks a rule", round.Term)
+			return fmt.Errorf("the leader of term %d goes from the log %v to %v after term %d, and ends in term %d; want rising terms and only its own entries appended",
+				round.Term, before, after, term, r.Terms[round.Leader-1])
 		}
 		votes := 0
 		for i, log := range round.Logs {
@@ -59,12 +60,12 @@ func checkRun(p Target, r Result) error {
 			}
 		}
 		if 2*votes <= len(logs) {
-			return fmt.Errorf("term %d has only %d votes", round.Term, votes)
+			return fmt.Errorf("term %d has only %d votes, want a majority", round.Term, votes)
 		}
 		logs, term = round.Logs, round.Term
 	}
 	if !slices.EqualFunc(logs, p.Logs, slices.Equal) {
-		return fmt.Errorf("the run ends with %v", logs)
+		return fmt.Errorf("the run ends with the logs %v, want %v", logs, p.Logs)
 	}
 	return nil
 }
@@ -123,7 +124,7 @@ func TestLogsOfARunAreNeverImpossible(t *testing.T) {
 		}
 	}
 	if decided < runs*99/100 {
-		t.Errorf("only %d of %d pictures are decided, want at least 99%%", decided, runs)
+		t.Errorf("only %d of %d sets of logs are decided, want at least 99%%", decided, runs)
 	}
 }
 

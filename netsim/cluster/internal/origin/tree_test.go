@@ -35,7 +35,7 @@ func TestHolderCountsAgreeWithCounting(t *testing.T) {
 		for k, held := range countHolders(logs) {
 			for id, n := range holders {
 				if got, want := held.has(id), n > k; got != want {
-					t.Fatalf("log %d has %d holders: got %v for more than %d, want %v", id, n, got, k, want)
+					t.Fatalf("log %d has %d holders: counted as having more than %d = %t, want %t", id, n, k, got, want)
 				}
 			}
 		}
