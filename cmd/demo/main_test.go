@@ -91,11 +91,11 @@ func TestTheServerLinksOnlyThePageAndTheManual(t *testing.T) {
 	}
 	ours, others := dependencies(t, serverPackage)
 	if slices.Contains(others, "github.com/andybalholm/brotli") {
-		t.Error("the server links the encoder of Brotli")
+		t.Error("the server links the encoder of Brotli, want it left out for a quick first start")
 	}
 	for _, p := range ours {
 		if !strings.HasPrefix(p, "web") && !slices.Contains(allowed, p) {
-			t.Errorf("the server links %s", p)
+			t.Errorf("the server links %s, want only the web packages and %q", p, allowed)
 		}
 	}
 }
@@ -146,7 +146,7 @@ func TestDemoServesThePageAndTheBookUntilItIsInterrupted(t *testing.T) {
 	page := get(t, address)
 	program := regexp.MustCompile(`raftarium\.\w+\.wasm`).FindString(page)
 	if program == "" {
-		t.Fatalf("the page names no WebAssembly:\n%s", page)
+		t.Fatalf("the page names no WebAssembly, want raftarium.HASH.wasm in:\n%s", page)
 	}
 	if got := encodingOf(t, address+program); got != "gzip" {
 		t.Errorf("a browser gets the WebAssembly in the encoding %q, want gzip", got)
@@ -163,6 +163,6 @@ func TestDemoServesThePageAndTheBookUntilItIsInterrupted(t *testing.T) {
 	}
 	if res, err := http.Get(address); err == nil {
 		res.Body.Close()
-		t.Error("the server still answers after the interrupt")
+		t.Error("the server still answers after the interrupt, want a refused connection")
 	}
 }

@@ -8,7 +8,7 @@ import (
 	"testing"
 )
 
-func TestOnlyTheFoldersOfGoCountAsGoRun(t *testing.T) {
+func TestGoRunIsDetectedOnlyInGosBuildFolders(t *testing.T) {
 	hash := strings.Repeat("3f", 32)
 	for program, want := range map[string]bool{
 		"/tmp/go-build2791/b001/exe/demo":                  true,

@@ -39,7 +39,7 @@ func TestTheHeadlessBuildForNodeLinksNoEbitengine(t *testing.T) {
 	}
 	for _, p := range []string{"net/http", module + "/web", module + "/cmd/raftarium/internal/grade"} {
 		if slices.Contains(deps, p) {
-			t.Errorf("the headless build links %s, which has no use there and takes its time to start", p)
+			t.Errorf("the headless build links %s, want it left out, because it only slows the start under Node.js", p)
 		}
 	}
 	expect.Contains(t, "the linked packages", strings.Join(deps, " "), module+"/raft/core", "cobra")

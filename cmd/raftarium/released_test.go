@@ -30,7 +30,7 @@ func TestReleasedCommandsAndFlagsStay(t *testing.T) {
 		More:     append(ownCommands(), probe),
 	}
 	if status := cli.Main(t.Context(), program, []string{"probe"}, cli.Streams{Out: io.Discard, Err: t.Output()}); status != 0 {
-		t.Errorf("got status %d, want 0", status)
+		t.Errorf("the command that compares the flags ended with status %d, want 0", status)
 	}
 }
 
@@ -39,6 +39,6 @@ func TestReleasedCommandsAndFlagsStay(t *testing.T) {
 func TestReleasedStatusesOfLabAndKVStay(t *testing.T) {
 	got := [...]int{cli.StatusCourseTest, cli.StatusMaybe, cli.StatusMismatch}
 	if want := [...]int{8, 9, 10}; got != want {
-		t.Errorf("got the statuses %v, but %v were released", got, want)
+		t.Errorf("StatusCourseTest, StatusMaybe and StatusMismatch are %v, want the released %v", got, want)
 	}
 }

@@ -71,11 +71,11 @@ func status(ts *testscript.TestScript, neg bool, args []string) {
 	if err := ts.Exec(args[1], args[2:]...); err != nil {
 		exit, ok := errors.AsType[*exec.ExitError](err)
 		if !ok {
-			ts.Fatalf("%v", err)
+			ts.Fatalf("running %q: %v", args[1:], err)
 		}
 		got = exit.ExitCode()
 	}
 	if got != want {
-		ts.Fatalf("exit status %d, want %d", got, want)
+		ts.Fatalf("%q: got exit status %d, want %d", args[1:], got, want)
 	}
 }

@@ -9,7 +9,7 @@ import (
 	"raftarium/internal/testutil/expect"
 )
 
-func TestAWrongViewGetsANote(t *testing.T) {
+func TestAnInvalidViewCommentGivesAnError(t *testing.T) {
 	const wrongKey = `must begin with "view:"`
 	for comment, want := range map[string]string{
 		"# view: rows, disc":         `rows can't show "disc"; choose from logs, `,
@@ -32,7 +32,7 @@ func TestAWrongViewGetsANote(t *testing.T) {
 	}
 }
 
-func TestProseAndRightViewsGetNoNote(t *testing.T) {
+func TestProseAndValidViewCommentsGiveNoError(t *testing.T) {
 	files := scenarios.All()
 	for _, comment := range []string{
 		"# view: cluster", "# view: Rows", "# view", "# View logs of S1 before the crash", "# Views: what does a follower see?",

@@ -39,6 +39,6 @@ func TestATerminalGetsTextsAtItsWidthAndCommandsOnOneLine(t *testing.T) {
 		expect.Contains(t, fmt.Sprintf("the report at %d columns", width), report.Format(terminal), command)
 	}
 	if got := Paragraph(nil, "FAIL  ", long); got != "FAIL  "+long+"\n" {
-		t.Errorf("a script gets %q, want one line", got)
+		t.Errorf("without a terminal, the paragraph is %q, want one line", got)
 	}
 }

@@ -14,7 +14,7 @@ import (
 
 const checkout = "../../../.."
 
-func TestAChapterIsDrawnAnewForEachReload(t *testing.T) {
+func TestEachReloadRedrawsAChapter(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		requested := make(chan string, 100)
 		finish := make(chan struct{})

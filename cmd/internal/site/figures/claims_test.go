@@ -41,7 +41,8 @@ func TestNoFilmPlaysAFailedElectionWithoutABeat(t *testing.T) {
 		})
 		for e, instants := range frames {
 			if !explained[e] {
-				t.Errorf("%s shows %v in an election for term %d at %v, but no beat does", figure.name, e.candidate, e.term, instants[0])
+				t.Errorf("%s shows %v in an election for term %d at %v only between beats, want a beat that shows it",
+					figure.name, e.candidate, e.term, instants[0])
 			}
 		}
 	}
@@ -88,7 +89,7 @@ func wayLeft(t *testing.T, b *storyboard, contents frame, m cluster.MessageView)
 	placeOf := func(id string) draw.Point {
 		i := slices.IndexFunc(target.Tree.Nodes, func(n ui.Node) bool { return n.ID == id })
 		if i < 0 {
-			t.Fatalf("the picture has no %s", id)
+			t.Fatalf("the picture has no %s, want both the message and its receiver", id)
 		}
 		return target.Tree.Nodes[i].Rect.Center()
 	}

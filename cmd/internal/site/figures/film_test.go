@@ -51,7 +51,7 @@ func TestAFilmEndsWithThePictureOfItsFigure(t *testing.T) {
 		last := data.Frames[len(data.Frames)-1]
 		for svg, colours := range map[string][]string{image.Light: data.Light, image.Dark: data.Dark} {
 			if got := markup(data, last, colours); !strings.HasSuffix(svg, ">"+got+"</svg>") {
-				t.Errorf("the last frame is\n%s\nwant the elements of\n%s", got, svg)
+				t.Errorf("narrow %v: the last frame is\n%s\nwant the elements of\n%s", narrow, got, svg)
 			}
 		}
 		const want = "S1 hears of term 2, so it steps down."
@@ -60,7 +60,7 @@ func TestAFilmEndsWithThePictureOfItsFigure(t *testing.T) {
 	}
 }
 
-func TestAFilmBeginsWhereItsTextBegins(t *testing.T) {
+func TestAFilmBeginsAtThePreviousFigureOrAtItsFork(t *testing.T) {
 	lesson, _ := scenarios.Find("lesson-6")
 	at := func(step int) article.Moment { return article.Moment{Step: step} }
 	for name, c := range map[string]struct {

@@ -41,10 +41,10 @@ at 142ms  note drawn, in another future
 	}
 	for i, stop := range stops {
 		if got, want := !stop.Repeats, strings.HasPrefix(stop.Text, "drawn"); got != want {
-			t.Errorf("%q has a picture: %v, want %v", stop.Text, got, want)
+			t.Errorf("the stop %q has a picture: %v, want %v", stop.Text, got, want)
 		}
 		if want := i == len(stops)-1; stop.Rewinds != want {
-			t.Errorf("%q goes back in time: %v, want %v", stop.Text, stop.Rewinds, want)
+			t.Errorf("the stop %q goes back in time: %v, want %v", stop.Text, stop.Rewinds, want)
 		}
 	}
 	if got, want := stops[1].Choices[0], (article.Choice{Text: "Yes", Reply: "So.", Right: true}); got != want {

@@ -67,7 +67,7 @@ func TestALinkThatStandsAloneBecomesAFigureOrAQuestion(t *testing.T) {
 	for name := range files {
 		isDrawn := strings.HasPrefix(name, "lesson-") || strings.HasPrefix(name, "intro") || strings.HasPrefix(name, "book")
 		if isDrawn && !slices.Contains(DrawnFiles(), name) {
-			t.Errorf("DrawnFiles lacks %s", name)
+			t.Errorf("DrawnFiles lacks %s, want every file of the book listed", name)
 		}
 	}
 }
@@ -79,7 +79,7 @@ func TestChaptersOneToNineHaveAPuzzleAfterTheirRule(t *testing.T) {
 		address := fmt.Sprintf("../index.html#open=puzzle-%d&amp;step=", number)
 		wantInOrder(t, files, name, `id="the-rule"`, `<h2 id="your-turn"`, `data-address="`+address, "embed=1&amp;play=0",
 			`class="poster" href="`+address, "A puzzle. Break it.", "<svg>", "<dialog", `id="in-the-code"`)
-		expect.Equal(t, name+": frames before the click", strings.Count(string(files[name]), "<iframe"), 0)
+		expect.Equal(t, name+": iframes before a click on the puzzle", strings.Count(string(files[name]), "<iframe"), 0)
 		expect.Equal(t, name+": your-turn anchors", strings.Count(string(files[name]), `id="your-turn"`), 1)
 	}
 	wantInOrder(t, buildOne(t, Options{}, "lesson-8.html"), "lesson-8.html", `<a href="../index.html#open=puzzle-1&amp;step=3">Play the puzzle</a>`)
@@ -174,7 +174,7 @@ func TestWrongFiguresAreErrors(t *testing.T) {
 	}
 }
 
-func TestMarksAreRead(t *testing.T) {
+func TestParseMarkReadsEachKindOfMark(t *testing.T) {
 	s := func(id int) article.Node { return article.Node{ID: id} }
 	c1 := article.Node{IsClient: true, ID: 1}
 	for text, want := range map[string]article.Mark{
@@ -192,7 +192,7 @@ func TestMarksAreRead(t *testing.T) {
 	} {
 		want.Text = text
 		if got, ok := parseMark(text); !ok || !reflect.DeepEqual(got, want) {
-			t.Errorf("%q is %+v, want %+v", text, got, want)
+			t.Errorf("parseMark(%q) = %+v, %v; want %+v, true", text, got, ok, want)
 		}
 	}
 }
@@ -201,7 +201,7 @@ func TestWithoutGraphicsAFigureIsALink(t *testing.T) {
 	wantInOrder(t, buildOne(t, Options{}, "lesson-6.html"), "lesson-6.html", `">Figure</a></p>`, "<table", "what happens")
 }
 
-func TestTheWholeBookStandsAlone(t *testing.T) {
+func TestTheOnePageBookHasEveryChapterAndUniqueAnchors(t *testing.T) {
 	files := buildOnce(t)
 	wantInOrder(t, files, "book.html", "<main", `href="`+wholeBookPage+`"`, `class="neighbours"`)
 
@@ -210,7 +210,7 @@ func TestTheWholeBookStandsAlone(t *testing.T) {
 	seen := map[string]bool{}
 	for _, id := range regexp.MustCompile(` id="([^"]*)"`).FindAllStringSubmatch(text, -1) {
 		if seen[id[1]] {
-			t.Errorf("the anchor %s is there twice", id[1])
+			t.Errorf("the whole book has the anchor %s twice, want it once", id[1])
 		}
 		seen[id[1]] = true
 	}

@@ -15,7 +15,7 @@ func TestTheExercisesBeginWithTheWayToGetThem(t *testing.T) {
 		files := buildOne(t, Options{Source: source}, "exercises.html")
 		wantInOrder(t, files, "exercises.html", `id="begin"`, "a handout of this course, use that one", want, "00-hello next", `id="if-you-are-stuck"`)
 		if strings.Contains(string(files["exercises.html"]), "You already have") {
-			t.Errorf("with %q, the page says that the reader has the course, want it to say only how to get it", source)
+			t.Errorf("with the source %q, the page says that the reader has the course, want it to say only how to get it", source)
 		}
 	}
 }
@@ -25,6 +25,6 @@ func TestEachStepSaysHowToBegin(t *testing.T) {
 	steps := regexp.MustCompile(`<h3 id="\d+-`).FindAllString(page, -1)
 	doors := regexp.MustCompile(`</h3>\s*<p class="door">[^\n]*\n.*href="exercises.html#begin".*href="#2-log-replication"`).FindAllString(page, -1)
 	if len(steps) == 0 || len(doors) != len(steps) {
-		t.Errorf("got %d notes directly below a heading, want one for each of the %d steps", len(doors), len(steps))
+		t.Errorf("got %d notes on how to begin directly below a heading, want one for each of the %d steps", len(doors), len(steps))
 	}
 }

@@ -90,7 +90,7 @@ func TestAnExperimentNamesItsServers(t *testing.T) {
 func TestEachSwitchOfTheBookNamesItsRule(t *testing.T) {
 	page := string(buildOne(t, Options{Article: sampleArticle}, wholeBookPage)[wholeBookPage])
 	if !strings.Contains(page, `class="without">`) {
-		t.Fatal("the book has no switch")
+		t.Fatal(`the book has no class="without", want figures that switch a rule off`)
 	}
 	for _, label := range []string{"With the rule", "Without it"} {
 		if strings.Contains(page, ">"+label+"<") {

@@ -9,7 +9,7 @@ import (
 	"raftarium/docs/scenarios"
 )
 
-func TestTheEditionOfAFilmChangesWithItsScenarioAndItsSource(t *testing.T) {
+func TestAFilmsHashChangesWithItsScenarioAndItsSource(t *testing.T) {
 	edition := func(source fs.FS, lesson string) string {
 		files, err := Files(source, Options{Article: sampleArticle, Course: []scenarios.Scenario{scenarios.New("own", lesson)}})
 		if err != nil {
@@ -24,7 +24,7 @@ func TestTheEditionOfAFilmChangesWithItsScenarioAndItsSource(t *testing.T) {
 
 	first := edition(raftarium.Source, "at 1s crash s2")
 	if again := edition(raftarium.Source, "at 1s crash s2"); first == "" || again != first {
-		t.Errorf("the same site has %s and %s, want one edition", first, again)
+		t.Errorf("two builds of the same site have %q and %q, want one edition", first, again)
 	}
 	if edition(raftarium.Source, "at 1s crash s3") == first {
 		t.Errorf("another scenario also has %v, want a new edition", first)
@@ -34,11 +34,11 @@ func TestTheEditionOfAFilmChangesWithItsScenarioAndItsSource(t *testing.T) {
 	}
 }
 
-func TestEachFileThatAPageLoadsHasAnEdition(t *testing.T) {
+func TestEachFileThatAPageLoadsHasAHashInItsAddress(t *testing.T) {
 	loaded := regexp.MustCompile(`(?:src|srcset|stylesheet" href)="([^"?]*)"`)
 	for name, data := range buildOnce(t) {
 		if match := loaded.FindSubmatch(data); match != nil && name != indexName {
-			t.Errorf("%s loads %s without an edition", name, match[1])
+			t.Errorf("%s loads %s without an edition, want ?HASH after its name", name, match[1])
 		}
 	}
 }

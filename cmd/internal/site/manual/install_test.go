@@ -16,12 +16,12 @@ func TestTheRepositoryIsThePartBeforeBlob(t *testing.T) {
 		"https://blob/files":                    {home: "https://blob/files"},
 	} {
 		if got := parseSource(source); got != want {
-			t.Errorf("%q gives %+v, want %+v", source, got, want)
+			t.Errorf("parseSource(%q) = %+v, want %+v", source, got, want)
 		}
 	}
 }
 
-func TestInstallationFitsTheSource(t *testing.T) {
+func TestInstallInstructionsFollowTheSourceAddress(t *testing.T) {
 	for source, want := range map[string][]string{
 		"":                          {`id="installation"`, "the owner of this site"},
 		"https://example.org/files": {`href="https://example.org/files"`, "</header>", `id="installation"`, `href="https://example.org/files"`},
@@ -35,11 +35,11 @@ func TestInstallationFitsTheSource(t *testing.T) {
 
 		readme := string(files["readme.html"])
 		if got := strings.Contains(readme, "git clone"); got != strings.Contains(source, "/blob/") {
-			t.Errorf("with %q, the page tells the reader to clone: %v, want %v", source, got, !got)
+			t.Errorf("with the source %q, the page tells the reader to clone: %v, want %v", source, got, !got)
 		}
 		for _, text := range []string{"checkout", "#publishing"} {
 			if strings.Contains(readme, text) {
-				t.Errorf("with %q, the page has %q, want no such text", source, text)
+				t.Errorf("with the source %q, the page has %q, want no such text", source, text)
 			}
 		}
 	}

@@ -54,7 +54,7 @@ func sampleArticle(s scenarios.Scenario, requests []article.Request) (a article.
 	return a, nil
 }
 
-func TestALessonHasItsOwnOrderAndFoldsItsAnswers(t *testing.T) {
+func TestALessonPageKeepsTheOrderOfItsStopsAndFoldsItsAnswers(t *testing.T) {
 	files := buildOne(t, Options{Article: sampleArticle, Course: []scenarios.Scenario{scenarios.New("own", "")}}, "course-own.html")
 	wantInOrder(t, files, "course-own.html", "film.js", "<main",
 		"At &lt;first&gt;", `data-film="course-own.1"`, "<svg>", `href="../index.html#open=own&amp;step=1"`,
@@ -75,7 +75,7 @@ func TestThePictureAfterAQuestionIsCovered(t *testing.T) {
 		got = append(got, s.Spoils)
 	}
 	if want := []int{0, 0, 1, 0, 3, 0}; !slices.Equal(got, want) { // the third stop is folded below its question
-		t.Errorf("the pictures are covered until the questions %v, want %v", got, want)
+		t.Errorf("got %v as the question that covers each stop's picture (0 for none), want %v", got, want)
 	}
 }
 
@@ -104,7 +104,7 @@ func TestTheFiguresOfACourseBeyondTheLimitAreStill(t *testing.T) {
 		players += strings.Count(string(data), "data-film")
 		films += strings.Count(name, ".wide.js")
 	}
-	expect.Equal(t, "figures", figures, figuresPerLesson*len(o.Course))
+	expect.Equal(t, "figures in the course", figures, figuresPerLesson*len(o.Course))
 	expect.Equal(t, "figures with a player", players, maxCourseFilms)
 	expect.Equal(t, "film files", films, maxCourseFilms)
 	if want := "the course has 204 figures, but only the first 200 get a film; the other 4 are still pictures"; !strings.Contains(notes.String(), want) {
@@ -125,6 +125,6 @@ func TestEachLessonOfACourseHasAPageOfItsOwn(t *testing.T) {
 	}
 	wantInOrder(t, files, "lesson-1.html", "Chapter 1", "index.html#s=", "<h1")
 	if strings.Contains(string(files["index.html"]), "course-empty") {
-		t.Error("the front page lists a file without stops")
+		t.Error("the front page lists course-empty, want no entry for a lesson without stops")
 	}
 }

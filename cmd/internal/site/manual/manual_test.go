@@ -54,7 +54,7 @@ func wantInOrder(t *testing.T, files map[string][]byte, name string, texts ...st
 	for _, text := range texts {
 		var found bool
 		if _, rest, found = strings.Cut(rest, text); !found {
-			t.Errorf("%s lacks %q at its place in %q", name, text, texts)
+			t.Errorf("%s: %q is missing or too early, want these texts in order: %q", name, text, texts)
 			return
 		}
 	}
@@ -75,7 +75,8 @@ func TestNoLinkIsDead(t *testing.T) {
 				}
 				loadsExternal := match[1] != "a" && strings.Contains(address, "//") && !strings.HasPrefix(address, "data:")
 				if loadsExternal || !leadsSomewhere(address, files, o) {
-					t.Errorf("%s refers to %s, which the site lacks", name, address)
+					t.Errorf("with the source %q, %s refers to %s in <%s>, want a target that exists, and on this site unless it's a link",
+						o.Source, name, address, match[1])
 				}
 			}
 		}
@@ -156,7 +157,7 @@ func TestEveryPageListsAllPagesAndLeadsToTheNext(t *testing.T) {
 			continue
 		}
 		if !slices.Contains(pages, name) {
-			t.Errorf("the links to the next page never reach %s", name)
+			t.Errorf("the links to the next page never reach %s, want them to visit every page", name)
 		}
 		wantInOrder(t, files, name, append(list, "<main")...)
 	}
@@ -230,7 +231,7 @@ func TestEveryPageHasAnAudience(t *testing.T) {
 	inFolders, _ := fs.Glob(raftarium.Source, "docs/*/*.md")
 	for _, file := range slices.Concat(guides, exercises, inFolders) {
 		if pageName(file) == "" {
-			t.Errorf("%s is missing from audiences", file)
+			t.Errorf("%s has no page in the manual: add it to audiences", file)
 		}
 	}
 }

@@ -29,14 +29,14 @@ func TestAModelHasItsChallengeAndItsTable(t *testing.T) {
 	wantInOrder(t, files, "lesson-6.html", `data-model="some"`, table+"?", "<code>a&lt;b</code>?", "Guess", "Count", "<svg>wide", "It holds.")
 	wantInOrder(t, files, table, "table of some")
 	if !slices.Contains(DrawnFiles(), table) {
-		t.Errorf("DrawnFiles lacks %s", table)
+		t.Errorf("DrawnFiles lacks %s, want a model's table listed", table)
 	}
 }
 
 func TestAMisplacedModelIsAnError(t *testing.T) {
 	for _, text := range []string{"<!-- model: a -->\n", strings.Repeat("<!-- model: a -->\n\nCan you?\n\n", 2)} {
 		if _, err := Files(withChapter(text), Options{}); err == nil || !strings.Contains(err.Error(), "one model") {
-			t.Errorf("%q gives the error %v, want one about its model", text, err)
+			t.Errorf("%q gives the error %v, want \"one model\" in it", text, err)
 		}
 	}
 }

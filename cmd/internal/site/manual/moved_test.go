@@ -125,7 +125,7 @@ func TestEveryReleasedAnchorLeadsToASection(t *testing.T) {
 			t.Errorf("%s has not moved: remove it from movedSections", former)
 		}
 		if isForward(address) {
-			t.Errorf("%s leads to %s, which has moved too", former, address)
+			t.Errorf("%s leads to %s, which has moved too: put the final address in movedSections", former, address)
 		}
 	}
 }

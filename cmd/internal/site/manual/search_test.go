@@ -55,7 +55,7 @@ func TestIndexHasStopWordsSynonymsAndQuestions(t *testing.T) {
 }
 
 // The manual knows so many words that it could hide the answers about Raft, or answer anything.
-func TestThePagesOfTheManualDisplaceNoAnswer(t *testing.T) {
+func TestManualPagesNeitherOutrankAnswersNorAnswerUnrelatedQueries(t *testing.T) {
 	slow.Test(t, "converts the manual and ranks many queries")
 	sections, err := Sections(raftarium.Source)
 	if err != nil {
@@ -102,7 +102,7 @@ func TestThePolicyAllowsTheScriptOfTheFrontPage(t *testing.T) {
 	files := buildOne(t, Options{}, frontPage)
 	script := regexp.MustCompile(`<script>(.+)</script>`).FindSubmatch(files[frontPage])
 	if script == nil {
-		t.Fatal("the front page has no script of its own")
+		t.Fatal("the front page has no inline script, want one")
 	}
 	sum := sha256.Sum256(script[1])
 	wantInOrder(t, files, frontPage, "'sha256-"+base64.StdEncoding.EncodeToString(sum[:])+"'", "<script>", `rel="stylesheet"`)

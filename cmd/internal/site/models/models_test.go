@@ -59,7 +59,7 @@ func TestATourGoesFromTheWrongRuleToRaft(t *testing.T) {
 		showsWin := false
 		for _, at := range m.tour {
 			if !slices.Contains(all, at) {
-				t.Fatalf("%s: no reader can reach %+v", name, at)
+				t.Fatalf("%s: the tour has the unreachable position %+v, want only reachable ones", name, at)
 			}
 			showsWin = showsWin || m.view(at, laptop).won
 		}
@@ -112,7 +112,7 @@ func TestEachPictureIsWellFormed(t *testing.T) {
 				t.Errorf("%s %+v has %d keys, want one for each of its %d pieces", name, at, len(keys), len(svg.Pieces))
 			}
 			if len(v.sliders) > 3 {
-				t.Errorf("%s %+v has %d grips, want at most 3", name, at, len(v.sliders))
+				t.Errorf("%s %+v has %d sliders, want at most 3", name, at, len(v.sliders))
 			}
 		}
 	}
@@ -139,6 +139,6 @@ func TestEachTableIsSmall(t *testing.T) {
 
 func TestAnUnknownNameGetsTheListOfModels(t *testing.T) {
 	if _, err := Find("vote"); err == nil || !strings.Contains(err.Error(), "restriction votes") {
-		t.Errorf("got the error %v, want one with the names", err)
+		t.Errorf(`Find("vote"): got the error %v, want one that lists "restriction votes"`, err)
 	}
 }

@@ -36,21 +36,21 @@ func claimsOf(t *testing.T, m model, at sim.Position) claims {
 func (c claims) shows(key, text string, want bool) {
 	c.Helper()
 	if got := strings.Contains(shown(c.picture, key), text); got != want {
-		c.Errorf("%+v: %s has %q: %t, want %t", c.at, key, text, got, want)
+		c.Errorf("at %+v, the picture's piece %s shows %q: got %t, want %t\n%s", c.at, key, text, got, want, shown(c.picture, key))
 	}
 }
 
 func (c claims) says(text string, want bool) {
 	c.Helper()
 	if got := strings.Contains(c.caption, text); got != want {
-		c.Errorf("%+v: %q has %q: %t, want %t", c.at, c.caption, text, got, want)
+		c.Errorf("at %+v, the caption %q says %q: got %t, want %t", c.at, c.caption, text, got, want)
 	}
 }
 
 func (c claims) wins(want bool) {
 	c.Helper()
 	if c.won != want {
-		c.Errorf("%+v: the reader wins: %t, want %t", c.at, c.won, want)
+		c.Errorf("at %+v, the reader wins: got %t, want %t", c.at, c.won, want)
 	}
 }
 

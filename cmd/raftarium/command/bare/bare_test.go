@@ -8,7 +8,7 @@ import (
 	"raftarium/netsim/cluster/script"
 )
 
-func TestElsewhereSuggestsRunExceptForARecording(t *testing.T) {
+func TestWithoutADisplayTheAdviceIsRunOrWebForARecording(t *testing.T) {
 	for _, c := range []struct {
 		opening Opening
 		want    string

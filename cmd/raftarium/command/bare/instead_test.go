@@ -74,9 +74,9 @@ func TestRunChildSignalsTheChildBeforeKillingIt(t *testing.T) {
 		{"ends by itself", "", false, true, 0, "<nil>", ""},
 		{"was terminated", "", true, false, 0, "the verdict has status 15", "terminated"},
 		{"ends by the signal", noHandler, true, false, 0, "the verdict has status 143", ""},
-		{"has to be asked", "", false, false, 1, "the verdict has status 2", "interrupt"},
-		{"is deaf", "interrupt terminated", false, false, 2, "signal: killed", "interrupt"},
-		{"is deaf and was terminated", "interrupt terminated", true, false, 2, "signal: killed", "terminated"},
+		{"ends after an interrupt", "", false, false, 1, "the verdict has status 2", "interrupt"},
+		{"ignores signals", "interrupt terminated", false, false, 2, "signal: killed", "interrupt"},
+		{"ignores signals and was terminated", "interrupt terminated", true, false, 2, "signal: killed", "terminated"},
 	} {
 		t.Run(c.name, func(t *testing.T) {
 			self, err := os.Executable()

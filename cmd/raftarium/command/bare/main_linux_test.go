@@ -39,7 +39,7 @@ func interruptCommand(t *testing.T, word string, sig syscall.Signal, args ...str
 			sent = true
 			for range 2 { // timeout sends the signal to its program, and then to the process group of both
 				if err := cmd.Process.Signal(sig); err != nil {
-					t.Error(err)
+					t.Errorf("sending the signal %q: %v", sig, err)
 				}
 			}
 		}
@@ -60,7 +60,7 @@ func TestAnInterruptedRunReportsAndEndsByTheSignal(t *testing.T) {
 		var r report
 		state, out := interruptCommand(t, "is done", sig, "run", "--json", "--explain", "--for", "24h")
 		if !state.Signaled() || state.Signal() != sig {
-			t.Errorf("%v: got the wait status %#x, want an end by that signal", sig, state)
+			t.Errorf("got the signal %q and exit status %d, want an end by the signal %q", state.Signal(), state.ExitStatus(), sig)
 		}
 		expect.Equal(t, sig.String()+": error from decoding the report", json.Unmarshal([]byte(out), &r), nil)
 		expect.Equal(t, sig.String()+": interrupted", r.Interrupted, true)
@@ -104,7 +104,7 @@ func TestOneInterruptEndsALoopOfTheShell(t *testing.T) {
 			if !typed && strings.Contains(line, word) {
 				typed = true
 				if _, err := io.WriteString(screen, "\x03"); err != nil {
-					t.Error(err)
+					t.Errorf("flags %q: typing Ctrl-C: %v", args, err)
 				}
 			}
 			if !strings.Contains(line, "s  ") { // the narration is long
@@ -137,7 +137,7 @@ func TestAHangupLetsTheRunReportBeforeItEnds(t *testing.T) {
 
 	state, out := interruptCommand(t, "is done", syscall.SIGHUP, "run", "--json", "--explain", "--for", "24h")
 	if !state.Signaled() || state.Signal() != syscall.SIGHUP {
-		t.Errorf("got the wait status %#x, want an end by SIGHUP", state)
+		t.Errorf("got the signal %q and exit status %d, want an end by SIGHUP", state.Signal(), state.ExitStatus())
 	}
 	expect.Contains(t, "the report", out, `"interrupted": true`)
 }

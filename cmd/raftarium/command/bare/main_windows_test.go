@@ -32,6 +32,6 @@ func TestADoubleClickOpensTheWindow(t *testing.T) {
 	explorer := testdir.CopyOfProgram(t, "explorer")
 	got, err := exec.CommandContext(t.Context(), explorer, testdir.CopyOfProgram(t, "clicked")).CombinedOutput()
 	if want := "the window is open, error <nil>"; string(got) != want {
-		t.Errorf("got %q (%v), want %q", got, err, want)
+		t.Errorf("the program that Explorer started printed %q (error: %v), want %q", got, err, want)
 	}
 }

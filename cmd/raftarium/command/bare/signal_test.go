@@ -35,7 +35,7 @@ func TestInterruptEndsBySignalOrWithAFinding(t *testing.T) {
 		{"another program that was terminated", context.Canceled, 143, false, syscall.SIGTERM},
 	} {
 		if got := exitSignal(c.cause, c.status, func() bool { return c.terminal }); got != c.want {
-			t.Errorf("%s: got the exit signal %d, want %d", c.name, got, c.want)
+			t.Errorf("%s: got the exit signal %q, want %q (signal 0 is a normal exit)", c.name, got, c.want)
 		}
 	}
 }

@@ -13,14 +13,14 @@ import (
 func TestCheckProgramAcceptsItsOwnCheckout(t *testing.T) {
 	const root = "../../../.."
 	if err := CheckProgram(root); err != nil {
-		t.Error(err)
+		t.Errorf("CheckProgram(%q) = %v, want no error", root, err)
 	}
 	if got := Unlisted(root); got != nil {
 		t.Errorf("got the unlisted exercises %q, want none", got)
 	}
 	for _, folder := range sharedFolders {
 		if len(programFiles(raftarium.Source, folder)) == 0 {
-			t.Errorf("the program has no file in %s", folder)
+			t.Errorf("the program embeds no file from %s, want some from each shared folder", folder)
 		}
 	}
 }
@@ -54,11 +54,11 @@ func TestOnlyAChangeOfTestsOrSolutionsNeedsANewProgram(t *testing.T) {
 			"removed": {with("Points: 1"), fstest.MapFS{}},
 		} {
 			if got := changedFiles(sources[0], sources[1]); !slices.Equal(got, want) {
-				t.Errorf("%s is %s: got %q, want %q", name, change, got, want)
+				t.Errorf("%s is %s: got the changed files %q, want %q", name, change, got, want)
 			}
 		}
 		if got := changedFiles(with("a\nb\n"), with("a\r\nb\r\n")); got != nil {
-			t.Errorf("%s has other line endings: got %q, want no change", name, got)
+			t.Errorf("%s has other line endings: got the changed files %q, want none", name, got)
 		}
 	}
 }

@@ -80,7 +80,7 @@ func TestAnAnswerKeyHasTheSingleAnswersInOrder(t *testing.T) {
 		}
 		got, text := ask(strings.Fields(asked)...)
 		if !reflect.DeepEqual(got, want) {
-			t.Errorf("%s gives %+v, want %+v", asked, got, want)
+			t.Errorf("--about %s gives\n%+v\nwant the answers to %s:\n%+v", asked, got, singles, want)
 		}
 		for _, a := range want {
 			_, rest, found := strings.Cut(text, a.Question+"\n")
@@ -98,8 +98,8 @@ func TestTheScenarioOfAnAnswerRuns(t *testing.T) {
 	if err := json.Unmarshal([]byte(stdout), &out); err != nil {
 		t.Fatalf("decoding the answer: %v\n%s", err, stdout)
 	}
-	expect.Equal(t, "the decision", out.Answer.Decision, "yes")
-	expect.Equal(t, "number of votes", len(out.Answer.Votes), 5)
+	expect.Equal(t, "the answer to safe 2 2", out.Answer.Decision, "yes")
+	expect.Equal(t, "number of votes in\n"+stdout, len(out.Answer.Votes), 5)
 	r := invoke(t, out.Answer.Scenario, "run", "-", "--explain")
 	r.wantStatus(StatusOK)
 	r.wantInStdout("No server has entry 2 of term 2")

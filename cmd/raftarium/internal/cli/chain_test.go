@@ -42,7 +42,7 @@ func texts(lines []chainLine) (list []string) {
 	return list
 }
 
-func TestAChainTellsARepetitionInOneLine(t *testing.T) {
+func TestAChainOfCausesFoldsRepeatedEventsIntoOneLine(t *testing.T) {
 	got := texts(chainLines(beats(3, 2), nil))
 	want := []string{
 		"   0.000000s  the run starts (event 1)",
@@ -76,7 +76,7 @@ func TestSharedPrefixOfCausesIsPrintedOnce(t *testing.T) {
 	if err := r.print(&b, postmortem.Style{}); err != nil {
 		t.Fatal(err)
 	}
-	expect.Equal(t, "copies of the shared event b", strings.Count(b.String(), "2s  b"), 1)
+	expect.Equal(t, "copies of the shared event b in\n"+b.String(), strings.Count(b.String(), "2s  b"), 1)
 	expect.Contains(t, "the report", b.String(), "(the same events as above, up to 3.000000s)\n", "4s  d2")
 }
 
@@ -138,7 +138,7 @@ func TestAChainSaysWhereTheMissingRuleMattered(t *testing.T) {
 				return !slices.ContainsFunc(c.want, func(part string) bool { return !strings.Contains(line, part) })
 			})
 			if at < 0 {
-				t.Errorf("no line has %q:\n%s", c.want, strings.Join(texts(causes), "\n"))
+				t.Errorf("want a line with all of %q in the chain of causes:\n%s", c.want, strings.Join(texts(causes), "\n"))
 			}
 			for _, line := range causes {
 				if line.marked != strings.Contains(line.text, " <- without ") {
@@ -176,7 +176,7 @@ at 300ms timeout s4
 `
 
 // A late heartbeat makes S2 delete an entry, which S1 then applies without a majority.
-func TestTheLastDifferenceIsMarkedAtAnyServer(t *testing.T) {
+func TestAMissingRulesLastEffectIsMarkedEvenAtAnotherServer(t *testing.T) {
 	const run = "servers 3\nclients 3\nseed 4\nfor 6s\nfaults crash,partition,pause\nloss 5%\nduplicate 3%\nreorder 3%\nkeys 2\nwithout truncate-only-on-conflict\n"
 	sc, err := script.Parse(strings.NewReader(run), "")
 	if err != nil {
@@ -204,7 +204,7 @@ func TestTheStoryAndTheChainMarkTheServerOfTheViolation(t *testing.T) {
 		event + ` <- without keep-vote-within-term(?s:.*)the chain of causes:`,
 	} {
 		if !regexp.MustCompile(want).MatchString(out.String()) {
-			t.Errorf("the output lacks %q:\n%s", want, &out)
+			t.Errorf("want a match for %q in:\n%s", want, &out)
 		}
 	}
 }
@@ -217,7 +217,7 @@ func TestUserTextThatLooksLikeAMarkIsNotMarked(t *testing.T) {
 		t.Fatalf("got the chain %q, want one line", lines)
 	}
 	expect.Contains(t, "the line", lines[0].text, action.Text)
-	expect.Equal(t, "the line is marked", anyMarked(lines), false)
+	expect.Equal(t, "the note is marked as the effect of a missing rule", anyMarked(lines), false)
 }
 
 // A stall that lasts to the end of the run appears only in the final verdict.

@@ -40,20 +40,20 @@ func TestJSONIsExactlyOneObjectWithExactlyTheseFields(t *testing.T) {
 		dec := json.NewDecoder(strings.NewReader(stdout))
 		var got map[string]any
 		if err := dec.Decode(&got); err != nil {
-			t.Fatalf("%v: %v in\n%s", args, err, stdout)
+			t.Fatalf("%v: decoding the report: %v in\n%s", args, err, stdout)
 		}
 		if err := dec.Decode(new(any)); !errors.Is(err, io.EOF) {
-			t.Errorf("%v: something follows the object: %v", args, err)
+			t.Errorf("%v: reading past the JSON object gives the error %v, want EOF", args, err)
 		}
 		fields := func(m map[string]any, names string) {
 			t.Helper()
 			for name := range strings.FieldsSeq(names) {
 				if _, ok := m[name]; !ok {
-					t.Errorf("no field %s in %v", name, m)
+					t.Errorf("%v: want the field %s in %v", args, name, m)
 				}
 			}
 			if n := len(strings.Fields(names)); len(m) != n {
-				t.Errorf("%d fields, want %d, in %v", len(m), n, m)
+				t.Errorf("%v: got the object %v, want exactly the %d fields %s", args, m, n, names)
 			}
 		}
 		fields(got, "seed servers clients virtual_seconds wall_seconds events messages elections ops committed verdict digest"+more)
@@ -109,7 +109,7 @@ func TestARunCanBeInterrupted(t *testing.T) {
 	ctx, cancel := context.WithCancel(t.Context())
 	cancel()
 	status, stdout, stderr := command(ctx, program(), "", true, "run", "--json")
-	expect.Equal(t, "status", status, StatusFailed)
+	expect.Equal(t, "exit status", namedStatus(status), StatusFailed)
 	expect.Contains(t, "stdout", stdout, `"interrupted": true`)
 	expect.Contains(t, "stderr", stderr, "interrupted at 0s of 1m0s")
 }
@@ -140,7 +140,7 @@ func TestInterruptedRunReportsItsFindings(t *testing.T) {
 		status := Main(ctx, program(), args, Streams{
 			Out: noticing{&stdout, "Violation of", cancel}, Err: noticing{&stderr, "Violation of", cancel},
 		})
-		expect.Equal(t, form+": status", status, StatusUnsafe)
+		expect.Equal(t, form+": exit status", namedStatus(status), StatusUnsafe)
 		expect.Contains(t, form+": stderr", stderr.String(), "interrupted at ")
 		if _, err := os.Stat(history); err != nil {
 			t.Errorf("%s: the history wasn't written: %v", form, err)
@@ -157,7 +157,7 @@ func TestInterruptedRunReportsItsFindings(t *testing.T) {
 			} `json:"verdict"`
 		}
 		expect.Equal(t, "error from decoding the report", json.Unmarshal(stdout.Bytes(), &got), nil)
-		expect.Equal(t, "interrupted", got.Interrupted, true)
+		expect.Equal(t, "the JSON field interrupted", got.Interrupted, true)
 		expect.Equal(t, "verdict.safety", got.Verdict.Safety, false)
 		if got.Seconds <= 0 || got.Seconds > 3600 {
 			t.Errorf("the run stopped at %vs, want a time within its first hour", got.Seconds)
@@ -187,11 +187,12 @@ func TestRulesAreListedWithNothingMissing(t *testing.T) {
 	for _, r := range list {
 		for _, field := range []string{"name", "kind", "layer", "defends", "section", "summary"} {
 			if text, ok := r[field].(string); !ok || text == "" {
-				t.Errorf("%v has no %s", r, field)
+				t.Errorf("got the rule %v, want a text in its field %s", r, field)
 			}
 		}
 		if n, ok := r["seeds"].(float64); !ok || n < 1 && r["kind"] != "cost" {
-			t.Errorf("%v: nobody knows how many seeds the hunt needs: go run ./tests/tools/seeds > cmd/raftarium/internal/cli/seeds.txt", r["name"])
+			t.Errorf("%v: got no number of seeds for a hunt; regenerate them with go run ./tests/tools/seeds > cmd/raftarium/internal/cli/seeds.txt",
+				r["name"])
 		}
 	}
 }
@@ -203,7 +204,7 @@ func TestWaitingForAScenarioCanBeInterrupted(t *testing.T) {
 	var stderr strings.Builder
 	cancel()
 	status := Main(ctx, program(), []string{"run", "-"}, Streams{In: in, Out: io.Discard, Err: &stderr})
-	expect.Equal(t, "status", status, StatusFailed)
+	expect.Equal(t, "exit status", namedStatus(status), StatusFailed)
 	expect.Contains(t, "stderr", stderr.String(), "interrupted while reading")
 }
 
@@ -216,7 +217,7 @@ func TestAResultThatCannotBeWrittenIsAFailure(t *testing.T) {
 	for _, args := range [][]string{{"rules"}, {"rules", "--json"}, {"run", "--for", "10ms"}, {"run", "--for", "10ms", "--json"}} {
 		var stderr strings.Builder
 		status := Main(t.Context(), program(), args, Streams{In: strings.NewReader(""), Out: full{}, Err: &stderr})
-		expect.Equal(t, fmt.Sprint("status of ", args), status, StatusFailed)
+		expect.Equal(t, fmt.Sprint("exit status of ", args), namedStatus(status), StatusFailed)
 		expect.Contains(t, fmt.Sprint("stderr of ", args), stderr.String(), "no room")
 	}
 }

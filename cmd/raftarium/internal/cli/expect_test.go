@@ -80,7 +80,7 @@ func TestFailedExpectationNamesTheExtensionsThatAreOn(t *testing.T) {
 			_, out, _ := command(t.Context(), program(), lectureHeader+c.lines, false, strings.Fields("run - "+c.flags)...)
 			_, rest, _ := strings.Cut(out, "extensions that are on: ")
 			named, _, _ := strings.Cut(rest, "\n")
-			expect.Equal(t, "the named extensions", named, c.extensions)
+			expect.Equal(t, "the extensions named in\n"+out, named, c.extensions)
 			expect.Equal(t, "suggests --explain", strings.Contains(out, "add --explain"), c.suggestsExplain)
 		})
 	}
@@ -92,7 +92,7 @@ func TestExplainTellsTenThousandNotesOfOneInstant(t *testing.T) {
 	expect.Equal(t, "notes in the output", strings.Count(out, "שלום"), 10_000)
 }
 
-func TestRunTakesNamesAndSuggestsThem(t *testing.T) {
+func TestRunAcceptsAScenarioNameAndSuggestsOneForATypo(t *testing.T) {
 	for arg, want := range map[string]string{"election": "state at", "#open=election": "state at", "electoin": `did you mean "election"`, "#open=electoin": `did you mean "election"`} {
 		invoke(t, "", "run", arg, "--at", "1ms").wantInOutput(want)
 	}

@@ -57,7 +57,7 @@ func TestTheExplanationOfAFailedTestHasOnlyItsCauses(t *testing.T) {
 		if !strings.HasPrefix(first, "FAIL example, at ") || !strings.HasSuffix(first, ": the message") {
 			t.Errorf(`got the first line %q, want "FAIL example, at ...: the message"`, first)
 		}
-		expect.Equal(t, "the last line, which repeats the first", last, first)
+		expect.Equal(t, "the last line, which must repeat the first", last, first)
 		if len(lines) > 60 {
 			t.Errorf("got %d lines, want at most 60\n%v", len(lines), r)
 		}

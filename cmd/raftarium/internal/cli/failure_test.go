@@ -127,7 +127,7 @@ func TestReportOfADisabledRuleFitsAndNamesIt(t *testing.T) {
 	checkReport := func(rule, text string) {
 		out, _ := runStyled(t, onScreen, text, "run", "-")
 		checkFits(t, rule, lastReport(out))
-		expect.Contains(t, "the report", lastReport(out), "^ "+rule+" is off")
+		expect.Contains(t, "the report without "+rule, lastReport(out), "^ "+rule+" is off")
 	}
 	for _, rule := range sample(lesson.Names()) {
 		text, _ := lesson.For(rule)
@@ -144,7 +144,7 @@ func TestReportOfASeededBugFitsAndNamesNoRule(t *testing.T) {
 		report := lastReport(out)
 		checkFits(t, bug.Name, report)
 		if strings.Contains(out, bug.Rule) || strings.Contains(report, " is off") {
-			t.Errorf("%s reveals %s:\n%s", bug.Name, bug.Rule, out)
+			t.Errorf("bug %s: want neither its rule %s nor \"is off\" in:\n%s", bug.Name, bug.Rule, out)
 		}
 	}
 }

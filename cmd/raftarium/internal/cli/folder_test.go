@@ -59,7 +59,7 @@ func TestAFolderWarnsOfAFailedExpectation(t *testing.T) {
 	course, err := readCourse(t.Context(), dir, program(), Streams{Err: &diag})
 	expect.Equal(t, "readCourse's error", err, nil)
 	expect.Equal(t, "files in the course", len(course), 2)
-	expect.Equal(t, "lines of warnings", strings.Count(diag.String(), "\n"), 1)
+	expect.Equal(t, fmt.Sprintf("lines in the warnings %q", &diag), strings.Count(diag.String(), "\n"), 1)
 	expect.Contains(t, "the warning", diag.String(), "b.txt: future 2: `at 1s expect s2 leads` fails")
 }
 
@@ -93,7 +93,7 @@ func TestAFolderIsRefusedIfATaskFailsInRun(t *testing.T) {
 		status, _, _ := command(t.Context(), program(), "", false, "run", filepath.Join(dir, "a.txt"))
 		_, err := readCourse(t.Context(), dir, program(), Streams{})
 		if failsInRun := status == StatusExpectation; failsInRun != (err != nil) {
-			t.Errorf("run has the status %d and web the error %v, want both or neither to fail for:\n%s", status, err, text)
+			t.Errorf("run has the status %v and web the error %v, want both or neither to fail for:\n%s", namedStatus(status), err, text)
 		}
 		expect.Contains(t, "web's error for\n"+text, fmt.Sprint(err), want)
 	}

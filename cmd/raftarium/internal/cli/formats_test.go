@@ -16,11 +16,11 @@ import (
 	"raftarium/netsim/cluster/script"
 )
 
-func TestScenariosAreInputsAndOnlyFormattedOnesAreOurs(t *testing.T) {
+func TestScenariosAreRecognizedAndOnlyUneditedSavesCountAsGenerated(t *testing.T) {
 	for _, file := range scenarios.All() {
 		kind := inputKind(file.Text)
-		expect.Equal(t, file.File()+" holds a scenario or logs", kind == scenarioInput || kind == logsInput, true)
-		expect.Equal(t, file.File()+" is generated", isGeneratedScenario(file.Text), false)
+		expect.Equal(t, file.File()+" is recognized as a scenario or logs (its kind is '"+kind+"')", kind == scenarioInput || kind == logsInput, true)
+		expect.Equal(t, file.File()+" counts as generated as we ship it", isGeneratedScenario(file.Text), false)
 
 		sc, err := script.Parse(strings.NewReader(file.Text), file.File())
 		if err != nil {
@@ -30,12 +30,12 @@ func TestScenariosAreInputsAndOnlyFormattedOnesAreOurs(t *testing.T) {
 		if _, err := sc.WriteTo(&saved); err != nil {
 			t.Fatal(err)
 		}
-		expect.Equal(t, file.File()+" is generated once saved", isGeneratedScenario(saved.String()), true)
-		expect.Equal(t, file.File()+" is generated with a comment", isGeneratedScenario(saved.String()+"# mine\n"), false)
+		expect.Equal(t, file.File()+" counts as generated after WriteTo", isGeneratedScenario(saved.String()), true)
+		expect.Equal(t, file.File()+" counts as generated after a user adds a comment", isGeneratedScenario(saved.String()+"# mine\n"), false)
 	}
 }
 
-func TestHistoriesAreInputs(t *testing.T) {
+func TestHistoryFilesAreRecognizedAsInput(t *testing.T) {
 	for seed := range uint64(50) {
 		text := history.Generate(seed).Text
 		expect.Equal(t, "the input kind of\n"+text, inputKind(text), historyInput)
@@ -65,5 +65,5 @@ func TestALabelledPNGIsValid(t *testing.T) {
 	}
 
 	_, err := png.Decode(strings.NewReader(outfile.Peek(name)))
-	expect.Equal(t, "the decoder's error", err, nil)
+	expect.Equal(t, "the error from decoding the saved PNG", err, nil)
 }

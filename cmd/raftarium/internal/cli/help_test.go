@@ -29,5 +29,5 @@ func TestHelpExplainsEachBuiltInScenario(t *testing.T) {
 func TestHelpRefusesAScenarioAfterACommand(t *testing.T) {
 	r := invoke(t, "", "help", "run", "intro")
 	r.wantStatus(StatusMisuse)
-	expect.Equal(t, "stdout", r.stdout, "")
+	expect.Equal(t, "stdout of help run intro", r.stdout, "")
 }

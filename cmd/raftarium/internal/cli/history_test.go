@@ -40,7 +40,7 @@ func TestHistoryAsJSONHasUnixTimesAsWritten(t *testing.T) {
 	put := j.Operations[0]
 	const want = "1700000000000000001 1700000000000000002 1700000000000000003"
 	if got := fmt.Sprintf("%s %s %s", put.Start, put.Point, *put.End); got != want {
-		t.Errorf("got the times %s, want %s", got, want)
+		t.Errorf("the put's start, linearization point and end are %s, want %s", got, want)
 	}
 }
 
@@ -51,9 +51,9 @@ func TestHistoryAsJSONHasPointsResultsAndALink(t *testing.T) {
 		t.Fatalf("decoding the output: %v\n%s", err, errs)
 	}
 	put, get := j.Operations[0], j.Operations[1]
-	expect.Equal(t, "linearizable", j.Linearizable, "yes")
+	expect.Equal(t, "the JSON field linearizable", j.Linearizable, "yes")
 	expect.Equal(t, "the end of the unanswered put", put.End, nil)
-	expect.Equal(t, "the get's point", get.Point, "2.5")
+	expect.Equal(t, "the get's linearization point", get.Point, "2.5")
 	expect.DeepEqual(t, "the get's possible results", get.Results.Values, []string{"", "1"})
 	expect.Equal(t, "x's final values are complete", j.Final["x"].Complete, true)
 	if _, again, errs := command(t.Context(), program(), "", false, "history", j.Link, "--json"); again != out {

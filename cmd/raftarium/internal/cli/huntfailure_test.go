@@ -25,7 +25,7 @@ func TestHuntReportNamesLaterViolationsAndRemainingSteps(t *testing.T) {
 		f.print(&got, []string{"session-table"}, postmortem.Style{})
 		want := "\nlater on, the original run also violates linearizability\n\n" + heading + "\n"
 		if !strings.Contains(got.String(), want) {
-			t.Errorf("got\n%s\nwant it to contain%s", &got, want)
+			t.Errorf("with %d steps left, got the report\n%s\nwant it to contain%s", stepsLeft, &got, want)
 		}
 	}
 }

@@ -44,9 +44,9 @@ func TestHuntCountsRunsWhoseProgressIsNotJudged(t *testing.T) {
 	} {
 		var b strings.Builder
 		c.summary.print(&b, time.Second)
-		expect.Equal(t, name+": status", c.summary.Status, StatusOK)
+		expect.Equal(t, name+": exit status", namedStatus(c.summary.Status), StatusOK)
 		if got := b.String(); !strings.HasPrefix(got, c.begin) || !strings.HasSuffix(got, c.end) {
-			t.Errorf("%s: got %q, want a text from %q to %q", name, got, c.begin, c.end)
+			t.Errorf("%s: got the summary %q, want it to begin with %q and end with %q", name, got, c.begin, c.end)
 		}
 	}
 }
@@ -73,6 +73,6 @@ func TestMergeKeepsTheLowestSeedThatIsNotJudged(t *testing.T) {
 
 	const begin, end = "seed 1, progress not judged: slow \n", "none failed; progress not judged in 3 long runs, first in seed 1\n"
 	if got := m.text(); !strings.HasPrefix(got, begin) || !strings.HasSuffix(got, end) {
-		t.Errorf("got %q, want a text from %q to %q", got, begin, end)
+		t.Errorf("got the merged summary %q, want it to begin with %q and end with %q", got, begin, end)
 	}
 }

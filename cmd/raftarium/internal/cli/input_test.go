@@ -25,7 +25,7 @@ func asUTF16(text string) string {
 	return b.String()
 }
 
-func TestShardsAreMergedAsWindowsSavesThem(t *testing.T) {
+func TestMergeReadsShardsInUTF16(t *testing.T) {
 	dir := t.TempDir()
 	for i, status := range []int{3, 0} {
 		failed := "[]"
@@ -60,7 +60,7 @@ func TestBuiltInScenariosRunByNameUnlessAFileHasIt(t *testing.T) {
 		_, text, _ := command(t.Context(), program(), "", false, help...)
 		for word := range strings.FieldsSeq(text) {
 			if _, ok := scenarios.Find(word); strings.HasSuffix(word, ".txt") && !ok {
-				t.Errorf("%v names %s, which does not come with the program", help, word)
+				t.Errorf("%v names %s, want only built-in scenarios", help, word)
 			}
 		}
 	}
@@ -98,7 +98,7 @@ func TestStepsThatCouldNotBeDoneAreReported(t *testing.T) {
 		t.Errorf("not_done[0] is %q, want it to begin with %q", got.NotDone[0], want)
 	}
 	r := invoke(t, text, "run", "-")
-	expect.Equal(t, "steps listed as not done", strings.Count(r.stdout, "not done: at 1s restart s1: "), 10)
+	expect.Equal(t, "steps listed as not done in\n"+r.stdout, strings.Count(r.stdout, "not done: at 1s restart s1: "), 10)
 	r.wantInStdout("\nnot done: 15 other steps\n")
 }
 
@@ -137,7 +137,7 @@ func TestDropTakesTheNumberInTheTrace(t *testing.T) {
 				return
 			}
 		}
-		t.Fatalf("message %d is not in the second trace", l.Message)
+		t.Fatalf("the trace lacks message %d after its drop, want it listed as lost", l.Message)
 	}
 	t.Fatal("setup: the trace has no delivered message to drop")
 }
@@ -159,7 +159,7 @@ func TestFlagsAreReadAsPeopleTypeThem(t *testing.T) {
 	}
 }
 
-func TestFlagsOfOtherProgramsLeadToOurs(t *testing.T) {
+func TestAnUnknownFlagGetsOurEquivalentSuggested(t *testing.T) {
 	for args, want := range map[string]string{
 		"hunt --seed 42":     "use `--from N --seeds 1`",
 		"web --port 8080":    "use `--addr 127.0.0.1:8080`",

@@ -56,7 +56,7 @@ func TestInterruptedHuntKeepsItsFindings(t *testing.T) {
 		t.Fatal(err)
 	}
 	expect.Equal(t, "the last line is a summary", sum.Summary, true)
-	expect.Equal(t, "the summary's status", sum.Status, StatusUnsafe)
+	expect.Equal(t, "the summary's status", namedStatus(sum.Status), StatusUnsafe)
 	expect.Equal(t, "seeds tried", sum.Tried, uint64(len(lines)-1))
 	if len(sum.Failed) == 0 || sum.Failure == nil {
 		t.Fatalf("want a failed seed and its details in the summary, got %s", lines[len(lines)-1])
@@ -121,7 +121,7 @@ func TestAnInterruptEndsEveryPhase(t *testing.T) {
 						select {
 						case <-t.Context().Done():
 						case <-time.After(time.Minute):
-							t.Errorf("%s: phase %d ignores the interrupt", c.line, phase)
+							t.Errorf("%s: phase %d ignores the interrupt, want the command to end without waiting for it", c.line, phase)
 						}
 					}
 				}
@@ -134,7 +134,7 @@ func TestAnInterruptEndsEveryPhase(t *testing.T) {
 				}}
 				status, stdout, stderr := command(ctx, p, "", false, strings.Fields(c.line+broken)...)
 				what := fmt.Sprintf("%s, interrupted in phase %d: ", c.line, phase)
-				expect.Equal(t, what+"status", status, StatusUnsafe)
+				expect.Equal(t, what+"exit status", namedStatus(status), StatusUnsafe)
 				expect.Contains(t, what+"stdout", stdout, "violation of")
 				expect.Contains(t, what+"stderr", stderr, "interrupted")
 			})

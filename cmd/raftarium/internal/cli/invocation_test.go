@@ -33,7 +33,7 @@ func (r invocation) String() string {
 func (r invocation) wantStatus(want int) {
 	r.t.Helper()
 	if r.status != want {
-		r.t.Errorf("got status %d, want %d\n%v", r.status, want, r)
+		r.t.Errorf("got exit status %v, want %v\n%v", namedStatus(r.status), namedStatus(want), r)
 	}
 }
 
@@ -68,4 +68,16 @@ func (r invocation) wantNotInStdout(parts ...string) {
 			r.t.Errorf("want no %q in stdout\n%v", part, r)
 		}
 	}
+}
+
+// namedStatus is an exit status that prints with its meaning.
+type namedStatus int
+
+func (s namedStatus) String() string {
+	names := map[namedStatus]string{
+		StatusOK: "ok", StatusFailed: "failed", StatusMisuse: "misuse", StatusUnsafe: "unsafe",
+		StatusNotLinear: "not linearizable", StatusNoProgress: "no progress", StatusLinearUnsure: "undecided",
+		StatusExpectation: "failed expectation",
+	}
+	return fmt.Sprintf("%d (%s)", int(s), names[s])
 }

@@ -34,8 +34,8 @@ func TestARunStopsBeforeTheMemoryRunsOut(t *testing.T) {
 	if got.Events < 8*memoryCheckEvents || got.Events > 9*memoryCheckEvents+chunkEvents {
 		t.Errorf("the run stopped after %d events, want %d to %d", got.Events, 8*memoryCheckEvents, 9*memoryCheckEvents+chunkEvents)
 	}
-	expect.Equal(t, "status", status, StatusFailed)
-	expect.Equal(t, "interrupted", got.Interrupted, true)
+	expect.Equal(t, "exit status", namedStatus(status), StatusFailed)
+	expect.Equal(t, "the JSON field interrupted", got.Interrupted, true)
 	expect.Contains(t, "stderr", stderr, "of 10h0m0s: the run needs 800 MB of memory, which leaves too little to spare (the test allows 1000 MB)")
 }
 
@@ -82,11 +82,11 @@ func TestAHuntStopsBeforeTheMemoryRunsOut(t *testing.T) {
 	expect.Equal(t, "error from decoding the last line", json.Unmarshal([]byte(lines[len(lines)-1]), &sum), nil)
 	expect.Equal(t, "the last line is a summary", sum.Summary, true)
 	expect.Equal(t, "seeds tried", sum.Tried, uint64(len(lines)-1))
-	expect.Equal(t, "status", status, StatusFailed)
+	expect.Equal(t, "exit status", namedStatus(status), StatusFailed)
 	expect.Contains(t, "stderr", stderr, "of 1000000 seeds: the run needs 800 MB")
 }
 
-func TestLargeBlocksNeedUnusedAddresses(t *testing.T) {
+func TestALargeAllocationIsRefusedWithoutFreeAddressSpace(t *testing.T) {
 	const mb = 1 << 20
 	for _, c := range []struct {
 		name        string

@@ -31,7 +31,7 @@ func TestProgressFollowsTheWidthOfTheTerminal(t *testing.T) {
 		}
 		blanks := strings.Repeat(" ", cmp.Or(c.width, fallbackWidth)-1)
 		if want := "\r" + blanks + "\r" + c.want + "\r" + blanks + "\r|"; got.String() != want {
-			t.Errorf("%d columns:\n got %q\nwant %q", c.width, got.String(), want)
+			t.Errorf("the progress line, shown and cleared at %d columns:\n got %q\nwant %q", c.width, got.String(), want)
 		}
 	}
 }

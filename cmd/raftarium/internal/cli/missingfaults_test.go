@@ -26,7 +26,7 @@ func TestANoteSaysWhyFaultsAreMissing(t *testing.T) {
 		}
 		got := strings.Join(missingFaultNotes(sc.Config), "\n")
 		if !regexp.MustCompile(want).MatchString(got) {
-			t.Errorf("%q: got the notes %q, want %q", settings, got, want)
+			t.Errorf("%q: got the notes %q, want a match for %q", settings, got, want)
 		}
 	}
 }

@@ -107,7 +107,7 @@ func TestAFailureOpensOneEventBeforeItsViolation(t *testing.T) {
 				wantTime = v.Seconds
 			}
 			if stopped < status {
-				t.Fatalf("--until violation: got status %d, want at least %d", stopped, status)
+				t.Fatalf("--until violation: got status %v, want at least the full run's %v", namedStatus(stopped), namedStatus(status))
 			}
 			expect.Equal(t, "the violation at which --until stops", st.Verdict.Violations[0].Text, v.Text)
 			expect.Equal(t, "the time at which --until stops", st.Time, wantTime)
@@ -124,7 +124,7 @@ func TestARunThatIsTooLongForALinkIsSavedWithItsFlags(t *testing.T) {
 	}
 	rep, _ := decoded[report](t, text, "run", "-", "--without", "session-table")
 	file := strings.Trim(strings.TrimSuffix(strings.TrimPrefix(rep.Open, "raftarium "), " --at violation"), `'"`)
-	expect.Equal(t, "the link", rep.Link, "")
+	expect.Equal(t, "the link to a run that is too long for one", rep.Link, "")
 	if !strings.HasSuffix(file, ".raft") {
 		t.Fatalf("got the command %q, want it to open a .raft file", rep.Open)
 	}
@@ -132,7 +132,7 @@ func TestARunThatIsTooLongForALinkIsSavedWithItsFlags(t *testing.T) {
 	expect.Equal(t, "the next event after opening", opened(t, "", file, "--at", "violation").Events+1, rep.Verdict.Violations[0].Event)
 }
 
-func TestAnAddressStandsForAScenario(t *testing.T) {
+func TestALinkOpensAndRunsLikeItsScenario(t *testing.T) {
 	want := link.Start{Scenario: "servers 3\nfor 1s\n", At: time.Second, Events: 7, Digest: "0123abcd", View: "logs"}
 	direct, _ := decoded[report](t, want.Scenario, "run", "-")
 	for _, prefix := range []string{"", "#", link.DefaultPage + "#", " 127.0.0.1:8777/a/?b=c#"} {
@@ -140,7 +140,7 @@ func TestAnAddressStandsForAScenario(t *testing.T) {
 		expect.Equal(t, "opening "+arg, opened(t, "", arg), want)
 		expect.Equal(t, "opening "+arg+" --at 0s", opened(t, "", arg, "--at", "0s"), link.Start{Scenario: want.Scenario, View: "logs"})
 		if got, _ := decoded[report](t, "", "run", arg); got.Digest != direct.Digest {
-			t.Errorf("%s has digest %s, want %s", arg, got.Digest, direct.Digest)
+			t.Errorf("%s has digest %s, want %s as for the same scenario on stdin", arg, got.Digest, direct.Digest)
 		}
 	}
 }
@@ -152,7 +152,7 @@ func TestRunAtShowsTheSameStateAsTheInterface(t *testing.T) {
 			got, status := decoded[state.State](t, text, "run", "-", "--at", at.String())
 			s := travelTo(t, link.Start{Scenario: text, At: at}).Session()
 			what := fmt.Sprintf("%q at %v: ", length, at)
-			expect.Equal(t, what+"status", status, StatusOK)
+			expect.Equal(t, what+"exit status", namedStatus(status), StatusOK)
 			expect.Equal(t, what+"time", got.Time, at.Seconds())
 			expect.Equal(t, what+"digest", got.Digest, fmt.Sprintf("%016x", s.Digest()))
 		}
@@ -172,11 +172,11 @@ func TestUntilGoesBackToAViolationThatOnlyTheFinalCheckFinds(t *testing.T) {
 		found++
 		st, stopped := decoded[state.State](t, text, "run", "-", "--until", failure.At(i+1))
 		what := "--until " + failure.At(i+1)
-		expect.Equal(t, what+": status", stopped, status)
+		expect.Equal(t, what+": exit status", namedStatus(stopped), namedStatus(status))
 		expect.Equal(t, what+": events", st.Events, v.Event)
 		expect.Equal(t, what+": violation", st.Verdict.Violations[i].Text, v.Text)
 	}
 	if found == 0 {
-		t.Fatal("the history is linearizable: choose another seed")
+		t.Fatal("setup: the history is linearizable, want a violation; choose another seed")
 	}
 }

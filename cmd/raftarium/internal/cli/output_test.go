@@ -24,7 +24,7 @@ func TestTraceAndHistoryAreNotOneFileUnderTwoNames(t *testing.T) {
 		}
 	}
 	wantRefusal(t, "tt", filepath.Join(dir, "tt"))
-	t.Run("links", func(t *testing.T) {
+	t.Run("through symbolic links", func(t *testing.T) {
 		testdir.Link(t, "tt", "link")
 		testdir.Link(t, dir, "here")
 		wantRefusal(t, "tt", "link")
@@ -43,10 +43,10 @@ func TestTraceRefusesTheFileThatStdoutGoesTo(t *testing.T) {
 	defer out.Close()
 	var stderr strings.Builder
 	status := Main(t.Context(), program(), []string{"run", "--for", "10ms", "--trace", out.Name()}, Streams{In: strings.NewReader(""), Out: out, Err: &stderr})
-	expect.Equal(t, "status", status, StatusMisuse)
+	expect.Equal(t, "exit status", namedStatus(status), StatusMisuse)
 	expect.Contains(t, "stderr", stderr.String(), "already receives the verdict")
 	if text, err := os.ReadFile(out.Name()); err != nil || len(text) > 0 {
-		t.Errorf("got %q and the error %v, want an empty file", text, err)
+		t.Errorf("after the refusal, the file holds %q (error: %v), want it empty", text, err)
 	}
 }
 

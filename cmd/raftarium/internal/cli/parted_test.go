@@ -41,7 +41,7 @@ func TestSplitStatusSeparatesTheVerdictFromOtherErrors(t *testing.T) {
 		if rest != nil {
 			text = rest.Error()
 		}
-		expect.Equal(t, c.name+": status", status, c.want)
+		expect.Equal(t, c.name+": exit status", namedStatus(status), namedStatus(c.want))
 		expect.Equal(t, c.name+": other errors", text, c.rest)
 	}
 }

@@ -30,7 +30,7 @@ func TestArgumentsAreQuotedForEachSystemsShell(t *testing.T) {
 func TestAWindowsCommandDoesNotBeginWithAQuote(t *testing.T) {
 	for path, want := range map[string]string{`.\r.exe`: `.\r.exe`, `C:\Ann Lee\(1)\r.exe`: `C:\Ann" "Lee"\("1")"\r.exe`} {
 		if got := quoteProgramFor("windows", path); got != want {
-			t.Errorf("%s becomes %s, want %s", path, got, want)
+			t.Errorf("the program %s is quoted for Windows as %s, want %s", path, got, want)
 		}
 	}
 }

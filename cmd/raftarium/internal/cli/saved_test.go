@@ -42,7 +42,7 @@ func TestTheHistoryPageEscapesHTMLInValues(t *testing.T) {
 	command(t.Context(), program(), "workload none\nfor 2s\nat 1s put c1 x <i>", false, "run", "-", "--history", file)
 	page, err := os.ReadFile(file)
 	if want := `"StateDescription":"\u0026#34;\u0026lt;i\u0026gt;`; err != nil || !strings.Contains(string(page), want) {
-		t.Errorf("the page lacks %s: %v", want, err)
+		t.Errorf("want the escaped value %s in the history page (error from reading it: %v)", want, err)
 	}
 }
 
@@ -73,7 +73,7 @@ func TestRunReportsAWrongEncodingOrChecksum(t *testing.T) {
 	}
 }
 
-func TestEveryReplayHasTheMemoryGuard(t *testing.T) {
+func TestEveryReplayStopsAtTheMemoryLimit(t *testing.T) {
 	var used atomic.Uint64
 	ctx := context.WithValue(t.Context(), memoryGuardKey{}, &memoryGuard{limit: memoryLimit{1000, "the test"}, used: used.Load})
 	endless := func(ctx context.Context, _ io.Writer, _ Drawing) (string, error) {

@@ -24,7 +24,7 @@ func TestShardsTryEachSeedExactlyOnce(t *testing.T) {
 			for i := range seeds {
 				want = append(want, 11+i)
 			}
-			expect.DeepEqual(t, fmt.Sprintf("%d seeds in %d shards", seeds, of), all, want)
+			expect.DeepEqual(t, fmt.Sprintf("the seeds tried when %d seeds are split into %d shards", seeds, of), all, want)
 		}
 	}
 }

@@ -52,7 +52,7 @@ func oldLeader(t *testing.T, pairs ...string) string {
 	}
 	for i := 0; i < len(pairs); i += 2 {
 		if !strings.Contains(string(file), pairs[i]) {
-			t.Fatalf("the sample lacks %q", pairs[i])
+			t.Fatalf("setup: format8-turns.txt lacks %q, which this test replaces", pairs[i])
 		}
 	}
 	return strings.NewReplacer(pairs...).Replace(string(file))

@@ -81,7 +81,7 @@ func TestAWrittenSiteHasItsProgramAndItsPublishedAddress(t *testing.T) {
 	site := filepath.Join(t.TempDir(), "site")
 	status, stdout, stderr := command(t.Context(), p, "", false, "web", "--out", site, "--url", "https://example.org/raft")
 	if status != 0 {
-		t.Fatalf("status %d, want 0\n%s\n%s", status, stdout, stderr)
+		t.Fatalf("web --out: got status %d, want 0\n%s\n%s", status, stdout, stderr)
 	}
 
 	page, err := os.ReadFile(filepath.Join(site, "index.html"))
@@ -89,7 +89,7 @@ func TestAWrittenSiteHasItsProgramAndItsPublishedAddress(t *testing.T) {
 		t.Fatal(err)
 	}
 	if want := `"og:image" content="https://example.org/raft/preview.`; !strings.Contains(string(page), want) {
-		t.Errorf("the page lacks %s", want)
+		t.Errorf("want the address from --url in index.html: %s", want)
 	}
 	if programs, err := filepath.Glob(filepath.Join(site, "raftarium.*.wasm")); err != nil || len(programs) != 1 {
 		t.Errorf("the site has the programs %v (%v), want one", programs, err)

@@ -37,11 +37,11 @@ func BenchmarkExercises(b *testing.B) {
 		total += took
 		b.ReportMetric(took.Seconds(), "s/"+exercise)
 		if took > goalOfOne {
-			b.Errorf("%s takes %v of processor time, more than %v", exercise, took, goalOfOne)
+			b.Errorf("%s takes %v of processor time, want at most %v", exercise, took, goalOfOne)
 		}
 	}
 	b.ReportMetric(total.Seconds(), "s/all")
 	if total > goalOfAll {
-		b.Errorf("all exercises take %v of processor time, more than %v", total, goalOfAll)
+		b.Errorf("all exercises take %v of processor time, want at most %v", total, goalOfAll)
 	}
 }

@@ -153,7 +153,7 @@ func TestTheStandardPackagesOfALabCompile(t *testing.T) {
 		err = tree.FillCache(t.Context(), t.TempDir())
 	}
 	if err != nil {
-		t.Error(err)
+		t.Errorf("compiling the standard packages that labs use: %v", err)
 	}
 }
 

@@ -47,7 +47,7 @@ func TestTheTableLeavesPointsEmptyThatCouldNotBeGraded(t *testing.T) {
 }
 
 // Spreadsheets divide a line at commas, semicolons or tabs, depending on their settings.
-func TestNoTextBecomesAFormula(t *testing.T) {
+func TestNoCSVCellBecomesASpreadsheetFormula(t *testing.T) {
 	text := rapid.StringOfN(rapid.RuneFrom([]rune("=+-@;,\"' \t\r\n1aü")), 1, 8, -1)
 	rapid.Check(t, func(t *rapid.T) {
 		s := Submission{Name: text.Draw(t, "name"), Unusable: text.Draw(t, "reason")}
@@ -99,7 +99,7 @@ func TestTheTableHasTheStudentsOfAPlatform(t *testing.T) {
 			t.Fatal(err)
 		}
 		if want := "\ufeffsubmission,total,possible,note,student,id\r\n\"a\",0,0,," + want + "\r\n"; !strings.HasPrefix(text.String(), want) {
-			t.Errorf("%s gives %q, want %q at its start", path, &text, want)
+			t.Errorf("the upload %s gives the table %q, want %q at its start", path, &text, want)
 		}
 	}
 }

@@ -18,7 +18,7 @@ func TestAnErrorThatTheSkeletonHasTooGivesNoGrade(t *testing.T) {
 	brokenGo(t, "tests/exercises/01-election/main.go:5:2: module cache not found")
 	dir := submit(t, "alice", map[string]int{election: 1}, nil)
 	if all, err := Run(t.Context(), Options{Dirs: []string{dir}, Exercises: []string{election}}); err == nil {
-		t.Errorf("got %+v, want an error", all[0].Exercises)
+		t.Errorf("with a broken module cache: got the grades %+v, want an error", all[0].Exercises)
 	}
 }
 
@@ -51,8 +51,9 @@ func TestASkeletonWithOtherCommentsGetsZeroUnlessASolutionIsBesideIt(t *testing.
 		archive := write(t, filepath.Join(t.TempDir(), "a.zip"), zipFolder(t, dir))
 		all, _ := gradeWithNotes(t, Options{Dirs: []string{dir, archive}, Exercises: []string{election}})
 		for _, s := range all {
-			expect.Equal(t, s.Name+": points not graded", s.Exercises[0].NotGraded, want)
-			expect.Contains(t, s.Name+": reason", s.Exercises[0].Reason, "skeleton is unchanged")
+			what := fmt.Sprintf("%s (with a solution beside it: %t)", s.Name, want > 0)
+			expect.Equal(t, what+": points not graded", s.Exercises[0].NotGraded, want)
+			expect.Contains(t, what+": reason", s.Exercises[0].Reason, "skeleton is unchanged")
 		}
 		write(t, filepath.Join(dir, "node.go"), []byte("package main\nfunc Node() {}\n"))
 	}
@@ -127,7 +128,7 @@ func TestTheNoteNamesEachLimitOnce(t *testing.T) {
 	const want = `"e: points were lost to a time limit. e: points were lost to a memory limit. ` +
 		`f: points were lost to a time limit, because of the code's prints or formatting"`
 	if row := s.csvRow(nil); row[len(row)-1] != want {
-		t.Errorf("got %q, want the note %s", row, want)
+		t.Errorf("got the CSV row %q, want the note %s", row, want)
 	}
 }
 

@@ -97,7 +97,8 @@ func TestEqualCodeIsListedOnlyIfItIsOwnWork(t *testing.T) {
 	} {
 		all := []Submission{copyOf("ann", c.exercise, c.points, c.origin), copyOf("bo", c.exercise, c.points, c.origin)}
 		if got := (review{all: all}).equalCode(); len(got) != c.want {
-			t.Errorf("%s with %d points of origin %v: got the list %q, want %d items", c.exercise, c.points, c.origin, got, c.want)
+			origins := map[pointsOrigin]string{ownWork: "own work", freePoints: "all free", unknownOrigin: "of unknown origin"}
+			t.Errorf("%s with %d points (%s): got the list %q, want %d items", c.exercise, c.points, origins[c.origin], got, c.want)
 		}
 	}
 }
@@ -133,7 +134,7 @@ func TestEqualCodeWithinOneStudentOrGroupIsNotListed(t *testing.T) {
 				look.roster = rosterOf(t, c.table, gradebook.Columns{}, look.all...)
 			}
 			if got := look.equalCode(); (len(got) > 0) != c.isListed {
-				t.Errorf("%q: got %q, want them listed: %v", names, got, c.isListed)
+				t.Errorf("%q with the table %q: got the list of equal code %q, want them listed: %v", names, c.table, got, c.isListed)
 			}
 		}
 	}

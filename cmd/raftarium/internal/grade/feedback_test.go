@@ -124,7 +124,7 @@ func TestTheNameOfAFolderRemovesNoOtherWords(t *testing.T) {
 		course := filepath.Join(append([]string{string(filepath.Separator)}, rapid.SliceOfN(folder, 1, 3).Draw(t, "course")...)...)
 		clean := newRedactor(filepath.Join(course, "ann"), nil, filepath.Join(course, "runs")).compile()
 		for _, reason := range reasons {
-			expect.Equal(t, "the redacted reason", clean(reason), reason)
+			expect.Equal(t, "the redacted reason for a course in "+course, clean(reason), reason)
 		}
 	})
 }
@@ -263,7 +263,7 @@ func TestNamesAreEscapedInPagesAndFileNames(t *testing.T) {
 			}
 			taken[strings.ToLower(file)] = true
 			if page := pageOf(t, &all[i]); strings.Count(page, "<") != tags {
-				t.Fatalf("%q adds tags to its page:\n%s", all[i].Name, page)
+				t.Fatalf("the name %q adds tags to its page, want it escaped:\n%s", all[i].Name, page)
 			}
 		}
 	})

@@ -25,7 +25,7 @@ func expectFreePointsInManual(t *testing.T, idle Submission) {
 		preceding := syllabus.Named(e.Name).Continues
 		row := fmt.Sprintf("| %s | %s | %d of %d |", e.Name, preceding, e.Points, e.Of)
 		if preceding != "" && !strings.Contains(string(manual), row) {
-			t.Errorf("grading.md lacks the row %q", row)
+			t.Errorf("grading.md lacks the row %q: update its table of free points", row)
 		}
 	}
 }
@@ -48,12 +48,13 @@ func TestOneTestBeyondTheBaselineIsOwnWork(t *testing.T) {
 		{"one test beyond it", results(0, 0, 1), baseline, ownWork}, // although it has fewer points
 		{"no baseline", results(5, 3, 0), nil, unknownOrigin},
 	} {
-		expect.Equal(t, c.name+": origin of the points", originOf(c.results, c.baseline), c.want)
+		names := map[pointsOrigin]string{ownWork: "own work", freePoints: "free points", unknownOrigin: "unknown"}
+		expect.Equal(t, c.name+": origin of the points", names[originOf(c.results, c.baseline)], names[c.want])
 	}
 }
 
 // Two students have only copied the published solution of exercise 6, and one has handed in ours of exercise 7.
-func TestTheTeacherAloneHearsOfFreePointsAndEqualCode(t *testing.T) {
+func TestFreePointsAndEqualCodeAreReportedOnlyToTheTeacher(t *testing.T) {
 	slow.Test(t, "builds four programs")
 	const exercise = "07-exactly-once"
 	pages := t.TempDir()

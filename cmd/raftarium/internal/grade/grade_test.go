@@ -58,7 +58,7 @@ func replace(t *testing.T, in, old, by string) func(file, text string) string {
 			return text
 		}
 		if !strings.Contains(text, old) {
-			t.Fatalf("%s has no %q any more", in, old)
+			t.Fatalf("setup: the reference's %s no longer has %q, which this test replaces", in, old)
 		}
 		return strings.Replace(text, old, by, 1)
 	}
@@ -132,7 +132,7 @@ func TestEveryKindOfHostileSubmissionHurtsOnlyItself(t *testing.T) {
 }
 
 // The memory limit counts what a solution keeps, and not what the collector has yet to free.
-func TestGarbageCostsNoPoints(t *testing.T) {
+func TestUncollectedMemoryCostsNoPoints(t *testing.T) {
 	slow.Test(t, "builds a program")
 	wasteful := "var kept, waste = make([]byte, 100<<20), []byte(nil)\n\n" + stand + "\twaste = make([]byte, len(kept)>>10)\n"
 	dir := submit(t, "wasteful", map[string]int{"01-election": 1}, replace(t, "election.go", stand, wasteful))
@@ -261,7 +261,7 @@ func TestLinksAreRefused(t *testing.T) {
 		}
 	}
 	if err := checkSubmissions([]string{folder, gone}); err != nil {
-		t.Error(err)
+		t.Errorf("checkSubmissions with linked exercise folders: got %v, want no error", err)
 	}
 	// A folder that the staff names may be a link.
 	named := filepath.Join(t.TempDir(), "named")
@@ -408,7 +408,7 @@ func TestAnswersAreGradedInParts(t *testing.T) {
 		}
 	}
 	if want := (bug.Points - bug.PointsRule) * count; all[1].Points != want {
-		t.Errorf("without the rules there are %d points, want %d", all[1].Points, want)
+		t.Errorf("answers that name no rules get %d points, want %d", all[1].Points, want)
 	}
 	for _, test := range all[1].Tests {
 		// The command must work when it is pasted into a shell.
@@ -447,13 +447,13 @@ func TestReportsHaveTheirDocumentedContent(t *testing.T) {
 	}
 	WriteText(&plain, all)
 	for name, c := range map[string]struct{ text, want string }{
-		"junit": {junit.String(), `<testcase classname="alice.01-election" name="two">`},
-		"why":   {junit.String(), `message="s1 &amp; s2 lead"`},
-		"html":  {html.String(), "s1 &amp; s2 lead"},
-		"text":  {plain.String(), "01-election: 1 of 3 points\nFAIL   0/2   two: it <stays>\n      seed 7: s1 & s2 lead\n        open     see it\n"},
+		"junit":         {junit.String(), `<testcase classname="alice.01-election" name="two">`},
+		"junit message": {junit.String(), `message="s1 &amp; s2 lead"`},
+		"html":          {html.String(), "s1 &amp; s2 lead"},
+		"text":          {plain.String(), "01-election: 1 of 3 points\nFAIL   0/2   two: it <stays>\n      seed 7: s1 & s2 lead\n        open     see it\n"},
 	} {
 		if !strings.Contains(c.text, c.want) {
-			t.Errorf("%s lacks %q:\n%s", name, c.want, c.text)
+			t.Errorf("%s: want %q in the report:\n%s", name, c.want, c.text)
 		}
 	}
 }

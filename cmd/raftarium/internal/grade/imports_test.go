@@ -22,7 +22,7 @@ func TestOnlyAllowedImportsGetTheOwnModulePath(t *testing.T) {
 			return "package main\nimport (\n\tx \"" + path + "\"\n\t\"fmt\"\n)\nvar s = \"" + from + "\"\n"
 		}
 		if got := string(withOwnImports([]byte(file(from)))); got != file(to) {
-			t.Errorf("%s: got\n%swant\n%s", from, got, file(to))
+			t.Errorf("rewriting the import %s: got\n%swant\n%s", from, got, file(to))
 		}
 	}
 }

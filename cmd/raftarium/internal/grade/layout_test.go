@@ -93,7 +93,7 @@ func TestAnUnusableSubmissionGetsItsOwnRow(t *testing.T) {
 		"   -/-    alice (could not be graded)\n   0/30   bob\n",
 	} {
 		if !strings.Contains(out.String(), want) {
-			t.Errorf("want %q in:\n%s", want, &out)
+			t.Errorf("want %q in grade's output:\n%s", want, &out)
 		}
 	}
 	if strings.Contains(diag.String(), "different exercises") {
@@ -107,7 +107,7 @@ func TestAnExecutableIsNotTakenForTheExercisesFolder(t *testing.T) {
 		archive := write(t, filepath.Join(t.TempDir(), "work.zip"), zipFolder(t, dir))
 		for _, name := range []string{dir, archive} {
 			if got := gradedFiles(t, open(t, name, election), election); got != "node.go" {
-				t.Errorf("%s in %s: got %q, want node.go", code, name, got)
+				t.Errorf("%s in %s: got the graded files %q, want node.go", code, name, got)
 			}
 		}
 	}

@@ -18,7 +18,7 @@ func TestAnEarlierReleasesSolutionIsStillListedAsOurs(t *testing.T) {
 		s.Exercises[0].code = fingerprintOf([][]byte{[]byte(code)})
 		got := review{all: []Submission{s}}.equalCode()
 		if isListed := len(got) == 1 && strings.HasSuffix(got[0], " "+election); isListed != wantsListed {
-			t.Errorf("got %q, want the code listed as our solution: %v", got, wantsListed)
+			t.Errorf("the solution of 0.15.0 (edited: %t) gives the list of equal code %q, want it listed as ours: %t", code == edited, got, wantsListed)
 		}
 	}
 }

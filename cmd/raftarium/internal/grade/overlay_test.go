@@ -50,7 +50,7 @@ func TestTheSubmissionRunsByEveryPathToTheCheckout(t *testing.T) {
 				t.Fatalf("got the reason %q and the error %v, want a program", why, err)
 			}
 			if got, err := exec.CommandContext(t.Context(), program).CombinedOutput(); string(got) != "student" {
-				t.Errorf("got the output %q (%v), want that of the student", got, err)
+				t.Errorf(`the built program printed %q (error: %v), want "student" from the submission's node.go`, got, err)
 			}
 		})
 	}

@@ -64,6 +64,6 @@ func TestEachViolatedGuaranteeIsReportedOnce(t *testing.T) {
 	const want = "0/1   first; reason 1; 2 more tests fail because of election safety:; 0/3   second; 0/6   third; 0/2   stalls; reason 2; " +
 		"0/4   vote; reason 4; 0/5   timer; reason 5; 1 more test fails for the same reason:; 0/7   same"
 	if got != want {
-		t.Errorf("got %s\nwant %s\nin\n%s", got, want, &text)
+		t.Errorf("got the tests and reasons %s\nwant %s\nin\n%s", got, want, &text)
 	}
 }

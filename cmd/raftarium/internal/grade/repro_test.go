@@ -36,7 +36,7 @@ func TestAFailureIsReproducedOnlyWithAPublicSeed(t *testing.T) {
 		for _, f := range failures {
 			got := found[f.Name]
 			if want := slices.ContainsFunc(failing[f.Name], isPublic); (got != nil) != want {
-				t.Fatalf("test %s has the repro %v, want one: %t", f.Name, got, want)
+				t.Fatalf("test %s fails with the seeds %v, and %v are secret: got the repro %+v, want one: %t", f.Name, failing[f.Name], secret, got, want)
 			}
 			if got != nil && !isPublic(got.Seed) {
 				t.Fatalf("%s is repeated with the seed %d, want a public one", f.Name, got.Seed)
@@ -54,6 +54,6 @@ func TestATimeoutReproducesOnlyATestThatTimedOut(t *testing.T) {
 		return slow, nil
 	})
 	expect.Equal(t, "findRepros's error", err, nil)
-	expect.Equal(t, "the repro of the wrong result", found["wrong"], nil)
+	expect.Equal(t, "the repro of a wrong result whose rerun only times out", found["wrong"], nil)
 	expect.Equal(t, "the test that hangs has a repro", found["hangs"] != nil, true)
 }

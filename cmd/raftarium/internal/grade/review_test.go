@@ -76,10 +76,10 @@ func TestTheLastLinesListEachDoubtfulGrade(t *testing.T) {
 			lacksStudent := func(list string) bool { return !strings.Contains(list, fmt.Sprintf("(%d)", id)) }
 			found := slices.DeleteFunc(slices.Clone(lists), lacksStudent)
 			if len(found) != min(len(c.heading), 1) || !strings.HasPrefix(strings.Join(found, ""), c.heading) {
-				t.Fatalf("the student %d is in the lists %q, want only in %q", id, found, c.heading)
+				t.Fatalf("student %d (%s) is in the lists %q, want only the list %q (empty for none)", id, c.status, found, c.heading)
 			}
 			if got := r.book.Grade(r.book.Students[id]); got != c.grade {
-				t.Fatalf("the student %d gets %q, want %q", id, got, c.grade)
+				t.Fatalf("student %d (%s) gets the grade %q, want %q", id, c.status, got, c.grade)
 			}
 		}
 		if i := slices.IndexFunc(lists, func(list string) bool { return strings.HasPrefix(list, "no submission") }); i > 0 {
@@ -139,7 +139,7 @@ func TestNoListAsksToGradeAProtectedStudent(t *testing.T) {
 	}
 }
 
-func TestForeignStatusesAreCounted(t *testing.T) {
+func TestSubmissionStatusesInOtherLanguagesAreCounted(t *testing.T) {
 	_, _, said := upload(t, "moodle-groups-german.csv", gradebook.Columns{Grade: "Bewertung", Group: "Gruppe"},
 		scored("Team Süd_102_assignsubmission_file", 0))
 	expectParts(t, said, []string{
@@ -167,7 +167,7 @@ func gradeDownload(t *testing.T, dir string, flags ...string) (said string, page
 	return oneLine(diag.String()), unzipped(t, string(data))
 }
 
-func TestANameWithTwoReadingsNeedsTheTable(t *testing.T) {
+func TestAnAmbiguousCanvasNameGetsFeedbackOnlyWithTheGradebook(t *testing.T) {
 	dir := t.TempDir()
 	for _, name := range []string{"team_2_101_2001_work.zip", "rossbo_LATE_102_2002_work.zip"} {
 		write(t, filepath.Join(dir, name), zipped(t, "02-replication/node.go"))
@@ -226,7 +226,7 @@ func TestATableWarnsOfEachExerciseThatNobodyHasBegun(t *testing.T) {
 		look := review{all: []Submission{submission(c.first), submission(c.second)}, hasTable: true}
 		got := oneLine(strings.Join(look.warnings(), " "))
 		if !regexp.MustCompile(cmp.Or(c.want, "^$")).MatchString(got) {
-			t.Errorf("%s and %s: got the warning %q, want %q", c.first, c.second, got, c.want)
+			t.Errorf("exercises %s and %s (b: begun, u: untouched, n: no grade): got the warning %q, want a match for %q", c.first, c.second, got, c.want)
 		}
 	}
 }
@@ -311,7 +311,7 @@ func TestAnUnreadArchiveOrTextIsListedOnlyWithLostPoints(t *testing.T) {
 func TestTwoStudentsAreNeverOneSubmission(t *testing.T) {
 	dir := files(t, "raft_hw_2026_1_alice.go", "raft_hw_2026_1_bob.go")
 	all := grade(t, Options{Dirs: expandPatterns([]string{filepath.Join(dir, "*")}), Exercises: []string{election}})
-	expect.Equal(t, "number of submissions", len(all), 2)
+	expect.Equal(t, "submissions made of Alice's and Bob's files", len(all), 2)
 	for _, s := range all {
 		expect.Equal(t, s.Name+" is unusable", s.Unusable != "", true)
 	}

@@ -5,6 +5,7 @@ import (
 	"bytes"
 	"errors"
 	"io"
+	"maps"
 	"os"
 	"path/filepath"
 	"slices"
@@ -103,7 +104,7 @@ func unzipped(t *testing.T, archive string) map[string]string {
 func expectPages(t *testing.T, pages, want map[string]string) {
 	t.Helper()
 	if len(pages) != len(want) {
-		t.Errorf("got %d pages, want %d", len(pages), len(want))
+		t.Errorf("got the pages %q, want %q", slices.Sorted(maps.Keys(pages)), slices.Sorted(maps.Keys(want)))
 	}
 	for name, part := range want {
 		expect.Contains(t, "the page "+name, pages[name], part)
@@ -148,7 +149,7 @@ func TestEachMemberOfAGroupGetsItsGradeAndPage(t *testing.T) {
 	})
 }
 
-func TestCanvasGetsAZipFileForAZipFile(t *testing.T) {
+func TestCanvasFeedbackIsZippedIfTheUploadWas(t *testing.T) {
 	loose := scored("van_damkim_105_2007_node.go", 15)
 	loose.Name = "van_damkim_105"
 	table, pages, said := upload(t, "canvas.csv", gradebook.Columns{Grade: "Election"},
@@ -226,7 +227,7 @@ func TestAPageStatesOnlyAGradeThatWasSaved(t *testing.T) {
 			got = append(got, grade)
 		}
 		if !slices.Equal(got, want) {
-			t.Errorf("after the error %v, the pages state the grades %q, want %q", unsaved, got, want)
+			t.Errorf("after saving %s (error: %v), the pages state the grades %q, want %q", tableFile, unsaved, got, want)
 		}
 	}
 }
@@ -236,6 +237,6 @@ func TestATableRefusesSubmissionsWithDifferentMaximums(t *testing.T) {
 	all[1].Of = 60
 	r := rosterOf(t, sampleTable(t, "moodle.csv"), gradebook.Columns{}, all...)
 	if err := r.fill(all, nil); err == nil || !strings.Contains(err.Error(), "30 and with 60") {
-		t.Errorf("got the error %v, want one about the two scales", err)
+		t.Errorf("got the error %v, want one about the maximums 30 and 60", err)
 	}
 }

@@ -31,10 +31,10 @@ func TestAZipFileFromLinuxIsUnpackedOnEverySystem(t *testing.T) {
 		data := zipped(t, "notes.md", "Notes.md", stray+"/"+stray, election+"/node.go", election+"/aux.go")
 		dir := t.TempDir()
 		if err := unzip(t.Context(), write(t, filepath.Join(t.TempDir(), "work.zip"), data), dir); err != nil {
-			t.Fatalf("with %q, the zip file %v", stray, err)
+			t.Fatalf("unzipping with a file called %q: got the error %q, want none", stray, err)
 		}
 		if files, err := lab.StudentFiles(filepath.Join(dir, election)); len(files) != 2 {
-			t.Errorf("with %q: got the files %q (%v), want two", stray, files, err)
+			t.Errorf("with %q: got the files %q (%v), want node.go and aux.go", stray, files, err)
 		}
 	}
 }

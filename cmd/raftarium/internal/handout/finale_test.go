@@ -65,7 +65,7 @@ func TestAHandoutNamesOnlyItsOwnSolutions(t *testing.T) {
 			named = append(named, match[1]+strings.TrimPrefix(match[2], "./tests/exercises/"))
 		}
 		if got := strings.Join(named, " "); got != want {
-			t.Errorf("with %v, the README names %q, want %q", with, got, want)
+			t.Errorf("with the solutions %v, the README names %q, want %q", with, got, want)
 		}
 	}
 }

@@ -12,7 +12,7 @@ import (
 func TestAHandoutKeepsItsLineEndsInGit(t *testing.T) {
 	const rule = "\n* text=auto eol=lf\n"
 	if got, err := os.ReadFile(filepath.Join(write(t), ".gitattributes")); !bytes.Contains(got, []byte(rule)) {
-		t.Errorf("got the attributes %q (%v), want %q", got, err, rule)
+		t.Errorf(".gitattributes has %q (error: %v), want %q in it", got, err, rule)
 	}
 }
 
@@ -21,7 +21,7 @@ func TestStartTakesASolutionWithCRLF(t *testing.T) {
 	for _, folder := range []string{"reference/01-election", "02-replication"} {
 		names, _ := filepath.Glob(filepath.Join(dir, "tests", "exercises", folder, "*.go"))
 		if len(names) == 0 {
-			t.Fatalf("got no files in %s", folder)
+			t.Fatalf("the handout has no Go files in %s, want some to convert to CR LF", folder)
 		}
 		for _, name := range names {
 			text, err := os.ReadFile(name)

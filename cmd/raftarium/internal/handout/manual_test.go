@@ -40,7 +40,7 @@ func block(t *testing.T, page, text string) string {
 			return m[1]
 		}
 	}
-	t.Fatalf("%s has no code with %q", page, text)
+	t.Fatalf("%s has no code block with %q, want one for this test to follow", page, text)
 	return ""
 }
 
@@ -69,7 +69,7 @@ func expectFiles(t *testing.T, dir string, want map[string][]byte) {
 		}
 	}
 	if len(got) != len(want) {
-		t.Errorf("got %d files in %s, want %d", len(got), dir, len(want))
+		t.Errorf("%s has the files %q, want %q", dir, slices.Sorted(maps.Keys(got)), slices.Sorted(maps.Keys(want)))
 	}
 }
 
@@ -141,7 +141,7 @@ func addOwnExercise(t *testing.T, source string) {
 	}
 	insertBefore := func(name, place, line string) string {
 		if !bytes.Contains(ours[name], []byte(place)) {
-			t.Fatalf("%s has no %q", name, place)
+			t.Fatalf("setup: %s has no %q, before which this test inserts a line", name, place)
 		}
 		return strings.Replace(string(ours[name]), place, "\n"+line+place, 1)
 	}
@@ -165,7 +165,7 @@ func addOwnExercise(t *testing.T, source string) {
 	}
 }
 
-func TestATeacherAddsAnExercise(t *testing.T) {
+func TestTheManualsStepsForAddingAnExerciseWork(t *testing.T) {
 	slow.Test(t, "builds raftarium and an exercise")
 	dir := t.TempDir()
 	source := filepath.Join(dir, "source")
@@ -178,7 +178,7 @@ func TestATeacherAddsAnExercise(t *testing.T) {
 	t.Chdir(source)
 	out, err := executeHere(t, Command(), filepath.Join(dir, "early"))
 	if err != nil {
-		t.Error(err)
+		t.Errorf("handout before the rebuild: got the error %v, want only warnings", err)
 	}
 	expect.Contains(t, "handout's output before the rebuild", out, "warning: this program cannot grade", "warning: the handout lacks 11-quorum")
 	out, _ = executeHere(t, grade.Command(), "--exercise", "01-election", filepath.Join(dir, "early"))
@@ -191,15 +191,15 @@ func TestATeacherAddsAnExercise(t *testing.T) {
 	course := filepath.Join(dir, "raft-course")
 	out = execute(t, source, program, "handout", "--with", "1,11", course)
 	if strings.Contains(out, "warning") {
-		t.Errorf("got a warning from the new program:\n%s", out)
+		t.Errorf("handout after the rebuild: want no warning, got:\n%s", out)
 	}
-	expect.Contains(t, "handout's output", out, "has no solution to 11-quorum", "these files from 11-quorum", ": README.md, exam/exam.go, main.go, node.go\n")
+	expect.Contains(t, "handout's output after the rebuild", out, "has no solution to 11-quorum", "these files from 11-quorum", ": README.md, exam/exam.go, main.go, node.go\n")
 	election, err := reference.Files(1, "reference")
 	if err != nil {
 		t.Fatal(err)
 	}
 	expectFiles(t, filepath.Join(course, "tests/exercises/reference/11-quorum"), election)
-	expect.Contains(t, "grade's output", execute(t, source, program, "grade", "--exercise", "11-quorum", "--scenarios", t.TempDir(), course), "11-quorum: 0 of 10 points")
+	expect.Contains(t, "grade's output after the rebuild", execute(t, source, program, "grade", "--exercise", "11-quorum", "--scenarios", t.TempDir(), course), "11-quorum: 0 of 10 points")
 
 	// The student has the early handout, which lacks the exercise, and gets only the update.
 	student := filepath.Join(dir, "early")

@@ -44,7 +44,7 @@ func (w *watching) wantVerdict(texts ...string) {
 	got := w.until("Waiting for you to save a file")
 	for _, want := range texts {
 		if !strings.Contains(got, want) {
-			w.t.Fatalf("got\n%s\nwant it to contain %q", got, want)
+			w.t.Fatalf("next --watch printed\n%s\nwant it to contain %q", got, want)
 		}
 	}
 }
@@ -125,9 +125,9 @@ func TestNextWatchesAStudentsMistakesAndEndsWithoutLeavingAProcess(t *testing.T)
 	_ = cmd.Wait() // it ends by the signal
 	awaitEnd()
 	if bytes.Contains(rest, []byte("steps done")) {
-		t.Errorf("next has waited for the time limit of the endless loop:\n%s", rest)
+		t.Errorf("next printed a verdict after SIGTERM, want it to end without waiting for the endless loop:\n%s", rest)
 	}
 	if left, _ := filepath.Glob(filepath.Join(temp, "raftarium-[nr]*")); len(left) > 0 {
-		t.Errorf("next has left the folders %v", left)
+		t.Errorf("next has left the folders %v, want them removed", left)
 	}
 }

@@ -52,7 +52,7 @@ func TestTheReadmesWorkInAHandout(t *testing.T) {
 	}
 	for _, args := range [][]string{{"start"}, {"start", "--help"}} {
 		if out, _ := s.run("02-replication", args...); !strings.Contains(out, "skeleton") || strings.Contains(out, "reference") {
-			t.Errorf("%v should name the skeleton, and no reference:\n%s", args, out)
+			t.Errorf("%v: want the skeleton and no reference named in:\n%s", args, out)
 		}
 	}
 	for _, e := range syllabus.All() {

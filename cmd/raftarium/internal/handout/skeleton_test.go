@@ -38,8 +38,8 @@ func TestExactlyTheAddedAndEditedStudentFilesAreNamed(t *testing.T) {
 
 		var warning strings.Builder
 		warnAboutSolutions(&warning, w.dir)
-		expect.DeepEqual(t, "the writer's errors", w.errs, nil)
-		expect.Contains(t, "the warning", warning.String(), want...)
-		expect.Equal(t, "files named in "+e.Name, strings.Count(warning.String(), exercise), len(want))
+		expect.DeepEqual(t, e.Name+": the writer's errors", w.errs, nil)
+		expect.Contains(t, e.Name+": the warning about solutions", warning.String(), want...)
+		expect.Equal(t, "files of "+e.Name+" named in\n"+warning.String(), strings.Count(warning.String(), exercise), len(want))
 	}
 }

@@ -32,7 +32,7 @@ func positionOf(t *testing.T, dir, file, text string) string {
 	t.Helper()
 	before, _, found := strings.Cut(string(must(os.ReadFile(filepath.Join(dir, file)))), text)
 	if !found {
-		t.Fatalf("%s has no %q", file, text)
+		t.Fatalf("setup: %s has no %q, whose line this test needs", file, text)
 	}
 	return fmt.Sprintf("%s:%d", file, strings.Count(before, "\n")+1)
 }
@@ -62,7 +62,7 @@ func TestAReportNamesTheCauseAndNoCopyOfTheState(t *testing.T) {
 			got += fmt.Sprint(failed.Failure.Finding.Format())
 		}
 		if !strings.Contains(got, c.want) || strings.Contains(got, c.unwanted) {
-			t.Errorf("%s: got %s, want %q and not %q in it", c.bug, got, c.want, c.unwanted)
+			t.Errorf("bug %s: got the report %s, want %q and not %q in it", c.bug, got, c.want, c.unwanted)
 		}
 	}
 }
@@ -88,8 +88,8 @@ func TestARunThatWarnCannotContinueIsNotShownAsPassed(t *testing.T) {
 		if text := plainText(t, warned); strings.Contains(text, "passed") || strings.Contains(text, "more seeds") {
 			t.Errorf("%s: want neither a pass nor more seeds in:\n%s", c.bug, text)
 		}
-		expect.Equal(t, c.bug+" with --warn: Result", warned.Tests[0].Result, Passed)
-		expect.Equal(t, c.bug+" with --warn: Warned", warned.Tests[0].Warned, 1)
+		expect.Equal(t, c.bug+" with --warn: the test's result", warned.Tests[0].Result, Passed)
+		expect.Equal(t, c.bug+" with --warn: runs with a warning", warned.Tests[0].Warned, 1)
 		expect.Equal(t, c.bug+" with --warn: MoreSeeds is set", warned.MoreSeeds != "", true)
 	}
 }
@@ -104,6 +104,6 @@ func TestAnEarlyEndDescribesTheRunThatHasComeFurthest(t *testing.T) {
 	}
 	const want = "not checked: the last 2 of the 4 steps in the test \"crashes\", which check log size\n  the run with seed 1 ended at "
 	if got := end.describe("crashes"); !strings.HasPrefix(got, want) || end.runs != 3 {
-		t.Errorf("got %d runs and %q, want 3 and %q", end.runs, got, want)
+		t.Errorf("got %d runs and the description %q, want 3 runs and the prefix %q", end.runs, got, want)
 	}
 }

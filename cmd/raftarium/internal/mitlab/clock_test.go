@@ -65,7 +65,7 @@ func TestARaftMayRelyOnARealClock(t *testing.T) {
 	for _, style := range []string{"clock-seed", "seed-variable"} {
 		const want = 1_494_068 * time.Microsecond
 		if got := run(style, 2).virtual; got != want {
-			t.Errorf("style %q: the run took %v, want %v", style, got, want)
+			t.Errorf("style %q: seed 2 took %v of virtual time, want exactly %v", style, got, want)
 		}
 	}
 }

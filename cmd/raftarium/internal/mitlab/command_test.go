@@ -43,7 +43,7 @@ func TestMisuseIsReportedBeforeTheBuild(t *testing.T) {
 		"this test has steps ":           {smallLab, "--test", "backup", "--steps", "1-999"},
 	} {
 		status, out := command(t, args...)
-		expect.Equal(t, fmt.Sprintf("lab %q: status", args), status, cli.StatusMisuse)
+		expect.Equal(t, fmt.Sprintf("lab %q: exit status", args), namedStatus(status), cli.StatusMisuse)
 		expect.Contains(t, fmt.Sprintf("lab %q: output", args), out, want)
 	}
 }
@@ -103,7 +103,19 @@ func TestFlagsMayHaveOneHyphenAsForGoTest(t *testing.T) {
 		"-- -race":             `found "-race", but lab takes one folder`,
 	} {
 		status, out := command(t, append([]string{smallLab + "/counter"}, strings.Fields(args)...)...)
-		expect.Equal(t, args+": status", status, cli.StatusMisuse)
+		expect.Equal(t, args+": exit status", namedStatus(status), cli.StatusMisuse)
 		expect.Contains(t, args+": output", out, want)
 	}
+}
+
+// namedStatus is an exit status that prints with its meaning.
+type namedStatus int
+
+func (s namedStatus) String() string {
+	names := map[namedStatus]string{
+		cli.StatusOK: "ok", cli.StatusFailed: "failed", cli.StatusMisuse: "misuse", cli.StatusUnsafe: "unsafe",
+		cli.StatusNotLinear: "not linearizable", cli.StatusNoProgress: "no progress", cli.StatusLinearUnsure: "undecided",
+		cli.StatusCourseTest: "failed course test",
+	}
+	return fmt.Sprintf("%d (%s)", int(s), names[s])
 }

@@ -23,11 +23,11 @@ func TestTheTestsOfAServiceRun(t *testing.T) {
 	expect.Equal(t, "persistence is judged", slices.Contains(report.Judged, judge.Persistence), false)
 	t.Setenv("BUG", "duplicates")
 	_, o := searched(t, r)
-	expect.Equal(t, "with duplicates: exit status", exitStatus(o.rule()), 8)
+	expect.Equal(t, "with duplicates: exit status", namedStatus(exitStatus(o.rule())), 8)
 	expect.Contains(t, "with duplicates: evidence", fmt.Sprint(o.Failure.Finding.Lines), "the total is")
 	_, notes := expectPlayback(t, r, o)
 	if !slices.ContainsFunc(notes, func(n cluster.Note) bool { return n.Text == "S3 prints: counter 2 is at 1" }) {
-		t.Error("the feed does not show the service's output by server")
+		t.Error(`the playback's event log lacks "S3 prints: counter 2 is at 1", want each print with its server`)
 	}
 }
 
@@ -58,7 +58,7 @@ func TestTheServiceOfAKilledProcessStops(t *testing.T) {
 		t.Fatal(err)
 	}
 	status, out := command(t, dir, "--run", "4B")
-	expect.Equal(t, "the exit status", status, 0)
+	expect.Equal(t, "the exit status", namedStatus(status), 0)
 	expect.Contains(t, "the report", out, "interface of 2026")
 	if strings.Contains(out, "warning") {
 		t.Errorf("want no warning in:\n%v", out)
@@ -73,7 +73,7 @@ func TestUnsupportedTesterIsNotBlamedOnTheStudent(t *testing.T) {
 	writeFiles(t, dir, "tester1/tester.go", strings.ReplaceAll(tester, "SnapshotSize", "SnapshotBytes"))
 
 	status, out := command(t, dir, "--run", "4B")
-	expect.Equal(t, "the exit status", status, statusNotJudged)
+	expect.Equal(t, "the exit status", namedStatus(status), namedStatus(statusNotJudged))
 	expect.Contains(t, "the report", out, "doesn't support this version of the lab's tester")
 	if strings.Contains(out, "restore") {
 		t.Errorf("want no advice to restore files in:\n%v", out)
@@ -136,7 +136,7 @@ func TestAFailureOfTheCourseGetsAShorterRun(t *testing.T) {
 	}
 }
 
-func TestFailuresAreAlikeByRuleAndLine(t *testing.T) {
+func TestFailuresAreTheSameOnlyIfRuleAndLineMatch(t *testing.T) {
 	finding := func(rule, section string, lines ...string) *job.Finding {
 		return &job.Finding{Rule: rule, Section: section, Lines: job.ReadLines(lines)}
 	}

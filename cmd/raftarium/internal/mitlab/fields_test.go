@@ -108,7 +108,7 @@ func TestUnusualCodeIsJudgedByItsBehaviour(t *testing.T) {
 			text += fmt.Sprint(failed.Failure.Finding.Format())
 		}
 		name := fmt.Sprintf("style %q, bug %q, test %s", c.style, c.bug, c.test)
-		expect.Equal(t, name+": rule", rule, c.rule)
+		expect.Equal(t, name+": broken rule", rule, c.rule)
 		expect.Contains(t, name+": report", text, c.text)
 		if c.text == "" && len(s.report.Warnings)+len(s.report.Reasons) > 0 {
 			t.Errorf("%v: got %v, want no warning or reason", name, text)
@@ -176,7 +176,7 @@ func TestALogMayEndBeforeItsSlice(t *testing.T) {
 			rule = failed.rule()
 		}
 		if rule != c.rule {
-			t.Errorf("style %q, bug %q, test %s: got the rule %q, want %q", c.style, c.bug, c.test, rule, c.rule)
+			t.Errorf("style %q, bug %q, test %s: got the broken rule %q, want %q", c.style, c.bug, c.test, rule, c.rule)
 		}
 	}
 }

@@ -51,7 +51,7 @@ func TestFindingIsClassifiedByItsFieldsNotItsText(t *testing.T) {
 			}
 			o := &outcome{runSpec: runSpec{service: true}, Verdict: judge.Verdict{Failure: &judge.Failure{Server: tape.None, Finding: f}}}
 			layer, kept := r.layers().failedLayer(o), len(r.layers().withoutIdleRaft(f.Lines))
-			expect.Equal(t, c.name+": layer", layer, c.layer)
+			expect.Equal(t, c.name+": blamed layer", layer, c.layer)
 			expect.Equal(t, c.name+": lines without Raft's idle goroutines", kept, c.kept)
 			expect.Equal(t, c.name+": UsesNames", f.UsesNames(), false)
 		})
@@ -74,7 +74,7 @@ func TestTheStackAndTheMessageOfAPanicDecideItsLayer(t *testing.T) {
 		f := c.r.tapeReader().explainDeath("panic: "+c.message+"\n\ngoroutine 7 [running]:\nlab.f()\n\t/lab/"+c.file+":12 +0x1\n", "exit status 2")
 		o := &outcome{runSpec: runSpec{service: true}, Verdict: judge.Verdict{Failure: &judge.Failure{Server: tape.None, Finding: f}}}
 		if layer := c.r.layers().failedLayer(o); layer != c.layer {
-			t.Errorf("%q in %s: layer %q, want %q", c.message, c.file, layer, c.layer)
+			t.Errorf("the panic %q in %s is blamed on the layer %q, want %q", c.message, c.file, layer, c.layer)
 		}
 	}
 }

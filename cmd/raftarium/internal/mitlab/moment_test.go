@@ -146,14 +146,14 @@ func TestReportShowsTheStateAtTheFailure(t *testing.T) {
 		})
 	}
 
-	t.Run("waits", func(t *testing.T) {
+	t.Run("waits in Cond and Once are named", func(t *testing.T) {
 		r := l.with(t, "waits", "election")
 		r.Seeds = []uint64{1}
 		s, _ := searched(t, r)
 		got := fmt.Sprint(s.report.Warnings)
 		expectTexts(t, got, "in Cond.Wait", "waiting in Once.Do")
 		if strings.Contains(got, "channel") {
-			t.Errorf("got %s, want no channel", got)
+			t.Errorf("got the warnings %s, want no mention of a channel", got)
 		}
 	})
 }

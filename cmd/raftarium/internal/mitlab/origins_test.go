@@ -238,7 +238,7 @@ func (l waitingLab) testSubmit(t *testing.T) {
 		namesStart := slices.ContainsFunc(o.Failure.Finding.Lines, func(line job.Line) bool {
 			return strings.Contains(line.String(), positionOf(t, l.dir, "rsm/rsm.go", "node.Start("))
 		})
-		expect.Equal(t, fmt.Sprintf("bug %q: rule", bug), o.rule(), job.CourseTest)
+		expect.Equal(t, fmt.Sprintf("bug %q: broken rule", bug), o.rule(), job.CourseTest)
 		expect.Equal(t, fmt.Sprintf("bug %q: cause", bug), o.Cause, want)
 		expect.Equal(t, fmt.Sprintf("bug %q: %q names the call of Start", bug, o.Failure.Finding.Lines), namesStart, want != "")
 	}

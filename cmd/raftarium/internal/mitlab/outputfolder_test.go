@@ -10,7 +10,7 @@ import (
 	"raftarium/netsim/cluster/recording"
 )
 
-func TestOutKeepsAFileThatIsNotARecording(t *testing.T) {
+func TestOutFlagBacksUpAFileThatIsNotARecording(t *testing.T) {
 	t.Chdir(t.TempDir())
 	if err := os.WriteFile("a.txt", []byte("mine"), 0o666); err != nil {
 		t.Fatal(err)
@@ -18,7 +18,7 @@ func TestOutKeepsAFileThatIsNotARecording(t *testing.T) {
 
 	var notes strings.Builder
 	err := outputFolder{dir: ".", notes: &notes}.write("a.txt", recording.Encode(nil), recording.Is)
-	expect.Equal(t, "the error", err, nil)
-	expect.Equal(t, "the copy", outfile.Peek("a-old-1.txt"), "mine")
+	expect.Equal(t, "the error from writing a recording over a.txt", err, nil)
+	expect.Equal(t, "the backup a-old-1.txt", outfile.Peek("a-old-1.txt"), "mine")
 	expect.Contains(t, "the notes", notes.String(), "a-old-1.txt")
 }

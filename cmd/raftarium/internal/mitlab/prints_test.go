@@ -25,7 +25,7 @@ func TestAReportShowsThePrintsThatPrecedeTheMarkInTheirFile(t *testing.T) {
 		file := string(must(os.ReadFile(f.Output)))
 		before, after, _ := strings.Cut(file, failureMark+" at "+job.Time(f.At)+": "+f.Rule)
 		if len(f.Prints) == 0 || !strings.HasSuffix(before, strings.Join(f.Prints, "\n")+"\n") {
-			t.Errorf("%s: want the mark after %q in:\n%s", c.test, f.Prints, file)
+			t.Errorf("%s: want the failure's mark after the report's prints %q in:\n%s", c.test, f.Prints, file)
 		}
 		labelled := regexp.MustCompile(`^\d+\.\d{3}s ` + c.label + `: server \d has won`)
 		if slices.ContainsFunc(f.Prints, func(line string) bool { return !labelled.MatchString(line) }) {
@@ -57,7 +57,7 @@ func TestGradingWritesNoFileOfPrints(t *testing.T) {
 	r := small(t, "minority", 1, "partitions")
 	r.SavePrints = false
 	if f := expectReport(t, r, cli.StatusUnsafe).Tests[0].Failure; f.Output != "" {
-		t.Errorf("the output is in %s, want no file", f.Output)
+		t.Errorf("without SavePrints, the prints were saved in %s, want no file", f.Output)
 	}
 }
 

@@ -13,18 +13,19 @@ import (
 func TestARenamedPartOfTheInterfaceIsNamedAndNotBlamed(t *testing.T) {
 	const conditionalInstall = "func (r *Raft) CondInstallSnapshot(term, index int, _ []byte) bool { return term > 0 }; func (r *Raft) Kill() {"
 	for _, c := range []struct {
+		name   string
 		edits  []string
 		status int
 		text   string
 	}{
-		{[]string{"CommandIndex", "CommandId"}, statusNotJudged, "ApplyMsg has no field `CommandIndex int`"},
-		{[]string{"SnapshotTerm", "LastTerm"}, 0, "state machine safety"},
-		{[]string{"SnapshotTerm", "LastTerm", "func (r *Raft) Kill() {", conditionalInstall}, statusNotJudged, "no field `SnapshotTerm int`"},
-		{[]string{"ReadSnapshot", "LoadImage"}, statusNotJudged, "The Persister has no method ReadSnapshot"},
-		{[]string{"snapshot", "picture", "firstBase", "earliest", "Base", "Cut"}, 0, `checks that need the field "lastIncludedIndex"`},
-		{[]string{"Term, Retry int", "Epoch, Retry int", "a.Term", "a.Epoch"}, 0, "state machine safety"},
+		{"renamed CommandIndex", []string{"CommandIndex", "CommandId"}, statusNotJudged, "ApplyMsg has no field `CommandIndex int`"},
+		{"renamed SnapshotTerm", []string{"SnapshotTerm", "LastTerm"}, 0, "state machine safety"},
+		{"renamed SnapshotTerm with CondInstallSnapshot", []string{"SnapshotTerm", "LastTerm", "func (r *Raft) Kill() {", conditionalInstall}, statusNotJudged, "no field `SnapshotTerm int`"},
+		{"renamed ReadSnapshot", []string{"ReadSnapshot", "LoadImage"}, statusNotJudged, "The Persister has no method ReadSnapshot"},
+		{"renamed snapshot offset", []string{"snapshot", "picture", "firstBase", "earliest", "Base", "Cut"}, 0, `checks that need the field "lastIncludedIndex"`},
+		{"renamed term of a reply", []string{"Term, Retry int", "Epoch, Retry int", "a.Term", "a.Epoch"}, 0, "state machine safety"},
 	} {
-		t.Run(c.edits[1], func(t *testing.T) {
+		t.Run(c.name, func(t *testing.T) {
 			expectReport(t, variant(t, edited(t, c.edits...), "raft", snapshotTest), c.status, c.text)
 		})
 	}
@@ -34,7 +35,7 @@ func TestTheOnlyFieldThatFitsIsUsedIfATrialConfirmsIt(t *testing.T) {
 	r := variant(t, edited(t, "Entries", "Entry"), "raft", "persistence")
 	report := expectReport(t, r, 0, allJudged, "fields identified in trial runs: entries=Entry")
 	if len(report.Unread)+len(report.Reasons) > 0 {
-		t.Errorf("unread %q, not judged %q; want neither", report.Unread, report.Reasons)
+		t.Errorf("got the unread fields %q and the reasons not to judge %q, want neither", report.Unread, report.Reasons)
 	}
 
 	t.Setenv("BUG", "unsaved-log")
@@ -48,7 +49,7 @@ func TestTheOnlyFieldThatFitsIsUsedIfATrialConfirmsIt(t *testing.T) {
 		"r.commit, append", "-5, float64(r.commit), append", "u.Commit", "int(u.Done)")
 	report = expectReport(t, variant(t, dir, "raft", "persistence"), 0, "could fit: Spare.", "name it with --field leaderCommit=NAME")
 	if slices.Contains(report.Inferred, "leaderCommit=Spare") {
-		t.Errorf("inferred %q, want no field", report.Inferred)
+		t.Errorf("got the inferred fields %q, want no leaderCommit=Spare", report.Inferred)
 	}
 }
 

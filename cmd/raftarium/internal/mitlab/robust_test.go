@@ -31,7 +31,7 @@ func expectOutput(t *testing.T, args []string, want int, texts ...string) {
 	t.Helper()
 	status, out := command(t, args...)
 	if status != want {
-		t.Errorf("lab %q: got status %v, want %v:\n%v", args, status, want, out)
+		t.Errorf("lab %q: got status %v, want %v:\n%v", args, namedStatus(status), namedStatus(want), out)
 	}
 	for _, text := range texts {
 		if !containsWrapped(out, text) {
@@ -49,7 +49,7 @@ func expectCleanup(t *testing.T) {
 	t.Setenv("TMPDIR", link)
 	t.Cleanup(func() {
 		if left := must(os.ReadDir(dir)); len(left) > 0 {
-			t.Errorf("temporary files remain: %v", left)
+			t.Errorf("got the leftover temporary files %v, want none", left)
 		}
 	})
 }
@@ -230,7 +230,7 @@ func TestOpenUsesThePageWithoutADisplay(t *testing.T) {
 	expect.Equal(t, "ShowRecording's error", err, nil)
 	const first, last = "window [a.txt] violation\nnote: no display", "web [a.txt] violation\n"
 	if got := log.String(); !strings.HasPrefix(got, first) || !strings.HasSuffix(got, last) {
-		t.Errorf("got %q, want it to start with %q and end with %q", got, first, last)
+		t.Errorf("got the viewers' log %q, want it to start with %q and end with %q", got, first, last)
 	}
 }
 
@@ -263,7 +263,7 @@ func TestANilOfTheTesterIsNotBlamedOnTheStudent(t *testing.T) {
 	f := r.tapeReader().testerPanic("runtime error: invalid memory address or nil pointer dereference", stack)
 	expect.Equal(t, "the finding's rule", f.Rule, job.CourseTest)
 	expect.Equal(t, "the finding's text", f.Text, "The test panicked on a nil pointer, outside your code.")
-	expect.Equal(t, "the number of lines", len(f.Lines), 1)
+	expect.Equal(t, fmt.Sprintf("the number of lines in %q", job.Texts(f.Lines)), len(f.Lines), 1)
 }
 
 func TestRSMWithoutAServiceRunsTheTestsOfTheCourse(t *testing.T) {

@@ -6,7 +6,7 @@ import (
 	"raftarium/netsim/cluster/recording/tape"
 )
 
-func TestOutputLosesPathsAndTheAccountName(t *testing.T) {
+func TestPathsAndTheAccountNameAreScrubbedFromOutput(t *testing.T) {
 	s := newScrubber("/Users/Ann Lee/src", "/Users/Ann Lee", "ann")
 	for text, want := range map[string]string{
 		"at /Users/Ann Lee/src/raft/raft.go:7":    "at raft/raft.go:7",
@@ -18,12 +18,12 @@ func TestOutputLosesPathsAndTheAccountName(t *testing.T) {
 		"file->/etc/x":           "file-><path>",
 	} {
 		if got := s.text(text); got != want {
-			t.Errorf("%q becomes %q, want %q", text, got, want)
+			t.Errorf("scrubbing %q gives %q, want %q", text, got, want)
 		}
 	}
 }
 
-func TestOutputLosesWindowsPathsInEverySpelling(t *testing.T) {
+func TestWindowsPathsAreScrubbedInEverySpelling(t *testing.T) {
 	s := newScrubber(`D:\Zoë's labs (2)\src`, `C:\Users\Zoë Lee`, "Zoë Lee", "", "user")
 	for text, want := range map[string]string{
 		`d:/zoë's labs (2)/SRC/raft/raft.go:7`:    "raft/raft.go:7",
@@ -34,16 +34,16 @@ func TestOutputLosesWindowsPathsInEverySpelling(t *testing.T) {
 		"raft/raft.go:7 has 2/3 votes":            "raft/raft.go:7 has 2/3 votes",
 	} {
 		if got := s.text(text); got != want {
-			t.Errorf("%q becomes %q, want %q", text, got, want)
+			t.Errorf("scrubbing %q gives %q, want %q", text, got, want)
 		}
 	}
 }
 
-func TestEvidenceInARecordingLosesItsPaths(t *testing.T) {
+func TestPathsAreScrubbedFromRecordedEvidence(t *testing.T) {
 	run := []tape.Event{{Kind: tape.Remark}}
 	facts := map[*tape.Event][]tape.Event{&run[0]: {{Kind: tape.Evidence, Text: `C1 puts "/home/ann/notes"`}}}
 	events := recordRun(run, 0, facts, newScrubber("/home/ann/src", "/home/ann", "ann"))
 	if got, want := events[len(events)-1].Text, `C1 puts "<path>"`; got != want {
-		t.Errorf("got %q, want %q", got, want)
+		t.Errorf("the recorded evidence is %q, want %q", got, want)
 	}
 }

@@ -44,8 +44,8 @@ func TestALimitEndsOnlyItsTest(t *testing.T) {
 		for _, test := range s.report.Tests {
 			results = append(results, test.Result)
 		}
-		expect.DeepEqual(t, fmt.Sprintf("rules %q: results", c.rules), results, c.results)
-		expect.Equal(t, fmt.Sprintf("rules %q: status", c.rules), s.report.Status, c.status)
+		expect.DeepEqual(t, fmt.Sprintf("runs that end with %q: the tests' results", c.rules), results, c.results)
+		expect.Equal(t, fmt.Sprintf("runs that end with %q: exit status", c.rules), namedStatus(s.report.Status), namedStatus(c.status))
 	}
 }
 
@@ -86,7 +86,7 @@ func TestTheCourseTestsOfRSMNameTheirLayer(t *testing.T) {
 	} {
 		s := newSearch(&runner{Options: Options{Tree: must(build.Find(smallLab)), CoursePackage: pkg}})
 		if got := s.report.layersText(); got != want {
-			t.Errorf("%s: got %q, want %q", pkg, got, want)
+			t.Errorf("the lab's tests in %s: got the line %q, want %q", pkg, got, want)
 		}
 	}
 }

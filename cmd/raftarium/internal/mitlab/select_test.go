@@ -72,7 +72,7 @@ func TestASelectOnApplyChIsBlamedOnlyIfItDropsAMessage(t *testing.T) {
 		if c.line != "" {
 			blame += positionOf(t, dir, "raft/raft.go", c.line)
 		}
-		expect.Equal(t, fmt.Sprintf("design %v, bug %q: layer", c.design, c.bug), layer, c.layer)
+		expect.Equal(t, fmt.Sprintf("design %v, bug %q: blamed layer", c.design, c.bug), layer, c.layer)
 		if strings.Contains(evidence, blame) != (c.line != "") {
 			t.Errorf("design %v, bug %q: got %v, want %q in it: %v", c.design, c.bug, evidence, blame, c.line != "")
 		}
@@ -89,7 +89,7 @@ func TestOurRaftTestsNameTheSelectThatDropsAMessage(t *testing.T) {
 		t.Setenv("SEND", design)
 		_, o := searched(t, r)
 		if (o != nil) != (line != "") {
-			t.Errorf("%s: got a failure %v, want %v", design, o != nil, line != "")
+			t.Errorf("design %s fails: got %v, want %v", design, o != nil, line != "")
 			continue
 		}
 		if o == nil {
@@ -97,7 +97,7 @@ func TestOurRaftTestsNameTheSelectThatDropsAMessage(t *testing.T) {
 		}
 
 		blame := "its select takes another branch: " + positionOf(t, dir, "raft/raft.go", line)
-		expect.Equal(t, design+": rule", o.rule(), judge.ApplyOrder)
+		expect.Equal(t, design+": broken rule", o.rule(), judge.ApplyOrder)
 		expect.Contains(t, design+": finding", fmt.Sprint(o.Failure.Finding.Format()), blame)
 		expectPlayback(t, r, o)
 	}

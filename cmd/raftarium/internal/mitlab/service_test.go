@@ -103,7 +103,7 @@ func TestServiceBugsGetTheirCause(t *testing.T) {
 			f := o.Failure.Finding
 			t.Logf("%s, seed %d: %s\n%s", o.test, o.config.Seed, f.Text, strings.Join(job.Texts(f.Lines), "\n"))
 			expect.Equal(t, "the cause", o.Cause, c.cause)
-			expect.Equal(t, "the layer", r.layers().failedLayer(o), judge.ServiceLayer)
+			expect.Equal(t, "the blamed layer", r.layers().failedLayer(o), judge.ServiceLayer)
 			expect.Contains(t, "the finding", fmt.Sprint(f), c.evidence)
 			expectBlame(t, c.bug, f)
 			expectPlayback(t, r, o)
@@ -138,7 +138,7 @@ func TestLayerIsUnknownIfRaftOrTheServiceCanBeAtFault(t *testing.T) {
 		if _, o := searched(t, r); o == nil {
 			t.Errorf("%v: all runs pass, want a failure", bug)
 		} else {
-			expect.Equal(t, bug+": layer", r.layers().failedLayer(o), judge.UnknownLayer)
+			expect.Equal(t, bug+": blamed layer", r.layers().failedLayer(o), judge.UnknownLayer)
 			expect.Contains(t, bug+": finding", fmt.Sprint(o.Failure.Finding), evidence)
 		}
 	}
@@ -149,7 +149,7 @@ func TestClerksAreObservedInTheTestsOfTheCourse(t *testing.T) {
 		r := smallService(t, "kvraft", bug, 1)
 		r.Tests, r.CoursePackage = []string{"TestTwoStores"}, "kvraft"
 		o := must(r.run(t.Context(), newSearch(r).spec(0, 1)))
-		expect.Equal(t, fmt.Sprintf("bug %q: rule", bug), o.rule(), want)
+		expect.Equal(t, fmt.Sprintf("bug %q: broken rule", bug), o.rule(), want)
 		expect.Equal(t, fmt.Sprintf("bug %q: linearizability is judged", bug), slices.Contains(o.Judged, judge.Linearizability), true)
 		if want == job.Deadlock && o.virtual.Seconds() > 90 {
 			t.Errorf("bug %q: the deadlock is found after %v, want at most 90s", bug, o.virtual)
@@ -170,7 +170,7 @@ func TestTheFolderSelectsTheLayers(t *testing.T) {
 		{[]string{smallLab + "/raft", "--test", "election", "--seed", "1"}, 0, []string{"only Raft; for the service, run `lab` in kvraft"}},
 	} {
 		status, out := command(t, c.args...)
-		expect.Equal(t, fmt.Sprintf("lab %q: status", c.args), status, c.status)
+		expect.Equal(t, fmt.Sprintf("lab %q: exit status", c.args), namedStatus(status), namedStatus(c.status))
 		expect.Contains(t, fmt.Sprintf("lab %q: output", c.args), out, c.want...)
 	}
 }

@@ -66,7 +66,7 @@ func TestBugsOfTheSingleServerGetTheirCause(t *testing.T) {
 			f := o.Failure.Finding
 			t.Logf("%s, seed %d: %s\n%s", o.test, o.config.Seed, f.Text, strings.Join(job.Texts(f.Lines), "\n"))
 			expect.Equal(t, "the cause", o.Cause, c.cause)
-			expect.Equal(t, "the layer", r.layers().failedLayer(o), c.layer)
+			expect.Equal(t, "the blamed layer", r.layers().failedLayer(o), c.layer)
 			expect.Contains(t, "the finding", fmt.Sprint(f), c.evidence)
 			expect.Equal(t, "the finding mentions a Raft entry", strings.Contains(fmt.Sprint(f), "entry"), false)
 			expect.Equal(t, "the finding mentions a last state", strings.Contains(fmt.Sprint(f), "last state"), false)
@@ -91,7 +91,7 @@ func TestCorrectLockPassesAnySubsetOfTheSteps(t *testing.T) {
 			}
 		}
 		if o := must(r.run(t.Context(), s)); o.Failure != nil {
-			t.Errorf("steps %s: %+v, want no failure", formatSteps(s.keptSteps), o.Failure.Finding)
+			t.Errorf("seed %d, steps %s: got %+v, want no failure", seed, formatSteps(s.keptSteps), o.Failure.Finding)
 		}
 	}
 }
@@ -102,8 +102,10 @@ func TestTheLockIsObservedInTheTestsOfTheCourse(t *testing.T) {
 		r.Tests, r.CoursePackage, r.Seeds = []string{"TestClients", "TestMemory"}, lockPackage, r.Seeds[:1]
 		if bug == "" {
 			expectReport(t, r, 0, "also measure raftarium's own memory", "the lock in kvsrv1/lock", judge.MutualExclusion)
-		} else if _, o := searched(t, r); o == nil || o.Cause != cause {
-			t.Errorf("%s does not fail with the cause %q", bug, cause)
+		} else if _, o := searched(t, r); o == nil {
+			t.Errorf("bug %s: all runs pass, want a failure with the cause %q", bug, cause)
+		} else if o.Cause != cause {
+			t.Errorf("bug %s: got the cause %q, want %q", bug, o.Cause, cause)
 		}
 	}
 }
@@ -132,7 +134,7 @@ func TestEachFolderSelectsItsTests(t *testing.T) {
 		"lock has TestClients":      {dir + "/" + lockPackage, "--run", "9Z"},
 	} {
 		status, out := command(t, args...)
-		expect.Equal(t, fmt.Sprintf("lab %q: status", args), status, cli.StatusMisuse)
+		expect.Equal(t, fmt.Sprintf("lab %q: exit status", args), namedStatus(status), cli.StatusMisuse)
 		expect.Contains(t, fmt.Sprintf("lab %q: output", args), out, want)
 	}
 }
@@ -150,7 +152,7 @@ func TestTheCommandNamesThePartThatItTests(t *testing.T) {
 		{[]string{smallLab + "/counter", "--for", "1s"}, 0, []string{"note: raftarium's tests don't cover the code in counter; testing only your Raft"}},
 	} {
 		status, out := command(t, c.args...)
-		expect.Equal(t, fmt.Sprintf("lab %q: status", c.args), status, c.status)
+		expect.Equal(t, fmt.Sprintf("lab %q: exit status", c.args), namedStatus(status), namedStatus(c.status))
 		expect.Contains(t, fmt.Sprintf("lab %q: output", c.args), out, c.want...)
 	}
 }

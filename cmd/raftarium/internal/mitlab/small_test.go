@@ -107,7 +107,7 @@ func expectBlame(t *testing.T, bug string, f *job.Finding) {
 			_, bugs, _ := strings.Cut(line, "// blame: ")
 			site := fmt.Sprintf(`\b%s/%s:%d\b`, filepath.Base(filepath.Dir(file)), filepath.Base(file), i+1)
 			if slices.Contains(strings.Fields(bugs), bug) && !regexp.MustCompile(site).MatchString(fmt.Sprint(f.Lines)) {
-				t.Errorf("the finding does not name %s: %q", site, f.Lines)
+				t.Errorf("bug %s: want its marked line %s:%d in the evidence %q", bug, filepath.Base(file), i+1, f.Lines)
 			}
 		}
 	}
@@ -132,13 +132,13 @@ func expectPlayback(t *testing.T, r *runner, o *outcome) (size int, notes []clus
 		t.Errorf("the playback has the violations %v, want %q first", s.Judge().Violations(), clientProgress)
 	}
 	if o.Failure != nil && o.rule() != job.Progress && o.Failure.Finding.Section != "" && len(s.Evidence()) == 0 {
-		t.Error("the playback has no evidence")
+		t.Errorf("the playback has no evidence, want some for the failure %q", o.rule())
 	}
 	if rule := o.rule(); rule == judge.Linearizability || rule == judge.ExactlyOnce {
 		_, suspects := s.Judge().Keys()
 		h := s.Judge().KeyHistory(suspects[0])
 		expect.Equal(t, "the check of the suspect key's history ends", h.Work(1<<20), true)
-		expect.Equal(t, "the history is adopted", h.Adopted, true)
+		expect.Equal(t, "the playback adopts the recording's proof for the suspect key", h.Adopted, true)
 		if len(h.Proof) == 0 {
 			t.Errorf("the history has no proof (%v), want a contradiction", h.Reason)
 		}
@@ -167,10 +167,10 @@ func TestCorrectRaftsPassAndAreFullyJudged(t *testing.T) {
 		r := small(t, variant, 1, Names()...)
 		got := requirePass(t, r)
 		if len(got.Judged) != len(judge.Properties()) {
-			t.Errorf("%q: judged %q, want %q", variant, got.Judged, judge.Properties())
+			t.Errorf("variant %q: got the judged properties %q, want %q", variant, got.Judged, judge.Properties())
 		}
 		if len(got.Unread)+len(got.Warnings) > 0 {
-			t.Errorf("%q: unread %v, warnings %v; want neither", variant, got.Unread, got.Warnings)
+			t.Errorf("variant %q: got the unread fields %v and the warnings %v, want neither", variant, got.Unread, got.Warnings)
 		}
 	}
 }
@@ -235,13 +235,13 @@ func TestBugsAreFoundWithTheirLines(t *testing.T) {
 			t.Logf("seeds needed: %d. %s: %s", o.config.Seed, o.rule(), o.Failure.Finding.Text)
 			expectBlame(t, c.bug, o.Failure.Finding)
 			if lines := fmt.Sprint(o.Failure.Finding.Lines); !strings.Contains(lines, causes[c.bug]) {
-				t.Errorf("the finding does not say %q: %s", causes[c.bug], lines)
+				t.Errorf("want %q in the finding's evidence: %s", causes[c.bug], lines)
 			}
 			if c.rule == job.Panic && o.Failure.Server == tape.None {
-				t.Error("the panic names no server")
+				t.Error("the panic names no server, want the one that panicked")
 			}
 			if copied := slices.ContainsFunc(o.events, func(e tape.Event) bool { return e.Site == tape.Copy }); c.bug == "unsaved-vote" && !copied {
-				t.Error("the repeated request is not marked as a duplicate")
+				t.Error("the tape has no duplicate, want the repeated vote request marked as one")
 			}
 			expectPlayback(t, r, o)
 			expectOnlyAWarning(t, r, o)
@@ -307,7 +307,7 @@ func TestTheProcessorTimeOfAllRunsHasALimit(t *testing.T) {
 	r := small(t, "", 1, "election")
 	r.Total = 1
 	if err := newSearch(r).runAll(t.Context()); err == nil || !strings.Contains(err.Error(), "more than 1ns of processor time") {
-		t.Errorf("got %v, want the limit", err)
+		t.Errorf(`got the error %v, want "more than 1ns of processor time" in it`, err)
 	}
 }
 
@@ -344,11 +344,11 @@ func TestTheReplayCommandFailsUntilTheBugIsFixed(t *testing.T) {
 	expect.Contains(t, "the replay command", f.Replay, "--servers 3")
 	args := append(strings.Fields(f.Replay)[2:], smallLab, "--out", t.TempDir())
 	if status, out := command(t, args...); status != 3 || !strings.Contains(out, f.Text) {
-		t.Errorf("with the bug: got status %v, want 3 and %q in:\n%v", status, f.Text, out)
+		t.Errorf("with the bug: got status %v, want 3 (unsafe) and %q in:\n%v", namedStatus(status), f.Text, out)
 	}
 	t.Setenv("BUG", "")
 	if status, out := command(t, args...); status != 0 {
-		t.Errorf("without the bug: got status %v, want 0:\n%v", status, out)
+		t.Errorf("without the bug: got status %v, want 0:\n%v", namedStatus(status), out)
 	}
 }
 
@@ -381,12 +381,12 @@ func TestAGOPATHTreeWithUnusualNamesIsNotJudgedAndNotChanged(t *testing.T) {
 	files := func() []string { return append(must(filepath.Glob(dir+"/*")), must(filepath.Glob(dir+"/*/*"))...) }
 	before := files()
 	status, out := command(t, filepath.Dir(dir), "--test", "crashes", "--seed", "1")
-	expect.Equal(t, "the exit status", status, 0)
+	expect.Equal(t, "the exit status", namedStatus(status), 0)
 	expect.Contains(t, "the report", out, "not judged: persistence (`lab` cannot read your log)")
 	expect.DeepEqual(t, "the lab's files after the run", files(), before)
 	dir = edited(t, "r.votes++", "r.vtoes++")
 	status, out = command(t, dir)
-	expect.Equal(t, "the exit status with a typo", status, 2)
+	expect.Equal(t, "the exit status with a typo", namedStatus(status), 2)
 	expect.Contains(t, "the report with a typo", out, "\nraft/election.go:36: r.vtoes undefined")
 }
 

@@ -43,7 +43,8 @@ func expectReport(t *testing.T, r *runner, status int, texts ...string) *Report 
 	}
 	text := plainText(t, s.report)
 	if missing := slices.DeleteFunc(slices.Clone(texts), func(s string) bool { return containsWrapped(text, s) }); s.report.Status != status || len(missing) > 0 {
-		t.Fatalf("status %d, want %d and %q in:\n%s", s.report.Status, status, missing, text)
+		t.Fatalf("bug %q: got status %v, want %v; wanted texts that are missing: %q\n%s",
+			os.Getenv("BUG"), namedStatus(s.report.Status), namedStatus(status), missing, text)
 	}
 	return s.report
 }
@@ -78,7 +79,7 @@ func TestTheSeedControlsAllOrders(t *testing.T) {
 	}
 	r.Tests = []string{"TestAddresses"}
 	if expectReport(t, r, 0, "runs with the same seed can differ", "keys of type *int").Repeatable {
-		t.Error("the report calls the run repeatable")
+		t.Error("the report calls TestAddresses repeatable, want it not to, because a map has pointers as keys")
 	}
 }
 
@@ -88,9 +89,9 @@ func TestAPanicNamesItsServerInEachFormat(t *testing.T) {
 		message, _ := parseCrash(output)
 		var o wholeTape
 		o.addFailure(&job.Finding{Rule: job.Panic, Text: message}, output)
-		expect.Equal(t, head+" server", o.events[0].Server, 11)
-		expect.Equal(t, head+" text", o.reported.Text, "S12 panicked: two lines")
-		expect.Equal(t, head+" NamesServer", o.reported.NamesServer, true)
+		expect.Equal(t, "the server's number from the header "+head, o.events[0].Server, 11)
+		expect.Equal(t, "the finding's text for the header "+head, o.reported.Text, "S12 panicked: two lines")
+		expect.Equal(t, "NamesServer for the header "+head, o.reported.NamesServer, true)
 	}
 }
 
@@ -195,7 +196,7 @@ func TestNestedFieldsCanBeMapped(t *testing.T) {
 	}
 	r.inference = inference{}
 	if report := expectReport(t, r, 0, allJudged); len(report.Unread)+len(report.Reasons) > 0 {
-		t.Errorf("unread %q, not judged %q; want neither", report.Unread, report.Reasons)
+		t.Errorf("with --field: got the unread fields %q and the reasons not to judge %q, want neither", report.Unread, report.Reasons)
 	}
 
 	t.Setenv("BUG", "minority")
@@ -208,12 +209,12 @@ func TestTheAdviceForAnUnreadOffsetMakesTheLogReadable(t *testing.T) {
 	r := variant(t, edited(t, "firstBase", "earliest", "Base", "SnapInd"), "raft", snapshotTest)
 	report := expectReport(t, r, 0, `checks that need the field "lastIncludedIndex"`, "Try --field lastIncludedIndex=durable.SnapInd")
 	if report.UnreadLog != "" {
-		t.Errorf("got the fact %q, want none", report.UnreadLog)
+		t.Errorf("got the reason for an unread log %q, want none", report.UnreadLog)
 	}
 
 	r.Fields = append(r.Fields, must(r.Tree.Mapping("lastIncludedIndex=durable.SnapInd")))
 	if report := expectReport(t, r, 0); len(report.Unread)+len(report.Reasons) > 0 {
-		t.Errorf("unread %q, not judged %q; want neither", report.Unread, report.Reasons)
+		t.Errorf("with --field: got the unread fields %q and the reasons not to judge %q, want neither", report.Unread, report.Reasons)
 	}
 }
 
@@ -246,11 +247,11 @@ func TestAStallListsItsBlockedCallsAndGoroutines(t *testing.T) {
 	report := expectReport(t, r, cli.StatusNoProgress, "S2 has not returned from Snapshot since")
 	lines := strings.Join(report.Tests[0].Failure.Lines, "\n")
 	if strings.Contains(lines, "(linger)") {
-		t.Errorf("got a goroutine of a crashed server in:\n%s", lines)
+		t.Errorf("want no goroutine of a crashed server (linger) in:\n%s", lines)
 	}
 	for _, function := range []string{"Snapshot", "send"} {
 		if want := `1 × sending on a channel on S2: raft/raft.go:\d+ \(` + function + `\)`; !regexp.MustCompile(want).MatchString(lines) {
-			t.Errorf("want %s in:\n%s", want, lines)
+			t.Errorf("want a match for %s in:\n%s", want, lines)
 		}
 	}
 }
@@ -262,7 +263,7 @@ func TestAWrongMappingIsRefused(t *testing.T) {
 		"success=OK:yes": `never has the value "yes"`, "success=Retry": `never has the value "true"`,
 	} {
 		if status, out := command(t, smallLab, "--field", text); status != 2 || !strings.Contains(out, want) {
-			t.Errorf("--field %v: got status %v, want 2 and %q in:\n%v", text, status, want, out)
+			t.Errorf("--field %v: got status %v, want 2 (misuse) and %q in:\n%v", text, namedStatus(status), want, out)
 		}
 	}
 }

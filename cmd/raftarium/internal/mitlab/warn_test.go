@@ -26,8 +26,8 @@ func expectOnlyAWarning(t *testing.T, r *runner, failed *outcome) {
 		if !warned {
 			t.Errorf("--warn %q: got the warnings %v, want one of %q", r.Warn, o.Warnings, want.Rule)
 		}
-		expect.Equal(t, fmt.Sprintf("--warn %q: Warned", r.Warn), o.Warned, true)
-		expect.Equal(t, fmt.Sprintf("--warn %q covers the failure %q", r.Warn, o.rule()), slices.Contains(r.Warn, o.rule()), false)
+		expect.Equal(t, fmt.Sprintf("--warn %q: the run is marked as warned", r.Warn), o.Warned, true)
+		expect.Equal(t, fmt.Sprintf("--warn %q: the run still fails with a tolerated rule (%q)", r.Warn, o.rule()), slices.Contains(r.Warn, o.rule()), false)
 	}
 }
 
@@ -36,7 +36,7 @@ func printedCommand(t *testing.T, out, label string) []string {
 	t.Helper()
 	i := strings.LastIndex(out, label)
 	if i < 0 {
-		t.Fatalf("no %q in:\n%s", label, out)
+		t.Fatalf("want a command after %q in:\n%s", label, out)
 	}
 	line, _, _ := strings.Cut(out[i+len(label):], "\n")
 	_, args, _ := strings.Cut(line, " lab ")
@@ -50,11 +50,11 @@ func TestThePrintedCommandsGoPastAFindingAndOnToMoreSeeds(t *testing.T) {
 	status, out := command(t, append(given, "--out", t.TempDir())...)
 	past := printedCommand(t, out, "\n  go past  ")
 	if want := append(given, "--warn", "acknowledged-entries"); status != cli.StatusUnsafe || !slices.Equal(past, want) {
-		t.Fatalf("status %d, want a failure and the arguments %q in:\n%s", status, want, out)
+		t.Fatalf("got status %v and the \"go past\" arguments %q, want 3 (unsafe) and %q in:\n%s", namedStatus(status), past, want, out)
 	}
 
 	status, out = command(t, append(past, "--warn", "Leader Completeness,state-machine-safety")...)
-	expect.Equal(t, "the status with --warn", status, 0)
+	expect.Equal(t, "the status with --warn", namedStatus(status), 0)
 	expect.Contains(t, "the report with --warn", out, "warning: acknowledged entries", "only because of --warn")
 	const more = " --test agreement --servers 3 --seed 2 --seeds 20 --warn acknowledged-entries,leader-completeness,state-machine-safety\n"
 	if !strings.HasSuffix(out, more) {
@@ -68,7 +68,7 @@ func TestMoreSeedsCommandAddsSeedsWithinTheLimit(t *testing.T) {
 		r := &runner{Options: Options{Program: "raftarium", Seeds: make([]uint64, seeds), Time: defaultTime, Memory: defaultMemory}}
 		r.Config.Seed = 1
 		if got := r.commands().moreSeedsCommand(); got != "raftarium lab "+want {
-			t.Errorf("after %d seeds: got %q, want %q", seeds, got, want)
+			t.Errorf("after %d seeds: got the command %q, want raftarium lab %s", seeds, got, want)
 		}
 	}
 }
@@ -86,13 +86,13 @@ func TestAReportSaysWhetherTheTestOfTheCourseFailed(t *testing.T) {
 		r := small(t, c.bug, 1, c.test)
 		r.CoursePackage = "counter"
 		if got := expectReport(t, r, c.status, c.text).Tests[0].Failure.CourseTest; got != c.result {
-			t.Errorf("%q in %s: the result is %q, want %q", c.bug, c.test, got, c.result)
+			t.Errorf("bug %q: the result of the lab's own %s is %q, want %q", c.bug, c.test, got, c.result)
 		}
 	}
 	o := outcome{reported: &job.Finding{Rule: job.Deadlock}}
 	o.Failure = &judge.Failure{Finding: &job.Finding{Rule: judge.Acknowledged}}
 	if _, text := o.courseResult(); !strings.HasSuffix(text, "a later finding: deadlock") {
-		t.Errorf("got %q, want the name of the deadlock", text)
+		t.Errorf(`the lab's own test is described as %q, want "a later finding: deadlock" at the end`, text)
 	}
 }
 
@@ -101,7 +101,7 @@ func TestEachSetOfWarningsHasItsOwnFiles(t *testing.T) {
 		return outputFolder{warn: warn}.fileName(runSpec{test: "backup", config: script.Config{Seed: 2}}, ".rec.txt")
 	}
 	if got, want := name(judge.CommitRule), "backup-2-warn-commit-rule.rec.txt"; got != want {
-		t.Errorf("got %s, want %s", got, want)
+		t.Errorf("with --warn commit-rule: got the file name %s, want %s", got, want)
 	}
 
 	rules := judge.Tolerable()
@@ -110,7 +110,7 @@ func TestEachSetOfWarningsHasItsOwnFiles(t *testing.T) {
 		for to := from; to < len(rules); to++ {
 			got := name(rules[from : to+1]...)
 			if seen[got] || len(got) > 100 {
-				t.Errorf("%q: got %s, want a short name of its own", rules[from:to+1], got)
+				t.Errorf("--warn %q: got the file name %s, want a unique one of at most 100 bytes", rules[from:to+1], got)
 			}
 			seen[got] = true
 		}

@@ -10,7 +10,7 @@ import (
 )
 
 // A report introduces this text as what happens with the rule on, so it must not describe the opposite.
-func TestRulesInAReportSayOnlyWhatTheyDo(t *testing.T) {
+func TestARulesTextInAReportNeverDescribesItsAbsence(t *testing.T) {
 	code := builtin.Code()
 	for _, rule := range code.Rules() {
 		text := cmp.Or(rule.Brief, rule.Summary)

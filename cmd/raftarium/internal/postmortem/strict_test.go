@@ -63,9 +63,9 @@ func TestReportNotesStrictLimitsOnlyForSlowCorrectCode(t *testing.T) {
 				}
 			}
 			hasNote := strings.Contains(got.String(), "The time limits are strict")
-			expect.Equal(t, "the report has waits", got.Len() > 0, true)
-			expect.Equal(t, "the waits say that the limits are strict", hasNote, c.want != "")
-			expect.Contains(t, "the waits", got.String(), c.want)
+			expect.Equal(t, "the report describes what the cluster waits for", got.Len() > 0, true)
+			expect.Equal(t, "there is a note on strict limits in\n"+got.String(), hasNote, c.want != "")
+			expect.Contains(t, "the description of the stall", got.String(), c.want)
 		})
 	}
 }

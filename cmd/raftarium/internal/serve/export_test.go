@@ -136,7 +136,7 @@ func TestInvalidExportsAreRefused(t *testing.T) {
 		`{"key":"","value":"a"}`:                  "line 1: the key is empty",
 	} {
 		if err := read(text); err == nil || !strings.Contains(err.Error(), want) {
-			t.Errorf("%q: got %v, want %q", text, err, want)
+			t.Errorf("reading %q: got the error %v, want %q in it", text, err, want)
 		}
 	}
 }
@@ -151,7 +151,7 @@ func (refusing) Put(_ context.Context, _, value string) error {
 	return nil
 }
 
-func TestFailedImportStatesItsEffect(t *testing.T) {
+func TestAFailedImportSaysWhetherItMayHaveWrittenKeys(t *testing.T) {
 	for first, maybe := range map[string]bool{"good": true, "bad": false} {
 		im := importer{ctx: t.Context(), service: refusing{}, timeout: time.Hour, progress: new(progress), messages: io.Discard}
 		err := im.run(strings.NewReader(`{"key":"x","value":"` + first + `"}` + "\n" + `{"key":"x","value":"bad"}` + "\n" + `{"count":2}`))
@@ -183,8 +183,8 @@ func TestReplayCopiesAFileThatIsNotARecording(t *testing.T) {
 	}
 
 	for range 2 {
-		expect.Equal(t, "the error", writeRecording(name, recording.Encode(nil), nil, io.Discard), nil)
+		expect.Equal(t, "the error from writing a recording over notes.txt", writeRecording(name, recording.Encode(nil), nil, io.Discard), nil)
 	}
-	expect.Equal(t, "the first copy", outfile.Peek(filepath.Join(dir, "notes-old-1.txt")), "mine")
-	expect.Equal(t, "the second copy", outfile.Peek(filepath.Join(dir, "notes-old-2.txt")), "")
+	expect.Equal(t, "notes-old-1.txt, the backup of the user's file", outfile.Peek(filepath.Join(dir, "notes-old-1.txt")), "mine")
+	expect.Equal(t, "notes-old-2.txt, a needless backup of our own recording", outfile.Peek(filepath.Join(dir, "notes-old-2.txt")), "")
 }

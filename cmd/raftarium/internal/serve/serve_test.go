@@ -61,12 +61,12 @@ func TestInvalidServeOptionsAreRefusedWithTheReason(t *testing.T) {
 		o := serveOptions{networkFlags: networkFlags{cluster: defaultCluster}, data: "d", election: "1s..2s"}
 		change(&o)
 		if _, err := o.config(); err == nil || !strings.Contains(err.Error(), message) {
-			t.Errorf("got %v, want %q", err, message)
+			t.Errorf("options %+v: got the error %v, want %q in it", o, err, message)
 		}
 	}
 }
 
-func TestExitStatusStatesTheEffect(t *testing.T) {
+func TestExitStatusSaysWhetherTheOperationTookEffect(t *testing.T) {
 	for err, want := range map[error]int{nil: 0, io.EOF: 1, kv.ErrMaybe: 9} {
 		var out strings.Builder
 		cmd := &cobra.Command{Use: "op", RunE: func(*cobra.Command, []string) error { return (&kvOptions{json: true}).report(&out, result{}, err) }}
@@ -74,9 +74,9 @@ func TestExitStatusStatesTheEffect(t *testing.T) {
 		var r result
 		name := fmt.Sprintf("after the error %v", err)
 		expect.Equal(t, name+": decoding the output", json.Unmarshal([]byte(out.String()), &r), nil)
-		expect.Equal(t, name+": status", got, want)
-		expect.Equal(t, name+": ok", r.OK, want == 0)
-		expect.Equal(t, name+": maybe", r.Maybe, want == 9)
+		expect.Equal(t, name+": exit status (1 is no effect, 9 is maybe)", got, want)
+		expect.Equal(t, name+": the JSON field ok", r.OK, want == 0)
+		expect.Equal(t, name+": the JSON field maybe", r.Maybe, want == 9)
 	}
 }
 
@@ -158,7 +158,7 @@ func TestDataSurvivesKilledAndRestartedServers(t *testing.T) {
 	for _, cmd := range []*exec.Cmd{parent, restarted} {
 		cmd.Process.Signal(os.Interrupt)
 		if err := cmd.Wait(); err != nil {
-			t.Error(err)
+			t.Errorf("%q ended with %v after an interrupt, want status 0", cmd.Args, err)
 		}
 	}
 

@@ -20,18 +20,18 @@ func TestVerdictOfAReplayWinsOverAnUnwritableFile(t *testing.T) {
 	if err := os.CopyFS(folder, os.DirFS("../../../../kv/live/internal/driver/testdata/format2")); err != nil {
 		t.Fatal(err)
 	}
-	wantStatus := func(want int) {
+	wantStatus := func(records string, want int) {
 		t.Helper()
 		var errs strings.Builder
 		args := []string{"replay", folder, "--out", filepath.Join(folder, "missing", "run.rec.txt")}
 		got := cli.Main(t.Context(), cli.Program{More: []*cobra.Command{ReplayCommand()}}, args, cli.Streams{Out: io.Discard, Err: &errs})
-		expect.Equal(t, "the status of replay with an unwritable --out", got, want)
-		expect.Contains(t, "the error output", errs.String(), "run.rec.txt")
+		expect.Equal(t, records+" records: exit status with an unwritable --out (1 is failed, 6 is undecided)", got, want)
+		expect.Contains(t, records+" records: stderr", errs.String(), "run.rec.txt")
 	}
-	wantStatus(cli.StatusFailed)
+	wantStatus("intact", cli.StatusFailed)
 
 	if err := os.WriteFile(filepath.Join(folder, "records", "00000002.rec"), []byte("damaged"), 0o600); err != nil {
 		t.Fatal(err)
 	}
-	wantStatus(cli.StatusLinearUnsure)
+	wantStatus("damaged", cli.StatusLinearUnsure)
 }

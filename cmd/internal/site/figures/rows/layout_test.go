@@ -26,7 +26,7 @@ func TestTheNumbersOfColumnsNeverRunTogether(t *testing.T) {
 				left, right := placesOf(&list, number(i))[0], placesOf(&list, number(i+1))[0]
 				gap := right.X - left.X - (regularWidth(number(i))+regularWidth(number(i+1)))/2
 				if space := regularWidth(" "); left.Y == right.Y && gap <= space {
-					t.Fatalf("%d entries, %v wide: %d is %v from the next number, want more than %v", length, width, i, gap, space)
+					t.Fatalf("%d entries, %v wide: the column number %d is %v pixels from the next number, want more than %v", length, width, i, gap, space)
 				}
 			}
 		}

@@ -50,25 +50,25 @@ func TestEachOverwrittenEntryStandsOnceBelowItsColumn(t *testing.T) {
 				column := l.rect(servers-1, l.cellsSpan(e.Index, e.Index))
 				got := placesOf(&list, newCell(&onlyLogs, &e).label.title)
 				if len(got) != 1 || got[0].X != column.Center().X || got[0].Y < column.Y+column.H || column.W != l.cellsSpan(1, 1).w {
-					t.Errorf("seed %d: entry %d is at %v, want it once below %v, in a column as wide as the first", seed, e.Index, got, column)
+					t.Errorf("seed %d, %v wide: entry %d is at %v, want it once below %v, in a column as wide as the first", seed, width, e.Index, got, column)
 				}
 			}
 
 			corners := slices.DeleteFunc(slices.Clone(list.Cmds), func(c draw.Cmd) bool { return c.Op != draw.OpPolygon || c.Fill != ui.Light.Danger })
 			if want := minority*len(v.Server(1).Overwritten) + 1; len(corners) != want {
-				t.Errorf("seed %d: the picture has %d red corners, want %d with that of the legend", seed, len(corners), want)
+				t.Errorf("seed %d, %v wide: the picture has %d red corners, want %d with that of the legend", seed, width, len(corners), want)
 			}
 			label := table.groups[0].labels
 			if !slices.ContainsFunc(list.Cmds, func(c draw.Cmd) bool {
 				isLabel := slices.Contains(label, c.Text) || strings.HasPrefix(c.Text, label[0]+" th")
 				return isLabel && c.Fill == ui.Light.Danger && c.Center.X >= 0
 			}) {
-				t.Errorf("seed %d, %v wide: the picture has none of the labels %q", seed, width, label)
+				t.Errorf("seed %d, %v wide: the picture has no label for the overwritten entries, want one of %q in red", seed, width, label)
 			}
 		}
 	}
 	if checked < 80 {
-		t.Errorf("the runs have %d overwritten entries, want some in each", checked)
+		t.Errorf("the runs have %d overwritten entries, want at least 80 to check", checked)
 	}
 }
 
@@ -124,7 +124,7 @@ func TestAnOldEntryIsStruckAndSlidesDownBeforeTheNewOneArrives(t *testing.T) {
 			l.Draw(&list, &ui.Light, table, draw.Point{})
 			old := placesOf(&list, "x=a")
 			if len(old) != 1 || old[0].Y < lastY {
-				t.Fatalf("%q: the old entry is at %v, want it once, and not above %v", disk, old, lastY)
+				t.Fatalf("with the extra step %q: the old entry is at %v, want it once, and not above %v", disk, old, lastY)
 			}
 			isStruck := slices.ContainsFunc(list.Cmds, func(c draw.Cmd) bool { return c.Stroke == ui.Light.Danger })
 			phases = append(phases, fmt.Sprintf("struck %v, moves %v, %d no-ops", isStruck, lastY > 0 && old[0].Y > lastY, len(placesOf(&list, "no-op"))))
@@ -135,7 +135,7 @@ func TestAnOldEntryIsStruckAndSlidesDownBeforeTheNewOneArrives(t *testing.T) {
 			"struck true, moves true, 6 no-ops", "struck true, moves false, 6 no-ops",
 		}
 		if got := slices.Compact(phases); !slices.Equal(got, want) {
-			t.Errorf("%q: the frames show %q, want %q", disk, got, want)
+			t.Errorf("with the extra step %q: the frames show %q, want %q", disk, got, want)
 		}
 	}
 }

@@ -233,7 +233,7 @@ func TestTheCellsOfADiskShowNeitherACommitNorACrash(t *testing.T) {
 			first = list.Cmds
 		}
 		if !slices.Equal(list.Cmds, first) {
-			t.Errorf("at %d ms, the cell is %+v, want %+v", at, list.Cmds, first)
+			t.Errorf("at %d ms, the cell is %+v, want it unchanged since it was saved: %+v", at, list.Cmds, first)
 		}
 	}
 }

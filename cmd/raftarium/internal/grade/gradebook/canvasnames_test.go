@@ -12,7 +12,7 @@ import (
 )
 
 // A file gets its true user and upload, or a doubt. Two users never share a submission.
-func TestNoNameFromCanvasGetsAnotherUser(t *testing.T) {
+func TestNoCanvasFileIsAssignedToTheWrongUser(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		// The table also has the users whose numbers are in the names of groups and files.
 		table := "Student,ID,Section,Election (1)\nPoints Possible,,,10\nEarly,1,A,\nBird,2,A,\n"
@@ -45,7 +45,7 @@ func TestNoNameFromCanvasGetsAnotherUser(t *testing.T) {
 				t.Fatalf("without the table, %q gives %+v, want a doubt or %+v", name, got, want[name])
 			}
 			if other := users[got.Prefix]; other != "" && other != want[name].ID {
-				t.Fatalf("the users %s and %s share the submission %q", other, want[name].ID, got.Prefix)
+				t.Fatalf("the users %s and %s share the submission %q, want one for each", other, want[name].ID, got.Prefix)
 			}
 			users[got.Prefix] = want[name].ID
 		}
@@ -148,7 +148,7 @@ func TestFilesWithTheSameNumbersAreNotFromCanvas(t *testing.T) {
 	})
 }
 
-func TestTheTableDecidesBetweenTheReadingsOfAName(t *testing.T) {
+func TestTheGradebookResolvesAnAmbiguousFileName(t *testing.T) {
 	const group = "team_2_101_2001_node.go"
 	for _, c := range []struct {
 		rows  string
@@ -170,7 +170,7 @@ func TestTheTableDecidesBetweenTheReadingsOfAName(t *testing.T) {
 		b := readBook(t, "Student,ID,Section,Election (1)\nPoints Possible,,,10\n"+c.rows, Columns{})
 		o := CanvasOwners(c.names, b)[c.names[0]]
 		if got := fmt.Sprintf("%s %s %v", o.ID, o.Prefix, o.IsGroup); got != c.want {
-			t.Errorf("%q with the rows %q gives %q, want %q", c.names, c.rows, got, c.want)
+			t.Errorf("%q with the rows %q gives the ID, prefix and IsGroup %q, want %q", c.names, c.rows, got, c.want)
 		}
 	}
 }

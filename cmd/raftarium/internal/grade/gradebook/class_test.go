@@ -288,7 +288,7 @@ func TestEachStudentInMoodleGetsTheirGradeAndPage(t *testing.T) {
 		}
 		for _, p := range class {
 			if p.team.submitted && pages[p.id] != p.team {
-				t.Fatalf("participant %s gets the page of %v, want that of %v", p.id, pages[p.id], p.team)
+				t.Fatalf("participant %s gets the page of the team %+v, want that of %+v", p.id, pages[p.id], p.team)
 			}
 		}
 	})

@@ -69,7 +69,7 @@ func TestTheMaximumIsReadInEachNumberFormat(t *testing.T) {
 	}
 }
 
-func TestADoubtNamesItsReason(t *testing.T) {
+func TestMatchFindsTheStudentOrSaysWhyItCannot(t *testing.T) {
 	moodle := sample(t, "moodle.csv")
 	foreign := sample(t, "moodle-groups-german.csv")
 	canvas := sample(t, "canvas.csv")
@@ -109,7 +109,7 @@ func TestADoubtNamesItsReason(t *testing.T) {
 			got = fmt.Sprintf("[%v %s]", last.Students, last.Doubt)
 		}
 		if !strings.Contains(got, c.want) {
-			t.Errorf("%q gives %s, want %s", c.files, got, c.want)
+			t.Errorf("matching the files %q gives %s, want %s in it", c.files, got, c.want)
 		}
 	}
 }
@@ -120,7 +120,7 @@ func TestFeedbackReachesItsStudentWhateverTheirName(t *testing.T) {
 			t.Errorf("Moodle gives the page of %q to %q, want 101", name, got)
 		}
 		if user, upload := canvasRecipient(CanvasFeedbackName(Owner{Name: name, ID: "101", upload: "2002"})); user != "101" || upload != "2002" {
-			t.Errorf("Canvas attaches the page of %q to %q and %q, want 101 and 2002", name, user, upload)
+			t.Errorf("Canvas attaches the page of %q to the user %q and the upload %q, want 101 and 2002", name, user, upload)
 		}
 	}
 }

@@ -51,7 +51,7 @@ func TestGroupsThatASpreadsheetMergesGetNoGrade(t *testing.T) {
 	})
 }
 
-func TestAGroupWithoutRowsLeavesUnrelatedNumbersAlone(t *testing.T) {
+func TestAnUnrelatedCellIsNotTakenForAConvertedGroupName(t *testing.T) {
 	for name, cells := range map[string][]string{
 		"1.10": {"1.2", "1.11", "11", "110", "1", "10.1", "Team 1.1"},
 		"12":   {"1", "2", "1.2", "21", "120", "Team 12", "3-Jan"},
@@ -59,7 +59,7 @@ func TestAGroupWithoutRowsLeavesUnrelatedNumbersAlone(t *testing.T) {
 	} {
 		for _, cell := range cells {
 			if mayBeAutoConverted(cell, name) {
-				t.Errorf("the group %q makes %q doubtful, want it to be graded", name, cell)
+				t.Errorf("the cell %q is taken for a spreadsheet's conversion of the group %q, want them unrelated", cell, name)
 			}
 		}
 	}
@@ -144,6 +144,6 @@ func TestANameThatOnlyEndsWithTheStudentsNameDoesNotMatch(t *testing.T) {
 }
 
 func TestAFormulaMayBecomeAnyNumber(t *testing.T) {
-	expect.Equal(t, "=3*4 may become 12", mayBeAutoConverted("12", "=3*4"), true)
-	expect.Equal(t, "=3*4 may become Blue", mayBeAutoConverted("Blue", "=3*4"), false)
+	expect.Equal(t, "a spreadsheet may turn =3*4 into 12", mayBeAutoConverted("12", "=3*4"), true)
+	expect.Equal(t, "a spreadsheet may turn =3*4 into Blue", mayBeAutoConverted("Blue", "=3*4"), false)
 }

@@ -8,7 +8,7 @@ import (
 	"testing"
 )
 
-func TestAPackageHasTheSpellingOfTheDisk(t *testing.T) {
+func TestAPackageNameTakesItsLetterCaseFromTheDisk(t *testing.T) {
 	tree := Tree{Root: t.TempDir()}
 	if err := os.Mkdir(filepath.Join(tree.Root, "raft"), 0o777); err != nil {
 		t.Fatal(err)

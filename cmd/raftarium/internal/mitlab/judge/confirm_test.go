@@ -32,7 +32,7 @@ func TestCommitIsAheadDetectsAnOffsetButNotALateApply(t *testing.T) {
 			}
 		}
 		if got, want := commitIsAhead(r.events), past > 0; got != want {
-			t.Errorf("seed %d, %d past the entry, applyCh %d behind: got %v, want %v", seed, past, lag, got, want)
+			t.Errorf("seed %d, commitIndex %d past the entry, applyCh %d behind: commitIsAhead = %v, want %v", seed, past, lag, got, want)
 		}
 	}
 }
@@ -42,7 +42,7 @@ func TestALostTermIsBlamedOnlyIfTheRepliesLackItToo(t *testing.T) {
 		r := newRun().voteWith(0, 2, 0, 3).reboot(2, tape.State{})
 		r.change(2, tape.Follower, field, "").vote(tape.RequestVote, 2, 0, 3)
 		if got := Check(r.events, true, nil).Failure; (got != nil) != wantFailure {
-			t.Errorf("a reply of term 3 with the field at %d: got %+v, want a failure %v", field, got, wantFailure)
+			t.Errorf("a reply of term 3 with currentTerm at %d: got the finding %+v, want one: %v", field, findingIn(got), wantFailure)
 		}
 	}
 }
@@ -59,7 +59,7 @@ func TestAVoteIsForgottenOnlyIfItsTermComesBackWithoutIt(t *testing.T) {
 		r := newRun().voteWith(0, 2, 0, 1)
 		r.add(tape.Event{Kind: tape.Change, Server: 2, State: &tape.State{Term: 2, Vote: tape.None}})
 		v := Check(r.reboot(2, c.saved).events, true, nil)
-		expect.Equal(t, fmt.Sprintf("saved %+v: failure", c.saved), v.Failure, nil)
+		expect.Equal(t, fmt.Sprintf("saved %+v: fails (finding: %+v)", c.saved, findingIn(v.Failure)), v.Failure != nil, false)
 		expect.Equal(t, fmt.Sprintf("saved %+v: warns of a forgotten vote", c.saved), hasWarning(v.Warnings, forgottenVote), c.warned)
 	}
 }

@@ -113,7 +113,7 @@ func TestOrderOfSendingDecidesWhetherARequestWasOvertaken(t *testing.T) {
 			want = fmt.Sprintf("A later request up to index %d has overtaken this one", long)
 		}
 		if got := r.evidence(); !strings.Contains(got, want) {
-			t.Fatalf("seed %d: got\n%s\nwant %q", seed, got, want)
+			t.Fatalf("seed %d: got the evidence\n%s\nwant %q in it", seed, got, want)
 		}
 	}
 }
@@ -136,7 +136,8 @@ func TestOnlyAnAcceptedRequestNamesAHandlerThatKeepsItsTerm(t *testing.T) {
 
 			got := r.evidence()
 			if named := strings.Contains(got, want); named != (c.accepts && !c.adopts) {
-				t.Errorf("RPC %d, %+v: got\n%s\nwant %q only if it accepts without adopting", rpc, c, got, want)
+				names := map[tape.RPC]string{tape.RequestVote: "RequestVote", tape.AppendEntries: "AppendEntries", tape.InstallSnapshot: "InstallSnapshot"}
+				t.Errorf("%s, %+v: got the evidence\n%s\nwant %q only if it accepts without adopting", names[rpc], c, got, want)
 			}
 		}
 	}
@@ -186,12 +187,12 @@ func TestStalledFollowerIsExplainedByTheRequestsThatUseItsNextIndex(t *testing.T
 		got := r.evidence()
 		for _, text := range c.want {
 			if !strings.Contains(got, text) {
-				t.Errorf("%s: got\n%s\nwant %q", name, got, text)
+				t.Errorf("%s: got the evidence\n%s\nwant %q in it", name, got, text)
 			}
 		}
 		for _, text := range c.unwanted {
 			if strings.Contains(got, text) {
-				t.Errorf("%s: got\n%s\nwant no %q", name, got, text)
+				t.Errorf("%s: got the evidence\n%s\nwant no %q in it", name, got, text)
 			}
 		}
 	}

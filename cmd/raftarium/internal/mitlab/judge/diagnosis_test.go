@@ -101,7 +101,7 @@ func TestTheWrongResultOfAPutGetsACause(t *testing.T) {
 	}
 }
 
-func TestAMissingEffectNeedsEvidence(t *testing.T) {
+func TestALostWriteIsNamedAsTheCauseOnlyWithEvidence(t *testing.T) {
 	for name, c := range map[string]struct {
 		appends      int
 		wait         time.Duration // of the Get's handler after its apply
@@ -121,7 +121,7 @@ func TestAMissingEffectNeedsEvidence(t *testing.T) {
 		v := Check(s.events, false, nil)
 		v.CheckService(s.events)
 		if v.Failure == nil || v.Failure.Finding.Rule != Linearizability {
-			t.Errorf("%v: got the failure %+v, want %q", name, v.Failure, Linearizability)
+			t.Errorf("%v: got the finding %+v, want the rule %q", name, findingIn(v.Failure), Linearizability)
 		}
 		expect.Equal(t, name+": cause", v.Cause, c.cause)
 	}

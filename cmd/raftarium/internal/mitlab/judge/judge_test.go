@@ -47,6 +47,14 @@ func (r *run) state(server, role int, command string) *run {
 	return r
 }
 
+// findingIn returns a failure's finding, or nil. Printing the failure itself would show only the finding's address.
+func findingIn(f *Failure) *job.Finding {
+	if f == nil {
+		return nil
+	}
+	return f.Finding
+}
+
 func TestOnlyConfirmedFactsCauseAFailure(t *testing.T) {
 	const vote = tape.RequestVote
 	led := func(after int) *run { return newRun().state(0, tape.Leader, "a").replicate(0, after) }
@@ -71,7 +79,7 @@ func TestOnlyConfirmedFactsCauseAFailure(t *testing.T) {
 			got = v.Failure.Finding.Rule
 		}
 		if got != c.rule {
-			t.Errorf("%s: rule %q, want %q", name, got, c.rule)
+			t.Errorf("%s: got the broken rule %q, want %q (empty for none)", name, got, c.rule)
 		}
 	}
 }
@@ -112,7 +120,7 @@ func TestAnUnreadLogIsBlamedOnlyOnAnObservation(t *testing.T) {
 		1:            "S1 sends entries that start at index 1 of its log, but with prevLogIndex 1",
 	} {
 		if got := Check(newRun().state(0, tape.Leader, "a").replicate(0, prevLogIndex).events, true, nil).UnreadLog; got != want {
-			t.Errorf("prevLogIndex %d: got %q, want %q", prevLogIndex, got, want)
+			t.Errorf("prevLogIndex %d: got the reason for an unread log %q, want %q", prevLogIndex, got, want)
 		}
 	}
 }
@@ -122,7 +130,7 @@ func TestAConflictThatRestsOnTheOffsetIsNotBlamedOnTheRaft(t *testing.T) {
 	unread.events[3].State.Base = tape.Unknown
 	unread.state(0, tape.Leader, "a").replicate(0, 17)
 	if got := Check(unread.events, true, nil).UnreadLog; got != "" {
-		t.Errorf("with an unread offset: got %q, want no fact", got)
+		t.Errorf("with an unread offset: got the reason for an unread log %q, want none", got)
 	}
 
 	guessed := newRun().state(0, tape.Leader, "a").replicate(0, 17)
@@ -131,7 +139,7 @@ func TestAConflictThatRestsOnTheOffsetIsNotBlamedOnTheRaft(t *testing.T) {
 		"  `lab` assumes that your snapshot ends at index 3; if that's wrong, name the right field with --field lastIncludedIndex=NAME.\n" +
 		"  `lab` also assumes that your log either always starts with a dummy entry, or never does."
 	if got := Check(guessed.events, true, nil).UnreadLog; got != want {
-		t.Errorf("got %q, want %q", got, want)
+		t.Errorf("with a guessed offset: got the reason for an unread log %q, want %q", got, want)
 	}
 }
 
@@ -142,13 +150,13 @@ func TestTheChecksContinueAfterAToleratedFinding(t *testing.T) {
 	}
 	v := Check(twoBugs(), true, nil, OneVote)
 	if v.Failure == nil || v.Failure.Finding.Rule != LogMatching {
-		t.Errorf("got the failure %+v, want %q", v.Failure, LogMatching)
+		t.Errorf("tolerating %q: got the finding %+v, want the rule %q", OneVote, findingIn(v.Failure), LogMatching)
 	}
 	if len(v.Warnings) != 1 || v.Warnings[0].Rule != OneVote {
 		t.Errorf("got the warnings %v, want only %q", v.Warnings, OneVote)
 	}
 	if v := Check(twoBugs(), true, nil, OneVote, LogMatching); v.Failure != nil || len(v.Warnings) != 2 {
-		t.Errorf("failure %+v, warnings %v; want only two warnings", v.Failure, v.Warnings)
+		t.Errorf("tolerating both rules: got the finding %+v and the warnings %v; want only two warnings", findingIn(v.Failure), v.Warnings)
 	}
 }
 
@@ -162,7 +170,7 @@ func TestACommitIndexMayFallOnlyAtARestart(t *testing.T) {
 		}
 		v := Check(r.state(0, tape.Follower, "a").events, true, nil)
 		warned := slices.ContainsFunc(v.Warnings, func(f tape.Finding) bool { return f.Rule == FallingCommit })
-		expect.Equal(t, fmt.Sprintf("restart %v: failure", restarts), v.Failure, nil)
+		expect.Equal(t, fmt.Sprintf("restart %v: fails (finding: %+v)", restarts, findingIn(v.Failure)), v.Failure != nil, false)
 		expect.Equal(t, fmt.Sprintf("restart %v: warns of a falling commitIndex", restarts), warned, !restarts)
 	}
 }
@@ -187,7 +195,7 @@ func TestAnUnrecordedVoteIsAWarningOnlyIfTheFieldIsConfirmed(t *testing.T) {
 		v := Check(c.run.events, true, nil)
 		read := !slices.Contains(v.Unread, "votedFor")
 		warned := slices.ContainsFunc(v.Warnings, func(f tape.Finding) bool { return f.Rule == "unrecorded vote" })
-		expect.Equal(t, name+": failure", v.Failure, nil)
+		expect.Equal(t, fmt.Sprintf("%s: fails (finding: %+v)", name, findingIn(v.Failure)), v.Failure != nil, false)
 		expect.Equal(t, name+": votedFor is read", read, c.read)
 		expect.Equal(t, name+": warns of an unrecorded vote", warned, c.warned)
 	}
@@ -196,7 +204,7 @@ func TestAnUnrecordedVoteIsAWarningOnlyIfTheFieldIsConfirmed(t *testing.T) {
 func TestASecondVoteNamesTheUnrecordedFirstOne(t *testing.T) {
 	v := Check(newRun().voteWith(0, 2, 0, 1).voteWith(tape.None, 2, 0, 2).voteWith(tape.None, 2, 1, 2).events, true, nil)
 	if v.Failure == nil || v.Failure.Finding.Rule != OneVote {
-		t.Fatalf("the failure is %+v, want %q", v.Failure, OneVote)
+		t.Fatalf("got the finding %+v, want the rule %q", findingIn(v.Failure), OneVote)
 	}
 	if lines := v.Failure.Finding.Lines; len(lines) != 3 || lines[1].Text != "S3 has an empty votedFor after this vote" {
 		t.Errorf("the lines are %v, want three, with S3's empty votedFor in the second", lines)
@@ -208,10 +216,10 @@ func TestTheLastVoteOfAnUnelectedLeaderIsOneFact(t *testing.T) {
 	r := newRun().vote(tape.RequestVote, 2, 0, 0).replicate(0, 0).vote(tape.RequestVote, 2, 1, 2)
 	failure := Check(r.events, true, nil).Failure
 	if failure == nil || len(failure.Finding.Lines) == 0 {
-		t.Fatalf("got %+v, want a failure with evidence", failure)
+		t.Fatalf("got the finding %+v, want one with evidence", findingIn(failure))
 	}
 	if got, want := failure.Finding.Lines[0].Text, "in term 0. This is the last vote that reaches S1, and it must not count in term 1"; !strings.HasSuffix(got, want) {
-		t.Errorf("got %q, want it to end with %q", got, want)
+		t.Errorf("got the first fact %q, want it to end with %q", got, want)
 	}
 }
 
@@ -237,11 +245,11 @@ func TestALateVoteIsNamedInAnyOrderOfArrival(t *testing.T) {
 
 		failure := Check(r.replicate(0, 0).events, true, nil).Failure
 		if failure == nil {
-			t.Fatalf("%s: got no failure, want %q", order, VoteMajority)
+			t.Fatalf("order %s (o: old vote, r: new request, n: new vote): got no failure, want %q", order, VoteMajority)
 		}
 		lines := strings.Join(job.Texts(failure.Finding.Lines), "\n")
 		if strings.Contains(lines, "S2 votes for S1 in term 0") != isLate {
-			t.Errorf("%s: got %q, want the old vote in it: %v", order, lines, isLate)
+			t.Errorf("order %s (o: old vote, r: new request, n: new vote): got the evidence %q, want the old vote in it: %v", order, lines, isLate)
 		}
 	}
 }
@@ -275,7 +283,7 @@ func TestALeaderWithoutVotesShowsTheLineThatRaisedItsTerm(t *testing.T) {
 	} {
 		failure := Check(c.run.heartbeat(0, 2).events, true, nil).Failure
 		if failure == nil || !slices.ContainsFunc(failure.Finding.Lines, func(l job.Line) bool { return l.Untimed() == c.want }) {
-			t.Errorf("%s: got %+v, want the fact %q", name, failure, c.want)
+			t.Errorf("%s: got the finding %+v, want the fact %q", name, findingIn(failure), c.want)
 		}
 	}
 }

@@ -73,7 +73,7 @@ func TestALeaderMayReplaceOnlyElementsAfterItsLastLogIndex(t *testing.T) {
 		r.slice(0, tape.Leader, 2, 3, terms).heartbeat(0, 2)
 		r.slice(0, tape.Leader, 2, 2, []int{1, 1, 2})
 		rule, unread := verdictOf(r)
-		expect.Equal(t, fmt.Sprintf("lastLogIndex %v: rule", announced), rule, wantRule)
+		expect.Equal(t, fmt.Sprintf("lastLogIndex %v: broken rule", announced), rule, wantRule)
 		expect.Equal(t, fmt.Sprintf("lastLogIndex %v: the log is unread", announced), unread, wantRule == "")
 	}
 }
@@ -84,6 +84,6 @@ func TestARestartDoesNotExcuseAMismatchedLog(t *testing.T) {
 	r.slice(1, tape.Follower, 2, 0, mismatched)
 	r.add(tape.Event{Kind: tape.Boot, Server: 1, N: 3}).slice(1, tape.Follower, 2, 0, mismatched)
 	if rule, _ := verdictOf(r); rule != LogMatching {
-		t.Errorf("got the rule %q, want %q", rule, LogMatching)
+		t.Errorf("after a restart with the terms 1 2 1: got the broken rule %q, want %q", rule, LogMatching)
 	}
 }

@@ -98,7 +98,7 @@ func TestTheRepliesToAPutDecideItsCause(t *testing.T) {
 		if v.Failure != nil {
 			text = fmt.Sprint(v.Failure.Finding.Text, v.Failure.Finding.Lines)
 		}
-		expect.Equal(t, name+": fails", text != "", c.text != "")
+		expect.Equal(t, fmt.Sprintf("%s: the judge reports a failure (finding: %q)", name, text), text != "", c.text != "")
 		expect.Equal(t, name+": cause", v.Cause, c.cause)
 		expect.Contains(t, name+": finding", text, c.text)
 	}

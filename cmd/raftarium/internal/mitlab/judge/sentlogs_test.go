@@ -44,7 +44,7 @@ func TestRequestsShowBrokenLogsOnlyIfTheirIndexesAreConfirmed(t *testing.T) {
 			if index == 0 {
 				want = ""
 			}
-			expect.Equal(t, fmt.Sprintf("%v, applied at %v: rule", name, index), got, want)
+			expect.Equal(t, fmt.Sprintf("%v, first command applied at index %v: broken rule", name, index), got, want)
 		}
 	}
 }

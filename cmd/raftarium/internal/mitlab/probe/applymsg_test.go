@@ -56,14 +56,14 @@ func TestAChangedApplyMsgIsNeverMisread(t *testing.T) {
 			isRead := m.isCommand && m.index == 3 && m.command == "7"
 			namesField := len(m.lacks) == 1 && strings.HasPrefix(m.lacks[0], name+" ") && !m.isCommand
 			if !isRead && !namesField {
-				t.Errorf("%s is %s: got %+v, want the command or the name of that field", name, how, m)
+				t.Errorf("a command whose field %s is %s: got %+v, want the command or the name of that field", name, how, m)
 			}
 
 			fields = message(false)
 			change(fields, name)
 			m = readApply(messageWith(fields))
 			if m.isCommand || (m.isSnapshot && (m.index != 10 || string(m.snapshot) != "data")) {
-				t.Errorf("%s is %s: got %+v, want the snapshot or nothing", name, how, m)
+				t.Errorf("a snapshot whose field %s is %s: got %+v, want the snapshot or nothing", name, how, m)
 			}
 		}
 	}

@@ -10,7 +10,7 @@ import (
 	"raftarium/netsim/cluster/recording/tape"
 )
 
-func TestOnlyAWriteToTheOwnStateCounts(t *testing.T) {
+func TestAWriteToACopyDoesNotCountAsAChangeOfState(t *testing.T) {
 	type entry struct{ Term int }
 	type raftLog struct{ entries []entry }
 	type server struct {
@@ -46,11 +46,11 @@ func TestOnlyAWriteToTheOwnStateCounts(t *testing.T) {
 	}
 
 	if w := (write{meaning: job.Log, address: &copiedLog.entries}); w.changes(reflect.ValueOf(new(server))) {
-		t.Error("a write changes a log that does not exist yet")
+		t.Error("a write to another slice counts as a change of a server without a log, want no change")
 	}
 }
 
-func TestAStructWithoutANameHidesNoOtherField(t *testing.T) {
+func TestAnAnonymousStructHidesNoOtherField(t *testing.T) {
 	type choice struct{ VotedFor int }
 	type durable struct{ Term int }
 	type server struct {
@@ -61,7 +61,7 @@ func TestAStructWithoutANameHidesNoOtherField(t *testing.T) {
 	l := layoutOf(reflect.TypeFor[server]())
 	got := [][]int{l[job.Term], l[job.Vote]}
 	if want := [][]int{{1, 0}, {2, 0, 0}}; !reflect.DeepEqual(got, want) {
-		t.Errorf("got the paths %v for the term and the vote, want %v", got, want)
+		t.Errorf("got the field indexes %v for the term and the vote, want %v (Disk.Term and Election.Last.VotedFor)", got, want)
 	}
 }
 
@@ -72,7 +72,7 @@ func TestPeersAreNotMistakenForTheLog(t *testing.T) {
 		Diary []entry
 	}
 	if got, want := layoutOf(reflect.TypeFor[Raft]())[job.Log], []int{1}; !reflect.DeepEqual(got, want) {
-		t.Errorf("got the path %v for the log, want %v", got, want)
+		t.Errorf("got the field index %v for the log, want %v (Diary)", got, want)
 	}
 }
 
@@ -109,7 +109,7 @@ func TestARequestThatCannotBeReadMayHaveAnyCommand(t *testing.T) {
 		table := commandTable{last: last}
 		table.noteRequest(&m, args)
 		if table.highestSent != c.want {
-			t.Errorf("%s: got the highest command %d, want %d", name, table.highestSent, c.want)
+			t.Errorf("%s: the highest command that may have been sent is %d, want %d", name, table.highestSent, c.want)
 		}
 	}
 }

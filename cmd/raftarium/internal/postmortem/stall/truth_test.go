@@ -37,7 +37,7 @@ func TestEachSentenceIsTrueOfItsRun(t *testing.T) {
 		}
 	}
 	if want := len(claims) / 2; len(used) < want {
-		t.Errorf("the runs have used %d of %d claims, want at least %d", len(used), len(claims), want)
+		t.Errorf("the runs cover %d of the %d sentence patterns in claims, want at least %d", len(used), len(claims), want)
 	}
 }
 
