@@ -127,7 +127,7 @@ func TestCheckersReportEachBrokenNode(t *testing.T) {
 			impl.New = func() raft.Machine { return g.spoil(honest()) }
 			_, v := runToEnd(t, code(impl), lockstep(1))
 			if !violates(v, g.property) {
-				t.Fatalf("no violation of %s: %s", g.property, describeVerdict(v))
+				t.Fatalf("want a violation of %s, got %s", g.property, describeVerdict(v))
 			}
 			if text := first(v, g.property).Text; !strings.Contains(text, g.text) {
 				t.Errorf("the judge says %q, want something with %q", text, g.text)

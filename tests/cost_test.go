@@ -320,7 +320,7 @@ func TestEachCostRuleKeepsItsCostWithinALimit(t *testing.T) {
 			without := p.bill(t, rule.Name)
 			t.Logf("%s: %d, without the rule %d", p.what, with, without)
 			if with < 0 || with > p.most {
-				t.Errorf("%s: %d, want at most %d", p.what, with, p.most)
+				t.Errorf("%s, with the rule: got %d, want 0 to %d", p.what, with, p.most)
 			}
 			if without <= p.most {
 				t.Errorf("%s, without the rule: got %d, want more than %d", p.what, without, p.most)
@@ -358,7 +358,7 @@ func (p *price) bill(t *testing.T, without ...string) int {
 		t.Errorf("without %v: want no violation, got %s", without, describeVerdict(v))
 	}
 	if skipped := b.s.Skipped(); len(skipped) > 0 {
-		t.Errorf("without %v: %v was not done: %v", without, skipped[0].Step.Action, skipped[0].Err)
+		t.Errorf("without %v: the step %v was skipped, want all performed: %v", without, skipped[0].Step.Action, skipped[0].Err)
 	}
 	return n
 }

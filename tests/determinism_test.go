@@ -71,7 +71,7 @@ func TestARunDependsOnlyOnItsSeed(t *testing.T) {
 			if now := state(s); before == "" {
 				before = now
 			} else if now != before {
-				t.Errorf("two runs with seed 3 differ:\nfirst  %s\nsecond %s", before, now)
+				t.Errorf("two runs with seed 3 differ, want equal final states:\nfirst  %s\nsecond %s", before, now)
 			}
 		}
 		s := openSession(t, code, everything(4))
@@ -134,15 +134,15 @@ func TestCloneIsEqualAndIndependent(t *testing.T) {
 			runTo(astray, cfg.For)
 			for i := len(clones) - 1; i >= 0; i-- {
 				runTo(clones[i], cfg.For)
-				expect.Equal(t, fmt.Sprintf("final state of clone %d", i), state(clones[i]), state(want))
+				expect.Equal(t, fmt.Sprintf("run of %v: final state of clone %d", cfg.For, i), state(clones[i]), state(want))
 				if got, want := fmt.Sprintf("%+v", clones[i].Final()), fmt.Sprintf("%+v", want.Final()); got != want {
-					t.Errorf("verdict of clone %d:\n got %s\nwant %s", i, got, want)
+					t.Errorf("run of %v: verdict of clone %d:\n got %s\nwant %s", cfg.For, i, got, want)
 				}
 			}
 			runTo(s, cfg.For)
-			expect.Equal(t, "final state of the original after its clones ran", state(s), state(want))
+			expect.Equal(t, fmt.Sprintf("run of %v: final state of the original after its clones ran", cfg.For), state(s), state(want))
 			if state(astray) == state(want) {
-				t.Error("a clone in which all servers crashed ends like the others")
+				t.Errorf("run of %v: a clone in which all servers crashed ends like the others, want another state", cfg.For)
 			}
 		}
 	})
@@ -181,7 +181,7 @@ func TestReplayingAJournalReproducesTheRun(t *testing.T) {
 			runTo(s, 6*time.Second)
 
 			if again := replayed(t, ours(), s); state(again) != state(s) {
-				t.Errorf("replayed %s\nwant     %s", state(again), state(s))
+				t.Errorf("final state of the replay:\n got %s\nwant %s", state(again), state(s))
 			} else if n := len(again.Scenario().Steps); n < 20 {
 				t.Errorf("the journal has %d steps, want at least 20", n)
 			}
@@ -206,7 +206,7 @@ func replayed(t *testing.T, code cluster.Code, s *cluster.Session) *cluster.Sess
 	}
 	runTo(again, s.Now().Duration())
 	for _, sk := range again.Skipped() {
-		t.Errorf("%v was skipped: %v", sk.Step, sk.Err)
+		t.Errorf("the replay skipped %v, want all steps performed: %v", sk.Step, sk.Err)
 	}
 	return again
 }

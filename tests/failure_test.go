@@ -107,7 +107,7 @@ func TestTheTwelveLastAsLongAsTheCourse(t *testing.T) {
 	}
 	// The course's own tests take 205 to 230 s in real time.
 	if least < 214*time.Second {
-		t.Errorf("the twelve may take %v of virtual time, want 214 s at least", least)
+		t.Errorf("the minimum lengths of the twelve tests add up to %v of virtual time, want at least 214s", least)
 	}
 }
 

@@ -77,7 +77,7 @@ func TestRandomRunsWithRandomFaults(t *testing.T) {
 						still.Add(1)
 					}
 					if !v.OK() {
-						t.Errorf("seed %d: %s\n  replay: go test ./tests -run '^%s$' -seed %d -hunt 1 -v\n  scenario: %s",
+						t.Errorf("seed %d: want no violation, got %s\n  replay: go test ./tests -run '^%s$' -seed %d -hunt 1 -v\n  scenario: %s",
 							seed, describeVerdict(v), t.Name(), seed, saveScenario(t, s))
 					}
 				}

@@ -227,7 +227,7 @@ func TestExcessiveClockDriftCausesAStaleLeaseRead(t *testing.T) {
 		caught++
 		t.Logf("seed %d: %s", seed, first(v, check.Linearizability).Text)
 		if !v.Safety || !v.ExactlyOnce {
-			t.Errorf("seed %d: stale reads broke more than linearizability: %s", seed, describeVerdict(v))
+			t.Errorf("seed %d: want safety and exactly once to hold despite stale reads, got %s", seed, describeVerdict(v))
 		}
 		byIndex := cfg
 		byIndex.Reads = kv.ReadsByIndex

@@ -375,7 +375,7 @@ func TestChaosBreaksNothingWhileAllRulesHold(t *testing.T) {
 		for i := range uint64(*hunt) {
 			cfg, steps := chaos(*firstSeed + i)
 			if s, v := runToEnd(t, code, cfg, steps...); !v.OK() || v.Linearizable != check.Yes {
-				t.Errorf("seed %d: %s\n  replay: go test ./tests -run '^%s$' -seed %d -hunt 1 -v\n  scenario: %s",
+				t.Errorf("seed %d: want a linearizable run without violations, got %s\n  replay: go test ./tests -run '^%s$' -seed %d -hunt 1 -v\n  scenario: %s",
 					cfg.Seed, describeVerdict(v), t.Name(), cfg.Seed, saveScenario(t, s))
 			}
 		}

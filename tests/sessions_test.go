@@ -90,10 +90,10 @@ func TestSessionsBreakNothingWhileAllRulesHold(t *testing.T) {
 		counter string
 		seen    func(cluster.Stats) uint64
 	}{
-		"forgetful":   {forgetful, "Expired", func(st cluster.Stats) uint64 { return st.Expired }},
-		"ended":       {ended, "Expired", func(st cluster.Stats) uint64 { return st.Expired }},
-		"overlapping": {overlapping, "DuplicatesSuppressed", func(st cluster.Stats) uint64 { return st.DuplicatesSuppressed }},
-		"choked":      {choked, "Busy", func(st cluster.Stats) uint64 { return st.Busy }},
+		"too few sessions":  {forgetful, "Expired", func(st cluster.Stats) uint64 { return st.Expired }},
+		"ended sessions":    {ended, "Expired", func(st cluster.Stats) uint64 { return st.Expired }},
+		"overlapping calls": {overlapping, "DuplicatesSuppressed", func(st cluster.Stats) uint64 { return st.DuplicatesSuppressed }},
+		"busy leaders":      {choked, "Busy", func(st cluster.Stats) uint64 { return st.Busy }},
 	} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()

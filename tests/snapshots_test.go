@@ -155,7 +155,9 @@ func init() {
 // no violation, and snapshots must have been taken and sent.
 func TestSnapshotsBreakNothingWhileAllRulesHold(t *testing.T) {
 	slow.Test(t, "makes many random runs")
-	for name, by := range map[string]func(uint64) (script.Config, []script.Step){"folding": folding, "late": late, "torn": torn, "farBehind": farBehind} {
+	for name, by := range map[string]func(uint64) (script.Config, []script.Step){
+		"frequent compaction": folding, "late messages": late, "torn writes": torn, "follower far behind": farBehind,
+	} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
 			for i := range uint64(min(*hunt, 60)) {
@@ -167,7 +169,7 @@ func TestSnapshotsBreakNothingWhileAllRulesHold(t *testing.T) {
 				var view cluster.View
 				s.View(&view)
 				if l := view.Leader(); l == nil || l.Raft.Snapshot.Index == 0 {
-					t.Errorf("seed %d: at the end no leader has a snapshot", cfg.Seed)
+					t.Errorf("seed %d: at the end no leader has a snapshot, want a leader with one", cfg.Seed)
 				}
 			}
 		})

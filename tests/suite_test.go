@@ -93,7 +93,7 @@ func judge(t *testing.T, test suite.Test) {
 	case "both":
 		m = n
 	default:
-		t.Fatalf("-node %s: it is core, second or both", *whose)
+		t.Fatalf("-node %s: want core, second or both", *whose)
 	}
 	for i := range n {
 		test.Judge(t, ours(), *firstSeed+uint64(i), "-node core")

@@ -99,7 +99,7 @@ func TestCostBesideEtcd(t *testing.T) {
 		case !known:
 			t.Errorf("%s: no ratio is recorded: go test -run TestCost -record .", name)
 		case c.best() > old**slack:
-			t.Errorf("%s: a commit costs %.4f times etcd's processor time, and the reference is %.4f", name, c.best(), old)
+			t.Errorf("%s: a commit costs %.4f times etcd's processor time, want at most %.2f times the reference %.4f", name, c.best(), *slack, old)
 		}
 	}
 	t.Log(table.String())

@@ -67,6 +67,6 @@ func (r *runner) run(tb testing.TB, s shape) {
 		tb.Fatal(err)
 	}
 	if want := s.events * s.each; got != want {
-		tb.Fatalf("%s with %d servers, %s: %d of %d commands were applied", r.contender.name, r.size, s.name, got, want)
+		tb.Fatalf("%s with %d servers, %s: %d of %d commands were applied, want all", r.contender.name, r.size, s.name, got, want)
 	}
 }

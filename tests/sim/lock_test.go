@@ -65,9 +65,10 @@ func TestACallDuringAnotherGoroutinesWaitIsAnError(t *testing.T) {
 		<-ended
 
 		late, lateErr := c.Client()
-		for _, err := range []error{err, ck.Put(ctx, "y", "b"), lateErr, late.Put(ctx, "y", "c"), c.Check()} {
+		for i, err := range []error{err, ck.Put(ctx, "y", "b"), lateErr, late.Put(ctx, "y", "c"), c.Check()} {
 			if !errors.Is(err, errConcurrent) {
-				t.Errorf("%s: got %v, want %v", name, err, errConcurrent)
+				calls := []string{"the wait", "a later Put", "a later Client", "that client's Put", "Check"}
+				t.Errorf("%s during a wait: %s returns %v, want %v", name, calls[i], err, errConcurrent)
 			}
 		}
 	}
@@ -86,7 +87,7 @@ func TestGoroutinesNeverCauseAViolation(t *testing.T) {
 				err = ck.Append(t.Context(), "x", "a")
 			}
 			if err != nil && !errors.Is(err, errConcurrent) {
-				t.Errorf("got %v, want no error or %v", err, errConcurrent)
+				t.Errorf("a goroutine's Client or Append returns %v, want no error or %v", err, errConcurrent)
 			}
 		})
 	}
@@ -111,7 +112,7 @@ func TestUseFromAConditionOrALaterGoroutineIsAllowed(t *testing.T) {
 	var successor sync.WaitGroup
 	successor.Go(func() {
 		if got, err := ck.Client.Get(t.Context(), "x"); got != "a" || err != nil {
-			t.Errorf(`got %q and %v, want "a"`, got, err)
+			t.Errorf(`a Get of x from a later goroutine returns %q (error %v), want "a"`, got, err)
 		}
 	})
 	successor.Wait()

@@ -18,7 +18,7 @@ func TestEqualCallsInFlightGetTheirOwnResults(t *testing.T) {
 	c.Wait(25 * time.Millisecond) // the reply is in flight
 	writer.Put("x", "new")
 	if first.Done() {
-		t.Fatal("the first Get has ended before the second one began")
+		t.Fatal("the first Get has ended before the second one began, want both in flight")
 	}
 	second := reader.StartGet("x")
 	expect.Equal(t, "the Get that began before the Put", first.Wait(), "old")

@@ -72,7 +72,7 @@ func TestErrorsTellWhetherAnOperationMayTakeEffect(t *testing.T) {
 	wantError := func(err, cause error, maybe bool, text string) {
 		t.Helper()
 		if cause != nil && !errors.Is(err, cause) || errors.Is(err, kv.ErrMaybe) != maybe {
-			t.Errorf("got %v, want cause %v and ErrMaybe %v", err, cause, maybe)
+			t.Errorf("got the error %v, want the cause %v (nil for any), and errors.Is(err, kv.ErrMaybe) = %t", err, cause, maybe)
 		}
 		contains(t, err, text)
 	}
@@ -89,7 +89,7 @@ func TestErrorsTellWhetherAnOperationMayTakeEffect(t *testing.T) {
 	expect.Equal(t, "the time after four waits of 1s", c.Now(), 4*time.Second)
 	c.Heal()
 	if got := ck.Get("x"); got != "ab" {
-		t.Errorf("x is %q, want ab", got)
+		t.Errorf("after the heal, x is %q, want ab", got)
 	}
 	c.Do("cut %v -> %v", c.Leader(), ck)
 	call := ck.Client.StartAppend("x", "c")
@@ -147,7 +147,7 @@ func TestFailuresNameTheirCause(t *testing.T) {
 	contains(t, failure(t, func(*TestCluster) {}, broken), "machine contract is violated", "my bug", "PROGRAM")
 	out := failure(t, func(c *TestCluster) { c.Client().Put("x", "a") }, Set("without", "majority-to-commit"))
 	if contains(t, out, "--at violation", "\nviolation of acknowledged means durable at 0.", "^^^ only 1 of 3", "^ majority-to-commit is off"); strings.Count(out, "is violated") != 1 {
-		t.Errorf("the violation must appear once: %s", out)
+		t.Errorf("want the violation exactly once in the output, got:\n%s", out)
 	}
 }
 

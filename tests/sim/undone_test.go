@@ -24,9 +24,9 @@ func TestLogNamesActionsThatNeverTookEffect(t *testing.T) {
 			log.Reset()
 			log.cleanup()
 
-			expect.Equal(t, "the test failed", log.failed, false)
-			expect.Equal(t, "the log is empty", log.Len() == 0, c.want == "")
-			expect.Contains(t, "the log", log.String(), c.want)
+			expect.Equal(t, "the inner test failed", log.failed, false)
+			expect.Equal(t, "the inner test's log `"+log.String()+"` is empty", log.Len() == 0, c.want == "")
+			expect.Contains(t, "the inner test's log", log.String(), c.want)
 		})
 	}
 }

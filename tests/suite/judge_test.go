@@ -20,7 +20,7 @@ type namedLog struct{ errorLog }
 
 func (*namedLog) Name() string { return "TestMine/one" }
 
-func TestReplayInAPackageWithoutSeedFlags(t *testing.T) {
+func TestTheReplayCommandOmitsSeedFlagsThatThePackageLacks(t *testing.T) {
 	t.Setenv("TMPDIR", t.TempDir())
 	t.Setenv("TMP", t.TempDir()) // for Windows
 	test, _ := Named("TestBasicAgree")
@@ -42,7 +42,7 @@ func TestAFailureNamesTheProgramThatOpensIt(t *testing.T) {
 		test.Judge(&log, code, 1)
 		for _, want := range []string{"open     " + program, " --at violation\n", "`" + program + " web` runs: http", "&about=violation:1&", "-space-time.svg"} {
 			if !strings.Contains(log.String(), want) {
-				t.Errorf("%q is missing in\n%s", want, &log)
+				t.Errorf("Raft %q: want %q in the failure, got:\n%s", node, want, &log)
 			}
 		}
 	}

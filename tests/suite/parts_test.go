@@ -67,7 +67,7 @@ func TestAFailureNamesItsPart(t *testing.T) {
 }
 
 // Each of the other tests of the course prints one scenario line.
-func TestScenarioLinesOfTheCourse(t *testing.T) {
+func TestEachTestPrintsTheCoursesTitleLine(t *testing.T) {
 	want := map[string]string{
 		"TestBasic":                       "Test: One client ...",
 		"TestConcurrent":                  "Test: concurrent clients ...",

@@ -52,7 +52,7 @@ func TestAWriteMayTakeEffectTwiceButMustTakeEffect(t *testing.T) {
 		for seed := range uint64(slow.Count(3, 30)) {
 			_, err := test.Run(repeating(c.edit), seed+1)
 			if (err == nil) != (c.want == "") || (err != nil && !strings.Contains(err.Error(), c.want)) {
-				t.Errorf("%s, seed %d: got the error %v, want %q", name, seed+1, err, c.want)
+				t.Errorf("%s, seed %d: got the error %v, want %q in it (empty for no error)", name, seed+1, err, c.want)
 			}
 		}
 	}
@@ -75,9 +75,9 @@ func TestOnlyARepeatedPutExcusesAnOldValue(t *testing.T) {
 	}
 	test := Test{Servers: 3, play: play}
 	if _, err := test.Run(repeating(unchanged), 1); err != nil {
-		t.Errorf("got %v, want no error", err)
+		t.Errorf("with an old value after a repeated Put, got %v, want no error", err)
 	}
 	if _, err := test.Run(repeating(func([]byte) []byte { return nil }), 1); err == nil || !strings.Contains(err.Error(), `read "" from the key k`) {
-		t.Errorf("got %v, want an error for the empty value", err)
+		t.Errorf("with a service that returns empty values, got %v, want an error for the empty value", err)
 	}
 }

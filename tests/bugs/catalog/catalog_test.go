@@ -30,14 +30,14 @@ func TestCatalogHasValidBugsForAtLeast25Rules(t *testing.T) {
 	code := code()
 	for _, e := range all {
 		if names[e.Name] {
-			t.Errorf("%s is there twice", e.Name)
+			t.Errorf("the catalog lists the bug %s twice, want it once", e.Name)
 		}
 		names[e.Name], rules[e.Rule] = true, true
 		if !slices.Contains(code.RuleNames(), e.Rule) {
-			t.Errorf("%s: there is no rule %s", e.Name, e.Rule)
+			t.Errorf("the bug %s names the rule %s, want an existing rule", e.Name, e.Rule)
 		}
 		if !slices.Contains(check.Properties(), e.Property) {
-			t.Errorf("%s: there is no property %q", e.Name, e.Property)
+			t.Errorf("the bug %s names the property %q, want an existing property", e.Name, e.Property)
 		}
 		if n := len(strings.Fields(e.Noticed)); n < 20 || n > 80 {
 			t.Errorf("the bug report of %s has %d words, want 20 to 80", e.Name, n)
@@ -58,13 +58,13 @@ func TestNoVisibleTextRevealsTheRuleOfABug(t *testing.T) {
 		b := &code.Bugs[i]
 		for _, rule := range code.RuleNames() {
 			if strings.Contains(b.Noticed, rule) || rule == b.Rule && strings.Contains(b.Scenario, rule) {
-				t.Errorf("%s names the rule %s", b.Name, rule)
+				t.Errorf("the report or scenario of %s names the rule %s, want it hidden", b.Name, rule)
 			}
 		}
 		sc := scenario(t, code, b)
 		s, err := cluster.Open(code, sc, cluster.Options{Narrate: true, Observe: func(r *netsim.Record) {
 			if strings.Contains(cluster.Describe(r), b.Rule) {
-				t.Errorf("%s: event %d names %s", b.Name, r.ID, b.Rule)
+				t.Errorf("%s: event %d names %s, want that rule hidden", b.Name, r.ID, b.Rule)
 			}
 		}})
 		if err != nil {
@@ -81,7 +81,7 @@ func TestNoVisibleTextRevealsTheRuleOfABug(t *testing.T) {
 			}
 			for k := range v.Servers {
 				if slices.Contains(v.Servers[k].Raft.Without, b.Rule) {
-					t.Errorf("%s: the status of %s names %s", b.Name, v.Servers[k].ID, b.Rule)
+					t.Errorf("%s: the status of %s names %s, want that rule hidden", b.Name, v.Servers[k].ID, b.Rule)
 				}
 			}
 			var notes []cluster.Note
@@ -137,7 +137,7 @@ func TestEachBugBreaksItsPropertyAloneAndHoldsWithTheRule(t *testing.T) {
 			continue
 		}
 		if holds, err := s.Holds(code); err != nil || !holds {
-			t.Errorf("%s violates something with the rule on: %v", b.Name, err)
+			t.Errorf("%s with its rule on: the properties hold: %t (error %v), want true", b.Name, holds, err)
 		}
 	}
 }
@@ -269,7 +269,7 @@ func TestBothChainsOfCausesCount(t *testing.T) {
 		}
 	}
 	if raised == 0 || halves < 10 {
-		t.Errorf("the second chain raises %d grades, and %d events get half the points; want some of each", raised, halves)
+		t.Errorf("the second chain raises %d grades, and %d events get half the points; want at least 1 and 10", raised, halves)
 	}
 }
 

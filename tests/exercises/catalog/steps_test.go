@@ -22,7 +22,7 @@ func TestEachTestBelongsToOneStep(t *testing.T) {
 		var inSteps, tests []string
 		for _, step := range e.Steps {
 			if len(step.Tests) == 0 {
-				t.Errorf("%s: the step %q has no test", e.Name, step.Title)
+				t.Errorf("%s: the step %q has no test, want at least one", e.Name, step.Title)
 			}
 			inSteps = append(inSteps, step.Tests...)
 		}
@@ -36,7 +36,7 @@ func TestEachTestBelongsToOneStep(t *testing.T) {
 			t.Errorf("%s: the steps name\n%v, want each test and each check once:\n%v", e.Name, inSteps, tests)
 		}
 		if len(slices.Compact(tests)) != len(e.Tests)+len(e.Checks) {
-			t.Errorf("%s: two tests or checks have the same name", e.Name)
+			t.Errorf("%s: two tests or checks have the same name, want unique names", e.Name)
 		}
 	}
 }

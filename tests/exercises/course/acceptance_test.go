@@ -45,16 +45,16 @@ func TestCheckNamesWhatTheGraderRefuses(t *testing.T) {
 		t.Run(c.want, func(t *testing.T) {
 			classroom(t, map[string]string{folder + "/" + c.file: c.text}, folder)
 			if got := refusalOf(t, folder); !strings.Contains(got, c.want) {
-				t.Errorf("got %q, want %q", got, c.want)
+				t.Errorf("with a changed %s, got the refusal %q, want %q in it", c.file, got, c.want)
 			}
 		})
 	}
 
-	t.Run("link", func(t *testing.T) {
+	t.Run("log.go is a symbolic link", func(t *testing.T) {
 		classroom(t, nil, folder)
 		testdir.Link(t, "node.go", folder+"/log.go")
 		if got, want := refusalOf(t, folder), "log.go is a symbolic link"; !strings.HasPrefix(got, want) {
-			t.Errorf("got %q, want %q", got, want)
+			t.Errorf("got the refusal %q, want %q at its start", got, want)
 		}
 	})
 }
@@ -82,7 +82,7 @@ func TestChangesOfGivenFilesAreNamed(t *testing.T) {
 	write("raft/mine.go", "mine\n")
 	want := []string{dir + "/exam/exam.go", "raft/mine.go"}
 	if got := editedGivenFiles(dir); !slices.Equal(got, want) {
-		t.Errorf("got %q, want %q", got, want)
+		t.Errorf("got the edited given files %q, want %q", got, want)
 	}
 }
 

@@ -32,7 +32,7 @@ func TestChangedPlacesHaveTheLinesOfThePresentFile(t *testing.T) {
 	} {
 		got := strings.Join(changedPlaces(version{"n.go": c.before}, version{"n.go": c.now}), ", ")
 		if got != c.want {
-			t.Errorf("%s, from %q to %q: got %q, want %q", c.name, c.before, c.now, got, c.want)
+			t.Errorf("%s, from %q to %q: got the changed places %q, want %q", c.name, c.before, c.now, got, c.want)
 		}
 	}
 }
@@ -40,7 +40,7 @@ func TestChangedPlacesHaveTheLinesOfThePresentFile(t *testing.T) {
 func TestChangedPlacesIncludeNewAndRemovedFiles(t *testing.T) {
 	got := changedPlaces(version{"kept.go": lines("a"), "old.go": lines("b")}, version{"kept.go": lines("a"), "new.go": lines("c d")})
 	if want := []string{"new.go:1-2", "old.go (removed)"}; !slices.Equal(got, want) {
-		t.Errorf("got %q, want %q", got, want)
+		t.Errorf("got the changed places %q, want %q", got, want)
 	}
 }
 
@@ -100,7 +100,7 @@ func TestMovedDeclarationsHaveNotChanged(t *testing.T) {
 			}
 		}
 		if got := changedPlaces(before, now); !slices.Equal(got, []string{want}) {
-			t.Fatalf("seed %d: got %q, want only %s", seed, got, want)
+			t.Fatalf("seed %d: got the changed places %q, want only %s", seed, got, want)
 		}
 	}
 }

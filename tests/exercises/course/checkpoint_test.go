@@ -42,7 +42,7 @@ func (l *learner) next(text string, done int, want string) {
 		got = fmt.Sprint(r.finished, r.changes)
 	}
 	if got != want {
-		l.t.Errorf("for %q with %d steps, got the regression %q, want %q", text, done, got, want)
+		l.t.Errorf("node.go %q finishes %d steps: got the regression (steps finished before, changed lines) %q, want %q", text, done, got, want)
 	}
 }
 
@@ -138,7 +138,7 @@ func TestABrokenEarlierExerciseNamesTheChangesSinceTheStepBegan(t *testing.T) {
 	} {
 		v := &verdict{failure: &lab.Result{Name: c.failed}, cause: c.cause}
 		l.compareWithCheckpoint(version{"node.go": ownRaft + lines(c.added)}, v)
-		expect.Equal(t, "new work after adding "+c.added, fmt.Sprint(v.newWork), c.want)
+		expect.Equal(t, "new work (finished steps, changed lines) after adding "+c.added, fmt.Sprint(v.newWork), c.want)
 		expect.Equal(t, "regression after adding "+c.added, v.regression, nil)
 	}
 }

@@ -53,7 +53,7 @@ func TestHuntUsesTheFeaturesOfTheExercise(t *testing.T) {
 				for seed := uint64(1); seed <= 8 && !found; seed++ {
 					sc := hunt.Scenario(o, seed)
 					if sc.Config.Reads == kv.ReadsByLease {
-						t.Errorf("seed %d asks for leases, which no exercise is about", seed)
+						t.Errorf("seed %d reads by lease, want another mode, because no exercise teaches leases", seed)
 					}
 					res, err := hunt.Run(code, sc)
 					if err != nil {

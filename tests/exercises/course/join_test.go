@@ -48,7 +48,7 @@ func finaleRoom(t *testing.T, files map[string]string, complete ...string) *join
 func wantInFile(t *testing.T, name, want string) {
 	t.Helper()
 	if text, err := os.ReadFile(name); !strings.Contains(string(text), want) {
-		t.Errorf("%s has %q, %v; want it to contain %q", name, text, err, want)
+		t.Errorf("%s has %q (error %v), want it to contain %q", name, text, err, want)
 	}
 }
 
@@ -115,7 +115,7 @@ func TestTheFinaleReplacesItsCopiesOnlyWithForce(t *testing.T) {
 	wantInFile(t, "finale/service/sessions.go", "package service\n")
 
 	if err := join(startOptions{from: "02-replication"}); err == nil || !strings.Contains(err.Error(), "--force") {
-		t.Errorf("got %v, want a request for --force", err)
+		t.Errorf("a second start gives the error %v, want a request for --force", err)
 	}
 	if err := join(startOptions{from: "02-replication", force: true}); err != nil {
 		t.Fatal(err)

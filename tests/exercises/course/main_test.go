@@ -51,6 +51,6 @@ func TestCheckShowsNoFailureForATestThatCouldNotBeGraded(t *testing.T) {
 1 of 1 point; 2 more could not be graded: run them again
 `
 	if out.String() != want {
-		t.Errorf("got\n%swant\n%s", &out, want)
+		t.Errorf("got the report\n%swant\n%s", &out, want)
 	}
 }

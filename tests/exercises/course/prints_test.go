@@ -43,7 +43,7 @@ func TestEachPrintAppearsOnceWithItsTimeAndServer(t *testing.T) {
 	}
 	want := []string{"0.000s  S1  start", "0.000s  S2  start", "0.000s  S3  start", "0.000s  S1* start", "0.500s  S2  start"}
 	if !slices.Equal(output.Lines, want) {
-		t.Errorf("got %q, want %q", output.Lines, want)
+		t.Errorf("got the printed lines %q, want %q", output.Lines, want)
 	}
 }
 
@@ -51,7 +51,7 @@ func TestEachShownPrintTakesOneRow(t *testing.T) {
 	fits := strings.Repeat("ä", 78)
 	want := "  " + fits + "\n  " + strings.Repeat("ä", 77) + "…\n"
 	if got := lastRows([]string{"first", fits, fits + "b"}, 2); got != want {
-		t.Errorf("got %q, want %q", got, want)
+		t.Errorf("lines of 78 and 79 characters are shown as %q, want %q", got, want)
 	}
 }
 
@@ -60,17 +60,17 @@ func TestAHuntWithoutASavedRunShowsNoPrintsOfAnotherRun(t *testing.T) {
 	hung := lab.Result{Name: lab.HuntName, Seed: 3, Limit: "time"}
 	const want = "01-election debug hunt --seed 3\n"
 	if got := collectPrints(t.Context(), "", t.TempDir(), &e, &lab.Options{}, &hung); !strings.HasSuffix(got, want) {
-		t.Errorf("got %q, want the command %q", got, want)
+		t.Errorf("got the prints %q, want the command %q at their end", got, want)
 	}
 }
 
-func TestADirectedFailureComesFirst(t *testing.T) {
+func TestAFailureThatNamesARuleIsReportedFirst(t *testing.T) {
 	results := []lab.Result{{Name: "a", Reason: "waits"}, {Name: "b", Reason: "rule", Directed: true}}
 	var b strings.Builder
 	printResults(&b, &lab.Exercise{Name: "02-replication"}, results, false, func(*lab.Result) string { return "" })
 	for _, want := range []string{"Fix b first", "FAIL b: rule", "To see it, add --tests b\n"} {
 		if !strings.Contains(b.String(), want) {
-			t.Errorf("want %q in:\n%s", want, &b)
+			t.Errorf("want %q in the report, got:\n%s", want, &b)
 		}
 	}
 }

@@ -26,7 +26,7 @@ func TestASaveCountsOnlyWhenTheFolderHasSettled(t *testing.T) {
 		return now
 	}
 	if got := awaitSave(t.Context(), old, read, polls); !maps.Equal(got, saved) {
-		t.Errorf("got the state %v, want %v", got, saved)
+		t.Errorf("awaitSave returns the folder's state %v, want the settled state %v", got, saved)
 	}
 }
 
@@ -35,7 +35,7 @@ func TestTheWaitForASaveEndsWithItsContext(t *testing.T) {
 	cancel()
 	old := folderState{"node.go": {checksum: 1}}
 	if got := awaitSave(ctx, old, nil, nil); !maps.Equal(got, old) {
-		t.Errorf("got the state %v, want %v", got, old)
+		t.Errorf("a cancelled awaitSave returns the folder's state %v, want the old state %v", got, old)
 	}
 }
 

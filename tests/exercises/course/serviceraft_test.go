@@ -89,9 +89,9 @@ func TestStartListsClashesAndChangesNothing(t *testing.T) {
 					t.Errorf("got the error %v, want it to list %q", err, want)
 				}
 			}
-			expect.Equal(t, "node.go", files["node.go"], "")
-			expect.Equal(t, "raft.go", files["raft.go"], givenRaft)
-			expect.Contains(t, "client.go", files["client.go"], "func Client()")
+			expect.Equal(t, "node.go after the refused start", files["node.go"], "")
+			expect.Equal(t, "raft.go after the refused start", files["raft.go"], givenRaft)
+			expect.Contains(t, "client.go after the refused start", files["client.go"], "func Client()")
 		})
 	}
 }
@@ -100,6 +100,6 @@ func TestStartStillTakesAWholeServiceFromAnotherFolder(t *testing.T) {
 	classroom(t, map[string]string{"server.go": ownServer}, serviceFolder)
 	files, err := startService(t, startOptions{from: "."})
 	expect.Equal(t, "the error of start", err, nil)
-	expect.Equal(t, "server.go", files["server.go"], ownServer)
-	expect.Equal(t, "raft.go", files["raft.go"], givenRaft)
+	expect.Equal(t, "server.go after start", files["server.go"], ownServer)
+	expect.Equal(t, "raft.go after start", files["raft.go"], givenRaft)
 }

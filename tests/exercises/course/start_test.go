@@ -42,7 +42,7 @@ func TestSkeletonFilesAreRecognised(t *testing.T) {
 			for _, byteOrderMark := range []string{"", "\ufeff"} {
 				saved := []byte(byteOrderMark + strings.ReplaceAll(string(text), "\n", "\r\n"))
 				if isSkeleton(name, saved) != want || isGivenRaft(saved) != isGivenRaft(text) {
-					t.Errorf("%s counts as another file with CRLF and the prefix %q", name, byteOrderMark)
+					t.Errorf("%s counts as another file with CRLF and the prefix %q, want it recognised as before", name, byteOrderMark)
 				}
 			}
 			if isSkeleton(name, append(text, "// mine\n"...)) && !strings.Contains(string(text), "This file is the skeleton.") {
@@ -102,7 +102,7 @@ func TestStartKeepsAStudentsFileNamedRaft(t *testing.T) {
 			classroom(t, map[string]string{name + "/raft.go": ownRaft, "raft.go": "package main\n"}, name)
 			e := lab.Listed(name, lab.Exercise{})
 			if err := start(&e, startOptions{from: "."}, io.Discard); err == nil || !strings.Contains(err.Error(), "--force") {
-				t.Errorf("start does not ask for --force: %v", err)
+				t.Errorf("start gives the error %v, want a request for --force", err)
 			}
 			if text, err := os.ReadFile(name + "/raft.go"); string(text) != ownRaft {
 				t.Errorf("raft.go is %q (error %v), want the student's %q", text, err, ownRaft)
@@ -113,7 +113,7 @@ func TestStartKeepsAStudentsFileNamedRaft(t *testing.T) {
 
 func TestStartLeavesOneRaftBelowTheService(t *testing.T) {
 	for _, from := range []string{"reference", "."} {
-		t.Run(from, func(t *testing.T) {
+		t.Run("from "+from, func(t *testing.T) {
 			const name = "07-exactly-once"
 			classroom(t, map[string]string{"node.go": ownRaft}, name)
 			e := lab.Listed(name, lab.Exercise{})
@@ -165,7 +165,7 @@ func TestStartKeepsWorkThatWasWrittenIntoAPlaceholder(t *testing.T) {
 		err := start(&lab.Exercise{Number: 2, Name: "02-replication"}, startOptions{}, io.Discard)
 		after, _ := os.ReadFile(file)
 		if kept := string(after) == edited; kept != isWork || (err != nil) != isWork {
-			t.Errorf("%q: got error %v and kept %t, want kept %t", addition, err, kept, isWork)
+			t.Errorf("after adding %q: start gives the error %v and keeps the file: %t; want an error and a kept file: %t", addition, err, kept, isWork)
 		}
 	}
 }

@@ -12,7 +12,7 @@ import (
 	"raftarium/tests/exercises/lab"
 )
 
-func TestUnderTryOnlyTheFilesOfTheSubmissionCount(t *testing.T) {
+func TestTheTryCommandUsesOnlyTheSubmittedFiles(t *testing.T) {
 	l := newLearner(t) // the teacher's folder has the skeleton
 	folder := t.TempDir()
 	file := filepath.Join(folder, "mine.go")
@@ -30,7 +30,7 @@ func TestUnderTryOnlyTheFilesOfTheSubmissionCount(t *testing.T) {
 	expect.Contains(t, "the error of start", fmt.Sprint(start(l.exercise, startOptions{force: true}, io.Discard)), "own copy of the course")
 	expect.Contains(t, "the error of watch", fmt.Sprint(l.watch(t.Context())), "own copy of the course")
 	if !readVersion(l.dir).isSkeleton(l.exercise.Name) {
-		t.Error("start has written into the teacher's folder")
+		t.Error("start has written into the teacher's folder, want its skeleton unchanged")
 	}
 
 	l.next(lines("alice"), 2, "")

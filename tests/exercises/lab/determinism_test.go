@@ -130,13 +130,13 @@ func TestUnsoundMachinesAreReported(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			res := runSoundnessTest(t, c.sp)
-			expect.Equal(t, "passed", res.Passed, false)
-			expect.Contains(t, "the reason", res.Reason, c.want)
+			expect.Equal(t, "the faulty machine passed the soundness test", res.Passed, false)
+			expect.Contains(t, "the reason of the failure", res.Reason, c.want)
 		})
 	}
 }
 
-func TestSuspectsAreNamedWithTheirLines(t *testing.T) {
+func TestSourcesOfNondeterminismAreNamedWithTheirLines(t *testing.T) {
 	file := filepath.Join(t.TempDir(), "node.go")
 	text := `package main
 
@@ -169,7 +169,7 @@ func (n *node) f() {
 		"node.go:15 starts a goroutine", "node.go:16 uses time.Now",
 	} {
 		if !strings.Contains(got, want) {
-			t.Errorf("%q lacks %q", got, want)
+			t.Errorf("the suspects are %q, want %q among them", got, want)
 		}
 	}
 	if strings.Contains(got, "node.go:19") {

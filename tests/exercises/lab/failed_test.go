@@ -28,7 +28,7 @@ func TestAViolationOpensInTheProgramOfTheStudent(t *testing.T) {
 	Print(&b, &results[0])
 	for _, want := range []string{".raft' --at " + results[0].At + "\n", "`try 'a b' logs web` runs: http", "&at=" + results[0].At + "&event=", "logs run '" + dir} {
 		if !strings.Contains(b.String(), want) {
-			t.Errorf("%q is missing in\n%s", want, &b)
+			t.Errorf("want %q in the printed failure, got:\n%s", want, &b)
 		}
 	}
 }
@@ -83,7 +83,7 @@ func TestTheLogsOfAReportHaveTheIndexOfItsMessage(t *testing.T) {
 	PrintReport(&b, &res)
 	for _, want := range []string{"  index   3   4   5   6", "\n                 ^^^"} {
 		if !strings.Contains(b.String(), want) {
-			t.Errorf("%q is missing in%s", want, &b)
+			t.Errorf("want %q in the report, got:%s", want, &b)
 		}
 	}
 }
@@ -114,7 +114,7 @@ The message shows only that the logs agree up to entry 2. So a follower raises
 its commit index at most to the last entry in the message.
 `
 	if report.String() != want {
-		t.Errorf("got%swant%s", &report, want)
+		t.Errorf("got the report:%swant:%s", &report, want)
 	}
 	Print(&inList, &res)
 	expect.Contains(t, "the failure in a list", inList.String(), "\n        found     the commit index 4\n")

@@ -65,7 +65,7 @@ func TestFolderFindsTheExerciseInACourseOfTheSameName(t *testing.T) {
 	for _, dir := range []string{root, want, filepath.Join(root, "docs"), filepath.Dir(want)} {
 		t.Chdir(dir)
 		if got := lab.Folder("finale"); got != want {
-			t.Errorf("in %s, got %s, want %s", dir, got, want)
+			t.Errorf("in %s, got the finale's folder %s, want %s", dir, got, want)
 		}
 	}
 }

@@ -73,13 +73,13 @@ func TestAFailedWaitForALeaderExplainsTheCause(t *testing.T) {
 				return err
 			}}}}
 			res := e.Run(code, lab.Options{Seeds: []uint64{1}, Whole: true}, nil, nil)[0]
-			expect.Contains(t, "the reason", res.Reason, c.want...)
+			expect.Contains(t, "the reason of the failure", res.Reason, c.want...)
 			// The file may be used without the report, so it must have the message.
 			if strings.Contains(res.Scenario, "# failed test: elects\n# message: ") == res.Passed {
 				t.Errorf("passed is %t; want the failure's header in the scenario exactly if it failed, got:\n%s", res.Passed, res.Scenario)
 			}
 			if res.Passed != (c.want == nil) {
-				t.Errorf("passed: got %t, want %t; the reason is %q", res.Passed, c.want == nil, res.Reason)
+				t.Errorf("the wait for a leader passed: got %t, want %t; the reason is %q", res.Passed, c.want == nil, res.Reason)
 			}
 		})
 	}

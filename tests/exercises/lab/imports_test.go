@@ -11,7 +11,7 @@ import (
 	"raftarium/internal/testutil/expect"
 )
 
-func TestAllowedImports(t *testing.T) {
+func TestOnlyForbiddenImportsAreRefused(t *testing.T) {
 	for _, c := range []struct{ exercise, text, want string }{
 		{"01-election", `import ("fmt"; "slices"; "log"; "runtime"; "raftarium/raft")`, ""},
 		{"06-service", `import ("raftarium/kv"; "raftarium/raft"; "raftarium/tests/exercises/course"); func Node() raft.Implementation { return course.Raft() }`, ""},
@@ -35,7 +35,7 @@ func TestAllowedImports(t *testing.T) {
 			t.Fatal(err)
 		}
 		if got := MayNotImport(f, c.exercise); got != c.want && (c.want == "" || !strings.Contains(got, c.want)) {
-			t.Errorf("%s: %s: %q, want %q", c.exercise, c.text, got, c.want)
+			t.Errorf("%s with %s: got the refusal %q, want %q in it (empty for no refusal)", c.exercise, c.text, got, c.want)
 		}
 	}
 }
@@ -56,10 +56,10 @@ func TestAFileThatIsRefusedIsNamed(t *testing.T) {
 		}
 	}
 	if got := Refused(files, "01-election"); !strings.HasPrefix(got, "node.go imports net, but") {
-		t.Errorf("it says %q", got)
+		t.Errorf("got the refusal %q, want it to start by saying that node.go imports net", got)
 	}
 	if got := Refused([]string{filepath.Join(dir, "good.go")}, "01-election"); got != "" {
-		t.Errorf("of a good file it says %q", got)
+		t.Errorf("good.go, which imports only fmt, gets the refusal %q, want none", got)
 	}
 }
 

@@ -20,10 +20,10 @@ func TestThreeWorkersAtTheMemoryLimitEndAnExercise(t *testing.T) {
 
 	for _, res := range results {
 		if res.Limit != memoryLimit || !strings.HasSuffix(res.Reason, "more than 1 MB of memory") {
-			t.Errorf("got %+v, want the memory limit", res)
+			t.Errorf("got the result %+v, want a failure at the memory limit of 1 MB", res)
 		}
 		if abandoned := strings.HasPrefix(res.Reason, "this test was not run"); abandoned != (res.Name == "d") {
-			t.Errorf("%s: got %q, want only d not run", res.Name, res.Reason)
+			t.Errorf("test %s: got the reason %q, want only that of test d to say that it was not run", res.Name, res.Reason)
 		}
 		var line strings.Builder
 		PrintLine(&line, &res)
@@ -49,6 +49,6 @@ func TestAnEarlyStopNamesTheTestsThatWereNotRun(t *testing.T) {
 	PrintNotRun(&got, results[:2])
 	PrintNotRun(&got, results)
 	if want := "Not run, because earlier tests hit a time or memory limit: c, d.\n"; got.String() != want {
-		t.Errorf("got %q, want %q", &got, want)
+		t.Errorf("PrintNotRun wrote %q, want %q", &got, want)
 	}
 }

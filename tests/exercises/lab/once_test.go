@@ -27,6 +27,6 @@ func TestRunOnceReportsAPanicInAScenario(t *testing.T) {
 
 	err := e.RunOnce(code, lab.Once{Test: "idle", Scenario: sc, Until: time.Second})
 	if err == nil || !strings.Contains(err.Error(), "boom") {
-		t.Errorf("got %v, want a failure that names the panic", err)
+		t.Errorf("RunOnce returns %v, want an error with the panic's text, boom", err)
 	}
 }

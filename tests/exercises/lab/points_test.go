@@ -64,7 +64,7 @@ func TestAwardCreditsTheStepsWhoseChecksPass(t *testing.T) {
 			points = append(points, res.Points)
 		}
 		if got := fmt.Sprintf("%v %v", points, credit); got != want {
-			t.Errorf("if %q fail, got %q, want %q", names, got, want)
+			t.Errorf("if %q fail, got the tests' points and the credit %q, want %q", names, got, want)
 		}
 	}
 }
@@ -105,7 +105,7 @@ func TestChecksWithoutProcessorTimeGiveNoGrade(t *testing.T) {
 		return []Result{s.results["check-a"], s.results["check-c"]}, nil
 	})
 	if err == nil {
-		t.Error("got a grade, want an error")
+		t.Error("Award gives a grade although no check could be graded, want an error")
 	}
 }
 
@@ -130,7 +130,7 @@ func TestARepairNeverLowersThePoints(t *testing.T) {
 			for _, res := range results {
 				given += res.Credit
 				if res.Points > res.Of || (failing[res.Name] && res.Passed) {
-					t.Fatalf("got %+v, want a failed test within its maximum", res)
+					t.Fatalf("after the repair of %s, got %+v, want at most its maximum of points, and no pass for any of %v", name, res, failing)
 				}
 			}
 			allPass := len(failedAmong(results)) == 0

@@ -47,7 +47,7 @@ type helper struct{ count int }
 		reason := e.Run(builtin.Code(), Options{Sources: []string{file}}, nil, nil)[0].Reason
 		named := strings.HasPrefix(reason, "the method stand (node.go:8) has a value receiver") && strings.HasSuffix(reason, "Use a pointer receiver: func (n *node) stand")
 		if named != loses || strings.Contains(reason, "timer") == loses {
-			t.Errorf("%s: got %q; want the method in place of the hint: %t", method, reason, loses)
+			t.Errorf("%s: got the reason %q; want it to blame the value receiver instead of the timer: %t", method, reason, loses)
 		}
 	}
 }
@@ -114,7 +114,7 @@ main.(*node).Step(...)
 		"":                     "",
 	} {
 		if got := crashPlace(output); got != want {
-			t.Errorf("got %q, want %q for\n%s", got, want, output)
+			t.Errorf("got the place of the crash %q, want %q for\n%s", got, want, output)
 		}
 	}
 }

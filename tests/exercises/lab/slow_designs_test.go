@@ -135,7 +135,7 @@ func TestTheReportOfAWrongValueShowsItsRequestAndItsReply(t *testing.T) {
 		unwrapped := strings.Join(strings.Fields(report.String()), " ")
 		for _, want := range []string{"gets from C1: get x (request 2, try 1)", `ok (request 2), with the value "stale"`} {
 			if !strings.Contains(unwrapped, want) {
-				t.Errorf("found by %s: want %q in%s", finder, want, &report)
+				t.Errorf("found by %s: want %q in the report, got:%s", finder, want, &report)
 			}
 		}
 	}

@@ -24,7 +24,7 @@ func TestOnlyPrintsInAStepAreBlamedForATimeLimit(t *testing.T) {
 		{"printing in another goroutine", []string{frame("fmt.Println") + "\n" + step}, false},
 	} {
 		got := tooSlow(time.Second, c.samples)
-		expect.Equal(t, c.name+": Printing", got.Printing, c.want)
+		expect.Equal(t, c.name+": the result's field Printing", got.Printing, c.want)
 		expect.Equal(t, c.name+": the message blames printing", strings.Contains(got.Dies, "printing"), c.want)
 	}
 }
@@ -32,6 +32,6 @@ func TestOnlyPrintsInAStepAreBlamedForATimeLimit(t *testing.T) {
 func TestAnExitQuotesTheLastPrintedLine(t *testing.T) {
 	got := describeExit(errors.New("exit status 1"), "won 2\nassertion: term 2\n")
 	if want := `after it printed "assertion: term 2"`; !strings.HasSuffix(got, want) {
-		t.Errorf("got %q, want the ending %q", got, want)
+		t.Errorf("the exit is described as %q, want the ending %q", got, want)
 	}
 }

@@ -48,7 +48,7 @@ func TestATimeLimitNamesNoFunctionOfTheHarness(t *testing.T) {
 	for _, folder := range []string{"netsim/cluster/hunt", "netsim/cluster/check", "tests/internal/driver", "tests/exercises/03-persistence/exam"} {
 		sample := sampleOf(module + "/" + folder + ".run:154")
 		if got := tooSlow(1, []string{sample}).Dies; !strings.Contains(got, "None of your functions") {
-			t.Errorf("in %s, got %q, want no place", folder, got)
+			t.Errorf("for a stack in %s, got the message %q, want it to say that none of the student's functions was running", folder, got)
 		}
 	}
 }

@@ -35,6 +35,6 @@ func TestOnlyALongRunOnOneSeedIsNoticedAndOnlyOnce(t *testing.T) {
 	var got []string
 	followRuns(ctx, polls, lastLine, func(test string) { got = append(got, test) })
 	if want := []string{"slow", "endless"}; !slices.Equal(got, want) {
-		t.Errorf("got notices of %v, want %v", got, want)
+		t.Errorf("the tests %v are reported as still running, want %v", got, want)
 	}
 }

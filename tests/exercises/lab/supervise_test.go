@@ -90,7 +90,7 @@ func TestALoopAndABlockedTestLoseOnlyTheirPoints(t *testing.T) {
 	for _, behaviour := range []string{"loop", "block"} {
 		results := supervised(t, behaviour, Process{Limits: Limits{Patience: shortLimit}})
 		got := results[1]
-		expect.Equal(t, behaviour+": limit", got.Limit, timeLimit)
+		expect.Equal(t, behaviour+": the exceeded limit", got.Limit, timeLimit)
 		expect.Equal(t, behaviour+": ungraded points", got.NotGraded, 0)
 		expect.Contains(t, behaviour+": reason", got.Reason, "did not finish within 300ms")
 		if points, _ := Sum(results); points != 5 {
@@ -103,9 +103,9 @@ func TestTheLimitOfAnExerciseEndsAllItsTests(t *testing.T) {
 	slow.Test(t, "waits for a time limit")
 	results := supervised(t, "block", Process{Limits: Limits{Time: shortLimit}})
 	for _, got := range results[1:] {
-		expect.Equal(t, got.Name+": limit", got.Limit, timeLimit)
-		expect.Equal(t, got.Name+": ungraded points", got.NotGraded, 0)
-		expect.Contains(t, got.Name+": reason", got.Reason, "longer than 300ms in total")
+		expect.Equal(t, "test "+got.Name+": the exceeded limit", got.Limit, timeLimit)
+		expect.Equal(t, "test "+got.Name+": ungraded points", got.NotGraded, 0)
+		expect.Contains(t, "test "+got.Name+": reason", got.Reason, "longer than 300ms in total")
 	}
 }
 
@@ -114,7 +114,7 @@ func TestTheWallClockLimitLeavesTestsUngraded(t *testing.T) {
 		for _, got := range supervised(t, "block", Process{clockLimit: limit})[1:] {
 			what := fmt.Sprintf("clock limit %v, test %s", limit, got.Name)
 			expect.Equal(t, what+": ungraded points", got.NotGraded, got.Of)
-			expect.Equal(t, what+": limit", got.Limit, "")
+			expect.Equal(t, what+": the limit blamed on the student", got.Limit, "")
 			expect.Contains(t, what+": reason", got.Reason, "run them again")
 		}
 	}
@@ -184,7 +184,7 @@ func TestImplausibleResultsOfAWorkerAreRejected(t *testing.T) {
 		{"unknown test", Result{Name: "two", Points: 0}, false},
 	} {
 		r, ok := s.validate(&c.r)
-		expect.Equal(t, c.name+": accepted", ok, c.ok)
+		expect.Equal(t, c.name+": the supervisor accepts the result", ok, c.ok)
 		if ok {
 			expect.Equal(t, c.name+": maximum", r.Of, 3)
 			expect.Equal(t, c.name+": description", r.What, "it leads")

@@ -97,7 +97,7 @@ func TestShorterReportsDropTheOldestEvents(t *testing.T) {
 	})
 	forms := ReportForms(nil, res)
 	if rows := strings.Count(forms[0], "\n"); rows > 2*maxTurnRows || len(forms) < 3 {
-		t.Fatalf("got %d forms, the first with %d rows; want several short ones", len(forms), rows)
+		t.Fatalf("got %d forms of the report, the first with %d rows; want at least 3, and at most %d rows", len(forms), rows, 2*maxTurnRows)
 	}
 	for i, form := range forms {
 		hasLastEvent := strings.Contains(form, "event 50")

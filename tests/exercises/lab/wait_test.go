@@ -28,19 +28,22 @@ func TestTimeoutErrorsAreSentences(t *testing.T) {
 		{"violation ignores a hint", Hint(broken, "Does it hear of s2?"), "election safety is violated at 234ms: S2 leads"},
 		{"other error ignores a hint", Hint(errors.New("no"), "Why?"), "no"},
 	} {
-		expect.Equal(t, c.name, c.err.Error(), c.want)
+		expect.Equal(t, c.name+": the error's text", c.err.Error(), c.want)
 	}
 	expect.Equal(t, "a nil error with a hint", Hint(nil, "Why?"), nil)
 }
 
-func TestFailedStepIsNoPanic(t *testing.T) {
+func TestFatalfAndAPanicEndALabTestWithDifferentReasons(t *testing.T) {
 	for want, scenario := range map[string]func(*T){
-		"round 1: at 0s, wrong": func(r *T) { r.Prefix("round %d: ", 1).Fatalf("wrong"); t.Error("the test continued") },
+		"round 1: at 0s, wrong": func(r *T) {
+			r.Prefix("round %d: ", 1).Fatalf("wrong")
+			t.Error("the lab test continued after Fatalf, want it stopped")
+		},
 		"the test could not continue, probably because your code reported an impossible state: nonsense": func(*T) { panic(errors.New("nonsense")) },
 	} {
 		e := Exercise{Tests: []Test{{Play: Steps(scenario)}}}
 		if got := e.Run(builtin.Code(), Options{Whole: true}, nil, nil)[0].Reason; got != want {
-			t.Errorf("got  %s\nwant %s", got, want)
+			t.Errorf("the reason of the failure:\n got %s\nwant %s", got, want)
 		}
 	}
 }

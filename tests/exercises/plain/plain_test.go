@@ -85,7 +85,7 @@ at 1.6s get c1 x
 `)
 }
 
-func TestViaTakesABroadcastForOneRequest(t *testing.T) {
+func TestABroadcastPutViaOneServerCompletes(t *testing.T) {
 	s := playPlain(t, `servers 3
 clients 1
 workload none

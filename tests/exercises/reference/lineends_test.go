@@ -11,7 +11,7 @@ import (
 func TestSolutionsMayHaveCRLF(t *testing.T) {
 	names, err := fs.Glob(sources, "*/*.go")
 	if len(names) == 0 {
-		t.Fatalf("got no files (%v)", err)
+		t.Fatalf("got no embedded solution files (error %v), want some", err)
 	}
 	for _, name := range names {
 		text, err := sources.ReadFile(name)

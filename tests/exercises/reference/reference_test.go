@@ -57,7 +57,7 @@ func TestEachReferenceHasItsOwnFilesAndNoLaterCode(t *testing.T) {
 		}
 		for name := range strings.FieldsSeq(want) {
 			if _, ok := files[name]; !ok {
-				t.Errorf("exercise %d has no %s", number, name)
+				t.Errorf("the reference of exercise %d lacks the file %s", number, name)
 			}
 		}
 	}

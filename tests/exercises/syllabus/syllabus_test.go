@@ -8,7 +8,7 @@ import (
 )
 
 // The hunt of each exercise uses these features, so a difference changes grades.
-func TestTheFeaturesOfOurExercises(t *testing.T) {
+func TestEachExerciseHasTheFeaturesTaughtSoFar(t *testing.T) {
 	all := []raft.Feature{raft.NeedsSnapshots, raft.NeedsReads, raft.NeedsMembership}
 	for number, count := range []int{0, 0, 0, 0, 0, 1, 1, 1, 2, 3, 3} {
 		if got := Features(number); !slices.Equal(got, all[:count]) {

@@ -45,7 +45,7 @@ func TestWrongSolutionsLosePointsWhereTheyShould(t *testing.T) {
 			continue
 		}
 		if len(list) < least {
-			t.Errorf("%s has %d wrong solutions, fewer than %d", e.Name, len(list), least)
+			t.Errorf("%s has %d wrong solutions, want at least %d", e.Name, len(list), least)
 		}
 		for i := range list {
 			b.add(&e, &list[i])
@@ -103,17 +103,17 @@ func (k *task) grade(t *testing.T, program string) {
 	}
 	for _, res := range results {
 		if found := unreadable.FindString(res.Reason); found != "" {
-			t.Errorf("%s: %s has %q in its reason: %s", where, res.Name, found, res.Reason)
+			t.Errorf("%s: %s has the garbled text %q in its reason, want plain sentences: %s", where, res.Name, found, res.Reason)
 		}
 		for _, list := range serverList.FindAllString(res.Reason, -1) {
 			names := strings.Fields(list)
 			slices.Sort(names)
 			if len(slices.Compact(names)) < len(names) {
-				t.Errorf("%s: %s names a server twice in %q: %s", where, res.Name, list, res.Reason)
+				t.Errorf("%s: %s names a server twice in %q, want each once: %s", where, res.Name, list, res.Reason)
 			}
 		}
 		if strings.Contains(res.Reason, "never sets st.") { // all of them set the fields that the reference sets
-			t.Errorf("%s: %s blames Inspect: %s", where, res.Name, res.Reason)
+			t.Errorf("%s: %s blames a correct Inspect, want another reason: %s", where, res.Name, res.Reason)
 		}
 		i := slices.IndexFunc(s.Loses, func(l Loss) bool { return l.Test == res.Name })
 		switch {
@@ -122,7 +122,7 @@ func (k *task) grade(t *testing.T, program string) {
 		case i >= 0 && !strings.Contains(res.Reason, s.Loses[i].Says):
 			t.Errorf("%s: want the reason of %s to contain %q, got: %s", where, res.Name, s.Loses[i].Says, res.Reason)
 		case !res.Passed && slices.Contains(s.Keeps, res.Name):
-			t.Errorf("%s loses the points of %s, which asks for something else: %s", where, res.Name, res.Reason)
+			t.Errorf("%s loses the points of %s, want it to keep them: %s", where, res.Name, res.Reason)
 		case !res.Passed && *whole:
 			t.Logf("%s loses %s, seed %d: %s", where, res.Name, res.Seed, res.Reason)
 		}
@@ -234,15 +234,15 @@ func (b *builder) build() string {
 // An edit whose text no longer occurs in the reference solution would have no effect.
 func TestAnEditThatDoesNotFitIsAnError(t *testing.T) {
 	for name, c := range map[string]struct{ text, want string }{
-		"gone":     {"== a\nwhy\nin node.go\n-\tthere is no such line\n+x\nloses t: x\n", "0 times"},
-		"twice":    {"== a\nwhy\nin node.go\n-}\n+x\nloses t: x\n", "times, not once"},
-		"no file":  {"== a\nwhy\nin nothing.go\n-}\n+x\nloses t: x\n", "no file nothing.go"},
-		"nowhere":  {"== a\nwhy\n-}\n", "`in FILE`"},
-		"no old":   {"== a\nwhy\nin node.go\n+}\n", "lines with a minus first"},
-		"no piece": {"== a\nwhy\nloses t\n", "loses TEST: WHAT"},
-		"no name":  {"why\n", "begins with =="},
-		"odd name": {"== A b\n", "not a valid solution name"},
-		"chatter":  {"== a\nwhy\nand more\n", "not one of in"},
+		"old text is missing":   {"== a\nwhy\nin node.go\n-\tthere is no such line\n+x\nloses t: x\n", "0 times"},
+		"old text is ambiguous": {"== a\nwhy\nin node.go\n-}\n+x\nloses t: x\n", "times, not once"},
+		"unknown file":          {"== a\nwhy\nin nothing.go\n-}\n+x\nloses t: x\n", "no file nothing.go"},
+		"edit without a file":   {"== a\nwhy\n-}\n", "`in FILE`"},
+		"edit without old text": {"== a\nwhy\nin node.go\n+}\n", "lines with a minus first"},
+		"loss without a reason": {"== a\nwhy\nloses t\n", "loses TEST: WHAT"},
+		"solution without name": {"why\n", "begins with =="},
+		"invalid name":          {"== A b\n", "not a valid solution name"},
+		"unknown kind of line":  {"== a\nwhy\nand more\n", "not one of in"},
 	} {
 		t.Run(name, func(t *testing.T) {
 			all, err := parse("01-election", c.text)

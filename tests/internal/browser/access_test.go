@@ -17,7 +17,7 @@ import (
 	"github.com/chromedp/chromedp/kb"
 )
 
-func TestScreenReadersAndTheKeyboard(t *testing.T) {
+func TestThePageWorksWithAScreenReaderAndTheKeyboard(t *testing.T) {
 	r := open(t, View{Width: 1300, Height: 800, Scale: small, Settings: Visited}, start(quiet))
 	r.leader()
 	r.ok(r.Call("do", "append c1 x 1"))
@@ -116,7 +116,7 @@ func (r *rig) axe(where string) {
 	var found []violation
 	r.ok(json.Unmarshal([]byte(text), &found))
 	for _, v := range found {
-		r.t.Errorf("%s: %s: %s, %d times; the first: %s\n%s", where, v.ID, v.Help, len(v.Nodes), v.Nodes[0].HTML, v.Nodes[0].FailureSummary)
+		r.t.Errorf("%s violates axe-core's rule %s (%s) %d times, want never; the first: %s\n%s", where, v.ID, v.Help, len(v.Nodes), v.Nodes[0].HTML, v.Nodes[0].FailureSummary)
 	}
 }
 
@@ -159,7 +159,7 @@ func accessibilityTree(t *testing.T, r *rig) {
 		"/group What just happened/",
 	} {
 		if !strings.Contains(all.String(), want) {
-			t.Errorf("the tree has no %s", want)
+			t.Errorf("the accessibility tree lacks the path %q", want)
 		}
 	}
 	if t.Failed() {

@@ -109,7 +109,7 @@ func (r *rig) untilIs(expression, want string) {
 	var got string
 	defer func() {
 		if got != want {
-			r.t.Logf("got %q", got)
+			r.t.Logf("the expression's last value was %q", got)
 		}
 	}()
 	r.until(fmt.Sprintf("%s is %q", expression, want), func() bool {
@@ -274,7 +274,7 @@ func chooseARun(t *testing.T, r *rig) {
 	// The page has the last picture of each run, which must not show while its film loads.
 	const third = experiment + " .option:nth-of-type(3) figure"
 	if got := r.js(element(experiment+" label:nth-child(3)") + `.click() ?? ` + element(third) + `.checkVisibility()`); got != "false" {
-		t.Error("a chosen run shows its end before its film")
+		t.Error("a chosen run shows its end before its film has loaded, want it hidden until then")
 	}
 
 	r.choose(2)
@@ -479,7 +479,7 @@ func showTheTellingCase(t *testing.T, r *rig) {
 	check := func(where string) {
 		got := r.js(`[` + visible(experiment+" figure") + `.map((e) => e.matches('.default *')), ` + visible(".player button") + `.length]`)
 		if want := "true,0"; got != want {
-			t.Errorf("%s, the telling case and the number of buttons are %s, want %s", where, got, want)
+			t.Errorf("%s, [the visible figure is the default run, number of visible buttons] is %s, want %s", where, got, want)
 		}
 	}
 	emulate(r, emulation.SetEmulatedMedia, emulation.SetEmulatedMediaParams{Media: "print"})

@@ -19,9 +19,9 @@ func (r *rig) control(letter string) {
 // completes lets time pass until a client has so many results.
 func (r *rig) completes(client, results int) {
 	r.t.Helper()
-	r.state("the client is busy", func(s State) bool { return s.Clients[client-1].Busy })
+	r.state(fmt.Sprintf("C%d is busy with operation %d", client, results), func(s State) bool { return s.Clients[client-1].Busy })
 	r.ok(r.Call("advance", "1s"))
-	r.state("the client has its result", func(s State) bool { return s.Clients[client-1].Completed == results })
+	r.state(fmt.Sprintf("C%d has completed operation %d", client, results), func(s State) bool { return s.Clients[client-1].Completed == results })
 }
 
 func TestAUserWritesAndReadsAnOwnKey(t *testing.T) {
@@ -81,7 +81,7 @@ func TestAPhonesKeyboardTypesIntoBothFieldsOfACard(t *testing.T) {
 	r.tap("client/3")
 	r.node("card/key")
 	if v := r.typed(); v.Active {
-		t.Errorf("the keyboard opens before a tap on a field: %+v", v)
+		t.Errorf("before a tap on a field, the input is %+v, want it inactive", v)
 	}
 	r.tap("card/key")
 	r.until("the input holds the key", func() bool { v := r.typed(); return v.Active && v.Label == "key" && v.Value == "x" })
@@ -90,6 +90,6 @@ func TestAPhonesKeyboardTypesIntoBothFieldsOfACard(t *testing.T) {
 	r.until("the input holds the value", func() bool { v := r.typed(); return v.Active && v.Label == "value" })
 	r.ok(r.Key("h", "i"))
 	r.tap("card/put")
-	r.state("the client sends the Put", func(s State) bool { return s.Clients[2].Op == "put k hi" })
+	r.state("C3 sends put k hi", func(s State) bool { return s.Clients[2].Op == "put k hi" })
 	r.until("the keyboard is gone", func() bool { return r.typed().Hidden })
 }

@@ -60,7 +60,7 @@ func TestFieldsTakeComposedText(t *testing.T) {
 		r.ok(r.Key(kb.ArrowLeft))
 		r.compose("😀") // from a palette, without a draft
 		r.ok(r.Key(kb.Enter))
-		r.state("the client sends the Append", func(s State) bool { return s.Clients[0].Op == "append clé 東😀京" })
+		r.state("C1 sends append clé 東😀京", func(s State) bool { return s.Clients[0].Op == "append clé 東😀京" })
 	})
 	r.part("a cancelled draft, and one that a click ends", func(t *testing.T, r *rig) {
 		r.click("client/2")
@@ -71,7 +71,7 @@ func TestFieldsTakeComposedText(t *testing.T) {
 		r.click("card/key")
 		r.compose("¨", "ü")
 		r.click("card/put")
-		r.state("the client sends the Put", func(s State) bool { return s.Clients[1].Op == "put ü aな" })
+		r.state("C2 sends put ü aな", func(s State) bool { return s.Clients[1].Op == "put ü aな" })
 	})
 	r.part("the action box", func(t *testing.T, r *rig) {
 		r.ok(r.Key("/", "put c3 f"))
@@ -79,7 +79,7 @@ func TestFieldsTakeComposedText(t *testing.T) {
 		r.ok(r.Key("te "))
 		r.compose("に", "日本")
 		r.ok(r.Key(kb.Enter))
-		r.state("the client sends the Put", func(s State) bool { return s.Clients[2].Op == "put fête 日本" })
+		r.state("C3 sends put fête 日本", func(s State) bool { return s.Clients[2].Op == "put fête 日本" })
 	})
 	r.part("a selected part of the text", func(t *testing.T, r *rig) {
 		r.ok(r.Key("/", "put c4 k é1"))
@@ -96,6 +96,6 @@ func TestFieldsTakeComposedText(t *testing.T) {
 		r.compose("１", "１、１、２", "１、１、２")
 		r.ok(r.Key(kb.Enter, "1"))
 		r.click("dialog/ok")
-		r.state("the typed logs", func(s State) bool { return len(s.Servers) == 2 && s.Servers[0].Last == 3 && s.Servers[1].Last == 1 })
+		r.state("two logs with 3 and 1 entries", func(s State) bool { return len(s.Servers) == 2 && s.Servers[0].Last == 3 && s.Servers[1].Last == 1 })
 	})
 }

@@ -14,7 +14,7 @@ import (
 )
 
 // These tests cover gestures that end outside the canvas, and the wheel.
-func TestWheelAndInterruptedGestures(t *testing.T) {
+func TestTheWheelScrollsAndInterruptedGesturesEndCleanly(t *testing.T) {
 	// Use the full scale, because a browser scrolls further in a page that is zoomed out.
 	r := open(t, View{Width: 1100, Height: 700, Settings: Visited}, start(quiet))
 	r.leader()
@@ -52,7 +52,7 @@ func (r *rig) firstEntry() int {
 			return i
 		}
 	}
-	r.t.Fatal("no log entry is in view")
+	r.t.Fatal("no log entry of S1 is in view, want at least one")
 	return 0
 }
 
@@ -134,7 +134,7 @@ func interruptedPress(t *testing.T, r *rig) {
 		t.Errorf("after an interrupted press on Heal, the cuts are %v (error %v), want S1 still isolated", s.Cuts, err)
 	}
 	r.ok(r.Click(x, y))
-	r.state("the next click counts", func(s State) bool { return len(s.Cuts) == 0 })
+	r.state("the next click on Heal removes all cuts", func(s State) bool { return len(s.Cuts) == 0 })
 }
 
 func controlClick(t *testing.T, r *rig) {

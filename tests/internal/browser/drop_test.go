@@ -25,11 +25,11 @@ func drop(t *testing.T, r *rig) {
 		r.ok(r.Drop(x, y, path))
 	}
 	let("three.raft", "servers 3\nclients 1\nseed 99\n\nat 100ms crash s2\n")
-	s := r.state("the dropped run is there", func(s State) bool { return s.Seed == 99 })
+	s := r.state("the dropped run, with seed 99", func(s State) bool { return s.Seed == 99 })
 	expect.Equal(t, "servers of the dropped run", len(s.Servers), 3)
 	expect.Equal(t, "clients of the dropped run", len(s.Clients), 1)
 	r.ok(r.Call("advance", "150ms"))
-	r.state("its step is done", func(s State) bool { return !s.Servers[1].Up })
+	r.state("the dropped run crashes S2", func(s State) bool { return !s.Servers[1].Up })
 
 	let("letter.txt", "servers 3\nat noon explode\n")
 	r.until("an error names line 2 of letter.txt", func() bool {

@@ -71,7 +71,7 @@ func TestInAnEmbedAServerKeepsASwipeAndEmptyGroundScrollsThePage(t *testing.T) {
 	r.swipeUp((left[0]+right[0])/2, left[1], 100)
 	r.until("the swipe scrolls the page", func() bool { return r.isTrue(`scrollY > 0`) })
 	if r.isTrue(hasIslands) {
-		t.Error("the swipe has divided the cluster")
+		t.Error("a swipe on empty ground has partitioned the cluster, want it only to scroll")
 	}
 
 	r.until("the page rests at its top", func() bool {
@@ -82,7 +82,7 @@ func TestInAnEmbedAServerKeepsASwipeAndEmptyGroundScrollsThePage(t *testing.T) {
 	r.swipeUp(top[0], top[1], 90)
 	r.until("the drag isolates S1", func() bool { return r.isTrue(hasIslands) })
 	if r.isTrue(`scrollY > 0`) {
-		t.Error("the drag of a server has scrolled the page")
+		t.Error("the drag of a server has scrolled the page, want the page to stay at its top")
 	}
 }
 

@@ -50,12 +50,12 @@ func openLessonAndGoBack(w *window) {
 	w.click("button/library")
 	w.until("the library", func(r report) bool { return r.node("course/intro").ID != "" })
 	w.click("course/intro")
-	w.until("the lesson, with its entry", func(r report) bool { return inLesson(r) && strings.Contains(r.Hash, "open=intro") })
+	w.until("the lesson, with open=intro in the address", func(r report) bool { return inLesson(r) && strings.Contains(r.Hash, "open=intro") })
 
 	w.xdotool("key", "alt+Left")
-	w.until("the run before the lesson", func(r report) bool { return r.Page == "?shared" && r.State.Digest == before.Digest })
+	w.until("Back returns to the run before the lesson", func(r report) bool { return r.Page == "?shared" && r.State.Digest == before.Digest })
 	w.xdotool("key", "alt+Right")
-	w.until("the lesson again", inLesson)
+	w.until("Forward returns to the lesson", inLesson)
 }
 
 // launchWebKit starts MiniBrowser, which comes with WebKitGTK and has the engine of Safari.
@@ -103,7 +103,7 @@ func fireShareAndReopen(w *window) {
 	w.fit()
 	w.measure()
 	w.click("button/fire")
-	w.until("a busy client", func(r report) bool { return r.State.Clients[0].Busy && r.State.Playing })
+	w.until("Fire resumes the run and makes C1 busy", func(r report) bool { return r.State.Clients[0].Busy && r.State.Playing })
 	w.click("button/play") // Fire has resumed time
 	fired := w.until("the pause", func(r report) bool { return !r.State.Playing }).State
 
@@ -139,6 +139,6 @@ func share(w *window) string {
 		w.click("dialog/close")
 		w.until("the end of the dialog", func(r report) bool { return !refused(r) })
 	}
-	w.t.Fatalf("the browser refused %d copies", shareTries)
+	w.t.Fatalf("the browser refused %d copies of the link, want one to succeed", shareTries)
 	return ""
 }

@@ -10,7 +10,7 @@ import (
 
 // A first visit leads to both futures of a lost reply with a finger alone. The shell's tests also do
 // this on a laptop.
-func TestALostReplyOnAFirstVisit(t *testing.T) {
+func TestAFirstVisitShowsALostReplyWithAndWithoutSessions(t *testing.T) {
 	r := open(t, View{Width: 390, Height: 664, Scale: small, Touch: true}, "")
 	r.more("faults")
 	r.tap("button/lose")
@@ -22,5 +22,7 @@ func TestALostReplyOnAFirstVisit(t *testing.T) {
 	r.saying("tip", "was applied again")
 	verdict := r.paused().Verdict
 	expect.Equal(t, "the future without the session table has a violation", len(verdict.Violations) > 0, true)
-	expect.Equal(t, "futures", len(r.futures()), 2)
+	if got := r.futures(); len(got) != 2 {
+		t.Errorf("got the futures %+v, want two: with and without the session table", got)
+	}
 }

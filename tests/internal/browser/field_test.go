@@ -85,7 +85,7 @@ func phoneKeyboard(t *testing.T, r *rig) {
 		t.Errorf("the input's height is %v, want at least %v", placed.H, field.H-2)
 	}
 	r.ok(r.Key("x", kb.Backspace, "c", "r", "a", "s", "h", " ", "s", "6"))
-	r.until("what was typed is in the field", func() bool {
+	r.until("the field shows the typed text, crash s6", func() bool {
 		text, err := Eval[string](r.Page, `document.querySelector('[data-id="field"]').getAttribute('aria-label')`)
 		r.ok(err)
 		return text == "Type an action, crash s6"
@@ -97,11 +97,11 @@ func phoneKeyboard(t *testing.T, r *rig) {
 		t.Fatalf("after a mistake the input is %+v, want it active with the value crash s6", v)
 	}
 	r.ok(r.Key(kb.ArrowLeft, string(rune('0'+follower)), kb.Delete, "\r"))
-	r.state("the server is down", func(s State) bool { return !s.Servers[follower-1].Up })
+	r.state("the typed action crashes the follower", func(s State) bool { return !s.Servers[follower-1].Up })
 	gone()
 	// The canvas receives the keys again.
 	r.ok(r.Key("r"))
-	r.state("the server is up", func(s State) bool { return s.Servers[follower-1].Up })
+	r.state("the key R restarts the follower", func(s State) bool { return s.Servers[follower-1].Up })
 
 	r.more("run")
 	r.tap("button/seed")
@@ -116,7 +116,7 @@ func phoneKeyboard(t *testing.T, r *rig) {
 	}
 	r.ok(r.Key("3"))
 	r.tap("dialog/ok")
-	r.state("a run with the seed", func(s State) bool { return s.Seed == 3 })
+	r.state("a run with the typed seed 3", func(s State) bool { return s.Seed == 3 })
 	gone()
 
 	r.tap("button/seed")
@@ -166,5 +166,5 @@ func deskKeyboard(t *testing.T, r *rig) {
 		t.Errorf("after a click on the field, the input is %+v, want it active", v)
 	}
 	r.ok(r.Key("3", "\r"))
-	r.state("a run with the seed", func(s State) bool { return s.Seed == 3 })
+	r.state("a run with the typed seed 3", func(s State) bool { return s.Seed == 3 })
 }

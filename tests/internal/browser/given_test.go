@@ -16,7 +16,7 @@ func TestLogsAreTypedAndPasted(t *testing.T) {
 		r.ok(r.Key(key))
 		r.ok(r.Frames(2))
 	}
-	r.state("Figure 8", func(s State) bool { return len(s.Servers) == 5 && s.Servers[0].Last == 3 && s.Servers[4].Last == 2 })
+	r.state("the five typed logs of Figure 8", func(s State) bool { return len(s.Servers) == 5 && s.Servers[0].Last == 3 && s.Servers[4].Last == 2 })
 	_, err := Eval[bool](r.Page, `(() => {
 		const clipboardData = new DataTransfer();
 		clipboardData.setData('text/plain', 'S1: 1 1 2\nS2: 1 1\nS3: 1');
@@ -24,7 +24,7 @@ func TestLogsAreTypedAndPasted(t *testing.T) {
 	})()`)
 	r.ok(err)
 	r.click("dialog/ok")
-	r.state("the pasted logs", func(s State) bool { return len(s.Servers) == 3 && s.Servers[0].Last == 3 })
+	r.state("three pasted logs, with 3 entries on S1", func(s State) bool { return len(s.Servers) == 3 && s.Servers[0].Last == 3 })
 }
 
 func TestKeysOfOneFrameActInTheirOrder(t *testing.T) {
@@ -39,7 +39,7 @@ func TestKeysOfOneFrameActInTheirOrder(t *testing.T) {
 		return true;
 	})`)
 	r.ok(err)
-	r.state("the typed logs", func(s State) bool {
+	r.state("three typed logs with 2, 1 and 2 entries", func(s State) bool {
 		return len(s.Servers) == 3 && s.Servers[0].Last == 2 && s.Servers[1].Last == 1 && s.Servers[2].Last == 2
 	})
 }
@@ -59,7 +59,7 @@ func TestAnAnswerIsShownOnAPhone(t *testing.T) {
 	r.tap("outlook/show")
 	for i, caption := range []string{"S5 has won", "No server has entry 2 of term 2"} {
 		if i > 0 { // Show me plays to the first stop
-			r.state("a stop", func(s State) bool { return !s.Playing })
+			r.state("the demonstration pauses at its first stop", func(s State) bool { return !s.Playing })
 			r.tap("stops/next")
 		}
 		r.until("the caption "+caption, func() bool { return strings.Contains(r.node("caption/text").Label, caption) })

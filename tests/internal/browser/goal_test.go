@@ -23,7 +23,7 @@ func TestFourClicksShowAPartitionOnAFirstVisit(t *testing.T) {
 				return done >= want || s.Time > limit
 			})
 			if limit = s.Time + 0.02; limit > 10 {
-				t.Fatalf("after 10 virtual seconds, still waiting for: %s", what)
+				t.Fatalf("after 10 virtual seconds, %d operations are complete, want %d with %s", done, want, what)
 			}
 		}
 	}

@@ -150,7 +150,7 @@ func updateOffline(t *testing.T, r *rig) {
 		t.Fatalf("the page doesn't start without a network: %v", err)
 	}
 	if got, err := Eval[string](r.Page, `document.querySelector('script[data-build]').dataset.build`); err != nil || got != after {
-		t.Errorf("without a network the page is of build %s, %v, want %s", got, err, after)
+		t.Errorf("without a network the page is of build %s (error %v), want %s", got, err, after)
 	}
 }
 

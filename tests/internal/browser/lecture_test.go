@@ -15,7 +15,7 @@ import (
 // step waits until the address names a step. The run then rests at its stop.
 func (r *rig) step(address string) {
 	r.t.Helper()
-	r.until(address, func() bool { return r.js("location.hash") == address })
+	r.until("the address "+address, func() bool { return r.js("location.hash") == address })
 }
 
 // search opens the first scenario of the library that matches a text.
@@ -26,7 +26,7 @@ func (r *rig) search(text string) {
 	r.ok(r.Key(text))
 	r.ok(r.Frames(3))
 	if got := r.js("document.getElementById('typed').value"); got != text {
-		r.t.Fatalf("the field has %q, want %q", got, text)
+		r.t.Fatalf("the library's search field has %q, want %q", got, text)
 	}
 	r.ok(r.Key(kb.Enter))
 }
@@ -56,18 +56,18 @@ func TestBackClosesTheLibrary(t *testing.T) {
 	r.js(`location.hash = 'lesson-4&step=2'`)
 	r.step("#open=lesson-4&step=2")
 	r.tap("button/library")
-	r.until("the library's entry", func() bool { return r.js("String(history.state)") == "library" })
+	r.until("the library's entry in the browser's history", func() bool { return r.js("String(history.state)") == "library" })
 
 	r.js("history.back()")
 	r.node("caption/text")
 	r.step("#open=lesson-4&step=2")
 	r.js("history.forward()")
 	r.tap("library/continue")
-	r.until("the run's entry", func() bool { return r.js("String(history.state)") == "null" })
+	r.until("the run's entry in the browser's history", func() bool { return r.js("String(history.state)") == "null" })
 }
 
 // The shell's tests follow all stops of the introduction.
-func TestTheIntroductionByKeyboardAndScreenReader(t *testing.T) {
+func TestTheIntroductionWorksByKeyboardAndScreenReader(t *testing.T) {
 	first := wide
 	first.Settings = ""
 	r := open(t, first, "")
@@ -95,7 +95,7 @@ func TestTheIntroductionByKeyboardAndScreenReader(t *testing.T) {
 	r.saying("button/library", "Puzzle 1")
 }
 
-func TestALectureByRemoteControl(t *testing.T) {
+func TestARemoteControlStepsThroughALecture(t *testing.T) {
 	r := open(t, View{Width: 1280, Height: 720, Scale: small, Settings: Visited}, "#open=lesson-4&step=2")
 	r.click("menu/program")
 	r.click(r.saying("menu/", "Present"))
@@ -109,9 +109,11 @@ func TestALectureByRemoteControl(t *testing.T) {
 		r.ok(r.Frames(3))
 	}
 	r.node("choice/3")
-	r.at("the question", asked)
+	r.at("the run stays at the question after the remote's other keys", asked)
 	r.ok(r.Key(kb.PageDown))
 	r.saying("caption/lead", "Answer")
 	expect.Equal(t, "window.loaded, which a reload would clear", r.js("window.loaded"), "once")
-	expect.Equal(t, "futures after the remote's keys", len(r.futures()), 1)
+	if got := r.futures(); len(got) != 1 {
+		t.Errorf("after the remote's keys, got the futures %+v, want only the lesson's own", got)
+	}
 }

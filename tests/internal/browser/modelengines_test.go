@@ -52,7 +52,7 @@ func probedChapters(manual string) http.HandlerFunc {
 func useModelsInAWindow(w *window) {
 	untilPosition := func(want string) {
 		w.t.Helper()
-		w.until("the position "+want, func(r report) bool { return r.node("model").Label == want })
+		w.until("the model's data-position "+want, func(r report) bool { return r.node("model").Label == want })
 	}
 	w.pointAt("grip[1]")
 	w.xdotool("mousedown", "1")

@@ -37,10 +37,10 @@ func TestOpenAsksForAFile(t *testing.T) {
 			_, err = chromedp.Call(ctx, dom.SetFileInputFiles, dom.SetFileInputFilesParams{Files: []string{path}, BackendNodeID: e.BackendNodeID})
 			r.ok(err)
 		case <-ctx.Done():
-			t.Fatalf("%s: the browser does not ask for a file", way)
+			t.Fatalf("after the %s for Open, no file dialog appears, want one", way)
 		}
-		r.state("the chosen run is there", func(s State) bool { return s.Seed == 99 && len(s.Servers) == 3 })
+		r.state(way+": the chosen run, with seed 99 and 3 servers", func(s State) bool { return s.Seed == 99 && len(s.Servers) == 3 })
 		r.js(`raftarium.press("button/dice")`) // scripts reach a control that is in a menu
-		r.state("another run is there", func(s State) bool { return s.Seed != 99 })
+		r.state(way+": the dice start a run with another seed", func(s State) bool { return s.Seed != 99 })
 	}
 }

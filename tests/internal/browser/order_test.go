@@ -73,7 +73,7 @@ func (r *rig) outsideRing() (x, y float64) {
 // awaitIsolation waits until the last action has isolated S1, and heals the network.
 func (r *rig) awaitIsolation() {
 	r.t.Helper()
-	r.state("a cut", func(s State) bool { return len(s.Cuts) > 0 })
+	r.state("the drag cuts the links of S1", func(s State) bool { return len(s.Cuts) > 0 })
 	expect.Contains(r.t, "the island of S1", r.node("stage/side/1").Label, "1 of 5")
 	r.ok(r.Call("do", "heal"))
 }
@@ -87,13 +87,13 @@ func TestInputOfOneFrameActsInItsOrder(t *testing.T) {
 		client := r.clickOn("client/1")
 		r.until("the card is closed", func() bool { return !r.has("card") })
 		r.inOneFrame(func() { r.send(client, key, chromedp.KeyEvent("city"+kb.Tab+"Romx"+kb.Backspace+"e"+kb.Enter)) })
-		r.state("the client sends the Append", func(s State) bool { return s.Clients[0].Op == "append city Rome" })
+		r.state("C1 sends append city Rome", func(s State) bool { return s.Clients[0].Op == "append city Rome" })
 	})
 	r.part("Tab in a card that no frame has shown", func(t *testing.T, r *rig) {
 		client := r.clickOn("client/2")
 		back := chromedp.KeyEvent(kb.Tab, chromedp.KeyModifiers(chromedp.ModifierShift))
 		r.inOneFrame(func() { r.send(client, back, chromedp.KeyEvent("k"+kb.Tab+"v"+kb.Enter)) })
-		r.state("the client sends the Append", func(s State) bool { return s.Clients[1].Op == "append k v" })
+		r.state("C2 sends append k v", func(s State) bool { return s.Clients[1].Op == "append k v" })
 	})
 	r.part("two clicks on one button", func(t *testing.T, r *rig) {
 		r.ok(r.Call("advance", "1s"))

@@ -26,20 +26,20 @@ func start(scenario string) string { return "#" + link.Start{Scenario: scenario}
 // Tests with the same screen share a page, because starting the program takes longer than the tests
 // themselves.
 
-func TestAWideScreen(t *testing.T) {
+func TestAWideScreenRespondsToMouseScriptsAndDrops(t *testing.T) {
 	r := open(t, wide, start(quiet))
 	r.part("mouse", mouse)
 	r.part("scripts and screen readers", scriptsAndScreenReaders)
 	r.part("a scenario file is opened by drop", drop)
 }
 
-func TestASmallScreen(t *testing.T) {
+func TestASmallScreenRespondsToKeys(t *testing.T) {
 	r := open(t, desk, start(quiet))
 	r.part("the keyboard types on the canvas", deskKeyboard)
 	r.part("keys", keys) // last, because Tab has moved the focus from the canvas to a control
 }
 
-func TestAPhone(t *testing.T) {
+func TestAPhoneRespondsToTouchAndItsKeyboard(t *testing.T) {
 	r := open(t, phone, start(quiet))
 	r.part("touch", touch)
 	r.part("its keyboard", phoneKeyboard)
@@ -61,13 +61,13 @@ func mouse(t *testing.T, r *rig) {
 			}
 		}
 		if len(s.Cuts) != 8 {
-			t.Errorf("%d ways are cut, want both to each of four servers: %v", len(s.Cuts), s.Cuts)
+			t.Errorf("%d directions are cut, want 8, between S1 and each other server: %v", len(s.Cuts), s.Cuts)
 		}
 	})
 	t.Run("a button heals", func(t *testing.T) {
 		r := r.of(t)
 		r.click("button/heal")
-		r.state("no cut", func(s State) bool { return len(s.Cuts) == 0 })
+		r.state("Heal removes all cuts", func(s State) bool { return len(s.Cuts) == 0 })
 	})
 	t.Run("a server dragged out of the ring is isolated", func(t *testing.T) {
 		r := r.of(t)
@@ -76,14 +76,14 @@ func mouse(t *testing.T, r *rig) {
 		r.ok(r.Drag(x, y, x+n.W*1.5, y))
 		r.state("S1 is cut from four servers", func(s State) bool { return len(s.Cuts) == 8 })
 		r.click("button/heal")
-		r.state("no cut", func(s State) bool { return len(s.Cuts) == 0 })
+		r.state("Heal reconnects S1", func(s State) bool { return len(s.Cuts) == 0 })
 	})
 	t.Run("a button crashes the leader, and its own button restarts it", func(t *testing.T) {
 		r := r.of(t)
 		r.click("button/crash")
 		r.state("the leader is down", func(s State) bool { return !s.Servers[leader-1].Up })
 		r.click(fmt.Sprintf("restart/%d", leader))
-		r.state("it is up", func(s State) bool { return s.Servers[leader-1].Up })
+		r.state("the crashed leader is up again", func(s State) bool { return s.Servers[leader-1].Up })
 	})
 
 	t.Run("a slider follows the mouse", func(t *testing.T) {
@@ -93,7 +93,7 @@ func mouse(t *testing.T, r *rig) {
 		n := r.node("slider/clients")
 		// The track is in the middle of the row.
 		r.ok(r.Drag(n.X+n.W*0.5, n.Y+n.H/2, n.X+n.W*0.99, n.Y+n.H/2))
-		s := r.state("more clients", func(s State) bool { return len(s.Clients) > 3 })
+		s := r.state("more than 3 clients", func(s State) bool { return len(s.Clients) > 3 })
 		if len(s.Clients) != 9 {
 			t.Errorf("the slider's end makes %d clients, want 9", len(s.Clients))
 		}
@@ -101,14 +101,14 @@ func mouse(t *testing.T, r *rig) {
 	t.Run("a button fires Appends", func(t *testing.T) {
 		r := r.of(t)
 		r.click("button/fire")
-		r.state("clients ask", func(s State) bool { return s.Clients[0].Busy && s.Clients[1].Busy })
+		r.state("C1 and C2 are busy", func(s State) bool { return s.Clients[0].Busy && s.Clients[1].Busy })
 		r.ok(r.Call("advance", "3s"))
 		s, err := r.State()
 		r.ok(err)
 		expect.Equal(t, "C1's completed operations after 3 s", s.Clients[0].Completed, 1)
 		expect.Equal(t, "S1 has committed an entry after 3 s", s.Servers[0].Commit > 0, true)
 	})
-	t.Run("the button of a card", func(t *testing.T) {
+	t.Run("the button of a card pauses its server", func(t *testing.T) {
 		r := r.of(t)
 		x, y := r.node("server/2").center()
 		r.ok(r.RightClick(x, y))
@@ -121,9 +121,9 @@ func keys(t *testing.T, r *rig) {
 	leader := r.leader() // this has paused the run
 
 	r.ok(r.Key(" "))
-	r.state("time passes", func(s State) bool { return s.Playing })
+	r.state("Space resumes the run", func(s State) bool { return s.Playing })
 	r.ok(r.Key(" "))
-	before := r.state("time stands still", func(s State) bool { return !s.Playing })
+	before := r.state("a second Space pauses the run", func(s State) bool { return !s.Playing })
 	r.ok(r.Frames(5))
 	after, err := r.State()
 	r.ok(err)
@@ -142,11 +142,11 @@ func keys(t *testing.T, r *rig) {
 		break
 	}
 	r.ok(r.Key("i"))
-	r.state("links are cut", func(s State) bool { return len(s.Cuts) > 0 })
+	r.state("the key I cuts links", func(s State) bool { return len(s.Cuts) > 0 })
 	r.ok(r.Key("h"))
-	r.state("no link is cut", func(s State) bool { return len(s.Cuts) == 0 })
+	r.state("the key H removes all cuts", func(s State) bool { return len(s.Cuts) == 0 })
 	r.ok(r.Key("a"))
-	r.state("all clients ask", func(s State) bool { return s.Clients[0].Busy && s.Clients[1].Busy && s.Clients[2].Busy })
+	r.state("the key A makes all clients busy", func(s State) bool { return s.Clients[0].Busy && s.Clients[1].Busy && s.Clients[2].Busy })
 	r.ok(r.Key("?"))
 	r.labelled("dialog", "")
 	r.ok(r.Key("\x1b"))
@@ -163,13 +163,13 @@ func keys(t *testing.T, r *rig) {
 	// With large type, a click still reaches the control under the pointer.
 	small := r.node("button/play")
 	r.ok(r.Key("w"))
-	r.until("everything is larger", func() bool { return r.node("button/play").H > small.H*1.2 })
+	r.until("the key W enlarges the controls", func() bool { return r.node("button/play").H > small.H*1.2 })
 	r.click("button/play")
-	r.state("time passes", func(s State) bool { return s.Playing })
+	r.state("a click on the enlarged Play resumes the run", func(s State) bool { return s.Playing })
 	r.click("button/play")
-	r.state("time stands still", func(s State) bool { return !s.Playing })
+	r.state("a click on the enlarged Pause pauses the run", func(s State) bool { return !s.Playing })
 	r.ok(r.Key("w"))
-	r.until("everything is as before", func() bool { return r.node("button/play").H < small.H*1.05 })
+	r.until("a second W restores the controls' size", func() bool { return r.node("button/play").H < small.H*1.05 })
 
 	r.ok(r.Key("\t"))
 	r.until("Tab reaches the controls", func() bool {
@@ -188,14 +188,14 @@ func touch(t *testing.T, r *rig) {
 	leader := r.leader()
 
 	r.tap("button/play")
-	r.state("time passes", func(s State) bool { return s.Playing })
+	r.state("a tap on Play resumes the run", func(s State) bool { return s.Playing })
 	r.tap("button/play")
-	r.state("time stands still", func(s State) bool { return !s.Playing })
+	r.state("a second tap pauses the run", func(s State) bool { return !s.Playing })
 	px, py := r.node("button/play").center()
 	r.ok(r.QuickTap(px, py))
-	r.state("a tap between two frames is a tap", func(s State) bool { return s.Playing })
+	r.state("a tap between two frames resumes the run", func(s State) bool { return s.Playing })
 	r.ok(r.QuickTap(px, py))
-	r.state("time stands still", func(s State) bool { return !s.Playing })
+	r.state("a second tap between two frames pauses the run", func(s State) bool { return !s.Playing })
 
 	r.tap("button/partition")
 	r.state("the leader is cut off", func(s State) bool { return len(s.Cuts) > 0 })
@@ -216,7 +216,7 @@ func touch(t *testing.T, r *rig) {
 	r.ok(r.Touch("touchMove", x-one.W*0.7, y+one.H))
 	r.ok(r.Touch("touchMove", x, y+one.H))
 	r.ok(r.Touch("touchEnd"))
-	r.state("a finger cuts", func(s State) bool { return len(s.Cuts) > 0 })
+	r.state("a swipe past S1 cuts links", func(s State) bool { return len(s.Cuts) > 0 })
 }
 
 func scriptsAndScreenReaders(t *testing.T, r *rig) {
@@ -241,8 +241,8 @@ func scriptsAndScreenReaders(t *testing.T, r *rig) {
 	before, err := r.State()
 	r.ok(err)
 	expect.Equal(t, "cuts after the partition", len(before.Cuts), 12)
-	expect.Equal(t, "seed", before.Seed, 7)
-	expect.Equal(t, "servers", len(before.Servers), 5)
+	expect.Equal(t, "the seed in raftarium.state()", before.Seed, 7)
+	expect.Equal(t, "servers in raftarium.state()", len(before.Servers), 5)
 	expect.Equal(t, "the run is safe", before.Verdict.Safety, true)
 	if both, err := Eval[bool](r.Page, `raftarium.ready.then((api) => api === raftarium)`); err != nil || !both {
 		t.Errorf("raftarium.ready doesn't resolve to raftarium (error %v)", err)
@@ -269,12 +269,12 @@ func scriptsAndScreenReaders(t *testing.T, r *rig) {
 
 	// Use the mirror as assistive technology does.
 	r.press("button/fire")
-	r.state("clients ask", func(s State) bool { return s.Clients[0].Busy })
+	r.state("a screen reader's press on Fire makes C1 busy", func(s State) bool { return s.Clients[0].Busy })
 	r.press("button/partition")
 	r.state("links are cut", func(s State) bool { return len(s.Cuts) > 0 })
 	r.press("button/heal")
 	r.state("no link is cut", func(s State) bool { return len(s.Cuts) == 0 })
-	r.until("the sentence for screen readers says so", func() bool {
+	r.until("the status for screen readers mentions the heal", func() bool {
 		text, err := Eval[string](r.Page, `document.getElementById('status').textContent`)
 		r.ok(err)
 		return strings.Contains(strings.ToLower(text), "heal")
@@ -322,7 +322,7 @@ func TestTheRunIsTheSameAsNativeAndOutlivesAReload(t *testing.T) {
 		return strings.Contains(at.Scenario, "heal") && at.At.Seconds() == before.Time
 	})
 	if got := replay(t, at.Scenario, before.Events); got != before.Digest {
-		t.Errorf("the page has digest %s, and this platform %s for\n%s", before.Digest, got, at.Scenario)
+		t.Errorf("the page has digest %s, want %s as in the native replay of\n%s", before.Digest, got, at.Scenario)
 	}
 
 	r.ok(r.Reload())
@@ -376,7 +376,7 @@ func TestPageLoadsWithoutExternalRequests(t *testing.T) {
 	r.ok(err)
 	list := r.Requests()
 	if len(list) < 3 {
-		t.Fatalf("the page asked for %q only: the test does not see its requests", list)
+		t.Fatalf("the test saw only the requests %q, want at least 3", list)
 	}
 	for _, one := range list {
 		u, err := url.Parse(one)

@@ -31,7 +31,7 @@ func (r *rig) slideText() string {
 	isCutOff := `(e) => e.scrollHeight > e.clientHeight + 1 || e.getBoundingClientRect().right > innerWidth`
 	text := r.js(`[` + element("progress") + `.value, location.hash, ` + element(".slide") + `.innerText.replace(/\s+/g, ' ')]`)
 	if r.isTrue(visible(".slide .words, .slide .player") + `.some(` + isCutOff + `)`) {
-		r.t.Errorf("this slide is cut off: %s", text)
+		r.t.Errorf("this slide is cut off, want it to fit the window: %s", text)
 	}
 	return text
 }
@@ -58,7 +58,7 @@ func (r *rig) presentAll(selector string) []string {
 	for _, want := range wanted {
 		// A marked passage that begins within a sentence gets a capital letter.
 		if want == "" || !strings.Contains(strings.ToLower(strings.Join(forwards, "\n")), strings.ToLower(want)) {
-			r.t.Errorf("no slide shows %q", want)
+			r.t.Errorf("no slide shows %q, want each marked text of the page on a slide", want)
 		}
 	}
 
@@ -164,7 +164,7 @@ func presentEachChapter(t *testing.T, r *rig) {
 		r.present("main")
 		for text, before := r.slideText(), ""; text != before; text, before = r.slideText(), text {
 			if faults := r.js(slideFaults); faults != "" {
-				t.Errorf("%s, slide %.100s: %s", lesson.Name, text, faults)
+				t.Errorf("%s, slide %.100s is hard to read in a hall: %s", lesson.Name, text, faults)
 			}
 			r.ok(r.Key(kb.PageDown))
 		}

@@ -228,7 +228,7 @@ func (r *rig) leader() (id int) {
 	r.ok(err)
 	if s.Playing {
 		r.ok(r.Key(" "))
-		r.state("time stands still", func(s State) bool { return !s.Playing })
+		r.state("Space pauses the run", func(s State) bool { return !s.Playing })
 	}
 	for range 50 {
 		s, err := r.State()
@@ -240,7 +240,7 @@ func (r *rig) leader() (id int) {
 		}
 		r.ok(r.Call("advance", "100ms"))
 	}
-	r.t.Fatal("nobody leads after 5 s")
+	r.t.Fatal("no server leads after 5 s, want a leader")
 	return 0
 }
 

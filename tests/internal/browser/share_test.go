@@ -10,7 +10,7 @@ import (
 	"raftarium/web/link"
 )
 
-func TestAddressAndClipboard(t *testing.T) {
+func TestTheAddressKeepsTheRunAndACopyIsConfirmed(t *testing.T) {
 	r := open(t, desk, start("servers 3\nclients 2\nworkload mixed\nfor 0\n"))
 	r.part("time alone does not change the address, and a reload keeps it", addressOfAPlayingRun)
 	r.part("a copy is reported after its result", lateCopy)
@@ -30,7 +30,7 @@ func (r *rig) playOn() float64 {
 	r.t.Helper()
 	seen := map[string]bool{}
 	var last string
-	r.until("several positions", func() bool {
+	r.until("four different positions of the playing run", func() bool {
 		last = r.js("raftariumHost.hash()")
 		seen[last] = true
 		return len(seen) > 3
@@ -60,13 +60,13 @@ func addressOfAPlayingRun(t *testing.T, r *rig) {
 	s, err := r.State()
 	r.ok(err)
 	if s.Time < reached || s.Servers[2].Up || !s.Playing || len(r.futures()) != 2 {
-		t.Errorf("after the reload, want a playing run at %v s or later, with S3 down and two futures; got %+v", reached, s)
+		t.Errorf("after the reload, want a playing run at %v s or later, with S3 down and two futures; got the futures %+v and %+v", reached, r.futures(), s)
 	}
 
 	reached = r.playOn()
 	r.js(`dispatchEvent(new Event('blur'))`)
 	if at := r.address().At.Seconds(); at < reached {
-		t.Errorf("a user who goes to the address bar finds %v s, want %v s", at, reached)
+		t.Errorf("a user who goes to the address bar finds %v s, want at least %v s", at, reached)
 	}
 
 	r.press("button/play")
@@ -86,7 +86,7 @@ func lateCopy(t *testing.T, r *rig) {
 		r.until("a request to the clipboard", func() bool { return r.js("window.asked") != "null" })
 		r.ok(r.Frames(settleFrames))
 		if saysCopied() {
-			t.Error("the page reports a copy before its result")
+			t.Error("the page reports a copy before the clipboard has answered, want it to wait")
 		}
 	}
 	r.js(`document.execCommand = () => false`)
@@ -107,11 +107,11 @@ func TestStartAgainAfterAReloadDropsTheUsersActions(t *testing.T) {
 	r.until("the action in the address", func() bool { return strings.Contains(r.address().Scenario, "crash s3") })
 
 	r.ok(r.Reload())
-	r.state("the crash after the reload", func(s State) bool { return !s.Servers[2].Up })
+	r.state("S3 is still down after the reload", func(s State) bool { return !s.Servers[2].Up })
 	r.drawer("button/more", "panel")
 	r.ok(r.Frames(settleFrames))
 	r.click("button/rewind")
-	r.state("the new run", func(s State) bool { return s.Servers[2].Up })
+	r.state("S3 is up after Start again", func(s State) bool { return s.Servers[2].Up })
 	r.ok(r.Call("seek", "2s"))
 
 	s := r.paused()

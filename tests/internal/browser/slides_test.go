@@ -22,7 +22,7 @@ func returnToASlide(t *testing.T, r *rig) {
 		r.read("index.html")
 		r.read("lesson-14.html" + address)
 		if got := r.slideText(); got != want {
-			t.Errorf("%s shows %q, want %q", address, got, want)
+			t.Errorf("after a reload, %s shows %q, want %q as before", address, got, want)
 		}
 	}
 

@@ -18,7 +18,7 @@ import (
 // saying waits for a node with a prefix of its ID and a text in its label, and returns the ID.
 func (r *rig) saying(prefix, text string) (id string) {
 	r.t.Helper()
-	r.until(prefix+" with "+text, func() bool {
+	r.until(fmt.Sprintf("a node %s… with %q in its label", prefix, text), func() bool {
 		list, err := r.Nodes()
 		r.ok(err)
 		for _, n := range list {
@@ -43,7 +43,7 @@ func (r *rig) js(expression string) string {
 // at waits until the run is paused in the state of want.
 func (r *rig) at(what string, want State) {
 	r.t.Helper()
-	r.state(what, func(s State) bool { return !s.Playing && s.Digest == want.Digest && s.Time == want.Time })
+	r.state(fmt.Sprintf("%s (paused at %v s, digest %s)", what, want.Time, want.Digest), func(s State) bool { return !s.Playing && s.Digest == want.Digest && s.Time == want.Time })
 }
 
 func (r *rig) paused() State {
@@ -55,7 +55,7 @@ func (r *rig) futures() (list []struct{ Name string }) {
 	return list
 }
 
-func TestTimeTravelByMouseAndKeys(t *testing.T) {
+func TestMouseAndKeysMoveThroughTimeAndFutures(t *testing.T) {
 	r := open(t, View{Width: 1280, Height: 800, Scale: small, Settings: Visited}, "")
 	r.search("partition")
 	r.saying("button/library", "A partition")
@@ -65,15 +65,15 @@ func TestTimeTravelByMouseAndKeys(t *testing.T) {
 
 	r.part("keys and the timeline move the playhead", func(t *testing.T, r *rig) {
 		r.ok(r.Key(kb.ArrowLeft))
-		r.state("one event back", func(s State) bool { return s.Events == cut.Events-1 })
+		r.state("Left goes one event back", func(s State) bool { return s.Events == cut.Events-1 })
 		r.ok(r.Key(kb.Home))
-		r.state("the start", func(s State) bool { return s.Time == 0 })
+		r.state("Home goes to time 0", func(s State) bool { return s.Time == 0 })
 		r.ok(r.Key(kb.End))
-		end := r.state("the end", func(s State) bool { return !s.Playing && s.Time > 3 })
+		end := r.state("End pauses the run after 3 s", func(s State) bool { return !s.Playing && s.Time > 3 })
 		n := r.node("timeline")
 		x, y := n.center()
 		r.ok(r.Drag(x, y, n.X+n.W/4, y))
-		r.state("the first half", func(s State) bool { return s.Time > 0 && s.Time < end.Time/2 })
+		r.state("a drag on the timeline goes to the run's first half", func(s State) bool { return s.Time > 0 && s.Time < end.Time/2 })
 		expect.Equal(t, "the timeline's role", n.Role, "slider")
 		expect.Contains(t, "the timeline's value for screen readers", r.value("timeline"), "seconds")
 		expect.Equal(t, "the error of a seek by events", r.js(fmt.Sprintf("raftarium.seek(%d)", cut.Events)), "")
@@ -84,17 +84,17 @@ func TestTimeTravelByMouseAndKeys(t *testing.T) {
 		r.click("cell/2/3")
 		r.click("card/explanation")
 		line := r.saying("story/0", "")
-		r.at("the same instant", cut)
+		r.at("opening the explanation keeps the time", cut)
 		r.click(line)
-		stored := r.state("the first line", func(s State) bool { return !s.Playing && s.Time < 1 })
+		stored := r.state("a click on the explanation's first line pauses before 1 s", func(s State) bool { return !s.Playing && s.Time < 1 })
 		r.click(r.saying("story/", "from now"))
-		later := r.state("a later line", func(s State) bool { return s.Events > stored.Events })
+		later := r.state("a click on a later line moves forward", func(s State) bool { return s.Events > stored.Events })
 		for _, step := range []struct {
 			by   int
 			want State
 		}{{-1, stored}, {1, later}, {-2, cut}} {
 			r.js(fmt.Sprintf("history.go(%d)", step.by))
-			r.at("the visited place", step.want)
+			r.at(fmt.Sprintf("history.go(%d) returns to a visited moment", step.by), step.want)
 		}
 	})
 	r.part("the feed folds retries", func(_ *testing.T, r *rig) {
@@ -119,27 +119,29 @@ func TestTimeTravelByMouseAndKeys(t *testing.T) {
 				return false
 			})
 		}
-		r.state("the retry", func(s State) bool { return s.Time < cut.Time })
+		r.state("a click on C1's retry goes back before 1.8 s", func(s State) bool { return s.Time < cut.Time })
 		r.ok(r.Call("seek", "1.8s"))
 	})
 	r.part("Heal in the past starts a future, and a link restores it", func(t *testing.T, r *rig) {
 		r.click("button/heal")
-		healed := r.state("no cuts", func(s State) bool { return len(s.Cuts) == 0 })
+		healed := r.state("Heal removes all cuts", func(s State) bool { return len(s.Cuts) == 0 })
 		r.js(`addEventListener('copy', (e) => { window.copied = e.clipboardData.getData('text/plain'); })`)
 		r.click("button/link")
 		r.until("a copied link", func() bool { return strings.HasPrefix(r.js("window.copied"), r.base) })
 		r.ok(r.Go(strings.Replace(r.js("window.copied"), "#", "?other#", 1)))
-		r.at("the moment of the link", healed)
+		r.at("the copied link opens the healed run", healed)
 		expect.Contains(t, "the difference between the futures", r.js("raftarium.compare(1, 2)"), "heal")
-		expect.Equal(t, "futures", len(r.futures()), 2)
+		if got := r.futures(); len(got) != 2 {
+			t.Errorf("the link restores the futures %+v, want two: the original and the healed one", got)
+		}
 		r.drawer("button/details", "future/1")
 		r.click("future/1")
-		r.at("the old future", cut)
+		r.at("a click on future 1 returns to the partition", cut)
 	})
 	r.part("a damaged link keeps the run", func(_ *testing.T, r *rig) {
 		r.js("location.hash = location.hash.slice(0, -40)")
 		r.saying("dialog/text", "cut off")
-		r.at("the same run", cut)
+		r.at("the run is unchanged by the damaged link", cut)
 		r.ok(r.Key(kb.Escape))
 	})
 	r.part("a violation shows its causes", func(_ *testing.T, r *rig) {
@@ -153,7 +155,7 @@ func TestTimeTravelByMouseAndKeys(t *testing.T) {
 	})
 }
 
-func TestTimeTravelByTouch(t *testing.T) {
+func TestAFingerScrubsTheTimelineAndSwitchesFutures(t *testing.T) {
 	r := open(t, phone, start("servers 3\nworkload none\nfor 4s\nat 1s append c1 x a\n"))
 	r.ok(r.Call("seek", "4s"))
 	x, y := r.node("timeline").center()
@@ -177,10 +179,10 @@ func TestTimeTravelByTouch(t *testing.T) {
 	r.tap("button/futures")
 	r.tap("switch/1")
 	r.tap("button/details")
-	r.state("the future without the crash", func(s State) bool { return s.Servers[2].Up })
+	r.state("S3 is up after a switch to future 1", func(s State) bool { return s.Servers[2].Up })
 	r.tap("cell/1/2")
 	r.tap("card/explanation")
 	r.node("story/close")
 	r.tap(r.saying("story/0", ""))
-	r.state("the instant of the line", func(s State) bool { return s.Time < 1.2 })
+	r.state("a tap on the explanation's first line goes back before 1.2 s", func(s State) bool { return s.Time < 1.2 })
 }

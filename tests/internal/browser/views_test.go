@@ -16,10 +16,10 @@ func (r *rig) changes(what string, gesture func() error) {
 	r.t.Helper()
 	before := r.node("plot").Label
 	r.ok(gesture())
-	r.until(what, func() bool { return r.node("plot").Label != before })
+	r.until(what+" changes the plot's range from "+before, func() bool { return r.node("plot").Label != before })
 }
 
-func TestViewsByMouseAndKeys(t *testing.T) {
+func TestMouseAndKeysSwitchPanAndSaveViews(t *testing.T) {
 	r := open(t, View{Width: 1280, Height: 800, Scale: small, Settings: Visited}, "#open=figure-8")
 	r.click("stops/leave")
 	r.ok(r.Call("seek", "1.3s"))
@@ -30,18 +30,18 @@ func TestViewsByMouseAndKeys(t *testing.T) {
 	r.saying("story/", "This event: lost")
 	x, y := r.node("plot").center()
 	r.changes("a drag", func() error { return r.Drag(x, y, x-120, y) })
-	r.changes("the whole run", func() error { return r.Key("0") })
+	r.changes("the key 0", func() error { return r.Key("0") })
 	r.ok(r.Key("$"))
 	r.click(r.saying("history/operation/", "C1: x=a"))
-	r.until("its story", func() bool { return strings.Contains(r.js("location.hash"), "about=operation:c1:1") })
-	r.at("the same instant", before)
+	r.until("C1's operation in the address", func() bool { return strings.Contains(r.js("location.hash"), "about=operation:c1:1") })
+	r.at("using the views keeps the time", before)
 
 	r.js(`URL.createObjectURL = (blob) => { createImageBitmap(blob).then((b) => { window.saved = blob.type + b.width; }); return 'data:,'; }`)
 	r.js(`HTMLAnchorElement.prototype.click = () => {}`)
 	r.click("menu/program")
 	r.click(r.saying("menu/", "Save"))
 	r.click(r.saying("menu/", "as PNG"))
-	r.until("a valid picture", func() bool { return r.js("window.saved") == "image/png2560" })
+	r.until("a saved PNG that is 2560 pixels wide", func() bool { return r.js("window.saved") == "image/png2560" })
 
 	r.click("story/close")
 	r.ok(r.Call("seek", "2s"))
@@ -51,7 +51,7 @@ func TestViewsByMouseAndKeys(t *testing.T) {
 	expect.Equal(t, "the role of a fact of future B", r.node(r.saying("pair/B/fact/", "x=a, term 2")).Role, "cell")
 }
 
-func TestViewsByTouch(t *testing.T) {
+func TestFingersZoomAndPanTheSpaceTimeView(t *testing.T) {
 	r := open(t, phone, start("servers 3\nworkload none\nfor 4s\nat 1s append c1 x a\n"))
 	r.ok(r.Call("seek", "1s"))
 	r.tap("views/more")

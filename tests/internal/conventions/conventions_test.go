@@ -133,33 +133,33 @@ func TestSimulatedCodeUsesNothingNondeterministic(t *testing.T) {
 			if slices.Contains(impureImports, path) && !(path == "math" && slices.Contains(mathForLimits, f.path)) &&
 				!(path == "context" && f.path == "kv/service.go") &&
 				!(path == "runtime" && f.path == "netsim/cluster/panicstack.go") {
-				t.Errorf("%s imports %s", at(imp), path)
+				t.Errorf("%s imports %s, which simulated code must not", at(imp), path)
 			}
 		}
 		ast.Inspect(f.ast, func(n ast.Node) bool {
 			switch n := n.(type) {
 			case *ast.GoStmt:
-				t.Errorf("%s starts a goroutine", at(n))
+				t.Errorf("%s starts a goroutine, which simulated code must not", at(n))
 			case *ast.SelectStmt, *ast.ChanType:
-				t.Errorf("%s uses a channel", at(n))
+				t.Errorf("%s uses a channel, which simulated code must not", at(n))
 			case *ast.BasicLit:
 				if n.Kind == token.FLOAT || n.Kind == token.IMAG {
-					t.Errorf("%s has the floating-point number %s", at(n), n.Value)
+					t.Errorf("%s has the floating-point number %s, want only integers in simulated code", at(n), n.Value)
 				}
 			case *ast.Ident:
 				if n.Name == "float64" || n.Name == "float32" {
-					t.Errorf("%s uses %s", at(n), n.Name)
+					t.Errorf("%s uses %s, want only integers in simulated code", at(n), n.Name)
 				}
 			case *ast.SelectorExpr:
 				if slices.Contains(floatNames, n.Sel.Name) {
-					t.Errorf("%s computes in floating point: %s", at(n), n.Sel.Name)
+					t.Errorf("%s computes in floating point: %s; want only integers in simulated code", at(n), n.Sel.Name)
 				}
 				if x, ok := n.X.(*ast.Ident); ok {
 					if x.Name == "time" && slices.Contains(clockNames, n.Sel.Name) {
-						t.Errorf("%s reads the clock: time.%s", at(n), n.Sel.Name)
+						t.Errorf("%s reads the clock: time.%s; want only virtual time in simulated code", at(n), n.Sel.Name)
 					}
 					if x.Name == "math" && !strings.HasPrefix(n.Sel.Name, "Max") && !strings.HasPrefix(n.Sel.Name, "Min") {
-						t.Errorf("%s computes in floating point: math.%s", at(n), n.Sel.Name)
+						t.Errorf("%s computes in floating point: math.%s; want only integers in simulated code", at(n), n.Sel.Name)
 					}
 				}
 			}

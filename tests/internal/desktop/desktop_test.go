@@ -67,7 +67,7 @@ func TestTheWindowRespondsToMouseAndKeys(t *testing.T) {
 		w.press("button/crash")
 		w.until("the leader is down", func(s state) bool { return !s.Servers[leader-1].Up })
 		w.press(fmt.Sprintf("restart/%d", leader))
-		w.until("it is up", func(s state) bool { return s.Servers[leader-1].Up })
+		w.until("the crashed leader is up again", func(s state) bool { return s.Servers[leader-1].Up })
 	})
 
 	part("a slider follows the mouse", func(w *window) {
@@ -80,9 +80,9 @@ func TestTheWindowRespondsToMouseAndKeys(t *testing.T) {
 	part("a button fires Appends", func(w *window) {
 		x, y := w.byID("button/fire").center()
 		w.click(x, y, "1", 1)
-		w.until("clients ask", func(s state) bool { return s.Clients[0].Busy && s.Clients[1].Busy })
+		w.until("C1 and C2 are busy", func(s state) bool { return s.Clients[0].Busy && s.Clients[1].Busy })
 	})
-	part("the button of a card", func(w *window) {
+	part("the button of a card pauses its server", func(w *window) {
 		x, y := w.byID(server(2)).center()
 		w.click(x, y, "3", 1)
 		w.press("card/pause")
@@ -94,9 +94,9 @@ func TestTheWindowRespondsToMouseAndKeys(t *testing.T) {
 		for _, key := range []string{"n", "o", "ctrl+a", "h", "i", "Return"} {
 			w.key(key)
 		}
-		w.until("C9 appends", func(s state) bool { return s.Clients[8].Op == "append x hi" })
+		w.until("C9 sends append x hi", func(s state) bool { return s.Clients[8].Op == "append x hi" })
 		w.key("ctrl+z")
-		w.until("C9 is idle", func(s state) bool { return !s.Clients[8].Busy })
+		w.until("Ctrl+Z makes C9 idle again", func(s state) bool { return !s.Clients[8].Busy })
 	})
 	part("digits select, C crashes, question mark lists the keys, Escape closes, Tab goes to the controls", func(w *window) {
 		w.key("3")
@@ -128,7 +128,7 @@ func TestTheWindowRespondsToMouseAndKeys(t *testing.T) {
 		w.key("5")
 		w.key("c")
 		if s := w.until("server 5 is down", func(s state) bool { return !s.Servers[4].Up }); !s.Servers[3].Up {
-			w.t.Error("C has crashed server 4 while Caps Lock was held")
+			w.t.Error("C has crashed server 4 while Caps Lock was held, want the key ignored")
 		}
 		w.key("Escape")
 	})
@@ -152,12 +152,12 @@ func TestTheWindowRespondsToMouseAndKeys(t *testing.T) {
 		for uint64(s.Events()) < before.Events && s.Step() {
 		}
 		if got := fmt.Sprintf("%016x", s.Digest()); got != before.Digest {
-			w.t.Errorf("the saved run has digest %s, and the window %s", got, before.Digest)
+			w.t.Errorf("the saved run has digest %s, want the window's %s", got, before.Digest)
 		}
 	})
 	part("F12 keeps a picture of the window, though nothing moves", func(w *window) {
 		w.key("F12")
-		w.until("a picture", func(state) bool {
+		w.until("raftarium.png with 900 by 640 pixels", func(state) bool {
 			f, err := os.Open(filepath.Join(w.home, "raftarium.png"))
 			if err != nil {
 				return false

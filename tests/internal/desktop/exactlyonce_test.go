@@ -7,7 +7,7 @@ import (
 	"time"
 )
 
-func TestALostReplyInTheWindow(t *testing.T) {
+func TestTheWindowShowsALostReplyWithAndWithoutSessions(t *testing.T) {
 	canShow(t)
 	w := launch(t, build(t, command))
 	start := time.Now()

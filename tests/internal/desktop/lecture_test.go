@@ -4,7 +4,7 @@ package desktop
 
 import "testing"
 
-func TestALectureInTheWindow(t *testing.T) {
+func TestKeysStepThroughALectureInTheWindow(t *testing.T) {
 	canShow(t)
 	w := launch(t, build(t, command), "lesson-3")
 	w.press("stops/next")
@@ -25,5 +25,5 @@ func TestALectureInTheWindow(t *testing.T) {
 	w.byID("caption/text")
 	w.key("Next")
 	w.byID("choice/3")
-	w.until("no cuts", func(s state) bool { return len(s.Cuts) == 0 })
+	w.until("no link is cut at the lesson's question", func(s state) bool { return len(s.Cuts) == 0 })
 }

@@ -89,7 +89,7 @@ func (w *window) ended() error {
 	case <-time.After(patience):
 		_ = w.command.Process.Kill()
 		<-done
-		w.t.Fatalf("after %s the window is still open", patience)
+		w.t.Fatalf("after %s the window is still open, want the program to end", patience)
 		return nil
 	}
 }

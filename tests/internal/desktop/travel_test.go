@@ -8,7 +8,7 @@ import (
 	"testing"
 )
 
-func TestTimeTravelInTheWindow(t *testing.T) {
+func TestTheWindowMovesThroughTimeAndFutures(t *testing.T) {
 	canShow(t)
 	// This xclip writes the clipboard to a file.
 	home := t.TempDir()
@@ -16,38 +16,38 @@ func TestTimeTravelInTheWindow(t *testing.T) {
 		t.Fatal(err)
 	}
 	w := launchIn(t, home, home, []string{"PATH=" + home + ":" + os.Getenv("PATH")}, build(t, command), "partition.txt", "--at", "1.8s")
-	cut := w.until("the partition", func(s state) bool { return !s.Playing && s.Time == 1.8 })
+	cut := w.until("the run opens paused at 1.8 s", func(s state) bool { return !s.Playing && s.Time == 1.8 })
 	w.saying("button/library", "A partition")
 	w.press("stops/leave")
 	w.press("button/details")
 	w.saying("note/", "C1 tries again")
 
 	w.xdotool("key", "Left")
-	w.until("one event back", func(s state) bool { return s.Events == cut.Events-1 })
+	w.until("Left goes one event back", func(s state) bool { return s.Events == cut.Events-1 })
 	w.key("shift+Left")
-	w.until("a notable event", func(s state) bool { return s.Events < cut.Events-1 })
+	w.until("Shift+Left goes further back", func(s state) bool { return s.Events < cut.Events-1 })
 	w.key("Home")
-	w.until("the start", func(s state) bool { return s.Time == 0 })
+	w.until("Home goes to time 0", func(s state) bool { return s.Time == 0 })
 	x, y := w.byID("timeline").center()
 	w.drag(x-20, y, x, y)
-	w.until("the middle", func(s state) bool { return s.Time > 2 })
+	w.until("a drag on the timeline goes past 2 s", func(s state) bool { return s.Time > 2 })
 
 	w.press("cell/2/3")
 	line := w.saying("story/0", "")
-	w.until("the same instant", func(s state) bool { return s.Time > 2 })
+	w.until("opening the explanation keeps the time past 2 s", func(s state) bool { return s.Time > 2 })
 	w.press(line)
-	stored := w.until("the first line", func(s state) bool { return s.Time < 1 })
+	stored := w.until("a click on the explanation's first line goes back before 1 s", func(s state) bool { return s.Time < 1 })
 	w.xdotool("key", "Left")
-	w.until("the event before", func(s state) bool { return s.Events < stored.Events })
+	w.until("Left goes back from that line's event", func(s state) bool { return s.Events < stored.Events })
 	w.press(w.saying("story/", "from now"))
-	w.until("a later line", func(s state) bool { return s.Events == stored.Events })
+	w.until("a click on the line ahead returns to its event", func(s state) bool { return s.Events == stored.Events })
 
 	w.key("colon")
 	w.byID("field")
 	w.xdotool("type", "1.8\r")
-	w.until("the typed time", func(s state) bool { return s.Digest == cut.Digest })
+	w.until("typing 1.8 returns to the partition", func(s state) bool { return s.Digest == cut.Digest })
 	w.press("button/heal")
-	healed := w.until("no cuts", func(s state) bool { return len(s.Cuts) == 0 })
+	healed := w.until("Heal removes all cuts", func(s state) bool { return len(s.Cuts) == 0 })
 	w.press("button/link")
 	w.saying("toast", "Copied")
 	address, err := os.ReadFile(filepath.Join(home, "clipboard"))
@@ -57,7 +57,7 @@ func TestTimeTravelInTheWindow(t *testing.T) {
 	w.byID("library/search")
 	w.xdotool("type", "election-restriction\r")
 	w.byID("stops/leave")
-	w.until("the first stop", func(s state) bool { return !s.Playing })
+	w.until("election-restriction pauses at its first stop", func(s state) bool { return !s.Playing })
 	w.press("stops/leave")
 	w.key("space")
 	for range 4 {
@@ -67,7 +67,7 @@ func TestTimeTravelInTheWindow(t *testing.T) {
 	w.saying("story/", "S5")
 
 	w = launch(t, build(t, command), string(address))
-	w.until("the moment of the link", func(s state) bool { return !s.Playing && s.Digest == healed.Digest })
+	w.until("the copied link opens the healed run", func(s state) bool { return !s.Playing && s.Digest == healed.Digest })
 	w.key("Up")
-	w.until("the old future", func(s state) bool { return s.Digest == cut.Digest })
+	w.until("Up switches to the future with the partition", func(s state) bool { return s.Digest == cut.Digest })
 }

@@ -12,7 +12,7 @@ import (
 	"raftarium/internal/testutil/slow"
 )
 
-func TestViewsInTheWindow(t *testing.T) {
+func TestTheWindowSwitchesPansAndSavesViews(t *testing.T) {
 	slow.Test(t, "opens one more window")
 	canShow(t)
 	home := t.TempDir()
@@ -21,7 +21,7 @@ func TestViewsInTheWindow(t *testing.T) {
 		t.Fatal(err)
 	}
 	w := launchIn(t, home, home, nil, build(t, command), "run.raft", "--at", "2s")
-	w.until("panel (d)", func(s state) bool { return !s.Playing && s.Time == 2 })
+	w.until("Figure 8 opens paused at 2 s", func(s state) bool { return !s.Playing && s.Time == 2 })
 	w.press("stops/leave")
 	w.key("semicolon")
 	w.press(w.saying("menu/", "Two futures"))

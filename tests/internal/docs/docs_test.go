@@ -83,7 +83,7 @@ func TestLinksLeadSomewhere(t *testing.T) {
 				target = filepath.Join(filepath.Dir(page), path)
 			}
 			if _, err := os.Stat(target); err != nil {
-				t.Errorf("%s links to %s: %v", page, l[1], err)
+				t.Errorf("%s links to %s, want an existing file: %v", page, l[1], err)
 				continue
 			}
 			if heading == "" || stopLinkIn.MatchString("["+l[0]) { // TestTheBookNamesStopsThatExist checks a stop
@@ -91,7 +91,7 @@ func TestLinksLeadSomewhere(t *testing.T) {
 			}
 			text, err := os.ReadFile(target)
 			if err != nil {
-				t.Errorf("%s links to %s: %v", page, l[1], err)
+				t.Errorf("%s links to %s, want a readable file: %v", page, l[1], err)
 				continue
 			}
 			found := 0
@@ -199,7 +199,7 @@ func TestCommandsHaveNoComments(t *testing.T) {
 			}
 			found++
 			for _, line := range withComment.FindAllString(text, -1) {
-				t.Errorf("%s: got %q, want the comment in the text around the command", page, line)
+				t.Errorf("%s: the command %q has a shell comment, want it in the surrounding text instead", page, line)
 			}
 		}
 	}

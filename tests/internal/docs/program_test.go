@@ -72,7 +72,7 @@ func TestTheRunsOfTheReadmeFitOnAScreen(t *testing.T) {
 	}
 	commands := regexp.MustCompile(`(?m)^(?:\$ )?(?:raftarium|go run \S+) ((?:run|hunt) [^#\n]*)`).FindAllStringSubmatch(string(data), -1)
 	if len(commands) == 0 {
-		t.Fatal("the README shows no run")
+		t.Fatal("the README has no run or hunt command, want at least one")
 	}
 	for _, c := range commands {
 		out := run(t, strings.Fields(c[1])...)
@@ -118,6 +118,6 @@ func TestQuotedOutputIsThatOfTheProgram(t *testing.T) {
 		}
 	}
 	if found == 0 {
-		t.Error("no page quotes the output of the program")
+		t.Error("no page quotes the output of the program, want at least one")
 	}
 }

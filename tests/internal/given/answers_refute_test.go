@@ -50,7 +50,7 @@ func (r *hostileRun) refute(format string, args ...any) {
 	var file strings.Builder
 	_, err := r.session.Scenario().WriteTo(&file)
 	must(r.t, err)
-	r.t.Fatalf("event %d: %s\n%s", r.session.Events(), fmt.Sprintf(format, args...), &file)
+	r.t.Fatalf("event %d refutes an answer: %s\n%s", r.session.Events(), fmt.Sprintf(format, args...), &file)
 }
 
 // termAt returns the term of an entry in a log, or 0.

@@ -198,7 +198,7 @@ func TestAnAmbiguousEntryGetsAnExample(t *testing.T) {
 	for f, want := range map[[2]int]string{{2, 0}: "the terms 2 and 3 at index 2: write the term that you mean, like safe:2:2", {3, 7}: "only term 4"} {
 		_, err := start(t, parse(t, figure8c)).Answer(script.Fact{Kind: script.FactSafe, N: f[0], Term: raft.Term(f[1])})
 		if err == nil || !strings.Contains(err.Error(), want) {
-			t.Errorf("%v: got %v, want %q", f, err, want)
+			t.Errorf("index and term %v: got the error %v, want %q in it", f, err, want)
 		}
 	}
 }
@@ -239,7 +239,7 @@ func lastEntry(s *cluster.Session, id raft.ID) script.Fact {
 }
 
 // Hunts have messages in flight, unsaved entries, snapshots and changes of membership.
-func TestAnswersInHunts(t *testing.T) {
+func TestAnswersAboutRandomRunsHoldAndReplay(t *testing.T) {
 	counts := tally{}
 	for seed := range uint64(slow.Count(1, 40)) {
 		o := hunt.Default(code)
@@ -321,11 +321,12 @@ func TestPracticeQuestionsAreConsistentAndRepeatable(t *testing.T) {
 		for len(s.Ahead()) > 0 && s.Step() {
 		}
 		if d := q.Answer.Demo; len(s.Skipped())+len(s.Judge().Violations()) > 0 || d != nil && d.Digest != s.Digest() {
-			t.Fatalf("question %d does not replay:\n%s", number, q.Scenario)
+			t.Fatalf("question %d replays with the skipped steps %v and the violations %v; want neither, and its demonstration's digest:\n%s",
+				number, s.Skipped(), s.Judge().Violations(), q.Scenario)
 		}
 		for k, log := range q.Logs {
 			if ok, actual := s.Holds(script.Fact{Kind: script.FactLog, Server: raft.ID(k + 1), Terms: log}); !ok && q.Answer.Demo == nil {
-				t.Errorf("question %d: %s, want %v", number, actual, log)
+				t.Errorf("question %d: %s, want the log %v", number, actual, log)
 			}
 		}
 		if again, _ := practice.New(code, number); !slices.EqualFunc(again.Logs, q.Logs, slices.Equal) {
@@ -360,7 +361,7 @@ func BenchmarkAnswer(b *testing.B) {
 	}
 }
 
-func TestReasonsForEntriesOnHalfOrMoreOfTheServers(t *testing.T) {
+func TestTheReasonSaysWhetherAnEntrysCopiesProtectIt(t *testing.T) {
 	for logs, want := range map[string]string{
 		"servers 4\nlog s1 1 2\nlog s2 1 2\nlog s3 1\nlog s4 1":      "No. Entry 2 of term 2 is on half of the voters",
 		"servers 4\nlog s1 1 2\nlog s2 1\nlog s3 1\nlog s4 1":        "Yes.",
@@ -368,7 +369,7 @@ func TestReasonsForEntriesOnHalfOrMoreOfTheServers(t *testing.T) {
 	} {
 		a, err := start(t, parse(t, logs+"\nworkload none")).Answer(fact(t, "safe 2 2"))
 		if must(t, err); !strings.Contains(a.String(), want) {
-			t.Errorf("%q: got %q, want %q", logs, &a, want)
+			t.Errorf("%q: can entry 2 of term 2 be lost? Got %q, want %q in it", logs, &a, want)
 		}
 	}
 }

@@ -67,7 +67,7 @@ func TestContradictionsNameTheRuleAndTheCells(t *testing.T) {
 		cfg := parse(t, header(c.rows)+c.more).Config
 		got := cfg.Given.Contradiction(cfg.Servers)
 		if (got == nil) != (c.says == "") || got != nil && (!strings.Contains(got.String(), c.says) || fmt.Sprint(got.Cells) != c.cells) {
-			t.Errorf("%s %q: got %#v, want %q at %s", c.rows, c.more, got, c.says, c.cells)
+			t.Errorf("logs %s with %q: got the contradiction %#v, want %q (empty for none) at the cells %s", c.rows, c.more, got, c.says, c.cells)
 		}
 	}
 }
@@ -105,7 +105,7 @@ func TestOverwriteIsAViolationOnlyForCommittedEntries(t *testing.T) {
 		text := header("11/11/1") + fmt.Sprintf("committed %d\nfor 1s\nworkload none\nwithout election-restriction pre-vote\nat 0s timeout s3\n", committed)
 		s := play(t, builtin.Code(), parse(t, text))
 		if v := s.Final(); v.OK() != ok {
-			t.Errorf("committed %d: OK is %t, want %t: %+v", committed, v.OK(), ok, v)
+			t.Errorf("entry 2 is overwritten with commit index %d: the verdict is OK: %t, want %t: %+v", committed, v.OK(), ok, v)
 		}
 		expect.Equal(t, fmt.Sprintf("committed %d: S1's term at index 2", committed), s.Judge().TermAt(1, 2), 2)
 	}

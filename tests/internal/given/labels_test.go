@@ -108,9 +108,9 @@ func TestACrashedLabelStopsItsServerOrGetsARemark(t *testing.T) {
 	sc.Config.For /= 100
 	s := play(t, builtin.Code(), sc)
 	leads, _ := s.Holds(script.Fact{Kind: script.FactLeads, Server: 2})
-	expect.Equal(t, "S2 leads", leads, true)
-	if expect.Equal(t, "steps", len(sc.Steps), 1) {
-		expect.Equal(t, "the step", sc.Steps[0].Action.String(), "crash s1")
+	expect.Equal(t, "S2 leads in place of the crashed S1", leads, true)
+	if expect.Equal(t, fmt.Sprintf("the number of the steps %v", sc.Steps), len(sc.Steps), 1) {
+		expect.Equal(t, "the step that the label adds", sc.Steps[0].Action.String(), "crash s1")
 	}
 	pasted, _ := script.ReadLogs(rows)
 	expect.Contains(t, "the remarks on pasted logs", strings.Join(pasted.Remarks, " "), "doesn't crash S1")

@@ -120,7 +120,7 @@ func checkRun(t *testing.T, g script.Given, o script.Origin) {
 			committed = max(committed, stored[i])
 		}
 		if term = r.Term; !ok || 2*votes <= len(logs) {
-			t.Fatalf("%sterm %d of the run is invalid: %v", g, term, o.Run)
+			t.Fatalf("%sterm %d of the example has %d votes, and legal log changes: %t; want a majority and true: %v", g, term, votes, ok, o.Run)
 		}
 	}
 	if committed < int(g.Committed) {
@@ -252,10 +252,10 @@ func TestRandomRunsAreNeverImpossible(t *testing.T) {
 // hardPictures have five servers, and need the most steps of the search.
 var hardPictures = []string{"1/2/111/113/144", "111/113/14/144/222", "111/111/122/333/344"}
 
-func TestHardPicturesAreDecided(t *testing.T) {
+func TestTheHardestImpossibleLogsAreProvedImpossible(t *testing.T) {
 	for _, picture := range hardPictures {
 		if o := originOf(t, scenarioOf(strings.Split(picture, "/"))); !o.Impossible {
-			t.Errorf("%s: want Impossible, got: %s", picture, o.Reason)
+			t.Errorf("logs %s: want Impossible, got: %s", picture, o.Reason)
 		}
 	}
 }
@@ -283,7 +283,7 @@ func TestFiguresArePossibleInAnyOrder(t *testing.T) {
 		logs := strings.Split(figure, "/")
 		for range slow.Count(10, 200) {
 			if o := originOf(t, scenarioOf(logs)); !o.Possible {
-				t.Fatalf("%v: want Possible, got: %s", logs, o.Reason)
+				t.Fatalf("logs %v: want Possible, got: %s", logs, o.Reason)
 			}
 			random.Shuffle(len(logs), func(i, k int) { logs[i], logs[k] = logs[k], logs[i] })
 		}

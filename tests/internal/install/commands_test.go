@@ -53,7 +53,7 @@ func (r *rig) servePage() string {
 	url := regexp.MustCompile(`http://\S+/`).FindString(line)
 	page := r.get(url)
 	if !strings.Contains(string(page), `<img alt="" src="data:`) {
-		r.t.Error("the page has no poster")
+		r.t.Error("the page has no poster, want an inline image")
 	}
 	wasm := regexp.MustCompile(`raftarium\.[0-9a-f]+\.wasm`).Find(page)
 	if program := r.get(url + string(wasm)); !strings.HasPrefix(string(program), "\x00asm") {

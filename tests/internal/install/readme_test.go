@@ -102,7 +102,7 @@ func TestTheReadmeOfAReleaseNeedsNoCheckout(t *testing.T) {
 			`import "` + c.address + `/tests/sim"`,
 		} {
 			if !strings.Contains(readme, line) {
-				t.Errorf("the README lacks %q", line)
+				t.Errorf("address %q: the README lacks %q", c.address, line)
 			}
 		}
 	}

@@ -47,7 +47,7 @@ func (r *rig) site() {
 	page, err := os.ReadFile(filepath.Join(dir, "index.html"))
 	r.ok(err)
 	if !strings.Contains(string(page), `<img alt="" src="data:`) {
-		r.t.Error("the page has no poster")
+		r.t.Error("the page has no poster, want an inline image")
 	}
 	if !strings.Contains(string(page), `"og:image" content="https://example.org/raft/preview.`) {
 		r.t.Error("the page has no absolute address of its preview")

@@ -15,7 +15,7 @@ import (
 	"raftarium/tests/builtin"
 )
 
-func TestVerdictsNearTheBounds(t *testing.T) {
+func TestRunsNearTheTimeLimitsGetTheRightVerdictOnProgress(t *testing.T) {
 	for name, progress := range map[string]check.Answer{
 		"outage-beside-a-slow-disk.txt":   check.Unknown,
 		"link-behind-a-slow-message.txt":  check.Yes,
@@ -49,7 +49,7 @@ func TestUnjudgedWaitNamesOnlyABoundThatApplied(t *testing.T) {
 	} {
 		v := play(t, builtin.Code(), parse(t, scenario)).Final()
 		if v.Progress != check.Unknown || !strings.Contains(v.Stall, want) {
-			t.Errorf("%s\ngot %+v, want the stall %q", scenario, v, want)
+			t.Errorf("%s\ngot %+v, want the progress Unknown, with %q in the stall", scenario, v, want)
 		}
 	}
 }
@@ -245,7 +245,7 @@ func TestReasonDescribesTheWait(t *testing.T) {
 	} {
 		v := play(t, builtin.Code(), load(t, "bounds/"+name)).Final()
 		if v.Progress != check.Unknown || !strings.Contains(v.Stall, want) {
-			t.Errorf("%s: got %+v, want the stall %q", name, v, want)
+			t.Errorf("%s: got %+v, want the progress Unknown, with %q in the stall", name, v, want)
 		}
 	}
 }

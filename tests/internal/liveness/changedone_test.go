@@ -56,10 +56,10 @@ func TestDoneForAnEarlierConfigurationNeedsANewCommit(t *testing.T) {
 		}
 		lies++
 		if len(got) == 0 || !strings.Contains(got[0].Text, "reported a membership change as done") {
-			t.Errorf("got %+v, want a false Done in\n%s", got, text)
+			t.Errorf("a Raft that answers Done too early gets the violations %+v, want that reported first, in\n%s", got, text)
 		}
 	}
 	if lies < runs*3/4 {
-		t.Errorf("got a false Done in %d of %d runs, want it in at least three quarters", lies, runs)
+		t.Errorf("the faulty Raft answered Done too early in %d of %d runs, want it in at least three quarters", lies, runs)
 	}
 }

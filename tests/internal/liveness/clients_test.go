@@ -225,7 +225,7 @@ func eachDesign(t *testing.T, count int, test func(t *testing.T, d clientDesign)
 		count = *clientCount
 	}
 	for seed := range uint64(count) {
-		t.Run(fmt.Sprint(seed), func(t *testing.T) { test(t, drawDesign(seed)) })
+		t.Run(fmt.Sprint("seed ", seed), func(t *testing.T) { test(t, drawDesign(seed)) })
 	}
 }
 
@@ -247,7 +247,7 @@ func TestGeneratedClientStallsOnlyIfItStopsRetrying(t *testing.T) {
 		}
 		for _, broken := range d.breaks() {
 			if v := play(t, broken.change(reference()), parse(t, "for 22s\n"+steps)).Final(); v.Progress != check.No {
-				t.Errorf("%+v: got %+v, want a stall", broken, v)
+				t.Errorf("the client %+v never retries: got %+v, want a stall", broken, v)
 			}
 		}
 	})

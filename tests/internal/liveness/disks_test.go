@@ -61,7 +61,7 @@ func TestYieldingIsNarrated(t *testing.T) {
 	notes, _ := s.Notes(0)
 	for _, want := range []string{"S1 stops its heartbeats", "S1 sends heartbeats again"} {
 		if !slices.ContainsFunc(notes, func(n cluster.Note) bool { return strings.HasPrefix(n.Text, want) }) {
-			t.Errorf("no note says %q", want)
+			t.Errorf("the narration has no note that starts with %q, want one", want)
 		}
 	}
 }

@@ -132,7 +132,7 @@ func TestDefaultHuntFindsStalls(t *testing.T) {
 					continue
 				}
 				t.Logf("seed %d: %s", seed, v.Violations[0].Text)
-				expect.Equal(t, "the first violated property", v.Violations[0].Property, check.Progress)
+				expect.Equal(t, "seed "+strconv.FormatUint(seed, 10)+": the first violated property", v.Violations[0].Property, check.Progress)
 				if correct := play(t, builtin.Code(), sc).Final(); !correct.OK() {
 					t.Errorf("seed %d with correct code: got %+v, want no violation", seed, correct)
 				}

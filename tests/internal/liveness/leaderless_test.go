@@ -52,7 +52,7 @@ func TestALongTimeWithoutALeaderLeavesProgressUnknown(t *testing.T) {
 			if !v.OK() {
 				t.Errorf("got %+v, want no violation", v)
 			}
-			expect.Equal(t, "progress", v.Progress, want)
+			expect.Equal(t, "the verdict on progress", v.Progress, want)
 			if !strings.HasPrefix(v.Stall, test.want) {
 				t.Errorf("got the stall %q, want %q at its start", v.Stall, test.want)
 			}

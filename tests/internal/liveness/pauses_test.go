@@ -41,7 +41,7 @@ func TestTimerWithoutARetryOnlyPostponesTheVerdict(t *testing.T) {
 			continue
 		}
 		if got := v.Violations[0]; got.At.Duration().Round(time.Microsecond) != c.at || !strings.HasSuffix(got.Text, c.text) {
-			t.Errorf("%s: got %q at %v, want %q at %v", name, got.Text, got.At, c.text, c.at)
+			t.Errorf("%s: got the stall %q at %v, want one that ends with %q at %v", name, got.Text, got.At, c.text, c.at)
 		}
 	}
 }
@@ -63,7 +63,7 @@ func TestVerdictNamesALongPause(t *testing.T) {
 			got = v.Violations[0].Text
 		}
 		if !strings.Contains(got, c.want) {
-			t.Errorf("after %s: got %q, want %q", c.length, got, c.want)
+			t.Errorf("after %s: got the stall %q, want %q in it", c.length, got, c.want)
 		}
 	}
 }
@@ -106,7 +106,7 @@ func TestALongPauseOfAnEarlierOperationEarnsNoTime(t *testing.T) {
 	v := play(t, changed(reference(), client), parse(t, "for 14s\n"+firstServerDown+"at 8s put c1 y last\n")).Final()
 	const want = "the time limit was extended by 2.7s, because C1 paused for 300ms before a retry"
 	if got := stallOf(t, &v); !strings.HasSuffix(got, want) {
-		t.Errorf("got the stall %q, want %q", got, want)
+		t.Errorf("got the stall %q, want %q at its end", got, want)
 	}
 }
 

@@ -199,10 +199,10 @@ func TestHarmlessFaultsDoNotTurnAStallIntoYes(t *testing.T) {
 				harmlessFaults(t, rand.New(rand.NewPCG(seed, uint64(len(name)))), &sc, &b)
 				added := sc.Steps[len(base.Steps):][:2]
 				if v := firstViolation(t, builtin.Code(), &sc); v.Progress == check.Yes || !v.Safety {
-					t.Errorf("with %v at %v: got %+v, want a safe run with a progress other than Yes", added, sc.Config.Bandwidth, v)
+					t.Errorf("with the faults %v and the bandwidth %v: got %+v, want a safe run with a progress other than Yes", added, sc.Config.Bandwidth, v)
 				}
 				if v := play(t, builtin.Code(), withAllRules(&sc)).Final(); !v.OK() {
-					t.Errorf("with all rules and %v at %v: got %+v, want no violation", added, sc.Config.Bandwidth, v)
+					t.Errorf("with all rules, the faults %v and the bandwidth %v: got %+v, want no violation", added, sc.Config.Bandwidth, v)
 				}
 			}
 		})
@@ -275,7 +275,7 @@ func TestCorrectCodePassesOnSlowLinks(t *testing.T) {
 	}
 }
 
-func TestOverdueDutyIsNotJudged(t *testing.T) {
+func TestOverdueWorkDuringFaultsLeavesProgressUnknown(t *testing.T) {
 	const behind = "servers 3\nclients 1\nsnapshot 300\nwithout send-snapshot\nat 0s timeout s1\nat 1s crash s3\nat 3s restart s3\n"
 	const joint = "servers 3\nclients 1\nwithout leave-joint-consensus\nat 0s timeout s1\nat 1s add s4 s5\nat 2s promote s4 s5 joint\n"
 	const uncommitted = "servers 3\nclients 1\nworkload none\nwithout leader-noop\nat 0s timeout s1\nat 100ms put c1 x a\n" +
@@ -292,7 +292,7 @@ func TestOverdueDutyIsNotJudged(t *testing.T) {
 	} {
 		v := play(t, builtin.Code(), parse(t, scenario)).Final()
 		if want == "" && v.Progress != check.Yes || want != "" && (v.Progress != check.Unknown || !strings.Contains(v.Stall, want)) {
-			t.Errorf("%s\ngot %+v, want the stall %q", scenario, v, want)
+			t.Errorf("%s\ngot %+v, want the progress Unknown with %q in the stall, or Yes if that is empty", scenario, v, want)
 		}
 	}
 }
@@ -312,7 +312,7 @@ func TestStallsAreViolationsOnTwentySeeds(t *testing.T) {
 func TestWriteInProgressDelaysTheBounds(t *testing.T) {
 	const text = "servers 3\nclients 1\nat 0s timeout s1\nat 100ms crash s3\nat 2s disk s1 8s\nat 3s disk 200us\n"
 	if v := play(t, builtin.Code(), parse(t, "for 12s\n"+text)).Final(); !v.OK() {
-		t.Errorf("got %+v, want no violation", v)
+		t.Errorf("with a write of 8s: got %+v, want no violation", v)
 	}
 	stall := "for 14s\nsnapshot 300\nwithout send-snapshot\n" + text + "at 3s restart s3"
 	if v := play(t, builtin.Code(), parse(t, stall)).Final(); v.Progress != check.No {

@@ -71,7 +71,7 @@ func (n jointRaft) Step(ev raft.Event, out *raft.Effects) {
 func forEachRaft(t *testing.T, count int, test func(t *testing.T, seed uint64, g generated, verdicts map[string]int)) {
 	verdicts := map[string]int{}
 	for seed := range raftSeeds(count) {
-		t.Run(fmt.Sprint(seed), func(t *testing.T) { test(t, seed, drawAnyRaft(seed), verdicts) })
+		t.Run(fmt.Sprint("seed ", seed), func(t *testing.T) { test(t, seed, drawAnyRaft(seed), verdicts) })
 	}
 	t.Log(verdicts)
 }
@@ -129,7 +129,7 @@ func TestHuntFindsTheDefectOfAGeneratedRaft(t *testing.T) {
 			}
 			verdicts[fmt.Sprintf("%s: %s", d.kind, first.Property)]++
 			if !slices.Contains(d.want, first.Property) {
-				t.Errorf("%s: got %+v, want one of %q\ndesign %+v", d.kind, first, d.want, g.design)
+				t.Errorf("a Raft that %s: the hunt finds %+v, want a violation of one of %q\ndesign %+v", d.kind, first, d.want, g.design)
 			}
 		}
 	})

@@ -37,7 +37,7 @@ func TestGeneratedRaftStallsOnlyIfItIsBroken(t *testing.T) {
 	}
 
 	for seed := range raftSeeds(slow.Count(12, 60)) {
-		t.Run(fmt.Sprint(seed), func(t *testing.T) {
+		t.Run(fmt.Sprint("seed ", seed), func(t *testing.T) {
 			random := rand.New(rand.NewPCG(seed, 0))
 			design := drawRaft(random)
 			for i, damage := range damagesFor(design) {
@@ -172,7 +172,7 @@ func checkRepair(t *testing.T, design raftDesign, plan repairPlan, kind defectKi
 	case stall == "" && kind != noDefect:
 		got = fmt.Sprintf("the progress %q at %v, want a stall", v.Progress, s.Now())
 	case stall == "" && !r.isRepaired():
-		got = "neither a stall nor the end of the repair"
+		got = "neither a stall nor the end of the repair, want the follower to catch up"
 	}
 	if got != "" {
 		t.Errorf("%s: got %s\ndesign %+v\nplan %+v\n%s", kind, got, design, r.plan, strings.Join(r.actions, "\n"))
@@ -276,7 +276,7 @@ func (r *repairRun) do(format string, args ...any) {
 	line := fmt.Sprintf(format, args...)
 	r.actions = append(r.actions, fmt.Sprintf("at %v %s", r.Now(), line))
 	if _, err := r.Do(line); err != nil {
-		r.t.Fatalf("%v in\n%s", err, strings.Join(r.actions, "\n"))
+		r.t.Fatalf("the last of these actions is refused: %v\n%s", err, strings.Join(r.actions, "\n"))
 	}
 }
 

@@ -65,20 +65,21 @@ func TestUndecidedRunsNameTheirReason(t *testing.T) {
 			if !v.OK() {
 				t.Errorf("got %+v, want no violation", v)
 			}
-			expect.Equal(t, "progress", v.Progress, check.Unknown)
+			expect.Equal(t, "the verdict on progress", v.Progress, check.Unknown)
 			expect.Contains(t, "the stall", v.Stall, test.want)
 		})
 	}
 }
 
 // The time of a crash, a cut or a pause is no delay of the cluster.
-func TestAbsenceIsNoDelay(t *testing.T) {
+func TestAnAbsentServerDoesNotCountAgainstProgress(t *testing.T) {
 	const start = "servers 3\nclients 1\nfor 9s\nsnapshot 300\nat 0s timeout s1\n"
 	for _, steps := range []string{
 		"at 1s crash s3\nat 8.9s restart s3",
 		"at 1s isolate s3\nat 8.9s heal",
 		"at 1s transfer s2\nat 1s pause s1\nat 8s resume s1",
 	} {
+		t.Logf("with the steps %q", steps)
 		passes(t, builtin.Code(), parse(t, start+steps), check.Yes)
 	}
 }
@@ -94,13 +95,14 @@ func TestUnfinishedChangeNamesItsReason(t *testing.T) {
 	} {
 		left := play(t, builtin.Code(), parse(t, scenario)).Unfinished()
 		if len(left) != 1 || !strings.Contains(left[0].Err.Error(), want) {
-			t.Errorf("%s\ngot %v, want %q", scenario, left, want)
+			t.Errorf("%s\ngot the unfinished changes %v, want one with the reason %q", scenario, left, want)
 		}
 	}
 }
 
 func TestReadsThatFillALinkAreNoViolation(t *testing.T) {
 	for _, name := range []string{"reads-fill-a-link.txt", "reads-starve-a-follower.txt"} {
+		t.Log("playing", name)
 		passes(t, builtin.Code(), load(t, "faults/"+name), check.Unknown)
 	}
 }

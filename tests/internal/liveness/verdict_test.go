@@ -90,7 +90,7 @@ func TestRetriesFasterThanCommitsGetAReply(t *testing.T) {
 	}
 }
 
-func TestLimitsAreNotJudged(t *testing.T) {
+func TestKnownLimitationsLeaveProgressUnknown(t *testing.T) {
 	files, err := os.ReadDir("testdata/limits")
 	if err != nil {
 		t.Fatal(err)
@@ -106,7 +106,7 @@ func TestLimitsAreNotJudged(t *testing.T) {
 	}
 }
 
-func TestVerdictOnProgress(t *testing.T) {
+func TestProgressIsViolatedOnlyByAStallBeyondItsTimeLimit(t *testing.T) {
 	const served = "clients 2\nworkload none\nfor 20s\nat 0s timeout s1\nat 500ms put c2 x a\n"
 	const split = "servers 4\nelection 1s..2s\nwithout retry-election pre-vote\nat 1ms timeout s1 s2 s3 s4\n"
 	for _, test := range []struct {
@@ -131,7 +131,7 @@ func TestVerdictOnProgress(t *testing.T) {
 			}
 			for _, x := range v.Violations {
 				if strings.Contains(x.Text, "too short") {
-					t.Errorf("the verdict blames the timeouts: %s", x.Text)
+					t.Errorf("the verdict blames the timeouts, want another cause: %s", x.Text)
 				}
 			}
 		})
@@ -203,7 +203,7 @@ func TestSuggestedTimeoutsEndAStall(t *testing.T) {
 		}
 		_, timeouts, _ := strings.Cut(v.Violations[0].Text, "try longer timeouts: election ")
 		if err := sc.Config.Set("election", timeouts); err != nil {
-			t.Fatal(err)
+			t.Fatalf("%s: want valid timeouts suggested in %q: %v", text, v.Violations[0].Text, err)
 		}
 		passes(t, builtin.Code(), sc, check.Yes)
 	}
@@ -227,7 +227,7 @@ func TestRepeatedFaultsDoNotHideAStall(t *testing.T) {
 }
 
 // S3 applies a Put at an index at which S1 has applied another one.
-func TestLostWriteAgreesWithTheRun(t *testing.T) {
+func TestALostWritesViolationNamesTheServerThatAppliedIt(t *testing.T) {
 	var text string
 	for _, v := range play(t, builtin.Code(), load(t, "faults/false-message.txt")).Final().Violations {
 		text += v.Text + "\n"
@@ -262,6 +262,6 @@ func TestALearnerExcusesAStallOnlyIfItsLogIsAhead(t *testing.T) {
 	behind := strings.Replace(string(ahead), "cut s2 -> s3", "cut s2 -> s3\nat 312ms cut s2 -> s4", 1)
 	behind += "at 330ms without retry-election pre-vote\nat 330ms isolate s1\nat 900ms heal\n"
 	if v := play(t, builtin.Code(), parse(t, behind)).Final(); v.Progress != check.No {
-		t.Errorf("got %+v, want a violation of progress", v)
+		t.Errorf("with a learner that is behind: got %+v, want a violation of progress", v)
 	}
 }

@@ -144,7 +144,7 @@ func TestAViolationNamesTheLostDisksThatMayHaveCausedIt(t *testing.T) {
 			got = all[0].Text
 		}
 		if !strings.HasSuffix(got, "Raft assumes stable storage, but "+want) {
-			t.Errorf("%s: got %q, want it to end with %q", steps, got, want)
+			t.Errorf("%s: the first violation is %q, want it to end with %q", steps, got, want)
 		}
 	}
 }

@@ -94,7 +94,7 @@ func TestTheRunProvesEachAnswer(t *testing.T) {
 				}
 				next := slices.IndexFunc(sc.Steps[i:], func(st script.Step) bool { return st.Action.Verb() == "note" })
 				if next < 0 || len(asked) == len(l.otherwise) {
-					t.Fatalf("line %d: the question lacks its note or its test", ask.Line)
+					t.Fatalf("line %d: want a note after this question, and an action for it in the table course", ask.Line)
 				}
 				other := sc
 				other.Steps = slices.Concat(
@@ -114,7 +114,7 @@ func TestTheRunProvesEachAnswer(t *testing.T) {
 			}
 		}
 		if len(asked) != len(l.otherwise) {
-			t.Errorf("%d questions, want %d", len(asked), len(l.otherwise))
+			t.Errorf("the lesson has %d questions, want %d as in the table course", len(asked), len(l.otherwise))
 		}
 	})
 }
@@ -200,22 +200,22 @@ func checkAttempt(t *testing.T, name string, p solve.Position) {
 	}
 	breaksRaft := name == "lesson-9" || name == "lesson-14"
 	if violations := p.Judge().Violations(); len(violations) > 0 && !breaksRaft {
-		t.Fatalf("%v violates %v", p, violations)
+		t.Fatalf("the attempt %v has the violations %v, want none", p, violations)
 	}
 	if !p.Won {
 		return
 	}
 
 	if len(p.Played) < len(p.Task.Solution) {
-		t.Fatalf("%v wins, and is shorter than the solution", p)
+		t.Fatalf("the attempt %v wins, want no win shorter than the solution %q", p, p.Task.Solution)
 	}
 	if p.DeadEnd != "" {
-		t.Fatalf("%v wins after the dead end %q", p, p.DeadEnd)
+		t.Fatalf("%v wins after the dead end %q, want no win after a dead end", p, p.DeadEnd)
 	}
 	w := win{moves: p.Names()}
 	p.View(&w.View)
 	if !praises[name](&w) {
-		t.Fatalf("%v wins, but this is false: %s", p, p.Task.Won(p.Session).Text)
+		t.Fatalf("the attempt %v wins, but the cluster's state contradicts the goal's text: %s", p, p.Task.Won(p.Session).Text)
 	}
 }
 
@@ -224,7 +224,7 @@ func TestTheSolutionOfEachLessonWins(t *testing.T) {
 		task := taskIn(t, file)
 		end := follow(t, firstPosition(t, task, false), task.Solution...)
 		if !end.Won {
-			t.Fatalf("%v does not win: it needs %s", end, task.Missing(end.Session))
+			t.Fatalf("the solution %v does not win: it still needs %s", end, task.Missing(end.Session))
 		}
 		checkAttempt(t, file.Name, end)
 		if len(task.Solution) < 2 {
@@ -237,7 +237,7 @@ func TestTheSolutionOfEachLessonWins(t *testing.T) {
 }
 
 // The search is deep enough to show that no solution is shorter.
-func TestAllShortAttemptsAtTheLessons(t *testing.T) {
+func TestEveryShortAttemptAtALessonGetsTrueFeedback(t *testing.T) {
 	slow.Test(t, "tries all short sequences of moves")
 	eachLesson(t, func(t *testing.T, file shipped.Scenario, _ lesson) {
 		task := taskIn(t, file)
@@ -255,7 +255,7 @@ func TestLesson6IsHopelessOnceS5Leads(t *testing.T) {
 	search(t, lost, slow.Count(3, 5), func(p solve.Position) { checkAttempt(t, file.Name, p) })
 }
 
-func TestLongAttemptsAtTheLessons(t *testing.T) {
+func TestLongRandomAttemptsAtALessonGetTrueFeedback(t *testing.T) {
 	eachLesson(t, func(t *testing.T, file shipped.Scenario, _ lesson) {
 		first := firstPosition(t, taskIn(t, file), false)
 		wander(t, first, slow.Count(1, 100), func(p solve.Position) { checkAttempt(t, file.Name, p) })

@@ -29,10 +29,10 @@ func (z puzzle) checkFollowUps(t *testing.T, moves []string, m *lecture.Moment) 
 
 	z.checkRead(t, moves)
 	if twoLeaders != nil && !commitsTwoWrites(twoLeaders) {
-		t.Fatalf("%q: %q is false after %v", moves, twoLeaders.Text, twoLeaders.Turns)
+		t.Fatalf("moves %q: the follow-up says %q after %v, want two leaders of one term that commit cat and dog", moves, twoLeaders.Text, twoLeaders.Turns)
 	}
 	if ownTerm != nil && !protectsCat(ownTerm, m) {
-		t.Fatalf("%q: %q is false after %v", moves, ownTerm.Text, ownTerm.Turns)
+		t.Fatalf("moves %q: the follow-up says %q after %v, want cat safely committed by an entry of the leader's term", moves, ownTerm.Text, ownTerm.Turns)
 	}
 }
 
@@ -55,7 +55,7 @@ func (z puzzle) checkRead(t *testing.T, moves []string) {
 		z.replayOnRealRaft(t, moves).View(&end)
 	}
 	if got := string(end.Client(2).Last.Value); got != "paid" || len(end.Verdict.Violations) > 0 {
-		t.Fatalf("%q: C2 reads %q on real Raft with the violations %v, want paid", moves, got, end.Verdict.Violations)
+		t.Fatalf("%q: C2 reads %q on real Raft with the violations %v, want paid and no violation", moves, got, end.Verdict.Violations)
 	}
 }
 

@@ -30,8 +30,8 @@ func figure8Futures(r *run) {
 			leaders = append(leaders, fmt.Sprintf("S%d:%d", s.ID, s.Raft.Term))
 		}
 	}
-	expect("terms in the logs", logs, "[[1 1 2 2] [1 1 2 2] [1 1 2 2] [1 1 2 3] [1 1 2 3]]")
-	expect("leaders", leaders, "[S1:4 S5:3]")
+	expect("terms in the logs at 1.755s", logs, "[[1 1 2 2] [1 1 2 2] [1 1 2 2] [1 1 2 3] [1 1 2 3]]")
+	expect("leaders and their terms at 1.755s", leaders, "[S1:4 S5:3]")
 	expect("commit index of S1", r.server(1).Raft.Commit, "0")
 	expect("overwritten entries of S3", len(r.server(3).Overwritten), "1")
 	expect("committed while S3 is down", r.to(1920*ms).Stats.Committed, "3")
@@ -43,8 +43,8 @@ func figure8Futures(r *run) {
 			at += ms
 		}
 		answered = append(answered, at)
-		expect("violations", f.end().Violations, "[]")
-		expect("term of the committed entry 4", f.session.Judge().CommittedTerm(4), term)
+		expect(fmt.Sprintf("future %d: violations", n+1), f.end().Violations, "[]")
+		expect(fmt.Sprintf("future %d: term of the committed entry 4", n+1), f.session.Judge().CommittedTerm(4), term)
 	}
 	if answered[1] > answered[0] {
 		r.t.Errorf("future 2 answers C1 at %v, want no later than future 1, at %v", answered[1], answered[0])

@@ -25,7 +25,7 @@ func TestTheIntroductionTellsTheSameStoryOnEverySeed(t *testing.T) {
 			t.Fatalf("seed %d: got %d stops (error %v), want 19", sc.Config.Seed, len(stops), err)
 		}
 		for i, stop := range stops {
-			expect.Equal(t, fmt.Sprintf("seed %d, stop %d: failure", sc.Config.Seed, i+1), stop.Failed, "")
+			expect.Equal(t, fmt.Sprintf("seed %d, stop %d: failed expectation", sc.Config.Seed, i+1), stop.Failed, "")
 			if stop.Cue != nil && stop.Cue.Action == nil {
 				t.Errorf("seed %d, stop %d: got the cue %+v, want one with an action", sc.Config.Seed, i+1, stop.Cue)
 			}

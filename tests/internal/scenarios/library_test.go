@@ -136,7 +136,7 @@ func TestEveryScenarioHasAHeaderAndShortStops(t *testing.T) {
 		stops := map[int]bool{} // by line
 		for _, sc := range futures(t, file, 0) {
 			if at, _ := file.Picture(); at > sc.Config.For {
-				t.Errorf("%s has its picture after its end", file.Name)
+				t.Errorf("%s has its picture at %v, want it by its end at %v", file.Name, at, sc.Config.For)
 			}
 			for _, st := range sc.Steps {
 				var text string

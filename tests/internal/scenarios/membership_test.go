@@ -23,7 +23,7 @@ func standing(v *cluster.View, id raft.ID) (s cluster.Standing, ok bool) {
 func (r *run) wantConfigAt(at time.Duration, want string) {
 	r.t.Helper()
 	if got := r.to(at).Config.String(); got != want {
-		r.t.Errorf("at %v the cluster is %s, want %s", at, got, want)
+		r.t.Errorf("at %v the configuration is %s, want %s", at, got, want)
 	}
 }
 
@@ -32,7 +32,7 @@ func (r *run) wantCommitsBetween(from, to time.Duration) {
 	r.t.Helper()
 	before := r.to(from).Stats.Committed
 	if after := r.to(to).Stats.Committed; after <= before {
-		r.t.Errorf("nothing was committed from %v to %v", from, to)
+		r.t.Errorf("nothing was committed from %v to %v, want at least one entry", from, to)
 	}
 }
 

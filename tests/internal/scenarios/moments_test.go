@@ -126,7 +126,7 @@ func (z puzzle) checkMoment(t *testing.T, moves []string) *lecture.Moment {
 		t.Fatalf("%q: got %q and %q, want two sentences about %s", moves, m.Without.Text, m.With.Text, name)
 	}
 	if !momentClaims[z.file.Name](decision{m, m.Without.View.Server(m.Server), m.With.View.Server(m.Server)}) {
-		t.Fatalf("%q: in move %d, one of %q and %q is false", moves, m.Move+1, m.Without.Text, m.With.Text)
+		t.Fatalf("moves %q: in move %d, the servers' state contradicts %q or %q, want both true (see momentClaims)", moves, m.Move+1, m.Without.Text, m.With.Text)
 	}
 	return m
 }

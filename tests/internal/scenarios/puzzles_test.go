@@ -153,10 +153,10 @@ func eachPuzzle(t *testing.T, test func(*testing.T, puzzle)) {
 func (z puzzle) checkWin(t *testing.T, p solve.Position) {
 	t.Helper()
 	if len(p.Played) < len(z.Solution) {
-		t.Fatalf("%v wins, and is shorter than the solution", p)
+		t.Fatalf("the attempt %v wins, want no win shorter than the solution %q", p, z.Solution)
 	}
 	if p.DeadEnd != "" {
-		t.Fatalf("%v wins after the dead end %q", p, p.DeadEnd)
+		t.Fatalf("%v wins after the dead end %q, want no win after a dead end", p, p.DeadEnd)
 	}
 
 	s, err := z.Start(code, cluster.Options{Trace: -1, Narrate: true}, false)
@@ -171,7 +171,7 @@ func (z puzzle) checkWin(t *testing.T, p solve.Position) {
 	s.View(&w.View)
 	z.checkFollowUps(t, w.moves, z.checkMoment(t, w.moves))
 	if !z.damage(&w) {
-		t.Fatalf("%v wins without the damage of %q", p, z.Won(s).Text)
+		t.Fatalf("the attempt %v wins, but the cluster's state contradicts the goal's text %q (see damages)", p, z.Won(s).Text)
 	}
 	checkRealRaft(t, follow(t, firstPosition(t, z.Task, true), w.moves...))
 }
@@ -186,13 +186,13 @@ func TestEachPuzzleIsCompleteAndItsSolutionWins(t *testing.T) {
 	eachPuzzle(t, func(t *testing.T, z puzzle) {
 		end := follow(t, firstPosition(t, z.Task, false), z.Solution...)
 		if !end.Won {
-			t.Fatalf("%v does not win: it needs %s", end, z.Missing(end.Session))
+			t.Fatalf("the solution %v does not win: it still needs %s", end, z.Missing(end.Session))
 		}
 		z.checkWin(t, end)
 
-		expect.Equal(t, "topic", z.file.Topic(), shipped.Puzzles)
-		expect.Equal(t, "hints", len(z.file.Hints()), 2)
-		expect.Equal(t, "IsPuzzle", z.IsPuzzle(), true)
+		expect.Equal(t, "the file's topic", z.file.Topic(), shipped.Puzzles)
+		expect.Equal(t, fmt.Sprintf("the number of the hints %q", z.file.Hints()), len(z.file.Hints()), 2)
+		expect.Equal(t, "the task counts as a puzzle", z.IsPuzzle(), true)
 		for _, rule := range z.Rules {
 			name, _ := shipped.PuzzleFor(rule)
 			lesson, _ := shipped.LessonFor(rule)
@@ -230,7 +230,7 @@ func TestAPuzzleMentionsTheNoOpOnlyIfItChangesTheReplay(t *testing.T) {
 	})
 }
 
-func TestAllShortAttemptsAtThePuzzles(t *testing.T) {
+func TestEveryShortWinOfAPuzzleIsGenuineAndFailsOnRealRaft(t *testing.T) {
 	slow.Test(t, "searches all moves of twelve puzzles")
 	eachPuzzle(t, func(t *testing.T, z puzzle) {
 		turns, wins := 0, 0
@@ -242,14 +242,14 @@ func TestAllShortAttemptsAtThePuzzles(t *testing.T) {
 			}
 		})
 		if wins == 0 {
-			t.Error("the search has missed the solution")
+			t.Errorf("the search finds no win in %d turns, want at least the solution %q", turns, z.Solution)
 		}
 		search(t, firstPosition(t, z.Task, true), len(z.Solution), func(p solve.Position) { checkRealRaft(t, p) })
 		t.Logf("%d wins in %d turns", wins, turns)
 	})
 }
 
-func TestLongAttemptsAtThePuzzles(t *testing.T) {
+func TestLongRandomWinsOfAPuzzleAreGenuine(t *testing.T) {
 	eachPuzzle(t, func(t *testing.T, z puzzle) {
 		wander(t, firstPosition(t, z.Task, false), slow.Count(2, 100), func(p solve.Position) {
 			if p.Won {

@@ -56,12 +56,12 @@ func leaseBroken(r *run) {
 	expect.Equal(r.t, "C3's read", r.read(3), "new")
 	expect.Equal(r.t, "C1's later, stale read", r.read(1), "old")
 	if !r.told("S1 answers C1's Get as of entry 2 under its lease", 2300*time.Millisecond, 2350*time.Millisecond) {
-		r.t.Error("S1 does not rely on its lease at 2.3 s")
+		r.t.Error("no note from 2.3s to 2.35s says that S1 answers under its lease, want one")
 	}
 	v := r.end()
-	expect.Equal(r.t, "safety", v.Safety, true)
-	expect.Equal(r.t, "exactly once", v.ExactlyOnce, true)
-	expect.Equal(r.t, "linearizable", v.Linearizable, check.No)
+	expect.Equal(r.t, "safety holds despite the stale read", v.Safety, true)
+	expect.Equal(r.t, "exactly once holds despite the stale read", v.ExactlyOnce, true)
+	expect.Equal(r.t, "the history with the stale read is linearizable", v.Linearizable, check.No)
 	r.wantFirstViolation(check.Linearizability, 2300*time.Millisecond, 2350*time.Millisecond)
 	for what, change := range map[string]func(*script.Scenario){
 		"by index": func(sc *script.Scenario) { sc.Config.Reads = kv.ReadsByIndex },

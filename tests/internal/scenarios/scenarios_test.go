@@ -78,7 +78,7 @@ func open(t testing.TB, name string, seed uint64, change ...func(*script.Scenari
 		t.Fatal(err)
 	}
 	if s := shipped.New(name, string(text)); s.Summary() == "" || strings.Count(string(text), "\n# ") < 5 {
-		t.Errorf("%s does not say what to watch", name)
+		t.Errorf("%s has too short a header, want a summary and at least 5 further comment lines", name)
 	}
 	sc, err := script.Parse(strings.NewReader(string(text)), name)
 	if err != nil {
@@ -103,7 +103,7 @@ func (r *run) to(d time.Duration) *cluster.View {
 	for !r.session.AdvanceTo(netsim.Time(d)) {
 	}
 	for _, s := range r.session.Skipped() {
-		r.t.Errorf("line %d was left out: %v", s.Step.Line, s.Err)
+		r.t.Errorf("the step in line %d was skipped, want all performed: %v", s.Step.Line, s.Err)
 	}
 	r.session.View(&r.view)
 	return &r.view
@@ -130,7 +130,7 @@ func (r *run) wantCleanEnd() {
 	}
 	for _, c := range r.view.Clients {
 		if c.Busy {
-			r.t.Errorf("in the end %s still waits for %s", c.ID, c.Op)
+			r.t.Errorf("in the end %s still waits for %s, want all clients idle", c.ID, c.Op)
 		}
 	}
 }
@@ -305,7 +305,7 @@ func (r *run) wantViolation(p check.Property, from, to time.Duration) {
 			return
 		}
 	}
-	r.t.Errorf("between %s and %s no violation of %s: %v", from, to, p, r.session.Judge().Violations())
+	r.t.Errorf("between %s and %s, want a violation of %s, got %v", from, to, p, r.session.Judge().Violations())
 }
 
 // wantFirstViolation checks the first violation, at which the visualizer pauses.
@@ -363,8 +363,8 @@ func lostAppend(r *run) {
 	expect.Equal(r.t, "C1 waits for its payment", r.client(1).Busy, false)
 	expect.Equal(r.t, "C1's completed operations", r.client(1).Completed, 1)
 	v := r.end()
-	expect.Equal(r.t, "linearizable", v.Linearizable, check.No)
-	expect.Equal(r.t, "the ledger", r.read(3), "opened;received;")
+	expect.Equal(r.t, "the history with the lost Append is linearizable", v.Linearizable, check.No)
+	expect.Equal(r.t, "the ledger that C3 reads without the rule", r.read(3), "opened;received;")
 	for id := raft.ID(1); id <= 5; id++ {
 		if at := r.holds(id, 1, ""); len(at) > 0 {
 			r.t.Errorf("the payment is in the log of S%d: %v, want it lost", id, at)

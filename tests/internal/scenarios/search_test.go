@@ -26,7 +26,7 @@ func TestNoScenarioHasTheNameOfASubcommand(t *testing.T) {
 	}
 	for _, row := range rows {
 		if _, ok := shipped.Find(row[1]); ok {
-			t.Errorf("%s is a scenario and a subcommand", row[1])
+			t.Errorf("%s names both a scenario and a subcommand, want another name for the scenario", row[1])
 		}
 	}
 }

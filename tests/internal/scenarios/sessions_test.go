@@ -18,7 +18,7 @@ func sessionExpired(r *run) {
 	expect.Equal(r.t, "the value of c1's last operation", view.Clients[0].LastOp.Value, "paid;")
 	expect.Equal(r.t, "c1 still waits", view.Clients[0].Busy, false)
 	if s := view.Servers[0].KV.Sessions; len(s) != 1 || s[0].Client != 2 {
-		r.t.Errorf("sessions %+v, want that of c2 alone", s)
+		r.t.Errorf("at 2.9s s1 has the sessions %+v, want that of c2 alone", s)
 	}
 	v := r.end()
 	if !v.OK() || v.Linearizable != check.Yes {
@@ -33,7 +33,7 @@ func sessionExpired(r *run) {
 func TestWithoutGivingUpThePaymentIsMadeTwice(t *testing.T) {
 	for _, seed := range seeds {
 		r := open(t, "session-expired.txt", seed, func(sc *script.Scenario) { sc.Config.Without = []string{"give-up-expired"} })
-		expect.Equal(t, fmt.Sprintf("seed %d: exactly once", seed), r.end().ExactlyOnce, false)
+		expect.Equal(t, fmt.Sprintf("seed %d: exactly once holds without give-up-expired", seed), r.end().ExactlyOnce, false)
 		expect.Equal(t, fmt.Sprintf("seed %d: c1's final read", seed), r.read(1), "opened;paid;paid;")
 	}
 }

@@ -46,7 +46,7 @@ func TestPublishedStopsKeepTheirNumbers(t *testing.T) {
 			}
 		}
 		if got != want {
-			t.Errorf("lesson %d has the stops %s, want %s", i+1, got, want)
+			t.Errorf("lesson %d has the stops %s, want %s (n: note, ?: question, !: task)", i+1, got, want)
 		}
 	}
 }
@@ -58,7 +58,7 @@ func TestNotesUseTheNamesOfThePaper(t *testing.T) {
 		"state machine", "snapshot", "pre-vote", "election timeout",
 	} {
 		if !slices.ContainsFunc(stops, func(s lecture.Stop) bool { return s.Ask == nil && strings.Contains(s.Text, name) }) {
-			t.Errorf("no note mentions %s", name)
+			t.Errorf("no note of the lessons mentions %q, want at least one", name)
 		}
 	}
 }

@@ -66,6 +66,6 @@ func wantNativeDigests(t *testing.T, program string, args ...string) {
 		t.Fatal(err)
 	}
 	if got != want {
-		t.Errorf("got:\n%swant, as on %s/%s:\n%s", got, runtime.GOOS, runtime.GOARCH, want)
+		t.Errorf("got the digests:\n%swant, as on %s/%s:\n%s", got, runtime.GOOS, runtime.GOARCH, want)
 	}
 }

@@ -94,7 +94,7 @@ func TestOnlyAChangedOrNamedPictureIsWritten(t *testing.T) {
 			t.Fatal(err)
 		}
 		if written := !bytes.Equal(now, old); written != test.written {
-			t.Errorf("%s: written is %v, want %v", name, written, test.written)
+			t.Errorf("%s: the file was overwritten: got %v, want %v", name, written, test.written)
 		}
 	}
 }
@@ -119,6 +119,6 @@ func TestAnimationsAreComparedFrameByFrame(t *testing.T) {
 
 func TestAnUnknownNameIsRefused(t *testing.T) {
 	if err := run(t.TempDir(), []string{"puzzle", "pizzle"}); err == nil {
-		t.Error("got no error for pizzle")
+		t.Error("got no error for the unknown picture pizzle, want one")
 	}
 }

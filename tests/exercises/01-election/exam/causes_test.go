@@ -48,7 +48,7 @@ func TestHintsNameOnlyTheTrueCause(t *testing.T) {
 			for _, res := range e.Run(code, o, nil, nil) {
 				for _, hint := range []string{vote, leader, heartbeats} {
 					if strings.Contains(res.Reason, hint) != (hint == want) {
-						t.Errorf("%s, seed %d: want only the hint %q: %s", res.Name, res.Seed, want, res.Reason)
+						t.Errorf("%s, seed %d: want %q as the only hint, got the reason: %s", res.Name, res.Seed, want, res.Reason)
 					}
 				}
 			}

@@ -18,7 +18,7 @@ func TestSafeServersFollowTheSequencesAndPass(t *testing.T) {
 		var got [2]int
 		err := driver.Catch(func() { got = [2]int{checkSequences(code, false), checkSequences(code, true)} })
 		expect.Equal(t, code.Name+": failure", err, nil)
-		expect.Equal(t, code.Name+": sequences without and with snapshots", got, want)
+		expect.Equal(t, code.Name+": numbers of followed sequences, without and with snapshots", got, want)
 	}
 }
 
@@ -28,7 +28,7 @@ func TestAFollowerThatCommitsWithItsLeaderIsNotAccused(t *testing.T) {
 	code := reference.Node()
 	code.New = func() raft.Machine { return eagerFollower{reference.Node().New()} }
 	if err := driver.Catch(func() { checkSequences(code, true) }); err != nil {
-		t.Errorf("got the error %v, want none", err)
+		t.Errorf("the sequences reject a correct, eager follower, want a pass: %v", err)
 	}
 }
 

@@ -44,7 +44,7 @@ func TestTheLastStepRepeatsOnlyTheChecksOfAllEarlierExercises(t *testing.T) {
 
 	want := []string{"y 1", "a 1", "ex1-a 2 from 01/2", "ex2-a 2 from 02/1", "x 2"}
 	if got := describe(Of(&third)); !slices.Equal(got, want) {
-		t.Errorf("got the rungs %q, want %q", got, want)
+		t.Errorf("got the tests and their steps %q, want %q", got, want)
 	}
 	if got := len(third.Tests); got != 2 {
 		t.Errorf("the exercise now has %d graded tests, want its own 2", got)
@@ -57,13 +57,13 @@ func TestALadderFollowsATeachersChangesOfTheGradedTests(t *testing.T) {
 		Steps: []lab.Step{{Tests: []string{"kept"}}, {Tests: []string{"removed"}}},
 	}
 	if got, want := describe(Of(&e)), []string{"kept 1", "added 2"}; !slices.Equal(got, want) {
-		t.Errorf("got the rungs %q, want %q", got, want)
+		t.Errorf("got the tests and their steps %q, want %q", got, want)
 	}
 }
 
 func TestAStepIsFoundInAReadmeWithWindowsLineEndings(t *testing.T) {
 	const readme = "# Title\r\n\r\n### 12. Count\r\n### 2. Count\r\n"
 	if got := (Step{Number: 2, Title: "Count"}).Line(readme); got != 4 {
-		t.Errorf("got the line %d, want 4", got)
+		t.Errorf("the heading of step 2 is found in line %d, want 4", got)
 	}
 }

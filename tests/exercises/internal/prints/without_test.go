@@ -84,7 +84,7 @@ func TestOnlyPrintStatementsAreSkipped(t *testing.T) {
 
 		got := prints.Without(map[string][]byte{"f.go": []byte(text), "node.go": []byte(declarations)})["f.go"]
 		if string(got) != want {
-			t.Errorf("got %q, want %q", got, want)
+			t.Errorf("the file with its prints skipped:\n got %q\nwant %q", got, want)
 		}
 	}
 }

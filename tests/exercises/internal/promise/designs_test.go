@@ -30,12 +30,12 @@ func expectSafe(t *testing.T, design string) {
 	code := nodeWith(design)
 	for level := Elections; level <= Snapshots; level++ {
 		if got := check(code, level); got != nil {
-			t.Errorf("%q, level %d: got %+v, want no broken promise", design, level, got)
+			t.Errorf("safe design %q, level %s: the checks report %+v, want no broken promise", design, levelNames[level], got)
 		}
 	}
 	for seed := range uint64(slow.Count(20, 200)) {
 		if harm := randomRun(seed)(code); harm != "" {
-			t.Errorf("%q, seed %d: got the harm %q, want a safe design", design, seed, harm)
+			t.Errorf("safe design %q, seed %d: a random run shows the harm %q, want none", design, seed, harm)
 		}
 	}
 }
@@ -62,7 +62,7 @@ func TestEachLevelReachesAllItsCombinations(t *testing.T) {
 		code := nodeWith("")
 		got := [2]int{CheckRequests(code, Level(level)), CheckReplies(code, Level(level))}
 		if got != want {
-			t.Errorf("level %d: got %v combinations with requests and with replies, want %v", level, got, want)
+			t.Errorf("level %s: got %v combinations with requests and with replies, want %v", levelNames[level], got, want)
 		}
 	}
 }

@@ -100,6 +100,8 @@ func oldTail(c *cluster) {
 	c.replicate(3, 2)
 }
 
+var levelNames = [...]string{Elections: "Elections", Logs: "Logs", Disks: "Disks", Snapshots: "Snapshots"}
+
 // check plays both tables, and returns the report of the first broken promise or nil.
 func check(code raft.Implementation, level Level) *spy.Mismatch {
 	err := driver.Catch(func() {
@@ -132,11 +134,11 @@ func TestEachLevelNamesTheBrokenPromise(t *testing.T) {
 		lastLevel := Level(slow.Count(int(c.level), int(Snapshots)))
 		for level := c.level; level <= lastLevel; level++ {
 			got := check(nodeWith(c.flaw), level)
-			what := fmt.Sprintf("a node that %s, level %d", c.flaw, level)
-			if expect.Equal(t, what+": breaks a promise", got != nil, true) {
-				expect.Equal(t, what+": mistake", got.Mistake, c.promise.mistake)
-				expect.Equal(t, what+": exercise", got.Exercise, c.promise.exercise)
-				expect.Equal(t, what+": step", got.Step, c.promise.step)
+			what := fmt.Sprintf("a node that %s, level %s", c.flaw, levelNames[level])
+			if expect.Equal(t, what+": the checks detect the flaw", got != nil, true) {
+				expect.Equal(t, what+": the reported mistake", got.Mistake, c.promise.mistake)
+				expect.Equal(t, what+": the exercise that the report refers to", got.Exercise, c.promise.exercise)
+				expect.Equal(t, what+": the step that the report refers to", got.Step, c.promise.step)
 			}
 		}
 	}
@@ -145,9 +147,9 @@ func TestEachLevelNamesTheBrokenPromise(t *testing.T) {
 func TestAFalseSuccessIsReportedBeforeItsApply(t *testing.T) {
 	for level := Logs; level <= Snapshots; level++ {
 		got := check(nodeWith("trusts a new commit index"), level)
-		what := fmt.Sprintf("level %d", level)
-		if expect.Equal(t, what+": the node breaks a promise", got != nil, true) {
-			expect.Equal(t, what+": mistake", got.Mistake, acknowledgesOnlyMatches.mistake)
+		what := "a node that trusts a new commit index, level " + levelNames[level]
+		if expect.Equal(t, what+": the checks detect the flaw", got != nil, true) {
+			expect.Equal(t, what+": the reported mistake", got.Mistake, acknowledgesOnlyMatches.mistake)
 			expect.Contains(t, what+": the report's expectation", got.Expected, "has a log with the terms")
 		}
 	}

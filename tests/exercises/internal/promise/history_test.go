@@ -26,7 +26,7 @@ func TestAllowedRequestsFitOneCorrectCluster(t *testing.T) {
 		for _, a := range allowed {
 			for _, b := range allowed {
 				if conflict := conflictBetween(a, b); conflict != "" {
-					t.Fatalf("%+v and %+v break %s, want one of them refused", a, b, conflict)
+					t.Fatalf("the history allows both %+v and %+v, which together break %s, want one of them refused", a, b, conflict)
 				}
 			}
 		}

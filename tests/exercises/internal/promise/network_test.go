@@ -25,6 +25,6 @@ func TestSafeClustersReachTheCombinationsAndPass(t *testing.T) {
 			got = [3]int{CheckReads(c.code), CheckReadsDuringChanges(c.code), CheckTransfers(c.code)}
 		})
 		expect.Equal(t, c.code.Name+": failure", err, nil)
-		expect.Equal(t, c.code.Name+": combinations of reads, changes and transfers", got, c.want)
+		expect.Equal(t, c.code.Name+": numbers of reached combinations of reads, changes and transfers", got, c.want)
 	}
 }

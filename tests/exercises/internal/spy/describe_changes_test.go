@@ -44,7 +44,7 @@ func TestChangesAreNamedAsTheyHappened(t *testing.T) {
 	} {
 		step := nodeStep{event: c.event, out: &c.out, before: &c.before, after: &c.after}
 		if got := strings.Join(step.describeChanges(), "; "); got != c.want {
-			t.Errorf("got %q, want %q", got, c.want)
+			t.Errorf("the change of the status is described as %q, want %q", got, c.want)
 		}
 	}
 }
@@ -85,7 +85,7 @@ func TestAnEarlyReplyIsExplained(t *testing.T) {
 		{Index: 71, ConflictIndex: 1}:                 "ConflictIndex 1",
 	} {
 		if got := DescribeEvent(From(2, &reply)); !strings.HasSuffix(got, want) {
-			t.Errorf("got %q, want %q at its end", got, want)
+			t.Errorf("%+v is described as %q, want %q at its end", reply, got, want)
 		}
 	}
 }
@@ -122,7 +122,7 @@ func TestAJournalOmitsOnlyASavedForASingleSave(t *testing.T) {
 
 	got := slices.DeleteFunc(journal.Turns(), func(turn Turn) bool { return !strings.HasPrefix(turn.Event, "Saved") })
 	if len(got) != 1 || got[0].Event != "Saved with Seq 3" {
-		t.Errorf("got %v, want only Saved with Seq 3", got)
+		t.Errorf("the journal has the Saved events %v, want only Saved with Seq 3", got)
 	}
 }
 
@@ -130,6 +130,6 @@ func TestAPanicOfInspectShowsNoChange(t *testing.T) {
 	journal := new(Journal)
 	journal.wrapNode(new(savingNode)).Step(Commands(Handle), new(raft.Effects))
 	if did := journal.Turns()[0].Did; len(did) > 0 {
-		t.Errorf("got %q, want no phrase", did)
+		t.Errorf("after a panic of Inspect, the journal lists the changes %q, want none", did)
 	}
 }

@@ -13,7 +13,7 @@ func TestLongKeysAreShortened(t *testing.T) {
 	phrases = append(phrases, describeOp(kv.Op{Kind: kv.Get, Key: long}), describeOp(kv.Op{Kind: kv.Put, Key: long, Value: long}))
 	for _, phrase := range phrases {
 		if len(phrase) > 80 {
-			t.Errorf("got %d bytes in %.40q, want at most 80", len(phrase), phrase)
+			t.Errorf("got %d bytes in the description %.40q, want at most 80", len(phrase), phrase)
 		}
 	}
 }

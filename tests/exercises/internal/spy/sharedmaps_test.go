@@ -43,7 +43,7 @@ func TestACloneMayShareOnlyAMapThatStaysAsItWasAtTheStart(t *testing.T) {
 
 		err := driver.Catch(func() { p.ExpectOwnMaps("", Fresh(code)) })
 		if passes := err == nil; passes != clonesMaps {
-			t.Errorf("with clonesMaps %t: got the error %v, want one only without it", clonesMaps, err)
+			t.Errorf("Clone copies the changing map: %t; got the error %v, want one exactly if it doesn't", clonesMaps, err)
 		}
 	}
 }

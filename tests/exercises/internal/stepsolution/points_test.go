@@ -50,7 +50,7 @@ func TestACorrectStepNeverLowersThePoints(t *testing.T) {
 func TestUntouchedCodePassesTheChecksOfNoStep(t *testing.T) {
 	for _, e := range catalog.All() {
 		if e.CreditsSteps != (len(e.Steps) > 0) {
-			t.Errorf("%s has %d steps, but CreditsSteps is %t", e.Name, len(e.Steps), e.CreditsSteps)
+			t.Errorf("%s has %d steps, but CreditsSteps is %t; want it true exactly if there are steps", e.Name, len(e.Steps), e.CreditsSteps)
 		}
 		checks := e
 		checks.Tests = e.Checks
@@ -113,7 +113,7 @@ func ignoreCompact(node raft.Machine, ev raft.Event, out *raft.Effects) {
 	}
 }
 
-func TestNoTestPassesWithoutItsSubject(t *testing.T) {
+func TestAGradedTestFailsCodeThatLacksItsFeature(t *testing.T) {
 	exercises := catalog.All()
 	for _, c := range []struct {
 		lacks    string

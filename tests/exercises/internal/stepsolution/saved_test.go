@@ -93,7 +93,7 @@ func TestAStepNoticesANodeThatNeedsEachSaved(t *testing.T) {
 
 		err := e.RunOnce(course.Complete(code), lab.Once{Test: c.check, Seed: 1})
 		if (err == nil) != (c.want == "") || (err != nil && !strings.Contains(err.Error(), c.want)) {
-			t.Errorf("%s, %s: got the failure %v, want %q", c.check, c.name, err, c.want)
+			t.Errorf("%s, %s: got the failure %v, want %q in it (empty for a pass)", c.check, c.name, err, c.want)
 		}
 	}
 }

@@ -167,7 +167,7 @@ func TestEachCheckOfAppendStateFailsWithoutFields(t *testing.T) {
 
 				err := l.Exercise().RunOnce(code, lab.Once{Test: rung.Test.Name, Seed: 1})
 				if err == nil || !strings.Contains(err.Error(), "same bytes for two different states") {
-					t.Errorf("got %v, want a failure about equal bytes", err)
+					t.Errorf("with an AppendState that writes nothing, got %v, want a failure about equal bytes", err)
 				}
 			})
 		}

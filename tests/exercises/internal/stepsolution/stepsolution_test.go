@@ -25,7 +25,7 @@ func eachStep(t *testing.T, test func(*testing.T, *ladder.Ladder, ladder.Step)) 
 	for _, e := range catalog.All() {
 		l := ladder.Of(&e)
 		for _, step := range l.Steps {
-			t.Run(fmt.Sprintf("%s/%d", e.Name, step.Number), func(t *testing.T) { test(t, l, step) })
+			t.Run(fmt.Sprintf("%s/step %d", e.Name, step.Number), func(t *testing.T) { test(t, l, step) })
 		}
 	}
 }
@@ -64,7 +64,7 @@ func TestTheCodeOfAStepPassesAllStepsUpToIt(t *testing.T) {
 			tests = append(tests, l.TestsOf(number)...)
 		}
 		if failure, found := firstFailure(l, step.Number, lab.Options{Only: tests}); found {
-			t.Errorf("%s fails on seed %d: %s", failure.Name, failure.Seed, failure.Reason)
+			t.Errorf("%s fails on seed %d with the solution of this step, want a pass: %s", failure.Name, failure.Seed, failure.Reason)
 		}
 	})
 }
@@ -93,7 +93,7 @@ func TestAStepPassesOnOtherSeeds(t *testing.T) {
 	eachStep(t, func(t *testing.T, l *ladder.Ladder, step ladder.Step) {
 		o.Only = slices.DeleteFunc(l.TestsOf(step.Number), func(name string) bool { return name == lab.HuntName })
 		if failure, found := firstFailure(l, step.Number, o); found {
-			t.Errorf("%s fails on seed %d: %s", failure.Name, failure.Seed, failure.Reason)
+			t.Errorf("%s fails on seed %d with the solution of this step, want a pass: %s", failure.Name, failure.Seed, failure.Reason)
 		}
 	})
 }
@@ -117,7 +117,7 @@ func TestAFinishedExercisePassesItsHunt(t *testing.T) {
 					t.Fatal(err)
 				}
 				if v, failed := trial.First(); failed {
-					t.Errorf("seed %d violates %s: %s", seed, v.Property, v.Text)
+					t.Errorf("seed %d violates %s, want no violation: %s", seed, v.Property, v.Text)
 				}
 			}
 		})

@@ -18,7 +18,7 @@ func TestMain(m *testing.M) {
 	os.Exit(m.Run())
 }
 
-func TestOnlyTheSettingMakesAWorker(t *testing.T) {
+func TestLimitsComeFromTheEnvironmentAndNotFromFlags(t *testing.T) {
 	self, err := os.Executable()
 	if err != nil {
 		t.Fatal(err)
@@ -31,7 +31,7 @@ func TestOnlyTheSettingMakesAWorker(t *testing.T) {
 		cmd := exec.CommandContext(t.Context(), self, "child", "--memory", "512", "--report", "out.csv")
 		cmd.Env = append(os.Environ(), setting, "GORACE=atexit_sleep_ms=0")
 		if err := cmd.Run(); cmd.ProcessState.ExitCode() != want {
-			t.Errorf("%s: got %v, want status %d", setting, err, want)
+			t.Errorf("with the setting %s, the child ends with the error %v, want exit status %d", setting, err, want)
 		}
 	}
 }
@@ -39,6 +39,6 @@ func TestOnlyTheSettingMakesAWorker(t *testing.T) {
 func TestMeasuringTheMemoryAllocatesNone(t *testing.T) {
 	gauge := NewMemoryGauge()
 	if got := testing.AllocsPerRun(100, func() { gauge.Read() }); got != 0 {
-		t.Errorf("got %v allocations, want none", got)
+		t.Errorf("reading the gauge makes %v allocations, want none", got)
 	}
 }

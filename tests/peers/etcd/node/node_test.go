@@ -45,7 +45,7 @@ func play(t *testing.T, code cluster.Code, text string) *cluster.Session {
 	s := open(t, code, sc)
 	advance(s, sc.Config.For)
 	if left := slices.Concat(s.Skipped(), s.Unfinished()); len(left) > 0 {
-		t.Fatalf("actions without effect: %v", left)
+		t.Fatalf("the actions %v were skipped or unfinished, want all performed", left)
 	}
 	return s
 }
@@ -113,7 +113,7 @@ func TestLastVoterLeadsAfterARestart(t *testing.T) {
 
 func TestReadSurvivesTheChangeToASingleVoter(t *testing.T) {
 	if got := finding(t, Code(), "lost-read"); len(got) > 0 {
-		t.Errorf("got %v, want no violation", got)
+		t.Errorf("lost-read.raft: got the violations %v, want none", got)
 	}
 }
 
@@ -159,7 +159,7 @@ func TestSingleVoterReadsAfterRestart(t *testing.T) {
 	}
 }
 
-func TestTransfer(t *testing.T) {
+func TestATransferMakesItsTargetTheLeader(t *testing.T) {
 	all, _ := statuses(t, "for 500ms\nat 0s timeout s1\nat 200ms transfer s3")
 	if st := all[2]; st.Role != raft.Leader || st.Term != 2 {
 		t.Errorf("S3 is a %v in term %d, want the leader of term 2", st.Role, st.Term)
@@ -202,13 +202,13 @@ func TestOldMajorityCommitsAChange(t *testing.T) {
 	code.Raft.New = func() raft.Machine { return struct{ raft.Machine }{new(node)} } // hides ConfigOnApply
 	code.Judged = check.Properties()                                                 // leaves out the check of the last configuration
 	if got := finding(t, code, "old-majority"); len(got) != 1 || !strings.Contains(got[0].Text, "durable on 2 of 4 servers") {
-		t.Errorf("got %v, want one commit by 2 of 4 servers", got)
+		t.Errorf("with ConfigOnApply hidden: got the violations %v, want one about a commit by 2 of 4 servers", got)
 	}
 }
 
 func TestACrashAfterADemotionCanStall(t *testing.T) {
 	if got := finding(t, Code(), "lost-commit"); len(got) != 1 || got[0].Property != check.Progress {
-		t.Errorf("got %v, want one stall", got)
+		t.Errorf("lost-commit.raft: got the violations %v, want one stall", got)
 	}
 }
 
@@ -219,7 +219,7 @@ func TestRemovingOneOfTwoVotersCanStall(t *testing.T) {
 	}
 	code.Raft.New = func() raft.Machine { return &node{proposesWhileLeaving: true} }
 	if got := finding(t, code, "two-voters"); len(got) != 1 || got[0].Property != check.Progress {
-		t.Errorf("got %v, want one stall", got)
+		t.Errorf("without the wrapper's precaution: got the violations %v, want one stall", got)
 	}
 	if got := finding(t, builtin.Code(), "two-voters"); len(got) > 0 {
 		t.Errorf("got %v with the paper's rule, want no violation", got)
@@ -266,7 +266,7 @@ func TestOutdatedConfigurationIsReported(t *testing.T) {
 	} {
 		statuses(t, start+end)
 		if got := play(t, broken, start+end).Final().Violations; len(got) == 0 || !strings.Contains(got[0].Text, want) {
-			t.Errorf("got %v, want %q", got, want)
+			t.Errorf("after %q: got the violations %v, want %q in the first", end, got, want)
 		}
 	}
 }

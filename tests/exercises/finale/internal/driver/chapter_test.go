@@ -20,7 +20,7 @@ func TestTheChapterQuotesTheDriver(t *testing.T) {
 	source := withoutIndents(read("server.go") + read("disk.go") + read("network.go") + read("client.go"))
 	quotes := regexp.MustCompile("(?s)```go\n(.*?)```").FindAllStringSubmatch(read("../../README.md"), -1)
 	if len(quotes) == 0 {
-		t.Fatal("the chapter quotes no code")
+		t.Fatal("the chapter quotes no code, want at least one Go block in README.md")
 	}
 	for _, quote := range quotes {
 		if !strings.Contains(source, withoutIndents(quote[1])) {

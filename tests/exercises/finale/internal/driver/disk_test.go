@@ -85,7 +85,7 @@ func TestADiskReturnsTheResultOfAllSaves(t *testing.T) {
 			}
 			d = mustOpen(t, folder)
 			if got := contents(d.Saved); got != m.String() || d.CutOff {
-				t.Fatalf("seed %d: got %s, cut off %t; want %s", seed, got, d.CutOff, m)
+				t.Fatalf("seed %d: the reopened disk has %s with CutOff %t, want %s with CutOff false", seed, got, d.CutOff, m)
 			}
 		}
 	}
@@ -148,7 +148,7 @@ func TestADiskRefusesDamageBeforeItsLastWrite(t *testing.T) {
 		damaged := bytes.Clone(text)
 		damaged[i] ^= 1
 		if _, err := readText(t, d, damaged); err == nil || !strings.Contains(err.Error(), "is damaged") {
-			t.Fatalf("with a wrong byte at %d, got %v, want an error", i, err)
+			t.Fatalf("with a wrong byte at %d, got the error %v, want one that says the file is damaged", i, err)
 		}
 	}
 	for _, short := range [][]byte{nil, lines[0][:20]} {

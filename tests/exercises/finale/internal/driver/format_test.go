@@ -26,6 +26,6 @@ func TestADataFolderOfFormat1Opens(t *testing.T) {
 	expect.DeepEqual(t, "s1's saved state", disk.Saved, want)
 	expect.Equal(t, "s1's last write was cut off", disk.CutOff, false)
 	if id, err := newClientID(filepath.Join(folder, "clients")); id != 2 || err != nil {
-		t.Errorf("a new client gets %v, %v; want c2, because the sample has used c1", id, err)
+		t.Errorf("a new client gets the ID %v (error %v), want c2, because the sample has used c1", id, err)
 	}
 }

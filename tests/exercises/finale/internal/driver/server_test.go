@@ -94,7 +94,7 @@ func TestEffectsWaitForTheirOwnSave(t *testing.T) {
 			t.Fatalf("after Save %d, %d messages were sent, want 1", durable, sent)
 		}
 		if got := (<-s.peers[2]).Message.MessageTerm(); int(got) != durable {
-			t.Errorf("after Save %d, the message for Save %d was sent", durable, got)
+			t.Errorf("after Save %d, the message for Save %d was sent, want the one that waited for this Save", durable, got)
 		}
 	}
 }
@@ -143,7 +143,7 @@ func TestOnlyTheExpectedServerIsAccepted(t *testing.T) {
 
 	ctx := context.Background()
 	if status, err := own.Ask(ctx, 1); err != nil || status.Term != 7 {
-		t.Errorf("got %+v, %v; want term 7", status, err)
+		t.Errorf("s1 at its own port gives the status %+v (error %v), want term 7", status, err)
 	}
 	if _, err := own.Ask(ctx, 2); !errors.Is(err, ErrWrongServer) {
 		t.Errorf("s1 at the port of s2 gives %v, want ErrWrongServer", err)

@@ -22,12 +22,12 @@ func runCrashTest(ctx context.Context, t *testing.T, flaw string, out io.Writer)
 	err := test.run(ctx)
 
 	if _, err := os.Stat(test.cluster.Folder); err == nil {
-		t.Errorf("%s still exists", test.cluster.Folder)
+		t.Errorf("%s still exists after the crash test, want it removed", test.cluster.Folder)
 	}
 	for _, id := range driver.Servers {
 		listener, err := net.Listen("tcp", test.cluster.Address(id))
 		if err != nil {
-			t.Fatalf("%v still seems to run: %v", id, err)
+			t.Fatalf("the port of %v is in use after the crash test, want the server stopped: %v", id, err)
 		}
 		listener.Close()
 	}
@@ -60,6 +60,6 @@ func TestAnInterruptEndsTheCrashTest(t *testing.T) {
 	ctx, interrupt := context.WithCancel(t.Context())
 	defer interrupt()
 	if err := runCrashTest(ctx, t, "", interrupter{interrupt}); !errors.Is(err, context.Canceled) {
-		t.Errorf("got %v, want the interrupt", err)
+		t.Errorf("the interrupted crash test returns %v, want context.Canceled", err)
 	}
 }

@@ -107,7 +107,7 @@ func TestBadArgumentsAreRefused(t *testing.T) {
 		wantError(t, root.Execute(), want)
 	}
 	if files, err := os.ReadDir("."); err != nil || len(files) > 0 {
-		t.Errorf("the commands have left %v, %v; want nothing", files, err)
+		t.Errorf("the commands have left the files %v (error %v), want none", files, err)
 	}
 }
 
@@ -150,7 +150,7 @@ func TestAServerDescribesItsDisk(t *testing.T) {
 		"the last write on its disk, because it was incomplete": {CutOff: true},
 	} {
 		if got := describeDisk(3, disk); !strings.Contains(got, want) {
-			t.Errorf("got %q, want it to contain %q", got, want)
+			t.Errorf("got the description %q, want it to contain %q", got, want)
 		}
 	}
 }
@@ -168,7 +168,7 @@ func TestAServerReportsEachRoleButNotEachElection(t *testing.T) {
 	}
 	const want = "s1 is a candidate in term 1\ns1 is the leader of term 2\ns1 is a follower in term 3\ns1 is a follower in term 4\n"
 	if got != want {
-		t.Errorf("got\n%swant\n%s", got, want)
+		t.Errorf("the server reports\n%swant\n%s", got, want)
 	}
 }
 
@@ -187,7 +187,7 @@ func TestBlockerExplainsWhyAClusterGivesNoResult(t *testing.T) {
 		"s1 leads":                                {leader(1, 5), follower, leader(3, 4)},
 	} {
 		if got := answers.blocker(); !strings.Contains(got, want) {
-			t.Errorf("got %q, want it to contain %q", got, want)
+			t.Errorf("for the replies %+v, got the explanation %q, want %q in it", answers, got, want)
 		}
 	}
 }
