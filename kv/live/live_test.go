@@ -85,7 +85,7 @@ func TestClientUsesEachOperationOfAServer(t *testing.T) {
 	expect.DeepEqual(t, "StoredCluster", live.StoredCluster(first.Data, second.Data), map[raft.ID]string{2: addresses[2]})
 }
 
-func TestServerWorksWhileItsLogIsBlocked(t *testing.T) {
+func TestServerWorksWhileItsLoggerIsBlocked(t *testing.T) {
 	unread, output := io.Pipe()
 	defer unread.Close()
 	address := livetest.Address(t)

@@ -53,7 +53,7 @@ func TestShortRunsFindTheStaleReadWithinFewSeeds(t *testing.T) {
 			return len(m.Scenario.Steps) > mostSteps
 		})
 		if err != nil {
-			t.Fatalf("seed %d: unexpected error: %v", trial.Seed, err)
+			t.Fatalf("seed %d: Minimize: %v", trial.Seed, err)
 		}
 		if len(small.Scenario.Steps) > mostSteps {
 			t.Fatalf("seed %d: got %d steps after minimizing, want at most %v: %+v", trial.Seed, len(small.Scenario.Steps), mostSteps, small.Scenario.Steps)
@@ -97,12 +97,12 @@ func TestShortRunsWithoutARecoveryDoNotJudgeProgress(t *testing.T) {
 			t.Fatalf("got %+v and the error %v in a replay, want a stall", replay.Verdict, err)
 		}
 		if hasFinding(s) {
-			t.Errorf("got %+v, want no finding", s.Final().Violations)
+			t.Errorf("a short run got the violations %+v, want no finding", s.Final().Violations)
 		}
 	})
 }
 
-func TestShortRunsUseAllFeaturesWithinTheModel(t *testing.T) {
+func TestShortRunsUseAllFeaturesButOnlyFaultsThatRaftTolerates(t *testing.T) {
 	used := map[string]bool{}
 	eachShortRun(t, Default(builtin.Code()), slow.Count(100, 250), func(s *cluster.Session) {
 		cfg := s.Config()
@@ -141,7 +141,7 @@ func TestShortRunsUseAllFeaturesWithinTheModel(t *testing.T) {
 	}
 }
 
-func TestShortRunsKeepToTheFeaturesOfTheCode(t *testing.T) {
+func TestShortRunsUseOnlyFeaturesThatTheCodeSupports(t *testing.T) {
 	o := Default(builtin.Code())
 	o.Features, o.Spared, o.Upright = nil, nil, true
 	eachShortRun(t, o, slow.Count(15, 60), func(s *cluster.Session) {

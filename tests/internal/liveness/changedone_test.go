@@ -45,7 +45,7 @@ func TestDoneForAnEarlierConfigurationNeedsANewCommit(t *testing.T) {
 		correct := reference()
 		correct.Features = []raft.Feature{raft.NeedsSnapshots, raft.NeedsMembership}
 		if v := play(t, correct, parse(t, text)).Final(); !v.OK() {
-			t.Errorf("got %+v, want no violation of the reference in\n%s", v.Violations[0], text)
+			t.Errorf("got %+v, want no violation by the reference Raft in\n%s", v.Violations[0], text)
 		}
 
 		lied := false
@@ -56,7 +56,7 @@ func TestDoneForAnEarlierConfigurationNeedsANewCommit(t *testing.T) {
 		}
 		lies++
 		if len(got) == 0 || !strings.Contains(got[0].Text, "reported a membership change as done") {
-			t.Errorf("a Raft that answers Done too early gets the violations %+v, want that reported first, in\n%s", got, text)
+			t.Errorf("a Raft that answers Done too early gets the violations %+v, want the first to say that it reported a change as done, in\n%s", got, text)
 		}
 	}
 	if lies < runs*3/4 {

@@ -93,7 +93,7 @@ func TestAnOldGoUsesItsDownloadedToolchainForAGOPATHTree(t *testing.T) {
 	expectOutput(t, []string{dir, "--test", "election", "--steps", "1-3", "--out", t.TempDir()}, cli.StatusUnsafe, "os.Exit(0)")
 }
 
-func TestRaceDetectionWorksWithAnUnknownGoVersion(t *testing.T) {
+func TestADataRaceIsFoundWithAnUnknownGoVersion(t *testing.T) {
 	slow.Test(t, "builds a lab with the race detector")
 	replaceGo(t, `[ $1 = env ] && echo '{"GOVERSION": "go1.99.0"}' || exec `+cli.Quote(must(exec.LookPath("go")))+` "$@"`)
 	dir := writeFiles(t, edited(t, "r.commit = r.Base\n", "r.commit = r.Base; go bump(); go bump()\n"), "raft/bump.go", "package raft\nvar bumps int\nfunc bump() { bumps++ }")

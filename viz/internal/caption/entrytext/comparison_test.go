@@ -182,7 +182,7 @@ func (a *auditor) checkCounts() {
 			continue
 		}
 		if c == nil || (c.Answer == entrytext.No) != waits {
-			a.Fatalf("event %d: entry %d has the count %v at commit index %d, want one that says No only beyond that index", a.event.ID, i, c, s.Raft.Commit)
+			a.Fatalf("event %d: the card of entry %d counts its copies as %v at commit index %d, want the answer No exactly if the entry is uncommitted", a.event.ID, i, c, s.Raft.Commit)
 		}
 		a.seen[fmt.Sprint("Count ", len(c.Groups), strings.Join(c.Signs, ""), " ", c.Answer)]++
 		hasGap := slices.ContainsFunc(c.Groups, func(g entrytext.Group) bool { return slices.Contains(g.Slots, raft.None) })
@@ -190,7 +190,7 @@ func (a *auditor) checkCounts() {
 		if waits {
 			a.checkWaiting(s, s.Raft.Entry(i), c)
 		} else if isCorrect && (hasGap || c.Signs != nil) {
-			a.Fatalf("event %d: a correct leader shows %q for the committed entry %d, want no empty slot and no sign", a.event.ID, c, i)
+			a.Fatalf("event %d: a correct leader shows %q for the committed entry %d, want a full majority and no mismatch of terms", a.event.ID, c, i)
 		}
 	}
 }
@@ -255,7 +255,7 @@ func audit(t *testing.T, seen map[string]int, seed uint64, scenario string, acti
 	}
 }
 
-func TestEachSignAndAnswerAgreesWithTheTrace(t *testing.T) {
+func TestACardsComparisonAndAnswerAgreeWithTheTrace(t *testing.T) {
 	const logs = "log s1 1 1 4 4 5 5\nlog s2 1 1 4 4 5\nlog s3 1 1 4\nlog s4 1 1 4 4 4 4 4\nlog s5 1 1 2 2 3 3 3 3\n"
 	code := codeWithBugs()
 	seen := map[string]int{}
@@ -285,7 +285,7 @@ func TestEachSignAndAnswerAgreesWithTheTrace(t *testing.T) {
 	}
 	for _, want := range slices.AppendSeq(wanted, maps.Keys(reasonClaims)) {
 		if seen[want] == 0 {
-			t.Errorf("no run has shown the comparison or reason %q, want at least one card of that kind", want)
+			t.Errorf("no run showed a card of the kind %q (a reason, or a comparison's name, operators and answer), want at least one", want)
 		}
 	}
 }
