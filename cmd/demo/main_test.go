@@ -141,7 +141,8 @@ func TestDemoServesThePageAndTheBookUntilItIsInterrupted(t *testing.T) {
 		status <- run(ctx, []string{"--no-open", "--addr", "127.0.0.1:0"}, stdout, t.Output())
 	}()
 	line, _ := bufio.NewReader(printed).ReadString('\n')
-	address := regexp.MustCompile(`http://[^;]+`).FindString(line)
+	go io.Copy(io.Discard, printed) // the demo would block on its next line
+	address := regexp.MustCompile(`http://\S+`).FindString(line)
 
 	page := get(t, address)
 	program := regexp.MustCompile(`raftarium\.\w+\.wasm`).FindString(page)
