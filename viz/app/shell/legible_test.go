@@ -2,6 +2,7 @@ package shell
 
 import (
 	"fmt"
+	"slices"
 	"strings"
 	"testing"
 
@@ -89,7 +90,7 @@ func TestLargeTypeKeepsAllControls(t *testing.T) {
 			for d := onscreen.NoDrawer; d <= onscreen.DrawerMore; d++ {
 				r := open(t, c.window).lead()
 				if without {
-					_ = r.Do("without pre-vote")
+					r.perform("without session-table")
 				}
 				if d != onscreen.NoDrawer {
 					if !r.areas.Narrow {
@@ -104,7 +105,7 @@ func TestLargeTypeKeepsAllControls(t *testing.T) {
 					t.Errorf("size %v: large type enlarges by %v, want at least %v", c.window, z, c.least)
 				}
 				if after := r.nameSizes()["S1"] * float32(r.Zoom(float64(c.window.X), float64(c.window.Y))); d == onscreen.NoDrawer && after < 0.8*name {
-					t.Errorf("size %v, modified %v: the name of a server has %v points with large type and %v without, want at least 80%% of it", c.window, without, after, name)
+					t.Errorf("size %v, session-table off %v: the name of a server has %v points with large type and %v without, want at least 80%% of it", c.window, without, after, name)
 				}
 				now := r.controls()
 				for id, was := range usual {
@@ -112,11 +113,35 @@ func TestLargeTypeKeepsAllControls(t *testing.T) {
 						continue // it can be scrolled into view
 					}
 					if now[id].H < 16 && id != "button/lose" { // a short bar has it under More
-						t.Errorf("size %v, %s, pre-vote off %v: with large type, %s is at %v, want it at least 16 high", c.window, nameOf(d), without, id, now[id])
+						t.Errorf("size %v, %s, session-table off %v: with large type, %s is at %v, want it at least 16 high", c.window, nameOf(d), without, id, now[id])
 					}
 				}
 				checkLayout(t, r)
 			}
+		}
+	}
+}
+
+func TestAPhoneShowsUndoBesideEachRulesLink(t *testing.T) {
+	for _, large := range []bool{false, true} {
+		r := open(t, handset)
+		if large {
+			r.large(handset)
+		}
+		for _, rule := range r.ruleSwitches().Rules {
+			if slices.Contains(r.view.Without, rule.Name) {
+				continue
+			}
+			r.perform("without " + rule.Name)
+			if _, isPreset := r.ruleSwitches().Name(); !isPreset { // a preset has a note instead of the link
+				controls := r.controls()
+				for _, id := range []string{"rules/on", undoID} {
+					if controls[id].Empty() {
+						t.Errorf("large type %v, without %s: %s is hidden, want it on screen", large, rule.Name, id)
+					}
+				}
+			}
+			r.perform("with " + rule.Name)
 		}
 	}
 }

@@ -1,6 +1,7 @@
 package headline
 
 import (
+	"fmt"
 	"strings"
 	"testing"
 
@@ -18,6 +19,25 @@ func TestAToastReplacesTheSentenceButOnlyTheFirstLineOfACard(t *testing.T) {
 		expect.Equal(t, id+": the toast's label", s.Node("toast").Label, "Saved")
 		expect.Equal(t, id+": the lead is shown with the toast", s.Has(id+"/lead"), false)
 		expect.Equal(t, id+": the text is shown with the toast", s.Has(id+"/text"), keepsText)
+	}
+}
+
+func TestALinkIsShortenedOnlyIfAnotherWouldNotFit(t *testing.T) {
+	const short, long = "Turn rule on", "Turn session-table on"
+	for width, want := range map[float32]string{300: short, 390: long} {
+		in := In{Card: Card{ID: PlainCaptionID}, Screen: Screen{Narrow: true, Scale: 1}}
+		in.Links = []ui.Button{{ID: "rule", Label: short, Name: long, Kind: ui.Link}, {ID: "undo", Label: "Undo", Kind: ui.Link}}
+		s := widgettest.New(t, nil, func(s *widgettest.Screen) {
+			new(Panel).Draw(s.Surface, draw.Rect{W: width, H: in.Height(s.Surface, width)}, in)
+		})
+		var drawn []string
+		for _, cmd := range s.Surface.List.Cmds {
+			if cmd.Text != "" {
+				drawn = append(drawn, cmd.Text)
+			}
+		}
+		expect.DeepEqual(t, fmt.Sprintf("width %v: the drawn links", width), drawn, []string{want, "Undo"})
+		expect.Equal(t, fmt.Sprintf("width %v: the link's name for screen readers", width), s.Node("rule").Label, long)
 	}
 }
 

@@ -1,6 +1,8 @@
 package headline
 
 import (
+	"cmp"
+
 	"raftarium/viz/draw"
 	"raftarium/viz/internal/widget"
 	"raftarium/viz/ui"
@@ -105,12 +107,22 @@ const (
 	linksShare  = 0.65 // the maximum fraction of a line that links can occupy
 )
 
-// layOutLinks measures or draws the links that fit at the right end of r, and returns their total width.
+// layOutLinks measures or draws the links that fit at the right end of r, and returns their total width. Links show
+// their full Name if there is room for all of them, and otherwise their shorter Label.
 func layOutLinks(c widget.Surface, r draw.Rect, in *In, pass layoutPass) (width float32) {
 	r.W += linkPadding // align the last link's text, not its padding, with the margin
+	maxWidth := r.W * linksShare
+	var fullWidth float32
 	for _, link := range in.Links {
+		fullWidth += c.ButtonWidth(withFullName(link))
+	}
+
+	for _, link := range in.Links {
+		if fullWidth <= maxWidth {
+			link = withFullName(link)
+		}
 		w := c.ButtonWidth(link)
-		if width+w > r.W*linksShare {
+		if width+w > maxWidth {
 			continue
 		}
 		width += w
@@ -122,10 +134,15 @@ func layOutLinks(c widget.Surface, r draw.Rect, in *In, pass layoutPass) (width 
 		target := &c.Tree.Find(link.ID).Rect // extend the hit area towards the text
 		target.H = c.RowHeight()
 		if in.isPlainCaption() {
-			target.Y = at.Y + at.H - target.H
+			target.Y = r.Y + r.H - target.H // end with the footer, because another control may start below it
 		}
 	}
 	return width
+}
+
+func withFullName(link ui.Button) ui.Button {
+	link.Label = cmp.Or(link.Name, link.Label)
+	return link
 }
 
 // drawNote draws the note at the right end of r and returns the width used. On a phone, the notice takes priority.
