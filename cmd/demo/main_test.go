@@ -143,6 +143,9 @@ func TestDemoServesThePageAndTheBookUntilItIsInterrupted(t *testing.T) {
 	line, _ := bufio.NewReader(printed).ReadString('\n')
 	go io.Copy(io.Discard, printed) // the demo would block on its next line
 	address := regexp.MustCompile(`http://\S+`).FindString(line)
+	if address == "" {
+		t.Fatalf("the demo's first line is %q, want its address in it", line)
+	}
 
 	page := get(t, address)
 	program := regexp.MustCompile(`raftarium\.\w+\.wasm`).FindString(page)

@@ -213,6 +213,9 @@ func TestCodeIsEscapedAndKeepsItsText(t *testing.T) {
 func TestTheLogsOfAnExamOpenWithIdleClients(t *testing.T) {
 	files := buildOnce(t)
 	first := regexp.MustCompile(`href="\.\./index\.html#([^"]*)"`).FindSubmatch(files["exams.html"])
+	if first == nil {
+		t.Fatal("exams.html has no link to the visualizer, want one for its example")
+	}
 	start, err := link.Parse(html.UnescapeString(string(first[1])))
 	if err != nil {
 		t.Fatal(err)

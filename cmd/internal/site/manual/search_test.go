@@ -22,6 +22,9 @@ func buildOne(t *testing.T, o Options, name string) map[string][]byte {
 	if err != nil {
 		t.Fatal(err)
 	}
+	if files[name] == nil {
+		t.Fatalf("the manual has no file %s, which this test needs", name)
+	}
 	data, err := files[name]()
 	if err != nil {
 		t.Fatal(err)

@@ -115,6 +115,7 @@ func TestJointConsensusModelFollowsThePaper(t *testing.T) {
 
 func TestNoMoveTakesBackAVote(t *testing.T) {
 	for name, m := range map[string]model{"votes": votes, "lists": lists} {
+		showsVotes := false
 		for _, at := range m.reachable() {
 			if !followsRaft(at) {
 				continue
@@ -124,11 +125,15 @@ func TestNoMoveTakesBackAVote(t *testing.T) {
 				after := m.view(next, laptop)
 				for id := 1; id <= sim.RivalColumns; id++ {
 					got := shownVote(after, id)
+					showsVotes = showsVotes || got != ""
 					if want := shownVote(before, id); want != "" && got != want {
 						t.Errorf("%s: after the move from %+v to %+v, S%d votes for %q, want %q", name, at, next, id, got, want)
 					}
 				}
 			}
+		}
+		if !showsVotes {
+			t.Errorf("%s: shownVote finds no vote in any picture, want some to compare", name)
 		}
 	}
 }

@@ -76,6 +76,7 @@ func TestAnAnswerKeyHasTheSingleAnswersInOrder(t *testing.T) {
 		var want []answerJSON
 		for single := range strings.FieldsSeq(singles) {
 			answer, _ := ask(single)
+			expect.Len(t, "the answers to --about "+single, answer, 1)
 			want = append(want, answer...)
 		}
 		got, text := ask(strings.Fields(asked)...)
@@ -108,7 +109,7 @@ func TestTheScenarioOfAnAnswerRuns(t *testing.T) {
 func TestPracticeSheetsDifferAndPrecedeTheKey(t *testing.T) {
 	slow.Test(t, "generates several questions")
 	file := filepath.Join(t.TempDir(), "class.html")
-	command(t.Context(), program(), "", false, "practice", "--students", "2", "--questions", "3", "--sheet", file)
+	invoke(t, "", "practice", "--students", "2", "--questions", "3", "--sheet", file).wantStatus(StatusOK)
 	page, err := os.ReadFile(file)
 	if err != nil {
 		t.Fatal(err)

@@ -77,7 +77,10 @@ func TestFailedExpectationNamesTheExtensionsThatAreOn(t *testing.T) {
 		{"off in the failed future", "future 1\nat 0s timeout s1\nfuture 2 from 1 at 0.1s\nat 0.1s without pre-vote\n" + fails, "", two, true},
 	} {
 		t.Run(c.name, func(t *testing.T) {
-			_, out, _ := command(t.Context(), program(), lectureHeader+c.lines, false, strings.Fields("run - "+c.flags)...)
+			_, out, stderr := command(t.Context(), program(), lectureHeader+c.lines, false, strings.Fields("run - "+c.flags)...)
+			if out == "" {
+				t.Fatalf("got only the error %q, want a report", stderr)
+			}
 			_, rest, _ := strings.Cut(out, "extensions that are on: ")
 			named, _, _ := strings.Cut(rest, "\n")
 			expect.Equal(t, "the extensions named in\n"+out, named, c.extensions)

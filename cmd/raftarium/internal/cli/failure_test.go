@@ -115,8 +115,9 @@ func checkFits(t *testing.T, name, report string) {
 }
 
 func TestReportsOfTheLibraryFitOnOneScreen(t *testing.T) {
-	for _, s := range sample(scenarios.Library()) {
-		if out, _ := runStyled(t, onScreen, "", "run", s.Name); lastReport(out) != "" {
+	failing, _ := scenarios.Find("persistent-vote") // most scenarios have no report, so a sample may have none
+	for _, s := range append(sample(scenarios.Library()), failing) {
+		if out, _ := runStyled(t, onScreen, "", "run", s.Name); lastReport(out) != "" || s.Name == failing.Name {
 			checkFits(t, s.Name, lastReport(out))
 		}
 	}
@@ -209,6 +210,9 @@ func checkNoControlCodes(t *testing.T, key, value string) {
 		t.Fatal(err)
 	}
 	operation := regexp.MustCompile(`(put c\d|get c\d) x( old)?`)
+	if !operation.Match(stale) {
+		t.Fatal("setup: stale-read.txt has no operation on x, whose key and value this test replaces")
+	}
 	texts := []string{
 		operation.ReplaceAllStringFunc(string(stale), func(op string) string { return strings.NewReplacer(" x", " "+key, "old", value).Replace(op) }),
 		"servers 3\nclients 1\nworkload none\nfor 2s\nwithout session-table\nat 500ms lose reply c1\nat 500ms append c1 " + key + " " + value +

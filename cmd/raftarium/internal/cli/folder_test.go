@@ -95,6 +95,9 @@ func TestAFolderIsRefusedIfATaskFailsInRun(t *testing.T) {
 		if failsInRun := status == StatusExpectation; failsInRun != (err != nil) {
 			t.Errorf("run has the status %v and web the error %v, want both or neither to fail for:\n%s", namedStatus(status), err, text)
 		}
+		if want == "" && err != nil {
+			t.Errorf("web's error is %v, want none for:\n%s", err, text)
+		}
 		expect.Contains(t, "web's error for\n"+text, fmt.Sprint(err), want)
 	}
 }

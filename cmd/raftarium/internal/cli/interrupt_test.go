@@ -90,6 +90,9 @@ func TestAHuntThatCannotBeWrittenStopsEarly(t *testing.T) {
 		return made.Load()
 	}
 	one := count(io.Discard, "1")
+	if one == 0 {
+		t.Fatal("setup: a hunt of one seed made no machines, want some to compare with")
+	}
 	if got := count(full{}, "60"); got > 10*one {
 		t.Errorf("a hunt of 60 seeds made %d machines, want at most %d, which is ten seeds' worth", got, 10*one)
 	}

@@ -77,6 +77,9 @@ func TestAFailureOpensOneEventBeforeItsViolation(t *testing.T) {
 			t.Setenv("TMP", t.TempDir()) // for Windows
 			text, _ := lesson.For(rule)
 			rep, status := decoded[report](t, text, "run", "-")
+			if len(rep.Verdict.Violations) == 0 {
+				t.Fatalf("setup: the rule's lesson ends with status %v and no violation, want a violation", namedStatus(status))
+			}
 			v := rep.Verdict.Violations[0]
 			start := opened(t, "", strings.Fields(strings.ReplaceAll(rep.Open, `"`, ""))[1:]...)
 			byFlag := opened(t, text, "-", "--at", "violation")

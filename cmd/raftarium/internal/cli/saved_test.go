@@ -39,7 +39,7 @@ func TestRunReportsALinkOfAnotherVersion(t *testing.T) {
 
 func TestTheHistoryPageEscapesHTMLInValues(t *testing.T) {
 	file := filepath.Join(t.TempDir(), "h.html")
-	command(t.Context(), program(), "workload none\nfor 2s\nat 1s put c1 x <i>", false, "run", "-", "--history", file)
+	invoke(t, "workload none\nfor 2s\nat 1s put c1 x <i>", "run", "-", "--history", file).wantStatus(StatusOK)
 	page, err := os.ReadFile(file)
 	if want := `"StateDescription":"\u0026#34;\u0026lt;i\u0026gt;`; err != nil || !strings.Contains(string(page), want) {
 		t.Errorf("want the escaped value %s in the history page (error from reading it: %v)", want, err)

@@ -6,6 +6,7 @@ import (
 	"testing"
 
 	"raftarium/internal/puzzle/solve"
+	"raftarium/internal/testutil/expect"
 	"raftarium/internal/testutil/slow"
 )
 
@@ -38,6 +39,7 @@ func TestRunPlaysTheSolutionOfATask(t *testing.T) {
 		{"turn too long", "turn 300ms", "turn 1h", 2, "like `turn 500ms`"},
 	} {
 		t.Run(c.name, func(t *testing.T) {
+			expect.Contains(t, "setup: the file to edit", string(file), c.old)
 			wantRun(t, strings.Replace(string(file), c.old, c.new, 1), "", c.status, c.want)
 		})
 	}

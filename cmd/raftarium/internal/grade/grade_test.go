@@ -255,6 +255,9 @@ func TestLinksAreRefused(t *testing.T) {
 		name + " is a symbolic link, which the grader doesn't follow: hand in the folder itself",
 		name + " is a symbolic link, which the grader doesn't follow: hand in the folder itself",
 	} {
+		if len(all[i].Tests) == 0 {
+			t.Errorf("got the submission %+v, want tests that fail because %s", all[i], want)
+		}
 		for _, test := range all[i].Tests {
 			expect.Equal(t, all[i].Name+" passed "+test.Name, test.Passed, false)
 			expect.Equal(t, "why "+all[i].Name+" failed "+test.Name, test.Reason, want)

@@ -24,7 +24,7 @@ func command(t *testing.T, args ...string) (status int, output string) {
 
 func TestMisuseIsReportedBeforeTheBuild(t *testing.T) {
 	modules := edited(t)
-	os.WriteFile(filepath.Join(modules, "raft", "go.mod"), []byte("module raft\n"), 0o666)
+	writeFiles(t, modules, "raft/go.mod", "module raft\n")
 	for want, args := range map[string][]string{
 		"found no Raft lab":              {t.TempDir()},
 		"is not a folder":                {smallLab + "/go.mod"},

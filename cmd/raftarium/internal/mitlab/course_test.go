@@ -23,6 +23,9 @@ func TestTheTestsOfAServiceRun(t *testing.T) {
 	expect.Equal(t, "persistence is judged", slices.Contains(report.Judged, judge.Persistence), false)
 	t.Setenv("BUG", "duplicates")
 	_, o := searched(t, r)
+	if o == nil {
+		t.Fatal("with duplicates: all runs pass, want the lab's own test to fail")
+	}
 	expect.Equal(t, "with duplicates: exit status", namedStatus(exitStatus(o.rule())), 8)
 	expect.Contains(t, "with duplicates: evidence", fmt.Sprint(o.Failure.Finding.Lines), "the total is")
 	_, notes := expectPlayback(t, r, o)

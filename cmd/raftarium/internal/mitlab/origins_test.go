@@ -235,6 +235,9 @@ func (l waitingLab) testOpenRequests(t *testing.T) {
 func (l waitingLab) testSubmit(t *testing.T) {
 	for bug, want := range map[string]string{"index-only": judge.OtherCommand, "": ""} {
 		_, o := searched(t, l.with(t, bug, "TestReplaced"))
+		if o == nil {
+			t.Fatalf("bug %q: TestReplaced passes, want it to fail", bug)
+		}
 		namesStart := slices.ContainsFunc(o.Failure.Finding.Lines, func(line job.Line) bool {
 			return strings.Contains(line.String(), positionOf(t, l.dir, "rsm/rsm.go", "node.Start("))
 		})

@@ -88,7 +88,7 @@ func TestAnOldGoUsesItsDownloadedToolchainForAGOPATHTree(t *testing.T) {
 	t.Setenv("GO111MODULE", "off")
 	replaceGo(t, fmt.Sprintf(`echo '{"GOVERSION": "go1.22.12", "GOMODCACHE": %q, "GOOS": %q, "GOARCH": %q}'`, cache, env[1], env[2]))
 	dir := writeFiles(t, edited(t, "course/labrpc", "labrpc"), "../../go.mod", "module other", "raft/bom.go", "\ufeffpackage raft\r\n")
-	os.Remove(filepath.Join(dir, "go.mod"))
+	must(0, os.Remove(filepath.Join(dir, "go.mod")))
 	t.Setenv("BUG", "exit")
 	expectOutput(t, []string{dir, "--test", "election", "--steps", "1-3", "--out", t.TempDir()}, cli.StatusUnsafe, "os.Exit(0)")
 }
@@ -116,11 +116,11 @@ func TestAFailedBuildNamesItsCause(t *testing.T) {
 		{"go.mod", "\ufeffmodule course", 1, "go.mod:1"},
 	} {
 		expectOutput(t, []string{writeFiles(t, dir, c.file, c.text)}, c.status, c.want)
-		os.Remove(filepath.Join(dir, c.file))
+		must(0, os.Remove(filepath.Join(dir, c.file)))
 	}
 	writeFiles(t, dir, "go.mod", "module course\ngo 1.22", "raft/x.go", "package raft\nimport _ \"example.com/x\"")
 	expectOutput(t, []string{dir}, 2, "run `go get example.com/x` in ")
-	os.Remove(filepath.Join(dir, "go.mod"))
+	must(0, os.Remove(filepath.Join(dir, "go.mod")))
 	expectOutput(t, []string{dir}, 2, "run `go mod init lab` and `go get example.com/x` in ")
 	writeFiles(t, dir, "go.mod", "module course\ngo 1.22\nrequire example.com/x v1.0.0", "raft/x.go", "package raft\nimport _ \"example.com/x\"")
 	expectOutput(t, []string{dir}, 1, "raftarium downloads nothing")

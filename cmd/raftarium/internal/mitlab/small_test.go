@@ -336,6 +336,9 @@ func TestARunRepeatsAndItsRecordingPlays(t *testing.T) {
 func TestTheReplayCommandFailsUntilTheBugIsFixed(t *testing.T) {
 	r := small(t, "unsaved-log", 1, "persistence")
 	_, o := searched(t, r)
+	if o == nil {
+		t.Fatal("unsaved-log: all runs pass, want a failure to replay")
+	}
 	f := must(newExaminer(r).examine(t.Context(), o))
 	if f.At > o.Failure.At {
 		t.Errorf("the reduced run fails at %v, want no later than %v", f.At, o.Failure.At)
@@ -377,7 +380,7 @@ func edited(t *testing.T, pairs ...string) string {
 func TestAGOPATHTreeWithUnusualNamesIsNotJudgedAndNotChanged(t *testing.T) {
 	slow.Test(t, "builds a lab")
 	dir := edited(t, "course/labrpc", "../labrpc", "Log", "Diary", "[]Item\n}", "[]Item; spare []Item\n}", "\n", "\r\n")
-	os.Remove(filepath.Join(dir, "go.mod"))
+	must(0, os.Remove(filepath.Join(dir, "go.mod")))
 	files := func() []string { return append(must(filepath.Glob(dir+"/*")), must(filepath.Glob(dir+"/*/*"))...) }
 	before := files()
 	status, out := command(t, filepath.Dir(dir), "--test", "crashes", "--seed", "1")

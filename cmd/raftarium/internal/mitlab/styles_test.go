@@ -147,7 +147,7 @@ func withVerdicts(yes string) []string {
 
 func TestResultsAreInferredInAGOPATHRepository(t *testing.T) {
 	dir := edited(t, append(withVerdicts("Stored"), "course/labrpc", "example.com/student/labs-2017/labrpc")...)
-	os.Remove(filepath.Join(dir, "go.mod"))
+	must(0, os.Remove(filepath.Join(dir, "go.mod")))
 	r := variant(t, dir, "raft", "persistence")
 	expectReport(t, r, 0, allJudged, "fields identified in trial runs: success=Info:stored, voteGranted=Info:granted")
 	for _, bug := range []string{"unsaved-vote", "unsaved-log"} {
