@@ -45,7 +45,7 @@ func TestMistakesAreReportedBeforeTheBuild(t *testing.T) {
 		expect.Equal(t, "the status of demo "+c.args, status, c.status)
 		expect.Contains(t, "the output of demo "+c.args, out.String(), c.want)
 		if builds := strings.HasPrefix(out.String(), "building the page"); builds != c.builds {
-			t.Errorf("demo %s begins to build: %v, want %v", c.args, builds, c.builds)
+			t.Errorf("demo %s starts the build: got %t, want %t; its output:\n%s", c.args, builds, c.builds, &out)
 		}
 	}
 }
@@ -57,7 +57,7 @@ func dependencies(t *testing.T, program string) (ours, others []string) {
 	cmd.Dir = "../.."
 	out, err := cmd.Output()
 	if err != nil {
-		t.Fatal(err)
+		t.Fatalf("go list -deps %s: %v", program, err)
 	}
 	for p := range strings.FieldsSeq(string(out)) {
 		if own, found := strings.CutPrefix(p, gotool.Module()+"/"); found {
@@ -70,7 +70,7 @@ func dependencies(t *testing.T, program string) (ours, others []string) {
 }
 
 // The user sees nothing until the starter is compiled.
-func TestTheStarterLinksNoServer(t *testing.T) {
+func TestTheDemoLauncherLinksNoSlowPackages(t *testing.T) {
 	ours, others := dependencies(t, "./cmd/demo")
 	if want := []string{"web/gotool", "internal/webstart", "cmd/demo"}; !slices.Equal(ours, want) {
 		t.Errorf("the starter links %q, want %q", ours, want)
@@ -91,7 +91,7 @@ func TestTheServerLinksOnlyThePageAndTheManual(t *testing.T) {
 	}
 	ours, others := dependencies(t, serverPackage)
 	if slices.Contains(others, "github.com/andybalholm/brotli") {
-		t.Error("the server links the encoder of Brotli, want it left out for a quick first start")
+		t.Error("the server links the Brotli encoder, want it left out for a quick first start")
 	}
 	for _, p := range ours {
 		if !strings.HasPrefix(p, "web") && !slices.Contains(allowed, p) {
@@ -163,7 +163,7 @@ func TestDemoServesThePageAndTheBookUntilItIsInterrupted(t *testing.T) {
 
 	interrupt()
 	if got := <-status; got != 0 {
-		t.Errorf("status %d after the interrupt, want 0", got)
+		t.Errorf("the demo exits with status %d after the interrupt, want 0", got)
 	}
 	if res, err := http.Get(address); err == nil {
 		res.Body.Close()

@@ -26,7 +26,7 @@ func TestCompilersEndIfOnlyGoRunGetsTheSignal(t *testing.T) {
 	}
 	pipe := filepath.Join(tools, "pipe")
 	if err := exec.Command("mkfifo", pipe).Run(); err != nil {
-		t.Fatal(err)
+		t.Fatalf("mkfifo %s: %v", pipe, err)
 	}
 
 	withSlowGo := `env "PATH=` + tools + ":" + os.Getenv("PATH") + `"`
@@ -52,12 +52,12 @@ func TestCompilersEndIfOnlyGoRunGetsTheSignal(t *testing.T) {
 	}
 	defer compilers.Close()
 	if _, err := bufio.NewReader(compilers).ReadString('\n'); err != nil {
-		t.Fatalf("the demo has started no compiler: %v", err)
+		t.Fatalf("waiting for the demo to start a compiler: %v", err)
 	}
 
 	signalled := time.Now()
 	if err := goRun.Process.Signal(syscall.SIGTERM); err != nil {
-		t.Fatal(err)
+		t.Fatalf("sending SIGTERM to go run: %v", err)
 	}
 	if _, err := io.Copy(io.Discard, compilers); err != nil {
 		t.Fatal(err)

@@ -24,7 +24,7 @@ func dependencies(t *testing.T, tags string, env ...string) []string {
 	cmd.Stderr = os.Stderr
 	out, err := cmd.Output()
 	if err != nil {
-		t.Fatal(err)
+		t.Fatalf("go list -deps with the tags %q and the environment %q: %v", tags, env, err)
 	}
 	return strings.Fields(string(out))
 }
@@ -78,7 +78,7 @@ func TestExercisesLinkTheInterfaceOnlyWithTheWindowTag(t *testing.T) {
 		cmd.Stderr = os.Stderr
 		out, err := cmd.Output()
 		if err != nil {
-			t.Fatal(err)
+			t.Fatalf("go list -deps with the tags %q: %v", tags, err)
 		}
 		deps := strings.Fields(string(out))
 		if !slices.Contains(deps, module+"/tests/exercises/lab") {
@@ -88,7 +88,7 @@ func TestExercisesLinkTheInterfaceOnlyWithTheWindowTag(t *testing.T) {
 			t.Errorf("with tags %q the interface is linked: %v, want %v", tags, got, window)
 		}
 		if got, want := slices.Contains(deps, "net/http"), !strings.Contains(tags, "noweb"); got != want {
-			t.Errorf("with tags %q a server is linked: %v, want %v", tags, got, want)
+			t.Errorf("with tags %q net/http is linked: %v, want %v", tags, got, want)
 		}
 	}
 }

@@ -25,7 +25,7 @@ func TestEachReloadRedrawsAChapter(t *testing.T) {
 		}
 		files, err := manualFiles(checkout, draw, t.Output())
 		if err != nil {
-			t.Fatal(err)
+			t.Fatalf("listing the manual's files: %v", err)
 		}
 		want := func(name string, text []byte) {
 			t.Helper()
@@ -60,7 +60,7 @@ func TestAChapterThatCannotBeDrawnKeepsItsText(t *testing.T) {
 		failure := errors.New("no compiler")
 		files, err := manualFiles(checkout, func(string) ([]byte, error) { return []byte("drawn"), failure }, &log)
 		if err != nil {
-			t.Fatal(err)
+			t.Fatalf("listing the manual's files: %v", err)
 		}
 		page, err := files["lesson-6.html"]()
 		if link := "open=lesson-6&amp;step="; err != nil || !strings.Contains(string(page), link) {

@@ -66,7 +66,7 @@ func TestTheMessageThatArrivesFirstIsClearlyNearest(t *testing.T) {
 					compared++
 					near, far := wayLeft(t, b, contents, first), wayLeft(t, b, contents, later)
 					if near+lead > far {
-						t.Errorf("%s, beat %d: the message of %v is %.0f pixels from %v, want it well ahead of that of %v, at %.0f",
+						t.Errorf("%s, beat %d: %v's message arrives first and is %.0f pixels from %v, want it clearly nearer than %v's, at %.0f",
 							figure.name, i+1, first.From, near, first.To, later.From, far)
 					}
 				}
@@ -112,10 +112,10 @@ func TestThePictureOfABeatShowsTheTermsAndTablesOfItsSentence(t *testing.T) {
 	}
 }
 
-func TestTheQuestionAboutSnapshotsHasItsTableOnlyInMemory(t *testing.T) {
+func TestTheSnapshotQuestionShowsTheSessionTableOnlyInMemory(t *testing.T) {
 	places := textsOfBeat(t, "its entry has been deleted")
 	if places["C1 #1"].Empty() || places["in memory"].Empty() {
-		t.Errorf("the picture has the texts %v, want the request of C1 in memory", places)
+		t.Errorf("the picture has the texts %v, want \"C1 #1\" and \"in memory\" among them", places)
 	}
 	for words := range places {
 		if strings.HasPrefix(words, "sessions:") || words == "no session table" {

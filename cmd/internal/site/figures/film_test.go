@@ -21,11 +21,11 @@ func recordFilm(t *testing.T, f recorder, narrow bool) (data filmData, script []
 	t.Helper()
 	script, err := f.record(narrow)
 	if err != nil {
-		t.Fatal(err)
+		t.Fatalf("recording the film (narrow: %t): %v", narrow, err)
 	}
 	argument := bytes.TrimSuffix(bytes.TrimPrefix(script, []byte("raftariumFilm(")), []byte(");\n"))
 	if err := json.Unmarshal(argument, &data); err != nil {
-		t.Fatal(err)
+		t.Fatalf("decoding the film's script: %v", err)
 	}
 	return data, script
 }

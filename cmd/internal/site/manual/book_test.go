@@ -42,7 +42,7 @@ func TestALinkThatStandsAloneBecomesAFigureOrAQuestion(t *testing.T) {
 		"## Try it\n\n[Finish](../scenarios/lesson-6.txt#step=5) it, and read [on](lesson-7.md#the-rule) or [back](#try-it).\n"
 	files, err := Build(withChapter(text), Options{Article: sampleArticle, URL: "https://example.org/raft/"})
 	if err != nil {
-		t.Fatal(err)
+		t.Fatalf("building the manual with the sample chapter: %v", err)
 	}
 	wantInOrder(t, files, "lesson-6.html", "<title>6. Safe?", `og:image" content="https://example.org/raft/manual/lesson-6.png?`,
 		"<main", "Chapter 6", `id="title"`, `data-definition="The leader`,
@@ -101,7 +101,7 @@ func TestTheBookOffersEachPuzzleOnce(t *testing.T) {
 func TestTheIntroductionOpensWithAModel(t *testing.T) {
 	page := string(buildOne(t, Options{Article: sampleArticle, Model: sampleModel}, "intro.html")["intro.html"])
 	if !regexp.MustCompile(`</h1>\s*<figure id="model"`).MatchString(page) {
-		t.Error("the title of the introduction has no model directly below it")
+		t.Error("the title of the introduction has no model directly below it, want <figure id=\"model\"> after </h1>")
 	}
 	if strings.Contains(page, "data-autoplay") {
 		t.Error("a film of the introduction starts by itself, want it to wait for the reader's choice")
@@ -123,7 +123,7 @@ func TestChaptersExercisesAndLessonsUseTheEssayLayout(t *testing.T) {
 	}
 	wantInOrder(t, files, "lesson-8.html", `<a class="find" href="whole-book.html#find">Search`)
 	if page := string(files["teaching.html"]); strings.Contains(page, "essay") {
-		t.Error("teaching.html has the page of an essay, want that of the manual")
+		t.Error("teaching.html contains \"essay\", want the manual's ordinary layout")
 	}
 }
 
@@ -220,7 +220,7 @@ func TestTheOnePageBookHasEveryChapterAndUniqueAnchors(t *testing.T) {
 	}
 }
 
-func TestOnlyThePageThatIsWrittenIsDrawn(t *testing.T) {
+func TestRenderingAPageDrawsOnlyItsOwnFigures(t *testing.T) {
 	drawn := map[string]bool{}
 	o := Options{Course: []scenarios.Scenario{scenarios.New("a", ""), scenarios.New("b", "")}}
 	o.Article = func(s scenarios.Scenario, requests []article.Request) (article.Article, error) {
@@ -231,7 +231,7 @@ func TestOnlyThePageThatIsWrittenIsDrawn(t *testing.T) {
 	}
 	files, err := Files(raftarium.Source, o)
 	if err != nil {
-		t.Fatal(err)
+		t.Fatalf("listing the manual's files: %v", err)
 	}
 	_, err = files["course-b.html"]()
 	expect.Equal(t, "the error of course-b.html", err, nil)

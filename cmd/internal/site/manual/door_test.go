@@ -6,7 +6,7 @@ import (
 	"testing"
 )
 
-func TestTheExercisesBeginWithTheWayToGetThem(t *testing.T) {
+func TestTheExercisesPageStartsWithHowToGetThem(t *testing.T) {
 	for source, want := range map[string]string{
 		"":                                "the owner of this site",
 		"https://example.org/files":       `<a href="https://example.org/files">raftarium's source`,

@@ -34,11 +34,11 @@ func chapterPage(t *testing.T, text string) map[string][]byte {
 	}
 	files, err := Files(withChapter(text), Options{Article: describe})
 	if err != nil {
-		t.Fatal(err)
+		t.Fatalf("reading the chapter %q: %v", text, err)
 	}
 	page, err := files["lesson-6.html"]()
 	if err != nil {
-		t.Fatal(err)
+		t.Fatalf("rendering the chapter %q: %v", text, err)
 	}
 	return map[string][]byte{"page": page}
 }
@@ -50,7 +50,7 @@ func TestAnExperimentOpensWithNothingChosen(t *testing.T) {
 	wantInOrder(t, files, "page", `class="runs experiment prediction"`, `class="result">A wins`, `class="result">B wins`,
 		`class="option"`, "At 2ms. At 3ms. At 4ms.", `class="option default"`, "Another end",
 		`class="opening"`, "<figure>", `leader. At 1ms."`, "Choose &lt;one&gt;.")
-	expect.Equal(t, "a run is chosen", strings.Contains(string(files["page"]), " checked"), false)
+	expect.Equal(t, "a choice is checked when the page opens", strings.Contains(string(files["page"]), " checked"), false)
 	expect.Equal(t, "tables left on the page", strings.Count(string(files["page"]), "<table"), 0)
 }
 

@@ -13,24 +13,24 @@ func TestAFilmsHashChangesWithItsScenarioAndItsSource(t *testing.T) {
 	edition := func(source fs.FS, lesson string) string {
 		files, err := Files(source, Options{Article: sampleArticle, Course: []scenarios.Scenario{scenarios.New("own", lesson)}})
 		if err != nil {
-			t.Fatal(err)
+			t.Fatalf("listing the manual's files with the lesson %q: %v", lesson, err)
 		}
 		page, err := files["course-own.html"]()
 		if err != nil {
-			t.Fatal(err)
+			t.Fatalf("rendering the lesson %q: %v", lesson, err)
 		}
 		return string(regexp.MustCompile(`data-edition="\w+"`).Find(page))
 	}
 
 	first := edition(raftarium.Source, "at 1s crash s2")
 	if again := edition(raftarium.Source, "at 1s crash s2"); first == "" || again != first {
-		t.Errorf("two builds of the same site have %q and %q, want one edition", first, again)
+		t.Errorf("two builds of the same site have %q and %q, want the same, non-empty data-edition", first, again)
 	}
 	if edition(raftarium.Source, "at 1s crash s3") == first {
-		t.Errorf("another scenario also has %v, want a new edition", first)
+		t.Errorf("after a change to the scenario, the page still has %v, want a new hash", first)
 	}
 	if edition(withChapter("Other beats."), "at 1s crash s2") == first {
-		t.Errorf("another source also has %v, want a new edition", first)
+		t.Errorf("after a change to a chapter, the page still has %v, want a new hash", first)
 	}
 }
 
@@ -38,7 +38,7 @@ func TestEachFileThatAPageLoadsHasAHashInItsAddress(t *testing.T) {
 	loaded := regexp.MustCompile(`(?:src|srcset|stylesheet" href)="([^"?]*)"`)
 	for name, data := range buildOnce(t) {
 		if match := loaded.FindSubmatch(data); match != nil && name != indexName {
-			t.Errorf("%s loads %s without an edition, want ?HASH after its name", name, match[1])
+			t.Errorf("%s loads %s without a hash, want ?HASH after its name", name, match[1])
 		}
 	}
 }

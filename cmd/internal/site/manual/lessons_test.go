@@ -79,7 +79,7 @@ func TestThePictureAfterAQuestionIsCovered(t *testing.T) {
 	}
 }
 
-func TestTheFiguresOfACourseBeyondTheLimitAreStill(t *testing.T) {
+func TestFiguresBeyondACoursesFilmLimitGetNoFilm(t *testing.T) {
 	const figuresPerLesson = 3
 	var notes strings.Builder
 	o := Options{Article: sampleArticle, Notes: &notes}
@@ -88,7 +88,7 @@ func TestTheFiguresOfACourseBeyondTheLimitAreStill(t *testing.T) {
 	}
 	files, err := Files(raftarium.Source, o)
 	if err != nil {
-		t.Fatal(err)
+		t.Fatalf("listing the manual's files: %v", err)
 	}
 
 	var figures, players, films int
@@ -98,7 +98,7 @@ func TestTheFiguresOfACourseBeyondTheLimitAreStill(t *testing.T) {
 		}
 		data, err := produce()
 		if err != nil {
-			t.Fatal(err)
+			t.Fatalf("rendering %s: %v", name, err)
 		}
 		figures += strings.Count(string(data), "<figure")
 		players += strings.Count(string(data), "data-film")

@@ -28,7 +28,7 @@ func build(t *testing.T, o Options) map[string][]byte {
 	t.Helper()
 	files, err := Build(raftarium.Source, o)
 	if err != nil {
-		t.Fatal(err)
+		t.Fatalf("building the manual: %v", err)
 	}
 	return files
 }
@@ -42,7 +42,7 @@ func buildOnce(t *testing.T) map[string][]byte {
 	t.Helper()
 	files, err := sampleManual()
 	if err != nil {
-		t.Fatal(err)
+		t.Fatalf("building the manual with sample figures: %v", err)
 	}
 	return files
 }
@@ -186,18 +186,18 @@ func TestTheIndexHasEachHeadingAndTheRowsOfTables(t *testing.T) {
 		for _, match := range heading.FindAllSubmatch(data, -1) {
 			headings++
 			if _, found := lines[name+"#"+string(match[1])]; !found {
-				t.Errorf("the index lacks %s#%s", name, match[1])
+				t.Errorf("the search index lacks %s#%s, want a section for each heading", name, match[1])
 			}
 		}
 	}
 	if len(entries) != headings {
-		t.Errorf("the index has %d sections, want %d", len(entries), headings)
+		t.Errorf("the search index has %d sections, want %d, one for each heading", len(entries), headings)
 	}
 	if got := lines["commands.html#raftarium-grade"]; !strings.Contains(got, "\n--seeds-from FILE · ") {
 		t.Errorf("the flags of grade are %q, want a line for --seeds-from", got)
 	}
 	if got := lines["course-own.html#question-1"]; got != "Who wins?\nAfterwards\nLater\nSuppose" {
-		t.Errorf("a question has the lines %q, want them without its answer", got)
+		t.Errorf("in the search index, a question has the lines %q, want them without its answer", got)
 	}
 }
 
@@ -218,7 +218,7 @@ func TestTheLogsOfAnExamOpenWithIdleClients(t *testing.T) {
 	}
 	start, err := link.Parse(html.UnescapeString(string(first[1])))
 	if err != nil {
-		t.Fatal(err)
+		t.Fatalf("parsing the link %s in exams.html: %v", first[1], err)
 	}
 	sc, err := script.Parse(strings.NewReader(start.Scenario), "the link")
 	if err != nil {
@@ -239,7 +239,7 @@ func TestEveryPageHasAnAudience(t *testing.T) {
 	}
 }
 
-func TestAnchorsAreThoseOfGitHub(t *testing.T) {
+func TestHeadingAnchorsMatchGitHubs(t *testing.T) {
 	used := anchors{}
 	for _, c := range [][2]string{{"1. Raft's log", "1-rafts-log"}, {"run --at", "run---at"}, {"Keys", "keys"}, {"Keys?", "keys-1"}} {
 		if got := used.add(c[0]); got != c[1] {

@@ -18,12 +18,12 @@ func TestAModelHasItsChallengeAndItsTable(t *testing.T) {
 	const table = "lesson-6.model.js"
 	producers, err := Files(withChapter("<!-- model: some -->\n\nIs `a<b`?\n"), Options{Model: sampleModel})
 	if err != nil {
-		t.Fatal(err)
+		t.Fatalf("reading a chapter with a model: %v", err)
 	}
 	files := map[string][]byte{}
 	for _, name := range []string{"lesson-6.html", table} {
 		if files[name], err = producers[name](); err != nil {
-			t.Fatal(err)
+			t.Fatalf("rendering %s: %v", name, err)
 		}
 	}
 	wantInOrder(t, files, "lesson-6.html", `data-model="some"`, table+"?", "<code>a&lt;b</code>?", "Guess", "Count", "<svg>wide", "It holds.")
@@ -45,6 +45,6 @@ func TestEachModelOfTheBookHasItsAnswer(t *testing.T) {
 	page := buildOne(t, Options{Model: sampleModel}, wholeBookPage)[wholeBookPage]
 	answers := regexp.MustCompile(`</figure>\s*<details class="answer" open>`).FindAll(page, -1)
 	if models := strings.Count(string(page), "data-model="); len(answers) != models || models == 0 {
-		t.Errorf("the book has %d answers directly below a model, want %d", len(answers), models)
+		t.Errorf("the book has %d answers directly below a model, want one for each of its %d models, and at least one", len(answers), models)
 	}
 }

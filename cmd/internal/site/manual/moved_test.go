@@ -105,10 +105,10 @@ func TestEveryReleasedAnchorLeadsToASection(t *testing.T) {
 		name, anchors, _ := strings.Cut(line, " ")
 		for anchor := range strings.FieldsSeq(anchors) {
 			if !strings.Contains(string(files[name]), ` id="`+anchor+`"`) {
-				t.Errorf("%s#%s is lost: add its new address to movedSections", name, anchor)
+				t.Errorf("%s#%s was released, but no longer exists: add its new address to movedSections", name, anchor)
 			}
 			if inBook, found := releasedInWholeBook(name, anchor); found && !strings.Contains(wholeBook, ` id="`+inBook+`"`) {
-				t.Errorf("%s#%s is lost: add its new address to movedSections", wholeBookPage, inBook)
+				t.Errorf("%s#%s was released, but no longer exists: add its new address to movedSections", wholeBookPage, inBook)
 			}
 		}
 	}

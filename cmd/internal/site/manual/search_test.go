@@ -20,14 +20,14 @@ func buildOne(t *testing.T, o Options, name string) map[string][]byte {
 	t.Helper()
 	files, err := Files(raftarium.Source, o)
 	if err != nil {
-		t.Fatal(err)
+		t.Fatalf("listing the manual's files: %v", err)
 	}
 	if files[name] == nil {
 		t.Fatalf("the manual has no file %s, which this test needs", name)
 	}
 	data, err := files[name]()
 	if err != nil {
-		t.Fatal(err)
+		t.Fatalf("rendering %s: %v", name, err)
 	}
 	return map[string][]byte{name: data}
 }
@@ -36,7 +36,7 @@ func readIndex(t *testing.T, files map[string][]byte) (x index) {
 	t.Helper()
 	_, text, _ := strings.Cut(string(files[indexName]), " = ")
 	if err := json.Unmarshal([]byte(text), &x); err != nil {
-		t.Fatal(err)
+		t.Fatalf("decoding the search index: %v", err)
 	}
 	return x
 }
@@ -62,7 +62,7 @@ func TestManualPagesNeitherOutrankAnswersNorAnswerUnrelatedQueries(t *testing.T)
 	slow.Test(t, "converts the manual and ranks many queries")
 	sections, err := Sections(raftarium.Source)
 	if err != nil {
-		t.Fatal(err)
+		t.Fatalf("listing the manual's sections: %v", err)
 	}
 	var pages []scenarios.Page
 	for _, s := range sections {
@@ -94,14 +94,14 @@ func TestANewIndexGetsANewAddress(t *testing.T) {
 	}
 	first := addressWith("Elections")
 	if again := addressWith("Elections"); again != first {
-		t.Errorf("the same edition has %s and %s, want one address", first, again)
+		t.Errorf("two builds of the same manual load %s and %s, want one address", first, again)
 	}
 	if second := addressWith("Logs"); second == first {
-		t.Errorf("two editions have %q, want different addresses", first)
+		t.Errorf("two manuals with different lesson titles both load %q, want different addresses", first)
 	}
 }
 
-func TestThePolicyAllowsTheScriptOfTheFrontPage(t *testing.T) {
+func TestTheContentSecurityPolicyAllowsTheFrontPagesScript(t *testing.T) {
 	files := buildOne(t, Options{}, frontPage)
 	script := regexp.MustCompile(`<script>(.+)</script>`).FindSubmatch(files[frontPage])
 	if script == nil {

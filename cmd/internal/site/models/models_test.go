@@ -124,7 +124,7 @@ func TestEachTableIsSmall(t *testing.T) {
 		table := newTable(m)
 		script, err := table.script()
 		if err != nil {
-			t.Fatal(err)
+			t.Fatalf("encoding the table of %s: %v", name, err)
 		}
 		var compressed bytes.Buffer
 		w := gzip.NewWriter(&compressed)

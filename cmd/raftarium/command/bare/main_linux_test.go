@@ -63,7 +63,7 @@ func TestAnInterruptedRunReportsAndEndsByTheSignal(t *testing.T) {
 			t.Errorf("got the signal %q and exit status %d, want an end by the signal %q", state.Signal(), state.ExitStatus(), sig)
 		}
 		expect.Equal(t, sig.String()+": error from decoding the report", json.Unmarshal([]byte(out), &r), nil)
-		expect.Equal(t, sig.String()+": interrupted", r.Interrupted, true)
+		expect.Equal(t, sig.String()+": the JSON field interrupted", r.Interrupted, true)
 		expect.Equal(t, sig.String()+": verdict.safety", r.Verdict.Safety, true)
 		// A program that stops the command receives its findings.
 		r = report{}
@@ -71,13 +71,13 @@ func TestAnInterruptedRunReportsAndEndsByTheSignal(t *testing.T) {
 		what := sig.String() + " after a violation: "
 		expect.Equal(t, what+"exit status", state.ExitStatus(), 3)
 		expect.Equal(t, what+"error from decoding the report", json.Unmarshal([]byte(out), &r), nil)
-		expect.Equal(t, what+"interrupted", r.Interrupted, true)
+		expect.Equal(t, what+"the JSON field interrupted", r.Interrupted, true)
 		expect.Equal(t, what+"verdict.safety", r.Verdict.Safety, false)
 	}
 }
 
 // A shell continues its loop unless the command ends by the signal.
-func TestOneInterruptEndsALoopOfTheShell(t *testing.T) {
+func TestOneInterruptEndsAShellLoop(t *testing.T) {
 	shell, err := exec.LookPath("bash") // other shells end with each interrupt
 	if err != nil {
 		shell = "/bin/sh"

@@ -34,7 +34,7 @@ func TestOnlyAFailureOfTheWindowRaisesAnAlert(t *testing.T) {
 			Alert: func(message string) { got += message },
 		})
 		if !strings.Contains(got, c.want) || (got == "") != (c.want == "") {
-			t.Errorf("%s: got the alert %q, want %q", c.name, got, c.want)
+			t.Errorf("%s: got the alert %q, want %q in it (empty for no alert)", c.name, got, c.want)
 		}
 	}
 }

@@ -74,7 +74,7 @@ func TestSharedPrefixOfCausesIsPrintedOnce(t *testing.T) {
 		r.checked.Violations = append(r.checked.Violations, check.Violation{})
 	}
 	if err := r.print(&b, postmortem.Style{}); err != nil {
-		t.Fatal(err)
+		t.Fatalf("printing the report: %v", err)
 	}
 	expect.Equal(t, "copies of the shared event b in\n"+b.String(), strings.Count(b.String(), "2s  b"), 1)
 	expect.Contains(t, "the report", b.String(), "(the same events as above, up to 3.000000s)\n", "4s  d2")
@@ -89,11 +89,11 @@ func TestContradictedEventIsNarrated(t *testing.T) {
 	}
 	sc, err := script.Parse(bytes.NewReader(text), "")
 	if err != nil {
-		t.Fatal(err)
+		t.Fatalf("parsing election-restriction.txt: %v", err)
 	}
 	causes, against, err := causesOf(program().Code, sc)
 	if err != nil || against == nil {
-		t.Fatalf("got %+v and the error %v, want a contradicted event", against, err)
+		t.Fatalf("got %+v and the error %v from causesOf, want a contradicted event", against, err)
 	}
 	if len(causes) == 0 || len(against.Causes) == 0 {
 		t.Fatalf("the violation has %d causes and the contradicted event %d, want some for both", len(causes), len(against.Causes))
@@ -132,7 +132,7 @@ func TestAChainSaysWhereTheMissingRuleMattered(t *testing.T) {
 			}
 			causes, _, err := causesOf(program().Code, sc)
 			if err != nil {
-				t.Fatal(err)
+				t.Fatalf("finding the violation's causes: %v", err)
 			}
 			at := slices.IndexFunc(texts(causes), func(line string) bool {
 				return !slices.ContainsFunc(c.want, func(part string) bool { return !strings.Contains(line, part) })
@@ -227,7 +227,7 @@ func TestFinalViolationsHaveCauses(t *testing.T) {
 	sc := &script.Scenario{Config: cfg}
 	s, err := cluster.Open(program().Code, sc, cluster.Options{})
 	if err != nil {
-		t.Fatal(err)
+		t.Fatalf("opening the run: %v", err)
 	}
 	if !s.AdvanceTo(netsim.Time(cfg.For)) || len(s.Final().Violations) == 0 {
 		t.Fatalf("setup: got the verdict %+v, want a violation only at the end of the run", s.Final())

@@ -166,7 +166,7 @@ func TestInterruptedRunReportsItsFindings(t *testing.T) {
 }
 
 // With a latency of a microsecond, there are many events in a tenth of a second.
-func TestARunIsInterruptedWithinAMomentOfVirtualTime(t *testing.T) {
+func TestAShortRunWithManyEventsCanBeInterrupted(t *testing.T) {
 	ctx, cancel := context.WithCancel(t.Context())
 	var stdout, stderr bytes.Buffer
 	Main(ctx, program(), []string{"run", "--explain", "--latency", "1us", "--disk", "0", "--clients", "50", "--election", "4ms..8ms", "--heartbeat", "1ms", "--for", "99ms"}, Streams{
@@ -179,7 +179,7 @@ func TestRulesAreListedWithNothingMissing(t *testing.T) {
 	_, stdout, _ := command(t.Context(), program(), "", false, "rules", "--json")
 	var list []map[string]any
 	if err := json.Unmarshal([]byte(stdout), &list); err != nil {
-		t.Fatal(err)
+		t.Fatalf("decoding the output of rules --json, %q: %v", stdout, err)
 	}
 	if len(list) < 20 {
 		t.Errorf("got %d rules, want at least 20", len(list))

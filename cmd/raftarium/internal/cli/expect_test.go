@@ -84,12 +84,12 @@ func TestFailedExpectationNamesTheExtensionsThatAreOn(t *testing.T) {
 			_, rest, _ := strings.Cut(out, "extensions that are on: ")
 			named, _, _ := strings.Cut(rest, "\n")
 			expect.Equal(t, "the extensions named in\n"+out, named, c.extensions)
-			expect.Equal(t, "suggests --explain", strings.Contains(out, "add --explain"), c.suggestsExplain)
+			expect.Equal(t, "\"add --explain\" appears in\n"+out, strings.Contains(out, "add --explain"), c.suggestsExplain)
 		})
 	}
 }
 
-func TestExplainTellsTenThousandNotesOfOneInstant(t *testing.T) {
+func TestExplainPrintsTenThousandSimultaneousNotes(t *testing.T) {
 	slow.Test(t, "needs a large run")
 	_, out, _ := command(t.Context(), program(), lectureHeader+strings.Repeat("at 1s note שלום\n", 10_000), false, "run", "-", "--explain")
 	expect.Equal(t, "notes in the output", strings.Count(out, "שלום"), 10_000)
@@ -101,7 +101,7 @@ func TestRunAcceptsAScenarioNameAndSuggestsOneForATypo(t *testing.T) {
 	}
 }
 
-func TestTheWindowOpensALessonByItsNameUnlessAFileHasIt(t *testing.T) {
+func TestTheWindowPrefersAFileToALessonOfTheSameName(t *testing.T) {
 	t.Chdir(t.TempDir())
 	if err := os.WriteFile("lesson-2", []byte("# Mine\nseed 2"), 0o644); err != nil {
 		t.Fatal(err)
@@ -111,7 +111,7 @@ func TestTheWindowOpensALessonByItsNameUnlessAFileHasIt(t *testing.T) {
 	}
 	o, err := resolveOpening(t.Context(), program(), openOptions{scenario: "lesson-2"}, Streams{})
 	if err != nil {
-		t.Fatal(err)
+		t.Fatalf("opening the file lesson-2: %v", err)
 	}
 	if expect.Equal(t, "the address of the file lesson-2", o.Address, "") {
 		expect.Equal(t, "the scenario of the file lesson-2", o.Scenario.Source.Text, "# Mine\nseed 2")

@@ -17,11 +17,11 @@ func withFailure(t *testing.T, text string, f failedtest.Failure) string {
 	t.Helper()
 	sc, err := script.Parse(strings.NewReader(text), "")
 	if err != nil {
-		t.Fatal(err)
+		t.Fatalf("parsing %q: %v", text, err)
 	}
 	s, err := cluster.Open(program().Code, sc, cluster.Options{})
 	if err != nil {
-		t.Fatal(err)
+		t.Fatalf("opening %q: %v", text, err)
 	}
 	s.AdvanceTo(netsim.Time(sc.Config.For))
 	var view cluster.View
@@ -78,8 +78,8 @@ func TestRunMentionsAFailedTestOnlyInItsOwnRun(t *testing.T) {
 	} {
 		r := invoke(t, c.file, "run", "-", c.flag)
 		r.wantStatus(StatusOK)
-		expect.Equal(t, c.flag+": prints the test's message", strings.Contains(r.stdout, "the message"), c.mentions)
-		expect.Equal(t, c.flag+": notes that the run differs", strings.Contains(r.stderr, note), c.differs)
+		expect.Equal(t, c.flag+": the test's message appears in\n"+r.stdout, strings.Contains(r.stdout, "the message"), c.mentions)
+		expect.Equal(t, c.flag+": the note that the run differs appears in\n"+r.stderr, strings.Contains(r.stderr, note), c.differs)
 	}
 }
 
@@ -87,11 +87,11 @@ func TestTheFileOfAFailedTestOpensWithItsComment(t *testing.T) {
 	file := withFailure(t, busyRun, failedtest.Failure{})
 	run, err := resolveOpening(t.Context(), program(), openOptions{scenario: "-", at: "2s"}, Streams{In: strings.NewReader(file)})
 	if err != nil {
-		t.Fatal(err)
+		t.Fatalf("opening the failed test's file at 2s: %v", err)
 	}
 	start, err := link.Parse(run.Address)
 	if err != nil {
-		t.Fatal(err)
+		t.Fatalf("parsing the address %q: %v", run.Address, err)
 	}
 	expect.Equal(t, "the scenario in the address", start.Scenario, file)
 	expect.Equal(t, "the time in the address", start.At.String(), "2s")

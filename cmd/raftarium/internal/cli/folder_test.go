@@ -25,7 +25,7 @@ func folderWith(t *testing.T, files map[string]string) string {
 	return dir
 }
 
-func TestAFolderIsACourseInTheOrderOfItsNames(t *testing.T) {
+func TestACourseListsItsFilesInNaturalOrder(t *testing.T) {
 	dir := folderWith(t, map[string]string{
 		"a-10.txt": "seed 10", "A-2.RAFT": "\ufeff# Wahl\r\nseed 2", "a.txt": "seed 1", "README.txt": "prose", "._a.txt": "\x00", "slides.pdf": "%",
 	})
@@ -102,7 +102,7 @@ func TestAFolderIsRefusedIfATaskFailsInRun(t *testing.T) {
 	}
 }
 
-func TestAFolderDoesNotPlayAVeryLongTask(t *testing.T) {
+func TestReadCourseSkipsCheckingAVeryLongTask(t *testing.T) {
 	slow.Test(t, "runs until it reaches a limit")
 	const task = "at 1s turn 10s\nat 1s move timeout\nat 1s goal s2 leads \"Won.\"\nat 1s solution Time out S1, Time out S3, Time out S4, Time out S2\nat 1s note Elect S2.\n"
 	dir := folderWith(t, map[string]string{"a.txt": "servers 15\nworkload none\nheartbeat 1ms\nfor 1s\n" + task})

@@ -28,7 +28,7 @@ func TestScenariosAreRecognizedAndOnlyUneditedSavesCountAsGenerated(t *testing.T
 		}
 		var saved strings.Builder
 		if _, err := sc.WriteTo(&saved); err != nil {
-			t.Fatal(err)
+			t.Fatalf("saving %s: %v", file.File(), err)
 		}
 		expect.Equal(t, file.File()+" counts as generated after WriteTo", isGeneratedScenario(saved.String()), true)
 		expect.Equal(t, file.File()+" counts as generated after a user adds a comment", isGeneratedScenario(saved.String()+"# mine\n"), false)
@@ -42,7 +42,7 @@ func TestHistoryFilesAreRecognizedAsInput(t *testing.T) {
 	}
 }
 
-func TestAnInputMayHaveAMistakeButProseIsNoInput(t *testing.T) {
+func TestInputKindToleratesTyposButRejectsProse(t *testing.T) {
 	for text, want := range map[string]string{
 		"# mine\nservers 3\nat 1s carsh s1\n":      scenarioInput,
 		"c1 0 4 put x 1\nc2 5 6 gte x\n":           historyInput,
@@ -61,7 +61,7 @@ func TestALabelledPNGIsValid(t *testing.T) {
 	}
 	name := filepath.Join(t.TempDir(), "a.png")
 	if err := saveImage(name, plain.Bytes(), io.Discard); err != nil {
-		t.Fatal(err)
+		t.Fatalf("saving the PNG: %v", err)
 	}
 
 	_, err := png.Decode(strings.NewReader(outfile.Peek(name)))

@@ -15,7 +15,7 @@ import (
 	"raftarium/netsim/cluster/hunt"
 )
 
-func TestASlowHuntCountsSecondsForEachSeed(t *testing.T) {
+func TestASlowHuntShowsItsRateInSecondsPerSeed(t *testing.T) {
 	for _, c := range []struct {
 		done uint64
 		in   time.Duration
@@ -63,12 +63,12 @@ func TestHuntNamesAnUndecidedSeed(t *testing.T) {
 		trial.Scenario = hunt.Scenario(hunt.Default(program().Code), trial.Seed)
 		trial.Verdict = check.Verdict{Safety: true, ExactlyOnce: true, Linearizable: check.Unknown}
 		if err := tr.record(&trial); err != nil {
-			t.Fatal(err)
+			t.Fatalf("recording seed 13 with --json=%t: %v", json, err)
 		}
 		expect.Contains(t, fmt.Sprintf("the output with --json=%t", json), out.String(), "raftarium hunt --from 13 --seeds 1")
 		expect.Equal(t, fmt.Sprintf("undecided seeds with --json=%t", json), tr.summary.Undecided, 1)
 		if err := tr.saveUndecided(); err != nil {
-			t.Fatal(err)
+			t.Fatalf("saving the undecided run with --json=%t: %v", json, err)
 		}
 		if text, err := os.ReadFile(tr.flags.out); err != nil || !strings.Contains(string(text), "seed 13\n") {
 			t.Errorf("got the saved scenario %q and the error %v, want seed 13 in it", text, err)

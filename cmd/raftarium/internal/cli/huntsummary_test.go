@@ -23,7 +23,7 @@ func summaryOf(t *testing.T, judged []check.Property, from uint64, progress ...c
 		trial.Verdict = check.Verdict{Safety: true, ExactlyOnce: true, Linearizable: check.Yes, Progress: answer, Judged: judged}
 		trial.Verdict.Stall = strings.Repeat("slow ", int(trial.Seed))
 		if err := tr.record(&trial); err != nil {
-			t.Fatal(err)
+			t.Fatalf("recording seed %d: %v", trial.Seed, err)
 		}
 	}
 	tr.summary.finalizeStatus()
@@ -60,14 +60,14 @@ func TestMergeKeepsTheLowestSeedThatIsNotJudged(t *testing.T) {
 	} {
 		text, err := json.Marshal(shard)
 		if err != nil {
-			t.Fatal(err)
+			t.Fatalf("encoding the shard %+v: %v", shard, err)
 		}
 		var read huntSummary
 		if err := json.Unmarshal(text, &read); err != nil {
-			t.Fatal(err)
+			t.Fatalf("decoding the shard %s: %v", text, err)
 		}
 		if err := m.add("shard", &read); err != nil {
-			t.Fatal(err)
+			t.Fatalf("merging the shard %s: %v", text, err)
 		}
 	}
 

@@ -48,7 +48,7 @@ func TestMergeReadsShardsInUTF16(t *testing.T) {
 	r.wantInStderr("no file matches it")
 }
 
-func TestBuiltInScenariosRunByNameUnlessAFileHasIt(t *testing.T) {
+func TestBuiltInScenariosRunByNameUnlessAFileShadowsThem(t *testing.T) {
 	t.Chdir(t.TempDir())
 	for _, name := range []string{"figure8.txt", "figure8", "docs/scenarios/figure8.txt", `.\Figure8.TXT`} {
 		r := invoke(t, "", "run", name, "--for", "1s")
@@ -88,7 +88,7 @@ func TestStepsThatCouldNotBeDoneAreReported(t *testing.T) {
 		Count   int      `json:"not_done_count"`
 	}
 	if err := json.Unmarshal([]byte(stdout), &got); err != nil {
-		t.Fatal(err)
+		t.Fatalf("decoding the report %q: %v", stdout, err)
 	}
 	expect.Equal(t, "not_done_count", got.Count, 25)
 	if len(got.NotDone) != 10 {
@@ -117,7 +117,7 @@ func TestDropTakesTheNumberInTheTrace(t *testing.T) {
 		for text := range strings.Lines(string(data)) {
 			var l traceLine
 			if err := json.Unmarshal([]byte(text), &l); err != nil {
-				t.Fatal(err)
+				t.Fatalf("decoding the trace line %q: %v", text, err)
 			}
 			lines = append(lines, l)
 		}

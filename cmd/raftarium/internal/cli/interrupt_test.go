@@ -53,7 +53,7 @@ func TestInterruptedHuntKeepsItsFindings(t *testing.T) {
 	lines := slices.Collect(strings.Lines(r.stdout))
 	var sum huntSummary
 	if err := json.Unmarshal([]byte(lines[len(lines)-1]), &sum); err != nil {
-		t.Fatal(err)
+		t.Fatalf("decoding the last line of %q: %v", r.stdout, err)
 	}
 	expect.Equal(t, "the last line is a summary", sum.Summary, true)
 	expect.Equal(t, "the summary's status", namedStatus(sum.Status), StatusUnsafe)
@@ -94,7 +94,7 @@ func TestAHuntThatCannotBeWrittenStopsEarly(t *testing.T) {
 		t.Fatal("setup: a hunt of one seed made no machines, want some to compare with")
 	}
 	if got := count(full{}, "60"); got > 10*one {
-		t.Errorf("a hunt of 60 seeds made %d machines, want at most %d, which is ten seeds' worth", got, 10*one)
+		t.Errorf("with a failing stdout, a hunt of 60 seeds made %d machines, want at most %d, which is ten seeds' worth", got, 10*one)
 	}
 }
 

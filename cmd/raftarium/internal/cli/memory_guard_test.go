@@ -28,7 +28,7 @@ func TestARunStopsBeforeTheMemoryRunsOut(t *testing.T) {
 	status, stdout, stderr := command(withGrowingMemory(t), program(), "", false, "run", "--for", "10h", "--json")
 	var got report
 	if err := json.Unmarshal([]byte(stdout), &got); err != nil {
-		t.Fatal(err)
+		t.Fatalf("decoding the report (stderr: %q): %v", stderr, err)
 	}
 	// There is a check after each memoryCheckEvents events, and the eighth one exceeds the limit.
 	if got.Events < 8*memoryCheckEvents || got.Events > 9*memoryCheckEvents+chunkEvents {

@@ -7,7 +7,7 @@ import (
 	"raftarium/internal/testutil/expect"
 )
 
-func TestTheLimitOfAContainerIsTheLowestOfItsGroups(t *testing.T) {
+func TestTheMemoryLimitIsTheLowestCgroupLimit(t *testing.T) {
 	files := map[string]string{
 		"/sys/fs/cgroup/memory.max":                            "max\n",
 		"/sys/fs/cgroup/user/memory.max":                       "900\n",

@@ -22,7 +22,7 @@ func TestANoteSaysWhyFaultsAreMissing(t *testing.T) {
 	} {
 		sc, err := script.Parse(strings.NewReader(settings), "")
 		if err != nil {
-			t.Fatal(err)
+			t.Fatalf("parsing %q: %v", settings, err)
 		}
 		got := strings.Join(missingFaultNotes(sc.Config), "\n")
 		if !regexp.MustCompile(want).MatchString(got) {

@@ -49,11 +49,11 @@ func travelTo(t *testing.T, start link.Start) *travel.Run {
 	t.Helper()
 	sc, err := script.Parse(strings.NewReader(start.Scenario), "link")
 	if err != nil {
-		t.Fatal(err)
+		t.Fatalf("parsing the link's scenario %q: %v", start.Scenario, err)
 	}
 	r, err := travel.Open(program().Code, sc, travel.Options{})
 	if err != nil {
-		t.Fatal(err)
+		t.Fatalf("opening the link's scenario %q: %v", start.Scenario, err)
 	}
 	if start.Events > 0 {
 		r.SeekMoment(travel.Moment{Events: netsim.EventID(start.Events), At: netsim.Time(start.At)})

@@ -11,7 +11,7 @@ import (
 )
 
 // Two flags may name the same file with different names, before it exists.
-func TestTraceAndHistoryAreNotOneFileUnderTwoNames(t *testing.T) {
+func TestTraceAndHistoryRefuseToShareAFile(t *testing.T) {
 	dir := t.TempDir()
 	t.Chdir(dir)
 	wantRefusal := func(t *testing.T, names ...string) {

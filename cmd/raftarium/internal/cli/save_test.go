@@ -9,7 +9,7 @@ import (
 )
 
 // On a machine with many users, the usual file of a hunt may belong to another user.
-func TestAHuntWritesItsScenarioBesideOneThatItMayNotOverwrite(t *testing.T) {
+func TestAHuntSavesUnderANewNameIfTheUsualOneIsTaken(t *testing.T) {
 	dir := t.TempDir()
 	t.Setenv("TMPDIR", dir)
 	t.Setenv("TMP", dir) // for Windows
@@ -32,7 +32,7 @@ func TestAHuntWritesItsScenarioBesideOneThatItMayNotOverwrite(t *testing.T) {
 	}
 	file, err := saveScenario("", 7, []byte("servers 3\n"), io.Discard)
 	if err != nil {
-		t.Fatal(err)
+		t.Fatalf("saving with a folder in the way: %v", err)
 	}
 	if text, err := os.ReadFile(file); err != nil || string(text) != "servers 3\n" {
 		t.Errorf("with a folder in the way, %s holds %q (error: %v), want `servers 3`", file, text, err)
@@ -72,7 +72,7 @@ func TestMergeRefusesSeedsOutsideTheHuntsRange(t *testing.T) {
 	r.wantInStdout("18446744073709551614 lower seeds were not tried")
 }
 
-func TestAMergeDoesNotTakeFlagsOfAHunt(t *testing.T) {
+func TestMergeRefusesOtherHuntFlags(t *testing.T) {
 	r := invoke(t, "", "hunt", "--merge", "-", "--seeds", "7", "--without", "batching", "--json")
 	r.wantStatus(StatusMisuse)
 	r.wantInStderr("--seeds --without with --merge")

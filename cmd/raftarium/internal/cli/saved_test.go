@@ -23,7 +23,7 @@ func TestRunReportsALinkOfAnotherVersion(t *testing.T) {
 	}
 	s, err := failure.After(t.Context(), program().Code, sc, 3)
 	if err != nil {
-		t.Fatal(err)
+		t.Fatalf("playing the first 3 events: %v", err)
 	}
 	for digest, differs := range map[string]bool{failure.Digest(s): false, "00000000": true} {
 		address := failure.Link(link.Start{Scenario: text, At: s.Now().Duration(), Events: 3, Digest: digest})
@@ -31,8 +31,8 @@ func TestRunReportsALinkOfAnotherVersion(t *testing.T) {
 			r := invoke(t, "", "run", address, "--json", flag)
 			r.wantStatus(StatusOK)
 			what := "digest " + digest + " with " + flag
-			expect.Equal(t, what+": warns of a different run", strings.Contains(r.stderr, "different run"), differs)
-			expect.Equal(t, what+": has link_differs", strings.Contains(r.stdout, "link_differs"), differs)
+			expect.Equal(t, what+": \"different run\" appears in\n"+r.stderr, strings.Contains(r.stderr, "different run"), differs)
+			expect.Equal(t, what+": link_differs appears in\n"+r.stdout, strings.Contains(r.stdout, "link_differs"), differs)
 		}
 	}
 }

@@ -66,7 +66,7 @@ func TestThePosterShowsTheStartAndIsOptional(t *testing.T) {
 		var notes strings.Builder
 		site, err := withPoster(t.Context(), plain, p, "open=appends", Streams{Err: &notes})
 		if err != nil {
-			t.Fatal(err)
+			t.Fatalf("withPoster, when drawing returns the error %v: %v", failure, err)
 		}
 		shown := strings.Contains(string(site.Files[0].Data), base64.StdEncoding.EncodeToString([]byte("open=appends")))
 		expect.Equal(t, fmt.Sprintf("with the error %v, the page has a poster", failure), shown, failure == nil)

@@ -24,7 +24,7 @@ func TestTheServiceOfALabIsGraded(t *testing.T) {
 		Dirs: []string{"../mitlab/testdata/small"}, Seeds: []uint64{1}, Limits: lab.DefaultLimits, Scenarios: t.TempDir(),
 	})
 	if err != nil {
-		t.Fatal(err)
+		t.Fatalf("grading the small lab: %v", err)
 	}
 	retry, restore := all[0].Tests[9], all[0].Tests[14]
 	expect.Equal(t, "points for the Raft", all[0].Exercises[0].Points, 80)
@@ -61,7 +61,7 @@ func TestTreesOfTheMITLabsAreGraded(t *testing.T) {
 		Seeds: []uint64{1}, Limits: lab.DefaultLimits, Scenarios: t.TempDir(),
 	})
 	if err != nil {
-		t.Fatal(err)
+		t.Fatalf("grading the small lab and an empty one: %v", err)
 	}
 	election, persistence := all[0].Tests[0], all[0].Tests[5]
 	expect.Equal(t, "election passed ("+election.Reason+")", election.Passed, true)
@@ -138,7 +138,7 @@ func TestDifferentExercisesAreReported(t *testing.T) {
 		}
 		var page strings.Builder
 		if err := WriteHTML(&page, all); err != nil {
-			t.Fatal(err)
+			t.Fatalf("writing the page for %q: %v", c.class, err)
 		}
 		expect.Contains(t, fmt.Sprintf("the page for %q", c.class), page.String(), c.want)
 		expect.Equal(t, fmt.Sprintf("the page for %q warns of different exercises", c.class), strings.Contains(page.String(), "different exercises"), c.want != "")
@@ -204,6 +204,6 @@ func TestLooseFilesInsideTheTeachersLabEarnNoPointsFromTheTeachersRaft(t *testin
 
 	all, _ := gradeWithNotes(t, Options{Dirs: []string{ann}, Exercises: []string{labExercise}, Limits: lab.DefaultLimits})
 	if s := all[0]; s.Points != 0 || s.NotGraded != s.Of {
-		t.Errorf("got %s, want no grade", s.Score())
+		t.Errorf("with only util.go handed in: got %s, want no grade", s.Score())
 	}
 }

@@ -26,10 +26,10 @@ func TestOneSlipKeepsTheCreditOfOtherStepsInAllOutputs(t *testing.T) {
 	var text strings.Builder
 	WriteText(&text, all)
 	outputs := []string{page, text.String()}
-	for _, write := range []func(io.Writer, []Submission) error{WriteGradescope, WriteHTML} {
+	for i, write := range []func(io.Writer, []Submission) error{WriteGradescope, WriteHTML} {
 		var out strings.Builder
 		if err := write(&out, all); err != nil {
-			t.Fatal(err)
+			t.Fatalf("writing the %s report: %v", []string{"Gradescope", "HTML"}[i], err)
 		}
 		outputs = append(outputs, out.String())
 	}

@@ -35,10 +35,10 @@ func expectSample(t *testing.T, got, sample string) {
 	}
 }
 
-func TestTheTableLeavesPointsEmptyThatCouldNotBeGraded(t *testing.T) {
+func TestTheCSVLeavesUngradedPointsBlank(t *testing.T) {
 	var text strings.Builder
 	if err := WriteCSV(&text, class()); err != nil {
-		t.Fatal(err)
+		t.Fatalf("writing the table: %v", err)
 	}
 	if strings.Count(text.String(), "\r\n") != 5 {
 		t.Errorf("got %q, want five lines that end with CR LF", &text)
@@ -54,7 +54,7 @@ func TestNoCSVCellBecomesASpreadsheetFormula(t *testing.T) {
 		s.student = identify(text.Draw(t, "student") + "_101_assignsubmission_file")
 		var table strings.Builder
 		if err := WriteCSV(&table, []Submission{s}); err != nil {
-			t.Fatal(err)
+			t.Fatalf("writing the table for %q: %v", s.Name, err)
 		}
 		for _, separator := range ",;\t" {
 			r := csv.NewReader(strings.NewReader(table.String()))
@@ -80,7 +80,7 @@ func TestNoCSVCellBecomesASpreadsheetFormula(t *testing.T) {
 	})
 }
 
-func TestTheTableHasTheStudentsOfAPlatform(t *testing.T) {
+func TestTheCSVHasTheNameAndIDFromMoodleOrCanvas(t *testing.T) {
 	for path, want := range map[string]string{
 		"download/Ann Lee_101_assignsubmission_file":                             `"Ann Lee",101`,
 		"download/Ann Lee_101_assignsubmission_file_":                            `"Ann Lee",101`,
@@ -96,7 +96,7 @@ func TestTheTableHasTheStudentsOfAPlatform(t *testing.T) {
 		var text strings.Builder
 		all := []Submission{{Name: "a", student: identify(path)}, {Name: "b", student: identify("b_1_2_work.zip")}}
 		if err := WriteCSV(&text, all); err != nil {
-			t.Fatal(err)
+			t.Fatalf("writing the table for %s: %v", path, err)
 		}
 		if want := "\ufeffsubmission,total,possible,note,student,id\r\n\"a\",0,0,," + want + "\r\n"; !strings.HasPrefix(text.String(), want) {
 			t.Errorf("the upload %s gives the table %q, want %q at its start", path, &text, want)

@@ -14,7 +14,7 @@ import (
 	"raftarium/tests/exercises/lab"
 )
 
-func TestAnErrorThatTheSkeletonHasTooGivesNoGrade(t *testing.T) {
+func TestABuildErrorThatAlsoBreaksTheSkeletonGivesNoGrade(t *testing.T) {
 	brokenGo(t, "tests/exercises/01-election/main.go:5:2: module cache not found")
 	dir := submit(t, "alice", map[string]int{election: 1}, nil)
 	if all, err := Run(t.Context(), Options{Dirs: []string{dir}, Exercises: []string{election}}); err == nil {
@@ -77,12 +77,12 @@ func TestAFailedBuildGivesNoGradeIfTheSolutionMayBeElsewhere(t *testing.T) {
 		k.copies = open(t, c.dir).copies[election]
 		got := k.whyUncertain("it does not compile")
 		if !strings.Contains(got, c.want) || (got == "") != (c.want == "") {
-			t.Errorf("%s: got the advice %q, want %q", c.name, got, c.want)
+			t.Errorf("%s: got the advice %q, want %q in it (empty for no advice)", c.name, got, c.want)
 		}
 	}
 }
 
-func TestLostPointsBesideAnotherCopyAreNeverSilent(t *testing.T) {
+func TestASecondCopyIsMentionedWheneverPointsAreLost(t *testing.T) {
 	slow.Test(t, "builds nine programs")
 	const lateMistake = "\tif n.term > 3 {\n\t\tpanic(0)\n\t}\n"
 	for _, place := range []string{"node.go", election + " (1)/node.go", "handout/tests/exercises/" + election + "/node.go"} {

@@ -62,11 +62,11 @@ func TestOnlyTheCodeChangesAFingerprint(t *testing.T) {
 		numbers := rapid.SliceOfN(rapid.IntRange(1, 9), 6, 6).Draw(t, "numbers")
 		first := drawCode(t, numbers)
 		if second := drawCode(t, numbers); fingerprintOf(first) != fingerprintOf(second) {
-			t.Fatalf("got two fingerprints, want one for\n%s\n%s", first, second)
+			t.Fatalf("got different fingerprints, want the same for two layouts of the same code:\n%s\n%s", first, second)
 		}
 		numbers[rapid.IntRange(0, 5).Draw(t, "changed")]++
 		if other := drawCode(t, numbers); fingerprintOf(first) == fingerprintOf(other) {
-			t.Fatalf("got one fingerprint, want two for\n%s\n%s", first, other)
+			t.Fatalf("got the same fingerprint, want different ones after a number changes:\n%s\n%s", first, other)
 		}
 	})
 }
@@ -143,7 +143,7 @@ func TestEqualCodeWithinOneStudentOrGroupIsNotListed(t *testing.T) {
 func TestOurSolutionOfALaterExerciseIsListed(t *testing.T) {
 	files, err := reference.Files(5, "main")
 	if err != nil {
-		t.Fatal(err)
+		t.Fatalf("reading our solution to exercise 5: %v", err)
 	}
 	files["notes.go"] = []byte("//go:build !headless\npackage main\nfunc (")
 	s := copyOf("ann", election, 30, ownWork)

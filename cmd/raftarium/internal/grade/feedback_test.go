@@ -37,7 +37,7 @@ func pageOf(t rapid.TB, s *Submission) string {
 	t.Helper()
 	var page strings.Builder
 	if err := feedbackTemplate.Execute(&page, s.feedback()); err != nil {
-		t.Fatal(err)
+		t.Fatalf("writing the feedback page of %q: %v", s.Name, err)
 	}
 	return page.String()
 }
@@ -93,7 +93,7 @@ func TestStudentsSeeNoSeedAndNoPath(t *testing.T) {
 
 		var results strings.Builder
 		if err := errors.Join(WriteGradescope(&results, []Submission{s}), WriteGradescope(&results, []Submission{unusable})); err != nil {
-			t.Fatal(err)
+			t.Fatalf("writing Gradescope's results with the text %q: %v", text, err)
 		}
 		expectParts(t, results.String(), []string{"S1 leads"}, private)
 	})
@@ -117,7 +117,7 @@ func TestTheRedactorKeepsOrdinaryReasons(t *testing.T) {
 	}
 }
 
-func TestTheNameOfAFolderRemovesNoOtherWords(t *testing.T) {
+func TestTheRedactorKeepsWordsThatMatchAFoldersName(t *testing.T) {
 	reasons := []string{"node.go imports os/exec", "S1 has 2/3 of the votes", "try 27 (kvraft/client.go:59) fails", "the leader and/or a client"}
 	folder := rapid.SampledFrom([]string{"os", "2", "kvraft", "and", "course"})
 	rapid.Check(t, func(t *rapid.T) {

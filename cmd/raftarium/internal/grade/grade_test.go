@@ -31,7 +31,7 @@ func submit(t testing.TB, name string, folders map[string]int, change func(file,
 	for folder, number := range folders {
 		files, err := reference.Files(number, "main")
 		if err != nil {
-			t.Fatal(err)
+			t.Fatalf("reading our solution to exercise %d: %v", number, err)
 		}
 		if err := os.MkdirAll(filepath.Join(dir, folder), 0o777); err != nil {
 			t.Fatal(err)
@@ -71,7 +71,7 @@ func grade(t testing.TB, o Options) []Submission {
 	}
 	all, err := Run(t.Context(), o)
 	if err != nil {
-		t.Fatal(err)
+		t.Fatalf("grading %q: %v", o.Dirs, err)
 	}
 	return all
 }
@@ -162,7 +162,7 @@ func noise() {
 		dir := submit(t, "noisy", map[string]int{"01-election": 1}, replace(t, "election.go", stand, stand+"\tnoise()\n"))
 		write(t, filepath.Join(dir, "01-election", "noise.go"), []byte(noise+"func init() { "+setup+" }\n"))
 		s := grade(t, Options{Dirs: []string{dir}, Exercises: []string{"01-election"}})[0]
-		expectFullMarks(t, "after "+setup, s)
+		expectFullMarks(t, "a solution whose init runs "+setup, s)
 	}
 }
 
@@ -255,12 +255,13 @@ func TestLinksAreRefused(t *testing.T) {
 		name + " is a symbolic link, which the grader doesn't follow: hand in the folder itself",
 		name + " is a symbolic link, which the grader doesn't follow: hand in the folder itself",
 	} {
+		kind := []string{"a linked file", "a linked folder", "a dangling link"}[i]
 		if len(all[i].Tests) == 0 {
-			t.Errorf("got the submission %+v, want tests that fail because %s", all[i], want)
+			t.Errorf("%s: got the submission %+v, want failed tests in it", kind, all[i])
 		}
 		for _, test := range all[i].Tests {
-			expect.Equal(t, all[i].Name+" passed "+test.Name, test.Passed, false)
-			expect.Equal(t, "why "+all[i].Name+" failed "+test.Name, test.Reason, want)
+			expect.Equal(t, kind+": "+test.Name+" passed", test.Passed, false)
+			expect.Equal(t, kind+": why "+test.Name+" failed", test.Reason, want)
 		}
 	}
 	if err := checkSubmissions([]string{folder, gone}); err != nil {
@@ -365,7 +366,7 @@ func answers(t testing.TB) (right, half string) {
 	for i := range code.Bugs {
 		s, err := bug.Solve(code, &code.Bugs[i])
 		if err != nil {
-			t.Fatal(err)
+			t.Fatalf("solving the bug %s: %v", code.Bugs[i].Name, err)
 		}
 		right += fmt.Sprintf("\t%q: {%q, %d, %q},\n", code.Bugs[i].Name, s.Violation.Property, s.First.ID, s.Rule.Name)
 		half += fmt.Sprintf("\t%q: {property: %q, event: %d},\n", code.Bugs[i].Name, s.Violation.Property, s.First.ID)
@@ -433,7 +434,7 @@ func TestReportsHaveTheirDocumentedContent(t *testing.T) {
 	}}
 	text, err := json.Marshal(all)
 	if err != nil {
-		t.Fatal(err)
+		t.Fatalf("writing the JSON report: %v", err)
 	}
 	for _, want := range []string{`"submission":"alice"`, `"points":1`, `"of":3`, `"name":"two"`, `"passed":false`, `"reason":"s1 \u0026 s2 lead"`, `"seed":7`, `"replay":"see it"`,
 		`"exercises":[{"exercise":"01-election","points":1,"of":3}]`} {
@@ -443,10 +444,10 @@ func TestReportsHaveTheirDocumentedContent(t *testing.T) {
 	}
 	var junit, html, plain bytes.Buffer
 	if err := WriteJUnit(&junit, all); err != nil {
-		t.Fatal(err)
+		t.Fatalf("writing the JUnit report: %v", err)
 	}
 	if err := WriteHTML(&html, all); err != nil {
-		t.Fatal(err)
+		t.Fatalf("writing the HTML report: %v", err)
 	}
 	WriteText(&plain, all)
 	for name, c := range map[string]struct{ text, want string }{

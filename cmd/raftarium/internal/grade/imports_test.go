@@ -8,7 +8,7 @@ import (
 	"raftarium/web/gotool"
 )
 
-func TestOnlyAllowedImportsGetTheOwnModulePath(t *testing.T) {
+func TestOnlyAllowedImportsAreRewrittenToOurModulePath(t *testing.T) {
 	own := gotool.Module()
 	for from, to := range map[string]string{
 		"raftarium/raft":                               own + "/raft",

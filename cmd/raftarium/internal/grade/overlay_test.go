@@ -27,7 +27,7 @@ func tinyCourse(t *testing.T) (root, folder string) {
 	return root, folder
 }
 
-func TestTheSubmissionRunsByEveryPathToTheCheckout(t *testing.T) {
+func TestTheSubmissionIsBuiltEvenInASymlinkedCheckout(t *testing.T) {
 	root, folder := tinyCourse(t)
 	linkTo := func(t *testing.T, target string) string {
 		link := filepath.Join(t.TempDir(), "link")

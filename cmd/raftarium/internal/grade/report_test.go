@@ -7,6 +7,7 @@ import (
 	"strings"
 	"testing"
 
+	"raftarium/internal/testutil/expect"
 	"raftarium/tests/exercises/lab"
 )
 
@@ -23,9 +24,9 @@ func TestPointsThatCouldNotBeGradedAreNeverShownAsLost(t *testing.T) {
 	all[2].add(&limited)
 	var text, page, junit, data strings.Builder
 	WriteText(&text, all)
-	if err := errors.Join(WriteHTML(&page, all), WriteJUnit(&junit, all), json.NewEncoder(&data).Encode(all)); err != nil {
-		t.Fatal(err)
-	}
+	expect.Equal(t, "WriteHTML's error", WriteHTML(&page, all), nil)
+	expect.Equal(t, "WriteJUnit's error", WriteJUnit(&junit, all), nil)
+	expect.Equal(t, "the JSON encoder's error", json.NewEncoder(&data).Encode(all), nil)
 	for _, c := range []struct {
 		name, output string
 		want, lost   []string

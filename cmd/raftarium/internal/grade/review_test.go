@@ -66,7 +66,7 @@ func TestTheLastLinesListEachDoubtfulGrade(t *testing.T) {
 		}
 		r := rosterOf(t, table, gradebook.Columns{}, all...)
 		if err := r.fill(all, nil); err != nil {
-			t.Fatal(err)
+			t.Fatalf("filling in the table %q: %v", table, err)
 		}
 		var text strings.Builder
 		review{all: all, roster: r}.write(&text)
@@ -132,7 +132,8 @@ func TestNoListAsksToGradeAProtectedStudent(t *testing.T) {
 				list = oneLine(list)
 				protects := strings.Contains(list, leave) || strings.Contains(list, `Enter no grade for "Wu"`)
 				if strings.Contains(list, `"Wu"`) && !protects {
-					t.Errorf("got the list %q, want it to omit Wu or to protect the cell", list)
+					t.Errorf("with the table %q and %d uploads by Wu: got the list %q, want it to omit Wu or say to leave the cell alone",
+						c.table, len(own), list)
 				}
 			}
 		}
@@ -317,7 +318,7 @@ func TestTwoStudentsAreNeverOneSubmission(t *testing.T) {
 	}
 }
 
-func TestUncertainFilesThatDoNotBuildGetNoZero(t *testing.T) {
+func TestAmbiguouslyGroupedFilesThatDoNotBuildAreLeftUngraded(t *testing.T) {
 	dir := t.TempDir()
 	for _, name := range []string{"hw_2026_1_5_alice.go", "hw_2026_1_6_bob.go"} {
 		write(t, filepath.Join(dir, name), []byte("package main\nimport \"net\"\n"))

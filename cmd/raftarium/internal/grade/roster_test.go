@@ -37,11 +37,11 @@ func rosterOf(t rapid.TB, table string, columns gradebook.Columns, all ...Submis
 	}
 	book, err := gradebook.Read(strings.NewReader(table), columns)
 	if err != nil {
-		t.Fatal(err)
+		t.Fatalf("reading the table %q: %v", table, err)
 	}
 	r, err := newRoster(book, owners)
 	if err != nil {
-		t.Fatal(err)
+		t.Fatalf("matching %+v with the table: %v", owners, err)
 	}
 	return r
 }
@@ -75,7 +75,7 @@ func upload(t *testing.T, sample string, columns gradebook.Columns, all ...Submi
 	text, tableErr := os.ReadFile(tableFile)
 	archive, archiveErr := os.ReadFile(archiveFile)
 	if err := errors.Join(saved, tableErr, archiveErr); err != nil {
-		t.Fatal(err)
+		t.Fatalf("saving the grades and the feedback for %s, and reading them back: %v", sample, err)
 	}
 	return string(text), unzipped(t, string(archive)), oneLine(diag.String())
 }
@@ -84,17 +84,17 @@ func unzipped(t *testing.T, archive string) map[string]string {
 	t.Helper()
 	r, err := zip.NewReader(strings.NewReader(archive), int64(len(archive)))
 	if err != nil {
-		t.Fatal(err)
+		t.Fatalf("opening the feedback archive (%d bytes): %v", len(archive), err)
 	}
 	files := map[string]string{}
 	for _, f := range r.File {
 		entry, err := f.Open()
 		if err != nil {
-			t.Fatal(err)
+			t.Fatalf("opening %s in the archive: %v", f.Name, err)
 		}
 		var contents bytes.Buffer
 		if _, err := io.Copy(&contents, entry); err != nil {
-			t.Fatal(err)
+			t.Fatalf("reading %s in the archive: %v", f.Name, err)
 		}
 		files[f.Name] = contents.String()
 	}
@@ -164,7 +164,7 @@ func TestCanvasFeedbackIsZippedIfTheUploadWas(t *testing.T) {
 	expectPages(t, unzipped(t, pages["for-leeann_101_2002_feedback.zip"]), map[string]string{"feedback.html": "Feedback for leeann"})
 }
 
-func TestALockedGradeAndAnEarlierTableStay(t *testing.T) {
+func TestSavingKeepsALockedGradeAndBacksUpTheEarlierTable(t *testing.T) {
 	folder := t.TempDir()
 	path := func(name string) string { return filepath.Join(folder, name) }
 	earlier := map[string]string{
@@ -181,7 +181,7 @@ func TestALockedGradeAndAnEarlierTableStay(t *testing.T) {
 	s := scored("Ann Lee_101_assignsubmission_file", 0)
 	r := rosterOf(t, earlier["sheet.csv"], gradebook.Columns{}, s)
 	if err := r.save(path("sheet-graded.csv"), []Submission{s}, nil, io.Discard); err != nil {
-		t.Fatal(err)
+		t.Fatalf("saving over an earlier table: %v", err)
 	}
 	for name, want := range map[string]string{
 		"sheet-graded.csv": "Ann Lee,50,", "sheet-graded-old-1.csv": "edited even earlier", "sheet-graded-old-2.csv": "edited by hand",
@@ -205,7 +205,7 @@ func TestAPageStatesOnlyAGradeThatWasSaved(t *testing.T) {
 		o := commandOptions{feedback: t.TempDir(), roster: rosterOf(t, table, gradebook.Columns{}, all...)}
 		unsaved := o.roster.save(filepath.Join(t.TempDir(), tableFile), all, nil, io.Discard)
 		if err := o.saveFeedback(all, io.Discard); err != nil {
-			t.Fatal(err)
+			t.Fatalf("saving the feedback after %s: %v", tableFile, err)
 		}
 
 		var pages []string

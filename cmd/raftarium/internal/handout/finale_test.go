@@ -28,7 +28,7 @@ func TestTheFinalePassesWithTheReference(t *testing.T) {
 	expect.Contains(t, "the output of finale test", out, "is there exactly once")
 }
 
-func TestAHandoutLacksTheMachinesOfATeachersFinale(t *testing.T) {
+func TestAHandoutOmitsTheTeachersSolutionToTheFinale(t *testing.T) {
 	w := writer{root: t.TempDir(), dir: t.TempDir()}
 	finale := filepath.Join("tests", "exercises", "finale")
 	given := []string{"README.md", "main.go", "internal/driver/disk.go"}
@@ -42,7 +42,7 @@ func TestAHandoutLacksTheMachinesOfATeachersFinale(t *testing.T) {
 	for _, name := range all {
 		_, err := os.Stat(filepath.Join(w.dir, finale, name))
 		if want := slices.Contains(given, name); (err == nil) != want {
-			t.Errorf("%s was handed out: %t, want %t", name, err == nil, want)
+			t.Errorf("%s is in the handout: got %t, want %t (errors from copying: %v)", name, err == nil, want, w.errs)
 		}
 	}
 }

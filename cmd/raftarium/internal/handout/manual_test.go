@@ -113,7 +113,7 @@ func TestPublishedSolutionsKeepTheStudentsWork(t *testing.T) {
 	args[len(args)-1] = newer
 	out, err := executeHere(t, Command(), args...)
 	if err != nil {
-		t.Fatal(err)
+		t.Fatalf("the manual's command %q: %v", teacher[0], err)
 	}
 	expect.Contains(t, "handout's output", out, "only reference, course and README.md", "the same version of raftarium")
 	execute(t, outside, strings.Fields(teacher[1])...)
@@ -196,7 +196,7 @@ func TestTheManualsStepsForAddingAnExerciseWork(t *testing.T) {
 	expect.Contains(t, "handout's output after the rebuild", out, "has no solution to 11-quorum", "these files from 11-quorum", ": README.md, exam/exam.go, main.go, node.go\n")
 	election, err := reference.Files(1, "reference")
 	if err != nil {
-		t.Fatal(err)
+		t.Fatalf("reading our solution to exercise 1: %v", err)
 	}
 	expectFiles(t, filepath.Join(course, "tests/exercises/reference/11-quorum"), election)
 	expect.Contains(t, "grade's output after the rebuild", execute(t, source, program, "grade", "--exercise", "11-quorum", "--scenarios", t.TempDir(), course), "11-quorum: 0 of 10 points")

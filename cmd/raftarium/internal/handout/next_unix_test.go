@@ -119,7 +119,7 @@ func TestNextWatchesAStudentsMistakesAndEndsWithoutLeavingAProcess(t *testing.T)
 
 	awaitEnd = startLoop()
 	if err := cmd.Process.Signal(syscall.SIGTERM); err != nil { // a test in the background may ignore SIGINT
-		t.Fatal(err)
+		t.Fatalf("sending SIGTERM to next --watch: %v", err)
 	}
 	rest, _ := io.ReadAll(stdout)
 	_ = cmd.Wait() // it ends by the signal

@@ -129,7 +129,7 @@ func (s *student) follow(e syllabus.Entry) {
 func (s *student) solution(e syllabus.Entry) map[string][]byte {
 	files, err := reference.Files(e.Number(), "main")
 	if err != nil {
-		s.t.Fatal(err)
+		s.t.Fatalf("reading our solution to %s: %v", e.Name, err)
 	}
 	if e.Kind != syllabus.Service {
 		return files
@@ -171,7 +171,7 @@ func (s *student) build(exercises ...string) {
 		args = append(args, "./tests/exercises/"+name)
 	}
 	if out, err := goTool(s.t, s.dir, args...); err != nil {
-		s.t.Fatalf("go build: %v\n%s", err, out)
+		s.t.Fatalf("building %q in the handout: %v\n%s", exercises, err, out)
 	}
 }
 

@@ -37,7 +37,7 @@ func positionOf(t *testing.T, dir, file, text string) string {
 	return fmt.Sprintf("%s:%d", file, strings.Count(before, "\n")+1)
 }
 
-func TestAReportNamesTheCauseAndNoCopyOfTheState(t *testing.T) {
+func TestAReportBlamesTheFaultyLineNotALineThatCopiesState(t *testing.T) {
 	dir := edited(t, habits...)
 	r := variant(t, dir, "raft")
 	at := func(file, text string) string { return positionOf(t, dir, "raft/"+file, text) }
@@ -94,7 +94,7 @@ func TestARunThatWarnCannotContinueIsNotShownAsPassed(t *testing.T) {
 	}
 }
 
-func TestAnEarlyEndDescribesTheRunThatHasComeFurthest(t *testing.T) {
+func TestAnEarlyEndDescribesTheRunThatGotFurthest(t *testing.T) {
 	planned := []job.Step{{Op: job.Elect}, {Op: job.Restart}, {Op: job.Submit}, {Op: job.Trimmed}}
 	var end earlyEnd
 	for seed, begun := range []int{1, 2, 1} {

@@ -15,7 +15,7 @@ import (
 	"raftarium/netsim/cluster"
 )
 
-func TestTheTestsOfAServiceRun(t *testing.T) {
+func TestAServicesOwnTestsAreRunAndChecked(t *testing.T) {
 	r := small(t, "", 1, "TestCount4A")
 	r.CoursePackage = "counter"
 	report := requirePass(t, r)
@@ -97,7 +97,7 @@ func TestAShardedServiceIsFollowedIntoItsGroups(t *testing.T) {
 	_, o := searched(t, r)
 	expectPlayback(t, r, o)
 	if status, out := command(t, smallLab+"/shardkv/shardcfg"); status != 3 || !strings.Contains(out, "FAILED TestMove") {
-		t.Errorf("lab in shardcfg: got status %v, want 3 and FAILED TestMove in:\n%v", status, out)
+		t.Errorf("lab in shardcfg: got status %v, want 3 (unsafe) and FAILED TestMove in:\n%v", namedStatus(status), out)
 	}
 	t.Setenv("BUG", "early-copy")
 	expectReport(t, r, 3, judge.LostInMove, `"<late>") is missing from group 7, although group 4 had acknowledged it`)
@@ -105,7 +105,7 @@ func TestAShardedServiceIsFollowedIntoItsGroups(t *testing.T) {
 	expectReport(t, r, 8, `C1's Append("key", "<3>") has not returned`, "C1 sends requests only to group 4", "the test stops the last server of group 4")
 }
 
-func TestAGroupWithTheGIDOfARemovedOneIsNew(t *testing.T) {
+func TestAGroupThatReusesAGIDIsCheckedAsANewGroup(t *testing.T) {
 	slow.Test(t, "builds a lab")
 	r := variant(t, withVersions(t)+"/shardkv", "shardkv", "TestRejoin")
 	r.CoursePackage = "shardkv"
@@ -115,13 +115,13 @@ func TestAGroupWithTheGIDOfARemovedOneIsNew(t *testing.T) {
 	expectReport(t, r, 3, "persistence", "in group 7, ")
 }
 
-func TestAFailureOfTheCourseGetsAShorterRun(t *testing.T) {
+func TestAFailedCourseTestGetsAShorterRun(t *testing.T) {
 	for bug, want := range map[string]string{"match-from-log": "--steps", "duplicates": "--run TestCount4A"} {
 		r := small(t, bug, 10, "TestCount4A")
 		r.CoursePackage, r.Seeds = "counter", r.Seeds[1:] // the first seed fails at once
 		s, o := searched(t, r)
 		if err := s.conclude(t.Context()); err != nil || o == nil {
-			t.Fatalf("%s: error %v, failure %v, want a failure and no error", bug, err, o)
+			t.Fatalf("bug %s: the search ends with the error %v and the failure %v, want a failure and no error", bug, err, o)
 		}
 		long := s.report.Tests[0].Failure
 		text := s.report.text(t.Context(), postmortem.Style{})
@@ -159,7 +159,7 @@ func TestFailuresAreTheSameOnlyIfRuleAndLineMatch(t *testing.T) {
 	}
 }
 
-func TestOurLatencySparesTheControllerAndIsReported(t *testing.T) {
+func TestAddedLatencySkipsTheShardControllerAndIsReported(t *testing.T) {
 	r := variant(t, smallLab+"/shardkv", "shardkv", "TestDeadline")
 	r.CoursePackage = "shardkv"
 	r.setTarget(r.findTarget())

@@ -19,7 +19,7 @@ func TestEveryActionOfALabFaultBecomesAStep(t *testing.T) {
 				p := &plan{servers: cfg.Servers}
 				p.addFault(fault.Action)
 				if len(p.steps) == 0 {
-					t.Fatalf("faults %s: got no step for %q, want at least one", kind, fault.Action)
+					t.Fatalf("faults %s, seed %d: got no step for %q, want at least one", kind, cfg.Seed, fault.Action)
 				}
 			}
 		}

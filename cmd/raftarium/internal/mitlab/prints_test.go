@@ -72,7 +72,7 @@ func TestAFailureWithPrintsFitsBelowItsHeading(t *testing.T) {
 				t.Errorf("%d rows: want %q below FAILED:\n%s", rows, want, text)
 			}
 		}
-		expect.Equal(t, fmt.Sprintf("%v rows: the logs are shown", rows), strings.Contains(failure, "^^^"), rows > 24)
+		expect.Equal(t, fmt.Sprintf("%v rows: the logs' ^^^ mark appears in\n%s", rows, failure), strings.Contains(failure, "^^^"), rows > 24)
 		if got := strings.Count(failure, "\n"); got > rows-2 {
 			t.Errorf("%v rows: the failure takes %v lines, want at most %v:\n%v", rows, got, rows-2, text)
 		}

@@ -158,7 +158,7 @@ func TestOurReplacementsAreNamedIfTheyBreakValidCode(t *testing.T) {
 	}
 }
 
-func TestAChangedRuleForHandlersIsNamed(t *testing.T) {
+func TestTheReportSaysIfLabrpcAcceptsDifferentHandlers(t *testing.T) {
 	slow.Test(t, "builds a lab")
 	dir := edited(t, "func (r *Raft) Vote(", "func (r *Raft) Vote(b *Ballot, a *Answer) error { r.vote(b, a); return nil }; func (r *Raft) vote(")
 	args := []string{dir, "--test", "election", "--steps", "1-3", "--out", t.TempDir()}
@@ -257,7 +257,7 @@ func TestOwnPanic(t *testing.T) { panic("of the tester") }`)
 	expectReport(t, r, cli.StatusFailed, "The tester panicked outside your code: of the tester", "counter/query_test.go:4")
 }
 
-func TestANilOfTheTesterIsNotBlamedOnTheStudent(t *testing.T) {
+func TestANilPointerInTheTesterIsNotBlamedOnTheStudent(t *testing.T) {
 	r := &runner{Options: Options{Tree: must(build.Find(smallLab)), CoursePackage: "counter"}}
 	stack := []job.Frame{{Function: "counter.TestCount", File: jobTree(r.Tree).Root + "/counter/counter_test.go", Line: 7}}
 	f := r.tapeReader().testerPanic("runtime error: invalid memory address or nil pointer dereference", stack)

@@ -38,7 +38,7 @@ func TestALimitEndsOnlyItsTest(t *testing.T) {
 			}
 		}
 		if err := s.conclude(t.Context()); err != nil {
-			t.Fatal(err)
+			t.Fatalf("concluding runs that end with %q: %v", c.rules, err)
 		}
 		var results []string
 		for _, test := range s.report.Tests {
@@ -70,10 +70,10 @@ func TestTheRaceDetectorIsNamedAsTheReasonForAnUnreadLog(t *testing.T) {
 			Unread: []string{"commitIndex", "log"}, race: true,
 		}
 		text := r.text(t.Context(), postmortem.Style{})
-		expect.Contains(t, fmt.Sprintf("the report with status %v", status), text, "with --race, `lab` can't read your Raft log")
+		expect.Contains(t, fmt.Sprintf("the report with status %v", namedStatus(status)), text, "with --race, `lab` can't read your Raft log")
 		for _, otherReason := range []string{"--field", "cannot read", "couldn't read"} {
 			if strings.Contains(text, otherReason) {
-				t.Errorf("status %v: want no %q in:\n%v", status, otherReason, text)
+				t.Errorf("status %v: want no %q in:\n%v", namedStatus(status), otherReason, text)
 			}
 		}
 	}

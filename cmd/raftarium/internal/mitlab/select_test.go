@@ -89,7 +89,7 @@ func TestOurRaftTestsNameTheSelectThatDropsAMessage(t *testing.T) {
 		t.Setenv("SEND", design)
 		_, o := searched(t, r)
 		if (o != nil) != (line != "") {
-			t.Errorf("design %s fails: got %v, want %v", design, o != nil, line != "")
+			t.Errorf("with the send design %q, some run fails: got %v, want %v", design, o != nil, line != "")
 			continue
 		}
 		if o == nil {

@@ -118,7 +118,7 @@ func TestARaftBugIsNotBlamedOnTheService(t *testing.T) {
 		if _, o := searched(t, r); o == nil {
 			t.Errorf("%v: all runs pass, want a failure", bug)
 		} else if layer := r.layers().failedLayer(o); layer != judge.RaftLayer && (bug != "skip-apply" || layer != judge.UnknownLayer) {
-			t.Errorf("%s fails in the layer %q: %+v, want the layer %q", bug, layer, o.Failure.Finding, judge.RaftLayer)
+			t.Errorf("the bug %s is blamed on the layer %q: %+v, want the layer %q", bug, layer, o.Failure.Finding, judge.RaftLayer)
 		}
 	}
 }

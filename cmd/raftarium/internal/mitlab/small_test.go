@@ -66,9 +66,10 @@ func small(t *testing.T, bug string, seeds int, tests ...string) *runner {
 }
 
 func searched(t *testing.T, r *runner) (s *search, failed *outcome) {
+	t.Helper()
 	s = newSearch(r)
 	if err := s.runAll(t.Context()); err != nil {
-		t.Fatal(err)
+		t.Fatalf("bug %q: running %q: %v", os.Getenv("BUG"), r.Tests, err)
 	}
 	if i := slices.IndexFunc(s.failed, func(o *outcome) bool { return o != nil }); i >= 0 {
 		failed = s.failed[i]
@@ -116,31 +117,32 @@ func expectBlame(t *testing.T, bug string, f *job.Finding) {
 // expectPlayback plays the recording of a run, and compares its end with the tape.
 func expectPlayback(t *testing.T, r *runner, o *outcome) (size int, notes []cluster.Note) {
 	t.Helper()
+	run := fmt.Sprintf("bug %q, %s, seed %d", os.Getenv("BUG"), o.test, o.config.Seed)
 	text := must(os.ReadFile(must(r.folder().saveRecording(o))))
 	rec := must(recording.Read(string(text), "test"))
 	s := must(cluster.Open(rec.Code, rec.Scenario, cluster.Options{Narrate: true}))
 	for !s.AdvanceTo(rec.End.At) {
 	}
 	if got, want := len(s.Judge().Violations()) == 1, o.Failure != nil && property(o.Failure.Finding, r.target.withoutRaft()) != ""; got != want {
-		t.Errorf("the playback has the violations %v, want exactly one: %v", s.Judge().Violations(), want)
+		t.Errorf("%s: the playback has the violations %v, want exactly one: %v", run, s.Judge().Violations(), want)
 	}
 	if len(s.Skipped()) > 0 {
-		t.Errorf("the playback skips %v, want nothing skipped", s.Skipped())
+		t.Errorf("%s: the playback skips %v, want nothing skipped", run, s.Skipped())
 	}
 	// A clerk or a lock can wait while Raft commits, but the stage explains "progress" as a lack of commits.
 	if callWaits := o.rule() == job.Progress && o.Layer != ""; callWaits && s.Judge().Violations()[0].Property != clientProgress {
-		t.Errorf("the playback has the violations %v, want %q first", s.Judge().Violations(), clientProgress)
+		t.Errorf("%s: the playback has the violations %v, want %q first", run, s.Judge().Violations(), clientProgress)
 	}
 	if o.Failure != nil && o.rule() != job.Progress && o.Failure.Finding.Section != "" && len(s.Evidence()) == 0 {
-		t.Errorf("the playback has no evidence, want some for the failure %q", o.rule())
+		t.Errorf("%s: the playback has no evidence, want some for the failure %q", run, o.rule())
 	}
 	if rule := o.rule(); rule == judge.Linearizability || rule == judge.ExactlyOnce {
 		_, suspects := s.Judge().Keys()
 		h := s.Judge().KeyHistory(suspects[0])
-		expect.Equal(t, "the check of the suspect key's history ends", h.Work(1<<20), true)
-		expect.Equal(t, "the playback adopts the recording's proof for the suspect key", h.Adopted, true)
+		expect.Equal(t, run+": the check of the suspect key's history ends", h.Work(1<<20), true)
+		expect.Equal(t, run+": the playback adopts the recorded counterexample for the suspect key", h.Adopted, true)
 		if len(h.Proof) == 0 {
-			t.Errorf("the history has no proof (%v), want a contradiction", h.Reason)
+			t.Errorf("%s: the suspect key's history has no counterexample (%v), want one", run, h.Reason)
 		}
 	}
 	last := map[int]*tape.State{}
@@ -153,7 +155,7 @@ func expectPlayback(t *testing.T, r *runner, o *outcome) (size int, notes []clus
 	s.View(&v)
 	for i, want := range last {
 		got := &v.Servers[i]
-		server := fmt.Sprintf("S%d after the playback", i+1)
+		server := fmt.Sprintf("%s: S%d after the playback", run, i+1)
 		expect.Equal(t, server+": failure", got.Failed, "")
 		expect.Equal(t, server+": term", int(got.Raft.Term), want.Term)
 		expect.Equal(t, server+": last index", int(got.Raft.Last()), max(want.Base, 0)+want.Keep+len(want.Entries))
@@ -175,7 +177,7 @@ func TestCorrectRaftsPassAndAreFullyJudged(t *testing.T) {
 	}
 }
 
-func TestUnluckyRunsAccuseNoCorrectRaft(t *testing.T) {
+func TestUnluckySeedsDoNotFailACorrectRaft(t *testing.T) {
 	r := small(t, "", 1)
 	for _, c := range []struct {
 		test    string
@@ -188,7 +190,7 @@ func TestUnluckyRunsAccuseNoCorrectRaft(t *testing.T) {
 		s := runSpec{test: c.test, config: r.Config}
 		s.config.Servers, s.config.Seed = c.servers, c.seed
 		if o := must(r.run(t.Context(), s)); o.Failure != nil || len(o.Warnings) > 0 {
-			t.Errorf("%+v: failure %q, warnings %v, want neither", c, o.rule(), o.Warnings)
+			t.Errorf("%+v: got the failure %q and the warnings %v, want neither", c, o.rule(), o.Warnings)
 		}
 	}
 }
@@ -326,7 +328,7 @@ func TestARunRepeatsAndItsRecordingPlays(t *testing.T) {
 		printed := slices.ContainsFunc(notes, func(n cluster.Note) bool {
 			return strings.HasPrefix(n.Text, fmt.Sprintf("S%d prints: server %d has won", n.Server, n.Server-1))
 		})
-		expect.Equal(t, sp.test+": the feed shows the prints", printed, true)
+		expect.Equal(t, sp.test+": the playback's event log shows the servers' prints", printed, true)
 		if size > 300_000 {
 			t.Errorf("%v: the recording has %v bytes, want at most 300,000", sp.test, size)
 		}

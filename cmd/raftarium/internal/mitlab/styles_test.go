@@ -39,7 +39,7 @@ func expectReport(t *testing.T, r *runner, status int, texts ...string) *Report 
 	t.Helper()
 	s, _ := searched(t, r)
 	if err := s.conclude(t.Context()); err != nil {
-		t.Fatal(err)
+		t.Fatalf("bug %q: making the report of %q: %v", os.Getenv("BUG"), r.Tests, err)
 	}
 	text := plainText(t, s.report)
 	if missing := slices.DeleteFunc(slices.Clone(texts), func(s string) bool { return containsWrapped(text, s) }); s.report.Status != status || len(missing) > 0 {
@@ -73,7 +73,7 @@ func TestTheSeedControlsAllOrders(t *testing.T) {
 		if len(a) < 100 {
 			t.Fatalf("seed %v: got %v events, want at least 100", seed, len(a))
 		}
-		expect.DeepEqual(t, fmt.Sprintf("seed %v: the second run", seed), b, a)
+		expect.DeepEqual(t, fmt.Sprintf("seed %v: the second run's events, compared with the first's", seed), b, a)
 		expect.Equal(t, fmt.Sprintf("seed %v gives the same run as the previous seed", seed), slices.Equal(a, previous), false)
 		previous = a
 	}
@@ -131,7 +131,7 @@ func TestAWrappedSnapshotIsNotJudged(t *testing.T) {
 	expectReport(t, r, 0, "not judged: the apply order after a restart", "your own encoding")
 }
 
-func TestASavedLastAppliedIsNamed(t *testing.T) {
+func TestPersistingLastAppliedIsReportedAsTheCause(t *testing.T) {
 	r := variant(t, edited(t, "VotedFor, Base int", "VotedFor, Base, LastApplied int", "commit, applied,", "commit,", "r.applied", "r.LastApplied"), "raft", "crashes")
 	expectReport(t, r, 3, judge.ApplyOrder, "restarts with lastApplied", "volatile")
 }

@@ -24,7 +24,7 @@ func expectOnlyAWarning(t *testing.T, r *runner, failed *outcome) {
 		o := must(r.run(t.Context(), failed.runSpec))
 		warned := slices.ContainsFunc(o.Warnings, func(w tape.Finding) bool { return w.Rule == want.Rule && w.Text != "" })
 		if !warned {
-			t.Errorf("--warn %q: got the warnings %v, want one of %q", r.Warn, o.Warnings, want.Rule)
+			t.Errorf("--warn %q: got the warnings %v, want one for the rule %q", r.Warn, o.Warnings, want.Rule)
 		}
 		expect.Equal(t, fmt.Sprintf("--warn %q: the run is marked as warned", r.Warn), o.Warned, true)
 		expect.Equal(t, fmt.Sprintf("--warn %q: the run still fails with a tolerated rule (%q)", r.Warn, o.rule()), slices.Contains(r.Warn, o.rule()), false)

@@ -23,7 +23,7 @@ at 250ms partition s1 s2 s3 | c1
 
 var onlyLogs = Options{View: article.View{Logs: true}}
 
-func TestEachOverwrittenEntryStandsOnceBelowItsColumn(t *testing.T) {
+func TestEachOverwrittenEntryIsDrawnOnceBelowItsColumn(t *testing.T) {
 	checked := 0
 	for seed := range uint64(40) {
 		random := rand.New(rand.NewPCG(seed, 0))
@@ -56,7 +56,7 @@ func TestEachOverwrittenEntryStandsOnceBelowItsColumn(t *testing.T) {
 
 			corners := slices.DeleteFunc(slices.Clone(list.Cmds), func(c draw.Cmd) bool { return c.Op != draw.OpPolygon || c.Fill != ui.Light.Danger })
 			if want := minority*len(v.Server(1).Overwritten) + 1; len(corners) != want {
-				t.Errorf("seed %d, %v wide: the picture has %d red corners, want %d with that of the legend", seed, width, len(corners), want)
+				t.Errorf("seed %d, %v wide: the picture has %d red corners, want %d, including the legend's", seed, width, len(corners), want)
 			}
 			label := table.groups[0].labels
 			if !slices.ContainsFunc(list.Cmds, func(c draw.Cmd) bool {
@@ -100,7 +100,7 @@ func TestOnlyRecentOverwritesAndTheSubjectAreShown(t *testing.T) {
 			got += fmt.Sprintf("%d:%s ", g.cells[0].index, g.labels[1])
 		}
 		if got != c.want {
-			t.Errorf("%s: the rows below the logs are %q, want %q", c.name, got, c.want)
+			t.Errorf("%s: the overwritten entries below the logs (index:servers) are %q, want %q", c.name, got, c.want)
 		}
 	}
 }

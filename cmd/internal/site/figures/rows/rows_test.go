@@ -42,11 +42,11 @@ func open(t *testing.T, scenario string) *cluster.Session {
 	t.Helper()
 	sc, err := script.Parse(strings.NewReader(scenario), "test.txt")
 	if err != nil {
-		t.Fatal(err)
+		t.Fatalf("parsing %q: %v", scenario, err)
 	}
 	s, err := cluster.Open(builtin.Code(), sc, cluster.Options{Narrate: true})
 	if err != nil {
-		t.Fatal(err)
+		t.Fatalf("opening %q: %v", scenario, err)
 	}
 	return s
 }
@@ -294,7 +294,7 @@ func TestAnEntrySlidesFromItsSenderToItsReceiver(t *testing.T) {
 	h := Record(s.Clone(), after(85), o)
 	sent := h.Traffic.News(ms(70), ms(85))
 	if len(sent) != 1 {
-		t.Fatalf("%d messages bring news, want the one with entry 2 for S3", len(sent))
+		t.Fatalf("Traffic.News from 70 to 85 ms has %d messages, want only the one with entry 2 for S3", len(sent))
 	}
 
 	var heights []float32
@@ -318,12 +318,12 @@ func TestLatestPrefersAnEntryToAHeartbeat(t *testing.T) {
 	h := Record(open(t, fmt.Sprintf(quietCluster, "")+"at 60ms put c1 x a via s1"), after(300), Options{})
 	for since, want := range map[int]string{60: "entry 2", 200: "heartbeat"} {
 		if got := h.Traffic.Latest(script.Endpoint{Server: 1}, script.Endpoint{Server: 2}, ms(since), ms(300)).label.title; got != want {
-			t.Errorf("after %d ms, the message is %q, want %q", since, got, want)
+			t.Errorf("Traffic.Latest from S1 to S2, between %d and 300 ms, is %q, want %q", since, got, want)
 		}
 	}
 }
 
-func TestAnElectionThatItsCandidateRepeatsHasNoArrows(t *testing.T) {
+func TestAnAbandonedElectionHasNoArrows(t *testing.T) {
 	h := Record(open(t, fmt.Sprintf(quietCluster, "")+"at 100ms timeout s2\nat 115ms timeout s2"), after(140), Options{})
 	terms := map[raft.Term]int{}
 	for _, m := range h.Traffic.News(ms(99), ms(140)) {

@@ -42,7 +42,7 @@ func TestNoCanvasFileIsAssignedToTheWrongUser(t *testing.T) {
 		for name, got := range CanvasOwners(names, nil) {
 			got.IsGuess = false
 			if got != want[name] && (got.Doubt == "" || got.ID != "") {
-				t.Fatalf("without the table, %q gives %+v, want a doubt or %+v", name, got, want[name])
+				t.Fatalf("without the table, %q gives %+v, want either a Doubt and no ID, or %+v", name, got, want[name])
 			}
 			if other := users[got.Prefix]; other != "" && other != want[name].ID {
 				t.Fatalf("the users %s and %s share the submission %q, want one for each", other, want[name].ID, got.Prefix)
@@ -85,7 +85,7 @@ func drawDownload(t *rapid.T) (uploads []canvasUpload, table string) {
 	return uploads, table
 }
 
-func TestNumbersInTheNameOfAFileCostNobodyTheirUpload(t *testing.T) {
+func TestNumbersInAFileNameDoNotHideItsOwner(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		uploads, table := drawDownload(t)
 		var names []string
@@ -99,7 +99,7 @@ func TestNumbersInTheNameOfAFileCostNobodyTheirUpload(t *testing.T) {
 			u := uploads[i]
 			if u.hasNumberedName {
 				if got.ID != "" || got.Doubt == "" {
-					t.Fatalf("without the table, %q gives %+v, want a doubt", u.name, got)
+					t.Fatalf("without the table, %q gives %+v, want a Doubt and no ID", u.name, got)
 				}
 				continue
 			}
@@ -122,7 +122,7 @@ func TestNumbersInTheNameOfAFileCostNobodyTheirUpload(t *testing.T) {
 		}
 		matches, err := b.Match(owners)
 		if err != nil {
-			t.Fatal(err)
+			t.Fatalf("matching %q with the table %q: %v", names, table, err)
 		}
 		for i, m := range matches {
 			if u := uploads[i]; len(m.Students) > 0 && (u.isGroup || m.Students[0].ID != u.user) {
@@ -142,7 +142,7 @@ func TestFilesWithTheSameNumbersAreNotFromCanvas(t *testing.T) {
 		}
 		for name, got := range CanvasOwners(names, nil) {
 			if got != (Owner{Doubt: got.Doubt}) || got.Doubt == "" {
-				t.Fatalf("%q gives %+v, want only a doubt", name, got)
+				t.Fatalf("%q gives %+v, want only the field Doubt set", name, got)
 			}
 		}
 	})

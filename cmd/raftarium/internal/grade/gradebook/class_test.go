@@ -211,7 +211,7 @@ func readBook(t rapid.TB, table string, named Columns) *Book {
 	t.Helper()
 	b, err := Read(strings.NewReader(table), named)
 	if err != nil {
-		t.Fatal(err)
+		t.Fatalf("reading the table %q: %v", table, err)
 	}
 	return b
 }
@@ -227,7 +227,7 @@ func fill(t *rapid.T, file string, named Columns, all []submission) (filled stri
 	}
 	var text strings.Builder
 	if err := b.Write(&text); err != nil {
-		t.Fatal(err)
+		t.Fatalf("writing the filled table: %v", err)
 	}
 	return text.String(), matches, err
 }
@@ -244,7 +244,7 @@ func expectGrades(t *rapid.T, got map[string]float64, class []person) {
 		}
 	}
 	if !maps.Equal(got, want) {
-		t.Fatalf("the platform gets the grades %v, want %v", got, want)
+		t.Fatalf("the platform imports these grades by student ID: %v, want %v", got, want)
 	}
 }
 
@@ -275,7 +275,7 @@ func TestEachStudentInMoodleGetsTheirGradeAndPage(t *testing.T) {
 
 		filled, matches, err := fill(t, saved(t, rows), language.columns(inGroups), all)
 		if err != nil {
-			t.Fatal(err)
+			t.Fatalf("matching %q with the table: %v", namesOf(all), err)
 		}
 		expectGrades(t, importIntoMoodle(t, filled, language, maximum), class)
 		expectOtherCells(t, filled, rows, language.grade)
@@ -303,7 +303,7 @@ func TestEachStudentInCanvasGetsTheirGradeAndPage(t *testing.T) {
 		file := saved(t, rows)
 		filled, _, err := fill(t, file, Columns{}, all)
 		if err != nil {
-			t.Fatal(err)
+			t.Fatalf("matching %q with the table: %v", namesOf(all), err)
 		}
 		expectGrades(t, importIntoCanvas(t, filled, assignment), class)
 		expectOtherCells(t, filled, rows, assignment)

@@ -100,7 +100,7 @@ func TestMatchFindsTheStudentOrSaysWhyItCannot(t *testing.T) {
 	} {
 		b, err := Read(strings.NewReader(c.table), c.named)
 		if err != nil {
-			t.Fatal(err)
+			t.Fatalf("reading the table for %q: %v", c.files, err)
 		}
 		matches, err := b.Match(ownersOf(b, c.files...))
 		got := fmt.Sprint(err)

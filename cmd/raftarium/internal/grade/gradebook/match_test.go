@@ -45,7 +45,7 @@ func TestGroupsThatASpreadsheetMergesGetNoGrade(t *testing.T) {
 		}
 		filled, _, err := fill(t, table, Columns{}, all)
 		if err != nil {
-			t.Fatal(err)
+			t.Fatalf("matching %q with the table: %v", namesOf(all), err)
 		}
 		expectGrades(t, importIntoMoodle(t, filled, english, maximum), class[2:])
 	})
@@ -93,13 +93,13 @@ func TestAClassWithTheRightNumbersAndNamesIsGraded(t *testing.T) {
 		class, all, rows := drawIndividuals(t, language)
 		filled, _, err := fill(t, saved(t, rows), language.columns(true), all)
 		if err != nil {
-			t.Fatal(err)
+			t.Fatalf("matching %q with the table: %v", namesOf(all), err)
 		}
 		expectGrades(t, importIntoMoodle(t, filled, language, maximum), class)
 	})
 }
 
-func TestANumberWithAnotherNameGetsNoGrade(t *testing.T) {
+func TestAMatchingIDWithADifferentNameGetsNoGrade(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		class, all, rows := drawIndividuals(t, english)
 		// The table of another assignment has other students under the same numbers.
@@ -109,7 +109,7 @@ func TestANumberWithAnotherNameGetsNoGrade(t *testing.T) {
 		_, matches, _ := fill(t, saved(t, rows), Columns{}, all)
 		for i, m := range matches {
 			if len(m.Students) > 0 {
-				t.Fatalf("%q goes to %v, want it to go to nobody", all[i].name, m.Students)
+				t.Fatalf("the folder %q is matched with %v, want no match because the names differ", all[i].name, m.Students)
 			}
 		}
 	})
@@ -138,12 +138,12 @@ func TestANameThatOnlyEndsWithTheStudentsNameDoesNotMatch(t *testing.T) {
 		"Participant 1,Ann Lee,Blue,,10,-\nParticipant 2,Dam,Blue,,10,-\nParticipant 3,van Dam,Red,,10,-\n", Columns{})
 	for _, name := range []string{"Mary Ann Lee_1", "Mary-Ann Lee_1", "Red-Ann Lee_1", "joann lee_1", "van Dam_2"} {
 		if m := b.matchStudent(MoodleOwner(name + "_assignsubmission_file")); m.Doubt == "" {
-			t.Errorf("%q goes to %v, want it to go to nobody", name, m.Students)
+			t.Errorf("the folder %q is matched with %v, want no match because the names differ", name, m.Students)
 		}
 	}
 }
 
-func TestAFormulaMayBecomeAnyNumber(t *testing.T) {
+func TestASpreadsheetMayConvertAFormulaOnlyToANumber(t *testing.T) {
 	expect.Equal(t, "a spreadsheet may turn =3*4 into 12", mayBeAutoConverted("12", "=3*4"), true)
 	expect.Equal(t, "a spreadsheet may turn =3*4 into Blue", mayBeAutoConverted("Blue", "=3*4"), false)
 }
