@@ -37,7 +37,7 @@ func TestDecodedCommandSharesNoMemory(t *testing.T) {
 	b := commands[len(commands)-1].AppendTo(nil)
 	got, err := kv.DecodeCommand(b)
 	if err != nil {
-		t.Fatal(err)
+		t.Fatalf("decoding %x: %v", b, err)
 	}
 	clear(b)
 	expect.Equal(t, "command after its bytes were cleared", got, commands[len(commands)-1])
@@ -66,7 +66,7 @@ func TestDecodeNamesTheFieldThatIsWrong(t *testing.T) {
 		t.Run(tc.name, func(t *testing.T) {
 			_, err := kv.DecodeCommand([]byte(tc.data))
 			if err == nil || !strings.Contains(err.Error(), tc.want) {
-				t.Errorf("got error %v, want one that says %q", err, tc.want)
+				t.Errorf("DecodeCommand(%q): got the error %v, want %q in it", tc.data, err, tc.want)
 			}
 		})
 	}

@@ -182,11 +182,11 @@ func (w *world) serve(id raft.ID, ev kv.ServerEvent) {
 	var out kv.ServerEffects
 	h.m.Step(ev, &out)
 	if out.Refused != "" {
-		w.wrong = out.Refused
+		w.wrong = fmt.Sprintf("%v refused a valid snapshot: %s", id, out.Refused)
 	}
 	for _, c := range out.Compacts {
 		if first, ok := w.snapshots[c.Index]; ok && string(first) != string(c.State) {
-			w.wrong = fmt.Sprintf("%v has another state as of index %d than the first server that got there", id, c.Index)
+			w.wrong = fmt.Sprintf("%v's snapshot at index %d differs from an earlier snapshot at that index, want equal bytes", id, c.Index)
 		}
 		w.snapshots[c.Index], w.kept[id] = c.State, c.Index
 	}
@@ -270,7 +270,7 @@ func (s *stream) finish(d *kv.Result) string {
 	case s.op.Kind != kv.Get:
 		s.want = after
 	case !slices.Contains(s.want, string(d.Value)):
-		return fmt.Sprintf("%s was read as %q, want %q", s.key, d.Value, s.want)
+		return fmt.Sprintf("%s was read as %q, want one of %q", s.key, d.Value, s.want)
 	default:
 		s.want = []string{string(d.Value)}
 	}
@@ -404,7 +404,7 @@ func (w *world) run() string {
 		for i := 1; i <= clients; i++ {
 			for _, s := range w.users[i].streams {
 				if !slices.Contains(s.want, got[s.key]) {
-					return fmt.Sprintf("in the end %v holds %s = %q, want %q", id, s.key, got[s.key], s.want)
+					return fmt.Sprintf("in the end %v holds %s = %q, want one of %q", id, s.key, got[s.key], s.want)
 				}
 			}
 		}

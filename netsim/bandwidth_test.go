@@ -46,7 +46,7 @@ func TestLinkWithABandwidthKeepsTheOrder(t *testing.T) {
 		s.SendSized(1, 2, i, uint64(i), 10, 0)
 	}
 	if _, got := arrivals(s); len(got) != 100 || !slices.IsSorted(got) {
-		t.Errorf("the order is %v, want 0 to 99", got)
+		t.Errorf("the messages arrived in the order %v, want 0 to 99", got)
 	}
 }
 
@@ -70,7 +70,7 @@ func TestParseBandwidthAcceptsOnlyValidRates(t *testing.T) {
 	}
 	for _, text := range []string{"", "10", "10MB", "0Mbit", "-1Mbit", "+1Mbit", ".5Mbit", "0.9kbit", "999bit", "9600.5bit", "1.0001kbit", "1001Gbit", "99999999999999999999Gbit"} {
 		if got, err := ParseBandwidth(text); err == nil {
-			t.Errorf("%q is read as %v, want an error", text, got)
+			t.Errorf("ParseBandwidth(%q) = %v, want an error", text, got)
 		}
 	}
 }

@@ -49,7 +49,7 @@ func TestStateEncodingCoversRelevantFields(t *testing.T) {
 		"nothing":             func(s *Sim) {},
 		"a message":           func(s *Sim) { s.Send(1, 2, nil, 77, 0) },
 		"another message":     func(s *Sim) { s.Send(1, 2, nil, 78, 0) },
-		"two of them":         func(s *Sim) { s.Send(1, 2, nil, 77, 0); s.Send(1, 2, nil, 77, 0) },
+		"two equal messages":  func(s *Sim) { s.Send(1, 2, nil, 77, 0); s.Send(1, 2, nil, 77, 0) },
 		"paused, on its way":  func(s *Sim) { s.Send(1, 2, nil, 77, 0); s.Pause(2) },
 		"paused":              func(s *Sim) { s.Pause(2) },
 		"a timer":             func(s *Sim) { s.SetTimer(1, 0, Exactly(5), 0) },

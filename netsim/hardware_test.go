@@ -17,7 +17,7 @@ func TestDriftRoundTrips(t *testing.T) {
 			continue
 		}
 		if again, err := ParseDrift(d.String()); err != nil || again != d {
-			t.Errorf("%q is written %q, which is %d, %v, want %d", text, d, again, err, d)
+			t.Errorf("%q is formatted as %q, which parses to %d (error %v), want %d", text, d, again, err, d)
 		}
 	}
 	for _, text := range []string{"", "10", "%", "+%", "-91%", "901%", "1.23456%", "a%", "--1%", "+-1%", "99999999999%"} {
@@ -27,10 +27,10 @@ func TestDriftRoundTrips(t *testing.T) {
 	}
 }
 
-func TestAFastClockCountsInLessTime(t *testing.T) {
+func TestDriftConvertsClockTimeToTrueTime(t *testing.T) {
 	for d, want := range map[Drift]time.Duration{0: time.Second, 1_000_000: 500 * time.Millisecond, -500_000: 2 * time.Second} {
 		if got := d.True(time.Second); got != want {
-			t.Errorf("a clock that is %v off counts 1s in %v, want %v", d, got, want)
+			t.Errorf("with a drift of %v, 1s on the clock takes %v, want %v", d, got, want)
 		}
 	}
 	expect.Equal(t, "true length of 1ns on the fastest clock", MaxDrift.True(1), 1)
@@ -71,7 +71,7 @@ func TestSetClockRescalesRunningTimers(t *testing.T) {
 			t.Errorf("drift %v: TimerLeft = %v, running = %t; want %v, true", drift, left, ok, want-40*time.Millisecond)
 		}
 		if got := fired(s.Clone(), 1); len(got) != 1 || got[0] != Time(want) {
-			t.Errorf("%v off after 40ms, a timer of 100ms ran out at %v, want %v", drift, got, want)
+			t.Errorf("with a drift of %v from 40ms on, a 100ms timer fired at %v, want once at %v", drift, got, want)
 		}
 		// After another change back, the timer is the same as without any change.
 		s.SetClock(1, 0)
@@ -132,6 +132,6 @@ func TestOnAFullDiskWritesWaitInOrder(t *testing.T) {
 	expect.Equal(t, "a write finishes on the full disk", s.Next(Time(time.Hour), &ev), false)
 	s.SetFull(1, false)
 	if !s.Next(Time(time.Hour), &ev) || ev.Key != 1 {
-		t.Errorf("after the crash it writes %+v, want write 1", ev)
+		t.Errorf("after a crash and with free space: got the event %+v, want write 1", ev)
 	}
 }

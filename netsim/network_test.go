@@ -40,7 +40,7 @@ func TestCutsListsUnmendedLinks(t *testing.T) {
 	nodes := []NodeID{1, 2, 63, 64, MaxNodes}
 	s := New(1, MaxNodes, calm(Exactly(ms)))
 	want := map[link]Cut{}
-	for range 300 {
+	for step := range 300 {
 		l := link{nodes[random.IntN(len(nodes))], nodes[random.IntN(len(nodes))]}
 		switch choice := random.IntN(20); {
 		case choice == 0:
@@ -58,13 +58,13 @@ func TestCutsListsUnmendedLinks(t *testing.T) {
 
 		sorted := slices.SortedFunc(maps.Values(want), func(a, b Cut) int { return int(a.From-b.From)*1000 + int(a.To-b.To) })
 		if !slices.Equal(s.Cuts(), sorted) {
-			t.Fatalf("the cuts are %v, want %v", s.Cuts(), sorted)
+			t.Fatalf("step %d: the cuts are %v, want %v", step, s.Cuts(), sorted)
 		}
 		for _, to := range nodes {
 			_, isCut := want[link{l.from, to}]
 			s.Send(l.from, to, nil, 1, 0)
 			if lost := timeline(s)[0].Kind == Lost; lost != isCut || s.IsCut(l.from, to) != isCut {
-				t.Fatalf("from %d to %d: message lost = %v, IsCut = %v; want %v for both", l.from, to, lost, s.IsCut(l.from, to), isCut)
+				t.Fatalf("step %d, from %d to %d: message lost = %v, IsCut = %v; want %v for both", step, l.from, to, lost, s.IsCut(l.from, to), isCut)
 			}
 		}
 	}
@@ -107,7 +107,7 @@ func TestFaultsHappenWithinTheirRangeOfTime(t *testing.T) {
 		{"a cut loses a message halfway", Network{Latency: latency}, true, Exactly(5 * ms)},
 		{"a random loss is on the way", Network{Latency: latency, Loss: Always}, false, Range{2 * ms, 8 * ms}},
 		{"reordering adds one to four latencies", Network{Latency: latency, Reorder: Always}, false, Range{20 * ms, 50 * ms}},
-		{"it adds at least a millisecond", Network{Reorder: Always}, false, Range{ms, 4 * ms}},
+		{"reordering adds at least a millisecond", Network{Reorder: Always}, false, Range{ms, 4 * ms}},
 	} {
 		s := New(1, 2, c.net)
 		s.Cut(1, 2, c.cut)
@@ -120,7 +120,7 @@ func TestFaultsHappenWithinTheirRangeOfTime(t *testing.T) {
 		inside := got.Min >= c.want.Min && got.Max <= c.want.Max
 		spread := got.Min <= c.want.Min+margin && got.Max >= c.want.Max-margin
 		if !inside || !spread {
-			t.Errorf("%s: the events are at %v, want all over %v", c.name, got, c.want)
+			t.Errorf("%s: the events span %v, want them to span nearly all of %v, and no more", c.name, got, c.want)
 		}
 	}
 }
@@ -183,7 +183,7 @@ func TestDropOnTheWayLosesAllMessagesWithThePayload(t *testing.T) {
 	}
 	for _, ev := range all[:2] {
 		if ev.Why() != LostDropped || ev.at != 6*ms {
-			t.Errorf("lost by %q at %v, want dropped at 6ms", ev.Why(), ev.at)
+			t.Errorf("message %d was lost as %q at %v, want it dropped at 6ms", ev.Number, ev.Why(), ev.at)
 		}
 	}
 }
@@ -237,11 +237,11 @@ func TestARecordingDecidesTheFateOfItsMessages(t *testing.T) {
 	}
 	want := []fate{{"lost", LostRandomly, 2 * ms}, {"cut", LostCut, 3 * ms}, {"arrives", NotLost, 7 * ms}}
 	if !slices.Equal(got, want) {
-		t.Errorf("the fates are %v, want %v", got, want)
+		t.Errorf("the messages' {payload, loss, time} are %v, want %v", got, want)
 	}
 }
 
-func TestACallerCanLoseADelivery(t *testing.T) {
+func TestLoseTurnsADeliveryIntoALoss(t *testing.T) {
 	s := New(1, 2, calm(Exactly(ms)))
 	s.Send(1, 2, "m", 1, 0)
 	ev := drain(s, far)[0]

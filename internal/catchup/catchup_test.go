@@ -60,13 +60,13 @@ func marked(events string, selects func(Step) bool) string {
 
 func isStep(s Step) bool { return s.Kind != None }
 
-func TestOnlyAnEventBeyondAllEarlierOnesIsAStep(t *testing.T) {
+func TestOnlyNewProgressCountsAsACatchUpStep(t *testing.T) {
 	for name, want := range map[string]string{
 		"the leader goes back":          "refuse 9*, refuse 8*, refuse 8, refuse 9, refuse 8, refuse 7*",
-		"it does so without replies":    "probe 9, probe 8*, probe 9, probe 8, term 2*, probe 9, probe 8*",
+		"going back without replies":    "probe 9, probe 8*, probe 9, probe 8, term 2*, probe 9, probe 8*",
 		"an old term is refused":        "refuse 9*, refuse 0, refuse 8*",
 		"replies of an old term":        "term 3*, term 2, refuse 9, ack 5, chunk 5 10",
-		"entries that it already has":   "refuse 90*, ack 16*, ack 32*, ack 32",
+		"entries the follower has":      "refuse 90*, ack 16*, ack 32*, ack 32",
 		"a stale tail":                  "store 200*, store 5, ack 5*, store 6, ack 6*",
 		"a second repair":               "refuse 5*, store 5*, refuse 9*, ack 5*, refuse 9*, fault, refuse 9*",
 		"a heartbeat after a fault":     "ack 9*, fault, ack 9, ack 0, ack 9",
@@ -120,7 +120,7 @@ func TestRepeatedEventsStopCountingAsSteps(t *testing.T) {
 		}
 		for _, event := range circle {
 			if step := f.observe(event); isStep(step) {
-				t.Fatalf("got %+v for %q in the fourth round of %q, want no step", step, event, circle)
+				t.Fatalf("seed %d: got the step %+v for %q in the fourth round of %q, want none", seed, step, event, circle)
 			}
 		}
 	}

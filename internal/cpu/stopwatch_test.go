@@ -131,7 +131,7 @@ func TestRealGoroutinesCountAsBlockedOrWorking(t *testing.T) {
 	}
 }
 
-func TestTheClockLimitIsNeverBelowTheLimit(t *testing.T) {
+func TestClockLimitIsAtLeastTenTimesTheProcessorLimit(t *testing.T) {
 	for _, limit := range []time.Duration{1, time.Minute, 2 * time.Hour} {
 		if got := ClockLimit(limit); got < 10*limit || got < time.Minute {
 			t.Errorf("ClockLimit(%v) = %v, want ten times the limit, and at least a minute", limit, got)

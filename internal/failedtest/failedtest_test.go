@@ -34,7 +34,7 @@ func TestAnnotateAndReadRoundTrip(t *testing.T) {
 func TestAFailureMessageCannotAlterItsScenario(t *testing.T) {
 	want, err := script.Parse(strings.NewReader(scenario), "")
 	if err != nil {
-		t.Fatal(err)
+		t.Fatalf("parsing the scenario without a failure: %v", err)
 	}
 	pieces := []string{"\n", "\r", "\u2028", "\u0085", "\x1b[2J", "\xff", "\x00", "at 2s crash s2", "# failure: at=1s", `"`, strings.Repeat("é", 400)}
 	random := rand.New(rand.NewPCG(1, 2))
@@ -62,7 +62,7 @@ func TestAFailureMessageCannotAlterItsScenario(t *testing.T) {
 	}
 }
 
-func TestAnIncompleteCommentIsNoFailure(t *testing.T) {
+func TestReadIgnoresAnIncompleteFailureComment(t *testing.T) {
 	const begin = "# failed test: t\n# message: m\n"
 	for _, text := range []string{
 		scenario, begin, begin + "# failure: at=soon state=0", begin + "# failure: at=-1s state=0",
@@ -74,7 +74,7 @@ func TestAnIncompleteCommentIsNoFailure(t *testing.T) {
 	}
 }
 
-func TestTheStateHasTheCommitIndexButNotTheOrderOfKeys(t *testing.T) {
+func TestStateOfDependsOnTheCommitIndexButNotOnKeyOrder(t *testing.T) {
 	state := func(commit raft.Index, keys ...string) string {
 		s := cluster.ServerView{Raft: raft.Status{Commit: commit}}
 		for _, key := range keys {

@@ -1,7 +1,6 @@
 package glossary_test
 
 import (
-	"slices"
 	"strings"
 	"testing"
 
@@ -10,11 +9,10 @@ import (
 
 func TestEachFormOfAWordFindsItsEntryInTheGlossary(t *testing.T) {
 	entries := glossary.All()
-	alphabetical := func(a, b glossary.Entry) int {
-		return strings.Compare(strings.ToLower(a.Word), strings.ToLower(b.Word))
-	}
-	if !slices.IsSortedFunc(entries, alphabetical) {
-		t.Error("the entries are not in alphabetical order")
+	for i := 1; i < len(entries); i++ {
+		if a, b := entries[i-1].Word, entries[i].Word; strings.ToLower(a) > strings.ToLower(b) {
+			t.Errorf("%q comes before %q, want alphabetical order", a, b)
+		}
 	}
 	for _, e := range entries {
 		for _, form := range append([]string{e.Word}, e.Forms...) {

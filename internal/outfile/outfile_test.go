@@ -65,7 +65,9 @@ func TestAFileThatCannotBeCopiedIsLeftAlone(t *testing.T) {
 	write(t, name, "notes")
 
 	err := outfile.Write(name, []byte("report"), isReport, io.Discard)
-	expect.Equal(t, "Write failed", err != nil, true)
+	if err == nil {
+		t.Error("Write succeeded although the backup's name is too long, want an error")
+	}
 	expect.Equal(t, "the file's contents after the failed Write", outfile.Peek(name), "notes")
 }
 

@@ -22,11 +22,11 @@ func (s *screen) Write(p []byte) (int, error) {
 }
 
 // want waits until the builds have read their input, and then compares the row.
-func (s *screen) want(t *testing.T, want string) {
+func (s *screen) want(t *testing.T, when, want string) {
 	t.Helper()
 	synctest.Wait()
 	if got := strings.TrimRight(string(s.row), " "); got != want {
-		t.Errorf("the terminal shows %q, want %q", got, want)
+		t.Errorf("%s: the terminal shows %q, want %q", when, got, want)
 	}
 }
 
@@ -55,23 +55,23 @@ func TestProgressAddsUpTwoBuildsAndThenClearsItsLine(t *testing.T) {
 
 		server, staleInServer := start()
 		compile(server, 1, shortBuild)
-		terminal.want(t, "")
+		terminal.want(t, "while the build is short", "")
 		compile(server, shortBuild+1, 10)
-		terminal.want(t, "compiling package 10")
+		terminal.want(t, "before the total is known", "compiling package 10")
 		staleInServer <- packageNames(4, 20) // the first three are in the cache by now
-		terminal.want(t, "compiling package 10 of 20")
+		terminal.want(t, "once the total is known", "compiling package 10 of 20")
 
 		page, staleInPage := start()
 		compile(page, 1, 8)
 		staleInPage <- packageNames(1, 100)
-		terminal.want(t, "compiling package 18 of 120")
+		terminal.want(t, "with a second build", "compiling package 18 of 120")
 
 		compile(server, 11, 20)
 		server.Close()
 		compile(page, 9, 100)
-		terminal.want(t, "compiling package 120 of 120")
+		terminal.want(t, "after the last package", "compiling package 120 of 120")
 		page.Close()
-		terminal.want(t, "")
+		terminal.want(t, "after both builds", "")
 	})
 }
 
@@ -94,7 +94,7 @@ func TestAPipeGetsNoProgress(t *testing.T) {
 	defer writer.Close()
 	for _, w := range []io.Writer{writer, io.Discard, nil} {
 		if NewProgress(w) != nil {
-			t.Errorf("a %T gets progress, want none", w)
+			t.Errorf("NewProgress(%T) returned a progress line, want nil for anything but a terminal", w)
 		}
 	}
 }

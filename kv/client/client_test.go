@@ -136,7 +136,7 @@ func TestTimeoutRetriesAtTheNextServerWithTheSameSeq(t *testing.T) {
 	if len(out.Done) != 1 {
 		t.Fatalf("results: got %+v, want exactly 1", out.Done)
 	}
-	expect.Equal(t, "tries", out.Done[0].Tries, 5)
+	expect.Equal(t, "the result's tries after four timeouts", out.Done[0].Tries, 5)
 }
 
 func TestTheServerThatAnsweredIsAskedFirstNextTime(t *testing.T) {
@@ -202,9 +202,9 @@ func TestClientEscapesARedirectLoop(t *testing.T) {
 		at = out.Sends[0].To
 	}
 	if rests == 0 {
-		t.Error("the client never backed off while s1 and s2 redirected to each other")
+		t.Error("the client never backed off while s1 and s2 redirected to each other, want at least one backoff")
 	}
-	expect.Equal(t, "the client tried s3", asked[3], true)
+	expect.Equal(t, "the client left the loop between s1 and s2 to try s3", asked[3], true)
 }
 
 func TestHintsAreFollowedAgainAfterABackoff(t *testing.T) {

@@ -19,7 +19,11 @@ func newSessionRig(t *testing.T, window int, off ...string) *rig {
 func (r *rig) wantSent(out *kv.ClientEffects, want ...kv.Command) {
 	r.t.Helper()
 	if len(out.Sends) != len(want) {
-		r.t.Fatalf("the client sent %v requests, want %v: %+v", len(out.Sends), len(want), want)
+		var sent []kv.Command
+		for _, s := range out.Sends {
+			sent = append(sent, s.Req.Command)
+		}
+		r.t.Fatalf("the client sent the requests %+v, want %+v", sent, want)
 	}
 	for i := range want {
 		got := out.Sends[i].Req.Command
@@ -67,7 +71,7 @@ func TestExpiredOperationIsReportedAndNotRetried(t *testing.T) {
 	r.invoke()
 	r.reply(1, kv.Reply{Seq: 1, Index: 9})
 	out := r.reply(1, kv.Reply{Seq: 2, Status: kv.Expired})
-	expect.Len(t, "requests sent", out.Sends, 0)
+	expect.Len(t, "requests sent after an Expired reply", out.Sends, 0)
 	if len(out.Done) != 1 {
 		t.Fatalf("results: got %+v, want exactly 1", out.Done)
 	}
@@ -162,7 +166,7 @@ func TestBackoffGrowsWhileTheLeaderIsBusy(t *testing.T) {
 			t.Fatalf("after the backoff, the client sent %v requests, want 1", len(out.Sends))
 		}
 		if to := out.Sends[0].To; to != 1 {
-			expect.Equal(t, "next server", to, 2)
+			expect.Equal(t, "the server asked after the busy s1", to, 2)
 			expect.Equal(t, "last backoff before leaving s1", last, timing.Timeout)
 			return
 		}

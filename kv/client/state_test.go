@@ -40,10 +40,10 @@ func TestStatusFollowsAnOperation(t *testing.T) {
 		do   func()
 		want shown
 	}{
-		{"it waits for a session", func() { r.invoke() }, shown{busy: true}},
-		{"it is sent", func() { r.reply(1, kv.Reply{Seq: 1, Index: 9}) }, shown{busy: true, try: 1, server: 1}},
+		{"waiting for a session", func() { r.invoke() }, shown{busy: true}},
+		{"after the first try", func() { r.reply(1, kv.Reply{Seq: 1, Index: 9}) }, shown{busy: true, try: 1, server: 1}},
 		{"the leader is busy", func() { r.reply(1, kv.Reply{Seq: 2, Status: kv.Busy}) }, shown{true, true, true, 1, 1}},
-		{"it is sent again", func() { r.fire() }, shown{busy: true, try: 2, server: 1}},
+		{"after the retry", func() { r.fire() }, shown{busy: true, try: 2, server: 1}},
 		{"the leader is still busy", func() { r.reply(1, kv.Reply{Seq: 2, Status: kv.Busy}) }, shown{true, true, true, 2, 1}},
 		{"the first try succeeds", func() { r.reply(1, kv.Reply{Seq: 2}) }, shown{try: 2, server: 1}},
 	} {

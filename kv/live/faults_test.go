@@ -5,6 +5,7 @@ package live_test
 import (
 	"bytes"
 	"flag"
+	"fmt"
 	"io"
 	"math/rand/v2"
 	"os"
@@ -40,7 +41,7 @@ func TestKillsKeepTheHistoryLinearizable(t *testing.T) {
 	// Large values cause snapshots, so that kills also hit their writes and transfers.
 	grow := func() {
 		for range 4 {
-			livetest.Must(t, c.Put(livetest.Context(t), "ballast", strings.Repeat("b", 1<<19)))
+			livetest.NoError(t, "writing a large value to cause a snapshot", c.Put(livetest.Context(t), "ballast", strings.Repeat("b", 1<<19)))
 		}
 	}
 	for ; killed < *kills; rounds++ {
@@ -66,10 +67,10 @@ func TestKillsKeepTheHistoryLinearizable(t *testing.T) {
 			kill(c.members...)
 			c.start(c.members...)
 		case 2:
-			livetest.Must(t, c.servers[victim].cmd.Process.Signal(syscall.SIGSTOP))
+			livetest.NoError(t, fmt.Sprintf("pausing %v", victim), c.servers[victim].cmd.Process.Signal(syscall.SIGSTOP))
 			h.AwaitWrites(t, 20)
 			kill(other)
-			livetest.Must(t, c.servers[victim].cmd.Process.Signal(syscall.SIGCONT))
+			livetest.NoError(t, fmt.Sprintf("resuming %v", victim), c.servers[victim].cmd.Process.Signal(syscall.SIGCONT))
 			c.start(other)
 		case 3:
 			isolate := func(out, in bool) {
@@ -94,7 +95,7 @@ func TestKillsKeepTheHistoryLinearizable(t *testing.T) {
 	}
 	h.AwaitWrites(t, 20)
 	t.Logf("%d kills in %d rounds, %d replacements, %d snapshots", killed, rounds, len(c.servers)-3, strings.Count(c.log.String(), "wrote a snapshot"))
-	livetest.Must(t, h.Check(t))
+	livetest.NoError(t, "checking the clients' history", h.Check(t))
 }
 
 func (c *cluster) wantStop(id raft.ID, message string) {
@@ -117,7 +118,7 @@ func TestFullDisksStopServersAndLoseNothing(t *testing.T) {
 	c.kill(3) // the data must come from the disks that were full
 	c.start(1, 2)
 	h.AwaitWrites(t, 20)
-	livetest.Must(t, h.Check(t))
+	livetest.NoError(t, "checking the clients' history", h.Check(t))
 }
 
 func TestDamagedServerIsRefusedAndReplaced(t *testing.T) {
@@ -125,9 +126,9 @@ func TestDamagedServerIsRefusedAndReplaced(t *testing.T) {
 	c, ctx := newCluster(t), livetest.Context(t)
 	c.start(founders...)
 	c.leader()
-	livetest.Await(t, "all servers", func() bool { return strings.Count(c.log.String(), "joined server") == 3 })
+	livetest.Await(t, "all three servers to join", func() bool { return strings.Count(c.log.String(), "joined server") == 3 })
 	c.kill(2)
-	livetest.Must(t, c.Put(ctx, "k", "precious")) // so s3 has it
+	livetest.NoError(t, "writing k while s2 is down", c.Put(ctx, "k", "precious")) // so s3 has it
 	c.kill(3)
 	c.start(2)
 	h := livetest.Run(t, 4, c.do)
@@ -143,19 +144,19 @@ func TestDamagedServerIsRefusedAndReplaced(t *testing.T) {
 	c.start(3)
 	c.wantStop(3, "s3 joined the cluster with a different data folder")
 
-	livetest.Must(t, c.RemoveMember(ctx, 3))
+	livetest.NoError(t, "removing the damaged s3", c.RemoveMember(ctx, 3))
 	address := c.add(4)
 	for _, id := range founders[:2] {
 		c.servers[4].Config.Cluster[id] = c.servers[id].Config.Cluster[id]
 	}
 	c.start(4)
-	livetest.Await(t, "the hint", func() bool { return strings.Contains(c.log.String(), "kv member add "+address) })
+	livetest.Await(t, "s4 to log the advice to run kv member add", func() bool { return strings.Contains(c.log.String(), "kv member add "+address) })
 	if id, err := c.AddMember(ctx, address); id != 4 || err != nil {
 		t.Fatalf("AddMember(%q) = %v, %v; want s4 and no error", address, id, err)
 	}
 	c.kill(1) // now each commit needs s4
 	h.AwaitWrites(t, 20)
-	livetest.Must(t, h.Check(t))
+	livetest.NoError(t, "checking the clients' history", h.Check(t))
 	if value, err := c.Get(ctx, "k"); value != "precious" {
 		t.Fatalf("Get(k) = %q, %v; want \"precious\"", value, err)
 	}
@@ -174,14 +175,14 @@ func TestRecordsOfKilledServersExplainEachMessage(t *testing.T) {
 	c.kill(leader)
 	c.start(leader)
 	h.AwaitWrites(t, 50)
-	livetest.Await(t, "all servers", func() bool {
+	livetest.Await(t, "a commit on all three servers", func() bool {
 		s := c.Status(t.Context())
 		return len(s) == 3 && min(s[0].Commit, s[1].Commit, s[2].Commit) > 0
 	})
 	c.kill(founders...)
 
 	run, err := replay.Merge(t.Context(), c.servers[1].Config.Data, c.servers[2].Config.Data, c.servers[3].Config.Data)
-	livetest.Must(t, err)
+	livetest.NoError(t, "merging the records", err)
 	if !run.Verdict.OK() {
 		t.Errorf("the replay's verdict is %+v, want OK", run.Verdict)
 	}
@@ -201,15 +202,17 @@ func TestRecordsOfKilledServersExplainEachMessage(t *testing.T) {
 	sent, delivered := map[message]bool{}, []message{}
 	for id, p := range c.servers {
 		paths, err := record.Files(p.Config.Data)
-		livetest.Must(t, err)
+		livetest.NoError(t, fmt.Sprintf("listing %v's records", id), err)
 		for _, path := range paths {
 			b, err := os.ReadFile(path)
 			livetest.Must(t, err)
 			r, err := record.NewReader(bytes.NewReader(b), core.New(), server.New())
-			livetest.Must(t, err)
+			livetest.NoError(t, fmt.Sprintf("opening %s", path), err)
 			var last int64
 			for s, err := r.Next(); err != io.EOF; s, err = r.Next() {
-				livetest.Must(t, err)
+				if err != nil {
+					t.Fatalf("reading %s after time %v: %v", path, last, err)
+				}
 				if s.Event == nil {
 					continue
 				}

@@ -6,6 +6,7 @@ import (
 	"cmp"
 	"context"
 	"errors"
+	"fmt"
 	"io"
 	"log/slog"
 	"strings"
@@ -30,7 +31,7 @@ func serveInProcess(t *testing.T, c live.ServerConfig) (stop func()) {
 	go func() { result <- live.Serve(ctx, c) }()
 	stop = sync.OnceFunc(func() {
 		cancel()
-		livetest.Must(t, <-result)
+		livetest.NoError(t, fmt.Sprintf("running %v", c.ID), <-result)
 	})
 	t.Cleanup(stop)
 	return stop
@@ -43,10 +44,12 @@ func TestClientUsesEachOperationOfAServer(t *testing.T) {
 	second := live.ServerConfig{ID: 2, Cluster: addresses, Data: t.TempDir()}
 	stopFirst := serveInProcess(t, first)
 	client, err := live.NewClient(live.ClientConfig{Cluster: []string{addresses[1]}})
-	livetest.Must(t, err)
+	livetest.NoError(t, "creating the client", err)
 	defer client.Close()
 
-	livetest.Must(t, errors.Join(client.Put(ctx, "x", "a"), client.Append(ctx, "x", "b"), client.Put(ctx, "y", "other")))
+	livetest.NoError(t, "Put(x)", client.Put(ctx, "x", "a"))
+	livetest.NoError(t, "Append(x)", client.Append(ctx, "x", "b"))
+	livetest.NoError(t, "Put(y)", client.Put(ctx, "y", "other"))
 	for _, want := range []bool{true, false} {
 		if swapped, err := client.CompareAndSwap(ctx, "x", "ab", "c"); swapped != want || err != nil {
 			t.Fatalf("CompareAndSwap(x, ab, c) = %v, %v; want %v and no error", swapped, err, want)
@@ -57,17 +60,17 @@ func TestClientUsesEachOperationOfAServer(t *testing.T) {
 	}
 
 	stopSecond := serveInProcess(t, second)
-	livetest.Await(t, "the second server", func() bool {
+	livetest.Await(t, "AddMember to add s2", func() bool {
 		id, err := client.AddMember(ctx, addresses[2]) // it may not listen yet
 		return err == nil && id == 2
 	})
-	livetest.Must(t, client.RemoveMember(ctx, 1))
+	livetest.NoError(t, "removing s1", client.RemoveMember(ctx, 1))
 	stopFirst()
 	if got, err := client.Get(ctx, "x"); got != "c" || err != nil {
 		t.Errorf("Get(x) from the new server = %q, %v; want \"c\"", got, err)
 	}
 	var exported []string
-	livetest.Must(t, client.Export(ctx, "y", func(key, value string) error {
+	livetest.NoError(t, "exporting the prefix y", client.Export(ctx, "y", func(key, value string) error {
 		exported = append(exported, key, value)
 		return nil
 	}))
@@ -77,10 +80,10 @@ func TestClientUsesEachOperationOfAServer(t *testing.T) {
 		t.Fatalf("servers in the status: got %+v, want exactly 1", status)
 	}
 	expect.Equal(t, "server's ID", status[0].ID, 2)
-	expect.Equal(t, "role", status[0].Role, "leader")
+	expect.Equal(t, "s2's role", status[0].Role, "leader")
 	expect.Equal(t, "store size", status[0].Store, len("xcyother"))
 
-	livetest.Must(t, client.Close())
+	livetest.NoError(t, "closing the client", client.Close())
 	stopSecond()
 	expect.DeepEqual(t, "StoredCluster", live.StoredCluster(first.Data, second.Data), map[raft.ID]string{2: addresses[2]})
 }
@@ -93,7 +96,7 @@ func TestServerWorksWhileItsLoggerIsBlocked(t *testing.T) {
 		ID: 1, Cluster: map[raft.ID]string{1: address}, Data: t.TempDir(), Logger: slog.New(slog.NewTextHandler(output, nil)),
 	})
 	client, err := live.NewClient(live.ClientConfig{Cluster: []string{address}})
-	livetest.Must(t, err)
+	livetest.NoError(t, "creating the client", err)
 	defer client.Close()
-	livetest.Must(t, client.Put(livetest.Context(t), "x", "a"))
+	livetest.NoError(t, "Put while the server's logger is blocked", client.Put(livetest.Context(t), "x", "a"))
 }

@@ -88,7 +88,7 @@ func newCluster(t *testing.T) *cluster {
 	}
 	var err error
 	c.Client, err = live.NewClient(live.ClientConfig{Cluster: addresses})
-	livetest.Must(t, err)
+	livetest.NoError(t, "creating the client", err)
 	return c
 }
 
@@ -109,7 +109,7 @@ func (c *cluster) add(id raft.ID) string {
 // replace removes a server that has ended, and adds one with a new ID at its address.
 func (c *cluster) replace(old raft.ID) {
 	ctx, id := livetest.Context(c.t), raft.ID(len(c.servers)+1)
-	livetest.Must(c.t, c.RemoveMember(ctx, old))
+	livetest.NoError(c.t, fmt.Sprintf("removing %v", old), c.RemoveMember(ctx, old))
 	livetest.Must(c.t, os.RemoveAll(c.servers[old].Config.Data))
 	c.add(id)
 	c.servers[id].Config.Cluster = c.servers[old].Config.Cluster
@@ -120,7 +120,7 @@ func (c *cluster) replace(old raft.ID) {
 		delete(addresses, old)
 	}
 	c.start(id)
-	livetest.Await(c.t, "the new member", func() bool {
+	livetest.Await(c.t, "AddMember to add "+id.String(), func() bool {
 		_, err := c.AddMember(ctx, c.servers[id].Config.Cluster[id])
 		if err != nil { // it may not listen yet
 			livetest.WantError(c.t, err, "start the server first")
@@ -138,7 +138,7 @@ func (c *cluster) start(ids ...raft.ID) {
 		cmd.Env, cmd.Stderr = append(os.Environ(), serverVariable+"="+string(config), "GORACE=halt_on_error=1"), c.log
 		_, err = cmd.StdinPipe()
 		livetest.Must(c.t, err)
-		livetest.Must(c.t, cmd.Start())
+		livetest.NoError(c.t, fmt.Sprintf("starting %v", id), cmd.Start())
 		p.cmd, p.ended = cmd, ended
 		go func() {
 			cmd.Wait()

@@ -106,7 +106,7 @@ func TestAResumedServerHasAppliedTheLogOfItsCheckpoint(t *testing.T) {
 	source := newRig(t)
 	source.apply(entry(1, 1, command(1, 1, put("x", "a"))))
 	r := newRig(t)
-	expect.Equal(t, "Resume accepts a value that is no checkpoint", r.s.(*machine).Resume("no checkpoint"), false)
+	expect.Equal(t, "Resume accepts a value that isn't a checkpoint", r.s.(*machine).Resume("no checkpoint"), false)
 	expect.Equal(t, "Resume accepts a checkpoint", r.s.(*machine).Resume(source.s.(*machine).Checkpoint()), true)
 	expect.Equal(t, "last applied index", r.status().Applied, 1)
 }

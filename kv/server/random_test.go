@@ -86,26 +86,26 @@ func TestServerAndClonesAgreeOnRandomEvents(t *testing.T) {
 				t.Fatalf("seed %v: after the same events, a clone's effects or state differ from its original's", seed)
 			}
 			for _, m := range []kv.Server{a, b, c} {
-				checkWaiters(t, m.(*machine))
+				checkWaiters(t, seed, m.(*machine))
 			}
 		}
 	}
 }
 
 // checkWaiters checks the documented invariants of the machine's lists.
-func checkWaiters(t *testing.T, s *machine) {
+func checkWaiters(t *testing.T, seed uint64, s *machine) {
 	t.Helper()
 	clients := map[kv.ClientID]bool{}
 	for i, w := range append(s.proposed[:len(s.proposed):len(s.proposed)], s.waiting...) {
 		if clients[w.client] {
-			t.Fatalf("%v has two requests waiting, want at most one", w.client)
+			t.Fatalf("seed %d: %v has two requests waiting, want at most one", seed, w.client)
 		}
 		clients[w.client] = true
 		if i > 0 && i < len(s.proposed) && s.proposed[i-1].handle >= w.handle {
-			t.Fatalf("proposed = %+v, want increasing handles", s.proposed)
+			t.Fatalf("seed %d: proposed = %+v, want increasing handles", seed, s.proposed)
 		}
 		if at := i - len(s.proposed); at > 0 && s.waiting[at-1].index > w.index {
-			t.Fatalf("waiting = %+v, want it sorted by index", s.waiting)
+			t.Fatalf("seed %d: waiting = %+v, want it sorted by index", seed, s.waiting)
 		}
 	}
 }

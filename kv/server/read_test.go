@@ -102,9 +102,9 @@ func TestRetryOfAConfirmedGetRequestsANewReadIndex(t *testing.T) {
 		second := r.ask(again(2))
 		expect.DeepEqual(t, fmt.Sprintf("Lowest=%v: readers after the retry", lowest), r.status().Reading, []kv.Reader{{Client: 1, Seq: 2, Key: "x"}})
 		got := r.answer(raft.Answer{Handle: second.Handle, Outcome: raft.NotLeader, Leader: 3})
-		r.wantReplies("by a server that follows now", got, kv.Reply{Client: 1, Seq: 2, Status: kv.NotLeader, Leader: 3})
+		r.wantReplies(fmt.Sprintf("Lowest=%v: retry at a deposed leader", lowest), got, kv.Reply{Client: 1, Seq: 2, Status: kv.NotLeader, Leader: 3})
 		third := r.ask(again(2))
-		r.wantReplies("by the next leader", r.answer(done(third.Handle, 1, false)), kv.Reply{Client: 1, Seq: 2, Index: 1, Value: []byte("a"), By: kv.ReadsByIndex})
+		r.wantReplies(fmt.Sprintf("Lowest=%v: retry after it leads again", lowest), r.answer(done(third.Handle, 1, false)), kv.Reply{Client: 1, Seq: 2, Index: 1, Value: []byte("a"), By: kv.ReadsByIndex})
 	}
 }
 
@@ -132,7 +132,7 @@ func TestARestoredStateAnswersReads(t *testing.T) {
 	q := r.ask(command(1, 1, get("x")))
 	r.answer(done(q.Handle, 2, false))
 	got := replies(r.step(&kv.Restored{Index: 2, State: state}))
-	r.wantReplies("restored", got, kv.Reply{Client: 1, Seq: 1, Index: 2, Value: []byte("ab"), By: kv.ReadsByIndex})
+	r.wantReplies("after restoring a snapshot at the read index", got, kv.Reply{Client: 1, Seq: 1, Index: 2, Value: []byte("ab"), By: kv.ReadsByIndex})
 }
 
 func TestReadModeChangesAtRunTime(t *testing.T) {
@@ -151,7 +151,7 @@ func TestReadModeChangesAtRunTime(t *testing.T) {
 	r.wantReplies("after switching to reads by log", replies(r.step(&kv.SetReads{})), kv.Reply{Client: 2, Seq: 1, Status: kv.NotLeader})
 	r.propose(command(2, 1, get("x")))
 	r.wantReplies("answer to the redirected Get", r.answer(done(q.Handle, 0, false)))
-	r.wantReplies("confirmed", replies(r.apply(entry(1, 1, command(3, 1, put("x", "a"))))), kv.Reply{Client: 4, Seq: 1, Index: 1, Value: []byte("a"), By: kv.ReadsByIndex})
+	r.wantReplies("after applying the confirmed Get's read index", replies(r.apply(entry(1, 1, command(3, 1, put("x", "a"))))), kv.Reply{Client: 4, Seq: 1, Index: 1, Value: []byte("a"), By: kv.ReadsByIndex})
 }
 
 func TestGetWithoutTheIndexWaitReadsTheCurrentStore(t *testing.T) {
@@ -163,22 +163,22 @@ func TestGetWithoutTheIndexWaitReadsTheCurrentStore(t *testing.T) {
 func TestPendingReadsAreClonedAndEncoded(t *testing.T) {
 	r := readingRig(t, kv.ReadsByLease)
 	states := map[string]bool{}
-	seen := func() {
+	seen := func(step string) {
 		t.Helper()
 		b := string(r.s.AppendState(nil))
 		if states[b] {
-			t.Errorf("the state after step %v is encoded like an earlier one, want each step to change it; status: %+v", len(states), r.status())
+			t.Errorf("the state after %s is encoded like an earlier one, want each step to change it; status: %+v", step, r.status())
 		}
 		states[b] = true
 	}
-	seen()
+	seen("the start")
 	q := r.ask(command(1, 1, get("x")))
-	seen()
+	seen("the Get")
 	other := &rig{t: t, s: r.s.Clone()}
 	r.answer(done(q.Handle, 5, true))
-	seen()
+	seen("the confirmation")
 	r.step(&kv.SetReads{Reads: kv.ReadsByIndex})
-	seen()
+	seen("the change of read mode")
 	st := other.status()
 	expect.Equal(t, "clone's read is confirmed", st.Reading[0].Confirmed, false)
 	expect.Equal(t, "clone's read mode", st.Reads, kv.ReadsByLease)
@@ -193,8 +193,8 @@ func TestPendingReadsAreClonedAndEncoded(t *testing.T) {
 func TestAReplySaysThatALeaseJustifiedIt(t *testing.T) {
 	r := readingRig(t, kv.ReadsByIndex)
 	read := r.ask(command(1, 1, get("x")))
-	r.wantReplies("another mode without the log", replies(r.step(&kv.SetReads{Reads: kv.ReadsByLease})))
-	r.wantReplies("the answer", r.answer(done(read.Handle, 0, true)), kv.Reply{Client: 1, Seq: 1, By: kv.ReadsByLease})
+	r.wantReplies("after switching to lease reads", replies(r.step(&kv.SetReads{Reads: kv.ReadsByLease})))
+	r.wantReplies("read confirmed by a lease", r.answer(done(read.Handle, 0, true)), kv.Reply{Client: 1, Seq: 1, By: kv.ReadsByLease})
 }
 
 func TestAppliedEntriesDoNotAnswerAnUnconfirmedGet(t *testing.T) {

@@ -93,7 +93,7 @@ func TestAStaleEntryChangesNothing(t *testing.T) {
 	r := newRig(t)
 	late := r.accept(command(1, 4, put("x", "old")), 2, 1)
 	out := r.apply(entry(1, 1, command(1, 5, put("x", "a"))), late, entry(3, 1, command(1, 3, get("x"))))
-	r.wantReplies("stale", replies(out))
+	r.wantReplies("after applying the stale entries", replies(out))
 	r.wantValue("x", "a")
 	got := out.Performed
 	expect.Equal(t, "newest Put is a duplicate", got[0].Duplicate, false)
@@ -164,9 +164,9 @@ func TestRefusalsArePassedOn(t *testing.T) {
 	r.wantReplies("not leader", r.answer(raft.Answer{Handle: p.Handle, Outcome: raft.NotLeader, Leader: 3}),
 		kv.Reply{Client: 1, Seq: 1, Status: kv.NotLeader, Leader: 3})
 	p = r.propose(command(1, 1, put("x", "a")))
-	r.wantReplies("lost at once", r.answer(raft.Answer{Handle: p.Handle, Outcome: raft.Lost}), kv.Reply{Client: 1, Seq: 1, Status: kv.Lost})
+	r.wantReplies("proposal lost before its acceptance", r.answer(raft.Answer{Handle: p.Handle, Outcome: raft.Lost}), kv.Reply{Client: 1, Seq: 1, Status: kv.Lost})
 	r.accept(command(1, 1, put("x", "a")), 1, 1) // handle 3
-	r.wantReplies("lost later", r.answer(raft.Answer{Handle: 3, Outcome: raft.Lost}), kv.Reply{Client: 1, Seq: 1, Status: kv.Lost})
+	r.wantReplies("proposal lost after its acceptance", r.answer(raft.Answer{Handle: 3, Outcome: raft.Lost}), kv.Reply{Client: 1, Seq: 1, Status: kv.Lost})
 	r.wantReplies("unknown handle", r.answer(raft.Answer{Handle: 77, Outcome: raft.Accepted, Index: 1, Term: 1}))
 }
 
@@ -270,7 +270,7 @@ func TestCloneSharesNothingThatEitherWrites(t *testing.T) {
 	r.propose(command(4, 1, put("original", "original")))
 	expect.DeepEqual(t, "clone's state after the original's steps", c.s.AppendState(nil), before)
 	after := r.s.AppendState(nil)
-	c.wantReplies("clone", replies(c.apply(e)), kv.Reply{Client: 1, Seq: 1, Index: 3})
+	c.wantReplies("after the clone applied the pending entry", replies(c.apply(e)), kv.Reply{Client: 1, Seq: 1, Index: 3})
 	c.apply(entry(4, 1, command(2, 3, app("x", "clone"))))
 	c.propose(command(4, 1, put("clone", "clone")))
 	c.wantValue("x", "pqaclone")

@@ -76,7 +76,7 @@ func TestRequestsDoNotKeepASessionAlive(t *testing.T) {
 		r.request(in(1, command(1, 3, get("x"))))
 		ended := r.apply(entry(4, 1, registers(3, 1))).Performed[0].EndedOf
 		if want := kv.ClientID(1 + len(off)); ended != want {
-			t.Errorf("without %v the session of %v ends, want that of %v", off, ended, want)
+			t.Errorf("with the rules %v off, %v's session was evicted, want %v's", off, ended, want)
 		}
 	}
 }
@@ -152,10 +152,10 @@ func TestACloneKeepsItsOwnAnswers(t *testing.T) {
 func TestFullLeaderRepliesBusy(t *testing.T) {
 	r := newRig(t)
 	p := r.propose(command(1, 1, put("x", "a")))
-	r.wantReplies("busy", r.answer(raft.Answer{Handle: p.Handle, Outcome: raft.Busy}), kv.Reply{Client: 1, Seq: 1, Status: kv.Busy})
+	r.wantReplies("Raft refuses with Busy", r.answer(raft.Answer{Handle: p.Handle, Outcome: raft.Busy}), kv.Reply{Client: 1, Seq: 1, Status: kv.Busy})
 	// During a leadership transfer, the refusal names the target.
 	p = r.propose(command(1, 1, put("x", "a")))
-	r.wantReplies("handing over", r.answer(raft.Answer{Handle: p.Handle, Outcome: raft.Busy, Leader: 3}),
+	r.wantReplies("Raft refuses during a transfer to s3", r.answer(raft.Answer{Handle: p.Handle, Outcome: raft.Busy, Leader: 3}),
 		kv.Reply{Client: 1, Seq: 1, Status: kv.NotLeader, Leader: 3})
 }
 

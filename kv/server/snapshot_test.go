@@ -3,6 +3,7 @@ package server
 import (
 	"bytes"
 	"encoding/binary"
+	"fmt"
 	"hash/crc32"
 	"reflect"
 	"strings"
@@ -95,13 +96,13 @@ func TestDeduplicationSurvivesASnapshot(t *testing.T) {
 		state := a.apply(entry(1, 1, command(1, 7, app("x", "a")))).Compacts[0].State
 		b.step(&kv.Restored{Index: 1, State: state})
 		b.apply(entry(2, 1, command(1, 7, app("x", "a"))))
-		b.wantValue("x", want)
+		expect.Equal(t, fmt.Sprintf("with the rules %v off: x after a restore and a repeated Append", off), b.value("x"), want)
 	}
 	again("a")
 	again("aa", "sessions-in-snapshot")
 }
 
-func TestWaiterCoveredByASnapshotGetsLost(t *testing.T) {
+func TestWaiterCoveredByASnapshotGetsALostReply(t *testing.T) {
 	a := newLimitedRig(t, 1)
 	a.fill(1, 5)
 	state := a.apply(entry(6, 1, command(1, 6, app("x", ".")))).Compacts[0].State

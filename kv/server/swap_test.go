@@ -27,7 +27,7 @@ func TestCompareAndSwapWritesOnlyIfTheValueIsEqual(t *testing.T) {
 		out := r.apply(r.accept(command(1, seq, swap("x", step.old, step.value)), index, 1))
 		r.wantReplies(fmt.Sprintf("step %v, %q to %q", i, step.old, step.value), replies(out), kv.Reply{Client: 1, Seq: seq, Index: index, Swapped: step.swapped})
 		expect.Equal(t, fmt.Sprintf("step %v, %q to %q: Performed.Swapped", i, step.old, step.value), out.Performed[0].Swapped, step.swapped)
-		r.wantValue("x", step.after)
+		expect.Equal(t, fmt.Sprintf("step %v, %q to %q: x afterwards", i, step.old, step.value), r.value("x"), step.after)
 	}
 }
 

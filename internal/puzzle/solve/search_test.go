@@ -62,7 +62,7 @@ func start(t *testing.T, lines string) solve.Position {
 	}
 	sc, err := script.Parse(strings.NewReader(text), "task")
 	if err != nil {
-		t.Fatal(err)
+		t.Fatalf("parsing the task %q: %v", text, err)
 	}
 	stops, err := lecture.Stops(builtin.Code(), sc)
 	if err != nil || stops[0].Turns == nil {
@@ -70,7 +70,7 @@ func start(t *testing.T, lines string) solve.Position {
 	}
 	first, err := solve.Start(builtin.Code(), stops[0].Turns, false)
 	if err != nil {
-		t.Fatal(err)
+		t.Fatalf("starting the task: %v", err)
 	}
 	return first
 }
@@ -95,7 +95,7 @@ func outcomes(t *testing.T, s *solve.Search, first solve.Position) map[string]in
 		return nil
 	}
 	if err := s.Run(first); err != nil {
-		t.Fatal(err)
+		t.Fatalf("searching to depth %d (unmerged=%v): %v", s.Depth, s.Unmerged, err)
 	}
 	return fewest
 }

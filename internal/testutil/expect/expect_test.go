@@ -37,7 +37,7 @@ func TestOnlyAFailedCheckReportsBothValues(t *testing.T) {
 				t.Errorf("message: got %q, want %q", r.output, tt.want)
 			}
 			if want := tt.want == ""; passed != want {
-				t.Errorf("passed: got %v, want %v", passed, want)
+				t.Errorf("the check's return value: got %v, want %v", passed, want)
 			}
 		})
 	}

@@ -22,9 +22,18 @@ var seeds = flag.Uint64("seeds", uint64(slow.Count(1, 3)), "number of simulated 
 
 // staged merges the records, and plays the recording to its end.
 func (s *simulation) staged() (run *Run, end *cluster.Session, feed string) {
-	run = must(Merge(s.t.Context(), s.folder))
-	rec := must(recording.Read(string(run.Recording), "test"))
-	end = must(cluster.Open(rec.Code, rec.Scenario, cluster.Options{Narrate: true}))
+	run, err := Merge(s.t.Context(), s.folder)
+	if err != nil {
+		s.t.Fatalf("merging the records: %v", err)
+	}
+	rec, err := recording.Read(string(run.Recording), "test")
+	if err != nil {
+		s.t.Fatalf("reading the merged recording: %v", err)
+	}
+	end, err = cluster.Open(rec.Code, rec.Scenario, cluster.Options{Narrate: true})
+	if err != nil {
+		s.t.Fatalf("opening the recording in the simulator: %v", err)
+	}
 	for !end.AdvanceTo(rec.End.At) {
 	}
 	notes, _ := end.Notes(0)
@@ -71,7 +80,7 @@ func TestPlaybackEndsInTheServersFinalState(t *testing.T) {
 			s.hosts[i].node.Inspect(&want.Raft)
 			s.hosts[i].service.Inspect(&want.KV)
 			if got, want := state(&got.Raft, &got.KV), state(&want.Raft, &want.KV); got != want {
-				t.Fatalf("seed %v: s%v after the playback:\n got %v\nwant %v", seed, i+1, got, want)
+				t.Fatalf("seed %v: s%v's [role term vote leader commit snapshot last applied sessions] and keys after the playback:\n got %v\nwant %v", seed, i+1, got, want)
 			}
 		}
 		h := end.Judge().KeyHistory("x")
@@ -131,7 +140,9 @@ func TestGapsAreReportedWithoutAViolation(t *testing.T) {
 		},
 	} {
 		s := simulate(t, 2, record.FileLimit).run(1)
-		must(0, damage(s))
+		if err := damage(s); err != nil {
+			t.Fatalf("damaging the records to cause %q: %v", want, err)
+		}
 		run, end, feed := s.staged()
 		expect.Contains(t, "gaps reported for the damaged records", fmt.Sprint(run.Gaps), want)
 		if !run.Verdict.OK() {
@@ -156,7 +167,7 @@ func TestDaysWithoutAStepAreShortened(t *testing.T) {
 	s.now += 72 * time.Hour
 	run, _, _ := s.run(0).staged()
 	if len(run.Notes) != 1 {
-		t.Fatalf("notes: got %+v, want exactly 1", run.Notes)
+		t.Fatalf("got the notes %+v, want one about the shortened idle time", run.Notes)
 	}
 	if run.Length > time.Minute {
 		t.Errorf("the replay lasts %v, want at most a minute", run.Length)

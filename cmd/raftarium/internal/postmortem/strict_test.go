@@ -64,7 +64,9 @@ func TestReportNotesStrictLimitsOnlyForSlowCorrectCode(t *testing.T) {
 			}
 			hasNote := strings.Contains(got.String(), "The time limits are strict")
 			expect.Equal(t, "the report describes what the cluster waits for", got.Len() > 0, true)
-			expect.Equal(t, "there is a note on strict limits in\n"+got.String(), hasNote, c.want != "")
+			if want := c.want != ""; hasNote != want {
+				t.Errorf("the report notes the strict limits: got %v, want %v in:\n%s", hasNote, want, &got)
+			}
 			expect.Contains(t, "the description of the stall", got.String(), c.want)
 		})
 	}

@@ -86,7 +86,7 @@ func TestImportWarnsOfARepeatedKey(t *testing.T) {
 		status := execute(t.Context(), []string{"kv", "import", file, "--timeout", "2m"}, io.Discard, &errs)
 		name := fmt.Sprintf("import of x, y and %s, which says %q", last, &errs)
 		expect.Equal(t, name+": status", status, 0)
-		expect.Equal(t, name+": warns", strings.Contains(errs.String(), `the key "x" appears more than once`), warns)
+		expect.Equal(t, name+": warns that x is repeated", strings.Contains(errs.String(), `the key "x" appears more than once`), warns)
 		expect.Equal(t, name+": the last key's value", run(0, "get", last), "c\n")
 	}
 }
@@ -167,15 +167,17 @@ func TestRecordingIsAsPrivateAsTheDataFolders(t *testing.T) {
 	}
 	for _, path := range []string{filepath.Join(data, "new"), writeFile(t, "old")} {
 		if err := writeRecording(path, []byte("secret"), []string{data}, io.Discard); err != nil {
+			t.Fatalf("writing the recording to %s: %v", path, err)
+		}
+		info, err := os.Stat(path)
+		if err != nil {
 			t.Fatal(err)
 		}
-		if info, err := os.Stat(path); err != nil || info.Mode() != 0o600 {
-			t.Errorf("%s: got the mode %v (error %v), want -rw-------", path, info.Mode(), err)
-		}
+		expect.Equal(t, "the mode of "+path, info.Mode(), 0o600)
 	}
 }
 
-func TestReplayCopiesAFileThatIsNotARecording(t *testing.T) {
+func TestReplayBacksUpAFileThatIsNotARecording(t *testing.T) {
 	dir := t.TempDir()
 	name := filepath.Join(dir, "notes.txt")
 	if err := os.WriteFile(name, []byte("mine"), 0o666); err != nil {

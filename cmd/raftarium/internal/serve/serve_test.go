@@ -105,7 +105,7 @@ func freeCluster(t *testing.T) string {
 			addresses = append(addresses, l.Addr().String())
 			l.Close()
 		} else if port > 32700 {
-			t.Fatal(err)
+			t.Fatalf("finding three free ports: %v", err)
 		}
 	}
 	return strings.Join(addresses, ",")
@@ -126,7 +126,7 @@ func TestDataSurvivesKilledAndRestartedServers(t *testing.T) {
 		cmd.Stderr = t.Output() // Wait returns when all children have closed it
 		out, _ := cmd.StdoutPipe()
 		if err := cmd.Start(); err != nil {
-			t.Fatal(err)
+			t.Fatalf("starting %q: %v", cmd.Args, err)
 		}
 		t.Cleanup(func() { cmd.Wait() })
 		return cmd, bufio.NewScanner(out)
@@ -182,7 +182,7 @@ func TestServersOutliveTheReaderOfTheirOutput(t *testing.T) {
 	parent.Stdout, parent.Stderr = writer, writer
 	parent.Cancel = func() error { return parent.Process.Signal(os.Interrupt) }
 	if err := parent.Start(); err != nil {
-		t.Fatal(err)
+		t.Fatalf("starting serve: %v", err)
 	}
 	ctx, cancel := context.WithCancel(t.Context())
 	go func() {

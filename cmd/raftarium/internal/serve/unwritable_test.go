@@ -15,7 +15,7 @@ import (
 	"raftarium/internal/testutil/expect"
 )
 
-func TestVerdictOfAReplayWinsOverAnUnwritableFile(t *testing.T) {
+func TestReplayExitStatusPrefersTheVerdictToAWriteError(t *testing.T) {
 	folder := t.TempDir()
 	if err := os.CopyFS(folder, os.DirFS("../../../../kv/live/internal/driver/testdata/format2")); err != nil {
 		t.Fatal(err)

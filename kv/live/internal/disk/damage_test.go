@@ -18,8 +18,8 @@ import (
 // openFilled returns a Disk whose log spans several pages, and its database file.
 func openFilled(t *testing.T) (*Disk, *os.File) {
 	d, _, err := Open(t.TempDir())
-	must(t, err)
-	must(t, d.Write([]raft.Save{{From: 1, Entries: entries(1, 500, 1)}}))
+	noError(t, "opening an empty folder", err)
+	noError(t, "writing 500 entries", d.Write([]raft.Save{{From: 1, Entries: entries(1, 500, 1)}}))
 	file, err := os.OpenFile(filepath.Join(d.dir, dbName), os.O_WRONLY, 0)
 	must(t, err)
 	t.Cleanup(func() { file.Close() })
@@ -28,19 +28,23 @@ func openFilled(t *testing.T) (*Disk, *os.File) {
 
 func TestTruncationFailsTheNextWriteAndCloseReturns(t *testing.T) {
 	for size := int64(0); size < 8*pageSize; size += pageSize - 1 {
-		d, file := openFilled(t)
-		must(t, file.Truncate(size))
-		livetest.WantError(t, d.Write([]raft.Save{{From: 501, Entries: entries(501, 1, 1)}}), "raft.db was truncated")
-		d.Close()
+		t.Run(fmt.Sprintf("truncated to %d bytes", size), func(t *testing.T) {
+			d, file := openFilled(t)
+			must(t, file.Truncate(size))
+			livetest.WantError(t, d.Write([]raft.Save{{From: 501, Entries: entries(501, 1, 1)}}), "raft.db was truncated")
+			d.Close()
+		})
 	}
 }
 
 func TestCloseReturnsAfterAPanicInBbolt(t *testing.T) {
 	const advice = "If it finds the folder damaged, replace it"
 	for pages := range int64(4) {
-		d, file := openFilled(t)
-		livetest.WantError(t, d.update(func(*bbolt.Bucket) error { return file.Truncate(pages * pageSize) }), advice)
-		d.Close()
+		t.Run(fmt.Sprintf("truncated to %d pages", pages), func(t *testing.T) {
+			d, file := openFilled(t)
+			livetest.WantError(t, d.update(func(*bbolt.Bucket) error { return file.Truncate(pages * pageSize) }), advice)
+			d.Close()
+		})
 	}
 
 	// Without valid meta pages, bbolt panics before it returns a transaction to roll back.
@@ -51,7 +55,7 @@ func TestCloseReturnsAfterAPanicInBbolt(t *testing.T) {
 	d.Close()
 }
 
-func TestFailedMmapNeedsMemoryAndNotDiskSpace(t *testing.T) {
+func TestFailedMmapErrorNamesTheMemoryLimit(t *testing.T) {
 	fromBbolt := fmt.Errorf("mmap allocate error: %s", syscall.ENOMEM)
 	livetest.WantError(t, new(Disk).writeError(fromBbolt), "virtual memory limit")
 }

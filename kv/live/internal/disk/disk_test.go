@@ -5,11 +5,13 @@ package disk
 import (
 	"bytes"
 	"flag"
+	"fmt"
 	"math/rand/v2"
 	"os"
 	"path/filepath"
 	"reflect"
 	"slices"
+	"strings"
 	"testing"
 
 	"go.etcd.io/bbolt"
@@ -20,7 +22,10 @@ import (
 	"raftarium/raft"
 )
 
-var must = livetest.Must
+var (
+	must    = livetest.Must
+	noError = livetest.NoError
+)
 
 func entries(from raft.Index, n int, term raft.Term) (list []raft.Entry) {
 	for i := range raft.Index(n) {
@@ -37,11 +42,11 @@ func TestRandomSavesSurviveARestart(t *testing.T) {
 	dir, random := t.TempDir(), rand.New(rand.NewPCG(1, 2))
 	var want Contents
 	var base raft.Index
-	for range slow.Count(10, 60) {
+	for round := range slow.Count(10, 60) {
 		d, got, err := Open(dir)
-		must(t, err)
+		noError(t, fmt.Sprintf("round %d: opening the folder", round), err)
 		if want.Log = append([]raft.Entry(nil), want.Log...); !reflect.DeepEqual(*got, want) {
-			t.Fatalf("after a restart, the disk holds %+v, want %+v", got, want)
+			t.Fatalf("round %d: after a restart, the disk holds %+v, want %+v", round, got, want)
 		}
 		saves := make([]raft.Save, 4)
 		for i := range saves {
@@ -54,7 +59,7 @@ func TestRandomSavesSurviveARestart(t *testing.T) {
 				s.Snapshot = snapshot(base)
 				want.Snapshot, want.Log = s.Snapshot, want.Log[min(covered, len(want.Log)):]
 				if random.IntN(2) == 0 {
-					must(t, d.Prepare(s.Snapshot.Data))
+					noError(t, fmt.Sprintf("round %d: preparing a snapshot", round), d.Prepare(s.Snapshot.Data))
 				}
 			}
 			if random.IntN(4) > 0 {
@@ -64,17 +69,17 @@ func TestRandomSavesSurviveARestart(t *testing.T) {
 				want.Log = slices.Concat(want.Log[:kept], s.Entries)
 			}
 		}
-		must(t, d.Write(saves[:1]))
-		must(t, d.Write(saves[1:]))
+		noError(t, fmt.Sprintf("round %d: writing one save", round), d.Write(saves[:1]))
+		noError(t, fmt.Sprintf("round %d: writing a batch of saves", round), d.Write(saves[1:]))
 		d.Close()
 	}
 }
 
 func TestSnapshotsBoundTheFolder(t *testing.T) {
 	d, _, err := Open(t.TempDir())
-	must(t, err)
+	noError(t, "opening an empty folder", err)
 	for i := raft.Index(1); i < 20000; i += 2000 {
-		must(t, d.Write([]raft.Save{{Snapshot: snapshot(i), From: i + 1, Entries: entries(i+1, 2000, 1)}}))
+		noError(t, fmt.Sprintf("writing the snapshot at index %d", i), d.Write([]raft.Save{{Snapshot: snapshot(i), From: i + 1, Entries: entries(i+1, 2000, 1)}}))
 	}
 	d.Close()
 	files, _ := os.ReadDir(d.dir)
@@ -92,18 +97,18 @@ func TestSnapshotsBoundTheFolder(t *testing.T) {
 
 func TestReservedZerosOverwriteNoEntry(t *testing.T) {
 	d, _, err := Open(t.TempDir())
-	must(t, err)
+	noError(t, "opening an empty folder", err)
 	var want []raft.Entry
 	for _, n := range []int{300, 1, 40, 2000, 1, 1, 700, 1} { // some outgrow the zeros, and the buffer
 		s := raft.Save{From: raft.Index(len(want) + 1)}
 		s.Entries = entries(s.From, n, 1)
-		must(t, d.Write([]raft.Save{s}))
+		noError(t, fmt.Sprintf("writing %d entries from index %d", n, s.From), d.Write([]raft.Save{s}))
 		want = append(want, s.Entries...)
 	}
 	d.Close()
 	got, err := (&loader{dir: d.dir}).load()
 	if err != nil {
-		t.Fatal(err)
+		t.Fatalf("loading the written entries: %v", err)
 	}
 	if !reflect.DeepEqual(got.Log, want) {
 		t.Errorf("the %v loaded entries differ from the %v written ones", len(got.Log), len(want))
@@ -118,13 +123,13 @@ var everyBit = flag.Bool("everybit", false, "let TestFlippedBitIsReportedOrHarml
 // Each flipped bit is either reported or in an unused place.
 func TestFlippedBitIsReportedOrHarmless(t *testing.T) {
 	d, _, err := Open(t.TempDir())
-	must(t, err)
-	must(t, d.SetIdentity(identity.New(identity.Settings{})))
-	must(t, d.Write([]raft.Save{{Snapshot: snapshot(1), From: 2, Entries: entries(2, 40, 1)}}))
-	must(t, d.Write([]raft.Save{{State: raft.HardState{Term: 2, Vote: 1}, From: 10, Entries: entries(10, 35, 2)}}))
+	noError(t, "opening an empty folder", err)
+	noError(t, "saving the identity", d.SetIdentity(identity.New(identity.Settings{})))
+	noError(t, "writing a snapshot and entries", d.Write([]raft.Save{{Snapshot: snapshot(1), From: 2, Entries: entries(2, 40, 1)}}))
+	noError(t, "overwriting the entries from index 10", d.Write([]raft.Save{{State: raft.HardState{Term: 2, Vote: 1}, From: 10, Entries: entries(10, 35, 2)}}))
 	d.Close()
 	want, err := (&loader{dir: d.dir}).load()
-	must(t, err)
+	noError(t, "loading the undamaged folder", err)
 	for _, name := range []string{dbName, d.head.Snapshot.Name} {
 		original, err := os.ReadFile(filepath.Join(d.dir, name))
 		must(t, err)
@@ -142,7 +147,9 @@ func TestFlippedBitIsReportedOrHarmless(t *testing.T) {
 			must(t, err)
 			tried++
 			if got, err := (&loader{dir: d.dir}).load(); err != nil {
-				livetest.WantError(t, err, "is damaged")
+				if !strings.Contains(err.Error(), "is damaged") {
+					t.Fatalf("flipping bit %d of byte %d of %s: got the error %q, want \"is damaged\" in it", bit%8, at, name, err)
+				}
 				reported++
 			} else if !reflect.DeepEqual(got, want) {
 				t.Errorf("bit %d of byte %d of %s silently changes the contents when flipped, want an error or no change", bit%8, at, name)
@@ -167,9 +174,9 @@ func TestOpenExplainsWhyAFolderIsUnusable(t *testing.T) {
 		snapshotPrefix:   func(d *Disk) error { return os.Remove(filepath.Join(d.dir, d.head.Snapshot.Name)) },
 	} {
 		d, _, err := Open(t.TempDir())
-		must(t, err)
-		must(t, d.Write([]raft.Save{{Snapshot: snapshot(1)}}))
-		must(t, spoil(d))
+		noError(t, "opening an empty folder", err)
+		noError(t, "writing a snapshot", d.Write([]raft.Save{{Snapshot: snapshot(1)}}))
+		noError(t, fmt.Sprintf("damaging the folder to cause %q", message), spoil(d))
 		d.Close()
 		_, _, err = Open(d.dir)
 		livetest.WantError(t, err, message)

@@ -11,7 +11,7 @@ import (
 func TestTheSlicesOfAnArenaDoNotOverlap(t *testing.T) {
 	r := rand.New(rand.NewPCG(1, 0))
 	a := arena{buffer: make([]byte, 100)}
-	for range 100 {
+	for round := range 100 {
 		a.reset()
 		var taken [][]byte
 		for i := range byte(10) {
@@ -21,7 +21,7 @@ func TestTheSlicesOfAnArenaDoNotOverlap(t *testing.T) {
 		}
 		for i, b := range taken {
 			if bytes.Count(b, []byte{byte(i)}) != len(b) {
-				t.Fatalf("slice %d is %v, want only the byte %d", i, b, i)
+				t.Fatalf("round %d: slice %d is %v, want only the byte %d", round, i, b, i)
 			}
 		}
 	}

@@ -5,6 +5,7 @@ package disk
 import (
 	"bytes"
 	"errors"
+	"fmt"
 	"io/fs"
 	"os"
 	"path/filepath"
@@ -75,17 +76,17 @@ func TestPowerFailureLeavesTheOldOrTheNewContents(t *testing.T) {
 	}
 	for i, size := range []int{1, maxUnsyncedBytes, maxUnsyncedBytes + 1, 8} {
 		d, _, err := Open(c.dir)
-		must(t, err)
+		noError(t, fmt.Sprintf("opening the folder for write %d", i+1), err)
 		s := snapshot(raft.Index(10 * (i + 1)))
 		s.Data = bytes.Repeat([]byte{byte(i)}, size)
 		switch i % 3 {
 		case 1:
-			must(t, d.Prepare(s.Data))
+			noError(t, fmt.Sprintf("preparing a snapshot of %d bytes", size), d.Prepare(s.Data))
 		case 2: // the leader's snapshot overtakes the server's own
-			must(t, d.Prepare([]byte("own")))
+			noError(t, "preparing the server's own snapshot", d.Prepare([]byte("own")))
 		}
 		after = Contents{State: raft.HardState{Term: raft.Term(i + 1)}, Snapshot: s, Log: entries(s.Index+1, 2, 1)}
-		must(t, d.Write([]raft.Save{{State: after.State, Snapshot: s, From: s.Index + 1, Entries: after.Log}}))
+		noError(t, fmt.Sprintf("writing a snapshot of %d bytes", size), d.Write([]raft.Save{{State: after.State, Snapshot: s, From: s.Index + 1, Entries: after.Log}}))
 		before = after
 		d.Close()
 		c.failPower("after a write", after)
@@ -103,14 +104,14 @@ func TestMigrationSurvivesACrashAtEachStep(t *testing.T) {
 	c := &cache{t: t, dir: copyOfFormat1(t), sizes: map[string]int64{}}
 	old := &loader{dir: c.dir}
 	want, err := old.load()
-	must(t, err)
-	restart := func(dir string, migrates bool) {
+	noError(t, "loading the folder of format 1", err)
+	restart := func(when, dir string, migrates bool) {
 		t.Helper()
 		d, got, err := Open(dir)
-		must(t, err)
+		noError(t, when+": opening the folder", err)
 		d.Close()
-		expect.Equal(t, "Open migrated the folder", d.Migrated, migrates)
-		expect.DeepEqual(t, "contents after the restart", got, want)
+		expect.Equal(t, when+": Open migrated the folder", d.Migrated, migrates)
+		expect.DeepEqual(t, when+": contents", got, want)
 	}
 	c.synced(filepath.Join(c.dir, old.head.Snapshot.Name))
 	c.synced(c.dir)
@@ -120,10 +121,10 @@ func TestMigrationSurvivesACrashAtEachStep(t *testing.T) {
 		c.failPower("before a sync", *want)
 		c.synced(path)
 	}
-	restart(c.dir, true)
+	restart("first start", c.dir, true)
 	afterSync = unobserved
 	c.failPower("after the migration", *want)
-	restart(c.names, false) // the new format is durable before the server's first write
+	restart("start after a power failure", c.names, false) // the new format is durable before the server's first write
 
 	// Before the rename, a crash leaves any part of the new database.
 	db, err := os.ReadFile(filepath.Join(c.dir, dbName))
@@ -131,8 +132,8 @@ func TestMigrationSurvivesACrashAtEachStep(t *testing.T) {
 	for _, size := range []int{0, 512, pageSize, 2 * pageSize, 4 * pageSize, len(db) - 1, len(db)} {
 		dir := copyOfFormat1(t)
 		must(t, os.WriteFile(filepath.Join(dir, tempName), db[:size], 0o600))
-		restart(dir, true)
-		restart(dir, false)
+		restart(fmt.Sprintf("start with %d bytes of the new database", size), dir, true)
+		restart(fmt.Sprintf("second start after a crash at %d bytes", size), dir, false)
 	}
 }
 
@@ -146,9 +147,9 @@ func TestWriteFailsWithoutItsFiles(t *testing.T) {
 		},
 	} {
 		d, _, err := Open(t.TempDir())
-		must(t, err)
-		must(t, d.Write([]raft.Save{{Snapshot: snapshot(1)}}))
-		must(t, spoil(d))
+		noError(t, "opening an empty folder", err)
+		noError(t, "writing a snapshot", d.Write([]raft.Save{{Snapshot: snapshot(1)}}))
+		noError(t, name+": setup", spoil(d))
 		if err := d.Write([]raft.Save{{From: 2, Entries: entries(2, 1, 1)}}); err == nil || !strings.Contains(err.Error(), "deleted, moved or replaced") {
 			t.Errorf("%v: Write returned %v, want an error with \"deleted, moved or replaced\"", name, err)
 		}
@@ -158,7 +159,7 @@ func TestWriteFailsWithoutItsFiles(t *testing.T) {
 
 func TestDeletedLockAdmitsNoSecondServer(t *testing.T) {
 	d, _, err := Open(t.TempDir())
-	must(t, err)
+	noError(t, "opening an empty folder", err)
 	defer d.Close()
 	must(t, os.Remove(filepath.Join(d.dir, lockName)))
 	_, _, err = Open(d.dir)
@@ -167,14 +168,14 @@ func TestDeletedLockAdmitsNoSecondServer(t *testing.T) {
 
 func TestOpenDeletesAnUnusedSnapshotBeforeWriting(t *testing.T) {
 	d, _, err := Open(t.TempDir())
-	must(t, err)
-	must(t, d.Prepare([]byte("unused")))
+	noError(t, "opening an empty folder", err)
+	noError(t, "preparing a snapshot", d.Prepare([]byte("unused")))
 	d.Close()
 	var unused []string
 	defer func(old func(string)) { afterSync = old }(afterSync)
 	afterSync = func(string) { unused, _ = filepath.Glob(filepath.Join(d.dir, snapshotPrefix+"*")) }
 	d, _, err = Open(d.dir) // its last sync is that of the new database
-	must(t, err)
+	noError(t, "reopening the folder", err)
 	if d.Close(); len(unused) > 0 {
 		t.Errorf("at Open's last sync, %q still exists, want it deleted", unused)
 	}

@@ -27,7 +27,7 @@ func BenchmarkOperations(b *testing.B) {
 				workers.Go(func() {
 					for started.Add(1) <= int64(b.N) {
 						if _, err := client.Do(c.ctx, op); err != nil {
-							b.Error(err)
+							b.Errorf("%v of %s: %v", op.Kind, op.Key, err)
 							return
 						}
 					}

@@ -24,14 +24,14 @@ func TestForeignSessionsAreRefused(t *testing.T) {
 	c := startCluster(t, 1, Config{})
 	victim, forged := c.register(), c.register()
 	copy(forged[:8], victim[:8])
-	for _, token := range []wire.Session{forged, {}, startCluster(t, 1, Config{}).register()} {
+	for name, token := range map[string]wire.Session{"a forged": forged, "an empty": {}, "another cluster's": startCluster(t, 1, Config{}).register()} {
 		for _, kind := range []kv.Kind{kv.Put, kv.Append, kv.Expire} {
 			_, err := c.Call(c.ctx, wire.Request{Session: token, Seq: 1, Op: kv.Op{Kind: kind, Key: "x", Value: "bad"}})
-			wantError(t, err, "did not issue the session token")
+			expect.Contains(t, fmt.Sprintf("the error for %v with %s token", kind, name), fmt.Sprint(err), "did not issue the session token")
 		}
 	}
 	_, err := c.Call(c.ctx, wire.Request{Session: victim, Seq: 1, Op: appendOp("x", "good")})
-	must(t, err)
+	noError(t, "appending with the genuine session token", err)
 	c.want("x", "good")
 }
 
@@ -44,7 +44,7 @@ func TestIdleClientSurvivesTheEndOfItsSession(t *testing.T) {
 	c.register()
 	_, err := c.Call(c.ctx, wire.Request{Session: first, Seq: 1, Op: appendOp("x", "!")})
 	wantError(t, err, "session has ended")
-	must(t, c.append("x", "b"))
+	noError(t, "appending after the client's session was evicted", c.append("x", "b"))
 	c.want("x", "ab")
 }
 
@@ -71,7 +71,7 @@ func TestOneShotClientsLeakNoMemoryOrSessions(t *testing.T) {
 					client.Close()
 				}
 				if err != nil {
-					t.Error(err)
+					t.Errorf("a one-shot client's Put: %v", err)
 				}
 			}
 		})
@@ -82,7 +82,7 @@ func TestOneShotClientsLeakNoMemoryOrSessions(t *testing.T) {
 		t.Errorf("after %d clients, the heap grew by %d bytes, want at most 2 MiB", *oneShots, growth)
 	}
 	_, err := c.Call(t.Context(), wire.Request{Session: idle, Seq: 1, Op: appendOp("x", "!")})
-	must(t, err)
+	noError(t, "appending in the idle session, which must outlive the one-shot clients", err)
 }
 
 func TestConcurrentAppendsStopAtTheLimitOfAValue(t *testing.T) {
@@ -106,23 +106,23 @@ func TestConcurrentAppendsStopAtTheLimitOfAValue(t *testing.T) {
 	}
 	c.want("x", strings.Repeat(piece, 8))
 	r := wire.Request{Session: c.register(), Seq: 1, Op: appendOp("y", strings.Repeat(piece, 5))}
-	for range 2 { // the duplicate would not fit
+	for try := range 2 { // the duplicate would not fit
 		_, err := c.Call(c.ctx, r)
-		must(t, err)
+		noError(t, fmt.Sprintf("try %d of an Append that fits only once", try+1), err)
 	}
 }
 
-func TestFullStoreOnlyShrinks(t *testing.T) {
+func TestFullStoreRefusesOnlyWritesThatGrowIt(t *testing.T) {
 	t.Parallel()
 	c := startCluster(t, 1, Config{maxStore: 1000})
 	value := strings.Repeat("v", 499)
-	must(t, errors.Join(c.put("a", value), c.append("b", value)))
-	for _, err := range []error{c.put("c", "v"), c.put("a", value+"v"), c.append("a", "v")} {
-		wantError(t, err, "the store has reached its limit")
+	noError(t, "filling the store to its limit", errors.Join(c.put("a", value), c.append("b", value)))
+	for name, err := range map[string]error{"a new key": c.put("c", "v"), "a longer value": c.put("a", value+"v"), "an Append": c.append("a", "v")} {
+		expect.Contains(t, "the error for "+name, fmt.Sprint(err), "the store has reached its limit")
 	}
 	c.want("a", value)
 	c.want("c", "")
-	must(t, errors.Join(c.put("b", strings.ToUpper(value)), c.put("missing", ""), c.put("a", ""), c.put("c", value)))
+	noError(t, "writes that fit into the full store", errors.Join(c.put("b", strings.ToUpper(value)), c.put("missing", ""), c.put("a", ""), c.put("c", value)))
 	c.awaitStatus("a store size of 1000 bytes", func(r remote.Report) bool { return r.Store == 1000 })
 }
 
@@ -132,7 +132,7 @@ func TestEmptiedStoreFreesItsSnapshot(t *testing.T) {
 	must(t, c.put("x", strings.Repeat("v", 100_000)))
 	full := c.awaitStatus("a snapshot", func(r remote.Report) bool { return r.Snapshot > 0 })
 	must(t, c.put("x", ""))
-	c.awaitStatus("a smaller snapshot", func(r remote.Report) bool { return r.Snapshot > full.Snapshot })
+	c.awaitStatus("a new snapshot after emptying the store", func(r remote.Report) bool { return r.Snapshot > full.Snapshot })
 }
 
 // A client repeats a refused write in a new session, so a write in the log must not be refused.
@@ -142,7 +142,7 @@ func TestWriteInTheLogIsNotRefused(t *testing.T) {
 	c := startCluster(t, 1, Config{beforeWrite: disk.pass})
 	session := c.register()
 	conn, err := wire.Security{}.Dial(c.ctx, c.base.Cluster[1], wire.ClientPath, new(wire.Status))
-	must(t, err)
+	noError(t, "connecting to s1", err)
 	defer conn.Close()
 	open := disk.shut(t)
 	for tag, seq := range []uint64{1, 1, 2, 1} { // a retry, the next write, and a late retry
@@ -155,7 +155,7 @@ func TestWriteInTheLogIsNotRefused(t *testing.T) {
 		var r wire.Response
 		for r.Tag == 0 {
 			b, err := conn.Receive(wire.MaxClientFrame)
-			must(t, err)
+			noError(t, fmt.Sprintf("receiving response %d", i+1), err)
 			r, _ = wire.DecodeResponse(b)
 		}
 		if r.Status != want {
@@ -174,7 +174,7 @@ func TestExportIgnoresConcurrentWrites(t *testing.T) {
 		must(t, c.put(entry[0], entry[1]))
 	}
 	var got []string
-	must(t, c.newClient().Export(c.ctx, "k", func(key, value string) error {
+	noError(t, "exporting the prefix k", c.newClient().Export(c.ctx, "k", func(key, value string) error {
 		got = append(got, key, value)
 		return c.put("k\xff", "later")
 	}))

@@ -5,6 +5,7 @@ package driver
 import (
 	"cmp"
 	"context"
+	"fmt"
 	"log/slog"
 	"maps"
 	"slices"
@@ -22,6 +23,7 @@ import (
 
 var (
 	must      = livetest.Must
+	noError   = livetest.NoError
 	wantError = livetest.WantError
 )
 
@@ -50,7 +52,7 @@ func startCluster(t testing.TB, servers raft.ID, base Config) *cluster {
 		c.start(id + 1)
 	}
 	c.Client = c.newClient()
-	livetest.Await(t, "all servers", func() bool {
+	livetest.Await(t, "a commit on every server", func() bool {
 		return !slices.ContainsFunc(c.Status(c.ctx), func(r remote.Report) bool { return r.Commit == 0 })
 	})
 	return c
@@ -86,14 +88,16 @@ func (c *cluster) start(id raft.ID) {
 func (c *cluster) stop(id raft.ID) error {
 	defer delete(c.stops, id)
 	if stop := c.stops[id]; stop != nil {
-		return stop()
+		if err := stop(); err != nil {
+			return fmt.Errorf("%v ended with an error: %w", id, err)
+		}
 	}
 	return nil
 }
 
 func (c *cluster) newClient() *remote.Client {
 	client, err := remote.New("", slices.Collect(maps.Values(c.base.Cluster)), c.base.Security)
-	must(c.t, err)
+	noError(c.t, "creating a client", err)
 	c.t.Cleanup(client.Abort)
 	return client
 }
@@ -115,8 +119,15 @@ func statusName(s kv.Status) string {
 func appendOp(key, value string) kv.Op { return kv.Op{Kind: kv.Append, Key: key, Value: value} }
 
 func (c *cluster) append(key, value string) error {
-	_, err := c.Do(c.ctx, appendOp(key, value))
-	return err
+	return c.write(appendOp(key, value))
+}
+
+// write executes op, and names it in any error.
+func (c *cluster) write(op kv.Op) error {
+	if _, err := c.Do(c.ctx, op); err != nil {
+		return fmt.Errorf("%v %.20q %.20q (%d bytes): %w", op.Kind, op.Key, op.Value, len(op.Value), err)
+	}
+	return nil
 }
 
 func (c *cluster) want(key, want string) {
@@ -128,13 +139,12 @@ func (c *cluster) want(key, want string) {
 
 func (c *cluster) register() wire.Session {
 	r, err := c.Call(c.ctx, wire.Request{Op: kv.Op{Kind: kv.Register}})
-	must(c.t, err)
+	noError(c.t, "registering a session", err)
 	return wire.Session(r.Value)
 }
 
 func (c *cluster) put(key, value string) error {
-	_, err := c.Do(c.ctx, kv.Op{Kind: kv.Put, Key: key, Value: value})
-	return err
+	return c.write(kv.Op{Kind: kv.Put, Key: key, Value: value})
 }
 
 // awaitStatus returns the first report with a property.
@@ -159,5 +169,5 @@ func (c *cluster) restart(id raft.ID, change func(*Config)) {
 
 func (c *cluster) awaitLog(text string) {
 	c.t.Helper()
-	livetest.Await(c.t, text, func() bool { return strings.Contains(c.log.String(), text) })
+	livetest.Await(c.t, fmt.Sprintf("%q in the servers' log", text), func() bool { return strings.Contains(c.log.String(), text) })
 }

@@ -74,7 +74,9 @@ func TestEachHTTPMethodHonoursIfMatchAndIfNoneMatch(t *testing.T) {
 				t.Errorf("%v %q on %q: got %v %q, want %v", method, test.header, test.value, r.Status, text, status)
 			}
 			expect.Equal(t, where+"ETag", r.Header.Get("ETag"), tag)
-			c.want("x", want)
+			got, err := c.do(c.ctx, kv.Op{Kind: kv.Get, Key: "x"})
+			noError(t, where+"reading x", err)
+			expect.Equal(t, where+"x afterwards", got, want)
 		}
 	}
 	c.http(1, "POST", "/session", "", 400, match, "*")
@@ -172,7 +174,7 @@ func TestRetryOfAConditionalWriteReturnsTheFirstResult(t *testing.T) {
 			c.restart(id, func(*Config) {})
 		}
 	}
-	c.awaitStatus("the restart", func(r remote.Report) bool { return r.ID == other && r.Leader != 0 })
+	c.awaitStatus("the restarted "+other.String()+" to know a leader", func(r remote.Report) bool { return r.ID == other && r.Leader != 0 })
 	winner()
 	loser()
 	c.want("lock", "")

@@ -32,14 +32,14 @@ func TestSlowHTTPClientTransfersAValue(t *testing.T) {
 		c.limitHost(clientHost, 8*kbit)
 		value := strings.Repeat("v", 70_000) // it takes 70 s
 		if status, text := c.request(1, "PUT", "/kv/x", value); status != 204 {
-			t.Errorf("PUT: %d %s, want 204", status, text)
+			t.Errorf("PUT over the slow link: got %d %q, want 204", status, text)
 		}
 		if status, text := c.request(1, "GET", "/kv/x", ""); status != 200 || text != value {
-			t.Errorf("GET: %d with %d bytes, want 200 and the stored %v bytes", status, len(text), len(value))
+			t.Errorf("GET over the slow link: got %d with %d bytes, want 200 and the stored %v bytes", status, len(text), len(value))
 		}
 		// The refusal comes first, and must outlast the upload.
 		if status, text := c.request(1, "PUT", "/kv/x", value, "Content-Encoding", "gzip"); status != 415 {
-			t.Errorf("refused PUT: %d %s, want 415", status, text)
+			t.Errorf("PUT with gzip encoding: got %d %q, want 415", status, text)
 		}
 	})
 }
@@ -49,7 +49,7 @@ func TestRequestThatIsTooSlowGets408(t *testing.T) {
 	for pause, limit := range map[time.Duration]time.Duration{40 * time.Second: silenceTimeout, 29 * time.Second: maxTransferTime} {
 		runVirtual(t, 1, Config{}, func(t *testing.T, c *virtualCluster) {
 			conn, err := c.network.Host(clientHost).Dial(c.ctx, virtualAddress(1))
-			must(t, err)
+			noError(t, "connecting to s1", err)
 			defer conn.Close()
 			begun := time.Now()
 			go func() {
@@ -59,7 +59,7 @@ func TestRequestThatIsTooSlowGets408(t *testing.T) {
 				}
 			}()
 			response, err := http.ReadResponse(bufio.NewReader(conn), nil)
-			must(t, err)
+			noError(t, fmt.Sprintf("with pauses of %v: reading the response", pause), err)
 			where := fmt.Sprintf("with pauses of %v: ", pause)
 			expect.Equal(t, where+"status code", response.StatusCode, 408)
 			expect.Equal(t, where+"time until the response", time.Since(begun), limit)
@@ -79,18 +79,19 @@ func TestSlowClientReceivesEachValueOnce(t *testing.T) {
 		var reports atomic.Int64
 		c.OnProgress = func() { reports.Add(1) }
 		get := func() { c.want("x", value) }
-		export := func() { must(t, c.Export(c.ctx, "x", func(_, _ string) error { return nil })) }
+		export := func() { noError(t, "exporting x", c.Export(c.ctx, "x", func(_, _ string) error { return nil })) }
 		// A copy of the first result would delay the next one.
 		for i, read := range []func(){get, get, export} {
+			name := []string{"the first Get", "the second Get", "the export"}[i]
 			reports.Store(0)
 			begun := time.Now()
 			read()
 			took := time.Since(begun)
 			if took > (seconds+1)*time.Second {
-				t.Errorf("read %v took %v, want at most %v s", i, took, seconds+1)
+				t.Errorf("%s took %v, want at most %v s", name, took, seconds+1)
 			}
 			if reports.Load() < 2*seconds {
-				t.Errorf("read %v reported progress %v times, want at least %v", i, reports.Load(), 2*seconds)
+				t.Errorf("%s reported progress %v times, want at least %v", name, reports.Load(), 2*seconds)
 			}
 		}
 	})
@@ -112,11 +113,11 @@ func TestFollowerWaitsWhileAValueCrossesItsLinkToTheLeader(t *testing.T) {
 		small := make(chan string)
 		time.AfterFunc(time.Second, func() { small <- fmt.Sprint(c.request(follower, "GET", "/kv/ready", "")) })
 		if status, text := c.request(follower, "GET", "/kv/x", ""); status != 200 || text != value {
-			t.Errorf("GET: %d %.100s, want 200 and the stored value", status, text)
+			t.Errorf("GET over the slow link: got %d %.100s, want 200 and the stored value", status, text)
 		}
-		expect.Equal(t, "status and body of the small GET behind it", <-small, fmt.Sprint(200, "1"))
+		expect.Equal(t, "status and body of the small GET queued behind the large one", <-small, fmt.Sprint(200, "1"))
 		if status, text := c.request(follower, "PUT", "/kv/y", value); status != 204 {
-			t.Errorf("PUT: %d %s, want 204", status, text)
+			t.Errorf("PUT over the slow link: got %d %q, want 204", status, text)
 		}
 	})
 }

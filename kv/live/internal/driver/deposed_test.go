@@ -35,13 +35,13 @@ func withoutQuorumCheck(out *raft.Effects) {
 }
 
 // Each case has a reply that needs no commit, and a later change that makes this reply false.
-func TestDeposedLeaderGivesNoResultOfAMembershipChange(t *testing.T) {
+func TestDeposedLeaderAnswersAMembershipChangeWithNotLeader(t *testing.T) {
 	t.Parallel()
 	add := func(c *virtualCluster) {
 		_, err := c.AddMember(c.ctx, virtualAddress(4))
-		must(c.t, err)
+		noError(c.t, "adding s4", err)
 	}
-	remove := func(c *virtualCluster) { must(c.t, c.RemoveMember(c.ctx, 4)) }
+	remove := func(c *virtualCluster) { noError(c.t, "removing s4", c.RemoveMember(c.ctx, 4)) }
 	for name, test := range map[string]struct {
 		before []func(*virtualCluster)
 		later  func(*virtualCluster)
@@ -62,11 +62,11 @@ func TestDeposedLeaderGivesNoResultOfAMembershipChange(t *testing.T) {
 
 				var status wire.Status
 				newcomer, err := c.base.Security.Dial(c.ctx, virtualAddress(4), wire.ClientPath, &status)
-				must(t, err)
+				noError(t, "connecting to s4", err)
 				newcomer.Close()
 				member := identity.Member{ID: 4, Disk: status.Disk, Address: virtualAddress(4)}
 				conn, err := c.base.Security.Dial(c.ctx, virtualAddress(old), wire.ClientPath, &status)
-				must(t, err)
+				noError(t, "connecting to the deposed leader", err)
 				defer conn.Close()
 				if status.Role != "leader" {
 					t.Fatalf("%v already knows that it is a %s, want it to still act as leader", old, status.Role)
@@ -77,9 +77,9 @@ func TestDeposedLeaderGivesNoResultOfAMembershipChange(t *testing.T) {
 				var r wire.Response
 				for r.Tag == 0 {
 					b, err := conn.Receive(wire.MaxClientFrame)
-					must(t, err)
+					noError(t, "receiving the deposed leader's response", err)
 					r, err = wire.DecodeResponse(b)
-					must(t, err)
+					noError(t, "decoding the deposed leader's response", err)
 				}
 				if r.Status != kv.NotLeader {
 					t.Errorf("the deposed leader replies with the status %q and %q, want NotLeader", statusName(r.Status), r.Value)

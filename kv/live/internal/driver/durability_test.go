@@ -98,7 +98,7 @@ func (c *cluster) checkReplay() {
 		folders = append(folders, config.Data)
 	}
 	run, err := replay.Merge(c.ctx, folders...)
-	must(c.t, err)
+	noError(c.t, "merging the records", err)
 	if !run.Verdict.OK() {
 		c.t.Errorf("the replay's verdict is %+v, want OK", run.Verdict)
 	}
@@ -109,7 +109,7 @@ func (c *cluster) checkReplay() {
 
 func TestPowerFailureLosesNoAcknowledgedWrite(t *testing.T) {
 	t.Parallel()
-	must(t, failPower(t, slow.Count(1, 8), Config{Record: true}))
+	noError(t, "checking the clients' history after the power failures", failPower(t, slow.Count(1, 8), Config{Record: true}))
 }
 
 func TestPowerFailureCatchesADriverThatRepliesEarly(t *testing.T) {
@@ -139,7 +139,7 @@ func TestErrorsStateWhetherAWriteMayHaveTakenEffect(t *testing.T) {
 		_, err := c.Do(ctx, appendOp("x", "b"))
 		result <- err
 	}()
-	livetest.Await(t, "the write", func() bool { return disks.lost.Load() > 0 })
+	livetest.Await(t, "the Append to reach the stalled disk", func() bool { return disks.lost.Load() > 0 })
 	cancel()
 	if err := <-result; !errors.Is(err, kv.ErrMaybe) || !errors.Is(err, context.Canceled) {
 		t.Errorf("cancelling a write in the log returned %v, want both ErrMaybe and context.Canceled", err)

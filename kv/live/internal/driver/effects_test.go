@@ -41,7 +41,7 @@ func TestNoErrorDeniesAPossibleEffect(t *testing.T) {
 
 // Links are cut in single directions, so that writes commit and their replies are late. There are
 // few sessions, so that a retry often finds its session ended.
-func TestRepliesAgreeWithTheLaterValue(t *testing.T) {
+func TestHTTPStatusesAgreeWithTheFinalValueUnderPartitions(t *testing.T) {
 	t.Parallel()
 	statuses := map[int]int{}
 	for seed := range uint64(slow.Count(1, 8)) {
@@ -78,7 +78,7 @@ func TestRepliesAgreeWithTheLaterValue(t *testing.T) {
 			clients.Wait()
 			time.Sleep(15 * time.Second) // late requests arrive
 			final, err := c.do(c.ctx, kv.Op{Kind: kv.Get, Key: "x"})
-			must(t, err)
+			noError(t, fmt.Sprintf("seed %d: reading the final value", seed), err)
 			for value, r := range replies {
 				statuses[r.status]++
 				count := strings.Count(final, value)
@@ -152,7 +152,7 @@ func TestForeignConditionsAndEncodingsAreRefused(t *testing.T) {
 			where := fmt.Sprintf("%v %q %q: ", method, query, header)
 			expect.Equal(t, where+"status", status, want)
 			expect.Contains(t, where+"body", text, advice)
-			expect.Equal(t, where+"value is unchanged", value == "alice", want != 204)
+			expect.Equal(t, fmt.Sprintf("%sthe value %q is still alice", where, value), value == "alice", want != 204)
 		}
 		for _, method := range []string{"PUT", "POST", "DELETE"} {
 			for _, name := range []string{"cas", "acquire", "release", "prevExist", "prevValue", "prevIndex", "PREVEXIST", "%63as"} {

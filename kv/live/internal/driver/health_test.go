@@ -4,6 +4,7 @@ package driver
 
 import (
 	"context"
+	"fmt"
 	"io"
 	"net"
 	"net/http"
@@ -42,7 +43,7 @@ func (g *gate) shut(t *testing.T) (open func()) {
 func (c *cluster) awaitPage(id raft.ID, path string, status int, text string) {
 	c.t.Helper()
 	client := http.Client{Transport: &http.Transport{DisableKeepAlives: true}}
-	livetest.Await(c.t, text, func() bool {
+	livetest.Await(c.t, fmt.Sprintf("%v's %s to return %d with %q", id, path, status, text), func() bool {
 		r, err := client.Get("http://" + c.base.Cluster[id] + path)
 		if err != nil {
 			return false
@@ -62,9 +63,9 @@ func TestHangingWriteIsReported(t *testing.T) {
 	const problem = "a write to the data folder hangs"
 	c.awaitPage(1, "/healthz", 503, problem)
 	c.awaitLog(problem)
-	c.awaitStatus(problem, func(r remote.Report) bool { return strings.HasPrefix(r.Problem, problem) })
+	c.awaitStatus("the hanging write to appear in the status", func(r remote.Report) bool { return strings.HasPrefix(r.Problem, problem) })
 	open()
-	must(t, <-result)
+	noError(t, "after the disk recovered", <-result)
 	c.awaitPage(1, "/healthz", 200, "ok")
 	c.awaitLog("recovered")
 }
@@ -80,14 +81,14 @@ func TestLeaderWithAHangingWriteIsReplaced(t *testing.T) {
 	}
 	must(t, c.append("x", "a"))
 	open := disks[c.leader().ID].shut(t)
-	must(t, c.append("x", "b"))
+	noError(t, "while the leader's disk hangs", c.append("x", "b"))
 	c.want("x", "ab")
 	open()
 	for id := range c.configs {
 		must(t, c.stop(id))
 	}
 	run, err := replay.Merge(c.ctx, folders...)
-	must(t, err)
+	noError(t, "merging the records", err)
 	if !run.Verdict.OK() {
 		t.Errorf("the replay's verdict is %+v, want OK", run.Verdict)
 	}
@@ -192,7 +193,7 @@ func TestOldCopyOfAFolderStopsItsServer(t *testing.T) {
 		must(t, c.append("x", "a"))
 		commit := c.leader().Commit
 		caughtUp := func(r remote.Report) bool { return r.ID == id && r.Commit >= commit && r.Lag == 0 }
-		c.awaitStatus("the acknowledgement", caughtUp)
+		c.awaitStatus(id.String()+" to acknowledge the Append", caughtUp)
 		must(t, c.stop(id))
 		config = *c.configs[id]
 		config.Data = old
@@ -200,7 +201,7 @@ func TestOldCopyOfAFolderStopsItsServer(t *testing.T) {
 		defer cancel()
 		result := make(chan error, 1)
 		go func() { result <- Run(ctx, config) }()
-		c.awaitStatus("the end or the repair", func(r remote.Report) bool { return len(result) > 0 || caughtUp(r) })
+		c.awaitStatus(id.String()+" to stop or catch up with its old folder", func(r remote.Report) bool { return len(result) > 0 || caughtUp(r) })
 		cancel()
 		if err = <-result; err == nil {
 			c.configs[id].Data = old
@@ -231,7 +232,7 @@ func TestOnlyARefusalOfAnAcknowledgedEntryProvesALoss(t *testing.T) {
 	}
 }
 
-func TestConnectionsLeaveFilesForTheDisk(t *testing.T) {
+func TestConnectionLimitReservesFileDescriptorsForTheDisk(t *testing.T) {
 	for files, want := range map[int]int{64: 16, 1024: 896, 1 << 20: maxConnections} {
 		if got := connectionLimit(files); got != want {
 			t.Errorf("connectionLimit(%d files) = %d, want %d", files, got, want)

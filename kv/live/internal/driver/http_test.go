@@ -28,7 +28,7 @@ func (c *cluster) http(id raft.ID, method, path, body string, status int, header
 	c.t.Helper()
 	response, text := c.exchange(id, method, path, body, header...)
 	if response.StatusCode != status {
-		c.t.Fatalf("%s %.30s %q: %s %.200q, want %d", method, path, header, response.Status, text, status)
+		c.t.Fatalf("%s %.30s at %v with the headers %q: got %s %.200q, want status %d", method, path, id, header, response.Status, text, status)
 	}
 	return text
 }
@@ -42,7 +42,7 @@ func (c *cluster) exchange(id raft.ID, method, path, body string, header ...stri
 	}
 	r.Host = cmp.Or(r.Header.Get("Host"), r.Host)
 	response, err := (&http.Transport{DisableKeepAlives: true, ExpectContinueTimeout: livetest.Timeout}).RoundTrip(r)
-	must(c.t, err)
+	noError(c.t, fmt.Sprintf("%s %.30s at %v", method, path, id), err)
 	defer response.Body.Close()
 	text, err := io.ReadAll(response.Body)
 	must(c.t, err)
@@ -186,7 +186,7 @@ func TestAFullServerAnswersEveryPutWith503(t *testing.T) {
 			request, err := http.NewRequest("PUT", "http://"+inner.Addr().String()+"/kv/x", strings.NewReader(strings.Repeat("v", size)))
 			must(t, err)
 			response, err := new(http.Transport).RoundTrip(request)
-			must(t, err)
+			noError(t, fmt.Sprintf("%s: PUT of %d bytes", name, size), err)
 			text, err := io.ReadAll(response.Body)
 			response.Body.Close()
 			if err != nil || response.StatusCode != http.StatusServiceUnavailable {
@@ -204,15 +204,15 @@ func TestAnAcceptedConnectionCanCloseOnlyItsSendingSide(t *testing.T) {
 	must(t, err)
 	defer client.Close()
 	server, err := newLimitedListener(inner, 1, nil).Accept()
-	must(t, err)
+	noError(t, "accepting the connection", err)
 	defer server.Close()
 
-	must(t, closeWrite(server))
+	noError(t, "closing the server's sending side", closeWrite(server))
 	_, err = io.ReadAll(client)
-	must(t, err)
+	noError(t, "reading to the end at the client", err)
 	fmt.Fprint(client, "x")
 	_, err = server.Read(make([]byte, 1))
-	must(t, err)
+	noError(t, "reading after closing the sending side", err)
 }
 
 func selfSigned(t *testing.T) *tls.Config {
@@ -271,12 +271,12 @@ func TestAFullTLSServerNamesItsLimit(t *testing.T) {
 	defer silent.Close()
 	for _, client := range []wire.Security{security, {}} {
 		_, err := client.Dial(t.Context(), address, wire.ClientPath, new(wire.Status))
-		wantError(t, err, "limit of 0 connections")
+		expect.Contains(t, fmt.Sprintf("the error for a client with TLS=%v", client.TLS != nil), fmt.Sprint(err), "limit of 0 connections")
 	}
 
 	client := http.Client{Transport: &http.Transport{TLSClientConfig: security.TLS}}
 	response, err := client.Get("https://" + address + "/healthz")
-	must(t, err)
+	noError(t, "GET /healthz of a full server", err)
 	defer response.Body.Close()
 	if response.StatusCode != http.StatusServiceUnavailable {
 		t.Errorf("/healthz of a full server: got status %d, want 503", response.StatusCode)

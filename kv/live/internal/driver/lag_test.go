@@ -54,17 +54,17 @@ func TestFollowerIsHealthyUnlessItsLagGrows(t *testing.T) {
 				return 0
 			})
 			if health := c.healthUnderWrites(follower, test.rate/2, test.size, 10); strings.Contains(health, "-") {
-				t.Errorf("%+v: health per second while the follower keeps up: %v, want only +", test, health)
+				t.Errorf("%+v: health per second (+ is healthy) while the follower keeps up: %v, want only +", test, health)
 			}
 			// The lag must be 5 s old, which takes 7.5 s at three times the rate.
 			if health := c.healthUnderWrites(follower, 3*test.rate, test.size, 30); strings.Contains(health[11:], "+") {
-				t.Errorf("%+v: health per second while the lag grows: %v, want only - after 11 s", test, health)
+				t.Errorf("%+v: health per second (+ is healthy) while the lag grows: %v, want only - after 11 s", test, health)
 			}
 			if status, text := c.request(c.leader().ID, "GET", "/healthz", ""); status != 200 {
 				t.Errorf("%+v: the leader's /healthz is %v %q, want 200", test, status, text)
 			}
 			if health := c.healthUnderWrites(follower, 0, test.size, 15); strings.Contains(health[7:], "-") {
-				t.Errorf("%+v: health per second while the lag shrinks: %v, want only + after 7 s", test, health)
+				t.Errorf("%+v: health per second (+ is healthy) while the lag shrinks: %v, want only + after 7 s", test, health)
 			}
 		})
 	}

@@ -34,7 +34,7 @@ func TestServersCheckEachOthersIdentity(t *testing.T) {
 	} {
 		var id identity.Identity
 		conn, err := wire.Security{}.Dial(c.ctx, c.base.Cluster[1], wire.PeerPath, &id)
-		must(t, err)
+		noError(t, "connecting to s1 as a peer", err)
 		id.Server, id.Disk = 2, id.Members[2].Disk
 		change(&id)
 		conn.Send(wire.JSON(id))
@@ -86,7 +86,7 @@ func TestOlderServersAreRefusedButNotTheirClients(t *testing.T) {
 	pair := startCluster(t, 2, Config{})
 	must(t, pair.stop(2))
 	pair.restart(1, func(config *Config) { config.Cluster[2] = older.Listener.Addr().String() })
-	pair.awaitStatus("the cause of the missing leader", func(r remote.Report) bool { return strings.HasSuffix(r.Problem, advice) })
+	pair.awaitStatus("the status to blame the older server's version", func(r remote.Report) bool { return strings.HasSuffix(r.Problem, advice) })
 }
 
 func (c *cluster) addMember(id raft.ID) {
@@ -94,7 +94,7 @@ func (c *cluster) addMember(id raft.ID) {
 	c.start(id)
 	c.awaitLog("address=" + address)
 	_, err := c.AddMember(c.ctx, address)
-	must(c.t, err)
+	noError(c.t, fmt.Sprintf("adding %v", id), err)
 }
 
 func TestServerThatWasDownFollowsALeaderThatJoinedMeanwhile(t *testing.T) {
@@ -105,12 +105,12 @@ func TestServerThatWasDownFollowsALeaderThatJoinedMeanwhile(t *testing.T) {
 	value := strings.Repeat("v", 1000)
 	must(t, c.append("x", value))
 	c.addMember(4)
-	must(t, c.RemoveMember(c.ctx, 1))
+	noError(t, "removing s1", c.RemoveMember(c.ctx, 1))
 	must(t, c.append("x", value))
 	c.Status(c.ctx) // learns the address of s4
 	must(t, errors.Join(c.stop(1), c.stop(2)))
 	c.start(3)
-	must(t, c.append("x", "!"))
+	noError(t, "with only s3 and s4 running", c.append("x", "!"))
 	c.want("x", value+value+"!")
 }
 
@@ -130,13 +130,13 @@ func TestClientsAndFoldersFollowTheMembership(t *testing.T) {
 	c := startCluster(t, 1, Config{})
 	idle := c.newClient()
 	_, err := idle.Do(c.ctx, appendOp("x", "a"))
-	must(t, err)
+	noError(t, "the idle client's Append before the change", err)
 	c.addMember(2)
-	must(t, c.RemoveMember(c.ctx, 1))
+	noError(t, "removing s1", c.RemoveMember(c.ctx, 1))
 	must(t, c.append("x", "b"))
 	must(t, c.stop(1))
 	_, err = idle.Do(c.ctx, appendOp("x", "c"))
-	must(t, err)
+	noError(t, "the idle client's Append after s2 replaced s1", err)
 	c.want("x", "abc")
 
 	must(t, c.stop(2))
@@ -153,17 +153,17 @@ func TestMovedServerNeedsARestartOfTheOthers(t *testing.T) {
 	move := func(config *Config) { config.Cluster[3] = address }
 	c.restart(3, move)
 	c.awaitLog("address=" + address)
-	livetest.Await(t, "a refusal", func() bool { // the leader's connection may not have ended yet
+	livetest.Await(t, "AddMember to refuse the moved s3 and suggest a new --cluster", func() bool { // the leader's connection may not have ended yet
 		_, err := c.AddMember(c.ctx, address)
 		return err != nil && strings.Contains(err.Error(), fmt.Sprintf("--cluster 1=%s,2=%s,3=%s", c.base.Cluster[1], c.base.Cluster[2], address))
 	})
 	c.restart(1, move)
 	c.restart(2, move)
 	_, err := c.AddMember(c.ctx, address)
-	must(t, err)
+	noError(t, "adding the moved s3 after restarting the others", err)
 }
 
-func TestNewMembersAndFoldersLearnAMove(t *testing.T) {
+func TestNewMembersAndFoldersLearnAChangedAddress(t *testing.T) {
 	t.Parallel()
 	c := startCluster(t, 2, Config{})
 	first, moved := c.base.Cluster[1], livetest.Address(t)
@@ -175,7 +175,7 @@ func TestNewMembersAndFoldersLearnAMove(t *testing.T) {
 	c.addMember(3)
 	must(t, c.append("x", "b"))
 	must(t, c.stop(1))
-	must(t, c.append("x", "c"))
+	noError(t, "with only the moved s2 and the new s3 running", c.append("x", "c"))
 	must(t, errors.Join(c.stop(2), c.stop(3)))
 	for id, config := range c.configs {
 		got := StoredCluster([]string{config.Data})
@@ -197,7 +197,7 @@ func TestPartlyDoneChangeFailsWithErrMaybe(t *testing.T) {
 	t.Parallel()
 	runVirtual(t, 3, Config{}, func(t *testing.T, c *virtualCluster) {
 		id := c.followers()[0]
-		must(t, c.RemoveMember(c.ctx, id))
+		noError(t, "removing a follower", c.RemoveMember(c.ctx, id))
 		c.restart(id, func(config *Config) { config.Cluster[id] = virtualAddress(9) })
 		time.Sleep(time.Second)
 		_, err := c.AddMember(c.ctx, virtualAddress(9))
@@ -214,7 +214,7 @@ func TestHealthOfARemovedServerSaysSo(t *testing.T) {
 	t.Parallel()
 	for _, role := range []string{"leader", "follower"} {
 		runVirtual(t, 3, Config{}, func(t *testing.T, c *virtualCluster) {
-			id := c.awaitStatus(role, func(r remote.Report) bool { return r.Role == role }).ID
+			id := c.awaitStatus("a "+role, func(r remote.Report) bool { return r.Role == role }).ID
 			wantHealth := func(status int, start string) {
 				t.Helper()
 				time.Sleep(5 * time.Second)
@@ -222,12 +222,12 @@ func TestHealthOfARemovedServerSaysSo(t *testing.T) {
 					t.Errorf("/healthz of the former %s: got %d %q, want %d %q", role, got, text, status, start)
 				}
 			}
-			must(t, c.RemoveMember(c.ctx, id))
+			noError(t, fmt.Sprintf("removing the %s", role), c.RemoveMember(c.ctx, id))
 			wantHealth(503, "the server is removed")
 			c.restart(id, func(*Config) {})
 			wantHealth(503, "the server is removed")
 			_, err := c.AddMember(c.ctx, virtualAddress(id))
-			must(t, err)
+			noError(t, fmt.Sprintf("adding the former %s again", role), err)
 			wantHealth(200, "ok")
 			for _, other := range without([]raft.ID{1, 2, 3}, id) {
 				must(t, c.stop(other))
@@ -244,7 +244,7 @@ func TestAddOfAStoppedServerSaysWhetherItIsAMember(t *testing.T) {
 		must(t, c.stop(id))
 		_, err := c.newClient().AddMember(c.ctx, virtualAddress(id))
 		wantError(t, err, id.String()+" is already a member")
-		must(t, c.RemoveMember(c.ctx, id))
+		noError(t, "removing the stopped follower", c.RemoveMember(c.ctx, id))
 		_, err = c.newClient().AddMember(c.ctx, virtualAddress(id))
 		wantError(t, err, "start the server first")
 	})

@@ -47,7 +47,7 @@ type lockTrial struct {
 func (l *lockTrial) owner() string {
 	value, err := l.do(l.ctx, kv.Op{Kind: kv.Get, Key: "lock"})
 	if err != nil {
-		l.t.Error(err)
+		l.t.Errorf("reading the lock's owner: %v", err)
 	}
 	return value
 }
@@ -119,7 +119,7 @@ func TestLockRecipeClaimsTheLockOnlyIfItHoldsIt(t *testing.T) {
 			script := exec.CommandContext(l.ctx, "sh", "-e", "-c", lockRecipe(t, front.Listener.Addr().String()))
 			script.Env = append(os.Environ(), "no_proxy=*")
 			output, err := script.Output()
-			must(t, err)
+			noError(t, "running the lock script", err)
 			mu.Lock()
 			defer mu.Unlock()
 			if ends := []int{statuses[0], statuses[len(statuses)-1]}; !slices.Equal(ends, []int{test.first, test.last}) {
@@ -127,7 +127,7 @@ func TestLockRecipeClaimsTheLockOnlyIfItHoldsIt(t *testing.T) {
 			}
 			claims := string(output) == "I hold the lock\n"
 			expect.Equal(t, fmt.Sprintf("the output %q claims the lock", output), claims, test.holds)
-			expect.Equal(t, fmt.Sprintf("the owner %q is alice", released), strings.HasPrefix(released, "alice"), test.holds)
+			expect.Equal(t, fmt.Sprintf("the lock's owner before the release, %q, is alice", released), strings.HasPrefix(released, "alice"), test.holds)
 			l.want("lock", test.finalOwner)
 		})
 	}
@@ -135,7 +135,7 @@ func TestLockRecipeClaimsTheLockOnlyIfItHoldsIt(t *testing.T) {
 
 // The first server fails for ever at one of the script's requests, before or after it has executed
 // that request. The second server is down from the start.
-func TestLockRecipeTurnsToAnotherServer(t *testing.T) {
+func TestLockRecipeFailsOverToAnotherServer(t *testing.T) {
 	slow.Test(t, "runs a shell script with curl, which sleeps between its tries")
 	t.Parallel()
 	for before, request := range []string{"session", "put", "get", "end of the session", "release"} {
@@ -164,7 +164,7 @@ func TestLockRecipeTurnsToAnotherServer(t *testing.T) {
 				script := exec.CommandContext(c.ctx, "sh", "-e", "-c", recipe)
 				script.Env = append(os.Environ(), "no_proxy=*")
 				output, err := script.Output()
-				must(t, err)
+				noError(t, "running the lock script", err)
 				expect.Equal(t, "script's output", string(output), "I hold the lock\n")
 				if int(requests.Load()) <= before {
 					t.Errorf("the first server got %v requests, want more than %v", requests.Load(), before)

@@ -215,7 +215,7 @@ func TestInvalidOrExcessRequestsAreRefusedWithoutQueueing(t *testing.T) {
 		for _, op := range ops {
 			conn.Send(&wire.Request{Tag: 1, Op: op})
 			b, err := conn.Receive(wire.MaxClientFrame)
-			must(t, err)
+			noError(t, fmt.Sprintf("receiving the response to %v", op.Kind), err)
 			got, _ := wire.DecodeResponse(b)
 			if got.Status != want {
 				t.Errorf("%.20v: got the status %q (%q), want %q", op, statusName(got.Status), got.Value, statusName(want))

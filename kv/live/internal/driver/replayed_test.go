@@ -27,11 +27,11 @@ func (c *virtualCluster) replayCorrectRun() *replay.Run {
 		}
 	}
 	run, err := replay.Merge(c.ctx, folders...)
-	must(c.t, err)
+	noError(c.t, "merging the records", err)
 	rec, err := recording.Read(string(run.Recording), "test")
-	must(c.t, err)
+	noError(c.t, "reading the merged recording", err)
 	stage, err := simulated.Open(rec.Code, rec.Scenario, simulated.Options{})
-	must(c.t, err)
+	noError(c.t, "opening the recording in the simulator", err)
 	for !stage.AdvanceTo(rec.End.At) {
 	}
 	shown := stage.Judge().Violations()
@@ -50,20 +50,20 @@ func TestReplayAfterAReplacementFindsNoViolation(t *testing.T) {
 		for _, records := range []bool{true, false} {
 			t.Run(fmt.Sprintf("%v, records=%v", id, records), func(t *testing.T) {
 				runVirtual(t, 3, Config{Record: true}, func(t *testing.T, c *virtualCluster) {
-					must(t, c.RemoveMember(c.ctx, c.followers()[0]))
+					noError(t, "removing a follower", c.RemoveMember(c.ctx, c.followers()[0]))
 					c.base.Record = records
 					c.launch(id)
 					_, err := c.AddMember(c.ctx, virtualAddress(id))
-					must(t, err)
+					noError(t, fmt.Sprintf("adding %v", id), err)
 					for old := range c.base.Cluster { // twice, the majority needs the new server
 						must(t, c.stop(old))
-						must(t, c.append("x", "a"))
+						noError(t, fmt.Sprintf("while %v is down", old), c.append("x", "a"))
 						c.start(old)
 					}
 
 					run := c.replayCorrectRun()
 					if complete := records && id <= raft.MaxServers; complete != (len(run.Gaps) == 0) {
-						t.Errorf("the gaps are %q, want a complete replay: %v", run.Gaps, complete)
+						t.Errorf("the replay is complete: got %v, want %v; gaps: %q", !complete, complete, run.Gaps)
 					}
 				})
 			})

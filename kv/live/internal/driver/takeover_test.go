@@ -74,7 +74,7 @@ func (c *virtualCluster) startPuts(l load) (wait func()) {
 	for i := range l.puts {
 		puts.Go(func() {
 			if err := c.put(fmt.Sprint("large", i), strings.Repeat("v", l.size)); err != nil {
-				c.t.Error(err)
+				c.t.Errorf("one of %d concurrent puts: %v", l.puts, err)
 			}
 		})
 	}
@@ -182,7 +182,7 @@ func (c *virtualCluster) awaitCatchUp(id raft.ID, limit time.Duration) {
 	commit := c.leader().Commit
 	for begun := time.Now(); c.Status(c.ctx)[id-1].Commit < commit; time.Sleep(time.Second) {
 		if time.Since(begun) > limit {
-			c.t.Fatalf("%v has not caught up after %v", id, limit)
+			c.t.Fatalf("%v hasn't reached the leader's commit index %v, want it to within %v", id, commit, limit)
 		}
 	}
 }

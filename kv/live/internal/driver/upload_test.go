@@ -50,7 +50,7 @@ func TestSlowClientSendsEachValueOnce(t *testing.T) {
 	})
 }
 
-func TestRetriesWithoutALeaderAreNoProgress(t *testing.T) {
+func TestRetriesWithoutALeaderDoNotCountAsProgress(t *testing.T) {
 	t.Parallel()
 	runVirtual(t, 3, Config{}, func(t *testing.T, c *virtualCluster) {
 		reports := c.slowClient(256 * kbit)

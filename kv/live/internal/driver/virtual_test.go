@@ -90,7 +90,7 @@ func (c *virtualCluster) highestTerm() (term raft.Term) {
 // clientAt returns a client on another host.
 func (c *virtualCluster) clientAt(host string, addresses ...string) *remote.Client {
 	client, err := remote.New("", addresses, wire.Security{Network: c.network.Host(host)})
-	must(c.t, err)
+	noError(c.t, "creating a client", err)
 	c.t.Cleanup(client.Abort)
 	return client
 }

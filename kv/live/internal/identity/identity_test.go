@@ -42,7 +42,7 @@ func TestFoundersAgreeInAnyOrder(t *testing.T) {
 	}
 }
 
-func TestWipedMajorityFoundsNoCluster(t *testing.T) {
+func TestWipedMajorityCannotFormANewCluster(t *testing.T) {
 	survivor, _, _ := join(fresh(3), fresh(1), fresh(2))
 	joined, wait, _ := join(fresh(1), fresh(2))
 	expect.Equal(t, "without the survivor: joined identity", joined, nil)

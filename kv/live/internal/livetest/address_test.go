@@ -18,7 +18,7 @@ func TestAddressesAreFreeWhileProcessesStart(t *testing.T) {
 		defer close(done)
 		for range 100 {
 			if err := exec.Command("true").Run(); err != nil {
-				t.Error(err)
+				t.Errorf("running the command true: %v", err)
 			}
 		}
 	})
@@ -27,7 +27,7 @@ func TestAddressesAreFreeWhileProcessesStart(t *testing.T) {
 		address := livetest.Address(t)
 		for range 2 { // a start and a restart
 			l, err := net.Listen("tcp", address)
-			livetest.Must(t, err)
+			livetest.NoError(t, "listening on an address that should be free", err)
 			l.Close()
 			livetest.AwaitRelease(t, address)
 		}

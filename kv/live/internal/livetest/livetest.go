@@ -38,6 +38,14 @@ func Must(t testing.TB, err error) {
 	}
 }
 
+// NoError is like Must, but names the step that failed, such as "adding s4".
+func NoError(t testing.TB, step string, err error) {
+	t.Helper()
+	if err != nil {
+		t.Fatalf("%s: %v", step, err)
+	}
+}
+
 // WantError fails the test unless err contains text.
 func WantError(t testing.TB, err error, text string) {
 	t.Helper()

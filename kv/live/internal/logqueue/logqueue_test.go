@@ -56,7 +56,7 @@ func TestEachLineIsWrittenInOrderOrCounted(t *testing.T) {
 			stop()
 			want = append(want, "level=INFO msg=last")
 			if !slices.Equal(out.lines, want) {
-				t.Errorf("%d lines give %d, which end with %q; want %v in order, ending with %q", count, len(out.lines), out.lines[max(len(out.lines)-2, 0):], len(want), want[len(want)-2:])
+				t.Errorf("logging %d lines to a blocked output wrote %d, ending with %q; want %v in order, ending with %q", count, len(out.lines), out.lines[max(len(out.lines)-2, 0):], len(want), want[len(want)-2:])
 			}
 		})
 	}
@@ -72,6 +72,6 @@ func TestStopGivesUpOnABlockedOutput(t *testing.T) {
 		close(out.resume)
 		synctest.Wait()
 		expect.Equal(t, "time that stop took", waited, flushTimeout)
-		expect.Len(t, "lines written", out.lines, 1)
+		expect.Len(t, "lines written after stop gave up", out.lines, 1)
 	})
 }

@@ -56,10 +56,10 @@ func TestStoredRecordsReplaySwapsAndASlowDisk(t *testing.T) {
 		b, err := os.ReadFile(path)
 		livetest.Must(t, err)
 		r, err := NewReader(bytes.NewReader(b), core.New(), server.New())
-		livetest.Must(t, err)
+		livetest.NoError(t, fmt.Sprintf("opening %s", path), err)
 		requests, swaps, slow := 0, []bool{}, false
 		for s, err := r.Next(); err != io.EOF; s, err = r.Next() {
-			livetest.Must(t, err)
+			livetest.NoError(t, "reading a step of "+path, err)
 			if d, ok := s.Event.(*raft.Deliver); ok {
 				slow = slow || d.DiskSlow
 			} else if d, ok := s.ServerEvent.(*kv.ServerDeliver); ok && d.Req.Op.Kind == kv.CompareAndSwap {
@@ -72,7 +72,7 @@ func TestStoredRecordsReplaySwapsAndASlowDisk(t *testing.T) {
 				}
 			}
 		}
-		expect.Equal(t, path, fmt.Sprintf("requests: %d, swaps: %v, slow: %v", requests, swaps, slow), want)
+		expect.Equal(t, path+": replayed swaps and slow-disk flag", fmt.Sprintf("requests: %d, swaps: %v, slow: %v", requests, swaps, slow), want)
 		expect.Equal(t, path+": ending (0 cut, 1 stopped, 2 full)", r.End, Stopped)
 	}
 }
@@ -98,7 +98,7 @@ func TestRecordsAreBounded(t *testing.T) {
 	dir := t.TempDir()
 	for n := 1; n <= 6; n++ {
 		w, err := Create(dir, Header{}, 1000)
-		livetest.Must(t, err)
+		livetest.NoError(t, fmt.Sprintf("creating record %d", n), err)
 		w.Add(Step{ServerEvent: &kv.ServerStart{ID: 1}, ServerEffects: new(kv.ServerEffects)})
 		w.Add(Step{Event: &raft.Start{ID: 1, Servers: []raft.ID{1, 2}}})
 		for range 100 {
@@ -107,7 +107,7 @@ func TestRecordsAreBounded(t *testing.T) {
 		livetest.WantError(t, w.Flush(), "size limit")
 		paths, err := Files(dir)
 		if err != nil {
-			t.Fatal(err)
+			t.Fatalf("listing the files after record %d: %v", n, err)
 		}
 		if len(paths) != min(n, 4) {
 			t.Fatalf("record files: got %+v, want exactly %v", paths, min(n, 4))
@@ -132,11 +132,11 @@ func TestRecordsAreBounded(t *testing.T) {
 func TestProcessWithoutAnEffectLeavesNoRecord(t *testing.T) {
 	dir := t.TempDir()
 	killed, err := Create(dir, Header{}, FileLimit)
-	livetest.Must(t, err)
+	livetest.NoError(t, "creating the killed process's record", err)
 	killed.file.Close()
 	w, err := Create(dir, Header{}, FileLimit)
-	livetest.Must(t, err)
-	livetest.Must(t, w.Close())
+	livetest.NoError(t, "creating the next process's record", err)
+	livetest.NoError(t, "closing the record", w.Close())
 	if files, err := os.ReadDir(filepath.Join(dir, Folder)); len(files) != 1 || fileNumber(files[0].Name()) != 1 {
 		t.Errorf("the folder has %v (error %v), want only record 1", files, err)
 	}
@@ -144,10 +144,10 @@ func TestProcessWithoutAnEffectLeavesNoRecord(t *testing.T) {
 
 func TestSnapshotDoesNotStayInTheBuffer(t *testing.T) {
 	w, err := Create(t.TempDir(), Header{}, FileLimit)
-	livetest.Must(t, err)
+	livetest.NoError(t, "creating the record", err)
 	defer w.Close()
 	w.Add(Step{Event: &raft.Compact{State: make([]byte, 2*maxBuffer)}})
-	livetest.Must(t, w.Flush())
+	livetest.NoError(t, "flushing the snapshot", w.Flush())
 	if cap(w.buf) > maxBuffer {
 		t.Errorf("after Flush, the buffer has %d bytes, want at most %d", cap(w.buf), maxBuffer)
 	}
@@ -159,7 +159,7 @@ func FuzzStep(f *testing.F) {
 	valid, _, _ := play(b, server.New())
 	for in := bytes.NewReader(b[len(Magic):]); in.Len() > 0; {
 		step, err := wire.ReadFrame(in, nil, FileLimit)
-		livetest.Must(f, err)
+		livetest.NoError(f, "reading a frame of the sample", err)
 		f.Add(step)
 	}
 	f.Fuzz(func(t *testing.T, step []byte) {

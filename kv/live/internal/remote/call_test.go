@@ -64,21 +64,21 @@ func appendOnce(t *testing.T, timeout time.Duration, addresses ...string) error 
 	defer func(old kv.ClientTiming) { timing = old }(timing)
 	timing.Timeout = timeout
 	c, err := New("", addresses, wire.Security{})
-	livetest.Must(t, err)
+	livetest.NoError(t, "creating the client", err)
 	defer c.Abort()
 	_, err = c.Do(livetest.Context(t), kv.Op{Kind: kv.Append, Key: "x"})
 	return err
 }
 
-func TestFailedConnectionNeedsNoTimeout(t *testing.T) {
+func TestClientSkipsAFailedConnectionWithoutWaiting(t *testing.T) {
 	closing := fakeServer(t, func(wire.Request) kv.Status { return hangUp })
 	leader := fakeServer(t, func(wire.Request) kv.Status { return kv.OK })
-	livetest.Must(t, appendOnce(t, time.Hour, livetest.Address(t), closing, leader))
+	livetest.NoError(t, "appending past a dead server and one that hangs up", appendOnce(t, time.Hour, livetest.Address(t), closing, leader))
 }
 
 func TestSlowServerReceivesNoCopies(t *testing.T) {
 	var requests atomic.Int64
-	livetest.Must(t, appendOnce(t, time.Millisecond, fakeServer(t, func(wire.Request) kv.Status {
+	livetest.NoError(t, "appending at a slow server", appendOnce(t, time.Millisecond, fakeServer(t, func(wire.Request) kv.Status {
 		requests.Add(1)
 		time.Sleep(20 * time.Millisecond)
 		return kv.OK
@@ -114,7 +114,7 @@ func TestErrorHasNoEffectOnlyIfEachTryWasRefused(t *testing.T) {
 			}
 			return status
 		})}, wire.Security{})
-		livetest.Must(t, err)
+		livetest.NoError(t, "creating the client", err)
 		defer c.Abort()
 		if _, err = c.Call(ctx, wire.Request{Op: kv.Op{Kind: kind, Key: "x"}}); err == nil {
 			t.Fatalf("%v answered with %q, then %q succeeded, want an error", kind, statusName(script[0]), statusName(script[len(script)-1]))
@@ -139,7 +139,7 @@ func TestErrorHasNoEffectOnlyIfEachTryWasRefused(t *testing.T) {
 
 func TestUnknownOperationErrorAdvisesAnUpgrade(t *testing.T) {
 	c, err := New("", []string{fakeServer(t, func(wire.Request) kv.Status { return wire.Invalid })}, wire.Security{})
-	livetest.Must(t, err)
+	livetest.NoError(t, "creating the client", err)
 	defer c.Abort()
 	_, err = c.Call(livetest.Context(t), wire.Request{Op: kv.Op{Kind: kv.CompareAndSwap, Key: "x"}})
 	livetest.WantError(t, err, "does not support cas: it needs a newer version of raftarium; the operation had no effect")
@@ -153,7 +153,7 @@ func TestUnsentWriteHasNoEffect(t *testing.T) {
 		}
 		return hangUp
 	})}, wire.Security{})
-	livetest.Must(t, err)
+	livetest.NoError(t, "creating the client", err)
 	defer c.Abort()
 	write := func(key, want string) {
 		_, err := c.Do(ctx, kv.Op{Kind: kv.CompareAndSwap, Key: key})
@@ -175,7 +175,7 @@ func TestIdleClientFollowsTheMembersAndKeepsItsProxy(t *testing.T) {
 	status := wire.Status{ID: 1, Cluster: "fake", Commit: 1}
 	status.Members = map[raft.ID]string{1: member(t, status, &bypassed), 2: member(t, wire.Status{ID: 2, Cluster: "fake"}, &second)}
 	c, err := New("", []string{member(t, status, new(atomic.Int64))}, wire.Security{})
-	livetest.Must(t, err)
+	livetest.NoError(t, "creating the client", err)
 	defer c.Abort()
 	c.mu.Lock()
 	c.open(c.endpoints[0])
@@ -183,8 +183,8 @@ func TestIdleClientFollowsTheMembersAndKeepsItsProxy(t *testing.T) {
 	livetest.Await(t, "a connection to each member", func() bool { return second.Load() > 0 })
 	c.mu.Lock()
 	defer c.mu.Unlock()
-	expect.Equal(t, "endpoints", len(c.endpoints), 2)
-	expect.Equal(t, "the client bypassed its proxy", bypassed.Load() > 0, false)
+	expect.Equal(t, "number of the client's endpoints", len(c.endpoints), 2)
+	expect.Equal(t, "connections that bypassed the proxy", bypassed.Load(), 0)
 	expect.Equal(t, "s1's address", c.newest.Members[1], c.firstAddress)
 }
 
@@ -209,10 +209,10 @@ func TestStatusGivesUpOnASilentServer(t *testing.T) {
 	c, err := New("", []string{member(t, wire.Status{
 		ID: 1, Leader: 1, Term: 1, Cluster: "fake", Members: map[raft.ID]string{2: paused.Addr().String()}, Lags: []wire.Lag{{ID: 2, Entries: 7}},
 	}, new(atomic.Int64))}, wire.Security{})
-	livetest.Must(t, err)
+	livetest.NoError(t, "creating the client", err)
 	defer c.Abort()
 	// On a busy machine, the connection's own timeout can come first.
-	livetest.Await(t, "an early result", func() bool {
+	livetest.Await(t, "Status to report that s2 doesn't reply and lags by 7 entries", func() bool {
 		r := c.Status(t.Context())
 		return len(r) == 2 && r[1].Lag == 7 && r[1].Err.Error() == r[1].Address+" does not reply"
 	})
@@ -251,7 +251,7 @@ func TestErrorExplainsALeadersAddressThatTheUserHasNotGiven(t *testing.T) {
 			addresses = append(addresses, leader)
 		}
 		c, err := New("", addresses, wire.Security{})
-		livetest.Must(t, err)
+		livetest.NoError(t, "creating the client", err)
 
 		_, err = c.Do(ctx, kv.Op{Kind: kv.Get, Key: "x"})
 		c.Abort()
@@ -259,7 +259,7 @@ func TestErrorExplainsALeadersAddressThatTheUserHasNotGiven(t *testing.T) {
 
 		explanation := follower + " says that the leader is at " + leader
 		if got := strings.Contains(fmt.Sprint(err), explanation); got == isGiven {
-			t.Errorf("the leader's address is given: %v; got %q, want %q only for an address that isn't", isGiven, err, explanation)
+			t.Errorf("user gave the leader's address=%v: got the error %q, want %q in it only if the user didn't", isGiven, err, explanation)
 		}
 	}
 }

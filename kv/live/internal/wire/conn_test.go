@@ -46,7 +46,7 @@ func TestCloseEndsTheWriter(t *testing.T) {
 	}
 }
 
-func TestOnlyAnIncompleteFrameIsProgress(t *testing.T) {
+func TestOnProgressIsCalledOnlyForPartialFrames(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		left, right := net.Pipe()
 		c, calls := newConn(right), 0

@@ -53,7 +53,7 @@ func TestRequestsKeepTheirFields(t *testing.T) {
 		}
 		for n := range len(b) - len(want.Value) {
 			if _, err := DecodeRequest(b[:n]); !errors.Is(err, ErrFrame) {
-				t.Errorf("%d bytes of %+v: %v, want ErrFrame", n, want, err)
+				t.Errorf("decoding the first %d bytes of %+v: got the error %v, want ErrFrame", n, want, err)
 			}
 		}
 	}
@@ -62,7 +62,7 @@ func TestRequestsKeepTheirFields(t *testing.T) {
 func TestOversizedOrDamagedFrameIsRefused(t *testing.T) {
 	frame := AppendFrame(nil, Bytes("payload"))
 	if _, err := ReadFrame(bytes.NewReader(frame[:frameHeader]), nil, 6); !errors.Is(err, ErrFrame) {
-		t.Errorf("the header of a long frame: %v, want ErrFrame", err)
+		t.Errorf("reading a 7-byte frame with a limit of 6: got the error %v, want ErrFrame", err)
 	}
 	for bit := range 8 * len(frame) {
 		b := bytes.Clone(frame)
@@ -92,7 +92,7 @@ func TestOnlyLoopbackIsAllowedByDefault(t *testing.T) {
 	}
 	for _, address := range []string{"", ":1", "a", "a:0", "a:65536", "http://a:1", "a b:1"} {
 		if (Security{Insecure: true}).Check(address) == nil {
-			t.Errorf("%q is allowed, want an error", address)
+			t.Errorf("Check(%q) = nil, want an error for a malformed address", address)
 		}
 	}
 }

@@ -35,7 +35,7 @@ func TestTreeKeepsKeysAndValuesOfEachLength(t *testing.T) {
 		m.store.Put([]byte(key), []byte("v"))
 		m.model[key] = "v"
 	}
-	m.check(t)
+	m.check(t, "after the Puts")
 	for i, key := range keys {
 		if got := m.store.Get([]byte(key)); string(got) != m.model[key] {
 			t.Fatalf("lengths %+v: Get = %.20q (%d bytes), want %.20q (%d bytes)", all[i], got, len(got), m.model[key], len(m.model[key]))
@@ -43,5 +43,5 @@ func TestTreeKeepsKeysAndValuesOfEachLength(t *testing.T) {
 		m.store.Append([]byte(key), []byte("!"))
 		m.model[key] += "!"
 	}
-	m.check(t)
+	m.check(t, "after the Appends")
 }

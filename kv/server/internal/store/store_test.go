@@ -21,7 +21,7 @@ type modelled struct {
 	model map[string]string
 }
 
-func (m *modelled) check(t *testing.T) {
+func (m *modelled) check(t *testing.T, when string) {
 	t.Helper()
 	var want []kv.KeyValue
 	for _, k := range slices.Sorted(maps.Keys(m.model)) {
@@ -33,7 +33,7 @@ func (m *modelled) check(t *testing.T) {
 	if !slices.EqualFunc(got, want, func(a, b kv.KeyValue) bool {
 		return a.Key == b.Key && bytes.Equal(a.Value, b.Value)
 	}) {
-		t.Fatalf("the store holds %q, want %q", got, want)
+		t.Fatalf("%s: the store holds %q, want %q", when, got, want)
 	}
 }
 
@@ -78,7 +78,7 @@ func TestStoreAndItsClonesEqualAModelOnRandomOperations(t *testing.T) {
 			}
 		}
 		for _, m := range all {
-			m.check(t)
+			m.check(t, fmt.Sprint("seed ", seed))
 		}
 		for _, v := range views {
 			if string(v.value) != v.then {
@@ -179,7 +179,7 @@ func TestEncodingIgnoresFlushesAndRestores(t *testing.T) {
 			want := stores[0].AppendTo(nil, 0)
 			for i := range stores {
 				if !bytes.Equal(stores[i].AppendTo(nil, 0), want) {
-					t.Fatalf("seed %v, step %v: store %v's encoding differs from store 0's, want equal bytes", seed, step, i)
+					t.Fatalf("seed %v, step %v: the %s store's encoding differs from the plain store's, want equal bytes", seed, step, []string{"plain", "flushed", "restored"}[i])
 				}
 			}
 		}
@@ -225,11 +225,11 @@ func TestKeysWithEqualPrefixesKeepTheirOrder(t *testing.T) {
 			m.store.Append(key, []byte("x"))
 			m.model[string(key)] += "x"
 		}
-		m.check(t)
+		m.check(t, fmt.Sprint("seed ", seed))
 
 		decoded, _, err := Decode(m.store.AppendTo(nil, 0))
 		if err != nil {
-			t.Fatal(err)
+			t.Fatalf("seed %d: decoding the store: %v", seed, err)
 		}
 		clone := decoded.Clone()
 		for key, want := range m.model {
@@ -269,7 +269,7 @@ func TestEmptyKeyCanBeCleared(t *testing.T) {
 	var m modelled
 	m.store.Put(nil, []byte("v"))
 	m.store.Put(nil, nil)
-	m.check(t)
+	m.check(t, "after clearing the empty key")
 }
 
 func TestSharedStoresStayIndependent(t *testing.T) {

@@ -37,12 +37,12 @@ func TestCommitIsAheadDetectsAnOffsetButNotALateApply(t *testing.T) {
 	}
 }
 
-func TestALostTermIsBlamedOnlyIfTheRepliesLackItToo(t *testing.T) {
+func TestATermLostInARestartFailsOnlyIfRepliesConfirmTheField(t *testing.T) {
 	for field, wantFailure := range map[int]bool{0: false, 3: true} {
 		r := newRun().voteWith(0, 2, 0, 3).reboot(2, tape.State{})
 		r.change(2, tape.Follower, field, "").vote(tape.RequestVote, 2, 0, 3)
 		if got := Check(r.events, true, nil).Failure; (got != nil) != wantFailure {
-			t.Errorf("a reply of term 3 with currentTerm at %d: got the finding %+v, want one: %v", field, findingIn(got), wantFailure)
+			t.Errorf("a reply of term 3 with currentTerm at %d: fails = %v, want %v; finding: %+v", field, got != nil, wantFailure, findingIn(got))
 		}
 	}
 }
@@ -59,7 +59,7 @@ func TestAVoteIsForgottenOnlyIfItsTermComesBackWithoutIt(t *testing.T) {
 		r := newRun().voteWith(0, 2, 0, 1)
 		r.add(tape.Event{Kind: tape.Change, Server: 2, State: &tape.State{Term: 2, Vote: tape.None}})
 		v := Check(r.reboot(2, c.saved).events, true, nil)
-		expect.Equal(t, fmt.Sprintf("saved %+v: fails (finding: %+v)", c.saved, findingIn(v.Failure)), v.Failure != nil, false)
-		expect.Equal(t, fmt.Sprintf("saved %+v: warns of a forgotten vote", c.saved), hasWarning(v.Warnings, forgottenVote), c.warned)
+		expect.Equal(t, fmt.Sprintf("restart with the saved state %+v: the failure", c.saved), findingIn(v.Failure), nil)
+		expect.Equal(t, fmt.Sprintf("restart with the saved state %+v: warns of a forgotten vote", c.saved), hasWarning(v.Warnings, forgottenVote), c.warned)
 	}
 }

@@ -118,7 +118,7 @@ func TestOrderOfSendingDecidesWhetherARequestWasOvertaken(t *testing.T) {
 	}
 }
 
-func TestOnlyAnAcceptedRequestNamesAHandlerThatKeepsItsTerm(t *testing.T) {
+func TestAHandlerIsBlamedOnlyIfItAcceptsWithoutAdoptingTheTerm(t *testing.T) {
 	const want = "but the handler leaves currentTerm at 1: a.go:7 (Handle)"
 	for _, rpc := range []tape.RPC{tape.RequestVote, tape.AppendEntries, tape.InstallSnapshot} {
 		for _, c := range []struct{ adopts, accepts bool }{{false, false}, {false, true}, {true, false}, {true, true}} {
@@ -157,9 +157,9 @@ func TestStalledFollowerIsExplainedByTheRequestsThatUseItsNextIndex(t *testing.T
 		want, unwanted []string
 	}{
 		"heartbeats from the end of the log": {[]int{0, 4, 1}, true, 9, false, []string{snapshots, write}, []string{refusals}},
-		"the same without a known nextIndex": {nil, true, 9, false, []string{snapshots, write}, []string{refusals}},
+		"heartbeats with nextIndex unknown":  {nil, true, 9, false, []string{snapshots, write}, []string{refusals}},
 		"heartbeats from nextIndex":          {[]int{0, 5, 1}, true, 4, false, []string{snapshots, refusals, write}, nil},
-		"the same without snapshots":         {[]int{0, 5, 1}, false, 4, false, []string{refusals, write}, []string{snapshots}},
+		"heartbeats but no snapshots":        {[]int{0, 5, 1}, false, 4, false, []string{refusals, write}, []string{snapshots}},
 		"a follower that catches up":         {[]int{0, 4, 1}, true, 9, true, nil, []string{snapshots, refusals, write}},
 	} {
 		r := newTimedRun()

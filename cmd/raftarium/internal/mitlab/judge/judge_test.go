@@ -71,7 +71,7 @@ func TestOnlyConfirmedFactsCauseAFailure(t *testing.T) {
 		"a leader without votes":     {led(0).vote(vote, 2, 1, 2), VoteMajority},
 		"votes in an unknown RPC":    {newRun().vote(tape.Other, 2, 0, 1).replicate(0, 0).vote(vote, 2, 1, 2), ""},
 		"different commands":         {led(0).state(1, tape.Follower, "b"), LogMatching},
-		"the same, in a misread log": {led(5).state(1, tape.Follower, "b"), ""},
+		"commands in a misread log":  {led(5).state(1, tape.Follower, "b"), ""},
 		"a leader truncates":         {led(0).state(0, tape.Leader, ""), AppendOnly},
 	} {
 		got := ""
@@ -84,7 +84,7 @@ func TestOnlyConfirmedFactsCauseAFailure(t *testing.T) {
 	}
 }
 
-func TestTheLineThatMadeALeadersTermIsNamedAfterFurtherRaises(t *testing.T) {
+func TestEvidenceNamesEachLineThatRaisedALeadersTerm(t *testing.T) {
 	r := newRun().vote(tape.RequestVote, 2, 0, 1)
 	raise := func(term, role int, site string) {
 		r.events = append(r.events,
@@ -100,7 +100,7 @@ func TestTheLineThatMadeALeadersTermIsNamedAfterFurtherRaises(t *testing.T) {
 	got := strings.Join(job.Texts(Check(r.events, true, nil).Failure.Finding.Lines), "\n")
 	expect.Contains(t, "the evidence", got, "from 1 to 2, but stays leader: a.go:2", "from 2 to 3, but stays leader: a.go:3")
 	if strings.Contains(got, "campaign") {
-		t.Errorf("want no raise by campaign in:\n%v", got)
+		t.Errorf("the evidence names the function campaign, want only the lines that raised a leader's term:\n%v", got)
 	}
 }
 
@@ -112,7 +112,7 @@ func TestAMisreadLogIsRemovedAndNotJudged(t *testing.T) {
 	expect.DeepEqual(t, "the entries left on the tape", r.events[3].State.Entries, nil)
 }
 
-func TestAnUnreadLogIsBlamedOnlyOnAnObservation(t *testing.T) {
+func TestAnUnreadableLogGetsAReasonOnlyIfARequestShowsOne(t *testing.T) {
 	for prevLogIndex, want := range map[int]string{
 		0:            "",
 		tape.Unknown: "",
@@ -170,8 +170,8 @@ func TestACommitIndexMayFallOnlyAtARestart(t *testing.T) {
 		}
 		v := Check(r.state(0, tape.Follower, "a").events, true, nil)
 		warned := slices.ContainsFunc(v.Warnings, func(f tape.Finding) bool { return f.Rule == FallingCommit })
-		expect.Equal(t, fmt.Sprintf("restart %v: fails (finding: %+v)", restarts, findingIn(v.Failure)), v.Failure != nil, false)
-		expect.Equal(t, fmt.Sprintf("restart %v: warns of a falling commitIndex", restarts), warned, !restarts)
+		expect.Equal(t, fmt.Sprintf("restarted=%v: the failure", restarts), findingIn(v.Failure), nil)
+		expect.Equal(t, fmt.Sprintf("restarted=%v: warns of a falling commitIndex", restarts), warned, !restarts)
 	}
 }
 
@@ -188,14 +188,14 @@ func TestAnUnrecordedVoteIsAWarningOnlyIfTheFieldIsConfirmed(t *testing.T) {
 	}{
 		"recorded votes":           {newRun().voteWith(0, 2, 0, 1).voteWith(1, 2, 1, 2), true, false},
 		"an unrecorded vote":       {newRun().voteWith(0, 2, 0, 1).voteWith(tape.None, 2, 1, 2), true, true},
-		"the same, before others":  {newRun().voteWith(tape.None, 2, 0, 1).voteWith(1, 2, 1, 2), true, true},
+		"an unrecorded first vote": {newRun().voteWith(tape.None, 2, 0, 1).voteWith(1, 2, 1, 2), true, true},
 		"a field that is not used": {newRun().voteWith(tape.None, 2, 0, 1).voteWith(tape.None, 2, 1, 2), false, false},
-		"numbers from 1":           {newRun().voteWith(1, 1, 0, 1).voteWith(tape.None, 1, 2, 2), false, false},
+		"servers numbered from 1":  {newRun().voteWith(1, 1, 0, 1).voteWith(tape.None, 1, 2, 2), false, false},
 	} {
 		v := Check(c.run.events, true, nil)
 		read := !slices.Contains(v.Unread, "votedFor")
 		warned := slices.ContainsFunc(v.Warnings, func(f tape.Finding) bool { return f.Rule == "unrecorded vote" })
-		expect.Equal(t, fmt.Sprintf("%s: fails (finding: %+v)", name, findingIn(v.Failure)), v.Failure != nil, false)
+		expect.Equal(t, name+": the failure", findingIn(v.Failure), nil)
 		expect.Equal(t, name+": votedFor is read", read, c.read)
 		expect.Equal(t, name+": warns of an unrecorded vote", warned, c.warned)
 	}
@@ -303,7 +303,7 @@ func TestOnlyAServerThatStillRefusesEveryVoteShowsItsVotedFor(t *testing.T) {
 		lines := job.Texts(Check(r.events, true, &job.Finding{Rule: job.Progress}).Failure.Finding.Lines)
 		const fact = "0.000s S3 has refused 4 vote requests in a row. The latest request came from S2 in term 4. S3's votedFor is 0 (S1) in term 4"
 		if got := slices.Contains(lines, fact); got == relents {
-			t.Errorf("with a granted vote %v: got %q, want %q only without one", relents, lines, fact)
+			t.Errorf("S3 grants a vote in the end=%v: got the evidence %q, want %q in it only if S3 grants none", relents, lines, fact)
 		}
 	}
 }

@@ -35,9 +35,9 @@ func TestAWriteToACopyDoesNotCountAsAChangeOfState(t *testing.T) {
 		"the vote of a copy":          {write{meaning: job.Vote, address: &copied.ballot.votedFor}, false},
 		"a role that the Raft lacks":  {write{meaning: job.Role, address: &own.currentTerm}, false},
 		"the entries":                 {write{meaning: job.Log, address: &own.log.entries}, true},
-		"the struct around them":      {write{meaning: job.Log, address: &own.log}, true},
-		"a copy of their slice":       {write{meaning: job.Log, address: &copiedLog.entries}, false},
-		"an entry through this slice": {write{meaning: job.Log, address: &copiedLog.entries, isPart: true}, true},
+		"the log's wrapper struct":    {write{meaning: job.Log, address: &own.log}, true},
+		"a copy of the log's slice":   {write{meaning: job.Log, address: &copiedLog.entries}, false},
+		"an entry via a copied slice": {write{meaning: job.Log, address: &copiedLog.entries, isPart: true}, true},
 		"an entry of another slice":   {write{meaning: job.Log, address: &otherEntries, isPart: true}, false},
 	} {
 		if got := c.write.changes(reflect.ValueOf(own)); got != c.want {

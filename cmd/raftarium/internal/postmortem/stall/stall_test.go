@@ -186,7 +186,7 @@ func TestACorrectVoteRequestIsNotContrastedWithALaterLog(t *testing.T) {
 	for seed := range 20 {
 		sc := fmt.Sprintf("servers 3\nlatency 200ms\nfor 5s\nseed %d\n", seed)
 		if got := play(t, noBug, sc, check.Violation{Property: check.Progress}).text(); strings.Contains(got, "but its log ends") {
-			t.Errorf("seed %d: got\n%swant no doubt about a correct request", seed, got)
+			t.Errorf("seed %d: got\n%swant no \"but its log ends\", because the request was correct when it was sent", seed, got)
 		}
 	}
 }
@@ -214,7 +214,7 @@ func TestFailureOfATestIsAStallOnlyIfNoFaultAccountsForIt(t *testing.T) {
 	} {
 		r := play(t, c.bug, scenario(c.scenario), check.Violation{})
 		if got := len(r.sections) > 0; got != c.isStall {
-			t.Errorf("%s: got a description: %t, want %t\n%s", name, got, c.isStall, r.text())
+			t.Errorf("%s: described as a stall: got %t, want %t\n%s", name, got, c.isStall, r.text())
 		}
 	}
 }

@@ -139,11 +139,11 @@ func (c *reading) read(section Section, used map[string]bool) string {
 		for _, clause := range strings.Split(text, separator) {
 			i := slices.IndexFunc(claims, func(cl claim) bool { return cl.expression().MatchString(clause) })
 			if i < 0 {
-				return fmt.Sprintf("no claim covers %q", clause)
+				return fmt.Sprintf("the clause %q matches no pattern in claims_test.go, want one that checks it", clause)
 			}
 			used[claims[i].pattern] = true
 			if !claims[i].holds(c, claims[i].expression().FindStringSubmatch(clause)[1:]) {
-				return fmt.Sprintf("%q is not true (row of %v)", clause, c.row)
+				return fmt.Sprintf("the clause %q (row of %v) contradicts the run's log, according to the check for %#q", clause, c.row, claims[i].pattern)
 			}
 		}
 		return ""
