@@ -172,10 +172,14 @@ func TestOneUnknownWordDoesNotHideAnAnswer(t *testing.T) {
 	x := scenarios.NewIndex(scenarios.Library())
 	for _, query := range []string{"leader crashes", "follower restarts", "odd number of nodes", "snapshot contents", "random timeouts"} {
 		want := firstAnswer(x, query)
+		if want == "" {
+			t.Errorf("%q finds only %q, want a direct answer", query, firstThree(x, query))
+			continue
+		}
 		words := strings.Fields(query)
 		for i := range len(words) + 1 {
 			longer := strings.Join(slices.Insert(slices.Clone(words), i, "zebra"), " ")
-			if got := firstAnswer(x, longer); got != want || got == "" {
+			if got := firstAnswer(x, longer); got != want {
 				t.Errorf("%q has the answer %q, want %q", longer, got, want)
 			}
 		}

@@ -75,6 +75,9 @@ func TestResumeRefusesAnIncompatibleCheckpoint(t *testing.T) {
 	donor := newRig(t)
 	donor.apply(log...)
 	c := donor.s.(*machine).Checkpoint()
+	if !newRig(t).s.(*machine).Resume(c) {
+		t.Fatal("Resume on a compatible server = false, want true")
+	}
 	for name, r := range map[string]*rig{
 		"other rules":              newRig(t, "session-table"),
 		"registered sessions":      newSessionRig(t, 2),
@@ -118,6 +121,9 @@ func TestNoCheckpointAfterARequestChangedTheSessions(t *testing.T) {
 	} {
 		r := newSessionRig(t, 2, rule)
 		r.apply(entry(1, 1, registers(1, 1)))
+		if r.s.(*machine).Checkpoint() == nil {
+			t.Fatalf("without %s, there is no checkpoint before the request, want one", rule)
+		}
 		r.request(request)
 		if r.s.(*machine).Checkpoint() != nil {
 			t.Errorf("without %s, there is a checkpoint after the request, want none", rule)

@@ -109,17 +109,19 @@ func TestRetryOfAConfirmedGetRequestsANewReadIndex(t *testing.T) {
 }
 
 func TestStaleGetIsIgnoredInEveryReadMode(t *testing.T) {
-	r := readingRig(t, kv.ReadsByIndex)
-	r.apply(entry(1, 1, command(1, 5, put("x", "a"))))
-	if out := r.request(command(1, 4, get("x"))); len(out.Reads)+len(out.Replies) != 0 {
-		t.Errorf("a stale get led to %+v, want it ignored", *out)
+	for _, by := range []kv.Reads{kv.ReadsByLog, kv.ReadsByIndex, kv.ReadsByLease} {
+		r := readingRig(t, by)
+		r.apply(entry(1, 1, command(1, 5, put("x", "a"))))
+		if out := r.request(command(1, 4, get("x"))); len(out.Reads)+len(out.Proposals)+len(out.Replies) != 0 {
+			t.Errorf("read mode %v: a stale Get led to %+v, want it ignored", by, *out)
+		}
 	}
 }
 
 func TestAGetLeavesNoTraceInTheSessions(t *testing.T) {
 	r := readingRig(t, kv.ReadsByIndex)
 	q := r.ask(command(1, 1, get("x")))
-	r.answer(done(q.Handle, 0, false))
+	expect.Len(t, "replies to the Get", r.answer(done(q.Handle, 0, false)), 1)
 	expect.Len(t, "sessions after a Get", r.status().Sessions, 0)
 	r.ask(command(1, 1, get("x"))) // the client retries because the reply was lost
 }
@@ -131,7 +133,7 @@ func TestARestoredStateAnswersReads(t *testing.T) {
 	r := readingRig(t, kv.ReadsByIndex)
 	q := r.ask(command(1, 1, get("x")))
 	r.answer(done(q.Handle, 2, false))
-	got := replies(r.step(&kv.Restored{Index: 2, State: state}))
+	got := replies(r.restore(2, state))
 	r.wantReplies("after restoring a snapshot at the read index", got, kv.Reply{Client: 1, Seq: 1, Index: 2, Value: []byte("ab"), By: kv.ReadsByIndex})
 }
 

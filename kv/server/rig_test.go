@@ -60,6 +60,16 @@ func (r *rig) apply(entries ...raft.Entry) *kv.ServerEffects {
 	return r.step(&kv.Applied{Entries: entries})
 }
 
+// restore delivers a snapshot that the server must accept.
+func (r *rig) restore(index raft.Index, state []byte) *kv.ServerEffects {
+	r.t.Helper()
+	out := r.step(&kv.Restored{Index: index, State: state})
+	if out.Refused != "" {
+		r.t.Fatalf("the server refused a valid snapshot at index %d: %v", index, out.Refused)
+	}
+	return out
+}
+
 func (r *rig) status() kv.ServerStatus {
 	var st kv.ServerStatus
 	r.s.Inspect(&st)

@@ -63,9 +63,7 @@ func TestRestoredServerBehavesLikeTheOriginal(t *testing.T) {
 	last := c[len(c)-1]
 	b := newLimitedRig(t, 100)
 	b.fill(1, 3)
-	if out := b.step(&kv.Restored{Index: last.Index, State: last.State}); out.Refused != "" {
-		t.Fatalf("the server refused a valid snapshot: %v", out.Refused)
-	}
+	b.restore(last.Index, last.State)
 	b.wantValue("x", strings.Repeat(".", int(last.Index)))
 	st := b.status()
 	expect.Equal(t, "after the restore: Status.Applied", st.Applied, last.Index)
@@ -94,7 +92,7 @@ func TestDeduplicationSurvivesASnapshot(t *testing.T) {
 	again := func(want string, off ...string) {
 		a, b := newLimitedRig(t, 1, off...), newRig(t, off...)
 		state := a.apply(entry(1, 1, command(1, 7, app("x", "a")))).Compacts[0].State
-		b.step(&kv.Restored{Index: 1, State: state})
+		b.restore(1, state)
 		b.apply(entry(2, 1, command(1, 7, app("x", "a"))))
 		expect.Equal(t, fmt.Sprintf("with the rules %v off: x after a restore and a repeated Append", off), b.value("x"), want)
 	}
@@ -109,7 +107,7 @@ func TestWaiterCoveredByASnapshotGetsALostReply(t *testing.T) {
 	b := newRig(t)
 	b.accept(command(2, 1, put("y", "1")), 6, 1)
 	b.accept(command(3, 1, put("z", "1")), 9, 1)
-	got := replies(b.step(&kv.Restored{Index: 6, State: state}))
+	got := replies(b.restore(6, state))
 	b.wantReplies("after the snapshot", got, kv.Reply{Client: 2, Seq: 1, Status: kv.Lost})
 	st := b.status()
 	if len(st.Waiting) != 1 {

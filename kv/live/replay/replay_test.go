@@ -75,6 +75,7 @@ func TestPlaybackEndsInTheServersFinalState(t *testing.T) {
 		}
 		var v cluster.View
 		end.View(&v)
+		expect.Equal(t, where+"servers in the playback", len(v.Servers), len(s.hosts))
 		for i, got := range v.Servers {
 			var want cluster.ServerView
 			s.hosts[i].node.Inspect(&want.Raft)

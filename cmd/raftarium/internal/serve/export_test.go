@@ -40,7 +40,10 @@ func startServer(t *testing.T) (run func(want int, args ...string) string) {
 	ctx, stop := context.WithCancel(t.Context())
 	stopped := make(chan error)
 	go func() { stopped <- live.Serve(ctx, config) }()
-	t.Cleanup(func() { stop(); <-stopped })
+	t.Cleanup(func() {
+		stop()
+		expect.Equal(t, "the error that the server ended with", <-stopped, nil)
+	})
 	return func(want int, args ...string) string {
 		t.Helper()
 		var out, errs strings.Builder

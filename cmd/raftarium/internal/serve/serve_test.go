@@ -140,7 +140,9 @@ func TestDataSurvivesKilledAndRestartedServers(t *testing.T) {
 		}
 	}
 	client("put", "x", "a")
-	syscall.Kill(pids[0], syscall.SIGKILL)
+	if err := syscall.Kill(pids[0], syscall.SIGKILL); err != nil {
+		t.Fatalf("killing s1: %v", err)
+	}
 	if lines.Scan(); !strings.HasPrefix(lines.Text(), "s1 has ended") {
 		t.Fatalf("after the kill, serve printed %q, want \"s1 has ended\"", lines.Text())
 	}
@@ -151,9 +153,13 @@ func TestDataSurvivesKilledAndRestartedServers(t *testing.T) {
 		t.Fatalf("got the status %v (error %v), want three servers", text, err)
 	}
 	expect.Equal(t, "the role of the killed s1", r.Servers[0].Role, "unreachable")
-	lines.Scan()
+	if !lines.Scan() {
+		t.Fatal("serve's output ended, want the command that restarts s1")
+	}
 	restarted, _ := start("sh", "-c", "exec "+lines.Text())
-	syscall.Kill(pids[1], syscall.SIGKILL)
+	if err := syscall.Kill(pids[1], syscall.SIGKILL); err != nil {
+		t.Fatalf("killing s2: %v", err)
+	}
 	client("append", "x", "c")
 	for _, cmd := range []*exec.Cmd{parent, restarted} {
 		cmd.Process.Signal(os.Interrupt)

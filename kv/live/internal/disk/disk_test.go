@@ -82,7 +82,8 @@ func TestSnapshotsBoundTheFolder(t *testing.T) {
 		noError(t, fmt.Sprintf("writing the snapshot at index %d", i), d.Write([]raft.Save{{Snapshot: snapshot(i), From: i + 1, Entries: entries(i+1, 2000, 1)}}))
 	}
 	d.Close()
-	files, _ := os.ReadDir(d.dir)
+	files, err := os.ReadDir(d.dir)
+	must(t, err)
 	info, err := os.Stat(filepath.Join(d.dir, dbName))
 	if err != nil {
 		t.Fatal(err)

@@ -171,7 +171,9 @@ func TestOpenDeletesAnUnusedSnapshotBeforeWriting(t *testing.T) {
 	noError(t, "opening an empty folder", err)
 	noError(t, "preparing a snapshot", d.Prepare([]byte("unused")))
 	d.Close()
-	var unused []string
+	unused, err := filepath.Glob(filepath.Join(d.dir, snapshotPrefix+"*"))
+	must(t, err)
+	expect.Len(t, "snapshot files before reopening", unused, 1)
 	defer func(old func(string)) { afterSync = old }(afterSync)
 	afterSync = func(string) { unused, _ = filepath.Glob(filepath.Join(d.dir, snapshotPrefix+"*")) }
 	d, _, err = Open(d.dir) // its last sync is that of the new database

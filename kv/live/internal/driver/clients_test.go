@@ -156,7 +156,8 @@ func TestWriteInTheLogIsNotRefused(t *testing.T) {
 		for r.Tag == 0 {
 			b, err := conn.Receive(wire.MaxClientFrame)
 			noError(t, fmt.Sprintf("receiving response %d", i+1), err)
-			r, _ = wire.DecodeResponse(b)
+			r, err = wire.DecodeResponse(b)
+			noError(t, fmt.Sprintf("decoding response %d", i+1), err)
 		}
 		if r.Status != want {
 			t.Errorf("response %v, to request %v, has the status %q, want %q", i+1, r.Tag, statusName(r.Status), statusName(want))

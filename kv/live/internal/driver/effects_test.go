@@ -106,7 +106,10 @@ func TestCommittedWriteOfAnEndedSessionIsNotDenied(t *testing.T) {
 	t.Parallel()
 	runVirtual(t, 3, Config{sessions: 2}, func(t *testing.T, c *virtualCluster) {
 		leader, gateway := c.leader(), c.followers()[0]
-		_, session := c.request(gateway, "POST", "/session", "")
+		status, session := c.request(gateway, "POST", "/session", "")
+		if status != 200 {
+			t.Fatalf("opening a session: got %d %q, want 200", status, session)
+		}
 		c.network.SetRoute(func(from, to string) livetest.Link {
 			return livetest.Link{Cut: from == leader.Address && to == virtualAddress(gateway)}
 		})

@@ -131,7 +131,9 @@ func TestSimpleHTTPClientsGetAResponse(t *testing.T) {
 func TestHTTPTimeoutStatesItsDuration(t *testing.T) {
 	runVirtual(t, 2, Config{}, func(t *testing.T, c *virtualCluster) {
 		leader, follower := c.leader().ID, c.followers()[0]
-		c.request(leader, "PUT", "/kv/x", "opens a session")
+		if status, text := c.request(leader, "PUT", "/kv/x", "opens a session"); status != 204 {
+			t.Fatalf("PUT with a quorum: got %d %q, want 204", status, text)
+		}
 		must(t, c.stop(follower))
 		status, text := c.request(leader, "PUT", "/kv/x", "a")
 		expect.Equal(t, "status of a PUT without a quorum", status, 504)

@@ -52,6 +52,13 @@ func (l *lockTrial) owner() string {
 	return value
 }
 
+// set writes a key from a hook. Hooks run outside the test's goroutine, so they can't call Fatal.
+func (l *lockTrial) set(key, value string) {
+	if err := l.put(key, value); err != nil {
+		l.t.Errorf("preparing the store: %v", err)
+	}
+}
+
 // endSessions displaces all sessions. Its entries follow all earlier ones in the log.
 func (l *lockTrial) endSessions() {
 	for range l.base.sessions {
@@ -72,13 +79,13 @@ func TestLockRecipeClaimsTheLockOnlyIfItHoldsIt(t *testing.T) {
 		finalOwner    string
 	}{
 		"lock is free":        {nothing, nothing, 204, 204, true, ""},
-		"lock is taken":       {func(l *lockTrial) { l.put("lock", "bob") }, nothing, 412, 412, false, "bob"},
+		"lock is taken":       {func(l *lockTrial) { l.set("lock", "bob") }, nothing, 412, 412, false, "bob"},
 		"late commit":         {hang, resume, 504, 204, true, ""},
-		"late failure":        {func(l *lockTrial) { l.put("lock", "bob"); hang(l) }, resume, 504, 412, false, "bob"},
+		"late failure":        {func(l *lockTrial) { l.set("lock", "bob"); hang(l) }, resume, 504, 412, false, "bob"},
 		"session ends before": {(*lockTrial).endSessions, nothing, 410, 410, false, ""},
 		"session ends after":  {hang, func(l *lockTrial) { resume(l); l.endSessions() }, 504, 410, true, ""},
 		"full store": {
-			func(l *lockTrial) { l.put("full", strings.Repeat("v", 90)) }, func(l *lockTrial) { l.put("full", "") }, 413, 204, true, "",
+			func(l *lockTrial) { l.set("full", strings.Repeat("v", 90)) }, func(l *lockTrial) { l.set("full", "") }, 413, 204, true, "",
 		},
 	} {
 		t.Run(name, func(t *testing.T) {

@@ -150,7 +150,9 @@ func TestRefusedWriteCanBeRepeated(t *testing.T) {
 	r := newRig()
 	q := r.first(appendOp("x", "a"))
 	r.handler.writes.maxStore = 1
-	r.ask(q)
+	if first := r.ask(q)(); first == nil || first.Status != wire.TooLarge {
+		t.Fatalf("the first try got the response %+v, want a refusal because the store is full", first)
+	}
 	r.handler.writes.maxStore = 2
 	got := r.ask(q)
 	r.sync()
@@ -216,7 +218,8 @@ func TestInvalidOrExcessRequestsAreRefusedWithoutQueueing(t *testing.T) {
 			conn.Send(&wire.Request{Tag: 1, Op: op})
 			b, err := conn.Receive(wire.MaxClientFrame)
 			noError(t, fmt.Sprintf("receiving the response to %v", op.Kind), err)
-			got, _ := wire.DecodeResponse(b)
+			got, err := wire.DecodeResponse(b)
+			noError(t, fmt.Sprintf("decoding the response to %v", op.Kind), err)
 			if got.Status != want {
 				t.Errorf("%.20v: got the status %q (%q), want %q", op, statusName(got.Status), got.Value, statusName(want))
 			}

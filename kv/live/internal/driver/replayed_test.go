@@ -76,7 +76,10 @@ func TestReplayDoesNotBlameTheRetryOfAConditionalWrite(t *testing.T) {
 	t.Parallel()
 	runVirtual(t, 3, Config{Record: true}, func(t *testing.T, c *virtualCluster) {
 		old, other := c.leader(), c.followers()[0]
-		_, token := c.request(old.ID, http.MethodPost, "/session", "")
+		status, token := c.request(old.ID, http.MethodPost, "/session", "")
+		if status != http.StatusOK {
+			t.Fatalf("opening a session: got %d %q, want 200", status, token)
+		}
 		take := func(at raft.ID, want int) {
 			status, text := c.request(at, http.MethodPut, "/kv/lock", "alice", sessionHeader, token, seqHeader, "1", "If-None-Match", "*")
 			if status != want {

@@ -26,11 +26,20 @@ func join(me *identity.Identity, others ...*identity.Identity) (*identity.Identi
 	return me.Join(nil, peers)
 }
 
+func mustJoin(t *testing.T, me *identity.Identity, others ...*identity.Identity) *identity.Identity {
+	t.Helper()
+	joined, wait, err := join(me, others...)
+	if joined == nil || err != nil {
+		t.Fatalf("%v got the error %v and the reason to wait %q, want it to join", me.Server, err, wait)
+	}
+	return joined
+}
+
 func TestFoundersAgreeInAnyOrder(t *testing.T) {
 	a, b, c := fresh(1), fresh(2), fresh(3)
-	first, _, _ := join(b, a, c)
-	second, _, _ := join(c, a, b)
-	late, _, _ := join(a, second)
+	first := mustJoin(t, b, a, c)
+	second := mustJoin(t, c, a, b)
+	late := mustJoin(t, a, second)
 	for _, other := range []*identity.Identity{second, late} {
 		err := first.Check(other)
 		where := fmt.Sprintf("%v: ", other.Server)
@@ -43,8 +52,9 @@ func TestFoundersAgreeInAnyOrder(t *testing.T) {
 }
 
 func TestWipedMajorityCannotFormANewCluster(t *testing.T) {
-	survivor, _, _ := join(fresh(3), fresh(1), fresh(2))
-	joined, wait, _ := join(fresh(1), fresh(2))
+	survivor := mustJoin(t, fresh(3), fresh(1), fresh(2))
+	joined, wait, err := join(fresh(1), fresh(2))
+	expect.Equal(t, "without the survivor: Join's error", err, nil)
 	expect.Equal(t, "without the survivor: joined identity", joined, nil)
 	expect.Contains(t, "without the survivor: reason to wait", wait, "needs all servers")
 	if joined, _, err := join(fresh(1), fresh(2), survivor); err == nil {
@@ -55,16 +65,18 @@ func TestWipedMajorityCannotFormANewCluster(t *testing.T) {
 func TestFoundersNeedTheSameList(t *testing.T) {
 	other := fresh(3)
 	other.Founders = []raft.ID{1, 2, 3, 4}
-	joined, wait, _ := join(fresh(1), fresh(2), other)
+	joined, wait, err := join(fresh(1), fresh(2), other)
+	expect.Equal(t, "Join's error", err, nil)
 	expect.Equal(t, "joined identity", joined, nil)
 	expect.Contains(t, "reason to wait", wait, "same --cluster")
 }
 
 func TestLaterServerAdoptsTheCluster(t *testing.T) {
-	member, _, _ := join(fresh(1), fresh(2), fresh(3))
+	member := mustJoin(t, fresh(1), fresh(2), fresh(3))
 	late := fresh(4)
 	late.Founders = []raft.ID{1, 4}
-	joined, wait, _ := join(late, member)
+	joined, wait, err := join(late, member)
+	expect.Equal(t, "before it is added: Join's error", err, nil)
 	expect.Equal(t, "before it is added: joined identity", joined, nil)
 	expect.Contains(t, "before it is added: reason to wait", wait, "member add")
 	member = member.WithMembers(map[raft.ID]identity.Member{4: {ID: 4, Disk: late.Disk}})

@@ -156,7 +156,8 @@ func TestSnapshotDoesNotStayInTheBuffer(t *testing.T) {
 // The input is one step, in a valid frame after the steps of the sample.
 func FuzzStep(f *testing.F) {
 	b := bytes.TrimSuffix(sample(f, "00000001.rec"), appendEnd(nil, Stopped))
-	valid, _, _ := play(b, server.New())
+	valid, _, err := play(b, server.New())
+	livetest.NoError(f, "playing the sample", err)
 	for in := bytes.NewReader(b[len(Magic):]); in.Len() > 0; {
 		step, err := wire.ReadFrame(in, nil, FileLimit)
 		livetest.NoError(f, "reading a frame of the sample", err)

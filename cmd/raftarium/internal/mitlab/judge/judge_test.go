@@ -97,7 +97,11 @@ func TestEvidenceNamesEachLineThatRaisedALeadersTerm(t *testing.T) {
 	raise(4, tape.Candidate, "a.go:1 (campaign)")
 	r.send(0, tape.Message{RPC: tape.AppendEntries, To: 2, Request: tape.None, Term: 3})
 
-	got := strings.Join(job.Texts(Check(r.events, true, nil).Failure.Finding.Lines), "\n")
+	failure := Check(r.events, true, nil).Failure
+	if failure == nil {
+		t.Fatal("got no failure, want one for leading term 3 without votes")
+	}
+	got := strings.Join(job.Texts(failure.Finding.Lines), "\n")
 	expect.Contains(t, "the evidence", got, "from 1 to 2, but stays leader: a.go:2", "from 2 to 3, but stays leader: a.go:3")
 	if strings.Contains(got, "campaign") {
 		t.Errorf("the evidence names the function campaign, want only the lines that raised a leader's term:\n%v", got)

@@ -166,10 +166,14 @@ func TestFollowerStallCountsFromItsLastCatchUpStep(t *testing.T) {
 	text := strings.Replace(scenario(lines), "for 2520ms", "for 4s", 1)
 	r := play(t, stopsGoingBack, text, check.Violation{Property: check.Progress, Server: 3})
 
-	lastStep := r.messages[slices.IndexFunc(r.messages, func(m *netsim.Record) bool {
+	refusal := slices.IndexFunc(r.messages, func(m *netsim.Record) bool {
 		reply, ok := m.Payload.(*raft.AppendEntriesReply)
 		return ok && !reply.Success && reply.Index == 30
-	})].Sent
+	})
+	if refusal < 0 {
+		t.Fatal("S3 never refused index 30, want the leader to go back that far")
+	}
+	lastStep := r.messages[refusal].Sent
 	expect.Contains(t, "the description", r.text(), "S3 has not advanced since "+Time(lastStep))
 	violations := r.judge.Violations()
 	if len(violations) == 0 {
