@@ -21,7 +21,7 @@ func TestRefusedActionChangesNothing(t *testing.T) {
 	do(t, s, "clients 2")
 	for _, line := range []string{"crash leader", "pause leader", "isolate leader", "timeout leader"} {
 		if _, err := s.Do(line); err == nil || !strings.HasPrefix(err.Error(), "there is no leader at 0s: name a server, or wait for an election") {
-			t.Errorf("%s without a leader: %v, want an error that there is no leader", line, err)
+			t.Errorf("%q without a leader: got the error %v, want one that says there is no leader", line, err)
 		}
 	}
 	pass(s, 1000)
@@ -64,7 +64,7 @@ func TestRefusedActionChangesNothing(t *testing.T) {
 		steps := len(s.Scenario().Steps)
 		_, err := s.Do(line)
 		if err == nil || !strings.Contains(err.Error(), want) {
-			t.Errorf("%s: the error is %v, want %q", line, err, want)
+			t.Errorf("action %q: got the error %v, want one containing %q", line, err, want)
 		}
 		expect.Equal(t, fmt.Sprintf("after the refused %q: digest", line), s.Digest(), digest)
 		expect.Equal(t, fmt.Sprintf("after the refused %q: events", line), s.Events(), events)
@@ -79,7 +79,7 @@ func TestAllSelectsEveryEligibleServer(t *testing.T) {
 	s := open(t, config(idle), cluster.Options{})
 	pass(s, 1000)
 	do(t, s, "crash s1", "pause s2")
-	for _, c := range [][2]string{
+	for i, c := range [][2]string{
 		{"pause all", "S3, S4 and S5 are paused"},
 		{"pause all", "Every server is already down or paused"},
 		{"timeout all", "No server has a running election timer"},
@@ -95,7 +95,7 @@ func TestAllSelectsEveryEligibleServer(t *testing.T) {
 		{"heal", "The network heals"},
 	} {
 		if text, err := s.Do(c[0]); err != nil || text != c[1] {
-			t.Errorf("%s says %q, %v, want %q", c[0], text, err, c[1])
+			t.Errorf("action %d, %q: got the sentence %q and the error %v, want %q", i+1, c[0], text, err, c[1])
 		}
 	}
 }
@@ -123,7 +123,7 @@ func TestNetworkActionsCutTheRightLinks(t *testing.T) {
 		s := open(t, config(func(c *script.Config) { c.Servers, c.Clients = 3, 2 }), cluster.Options{})
 		do(t, s, line)
 		if got := cuts(s); got != want {
-			t.Errorf("%s cuts %s, want %s", line, got, want)
+			t.Errorf("%q cuts the links %q, want %q", line, got, want)
 		}
 		do(t, s, "heal")
 		expect.Equal(t, line+": cuts after healing", cuts(s), "")
@@ -148,40 +148,41 @@ func TestClientsCanBeRemovedAndAddedAgain(t *testing.T) {
 	}
 	do(t, s, "clients 5")
 	if n := done(2000); len(n) != 5 {
-		t.Errorf("with 5 clients, these are served: %v, want all 5", n)
+		t.Errorf("with 5 clients, got the finished operations per client %v, want some for all 5", n)
 	}
 	do(t, s, "append c5 x one", "append c5 x two", "clients 1")
 	pass(s, 2200) // removed clients finish their operations
 	for c := range kv.ClientID(5) {
 		if busy := s.Busy(c + 1); busy != (c == 0) {
-			t.Errorf("client %d is busy: %v, want %v", c+1, busy, c == 0)
+			t.Errorf("200 ms after `clients 1`: Busy(%d) = %t, want %t", c+1, busy, c == 0)
 		}
 	}
 	if n := done(3000); len(n) != 1 || n[1] == 0 {
-		t.Errorf("with 1 client, these are served: %v, want only c1", n)
+		t.Errorf("with 1 client, got the finished operations per client %v, want some only for c1", n)
 	}
 	do(t, s, "clients 0")
 	pass(s, 3200)
 	if n := done(4000); len(n) != 0 {
-		t.Errorf("with no client, these are served: %v, want none", n)
+		t.Errorf("with no client, got the finished operations per client %v, want none", n)
 	}
 	do(t, s, "clients 4")
 	if n := done(5000); len(n) != 4 {
-		t.Errorf("with 4 clients, these are served: %v, want all 4", n)
+		t.Errorf("with 4 clients, got the finished operations per client %v, want some for all 4", n)
 	}
 	if v := s.Final(); !v.OK() || v.Linearizable != check.Yes {
-		t.Errorf("verdict %+v, want OK and linearizable", v)
+		t.Errorf("got the verdict %+v, want OK and linearizable", v)
 	}
 }
 
 func TestRulesCanBeSwitchedDuringARun(t *testing.T) {
 	s := open(t, config(nil), cluster.Options{})
 	off := func() []string {
+		t.Helper()
 		var v cluster.View
 		s.View(&v)
 		for i := range v.Servers {
 			if sv := &v.Servers[i]; sv.Up && !slices.Equal(sv.Raft.Without, v.Without) {
-				t.Errorf("%s runs without %q, the run is without %q", sv.ID, sv.Raft.Without, v.Without)
+				t.Errorf("%s's disabled rules: got %q, want the run's %q", sv.ID, sv.Raft.Without, v.Without)
 			}
 		}
 		return v.Without
@@ -265,7 +266,7 @@ func TestALinkCanBeSlowerThanTheOthers(t *testing.T) {
 			takes := m.Due.Sub(m.Sent)
 			between := m.From.Server+m.To.Server == 3
 			if between != (takes == 40*time.Millisecond) {
-				t.Fatalf("%v to %v takes %v, want 40ms exactly for the link between s1 and s2", m.From, m.To, takes)
+				t.Fatalf("at %d ms: a message from %v to %v takes %v, want 40ms between s1 and s2 and nowhere else", at, m.From, m.To, takes)
 			}
 			seen++
 		}

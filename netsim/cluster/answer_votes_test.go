@@ -62,7 +62,7 @@ func allAnswers(t *testing.T, s *cluster.Session, v *cluster.View) (answers []cl
 	t.Helper()
 	keep := func(a cluster.Answer, err error) {
 		if err != nil {
-			t.Fatal(err)
+			t.Fatalf("answering question %d at %v: %v", len(answers)+1, s.Now(), err)
 		}
 		answers = append(answers, a)
 	}
@@ -102,7 +102,7 @@ func checkVotes(t *testing.T, a *cluster.Answer, v *cluster.View) {
 	}
 }
 
-func TestTheVotesForACandidateFollowFromThePresentLogs(t *testing.T) {
+func TestVotesForACandidateFollowFromTheCurrentLogs(t *testing.T) {
 	random, ballots := rand.New(rand.NewPCG(3, 1)), 0
 	allRuns := slow.Count(6, 24)
 	for runs := 0; runs < allRuns; {
@@ -115,15 +115,17 @@ func TestTheVotesForACandidateFollowFromThePresentLogs(t *testing.T) {
 		runs++
 		s, err := cluster.Open(builtin.Code(), sc, cluster.Options{})
 		if err != nil {
-			t.Fatal(err)
+			t.Fatalf("run %d: opening the logs %v: %v", runs, sc.Config.Given.Logs, err)
 		}
 		// Two of three runs have a crash, or an election with messages in flight.
 		if line := [...]string{"", "crash s%d", "timeout s%d"}[runs%3]; line != "" {
-			if _, err := s.Do(fmt.Sprintf(line, 1+random.IntN(5))); err != nil {
-				t.Fatal(err)
+			line = fmt.Sprintf(line, 1+random.IntN(5))
+			if _, err := s.Do(line); err != nil {
+				t.Fatalf("run %d: action %q: %v", runs, line, err)
 			}
 			s.Advance(time.Duration(random.IntN(40)) * time.Millisecond)
 		}
+		t.Logf("checking run %d, which starts with the logs %v", runs, sc.Config.Given.Logs)
 		var v cluster.View
 		s.View(&v)
 		for _, a := range allAnswers(t, s, &v) {
@@ -138,7 +140,7 @@ func TestTheVotesForACandidateFollowFromThePresentLogs(t *testing.T) {
 	}
 }
 
-func TestVotesAfterAChangeOfTheLogsHaveNoCandidate(t *testing.T) {
+func TestAnswerNamesNoCandidateIfItsVotesNeedTheLogsToChange(t *testing.T) {
 	// Entry 2 is in the memory of S1 and S2, and on no disk. They vote for S3 only after a crash.
 	const text = `servers 3
 workload none
@@ -152,24 +154,24 @@ at 50ms append c1 x a via s1
 `
 	sc, err := script.Parse(strings.NewReader(text), "unsaved.txt")
 	if err != nil {
-		t.Fatal(err)
+		t.Fatalf("parsing the scenario: %v", err)
 	}
 	s, err := cluster.Open(builtin.Code(), sc, cluster.Options{})
 	if err != nil {
-		t.Fatal(err)
+		t.Fatalf("opening the scenario: %v", err)
 	}
 	s.Advance(55 * time.Millisecond)
 	a, err := s.Answer(script.Fact{Kind: script.FactSafe, N: 2, Term: 1})
 	if err != nil {
-		t.Fatal(err)
+		t.Fatalf("asking whether entry 2 of term 1 is safe: %v", err)
 	}
 	if a.Decision != cluster.Yes {
-		t.Fatalf("decision: got %v, want %v", a.Decision, cluster.Yes)
+		t.Fatalf("%s: got the decision %v, want %v", a.Question, a.Decision, cluster.Yes)
 	}
 	if len(a.Votes) == 0 {
 		t.Fatal("got no votes, want some")
 	}
 	if a.Candidate != raft.None {
-		t.Errorf("got the candidate S%d, want none, because the present logs don't give the votes %v", a.Candidate, a.Votes)
+		t.Errorf("got the candidate S%d, want none, because the current logs don't give the votes %v", a.Candidate, a.Votes)
 	}
 }

@@ -91,7 +91,7 @@ func TestCloneDoesNotChangeTheOriginal(t *testing.T) {
 	before := s.Now()
 	pass(s, 4000)
 	expect.Equal(t, "the original's time after the clone ran", before, ms(2000))
-	wantSameRun(t, "original", want, s)
+	wantSameRun(t, "the original, compared with an undisturbed run", want, s)
 	expect.Equal(t, "the original's clients", s.Config().Clients, 5)
 	expect.Equal(t, "steps in the original's journal", len(s.Scenario().Steps), len(want.Scenario().Steps))
 }
@@ -106,7 +106,7 @@ func TestSameChoicesGiveClonesTheSameState(t *testing.T) {
 		b.AppendState(nil)
 		cb := b.Choices(nil)
 		if len(ca) == 0 || len(ca) != len(cb) {
-			t.Fatalf("the clones have %d and %d choices, want the same number above 0", len(ca), len(cb))
+			t.Fatalf("before choice %d: the clones have %d and %d choices, want the same number above 0", i+1, len(ca), len(cb))
 		}
 		a.Take(ca[len(ca)/2])
 		b.Take(cb[len(cb)/2])
@@ -163,7 +163,7 @@ func TestKeepLastDropsOnlyOldRecordsAndNotes(t *testing.T) {
 	expect.Equal(t, "number of the next note", nextKept, next)
 	pass(s, 6000)
 	pass(c, 6000)
-	wantSameRun(t, "a clone with little history", s, c)
+	wantSameRun(t, "the clone after KeepLast(100)", s, c)
 	told, end := s.Notes(next)
 	again, endAgain := c.Notes(next)
 	expect.DeepEqual(t, "the clone's later notes", again, told)

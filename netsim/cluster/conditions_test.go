@@ -22,7 +22,7 @@ func openText(t *testing.T, lines string) *cluster.Session {
 	t.Helper()
 	sc, err := script.Parse(strings.NewReader(lines), "test")
 	if err != nil {
-		t.Fatal(err)
+		t.Fatalf("parsing the scenario: %v", err)
 	}
 	return open(t, sc.Config, cluster.Options{Narrate: true}, sc.Steps...)
 }
@@ -39,7 +39,7 @@ func playAndCheck(t *testing.T, lines string) *cluster.Session {
 	s := toEnd(openText(t, lines))
 	for _, e := range s.Expectations() {
 		if !e.OK {
-			t.Errorf("at %v expected %v, but %s", e.At, e.Fact, e.Actual)
+			t.Errorf("the scenario's line `at %v expect %v` failed: %s", e.At, e.Fact, e.Actual)
 		}
 	}
 	if got, want := len(s.Expectations()), strings.Count(lines, " expect "); got != want {
@@ -48,7 +48,7 @@ func playAndCheck(t *testing.T, lines string) *cluster.Session {
 	return s
 }
 
-func TestFactsFollowTheRun(t *testing.T) {
+func TestFactsReportLeadersLogsCommitsAndValues(t *testing.T) {
 	s := playAndCheck(t, staged+`
 at 0s expect leaders 0
 at 0s expect s1 log empty
@@ -101,7 +101,7 @@ at 2s get c2 x
 at 3s expect violation linearizability`)
 }
 
-func TestTheLanguageKnowsEveryProperty(t *testing.T) {
+func TestExpectViolationParsesEveryProperty(t *testing.T) {
 	for _, p := range check.Properties() {
 		a, err := script.ParseAction(fmt.Sprintf("expect violation %q", p))
 		if err != nil || a.(script.Expect).Fact.Property != string(p) {

@@ -22,7 +22,7 @@ func TestZeroSettingsGiveAnIdleClusterThatKeepsResults(t *testing.T) {
 		t.Fatalf("got %d kept results, want 100: %+v", len(done), done)
 	}
 	expect.Equal(t, "the last result", string(done[99].Result.Value), "a")
-	expect.Equal(t, "Gets", s.Stats().Gets, 1)
+	expect.Equal(t, "finished Gets", s.Stats().Gets, 1)
 }
 
 // thrifty wraps our node and reuses the slices of its status, as the contract allows. Each call

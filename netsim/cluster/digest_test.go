@@ -51,7 +51,7 @@ func eachChange(v reflect.Value, name string, changed func(name string)) {
 		changed(name + " longer")
 		v.Set(reflect.ValueOf(was))
 	default:
-		panic("no change of " + name + " is known: " + v.Kind().String())
+		panic("eachChange can't change the field " + name + ": add a case for " + v.Kind().String())
 	}
 }
 
@@ -81,7 +81,7 @@ func TestTheDigestOfAMessageDependsOnEachOfItsFields(t *testing.T) {
 			}
 			seen[d] = name
 		}
-		look("as it is")
+		look("unchanged")
 		eachChange(reflect.ValueOf(payload).Elem(), "", look)
 	}
 }

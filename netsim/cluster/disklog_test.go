@@ -25,7 +25,7 @@ func TestDiskLogsAreIndependent(t *testing.T) {
 			}
 		}
 		written := raft.Term(0)
-		for range 400 {
+		for step := range 400 {
 			k := rng.IntN(len(logs))
 			l, m := &logs[k], &models[k]
 			switch rng.IntN(7) {
@@ -64,17 +64,17 @@ func TestDiskLogsAreIndependent(t *testing.T) {
 			for i := range logs {
 				all := logs[i].all()
 				if !slices.EqualFunc(all, models[i], equal) {
-					t.Fatalf("seed %d, log %d: got the entries %v, want %v", seed, i, all, models[i])
+					t.Fatalf("seed %d, step %d, log %d: got the entries %v, want %v", seed, step, i, all, models[i])
 				}
 				if logs[i].len() != len(models[i]) {
-					t.Fatalf("seed %d, log %d: len(): got %v, want %v", seed, i, logs[i].len(), len(models[i]))
+					t.Fatalf("seed %d, step %d, log %d: len(): got %v, want %v", seed, step, i, logs[i].len(), len(models[i]))
 				}
 				if cap(all) != len(all) {
-					t.Fatalf("seed %d, log %d: capacity of all(): got %v, want %v", seed, i, cap(all), len(all))
+					t.Fatalf("seed %d, step %d, log %d: capacity of all(): got %v, want %v", seed, step, i, cap(all), len(all))
 				}
 				if n := len(models[i]); n > 0 {
 					if at := rng.IntN(n); !equal(*logs[i].at(at), models[i][at]) {
-						t.Fatalf("seed %d, log %d: at(%d) = %v, want %v", seed, i, at, *logs[i].at(at), models[i][at])
+						t.Fatalf("seed %d, step %d, log %d: at(%d) = %v, want %v", seed, step, i, at, *logs[i].at(at), models[i][at])
 					}
 				}
 			}
@@ -93,7 +93,7 @@ func TestDisksShareEqualRecords(t *testing.T) {
 	}
 	for k := range logs {
 		if !slices.Equal(logs[k].chunks, logs[0].chunks) {
-			t.Errorf("disk %d has chunks of its own, want those of disk 0", k)
+			t.Errorf("disk %d has chunks of its own, want it to share disk 0's", k)
 		}
 	}
 	logs[1].truncate(10)

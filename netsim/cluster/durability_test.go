@@ -56,7 +56,7 @@ func writer(saves int, logs map[raft.ID]*seen) cluster.Code {
 	})
 }
 
-func TestAnEffectLeavesWhenItsSaveIsDurable(t *testing.T) {
+func TestMessageIsSentOnlyWhenItsSaveIsDurable(t *testing.T) {
 	logs := map[raft.ID]*seen{}
 	s := openCode(t, writer(1, logs), config(slowDisk), cluster.Options{})
 	pass(s, 5)

@@ -46,17 +46,17 @@ func TestExpiredSessionLeavesTheOutcomeUnknown(t *testing.T) {
 	expect.Equal(t, "expired operations", v.Stats.Expired, 1)
 	for i := range v.Servers {
 		if k := v.Servers[i].KV.Sessions; len(k) != 0 {
-			t.Errorf("S%d keeps the sessions %+v, want none", i+1, k)
+			t.Errorf("after `expire c1`, S%d keeps the sessions %+v, want none", i+1, k)
 		}
 	}
 	do(t, s, "get c1 x")
 	pass(s, 3000)
 	s.View(&v)
 	if got := string(v.Clients[0].Last.Value); got != "ab" {
-		t.Errorf("x is %q, want each Append in it once", got)
+		t.Errorf("a later Get of x returns %q, want \"ab\" (each Append once)", got)
 	}
 	if verdict := s.Final(); !verdict.OK() || verdict.Linearizable != check.Yes {
-		t.Errorf("verdict %+v, want OK and linearizable", verdict)
+		t.Errorf("got the verdict %+v, want OK and linearizable", verdict)
 	}
 }
 
@@ -72,7 +72,7 @@ func TestExpireIsClonedAndJournaled(t *testing.T) {
 	expect.Equal(t, "the clone's digest", copied.Digest(), s.Digest())
 	var text strings.Builder
 	if _, err := s.Scenario().WriteTo(&text); err != nil {
-		t.Fatal(err)
+		t.Fatalf("writing the journal: %v", err)
 	}
 	expect.Contains(t, "journal", text.String(), "expire c1")
 }

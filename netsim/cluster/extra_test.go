@@ -26,7 +26,7 @@ func TestStartGetsTheExtraOfTheLastDurableSave(t *testing.T) {
 	do(t, s, "crash s2", "wipe s3", "restart all")
 	for id, want := range map[raft.ID]string{1: "", 2: "kept", 3: ""} {
 		if started[id] != want {
-			t.Errorf("%v starts with %q, want %q", id, started[id], want)
+			t.Errorf("%v restarts with Extra = %q, want %q (s1 crashed during the write, s2 after it, and s3 was wiped)", id, started[id], want)
 		}
 	}
 }

@@ -56,7 +56,7 @@ func floods(t *testing.T, held bool) {
 		expect.Equal(t, fmt.Sprintf("violation %d: property", i), v.Property, check.Contract)
 		expect.Contains(t, fmt.Sprintf("violation %d: text", i), v.Text, "flooded the network")
 		if want := fmt.Sprintf("in flight are TimeoutNow to S%d", 3-v.Server); !strings.HasSuffix(v.Text, want) {
-			t.Errorf("violation %d: got %q, want %q", i, v.Text, want)
+			t.Errorf("violation %d: got %q, want it to end with %q", i, v.Text, want)
 		}
 	}
 	if s.Events() > 3_000_000 {
@@ -80,7 +80,7 @@ func TestHighLatencyIsNotBlamedAsAFlood(t *testing.T) {
 		t.Errorf("messages sent: got %v, want at least %v", n, 1<<17+1000)
 	}
 	if v := s.Final(); !v.Safety || len(v.Violations) > 0 {
-		t.Errorf("got the violations %+v, want none", v.Violations)
+		t.Errorf("got Safety = %t and the violations %+v, want true and none", v.Safety, v.Violations)
 	}
 }
 

@@ -50,15 +50,15 @@ func TestAServerThatBreaksTheContractIsStopped(t *testing.T) {
 		"a panic at the start": {onStart(func(raft.ID, *raft.Effects) { panic("ouch") }), "panic: ouch (foreign_test.go:"},
 		"a panic later":        {onTimer(func(*raft.Effects) { panic("ouch") }), "panic: ouch"},
 		"no machine":           {none, "panic: runtime error: invalid memory address"},
-		"no message":           {onStart(func(_ raft.ID, out *raft.Effects) { out.Sends = append(out.Sends, raft.Send{To: 2}) }), "sent a nil message"},
-		"a message that is nil": {onTimer(func(out *raft.Effects) {
+		"a nil message":        {onStart(func(_ raft.ID, out *raft.Effects) { out.Sends = append(out.Sends, raft.Send{To: 2}) }), "sent a nil message"},
+		"a message that is a nil pointer": {onTimer(func(out *raft.Effects) {
 			out.Sends = append(out.Sends, raft.Send{To: 2, Msg: (*raft.RequestVote)(nil)})
 		}), "panic: runtime error"},
 		"a message to itself":        {onStart(func(id raft.ID, out *raft.Effects) { out.SendRequestVote(id, 0, raft.RequestVote{}) }), "sent RequestVote to s"},
 		"a message to nobody":        {onTimer(func(out *raft.Effects) { out.SendRequestVote(0, 0, raft.RequestVote{}) }), "sent RequestVote to nobody, which is not"},
-		"a message to a stranger":    {onTimer(func(out *raft.Effects) { out.SendRequestVote(99, 0, raft.RequestVote{}) }), "sent RequestVote to s99"},
+		"a message to an unknown ID": {onTimer(func(out *raft.Effects) { out.SendRequestVote(99, 0, raft.RequestVote{}) }), "sent RequestVote to s99"},
 		"a wrong save number":        {save(raft.Save{Seq: 3}), "gave a save the number 3, but the next number must be 1"},
-		"a gap":                      {save(raft.Save{Seq: 1, From: 5, Entries: []raft.Entry{{Index: 5}}}), "saved entries from index 5 on, but its log ends at 0"},
+		"a save that leaves a gap":   {save(raft.Save{Seq: 1, From: 5, Entries: []raft.Entry{{Index: 5}}}), "saved entries from index 5 on, but its log ends at 0"},
 		"entries without Save.From":  {save(raft.Save{Seq: 1, Entries: []raft.Entry{{Index: 1}}}), "with Save.From set to 0"},
 		"an entry out of place":      {save(raft.Save{Seq: 1, From: 1, Entries: []raft.Entry{{Index: 2}}}), "saved an entry with Index 2 at position 1 in its log"},
 		"a save never asked for":     {onStart(func(_ raft.ID, out *raft.Effects) { out.SendRequestVote(2, 9, raft.RequestVote{}) }), "waited for save 9, which it never asked for"},
@@ -83,7 +83,7 @@ func TestAServerThatBreaksTheContractIsStopped(t *testing.T) {
 				out.Replies = append(out.Replies, nil)
 			}
 		}), "answered a client that does not exist"},
-		"proposals without end": {oddServers(func(ev kv.ServerEvent, out *kv.ServerEffects) {
+		"endless proposals": {oddServers(func(ev kv.ServerEvent, out *kv.ServerEffects) {
 			if _, ok := ev.(*kv.Answered); ok {
 				out.Proposals = append(out.Proposals, raft.Proposal{Handle: 77})
 			}
@@ -97,7 +97,7 @@ func TestAServerThatBreaksTheContractIsStopped(t *testing.T) {
 		s := openCode(t, c.code, config(nil), cluster.Options{Narrate: true, VerifyMessages: true})
 		pass(s, 2000)
 		if got := violationsOf(s, check.Contract); !strings.Contains(got, c.want) {
-			t.Errorf("%s: the violations are %q, want %q", name, got, c.want)
+			t.Errorf("%s: got the contract violations %q, want %q in them", name, got, c.want)
 		}
 		var v cluster.View
 		s.View(&v)
@@ -186,7 +186,7 @@ func TestReleasedEffectStopsAServerOnce(t *testing.T) {
 	expect.Equal(t, "contract violations", violationsOf(s, check.Contract), "S1: answered a client that does not exist")
 }
 
-func TestEndlessTimerIsNoViolation(t *testing.T) {
+func TestEndlessTimerIsNotAViolation(t *testing.T) {
 	s := openCode(t, timer(math.MaxInt64, math.MaxInt64), config(nil), cluster.Options{})
 	pass(s, 2000)
 	if v := s.Final(); !v.OK() {
@@ -229,7 +229,7 @@ func TestAClientThatBreaksTheContractIsStopped(t *testing.T) {
 		s := openCode(t, c.code, config(nil), cluster.Options{Narrate: true})
 		pass(s, 2000)
 		if got := violationsOf(s, check.Contract); !strings.Contains(got, c.want) {
-			t.Errorf("%s: the violations are %q, want %q", name, got, c.want)
+			t.Errorf("%s: got the contract violations %q, want %q in them", name, got, c.want)
 		}
 		var v cluster.View
 		if s.View(&v); len(v.Clients) == 0 || !strings.Contains(v.Clients[0].Failed, c.want) {
@@ -239,7 +239,7 @@ func TestAClientThatBreaksTheContractIsStopped(t *testing.T) {
 			t.Errorf("%s: a further Append gets the error %v, want \"c1 was stopped\"", name, err)
 		}
 		if text, err := s.Do("fire 2 x"); err != nil || text != "0 clients append to x at once" {
-			t.Errorf("%s: fire says %q, %v; want \"0 clients append to x at once\"", name, text, err)
+			t.Errorf("%s: `fire 2 x` gives the sentence %q and the error %v, want \"0 clients append to x at once\"", name, text, err)
 		}
 		before := s.Stats().Events
 		pass(s.Clone(), 2500)
@@ -286,7 +286,7 @@ func TestAPanicOutsideStepDoesNotEndTheProgram(t *testing.T) {
 		s.AppendState(nil)
 		c := s.Clone()
 		if got := violationsOf(c, check.Contract); (method == "Clone") != strings.Contains(got, "panic in Clone: no copies") {
-			t.Errorf("with a panic in %s, the clone has the violations %q, want one exactly for a panic in Clone", method, got)
+			t.Errorf("with a panic in %s, the clone has the violations %q, want \"panic in Clone\" if and only if Clone panics", method, got)
 		}
 		pass(c, 600)
 		pass(s, 600)

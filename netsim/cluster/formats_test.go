@@ -34,7 +34,7 @@ func TestReleasedFormatsGainNoVerb(t *testing.T) {
 func TestTheSampleOfEachFormatRuns(t *testing.T) {
 	files, _ := filepath.Glob("testdata/format*.txt")
 	if len(files) == 0 {
-		t.Fatal("there is no sample")
+		t.Fatal("no file matches testdata/format*.txt, want at least one")
 	}
 	for _, file := range files {
 		text, err := os.ReadFile(file)
@@ -46,12 +46,12 @@ func TestTheSampleOfEachFormatRuns(t *testing.T) {
 			t.Fatal(err)
 		}
 		if want := fmt.Sprintf("format%d-", sc.Format()); !strings.HasPrefix(filepath.Base(file), want) {
-			t.Errorf("%s needs format %d, want the format in its name", file, sc.Format())
+			t.Errorf("%s needs format %d, want its name to start with %q", file, sc.Format(), want)
 		}
 
 		s, err := cluster.Open(ours(), sc, cluster.Options{})
 		if err != nil {
-			t.Fatal(err)
+			t.Fatalf("opening %s: %v", file, err)
 		}
 		for !s.AdvanceTo(sc.Steps[len(sc.Steps)-1].At.Add(time.Millisecond)) {
 		}

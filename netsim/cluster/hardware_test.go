@@ -92,7 +92,7 @@ func TestFullDiskHoldsDependentEffects(t *testing.T) {
 	expect.Equal(t, "writes finished after the disk was freed", len(logs[1].saved), before+1)
 }
 
-func TestProgressIsDueOnlyWithDisksAndClocksThatAllowIt(t *testing.T) {
+func TestProgressIsRequiredOnlyIfDisksAndClocksAllowIt(t *testing.T) {
 	cfg := config(func(c *script.Config) { c.Servers, c.For = 3, 5*time.Second })
 	for line, due := range map[string]bool{
 		"fill s1 s2":     false,
@@ -114,7 +114,7 @@ func TestProgressIsDueOnlyWithDisksAndClocksThatAllowIt(t *testing.T) {
 		// The final verdict always counts the stall. During the run, disks and clocks may excuse
 		// it.
 		if found := s.Judge().Quick().Progress == check.No; found != due {
-			t.Errorf("after %s a stall is found: %t, want %t", line, found, due)
+			t.Errorf("after %q and a split vote: progress is %q, want a reported stall = %t", line, s.Judge().Quick().Progress, due)
 		}
 	}
 	// One server is cut off from a healthy majority and the clients. Progress is required, and the
@@ -137,7 +137,7 @@ func TestDiskAndClockFaultsAreSafeAndHeal(t *testing.T) {
 			})
 			s, v := run(t, cfg)
 			if !v.OK() || v.Progress != check.Yes {
-				t.Errorf("%s, seed %d: got the verdict %+v, want OK with progress", family, seed, v)
+				t.Errorf("%s, seed %d: got the verdict %+v, want OK with progress", family, cfg.Seed, v)
 			}
 			for _, st := range s.Scenario().Steps {
 				verbs[st.Action.Verb()]++
@@ -193,7 +193,7 @@ func TestDigestCoversDisks(t *testing.T) {
 		s := open(t, cfg, cluster.Options{})
 		s.Advance(time.Second)
 		if other, known := runs[s.Digest()]; known {
-			t.Errorf("without %q the digest is that of the run without %q, want a different one", off, other)
+			t.Errorf("the runs without %q and without %q have the same digest, want different ones", off, other)
 		}
 		runs[s.Digest()] = off
 	}

@@ -19,7 +19,7 @@ func replay(t testing.TB, s *cluster.Session) *cluster.Session {
 	t.Helper()
 	var file bytes.Buffer
 	if _, err := s.Scenario().WriteTo(&file); err != nil {
-		t.Fatal(err)
+		t.Fatalf("writing the journal: %v", err)
 	}
 	text := file.String()
 	sc, err := script.Parse(&file, "journal")
@@ -38,9 +38,11 @@ func replay(t testing.TB, s *cluster.Session) *cluster.Session {
 func wantSameRun(t testing.TB, what string, a, b *cluster.Session) {
 	t.Helper()
 	expect.Equal(t, what+": digest", b.Digest(), a.Digest())
-	expect.Equal(t, what+": events", b.Events(), a.Events())
+	expect.Equal(t, what+": number of events", b.Events(), a.Events())
 	expect.Equal(t, what+": time", b.Now(), a.Now())
-	expect.Equal(t, what+": the states are equal", bytes.Equal(a.AppendState(nil), b.AppendState(nil)), true)
+	if !bytes.Equal(a.AppendState(nil), b.AppendState(nil)) {
+		t.Errorf("%s: AppendState differs between the two runs, want the same bytes", what)
+	}
 }
 
 func TestJournalReplaysTheRun(t *testing.T) {
@@ -73,12 +75,12 @@ func TestJournalReplaysTheRun(t *testing.T) {
 				s.AdvanceTo(s.Now() + netsim.Time(u>>8%uint64(400*time.Millisecond)))
 			}
 			if _, err := s.Do(line); err != nil {
-				t.Logf("seed %d: %s: %v", seed, line, err) // a random fault made the action invalid
+				t.Logf("seed %d: ignoring the refused action %q: %v", seed, line, err) // a random fault made the action invalid
 			}
 		}
 		pass(s, 9500)
 		again := replay(t, s)
-		wantSameRun(t, fmt.Sprint("seed ", seed), s, again)
+		wantSameRun(t, fmt.Sprint("replay of seed ", seed), s, again)
 		if len(again.Skipped()) != 0 {
 			t.Errorf("seed %d: the replay skipped %v, want nothing skipped", seed, again.Skipped())
 		}
@@ -89,7 +91,7 @@ func TestJournalReplaysTheRun(t *testing.T) {
 	}
 }
 
-func TestAJournalKnowsTheOrderWithinAnInstant(t *testing.T) {
+func TestJournalKeepsTheOrderOfSimultaneousEvents(t *testing.T) {
 	// Events for a paused server wait until it resumes, at the same instant or later.
 	for after := range slow.Count(12, 40) {
 		s := open(t, config(func(c *script.Config) {
@@ -135,7 +137,7 @@ func TestPendingStepsOfASavedRunHappenOnce(t *testing.T) {
 	sc.Steps = append(sc.Steps, s.Ahead()...)
 	again, err := cluster.Open(ours(), sc, cluster.Options{})
 	if err != nil {
-		t.Fatal(err)
+		t.Fatalf("opening the saved run with its pending steps: %v", err)
 	}
 	pass(s, 10_000)
 	pass(again, 10_000)
@@ -156,7 +158,7 @@ func TestRunThatStopsAtViolationsReplays(t *testing.T) {
 	if stops == 0 {
 		t.Fatal("the run has no violation, want at least one")
 	}
-	wantSameRun(t, "after stops", s, replay(t, s))
+	wantSameRun(t, "replay of a run that stopped at violations", s, replay(t, s))
 }
 
 func TestWrongEventNumberDoesNotMoveAStep(t *testing.T) {
@@ -172,7 +174,7 @@ func TestWrongEventNumberDoesNotMoveAStep(t *testing.T) {
 			last = r.At
 		}})
 		if err != nil {
-			t.Fatal(err)
+			t.Fatalf("opening a step with the event number %d: %v", event, err)
 		}
 		pass(s, 1500)
 		j := s.Scenario().Steps
@@ -183,7 +185,7 @@ func TestWrongEventNumberDoesNotMoveAStep(t *testing.T) {
 	}
 }
 
-func TestStepsOfOneTimeKeepTheirOrder(t *testing.T) {
+func TestSimultaneousStepsKeepTheirOrder(t *testing.T) {
 	var steps []script.Step
 	for _, at := range []int{0, 0, 100, 100, 100} {
 		steps = append(steps, script.Step{At: ms(at), Action: script.Note{Text: fmt.Sprint(len(steps))}})
@@ -194,7 +196,7 @@ func TestStepsOfOneTimeKeepTheirOrder(t *testing.T) {
 	for i, st := range s.Scenario().Steps {
 		got = append(got, st.Action.String())
 		if st.At != steps[i].At || st.Event == 0 {
-			t.Errorf("step %d is written down as %v, want the time %v and an event number", i, st, steps[i].At)
+			t.Errorf("step %d is in the journal as %v, want the time %v and an event number", i, st, steps[i].At)
 		}
 	}
 	expect.DeepEqual(t, "journal", got, []string{"note 0", "note 1", "note 2", "note 3", "note 4"})
@@ -207,7 +209,7 @@ func TestInvalidStepIsSkippedAndReported(t *testing.T) {
 		script.Step{At: ms(10), Action: script.Note{Text: "still here"}})
 	pass(s, 100)
 	if sk := s.Skipped(); len(sk) != 1 || !strings.Contains(sk[0].Err.Error(), "there is no leader") {
-		t.Errorf("skipped %+v, want only the crash, because there is no leader", sk)
+		t.Errorf("got the skipped steps %+v, want only the crash, because there is no leader", sk)
 	}
 	expect.Equal(t, "performed steps", len(s.Scenario().Steps), 1)
 	expect.Equal(t, "pending steps", len(s.Ahead()), 0)

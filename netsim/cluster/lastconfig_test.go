@@ -82,7 +82,7 @@ func TestServerMustUseTheLastConfigurationInItsLog(t *testing.T) {
 		t.Run(c.name, func(t *testing.T) {
 			sc, err := script.Parse(strings.NewReader(overwrittenChange), "test")
 			if err != nil {
-				t.Fatal(err)
+				t.Fatalf("parsing the scenario: %v", err)
 			}
 			code := ours()
 			code.Raft.New = func() raft.Machine { return &misconfigured{Machine: core.New(), wrong: c.wrong} }
@@ -91,7 +91,7 @@ func TestServerMustUseTheLastConfigurationInItsLog(t *testing.T) {
 			}
 			s, err := cluster.Open(code, sc, cluster.Options{})
 			if err != nil {
-				t.Fatal(err)
+				t.Fatalf("opening the scenario: %v", err)
 			}
 
 			violations := toEnd(s).Judge().Violations()
@@ -100,7 +100,7 @@ func TestServerMustUseTheLastConfigurationInItsLog(t *testing.T) {
 				got = violations[i].Text
 			}
 			if !strings.Contains(got, c.want) || (c.want == "" && got != "") {
-				t.Errorf("got the violation %q, want %q", got, c.want)
+				t.Errorf("got the configuration violation %q, want one containing %q (\"\" means none)", got, c.want)
 			}
 		})
 	}

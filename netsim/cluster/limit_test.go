@@ -15,7 +15,7 @@ import (
 
 // A narrated run stops at its memory limit, always at the same event. The narration and the errors
 // of later actions state the reason.
-func TestARunEndsAtItsLimitOfMemory(t *testing.T) {
+func TestRunStopsAtItsMemoryLimit(t *testing.T) {
 	slow.Test(t, "runs until it reaches a limit")
 	var ends []uint64
 	for range 2 {
@@ -26,22 +26,22 @@ func TestARunEndsAtItsLimitOfMemory(t *testing.T) {
 		}
 		err := s.Full()
 		if err == nil || !strings.Contains(err.Error(), "memory limit of 8 MB") {
-			t.Fatalf("after %d s: %v, want an error about the memory limit of 8 MB", at, err)
+			t.Fatalf("after %d s: Full() = %v, want an error about the memory limit of 8 MB", at, err)
 		}
 		events := s.Events()
 		pass(s, at*1000+5000)
 		expect.Equal(t, "events 5 s after the limit", s.Events(), events)
 		expect.Equal(t, "Step succeeds after the limit", s.Step(), false)
 		if _, did := s.Do("crash s1"); did == nil || did.Error() != err.Error() {
-			t.Errorf("an action is answered with %v, want %v", did, err)
+			t.Errorf("`crash s1` after the limit: got the error %v, want %q", did, err)
 		}
 		notes, _ := s.Notes(0)
 		if !slices.ContainsFunc(notes, func(n cluster.Note) bool { return n.ID == s.Events() && n.Text == err.Error() }) {
-			t.Errorf("no note reports the memory limit; the last is %+v", notes[len(notes)-1])
+			t.Errorf("want a note that reports the memory limit, but the last note is %+v", notes[len(notes)-1])
 		}
 		c := s.Clone()
 		if c.Full() == nil {
-			t.Error("the clone isn't full, want it stopped too")
+			t.Error("the clone's Full() = nil, want the memory limit error")
 		}
 		expect.Equal(t, "the clone's digest", c.Digest(), s.Digest())
 		ends = append(ends, s.Digest())
@@ -58,7 +58,7 @@ func TestMemoryEstimateIsNearTheHeapSize(t *testing.T) {
 		change func(*script.Config)
 		opt    cluster.Options
 	}{
-		"watched":  {nil, cluster.Options{Narrate: true}},
+		"narrated": {nil, cluster.Options{Narrate: true}},
 		"plain":    {nil, cluster.Options{Trace: -1}},
 		"appends":  {func(c *script.Config) { c.Workload = script.Appends }, cluster.Options{Trace: -1}},
 		"restarts": {func(c *script.Config) { c.Faults = []script.Fault{script.FaultCrash} }, cluster.Options{Trace: -1}},
@@ -78,7 +78,7 @@ func TestMemoryEstimateIsNearTheHeapSize(t *testing.T) {
 			const always = 4 << 20
 			took, size := heap()-before, cluster.Size(s.World)+always
 			if size < took*3/4 || size > 2*took {
-				t.Errorf("%d MB after %d entries, estimated as %d MB, want 75%% to 200%% of the heap", took>>20, s.Stats().Committed, size>>20)
+				t.Errorf("the heap grew by %d MB for %d entries, but the estimate is %d MB; want 75%% to 200%% of the heap", took>>20, s.Stats().Committed, size>>20)
 			}
 			t.Logf("%d KB after %d entries, estimated as %d KB", took>>10, s.Stats().Committed, size>>10)
 			runtime.KeepAlive(s)

@@ -9,9 +9,9 @@ import (
 	"raftarium/raft"
 )
 
-// TestInspectionHidesNoStateChange deposes a leader that refuses a pending membership
+// TestStepDownIsNarratedIfTheSameStepRefusesAChange deposes a leader that refuses a pending membership
 // change in the same step. The world must still notice that it steps down.
-func TestInspectionHidesNoStateChange(t *testing.T) {
+func TestStepDownIsNarratedIfTheSameStepRefusesAChange(t *testing.T) {
 	code := spoilt(func(id raft.ID, ev raft.Event, out *raft.Effects) {
 		for i := range out.Answers {
 			if a := &out.Answers[i]; a.Handle >= 1<<62 && a.Outcome == raft.Lost {

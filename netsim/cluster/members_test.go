@@ -50,7 +50,7 @@ func TestDemoteMakesAVoterALearnerIfAQuorumRemains(t *testing.T) {
 			expect.Equal(t, "servers", onStage(s), c.standings)
 			expect.Contains(t, "narration", text(s, 0), c.sentence)
 			expect.Equal(t, "the cluster still commits", s.Stats().Committed > before, c.serves)
-			expect.Equal(t, "unfinished changes", len(s.Unfinished()), c.unfinished)
+			expect.Len(t, "unfinished changes", s.Unfinished(), c.unfinished)
 			if v := s.Final(); !v.OK() {
 				t.Errorf("got the violations %+v, want none", v.Violations)
 			}
@@ -68,7 +68,7 @@ func TestDemoteNeedsAVoterAndKeepsOne(t *testing.T) {
 		"demote s1 s2 force": "no voter would remain without S1 and S2",
 	} {
 		if _, err := s.Do(line); err == nil || !strings.Contains(err.Error(), want) {
-			t.Errorf("%s: got %v, want %q", line, err, want)
+			t.Errorf("action %q: got the error %v, want one containing %q", line, err, want)
 		}
 	}
 }

@@ -54,7 +54,7 @@ func TestOverlappingChangesDoNotClaimThatTheLeaderSteppedDown(t *testing.T) {
 	wantNotes(t, s, "Removing S5 is uncertain")
 }
 
-func TestAServerJoinsLearnsAndIsPromoted(t *testing.T) {
+func TestServerJoinsAsALearnerAndIsPromoted(t *testing.T) {
 	s := led(t)
 	do(t, s, "append c1 x a")
 	pass(s, 400)
@@ -76,7 +76,7 @@ func TestAServerJoinsLearnsAndIsPromoted(t *testing.T) {
 	s6 := &v.Servers[5]
 	expect.Equal(t, "S6's commit index", s6.Raft.Commit, v.Servers[0].Raft.Commit)
 	expect.Equal(t, "S6's keys", len(s6.KV.Keys), 1)
-	expect.Equal(t, "pending changes", len(v.Changes), 0)
+	expect.Len(t, "pending changes", v.Changes, 0)
 	expect.Equal(t, "the membership is settled", v.Settled, true)
 	do(t, s, "transfer s6")
 	pass(s, 1200)
@@ -153,7 +153,7 @@ func TestUncommittedChangeIsRetriedAtTheNextLeader(t *testing.T) {
 	wantMembers(t, s, "s1 s2 s3 s4")
 }
 
-func TestAChangeWaitsForALeaderAndIsGivenUpInTheEnd(t *testing.T) {
+func TestMembershipChangeWaitsForALeaderUntilItTimesOut(t *testing.T) {
 	s := led(t)
 	do(t, s, "crash s1 s2 s3", "add s6")
 	pass(s, 5000)
@@ -204,7 +204,7 @@ func TestLaterRequestKeepsCompletedChanges(t *testing.T) {
 		t.Helper()
 		for at := int(s.Now() / netTime(time.Millisecond)); !strings.Contains(text(s, from), what); at++ {
 			if at == 9000 {
-				t.Fatalf("after 9 s, the narration still lacks %q", what)
+				t.Fatalf("after 9 s, the narration still lacks %q:\n%s", what, text(s, from))
 			}
 			pass(s, at)
 		}
@@ -249,7 +249,7 @@ func TestInvalidMembershipChangesAreRefused(t *testing.T) {
 			}
 		}
 		if _, err := s.Do(c.line); err == nil || err.Error() != c.want {
-			t.Errorf("after %q, %s: got %v, want %q", c.before, c.line, err, c.want)
+			t.Errorf("after %q, action %q: got the error %v, want %q", c.before, c.line, err, c.want)
 		}
 	}
 	if text, err := led(t).Do("promote all"); text != "There is no learner" {
@@ -275,7 +275,7 @@ func TestChangesOfMembershipReplay(t *testing.T) {
 	again := open(t, s.Scenario().Config, cluster.Options{}, s.Scenario().Steps...)
 	pass(again, 6000)
 	expect.Equal(t, "the replay's digest", again.Digest(), s.Digest())
-	expect.Equal(t, "steps that the replay skipped", len(again.Skipped()), 0)
+	expect.Len(t, "steps that the replay skipped", again.Skipped(), 0)
 	if string(s.AppendState(nil)) != string(again.AppendState(nil)) {
 		t.Error("the replay's state differs from the original's, want them equal")
 	}
@@ -352,10 +352,10 @@ func TestAChangeThatCostsTheQuorumIsRefusedUnlessForced(t *testing.T) {
 		t.Fatalf("got %d unfinished changes, want 1: %+v", len(left), left)
 	}
 	expect.Equal(t, "the unfinished action", left[0].Step.Action.Verb(), "remove")
-	expect.Contains(t, "its reason", left[0].Err.Error(), "S3 does not reply")
+	expect.Contains(t, "why the removal is unfinished", left[0].Err.Error(), "S3 does not reply")
 	pass(s, 11_000)
 	if left = s.Unfinished(); len(left) != 1 || !strings.Contains(left[0].Err.Error(), "abandoned after 10s") {
-		t.Errorf("after 11 s, unfinished: %+v, want one change that was abandoned after 10s", left)
+		t.Errorf("after 11 s: got the unfinished changes %+v, want one that was abandoned after 10s", left)
 	}
 	do(t, s, "remove s2 force")
 	pass(s, 11_100)

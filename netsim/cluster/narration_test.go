@@ -41,7 +41,7 @@ func TestNarrationDescribesEvents(t *testing.T) {
 		for _, w := range want {
 			i := strings.Index(text[at:], w)
 			if i < 0 {
-				t.Errorf("the narration lacks %q after the first %d bytes of\n%s", w, at, text)
+				t.Errorf("narration up to %d ms: want %q after the first %d bytes of\n%s", until, w, at, text)
 				return
 			}
 			at += i + len(w)
@@ -156,7 +156,7 @@ func TestCommitsHaveNoReasonIfDurabilityIsNotJudged(t *testing.T) {
 		code.Judged = judged
 		s, err := cluster.Open(code, &script.Scenario{Config: config(nil)}, cluster.Options{Narrate: true})
 		if err != nil {
-			t.Fatal(err)
+			t.Fatalf("judging %v: opening the run: %v", judged, err)
 		}
 		pass(s, 1000)
 		text, _ := told(s, 0)
@@ -172,7 +172,7 @@ func TestOldNotesAreDroppedAndNumbersStay(t *testing.T) {
 		pass(s, at)
 		notes, n := s.Notes(next)
 		if n != next+len(notes) {
-			t.Fatalf("got %d notes from number %d on and the next number %d, want their sum", len(notes), next, n)
+			t.Fatalf("at %d ms: Notes(%d) returns %d notes and the next number %d, want %d", at, next, len(notes), n, next+len(notes))
 		}
 		heard, next = heard+len(notes), n
 	}
@@ -186,13 +186,13 @@ func TestOldNotesAreDroppedAndNumbersStay(t *testing.T) {
 	expect.Equal(t, "notes read during the run", heard, n)
 	for i, note := range all {
 		if note.Text == "" {
-			t.Fatalf("note %+v: it has no text", note)
+			t.Fatalf("note %+v: it has no text, want one", note)
 		}
 		if note.At > s.Now() {
 			t.Fatalf("note %+v: time: got %v, want at most %v", note, note.At, s.Now())
 		}
 		if i > 0 && note.ID < all[i-1].ID {
-			t.Fatalf("note %+v: it follows a note of the later event %d", note, all[i-1].ID)
+			t.Fatalf("note %+v: it follows a note of the later event %d, want notes in event order", note, all[i-1].ID)
 		}
 	}
 }
@@ -209,6 +209,7 @@ func TestCausesLeadToAViolation(t *testing.T) {
 		if v.Property != check.ElectionSafety {
 			continue
 		}
+		t.Logf("checking seed %d", seed)
 		chain := s.Causes(v.Event, 12)
 		if len(chain) < 2 || chain[len(chain)-1].ID != v.Event {
 			t.Fatalf("the chain of event %d is %+v, want at least two events that end with it", v.Event, chain)
@@ -237,7 +238,7 @@ func TestCausesLeadToAViolation(t *testing.T) {
 func TestPauseBeforeARetryIsNotDescribedAsATimeout(t *testing.T) {
 	sc, err := script.Parse(strings.NewReader("servers 3\nclients 1\nelection 10s..20s\nat 0s crash s2"), "")
 	if err != nil {
-		t.Fatal(err)
+		t.Fatalf("parsing the scenario: %v", err)
 	}
 	var got []string
 	s, err := cluster.Open(builtin.Code(), sc, cluster.Options{Observe: func(r *netsim.Record) {
@@ -246,7 +247,7 @@ func TestPauseBeforeARetryIsNotDescribedAsATimeout(t *testing.T) {
 		}
 	}})
 	if err != nil {
-		t.Fatal(err)
+		t.Fatalf("opening the scenario: %v", err)
 	}
 	for len(got) < 3 && s.Step() {
 	}
@@ -282,7 +283,7 @@ func TestLongValueIsShortenedAtACharacterBoundary(t *testing.T) {
 	}
 	text, _ := told(s, 0)
 	if !utf8.ValidString(text) || strings.Contains(text, `\x`) {
-		t.Errorf("the narration splits a character:\n%s", text)
+		t.Errorf("the narration splits a character, want only whole ones:\n%s", text)
 	}
 	expect.Equal(t, "shortened results in the narration", strings.Count(text, `C1 is done: get x returned "...`), 2)
 }

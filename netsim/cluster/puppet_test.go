@@ -111,7 +111,7 @@ func openCode(t testing.TB, code cluster.Code, cfg script.Config, opt cluster.Op
 	t.Helper()
 	s, err := cluster.Open(code, &script.Scenario{Config: cfg}, opt)
 	if err != nil {
-		t.Fatal(err)
+		t.Fatalf("opening a run with seed %d: %v", cfg.Seed, err)
 	}
 	return s
 }
@@ -121,7 +121,7 @@ func do(t testing.TB, s *cluster.Session, lines ...string) {
 	t.Helper()
 	for _, line := range lines {
 		if _, err := s.Do(line); err != nil {
-			t.Fatalf("action %q failed: %v", line, err)
+			t.Fatalf("seed %d, at %v: action %q failed: %v", s.Config().Seed, s.Now(), line, err)
 		}
 	}
 }

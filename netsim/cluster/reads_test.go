@@ -196,7 +196,7 @@ func TestRaftWithoutReadIndexAnswersGetsOnlyThroughTheLog(t *testing.T) {
 	cfg := config(func(c *script.Config) { c.Reads, c.Workload, c.Clients = kv.ReadsByIndex, script.NoWorkload, 2 })
 	s, err := cluster.Open(code, &script.Scenario{Config: cfg}, cluster.Options{})
 	if err != nil {
-		t.Fatal(err)
+		t.Fatalf("opening the run: %v", err)
 	}
 	wait(s, 500)
 	do(t, s, "get c1 x")

@@ -32,7 +32,7 @@ func TestRecordsAgreeWithNetsimTrace(t *testing.T) {
 					got, ok := p.got.get(id)
 					want, wantOK := p.want.Get(id)
 					if ok != wantOK || ok && *got != *want {
-						t.Fatalf("limit %d, round %d, world %d: record %d is %v, %v; want %v, %v", limit, round, i, id, got, ok, want, wantOK)
+						t.Fatalf("limit %d, round %d, world %d: get(%d) = %v, %v; want %v, %v", limit, round, i, id, got, ok, want, wantOK)
 					}
 				}
 			}
@@ -59,7 +59,7 @@ func TestKeptRecordsAreTheNewest(t *testing.T) {
 					for id := range l.last + 1 {
 						r, ok := l.get(id)
 						if want := id > 0 && int(l.last-id) < min(kept+more, 1024); ok != want || ok && r.ID != id {
-							t.Fatalf("after %d more records: get(%d) = %+v, %t; want that record = %t", more, id, r, ok, want)
+							t.Fatalf("after %d more records: get(%d) = %+v, %t; want found = %t, with that ID if found", more, id, r, ok, want)
 						}
 					}
 					add()

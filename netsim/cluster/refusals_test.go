@@ -36,13 +36,14 @@ func TestRefusalInTheViewMatchesTheRequestAndTheLog(t *testing.T) {
 		off := []string{"", "", "election-restriction", "append-consistency-check"}[seed%4]
 		sc, err := script.Parse(strings.NewReader(fmt.Sprintf(unequalLogs, seed+1, off)), "refusals")
 		if err != nil {
-			t.Fatal(err)
+			t.Fatalf("seed %d, without %q: parsing the scenario: %v", seed+1, off, err)
 		}
 		var event netsim.Record
 		s, err := cluster.Open(ours(), sc, cluster.Options{Narrate: true, Observe: func(r *netsim.Record) { event = *r }})
 		if err != nil {
-			t.Fatal(err)
+			t.Fatalf("seed %d, without %q: opening the scenario: %v", seed+1, off, err)
 		}
+		t.Logf("checking seed %d", seed+1)
 		var v cluster.View
 		before := map[raft.ID]cluster.Refusal{}
 		for !s.AdvanceWithin(netTime(3*time.Second), 1) {
@@ -64,7 +65,7 @@ func TestRefusalInTheViewMatchesTheRequestAndTheLog(t *testing.T) {
 		}
 	}
 	if len(kinds) != 3 {
-		t.Errorf("the runs have only the refusals %v, want all three kinds", kinds)
+		t.Errorf("the runs have only the refusals %v, want three kinds: of a vote, and of an AppendEntries with and without an entry at PrevIndex", kinds)
 	}
 }
 

@@ -28,7 +28,7 @@ func TestALostReplyIsAnsweredFromTheSessionTable(t *testing.T) {
 			expect.Equal(t, "finished Appends", st.Appends, 3)
 			expect.Equal(t, "the lost reply's client", int(l.Client), c.client)
 			if l.Recognized <= l.Event {
-				t.Errorf("event that recognized the retry: got %v, want more than %v", l.Recognized, l.Event)
+				t.Errorf("event that recognized the retry: got %v, want one after the loss in event %v", l.Recognized, l.Event)
 			}
 			expect.Equal(t, "event that repeated the write", l.Repeated, 0)
 			expect.Equal(t, "the client still waits", l.Waits, false)
@@ -47,7 +47,7 @@ func TestALostReplyDoublesAnAppendWithoutTheSessionTable(t *testing.T) {
 	expect.Equal(t, "event that repeated the write", s.LostReply().Repeated, s.Judge().Violations()[0].Event)
 }
 
-func TestManyLostRepliesAreNoViolationOfProgress(t *testing.T) {
+func TestManyLostRepliesDoNotViolateProgress(t *testing.T) {
 	s := playAndCheck(t, "workload none\nfor 60s\n"+strings.Repeat("at 1s lose reply\n", 20)+"at 1s append c1 x a\nat 59s expect not c1 waits")
 	if v := s.Final(); len(v.Violations) > 0 {
 		t.Errorf("got the violations %v, want none", v.Violations)

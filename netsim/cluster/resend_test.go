@@ -60,7 +60,7 @@ func TestResendGivesTheSameRunInClonesAndSavedFiles(t *testing.T) {
 		s.Advance(time.Second)
 		var file strings.Builder
 		if _, err := s.Scenario().WriteTo(&file); err != nil {
-			t.Fatal(err)
+			t.Fatalf("seed %d: writing the journal: %v", seed, err)
 		}
 		replay := openText(t, file.String())
 		replay.AdvanceTo(s.Now())

@@ -70,7 +70,7 @@ func TestSharingDataAtARestartDoesNotChangeTheRun(t *testing.T) {
 			for k, code := range []cluster.Code{ours(), plain()} {
 				var err error
 				if runs[k], err = cluster.Open(code, &script.Scenario{Config: cfg, Steps: steps}, cluster.Options{Trace: -1}); err != nil {
-					t.Fatal(err)
+					t.Fatalf("opening the run with sharing = %t: %v", k == 0, err)
 				}
 				for !runs[k].AdvanceTo(netTime(cfg.For)) {
 				}
@@ -84,7 +84,7 @@ func TestSharingDataAtARestartDoesNotChangeTheRun(t *testing.T) {
 				t.Errorf("after %d entries, the view with sharing differs from the one without, want them equal", a.Stats().Committed)
 			}
 			if x, y := a.Final(), b.Final(); !reflect.DeepEqual(x, y) {
-				t.Errorf("the verdict is %+v\nwant %+v", x, y)
+				t.Errorf("with sharing, the verdict is %+v\nwant the same as without: %+v", x, y)
 			}
 			if less, all := applied(a), applied(b); len(cfg.Without) == 0 && cfg.Snapshot == 0 && less >= all {
 				t.Errorf("with sharing, the services applied %d entries, want fewer than the %d without", less, all)

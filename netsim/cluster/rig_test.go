@@ -17,7 +17,7 @@ func open(t testing.TB, cfg script.Config, opt cluster.Options, steps ...script.
 	t.Helper()
 	s, err := cluster.Open(ours(), &script.Scenario{Config: cfg, Steps: steps}, opt)
 	if err != nil {
-		t.Fatal(err)
+		t.Fatalf("opening a run with seed %d: %v", cfg.Seed, err)
 	}
 	return s
 }

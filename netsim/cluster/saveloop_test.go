@@ -26,9 +26,9 @@ func TestOnlyEndlessSavesAtOneInstantStopANode(t *testing.T) {
 		stopped          bool
 	}{
 		{"the same state", 0, 0, 1, 1, noEntry, true},
-		{"two for each", 0, 0, 1, 2, noEntry, true},
+		{"two Saves for each Saved", 0, 0, 1, 2, noEntry, true},
 		{"the same entry", 0, 0, 1, 1, firstEntry, true},
-		{"a new entry for each", 0, 0, 1, 1, nextEntry, true},
+		{"a new entry for each Saved", 0, 0, 1, 1, nextEntry, true},
 		{"more than the backlog explains", 0, 100, 1, 1, nextEntry, true},
 		{"writes a backlog", 0, maxSaves, 1, 1, nextEntry, false},
 		{"applies a backlog", 0, maxSaves, 1, 1, noEntry, false},
@@ -59,7 +59,7 @@ func TestOnlyEndlessSavesAtOneInstantStopANode(t *testing.T) {
 			stopped = stopped || (v.Property == check.Contract && strings.Contains(v.Text, "endless loop of saves"))
 		}
 		if finished := seq == maxSaves; stopped != c.stopped || finished == c.stopped {
-			t.Errorf("%s: got %d Saves and the violations %+v; want stopped = %t", c.name, seq, s.Judge().Violations(), c.stopped)
+			t.Errorf("%s: S1 made %d of %d Saves, with the violations %+v; want it stopped early for an endless loop = %t", c.name, seq, maxSaves, s.Judge().Violations(), c.stopped)
 		}
 	}
 }
@@ -81,7 +81,7 @@ func TestAStoppedChainOfSavesDoesNotRaiseTheLimit(t *testing.T) {
 
 	for id := raft.ID(1); id <= 3; id++ {
 		if got := saves[id]; got < 1000 || got > 1100 {
-			t.Errorf("S%d was stopped after %d Saves, want about 1000", id, got)
+			t.Errorf("S%d was stopped after %d Saves, want 1000 to 1100", id, got)
 		}
 	}
 }

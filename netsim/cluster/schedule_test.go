@@ -120,7 +120,7 @@ func TestEveryKindOfFaultHasItsOwnSchedule(t *testing.T) {
 			steps = fmt.Appendln(steps, cluster.Schedule(cfg))
 		}
 		if got := netsim.Digest(steps); got != digests[kind] {
-			t.Errorf("faults %s: the schedules have the digest %#x, want %#x", kind, got, digests[kind])
+			t.Errorf("faults %s: the schedules have the digest %#x, want %#x, because saved runs depend on them", kind, got, digests[kind])
 		}
 	}
 }

@@ -47,7 +47,7 @@ func TestSnapshotInFlightIsNarratedAndShown(t *testing.T) {
 		}
 	}
 	if chunk.Payload == nil {
-		t.Fatal("no chunk is in flight after the first has arrived")
+		t.Fatal("for 2 s, no snapshot chunk was in flight while S5 held an earlier one, want a transfer in several chunks")
 	}
 	m := chunk.Payload.(*raft.InstallSnapshot)
 	expect.Contains(t, "the chunk's description", cluster.DescribeMessage(m), "chunk ", fmt.Sprintf("snapshot up to %d", m.LastIndex))
@@ -69,7 +69,7 @@ func TestSnapshotInFlightIsNarratedAndShown(t *testing.T) {
 		t.Error("the leader's snapshot index: got 0, want at least 1")
 	}
 	expect.Equal(t, "the leader's first index", l.First, l.Snapshot.Index+1)
-	expect.Equal(t, "the leader's last compacted entry", l.Entry(l.First-1), nil)
+	expect.Equal(t, "the leader's Entry(First-1), which is compacted", l.Entry(l.First-1), nil)
 	if l.Last() < l.Commit {
 		t.Errorf("the leader's last index: got %v, want at least %v", l.Last(), l.Commit)
 	}
@@ -91,7 +91,7 @@ func TestSnapshotInFlightIsNarratedAndShown(t *testing.T) {
 	}
 }
 
-func TestAServerComesBackWithItsSnapshot(t *testing.T) {
+func TestServerRestartsFromItsSnapshot(t *testing.T) {
 	s := behindSnapshot(t)
 	do(t, s, "crash s2")
 	var v cluster.View
@@ -148,7 +148,7 @@ func TestASnapshotThatCannotBeSavedStopsTheServer(t *testing.T) {
 		code.Raft.New = func() raft.Machine { return &badSaves{Machine: node(), save: save} }
 		s, err := cluster.Open(code, &script.Scenario{Config: config(func(c *script.Config) { c.Snapshot = 200 })}, cluster.Options{})
 		if err != nil {
-			t.Fatal(err)
+			t.Fatalf("save %+v: opening the run: %v", save, err)
 		}
 		s.Advance(3 * time.Second)
 		vs := s.Judge().Violations()

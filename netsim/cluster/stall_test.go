@@ -20,7 +20,7 @@ func TestARunThatNeverServesHasNoProgress(t *testing.T) {
 	hasty := func(c *script.Config) {
 		c.Timing.ElectionMin, c.Timing.ElectionMax = time.Millisecond, time.Millisecond
 	}
-	for name, change := range map[string]func(*script.Config){"slow links": slow, "hasty timers": hasty} {
+	for name, change := range map[string]func(*script.Config){"slow links": slow, "1 ms election timeouts": hasty} {
 		s, v := run(t, config(change))
 		if s.Stats().Committed > 0 {
 			t.Errorf("%s: %d entries were committed, want a run that commits none", name, s.Stats().Committed)
@@ -32,18 +32,18 @@ func TestARunThatNeverServesHasNoProgress(t *testing.T) {
 	}
 }
 
-func TestNoProgressIsDueWithoutRequests(t *testing.T) {
+func TestNoProgressIsRequiredWithoutRequests(t *testing.T) {
 	_, v := run(t, config(func(c *script.Config) {
 		c.Latency, c.Workload = netsim.Exactly(400*time.Millisecond), script.NoWorkload
 	}))
 	if v.Progress == check.No {
-		t.Errorf("verdict %+v, want no stall", v)
+		t.Errorf("got the verdict %+v, want no stall", v)
 	}
 }
 
 // A cluster that commits at first and then stalls until the end violates progress. The violation
 // names the cause: slow links or slow disks.
-func TestAStallAfterProgressCounts(t *testing.T) {
+func TestStallAfterEarlierProgressIsAViolation(t *testing.T) {
 	for slow, cause := range map[string]string{"latency 400ms": "messages take up to 400ms", "disk 3s": "durable writes up to 3s"} {
 		s, v := play(t, "for 20s\nat 1s "+slow+"\nat 1s crash leader\n")
 		last := len(v.Violations) - 1
@@ -69,14 +69,14 @@ func TestASlowClusterThatServesIsNotStalled(t *testing.T) {
 		"workload none\nlatency 400ms\nfor 20s\nat 10s append c1 x a\nat 19995ms latency 5ms\n",
 	} {
 		if _, v := play(t, what); v.Progress == check.No {
-			t.Errorf("%s: verdict %+v, want no stall", what, v)
+			t.Errorf("scenario %q: got the verdict %+v, want no stall", what, v)
 		}
 	}
 }
 
 // Equal timeouts and frequent reordering split votes in any Raft. The judge reports no violation
 // during the run, and its final verdict names the timing as the cause.
-func TestTimeoutsThatCannotWorkAreNotTheRaftsFault(t *testing.T) {
+func TestStallWithUnsuitableTimeoutsIsBlamedOnTheTiming(t *testing.T) {
 	for seed := range 25 {
 		_, v := play(t, fmt.Sprintf("seed %d\nservers 7\nlatency 5ms..30ms\nreorder 100%%\nfor 3s\n", seed+1))
 		for _, x := range v.Violations {
@@ -120,11 +120,11 @@ func play(t *testing.T, scenario string) (*cluster.Session, check.Verdict) {
 	t.Helper()
 	sc, err := script.Parse(strings.NewReader(scenario), t.Name())
 	if err != nil {
-		t.Fatal(err)
+		t.Fatalf("parsing %q: %v", scenario, err)
 	}
 	s, err := cluster.Open(ours(), sc, cluster.Options{Trace: -1})
 	if err != nil {
-		t.Fatal(err)
+		t.Fatalf("opening %q: %v", scenario, err)
 	}
 	for !s.AdvanceTo(netTime(sc.Config.For)) {
 	}
@@ -138,7 +138,7 @@ func TestStallBehindOneWayLinksMakesProgressUnknown(t *testing.T) {
 	for without, want := range map[string]check.Answer{"": check.Yes, "without check-quorum\n": check.Unknown} {
 		s, v := play(t, fmt.Sprintf(deaf, without))
 		if v.Progress != want || len(v.Violations) > 0 {
-			t.Errorf("%q: progress is %v after %d committed entries, want %v and no violations; got the violations %+v", without, v.Progress, s.Stats().Committed, want, v.Violations)
+			t.Errorf("with the extra setting %q: progress is %v after %d committed entries, want %v and no violations; got the violations %+v", without, v.Progress, s.Stats().Committed, want, v.Violations)
 		}
 	}
 	// Progress is not required without a majority, but earlier progress must not cover the stall.

@@ -19,11 +19,11 @@ func openIdle(t *testing.T, code cluster.Code, scenario string) *cluster.Session
 	t.Helper()
 	sc, err := script.Parse(strings.NewReader("workload none\n"+scenario), t.Name())
 	if err != nil {
-		t.Fatal(err)
+		t.Fatalf("parsing %q: %v", scenario, err)
 	}
 	s, err := cluster.Open(code, sc, cluster.Options{Narrate: true})
 	if err != nil {
-		t.Fatal(err)
+		t.Fatalf("opening %q: %v", scenario, err)
 	}
 	return s
 }
@@ -57,10 +57,10 @@ func TestRemovedLeaderCommitsBeforeItStepsDown(t *testing.T) {
 
 		i := slices.IndexFunc(got, func(n cluster.Note) bool { return n.Says == cluster.SaysLeaderStepsDown })
 		if i < 0 {
-			t.Fatalf("%s: no leader steps down, want S1 to", scenario)
+			t.Fatalf("scenario %q: no note says that a leader steps down, want one for S1", scenario)
 		}
 		expect.Contains(t, scenario+": the note before the step-down", got[i-1].Text, "S1 commits entry", "a majority")
-		expect.Equal(t, scenario+": the commit", got[i-1].Text, want[i-1].Text)
+		expect.Equal(t, scenario+": the commit note, compared with a run whose leader stays", got[i-1].Text, want[i-1].Text)
 	}
 }
 
@@ -114,11 +114,11 @@ func TestLatencyClaimsEveryLinkOnlyIfNoneDiffers(t *testing.T) {
 		line := "latency " + []string{"", "", "c1 s1 ", "s2 s3 "}[random.IntN(4)] + []string{"1ms..10ms", "80ms"}[random.IntN(2)]
 		sentence, err := s.Do(line)
 		if err != nil {
-			t.Fatal(err)
+			t.Fatalf("action %d, %q: %v", i, line, err)
 		}
 		s.View(&v)
 		if strings.Contains(sentence, "every link") && len(v.Network.Links) > 0 {
-			t.Fatalf("action %d, %s: got %q, but these links differ: %v", i, line, sentence, v.Network.Links)
+			t.Fatalf("action %d, %s: got %q, want no claim about every link while these differ: %v", i, line, sentence, v.Network.Links)
 		}
 	}
 }

@@ -22,14 +22,14 @@ func playLock(t *testing.T, without ...string) (s *cluster.Session, notes, told 
 	}
 	sc, err := script.Parse(strings.NewReader(string(text)), "sample")
 	if err != nil {
-		t.Fatal(err)
+		t.Fatalf("parsing format5-cas.txt: %v", err)
 	}
 	if sc.Format() != 5 {
 		t.Fatalf("the sample's format: got %v, want 5", sc.Format())
 	}
 	sc.Config.Without = without
 	if s, err = cluster.Open(builtin.Code(), sc, cluster.Options{Narrate: true}); err != nil {
-		t.Fatal(err)
+		t.Fatalf("opening format5-cas.txt without %q: %v", without, err)
 	}
 	start := s.Clone()
 	for !s.AdvanceTo(2e9) {
@@ -68,7 +68,7 @@ func TestRetriedSwapGetsItsFirstResult(t *testing.T) {
 	expect.Equal(t, "the second operation swapped", h.Operation(1).Swapped, false)
 }
 
-func TestSecondComparisonViolatesLinearizabilityAtOnce(t *testing.T) {
+func TestRetriedSwapThatComparesAgainViolatesLinearizability(t *testing.T) {
 	s, _, told := playLock(t, "keep-swap-result")
 	expect.Contains(t, "explanation", told, "the compare-and-swap failed", "compares again")
 	v := s.Judge().Quick().Violations

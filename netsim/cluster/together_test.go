@@ -63,10 +63,10 @@ func storm(t *testing.T, seed uint64, until int) (steps []script.Step) {
 	return steps
 }
 
-// TestClonesThatRunAtTheSameTimeStayApart runs a world, its clones and their clones in separate
+// TestConcurrentClonesDoNotAffectEachOther runs a world, its clones and their clones in separate
 // goroutines. They share entries, chunks and messages. Each must end in the same state as a world
 // that was never cloned.
-func TestClonesThatRunAtTheSameTimeStayApart(t *testing.T) {
+func TestConcurrentClonesDoNotAffectEachOther(t *testing.T) {
 	// The first seed has snapshots and a missing rule. TestConcurrentClonesContinueIdentically has narration.
 	for _, seed := range []uint64{6, 5, 4, 3, 2, 1}[:slow.Count(1, 6)] {
 		cfg := config(func(c *script.Config) {

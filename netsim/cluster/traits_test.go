@@ -46,7 +46,7 @@ func examplesOf(t *testing.T, verb script.VerbInfo) (examples []script.Action) {
 	for _, line := range verb.Examples {
 		a, err := script.ParseAction(line)
 		if err != nil {
-			t.Fatal(err)
+			t.Fatalf("parsing the example %q: %v", line, err)
 		}
 		examples = append(examples, a)
 	}
@@ -223,11 +223,11 @@ func (o *outcome) checkNames(a script.Action) (mistakes []string) {
 	inLine := serverName.FindAllString(strings.ToLower(a.String()), -1)
 	for _, name := range serverName.FindAllString(subject+" "+participle, -1) {
 		if !slices.Contains(inLine, strings.ToLower(name)) {
-			mistakes = append(mistakes, fmt.Sprintf("its wording names %s", name))
+			mistakes = append(mistakes, fmt.Sprintf("script.Clause names %s, want only servers from the action's line", name))
 		}
 	}
 	if len(selected) > 0 && len(serverName.FindAllString(subject, -1)) != len(inLine) {
-		mistakes = append(mistakes, fmt.Sprintf("its wording has the subject %q, want all its servers", subject))
+		mistakes = append(mistakes, fmt.Sprintf("script.Clause has the subject %q, want all its servers", subject))
 	}
 	return mistakes
 }

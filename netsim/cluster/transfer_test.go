@@ -46,7 +46,7 @@ func wantNotes(t *testing.T, s *cluster.Session, want ...string) {
 	}
 }
 
-func TestALeaderHandsOver(t *testing.T) {
+func TestTransferMakesTheTargetLeader(t *testing.T) {
 	s := led(t)
 	do(t, s, "transfer s3")
 	pass(s, 330)
@@ -77,7 +77,7 @@ func TestInvalidTransfersAreRefused(t *testing.T) {
 		before, line, want string
 	}{
 		{"crash leader", "transfer s3", "there is no leader at 300ms: wait for an election"},
-		{"note", "transfer s1", "s1 is already the leader: name another server"},
+		{"", "transfer s1", "s1 is already the leader: name another server"},
 		{"crash s3", "transfer s3", "s3 is down: restart it first"},
 		{"pause s3", "transfer s3", "s3 is paused: resume it first"},
 		{"pause s1", "transfer s3", "the leader s1 is paused: resume it first"},
@@ -85,12 +85,12 @@ func TestInvalidTransfersAreRefused(t *testing.T) {
 	} {
 		s := led(t)
 		for before := range strings.SplitSeq(c.before, "|") {
-			if before != "note" {
+			if before != "" {
 				do(t, s, before)
 			}
 		}
 		if _, err := s.Do(c.line); err == nil || err.Error() != c.want {
-			t.Errorf("after %s, %s: got %v, want %q", c.before, c.line, err, c.want)
+			t.Errorf("after %q, action %q: got the error %v, want %q", c.before, c.line, err, c.want)
 		}
 	}
 }

@@ -24,7 +24,7 @@ var claims = []struct {
 	// holds gets the numbers in the sentence.
 	holds func(before, after *cluster.View, n []int) bool
 }{
-	{"a leader goes back", regexp.MustCompile(`^S(\d+) has refused S(\d+)'s AppendEntries.* goes back, and sends entry (\d+) next$`),
+	{"a leader lowers a follower's next index", regexp.MustCompile(`^S(\d+) has refused S(\d+)'s AppendEntries.* goes back, and sends entry (\d+) next$`),
 		func(before, after *cluster.View, n []int) bool {
 			now := nextFor(after, n[1], n[0])
 			return now == raft.Index(n[2]) && now < nextFor(before, n[1], n[0])
@@ -34,7 +34,7 @@ var claims = []struct {
 			log := before.Servers[n[0]-1].Raft.Log
 			return n[1] > len(log) || log[n[1]-1].Term != raft.Term(n[2])
 		}},
-	{"a leader does not know better yet", regexp.MustCompile(` hears from S(\d+), which still believes it leads term (\d+)$`),
+	{"a deposed leader still believes that it leads", regexp.MustCompile(` hears from S(\d+), which still believes it leads term (\d+)$`),
 		func(before, _ *cluster.View, n []int) bool {
 			s := &before.Servers[n[0]-1]
 			return s.Up && s.Raft.Role == raft.Leader && s.Raft.Term == raft.Term(n[1])
@@ -55,7 +55,7 @@ var claims = []struct {
 			c, _ := kv.DecodeCommand(s.Entry(raft.Index(n[3])).Data)
 			return int(c.Client) == n[1] && int(c.Seq) == n[2] && int(s.Applied) >= n[3] && s.Last() == before.Servers[n[0]-1].Raft.Last()
 		}},
-	{"a client takes a refusal", regexp.MustCompile(`^S\d+ (?:is not the leader|lost track).* C(\d+)`),
+	{"a client reacts to a refusal", regexp.MustCompile(`^S\d+ (?:is not the leader|lost track).* C(\d+)`),
 		func(before, after *cluster.View, n []int) bool {
 			b, a := &before.Clients[n[0]-1], &after.Clients[n[0]-1]
 			return a.Resting != b.Resting || a.Try != b.Try
@@ -88,7 +88,7 @@ func TestNarrationMakesOnlyTrueClaims(t *testing.T) {
 					for _, digits := range m[1:] {
 						k, err := strconv.Atoi(digits)
 						if err != nil {
-							t.Fatal(err)
+							t.Fatalf("seed %d: reading a number in the note %q: %v", seed, notes[0].Text, err)
 						}
 						n = append(n, k)
 					}
@@ -145,7 +145,7 @@ func TestAReadWithoutConfirmationIsNarratedAsSuch(t *testing.T) {
 			t.Errorf("without %v: a majority is mentioned: got %t, want %t:\n%s", without, mentions, confirms, got)
 		}
 		if strings.Contains(got, "without asking another server") == confirms {
-			t.Errorf("without %v: want \"without asking another server\" exactly if the rule is off, got:\n%s", without, got)
+			t.Errorf("without %v: want \"without asking another server\" if and only if the rule is off, got:\n%s", without, got)
 		}
 	}
 }

@@ -13,7 +13,7 @@ func TestEveryActionOfTheLanguageHasAVerb(t *testing.T) {
 		for _, line := range info.Examples {
 			a, err := script.ParseAction(line)
 			if err != nil {
-				t.Fatal(err)
+				t.Fatalf("parsing the example %q: %v", line, err)
 			}
 			v := verbOf(a)
 			if v.plan == nil {

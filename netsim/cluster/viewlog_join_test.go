@@ -13,20 +13,20 @@ type pieceList [][]raft.Entry
 
 func (l pieceList) AppendLog(pieces [][]raft.Entry) [][]raft.Entry { return append(pieces, l...) }
 
-func TestAJoinedLogEqualsItsPiecesAfterAnyOtherLog(t *testing.T) {
+func TestReusedJoinedLogEqualsItsConcatenatedPieces(t *testing.T) {
 	rng := rand.New(rand.NewPCG(1, 1))
 	pool := make([]raft.Entry, 12)
 	for i := range pool {
 		pool[i].Index = raft.Index(i)
 	}
 	var j joinedLog
-	for range 5000 {
+	for round := range 5000 {
 		log := pieceList{pool[:1]}
 		for range rng.IntN(6) {
 			log = append(log, pool[4*rng.IntN(3):][:rng.IntN(4)])
 		}
 		if got, want := j.join(log), slices.Concat(log...); !reflect.DeepEqual(got, want) {
-			t.Fatalf("join(%v) = %v, want %v", log, got, want)
+			t.Fatalf("round %d: join(%v) = %v, want %v", round, log, got, want)
 		}
 	}
 }

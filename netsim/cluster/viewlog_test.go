@@ -31,7 +31,7 @@ func TestOneViewShowsTheLogsOfManyClones(t *testing.T) {
 			clones[i].View(&v)
 			for k := range v.Servers {
 				if !reflect.DeepEqual(v.Servers[k].Raft.Log, want[i].Servers[k].Raft.Log) {
-					t.Fatalf("snapshot %d: S%d's log at %v is %v, want %v", snapshot, k+1, v.Now, v.Servers[k].Raft.Log, want[i].Servers[k].Raft.Log)
+					t.Fatalf("snapshot size %d, clone %d: S%d's log at %v is %v, want the uncloned run's %v", snapshot, i, k+1, v.Now, v.Servers[k].Raft.Log, want[i].Servers[k].Raft.Log)
 				}
 			}
 		}

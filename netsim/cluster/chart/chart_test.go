@@ -168,7 +168,7 @@ func TestConeAgreesWithTheHappenedBeforeGraph(t *testing.T) {
 		for id := 1; id < len(records); id++ {
 			got := c.Relation(netsim.EventID(id))
 			if (got != Concurrent) != related[id] {
-				t.Fatalf("seen from event %d: %+v has the relation %s, want causally related = %t", of, records[id], names[got], related[id])
+				t.Fatalf("seen from event %d: the event %+v has the relation %s, want causally related = %t", of, records[id], names[got], related[id])
 			}
 			if got == Past && id > of || got == Future && id < of {
 				t.Fatalf("seen from event %d: event %d has the relation %s, want the opposite direction in time", of, id, names[got])

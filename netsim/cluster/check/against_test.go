@@ -32,8 +32,8 @@ func firstViolation(t *testing.T, name string) Violation {
 // A violation states which earlier event contradicts it, and when that happened.
 func TestViolationNamesTheContradictedEvent(t *testing.T) {
 	for name, want := range map[string]string{
-		"two leaders of a term by what they send":           "S1 began to lead term 1",
-		"two leaders of a term by what they say":            "S1 began to lead term 3",
+		"two leaders of a term according to their messages": "S1 began to lead term 1",
+		"two leaders of a term according to their status":   "S1 began to lead term 3",
 		"two votes in a term, before and after a crash":     "S3 voted for S1 in term 5",
 		"logs that differ below an equal entry":             "S3 was the first to have an entry of term 2 at index 3",
 		"one entry with two contents":                       "S2 was the first to have an entry of term 1 at index 2",
@@ -50,7 +50,7 @@ func TestViolationNamesTheContradictedEvent(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			v := firstViolation(t, name)
 			if !strings.Contains(v.Against.Text, want) {
-				t.Errorf("%q cites %q, want %q", v.Text, v.Against.Text, want)
+				t.Errorf("the violation %q cites the earlier event %q, want %q in it", v.Text, v.Against.Text, want)
 			}
 			a := v.Against
 			if a.Event == 0 || a.Event > v.Event {
@@ -83,10 +83,10 @@ func TestClonedJudgeCitesEventsFromBeforeTheClone(t *testing.T) {
 	c.At(p.now+9, p.event+9)
 	c.Sent(2, 3, &raft.AppendEntries{Term: 1})
 	if v := p.j.Violations(); len(v) != 1 || v[0].Against.Text != "S1 began to lead term 1" {
-		t.Errorf("the original says %+v, want one violation that cites S1's leadership", v)
+		t.Errorf("the original has the violations %+v, want one violation that cites S1's leadership", v)
 	}
 	if v := c.Violations(); len(v) != 2 || v[1].Against.Text != "S1 began to lead term 1" {
-		t.Errorf("the clone says %+v, want two violations, the second citing S1's leadership", v)
+		t.Errorf("the clone has the violations %+v, want two violations, the second citing S1's leadership", v)
 	}
 }
 
@@ -129,7 +129,7 @@ func TestAWrongResultCitesOnlyAnOperationThatConflictsWithIt(t *testing.T) {
 			t.Fatalf("seed %d: %q cites %q, want an operation that the result lacks", seed, v.Text, v.Against.Text)
 		}
 		if got, _ := linearize(relaxed, finalSteps); got != porcupine.Illegal {
-			t.Fatalf("seed %d: %q cites %q, but some order explains both", seed, v.Text, v.Against.Text)
+			t.Fatalf("seed %d: %q cites %q, but Porcupine's verdict on the two is %s, want Illegal", seed, v.Text, v.Against.Text, got)
 		}
 	}
 	if len(citations) != 3 {

@@ -76,7 +76,7 @@ func TestPropertiesListsAllThatAreDeclared(t *testing.T) {
 			for _, v := range spec.Values {
 				text, err := strconv.Unquote(v.(*ast.BasicLit).Value)
 				if err != nil {
-					t.Fatal(err)
+					t.Fatalf("unquoting the value of %v in types.go: %v", spec.Names, err)
 				}
 				declared = append(declared, Property(text))
 			}

@@ -87,7 +87,7 @@ func TestMisbehavingClientsAreNamed(t *testing.T) {
 		t.Logf("checking the case %q", c.want)
 		wantOnly(t, p.j, Contract)
 		if vs := p.j.Violations(); len(vs) != 1 || !strings.Contains(vs[0].Text, c.want) {
-			t.Errorf("violations are %+v, want %q", vs, c.want)
+			t.Errorf("got the violations %+v, want exactly one, containing %q", vs, c.want)
 		}
 	}
 }

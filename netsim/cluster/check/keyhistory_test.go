@@ -45,7 +45,7 @@ func checkOrder(t *testing.T, what string, h *KeyHistory) {
 			t.Fatalf("%s: operation %d of the order, %+v: want the result %q", what, k+1, h.Operation(i), state)
 		}
 		if h.ValueAfter(k+1) != tailOf(state) {
-			t.Fatalf("%s: operation %d of the order, %+v: value after it: got %v, want %v", what, k+1, h.Operation(i), h.ValueAfter(k+1), tailOf(state))
+			t.Fatalf("%s: operation %d of the order, %+v: value after it: got %q, want %q", what, k+1, h.Operation(i), h.ValueAfter(k+1), tailOf(state))
 		}
 		if c.Rank != k+1 {
 			t.Fatalf("%s: operation %d of the order, %+v: rank: got %v, want %v", what, k+1, h.Operation(i), c.Rank, k+1)
@@ -87,7 +87,7 @@ func TestTruncatedKeyHistoryIsStillOrdered(t *testing.T) {
 	}
 	h := keyHistory(p.j, "x")
 	if h.Linearizable != Yes {
-		t.Fatalf("linearizable: got %v, want %v", h.Linearizable, Yes)
+		t.Fatalf("linearizable: got %v (%s), want %v", h.Linearizable, h.Reason, Yes)
 	}
 	expect.Equal(t, "truncated", h.Truncated, true)
 	if len(h.Calls) < maxKeyOperations {

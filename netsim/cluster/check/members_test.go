@@ -146,7 +146,7 @@ func TestMajoritiesFollowTheConfiguration(t *testing.T) {
 			p := enlarged()
 			c.broken(p)
 			if got := violatedProperties(p.j.Clone()); len(got) == 0 || got[0] != c.want[0] {
-				t.Errorf("the violated properties are %q, want %q first", got, c.want[0])
+				t.Errorf("in the broken run, the violated properties are %q, want %q first", got, c.want[0])
 			}
 			p = enlarged()
 			c.legal(p)
@@ -156,10 +156,10 @@ func TestMajoritiesFollowTheConfiguration(t *testing.T) {
 	}
 }
 
-// TestAConfigurationBehindASnapshotIsInForce checks the configuration in a server's
+// TestCommittedConfigurationAfterASnapshotMustBeUsed checks the configuration in a server's
 // status. The server has a snapshot at index 2, and entry 3 contains a later
 // configuration.
-func TestAConfigurationBehindASnapshotIsInForce(t *testing.T) {
+func TestCommittedConfigurationAfterASnapshotMustBeUsed(t *testing.T) {
 	first := raft.Config{Voters: ids(1, 2, 3)}
 	for _, c := range []struct {
 		name   string
@@ -174,7 +174,7 @@ func TestAConfigurationBehindASnapshotIsInForce(t *testing.T) {
 		{"the snapshot's, by its entry's index", 2, first, 0, nil},
 		{"the snapshot's, although a later one is committed", 3, first, 2, []Property{Contract}},
 		{"another one for that entry", 3, newThree, 3, []Property{Contract}},
-		{"nothing, by a machine that knows no change", 3, raft.Config{}, 0, nil},
+		{"none, from a machine without membership changes", 3, raft.Config{}, 0, nil},
 	} {
 		t.Run(c.name, func(t *testing.T) {
 			p := enlarged()

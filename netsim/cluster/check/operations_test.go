@@ -66,7 +66,7 @@ func TestAbandonedOperationCausesNoStall(t *testing.T) {
 func TestEachCommandKeepsItsSessionAlive(t *testing.T) {
 	for name, use := range map[string]func(s *sessionRig, old kv.Command){
 		"a new operation":         func(s *sessionRig, _ kv.Command) { s.reads(1, 4, 1, "b") },
-		"an obsolete one":         func(s *sessionRig, old kv.Command) { s.applies(old, kv.Performed{Duplicate: true}) },
+		"an obsolete operation":   func(s *sessionRig, old kv.Command) { s.applies(old, kv.Performed{Duplicate: true}) },
 		"a repeated registration": func(s *sessionRig, _ kv.Command) { s.applies(registration(1), kv.Performed{}) },
 	} {
 		t.Run(name, func(t *testing.T) {
@@ -123,7 +123,7 @@ func TestAtLeastOnceIsJudgedUntilTheFirstRepeatedWrite(t *testing.T) {
 			s.j.AtLeastOnce()
 			first := s.asks(1, 1, 0, "a")
 			if v := s.j.Quick(); !v.Judges(ExactlyOnce) {
-				t.Errorf("at first it judges only %q, want all", v.Judged)
+				t.Errorf("before any repeated write, the judged properties are %q, want exactly once among them", v.Judged)
 			}
 			repeat(s, first)
 			s.reads(1, 3, 0, "aa")
@@ -138,7 +138,7 @@ func TestAtLeastOnceIsJudgedUntilTheFirstRepeatedWrite(t *testing.T) {
 	}
 }
 
-func TestARecordingBringsItsOwnVerdict(t *testing.T) {
+func TestDeferredJudgeAdoptsTheRecordedViolationsAndProof(t *testing.T) {
 	p := led()
 	p.j.Defer()
 	p.invoke(1, get("w"))
@@ -168,10 +168,10 @@ func TestARecordingBringsItsOwnVerdict(t *testing.T) {
 
 	p.j.OmitOrders("too long")
 	if h := keyHistory(p.j, "w"); h.Linearizable != Unknown || h.Reason != "too long" {
-		t.Errorf("the history is %s because %q, want unknown, too long", h.Linearizable, h.Reason)
+		t.Errorf("after OmitOrders: linearizable is %s with the reason %q, want unknown and \"too long\"", h.Linearizable, h.Reason)
 	}
 	if h := keyHistory(p.j, "unused"); h.Linearizable != Yes || len(h.Calls) != 0 {
-		t.Errorf("the history of an unused key is %+v, want yes, and empty", h)
+		t.Errorf("the history of an unused key is %+v, want it linearizable and empty", h)
 	}
 }
 
@@ -188,7 +188,7 @@ func TestAProofNamesItsOperationsAndTheirTimes(t *testing.T) {
 			p.do(1, 1, put("x", long), "")
 			p.do(1, 2, get("x"), "a")
 		}, []int{0, 1, 2}, `C1's Put of "…vvvvvvvvvvvvvvvvvvvvvvvv" returned before C2's Get began (both at 0.000 s), *`},
-		{"a later one", func(p *play) {
+		{"a stale read 1.5 s later", func(p *play) {
 			p.do(1, 1, app("x", "a"), "")
 			p.idle(1500 * milli)
 			p.do(1, 2, get("x"), "")
@@ -199,7 +199,7 @@ func TestAProofNamesItsOperationsAndTheirTimes(t *testing.T) {
 			p.do(1, 2, app("x", "b"), "")
 			p.result(3, "ba")
 		}, []int{0, 1, 2}, `C1's Append of "a" returned before C2's Append of "b" began * in the opposite order.`},
-		{"a swap from nothing that was written", func(p *play) {
+		{"a swap from a value that was never written", func(p *play) {
 			p.commitCommand(p.invoke(1, kv.Op{Kind: kv.CompareAndSwap, Key: "x", Old: "z", Value: "b"}))
 			p.j.Returned(1, &kv.Result{Seq: 1, Swapped: true})
 		}, []int{0}, `C1's compare-and-swap from "z" to "b" *. No order explains this, even if *`},
@@ -222,11 +222,11 @@ func TestAStaleReadAmongManyOverlappingWritesIsProvedWithoutAFullSearch(t *testi
 	p.result(1, "")
 	h := p.j.KeyHistory("x")
 	if !h.Work(2000) || h.Linearizable != No {
-		t.Errorf("after 2000 steps, the answer is %q, want no", h.Linearizable)
+		t.Errorf("after 2000 steps, linearizable is %q, want a finished search that says no", h.Linearizable)
 	}
 }
 
-func TestAnOperationWithoutAnEntryTakesEffectInItsMiddle(t *testing.T) {
+func TestOperationWithoutAnEntryIsLinearizedAtItsMidpoint(t *testing.T) {
 	p := led()
 	p.invoke(1, get("x"))
 	p.idle(second)
@@ -256,7 +256,7 @@ func TestAFailedSearchNamesTheFirstResultThatNoOrderExplains(t *testing.T) {
 	p.result(2, "a")
 	p.j.Returned(1, &kv.Result{Seq: 1}) // it claims that it has not swapped
 	p.do(1, 3, put("x", "later"), "")
-	if got := reportOf(p.j); !matches(got[len(got)-1], `linearizability: key "x": no order of the operations explains C1's cas *`) {
+	if got := reportOf(p.j); len(got) == 0 || !matches(got[len(got)-1], `linearizability: key "x": no order of the operations explains C1's cas *`) {
 		t.Errorf("the violations are %q, want the compare-and-swap as the last", got)
 	}
 }
@@ -268,7 +268,7 @@ func TestThePageOfAHistoryShowsTheValueAfterEachOperation(t *testing.T) {
 	p.do(1, 1, app("x", strings.Repeat("v", 30)), "")
 	var page bytes.Buffer
 	if err := p.j.History().WriteHTML(&page); err != nil {
-		t.Fatal(err)
+		t.Fatalf("WriteHTML: %v", err)
 	}
 	const quote = `\u0026#34;` // in HTML, and then in JSON
 	for _, state := range []string{quote + "one" + quote, quote + "onetwo" + quote, "36 bytes that end in " + quote + strings.Repeat("v", 24) + quote} {
@@ -286,7 +286,7 @@ func TestAnAbandonedOperationDoesNotHideAnUnreadableCommand(t *testing.T) {
 		p.j.Abandoned(1, 1)
 		p.commitCommand(command)
 		if got := p.j.Quick().Linearizable; got != Unknown {
-			t.Errorf("after the command %q, the witness says %s, want unknown", command, got)
+			t.Errorf("after the command %q, Quick().Linearizable is %s, want unknown", command, got)
 		}
 	}
 }

@@ -5,7 +5,7 @@ import "raftarium/raft"
 // raftCases violate the properties of Raft (Figure 3), or have a wrong status.
 var raftCases = []violationCase{
 	{
-		name: "two leaders of a term by what they send", want: []Property{ElectionSafety},
+		name: "two leaders of a term according to their messages", want: []Property{ElectionSafety},
 		broken: func(p *play) {
 			p.send(2, 3, &raft.AppendEntries{Term: 1})
 		},
@@ -15,7 +15,7 @@ var raftCases = []violationCase{
 		},
 	},
 	{
-		name: "two leaders of a term by what they say", want: []Property{ElectionSafety},
+		name: "two leaders of a term according to their status", want: []Property{ElectionSafety},
 		broken: func(p *play) {
 			p.j.Status(1, &raft.Status{Role: raft.Leader, Term: 3})
 			p.j.Status(2, &raft.Status{Role: raft.Leader, Term: 3})

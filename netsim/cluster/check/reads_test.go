@@ -67,7 +67,7 @@ func TestReadInAnotherValidOrderIsNotStale(t *testing.T) {
 	p.invoke(3, get("x"))
 	p.result(3, "late") // from a server whose application the judge does not know yet
 	if vs := p.j.Violations(); len(vs) != 0 {
-		t.Fatalf("violations %+v, want none", vs)
+		t.Fatalf("before the late write is applied: got the violations %+v, want none", vs)
 	}
 	p.propose(1, 1, raft.EntryCommand, data)
 	p.replicate(1, 1, 2)
@@ -76,7 +76,7 @@ func TestReadInAnotherValidOrderIsNotStale(t *testing.T) {
 	expect.Equal(t, "Final().Linearizable", p.j.Final().Linearizable, Yes)
 }
 
-func TestTheWitnessRemembersAsLongAsAGetIsOutstanding(t *testing.T) {
+func TestWitnessKeepsOldValuesWhileAGetIsOutstanding(t *testing.T) {
 	p, write := readsAside()
 	write(1, put("x", "first"))
 	p.invoke(2, get("x"))
@@ -131,7 +131,7 @@ func TestWitnessAcceptsTheValueAtAnyEntryOfAGet(t *testing.T) {
 		write(-1)
 		p.result(2, strconv.Itoa(answered))
 		if accepted := p.j.Quick().Linearizable == Yes; accepted != (answered < entries) {
-			t.Errorf("a Get returns the value %d: accepted as linearizable = %t, want %t", answered, accepted, !accepted)
+			t.Errorf("a Get returns the value %d: Quick().Linearizable is %s, want yes if and only if the value is below %d", answered, p.j.Quick().Linearizable, entries)
 		}
 	}
 }

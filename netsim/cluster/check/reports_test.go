@@ -120,7 +120,7 @@ func TestJudgeReportsInvalidVotesAndLeaders(t *testing.T) {
 		p.vote(3, first, 2)
 		p.vote(3, 2, 2)
 		if got := p.j.Violations()[0].AfterOwnVote(); got != want {
-			t.Errorf("after a vote for %v, AfterOwnVote is %v, want %v", first, got, want)
+			t.Errorf("s3 votes for %v and then for s2: AfterOwnVote() is %v, want %v", first, got, want)
 		}
 	}
 }
@@ -272,7 +272,7 @@ func TestJudgeReportsWrongRequestsAndStores(t *testing.T) {
 			p.j.Invoked(1, put("x", "a"))
 			p.request(1, 1, put("x", "b"))
 		}, lines("exactly once: C1 sent *, but it was asked to send *")},
-		{"a server performs what nobody sent", func(p *play) {
+		{"a server executes a command that nobody sent", func(p *play) {
 			p.invoke(1, put("x", "a"))
 			p.performed(2, 1, 7, kv.Put, false)
 		}, lines("exactly once @1: S2 executed a command at index 1 that C1 never sent (sequence number 7)")},
@@ -280,7 +280,7 @@ func TestJudgeReportsWrongRequestsAndStores(t *testing.T) {
 			p.do(1, 1, put("x", "a"), "")
 			p.performed(2, 1, 1, kv.Get, false)
 		}, lines(`exactly once @2: S2 executed C1's put "x" "a" again at index 2 <- S1 was the first *`)},
-		{"an earlier operation has its name", func(p *play) {
+		{"a server repeats an operation after a later one", func(p *play) {
 			p.do(1, 1, put("x", "a"), "")
 			p.do(1, 1, put("x", "b"), "")
 			p.performed(2, 1, 1, kv.Put, false)
@@ -415,17 +415,17 @@ func TestJudgeAnswersQueriesAboutTheLog(t *testing.T) {
 
 	_, commands, values := p.j.Size()
 	for _, c := range []struct{ query, got, want any }{
-		{"the first entry", p.j.FirstEntry(1, 2), raft.Index(2)},
-		{"the first entry of an unused sequence number", p.j.FirstEntry(1, 3), raft.Index(0)},
-		{"the first entry of an unknown client", p.j.FirstEntry(9, 1), raft.Index(0)},
-		{"the term on S3", p.j.TermAt(3, 4), raft.Term(2)},
-		{"beyond the log of S2", p.j.TermAt(2, 400), raft.Term(0)},
-		{"a committed term", p.j.CommittedTerm(3), raft.Term(1)},
-		{"the committed term of an uncommitted entry", p.j.CommittedTerm(4), raft.Term(0)},
-		{"the bytes of commands", commands, 2 * len(command)},
-		{"the bytes of values", values, 3},
-		{"a list", List([]Property{LogMatching, Progress}), "log matching, progress"},
-		{"a name with a verb", ChangeEnds.InSentence(), `"` + string(ChangeEnds) + `"`},
+		{"FirstEntry of a repeated operation", p.j.FirstEntry(1, 2), raft.Index(2)},
+		{"FirstEntry of an unused sequence number", p.j.FirstEntry(1, 3), raft.Index(0)},
+		{"FirstEntry of an unknown client", p.j.FirstEntry(9, 1), raft.Index(0)},
+		{"TermAt index 4 on S3", p.j.TermAt(3, 4), raft.Term(2)},
+		{"TermAt beyond S2's log", p.j.TermAt(2, 400), raft.Term(0)},
+		{"CommittedTerm of a committed entry", p.j.CommittedTerm(3), raft.Term(1)},
+		{"CommittedTerm of an uncommitted entry", p.j.CommittedTerm(4), raft.Term(0)},
+		{"Size: bytes of commands", commands, 2 * len(command)},
+		{"Size: bytes of values", values, 3},
+		{"List of two properties", List([]Property{LogMatching, Progress}), "log matching, progress"},
+		{"ChangeEnds.InSentence()", ChangeEnds.InSentence(), `"` + string(ChangeEnds) + `"`},
 	} {
 		if c.got != c.want {
 			t.Errorf("%s: got %v, want %v", c.query, c.got, c.want)
@@ -462,6 +462,6 @@ func TestAFloodOfViolationsKeepsTheFirstOnes(t *testing.T) {
 		p.result(2, "")
 	}
 	if got := reportOf(p.j); len(got) != MaxViolations || !matches(got[0], "exactly once @2: S2 executed * again *") {
-		t.Errorf("got %d violations, the first being %q; want %d, the first about S2's repeated execution", len(got), got[0], MaxViolations)
+		t.Errorf("got %d violations, starting with %q; want %d, the first about S2's repeated execution", len(got), got[:min(1, len(got))], MaxViolations)
 	}
 }

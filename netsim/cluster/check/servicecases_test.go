@@ -70,7 +70,7 @@ var serviceCases = []violationCase{
 		},
 	},
 	{
-		name: "a duplicate of what was never performed", want: []Property{ExactlyOnce},
+		name: "a duplicate of an operation that was never performed", want: []Property{ExactlyOnce},
 		broken: func(p *play) {
 			p.propose(1, 1, raft.EntryCommand, p.invoke(1, app("x", "a")))
 			p.replicate(1, 1, 2, 3)
@@ -290,7 +290,7 @@ var serviceCases = []violationCase{
 		},
 	},
 	{
-		name: "a read of what nobody wrote", want: []Property{Linearizability},
+		name: "a read of a value that nobody wrote", want: []Property{Linearizability},
 		broken: func(p *play) {
 			p.do(1, 1, app("x", "a"), "")
 			p.do(1, 2, get("x"), "ab")

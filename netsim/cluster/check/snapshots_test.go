@@ -145,6 +145,7 @@ func TestJudgeChecksSnapshotsAgainstTheLog(t *testing.T) {
 			p := folded()
 			tc.do(p)
 			wantOnly(t, p.j, tc.want...)
+			t.Log("checking a clone of the judge")
 			wantOnly(t, p.j.Clone(), tc.want...)
 		})
 	}

@@ -41,14 +41,14 @@ func TestRepeatedRepairStepsDoNotCountAsProgress(t *testing.T) {
 		steps  func(p *play)
 		stalls bool
 	}{
-		"refusals in a circle": {func(p *play) { p.refuses(1, 9, 8, 7, 9, 8, 7, 9) }, true},
-		"a circle with the same acknowledgement": {func(p *play) {
+		"refusals in a loop": {func(p *play) { p.refuses(1, 9, 8, 7, 9, 8, 7, 9) }, true},
+		"a loop of refusals with the same acknowledgement": {func(p *play) {
 			for range 4 {
 				p.send(3, 1, &raft.AppendEntriesReply{Term: 1, Success: true, Index: 2})
 				p.refuses(1, 9, 8)
 			}
 		}, true},
-		"a circle with Saves that change nothing": {func(p *play) {
+		"a loop of refusals with Saves that change nothing": {func(p *play) {
 			for range 6 {
 				p.save(3, p.states[3], 0)
 				p.refuses(1, 9)
@@ -60,8 +60,8 @@ func TestRepeatedRepairStepsDoNotCountAsProgress(t *testing.T) {
 				p.receives(4, 20)
 			}
 		}, true},
-		"the same entries in a circle": {func(p *play) { p.stores(3, 4, 5, 3, 4, 5, 3) }, true},
-		"the same acknowledgements in a circle": {func(p *play) {
+		"the same entries in a loop": {func(p *play) { p.stores(3, 4, 5, 3, 4, 5, 3) }, true},
+		"the same acknowledgements in a loop": {func(p *play) {
 			p.stores(3, 4)
 			p.acknowledges(4, 1, 2, 3, 1, 2, 3, 1)
 		}, true},
@@ -110,12 +110,12 @@ func TestRepeatedRepairStepsDoNotCountAsProgress(t *testing.T) {
 		p.require(Duties{Judged: true})
 		c.steps(p)
 		if v := p.j.Quick(); (v.Progress == No) != c.stalls {
-			t.Errorf("%s: progress is %s, want a stall: %t", name, progressText(v), c.stalls)
+			t.Errorf("%s: progress is %s, want a reported stall = %t", name, progressText(v), c.stalls)
 		}
 	}
 }
 
-func TestRefusalsExcuseNoCommitOnceTheFollowerHasTheOldEntries(t *testing.T) {
+func TestRefusalsDoNotExcuseAStallOnceTheFollowerHasTheOldEntries(t *testing.T) {
 	p := ledWith(Config{})
 	p.j.Patient(true)
 	p.require(Duties{Judged: true, Slow: true})
@@ -129,7 +129,7 @@ func TestRefusalsExcuseNoCommitOnceTheFollowerHasTheOldEntries(t *testing.T) {
 	}
 }
 
-func TestTheRepairsOfFourLeadersInARowGetTime(t *testing.T) {
+func TestLogRepairsExcuseAStallForAtMostFourLeadersInARow(t *testing.T) {
 	for leaders, want := range map[raft.Term]bool{4: false, 5: true} {
 		p := ledWith(Config{})
 		p.j.Patient(true)
@@ -142,7 +142,7 @@ func TestTheRepairsOfFourLeadersInARowGetTime(t *testing.T) {
 			p.eachSecond(probe, 8, 7, 6)
 		}
 		if v := p.j.Quick(); (v.Progress == No) != want {
-			t.Errorf("%d leaders: progress is %s, want a stall: %t", leaders, progressText(v), want)
+			t.Errorf("%d leaders: progress is %s, want a reported stall = %t", leaders, progressText(v), want)
 		}
 	}
 }
@@ -166,7 +166,7 @@ func TestAFollowersStallCountsFromItsLastStep(t *testing.T) {
 		t.Errorf("time from the last step to the stall: got %v, want at least %v", violations[0].At.Sub(got), DefaultBound)
 	}
 	if got := p.j.AdvancedAt(9); got != 0 {
-		t.Errorf("got a step at %v for an unknown server, want 0", got)
+		t.Errorf("AdvancedAt = %v for an unknown server, want 0", got)
 	}
 }
 
@@ -186,7 +186,7 @@ func (p *play) applies(id raft.ID, indices ...uint64) {
 	p.eachSecond(func(i uint64) { p.apply(int(i), id) }, indices...)
 }
 
-func TestAServerThatAppliesInBatchesGetsTimeWhileItMoves(t *testing.T) {
+func TestServerThatAppliesInBatchesStallsOnlyIfItStops(t *testing.T) {
 	// restarted lets a server restart with nine committed entries.
 	restarted := func(id raft.ID) *play {
 		p := ledWith(Config{})
@@ -222,7 +222,7 @@ func TestAServerThatAppliesInBatchesGetsTimeWhileItMoves(t *testing.T) {
 		p := c.play()
 		p.applies(c.id, c.indices...)
 		if v := p.j.Quick(); (v.Progress == No) != c.stalls {
-			t.Errorf("%s: progress is %s, want a stall: %t", name, progressText(v), c.stalls)
+			t.Errorf("%s: progress is %s, want a reported stall = %t", name, progressText(v), c.stalls)
 		}
 	}
 }
@@ -265,7 +265,7 @@ func TestFallingProbesCountAsRepairAfterAHeartbeatAtIndexZero(t *testing.T) {
 	}
 }
 
-func TestChunksRepairTheLogOfALeaderOnlyBeforeItsFirstCommit(t *testing.T) {
+func TestSnapshotChunksCountAsRepairOnlyBeforeTheLeadersFirstCommit(t *testing.T) {
 	p := ledWith(Config{})
 	p.j.Patient(true)
 	p.commitWith(2)

@@ -34,7 +34,7 @@ func TestClonesOfATableBehaveLikeCopies(t *testing.T) {
 		}
 		for i, want := range models[from] {
 			if got := tableGet(&tables[from], i); got != want {
-				t.Fatalf("round %d: element %d is %d, want %d", round, i, got, want)
+				t.Fatalf("round %d, table %d: element %d is %d, want %d", round, from, i, got, want)
 			}
 		}
 	}
@@ -68,7 +68,7 @@ func TestASharedChunkIsCopiedBeforeItIsWritten(t *testing.T) {
 			want = uint64(i)
 		}
 		if i < b.n && tableGet(&b, i) != want {
-			t.Fatalf("element %d is %d, want %d", i, tableGet(&b, i), want)
+			t.Fatalf("element %d of the rewritten table is %d, want %d", i, tableGet(&b, i), want)
 		}
 	}
 }

@@ -100,7 +100,7 @@ func TestThousandsSeparatorsAreNeverCalledDecimalCommas(t *testing.T) {
 			t.Fatalf("%q: got %q, want the advice %q", text, got, want)
 		}
 		if !Is(text) {
-			t.Fatalf("%q: Is doesn't recognize it as a history", text)
+			t.Fatalf("Is(%q) = false, want true", text)
 		}
 	}
 	for _, text := range []string{"c1 100,200 put x 1", "c1,100,200,put x 1", "c1 [100,200] put x 1", `c1 100 200 put x "1,300"`} {
@@ -125,7 +125,7 @@ func TestTheNameOfAnErrorIsAValueOnlyIfItWasWritten(t *testing.T) {
 			"c1 0 1 put x " + name[:2] + "\nc1 2 3 append x " + name[2:] + get: "Yes",
 		} {
 			if got := response(text); !strings.HasPrefix(got, want) {
-				t.Errorf("%q: got %q, want %q", text, got, want)
+				t.Errorf("%q: got %q, want it to start with %q", text, got, want)
 			}
 		}
 	}

@@ -41,7 +41,7 @@ func TestCheckAgreesWithTheSimulationsJudge(t *testing.T) {
 		}
 		got, want := j.Final().Linearizable, h.Check().Linearizable
 		if answers[want]++; got != want {
-			t.Fatalf("seed %d: the judge says %s, want %s for\n%s", seed, got, want, table(h))
+			t.Fatalf("seed %d: linearizable is %s for the judge and %s for Check, want them to agree on\n%s", seed, got, want, table(h))
 		}
 	}
 	if answers[check.Yes] < 100 || answers[check.No] < 100 {

@@ -38,16 +38,16 @@ func TestALongHistoryGetsAReason(t *testing.T) {
 	}
 	h, err := ReadLong(text.String())
 	if err != nil {
-		t.Fatal(err)
+		t.Fatalf("ReadLong of 600 operations: %v", err)
 	}
 	const want = "can return only 71, not 70"
 	a := h.Check()
-	expect.Equal(t, "results in the proof", len(a.Proof), 1)
+	expect.Len(t, "results in the proof", a.Proof, 1)
 	expect.Contains(t, "reason", a.Reason, want)
 
 	_, err = ReadLong(strings.Repeat("c 0 1 put x 1\n", maxLongOps+1))
 	if err == nil || !strings.HasPrefix(err.Error(), "line 10001: ") {
-		t.Errorf("got %v, want an error in line 10001", err)
+		t.Errorf("ReadLong with one operation too many: got the error %v, want one in line 10001", err)
 	}
 }
 
@@ -65,7 +65,7 @@ func rounds(n, stale, values int) string {
 	return text.String()
 }
 
-func TestAPartOfAHardHistoryDecidesIt(t *testing.T) {
+func TestStaleReadIsFoundInAHistoryTooHardForAFullSearch(t *testing.T) {
 	slow.Test(t, "judges long histories")
 	const limit = fullBudget / 100
 	for _, c := range []struct {
@@ -79,12 +79,12 @@ func TestAPartOfAHardHistoryDecidesIt(t *testing.T) {
 	} {
 		h, err := ReadLong(c.text)
 		if err != nil {
-			t.Fatal(err)
+			t.Fatalf("%s: ReadLong: %v", c.name, err)
 		}
 		a := h.checkWithin(limit)
 		expect.Equal(t, c.name+": linearizable", a.Linearizable, c.want)
 		if (c.want == check.No) != (len(a.Proof) == 1) {
-			t.Errorf("%s: got the proof %v, want a single result exactly if the answer is no", c.name, a.Proof)
+			t.Errorf("%s: got the proof %v, want a single result if and only if the answer is no", c.name, a.Proof)
 		}
 	}
 }
@@ -126,7 +126,7 @@ func TestAHistoryWithoutOverlapsAlwaysGetsItsAnswer(t *testing.T) {
 		for wrong, want := range map[int]check.Answer{-1: check.Yes, writes - 2: check.No} {
 			h, err := ReadLong(sequential(random, writes, keys, wrong))
 			if err != nil {
-				t.Fatal(err)
+				t.Fatalf("%d keys, wrong read %d: ReadLong: %v", keys, wrong, err)
 			}
 			a := h.checkWithin(limit)
 			hasFinals := !slices.ContainsFunc(a.Finals, func(o Outcomes) bool { return !o.Complete })
@@ -135,7 +135,7 @@ func TestAHistoryWithoutOverlapsAlwaysGetsItsAnswer(t *testing.T) {
 			expect.Equal(t, fmt.Sprintf("%d keys, wrong read %d: Decided()", keys, wrong), a.Decided(), true)
 			expect.Equal(t, fmt.Sprintf("%d keys, wrong read %d: the final values are complete", keys, wrong), hasFinals, true)
 			if hasReason != (want == check.No) {
-				t.Errorf("%d keys, wrong read %d: got %d results and the reason %q, want a minimal proof exactly if the answer is no", keys, wrong, len(a.Proof), a.Reason)
+				t.Errorf("%d keys, wrong read %d: got %d results and the reason %q, want a minimal proof if and only if the answer is no", keys, wrong, len(a.Proof), a.Reason)
 			}
 		}
 	}

@@ -78,7 +78,7 @@ func TestTiedTimesAgreeWithBruteForce(t *testing.T) {
 	}
 	t.Log(verdicts)
 	if len(verdicts) != 3 {
-		t.Errorf("got the verdicts %v, want all three", verdicts)
+		t.Errorf("got the verdicts %v, want some each of yes, no and unknown", verdicts)
 	}
 }
 

@@ -213,7 +213,7 @@ func TestAnswersAgreeWithAPlainEnumeration(t *testing.T) {
 		counts[fmt.Sprint(a.Linearizable, " ", a.anomaly)]++
 		if part := (refuter{a.History, "x"}).refuteOneGet(fullBudget); part != nil {
 			if wrong := p.checkProof(part.Proof); wrong != "" {
-				fail("the single result %v is no proof: %s", part.Proof, wrong)
+				fail("the single result %v isn't a proof: %s", part.Proof, wrong)
 			}
 		}
 		if a.Linearizable == check.No {
@@ -239,11 +239,11 @@ func TestAnswersAgreeWithAPlainEnumeration(t *testing.T) {
 			index = append(index, o.index)
 		}
 		if text, _ := explain(a.History, "x", slices.DeleteFunc(index, func(i int) bool { return !a.Ops[i].hasStatedResult() })); text != "" {
-			fail("an argument refutes a linearizable history: %s", text)
+			fail("explain returns %q, want no argument against a linearizable history", text)
 		}
 	}
 	if t.Log(counts); len(counts) < 4 {
-		t.Errorf("got the kinds of answers %v, want at least 4", counts)
+		t.Errorf("got the counts by verdict and anomaly number %v, want at least 4 kinds", counts)
 	}
 }
 
@@ -257,8 +257,10 @@ func (p *plainHistory) checkProof(proof []int) string {
 				q.ops[i].result = "?"
 			}
 		}
-		if explained := q.enumerate() != nil; explained != (spared >= 0) {
-			return fmt.Sprintf("without result %d, an order exists: %v", spared, explained)
+		if explained := q.enumerate() != nil; explained && spared < 0 {
+			return "a valid order explains all of its results"
+		} else if !explained && spared >= 0 {
+			return fmt.Sprintf("its results contradict each other even without result %d", spared)
 		}
 	}
 	return ""
@@ -282,12 +284,12 @@ func TestASmallLimitNeverGivesAWrongAnswer(t *testing.T) {
 			continue
 		}
 		if a.Linearizable != full.Linearizable || a.Minimal && !slices.Equal(a.Proof, full.Proof) {
-			t.Fatalf("for\n%sa small limit gives\n%s\nwant the verdict and proof of\n%s", a.Text, said(a), said(full))
+			t.Fatalf("seed %d: for\n%sa small limit gives\n%s\nwant the verdict and proof of\n%s", seed, a.Text, said(a), said(full))
 		}
 		want := append(full.Results, full.Finals...)
 		for i, o := range append(a.Results, a.Finals...) {
 			if o.Complete && len(o.Values) != len(want[i].Values) || slices.ContainsFunc(o.Values, func(v string) bool { return !slices.Contains(want[i].Values, v) }) {
-				t.Fatalf("for\n%sa small limit gives the outcomes %+v, want %v or an incomplete subset", a.Text, o, want[i].Values)
+				t.Fatalf("seed %d: for\n%sa small limit gives the outcomes %+v, want %v or an incomplete subset", seed, a.Text, o, want[i].Values)
 			}
 		}
 	}
@@ -296,7 +298,7 @@ func TestASmallLimitNeverGivesAWrongAnswer(t *testing.T) {
 	}
 }
 
-func TestGeneratedQuestionsHaveEachTrapAndTheRightAnswer(t *testing.T) {
+func TestGeneratedQuestionsCoverEachAnomalyAndHaveTheRightAnswer(t *testing.T) {
 	counts := map[string]int{}
 	for number := range uint64(slow.Count(24, 600)) {
 		a := Generate(number)
@@ -317,7 +319,7 @@ func TestGeneratedQuestionsHaveEachTrapAndTheRightAnswer(t *testing.T) {
 		counts[fmt.Sprint(a.Linearizable, " ", a.anomaly)]++
 	}
 	if t.Log(counts); len(counts) != 5 {
-		t.Errorf("got the answers %v, want a yes, and a no for each of the four traps", counts)
+		t.Errorf("got the counts by verdict and anomaly number %v, want a yes, and a no for each of the four anomalies", counts)
 	}
 }
 

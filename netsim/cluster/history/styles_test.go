@@ -254,7 +254,7 @@ func TestAnUnknownValueAgreesWithTryingAllValues(t *testing.T) {
 		}
 		verdicts[a.Linearizable]++
 		if (a.Linearizable == check.Yes) != (possible != nil) {
-			t.Fatalf("seed %d: want a yes exactly if some value fits; the values %v fit\n%s%s", seed, possible, a.Text, said(a))
+			t.Fatalf("seed %d: want a yes if and only if some value fits; the values %v fit\n%s%s", seed, possible, a.Text, said(a))
 		}
 		if possible == nil {
 			continue

@@ -11,7 +11,7 @@ import (
 )
 
 // The rule: adding one number to all times changes only the printed times, which stay exact.
-func TestUnixTimesGiveTheAnswerOfSmallOnes(t *testing.T) {
+func TestUnixTimestampsGiveTheSameVerdictAsSmallTimes(t *testing.T) {
 	random := rand.New(rand.NewPCG(1, 1))
 	origins := []uint64{999_999_999_999, 1_700_000_000_001, 1_700_000_000_000_001, 1_700_000_000_000_000_001, 9_999_999_999_999_999_000}
 	for range slow.Count(100, 2000) {
@@ -36,7 +36,7 @@ func TestUnixTimesGiveTheAnswerOfSmallOnes(t *testing.T) {
 		}
 		for i, o := range got.Ops {
 			if times := got.FormatTime(o.Start) + " " + got.FormatTime(o.End); times != written[i] {
-				t.Fatalf("got the times %s, want %s", times, written[i])
+				t.Fatalf("operation %d: FormatTime gives %s, want %s as written in\n%s", i, times, written[i], got.Text)
 			}
 		}
 	}
@@ -50,7 +50,7 @@ func TestLargeTimesCountFromTheEarliestAndPrintAsWritten(t *testing.T) {
 	longest := answer(t, "c1 1700000000000000000 1700000000000000002 put x 1\nc2 1700004000000000000 - put x 2\nc3 1700004000000000000 1700004000000000000.5 get x -> 2")
 	expect.Contains(t, "answer for the longest time span", said(longest), "At time 1700000000000000001,", "At time 1700004000000000000.")
 	if got := table(answer(t, "c1 1700000000.250000000 1700000001 put x 1").History); got != "c1 1700000000.25 1700000001 Put(x,1)\n" {
-		t.Errorf("got %q, want seconds that count from 0", got)
+		t.Errorf("a Put in Unix seconds is read as %q, want the unshifted times 1700000000.25 and 1700000001", got)
 	}
 }
 
@@ -69,7 +69,7 @@ func TestTimesThatDoNotFitAreRefusedWithTheReason(t *testing.T) {
 		"c1 0 1 put x 1\nc1 2.0000000001 2.0000000002 get x -> 1 # very close": "line 2: the time \"2.0000000001\" has more than 9 decimals",
 	} {
 		if _, err := Read(text); err == nil || !strings.Contains(err.Error(), want) {
-			t.Errorf("%q gives %v, want %q", text, err, want)
+			t.Errorf("Read(%q): got the error %v, want one containing %q", text, err, want)
 		}
 	}
 }
@@ -98,12 +98,12 @@ func TestUpToNineDecimalsAreNeverRounded(t *testing.T) {
 		}
 		for i, o := range got.Ops {
 			if times := got.FormatTime(o.Start) + " " + got.FormatTime(o.End); times != written[i] {
-				t.Fatalf("got the times %s, want %s", times, written[i])
+				t.Fatalf("operation %d: FormatTime gives %s, want %s as written in\n%s", i, times, written[i], got.Text)
 			}
 		}
 		for _, s := range got.Order {
 			if o := got.Ops[s.Op]; s.Point < o.Start || s.Point > o.End {
-				t.Fatalf("got the point %s, want one within %s", got.FormatTime(s.Point), written[s.Op])
+				t.Fatalf("operation %d: got the linearization point %s, want one within %s in\n%s", s.Op, got.FormatTime(s.Point), written[s.Op], precise)
 			}
 		}
 	}

@@ -62,7 +62,7 @@ func edgeStates(reads kv.Reads) map[string]func(reading) bool {
 		"two voters, right after a promotion": func(r reading) bool {
 			return r.hasVoters(2) && r.justChanged() && r.hadVoters == 1
 		},
-		"a leader that is no voter": func(r reading) bool { return !slices.Contains(r.Raft.Config.Voters, r.ID) },
+		"a leader that isn't a voter": func(r reading) bool { return !slices.Contains(r.Raft.Config.Voters, r.ID) },
 	} {
 		states[fmt.Sprintf("%s, reads %v", name, reads)] = holds
 	}
@@ -75,7 +75,7 @@ func eachReading(t *testing.T, sc *script.Scenario, visit func(reading)) {
 	var event netsim.Record
 	s, err := cluster.Open(builtin.Code(), sc, cluster.Options{Trace: -1, Observe: func(r *netsim.Record) { event = *r }})
 	if err != nil {
-		t.Fatal(err)
+		t.Fatalf("seed %d: opening the replay: %v", sc.Config.Seed, err)
 	}
 
 	var view cluster.View
@@ -100,7 +100,7 @@ func eachReading(t *testing.T, sc *script.Scenario, visit func(reading)) {
 }
 
 // A hunt finds no bug in a state that it never reaches. With -v, the test prints its counts.
-func TestShortRunsReachTheEdgesWithEveryKindOfRead(t *testing.T) {
+func TestShortRunsReachEachEdgeCaseInEveryReadMode(t *testing.T) {
 	slow.Test(t, "hunts through many seeds")
 	const seeds = 100
 	o := Default(builtin.Code())
@@ -118,7 +118,7 @@ func TestShortRunsReachTheEdgesWithEveryKindOfRead(t *testing.T) {
 		}
 		s, err := driveShortRun(builtin.Code(), &o, seed)
 		if err != nil {
-			t.Fatal(err)
+			t.Fatalf("short run %d: %v", seed, err)
 		}
 		if hasFinding(s) {
 			t.Errorf("short run %d has the violations %+v, want none", seed, s.Final().Violations)

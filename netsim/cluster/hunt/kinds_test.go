@@ -91,7 +91,7 @@ func shortRunsOf(t *testing.T, o Options) []string {
 		for run := range o.shortRuns() {
 			s, err := driveShortRun(idleCode(), &o, shortSeed(seed, run))
 			if err != nil {
-				t.Fatal(err)
+				t.Fatalf("seed %d, short run %d: %v", seed, run, err)
 			}
 			runs = append(runs, describe(s.Scenario()))
 		}
@@ -215,7 +215,7 @@ func TestTryMakesTheShortRunsOfItsSubjects(t *testing.T) {
 		o := Options{Servers: 3, For: time.Second, Kinds: []string{}, Subjects: c.subjects}
 		trial, err := Try(builtin.Code(), o, 1)
 		if err != nil || trial.ShortRuns != c.want {
-			t.Errorf("%q: got %d short runs and the error %v, want %d", c.subjects, trial.ShortRuns, err, c.want)
+			t.Errorf("subjects %q: got %d short runs and the error %v, want %d", c.subjects, trial.ShortRuns, err, c.want)
 		}
 	}
 }
@@ -226,7 +226,7 @@ func TestUnknownNameIsRefusedWithTheKnownOnes(t *testing.T) {
 		`Subjects: found "log", but expected one of leaders, logs,`:    {Subjects: []string{"log"}},
 	} {
 		if _, err := Try(builtin.Code(), o, 1); err == nil || !strings.Contains(err.Error(), want) {
-			t.Errorf("got the error %v, want %s", err, want)
+			t.Errorf("Try with the kinds %q and the subjects %q: got the error %v, want one containing `%s`", o.Kinds, o.Subjects, err, want)
 		}
 	}
 }

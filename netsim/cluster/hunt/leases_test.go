@@ -26,7 +26,7 @@ func TestOnlyATimeoutBeforeTheMinimumBreaksLeases(t *testing.T) {
 }
 
 // Without the steps before it, a timeout can come so early that correct code fails too.
-func TestReducedFindingsKeepTheAssumptionOfLeases(t *testing.T) {
+func TestMinimizeAddsNoEarlyTimeoutThatBreaksLeases(t *testing.T) {
 	const mostRuns = 4000
 	code := builtin.Code()
 	for _, rule := range []string{"lease-from-sending", "abstain-after-restart"} {
@@ -43,7 +43,7 @@ func TestReducedFindingsKeepTheAssumptionOfLeases(t *testing.T) {
 			}
 			s, err := driveShortRun(code, &o, seed)
 			if err != nil {
-				t.Fatal(err)
+				t.Fatalf("without %s, short run %d: %v", rule, seed, err)
 			}
 			if !hasFinding(s) {
 				continue
@@ -52,7 +52,7 @@ func TestReducedFindingsKeepTheAssumptionOfLeases(t *testing.T) {
 
 			small, err := Minimize(code, scenarioOf(s), check.Linearizability, DefaultEffort/40, nil)
 			if err != nil {
-				t.Fatal(err)
+				t.Fatalf("without %s, minimizing short run %d: %v", rule, seed, err)
 			}
 			if breaksLeases(code, small.Scenario) {
 				t.Errorf("without %s, seed %d gains an early timeout when minimized, want none, because it breaks leases:\n%s", rule, seed, lines(small.Scenario))

@@ -20,7 +20,7 @@ func failing(t *testing.T, rule string, within uint64) hunt.Result {
 	for seed := range within {
 		r, err := hunt.Run(ours(), hunt.Scenario(o, seed+1))
 		if err != nil {
-			t.Fatal(err)
+			t.Fatalf("without %s, running seed %d: %v", rule, seed+1, err)
 		}
 		if r.Failed() {
 			return r
@@ -42,24 +42,24 @@ func TestMinimizedFailureReplaysFromItsFile(t *testing.T) {
 			full := hunt.Scenario(o, r.Seed)
 			m, err := hunt.Minimize(ours(), full, first.Property, hunt.DefaultEffort/4, nil)
 			if err != nil {
-				t.Fatal(err)
+				t.Fatalf("minimizing seed %d: %v", r.Seed, err)
 			}
 			var file bytes.Buffer
 			if _, err := m.Scenario.WriteTo(&file); err != nil {
-				t.Fatal(err)
+				t.Fatalf("writing the minimized scenario: %v", err)
 			}
 			text := file.String()
 			t.Logf("%d steps, %d runs:\n%s", len(full.Steps), m.Runs, text)
 			sc, err := script.Parse(strings.NewReader(text), "small")
 			if err != nil {
-				t.Fatal(err)
+				t.Fatalf("parsing the minimized scenario: %v", err)
 			}
 			again, err := hunt.Run(ours(), sc)
 			if err != nil {
-				t.Fatal(err)
+				t.Fatalf("replaying the minimized scenario: %v", err)
 			}
 			if v, ok := again.First(); !ok || v != m.First {
-				t.Errorf("replayed, it violates %+v first, want %+v", v, m.First)
+				t.Errorf("the replay's first violation is %+v, want the minimized run's %+v", v, m.First)
 			}
 			if n := len(m.Scenario.Steps); n > 8 || n >= len(full.Steps) {
 				t.Errorf("%d of %d steps are left, want fewer than before and at most 8", n, len(full.Steps))
@@ -83,13 +83,13 @@ func TestMinimizeRemovesEveryOptionalSetting(t *testing.T) {
 		"", "at 1s crash s1",
 	}, "\n")), "all")
 	if err != nil {
-		t.Fatal(err)
+		t.Fatalf("parsing the scenario: %v", err)
 	}
 	tried := make(map[string]int)
 	write := func(sc *script.Scenario) string {
 		var b strings.Builder
 		if _, err := sc.WriteTo(&b); err != nil {
-			t.Fatal(err)
+			t.Fatalf("writing a reduced scenario: %v", err)
 		}
 		return b.String()
 	}
@@ -98,7 +98,7 @@ func TestMinimizeRemovesEveryOptionalSetting(t *testing.T) {
 		return 0, 1, true
 	}, hunt.DefaultEffort, nil)
 	if err != nil {
-		t.Fatal(err)
+		t.Fatalf("MinimizeFor: %v", err)
 	}
 	want := strings.Join([]string{
 		"servers 2", "clients 0", "seed 7", "latency 1ms", "loss 0%", "duplicate 0%", "reorder 0%",
@@ -125,11 +125,11 @@ at 100ms expect s5 log 1
 at 100ms ask "Safe?" "Yes" "No." | right "No" "Yes."
 at 100ms append c1 x a via s1`), "test")
 	if err != nil {
-		t.Fatal(err)
+		t.Fatalf("parsing the scenario: %v", err)
 	}
 	m, err := hunt.Minimize(ours(), sc, "acknowledged means durable", 200_000, nil)
 	if err != nil {
-		t.Fatal(err)
+		t.Fatalf("Minimize: %v", err)
 	}
 	got := text(t, m.Scenario)
 	expect.Contains(t, "minimized scenario", got, "format 3", "when leaders 1")
@@ -143,7 +143,7 @@ at 100ms append c1 x a via s1`), "test")
 func TestMinimizeRemovesStepsThatCancelEachOther(t *testing.T) {
 	sc, err := script.Parse(strings.NewReader("for 9s\nat 1s crash s1\nat 2s heal\nat 3s restart s1\nat 4s pause s2"), "test")
 	if err != nil {
-		t.Fatal(err)
+		t.Fatalf("parsing the scenario: %v", err)
 	}
 	m, err := hunt.MinimizeFor(sc, func(sc *script.Scenario) (netsim.Time, uint64, bool) {
 		has := map[string]bool{}
@@ -153,7 +153,7 @@ func TestMinimizeRemovesStepsThatCancelEachOther(t *testing.T) {
 		return netsim.Time(sc.Config.For), 1, has["heal"] && has["pause"] && has["crash"] == has["restart"]
 	}, hunt.DefaultEffort, nil)
 	if err != nil {
-		t.Fatal(err)
+		t.Fatalf("MinimizeFor: %v", err)
 	}
 	if len(m.Scenario.Steps) != 2 {
 		t.Errorf("got the steps %v, want only heal and pause", m.Scenario.Steps)

@@ -13,7 +13,7 @@ func TestTryRefusesAClusterWithoutServers(t *testing.T) {
 		for seed := range uint64(30) {
 			_, err := Try(cluster.Code{}, Options{Servers: servers, For: 10 * time.Second}, seed)
 			if want := "a run must have 1 to 25 servers"; err == nil || !strings.Contains(err.Error(), want) {
-				t.Fatalf("%d servers, seed %d: got %v, want %q", servers, seed, err, want)
+				t.Fatalf("%d servers, seed %d: got the error %v from Try, want one containing %q", servers, seed, err, want)
 			}
 		}
 	}
@@ -32,7 +32,7 @@ func TestSizesOutOfRangeAreRefused(t *testing.T) {
 	} {
 		for seed := range uint64(30) {
 			if _, err := Try(cluster.Code{}, c.options, seed); err == nil || !strings.Contains(err.Error(), c.want) {
-				t.Fatalf("%+v, seed %d: got %v, want %q", c.options, seed, err, c.want)
+				t.Fatalf("%+v, seed %d: got the error %v from Try, want one containing %q", c.options, seed, err, c.want)
 			}
 			sc := Scenario(c.options, seed)
 			err := sc.Check(nil)
@@ -40,7 +40,7 @@ func TestSizesOutOfRangeAreRefused(t *testing.T) {
 				t.Fatalf("%+v, seed %d: got %d steps, want none: %+v", c.options, seed, len(sc.Steps), sc.Steps)
 			}
 			if err == nil || !strings.Contains(err.Error(), c.want) {
-				t.Fatalf("%+v, seed %d: got the error %v from Check, want %q", c.options, seed, err, c.want)
+				t.Fatalf("%+v, seed %d: got the error %v from Check, want one containing %q", c.options, seed, err, c.want)
 			}
 		}
 	}

@@ -80,14 +80,14 @@ func TestSubjectFindsItsTargetBug(t *testing.T) {
 				}
 				var err error
 				if trial, err = Try(c.code, o, seed); err != nil {
-					t.Fatal(err)
+					t.Fatalf("trying seed %d: %v", seed, err)
 				}
 			}
 			if first, _ := trial.First(); first.Property != c.want {
-				t.Errorf("got %+v, want a violation of %s", first, c.want)
+				t.Errorf("seed %d: the first violation is %+v, want one of %s", trial.Seed, first, c.want)
 			}
 			if r, err := Run(builtin.Code(), trial.Scenario); err != nil || r.Failed() {
-				t.Errorf("got %+v and the error %v without the bug, want neither", r.Verdict.Violations, err)
+				t.Errorf("seed %d without the bug: got the violations %+v and the error %v, want neither", trial.Seed, r.Verdict.Violations, err)
 			}
 		})
 	}
@@ -100,7 +100,7 @@ func TestCorrectCodeServesAClientAtTheEndOfARecovery(t *testing.T) {
 	served, withMinorityDown := 0, 0
 	eachShortRun(t, o, runs, func(s *cluster.Session) {
 		if hasFinding(s) {
-			t.Fatalf("got the violations %+v, want none in\n%s", s.Final().Violations, lines(scenarioOf(s)))
+			t.Fatalf("seed %d: got the violations %+v, want none in\n%s", s.Config().Seed, s.Final().Violations, lines(scenarioOf(s)))
 		}
 		if len(s.Outstanding(nil)) == 0 {
 			served++
@@ -131,7 +131,7 @@ func TestCombinedSubjectHasTheSettingsAndMovesOfBoth(t *testing.T) {
 	eachShortRun(t, o, 12, func(s *cluster.Session) {
 		sawFive = sawFive || s.Config().Servers == 5
 		if run := describe(s.Scenario()); s.Config().Snapshot == 0 || !hasMarker(run) {
-			t.Errorf("got the run\n%swant snapshots and the marker", run)
+			t.Errorf("got the run\n%swant a snapshot size from the first subject, and the action `fire 1 marker` from the second", run)
 		}
 	})
 	if !sawFive {
@@ -161,7 +161,7 @@ func TestOnlyASlowElectionAfterAChangeWithoutPreVoteIsExcused(t *testing.T) {
 		code.Raft.New = func() raft.Machine { return lateStarter{correct(), c.firstTimeout} }
 		s, err := cluster.Open(code, scenario(t, "servers 3\nclients 1\nfor 3s\n"+c.scenario), cluster.Options{})
 		if err != nil {
-			t.Fatal(err)
+			t.Fatalf("%s: opening the scenario: %v", name, err)
 		}
 		s.Advance(s.Config().For)
 		if !hasFinding(s) {
@@ -207,7 +207,7 @@ func TestChunksFindALeaderThatNeverRestartsASnapshot(t *testing.T) {
 			}
 			s, err := driveShortRun(code, &o, shortSeed(seed+1, 0))
 			if err != nil {
-				t.Fatal(err)
+				t.Fatalf("seed %d, broken %t: making the short run: %v", seed+1, broken, err)
 			}
 			switch v := s.Final(); {
 			case broken && v.Progress == check.No:
@@ -223,12 +223,12 @@ func TestChunksFindALeaderThatNeverRestartsASnapshot(t *testing.T) {
 }
 
 // In this run, a message is on its way to a paused server when the moves end.
-func TestALastRecoveryBesideAPausedServerReplays(t *testing.T) {
+func TestFinalRecoveryWithAPausedServerReplaysIdentically(t *testing.T) {
 	o := Default(builtin.Code())
 	o.Subjects = []string{"recovery"}
 	s, err := driveShortRun(builtin.Code(), &o, 1396)
 	if err != nil {
-		t.Fatal(err)
+		t.Fatalf("short run 1396: %v", err)
 	}
 	if r, err := Run(builtin.Code(), scenarioOf(s)); err != nil || r.Digest != s.Digest() {
 		t.Errorf("got the digest %x and the error %v in a replay, want %x", r.Digest, err, s.Digest())

@@ -12,7 +12,7 @@ func scenario(t *testing.T, lines string) *script.Scenario {
 	t.Helper()
 	sc, err := script.Parse(strings.NewReader(lines), "test")
 	if err != nil {
-		t.Fatal(err)
+		t.Fatalf("parsing %q: %v", lines, err)
 	}
 	return sc
 }
@@ -25,7 +25,7 @@ func lines(sc *script.Scenario) string {
 	return b.String()
 }
 
-func TestStepsDropUnusedParticipants(t *testing.T) {
+func TestRestrictingAScenarioDropsRemovedServersAndClientsFromItsSteps(t *testing.T) {
 	sc := scenario(t, `servers 5
 clients 5
 at 1s partition s1 s4 c5 | s2 s3 s5 c1

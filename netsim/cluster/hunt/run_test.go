@@ -22,7 +22,7 @@ func TestCorrectCodePassesLongRuns(t *testing.T) {
 	for seed := range uint64(seeds) {
 		r, err := hunt.Run(ours(), hunt.Scenario(hunt.Default(ours()), seed+1))
 		if err != nil {
-			t.Fatal(err)
+			t.Fatalf("running seed %d: %v", seed+1, err)
 		}
 		if r.Failed() {
 			t.Errorf("seed %d: got the violations %+v, want none", r.Seed, r.Verdict.Violations)
@@ -36,7 +36,7 @@ func TestCorrectCodePassesLongRuns(t *testing.T) {
 			sc := hunt.Scenario(hunt.Default(ours()), r.Seed)
 			s, err := cluster.Open(ours(), sc, cluster.Options{Trace: -1})
 			if err != nil {
-				t.Fatal(err)
+				t.Fatalf("reopening seed %d: %v", r.Seed, err)
 			}
 			s.Advance(sc.Config.For - hunt.Recovery(sc.Config.For))
 			before := s.Stats().Committed
@@ -57,7 +57,7 @@ func TestCorrectCodePassesLongRuns(t *testing.T) {
 // Without the performance rules, a follower may catch up entry by entry. That takes seconds for
 // thousands of entries, but is not a violation.
 func TestDisablingAllOptimisationsCausesNoViolation(t *testing.T) {
-	slow.Test(t, "hunts without each rule of cost")
+	slow.Test(t, "hunts without any optimisation")
 	code := ours()
 	o := hunt.Default(code)
 	for _, r := range code.Rules() {
@@ -68,7 +68,7 @@ func TestDisablingAllOptimisationsCausesNoViolation(t *testing.T) {
 	for seed := uint64(40); seed < 110; seed++ {
 		r, err := hunt.Run(code, hunt.Scenario(o, seed))
 		if err != nil {
-			t.Fatal(err)
+			t.Fatalf("running seed %d: %v", seed, err)
 		}
 		if r.Failed() {
 			t.Errorf("seed %d: got the violations %+v, want none", r.Seed, r.Verdict.Violations)

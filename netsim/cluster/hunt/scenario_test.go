@@ -23,7 +23,7 @@ func text(t *testing.T, sc *script.Scenario) string {
 	t.Helper()
 	var b bytes.Buffer
 	if _, err := sc.WriteTo(&b); err != nil {
-		t.Fatal(err)
+		t.Fatalf("writing the scenario of seed %d: %v", sc.Config.Seed, err)
 	}
 	return b.String()
 }
@@ -63,7 +63,7 @@ func TestScenariosAreDeterministicValidAndVaried(t *testing.T) {
 	}
 }
 
-func TestEverySizeOfAClusterGivesValidRuns(t *testing.T) {
+func TestEveryClusterSizeGivesValidScenarios(t *testing.T) {
 	code := ours()
 	o := hunt.Default(code)
 	for _, o.Servers = range []int{1, 2, 9, script.MaxServers} {
@@ -86,7 +86,7 @@ func TestEveryRunEndsWithAHealthyMajority(t *testing.T) {
 			sc := hunt.Scenario(o, seed)
 			s, err := cluster.Open(ours(), sc, cluster.Options{Trace: -1})
 			if err != nil {
-				t.Fatalf("%d servers, seed %d: %v", servers, seed, err)
+				t.Fatalf("%d servers, seed %d: opening the scenario: %v", servers, seed, err)
 			}
 			for !s.AdvanceTo(netsim.Time(sc.Config.For)) {
 			}
@@ -112,7 +112,7 @@ func TestEveryRunEndsWithAHealthyMajority(t *testing.T) {
 	}
 }
 
-func TestTheRecoveryIsLongerThanTheBound(t *testing.T) {
+func TestRecoveryTimeDependsOnTheRunLength(t *testing.T) {
 	for length, want := range map[time.Duration]time.Duration{
 		0: 0, 2 * time.Second: 2 * time.Second, 10 * time.Second: 3 * time.Second, 40 * time.Second: 10 * time.Second,
 	} {

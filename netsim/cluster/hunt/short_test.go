@@ -22,7 +22,7 @@ func eachShortRun(t *testing.T, o Options, runs int, check func(*cluster.Session
 	for seed := range uint64(runs) {
 		s, err := driveShortRun(builtin.Code(), &o, seed)
 		if err != nil {
-			t.Fatal(err)
+			t.Fatalf("short run %d with %d servers and %d clients: %v", seed, o.Servers, o.Clients, err)
 		}
 		check(s)
 	}
@@ -46,7 +46,7 @@ func TestShortRunsFindTheStaleReadWithinFewSeeds(t *testing.T) {
 			}
 			var err error
 			if trial, err = Try(code, o, seed); err != nil {
-				t.Fatal(err)
+				t.Fatalf("trying seed %d: %v", seed, err)
 			}
 		}
 		small, err := Minimize(code, trial.Scenario, check.Linearizability, DefaultEffort, func(m Minimal) bool {
@@ -69,7 +69,7 @@ func TestShortRunsOfCorrectCodeFindNothingAndReplayFromAFile(t *testing.T) {
 	eachShortRun(t, Default(builtin.Code()), slow.Count(ShortRuns, 1500), func(s *cluster.Session) {
 		var file strings.Builder
 		if _, err := scenarioOf(s).WriteTo(&file); err != nil {
-			t.Fatal(err)
+			t.Fatalf("seed %d: writing the scenario: %v", s.Config().Seed, err)
 		}
 		r, err := Run(builtin.Code(), scenario(t, file.String()))
 		if hasFinding(s) {
@@ -87,14 +87,14 @@ func TestShortRunsWithoutARecoveryDoNotJudgeProgress(t *testing.T) {
 	eachShortRun(t, o, 1, func(s *cluster.Session) {
 		for _, line := range []string{"heal", "restart all", "crash s1", "load append"} {
 			if _, err := s.Do(line); err != nil {
-				t.Fatal(err)
+				t.Fatalf("action %q: %v", line, err)
 			}
 		}
 		for end := s.Now().Add(o.For); !s.AdvanceTo(end); {
 		}
 		replay, err := Run(builtin.Code(), scenarioOf(s))
 		if err != nil || replay.Verdict.Progress != check.No {
-			t.Fatalf("got %+v and the error %v in a replay, want a stall", replay.Verdict, err)
+			t.Fatalf("got the verdict %+v and the error %v in a replay, want a stall", replay.Verdict, err)
 		}
 		if hasFinding(s) {
 			t.Errorf("a short run got the violations %+v, want no finding", s.Final().Violations)
@@ -155,14 +155,14 @@ func TestShortRunsUseOnlyFeaturesThatTheCodeSupports(t *testing.T) {
 		for _, step := range s.Scenario().Steps {
 			forbidden := []string{"cas", "add", "promote", "demote", "remove", "expire", "without"}
 			if script.Crashes(step.Action) || slices.Contains(forbidden, step.Action.Verb()) {
-				t.Errorf("seed %d has the action %q, which the code doesn't support", cfg.Seed, step.Action)
+				t.Errorf("seed %d has the action %q, want no crashes and no actions of unsupported features", cfg.Seed, step.Action)
 			}
 		}
 	})
 	o.Features, o.Leaseless = []raft.Feature{raft.NeedsReads}, true
 	eachShortRun(t, o, slow.Count(15, 30), func(s *cluster.Session) {
 		if s.Config().Reads == kv.ReadsByLease {
-			t.Errorf("seed %d reads by lease, although Leaseless is set", s.Config().Seed)
+			t.Errorf("seed %d reads by lease, want another read mode because Leaseless is set", s.Config().Seed)
 		}
 	})
 }

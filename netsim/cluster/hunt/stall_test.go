@@ -51,12 +51,12 @@ func TestCorrectCodePassesAReducedStall(t *testing.T) {
 		t.Run(c.name, func(t *testing.T) {
 			sc, err := script.Parse(strings.NewReader(slowLink), "test")
 			if err != nil {
-				t.Fatal(err)
+				t.Fatalf("parsing the scenario: %v", err)
 			}
 			sc.Config.Without = c.without
 			small, err := hunt.Minimize(c.code, sc, check.Progress, hunt.DefaultEffort/40, nil)
 			if err != nil {
-				t.Fatal(err)
+				t.Fatalf("Minimize: %v", err)
 			}
 			if n := len(small.Scenario.Steps); n >= len(sc.Steps) {
 				t.Errorf("minimizing left the steps %v, want fewer than %d", small.Scenario.Steps, len(sc.Steps))
@@ -66,7 +66,7 @@ func TestCorrectCodePassesAReducedStall(t *testing.T) {
 			control.Config.Without = nil
 			r, err := hunt.Run(ours(), control)
 			if err != nil || r.Failed() {
-				t.Errorf("correct code gets %+v, %v; want it to pass:\n%s", r.Verdict.Violations, err, text(t, control))
+				t.Errorf("correct code gets the violations %+v and the error %v, want neither in the minimized scenario:\n%s", r.Verdict.Violations, err, text(t, control))
 			}
 		})
 	}

@@ -15,7 +15,7 @@ func TestEachSeedHasAllSubjectsByTheirShares(t *testing.T) {
 		}
 		for _, s := range subjects {
 			if runs[s.name] != s.share {
-				t.Errorf("seed %d has %d runs on %s, want %d", seed, runs[s.name], s.name, s.share)
+				t.Errorf("seed %d has %d short runs of the subject %q, want its share of %d", seed, runs[s.name], s.name, s.share)
 			}
 		}
 	}
