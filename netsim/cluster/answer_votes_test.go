@@ -161,6 +161,7 @@ at 50ms append c1 x a via s1
 		t.Fatalf("opening the scenario: %v", err)
 	}
 	s.Advance(55 * time.Millisecond)
+	wantNoSkippedSteps(t, s)
 	a, err := s.Answer(script.Fact{Kind: script.FactSafe, N: 2, Term: 1})
 	if err != nil {
 		t.Fatalf("asking whether entry 2 of term 1 is safe: %v", err)

@@ -33,10 +33,11 @@ func toEnd(s *cluster.Session) *cluster.Session {
 	return s
 }
 
-// playAndCheck plays a scenario, whose expectations must all be checked and hold.
+// playAndCheck plays a scenario, whose steps must all be performed, and whose expectations must all hold.
 func playAndCheck(t *testing.T, lines string) *cluster.Session {
 	t.Helper()
 	s := toEnd(openText(t, lines))
+	wantNoSkippedSteps(t, s)
 	for _, e := range s.Expectations() {
 		if !e.OK {
 			t.Errorf("the scenario's line `at %v expect %v` failed: %s", e.At, e.Fact, e.Actual)
@@ -122,6 +123,9 @@ at 1s expect c1 waits
 at 1s ask "Who?" "S1" "secret" | right "No server" "secret"`
 	s := openText(t, lines)
 	for !s.Triggering() && s.Step() {
+	}
+	if !s.Triggering() {
+		t.Fatal("the run ended without a trigger, want `when s1 leads` to fire")
 	}
 	won, at, copied := s.Events(), s.Now(), s.Checkpoint()
 	whole := playAndCheck(t, lines)

@@ -95,6 +95,9 @@ func TestServerMustUseTheLastConfigurationInItsLog(t *testing.T) {
 			}
 
 			violations := toEnd(s).Judge().Violations()
+			if c.want == "" { // such a case would also pass without any membership change
+				wantNoSkippedSteps(t, s)
+			}
 			got := ""
 			if i := slices.IndexFunc(violations, func(v check.Violation) bool { return strings.Contains(v.Text, "uses the configuration") }); i >= 0 {
 				got = violations[i].Text

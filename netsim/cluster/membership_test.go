@@ -263,9 +263,7 @@ func TestChangesOfMembershipReplay(t *testing.T) {
 	pass(s, 700)
 	var clone *cluster.Session
 	for i, line := range []string{"add s6 s7", "crash leader", "promote s6 s7", "restart all", "remove s1 leader", "crash s1", "add s1", "remove s7 joint"} {
-		if _, err := s.Do(line); err != nil {
-			t.Log(line, err)
-		}
+		do(t, s, line)
 		if i == 2 {
 			clone = s.Clone()
 		}

@@ -44,6 +44,9 @@ func TestALostReplyDoublesAnAppendWithoutTheSessionTable(t *testing.T) {
 	s := playAndCheck(t, staged+"without session-table\nat 0s timeout s1\nat 1s lose reply\nat 1s fire 3 x from A\nat 2s expect value x ABCA")
 	expect.Equal(t, "replies from the session table", s.Stats().AnsweredFromSession, 0)
 	expect.Equal(t, "event that recognized the retry", s.LostReply().Recognized, 0)
+	if len(s.Judge().Violations()) == 0 {
+		t.Fatal("got no violation, want one for the repeated Append")
+	}
 	expect.Equal(t, "event that repeated the write", s.LostReply().Repeated, s.Judge().Violations()[0].Event)
 }
 

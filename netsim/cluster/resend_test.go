@@ -24,9 +24,6 @@ func TestSampleOfFormat6ResendsOldMessages(t *testing.T) {
 		t.Errorf("got the verdict %+v, want OK", v)
 	}
 	expect.Equal(t, "format", s.Scenario().Format(), 6)
-	if len(s.Skipped()) > 0 {
-		t.Errorf("skipped the steps %v, want none", s.Skipped())
-	}
 	expect.Equal(t, "replies from the session table", s.Stats().AnsweredFromSession, 1)
 	expect.Contains(t, "narration", text(s, 0), "The network sends a copy of the only message from C1 to S1", " earlier messages from S1 to S3")
 }

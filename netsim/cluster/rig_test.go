@@ -22,6 +22,14 @@ func open(t testing.TB, cfg script.Config, opt cluster.Options, steps ...script.
 	return s
 }
 
+// wantNoSkippedSteps checks that the cluster accepted each of the scenario's steps so far.
+func wantNoSkippedSteps(t testing.TB, s *cluster.Session) {
+	t.Helper()
+	for _, skipped := range s.Skipped() {
+		t.Errorf("seed %d: the step %q was skipped, want it performed: %v", s.Config().Seed, skipped.Step, skipped.Err)
+	}
+}
+
 func config(change func(*script.Config)) script.Config {
 	cfg := script.DefaultConfig()
 	cfg.For = 10 * time.Second

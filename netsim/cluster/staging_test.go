@@ -31,9 +31,6 @@ func TestEachStopOfFormat7HasItsHiddenParts(t *testing.T) {
 	want := []script.Parts{script.PartTerms | script.PartLogs | script.PartTools, script.PartTools, 0}
 	expect.DeepEqual(t, "hidden parts by stop", hidden, want)
 	expect.Equal(t, "format", s.Scenario().Format(), 7)
-	if len(s.Skipped()) > 0 {
-		t.Errorf("skipped the steps %v, want none", s.Skipped())
-	}
 }
 
 func TestHideAndPressChangeNeitherTheRunNorItsStops(t *testing.T) {
@@ -57,6 +54,9 @@ func TestHideAndPressChangeNeitherTheRunNorItsStops(t *testing.T) {
 	}
 	staged := format7(t)
 	plain := regexp.MustCompile(`(?m)^at \S+ +(hide|press) .*$`).ReplaceAllString(staged, "")
+	if plain == staged {
+		t.Fatal("found no hide or press line in the sample, want some to remove")
+	}
 	for seed := range 10 {
 		if with, without := play(staged, seed), play(plain, seed); !reflect.DeepEqual(with, without) {
 			t.Errorf("seed %d: with hide and press, got\n%+v\nwant the same as without them\n%+v", seed, with, without)

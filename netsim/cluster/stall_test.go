@@ -68,7 +68,9 @@ func TestASlowClusterThatServesIsNotStalled(t *testing.T) {
 		"for 20s\nat 18s disk 1500ms\n",
 		"workload none\nlatency 400ms\nfor 20s\nat 10s append c1 x a\nat 19995ms latency 5ms\n",
 	} {
-		if _, v := play(t, what); v.Progress == check.No {
+		s, v := play(t, what)
+		wantNoSkippedSteps(t, s)
+		if v.Progress == check.No {
 			t.Errorf("scenario %q: got the verdict %+v, want no stall", what, v)
 		}
 	}
@@ -77,13 +79,16 @@ func TestASlowClusterThatServesIsNotStalled(t *testing.T) {
 // Equal timeouts and frequent reordering split votes in any Raft. The judge reports no violation
 // during the run, and its final verdict names the timing as the cause.
 func TestStallWithUnsuitableTimeoutsIsBlamedOnTheTiming(t *testing.T) {
+	blamesTiming := false
 	for seed := range 25 {
 		_, v := play(t, fmt.Sprintf("seed %d\nservers 7\nlatency 5ms..30ms\nreorder 100%%\nfor 3s\n", seed+1))
-		for _, x := range v.Violations {
-			if !strings.Contains(x.Text, "section 5.6") {
-				t.Errorf("seed %d, with reordering: got the violation %q, want one that cites section 5.6", seed+1, x.Text)
-			}
+		if len(v.Violations) > 0 {
+			t.Errorf("seed %d, with reordering: got the violations %+v, want none", seed+1, v.Violations)
 		}
+		blamesTiming = blamesTiming || strings.Contains(v.Stall, "§5.6")
+	}
+	if !blamesTiming {
+		t.Error("with reordering, none of 25 seeds has a Verdict.Stall that cites §5.6, want at least one")
 	}
 	_, v := play(t, "latency 1ms\ndisk 0s\nelection 300ms..300ms\nfor 10s\n")
 	if len(v.Violations) != 1 || !strings.Contains(v.Violations[0].Text, "range is too narrow") {
@@ -109,7 +114,10 @@ func TestSuggestedTimeoutsEndTheStall(t *testing.T) {
 	if len(v.Violations) != 1 {
 		t.Fatalf("got the verdict %+v, want one violation", v)
 	}
-	_, help, _ := strings.Cut(v.Violations[0].Text, "try longer timeouts: ")
+	_, help, found := strings.Cut(v.Violations[0].Text, "try longer timeouts: ")
+	if !found {
+		t.Fatalf("got the violation %q, want it to suggest longer timeouts", v.Violations[0].Text)
+	}
 	if s, v := play(t, slow+help+"\n"); s.Stats().Committed == 0 {
 		t.Errorf("with the suggested %q, nothing is committed, want commits; the verdict is %+v", help, v)
 	}

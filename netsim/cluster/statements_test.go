@@ -38,6 +38,7 @@ func TestActionDoesNotRepeatThePreviousEventsNote(t *testing.T) {
 				t.Fatalf("seed %d, %v: want only the two actions, got:\n%s", seed, s.Now(), text(s, next))
 			}
 		}
+		wantNoSkippedSteps(t, s)
 	}
 }
 
@@ -110,6 +111,7 @@ func TestLatencyClaimsEveryLinkOnlyIfNoneDiffers(t *testing.T) {
 	random := rand.New(rand.NewPCG(1, 2))
 	s := openIdle(t, ours(), "servers 3")
 	var v cluster.View
+	claimed := false
 	for i := range 200 {
 		line := "latency " + []string{"", "", "c1 s1 ", "s2 s3 "}[random.IntN(4)] + []string{"1ms..10ms", "80ms"}[random.IntN(2)]
 		sentence, err := s.Do(line)
@@ -117,9 +119,13 @@ func TestLatencyClaimsEveryLinkOnlyIfNoneDiffers(t *testing.T) {
 			t.Fatalf("action %d, %q: %v", i, line, err)
 		}
 		s.View(&v)
+		claimed = claimed || strings.Contains(sentence, "every link")
 		if strings.Contains(sentence, "every link") && len(v.Network.Links) > 0 {
 			t.Fatalf("action %d, %s: got %q, want no claim about every link while these differ: %v", i, line, sentence, v.Network.Links)
 		}
+	}
+	if !claimed {
+		t.Error("no action's sentence says \"every link\", want at least one to check")
 	}
 }
 
@@ -146,6 +152,9 @@ func TestPanicInAnyStepOfAServiceIsReportedOnce(t *testing.T) {
 		code.Server.New = func() kv.Server { return panickingService{ours().Server.New(), &stepsLeft} }
 		s := openIdle(t, code, scenario)
 		pass(s, 1200)
+		if stepsLeft == step {
+			t.Fatal("the run never stepped the panicking service, want at least one step")
+		}
 		if stepsLeft > 0 {
 			return // the run has no more steps
 		}

@@ -119,6 +119,9 @@ func TestJudgeReportsInvalidVotesAndLeaders(t *testing.T) {
 		p := led()
 		p.vote(3, first, 2)
 		p.vote(3, 2, 2)
+		if len(p.j.Violations()) == 0 {
+			t.Fatalf("s3 votes for %v and then for s2: got no violation, want one", first)
+		}
 		if got := p.j.Violations()[0].AfterOwnVote(); got != want {
 			t.Errorf("s3 votes for %v and then for s2: AfterOwnVote() is %v, want %v", first, got, want)
 		}
